@@ -65,17 +65,23 @@ all: $(PROGRAMS)
 
 help:
 	@echo 'all          build everything into $(BUILD)/'
-	@echo 'deps         install what build and tests need (apt), without starting services'
+	@echo 'deps         install what the build and all tests need (apt), without starting services'
 	@echo 'demo         two hosts, a real VM, a live move, a power cut, nothing lost: about three minutes'
 	@echo 'demo-console the web console of these two hosts, in your browser'
-	@echo 'check-quick  while you work: unit tests, a short simulation, the commands, lint of what changed'
-	@echo 'check        every suite in its short form; CHECK_PARTS="unit lab/iso_*": only these parts of tests/budget.'
-	@echo '             It leaves to the soak: more than half of the topics of lab and machines, most deliberate faults,'
-	@echo '             Debian 13, XFS in the lab, hosts with their own kernel, DRBD, valgrind and the packages'
-	@echo 'check-topics the topics of lab and machines that check leaves out, in their short form'
-	@echo 'soak         all tests in their long form; continues where it was stopped; SOAK_PARTS: only these'
-	@echo 'Parts that are targets too (tests/README.md):'
-	@sed -nE 's/^((check|soak|lint)(-[a-z]+)+|lint|fuzz):.*/\1/p' Makefile | sort -u | xargs | fold -sw 110 | sed 's/^/    /'
+	@echo
+	@echo 'Tests, with their times on two processors (tests/README.md):'
+	@echo 'check-quick    5 min  unit tests, a short simulation, the commands, lint of what changed'
+	@echo 'check         15 min  the core: does it work on this machine? One topic on a real cluster for each main promise'
+	@echo 'check-changed varies  what a change can break, with its linters and deliberate faults; SINCE=COMMIT or CHANGED="FILE..."'
+	@echo 'check-lint     7 min  all linters, and tsc'
+	@echo 'check-share   33 min  one share of the other short forms, chosen by the commit or by SHARE=N'
+	@echo 'check-all        5 h  every short form; continues where it was stopped'
+	@echo 'check-topics   4.5 h  the topics of lab and machines that check leaves out'
+	@echo 'soak            12 h  the long forms; continues where it was stopped'
+	@echo 'DRY_RUN=yes only prints the plan. CHECK_PARTS="unit lab/iso_*" runs these parts of tests/budget (QUICK_PARTS, SOAK_PARTS).'
+	@echo 'Parts that are targets too:'
+	@sed -nE 's/^((check|soak|lint)(-[a-z]+)+|lint|fuzz):.*/\1/p' Makefile | grep -vx check-quick | sort -u | xargs | fold -sw 110 | sed 's/^/    /'
+	@echo
 	@echo 'bench        vmtwin beside raw disks, QEMU and GlusterFS, on four links; BENCH_SECONDS=1: one short round'
 	@echo 'bench-guest  what a VM gets of it: fio in the test guest'
 	@echo 'bench-floor  vmtwin beside a FUSE server that does nothing: what belongs to the kernel'
@@ -214,8 +220,9 @@ check-ocf-images: $(OCF_NEEDS)
 # ---- simulation of the decision core (docs/internals/SIMULATION.md) -------------------------------------------
 SIM_SEEDS ?= 20000
 SOAK_SEEDS ?= 1000000
-.PHONY: check-sim
-check-sim: $(BUILD)/tests/sim
+.PHONY: check-sim check-sim-short
+check-sim-short: SIM_SEEDS := 2000
+check-sim check-sim-short: $(BUILD)/tests/sim
 	$(BUILD)/tests/sim --async --seeds $(SIM_SEEDS) --coverage
 .PHONY: soak-sim
 soak-sim: build-unit
@@ -233,11 +240,15 @@ soak-model: $(BUILD)/tests/model
 	$(BUILD)/tests/model --soak --partial --seconds $(SOAK_SCOPE_S) --mib 3072 -j 2
 
 # ---- deliberate faults: each must be noticed by a test ---------------------------------------------
-.PHONY: check-mutants soak-mutants
+.PHONY: check-mutants check-mutants-changed soak-mutants soak-core
 check-mutants: build-unit
 	@BUILD=$(BUILD) tests/mutants/run --sample
+check-mutants-changed: build-unit
+	@BUILD=$(BUILD) tests/mutants/run --changed
 soak-mutants: build-unit
 	@BUILD=$(BUILD) tests/mutants/run
+soak-core: build-unit build-lab
+	@BUILD=$(BUILD) tests/mutants/core
 
 # ---- fuzzing: every decoder against any bytes ------------------------------------------------------
 FUZZ_SECONDS ?= 10
@@ -326,7 +337,7 @@ check-lab-self: guest
 check-lab-xfs: lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --fs xfs failover both_off
 soak-cuts: lab-tree guest
-	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak failover modes flush async
+	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak failover modes flush early_flush async
 .PHONY: soak-promise
 soak-promise: lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak promise
@@ -383,7 +394,7 @@ LINT_HEADERS := $(call headers,$(PRODUCT) tests)
 lint: lint-js lint-shell lint-cppcheck lint-tidy lint-rules
 lint-rules: lint-width lint-layers lint-definition lint-quoting lint-warnings
 lint-changed: build-unit
-	@$(MAKE) --no-print-directory lint LINT_ONLY="Makefile $$(tests/changed $(BUILD) | xargs)"
+	@changed=$$(tests/changed $(BUILD)) && $(MAKE) --no-print-directory lint LINT_ONLY="Makefile $$(echo $$changed)"
 lint-shell:
 	@echo $(SHELL_FILES) | xargs -r shellcheck -x -P SCRIPTDIR
 	@shellcheck -s sh tests/guest/init.in
@@ -468,10 +479,11 @@ check-docs: $(PAGES:%=$(BUILD)/tests/page-%)
 
 # ---- everything (tests/budget) ---------------------------------------------------------------------------
 # Less than the parts do when they are asked for by name.
-QUICK_SIZES ?= SIM_SEEDS=2000 VT_QUICK=yes
+QUICK_SIZES ?= VT_QUICK=yes
 CHECK_SIZES ?= SIM_SEEDS=8000 FUZZ_SECONDS=5 MODEL_OPTIONS=--brief VMTWIN_PLAN_SHORT=1 DEB_BUILD_OPTIONS=noautodbgsym
 SOAK_SIZES ?= SOAK_SEEDS=50000 SOAK_SCOPE_S=30 SOAK_OPS=500000 VT_ROUNDS=32
-.PHONY: deps demo demo-console soak-demo check-quick check check-topics soak check-fuzz check-suite check-queue build-product build-unit build-lab build-npm build-release
+.PHONY: check-quick check check-changed check-lint check-share check-topics check-all soak check-fuzz check-suite check-queue check-budget
+.PHONY: deps deps-core demo demo-console soak-demo build-product build-unit build-lab build-npm build-release
 # Parts run side by side, so each file is built by one of these before any part needs it.
 build-product: all $(TOOLS) $(BUILD)/tests/sim $(BUILD)/tests/model $(OCF_NEEDS) $(BUILD)/watchdog-guest
 build-unit: build-product $(UNIT_TESTS)
@@ -482,6 +494,8 @@ build-release:
 # deps may bring pkg-config and the libraries' flags, which are asked for when the makefile is read: a new make after it.
 deps:
 	@packaging/deps check
+deps-core:
+	@packaging/deps core
 demo:
 	@packaging/deps lab
 	@$(MAKE) --no-print-directory -s -j2 lab-tree guest
@@ -491,15 +505,16 @@ demo-console:
 	@$(MAKE) --no-print-directory -s -j2 lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/demo --console $(TREE)
 soak-demo: demo
+# A recipe that names MAKE itself would run under `make -n` too.
+RUN_PARTS = MAKE='$(MAKE)' tests/check $(BUILD)
 check-quick:
-	@packaging/deps check
-	@MAKE='$(MAKE)' $(QUICK_SIZES) tests/check $(BUILD) quick '$(QUICK_PARTS)'
-check check-topics:
-	@packaging/deps check
-	@MAKE='$(MAKE)' $(CHECK_SIZES) tests/check $(BUILD) $(@:check-%=%) '$(CHECK_PARTS)'
+	@$(QUICK_SIZES) $(RUN_PARTS) quick '$(QUICK_PARTS)'
+check check-changed check-lint check-share check-topics check-all:
+	@$(CHECK_SIZES) $(RUN_PARTS) $(@:check-%=%) '$(CHECK_PARTS)'
 soak:
-	@packaging/deps check
-	@MAKE='$(MAKE)' $(SOAK_SIZES) tests/check $(BUILD) soak '$(SOAK_PARTS)'
+	@$(SOAK_SIZES) $(RUN_PARTS) soak '$(SOAK_PARTS)'
+check-budget:
+	@tests/lib/budget-test
 check-queue:
 	@tests/lib/queue-test
 check-suite:

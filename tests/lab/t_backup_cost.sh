@@ -86,5 +86,6 @@ for engine in $engines; do
 	use "$engine" && need "a repository of $engine" on host1 vmtwin backup --init && copy_settings host1
 done
 need "2 GiB of data" fill 2
-for phase in ${VT_PHASES:-small commits failover thin large}; do "phase_$phase"; done
+# The short form only shows that the measurement still works.
+for phase in ${VT_PHASES:-$(short_or_long small 'small commits failover thin large')}; do "phase_$phase"; done
 check "$(verdict)" nothing_lost

@@ -8,7 +8,8 @@
 . "$test_home/lib/live.sh"
 # shellcheck source=SCRIPTDIR/lib/narrow.sh
 . "$test_home/lib/narrow.sh"
-readonly mib=${VT_MIB:-2048}
+# The short form only shows that the measurement still works.
+mib=${VT_MIB:-$(short_or_long 64 2048)}
 
 figure() { echo "       figure: $*"; }
 busy_s() { awk -v hz="$(getconf CLK_TCK)" '$1 == "cpu" { print ($2 + $3 + $4 + $7 + $8) / hz }' /proc/stat; }
@@ -93,4 +94,4 @@ phase_quiet() {
 
 need "the guest uses $mib MiB" fill_memory "$mib"
 [ "$(vm_host)" = host1 ] || need "it moves to host1" move_to host1
-for phase in ${VT_PHASES:-rates quiet}; do "phase_$phase"; done
+for phase in ${VT_PHASES:-$(short_or_long rates 'rates quiet')}; do "phase_$phase"; done
