@@ -221,9 +221,10 @@ check-ocf-images: $(OCF_NEEDS)
 SIM_SEEDS ?= 20000
 SOAK_SEEDS ?= 1000000
 .PHONY: check-sim check-sim-short
-check-sim-short: SIM_SEEDS := 2000
-check-sim check-sim-short: $(BUILD)/tests/sim
+check-sim: $(BUILD)/tests/sim
 	$(BUILD)/tests/sim --async --seeds $(SIM_SEEDS) --coverage
+check-sim-short: $(BUILD)/tests/sim
+	$(BUILD)/tests/sim --async --seeds 2000 --coverage
 .PHONY: soak-sim
 soak-sim: build-unit
 	$(BUILD)/tests/sim --async --seeds $(SOAK_SEEDS)
@@ -240,15 +241,15 @@ soak-model: $(BUILD)/tests/model
 	$(BUILD)/tests/model --soak --partial --seconds $(SOAK_SCOPE_S) --mib 3072 -j 2
 
 # ---- deliberate faults: each must be noticed by a test ---------------------------------------------
-.PHONY: check-mutants check-mutants-changed soak-mutants soak-core
+.PHONY: check-mutants check-mutants-changed soak-mutants soak-check
 check-mutants: build-unit
 	@BUILD=$(BUILD) tests/mutants/run --sample
 check-mutants-changed: build-unit
 	@BUILD=$(BUILD) tests/mutants/run --changed
 soak-mutants: build-unit
 	@BUILD=$(BUILD) tests/mutants/run
-soak-core: build-unit build-lab
-	@BUILD=$(BUILD) tests/mutants/core
+soak-check: build-unit build-lab
+	@BUILD=$(BUILD) tests/mutants/promises
 
 # ---- fuzzing: every decoder against any bytes ------------------------------------------------------
 FUZZ_SECONDS ?= 10

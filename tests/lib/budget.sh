@@ -23,6 +23,11 @@ read_table() {
 			[[ $in != *$share* ]] || ((share <= share_count)) || share_count=$share
 		done
 	done < <(grep '^build-' "$table"; grep -vE '^\s*(#|@|$|build-)' "$table" | sort -s -k4,4nr)
+	for part in "${parts[@]}"; do
+		for needed in ${needs[$part]}; do
+			[ -n "${levels[$needed]:-}" ] || { echo "$table: $part needs $needed, which is no part; \"-\" means none" >&2; return 1; }
+		done
+	done
 }
 
 is_build() { [[ $1 == build-* ]]; }         # PART

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154 # sourced by tests/check, after budget.sh
 # Chooses the parts that tests/check runs, and says how long they will take.
+# It uses these of tests/check: die, repository, has_passed_before, level, logs and processors.
 
 # By part: "waits" once it is chosen. The queue then changes that to runs, passed or failed.
 declare -A state
@@ -24,11 +25,23 @@ choose_level() { # LEVEL
 	done
 }
 
+# A row of several topics is also known by each of them.
+matches() { # PART PATTERN
+	local topic topics=${1#*/}
+	# shellcheck disable=SC2053 # a pattern
+	[[ $1 != $2 ]] || return 0
+	[[ $1 == */* ]] || return 1
+	for topic in ${topics//+/ }; do
+		# shellcheck disable=SC2053
+		[[ ${1%%/*}/$topic != $2 ]] || return 0
+	done
+	return 1
+}
+
 choose_pattern() { # PATTERN
 	local part found=no
 	for part in "${parts[@]}"; do
-		# shellcheck disable=SC2053 # a pattern
-		[[ $part == $1 ]] || continue
+		matches "$part" "$1" || continue
 		choose_part "$part"
 		found=yes
 	done
@@ -65,29 +78,38 @@ choose_for_file() { # PART FILE
 	reason[$1]=${reason[$1]:-$2}
 }
 
+has_short_form() { in_level "$1" all || in_level "$1" changed; } # PART
+
 # A file gets the short forms that claim it. If none does, it gets the long forms that do, and otherwise every short form.
 choose_changed() {
-	local files claimed part file unclaimed=()
-	local -A has_short has_long
-	files=$(tests/changed) || die "tests/changed cannot tell what has changed"
+	local files claimed claim_lines=() line part file unclaimed=() long_forms=()
+	local -A is_claimed has_short
+	files=$(tests/changed) || exit 2
 	[ -n "$files" ] || die "no changed file is known: say where the change begins (SINCE=COMMIT), or name its files (CHANGED='FILE...')"
+	echo "The change is $(tests/changed --describe). Its files: $(wc -l <<<"$files"), which tests/changed lists."
 	claimed=$(claims <<<"$files") || exit 2
+	[ -z "$claimed" ] || mapfile -t claim_lines <<<"$claimed"
+
 	choose_level changed
-	while read -r part file; do
-		[ -n "$part" ] || continue
-		in_level "$part" all || in_level "$part" changed || continue
-		choose_for_file "$part" "$file"
+	for line in "${claim_lines[@]}"; do
+		read -r part file <<<"$line"
+		is_claimed[$file]=yes
+		has_short_form "$part" || continue
 		has_short[$file]=yes
-	done <<<"$claimed"
-	while read -r part file; do
-		[[ -n $part && -z ${has_short[$file]:-} ]] || continue
 		choose_for_file "$part" "$file"
-		has_long[$file]=yes
-	done <<<"$claimed"
+	done
+	for line in "${claim_lines[@]}"; do
+		read -r part file <<<"$line"
+		[ -n "${has_short[$file]:-}" ] || choose_for_file "$part" "$file"
+	done
+	for part in "${parts[@]}"; do
+		is_chosen "$part" || [[ $'\n'$claimed != *$'\n'"$part "* ]] || long_forms+=("$part")
+	done
+	[ ${#long_forms[@]} = 0 ] || echo "Long forms test it too, and are left out: make soak SOAK_PARTS='${long_forms[*]}'"
+
 	while read -r file; do
-		[ -n "${has_short[$file]:-}${has_long[$file]:-}" ] || unclaimed+=("$file")
+		[ -n "${is_claimed[$file]:-}" ] || unclaimed+=("$file")
 	done <<<"$files"
-	echo "Changed files: $(wc -l <<<"$files"). tests/changed lists them."
 	[ ${#unclaimed[@]} != 0 ] || return 0
 	echo "Every short form runs, because no row of $table claims ${unclaimed[*]:0:5}."
 	echo "To run less, add the folder to the rows that test it. If a file is no part of the source, remove it or let git ignore it."
@@ -129,7 +151,7 @@ print_plan() {
 			tests+=("$part")
 		fi
 	done
-	if [[ $level == changed || $level == share || -n ${DRY_RUN:-} ]]; then
+	if [[ $level == changed || $level == share || $DRY_RUN == yes ]]; then
 		print_parts "${tests[@]}" | sed 's/ *$//'
 	fi
 	((passed == 0)) || echo "Parts that have passed before on this source, and are left out: $passed. To repeat them, remove $logs."
