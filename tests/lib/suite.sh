@@ -64,7 +64,7 @@ expect() {
 	fi
 }
 
-# That something is absent needs a command that has worked: `not` would accept one that has failed for any reason.
+# That something is absent needs a command that has worked: `not` would accept one that has ended with an error.
 
 # lacks PATTERN COMMAND...: COMMAND succeeds, and prints no such line.
 lacks() {
@@ -79,6 +79,30 @@ denies() {
 	"$@"
 	[ $? = 1 ]
 }
+
+# with_line PATTERN COMMAND...: passes on what COMMAND prints, and succeeds if there is such a line and COMMAND has run to its end.
+# It lets `lacks` ask a command whose exit code is a verdict, such as status: the line proves that it has answered.
+with_line() {
+	local out code=0
+	out=$("${@:2}" 2>&1) || code=$?
+	printf '%s\n' "$out"
+	[ $code -lt 124 ] || return $code
+	grep -qaE -- "$1" <<<"$out" || { echo "no line has '$1'"; return 1; }
+}
+
+# json_says [OPTION...] FILTER: as `jq -e` on standard input. Without any input, as after a command that has failed, jq 1.6 would succeed.
+json_says() { jq -en "${@:1:$#-1}" "input | (${!#})"; }
+
+# A tool that fails prints nothing, so two empty texts are not equal, and an empty one differs from nothing.
+are_equal() { # TEXT TEXT
+	are_not_empty "$1" "$2" || return 1
+	diff <(printf '%s\n' "$1") <(printf '%s\n' "$2")
+}
+are_different() { # TEXT TEXT
+	are_not_empty "$1" "$2" || return 1
+	[ "$1" != "$2" ] || { echo "both are: $1"; return 1; }
+}
+are_not_empty() { [[ -n $1 && -n $2 ]] || { echo "a text is empty: '$1', '$2'"; return 1; }; } # TEXT TEXT
 
 # ---- short and long form -----------------------------------------------------------------------------------------
 

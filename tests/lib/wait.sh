@@ -2,7 +2,20 @@
 # shellcheck shell=bash
 # The ways in which a test waits (tests/README.md). To be sourced.
 
-not() { ! "$@"; }
+# The exit code of a question that could not be answered. It is among those of a timeout, a missing program and a signal, which begin at 124.
+no_answer=125
+
+# not COMMAND...: COMMAND has run to its end, and has failed. One that hung, crashed or was not found has not said no.
+not() {
+	local not_code=0
+	"$@" || not_code=$?
+	if [ $not_code -ge 124 ]; then
+		echo "no answer, exit code $not_code: $*" >&2
+		return $no_answer
+	fi
+	[ $not_code != 0 ]
+}
+
 now_ms() { echo $((${EPOCHREALTIME/[.,]/} / 1000)); }
 
 # A suite that follows events defines this anew: it sets `news` to a text that changes with each of them.
@@ -30,6 +43,15 @@ wait_for() {
 		done
 	done
 }
+
+# throughout SECONDS COMMAND...: COMMAND succeeds at each try for so long, at the pace of wait_for. The output of a failed try is shown.
+throughout() {
+	local throughout_output
+	wait_for "$1" throughout_try_fails "${@:2}" || return 0
+	echo "it did not hold for $1 s: ${throughout_output:-${*:2}}"
+	return 1
+}
+throughout_try_fails() { ! throughout_output=$("$@" 2>&1); } # COMMAND...
 
 wait_least() { # VARIABLE NUMBER...
 	local least=$2 number

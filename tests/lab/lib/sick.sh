@@ -35,7 +35,9 @@ story() { quiet_on "$primary" timeout 15 vmtwin log vm1 -n 25; }
 
 # Every operation fails. The lab's programs are on the machine's disk, so their loader is first copied to the host's.
 disk_dies() { # HOST
-	on "$1" bash -c 'touch "$(realpath /lib64/ld-linux-x86-64.so.2)" && sync -f /run/disk && exec xfs_io -x -c shutdown /run/disk' && not on "$1" true
+	on "$1" bash -c 'touch "$(realpath /lib64/ld-linux-x86-64.so.2)" && sync -f /run/disk && exec xfs_io -x -c shutdown /run/disk' || return 1
+	# Any exit code will do, because a program that cannot be started is what is expected.
+	! on "$1" true
 }
 # With the VM on Pacemaker's coordinator, or on the other host.
 primary_disk_dies() { # coordinator|other SECONDS
