@@ -8,9 +8,10 @@
 
 # The primary's worker has started with its host, or has been secondary since.
 flushes_early() {
-	quiet_on "$(vm_host)" cat /run/vmtwin-watch/state.json | jq -e 'any(.units[].hosts[]; .state == "PRIM" and .figures.early_flushes >= 50)'
+	quiet_on "$(vm_host)" cat /run/vmtwin-watch/state.json | json_says 'any(.units[].hosts[]; .state == "PRIM" and .figures.early_flushes >= 50)'
 }
 
+need "vmtwin-watch runs, which collects the figures" watch_begins
 in_use=("flushes join early ones" wait_for 120 flushes_early)
 need "${in_use[@]}"
 cut_primaries "$(short_or_long 1 20)" "${in_use[@]}"
