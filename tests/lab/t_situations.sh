@@ -4,8 +4,8 @@
 # The VM does not run, for many reasons. Each time status, its exit status, the log and explain tell the truth, and typing the command
 # that explain names brings the VM back. The last lines are a table of them all.
 
-table=$(mktemp) explanation=$(mktemp)
-trap 'rm -f "$table" "$explanation"' EXIT
+table=$(mktemp) explanation=$(mktemp) meanwhile=$(mktemp)
+trap 'rm -f "$table" "$explanation" "$meanwhile"' EXIT
 primary='' secondary='' command=''
 
 # ---- what is told ------------------------------------------------------------------------------------------------------
@@ -38,11 +38,11 @@ begin() { # WHAT: the VM runs, and has done so for a moment
 	since=$(date -u +%Y-%m-%dT%H:%M:%S)
 }
 
-# is_explained HOST TOLD CAUSE LOG: sets $command to what explain names.
+# is_explained HOST TOLD CAUSE LOG [SECONDS]: sets $command to what explain names. With 0 seconds the first answer must be right.
 is_explained() {
 	local word colour code
 	read -r word colour code <<<"$2"
-	check "$what: $2, $3" wait_for 90 is_told "$1" "$2" "$3" || { tell "$1"; exit; }
+	check "$what: $2, $3" wait_for "${5:-90}" is_told "$1" "$2" "$3" || { tell "$1"; exit; }
 	command=$(grep -oE '`[^`]+`|virsh resume [^ ]+' "$explanation" | tail -n 1 | tr -d '`')
 	check "$what: the log says why" logged "$since" "$4"
 	printf '%-34s %-8s %-7s %-4s  %s\n' "$what" "$word" "$colour" "$code" "${command:--}" >>"$table"
@@ -66,10 +66,26 @@ comes_back() {
 }
 in_dir() { on "$(mirror_host)" bash -c "cd '$vm_dir' && $1"; } # where it can be written
 mirror_host() { state_is host1 PRIM && echo host1 || echo host2; }
-is_off() { not vm_runs_on host1 && not vm_runs_on host2; }
 # After the first failure the cluster tries the other host. A cleanup before that has ended would leave the second failure.
 failed_on_both() { [ "$(quiet_on host1 timeout 20 crm_mon -1 --output-as=xml | grep -c '<failure op_key="vm1_start_0"')" = 2 ]; }
-is_enabled_in_vain() { pcs resource enable vm1 && wait_for 90 failed_on_both && on host1 timeout 60 crm_resource --wait; }
+has_tried_both() {
+	explained host1 >>"$meanwhile"
+	failed_on_both
+}
+is_enabled_in_vain() {
+	: >"$meanwhile"
+	pcs resource enable vm1 && wait_for 90 has_tried_both && on host1 timeout 60 crm_resource --wait
+}
+# There is nothing to type while the cluster starts the VM, stops it after a failed start, or is about to promote the other copy.
+# In every other state explain must name a command.
+has_named_commands() {
+	denies grep -vE '`[^`]+`|^the VM: (starting|stopping)|^the VM: off: the cluster has not promoted the mirror' "$meanwhile"
+}
+fails_to_start() { # CAUSE LOG
+	check "$what: it starts on neither host" is_enabled_in_vain
+	check "$what: meanwhile explain names a command, unless the cluster is at work" has_named_commands
+	is_explained host1 "off red 2" "start of vm1 failed on host[12]: $1" "the VM does not start: $2" 0
+}
 pcs() { on host1 timeout 60 pcs "$@"; }
 
 # ---- quick ones --------------------------------------------------------------------------------------------------------
@@ -100,13 +116,12 @@ unmanaged() {
 damaged() {
 	begin "its definition is empty"
 	pcs resource disable vm1 >/dev/null
-	check "$what: the VM stops" wait_for 60 is_off
+	check "$what: the VM stops" wait_for 60 domain_is_off
 	# Until its stop has ended, the agent would save libvirt's definition there again.
 	check "$what: ... and its resource" on host1 timeout 60 crm_resource --wait
 	check "$what" in_dir 'cp vm1.xml good.xml && : >vm1.xml'
 	since=$(date -u +%Y-%m-%dT%H:%M:%S)
-	check "$what: it starts on neither host" is_enabled_in_vain
-	is_explained host1 "off red 2" "start of vm1 failed on host[12]: .*vm1.xml" "the VM does not start: .*$vm_dir/vm1.xml"
+	fails_to_start ".*vm1.xml" ".*$vm_dir/vm1.xml"
 	check "$what: it is repaired" in_dir 'cat good.xml >vm1.xml && rm good.xml'
 	returns host1
 }
@@ -143,10 +158,9 @@ stay_off() {
 missing() {
 	begin "an image is missing"
 	pcs resource disable vm1 >/dev/null
-	check "$what: the VM stops" wait_for 60 is_off
+	check "$what: the VM stops" wait_for 60 domain_is_off
 	check "$what" in_dir 'mv vm1.qcow2 elsewhere'
-	check "$what: it starts on neither host" is_enabled_in_vain
-	is_explained host1 "off red 2" "start of vm1 failed on host[12]: .*vm1.qcow2'" "the VM does not start: .*vm1.qcow2.*No such file"
+	fails_to_start ".*vm1.qcow2'" ".*vm1.qcow2.*No such file"
 	check "$what: it is put back" in_dir 'mv elsewhere vm1.qcow2'
 	returns host1
 }
