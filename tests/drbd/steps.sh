@@ -43,6 +43,7 @@ primary_of() {
 	done
 }
 runs_on() { [ "$(on "$1" virsh -q domstate vm1 | head -n 1)" = running ]; }
+has_stopped_on() { lacks '^vm1$' on "$1" virsh -q list --state-running --name; }
 no_fence_constraint() { lacks drbd-fence-by-handler on "$1" cibadmin -Q --scope constraints; }
 tell_state() { # instead of lib/test.sh's: no vmtwind runs here
 	local host
@@ -88,9 +89,9 @@ link_cut() {
 	primary=$(primary_of)
 	starts=$(boots)
 	cable 0 "$primary" down
-	check "the data's network is cut: DRBD notices" becomes $act_s not drbd_is "$primary" cstate Connected || exit
+	check "the data's network is cut: DRBD notices" becomes $act_s lacks '^Connected$' on "$primary" drbdadm cstate vm1 || exit
 	check "cut: it acknowledges" goes_on 20 $vm_s || exit
-	check "cut: DRBD's constraint keeps the other host from the role" not no_fence_constraint "$primary"
+	check "cut: DRBD's constraint keeps the other host from the role" says 0 drbd-fence-by-handler on "$primary" cibadmin -Q --scope constraints
 	check "cut: still primary" drbd_is "$primary" role 'Primary/.*'
 	cable 0 "$primary" up
 	all_is_well "the network mended"
@@ -131,7 +132,7 @@ switchover() {
 same_data() {
 	local sectors
 	sectors=$(on host1 cat /sys/block/drbd0/size) && [ "$sectors" -gt $((data_mib * 2000)) ] || return 1
-	on host1 crm_resource --resource vm1 --meta -p target-role -v Stopped && wait_for $act_s not runs_on host1 && wait_for $act_s not runs_on host2 &&
+	on host1 crm_resource --resource vm1 --meta -p target-role -v Stopped && wait_for $act_s has_stopped_on host1 && wait_for $act_s has_stopped_on host2 &&
 		wait_for $act_s in_step && on host1 sync && on host2 sync && on host1 blockdev --flushbufs /dev/vdb && on host2 blockdev --flushbufs /dev/vdb &&
 		cmp -n $((sectors * 512)) "$lab_dir/host1.data" "$lab_dir/host2.data"
 }
@@ -142,7 +143,7 @@ way_back() {
 	last=$(primary_of)
 	reads=$(founds)
 	check "remove" says 0 "then on $last: drbdadm primary vm1" on host1 vmtwin-config remove vm1 || exit
-	check "remove: nothing of it is left" not eval 'on host1 cibadmin -Q --scope resources | grep vm1'
+	check "remove: nothing of it is left" lacks vm1 on host1 cibadmin -Q --scope resources
 	type_block 4 host1 host2
 	check "removed: UpToDate/UpToDate on both" becomes $sync_s in_step || exit
 	type_block 5 "$last"

@@ -85,7 +85,7 @@ power_cuts() {
 	did_no_harm
 	need "$what: the VM moves" on host1 vmtwin move vm1
 	need "$what: green" becomes_green
-	check "$what: the other host is the secondary" test "$(second)" != "$second"
+	check "$what: the other host is the secondary" are_different "$(second)" "$second"
 	saves "$(second)"
 
 	strikes "the primary loses power"
@@ -146,7 +146,7 @@ append_only() {
 	server=$(server_pid)
 	on "$second" kill -STOP "$server"
 	check "$what: it is given up" backup_ends 1 "no progress for 10 s"
-	check "$what: no password is shown" not grep secret-word "$world/backup.out"
+	check "$what: no password is shown" denies grep secret-word "$world/backup.out"
 	quiet_on "$second" kill -9 "$server"
 	configure "$engine = $repository"
 	did_no_harm

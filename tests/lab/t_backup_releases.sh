@@ -62,7 +62,7 @@ for engine in ${VT_PARTS:-borg $(short_or_long "" restic)}; do
 	change_to bookworm
 	comes_back "trixie's point" "$point"
 	back_up
-	check "$what: the older release lists all points" diff <(points) <(older backup --list --json | jq -r '.points[].name')
+	check "$what: the older release lists all points" are_equal "$(points)" "$(older backup --list --json | jq -r '.points[].name')"
 	check "$what: the repository is whole" says 0 'is sound' job host1 backup --check
 	backups_end
 

@@ -18,6 +18,7 @@ stop2() { agent "$1" mirror vm2 stop 30000; }
 state2() { quiet_on "$1" timeout 15 vmtwin status vm2 | awk -v host="$1" '{ at = $1 == "vm2" ? 2 : 1 } $at == host { print $(at + 1), $(at + 2), $(at + 3); exit }'; }
 in_step() { quiet_on "$1" timeout 15 vmtwin explain vm2 | grep -q 'connection: INSYNC'; }
 both_in_step() { in_step host1 && in_step host2; }
+is_out_of_step() { lacks 'connection: INSYNC' with_line 'connection: ' on "$1" timeout 15 vmtwin explain vm2; } # HOST
 listens() { quiet_on "$1" ss -Hltn "sport = :7791" | grep -q .; }
 mark_logs() {
 	mark_host1=$(wc -l <"$lab_dir/hosts/host1/log/vmtwind.out")
@@ -87,7 +88,7 @@ wrong_key() {
 	start2 host2 >/dev/null
 	check "a wrong key is named on host2" logs_say 15 host2 'wrong key.*authkey'
 	check "and on host1" logs_say 15 host1 'wrong key.*authkey'
-	check "they are not in step" not both_in_step
+	check "they are not in step" eval 'is_out_of_step host1 || is_out_of_step host2'
 	on host2 mv /etc/corosync/authkey.good /etc/corosync/authkey
 	stop2 host2 >/dev/null
 	start2 host2 >/dev/null

@@ -12,7 +12,7 @@ set_key() { # KEY VALUE, on both hosts
 	done
 }
 cib_of() { quiet_on host1 cibadmin -Q --scope configuration; }
-unchanged() { [ "$cib" = "$(cib_of)" ] || { diff <(echo "$cib") <(cib_of); return 1; }; }
+unchanged() { are_equal "$cib" "$(cib_of)"; }
 starts_as() { [ "$starts" = "$(boots)" ] || { echo "started $starts times before, $(boots) now"; return 1; }; }
 only() { # LINE...: what the last apply changed
 	diff <(grep '^[+-] ' <<<"$said" | sort) <(printf '%s\n' "$@" | sort)
@@ -37,7 +37,7 @@ for key in "stop_tries 7" "restarts 4"; do
 done
 applied --dry-run
 check "tried: it tells the difference" grep -q '+ primitive vm1: param stop_tries=7' <<<"$said"
-check "tried: Pacemaker would not stop the VM" not grep -qiE '(stop|move|restart|recover).*vm1 ' <<<"$said"
+check "tried: Pacemaker would not stop the VM" denies grep -qiE '(stop|move|restart|recover).*vm1 ' <<<"$said"
 check "tried: nothing was changed" unchanged
 applied
 check "two keys change two things" only "+ primitive vm1: meta migration-threshold=5" "- primitive vm1: meta migration-threshold=3" \
@@ -86,7 +86,7 @@ if [ "$VT_SOAK" = yes ]; then
 	need "a group" on host1 timeout 60 pcs resource group add svc before vm1
 	check "a group: check names what leaves the VM off" says 0 "before is disabled" on host1 vmtwin-config check --no-host
 	check "a group: apply" says 0 "colocation svc as Started with vm1-mirror-clone" apply
-	need "a group: the VM stops for what stands before it" wait_for 120 not vm_host
+	need "a group: the VM stops for what stands before it" wait_for 120 domain_is_off
 	need "a group: enabled" on host1 timeout 60 pcs resource enable before
 	check "a group: the VM reads back" read_back $((reads + 1)) 120
 	check "a group: PRIM and SECOND green" becomes_green

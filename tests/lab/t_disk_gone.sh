@@ -10,12 +10,18 @@
 readonly stop_ms=900000 at_once_s=60
 
 story_since() { quiet_on "$primary" tail -n "+$(($1 + 1))" /var/log/vmtwin/vm1.log; }
+# libvirt may itself be waiting for the mount. Then the end of QEMU has to show it.
+has_ended() {
+	local code=0
+	vm_runs_on "$primary" || code=$?
+	if [ $code = "$no_answer" ]; then qemu_gone "$primary"; else [ $code = 1 ]; fi
+}
 stops() { # PATTERN: what the unit's log says of it
 	local lines
 	lines=$(quiet_on "$primary" grep -c '' /var/log/vmtwin/vm1.log)
 	on "$primary" timeout "$at_once_s" env OCF_ROOT=/usr/lib/ocf OCF_RESOURCE_INSTANCE=vm1 OCF_RESKEY_unit=vm1 \
 		OCF_RESKEY_CRM_meta_timeout=$stop_ms /usr/lib/ocf/resource.d/vmtwin/vm stop &&
-		not vm_runs_on "$primary" && story_since "$lines" | grep -qE -- "$1" && return
+		has_ended && story_since "$lines" | grep -qE -- "$1" && return
 	story_since "$lines"
 	return 1
 }

@@ -8,7 +8,8 @@
 . "$test_home/lib/sick.sh"
 timer() { on "$1" bash -c "$(sed -n 's/^ExecStart=//p' "$repo/packaging/vmtwin-verify.service")"; } # HOST
 is_idle() { said=$(timer "$1" 2>&1) && [ -z "$said" ]; }                                            # HOST
-has_alarm() { quiet_on "$second" cat /run/vmtwin-watch/state.json | jq -e --arg host "$1" 'any(.alarms[]; .cause == "disk" and .host == $host)'; }
+has_noted_comparison() { quiet_on "$1" cat /run/vmtwin-watch/state.json | json_says '.units[0].last_verify > 0'; } # HOST
+has_alarm() { quiet_on "$second" cat /run/vmtwin-watch/state.json | json_says --arg host "$1" 'any(.alarms[]; .cause == "disk" and .host == $host)'; }
 
 sick_begins
 need "vmtwin-watch runs" watch_begins
@@ -19,11 +20,13 @@ check "the colours stay" is_green
 check "the timer does not compare from there" says 1 'vmtwin move vm1' timer "$primary"
 check "it is an alarm" wait_for 120 has_alarm "$primary"
 need "it is rebuilt" on "$primary" umount /sys/block
-check "status is silent again" wait_for 60 not shows "$primary" "disk of"
+check "status is silent again" wait_for 60 does_not_show "$primary" "disk of"
 
 check "the timer does nothing on $second" is_idle "$second"
 check "it compares on $primary" says 0 'both copies are the same' timer "$primary"
-check "and then not for a month" wait_for 30 is_idle "$primary"
+# The timer learns of the comparison from vmtwin-watch.
+check "vmtwin-watch has noted that" wait_for 30 has_noted_comparison "$primary"
+check "and then not for a month" is_idle "$primary"
 
 need "a drive of $second is about to fail" on "$second" install /dev/stdin /usr/sbin/smartctl <<'END'
 #!/bin/sh

@@ -16,8 +16,8 @@ before=$(acks) began=$SECONDS
 check "the log names the slow disk" eval 'wait_for "$(short_or_long 60 900)" is_named || tell_state'
 note "the guest has made $(($(acks) - before)) commits in $((SECONDS - began)) s"
 check "status says what to do" wait_for 120 shows "$primary" "disk of $second: it is slow.*vmtwin standby $second"
-check "the other disk is not blamed" not shows "$primary" "disk of $primary"
+check "the other disk is not blamed" does_not_show "$primary" "disk of $primary"
 disk_becomes "$second" well
-check "that ends" wait_for 120 not shows "$primary" "disk of"
+check "that ends" wait_for 120 does_not_show "$primary" "disk of"
 check "the VM never stopped" never_stopped
 check "PRIM and SECOND green" becomes_green

@@ -6,7 +6,8 @@
 
 # shellcheck source=SCRIPTDIR/lib/sick.sh
 . "$test_home/lib/sick.sh"
-stays_silent() { not wait_for 35 eval 'let_run 2; shows "$primary" "disk of|its disk"'; }
+is_silent() { let_run 2 && does_not_show "$primary" "disk of|its disk"; }
+stays_silent() { throughout 35 is_silent; }
 
 sick_begins
 need "an image" put_cold

@@ -34,7 +34,7 @@ secondary_then_primary() {
 	reads=$(founds)
 	check "both lose power" cut_both
 	check "$second boots first" lab boot "$lab_name" "$second"
-	check "no VM there" not wait_for 20 vm_runs_on "$second"
+	check "no VM there" throughout 20 qemu_gone "$second"
 	check "$primary boots" lab boot "$lab_name" "$primary"
 	check "end of standby" wait_for 90 on "$primary" timeout 60 pcs node unstandby "$second"
 	check "the VM reads back" read_back $((reads + 1)) 150 || { tell_state; exit; }

@@ -45,7 +45,7 @@ keep "$from" vm1
 need "a kept drill, typed on the primary, boots on the secondary" kept_says "booted: the copy on $to"
 check "... and says how to end it" kept_says 'vmtwin drill vm1 --end'
 check "its guest writes" wait_for 60 has_written
-check "... knows its machine by the VM's uuid" test "$(uuid_inside)" = "$(virsh_on "$from" domuuid vm1 | xargs)"
+check "... knows its machine by the VM's uuid" are_equal "$(uuid_inside)" "$(virsh_on "$from" domuuid vm1 | xargs)"
 check "... and lacks the shared disk" kept_says 'disk vdc is left out'
 tap=$(virsh_on "$to" domiflist $copy | awk '{ print $1; exit }')
 check "its card sends nothing" test "$(packets_from "$tap")" = 0
@@ -53,7 +53,9 @@ need "somebody plugs the card in" on "$to" bash -c 'ip link set "$1" up && virsh
 check "... the guest sends" wait_for 60 has_sent "$tap"
 check "... and no packet reaches the bridge" test "$(packets_from drill0)" = 0
 check "a second drill is refused" says 1 'under way.*nothing was changed' drill "$to" vm1
-check "status does not take it for a VM" not grep $copy <<<"$(on "$from" vmtwin status; on "$to" vmtwin status)"
+for host in "$from" "$to"; do
+	check "status on $host does not take it for a VM" lacks $copy with_line '^UNIT ' on "$host" vmtwin status
+done
 check "it is ended from the other host" says 0 "ended on $to" shown "$from" 'vmtwin drill vm1 --end'
 check "... with its result" kept_says '^exit 0'
 check "... and nothing is left" is_tidy "$to"

@@ -55,7 +55,7 @@ need "PRIM and SECOND green" becomes_green
 need "a drill runs" runs "$to" vm1
 signal_drill "$to" STOP
 check "the VM moves there although the drill's command hangs" on "$from" timeout 200 vmtwin move vm1 --live
-check "... and the drill's guest is gone" not copy_runs
+check "... and the drill's guest is gone" denies copy_runs
 signal_drill "$to" CONT
 check "... as it then says" ends_with 'this host is needed for the VM vm1' 6
 

@@ -31,7 +31,7 @@ need "a snapshot, whose image names the live one below it" virsh_on "$from" snap
 need "... is in the definition" wait_for 40 has_definition
 keep "$to" vm1
 need "its drill boots" kept_says 'booted: '
-check "... with no file of the unit open" not grep -E "$vm_dir/|$store/" <<<"$(qemu_files)"
+check "... with no file of the unit open" lacks "$vm_dir/|$store/" with_line '^/' qemu_files
 tpm=$(copy_tpm)
 check "... and with the VM's TPM" on "$to" grep -qa sealed-by-vm1 "$tpm/tpm2/tpm2-00.permall"
 on "$to" install -m 600 /dev/stdin /var/lib/libvirt/images/update.iso < <(head -c 1M /dev/zero)

@@ -7,8 +7,7 @@ empty() { on "$1" rm -f /srv/ballast /srv/ballast2; }
 # A file made through the mount, where the VM's disk is.
 write_mount() { on "$1" dd if=/dev/urandom of="$vm_dir/extra" bs=1M count="$2" oflag=direct conv=fsync status=none; }
 size_on() { on "$1" stat -c %s "$store/data/extra"; }
-same_extra() { [ "$(on host1 sha256sum "$store/data/extra")" = "$(on host2 sha256sum "$store/data/extra")" ]; }
-is_stopped() { not vm_runs_on host1 && not vm_runs_on host2; }
+same_extra() { are_equal "$(on host1 sha256sum "$store/data/extra")" "$(on host2 sha256sum "$store/data/extra")"; }
 
 primary=$(vm_host)
 second=$(other "$primary")
@@ -26,7 +25,9 @@ on "$primary" rm -f "$vm_dir/extra"
 
 # In an overlay each write needs new space, and QEMU pauses a VM that gets none.
 vm_is() { [ "$(quiet_on "$1" timeout 10 virsh -q domstate vm1 | head -n1)" = "$2" ]; }
-overlay=$vm_dir/vm1.full
+# Each monitor resumes it, until its write fails again. So it may run for a moment, but it is always the same QEMU.
+waits_for_space() { wait_for 10 vm_is "$primary" paused && are_equal "$qemu" "$(qemu_of "$primary")"; }
+overlay=$vm_dir/vm1.full qemu=$(qemu_of "$primary")
 check "a snapshot" on "$primary" timeout 60 virsh -q snapshot-create-as vm1 full --disk-only --atomic
 reads=$(founds)
 fill "$primary"
@@ -35,8 +36,7 @@ began=$(now_ms)
 check "$primary is full: a write through the mount hears it" says fail 'No space left' write_mount "$primary" 64
 check "a monitor that sees it finds no failure" agent "$primary" vm vm1 monitor
 check "the cluster is at rest" on "$second" timeout 120 crm_resource --wait
-# Each monitor resumes it, until its write fails again.
-check "... and stays there" wait_for 30 vm_is "$primary" paused
+check "... and the VM stays paused there, beyond the next monitor" throughout 15 waits_for_space
 empty "$primary"
 freed=$(now_ms)
 check "with space again it goes on" wait_for 60 vm_is "$primary" running
@@ -57,7 +57,7 @@ check "it goes on" goes_on 20
 check "$(verdict)" nothing_lost
 # The agent saves the definition after QEMU has ended: the stores are at rest only when its stop is over.
 check "disable the VM" on host1 timeout 100 pcs resource disable vm1 --wait=90
-check "it has stopped" is_stopped
+check "it has stopped" domain_is_off
 check "both hosts hold the same bytes" stores_equal
 check "enable the VM" on host1 timeout 60 pcs resource enable vm1
 check "it reads back" read_back $((reads + 2))

@@ -71,7 +71,7 @@ decide_fork() {
 	check "and listed" says 0 "$name .*standing solo" on host2 vmtwin discard-fork vm2 --list
 	check "no fork any more: not given up again" says 1 'no fork was seen' on host2 vmtwin discard-fork vm2 --yes
 	check "deleted by name" says 0 'is deleted' on host2 vmtwin discard-fork vm2 --delete "$name" --yes
-	check "it is gone" not reads2 host2 "/srv/.vmtwin/$name/data/branch" of-host2
+	check "it is gone" denies on host2 test -e "/srv/.vmtwin/$name/data/branch"
 	check "both are still in step" in_step
 }
 
@@ -154,6 +154,10 @@ discard_unnoticed() {
 		'vmtwin discard-fork vm1 --yes --delete "$(cd "$1" && ls -d vm1.fork-*)"' - "${store%/*}"
 }
 
+unpack_support() {
+	tar -xzOf "$world/support.tar.gz" >"$lab_dir/support.all" || return 1
+	od -An -v -tx1 "$lab_dir/support.all" | tr -d ' \n' >"$lab_dir/support.hex"
+}
 support_archive() {
 	local host=host1 key archive=/run/world/support.tar.gz
 	rm -f "$world/support.tar.gz"
@@ -166,8 +170,9 @@ support_archive() {
 	check "the story" says 0 'both hosts hold the same' tar -xzOf "$world/support.tar.gz" --wildcards '*/host1/story.log'
 	check "explain" says 0 'force-primary here would lose' tar -xzOf "$world/support.tar.gz" --wildcards '*/host1/explain.txt'
 	key=$(head -c 16 "$lab_dir/authkey" | od -An -tx1 | tr -d ' \n')
-	check "the cluster's key is not" not grep -q "$key" <(tar -xzOf "$world/support.tar.gz" | od -An -v -tx1 | tr -d ' \n')
-	check "nor the password" not grep -aq lab-s3cret <(tar -xzOf "$world/support.tar.gz")
+	check "all of it can be read" unpack_support
+	check "the cluster's key is not in it" denies grep -q "$key" "$lab_dir/support.hex"
+	check "nor the password" denies grep -aq lab-s3cret "$lab_dir/support.all"
 	check "it is gone from the CIB" on $host pcs stonith update power-host1 passwd= --force
 	rm -f "$world/support.tar.gz"
 }

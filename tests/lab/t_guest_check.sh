@@ -43,7 +43,7 @@ check "it is resumed" virsh_on "$host" resume vm1
 check "the agent is stopped, as for an update" virsh_on "$host" qemu-agent-command vm1 \
 	'{"execute":"guest-exec","arguments":{"path":"/bin/busybox","arg":["sh","-c","busybox sleep 1; busybox killall qemu-ga"]}}'
 is_left_alone "agent, stopped in the guest"
-check "it was stopped" not agent_answers
+check "it was stopped" says 1 'guest agent' agent_answers
 
 check "watchdog: it is switched on" says 0 "next start" job set vm1 guest_check=watchdog guest_timeout=
 need "watchdog: the VM is restarted" job restart vm1

@@ -25,7 +25,7 @@ second=$(other "$primary")
 
 # A dead host is not fenced: the survivor waits, which is what the set-up is refused for.
 check "the secondary loses power: the VM's writes wait" lab power-cut "$lab_name" "$second"
-check "it does not go on alone" not wait_for $(($(wait_s) + 5)) alone "$primary"
+check "it does not go on alone" throughout $(($(wait_s) + 5)) not alone "$primary"
 check "it says that they wait" explains "$primary" "state: PRIM orange"
 check "it boots" lab boot "$lab_name" "$second"
 check "PRIM and SECOND are mirrored" becomes_mirrored 180 || exit

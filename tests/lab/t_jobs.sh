@@ -67,7 +67,7 @@ check "import-disk: status names it" wait_for 60 shows "$second" "vmtwin import-
 check "import-disk: a wrong name" says 1 "no disk 'vdx'" job "$second" import-disk vm1 vdx
 check "import-disk" says 0 "vdc is in the unit now" job "$second" import-disk vm1 vdc
 check "import-disk again" says 0 "in the unit already" job "$first" import-disk vm1 vdc
-check "import-disk: $second has its bytes" test "$(quiet_on "$first" sha256sum $elsewhere | cut -c-64)" = "$(quiet_on "$second" sha256sum "$store/data/extra.img" | cut -c-64)"
+check "import-disk: $second has its bytes" are_equal "$(quiet_on "$first" sha256sum $elsewhere | cut -c-64)" "$(quiet_on "$second" sha256sum "$store/data/extra.img" | cut -c-64)"
 need "a backup's overlay" on "$first" virsh -q snapshot-create-as vm1 --disk-only --no-metadata --diskspec "vda,file=$elsewhere.a" \
 	--diskspec vdb,snapshot=no --diskspec vdc,snapshot=no
 need "it is being merged" on "$first" virsh -q blockcommit vm1 vda --active

@@ -59,7 +59,7 @@ need "vmtwin move, typed on the other host" keeps_running "$to" beside_a_monitor
 	says 0 'moved live to .*paused for [0-9]+ ms' on "$to" timeout "$start_limit_s" vmtwin move vm1 --live
 check "... libvirt there knows the snapshot" snapshots_are "$to" before
 check "... the definition is saved" wait_for 15 is_saved "$to"
-check "... no constraint is left" not grep -q 'id="cli-' <<<"$(quiet_on host1 cibadmin -Q --scope constraints)"
+check "... no constraint is left" lacks 'id="cli-' quiet_on host1 cibadmin -Q --scope constraints
 need "PRIM and SECOND green" becomes_green
 need "pcs resource move" keeps_running "$from" on host1 timeout "$start_limit_s" pcs resource move vm1 "$from"
 need "PRIM and SECOND green" becomes_green

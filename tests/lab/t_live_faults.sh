@@ -68,9 +68,9 @@ fails_in_copy() {
 # The source gives a move up before it has connected. The next move's receiver would wait only 8 s for this one's end.
 receiver_ends_soon() { # FROM
 	local receives=(on "$(other "$1")" pgrep -f '^[^ ]*vmtwin/vm receive')
-	cp "$build/tests/ctl-call" "$world/" && wait_for 30 not "${receives[@]}" &&
+	cp "$build/tests/ctl-call" "$world/" && wait_for 30 denies "${receives[@]}" &&
 		on "$1" /run/world/ctl-call --worker vm1 move-begin && wait_for 5 "${receives[@]}" && let_run 1 &&
-		on "$1" /run/world/ctl-call --worker vm1 move-end && wait_for 5 not "${receives[@]}"
+		on "$1" /run/world/ctl-call --worker vm1 move-end && wait_for 5 denies "${receives[@]}"
 }
 
 # Three failures in a day keep the VM off a host.

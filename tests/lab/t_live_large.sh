@@ -33,6 +33,6 @@ need "it moves back at full speed" keeps_running host1 by_vmtwin
 need "green" becomes_green
 slowly standby
 need "host1 is in service again" on host1 timeout 300 vmtwin unstandby
-check "the guest has found its memory unchanged" not grep -a '^ERROR' "$console"
+check "the guest has found its memory unchanged" denies grep -a '^ERROR' "$console"
 check "$(verdict)" nothing_lost
 note "$(figures "the guest's pause" 'was paused for')"

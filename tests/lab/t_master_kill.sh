@@ -15,7 +15,7 @@ for host in "$primary" "$(other "$primary")"; do
 	check "the VM goes on" goes_on 30
 	check "vmtwind is there again" wait_for 15 is_new "$host" "$pid"
 	check "PRIM and SECOND green" becomes_green
-	check "the same worker" test "$worker" = "$(quiet_on "$host" cat /run/vmtwin/vm1.pid)"
+	check "the same worker" are_equal "$worker" "$(quiet_on "$host" cat /run/vmtwin/vm1.pid)"
 done
 stall_within "vmtwind is killed" 0
 check "the VM never stopped" test "$starts $primary" = "$(boots) $(vm_host)"

@@ -7,10 +7,11 @@ readonly conf=/etc/corosync/corosync.conf
 
 lab_ip() { echo "10.$(sed -n 's/^lab_net=//p' "$lab_dir/conf").1$2.${1#host}"; } # HOST RINGNUMBER
 reload() { on host1 corosync-cfgtool -R; }
+links_of() { quiet_on "$1" ss -Htn state established '( sport = :7790 or dport = :7790 )'; } # HOST
 # The other end of the data link, as HOST's kernel has it; "": there is none. There are two while it tries a better ring.
-link_peer() { quiet_on "$1" ss -Htn state established '( sport = :7790 or dport = :7790 )' | awk '{ print $4 }' | sed 's/:[0-9]*$//' | sort -u; }
+link_peer() { links_of "$1" | awk '{ print $4 }' | sed 's/:[0-9]*$//' | sort -u; }
 links_to() { [ "$(link_peer "$1")" = "$2" ]; }
-no_link() { [ -z "$(link_peer host1)$(link_peer host2)" ]; }
+no_link() { says_nothing links_of host1 && says_nothing links_of host2; }
 break_link() { drop_ports "$data_ports" && wait_for 30 no_link && mend_ports; }
 
 before="$(boots) $(shots) $(vm_host) $(service_pid host1 vmtwind) $(service_pid host2 vmtwind)"

@@ -3,12 +3,10 @@
 # Guest: sector
 # The upstream ocf-tester on both agents, against the real vmtwind and libvirt.
 
-is_stopped() { not vm_runs_on host1 && not vm_runs_on host2; }
-
 reads=$(founds)
 host=$(vm_host)
 check "disable the VM" on host1 timeout 100 pcs resource disable vm1 --wait=90
-check "it has stopped" is_stopped
+check "it has stopped" domain_is_off
 check "maintenance mode" maintenance true
 # The other host first: then the data here may be used alone, and promoting needs nobody.
 check "stop by hand on $(other "$host")" agent "$(other "$host")" mirror vm1 stop

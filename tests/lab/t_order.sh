@@ -55,5 +55,5 @@ check "PRIM and SECOND green" becomes_green || exit
 check "$(verdict)" nothing_lost
 
 check "app is taken out" on host1 timeout 300 vmtwin-config remove app
-check "its constraint too" not grep -q 'app' <<<"$(quiet_on host1 cibadmin -Q --scope constraints)"
+check "its constraint too" lacks app quiet_on host1 cibadmin -Q --scope constraints
 app_forget

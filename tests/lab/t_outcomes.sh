@@ -10,7 +10,8 @@
 . "$test_home/lib/release.sh"
 readonly release=fc7ca90f
 
-known() { quiet_on "$1" vmtwin status vm1 --json | jq -ce ".units[0].backups | $2"; } # HOST JQ
+picture_on() { on "$1" vmtwin drill-picture vm1 </dev/null | base64; } # HOST
+known() { quiet_on "$1" vmtwin status vm1 --json | json_says -c ".units[0].backups | $2"; } # HOST JQ
 knows() { wait_for 60 known "$@" || known "$1" '., false'; }
 watch_restarts() { on "$1" bash -c 'kill $(pgrep -x vmtwin-watch); flock /run/vmtwin-watch/lock true; setsid /usr/libexec/vmtwin/vmtwin-watch >>/var/log/vmtwin-watch.out 2>&1 </dev/null &'; }
 
@@ -20,9 +21,9 @@ they_outlast_their_host() {
 	need "a backup" on "$primary" vmtwin backup vm1
 	need "a drill" drill "$primary" vm1
 	check "the other host shows both" knows "$primary" ".good.host == \"$maker\" and .drill.result == \"booted\" and .overdue == false"
-	check "... and the same picture" cmp <(on "$primary" vmtwin drill-picture vm1 </dev/null) <(on "$maker" cat /var/lib/vmtwin/outcomes/vm1.png)
+	check "... and the same picture" are_equal "$(picture_on "$primary")" "$(on "$maker" base64 /var/lib/vmtwin/outcomes/vm1.png)"
 	need "a picture of several pieces" on "$maker" bash -c 'head -c 700000 /dev/urandom >>/var/lib/vmtwin/outcomes/vm1.png'
-	check "... arrives whole" cmp <(on "$primary" vmtwin drill-picture vm1 </dev/null) <(on "$maker" vmtwin drill-picture vm1 </dev/null)
+	check "... arrives whole" are_equal "$(picture_on "$primary")" "$(picture_on "$maker")"
 	first=$(known "$primary" .good.order)
 	need "their host loses its power" lab power-cut "$lab_name" "$maker"
 	need "the other one forgets what it has only heard" watch_restarts "$primary"

@@ -34,7 +34,8 @@ react() { # WHICH
 	began=$(now_ms)
 	if [ -z "${cause[$act]:-}" ]; then
 		check "$1: the cluster is at rest" settled "$host" && check "$1: both hosts have judged" judged "$host" || return
-		check "$1: it stays green" becomes_green 20
+		check "$1: it is green" becomes_green 20 || return
+		check "$1: it stays green" throughout 3 is_green
 		return
 	fi
 	check "$1: both hosts name the cause" is_named "${cause[$act]}" || return

@@ -109,7 +109,7 @@ check "a run that fails names the copies that stay" says 1 "stay in $images/.vmt
 need "the same command finishes" says 0 "is protected" protect DC01
 need "DC01 runs again" eval 'dc_starts 3 && dc_writes'
 check "no mark and no copy is left over" denies on host1 bash -c 'ls /var/lib/vmtwin "$1" "$1"/.vmtwin/* | grep -E "^(copying|switching|adopting|dc01-vd)"' - "$images"
-check "the bases are unchanged" test "$before" = "$(originals)"
+check "the bases are unchanged" are_equal "$before" "$(originals)"
 check "... and so is the device" test "$device" = "$(sha256sum <"${loops[-1]}")"
 
 # --- the other host has everything ---

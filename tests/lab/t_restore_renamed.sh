@@ -25,5 +25,5 @@ need "the point is restored" says 0 "is restored from $point" job "$to" restore 
 need "erp starts" job "$host" start erp
 need "... and reads back" read_back $((reads + 1))
 check "it has what it had flushed before that backup" has_point
-check "it has kept its name and its UUID" test "$(virsh_on "$host" domuuid erp)" = "$uuid"
-check "nothing leads to its old directory" not grep "$vm_dir/" <(virsh_on "$host" dumpxml erp || echo "$vm_dir/")
+check "it has kept its name and its UUID" are_equal "$(virsh_on "$host" domuuid erp)" "$uuid"
+check "nothing leads to its old directory" lacks "$vm_dir/" virsh_on "$host" dumpxml erp

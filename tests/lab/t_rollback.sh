@@ -54,7 +54,7 @@ old_solo() {
 	for host in "$second" "$primary"; do
 		check "the unit runs on $host" wait_for 90 worker_there "$host"
 	done
-	check "the old copy is not started" not wait_for 40 vm_runs_on "$primary" || exit
+	check "the old copy is not started" throughout 40 qemu_gone "$primary" || exit
 	check "$(verdict)" nothing_lost || exit
 	if ! wait_for 60 vm_runs_on "$second"; then
 		note "the operator decides: $primary gives up its copy"

@@ -27,7 +27,7 @@ arrange() {
 	becomes_green && vm1_to "$2" && wait_for "$green_limit_s" app_green && settled "$1" && forget_app_story "$1"
 }
 stop_app() { app_role "$1" Stopped && wait_for 60 app_said "$1" 'the cluster stops the VM'; }
-app_keeps_its_time() { app_runs_on "$1" && not app_said "$1" 'by force'; }
+app_keeps_its_time() { app_runs_on "$1" && denies app_said "$1" 'by force'; }
 end_app() { on "$1" virsh -q destroy app; }
 recovers() { # HOST
 	lab boot "$lab_name" "$1" >/dev/null 2>&1
@@ -110,7 +110,7 @@ if [ "$VT_SOAK" = yes ]; then
 	reads=$(founds) since=$(now_ms)
 	need "$lost loses power" lab power-cut "$lab_name" "$lost"
 	need "$dc notices" wait_for "$usual_s" has_said "$dc" "$since" "left the cluster membership"
-	check "$lost has the priority: no fencing is asked for yet" not wait_for 10 has_said "$dc" "$since" "asks for the fencing"
+	check "$lost has the priority: no fencing is asked for yet" throughout 10 not has_said "$dc" "$since" "asks for the fencing"
 	lab boot "$lab_name" "$lost"
 	need "vm1 is started again" read_back $((reads + 1)) $((2 * usual_s + boot_limit_s))
 	recovers "$lost"

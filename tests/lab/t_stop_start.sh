@@ -4,15 +4,15 @@
 
 stop_host() { lab service "$lab_name" "$1" stop pacemaker && lab service "$lab_name" "$1" stop corosync; }
 start_host() { lab service "$lab_name" "$1" start corosync && lab service "$lab_name" "$1" start pacemaker; }
-is_stopped() { not vm_runs_on host1 && not vm_runs_on host2; }
 mounts_of() { on "$1" grep -c " $vm_dir fuse" /proc/self/mounts; }
 unmounted() { [ "$(mounts_of host1) $(mounts_of host2)" = "0 0" ]; }
 both_green() { [[ "$(state_of host1) $(state_of host2)" =~ ^(PRIM|SECOND)\ green\ uptodate\ (PRIM|SECOND)\ green\ uptodate$ ]]; }
 
 reads=$(founds)
 check "disable the VM" on host1 timeout 60 pcs resource disable vm1 --wait=50
-check "it has stopped" is_stopped
-check "PRIM and SECOND stay green" wait_for 30 both_green
+check "it has stopped" domain_is_off
+check "the mirror stays green" throughout 3 is_mirrored
+check "status shows PRIM and SECOND green" wait_for 30 both_green
 check "status says that the VM is off, and how to start it" says 1 "vmtwin start vm1" on host1 timeout 15 vmtwin status vm1
 check "so does explain" says 0 "the VM: off: vm1 is disabled" on host1 timeout 15 vmtwin explain vm1
 check "both hosts hold the same bytes" stores_equal

@@ -11,7 +11,7 @@ strays() {
 	job "$second" stop vm1 && on "$first" virsh -q start vm1 && read_back $((reads + 1)) &&
 		wait_for 20 shows "$second" "running.*was started on $first past the cluster.*vmtwin start vm1"
 }
-unmentioned() { ! job "$1" status | grep 'not protected'; }
+unmentioned() { lacks 'not protected' with_line '^UNIT ' job "$1" status; }
 
 first=$(vm_host) second=$(other "$first") reads=$(founds) name="Bob's & PC"
 
@@ -32,7 +32,7 @@ for host in host1 host2; do
 	check "so does standby --dry-run" says 0 "not protected, and stay on $first: $name" job "$host" standby "$first" --dry-run
 done
 check "so does JSON" says 0 "^$name\$" jq -r '.hosts[1].running_unprotected.names[]' <<<"$(job "$second" status --json)"
-check "the other host's standby does not" not grep 'not protected' <<<"$(job "$first" standby "$second" --dry-run)"
+check "the other host's standby does not" lacks 'not protected' job "$first" standby "$second" --dry-run
 said=$(job "$second" standby "$first" 2>&1)
 check "standby does not allow a reboot" grep "still run there: $name\. Shut them down" <<<"$said"
 check "it reports the VM's arrival once" test "$(grep -c "vm1: running on $second" <<<"$said")" = 1

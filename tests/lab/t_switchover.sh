@@ -42,7 +42,7 @@ for way in "${ways[@]}"; do
 	check "$way: the VM reads back" read_back $((reads + 1)) || exit
 	check "$way: it runs on $goal" vm_runs_on "$goal"
 	check "$way: PRIM and SECOND green" becomes_green || exit
-	check "$way: no constraint is left" not grep -q 'id="cli-' <<<"$(quiet_on host1 cibadmin -Q --scope constraints)"
+	check "$way: no constraint is left" lacks 'id="cli-' quiet_on host1 cibadmin -Q --scope constraints
 done
 check "it stays there" vm_runs_on "$goal"
 check "$(verdict)" nothing_lost
@@ -51,7 +51,7 @@ to=$goal from=$(other "$goal")
 # What people type first.
 constraints=$(quiet_on host1 cibadmin -Q --scope constraints)
 check "pcs resource move vm1 is refused" says fail "stay on the same node" on host1 timeout 60 pcs resource move vm1 "$from"
-check "... and changes nothing" test "$constraints" = "$(quiet_on host1 cibadmin -Q --scope constraints)"
+check "... and changes nothing" are_equal "$constraints" "$(quiet_on host1 cibadmin -Q --scope constraints)"
 check "... explain says what to type" says 0 'run `vmtwin move vm1`' on host1 timeout 15 vmtwin explain vm1
 
 reads=$(founds)

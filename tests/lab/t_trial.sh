@@ -89,7 +89,7 @@ lab power-cut "$lab_name" "$from"
 check "the VM starts beside it after a power cut" wait_for 55 eval 'qemu_of $to && trial_runs'
 on "$to" touch /run/go-on
 need "... and reads everything back" read_back $((reads + 1)) "$start_limit_s"
-check "the trial ends" wait_for 30 not trial_runs
+check "the trial ends" wait_for 30 denies trial_runs
 need "the hook is removed" on "$to" rm "$hook" /run/go-on /usr/local/sbin/forward-ports
 need "libvirt reloads" libvirt_reloads
 check "PRIM and SECOND green" becomes_green

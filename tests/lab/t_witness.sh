@@ -22,7 +22,6 @@ configure() { # TEXT
 	done
 }
 fact() { quiet_on "$1" timeout 15 vmtwin status --json | grep -q "\"witness\": *\"$2\""; } # HOST WORD
-vm_gone() { ! vm_runs_on "$1"; }
 
 check "vmtwind takes the witness over" configure "witness = $witness"
 check "both reach it" wait_for 10 fact host1 reached
@@ -59,7 +58,7 @@ lab fence-mode "$lab_name" fail
 lab cut "$lab_name" all "$primary"
 began=$(cut_ms)
 check "cut off: $primary doesn't reach the witness" wait_for 10 fact "$primary" not-reached
-check "cut off: its VM is down" wait_for 40 vm_gone "$primary"
+check "cut off: its VM is down" wait_for 40 not vm_runs_on "$primary"
 down_ms=$(($(now_ms) - began))
 check "cut off: within the lease" test "$down_ms" -le "$lease_ms"
 check "cut off: its held writes have failed" has_said "$primary" "$began" "$said_failed"

@@ -20,7 +20,7 @@ all_end() { # TEXT...
 	done
 	told_once "$what"
 }
-could_not_send() { on "$1" cat /run/vmtwin-watch/state.json | jq -e 'all(.hosts[]; .alerts.failing == 1)'; }
+could_not_send() { on "$1" cat /run/vmtwin-watch/state.json | json_says 'all(.hosts[]; .alerts.failing == 1)'; }
 
 paused() {
 	begin paused

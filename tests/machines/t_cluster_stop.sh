@@ -5,7 +5,7 @@
 
 scenario "pcs cluster stop --all, start --all"
 need "$scenario: it stops" type_line host1 "pcs cluster stop --all"
-check "$scenario: no VM runs" not vm_host
+check "$scenario: no VM runs" domain_is_off
 need "$scenario: it starts" type_line host1 "pcs cluster start --all --wait"
 settled
 check "$scenario: the guest shut down in order, and was started once" orderly_move

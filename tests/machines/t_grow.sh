@@ -24,7 +24,7 @@ check "$scenario: nobody was fenced" nobody_fenced
 check "$scenario: check warns only that nobody is alerted" warns_only_of_alerts host1
 before=$(configuration)
 check "$scenario: a second run ends well" type_line host1 "vmtwin setup --yes && vmtwin-config apply"
-check "$scenario: and changes nothing" diff <(echo "$before") <(configuration)
+check "$scenario: and changes nothing" are_equal "$before" "$(configuration)"
 VT_SOAK=no loses_power primary "grown site"
 
 scenario "witness for the quorum device"

@@ -52,6 +52,14 @@ cable_out() { # SECONDS
 
 boots_that_wrote() { said_since "$1" | awk '$2 == "ACK" { print $4 }' | uniq | wc -l; } # VM: one counts again if it returns
 
+cannot_run() { lacks '^State:.[RS]' host host2 "grep -h ^State: /proc/$1/task/*/status"; } # PID on host2
+# virsh refuses, or it hangs until the pause is over. The limit leaves a slow one the time to make its request.
+resume_fails() {
+	local code=0
+	on host2 timeout 10 virsh resume vm2 || code=$?
+	[ $code = 1 ] || [ $code = 124 ]
+}
+
 # Its BMC is cut off with it, so that the host keeps its guest.
 taken_over() {
 	local qemu
@@ -64,11 +72,12 @@ taken_over() {
 	need "$scenario: and writes there" of vm2 goes_on 5 120
 	check "$scenario: host2 shows its guest as paused" says fail 'vm2 .*paused' on host2 vmtwin status
 	check "$scenario: and names the third machine" says fail "device $network.3 gives this host no vote" on host2 vmtwin status
-	check "$scenario: no thread of its QEMU can run" host host2 "! grep -E '^State:.[RS]' /proc/$qemu/task/*/status"
-	check "$scenario: virsh does not resume it" not on host2 timeout 2 virsh resume vm2
+	check "$scenario: no thread of its QEMU can run" cannot_run "$qemu"
+	check "$scenario: virsh does not resume it" resume_fails
+	check "$scenario: no thread can run after that either" throughout 2 cannot_run "$qemu"
 	ports open host2 && bmc_on host2
 	ends vm1
-	check "$scenario: the paused guest is ended" not on host2 test -e "/proc/$qemu"
+	check "$scenario: the paused guest is ended" denies on host2 test -e "/proc/$qemu"
 	check "$scenario: it has not run again" test "$(boots_that_wrote vm2)" = 2
 	check "$scenario: its successor was not restarted" test "$(of vm2 boots)" = $((boots_before[vm2] + 1))
 }

@@ -60,12 +60,12 @@ all_are_well() { # WHAT
 # Since $day_began. Both hosts have the same history.
 no_alarm() {
 	on host1 cat /var/lib/vmtwin/events.json |
-		jq -e --argjson since "$day_began" '[.events[] | select(.alarm and .raised >= $since) | .text] | debug | length == 0'
+		json_says --argjson since "$day_began" '[.events[] | select(.alarm and .raised >= $since) | .text] | debug | length == 0'
 }
 
 # ---- what the sections need, and what they have to bring about -----------------------------------------------------------------
 
-has_its_tpm() { test "$(tpm_certificate "$(host_of "$1")" "$1")" = "$(cat "$lab_dir/tpm")"; } # VM
+has_its_tpm() { are_equal "$(tpm_certificate "$(host_of "$1")" "$1")" "$(cat "$lab_dir/tpm")"; } # VM
 
 before_protect_a_vm() {
 	tpm_install || exit 1
@@ -149,7 +149,7 @@ block_backup_and_restore_1() {
 # The oracle has to miss what was written since the backup, and no more.
 after_backup_and_restore() {
 	local lost written
-	need "vm3 has started" wait_for 300 not of vm3 nothing_lost
+	need "vm3 has started" wait_for 300 denies of vm3 nothing_lost
 	lost=$(of vm3 lost) written=$(last_write vm3)
 	check "it lacks the $lost writes since the backup" test "$lost" -ge 50 -a "$lost" -le $((written - backed_up))
 	need "vm3 is stopped" type_line host1 "vmtwin stop vm3"

@@ -12,7 +12,7 @@ refuses() { # WHY LINE
 	local before
 	before=$(all_files)
 	check "refused: $1" says 1 "$1.*nothing was changed" host host1 "$2" </dev/null
-	check "and nothing is changed" diff <(echo "$before") <(all_files)
+	check "and nothing is changed" are_equal "$before" "$(all_files)"
 }
 
 # Each run is killed, with all that it has started, within the first step that no earlier run has begun.

@@ -52,7 +52,7 @@ starts_at_last() {
 	# Pacemaker forgets the failed starts after the resource's failure-timeout, and tries again.
 	need "the unit that never ran starts: PRIM and SECOND green" becomes_green 900
 	need "its VM writes" goes_on 20 120
-	check "unit files and the cluster's configuration are as they were" diff <(echo "$before") <(kept)
+	check "unit files and the cluster's configuration are as they were" are_equal "$before" "$(kept)"
 }
 
 if [ ! -d "$(released_dir "$VT_RELEASE")" ]; then
@@ -80,11 +80,12 @@ need "the VM that the cluster started writes" goes_on 20 120
 
 upgraded "$(other "$(vm_host)")" secondary
 upgraded "$(vm_host)" primary
-check "unit files and the cluster's configuration are as they were" diff <(echo "$before") <(kept)
+check "unit files and the cluster's configuration are as they were" are_equal "$before" "$(kept)"
 
 scenario "upgrade of the released commit: new workers"
 need "$scenario: check names the command" told_to_restart "$primary"
 need "$scenario: it ends well" type_line "$primary" "$(told_to_restart "$primary")"
 settled
 check "$scenario: the guest shut down in order, and was started once" orderly_move
-check "$scenario: check has nothing to say of it any more" not told_to_restart "$primary"
+check "$scenario: check has nothing to say of it any more" \
+	lacks 'pcs resource restart vm1-mirror-clone' with_line '[0-9]+ errors, ' host "$primary" "vmtwin-config check vm1"

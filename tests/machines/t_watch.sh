@@ -71,6 +71,6 @@ check "the VM runs on" vm_runs_on "$secondary"
 
 all_clear failover 'failover \(vm1\)' 'vm1 has two up-to-date copies again'
 told_once failover
-check "the webhook got the same" diff <(subjects_by_mail | sort) <(subjects_by_hook | sort)
+check "the webhook got the same" are_equal "$(subjects_by_mail | sort)" "$(subjects_by_hook | sort)"
 check "heartbeats beyond the two tests" test "$(wc -l <"$world/office/heartbeats")" -gt 2
 for host in host1 host2; do check "$host: the webhook's token is in no state, log or output" keeps_secret "$host"; done

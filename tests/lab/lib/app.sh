@@ -28,7 +28,7 @@ app_up() { # HOST [LINE...]: HOST has its data; the lines are added to its unit 
 	on host1 timeout 120 vmtwin-config apply app
 }
 
-app_runs_on() { [ "$(quiet_on "$1" timeout 10 virsh -q domstate app | head -n1)" = running ]; }
+app_runs_on() { domain_runs_on "$1" app; } # HOST
 app_host() {
 	local host
 	for host in host1 host2; do

@@ -14,10 +14,10 @@ snapshots_are() { # HOST NAMES
 
 definition() { quiet_on "$1" timeout 20 virsh dumpxml --inactive --security-info vm1; } # HOST
 # What the unit's file says, as the host that has the VM reads it.
-is_saved() { diff <(definition "$1" | sed '/^$/d') <(quiet_on "$1" sed -e '/^<!-- Saved by vmtwin/,$d' -e '/^$/d' "$vm_dir/vm1.xml"); }
+is_saved() { are_equal "$(definition "$1" | sed '/^$/d')" "$(quiet_on "$1" sed -e '/^<!-- Saved by vmtwin/,$d' -e '/^$/d' "$vm_dir/vm1.xml")"; }
 same_domain() { # XML HOST
 	local now
 	now=$(definition "$2")
-	diff <(echo "$1") <(echo "$now")
+	are_equal "$1" "$now"
 }
 restart() { on host1 timeout 120 crm_resource --restart --resource vm1; }

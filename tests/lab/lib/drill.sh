@@ -25,7 +25,7 @@ has_no_drill() { # HOST
 }
 is_tidy() { wait_for 30 has_no_drill "$1" >/dev/null || has_no_drill "$1"; } # HOST
 
-has_definition() { diff <(definition "$from" | sed '/^$/d') <(quiet_on "$to" sed -e '/^<!-- Saved by vmtwin/,$d' -e '/^$/d' "$store/data/vm1.xml"); }
+has_definition() { are_equal "$(definition "$from" | sed '/^$/d')" "$(quiet_on "$to" sed -e '/^<!-- Saved by vmtwin/,$d' -e '/^$/d' "$store/data/vm1.xml")"; }
 define_anew() { redefine "$from" "$1" && wait_for 40 has_definition; } # SED
 define_as() { on "$from" virsh -q define /dev/stdin <<<"$1" && wait_for 40 has_definition; } # XML
 

@@ -124,7 +124,8 @@ new_console() { domain_is_off && : >"$console"; }
 # shows HOST PATTERN: vmtwin status there has such a line.
 shows() { quiet_on "$1" timeout 15 vmtwin status vm1 | grep -qE -- "$2"; }
 status_table() { on "$1" timeout 15 vmtwin status vm1 || [ $? -le 2 ]; } # HOST: in any colour
-does_not_show() { lacks "$2" status_table "$1"; }
+# Status also ends with 1 if it has failed, so its table must be there.
+does_not_show() { lacks "$2" with_line '^UNIT ' status_table "$1"; } # HOST PATTERN
 explains() { quiet_on "$1" timeout 15 vmtwin explain vm1 | grep -qE -- "$2"; }
 
 # said_at HOST SINCE_MS TEXT: when a line with TEXT came first since then, in the unit's story or vmtwind's log.

@@ -7,7 +7,13 @@
 # vm-down: from the cut to the end of QEMU on the host that loses; takeover: to the next acknowledgement of the other one (its
 # read-back, if the VM has moved); green: from the repair.
 
-quorate() { quiet_on "$1" corosync-quorumtool -s | grep -q '^Quorate: *Yes'; }
+quorate() { # HOST
+	local answer code=0
+	answer=$(quiet_on "$1" corosync-quorumtool -s) || code=$?
+	[ $code != 255 ] || return 1 # The host is off.
+	grep -q '^Quorate:' <<<"$answer" || return "$no_answer"
+	grep -q '^Quorate: *Yes' <<<"$answer"
+}
 
 # The VM's process, seen from outside.
 qemu_of() { # HOST
@@ -68,7 +74,7 @@ at_rest() { # HOST
 	[[ "$state" =~ ^(WAIT|STOP|(PRIM|ALONE)\ red) ]] || { echo "$1 says '$state'"; return 1; }
 }
 comes_to_rest() { wait_for 20 at_rest "$1" || at_rest "$1"; } # HOST
-alone() { [[ "$(state_of "$1")" == "ALONE green"* ]]; }
+alone() { state_is "$1" "ALONE green"; }
 runs_nowhere() { qemu_gone host1 && qemu_gone host2; }
 
 # Takes the role asked for: the VM is on HOST.
@@ -148,7 +154,7 @@ loses() {
 nobody() {
 	local what=$1 seconds=$2
 	check "$what: no VM runs" wait_for $((lease_ms / 1000 + 15)) runs_nowhere || tell_state
-	check "$what: none is started" not wait_for "$seconds" not runs_nowhere
+	check "$what: none is started" throughout "$seconds" runs_nowhere
 	check "$what: host1 says that it does not write" comes_to_rest host1
 	check "$what: host2 says that it does not write" comes_to_rest host2
 	note "$what: host1 is $(state_of host1); host2 is $(state_of host2)"
@@ -162,7 +168,7 @@ says_fork() { explains "$1" "both hosts wrote without the other"; }
 both_say_fork() { says_fork host1 && says_fork host2; }
 branch_of() { on "$1" bash -c 'sha256sum "$1"/data/*.qcow2 | cut -c1-64' - "$store"; }
 both_may() { may_acknowledge host1 && may_acknowledge host2; }
-runs_at_most_once() { not eval 'vm_runs_on host1 && vm_runs_on host2'; }
+runs_at_most_once() { not vm_runs_on host1 || not vm_runs_on host2; }
 
 fork_decided() {
 	local sum1 sum2 began
@@ -179,11 +185,11 @@ fork_decided() {
 	check "the units are stopped" wait_for 60 eval 'unit_stopped host1 && unit_stopped host2'
 	sum1=$(branch_of host1)
 	sum2=$(branch_of host2)
-	check "the two branches differ" not test "$sum1" = "$sum2"
+	check "the two branches differ" are_different "$sum1" "$sum2"
 	check "the oracle begins anew" new_console
 	check "enable both" on host1 timeout 60 pcs resource enable vm1-mirror-clone vm1
 	check "the fork is told again" wait_for 60 both_say_fork || tell_state
-	check "nothing starts by itself" not wait_for 20 eval 'vm_runs_on host1 || vm_runs_on host2'
+	check "nothing starts by itself" throughout 20 runs_nowhere
 	check "both branches are kept" test "$sum1 $sum2" = "$(branch_of host1) $(branch_of host2)"
 
 	check "disable the VM" on host1 timeout 90 pcs resource disable vm1

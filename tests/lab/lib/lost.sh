@@ -4,7 +4,15 @@
 
 readonly start_alone_s=10
 
-tells() { says 0 "$3" on "$1" bash -c 'timeout 20 vmtwin "$1" vm1; :' - "$2"; } # HOST COMMAND PATTERN
+# That the text is absent counts only if the command has answered: it has printed something, and vmtwind was there.
+tells() { # HOST COMMAND PATTERN
+	local out code=0
+	out=$(on "$1" timeout 20 vmtwin "$2" vm1 2>&1) || code=$?
+	grep -qiE -- "$3" <<<"$out" && return
+	echo "exit code $code, and no '$3' in: $out"
+	[[ $code -le 2 && -n $out ]] || return "$no_answer"
+	return 1
+}
 soon_tells() { wait_for 120 tells "$@" >/dev/null || tells "$@"; }
 lost() { on "$(other "$1")" timeout 300 vmtwin lost "$@"; } # HOST OPTION...
 dies() { lab power-cut "$lab_name" "$1"; }

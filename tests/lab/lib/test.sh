@@ -72,7 +72,12 @@ state_of() {
 		awk -v host="$1" '{ at = $1 == "vm1" ? 2 : 1 } $at == host { print $(at + 1), $(at + 2), $(at + 3); exit }'
 }
 
-state_is() { [[ "$(state_of "$1" "${3:-$1}")" == $2* ]]; } # HOST STATE [ASKED]
+state_is() { # HOST STATE [ASKED]
+	local state
+	state=$(state_of "$1" "${3:-$1}")
+	[ -n "$state" ] || return "$no_answer"
+	[[ $state == $2* ]]
+}
 
 # Both hosts see one PRIM and one SECOND, both green.
 is_green() {
@@ -121,7 +126,18 @@ mode_is() { # MODE: both hosts say so
 }
 mode_becomes() { wait_for 30 mode_is "$1" >/dev/null || mode_is "$1"; }
 
-vm_runs_on() { [ "$(quiet_on "$1" timeout 10 virsh -q domstate vm1 | head -n1)" = running ]; }
+# It ends with 1 only if the domain is known not to run, so that `not` does not take a silent libvirt for a VM that is off.
+domain_runs_on() { # HOST DOMAIN
+	local answer code=0
+	answer=$(on "$1" timeout 10 virsh -q domstate "$2" 2>&1 </dev/null) || code=$?
+	case $code:$answer in
+	0:*) grep -qx running <<<"$answer" ;;
+	1:*"failed to get domain"*) return 1 ;; # It is not defined there.
+	255:*) return 1 ;;                      # The host is off.
+	*) return "$no_answer" ;;
+	esac
+}
+vm_runs_on() { domain_runs_on "$1" vm1; } # HOST
 
 # The host whose VM runs; fails unless it is exactly one. A libvirtd that has just gone on after a hang gets a moment to answer.
 vm_host() {

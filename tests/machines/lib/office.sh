@@ -65,7 +65,7 @@ all_clear() { need "$1: the all-clear" next_mail '^Subject: vmtwin all clear' "$
 all_is_told() {
 	local host
 	for host in host1 host2; do
-		jq -e '.alarms == [] and all(.hosts[]; .heard and .alerts.waiting == 0)' <(on "$host" cat /run/vmtwin-watch/state.json) || return 1
+		on "$host" cat /run/vmtwin-watch/state.json | json_says '.alarms == [] and all(.hosts[]; .heard and .alerts.waiting == 0)' || return 1
 	done
 }
 subjects_by_mail() { mails | xargs sed -n 's/^Subject: //p'; }
@@ -79,5 +79,5 @@ told_once() { # WHAT
 
 # The query has a result.
 prometheus_has() { # QUERY
-	on host3 curl -sS --data-urlencode "query=$1" http://localhost:9090/api/v1/query | jq -e '.data.result[0]'
+	on host3 curl -sS --data-urlencode "query=$1" http://localhost:9090/api/v1/query | json_says '.data.result[0]'
 }
