@@ -132,7 +132,7 @@ cp "$work/adopt.qcow2" "$work/base.qcow2"
 new_win file "file='$pool/win.qcow2'" "<backingStore type='file'><format type='qcow2'/><source file='$work/base.qcow2'/></backingStore>"
 qemu-img create -q -f qcow2 "$pool/win.qcow2" 16M
 says "adopt: a backing file that only the definition names" 0 "copied: $work/base.qcow2" adopt
-check "adopt: ... is the unit's own now" not grep -F "$work/base.qcow2" "$data/win.xml"
+check "adopt: ... is the unit's own now" denies grep -F "$work/base.qcow2" "$data/win.xml"
 check "adopt: ... and the image names it too" reads win.qcow2 7 0
 with_snapshots() { # an internal one, then two external ones, the second of which was given up
 	new_win
@@ -147,8 +147,8 @@ before=$(sha256sum "$pool/win.qcow2" "$pool/win.branch")
 says "adopt: its bases are copied ahead" 0 "snapshots: kept" adopt --copy-bases --ahead
 ahead=$(stat -c %i "$pool"/.vmtwin/win/adopting.copies/* | sort)
 says "adopt: with its snapshots" 0 "is adopted" adopt --copy-bases
-check "adopt: ... those copies are used" test "$ahead" = "$(stat -c %i "$data/win.qcow2" "$data/win.branch" | sort)"
-check "adopt: ... the originals are unchanged" test "$before" = "$(sha256sum "$pool/win.qcow2" "$pool/win.branch")"
+check "adopt: ... those copies are used" are_equal "$ahead" "$(stat -c %i "$data/win.qcow2" "$data/win.branch" | sort)"
+check "adopt: ... the originals are unchanged" are_equal "$before" "$(sha256sum "$pool/win.qcow2" "$pool/win.branch")"
 rm "$pool/win.qcow2" "$pool/win.branch"
 check "adopt: ... each chain is whole without them" eval 'reads win.old 7 0 && reads win.old 8 64k && reads win.branch 7 0 && reads win.branch 8 64k'
 for name in inner old branch; do
@@ -237,7 +237,7 @@ new_win
 sed -i "s#<nvram>.*</nvram>##; s#type='pflash'#& stateless='yes'#" "$work/win.xml"
 check "adopt: a stateless loader is defined" snap_virt define "$work/win.xml"
 says "adopt: a stateless loader" 0 "win is adopted" adopt
-check "adopt: ... gets no NVRAM" test "$(defined | grep -c nvram)" = 0
+check "adopt: ... gets no NVRAM" lacks nvram defined
 new_win
 cp /usr/share/seabios/bios-256k.bin "$pool/nvram/all.fd"
 sed -i "s#<loader.*</nvram>#<loader readonly='no' type='pflash'>$pool/nvram/all.fd</loader>#" "$work/win.xml"
@@ -299,7 +299,7 @@ check "adopt: ... leaves it so" test "$(stat -c '%u:%g %a' "$pool/win")" = '12:3
 for option in --dry-run ''; do
 	says "adopt: once more, beside an older definition $option" 0 "renamed: $pool/win/win.xml, to win.xml.replaced-2" adopt --directory "$pool/win" $option
 done
-check "adopt: ... which stays as it is" test "$older" = "$(cat "$pool/.vmtwin/win/data/win.xml.replaced")"
+check "adopt: ... which stays as it is" are_equal "$older" "$(cat "$pool/.vmtwin/win/data/win.xml.replaced")"
 check "adopt: ... as all the rest" adopted
 check "adopt: ... the directory is root's, the image is not" test "$(stat -c '%u:%g' "$pool/win" "$pool/.vmtwin/win/data" "$pool/.vmtwin/win/data/win.qcow2" | xargs)" = '0:34 0:34 12:34'
 $vmtwin release win >/dev/null

@@ -7,7 +7,7 @@
 saved=$snapdir/snap.xml
 # As libvirt has it, without what vmtwin adds.
 saved_xml() { sed '/^<!-- Saved by vmtwin/,$d' "$saved"; }
-is_saved() { diff <(snap_virt dumpxml --inactive --security-info snap | sed -e '$ { /^$/d }') <(saved_xml | sed -e '$ { /^$/d }'); }
+is_saved() { [ -s "$saved" ] && diff <(snap_virt dumpxml --inactive --security-info snap | sed -e '$ { /^$/d }') <(saved_xml | sed -e '$ { /^$/d }'); }
 says() { grep -q -- "$1" <<<"$output" || { echo "no '$1' in: $output"; return 1; }; }
 silent() { [ -z "$output" ] || { echo "$output"; return 1; }; }
 vcpus() { snap_virt dumpxml --inactive snap | sed -n 's/.*<vcpu.*>\([0-9]*\)<.*/\1/p'; }
@@ -44,7 +44,7 @@ check "definition: ... it is saved at once" wait_for 5 test -s "$snapdir/snapsho
 check "definition: ... delete it" snap_virt snapshot-delete snap quick
 check "definition: ... it is gone at once" wait_for 5 test ! -e "$snapdir/snapshots/quick.xml"
 snap_vm stop; ended "definition: stop" 0
-check "definition: ... ends that process" wait_for 5 not follower
+check "definition: ... ends that process" wait_for 5 denies follower
 snap_vm start
 
 qemu-img create -q -f qcow2 "$snapdir/second.qcow2" 1M
@@ -84,7 +84,7 @@ umount "$snapdir"
 # Nor is it written where the images are not: on the host that doesn't have the directory.
 mount -t tmpfs tmpfs "$snapdir"
 snap_vm monitor; ended "definition: monitor, the directory is not there" 0
-check "definition: ... nothing is written in its place" test -z "$(ls -A "$snapdir")"
+check "definition: ... nothing is written in its place" says_nothing ls -A "$snapdir"
 umount "$snapdir"
 snap_vm monitor
 
@@ -132,7 +132,7 @@ snap_virt undefine snap --keep-nvram --snapshots-metadata
 snap_vm start; ended "definition: start with UEFI on the other host" 0
 check "definition: ... with the unit's variables too" uses_variables
 snap_vm stop
-check "definition: ... as they were" test "$(sha256sum "$variables")" = "$sum"
+check "definition: ... as they were" are_equal "$(sha256sum "$variables")" "$sum"
 snap_virt undefine snap --keep-nvram --snapshots-metadata
 mv "$work/snap.bios.xml" "$saved"
 rm "$variables"

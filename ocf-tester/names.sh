@@ -37,7 +37,7 @@ snap_forgotten
 other_xml copy "$own" >"$work/copy.xml"
 check "names: a copy with the same uuid and other disks" snap_virt define "$work/copy.xml"
 snap_vm start; ended "names: ... is not touched" 1 'another domain with its uuid, copy.*virsh undefine copy'
-check "names: ... it is there" test "$(uuid_of copy)" = "$own"
+check "names: ... it is there" are_equal "$(uuid_of copy)" "$own"
 check "names: ... the command that is named" snap_virt undefine copy
 other_xml snap 0c0f63f0-7f0e-4d4e-8a52-6a3d3d0f1a99 >"$work/copy.xml"
 check "names: another VM of the same name" snap_virt define "$work/copy.xml"

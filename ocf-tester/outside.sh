@@ -10,7 +10,7 @@
 elsewhere=$work/outside
 rm -rf "$elsewhere" && mkdir "$elsewhere"
 is_recorded() { grep -q "^disk $1 .* $2\$" "$saved"; } # DISK PATH
-none_recorded() { ! grep -q "^disk .* $elsewhere/" "$saved"; }
+none_recorded() { denies grep -q "^disk .* $elsewhere/" "$saved"; }
 running() { snap_vm start && snap_vm monitor; }
 two_refuses() { # WHAT DISK PATH: without a monitor since the change
 	check "outside: $1 is recorded at once" wait_for 10 is_recorded "$2" "$3"
@@ -41,9 +41,9 @@ check "outside: ... and still after a stop" is_recorded vdb "$elsewhere/plugged"
 two_refuses "a copy that the VM has switched to" vda "$elsewhere/copy"
 before=$(cat "$saved")
 check "outside: force-start lists what is missing, and asks" force_says 1 "$elsewhere/copy.*$snapdir/disk.qcow2.*$elsewhere/plugged.*--yes"
-check "outside: ... and has changed nothing" test "$(cat "$saved")" = "$before"
+check "outside: ... and has changed nothing" are_equal "$(cat "$saved")" "$before"
 check "outside: force-start --yes" force_says 0 'pcs resource cleanup snap' --yes
-check "outside: ... keeps the old definition" test "$(cat "$saved".before-force-*)" = "$before"
+check "outside: ... keeps the old definition" are_equal "$(cat "$saved".before-force-*)" "$before"
 check "outside: ... and is not needed twice" force_says 1 'not needed' --yes
 running; ended "outside: ... then the VM starts" 0
 check "outside: ... from the unit's image" writes_to "$snapdir/disk.qcow2"

@@ -43,7 +43,7 @@ snap_vm start; ended "spare: no start if the copy is gone too" 6 "$tpm.*vmtwin f
 check "spare: force-start" force_says 0 "$tpm" --yes
 [ "$long" = yes ] || return 0
 snap_vm start; ended "spare: ... then the VM starts" 0
-check "spare: ... with a new TPM" not grep -qa its-own "$tpm"
+check "spare: ... with a new TPM" denies grep -qa its-own "$tpm"
 snap_end
 
 # swtpm puts a new file in the old one's place.

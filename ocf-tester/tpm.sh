@@ -20,7 +20,8 @@ make_tpm() { # DIRECTORY NAME
 is_tpm() { grep -qa "$2" "$1/$state" || { echo "it is another one"; ls -lR "$1"; return 1; }; } # DIRECTORY NAME
 as_older_release() { rm -rf "$snapdir/tpm" "$snapdir/spare" && sed -i '/^state /d' "$snapdir/snap.xml"; }
 is_bound() { [ "$snapdir/tpm" -ef "$place" ]; }
-is_free() { ! mountpoint -q "$place"; }
+is_free() { not mountpoint -q "$place"; }
+is_absent_or_empty() { [ ! -e "$place" ] || says_nothing ls -A "$place"; }
 
 rm -rf "$place"
 sed -i "s#</devices>#<tpm model='tpm-tis'><backend type='emulator' version='2.0'/></tpm></devices>#" "$snapdir/snap.xml"
@@ -30,7 +31,7 @@ check "tpm: ... where libvirt looks for it" is_bound
 snap_vm start; ended "tpm: start again" 0
 snap_vm stop; ended "tpm: stop" 0
 check "tpm: ... libvirt's place is its own again" is_free
-check "tpm: ... and as it was" test -z "$(ls -A "$place")"
+check "tpm: ... and as it was" is_absent_or_empty
 
 snap_vm start; ended "tpm: a VM that runs" 0
 check "tpm: ... is undefined" snap_virt undefine snap

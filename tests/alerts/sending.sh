@@ -63,7 +63,7 @@ test_failover() {
 	check "the next alarm arrives" wait_for 120 have_come 'ALARM on host1/host2: service away'
 	check "a refusal is logged with the answer" logged 'status 404: cannot POST'
 	check "and shown" wait_for 30 jq -e '.hosts[0].alerts | .failing == 1 and .targets == 4' /run/vmtwin-watch/state.json
-	check "no secret is logged or kept" not grep s3cret "$work/log" /run/vmtwin-watch/state.json /var/lib/vmtwin/events.json
+	check "no secret is logged or kept" denies grep s3cret "$work/log" /run/vmtwin-watch/state.json /var/lib/vmtwin/events.json
 }
 
 test_refused() {
@@ -90,7 +90,7 @@ test_largest() {
 	check "ntfy has all of it" at_ntfy '.[0].message | test("the end of the test")'
 	check "the mail too" grep 'the end of the test' "$work/mails"
 	check "Apprise has run" grep -- --config "$work/given"
-	check "without root's rights, and with no secret in arguments or environment" not grep -E '^0$|s3cret' "$work/given"
+	check "without root's rights, and with no secret in arguments or environment" denies grep -E '^0$|s3cret' "$work/given"
 	alerts "${to_smtp/s3cret/wrong-s3cret}" "${to_smtp/ops@/nobody@}" 'alert = apprise:nosuch://s3cret/s3cret' 'alert = apprise:json://127.0.0.1:8081/s3cret'
 	echo 403 >"$work/status"
 	expect 1 '535' try_alerts

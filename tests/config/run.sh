@@ -147,9 +147,9 @@ test_terminal() {
 	expect 1 "error  " on_terminal "$work/unsafe-longest-lease"
 	for dir in "$work"/{safe-qdevice,safe-nothing-moves,unsafe-longest-lease}; do
 		check "${dir##*/}: brief" diff <(config_check "$dir" | sed "/^ok /d; \$s/\$/$hint/") <(on_terminal "$dir")
-		check "${dir##*/}: --verbose" diff <(config_check "$dir") <(on_terminal "$dir" --verbose)
-		check "${dir##*/}: --verbose in a pipe" diff <(config_check "$dir") <(config_check "$dir" --verbose)
-		check "${dir##*/}: --json" diff <(config_check "$dir" --json) <(on_terminal "$dir" --json)
+		check "${dir##*/}: --verbose" are_equal "$(config_check "$dir")" "$(on_terminal "$dir" --verbose)"
+		check "${dir##*/}: --verbose in a pipe" are_equal "$(config_check "$dir")" "$(config_check "$dir" --verbose)"
+		check "${dir##*/}: --json" are_equal "$(config_check "$dir" --json)" "$(on_terminal "$dir" --json)"
 	done
 }
 

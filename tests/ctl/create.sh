@@ -50,7 +50,7 @@ test_good_host() {
 	before=$(cd "$vm_dir" && find . -mindepth 1 -printf '%p %y %u %g %m %s\n' | sort)
 	expect 0 "the directory now belongs to root and has mode 0751," create --host h1
 	same "files in the store" "$before" "$(cd "$data" && find . -mindepth 1 -printf '%p %y %u %g %m %s\n' | sort)"
-	same "directory is empty" "" "$(ls -A "$vm_dir")"
+	check "directory is empty" says_nothing ls -A "$vm_dir"
 	same "the directory is root's" "0:34 751 0:34 751" "$(stat -c '%u:%g %a' "$vm_dir" "$data" | xargs)"
 	same "the store is root's" "700 700" "$(stat -c %a "$fs/images/.vmtwin" "$fs/images/.vmtwin/vm1" | xargs)"
 	if lsattr -d "$vm_dir" 2>/dev/null | cut -d' ' -f1 | grep -q i; then
@@ -68,7 +68,7 @@ test_good_host() {
 	same "unit file" "hosts = h2 h1" "$(grep ^hosts "$units/vm1.conf")"
 	expect 0 "was removed from this host" destroy
 	same "all is back" "$before" "$(cd "$vm_dir" && find . -mindepth 1 -printf '%p %y %u %g %m %s\n' | sort)"
-	same "no unit file" "" "$(ls -A "$units")"
+	check "no unit file" says_nothing ls -A "$units"
 	same "metadata kept" 1 "$(find "$fs/images/.vmtwin/vm1" -name 'meta.old-*' | wc -l)"
 	chown 12 "$vm_dir/vm1.xml"
 	expect 0 "the VM's files are now in $data" create --host h1 --port 7791
@@ -86,8 +86,8 @@ test_second_host() {
 	same "standing syncing" 1 "$(byte_at "$slot" 52)"
 	same "no era" 0 "$(byte_at "$slot" 74)"
 	same "unit not known" 0 "$(byte_at "$slot" 20)"
-	same "store empty" "" "$(ls -A "$data")"
-	same "directory made" "" "$(ls -A "$vm_dir")"
+	check "store empty" says_nothing ls -A "$data"
+	check "directory made" says_nothing ls -A "$vm_dir"
 	expect 0 "was removed" destroy
 	expect 0 "was created on h2" create --host h2
 	mkdir "$data/x" && chattr -i "$vm_dir"

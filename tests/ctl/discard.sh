@@ -25,7 +25,7 @@ fork_discarded() { # AFTER
 	dir=$(kept)
 	same "one branch kept, $1" 1 "$(wc -l <<<"$dir")"
 	same "with its bytes, $1" disk "$(cat "$dir/data/disk.qcow2")"
-	same "the store is empty, $1" "" "$(ls -A "$fs/images/.vmtwin/vm1/data")"
+	check "the store is empty, $1" says_nothing ls -A "$fs/images/.vmtwin/vm1/data"
 	same "as a second host's, $1" "1 0 0" "$(meta_of 52) $(meta_of 74) $(meta_of 20)"
 	same "nothing else is left, $1" "2" "$(find "$fs/images/.vmtwin" -mindepth 1 -maxdepth 1 | wc -l)"
 }

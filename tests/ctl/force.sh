@@ -39,7 +39,7 @@ test_force() {
 	expect 0 "vmtwin lost h2" "${force[@]}" --yes
 	expect 0 "make sure that it is off" "${force[@]}" --yes
 	facts peer-member=1
-	same "a host that is there is not to be confirmed off" "" "$("${force[@]}" --yes | grep "vmtwin lost")"
+	check "a host that is there is not to be confirmed off" lacks "vmtwin lost" "${force[@]}" --yes
 	printf 'rc=-16\ntext=unit vm1: h2 has the VM\n' >"$replay_dir/force"
 	expect 1 "refused: unit vm1: h2 has the VM" "${force[@]}" --yes
 	expect 1 "run this as root" setpriv --reuid 65534 --clear-groups "${force[@]}" --yes

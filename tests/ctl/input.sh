@@ -60,9 +60,10 @@ test_name_of_the_vm() {
 
 # The table has each option that a command's help names in its usage.
 test_options_in_help() {
-	local command
+	local command help
 	for command in $("$vmtwin" --complete ""); do
-		same "options that $command lacks" "" "$("$vmtwin" "$command" --help | sed '/^$/q' |
+		help=$("$vmtwin" "$command" --help) || fail "$command has no help"
+		same "options that $command lacks" "" "$(sed '/^$/q' <<<"$help" |
 			grep -oE -- '--[a-z][a-z-]*' | grep -vxFf <("$vmtwin" --complete "$command" -))"
 	done
 }

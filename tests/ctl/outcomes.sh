@@ -7,6 +7,7 @@ outcome() { # FILE AGE ORDER [JQ]
 }
 
 test_outcomes() {
+	local words='[Bb]ackup|BACKUP|[Dd]rill|DRILL'
 	private_system || { skip "no overlay file system"; return; }
 	mkdir -p "$work/replies" /var/lib/vmtwin/outcomes /etc/systemd/system/timers.target.wants
 	coproc REPLAY { exec "$build/tests/ctl-replay" "$work/replies"; }
@@ -14,7 +15,8 @@ test_outcomes() {
 	read -r -t 10 _ <&"${REPLAY[0]}" || { fail "ctl-replay does not start"; return; }
 	printf '%s\n' rc=0 unit0.name=vm1 unit0.host=host1 unit0.state=PRIM unit0.colour=green unit0.uptodate=1 unit0.peer.host=host2 \
 		unit0.peer.state=SECOND unit0.peer.colour=green unit0.peer.uptodate=1 >"$work/replies/status"
-	check "a site without backups hears nothing of them" not grep -iE 'backup|drill' <("$vmtwin" status && "$vmtwin" status --json)
+	check "a site without backups hears nothing of them" lacks "$words" "$vmtwin" status
+	check "nor in JSON" lacks "$words" "$vmtwin" status --json
 	expect 1 'no drill of vm1 is recorded' "$vmtwin" drill-picture vm1
 
 	outcome backup $((3 * 86400)) 1
@@ -24,13 +26,13 @@ test_outcomes() {
 	expect 0 '(3 days ago); FAILED on host1' "$vmtwin" status
 	expect 0 'ago): the repository is  [2Jfull' "$vmtwin" status
 	expect 0 'ago), from the copy on host1: the guest has stopped' "$vmtwin" status
-	check "a full stop is not doubled" not grep -F 'full.' <("$vmtwin" status)
+	check "a full stop is not doubled" lacks 'full\.' any_status
 	check "its picture" cmp /var/lib/vmtwin/outcomes/vm1.png <("$vmtwin" drill-picture vm1)
 	expect 1 'root' anybody drill-picture vm1
 	outcome backup $((3 * 86400)) 4
-	check "a good backup ends the failure" not grep 'FAILED on' <("$vmtwin" status)
+	check "a good backup ends the failure" lacks 'FAILED on' any_status
 	echo '{"time": ' >/var/lib/vmtwin/outcomes/vm1.drill
-	check "a damaged outcome is none" not grep drill <("$vmtwin" status)
+	check "a damaged outcome is none" lacks drill any_status
 
 	"$build/vmtwin-watch" 2>"$work/log" &
 	holders+=($!)

@@ -30,9 +30,10 @@ if [ "${1:-}" != --inside ]; then
 		advisers=(replicator/{commands{,/look,/failure,/steps},monitoring/status,vm/unit,cluster/pacemaker}/*.[ch]
 			replicator/commands/{run/move,backups/{drill,drill_here,restore/command},job/ask}.c
 			replicator/protocol/{ipc/ask_daemon.[ch],core/{advice,reason}.h})
-		check "each recommended command is run in advice.sh" not grep . <(comm -23 \
-			<(tests/ctl/recommended "${advisers[@]}" |
-				sed 's/^replicator.//' | sort) <(sort "$VT_ADVISED"))
+		recommended=$(tests/ctl/recommended "${advisers[@]}") || fail "the recommended commands cannot be listed"
+		check "recommended commands were found" test -n "$recommended"
+		check "each recommended command is run in advice.sh" says_nothing comm -23 \
+			<(cut -d/ -f2- <<<"$recommended" | sort) <(sort "$VT_ADVISED")
 	fi
 	summary
 	exit
@@ -73,6 +74,9 @@ refused() {
 		diff <(echo "$before") <(echo "$after")
 	fi
 }
+
+# For `lacks`: the exit code of status is the colour, so its table or its JSON has to show that it has answered.
+any_status() { with_line '^UNIT |"units"' "$vmtwin" status "$@"; } # [OPTION...]
 
 same() { # same NAME EXPECTED FOUND
 	if [ "$2" = "$3" ]; then pass; else fail "$1: expected '$2', found '$3'"; fi

@@ -17,7 +17,7 @@ test_status() {
 	expect 0 "vm1   host1  PRIM     green    uptodate      -" "$vmtwin" status
 	expect 0 "      host2  SECOND   green    uptodate" "$vmtwin" status vm1
 	expect 4 "no unit 'vm2'" "$vmtwin" status vm2
-	same "a mode is shown if it is not sync" 0 "$("$vmtwin" status | grep -c mode)"
+	check "a mode is shown if it is not sync" lacks mode any_status
 	printf '%s\n' unit0.mode=semi unit0.peer.mode=sync >>"$dir/status"
 	expect 0 "vm1   host1  PRIM     green    uptodate      -         mode semi" "$vmtwin" status
 	same "json: each host's mode" '"mode": "semi" "mode": "sync"' "$("$vmtwin" status --json | grep -o '"mode": "[a-z]*"' | xargs -d '\n')"
@@ -29,7 +29,7 @@ test_status() {
 	sed -i 's/peer.colour=green/peer.colour=orange/; s/peer.uptodate=1/peer.uptodate=0/' "$dir/status"
 	printf '%s\n' unit0.peer.progress=43 unit0.peer.eta_s=12 >>"$dir/status"
 	expect 1 "host2  SECOND   orange   not uptodate  -         resync 43%, ETA 12 s" "$vmtwin" status
-	same "no escapes in a pipe" "" "$("$vmtwin" status | tr -cd '\033')"
+	check "no escapes in a pipe" lacks $'\033' any_status
 	printf '%s\n' unit0.peer.total_bytes=10737418240 unit0.peer.done_bytes=4617089843 unit0.peer.bytes_per_s=501320335 >>"$dir/status"
 	expect 1 "resync 43%, ETA 12 s, 4.3 of 10.0 GiB, 478.1 MiB/s" "$vmtwin" status
 	expect 1 '"progress": 43, "eta_s": 12, "total_bytes": 10737418240, "done_bytes": 4617089843, "bytes_per_s": 501320335' "$vmtwin" status --json
@@ -43,7 +43,7 @@ test_status() {
 	sed -i 's/^unit0.\(progress\|eta_s\|.*bytes.*\)=/unit0.peer.\1=/' "$dir/status"
 	cp "$dir/status" "$dir/copying"
 	sed -i 's/peer.uptodate=0/peer.uptodate=1/; s/progress=43/progress=100/; s/eta_s=12/eta_s=0/' "$dir/status"
-	same "json: nothing is left of a resync that is over" "" "$("$vmtwin" status --json | grep -oE 'progress|eta_s|bytes')"
+	check "json: nothing is left of a resync that is over" lacks 'progress|eta_s|bytes' any_status --json
 	mv "$dir/copying" "$dir/status"
 	printf '%s\n' next=1 >>"$dir/status"
 	printf '%s\n' rc=0 unit1.name=vm2 unit1.host=host1 unit1.state=WAIT unit1.colour=red \
@@ -108,7 +108,7 @@ status_of_readiness() { # REPLY
 	with unit0.ready=yes unit0.ready-takeover_s=12 unit0.peer.ready=yes
 	expect 0 "If host2 fails now, vm1 starts on host1 after about 12 s, and nothing is lost that its guest has flushed." "$vmtwin" explain vm1
 	expect 0 '"colour": "green", "host": null, "text": null, "command": null' "$vmtwin" status --json
-	same "a site whose fencing outlives a host is told nothing" "" "$("$vmtwin" status | grep BMC)"
+	check "a site whose fencing outlives a host is told nothing" lacks BMC any_status
 	with unit0.ready=yes unit0.ready-bmc-only=1 unit0.peer.ready=yes
 	expect 0 "run \`vmtwin setup\` on both hosts" "$vmtwin" status
 	expect 0 "run \`vmtwin setup\` on both hosts" "$vmtwin" explain vm1
@@ -330,7 +330,7 @@ test_log() {
 	same "last lines" "29999 30000" "$("$vmtwin" log vm1 -n 2 | xargs)"
 	same "fifty by default" "50 29951" "$("$vmtwin" log vm1 | wc -l) $("$vmtwin" log vm1 | head -1)"
 	same "more than there are" 30000 "$("$vmtwin" log vm1 -n 40000 | wc -l)"
-	same "none" "" "$("$vmtwin" log vm1 -n 0)"
+	check "no lines" says_nothing "$vmtwin" log vm1 -n 0
 	printf 'half' >>"$dir/vm1.log"
 	same "an unfinished line" "30000 half" "$("$vmtwin" log vm1 -n 2 | xargs)"
 	printf '1\n2\0\0' >"$dir/vm6.log.1"
@@ -349,7 +349,7 @@ test_log() {
 	check "logrotate takes a large log" logrotate --state "$work/rotated" "$work/logrotate"
 	same "rotated a moment ago" "0 1000000" "$(stat -c %s "$dir/vm4.log") $("$vmtwin" log vm4 -n 1)"
 	: >"$dir/vm2.log"
-	same "empty" "" "$("$vmtwin" log vm2)"
+	check "an empty log" says_nothing "$vmtwin" log vm2
 	: >"$work/followed"
 	"$vmtwin" log vm2 -f >"$work/followed" &
 	holders+=($!)

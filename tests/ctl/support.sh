@@ -18,6 +18,12 @@ member() { tar -xzOf "$1" --wildcards "*/$2"; }
 
 support() { "$vmtwin" support vm1 --unit-dir "$units" "$@"; }
 
+# A variable of the shell cannot hold NUL bytes.
+contents() ( # ARCHIVE
+	set -o pipefail
+	tar -xzOf "$1" | tr '\0' '\n'
+)
+
 support_refused() {
 	refused 1 "File exists; choose another name" support --output "$fs/there"
 	refused 1 "No such file or directory; nothing was written" support --output "$fs/none/x.tar.gz"
@@ -77,7 +83,7 @@ test_support() {
 	same "all that is promised, of this host only" "$(tr '|' '\n' <<<"$own" | sort | xargs)" \
 		"$(members "$out" | tr ' ' '\n' | sed -n 's|^TOP/h1/||p' | grep -xE "$own" | xargs)"
 	same "nothing but that host" "" "$(members "$out" | tr ' ' '\n' | grep -v '^TOP/$' | grep -v '^TOP/h1/')"
-	same "no secrets" "" "$(tar -xzOf "$out" | grep -aoE "$secrets" | sort -u)"
+	check "no secrets" lacks "$secrets" contents "$out"
 	same "what helps stays" "1 1 1 1" "$(member "$out" cib.xml | grep -c 10.9.8.7) $(member "$out" corosync.conf |
 		grep -c 'token: 1000') $(member "$out" story.log | grep -c 'the story') $(member "$out" crm_mon.txt | grep -c -- -1rfA)"
 	for name in domain.xml pacemaker.log qemu.log libvirt.log; do same "what helps in $name" 1 "$(member "$out" $name | grep -c helps)"; done
@@ -93,7 +99,7 @@ test_support() {
 	(cd "$work/p" && tar -czPf "$work/peer.tar.gz" -- * ../evil)
 	expect 0 "out.tar.gz" support --output "$out"
 	same "both hosts, by ssh" "the story theirs" "$(member "$out" h1/story.log) $(member "$out" h2/story.log)"
-	same "of theirs nothing else" "" "$(tar -xzOf "$out" | grep -a alien)"
+	check "of theirs nothing else" lacks alien contents "$out"
 	rm "$out"
 	expect 0 "" support --peer-archive "$work/peer.tar.gz" --output "$out"
 	same "both hosts, joined" "the story theirs" "$(member "$out" h1/story.log) $(member "$out" h2/story.log)"

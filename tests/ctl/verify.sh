@@ -18,7 +18,7 @@ next_steps() {
 	one_found f0.kind=content f0.from=0 f0.to=1 f0.repaired=0
 	same "content differs" "vmtwin verify" "$(advice)"
 	one_found f0.kind=content f0.from=0 f0.to=1 f0.repaired=1
-	same "everything was repaired" "" "$(advice)"
+	check "everything was repaired" lacks 'vmtwin [a-z-]*|Move the VM to h2' with_line disk.raw "$vmtwin" verify vm1
 	one_found f0.kind=attributes f0.differs=mode f0.repaired=0
 	same "attributes differ" "vmtwin discard-fork" "$(advice)"
 	# the other copy may have the only good bytes

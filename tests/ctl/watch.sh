@@ -50,8 +50,8 @@ test_metrics() {
 	expect 0 'unit="vm1",result="failed"} 1' anybody metrics
 	same "an alarm of both hosts" 1 "$(anybody metrics | grep -c 'cause="space"')"
 	check "promtool accepts them" promtool check metrics < <(anybody metrics)
-	check "rules and dashboard use no other metric" not grep . <(comm -23 <(metrics_named_in packaging/monitoring/*) \
-		<(anybody metrics | grep -v '^#' | metrics_named_in))
+	check "rules and dashboard use no other metric" says_nothing comm -23 <(metrics_named_in packaging/monitoring/*) \
+		<(anybody metrics | grep -v '^#' | metrics_named_in)
 	check "the rules fire when they should" promtool test rules tests/ctl/rules.yml
 	check "the dashboard's queries are PromQL" promtool check rules <(jq '{groups: [{name: "x", rules: [.panels[].targets[] |
 		{record: "x", expr: (.expr | gsub("\\$__(rate_interval|range)"; "1m"))}]}]}' packaging/monitoring/grafana-dashboard.json) --lint=none
@@ -60,7 +60,7 @@ test_metrics() {
 	same "the file" "644 vmtwin.prom" "$(cd /run/sent && find . -type f -printf '%m %P')"
 	expect 1 'cannot write /etc/vmtwin.prom' anybody metrics --output /etc/vmtwin.prom
 	state 0 'del(.units[0].backups)'
-	check "a site without backups has no such samples" not grep -E '^vmtwin_.*(backup|drill)' <(anybody metrics)
+	check "a site without backups has no such samples" lacks '^vmtwin_.*(backup|drill)' anybody metrics
 	state 31 .
 	same "an old state gives no old values" "vmtwin_state_timestamp_seconds vmtwin_up" "$(anybody metrics | metrics_named_in | xargs)"
 }
@@ -104,7 +104,7 @@ test_alert() {
 	expect 1 'sendmail is missing' "$vmtwin" alert --test
 	recorder /usr/sbin/sendmail && recorder /usr/sbin/page
 	expect 0 'sendmail has accepted' "$vmtwin" alert --test
-	check "root's rights are gone" not grep -x 0 /run/sent/{sendmail,page}
+	check "root's rights are gone" denies grep -x 0 /run/sent/{sendmail,page}
 	check "sendmail's arguments" grep -x -- '-i -f twin@example.org -- ops@example.org ' /run/sent/sendmail
 	check "a command has no shell" grep -x 'me; now test' /run/sent/page
 	chmod 700 /usr/sbin/page
@@ -113,7 +113,7 @@ test_alert() {
 	expect 1 'the URL at 127.0.0.1:1: ' "$vmtwin" alert --test
 	for line in 'alert = http://user:s3cret@127.0.0.1:1/s3cret' 'http://127.0.0.1/s3cret' 'http://127.0.0.1/s3cret?a=b' 'alert = htp://x/s3cret'; do
 		alerts "$line"
-		check "no secret in the error: $line" not grep s3cret <("$vmtwin" alert --test 2>&1)
+		check "no secret in the error: $line" lacks s3cret with_line 'the URL at|alert\.conf:' "$vmtwin" alert --test
 	done
 	for line in 'alert = example.org' 'alert = mailto:a@x, b@x' 'alert = mailto:-oQ/tmp' 'alerts = mailto:a@x' 'patience_s = 5' 'alert =' \
 		'alert = apprise:ntfy' 'proxy = example.org' 'no_proxy = http://x/'; do
@@ -131,7 +131,7 @@ test_mail_is_text() {
 	check "it is sent" "$build/vmtwin-alert" --fd 7 7<>/run/order
 	check "one header" grep -x 'Subject: a__Bcc: x@example.org _?utf-8?q?b?_ __' /run/sent/sendmail
 	check "the text as it is" grep -x '<b>ü</b>' /run/sent/sendmail
-	check "short lines" not grep '.\{79\}' /run/sent/sendmail
+	check "short lines" denies grep '.\{79\}' /run/sent/sendmail
 }
 
 state_says() { jq -e "$1" /run/vmtwin-watch/state.json; }

@@ -3,7 +3,7 @@
 # The mounts of two real workers in a live move from a to b. Shells under their names play QEMU and swtpm. Sourced by run.sh.
 
 as() { "$WORK/$1" -c "$2" - "${@:3}"; } # PROGRAM SCRIPT WORD...
-refused() { ! "$@" 2>>"$WORK/err" || fail "it was allowed: $*"; }
+refused() { not "$@" 2>>"$WORK/err" || fail "it was allowed: $*"; }
 # As a and b show it, and as b stores it.
 owners_are() { [ "$(stat -c %u "$(mounted a)/disk" "$(mounted b)/disk" "$(store b)/data/disk" | xargs)" = "$1" ]; }
 reopens() { as qemu-system-test 'exec 5<"$1" 6>>"$1"' "$1"; } # FILE: as QEMU does with qcow2

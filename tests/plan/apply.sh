@@ -187,7 +187,7 @@ pair() { echo "<nvpair id=\"$1-${2%=*}\" name=\"${2%=*}\" value=\"${2#*=}\"/>"; 
 property_set() { echo "<cluster_property_set id=\"$1\">$(pair "$1" "$2")</cluster_property_set>"; }
 properties stonith-enabled=true stonith-enabled=false
 says "fencing is off in one of two sets" 0 "+ property stonith-enabled=true" apply
-check "fencing is on in both" not grep -q 'stonith-enabled" value="false"' "$cib"
+check "fencing is on in both" denies grep -q 'stonith-enabled" value="false"' "$cib"
 keep
 says "it is said that fencing is on" 0 "Nothing to change." apply
 untouched "it is said that fencing is on"
@@ -218,7 +218,7 @@ properties stonith-timeout=90s stonith-enabled=true
 set_key vm1 stop_tries 8
 says "a newer Pacemaker, and older names" 0 "Done." apply
 check "the older names stay" grep -q 'name="stonith-timeout" value="90s"' "$cib"
-check "and no others come" not grep -q 'name="fencing-' "$cib"
+check "and no others come" denies grep -q 'name="fencing-' "$cib"
 mv /usr/sbin/crm_verify.real /usr/sbin/crm_verify
 sed -i '/^stop_tries/d' "$units/vm1.conf"
 cat >"$work/bin-diff" <<'X'
@@ -330,7 +330,7 @@ done
 says "a third host, again" 0 "Nothing to change." apply
 CIB_file=$cib crm_simulate --simulate --live-check >"$work/simulated" 2>&1
 check "a third host: something is started" grep -q "vm1-mirror.*start on host1\|start.*vm1-mirror.*host1" "$work/simulated"
-check "a third host: not even looked at" not grep -q "\(vm1\|mail\).* on host3" "$work/simulated"
+check "a third host: not even looked at" denies grep -q "\(vm1\|mail\).* on host3" "$work/simulated"
 sed -i "s|$third||; s|$(online 3)||" "$cib"
 sed -i '/<node id="3"/d; /<node_state id="3"/d' "$cib"
 says "the third host is gone" 0 "Done." apply
@@ -345,7 +345,7 @@ check "a third host: the check knows that rule" not said_line "which this check"
 says "a third host and fence_vmtwin, again" 0 "Nothing to change." apply
 CIB_file=$cib crm_simulate --simulate --live-check >"$work/simulated" 2>&1
 check "fence_vmtwin is started" grep -q "twin.*host[12]" "$work/simulated"
-check "not on the third host" not grep -q "twin.*host3" "$work/simulated"
+check "not on the third host" denies grep -q "twin.*host3" "$work/simulated"
 sed -i '/<node id="3"/d; /<node_state id="3"/d' "$cib"
 says "one unit, without the third host" 0 "- location vm1 as Started" apply vm1
 check "the device is not this unit's" not said_line "location twin"
@@ -454,7 +454,7 @@ untouched "a mirror does not stop"
 rm "$work/stuck" "$work/calls"
 says "hosts called Master" 0 "on Master1: vmtwin release vm1" removes vm1
 check "hosts called Master: the secondary goes first" grep -q -- "vm1-mirror-clone --ban --node Master2" "$work/calls"
-check "hosts called Master: the primary stays" not grep -q -- "--ban --node Master1" "$work/calls"
+check "hosts called Master: the primary stays" denies grep -q -- "--ban --node Master1" "$work/calls"
 mv /usr/sbin/crm_mon.real /usr/sbin/crm_mon
 in_force two-units
 keep

@@ -4,7 +4,7 @@
 # keeps the VM running, and what remove leaves. Sourced by run.sh, after live.sh.
 
 checks() { $config check --cib "$cib" --unit-dir "$units" --corosync-conf "$work/corosync" --host-conf "$work/vmtwind" 2>&1; }
-is_quiet() { ! checks | grep -E '^(warning|error)'; }
+is_quiet() { lacks '^(warning|error)' checks; }
 # The command that the last finding about the VM's company recommends.
 recommended() { eval "$(grep -m1 "^warning.*$1" <<<"$said" | sed 's/^[^`]*`pcs \([^`]*\)`.*/pcs -f "$cib" \1/')" >/dev/null; } # TEXT
 places() { # RESOURCE...: the hosts that run them, or none
@@ -68,7 +68,8 @@ for name in $arrangements; do
 	$normal "$cib" >"$work/theirs"
 	says "$name: check" 0 "the VM stays off when" checks
 	says "$name: apply" 0 "Done." apply
-	check "$name: apply takes nothing away" test -z "$(comm -13 <($normal "$cib" | sort) <(sort "$work/theirs"))"
+	check "$name: there was something before" test -s "$work/theirs"
+	check "$name: apply takes nothing away" says_nothing comm -13 <($normal "$cib" | sort) <(sort "$work/theirs")
 	check "$name: nor does it warn" not said_line warning
 	says "$name: apply again" 0 "Nothing to change." apply
 	cp "$cib" "$work/applied.xml"
@@ -162,7 +163,7 @@ mv /usr/sbin/crm_resource /usr/sbin/crm_resource.real && install -m 755 "$work/b
 removed() { # NAME LINE...: of what is left
 	local line
 	says "remove, $1" 0 "has been removed" removes vm1
-	check "remove, $1: no reference is left" not grep -q vm1 "$cib"
+	check "remove, $1: no reference is left" denies grep -q vm1 "$cib"
 	check "remove, $1: Pacemaker is content" crm_verify --xml-file "$cib"
 	$normal "$cib" >"$work/left"
 	for line in "primitive vip: ocf" "primitive app: ocf" "primitive mail: ocf" "${@:2}"; do
@@ -187,5 +188,5 @@ tag all vip vm1
 apply >/dev/null
 removed "sets and a tag" "with resource_set together-1 (vip app)" "with resource_set one-by-one-1 (vip app)" "tag all: of vip"
 check "remove, sets and a tag: shown" said_line "- tag all: of vm1"
-check "remove, sets and a tag: an order of one is none" not grep -q '"pair"' "$cib"
+check "remove, sets and a tag: an order of one is none" denies grep -q '"pair"' "$cib"
 mv /usr/sbin/crm_resource.real /usr/sbin/crm_resource
