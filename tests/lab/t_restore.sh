@@ -62,7 +62,7 @@ need "the same command finishes it, on the other host" type_on "$to" "$(block 'I
 find_kept
 check "it says where the old files are" test -n "$kept"
 is_restored restored "$old" "$old"
-check "the other files are back" diff <(echo "$others") <(other_files "$(vm_host)")
+check "the other files are back" are_equal "$others" "$(other_files "$(vm_host)")"
 check "the later writes are gone" has_gone_back
 need "the guest has all that it had flushed before the backup" has_point
 need "green" becomes_green
@@ -99,7 +99,7 @@ if [ "$VT_SOAK" = yes ]; then
 
 	need "a new VM" type_on "$to" "$(block 'As a new VM' 1)"
 	check "it is off" says 0 'shut off' virsh_on "$to" domstate vm1-old
-	check "it has its own UUID" test "$(virsh_on "$to" domuuid vm1-old)" != "$(virsh_on "$host" domuuid vm1)"
+	check "it has its own UUID" are_different "$(virsh_on "$to" domuuid vm1-old)" "$(virsh_on "$host" domuuid vm1)"
 	check "its name is not given twice" says 1 'exists already' job "$to" restore vm1 --as vm1-old
 	cp "$world/$point.log" "$world/console/vm1-old.log" && echo >>"$world/console/vm1-old.log"
 	reads=$(grep -c '^FOUND ' "$world/$point.log")
