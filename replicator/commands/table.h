@@ -58,7 +58,8 @@ COMMAND(import_disk, "import-disk", GROUP_VMS, "UNIT DISK", "",
 	"bring a disk that is not mirrored into the unit", .root = true, .relayed = true)
 
 #define GROUP_BACKUP "Backups"
-COMMAND(backup, "backup", GROUP_BACKUP, "[UNIT]", "list json init due check delete-damaged probe",
+COMMAND(backup, "backup", GROUP_BACKUP, "[UNIT]",
+	"list json init due check repair shared yes delete-damaged probe",
 	"save VMs with borg or restic, or list the points", .root = true, .relayed = true)
 COMMAND(view, "view", GROUP_BACKUP, "UNIT COMMAND...", "freeze rate=SIZE",
 	"run a command in a folder that shows the unit at one moment", .root = true,

@@ -22,6 +22,10 @@ static void check_ids(const char *text)
 	said_ids(text, SAID_BAD_TREE, &ids);
 	for (size_t i = 0; i < ids.count; i++)
 		require(ids.id[i][0] && !ids.id[i][strspn(ids.id[i], HEX)]);
+	ids.count = 0;
+	said_bad_entries(text, &ids);
+	for (size_t i = 0; i < ids.count; i++)
+		require(!ids.id[i][strspn(ids.id[i], "0123456789@")]);
 }
 
 static void check_list(enum backup_engine engine, const char *text)
@@ -38,6 +42,8 @@ static void check_list(enum backup_engine engine, const char *text)
 		require(picked ? picked->good : !p.good || has_newer_format(&points));
 	}
 	said_damaged_archives(text, &points);
+	said_damaged_strangers(text, &(struct backup_strangers){.count = 0});
+	require(points.count == 0 || backup_archives_count(engine, text) >= (long)points.count);
 	said_found_snapshots(text, &points);
 	free(points.point);
 }

@@ -43,7 +43,9 @@ check "the point has the VM and the unit's file" by_hand "$second" "mkdir /srv/p
 
 check "status tells when the repository was read" says 0 "backup repository: all was read back" on "$second" vmtwin status
 need "six bytes of it rot" rot "$(largest_file)"
-check "the next backup notices" says 0 "the repository (is|was) damaged" on "$second" vmtwin backup vm1
+check "the next backup notices" says 1 "the repository is damaged.*backup --repair" on "$second" vmtwin backup vm1
+check "the repair" says 1 "the damaged data is taken out" on "$second" vmtwin backup --repair --shared --yes
+check "a backup after it" on "$second" vmtwin backup vm1
 check "... and its point is whole" by_hand "$second" "borg extract --dry-run ::$(points | tail -n1)"
 
 check "the guide's view" on "$second" bash -ec "$(guide "Another backup program")"

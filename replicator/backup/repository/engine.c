@@ -208,6 +208,16 @@ static int attend(const struct engine_call *c, const char *name, struct vt_fail 
 	return rc;
 }
 
+const char *const *engine_with_ids(const char *words[ENGINE_WORDS_MAX], const struct said_ids *ids)
+{
+	size_t count = 0;
+	while (words[count])
+		count++;
+	for (size_t i = 0; i < ids->count; i++)
+		words[count++] = ids->id[i];
+	return words;
+}
+
 char *engine_text(int fd)
 {
 	return vt_file_text(fd, TEXT_BYTES_MAX);

@@ -26,6 +26,8 @@ void backup_name(struct backup_point *point);
  * negative errno. */
 int backup_points_decode(struct backup_points *points, enum backup_engine engine, const char *json,
 			 const char *own_site);
+/* Returns the length of such a list, whoever has made its entries, or -1. */
+long backup_archives_count(enum backup_engine engine, const char *json);
 
 /* ---- said.c: what an engine's messages mean. Pure ---- */
 
@@ -37,6 +39,8 @@ int said_cannot_mount(const char *host, const char *package, struct vt_fail *fai
 /* Marks the points of which `borg check --info --archives-only` complains. False: no archive of
  * vmtwin lacks anything. */
 bool said_damaged_archives(const char *said, struct backup_points *points);
+/* Counts the other archives of which it complains. */
+void said_damaged_strangers(const char *said, struct backup_strangers *strangers);
 /* Marks those that `restic find` names. */
 void said_found_snapshots(const char *said, struct backup_points *points);
 
@@ -48,6 +52,16 @@ struct said_ids {
 /* Adds what `restic check` complains of, each once. */
 enum said_kind { SAID_BAD_PACK, SAID_MISSING_PACK, SAID_BAD_TREE };
 void said_ids(const char *said, enum said_kind kind, struct said_ids *ids);
+/* Adds the entries of which `borg check --repository-only` complains, as "SEGMENT@OFFSET". */
+void said_bad_entries(const char *said, struct said_ids *ids);
+bool said_has_id(const struct said_ids *ids, const char *id);
+/* Returns true if `restic check` could not read the index. */
+bool said_bad_index(const char *said);
+
+/* What the last reading has found in the repository's files. */
+struct backup_findings {
+	struct said_ids bad, missing;
+};
 
 /* ---- engine.c ---- */
 
@@ -85,6 +99,9 @@ struct engine_call {
 /* 0; as said_failure(): its exit code is not 0; -ETIMEDOUT: it hung; other negative errno. All with
  * fail. */
 int engine_run(struct engine_call *call, struct vt_fail *fail);
+/* Appends the ids to the words, and returns these. */
+const char *const *engine_with_ids(const char *words[ENGINE_WORDS_MAX], const struct said_ids *ids);
+#define WITH_IDS(ids, ...) engine_with_ids((const char *[ENGINE_WORDS_MAX]){__VA_ARGS__}, ids)
 /* All of a file that an engine writes, to be freed. NULL: it is too long. */
 char *engine_text(int fd);
 /* Ends one that was left running. */

@@ -119,11 +119,25 @@ static void infer_uuids(struct backup_points *points)
 	}
 }
 
+static const struct json_object *list_in(const struct json_object *all, enum backup_engine engine)
+{
+	return engine == BACKUP_BORG ? vt_json_get(all, "archives") : all;
+}
+
+long backup_archives_count(enum backup_engine engine, const char *json)
+{
+	struct json_object *all = json_tokener_parse(json);
+	const struct json_object *list = list_in(all, engine);
+	long count = json_object_is_type(list, json_type_array) ? (long)vt_json_count(list) : -1;
+	json_object_put(all);
+	return count;
+}
+
 int backup_points_decode(struct backup_points *points, enum backup_engine engine, const char *json,
 			 const char *own_site)
 {
 	struct json_object *all = json_tokener_parse(json);
-	const struct json_object *list = engine == BACKUP_BORG ? vt_json_get(all, "archives") : all;
+	const struct json_object *list = list_in(all, engine);
 	size_t count = vt_json_count(list);
 	bool is_list = json_object_is_type(list, json_type_array);
 	*points = (struct backup_points){.point = is_list ? calloc(count + 1, sizeof *points->point)

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The engines' own checks, and what follows from damage. An engine stores each piece of data once,
- * so all later points would share a damaged piece. It is therefore taken out, and no point is
- * rewritten: when the next backup stores that piece again, the older points are whole too.
+ * Reading a repository back with the engines' own checks. Nothing here changes it: a reading cannot
+ * tell a bad disk from a bad cable, and the repository may be the last copy. repair.c is for a
+ * person who has looked.
  */
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "backup/repository/internal.h"
 #include "backup/repository/save.h"
@@ -17,7 +16,6 @@
 #include "base/text/shell.h"
 #include "base/text/advice.h"
 
-#define KEPT_PACKS VT_EVENTS_DIR "/damaged-packs"
 #define KNOWN_S (36 * 3600) /* after that, the other host may have taken data out unnoticed */
 #define SEE_GUIDE "see \"Damage\" in " BACKUP_GUIDE
 
@@ -26,10 +24,7 @@ struct reading {
 	struct vt_fail *fail;
 	char *said; /* by the last check */
 	bool round_ends;
-	bool was_inside,
-	    again; /* an earlier reading has found damage; another one is to confirm it */
 	enum vt_damage found;
-	struct vt_fail stuck; /* what a person must do about VT_DAMAGE_INSIDE */
 };
 
 static int check(struct reading *g, const char *const *words, uint32_t silent_s)
@@ -61,8 +56,17 @@ static int keep_key(const struct reading *g)
 		      : 0;
 }
 
-/* The repair drops only entries with a wrong checksum, and touches no archive. A second reading
- * comes first, because a fault on the way from the disk must not cost data. */
+/* borg does not tell which archives use a damaged segment. In a small repository each is tried. */
+static void mark_unreadable(struct backup_repository *r)
+{
+	if (!backup_is_small(&r->points))
+		return;
+	for (size_t i = 0; i < r->points.count; i++) {
+		struct backup_point *point = &r->points.point[i];
+		point->damaged = point->good && backup_read_point(r, point, NULL) == -EUCLEAN;
+	}
+}
+
 static int read_borg(struct reading *g, bool all, unsigned done)
 {
 	uint32_t seconds = backup_share_s(&g->r->points, done);
@@ -74,15 +78,9 @@ static int read_borg(struct reading *g, bool all, unsigned done)
 	g->round_ends = all || rc != 0 || !strstr(g->said, "last segment checked is");
 	if (rc != -EUCLEAN)
 		return rc;
-	g->again = !g->was_inside;
-	if (g->was_inside)
-		rc = ENGINE_WRITE(g->r, NULL, ARGV("check", "--repository-only", "--repair"),
-				  .variable = "BORG_CHECK_I_KNOW_WHAT_I_AM_DOING=YES",
-				  .silent_s = SERVER_WORKS_S);
-	g->found = rc == 0 ? VT_DAMAGE_LACKING : VT_DAMAGE_INSIDE;
-	vt_fail(&g->stuck, rc,
-		g->again ? "Wait until no backup runs"
-			 : "Run 'borg check --repository-only --repair' on its machine");
+	g->found = VT_DAMAGE_INSIDE;
+	said_bad_entries(g->said, &g->r->findings->bad);
+	mark_unreadable(g->r);
 	return 0;
 }
 
@@ -92,21 +90,11 @@ static int assess_borg(struct reading *g)
 	int rc = check(g, ARGV("check", "--archives-only", "--info"), 0);
 	if ((rc != 0 && rc != -EUCLEAN) || !strstr(g->said, "consistency check complete"))
 		return rc;
+	said_damaged_strangers(g->said, &g->r->damaged_strangers);
 	return said_damaged_archives(g->said, &g->r->points) ? -EUCLEAN : 0;
 }
 
 /* ---- restic ---------------------------------------------------------------------------------- */
-
-static const char *const *with_ids(const char *words[ENGINE_WORDS_MAX], const struct said_ids *ids)
-{
-	size_t count = 0;
-	while (words[count])
-		count++;
-	for (size_t i = 0; i < ids->count; i++)
-		words[count++] = ids->id[i];
-	return words;
-}
-#define WITH_IDS(ids, ...) with_ids((const char *[ENGINE_WORDS_MAX]){__VA_ARGS__}, ids)
 
 static void mark_users(struct reading *g, const char *option, const struct said_ids *ids)
 {
@@ -120,36 +108,9 @@ static void mark_users(struct reading *g, const char *option, const struct said_
 	free(found);
 }
 
-/* restic before 0.17 cannot take a pack out. Its manual has the file moved away. */
-static int move_packs(const char *repository, const struct said_ids *packs)
-{
-	mkdir(VT_WORD("%s/damaged-packs", repository), 0700);
-	for (size_t i = 0; i < packs->count; i++) {
-		const char *id = packs->id[i];
-		if (rename(VT_WORD("%s/data/%.2s/%s", repository, id, id),
-			   VT_WORD("%s/damaged-packs/%s", repository, id)) < 0)
-			return -errno;
-	}
-	return 0;
-}
-
-/* restic salvages what it can, and copies each pack into its working directory first. */
-static int take_out_packs(const struct backup_repository *r, const struct said_ids *packs)
-{
-	if (packs->count == 0)
-		return 0;
-	vt_events_dir_make();
-	mkdir(KEPT_PACKS, 0700);
-	/* It refuses to replace the copy of an attempt that has failed. */
-	for (size_t i = 0; i < packs->count; i++)
-		remove(VT_WORD(KEPT_PACKS "/pack-%s", packs->id[i]));
-	int rc = ENGINE_WRITE(r, NULL, WITH_IDS(packs, "repair", "packs"), .directory = KEPT_PACKS);
-	return rc == -EIO && r->conf.target[0] == '/' ? move_packs(r->conf.target, packs) : rc;
-}
-
 static int read_restic(struct reading *g, bool all, unsigned done)
 {
-	struct said_ids packs = {.count = 0};
+	struct backup_findings *findings = g->r->findings;
 	unsigned share = done % BACKUP_SHARES + 1;
 	int rc =
 	    check(g,
@@ -159,21 +120,16 @@ static int read_restic(struct reading *g, bool all, unsigned done)
 	g->round_ends = all || share == BACKUP_SHARES;
 	if (rc != -EUCLEAN)
 		return rc;
-	said_ids(g->said, SAID_BAD_PACK, &packs);
-	/* So many are a failing disk, on which nothing should be rewritten. */
-	rc = packs.count < SAID_IDS_MAX ? take_out_packs(g->r, &packs) : -E2BIG;
-	if (rc < 0)
-		vt_fail(&g->stuck, rc, "Move its file data/%.2s/%s away", packs.id[0], packs.id[0]);
-	said_ids(g->said, SAID_MISSING_PACK, &packs);
-	if (packs.count == 0 && strstr(g->said, "download"))
+	said_ids(g->said, SAID_BAD_PACK, &findings->bad);
+	said_ids(g->said, SAID_MISSING_PACK, &findings->missing);
+	bool names_packs = findings->bad.count > 0 || findings->missing.count > 0;
+	if (!names_packs && strstr(g->said, "download"))
 		return vt_fail(g->fail, -EIO,
 			       "restic could not fetch some of the data; check the repository's "
 			       "disks and the network");
-	if (rc == 0 && (rc = ENGINE_WRITE(g->r, NULL, ARGV("rebuild-index"))) < 0)
-		vt_fail(&g->stuck, rc, "Run 'restic rebuild-index' on its machine");
-	g->found = rc == 0 ? VT_DAMAGE_LACKING : VT_DAMAGE_INSIDE;
-	if (rc < 0)
-		mark_users(g, "--pack", &packs);
+	g->found = names_packs || said_bad_index(g->said) ? VT_DAMAGE_INSIDE : VT_DAMAGE_LACKING;
+	mark_users(g, "--pack", &findings->bad);
+	mark_users(g, "--pack", &findings->missing);
 	return 0;
 }
 
@@ -218,12 +174,13 @@ static void conclude(const struct reading *g, struct vt_outcome *state)
 	if (g->found == VT_DAMAGE_HEALED)
 		vt_message(state->text, sizeof state->text,
 			   "the repository was damaged, and all its points are whole again. Check "
-			   "its disks, and then run `vmtwin backup --check`");
+			   "its disks and cables, and then run `vmtwin backup --check`");
 	else if (g->found == VT_DAMAGE_INSIDE)
-		vt_message(state->text, sizeof state->text,
-			   "the repository is damaged: %s. %s, and then run `vmtwin backup "
-			   "--check`; " SEE_GUIDE,
-			   points, g->stuck.text);
+		vt_message(
+		    state->text, sizeof state->text,
+		    "the repository is damaged: %s. Nothing was changed, and new backups may "
+		    "fail. Check its disks and cables, and then run `vmtwin backup --repair`",
+		    points);
 	else if (g->found == VT_DAMAGE_LACKING)
 		vt_message(state->text, sizeof state->text,
 			   "the repository is damaged: %s. Check its disks. `vmtwin backup` stores "
@@ -255,17 +212,28 @@ int backup_assess(struct backup_repository *r, struct vt_outcome *state, struct 
 	return rc;
 }
 
+static int forget_findings(struct backup_repository *r, struct vt_fail *fail)
+{
+	for (size_t i = 0; i < r->points.count; i++)
+		r->points.point[i].damaged = false;
+	free(r->findings);
+	r->findings = calloc(1, sizeof *r->findings);
+	return r->findings ? 0 : vt_fail(fail, -ENOMEM, "no memory");
+}
+
 int backup_read_back(struct backup_repository *r, struct vt_outcome *state, bool all,
 		     struct vt_fail *fail)
 {
 	struct reading g = {.r = r, .fail = fail};
 	bool borg = r->conf.engine == BACKUP_BORG;
-	g.was_inside = state->damage == VT_DAMAGE_INSIDE;
-	all |= g.was_inside || backup_is_small(&r->points);
-	int rc = borg ? keep_key(&g) : engine_unlock(r, fail);
+	bool was_inside = state->damage == VT_DAMAGE_INSIDE;
+	all |= was_inside || backup_is_small(&r->points);
+	int rc = forget_findings(r, fail);
+	if (rc == 0)
+		rc = borg ? keep_key(&g) : engine_unlock(r, fail);
 	if (rc == 0)
 		rc = (borg ? read_borg : read_restic)(&g, all, state->shares);
-	if (g.was_inside && !g.found) /* a person has taken it out, or it comes and goes */
+	if (was_inside && !g.found) /* a person has taken it out, or it comes and goes */
 		g.found = VT_DAMAGE_LACKING;
 	/* restic's check has looked at the points too. borg's needs each one's list of chunks. */
 	bool due = borg && (g.round_ends || time(NULL) - state->time > KNOWN_S || state->damage);
@@ -280,7 +248,7 @@ int backup_read_back(struct backup_repository *r, struct vt_outcome *state, bool
 	state->time = time(NULL);
 	state->shares = g.round_ends ? 0 : state->shares + 1;
 	state->round_time = g.round_ends ? state->time : state->round_time;
-	return g.again;
+	return 0;
 }
 
 int backup_read_point(const struct backup_repository *r, const struct backup_point *point,

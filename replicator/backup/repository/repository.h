@@ -74,6 +74,12 @@ struct backup_tick {
 	void *ctx;
 };
 
+/* Archives that vmtwin has not made. */
+struct backup_strangers {
+	size_t count;
+	char first[BACKUP_NAME_TEXT];
+};
+
 struct backup_repository {
 	struct backup_conf conf;
 	const struct backup_tick *tick; /* may be NULL */
@@ -81,6 +87,9 @@ struct backup_repository {
 	struct backup_points points; /* of all units and pairs, good or not, the oldest first */
 	bool unopened; /* some archive is damaged, so their notes and tags are not known */
 	bool old_tags; /* borg before 1.2.5 has renamed some, and this borg objects to them */
+	/* Set by a reading: */
+	struct backup_findings *findings; /* private */
+	struct backup_strangers damaged_strangers;
 };
 
 int backup_list(struct backup_repository *r, struct vt_fail *fail);

@@ -276,23 +276,41 @@ int said_failure(const struct backup_conf *conf, const char *host, const char *w
 	return vt_fail(fail, -EIO, "%s%s%s", what, why[0] ? ": " : "", why);
 }
 
-/* Orphaned objects and a missing tag are problems for borg too, but cost no data. */
+/* Returns the rest of the text after the next archive that lacks data, and that one's name; or
+ * NULL. Orphaned objects and a missing tag are problems for borg too, but cost no data. */
+static const char *next_damaged_archive(const char *said, char name[BACKUP_NAME_TEXT])
+{
+	char line[LINE_BYTES];
+	name[0] = '\0';
+	while ((said = take_line(said, line))) {
+		if (sscanf(line, "Analyzing archive %127s", name) == 1 || !name[0])
+			continue;
+		if (strstr(line, " missing") || strstr(line, " is corrupted") ||
+		    strstr(line, "[chunk: "))
+			return said;
+	}
+	return NULL;
+}
+
 bool said_damaged_archives(const char *said, struct backup_points *points)
 {
-	char line[LINE_BYTES], name[BACKUP_NAME_TEXT] = "";
+	char name[BACKUP_NAME_TEXT];
 	bool any = false;
-	while ((said = take_line(said, line))) {
-		if (sscanf(line, "Analyzing archive %127s", name) == 1 ||
-		    !strstr(name, "vmtwin-") ||
-		    !(strstr(line, " missing") || strstr(line, " is corrupted") ||
-		      strstr(line, "[chunk: ")))
-			continue;
-		any = true;
+	while ((said = next_damaged_archive(said, name))) {
+		any |= strstr(name, "vmtwin-") != NULL;
 		for (size_t i = 0; i < points->count; i++)
 			points->point[i].damaged |= strcmp(points->point[i].id, name) == 0;
-		name[0] = '\0';
 	}
 	return any;
+}
+
+void said_damaged_strangers(const char *said, struct backup_strangers *strangers)
+{
+	char name[BACKUP_NAME_TEXT];
+	*strangers = (struct backup_strangers){.count = 0};
+	while ((said = next_damaged_archive(said, name)))
+		if (!strstr(name, "vmtwin-") && strangers->count++ == 0)
+			vt_text_line(strangers->first, sizeof strangers->first, name);
 }
 
 void said_found_snapshots(const char *said, struct backup_points *points)
@@ -302,13 +320,38 @@ void said_found_snapshots(const char *said, struct backup_points *points)
 								 points->point[i].id)) != NULL;
 }
 
-static void add_id(struct said_ids *ids, const char *id, size_t len)
+bool said_has_id(const struct said_ids *ids, const char *id)
 {
 	for (size_t i = 0; i < ids->count; i++)
-		if (strncmp(ids->id[i], id, len) == 0)
-			return;
-	if (ids->count < SAID_IDS_MAX)
-		snprintf(ids->id[ids->count++], sizeof ids->id[0], "%.*s", (int)len, id);
+		if (strcmp(ids->id[i], id) == 0)
+			return true;
+	return false;
+}
+
+static void add_id(struct said_ids *ids, const char *text, size_t len)
+{
+	char id[sizeof ids->id[0]];
+	snprintf(id, sizeof id, "%.*s", (int)len, text);
+	if (ids->count < SAID_IDS_MAX && !said_has_id(ids, id))
+		memcpy(ids->id[ids->count++], id, sizeof id);
+}
+
+void said_bad_entries(const char *said, struct said_ids *ids)
+{
+	char line[LINE_BYTES], segment[21], offset[21];
+	while ((said = take_line(said, line))) {
+		const char *at = strstr(line, "[segment ");
+		if (!at || sscanf(at, "[segment %20[0-9], offset %20[0-9]", segment, offset) != 2)
+			continue;
+		const char *id = VT_WORD("%s@%s", segment, offset);
+		add_id(ids, id, strlen(id));
+	}
+}
+
+bool said_bad_index(const char *said)
+{
+	return strstr(said, "LoadIndex returned errors") || strstr(said, "error loading index") ||
+	       strstr(said, "index is damaged");
 }
 
 /* A pack that could not be fetched is not among them: it may be sound. */

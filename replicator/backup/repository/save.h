@@ -63,9 +63,8 @@ bool backup_is_day_of(const char *unit, time_t now);
 
 /* ---- read_back.c. `state` is the last VT_READ_BACK, or zeros; a success changes it ---- */
 
-/* Reads the next share of the repository, or all of it. Damage is a result, and no failure. What
- * cannot be read is taken out, so that the next backup stores it again. 1: make the state durable
- * and call again, because nothing may be taken out that a crash would let us forget. */
+/* Reads the next share of the repository, or all of it. Damage is a result, and no failure. It
+ * stays where it is. */
 int backup_read_back(struct backup_repository *r, struct vt_outcome *state, bool all,
 		     struct vt_fail *fail);
 /* Marks the points that still lack data, without reading the data. */

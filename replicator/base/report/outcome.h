@@ -40,7 +40,7 @@ enum vt_damage {
 	VT_DAMAGE_NONE,
 	VT_DAMAGE_HEALED,  /* there was some, and no point lacks anything now */
 	VT_DAMAGE_LACKING, /* it was taken out, and some points lack that data */
-	VT_DAMAGE_INSIDE,  /* it could not be taken out, so new points may share it */
+	VT_DAMAGE_INSIDE,  /* it is not taken out yet, so new points may share it */
 };
 
 /* Every account can read the texts in state.json, and alarms quote them: put no secret there. */

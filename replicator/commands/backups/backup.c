@@ -225,8 +225,11 @@ int backup_command(const struct vt_call *call)
 	b.if_due = vt_given(call, "due");
 	bool list = vt_given(call, "list"), init = vt_given(call, "init");
 	bool check = vt_given(call, "check"), deletes = vt_given(call, "delete-damaged");
-	int for_all = init + b.if_due + check + deletes + vt_given(call, "probe");
-	if (list + for_all > 1 || (vt_given(call, "json") && !list) || (call->unit && for_all))
+	bool repairs = vt_given(call, "repair");
+	const struct backup_consent consent = {vt_given(call, "yes"), vt_given(call, "shared")};
+	int for_all = init + b.if_due + check + deletes + repairs + vt_given(call, "probe");
+	if (list + for_all > 1 || (vt_given(call, "json") && !list) || (call->unit && for_all) ||
+	    ((consent.yes || consent.shared) && !repairs))
 		return vt_error(EX_BAD_USAGE,
 				"these arguments do not go together; see `vmtwin backup --help`");
 	if (vt_given(call, "probe"))
@@ -241,8 +244,14 @@ int backup_command(const struct vt_call *call)
 		return make_repository(&b.repository);
 	b.unit_count = vt_unit_files(VT_UNIT_DIR, &b.units);
 	int code = job_begin(&b.job);
-	if (code == EX_DONE)
-		code = check || deletes ? backup_check(&b, deletes) : back_up_units(&b, call->unit);
+	if (code != EX_DONE)
+		return job_end(&b.job, code);
+	if (repairs)
+		code = backup_check_and_repair(&b, &consent);
+	else if (check || deletes)
+		code = backup_check(&b, deletes);
+	else
+		code = back_up_units(&b, call->unit);
 	return job_end(&b.job, code);
 }
 
@@ -251,6 +260,7 @@ const char backup_help[] =
     "       vmtwin backup --list [UNIT] [--json]\n"
     "       vmtwin backup --init\n"
     "       vmtwin backup --check | --delete-damaged\n"
+    "       vmtwin backup --repair [--shared] [--yes]\n"
     "       vmtwin backup --due\n\n"
     "Saves the VM now, or all VMs one after the other, to the borg or restic repository "
     "that\n" VT_BACKUP_CONF " names. The secondary does the work, and the VM keeps running.\n"
@@ -259,8 +269,11 @@ const char backup_help[] =
     "  --json   print that list as JSON\n"
     "  --init   make the repository, and a password if there is none\n"
     "  --check  read all of the repository now, and name damaged points; each night reads a share\n"
+    "  --repair read all of it again, say what is damaged, ask, and take that data out\n"
+    "  --shared repair it although it has archives of other machines\n"
+    "  --yes    do not ask\n"
     "  --delete-damaged\n"
-    "           delete the points that still lack data after new backups\n"
+    "           read all of it again, and delete the points that still lack data\n"
     "  --probe  what `vmtwin check` runs on the other host\n"
     "  --due    what the timer runs: save the VMs that this host has to save, and that have\n"
     "           no backup of this night yet\n\n"

@@ -54,13 +54,25 @@ void backup_record(const struct backup *b, const char *unit, enum vt_outcome_kin
 		   struct vt_outcome outcome);
 /* At the beginning of a turn: lists the points, and reads the night's share if that is due. */
 int backup_look_at_repository(struct backup *b, struct vt_fail *fail);
-/* Both print and record what they find. False: there is no result. */
+/* These three print and record what they find. False: there is no result. */
 bool backup_read(struct backup *b, bool all);
-bool backup_reassess(struct backup *b);
+bool backup_assess_and_report(struct backup *b);
+bool backup_reassess(struct backup *b); /* only if points are known to lack data */
 /* Damage that the engine's check does not deal with. */
 int backup_record_damage(struct backup *b, const char *what, struct vt_fail *fail);
 /* --check and --delete-damaged. An exit code. */
 int backup_check(struct backup *b, bool deletes);
+struct backup_consent {
+	bool yes;    /* the person is not asked */
+	bool shared; /* the archives of other machines may be touched */
+};
+/* --repair. An exit code. */
+int backup_check_and_repair(struct backup *b, const struct backup_consent *consent);
+
+/* ---- backup_repair.c. Both need the turn and the list of points, and return an exit code ---- */
+
+int backup_repair_damage(struct backup *b, const struct backup_consent *consent);
+int backup_delete_damaged(struct backup *b);
 
 /* ---- backup_list.c ---- */
 

@@ -60,6 +60,10 @@ static bool report(struct backup *b, int rc, const struct vt_fail *fail)
 	for (size_t i = 0; i < points->count; i++)
 		if (points->point[i].good && points->point[i].damaged)
 			printf("  damaged: %s\n", points->point[i].name);
+	const struct backup_strangers *strangers = &b->repository.damaged_strangers;
+	if (strangers->count > 0)
+		printf("Archives of other machines lack data: %zu, such as %s. Tell their owners\n",
+		       strangers->count, strangers->first);
 	return true;
 }
 
@@ -70,23 +74,23 @@ bool backup_read(struct backup *b, bool all)
 	b->began_ns = vt_boottime_ns();
 	printf("reading back what is saved in %s\n", b->repository.conf.shown);
 	int rc = backup_read_back(&b->repository, &b->reading, all, &fail);
-	if (rc == 1) {
-		record_for_all(b, VT_READ_BACK, &b->reading);
-		rc = backup_read_back(&b->repository, &b->reading, all, &fail);
-	}
 	b->reading.seconds = backup_took_s(b);
-	if (rc == 0 && !b->reading.damage)
+	if (rc == 0 && !b->reading.damage && b->repository.damaged_strangers.count == 0)
 		printf("what was read is sound; that took %s\n",
 		       vt_duration_text(b->reading.seconds, took));
 	return report(b, rc, &fail);
 }
 
-bool backup_reassess(struct backup *b)
+bool backup_assess_and_report(struct backup *b)
 {
 	struct vt_fail fail = {0};
+	return report(b, backup_assess(&b->repository, &b->reading, &fail), &fail);
+}
+
+bool backup_reassess(struct backup *b)
+{
 	load_reading(b);
-	return b->reading.damage != VT_DAMAGE_LACKING ||
-	       report(b, backup_assess(&b->repository, &b->reading, &fail), &fail);
+	return b->reading.damage != VT_DAMAGE_LACKING || backup_assess_and_report(b);
 }
 
 int backup_record_damage(struct backup *b, const char *what, struct vt_fail *fail)
@@ -132,48 +136,41 @@ int backup_look_at_repository(struct backup *b, struct vt_fail *fail)
 	return 0;
 }
 
-/* Another pair's points stay: its own backups may still heal them. */
-static int delete_damaged(struct backup *b, struct vt_fail *fail)
-{
-	struct backup_repository *r = &b->repository;
-	if (b->reading.damage != VT_DAMAGE_LACKING)
-		return vt_fail(fail, -EINVAL,
-			       "no point is known to lack data, so none was deleted; run `vmtwin "
-			       "backup --check`");
-	int rc = backup_assess(r, &b->reading, fail);
-	for (size_t i = 0; i < r->points.count && rc == 0; i++) {
-		const struct backup_point *p = &r->points.point[i];
-		if (!p->good || !p->damaged)
-			continue;
-		if (!p->own)
-			printf("%s stays, because another pair has made it; delete it with %s "
-			       "itself\n",
-			       p->name, backup_engine_names[r->conf.engine]);
-		else if (backup_is_last_hope(&r->points, p))
-			printf("%s stays, because %s has no later point that is whole; run `%s` "
-			       "first. If that VM is gone, delete it with %s itself\n",
-			       p->name, p->unit, VT_SHELL("vmtwin", "backup", p->unit),
-			       backup_engine_names[r->conf.engine]);
-		else if ((rc = backup_delete(r, p, fail)) == 0)
-			printf("%s is deleted\n", p->name);
-	}
-	return rc < 0 ? rc : backup_delete_incomplete(r, NULL, fail);
-}
-
-int backup_check(struct backup *b, bool deletes)
+/* Returns an exit code. After EX_DONE, end_check() must follow. */
+static int begin_check(struct backup *b)
 {
 	struct vt_fail fail = {0};
 	if (backup_take_turn(b, b->unit_count > 0 ? b->units[0] : "", &fail) < 0)
 		return vt_error(EX_FAILED, "%s", fail.text);
 	load_reading(b);
-	int rc = list(b, &fail);
-	if (rc == 0 && deletes)
-		rc = delete_damaged(b, &fail);
-	bool done = rc == 0 &&
-		    (deletes ? report(b, backup_assess(&b->repository, &b->reading, &fail), &fail)
-			     : backup_read(b, true));
+	if (list(b, &fail) == 0)
+		return EX_DONE;
 	backup_end_turn(b);
-	if (rc < 0)
-		return vt_error(EX_FAILED, "%s", fail.text);
-	return done && b->reading.damage <= VT_DAMAGE_HEALED ? EX_DONE : EX_FAILED;
+	return vt_error(EX_FAILED, "%s", fail.text);
+}
+
+static int end_check(struct backup *b, int code)
+{
+	backup_end_turn(b);
+	return b->reading.damage <= VT_DAMAGE_HEALED ? code : EX_FAILED;
+}
+
+int backup_check(struct backup *b, bool deletes)
+{
+	int code = begin_check(b);
+	if (code != EX_DONE)
+		return code;
+	if (deletes)
+		code = backup_delete_damaged(b);
+	else if (!backup_read(b, true))
+		code = EX_FAILED;
+	return end_check(b, code);
+}
+
+int backup_check_and_repair(struct backup *b, const struct backup_consent *consent)
+{
+	int code = begin_check(b);
+	if (code != EX_DONE)
+		return code;
+	return end_check(b, backup_repair_damage(b, consent));
 }

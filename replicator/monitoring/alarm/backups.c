@@ -85,11 +85,13 @@ enum al_answer al_repository_trouble(struct al_case *c)
 		return all.last[VT_READ_BACK].time ? AL_NO : AL_UNKNOWN;
 	}
 	c->delay = AL_QUICK;
-	/* The points get their names only when the damage is confirmed and taken out. */
-	c->excused = trouble->damage == VT_DAMAGE_INSIDE && all.task[VT_TASK_BACKUP].host[0];
 	snprintf(c->event.host, sizeof c->event.host, "%s", trouble->host);
+	static const char *const way_out[] = {[VT_DAMAGE_NONE] = "--check",
+					      [VT_DAMAGE_HEALED] = "--check",
+					      [VT_DAMAGE_LACKING] = NULL,
+					      [VT_DAMAGE_INSIDE] = "--repair"};
 	VT_SHELL_TO(c->event.command, sizeof c->event.command, "vmtwin", "backup",
-		    trouble->damage == VT_DAMAGE_LACKING ? NULL : "--check");
+		    way_out[trouble->damage]);
 	al_say(&c->event,
 	       trouble->damage ? "Reading the backups has shown that %s."
 			       : "The backups could not be read back for days: %s.",

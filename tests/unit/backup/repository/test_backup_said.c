@@ -81,6 +81,33 @@ static void damage_has_names(void **state)
 	assert_true(p[3].damaged && !p[1].damaged);
 }
 
+static void damage_of_other_machines_is_counted(void **state)
+{
+	struct backup_strangers strangers;
+	(void)state;
+	said_damaged_strangers("Analyzing archive laptop (1/3)\n"
+			       "laptop: a: New missing file chunk detected\n"
+			       "laptop: b: New missing file chunk detected\n"
+			       "Analyzing archive vmtwin-a (2/3)\n"
+			       "vmtwin-a: f: New missing file chunk detected\n"
+			       "Analyzing archive desk (3/3)\n",
+			       &strangers);
+	assert_int_equal(strangers.count, 1);
+	assert_string_equal(strangers.first, "laptop");
+}
+
+static void bad_entries_have_a_place(void **state)
+{
+	static struct said_ids ids;
+	(void)state;
+	said_bad_entries("Data integrity error: Segment entry checksum mismatch [segment 5, offset "
+			 "8]\nInvalid segment magic [segment 5, offset 80]\n[segment ../x, offset "
+			 "1]\nSegment entry checksum mismatch [segment 5, offset 8]\n",
+			 &ids);
+	assert_int_equal(ids.count, 2);
+	assert_true(said_has_id(&ids, "5@8") && said_has_id(&ids, "5@80"));
+}
+
 static void only_bad_packs_are_taken_out(void **state)
 {
 	static struct said_ids ids;
@@ -98,6 +125,8 @@ int main(void)
 {
 	static const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(failures_name_a_remedy),
+	    cmocka_unit_test(damage_of_other_machines_is_counted),
+	    cmocka_unit_test(bad_entries_have_a_place),
 	    cmocka_unit_test(damage_has_names),
 	    cmocka_unit_test(only_bad_packs_are_taken_out),
 	};

@@ -118,16 +118,16 @@ static void damage_is_one_alarm(void **state)
 	begin_with_backups(25);
 	record_outcome(0, VT_READ_BACK, 0);
 	backups[0].last[VT_READ_BACK].damage = VT_DAMAGE_INSIDE;
-	strcpy(backups[0].task[VT_TASK_BACKUP].host, "host2");
 	pass(10 * MINUTE);
-	nothing_told();
+	told_only("backup repository");
+	last_has("it is broken");
+	last_has("vmtwin backup --repair");
 	for (unsigned i = 0; i < 25; i++) {
 		record_outcome(i, VT_READ_BACK, 0);
 		backups[i].last[VT_READ_BACK].damage = VT_DAMAGE_LACKING;
 	}
 	a_night_of_backups();
-	told_only("backup repository");
-	last_has("it is broken");
+	nothing_told();
 	record_outcome(3, VT_READ_BACK, 0);
 	pass(10 * MINUTE);
 	told_only("no damage was found");

@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "backup/repository/repair.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "backup/repository/files.h"
+#include "backup/repository/internal.h"
+#include "base/os/spawn.h"
+#include "base/paths.h"
+#include "base/text/shell.h"
+
+#define KEPT_PACKS "damaged-packs"
+#define KEPT_SEGMENTS "damaged-segments"
+#define UNRELIABLE                                                                              \
+	", so the fault is probably not on the disk. Check the cables, the disk's adapter and " \
+	"the "                                                                                  \
+	"memory of both machines, and then run `vmtwin backup --check`"
+
+/* It is on a disk or a share of this host, so its files can be reached. */
+static bool is_local(const struct backup_repository *r)
+{
+	return r->conf.target[0] == '/';
+}
+
+/* ---- the plan -------------------------------------------------------------------------------- */
+
+int backup_count_foreign(const struct backup_repository *r, size_t *count, struct vt_fail *fail)
+{
+	char *json = NULL;
+	struct engine_call call = {.repository = r, .printed = &json};
+	call.words = r->conf.engine == BACKUP_BORG ? ARGV("list", "--bypass-lock", "--json")
+						   : ARGV("snapshots", RESTIC_READS, "--json");
+	int rc = engine_run(&call, fail);
+	long all = rc == 0 && json ? backup_archives_count(r->conf.engine, json) : -1;
+	free(json);
+	if (rc < 0)
+		return rc;
+	if (all < 0)
+		return vt_fail(fail, -EBADMSG, "cannot read the list that %s has printed",
+			       backup_engine_names[r->conf.engine]);
+	size_t own = 0;
+	for (size_t i = 0; i < r->points.count; i++)
+		own += r->points.point[i].own;
+	*count = (size_t)all > own ? (size_t)all - own : 0;
+	return 0;
+}
+
+static bool same_ids(const struct said_ids *a, const struct said_ids *b)
+{
+	for (size_t i = 0; i < a->count; i++)
+		if (!said_has_id(b, a->id[i]))
+			return false;
+	return a->count == b->count;
+}
+
+static int confirm_by_reading(struct backup_repository *r, struct vt_outcome *state,
+			      struct vt_fail *fail)
+{
+	struct backup_findings *first = r->findings;
+	r->findings = NULL;
+	int rc = backup_read_back(r, state, true, fail);
+	bool same = rc == 0 && state->damage == VT_DAMAGE_INSIDE &&
+		    same_ids(&first->bad, &r->findings->bad) &&
+		    same_ids(&first->missing, &r->findings->missing);
+	free(first);
+	if (rc < 0)
+		return rc;
+	return same ? 0 : vt_fail(fail, -EAGAIN, "two readings have different results" UNRELIABLE);
+}
+
+/* Two faulty readings may fail at the same place by chance, but not with the same bytes. */
+static int confirm_file(const struct backup_repository *r, const char *id, struct vt_fail *fail)
+{
+	char path[FILES_PATH_MAX], first[FILES_SUM_TEXT], second[FILES_SUM_TEXT];
+	if (r->conf.engine == BACKUP_RESTIC)
+		files_pack_path(r->conf.target, id, path);
+	else if (!files_find_segment(r->conf.target, strtoul(id, NULL, 10), path))
+		return 0;
+	if (files_sum(path, first) < 0 || files_sum(path, second) < 0)
+		return 0; /* the disk itself refuses it */
+	if (strcmp(first, second) != 0)
+		return vt_fail(fail, -EAGAIN, "%s reads differently each time" UNRELIABLE, path);
+	if (strcmp(first, id) == 0) /* a pack's name is the sum of its bytes */
+		return vt_fail(fail, -EAGAIN,
+			       "restic rejects %s, but that file is sound" UNRELIABLE, path);
+	return 0;
+}
+
+static bool can_salvage_packs(const struct backup_repository *r)
+{
+	char *help = NULL;
+	struct engine_call call = {.repository = r,
+				   .words = ARGV("repair", "packs", "--help"),
+				   .printed = &help};
+	bool can = engine_run(&call, NULL) == 0 && help && strstr(help, "repair packs") &&
+		   !strcasestr(help, "experimental");
+	free(help);
+	return can;
+}
+
+/* Each repair has a folder of its own, so it replaces nothing that an earlier one has kept. */
+static void choose_kept_at(const struct backup_repository *r, struct backup_repair *plan)
+{
+	char stamp[32];
+	struct tm now;
+	strftime(stamp, sizeof stamp, "%Y%m%dT%H%M%SZ", gmtime_r(&(time_t){time(NULL)}, &now));
+	bool borg = r->conf.engine == BACKUP_BORG;
+	/* restic copies the packs that it salvages to this host. */
+	const char *parent = borg || plan->takes_whole_files ? r->conf.target : VT_EVENTS_DIR;
+	if (parent[0] == '/')
+		snprintf(plan->kept_at, sizeof plan->kept_at, "%.*s/%s/%s", VT_PATH_MAX - 1, parent,
+			 borg ? KEPT_SEGMENTS : KEPT_PACKS, stamp);
+}
+
+int backup_plan_repair(struct backup_repository *r, struct vt_outcome *state,
+		       struct backup_repair *plan, struct vt_fail *fail)
+{
+	int rc = confirm_by_reading(r, state, fail);
+	if (rc < 0)
+		return rc;
+	const struct said_ids *bad = &r->findings->bad;
+	if (bad->count == SAID_IDS_MAX)
+		return vt_fail(fail, -E2BIG,
+			       "%d or more files are damaged, so the disk is failing. Begin a new "
+			       "repository, as \"Damage\" in " BACKUP_GUIDE " describes",
+			       SAID_IDS_MAX);
+	for (size_t i = 0; i < bad->count && is_local(r); i++)
+		if (confirm_file(r, bad->id[i], fail) < 0)
+			return fail->code;
+	plan->bad_files = bad->count;
+	plan->missing_files = r->findings->missing.count;
+	plan->takes_whole_files =
+	    r->conf.engine == BACKUP_RESTIC && bad->count > 0 && !can_salvage_packs(r);
+	if (plan->takes_whole_files && !is_local(r))
+		return vt_fail(fail, -ENOTSUP,
+			       "this restic cannot take a damaged file out. On the repository's "
+			       "machine, move data/%.2s/%s out of its folder, and then run `vmtwin "
+			       "backup --repair` again",
+			       bad->id[0], bad->id[0]);
+	choose_kept_at(r, plan);
+	return 0;
+}
+
+/* ---- the repair ------------------------------------------------------------------------------ */
+
+/* borg reads everything once more, and replaces each segment that fails then. So all are kept
+ * until it has ended. It drops only entries with a wrong checksum, and touches no archive. */
+static int repair_borg(const struct backup_repository *r, const struct backup_repair *plan,
+		       struct vt_fail *fail)
+{
+	const char *kept_at = plan->kept_at;
+	int rc = kept_at[0] ? files_keep_segments(r->conf.target, &r->findings->bad, kept_at) : 0;
+	if (rc < 0) {
+		files_drop_unchanged(r->conf.target, kept_at);
+		return vt_fail(fail, rc,
+			       "the damaged files cannot be kept in %s: %s. Make room there, or "
+			       "check the rights",
+			       kept_at, strerror(-rc));
+	}
+	char *said = NULL;
+	rc = ENGINE_WRITE(r, fail, ARGV("check", "--repository-only", "--repair"),
+			  .variable = "BORG_CHECK_I_KNOW_WHAT_I_AM_DOING=YES", .said = &said,
+			  .silent_s = SERVER_WORKS_S);
+	if (rc < 0 && said && strstr(said, "append-only"))
+		vt_fail(fail, rc,
+			"the repository is append-only. Copy it, run 'borg check --repository-only "
+			"--repair' on its machine, and then run `vmtwin backup --check`");
+	free(said);
+	if (kept_at[0])
+		files_drop_unchanged(r->conf.target, kept_at);
+	return rc;
+}
+
+static int take_out_packs(const struct backup_repository *r, const struct backup_repair *plan,
+			  struct vt_fail *fail)
+{
+	const struct said_ids *packs = &r->findings->bad;
+	vt_events_dir_make();
+	int rc = files_make_folder(plan->kept_at);
+	if (rc == 0 && !plan->takes_whole_files) /* it copies each into its working directory */
+		return ENGINE_WRITE(r, fail, WITH_IDS(packs, "repair", "packs"),
+				    .directory = plan->kept_at);
+	if (rc == 0)
+		rc = files_move_packs(r->conf.target, packs, plan->kept_at);
+	if (rc < 0)
+		return vt_fail(fail, rc, "the damaged files cannot be kept in %s: %s",
+			       plan->kept_at, strerror(-rc));
+	return 0;
+}
+
+int backup_repair(const struct backup_repository *r, const struct backup_repair *plan,
+		  struct vt_fail *fail)
+{
+	if (r->conf.engine == BACKUP_BORG)
+		return repair_borg(r, plan, fail);
+	int rc = plan->bad_files > 0 ? take_out_packs(r, plan, fail) : 0;
+	return rc < 0 ? rc : backup_reindex(r, fail);
+}
+
+/* For borg, a file that its index lacks is VT_DAMAGE_INSIDE, and the repair makes the index. */
+int backup_reindex(const struct backup_repository *r, struct vt_fail *fail)
+{
+	return r->conf.engine == BACKUP_RESTIC ? ENGINE_WRITE(r, fail, ARGV("rebuild-index")) : 0;
+}

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Taking damaged data out of a repository, which only a person may order.
+ *
+ * An engine stores each piece of data once, so all later points would share a damaged piece. The
+ * repair takes it out and rewrites no point: when the next backup stores that piece again, the
+ * older points are whole too. The rules of save.h apply.
+ */
+#ifndef VMTWIN_BACKUP_REPOSITORY_REPAIR_H
+#define VMTWIN_BACKUP_REPOSITORY_REPAIR_H
+
+#include "backup/repository/save.h"
+
+struct backup_repair {
+	size_t bad_files;	 /* they lose the data that cannot be read */
+	size_t missing_files;	 /* restic forgets them; borg does not tell their number */
+	bool takes_whole_files;	 /* restic before 0.17 cannot save the sound rest of a file */
+	size_t foreign_archives; /* that this pair has not made */
+	char
+	    kept_at[VT_PATH_MAX + 64]; /* for the files that are replaced; "": it cannot keep any */
+};
+
+/* Counts the archives or snapshots that this pair has not made. */
+int backup_count_foreign(const struct backup_repository *r, size_t *count, struct vt_fail *fail);
+/* Call it after a whole reading that has found VT_DAMAGE_INSIDE. It reads everything again, and
+ * fails with -EAGAIN unless the same damage is found. Then it says what a repair would do. */
+int backup_plan_repair(struct backup_repository *r, struct vt_outcome *state,
+		       struct backup_repair *plan, struct vt_fail *fail);
+/* Carries the plan out. */
+int backup_repair(const struct backup_repository *r, const struct backup_repair *plan,
+		  struct vt_fail *fail);
+/* Makes the engine know again of files that were away when its index was made. Call it only after
+ * a whole reading that has missed no file, so that the index only grows. */
+int backup_reindex(const struct backup_repository *r, struct vt_fail *fail);
+
+#endif

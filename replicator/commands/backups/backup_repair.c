@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What a person may order about damage: `vmtwin backup --repair` and `--delete-damaged`. Both read
+ * all of the repository first, because what an earlier reading has found may be over. */
+#include <errno.h>
+#include <unistd.h>
+
+#include "backup/repository/repair.h"
+#include "commands/backups/backup.h"
+#include "commands/job/ask.h"
+
+#define NOT_REPAIRED "the repository was not repaired: "
+
+/* ---- --repair -------------------------------------------------------------------------------- */
+
+static void print_plan(const struct backup_repository *r, const struct backup_repair *plan)
+{
+	printf("\nThe repair would change %s:\n", r->conf.shown);
+	if (plan->takes_whole_files)
+		printf("- Damaged files are taken out: %zu. This restic cannot save their sound "
+		       "parts, so all points that use these files lack data afterwards.\n",
+		       plan->bad_files);
+	else if (plan->bad_files > 0)
+		printf("- Damaged files lose the data that cannot be read: %zu. The points that "
+		       "use this data lack it afterwards.\n",
+		       plan->bad_files);
+	if (plan->missing_files > 0)
+		printf("- Missing files are forgotten: %zu. If a disk is away, bring it back "
+		       "instead.\n",
+		       plan->missing_files);
+	else
+		printf("- The index is made anew from the files that are there. If a disk is away, "
+		       "bring it back first.\n");
+	if (plan->foreign_archives > 0)
+		printf("- Archives of other machines may lose data too: there are %zu.\n",
+		       plan->foreign_archives);
+	if (plan->bad_files > 0 && plan->kept_at[0])
+		printf("- The files that are replaced are kept in %s.\n", plan->kept_at);
+	else if (plan->bad_files > 0)
+		printf(
+		    "- The files that are replaced CANNOT be kept from here. Copy the repository "
+		    "on its machine first.\n");
+	printf("No point is deleted. The next backups store again what the VMs still have.\n\n");
+}
+
+static int repair(struct backup *b, const struct backup_consent *consent)
+{
+	struct backup_repository *r = &b->repository;
+	struct backup_repair plan = {.bad_files = 0};
+	struct vt_fail fail = {0};
+	if (backup_count_foreign(r, &plan.foreign_archives, &fail) < 0)
+		return vt_error(EX_FAILED, NOT_REPAIRED "%s", fail.text);
+	if (plan.foreign_archives > 0 && !consent->shared)
+		return vt_error(EX_FAILED,
+				NOT_REPAIRED
+				"it has archives that this pair has not made (%zu), and "
+				"the repair may take data from them too. Ask their "
+				"owners, and then run `vmtwin backup --repair --shared`",
+				plan.foreign_archives);
+	printf("reading all of it a second time, to be sure\n");
+	if (backup_plan_repair(r, &b->reading, &plan, &fail) < 0)
+		return vt_error(EX_FAILED, NOT_REPAIRED "%s", fail.text);
+	print_plan(r, &plan);
+	if (ask_for_name("repository", r->conf.shown, consent->yes) != EX_DONE)
+		return EX_FAILED;
+	/* The turn may have ended while the person was thinking. */
+	if ((r->tick && r->tick->look(r->tick->ctx, &fail) < 0) ||
+	    backup_repair(r, &plan, &fail) < 0)
+		return vt_error(EX_FAILED, NOT_REPAIRED "%s", fail.text);
+	printf("the damaged data is taken out\n");
+	if (plan.kept_at[0] && access(plan.kept_at, F_OK) == 0)
+		printf("the replaced files are in %s; delete them when all is well\n",
+		       plan.kept_at);
+	return backup_assess_and_report(b) ? EX_DONE : EX_FAILED;
+}
+
+/* Files that were away during an earlier repair may be back. */
+static int reindex(struct backup *b)
+{
+	struct vt_fail fail = {0};
+	if (backup_reindex(&b->repository, &fail) < 0)
+		return vt_error(EX_FAILED, "the index was not made anew: %s", fail.text);
+	return EX_DONE;
+}
+
+int backup_repair_damage(struct backup *b, const struct backup_consent *consent)
+{
+	if (!backup_read(b, true))
+		return EX_FAILED;
+	if (b->reading.damage == VT_DAMAGE_INSIDE)
+		return repair(b, consent);
+	printf("no data has to be taken out\n");
+	if (b->reading.damage != VT_DAMAGE_LACKING)
+		return EX_DONE;
+	return reindex(b) == EX_DONE && backup_assess_and_report(b) ? EX_DONE : EX_FAILED;
+}
+
+/* ---- --delete-damaged ------------------------------------------------------------------------ */
+
+/* Another pair's points stay: its own backups may still heal them. */
+static int delete_point(const struct backup_repository *r, const struct backup_point *p,
+			struct vt_fail *fail)
+{
+	const char *engine = backup_engine_names[r->conf.engine];
+	if (!p->own) {
+		printf("%s stays, because another pair has made it; delete it with %s itself\n",
+		       p->name, engine);
+		return 0;
+	}
+	if (backup_is_last_hope(&r->points, p)) {
+		printf("%s stays, because %s has no later point that is whole; run `%s` first. If "
+		       "that VM is gone, delete it with %s itself\n",
+		       p->name, p->unit, VT_SHELL("vmtwin", "backup", p->unit), engine);
+		return 0;
+	}
+	int rc = backup_read_point(r, p, fail);
+	if (rc == 0)
+		printf("%s stays, because all of it can be read\n", p->name);
+	if (rc != -EUCLEAN)
+		return rc;
+	rc = backup_delete(r, p, fail);
+	if (rc == 0)
+		printf("%s is deleted\n", p->name);
+	return rc;
+}
+
+static int delete_points(struct backup *b, struct vt_fail *fail)
+{
+	struct backup_repository *r = &b->repository;
+	int rc = backup_assess(r, &b->reading, fail);
+	for (size_t i = 0; i < r->points.count && rc == 0; i++)
+		if (r->points.point[i].good && r->points.point[i].damaged)
+			rc = delete_point(r, &r->points.point[i], fail);
+	return rc < 0 ? rc : backup_delete_incomplete(r, NULL, fail);
+}
+
+int backup_delete_damaged(struct backup *b)
+{
+	struct vt_fail fail = {0};
+	if (b->reading.damage <= VT_DAMAGE_HEALED)
+		return vt_error(EX_FAILED, "no point is known to lack data, so none was deleted; "
+					   "run `vmtwin backup --check`");
+	if (!backup_read(b, true))
+		return EX_FAILED;
+	if (b->reading.damage == VT_DAMAGE_INSIDE)
+		return vt_error(EX_FAILED, "no point was deleted, because a repair may heal some; "
+					   "run `vmtwin backup --repair` first");
+	if (b->reading.damage != VT_DAMAGE_LACKING) {
+		printf("no point lacks data, so none was deleted\n");
+		return EX_DONE;
+	}
+	if (reindex(b) != EX_DONE)
+		return EX_FAILED;
+	if (delete_points(b, &fail) < 0)
+		return vt_error(EX_FAILED, "%s", fail.text);
+	return backup_assess_and_report(b) ? EX_DONE : EX_FAILED;
+}
