@@ -32,6 +32,8 @@ VT_TEST=$2
 ip link set lo up
 # Tests count the bytes on the link. If a busy receiver is a few milliseconds late, a tail loss probe would send 64 KiB again.
 echo 0 >/proc/sys/net/ipv4/tcp_early_retrans
+# A worker's guard looks for the QEMU of its domain, and this machine may have a VM of that name.
+[ ! -d /run/libvirt ] || mount -t tmpfs none /run/libvirt || exit 1
 . tests/dp/lib.sh
 trap cleanup EXIT
 SECS=${SECS:-5}
@@ -538,6 +540,8 @@ test_close_while_open() {
 . tests/dp/sectors.sh
 # shellcheck source=tests/dp/commits.sh
 . tests/dp/commits.sh
+# shellcheck source=tests/dp/lacking.sh
+. tests/dp/lacking.sh
 
 fresh
 declare -F "$VT_TEST" >/dev/null || fail "there is no such test" || exit

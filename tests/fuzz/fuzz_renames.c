@@ -1,8 +1,20 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A list of renames from the peer, or from a file that a power cut has torn. */
+/* A list of renames or of removals from the peer, or from a file that a power cut has torn. */
 #include "tests/fuzz/fuzz.h"
 
+#include "protocol/wire/removals.h"
 #include "protocol/wire/renames.h"
+
+static void decode_removals(const uint8_t *data, size_t size)
+{
+	struct removals list;
+	if (removals_decode(&list, data, size) < 0)
+		return;
+	require(list.count == (size - 1) / sizeof *list.entry);
+	for (size_t i = 1; i < list.count; i++)
+		require(list.entry[i - 1] <= list.entry[i]);
+	removals_free(&list);
+}
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
@@ -15,5 +27,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	while (renames_get(&note, &r) == 0)
 		renames_put(&w, &note);
 	require(!w.failed && (w.len == 0 || memcmp(again, data, w.len) == 0));
+	decode_removals(data, size);
 	return 0;
 }

@@ -63,6 +63,8 @@ struct path_events {
 	bool (*probe)(void *ctx);
 	/* Source: a verification has found a difference that is not repaired yet. May be NULL. */
 	bool (*differs)(void *ctx);
+	/* Target: it has kept files that the source lacks. May be NULL. */
+	void (*set_aside)(void *ctx, const char *text);
 	/* The mount was taken away or its FUSE connection aborted from outside. */
 	void (*mount_gone)(void *ctx);
 	/* Source, after stream_resume: the peer acknowledged something that was held, or nothing

@@ -11,6 +11,7 @@
  */
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/ioctl.h>
@@ -381,4 +382,19 @@ int vs_direct_fd(struct vs_inode *inode, uint64_t offset, uint64_t length, const
 	if (((uintptr_t)mem & (inode->mem_align - 1)) != 0)
 		return -1;
 	return inode->direct_fd;
+}
+
+static ssize_t read_place(struct vs_inode *inode, char out[PATH_MAX])
+{
+	char link[VS_PROC_PATH];
+	return readlink(vs_proc_path(inode, link), out, PATH_MAX);
+}
+
+char *vs_path_in_unit(struct vs_inode *inode, const char *name, char *room)
+{
+	ssize_t root = read_place(vs_root(inode->store), room), length = read_place(inode, room);
+	if (root <= 0 || length < root || (size_t)length + strlen(name) + 2 > PATH_MAX)
+		return NULL;
+	snprintf(room + length, PATH_MAX - (size_t)length, "%s%s", name[0] ? "/" : "", name);
+	return room[root] ? room + root + 1 : NULL;
 }

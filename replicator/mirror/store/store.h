@@ -18,6 +18,8 @@
 
 #define VS_DEPTH_MAX 64 /* directories inside each other */
 #define VS_PROC_PATH 32
+/* Beside the data: what verifications and resyncs have kept, in a directory for each run. */
+#define VS_REPLACED "replaced"
 #define VS_HANDLE_MAX 40 /* bytes; ext4 has 8, XFS 12, btrfs up to 40 */
 
 struct vs_store;
@@ -102,6 +104,9 @@ int vs_fd(struct vs_inode *inode);
 int vs_fd_at(struct vs_inode *dir, const char *name, int flags, mode_t mode);
 /* "/proc/self/fd/N" into out[VS_PROC_PATH]: opens or changes this inode whatever its name. */
 const char *vs_proc_path(struct vs_inode *inode, char *out);
+/* Returns the path of a name in a directory, or with "" of the inode itself, below the store's
+ * root. It lies in room, which has PATH_MAX bytes. NULL: it cannot be told. */
+char *vs_path_in_unit(struct vs_inode *inode, const char *name, char *room);
 /* Its descriptor was closed, so it has a name. */
 static inline bool vs_has_name(const struct vs_inode *inode)
 {

@@ -156,6 +156,11 @@ static void on_disk_failed(void *ctx, int error, const char *text)
 	wk_event_type(w, VC_E_DISK_FAILED);
 }
 
+static void on_set_aside(void *ctx, const char *text)
+{
+	wk_tell(ctx, text);
+}
+
 static void on_mount_gone(void *ctx)
 {
 	struct worker *w = ctx;
@@ -177,6 +182,7 @@ struct path_events wk_path_events(struct worker *w)
 	    .bad_sector = wk_disk_bad_sector,
 	    .probe = wk_disk_probe,
 	    .differs = differs,
+	    .set_aside = on_set_aside,
 	    .mount_gone = on_mount_gone,
 	    .closed = wk_move_closed,
 	    .open_waits = wk_move_open_waits,

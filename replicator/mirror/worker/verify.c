@@ -7,6 +7,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "mirror/store/store.h"
 #include "protocol/wire/compare.h"
 
 #define SILENCE_S 60	/* the command looks each second */
@@ -27,7 +28,7 @@ static void replaced_dir(struct worker *w, char *out, size_t cap)
 	w->verify_s = now;
 	gmtime_r(&now, &tm);
 	strftime(stamp, sizeof stamp, "%Y%m%d-%H%M%S", &tm);
-	snprintf(out, cap, "%s/" VERIFY_REPLACED "/%s", w->conf.store, stamp);
+	snprintf(out, cap, "%s/" VS_REPLACED "/%s", w->conf.store, stamp);
 }
 
 static void start(struct worker *w, struct verify **v, uint32_t id, bool gentle)

@@ -64,7 +64,7 @@ enum vf_type {
 #define VF_UNREADABLE 1 /* here too */
 #define VF_NOT_NOW 2	/* the copies may differ, or memory is short */
 /* offset of VF_TREE: */
-#define VF_RENAMES 1 /* its payload is a list of renames (wire/renames.h); before all entries */
+#define VF_RENAMES 1 /* before all entries: a list of wire/renames.h, or of wire/removals.h */
 /* flags of VF_ZERO: FALLOC_FL_*, or with FALLOC_FL_KEEP_SIZE this one. Only for a peer that said
  * VF_COMPARES: */
 #define VF_IF_ROOM 0x80 /* the range gets its space only if enough remains for others */

@@ -28,6 +28,7 @@ static void written(struct path_op *op)
 {
 	changes_made(op);
 	renames_note(op);
+	removals_note(op);
 	withheld_done(op);
 }
 

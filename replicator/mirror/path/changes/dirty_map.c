@@ -269,6 +269,7 @@ void changes_begin_with_activity_log(struct data_path *path, uint64_t since,
 				     void (*done)(void *ctx), void *ctx)
 {
 	renames_forget(path); /* a peer of an older release has not taken them */
+	removals_forget(path);
 	changes_begin(path, since);
 	activity_log_begin(path, since, done, ctx);
 }

@@ -10,6 +10,7 @@
 #include "mirror/path/changes/marks.h"
 
 #define CHANGES_PIECE 65536u
+#define RECENT_REMOVALS 256
 
 /* Beside the map of changes, and as long as it. */
 struct stages {
@@ -36,6 +37,7 @@ struct changes {
 	struct vs_map *since_crash;
 	uint32_t turn;
 	struct stages stages;
+	uint64_t recent_removals[RECENT_REMOVALS]; /* a cache of entries that their file has */
 
 	/* A round: pieces, a flush, and for a new file its name. */
 	struct vr_op io;

@@ -49,6 +49,15 @@ void renames_note(const struct path_op *op);
 size_t renames_read(const struct data_path *path, uint8_t *out);
 void renames_forget(const struct data_path *path);
 
+/* ---- removals.c ---- */
+
+/* Notes what a guest's operation, which is done here, has given up. */
+void removals_note(const struct path_op *op);
+/* Fills out[REMOVALS_MAX] with the list, and returns its length. */
+size_t removals_read(const struct data_path *path, uint8_t *out);
+/* Call it when the peer has taken over the tree. */
+void removals_forget(const struct data_path *path);
+
 /* ---- checkpoint.c; stream/checkpoint.c has the source's messages ---- */
 
 /* Source. True: one was due and has begun; both hosts are to flush now. */

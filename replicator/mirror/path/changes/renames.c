@@ -26,23 +26,6 @@ static bool is_worth_it(struct data_path *path, struct vs_inode *dir, const char
 	return S_ISDIR(st.st_mode) || st.st_size >= WORTH_BYTES;
 }
 
-static ssize_t read_path(struct vs_inode *dir, char out[PATH_MAX])
-{
-	char link[VS_PROC_PATH];
-	return readlink(vs_proc_path(dir, link), out, PATH_MAX);
-}
-
-/* The path of a name, below the root. NULL: it can't be told. */
-static const char *spell(struct data_path *path, struct vs_inode *dir, const char *name,
-			 char out[PATH_MAX])
-{
-	ssize_t root = read_path(vs_root(path->store), out), length = read_path(dir, out);
-	if (root <= 0 || length < root || (size_t)length + strlen(name) + 2 > PATH_MAX)
-		return NULL;
-	snprintf(out + length, PATH_MAX - (size_t)length, "/%s", name);
-	return out + root + 1;
-}
-
 void renames_note(const struct path_op *op)
 {
 	struct data_path *path = op->path;
@@ -56,8 +39,8 @@ void renames_note(const struct path_op *op)
 	    !(is_worth_it(path, op->parent2, m->name2) || is_worth_it(path, op->parent, m->name)))
 		return;
 	const struct rename_note note = {m->flags & RENAME_EXCHANGE,
-					 spell(path, op->parent, m->name, from),
-					 spell(path, op->parent2, m->name2, to)};
+					 vs_path_in_unit(op->parent, m->name, from),
+					 vs_path_in_unit(op->parent2, m->name2, to)};
 	if (!note.from || !note.to)
 		return;
 	vt_wbuf_init(&w, bytes, sizeof bytes);

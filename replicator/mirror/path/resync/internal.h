@@ -4,6 +4,7 @@
  *
  *   tree_source.c  reads and sends the tree of names
  *   tree_target.c  takes it over
+ *   discard.c      what becomes of the files that only the target has
  *   scope.c        which content is looked at
  *   withheld.c     the guest's writes until then
  *   source.c       compares and copies the content, in batches
@@ -17,6 +18,8 @@
 #define VMTWIN_MIRROR_PATH_RESYNC_INTERNAL_H
 
 #include <assert.h>
+#include <limits.h>
+#include <stdio.h>
 
 #include "mirror/path/changes/marks.h"
 #include "mirror/path/resync/batch.h"
@@ -24,6 +27,7 @@
 #include "mirror/path/resync/progress.h"
 #include "mirror/path/resync/resync.h"
 #include "mirror/path/stream/frames.h"
+#include "protocol/wire/removals.h"
 
 #define REPAIR_TO_END ((uint64_t)INT64_MAX)
 #define BATCH_NEED_ALL UINT64_MAX /* of a batch that is copied unasked */
@@ -131,6 +135,14 @@ struct repairs {
 	char unread_text[PATH_UNREAD_TEXT];
 };
 
+/* While the target takes over a tree. */
+struct discard {
+	struct removals removals; /* that the source has noted */
+	FILE *list; /* of the files that were set aside; NULL: there is no folder yet */
+	unsigned count;
+	char folder[PATH_MAX], first[256];
+};
+
 struct resync {
 	struct data_path *path;
 
@@ -147,6 +159,7 @@ struct resync {
 
 	/* the target */
 	struct tree *tree;
+	struct discard discard;
 	struct path_op *tree_op; /* a frame of the tree that is being applied, in pieces */
 	bool cutting;		 /* it waits for the blocks of a file to be freed */
 };
@@ -215,6 +228,22 @@ bool repair_is_due(const struct data_path *path, const struct vs_inode *inode, u
  */
 void repair_unread(struct data_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,
 		   int res);
+
+/* ---- discard.c. Functions that return int return 0 or negative errno ---- */
+
+/* Source: sends the list of removals, before the tree. */
+int discard_send_removals(struct data_path *path);
+/* Target: takes that frame. */
+int discard_take_removals(struct path_op *op);
+/* Takes a name away, and deletes its file or sets it aside. name_stays: the source has another file
+ * of that name. */
+int discard_name(struct data_path *path, struct vs_inode *parent, const char *name,
+		 bool name_stays);
+/* Returns true if the file would lose most of its data for the entry, without a noted reason. */
+bool discard_would_cut(const struct data_path *path, struct vs_inode *parent,
+		       const struct mo_entry *e, const struct stat *have);
+/* Reports what was set aside, and forgets the list. */
+void discard_end(struct data_path *path);
 
 /* ---- renamed.c ---- */
 

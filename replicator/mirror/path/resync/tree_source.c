@@ -184,6 +184,8 @@ static void end_acked(struct path_op *op)
 	struct data_path *path = op->path;
 	bool good = op->gen == path->gen && !path_is_lost(op) && op->peer_res >= 0;
 	plain_acked(op);
+	if (good)
+		removals_forget(path);
 	if (good && path->phase == RESYNC_TAKING_OVER)
 		withheld_no_more(path);
 }
@@ -194,6 +196,8 @@ static int send_tree(struct data_path *path)
 	int rc = end_frame(tree);
 	if (rc >= 0)
 		rc = renamed_send(path);
+	if (rc >= 0)
+		rc = discard_send_removals(path);
 	while (tree->first && rc >= 0) {
 		struct tree_frame *f = tree->first;
 		rc = stream_emit_plain(path, VF_TREE, 0, f->payload, f->len, plain_acked);

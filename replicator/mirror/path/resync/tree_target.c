@@ -90,6 +90,7 @@ void tree_target_free(struct data_path *path)
 {
 	struct tree *t = path->resync->tree;
 	path->resync->tree = NULL;
+	discard_end(path);
 	if (!t)
 		return;
 	vs_walk_end(t->walker);
@@ -325,7 +326,7 @@ static int make_way(struct data_path *path, struct vs_inode *parent, const char 
 	snprintf(aside, sizeof aside, ".vmtwin-old-%llu", (unsigned long long)have->ino);
 	if (S_ISDIR(have->mode) && vs_exec(path->store, &op, parent, parent, NULL, &made) >= 0)
 		return 0;
-	return vs_remove_tree(path->store, parent, name);
+	return discard_name(path, parent, name, true);
 }
 
 static int find_or_make(struct data_path *path, struct vs_inode *parent, const struct mo_entry *e,
@@ -333,7 +334,7 @@ static int find_or_make(struct data_path *path, struct vs_inode *parent, const s
 {
 	struct stat st;
 	int rc = vs_lookup(path->store, parent, e->name, out, &st);
-	if (rc == 0 && usable(*out, e))
+	if (rc == 0 && usable(*out, e) && !discard_would_cut(path, parent, e, &st))
 		return 0;
 	if (rc == 0) {
 		rc = make_way(path, parent, e->name, *out);
@@ -478,7 +479,7 @@ static int tree_end(struct data_path *path, uint64_t until_ns)
 	if (rc >= 0)
 		rc = vs_walk_on(t->walker, until_ns);
 	while (rc == 0 && t->extras && vt_boottime_ns() < until_ns) {
-		rc = vs_remove_tree(path->store, t->extras->parent, t->extras->name);
+		rc = discard_name(path, t->extras->parent, t->extras->name, false);
 		free_extra(t);
 	}
 	/* Only now: removing changes them. */
@@ -500,6 +501,17 @@ static int tree_end(struct data_path *path, uint64_t until_ns)
 /* ---- in pieces: a tree of many files takes longer than the other host may hear nothing of us
  * ---- */
 
+static int apply_frame(struct path_op *op, uint64_t until_ns)
+{
+	if (op->frame != VF_TREE)
+		return tree_end(op->path, until_ns);
+	if (op->offset != VF_RENAMES)
+		return tree_entries(op, until_ns);
+	if (op->length > 0 && op->payload[0] == REMOVALS_LETTER)
+		return discard_take_removals(op);
+	return renamed_repeat(op, until_ns);
+}
+
 void tree_target_step(struct data_path *path)
 {
 	struct path_op *op = path->resync->tree_op;
@@ -508,10 +520,8 @@ void tree_target_step(struct data_path *path)
 		return;
 	uint64_t until_ns = vt_boottime_ns() + PATH_PIECE_NS;
 	int rc = 0; /* if its stream has ended */
-	if (op->gen == path->gen && op->frame == VF_TREE && op->offset == VF_RENAMES)
-		rc = renamed_repeat(op, until_ns);
-	else if (op->gen == path->gen)
-		rc = op->frame == VF_TREE ? tree_entries(op, until_ns) : tree_end(path, until_ns);
+	if (op->gen == path->gen)
+		rc = apply_frame(op, until_ns);
 	if (rc > 0) {
 		vr_again(path->ring); /* the idle hook goes on */
 		return;

@@ -54,7 +54,7 @@ static void unprotect(struct vs_inode *inode, const char *name)
 static bool dir_of_run(const struct data_path *path, const char *run, char *out)
 {
 	const char *data = path->data_dir, *slash = strrchr(data, '/');
-	return slash && snprintf(out, PATH_MAX, "%.*s/" VERIFY_REPLACED "/%s", (int)(slash - data),
+	return slash && snprintf(out, PATH_MAX, "%.*s/" VS_REPLACED "/%s", (int)(slash - data),
 				 data, run) < PATH_MAX;
 }
 

@@ -18,7 +18,6 @@ struct verify;
 
 #define VERIFY_FINDINGS_MAX \
 	1000u /* that are listed; the others are counted, and left to a resync */
-#define VERIFY_REPLACED "replaced" /* beside the data on both hosts: a directory for each run */
 
 struct verify_config {
 	const char

@@ -14,6 +14,7 @@
 #include <sys/stat.h>
 
 #include "mirror/store/map.h"
+#include "vm/unit/dirs.h"
 
 #define GRAIN ((uint64_t)PATH_GRAIN)
 #define LIMIT_MS 100000
@@ -21,7 +22,7 @@
 struct side {
 	struct data_path path;
 	struct changes fileless; /* for a map that is in memory only; it has no stages */
-	char home[40];
+	char home[40], store[48];
 	struct end *end;
 	bool synced, broken;
 	unsigned hashed;		       /* grains that the source asked about */
@@ -68,7 +69,10 @@ static int open_side(struct side *s, struct end *e)
 		return -1;
 	path->pipeline->defer_timer.fire = fired;
 	path->changes = &s->fileless;
-	return 0;
+	/* What a resync sets aside goes to a folder beside the data. */
+	snprintf(s->store, sizeof s->store, "%s.store", s->home);
+	snprintf(path->data_dir, sizeof path->data_dir, "%s/data", s->store);
+	return mkdir(s->store, 0700);
 }
 
 static void step(void)
@@ -187,6 +191,7 @@ static void close_side(struct side *s)
 	unlink(name_of(s, "disk"));
 	unlink(name_of(s, "other"));
 	assert_int_equal(path_end(path, s->home), 0);
+	assert_int_equal(dir_remove_tree(s->store, NULL), 0);
 }
 
 static int teardown(void **state)

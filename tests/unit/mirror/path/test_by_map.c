@@ -97,9 +97,9 @@ static void what_the_target_names(void **state)
 {
 	(void)state;
 	fill(&b, "disk", 7, 1, 'b');
-	fill(&b, "other", 1, 5, 'b'); /* longer than the source's */
+	fill(&b, "other", 1, 3, 'b'); /* longer than the source's */
 	name(&b, "disk", 7, 1);
-	name(&b, "other", 1, 5);
+	name(&b, "other", 1, 3);
 	resync(true);
 	assert_int_equal(at(&b, "disk", 7), 'd');
 	assert_int_equal(at(&b, "other", 1), 'o');

@@ -194,6 +194,16 @@ static void fill(int fd)
 	fsync(fd); /* so that it has its blocks */
 }
 
+static void source_has_cut(const char *file)
+{
+	uint8_t payload[1 + sizeof(uint64_t)];
+	struct vt_wbuf w;
+	vt_wbuf_init(&w, payload, sizeof payload);
+	vt_put_u8(&w, REMOVALS_LETTER);
+	vt_put_u64(&w, removals_entry(REMOVAL_REPLACED, file, strlen(file)));
+	assert_int_equal(removals_decode(&path.resync->discard.removals, payload, w.len), 0);
+}
+
 /* A tree with one file, of 5 bytes. */
 static void short_file_comes(void)
 {
@@ -212,6 +222,7 @@ static void short_file_comes(void)
 	mo_put_entry(&w, &e);
 	data_path_start_target(&path);
 	path.connected = false;
+	source_has_cut("f");
 	frame(1, VF_TREE, &w, buf);
 	pieces();
 	frame(2, VF_TREE_END, NULL, NULL);

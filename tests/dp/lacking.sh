@@ -1,0 +1,42 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2154 # variables of lib.sh
+# Files that the source of a resync lacks. The target deletes those that were given up through the mount, and sets the others aside. With the
+# workers of older.sh. Sourced by run.sh.
+
+readonly lacking_names="gone cut folder/inner linked"
+
+several_files() { # DIRECTORY
+	local name
+	mkdir "$1/folder" || return
+	for name in disk $lacking_names; do head -c 300K /dev/urandom >"$1/$name"; done
+}
+give_up_files() { rm -r "$1"/{gone,folder,linked} && : >"$1/cut" && ln -s disk "$1/linked"; } # DIRECTORY
+contents() { cksum "$@" | cut -d' ' -f1,2 | sort; } # FILE...
+set_aside_on() { find "$(store "$1")" -path '*/replaced/*' -type f ! -name list; } # HOST
+
+lost_files_are_kept() {
+	local FILL=several_files before name kept
+	workers_up && leaves || return
+	# shellcheck disable=SC2086 # words
+	before=$(cd "$(store b)/data" && contents $lacking_names)
+	give_up_files "$(store a)/data" || fail "the files are not lost" || return
+	b_returns && same_data || return
+	mapfile -t kept < <(set_aside_on b)
+	[ "$(contents "${kept[@]}" </dev/null)" = "$before" ] || fail "set aside are only: ${kept[*]}" || return
+	"$BUILD/vmtwin" verify vm1 --list --unit-dir "$(host b)/units" >"$WORK/listed"
+	for name in $lacking_names; do
+		grep -q "all of $name, as this host had it" "$WORK/listed" || fail "verify --list lacks $name: $(<"$WORK/listed")" || return
+	done
+	grep -q "are kept in $(store b)/replaced" "$WORK/err" || fail "the log says nothing"
+}
+test_resync_keeps_what_the_source_has_lost() { lost_files_are_kept; workers_end; }
+
+deleted_files_go() {
+	local FILL=several_files
+	workers_up && leaves || return
+	give_up_files "$(mounted a)" && mv "$(mounted a)/vm1.xml" "$(mounted a)/renamed.xml" || fail "the files are not deleted" || return
+	b_returns && same_data || return
+	[ -z "$(set_aside_on b)" ] || fail "set aside are: $(set_aside_on b)" || return
+	[ ! -e "$(store a)/meta/removals" ] || fail "the list of removals outlasts the resync"
+}
+test_resync_deletes_what_was_deleted() { deleted_files_go; workers_end; }
