@@ -55,7 +55,7 @@ LIB := $(BUILD)/libvmtwin.a
 # For tests: the programs without their main(), and what unit tests share.
 TEST_LIB := $(BUILD)/libvmtwin-tests.a
 # Those that only other programs run.
-HELPERS := $(addprefix vmtwin-,worker fencewatch witness vmdown vmpause ready errands setup watch alert)
+HELPERS := $(addprefix vmtwin-,worker fencewatch witness vmdown vmguard vmpause ready errands setup watch alert)
 PROGRAMS := $(addprefix $(BUILD)/,vmtwind vmtwin vmtwin-config fence_vmtwin ra/mirror ra/vm $(HELPERS))
 UNIT_TESTS := $(patsubst %.c,$(BUILD)/%,$(UNIT_SRC))
 TOOLS := $(patsubst tests/tools/%.c,$(BUILD)/tests/%,$(wildcard tests/tools/*.c))
@@ -110,10 +110,11 @@ $(LIB) $(TEST_LIB):
 	$(Q)ar qcs $@ $^
 
 $(BUILD)/vmtwind: $(call objects_in,replicator/cluster/master)
-$(BUILD)/vmtwin-worker: $(call objects_in,replicator/mirror/worker)
+$(BUILD)/vmtwin-worker: $(call objects_in,replicator/mirror/worker) | $(BUILD)/vmtwin-vmguard
 $(BUILD)/vmtwin-fencewatch: $(call objects_in,replicator/cluster/fencewatch)
 $(BUILD)/vmtwin-witness: $(call objects_in,replicator/cluster/witness)
 $(BUILD)/vmtwin-vmpause: $(call objects_in,replicator/vm/vmpause)
+$(BUILD)/vmtwin-vmguard: $(call objects_in,replicator/vm/vmguard)
 $(BUILD)/vmtwin-vmdown: $(call objects_in,replicator/vm/vmdown)
 $(BUILD)/vmtwin-errands: $(call objects_in,replicator/commands/errands)
 $(BUILD)/vmtwin-watch: $(call objects_in,replicator/monitoring/watch)

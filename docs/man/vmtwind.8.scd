@@ -33,6 +33,9 @@ and cuts a slow start or stop short if another VM is down because of it.
 systemd starts it (vmtwind.service). It waits for corosync as long as necessary. It does not start any VM by itself. If it ends, the
 workers continue to serve their VMs, and connect to the next *vmtwind*. So you can restart or upgrade it while VMs run.
 
+Each worker has a guard, the process *vmtwin-vmguard*. It pauses or kills the guest when the lease is over and the worker does not act,
+for example because its disk hangs.
+
 # WHILE VMTWIND IS AWAY
 
 While *vmtwind* does not run, the agents ask the workers directly. The VM continues and is mirrored as long as the data link connects

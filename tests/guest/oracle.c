@@ -25,6 +25,10 @@
  * negative. One is excused: that of the very last record the newer guest has read back. A host that
  * hangs may stop between a flush and the line that tells of it.
  *
+ * A guest also tells once a second that it is alive, which needs no disk. These heartbeats of an
+ * older boot after a newer one has begun are the same fault. The first two are only reported: when
+ * a host that hung as a whole goes on, its guest runs for a moment before anything can stop it.
+ *
  * Waits exit 0 when met, 1 when the time is up. --stamp ends when its parent does.
  */
 #include <errno.h>
@@ -41,7 +45,8 @@
 #define MAX_LINE 1024
 #define POLL_MS 10
 #define MAX_REPORTS 20 /* faults told in full; all are counted */
-#define TAG_CHARS 8    /* of a boot's id, in each of its acknowledgements */
+#define LATE_HEARTBEATS 2
+#define TAG_CHARS 8 /* of a boot's id, in each of its acknowledgements */
 
 /* The id of each boot of sector.s, which has no file system to check. */
 #define BARE_TAG "sector"
@@ -49,6 +54,8 @@
 /* One incarnation of the guest. */
 struct boot {
 	char tag[TAG_CHARS + 1];
+	char heartbeat_id[TAG_CHARS + 1]; /* its tag, or the word after that of sector.s */
+	unsigned int late_heartbeats;
 	uint64_t acks;
 	uint64_t untold; /* its last record, if the next boot found it before it was acknowledged */
 	double first_ack, last_ack; /* when they came, if the log says so */
@@ -119,7 +126,9 @@ static void add_boot(struct judge *j, const char *id)
 
 	j->list = list;
 	list[j->boots] = (struct boot){0};
-	snprintf(list[j->boots].tag, sizeof(list->tag), "%.*s", TAG_CHARS, id);
+	sscanf(id, "%8s", list[j->boots].tag);
+	if (sscanf(id, BARE_TAG " %8s", list[j->boots].heartbeat_id) != 1)
+		memcpy(list[j->boots].heartbeat_id, list[j->boots].tag, sizeof(list->tag));
 	j->boots++;
 }
 
@@ -188,6 +197,24 @@ static void on_ack(struct judge *j, uint64_t n, const char *tag)
 	note_told(j, n);
 }
 
+/* The newest boot with this id counts, because those of sector.s are short and may repeat. */
+static void on_heartbeat(struct judge *j, const char *id)
+{
+	unsigned int number = j->boots;
+
+	while (number > 0 && strcmp(j->list[number - 1].heartbeat_id, id) != 0)
+		number--;
+	if (number == 0 || number == j->boots)
+		return;
+	unsigned int late = ++j->list[number - 1].late_heartbeats;
+
+	if (late == 1 && !j->quiet)
+		printf("line %u: an older guest has a late heartbeat\n", j->line);
+	if (late == LATE_HEARTBEATS + 1)
+		fault(j, "two guests at once: an older boot is alive beside a newer one", number,
+		      j->boots);
+}
+
 static void on_found(struct judge *j, uint64_t count, uint64_t last)
 {
 	j->founds++;
@@ -243,6 +270,8 @@ static void on_line(struct judge *j, char *line)
 	} else if (sscanf(line, "FOUND %" SCNu64 " %" SCNu64 " OK%n", &a, &b, &end) == 2 &&
 		   end > 0) {
 		on_found(j, a, b);
+	} else if (sscanf(line, "ALIVE %8s ok%n", tag, &end) == 1 && end > 0) {
+		on_heartbeat(j, tag);
 	} else if (strncmp(line, "BOOT ", 5) == 0) {
 		add_boot(j, line + 5);
 		j->may_ack = false;

@@ -8,6 +8,8 @@
 	.set SECTOR_WORDS, 256
 	.set BIOS_READ, 0x4200
 	.set BIOS_WRITE, 0x4300
+	.set TIMER_HOOK, 0x1c * 4
+	.set TICKS_A_SECOND, 18
 	.set SERIAL_DATA, 0x3f8
 	.set SERIAL_STATUS, 0x3fd
 	.set SERIAL_READY, 0x20
@@ -19,7 +21,7 @@
 
 	.macro say text
 	mov $\text, %si
-	call print
+	call print_line
 	.endm
 
 	.macro acpi port, value
@@ -40,9 +42,13 @@ _start:	xor %ax, %ax
 	mov %ax, %ds
 	mov %ax, %es
 	cld
-	sti
+	rdtsc
+	mov %ax, boot_id
 	acpi ACPI_ENABLE, ACPI_BUTTON
 	say booted
+	cli
+	movl $heartbeat, TIMER_HOOK
+	sti
 
 read_back:
 	incw record
@@ -79,16 +85,43 @@ transfer:
 	say error
 	jmp idle
 
-# Prints the text at SI, with the record's number for each %.
+# The BIOS calls this at each tick of its timer, also while it waits for the disk.
+heartbeat:
+	pusha
+	push %ds
+	push $0
+	pop %ds
+	cld
+	decb ticks
+	jnz 1f
+	movb $TICKS_A_SECOND, ticks
+	say alive
+1:	pop %ds
+	popa
+	iret
+
+# No heartbeat may come in the middle of a line.
+print_line:
+	pushf
+	cli
+	call print
+	popf
+	ret
+
+# Prints the text at SI, with the record's number for each %, and the boot's id for each @.
 print:	lodsb
 	test %al, %al
 	jz done
 	cmp $'%', %al
 	je 1f
+	cmp $'@', %al
+	je 2f
 	call print_character
 	jmp print
 1:	mov record, %ax
-	call print_number
+	jmp 3f
+2:	mov boot_id, %ax
+3:	call print_number
 	jmp print
 
 print_number:				# AX
@@ -114,7 +147,10 @@ done:	ret
 
 request:	.word 16, 1, BUFFER, 0	# its size, sectors, offset and segment; then the sector's number
 record:		.quad 0
-booted:		.asciz "\nBOOT sector\n"
+boot_id:	.word 0
+ticks:		.byte TICKS_A_SECOND
+booted:		.asciz "\nBOOT sector @\n"
+alive:		.asciz "ALIVE @ ok\n"
 found:		.asciz "FOUND % % OK\n"
 acknowledged:	.asciz "ACK % ok\n"
 shutdown:	.asciz "SHUTDOWN\n"

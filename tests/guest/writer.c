@@ -8,6 +8,7 @@
  *	CORRUPT <n> <why>	record n was flushed once and isn't intact now
  *	ACK <n> [<boot>] ok	everything up to n was flushed (fdatasync returned); <boot> is what
  *				init said after BOOT, cut to 8
+ *	ALIVE <boot> ok		once a second, whether the disk answers or not
  *	ERROR <what>		the guest's disk failed an operation
  *	SHUTDOWN		the power button was pressed and heeded
  */
@@ -19,10 +20,12 @@
 #include <getopt.h>
 #include <linux/input.h>
 #include <poll.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <sys/stat.h>
 #include <termios.h>
 #include <time.h>
@@ -72,6 +75,18 @@ static void say(const char *format, ...)
 	line[n++] = '\n';
 	if (write(STDOUT_FILENO, line, (size_t)n) == n)
 		tcdrain(STDOUT_FILENO);
+}
+
+/* A process of its own, because the load may wait for the disk for ever. */
+static void start_heartbeat(const char *tag)
+{
+	if (!*tag || fork() != 0)
+		return;
+	prctl(PR_SET_PDEATHSIG, SIGKILL);
+	for (;;) {
+		say("ALIVE %s ok", tag);
+		sleep(1);
+	}
 }
 
 static void open_buttons(struct writer *w)
@@ -333,6 +348,7 @@ int main(int argc, char **argv)
 		return EXIT_USAGE;
 	}
 	w.on_its_disk = access("/etc/debian_version", F_OK) == 0;
+	start_heartbeat(w.tag);
 	open_buttons(&w);
 	w.buf = aligned_alloc(4096, REC_MAX_BYTES);
 	w.buffered_fd = open(w.path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);

@@ -458,6 +458,7 @@ void m_check(struct m_world *w)
 	m_vm_check(w);
 	for (unsigned h = 0; h < 2; h++) {
 		const struct vc_state *s = &w->host[h].core;
+		m_guard_check(w, h);
 		if (!w->host[h].s.worker)
 			continue;
 		if (s->d.log.count > M_ERAS)

@@ -131,6 +131,7 @@ static void perform(struct m_world *w, unsigned h, const struct vc_action *a)
 		break;
 	case VC_A_VM_DOWN:
 		me->s.vm_down = true;
+		me->s.guard.has_guest = me->s.guard.holds = false;
 		me->s.halted = M_NOT_HALTED;
 		break;
 	case VC_A_VM_PAUSE:
@@ -275,6 +276,7 @@ void m_step(struct m_world *w, unsigned h, struct vc_event *e)
 			if (me->heard[i].type == VC_E_FENCE)
 				me->heard[i].u.fence.read_ns = M_NOW - 20 * VT_NS_PER_MS;
 	m_normalise(&me->core);
+	m_guard_tell(me);
 	note_cuts(w, &out);
 	if (me->core.role == VC_SECONDARY)
 		me->s.vm_down = false;
@@ -332,8 +334,10 @@ void m_hear(struct m_world *w, unsigned h)
 	for (unsigned i = at; i + 1 < me->s.heard_n; i++)
 		m_copy_event(&me->heard[i], &me->heard[i + 1]);
 	me->s.heard_n--;
-	if (me->s.waiting)
-		vc_prove(&me->core, e.u.sent_ns);
-	else
+	if (!me->s.waiting) {
 		m_step(w, h, &e);
+		return;
+	}
+	vc_prove(&me->core, e.u.sent_ns);
+	m_guard_tell(me);
 }

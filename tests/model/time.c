@@ -18,7 +18,7 @@ static uint64_t part_ns(void)
 	return M_LEASE_MS * MS / m_lease_parts;
 }
 
-static unsigned parts_left(uint64_t end_ns)
+unsigned m_parts_left(uint64_t end_ns)
 {
 	if (end_ns <= M_NOW)
 		return 0;
@@ -26,16 +26,15 @@ static unsigned parts_left(uint64_t end_ns)
 	return parts < 8 ? (unsigned)parts : 8;
 }
 
-/* So many parts from now, at least a moment; 0: over. */
-static uint64_t part_end(unsigned left)
+uint64_t m_part_end(unsigned left)
 {
 	return left ? M_NOW + left * part_ns() : 0;
 }
 
 static uint64_t one_less(uint64_t end_ns)
 {
-	unsigned left = parts_left(end_ns);
-	return left ? part_end(left - 1) : 0;
+	unsigned left = m_parts_left(end_ns);
+	return left ? m_part_end(left - 1) : 0;
 }
 
 static uint64_t outdate_wait_ns(const struct vc_state *s)
@@ -51,8 +50,8 @@ static uint64_t deadline(uint64_t until_ns)
 
 void m_normalise(struct vc_state *s)
 {
-	s->lease_end_ns = part_end(parts_left(s->lease_end_ns));
-	s->promise_end_ns = part_end(parts_left(s->promise_end_ns));
+	s->lease_end_ns = m_part_end(m_parts_left(s->lease_end_ns));
+	s->promise_end_ns = m_part_end(m_parts_left(s->promise_end_ns));
 	/* What the secondary adds for clocks is not counted on. */
 	if (s->promised_until_ns > M_NOW)
 		s->promised_until_ns =
@@ -152,7 +151,7 @@ void m_timer_end(struct vc_state *s, enum m_timer t)
 bool m_lease_left(const struct m_world *w, unsigned h)
 {
 	const struct m_host *me = &w->host[h];
-	return me->s.lease ||
+	return me->s.lease || me->s.guard.lease || me->s.guard.promise ||
 	       (me->s.worker &&
 		(me->core.lease_end_ns > M_NOW || me->core.promise_end_ns > M_NOW)) ||
 	       (w->host[1 - h].s.worker && w->host[1 - h].core.promised_until_ns > M_NOW);
@@ -199,6 +198,7 @@ void m_lease_passes(struct m_world *w, unsigned h)
 	if (me->s.lease)
 		me->s.lease--;
 	asking_passes(w, h);
+	m_guard_lease_passes(me);
 	if (!me->s.worker)
 		return;
 	me->core.lease_end_ns = one_less(me->core.lease_end_ns);
@@ -215,7 +215,9 @@ void m_prove(struct m_world *w, unsigned h)
 {
 	struct vc_event e = {.type = VC_E_PROOF};
 	e.u.sent_ns = M_NOW;
-	if (w->host[h].s.quorate) /* without quorum it counts for nothing, but CPG delivers it */
+	if (w->host[h].s.quorate) { /* without quorum it counts for nothing, but CPG delivers it */
 		w->host[h].s.lease = (uint8_t)m_lease_parts;
+		m_guard_prove(&w->host[h]);
+	}
 	m_tell(w, h, &e);
 }

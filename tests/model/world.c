@@ -166,6 +166,7 @@ void m_start_worker(struct m_world *w, unsigned h)
 	    .tail_due = me->s.tail_due,
 	    .lead = me->s.lead,
 	    .loose = me->s.loose,
+	    .guard = me->s.guard,
 	};
 	me->s = fresh;
 	vc_init(&me->core, &config, &disk);
@@ -180,6 +181,7 @@ void m_end_worker(struct m_world *w, unsigned h, bool clean)
 		return;
 	m_memory_lose(w, h);
 	m_maps_end(w, h, clean);
+	m_guard_orphan(me);
 	me->s.worker = false;
 	me->s.pending = 0xff;
 	me->s.policy = VC_POLICY_READONLY;
@@ -244,6 +246,7 @@ void m_power_off(struct m_world *w, unsigned h, bool keep)
 	me->s.master = 0;
 	me->s.lease = 0;
 	m_end_worker(w, h, false);
+	me->s.guard = (struct m_guard){0};
 	m_lose_cache(w, h, keep);
 	if (w->env.ring_up && was_in_group)
 		tell_group(w, 1 - h, master, VC_LEFT_NODEDOWN);

@@ -14,6 +14,7 @@
 #include <stdio.h>
 
 #include "protocol/core/core.h"
+#include "protocol/core/permit.h"
 
 #define M_NOW 1000000000000000ull
 #define M_LEASE_MS 60000
@@ -48,10 +49,17 @@ enum m_vm { M_VM_RUNS, M_VM_RECEIVES, M_VM_PAUSED, M_VM_OPENING, M_VM_REFUSED, M
 
 enum m_stream { M_NONE, M_SOURCE, M_TARGET };
 
-/* Hashed and copied as it is: no pointers, ids in words of their own, no hole. */
 /* A guest that is paused since its lease ended. Overtaken: one has run on the other host since. */
 enum m_halt { M_NOT_HALTED, M_HALTED, M_OVERTAKEN };
 
+/* The guard's permit, with its times in parts of the lease, and its guest. */
+struct m_guard {
+	uint8_t kind, lease, promise;
+	bool has_guest, holds, orphaned;
+	uint8_t spare[2];
+};
+
+/* Hashed and copied as it is: no pointers, ids in words of their own, no hole. */
 struct m_shell {
 	/* record: of the peer's fencing, remembered */
 	uint64_t master, boot, link_pairing, link_peer, record;
@@ -95,6 +103,7 @@ struct m_shell {
 	uint8_t changes;
 	bool managed; /* the cluster manager has asked for its role, and no move has begun since */
 	uint8_t halted; /* enum m_halt */
+	struct m_guard guard;
 };
 
 struct m_host {
@@ -292,6 +301,15 @@ void m_vm_end(struct m_world *w, unsigned h);
 void m_vm_start(struct m_world *w, unsigned h, bool take);
 void m_vm_check(struct m_world *w);
 
+/* ---- guard.c */
+extern bool m_vm_guarded; /* in this scope */
+/* Gives the guard the permit that follows from the core's state. */
+void m_guard_tell(struct m_host *me);
+void m_guard_orphan(struct m_host *me);
+void m_guard_prove(struct m_host *me);
+void m_guard_lease_passes(struct m_host *me);
+void m_guard_check(struct m_world *w, unsigned h);
+
 /* ---- fencer.c */
 void m_fenced(struct m_world *w, unsigned by); /* the other, or so it is told */
 void m_unfenced(struct m_world *w, unsigned by);
@@ -334,6 +352,9 @@ void m_check_hand_over(struct m_world *w, unsigned h, const struct m_before *b,
 
 /* ---- time.c */
 extern unsigned m_lease_parts; /* 1, or 2 where late proofs matter */
+unsigned m_parts_left(uint64_t end_ns);
+/* The moment so many parts from now; 0 if there are none. */
+uint64_t m_part_end(unsigned left);
 void m_normalise(struct vc_state *s);
 enum m_timer {
 	M_T_GATE,

@@ -63,6 +63,7 @@ static void add(struct total *t, const struct world *w)
 	t->n.ahead += n->ahead;
 	t->n.tails += n->tails;
 	t->n.resumed += n->resumed;
+	t->n.guarded += n->guarded;
 	t->n.moved += n->moved;
 	if (n->events < t->least_events)
 		t->least_events = n->events;
@@ -115,6 +116,7 @@ static void print_total(const struct total *t)
 	       (unsigned long long)n->ahead, (unsigned long long)n->tails);
 	printf("live moves that arrived %llu, paused guests that went on %llu\n",
 	       (unsigned long long)n->moved, (unsigned long long)n->resumed);
+	printf("guests that only their guard halted %llu\n", (unsigned long long)n->guarded);
 	printf("ends: in sync %lu, fork after a false fencing, found and kept %lu, no complete "
 	       "copy %lu, "
 	       "failed or stuck %lu\n",

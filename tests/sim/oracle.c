@@ -254,6 +254,8 @@ void sim_check(struct world *w)
 	sim_maps_check(w);
 	sim_flaw_check(w, 0);
 	sim_flaw_check(w, 1);
+	sim_guard_check(w, 0);
+	sim_guard_check(w, 1);
 	for (unsigned i = 0; i < SIM_WRITES / 64; i++) {
 		uint64_t held = w->host[0].cache.bit[i] | w->host[1].cache.bit[i] |
 				w->host[0].unwritten.bit[i] | w->host[1].unwritten.bit[i];

@@ -42,6 +42,7 @@ void sim_vm_order(struct world *w, unsigned h, enum vc_action_type order)
 		sim_violation(w, h,
 			      "S12: a guest is resumed before it is decided, or after its end");
 	w->n.resumed += resumes;
+	me->guard.has_guest &= order != VC_A_VM_DOWN;
 	me->halted = order == VC_A_VM_PAUSE;
 	me->overtaken = false;
 }

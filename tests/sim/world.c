@@ -85,6 +85,7 @@ void sim_end_worker(struct world *w, unsigned h)
 	const struct vc_action *a = &me->acts.action[me->act_at];
 	if (me->waiting && a->type == VC_A_PERSIST)
 		sim_persist_cut(w, h, &a->u.durable);
+	sim_guard_orphan(w, h);
 	me->worker = me->flawed_pair = me->halted = false;
 	sim_vm_becomes(me, SIM_VM_RUNS); /* its files are dead: the next one is a new one */
 	sim_memory_lose(w, h);
@@ -117,6 +118,7 @@ void world_power_off(struct world *w, unsigned h)
 		return;
 	sim_say(w, h, "power off", "");
 	sim_end_worker(w, h);
+	me->guard = (struct sim_guard){0};
 	me->powered = me->master = me->stale = false;
 	me->held_count = 0;
 	me->view_member = false;
@@ -191,6 +193,7 @@ static void step(struct world *w, unsigned h)
 	me->act_at = 0;
 	uint64_t pairing = me->core.pairing;
 	vc_step(&me->core, e, &me->acts);
+	sim_guard_tell(w, h);
 	/* A pairing made with the false fencing known is none of its business. */
 	if (pairing != me->core.pairing && me->told.lie && me->core.pair_fence == me->told.record)
 		w->lied_on[1 - h] = false;
@@ -252,7 +255,9 @@ static bool proves(struct world *w, unsigned h, const struct vc_event *e)
 	for (unsigned i = 0; i < me->event_count; i++)
 		if (vc_holds_proofs(&me->events[(me->event_head + i) % SIM_QUEUE]))
 			return false;
-	return vc_prove(&me->core, e->u.sent_ns);
+	bool counted = vc_prove(&me->core, e->u.sent_ns);
+	sim_guard_tell(w, h);
+	return counted;
 }
 
 void world_event(struct world *w, unsigned h, struct vc_event *e)
@@ -291,6 +296,7 @@ bool world_disk_done(struct world *w, unsigned h)
 static void pass_at(struct world *w, unsigned h, uint64_t ms)
 {
 	struct host *me = &w->host[h];
+	me->guard.awake = w->now >= me->suspended_until;
 	if (!me->powered || w->now < me->suspended_until)
 		return;
 	sim_log_land(w, h);
@@ -301,9 +307,11 @@ static void pass_at(struct world *w, unsigned h, uint64_t ms)
 		sim_quorum_lost(w, h);
 	if (w->life && w->now >= me->fencer_read_ns + SIM_FENCER_READ_MS * MS)
 		sim_fencer_read(w, h);
+	bool proven = sim_in_group(w, h) && me->quorate && !me->stale;
+	sim_guard_pass(w, h, proven);
 	if (!me->worker)
 		return;
-	if (sim_in_group(w, h) && me->quorate && !me->stale) {
+	if (proven) {
 		struct vc_event e = {.type = VC_E_PROOF};
 		e.u.sent_ns = sim_clock(w, h);
 		sim_tell(w, h, &e);

@@ -18,6 +18,7 @@
 #include "protocol/core/stage.h"
 #include "protocol/core/core.h"
 #include "protocol/core/fence_history.h"
+#include "protocol/core/permit.h"
 #include "protocol/core/verdict.h"
 #include "protocol/wire/meta.h"
 
@@ -116,6 +117,15 @@ enum sim_flaw { SIM_NO_FLAW, SIM_FLAW_FOUND, SIM_FLAW_TOLD /* the verification w
 /* RUNS: if this host is primary. RECEIVES: it waits for the guest's memory. */
 enum sim_vm { SIM_VM_RUNS, SIM_VM_RECEIVES, SIM_VM_PAUSED, SIM_VM_OPENING, SIM_VM_GONE };
 
+struct sim_guard {
+	struct vc_permit permit;
+	bool has_guest, holds;
+	bool orphaned;	    /* its worker has ended */
+	bool awake;	    /* the host is not suspended */
+	bool always_proven; /* proofs have come often since the core last had a fresh lease */
+	uint64_t proof_ns;
+};
+
 struct host {
 	struct vc_state core;
 	bool powered, worker, master;
@@ -185,6 +195,7 @@ struct host {
 	    at_risk; /* acknowledged writes that it must hold; what a power cut could take */
 
 	enum sim_vm vm;
+	struct sim_guard guard;
 	bool may_pause, halted, overtaken; /* its guest, at the end of a lease */
 	bool vm_stale; /* the other host has written since this QEMU was paused */
 	uint32_t changes;
@@ -263,7 +274,7 @@ enum sim_class { SIM_PLAIN, SIM_WILD_CLOCKS, SIM_FORKING, SIM_FORCING, SIM_ROLLB
 struct sim_counts {
 	uint64_t events, faults, promotions, solos, insyncs, acked, flushed, forced;
 	uint64_t torn, stale_frames, half_open, rolled_back, forks, by_maps, ahead, tails;
-	uint64_t by_logs, checkpoints, stages, moved, resumed;
+	uint64_t by_logs, checkpoints, stages, moved, resumed, guarded;
 };
 
 struct world {
@@ -463,6 +474,15 @@ void sim_vm_writes(struct world *w, unsigned h);
 void sim_vm_opened(struct world *w, unsigned h, bool granted);
 /* The next thing that host h's QEMU or agent does in a move. */
 bool sim_vm_step(struct world *w, unsigned h);
+
+/* ---- guard.c -------------------------------------------------------------------------------- */
+
+/* Gives the guard the permit that follows from the core's state. */
+void sim_guard_tell(struct world *w, unsigned h);
+void sim_guard_orphan(struct world *w, unsigned h);
+/* Time has passed. proven: the master has a new proof of quorum. */
+void sim_guard_pass(struct world *w, unsigned h, bool proven);
+void sim_guard_check(struct world *w, unsigned h);
 
 /* ---- stage.c -------------------------------------------------------------------------------- */
 

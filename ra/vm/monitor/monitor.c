@@ -6,7 +6,9 @@
 
 #include "base/report/moving.h"
 #include "base/report/site_down.h"
+#include "base/report/vmguard.h"
 #include "base/os/spawn.h"
+#include "base/paths.h"
 #include "base/text/shell.h"
 #include "vm/domain/quiesce.h"
 #include "vm/domain/qemu_proc.h"
@@ -207,6 +209,8 @@ static enum ocf_code monitor(struct ocf_run *run, struct guard_note *note, void 
 static bool is_held_by_worker(const struct vm *vm)
 {
 	struct vt_kv seen;
+	if (vm->unit && vt_vmguard_holds(VT_RUN_DIR, vm->unit))
+		return true;
 	return vm->unit && worker_ask(vm->unit, "monitor", WORKER_MS, &seen, NULL) == 0 &&
 	       (vm_role_says(&seen, "paused", "1") || vm_role_says(&seen, "resuming", "1") ||
 		vm_role_says(&seen, "stalled", "1")) &&

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "base/os/spawn.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/close_range.h>
@@ -11,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -18,6 +20,7 @@
 #include "base/log.h"
 
 #define KILLED_MS 1000 /* for the death of a program that was killed */
+#define HELPER_ARGUMENTS_MAX 8
 
 /* What the child does between fork and exec. */
 struct child_plan {
@@ -118,6 +121,27 @@ pid_t vt_spawn(const char *const argv[], int keep_fd, unsigned flags)
 	    .new_session = flags & VT_SPAWN_DETACHED,
 	};
 	return spawn(&plan);
+}
+
+pid_t vt_spawn_with_socket(const char *program, const char *const arguments[], int *fd)
+{
+	char number[16];
+	const char *argv[2 + HELPER_ARGUMENTS_MAX + 1] = {program, number};
+	for (size_t i = 0; arguments[i]; i++) {
+		assert(i < HELPER_ARGUMENTS_MAX);
+		argv[2 + i] = arguments[i];
+	}
+	int end[2];
+	if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, end) < 0)
+		return -errno;
+	snprintf(number, sizeof number, "%d", end[1]);
+	pid_t pid = vt_spawn(argv, end[1], VT_SPAWN_DETACHED);
+	close(end[1]);
+	if (pid < 0)
+		close(end[0]);
+	else
+		*fd = end[0];
+	return pid;
 }
 
 static int run_to_end(struct child_plan *plan, int timeout_ms)

@@ -16,6 +16,9 @@ enum {
  * other descriptors closed except keep_fd (-1: none). Returns the pid or negative errno.
  */
 pid_t vt_spawn(const char *const argv[], int keep_fd, unsigned flags);
+/* Starts a detached helper with a SOCK_SEQPACKET socket, whose number it gets before its other
+ * arguments (at most eight). Returns the pid and this process's end in *fd, or a negative errno. */
+pid_t vt_spawn_with_socket(const char *program, const char *const arguments[], int *fd);
 /* As vt_spawn, detached, with its output going to out_fd and its errors to error_fd. */
 pid_t vt_spawn_to(const char *const argv[], int out_fd, int error_fd);
 

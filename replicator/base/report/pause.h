@@ -14,6 +14,10 @@
 /* What vmtwin-vmpause says to the worker, a byte in each packet. */
 enum vt_pause_word { VT_GUEST_GOES_ON, VT_HAND_WRITES_BACK };
 
+/* With this option it only judges a pause, and ends with 0 or VT_PAUSE_UNSAFE. */
+#define VT_PAUSE_JUDGE "--judge"
+#define VT_PAUSE_UNSAFE 3
+
 /* obstacle: "the cluster has ..."; NULL: there is none. */
 void vt_pause_note(const char *unit, const char *obstacle);
 /* NULL, or a text that may lie in room. It never blocks. */

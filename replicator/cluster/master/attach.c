@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/report/states.h"
+#include "base/report/vmguard.h"
 
 /* Both hosts of the unit as the cluster knows them. 0, or -EINVAL with the reason in
  * unit->trouble. */
@@ -173,8 +174,20 @@ void ma_tell_fence(struct ma_master *m)
 			send_fence(unit);
 }
 
+void ma_share_proofs(struct ma_master *m)
+{
+	m->last_proof_ns = vt_proof_map(m->run_dir);
+	if (!m->last_proof_ns)
+		vt_log(VT_WARN, NULL,
+		       "the proofs of quorum cannot be kept in %s: %s. If a worker is blocked for "
+		       "longer than the lease, its VM is paused",
+		       m->run_dir, strerror(errno));
+}
+
 void ma_tell_proof(struct ma_master *m, uint64_t sent_ns)
 {
+	if (m->last_proof_ns)
+		atomic_store(m->last_proof_ns, ma_witness_host_proof(m, sent_ns));
 	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
 		struct vw_msg msg = {.type = VW_PROOF};
 		if (unit->state != MA_ATTACHED)

@@ -13,6 +13,7 @@
 #include "base/os/spawn.h"
 #include "base/report/disk.h"
 #include "base/report/states.h"
+#include "base/report/vmguard.h"
 #include "base/text/shell.h"
 #include "protocol/wire/coremsg.h"
 
@@ -62,6 +63,18 @@ static bool is_blocked(const struct ma_unit *unit)
 static long limit_s(const struct ma_unit *unit)
 {
 	return ma_is_member(unit->m, unit->peer_node) ? told(unit, "disk-limit_s") : 0;
+}
+
+/* If the other host has taken over, Pacemaker must keep that VM when the hosts meet again. */
+static void follow_guard(struct ma_unit *unit)
+{
+	struct ma_disk *d = &unit->disk;
+	bool paused = d->blocked_ns && vt_vmguard_holds(unit->m->run_dir, unit->name);
+	if (paused == d->guest_paused)
+		return;
+	d->guest_paused = paused;
+	ma_publish(unit);
+	ma_send_status(unit);
 }
 
 static void follow_wait(struct ma_unit *unit)
@@ -195,6 +208,13 @@ void ma_disk_put(const struct ma_unit *unit, struct vt_kv *kv)
 {
 	char so[80] = "the VM waits for it, because no other host could take over";
 	vt_kv_add(kv, "bad_sectors", "%ld", unit->m->disks.bad_sectors);
+	if (unit->disk.guest_paused) {
+		vt_kv_add(kv, "paused", "1");
+		vt_kv_add(kv, "colour", "%s", vt_colour_names[VT_RED]);
+		vt_kv_add(kv, "text",
+			  "the VM is paused: this host was cut off for longer than its lease, and "
+			  "its disk does not answer. Check the network and the disk");
+	}
 	if (!unit->disk.wait_s)
 		return;
 	if (limit_s(unit))
@@ -216,6 +236,7 @@ static void on_tick(void *data)
 	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
 		recall(unit);
 		follow_wait(unit);
+		follow_guard(unit);
 		leave_if_failing(unit);
 		m->disks.stall |= unit->disk.wait_s || unit->disk.blocked_ns;
 	}

@@ -3,7 +3,8 @@
  * What the master does about a sick disk.
  *
  * Any call of a worker into the file system may block while the disk hangs. The master then answers
- * Pacemaker's monitors in its place, for as long as the worker would have waited.
+ * Pacemaker's monitors in its place, for as long as the worker would have waited. If the lease
+ * ends meanwhile, the guard pauses the guest (core/permit.h), and the master shows that.
  *
  * A secondary whose disk hangs cannot record that it steps back. But a worker's end is evidence too
  * (core/gate.c), so it is ended before its host would be fenced, and started again.
@@ -24,6 +25,7 @@ struct ma_unit;
 struct ma_disk {	     /* of a unit */
 	uint64_t blocked_ns; /* since when its worker hangs in the kernel; 0: it does not */
 	long wait_s;	     /* as it is shown */
+	bool guest_paused;   /* by its guard, while the worker hangs */
 	qb_loop_timer_handle consent_timer;
 	enum { MA_KEPT, MA_DISMISSED, MA_RECALLED } worker;
 	uint64_t silent_ns; /* once it is dismissed: since when the disk has been so */

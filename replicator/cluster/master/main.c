@@ -235,6 +235,7 @@ static int run(struct ma_master *m)
 	ma_witness_start(m);
 	ma_end_start(m);
 	ma_guard_start(m);
+	ma_share_proofs(m);
 	ma_cluster_start(m);
 	ma_pending_start(m);
 	ma_survivor_start(m);

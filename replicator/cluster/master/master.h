@@ -407,6 +407,7 @@ struct ma_master {
 	struct ma_missing missing[VT_NODES_MAX]; /* by place in nodes */
 	struct ma_survivor survivor;
 	struct ma_disks disks;
+	_Atomic uint64_t *last_proof_ns; /* for the guards of the VMs; may be NULL */
 	struct ma_watcher watcher;
 	struct ma_witness witness;
 	struct ma_teller teller;
@@ -489,6 +490,8 @@ void ma_tell_addresses(struct ma_master *m);
 void ma_tell_quorum(struct ma_master *m);
 void ma_tell_group(struct ma_master *m, uint64_t member, enum vw_left how);
 void ma_tell_fence(struct ma_master *m);
+/* Maps the place in which ma_tell_proof leaves each proof for the guards of the VMs. */
+void ma_share_proofs(struct ma_master *m);
 void ma_tell_proof(struct ma_master *m, uint64_t sent_ns);
 void ma_send_status(struct ma_unit *unit);
 

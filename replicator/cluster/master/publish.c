@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/report/states.h"
+#include "protocol/core/core.h"
 
 static bool is_uptodate(const struct vt_kv *kv)
 {
@@ -75,9 +76,10 @@ static void publish_state(struct ma_unit *unit)
 		const char *state = vt_kv_get(kv, "state");
 		const char *colour =
 		    ma_ready_lacks(unit) ? vt_colour_names[VT_ORANGE] : vt_kv_get(kv, "colour");
+		if (!colour || unit->silent || unit->disk.guest_paused)
+			colour = vt_colour_names[VT_RED];
 		snprintf(text, sizeof text, "%.31s %.31s %s",
-			 state ? state : vt_mirror_names[VT_MIRROR_WAIT],
-			 colour && !unit->silent ? colour : vt_colour_names[VT_RED],
+			 state ? state : vt_mirror_names[VT_MIRROR_WAIT], colour,
 			 is_uptodate(kv) ? "uptodate" : "not uptodate");
 	}
 	ma_attrd_set(unit, MA_STATE, text);
@@ -99,8 +101,11 @@ static bool score_can_wait(const struct ma_unit *unit)
 static void publish_score(struct ma_unit *unit, bool may_defer)
 {
 	char text[MA_VALUE_MAX] = "";
-	if (unit->has_status && unit->status.score >= 0 && !ma_order_defers(unit))
-		snprintf(text, sizeof text, "%d", unit->status.score);
+	int score = unit->status.score;
+	if (unit->disk.guest_paused && score > VC_SCORE_PAUSED)
+		score = VC_SCORE_PAUSED;
+	if (unit->has_status && score >= 0 && !ma_order_defers(unit))
+		snprintf(text, sizeof text, "%d", score);
 	unit->score_deferred = may_defer && text[0] && score_can_wait(unit);
 	if (unit->score_deferred)
 		ma_display_await_rest(unit->m);

@@ -366,6 +366,7 @@ static void run(struct worker *w)
 		e->now_ns = vt_boottime_ns();
 		e->use = wk_use(w);
 		vc_step(&w->core, e, &acts->out);
+		wk_vmguard_update(w);
 		wk_move_follow(w);
 	}
 	w->stepping = false;
@@ -380,6 +381,7 @@ static bool proves(struct worker *w, const struct vc_event *e)
 		if (vc_holds_proofs(&w->events[(w->event_head + i) % WK_EVENTS]))
 			return false;
 	bool counted = vc_prove(&w->core, e->u.sent_ns);
+	wk_vmguard_update(w);
 	wk_trust_ahead(w);
 	return counted;
 }
@@ -458,6 +460,7 @@ static void on_tick(struct vr_timer *t)
 		send_link(w, go);
 	if (!w->actions.waiting && w->event_count == 0)
 		wk_event_type(w, VC_E_TICK);
+	wk_vmguard_supervise(w);
 	wk_vm_down_reap(w);
 	wk_vm_pause_follow(w);
 	wk_move_reap(w);

@@ -244,6 +244,7 @@ static void start(struct worker *w, const char *conf_dir, const char *run_dir, c
 	mkdir(log_dir, 0750);
 	take_pid_file(w);
 	unlink(w->paths.error);
+	wk_vmguard_start(w, run_dir);
 	int res = vr_open(&w->ring, RING_ENTRIES);
 	if (res < 0)
 		wk_die(w,

@@ -26,17 +26,10 @@ bool wk_may_pause(const struct worker *w)
 
 static int start_helper(struct worker *w)
 {
-	const char *const program = VT_VMPAUSE_PATH;
-	char number[16];
-	int end[2];
-	if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, end) < 0)
-		return -errno;
-	snprintf(number, sizeof number, "%d", end[1]);
-	pid_t pid = vt_spawn(ARGV(program, number, w->conf.name, w->conf.domain, w->conf.directory,
-				  w->paths.data),
-			     end[1], VT_SPAWN_DETACHED);
-	close(end[1]);
-	w->vmpause.fd = end[0];
+	pid_t pid = vt_spawn_with_socket(VT_VMPAUSE_PATH,
+					 ARGV(w->conf.name, w->conf.domain, w->conf.directory,
+					      w->paths.data),
+					 &w->vmpause.fd);
 	w->vmpause.pid = pid > 0 ? pid : 0;
 	return pid > 0 ? 0 : pid;
 }

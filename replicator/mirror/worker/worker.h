@@ -13,6 +13,7 @@
 #include "mirror/worker/move.h"
 #include "mirror/worker/pause.h"
 #include "mirror/worker/undo.h"
+#include "mirror/worker/vmguard.h"
 #include "mirror/worker/vmpause.h"
 #include "mirror/path/assembly/data_path.h"
 #include "protocol/link/link.h"
@@ -129,6 +130,7 @@ struct worker {
 
 	struct wk_undo undo;
 	struct wk_pause pause;
+	struct wk_vmguard vmguard;
 	struct wk_vmpause vmpause;
 	struct wk_figures figures;
 	struct vc_state core;

@@ -172,8 +172,7 @@ static void on_msg(struct step *x)
 
 static void renew(struct vc_state *s, uint64_t sent_ns)
 {
-	uint32_t lease_ms = s->d.lease_ms ? s->d.lease_ms : s->config.lease_ms;
-	uint64_t end = sent_ns + lease_own_ns(lease_ms);
+	uint64_t end = sent_ns + lease_own_ns(lease_ms_in_use(s));
 	if (s->attached && s->quorate && end > s->lease_end_ns)
 		s->lease_end_ns = end;
 }

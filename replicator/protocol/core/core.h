@@ -388,6 +388,8 @@ struct vc_summary vc_look(const struct vc_state *s, uint64_t now_ns);
 /* The promotion score of a host that a live move has brought the VM to: more than stickiness and
  * prefer together. */
 #define VC_SCORE_ARRIVED 10000
+/* That of a host whose guest is paused: less than a successor's, which Pacemaker then keeps. */
+#define VC_SCORE_PAUSED 590
 /* A live move ends so long after its agent has last asked for it. */
 #define VC_MOVE_MS 15000
 /* An open waits so long for the role: at the destination, where the guest is paused meanwhile; at

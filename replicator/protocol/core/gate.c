@@ -14,6 +14,11 @@ uint64_t lease_own_ns(uint32_t lease_ms)
 	return vt_timing_own_ms(lease_ms) * VT_NS_PER_MS;
 }
 
+uint32_t lease_ms_in_use(const struct vc_state *s)
+{
+	return s->d.lease_ms ? s->d.lease_ms : s->config.lease_ms;
+}
+
 bool has_token(const struct vc_state *s, uint64_t now)
 {
 	return s->certain && s->attached && now < s->lease_end_ns;

@@ -59,6 +59,8 @@ void session_apart(struct step *x);
 /* ---- gate.c: evidence, OUTDATE, going alone, lease */
 /* How long a proof is good for on the host that it is of (vt_timing_own_ms). */
 uint64_t lease_own_ns(uint32_t lease_ms);
+/* The lease that the pair has agreed on, or before the first pairing this host's own. */
+uint32_t lease_ms_in_use(const struct vc_state *s);
 /* VC_ERA_TAIL if a solo era that begins in this way may lack what the peer acknowledged, else 0. */
 unsigned tail_flag(const struct vc_state *s, enum vc_transition by);
 bool has_token(const struct vc_state *s, uint64_t now);

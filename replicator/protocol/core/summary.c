@@ -8,7 +8,6 @@ enum {
 	SCORE_NONE = -1,
 	SCORE_TOKEN = 100,
 	SCORE_SOLO = 500,
-	SCORE_PAUSED = 590, /* less than that of a successor, which Pacemaker then keeps */
 	SCORE_INSYNC = 600,
 	SCORE_PRIMARY = 1000,
 };
@@ -37,7 +36,7 @@ static struct vc_summary look_primary(const struct vc_state *s, uint64_t now)
 						   : VC_R_FAILED_HELD;
 	} else if (s->paused) {
 		v.colour = VT_RED;
-		v.score = SCORE_PAUSED;
+		v.score = VC_SCORE_PAUSED;
 		v.reason = VC_R_PAUSED;
 	} else if (s->policy == VC_POLICY_FROZEN && s->phase != VC_SRC_END) {
 		v.show = VT_MIRROR_PRIM;

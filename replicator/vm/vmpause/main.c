@@ -11,6 +11,8 @@
  * The guest's clock stops only if QEMU suspends it before that time. But QEMU's main thread may
  * wait in the kernel for a held write (io='native', 'io_uring'), and QEMU 10 waits for all of them
  * before it stops KVM's clock. So the worker is asked to hand them back.
+ *
+ * vmtwin-vmpause --judge UNIT DOMAIN DIRECTORY only tells the guard whether a pause is safe.
  */
 #include <poll.h>
 #include <pthread.h>
@@ -64,12 +66,18 @@ static void *judge_disks(void *pause)
 	return NULL;
 }
 
+static const char *vm_obstacle(const char *domain, const char *directory)
+{
+	char *status = vm_status_read(domain);
+	const char *obstacle = vm_pause_obstacle(status, directory);
+	free(status);
+	return obstacle;
+}
+
 /* Until the guest may go on. NULL, or why it must be ended. */
 static const char *hold(struct pause *p)
 {
-	char *status = vm_status_read(p->domain);
-	const char *obstacle = vm_pause_obstacle(status, p->directory);
-	free(status);
+	const char *obstacle = vm_obstacle(p->domain, p->directory);
 	if (obstacle)
 		return obstacle;
 	p->qemu = qemu_proc_find(p->domain);
@@ -131,9 +139,18 @@ static int run(struct pause *p)
 	return 1;
 }
 
+static int judge_pause(const char *unit, const char *domain, const char *directory)
+{
+	struct vt_kv room;
+	bool unsafe = vt_pause_obstacle(unit, &room) || vm_obstacle(domain, directory);
+	return unsafe ? VT_PAUSE_UNSAFE : 0;
+}
+
 int main(int argc, char **argv)
 {
 	vt_log_setup("vmtwin-vmpause", VT_INFO);
+	if (argc == 5 && strcmp(argv[1], VT_PAUSE_JUDGE) == 0)
+		return judge_pause(argv[2], argv[3], argv[4]);
 	if (argc != 6 || !vt_unit_name_ok(argv[2])) {
 		vt_log(VT_ERR, NULL, "usage: vmtwin-vmpause FD UNIT DOMAIN DIRECTORY DATA");
 		return 2;

@@ -11,6 +11,7 @@ topic_run() { # NAME
 	failed_before=$(recorded failed) used=$(account_s)
 	# shellcheck disable=SC2016 # expanded there
 	VT_TEST="$VT_RELEASE $1" timeout -k 10 "$topic_limit_s" bash -c '. "$1/lib/session.sh"; . "$1/t_$2.sh"' - "$machines_home" "$1" || rc=$?
+	VT_TEST="$VT_RELEASE $1" check "never two guests at once" one_guest_at_a_time
 	echo "       $VT_RELEASE $1: took $((SECONDS - began)) s, and $(account_s "$used") s of a processor"
 	[ "$(recorded failed)" = "$failed_before" ] || return 1
 	[ $rc = 0 ] || fail "$1: it ended with $rc"
