@@ -112,6 +112,9 @@ on "$second" virsh -q start vm1
 check "protect: one that runs there" refuses "on $second: a VM of this name runs" "$first" protect vm1
 on "$second" virsh -q destroy vm1
 on "$second" virsh -q undefine vm1
+on "$second" mount --bind /dev/null /dev/fuse
+check "protect: no worker could start there" refuses "on $second: FUSE" "$first" protect vm1
+on "$second" umount /dev/fuse
 check "protect --dry-run" says 0 "after it has been shut down" job "$second" protect vm1 --dry-run
 if [ "$VT_SOAK" = yes ]; then
 	need "$second takes no errands" deafen "$second"

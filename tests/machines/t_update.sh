@@ -72,6 +72,25 @@ refusals() {
 	skip_mails
 }
 
+# Without the quorum device, the other host would lose its quorum with this one's vote.
+device_goes() {
+	begin "the quorum device goes"
+	program_is "$secondary" 'touch /run/world/updating; while [ -e /run/world/updating ]; do sleep 1; done; touch /boot/vmlinuz-new'
+	need "the update begins" says 141 'goes on without' host "$secondary" 'set -o pipefail; vmtwin update --yes | grep -m1 terminal'
+	need "it installs" wait_for 600 test -e "$world/updating"
+	need "the device goes" on host3 systemctl stop corosync-qnetd
+	need "the hosts notice" wait_for 120 not all_green
+	rm "$world/updating"
+	check "the update stops, and says why" wait_for 600 says 0 "$primary could not go on without it" status_on "$primary"
+	check "nobody has rebooted" test "$(boots_of host1) $(boots_of host2)" = "0 0"
+	is_untouched
+	need "the device returns" on host3 systemctl start corosync-qnetd
+	on "$secondary" rm $program
+	need "it votes" wait_for 120 says 0 'Qdevice \(votes 1\)|1 +Qdevice' on "$primary" corosync-quorumtool
+	goes_on_again
+	rm -f "$lab_dir"/host[12]/boot/vmlinuz-new
+}
+
 # It is typed on the host that reboots first.
 new_package() {
 	begin "new package and kernel"
@@ -178,5 +197,5 @@ for host in host1 host2; do
 	echo 'Dir::Etc::sourcelist "own.list"; Dir::State::lists "/var/tmp/lists";' >"$lab_dir/$host/etc/apt/apt.conf.d/own"
 done
 need "the hosts have a repository" offer 0 :
-for part in ${VT_PARTS:-refusals new_package failing_package absent_host failing_trial preferred_host kills}; do "$part"; done
+for part in ${VT_PARTS:-refusals device_goes new_package failing_package absent_host failing_trial preferred_host kills}; do "$part"; done
 rm "$lab_dir"/host[12]/etc/apt/apt.conf.d/own

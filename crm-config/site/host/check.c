@@ -166,36 +166,6 @@ static void compare_versions(const struct hc_judge *j)
 		cf_say(j->out, CF_OK, "versions are the same on %s", other->host);
 }
 
-/* Advice must outlast a boot. */
-#define SYSCTL_FILE "/etc/sysctl.d/99-vmtwin.conf"
-#define LOAD_MODULE(name) \
-	"`modprobe " name "`, and `echo " name " >/etc/modules-load.d/" name ".conf`"
-
-static void check_fuse(const struct hc_judge *j)
-{
-	const struct hc_system *s = &j->host->system;
-	if (s->fuse_known == HC_NO)
-		cf_say(j->out, CF_ERROR,
-		       "FUSE: the kernel does not support it; " LOAD_MODULE("fuse"));
-	else if (s->fuse_error)
-		cf_say(j->out, CF_ERROR, "FUSE: /dev/fuse can't be opened: %s; %s",
-		       strerror(s->fuse_error),
-		       s->fuse_error == ENOENT
-			   ? LOAD_MODULE("fuse") ", or mknod -m 666 /dev/fuse c 10 229"
-			   : "it must be a device that root may read and write");
-	else
-		cf_say(j->out, CF_OK, "FUSE: /dev/fuse opens");
-	/* kernel.io_uring_disabled=1, which the RPM sets, forbids it to all but root. */
-	if (s->uring_error && (s->root || s->uring_error != EPERM))
-		cf_say(j->out, CF_ERROR, "io_uring: %s; vmtwin writes through it: %s",
-		       strerror(s->uring_error),
-		       s->uring_error == ENOSYS
-			   ? "boot a kernel that has CONFIG_IO_URING, and no seccomp filter may "
-			     "forbid it"
-			   : "`echo kernel.io_uring_disabled=0 >" SYSCTL_FILE
-			     " && sysctl -p " SYSCTL_FILE "`, and no seccomp filter may forbid it");
-}
-
 void hc_check_programs(const struct hc_judge *j)
 {
 	bool mirror = hc_has_mirror(j->f);
@@ -207,7 +177,7 @@ void hc_check_programs(const struct hc_judge *j)
 	check_workers(j);
 	compare_versions(j);
 	if (mirror && j->host->system.told == HC_TOLD)
-		check_fuse(j);
+		hc_check_worker_needs(&j->host->system, j->out);
 }
 
 void hc_check_clock(const struct hc_judge *j)
@@ -281,7 +251,7 @@ void hc_check_boot(const struct hc_judge *j)
 		cf_say(j->out, CF_ERROR,
 		       "watchdog = %s of vmtwind.conf: %s; remove the line, or load its driver; "
 		       "where "
-		       "there is no hardware: " LOAD_MODULE("softdog"),
+		       "there is no hardware: " HC_LOAD_MODULE("softdog"),
 		       j->f->host->watchdog,
 		       s->watchdog_error == ENODEV ? "no watchdog device"
 						   : strerror(s->watchdog_error));

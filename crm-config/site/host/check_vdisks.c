@@ -138,6 +138,12 @@ static void check_vdisk(const struct hc_judge *j, const struct vt_unitconf *u,
 		say_not_mirrored(j, u, domain, d);
 	else if (check_missing(j, u, d))
 		return;
+	else if (d->redefined)
+		hc_unready(j, VT_READY_NO, VT_READY_DATA, import_disk(u, d, command),
+			   "disk %s of domain %s runs on %.300s, but its definition names another "
+			   "image: an orderly stop would give up what the guest has written there. "
+			   "If that is not meant, make the definition follow the VM",
+			   d->target, u->domain, d->source);
 	else if (d->only_live)
 		hc_unready(j, VT_READY_DOUBT, VT_READY_DATA,
 			   d->place == VT_IN_UNIT ? import_disk(u, d, command) : "",
@@ -154,12 +160,31 @@ static void check_vdisk(const struct hc_judge *j, const struct vt_unitconf *u,
 		       d->target, u->domain, d->cache);
 }
 
+/* QEMU locks an image for writing. A trial start does not notice, because it only reads. */
+static void check_doubled(const struct hc_judge *j, const struct vt_unitconf *u,
+			  const struct hc_domain *domain, const struct hc_vdisk *d)
+{
+	for (const struct hc_vdisk *other = domain->disk; other < d; other++) {
+		bool locks = (d->lasting && !d->shareable) || (other->lasting && !other->shareable);
+		if (!locks || !d->source[0] || strcmp(other->source, d->source) != 0)
+			continue;
+		const char *why =
+		    VT_WORD("disks %s and %s are both %.300s; remove one of them (`%s`)",
+			    other->target, d->target, d->source,
+			    VT_SHELL("virsh", "edit", u->domain));
+		hc_unready(j, VT_READY_NO, VT_READY_DATA, "", "domain %s can't start again: %s",
+			   u->domain, why);
+		hc_no_start(j, "", why);
+		return;
+	}
+}
+
 /* A disk that the VM might not get back after a restart; NULL: there is none. */
 static const struct hc_vdisk *find_loose_disk(const struct hc_domain *domain)
 {
 	for (const struct hc_vdisk *d = domain->disk; d < domain->disk + domain->disks; d++)
 		if (d->in_use && d->lasting &&
-		    (d->only_live || d->place == VT_LOCAL || d->here == HC_NO))
+		    (d->only_live || d->redefined || d->place == VT_LOCAL || d->here == HC_NO))
 			return d;
 	return NULL;
 }
@@ -247,8 +272,10 @@ void hc_check_vdisks(const struct hc_judge *j, unsigned number, const struct hc_
 	const struct cf_unit *drbd = u->drbd ? hc_model_unit(j->f, number) : NULL;
 	if (drbd)
 		check_drbd_vdisks(j, drbd, d);
-	for (unsigned i = 0; !u->drbd && i < d->disks; i++)
+	for (unsigned i = 0; !u->drbd && i < d->disks; i++) {
 		check_vdisk(j, u, d, &d->disk[i]);
+		check_doubled(j, u, d, &d->disk[i]);
+	}
 	check_live_cache(j, u, d);
 	if (d->more_disks)
 		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",

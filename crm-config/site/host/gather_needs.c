@@ -83,8 +83,7 @@ static enum hc_truth has_device(const struct hc_need *n)
 	return n->uuid[0] ? in_sys("/sys/bus/mdev/devices", n->uuid, "") : HC_UNKNOWN;
 }
 
-/* As QEMU would find out. A name is not resolved: that may take long. */
-static enum hc_truth can_listen(const char *address, const char *port)
+enum hc_truth hc_can_listen(const char *address, const char *port)
 {
 	struct addrinfo *a,
 	    hints = {.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV, .ai_socktype = SOCK_STREAM};
@@ -123,10 +122,10 @@ static void look_at(const struct hc_domain *d, struct hc_need *n)
 		n->here = has_device(n);
 		break;
 	case DEF_ADDRESS:
-		n->here = can_listen(n->name, NULL);
+		n->here = hc_can_listen(n->name, NULL);
 		break;
 	case DEF_PORT:
-		n->here = d->running ? HC_YES : can_listen("0.0.0.0", n->name);
+		n->here = d->running ? HC_YES : hc_can_listen("0.0.0.0", n->name);
 		break;
 	case DEF_PROCESSOR:
 		n->here =
@@ -168,19 +167,41 @@ static const char *source_of(const struct vt_layer *l)
 	return l->pool[0] && l->path[0] ? l->path : l->name;
 }
 
+static struct hc_vdisk *with_target(struct hc_domain *d, const char *target)
+{
+	for (struct hc_vdisk *v = d->disk; v < d->disk + d->disks; v++)
+		if (strcmp(v->target, target) == 0)
+			return v;
+	return NULL;
+}
+
+/* The definition may give a running disk another target, as a change of its bus does. Commands need
+ * the present one. */
+static struct hc_vdisk *defined_as(struct hc_domain *d, const struct vt_layer *l)
+{
+	struct hc_vdisk *found = NULL;
+	for (struct hc_vdisk *v = d->disk; v < d->disk + d->disks; v++) {
+		if (v->in_use || strcmp(v->source, source_of(l)) != 0)
+			continue;
+		if (strcmp(v->target, l->target) == 0)
+			return v;
+		if (!found && v->lasting && l->disk->lasting)
+			found = v;
+	}
+	if (found)
+		vt_xml_copy(found->target, sizeof found->target, l->target);
+	return found;
+}
+
 /* A disk that only the running VM has, or has with another source, gets an entry of its own. */
 static struct hc_vdisk *disk_of(const struct places *p, const struct vt_layer *l)
 {
 	struct hc_domain *d = p->d;
-	bool defined = false;
-	for (struct hc_vdisk *v = d->disk; v < d->disk + d->disks; v++) {
-		if (strcmp(v->target, l->target) != 0)
-			continue;
-		if (!p->live || strcmp(v->source, source_of(l)) == 0)
-			return v;
-		defined = true;
-	}
-	if (!p->live || !l->disk->lasting || (defined && l->place != VT_LOCAL))
+	struct hc_vdisk *v = p->live ? defined_as(d, l) : with_target(d, l->target);
+	if (v || !p->live || !l->disk->lasting)
+		return v;
+	bool defined = with_target(d, l->target) != NULL;
+	if (defined && l->place == VT_SHARED)
 		return NULL;
 	d->more_disks = d->more_disks || d->disks == HC_DISKS_MAX;
 	if (d->more_disks)
@@ -190,7 +211,8 @@ static struct hc_vdisk *disk_of(const struct places *p, const struct vt_layer *l
 	*d->disk = (struct hc_vdisk){.file = true,
 				     .cache = "none",
 				     .writable = true,
-				     .only_live = !defined};
+				     .only_live = !defined,
+				     .redefined = defined};
 	vt_xml_copy(d->disk->target, sizeof d->disk->target, l->target);
 	vt_xml_copy(d->disk->format, sizeof d->disk->format, l->format);
 	return d->disk;
@@ -219,6 +241,7 @@ static void take_top(struct places *p, const struct vt_layer *l)
 		v->file = l->path[0] && strncmp(l->path, "/dev/", 5) != 0;
 	/* Other VMs may share a file on this host's disk, but the other host does not. */
 	v->lasting = l->disk->lasting || (v->writable && v->file && !l->disk->transient);
+	v->shareable = l->disk->shareable;
 	v->in_use = p->live;
 	v->place = l->place;
 	v->here = is_here(p, l);

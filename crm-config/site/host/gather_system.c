@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* This host: kernel, FUSE, io_uring, clock, services, security modules, packet filters; versions
+/* This host: clock, services, security modules, packet filters; versions
  * and digests. */
 #include <errno.h>
 #include <fcntl.h>
-#include <linux/io_uring.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
-#include <sys/sysmacros.h>
 #include <sys/timex.h>
 #include <sys/utsname.h>
 #include <unistd.h>
@@ -26,8 +23,7 @@
 #include "cluster/pacemaker/tools.h"
 
 #define PROGRAM_LIMIT_MS 1500
-#define FUSE_DEVICE makedev(10, 229) /* of the kernel's list of devices */
-#define RULES_MAX (4u << 20)	     /* bytes of `nft list ruleset` that are looked at */
+#define RULES_MAX (4u << 20) /* bytes of `nft list ruleset` that are looked at */
 
 static bool read_text(const char *path, char *out, size_t cap)
 {
@@ -35,31 +31,6 @@ static bool read_text(const char *path, char *out, size_t cap)
 }
 
 /* ---- kernel ---------------------------------------------------------------------------------- */
-
-static void look_at_fuse(struct hc_system *s)
-{
-	static char text[16384];
-	struct stat st;
-	if (read_text("/proc/filesystems", text, sizeof text))
-		s->fuse_known = strstr(text, "\tfuse\n") ? HC_YES : HC_NO;
-	int fd = open("/dev/fuse", O_RDWR | O_CLOEXEC);
-	if (fd < 0)
-		s->fuse_error = errno;
-	else if (fstat(fd, &st) != 0 || !S_ISCHR(st.st_mode) || st.st_rdev != FUSE_DEVICE)
-		s->fuse_error = ENODEV;
-	if (fd >= 0)
-		close(fd);
-}
-
-static void look_at_uring(struct hc_system *s)
-{
-	struct io_uring_params params = {0};
-	long fd = syscall(SYS_io_uring_setup, 1, &params);
-	if (fd < 0)
-		s->uring_error = errno;
-	else
-		close((int)fd);
-}
 
 static void look_at_clock(struct hc_system *s)
 {
@@ -248,9 +219,7 @@ void hc_ask_system(const struct hc_ask *a, unsigned number)
 {
 	struct hc_system *s = &a->host->system;
 	(void)number;
-	s->root = geteuid() == 0;
-	look_at_fuse(s);
-	look_at_uring(s);
+	hc_look_at_worker_needs(s);
 	look_at_clock(s);
 	look_at_watchdog(a);
 	look_at_alerts(&a->host->system);

@@ -141,10 +141,11 @@ struct hc_vdisk {
 	char source[VT_PATH_MAX];		      /* the file, device or volume; "": none */
 	char format[HC_TYPE_MAX];		      /* the driver's type; "": the default, raw */
 	char bus[HC_TYPE_MAX], io[HC_TYPE_MAX];	      /* "sata", "native"; "": the default */
-	bool file, writable;
+	bool file, writable, shareable;
 	bool lasting;	/* as in struct def_disk, or a shareable file */
 	bool in_use;	/* the VM runs here, with this source */
-	bool only_live; /* the definition has no disk of that target */
+	bool only_live; /* the definition has neither its image nor a disk of that target */
+	bool redefined; /* the definition has another image for that target */
 	enum vt_place place;
 	enum hc_truth here;	 /* this host has the source, or the VM starts without it */
 	char spare[VT_PATH_MAX]; /* a name in the unit that no file has, for a copy */

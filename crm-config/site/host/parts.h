@@ -15,6 +15,9 @@
 
 /* ---- the verdict (check*.c): pure ---------------------------------------------------------- */
 
+#define HC_LOAD_MODULE(name) \
+	"`modprobe " name "`, and `echo " name " >/etc/modules-load.d/" name ".conf`"
+
 struct hc_judge {
 	const struct cf_facts *f;
 	const struct hc_host *host;
@@ -86,6 +89,11 @@ struct hc_ask {
 
 /* Each fills in its part; run in a process of its own, which is killed when its time is over. */
 void hc_ask_system(const struct hc_ask *a, unsigned number);
+/* Tries to bind a TCP socket. A name is not resolved, because that may take long. */
+enum hc_truth hc_can_listen(const char *address, const char *port);
+/* Tries whether the kernel gives a worker FUSE and io_uring, and reports the result. */
+void hc_look_at_worker_needs(struct hc_system *s);
+void hc_check_worker_needs(const struct hc_system *s, struct cf_findings *out);
 void hc_ask_cluster(const struct hc_ask *a, unsigned number);
 void hc_ask_names(const struct hc_ask *a, unsigned number);
 void hc_ask_path(const struct hc_ask *a, unsigned number);

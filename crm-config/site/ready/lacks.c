@@ -9,8 +9,10 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/paths.h"
 #include "base/text/shell.h"
 #include "base/text/xml.h"
+#include "base/unit_paths.h"
 #include "cluster/errand/lack.h"
 #include "crm-config/site/host/parts.h"
 #include "crm-config/site/ready/lacks.h"
@@ -128,6 +130,19 @@ static bool trial_fails(const struct work *w)
 	return result.outcome == TRIAL_FAILED;
 }
 
+/* The worker listens there on each ring's address. Its own socket is no obstacle: a restore may
+ * replace the VM of a unit that runs. */
+static void check_port(struct work *w)
+{
+	if (access(VT_UNIT_FILE(VT_UNIT_DIR, w->unit.name), F_OK) == 0)
+		return;
+	if (hc_can_listen("0.0.0.0", VT_WORD("%u", w->unit.port)) == HC_NO)
+		cf_say(&w->findings, CF_ERROR,
+		       "port %u, which the mirror needs, is in use (`ss -ltnp` shows by what); "
+		       "give the unit another one with --port",
+		       w->unit.port);
+}
+
 static int judge(struct work *w)
 {
 	struct vt_ready ready = {.state = VT_READY_UNTOLD}; /* then findings name the host */
@@ -139,6 +154,9 @@ static int judge(struct work *w)
 				   .out = &w->findings,
 				   .ready = &ready};
 	pass_networks(w);
+	hc_look_at_worker_needs(&w->host.system);
+	hc_check_worker_needs(&w->host.system, &w->findings);
+	check_port(w);
 	hc_check_domain(&j, 0, &w->domain);
 	for (unsigned i = 0; i < w->findings.count; i++)
 		if (w->findings.list[i].severity == CF_ERROR)

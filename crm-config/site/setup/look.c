@@ -6,6 +6,7 @@
 #include "base/os/address.h"
 #include "base/conf/digest.h"
 #include "crm-config/plan/cib/read.h"
+#include "crm-config/site/host/parts.h"
 #include "crm-config/site/setup/setup.h"
 #include "cluster/pacemaker/ask.h"
 #include "protocol/system/names.h"
@@ -235,11 +236,25 @@ static int both_have_pcsd(struct setup *s)
 	return 0;
 }
 
+/* It refuses nothing, because units on DRBD need no worker. */
+static void warn_of_kernel(void)
+{
+	static struct cf_findings findings; /* large */
+	struct hc_system system = {.told = HC_TOLD};
+	hc_look_at_worker_needs(&system);
+	hc_check_worker_needs(&system, &findings);
+	for (unsigned i = 0; i < findings.count; i++)
+		if (findings.list[i].severity == CF_ERROR)
+			printf("RISK: no VM can be mirrored on this host yet. %s.\n",
+			       findings.list[i].text);
+}
+
 int setup_look(struct setup *s)
 {
 	if (setup_need_program(s, PCS_PATH, "pcs") < 0 || setup_look_here(s) < 0 ||
 	    find_files(s) < 0 || find_addresses(s) < 0)
 		return -EINVAL;
+	warn_of_kernel();
 	/* On a host that has just booted, pcsd is the last to start. */
 	if (setup_wait(s, s->here == SETUP_PAIR ? PCSD_START_MS : 0, both_have_pcsd) < 0)
 		return -EINVAL;

@@ -78,11 +78,12 @@ struct import_plan import_decide(const struct import_disk *live, const struct im
 	/* What a backup's overlay is based on is in the unit already. */
 	plan.shallow = disk->has_backing && !disk->outside_below;
 	plan.defines_copy = plan.copies && same;
+	plan.defines_source = !plan.copies && !same;
 	if (!disk->found)
 		plan.verdict = IMPORT_NO_DISK;
 	else if (!disk->lasting)
 		plan.verdict = IMPORT_NOT_LASTING;
-	else if (!same && !is_inside(defined))
+	else if (plan.copies && !same && !is_inside(defined))
 		plan.verdict = IMPORT_AMBIGUOUS;
 	return plan;
 }

@@ -67,6 +67,8 @@ struct import_plan {
 	bool copies;
 	bool shallow;	   /* only its top image */
 	bool defines_copy; /* the next start uses the copy too */
+	/* The guest writes to an image in the unit, and the definition names another one. */
+	bool defines_source;
 };
 struct import_plan import_decide(const struct import_disk *live, const struct import_disk *defined);
 

@@ -14,6 +14,8 @@
 #include "commands/job/room.h"
 #include "commands/job/rules.h"
 
+#define TARGET_MAX 64
+
 static void take_layer(struct import_disk *disk, const struct vt_layer *l)
 {
 	if (l->copy) {
@@ -32,14 +34,43 @@ static void take_layer(struct import_disk *disk, const struct vt_layer *l)
 	}
 }
 
-static void find(const struct disks *d, const struct def_vm *def, struct import_disk *disk)
+static struct vt_walk walk_of(const struct disks *d, const struct def_vm *def)
 {
-	*disk = (struct import_disk){.target = d->argument};
-	struct vt_walk walk =
-	    vt_layers_of(def, vt_volume_walk(d->conn, d->conf.directory, d->conf.directory));
+	return vt_layers_of(def, vt_volume_walk(d->conn, d->conf.directory, d->conf.directory));
+}
+
+static void find(const struct disks *d, const struct def_vm *def, const char *target,
+		 struct import_disk *disk)
+{
+	*disk = (struct import_disk){.target = target};
+	struct vt_walk walk = walk_of(d, def);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		if (strcmp(l->target, disk->target) == 0)
 			take_layer(disk, l);
+}
+
+/* Returns the target of the disk that writes to this image, or NULL. */
+static const char *target_with(const struct disks *d, const struct def_vm *def,
+			       const struct vt_layer *image)
+{
+	struct vt_walk walk = walk_of(d, def);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (vt_layer_is_top(l) && l->disk->lasting && l->path[0] &&
+		    strcmp(l->path, image->path) == 0)
+			return l->disk->target;
+	return NULL;
+}
+
+/* The definition may have the disk under another target, as after a change of its bus. A second
+ * entry for its image would keep the VM from starting. */
+static void find_defined_target(const struct disks *d, char target[TARGET_MAX])
+{
+	const char *found = NULL;
+	struct vt_walk walk = walk_of(d, &d->live);
+	for (const struct vt_layer *l; !found && (l = vt_layers_next(&walk));)
+		if (strcmp(l->target, d->argument) == 0 && !l->copy)
+			found = target_with(d, &d->defined, l);
+	snprintf(target, TARGET_MAX, "%s", found ? found : d->argument);
 }
 
 /* live: the guest uses the disk now. Else it gets it at its next start. */
@@ -69,18 +100,18 @@ static int copy_in(struct disks *d, struct import_disk *disk, bool live, bool sh
 
 /* ---- the definition -------------------------------------------------------------------------- */
 
-/* libvirt's switch to the copy changes only some definitions, and never the cache. copied: NULL if
- * the image stays. */
-static int redefine(struct disks *d, const struct import_disk *copied)
+/* libvirt's switch to the copy changes only some definitions, and never the cache. image: NULL if
+ * the one in the definition stays. */
+static int redefine(struct disks *d, const char *target, const char *image, const char *format)
 {
-	const struct def_disk *defined = def_disk(&d->defined, d->argument),
+	const struct def_disk *defined = def_disk(&d->defined, target),
 			      *live = def_disk(&d->live, d->argument);
 	xmlNode *node = defined ? defined->image.node : NULL;
 	if (!node && live)
 		node = xmlAddChild(d->defined.devices,
 				   xmlDocCopyNode(live->image.node, d->defined.doc, 1));
-	if (node && copied)
-		vm_disks_set_image(node, copied->copy, copied->format);
+	if (node && image)
+		vm_disks_set_image(node, image, format);
 	if (node)
 		vm_disks_bypass_cache(node);
 	char *xml = node ? vm_disks_print(d->defined.doc) : NULL;
@@ -135,8 +166,10 @@ static int refuse_snapshots(struct disks *d, const struct import_disk *disk)
 static int import(struct disks *d)
 {
 	struct import_disk live, defined, *disk = &live;
-	find(d, &d->live, &live);
-	find(d, &d->defined, &defined);
+	char defined_target[TARGET_MAX];
+	find_defined_target(d, defined_target);
+	find(d, &d->live, d->argument, &live);
+	find(d, &d->defined, defined_target, &defined);
 	if (!live.found)
 		disk = &defined;
 	const struct import_plan plan = import_decide(&live, &defined);
@@ -164,11 +197,17 @@ static int import(struct disks *d)
 	    (copies && strcmp(disk->format, "qcow2") == 0 && refuse_snapshots(d, disk) != EX_DONE))
 		return EX_FAILED;
 	int code = copies ? copy_in(d, disk, live.found, plan.shallow) : EX_DONE;
+	const char *image = plan.defines_copy ? disk->copy : NULL;
+	if (plan.defines_source)
+		image = disk->source;
 	if (code == EX_DONE)
-		code = redefine(d, plan.defines_copy ? disk : NULL);
+		code = redefine(d, defined_target, image, disk->format);
 	if (code == EX_DONE && copies)
 		job_say(&d->job, "disk %s is in the unit now. The VM no longer uses %s on %s",
 			disk->target, disk->source, d->job.self);
+	else if (code == EX_DONE && plan.defines_source)
+		job_say(&d->job, "the definition of disk %s now names %s, instead of %s",
+			disk->target, disk->source, defined.source);
 	else if (code == EX_DONE)
 		job_say(&d->job, "disk %s is in the unit already", disk->target);
 	if (code == EX_DONE)
@@ -186,4 +225,6 @@ const char import_disk_help[] =
     "Copies a disk that is outside of the unit's directory into it, while the VM runs, and\n"
     "has the VM use the copy. DISK is its name in `vmtwin status`, such as vdb. The old image\n"
     "is neither changed nor deleted. Both hosts need room for the copy, and a copy that fails is\n"
-    "removed. If the command was interrupted, run it again.\n\n" DISKS_EXIT_CODES;
+    "removed. If the command was interrupted, run it again.\n\n"
+    "If the disk is in the unit already, it only makes the VM's definition name the image that\n"
+    "the guest writes to.\n\n" DISKS_EXIT_CODES;

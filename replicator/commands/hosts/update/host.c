@@ -13,6 +13,7 @@
 #include "base/os/replace.h"
 #include "base/text/text.h"
 #include "commands/hosts/update/update.h"
+#include "commands/job/mover.h"
 
 #define MARK "updating" /* in VT_EVENTS_DIR: the service runs, also after a boot */
 #define LIFTED VT_EVENTS_DIR "/" MARK ".%s" /* that unit is to prefer this host again */
@@ -97,10 +98,50 @@ static int enter_standby(struct part *p)
 	return rc < 0 ? rc : run(p, ARGV(VMTWIN, "standby"));
 }
 
+/* Returns the other host if it could not go on without this one, as its readiness says now. */
+static const struct sv_host *dependent_peer(const struct job *job)
+{
+	const struct sv_list *list = &job->site->list;
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+		if (u->host[1].ready.dependent)
+			return &u->host[1];
+	return NULL;
+}
+
+/* A package may restart the cluster's services, and a reboot takes this host's vote away. The
+ * quorum device may have gone since the standby began. */
+static int await_independence(struct part *p)
+{
+	char line[VT_READY_LINE];
+	struct job *job = &p->job;
+	uint64_t end_ns = vt_boottime_in_ms(SETTLE_MS);
+	for (;; poll(NULL, 0, UPDATE_LOOK_MS)) {
+		const struct sv_list *list = &job->site->list;
+		for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+			if (update_runs_on(u, job->other)) {
+				mover_refresh(u->name);
+				break;
+			}
+		if (job_survey(job, "", &p->fail) != 0)
+			return -EBUSY;
+		const struct sv_host *peer = dependent_peer(job);
+		if (!peer)
+			return 0;
+		if (vt_boottime_ns() < end_ns)
+			continue;
+		return vt_fail(&p->fail, -EBUSY, "%s could not go on without it: %s", peer->name,
+			       peer->ready.cause == VT_READY_CLUSTER
+				   ? vt_ready_line(&peer->ready, peer->name, line)
+				   : "see `vmtwin check`");
+	}
+}
+
 /* Other commands are not locked out: a person may need them. */
 static int check_idle(struct part *p)
 {
 	const struct job *job = &p->job;
+	if (await_independence(p) < 0)
+		return -EBUSY;
 	if (!is_in_standby(job) || job_still_on(job->crm, job->self))
 		return vt_fail(&p->fail, -EBUSY, "its standby was ended meanwhile");
 	if (job->site->list.host[0].unprotected.count > 0 && !p->now.restart)

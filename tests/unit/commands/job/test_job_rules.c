@@ -123,6 +123,9 @@ static void import_leaves_nothing_outside(void **state)
 	assert_true(import_decide(&outside, &none).defines_copy);
 	assert_true(import_decide(&none, &outside).defines_copy);
 	assert_false(import_decide(&outside, &inside).defines_copy);
+	assert_false(import_decide(&inside, &inside).defines_source);
+	assert_true(import_decide(&inside, &outside).defines_source);
+	assert_int_equal(import_decide(&inside, &outside).verdict, IMPORT_POSSIBLE);
 }
 
 static void only_a_restart_needs_an_answer(void **state)

@@ -121,6 +121,19 @@ static void the_running_vm_has_more_than_its_definition(void **state)
 	expect(VT_READY_NO, VT_READY_PLACE, "ignores the guest's flushes", "");
 }
 
+static void disks_are_matched_by_their_images(void **state)
+{
+	(void)state;
+	define(DISK("@/vm1/out", ""), DISK("@/vm1/a", ""));
+	expect(VT_READY_NO, VT_READY_DATA, "runs on @/vm1/a, but its definition names another",
+	       "vmtwin import-disk vm1 vda");
+	define(CACHED("hda", "@/vm1/a", "none", ""), DISK("@/vm1/a", ""));
+	expect_ready();
+	define(CACHED("hda", "@/vm1/a", "none", "") DISK("@/vm1/a", ""), NULL);
+	expect(VT_READY_NO, VT_READY_DATA, "disks hda and vda are both @/vm1/a", "");
+	assert_int_equal(start.state, VT_READY_NO);
+}
+
 static void the_cache_of_the_running_vm_counts(void **state)
 {
 	static const char unsafe[] = CACHED("vda", "@/vm1/a", "unsafe", "");
@@ -130,8 +143,8 @@ static void the_cache_of_the_running_vm_counts(void **state)
 	assert_int_equal(found.errors, 1);
 	define(DISK("@/vm1/a", ""), unsafe);
 	expect(VT_READY_NO, VT_READY_PLACE, "still runs with cache='unsafe'", "vmtwin restart vm1");
-	define(CACHED("vda", "@/vm1/out", "writeback", ""), unsafe);
-	expect(VT_READY_NO, VT_READY_PLACE, "still runs with cache='unsafe'", "vmtwin restart vm1");
+	define(CACHED("vda", "@/vm1/out", "writeback", ""), unsafe); /* a restart would give up a */
+	expect(VT_READY_NO, VT_READY_DATA, "names another image", "vmtwin import-disk vm1 vda");
 	define(DISK("@/vm1/a", ""), CACHED("vda", "@/vm1/a", "unsafe", "<readonly/>"));
 	expect_ready();
 	found.warnings = 0;
@@ -391,6 +404,7 @@ int main(void)
 	    CASE(a_verdict_travels_unchanged),
 	    CASE(a_shell_reads_names_back),
 	    CASE(the_running_vm_has_more_than_its_definition),
+	    CASE(disks_are_matched_by_their_images),
 	    CASE(the_cache_of_the_running_vm_counts),
 	    CASE(no_restart_is_advised_that_loses_a_disk),
 	    CASE(other_data_of_the_running_vm_counts),

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What a worker needs of the kernel: FUSE and io_uring. Both are tried, and nothing is changed. */
+#include <errno.h>
+#include <fcntl.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
+#include <unistd.h>
+
+#include "base/conf/conffile.h"
+#include "crm-config/site/host/parts.h"
+#include "protocol/system/ring.h"
+
+#define FUSE_DEVICE makedev(10, 229) /* of the kernel's list of devices */
+/* Advice must outlast a boot. */
+#define SYSCTL_FILE "/etc/sysctl.d/99-vmtwin.conf"
+
+static void look_at_fuse(struct hc_system *s)
+{
+	static char text[16384];
+	struct stat st;
+	int fd = open("/dev/fuse", O_RDWR | O_CLOEXEC); /* which loads the module */
+	if (fd < 0)
+		s->fuse_error = errno;
+	else if (fstat(fd, &st) != 0 || !S_ISCHR(st.st_mode) || st.st_rdev != FUSE_DEVICE)
+		s->fuse_error = ENODEV;
+	if (fd >= 0)
+		close(fd);
+	if (vt_conf_read("/proc/filesystems", text, sizeof text, NULL) == 0)
+		s->fuse_known = strstr(text, "\tfuse\n") ? HC_YES : HC_NO;
+}
+
+void hc_look_at_worker_needs(struct hc_system *s)
+{
+	struct vr_ring *ring = NULL;
+	s->root = geteuid() == 0;
+	look_at_fuse(s);
+	s->uring_error = -vr_open(&ring, 1);
+	vr_close(ring);
+}
+
+static void check_fuse(const struct hc_system *s, struct cf_findings *out)
+{
+	if (s->fuse_known == HC_NO)
+		cf_say(out, CF_ERROR,
+		       "FUSE: the kernel does not support it; " HC_LOAD_MODULE("fuse"));
+	else if (s->fuse_error)
+		cf_say(out, CF_ERROR, "FUSE: /dev/fuse can't be opened: %s; %s",
+		       strerror(s->fuse_error),
+		       s->fuse_error == ENOENT
+			   ? HC_LOAD_MODULE("fuse") ", or mknod -m 666 /dev/fuse c 10 229"
+			   : "it must be a device that root may read and write");
+	else
+		cf_say(out, CF_OK, "FUSE: /dev/fuse opens");
+}
+
+static void check_uring(const struct hc_system *s, struct cf_findings *out)
+{
+	/* kernel.io_uring_disabled=1, which the RPM sets, forbids it to all but root. */
+	if (!s->uring_error || (!s->root && s->uring_error == EPERM))
+		return;
+	const char *advice =
+	    "`echo kernel.io_uring_disabled=0 >" SYSCTL_FILE " && sysctl -p " SYSCTL_FILE "`";
+	if (s->uring_error == ENOSYS || s->uring_error == EINVAL)
+		advice = "boot a kernel that has CONFIG_IO_URING, Linux 5.19 or newer";
+	cf_say(out, CF_ERROR,
+	       "io_uring: %s; vmtwin writes through it: %s, and no seccomp filter may forbid it",
+	       strerror(s->uring_error), advice);
+}
+
+void hc_check_worker_needs(const struct hc_system *s, struct cf_findings *out)
+{
+	check_fuse(s, out);
+	check_uring(s, out);
+}
