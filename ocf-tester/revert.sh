@@ -36,6 +36,16 @@ qemu-img create -q -f qcow2 -F qcow2 -b "$base" "$snapdir/disk.unsaved"
 sed -i "s/<vcpu[^<]*</<vcpu>2</" "$saved"
 starts_from "a snapshot that was not saved, and another change" "$snapdir/disk.unsaved"
 check "revert: ... which the log tells" told "disk.unsaved.* newer"
+
+# A playbook defines the VM again while it runs on an overlay.
+edit "$older" >/dev/null
+snap_vm monitor
+snap_end
+starts_from "virsh edit while it ran, and a crash" "$snapdir/disk.unsaved"
+edit "$older" >/dev/null
+snap_vm monitor
+snap_vm stop
+starts_from "the same, and a stop by force" "$snapdir/disk.unsaved"
 snap_end
 [ "$long" = yes ] || return 0
 
@@ -45,11 +55,6 @@ snap_vm stop
 on_host one
 edit "$older" >/dev/null
 starts_from "virsh edit on the host where it did not run last" "$base"
-on_overlay third
-edit "$older" >/dev/null
-snap_vm monitor
-snap_end
-starts_from "virsh edit while it ran" "$base"
 
 # That host's definition is of before the snapshot: whoever changes it need not mean to give up the overlay.
 on_overlay fourth
@@ -66,7 +71,7 @@ snap_vm start; ended "revert: an image that is not there is refused" 6 'changed 
 edit "s|disk.mistyped|disk.fourth|" >/dev/null
 
 # A new file tells nothing of what the VM ran with.
-mkdir "$snapdir/unused" && mv "$snapdir"/disk.{first,second,third,unsaved} "$snapdir/unused"
+mkdir "$snapdir/unused" && mv "$snapdir"/disk.{first,second,unsaved} "$snapdir/unused"
 snap_virt dumpxml snap | sed "$older" >"$saved"
 snap_vm start; ended "revert: a new file that names the older image is refused" 6 'disk.fourth.*move it away'
 check "revert: ... the command that it names" follow_advice 'move it away: ' '\. Then'

@@ -247,6 +247,11 @@ image, which the definition does not name yet. Other images that are based on th
 jobs, and linked clones for test VMs. If it is not certain what an image is, the VM is not started, and the failed action in *crm_mon*
 says what to do. Images below _unused_ in the unit's directory are ignored: move there what the VM no longer needs.
 
+That also holds if the definition was changed while the VM ran, so that it names another image for a disk, as when a playbook defines the VM
+again after a snapshot. Such a change takes effect only if the cluster stops the VM and the guest shuts down. After any other end, the VM
+comes back on the image that it last wrote, and the definition is corrected. Until then *vmtwin status* is orange, and names the command that
+corrects it at once. A disk that the definition lacks altogether is not added; status warns of that too.
+
 To go back to the state before an external snapshot, stop the VM and point its disk to the older image, with *virsh edit* on the primary
 or in the saved definition. The next start uses that image, and the log names the overlay that was given up. The start is refused in two
 cases, and the message has the commands that help: you edited libvirt's outdated definition on the other host, or you replaced the whole

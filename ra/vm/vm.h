@@ -43,6 +43,7 @@ struct vm {
 	struct vm_states states;	 /* as vm_follow() saw */
 	enum vm_followed followed;	 /* by vm_follow() */
 	bool starting;			 /* the VM is off, and about to run */
+	bool shut_down;			 /* the stop has seen its guest do that */
 	bool failure_told;		 /* the unit's log says why it does not start */
 	struct vt_conditions conditions; /* that a monitor has found */
 	long start_tries, start_interval, start_delay, stop_interval;

@@ -74,11 +74,16 @@ static void make_fresh(struct vm_kept *f)
 	f->fresh.former_sum = moved ? f->old.sum : f->old.former_sum;
 	f->fresh.off = !f->vm->starting && !live.live;
 	vm_outside_record(&live, f->vm->directory, vm_files_at(f->vm), &f->old, &f->fresh);
+	if (live.live)
+		vm_disks_mark_undefined(&defined, &f->fresh);
+	else if (f->fresh.off && !f->vm->shut_down)
+		vm_disks_keep_undefined(&f->old, &f->fresh);
 	vm_spare_record(&defined, f->vm->directory, &f->old, &f->fresh);
 	if (!used)
 		return;
 	vm_disks_sources(&live, used);
 	vm_disks_sources(&defined, used);
+	vm_disks_undefined_sources(&f->fresh, used);
 	vm_disks_backup(f->told.backup, f->vm->directory, used + 1);
 	vm_disks_unused(used, used + 1, f->images, &f->old, &f->fresh);
 	free(used);

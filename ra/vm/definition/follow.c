@@ -20,6 +20,7 @@
 
 #include "base/os/child.h"
 #include "ra/vm/definition/definition.h"
+#include "vm/domain/disks.h"
 #include "vm/domain/file.h"
 #include "ra/vm/history/history.h"
 #include "vm/domain/spare.h"
@@ -147,17 +148,20 @@ static bool may_have_backup(const struct vm *vm)
 }
 
 /*
- * What the VM runs with is asked for first. If a snapshot came in between the other way round, the
- * definition would name an older image than the VM uses, as if a person had gone back to that.
+ * What the VM runs with is asked for before and after its definition. If a snapshot or a pivot came
+ * in between, the two would seem to disagree. That change makes the saver look again.
  */
 static void send_texts(const struct vm *vm, virDomainPtr dom, int fd)
 {
-	char *plain = virDomainGetXMLDesc(dom, 0);
-	char *live = plain ? vm_volumes_as_files(vm, plain) : NULL;
-	char *xml = live ? virDomainGetXMLDesc(dom, VM_INACTIVE) : NULL;
-	free(plain);
-	char *backup = xml && may_have_backup(vm) ? virDomainBackupGetXMLDesc(dom, 0) : NULL;
-	if (xml && vm_send_text(fd, xml) && vm_send_text(fd, live) &&
+	char *before = virDomainGetXMLDesc(dom, 0);
+	char *xml = before ? virDomainGetXMLDesc(dom, VM_INACTIVE) : NULL;
+	char *after = xml ? virDomainGetXMLDesc(dom, 0) : NULL;
+	bool steady = after && vm_disks_same_images(before, after);
+	char *live = steady ? vm_volumes_as_files(vm, after) : NULL;
+	free(before);
+	free(after);
+	char *backup = live && may_have_backup(vm) ? virDomainBackupGetXMLDesc(dom, 0) : NULL;
+	if (live && vm_send_text(fd, xml) && vm_send_text(fd, live) &&
 	    vm_send_text(fd, backup ? backup : ""))
 		vm_history_send(dom, fd);
 	free(xml);

@@ -86,8 +86,8 @@ static char *fit_disks(const struct vm *vm, char *xml, const struct vm_saved *sa
 		*code = vm_refuse(vm, &refusal);
 	for (unsigned i = 0; fitting && i < changes.count; i++)
 		vm_tell(vm, "warning",
-			"disk %s of domain %s is %s, which is based on %s and newer: %s doesn't "
-			"know of that snapshot",
+			"disk %s of domain %s is %s, which has newer data than %s, although %s "
+			"does not name it",
 			changes.change[i].disk, vm->domain, changes.change[i].to,
 			changes.change[i].from, vm->config);
 	return fitting;

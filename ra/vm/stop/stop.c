@@ -261,6 +261,7 @@ static enum ocf_code try_stop(struct vm *vm, int shown, bool *again)
 		*again = true;
 		return OCF_ERR_GENERIC;
 	}
+	vm->shut_down = seen == VM_OFF && vm_has_shut_down(dom);
 	if (seen == VM_OFF && was_active && !no_disk)
 		vm_follow(vm, dom, ocf_ms_late(vm->run, END_SHARE) < FOLLOW_MS ? 0 : FOLLOW_MS);
 	if (!vm_is_active(seen))

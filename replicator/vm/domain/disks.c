@@ -97,27 +97,99 @@ static int find_images(struct fitting *f)
 	return 0;
 }
 
-/*
- * An overlay on the image that a definition names is a snapshot that was not saved any more, if the
- * VM used that image last. If it used the overlay, a person has gone back to the image: true. If a
- * person wrote the definition and neither is known, the overlay is in doubt.
- */
-static bool is_revert(struct fitting *f, const struct def_disk *disk, const char *image)
+/* The overlay at `path`, if `base` is below it in its chain. Otherwise NULL. */
+static const struct vm_overlay *overlay_above(const struct vm_images *images, const char *base,
+					      const char *path)
 {
-	const struct vm_disk *used = vm_saved_disk(f->saved, f->refusal->disk);
-	bool same = used && strcmp(used->image, image) == 0;
-	if (used && vm_images_is_below(f->images, image, used->image)) {
-		describe(&f->changes->revert, disk, used->image, image);
-		return true;
-	}
+	for (unsigned i = 0; i < images->count && vm_images_is_below(images, base, path); i++)
+		if (strcmp(images->overlay[i].path, path) == 0)
+			return &images->overlay[i];
+	return NULL;
+}
+
+/* What the VM last wrote to as this disk, or NULL. A disk may have another target by now, so its
+ * images tell first. */
+static const struct vm_disk *last_used(const struct fitting *f, const struct def_disk *disk,
+				       const char *image)
+{
+	const struct vm_disk *first = f->saved->disk, *end = first + f->saved->disk_count;
+	for (const struct vm_disk *used = first; used < end; used++)
+		if (image[0] && strcmp(used->image, image) == 0)
+			return used;
+	const struct vm_disk *namesake = vm_saved_disk(f->saved, disk->target);
+	if (namesake && vm_images_is_below(f->images, image, namesake->image))
+		return namesake;
+	for (const struct vm_disk *used = first; used < end; used++)
+		if (vm_images_is_below(f->images, image, used->image) && !is_taken(f, used->image))
+			return used;
+	return namesake && !is_taken(f, namesake->image) ? namesake : NULL;
+}
+
+/* The definition is the newer one only if a person has entered it after the VM's last write. */
+static bool is_revert(const struct fitting *f, const struct vm_disk *used, const char *image)
+{
+	if (!used || used->undefined)
+		return false;
+	const struct vm_overlay *overlay = overlay_above(f->images, image, used->image);
+	return overlay && !vm_time_before(f->saved->entered, overlay->written);
+}
+
+/* The VM has to go on with the image that it used, and not with the one that the definition names.
+ * A person who has moved that image away has given it up. */
+static bool outranks_definition(const struct fitting *f, const struct vm_disk *used,
+				const char *image)
+{
+	if (!used || !used->image[0] || strcmp(used->image, image) == 0)
+		return false;
+	/* A finished blockcommit makes the base the newer one. vm_images_choose() tells of that. */
+	const struct vm_overlay *overlay = overlay_above(f->images, image, used->image);
+	if (overlay)
+		return !vm_time_before(overlay->written, overlay->base_written);
+	const struct vt_disks where = {.directory = f->directory, .at = f->at};
+	return used->undefined && vt_layers_locate(where, used->image).error == 0;
+}
+
+/* If a person wrote the definition, and nothing tells what the VM used, an overlay that is older
+ * than that is in doubt. */
+static void doubt_older_overlays(struct fitting *f, bool image_was_used)
+{
 	for (unsigned i = 0; i < f->images->count; i++) {
 		struct vm_overlay *o = &f->images->overlay[i];
-		o->bypassed = !same && vm_time_before(o->written, f->saved->entered);
+		o->bypassed = !image_was_used && vm_time_before(o->written, f->saved->entered);
 	}
+}
+
+static int replace_image(struct fitting *f, struct def_disk *disk, const char *next,
+			 const char *format)
+{
+	struct vt_fail *why = &f->refusal->why;
+	const char *old = disk->image.name;
+	snprintf(f->refusal->overlay, sizeof f->refusal->overlay, "%s", next);
+	if (is_taken(f, next))
+		return vt_fail(why, -EBUSY, "%s is the backing file of %s, another disk of this VM",
+			       old, next);
+	if (disk->image.encrypted || disk->image.sliced)
+		return vt_fail(why, -EINVAL,
+			       "%s is older than %s, and is encrypted or a part of a file", old,
+			       next);
+	note_change(f->changes, disk, old, next);
+	vm_disks_set_image(disk->image.node, next, format);
+	disk->image.file = def_keep(f->def, next);
+	return 0;
+}
+
+static bool has_undefined_disk(const struct vm_saved *saved)
+{
+	for (unsigned i = 0; i < saved->disk_count; i++)
+		if (saved->disk[i].undefined)
+			return true;
 	return false;
 }
 
-/* 0, or negative errno with the reason in refusal. */
+/*
+ * An overlay on the image that the VM used last is a snapshot that was not saved any more. Returns
+ * 0, or negative errno with the reason in refusal.
+ */
 static int fit_disk(struct fitting *f, struct def_disk *disk)
 {
 	char image[VT_PATH_MAX], next[VT_PATH_MAX];
@@ -128,29 +200,26 @@ static int fit_disk(struct fitting *f, struct def_disk *disk)
 	/* libvirt would leave the disk out, and the guest take that for its new state */
 	if (file[0] && strcmp(disk->policy, "optional") == 0 && access(file, F_OK) != 0)
 		return vt_fail(why, -errno, "%s: %s", file, strerror(errno));
-	if (!disk->written || !vt_path_inside(image, f->directory))
+	if (!disk->written ||
+	    !(vt_path_inside(image, f->directory) || has_undefined_disk(f->saved)))
 		return 0;
 	if (find_images(f) != 0)
 		return why->code;
-	if (is_revert(f, disk, image))
+	const struct vm_disk *used = last_used(f, disk, image);
+	if (is_revert(f, used, image)) {
+		describe(&f->changes->revert, disk, used->image, image);
 		return 0;
-	enum vm_choice choice = vm_images_choose(f->images, image, next, why);
+	}
+	bool goes_on = outranks_definition(f, used, image);
+	const char *start = goes_on ? used->image : image;
+	doubt_older_overlays(f, used && strcmp(used->image, start) == 0);
+	enum vm_choice choice = vm_images_choose(f->images, start, next, why);
 	if (choice == VM_IMAGE_FITS)
-		return 0;
+		return goes_on ? replace_image(f, disk, start, used->format) : 0;
+	if (choice == VM_IMAGE_NEWER)
+		return replace_image(f, disk, next, "qcow2"); /* all overlays are */
 	snprintf(f->refusal->overlay, sizeof f->refusal->overlay, "%s", next);
-	if (choice == VM_IMAGE_UNSURE)
-		return why->code;
-	if (is_taken(f, next))
-		return vt_fail(why, -EBUSY, "%s is the backing file of %s, another disk of this VM",
-			       image, next);
-	if (disk->image.encrypted || disk->image.sliced)
-		return vt_fail(why, -EINVAL,
-			       "%s is the backing file of %s and is encrypted or a part of a file",
-			       image, next);
-	note_change(f->changes, disk, file, next);
-	vm_disks_set_image(disk->image.node, next, "qcow2"); /* all overlays are */
-	disk->image.file = def_keep(f->def, next);
-	return 0;
+	return why->code;
 }
 
 static int fit_disks(struct fitting *f)
@@ -249,6 +318,56 @@ void vm_disks_sources(const struct def_vm *def, struct vm_sources *out)
 		add_source(out, d->image.file);
 		add_source(out, d->mirror.file);
 	}
+}
+
+static bool is_volume(const struct def_vm *def, const char *target)
+{
+	const struct def_disk *disk = def_disk(def, target);
+	return disk && disk->image.pool[0];
+}
+
+void vm_disks_mark_undefined(const struct def_vm *defined, struct vm_saved *saved)
+{
+	struct vm_sources *named = calloc(1, sizeof *named);
+	if (!named)
+		return;
+	vm_disks_sources(defined, named);
+	bool known = defined->valid && named->count <= VM_SOURCES_MAX;
+	for (struct vm_disk *d = saved->disk; known && d < saved->disk + saved->disk_count; d++)
+		d->undefined = d->image[0] && !d->outside[0] && !is_source(named, d->image) &&
+			       !is_volume(defined, d->target);
+	free(named);
+}
+
+void vm_disks_keep_undefined(const struct vm_saved *before, struct vm_saved *saved)
+{
+	for (unsigned i = 0; i < before->disk_count; i++) {
+		const struct vm_disk *was = &before->disk[i];
+		struct vm_disk *d = was->undefined ? vm_saved_add_disk(saved, was->target) : NULL;
+		if (d)
+			*d = *was;
+	}
+}
+
+void vm_disks_undefined_sources(const struct vm_saved *saved, struct vm_sources *out)
+{
+	for (unsigned i = 0; i < saved->disk_count; i++)
+		if (saved->disk[i].undefined)
+			add_source(out, saved->disk[i].image);
+}
+
+bool vm_disks_same_images(const char *xml, const char *other_xml)
+{
+	if (strcmp(xml, other_xml) == 0)
+		return true;
+	DEF_AUTO struct def_vm one = def_read(xml);
+	DEF_AUTO struct def_vm other = def_read(other_xml);
+	const struct def_disk *a = one.disks, *b = other.disks;
+	while (a && b && strcmp(a->image.name, b->image.name) == 0) {
+		a = a->next;
+		b = b->next;
+	}
+	return !a && !b;
 }
 
 int vm_disks_in_unit(const char *xml, struct vt_disks where)

@@ -63,6 +63,14 @@ void vm_disks_sources(const struct def_vm *def, struct vm_sources *out);
 /* Adds the files in the directory that a backup job writes to. xml: virsh backup-dumpxml; "": there
  * is none. */
 void vm_disks_backup(const char *xml, const char *directory, struct vm_sources *out);
+/* Marks the disks of a running VM whose image its definition does not name. */
+void vm_disks_mark_undefined(const struct def_vm *defined, struct vm_saved *saved);
+/* Takes these over from the record before, for a VM that has ended without an orderly stop. */
+void vm_disks_keep_undefined(const struct vm_saved *before, struct vm_saved *saved);
+/* Adds their images. */
+void vm_disks_undefined_sources(const struct vm_saved *saved, struct vm_sources *out);
+/* Returns true if the disks of both texts have the same top images. It reads no file. */
+bool vm_disks_same_images(const char *xml, const char *other_xml);
 /* How many images it names in the unit's directory; -1: one of them is not there. */
 int vm_disks_in_unit(const char *xml, struct vt_disks where);
 /*

@@ -194,6 +194,12 @@ static void take_disk(struct vm_saved *saved, const char *at)
 		*entry = d;
 }
 
+static void take_undefined(struct vm_saved *saved, const char *target)
+{
+	for (unsigned i = 0; i < saved->disk_count; i++)
+		saved->disk[i].undefined |= strcmp(saved->disk[i].target, target) == 0;
+}
+
 /* Lines of a later release are passed over. */
 static void take_line(struct vm_saved *saved, const char *line, size_t len)
 {
@@ -205,6 +211,8 @@ static void take_line(struct vm_saved *saved, const char *line, size_t len)
 		saved->off = true;
 	else if (strcmp(key, "disk") == 0)
 		take_disk(saved, at);
+	else if (strcmp(key, "undefined") == 0 && next_word(&at, word, sizeof word))
+		take_undefined(saved, word);
 	else if (strcmp(key, "state") == 0 && next_word(&at, word, sizeof word))
 		vm_states_add(&saved->states, word);
 	else if (strcmp(key, "former") == 0 && next_word(&at, saved->former, sizeof saved->former))
@@ -268,6 +276,8 @@ static char *print(const char *xml, const struct vm_saved *saved)
 		const struct vm_disk *d = &saved->disk[i];
 		put_line(out, (const char *[]){"disk", d->target, d->image, d->format, d->outside,
 					       NULL});
+		if (d->undefined)
+			put_line(out, (const char *[]){"undefined", d->target, NULL});
 	}
 	for (unsigned i = 0; i < saved->states.count; i++)
 		put_line(out, (const char *[]){"state", saved->states.path[i], NULL});

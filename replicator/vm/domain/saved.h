@@ -33,6 +33,9 @@ struct vm_disk {
 	char target[64];		     /* vda */
 	char image[VT_PATH_MAX], format[32]; /* the newest one that the unit has; "": none */
 	char outside[VT_PATH_MAX]; /* has newer data, on the saving host alone; "": nothing has */
+	/* The definition was changed while the VM wrote to the image, and does not name it. It is
+	 * given up only by an orderly stop. */
+	bool undefined;
 };
 
 #define VM_STATES_MAX 4

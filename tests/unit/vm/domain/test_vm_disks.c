@@ -319,9 +319,17 @@ static void test_no_disk(void **state)
 	assert_string_equal(fitted, "<domain");
 }
 
-static void used_last(const char *name)
+static struct vm_disk *used_as(const char *target, const char *name)
 {
-	snprintf(vm_saved_add_disk(&saved, "vda")->image, VT_PATH_MAX, "%s", at(name));
+	struct vm_disk *d = vm_saved_add_disk(&saved, target);
+	snprintf(d->image, sizeof d->image, "%s", at(name));
+	strcpy(d->format, "qcow2");
+	return d;
+}
+
+static struct vm_disk *used_last(const char *name)
+{
+	return used_as("vda", name);
 }
 
 /* A person has entered the base, and the VM had used an overlay; or it is the other way round. */
@@ -347,6 +355,100 @@ static void test_revert(void **state)
 	fit_disk(at("vm1"), "");
 	becomes(at("two"));
 	saved.entered.tv_sec = 0;
+}
+
+/* The definition was changed while the VM ran, and then its host failed. */
+static void test_definition_is_older(void **state)
+{
+	(void)state;
+	image("vm1", NULL, 10);
+	image("two", "vm1", 30);
+	image("vm1.other", "vm1", 20); /* would make the choice unclear */
+	struct vm_disk *used = used_last("two");
+	fit_disk(at("vm1"), "");
+	becomes(at("two"));
+	saved.entered.tv_sec = 25; /* in libvirt, and not saved any more */
+	fit_disk(at("vm1"), "");
+	becomes(at("two"));
+	saved.entered.tv_sec = 40; /* somebody has corrected something else since */
+	used->undefined = true;
+	fit_disk(at("vm1"), "");
+	becomes(at("two"));
+	strcpy(used->target, "hda");
+	fit_disk(at("vm1"), "");
+	becomes(at("two"));
+	saved.entered.tv_sec = 0;
+	assert_int_equal(unlink(at("vm1.other")), 0);
+	image("vm1", NULL, 31); /* a commit, whose pivot was not saved any more */
+	fit_disk(at("vm1"), "");
+	refused(-ESTALE, at("two"));
+}
+
+/* It names what the disk was before it was copied. */
+static void test_definition_names_another_image(void **state)
+{
+	(void)state;
+	image("old", NULL, 50);
+	image("copy", "", 30);
+	struct vm_disk *used = used_last("copy");
+	fit_disk(at("old"), "");
+	fits(); /* a person has changed it since the VM has ended */
+	used->undefined = true;
+	fit_disk(at("old"), "");
+	becomes(at("copy"));
+	fit_disk("/srv/before-protect", "");
+	becomes(at("copy"));
+	image("copy.s", "copy", 40);
+	fit_disk(at("old"), "");
+	becomes(at("copy.s"));
+	assert_int_equal(unlink(at("copy")) | unlink(at("copy.s")), 0);
+	fit_disk(at("old"), "");
+	fits();
+}
+
+static void test_disks_change_places(void **state)
+{
+	char devices[4096];
+	(void)state;
+	image("a", "", 10);
+	image("b", "", 10);
+	image("a.s", "a", 20);
+	used_as("vdb", "a.s")->undefined = true;
+	used_as("vda", "b");
+	snprintf(devices, sizeof devices,
+		 "<devices><disk><source file='%s'/><target dev='vda'/></disk><disk><source "
+		 "file='%s'/><target dev='vdb'/></disk></devices>",
+		 at("a"), at("b"));
+	fit(devices);
+	assert_int_equal(changes.count, 1);
+	assert_string_equal(changes.change[0].disk, "vda");
+	assert_string_equal(changes.change[0].to, at("a.s"));
+}
+
+static void test_undefined_is_recorded(void **state)
+{
+	char xml[2048];
+	struct vm_saved read, stopped = {.off = true};
+	(void)state;
+	used_as("vda", "a");
+	used_as("vdb", "b.s");
+	snprintf(xml, sizeof xml,
+		 "<domain><devices><disk><source file='%s'/><target "
+		 "dev='hda'/></disk><disk><source "
+		 "file='%s'/><target dev='vdb'/></disk></devices></domain>",
+		 at("a"), at("b"));
+	DEF_AUTO struct def_vm defined = def_read(xml);
+	vm_disks_mark_undefined(&defined, &saved);
+	strcpy(saved.host, "host1");
+	char *text = vm_saved_print(xml, &saved);
+	vm_saved_parse(text, &read);
+	free(text);
+	assert_true(read.intact && !read.disk[0].undefined && read.disk[1].undefined);
+	vm_disks_keep_undefined(&read, &stopped);
+	assert_int_equal(stopped.disk_count, 1);
+	assert_string_equal(stopped.disk[0].image, at("b.s"));
+	vm_saved_free(&read);
+	vm_saved_free(&stopped);
 }
 
 /* ---- what is on one host only ---------------------------------------------------------------- */
@@ -499,12 +601,26 @@ static void files_are_elsewhere(void **state)
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
-	    TEST(test_no_snapshot),	  TEST(test_snapshot),	    TEST(test_long_chain),
-	    TEST(test_left_over),	  TEST(test_links),	    TEST(test_unsafe),
-	    TEST(test_backup_just_begun), TEST(test_written_since), TEST(test_many_left_over),
-	    TEST(test_missing_media),	  TEST(test_revert),	    TEST(test_outside),
-	    TEST(test_outside_while_off), TEST(test_no_disk),	    TEST(test_several),
+	    TEST(test_no_snapshot),
+	    TEST(test_snapshot),
+	    TEST(test_long_chain),
+	    TEST(test_left_over),
+	    TEST(test_links),
+	    TEST(test_unsafe),
+	    TEST(test_backup_just_begun),
+	    TEST(test_written_since),
+	    TEST(test_many_left_over),
+	    TEST(test_missing_media),
+	    TEST(test_revert),
+	    TEST(test_outside),
+	    TEST(test_outside_while_off),
+	    TEST(test_no_disk),
+	    TEST(test_several),
 	    TEST(files_are_elsewhere),
+	    TEST(test_definition_is_older),
+	    TEST(test_definition_names_another_image),
+	    TEST(test_disks_change_places),
+	    TEST(test_undefined_is_recorded),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
