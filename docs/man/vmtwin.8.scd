@@ -22,6 +22,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin drill* _UNIT_ | --all [--keep | --end] [options]++
 *vmtwin shutdown* --site [--within _TIME_] [--force] [--dry-run]++
 *vmtwin backup* [_UNIT_] | --init | --check | --delete-damaged | --due | --probe++
+*vmtwin backup* --repair [--shared] [--yes]++
 *vmtwin backup* --list [_UNIT_] [--json]++
 *vmtwin check* [options] [_UNIT_...]++
 *vmtwin help* [_COMMAND_]++
@@ -182,6 +183,8 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	later, a raw disk without discard='unmap' needs its full size. If the copy fails, or this host becomes full meanwhile,
 	the copy is removed.
 
+	If the disk is in the unit already, the command only makes the definition name the image that the guest writes to.
+
 *shutdown* --site
 	Shuts the whole site down, for example when a UPS runs out. It puts both hosts into a standby that ends when they are off, asks all
 	their guests to shut down, also those that vmtwin does not protect, and powers both hosts off. Nothing has to be typed when they are
@@ -249,11 +252,17 @@ nothing if that host is unreachable, or has a release without these commands. /u
 		Makes an encrypted repository, and a random password if there is none. Keep a copy of the password away from both hosts.
 
 	*--check*
-		Reads all of the repository back, of which each night reads a share. It takes unreadable data out, names the damaged points,
-		and exits with 1 if there are any. Backups wait meanwhile.
+		Reads all of the repository back, of which each night reads a share. It changes nothing, names the damaged points,
+		and exits with 1 if there is damage. Backups wait meanwhile.
+
+	*--repair* [*--shared*] [*--yes*]
+		Reads all of the repository twice. If both readings find the same damage, it says what it would give up, asks unless *--yes* is
+		given, and takes the unreadable data out. It deletes no point, and keeps the files that it replaces where it can. Without
+		*--shared*, it refuses a repository that has archives which this pair has not made. It exits with 1 if points still lack data.
 
 	*--delete-damaged*
-		Deletes this pair's points that still lack data, if their VM has a later one that is whole. It exits with 1 if damage is left.
+		Reads all of the repository again. Then it deletes this pair's points that still lack data, if their VM has a later one that is
+		whole. It exits with 1 if damage is left.
 
 	*--probe*
 		What *vmtwin check* runs on the other host: tries the repository, and prints a digest of the settings and what is wrong.
@@ -519,7 +528,8 @@ nothing if that host is unreachable, or has a release without these commands. /u
 		For programs.
 
 	*--list*
-		Shows the replaced bytes and files that are kept on this host.
+		Shows the replaced bytes and files that are kept on this host. A resync keeps files here too, if the other host lacks them although
+		nobody has deleted them in the unit's directory.
 
 	*--due*
 		Compares, one after the other and with long rests, the units whose VM this host has and which were not compared for 30 days.
