@@ -20,4 +20,3 @@ need "it boots" wait_for 90 booted_more_than "$second" "$before"
 check "it sets the image aside" wait_for 90 says 0 'all of vm1.qcow2' on "$second" vmtwin verify vm1 --list
 check "that is a sound image" on "$second" bash -c 'qemu-img check "$1"/replaced/*/vm1.qcow2.1 || [ $? = 3 ]' - "$store"
 check "the guest still writes" goes_on 10
-note "$(status_table "$second")"
