@@ -3,9 +3,9 @@
 # Afterwards: any state
 # Guest: sector
 # Lab: --token 3000
-# One host has release 0.3.0: the pair mirrors, moves live and runs every job.
+# One host has release 0.4.0: the pair mirrors, moves live and runs every job.
 
 # shellcheck source=SCRIPTDIR/lib/mixed.sh
 . "$test_home/lib/mixed.sh"
 
-works_beside 2dccc576
+works_beside 873caa7f
