@@ -13,7 +13,7 @@
 can_fetch() { # POINT
 	by_hand "$second" "$([ "$engine" = borg ] && echo "borg extract --dry-run ::$1" || echo "restic dump --tag good,$1 latest /") >/dev/null"
 }
-status_has() { grep -E "$1" <(job "$host" status); } # PATTERN
+status_has() { grep -E "$1" <(job "${2:-$host}" status); } # PATTERN [HOST]
 fill() { on "$host" dd if=/dev/urandom of="$vm_dir/a.raw" bs=1M count=96 conv=fsync status=none; }
 # A file with a.raw's data.
 file_with_data() {
@@ -52,10 +52,23 @@ is_away() {
 	file=$(file_with_data) before=$(points)
 	need "$what: a file is away" mv "$file" "$world/away"
 	check "$what: the check raises the alarm" says 1 'damaged' job "$second" backup --check
+	check "$what: the other host knows" wait_for 60 status_has DAMAGED
 	need "$what: it is back" mv "$world/away" "$file"
 	check "$what: --delete-damaged reads again" says 0 'none was deleted' job "$host" backup --delete-damaged
 	check "$what: all points are there" test "$(points)" = "$before"
 	check "$what: the oldest is whole" can_fetch "$first"
+}
+# borg itself would go back to the commit before it.
+commit_is_away() {
+	local file files
+	[ "$engine" = borg ] || return 0
+	file=$(find "$world/nas/borg/data" -type f | sort -V | tail -n 1)
+	need "$what: the last commit is away" mv "$file" "$world/away"
+	files=$(repository_files)
+	check "$what: the backup fails" says 1 'newest files .* are missing' job "$host" backup vm1
+	check "$what: the repository is as it was" keeps_files "$files"
+	need "$what: it is back" mv "$world/away" "$file"
+	check "$what: the newest point is whole" can_fetch "$(points | tail -n 1)"
 }
 is_lost() {
 	need "$what: a file is lost" rm "$(file_with_data)"
@@ -84,6 +97,7 @@ in_shares() {
 	check "$what: its share finds them" says 1 'damaged.*backup --repair' job "$host" backup vm1
 	check "$what: another pair's point keeps the repair away" says 1 'has not made \(1\).*--repair --shared' repair
 	check "$what: unless its owner agrees" says 1 'the damaged data is taken out' repair --shared
+	check "$what: the other host knows of the repair" wait_for 60 status_has 'DAMAGED.*--delete-damaged' "$second"
 	check "$what: they heal" says 0 'was damaged, and all its points are whole' job "$host" backup vm1
 	check "$what: all is sound again" says 0 'is sound' job "$host" backup --check
 	[ "$engine" != borg ] || need "$what: the repository is small again, for append_only" by_hand "$second" "borg delete ::$name"
@@ -118,7 +132,7 @@ for release in ${VT_RELEASES:-bookworm $(short_or_long "" trixie)}; do
 		backups_end
 		use_engines_of "$release"
 		use_engine "$engine"
-		for fault in ${VT_FAULTS:-heals is_away is_lost in_shares append_only}; do "$fault"; done
+		for fault in ${VT_FAULTS:-heals is_away commit_is_away is_lost in_shares append_only}; do "$fault"; done
 	done
 done
 check "an alarm was sent" sent 'ALARM.*backup repository'

@@ -14,6 +14,7 @@
 #include <sys/stat.h>
 #include <sys/wait.h>
 
+#include "backup/repository/files.h"
 #include "backup/repository/internal.h"
 #include "base/os/dir.h"
 #include "base/os/pidfd.h"
@@ -253,6 +254,17 @@ static int start(struct engine_call *c, const char *const *argv, int output)
 	return rc;
 }
 
+static int check_last_commit(const struct backup_conf *conf, struct vt_fail *fail)
+{
+	if (conf->engine != BACKUP_BORG || conf->target[0] != '/' ||
+	    !files_lack_last_commit(conf->target))
+		return 0;
+	return vt_fail(fail, -EIO,
+		       "the newest files of %s are missing, so it was not opened. If a disk is "
+		       "away, bring it back. If they are lost, give up their archives with `%s`",
+		       conf->shown, VT_SHELL("borg", "check", "--repository-only", conf->target));
+}
+
 int engine_run(struct engine_call *c, struct vt_fail *fail)
 {
 	const struct backup_conf *conf = &c->repository->conf;
@@ -262,6 +274,8 @@ int engine_run(struct engine_call *c, struct vt_fail *fail)
 	bool whole = c->words[0][0] == '/';
 	size_t count = !whole;
 	int rc = backup_conf_check_host(conf, program, fail);
+	if (rc == 0)
+		rc = check_last_commit(conf, fail);
 	if (rc < 0)
 		return rc;
 	for (size_t i = 0; c->words[i]; i++) {

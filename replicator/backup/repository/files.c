@@ -77,6 +77,36 @@ bool files_find_segment(const char *repository, unsigned long number, char path[
 	return false;
 }
 
+/* Returns the highest number that follows this prefix in the names of a folder, or -1. */
+static long highest_number(const char *folder, const char *prefix)
+{
+	long highest = -1;
+	size_t length = strlen(prefix);
+	VT_DIR_EACH (e, folder) {
+		char *end;
+		if (strncmp(e.name, prefix, length) != 0)
+			continue;
+		long number = strtol(e.name + length, &end, 10);
+		if (end > e.name + length && !*end && number > highest)
+			highest = number;
+	}
+	return highest;
+}
+
+/* The index is read first. borg writes it after its segments, so another writer does no harm. */
+bool files_lack_last_commit(const char *repository)
+{
+	long committed = highest_number(repository, "index.");
+	const char *data = VT_WORD("%s/data", repository);
+	char path[FILES_PATH_MAX];
+	if (committed < 0 || files_find_segment(repository, (unsigned long)committed, path))
+		return false;
+	VT_DIR_EACH (e, data)
+		if (highest_number(VT_WORD("%s/%s", data, e.name), "") >= committed)
+			return false;
+	return true;
+}
+
 static int link_segments_of(int data, const char *name, const char *folder)
 {
 	int rc = 0;
@@ -100,15 +130,18 @@ static int link_segments(const char *repository, const char *folder)
 
 int files_keep_segments(const char *repository, const struct said_ids *bad, const char *folder)
 {
-	char path[FILES_PATH_MAX];
+	char path[FILES_PATH_MAX], sum[FILES_SUM_TEXT];
 	int rc = files_make_folder(folder);
 	if (rc < 0 || link_segments(repository, folder) == 0)
 		return rc;
 	for (size_t i = 0; i < bad->count; i++) {
 		if (!files_find_segment(repository, strtoul(bad->id[i], NULL, 10), path))
 			continue;
-		if (vt_run(ARGV("/bin/cp", "--no-clobber", path, folder), COPY_MS, NULL, 0) != 0 &&
-		    access(VT_WORD("%s/%s", folder, strrchr(path, '/') + 1), F_OK) < 0)
+		if (access(VT_WORD("%s/%s", folder, strrchr(path, '/') + 1), F_OK) == 0)
+			continue; /* it was linked */
+		int code = vt_run(ARGV("/bin/cp", path, folder), COPY_MS, NULL, 0);
+		/* A part is all that can be kept of a file that its disk refuses. */
+		if (code != 0 && files_sum(path, sum) == 0)
 			return -EIO;
 	}
 	return 0;

@@ -35,7 +35,7 @@ static void print_plan(const struct backup_repository *r, const struct backup_re
 		       plan->foreign_archives);
 	if (plan->bad_files > 0 && plan->kept_at[0])
 		printf("- The files that are replaced are kept in %s.\n", plan->kept_at);
-	else if (plan->bad_files > 0)
+	else if (!plan->kept_at[0] && (plan->bad_files > 0 || r->conf.engine == BACKUP_BORG))
 		printf(
 		    "- The files that are replaced CANNOT be kept from here. Copy the repository "
 		    "on its machine first.\n");
