@@ -3,14 +3,15 @@
 # Files that the source of a resync lacks. The target deletes those that were given up through the mount, and sets the others aside. With the
 # workers of older.sh. Sourced by run.sh.
 
-readonly lacking_names="gone cut folder/inner linked"
+readonly lacking_names="gone cut folder/inner linked shorter"
 
 several_files() { # DIRECTORY
 	local name
 	mkdir "$1/folder" || return
 	for name in disk $lacking_names; do head -c 300K /dev/urandom >"$1/$name"; done
+	head -c 8M /dev/urandom >"$1/shorter"
 }
-give_up_files() { rm -r "$1"/{gone,folder,linked} && : >"$1/cut" && ln -s disk "$1/linked"; } # DIRECTORY
+give_up_files() { rm -r "$1"/{gone,folder,linked} && : >"$1/cut" && truncate -s 5M "$1/shorter" && ln -s disk "$1/linked"; } # DIRECTORY
 contents() { cksum "$@" | cut -d' ' -f1,2 | sort; } # FILE...
 set_aside_on() { find "$(store "$1")" -path '*/replaced/*' -type f ! -name list; } # HOST
 
@@ -19,7 +20,10 @@ lost_files_are_kept() {
 	workers_up && leaves || return
 	# shellcheck disable=SC2086 # words
 	before=$(cd "$(store b)/data" && contents $lacking_names)
+	# None of this gives any data up.
+	(cd "$(mounted a)" && truncate -s 1M cut && mv gone a && mv a gone && mv folder b && mv b folder) || fail "no changes" || return
 	give_up_files "$(store a)/data" || fail "the files are not lost" || return
+	chattr +i "$(store b)"/data/{folder/inner,folder} || fail "no chattr" || return
 	b_returns && same_data || return
 	mapfile -t kept < <(set_aside_on b)
 	[ "$(contents "${kept[@]}" </dev/null)" = "$before" ] || fail "set aside are only: ${kept[*]}" || return

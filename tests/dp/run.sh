@@ -259,6 +259,7 @@ test_drain_ends_with_full_peer() {
 
 test_repair_survives_link_drops() {
 	stores 200 60
+	with_maps 0 # or it could not note that the pads are deleted
 	fill_peer || return
 	local i
 	for ((i = 0; i < 12; i++)); do
@@ -403,7 +404,7 @@ free_fragmented() { # COMMAND
 test_protected_files() {
 	stores 60 60
 	echo base >"$SA/base" && cp -p "$SA/base" "$SB/base" && cp -p "$SA/base" "$SA/differs" && echo log >"$SA/log" || return
-	echo older >"$SB/differs" && mkdir "$SB/gone" && echo x >"$SB/gone/x" || return
+	echo older >"$SB/differs" && mkdir "$SB/gone" && : >"$SB/gone/x" || return
 	chattr +i "$SA/base" "$SB/base" "$SB/differs" "$SB/gone/x" "$SB/gone" && chattr +a "$SA/log" "$SB" || fail "no chattr" || return
 	pair_start && pair_up || return
 	[ "$(cat "$MA/base" "$MA/log")" = $'base\nlog' ] || fail "they can't be read" || return

@@ -250,8 +250,7 @@ void hc_check_boot(const struct hc_judge *j)
 	if (j->f->host->watchdog[0] && s->watchdog_error)
 		cf_say(j->out, CF_ERROR,
 		       "watchdog = %s of vmtwind.conf: %s; remove the line, or load its driver; "
-		       "where "
-		       "there is no hardware: " HC_LOAD_MODULE("softdog"),
+		       "where there is no hardware: " HC_LOAD_MODULE("softdog"),
 		       j->f->host->watchdog,
 		       s->watchdog_error == ENODEV ? "no watchdog device"
 						   : strerror(s->watchdog_error));

@@ -47,10 +47,9 @@ static void check_flushes(const struct hc_judge *j, const struct vt_unitconf *u,
 	if (strcmp(d->bus, "sata") == 0 || strcmp(d->bus, "ide") == 0)
 		cf_say(j->out, CF_WARNING,
 		       "disk %s of domain %s is unfit for mode flush: bus='%s' ignores that a "
-		       "write "
-		       "is to be durable at once (FUA), so a failover can lose commits of programs "
-		       "such as SQL Server; use bus='virtio' or 'scsi', or run `vmtwin set %s "
-		       "mode=sync`",
+		       "write is to be durable at once (FUA), so a failover can lose commits of "
+		       "programs such as SQL Server; use bus='virtio' or 'scsi', or run `vmtwin "
+		       "set %s mode=sync`",
 		       d->target, u->domain, d->bus, u->name);
 	if (raw && strcmp(d->io, "native") != 0 && strcmp(d->io, "io_uring") != 0)
 		cf_say(j->out, CF_WARNING,
@@ -77,7 +76,8 @@ static bool check_missing(const struct hc_judge *j, const struct vt_unitconf *u,
 			   "disk %s of domain %s: %s is not in the unit's store on %s: the VM "
 			   "can't start; if it was deleted, put it back on the host that has the "
 			   "VM, or remove the disk (`%s`); if that host has it, wait for the first "
-			   "copy, or repair this one (`vmtwin verify %s`)",
+			   "copy, or repair this one (`vmtwin verify %s`); with --list, that shows "
+			   "copies which a resync has kept",
 			   d->target, u->domain, d->source, hc_here(j),
 			   VT_SHELL("virsh", "edit", u->domain), u->name);
 	else if (missing)

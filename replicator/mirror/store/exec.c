@@ -181,6 +181,7 @@ static int exec_setattr(const struct mo_op *op, struct vs_inode *file)
 		if (rc < 0)
 			return rc;
 		file->reaches = 0;
+		file->was_cut = op->size < (uint64_t)was.st_size;
 		if (ftruncate(fd, (off_t)op->size) < 0)
 			return -errno;
 		/* a new file has no bytes that could be lost */

@@ -47,6 +47,7 @@ struct vs_inode {
 	mode_t mode;	  /* type bits are valid, others may be old */
 	uint8_t dirt;
 	bool in_dirty, in_repair, timed; /* timed: written since its times were last replicated */
+	bool was_cut;			 /* by the last change of its size */
 	bool read_only;			 /* the data descriptors: see vs_write_fd */
 	/* O_PATH; -1: closed, to be opened again by its handle. See vs_fd */
 	int fd;

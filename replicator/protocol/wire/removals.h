@@ -16,7 +16,7 @@
 
 enum removal_kind {
 	REMOVAL_GONE = 1, /* the name was deleted or renamed */
-	REMOVAL_REPLACED, /* another file has taken the name, or its size was set */
+	REMOVAL_REPLACED, /* another file has taken the name, or it was made shorter */
 };
 
 struct removals {

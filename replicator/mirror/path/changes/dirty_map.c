@@ -91,8 +91,7 @@ static void give_up(struct data_path *path, int res)
 	struct vt_fail fail = {0};
 	vt_log(VT_WARN, path->unit,
 	       "the map of changes in %s cannot be written: %s. The next resynchronisation "
-	       "compares "
-	       "everything",
+	       "compares everything",
 	       c->meta_dir, strerror(-res));
 	forget(path);
 	if (vs_map_remove(c->meta_dir, &fail) < 0) {

@@ -12,6 +12,11 @@
 #define CHANGES_PIECE 65536u
 #define RECENT_REMOVALS 256
 
+struct noted_removal {
+	uint64_t entry;
+	off_t offset; /* in the file */
+};
+
 /* Beside the map of changes, and as long as it. */
 struct stages {
 	/* For so many more stages it counts as crashed (struct vc_stage_note): one after a crash,
@@ -37,7 +42,7 @@ struct changes {
 	struct vs_map *since_crash;
 	uint32_t turn;
 	struct stages stages;
-	uint64_t recent_removals[RECENT_REMOVALS]; /* a cache of entries that their file has */
+	struct noted_removal recent_removals[RECENT_REMOVALS]; /* a cache of their file */
 
 	/* A round: pieces, a flush, and for a new file its name. */
 	struct vr_op io;

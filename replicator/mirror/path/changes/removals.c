@@ -14,39 +14,68 @@
 #include "protocol/wire/removals.h"
 
 #define FILE_NAME "removals"
+#define NO_ENTRY 0
+#define AT_END ((off_t)-1)
 
-/* swtpm replaces the same file all the time, and QEMU sets the size of a growing image. */
-static bool is_repeated(struct changes *c, uint64_t entry)
-{
-	uint64_t *slot = &c->recent_removals[entry % RECENT_REMOVALS];
-	bool repeated = *slot == entry;
-	*slot = entry;
-	return repeated;
-}
-
-static void note(struct changes *c, enum removal_kind kind, struct vs_inode *inode,
-		 const char *name)
+static uint64_t entry_of(enum removal_kind kind, struct vs_inode *inode, const char *name)
 {
 	char room[PATH_MAX];
-	uint8_t bytes[sizeof(uint64_t)];
+	const char *path = vs_path_in_unit(inode, name, room);
+	return path ? removals_entry(kind, path, strlen(path)) : NO_ENTRY;
+}
+
+/* Returns where it was written, or -1. A torn last entry is overwritten. */
+static off_t write_entry(const struct changes *c, uint64_t entry, off_t offset)
+{
+	uint8_t bytes[sizeof entry];
 	struct vt_wbuf w;
 	struct stat st;
-	const char *path = vs_path_in_unit(inode, name, room);
-	if (!path)
-		return;
-	uint64_t entry = removals_entry(kind, path, strlen(path));
-	if (is_repeated(c, entry))
-		return;
 	int fd = openat(c->dir, FILE_NAME, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (fd < 0)
-		return;
+		return -1;
 	vt_wbuf_init(&w, bytes, sizeof bytes);
 	vt_put_u64(&w, entry);
-	/* A torn last entry is overwritten. */
-	if (fstat(fd, &st) == 0 && (size_t)st.st_size + sizeof bytes <= REMOVALS_MAX)
-		(void)!pwrite(fd, bytes, sizeof bytes,
-			      st.st_size - st.st_size % (off_t)sizeof bytes);
+	if (offset == AT_END && fstat(fd, &st) == 0)
+		offset = st.st_size - st.st_size % (off_t)sizeof bytes;
+	bool fits = offset >= 0 && (size_t)offset + sizeof bytes <= REMOVALS_MAX;
+	if (!fits || pwrite(fd, bytes, sizeof bytes, offset) != sizeof bytes)
+		offset = -1;
 	close(fd);
+	return offset;
+}
+
+/* swtpm replaces the same file all the time, so a recent entry is not written again. */
+static void note(struct changes *c, uint64_t entry)
+{
+	struct noted_removal *recent = &c->recent_removals[entry % RECENT_REMOVALS];
+	if (entry == NO_ENTRY || recent->entry == entry)
+		return;
+	off_t offset = write_entry(c, entry, AT_END);
+	if (offset >= 0)
+		*recent = (struct noted_removal){entry, offset};
+}
+
+/* Returns true if the entry was a recent one. Others are not searched for. */
+static bool withdraw(struct changes *c, uint64_t entry)
+{
+	struct noted_removal *recent = &c->recent_removals[entry % RECENT_REMOVALS];
+	if (entry == NO_ENTRY || recent->entry != entry)
+		return false;
+	write_entry(c, NO_ENTRY, recent->offset);
+	recent->entry = NO_ENTRY;
+	return true;
+}
+
+/* A name that is given back, as after a rename by mistake, may be lost later like any other. */
+static void note_rename(struct changes *c, const struct path_op *op)
+{
+	const struct mo_op *m = &op->meta;
+	uint64_t target_gone = entry_of(REMOVAL_GONE, op->parent2, m->name2);
+	note(c, entry_of(REMOVAL_GONE, op->parent, m->name));
+	if (m->flags & RENAME_EXCHANGE)
+		note(c, target_gone);
+	else if (!withdraw(c, target_gone))
+		note(c, entry_of(REMOVAL_REPLACED, op->parent2, m->name2));
 }
 
 /* A directory that is removed was empty, so it says nothing about the files that it once had. */
@@ -56,13 +85,12 @@ void removals_note(const struct path_op *op)
 	const struct mo_op *m = &op->meta;
 	if (!c || op->frame != VF_META || op->local_res < 0 || op->life.peer != PEER_UNSENT)
 		return;
-	if (m->kind == MO_UNLINK || m->kind == MO_RENAME)
-		note(c, REMOVAL_GONE, op->parent, m->name);
+	if (m->kind == MO_UNLINK)
+		note(c, entry_of(REMOVAL_GONE, op->parent, m->name));
 	if (m->kind == MO_RENAME)
-		note(c, m->flags & RENAME_EXCHANGE ? REMOVAL_GONE : REMOVAL_REPLACED, op->parent2,
-		     m->name2);
-	if (m->kind == MO_SETATTR && m->flags & MO_SET_SIZE)
-		note(c, REMOVAL_REPLACED, op->inode, "");
+		note_rename(c, op);
+	if (m->kind == MO_SETATTR && m->flags & MO_SET_SIZE && op->inode->was_cut)
+		note(c, entry_of(REMOVAL_REPLACED, op->inode, ""));
 }
 
 size_t removals_read(const struct data_path *path, uint8_t *out)

@@ -11,11 +11,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "mirror/path/resync/internal.h"
 
+#define TAIL_MIN (UINT64_C(1) << 20)
+#define TAIL_MAX (UINT64_C(1) << 30)
 #define NAME_TRIES 60 /* seconds that a verification or another resync may have taken as names */
 
 /* ---- the source ---- */
@@ -153,10 +156,17 @@ int discard_name(struct data_path *path, struct vs_inode *parent, const char *na
 }
 
 /* After a power cut, a growing image may be a little longer here. That is no reason to copy it. */
+static bool is_much_shorter(uint64_t size, uint64_t own_size)
+{
+	uint64_t tolerance = MIN(MAX(own_size / 8, TAIL_MIN), TAIL_MAX);
+	return size < own_size / 2 || (size < own_size && own_size - size > tolerance);
+}
+
 bool discard_would_cut(const struct data_path *path, struct vs_inode *parent,
 		       const struct mo_entry *e, const struct stat *have)
 {
-	return S_ISREG(have->st_mode) && !e->link && e->size < (uint64_t)have->st_size / 2 &&
+	return S_ISREG(have->st_mode) && !e->link &&
+	       is_much_shorter(e->size, (uint64_t)have->st_size) &&
 	       !was_removed(path, parent, e->name, true);
 }
 

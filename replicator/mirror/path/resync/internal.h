@@ -239,7 +239,7 @@ int discard_take_removals(struct path_op *op);
  * of that name. */
 int discard_name(struct data_path *path, struct vs_inode *parent, const char *name,
 		 bool name_stays);
-/* Returns true if the file would lose most of its data for the entry, without a noted reason. */
+/* Returns true if the file would lose much of its data for the entry, without a noted reason. */
 bool discard_would_cut(const struct data_path *path, struct vs_inode *parent,
 		       const struct mo_entry *e, const struct stat *have);
 /* Reports what was set aside, and forgets the list. */
