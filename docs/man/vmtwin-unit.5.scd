@@ -250,7 +250,7 @@ says what to do. Images below _unused_ in the unit's directory are ignored: move
 That also holds if the definition was changed while the VM ran, so that it names another image for a disk, as when a playbook defines the VM
 again after a snapshot. Such a change takes effect only if the cluster stops the VM and the guest shuts down. After any other end, the VM
 comes back on the image that it last wrote, and the definition is corrected. Until then *vmtwin status* is orange, and names the command that
-corrects it at once. A disk that the definition lacks altogether is not added; status warns of that too.
+corrects it at once. If the definition names an image below the guest's overlay, *vmtwin stop* and *restart* need *--force*. A disk that the definition lacks altogether is not added; status warns of that too.
 
 To go back to the state before an external snapshot, stop the VM and point its disk to the older image, with *virsh edit* on the primary
 or in the saved definition. The next start uses that image, and the log names the overlay that was given up. The start is refused in two

@@ -15,6 +15,7 @@ need "the kept file is defined again" virsh_on "$host" define /run/world/kept.xm
 need "the unit has saved that" wait_for 30 is_saved "$host"
 need "the hosts have judged" judged "$host"
 check "status names the overlay" is_named 'vm1.update'
+check "a restart is refused" says 1 'would lose data.*import-disk vm1 vda' on "$host" vmtwin restart vm1
 need "the guest writes more" goes_on 10
 need "$host loses power" lab power-cut "$lab_name" "$host"
 need "the guest reads back" read_back $((reads + 1))

@@ -49,11 +49,15 @@ int rd_may_stop(const char *host, const char *unit)
 	int code = 0, count = libvirt ? vt_unit_files(VT_UNIT_DIR, &names) : -1;
 	if (count < 0)
 		return VT_READY_EXIT_UNKNOWN;
-	for (int i = 0; i < count; i++)
-		if ((!unit[0] || strcmp(unit, names[i]) == 0) &&
-		    vt_unitconf_load(&conf, VT_UNIT_DIR, names[i], NULL) == 0 &&
-		    vm_only_copy_ask(hc_libvirt_connection(libvirt), &conf, &only))
+	virConnectPtr conn = hc_libvirt_connection(libvirt);
+	for (int i = 0; i < count; i++) {
+		bool is_meant = !unit[0] || strcmp(unit, names[i]) == 0;
+		if (!is_meant || vt_unitconf_load(&conf, VT_UNIT_DIR, names[i], NULL) != 0)
+			continue;
+		if (vm_only_copy_ask(conn, &conf, &only) ||
+		    vm_overlay_is_given_up(conn, &conf, &only))
 			code = refuse(only.text, only.command, host);
+	}
 	vt_unit_files_free(names, count);
 	return code;
 }

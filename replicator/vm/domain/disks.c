@@ -159,6 +159,19 @@ static void doubt_older_overlays(struct fitting *f, bool image_was_used)
 	}
 }
 
+/* The VM is known to have written to this image last. So an older overlay on it was committed, even
+ * if the definition still names that. */
+static void forget_committed_overlays(struct fitting *f, const char *image)
+{
+	unsigned kept = 0;
+	for (unsigned i = 0; i < f->images->count; i++) {
+		const struct vm_overlay *o = &f->images->overlay[i];
+		if (strcmp(o->base, image) != 0 || !vm_time_before(o->written, o->base_written))
+			f->images->overlay[kept++] = *o;
+	}
+	f->images->count = kept;
+}
+
 static int replace_image(struct fitting *f, struct def_disk *disk, const char *next,
 			 const char *format)
 {
@@ -212,6 +225,8 @@ static int fit_disk(struct fitting *f, struct def_disk *disk)
 	}
 	bool goes_on = outranks_definition(f, used, image);
 	const char *start = goes_on ? used->image : image;
+	if (goes_on && used->undefined)
+		forget_committed_overlays(f, start);
 	doubt_older_overlays(f, used && strcmp(used->image, start) == 0);
 	enum vm_choice choice = vm_images_choose(f->images, start, next, why);
 	if (choice == VM_IMAGE_FITS)

@@ -150,3 +150,43 @@ bool vm_only_copy_ask(virConnectPtr conn, const struct vt_unitconf *unit, struct
 		virDomainFree(dom);
 	return found;
 }
+
+/* ---- an overlay that the definition has lost ------------------------------------------------- */
+
+static bool starts_on(const struct def_vm *defined, struct vt_disks where, const char *path)
+{
+	struct vt_walk walk = vt_layers_of(defined, where);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (vt_layer_is_top(l) && l->disk->written && strcmp(l->path, path) == 0)
+			return true;
+	return false;
+}
+
+bool vm_overlay_is_given_up(virConnectPtr conn, const struct vt_unitconf *unit,
+			    struct vm_only_copy *out)
+{
+	virDomainPtr dom = unit->drbd ? NULL : virDomainLookupByName(conn, unit->domain);
+	if (!dom)
+		return false;
+	/* In this order, a snapshot in between makes the definition the newer one. */
+	DEF_AUTO struct def_vm live = def_ask(dom, 0);
+	DEF_AUTO struct def_vm defined = def_ask(dom, VIR_DOMAIN_XML_INACTIVE);
+	virDomainFree(dom);
+	const struct vt_disks where =
+	    vt_volume_walk(conn, unit->directory, VT_WORD("%s/data", unit->store));
+	struct vt_walk walk = vt_layers_of(&live, where);
+	for (const struct vt_layer *l; live.live && (l = vt_layers_next(&walk));) {
+		bool is_base = l->depth > 0 && l->disk->lasting && !l->copy && l->path[0];
+		if (!is_base || !starts_on(&defined, where, l->path))
+			continue;
+		vt_message(out->text, sizeof out->text,
+			   "disk %s of domain %s runs on an overlay, but its definition names the "
+			   "older image %.400s, so the next start would lack what the guest has "
+			   "written since",
+			   l->target, unit->domain, l->path);
+		VT_SHELL_TO(out->command, sizeof out->command, "vmtwin", "import-disk", unit->name,
+			    l->target);
+		return true;
+	}
+	return false;
+}

@@ -406,6 +406,16 @@ static void test_definition_names_another_image(void **state)
 	fits();
 }
 
+static void test_definition_names_a_committed_overlay(void **state)
+{
+	(void)state;
+	image("vm1", NULL, 30);
+	image("two", "vm1", 20);
+	used_last("vm1")->undefined = true;
+	fit_disk(at("two"), "");
+	becomes(at("vm1"));
+}
+
 static void test_disks_change_places(void **state)
 {
 	char devices[4096];
@@ -619,6 +629,7 @@ int main(void)
 	    TEST(files_are_elsewhere),
 	    TEST(test_definition_is_older),
 	    TEST(test_definition_names_another_image),
+	    TEST(test_definition_names_a_committed_overlay),
 	    TEST(test_disks_change_places),
 	    TEST(test_undefined_is_recorded),
 	};
