@@ -136,7 +136,8 @@ static void check_port(struct work *w)
 {
 	if (access(VT_UNIT_FILE(VT_UNIT_DIR, w->unit.name), F_OK) == 0)
 		return;
-	if (hc_can_listen("0.0.0.0", VT_WORD("%u", w->unit.port)) == HC_NO)
+	const char *port = VT_WORD("%u", w->unit.port);
+	if (hc_can_listen("0.0.0.0", port) == HC_NO || hc_can_listen("::", port) == HC_NO)
 		cf_say(&w->findings, CF_ERROR,
 		       "port %u, which the mirror needs, is in use (`ss -ltnp` shows by what); "
 		       "give the unit another one with --port",

@@ -182,14 +182,12 @@ static int import(struct disks *d)
 	if (plan.verdict == IMPORT_NOT_LASTING)
 		return job_fail(&d->job,
 				"%s is a CD, or read-only, shareable or transient, so it needs no "
-				"mirror; keep "
-				"it on both hosts",
+				"mirror; keep it on both hosts",
 				disk->target);
 	if (plan.verdict == IMPORT_AMBIGUOUS)
 		return job_fail(&d->job,
 				"disk %s is %s now, but would be %s from the next start; say which "
-				"one you want "
-				"with `%s` on %s",
+				"one you want with `%s` on %s",
 				disk->target, live.source, defined.source,
 				VT_SHELL("virsh", "edit", d->conf.domain), d->job.self);
 	bool copies = plan.copies;

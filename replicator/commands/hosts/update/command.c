@@ -146,7 +146,8 @@ static int cancel(struct job *job)
 		printf("%s finishes its present step. Wait until `systemctl status vmtwin-update` "
 		       "there shows its end.\n",
 		       u->host);
-	printf("If %s stays in standby, reboot it if its packages need that, and run `%s`.\n",
+	printf("If %s stays in standby, run `%s`. If its packages need a reboot, do that first, "
+	       "but only while `vmtwin status` shows the other host green.\n",
 	       u->host, VT_SHELL("vmtwin", "unstandby", u->host));
 	return update_is_online(job, u->host)
 		   ? job_relay(job, u->host, ARGV("update-host", "cancelled"))

@@ -98,41 +98,56 @@ static int enter_standby(struct part *p)
 	return rc < 0 ? rc : run(p, ARGV(VMTWIN, "standby"));
 }
 
-/* Returns the other host if it could not go on without this one, as its readiness says now. */
-static const struct sv_host *dependent_peer(const struct job *job)
+/* Returns a unit whose VM runs on the other host, or NULL. */
+static const struct sv_unit *unit_on_peer(const struct job *job)
 {
 	const struct sv_list *list = &job->site->list;
 	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
-		if (u->host[1].ready.dependent)
-			return &u->host[1];
+		if (update_runs_on(u, job->other))
+			return u;
 	return NULL;
+}
+
+/* Fails unless the other host has judged that it can go on without this one, or runs no VM. */
+static int check_independence(struct part *p)
+{
+	char line[VT_READY_LINE];
+	const struct job *job = &p->job;
+	const struct sv_list *list = &job->site->list;
+	bool judged = false;
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++) {
+		const struct vt_ready *ready = &u->host[1].ready;
+		judged = judged || (ready->state != VT_READY_UNTOLD && !ready->checking);
+		if (!ready->dependent)
+			continue;
+		const char *why = "see `vmtwin check`";
+		if (ready->cause == VT_READY_CLUSTER)
+			why = vt_ready_line(ready, job->other, line);
+		return vt_fail(&p->fail, -EBUSY, "%s could not go on without it: %s", job->other,
+			       why);
+	}
+	if (judged || !unit_on_peer(job))
+		return 0;
+	return vt_fail(&p->fail, -EBUSY,
+		       "%s does not say whether it could go on without it; see `vmtwin status`",
+		       job->other);
 }
 
 /* A package may restart the cluster's services, and a reboot takes this host's vote away. The
  * quorum device may have gone since the standby began. */
 static int await_independence(struct part *p)
 {
-	char line[VT_READY_LINE];
-	struct job *job = &p->job;
 	uint64_t end_ns = vt_boottime_in_ms(SETTLE_MS);
 	for (;; poll(NULL, 0, UPDATE_LOOK_MS)) {
-		const struct sv_list *list = &job->site->list;
-		for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
-			if (update_runs_on(u, job->other)) {
-				mover_refresh(u->name);
-				break;
-			}
-		if (job_survey(job, "", &p->fail) != 0)
+		const struct sv_unit *unit = unit_on_peer(&p->job);
+		if (unit)
+			mover_refresh(unit->name);
+		if (job_survey(&p->job, "", &p->fail) != 0)
 			return -EBUSY;
-		const struct sv_host *peer = dependent_peer(job);
-		if (!peer)
-			return 0;
-		if (vt_boottime_ns() < end_ns)
-			continue;
-		return vt_fail(&p->fail, -EBUSY, "%s could not go on without it: %s", peer->name,
-			       peer->ready.cause == VT_READY_CLUSTER
-				   ? vt_ready_line(&peer->ready, peer->name, line)
-				   : "see `vmtwin check`");
+		int rc = check_independence(p);
+		if (rc == 0 || vt_boottime_ns() >= end_ns)
+			return rc;
+		p->fail = (struct vt_fail){.code = 0};
 	}
 }
 
