@@ -46,6 +46,8 @@ done
 need "the guest goes on" on "$primary" virsh resume vm1
 unharmed "blocked workers"
 
+# A coordinator that waits for its disk decides nothing. This is the guide's advice against that.
+[ "$primary" != "$(coordinator)" ] || need "the scheduler saves no inputs" on "$primary" pcs property set pe-input-series-max=0
 disk_becomes "$primary" hang
 began=$SECONDS
 check "a hang without end: $second takes over" read_back $((reads + 1)) 400
