@@ -40,6 +40,14 @@ for host in "$second" "$primary"; do
 	check "PRIM and SECOND green" becomes_green || exit
 	tidy
 done
+host=$(vm_host) reads=$(founds)
+need "the cluster leaves the VM alone" on "$host" crm_attribute --name maintenance-mode --update true
+quiet_on "$host" umount -f "$vm_dir"
+check "a mount that is taken by force ends its guest" wait_for 15 qemu_gone "$host"
+need "the cluster takes over again" on "$host" crm_attribute --name maintenance-mode --delete
+check "the VM reads back" read_back $((reads + 1)) 90
+check "PRIM and SECOND green" becomes_green || exit
+tidy
 check "$(verdict)" nothing_lost
 
 host=$(vm_host)

@@ -12,7 +12,7 @@
 
 heartbeats() { grep -ac '^ALIVE ' "$console"; }
 has_more_heartbeats() { [ "$(heartbeats)" -gt "$1" ]; } # COUNT
-is_alive() { wait_for 15 has_more_heartbeats $(($(heartbeats) + 1)); }
+heart_beats() { wait_for 15 has_more_heartbeats $(($(heartbeats) + 1)); }
 is_blocked() { quiet_on "$primary" grep -q '^State:.D' "/proc/$worker/status"; }
 is_silent() { qemu_gone "$1" || is_held "$1"; } # HOST
 thaw() { quiet_on "$primary" fsfreeze -u /run/disk || :; }
@@ -28,7 +28,7 @@ blocked() {
 	need "$part: the worker waits for it" wait_for 10 is_blocked
 	need "$part: the guest goes on" on "$primary" virsh resume vm1
 	check "$part: a stall alone does not halt the guest" throughout $((lease_ms / 1000 + 4)) not is_silent "$primary"
-	need "$part: the guest is alive without its disk" is_alive
+	need "$part: the guest is alive without its disk" heart_beats
 	lab cut "$lab_name" all "$primary"
 }
 # Nothing else on the host can help.
@@ -56,6 +56,8 @@ for part in ${VT_PARTS:-blocked stopped killed}; do
 	quiet_on "$primary" pkill -CONT -x 'vmtwin-worker|vmtwind|libvirtd|corosync'
 	lab mend "$lab_name" all
 	check "$part: it is ended when the hosts meet" wait_for 120 qemu_gone "$primary"
+	# A worker that goes on answers the questions that have waited for it before it has caught up. The oracle judges its writes.
+	[ "$part" = killed ] || watch_anew
 	need "$part: PRIM and SECOND green" becomes_green 180
-	check "$part: it has not run for a moment" lacks 'late heartbeat' nothing_lost
+	check "$part: $(verdict)" nothing_lost
 done

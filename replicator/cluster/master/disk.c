@@ -69,7 +69,7 @@ static long limit_s(const struct ma_unit *unit)
 static void follow_guard(struct ma_unit *unit)
 {
 	struct ma_disk *d = &unit->disk;
-	bool paused = d->blocked_ns && vt_vmguard_holds(unit->m->run_dir, unit->name);
+	bool paused = !told(unit, "paused") && vt_vmguard_holds(unit->m->run_dir, unit->name);
 	if (paused == d->guest_paused)
 		return;
 	d->guest_paused = paused;
@@ -110,8 +110,7 @@ static void on_consent_overdue(void *data)
 		return;
 	vt_log(VT_WARN, unit->name,
 	       "the disk does not record in time that this copy is left behind. The worker is "
-	       "ended "
-	       "instead, so that %s can go on, and is started again when the disk answers",
+	       "ended instead, so that %s can go on, and is started again when the disk answers",
 	       unit->peer_name);
 	unit->disk.worker = MA_DISMISSED;
 	unit->disk.silent_ns = vt_boottime_ns() - (uint64_t)unit->disk.wait_s * 1000 * VT_NS_PER_MS;
@@ -212,8 +211,8 @@ void ma_disk_put(const struct ma_unit *unit, struct vt_kv *kv)
 		vt_kv_add(kv, "paused", "1");
 		vt_kv_add(kv, "colour", "%s", vt_colour_names[VT_RED]);
 		vt_kv_add(kv, "text",
-			  "the VM is paused: this host was cut off for longer than its lease, and "
-			  "its disk does not answer. Check the network and the disk");
+			  "the VM is paused: this host had no proof of quorum for the length of "
+			  "its lease, and its worker does not act. Check the network and the disk");
 	}
 	if (!unit->disk.wait_s)
 		return;

@@ -167,6 +167,9 @@ static void on_mount_gone(void *ctx)
 	vt_log(VT_ERR, w->conf.name,
 	       "the mount %s was taken away from outside; stopping the unit on this host",
 	       w->conf.directory);
+	/* A guest has lost its disks, and no lease would halt it once this worker has stopped. */
+	if (w->core.role != VC_SECONDARY)
+		wk_vm_down(w);
 	wk_event_type(w, VC_E_STOP);
 }
 

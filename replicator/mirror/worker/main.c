@@ -249,8 +249,7 @@ static void start(struct worker *w, const char *conf_dir, const char *run_dir, c
 	if (res < 0)
 		wk_die(w,
 		       "unit %s: io_uring is not available: %s. It needs Linux 5.19 or newer. If "
-		       "it is "
-		       "disabled, run `echo kernel.io_uring_disabled=0 "
+		       "it is disabled, run `echo kernel.io_uring_disabled=0 "
 		       ">/etc/sysctl.d/99-vmtwin.conf && sysctl -p /etc/sysctl.d/99-vmtwin.conf`",
 		       unit, strerror(-res));
 	await_earlier_writes(w);

@@ -52,6 +52,7 @@ signal_host() { # HOST SIGNAL
 	local init ns tries
 	init=$(cut -d' ' -f1 "$lab_dir/hosts/$1/init")
 	ns=$(readlink "/proc/$init/ns/pid") || return 1
+	touch "$world/a-host-has-hung"
 	for tries in 1 2 3; do
 		# shellcheck disable=SC2046 # words
 		kill "-$2" $(find /proc/[0-9]*/ns/pid -maxdepth 0 -lname "${ns//[\[\]]/?}" 2>/dev/null | cut -d/ -f3 | grep -vx "$init") 2>/dev/null

@@ -174,11 +174,13 @@ founds() { grep -c '^FOUND ' "$console"; }
 read_back() { oracle --wait-found "$1" --timeout "${2:-$boot_limit_s}" "$console" || tell_state; } # COUNT [SECONDS]
 goes_on() { oracle --wait-acks "${1:-20}" --timeout "${2:-60}" "$console" || tell_state; } # [ACKS [SECONDS]]
 nothing_lost() { oracle "$console"; }
-# No guest has told that it is alive after a newer one of its VM had begun. That needs no disk, and no acknowledged write.
+# No guest has told that it is alive after a newer one of its VM had begun. That needs no disk, and no acknowledged write. When a
+# host has hung as a whole, its guard has hung too, so its guest may run for a moment.
 one_guest_at_a_time() {
-	local log
+	local log fault='late heartbeat'
+	[ ! -e "$world/a-host-has-hung" ] || fault='an older boot is alive'
 	for log in "$world"/console/*.log; do
-		[ ! -s "$log" ] || lacks 'an older boot is alive' with_line '^acknowledged' oracle "$log" || return 1
+		[ ! -s "$log" ] || lacks "$fault" with_line '^acknowledged' oracle "$log" || return 1
 	done
 }
 verdict() { oracle "$console" | grep '^acknowledged'; }
