@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2154 # variables of lib.sh
+# shellcheck shell=bash disable=SC2034,SC2154 # variables of lib.sh and older.sh
 # Files that the source of a resync lacks. The target deletes those that were given up through the mount, and sets the others aside. With the
 # workers of older.sh. Sourced by run.sh.
 

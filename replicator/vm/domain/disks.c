@@ -139,7 +139,7 @@ static bool is_revert(const struct fitting *f, const struct vm_disk *used, const
 static bool outranks_definition(const struct fitting *f, const struct vm_disk *used,
 				const char *image)
 {
-	if (!used || !used->image[0] || strcmp(used->image, image) == 0)
+	if (!used->image[0] || strcmp(used->image, image) == 0)
 		return false;
 	/* A finished blockcommit makes the base the newer one. vm_images_choose() tells of that. */
 	const struct vm_overlay *overlay = overlay_above(f->images, image, used->image);
@@ -223,7 +223,7 @@ static int fit_disk(struct fitting *f, struct def_disk *disk)
 		describe(&f->changes->revert, disk, used->image, image);
 		return 0;
 	}
-	bool goes_on = outranks_definition(f, used, image);
+	bool goes_on = used && outranks_definition(f, used, image);
 	const char *start = goes_on ? used->image : image;
 	if (goes_on && used->undefined)
 		forget_committed_overlays(f, start);
