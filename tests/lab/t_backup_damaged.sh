@@ -64,9 +64,11 @@ commit_is_away() {
 	[ "$engine" = borg ] || return 0
 	file=$(find "$world/nas/borg/data" -type f | sort -V | tail -n 1)
 	need "$what: the last commit is away" mv "$file" "$world/away"
+	need "$what: an interrupted backup has left a segment" dd if=/dev/urandom of="${file%/*}/$((${file##*/} + 1))" count=1 status=none
 	files=$(repository_files)
 	check "$what: the backup fails" says 1 'newest files .* are missing' job "$host" backup vm1
 	check "$what: the repository is as it was" keeps_files "$files"
+	rm "${file%/*}/$((${file##*/} + 1))"
 	need "$what: it is back" mv "$world/away" "$file"
 	check "$what: the newest point is whole" can_fetch "$(points | tail -n 1)"
 }

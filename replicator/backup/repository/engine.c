@@ -260,8 +260,9 @@ static int check_last_commit(const struct backup_conf *conf, struct vt_fail *fai
 	    !files_lack_last_commit(conf->target))
 		return 0;
 	return vt_fail(fail, -EIO,
-		       "the newest files of %s are missing, so it was not opened. If a disk is "
-		       "away, bring it back. If they are lost, give up their archives with `%s`",
+		       "the newest files of %s are missing or damaged, so it was not opened. If a "
+		       "disk is away, bring it back. If they are lost, give up their archives with "
+		       "`%s`",
 		       conf->shown, VT_SHELL("borg", "check", "--repository-only", conf->target));
 }
 

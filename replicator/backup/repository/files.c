@@ -6,6 +6,7 @@
 #include <libgen.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -77,34 +78,60 @@ bool files_find_segment(const char *repository, unsigned long number, char path[
 	return false;
 }
 
-/* Returns the highest number that follows this prefix in the names of a folder, or -1. */
-static long highest_number(const char *folder, const char *prefix)
+/* Returns the number that follows the prefix in this name, or -1. */
+static long number_in(const char *name, const char *prefix)
 {
-	long highest = -1;
+	char *end;
 	size_t length = strlen(prefix);
-	VT_DIR_EACH (e, folder) {
-		char *end;
-		if (strncmp(e.name, prefix, length) != 0)
-			continue;
-		long number = strtol(e.name + length, &end, 10);
-		if (end > e.name + length && !*end && number > highest)
-			highest = number;
-	}
-	return highest;
+	if (strncmp(name, prefix, length) != 0)
+		return -1;
+	long number = strtol(name + length, &end, 10);
+	return end > name + length && !*end ? number : -1;
 }
 
-/* The index is read first. borg writes it after its segments, so another writer does no harm. */
+static bool ends_with_commit(int dir, const char *name)
+{
+	/* Its CRC-32, its length and its tag. */
+	static const uint8_t commit[] = {0x40, 0xf4, 0x3c, 0x25, 9, 0, 0, 0, 2};
+	uint8_t last[sizeof commit];
+	int fd = openat(dir, name, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	if (fd < 0)
+		return false;
+	bool has_bytes = lseek(fd, -(off_t)sizeof last, SEEK_END) >= 0 &&
+			 read(fd, last, sizeof last) == sizeof last;
+	close(fd);
+	return has_bytes && memcmp(last, commit, sizeof commit) == 0;
+}
+
+static bool folder_has_commit(int data, const char *folder, long first)
+{
+	int error = 0;
+	VT_DIR_EACH_AT (e, data, folder, &error)
+		if (number_in(e.name, "") >= first && ends_with_commit(e.dir, e.name))
+			return true;
+	return false;
+}
+
+/* Returns true if the segment `first` or a later one is a commit. */
+static bool has_commit(const char *repository, long first)
+{
+	const char *data = VT_WORD("%s/data", repository);
+	VT_DIR_EACH (e, data)
+		if (folder_has_commit(e.dir, e.name, first))
+			return true;
+	return false;
+}
+
 bool files_lack_last_commit(const char *repository)
 {
-	long committed = highest_number(repository, "index.");
-	const char *data = VT_WORD("%s/data", repository);
-	char path[FILES_PATH_MAX];
-	if (committed < 0 || files_find_segment(repository, (unsigned long)committed, path))
-		return false;
-	VT_DIR_EACH (e, data)
-		if (highest_number(VT_WORD("%s/%s", data, e.name), "") >= committed)
+	long indexed = -1;
+	VT_DIR_EACH (e, repository)
+		indexed = MAX(indexed, number_in(e.name, "index."));
+	/* Twice: another machine's compaction may have replaced that commit during the search. */
+	for (int searches = 0; indexed >= 0 && searches < 2; searches++)
+		if (has_commit(repository, indexed))
 			return false;
-	return true;
+	return indexed >= 0;
 }
 
 static int link_segments_of(int data, const char *name, const char *folder)

@@ -22,7 +22,7 @@ int files_move_packs(const char *repository, const struct said_ids *packs, const
 
 /* Returns false if there is no segment with this number. */
 bool files_find_segment(const char *repository, unsigned long number, char path[FILES_PATH_MAX]);
-/* Returns true if the index is newer than all segments. borg would go back to an older commit
+/* Returns true if the index is newer than all commits. borg would go back to an older commit
  * without a word, and then overwrite the segments after it. */
 bool files_lack_last_commit(const char *repository);
 /* Gives each segment a second name in the folder, which it makes. If the file system has no hard
