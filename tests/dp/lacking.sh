@@ -39,6 +39,7 @@ deleted_files_go() {
 	local FILL=several_files
 	workers_up && leaves || return
 	give_up_files "$(mounted a)" && mv "$(mounted a)/vm1.xml" "$(mounted a)/renamed.xml" || fail "the files are not deleted" || return
+	(cd "$(mounted a)" && echo compact >new && rm disk && mv new disk) || fail "the image is not replaced" || return
 	b_returns && same_data || return
 	[ -z "$(set_aside_on b)" ] || fail "set aside are: $(set_aside_on b)" || return
 	[ ! -e "$(store a)/meta/removals" ] || fail "the list of removals outlasts the resync"

@@ -14,7 +14,8 @@
 
 struct noted_removal {
 	uint64_t entry;
-	off_t offset; /* in the file */
+	off_t offset;  /* in the file */
+	ino_t renamed; /* the file that has left the name for another one; or 0 */
 };
 
 /* Beside the map of changes, and as long as it. */

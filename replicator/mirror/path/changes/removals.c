@@ -45,37 +45,40 @@ static off_t write_entry(const struct changes *c, uint64_t entry, off_t offset)
 }
 
 /* swtpm replaces the same file all the time, so a recent entry is not written again. */
-static void note(struct changes *c, uint64_t entry)
+static void note(struct changes *c, uint64_t entry, ino_t renamed)
 {
 	struct noted_removal *recent = &c->recent_removals[entry % RECENT_REMOVALS];
 	if (entry == NO_ENTRY || recent->entry == entry)
 		return;
 	off_t offset = write_entry(c, entry, AT_END);
 	if (offset >= 0)
-		*recent = (struct noted_removal){entry, offset};
+		*recent = (struct noted_removal){entry, offset, renamed};
 }
 
-/* Returns true if the entry was a recent one. Others are not searched for. */
-static bool withdraw(struct changes *c, uint64_t entry)
+/* Withdraws a recent entry if this file's rename has made it. Older ones are not searched for. */
+static bool withdraw(struct changes *c, uint64_t entry, ino_t renamed)
 {
 	struct noted_removal *recent = &c->recent_removals[entry % RECENT_REMOVALS];
-	if (entry == NO_ENTRY || recent->entry != entry)
+	if (renamed == 0 || recent->entry != entry || recent->renamed != renamed)
 		return false;
 	write_entry(c, NO_ENTRY, recent->offset);
-	recent->entry = NO_ENTRY;
+	*recent = (struct noted_removal){.entry = NO_ENTRY};
 	return true;
 }
 
-/* A name that is given back, as after a rename by mistake, may be lost later like any other. */
+/* A file that gets its name back, as after a rename by mistake, was not given up. */
 static void note_rename(struct changes *c, const struct path_op *op)
 {
 	const struct mo_op *m = &op->meta;
+	struct stat st;
+	bool is_there = fstatat(vs_fd(op->parent2), m->name2, &st, AT_SYMLINK_NOFOLLOW) == 0;
+	ino_t renamed = is_there ? st.st_ino : 0;
 	uint64_t target_gone = entry_of(REMOVAL_GONE, op->parent2, m->name2);
-	note(c, entry_of(REMOVAL_GONE, op->parent, m->name));
+	note(c, entry_of(REMOVAL_GONE, op->parent, m->name), renamed);
 	if (m->flags & RENAME_EXCHANGE)
-		note(c, target_gone);
-	else if (!withdraw(c, target_gone))
-		note(c, entry_of(REMOVAL_REPLACED, op->parent2, m->name2));
+		note(c, target_gone, 0);
+	else if (!withdraw(c, target_gone, renamed))
+		note(c, entry_of(REMOVAL_REPLACED, op->parent2, m->name2), 0);
 }
 
 /* A directory that is removed was empty, so it says nothing about the files that it once had. */
@@ -86,11 +89,11 @@ void removals_note(const struct path_op *op)
 	if (!c || op->frame != VF_META || op->local_res < 0 || op->life.peer != PEER_UNSENT)
 		return;
 	if (m->kind == MO_UNLINK)
-		note(c, entry_of(REMOVAL_GONE, op->parent, m->name));
+		note(c, entry_of(REMOVAL_GONE, op->parent, m->name), 0);
 	if (m->kind == MO_RENAME)
 		note_rename(c, op);
 	if (m->kind == MO_SETATTR && m->flags & MO_SET_SIZE && op->inode->was_cut)
-		note(c, entry_of(REMOVAL_REPLACED, op->inode, ""));
+		note(c, entry_of(REMOVAL_REPLACED, op->inode, ""), 0);
 }
 
 size_t removals_read(const struct data_path *path, uint8_t *out)
