@@ -50,6 +50,12 @@ void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other)
 		r->takeover_s = other->takeover_s;
 }
 
+/* Only a judgement tells the kind of processor. */
+bool vt_ready_is_verdict(const struct vt_ready *r)
+{
+	return r->state == VT_READY_DOUBT ? r->live.cpu[0] != '\0' : r->state != VT_READY_UNTOLD;
+}
+
 bool vt_ready_same(const struct vt_ready *a, const struct vt_ready *b)
 {
 	return a->state == b->state && a->cause == b->cause && a->dependent == b->dependent &&

@@ -66,6 +66,8 @@ void vt_ready_redirect(struct vt_ready *r, const char *gone, const char *stand_i
 /* Adds what another part of the check has found. */
 void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other);
 bool vt_ready_same(const struct vt_ready *a, const struct vt_ready *b);
+/* Returns false if the host has not judged, even if it shows a doubt because of that. */
+bool vt_ready_is_verdict(const struct vt_ready *r);
 
 /* yes, doubt, no; "": untold. */
 const char *vt_ready_word(enum vt_ready_state state);

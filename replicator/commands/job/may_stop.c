@@ -109,7 +109,7 @@ int job_may_stop_plain(struct job *job, const char *domain)
 	snprintf(vm.domain, sizeof vm.domain, "%s", domain);
 	virSetErrorFunc(NULL, ignore_error);
 	virConnectPtr conn = virConnectOpen(LIBVIRT_URI);
-	bool loses = vm_only_copy_ask(conn, &vm, &only);
+	bool loses = vm_only_copy_ask(conn, &vm, &only) || vm_overlay_is_given_up(conn, &vm, &only);
 	if (conn)
 		virConnectClose(conn);
 	return !loses ? EX_DONE

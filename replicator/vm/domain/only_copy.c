@@ -165,15 +165,16 @@ static bool starts_on(const struct def_vm *defined, struct vt_disks where, const
 bool vm_overlay_is_given_up(virConnectPtr conn, const struct vt_unitconf *unit,
 			    struct vm_only_copy *out)
 {
-	virDomainPtr dom = unit->drbd ? NULL : virDomainLookupByName(conn, unit->domain);
+	virDomainPtr dom = conn ? virDomainLookupByName(conn, unit->domain) : NULL;
 	if (!dom)
 		return false;
 	/* In this order, a snapshot in between makes the definition the newer one. */
 	DEF_AUTO struct def_vm live = def_ask(dom, 0);
 	DEF_AUTO struct def_vm defined = def_ask(dom, VIR_DOMAIN_XML_INACTIVE);
 	virDomainFree(dom);
+	const char *directory = unit->drbd ? "" : unit->directory;
 	const struct vt_disks where =
-	    vt_volume_walk(conn, unit->directory, VT_WORD("%s/data", unit->store));
+	    vt_volume_walk(conn, directory, directory[0] ? VT_WORD("%s/data", unit->store) : "");
 	struct vt_walk walk = vt_layers_of(&live, where);
 	for (const struct vt_layer *l; live.live && (l = vt_layers_next(&walk));) {
 		bool is_base = l->depth > 0 && l->disk->lasting && !l->copy && l->path[0];
@@ -184,8 +185,12 @@ bool vm_overlay_is_given_up(virConnectPtr conn, const struct vt_unitconf *unit,
 			   "older image %.400s, so the next start would lack what the guest has "
 			   "written since",
 			   l->target, unit->domain, l->path);
-		VT_SHELL_TO(out->command, sizeof out->command, "vmtwin", "import-disk", unit->name,
-			    l->target);
+		if (directory[0])
+			VT_SHELL_TO(out->command, sizeof out->command, "vmtwin", "import-disk",
+				    unit->name, l->target);
+		else
+			VT_SHELL_TO(out->command, sizeof out->command, "virsh", "edit",
+				    unit->domain);
 		return true;
 	}
 	return false;

@@ -117,7 +117,7 @@ static int check_independence(struct part *p)
 	bool judged = false;
 	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++) {
 		const struct vt_ready *ready = &u->host[1].ready;
-		judged = judged || (ready->state != VT_READY_UNTOLD && !ready->checking);
+		judged = judged || vt_ready_is_verdict(ready);
 		if (!ready->dependent)
 			continue;
 		const char *why = "see `vmtwin check`";
