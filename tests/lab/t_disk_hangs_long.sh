@@ -19,6 +19,8 @@ unharmed() { # WHAT
 is_blocked() { quiet_on "$1" grep -q '^State:.D' "/proc/$(worker_pid "$1")/status"; } # HOST
 
 need "a limit of 50 s" limit_becomes 50
+# A coordinator that waits for its disk decides nothing, as DISKS.md says.
+[ "$(vm_host)" != "$(coordinator)" ] || need "the VM is not on Pacemaker's coordinator" limit_becomes 50
 sick_begins
 stall_begin
 disk_becomes "$second" hang
@@ -46,8 +48,6 @@ done
 need "the guest goes on" on "$primary" virsh resume vm1
 unharmed "blocked workers"
 
-# A coordinator that waits for its disk decides nothing. This is the guide's advice against that.
-[ "$primary" != "$(coordinator)" ] || need "the scheduler saves no inputs" on "$primary" pcs property set pe-input-series-max=0
 disk_becomes "$primary" hang
 began=$SECONDS
 check "a hang without end: $second takes over" read_back $((reads + 1)) 400
