@@ -116,8 +116,10 @@ definition_before=$(on "$first" virsh dumpxml --inactive vm1)
 need "protect: a snapshot" on "$first" virsh -q snapshot-create-as vm1 top --disk-only --atomic --no-metadata
 on "$first" virsh -q define /dev/stdin <<<"$definition_before"
 check "protect: an overlay that the definition has lost" refuses "runs on an overlay.*virsh edit vm1" "$first" protect vm1
-need "protect: the overlay is merged" on "$first" virsh -q blockcommit vm1 vda --active --pivot
-on "$first" find /var/lib/libvirt/images -name vm1.top -delete
+for disk in $(on "$first" virsh -q domblklist vm1 | awk '/\.top$/ { print $1 }'); do
+	need "protect: the overlay of $disk is merged" on "$first" virsh -q blockcommit vm1 "$disk" --shallow --active --pivot
+done
+on "$first" find "$vm_dir" -name '*.top' -delete
 on "$second" mount --bind /dev/null /dev/fuse
 check "protect: no worker could start there" refuses "on $second: FUSE" "$first" protect vm1
 on "$second" umount /dev/fuse
