@@ -16,7 +16,7 @@ contents() { cksum "$@" | cut -d' ' -f1,2 | sort; } # FILE...
 set_aside_on() { find "$(store "$1")" -path '*/replaced/*' -type f ! -name list; } # HOST
 
 lost_files_are_kept() {
-	local FILL=several_files before name kept
+	local FILL=several_files SETS_ASIDE=yes before name kept
 	workers_up && leaves || return
 	# shellcheck disable=SC2086 # words
 	before=$(cd "$(store b)/data" && contents $lacking_names)

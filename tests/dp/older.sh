@@ -143,8 +143,9 @@ source_is_lost() {
 # Without reflinks, only the return to it shows that.
 keeps_old() { [ "${MKFS:-}" = without_reflinks ] || [ "$old" = "$(sum "$(store b)/before/data")" ] || fail "the older copy has changed"; }
 leave_free() { fallocate -l $(($(df --output=avail -B1 "$(store b)" | tail -n 1) - $1)) "$(host b)/fs/full"; } # BYTES
-in_store() { (cd "$(store b)" && printf '%s\n' * | grep -vx replaced | paste -sd ' '); } # lacking.sh looks at that folder
-is_tidy() { [ "$(in_store)" = "data meta" ]; } # nothing is left but the unit's own
+in_store() { (cd "$(store b)" && printf '%s\n' * | paste -sd ' '); }
+# Nothing is left but the unit's own. SETS_ASIDE: the test makes the source lack files.
+is_tidy() { [[ $(in_store) == "data meta" || (-n ${SETS_ASIDE:-} && $(in_store) == "data meta replaced") ]]; }
 tidied() { wait_for 60 is_tidy || fail "left in the store: $(in_store)"; }
 undo_file_kib() { du -k --apparent-size "$(store b)/before/old.0" | cut -f1; }
 undo_file_exceeds() { [ "$(undo_file_kib)" -gt "$1" ]; } # KIB

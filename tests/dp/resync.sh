@@ -279,7 +279,7 @@ wait_for_a_stage() { wait_for 120 has_another_stage "${1:-0}" || fail "no stage 
 
 # One resync beside a guest, and again and again a worker or the power of one host ends. ROUNDS, SEED
 interrupted_again_and_again() {
-	local IMAGE_MIB=64 FILL=full_image round who last=0 guest
+	local IMAGE_MIB=64 FILL=full_image SETS_ASIDE=yes round who last=0 guest
 	workers_up && leaves && guest_writes --rw=write || return
 	echo "resync_max_mbps = 4" >>"$(host a)/units/vm1.conf"
 	worker start b
