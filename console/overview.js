@@ -123,6 +123,13 @@ function thirdCard({ facts = {} }) {
 }
 
 /** @param {State} state */
+function sparesCard({ failed_spares: spares = [] }) {
+	return spares.length > 0 && h("section.card", { "aria-label": "Spare parts" },
+		h("div.title", {}, h("h2", {}, "Spare parts"), badge("orange", "Failed")),
+		spares.map(spare => h("p", {}, prose(`${spare.text[0].toUpperCase()}${spare.text.slice(1)}; run \`${spare.command}\` on ${spare.host}.`))));
+}
+
+/** @param {State} state */
 function updateCard(state) {
 	const { update: begun } = state;
 	return h("section.card", { "aria-label": "Updates" },
@@ -180,7 +187,7 @@ export function overview(state) {
 		state.update && updateCard(state),
 		h("div.columns", {}, byHost(state.hosts).map(host => hostCard(host, state))),
 		state.units.length > 0 && unitTable(state),
-		thirdCard(state),
+		thirdCard(state), sparesCard(state),
 		unprotectedCard(state),
 		!state.update && site.admin && state.units.length > 0 && updateCard(state),
 		card("Recent events", eventList(events.slice(0, EVENTS_SHOWN))),

@@ -395,8 +395,7 @@ These things are not checked:
 - standby until the next reboot,
 - the settings of *sbd*(8),
 - without *--peer-facts*: whether the other host's files are the same,
-- in a domain: whether a SCSI device that is passed through exists, and what *qemu:commandline* names,
-- what a libvirt network itself needs (the bridge to which it forwards).
+- in a domain: the elements that cannot be judged, such as a SCSI device that is passed through. It warns of them.
 
 A packet filter is judged by what happens to packets that are sent from this host, so run *check* on both hosts. The speed of the
 network is read from the interface, not measured.

@@ -418,11 +418,12 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	The column VM shows whether the VM runs. If the VM should run but does not, its host is red. The reason and the command that
 	helps follow. While the cluster stops the VM, the time that its guest has left is shown.
 
-	A line below the table names the keys in which the hosts' unit files differ. That changes no colour.
+	A line below the table names the keys in which the hosts' unit files differ. That changes no colour. Nor does the line about a
+	spare network or fence device that has failed, but without _UNIT_ the exit code is then 1.
 
 *status* [_UNIT_] *--nagios*
 	Prints one line with performance data, as a plug-in of Nagios, Icinga and the like. Any account may run it. The exit code is 0 if all
-	units are green; 1 if one is orange, space runs out or alerts cannot be sent; 2 if one is red or vmtwind does not answer; 3 if there is no such unit,
+	units are green; 1 if one is orange, space runs out, a spare part has failed or alerts cannot be sent; 2 if one is red or vmtwind does not answer; 3 if there is no such unit,
 	the state is old, or the usage is wrong.
 
 *metrics* [*--output* _FILE_]

@@ -57,6 +57,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The hosts {{ $labels.pair }} ({{ $labels.cluster_name }}) have different versions of {{ $labels.unit }}"
+      - alert: VmtwinSpareFailed
+        expr: max by (cluster_name, pair, part) (vmtwin_spare_failed{part!="disk"}) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A spare part ({{ $labels.part }}) of {{ $labels.pair }} ({{ $labels.cluster_name }}) has failed; see vmtwin status"
       - alert: VmtwinFailover
         expr: time() - max by (cluster_name, pair, unit) (vmtwin_last_failover_timestamp_seconds) < 1800
         labels: {severity: warning}

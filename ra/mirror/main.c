@@ -14,6 +14,7 @@
 #include <sys/stat.h>
 
 #include "base/os/mount.h"
+#include "base/text/shell.h"
 #include "base/paths.h"
 #include "protocol/ipc/client.h"
 #include "ra/mirror/score.h"
@@ -92,7 +93,8 @@ static int ask_patiently(const struct mirror *m, const char *cmd, struct vt_fail
 
 enum ocf_code mirror_told(const struct mirror *m, enum ocf_code code, const struct vt_fail *fail)
 {
-	return ocf_fail(code, "can't %s unit %s: %s", m->run->action, m->unit, fail->text);
+	return ocf_fail_because(code, VT_WORD("can't %s unit %s", m->run->action, m->unit),
+				fail->text);
 }
 
 int mirror_mounted(const struct mirror *m)
@@ -120,6 +122,8 @@ static enum ocf_code mirror_start(struct ocf_run *run)
 	enum ocf_code code = mirror_init(&m, run, true);
 	if (code != OCF_SUCCESS)
 		return code;
+	if (m.have_conf && vt_mount_check_path(m.conf.directory, &fail) != 0)
+		return mirror_told(&m, OCF_ERR_GENERIC, &fail);
 	int rc = mirror_ask(&m, "start", ASK_SHARE, &reply, &fail);
 	if (rc == -ECONNREFUSED && runs_already(&m)) {
 		ocf_log(run, "notice", "unit %s is already running, without vmtwind: %s", m.unit,

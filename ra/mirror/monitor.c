@@ -4,6 +4,7 @@
  * says how the unit is, and how long it has been without a master. A unit that works is never
  * restarted for that; after a fixed time the VM is moved, if the other host can have it.
  */
+#include "base/os/mount.h"
 #include "ra/mirror/mirror.h"
 
 #include <errno.h>
@@ -65,9 +66,13 @@ static enum ocf_code with_mount(const struct mirror *m, const struct vt_kv *repl
 	enum ocf_code code = answer(m, reply);
 	if (!is_good(code) || !lacking)
 		return code;
-	return ocf_fail(code == OCF_SUCCESS ? OCF_ERR_GENERIC : OCF_FAILED_PROMOTED,
-			"unit %s: %s is no longer mounted, because somebody unmounted it. A "
-			"running VM continues, but could not be started again, so Pacemaker "
+	struct vt_fail link;
+	code = code == OCF_SUCCESS ? OCF_ERR_GENERIC : OCF_FAILED_PROMOTED;
+	if (vt_mount_check_path(m->conf.directory, &link) != 0)
+		return mirror_told(m, code, &link);
+	return ocf_fail(code,
+			"unit %s: %s is no longer mounted, because somebody unmounted or moved it. "
+			"A running VM continues, but could not be started again, so Pacemaker "
 			"restarts the unit",
 			m->unit, m->conf.directory);
 }

@@ -15,6 +15,12 @@
 #define TIMEOUT_MAX_MS (24 * 3600 * 1000)
 #define LOADING_MAX_NS (500 * VT_NS_PER_MS) /* an older process was a shell that has used exec */
 
+#include "base/text/shell.h"
+#include "base/text/text.h"
+
+#define KEPT_BYTES 128 /* of a reason, by Pacemaker */
+#define KEPT_HEAD_BYTES 40
+
 static const struct ocf_param *find_param(const struct ocf_agent *agent, const char *name)
 {
 	for (const struct ocf_param *p = agent->params; p->name; p++)
@@ -83,6 +89,17 @@ enum ocf_code ocf_fail(enum ocf_code code, const char *fmt, ...)
 	return code;
 }
 
+enum ocf_code ocf_fail_because(enum ocf_code code, const char *what, const char *cause)
+{
+	char whole[sizeof last_reason], kept[KEPT_BYTES];
+	vt_abridge(whole, sizeof whole, sizeof whole / 2, VT_WORD("%s: %s", what, cause));
+	if (strlen(whole) < sizeof kept)
+		return ocf_fail(code, "%s", whole);
+	fprintf(stderr, "%s\n", whole);
+	vt_abridge(kept, sizeof kept, KEPT_HEAD_BYTES, cause);
+	return ocf_fail(code, "%s", kept);
+}
+
 void ocf_log(const struct ocf_run *run, const char *level, const char *fmt, ...)
 {
 	char text[sizeof last_reason];
@@ -107,8 +124,7 @@ enum ocf_code ocf_load_unit(const char *unit, struct vt_unitconf *conf, struct v
 	if (rc == -ENOENT) {
 		vt_fail(fail, rc,
 			"unit %s is not set up on this host: %s/%s.conf is missing; copy it from "
-			"the "
-			"other host or create it, the file is the same on both",
+			"the other host or create it, the file is the same on both",
 			unit, VT_UNIT_DIR, unit);
 		return OCF_ERR_INSTALLED;
 	}

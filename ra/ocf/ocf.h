@@ -91,6 +91,12 @@ int ocf_ms_late(const struct ocf_run *run, unsigned share);
 /* Tells why the action failed: Pacemaker shows the text in crm_mon and pcs status. Returns code. */
 enum ocf_code ocf_fail(enum ocf_code code, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
+/*
+ * The same for a failure whose cause another program has worded. Pacemaker keeps only the first 128
+ * bytes of a reason, but such a text has the cause at its end. So Pacemaker's log gets "WHAT:
+ * CAUSE", and the reason is abridged in the middle if need be.
+ */
+enum ocf_code ocf_fail_because(enum ocf_code code, const char *what, const char *cause);
 /* What ocf_fail() told last in this process; "": nothing. */
 const char *ocf_reason(void);
 /* A line for Pacemaker's log. */

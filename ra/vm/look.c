@@ -17,15 +17,16 @@
 #include "base/os/kernel.h"
 #include "base/paths.h"
 #include "base/report/story.h"
+#include "base/text/text.h"
 #include "base/unit_paths.h"
+#include "ra/vm/domain_states.h"
 #include "ra/vm/monitor/lasting.h"
 
 #define RETRY_PAUSE_MS 250
 #define KEEPALIVE_INTERVAL_S 3
 #define KEEPALIVE_COUNT 3
-#define DISKS_MAX 64 /* looked at for errors */
-/* VIR_DOMAIN_PAUSED_API_ERROR of libvirt 9.2 and later */
-#define PAUSED_API_ERROR 14
+#define DISKS_MAX 64	/* looked at for errors */
+#define PASSING_MS 3000 /* for libvirt to end a state that often passes */
 
 bool vm_is_local_qemu(const struct vm *vm)
 {
@@ -42,8 +43,10 @@ static void quiet(void *data, virErrorPtr err)
 int vm_libvirt_error(struct vt_fail *fail)
 {
 	virErrorPtr err = virGetLastError();
-	return vt_fail(fail, -EIO, "libvirt: %s",
-		       err && err->message ? err->message : "unknown error");
+	char cause[sizeof fail->text - sizeof "libvirt: "];
+	vt_abridge(cause, sizeof cause, sizeof cause / 3,
+		   err && err->message ? err->message : "unknown error");
+	return vt_fail(fail, -EIO, "libvirt: %s", cause);
 }
 
 /* libvirt reports a failed connect(2) with the errno in int1. */
@@ -177,61 +180,6 @@ static bool lacks_space(virDomainPtr dom)
 	return space;
 }
 
-static enum vm_seen paused(int reason, const char **note)
-{
-	switch (reason) {
-	case VIR_DOMAIN_PAUSED_IOERROR:
-		*note = "paused on an I/O error of its disk";
-		return VM_BROKEN;
-	case VIR_DOMAIN_PAUSED_CRASHED:
-		*note = "paused after the guest crashed";
-		return VM_BROKEN;
-	case VIR_DOMAIN_PAUSED_WATCHDOG:
-		*note = "paused by its watchdog device";
-		return VM_BROKEN;
-	case VIR_DOMAIN_PAUSED_POSTCOPY_FAILED:
-		*note = "paused after a failed migration";
-		return VM_BROKEN;
-	case VIR_DOMAIN_PAUSED_MIGRATION:
-		*note = "paused by a live move that has not ended in order";
-		return VM_BROKEN;
-	case VIR_DOMAIN_PAUSED_USER:
-		*note = "paused by a user";
-		return VM_PAUSED;
-	case VIR_DOMAIN_PAUSED_FROM_SNAPSHOT:
-		*note = "paused since a snapshot was restored";
-		return VM_PAUSED;
-	case VIR_DOMAIN_PAUSED_UNKNOWN:
-		*note = "paused, libvirt does not know why";
-		return VM_PAUSED;
-	case PAUSED_API_ERROR:
-		*note = "paused, since libvirt could not resume it";
-		return VM_PAUSED;
-	default:
-		*note = "paused by libvirt for a snapshot, dump, save or the like";
-		return VM_IN_JOB;
-	}
-}
-
-/* Why a domain is off, as far as libvirt remembers. */
-static const char *off(int reason)
-{
-	switch (reason) {
-	case VIR_DOMAIN_SHUTOFF_SHUTDOWN:
-		return "off: its guest shut down";
-	case VIR_DOMAIN_SHUTOFF_DESTROYED:
-		return "off: it was destroyed";
-	case VIR_DOMAIN_SHUTOFF_CRASHED:
-		return "off: its QEMU ended unexpectedly";
-	case VIR_DOMAIN_SHUTOFF_SAVED:
-		return "off: it was saved (managedsave); the saved memory is not used";
-	case VIR_DOMAIN_SHUTOFF_FAILED:
-		return "off: it failed to start";
-	default:
-		return "off";
-	}
-}
-
 bool vm_is_asleep(virDomainPtr dom)
 {
 	int state = 0;
@@ -249,7 +197,7 @@ bool vm_is_stranded(virDomainPtr dom)
 {
 	int state = 0, reason = 0;
 	return virDomainGetState(dom, &state, &reason, 0) == 0 && state == VIR_DOMAIN_PAUSED &&
-	       (reason == VIR_DOMAIN_PAUSED_MIGRATION || reason == PAUSED_API_ERROR);
+	       (reason == VIR_DOMAIN_PAUSED_MIGRATION || reason == VM_PAUSED_API_ERROR);
 }
 
 bool vm_has_shut_down(virDomainPtr dom)
@@ -270,24 +218,29 @@ enum vm_seen vm_state(virDomainPtr dom, const char **note, struct vt_fail *fail)
 		vm_libvirt_error(fail);
 		return VM_UNKNOWN;
 	}
-	switch (state) {
-	case VIR_DOMAIN_SHUTOFF:
-		*note = off(reason);
-		return VM_OFF;
-	case VIR_DOMAIN_CRASHED:
-		*note = "crashed";
-		return VM_BROKEN;
-	case VIR_DOMAIN_PAUSED:
-		return paused(reason, note);
-	case VIR_DOMAIN_PMSUSPENDED:
-		*note = "suspended by its guest";
-		return VM_PAUSED;
-	case VIR_DOMAIN_SHUTDOWN:
-		*note = "shutting down";
-		return VM_RUNNING;
-	default:
-		return VM_RUNNING;
-	}
+	*note = vm_domain_state(state, reason)->note;
+	return vm_domain_state(state, reason)->seen;
+}
+
+/* That of a running domain if libvirt does not tell. */
+static const struct vm_domain_state *state_row(virDomainPtr dom)
+{
+	int state = VIR_DOMAIN_RUNNING, reason = 0;
+	virDomainGetState(dom, &state, &reason, 0);
+	return vm_domain_state(state, reason);
+}
+
+bool vm_was_ended_by_person(virDomainPtr dom)
+{
+	return state_row(dom)->by_person;
+}
+
+enum vm_seen vm_await_passing(virDomainPtr dom, const char **note, struct vt_fail *fail)
+{
+	uint64_t end_ns = vt_boottime_in_ms(PASSING_MS);
+	while (state_row(dom)->passing && vt_boottime_ns() < end_ns)
+		poll(NULL, 0, RETRY_PAUSE_MS);
+	return vm_state(dom, note, fail);
 }
 
 enum vm_seen vm_look(struct vm *vm, virDomainPtr *dom, const char **note, struct vt_fail *fail)

@@ -91,6 +91,10 @@ bool vm_has_io_error(virDomainPtr dom);
 bool vm_is_stranded(virDomainPtr dom);
 /* Off because its guest shut down. */
 bool vm_has_shut_down(virDomainPtr dom);
+/* Returns true if it is off because an administrator has ended it, as by `virsh destroy`. */
+bool vm_was_ended_by_person(virDomainPtr dom);
+/* As vm_state(), but gives libvirt a moment if it may be about to restart the guest itself. */
+enum vm_seen vm_await_passing(virDomainPtr dom, const char **note, struct vt_fail *fail);
 /* Fills fail with libvirt's last error; returns -EIO. */
 int vm_libvirt_error(struct vt_fail *fail);
 

@@ -39,3 +39,8 @@ case $* in
 esac
 END
 check "status names that one" wait_for 60 shows "$primary" "disk of $second: SMART expects the failure of /dev/sdb .SAT.;"
+
+need "that drive dies" on "$second" sed -i '/sdb) /d' /usr/sbin/smartctl
+need "vmtwin-watch ends" on "$second" pkill -x vmtwin-watch
+need "and asks again after its start" on "$second" bash -c 'while pgrep -x vmtwin-watch; do sleep 0.1; done; setsid /usr/libexec/vmtwin/vmtwin-watch >/dev/null 2>&1 </dev/null &'
+check "it is still in trouble" wait_for 60 shows "$primary" "disk of $second: SMART no longer gets an answer from /dev/sdb .SAT.;"

@@ -167,10 +167,10 @@ missing() {
 failed_often() {
 	begin "it failed too often"
 	check "$what: once is enough" pcs resource meta vm1 migration-threshold=1
-	check "$what: on $primary" on "$primary" virsh -q destroy vm1
+	check "$what: on $primary" qemu_dies "$primary"
 	check "$what: it runs on $secondary" read_back $((starts + 1)) 120 || exit
 	starts=$(boots)
-	check "$what: on $secondary" on "$secondary" virsh -q destroy vm1
+	check "$what: on $secondary" qemu_dies "$secondary"
 	is_explained "$primary" "off red 2" "monitor of vm1 failed on host[12]: domain vm1 is" "the VM is .*the cluster starts it again"
 	returns "$primary"
 	check "$what: as before" pcs resource meta vm1 migration-threshold=3

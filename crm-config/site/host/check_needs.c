@@ -77,13 +77,12 @@ static const struct kind_row {
 		       .data = true},
     [DEF_SHARED] = {.noun = "shared directory",
 		    .why = "after a failover the guest finds other files, or none",
-		    .todo =
-			"put the files on a disk of the VM or on a file server, or add <readonly/>",
+		    .todo = "put the files on a disk of the VM or on a file server",
 		    .by_hand = BOTH_BY_HAND,
 		    .data = true,
 		    .missing = "create it, or remove <filesystem>",
 		    .by_edit = true},
-    [DEF_LOG] = {.noun = "directory of a serial line's file", .missing = "make it"},
+    [DEF_DIRECTORY] = {.noun = "directory for a file or socket", .missing = "make it"},
     [DEF_LINE] = {.noun = "device of a serial line",
 		  .why = "exists on this host: the VM starts on the other host only if that has "
 			 "one with the same name",
@@ -183,6 +182,19 @@ static const struct kind_row {
     [DEF_PROCESSOR] = {.noun = "processor in a cpuset",
 		       .missing = "pin the VM to processors that both hosts have",
 		       .by_edit = true},
+    [DEF_LISTEN_ADDRESS] = {.noun = "address for a device",
+			    .missing = "let it listen on one that both hosts have, such as 0.0.0.0",
+			    .by_edit = true},
+    [DEF_LISTEN_PORT] = {.noun = "free port for a device",
+			 .missing = "another program uses it (`ss -ltnp`): choose another port",
+			 .by_edit = true},
+    [DEF_PROGRAM] = {.noun = "program",
+		     .missing = "install the same packages as on the other host"},
+    [DEF_MODULE] = {.noun = "QEMU's module",
+		    .missing = "install the package that has it (Debian: qemu-block-extra)"},
+    [DEF_SERVER] = {.noun = "server of a disk"},
+    [DEF_ZONE] = {.noun = "time zone"},
+    [DEF_DOUBT] = {.noun = "what you have tried"},
 };
 
 bool hc_need_has_data(enum def_need_kind kind)
@@ -243,6 +255,12 @@ static bool is_lost_data(const struct subject *s, const struct hc_need *n)
 	       !in_directory(s, n);
 }
 
+/* libvirt refuses it for virtiofs before 11.0, and virtiofsd has to be recent too. */
+static bool may_be_read_only(const struct hc_need *n)
+{
+	return n->kind == DEF_SHARED && !n->virtiofs;
+}
+
 static void say_lost(const struct subject *s, const struct hc_need *n)
 {
 	const struct kind_row *row = &rows[n->kind];
@@ -252,10 +270,11 @@ static void say_lost(const struct subject *s, const struct hc_need *n)
 		hc_no_start(s->j, "",
 			    VT_WORD("%s %s is missing; %s", row->noun, n->name, row->missing));
 	hc_unready(s->j, VT_READY_NO, VT_READY_DATA, help,
-		   "%s is not mirrored: %.200s %s%.200s; %s", subject_text(s, n, what, sizeof what),
-		   n->name, row->by_hand ? "is not in " : "",
+		   "%s is not mirrored: %.200s %s%.200s; %s%s",
+		   subject_text(s, n, what, sizeof what), n->name, row->by_hand ? "is not in " : "",
 		   row->by_hand ? s->u->directory : row->why,
-		   help[0] ? "it can be brought in while the VM runs" : row->todo);
+		   help[0] ? "it can be brought in while the VM runs" : row->todo,
+		   may_be_read_only(n) ? ", or add <readonly/>" : "");
 }
 
 /* There is no command: only a person knows which of the data is to be kept. */
@@ -286,10 +305,16 @@ static void check_alone(const struct subject *s, const struct hc_need *n)
 		       s->u->directory, row->why, row->todo, s->edit);
 }
 
-/* libvirt does not hand out the value of a private secret, but root can read its file. */
+/* libvirt does not hand out the value of a private secret, but root can read its file, unless
+ * libvirt 12.1 or later has encrypted it. */
 static const char *copy_value(const struct subject *s, const char *uuid, char out[VT_READY_TEXT])
 {
-	return VT_SHELL_TO(out, VT_READY_TEXT, "ssh", hc_other_host(s->j, s->u), "cat",
+	const char *host = hc_other_host(s->j, s->u);
+	if (s->d->sealed_secrets)
+		return VT_SHELL_TO(out, VT_READY_TEXT, "ssh", host, "virsh", "secret-get-value",
+				   uuid, VT_PIPE, "virsh", "secret-set-value", uuid, "--file",
+				   "/dev/stdin");
+	return VT_SHELL_TO(out, VT_READY_TEXT, "ssh", host, "cat",
 			   VT_WORD(DEF_SECRET_DIR "/%s.base64", uuid), VT_PIPE, "virsh",
 			   "secret-set-value", uuid, "--file", "/dev/stdin");
 }
@@ -321,7 +346,7 @@ static const char *provide(const struct subject *s, const struct hc_need *n,
 	if (n->kind == DEF_BRIDGE)
 		return VT_SHELL_TO(out, VT_READY_TEXT, "ip", "link", "add", "name", n->name, "up",
 				   "type", "bridge");
-	if (n->kind == DEF_LOG)
+	if (n->kind == DEF_DIRECTORY)
 		return VT_SHELL_TO(out, VT_READY_TEXT, "mkdir", "-p", n->name);
 	if (n->kind == DEF_TPM_TOOL)
 		return vt_install_command(out, "swtpm-tools", false);
@@ -422,6 +447,7 @@ static void check_need(const struct subject *s, const struct hc_need *n)
 			   row->missing, open, edit, close);
 	else if (row->why && n->place != VT_SHARED)
 		check_alone(s, n);
+	hc_check_working(s->j, s->u, n, subject_text(s, n, what, sizeof what));
 	check_active(s, n);
 	check_other(s, n);
 	if (hc_network_caveat(n, s->u->domain, caveat))
@@ -462,6 +488,8 @@ void hc_check_needs(const struct hc_judge *j, const struct vt_unitconf *u,
 			check_live_need(&s, &d->need[i]);
 		else
 			check_need(&s, &d->need[i]);
+	hc_check_answers(j, u, d);
+	hc_check_doubts(j, u, d);
 	if (d->more_needs)
 		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
 			   "domain %s needs more than %d things of the host: the rest was not "

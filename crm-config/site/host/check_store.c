@@ -147,6 +147,9 @@ void hc_check_disks(const struct hc_judge *j)
 			       strerror(d->error));
 			continue;
 		}
+		if (d->link.code)
+			cf_say(j->out, CF_ERROR, "unit %s can't start on this host: %s", u->name,
+			       d->link.text);
 		check_type(j, u, d);
 		check_space(j, u, d);
 		check_abilities(j, u, d);

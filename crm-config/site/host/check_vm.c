@@ -180,8 +180,7 @@ void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_
 	else if (d->half_restored)
 		hc_unready(j, VT_READY_NO, VT_READY_DATA, VT_SHELL("vmtwin", "restore", u->name),
 			   "a restore of domain %s is under way or was interrupted, and the VM is "
-			   "not "
-			   "started until it is finished",
+			   "not started until it is finished",
 			   u->domain);
 	if (d->half_restored)
 		hc_no_start(j, VT_SHELL("vmtwin", "restore", u->name), "its restore is half done");
@@ -220,6 +219,7 @@ void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_
 			   "or pools; see `journalctl -u %s`",
 			   u->domain, hc_here(j), vt_libvirt_daemon());
 	check_machine(j, u, d);
+	hc_check_zone(j, u, d);
 	check_memory(j, u, d);
 }
 

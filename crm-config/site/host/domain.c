@@ -7,6 +7,7 @@
 
 #include "base/text/xml.h"
 #include "crm-config/site/host/parts.h"
+#include "vm/domain/kinds.h"
 
 static void take_disk(struct hc_domain *d, const struct def_disk *disk)
 {
@@ -43,12 +44,27 @@ struct hc_need *hc_need_add(struct hc_domain *d, enum def_need_kind kind, const 
 	return n;
 }
 
-static void take_need(struct hc_domain *d, const struct def_need *need)
+void hc_doubt_add(struct hc_domain *d, const struct def_vm *def, const char *name,
+		  const char *reason)
 {
+	struct hc_need *n = hc_need_add(d, DEF_DOUBT, "", name);
+	if (!n)
+		return;
+	n->reason = reason;
+	n->tried = def_is_tried(def, name);
+}
+
+static void take_need(struct hc_domain *d, const struct def_vm *def, const struct def_need *need)
+{
+	if (need->kind == DEF_DOUBT) {
+		hc_doubt_add(d, def, need->name, need->reason);
+		return;
+	}
 	struct hc_need *n = hc_need_add(d, need->kind, "", need->name);
 	if (!n)
 		return;
 	n->passing = need->readonly;
+	n->virtiofs = need->virtiofs;
 	n->usb = need->usb;
 	vt_xml_copy(n->uuid, sizeof n->uuid, need->uuid);
 }
@@ -73,10 +89,12 @@ int hc_domain_parse(struct hc_domain *d, const char *xml, struct vt_fail *fail)
 	vt_xml_copy(d->cpu_mode, sizeof d->cpu_mode, def.cpu.mode);
 	d->memory_kib = def.memory_kib;
 	d->page_kib = def.page_kib;
+	d->local_time = def.local_time;
+	def_take_doubts(&def);
 	for (const struct def_disk *disk = def.disks; disk; disk = disk->next)
 		take_disk(d, disk);
 	for (const struct def_need *need = def.needs; need; need = need->next)
-		take_need(d, need);
+		take_need(d, &def, need);
 	return 0;
 }
 

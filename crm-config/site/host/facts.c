@@ -34,6 +34,8 @@ static const struct text_key {
     {"corosync.conf", AT(corosync_conf)},
     {"vmtwind.conf", AT(vmtwind_conf)},
     {"backup.conf", AT(backup_conf)},
+    {"zone", AT(zone.name)},
+    {"zone.offsets", AT(zone.offsets)},
 };
 #define TEXTS (sizeof texts / sizeof texts[0])
 

@@ -3,12 +3,12 @@
  * What one host tells about itself so that the other can compare: lines "key = value", as
  * `vmtwin-config check --facts` prints them. Keys: facts (the format, 1), host, version.PROGRAM,
  * cpu, machines, interfaces, networks (libvirt's that are active), programs (that VMs may need),
- * corosync.conf, vmtwind.conf, backup.conf, clock, synchronised, and unit.NAME, machine.NAME,
- * data.NAME for each unit; for one of DRBD also disk.NAME (bytes of drbd_disk) and definition.NAME
- * (a hash of its domain's XML). version.drbd is the kernel module's, "none" where a unit needs it
- * and there is none. Of configuration there are only digests, a word "key:hash" for each key, so
- * that a difference can be named without telling values. Unknown keys are passed over: the other
- * host may have another version. Pure.
+ * corosync.conf, vmtwind.conf, backup.conf, clock, synchronised, zone, zone.offsets, and unit.NAME,
+ * machine.NAME, data.NAME for each unit; for one of DRBD also disk.NAME (bytes of drbd_disk) and
+ * definition.NAME (a hash of its domain's XML). version.drbd is the kernel module's, "none" where a
+ * unit needs it and there is none. Of configuration there are only digests, a word "key:hash" for
+ * each key, so that a difference can be named without telling values. Unknown keys are passed over:
+ * the other host may have another version. Pure.
  */
 #ifndef VMTWIN_CRM_CONFIG_SITE_HOST_FACTS_H
 #define VMTWIN_CRM_CONFIG_SITE_HOST_FACTS_H
@@ -19,6 +19,7 @@
 
 #include "base/conf/digest.h"
 #include "base/conf/unitconf.h"
+#include "base/report/zone.h"
 
 #define HC_VERSION_MAX 64
 #define HC_CPU_MAX 128
@@ -66,6 +67,7 @@ struct hc_facts {
 	char corosync_conf[VT_HASH_MAX];
 	char vmtwind_conf[VT_DIGEST_MAX];
 	char backup_conf[VT_HASH_MAX]; /* of what is no secret in it; HC_NO_BACKUP: no file */
+	struct vt_zone zone;
 	bool has_clock, synchronised;
 	int64_t clock_ms; /* wall clock when the facts were told, since 1970 */
 	unsigned units;

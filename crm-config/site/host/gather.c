@@ -238,6 +238,7 @@ static void finish_facts(const struct hc_ask *a)
 	if (!h->own.host[0])
 		snprintf(h->own.host, sizeof h->own.host, "%s", h->cluster.node);
 	h->own.synchronised = h->system.synchronised == HC_YES;
+	h->own.zone = vt_zone_here();
 	h->own.has_clock = true;
 	h->own.clock_ms = hc_wall_ms();
 }

@@ -16,6 +16,7 @@
 
 #include "base/conf/conffile.h"
 #include "crm-config/site/host/parts.h"
+#include "base/os/mount.h"
 
 #define BLOCK 4096
 #define MOUNTS_MAX (1u << 20)
@@ -164,6 +165,8 @@ void hc_ask_disk(const struct hc_ask *a, unsigned number)
 {
 	struct hc_disk *d = &a->host->disk[number];
 	const char *store = a->f->unit[number].store;
+	if (!a->f->unit[number].drbd)
+		vt_mount_check_path(a->f->unit[number].directory, &d->link);
 	find_directory(d, store);
 	if (d->error == 0)
 		look_at_mount(d);

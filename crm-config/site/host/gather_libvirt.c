@@ -16,7 +16,8 @@
 #include "crm-config/site/host/parts.h"
 
 #define URI "qemu:///system"
-#define UNASKED (-2)	/* as a count; -1: libvirt could not tell */
+#define UNASKED (-2)	       /* as a count; -1: libvirt could not tell */
+#define SEALS_SECRETS 12001000 /* the first version of libvirt that does */
 #define MACHINES_MAX 16 /* kinds of machine that are remembered; others are asked for again */
 
 /* What QEMU says of one emulator, architecture, machine type and accelerator. */
@@ -118,7 +119,8 @@ void hc_libvirt_domain(struct hc_libvirt *l, const char *name, struct hc_domain 
 /* ---- objects that a domain names ------------------------------------------------------------- */
 
 /* Such a network is active also while the host lacks what it leads to. */
-static void take_forwarding(virNetworkPtr net, struct hc_domain *d, struct hc_need *n)
+static void take_forwarding(virNetworkPtr net, const struct def_vm *def, struct hc_domain *d,
+			    struct hc_need *n)
 {
 	char *xml = virNetworkGetXMLDesc(net, 0);
 	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
@@ -126,17 +128,22 @@ static void take_forwarding(virNetworkPtr net, struct hc_domain *d, struct hc_ne
 		      *forward = vt_xml_child(root, "forward");
 	const char *mode = vt_xml_attr(forward, "mode");
 	n->own_network = root && (!mode[0] || hc_word_in("nat route open", mode));
-	if (strcmp(mode, "bridge") == 0) {
+	if (strcmp(mode, "bridge") == 0)
 		hc_need_add(d, vt_xml_child(root, "virtualport") ? DEF_LINK : DEF_BRIDGE, "",
 			    vt_xml_attr(vt_xml_child(root, "bridge"), "name"));
+	const xmlNode *physical = vt_xml_child(forward, "pf");
+	if (!n->own_network)
 		hc_need_add(d, DEF_LINK, "",
-			    vt_xml_attr(vt_xml_child(forward, "interface"), "dev"));
-	}
+			    vt_xml_attr(physical ? physical : vt_xml_child(forward, "interface"),
+					"dev"));
+	if (vt_xml_child(forward, "address") && !physical)
+		hc_doubt_add(d, def, "network/forward/address", "hands out the host's PCI devices");
 	xmlFreeDoc(doc);
 	free(xml);
 }
 
-static void ask_network(struct hc_libvirt *l, struct hc_domain *d, struct hc_need *n)
+static void ask_network(struct hc_libvirt *l, const struct def_vm *def, struct hc_domain *d,
+			struct hc_need *n)
 {
 	int at_boot = 0;
 	if (l->networks == UNASKED)
@@ -150,7 +157,7 @@ static void ask_network(struct hc_libvirt *l, struct hc_domain *d, struct hc_nee
 		n->active = truth_of(virNetworkIsActive(net));
 		if (virNetworkIsPersistent(net) == 1 && virNetworkGetAutostart(net, &at_boot) == 0)
 			n->at_boot = truth_of(at_boot);
-		take_forwarding(net, d, n);
+		take_forwarding(net, def, d, n);
 	}
 }
 
@@ -327,10 +334,13 @@ void hc_libvirt_needs(struct hc_libvirt *l, const struct vt_unitconf *u, const s
 {
 	if (!l->conn)
 		return;
+	unsigned long version = 0;
+	if (def->secrets && virConnectGetLibVersion(l->conn, &version) == 0)
+		d->sealed_secrets = version >= SEALS_SECRETS;
 	find_namesake(l, u, def, d);
 	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
 		if (n->kind == DEF_NETWORK)
-			ask_network(l, d, n);
+			ask_network(l, def, d, n);
 		else if (n->kind == DEF_SECRET)
 			ask_secret(l, n);
 		else if (n->kind == DEF_FILTER)

@@ -3,6 +3,7 @@
  * the store, since the directory may not be mounted here now. Reads only. */
 #include <errno.h>
 #include <fcntl.h>
+#include <glob.h>
 #include <netdb.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,6 +11,7 @@
 #include <sys/sysinfo.h>
 #include <unistd.h>
 
+#include "base/os/answer.h"
 #include "base/os/dir.h"
 #include "base/os/space.h"
 #include "base/conf/conffile.h"
@@ -19,6 +21,7 @@
 
 #define NET_DIR "/sys/class/net"
 #define SELINUX "/sys/fs/selinux/"
+#define PCI_DIR "/sys/bus/pci/devices"
 #define USB_DIR "/sys/bus/usb/devices"
 #define REAL_MAX (2 * VT_PATH_MAX)
 
@@ -43,7 +46,7 @@ static enum hc_truth in_sys(const char *dir, const char *name, const char *below
 static enum hc_truth is_installed(const char *program)
 {
 	static const char *const places[] = {"/usr/local/sbin", "/usr/local/bin", "/usr/sbin",
-					     "/usr/bin"};
+					     "/usr/bin",	"/usr/libexec",	  "/usr/lib/qemu"};
 	char path[VT_PATH_MAX + 64];
 	for (size_t i = 0; i < sizeof places / sizeof places[0]; i++) {
 		snprintf(path, sizeof path, "%s/%s", places[i], program);
@@ -51,6 +54,19 @@ static enum hc_truth is_installed(const char *program)
 			return HC_YES;
 	}
 	return HC_NO;
+}
+
+/* A QEMU without a directory of modules has them built in. */
+static enum hc_truth has_module(const char *module)
+{
+	glob_t found = {.gl_pathc = 0};
+	enum hc_truth here = HC_UNKNOWN;
+	glob("{/usr/lib/*/qemu,/usr/lib64/qemu,/usr/lib64/qemu-kvm}", GLOB_BRACE | GLOB_ONLYDIR,
+	     NULL, &found);
+	for (size_t i = 0; i < found.gl_pathc && here != HC_YES; i++)
+		here = in_sys(found.gl_pathv[i], module, ".so");
+	globfree(&found);
+	return here;
 }
 
 /* The number in that file of a device; -1: none. */
@@ -108,13 +124,24 @@ static void look_at(const struct hc_domain *d, struct hc_need *n)
 		n->here = in_sys(NET_DIR, n->name, "/bridge");
 		n->spanning_tree =
 		    n->here == HC_YES && number_in(NET_DIR, n->name, "bridge/stp_state", 10) > 0;
+		n->no_carrier = n->here == HC_YES && hc_lacks_carrier(NET_DIR, n->name);
 		break;
 	case DEF_LINK:
 		n->here = in_sys(NET_DIR, n->name, "");
+		n->no_carrier = n->here == HC_YES && hc_lacks_carrier(NET_DIR, n->name);
 		break;
 	case DEF_PCI:
-		n->here = in_sys("/sys/bus/pci/devices", n->name, "");
+		n->here = in_sys(PCI_DIR, n->name, "");
+		n->no_iommu =
+		    n->here == HC_YES && in_sys(PCI_DIR, n->name, "/iommu_group") == HC_NO;
 		break;
+	case DEF_MODULE:
+		n->here = has_module(n->name);
+		break;
+	case DEF_SERVER:
+		n->here = d->running || vt_server_answers(n->name) ? HC_YES : HC_NO;
+		break;
+	case DEF_PROGRAM:
 	case DEF_TPM_TOOL:
 		n->here = is_installed(n->name);
 		break;
@@ -122,9 +149,11 @@ static void look_at(const struct hc_domain *d, struct hc_need *n)
 		n->here = has_device(n);
 		break;
 	case DEF_ADDRESS:
+	case DEF_LISTEN_ADDRESS:
 		n->here = hc_can_listen(n->name, NULL);
 		break;
 	case DEF_PORT:
+	case DEF_LISTEN_PORT:
 		n->here = d->running ? HC_YES : hc_can_listen("0.0.0.0", n->name);
 		break;
 	case DEF_PROCESSOR:
@@ -155,9 +184,23 @@ static void find_places(const struct vt_unitconf *u, struct places *p)
 	p->has_store = exists(p->at) == HC_YES;
 }
 
+/* What only the running VM still uses does not matter for the next start. */
+static void note_hanging(const struct places *p, const struct vt_layer *l)
+{
+	if (l->error != ETIMEDOUT || p->live)
+		return;
+	bool left_out = l->disk && l->disk->drive && vt_layer_is_top(l) &&
+			strcmp(l->disk->policy, "mandatory") != 0;
+	struct hc_hanging *first = left_out ? &p->d->hanging_medium : &p->d->hanging_file;
+	if (first->path[0])
+		return;
+	vt_xml_copy(first->path, sizeof first->path, l->path);
+	vt_xml_copy(first->drive, sizeof first->drive, l->target);
+}
+
 static enum hc_truth is_here(const struct places *p, const struct vt_layer *l)
 {
-	if (!l->path[0] || (l->place == VT_IN_UNIT && !p->has_store))
+	if (!l->path[0] || l->error == ETIMEDOUT || (l->place == VT_IN_UNIT && !p->has_store))
 		return HC_UNKNOWN;
 	return (l->disk ? vm_lacks_layer(l) : l->error != 0) ? HC_NO : HC_YES;
 }
@@ -270,11 +313,13 @@ void hc_look_at_disks(const struct vt_unitconf *u, void *libvirt, const struct d
 	p.walk = vt_volume_walk(libvirt, "", "");
 	find_places(u, &p);
 	struct vt_walk walk = vt_layers_of(def, p.walk);
-	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
+		note_hanging(&p, l);
 		if (l->depth > 0 || l->data_file)
 			take_lower(&p, l);
 		else if (!l->copy)
 			take_top(&p, l);
+	}
 }
 
 /* A policy that has no such boolean does not confine VMs by it. */
@@ -303,6 +348,7 @@ void hc_look_at_needs(const struct vt_unitconf *u, struct hc_domain *d)
 			continue;
 		}
 		const struct vt_layer file = vt_layers_locate(p.walk, n->name);
+		note_hanging(&p, &file);
 		n->place = file.place;
 		n->here = is_here(&p, &file);
 	}

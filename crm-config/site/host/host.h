@@ -133,6 +133,7 @@ struct hc_disk {
 	int xattr_error;	   /* errno of setting an extended attribute */
 	enum hc_truth entry_types; /* readdir tells what is a directory */
 	uint32_t flush_us;	   /* median of a 4 KiB write and its flush; 0: not measured */
+	struct vt_fail link;	   /* vt_mount_check_path() of the unit's directory */
 	enum hc_cache cache;	   /* of the device, by the kernel's word */
 };
 
@@ -162,6 +163,11 @@ struct hc_need {
 	bool directory;		/* a pool that is only that: building it formats nothing */
 	bool own_network;	/* libvirt routes or isolates it, so each host has another one */
 	bool spanning_tree;	/* of a bridge */
+	bool no_carrier;	/* it has uplinks, and none of them has one */
+	bool no_iommu;		/* a PCI device that cannot be passed through for that reason */
+	bool virtiofs;		/* of a shared directory */
+	bool tried;		/* a doubt that an administrator has settled */
+	const char *reason;	/* of a doubt */
 	char of[HC_TYPE_MAX];	/* the disk that it is of */
 	char uuid[HC_UUID_MAX]; /* of a secret that this host has, or of a mediated device */
 	struct def_usb usb;
@@ -188,8 +194,15 @@ struct hc_domain {
 	bool being_restored; /* it is certain that the command is still at work */
 	struct vm_only_copy only_copy;
 	char refused[500]; /* data is missing, by the record in the saved definition; "": none is */
-	char namesake[128]; /* another VM in libvirt that has its name or its uuid; "": none */
-	char unfit[400];    /* why QEMU here can't run that machine or CPU; "": it can */
+	/* The first file that it needs, and the first medium, on a share that does not answer. */
+	struct hc_hanging {
+		char path[VT_PATH_MAX]; /* "": there is none */
+		char drive[HC_TYPE_MAX];
+	} hanging_file, hanging_medium;
+	bool sealed_secrets; /* libvirt encrypts their files with a key of its host */
+	bool local_time;     /* as in struct def_vm */
+	char namesake[128];  /* another VM in libvirt that has its name or its uuid; "": none */
+	char unfit[400];     /* why QEMU here can't run that machine or CPU; "": it can */
 	uint64_t memory_kib;
 	/* of the huge pages that the memory is in; 0: it is not; DEF_PAGE_DEFAULT */
 	uint64_t page_kib;

@@ -3,16 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/text/text.h"
 #include "crm-config/site/host/parts.h"
-
-static bool listed(const char *list, const char *word)
-{
-	size_t n = strlen(word);
-	for (const char *at = n ? strstr(list, word) : NULL; at; at = strstr(at + 1, word))
-		if ((at == list || at[-1] == ' ') && (at[n] == ' ' || at[n] == '\0'))
-			return true;
-	return false;
-}
 
 static bool cut_off(const char *list)
 {
@@ -26,7 +18,7 @@ bool hc_word_add(char *list, size_t cap, const char *word)
 	size_t len = strlen(list);
 	if (cut_off(list))
 		return false;
-	if (!word[0] || strpbrk(word, " \t\n") || listed(list, word))
+	if (!word[0] || strpbrk(word, " \t\n") || vt_word_in(list, word))
 		return true;
 	if (len + strlen(word) + sizeof more + 1 > cap) {
 		memcpy(list + len, more, sizeof more);
@@ -38,5 +30,5 @@ bool hc_word_add(char *list, size_t cap, const char *word)
 
 bool hc_word_in(const char *list, const char *word)
 {
-	return listed(list, word) || cut_off(list);
+	return vt_word_in(list, word) || cut_off(list);
 }

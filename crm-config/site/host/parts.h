@@ -214,4 +214,26 @@ void hc_version_of(const char *text, char out[HC_VERSION_MAX]);
 /* The last line of a shell script that sets the variable gives it this value; before: none does. */
 bool hc_script_sets(const char *text, const char *variable, const char *value, bool before);
 
+/* check_working.c */
+/* subject: "bridge of domain vm1" */
+void hc_check_working(const struct hc_judge *j, const struct vt_unitconf *u,
+		      const struct hc_need *n, const char *subject);
+void hc_check_answers(const struct hc_judge *j, const struct vt_unitconf *u,
+		      const struct hc_domain *d);
+void hc_check_doubts(const struct hc_judge *j, const struct vt_unitconf *u,
+		     const struct hc_domain *d);
+/* Readiness only passes this host's zone on, and vmtwind compares it with the other one's. */
+void hc_check_zone(const struct hc_judge *j, const struct vt_unitconf *u,
+		   const struct hc_domain *d);
+/* Describes the first doubt that nobody has tried. Returns out, or NULL if there is none. */
+const char *hc_doubt_text(const struct hc_domain *d, const char *domain, char out[VT_READY_TEXT]);
+
+/* gather_carrier.c: returns true if the interface, or each uplink of the bridge, has no carrier.
+ * net_dir is /sys/class/net. */
+bool hc_lacks_carrier(const char *net_dir, const char *name);
+
+/* domain.c: adds a need DEF_DOUBT, as vm/domain/kinds.h describes it. */
+void hc_doubt_add(struct hc_domain *d, const struct def_vm *def, const char *name,
+		  const char *reason);
+
 #endif

@@ -68,7 +68,7 @@ static int rank(const struct cf_device *d)
 static const struct cf_device *check_devices(const struct rd_cluster *c, struct vt_ready *out)
 {
 	const struct cf_cib *cib = c->facts->cib;
-	const struct cf_device *best = NULL;
+	const struct cf_device *best = NULL, *failed = NULL;
 	struct vt_ready broken = {.state = VT_READY_YES};
 	char command[CF_ID_MAX + 32];
 	for (const struct cf_device *d = cib->device; d < cib->device + cib->devices; d++) {
@@ -78,6 +78,9 @@ static const struct cf_device *check_devices(const struct rd_cluster *c, struct 
 		const struct pacemaker_failure *f = failure_of(c->now, d->id);
 		VT_SHELL_TO(command, sizeof command, "pcs", "stonith",
 			    d->disabled ? "enable" : "cleanup", d->id);
+		if (!d->disabled &&
+		    (f || is_being_tried(c->now, d) || (d->vmtwin && c->twin_trouble[0])))
+			failed = d;
 		if (d->disabled)
 			vt_ready_note(&broken, VT_READY_NO, VT_READY_CLUSTER, command,
 				      "%s could not fence %s: the device %s is disabled", c->self,
@@ -89,8 +92,7 @@ static const struct cf_device *check_devices(const struct rd_cluster *c, struct 
 		else if (f)
 			vt_ready_note(&broken, VT_READY_NO, VT_READY_CLUSTER, command,
 				      "%s could not fence %s: %s of the device %s failed on %s "
-				      "(%s); "
-				      "repair the device first",
+				      "(%s); repair the device first",
 				      c->self, c->peer, f->task, d->id, f->node, f->reason);
 		else if (is_being_tried(c->now, d))
 			vt_ready_note(&broken, VT_READY_NO, VT_READY_CLUSTER, "",
@@ -102,6 +104,8 @@ static const struct cf_device *check_devices(const struct rd_cluster *c, struct 
 	/* A site that has more than BMCs promises to survive a pulled plug. */
 	if (!best || (cf_dies_with_host(best) && !cf_bmc_only(c->facts, c->peer)))
 		vt_ready_merge(out, &broken);
+	else if (failed)
+		snprintf(out->failed_device, sizeof out->failed_device, "%.63s", failed->id);
 	return best;
 }
 
@@ -118,14 +122,12 @@ static void check_votes(const struct rd_cluster *c, struct vt_ready *out)
 		vt_ready_note(out, VT_READY_NO, VT_READY_CLUSTER,
 			      "systemctl restart corosync-qdevice",
 			      "without %s, %s would have no quorum: the quorum device gives no "
-			      "vote; "
-			      "make sure that corosync-qnetd runs on %s and can be reached",
+			      "vote; make sure that corosync-qnetd runs on %s and can be reached",
 			      c->peer, c->self, conf->device_host);
 	else
 		vt_ready_note(out, VT_READY_NO, VT_READY_CLUSTER, "",
 			      "without %s, %s would have no quorum: %u of the %u votes that it "
-			      "needs; "
-			      "start the cluster's other hosts, or add a quorum device",
+			      "needs; start the cluster's other hosts, or add a quorum device",
 			      c->peer, c->self, c->votes_left, c->quorum);
 }
 

@@ -33,6 +33,7 @@ static void judge(struct rd_site *site, struct work *w, struct hc_libvirt *libvi
 				       .named = site->units};
 	const struct hc_peer peer = {.facts = NULL};
 	memcpy(w->host.own.host, site->self, sizeof site->self);
+	w->host.own.zone = vt_zone_here();
 	hc_look_at_memory(&w->host.vms.memory);
 	for (unsigned i = 0; i < site->units; i++) {
 		hc_look_at_domain(libvirt, &site->unit[i], site->resource[i].config, &w->domain[i]);

@@ -154,7 +154,10 @@ static int judge(struct work *w)
 				   .peer = &peer,
 				   .out = &w->findings,
 				   .ready = &ready};
+	char doubt[VT_READY_TEXT];
 	pass_networks(w);
+	if (hc_doubt_text(&w->domain, w->unit.domain, doubt))
+		lack_print(LACK_WARNING, doubt);
 	hc_look_at_worker_needs(&w->host.system);
 	hc_check_worker_needs(&w->host.system, &w->findings);
 	check_port(w);

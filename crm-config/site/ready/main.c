@@ -10,6 +10,7 @@
  */
 #include <errno.h>
 #include <fcntl.h>
+#include <ifaddrs.h>
 #include <net/if.h>
 #include <poll.h>
 #include <signal.h>
@@ -115,6 +116,21 @@ static uint64_t sign_cluster(const struct rd_site *site)
 	return vt_stamp_file(vt_stamp_file(sum, VT_COROSYNC_CONF), site->host_conf);
 }
 
+/* With their carriers. */
+static uint64_t sign_interfaces(uint64_t sum)
+{
+	struct ifaddrs *all;
+	if (getifaddrs(&all) != 0)
+		return sum;
+	for (const struct ifaddrs *one = all; one; one = one->ifa_next) {
+		unsigned running = one->ifa_flags & IFF_RUNNING;
+		sum = vt_stamp(sum, one->ifa_name, strlen(one->ifa_name));
+		sum = vt_stamp(sum, &running, sizeof running);
+	}
+	freeifaddrs(all);
+	return sum;
+}
+
 /* libvirt replaces a file in one of these at each change, also of a running domain. */
 static uint64_t sign_host(const struct rd_site *site)
 {
@@ -122,7 +138,7 @@ static uint64_t sign_host(const struct rd_site *site)
 					     "/etc/libvirt/secrets", "/etc/libvirt/nwfilter",
 					     "/etc/libvirt/storage", "/run/libvirt/qemu",
 					     "/run/libvirt/network", "/run/libvirt/storage",
-					     "/run/libvirt"};
+					     "/run/libvirt",	     "/etc/localtime"};
 	uint64_t sum = vt_run_is_full();
 	for (size_t i = 0; i < sizeof places / sizeof places[0]; i++)
 		sum = vt_stamp_file(sum, places[i]);
@@ -133,12 +149,7 @@ static uint64_t sign_host(const struct rd_site *site)
 		sum = sign_file(sum, VT_RUN_DIR "/", site->unit[i].name, TRIAL_SUFFIX);
 		sum = vt_stamp(sum, &site->resource[i], sizeof site->resource[i]);
 	}
-	struct if_nameindex *links = if_nameindex();
-	for (const struct if_nameindex *l = links; l && l->if_name; l++)
-		sum = vt_stamp(sum, l->if_name, strlen(l->if_name));
-	if (links)
-		if_freenameindex(links);
-	return sum;
+	return sign_interfaces(sum);
 }
 
 static uint64_t now_ms(void)

@@ -148,7 +148,5 @@ bool vm_guest_hangs(const struct vm *vm, virDomainPtr dom, struct vt_fail *fail)
 
 bool vm_guest_has_hung(const struct vm *vm)
 {
-	char path[sizeof VT_RUN_DIR + sizeof vm->domain + 16];
-	snprintf(path, sizeof path, "%s/%s.hung", VT_RUN_DIR, vm->domain);
-	return access(path, F_OK) == 0;
+	return vm_is_marked(vm, "hung");
 }

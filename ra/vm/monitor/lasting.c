@@ -11,11 +11,25 @@
 
 #include "base/paths.h"
 
+#define PATH_BYTES (sizeof VT_RUN_DIR + sizeof((struct vm *)0)->domain + 16)
+
+static const char *path_of(const struct vm *vm, const char *state, char path[PATH_BYTES])
+{
+	snprintf(path, PATH_BYTES, "%s/%s.%.8s", VT_RUN_DIR, vm->domain, state);
+	return path;
+}
+
+bool vm_is_marked(const struct vm *vm, const char *state)
+{
+	char path[PATH_BYTES];
+	return access(path_of(vm, state, path), F_OK) == 0;
+}
+
 /* The time since when is in a file, as each monitor is a process of its own. */
 uint64_t vm_lasted_ms(const struct vm *vm, const char *state, bool is)
 {
-	char path[sizeof VT_RUN_DIR + sizeof vm->domain + 16], text[32] = "";
-	snprintf(path, sizeof path, "%s/%s.%.8s", VT_RUN_DIR, vm->domain, state);
+	char path[PATH_BYTES], text[32] = "";
+	path_of(vm, state, path);
 	if (!is) {
 		unlink(path);
 		return 0;

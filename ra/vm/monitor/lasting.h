@@ -14,5 +14,7 @@
 bool vm_in_job_long(const struct vm *vm, bool in_job);
 /* The same for any state, whose name is that of a file: milliseconds since it was first told. */
 uint64_t vm_lasted_ms(const struct vm *vm, const char *state, bool is);
+/* Returns true if vm_lasted_ms() was told last that the state holds. */
+bool vm_is_marked(const struct vm *vm, const char *state);
 
 #endif

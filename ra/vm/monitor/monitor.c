@@ -15,6 +15,8 @@
 #include "protocol/ipc/ask_worker.h"
 #include "cluster/pacemaker/tools.h"
 #include "ra/vm/definition/follow.h"
+#include "ra/vm/monitor/crash.h"
+#include "ra/vm/monitor/excuse.h"
 #include "ra/vm/monitor/guest_check.h"
 #include "ra/vm/params.h"
 #include "ra/vm/move/role.h"
@@ -117,6 +119,17 @@ static enum ocf_code monitor_full(struct vm *vm, virDomainPtr dom, const char *w
 			what, place);
 }
 
+static enum ocf_code monitor_crashed(struct vm *vm, const char *what)
+{
+	const char *detail =
+	    VT_WORD("%s. It is restarted after %d minutes at the latest", what, VM_CRASH_KEPT_MIN);
+	if (vm->run->probe)
+		return OCF_SUCCESS;
+	vm_story(vm, "the VM is %s", detail);
+	vt_condition_set(&vm->conditions, VT_CRASHED, detail);
+	return ocf_fail(OCF_DEGRADED, PAUSE_MARK "%s is %s", vm->domain, what);
+}
+
 /*
  * For Pacemaker the VM is where it was until it has followed the move, whatever libvirt says. True:
  * *code is the answer.
@@ -149,8 +162,15 @@ static enum ocf_code look(struct vm *vm)
 		vm->note->if_stuck = run->probe ? OCF_SUCCESS : OCF_DEGRADED;
 	int rc = vm_connect(vm, &fail);
 	enum vm_seen seen = rc == 0 ? vm_look_closely(vm, &dom, &what, &fail) : VM_UNKNOWN;
+	const char *kept = vm_crash_is_kept(vm, seen == VM_BROKEN ? dom : NULL);
+	if (!kept && !run->probe && (seen == VM_BROKEN || seen == VM_OFF))
+		seen = vm_await_passing(dom, &what, &fail);
+	if (!kept && seen == VM_BROKEN) /* a dump may have begun meanwhile */
+		kept = vm_crash_is_kept(vm, dom);
 	if (seen != VM_UNKNOWN && vm_is_active(seen))
 		vm_keep_unit(vm);
+	if (!run->probe)
+		vm_excuse_mark(vm, seen == VM_OFF && vm_was_ended_by_person(dom));
 	if (seen == VM_PAUSED && vt_moving_age_s(vm->unit) >= 0 && vm_is_stranded(dom))
 		seen = VM_BROKEN;
 	if (vm_guest_hangs(vm, seen == VM_RUNNING && !run->probe ? dom : NULL, &fail)) {
@@ -181,6 +201,8 @@ static enum ocf_code look(struct vm *vm)
 			 what);
 		return ocf_fail(OCF_NOT_RUNNING, "domain %s is %s", vm->domain, what);
 	case VM_BROKEN:
+		if (kept)
+			return monitor_crashed(vm, kept);
 		vm_story(vm, "the VM is %s; the cluster stops it and starts it again", what);
 		return ocf_fail(OCF_ERR_GENERIC, "domain %s is %s", vm->domain, what);
 	case VM_UNKNOWN:

@@ -15,7 +15,9 @@
 #include "vm/domain/disks.h"
 #include "vm/domain/file.h"
 #include "vm/domain/genid.h"
+#include "vm/domain/media.h"
 #include "vm/domain/restoring.h"
+#include "vm/domain/volume.h"
 #include "ra/vm/monitor/guest_check.h"
 #include "ra/vm/history/history.h"
 #include "ra/vm/definition/namesake.h"
@@ -137,8 +139,9 @@ static virDomainPtr define(struct vm *vm, virDomainPtr known, struct vm_saved *s
 	virDomainPtr dom = vm_define(vm, xml, &fail);
 	free(xml);
 	if (!dom) {
-		*code = ocf_fail(OCF_ERR_GENERIC, "libvirt does not accept %s: %s", vm->config,
-				 fail.text);
+		*code =
+		    ocf_fail_because(OCF_ERR_GENERIC,
+				     VT_WORD("libvirt does not accept %s", vm->config), fail.text);
 		return NULL;
 	}
 	const char *name = virDomainGetName(dom);
@@ -162,31 +165,40 @@ static bool is_stale(virDomainPtr known, const struct vm_saved *saved)
 	return !known || strcmp(saved->host, host) != 0;
 }
 
-/* Until the domain runs, at most limit_ms. */
+/* Until the domain runs, or somebody has paused it at once; at most limit_ms. */
 static enum vm_seen wait_running(struct vm *vm, virDomainPtr dom, int limit_ms, const char **note,
 				 struct vt_fail *fail)
 {
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	for (;;) {
 		enum vm_seen seen = vm_state(dom, note, fail);
-		if (seen == VM_RUNNING || vt_boottime_ns() >= end_ns ||
+		if (seen == VM_RUNNING || seen == VM_PAUSED || vt_boottime_ns() >= end_ns ||
 		    ocf_ms_late(vm->run, START_SHARE) == 0)
 			return seen;
 		poll(NULL, 0, POLL_MS);
 	}
 }
 
+static void tell_empty_drive(const struct vm *vm, const struct vm_medium *medium)
+{
+	if (medium->path[0] != '/') {
+		vm_story(vm, "drive %s of the VM is empty, because its server does not answer",
+			 medium->drive);
+		return;
+	}
+	vm_story(vm,
+		 "drive %s of the VM is empty, because %s %s on this host; when it is there: %s",
+		 medium->drive, medium->path, medium->hangs ? "does not answer" : "is missing",
+		 VT_SHELL("virsh", "change-media", vm->domain, medium->drive, medium->path,
+			  "--insert", "--live"));
+}
+
 /* For this start only: libvirt's persistent definition, which the unit has too, stays as it is. */
-static int create_changed(struct vm *vm, const char *xml, const struct vm_changes *missing)
+static int create_changed(struct vm *vm, const char *xml, const struct vm_media *missing)
 {
 	virDomainPtr dom = virDomainCreateXML(vm->conn, xml, 0);
 	for (unsigned i = 0; dom && i < missing->count; i++)
-		vm_story(vm,
-			 "drive %s of the VM is empty, because %s is missing on this host; when it "
-			 "is there: %s",
-			 missing->change[i].disk, missing->change[i].from,
-			 VT_SHELL("virsh", "change-media", vm->domain, missing->change[i].disk,
-				  missing->change[i].from, "--insert", "--live"));
+		tell_empty_drive(vm, &missing->medium[i]);
 	if (!dom)
 		return -1;
 	virDomainFree(dom);
@@ -196,9 +208,10 @@ static int create_changed(struct vm *vm, const char *xml, const struct vm_change
 /* Without a managed save even if one came up just now, where the driver knows of such. */
 static int create_fresh(struct vm *vm, virDomainPtr dom)
 {
-	struct vm_changes missing = {.count = 0};
+	struct vm_media missing = {.count = 0};
+	const struct vt_disks where = vt_volume_walk(vm->conn, vm->directory, vm_files_at(vm));
 	char *xml = virDomainGetXMLDesc(dom, VM_INACTIVE);
-	char *without = xml ? vm_disks_without_media(xml, &missing) : NULL;
+	char *without = xml ? vm_without_media(xml, where, &missing) : NULL;
 	char *watched = xml ? vm_guest_check_prepare(vm, without ? without : xml) : NULL;
 	const char *changed = watched ? watched : without;
 	int rc = changed ? create_changed(vm, changed, &missing)
@@ -229,7 +242,7 @@ static enum ocf_code create(struct vm *vm, virDomainPtr dom)
 			vm_libvirt_error(&fail);
 		int left_ms = (int)(vm->start_interval * 1000);
 		enum vm_seen seen = wait_running(vm, dom, rc == 0 ? left_ms : 0, &note, &fail);
-		if (seen == VM_RUNNING) {
+		if (seen == VM_RUNNING || seen == VM_PAUSED) {
 			vm_story(vm, "the VM is started");
 			vm_history_finish(vm, dom);
 			vm_checkpoints_verify(vm, dom);
@@ -245,9 +258,11 @@ static enum ocf_code create(struct vm *vm, virDomainPtr dom)
 	}
 	vm->failure_told = true;
 	vm_story(vm, "the VM does not start: %s", fail.text[0] ? fail.text : note);
-	return ocf_fail(OCF_ERR_GENERIC,
-			"domain %s does not start: %s; see /var/log/libvirt/qemu/%s.log",
-			vm->domain, fail.text[0] ? fail.text : note, vm->domain);
+	char cause[TRIAL_REASON];
+	trial_reason(cause, fail.text[0] ? fail.text : note);
+	ocf_log(vm->run, "notice", "see /var/log/libvirt/qemu/%s.log", vm->domain);
+	return ocf_fail_because(OCF_ERR_GENERIC, VT_WORD("domain %s does not start", vm->domain),
+				cause);
 }
 
 enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)

@@ -16,6 +16,8 @@
 #include "vm/domain/qemu_proc.h"
 #include "ra/vm/storage/disk_gone.h"
 #include "ra/vm/definition/follow.h"
+#include "ra/vm/monitor/crash.h"
+#include "ra/vm/monitor/excuse.h"
 #include "ra/vm/monitor/guest_check.h"
 #include "ra/vm/params.h"
 #include "ra/vm/stop/shutdown.h"
@@ -295,7 +297,10 @@ enum ocf_code vm_stop(struct vm *vm)
 	if (vm_init_numbers(vm) != OCF_SUCCESS)
 		vm_default_numbers(vm);
 	enum ocf_code code = guard_run(vm->run, VM_GUARD_SHARE, stop, vm);
-	if (code == OCF_SUCCESS)
-		vm_quiesce_tidy(vm->unit, NULL);
+	if (code != OCF_SUCCESS)
+		return code;
+	vm_quiesce_tidy(vm->unit, NULL);
+	vm_crash_is_kept(vm, NULL); /* the next crash counts anew */
+	vm_excuse_redeem(vm);
 	return code;
 }

@@ -42,7 +42,7 @@ void vm_volumes_prepare(const struct vm *vm, const char *xml)
 	char path[VT_PATH_MAX];
 	DEF_AUTO struct def_vm def = def_read(vm->directory[0] ? xml : NULL);
 	for (const struct def_disk *disk = def.disks; disk; disk = disk->next) {
-		if (!find_path(vm, &disk->image, path))
+		if (!find_path(vm, &disk->image, path) || vt_path_hangs(path))
 			continue;
 		bool known;
 		const char *name = disk->image.pool;

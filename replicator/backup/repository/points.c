@@ -4,6 +4,7 @@
 #include <json-c/json_tokener.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "backup/repository/internal.h"
 #include "base/text/json_read.h"
@@ -221,18 +222,26 @@ const struct backup_point *backup_pick(const struct backup_points *points,
 	return NULL;
 }
 
-/* libvirt does not hand out the value of a private secret, but root can read its file. */
 const char *backup_secret_warning(const char *domain, const char *secret, const char *uuid,
 				  char out[BACKUP_TEXT])
 {
 	const char *id = uuid[0] ? uuid : "UUID";
+	const char *file = VT_WORD(DEF_SECRET_DIR "/%s.base64", id),
+		   *definition = VT_WORD("%s.xml", id);
+	/* libvirt does not hand out the value of a private secret, but root can read its file.
+	 * Since 12.1 that file has another name, and is encrypted with a key of its host. */
+	bool plain =
+	    access(file, F_OK) == 0 || access(VT_WORD(DEF_SECRET_DIR "/%s", definition), F_OK) != 0;
+	const char *export =
+	    plain ? VT_SHELL("virsh", "secret-dumpxml", id, VT_INTO, definition, VT_AND, "cp", file,
+			     ".")
+		  : VT_SHELL("virsh", "secret-dumpxml", id, VT_INTO, definition, VT_AND, "virsh",
+			     "secret-get-value", id, VT_INTO, VT_WORD("%s.base64", id));
 	snprintf(out, BACKUP_TEXT,
 		 "backups of domain %.128s do not contain libvirt's secret %.200s, and are useless "
 		 "without it; export it, and keep both files with the repository's password, away "
-		 "from these hosts: `%s`%s",
-		 domain, secret,
-		 VT_SHELL("virsh", "secret-dumpxml", id, VT_INTO, VT_WORD("%s.xml", id), VT_AND,
-			  "cp", VT_WORD(DEF_SECRET_DIR "/%s.base64", id), "."),
-		 uuid[0] ? "" : "; `virsh secret-list` has the UUID");
+		 "from these hosts: `%s`%s%s",
+		 domain, secret, export, uuid[0] ? "" : "; `virsh secret-list` has the UUID",
+		 plain ? "" : "; if the secret is private, keep its original passphrase instead");
 	return out;
 }

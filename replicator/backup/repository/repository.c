@@ -114,12 +114,10 @@ static int probe_mount(const struct backup_repository *r, struct vt_fail *fail)
 						 .words = ARGV("debug", "info"),
 						 .printed = &info},
 			   NULL);
-	const char *package = info && strstr(info, "fuse: None") ? "python3-pyfuse3"
-			      : r->conf.engine == BACKUP_RESTIC &&
-				      access("/bin/fusermount", X_OK) < 0 &&
-				      access("/bin/fusermount3", X_OK) < 0
-				  ? "fuse3"
-				  : NULL;
+	const char *package = info && strstr(info, "fuse: None") ? "python3-pyfuse3" : NULL;
+	/* restic knows the program only by its old name. */
+	if (r->conf.engine == BACKUP_RESTIC && access("/bin/fusermount", X_OK) < 0)
+		package = "fuse3";
 	free(info);
 	return package ? said_cannot_mount(backup_host_name(), package, fail) : 0;
 }

@@ -22,6 +22,7 @@ enum trouble {
 	NO_SERVER,
 	NO_FUSE,
 	NO_FUSERMOUNT,
+	MOUNT_FORBIDDEN,
 	FULL,
 	PANIC,
 	PASSWORD,
@@ -50,6 +51,7 @@ static const struct sign {
     {NO_SERVER, {"borg: command not found", "borg: not found", "command not found: borg"}},
     {NO_FUSE, {"no FUSE support"}},
     {NO_FUSERMOUNT, {"exec: \"fusermount", "failed to exec fusermount"}},
+    {MOUNT_FORBIDDEN, {"mount failed: Permission denied"}},
     /* sftp has no code for a full disk. */
     {FULL,
      {"No space left", "Insufficient free space", "Not enough free space", "quota exceeded",
@@ -191,6 +193,13 @@ static int advise(const struct backup_conf *conf, const char *host, enum trouble
 	case NO_FUSE:
 	case NO_FUSERMOUNT:
 		return said_cannot_mount(host, trouble == NO_FUSE ? "python3-pyfuse3" : "fuse3", f);
+	case MOUNT_FORBIDDEN:
+		return vt_fail(
+		    f, -EPERM,
+		    "fusermount may not mount the backup on %s. If `journalctl -k` shows that "
+		    "AppArmor has denied it, allow that mount point in "
+		    "/etc/apparmor.d/local/fusermount3, and run `systemctl reload apparmor`",
+		    host);
 	case FULL:
 		return vt_fail(f, -ENOSPC,
 			       "there is no free space in the repository, or on %s; make room, or "

@@ -17,7 +17,10 @@ static const char *rpm_name(const char *package)
 {
 	static const struct {
 		const char *debian, *rpm;
-	} names[] = {{"iputils-ping", "iputils"}, {"msmtp-mta", "postfix"}, {"ovmf", "edk2-ovmf"}};
+	} names[] = {{"iputils-ping", "iputils"},
+		     {"msmtp-mta", "postfix"},
+		     {"ovmf", "edk2-ovmf"},
+		     {"fuse3", "fuse"} /* for fusermount */};
 	for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
 		if (strcmp(names[i].debian, package) == 0)
 			return names[i].rpm;

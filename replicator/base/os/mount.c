@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -36,6 +37,25 @@ int vt_mount_at(const char *dir, char *type, unsigned cap, unsigned *minor_out)
 	free(line);
 	fclose(f);
 	return found;
+}
+
+int vt_mount_check_path(const char *dir, struct vt_fail *fail)
+{
+	char above[PATH_MAX], target[PATH_MAX];
+	for (size_t len = 1; len <= strlen(dir) && len < sizeof above; len++) {
+		if (dir[len] != '/' && dir[len] != '\0')
+			continue;
+		snprintf(above, sizeof above, "%.*s", (int)len, dir);
+		if (dir[len] == '\0' && vt_mount_at(above, NULL, 0, NULL) == 1)
+			break;
+		ssize_t got = readlink(above, target, sizeof target);
+		if (got > 0)
+			return vt_fail(fail, -ELOOP,
+				       "%s is a symbolic link; replace it by a directory, and "
+				       "bind-mount %.*s there",
+				       above, (int)got, target);
+	}
+	return 0;
 }
 
 /*

@@ -9,8 +9,8 @@
 
 #define SUFFIX ".conditions"
 
-const char *const vt_condition_names[] = {"no-space", "paused", "asleep", "unwatched",
-					  "unmirrored"};
+const char *const vt_condition_names[] = {"no-space", "crashed",   "paused",
+					  "asleep",   "unwatched", "unmirrored"};
 
 void vt_condition_set(struct vt_conditions *c, enum vt_condition which, const char *detail)
 {

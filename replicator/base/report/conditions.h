@@ -12,6 +12,7 @@
 /* The worst first, each with its detail. */
 enum vt_condition {
 	VT_NO_SPACE,   /* the directory */
+	VT_CRASHED,    /* what it is kept for, and how long */
 	VT_PAUSED,     /* how: "paused by a user" */
 	VT_ASLEEP,     /* the same */
 	VT_UNWATCHED,  /* the URI at which libvirt does not answer */

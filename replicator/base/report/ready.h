@@ -7,6 +7,7 @@
 #define VMTWIN_BASE_REPORT_READY_H
 
 #include "base/report/move_time.h"
+#include "base/report/zone.h"
 
 #define VT_READY_TEXT 768
 /* What a site is told whose fencing needs the power of the host that is to be fenced. */
@@ -46,15 +47,17 @@ struct vt_ready_live {
 struct vt_ready {
 	enum vt_ready_state state;
 	enum vt_ready_cause cause;
-	bool dependent;	 /* there is a VT_READY_CLUSTER cause, even if another one is shown */
-	bool checking;	 /* the doubt that lasts for a moment after a start: it is not logged */
-	bool restoring;	 /* the unit's restore is not finished */
-	bool manual;	 /* failover = manual */
-	bool bmc_only;	 /* this host could not fence the other one if that had no power */
-	long takeover_s; /* from the other host's end to the VM's start here; 0: not known */
+	bool dependent; /* there is a VT_READY_CLUSTER cause, even if another one is shown */
+	bool checking;	/* the doubt that lasts for a moment after a start: it is not logged */
+	bool restoring; /* the unit's restore is not finished */
+	bool manual;	/* failover = manual */
+	bool bmc_only;	/* this host could not fence the other one if that had no power */
+	char failed_device[64]; /* a fence device that does not work while another one does */
+	long takeover_s;	/* from the other host's end to the VM's start here; 0: not known */
 	char text[VT_READY_TEXT];    /* names the host: it is shown on both */
 	char command[VT_READY_TEXT]; /* helps if typed on the host that judges; "": none does */
 	struct vt_ready_live live;
+	struct vt_zone zone; /* this host's, if the guest's clock depends on it */
 };
 
 /* Takes the finding unless one that matters as much is there. A command that is too long is left

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/text/place.h"
+#include "base/text/advice.h"
 
 /* Bytes of the character that begins with c, 0: none does. */
 static unsigned length_of(unsigned char c)
@@ -224,4 +225,37 @@ void vt_text_line(char *out, size_t cap, const char *text)
 		text += step;
 	}
 	out[len] = '\0';
+}
+
+bool vt_word_in(const char *list, const char *word)
+{
+	size_t len = strlen(word);
+	for (const char *at = list; len > 0 && (at = strstr(at, word)); at++)
+		if ((at == list || at[-1] == ' ') && (at[len] == ' ' || at[len] == '\0'))
+			return true;
+	return false;
+}
+
+static bool continues_character(char c)
+{
+	return (c & 0xc0) == 0x80;
+}
+
+void vt_abridge(char *out, size_t cap, size_t head, const char *text)
+{
+	static const char gap[] = " ... ";
+	size_t len = strlen(text);
+	while (len > 0 && strchr(" \r\n", text[len - 1]))
+		len--;
+	size_t tail = len < cap ? len : len - (cap - head - sizeof gap);
+	if (len < cap)
+		head = len;
+	while (head > 0 && continues_character(text[head]))
+		head--;
+	while (tail < len && continues_character(text[tail]))
+		tail++;
+	vt_message(out, cap, "%.*s%s%.*s", (int)head, text, head < len ? gap : "",
+		   (int)(len - tail), text + tail);
+	while ((out = strchr(out, '\n')))
+		*out = ' ';
 }

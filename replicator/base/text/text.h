@@ -35,6 +35,13 @@ int vt_text_check_comment(const char *text, const char *path, unsigned line, str
  * belong there a question mark. What does not fit is cut off between two characters. */
 void vt_text_line(char *out, size_t cap, const char *text);
 
+/* Copies text as one line. If it does not fit, " ... " replaces what lies between its first head
+ * bytes and its end, where a chain of reasons has the cause. cap must exceed head + 8. */
+void vt_abridge(char *out, size_t cap, size_t head, const char *text);
+
+/* Returns true if the word is in the list, whose words are separated by blanks. "" never is. */
+bool vt_word_in(const char *list, const char *word);
+
 /*
  * text with names in its commands: in `backticks`, UNIT and HOST (core/reason.h) become unit and
  * host, if they are known. To be freed; NULL: out of memory.

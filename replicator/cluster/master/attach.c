@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What workers are told: the present facts at attachment, and each change after it. */
+#include "cluster/master/networks.h"
 #include "cluster/master/ready.h"
 
 #include <errno.h>
@@ -77,6 +78,7 @@ static void send_attach(struct ma_unit *unit, const struct vt_node *self,
 	memcpy(a->peer_name, peer->name, sizeof a->peer_name);
 	fill_addresses(&a->at, self, peer);
 	unit->at = a->at;
+	unit->avoided_rings = 0;
 	ma_worker_send(unit, &msg);
 }
 
@@ -214,6 +216,7 @@ void ma_send_status(struct ma_unit *unit)
 	ma_disk_put(unit, kv);
 	ma_ready_put(unit, kv);
 	vt_unprotected_put(&unit->m->unprotected, kv);
+	ma_networks_put(unit->m, kv);
 	const char *key, *value;
 	for (size_t pos = 0; unit->has_status && vt_kv_next(&unit->status.kv, &pos, &key, &value);)
 		if (kv->len + strlen(key) + strlen(value) + 2 <= VG_STATUS_MAX)

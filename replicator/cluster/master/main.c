@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwind: arguments, the lock that makes it one a host, signals, the loop. */
 #include "cluster/master/errands.h"
+#include "cluster/master/networks.h"
 #include "cluster/master/ready.h"
 
 #include <errno.h>
@@ -230,6 +231,7 @@ static int run(struct ma_master *m)
 	vt_log(VT_NOTICE, NULL, "started");
 	ma_ready_start(m);
 	ma_disk_start(m);
+	ma_networks_start(m);
 	ma_units_scan(m);
 	ma_fence_start(m);
 	ma_witness_start(m);

@@ -21,6 +21,7 @@
  *   running.c  which VMs run here, whoever has started them
  *   ready.c    what the judge of readiness says of each unit (ready.h)
  *   disk.c     a disk that hangs or keeps losing sectors (disk.h)
+ *   networks.c the faults of spare networks (networks.h)
  *   helper.c   programs that tell it lines: the watcher, the prober of the witnesses
  *   fence_agent.c  what fence_vmtwin is told; fence_words.c says it to people
  *   self_fence.c   when this host has to end itself, and the watchdog
@@ -184,6 +185,7 @@ struct ma_unit {
 	char peer_name[VT_HOST_NAME_MAX + 1]; /* known while attached */
 	uint32_t peer_node;		      /* 0: not attached */
 	struct vw_addresses at;		      /* as told to the worker */
+	uint8_t avoided_rings;		      /* the same */
 
 	enum ma_state state;
 	int fd;		      /* -1: not connected */
@@ -250,6 +252,12 @@ struct ma_watcher { /* the fencing watcher */
 	qb_loop_timer_handle timer; /* answer overdue, or restart */
 	struct vt_fence_snapshot snap;
 	struct vt_fence_memory memory;
+};
+
+struct ma_networks {
+	bool known;
+	char faults[400]; /* as they were known last; "": there were none */
+	qb_loop_timer_handle timer;
 };
 
 struct ma_teller { /* of the cluster's nodes */
@@ -407,6 +415,7 @@ struct ma_master {
 	struct ma_missing missing[VT_NODES_MAX]; /* by place in nodes */
 	struct ma_survivor survivor;
 	struct ma_disks disks;
+	struct ma_networks networks;
 	_Atomic uint64_t *last_proof_ns; /* for the guards of the VMs; may be NULL */
 	struct ma_watcher watcher;
 	struct ma_witness witness;

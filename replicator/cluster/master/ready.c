@@ -13,6 +13,7 @@
 #include "base/report/ready.h"
 #include "base/report/stopping.h"
 #include "base/report/story.h"
+#include "base/text/shell.h"
 #include "base/unit_paths.h"
 
 #define TICK_MS 500
@@ -34,6 +35,7 @@ struct entry {
 	long valid_from; /* a verdict of an earlier round is of another state */
 	uint64_t since_ns;
 	struct vt_ready verdict;
+	struct vt_zone peer_zone;
 	char users[512];
 	char file[VT_DIGEST_MAX]; /* the digest of the unit's file; "": not known */
 	struct request own, peers;
@@ -72,6 +74,21 @@ static bool is_judged(const struct entry *e)
 	return e->verdict.state != VT_READY_UNTOLD && e->round >= e->valid_from;
 }
 
+/* The guest is used to the zone of the host that has it, so the other one is to follow. */
+static void judge_zone(const struct entry *e, struct vt_ready *r)
+{
+	const struct ma_unit *unit = e->unit;
+	const struct vt_zone *wanted = &e->peer_zone;
+	char text[VT_READY_TEXT];
+	if (vt_mirror_of(e->state) != VT_MIRROR_SECOND || !vt_zones_differ(&r->zone, wanted))
+		return;
+	vt_zones_text(unit->conf.domain, unit->m->self_name, &r->zone, unit->peer_name, wanted,
+		      text, sizeof text);
+	vt_ready_note(r, VT_READY_DOUBT, VT_READY_HOST,
+		      wanted->name[0] ? VT_SHELL("timedatectl", "set-timezone", wanted->name) : "",
+		      "%s", text);
+}
+
 /* A mirror that is not green has its own reason, and its files may be incomplete. */
 static struct vt_ready shown(const struct entry *e)
 {
@@ -81,6 +98,7 @@ static struct vt_ready shown(const struct entry *e)
 	if (is_judged(e)) {
 		r = e->verdict;
 		ma_disk_judge(e->unit->m, &r);
+		judge_zone(e, &r);
 		return r;
 	}
 	bool late = vt_boottime_ns() - e->since_ns > FIRST_MS * VT_NS_PER_MS;
@@ -287,6 +305,11 @@ static void follow_peer(struct ma_unit *unit, struct entry *e)
 		e->peers = (struct request){.number = asked, .round = ask_judge(unit->m, true)};
 	vt_ready_take(&peer, &unit->peer_status, "");
 	log_change(unit, unit->peer_name, &peer, &e->logged[1]);
+	if (strcmp(peer.zone.offsets, e->peer_zone.offsets) == 0 &&
+	    strcmp(peer.zone.name, e->peer_zone.name) == 0)
+		return;
+	e->peer_zone = peer.zone;
+	announce(unit);
 }
 
 static void follow_unit(struct ma_unit *unit)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The reply to status: the master's facts, then each unit as both hosts see it. */
+#include "cluster/master/networks.h"
 #include "cluster/master/ready.h"
 
 #include <errno.h>
@@ -166,6 +167,7 @@ static void add_master(const struct ma_master *m, struct vt_kv *reply)
 			  (unsigned long long)((vt_boottime_ns() - m->ring_delays.since_ns) /
 					       1000000000u));
 	ma_witness_status(m, reply);
+	ma_networks_put(m, reply);
 	vt_unprotected_put(&m->unprotected, reply);
 	vt_kv_add(reply, "fencing", "%s", m->watcher.snap.known ? "known" : "unknown");
 }

@@ -48,8 +48,8 @@ static int check_layers(struct def_vm *def, const struct vt_unitconf *unit,
 				       l->name, l->of, status);
 	struct vt_walk walk = vt_layers_of(def, where);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
-		if (l->disk->lasting && l->place == VT_LOCAL && l->path[0] && l->error == 0 &&
-		    !l->copy)
+		if (l->disk->lasting && l->place == VT_LOCAL && l->path[0] &&
+		    (l->error == 0 || l->error == ETIMEDOUT) && !l->copy)
 			return vt_fail(fail, -ENODATA, "%s of disk %s is not in the unit; see `%s`",
 				       l->name, l->target, status);
 	return 0;

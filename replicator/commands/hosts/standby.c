@@ -270,9 +270,8 @@ static int enter(struct standby *s)
 	if (code == EX_DONE && unprotected(job, names))
 		job_say(job,
 			"is in standby, but VMs that are not protected still run there: %s. Shut "
-			"them "
-			"down before you reboot it or switch it off. The other VMs have one copy "
-			"until you run `vmtwin unstandby %s`",
+			"them down before you reboot it or switch it off. The other VMs have one "
+			"copy until you run `vmtwin unstandby %s`",
 			names, job->subject);
 	else if (code == EX_DONE)
 		job_say(job,
@@ -350,6 +349,25 @@ static int may_return(struct standby *s)
 	return EX_DONE;
 }
 
+/* What has kept a mirror from starting there may have been repaired during the standby. A cleanup
+ * on the host that has the VM could restart it. */
+static void forget_failed_starts(struct standby *s, const char *host)
+{
+	const struct pacemaker_state *crm = s->job.crm;
+	for (int i = 0; i < s->count; i++) {
+		const char *mirror = VT_WORD("%s-mirror", s->units[i]);
+		bool failed = false, runs = false;
+		for (const struct pacemaker_failure *f = crm->failure;
+		     f < crm->failure + crm->failures; f++)
+			failed |= strcmp(f->rsc, mirror) == 0 && strcmp(f->node, host) == 0;
+		for (const struct pacemaker_resource *r = crm->resource;
+		     r < crm->resource + crm->resources; r++)
+			runs |= strcmp(r->id, mirror) == 0 && strcmp(r->node, host) == 0;
+		if (failed && !runs)
+			pacemaker_cleanup_on(mirror, host, NULL);
+	}
+}
+
 static int leave(struct standby *s)
 {
 	struct job *job = &s->job;
@@ -360,6 +378,8 @@ static int leave(struct standby *s)
 					"up, run `vmtwin update --cancel`",
 					*host);
 	int code = may_return(s) == EX_DONE ? end_standby(s) : EX_FAILED;
+	for (const char *const *host = s->hosts; *host && code == EX_DONE; host++)
+		forget_failed_starts(s, *host);
 	if (code != EX_DONE || stays_alone(s))
 		return code;
 	struct job_waiting w = {.aim = {.goal = JOB_GREEN, .host = job->subject},

@@ -42,9 +42,19 @@ bool mover_would_return(const struct mover *m, const char *unit)
 	return strcmp(prefer, m->from) == 0;
 }
 
+/* A doubt refuses no move, since the host that has the VM may be worse off. */
+static void warn_of_doubt(const struct sv_unit *unit, const struct sv_host *to)
+{
+	char line[VT_READY_LINE];
+	if (to->ready.state == VT_READY_DOUBT && !to->ready.checking)
+		printf("%s: warning: %s %s\n", unit->name, to->name,
+		       vt_ready_line(&to->ready, to->name, line));
+}
+
 void mover_add(struct mover *m, const struct sv_unit *unit)
 {
 	struct mover_vm *vm = &m->vm[m->count++];
+	warn_of_doubt(unit, &unit->host[strcmp(m->to, unit->host[1].name) == 0]);
 	snprintf(vm->unit, sizeof vm->unit, "%s", unit->name);
 	snprintf(vm->mirror, sizeof vm->mirror, "%s-mirror", unit->name);
 	snprintf(vm->clone, sizeof vm->clone, "%s-mirror-clone", unit->name);

@@ -13,6 +13,7 @@
 #include "base/report/state.h"
 #include "base/report/states.h"
 #include "commands/command.h"
+#include "monitoring/status/spares.h"
 
 #define NAMES(...) ((const char *const[]){__VA_ARGS__, NULL})
 
@@ -247,6 +248,22 @@ static void put_alarms(struct page *p)
 	}
 }
 
+static void put_spares(struct page *p)
+{
+	const struct json_object *failed = vt_json_get(p->state, "failed_spares");
+	begin_family(p, "spare_failed",
+		     "1 if a network, a fence device or a disk of this host has failed or is "
+		     "sick.");
+	for (const char *const *part = sv_part_names; *part; part++) {
+		bool has_failed = false;
+		for (size_t i = 0; i < vt_json_count(failed); i++)
+			has_failed |=
+			    strcmp(vt_json_get_text(vt_json_at(failed, i), "part"), *part) == 0;
+		put_sample(p, "", "part", *part, has_failed);
+	}
+	put_sample(p, "", "part", "disk", vt_json_get(host_of(p->state, 0), "disk") != NULL);
+}
+
 /* Old values would hide that nothing is known. */
 static void put_all(FILE *out, const struct json_object *state)
 {
@@ -265,6 +282,7 @@ static void put_all(FILE *out, const struct json_object *state)
 	put_one(&p, "alert_conf_error", "1 if alert.conf has an error on this host.",
 		value_of(vt_json_get(host_of(state, 0), "alerts"), "misconfigured"));
 	put_alarms(&p);
+	put_spares(&p);
 	for (const struct family *f = families; f < families + sizeof families / sizeof *f; f++)
 		put_family(&p, f);
 }

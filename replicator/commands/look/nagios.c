@@ -71,6 +71,14 @@ static void count_alarm(struct tally *t, const struct json_object *alarm)
 	vt_fail(&t->worst, 0, "%s", vt_json_get_text(alarm, "text"));
 }
 
+static void count_spare(struct tally *t, const struct json_object *spare)
+{
+	if (!spare || t->code != NAGIOS_OK)
+		return;
+	t->code = NAGIOS_WARNING;
+	vt_fail(&t->worst, 0, "%s", vt_json_get_text(spare, "text"));
+}
+
 /* What is wrong with a host's services says more than what that does to its units. */
 static void count_host(struct tally *t, const struct json_object *host)
 {
@@ -104,6 +112,7 @@ static int judge(const struct json_object *state, const char *only)
 		if (!only[0] || !unit[0] || strcmp(unit, only) == 0)
 			count_alarm(&t, vt_json_at(alarms, i));
 	}
+	count_spare(&t, vt_json_at(vt_json_get(state, "failed_spares"), 0));
 	for (size_t i = 0; i < vt_json_count(vt_json_get(state, "hosts")); i++)
 		count_host(&t, vt_json_at(vt_json_get(state, "hosts"), i));
 	if (t.units == 0) {

@@ -10,6 +10,7 @@
 #include "cluster/pacemaker/ask.h"
 #include "monitoring/status/look.h"
 #include "commands/command.h"
+#include "monitoring/status/spares.h"
 
 #define WATCH_S 2
 
@@ -44,7 +45,8 @@ static int show(const char *unit, const struct sv_list *list, bool json)
 		sv_print_third(stdout, list);
 		sv_print_unprotected(stdout, list);
 	}
-	return sv_exit_code(list);
+	int code = sv_exit_code(list);
+	return code == EX_DONE && !unit[0] && sv_lacks_spare(list) ? EX_ORANGE : code;
 }
 
 static int look(const char *unit, bool json)
@@ -113,5 +115,6 @@ const char status_help[] =
     "If vmtwind does not answer within 5 s, the units' workers on this host are asked "
     "instead.\n\n"
     "Exit codes: 0 all hosts green and all VMs running, 1 a host is orange or unknown, or a\n"
-    "VM is switched off or paused, 2 a host is red, 3 vmtwind does not run, 4 no such unit\n"
-    "or no answer, 64 wrong usage.\n";
+    "VM is switched off or paused, or (without UNIT) a spare network or fence device has\n"
+    "failed, 2 a host is red, 3 vmtwind does not run, 4 no such unit or no answer, 64 wrong\n"
+    "usage.\n";

@@ -72,7 +72,8 @@ static int open_slots(struct metafile *file, const char *meta_dir, struct vt_fai
 	file->lock_fd = open(meta_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (file->lock_fd < 0)
 		return vt_fail(fail, -errno,
-			       "no metadata in %s: %s; was the unit created here (vmtwin create)?",
+			       "no metadata in %s: %s; put the store back, or see `vmtwin create "
+			       "--help`",
 			       meta_dir, strerror(errno));
 	if (flock(file->lock_fd, LOCK_EX | LOCK_NB) < 0)
 		return vt_fail(fail, errno == EWOULDBLOCK ? -EBUSY : -errno,

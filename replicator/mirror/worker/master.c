@@ -61,10 +61,12 @@ void wk_master_send(struct worker *w)
 static void on_attach(struct worker *w, const struct vw_attach *a)
 {
 	w->who = *a;
-	if (w->opened)
+	if (w->opened) {
+		vl_avoid(w->link, 0);
 		vl_set_addresses(w->link, &a->at);
-	else
+	} else {
 		wk_open(w);
+	}
 	wk_event_type(w, VC_E_ATTACHED);
 }
 
@@ -138,6 +140,9 @@ static void on_packet(struct worker *w, const struct vw_msg *m)
 		break;
 	case VW_ADDRESSES:
 		on_addresses(w, &m->u.addresses);
+		return;
+	case VW_AVOID:
+		vl_avoid(w->link, m->u.avoided_rings);
 		return;
 	case VW_CPG:
 		on_cpg(w, &m->u.cpg);

@@ -9,6 +9,7 @@
 #include "base/text/shell.h"
 #include "base/text/text.h"
 #include "cluster/pacemaker/verdict.h"
+#include "monitoring/status/spares.h"
 
 /* Of a file system; the second is higher, so that the alarm does not come and go. */
 #define SPACE_LOW_PERCENT 10
@@ -195,8 +196,7 @@ static enum al_answer forked(struct al_case *c)
 		advise_explain(c);
 		al_say(&c->event,
 		       "%s and %s have different versions of %s (a fork), seen at %s. Both are "
-		       "kept. "
-		       "Nothing is mirrored until you decide which one to use.",
+		       "kept. Nothing is mirrored until you decide which one to use.",
 		       c->unit->host[0].name, c->unit->host[1].name, c->unit->name, c->since);
 		return AL_YES;
 	}
@@ -355,6 +355,31 @@ static enum al_answer update(struct al_case *c)
 	return AL_YES;
 }
 
+static enum al_answer spare_has_failed(struct al_case *c, enum sv_part part, const char *all_clear)
+{
+	const struct sv_spare spare = sv_spare_of(c->site->list, part);
+	if (!spare.known)
+		return AL_UNKNOWN;
+	if (!spare.text[0]) {
+		al_say(&c->event, "%s", all_clear);
+		return AL_NO;
+	}
+	blame(c, spare.host, spare.command, AL_QUICK);
+	c->excused = al_planned(c->site);
+	al_say(&c->event, "The site has had less redundancy since %s: %s.", c->since, spare.text);
+	return AL_YES;
+}
+
+static enum al_answer network(struct al_case *c)
+{
+	return spare_has_failed(c, SV_NETWORK, "All networks work again.");
+}
+
+static enum al_answer fence_device(struct al_case *c)
+{
+	return spare_has_failed(c, SV_FENCE_DEVICE, "All fence devices work again.");
+}
+
 static double free_percent(const struct al_figures *f)
 {
 	return f->value[VT_SIZE_BYTES]
@@ -439,6 +464,8 @@ enum al_answer al_ask(enum al_cause cause, struct al_case *c)
 	    [AL_FENCING] = fencing,
 	    [AL_REPOSITORY] = al_repository_trouble,
 	    [AL_UPDATE] = update,
+	    [AL_NETWORK] = network,
+	    [AL_FENCE_DEVICE] = fence_device,
 	    [AL_SPACE] = space,
 	    [AL_DISK] = al_disk_is_sick,
 	    [AL_AWAY] = away,

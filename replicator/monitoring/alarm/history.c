@@ -23,6 +23,8 @@ const struct al_cause_names al_cause[AL_CAUSES] = {
     [AL_FENCING] = {"fencing", "fencing or witness", 1},
     [AL_REPOSITORY] = {"repository", "backup repository", 3},
     [AL_UPDATE] = {"update", "update is stuck", 6},
+    [AL_NETWORK] = {"network", "a network has failed", 7},
+    [AL_FENCE_DEVICE] = {"fence-device", "a fence device has failed", 7},
     [AL_SPACE] = {"space", "space runs out", 1},
     [AL_DISK] = {"disk", "sick disk", 5},
     [AL_AWAY] = {"away", "service away", 1},
@@ -156,7 +158,8 @@ void al_trim(struct al_history *h)
 
 bool al_is_of_site(enum al_cause cause)
 {
-	return cause == AL_FENCING || cause == AL_REPOSITORY || cause == AL_UPDATE;
+	return cause == AL_FENCING || cause == AL_REPOSITORY || cause == AL_UPDATE ||
+	       cause == AL_NETWORK || cause == AL_FENCE_DEVICE;
 }
 
 uint64_t al_digest(const struct al_history *h, unsigned edition)

@@ -33,6 +33,8 @@ enum al_cause {
 	AL_FENCING,
 	AL_REPOSITORY,
 	AL_UPDATE,
+	AL_NETWORK,
+	AL_FENCE_DEVICE,
 	AL_SPACE,
 	AL_DISK,
 	AL_AWAY,
@@ -46,7 +48,7 @@ enum al_cause {
 
 /* A release drops the events of causes that came later, so it neither judges, sends nor counts
  * them. 1 is release 0.2.0, 2 is 0.3.0. */
-#define AL_EDITION 6
+#define AL_EDITION 7
 
 struct al_cause_names {
 	const char *key, *headline;

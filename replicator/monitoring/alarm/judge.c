@@ -255,6 +255,8 @@ static void judge_units(struct round *r)
 	judge_cause(r, AL_FENCING, &r->j->host[0], NULL);
 	judge_cause(r, AL_REPOSITORY, &r->j->host[0], NULL);
 	judge_cause(r, AL_UPDATE, &r->j->host[0], NULL);
+	judge_cause(r, AL_NETWORK, &r->j->host[0], NULL);
+	judge_cause(r, AL_FENCE_DEVICE, &r->j->host[0], NULL);
 }
 
 /* It waits only for targets that have been replaced, perhaps because they were wrong. */

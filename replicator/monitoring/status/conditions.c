@@ -27,6 +27,11 @@ static void describe(struct sv_condition *c, enum vt_condition which, const char
 			   "space for %s",
 			   domain, c->host, detail);
 		break;
+	case VT_CRASHED:
+		vt_message(c->text, sizeof c->text,
+			   "domain %s is %s; to give that up, run `%s` on %s", domain, detail,
+			   VT_SHELL("virsh", "destroy", domain), c->host);
+		break;
 	case VT_PAUSED:
 	case VT_ASLEEP:
 		vt_message(c->text, sizeof c->text, "domain %s is %s", domain, detail);
@@ -107,8 +112,7 @@ static bool add_stray(struct sv_conditions *all, struct sv_unit *unit, struct vm
 	struct sv_condition *c = add(all, "stray", "", v->cause.command);
 	vt_message(c->text, sizeof c->text,
 		   "domain %s was started on %s past the cluster, which does not watch it and "
-		   "would "
-		   "not restart it, because %s",
+		   "would not restart it, because %s",
 		   unit->domain, h->name, v->cause.text);
 	vt_ready_note(&unit->host[!host].ready, VT_READY_NO, VT_READY_PLACE, v->cause.command,
 		      "%s was started past the cluster, which would not restart it here",

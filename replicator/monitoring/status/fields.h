@@ -49,6 +49,7 @@ NUMBER(answered, "ready-answered")  /* that of the other host's, once it is answ
 /* Of the other host only: */
 FLAG(gone, "member", "no")
 NUMBER(silent_s, "silent_s") /* then: since it was heard last */
+TEXT(network, "network")     /* the faults of its networks */
 TEXT(fenced, "fenced")	     /* changes each time it is fenced */
 TEXT(no_vote, "no-vote")     /* the quorum device, if that is missed too */
 FLAG(fencing, "fencing", "pending")

@@ -7,6 +7,7 @@
 #include "base/text/text.h"
 #include "base/text/json.h"
 #include "monitoring/status/live.h"
+#include "monitoring/status/spares.h"
 
 /* A negative number is not known, and is left out. */
 static void add_known(struct json_object *to, const char *key, long number)
@@ -207,6 +208,7 @@ struct json_object *sv_json(const struct sv_list *list)
 		sv_json_disk(to, &list->host[i].disk);
 	}
 	add_update(document, &list->update);
+	sv_json_spares(document, list);
 	add_facts(document, list->facts);
 	return document;
 }

@@ -7,6 +7,7 @@
 #include "base/text/advice.h"
 #include "base/text/text.h"
 #include "monitoring/status/live.h"
+#include "monitoring/status/spares.h"
 
 static int larger(int a, const char *s)
 {
@@ -239,6 +240,7 @@ void sv_print_table(FILE *out, const struct sv_list *list, bool ansi)
 	sv_repository_print(out, &newest, time(NULL));
 	for (int i = 0; i < 2; i++)
 		print_disk(out, list->host[i].name, &list->host[i].disk);
+	sv_print_spares(out, list);
 	print_update(out, &list->update);
 	print_witness(out, list->facts);
 	sv_print_bmc_note(out, list);

@@ -3,20 +3,26 @@
  */
 #include "monitoring/watch/watch.h"
 
-#include <fcntl.h>
 #include <glob.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/conf/conffile.h"
+#include "base/os/replace.h"
 #include "base/os/spawn.h"
-#include "base/text/json_read.h"
+#include "base/paths.h"
+#include "base/text/shell.h"
+#include "monitoring/watch/smart.h"
 
 #define SMARTCTL "/usr/sbin/smartctl"
 #define SMART_MS 60000
 #define SMART_AGAIN_S 1800
+#define SMART_SOON_S 300 /* while a drive is in trouble */
+#define MEMORY_FILE "drives.json"
+#define MEMORY_PATH VT_STATE_DIR "/" MEMORY_FILE
 #define BLOCK_DIR "/sys/block/"
 
 /* Its exit code has a bit for each kind of remark; the verdict is in the output. */
@@ -27,56 +33,56 @@ static struct json_object *smartctl(const char *const argv[])
 	return rc < 0 ? NULL : vt_json_parse(said, strlen(said));
 }
 
-static void print_failed(void)
+/* "/dev/sdb" */
+static bool is_on_usb(const char *device)
+{
+	char real[PATH_MAX];
+	const char *slash = strrchr(device, '/');
+	return slash && realpath(VT_WORD(BLOCK_DIR "%.64s", slash + 1), real) &&
+	       strstr(real, "/usb");
+}
+
+/* The memory lasts until the host boots. Without a list of drives, nothing new is known. */
+static void ask_drives(void)
 {
 	struct json_object *scan = smartctl(ARGV(SMARTCTL, "--json", "--scan-open"));
+	if (!scan)
+		return;
 	const struct json_object *all = vt_json_get(scan, "devices");
+	struct json_object *before = vt_json_load(MEMORY_PATH);
+	struct json_object *memory = smart_begin(before);
 	for (size_t i = 0; i < vt_json_count(all); i++) {
 		const struct json_object *drive = vt_json_at(all, i);
-		struct json_object *health = smartctl(
-		    ARGV(SMARTCTL, "--json", "--health", "--device",
-			 vt_json_get_text(drive, "type"), vt_json_get_text(drive, "name")));
-		const struct json_object *status = vt_json_get(health, "smart_status");
-		if (vt_json_get(status, "passed") && !vt_json_get_bool(status, "passed"))
-			dprintf(STDOUT_FILENO, " %s", vt_json_get_text(drive, "info_name"));
+		const char *device = vt_json_get_text(drive, "name");
+		struct json_object *health =
+		    smartctl(ARGV(SMARTCTL, "--json", "--health", "--device",
+				  vt_json_get_text(drive, "type"), device));
+		smart_take(memory, vt_json_get_text(drive, "info_name"), health, is_on_usb(device));
 		json_object_put(health);
 	}
+	vt_publish_file(VT_STATE_DIR, MEMORY_FILE, vt_json_line(memory));
+	json_object_put(memory);
+	json_object_put(before);
 	json_object_put(scan);
 }
 
 /* In a child, since a dying drive may take minutes. */
-static void ask_smart(struct wa_drives *d)
-{
-	int ends[2];
-	if (access(SMARTCTL, X_OK) < 0 || pipe2(ends, O_CLOEXEC | O_NONBLOCK) < 0) {
-		d->failed[0] = '\0';
-		return;
-	}
-	pid_t pid = fork();
-	if (pid == 0) {
-		dup2(ends[1], STDOUT_FILENO);
-		closefrom(STDERR_FILENO + 1);
-		print_failed();
-		_exit(0);
-	}
-	close(ends[1]);
-	if (pid < 0)
-		close(ends[0]);
-	d->child = pid < 0 ? 0 : pid;
-	d->answer = ends[0];
-}
-
-static void follow_smart(struct wa_drives *d, int64_t clock_s)
+static void follow_smart(struct wa_drives *d, int64_t clock_s, bool troubled)
 {
 	if (d->child && waitpid(d->child, NULL, WNOHANG) != 0) {
-		ssize_t n = read(d->answer, d->failed, sizeof d->failed - 1);
-		d->failed[n > 0 ? n : 0] = '\0';
-		close(d->answer);
 		d->child = 0;
-		d->due_s = clock_s + SMART_AGAIN_S;
+		d->asked_s = clock_s;
 	}
-	if (!d->child && clock_s >= d->due_s)
-		ask_smart(d);
+	int64_t pause_s = troubled ? SMART_SOON_S : SMART_AGAIN_S;
+	if (d->child || (d->asked_s && clock_s - d->asked_s < pause_s))
+		return;
+	pid_t pid = fork();
+	if (pid == 0) {
+		closefrom(STDERR_FILENO + 1);
+		ask_drives();
+		_exit(0);
+	}
+	d->child = pid < 0 ? 0 : pid;
 }
 
 static void list_degraded(char *out, size_t cap)
@@ -96,14 +102,16 @@ static void list_degraded(char *out, size_t cap)
 
 void wa_follow_drives(struct watch *w)
 {
-	char degraded[100] = "";
-	const char *failed = w->drives.failed;
+	char degraded[100] = "", *text = w->news[0].drives;
 	if (!w->measured)
 		return;
-	follow_smart(&w->drives, w->site.clock_s);
 	list_degraded(degraded, sizeof degraded);
-	snprintf(w->news[0].drives, sizeof w->news[0].drives, "%s%s%s%s%s",
-		 degraded[0] ? "a RAID is degraded:" : "", degraded,
-		 degraded[0] && failed[0] ? "; " : "",
-		 failed[0] ? "SMART expects the failure of" : "", failed);
+	snprintf(text, sizeof w->news[0].drives, "%s%s", degraded[0] ? "a RAID is degraded:" : "",
+		 degraded);
+	if (access(SMARTCTL, X_OK) < 0)
+		return;
+	struct json_object *memory = vt_json_load(MEMORY_PATH);
+	smart_describe(memory, text, sizeof w->news[0].drives);
+	json_object_put(memory);
+	follow_smart(&w->drives, w->site.clock_s, text[0] != '\0');
 }

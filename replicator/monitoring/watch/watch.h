@@ -81,10 +81,8 @@ struct wa_backups {
 };
 
 struct wa_drives {
-	pid_t child; /* asks smartctl; 0: none does */
-	int answer;
-	int64_t due_s;
-	char failed[100]; /* the drives whose verdict is bad */
+	pid_t child;	 /* asks smartctl; 0: none does */
+	int64_t asked_s; /* when the last one has ended; 0: none has */
 };
 
 /* Large. */

@@ -135,8 +135,8 @@ static int try_bind(const struct vl_link *link, const char *text,
 	if (rc == -EADDRINUSE)
 		return vt_fail(fail, rc,
 			       "cannot listen for the peer of unit %s on %s port %u: another "
-			       "program or "
-			       "unit has it (`ss -ltnp` shows which); give the unit another port",
+			       "program or unit has it (`ss -ltnp` shows which); give the unit "
+			       "another port",
 			       link->unit, text, link->config.port);
 	return vt_fail(fail, rc, "cannot listen for the peer of unit %s on %s port %u: %s",
 		       link->unit, text, link->config.port, strerror(-rc));
@@ -353,8 +353,7 @@ bool vl_identity_ok(void *ctx, const char *identity)
 			*p = '?';
 	vl_note(c->link, VL_NOTE_UNIT, VT_WARN,
 		"refused: the peer at %s presents another unit (%s; here %s): do both hosts have "
-		"the "
-		"same unit, and does nobody else use this port?",
+		"the same unit, and does nobody else use this port?",
 		c->who, shown, own);
 	c->refused = true;
 	return false;
@@ -383,8 +382,7 @@ void vl_handshake_failed(struct vl_conn *c)
 	}
 	vl_note(link, VL_NOTE_KEY, VT_WARN,
 		"%s the peer at %s: wrong key: are /etc/corosync/authkey and the unit's id the "
-		"same "
-		"on both hosts? (%s)",
+		"same on both hosts? (%s)",
 		link->config.connector ? "refused by" : "refused:", c->who, gnutls_strerror(error));
 }
 
@@ -425,8 +423,7 @@ static bool hello_ok(struct vl_conn *c)
 	if (rc == -EPROTONOSUPPORT) {
 		vl_note(link, VL_NOTE_VERSION, VT_WARN,
 			"refused: the peer at %s speaks version %u of the protocol, this host %u: "
-			"install "
-			"the same release of vmtwin on both hosts",
+			"install the same release of vmtwin on both hosts",
 			c->who, hello.version, VF_VERSION);
 		return false;
 	}
@@ -441,8 +438,7 @@ static bool hello_ok(struct vl_conn *c)
 	    strcmp(hello.unit, link->unit) != 0) {
 		vl_note(link, VL_NOTE_UNIT, VT_WARN,
 			"refused: the peer at %s presents another unit (%s; here %s): check "
-			"address and "
-			"port in both hosts' unit files",
+			"address and port in both hosts' unit files",
 			c->who, hello.unit, link->unit);
 		return false;
 	}
@@ -450,8 +446,7 @@ static bool hello_ok(struct vl_conn *c)
 	    hello.peer != link->self) {
 		vl_note(link, VL_NOTE_PAIRING, VT_INFO,
 			"refused: the peer at %s is in another pairing or was restarted: wait "
-			"until both "
-			"hosts have agreed on a new one",
+			"until both hosts have agreed on a new one",
 			c->who);
 		return false;
 	}
@@ -490,7 +485,7 @@ void vl_on_hello(struct vl_conn *c)
 	if (c->state == CONN_DEAD)
 		return; /* disabled from `down` */
 	link->up = c;
-	link->try_ring = 0;
+	link->try_ring = vl_best_ring(link);
 	vl_conn_watch(c, CONN_UP);
 	link->events.up(link->events.ctx);
 }

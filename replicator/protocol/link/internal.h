@@ -152,6 +152,7 @@ struct vl_link {
 	unsigned better_try;
 	uint64_t look_ns, good_ns, good_first_ns;
 	uint64_t moved_ns; /* 0: not since it came up */
+	uint8_t avoided;   /* a bit for each ring */
 	unsigned bad_ring; /* whose network failed last */
 	uint64_t bad_ns;   /* when; 0: never */
 	bool down_pending; /* `up` was called and the connection is gone */
@@ -217,6 +218,8 @@ void vl_move_lost(struct vl_link *link);     /* the link went down */
 void vl_blame_ring(const struct vl_conn *c); /* its network has failed, not the peer */
 /* Which ring is tried first: the lowest, but for a while after it has failed the next one. The link
  * comes back to it by moving. */
+/* Returns the ring that is to be tried first. */
+unsigned vl_best_ring(const struct vl_link *link);
 void vl_begin_with(struct vl_link *link);
 
 #endif

@@ -160,7 +160,7 @@ void vl_set_addresses(struct vl_link *link, const struct vw_addresses *at)
 	link->config.rings = at->rings;
 	memcpy(link->config.self_addr, at->self, sizeof at->self);
 	memcpy(link->config.peer_addr, at->peer, sizeof at->peer);
-	link->try_ring = 0;
+	link->try_ring = vl_best_ring(link);
 	if (!link->config.connector)
 		vl_listen_follow(link);
 }
@@ -171,7 +171,7 @@ void vl_set_peer(struct vl_link *link, uint8_t rings, char addr[][VW_ADDR_MAX], 
 	link->config.rings = rings;
 	memcpy(link->config.peer_addr, addr, (size_t)rings * VW_ADDR_MAX);
 	link->config.peer_port = port;
-	link->try_ring = 0;
+	link->try_ring = vl_best_ring(link);
 }
 
 void vl_enable(struct vl_link *link, uint64_t pairing, uint64_t self, uint64_t peer)

@@ -2,9 +2,9 @@
 /*
  * The data link to the peer's worker: TCP with TLS 1.3 PSK (GnuTLS over memory buffers; the ring
  * does the socket I/O). One side listens, the other connects (who: told by the shell, the lower
- * node id connects); all rings' addresses are tried in turn, the lowest ring first. A link on a
- * higher ring moves to a lower one that has been good for a while. The link does not decide
- * anything: it says up and down and hands over frames.
+ * node id connects); all rings' addresses are tried in turn, the best ring first: the
+ * lowest one that is not to be avoided. A link moves to a better ring that has been good for a
+ * while. The link does not decide anything: it says up and down and hands over frames.
  */
 #ifndef VMTWIN_PROTOCOL_LINK_LINK_H
 #define VMTWIN_PROTOCOL_LINK_LINK_H
@@ -73,6 +73,8 @@ int vl_set_unit(struct vl_link *link, const uint8_t unit_id[16], const uint8_t k
  * that can't be bound are tried again until they can.
  */
 void vl_set_addresses(struct vl_link *link, const struct vw_addresses *at);
+/* Sets the rings that are used only while no other one works, a bit for each. */
+void vl_avoid(struct vl_link *link, uint8_t rings);
 /* New addresses or port of the peer (it may have changed its configuration). */
 void vl_set_peer(struct vl_link *link, uint8_t rings, char addr[][VW_ADDR_MAX], uint16_t port);
 /*

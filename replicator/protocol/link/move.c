@@ -20,16 +20,46 @@ static int ring_in_use(const struct vl_link *link)
 	return -1;
 }
 
+/* The best ring has the lowest rank. */
+static unsigned rank_of(const struct vl_link *link, unsigned ring)
+{
+	return link->avoided & (1u << ring) ? VW_RINGS + ring : ring;
+}
+
+unsigned vl_best_ring(const struct vl_link *link)
+{
+	unsigned best = 0;
+	for (unsigned ring = 1; ring < link->config.rings; ring++)
+		if (rank_of(link, ring) < rank_of(link, best))
+			best = ring;
+	return best;
+}
+
+static bool is_better(const struct vl_link *link, unsigned ring)
+{
+	int used = ring_in_use(link);
+	return used < 0 || rank_of(link, ring) < rank_of(link, (unsigned)used);
+}
+
 /* One of the rings that are better than the one in use, in turn; -1: there is none. */
 static int better_ring(const struct vl_link *link)
 {
 	int rings[VW_RINGS];
 	unsigned n = 0;
-	int used = ring_in_use(link);
-	for (int i = 0; i < (used < 0 ? link->config.rings : used); i++)
-		if (vl_is_address(link->config.peer_addr[i]))
-			rings[n++] = i;
+	for (unsigned ring = 0; ring < link->config.rings; ring++)
+		if (is_better(link, ring) && vl_is_address(link->config.peer_addr[ring]))
+			rings[n++] = (int)ring;
 	return n == 0 ? -1 : rings[link->better_try % n];
+}
+
+void vl_avoid(struct vl_link *link, uint8_t rings)
+{
+	link->avoided = rings;
+	if (link->config.connector && link->up && link->spare &&
+	    !is_better(link, (unsigned)link->spare->ring))
+		vl_conn_fail(link->spare, "its ring is no longer the better one");
+	if (link->up)
+		link->try_ring = vl_best_ring(link);
 }
 
 void vl_move_look(struct vr_timer *timer)
@@ -133,5 +163,5 @@ void vl_blame_ring(const struct vl_conn *c)
 void vl_begin_with(struct vl_link *link)
 {
 	bool bad = link->bad_ns && vt_boottime_ns() - link->bad_ns < VL_KEPT_NS;
-	link->try_ring = bad ? link->bad_ring + 1 : 0;
+	link->try_ring = bad ? link->bad_ring + 1 : vl_best_ring(link);
 }

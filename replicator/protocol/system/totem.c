@@ -2,6 +2,7 @@
 #include "protocol/system/totem.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include <corosync/cmap.h>
@@ -83,4 +84,56 @@ int vt_totem_load(struct vt_cluster_timing *t, struct vt_fail *fail)
 	t->device_sync_ms = number(map, "quorum.device.sync_timeout", VT_DEVICE_SYNC_DEFAULT_MS);
 	cmap_finalize(map);
 	return 0;
+}
+
+uint32_t vt_totem_own_id(void)
+{
+	cmap_handle_t map;
+	if (cmap_initialize(&map) != CS_OK)
+		return 0;
+	uint32_t id = number(map, "runtime.votequorum.this_node_id", 0);
+	cmap_finalize(map);
+	return id;
+}
+
+/* The width of a counter differs between releases of corosync. Returns false if there is none. */
+static bool read_counter(cmap_handle_t stats, uint32_t node, unsigned ring, const char *name,
+			 uint64_t *out)
+{
+	char key[CMAP_KEYNAME_MAXLEN];
+	union {
+		uint8_t u8;
+		uint32_t u32;
+		uint64_t u64;
+	} value = {.u64 = 0};
+	size_t size = sizeof value;
+	cmap_value_types_t type;
+	snprintf(key, sizeof key, "stats.knet.node%u.link%u.%s", node, ring, name);
+	if (cmap_get(stats, key, &value, &size, &type) != CS_OK)
+		return false;
+	if (type == CMAP_VALUETYPE_UINT8)
+		*out = value.u8;
+	else
+		*out = type == CMAP_VALUETYPE_UINT32 ? value.u32 : value.u64;
+	return true;
+}
+
+void vt_totem_rings(uint32_t node, struct vt_ring_sample *samples, unsigned count)
+{
+	cmap_handle_t stats;
+	bool opened = cmap_initialize_map(&stats, CMAP_MAP_STATS) == CS_OK;
+	for (unsigned ring = 0; ring < count; ring++) {
+		struct vt_ring_sample *sample = &samples[ring];
+		uint64_t connected = 0, outages = 0;
+		*sample = (struct vt_ring_sample){.exists = false};
+		sample->exists =
+		    opened && read_counter(stats, node, ring, "connected", &connected) &&
+		    read_counter(stats, node, ring, "down_count", &outages) &&
+		    read_counter(stats, node, ring, "tx_ping_packets", &sample->pings) &&
+		    read_counter(stats, node, ring, "rx_pong_packets", &sample->pongs);
+		sample->connected = sample->exists && connected;
+		sample->outages = (uint32_t)outages;
+	}
+	if (opened)
+		cmap_finalize(stats);
 }

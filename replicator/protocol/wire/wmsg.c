@@ -114,6 +114,9 @@ int vw_encode(const struct vw_msg *msg, uint8_t *out)
 	case VW_UNIT_DOWN:
 		vt_put_u64(&w, msg->u.unit_down.incarnation);
 		break;
+	case VW_AVOID:
+		vt_put_u8(&w, msg->u.avoided_rings);
+		break;
 	case VW_PROOF:
 		vt_put_u64(&w, msg->u.proof.sent_ns);
 		break;
@@ -177,6 +180,9 @@ int vw_decode(struct vw_msg *msg, const void *packet, size_t len)
 		break;
 	case VW_UNIT_DOWN:
 		msg->u.unit_down.incarnation = vt_get_u64(&r);
+		break;
+	case VW_AVOID:
+		msg->u.avoided_rings = vt_get_u8(&r);
 		break;
 	case VW_PROOF:
 		msg->u.proof.sent_ns = vt_get_u64(&r);

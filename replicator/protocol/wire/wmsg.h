@@ -34,6 +34,7 @@ enum vw_type {
 	VW_FENCE,      /* what the fencer knows, at attach, at each change and when asked */
 	VW_REQUEST,    /* a control request for this unit */
 	VW_ADDRESSES,  /* those of VW_ATTACH have changed */
+	VW_AVOID,      /* the rings that are faulty have changed. After VW_ATTACH there are none */
 	/* worker -> master */
 	VW_HELLO = 64,	    /* first, once a connection */
 	VW_SEND,	    /* multicast this payload to both hosts' workers of the unit */
@@ -116,6 +117,7 @@ struct vw_msg {
 	union {
 		struct vw_attach attach;
 		struct vw_addresses addresses;
+		uint8_t avoided_rings; /* a bit for each */
 		struct vw_quorum quorum;
 		struct vw_group group;
 		struct vw_cpg cpg; /* VW_CPG; VW_SEND with sender 0 */

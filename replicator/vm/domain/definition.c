@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "base/text/shell.h"
+#include "vm/domain/definition_parts.h"
 #include "vm/domain/memory.h"
 
 struct def_block {
@@ -101,6 +102,7 @@ static void read_disk(struct def_vm *def, xmlNode *n, struct def_disk *d)
 	    .cache = attr(def, driver, "cache"),
 	    .io = attr(def, driver, "io"),
 	    .policy = attr(def, vt_xml_child(n, "source"), "startupPolicy"),
+	    .servers = def_servers_of(def, vt_xml_child(n, "source")),
 	    .drive = vt_xml_has(n, "device", "cdrom") || vt_xml_has(n, "device", "floppy"),
 	    .lun = vt_xml_has(n, "device", "lun"),
 	    .readonly = vt_xml_child(n, "readonly"),
@@ -227,6 +229,7 @@ struct def_vm def_of(xmlNode *domain)
 	def.arch = attr(&def, vt_xml_child(os, "type"), "arch");
 	def.machine = attr(&def, vt_xml_child(os, "type"), "machine");
 	def.user = text(&def, vt_xml_find(domain, "seclabel", "model", "dac"), "label");
+	def.preserves_crash = strcmp(text(&def, domain, "on_crash"), "preserve") == 0;
 	take_firmware(&def, os);
 	take_cpu(&def, vt_xml_child(domain, "cpu"));
 	take_memory(&def);

@@ -42,7 +42,8 @@ struct def_disk {
 	struct def_image image;		       /* the top layer; its node is the <disk> */
 	const char *target, *bus, *cache, *io; /* "vda", "virtio", "none", "native" */
 	const char *policy;		       /* startupPolicy */
-	bool drive;			       /* for CDs or floppy disks */
+	const char *servers; /* of its top layer, as in a DEF_SERVER; "": it has none */
+	bool drive;	     /* for CDs or floppy disks */
 	bool lun, readonly, shareable, transient, discards;
 	uint64_t metadata_kib; /* of QEMU's cache for a qcow2 image; 0: its default */
 	bool reports_full; /* on ENOSPC the guest gets an error, or nothing, instead of a pause */
@@ -76,7 +77,7 @@ enum def_need_kind {
 	DEF_BACKING,
 	DEF_DATA_FILE, /* of qcow2 */
 	DEF_SHARED,    /* a directory, with the guest */
-	DEF_LOG,       /* the directory of a serial line's file: QEMU makes the file alone */
+	DEF_DIRECTORY, /* in which QEMU creates a file or a socket */
 	DEF_LINE,      /* a device behind a serial line */
 	DEF_RANDOM,    /* a source of entropy */
 	DEF_BRIDGE,
@@ -96,9 +97,16 @@ enum def_need_kind {
 	DEF_SECRET, /* by its UUID, or by what it is used for */
 	DEF_FILTER,
 	DEF_POOL,
-	DEF_ADDRESS,   /* that a console listens on */
-	DEF_PORT,      /* the same */
+	DEF_ADDRESS,	    /* that a console listens on */
+	DEF_PORT,	    /* the same */
+	DEF_LISTEN_ADDRESS, /* that another device listens on */
+	DEF_LISTEN_PORT,
 	DEF_PROCESSOR, /* the highest one that something is pinned to */
+	DEF_PROGRAM,   /* that libvirt starts beside QEMU */
+	DEF_MODULE,    /* of QEMU: "block-iscsi" */
+	DEF_SERVER,    /* of a network disk. One must answer: "ceph1:6789 ceph2:6789" */
+	DEF_ZONE,      /* the file of the clock's time zone */
+	DEF_DOUBT,     /* something that nothing can judge: "audio/@type=alsa" (kinds.h) */
 	DEF_NEED_KINDS
 };
 
@@ -110,9 +118,10 @@ struct def_usb {
 struct def_need {
 	struct def_need *next;
 	enum def_need_kind kind;
-	const char *name; /* never "" */
-	const char *uuid; /* of a mediated device */
-	bool readonly;
+	const char *name;	 /* never "" */
+	const char *uuid;	 /* of a mediated device */
+	const char *reason;	 /* of a doubt; a literal */
+	bool readonly, virtiofs; /* of a shared directory */
 	struct def_usb usb;
 };
 
@@ -148,7 +157,9 @@ struct def_vm {
 	bool has_hostdev, has_filesystem, has_shmem;
 	struct def_disk *disks;
 	struct def_secret *secrets; /* one entry for each use */
-	struct def_need *needs;
+	struct def_need *needs, *last_need;
+	bool preserves_crash; /* libvirt leaves a guest that has crashed as it is */
+	bool local_time;      /* the guest's clock begins with the host's local time */
 	/* What the document around the domain says. */
 	bool wrapped, backup_runs, block_job_runs;
 	const char *memory_file; /* of a snapshot */
@@ -179,7 +190,5 @@ struct def_disk *def_disk(const struct def_vm *def, const char *target);
  * "", and def is no longer valid. */
 void *def_alloc(struct def_vm *def, size_t bytes);
 const char *def_keep(struct def_vm *def, const char *text);
-/* The reader's second half, in definition_needs.c. */
-void def_take_needs(struct def_vm *def);
 
 #endif

@@ -211,7 +211,8 @@ static int fit_disk(struct fitting *f, struct def_disk *disk)
 	vm_real_path(file, image);
 	vt_xml_copy(f->refusal->disk, sizeof f->refusal->disk, disk->target);
 	/* libvirt would leave the disk out, and the guest take that for its new state */
-	if (file[0] && strcmp(disk->policy, "optional") == 0 && access(file, F_OK) != 0)
+	bool optional = file[0] && strcmp(disk->policy, "optional") == 0;
+	if (optional && !vt_path_hangs(file) && access(file, F_OK) != 0)
 		return vt_fail(why, -errno, "%s: %s", file, strerror(errno));
 	if (!disk->written ||
 	    !(vt_path_inside(image, f->directory) || has_undefined_disk(f->saved)))
@@ -289,22 +290,6 @@ char *vm_disks_fit(const char *xml, const char *directory, const char *at,
 		vt_fail(&refusal->why, -ENOMEM, "no memory");
 	vm_images_free(f.images);
 	return out;
-}
-
-/* ---- what is in its drives ------------------------------------------------------------------- */
-
-char *vm_disks_without_media(const char *xml, struct vm_changes *missing)
-{
-	DEF_AUTO struct def_vm def = def_read(xml);
-	missing->count = 0;
-	for (const struct def_disk *d = def.disks; d; d = d->next) {
-		const char *medium = d->image.file[0] ? d->image.file : d->image.device;
-		if (!d->drive || d->policy[0] || !medium[0] || access(medium, F_OK) == 0)
-			continue;
-		note_change(missing, d, medium, "");
-		vt_xml_set(vt_xml_child(d->image.node, "source"), "startupPolicy", "optional");
-	}
-	return missing->count ? vm_disks_print(def.doc) : NULL;
 }
 
 /* ---- which images are in use ----------------------------------------------------------------- */

@@ -42,14 +42,6 @@ void vm_disks_set_image(xmlNode *disk, const char *image, const char *format);
 void vm_disks_bypass_cache(xmlNode *disk);
 char *vm_disks_print(xmlDoc *doc); /* to be freed; NULL: no memory */
 
-/*
- * The XML with startupPolicy='optional' for the CDs and floppy disks whose file or device is
- * missing on this host, so that libvirt starts the VM with these drives empty; to be freed. NULL:
- * none is missing. What the definition says of such a case itself stays. They are listed in missing
- * (disk and from).
- */
-char *vm_disks_without_media(const char *xml, struct vm_changes *missing);
-
 #define VM_SOURCES_MAX 256
 
 /* Images that a domain's XML names for writing, without symbolic links; also those that a block job

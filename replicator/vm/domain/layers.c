@@ -7,6 +7,9 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
+#include "base/os/answer.h"
+#include "base/text/shell.h"
+
 #define LINKS_MAX 40 /* symbolic links in one path, as in Linux */
 #define FILE_MAX (2 * VT_PATH_MAX)
 #define GFS2_MAGIC 0x01161970
@@ -22,7 +25,10 @@ static const char *file_of(const struct vt_disks *w, const char *root, const cha
 	return out;
 }
 
-/* As realpath(3), but the unit's files are looked at in w->at, and they need not exist. */
+/*
+ * As realpath(3), but the unit's files are looked at in w->at, and they need not exist. Returns 0
+ * or an errno. After ETIMEDOUT, out is the mount point of a share that does not answer.
+ */
 static int resolve(const struct vt_disks *w, const char *root, const char *name,
 		   char out[VT_PATH_MAX])
 {
@@ -42,6 +48,8 @@ static int resolve(const struct vt_disks *w, const char *root, const char *name,
 		if (len + 1 + n >= VT_PATH_MAX)
 			return ENAMETOOLONG;
 		snprintf(out + len, VT_PATH_MAX - len, "/%.*s", (int)n, word);
+		if (vt_share_at(out) && !vt_share_answers(out, VT_WORD("%s%s", out, at)))
+			return ETIMEDOUT;
 		ssize_t got = readlink(file_of(w, root, out, file), link, sizeof link);
 		if (got <= 0)
 			continue;
@@ -67,12 +75,23 @@ static bool is_on_network(const char *path)
 	return false;
 }
 
+/* An automounter is waiting for a server. */
+static bool is_network_type(const char *type)
+{
+	return type && vt_word_in("nfs nfs4 cifs smb3 ceph ocfs2 gfs2 autofs", type);
+}
+
 static void locate(const struct vt_disks *w, const char *name, struct vt_layer *l)
 {
 	char root[VT_PATH_MAX];
 	if (resolve(w, "", w->directory, root) != 0)
 		root[0] = '\0';
 	l->error = resolve(w, root, name, l->path);
+	if (l->error == ETIMEDOUT) {
+		l->place = is_network_type(vt_share_at(l->path)) ? VT_SHARED : VT_LOCAL;
+		vt_xml_copy(l->path, sizeof l->path, name);
+		return;
+	}
 	if (access(file_of(w, root, l->path, l->now), F_OK) != 0 && l->error == 0)
 		l->error = errno;
 	l->place = root[0] && vt_path_inside(l->path, root) ? VT_IN_UNIT
@@ -86,6 +105,13 @@ struct vt_layer vt_layers_locate(struct vt_disks where, const char *name)
 	vt_xml_copy(file.name, sizeof file.name, name);
 	locate(&where, name, &file);
 	return file;
+}
+
+bool vt_path_hangs(const char *path)
+{
+	char real[VT_PATH_MAX];
+	const struct vt_disks anywhere = {.directory = "", .at = ""};
+	return vt_has_shares() && resolve(&anywhere, "", path, real) == ETIMEDOUT;
 }
 
 /* ---- what names a layer ---------------------------------------------------------------------- */

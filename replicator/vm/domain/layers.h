@@ -29,7 +29,9 @@ struct vt_layer {
 	unsigned depth; /* 0: the guest writes here; else it is a backing file */
 	bool data_file; /* the external data file of the image of that depth */
 	bool copy;	/* a block job copies the disk here, and may switch to it */
-	int error;	/* errno of looking at path; 0: it is there, or there is no path */
+	/* errno of looking at path; 0: it is there, or there is no path; ETIMEDOUT: it is on a
+	 * share that does not answer */
+	int error;
 };
 
 struct vt_disks {
@@ -65,5 +67,7 @@ const struct vt_layer *vt_layers_next(struct vt_walk *walk);
 bool vt_layer_is_top(const struct vt_layer *layer);
 /* Where any other file or device is, and whether it exists. */
 struct vt_layer vt_layers_locate(struct vt_disks where, const char *name);
+/* Returns true if the path leads to a share that does not answer. */
+bool vt_path_hangs(const char *path);
 
 #endif

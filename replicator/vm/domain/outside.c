@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "vm/domain/outside.h"
 
+#include <errno.h>
+
 /* The layers of one disk come from the top down. */
 struct recording {
 	const struct vm_saved *old;
@@ -27,7 +29,7 @@ static void take_local(struct recording *r, const struct vt_layer *l, const stru
 		       struct vm_disk *d)
 {
 	const char *name = l->path[0] ? l->path : l->name;
-	bool there = r->live || (l->path[0] && l->error == 0);
+	bool there = r->live || (l->path[0] && (l->error == 0 || l->error == ETIMEDOUT));
 	if ((l->depth == 0 && there) || (old && strcmp(old->outside, name) == 0)) {
 		set_outside(d, name);
 		r->unsure[0] = '\0';

@@ -12,13 +12,15 @@
 
 /* The disk reads the heads of so many files at a time: there may be a hundred thousand, and a start
  * has its time limit. */
+#include "vm/domain/layers.h"
+
 #define AHEAD 64u
 #define FILE_MAX (2 * VT_PATH_MAX) /* of a path in another place than the directory */
 #define IMAGE_LEAST 512		   /* bytes: no image is smaller than a sector */
 
 void vm_real_path(const char *path, char out[VT_PATH_MAX])
 {
-	char *real = realpath(path, NULL);
+	char *real = vt_path_hangs(path) ? NULL : realpath(path, NULL);
 	snprintf(out, VT_PATH_MAX, "%.*s", VT_PATH_MAX - 1, real ? real : path);
 	free(real);
 }

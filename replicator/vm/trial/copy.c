@@ -5,27 +5,27 @@
 
 #include "base/os/stamp.h"
 #include "vm/domain/image.h"
+#include "vm/domain/kinds.h"
 
 #define X(text) ((const xmlChar *)(text))
 /* 64 MiB. The real guest waits for the same disk. */
 #define WRITE_BYTES_PER_S "67108864"
+/* The types of character devices that end in QEMU itself. */
+#define OWN_LINES "null vc pty spicevmc spiceport qemu-vdagent"
 
-/* A list is words between blanks. */
-static bool is_listed(const char *list, const char *word)
+/* A list has the names of elements as kinds.h has them. */
+static bool is_one_of(const xmlNode *n, const char *list)
 {
-	size_t len = strlen(word);
-	for (const char *at = list; len > 0 && (at = strstr(at, word)); at += len)
-		if ((at == list || at[-1] == ' ') && (at[len] == ' ' || at[len] == '\0'))
-			return true;
-	return false;
+	char name[128];
+	const char *uri = n->ns ? (const char *)n->ns->href : NULL;
+	return vt_word_in(list, def_element_name(uri, (const char *)n->name, name, sizeof name));
 }
 
 static void filter(xmlNode *n, const char *list, bool keep)
 {
 	for (xmlNode *c = n ? n->children : NULL, *next; c; c = next) {
 		next = c->next;
-		if (c->type != XML_ELEMENT_NODE || c->ns ||
-		    is_listed(list, (const char *)c->name) != keep)
+		if (c->type != XML_ELEMENT_NODE || is_one_of(c, list) != keep)
 			vt_xml_drop(c);
 	}
 }
@@ -44,7 +44,7 @@ static void keep_attributes(xmlNode *n, const char *list)
 {
 	for (xmlAttr *a = n ? n->properties : NULL, *next; a; a = next) {
 		next = a->next;
-		if (!is_listed(list, (const char *)a->name))
+		if (!vt_word_in(list, (const char *)a->name))
 			xmlRemoveProp(a);
 	}
 }
@@ -80,7 +80,7 @@ static bool fit_interface(xmlNode *n, const struct trial_copy *how)
 	const xmlNode *source = vt_xml_child(n, "source");
 	xmlNode *port = vt_xml_child(n, "virtualport");
 	const char *network = vt_xml_attr(source, "network");
-	if (!is_listed("network bridge direct user", vt_xml_attr(n, "type")) ||
+	if (!vt_word_in("network bridge direct user", vt_xml_attr(n, "type")) ||
 	    vt_xml_has(source, "mode", "passthrough") ||
 	    (port && !vt_xml_has(port, "type", "openvswitch")) ||
 	    (network[0] && how->has_devices(how->ctx, network)))
@@ -100,7 +100,7 @@ static bool fit_line(xmlNode *n, const struct trial_copy *how)
 {
 	const char *type = vt_xml_attr(n, "type");
 	drop_all(n, "log");
-	if (is_listed("null vc pty spicevmc spiceport qemu-vdagent", type) ||
+	if (vt_word_in(OWN_LINES, type) ||
 	    (strcmp(type, "unix") == 0 && !vt_xml_attr(vt_xml_child(n, "source"), "path")[0]))
 		return true;
 	bool channel =
@@ -133,7 +133,7 @@ static bool fit_watchdog(xmlNode *n, const struct trial_copy *how)
  * that a takeover may need. */
 static bool fit_graphics(xmlNode *n, const struct trial_copy *how)
 {
-	if (!is_listed("vnc spice", vt_xml_attr(n, "type")))
+	if (!vt_word_in("vnc spice", vt_xml_attr(n, "type")))
 		return true;
 	if (!how->runs && vt_xml_has(n, "autoport", "yes") && !vt_xml_attr(n, "socket")[0] &&
 	    !vt_xml_attr(vt_xml_child(n, "listen"), "socket")[0]) {
@@ -158,17 +158,33 @@ static bool fit_audio(xmlNode *n, const struct trial_copy *how)
 	return true;
 }
 
-static bool fit_random(xmlNode *n, const struct trial_copy *how)
+static bool fit_redirection(xmlNode *n, const struct trial_copy *how)
 {
 	(void)how;
-	return is_listed("random builtin", vt_xml_attr(vt_xml_child(n, "backend"), "model"));
+	drop_all(n, "log");
+	return vt_word_in(OWN_LINES, vt_xml_attr(n, "type"));
+}
+
+static bool fit_random(xmlNode *n, const struct trial_copy *how)
+{
+	xmlNode *backend = vt_xml_child(n, "backend");
+	return vt_word_in("random builtin", vt_xml_attr(backend, "model")) ||
+	       fit_redirection(backend, how);
 }
 
 static bool fit_memory(xmlNode *n, const struct trial_copy *how)
 {
-	(void)how;
-	drop_all(n, "source"); /* huge pages */
-	return vt_xml_has(n, "model", "dimm");
+	xmlNode *source = vt_xml_child(n, "source");
+	keep_only(source, how->runs ? "" : "nodemask");
+	return vt_word_in("dimm virtio-mem", vt_xml_attr(n, "model"));
+}
+
+/* A guest that runs could reach the host's services through it. */
+static bool fit_vsock(xmlNode *n, const struct trial_copy *how)
+{
+	drop_all(n, "cid");
+	add(n, "cid", "auto", "yes");
+	return !how->runs;
 }
 
 static const struct harmless {
@@ -176,9 +192,11 @@ static const struct harmless {
 	const char *types; /* NULL: any */
 	bool (*fit)(xmlNode *device, const struct trial_copy *how);
 } harmless[] = {
-    {"emulator controller video sound memballoon panic hub iommu", NULL, NULL},
+    {"emulator controller video sound memballoon panic hub iommu crypto nvram redirfilter", NULL,
+     NULL},
     {"input", "mouse tablet keyboard", NULL},
-    {"redirdev", "spicevmc", NULL},
+    {"redirdev smartcard", NULL, fit_redirection},
+    {"vsock", NULL, fit_vsock},
     {"interface", NULL, fit_interface},
     {"serial parallel console channel", NULL, fit_line},
     {"tpm", NULL, fit_tpm},
@@ -192,8 +210,8 @@ static const struct harmless {
 static bool fit_device(xmlNode *n, const struct trial_copy *how)
 {
 	for (const struct harmless *h = harmless; h < harmless + sizeof harmless / sizeof *h; h++)
-		if (is_listed(h->names, (const char *)n->name))
-			return (!h->types || is_listed(h->types, vt_xml_attr(n, "type"))) &&
+		if (vt_word_in(h->names, (const char *)n->name))
+			return (!h->types || vt_word_in(h->types, vt_xml_attr(n, "type"))) &&
 			       (!h->fit || h->fit(n, how));
 	return false;
 }
@@ -288,7 +306,8 @@ static void set_identity(xmlNode *domain, const char *name)
  * after a crash. */
 static void fit_to_run(xmlNode *domain)
 {
-	drop_all(domain, "cputune numatune resource blkiotune on_poweroff on_crash");
+	drop_all(domain,
+		 "cputune numatune memoryBacking resource blkiotune perf on_poweroff on_crash");
 	keep_attributes(vt_xml_child(domain, "vcpu"), "current");
 	drop_all(vt_xml_child(vt_xml_child(domain, "features"), "kvm"), "hint-dedicated");
 }
@@ -300,7 +319,9 @@ void trial_make_copy(xmlNode *domain, const struct trial_copy *how)
 	keep_attributes(domain, "type");
 	keep_only(domain, "memory currentMemory maxMemory memtune numatune vcpu vcpus cpu cputune "
 			  "iothreads iothreadids blkiotune resource os sysinfo features clock pm "
-			  "on_poweroff on_reboot on_crash seclabel devices");
+			  "on_poweroff on_reboot on_crash seclabel devices memoryBacking "
+			  "defaultiothread perf keywrap qemu:capabilities qemu:deprecation");
+	keep_only(vt_xml_child(domain, "memoryBacking"), "source access discard nosharepages");
 	drop_all(vt_xml_child(domain, "cputune"), "cachetune memorytune");
 	if (how->runs)
 		fit_to_run(domain);

@@ -13,13 +13,13 @@
 #include "base/os/stamp.h"
 #include "base/report/run_file.h"
 #include "base/text/advice.h"
+#include "base/text/text.h"
 
 /* docs/reference/READINESS.md states these. */
 #define SOON_MS 10000L
 #define HOUR_MS 3600000L
 #define DAY_MS (24 * HOUR_MS)
 
-#define GAP " ... "
 #define HEAD_BYTES 160 /* of a reason that is too long */
 
 static bool has_changed(const struct trial_record *r, struct trial_basis basis)
@@ -53,11 +53,6 @@ void trial_conclude(struct trial_record *r, const struct trial_result *result,
 	snprintf(r->reason, sizeof r->reason, "%s", r->failure ? result->reason : "");
 }
 
-static bool continues_character(char c)
-{
-	return (c & 0xc0) == 0x80;
-}
-
 /* QEMU begins each line with the time and its name. They would crowd out the reason, and make each
  * repetition look like news. Returns their length, or 0. */
 static int prefix_at(const char *text)
@@ -68,23 +63,6 @@ static int prefix_at(const char *text)
 	return len;
 }
 
-static void abridge(char out[TRIAL_REASON], const char *said)
-{
-	size_t len = strlen(said);
-	while (len > 0 && strchr(" \r\n", said[len - 1]))
-		len--;
-	size_t head = len < TRIAL_REASON ? len : HEAD_BYTES;
-	size_t tail = head == len ? len : len - (TRIAL_REASON - HEAD_BYTES - sizeof GAP);
-	while (head > 0 && continues_character(said[head]))
-		head--;
-	while (tail < len && continues_character(said[tail]))
-		tail++;
-	vt_message(out, TRIAL_REASON, "%.*s%s%.*s", (int)head, said, head < len ? GAP : "",
-		   (int)(len - tail), said + tail);
-	while ((out = strchr(out, '\n')))
-		*out = ' ';
-}
-
 void trial_reason(char out[TRIAL_REASON], const char *said)
 {
 	char *plain = strdup(said), *to = plain;
@@ -92,7 +70,7 @@ void trial_reason(char out[TRIAL_REASON], const char *said)
 		*to++ = *from++;
 	if (plain)
 		*to = '\0';
-	abridge(out, plain ? plain : said);
+	vt_abridge(out, TRIAL_REASON, HEAD_BYTES, plain ? plain : said);
 	free(plain);
 }
 

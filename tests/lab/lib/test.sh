@@ -137,6 +137,7 @@ domain_runs_on() { # HOST DOMAIN
 	*) return "$no_answer" ;;
 	esac
 }
+qemu_dies() { on "$1" bash -c 'kill -KILL "$(</run/libvirt/qemu/vm1.pid)"'; } # HOST
 vm_runs_on() { domain_runs_on "$1" vm1; } # HOST
 
 # The host whose VM runs; fails unless it is exactly one. A libvirtd that has just gone on after a hang gets a moment to answer.

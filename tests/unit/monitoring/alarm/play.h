@@ -29,6 +29,7 @@ static void set_mirror(struct sv_host *h, const char *state, int uptodate)
 			      .state = vt_mirror_of(state),
 			      .uptodate = uptodate,
 			      .text = "",
+			      .network = "",
 			      .mode = VT_SYNC,
 			      .colour = well ? VT_GREEN : VT_ORANGE,
 			      .ready.state = well ? VT_READY_YES : VT_READY_UNTOLD,

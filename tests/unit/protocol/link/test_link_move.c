@@ -98,6 +98,23 @@ static void moves_with_an_empty_pool(void **state)
 	pair_close(&p);
 }
 
+static void a_faulty_ring_is_left_until_it_is_well(void **state)
+{
+	(void)state;
+	struct pair p;
+	on_second_ring(&p);
+	first_ring_works(&p, true);
+	UNTIL(&p, moves == 2, 10000);
+	vl_avoid(p.c.link, 1 << 0);
+	UNTIL(&p, moves == 4, 10000);
+	assert_int_equal(vl_ring(p.c.link), 1);
+	assert_int_equal(vl_best_ring(p.c.link), 1);
+	vl_avoid(p.c.link, 1 << 0 | 1 << 1);
+	UNTIL(&p, vl_ring(p.c.link) == 0, 10000);
+	assert_int_equal(p.c.downs + p.l.downs, 0);
+	pair_close(&p);
+}
+
 /* It answers for less than the time that a ring must have been good. */
 static void a_ring_that_comes_and_goes_is_not_used(void **state)
 {
@@ -177,6 +194,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(returns_without_a_break),
 	    cmocka_unit_test(moves_with_an_empty_pool),
+	    cmocka_unit_test(a_faulty_ring_is_left_until_it_is_well),
 	    cmocka_unit_test(a_ring_that_comes_and_goes_is_not_used),
 	    cmocka_unit_test(one_that_breaks_soon_must_be_good_for_longer),
 	    cmocka_unit_test(a_break_while_moving),

@@ -523,46 +523,6 @@ static void test_outside_while_off(void **state)
 	assert_null(record("", "", CHAIN("vm1"))); /* it starts with that */
 }
 
-/* The ISO of an installation is often on one host only. */
-static void test_missing_media(void **state)
-{
-	static const char drive[] =
-	    "<disk type='file' device='%s'><source file='%s'%s/><target dev='%s'/></disk>";
-	char devices[4096] = "<domain><devices>", *xml;
-	(void)state;
-	image("there.iso", NULL, 10);
-	const char *const drives[][4] = {{"cdrom", "there.iso", "", "sda"},
-					 {"cdrom", "gone.iso", "", "sdb"},
-					 {"floppy", "gone.img", "", "fda"},
-					 {"cdrom", "gone.iso", " startupPolicy='mandatory'", "sdc"},
-					 {"disk", "gone", "", "vda"}};
-	for (size_t i = 0, n = strlen(devices); i < sizeof drives / sizeof drives[0];
-	     i++, n = strlen(devices))
-		snprintf(devices + n, sizeof devices - n, drive, drives[i][0], at(drives[i][1]),
-			 drives[i][2], drives[i][3]);
-	snprintf(devices + strlen(devices), 200,
-		 "<disk type='block' device='cdrom'><source dev='/dev/no-such-drive'/>"
-		 "<target dev='sdd'/></disk></devices></domain>");
-	xml = vm_disks_without_media(devices, &changes);
-	assert_non_null(xml);
-	assert_int_equal(changes.count, 3);
-	assert_string_equal(changes.change[0].disk, "sdb");
-	assert_string_equal(changes.change[0].from, at("gone.iso"));
-	assert_string_equal(changes.change[1].disk, "fda");
-	assert_string_equal(changes.change[2].from, "/dev/no-such-drive");
-	const char *found = xml;
-	for (int i = 0; i < 3; i++) {
-		found = strstr(found, "startupPolicy=\"optional\"");
-		assert_non_null(found);
-		found++;
-	}
-	assert_null(strstr(found, "startupPolicy=\"optional\""));
-	free(xml);
-	assert_null(vm_disks_without_media("<domain><devices><disk device='cdrom'/></devices>"
-					   "</domain>",
-					   &changes));
-}
-
 /* Several disks, names that XML writes in another way. */
 static void test_several(void **state)
 {
@@ -620,7 +580,6 @@ int main(void)
 	    TEST(test_backup_just_begun),
 	    TEST(test_written_since),
 	    TEST(test_many_left_over),
-	    TEST(test_missing_media),
 	    TEST(test_revert),
 	    TEST(test_outside),
 	    TEST(test_outside_while_off),

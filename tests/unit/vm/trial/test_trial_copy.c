@@ -73,8 +73,8 @@ static void it_takes_nothing_of_the_host(void **state)
 	copy_of("<memory>4</memory><memoryBacking><hugepages/></memoryBacking><launchSecurity/>"
 		"<q:commandline/><q:cpu/><unheard-of/><cputune><vcpupin/><cachetune/></cputune>",
 		"<memory model='dimm'><source><pagesize/></source></memory>");
-	assert_true(holds("count(/domain/*) = 5 and /domain/memory and //cputune/vcpupin"));
-	assert_false(holds("//cachetune | //pagesize"));
+	assert_true(holds("count(/domain/*) = 6 and /domain/memory and //cputune/vcpupin"));
+	assert_false(holds("//cachetune | //pagesize | //memoryBacking/*"));
 	assert_true(holds("//devices/memory"));
 	copy_of("<devices/>", "<hostdev/>");
 	assert_false(holds("//hostdev"));
@@ -87,7 +87,6 @@ static void only_harmless_devices_stay(void **state)
 	    "<hostdev/>",
 	    "<filesystem/>",
 	    "<tpm/>",
-	    "<vsock/>",
 	    "<shmem/>",
 	    "<unheard-of/>",
 	    "<q:video/>",
@@ -132,10 +131,12 @@ static void what_stays_is_disarmed(void **state)
 		"<source bridge='br0'/><virtualport type='openvswitch'><parameters/>"
 		"</virtualport></interface><serial type='pty'><log/></serial>"
 		"<graphics type='vnc' port='5901' socket='/s'><listen type='address'/></graphics>"
-		"<audio id='1' type='file' path='/w'><output/></audio>");
+		"<audio id='1' type='file' path='/w'><output/></audio><vsock><cid "
+		"address='3'/></vsock>");
 	assert_false(holds("//mac | //target | //ip | //script | //parameters | //log | //output"));
 	assert_true(holds("count(//link) = 1 and //link/@state = 'down' and //@bridge = 'br0'"));
-	assert_false(holds("//@port | //@socket | //@path | //listen[@type != 'none']"));
+	assert_false(
+	    holds("//@port | //@socket | //@path | //listen[@type != 'none'] | //cid/@address"));
 	assert_true(holds("//listen and //audio[@id = 1 and @type = 'none']"));
 }
 

@@ -71,7 +71,7 @@ static void test_devices(void **state)
 	     "/dev/input/event3"},
 	    {"<serial type='file'><source path='/var/log/vms/vm1'/></serial><console "
 	     "type='file'><source path='/var/log/vms/vm1'/></console>",
-	     DEF_LOG, "/var/log/vms"},
+	     DEF_DIRECTORY, "/var/log/vms"},
 	    {"<serial type='dev'><source path='/dev/ttyS0'/></serial>", DEF_LINE, "/dev/ttyS0"},
 	    {"<rng model='virtio'><backend model='random'>/dev/hwrng</backend></rng>", DEF_RANDOM,
 	     "/dev/hwrng"},
@@ -87,9 +87,52 @@ static void test_devices(void **state)
 	    {"<channel type='unix'><source mode='connect' path='/run/s'/></channel>", DEF_FILE,
 	     "/run/s"},
 	    {"<graphics type='vnc' port='5901' autoport='no'/>", DEF_PORT, "5901"},
-	    {"<serial type='pty'><log file='/var/log/vms/a'/></serial>", DEF_LOG, "/var/log/vms"},
+	    {"<serial type='pty'><log file='/var/log/vms/a'/></serial>", DEF_DIRECTORY,
+	     "/var/log/vms"},
 	    {"<memory model='nvdimm'><source><path>/srv/pmem</path></source></memory>", DEF_NVDIMM,
 	     "/srv/pmem"},
+	    {"<input type='passthrough'><source evdev='/dev/input/event1'/></input>", DEF_INPUT,
+	     "/dev/input/event1"},
+	    {"<interface type='hostdev'><source><address type='usb' bus='1' "
+	     "device='4'/></source></interface>",
+	     DEF_DEVICE, "USB bus 1 device 4"},
+	    {"<interface type='ethernet'><script path='/etc/up'/></interface>", DEF_FILE,
+	     "/etc/up"},
+	    {"<interface type='ethernet'><target dev='tap0' managed='no'/></interface>", DEF_LINK,
+	     "tap0"},
+	    {"<interface type='vdpa'><source dev='/dev/vhost-vdpa-0'/></interface>", DEF_FILE,
+	     "/dev/vhost-vdpa-0"},
+	    {"<interface type='vhostuser'><source mode='client' path='/run/s'/></interface>",
+	     DEF_FILE, "/run/s"},
+	    {"<interface type='user'><portForward proto='tcp'><range "
+	     "start='2022'/></portForward></interface>",
+	     DEF_LISTEN_PORT, "2022"},
+	    {"<channel type='unix'><source mode='bind' path='/a/b'/></channel>", DEF_DIRECTORY,
+	     "/a"},
+	    {"<serial type='tcp'><source mode='bind' host='0.0.0.0' service='2445'/></serial>",
+	     DEF_LISTEN_PORT, "2445"},
+	    {"<serial type='udp'><source mode='connect' host='a'/><source mode='bind' "
+	     "host='10.0.0.1'/></serial>",
+	     DEF_LISTEN_ADDRESS, "10.0.0.1"},
+	    {"<redirdev type='dev'><source path='/dev/ttyS0'/></redirdev>", DEF_LINE, "/dev/ttyS0"},
+	    {"<rng><backend model='egd' type='unix'><source mode='connect' "
+	     "path='/run/egd'/></backend></rng>",
+	     DEF_FILE, "/run/egd"},
+	    {"<graphics type='vnc' autoport='yes' websocket='5700'/>", DEF_PORT, "5700"},
+	    {"<graphics type='vnc'><listen type='socket' socket='/run/vnc/a'/></graphics>",
+	     DEF_DIRECTORY, "/run/vnc"},
+	    {"<audio type='file' path='/srv/wav/a'/>", DEF_DIRECTORY, "/srv/wav"},
+	    {"<pstore><path>/srv/erst/a</path></pstore>", DEF_DIRECTORY, "/srv/erst"},
+	    {"<filesystem><driver type='virtiofs'/></filesystem>", DEF_PROGRAM, "virtiofsd"},
+	    {"<disk type='network'><source protocol='nbd'><host name='a'/><host name='b' "
+	     "port='1'/></source></disk>",
+	     DEF_SERVER, "a:10809 b:1"},
+	    {"<disk type='network' device='cdrom'><source protocol='https'><host "
+	     "name='a'/></source></disk>",
+	     DEF_MODULE, "block-curl"},
+	    {"<disk type='block'><source dev='/dev/a'><reservations "
+	     "managed='yes'/></source></disk>",
+	     DEF_PROGRAM, "qemu-pr-helper"},
 	};
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -100,8 +143,15 @@ static void test_devices(void **state)
 	      "cpuset='99'/></metadata>",
 	      "");
 	needs(DEF_PROCESSOR, "6");
+	parse("<clock offset='timezone' timezone='US/Eastern'/>", "");
+	needs(DEF_ZONE, "/usr/share/zoneinfo/US/Eastern");
+	parse("<commandline xmlns='http://libvirt.org/schemas/domain/qemu/1.0'><arg "
+	      "value='-acpitable'/><arg value='file=/srv/slic,sig=SLIC'/></commandline>",
+	      "");
+	needs(DEF_FILE, "/srv/slic");
 	parse("", "<interface type='user'/><serial type='pty'/><channel type='unix'><source "
-		  "mode='bind' path='/a/b'/></channel><disk type='file'><source file='/a' "
+		  "mode='bind' path='/run/libvirt/qemu/channel/1-vm1/b'/></channel><disk "
+		  "type='file'><source file='/a' "
 		  "startupPolicy='optional'/></disk>");
 	assert_int_equal(parsed.needs, 0);
 }
@@ -289,7 +339,7 @@ static void test_missing(void **state)
 	    {DEF_DTB, "device tree of domain vm1"},
 	    {DEF_BACKING, "copy it from the host"},
 	    {DEF_SHARED, "remove <filesystem> (`virsh edit vm1`"},
-	    {DEF_LOG, "serial line's file"},
+	    {DEF_DIRECTORY, "directory for a file"},
 	    {DEF_LINE, "plug it in"},
 	    {DEF_EMULATOR, "enter another one in <emulator>"},
 	    {DEF_ROM, "ROM of a device of domain vm1"},

@@ -117,6 +117,7 @@ static void fencing_has_to_work(void **state)
 	add_twin();
 	expect(VT_READY_YES, "", "");
 	assert_int_equal(ready.takeover_s, 76);
+	assert_string_equal(ready.failed_device, "power");
 	cluster.twin_trouble = "no lease";
 	expect(VT_READY_NO, "could not fence host1", "pcs stonith cleanup power");
 }

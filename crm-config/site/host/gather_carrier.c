@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Whether a guest on a bridge or a network interface could reach anything outside its host. The
+ * bridge's own carrier does not tell, because each running guest's tap device gives it one.
+ */
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/conf/conffile.h"
+#include "base/os/dir.h"
+#include "base/text/shell.h"
+#include "crm-config/site/host/parts.h"
+
+/* Of a bridge's ports, only those of the highest rank are its uplinks. */
+enum rank {
+	RANK_GUEST,   /* a tap device */
+	RANK_VIRTUAL, /* a veth, a tunnel, or the own port of an Open vSwitch */
+	RANK_CABLE,   /* a network card, or a bond or VLAN on top of some */
+};
+
+static bool has_file(const char *interface_dir, const char *name)
+{
+	return access(VT_WORD("%s/%s", interface_dir, name), F_OK) == 0;
+}
+
+/* -1: it cannot be read, as the carrier of an interface that is switched off. */
+static long number_of(const char *interface_dir, const char *name)
+{
+	char text[32];
+	if (vt_conf_read(VT_WORD("%s/%s", interface_dir, name), text, sizeof text, NULL) != 0)
+		return -1;
+	return strtol(text, NULL, 10);
+}
+
+static enum rank rank_of(const char *interface_dir)
+{
+	if (has_file(interface_dir, "tun_flags"))
+		return RANK_GUEST;
+	VT_DIR_EACH (e, interface_dir)
+		if (vt_word_in("device bonding", e.name) || strncmp(e.name, "lower_", 6) == 0)
+			return RANK_CABLE;
+	return RANK_VIRTUAL;
+}
+
+static bool bridge_lacks_carrier(const char *net_dir, const char *ports_dir)
+{
+	bool has_port[RANK_CABLE + 1] = {false}, has_carrier[RANK_CABLE + 1] = {false};
+	VT_DIR_EACH (port, ports_dir) {
+		const char *dir = VT_WORD("%s/%s", net_dir, port.name);
+		enum rank rank = rank_of(dir);
+		has_port[rank] = true;
+		has_carrier[rank] |= number_of(dir, "carrier") == 1;
+	}
+	enum rank uplinks = has_port[RANK_CABLE] ? RANK_CABLE : RANK_VIRTUAL;
+	return has_port[uplinks] && !has_carrier[uplinks];
+}
+
+bool hc_lacks_carrier(const char *net_dir, const char *name)
+{
+	const char *dir = VT_WORD("%s/%s", net_dir, name);
+	if (has_file(dir, "brif"))
+		return bridge_lacks_carrier(net_dir, VT_WORD("%s/brif", dir));
+	/* An Open vSwitch works while its own port is off. A veth names its other end in iflink. */
+	bool is_veth = number_of(dir, "iflink") != number_of(dir, "ifindex");
+	return (rank_of(dir) == RANK_CABLE || is_veth) && number_of(dir, "carrier") != 1;
+}

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Pacemaker restarts a VM only if its monitor reports that it is off, and counts each such report
+ * towards the limit that keeps the VM off this host. If an administrator has ended the VM, monitor
+ * leaves a mark, and the stop that follows has the failure forgotten.
+ */
+#ifndef VMTWIN_RA_VM_MONITOR_EXCUSE_H
+#define VMTWIN_RA_VM_MONITOR_EXCUSE_H
+
+#include "ra/vm/vm.h"
+
+/* Sets the mark, or removes it. */
+void vm_excuse_mark(const struct vm *vm, bool by_person);
+/* If the mark is there, removes it, and has the monitor's failures on this host cleaned up in the
+ * background, when Pacemaker has restarted the VM. */
+void vm_excuse_redeem(const struct vm *vm);
+
+#endif

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The health of the networks to another host, which corosync calls rings or links. Corosync pings
+ * on each of them all the time. Its counters are sampled every few seconds, and judged here. A ring
+ * that has been unsteady stays faulty for minutes, so that a loose cable is one fault. Pure.
+ */
+#ifndef VMTWIN_BASE_REPORT_RINGS_H
+#define VMTWIN_BASE_REPORT_RINGS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/* docs/reference/ALARMS.md states these. */
+#define VT_RING_LOSSES 3   /* samples with a lost ping that make a ring lossy, if they are... */
+#define VT_RING_LOSS_S 300 /* ...within this time. It is well after so long without one */
+#define VT_RING_FLAP_S 600 /* the same for two outages */
+#define VT_RING_LONG_S 60  /* a ring that flaps counts as down after so long */
+
+enum vt_ring_state { VT_RING_WELL, VT_RING_LOSSY, VT_RING_FLAPS, VT_RING_DOWN };
+
+struct vt_ring_sample {
+	bool exists, connected;
+	uint32_t outages; /* these only grow, unless somebody clears corosync's statistics */
+	uint64_t pings, pongs;
+};
+
+/* It begins as zeros. Times are seconds of a monotonic clock; 0: that has not happened. */
+struct vt_ring {
+	enum vt_ring_state state;
+	struct vt_ring_sample last;
+	int64_t lost_pings;		/* that are counted already */
+	int64_t loss_s[VT_RING_LOSSES]; /* the latest first */
+	int64_t outage_s[2];
+	int64_t down_s;
+	bool lossy, flaps;
+};
+
+/*
+ * Judges all rings to one host by a new sample of each. Returns false if none is connected. That is
+ * the host's absence and no ring's fault, so their past is forgotten.
+ */
+bool vt_rings_follow(struct vt_ring *rings, const struct vt_ring_sample *samples, unsigned count,
+		     int64_t now_s);
+/* Returns "is down", "keeps failing", "loses packets", or "" if it is well. */
+const char *vt_ring_words(enum vt_ring_state state);
+
+#endif

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The spare networks of a host: corosync's rings to the other hosts, and the members of its bonds.
+ * The helper of tell_nodes.c samples them, and leaves its findings in a file. vmtwind shows and
+ * logs them, and tells each worker which rings its data link is to avoid.
+ */
+#ifndef VMTWIN_CLUSTER_MASTER_NETWORKS_H
+#define VMTWIN_CLUSTER_MASTER_NETWORKS_H
+
+#include "cluster/master/master.h"
+
+/* The helper's file has the key "network" with the faults in words, which is "" if there are none
+ * and absent while no other host is reached, and "avoid.NODEID" with a bit for each faulty ring. */
+#define MA_NETWORKS_FILE "network", ".faults"
+
+/* networks_sample.c, in the helper: takes a sample if one is due. */
+void ma_networks_sample(const struct vt_nodes *nodes);
+
+/* networks.c, in vmtwind */
+void ma_networks_start(struct ma_master *m);
+/* Adds the key "network" (docs/internals/CONTROL.md), if it is known. */
+void ma_networks_put(const struct ma_master *m, struct vt_kv *kv);
+
+#endif

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "monitoring/status/spares.h"
+
+#include "base/text/advice.h"
+#include "base/text/text.h"
+
+const char *const sv_part_names[SV_PARTS + 1] = {"network", "fence-device", NULL};
+
+static void take_network(struct sv_spare *spare, const char *host, const char *faults)
+{
+	if (!faults[0] || spare->text[0])
+		return;
+	spare->host = host;
+	vt_message(spare->text, sizeof spare->text,
+		   "network of %s: %s. Check the cables and the switches", host, faults);
+}
+
+/* Both hosts see the fault of a ring, but only one that of its bond. */
+static struct sv_spare network(const struct sv_list *list)
+{
+	const char *own = list->facts ? vt_kv_get(list->facts, "network") : NULL;
+	struct sv_spare spare = {.known = own != NULL,
+				 .host = "",
+				 .command = "corosync-cfgtool -s"};
+	if (!own)
+		return spare;
+	take_network(&spare, vt_kv_get(list->facts, "node") ? vt_kv_get(list->facts, "node") : "",
+		     own);
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+		if (!u->host[1].gone)
+			take_network(&spare, u->host[1].name, u->host[1].network);
+	return spare;
+}
+
+static struct sv_spare fence_device(const struct sv_list *list)
+{
+	struct sv_spare spare = {.host = "", .command = "pcs stonith status"};
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+		for (int i = 0; i < 2 && !u->host[1].gone && !spare.text[0]; i++) {
+			const struct sv_host *h = &u->host[i];
+			spare.known |= vt_ready_is_verdict(&h->ready);
+			if (!h->ready.failed_device[0])
+				continue;
+			spare.host = h->name;
+			vt_message(spare.text, sizeof spare.text,
+				   "the fence device %s does not work. %s can still fence %s by "
+				   "another one",
+				   h->ready.failed_device, h->name, u->host[!i].name);
+		}
+	return spare;
+}
+
+struct sv_spare sv_spare_of(const struct sv_list *list, enum sv_part part)
+{
+	return part == SV_NETWORK ? network(list) : fence_device(list);
+}
+
+bool sv_lacks_spare(const struct sv_list *list)
+{
+	for (enum sv_part part = 0; part < SV_PARTS; part++)
+		if (sv_spare_of(list, part).text[0])
+			return true;
+	return false;
+}
+
+void sv_print_spares(FILE *out, const struct sv_list *list)
+{
+	char line[VT_ADVICE_MAX];
+	for (enum sv_part part = 0; part < SV_PARTS; part++) {
+		const struct sv_spare spare = sv_spare_of(list, part);
+		if (!spare.text[0])
+			continue;
+		vt_text_line(line, sizeof line,
+			     VT_ADVICE(.text = spare.text, .command = spare.command,
+				       .host = spare.host));
+		fprintf(out, "%s\n", line);
+	}
+}
+
+void sv_json_spares(struct json_object *document, const struct sv_list *list)
+{
+	struct json_object *all =
+	    sv_lacks_spare(list) ? vt_json_array(document, "failed_spares") : NULL;
+	for (enum sv_part part = 0; part < SV_PARTS; part++) {
+		const struct sv_spare spare = sv_spare_of(list, part);
+		if (!spare.text[0])
+			continue;
+		struct json_object *to = vt_json_element(all);
+		vt_json_text(to, "part", sv_part_names[part]);
+		vt_json_text(to, "host", spare.host);
+		vt_json_text(to, "text", spare.text);
+		vt_json_text(to, "command", spare.command);
+	}
+}

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Spare parts of the site that have failed, while all VMs would still survive the loss of a host.
+ * They change no colour. Status, alarms, metrics and the console all take them from here.
+ */
+#ifndef VMTWIN_MONITORING_STATUS_SPARES_H
+#define VMTWIN_MONITORING_STATUS_SPARES_H
+
+#include "monitoring/status/site.h"
+
+enum sv_part { SV_NETWORK, SV_FENCE_DEVICE, SV_PARTS };
+
+extern const char *const sv_part_names[SV_PARTS + 1]; /* in JSON and metrics; NULL ends them */
+
+struct sv_spare {
+	bool known;	     /* a host has judged it */
+	const char *host;    /* that has found the fault */
+	const char *command; /* shows more on that host */
+	char text[640];	     /* "": it has not failed */
+};
+
+struct sv_spare sv_spare_of(const struct sv_list *list, enum sv_part part);
+/* Returns true if any has failed. */
+bool sv_lacks_spare(const struct sv_list *list);
+/* Prints a line for each one that has failed. */
+void sv_print_spares(FILE *out, const struct sv_list *list);
+/* Adds the key "failed_spares", if any has failed. */
+void sv_json_spares(struct json_object *document, const struct sv_list *list);
+
+#endif
