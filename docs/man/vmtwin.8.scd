@@ -710,7 +710,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 |  0
 :  done; *status*: all hosts are green, and the VMs run
 |  1
-:  refused, not confirmed, or failed; *status*: a host is orange, its state is not known, or a VM is starting, stopping, paused or switched off
+:  refused, not confirmed, or failed; *status*: a host is orange, its state is not known, or a VM is starting, stopping, paused or switched off; or, without _UNIT_, a spare part has failed
 |  2
 :  *status*: a host is red, or a VM that should run does not run; *verify*: differences were found, even if they were repaired; *drill*: failed
 |  3

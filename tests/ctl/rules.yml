@@ -175,6 +175,16 @@ tests:
         eval_time: 2m
         exp_samples:
           - {labels: '{alertname="VmtwinDiskSick"}', value: 1}
+  - name: a spare part has failed
+    interval: 1m
+    input_series:
+      - {series: 'vmtwin_spare_failed{pair="a/b",host="a",part="network"}', values: 1x10}
+      - {series: 'vmtwin_spare_failed{pair="a/b",host="a",part="fence-device"}', values: 0x10}
+    promql_expr_test:
+      - expr: sum by (alertname, part) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="VmtwinSpareFailed",part="network"}', value: 1}
   - name: a living clone does not hide a dead one, and an upgrade that adds the label is no death
     interval: 1m
     input_series:

@@ -31,6 +31,7 @@ check "the VM starts on $to" wait_for 60 vm_runs_on "$to"
 check "its guest reads all back" read_back $((reads + 2))
 check "the log says why the drive is empty" says 0 'drive hdc of the VM is empty, because /srv/isos/tools.iso does not answer' on "$to" vmtwin log vm1 --local
 check "the definition still has the medium" grep tools.iso <<<"$(definition "$to")"
-check "the recommended command is there" wait_for 60 says 0 change-media health "$to" command &&
-	check "and makes the host ready" type_on "$to" "$(health "$to" command)" &&
-	check "status no longer names the file" wait_for 60 lacks /srv/isos status_table "$to"
+eject='virsh change-media vm1 hdc --eject --config'
+need "status recommends to eject it" wait_for 60 shows "$to" "run .$eject. on $to"
+need "that works while the share hangs" type_on "$to" "$eject"
+check "status no longer names the file" wait_for 60 lacks /srv/isos status_table "$to"

@@ -23,7 +23,7 @@ check "the unit is still green" is_green
 check "the check for Nagios warns" says 1 'WARNING.*ring 1' on host1 vmtwin status --nagios
 check "a metric has it" says 0 '^vmtwin_spare_failed.*part="network".* 1$' on host2 vmtwin metrics
 check "the log says so" says 0 'ring 1 to host2' on host1 vmtwin log vm1
-need "it is repaired" lab mend "$lab_name"
+need "it is repaired" lab mend "$lab_name" ring1
 check "status is calm again" wait_for 30 on host1 vmtwin status
 
 need "the data takes the first network" data_takes 0

@@ -307,9 +307,15 @@ static void check_alone(const struct subject *s, const struct hc_need *n)
 
 /* libvirt does not hand out the value of a private secret, but root can read its file, unless
  * libvirt 12.1 or later has encrypted it. */
-static const char *copy_value(const struct subject *s, const char *uuid, char out[VT_READY_TEXT])
+static const char *copy_value(const struct subject *s, const struct hc_need *n,
+			      char out[VT_READY_TEXT])
 {
-	const char *host = hc_other_host(s->j, s->u);
+	const char *host = hc_other_host(s->j, s->u), *uuid = n->uuid[0] ? n->uuid : n->name;
+	if (s->d->sealed_secrets && n->here == HC_NO)
+		return ""; /* whether it is private is known when it is defined */
+	if (s->d->sealed_secrets && n->is_private)
+		return VT_SHELL_TO(out, VT_READY_TEXT, "virsh", "secret-set-value", uuid,
+				   "--interactive");
 	if (s->d->sealed_secrets)
 		return VT_SHELL_TO(out, VT_READY_TEXT, "ssh", host, "virsh", "secret-get-value",
 				   uuid, VT_PIPE, "virsh", "secret-set-value", uuid, "--file",
@@ -324,7 +330,7 @@ static const char *activate(const struct subject *s, const struct hc_need *n,
 {
 	const char *tool = rows[n->kind].tool;
 	if (n->kind == DEF_SECRET)
-		return copy_value(s, n->uuid[0] ? n->uuid : n->name, out);
+		return copy_value(s, n, out);
 	if (n->directory)
 		return VT_SHELL_TO(out, VT_READY_TEXT, "virsh", "pool-start", n->name, "--build",
 				   VT_AND, "virsh", "pool-autostart", n->name);

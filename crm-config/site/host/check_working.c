@@ -10,10 +10,16 @@
 void hc_check_working(const struct hc_judge *j, const struct vt_unitconf *u,
 		      const struct hc_need *n, const char *subject)
 {
-	if (n->no_carrier)
+	struct vt_surroundings *around = j->ready ? &j->ready->around : NULL;
+	if (around && n->uplink == HC_UPLINK_WIRED)
+		hc_word_add(around->wired, sizeof around->wired, n->name);
+	if (around && n->uplink == HC_UPLINK_NONE)
+		hc_word_add(around->isolated, sizeof around->isolated, n->name);
+	if (n->uplink == HC_UPLINK_DEAD)
 		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
-			   "%s: %.100s has no uplink with a carrier on %s, so the guest reaches no "
-			   "other machine there; check the cable and the switch (`ip link`)",
+			   "%s: %.100s has no uplink with a carrier on %s, or is switched off, so "
+			   "the guest reaches no other machine there; check `ip link`, the cable "
+			   "and the switch",
 			   subject, n->name, hc_here(j));
 	if (n->no_iommu)
 		hc_unready(j, VT_READY_NO, VT_READY_HOST, "",
@@ -93,15 +99,17 @@ void hc_check_doubts(const struct hc_judge *j, const struct vt_unitconf *u,
 
 void hc_check_zone(const struct hc_judge *j, const struct vt_unitconf *u, const struct hc_domain *d)
 {
-	const struct hc_facts *own = &j->host->own, *other = j->peer->facts;
+	const struct vt_zone *own = &j->host->own.zone;
+	const struct vt_zone *other =
+	    j->peer->facts ? &j->peer->facts->zone : &j->host->cluster.peer_zone;
+	char text[VT_READY_TEXT];
 	if (!d->local_time)
 		return;
 	if (j->ready)
-		j->ready->zone = own->zone;
-	if (!other || !vt_zones_differ(&own->zone, &other->zone))
-		return;
-	char text[VT_READY_TEXT];
-	cf_say(j->out, CF_WARNING, "%s; give both hosts the same with `timedatectl set-timezone`",
-	       vt_zones_text(u->domain, "this host", &own->zone, other->host, &other->zone, text,
-			     sizeof text));
+		j->ready->around.zone = *own;
+	if (vt_zones_differ(own, other))
+		cf_say(j->out, CF_WARNING,
+		       "%s; give both hosts the same with `timedatectl set-timezone`",
+		       vt_zones_text(u->domain, "this host", own, hc_other_host(j, u), other, text,
+				     sizeof text));
 }

@@ -19,7 +19,7 @@
 
 #include "base/conf/digest.h"
 #include "base/conf/unitconf.h"
-#include "base/report/zone.h"
+#include "base/report/surroundings.h"
 
 #define HC_VERSION_MAX 64
 #define HC_CPU_MAX 128

@@ -4,6 +4,7 @@
  * bridge's own carrier does not tell, because each running guest's tap device gives it one.
  */
 #include <fcntl.h>
+#include <net/if.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -31,7 +32,7 @@ static long number_of(const char *interface_dir, const char *name)
 	char text[32];
 	if (vt_conf_read(VT_WORD("%s/%s", interface_dir, name), text, sizeof text, NULL) != 0)
 		return -1;
-	return strtol(text, NULL, 10);
+	return strtol(text, NULL, 0);
 }
 
 static enum rank rank_of(const char *interface_dir)
@@ -44,7 +45,7 @@ static enum rank rank_of(const char *interface_dir)
 	return RANK_VIRTUAL;
 }
 
-static bool bridge_lacks_carrier(const char *net_dir, const char *ports_dir)
+static enum hc_uplink uplink_of_bridge(const char *net_dir, const char *ports_dir)
 {
 	bool has_port[RANK_CABLE + 1] = {false}, has_carrier[RANK_CABLE + 1] = {false};
 	VT_DIR_EACH (port, ports_dir) {
@@ -54,15 +55,22 @@ static bool bridge_lacks_carrier(const char *net_dir, const char *ports_dir)
 		has_carrier[rank] |= number_of(dir, "carrier") == 1;
 	}
 	enum rank uplinks = has_port[RANK_CABLE] ? RANK_CABLE : RANK_VIRTUAL;
-	return has_port[uplinks] && !has_carrier[uplinks];
+	if (!has_port[uplinks])
+		return HC_UPLINK_NONE;
+	if (!has_carrier[uplinks])
+		return HC_UPLINK_DEAD;
+	return uplinks == RANK_CABLE ? HC_UPLINK_WIRED : HC_UPLINK_OTHER;
 }
 
-bool hc_lacks_carrier(const char *net_dir, const char *name)
+enum hc_uplink hc_uplink_of(const char *net_dir, const char *name)
 {
 	const char *dir = VT_WORD("%s/%s", net_dir, name);
-	if (has_file(dir, "brif"))
-		return bridge_lacks_carrier(net_dir, VT_WORD("%s/brif", dir));
-	/* An Open vSwitch works while its own port is off. A veth names its other end in iflink. */
-	bool is_veth = number_of(dir, "iflink") != number_of(dir, "ifindex");
-	return (rank_of(dir) == RANK_CABLE || is_veth) && number_of(dir, "carrier") != 1;
+	if (has_file(dir, "brif")) {
+		enum hc_uplink uplink = uplink_of_bridge(net_dir, VT_WORD("%s/brif", dir));
+		bool is_off = !(number_of(dir, "flags") & IFF_UP);
+		return is_off && uplink != HC_UPLINK_NONE ? HC_UPLINK_DEAD : uplink;
+	}
+	/* libvirt switches the card of a macvtap on itself. Until then its carrier is not known. */
+	return rank_of(dir) != RANK_GUEST && number_of(dir, "carrier") == 0 ? HC_UPLINK_DEAD
+									    : HC_UPLINK_OTHER;
 }

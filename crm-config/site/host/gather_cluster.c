@@ -30,6 +30,8 @@ static void take_unit(const struct hc_ask *a, const struct sv_unit *unit)
 			continue;
 		c->lease_ms[i] = own->lease_ms > 0 ? (uint32_t)own->lease_ms : 0;
 		c->link_up[i] = pair ? HC_YES : HC_NO;
+		if (unit->host[1].ready.around.zone.offsets[0])
+			c->peer_zone = unit->host[1].ready.around.zone;
 		c->promises[i] = promises(own);
 		c->peer_promises[i] = promises(&unit->host[1]);
 	}

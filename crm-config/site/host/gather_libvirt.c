@@ -190,6 +190,9 @@ static void ask_secret(struct hc_libvirt *l, struct hc_need *n)
 		vt_xml_copy(n->uuid, sizeof n->uuid, uuid);
 		n->here = HC_YES;
 		n->active = has_value(uuid);
+		char *xml = n->active == HC_NO ? virSecretGetXMLDesc(l->secret[i], 0) : NULL;
+		n->is_private = xml && strstr(xml, "private='yes'");
+		free(xml);
 	}
 }
 

@@ -124,11 +124,13 @@ static void look_at(const struct hc_domain *d, struct hc_need *n)
 		n->here = in_sys(NET_DIR, n->name, "/bridge");
 		n->spanning_tree =
 		    n->here == HC_YES && number_in(NET_DIR, n->name, "bridge/stp_state", 10) > 0;
-		n->no_carrier = n->here == HC_YES && hc_lacks_carrier(NET_DIR, n->name);
+		if (n->here == HC_YES)
+			n->uplink = hc_uplink_of(NET_DIR, n->name);
 		break;
 	case DEF_LINK:
 		n->here = in_sys(NET_DIR, n->name, "");
-		n->no_carrier = n->here == HC_YES && hc_lacks_carrier(NET_DIR, n->name);
+		if (n->here == HC_YES)
+			n->uplink = hc_uplink_of(NET_DIR, n->name);
 		break;
 	case DEF_PCI:
 		n->here = in_sys(PCI_DIR, n->name, "");

@@ -74,6 +74,7 @@ struct hc_cluster {
 	char node[VT_HOST_NAME_MAX + 1]; /* own name by vmtwind; "": unknown */
 	/* The longest that vmtwind has observed within that time; 0 s: it does not say. */
 	long host_delay_ms, ring_delay_ms, delays_within_s;
+	struct vt_zone peer_zone;	 /* as readiness there tells it */
 	long nodes_lost;		 /* since its start */
 	uint32_t lease_ms[VT_UNITS_MAX]; /* in force; 0: the unit does not run here */
 	uint8_t link_up[VT_UNITS_MAX];	 /* enum hc_truth: the unit's data link is up */
@@ -152,6 +153,13 @@ struct hc_vdisk {
 	char spare[VT_PATH_MAX]; /* a name in the unit that no file has, for a copy */
 };
 
+enum hc_uplink {
+	HC_UPLINK_OTHER, /* it is not known, or it is no network card and works */
+	HC_UPLINK_WIRED, /* a network card with a carrier */
+	HC_UPLINK_DEAD,
+	HC_UPLINK_NONE,
+};
+
 struct hc_need {
 	enum def_need_kind kind;
 	enum hc_truth here; /* this host has it */
@@ -163,8 +171,9 @@ struct hc_need {
 	bool directory;		/* a pool that is only that: building it formats nothing */
 	bool own_network;	/* libvirt routes or isolates it, so each host has another one */
 	bool spanning_tree;	/* of a bridge */
-	bool no_carrier;	/* it has uplinks, and none of them has one */
+	enum hc_uplink uplink;	/* of a bridge or an interface */
 	bool no_iommu;		/* a PCI device that cannot be passed through for that reason */
+	bool is_private;	/* of a secret */
 	bool virtiofs;		/* of a shared directory */
 	bool tried;		/* a doubt that an administrator has settled */
 	const char *reason;	/* of a doubt */

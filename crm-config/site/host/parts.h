@@ -228,9 +228,9 @@ void hc_check_zone(const struct hc_judge *j, const struct vt_unitconf *u,
 /* Describes the first doubt that nobody has tried. Returns out, or NULL if there is none. */
 const char *hc_doubt_text(const struct hc_domain *d, const char *domain, char out[VT_READY_TEXT]);
 
-/* gather_carrier.c: returns true if the interface, or each uplink of the bridge, has no carrier.
- * net_dir is /sys/class/net. */
-bool hc_lacks_carrier(const char *net_dir, const char *name);
+/* gather_carrier.c: tells how a bridge or an interface leads out of the host. net_dir is
+ * /sys/class/net. */
+enum hc_uplink hc_uplink_of(const char *net_dir, const char *name);
 
 /* domain.c: adds a need DEF_DOUBT, as vm/domain/kinds.h describes it. */
 void hc_doubt_add(struct hc_domain *d, const struct def_vm *def, const char *name,

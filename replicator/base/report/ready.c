@@ -48,8 +48,8 @@ void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other)
 		r->live = other->live;
 	if (other->failed_device[0])
 		memcpy(r->failed_device, other->failed_device, sizeof r->failed_device);
-	if (other->zone.offsets[0])
-		r->zone = other->zone;
+	if (!vt_surroundings_same(&other->around, &(struct vt_surroundings){.wired = ""}))
+		r->around = other->around;
 	if (other->takeover_s > r->takeover_s)
 		r->takeover_s = other->takeover_s;
 }
@@ -69,8 +69,7 @@ bool vt_ready_same(const struct vt_ready *a, const struct vt_ready *b)
 	       strcmp(a->live.obstacle, b->live.obstacle) == 0 &&
 	       strcmp(a->live.cpu, b->live.cpu) == 0 && a->live.own_cpu == b->live.own_cpu &&
 	       strcmp(a->failed_device, b->failed_device) == 0 &&
-	       strcmp(a->zone.offsets, b->zone.offsets) == 0 &&
-	       strcmp(a->zone.name, b->zone.name) == 0 &&
+	       vt_surroundings_same(&a->around, &b->around) &&
 	       memcmp(&a->live.time, &b->live.time, sizeof a->live.time) == 0;
 }
 
@@ -109,10 +108,7 @@ void vt_ready_put(const struct vt_ready *r, struct vt_kv *kv)
 		vt_kv_add(kv, "ready-no-live", "%s", r->live.obstacle);
 	if (r->failed_device[0])
 		vt_kv_add(kv, "ready-device", "%s", r->failed_device);
-	if (r->zone.offsets[0]) {
-		vt_kv_add(kv, "ready-zone", "%s", r->zone.name);
-		vt_kv_add(kv, "ready-offsets", "%s", r->zone.offsets);
-	}
+	vt_surroundings_put(&r->around, kv);
 	vt_move_time_put(&r->live.time, kv);
 	if (r->state == VT_READY_YES)
 		return;
@@ -147,8 +143,7 @@ void vt_ready_take(struct vt_ready *r, const struct vt_kv *kv, const char *prefi
 	snprintf(r->live.cpu, sizeof r->live.cpu, "%s", value_of(kv, prefix, "-cpu"));
 	snprintf(r->live.obstacle, sizeof r->live.obstacle, "%s", value_of(kv, prefix, "-no-live"));
 	vt_text_line(r->failed_device, sizeof r->failed_device, value_of(kv, prefix, "-device"));
-	vt_text_line(r->zone.name, sizeof r->zone.name, value_of(kv, prefix, "-zone"));
-	vt_text_line(r->zone.offsets, sizeof r->zone.offsets, value_of(kv, prefix, "-offsets"));
+	r->around = vt_surroundings_take(kv, prefix);
 	r->live.time = vt_move_time_take(kv, prefix);
 	snprintf(key, sizeof key, "%sready-takeover_s", prefix);
 	r->takeover_s = vt_kv_long(kv, key, 0);

@@ -7,7 +7,7 @@
 #define VMTWIN_BASE_REPORT_READY_H
 
 #include "base/report/move_time.h"
-#include "base/report/zone.h"
+#include "base/report/surroundings.h"
 
 #define VT_READY_TEXT 768
 /* What a site is told whose fencing needs the power of the host that is to be fenced. */
@@ -57,7 +57,7 @@ struct vt_ready {
 	char text[VT_READY_TEXT];    /* names the host: it is shown on both */
 	char command[VT_READY_TEXT]; /* helps if typed on the host that judges; "": none does */
 	struct vt_ready_live live;
-	struct vt_zone zone; /* this host's, if the guest's clock depends on it */
+	struct vt_surroundings around;
 };
 
 /* Takes the finding unless one that matters as much is there. A command that is too long is left

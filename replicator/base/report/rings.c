@@ -14,12 +14,17 @@ static bool is_within(int64_t time_s, int64_t now_s, int64_t span_s)
 	return time_s != 0 && now_s - time_s < span_s;
 }
 
+static bool is_steady(const struct vt_ring_sample *last, const struct vt_ring_sample *now)
+{
+	return last->connected && now->connected && now->outages == last->outages &&
+	       now->pings >= last->pings;
+}
+
 /* A ping may just be on its way, so it is lost only if it is still missed in the next sample. */
 static void follow_losses(struct vt_ring *ring, const struct vt_ring_sample *now, int64_t now_s)
 {
 	const struct vt_ring_sample *last = &ring->last;
-	bool steady = last->connected && now->connected && now->outages == last->outages &&
-		      now->pings >= last->pings;
+	bool steady = is_steady(last, now);
 	int64_t lost = steady ? MIN(unanswered(last), unanswered(now)) : unanswered(now);
 	if (steady && lost > ring->lost_pings) {
 		memmove(ring->loss_s + 1, ring->loss_s, sizeof ring->loss_s - sizeof *ring->loss_s);
@@ -61,21 +66,43 @@ static enum vt_ring_state state_of(const struct vt_ring *ring, int64_t now_s)
 	return ring->lossy ? VT_RING_LOSSY : VT_RING_WELL;
 }
 
+void vt_cable_follow(struct vt_ring *cable, const struct vt_ring_sample *sample, int64_t now_s)
+{
+	follow_losses(cable, sample, now_s);
+	follow_outages(cable, sample, now_s);
+	cable->last = *sample;
+	cable->state = state_of(cable, now_s);
+}
+
+/* What the host's absence has done to a ring is not its fault. The faults that it had before stay.
+ */
+static void excuse(struct vt_ring *ring, const struct vt_ring_sample *sample)
+{
+	ring->last = *sample;
+	ring->lost_pings = unanswered(sample);
+	if (!ring->lossy)
+		memset(ring->loss_s, 0, sizeof ring->loss_s);
+	if (ring->state != VT_RING_DOWN)
+		ring->down_s = 0;
+}
+
 bool vt_rings_follow(struct vt_ring *rings, const struct vt_ring_sample *samples, unsigned count,
 		     int64_t now_s)
 {
-	bool reached = false;
-	for (unsigned i = 0; i < count; i++)
-		reached |= samples[i].connected;
+	bool reached = false, reached_throughout = false;
 	for (unsigned i = 0; i < count; i++) {
-		if (!reached || !samples[i].exists) {
+		reached |= samples[i].connected;
+		reached_throughout |= is_steady(&rings[i].last, &samples[i]);
+	}
+	for (unsigned i = 0; i < count; i++) {
+		if (!samples[i].exists) {
 			rings[i] = (struct vt_ring){.state = VT_RING_WELL};
 			continue;
 		}
-		follow_losses(&rings[i], &samples[i], now_s);
-		follow_outages(&rings[i], &samples[i], now_s);
-		rings[i].last = samples[i];
-		rings[i].state = state_of(&rings[i], now_s);
+		if (!reached_throughout)
+			excuse(&rings[i], &samples[i]);
+		if (reached)
+			vt_cable_follow(&rings[i], &samples[i], now_s);
 	}
 	return reached;
 }

@@ -36,11 +36,13 @@ struct vt_ring {
 };
 
 /*
- * Judges all rings to one host by a new sample of each. Returns false if none is connected. That is
- * the host's absence and no ring's fault, so their past is forgotten.
+ * Judges all rings to one host by a new sample of each. Returns false if none is connected. An
+ * outage of all rings at once is the host's absence, and counts against none of them.
  */
 bool vt_rings_follow(struct vt_ring *rings, const struct vt_ring_sample *samples, unsigned count,
 		     int64_t now_s);
+/* Judges one ring, or the cable of a network card, which has no pings, by a new sample. */
+void vt_cable_follow(struct vt_ring *cable, const struct vt_ring_sample *sample, int64_t now_s);
 /* Returns "is down", "keeps failing", "loses packets", or "" if it is well. */
 const char *vt_ring_words(enum vt_ring_state state);
 

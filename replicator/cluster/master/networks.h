@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The spare networks of a host: corosync's rings to the other hosts, and the members of its bonds.
- * The helper of tell_nodes.c samples them, and leaves its findings in a file. vmtwind shows and
- * logs them, and tells each worker which rings its data link is to avoid.
+ * The spare networks of a host: corosync's rings to the other hosts, and the cards in its bonds and
+ * bridges. The helper of tell_nodes.c samples them, and leaves its findings in a file. vmtwind
+ * shows and logs them, and tells each worker which rings its data link is to avoid.
  */
 #ifndef VMTWIN_CLUSTER_MASTER_NETWORKS_H
 #define VMTWIN_CLUSTER_MASTER_NETWORKS_H

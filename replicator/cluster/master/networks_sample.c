@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cluster/master/networks.h"
 
-#include <glob.h>
+#include <net/if.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/conf/conffile.h"
+#include "base/os/dir.h"
 #include "base/report/run_file.h"
 #include "base/text/advice.h"
 #include "base/text/shell.h"
 #include "protocol/system/totem.h"
 
 #define SAMPLE_MS 3000
+#define CARDS_MAX 64
 #define NET_DIR "/sys/class/net/"
 
 struct findings {
@@ -47,19 +51,55 @@ static void sample_node(const struct vt_node *node, struct vt_ring rings[VW_RING
 		vt_kv_add(&found->kv, VT_WORD("avoid.%u", node->id), "%u", avoid);
 }
 
-static void sample_bonds(struct findings *found)
+/* -1: it cannot be read, as the carrier of a card that is switched off. */
+static long number_of(const char *card, const char *file)
 {
-	glob_t members = {.gl_pathc = 0};
-	glob(NET_DIR "*/bonding_slave/mii_status", 0, NULL, &members);
-	for (size_t i = 0; i < members.gl_pathc; i++) {
-		char status[32];
-		const char *name = members.gl_pathv[i] + strlen(NET_DIR);
-		if (vt_conf_read(members.gl_pathv[i], status, sizeof status, NULL) == 0 &&
-		    strncmp(status, "down", 4) == 0)
-			add_fault(found, VT_WORD("%.*s, a member of a bond, has no link",
-						 (int)strcspn(name, "/"), name));
+	char text[32];
+	if (vt_conf_read(VT_WORD(NET_DIR "%s/%s", card, file), text, sizeof text, NULL) != 0)
+		return -1;
+	return strtol(text, NULL, 10);
+}
+
+/* NULL: there are too many cards. */
+static struct vt_ring *past_of(const char *card)
+{
+	static struct {
+		char name[IF_NAMESIZE];
+		struct vt_ring cable;
+	} past[CARDS_MAX];
+	for (unsigned i = 0; i < CARDS_MAX; i++) {
+		if (!past[i].name[0])
+			snprintf(past[i].name, sizeof past[i].name, "%s", card);
+		if (strcmp(past[i].name, card) == 0)
+			return &past[i].cable;
 	}
-	globfree(&members);
+	return NULL;
+}
+
+static bool has_file(const char *card, const char *file)
+{
+	return access(VT_WORD(NET_DIR "%s/%s", card, file), F_OK) == 0;
+}
+
+/* A bridge may have a port that is unplugged on purpose. Readiness sees if it has no other. */
+static void sample_card(const char *card, int64_t now_s, struct findings *found)
+{
+	bool in_bond = has_file(card, "bonding_slave");
+	bool in_bridge = has_file(card, "brport") && has_file(card, "device");
+	struct vt_ring *cable = in_bond || in_bridge ? past_of(card) : NULL;
+	if (!cable)
+		return;
+	const struct vt_ring_sample sample = {.exists = true,
+					      .connected = number_of(card, "carrier") == 1,
+					      .outages =
+						  (uint32_t)number_of(card, "carrier_down_count")};
+	vt_cable_follow(cable, &sample, now_s);
+	if (in_bond && cable->state != VT_RING_WELL)
+		add_fault(found,
+			  VT_WORD("%s, a member of a bond, %s", card, vt_ring_words(cable->state)));
+	else if (cable->flaps)
+		add_fault(found, VT_WORD("%s, an uplink of a bridge, %s", card,
+					 vt_ring_words(VT_RING_FLAPS)));
 }
 
 void ma_networks_sample(const struct vt_nodes *nodes)
@@ -74,6 +114,7 @@ void ma_networks_sample(const struct vt_nodes *nodes)
 	if (now_ns < due_ns)
 		return;
 	due_ns = vt_boottime_in_ms(SAMPLE_MS);
+	int64_t now_s = (int64_t)(now_ns / (1000 * VT_NS_PER_MS));
 	struct findings found = {.text = ""};
 	struct vt_kv noted;
 	if (!self)
@@ -84,10 +125,11 @@ void ma_networks_sample(const struct vt_nodes *nodes)
 			memset(&past[i], 0, sizeof past[i]);
 		past[i].id = nodes->node[i].id;
 		if (past[i].id != self)
-			sample_node(&nodes->node[i], past[i].rings,
-				    (int64_t)(now_ns / (1000 * VT_NS_PER_MS)), &found);
+			sample_node(&nodes->node[i], past[i].rings, now_s, &found);
 	}
-	sample_bonds(&found);
+	VT_DIR_EACH (card, NET_DIR)
+		if (strncmp(card.name, "vnet", 4) != 0) /* those of guests are many */
+			sample_card(card.name, now_s, &found);
 	if (found.reached)
 		vt_kv_add(&found.kv, "network", "%s", found.text);
 	vt_run_file_load(&noted, MA_NETWORKS_FILE);

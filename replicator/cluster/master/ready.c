@@ -35,7 +35,7 @@ struct entry {
 	long valid_from; /* a verdict of an earlier round is of another state */
 	uint64_t since_ns;
 	struct vt_ready verdict;
-	struct vt_zone peer_zone;
+	struct vt_surroundings peer_around;
 	char users[512];
 	char file[VT_DIGEST_MAX]; /* the digest of the unit's file; "": not known */
 	struct request own, peers;
@@ -78,15 +78,34 @@ static bool is_judged(const struct entry *e)
 static void judge_zone(const struct entry *e, struct vt_ready *r)
 {
 	const struct ma_unit *unit = e->unit;
-	const struct vt_zone *wanted = &e->peer_zone;
+	const struct vt_zone *wanted = &e->peer_around.zone;
 	char text[VT_READY_TEXT];
-	if (vt_mirror_of(e->state) != VT_MIRROR_SECOND || !vt_zones_differ(&r->zone, wanted))
+	if (vt_mirror_of(e->state) != VT_MIRROR_SECOND || !vt_zones_differ(&r->around.zone, wanted))
 		return;
-	vt_zones_text(unit->conf.domain, unit->m->self_name, &r->zone, unit->peer_name, wanted,
-		      text, sizeof text);
-	vt_ready_note(r, VT_READY_DOUBT, VT_READY_HOST,
-		      wanted->name[0] ? VT_SHELL("timedatectl", "set-timezone", wanted->name) : "",
-		      "%s", text);
+	vt_zones_text(unit->conf.domain, unit->m->self_name, &r->around.zone, unit->peer_name,
+		      wanted, text, sizeof text);
+	/* UTC is what a host has if nobody has chosen a zone, and the guest may have come from
+	 * here. */
+	if (wanted->name[0] && strcmp(wanted->offsets, "+0000/+0000") != 0)
+		vt_ready_note(r, VT_READY_DOUBT, VT_READY_HOST,
+			      VT_SHELL("timedatectl", "set-timezone", wanted->name), "%s", text);
+	else
+		vt_ready_note(r, VT_READY_DOUBT, VT_READY_HOST, "",
+			      "%s; give both hosts the guest's zone with `timedatectl "
+			      "set-timezone`",
+			      text);
+}
+
+static void judge_bridges(const struct entry *e, struct vt_ready *r)
+{
+	char bridge[sizeof r->around.isolated];
+	if (vt_find_unwired(&r->around, &e->peer_around, bridge))
+		vt_ready_note(r, VT_READY_DOUBT, VT_READY_HOST, "",
+			      "bridge %s of domain %s has a network card on %s, but none on %s, so "
+			      "the guest reaches no other machine there; see `bridge link` on both "
+			      "hosts",
+			      bridge, e->unit->conf.domain, e->unit->peer_name,
+			      e->unit->m->self_name);
 }
 
 /* A mirror that is not green has its own reason, and its files may be incomplete. */
@@ -99,6 +118,7 @@ static struct vt_ready shown(const struct entry *e)
 		r = e->verdict;
 		ma_disk_judge(e->unit->m, &r);
 		judge_zone(e, &r);
+		judge_bridges(e, &r);
 		return r;
 	}
 	bool late = vt_boottime_ns() - e->since_ns > FIRST_MS * VT_NS_PER_MS;
@@ -305,10 +325,9 @@ static void follow_peer(struct ma_unit *unit, struct entry *e)
 		e->peers = (struct request){.number = asked, .round = ask_judge(unit->m, true)};
 	vt_ready_take(&peer, &unit->peer_status, "");
 	log_change(unit, unit->peer_name, &peer, &e->logged[1]);
-	if (strcmp(peer.zone.offsets, e->peer_zone.offsets) == 0 &&
-	    strcmp(peer.zone.name, e->peer_zone.name) == 0)
+	if (vt_surroundings_same(&peer.around, &e->peer_around))
 		return;
-	e->peer_zone = peer.zone;
+	e->peer_around = peer.around;
 	announce(unit);
 }
 

@@ -112,9 +112,9 @@ static int judge(const struct json_object *state, const char *only)
 		if (!only[0] || !unit[0] || strcmp(unit, only) == 0)
 			count_alarm(&t, vt_json_at(alarms, i));
 	}
-	count_spare(&t, vt_json_at(vt_json_get(state, "failed_spares"), 0));
 	for (size_t i = 0; i < vt_json_count(vt_json_get(state, "hosts")); i++)
 		count_host(&t, vt_json_at(vt_json_get(state, "hosts"), i));
+	count_spare(&t, vt_json_at(vt_json_get(state, "failed_spares"), 0));
 	if (t.units == 0) {
 		snprintf(text, sizeof text, "no unit %s%son this host", only, only[0] ? " " : "");
 		return print_line(NAGIOS_UNKNOWN, text, NULL);

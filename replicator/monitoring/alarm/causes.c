@@ -358,7 +358,7 @@ static enum al_answer update(struct al_case *c)
 static enum al_answer spare_has_failed(struct al_case *c, enum sv_part part, const char *all_clear)
 {
 	const struct sv_spare spare = sv_spare_of(c->site->list, part);
-	if (!spare.known)
+	if (!spare.text[0] && !spare.known)
 		return AL_UNKNOWN;
 	if (!spare.text[0]) {
 		al_say(&c->event, "%s", all_clear);

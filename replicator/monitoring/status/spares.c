@@ -15,38 +15,50 @@ static void take_network(struct sv_spare *spare, const char *host, const char *f
 		   "network of %s: %s. Check the cables and the switches", host, faults);
 }
 
+static bool is_heard(const struct sv_host *h)
+{
+	return !h->gone && h->state != VT_MIRROR_UNKNOWN && h->state != VT_MIRROR_STOP;
+}
+
 /* Both hosts see the fault of a ring, but only one that of its bond. */
 static struct sv_spare network(const struct sv_list *list)
 {
 	const char *own = list->facts ? vt_kv_get(list->facts, "network") : NULL;
-	struct sv_spare spare = {.known = own != NULL,
-				 .host = "",
-				 .command = "corosync-cfgtool -s"};
+	struct sv_spare spare = {.host = "", .command = "corosync-cfgtool -s"};
 	if (!own)
 		return spare;
-	take_network(&spare, vt_kv_get(list->facts, "node") ? vt_kv_get(list->facts, "node") : "",
-		     own);
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
-		if (!u->host[1].gone)
-			take_network(&spare, u->host[1].name, u->host[1].network);
+	const char *self = vt_kv_get(list->facts, "node");
+	spare.known = list->count == 0;
+	take_network(&spare, self ? self : "", own);
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++) {
+		if (!is_heard(&u->host[1]))
+			continue;
+		spare.known = true;
+		take_network(&spare, u->host[1].name, u->host[1].network);
+	}
 	return spare;
 }
 
 static struct sv_spare fence_device(const struct sv_list *list)
 {
-	struct sv_spare spare = {.host = "", .command = "pcs stonith status"};
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
-		for (int i = 0; i < 2 && !u->host[1].gone && !spare.text[0]; i++) {
-			const struct sv_host *h = &u->host[i];
-			spare.known |= vt_ready_is_verdict(&h->ready);
-			if (!h->ready.failed_device[0])
-				continue;
-			spare.host = h->name;
-			vt_message(spare.text, sizeof spare.text,
-				   "the fence device %s does not work. %s can still fence %s by "
-				   "another one",
-				   h->ready.failed_device, h->name, u->host[!i].name);
-		}
+	struct sv_spare spare = {.known = list->count == 0,
+				 .host = "",
+				 .command = "pcs stonith status"};
+	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++) {
+		if (u->host[1].gone)
+			continue;
+		spare.known |= vt_ready_is_verdict(&u->host[0].ready) &&
+			       vt_ready_is_verdict(&u->host[1].ready);
+		int i = u->host[0].ready.failed_device[0] ? 0 : 1;
+		const struct sv_host *h = &u->host[i];
+		if (!h->ready.failed_device[0])
+			continue;
+		spare.host = h->name;
+		vt_message(spare.text, sizeof spare.text,
+			   "the fence device %s does not work. %s can still fence %s by another "
+			   "one",
+			   h->ready.failed_device, h->name, u->host[!i].name);
+	}
 	return spare;
 }
 

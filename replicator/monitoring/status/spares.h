@@ -13,7 +13,7 @@ enum sv_part { SV_NETWORK, SV_FENCE_DEVICE, SV_PARTS };
 extern const char *const sv_part_names[SV_PARTS + 1]; /* in JSON and metrics; NULL ends them */
 
 struct sv_spare {
-	bool known;	     /* a host has judged it */
+	bool known;	     /* both hosts have judged it, so no text means that it works */
 	const char *host;    /* that has found the fault */
 	const char *command; /* shows more on that host */
 	char text[640];	     /* "": it has not failed */

@@ -42,12 +42,11 @@ static bool is_on_usb(const char *device)
 	       strstr(real, "/usb");
 }
 
-/* The memory lasts until the host boots. Without a list of drives, nothing new is known. */
+/* The memory lasts until the host boots. A drive that hangs may keep the scan from ending, and all
+ * are then silent. */
 static void ask_drives(void)
 {
 	struct json_object *scan = smartctl(ARGV(SMARTCTL, "--json", "--scan-open"));
-	if (!scan)
-		return;
 	const struct json_object *all = vt_json_get(scan, "devices");
 	struct json_object *before = vt_json_load(MEMORY_PATH);
 	struct json_object *memory = smart_begin(before);

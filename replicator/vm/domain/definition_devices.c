@@ -165,6 +165,8 @@ void def_take_device(struct def_vm *d, const xmlNode *n)
 		def_need_add(d, DEF_NVDIMM, vt_xml_text(vt_xml_child(source, "path")));
 	else if (vt_xml_is(n, "audio"))
 		def_directory_add(d, vt_xml_attr(n, "path"));
+	else if (vt_xml_is(n, "vsock") && vt_xml_find(n, "cid", "auto", "no"))
+		def_doubt_add(d, "vsock/cid/@auto=no", "another VM of the host may have taken");
 	else if (vt_xml_is(n, "pstore"))
 		def_directory_add(d, vt_xml_text(vt_xml_child(n, "path")));
 	take_rom(d, vt_xml_attr(vt_xml_child(n, "rom"), "file"));

@@ -83,7 +83,8 @@ const struct def_kind def_kinds[] = {
 	     "emulator controller video sound memballoon panic hub iommu watchdog crypto nvram "
 	     "redirfilter",
 	     DEF_TRIED, AS_IT_IS),
-    ELEMENTS("devices", "vsock", DEF_TRIED, "the copy has one with an address of its own"),
+    ELEMENTS("devices", "vsock", DEF_TRIED,
+	     "the copy has one with an address of its own; a fixed one is uncertain"),
     ELEMENTS("devices", "pstore", DEF_RULED, "the directory of its file must be there"),
     ELEMENTS("devices", "shmem", DEF_RULED, "the socket of its server must be there"),
     ELEMENTS("devices", "lease", DEF_UNCERTAIN, "a lock manager may not grant after a failure"),

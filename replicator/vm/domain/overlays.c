@@ -109,7 +109,7 @@ static int look_at(const struct search *s, int fd, const char *file)
 	if (rc == 0 || !name[0] || !vt_path_beside(path, name, base))
 		return 0;
 	move_path(base, s->directory, s->at, base_file, sizeof base_file);
-	return stat(base_file, &base_st) == 0
+	return !vt_path_hangs(base_file) && stat(base_file, &base_st) == 0
 		   ? add(s, path, base_file, &st, &base_st, head.data_file)
 		   : 0;
 }

@@ -10,6 +10,7 @@
 #define X(text) ((const xmlChar *)(text))
 /* 64 MiB. The real guest waits for the same disk. */
 #define WRITE_BYTES_PER_S "67108864"
+#define TRIAL_CID "2000000003" /* far from those that libvirt hands out */
 /* The types of character devices that end in QEMU itself. */
 #define OWN_LINES "null vc pty spicevmc spiceport qemu-vdagent"
 
@@ -183,7 +184,7 @@ static bool fit_memory(xmlNode *n, const struct trial_copy *how)
 static bool fit_vsock(xmlNode *n, const struct trial_copy *how)
 {
 	drop_all(n, "cid");
-	add(n, "cid", "auto", "yes");
+	vt_xml_set(add(n, "cid", "auto", "no"), "address", TRIAL_CID);
 	return !how->runs;
 }
 

@@ -128,6 +128,31 @@ static void reboots_of_the_other_host_are_no_fault(void **state)
 	assert_int_equal(changes, 0);
 }
 
+static void nor_are_its_stalls_between_two_samples(void **state)
+{
+	(void)state;
+	for (int i = 0; i < 5; i++) {
+		samples[0].outages++;
+		samples[1].outages++;
+		samples[1].pongs -= 2;
+		pass(20);
+	}
+	assert_int_equal(changes, 0);
+}
+
+static void its_absence_ends_no_fault(void **state)
+{
+	(void)state;
+	plug(1, false);
+	pass(20);
+	plug(0, false);
+	pass(20);
+	plug(0, true);
+	pass(20);
+	assert_int_equal(rings[1].state, VT_RING_DOWN);
+	assert_int_equal(changes, 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -136,6 +161,8 @@ int main(void)
 	    cmocka_unit_test_setup(lost_pings_make_it_lossy_until_it_is_calm, begin),
 	    cmocka_unit_test_setup(late_answers_and_rare_losses_are_no_fault, begin),
 	    cmocka_unit_test_setup(reboots_of_the_other_host_are_no_fault, begin),
+	    cmocka_unit_test_setup(nor_are_its_stalls_between_two_samples, begin),
+	    cmocka_unit_test_setup(its_absence_ends_no_fault, begin),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -37,9 +37,12 @@ static void so_is_a_bond_of_the_other_host(void **state)
 {
 	(void)state;
 	begin(1);
-	networks_have("", "eth1, a member of a bond, has no link");
+	networks_have("", "eth1, a member of a bond, is down");
 	pass(2 * MINUTE);
 	told_only("network of host1: eth1");
+	set_mirror(&list.unit[0].host[THERE], "unknown", 1);
+	pass(2 * MINUTE);
+	assert_int_equal(al_last(&history, AL_NETWORK, "", NULL)->ended, 0);
 }
 
 static void so_is_a_fence_device_that_has_a_stand_in(void **state)

@@ -135,8 +135,8 @@ static void what_stays_is_disarmed(void **state)
 		"address='3'/></vsock>");
 	assert_false(holds("//mac | //target | //ip | //script | //parameters | //log | //output"));
 	assert_true(holds("count(//link) = 1 and //link/@state = 'down' and //@bridge = 'br0'"));
-	assert_false(
-	    holds("//@port | //@socket | //@path | //listen[@type != 'none'] | //cid/@address"));
+	assert_false(holds(
+	    "//@port | //@socket | //@path | //listen[@type != 'none'] | //cid[@address = 3]"));
 	assert_true(holds("//listen and //audio[@id = 1 and @type = 'none']"));
 }
 

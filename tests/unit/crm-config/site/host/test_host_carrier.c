@@ -10,32 +10,54 @@ static int make_interfaces(void **state)
 	(void)state;
 	scratch_make("i() { mkdir $1; echo 1 >$1/ifindex; echo $4 >$1/iflink; touch $1/$2; [ $3 = "
 		     "off ] || echo $3 >$1/carrier; };"
-		     "b() { n=$1; shift; mkdir -p $n/brif; for p; do touch $n/brif/$p; done; };"
+		     "b() { n=$1; shift; mkdir -p $n/brif; echo 0x1003 >$n/flags; for p; do touch "
+		     "$n/brif/$p; done; };"
 		     "i up device 1 1; i dead device 0 1; i off device off 1; i vlan lower_dead 0 "
 		     "2; i tap tun_flags 1 1; i idle tun_flags 0 1;"
 		     "i veth uevent 1 2; i cut uevent 0 2; i ovs uevent off 1;"
 		     "b empty; b isolated idle; b well dead up; b inner veth cut;"
-		     "b masked dead tap veth; b dark off tap; b tagged vlan; b wire cut tap");
+		     "b masked dead tap veth; b dark off tap; b tagged vlan; b wire cut tap; b "
+		     "down up; echo 0x1002 >down/flags");
 	return 0;
 }
 
 static void only_uplinks_count(void **state)
 {
-	static const char *const well[] = {"empty", "isolated", "well", "inner",
-					   "up",    "ovs",	"idle"};
-	static const char *const dead[] = {"masked", "dark", "tagged", "wire",
-					   "dead",   "vlan", "cut"};
+	static const struct {
+		const char *name;
+		enum hc_uplink uplink;
+	} cases[] = {{"empty", HC_UPLINK_NONE},	 {"isolated", HC_UPLINK_NONE},
+		     {"well", HC_UPLINK_WIRED},	 {"inner", HC_UPLINK_OTHER},
+		     {"up", HC_UPLINK_OTHER},	 {"off", HC_UPLINK_OTHER},
+		     {"ovs", HC_UPLINK_OTHER},	 {"idle", HC_UPLINK_OTHER},
+		     {"masked", HC_UPLINK_DEAD}, {"dark", HC_UPLINK_DEAD},
+		     {"tagged", HC_UPLINK_DEAD}, {"wire", HC_UPLINK_DEAD},
+		     {"down", HC_UPLINK_DEAD},	 {"dead", HC_UPLINK_DEAD},
+		     {"vlan", HC_UPLINK_DEAD},	 {"cut", HC_UPLINK_DEAD}};
 	(void)state;
-	for (size_t i = 0; i < sizeof well / sizeof well[0]; i++)
-		if (hc_lacks_carrier(top, well[i]))
-			fail_msg("%s lacks a carrier", well[i]);
-	for (size_t i = 0; i < sizeof dead / sizeof dead[0]; i++)
-		if (!hc_lacks_carrier(top, dead[i]))
-			fail_msg("%s has a carrier", dead[i]);
+	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
+		if (hc_uplink_of(top, cases[i].name) != cases[i].uplink)
+			fail_msg("%s is judged %d", cases[i].name,
+				 hc_uplink_of(top, cases[i].name));
+}
+
+static void a_bridge_is_isolated_on_both_hosts_or_on_none(void **state)
+{
+	const struct vt_surroundings here = {.isolated = "dmz br0"};
+	char bridge[sizeof here.isolated];
+	(void)state;
+	assert_false(
+	    vt_find_unwired(&here,
+			    &(struct vt_surroundings){.wired = "br01", .isolated = "dmz br0"},
+			    bridge));
+	assert_true(vt_find_unwired(&here, &(struct vt_surroundings){.wired = "br0"}, bridge));
+	assert_string_equal(bridge, "br0");
 }
 
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(only_uplinks_count)};
+	const struct CMUnitTest tests[] = {cmocka_unit_test(only_uplinks_count),
+					   cmocka_unit_test(
+					       a_bridge_is_isolated_on_both_hosts_or_on_none)};
 	return cmocka_run_group_tests(tests, make_interfaces, scratch_remove);
 }

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * What a guest gets from its host, and has to find alike on the other one. No host can judge that
+ * alone, so readiness passes it on, and vmtwind compares.
+ */
+#ifndef VMTWIN_BASE_REPORT_SURROUNDINGS_H
+#define VMTWIN_BASE_REPORT_SURROUNDINGS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/data/kv.h"
+
+struct vt_zone {
+	char name[48];	  /* "Europe/Berlin"; "": it is not known */
+	char offsets[24]; /* from UTC in January and July: "+0100/+0200"; "": they are not known */
+};
+
+struct vt_surroundings {
+	struct vt_zone zone; /* only if the guest's clock has the local time, as Windows expects */
+	/* The VM's bridges with a network card among their ports, and those without any uplink. */
+	char wired[96], isolated[96];
+};
+
+/* Adds the keys ready-zone and so on (docs/internals/CONTROL.md). Those that are empty are left
+ * out. */
+void vt_surroundings_put(const struct vt_surroundings *s, struct vt_kv *kv);
+struct vt_surroundings vt_surroundings_take(const struct vt_kv *kv, const char *prefix);
+bool vt_surroundings_same(const struct vt_surroundings *a, const struct vt_surroundings *b);
+/* Finds a bridge that is isolated here and wired on the other host. Returns false if there is none.
+ */
+bool vt_find_unwired(const struct vt_surroundings *here, const struct vt_surroundings *other,
+		     char out[sizeof here->isolated]);
+
+/* Returns the zone that /etc/localtime has now. */
+struct vt_zone vt_zone_here(void);
+/* Returns true if both are known and their clocks differ. Two names may stand for the same times.
+ */
+bool vt_zones_differ(const struct vt_zone *a, const struct vt_zone *b);
+/* Says what that difference does to the domain's guest. Returns out. */
+const char *vt_zones_text(const char *domain, const char *host, const struct vt_zone *zone,
+			  const char *other_host, const struct vt_zone *other_zone, char *out,
+			  size_t cap);
+
+#endif
