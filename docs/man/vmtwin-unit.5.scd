@@ -293,9 +293,8 @@ of *vmtwin-site.conf*(5), which describe the hosts, may be written in a unit fil
 	How many times a failed VM is restarted on the same host. After that it is started on the other host, if that host's copy is up
 	to date. Otherwise it stays down until the copy is up to date, or until you run *pcs resource cleanup*. Failures are forgotten
 	when there was none for the time *restart_window*. *restarts*: 1 to 1000. *restart_window*: 1min to 720h, and longer than
-	*start_tries* x *start_interval* plus 10 s. Default: 2, 24h. If you end the VM by *virsh destroy*, *virsh managedsave*
-	or a revert to a snapshot, its failures on that host are forgotten after the restart. That restart is on the other host only if real
-	failures had used up *restarts*.
+	*start_tries* x *start_interval* plus 10 s. Default: 2, 24h. It does not count if you end the VM by *virsh destroy*, *virsh managedsave*
+	or a revert to a snapshot.
 
 *start_after*
 	Units whose VMs are started before this one, separated by spaces, as in *start_after* = dc sql. This applies when several VMs

@@ -21,15 +21,19 @@ check "the VM comes back" read_back $((reads + 2)) 120
 check "the dump is whole" has_dump || on "$host" vmtwin log vm1 --local -n 6
 check "that was no failure" has_no_failure
 
-for act in destroy managedsave destroy; do
-	reads=$(founds)
-	need "virsh $act" virsh_on "$host" "$act" vm1
-	need "the VM comes back" read_back $((reads + 1)) 120
-	check "and that is forgotten" wait_for 60 has_no_failure
-done
-check "it has stayed on $host" vm_runs_on "$host"
-reads=$(founds)
-need "its QEMU dies" qemu_dies "$host"
-need "the VM comes back" read_back $((reads + 1)) 120
-need "the cluster is at rest" settled "$host"
-check "that counts" throughout 5 says 0 'fail-count-vm1#' on "$host" cibadmin --query --scope status
+failures_are() { says 0 "value=\"$1\"" on "$host" attrd_updater --query --name 'fail-count-vm1#monitor_10000'; } # COUNT
+comes_back_after() { # COMMAND...
+	local before
+	before=$(founds)
+	"$@" && read_back $((before + 1)) 120 && settled "$host" && vm_runs_on "$host" && [ "$(founds)" = $((before + 1)) ]
+}
+
+need "both hosts are green" becomes_green
+need "the VM moves live" on "$host" timeout 120 vmtwin move vm1 --live
+host=$(other "$host")
+check "it is started once after a save" comes_back_after virsh_on "$host" managedsave vm1
+check "that was no failure either" has_no_failure
+for _ in 1 2; do need "its QEMU dies, and it comes back" comes_back_after qemu_dies "$host"; done
+check "those count" failures_are 2
+check "a destroy at the limit leaves it on its host" comes_back_after virsh_on "$host" destroy vm1
+check "and the real failures still count" failures_are 2

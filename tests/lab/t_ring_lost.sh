@@ -11,7 +11,7 @@
 data_takes() { quiet_on host1 vmtwin status vm1 --json | json_says --argjson ring "$1" 'all(.units[0].hosts[]; .ring == $ring)'; } # RING
 lossy() {
 	on host2 nft 'add table inet lossy; add chain inet lossy in { type filter hook input priority 0; }
-		add rule inet lossy in iifname ring0 numgen random mod 100 < 10 drop'
+		add rule inet lossy in iifname ring0 numgen random mod 100 < 5 drop'
 }
 
 need "alerts are set up" alerts_begin
@@ -28,7 +28,8 @@ check "status is calm again" wait_for 30 on host1 vmtwin status
 
 need "the data takes the first network" data_takes 0
 need "that loses packets" lossy
-check "status says so" wait_for 150 says 1 'ring 0 .* loses packets' on host1 vmtwin status
+# Corosync may also give the ring up for a moment.
+check "status says so" wait_for 150 says 1 'ring 0 .* (loses packets|keeps failing)' on host1 vmtwin status
 check "the data moves to the other one" wait_for 60 data_takes 1
 need "the losses end" on host2 nft delete table inet lossy
 check "the guest goes on" goes_on 10

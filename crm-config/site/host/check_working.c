@@ -60,27 +60,24 @@ void hc_check_answers(const struct hc_judge *j, const struct vt_unitconf *u,
 		   d->running ? "" : VT_WORD(" on the host that has the VM (`%s`)", eject));
 }
 
-const char *hc_doubt_text(const struct hc_domain *d, const char *domain, char out[VT_READY_TEXT])
+const char *hc_doubt_text(const struct hc_domain *d, const struct hc_need *doubt,
+			  const char *domain, char out[VT_READY_TEXT])
 {
-	char all[VT_READY_TEXT] = "";
-	const struct hc_need *first = NULL;
-	for (const struct hc_need *n = d->need; n < d->need + d->needs; n++) {
-		if (n->kind != DEF_DOUBT)
-			continue;
-		hc_word_add(all, sizeof all, n->name);
-		if (!first && !n->tried)
-			first = n;
-	}
-	if (!first)
+	char record[VT_READY_TEXT] = "";
+	if (doubt->kind != DEF_DOUBT || doubt->tried)
 		return NULL;
+	/* The command replaces the whole record. */
+	for (const struct hc_need *n = d->need; n < d->need + d->needs; n++)
+		if (n->tried || n == doubt)
+			hc_word_add(record, sizeof record, n->name);
 	vt_message(
 	    out, VT_READY_TEXT,
 	    "domain %s has %s, which %s. vmtwin cannot tell whether the VM would work on both "
 	    "hosts. Change it (`%s`), or try a restart on the other host, and record that it "
-	    "works: `%s`",
-	    domain, first->name, first->reason, VT_SHELL("virsh", "edit", domain),
+	    "works (`%s`). Type either on the host that has the VM",
+	    domain, doubt->name, doubt->reason, VT_SHELL("virsh", "edit", domain),
 	    VT_SHELL("virsh", "metadata", domain, DEF_TRIED_URI, "--config", "--key", "vmtwin",
-		     "--set", VT_WORD("<tried>%s</tried>", all)));
+		     "--set", VT_WORD("<tried>%s</tried>", record)));
 	return out;
 }
 
@@ -89,12 +86,14 @@ void hc_check_doubts(const struct hc_judge *j, const struct vt_unitconf *u,
 		     const struct hc_domain *d)
 {
 	char text[VT_READY_TEXT];
-	if (!hc_doubt_text(d, u->domain, text))
-		return;
-	if (d->running)
-		cf_say(j->out, CF_WARNING, "%s", text);
-	else
-		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "", "%s", text);
+	for (const struct hc_need *n = d->need; n < d->need + d->needs; n++) {
+		if (!hc_doubt_text(d, n, u->domain, text))
+			continue;
+		if (d->running)
+			cf_say(j->out, CF_WARNING, "%s", text);
+		else
+			hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "", "%s", text);
+	}
 }
 
 void hc_check_zone(const struct hc_judge *j, const struct vt_unitconf *u, const struct hc_domain *d)

@@ -225,8 +225,9 @@ void hc_check_doubts(const struct hc_judge *j, const struct vt_unitconf *u,
 /* Readiness only passes this host's zone on, and vmtwind compares it with the other one's. */
 void hc_check_zone(const struct hc_judge *j, const struct vt_unitconf *u,
 		   const struct hc_domain *d);
-/* Describes the first doubt that nobody has tried. Returns out, or NULL if there is none. */
-const char *hc_doubt_text(const struct hc_domain *d, const char *domain, char out[VT_READY_TEXT]);
+/* Describes a need of d if it is a doubt that nobody has tried. Returns out, or else NULL. */
+const char *hc_doubt_text(const struct hc_domain *d, const struct hc_need *doubt,
+			  const char *domain, char out[VT_READY_TEXT]);
 
 /* gather_carrier.c: tells how a bridge or an interface leads out of the host. net_dir is
  * /sys/class/net. */

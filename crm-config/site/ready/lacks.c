@@ -156,8 +156,9 @@ static int judge(struct work *w)
 				   .ready = &ready};
 	char doubt[VT_READY_TEXT];
 	pass_networks(w);
-	if (hc_doubt_text(&w->domain, w->unit.domain, doubt))
-		lack_print(LACK_WARNING, doubt);
+	for (unsigned i = 0; i < w->domain.needs; i++)
+		if (hc_doubt_text(&w->domain, &w->domain.need[i], w->unit.domain, doubt))
+			lack_print(LACK_WARNING, doubt);
 	hc_look_at_worker_needs(&w->host.system);
 	hc_check_worker_needs(&w->host.system, &w->findings);
 	check_port(w);

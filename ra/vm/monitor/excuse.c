@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ra/vm/monitor/excuse.h"
 
-#include <fcntl.h>
 #include <stdlib.h>
-#include <unistd.h>
+#include <string.h>
 
+#include "base/os/spawn.h"
 #include "base/report/run_file.h"
-#include "cluster/pacemaker/change.h"
+#include "base/text/shell.h"
+#include "cluster/pacemaker/tools.h"
 
 #define SUFFIX ".excused"
-#define RESTART_S 600
+#define VALUE_KEY "value=\""
+#define CALL_MS 3000
+#define ALL_SHARE 90 /* percent of the time limit */
 
 /* Pacemaker knows a monitor by its interval, which stop is not told. 0: there is no mark. */
 static long marked_interval_ms(const struct vm *vm)
@@ -30,25 +33,23 @@ void vm_excuse_mark(const struct vm *vm, bool by_person)
 		vt_run_file_save(&mark, vm->unit, SUFFIX);
 }
 
-/* Pacemaker waits until the agent's pipes are closed, and may end its process group. */
-static void detach(void)
-{
-	int null = open("/dev/null", O_RDWR);
-	setsid();
-	for (int fd = 0; fd <= STDERR_FILENO; fd++)
-		dup2(null, fd);
-	closefrom(STDERR_FILENO + 1);
-}
-
+/* A cleanup would also erase the VM's history on this host. After a live move, Pacemaker then takes
+ * that move for a failed one, and restarts the VM. */
 void vm_excuse_redeem(const struct vm *vm)
 {
-	const char *host = getenv("OCF_RESKEY_CRM_meta_on_node");
+	char answer[512] = "";
 	long interval_ms = marked_interval_ms(vm);
 	vm_excuse_mark(vm, false);
-	if (interval_ms <= 0 || !host || fork() != 0)
+	if (interval_ms <= 0 || ocf_ms_left(vm->run, ALL_SHARE) < 2 * CALL_MS)
 		return;
-	detach();
-	if (pacemaker_wait_idle(RESTART_S, NULL) == 0)
-		pacemaker_cleanup_monitor(vm->run->instance, host, (uint64_t)interval_ms, NULL);
-	_exit(0);
+	const char *name = VT_WORD("fail-count-%s#monitor_%ld", vm->run->instance, interval_ms);
+	vt_run(ARGV(ATTRD_UPDATER, "--name", name, "--query"), CALL_MS, answer, sizeof answer);
+	const char *value = strstr(answer, VALUE_KEY);
+	long failures = value ? strtol(value + strlen(VALUE_KEY), NULL, 10) : 0;
+	if (failures == 1)
+		vt_run(ARGV(ATTRD_UPDATER, "--name", name, "--delete"), CALL_MS, NULL, 0);
+	else if (failures > 1)
+		vt_run(ARGV(ATTRD_UPDATER, "--name", name, "--update",
+			    VT_WORD("%ld", failures - 1)),
+		       CALL_MS, NULL, 0);
 }

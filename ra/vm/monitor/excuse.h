@@ -11,8 +11,7 @@
 
 /* Sets the mark, or removes it. */
 void vm_excuse_mark(const struct vm *vm, bool by_person);
-/* If the mark is there, removes it, and has the monitor's failures on this host cleaned up in the
- * background, when Pacemaker has restarted the VM. */
+/* If the mark is there, removes it, and takes one failure off Pacemaker's count for this host. */
 void vm_excuse_redeem(const struct vm *vm);
 
 #endif

@@ -139,9 +139,8 @@ static virDomainPtr define(struct vm *vm, virDomainPtr known, struct vm_saved *s
 	virDomainPtr dom = vm_define(vm, xml, &fail);
 	free(xml);
 	if (!dom) {
-		*code =
-		    ocf_fail_because(OCF_ERR_GENERIC,
-				     VT_WORD("libvirt does not accept %s", vm->config), fail.text);
+		*code = ocf_fail(OCF_ERR_GENERIC, "libvirt does not accept %s: %s", vm->config,
+				 fail.text);
 		return NULL;
 	}
 	const char *name = virDomainGetName(dom);

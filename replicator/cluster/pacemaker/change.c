@@ -5,8 +5,6 @@
 
 #include "cluster/pacemaker/forecast.h"
 
-#include "base/text/shell.h"
-
 static int order_within(int limit_ms, const char *const *argv, struct vt_fail *fail)
 {
 	return pacemaker_run(&(struct pacemaker_call){.argv = argv, .limit_ms = limit_ms}, fail);
@@ -40,16 +38,6 @@ int pacemaker_cleanup(const char *rsc, struct vt_fail *fail)
 int pacemaker_cleanup_on(const char *rsc, const char *host, struct vt_fail *fail)
 {
 	return order(ARGV(CRM_RESOURCE, "--cleanup", "--resource", rsc, "--node", host), fail);
-}
-
-/* Without an interval, Pacemaker would mean the probe. */
-int pacemaker_cleanup_monitor(const char *rsc, const char *host, uint64_t interval_ms,
-			      struct vt_fail *fail)
-{
-	return order(ARGV(CRM_RESOURCE, "--cleanup", "--resource", rsc, "--node", host,
-			  "--operation", "monitor", "--interval",
-			  VT_WORD("%llums", (unsigned long long)interval_ms)),
-		     fail);
 }
 
 int pacemaker_probe(const char *rsc, struct vt_fail *fail)

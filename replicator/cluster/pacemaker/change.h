@@ -12,10 +12,8 @@ int pacemaker_set_parameter(const char *rsc, const char *name, const char *value
 			    struct vt_fail *fail);
 /* Forgets the resource's failures. */
 int pacemaker_cleanup(const char *rsc, struct vt_fail *fail);
-/* The same on one host. The second forgets only the failures of its monitor. */
+/* The same on one host. It must not run there, or it may be restarted. */
 int pacemaker_cleanup_on(const char *rsc, const char *host, struct vt_fail *fail);
-int pacemaker_cleanup_monitor(const char *rsc, const char *host, uint64_t interval_ms,
-			      struct vt_fail *fail);
 /* Forgets all, and has Pacemaker look on each host whether the resource runs. */
 int pacemaker_probe(const char *rsc, struct vt_fail *fail);
 /* Ties the resource, or a clone's promoted instance, to the host for a time such as "PT10M". */

@@ -198,6 +198,17 @@ static void test_firmware(void **state)
 	assert_int_equal(parsed.needs, 3);
 }
 
+static void test_a_doubt_is_settled_alone(void **state)
+{
+	char out[VT_READY_TEXT];
+	(void)state;
+	parse("<metadata><tried xmlns='urn:vmtwin:tried'>lease</tried></metadata>",
+	      "<lease/><audio type='alsa'/><audio type='jack'/>");
+	assert_null(hc_doubt_text(&parsed, &parsed.need[0], "vm1", out));
+	assert_non_null(strstr(hc_doubt_text(&parsed, &parsed.need[2], "vm1", out),
+			       "'<tried>lease audio/@type=jack</tried>'"));
+}
+
 static void test_too_many(void **state)
 {
 	(void)state;
@@ -482,6 +493,7 @@ int main(void)
 	    CASE(test_tpm),
 	    CASE(test_firmware),
 	    CASE(test_too_many),
+	    CASE(test_a_doubt_is_settled_alone),
 	    CASE(test_look),
 	    CASE(test_names),
 	    CASE(test_not_mirrored),
