@@ -4,24 +4,23 @@
 
 table=${VT_BUDGET:-tests/budget}
 # The columns, by part.
-declare -A levels budget_s wall_s needs
+declare -A levels share_of budget_s wall_s needs
 # In the order of the queue: the builds, and then the longest first.
 parts=()
 share_count=0
 
 read_table() {
-	local part in budget wall needed share
+	local part in budget wall needed
 	while read -r part in budget wall needed _; do
-		if ! [[ $in,$budget,$wall,$needed =~ ^(-|[qclds1-9*]+),[1-9][0-9]*,([1-9][0-9]*|-),. && -z ${levels[$part]:-} ]]; then
+		if ! [[ $in,$budget,$wall,$needed =~ ^(-|[qclds]*([1-9][0-9]?|\*)?[qclds]*),[1-9][0-9]*,([1-9][0-9]*|-),. && -z ${levels[$part]:-} ]]; then
 			echo "$table: the row of $part is there twice, or is not PART LEVELS PROCESSOR SECONDS NEEDS TESTS..." >&2
 			return 1
 		fi
 		[ "$needed" != - ] || needed=''
 		parts+=("$part")
 		levels[$part]=$in budget_s[$part]=$budget wall_s[$part]=$wall needs[$part]=${needed//,/ }
-		for share in {1..9}; do
-			[[ $in != *$share* ]] || ((share <= share_count)) || share_count=$share
-		done
+		share_of[$part]=${in//[!0-9]/}
+		((${share_of[$part]:-0} <= share_count)) || share_count=${share_of[$part]}
 	done < <(grep '^build-' "$table"; grep -vE '^\s*(#|@|$|build-)' "$table" | sort -s -k4,4nr)
 	for part in "${parts[@]}"; do
 		for needed in ${needs[$part]}; do
@@ -32,7 +31,7 @@ read_table() {
 
 is_build() { [[ $1 == build-* ]]; }         # PART
 has_limits() { [ "${wall_s[$1]}" != - ]; }  # PART
-in_share() { [[ ${levels[$1]} == *[$2*]* ]]; } # PART SHARE
+in_share() { [[ ${share_of[$1]} == "$2" || ${levels[$1]} == *\** ]]; } # PART SHARE
 
 # in_level PART LEVEL. Of the level "changed" these are only the parts that run for every change.
 in_level() {

@@ -64,7 +64,7 @@ share_of_commit() {
 choose_share() {
 	local part share=${SHARE:-}
 	[ -n "$share" ] || share=$(share_of_commit) || die "this is no clone, so no commit chooses the share: name one, as in SHARE=1"
-	[[ $share == [1-$share_count] ]] || die "SHARE=$share: must be a number from 1 to $share_count"
+	[[ $share =~ ^[1-9][0-9]?$ && $share -le $share_count ]] || die "SHARE=$share: must be a number from 1 to $share_count"
 	echo "This is share $share of $share_count. To run it again: make check-share SHARE=$share"
 	for part in "${parts[@]}"; do
 		! in_share "$part" "$share" || choose_part "$part"
