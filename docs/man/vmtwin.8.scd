@@ -161,6 +161,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	Updates one host after the other: standby, *apt-get upgrade* or that host's program _/etc/vmtwin/update_, a reboot if one is
 	needed, the resync, and trial starts. It shows its plan and asks, unless *--yes* is given. Each host works in the service
 	vmtwin-update, so the update goes on without the terminal. Any trouble stops it and raises an alarm; the same command then goes on.
+	It removes old kernels and apt's downloads, and names the packages that were kept back and the configuration files with a new version.
 
 	*--restart* accepts VMs that cannot move live or are not protected. *--reboot* reboots both hosts in any case. *--boot-time* is
 	how long a reboot may take (default: 15min). *--cancel* ends the update after its present step, and leaves a standby as it is.

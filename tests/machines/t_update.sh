@@ -149,7 +149,7 @@ failing_trial() {
 preferred_host() {
 	begin "a preferred host"
 	need "the VM prefers its host" on host1 vmtwin set vm1 "prefer=$primary"
-	program_is "$secondary" '! vmtwin unstandby && cd /var/cache/apt/archives && dpkg -i corosync_* corosync-qdevice_* pacemaker_* libvirt-daemon-system_*'
+	program_is "$secondary" '! vmtwin unstandby && cd /var/tmp/stack && dpkg -i corosync_* corosync-qdevice_* pacemaker_* libvirt-daemon-system_*'
 	program_is "$primary" "$break_libvirt"
 	check "it stops there" says 1 "$primary .*stopped while.*trial start" update "$secondary"
 	check "the VM has not tried to return" live_move
@@ -193,6 +193,7 @@ kills() {
 
 for host in host1 host2; do
 	mkdir -p "$lab_dir/$host/var/tmp/lists/partial"
+	cp -al "$lab_dir/$host/var/cache/apt/archives" "$lab_dir/$host/var/tmp/stack" # an update empties apt's cache
 	echo 'deb [trusted=yes] file:/run/world/archive ./' >"$lab_dir/$host/etc/apt/own.list"
 	echo 'Dir::Etc::sourcelist "own.list"; Dir::State::lists "/var/tmp/lists";' >"$lab_dir/$host/etc/apt/apt.conf.d/own"
 done

@@ -32,15 +32,16 @@ struct vt_update vt_update_read(const char *value)
 	u.restart = strchr(flags, 's');
 	u.reboot = strchr(flags, 'b');
 	u.late = strchr(flags, 'l');
+	u.waits_for_apt = strchr(flags, 'w');
 	return u;
 }
 
 const char *vt_update_value(const struct vt_update *u, char out[VT_UPDATE_TEXT])
 {
-	vt_message(out, VT_UPDATE_TEXT, "1 %s %s %s%s%s%s %ld %ld %" PRIx64 "%s%s", u->host,
+	vt_message(out, VT_UPDATE_TEXT, "1 %s %s %s%s%s%s%s %ld %ld %" PRIx64 "%s%s", u->host,
 		   vt_update_step_names[u->step], u->second ? "2" : "1", u->restart ? "s" : "",
-		   u->reboot ? "b" : "", u->late ? "l" : "", u->boot_s, u->due, u->boot,
-		   u->why[0] ? " " : "", u->why);
+		   u->reboot ? "b" : "", u->late ? "l" : "", u->waits_for_apt ? "w" : "", u->boot_s,
+		   u->due, u->boot, u->why[0] ? " " : "", u->why);
 	return out;
 }
 
@@ -78,7 +79,9 @@ const char *vt_update_text(const struct vt_update *u, long now, char out[VT_UPDA
 			      : ", which takes too long; see `journalctl -u vmtwin-update` there";
 	}
 	vt_message(out, VT_UPDATE_TEXT, "%s (%s of two) %s %s%s%s", u->host,
-		   u->second ? "second" : "first", is, doing[u->step], because, u->why);
+		   u->second ? "second" : "first", is,
+		   u->waits_for_apt ? "waiting until another apt has ended" : doing[u->step],
+		   because, u->why);
 	return out;
 }
 
@@ -86,6 +89,7 @@ void vt_update_enter(struct vt_update *u, enum vt_update_step step, long now, lo
 {
 	u->late |= u->step != VT_UPDATE_NONE && now > u->due;
 	u->step = step;
+	u->waits_for_apt = false;
 	u->due = now + more_s +
 		 (step == VT_UPDATE_REBOOT  ? u->boot_s
 		  : step == VT_UPDATE_BEGIN ? BEGIN_S

@@ -31,6 +31,7 @@ struct vt_update {
 	bool second;	      /* the other host is done */
 	bool restart, reboot; /* the options */
 	bool late;	      /* an earlier step was overdue */
+	bool waits_for_apt;   /* another one holds a lock */
 	long boot_s;	      /* the time that a reboot may take */
 	long due;	      /* when the step is overdue, in seconds since 1970 */
 	uint64_t boot; /* stands for the host's boot in which the step began; 0: it has not */

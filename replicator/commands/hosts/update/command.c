@@ -25,8 +25,8 @@ static void tell_vm(const struct sv_unit *unit, const char *first, const char *s
 {
 	char why[SV_LIVE_TEXT];
 	if (!sv_vm_is_up(unit))
-		return;
-	if (sv_live(unit, why) == SV_LIVE_NO)
+		printf("%s: is off, and stays off\n", unit->name);
+	else if (sv_live(unit, why) == SV_LIVE_NO)
 		printf("%s: is shut down and started for each move: %s\n", unit->name, why);
 	else
 		printf("%s: moves live, and runs on %s in the end\n", unit->name,
@@ -101,6 +101,14 @@ static int begin(struct job *job, struct vt_update *u)
 	return code;
 }
 
+/* The other host refuses the question if it has an older release. */
+static void tell_remarks(struct job *job)
+{
+	update_tell_remarks(job->self);
+	if (job_read(job, JOB_CALL_MS, ARGV(VMTWIN, "update-host", "other-remarks")) == 0)
+		fputs(job->said, stdout);
+}
+
 /* While the cluster restarts on this host, the last record that was seen counts. */
 static int follow(struct job *job, struct vt_update last)
 {
@@ -126,7 +134,6 @@ static int follow(struct job *job, struct vt_update last)
 	if (!last.second || last.step < VT_UPDATE_INSTALL ||
 	    !job_is_in_service(job->crm, last.host))
 		return vt_error(EX_FAILED, "the update was cancelled; see `vmtwin status`");
-	puts("Both hosts are updated and in service.");
 	return EX_DONE;
 }
 
@@ -188,7 +195,12 @@ static int update(struct job *job, const struct vt_call *call, long boot_s)
 	if (update_is_online(job, u.host) &&
 	    job_relay(job, u.host, ARGV("update-host", "start")) != EX_DONE && !runs)
 		return EX_FAILED;
-	return follow(job, u);
+	int code = follow(job, u);
+	if (code != EX_DONE)
+		return code;
+	tell_remarks(job);
+	puts("Both hosts are updated and in service.");
+	return EX_DONE;
 }
 
 int update_command(const struct vt_call *call)

@@ -23,6 +23,7 @@ struct part {
 	struct job job;
 	struct vt_update now;
 	struct vt_fail fail;
+	struct update_observer observer;
 };
 
 /* ---- the steps: 0, or negative errno with p->fail -------------------------------------------- */
@@ -177,6 +178,9 @@ static int make_trials(struct part *p)
 	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
 		if (is_lifted(u) && (await_site(p) < 0 || restore_preference(p, u) < 0))
 			return -EIO;
+	if (update_tidy(&p->observer, &p->fail) < 0)
+		return -EIO;
+	update_tell_remarks(job->self);
 	if ((p->now.late || time(NULL) > p->now.due) && !p->now.second)
 		return vt_fail(&p->fail, -ETIME,
 			       "it is updated and in service, but took longer than planned");
@@ -193,11 +197,11 @@ static int take_step(struct part *p)
 			   : vt_fail(&p->fail, -EINTR, "the host was restarted");
 	switch (p->now.step) {
 	case VT_UPDATE_DOWNLOAD:
-		return update_download(is_in_standby(&p->job), &p->fail);
+		return update_download(is_in_standby(&p->job), &p->observer, &p->fail);
 	case VT_UPDATE_STANDBY:
 		return enter_standby(p);
 	case VT_UPDATE_INSTALL:
-		return check_idle(p) < 0 ? -EBUSY : update_install(&p->fail);
+		return check_idle(p) < 0 ? -EBUSY : update_install(&p->observer, &p->fail);
 	case VT_UPDATE_REBOOT:
 		return check_idle(p) < 0 || run(p, ARGV(VT_SYSTEMCTL, "reboot", "--no-block")) < 0
 			   ? -EBUSY
@@ -241,6 +245,21 @@ static bool has_turn(const struct job *job)
 {
 	const struct vt_update *u = &job->crm->update;
 	return u->step != VT_UPDATE_NONE && !u->why[0] && strcmp(u->host, job->self) == 0;
+}
+
+/* The record must not be written again after a cancellation. If it cannot be seen or written, only
+ * the wait goes untold. */
+static bool show_wait(void *ctx, bool waiting)
+{
+	struct part *p = ctx;
+	struct vt_fail ignored;
+	if (!look(&p->job))
+		return true;
+	if (!has_turn(&p->job) || p->job.crm->update.due != p->now.due)
+		return false;
+	p->now.waits_for_apt = waiting;
+	update_store(&p->job, &p->now, &ignored);
+	return true;
 }
 
 static int stop(struct part *p, const char *why)
@@ -288,6 +307,7 @@ static int serve(struct part *p)
 {
 	char text[VT_UPDATE_TEXT];
 	struct job *job = &p->job;
+	p->observer = (struct update_observer){show_wait, p};
 	for (await_cluster(job); has_turn(job); await_cluster(job)) {
 		p->now = job->crm->update;
 		puts(vt_update_text(&p->now, time(NULL), text));
@@ -360,6 +380,14 @@ static int act(struct part *p, const char *what)
 		return start(&p->job);
 	if (strcmp(what, "serve") == 0 && !job_is_asked())
 		return serve(p);
+	if (strcmp(what, "remarks") == 0) {
+		update_tell_remarks(p->job.self);
+		return EX_DONE;
+	}
+	if (strcmp(what, "other-remarks") == 0 && !job_is_asked())
+		return look(&p->job)
+			   ? job_relay(&p->job, p->job.other, ARGV("update-host", "remarks"))
+			   : EX_FAILED;
 	if (strcmp(what, "cancelled") == 0)
 		return tell_lifted(&p->job);
 	if (strcmp(what, "ended") == 0)
@@ -374,5 +402,6 @@ int update_host_command(const struct vt_call *call)
 	return job_end(&p.job, code == EX_DONE ? act(&p, call->argument[0]) : code);
 }
 
-const char update_host_help[] = "Usage: vmtwin update-host plan|start|serve|cancelled|ended\n\n"
-				"A part of vmtwin update.\n";
+const char update_host_help[] =
+    "Usage: vmtwin update-host plan|start|serve|remarks|other-remarks|cancelled|ended\n\n"
+    "A part of vmtwin update.\n";

@@ -1,29 +1,31 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* This host's packages, and whether they need a reboot. */
-#include <glob.h>
+/* This host's packages. */
+#include <ftw.h>
 #include <limits.h>
+#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "base/conf/trust.h"
-#include "base/os/stamp.h"
+#include "base/os/apt.h"
+#include "base/text/text.h"
 #include "commands/hosts/update/update.h"
 
-#define APT_GET "/usr/bin/apt-get"
-#define APT(...) ARGV(APT_GET, "--quiet", "--yes", "-oDPkg::Lock::Timeout=600", __VA_ARGS__)
-/* A new kernel is a new package. Nothing is ever removed. */
-#define UPGRADE "upgrade", "--with-new-pkgs"
+#define APT(...) ARGV(VT_APT_GET, "--quiet", "--yes", __VA_ARGS__)
 #define KEEP_CONFIGURATION "--force-confdef,confold"
+/* apt itself spares the kernel that runs, and the newest other one. */
+#define OLD_KERNELS "?and(?garbage,?name(\"^linux-.*-[0-9]\"))"
 #define NO_LIMIT_MS INT_MAX /* it is better to raise an alarm than to kill dpkg */
+#define PLAN_MS 300000
+#define LOCK_WAIT_MS 3000000 /* a little less than a step may take */
+#define TREE_FDS 16
 
 int update_has_program(struct vt_fail *fail)
 {
 	struct vt_fail doubt = {0};
 	int fd = vt_trust_open(UPDATE_PROGRAM, &doubt, fail);
-	if (fd == -ENOENT && access(APT_GET, X_OK) != 0)
+	if (fd == -ENOENT && access(VT_APT_GET, X_OK) != 0)
 		return vt_fail(fail, fd,
 			       "it has no apt-get; put the commands for its update "
 			       "into " UPDATE_PROGRAM);
@@ -53,6 +55,40 @@ static int run(const char *const argv[], struct vt_fail *fail)
 				 "%s has failed; see `journalctl -u vmtwin-update` there", argv[0]);
 }
 
+static int await_locks(const struct update_observer *observer, uint64_t end_ns,
+		       struct vt_fail *fail)
+{
+	pid_t holder = vt_apt_lock_holder();
+	if (!holder)
+		return 0;
+	printf("waiting until process %d has released apt's lock\n", (int)holder);
+	fflush(stdout);
+	bool wanted = observer->waits(observer->ctx, true);
+	while (wanted && (holder = vt_apt_lock_holder()) && vt_boottime_ns() < end_ns)
+		poll(NULL, 0, UPDATE_LOOK_MS);
+	if (!observer->waits(observer->ctx, false))
+		return vt_fail(fail, -ECANCELED, "it was cancelled");
+	return holder ? vt_fail(fail, -EBUSY,
+				"process %d does not release apt's lock; see `ps %d` there",
+				(int)holder, (int)holder)
+		      : 0;
+}
+
+/* Debian's timers run apt too, and one of them may take a lock just before this command does. */
+static int run_apt(const char *const argv[], const struct update_observer *observer,
+		   struct vt_fail *fail)
+{
+	uint64_t end_ns = vt_boottime_in_ms(LOCK_WAIT_MS);
+	for (;;) {
+		int rc = await_locks(observer, end_ns, fail);
+		if (rc < 0)
+			return rc;
+		rc = run(argv, fail);
+		if (rc == 0 || !vt_apt_lock_holder())
+			return rc;
+	}
+}
+
 static long number_after(const char *text, const char *label)
 {
 	const char *at = strstr(text, label);
@@ -72,51 +108,92 @@ static int check_release(struct vt_fail *fail)
 		       "by hand as " VT_GUIDE "UPGRADING.md says");
 }
 
-int update_download(bool in_standby, struct vt_fail *fail)
+static int remove_old_kernels(const struct update_observer *observer, struct vt_fail *fail)
+{
+	return run_apt(APT("purge", OLD_KERNELS), observer, fail);
+}
+
+static int make_room(const struct update_observer *observer, struct vt_fail *fail)
+{
+	static struct vt_apt_plan plan; /* large */
+	bool known = vt_apt_plan(&plan, PLAN_MS) == 0;
+	bool kernel_comes = !known || strstr(plan.installs, "linux-image-");
+	if ((known && !plan.installs[0]) || update_check_boot(kernel_comes, NULL) == 0)
+		return 0;
+	int rc = remove_old_kernels(observer, fail);
+	return rc < 0 ? rc : update_check_boot(kernel_comes, fail);
+}
+
+int update_download(bool in_standby, const struct update_observer *observer, struct vt_fail *fail)
 {
 	int own = update_has_program(fail);
 	if (own != 0)
 		return own < 0 ? own : 0;
-	if (run(APT("update", "--error-on=any"), fail) < 0 || check_release(fail) < 0)
+	if (run_apt(APT("update", "--error-on=any"), observer, fail) < 0 || check_release(fail) < 0)
 		return fail->code;
 	/* Then an earlier run may have been killed, and apt refuses until that is repaired. */
-	return in_standby ? 0 : run(APT(UPGRADE, "--download-only"), fail);
+	if (in_standby)
+		return 0;
+	if (make_room(observer, fail) < 0)
+		return fail->code;
+	return run_apt(APT(VT_APT_UPGRADE, "--download-only"), observer, fail);
 }
 
-int update_install(struct vt_fail *fail)
+int update_install(const struct update_observer *observer, struct vt_fail *fail)
 {
 	static const char keep[] = "-oDPkg::Options::=" KEEP_CONFIGURATION;
 	int own = update_has_program(fail);
-	if (own != 0)
-		return own < 0 ? own : run(ARGV(UPDATE_PROGRAM), fail);
+	if (own < 0)
+		return own;
+	if (own > 0)
+		return run(ARGV(UPDATE_PROGRAM), fail);
 	/* These finish a run that was killed. A package that still fails may have a newer version.
 	 */
-	run(ARGV("/usr/bin/dpkg", KEEP_CONFIGURATION, "--configure", "--pending"), fail);
-	run(APT("install", "--fix-broken", "--no-remove", keep), fail);
-	return run(APT(UPGRADE, keep), fail);
+	if (run_apt(ARGV("/usr/bin/dpkg", KEEP_CONFIGURATION, "--configure", "--pending"), observer,
+		    fail) == -ECANCELED ||
+	    run_apt(APT("install", "--fix-broken", "--no-remove", keep), observer, fail) ==
+		-ECANCELED)
+		return -ECANCELED;
+	return run_apt(APT(VT_APT_UPGRADE, keep), observer, fail);
 }
 
-/* Debian's kernels ask for a reboot only if unattended-upgrades is installed. New microcode comes
- * in the initial RAM disk. */
-bool update_needs_reboot(void)
+int update_tidy(const struct update_observer *observer, struct vt_fail *fail)
 {
-	glob_t found = {0};
-	struct stat st;
-	time_t booted = time(NULL) - (time_t)(vt_boottime_ns() / VT_NS_PER_MS / 1000);
-	bool needed = access("/run/reboot-required", F_OK) == 0;
-	glob("/boot/{vmlinuz,initr}*", GLOB_BRACE, NULL, &found);
-	for (size_t i = 0; i < found.gl_pathc; i++)
-		needed |= stat(found.gl_pathv[i], &st) == 0 && st.st_ctime > booted;
-	globfree(&found);
-	return needed;
+	int own = update_has_program(fail);
+	if (own != 0)
+		return own < 0 ? own : 0;
+	if (remove_old_kernels(observer, fail) < 0)
+		return fail->code;
+	return run_apt(APT("clean"), observer, fail);
 }
 
-uint64_t update_boot(void)
+/* ---- what a person should know --------------------------------------------------------------- */
+
+static const char *remarks_of; /* the host's name, for nftw() */
+
+static int tell_new_version(const char *path, const struct stat *st, int kind, struct FTW *at)
 {
-	char id[40] = "";
-	FILE *in = fopen("/proc/sys/kernel/random/boot_id", "re");
-	size_t len = in ? fread(id, 1, sizeof id, in) : 0;
-	if (in)
-		fclose(in);
-	return vt_stamp(0, id, len) | 1;
+	char name[VT_PATH_MAX];
+	const char *suffix = strrchr(path + at->base, '.');
+	(void)st;
+	if (kind != FTW_F || !suffix || !vt_word_in(".dpkg-dist .ucf-dist", suffix))
+		return 0;
+	vt_text_line(name, sizeof name, path);
+	printf("%s: your changed configuration file was kept. Compare it with the package's %s, "
+	       "and delete that\n",
+	       remarks_of, name);
+	return 0;
+}
+
+void update_tell_remarks(const char *host)
+{
+	static struct vt_apt_plan plan; /* large */
+	if (access(VT_APT_GET, X_OK) != 0)
+		return;
+	if (vt_apt_plan(&plan, PLAN_MS) == 0 && plan.kept_back[0])
+		printf("%s: apt has kept back these packages, so the hosts may differ in them: "
+		       "%s\n",
+		       host, plan.kept_back);
+	remarks_of = host;
+	nftw("/etc", tell_new_version, TREE_FDS, FTW_PHYS | FTW_MOUNT);
 }

@@ -6,7 +6,8 @@
  *   command.c  the plan, the question, and the progress
  *   site.c     what must hold before a standby
  *   host.c     the service: one step after the other
- *   system.c   packages and the reboot
+ *   system.c   packages
+ *   reboot.c   /boot, and whether a reboot is needed
  *
  * Functions with a vt_fail return 0, or a negative errno with it.
  */
@@ -36,8 +37,27 @@ long update_moves_s(const struct job *job, const char *host);
 
 /* 1: this host has UPDATE_PROGRAM; 0: apt-get is used. */
 int update_has_program(struct vt_fail *fail);
-int update_download(bool in_standby, struct vt_fail *fail);
-int update_install(struct vt_fail *fail);
+
+/* Is told when a wait for another apt begins and ends. Returns false if the update was cancelled.
+ */
+struct update_observer {
+	bool (*waits)(void *ctx, bool waiting);
+	void *ctx;
+};
+int update_download(bool in_standby, const struct update_observer *observer, struct vt_fail *fail);
+int update_install(const struct update_observer *observer, struct vt_fail *fail);
+/* Removes old kernels and apt's downloads. */
+int update_tidy(const struct update_observer *observer, struct vt_fail *fail);
+/* Prints the packages that were kept back, and the configuration files whose new version was not
+ * installed. */
+void update_tell_remarks(const char *host);
+
+/* ---- reboot.c ---- */
+
+/* Fails if /boot has no room for another initial RAM disk, and for a kernel if one comes. */
+int update_check_boot(bool kernel_comes, struct vt_fail *fail);
+/* Returns true if that line of /proc/PID/maps is code whose file a package has replaced. */
+bool update_is_replaced_code(const char *mapping);
 bool update_needs_reboot(void);
 /* Differs from boot to boot, and is never 0. */
 uint64_t update_boot(void);

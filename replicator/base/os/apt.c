@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "base/os/apt.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/os/spawn.h"
+#include "base/text/shell.h"
+
+#define OUTPUT_MAX (8u << 20)
+#define CONFIG_MS 10000
+
+static void add_name(char *list, size_t cap, const char *name, size_t name_len)
+{
+	size_t len = strlen(list);
+	if (name_len > 0 && len + name_len + 2 <= cap)
+		snprintf(list + len, cap - len, "%s%.*s", len ? " " : "", (int)name_len, name);
+}
+
+static void add_names(char *list, size_t cap, const char *line)
+{
+	for (size_t len; *(line += strspn(line, " ")) && *line != '\n'; line += len) {
+		len = strcspn(line, " \n");
+		add_name(list, cap, line, len);
+	}
+}
+
+static bool begins(const char *line, const char *with)
+{
+	return strncmp(line, with, strlen(with)) == 0;
+}
+
+void vt_apt_plan_parse(struct vt_apt_plan *plan, const char *output)
+{
+	bool in_kept_back = false;
+	plan->installs[0] = plan->kept_back[0] = '\0';
+	for (const char *line = output; *line; line += strspn(line, "\n")) {
+		if (line[0] != ' ')
+			in_kept_back = begins(line, "The following packages have been kept back") ||
+				       begins(line, "The following upgrades have been deferred");
+		else if (in_kept_back)
+			add_names(plan->kept_back, sizeof plan->kept_back, line);
+		if (begins(line, "Inst ")) {
+			const char *name = line + strlen("Inst ");
+			add_name(plan->installs, sizeof plan->installs, name, strcspn(name, " \n"));
+		}
+		line += strcspn(line, "\n");
+	}
+}
+
+int vt_apt_plan(struct vt_apt_plan *plan, int limit_ms)
+{
+	struct vt_words words = {.output = NULL};
+	const struct vt_run how = {.output = VT_KEEP,
+				   .errors = VT_DROP,
+				   .whole = &words,
+				   .cap = OUTPUT_MAX};
+	int rc =
+	    vt_run_with(ARGV("/usr/bin/env", "LC_ALL=C", VT_APT_GET, "--simulate", VT_APT_UPGRADE),
+			limit_ms, &how);
+	bool told = rc == 0 && words.output;
+	vt_apt_plan_parse(plan, told ? words.output : "");
+	free(words.output);
+	free(words.errors);
+	return told ? 0 : -EIO;
+}
+
+static pid_t holder_of(const char *file)
+{
+	struct flock lock = {.l_type = F_WRLCK, .l_whence = SEEK_SET};
+	int fd = open(file, O_RDONLY | O_CLOEXEC);
+	if (fd < 0)
+		return 0;
+	bool held = fcntl(fd, F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
+	close(fd);
+	return held ? lock.l_pid : 0;
+}
+
+/* option names a directory in apt's configuration. */
+static pid_t holder_in(const char *option)
+{
+	char answer[1024] = "", dir[sizeof answer];
+	vt_run(ARGV(VT_APT_CONFIG, "shell", "DIR", VT_WORD("%s/d", option)), CONFIG_MS, answer,
+	       sizeof answer);
+	return sscanf(answer, "DIR='%1023[^']", dir) == 1 ? holder_of(VT_WORD("%slock", dir)) : 0;
+}
+
+pid_t vt_apt_lock_holder(void)
+{
+	pid_t holder = holder_of("/var/lib/dpkg/lock-frontend");
+	if (!holder)
+		holder = holder_in("Dir::State::lists");
+	if (!holder)
+		holder = holder_in("Dir::Cache::archives");
+	return holder;
+}

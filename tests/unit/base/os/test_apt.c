@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What apt-get says that it would do. */
+#include "tests/unit/unit.h"
+
+#include "base/os/apt.h"
+
+static struct vt_apt_plan plan;
+
+static void the_plan_has_what_comes_and_what_stays(void **state)
+{
+	(void)state;
+	vt_apt_plan_parse(&plan,
+			  "Calculating upgrade...\n"
+			  "The following packages were automatically installed and are no longer "
+			  "required:\n  old\n"
+			  "The following packages have been kept back:\n  pcs qemu-utils\n  "
+			  "qemu-system-x86\n"
+			  "The following upgrades have been deferred due to phasing:\n  sudo\n"
+			  "The following packages will be upgraded:\n  libc6\n"
+			  "1 upgraded, 1 newly installed, 0 to remove and 4 not upgraded.\n"
+			  "Inst libc6 [2.36-9] (2.36-9+deb12u1 Debian:12.1/stable [amd64])\n"
+			  "Conf libc6 (2.36-9+deb12u1 Debian:12.1/stable [amd64])\n"
+			  "Inst linux-image-6.1.0-9-amd64");
+	assert_string_equal(plan.installs, "libc6 linux-image-6.1.0-9-amd64");
+	assert_string_equal(plan.kept_back, "pcs qemu-utils qemu-system-x86 sudo");
+	vt_apt_plan_parse(&plan, "\n\nInst \n ");
+	assert_string_equal(plan.installs, "");
+	assert_string_equal(plan.kept_back, "");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(the_plan_has_what_comes_and_what_stays)};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
