@@ -89,6 +89,7 @@ help:
 	@echo 'bench-backup what a backup costs the guest, and its time, memory and size; needs 60 GiB of space'
 	@echo "bench-move   a live move beside QEMU's own migration, and what it costs another VM"
 	@echo 'docs         the pages that are written from the code'
+	@echo 'repo         a signed apt repository for Debian 12 and 13, in $(BUILD)/repo (docs/guide/PACKAGES.md)'
 	@echo 'deb rpm dist  a package or the source as a tarball, in $(BUILD)/deb/ ...'
 	@echo 'install uninstall   honour DESTDIR and PREFIX'
 
@@ -166,6 +167,8 @@ install: all
 	for file in $(SYSTEMD_FILES); do install -D -m 644 packaging/$$file $(DESTDIR)$(PREFIX)/lib/systemd/system/$$file || exit 1; done
 	install -m 644 packaging/bash-completion/vmtwin $(DESTDIR)$(COMPLETIONS)/
 	install -D -m 644 packaging/needrestart.conf $(DESTDIR)/etc/needrestart/conf.d/vmtwin.conf
+	install -D -m 644 packaging/apt.conf $(DESTDIR)/etc/apt/apt.conf.d/51vmtwin
+	install -D -m 644 packaging/tmpfiles.conf $(DESTDIR)$(PREFIX)/lib/tmpfiles.d/vmtwin.conf
 	install -D -m 644 packaging/logrotate $(DESTDIR)/etc/logrotate.d/vmtwin
 	ln -sf vmtwin $(DESTDIR)$(COMPLETIONS)/vmtwin-config
 	install -m 755 $(BUILD)/ra/mirror $(BUILD)/ra/vm $(DESTDIR)$(PREFIX)/lib/ocf/resource.d/vmtwin/
@@ -174,7 +177,8 @@ uninstall:
 	rm -f $(addprefix $(DESTDIR)$(PREFIX)/,sbin/vmtwind sbin/vmtwin sbin/vmtwin-config sbin/fence_vmtwin \
 		$(HELPERS:%=libexec/vmtwin/%) libexec/vmtwin/vmtwin-jobs libexec/vmtwin/may-remove lib/ocf/resource.d/vmtwin/mirror lib/ocf/resource.d/vmtwin/vm) \
 		$(DESTDIR)/etc/needrestart/conf.d/vmtwin.conf $(DESTDIR)/etc/logrotate.d/vmtwin $(SERVICES:%=$(DESTDIR)$(UNITDIR)/%) $(DESTDIR)$(COMPLETIONS)/vmtwin $(DESTDIR)$(COMPLETIONS)/vmtwin-config \
-		$(addprefix $(DESTDIR)$(PREFIX)/lib/systemd/system/,$(SYSTEMD_FILES)) $(DESTDIR)$(PREFIX)/lib/sysusers.d/vmtwin.conf
+		$(addprefix $(DESTDIR)$(PREFIX)/lib/systemd/system/,$(SYSTEMD_FILES)) $(DESTDIR)$(PREFIX)/lib/sysusers.d/vmtwin.conf \
+		$(DESTDIR)/etc/apt/apt.conf.d/51vmtwin $(DESTDIR)$(PREFIX)/lib/tmpfiles.d/vmtwin.conf
 	rm -rf $(DESTDIR)$(PREFIX)/share/vmtwin $(DESTDIR)$(PREFIX)/share/cockpit/vmtwin $(DESTDIR)$(PREFIX)/share/doc/vmtwin
 
 # The manual keeps the layout of the source, so that its links work in both places.
@@ -189,10 +193,13 @@ clean:
 	rm -rf $(BUILD)
 
 # ---- packages -----------------------------------------------------------------------------------
-.PHONY: deb dist rpm check-packages
+.PHONY: deb repo dist rpm check-packages
 deb:
 	@packaging/deps deb
 	@packaging/deb $(BUILD)
+repo:
+	@packaging/deps repo
+	@packaging/repo $(BUILD)
 dist:
 	@packaging/dist $(BUILD)
 rpm: dist
@@ -370,7 +377,7 @@ soak-machines: build-machines
 	@packaging/deb $(BUILD)/$@
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm --release trixie
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak no_harm
-	@for topic in setup grow; do VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm --release trixie $$topic || exit 1; done
+	@for topic in setup grow years; do VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm --release trixie $$topic || exit 1; done
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --soak --release bookworm+trixie mixed
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --release bookworm --release trixie readme backup
 	@VT_BUILD=$(abspath $(BUILD)) tests/machines/run --release bookworm --release trixie update

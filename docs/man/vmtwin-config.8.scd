@@ -300,6 +300,8 @@ decides this host's readiness: /usr/share/doc/vmtwin/docs/reference/READINESS.md
 - The running vmtwind is the installed one.
 - The longest delays of this host and of corosync's network, as vmtwind has observed them in the last day or two, are short enough for
   *timing = fast*. This is a warning only if a unit has that.
+- Automatic updates, if the host has them, leave the cluster's packages and services alone. The packages that therefore wait for
+  *vmtwin update* are named.
 - No unit on either host still runs in a worker of release 0.1.0: see /usr/share/doc/vmtwin/docs/guide/UPGRADING.md.
 
 *Clock and services*

@@ -464,6 +464,7 @@ void hc_check(const struct cf_facts *f, const struct hc_host *host, const struct
 	hc_check_programs(&j);
 	hc_check_clock(&j);
 	hc_check_boot(&j);
+	hc_check_updates(&j.host->updates, j.out);
 	check_alerts(&j);
 	if (j.host->system.backup_error[0])
 		cf_say(j.out, CF_WARNING, "backups: %s. Until then this host makes none",

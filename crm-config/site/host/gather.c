@@ -24,7 +24,7 @@
 #define ASK_LIMIT_MS 2000   /* names, the cluster's daemons */
 #define PATHS_LIMIT_MS 5500 /* alone, so that nothing disturbs what they measure */
 #define REST_LIMIT_MS 7000
-#define PARTS_MAX (HC_PATHS_MAX + VT_UNITS_MAX + 9)
+#define PARTS_MAX (HC_PATHS_MAX + VT_UNITS_MAX + 10)
 
 struct part {
 	void (*run)(const struct hc_ask *a, unsigned number);
@@ -81,6 +81,12 @@ static void run(const struct hc_ask *a, struct parts *all, int limit_ms)
 		begin(a, &all->part[i]);
 	for (unsigned i = 0; i < all->count; i++)
 		end(&all->part[i], end_ns);
+}
+
+static void ask_updates(const struct hc_ask *a, unsigned number)
+{
+	(void)number;
+	hc_look_at_updates(&a->host->updates);
 }
 
 /* ---- who is who ------------------------------------------------------------------------------ */
@@ -211,6 +217,7 @@ static void find_out(const struct hc_ask *a, const struct hc_wish *wish)
 		add_cluster(a, &rest);
 	}
 	add(&rest, hc_ask_system, 0, &h->system.told);
+	add(&rest, ask_updates, 0, &h->updates_told);
 	add(&rest, hc_ask_vms, 0, &h->vms.told);
 	for (unsigned i = 0; i < hc_units(a->f); i++)
 		if (a->f->unit[i].drbd)

@@ -13,6 +13,7 @@
 #include "base/report/ready.h"
 #include "crm-config/plan/cluster/check.h"
 #include "crm-config/site/host/facts.h"
+#include "crm-config/site/host/updates.h"
 
 #define HC_PATHS_MAX 16
 #define HC_NAMES_MAX 8
@@ -292,6 +293,8 @@ struct hc_host {
 	struct hc_system system;
 	struct hc_cluster cluster;
 	struct hc_names names;
+	enum hc_told updates_told;
+	struct hc_updates updates;
 	unsigned paths;
 	struct hc_path path[HC_PATHS_MAX];
 	/* each by the unit's number in cf_facts, as the arrays above */

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The check of automatic updates: they must not restart the cluster under running VMs. */
+#ifndef VMTWIN_CRM_CONFIG_SITE_HOST_UPDATES_H
+#define VMTWIN_CRM_CONFIG_SITE_HOST_UPDATES_H
+
+#include <stdbool.h>
+
+struct cf_findings;
+
+/* All zeros: neither program is installed. */
+struct hc_updates {
+	bool unattended;   /* unattended-upgrades is installed */
+	bool reboots;	   /* by itself */
+	char unheld[64];   /* a package of the cluster that it would upgrade; "": there is none */
+	char waiting[400]; /* the packages that it leaves alone, and that have a newer version */
+	bool needrestart_unaware; /* that program is installed, and lacks vmtwin's rules */
+};
+
+/* Takes the output of `apt-config dump`, and the packages that have a newer version. Pure. */
+void hc_updates_take(struct hc_updates *updates, const char *configuration, const char *upgradable);
+/* Asks this host. That may take some seconds. */
+void hc_look_at_updates(struct hc_updates *updates);
+void hc_check_updates(const struct hc_updates *updates, struct cf_findings *out);
+
+#endif
