@@ -23,8 +23,9 @@ static const struct field {
 	size_t offset, cap;
 } fields[] = {FIELD("ready-zone", zone.name), FIELD("ready-offsets", zone.offsets),
 	      FIELD("ready-wired", wired), FIELD("ready-isolated", isolated)};
-#define EACH_FIELD(f) \
-	for (const struct field *f = fields; f < fields + sizeof fields / sizeof *fields; f++)
+#define EACH_FIELD(f)                                                                            \
+	for (const struct field *f = (fields); f < (fields) + sizeof(fields) / sizeof *(fields); \
+	     f++)
 
 static const char *text_of(const struct vt_surroundings *s, const struct field *f)
 {

@@ -112,10 +112,12 @@ static void the_table_has_all_of_the_schema(void **state)
 
 /* ---- the table itself ------------------------------------------------------------------------ */
 
+/* NOLINTBEGIN(bugprone-macro-parentheses): it declares the name */
 #define EACH_NAME(name, kind)                                             \
 	for (char copy_[1024], *rest_,                                    \
 	     *name = strtok_r(strcpy(copy_, (kind)->names), " ", &rest_); \
 	     name; name = strtok_r(NULL, " ", &rest_))
+/* NOLINTEND(bugprone-macro-parentheses) */
 
 static void each_kind_has_one_row_and_a_reason(void **state)
 {
