@@ -15,15 +15,20 @@ static char *ask(const char *const *argv, int limit_ms, struct vt_fail *fail)
 	return text;
 }
 
-/* They can only be the reason why a VM is off, and cost a second question. */
-static void add_ties(struct pacemaker_state *v, int limit_ms)
+/* The CIB costs a second question. Its ties can only be the reason why a VM is off, and crm_mon
+ * hides the standby only of a pending node. */
+static void add_from_cib(struct pacemaker_state *v, int limit_ms)
 {
-	bool off = false;
+	bool off = false, pending = false;
 	for (const struct pacemaker_resource *r = v->resource; r < v->resource + v->resources; r++)
 		off = off || (r->kind == PACEMAKER_VM && !r->node[0] && !r->disabled);
-	char *cib = off ? pacemaker_ask_cib(limit_ms, NULL) : NULL;
-	if (cib)
+	for (const struct pacemaker_node *n = v->node; n < v->node + v->nodes; n++)
+		pending = pending || n->pending;
+	char *cib = off || pending ? pacemaker_ask_cib(limit_ms, NULL) : NULL;
+	if (cib && off)
 		pacemaker_parse_ties(v, cib);
+	if (cib && pending)
+		pacemaker_parse_standby(v, cib);
 	free(cib);
 }
 
@@ -40,7 +45,7 @@ struct pacemaker_state *pacemaker_ask(int limit_ms, struct vt_fail *fail)
 		free(v);
 		return NULL;
 	}
-	add_ties(v, limit_ms);
+	add_from_cib(v, limit_ms);
 	return v;
 }
 

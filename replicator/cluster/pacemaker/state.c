@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <stddef.h>
 #include <stdlib.h>
+#include <strings.h>
 #include <time.h>
 
 #include "base/conf/unitconf.h"
@@ -45,8 +46,10 @@ static void read_nodes(struct pacemaker_state *v, const xmlNode *nodes)
 			continue;
 		struct pacemaker_node *o = &v->node[v->nodes++];
 		COPY(o->name, n, "name");
-		o->online = is_true(n, "online") && !is_true(n, "pending");
-		o->standby = is_true(n, "standby") || is_true(n, "standby_onfail");
+		o->pending = is_true(n, "pending");
+		o->online = is_true(n, "online") && !o->pending;
+		o->standby_on_fail = is_true(n, "standby_onfail");
+		o->standby = o->standby_on_fail || (is_true(n, "standby") && !o->pending);
 		o->maintenance = is_true(n, "maintenance");
 		o->unclean = is_true(n, "unclean");
 	}
@@ -298,6 +301,50 @@ void pacemaker_parse_ties(struct pacemaker_state *v, const char *cib)
 				t->kind == CF_WITH);
 	}
 	free(all);
+	xmlFreeDoc(doc);
+}
+
+/* These are the words that Pacemaker takes for true. */
+static bool means_on(const char *value)
+{
+	static const char *const words[] = {"on", "true", "yes", "y", "1"};
+	for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+		if (strcasecmp(value, words[i]) == 0)
+			return true;
+	return false;
+}
+
+/* Changes the node only if one of the sets of attributes in that element speaks of a standby. */
+static void read_standby(struct pacemaker_node *node, const xmlNode *sets)
+{
+	for (const xmlNode *set = sets ? sets->children : NULL; set; set = set->next)
+		for (const xmlNode *pair = set->children; pair; pair = pair->next)
+			if (vt_xml_is(pair, "nvpair") && vt_xml_has(pair, "name", "standby"))
+				node->standby = means_on(vt_xml_attr(pair, "value"));
+}
+
+static const xmlNode *element_of_node(const xmlNode *list, const char *name)
+{
+	for (const xmlNode *n = list ? list->children : NULL; n; n = n->next)
+		if (n->type == XML_ELEMENT_NODE && vt_xml_has(n, "uname", name))
+			return n;
+	return NULL;
+}
+
+void pacemaker_parse_standby(struct pacemaker_state *v, const char *cib)
+{
+	xmlDoc *doc = vt_xml_read(cib);
+	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
+	const xmlNode *configured = vt_xml_child(vt_xml_child(root, "configuration"), "nodes");
+	for (struct pacemaker_node *node = v->node; node < v->node + v->nodes; node++) {
+		if (!node->pending)
+			continue;
+		const xmlNode *status = element_of_node(vt_xml_child(root, "status"), node->name);
+		/* As in Pacemaker, an attribute that lasts until a reboot can add a standby. */
+		read_standby(node, element_of_node(configured, node->name));
+		if (!node->standby)
+			read_standby(node, vt_xml_child(status, "transient_attributes"));
+	}
 	xmlFreeDoc(doc);
 }
 

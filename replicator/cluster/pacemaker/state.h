@@ -20,6 +20,8 @@
 struct pacemaker_node {
 	char name[PACEMAKER_NAME_MAX];
 	bool online, standby, maintenance, unclean;
+	bool pending;	      /* corosync runs there, but Pacemaker has not joined */
+	bool standby_on_fail; /* a failed resource has caused its standby, and no person */
 };
 
 enum pacemaker_kind { PACEMAKER_OTHER, PACEMAKER_VM, PACEMAKER_MIRROR, PACEMAKER_DEVICE };
@@ -79,6 +81,9 @@ int pacemaker_parse(struct pacemaker_state *v, const char *xml);
 void pacemaker_read_resources(struct pacemaker_state *v, const xmlNode *status);
 /* Adds the ties of a CIB's mandatory constraints. Those of groups are there already. */
 void pacemaker_parse_ties(struct pacemaker_state *v, const char *cib);
+/* crm_mon shows each pending node as in standby, so pacemaker_parse() believes that of none. This
+ * takes their standby from the attributes in a CIB. */
+void pacemaker_parse_standby(struct pacemaker_state *v, const char *cib);
 /* NULL: the cluster has no such node. */
 const struct pacemaker_node *pacemaker_node(const struct pacemaker_state *v, const char *name);
 
