@@ -191,7 +191,7 @@ longest lease of all units is used in both cases, because fencing waits for it.
 
 *--verbose*
 	Also shows the results that are *ok*, with their sums and measurements. Without it, a terminal gets only warnings, errors and their
-	count. A pipe or a file always gets everything.
+	count, and a warning that is true of several VMs only once. A pipe or a file always gets everything.
 
 *--json*
 	For programs: see /usr/share/doc/vmtwin/docs/reference/JSON.md.

@@ -399,6 +399,9 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	also names the ring that the data link uses. If vmtwind does not answer within 5 seconds, the command says so. It then shows
 	what the units' workers on this host know. Without _UNIT_, it also names the running VMs that belong to no unit.
 
+	On a terminal, or if *COLUMNS* is set, notes that do not fit into their row follow it on lines of their own. In a pipe or a file each
+	row is one line.
+
 	Below the table it shows each unit's last good backup and last drill, and a backup, restore or drill that runs on either host. They
 	change neither a colour nor the exit code.
 

@@ -12,7 +12,7 @@ set_pause() { virsh_on "$from" migrate-setmaxdowntime vm1 "$1"; } # MS
 pause_is() { [ "$(virsh_on "$from" migrate-getmaxdowntime vm1 | xargs)" = "$1" ]; } # MS
 is_slowed() { virsh_on "$from" domjobinfo vm1 | grep -q 'Auto converge throttle: *[1-9]'; }
 given_up() {
-	says 1 'was not moved: its guest changes its memory faster .*--restart' on "$to" timeout 600 vmtwin move vm1 &
+	says 1 'was not moved: its guest changes its memory faster .*the same command again.*--restart' on "$to" timeout 600 vmtwin move vm1 &
 	wait_for 300 is_slowed && set_speed "$from" 1 && wait $!
 }
 pauses_longer() {

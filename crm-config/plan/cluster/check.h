@@ -48,6 +48,10 @@ struct cf_facts {
 
 /* out is overwritten. */
 void cf_check(const struct cf_facts *f, struct cf_findings *out);
+/* Finds the later warnings that say of other VMs what the one at first says of its own. They are
+ * marked in folded, and names gets their VMs as "vm2, vm3", or "" if there are none. */
+void cf_fold_warnings(const struct cf_facts *f, const struct cf_findings *found, unsigned first,
+		      bool folded[CF_FINDINGS_MAX], char names[CF_TEXT_MAX]);
 /* The priority-fencing-delay without which the hosts of the first unit would fence each other; 0:
  * something else decides which one is first. Of the facts it needs corosync, cib and that unit. */
 uint32_t cf_missing_delay_s(const struct cf_facts *f);

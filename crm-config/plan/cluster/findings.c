@@ -89,3 +89,38 @@ void cf_advise(struct cf_findings *out, enum cf_severity severity, const char *c
 	add(out, severity, command, fmt, ap);
 	va_end(ap);
 }
+
+/* Copies a warning without the names of the first VM that it mentions. NULL: it mentions none. */
+static const struct vt_unitconf *hide_vm(const struct cf_facts *f, const struct cf_finding *finding,
+					 char out[CF_TEXT_MAX])
+{
+	if (finding->severity != CF_WARNING)
+		return NULL;
+	memcpy(out, finding->text, CF_TEXT_MAX);
+	for (const struct vt_unitconf *u = f->unit; u < f->unit + f->units; u++) {
+		bool has_domain = vt_advice_hide_name(out, u->domain);
+		bool has_unit = vt_advice_hide_name(out, u->name);
+		if (has_domain || has_unit)
+			return u;
+	}
+	return NULL;
+}
+
+void cf_fold_warnings(const struct cf_facts *f, const struct cf_findings *found, unsigned first,
+		      bool folded[CF_FINDINGS_MAX], char names[CF_TEXT_MAX])
+{
+	char pattern[CF_TEXT_MAX], other[CF_TEXT_MAX];
+	names[0] = '\0';
+	if (!hide_vm(f, &found->list[first], pattern))
+		return;
+	for (unsigned i = first + 1; i < found->count; i++) {
+		const struct vt_unitconf *u = folded[i] ? NULL : hide_vm(f, &found->list[i], other);
+		if (!u || strcmp(pattern, other) != 0)
+			continue;
+		size_t len = strlen(names);
+		if (len + strlen(", ") + strlen(u->name) >= CF_TEXT_MAX)
+			return;
+		snprintf(names + len, CF_TEXT_MAX - len, "%s%s", len ? ", " : "", u->name);
+		folded[i] = true;
+	}
+}

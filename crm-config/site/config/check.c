@@ -28,7 +28,7 @@ struct input {
 	const char *peer, *peer_facts; /* NULL: not given */
 	/* described: a file takes the place of the running cluster */
 	bool facts_only, want_host, no_host, described, json;
-	bool brief; /* without the findings that are fine */
+	bool brief; /* without the findings that are fine, and without repetitions */
 	struct cf_cib cib;
 	struct hc_facts peer_told;
 	int64_t peer_told_ms; /* this host's clock then */
@@ -111,15 +111,25 @@ static void print_json(const struct cf_findings *found)
 	vt_json_end(document, stdout);
 }
 
-static void print_text(const struct cf_findings *found, bool brief)
+static void print_text(const struct input *in)
 {
-	bool hidden = false;
+	const struct cf_findings *found = &in->findings;
+	const struct cf_facts facts = cf_files_facts(&in->files, &in->cib);
+	bool hidden = false, folded[CF_FINDINGS_MAX] = {false};
 	for (unsigned i = 0; i < found->count; i++) {
 		const struct cf_finding *f = &found->list[i];
-		if (brief && f->severity == CF_OK)
+		char others[CF_TEXT_MAX] = "";
+		if (in->brief && f->severity == CF_OK) {
 			hidden = true;
-		else
-			printf("%-8s %s\n", severity[f->severity], f->text);
+			continue;
+		}
+		if (folded[i])
+			continue;
+		printf("%-8s %s\n", severity[f->severity], f->text);
+		if (in->brief)
+			cf_fold_warnings(&facts, found, i, folded, others);
+		if (others[0])
+			printf("%-8s the same is true of %s\n", "", others);
 	}
 	/* A full table drops what is fine first: while it has any of that, no fault is missing. */
 	if (found->count == CF_FINDINGS_MAX && !hidden)
@@ -135,7 +145,7 @@ static int print(const struct input *in)
 	if (in->json)
 		print_json(&in->findings);
 	else
-		print_text(&in->findings, in->brief);
+		print_text(in);
 	return in->findings.errors ? CF_EXIT_REFUSED : CF_EXIT_OK;
 }
 

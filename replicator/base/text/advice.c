@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "base/text/advice.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include "base/text/text.h"
@@ -15,12 +16,24 @@ const char *vt_advice_host(const struct vt_advice *advice)
 	return or_empty(advice->gone ? advice->stand_in : advice->host);
 }
 
+static bool begins_with(const char *text, const char *head)
+{
+	return strncmp(text, head, strlen(head)) == 0;
+}
+
+bool vt_advice_is_for_either_host(const char *command)
+{
+	return begins_with(command, "vmtwin standby ") || begins_with(command, "vmtwin unstandby ");
+}
+
 const char *vt_advice_line(char *out, size_t cap, const struct vt_advice *advice)
 {
 	const char *text = or_empty(advice->text), *command = or_empty(advice->command);
 	const char *host = vt_advice_host(advice), *joint = text[0] ? "; " : "";
 	if (!command[0])
 		vt_message(out, cap, "%s", text);
+	else if (host[0] && vt_advice_is_for_either_host(command))
+		vt_message(out, cap, "%s%srun `%s`", text, joint, command);
 	else if (host[0])
 		vt_message(out, cap, "%s%srun `%s` on %s", text, joint, command, host);
 	else if (or_empty(advice->host)[0])
@@ -36,6 +49,25 @@ void vt_advice_keep(char *out, size_t cap, const char *command)
 	vt_text_line(out, cap, command);
 	if (strcmp(out, command) != 0)
 		out[0] = '\0';
+}
+
+static bool is_of_name(char c)
+{
+	return isalnum((unsigned char)c) || c == '-' || c == '_';
+}
+
+bool vt_advice_hide_name(char *text, const char *name)
+{
+	size_t len = strlen(name);
+	bool found = false;
+	for (char *at = text; len > 0 && (at = strstr(at, name)); at++) {
+		if ((at > text && is_of_name(at[-1])) || is_of_name(at[len]))
+			continue;
+		*at = '\1';
+		memmove(at + 1, at + len, strlen(at + len) + 1);
+		found = true;
+	}
+	return found;
 }
 
 /* Cuts a text that has at least `most` bytes, before the character or the command that is there. */

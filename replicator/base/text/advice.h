@@ -23,6 +23,9 @@ struct vt_advice {
 /* The host on which the command can be typed now; "": none can be named. */
 const char *vt_advice_host(const struct vt_advice *advice);
 
+/* The command names its host and acts through the cluster, so it can be typed on either one. */
+bool vt_advice_is_for_either_host(const char *command);
+
 /* "TEXT; run `COMMAND` on HOST", of the parts that there are: VT_ADVICE(.text = ..., .command =
  * ...). The result lasts as long as that of VT_SHELL. */
 #define VT_ADVICE_MAX 2048
@@ -32,6 +35,13 @@ const char *vt_advice_line(char *out, size_t cap, const struct vt_advice *advice
 
 /* Copies a command whole, or "" if it does not fit or cannot be shown as it is. */
 void vt_advice_keep(char *out, size_t cap, const char *command);
+
+/*
+ * Replaces a VM's name in text, wherever it is a word of its own, by one control character. Two
+ * messages that are equal afterwards say the same of two VMs. Returns false if the name is not
+ * there.
+ */
+bool vt_advice_hide_name(char *text, const char *name);
 
 /*
  * snprintf for people, filtered by vt_plain(). A message that does not fit ends with "...", and

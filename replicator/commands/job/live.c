@@ -91,7 +91,8 @@ static int move(struct job *job, const char *rsc, int booking)
 					"%s was not moved: %s; see `vmtwin status %s`", unit, said,
 					unit);
 	return vt_command_error(job->cmd, EX_FAILED,
-				"%s was not moved: %s; see `vmtwin status %s`. To move it by a "
+				"%s was not moved: %s; see `vmtwin status %s`. If the cause has "
+				"passed, run the same command again. To move it by a "
 				"shutdown and a start, run `vmtwin move %s --restart`",
 				unit, said ? said : job->said, unit, unit);
 }

@@ -127,7 +127,7 @@ static bool take_lacks(struct protect *p, const char *host, bool failed)
 			*step = (struct network_step){.host = host, .errand = lack_tags[lack.kind]};
 			snprintf(step->network, sizeof step->network, "%s", lack.text);
 		} else if (lack.kind == LACK_WARNING) {
-			printf("  warning on %s: %s\n", host, lack.text);
+			protect_warn(&p->warnings, stdout, host, p->job.subject, lack.text);
 		} else if (twin ? host == p->peer || p->twins : failed && line[0]) {
 			fprintf(stderr, "  on %s: %s\n", host, lack.text);
 			p->twins |= twin;

@@ -5,6 +5,7 @@
 
 #include "commands/steps/adopt/adopt.h"
 #include "commands/job/job.h"
+#include "commands/protect/warnings.h"
 #include "protocol/wire/errand.h"
 
 #define NETWORK_STEPS_MAX 128
@@ -29,6 +30,7 @@ struct protect {
 	char file[VT_CONF_FILE_MAX], definition[ERRAND_TEXT_MAX];
 	struct network_step network_step[NETWORK_STEPS_MAX];
 	unsigned network_steps;
+	struct protect_warnings warnings; /* of all VMs so far */
 };
 
 /* The subject becomes p->unit, and is green. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "monitoring/status/missing.h"
 
+#include <string.h>
+
 #include "base/text/advice.h"
 #include "base/text/shell.h"
 
@@ -82,12 +84,25 @@ static enum sv_wait for_data(const struct sv_host *own, const struct sv_host *pe
 	return SV_WAIT_PERSON;
 }
 
+/* Pacemaker takes a host back some seconds later than vmtwind does, and its word may be old. */
+static void spare_answering_host(const struct sv_host *peer, struct vm_cause *c)
+{
+	bool answers = peer->state > VT_MIRROR_UNKNOWN;
+	if (!answers || strcmp(c->command, VT_SHELL("vmtwin", "lost", peer->name)) != 0)
+		return;
+	vt_message(c->text, sizeof c->text, "%s answers, but Pacemaker has not taken it back yet",
+		   peer->name);
+	VT_SHELL_TO(c->command, sizeof c->command, "pcs", "status");
+}
+
 enum sv_wait sv_judge_missing(const struct sv_unit *unit, const struct pacemaker_state *crm,
 			      struct vm_verdict *v)
 {
 	const struct sv_host *own = &unit->host[0], *peer = &unit->host[1];
-	if (!peer->gone)
+	if (!peer->gone) {
+		spare_answering_host(peer, &v->cause);
 		return SV_WAIT_NONE;
+	}
 	if (v->state == VT_VM_RUNNING && crm->coordinator)
 		vm_cluster_waits(crm,
 				 &v->cause); /* to Pacemaker it is well, but it may not write */

@@ -6,8 +6,20 @@
 
 #include "base/text/advice.h"
 #include "base/text/text.h"
+#include "base/text/wrap.h"
 #include "monitoring/status/live.h"
 #include "monitoring/status/spares.h"
+
+#define NOTE "\n" /* begins a note; put_plain() lets none through */
+#define GAP "  "
+#define NOTE_INDENT 4
+#define FIXED_WIDTH 44 /* of a row, without the names of the unit and the host */
+
+struct layout {
+	int unit_width, host_width;
+	size_t columns; /* 0: a row is one line, however long */
+	bool ansi;
+};
 
 static int larger(int a, const char *s)
 {
@@ -30,29 +42,33 @@ static void put_column(FILE *out, const char *s, int width)
 	fprintf(out, "%*s", larger(width, s) - larger(0, s) + 2, "");
 }
 
-static void put_details(FILE *out, const char *unit, const struct sv_host *h)
+static void put_details(FILE *out, const struct sv_host *h)
 {
 	char words[VT_PROGRESS_TEXT];
 	if (vt_progress_runs(&h->resync))
-		fprintf(out, "  resync %s", vt_progress_text(&h->resync, words));
+		fprintf(out, NOTE "resync %s", vt_progress_text(&h->resync, words));
 	if (h->older_copy > 0) {
 		int64_t age = (int64_t)time(NULL) - (int64_t)h->older_copy;
-		fprintf(out, "  older copy kept, %s old",
+		fprintf(out, NOTE "older copy kept, %s old",
 			vt_duration_text(age > 0 ? (long)age : 0, words));
 	}
 	if (h->mode != VT_SYNC && h->mode != VT_MODES)
-		fprintf(out, "  mode %s", vt_mode_name(h->mode));
+		fprintf(out, NOTE "mode %s", vt_mode_name(h->mode));
 	if (h->lag_s > 0)
 		fprintf(out, ", %.1f MiB from %ld s not confirmed",
 			(double)(h->lag_bytes > 0 ? h->lag_bytes : 0) / (1 << 20), h->lag_s);
 	if (h->held > 0)
-		fprintf(out, "  %ld write%s held", h->held, h->held == 1 ? "" : "s");
-	if (h->text[0]) {
-		char *text = vt_with_names(h->text, unit, h->name);
-		fputs("  ", out);
-		put_plain(out, text ? text : h->text);
-		free(text);
-	}
+		fprintf(out, NOTE "%ld write%s held", h->held, h->held == 1 ? "" : "s");
+}
+
+static void put_mirror_text(FILE *out, const char *unit, const struct sv_host *h)
+{
+	if (!h->text[0])
+		return;
+	char *text = vt_with_names(h->text, unit, h->name);
+	fputs(NOTE, out);
+	put_plain(out, text ? text : h->text);
+	free(text);
 }
 
 /* In the order of their names, so that the table is the same on both hosts. One that is not heard
@@ -69,7 +85,7 @@ static void put_ready(FILE *out, const struct sv_unit *unit, int host)
 	char line[VT_READY_LINE];
 	if (h->ready.state <= VT_READY_YES)
 		return;
-	fputs("  ", out);
+	fputs(NOTE, out);
 	if (sv_repeats_other(unit, host))
 		put_plain(out, host != first_row(unit) ? "not ready: see above"
 						       : "not ready: see below");
@@ -82,12 +98,12 @@ static void put_vm(FILE *out, const struct sv_unit *unit)
 {
 	const struct sv_vm *vm = &unit->vm;
 	if (vm->stop_s > 0)
-		fprintf(out, "  the guest has %ld s left to shut down", vm->stop_s);
+		fprintf(out, NOTE "the guest has %ld s left to shut down", vm->stop_s);
 	if (!vm->text[0] || (!vm->wait && !vm->stray && vm->state == VT_VM_RUNNING &&
 			     (unit->host[0].ready.state == VT_READY_NO ||
 			      unit->host[1].ready.state == VT_READY_NO)))
 		return;
-	fprintf(out, "  VM: %s: ", sv_vm_word(unit));
+	fprintf(out, NOTE "VM: %s: ", sv_vm_word(unit));
 	for (unsigned i = 0; i < vm->conditions; i++) {
 		const struct sv_condition *c = &vm->condition[i];
 		fputs(i ? "; also: " : "", out);
@@ -100,15 +116,68 @@ static void put_move(FILE *out, const struct sv_unit *unit, int host)
 	const struct sv_host *h = &unit->host[host];
 	char words[VT_PROGRESS_TEXT], why[SV_LIVE_TEXT];
 	if (vt_progress_runs(&h->memory)) {
-		fprintf(out, "  moving live: %s", vt_progress_text(&h->memory, words));
+		fprintf(out, NOTE "moving live: %s", vt_progress_text(&h->memory, words));
 	} else if (sv_is_primary(h) && sv_live_shown(unit, why) == SV_LIVE_NO) {
-		fputs("  no live move: ", out);
+		fputs(NOTE "no live move: ", out);
 		put_plain(out, why);
 	}
 }
 
-static void print_rows(FILE *out, const struct sv_unit *unit, int unit_width, int host_width,
-		       bool ansi)
+/* While a guest stands still for a missing host, the VM's note has the cause and what helps. */
+static bool vm_tells_cause(const struct sv_unit *unit, int host)
+{
+	const struct sv_host *h = &unit->host[host];
+	bool stands_still = h->paused == 1 || h->held >= 0;
+	return host == sv_row_of_vm(unit) && unit->vm.wait && stands_still;
+}
+
+/* All that follows the columns of a row, each note after a NOTE. To be freed; NULL: no memory. */
+static char *notes_of(const struct sv_unit *unit, int host, bool brief)
+{
+	char *notes = NULL;
+	size_t len = 0;
+	FILE *out = open_memstream(&notes, &len);
+	if (!out)
+		return NULL;
+	put_details(out, &unit->host[host]);
+	if (!brief || !vm_tells_cause(unit, host))
+		put_mirror_text(out, unit->name, &unit->host[host]);
+	if (host == sv_row_of_vm(unit))
+		put_vm(out, unit);
+	put_ready(out, unit, host);
+	put_move(out, unit, host);
+	fclose(out);
+	return notes;
+}
+
+static size_t width_in_row(const char *notes)
+{
+	size_t width = 0;
+	for (const char *c = notes; *c; c++)
+		width += *c == NOTE[0] ? strlen(GAP) : 1;
+	return width;
+}
+
+/* Ends a row. Notes that would not fit there go below it, so that the table stays one. */
+static void print_notes(FILE *out, const struct sv_unit *unit, int host, const struct layout *l)
+{
+	char *notes = notes_of(unit, host, l->columns > 0), *rest = notes;
+	size_t row_width = (size_t)(l->unit_width + l->host_width) + FIXED_WIDTH;
+	bool below = notes && l->columns > 0 && row_width + width_in_row(notes) > l->columns;
+	fputs(notes ? strsep(&rest, NOTE) : "", out);
+	if (below)
+		fputc('\n', out);
+	for (const char *note; (note = strsep(&rest, NOTE));)
+		if (below)
+			vt_wrap_print(out, note, NOTE_INDENT, l->columns);
+		else
+			fprintf(out, GAP "%s", note);
+	if (!below)
+		fputc('\n', out);
+	free(notes);
+}
+
+static void print_rows(FILE *out, const struct sv_unit *unit, const struct layout *l)
 {
 	static const char *const escape[] = {"\033[32m", "\033[33m", "\033[31m", ""};
 	for (int row = 0; row < 2; row++) {
@@ -119,19 +188,14 @@ static void print_rows(FILE *out, const struct sv_unit *unit, int unit_width, in
 						       : "not uptodate";
 		const struct sv_vm *vm = i == sv_row_of_vm(unit) ? &unit->vm : NULL;
 		enum vt_colour shown = sv_colour_shown(unit, i);
-		bool colour = ansi && shown != VT_UNKNOWN;
-		put_column(out, row == 0 ? unit->name : "", unit_width);
-		put_column(out, h->name[0] ? h->name : "-", host_width);
+		bool colour = l->ansi && shown != VT_UNKNOWN;
+		put_column(out, row == 0 ? unit->name : "", l->unit_width);
+		put_column(out, h->name[0] ? h->name : "-", l->host_width);
 		put_column(out, vt_mirror_names[h->state ? h->state : VT_MIRROR_UNKNOWN], 7);
 		fprintf(out, "%s%-7s%s  %-12s  %-8s", colour ? escape[shown] : "",
 			vt_colour_names[shown], colour ? "\033[0m" : "", uptodate,
 			vm && vm->state ? sv_vm_word(unit) : "-");
-		put_details(out, unit->name, h);
-		if (vm)
-			put_vm(out, unit);
-		put_ready(out, unit, i);
-		put_move(out, unit, i);
-		fputc('\n', out);
+		print_notes(out, unit, i, l);
 	}
 }
 
@@ -227,8 +291,9 @@ void sv_print_table(FILE *out, const struct sv_list *list, bool ansi)
 	}
 	fprintf(out, "%-*s  %-*s  STATE    COLOUR   DATA          VM\n", unit_width, "UNIT",
 		host_width, "HOST");
+	const struct layout layout = {unit_width, host_width, vt_wrap_columns(out), ansi};
 	for (unsigned i = 0; i < list->count; i++)
-		print_rows(out, &list->unit[i], unit_width, host_width, ansi);
+		print_rows(out, &list->unit[i], &layout);
 	for (unsigned i = 0; i < list->count; i++)
 		print_differ(out, &list->unit[i]);
 	struct sv_backups newest = {.since = 0};

@@ -2,6 +2,8 @@
 /* The view of a site whose VM runs on host2, as host1 makes it from vmtwind and Pacemaker. */
 #include "tests/unit/unit.h"
 
+#include <stdlib.h>
+
 #include "base/text/json_read.h"
 #include "monitoring/status/look.h"
 #include "monitoring/status/outlook.h"
@@ -221,6 +223,50 @@ static void a_half_restored_vm_is_not_to_be_started(void **state)
 	assert_false(is_shown("vmtwin start"));
 }
 
+/* Pacemaker has lost host2, which has the VM. */
+static void lose_quorum(void)
+{
+	crm.quorate = host2->online = false;
+	host2->unclean = true;
+}
+
+static void an_answering_host_is_not_given_up(void **state)
+{
+	(void)state;
+	lose_quorum();
+	see("member=no;");
+	assert_string_equal(unit->vm.command, "vmtwin lost host2");
+	see("");
+	assert_false(is_shown("vmtwin lost"));
+	assert_true(is_shown("host2 answers, but Pacemaker has not taken it back yet"));
+}
+
+static void unstandby_needs_no_host(void **state)
+{
+	(void)state;
+	see("ready=no;ready-text=in standby;ready-command=vmtwin unstandby host2;");
+	assert_true(is_shown("not ready: in standby; run `vmtwin unstandby host2`\n"));
+}
+
+static void the_table_fits_into_80_columns(void **state)
+{
+	char text[8192] = "";
+	(void)state;
+	lose_quorum();
+	see("member=no;held=1;text=the worker has no quorum;");
+	setenv("COLUMNS", "80", 1);
+	FILE *out = fmemopen(text, sizeof text - 1, "w");
+	sv_print_table(out, &look.list, false);
+	fclose(out);
+	unsetenv("COLUMNS");
+	assert_non_null(strstr(text, "\n    VM: "));
+	assert_non_null(strstr(text, "`vmtwin lost host2`"));
+	assert_null(strstr(text, "the worker has no quorum"));
+	assert_true(is_shown("1 write held  the worker has no quorum  VM: "));
+	for (char *rest = text, *line; (line = strsep(&rest, "\n"));)
+		assert_in_range(strlen(line), 0, 80);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -235,6 +281,10 @@ int main(void)
 	    cmocka_unit_test_setup(a_host_has_a_state, well),
 	    cmocka_unit_test_setup(nothing_is_typed_on_a_dead_host, well),
 	    cmocka_unit_test_setup(a_takeover_starts_the_other_vms_too, well),
+	    cmocka_unit_test_setup(an_answering_host_is_not_given_up, well),
+	    cmocka_unit_test_setup(unstandby_needs_no_host, well),
+	    cmocka_unit_test_setup(the_table_fits_into_80_columns, well),
 	};
+	unsetenv("COLUMNS");
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
