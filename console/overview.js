@@ -100,7 +100,7 @@ function hostCard(host, state) {
 	const running = state.units.filter(unit => unit.vm.state === "running" && unit.vm.host === host.host);
 	const stores = state.units.flatMap(unit => unit.hosts.find(mirror => mirror.host === host.host)?.figures ?? []);
 	const fullest = stores.sort((a, b) => a.free_bytes / a.size_bytes - b.free_bytes / b.size_bytes)[0];
-	const short = state.alarms.some(alarm => alarm.cause === "space" && alarm.host === host.host);
+	const short = state.alarms.some(alarm => alarm.cause === "space" && alarm.host === host.host && alarm.command === "df -h"); // of the units
 	const space = fullest ? `${bytes(fullest.free_bytes)} of ${bytes(fullest.size_bytes)}` : "Not known";
 	return h("section.card", { "aria-label": host.host },
 		h("div.title", {}, h("h2", {}, host.host, host.local && h("span.note", {}, " this host")), hostBadge(host, state),
@@ -130,12 +130,22 @@ function sparesCard({ failed_spares: spares = [] }) {
 }
 
 /** @param {State} state */
+function updateOutlook({ hosts, units }) {
+	const idle = byHost(hosts).find(host => host.state !== "in-service");
+	if (idle)
+		return `An update needs both hosts in service, and ${idle.host} is not.`;
+	if (units.some(unit => unit.copies < 2))
+		return "An update needs two up-to-date copies of each VM.";
+	return "Both hosts can be updated while the VMs run.";
+}
+
+/** @param {State} state */
 function updateCard(state) {
 	const { update: begun } = state;
 	return h("section.card", { "aria-label": "Updates" },
 		h("div.title", {}, h("h2", {}, "Updates"), begun && (begun.stuck ? badge("red", "Stuck") : badge("orange", "Under way")),
 			button(update(state))),
-		h("p", {}, begun ? prose(`${begun.text}.`) : "Both hosts can be updated while the VMs run."));
+		h("p", {}, begun ? prose(`${begun.text}.`) : updateOutlook(state)));
 }
 
 /** @param {Unit} unit */
@@ -180,7 +190,7 @@ function unprotectedCard(state) {
 
 /** @param {State} state */
 export function overview(state) {
-	const events = [...site.events].sort((a, b) => Number(Boolean(a.ended)) - Number(Boolean(b.ended)));
+	const openFirst = [...site.events].sort((a, b) => Number(Boolean(a.ended)) - Number(Boolean(b.ended)));
 	return [
 		h("div.title", {}, h("h1", { id: "top", tabindex: -1 }, "Mirrored virtual machines"), liveNote()),
 		staleBanner() || siteBanner(state),
@@ -190,6 +200,6 @@ export function overview(state) {
 		thirdCard(state), sparesCard(state),
 		unprotectedCard(state),
 		!state.update && site.admin && state.units.length > 0 && updateCard(state),
-		card("Recent events", eventList(events.slice(0, EVENTS_SHOWN))),
+		card("Recent events", eventList(openFirst.slice(0, EVENTS_SHOWN))),
 	];
 }

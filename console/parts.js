@@ -74,7 +74,8 @@ export function adviceWords({ host, text, command }) {
 		return [];
 	const named = !host || text.includes(host);
 	const cause = named ? text.replace(/^the /, "The ") : `On ${host}: ${text}`;
-	return prose(`${cause}.${command ? ` Run \`${command}\`${host ? ` on ${host}` : ""}.` : ""}`);
+	const place = host && !/^vmtwin (un)?standby /.test(command ?? "") ? ` on ${host}` : ""; // those work on either host
+	return prose(`${cause}.${command ? ` Run \`${command}\`${place}.` : ""}`);
 }
 
 /** Of a resync, or of the memory in a live move. @param {Unit} unit */
@@ -105,16 +106,28 @@ function eventBadge(event) {
 	if (event.ended)
 		return badge("unknown", event.alarm ? "Over" : "Note");
 	const well = !["backup", "drill"].includes(event.cause) && site.state?.units.some(unit => unit.unit === event.unit && unit.health.colour === "green");
-	return well ? badge("unknown", "Ending") : badge("orange", "Alarm");
+	return well || event.over ? badge("unknown", "Ending") : badge("orange", "Alarm");
 }
 
-/** @param {SiteEvent[]} events */
+/** The history has an alarm as it was raised, and the state as it stands. @param {SiteEvent} event */
+function asItStands(event) {
+	return site.state?.alarms.find(alarm => alarm.id === event.id && !event.ended) ?? event;
+}
+
+/** @param {SiteEvent} event */
+function endNote({ ended, end_text: text, over }) {
+	if (ended && text)
+		return h("p.note", {}, `${date(ended)}: ${text}`);
+	return over ? h("p.note", {}, `${date(over)}: This is over.`) : null;
+}
+
+/** They are ordered by the time that is shown, the newest first. @param {SiteEvent[]} events */
 export function eventList(events) {
 	if (events.length === 0)
 		return h("p.note", {}, "Nothing has happened yet.");
-	return h("ul.events", {}, events.map(event => h("li", {},
+	const shown = events.map(asItStands).sort((a, b) => b.began - a.began);
+	return h("ul.events", {}, shown.map(event => h("li", {},
 		h("span.note", {}, date(event.began)),
 		h("span", {}, eventBadge(event)),
-		h("div", {}, h("p", {}, prose(event.text)),
-			event.end_text && event.ended ? h("p.note", {}, `${date(event.ended)}: ${event.end_text}`) : null))));
+		h("div", {}, h("p", {}, prose(event.text)), endNote(event)))));
 }

@@ -112,7 +112,9 @@ interface SiteEvent {
 	raised: number;
 	ended: number | null;
 	text: string;
+	command: string | null;
 	end_text: string | null;
+	over?: number | null;
 	steps: Record<string, number>;
 }
 

@@ -10,6 +10,7 @@
 #include <strings.h>
 
 #include "monitoring/alarm/internal.h"
+#include "monitoring/alarm/present.h"
 
 #define DIGITS "0123456789"
 
@@ -63,16 +64,23 @@ static enum al_likeness compare(struct reader a, struct reader b)
 	return likeness;
 }
 
-#define COMPARE(a, b, member) \
-	compare((struct reader){(a)->member, (a)->unit}, (struct reader){(b)->member, (b)->unit})
+static enum al_likeness compare_texts(const struct al_event *a, const char *of_a,
+				      const struct al_event *b, const char *of_b)
+{
+	return compare((struct reader){of_a, a->unit}, (struct reader){of_b, b->unit});
+}
 
 enum al_likeness al_alike(const struct al_event *a, const struct al_event *b, enum al_told tells)
 {
 	if (a->cause != b->cause || !a->unit[0] || !b->unit[0] || al_is(a->unit, b->unit))
 		return AL_UNLIKE;
+	const struct al_words of_a = al_words_of(a), of_b = al_words_of(b);
 	if (tells == AL_TOLD_END)
-		return COMPARE(a, b, end_text);
-	if (!al_is(a->host, b->host) || !a->ended != !b->ended || COMPARE(a, b, command) != AL_SAME)
+		return compare_texts(a, of_a.end_text, b, of_b.end_text);
+	if (!al_is(of_a.host, of_b.host) || !of_a.over != !of_b.over)
 		return AL_UNLIKE;
-	return COMPARE(a, b, text);
+	if (compare_texts(a, of_a.command, b, of_b.command) != AL_SAME ||
+	    compare_texts(a, of_a.end_text, b, of_b.end_text) == AL_UNLIKE)
+		return AL_UNLIKE;
+	return compare_texts(a, of_a.text, b, of_b.text);
 }

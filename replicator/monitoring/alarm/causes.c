@@ -11,11 +11,6 @@
 #include "cluster/pacemaker/verdict.h"
 #include "monitoring/status/spares.h"
 
-/* Of a file system; the second is higher, so that the alarm does not come and go. */
-#define SPACE_LOW_PERCENT 10
-#define SPACE_WELL_PERCENT 12
-#define GIB (double)(1 << 30)
-
 void al_say(struct al_event *e, const char *fmt, ...)
 {
 	char more[2 * sizeof e->text];
@@ -380,39 +375,6 @@ static enum al_answer fence_device(struct al_case *c)
 	return spare_has_failed(c, SV_FENCE_DEVICE, "All fence devices work again.");
 }
 
-static double free_percent(const struct al_figures *f)
-{
-	return f->value[VT_SIZE_BYTES]
-		   ? 100.0 * (double)f->value[VT_FREE_BYTES] / (double)f->value[VT_SIZE_BYTES]
-		   : 100;
-}
-
-static enum al_answer space(struct al_case *c)
-{
-	const struct al_news *news = c->site->news[c->host];
-	if (!news || news->units == 0)
-		return AL_UNKNOWN;
-	const struct al_figures *fullest = news->unit;
-	for (const struct al_figures *f = news->unit; f < news->unit + news->units; f++)
-		if (free_percent(f) < free_percent(fullest))
-			fullest = f;
-	if (free_percent(fullest) >= SPACE_WELL_PERCENT) {
-		if (!al_figures_of(news, c->memory->fullest) &&
-		    sv_find(c->site->list, c->memory->fullest))
-			return AL_UNKNOWN; /* its worker has stopped, perhaps for that reason */
-		al_say(&c->event, "%s has enough space again.", news->host);
-		return AL_NO;
-	}
-	memcpy(c->memory->fullest, fullest->unit, sizeof fullest->unit);
-	blame(c, news->host, "df -h", AL_QUICK);
-	al_say(&c->event,
-	       "Space runs out on %s: %.1f of %.1f GiB (%.0f%%) are free on the file system that "
-	       "has %s.",
-	       news->host, (double)fullest->value[VT_FREE_BYTES] / GIB,
-	       (double)fullest->value[VT_SIZE_BYTES] / GIB, free_percent(fullest), fullest->unit);
-	return free_percent(fullest) < SPACE_LOW_PERCENT ? AL_YES : AL_UNKNOWN;
-}
-
 static enum al_answer is_away(struct al_case *c, const char *who, const char *command,
 			      enum al_delay delay, const char *so)
 {
@@ -466,7 +428,7 @@ enum al_answer al_ask(enum al_cause cause, struct al_case *c)
 	    [AL_UPDATE] = update,
 	    [AL_NETWORK] = network,
 	    [AL_FENCE_DEVICE] = fence_device,
-	    [AL_SPACE] = space,
+	    [AL_SPACE] = al_space_runs_out,
 	    [AL_DISK] = al_disk_is_sick,
 	    [AL_AWAY] = away,
 	};

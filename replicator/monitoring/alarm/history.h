@@ -17,6 +17,8 @@
 #define AL_RECENT 200	   /* events that are kept although nothing depends on them */
 #define AL_EVENTS_MAX 1500 /* then the oldest that has ended is dropped in any case */
 #define AL_MARKS_MAX 16
+#define AL_EVENT_TEXT 960
+#define AL_EVENT_COMMAND 768
 
 enum al_cause {
 	AL_FAILOVER,
@@ -66,6 +68,26 @@ struct al_mark {
 	enum al_told told;
 };
 
+/* How the words of an open alarm compare with this host's last look. */
+enum al_standing {
+	AL_AS_RAISED,
+	AL_UNCONFIRMED, /* the look does not tell whether a host is still to be given up */
+	AL_REWORDED,	/* the cause has begun anew, or another command helps now */
+	AL_OVER,	/* the cause has ended, and the all-clear waits in case it returns */
+};
+
+/* What this host sees of an open alarm now (present.h). It is neither stored nor shared. */
+struct al_present {
+	enum al_standing standing;
+	bool returned;	      /* the cause has ended and begun again */
+	unsigned told;	      /* so many targets had the alarm at the last look */
+	bool told_otherwise;  /* one of them has got it in other words than it was raised with */
+	int64_t began, ended; /* the last beginning, and the first end since then */
+	char host[VT_HOST_NAME_MAX + 1];
+	char text[AL_EVENT_TEXT]; /* the alarm while it is reworded, the all-clear after its end */
+	char command[AL_EVENT_COMMAND];
+};
+
 /* Times are seconds since 1970; 0: that has not happened. */
 struct al_event {
 	uint64_t id;
@@ -74,10 +96,11 @@ struct al_event {
 	char host[VT_HOST_NAME_MAX + 1]; /* where the trouble is */
 	int64_t began, raised, ended;
 	int64_t step[AL_STEPS];
-	char text[960], command[768], end_text[400];
+	char text[AL_EVENT_TEXT], command[AL_EVENT_COMMAND], end_text[400];
 	unsigned marks;
 	struct al_mark mark[AL_MARKS_MAX]; /* by target */
 	bool shared;			   /* the other host has been sent it as it is */
+	struct al_present present;
 };
 
 /* Large. The oldest comes first. */

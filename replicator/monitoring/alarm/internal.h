@@ -21,6 +21,7 @@ struct al_case {
 	struct al_memory *memory;
 	const struct sv_unit *unit; /* NULL: the question is about a host */
 	int host;		    /* then this one */
+	const char *mount;	    /* and about this file system of its system; NULL: no */
 	char since[AL_TIME_TEXT];   /* the cause has held */
 	/* of the answer: */
 	enum al_delay delay;
@@ -52,6 +53,11 @@ bool al_disabled(const struct al_site *site, const struct sv_unit *unit);
 enum al_answer al_repository_trouble(struct al_case *c);
 enum al_answer al_backup_missing(struct al_case *c);
 enum al_answer al_drill_failed(struct al_case *c);
+
+/* space.c */
+enum al_answer al_space_runs_out(struct al_case *c);
+/* A host has one alarm for its units' space, and one for each of its system's file systems. */
+bool al_space_is_about(const struct al_event *e, const struct al_case *c);
 
 /* disk.c */
 void al_follow_disk_speed(struct al_judge *j, const struct al_site *site);

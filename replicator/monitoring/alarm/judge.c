@@ -8,6 +8,8 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
+#include "monitoring/alarm/present.h"
+
 #define PLANNED_MAX_S 86400 /* a standby that was forgotten is no planned work */
 #define FLAP_WINDOW_S 3600
 #define FLAP_FACTOR 4
@@ -50,6 +52,8 @@ static void record(struct round *r, struct al_case *c)
 
 static bool is_about(const struct al_event *e, enum al_cause cause, const struct al_case *c)
 {
+	if (cause == AL_SPACE && !al_space_is_about(e, c))
+		return false;
 	return e->cause == cause && al_is(e->unit, c->memory->unit) &&
 	       (c->unit || al_is_of_site(cause) || al_is(e->host, c->site->host[c->host]));
 }
@@ -61,8 +65,10 @@ static int64_t calm_needed_s(const struct round *r, const struct al_event *open,
 			     const struct al_case *c)
 {
 	int64_t calm_s = al_delay_s(r->site, AL_CALM);
-	if (open->cause == AL_FAILOVER || open->cause == AL_INTERRUPTED ||
-	    open->cause == AL_DIFFERENCES || open->cause == AL_UPDATE)
+	/* Whoever has read that it is over, or lacks its command, must hear of its return. */
+	if (open->present.told_otherwise)
+		return 0;
+	if (al_is_occurrence(open->cause) || open->cause == AL_UPDATE)
 		return calm_s;
 	for (const struct al_event *e = r->history->event; e < open; e++)
 		if (is_about(e, open->cause, c) && open->raised - e->raised < FLAP_WINDOW_S &&
@@ -94,13 +100,24 @@ static void follow_forecast(struct al_memory *m, const struct sv_unit *u)
 		m->takeover_s = longer_s;
 }
 
+/* Then the words of the other host are better than any that this one could find. */
+static bool sees_less(const struct al_site *site)
+{
+	const struct al_news *own = site->news[0], *other = site->news[1];
+	return other && other->vmtwind && other->pacemaker && !(own->vmtwind && own->pacemaker);
+}
+
 static void holds(struct round *r, enum al_cause cause, struct al_case *c)
 {
 	struct al_timer *t = &c->memory->timer[cause];
 	int64_t elapsed_s = t->began ? r->elapsed_s : 0;
 	*t = (struct al_timer){.began = t->began ? t->began : r->site->now,
+			       .held = r->site->now,
 			       .held_s = t->held_s + elapsed_s,
 			       .counted_s = c->excused ? 0 : t->counted_s + elapsed_s};
+	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count; e++)
+		if (!e->ended && is_about(e, cause, c) && !sees_less(r->site))
+			al_present_holds(e, &c->event, t->began);
 	int64_t delay_s = c->delay == AL_TAKEOVER && cause != AL_STALL
 			      ? takeover_time_s(r->site, c->memory)
 			      : al_delay_s(r->site, c->delay);
@@ -112,39 +129,77 @@ static void holds(struct round *r, enum al_cause cause, struct al_case *c)
 	record(r, c);
 }
 
+/* The hosts have one view of the VMs, but each measures other things by itself. Then only a host
+ * that judges, or that has seen the trouble too, can tell that it is over. */
+static bool sees_end(const struct round *r, const struct al_event *e, const struct al_timer *t)
+{
+	if (judges(r, e->cause))
+		return true;
+	return !sees_less(r->site) && (al_is_advised_by_status(e->cause) || t->held >= e->began);
+}
+
+/* The alarm ends when its cause did, although more may have happened while the all-clear waited. */
+static void end_alarm(struct round *r, struct al_event *e, const char *all_clear_now)
+{
+	struct al_event end = {.id = 0};
+	char now[AL_TIME_TEXT];
+	al_say(&end, "%s", e->present.text);
+	if (!al_is(e->present.text, all_clear_now))
+		al_say(&end, " Later, as of %s: %s", al_time_text(r->site->now, r->site->now, now),
+		       all_clear_now);
+	al_end(r->history, e, e->present.ended, end.text);
+}
+
 static void is_over(struct round *r, enum al_cause cause, struct al_case *c)
 {
 	struct al_timer *t = &c->memory->timer[cause];
+	t->began = 0;
 	t->calm_s += r->elapsed_s;
 	int64_t calm_since = r->site->now - t->calm_s;
-	/* A VM that has run in between is not down since the first time. */
+	/* The delay is counted across short calms, but short outages do not make a VM down. */
 	if (cause == AL_DOWN || t->calm_s >= al_delay_s(r->site, AL_CALM))
-		*t = (struct al_timer){.calm_s = t->calm_s};
-	for (struct al_event *e = r->history->event;
-	     judges(r, cause) && e < r->history->event + r->history->count; e++) {
-		if (e->ended || !is_about(e, cause, c))
+		t->held_s = t->counted_s = 0;
+	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count;
+	     e++) {
+		if (e->ended || !is_about(e, cause, c) || !sees_end(r, e, t))
 			continue;
 		/* A failover may leave two copies, so that it has been calm since before. */
+		al_present_ends(e, MAX(calm_since, e->raised), c->event.text);
 		int64_t needed_s = calm_needed_s(r, e, c);
-		if (t->calm_s >= needed_s && llabs(r->site->now - e->raised) >= needed_s)
-			al_end(r->history, e, calm_since > e->raised ? calm_since : e->raised,
-			       c->event.text);
+		bool calm = t->calm_s >= needed_s && llabs(r->site->now - e->raised) >= needed_s;
+		if (calm && judges(r, cause))
+			end_alarm(r, e, c->event.text);
 	}
+}
+
+static void judge_case(struct round *r, enum al_cause cause, struct al_case *c)
+{
+	struct al_timer *t = &c->memory->timer[cause];
+	al_time_text(t->began ? t->began : r->site->now, r->site->now, c->since);
+	enum al_answer answer = al_ask(cause, c);
+	if (answer == AL_YES)
+		holds(r, cause, c);
+	else if (answer == AL_NO)
+		is_over(r, cause, c);
+	else
+		t->calm_s = 0;
 }
 
 static void judge_cause(struct round *r, enum al_cause cause, struct al_memory *memory,
 			const struct sv_unit *unit)
 {
 	struct al_case c = case_of(r, memory, unit);
-	int64_t began = memory->timer[cause].began;
-	al_time_text(began ? began : r->site->now, r->site->now, c.since);
-	enum al_answer answer = al_ask(cause, &c);
-	if (answer == AL_YES)
-		holds(r, cause, &c);
-	else if (answer == AL_NO)
-		is_over(r, cause, &c);
-	else
-		memory->timer[cause].calm_s = 0;
+	judge_case(r, cause, &c);
+}
+
+static void judge_mounts(struct round *r, int host)
+{
+	for (unsigned i = 0; i < AL_MOUNTS; i++) {
+		struct al_case c = case_of(r, &r->j->mount[host][i], NULL);
+		c.host = host;
+		c.mount = al_mount_path[i];
+		judge_case(r, AL_SPACE, &c);
+	}
 }
 
 /* The worker tells its last one for as long as it runs. */
@@ -294,12 +349,16 @@ void al_judge(struct al_judge *j, const struct al_site *site, struct al_history 
 	if (r.elapsed_s > LOOK_MAX_S)
 		r.elapsed_s = LOOK_MAX_S;
 	j->clock_s = site->clock_s;
+	for (struct al_event *e = h->event; e < h->event + h->count; e++)
+		if (!e->ended)
+			al_present_doubt(e);
 	if (site->news[0]->vmtwind && site->joined)
 		judge_units(&r);
 	al_follow_disk_speed(j, site);
 	for (int i = 0; i < 2; i++) {
 		judge_cause(&r, AL_DISK, &j->host[i], NULL);
 		judge_cause(&r, AL_SPACE, &j->host[i], NULL);
+		judge_mounts(&r, i);
 		judge_cause(&r, AL_AWAY, &j->host[i], NULL);
 	}
 	address(&r);

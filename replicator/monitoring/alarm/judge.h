@@ -5,7 +5,8 @@
  *
  *   causes.c  does a cause hold now, and in which words     trip.c  a VM's way to the other host
  *   judge.c   for how long; raising and ending events       disk.c  the signs of a sick disk
- *   backups.c  the causes of backups and drills
+ *   backups.c  the causes of backups and drills             space.c  file systems that run full
+ *   present.c  what has become of an open alarm
  */
 #ifndef VMTWIN_MONITORING_ALARM_JUDGE_H
 #define VMTWIN_MONITORING_ALARM_JUDGE_H
@@ -34,8 +35,9 @@ struct al_site {
 };
 
 struct al_timer {
-	int64_t began;	   /* 0: the cause has not held lately */
-	int64_t held_s;	   /* so long it has held */
+	int64_t began;	   /* its last beginning; 0: the cause does not hold */
+	int64_t held;	   /* when it was seen to hold last; 0: never */
+	int64_t held_s;	   /* so long it has held, without short calms */
 	int64_t counted_s; /* so much of that was no planned work */
 	int64_t calm_s;	   /* so long it has not */
 };
@@ -86,6 +88,7 @@ struct al_judge {
 	int64_t sample_s;  /* when the present sample of the disks' speed began */
 	bool looked;	   /* at the units */
 	struct al_memory host[2];
+	struct al_memory mount[2][AL_MOUNTS]; /* each has an alarm of its own */
 	unsigned units;
 	struct al_memory unit[VT_UNITS_MAX];
 };

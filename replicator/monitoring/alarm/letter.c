@@ -5,6 +5,8 @@
 
 #include "monitoring/alarm/internal.h"
 #include "monitoring/alarm/message.h"
+#include "monitoring/alarm/present.h"
+#include "base/text/advice.h"
 #include "base/text/text.h"
 
 #define NAMES_SHOWN 3 /* of each cause in a summary */
@@ -30,6 +32,7 @@ struct events {
 };
 
 struct letter {
+	const struct al_message *message;
 	enum al_told tells;
 	struct events all;
 	struct events open; /* of an all-clear: the alarms that go on */
@@ -47,34 +50,88 @@ static __attribute__((format(printf, 2, 3))) void add(struct words *w, const cha
 	w->len += strlen(w->text + w->len);
 }
 
+static const char *name_of(const struct al_event *e)
+{
+	return e->unit[0] ? e->unit : e->host;
+}
+
+/* A trouble that comes and goes, or that both hosts have seen apart, has several events. */
+static bool repeats_name(const struct al_event *const *event, unsigned at)
+{
+	for (unsigned i = 0; i < at; i++)
+		if (al_is(name_of(event[i]), name_of(event[at])))
+			return true;
+	return false;
+}
+
+static unsigned count_names(const struct al_event *const *event, unsigned count)
+{
+	unsigned names = 0;
+	for (unsigned i = 0; i < count; i++)
+		names += !repeats_name(event, i);
+	return names;
+}
+
 /* "vm1, vm2, vm3 and 7 more", or only "10". */
 static void add_names(struct words *w, const struct al_event *const *event, unsigned count,
 		      unsigned shown)
 {
-	for (unsigned i = 0; i < count && i < shown; i++)
-		add(w, "%s%s", i ? ", " : "", event[i]->unit[0] ? event[i]->unit : event[i]->host);
+	unsigned names = count_names(event, count), added = 0;
+	for (unsigned i = 0; i < count && added < shown; i++) {
+		if (repeats_name(event, i))
+			continue;
+		add(w, "%s%s", added ? ", " : "", name_of(event[i]));
+		added++;
+	}
 	if (shown == 0)
-		add(w, "%u", count);
-	else if (count > shown)
-		add(w, " and %u more", count - shown);
+		add(w, "%u", names);
+	else if (names > shown)
+		add(w, " and %u more", names - shown);
 }
 
-/* "failover (vm1, vm2, vm3 and 7 more), one copy only (vm11)", with as many names as fit. */
+/* The worst causes, each with so many names. Those beyond causes_shown are only counted. */
+static void list_causes(struct words *w, const struct events *s, unsigned causes_shown,
+			unsigned names_shown)
+{
+	unsigned causes = 0;
+	*w = (struct words){.len = 0};
+	for (unsigned first = 0, end = 0; first < s->count; first = end) {
+		while (end < s->count && s->event[end]->cause == s->event[first]->cause)
+			end++;
+		causes++;
+		if (causes > causes_shown)
+			continue;
+		add(w, "%s%s (", first ? ", " : "", al_cause[s->event[first]->cause].headline);
+		add_names(w, s->event + first, end - first, names_shown);
+		add(w, ")");
+	}
+	if (causes <= causes_shown)
+		return;
+	unsigned rest = causes - causes_shown;
+	if (causes_shown == 0)
+		add(w, "%u cause%s", rest, rest == 1 ? "" : "s");
+	else
+		add(w, " and %u more cause%s", rest, rest == 1 ? "" : "s");
+}
+
+/* "failover (vm1, vm2, vm3 and 7 more), one copy only (vm11)". If that does not fit, names are left
+ * out, and then whole causes. */
 static void summarise(char *out, size_t cap, const struct events *s)
 {
 	struct words w = {.len = cap};
-	for (int shown = NAMES_SHOWN; shown >= 0 && w.len >= cap; shown--) {
-		w = (struct words){.len = 0};
-		for (unsigned first = 0, end = 0; first < s->count; first = end) {
-			while (end < s->count && s->event[end]->cause == s->event[first]->cause)
-				end++;
-			add(&w, "%s%s (", first ? ", " : "",
-			    al_cause[s->event[first]->cause].headline);
-			add_names(&w, s->event + first, end - first, (unsigned)shown);
-			add(&w, ")");
-		}
-	}
+	for (int names = NAMES_SHOWN; names >= 0 && w.len >= cap; names--)
+		list_causes(&w, s, AL_CAUSES, (unsigned)names);
+	for (int causes = AL_CAUSES - 1; causes >= 0 && w.len >= cap; causes--)
+		list_causes(&w, s, (unsigned)causes, 0);
 	vt_text_line(out, cap, w.text);
+}
+
+static bool are_all_over(const struct events *s)
+{
+	for (unsigned i = 0; i < s->count; i++)
+		if (!al_words_of(s->event[i]).over)
+			return false;
+	return s->count > 0;
 }
 
 static void write_subject(char out[AL_SUBJECT_MAX + 1], const struct letter *l)
@@ -86,6 +143,8 @@ static void write_subject(char out[AL_SUBJECT_MAX + 1], const struct letter *l)
 	char open[OPEN_MAX], cluster[HOST_SHOWN + 1];
 	struct words end = {.len = 0};
 	summarise(open, sizeof open, &l->open);
+	if (l->tells == AL_TOLD_ALARM && are_all_over(&l->all))
+		add(&end, "; already over");
 	if (open[0])
 		add(&end, "; still open: %s", open);
 	vt_text_line(cluster, sizeof cluster, l->cluster);
@@ -95,23 +154,64 @@ static void write_subject(char out[AL_SUBJECT_MAX + 1], const struct letter *l)
 	memcpy(out + strlen(out), end.text, end.len + 1);
 }
 
+/* Advice to switch a host off must not be read when that host may be well again. */
+static void add_former_words(struct words *w, const struct letter *l, const struct al_event *e)
+{
+	char time[AL_TIME_TEXT];
+	if (al_may_give_up_host(e))
+		add(w, "The alarm was \"%s\", for %s from %s on. The history has its cause.\n",
+		    al_cause[e->cause].headline, name_of(e), al_time_text(e->began, l->now, time));
+	else
+		add(w, "At %s the alarm was: %s\n", al_time_text(e->raised, l->now, time), e->text);
+}
+
+static void add_late_alarm(struct words *w, const struct letter *l, const struct al_event *e)
+{
+	const struct al_words words = al_words_of(e);
+	char time[AL_TIME_TEXT];
+	add(w, "This message is late: the trouble ended at %s. %s Its all-clear follows.\n",
+	    al_time_text(words.over, l->now, time), words.end_text);
+	add_former_words(w, l, e);
+}
+
+static void add_alarm(struct words *w, const struct letter *l, const struct al_event *e,
+		      bool with_command)
+{
+	const struct al_words words = al_words_of(e);
+	if (words.over) {
+		add_late_alarm(w, l, e);
+		return;
+	}
+	if (al_message_withholds(l->message, e->id)) {
+		add(w,
+		    "This message could not leave at first, so the network may just have returned. "
+		    "Another one follows shortly, and says what to do.\n");
+		add_former_words(w, l, e);
+		return;
+	}
+	if (e->present.standing == AL_UNCONFIRMED) {
+		add(w, "Things have changed since this alarm was raised, and it may be over.\n");
+		add_former_words(w, l, e);
+		return;
+	}
+	add(w, "%s\n", words.text);
+	if (!words.command[0] || !with_command)
+		return;
+	bool anywhere = !words.host[0] || vt_advice_is_for_either_host(words.command);
+	add(w, "Run on %s:\n    %s\n", anywhere ? "either host" : words.host, words.command);
+}
+
 static void add_event(struct words *w, const struct letter *l, const struct al_event *e,
 		      bool with_command)
 {
 	char began[AL_TIME_TEXT], ended[AL_TIME_TEXT];
-	al_time_text(e->began, l->now, began);
-	al_time_text(e->ended, l->now, ended);
-	if (l->tells == AL_TOLD_END)
-		add(w, "%s This ends the alarm \"%s\", which lasted from %s to %s.\n", e->end_text,
-		    al_cause[e->cause].headline, began, ended);
-	else if (e->ended)
-		add(w, "%s\nThis message is late: the alarm ended at %s. Its all-clear follows.\n",
-		    e->text, ended);
-	else if (e->command[0] && with_command)
-		add(w, "%s\nRun on %s:\n    %s\n", e->text, e->host[0] ? e->host : "either host",
-		    e->command);
-	else
-		add(w, "%s\n", e->text);
+	if (l->tells == AL_TOLD_ALARM) {
+		add_alarm(w, l, e, with_command);
+		return;
+	}
+	add(w, "%s This ends the alarm \"%s\", which lasted from %s to %s.\n", e->end_text,
+	    al_cause[e->cause].headline, al_time_text(e->began, l->now, began),
+	    al_time_text(e->ended, l->now, ended));
 }
 
 /* The first event in full, and of the others their names. */
@@ -131,7 +231,8 @@ static void add_paragraph(struct words *w, const struct letter *l, const struct 
 	}
 	if (alike->count > 1) {
 		add(w, "Apart from the times%s, the same is true of %u more VMs: ",
-		    least == AL_SAME ? "" : " and figures", alike->count - 1);
+		    least == AL_SAME ? "" : " and figures",
+		    count_names(alike->event + 1, alike->count - 1));
 		add_names(w, alike->event + 1, alike->count - 1, shown);
 		add(w, ".\n");
 	}
@@ -210,14 +311,18 @@ static void find_open(struct events *open, const struct al_history *h)
 {
 	for (enum al_cause cause = 0; cause < AL_ALARMS; cause++)
 		for (const struct al_event *e = h->event; e < h->event + h->count; e++)
-			if (e->cause == cause && !e->ended)
+			if (e->cause == cause && !al_words_of(e).over)
 				open->event[open->count++] = e;
 }
 
 struct json_object *al_message_json(const struct al_message *m, struct al_history *h,
 				    const char *const host[2], const char *cluster, int64_t now)
 {
-	struct letter l = {.tells = m->tells, .host = host, .cluster = cluster, .now = now};
+	struct letter l = {.message = m,
+			   .tells = m->tells,
+			   .host = host,
+			   .cluster = cluster,
+			   .now = now};
 	char subject[AL_SUBJECT_MAX + 1];
 	struct words body, text = {.len = 0};
 	struct json_object *to = vt_json_begin();
@@ -230,6 +335,8 @@ struct json_object *al_message_json(const struct al_message *m, struct al_histor
 		}
 	for (unsigned i = 0; i < m->count; i++)
 		id += m->id[i];
+	if (m->withholds) /* or else the next one would be taken for a duplicate */
+		id = ~id;
 	if (m->tells == AL_TOLD_END)
 		find_open(&l.open, h);
 	write_subject(subject, &l);
@@ -242,7 +349,11 @@ struct json_object *al_message_json(const struct al_message *m, struct al_histor
 	vt_json_text(to, "body", body.text);
 	vt_json_text(to, "text", text.text);
 	struct json_object *events = vt_json_array(to, "events");
-	for (unsigned i = 0; i < l.all.count; i++)
-		al_event_put(l.all.event[i], vt_json_element(events));
+	for (unsigned i = 0; i < l.all.count; i++) {
+		struct json_object *event = vt_json_element(events);
+		al_event_put_present(l.all.event[i], event);
+		if (al_message_withholds(m, l.all.event[i]->id))
+			vt_json_null(event, "command");
+	}
 	return to;
 }

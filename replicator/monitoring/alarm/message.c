@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "monitoring/alarm/internal.h"
+#include "monitoring/alarm/present.h"
 
 #define GATHER_S 5	/* for more of the same */
 #define GATHER_MAX_S 60 /* if more keeps coming */
@@ -76,7 +77,7 @@ static struct al_failure *failure_of(struct al_outbox *o, uint64_t id, enum al_t
 static size_t json_bytes(const struct al_event *e)
 {
 	struct json_object *json = vt_json_begin();
-	al_event_put(e, json);
+	al_event_put_present(e, json);
 	size_t bytes = strlen(vt_json_line(json)) + strlen(", ");
 	json_object_put(json);
 	return bytes;
@@ -116,6 +117,7 @@ static bool gather(struct al_outbox *o, const struct al_history *h, enum al_told
 	bool fresh = false, overdue = false;
 	m->tells = tells;
 	m->count = 0;
+	m->withholds = false;
 	for (const struct al_event *e = h->event; e < h->event + h->count; e++) {
 		if (!may_go(h, e, o, tells, now))
 			continue;
@@ -125,6 +127,8 @@ static bool gather(struct al_outbox *o, const struct al_history *h, enum al_told
 		int64_t age_s = llabs(now - (tells == AL_TOLD_END ? e->ended : e->raised));
 		fresh = fresh || age_s < GATHER_S;
 		overdue = overdue || (age_s >= GATHER_MAX_S && m->count == 0);
+		m->withheld[m->count] = attempt != 0 && al_gives_up_host_now(e);
+		m->withholds = m->withholds || m->withheld[m->count];
 		m->id[m->count++] = e->id;
 	}
 	if (m->count == 0 || (fresh && !overdue))
@@ -161,11 +165,19 @@ bool al_message_due(struct al_outbox *o, const struct al_history *h, uint32_t ta
 	return f && gather(o, h, f->tells, f->attempt, at.now);
 }
 
+bool al_message_withholds(const struct al_message *m, uint64_t id)
+{
+	for (unsigned i = 0; i < m->count; i++)
+		if (m->id[i] == id)
+			return m->withheld[i];
+	return false;
+}
+
 static void mark_told(const struct al_message *m, struct al_history *h)
 {
 	for (unsigned i = 0; i < m->count; i++) {
 		struct al_event *e = al_find(h, m->id[i]);
-		if (e)
+		if (e && !m->withheld[i])
 			al_mark(h, e, m->target, m->tells);
 	}
 }
@@ -185,6 +197,10 @@ void al_message_delivered(struct al_outbox *o, struct al_history *h)
 {
 	mark_told(&o->message, h);
 	forget_told(o, h);
+	/* The way is open, so what was withheld goes next as if it had never failed. */
+	for (unsigned i = o->failures; i > 0; i--)
+		if (al_message_withholds(&o->message, o->failure[i - 1].id))
+			o->failure[i - 1] = o->failure[--o->failures];
 	for (struct al_failure *f = o->failure; f < o->failure + o->failures; f++) {
 		f->next_s = 0;
 		f->overtaken = f->refusals > 0;
@@ -220,7 +236,9 @@ enum al_fate al_message_failed(struct al_outbox *o, struct al_history *h, bool r
 		if (refused)
 			fate = note_refusal(f, clock_s);
 	}
-	if (fate == AL_DROPPED)
+	if (fate == AL_DROPPED) {
+		memset(o->message.withheld, 0, sizeof o->message.withheld);
 		mark_told(m, h);
+	}
 	return fate;
 }

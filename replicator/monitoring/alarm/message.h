@@ -14,14 +14,19 @@
 #define AL_JSON_MAX 65536
 
 #define AL_RETRY_S 5	   /* the pause after a first failure; it doubles */
+#define AL_SETTLE_S 15	   /* after the return of the network, the hosts meet within this time */
 #define AL_REFUSALS_MAX 15 /* with those pauses, about a day */
 
 /* Either alarms or all-clears, and the alarms first. */
 struct al_message {
 	uint32_t target;
 	enum al_told tells;
+	/* A message that has failed may get through just as the network returns, before this host
+	 * knows that. So it names no host as lost, and such alarms follow after AL_SETTLE_S. */
+	bool withholds;
 	unsigned count;
 	uint64_t id[AL_EVENTS_MAX];
+	bool withheld[AL_EVENTS_MAX]; /* for each id */
 };
 
 /* An event whose message has failed. */
@@ -56,6 +61,8 @@ enum al_fate {
 	AL_DROPPED, /* the target accepts others, so the message itself is the reason */
 };
 
+/* The message leaves out the advice of that event, which is therefore told again. */
+bool al_message_withholds(const struct al_message *m, uint64_t id);
 /* Fills o->message. False: nothing is due now. */
 bool al_message_due(struct al_outbox *o, const struct al_history *h, uint32_t target,
 		    struct al_moment at);

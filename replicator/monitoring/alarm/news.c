@@ -6,6 +6,17 @@
 #include "base/text/json_read.h"
 #include "base/text/text.h"
 
+const char *const al_mount_path[AL_MOUNTS] =
+    {[AL_ROOT] = "/", [AL_VAR] = "/var", [AL_BOOT] = "/boot"};
+
+const struct al_mount *al_mount_of(const struct al_news *news, const char *path)
+{
+	unsigned i = 0;
+	while (i < AL_MOUNTS - 1 && strcmp(al_mount_path[i], path) != 0)
+		i++;
+	return &news->mount[i];
+}
+
 const struct al_figures *al_figures_of(const struct al_news *news, const char *unit)
 {
 	for (unsigned i = 0; news && i < news->units; i++)
@@ -70,6 +81,26 @@ void al_figures_put(const struct al_figures *figures, struct json_object *to)
 	vt_json_number(to, "write_bytes_per_s", figures->write_bytes_per_s);
 }
 
+static void put_mounts(const struct al_news *news, struct json_object *to)
+{
+	for (unsigned i = 0; i < AL_MOUNTS; i++) {
+		struct json_object *mount = vt_json_object(to, al_mount_path[i]);
+		vt_json_number(mount, "free_bytes", news->mount[i].free_bytes);
+		vt_json_number(mount, "size_bytes", news->mount[i].size_bytes);
+		vt_json_number(mount, "kernel_bytes", news->mount[i].kernel_bytes);
+	}
+}
+
+static void take_mounts(struct al_news *news, const struct json_object *from)
+{
+	for (unsigned i = 0; i < AL_MOUNTS; i++) {
+		const struct json_object *mount = vt_json_get(from, al_mount_path[i]);
+		news->mount[i].free_bytes = (uint64_t)vt_json_get_number(mount, "free_bytes");
+		news->mount[i].size_bytes = (uint64_t)vt_json_get_number(mount, "size_bytes");
+		news->mount[i].kernel_bytes = (uint64_t)vt_json_get_number(mount, "kernel_bytes");
+	}
+}
+
 void al_news_put(const struct al_news *news, struct json_object *to)
 {
 	vt_json_text(to, "host", news->host);
@@ -79,6 +110,7 @@ void al_news_put(const struct al_news *news, struct json_object *to)
 	vt_json_bool(to, "busy", news->busy);
 	vt_json_bool(to, "misconfigured", news->misconfigured);
 	vt_json_text(to, "drives", news->drives);
+	put_mounts(news, vt_json_object(to, "mounts"));
 	vt_json_id(to, "digest", news->digest);
 	vt_json_id(to, "stir", news->stir);
 	struct json_object *targets = vt_json_array(to, "targets"),
@@ -131,6 +163,7 @@ void al_news_take(struct al_news *news, const struct json_object *from)
 	news->busy = vt_json_get_bool(from, "busy");
 	news->misconfigured = vt_json_get_bool(from, "misconfigured");
 	vt_text_line(news->drives, sizeof news->drives, vt_json_get_text(from, "drives"));
+	take_mounts(news, vt_json_get(from, "mounts"));
 	news->digest = vt_json_get_id(from, "digest");
 	news->stir = vt_json_get_id(from, "stir");
 	news->targets = count_of(targets, VT_TARGETS_MAX);

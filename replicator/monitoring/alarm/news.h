@@ -24,6 +24,16 @@ struct al_figures {
 	char loss[400];		    /* of this host only */
 };
 
+/* The file systems of a host's own system. */
+enum { AL_ROOT, AL_VAR, AL_BOOT, AL_MOUNTS };
+extern const char *const al_mount_path[AL_MOUNTS];
+
+/* All zero: it is no file system of its own, cannot be written, or an older release hides it. */
+struct al_mount {
+	uint64_t free_bytes, size_bytes;
+	uint64_t kernel_bytes; /* what one more kernel would take there; 0: it holds none */
+};
+
 struct al_turn {
 	uint32_t target;
 	int64_t turn; /* grows with each failure: the lower one tries next */
@@ -42,6 +52,7 @@ struct al_news {
 	uint64_t digest;	     /* of its history */
 	uint64_t stir;		     /* changes when libvirt starts, stops or pauses a VM there */
 	unsigned targets, units, vms, backups;
+	struct al_mount mount[AL_MOUNTS];
 	struct al_turn target[VT_TARGETS_MAX];
 	struct al_figures unit[VT_UNITS_MAX];
 	struct sv_backups backup[VT_UNITS_MAX]; /* as that host knows them without the other */
@@ -52,6 +63,8 @@ struct al_news {
 const struct al_figures *al_figures_of(const struct al_news *news, const char *unit);
 const struct sv_backups *al_backups_of(const struct al_news *news, const char *unit);
 const struct al_turn *al_turn_of(const struct al_news *news, uint32_t target);
+/* path is one of al_mount_path. */
+const struct al_mount *al_mount_of(const struct al_news *news, const char *path);
 
 /* In all three, other is NULL while that host is not heard. */
 bool al_judges(const struct al_news *own, const struct al_news *other);

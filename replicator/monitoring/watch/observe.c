@@ -20,6 +20,7 @@
 #include "protocol/ipc/ask_daemon.h"
 #include "protocol/ipc/ask_worker.h"
 #include "cluster/pacemaker/ask.h"
+#include "monitoring/watch/mounts.h"
 
 #define CIB_FILE "/var/lib/pacemaker/cib/cib.xml"
 #define DEFINED_VMS "/etc/libvirt/qemu"
@@ -112,7 +113,7 @@ static void note_planned(struct al_site *site, const struct pacemaker_state *crm
 	for (const struct pacemaker_node *n = crm->node; n < crm->node + crm->nodes; n++)
 		for (int i = 0; i < 2; i++)
 			if (strcmp(n->name, site->host[i]) == 0) {
-				site->standby[i] = n->standby;
+				site->standby[i] = n->standby && !n->standby_on_fail;
 				site->maintenance = site->maintenance || n->maintenance;
 			}
 }
@@ -257,5 +258,6 @@ void wa_observe(struct watch *w)
 		return;
 	ask_workers(w);
 	list_vms(w);
+	wa_measure_mounts(w->news[0].mount);
 	w->changed = true;
 }

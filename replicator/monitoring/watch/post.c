@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/text/json_read.h"
 #include "base/paths.h"
@@ -133,6 +134,8 @@ static void tend_target(struct watch *w, unsigned i)
 	else
 		al_sent(&w->news[0].target[i], w->site.news[1], !fail.code);
 	note_result(w, c, target, &fail);
+	if (!fail.code && c->outbox.message.withholds)
+		c->quiet_s = MAX(c->quiet_s, w->site.clock_s + AL_SETTLE_S);
 	w->changed = true;
 }
 

@@ -10,6 +10,7 @@
 #include "base/text/json_read.h"
 #include "base/paths.h"
 #include "base/os/replace.h"
+#include "monitoring/alarm/present.h"
 #include "monitoring/status/outlook.h"
 
 #define EVENTS_PATH VT_EVENTS_DIR "/" VT_EVENTS_FILE
@@ -191,7 +192,7 @@ static void write_state(struct watch *w)
 	for (const struct al_event *e = w->history.event; e < w->history.event + w->history.count;
 	     e++)
 		if (!e->ended)
-			al_event_put(e, vt_json_element(alarms));
+			al_event_put_present(e, vt_json_element(alarms));
 	write_file(VT_STATE_DIR, VT_STATE_FILE, document, &w->publisher.state_error);
 }
 

@@ -7,7 +7,8 @@
  *   main.c     the loop                                     post.c     deliveries and the heartbeat
  *   observe.c  asks vmtwind, the workers and Pacemaker      publish.c  state.json and events.json
  *   peer.c     news and events, to and from the other host   backups.c  backups and drills
- *   drives.c   what mdraid and SMART say
+ *   drives.c   what mdraid and SMART say                    mounts.c   the room in /, /var and
+ * /boot
  */
 #ifndef VMTWIN_MONITORING_WATCH_WATCH_H
 #define VMTWIN_MONITORING_WATCH_WATCH_H

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* File systems that run full: those that hold units, and those of a host's own system. */
+#include <sys/param.h>
+
+#include "base/text/shell.h"
+#include "base/text/text.h"
+#include "monitoring/alarm/internal.h"
+
+/* Of a file system; the second is higher, so that the alarm does not come and go. */
+#define SPACE_LOW_PERCENT 10
+#define SPACE_WELL_PERCENT 12
+#define MIB (double)(1 << 20)
+#define GIB (double)(1 << 30)
+/* This is enough for logs and an update, however large the file system is. */
+#define SYSTEM_ENOUGH_BYTES (UINT64_C(2) << 30)
+
+static void write_command(const struct al_case *c, char out[AL_EVENT_COMMAND])
+{
+	if (c->mount)
+		VT_SHELL_TO(out, AL_EVENT_COMMAND, "df", "-h", c->mount);
+	else
+		VT_SHELL_TO(out, AL_EVENT_COMMAND, "df", "-h");
+}
+
+/* Format 1 of the history has no other place for the file system than the command. */
+bool al_space_is_about(const struct al_event *e, const struct al_case *c)
+{
+	char command[AL_EVENT_COMMAND];
+	if (e->cause != AL_SPACE)
+		return false;
+	write_command(c, command);
+	return al_is(e->command, command);
+}
+
+static void advise(struct al_case *c, const char *host)
+{
+	vt_text_line(c->event.host, sizeof c->event.host, host);
+	write_command(c, c->event.command);
+	c->delay = AL_QUICK;
+}
+
+static double free_percent(const struct al_figures *f)
+{
+	return f->value[VT_SIZE_BYTES]
+		   ? 100.0 * (double)f->value[VT_FREE_BYTES] / (double)f->value[VT_SIZE_BYTES]
+		   : 100;
+}
+
+static enum al_answer space_of_units(struct al_case *c)
+{
+	const struct al_news *news = c->site->news[c->host];
+	if (!news || news->units == 0)
+		return AL_UNKNOWN;
+	const struct al_figures *fullest = news->unit;
+	for (const struct al_figures *f = news->unit; f < news->unit + news->units; f++)
+		if (free_percent(f) < free_percent(fullest))
+			fullest = f;
+	if (free_percent(fullest) >= SPACE_WELL_PERCENT) {
+		if (!al_figures_of(news, c->memory->fullest) &&
+		    sv_find(c->site->list, c->memory->fullest))
+			return AL_UNKNOWN; /* its worker has stopped, perhaps for that reason */
+		al_say(&c->event, "%s has enough space again.", news->host);
+		return AL_NO;
+	}
+	memcpy(c->memory->fullest, fullest->unit, sizeof fullest->unit);
+	advise(c, news->host);
+	al_say(&c->event,
+	       "Space runs out on %s: %.1f of %.1f GiB (%.0f%%) are free on the file system that "
+	       "has %s.",
+	       news->host, (double)fullest->value[VT_FREE_BYTES] / GIB,
+	       (double)fullest->value[VT_SIZE_BYTES] / GIB, free_percent(fullest), fullest->unit);
+	return free_percent(fullest) < SPACE_LOW_PERCENT ? AL_YES : AL_UNKNOWN;
+}
+
+/* A tenth of a small /boot holds no kernel, and a fixed amount might be more than all of it. */
+static uint64_t needed_bytes(const struct al_mount *mount)
+{
+	if (mount->kernel_bytes)
+		return mount->kernel_bytes;
+	return MIN(mount->size_bytes / 100 * SPACE_LOW_PERCENT, SYSTEM_ENOUGH_BYTES);
+}
+
+static enum al_answer space_of_system(struct al_case *c)
+{
+	const struct al_news *news = c->site->news[c->host];
+	if (!news)
+		return AL_UNKNOWN;
+	const struct al_mount *mount = al_mount_of(news, c->mount);
+	uint64_t needed = needed_bytes(mount);
+	if (mount->free_bytes >= needed / SPACE_LOW_PERCENT * SPACE_WELL_PERCENT) {
+		al_say(&c->event, "%s has enough space in %s again.", news->host, c->mount);
+		return AL_NO;
+	}
+	advise(c, news->host);
+	al_say(&c->event, "Space runs out on %s: %.0f of %.0f MiB are free in %s.", news->host,
+	       (double)mount->free_bytes / MIB, (double)mount->size_bytes / MIB, c->mount);
+	if (mount->kernel_bytes)
+		al_say(&c->event, " The next kernel needs about %.0f MiB, so remove an old one.",
+		       (double)needed / MIB);
+	else
+		al_say(&c->event, " The cluster and updates need space there.");
+	/* During an update, the new kernel is there before the oldest one goes. */
+	c->excused = mount->kernel_bytes && c->site->standby[c->host];
+	return mount->free_bytes < needed ? AL_YES : AL_UNKNOWN;
+}
+
+enum al_answer al_space_runs_out(struct al_case *c)
+{
+	return c->mount ? space_of_system(c) : space_of_units(c);
+}
