@@ -260,7 +260,12 @@ advice_of_cluster() {
 	look 'corosync-quorumtool -s'
 	cluster promote monitor
 	loses_h2
-	look 'vmtwin lost %s'
+	says "${explain[@]}"
+	check "a host that answers is not given up" has_said "h2 answers, but Pacemaker"
+	echo unit0.peer.member=no >>"$replay_dir/status"
+	says "${explain[@]}"
+	sed -i '$d' "$replay_dir/status"
+	advised cluster/pacemaker/verdict.c 'vmtwin lost %s'
 	cluster promote monitor
 	sed -i 's|<nvpair id="score-2"|<nvpair id="end-2" name="terminate" value="true"/>&|' "$CIB_file"
 	look 'pcs stonith history'

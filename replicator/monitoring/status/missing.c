@@ -92,7 +92,7 @@ static void spare_answering_host(const struct sv_host *peer, struct vm_cause *c)
 		return;
 	vt_message(c->text, sizeof c->text, "%s answers, but Pacemaker has not taken it back yet",
 		   peer->name);
-	VT_SHELL_TO(c->command, sizeof c->command, "pcs", "status");
+	c->command[0] = '\0';
 }
 
 enum sv_wait sv_judge_missing(const struct sv_unit *unit, const struct pacemaker_state *crm,
