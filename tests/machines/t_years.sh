@@ -147,11 +147,12 @@ kernels() {
 	done
 }
 
+lasts_twenty_years() { # HOST DATABASE NAME
+	on "$1" certutil -L -d "$2" -n "$3" -a | openssl x509 -noout -checkend $((20 * 365 * 86400))
+}
 certificates() {
-	check "the quorum device's certificate lasts for twenty years" on host3 bash -c \
-		"certutil -L -d /etc/corosync/qnetd/nssdb -n 'QNetd Cert' -a | openssl x509 -noout -checkend $((20 * 365 * 86400))"
-	check "so does the hosts'" on host1 bash -c \
-		"certutil -L -d /etc/corosync/qdevice/net/nssdb -n 'Cluster Cert' -a | openssl x509 -noout -checkend $((20 * 365 * 86400))"
+	check "the quorum device's certificate lasts for twenty years" lasts_twenty_years host3 /etc/corosync/qnetd/nssdb 'QNetd Cert'
+	check "so does the hosts'" lasts_twenty_years host1 /etc/corosync/qdevice/net/nssdb 'Cluster Cert'
 	check "Pacemaker's saved inputs have a bound" says 0 'pengine.* 365d' on host1 systemd-tmpfiles --cat-config
 }
 
