@@ -24,7 +24,7 @@ publish() {
 offer_newer() { # NAME...
 	local name
 	for name; do
-		repack "$(find "$lab_dir/host1/var/cache/apt/archives" -name "${name}_*.deb" | sort -V | tail -n 1)" "$security" 's/$/.1/' || return 1
+		repack "$(find "$lab_dir/host3/var/cache/apt/archives" -name "${name}_*.deb" | sort -V | tail -n 1)" "$security" 's/$/.1/' || return 1
 	done
 	publish
 }
@@ -65,6 +65,9 @@ add_repository() { # HOST
 
 on_both() { on host1 "$@" && on host2 "$@"; }
 update() { on "$primary" timeout 1500 vmtwin update --yes; }
+has_ended() { on_both true && all_green && lacks '^update:' on host1 vmtwin status; }
+# Both hosts reboot, so the terminal ends before the update does.
+is_updated() { says 0 'second of two' eval 'update; :' && wait_for 600 has_ended; }
 version_of() { on "$1" dpkg-query -W -f '${Version}\n' "$2"; } # HOST PACKAGE
 both_have() { says 0 "$2" version_of host1 "$1" && says 0 "$2" version_of host2 "$1"; } # PACKAGE PATTERN
 boots_of() { tail -n +$((power_line + 1)) "$world/power.log" | grep -c " boot $1"; } # HOST
@@ -74,6 +77,10 @@ ends() {
 	settled
 	check "$scenario: the guest has kept its boot" eval 'same_vm || live_move'
 	check "$scenario: nobody was fenced" nobody_fenced
+}
+unlock_when_told() {
+	wait_for 120 says 0 'waiting until another apt has ended' host "$primary" 'vmtwin status; :' >/dev/null && touch "$world/told"
+	rm "$world/locked"
 }
 upgrade_unattended() {
 	local first
@@ -99,7 +106,7 @@ automatic() {
 }
 
 from_repository() {
-	local other updated=$lab_dir/updated
+	local other plan=$lab_dir/plan
 	scenario "an update from the repository"
 	need "$scenario: it is made" offer_vmtwin
 	for host in host1 host2; do need "$scenario: $host has it" add_repository $host; done
@@ -108,17 +115,17 @@ from_repository() {
 	host "$secondary" "apt-get update -o APT::Update::Pre-Invoke::='touch /run/world/locked; while [ -e /run/world/locked ]; do sleep 1; done'" >/dev/null 2>&1 &
 	other=$!
 	need "$scenario: another apt has the lock of the lists" wait_for 30 test -e "$world/locked"
-	update >"$updated" 2>&1 &
-	check "$scenario: status says that it waits" wait_for 120 says 0 'waiting until another apt has ended' host "$primary" 'vmtwin status; :'
-	rm "$world/locked"
+	unlock_when_told &
+	need "$scenario: it ends well" is_updated
+	check "$scenario: status has said that it waits" test -e "$world/told"
 	wait "$other" "$!"
-	check "$scenario: it ends well" says 0 'Both hosts are updated' cat "$updated"
-	check "$scenario: it names the package that was kept back" says 0 'host1: .*kept back.* procps' cat "$updated"
-	check "$scenario: and the configuration file" says 0 'host2: .*/etc/logrotate.d/vmtwin.dpkg-dist' cat "$updated"
+	on host1 vmtwin update --dry-run >"$plan"
+	check "$scenario: the package that was kept back is named" says 0 'host1: .*kept back.* procps' cat "$plan"
+	check "$scenario: so is the configuration file" says 0 'host2: .*/etc/logrotate.d/vmtwin.dpkg-dist' cat "$plan"
 	check "$scenario: both hosts have the newer vmtwin" both_have vmtwin '\.1\+deb'
 	check "$scenario: and what was held for it" eval 'both_have corosync "\.1$" && both_have pacemaker "\.1$"'
 	check "$scenario: each has rebooted once, for the replaced libraries" are_equal "$(boots_of host1) $(boots_of host2)" "1 1"
-	check "$scenario: apt's cache is empty" says_nothing on_both find /var/cache/apt/archives -name '*.deb'
+	check "$scenario: apt's cache is empty" says_nothing on_both find /var/cache/apt/archives -name '*.deb' -print -quit
 	ends
 }
 
@@ -138,7 +145,7 @@ kernels() {
 	for ((number = 1; number <= last; number++)); do
 		scenario "kernel $number"
 		need "$scenario: it is offered" offer_kernel $number
-		need "$scenario: the update" says 0 'Both hosts are updated' update
+		need "$scenario: the update" is_updated
 		for host in host1 host2; do
 			check "$scenario: $host has the running kernel and one more" are_equal "$(kernels_on $host | tr ' ' '\n' | sort)" \
 				"$(printf 'vmlinuz-%s\n' "6.1.0-$number-amd64" "$(uname -r)" | sort)"

@@ -357,6 +357,8 @@ static int tell_plan(struct part *p)
 					 "UPDATES.md has the single steps");
 	job_say(&p->job, "goes into standby, and runs %s",
 		own ? UPDATE_PROGRAM : "apt-get upgrade");
+	/* The last update's terminal may have ended with a reboot before it could tell these. */
+	update_tell_remarks(p->job.self);
 	return EX_DONE;
 }
 
