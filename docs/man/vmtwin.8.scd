@@ -155,7 +155,8 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	runs there that was started past the cluster. Running VMs that belong to no unit are named, and stay on the host.
 
 *unstandby* [_HOST_...]
-	Ends the standby, and waits until the host's units are green. A host that is rebooting gets 10 minutes to return.
+	Ends the standby, and waits until the host's units are green. A host that is rebooting gets 10 minutes to return. After a
+	reboot, or a change of its packages or of libvirt, a trial start of each VM must pass there too.
 
 *update*
 	Updates one host after the other: standby, *apt-get upgrade* or that host's program _/etc/vmtwin/update_, a reboot if one is

@@ -170,9 +170,15 @@ static int may_start(struct task *t)
 	return code;
 }
 
+/* An older release ignores the request's text, and so at worst makes a trial too many. */
 static int make_trial(struct task *t)
 {
 	const char *const judge = VT_READY_PATH;
+	struct trial_record record;
+	trial_load(&record, t->conf.name);
+	if (strcmp(t->request->text, TRIAL_IF_CHANGED) == 0 &&
+	    trial_is_proven(&record, trial_host_basis()))
+		return EX_DONE;
 	return run(t, ARGV(judge, "--try", t->conf.name));
 }
 

@@ -9,8 +9,10 @@
 #include "commands/job/may_stop.h"
 #include "commands/job/mover.h"
 #include "cluster/pacemaker/change.h"
+#include "vm/trial/record.h"
 
 #define BOOT_MS (10 * 60 * 1000)
+#define QUIET_TRIALS_MS 3000 /* Trial starts that take longer are announced. */
 
 struct standby {
 	struct job job; /* its subject is the host */
@@ -368,6 +370,69 @@ static void forget_failed_starts(struct standby *s, const char *host)
 	}
 }
 
+/* An update makes the trial starts in a step of its own. */
+static bool returns_from_update(const struct job *job, const char *host)
+{
+	const struct vt_update *update = &job->crm->update;
+	return update->step == VT_UPDATE_RETURN && !update->why[0] &&
+	       strcmp(update->host, host) == 0;
+}
+
+/* A release that does not judge its readiness answers no errand either. */
+static bool judges_readiness(const struct job *job, const char *host, const char *name)
+{
+	const struct sv_unit *unit = sv_find(&job->site->list, name);
+	return unit && unit->host[strcmp(host, job->self) != 0].ready.state != VT_READY_UNTOLD;
+}
+
+/* A release without trial starts refuses the errand, which is no fault. */
+static int try_unit(struct job *job, const char *unit, struct errand_group *group)
+{
+	const char *host = job->subject;
+	const struct errand trial = {.host = host,
+				     .what = "trial",
+				     .unit = unit,
+				     .text = TRIAL_IF_CHANGED,
+				     .group = group};
+	int code = job_try_errand(job, &trial);
+	if (code == TRIAL_EXIT_UNSURE) /* The cluster may just have moved the VM. */
+		code = job_try_errand(job, &trial);
+	if (code < 0)
+		return EX_FAILED;
+	if (code != TRIAL_EXIT_FAILED && code != TRIAL_EXIT_UNSURE)
+		return EX_DONE;
+	job->said[strcspn(job->said, "\n")] = '\0';
+	return vt_error(EX_FAILED,
+			"%s is in service, but its trial start of %s %s: %s. Do not take the other "
+			"host out of service. Correct that, and run `%s` on %s",
+			host, unit, code == TRIAL_EXIT_FAILED ? "has failed" : "has no result",
+			job->said, VT_SHELL("vmtwin", "check"), host);
+}
+
+/* A host is green while its trial starts are pending, and the other host's standby often follows at
+ * once. They cost time only if the host has changed since the VMs have last started there. */
+static int await_trials(struct standby *s, const char *host)
+{
+	struct job *job = &s->job;
+	struct errand_group group = {.cpg = NULL};
+	uint64_t announce_ns = vt_boottime_in_ms(QUIET_TRIALS_MS);
+	int code = EX_DONE;
+	job->subject = host;
+	if (!job->site || returns_from_update(job, host))
+		return EX_DONE;
+	for (int i = 0; i < s->count && code == EX_DONE; i++) {
+		if (!comes_back(job, s->units[i]) || !judges_readiness(job, host, s->units[i]))
+			continue;
+		if (vt_boottime_ns() >= announce_ns) {
+			job_say(job, "is making a trial start of each VM");
+			announce_ns = UINT64_MAX;
+		}
+		code = try_unit(job, s->units[i], &group);
+	}
+	errand_group_leave(&group);
+	return code;
+}
+
 static int leave(struct standby *s)
 {
 	struct job *job = &s->job;
@@ -390,6 +455,8 @@ static int leave(struct standby *s)
 		if (comes_back(job, w.unit) && job_wait_as(job, &w) != EX_DONE)
 			code = EX_FAILED;
 	}
+	for (const char *const *host = s->hosts; *host && code == EX_DONE; host++)
+		code = await_trials(s, *host);
 	if (code == EX_DONE)
 		job_say(job, "is in service, and all units are green");
 	return code;
@@ -460,5 +527,7 @@ const char standby_help[] =
 const char unstandby_help[] =
     "Usage: vmtwin unstandby [HOST...]\n\n"
     "Takes HOST (default: this host) into service again, and waits until it has caught up\n"
-    "and all units are green. A host that is rebooting gets 10 minutes to return.\n\n"
+    "and all units are green. A host that is rebooting gets 10 minutes to return.\n"
+    "If HOST was rebooted, or its packages or libvirt have changed, a trial start of each VM\n"
+    "must pass there too.\n\n"
     "Exit codes: 0 done, 1 refused or failed, 3 vmtwind does not run, 64 wrong usage.\n";

@@ -28,6 +28,11 @@ static bool has_changed(const struct trial_record *r, struct trial_basis basis)
 	       (r->basis.definition && basis.definition != r->basis.definition);
 }
 
+bool trial_is_proven(const struct trial_record *r, long host_basis)
+{
+	return !r->failure && !r->since_ms && r->basis.host == host_basis;
+}
+
 bool trial_is_due(const struct trial_record *r, struct trial_basis basis, long now_ms)
 {
 	return now_ms >= r->due_ms || has_changed(r, basis);
@@ -165,7 +170,9 @@ void trial_note_failure(const char *unit, enum trial_failure failure, int code, 
 void trial_note_success(const char *unit)
 {
 	struct trial_record r;
+	long host_basis = trial_host_basis();
 	trial_load(&r, unit);
-	if (r.failure)
-		trial_save(&(struct trial_record){.failure = TRIAL_NO_FAILURE}, unit);
+	/* The next trial stays due. But `vmtwin unstandby` need not wait for it. */
+	if (!trial_is_proven(&r, host_basis))
+		trial_save(&(struct trial_record){.basis.host = host_basis}, unit);
 }

@@ -13,7 +13,8 @@
 
 #define TRIAL_SUFFIX ".trial"
 #define TRIAL_REASON 560
-/* Of the errand "trial". */
+/* Of the errand "trial". With this text it does nothing if trial_is_proven(). */
+#define TRIAL_IF_CHANGED "if-changed"
 #define TRIAL_EXIT_FAILED 5
 #define TRIAL_EXIT_UNSURE 6
 
@@ -51,7 +52,9 @@ struct trial_result {
 	long took_ms;
 };
 
-/* These three are pure. */
+/* These four are pure. */
+/* Returns true if the VM or its copy has started on this host as it is now (trial_host_basis()). */
+bool trial_is_proven(const struct trial_record *r, long host_basis);
 bool trial_is_due(const struct trial_record *r, struct trial_basis basis, long now_ms);
 void trial_conclude(struct trial_record *r, const struct trial_result *result,
 		    struct trial_basis basis, long now_ms);

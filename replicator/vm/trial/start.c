@@ -6,6 +6,7 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/file.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
@@ -106,9 +107,19 @@ static void conclude(struct trial *t, enum trial_outcome outcome, const char *re
 	trial_reason(t->result->reason, reason);
 }
 
+/* libvirt has no code for this error, and does not say where the module is found. */
+static const char *with_package(const char *error, char out[TRIAL_REASON])
+{
+	if (!strstr(error, "spice") || !strstr(error, "not supported"))
+		return error;
+	snprintf(out, TRIAL_REASON,
+		 "%.400s (Debian 13 has SPICE in the package qemu-system-modules-spice)", error);
+	return out;
+}
+
 static void start_once(struct trial *t)
 {
-	char late[80];
+	char late[80], reason[TRIAL_REASON];
 	snprintf(late, sizeof late, "libvirt has not started it within %d s", TRIAL_LIMIT_S);
 	conclude(t, TRIAL_FAILED, late); /* if this process is killed now */
 	virDomainPtr dom = trial_create(&t->launch);
@@ -118,7 +129,7 @@ static void start_once(struct trial *t)
 		virDomainFree(dom);
 		return;
 	}
-	conclude(t, TRIAL_FAILED, virGetLastErrorMessage());
+	conclude(t, TRIAL_FAILED, with_package(virGetLastErrorMessage(), reason));
 	if (virConnectIsAlive(t->launch.conn) != 1)
 		t->result->outcome = TRIAL_UNSURE;
 }

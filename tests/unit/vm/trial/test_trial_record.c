@@ -83,6 +83,23 @@ static void only_a_failed_trial_refuses_a_move(void **state)
 	assert_int_equal(verdict_on(TRIAL_MOVE_FAILED, false), VT_READY_DOUBT);
 }
 
+static void a_host_is_proven_until_it_changes(void **state)
+{
+	const struct trial_result passed = {.outcome = TRIAL_PASSED};
+	const struct trial_result failed = {.outcome = TRIAL_FAILED};
+	const struct trial_result unsure = {.outcome = TRIAL_UNSURE};
+	struct trial_record r = {.failure = TRIAL_NO_FAILURE};
+	(void)state;
+	assert_false(trial_is_proven(&r, basis.host));
+	trial_conclude(&r, &passed, basis, 1000);
+	assert_true(trial_is_proven(&r, basis.host));
+	assert_false(trial_is_proven(&r, basis.host + 2));
+	trial_conclude(&r, &unsure, basis, 2000);
+	assert_false(trial_is_proven(&r, basis.host));
+	trial_conclude(&r, &failed, basis, 3000);
+	assert_false(trial_is_proven(&r, basis.host));
+}
+
 static void a_long_reason_keeps_both_ends(void **state)
 {
 	char said[4096], out[TRIAL_REASON];
@@ -109,6 +126,7 @@ int main(void)
 	    cmocka_unit_test(a_success_lasts_an_hour_or_until_a_change),
 	    cmocka_unit_test(a_failure_is_tried_again_until_one_succeeds),
 	    cmocka_unit_test(only_a_failed_trial_refuses_a_move),
+	    cmocka_unit_test(a_host_is_proven_until_it_changes),
 	    cmocka_unit_test(a_long_reason_keeps_both_ends),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
