@@ -296,6 +296,8 @@ decides this host's readiness: /usr/share/doc/vmtwin/docs/reference/READINESS.md
 *Programs*
 
 - The versions of Pacemaker (2.1 at least), corosync (3.1), libvirt (7.0), QEMU (5.2) and the kernel (5.10) are new enough.
+- The other host has the same release of the system, and neither host's Pacemaker would refuse the other's.
+- vmtwin's package was built for this release of the system.
 - FUSE and io_uring work.
 - The running vmtwind is the installed one.
 - The longest delays of this host and of corosync's network, as vmtwind has observed them in the last day or two, are short enough for

@@ -121,6 +121,8 @@ destroy() { "$vmtwin" destroy vm1 --unit-dir "$units" --keep-data "$@"; }
 . tests/ctl/killed.sh
 # shellcheck source=tests/ctl/status.sh
 . tests/ctl/status.sh
+# shellcheck source=tests/ctl/versions.sh
+. tests/ctl/versions.sh
 # shellcheck source=tests/ctl/corosync.sh
 . tests/ctl/corosync.sh
 # shellcheck source=tests/ctl/standin.sh

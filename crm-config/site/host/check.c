@@ -138,18 +138,54 @@ static void check_workers(const struct hc_judge *j)
 static void check_corosync(const struct hc_judge *j)
 {
 	const struct hc_cluster *c = &j->host->cluster;
-	if (c->told == HC_TOLD && c->corosync == HC_NO)
+	if (c->told != HC_TOLD || c->corosync != HC_NO)
+		return;
+	if (vt_versions_refused(&c->versions, &c->peer_versions))
+		cf_say(j->out, CF_ERROR,
+		       "corosync on this host does not run, and " VT_TOO_OLD("this host"));
+	else
 		cf_say(j->out, CF_ERROR,
 		       "corosync on this host does not run; `pcs cluster start`; its log: "
 		       "`journalctl -u corosync`");
+}
+
+static void check_package(const struct hc_judge *j)
+{
+	const struct hc_cluster *c = &j->host->cluster;
+	if (c->told == HC_TOLD && c->foreign_package[0])
+		cf_say(j->out, CF_WARNING,
+		       "the package vmtwin %s was built for another release of the system, so it "
+		       "runs on libraries that get no updates and may not fit this Pacemaker; "
+		       "install the one for this release as " VT_UPGRADE_GUIDE " says",
+		       c->foreign_package);
+}
+
+/* Compares what the hosts have told each other by themselves. Returns true if it has warned. */
+static bool compare_releases(const struct hc_judge *j)
+{
+	const struct hc_cluster *c = &j->host->cluster;
+	const struct vt_host_versions own = {.name = c->node[0] ? c->node : "this host",
+					     .versions = c->versions};
+	/* Without corosync, vmtwind does not know which of a unit's hosts is the other one. */
+	const struct vt_host_versions peer = {.name = c->node[0] && c->peer[0] ? c->peer
+									       : "the other host",
+					      .versions = c->peer_versions};
+	char text[VT_VERSIONS_TEXT];
+	if (c->told != HC_TOLD || !vt_versions_compare(&own, &peer, text))
+		return false;
+	cf_say(j->out, CF_WARNING, "%s", text);
+	return true;
 }
 
 /* Never an error: hosts are upgraded one after the other, and work together meanwhile. */
 static void compare_versions(const struct hc_judge *j)
 {
 	const struct hc_facts *own = &j->host->own, *other = j->peer->facts;
-	unsigned differ = 0;
+	bool warned = compare_releases(j);
+	unsigned differ = warned ? 1 : 0;
 	for (unsigned p = 0; other && p < HC_PROGRAMS; p++) {
+		if (p == HC_PACEMAKER && warned)
+			continue;
 		if (!own->version[p][0] || !other->version[p][0] ||
 		    strcmp(own->version[p], other->version[p]) == 0)
 			continue;
@@ -170,6 +206,7 @@ void hc_check_programs(const struct hc_judge *j)
 {
 	bool mirror = hc_has_mirror(j->f);
 	check_own_versions(j);
+	check_package(j);
 	if (mirror)
 		check_vmtwind(j);
 	check_corosync(j);

@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The daemons of this host, through their sockets. */
+/* The daemons of this host, through their sockets, and the package that vmtwind comes from. */
 #include <corosync/cmap.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/conf/conffile.h"
+#include "base/os/spawn.h"
 #include "crm-config/site/host/parts.h"
 #include "protocol/ipc/client.h"
 #include "monitoring/status/site.h"
 
+#define DPKG_QUERY "/usr/bin/dpkg-query"
+#define DPKG_MS 500 /* With ANSWER_MS, this is all the time that gather.c gives. */
 #define ANSWER_MS 1500
 #define ROUNDS_MAX 64 /* a reply holds some of the units */
 
@@ -25,6 +29,8 @@ static void take_unit(const struct hc_ask *a, const struct sv_unit *unit)
 	const struct sv_host *own = &unit->host[0];
 	bool pair = (own->state == VT_MIRROR_PRIM || own->state == VT_MIRROR_SECOND) &&
 		    own->colour == VT_GREEN;
+	if (unit->host[1].name[0])
+		snprintf(c->peer, sizeof c->peer, "%s", unit->host[1].name);
 	for (unsigned i = 0; i < hc_units(a->f); i++) {
 		if (strcmp(a->f->unit[i].name, unit->name) != 0)
 			continue;
@@ -60,10 +66,28 @@ static long take_status(const struct hc_ask *a, long from, struct vt_kv *reply)
 	c->ring_delay_ms = vt_kv_long(reply, "delay-ring-ms", 0);
 	c->nodes_lost = vt_kv_long(reply, "nodes-lost", 0);
 	c->delays_within_s = vt_kv_long(reply, "delay-within-s", 0);
+	c->versions = vt_versions_take(reply, "");
+	c->peer_versions = vt_versions_take(reply, "peer-");
 	struct sv_unit unit;
 	for (unsigned i = (unsigned)from; sv_read_unit(&unit, reply, i); i++)
 		take_unit(a, &unit);
 	return vt_kv_long(reply, "next", -1);
+}
+
+static void look_at_package(struct hc_cluster *c)
+{
+	char os_release[4096], said[128] = "", version[HC_VERSION_MAX];
+	const struct vt_run how = {.output = VT_KEEP,
+				   .errors = VT_DROP,
+				   .said = said,
+				   .cap = sizeof said};
+	const char *const *query =
+	    ARGV(DPKG_QUERY, "--show", "--showformat=${db:Status-Status} ${Version}", "vmtwin");
+	if (vt_run_with(query, DPKG_MS, &how) != 0 || sscanf(said, "installed %63s", version) != 1)
+		return;
+	if (vt_conf_read(VT_OS_RELEASE, os_release, sizeof os_release, NULL) == 0 &&
+	    vt_package_is_foreign(version, os_release))
+		memcpy(c->foreign_package, version, sizeof version);
 }
 
 void hc_ask_cluster(const struct hc_ask *a, unsigned number)
@@ -79,4 +103,5 @@ void hc_ask_cluster(const struct hc_ask *a, unsigned number)
 	for (int i = 0; reply && from >= 0 && i < ROUNDS_MAX; i++)
 		from = take_status(a, from, reply);
 	free(reply);
+	look_at_package(&a->host->cluster);
 }

@@ -11,6 +11,7 @@
 #include "vm/domain/layers.h"
 #include "vm/domain/only_copy.h"
 #include "base/report/ready.h"
+#include "base/report/versions.h"
 #include "crm-config/plan/cluster/check.h"
 #include "crm-config/site/host/facts.h"
 #include "crm-config/site/host/updates.h"
@@ -82,6 +83,11 @@ struct hc_cluster {
 	/* the same: its worker here knows promises (docs/internals/PROTOCOL.md) */
 	uint8_t promises[VT_UNITS_MAX];
 	uint8_t peer_promises[VT_UNITS_MAX]; /* and that on the other host */
+	/* What vmtwind knows of both hosts' versions. */
+	char peer[VT_HOST_NAME_MAX + 1];
+	struct vt_versions versions, peer_versions;
+	/* The version of vmtwin's package if that was built for another release, else "". */
+	char foreign_package[HC_VERSION_MAX];
 };
 
 struct hc_name {

@@ -2,6 +2,7 @@
 /* What workers are told: the present facts at attachment, and each change after it. */
 #include "cluster/master/networks.h"
 #include "cluster/master/ready.h"
+#include "cluster/master/versions.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -225,5 +226,6 @@ void ma_send_status(struct ma_unit *unit)
 		vt_kv_add(kv, "state", "%s", vt_mirror_names[VT_MIRROR_STOP]);
 		vt_kv_add(kv, "colour", "%s", vt_colour_names[VT_RED]);
 	}
+	ma_versions_tell(unit->m, kv);
 	ma_group_send(unit->m, &msg);
 }

@@ -5,6 +5,7 @@
  * unknown and ends; its supervisor starts the next one, to which the workers attach afresh.
  */
 #include "cluster/master/master.h"
+#include "cluster/master/versions.h"
 
 #include <errno.h>
 #include <signal.h>
@@ -117,6 +118,7 @@ static void peer_status(struct ma_master *m, uint64_t sender, const struct vg_ms
 		return;
 	unit->peer_status = msg->u.status;
 	unit->has_peer_status = true;
+	ma_versions_hear(m, &unit->peer_status);
 }
 
 static void to_worker(struct ma_master *m, uint64_t sender, const struct vg_msg *msg)

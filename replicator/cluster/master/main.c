@@ -3,6 +3,7 @@
 #include "cluster/master/errands.h"
 #include "cluster/master/networks.h"
 #include "cluster/master/ready.h"
+#include "cluster/master/versions.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -232,6 +233,7 @@ static int run(struct ma_master *m)
 	ma_ready_start(m);
 	ma_disk_start(m);
 	ma_networks_start(m);
+	ma_versions_start(m);
 	ma_units_scan(m);
 	ma_fence_start(m);
 	ma_witness_start(m);

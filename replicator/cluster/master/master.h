@@ -22,6 +22,7 @@
  *   ready.c    what the judge of readiness says of each unit (ready.h)
  *   disk.c     a disk that hangs or keeps losing sectors (disk.h)
  *   networks.c the faults of spare networks (networks.h)
+ *   versions.c what is installed on both hosts (versions.h)
  *   helper.c   programs that tell it lines: the watcher, the prober of the witnesses
  *   fence_agent.c  what fence_vmtwin is told; fence_words.c says it to people
  *   self_fence.c   when this host has to end itself, and the watchdog
@@ -43,6 +44,7 @@
 #include "base/paths.h"
 #include "base/report/progress.h"
 #include "base/report/running.h"
+#include "base/report/versions.h"
 #include "base/conf/unitconf.h"
 #include "base/conf/hostconf.h"
 #include "base/data/delays.h"
@@ -254,6 +256,12 @@ struct ma_watcher { /* the fencing watcher */
 	struct vt_fence_memory memory;
 };
 
+struct ma_versions {
+	struct vt_versions own;
+	struct vt_versions peer; /* as it has told them last */
+	qb_loop_timer_handle timer;
+};
+
 struct ma_networks {
 	bool known;
 	char faults[400]; /* as they were known last; "": there were none */
@@ -416,6 +424,7 @@ struct ma_master {
 	struct ma_survivor survivor;
 	struct ma_disks disks;
 	struct ma_networks networks;
+	struct ma_versions versions;
 	_Atomic uint64_t *last_proof_ns; /* for the guards of the VMs; may be NULL */
 	struct ma_watcher watcher;
 	struct ma_witness witness;

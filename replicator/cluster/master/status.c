@@ -2,6 +2,7 @@
 /* The reply to status: the master's facts, then each unit as both hosts see it. */
 #include "cluster/master/networks.h"
 #include "cluster/master/ready.h"
+#include "cluster/master/versions.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -168,6 +169,7 @@ static void add_master(const struct ma_master *m, struct vt_kv *reply)
 					       1000000000u));
 	ma_witness_status(m, reply);
 	ma_networks_put(m, reply);
+	ma_versions_put(m, reply);
 	vt_unprotected_put(&m->unprotected, reply);
 	vt_kv_add(reply, "fencing", "%s", m->watcher.snap.known ? "known" : "unknown");
 }

@@ -3,10 +3,11 @@
  * vmtwind --fd N --tell-nodes: vmtwind once more, as its own helper. It watches corosync's node
  * list, finds the addresses of the names in it, and sends both as a packet to the socket N: at each
  * change, and every few seconds, so that a silent one is known to hang. Corosync and name services
- * may take any time; vmtwind's loop may not. It also notes the quorum device's vote, and the faults
- * of the networks, in files.
+ * may take any time; vmtwind's loop may not. It also notes the quorum device's vote, the faults of
+ * the networks, and this host's versions in files.
  */
 #include "cluster/master/networks.h"
+#include "cluster/master/versions.h"
 
 #include <errno.h>
 #include <netdb.h>
@@ -206,6 +207,7 @@ int ma_tell_nodes(int fd)
 			return 0;
 		note_device();
 		ma_networks_sample(&t.nodes);
+		ma_versions_sample();
 	} while (wait_for_news(&t));
 	return 0;
 }

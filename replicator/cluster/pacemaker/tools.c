@@ -6,6 +6,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/report/versions.h"
+
 #define OUTPUT_MAX (16 << 20)
 #define RECONNECT_MS 3000
 
@@ -62,6 +64,8 @@ static int explain(const char *tool, struct result r, struct vt_fail *fail)
 	if (r.code == EXIT_NOT_CONNECTED && geteuid() != 0)
 		return vt_fail(fail, -EACCES,
 			       "Pacemaker does not answer this account; run this command as root");
+	if (r.code == EXIT_NOT_CONNECTED && vt_host_is_too_old(true))
+		return vt_fail(fail, PACEMAKER_DOWN, VT_TOO_OLD("this host"));
 	if (r.code == EXIT_NOT_CONNECTED)
 		return vt_fail(fail, PACEMAKER_DOWN,
 			       "the cluster does not run on this host; run `pcs cluster start`");

@@ -32,6 +32,7 @@ static bool because(struct vm_cause *c, bool wanted, const char *command, const 
 		vt_advice_keep(c->command, sizeof c->command, SHOW_ALL);
 	c->wanted = wanted;
 	c->wait = VM_WAIT_OTHER;
+	c->absent = NULL;
 	return true;
 }
 
@@ -194,9 +195,12 @@ static bool by_nodes(const struct question *q, struct vm_cause *c)
 		return true;
 	if (idle)
 		return tell_maintenance(idle, c);
-	return away && because(c, false, VT_SHELL("pcs", "cluster", "start", away->name),
-			       "the cluster does not run on %s; if that host is off, switch it on",
-			       away->name);
+	if (!away)
+		return false;
+	because(c, false, VT_SHELL("pcs", "cluster", "start", away->name),
+		"the cluster does not run on %s; if that host is off, switch it on", away->name);
+	c->absent = away;
+	return true;
 }
 
 static const struct pacemaker_ban *ban_on(const struct question *q, const struct pacemaker_node *n)

@@ -15,6 +15,8 @@ struct vm_cause {
 	char text[768], command[PACEMAKER_NAME_MAX + 64];
 	bool wanted; /* an operator has switched it off */
 	enum vm_wait wait;
+	/* If the command would start the cluster on a node, this points to it in the state. */
+	const struct pacemaker_node *absent;
 };
 
 struct vm_verdict {

@@ -15,6 +15,7 @@
 #include "base/paths.h"
 #include "base/os/spawn.h"
 #include "base/text/advice.h"
+#include "base/report/versions.h"
 #include "protocol/ipc/client.h"
 #include "commands/job/job.h"
 
@@ -254,6 +255,8 @@ int job_need_online(const struct job *job, const char *host)
 	if (!node)
 		return job_fail(job, "the cluster has no host %s; `crm_node -l` lists its hosts",
 				host);
+	if (!node->online && vt_host_is_too_old(strcmp(host, job->self) == 0))
+		return job_fail(job, "%s is needed for this, but " VT_TOO_OLD("%s"), host, host);
 	if (!node->online || node->unclean)
 		return job_fail(job,
 				"%s is needed for this, but is not in the cluster now; switch it "

@@ -26,6 +26,7 @@
 #include "monitoring/status/look.h"
 #include "monitoring/status/outlook.h"
 #include "monitoring/status/site.h"
+#include "monitoring/status/versions.h"
 #include "commands/command.h"
 #include "vm/unit/record.h"
 
@@ -210,6 +211,7 @@ static void tell_outlook(FILE *out, const struct sv_look *look)
 	co_print(out, look->list.unit, first);
 	co_print(out, look->list.unit, !first);
 	sv_print_bmc_note(out, &look->list);
+	sv_print_versions(out, &look->list);
 }
 
 /* Only the VM's host knows its devices. */

@@ -11,6 +11,7 @@
 #include "monitoring/status/look.h"
 #include "commands/command.h"
 #include "monitoring/status/spares.h"
+#include "monitoring/status/versions.h"
 
 #define WATCH_S 2
 
@@ -41,6 +42,8 @@ static int show(const char *unit, const struct sv_list *list, bool json)
 		sv_print_table(stdout, list, isatty(STDOUT_FILENO));
 	else
 		puts("no units on this host; to make one, see `vmtwin protect --help`");
+	if (!json)
+		sv_print_versions(stdout, list);
 	if (!json && !unit[0]) {
 		sv_print_third(stdout, list);
 		sv_print_unprotected(stdout, list);
@@ -110,8 +113,8 @@ const char status_help[] =
     "VM: running, starting, stopping, paused or off, with the reason and the command that\n"
     "helps. If a VM should run but does not, its host is red.\n"
     "To see why, run 'vmtwin explain UNIT'.\n"
-    "Below the table are each unit's last backup and drill, which change no colour, and\n"
-    "the running VMs that belong to no unit.\n"
+    "Below the table are each unit's last backup and drill, which change no colour, the\n"
+    "running VMs that belong to no unit, and what it costs if the hosts' versions differ.\n"
     "If vmtwind does not answer within 5 s, the units' workers on this host are asked "
     "instead.\n\n"
     "Exit codes: 0 all hosts green and all VMs running, 1 a host is orange or unknown, or a\n"

@@ -17,6 +17,7 @@
 #include "cluster/pacemaker/ask.h"
 #include "monitoring/status/alone.h"
 #include "monitoring/status/conditions.h"
+#include "monitoring/status/versions.h"
 
 #define ANSWER_MS 5000
 
@@ -95,7 +96,8 @@ void sv_look_at_workers(struct sv_look *look, const char *unit)
 
 /* A host on which the unit does not run judges nothing; Pacemaker may know why. While the VM does
  * not run, its own cause comes first. */
-static void judge_stopped(const struct pacemaker_state *crm, struct sv_unit *unit)
+static void judge_stopped(const struct sv_list *list, const struct pacemaker_state *crm,
+			  struct sv_unit *unit)
 {
 	struct vm_cause cause;
 	for (struct sv_host *h = unit->host; h < unit->host + 2; h++)
@@ -103,6 +105,7 @@ static void judge_stopped(const struct pacemaker_state *crm, struct sv_unit *uni
 		    !h->text[0] && !unit->vm.text[0] &&
 		    vm_mirror_cause(crm, unit->name, h->name, &cause) &&
 		    cause.wait == VM_WAIT_OTHER) {
+			sv_blame_version(list, &cause);
 			vt_ready_note(&h->ready, VT_READY_NO, VT_READY_PLACE, cause.command, "%s",
 				      cause.text);
 			if (h->gone)
@@ -120,26 +123,57 @@ static unsigned count_neighbours(const struct pacemaker_state *crm, const struct
 	return count;
 }
 
-/* Not only slow to answer, perhaps because it is starting the VMs. */
-static bool pacemaker_is_absent(void)
+/* Not only slow to answer, perhaps because it is starting the VMs. *known keeps the answer, and is
+ * -1 at first. */
+static bool pacemaker_is_absent(int *known)
 {
 	struct vt_fail why = {0};
-	free(pacemaker_ask(PACEMAKER_GLANCE_MS, &why));
-	return why.code != 0 && why.code != PACEMAKER_LATE;
+	if (*known < 0) {
+		free(pacemaker_ask(PACEMAKER_GLANCE_MS, &why));
+		*known = why.code != 0 && why.code != PACEMAKER_LATE;
+	}
+	return *known;
+}
+
+static void find_shut_out(struct sv_list *list, const struct pacemaker_state *crm, int *absent)
+{
+	list->host[0].shut_out = false;
+	list->host[1].shut_out = false;
+	if (crm) {
+		const struct pacemaker_node *peer = pacemaker_node(crm, list->host[1].name);
+		list->host[1].shut_out = peer && !peer->online && sv_is_too_old(list, 1);
+		return;
+	}
+	/* A newer host that is gone leads no cluster. */
+	bool alone = list->joined && list->count > 0 && list->unit[0].host[1].gone;
+	list->host[0].shut_out = !alone && sv_is_too_old(list, 0) && pacemaker_is_absent(absent);
+}
+
+/* Without Pacemaker: does the other host tell of a QEMU? False: that tells nothing. */
+static bool judge_by_peer(const struct sv_list *list, const struct sv_unit *unit,
+			  struct vm_verdict *out)
+{
+	const struct sv_host *peer = &unit->host[1];
+	if (peer->vm_runs == 1 && !peer->gone) {
+		*out = (struct vm_verdict){.state = VT_VM_RUNNING, .colour = VT_GREEN};
+		snprintf(out->host, sizeof out->host, "%s", peer->name);
+		return true;
+	}
+	*out = (struct vm_verdict){.state = VT_VM_UNKNOWN, .colour = VT_UNKNOWN};
+	return list->host[0].shut_out;
 }
 
 /* Without Pacemaker: is there a QEMU on this host? False: that tells nothing. */
-static bool judge_alone(const struct sv_unit *unit, int *absent, struct vm_verdict *out)
+static bool judge_alone(const struct sv_list *list, const struct sv_unit *unit, int *absent,
+			struct vm_verdict *out)
 {
-	*out = (struct vm_verdict){.state = VT_VM_RUNNING, .colour = VT_GREEN};
 	if (!unit->domain[0] || !sv_is_primary(&unit->host[0]))
-		return false;
+		return judge_by_peer(list, unit, out);
+	*out = (struct vm_verdict){.state = VT_VM_RUNNING, .colour = VT_GREEN};
 	pid_t pid = qemu_proc_find(unit->domain);
 	if (pid != 0)
 		return pid > 0;
-	if (*absent < 0)
-		*absent = pacemaker_is_absent();
-	if (!*absent)
+	if (!pacemaker_is_absent(absent))
 		return false;
 	*out = (struct vm_verdict){.state = VT_VM_OFF,
 				   .colour = VT_RED,
@@ -151,20 +185,26 @@ static bool judge_alone(const struct sv_unit *unit, int *absent, struct vm_verdi
 
 void sv_look_at_vms(struct sv_look *look, const struct pacemaker_state *crm)
 {
+	struct sv_list *list = &look->list;
 	int absent = -1; /* Pacemaker; asked at most once for all units */
-	sv_judge_hosts(&look->list, crm);
-	for (unsigned i = 0; i < look->list.count; i++) {
-		struct sv_unit *unit = &look->list.unit[i];
+	sv_judge_hosts(list, crm);
+	find_shut_out(list, crm, &absent);
+	for (unsigned i = 0; i < list->count; i++) {
+		struct sv_unit *unit = &list->unit[i];
 		struct vm_verdict *v = &look->verdict[i];
+		if (list->host[0].shut_out)
+			vt_ready_note(&unit->host[0].ready, VT_READY_NO, VT_READY_PLACE, "",
+				      VT_TOO_OLD("%s"), list->host[0].name);
 		if (crm)
 			vm_judge(crm, unit->name, unit->domain, v);
-		else if (!judge_alone(unit, &absent, v))
+		else if (!judge_alone(list, unit, &absent, v))
 			continue;
+		sv_blame_version(list, &v->cause);
 		sv_judge_vm(unit, crm, v, &look->conditions[i]);
 		if (!crm)
 			continue;
 		unit->neighbours = count_neighbours(crm, unit);
-		judge_stopped(crm, unit);
+		judge_stopped(list, crm, unit);
 	}
 }
 

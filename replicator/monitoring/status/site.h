@@ -104,6 +104,7 @@ struct sv_list {
 	struct {
 		const char *name; /* "": there is no unit to name it */
 		enum sv_host_state state;
+		bool shut_out; /* its Pacemaker is not in the cluster, and too old to join it */
 		struct vt_unprotected unprotected;
 		struct sv_disk disk;
 	} host[2]; /* this one, the other one */

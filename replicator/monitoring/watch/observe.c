@@ -4,6 +4,7 @@
  * asked when something stirs, and then after longer and longer pauses.
  */
 #include "monitoring/watch/watch.h"
+#include "monitoring/status/versions.h"
 
 #include <dirent.h>
 #include <stdlib.h>
@@ -154,11 +155,11 @@ static void ask_pacemaker(struct watch *w)
 
 static void follow_pacemaker(struct watch *w, bool stirred)
 {
-	const struct sv_vm unseen = {.state = VT_VM_UNKNOWN,
-				     .host = "",
-				     .text = "Pacemaker does not answer on this host",
-				     .command = w->observer.crm_late ? "" : "pcs cluster start",
-				     .colour = VT_ORANGE};
+	struct sv_vm unseen = {.state = VT_VM_UNKNOWN,
+			       .host = "",
+			       .text = "Pacemaker does not answer on this host",
+			       .command = w->observer.crm_late ? "" : "pcs cluster start",
+			       .colour = VT_ORANGE};
 	struct wa_observer *o = &w->observer;
 	uint64_t now = vt_boottime_ns();
 	if (stirred)
@@ -167,6 +168,10 @@ static void follow_pacemaker(struct watch *w, bool stirred)
 		ask_pacemaker(w);
 	if (o->crm)
 		sv_look_at_vms(&o->look, o->crm);
+	if (!o->crm && !o->crm_late && sv_is_too_old(&o->look.list, 0)) {
+		unseen.text = VT_TOO_OLD("this host");
+		unseen.command = "";
+	}
 	for (unsigned i = 0; !o->crm && i < o->look.list.count; i++)
 		sv_take_vm(&o->look.list.unit[i], &unseen);
 	w->site.crm = o->crm;

@@ -43,6 +43,26 @@ static void test_versions(void **state)
 	only(CF_WARNING, "it may be unable to rejoin");
 }
 
+static void test_releases(void **state)
+{
+	const struct vt_versions older = {"Debian 12", "2.1.5", "3.16.1"};
+	const struct vt_versions newer = {"Debian 13", "3.0.0", "3.20.0"};
+	text(host.cluster.node, "host1");
+	text(host.cluster.peer, "host2");
+	host.cluster.versions = older;
+	host.cluster.peer_versions = newer;
+	text(other.version[HC_PACEMAKER], "3.0.0");
+	only(CF_WARNING, "version of Pacemaker: 3.0.0 on host2, but 2.1.5 on host1");
+	host.cluster.corosync = HC_NO;
+	judge();
+	assert_int_equal(found.errors, 1);
+	for (unsigned i = 0; i < found.count; i++)
+		assert_null(strstr(found.list[i].text, "pcs cluster start"));
+	well(state);
+	text(host.cluster.foreign_package, "0.4.0+1+deb12");
+	only(CF_WARNING, "the package vmtwin 0.4.0+1+deb12 was built for another release");
+}
+
 static void test_daemons(void **state)
 {
 	host.cluster.vmtwind = HC_NO;
@@ -199,9 +219,9 @@ static void test_security(void **state)
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
-	    CASE(test_versions), CASE(test_daemons), CASE(test_delays),
-	    CASE(test_workers),	 CASE(test_kernel),  CASE(test_clock),
-	    CASE(test_boot),	 CASE(test_script),  CASE(test_security),
+	    CASE(test_versions), CASE(test_daemons),  CASE(test_delays), CASE(test_workers),
+	    CASE(test_kernel),	 CASE(test_clock),    CASE(test_boot),	 CASE(test_script),
+	    CASE(test_security), CASE(test_releases),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

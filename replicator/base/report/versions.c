@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "base/report/versions.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/report/run_file.h"
+#include "base/text/advice.h"
+#include "base/text/text.h"
+
+#define WORD_MAX 16
+
+/* ---- reading --------------------------------------------------------------------------------- */
+
+/* Copies the first word of a variable's value, or "" if the text does not set the variable. */
+static void first_word(const char *os_release, const char *variable, char word[WORD_MAX])
+{
+	size_t len = strlen(variable);
+	word[0] = '\0';
+	for (const char *line = os_release; *line; line += strspn(line, "\n")) {
+		if (strncmp(line, variable, len) == 0 && line[len] == '=') {
+			const char *value = line + len + 1;
+			value += strspn(value, "\"'");
+			snprintf(word, WORD_MAX, "%.*s", (int)strcspn(value, "\"' \n"), value);
+		}
+		line += strcspn(line, "\n");
+	}
+}
+
+struct vt_versions vt_versions_parse(const char *os_release, const char *features)
+{
+	struct vt_versions found = {.system = ""};
+	char name[WORD_MAX], release[WORD_MAX];
+	first_word(os_release, "NAME", name);
+	first_word(os_release, "VERSION_ID", release);
+	if (!release[0]) /* Debian's testing has no number yet. */
+		first_word(os_release, "VERSION_CODENAME", release);
+	if (name[0] && release[0])
+		snprintf(found.system, sizeof found.system, "%s %s", name, release);
+
+	sscanf(features, "Pacemaker %23[0-9.]", found.pacemaker);
+	const char *supporting = strstr(features, "Supporting v");
+	if (supporting)
+		sscanf(supporting, "Supporting v%15[0-9.]", found.feature_set);
+	return found;
+}
+
+/* packaging/deb appends the release in this form. */
+bool vt_package_is_foreign(const char *package_version, const char *os_release)
+{
+	char id[WORD_MAX], number[WORD_MAX], wanted[2 * WORD_MAX];
+	const char *plus = strrchr(package_version, '+');
+	first_word(os_release, "ID", id);
+	first_word(os_release, "VERSION_ID", number);
+	if (!plus || !isalpha((unsigned char)plus[1]) || !id[0])
+		return false;
+	const char *system = strcmp(id, "debian") == 0 ? "deb" : id;
+	snprintf(wanted, sizeof wanted, "%s%s", system, number[0] ? number : "99");
+	return strcmp(plus + 1, wanted) != 0;
+}
+
+/* ---- keys ------------------------------------------------------------------------------------ */
+
+static void put(struct vt_kv *kv, const char *prefix, const char *name, const char *value)
+{
+	if (value[0])
+		vt_kv_add(kv, VT_WORD("%s%s", prefix, name), "%s", value);
+}
+
+void vt_versions_put(const struct vt_versions *versions, struct vt_kv *kv, const char *prefix)
+{
+	put(kv, prefix, "system", versions->system);
+	put(kv, prefix, "pacemaker", versions->pacemaker);
+	put(kv, prefix, "feature-set", versions->feature_set);
+}
+
+static void take(char *out, size_t cap, const struct vt_kv *kv, const char *prefix,
+		 const char *name)
+{
+	const char *value = vt_kv_get(kv, VT_WORD("%s%s", prefix, name));
+	vt_text_line(out, cap, value ? value : "");
+}
+
+struct vt_versions vt_versions_take(const struct vt_kv *kv, const char *prefix)
+{
+	struct vt_versions told = {.system = ""};
+	take(told.system, sizeof told.system, kv, prefix, "system");
+	take(told.pacemaker, sizeof told.pacemaker, kv, prefix, "pacemaker");
+	take(told.feature_set, sizeof told.feature_set, kv, prefix, "feature-set");
+	return told;
+}
+
+/* ---- comparing ------------------------------------------------------------------------------- */
+
+/* Pacemaker ignores the third number of a feature set when a node joins. */
+bool vt_versions_refused(const struct vt_versions *joiner, const struct vt_versions *leader)
+{
+	unsigned major, minor, leader_major, leader_minor;
+	if (sscanf(joiner->feature_set, "%4u.%4u", &major, &minor) != 2 ||
+	    sscanf(leader->feature_set, "%4u.%4u", &leader_major, &leader_minor) != 2)
+		return false;
+	if (major != leader_major)
+		return major < leader_major;
+	return minor < leader_minor;
+}
+
+bool vt_host_is_too_old(bool this_host)
+{
+	struct vt_kv kv;
+	vt_run_file_load(&kv, VT_OWN_VERSIONS_FILE);
+	const struct vt_versions own = vt_versions_take(&kv, "");
+	vt_run_file_load(&kv, VT_PEER_VERSIONS_FILE);
+	const struct vt_versions peer = vt_versions_take(&kv, "");
+	return this_host ? vt_versions_refused(&own, &peer) : vt_versions_refused(&peer, &own);
+}
+
+static bool differ(const char *a, const char *b)
+{
+	return a[0] && b[0] && strcmp(a, b) != 0;
+}
+
+static void tell_refusal(const struct vt_host_versions *older, const struct vt_host_versions *newer,
+			 char text[VT_VERSIONS_TEXT])
+{
+	const char *now =
+	    VT_WORD("%s cannot rejoin the cluster, so the VMs have only one copy", older->name);
+	const char *later = VT_WORD("Once %s is out of the cluster, as after a reboot, it cannot "
+				    "rejoin, and the VMs have only one copy",
+				    older->name);
+	const char *cost = older->outside ? now : later;
+	const char *to_system = VT_WORD(" to %s", newer->versions.system);
+	const char *system =
+	    differ(older->versions.system, newer->versions.system) ? to_system : "";
+	vt_message(text, VT_VERSIONS_TEXT,
+		   "version of Pacemaker: %s on %s, but %s on %s. %s. To end that, upgrade %s%s "
+		   "as " VT_UPGRADE_GUIDE " says",
+		   newer->versions.pacemaker, newer->name, older->versions.pacemaker, older->name,
+		   cost, older->name, system);
+}
+
+bool vt_versions_compare(const struct vt_host_versions *a, const struct vt_host_versions *b,
+			 char text[VT_VERSIONS_TEXT])
+{
+	/* Both hosts are to say the same. */
+	if (strverscmp(a->name, b->name) > 0)
+		return vt_versions_compare(b, a, text);
+
+	text[0] = '\0';
+	if (vt_versions_refused(&a->versions, &b->versions))
+		tell_refusal(a, b, text);
+	else if (vt_versions_refused(&b->versions, &a->versions))
+		tell_refusal(b, a, text);
+	else if (differ(a->versions.system, b->versions.system))
+		vt_message(
+		    text, VT_VERSIONS_TEXT,
+		    "version of the system: %s on %s, but %s on %s. A VM that uses what only "
+		    "one of them has cannot run on the other. To end that, upgrade the older "
+		    "host as " VT_UPGRADE_GUIDE " says",
+		    a->versions.system, a->name, b->versions.system, b->name);
+	return text[0] != '\0';
+}

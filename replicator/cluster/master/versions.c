@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cluster/master/versions.h"
+
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/conf/conffile.h"
+#include "base/os/stamp.h"
+#include "base/report/run_file.h"
+#include "cluster/pacemaker/tools.h"
+
+#define TICK_MS 1000
+#define PROGRAM_MS 10000
+#define RETRY_MS 30000 /* Pacemaker's program does not start while its libraries are replaced. */
+#define TEXT_MAX 4096
+#define KEYS_BYTES 32 /* that the three keys add to their values */
+
+static void save(const struct vt_versions *versions, const char *name, const char *suffix)
+{
+	struct vt_kv kv;
+	vt_kv_init(&kv);
+	vt_versions_put(versions, &kv, "");
+	vt_run_file_save(&kv, name, suffix);
+}
+
+static struct vt_versions load(const char *name, const char *suffix)
+{
+	struct vt_kv kv;
+	vt_run_file_load(&kv, name, suffix);
+	return vt_versions_take(&kv, "");
+}
+
+/* ---- in the helper --------------------------------------------------------------------------- */
+
+/* Returns false if Pacemaker has not told its version. */
+static bool find_versions(void)
+{
+	char os_release[TEXT_MAX], features[TEXT_MAX];
+	const struct vt_run how = {.output = VT_KEEP,
+				   .errors = VT_DROP,
+				   .said = features,
+				   .cap = sizeof features};
+	if (vt_conf_read(VT_OS_RELEASE, os_release, sizeof os_release, NULL) < 0)
+		os_release[0] = '\0';
+	bool told = vt_run_with(ARGV(PACEMAKERD, "--features"), PROGRAM_MS, &how) == 0;
+	const struct vt_versions found = vt_versions_parse(os_release, told ? features : "");
+	save(&found, VT_OWN_VERSIONS_FILE);
+	return told;
+}
+
+/* vmtwind takes a silent helper for a corosync that hangs, so a child does the waiting. */
+void ma_versions_sample(void)
+{
+	static pid_t child;
+	static uint64_t sampled_stamp;
+	static uint64_t retry_ns; /* 0: the last sample has succeeded */
+	int status = 0;
+	if (child > 0) {
+		if (waitpid(child, &status, WNOHANG) == 0)
+			return;
+		child = 0;
+		if (status == 0)
+			retry_ns = 0;
+	}
+
+	uint64_t stamp = vt_stamp_file(vt_stamp_file(0, VT_OS_RELEASE), PACEMAKERD);
+	bool retry = retry_ns && vt_boottime_ns() >= retry_ns;
+	if (stamp == sampled_stamp && !retry)
+		return;
+	sampled_stamp = stamp;
+	retry_ns = vt_boottime_in_ms(RETRY_MS);
+	child = vt_child_fork();
+	if (child != 0)
+		return;
+	/* The helper's connections must end when it does. */
+	closefrom(STDERR_FILENO + 1);
+	_exit(find_versions() ? 0 : 1);
+}
+
+/* ---- in vmtwind ------------------------------------------------------------------------------ */
+
+void ma_versions_tell(const struct ma_master *m, struct vt_kv *status)
+{
+	if (status->len + sizeof m->versions.own + KEYS_BYTES <= VG_STATUS_MAX)
+		vt_versions_put(&m->versions.own, status, "");
+}
+
+void ma_versions_hear(struct ma_master *m, const struct vt_kv *status)
+{
+	const struct vt_versions told = vt_versions_take(status, "");
+	if (memcmp(&told, &m->versions.peer, sizeof told) == 0)
+		return;
+	m->versions.peer = told;
+	save(&told, VT_PEER_VERSIONS_FILE);
+}
+
+void ma_versions_put(const struct ma_master *m, struct vt_kv *reply)
+{
+	vt_versions_put(&m->versions.own, reply, "");
+	vt_versions_put(&m->versions.peer, reply, "peer-");
+}
+
+static void on_tick(void *data)
+{
+	struct ma_master *m = data;
+	const struct vt_versions own = load(VT_OWN_VERSIONS_FILE);
+	m->versions.timer = 0;
+	ma_timer(m, &m->versions.timer, TICK_MS, m, on_tick);
+	if (memcmp(&own, &m->versions.own, sizeof own) == 0)
+		return;
+	m->versions.own = own;
+	/* A worker that is being attached is not to be reported as stopped. */
+	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
+		if (unit->has_conf && (unit->has_status || unit->state == MA_DOWN))
+			ma_send_status(unit);
+}
+
+void ma_versions_start(struct ma_master *m)
+{
+	m->versions.own = load(VT_OWN_VERSIONS_FILE);
+	m->versions.peer = load(VT_PEER_VERSIONS_FILE);
+	ma_timer(m, &m->versions.timer, TICK_MS, m, on_tick);
+}

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The hosts' versions (base/report/versions.h). The helper of tell_nodes.c finds this host's, and
+ * leaves them in a file. vmtwind sends them with each unit's status. It keeps the other host's in a
+ * file too, because they explain why a host stays away.
+ */
+#ifndef VMTWIN_CLUSTER_MASTER_VERSIONS_H
+#define VMTWIN_CLUSTER_MASTER_VERSIONS_H
+
+#include "cluster/master/master.h"
+
+/* In the helper: has a child find this host's versions if packages have changed. It does not wait.
+ */
+void ma_versions_sample(void);
+
+/* In vmtwind: */
+void ma_versions_start(struct ma_master *m);
+/* Adds this host's versions to a status for the other host, if there is room. */
+void ma_versions_tell(const struct ma_master *m, struct vt_kv *status);
+/* Takes the other host's versions from a status that it has sent. */
+void ma_versions_hear(struct ma_master *m, const struct vt_kv *status);
+/* Adds both hosts' versions to the reply to `status`. */
+void ma_versions_put(const struct ma_master *m, struct vt_kv *reply);
+
+#endif
