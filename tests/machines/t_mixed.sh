@@ -51,8 +51,6 @@ fails_over() { # FROM
 	check "$scenario: so is the snapshot" wait_for 60 has_its_past
 	need "$scenario: power returns" plug_in "$1"
 }
-# docs/guide/UPGRADING.md says so.
-is_refused() { on "$1" journalctl -b -u pacemaker | grep "feature set .* is incompatible"; } # HOST
 
 host_install host2 >"$lab_dir/host2.install" 2>&1 &
 newer=$!

@@ -64,6 +64,8 @@ product_make() { # RELEASE
 	mkdir -p "$to"
 	if is_own "$1"; then
 		cp "${VT_DEBS:-$build/test-deb}"/*vmtwin_*.deb "$to/" || die "no package: make build-machines"
+	elif [ -n "${VT_OTHER_DEBS:-}" ]; then
+		cp "$VT_OTHER_DEBS"/*vmtwin_*.deb "$to/" || die "no package in $VT_OTHER_DEBS"
 	else
 		say "building the package for Debian $1"
 		build_in "$1" "$repo" "SOURCE_DATE_EPOCH=$date packaging/deb \"\$BUILT\"" "$to" ||

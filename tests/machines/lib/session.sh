@@ -11,7 +11,7 @@ export VMTWIN_LAB_DIR=$machines_base
 . "$machines_home/../lib/bmc.sh"
 # shellcheck source=SCRIPTDIR/../../lib/account.sh
 . "$machines_home/../lib/account.sh"
-for part in tree product machine power typing measure vm topic setup site office page; do
+for part in tree product next machine power typing measure vm topic setup site office page; do
 	# shellcheck source=/dev/null
 	. "$machines_home/lib/$part.sh"
 done
