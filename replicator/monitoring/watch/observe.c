@@ -4,7 +4,6 @@
  * asked when something stirs, and then after longer and longer pauses.
  */
 #include "monitoring/watch/watch.h"
-#include "monitoring/status/versions.h"
 
 #include <dirent.h>
 #include <stdlib.h>
@@ -21,6 +20,7 @@
 #include "protocol/ipc/ask_daemon.h"
 #include "protocol/ipc/ask_worker.h"
 #include "cluster/pacemaker/ask.h"
+#include "monitoring/status/versions.h"
 #include "monitoring/watch/mounts.h"
 
 #define CIB_FILE "/var/lib/pacemaker/cib/cib.xml"
