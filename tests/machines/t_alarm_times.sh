@@ -32,7 +32,7 @@ second=$EPOCHSECONDS
 need "$scenario: the second begins" switch_ports 0
 check "$scenario: while the other host may be dead, it is named" wait_for 150 names_lost_host
 check "$scenario: status is a table" fits_80_columns
-let_run 10
+let_run 15 # the first attempt to send it must not wait for the network
 need "$scenario: it ends" switch_ports 3
 settled
 check "$scenario: the alarm has the second one's time" \

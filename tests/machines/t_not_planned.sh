@@ -33,7 +33,7 @@ need "$scenario: the alarm ends" wait_for 120 state_has '.alarms == []'
 scenario "the same in a real standby"
 began=$EPOCHSECONDS
 need "$scenario: it is asked for" type_line "$primary" "vmtwin standby $secondary"
-check "$scenario: its end can be typed anywhere" wait_for 60 says 1 "run .vmtwin unstandby $secondary.\$" on "$primary" vmtwin status
+check "$scenario: its end can be typed anywhere" wait_for 60 says 2 "run .vmtwin unstandby $secondary.\$" on "$primary" vmtwin status
 only_corosync_runs
 let_run $((2 * short_patience_s))
 check "$scenario: the host is in standby" state_has '.units[0].planned and .units[0].copies == 1 and .hosts[1].standby'

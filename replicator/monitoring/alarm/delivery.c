@@ -40,10 +40,15 @@ int al_delivery_start(struct al_delivery *d, const struct vt_alertconf *conf,
 		close(fd);
 	if (pid < 0)
 		return vt_fail(fail, pid, HELPER " cannot be started: %s", strerror(-pid));
-	*d = (struct al_delivery){.pid = pid,
-				  .fd = fd,
-				  .end_ns = vt_boottime_in_ms(AL_DELIVERY_S * 1000L)};
+	*d = (struct al_delivery){.pid = pid, .fd = fd};
+	al_delivery_limit(d, AL_DELIVERY_S);
 	return 0;
+}
+
+void al_delivery_limit(struct al_delivery *d, int limit_s)
+{
+	d->limit_s = limit_s;
+	d->end_ns = vt_boottime_in_ms(limit_s * 1000L);
 }
 
 void al_receipt_print(const struct al_receipt *receipt, FILE *out)
@@ -78,7 +83,7 @@ static void take_receipt(struct al_receipt *r, int fd)
 static int tell_failure(const struct al_delivery *d, int status, struct vt_fail *fail)
 {
 	if (vt_ms_until(d->end_ns) == 0)
-		return vt_fail(fail, -ETIMEDOUT, "no answer within %d s", AL_DELIVERY_S);
+		return vt_fail(fail, -ETIMEDOUT, "no answer within %d s", d->limit_s);
 	if (d->receipt.answer[0])
 		return vt_fail(fail, -EIO, "%s", d->receipt.answer);
 	return WIFEXITED(status) ? vt_fail(fail, -EIO, "exit code %d", WEXITSTATUS(status))

@@ -26,6 +26,7 @@ struct al_receipt {
 struct al_delivery {
 	pid_t pid; /* 0: none is under way */
 	int fd;
+	int limit_s;
 	uint64_t end_ns;
 	struct al_receipt receipt; /* of the one that has ended */
 };
@@ -38,5 +39,7 @@ int al_delivery_start(struct al_delivery *d, const struct vt_alertconf *conf,
 int al_delivery_poll(struct al_delivery *d, struct vt_fail *fail);
 /* For the helper. */
 void al_receipt_print(const struct al_receipt *receipt, FILE *out);
+/* Gives a delivery that has just started another time than AL_DELIVERY_S. */
+void al_delivery_limit(struct al_delivery *d, int limit_s);
 
 #endif

@@ -117,7 +117,7 @@ static bool gather(struct al_outbox *o, const struct al_history *h, enum al_told
 	bool fresh = false, overdue = false;
 	m->tells = tells;
 	m->count = 0;
-	m->withholds = false;
+	m->withholds = m->perishable = false;
 	for (const struct al_event *e = h->event; e < h->event + h->count; e++) {
 		if (!may_go(h, e, o, tells, now))
 			continue;
@@ -129,6 +129,8 @@ static bool gather(struct al_outbox *o, const struct al_history *h, enum al_told
 		overdue = overdue || (age_s >= GATHER_MAX_S && m->count == 0);
 		m->withheld[m->count] = attempt != 0 && al_gives_up_host_now(e);
 		m->withholds = m->withholds || m->withheld[m->count];
+		if (attempt == 0 && !o->way_is_open && al_gives_up_host_now(e))
+			m->perishable = true;
 		m->id[m->count++] = e->id;
 	}
 	if (m->count == 0 || (fresh && !overdue))
@@ -195,6 +197,7 @@ static void forget_told(struct al_outbox *o, struct al_history *h)
 
 void al_message_delivered(struct al_outbox *o, struct al_history *h)
 {
+	o->way_is_open = o->message.withholds;
 	mark_told(&o->message, h);
 	forget_told(o, h);
 	/* The way is open, so what was withheld goes next as if it had never failed. */
@@ -225,6 +228,7 @@ enum al_fate al_message_failed(struct al_outbox *o, struct al_history *h, bool r
 	const struct al_message *m = &o->message;
 	enum al_fate fate = AL_REPEATED;
 	forget_told(o, h);
+	o->way_is_open = false;
 	o->attempts++;
 	for (unsigned i = 0; i < m->count && o->failures < AL_EVENTS_MAX; i++) {
 		struct al_failure *f = failure_of(o, m->id[i], m->tells);

@@ -15,6 +15,7 @@
 
 #define AL_RETRY_S 5	   /* the pause after a first failure; it doubles */
 #define AL_SETTLE_S 15	   /* after the return of the network, the hosts meet within this time */
+#define AL_FRESH_S 5	   /* how long a first attempt may take that names a host as lost */
 #define AL_REFUSALS_MAX 15 /* with those pauses, about a day */
 
 /* Either alarms or all-clears, and the alarms first. */
@@ -24,6 +25,9 @@ struct al_message {
 	/* A message that has failed may get through just as the network returns, before this host
 	 * knows that. So it names no host as lost, and such alarms follow after AL_SETTLE_S. */
 	bool withholds;
+	/* It names a host as lost, and the way is untried. An attempt that waited for the network
+	 * would bring those words just when they turn false, so it gets only AL_FRESH_S. */
+	bool perishable;
 	unsigned count;
 	uint64_t id[AL_EVENTS_MAX];
 	bool withheld[AL_EVENTS_MAX]; /* for each id */
@@ -43,6 +47,7 @@ struct al_failure {
 struct al_outbox {
 	struct al_message message; /* the one that was due last */
 	unsigned only_after;	   /* the other host sends the causes up to this edition */
+	bool way_is_open;	   /* the last attempt has delivered a message that withholds */
 	uint64_t attempts;
 	unsigned failures;
 	struct al_failure failure[AL_EVENTS_MAX];

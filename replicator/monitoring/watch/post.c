@@ -84,7 +84,11 @@ static bool start_message(struct watch *w, unsigned i, struct vt_fail *fail)
 	if (c->failures == 0)
 		vt_log(VT_INFO, NULL, "sending to %s: %s", target->shown,
 		       vt_json_get_text(message, "subject"));
-	return al_delivery_start(&c->delivery, &p->conf, target, message, fail) < 0;
+	if (al_delivery_start(&c->delivery, &p->conf, target, message, fail) < 0)
+		return true;
+	if (c->outbox.message.perishable)
+		al_delivery_limit(&c->delivery, AL_FRESH_S);
+	return false;
 }
 
 static void note_delivery(struct watch *w, struct wa_courier *c, const struct vt_target *target)

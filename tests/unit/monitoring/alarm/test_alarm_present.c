@@ -83,6 +83,7 @@ static void a_repeated_message_names_no_host_at_first(void **state)
 	switch_is_away();
 	const struct al_moment at = {.now = site.now, .repeats = true};
 	assert_true(al_message_due(&outbox, &history, TARGET, at));
+	assert_true(outbox.message.perishable);
 	al_message_failed(&outbox, &history, false, 0);
 	assert_true(al_message_due(&outbox, &history, TARGET, at));
 	struct json_object *json =
@@ -92,6 +93,7 @@ static void a_repeated_message_names_no_host_at_first(void **state)
 	json_object_put(json);
 	al_message_delivered(&outbox, &history);
 	mail_leaves();
+	assert_false(outbox.message.perishable); /* a slow target gets it in the end */
 	told_only("vmtwin lost host1");
 }
 
@@ -252,6 +254,7 @@ static void a_subject_has_whole_words_and_each_name_once(void **state)
 	}
 	add_event(AL_FAILOVER, "vm2", false);
 	add_event(AL_PAUSED, "vm1", false);
+	add_event(AL_PAUSED, "vm2", false);
 	add_event(AL_PAUSED, "vm2", false);
 	add_event(AL_ONE_COPY, "vm1", false);
 	struct json_object *json =
