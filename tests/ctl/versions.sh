@@ -33,6 +33,7 @@ test_status_versions() {
 	check "nor is a host that does not tell them" lacks 'version' any_status
 	reply "${well[@]}" "${new[@]}" "${old[@]/#/peer-}"
 	expect 0 "3.0.0 on host1, but 2.1.5 on host2. Once host2 is out of the cluster" "$vmtwin" status
+	check "that fits a narrow terminal" lacks '^.{81}' env COLUMNS=80 "$vmtwin" status
 
 	# On the newer host, after the older one has left.
 	local alone=(unit0.state=ALONE unit0.colour=green unit0.uptodate=1 unit0.peer.state=STOP)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/text/advice.h"
+#include "base/text/wrap.h"
 
 static struct vt_host_versions host_versions(const struct sv_list *list, int host)
 {
@@ -42,6 +43,11 @@ bool sv_versions_differ(const struct sv_list *list, char text[VT_VERSIONS_TEXT])
 void sv_print_versions(FILE *out, const struct sv_list *list)
 {
 	char text[VT_VERSIONS_TEXT];
-	if (sv_versions_differ(list, text))
+	size_t columns = vt_wrap_columns(out);
+	if (!sv_versions_differ(list, text))
+		return;
+	if (columns > 0)
+		vt_wrap_print(out, text, 0, columns);
+	else
 		fprintf(out, "%s\n", text);
 }
