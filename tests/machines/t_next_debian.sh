@@ -94,6 +94,7 @@ first_host() {
 	settled
 	check "$scenario: nobody was fenced" nobody_fenced
 	warns_of_shut_out host1
+	check "an update would reboot host1, and is refused" says 1 'host1 has an older Pacemaker' on host2 vmtwin update --yes
 }
 
 second_host() {

@@ -6,6 +6,7 @@
 #include "base/conf/unitfile.h"
 #include "base/os/dir.h"
 #include "base/paths.h"
+#include "base/report/versions.h"
 #include "commands/job/may_stop.h"
 #include "commands/job/mover.h"
 #include "cluster/pacemaker/change.h"
@@ -275,6 +276,14 @@ static int enter(struct standby *s)
 			"them down before you reboot it or switch it off. The other VMs have one "
 			"copy until you run `vmtwin unstandby %s`",
 			names, job->subject);
+	else if (code == EX_DONE && vt_host_is_too_old(strcmp(job->subject, job->self) == 0))
+		job_say(job,
+			"is in standby. Upgrade it as " VT_UPGRADE_GUIDE
+			" says before you reboot it, "
+			"because its Pacemaker is too old to rejoin. The VMs have one copy until "
+			"you "
+			"run `vmtwin unstandby %s`",
+			job->subject);
 	else if (code == EX_DONE)
 		job_say(job,
 			"is in standby, and may be rebooted or switched off. The VMs have one copy "

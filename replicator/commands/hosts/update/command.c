@@ -7,6 +7,7 @@
 
 #include "base/conf/quantity.h"
 #include "commands/hosts/update/update.h"
+#include "monitoring/status/versions.h"
 
 #define BOOT_TIME "15min"
 #define BOOT_MIN_MS 60000
@@ -50,6 +51,22 @@ static int tell_host(struct job *job, const char *host, const struct vt_update *
 	return EX_DONE;
 }
 
+/* Only a new update is refused. If an update itself makes the hosts differ, its second half is the
+ * remedy. */
+static int check_versions(const struct job *job)
+{
+	const struct sv_list *list = &job->site->list;
+	for (int i = 0; i < 2; i++)
+		if (sv_is_too_old(list, i))
+			return job_fail(job,
+					"%s has an older Pacemaker than the other host, and could "
+					"not "
+					"rejoin after a reboot; upgrade it as " VT_UPGRADE_GUIDE
+					" says",
+					list->host[i].name);
+	return EX_DONE;
+}
+
 /* The first host's VMs move twice. If both have as many, the terminal is kept for longer. */
 static int plan(struct job *job, struct vt_update *u)
 {
@@ -60,6 +77,8 @@ static int plan(struct job *job, struct vt_update *u)
 	const char *second = update_peer_of(job, first);
 	if (update_check_site(job, u->restart, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
+	if (check_versions(job) != EX_DONE)
+		return EX_FAILED;
 	printf("%s is updated first, and %s only if that goes well.\n", first, second);
 	if (tell_host(job, first, u) != EX_DONE || tell_host(job, second, u) != EX_DONE)
 		return EX_FAILED;
