@@ -140,13 +140,9 @@ static void check_corosync(const struct hc_judge *j)
 	const struct hc_cluster *c = &j->host->cluster;
 	if (c->told != HC_TOLD || c->corosync != HC_NO)
 		return;
-	if (vt_versions_refused(&c->versions, &c->peer_versions))
-		cf_say(j->out, CF_ERROR,
-		       "corosync on this host does not run, and " VT_TOO_OLD("this host"));
-	else
-		cf_say(j->out, CF_ERROR,
-		       "corosync on this host does not run; `pcs cluster start`; its log: "
-		       "`journalctl -u corosync`");
+	cf_say(j->out, CF_ERROR,
+	       "corosync on this host does not run; `pcs cluster start`; its log: "
+	       "`journalctl -u corosync`");
 }
 
 static void check_package(const struct hc_judge *j)

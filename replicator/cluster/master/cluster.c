@@ -118,7 +118,7 @@ static void peer_status(struct ma_master *m, uint64_t sender, const struct vg_ms
 		return;
 	unit->peer_status = msg->u.status;
 	unit->has_peer_status = true;
-	ma_versions_hear(m, &unit->peer_status);
+	ma_versions_hear(m, (uint32_t)(sender >> 32), &unit->peer_status);
 }
 
 static void to_worker(struct ma_master *m, uint64_t sender, const struct vg_msg *msg)

@@ -253,6 +253,7 @@ static int run(struct ma_master *m)
 	ma_survivor_stop(m);
 	ma_witness_stop(m);
 	ma_ready_stop(m);
+	ma_versions_forget_newer(m);
 	ma_nodes_stop(m);
 	vt_ipcs_close(m->ipcs);
 	return m->exit_code;

@@ -258,6 +258,7 @@ struct ma_watcher { /* the fencing watcher */
 
 struct ma_versions {
 	struct vt_versions own;
+	uint32_t peer_node;	 /* 0: it has not been heard yet */
 	struct vt_versions peer; /* as it has told them last */
 	qb_loop_timer_handle timer;
 };

@@ -86,13 +86,25 @@ void ma_versions_tell(const struct ma_master *m, struct vt_kv *status)
 		vt_versions_put(&m->versions.own, status, "");
 }
 
-void ma_versions_hear(struct ma_master *m, const struct vt_kv *status)
+static void set_peer(struct ma_master *m, const struct vt_versions *versions)
+{
+	if (memcmp(versions, &m->versions.peer, sizeof *versions) == 0)
+		return;
+	m->versions.peer = *versions;
+	save(versions, VT_PEER_VERSIONS_FILE);
+}
+
+void ma_versions_hear(struct ma_master *m, uint32_t node, const struct vt_kv *status)
 {
 	const struct vt_versions told = vt_versions_take(status, "");
-	if (memcmp(&told, &m->versions.peer, sizeof told) == 0)
-		return;
-	m->versions.peer = told;
-	save(&told, VT_PEER_VERSIONS_FILE);
+	m->versions.peer_node = node;
+	set_peer(m, &told);
+}
+
+void ma_versions_forget_newer(struct ma_master *m)
+{
+	if (vt_versions_refused(&m->versions.own, &m->versions.peer))
+		set_peer(m, &(struct vt_versions){.system = ""});
 }
 
 void ma_versions_put(const struct ma_master *m, struct vt_kv *reply)
@@ -107,6 +119,8 @@ static void on_tick(void *data)
 	const struct vt_versions own = load(VT_OWN_VERSIONS_FILE);
 	m->versions.timer = 0;
 	ma_timer(m, &m->versions.timer, TICK_MS, m, on_tick);
+	if (!ma_is_member(m, m->versions.peer_node))
+		ma_versions_forget_newer(m);
 	if (memcmp(&own, &m->versions.own, sizeof own) == 0)
 		return;
 	m->versions.own = own;

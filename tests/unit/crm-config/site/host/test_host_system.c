@@ -53,11 +53,6 @@ static void test_releases(void **state)
 	host.cluster.peer_versions = newer;
 	text(other.version[HC_PACEMAKER], "3.0.0");
 	only(CF_WARNING, "version of Pacemaker: 3.0.0 on host2, but 2.1.5 on host1");
-	host.cluster.corosync = HC_NO;
-	judge();
-	assert_int_equal(found.errors, 1);
-	for (unsigned i = 0; i < found.count; i++)
-		assert_null(strstr(found.list[i].text, "pcs cluster start"));
 	well(state);
 	text(host.cluster.foreign_package, "0.4.0+1+deb12");
 	only(CF_WARNING, "the package vmtwin 0.4.0+1+deb12 was built for another release");
