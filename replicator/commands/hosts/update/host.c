@@ -249,17 +249,26 @@ static bool has_turn(const struct job *job)
 
 /* The record must not be written again after a cancellation. If it cannot be seen or written, only
  * the wait goes untold. */
-static bool show_wait(void *ctx, bool waiting)
+static int show_wait(struct part *p, bool waiting, struct vt_fail *fail)
 {
-	struct part *p = ctx;
 	struct vt_fail ignored;
 	if (!look(&p->job))
-		return true;
+		return 0;
 	if (!has_turn(&p->job) || p->job.crm->update.due != p->now.due)
-		return false;
+		return vt_fail(fail, -ECANCELED, "it was cancelled");
 	p->now.waits_for_apt = waiting;
 	update_store(&p->job, &p->now, &ignored);
-	return true;
+	return 0;
+}
+
+/* A wait may be long, so what made the installation safe before it is checked again. */
+static int follow_wait(void *ctx, bool waiting, struct vt_fail *fail)
+{
+	struct part *p = ctx;
+	int rc = show_wait(p, waiting, fail);
+	if (rc < 0 || waiting || p->now.step != VT_UPDATE_INSTALL)
+		return rc;
+	return check_idle(p);
 }
 
 static int stop(struct part *p, const char *why)
@@ -307,7 +316,7 @@ static int serve(struct part *p)
 {
 	char text[VT_UPDATE_TEXT];
 	struct job *job = &p->job;
-	p->observer = (struct update_observer){show_wait, p};
+	p->observer = (struct update_observer){follow_wait, p};
 	for (await_cluster(job); has_turn(job); await_cluster(job)) {
 		p->now = job->crm->update;
 		puts(vt_update_text(&p->now, time(NULL), text));

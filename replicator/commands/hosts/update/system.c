@@ -21,6 +21,8 @@
 #define LOCK_WAIT_MS 3000000 /* a little less than a step may take */
 #define TREE_FDS 16
 
+static const char apt_keeps_configuration[] = "-oDPkg::Options::=" KEEP_CONFIGURATION;
+
 int update_has_program(struct vt_fail *fail)
 {
 	struct vt_fail doubt = {0};
@@ -63,11 +65,13 @@ static int await_locks(const struct update_observer *observer, uint64_t end_ns,
 		return 0;
 	printf("waiting until process %d has released apt's lock\n", (int)holder);
 	fflush(stdout);
-	bool wanted = observer->waits(observer->ctx, true);
-	while (wanted && (holder = vt_apt_lock_holder()) && vt_boottime_ns() < end_ns)
+	int rc = observer->waits(observer->ctx, true, fail);
+	while (rc == 0 && (holder = vt_apt_lock_holder()) && vt_boottime_ns() < end_ns)
 		poll(NULL, 0, UPDATE_LOOK_MS);
-	if (!observer->waits(observer->ctx, false))
-		return vt_fail(fail, -ECANCELED, "it was cancelled");
+	if (rc == 0)
+		rc = observer->waits(observer->ctx, false, fail);
+	if (rc < 0)
+		return rc;
 	return holder ? vt_fail(fail, -EBUSY,
 				"process %d does not release apt's lock; see `ps %d` there",
 				(int)holder, (int)holder)
@@ -139,22 +143,32 @@ int update_download(bool in_standby, const struct update_observer *observer, str
 	return run_apt(APT(VT_APT_UPGRADE, "--download-only"), observer, fail);
 }
 
+/* Finishes a run that was killed. A package that still fails may have a newer version, so only a
+ * wait that has failed is an error. */
+static int finish_earlier_run(const struct update_observer *observer, struct vt_fail *fail)
+{
+	int rc = run_apt(ARGV("/usr/bin/dpkg", KEEP_CONFIGURATION, "--configure", "--pending"),
+			 observer, fail);
+	if (rc == 0 || rc == -EIO)
+		rc = run_apt(APT("install", "--fix-broken", "--no-remove", apt_keeps_configuration),
+			     observer, fail);
+	return rc == -EIO ? 0 : rc;
+}
+
 int update_install(const struct update_observer *observer, struct vt_fail *fail)
 {
-	static const char keep[] = "-oDPkg::Options::=" KEEP_CONFIGURATION;
 	int own = update_has_program(fail);
 	if (own < 0)
 		return own;
 	if (own > 0)
 		return run(ARGV(UPDATE_PROGRAM), fail);
-	/* These finish a run that was killed. A package that still fails may have a newer version.
-	 */
-	if (run_apt(ARGV("/usr/bin/dpkg", KEEP_CONFIGURATION, "--configure", "--pending"), observer,
-		    fail) == -ECANCELED ||
-	    run_apt(APT("install", "--fix-broken", "--no-remove", keep), observer, fail) ==
-		-ECANCELED)
-		return -ECANCELED;
-	return run_apt(APT(VT_APT_UPGRADE, keep), observer, fail);
+	int rc = finish_earlier_run(observer, fail);
+	if (rc == 0)
+		rc = run_apt(APT(VT_APT_UPGRADE, apt_keeps_configuration), observer, fail);
+	/* A full /boot is the better reason, because it says what to do. */
+	if (rc == -EIO && update_check_boot(false, fail) < 0)
+		return -ENOSPC;
+	return rc;
 }
 
 int update_tidy(const struct update_observer *observer, struct vt_fail *fail)

@@ -38,10 +38,9 @@ long update_moves_s(const struct job *job, const char *host);
 /* 1: this host has UPDATE_PROGRAM; 0: apt-get is used. */
 int update_has_program(struct vt_fail *fail);
 
-/* Is told when a wait for another apt begins and ends. Returns false if the update was cancelled.
- */
+/* Is told when a wait for another apt begins and ends. A negative errno ends the step. */
 struct update_observer {
-	bool (*waits)(void *ctx, bool waiting);
+	int (*waits)(void *ctx, bool waiting, struct vt_fail *fail);
 	void *ctx;
 };
 int update_download(bool in_standby, const struct update_observer *observer, struct vt_fail *fail);
