@@ -25,7 +25,6 @@
 #include "commands/command.h"
 #include "vm/unit/dirs.h"
 
-#define NOT_KNOWN "its release cannot do this; upgrade vmtwin there"
 #define NOT_OF_PAIR "only the unit's two hosts may ask for this"
 #define VIRSH "/usr/bin/virsh", "--connect", "qemu:///system", "--quiet"
 #define WORKER_MS 5000
@@ -446,7 +445,7 @@ static int run_for_words(struct task *t, const struct errand_row *e, uint32_t se
 	if (known ? !is_of_pair(t->self, sender, &t->conf)
 		  : !is_of_any_pair(t, sender, t->command.makes_unit))
 		return answer(t, EX_FAILED, NOT_OF_PAIR);
-	return allowed ? e->run(t) : answer(t, EX_FAILED, NOT_KNOWN);
+	return allowed ? e->run(t) : answer(t, EX_FAILED, ERRAND_NOT_KNOWN);
 }
 
 static int run_row(struct task *t, const struct errand_row *e, uint32_t sender)
@@ -477,5 +476,5 @@ int errands_run(struct errands_host *self, uint32_t sender, const struct errand_
 			       "errand '%s' for node %u: exit code %d", e->what, sender, code);
 		return code;
 	}
-	return answer(&t, EX_FAILED, NOT_KNOWN);
+	return answer(&t, EX_FAILED, ERRAND_NOT_KNOWN);
 }

@@ -408,7 +408,7 @@ static int try_unit(struct job *job, const char *unit, struct errand_group *grou
 		code = job_try_errand(job, &trial);
 	if (code < 0)
 		return EX_FAILED;
-	if (code != TRIAL_EXIT_FAILED && code != TRIAL_EXIT_UNSURE)
+	if (code == EX_DONE || strstr(job->said, ERRAND_NOT_KNOWN))
 		return EX_DONE;
 	job->said[strcspn(job->said, "\n")] = '\0';
 	return vt_error(EX_FAILED,

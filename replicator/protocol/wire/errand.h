@@ -19,6 +19,8 @@
 #define ERRAND_GOES_ON 255
 /* Set for a job that the errand "begin" has started. */
 #define ERRAND_ASKED "VMTWIN_ERRAND"
+/* With these words every release answers an errand that it does not know. */
+#define ERRAND_NOT_KNOWN "its release cannot do this; upgrade vmtwin there"
 
 enum errand_kind {
 	ERRAND_CALL = 1, /* a command looks for a host */
