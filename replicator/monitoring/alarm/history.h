@@ -82,6 +82,7 @@ struct al_present {
 	bool returned;	      /* the cause has ended and begun again */
 	unsigned told;	      /* so many targets had the alarm at the last look */
 	bool told_otherwise;  /* one of them has got it in other words than it was raised with */
+	bool told_as_over;    /* ... in words which say that it is over, or may be */
 	int64_t began, ended; /* the last beginning, and the first end since then */
 	char host[VT_HOST_NAME_MAX + 1];
 	char text[AL_EVENT_TEXT]; /* the alarm while it is reworded, the all-clear after its end */

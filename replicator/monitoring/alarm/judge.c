@@ -115,9 +115,15 @@ static void holds(struct round *r, enum al_cause cause, struct al_case *c)
 			       .held = r->site->now,
 			       .held_s = t->held_s + elapsed_s,
 			       .counted_s = c->excused ? 0 : t->counted_s + elapsed_s};
-	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count; e++)
-		if (!e->ended && is_about(e, cause, c) && !sees_less(r->site))
-			al_present_holds(e, &c->event, t->began);
+	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count;
+	     e++) {
+		if (e->ended || !is_about(e, cause, c) || sees_less(r->site))
+			continue;
+		al_present_holds(e, &c->event, t->began);
+		/* Its readers think that it is over, so a new alarm has to tell them. */
+		if (e->present.told_as_over && judges(r, cause))
+			al_end(r->history, e, r->site->now, "A later alarm has taken its place.");
+	}
 	int64_t delay_s = c->delay == AL_TAKEOVER && cause != AL_STALL
 			      ? takeover_time_s(r->site, c->memory)
 			      : al_delay_s(r->site, c->delay);

@@ -199,6 +199,10 @@ static void add_alarm(struct words *w, const struct letter *l, const struct al_e
 		return;
 	bool anywhere = !words.host[0] || vt_advice_is_for_either_host(words.command);
 	add(w, "Run on %s:\n    %s\n", anywhere ? "either host" : words.host, words.command);
+	/* A mail server's queue may keep the message until the outage is over. */
+	if (al_gives_up_host_now(e))
+		add(w, "This message may be late. Run that only if `vmtwin status` still advises "
+		       "it.\n");
 }
 
 static void add_event(struct words *w, const struct letter *l, const struct al_event *e,

@@ -128,6 +128,7 @@ static bool gather(struct al_outbox *o, const struct al_history *h, enum al_told
 		fresh = fresh || age_s < GATHER_S;
 		overdue = overdue || (age_s >= GATHER_MAX_S && m->count == 0);
 		m->withheld[m->count] = attempt != 0 && al_gives_up_host_now(e);
+		m->seemed_over[m->count] = al_seems_over(e);
 		m->withholds = m->withholds || m->withheld[m->count];
 		if (attempt == 0 && !o->way_is_open && al_gives_up_host_now(e))
 			m->perishable = true;
@@ -179,8 +180,11 @@ static void mark_told(const struct al_message *m, struct al_history *h)
 {
 	for (unsigned i = 0; i < m->count; i++) {
 		struct al_event *e = al_find(h, m->id[i]);
-		if (e && !m->withheld[i])
-			al_mark(h, e, m->target, m->tells);
+		if (!e || m->withheld[i])
+			continue;
+		al_mark(h, e, m->target, m->tells);
+		if (m->seemed_over[i])
+			e->present.told_as_over = true;
 	}
 }
 

@@ -30,7 +30,8 @@ struct al_message {
 	bool perishable;
 	unsigned count;
 	uint64_t id[AL_EVENTS_MAX];
-	bool withheld[AL_EVENTS_MAX]; /* for each id */
+	bool withheld[AL_EVENTS_MAX];	 /* for each id */
+	bool seemed_over[AL_EVENTS_MAX]; /* the same; that may change during the delivery */
 };
 
 /* An event whose message has failed. */

@@ -42,6 +42,11 @@ bool al_gives_up_host_now(const struct al_event *e)
 	return may_give_up_host(e->cause, words.text, words.command);
 }
 
+bool al_seems_over(const struct al_event *e)
+{
+	return e->present.standing == AL_OVER || e->present.standing == AL_UNCONFIRMED;
+}
+
 /* The standing is still that of the last look, from which a message was made. */
 static void follow_targets(struct al_event *e)
 {
@@ -50,6 +55,8 @@ static void follow_targets(struct al_event *e)
 		told += m->told != AL_UNTOLD;
 	if (told > e->present.told && e->present.standing != AL_AS_RAISED)
 		e->present.told_otherwise = true;
+	if (told > e->present.told && al_seems_over(e))
+		e->present.told_as_over = true;
 	e->present.told = told;
 }
 

@@ -30,6 +30,9 @@ bool al_may_give_up_host(const struct al_event *e);
 /* The same of the words that a message would have now. */
 bool al_gives_up_host_now(const struct al_event *e);
 
+/* Returns true if a message would now say that the open alarm is over, or may be. */
+bool al_seems_over(const struct al_event *e);
+
 /* The judge calls the first for each open alarm before a look, and one of the others if the look
  * has an answer. seen has the host, the text and the command that the alarm would get now. */
 void al_present_doubt(struct al_event *e);

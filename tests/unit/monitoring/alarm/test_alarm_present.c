@@ -58,6 +58,22 @@ static void a_dead_host_is_named(void **state)
 	switch_is_away();
 	mail_leaves();
 	told_only("make sure that host1 is off.\nRun on host2:\n    vmtwin lost host1\n");
+	last_has("only if `vmtwin status` still advises it");
+}
+
+static void a_return_during_the_delivery_is_told(void **state)
+{
+	(void)state;
+	switch_is_away();
+	host1_answers();
+	pass(2);
+	assert_true(al_message_due(&outbox, &history, TARGET, (struct al_moment){.now = site.now}));
+	host1_is_missed();
+	pass(2);
+	al_message_delivered(&outbox, &history);
+	server_down = false;
+	pass(2 * MINUTE);
+	told_only("vmtwin lost host1");
 }
 
 static void an_ended_cause_has_no_command(void **state)
@@ -270,6 +286,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 	    cmocka_unit_test(a_dead_host_is_named),
+	    cmocka_unit_test(a_return_during_the_delivery_is_told),
 	    cmocka_unit_test(an_ended_cause_has_no_command),
 	    cmocka_unit_test(a_repeated_message_names_no_host_at_first),
 	    cmocka_unit_test(programs_get_no_old_command),
