@@ -30,7 +30,8 @@ offer_newer() { # NAME...
 }
 make_package() { # NAME VERSION FIELD [FILE MIB]...
 	local tree=$lab_dir/package
-	rm -rf "$tree" && mkdir -p "$tree/DEBIAN" "$tree/boot" || return 1
+	rm -rf "$tree" && mkdir -p "$tree/DEBIAN" "$tree/boot" "$tree/usr/share/$1" || return 1
+	touch "$tree/usr/share/$1/file" # dpkg takes a package without files for one that has disappeared
 	printf '%s\n' "Package: $1" "Version: $2" 'Architecture: all' 'Maintainer: tests' 'Description: a stand-in' "$3" >"$tree/DEBIAN/control"
 	shift 3
 	for ((; $# > 0; )); do head -c "$2M" /dev/zero >"$tree/boot/$1" && shift 2 || return 1; done

@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +14,7 @@
 
 #define OUTPUT_MAX (8u << 20)
 #define CONFIG_MS 10000
+#define SIMULATION(...) ARGV("/usr/bin/env", "LC_ALL=C", VT_APT_GET, "--simulate", __VA_ARGS__)
 
 static void add_name(char *list, size_t cap, const char *name, size_t name_len)
 {
@@ -34,10 +36,17 @@ static bool begins(const char *line, const char *with)
 	return strncmp(line, with, strlen(with)) == 0;
 }
 
+static void add_if_kernel(struct vt_apt_plan *plan, const char *line)
+{
+	size_t len = strcspn(line, " \n");
+	if (fnmatch("linux-*-[0-9]*", VT_WORD("%.*s", (int)len, line), 0) == 0)
+		add_name(plan->old_kernels, sizeof plan->old_kernels, line, len);
+}
+
 void vt_apt_plan_parse(struct vt_apt_plan *plan, const char *output)
 {
 	bool in_kept_back = false;
-	plan->installs[0] = plan->kept_back[0] = '\0';
+	plan->installs[0] = plan->kept_back[0] = plan->old_kernels[0] = '\0';
 	for (const char *line = output; *line; line += strspn(line, "\n")) {
 		if (line[0] != ' ')
 			in_kept_back = begins(line, "The following packages have been kept back") ||
@@ -48,25 +57,35 @@ void vt_apt_plan_parse(struct vt_apt_plan *plan, const char *output)
 			const char *name = line + strlen("Inst ");
 			add_name(plan->installs, sizeof plan->installs, name, strcspn(name, " \n"));
 		}
+		if (begins(line, "Remv "))
+			add_if_kernel(plan, line + strlen("Remv "));
 		line += strcspn(line, "\n");
 	}
 }
 
-int vt_apt_plan(struct vt_apt_plan *plan, int limit_ms)
+static int simulate(const char *const argv[], struct vt_apt_plan *plan, int limit_ms)
 {
 	struct vt_words words = {.output = NULL};
 	const struct vt_run how = {.output = VT_KEEP,
 				   .errors = VT_DROP,
 				   .whole = &words,
 				   .cap = OUTPUT_MAX};
-	int rc =
-	    vt_run_with(ARGV("/usr/bin/env", "LC_ALL=C", VT_APT_GET, "--simulate", VT_APT_UPGRADE),
-			limit_ms, &how);
+	int rc = vt_run_with(argv, limit_ms, &how);
 	bool told = rc == 0 && words.output;
 	vt_apt_plan_parse(plan, told ? words.output : "");
 	free(words.output);
 	free(words.errors);
 	return told ? 0 : -EIO;
+}
+
+int vt_apt_plan(struct vt_apt_plan *plan, int limit_ms)
+{
+	return simulate(SIMULATION(VT_APT_UPGRADE), plan, limit_ms);
+}
+
+int vt_apt_plan_autoremove(struct vt_apt_plan *plan, int limit_ms)
+{
+	return simulate(SIMULATION("autoremove"), plan, limit_ms);
 }
 
 static pid_t holder_of(const char *file)

@@ -13,14 +13,17 @@
 
 /* Names of packages, separated by blanks. What does not fit is left out. */
 struct vt_apt_plan {
-	char installs[32768]; /* new ones, and newer versions */
-	char kept_back[1024]; /* there is a newer version, but apt would not install it */
+	char installs[32768];	/* new ones, and newer versions */
+	char kept_back[1024];	/* there is a newer version, but apt would not install it */
+	char old_kernels[2048]; /* among those that are removed: images, headers and modules */
 };
 
 /* Reads the output of `apt-get --simulate`. */
 void vt_apt_plan_parse(struct vt_apt_plan *plan, const char *output);
 /* Asks what an update would do, by the lists that were fetched last. Returns 0, or -EIO. */
 int vt_apt_plan(struct vt_apt_plan *plan, int limit_ms);
+/* The same for `apt-get autoremove`. It spares the kernel that runs, and the newest other one. */
+int vt_apt_plan_autoremove(struct vt_apt_plan *plan, int limit_ms);
 /* Returns a process that holds the lock of dpkg, of apt's lists or of its downloads, or 0. */
 pid_t vt_apt_lock_holder(void);
 

@@ -14,8 +14,7 @@
 
 #define APT(...) ARGV(VT_APT_GET, "--quiet", "--yes", __VA_ARGS__)
 #define KEEP_CONFIGURATION "--force-confdef,confold"
-/* apt itself spares the kernel that runs, and the newest other one. */
-#define OLD_KERNELS "?and(?garbage,?name(\"^linux-.*-[0-9]\"))"
+#define WORDS_MAX 64 /* of the command that removes kernels; the next update takes the rest */
 #define NO_LIMIT_MS INT_MAX /* it is better to raise an alarm than to kill dpkg */
 #define PLAN_MS 300000
 #define LOCK_WAIT_MS 3000000 /* a little less than a step may take */
@@ -112,9 +111,21 @@ static int check_release(struct vt_fail *fail)
 		       "by hand as " VT_GUIDE "UPGRADING.md says");
 }
 
+/* Other packages that nothing needs are left to a person. */
 static int remove_old_kernels(const struct update_observer *observer, struct vt_fail *fail)
 {
-	return run_apt(APT("purge", OLD_KERNELS), observer, fail);
+	static struct vt_apt_plan plan; /* large */
+	const char *argv[WORDS_MAX + 1] = {VT_APT_GET, "--quiet", "--yes", "purge"};
+	size_t count = 4;
+	if (vt_apt_plan_autoremove(&plan, PLAN_MS) < 0)
+		return vt_fail(fail, -EIO,
+			       "apt-get cannot tell which kernels are old; try `apt-get --simulate "
+			       "autoremove` there");
+	if (!plan.old_kernels[0])
+		return 0;
+	for (char *rest = plan.old_kernels; rest && count < WORDS_MAX;)
+		argv[count++] = strsep(&rest, " ");
+	return run_apt(argv, observer, fail);
 }
 
 static int make_room(const struct update_observer *observer, struct vt_fail *fail)

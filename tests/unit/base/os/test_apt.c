@@ -28,9 +28,22 @@ static void the_plan_has_what_comes_and_what_stays(void **state)
 	assert_string_equal(plan.kept_back, "");
 }
 
+static void only_kernels_are_taken_from_what_would_be_removed(void **state)
+{
+	(void)state;
+	vt_apt_plan_parse(&plan,
+			  "Remv linux-image-6.1.0-9-amd64 [6.1.27-1]\nRemv libfuse2 [2.9.9-6]\n"
+			  "Remv linux-image-amd64 [6.1.27-1]\nRemv linux-headers-6.1.0-9-common "
+			  "[6.1.27-1]\n"
+			  "Remv linux-base [4.9]\nInst linux-image-6.1.0-10-amd64\n");
+	assert_string_equal(plan.old_kernels,
+			    "linux-image-6.1.0-9-amd64 linux-headers-6.1.0-9-common");
+}
+
 int main(void)
 {
-	const struct CMUnitTest tests[] = {
-	    cmocka_unit_test(the_plan_has_what_comes_and_what_stays)};
+	const struct CMUnitTest tests[] = {cmocka_unit_test(the_plan_has_what_comes_and_what_stays),
+					   cmocka_unit_test(
+					       only_kernels_are_taken_from_what_would_be_removed)};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
