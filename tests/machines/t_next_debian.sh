@@ -72,6 +72,7 @@ broken_during_standby() {
 	settled
 }
 
+touch "$world/older-qemu" # tests/guest/emulator
 first_boots=$(boots)
 same_boot() { test "$(boots)" = "$first_boots"; }
 
