@@ -107,7 +107,8 @@ second_host() {
 		scenario "host1 is shut out, and goes to Debian 13"
 		need "$scenario: the VM leaves it" type_line host1 "vmtwin move vm1 host2"
 		need "$scenario: its cluster is stopped" type_line host1 "pcs cluster stop"
-		check "$scenario: host2 might be dead by now, so a start is advised" says 0 'pcs cluster start' told host1 "vmtwin start vm1"
+		check "$scenario: host2 might be dead by now, so no upgrade is advised" lacks 'too old' told host1 "vmtwin check; cat /run/vmtwin-watch/state.json"
+		check "$scenario: its Pacemaker is forgotten" lacks 'feature-set' on host1 cat /run/vmtwin/peer.versions
 		need "$scenario: it is started" type_line host1 "pcs cluster start"
 		need "$scenario: its Pacemaker is refused" wait_for 300 is_refused host1
 		tells_of_shut_out host1
