@@ -68,6 +68,7 @@ refusals() {
 	need "the sources have a new Debian" eval 'offer 0 : && offer_next_debian'
 	check "that is refused" says 1 'new release' update host1
 	check "... and can be cancelled" says 0 cancelled on host2 vmtwin update --cancel
+	: >"$archive/Packages"
 	is_untouched
 	skip_mails
 }
