@@ -24,20 +24,6 @@ uint64_t window_bytes(uint64_t bytes_per_s, uint32_t round_trip_us)
 	return MIN(MAX(bytes, BYTES_LEAST), BYTES_MOST);
 }
 
-void window_watch(struct window *w, int fd, size_t sent, uint64_t now_ns)
-{
-	struct tcp_info info = {.tcpi_min_rtt = 0};
-	uint64_t ms = (now_ns - w->since_ns) / VT_NS_PER_MS;
-	w->bytes += sent;
-	if (ms < SAMPLE_MS ||
-	    getsockopt(fd, IPPROTO_TCP, TCP_INFO, &info, &(socklen_t){sizeof info}) < 0)
-		return;
-	/* The kernel doubles it. Without the right to force it, the socket stays as it is. */
-	int half = (int)(window_bytes(w->bytes * 1000 / ms, info.tcpi_min_rtt) / 2);
-	setsockopt(fd, SOL_SOCKET, SO_SNDBUFFORCE, &half, sizeof half);
-	*w = (struct window){.since_ns = now_ns};
-}
-
 static int set_size(int fd, uint64_t bytes)
 {
 	return setsockopt(fd, SOL_SOCKET, SO_SNDBUF, &(int){(int)(bytes / 2)}, sizeof(int));
@@ -79,4 +65,19 @@ void window_set(int fd, const struct window_limit *limit)
 		set_size(fd, limit->bytes);
 	else
 		leave_to_kernel(fd);
+}
+
+void window_watch(struct window *w, int fd, size_t sent, uint64_t now_ns)
+{
+	struct tcp_info info = {.tcpi_min_rtt = 0};
+	uint64_t ms = (now_ns - w->since_ns) / VT_NS_PER_MS;
+	w->bytes += sent;
+	if (ms < SAMPLE_MS ||
+	    getsockopt(fd, IPPROTO_TCP, TCP_INFO, &info, &(socklen_t){sizeof info}) < 0)
+		return;
+	const struct window_network net = {w->bytes * 1000 / ms, info.tcpi_min_rtt, info.tcpi_rtt};
+	window_fit(&w->limit, &net, window_most(), now_ns);
+	window_set(fd, &w->limit);
+	w->since_ns = now_ns;
+	w->bytes = 0;
 }

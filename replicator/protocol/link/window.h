@@ -10,18 +10,12 @@
 #include <stddef.h>
 #include <stdint.h>
 
-struct window {
-	uint64_t since_ns, bytes;
-};
-
 /* For a connection that carries so much, and whose shortest round trip took so long. */
 uint64_t window_bytes(uint64_t bytes_per_s, uint32_t round_trip_us);
-/* After so many bytes were sent on fd. Now and then it fits the socket's buffer to the rate. */
-void window_watch(struct window *w, int fd, size_t sent, uint64_t now_ns);
 
 /*
- * The same for a worker, which has no right to force a buffer's size. It cannot have more than
- * window_most, which net.core.wmem_max decides. 0: it should not ask for any.
+ * Returns the largest buffer that a socket can have, which net.core.wmem_max decides. Nothing that
+ * vmtwind starts has the right to force a larger one. 0: no size should be asked for.
  */
 uint64_t window_most(void);
 
@@ -37,5 +31,13 @@ struct window_network {
 void window_fit(struct window_limit *limit, const struct window_network *net, uint64_t most,
 		uint64_t now_ns);
 void window_set(int fd, const struct window_limit *limit);
+
+/* For a connection that always gives way, and has no measurements of its own. */
+struct window {
+	uint64_t since_ns, bytes;
+	struct window_limit limit;
+};
+/* Takes note that so many bytes were sent on fd, and now and then fits its buffer to the rate. */
+void window_watch(struct window *w, int fd, size_t sent, uint64_t now_ns);
 
 #endif

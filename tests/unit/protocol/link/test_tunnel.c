@@ -194,6 +194,22 @@ static void what_is_on_its_way_follows_the_rate(void **state)
 	assert_true(window_bytes(UINT64_MAX / 1000, UINT32_MAX) <= INT32_MAX);
 }
 
+/* Under vmtwind a move has no CAP_NET_ADMIN, and neither has a user other than root. */
+static void the_window_needs_no_privilege(void **state)
+{
+	int size = 0, fd = socket(AF_INET, SOCK_STREAM, 0);
+	uid_t user = geteuid();
+	struct window window = {.since_ns = 0};
+	(void)state;
+	assert_true(user != 0 || seteuid(65534) == 0);
+	window_watch(&window, fd, 0, 1000 * 1000 * 1000);
+	assert_int_equal(seteuid(user), 0);
+	assert_int_equal(getsockopt(fd, SOL_SOCKET, SO_SNDBUF, &size, &(socklen_t){sizeof size}),
+			 0);
+	assert_int_equal(size, window_bytes(0, 0));
+	close(fd);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -202,6 +218,7 @@ int main(void)
 	    cmocka_unit_test(neither_end_waits_for_a_move_that_is_over),
 	    cmocka_unit_test(either_end_waits_for_a_move_that_goes_on),
 	    cmocka_unit_test(what_is_on_its_way_follows_the_rate),
+	    cmocka_unit_test(the_window_needs_no_privilege),
 	};
 	return cmocka_run_group_tests(tests, set_up, NULL);
 }
