@@ -36,8 +36,9 @@ struct vs_inode {
 	uint64_t ino;	  /* inode number; unique, since one without a name is never closed */
 	uint64_t id;	  /* session's id, 0: none */
 	uint64_t lookups; /* held by the kernel's FUSE client */
-	bool reopens; /* in a live move, QEMU has opened it for reading: for writing, that waits */
-	bool is_disk; /* its last write had O_DIRECT */
+	bool reopens;  /* in a live move, QEMU has opened it for reading: for writing, that waits */
+	bool is_disk;  /* its last write had O_DIRECT */
+	bool is_qcow2; /* by its first bytes, when they were last read or written */
 	uint32_t opens;	  /* open by the FUSE client */
 	uint32_t refs;	  /* held by operations, which may be using its data descriptors */
 	uint32_t kept;	  /* held by lists of files */

@@ -33,6 +33,7 @@ struct front {
 		gid_t gid;
 	} owner[FRONT_OWNERS_MAX]; /* that are only shown: owner.c */
 	unsigned owners;
+	struct front_reserve *reserves; /* of the images that grow: reserve.c */
 	char mount_dir[FRONT_MOUNT_DIR_MAX];
 };
 
@@ -44,8 +45,9 @@ enum front_reply {
 	REPLY_ENTRY,
 	REPLY_CREATE,
 	REPLY_ATTR,
-	REPLY_TAIL,   /* to owner, which waits for it: see front_cut */
-	REPLY_FLUSHED /* the same: see front_flush_first */
+	REPLY_TAIL,    /* to owner, which waits for it: see front_cut */
+	REPLY_RESERVE, /* the same: see reserve.c */
+	REPLY_FLUSHED  /* the same: see front_flush_first */
 };
 
 /* Of an operation that is made here. */
@@ -83,6 +85,8 @@ struct front_call {
 void front_change_through(const struct front_call *call);
 /* Sets op->of_qemu of a change of op->inode through the handle fh. */
 void front_note_handle(struct path_op *op, uint64_t fh);
+/* Returns true if the name of the program that asks begins so. */
+bool front_comes_from(fuse_req_t req, const char *program);
 void front_open_ops(struct fuse_lowlevel_ops *ops);
 void front_count_change(fuse_req_t req);
 bool front_is_writable(const struct data_path *path);
@@ -102,10 +106,22 @@ void front_forget_owners(struct front *front);
 void front_read_ops(struct fuse_lowlevel_ops *ops);
 bool front_xattr_refused(fuse_req_t req, const char *name); /* then it is answered: EOPNOTSUPP */
 
+/* reserve.c */
+/* Submits a guest's write or fallocate, after making a reserve if its image needs one. */
+void front_submit_data(struct path_op *op);
+/* Takes the result of the operation that lengthens a file for a reserve. */
+void front_reserve_made(const struct path_op *op, int error);
+/* Forgets which blocks of the file's reserve are holes. NULL stands for all files. */
+void front_reserve_forget(struct front *front, const struct vs_inode *inode);
+/* Learns from a read or write of that many bytes whether its file is a qcow2 image. */
+void front_note_format(const struct path_op *op, size_t length);
+
 /* write.c */
 void front_change_ops(struct fuse_lowlevel_ops *ops);
 /* A changing operation for req, or NULL after answering it (read-only, failed, no memory). */
 struct path_op *front_new_change(fuse_req_t req, enum front_reply reply);
+/* Makes op a fallocate of the owner's file, for which the owner waits. */
+void front_zero_for(struct path_op *op, struct path_op *owner, uint64_t offset, uint64_t length);
 /* Submits a guest's change of attributes, once what it cuts off is freed on both hosts. */
 void front_cut(struct path_op *op);
 /* Submits a guest's change of names, once all that was written before is durable. */

@@ -27,7 +27,7 @@ struct front_waiter {
 
 /* ---- who asks -------------------------------------------------------------------------------- */
 
-static bool comes_from(fuse_req_t req, const char *program)
+bool front_comes_from(fuse_req_t req, const char *program)
 {
 	char link[32], path[256];
 	snprintf(link, sizeof link, "/proc/%d/exe", (int)fuse_req_ctx(req)->pid);
@@ -40,7 +40,7 @@ static bool comes_from(fuse_req_t req, const char *program)
 /* Not libvirtd: it opens each image for a lock, and does without if it is refused. */
 static bool comes_from_qemu(fuse_req_t req)
 {
-	return comes_from(req, "qemu-system-") || comes_from(req, "qemu-kvm");
+	return front_comes_from(req, "qemu-system-") || front_comes_from(req, "qemu-kvm");
 }
 
 static uint64_t qemus_handle(const struct front *front)
@@ -77,7 +77,7 @@ uint32_t front_changes(const struct data_path *path)
 void front_count_change(fuse_req_t req)
 {
 	struct data_path *path = front_path_of(req);
-	if (!path->move.under_way || front_has_writers(path) || !comes_from(req, "swtpm"))
+	if (!path->move.under_way || front_has_writers(path) || !front_comes_from(req, "swtpm"))
 		path->front->changes++;
 }
 
@@ -114,15 +114,18 @@ void front_park(struct data_path *path)
 struct fuse_open_out front_open_out(fuse_req_t req, bool writes)
 {
 	return (struct fuse_open_out){
-	    .fh = !writes || comes_from(req, "swtpm") ? FH_UNCOUNTED
-		  : comes_from_qemu(req)	      ? qemus_handle(front_path_of(req)->front)
-						      : FH_WRITER,
+	    .fh = !writes || front_comes_from(req, "swtpm") ? FH_UNCOUNTED
+		  : comes_from_qemu(req) ? qemus_handle(front_path_of(req)->front)
+					 : FH_WRITER,
 	    .open_flags = FOPEN_DIRECT_IO | FOPEN_PARALLEL_DIRECT_WRITES,
 	};
 }
 
 void front_opened(struct data_path *path, struct vs_inode *inode, const struct fuse_open_out *out)
 {
+	/* The other host may have written to it since this one last did. */
+	if (out->fh != FH_UNCOUNTED)
+		front_reserve_forget(path->front, inode);
 	inode->opens++;
 	path->front->writers += out->fh == FH_WRITER;
 	path->front->qemu_writers += out->fh == qemus_handle(path->front);
@@ -156,6 +159,7 @@ static void ll_release(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi
 		inode->opens--;
 	if (inode->opens == 0) {
 		inode->reopens = false;
+		front_reserve_forget(path->front, inode);
 		stream_note_times(path, inode);
 		vs_release_data(inode);
 	}
@@ -235,7 +239,7 @@ static void ll_open(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi)
 	} else if (qemu && !inode->reopens) {
 		path->front->parked = true;
 		open_file(req, ino, true);
-	} else if (qemu || (lacks_role(path) && comes_from(req, "swtpm"))) {
+	} else if (qemu || (lacks_role(path) && front_comes_from(req, "swtpm"))) {
 		wait_for_role(&(struct front_call){.run = open_to_write, .req = req, .ino = ino});
 	} else {
 		fuse_reply_err(req, EROFS);
@@ -252,7 +256,7 @@ static void ll_create(fuse_req_t req, fuse_ino_t parent, const char *name, mode_
 {
 	const struct front_call call = {create, req, parent, .bytes = name, .mode = (int)mode};
 	(void)fi;
-	if (lacks_role(front_path_of(req)) && comes_from(req, "swtpm"))
+	if (lacks_role(front_path_of(req)) && front_comes_from(req, "swtpm"))
 		wait_for_role(&call);
 	else
 		create(&call);

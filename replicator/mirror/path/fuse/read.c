@@ -87,6 +87,7 @@ static void answer_read(struct path_op *op, int res)
 		fuse_reply_err(front_request_of(op)->req, -res);
 	} else {
 		fuse_reply_buf(front_request_of(op)->req, (const char *)op->payload, (size_t)res);
+		front_note_format(op, (size_t)res);
 		path->reads++;
 		path->sums.read_bytes += (uint64_t)res;
 		path->sums.read_ns += vt_boottime_ns() - op->arrival_ns;

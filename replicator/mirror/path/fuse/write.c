@@ -82,7 +82,7 @@ static void answer_entry(struct path_op *op, struct vs_inode *inode, const struc
 		inode->lookups--;
 }
 
-static void tail_freed(struct path_op *cut, int error);
+static void submit_after_wait(struct path_op *op, void (*submit)(struct path_op *op));
 static void flushed(struct path_op *change, int error);
 static void make_durable(struct path_op *write);
 
@@ -98,7 +98,13 @@ static void count_time(const struct path_op *op)
 void front_answer(struct path_op *op, int error)
 {
 	if (front_request_of(op)->reply == REPLY_TAIL) {
-		tail_freed(op->owner, error);
+		/* An error: a file system without holes, or the cut fails by itself. */
+		submit_after_wait(op->owner, error ? path_guest_submit : front_cut);
+		return;
+	}
+	if (front_request_of(op)->reply == REPLY_RESERVE) {
+		front_reserve_made(op, error);
+		submit_after_wait(op->owner, path_guest_submit);
 		return;
 	}
 	if (front_request_of(op)->reply == REPLY_FLUSHED) {
@@ -183,7 +189,8 @@ static void write_file(const struct front_call *call)
 	front_note_handle(op, call->fh);
 	op->frame = VF_WRITE;
 	op->start = write_start;
-	path_guest_submit(op);
+	front_note_format(op, size);
+	front_submit_data(op);
 }
 
 static void ll_write(fuse_req_t req, fuse_ino_t ino, const char *data, size_t size, off_t off,
@@ -218,7 +225,7 @@ static void allocate(const struct front_call *call)
 	front_note_handle(op, call->fh);
 	op->frame = VF_ZERO;
 	op->start = zero_start;
-	path_guest_submit(op);
+	front_submit_data(op);
 }
 
 static void ll_fallocate(fuse_req_t req, fuse_ino_t ino, int mode, off_t off, off_t length,
@@ -232,40 +239,46 @@ static void ll_fallocate(fuse_req_t req, fuse_ino_t ino, int mode, off_t off, of
 		front_change_through(&call);
 }
 
+void front_zero_for(struct path_op *op, struct path_op *owner, uint64_t offset, uint64_t length)
+{
+	op->of_qemu = owner->of_qemu;
+	op->owner = owner;
+	op->inode = vs_ref(owner->inode);
+	op->offset = offset;
+	op->length = length;
+	op->frame = VF_ZERO;
+	op->start = zero_start;
+}
+
+/* This host may have lost its role while the operation waited for another one. */
+static void submit_after_wait(struct path_op *op, void (*submit)(struct path_op *op))
+{
+	enum path_policy policy = op->path->policy;
+	if (policy == PATH_READONLY || policy == PATH_FAILED) {
+		front_answer(op, EIO);
+		path_op_free(op);
+	} else {
+		submit(op);
+	}
+}
+
 void front_cut(struct path_op *cut)
 {
 	uint64_t offset = 0, length = 0;
-	bool due = (cut->meta.flags & MO_SET_SIZE) &&
-		   local_tail_next(cut->inode, cut->meta.size, &offset, &length);
+	bool sets_size = cut->meta.flags & MO_SET_SIZE;
+	if (sets_size)
+		front_reserve_forget(cut->path->front, cut->inode);
+	bool due = sets_size && local_tail_next(cut->inode, cut->meta.size, &offset, &length);
 	struct path_op *op = due ? path_op_get(cut->path) : NULL;
 	if (!op) {
 		path_guest_submit(cut);
 		return;
 	}
 	front_request_of(op)->reply = REPLY_TAIL;
+	front_zero_for(op, cut, offset, length);
 	op->cuts_tail = true;
-	op->of_qemu = cut->of_qemu;
-	op->owner = cut;
-	op->inode = vs_ref(cut->inode);
-	op->offset = offset;
-	op->length = length;
 	op->zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
-	op->frame = VF_ZERO;
-	op->start = zero_start;
 	path_guest_submit(op);
-}
-
-static void tail_freed(struct path_op *cut, int error)
-{
-	enum path_policy policy = cut->path->policy;
-	if (policy == PATH_READONLY || policy == PATH_FAILED) {
-		front_answer(cut, EIO);
-		path_op_free(cut);
-	} else if (error) {
-		path_guest_submit(cut); /* a file system without holes, or it fails by itself */
-	} else {
-		front_cut(cut);
-	}
 }
 
 static void fsync_done(struct path_op *op, int res)
