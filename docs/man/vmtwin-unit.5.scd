@@ -120,8 +120,8 @@ All other keys
 
 	Two kinds of disks are unfit for mode flush, and *vmtwin check* warns of them. On both, QEMU may not flush a write that the guest
 	wants to be durable at once (FUA, or a write cache that is switched off). One is a disk with bus='sata' or 'ide': use virtio or
-	scsi. The other is a raw image with io='threads', the default, in QEMU 10: set io='native'. Mode sync mirrors such writes before
-	they are acknowledged.
+	scsi. The other is a raw image with io='threads', the default, in QEMU 10: run *vmtwin tune-disks*. Mode sync mirrors such writes
+	before they are acknowledged.
 
 	Mode async is for a slow link or a distant host. A flush is acknowledged when everything before it is durable on this host. The
 	other host receives all writes and flushes in the same order, and is behind by *lag\_max\_mib* and *lag\_max\_s* at most. Beyond

@@ -17,6 +17,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin update* [--dry-run] [--yes] [--restart] [--reboot] [--boot-time _TIME_] | --cancel++
 *vmtwin add-disk* _UNIT_ _SIZE_++
 *vmtwin import-disk* _UNIT_ _DISK_++
+*vmtwin tune-disks* _UNIT_++
 *vmtwin restore* _UNIT_ [_POINT_ | --from _DIR_] [--as _NAME_] [--directory _DIR_] [--yes]++
 *vmtwin view* _UNIT_ [--freeze] [--rate _SIZE_] -- _COMMAND_...++
 *vmtwin drill* _UNIT_ | --all [--keep | --end] [options]++
@@ -176,16 +177,23 @@ nothing if that host is unreachable, or has a release without these commands. /u
 
 *import-disk* _UNIT_ _DISK_
 	Copies the disk, such as vdb, into the unit's directory while the VM runs, switches the VM to the copy, and enters it in the
-	definition with cache='none'. If the disk is an overlay on one of the unit's images, only the overlay is copied. No existing image
-	is changed or deleted. After Ctrl-C QEMU goes on copying, and the same command finishes the job. It is refused while another block
-	job runs on the disk, and for an image with internal snapshots. The running VM keeps the disk's old cache mode until *vmtwin
-	restart*.
+	definition with the settings of *tune-disks*. If the disk is an overlay on one of the unit's images, only the overlay is copied.
+	No existing image is changed or deleted. After Ctrl-C QEMU goes on copying, and the same command finishes the job. It is refused
+	while another block job runs on the disk, and for an image with internal snapshots. The running VM keeps the disk's old settings
+	until *vmtwin restart*.
 
 	It is refused unless both hosts have room for the copy, and for 1% of the file system besides, at most 512 MiB. With QEMU 9.1 or
 	later, a raw disk without discard='unmap' needs its full size. If the copy fails, or this host becomes full meanwhile,
 	the copy is removed.
 
 	If the disk is in the unit already, the command only makes the definition name the image that the guest writes to.
+
+*tune-disks* _UNIT_
+	Gives the mirrored disks of the running VM the settings with which their writes run side by side. *protect*, *add-disk*,
+	*import-disk* and *restore* choose the same *io*. A disk that names no cache mode gets cache='none'. With that mode, a virtio disk
+	gets io='native' and an I/O thread, and so do the disks of a virtio-scsi controller that has no CD drive or shared disk.
+	SATA and IDE can have no I/O thread, and keep QEMU's default. An *io* that you have set stays, so io='threads' keeps a disk as it
+	is. The settings take effect at the VM's next start.
 
 *shutdown* --site
 	Shuts the whole site down, for example when a UPS runs out. It puts both hosts into a standby that ends when they are off, asks all
@@ -352,10 +360,10 @@ nothing if that host is unreachable, or has a release without these commands. /u
 
 *adopt* _VM_
 	Makes a unit from an existing libvirt VM. Run it on the host that has the VM, while the VM is shut down. The command first
-	prints its plan: which images it moves into the VM's own directory, what it changes in the definition (paths, *cache='none'*,
-	NVRAM), that it switches autostart off, and the unit file. Files on the same file system are moved by a rename, so this takes no
-	time and no space. Other files, block devices and the state of an emulated TPM are copied, and the original is kept. Snapshots get
-	the new paths. Shareable devices, and read-only and network disks stay where they are. Afterwards, run *protect* to
+	prints its plan: which images it moves into the VM's own directory, what it changes in the definition (paths, NVRAM, the
+	settings of *tune-disks*), that it switches autostart off, and the unit file. Files on the same file system are moved by a rename,
+	so this takes no time and no space. Other files, block devices and the state of an emulated TPM are copied, and the original is kept.
+	Snapshots get the new paths. Shareable devices, and read-only and network disks stay where they are. Afterwards, run *protect* to
 	finish the job, or follow the steps that the command prints.
 
 	If a step fails, the earlier steps are undone. If the command is killed, run it again to finish. Until then one of two things is

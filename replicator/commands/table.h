@@ -56,6 +56,8 @@ COMMAND(add_disk, "add-disk", GROUP_VMS, "UNIT SIZE", "",
 	"give a VM another disk", .root = true, .relayed = true)
 COMMAND(import_disk, "import-disk", GROUP_VMS, "UNIT DISK", "",
 	"bring a disk that is not mirrored into the unit", .root = true, .relayed = true)
+COMMAND(tune_disks, "tune-disks", GROUP_VMS, "UNIT", "",
+	"give a VM's disks the settings for parallel writes", .root = true, .relayed = true)
 
 #define GROUP_BACKUP "Backups"
 COMMAND(backup, "backup", GROUP_BACKUP, "[UNIT]",

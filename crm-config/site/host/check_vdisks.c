@@ -51,13 +51,27 @@ static void check_flushes(const struct hc_judge *j, const struct vt_unitconf *u,
 		       "programs such as SQL Server; use bus='virtio' or 'scsi', or run `vmtwin "
 		       "set %s mode=sync`",
 		       d->target, u->domain, d->bus, u->name);
+	const char *remedy =
+	    VT_WORD("set io='native' in <driver> (`%s`)", VT_SHELL("virsh", "edit", u->domain));
+	if (d->untuned)
+		remedy = VT_WORD("run `vmtwin tune-disks %s`", u->name);
 	if (raw && strcmp(d->io, "native") != 0 && strcmp(d->io, "io_uring") != 0)
 		cf_say(j->out, CF_WARNING,
 		       "disk %s of domain %s is unfit for mode flush: with a raw image and "
 		       "io='threads', QEMU 10 does not flush every write that is to be durable at "
-		       "once, so a failover can lose it; set io='native' in <driver> (`%s`) and "
-		       "restart the VM, or run `vmtwin set %s mode=sync`",
-		       d->target, u->domain, VT_SHELL("virsh", "edit", u->domain), u->name);
+		       "once, so a failover can lose it; %s and restart the VM, or run `vmtwin set "
+		       "%s mode=sync`",
+		       d->target, u->domain, remedy, u->name);
+}
+
+static void check_tuning(const struct hc_judge *j, const struct vt_unitconf *u,
+			 const struct hc_vdisk *d)
+{
+	if (d->untuned && d->place == VT_IN_UNIT && !u->drbd)
+		cf_say(j->out, CF_WARNING,
+		       "disk %s of domain %s is slower than it need be: with io='threads', the "
+		       "default, its writes can wait for each other; run `vmtwin tune-disks %s`",
+		       d->target, u->domain, u->name);
 }
 
 /* True: it was told. */
@@ -126,6 +140,7 @@ static void check_vdisk(const struct hc_judge *j, const struct vt_unitconf *u,
 	bool safe = check_cache(j, u, d);
 	if (safe) /* what goes through the page cache is mirrored as in mode sync */
 		check_flushes(j, u, d);
+	check_tuning(j, u, d);
 	bool missing = d->here == HC_NO;
 	if (missing && d->lasting)
 		hc_no_start(j, "",

@@ -8,8 +8,9 @@
 #include "base/text/xml.h"
 #include "crm-config/site/host/parts.h"
 #include "vm/domain/kinds.h"
+#include "vm/domain/tuning.h"
 
-static void take_disk(struct hc_domain *d, const struct def_disk *disk)
+static void take_disk(struct hc_domain *d, const struct def_vm *def, const struct def_disk *disk)
 {
 	d->more_disks = d->more_disks || d->disks == HC_DISKS_MAX;
 	if (d->disks == HC_DISKS_MAX)
@@ -17,6 +18,7 @@ static void take_disk(struct hc_domain *d, const struct def_disk *disk)
 	struct hc_vdisk *v = &d->disk[d->disks++];
 	v->file = strcmp(disk->image.type, "file") == 0 || !disk->image.type[0];
 	v->writable = disk->written;
+	v->untuned = vm_disk_is_untuned(def, disk);
 	vt_xml_copy(v->target, sizeof v->target, disk->target);
 	vt_xml_copy(v->cache, sizeof v->cache, disk->cache);
 	vt_xml_copy(v->format, sizeof v->format, disk->image.format);
@@ -92,7 +94,7 @@ int hc_domain_parse(struct hc_domain *d, const char *xml, struct vt_fail *fail)
 	d->local_time = def.local_time;
 	def_take_doubts(&def);
 	for (const struct def_disk *disk = def.disks; disk; disk = disk->next)
-		take_disk(d, disk);
+		take_disk(d, &def, disk);
 	for (const struct def_need *need = def.needs; need; need = need->next)
 		take_need(d, &def, need);
 	return 0;

@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <libvirt/virterror.h>
 #include <stdlib.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -11,10 +12,12 @@
 #include "commands/run/disks.h"
 #include "commands/job/room.h"
 #include "commands/job/rules.h"
+#include "vm/domain/tuning.h"
 
 #define QCOW2_SIZE_AT 24
 #define EMPTY_BYTES (2u << 20) /* an empty image of the largest size takes less */
 #define SIZE_MAX_MIB (64ull << 20)
+#define NOW_AND_LATER (VIR_DOMAIN_AFFECT_LIVE | VIR_DOMAIN_AFFECT_CONFIG)
 
 static const char *first_bus(const struct disks *d)
 {
@@ -36,27 +39,47 @@ static bool find_target(const struct disks *d, const char *bus, char target[4])
 	return false;
 }
 
-/* To be freed. */
-static char *describe(const char *path, const char *target, const char *bus)
+/* Returns the id of a new I/O thread for a virtio disk (tuning.h), or 0 if it gets none. */
+static unsigned add_iothread(const struct disks *d, const char *bus)
 {
+	unsigned id = MAX(vm_next_iothread(&d->live), vm_next_iothread(&d->defined));
+	bool added =
+	    strcmp(bus, "virtio") == 0 && virDomainAddIOThread(d->dom, id, NOW_AND_LATER) == 0;
+	return added ? id : 0;
+}
+
+/* To be freed. */
+static char *describe(const char *path, const char *target, const char *bus, unsigned iothread)
+{
+	const char *tuning = iothread ? VT_WORD(" io='native' iothread='%u'", iothread) : "";
 	xmlChar *file = xmlEncodeSpecialChars(NULL, (const xmlChar *)path);
 	char *xml = NULL;
-	if (file && asprintf(&xml,
-			     "<disk type='file' device='disk'><driver name='qemu' type='qcow2' "
-			     "cache='none' discard='unmap'/><source file=\"%s\"/><target dev='%s' "
-			     "bus='%s'/></disk>",
-			     file, target, bus) < 0)
+	if (file &&
+	    asprintf(&xml,
+		     "<disk type='file' device='disk'><driver name='qemu' type='qcow2' "
+		     "cache='none' discard='unmap'%s/><source file=\"%s\"/><target dev='%s' "
+		     "bus='%s'/></disk>",
+		     tuning, file, target, bus) < 0)
 		xml = NULL;
 	xmlFree(file);
 	return xml;
+}
+
+/* libvirt has chosen the controller of a SCSI disk by now, which can get its thread only at a
+ * start. */
+static int tune_for_next_start(struct disks *d, const char *target)
+{
+	if (disks_look(d) != EX_DONE)
+		return EX_FAILED;
+	const struct def_disk *disk = def_disk(&d->defined, target);
+	return disk && vm_disk_tune(&d->defined, disk) ? disks_define(d) : EX_DONE;
 }
 
 /* SATA and IDE cannot be plugged in, and a machine may have no free slot. */
 static int attach(struct disks *d, const char *xml, const char *path, const char *target)
 {
 	struct vt_fail why = {0};
-	if (virDomainAttachDeviceFlags(d->dom, xml,
-				       VIR_DOMAIN_AFFECT_LIVE | VIR_DOMAIN_AFFECT_CONFIG) < 0) {
+	if (virDomainAttachDeviceFlags(d->dom, xml, NOW_AND_LATER) < 0) {
 		vt_fail(&why, -1, "%s", virGetLastErrorMessage());
 		if (virDomainAttachDeviceFlags(d->dom, xml, VIR_DOMAIN_AFFECT_CONFIG) < 0)
 			return disks_fail(d, "add the disk");
@@ -72,6 +95,18 @@ static int attach(struct disks *d, const char *xml, const char *path, const char
 			"in: %s",
 			d->conf.name, why.text);
 	return EX_DONE;
+}
+
+static int add_image(struct disks *d, const char *path, const char *target, const char *bus)
+{
+	unsigned iothread = add_iothread(d, bus);
+	char *xml = describe(path, target, bus, iothread);
+	int code = xml ? attach(d, xml, path, target) : job_fail(&d->job, "out of memory");
+	free(xml);
+	/* libvirt refuses this if the disk has been attached after all. */
+	if (code != EX_DONE && iothread)
+		virDomainDelIOThread(d->dom, iothread, NOW_AND_LATER);
+	return code;
 }
 
 /* If libvirt's answer was lost, the VM may have the image all the same. */
@@ -124,16 +159,14 @@ static int add(struct disks *d)
 	const struct room_need need = {&d->conf, "a new disk", EMPTY_BYTES, EMPTY_BYTES};
 	if (room_check(&d->job, &need) != EX_DONE || disks_new_path(d, name, path) != EX_DONE)
 		return EX_FAILED;
-	char *xml = describe(path, target, bus);
 	umask(0077);
-	int code = xml ? job_run(&d->job, JOB_CALL_MS,
-				 ARGV(QEMU_IMG, "create", "-q", "-f", "qcow2", path, d->argument))
-		       : job_fail(&d->job, "out of memory");
+	int code = job_run(&d->job, JOB_CALL_MS,
+			   ARGV(QEMU_IMG, "create", "-q", "-f", "qcow2", path, d->argument));
 	if (code == EX_DONE)
-		code = attach(d, xml, path, target);
-	if (code != EX_DONE)
-		drop_unused(d, path, target);
-	free(xml);
+		code = add_image(d, path, target, bus);
+	if (code == EX_DONE)
+		return tune_for_next_start(d, target);
+	drop_unused(d, path, target);
 	return code;
 }
 

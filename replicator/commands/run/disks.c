@@ -7,6 +7,8 @@
 #include <sys/stat.h>
 
 #include "base/version.h"
+#include "vm/domain/disks.h"
+#include "vm/domain/volume.h"
 
 static void quiet(void *data, virErrorPtr error)
 {
@@ -30,6 +32,22 @@ int disks_look(struct disks *d)
 {
 	bool read = read_xml(d, 0, &d->live) && read_xml(d, VIR_DOMAIN_XML_INACTIVE, &d->defined);
 	return read ? EX_DONE : disks_fail(d, "return the VM's definition");
+}
+
+struct vt_walk disks_walk(const struct disks *d, const struct def_vm *def)
+{
+	return vt_layers_of(def, vt_volume_walk(d->conn, d->conf.directory, d->conf.directory));
+}
+
+int disks_define(struct disks *d)
+{
+	char *xml = vm_disks_print(d->defined.doc);
+	virDomainPtr dom = xml ? virDomainDefineXML(d->conn, xml) : NULL;
+	free(xml);
+	if (!dom)
+		return disks_fail(d, "accept the new definition");
+	virDomainFree(dom);
+	return EX_DONE;
 }
 
 int disks_new_path(const struct disks *d, const char *name, char path[VT_PATH_MAX])

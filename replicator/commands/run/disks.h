@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What add-disk and import-disk share. They run where the VM does, and its agent saves what they
- * change in the definition. */
+/* What add-disk, import-disk and tune-disks share. They run where the VM does, and its agent saves
+ * what they change in the definition. */
 #ifndef VMTWIN_COMMANDS_RUN_DISKS_H
 #define VMTWIN_COMMANDS_RUN_DISKS_H
 
-#include "vm/domain/definition.h"
+#include "vm/domain/layers.h"
 #include "commands/job/copy_disk.h"
 
 #define DISKS_EXIT_CODES                                                                    \
@@ -12,9 +12,9 @@
 	"64\nwrong usage.\n"
 
 struct disks {
-	struct job job; /* its subject is the unit */
-	const char *argument;
-	uint64_t size_mib; /* of a new disk */
+	struct job job;	      /* its subject is the unit */
+	const char *argument; /* NULL: the command has none */
+	uint64_t size_mib;    /* of a new disk */
 	struct vt_unitconf conf;
 	virConnectPtr conn;
 	virDomainPtr dom;
@@ -25,6 +25,10 @@ struct disks {
 int disks_run(const struct vt_call *call, struct disks d, int (*change)(struct disks *d));
 /* Reads the VM's definitions again. */
 int disks_look(struct disks *d);
+/* Begins a walk over the images of one of these definitions. */
+struct vt_walk disks_walk(const struct disks *d, const struct def_vm *def);
+/* Gives libvirt the XML of d->defined, which the caller has changed. */
+int disks_define(struct disks *d);
 /* Says what was being done, and libvirt's last error. */
 int disks_fail(const struct disks *d, const char *doing);
 /* A path in the unit's directory that no file has, as near to this name as possible. */

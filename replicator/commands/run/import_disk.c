@@ -9,7 +9,7 @@
 #include "vm/domain/cache.h"
 #include "vm/domain/layers.h"
 #include "vm/domain/disks.h"
-#include "vm/domain/volume.h"
+#include "vm/domain/tuning.h"
 #include "commands/run/disks.h"
 #include "commands/job/room.h"
 #include "commands/job/rules.h"
@@ -34,16 +34,11 @@ static void take_layer(struct import_disk *disk, const struct vt_layer *l)
 	}
 }
 
-static struct vt_walk walk_of(const struct disks *d, const struct def_vm *def)
-{
-	return vt_layers_of(def, vt_volume_walk(d->conn, d->conf.directory, d->conf.directory));
-}
-
 static void find(const struct disks *d, const struct def_vm *def, const char *target,
 		 struct import_disk *disk)
 {
 	*disk = (struct import_disk){.target = target};
-	struct vt_walk walk = walk_of(d, def);
+	struct vt_walk walk = disks_walk(d, def);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		if (strcmp(l->target, disk->target) == 0)
 			take_layer(disk, l);
@@ -53,7 +48,7 @@ static void find(const struct disks *d, const struct def_vm *def, const char *ta
 static const char *target_with(const struct disks *d, const struct def_vm *def,
 			       const struct vt_layer *image)
 {
-	struct vt_walk walk = walk_of(d, def);
+	struct vt_walk walk = disks_walk(d, def);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		if (vt_layer_is_top(l) && l->disk->lasting && l->path[0] &&
 		    strcmp(l->path, image->path) == 0)
@@ -66,7 +61,7 @@ static const char *target_with(const struct disks *d, const struct def_vm *def,
 static void find_defined_target(const struct disks *d, char target[TARGET_MAX])
 {
 	const char *found = NULL;
-	struct vt_walk walk = walk_of(d, &d->live);
+	struct vt_walk walk = disks_walk(d, &d->live);
 	for (const struct vt_layer *l; !found && (l = vt_layers_next(&walk));)
 		if (strcmp(l->target, d->argument) == 0 && !l->copy)
 			found = target_with(d, &d->defined, l);
@@ -110,17 +105,16 @@ static int redefine(struct disks *d, const char *target, const char *image, cons
 	if (!node && live)
 		node = xmlAddChild(d->defined.devices,
 				   xmlDocCopyNode(live->image.node, d->defined.doc, 1));
-	if (node && image)
-		vm_disks_set_image(node, image, format);
-	if (node)
-		vm_disks_bypass_cache(node);
-	char *xml = node ? vm_disks_print(d->defined.doc) : NULL;
-	virDomainPtr dom = xml ? virDomainDefineXML(d->conn, xml) : NULL;
-	free(xml);
-	if (!dom)
+	if (!node)
 		return disks_fail(d, "accept the new definition");
-	virDomainFree(dom);
-	return EX_DONE;
+	if (image)
+		vm_disks_set_image(node, image, format);
+	vm_disks_bypass_cache(node);
+	DEF_AUTO struct def_vm changed = def_of(d->defined.node);
+	for (const struct def_disk *disk = changed.disks; disk; disk = disk->next)
+		if (disk->image.node == node)
+			vm_disk_tune(&changed, disk);
+	return disks_define(d);
 }
 
 static void tell_cache(struct disks *d)

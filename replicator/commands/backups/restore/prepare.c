@@ -21,6 +21,7 @@
 #include "vm/domain/tpm.h"
 #include "commands/backups/restore/rewrite.h"
 #include "vm/unit/dirs.h"
+#include "vm/domain/tuning.h"
 
 /* No host has this name. So each takes the file for newer than what its own libvirt has. */
 #define NO_HOST "(restore)"
@@ -423,6 +424,17 @@ static int drop_leftovers(const struct preparing *p)
 		   : dir_remove_tree(unused, p->fail);
 }
 
+/* A backup may be older than these defaults. Returns the XML, to be freed; NULL: no memory. */
+static char *with_tuned_disks(const struct preparing *p)
+{
+	bool changed = false;
+	DEF_AUTO struct def_vm def = def_read(p->xml);
+	for (const struct def_disk *disk = def.disks; disk; disk = disk->next)
+		if (vt_path_inside(disk->image.file, p->change.to))
+			changed |= vm_disk_tune(&def, disk);
+	return changed ? vm_disks_print(def.doc) : strdup(p->xml);
+}
+
 static int prepare(struct preparing *p)
 {
 	const struct restore_files *f = p->files;
@@ -431,7 +443,7 @@ static int prepare(struct preparing *p)
 	if (drop_leftovers(p) < 0 || find_definition(p) < 0 || plan_change(p) < 0 ||
 	    tidy_all(p) < 0 || move_record(p) < 0 ||
 	    take_xml(p, restore_rewrite(&p->change, p->xml)) < 0 ||
-	    (f->new_vm && fit_new_vm(p) < 0))
+	    take_xml(p, with_tuned_disks(p)) < 0 || (f->new_vm && fit_new_vm(p) < 0))
 		return p->fail->code;
 	if (check_files(p) < 0 || mark_history(p, "snapshots") < 0 ||
 	    mark_history(p, "checkpoints") < 0)

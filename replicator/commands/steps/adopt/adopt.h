@@ -111,7 +111,8 @@ struct ad_rewrite {
 	void *ctx;
 };
 /* A definition or a snapshot with the paths that the files have in the directory, and with
- * cache='none' for the disks that are written to; to be freed. NULL: no memory. */
+ * cache='none' and the settings of tuning.h for the disks that are written to; to be freed. NULL:
+ * no memory. */
 char *ad_xml_rewrite(const char *xml, const struct ad_rewrite *how);
 
 /* ---- snapshots: libvirt keeps a definition with each, and so the paths of images ---- */

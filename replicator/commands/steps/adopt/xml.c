@@ -12,6 +12,7 @@
 #include "vm/domain/volume.h"
 #include "base/text/xml.h"
 #include "commands/steps/adopt/adopt.h"
+#include "vm/domain/tuning.h"
 
 static void say(ad_note note, void *ctx, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
@@ -75,9 +76,8 @@ static int take_disk(const struct taker *t, const struct vt_layer *l)
 	if (is_shared_here_only(l))
 		return vt_fail(t->fail, -ENOTSUP,
 			       "disk %s is <shareable/>, but the file %.200s is on this host "
-			       "alone; "
-			       "to have it mirrored, remove <shareable/> with %s. If other VMs "
-			       "need it too, put it on storage that both hosts reach",
+			       "alone; to have it mirrored, remove <shareable/> with %s. If other "
+			       "VMs need it too, put it on storage that both hosts reach",
 			       l->target, l->path, VT_SHELL("virsh", "edit", t->name));
 	if (!l->disk->own || (!l->path[0] && l->place == VT_SHARED))
 		return 0;
@@ -187,14 +187,19 @@ static bool rewrite_source(const struct ad_rewrite *how, xmlNode *n)
 	return true;
 }
 
-static void rewrite_cache(const struct ad_rewrite *how, const struct def_vm *def, xmlNode *n)
+static void rewrite_driver(const struct ad_rewrite *how, const struct def_vm *def, xmlNode *n)
 {
 	for (const struct def_disk *d = def->disks; d; d = d->next) {
-		if (d->image.node != n || !d->own || vm_cache_of(d->cache) == VM_CACHE_DIRECT)
+		if (d->image.node != n || !d->own)
 			continue;
-		say(how->note, how->ctx, "%s: cache='none' instead of %s%s%s", d->target,
-		    d->cache[0] ? "'" : "libvirt's default", d->cache, d->cache[0] ? "'" : "");
+		if (vm_cache_of(d->cache) != VM_CACHE_DIRECT)
+			say(how->note, how->ctx, "%s: cache='none' instead of %s%s%s", d->target,
+			    d->cache[0] ? "'" : "libvirt's default", d->cache,
+			    d->cache[0] ? "'" : "");
 		vm_disks_bypass_cache(n);
+		if (vm_disk_tune(def, d))
+			say(how->note, how->ctx,
+			    "%s: io='native' and an I/O thread, for parallel writes", d->target);
 	}
 }
 
@@ -228,7 +233,7 @@ static void rewrite_node(const struct ad_rewrite *how, const struct def_vm *def,
 			vt_xml_set(n, "file", next);
 	} else if (vt_xml_is(n, "disk") || vt_xml_is(n, "backingStore") || vt_xml_is(n, AD_NVRAM)) {
 		if (rewrite_source(how, n))
-			rewrite_cache(how, def, n);
+			rewrite_driver(how, def, n);
 	}
 	for (xmlNode *child = n->children; child; child = child->next)
 		rewrite_node(how, def, child);

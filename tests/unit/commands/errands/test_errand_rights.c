@@ -128,6 +128,7 @@ static void a_job_is_begun_only_for_the_hosts_of_its_unit(void **state)
 	    "set\n--restart\nvm1\nmode=semi\nrestarts=",
 	    "add-disk\n--\nvm1\n1G",
 	    "import-disk\n--\nvm1\nvdb",
+	    "tune-disks\n--\nvm1",
 	    "live\nmove\nvm1\na\nvm1",
 	    "peer-archive\nvm1",
 	    "protect\n--dry-run\n--unit\nvm1\n--to\nb\n--\nVM 1",

@@ -112,6 +112,19 @@ static void a_snapshot_that_was_not_saved_yet(void **state)
 	assert_true(holds("grep -q @/copy/new copy.xml"));
 }
 
+static void disks_get_the_present_defaults(void **state)
+{
+	(void)state;
+	assert_int_equal(prepare("sed -i \"s/<driver /&cache='none' /g; s/<target /&bus='virtio' "
+				 "/g;"
+				 "s/type='raw'/& io='threads'/\" vm1.xml",
+				 NULL, "vm1"),
+			 0);
+	assert_true(
+	    holds("grep -q 'qcow2. io=.native. iothread=.1' vm1.xml;"
+		  "grep -q 'raw. io=.threads./>' vm1.xml; grep -q '<iothreads>1<' vm1.xml"));
+}
+
 static void nothing_leads_out(void **state)
 {
 	(void)state;
@@ -154,6 +167,7 @@ int main(void)
 	    cmocka_unit_test(a_renamed_vm_is_known_by_its_uuid),
 	    cmocka_unit_test(a_copy_shares_nothing),
 	    cmocka_unit_test(a_snapshot_that_was_not_saved_yet),
+	    cmocka_unit_test(disks_get_the_present_defaults),
 	    cmocka_unit_test(nothing_leads_out),
 	    cmocka_unit_test(refusals),
 	};

@@ -73,6 +73,9 @@ static void test_domains(void **state)
 	d->autostart = HC_YES;
 	only(CF_ERROR, "autostart of domain vm1 is on");
 	good_domain(d);
+	d->disk[0].untuned = true;
+	only(CF_WARNING, "run `vmtwin tune-disks vm1`");
+	good_domain(d);
 	text(d->disk[0].cache, "writeback");
 	only(CF_WARNING, "disk vda of domain vm1: cache='writeback'");
 	d->disk[0].cache[0] = '\0';

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The settings with which a disk's writes reach the mirror side by side.
+ *
+ * QEMU's default, io='threads', writes synchronously, and the kernel's FUSE then lets only one
+ * write of an image run at a time: always in kernels without FOPEN_PARALLEL_DIRECT_WRITES, and in
+ * all of them while QEMU zeroes new clusters. io='native' avoids that. But its submitting thread
+ * waits for a flush of the same image, which lasts for seconds while the other host is being
+ * fenced. So native is set only together with an I/O thread, which keeps that wait away from the
+ * guest's processors and other devices. Only virtio disks and virtio-scsi controllers can have one.
+ */
+#ifndef VMTWIN_VM_DOMAIN_TUNING_H
+#define VMTWIN_VM_DOMAIN_TUNING_H
+
+#include "vm/domain/definition.h"
+
+/* Returns true if the disk can have these settings, and nobody has chosen its `io`. */
+bool vm_disk_is_untuned(const struct def_vm *def, const struct def_disk *disk);
+/* Writes them into def's XML if the disk is untuned. Returns true if it has done so. */
+bool vm_disk_tune(const struct def_vm *def, const struct def_disk *disk);
+/* Returns an id that is higher than those of all I/O threads of the domain. */
+unsigned vm_next_iothread(const struct def_vm *def);
+
+#endif

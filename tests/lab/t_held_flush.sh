@@ -1,0 +1,77 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2154 # sourced by run after lib/test.sh
+# Guest: calm
+# While the other host is being fenced, a flush is held, and with it the kernel's lock on the image. With the default settings the guest
+# lives on, and its QEMU answers. A disk without them is named by check, and tune-disks corrects it.
+
+# shellcheck source=SCRIPTDIR/lib/ready.sh
+. "$test_home/lib/ready.sh"
+# shellcheck source=SCRIPTDIR/lib/domain.sh
+. "$test_home/lib/domain.sh"
+readonly fencing_s=20
+
+answers_pings() { on "$host" bash -c 'ip address replace 192.0.2.2/24 dev guest0 && ping -c 3 -i 0.3 -w 5 192.0.2.1'; }
+qemu_answers() { on "$host" timeout 4 virsh qemu-monitor-command vm1 query-status; }
+qemus_stacks() { quiet_on "$host" bash -c 'cat /proc/$(</run/libvirt/qemu/vm1.pid)/task/*/stack'; }
+waits_for_the_lock() { says 0 io_submit qemus_stacks; }
+runs_with() { says 0 "$1" virsh_on "$(vm_host)" dumpxml vm1; } # PATTERN
+restarts() {
+	local reads
+	reads=$(founds)
+	on "$host" timeout 200 vmtwin restart vm1 && read_back $((reads + 1))
+}
+checked() { on "$host" vmtwin check; :; }
+
+# The guest waits for each of its requests, so another program has the flush that is held. The guest rests until then.
+hold_a_flush() {
+	lab fence-mode "$lab_name" slow $fencing_s
+	need "$1: the guest rests" virsh_on "$host" suspend vm1
+	on "$host" bash -c 'touch /run/flushing; while [ -e /run/flushing ]; do sync --data "$1"; done' - "$(disk_of "$host")" &
+	flusher=$!
+	need "$1: the other host dies" lab power-cut "$lab_name" "$(other "$host")"
+	need "$1: the guest goes on" virsh_on "$host" resume vm1
+	need "$1: its next write waits for that flush" wait_for 10 waits_for_the_lock
+}
+lets_go() {
+	on "$host" rm /run/flushing
+	wait $flusher
+	lab fence-mode "$lab_name" normal
+	check "$1: the guest goes on" goes_on
+	need "$1: both are green" becomes_green
+}
+
+host=$(vm_host)
+cp "$guest/initrd-watched" "$world/guest/"
+need "the disk has QEMU's defaults, and the guest a network" redefine "$host" "s/ io='native'//; s/ iothread='1'//; /<iothreads>/d
+	s|/initrd<|/initrd-watched<|; s|<cmdline>|&vmtwin.chatter=1 |
+	s|</devices>|<interface type='ethernet'><target dev='guest0'/><model type='virtio'/></interface>&|"
+need "the VM is stopped" on "$host" timeout 200 vmtwin stop vm1
+# A write to a new cluster would wait in a thread of QEMU's pool, which blocks nothing else.
+need "its image is preallocated, as by virt-install" on "$host" bash -c \
+	'qemu-img convert -O qcow2 -o preallocation=metadata "$1" "$1.new" && mv "$1.new" "$1"' - "$vm_dir/vm1.qcow2"
+need "the VM runs with them" restarts
+check "check names it" says 0 'disk vda of domain vm1 is slower.*vmtwin tune-disks vm1' checked
+check "tune-disks, from the other host" says 0 'vda gets io=.*vmtwin restart vm1' eval 'on "$(other "$host")" vmtwin tune-disks vm1 | tr "\n" " "'
+check "typed again, it tells only of the restart" lacks ' gets ' on "$host" vmtwin tune-disks vm1
+check "check is content" lacks slower checked
+need "the VM is restarted" restarts
+check "it has the settings" runs_with "io='native'.* iothread='1'"
+check "add-disk" on "$host" vmtwin add-disk vm1 16M
+check "that disk has them at once" runs_with "io='native'.* iothread='2'"
+need "both are green" becomes_green
+
+hold_a_flush "with an I/O thread"
+check "QEMU answers" qemu_answers
+check "the guest answers pings" answers_pings
+check "virsh answers" says 0 running on "$host" timeout 4 virsh domstate vm1
+check "the write has waited all that time" waits_for_the_lock
+lets_go "with an I/O thread"
+
+# This shows that the checks above can fail, and is why the default has a thread.
+need "an administrator takes the threads away" redefine "$host" "s/ iothread='.'//"
+check "tune-disks leaves that choice" lacks ' gets ' on "$host" vmtwin tune-disks vm1
+need "the VM runs without them" eval 'restarts && becomes_green'
+hold_a_flush "without one"
+check "QEMU does not answer" eval 'qemu_answers; [ $? = 124 ]'
+check "nor does the guest" not answers_pings
+lets_go "without one"

@@ -1,0 +1,14 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Lab: --qdevice
+# Fencing: vmtwin
+# Lease: short
+# Guest: debian
+# As t_pause_long.sh, with the settings that `protect` chooses. A held write can block the disk's I/O thread, for which QEMU waits before it
+# stops the guest's clock.
+
+# shellcheck source=SCRIPTDIR/lib/pause.sh
+. "$test_home/lib/pause.sh"
+
+need "guests are paused" pauses_are_configured
+outlasts_ten_minutes
