@@ -61,13 +61,14 @@ function value(r,   w, s, k, io, other, part, cpu) {
 	}
 	if (figure[r] == "p99") return (other = median(p99[w, s, reference[r]]) + 0) > 0 ? median(p99[w, s, k]) / other : ""
 	if (reference[r] == "link") return link_mb[s] > 0 ? mb(w, s, k) / link_mb[s] : ""
+	if (reference[r] in is_workload) return (other = rate(reference[r], s, k)) > 0 ? io / other : ""
 	other = split(reference[r], part, "@") == 2 ? rate(w, part[2], part[1]) : rate(w, s, reference[r])
 	return other > 0 ? io / other : ""
 }
 
 /^#/ || !NF { next }
 $1 == "site" { link_mb[$2] = $3 / 8; next }
-$1 == "workload" { last = $2; next }
+$1 == "workload" { last = $2; is_workload[last] = 1; next }
 $1 == "ratio" {
 	name[++ratios] = $2 "@" $3; of[ratios] = last; at[ratios] = $3; figure[ratios] = $4; subject[ratios] = $5; reference[ratios] = $6; target[ratios] = $7
 	next

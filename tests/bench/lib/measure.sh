@@ -79,6 +79,17 @@ fio_with() { # KIND DEPTH OPTION...
 	esac
 }
 
+# QEMU's block layer writes KIB into each cluster of a new qcow2 image, which is preallocated as by virt-install, or growing.
+image_writes() { # KIND DEPTH preallocated|growing IO KIB
+	local image=$images/$1/bench.qcow2 count=$((seconds * 1500)) preallocation=metadata took
+	[ "$1" != raw ] || image=${file%/*}/bench.qcow2
+	[ "$3" != growing ] || preallocation=off
+	on host1 qemu-img create -q -f qcow2 -o preallocation=$preallocation "$image" $((count * 64))k || return
+	took=$(on host1 qemu-img bench -w -t none -i "$4" -d "$2" -c $count -s "$5k" -S 64k --pattern 2 "$image" | awk '/completed/ { print $4 }')
+	on host1 rm "$image" && [ -n "$took" ] || return
+	awk -v count=$count -v s="$took" -v kib="$5" 'BEGIN { printf "%.0f %.0f - - %s\n", count / s, count * kib / s, s }'
+}
+
 # Prints "IOPS KIB/S P50 P99", and then the seconds of the work if the mirror did nothing else meanwhile.
 carry_out() { # KIND DEPTH WORD...
 	local figures
@@ -87,6 +98,7 @@ carry_out() { # KIND DEPTH WORD...
 	beside) fio_beside_large_writes "$1" "$2" "${@:4}" ;;
 	first) first_sync "first-$1" "$4" ;;
 	pgbench) pgbench_on "$1" "$2" ;;
+	image) image_writes "$1" "$2" "${@:4}" ;;
 	jobs) figures=$(fio_jobs "$1" "$2" "${@:4}") && echo "$figures $seconds" ;;
 	*) figures=$(fio_with "$@") && echo "$figures $seconds" ;;
 	esac
