@@ -51,10 +51,10 @@ static void check_flushes(const struct hc_judge *j, const struct vt_unitconf *u,
 		       "programs such as SQL Server; use bus='virtio' or 'scsi', or run `vmtwin "
 		       "set %s mode=sync`",
 		       d->target, u->domain, d->bus, u->name);
-	const char *remedy =
+	const char *by_command = VT_WORD("run `vmtwin tune-disks %s`", u->name);
+	const char *by_hand =
 	    VT_WORD("set io='native' in <driver> (`%s`)", VT_SHELL("virsh", "edit", u->domain));
-	if (d->untuned)
-		remedy = VT_WORD("run `vmtwin tune-disks %s`", u->name);
+	const char *remedy = d->untuned ? by_command : by_hand;
 	if (raw && strcmp(d->io, "native") != 0 && strcmp(d->io, "io_uring") != 0)
 		cf_say(j->out, CF_WARNING,
 		       "disk %s of domain %s is unfit for mode flush: with a raw image and "

@@ -20,7 +20,8 @@ const char *vt_shell(char *out, size_t cap, const char *const *words);
 /* The shell's &&, | and >. They are told by their address, so no name can be taken for one. */
 extern const char VT_AND[], VT_PIPE[], VT_INTO[];
 
-/* A word of several parts: VT_WORD("%s/%s.xml", directory, domain). */
+/* A word of several parts: VT_WORD("%s/%s.xml", directory, domain). Like the text of VT_SHELL(),
+ * it lasts until the end of its block, and the body of an `if` is a block even without braces. */
 #define VT_WORD(...) vt_word((char[VT_SHELL_MAX + 1]){""}, __VA_ARGS__)
 const char *vt_word(char out[VT_SHELL_MAX + 1], const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
