@@ -87,6 +87,7 @@ help:
 	@echo 'bench-floor  vmtwin beside a FUSE server that does nothing: what belongs to the kernel'
 	@echo 'bench-drbd   vmtwin beside DRBD, in two machines of QEMU; BENCH_SECONDS=1: one short round'
 	@echo 'bench-backup what a backup costs the guest, and its time, memory and size; needs 60 GiB of space'
+	@echo 'bench-snapshot what a snapshot costs the guest, beside an internal one of qcow2'
 	@echo "bench-move   a live move beside QEMU's own migration, and what it costs another VM"
 	@echo 'docs         the pages that are written from the code'
 	@echo 'repo         a signed apt repository for Debian 12 and 13, in $(BUILD)/repo (docs/guide/PACKAGES.md)'
@@ -402,9 +403,9 @@ linted = $(if $(LINT_ONLY),$(filter $(LINT_ONLY),$(1)),$(1))
 SHELL_FILES = $(call linted,$(shell grep -rIlE '^.!/bin/(ba)?sh|^. shellcheck shell=' packaging tests ocf-tester crm-config .ci))
 LINT_SRC := $(call sources,$(PRODUCT) ocf-tester tests)
 LINT_HEADERS := $(call headers,$(PRODUCT) tests)
-.PHONY: lint lint-rules lint-changed lint-js lint-shell lint-width lint-layers lint-definition lint-quoting lint-cppcheck lint-tidy lint-warnings
+.PHONY: lint lint-rules lint-changed lint-js lint-shell lint-width lint-layers lint-definition lint-quoting lint-lifetime lint-cppcheck lint-tidy lint-warnings
 lint: lint-js lint-shell lint-cppcheck lint-tidy lint-rules
-lint-rules: lint-width lint-layers lint-definition lint-quoting lint-warnings
+lint-rules: lint-width lint-layers lint-definition lint-quoting lint-lifetime lint-warnings
 lint-changed: build-unit
 	@changed=$$(tests/changed $(BUILD)) && $(MAKE) --no-print-directory lint LINT_ONLY="Makefile $$(echo $$changed)"
 lint-shell:
@@ -421,6 +422,10 @@ lint-definition:
 lint-quoting:
 	@tests/lint/quoting-test
 	@tests/lint/quoting $(PRODUCT_SRC) $(call headers,$(PRODUCT))
+# The texts of these macros end with their block, which no compiler sees through the call that fills them.
+lint-lifetime:
+	@! grep -nP '^\t\t+[*\w>.\[\]-]+ = ([^;(]* [?:] )?(VT_WORD|VT_SHELL|VT_ADVICE|VT_UNIT_\w+|ARGV)\(' $(PRODUCT_SRC) || \
+		{ echo "these texts end with their block, before their variable does" >&2; false; }
 # clang-format of another release may break lines elsewhere: only their width is checked.
 lint-width:
 	@awk -v limit=$$(sed -n 's/^ColumnLimit: //p' .clang-format) '{ parts = split($$0, part, "\t"); width = length(part[1]); \
@@ -544,10 +549,13 @@ bench-guest:
 	@packaging/deps bench
 	@$(MAKE) --no-print-directory -s -j2 lab-tree guest
 	@VT_BUILD=$(abspath $(BUILD)) tests/bench/guest
-.PHONY: bench-backup bench-move bench-drbd bench-floor
+.PHONY: bench-backup bench-snapshot bench-move bench-drbd bench-floor
 bench-move: lab-tree guest $(BUILD)/tests/slow-link
 	@packaging/deps bench
 	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --token 3000 live_cost
+bench-snapshot: lab-tree guest $(BUILD)/tests/slow-link
+	@packaging/deps bench
+	@VT_BUILD=$(abspath $(BUILD)) tests/lab/run --soak --token 3000 snapshot_cost
 bench-backup: lab-tree guest
 	@packaging/deps bench
 	@VT_BUILD=$(abspath $(BUILD)) VMTWIN_LAB_DISK=30G tests/lab/run --soak --token 3000 backup_cost

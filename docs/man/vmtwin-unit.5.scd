@@ -252,6 +252,7 @@ again after a snapshot. Such a change takes effect only if the cluster stops the
 comes back on the image that it last wrote, and the definition is corrected. Until then *vmtwin status* is orange, and names the command that
 corrects it at once. If the definition names an image below the guest's overlay, *vmtwin stop* and *restart* need *--force*. A disk that the definition lacks altogether is not added; status warns of that too.
 
+*vmtwin snapshot* and *vmtwin revert* are the easy way to a snapshot and back; the rest of this section is about those of libvirt.
 To go back to the state before an external snapshot, stop the VM and point its disk to the older image, with *virsh edit* on the primary
 or in the saved definition. The next start uses that image, and the log names the overlay that was given up. The start is refused in two
 cases, and the message has the commands that help: you edited libvirt's outdated definition on the other host, or you replaced the whole
@@ -278,7 +279,8 @@ directory to /etc/apparmor.d/local/usr.lib.libvirt.virt-aa-helper, and *vmtwin d
 *vmtwin check* prints it.
 
 With libvirt older than 12.1, *virsh blockcommit* fails ("Permission denied") if the VM was started after the snapshot was taken, for
-example by a takeover. Use *virsh blockpull* instead.
+example by a takeover. Use *virsh blockpull* instead. *vmtwin snapshot --delete* does not have that limit: it takes libvirt's denial of
+the one image out of the VM's profile, as libvirt 12.1 does.
 
 # KEYS FOR THE CLUSTER
 

@@ -9,6 +9,7 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin setup* [_HOST1_ _HOST2_] [options]++
 *vmtwin protect* _VM_ | --all [--dry-run] [options]++
 *vmtwin unprotect* _UNIT_ [--dry-run]++
+*vmtwin delete* _UNIT_ [--dry-run] [--yes]++
 *vmtwin start* _UNIT_++
 *vmtwin stop* | *restart* _UNIT_ [--force]++
 *vmtwin set* _UNIT_ [_KEY_=_VALUE_...] [--dry-run] [--restart]++
@@ -16,10 +17,15 @@ vmtwin - create and manage virtual machines that are mirrored between two hosts
 *vmtwin unstandby* [_HOST_...]++
 *vmtwin update* [--dry-run] [--yes] [--restart] [--reboot] [--boot-time _TIME_] | --cancel++
 *vmtwin add-disk* _UNIT_ _SIZE_++
+*vmtwin grow-disk* _UNIT_ _DISK_ _SIZE_++
 *vmtwin import-disk* _UNIT_ _DISK_++
 *vmtwin tune-disks* _UNIT_++
+*vmtwin snapshot* _UNIT_ [--delete]++
+*vmtwin snapshot* [_UNIT_] --list++
+*vmtwin revert* _UNIT_ [--yes]++
 *vmtwin restore* _UNIT_ [_POINT_ | --from _DIR_] [--as _NAME_] [--directory _DIR_] [--yes]++
 *vmtwin view* _UNIT_ [--freeze] [--rate _SIZE_] -- _COMMAND_...++
+*vmtwin view* _UNIT_ --backup [_POINT_] -- _COMMAND_...++
 *vmtwin drill* _UNIT_ | --all [--keep | --end] [options]++
 *vmtwin shutdown* --site [--within _TIME_] [--force] [--dry-run]++
 *vmtwin backup* [_UNIT_] | --init | --check | --delete-damaged | --due | --probe++
@@ -128,6 +134,12 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	Does what *vmtwin-config remove* does, then *release* on the host with the newest copy and *destroy* on the other one. The VM is
 	off afterwards. No file of the VM is deleted; the command prints how to delete the outdated copy.
 
+*delete* _UNIT_
+	Shuts the VM down, takes it out of the cluster, and deletes on both hosts: the unit's store with all files of the VM, the branches
+	that *discard-fork* has kept, libvirt's definition with NVRAM and TPM, and the unit's file. Backups, the unit's log and images
+	outside of the unit stay. It first shows what will go, and has the unit's name typed unless *--yes* is given. It is refused if a
+	host is away, or if another VM of libvirt on either host needs one of the files.
+
 *start*, *stop*, *restart* _UNIT_
 	Set the *target-role* of the VM's resource, and wait. *start* also clears the VM's earlier failures. If nothing has changed for
 	30 seconds and Pacemaker has nothing left to do, the command fails with the reason that *status* shows. It also fails if the VM's
@@ -175,6 +187,10 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	If the command has already added a disk of this size, and the guest has not written to it yet, no second disk is added. So it is
 	safe to repeat an interrupted command. It warns of each host that has less free space than _SIZE_.
 
+*grow-disk* _UNIT_ _DISK_ _SIZE_
+	Enlarges a disk, such as vdb, to a total of _SIZE_, whether the VM runs or not. A smaller size is refused. The new part takes no
+	space until the guest writes to it. The command warns if a host could not hold it.
+
 *import-disk* _UNIT_ _DISK_
 	Copies the disk, such as vdb, into the unit's directory while the VM runs, switches the VM to the copy, and enters it in the
 	definition with the settings of *tune-disks*. If the disk is an overlay on one of the unit's images, only the overlay is copied.
@@ -194,6 +210,23 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	gets io='native' and an I/O thread, and so do the disks of a virtio-scsi controller that has no CD drive or shared disk.
 	SATA and IDE can have no I/O thread, and keep QEMU's default. An *io* that you have set stays, so io='threads' keeps a disk as it
 	is. The settings take effect at the VM's next start.
+
+*snapshot* _UNIT_
+	Keeps the disks, the definition, the NVRAM and the TPM of the running VM as they are. The guest writes to an overlay on each image
+	from then on. It is suspended for the switch, and its file systems are frozen if it has an agent. If the command is killed just
+	then, the cluster's next monitor ends both. A VM has at most one snapshot; a second one is refused.
+	/usr/share/doc/vmtwin/docs/guide/SNAPSHOTS.md has the limits.
+
+	*--delete*
+		Merge the overlays into the images, while the VM runs. It also removes what an interrupted command has left.
+
+	*--list*
+		Show the age and the size of the snapshots.
+
+*revert* _UNIT_
+	Takes the VM back to its snapshot, which stays. What the guest has written since is deleted, so the unit's name must be typed
+	unless *--yes* is given. A running VM is switched off without a shutdown, and started again with a new genid. While a revert is
+	half done, neither host starts the VM.
 
 *shutdown* --site
 	Shuts the whole site down, for example when a UPS runs out. It puts both hosts into a standby that ends when they are off, asks all
@@ -715,6 +748,11 @@ nothing if that host is unreachable, or has a release without these commands. /u
 
 	*--rate* _SIZE_
 		Read at most so much in a second, as in 50M.
+
+	*--backup* [_POINT_]
+		Show the newest backup or that point instead, on either host. Beside its files, the folder has a read-only image for each
+		disk, named as the disk is: vda, vdb. For _COMMAND_, the backup also takes the place of the unit's directory, so that no
+		image leads to a file of the running VM.
 
 # EXIT STATUS
 

@@ -243,6 +243,10 @@ int vt_call_read(struct vt_call *call, const struct vt_program *program, int arg
 	if (call->cmd->program)
 		return 0;
 	snprintf(see, sizeof see, "%s %s --help", program->name, call->cmd->name);
+	int dashes = 1;
+	while (dashes < argc && strcmp(argv[dashes], "--") != 0)
+		dashes++;
+	call->after_dashes = dashes < argc ? argc - dashes - 1 : 0;
 	read_options(call, argc, argv, see, fail);
 	if (program == running && !call->wrong) /* the other host has named the unit already */
 		name_units(call, argv + argc - call->arguments);

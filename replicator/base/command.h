@@ -49,6 +49,7 @@ struct vt_call {
 	const struct vt_command *cmd;
 	const char *const *argument; /* the words that are no options; they end with NULL */
 	int arguments;
+	int after_dashes; /* so many of them have followed "--" */
 	const char *unit; /* the argument of the kind UNIT, which is a valid name; or NULL */
 	bool help, wrong;
 	int options;

@@ -26,6 +26,8 @@ ELSEWHERE("alert", GROUP_SET_UP, "vmtwin-alert",
 	"send a test alert")
 COMMAND(unprotect, "unprotect", GROUP_SET_UP, "UNIT", "dry-run",
 	"make it an ordinary VM on one host again", .root = true)
+COMMAND(delete, "delete", GROUP_SET_UP, "UNIT", "dry-run yes",
+	"delete a VM and its files on both hosts; backups are kept", .root = true)
 
 #define GROUP_LOOK "Looking"
 COMMAND(status, "status", GROUP_LOOK, "[UNIT]", "json|j watch|w nagios",
@@ -54,16 +56,27 @@ COMMAND(set, "set", GROUP_VMS, "UNIT [SETTING...]", "dry-run restart",
 	.miscount = "a unit is needed, and KEY=VALUE to change a setting; see `vmtwin set --help`")
 COMMAND(add_disk, "add-disk", GROUP_VMS, "UNIT SIZE", "",
 	"give a VM another disk", .root = true, .relayed = true)
+COMMAND(grow_disk, "grow-disk", GROUP_VMS, "UNIT DISK SIZE", "",
+	"make a disk larger", .root = true, .relayed = true,
+	.miscount = "name a unit, a disk and its new size, as in `vmtwin grow-disk vm1 vda 200G`")
 COMMAND(import_disk, "import-disk", GROUP_VMS, "UNIT DISK", "",
 	"bring a disk that is not mirrored into the unit", .root = true, .relayed = true)
 COMMAND(tune_disks, "tune-disks", GROUP_VMS, "UNIT", "",
 	"give a VM's disks the settings for parallel writes", .root = true, .relayed = true)
 
+#define GROUP_SNAPSHOT "Snapshots"
+COMMAND(snapshot, "snapshot", GROUP_SNAPSHOT, "[UNIT]", "list delete",
+	"keep a VM's present state, as before an update of its guest", .root = true, .relayed = true,
+	.miscount = "name only the unit: a VM has one snapshot, and that has no name. To delete "
+		    "it, add --delete")
+COMMAND(revert, "revert", GROUP_SNAPSHOT, "UNIT", "yes",
+	"take a VM back to its snapshot", .root = true, .relayed = true)
+
 #define GROUP_BACKUP "Backups"
 COMMAND(backup, "backup", GROUP_BACKUP, "[UNIT]",
 	"list json init due check repair shared yes delete-damaged probe",
 	"save VMs with borg or restic, or list the points", .root = true, .relayed = true)
-COMMAND(view, "view", GROUP_BACKUP, "UNIT COMMAND...", "freeze rate=SIZE",
+COMMAND(view, "view", GROUP_BACKUP, "UNIT COMMAND...", "freeze rate=SIZE backup",
 	"run a command in a folder that shows the unit at one moment", .root = true,
 	.miscount = "name a unit and a command, as in `vmtwin view vm1 -- ls -l`")
 COMMAND(restore, "restore", GROUP_BACKUP, "UNIT [POINT]", "from=DIR as=NEW_UNIT directory=DIR yes",
@@ -126,12 +139,14 @@ COMMAND(destroy, "destroy", GROUP_STEPS, "UNIT",
 	"keep-data force copy=older,incomplete unit-dir=DIR",
 	"remove a unit from this host and give the VM's files back", .root = true)
 
-/* Parts of move, view, update and support that the other host asks for. */
+/* Parts of move, view, update, delete and support that the other host asks for. */
 COMMAND(live, "live", NULL, "STEP UNIT COMMAND RESOURCE", "",
 	NULL, .root = true, .relayed = true)
 COMMAND(freeze, "freeze", NULL, "UNIT TICKET", "end",
 	NULL, .root = true, .relayed = true)
 COMMAND(update_host, "update-host", NULL, "STEP", "",
+	NULL, .root = true, .relayed = true)
+COMMAND(delete_here, "delete-here", NULL, "UNIT", "dry-run yes",
 	NULL, .root = true, .relayed = true)
 COMMAND(peer_archive, "peer-archive", NULL, "UNIT", "",
 	NULL, .root = true, .relayed = true)

@@ -26,6 +26,11 @@ test_usage() {
 		expect 64 "is no size" "$vmtwin" add-disk -- vm1 "$size"
 	done
 	for size in 1M 100g 2TiB 64TB 1.5T "100 G"; do expect 3 "vmtwind" "$vmtwin" add-disk vm1 "$size"; done
+	expect 64 "a disk and its new size" "$vmtwin" grow-disk vm1 200G
+	expect 64 "no size" "$vmtwin" grow-disk vm1 vda +10G
+	expect 64 "has no name" "$vmtwin" snapshot vm1 before-update
+	expect 64 "name a unit" "$vmtwin" snapshot --delete
+	expect 64 "put -- before" "$vmtwin" view vm1 --backup one two -- ls
 	expect 64 "which disk?" "$vmtwin" import-disk vm1
 	expect 64 "needs --site" "$vmtwin" shutdown vm1 --dry-run
 	expect 64 "from 1min" "$vmtwin" shutdown --site --within 5 --dry-run

@@ -86,6 +86,17 @@ moves_live() { # TO
 		on "$1" test -d /run/libvirt/vmtwin && [ "$(boots)" = "$starts" ] && turns_green
 }
 
+# libvirt has denied this QEMU all writes to the image below the overlay.
+deletes_snapshot() { # HOST
+	on "$1" grep -r 'deny "/var/lib/libvirt/images/vm1/vm1.qcow2" w' /etc/apparmor.d/libvirt && typed "$1" vmtwin snapshot vm1 --delete && writes &&
+		is_confined "$1" && says 0 'vm1/vm1.qcow2' on "$1" virsh domblklist vm1 && restarts_intact "$1"
+}
+restarts_intact() { # HOST
+	local reads
+	reads=$(founds)
+	on "$1" virsh destroy vm1 && starts $((reads + 1)) && nothing_lost && turns_green
+}
+
 qemu_starts_on() { on "$1" grep -c 'starting up' /var/log/libvirt/qemu/vm1.log; } # HOST
 refuses_live_move() {
 	local before lack="features that host2 lacks \\($newer_feature\\)"
@@ -182,7 +193,9 @@ steps() {
 	pull_plug secondary host2 0
 	check "host2's new processor lacks a feature, which is known before any memory is sent" refuses_live_move
 	touch "$lab_dir/host1.older"
+	check "a confined VM gets a snapshot" typed host1 vmtwin snapshot vm1
 	pull_plug primary host1 1
+	check "the snapshot is deleted after that takeover" deletes_snapshot host2
 	windows # last, because its firmware never rests
 	check "AppArmor has denied nothing" both nothing_denied
 }

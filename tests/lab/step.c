@@ -7,6 +7,7 @@
  *
  * With VT_STEP_SEEN, each rename is a step too, and the job is interrupted at the first step that
  * the file of this name does not list yet, and that has the text VT_STEP_WITH in its name.
+ * With VT_STEP_FINE, so are the calls of libvirt that change a VM, and replaced or deleted files.
  */
 #include <dlfcn.h>
 #include <errno.h>
@@ -61,6 +62,8 @@ static bool is_new(const char *list, const char *step)
 	const char *with = getenv("VT_STEP_WITH"), *random = strstr(step, "part-");
 	if (!random)
 		random = strstr(step, "/proc/");
+	if (!random && strstr(step, "vmtwin-snapshot-vd"))
+		random = strstr(step, "vmtwin-snapshot-vd") + strlen("vmtwin-snapshot-vda");
 	snprintf(line, sizeof line, "%.*s\n",
 		 (int)(random ? (size_t)(random - step) : strlen(step)), step);
 	FILE *file = !with || strstr(step, with) ? fopen(list, "a+e") : NULL;
@@ -114,6 +117,41 @@ int renameat2(int from_dir, const char *from, int to_dir, const char *to, unsign
 		kill(job->pid, SIGKILL);
 	return rc;
 }
+
+/* ---- the fine steps: the job is killed, or waits, before each of them ------------------------ */
+
+static void *fine_step(const char *function, const char *detail)
+{
+	char step[sizeof job->last];
+	snprintf(step, sizeof step, "before %s %s", function, detail);
+	if (getenv("VT_STEP_FINE") && take(step))
+		kill(job->pid, SIGKILL);
+	return dlsym(RTLD_NEXT, function);
+}
+
+#define FINE_STEP(type, function, detail, parameters, ...)      \
+	type function parameters;                               \
+	type function parameters                                \
+	{                                                       \
+		__typeof__(&function) real;                     \
+		*(void **)&real = fine_step(#function, detail); \
+		return real(__VA_ARGS__);                       \
+	}
+
+/* NOLINTBEGIN(bugprone-macro-parentheses, readability-redundant-declaration) */
+FINE_STEP(int, unlink, name, (const char *name), name)
+FINE_STEP(int, renameat, new, (int oldfd, const char *old, int newfd, const char *new), oldfd, old,
+	  newfd, new)
+FINE_STEP(int, virDomainSuspend, "", (void *dom), dom)
+FINE_STEP(int, virDomainResume, "", (void *dom), dom)
+FINE_STEP(void *, virDomainSnapshotCreateXML, "", (void *dom, const char *xml, unsigned flags), dom,
+	  xml, flags)
+FINE_STEP(int, virDomainBlockJobAbort, disk, (void *dom, const char *disk, unsigned flags), dom,
+	  disk, flags)
+FINE_STEP(int, virDomainGetBlockJobInfo, disk,
+	  (void *dom, const char *disk, void *info, unsigned flags), dom, disk, info, flags)
+FINE_STEP(int, virDomainSnapshotFree, "", (void *snapshot), snapshot)
+/* NOLINTEND(bugprone-macro-parentheses, readability-redundant-declaration) */
 
 int cpg_mcast_joined(uint64_t handle, int guarantee, const struct iovec *parts, unsigned count);
 int cpg_mcast_joined(uint64_t handle, int guarantee, const struct iovec *parts, unsigned count)

@@ -32,7 +32,7 @@ is_restored() { # WHAT
 # On this machine: libguestfs makes its appliance from the database of packages, which the lab's hosts lack.
 copy_one_file() {
 	BORG_PASSCOMMAND="cat $world/password" BORG_BASE_DIR=/srv/borg \
-		unshare --mount bash -ec "mount -t tmpfs srv /srv; $(block 'One file' 1); cat /srv/hostname"
+		unshare --mount bash -ec "mount -t tmpfs srv /srv; $(block 'One file' 2); cat /srv/hostname"
 }
 # Nothing but the repositories, their password and the guest's kernel comes from the first one.
 other_site() { # NAME OPTION...

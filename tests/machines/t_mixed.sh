@@ -41,6 +41,25 @@ moves() { # TO [REMARK]
 	check "$scenario: its guest has noticed nothing" live_move
 }
 
+# The lines of docs/guide/SNAPSHOTS.md. The snapshot is made on the VM's host, and the rest is done on the other one.
+guide_line() { blocks "$repo/docs/guide/SNAPSHOTS.md" | sed -n "s/^$1 1 //p"; } # SECTION
+reverts_on() { # HOST
+	local reads
+	cp "$console" "$world/snapshot.log"
+	need "a snapshot on $(release_of "$(vm_host)")" type_line host1 "$(guide_line make_one)"
+	moves "$1" "with a snapshot"
+	scenario "revert on $(release_of "$1")"
+	reads=$(founds)
+	need "$scenario: the guest boots once more" eval 'type_line host1 "vmtwin restart vm1" && read_back $((reads + 1)) 300'
+	need "$scenario: the command" type_line host1 "$(guide_line go_back) --yes"
+	need "$scenario: the VM reads its disk" read_back $((reads + 2)) 300
+	check "$scenario: that has gone back" not nothing_lost
+	need "$scenario: to the snapshot" follows "$world/snapshot.log"
+	check "$scenario: so have UEFI variables and TPM" has_its_states
+	check "$scenario: the snapshot is deleted" type_line host1 "$(guide_line delete_it)"
+	settled
+}
+
 fails_over() { # FROM
 	local reads
 	scenario "failover from $(release_of "$1")"
@@ -74,6 +93,8 @@ need "PRIM and SECOND green" becomes_green 300
 
 moves host2
 moves host1
+reverts_on host2
+reverts_on host1
 
 # From now on its definition is what the newer libvirt has made of it.
 moves host2

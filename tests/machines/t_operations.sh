@@ -88,6 +88,10 @@ block_add_a_disk_2() {
 	check "status names the command" wait_for 90 shows host1 "vmtwin import-disk vm1 vdc"
 	type_block "$@"
 }
+after_keep_two_vms_apart() {
+	check "each runs on its host" wait_for 300 eval '[ "$(host_of vm1) $(host_of vm3)" = "host1 host2" ]'
+	need "that is ended" type_line host1 "vmtwin set vm1 prefer= && vmtwin set vm3 prefer="
+}
 after_a_larger_disk() { check "it has 200 GiB" says 0 "Capacity: *$((200 << 30))" on "${ran_on[vm1]}" virsh domblkinfo vm1 vdb; }
 # vm3 ignores the request from now on.
 before_the_ups_runs_out() {
@@ -176,13 +180,20 @@ after_a_new_cluster_key() {
 	need "they pair with the new key" type_line host1 "vmtwin standby host2 && vmtwin unstandby host2"
 }
 
-after_give_a_vm_back_or_delete_it() {
+after_give_a_vm_back() {
 	need "libvirt starts vm3" on "${ran_on[vm3]}" virsh start vm3
 	need "vm3 writes" of vm3 goes_on 5 300
 	check "vm3: $(of vm3 verdict)" of vm3 nothing_lost
 	# The topics that follow know vm1 alone.
 	need "vm3 is ended" on "${ran_on[vm3]}" virsh destroy vm3
-	need "erp is given back" type_line host1 "vmtwin unprotect erp && vmtwin set vm1 guest_check="
+	vms="vm1 erp"
+}
+
+block_delete_a_vm_1() { type_line host1 "$(blocks "$1" | sed -n "s/^$2 $3 //p") --yes"; }
+after_delete_a_vm() {
+	local host
+	for host in host1 host2; do check "$host has nothing of erp" says_nothing on $host find $images /etc/libvirt/qemu -name 'erp*'; done
+	need "vm1 gets its defaults" type_line host1 "vmtwin set vm1 guest_check="
 	vms=vm1
 }
 

@@ -151,6 +151,34 @@ static void check_secrets(const struct hc_judge *j, const struct vt_unitconf *u,
 			       backup_secret_warning(u->domain, n->name, n->uuid, text));
 }
 
+static void check_unfinished(const struct hc_judge *j, const struct vt_unitconf *u,
+			     const struct hc_domain *d)
+{
+	const char *command = VT_SHELL("vmtwin", d->unfinished, u->name);
+	if (j->ready)
+		j->ready->restoring = true;
+	if (d->being_restored)
+		hc_unready(j, VT_READY_NO, VT_READY_DATA, "", "a %s of domain %s is under way",
+			   d->unfinished, u->domain);
+	else
+		hc_unready(j, VT_READY_NO, VT_READY_DATA, command,
+			   "a %s of domain %s is under way or was interrupted, and the VM is not "
+			   "started until it is finished",
+			   d->unfinished, u->domain);
+	hc_no_start(j, command, VT_WORD("its %s is half done", d->unfinished));
+}
+
+static void check_snapshot(const struct hc_judge *j, const struct vt_unitconf *u,
+			   const struct vt_snapshot *snapshot)
+{
+	char text[VT_SNAPSHOT_TEXT];
+	if (j->ready)
+		j->ready->snapshot = *snapshot;
+	if (snapshot->unfinished || vt_snapshot_is_old(snapshot, time(NULL)))
+		cf_say(j->out, CF_WARNING, "snapshot of domain %s: %s", u->domain,
+		       vt_snapshot_text(snapshot, u->name, time(NULL), text));
+}
+
 void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_domain *d)
 {
 	const struct vt_unitconf *u = &j->f->unit[number];
@@ -172,24 +200,15 @@ void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_
 			   "/run on %s is nearly full, so libvirt cannot start domain %s there; "
 			   "delete what fills it",
 			   hc_here(j), u->domain);
-	if (d->half_restored && j->ready)
-		j->ready->restoring = true;
-	if (d->half_restored && d->being_restored)
-		hc_unready(j, VT_READY_NO, VT_READY_DATA, "", "a restore of domain %s is under way",
-			   u->domain);
-	else if (d->half_restored)
-		hc_unready(j, VT_READY_NO, VT_READY_DATA, VT_SHELL("vmtwin", "restore", u->name),
-			   "a restore of domain %s is under way or was interrupted, and the VM is "
-			   "not started until it is finished",
-			   u->domain);
-	if (d->half_restored)
-		hc_no_start(j, VT_SHELL("vmtwin", "restore", u->name), "its restore is half done");
+	if (d->unfinished)
+		check_unfinished(j, u, d);
+	check_snapshot(j, u, &d->snapshot);
 	if (d->refused[0])
 		hc_no_start(j, "", d->refused);
 	if (d->only_copy.text[0])
 		hc_unready(j, VT_READY_NO, VT_READY_DATA, d->only_copy.command, "%s",
 			   d->only_copy.text);
-	if (d->half_restored || !check_definition(j, u, d))
+	if (d->unfinished || !check_definition(j, u, d))
 		return;
 	hc_check_vdisks(j, number, d);
 	hc_check_needs(j, u, d);

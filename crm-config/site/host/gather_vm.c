@@ -11,6 +11,7 @@
 #include "crm-config/site/host/parts.h"
 #include "vm/domain/lacks.h"
 #include "vm/domain/restoring.h"
+#include "vm/snapshot/files.h"
 
 /* Of a mirrored unit in the store itself, since the mounted directory may not be there now. */
 static void path_of(const struct vt_unitconf *u, const char *config, char path[HC_DEFINITION_MAX])
@@ -109,7 +110,10 @@ void hc_look_at_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const 
 	path_of(u, config, path);
 	hc_libvirt_domain(l, u->domain, d, &persistent, &live);
 	char *file = read_file(path, d);
-	d->half_restored = !u->drbd && vm_is_half_restored(VT_WORD("%s/data", u->store));
+	if (!u->drbd) {
+		d->unfinished = vm_unfinished_job(VT_WORD("%s/data", u->store));
+		d->snapshot = snapshot_look(VT_WORD("%s/data", u->store));
+	}
 	d->source = file ? HC_S_FILE : HC_S_NONE;
 	d->unfilled = !u->drbd && !persistent && access(path, F_OK) != 0 && errno == ENOENT;
 	bool saved_here = file && take_record(u, file, persistent, d);

@@ -201,13 +201,14 @@ struct hc_domain {
 	bool spoilt;	   /* it is there, but it is no definition */
 	bool doubted;	   /* others than root can change the file that the VM is started from */
 	char machine[HC_MACHINE_MAX], cpu_mode[HC_TYPE_MAX];
-	bool running;	     /* on this host */
-	bool live_unknown;   /* what it runs with could not be read */
-	bool unanswered;     /* libvirt could not tell whether it has all that is needed */
-	bool run_full;	     /* vt_run_is_full() */
-	bool fuse_forbidden; /* SELinux keeps QEMU from the files in a unit's mount */
-	bool unsaved;	     /* libvirt's definition was changed while the VM is off */
-	bool half_restored;
+	bool running;		/* on this host */
+	bool live_unknown;	/* what it runs with could not be read */
+	bool unanswered;	/* libvirt could not tell whether it has all that is needed */
+	bool run_full;		/* vt_run_is_full() */
+	bool fuse_forbidden;	/* SELinux keeps QEMU from the files in a unit's mount */
+	bool unsaved;		/* libvirt's definition was changed while the VM is off */
+	const char *unfinished; /* "restore" or "revert" is half done; NULL: neither */
+	struct vt_snapshot snapshot;
 	bool being_restored; /* it is certain that the command is still at work */
 	struct vm_only_copy only_copy;
 	char refused[500]; /* data is missing, by the record in the saved definition; "": none is */

@@ -19,9 +19,9 @@ struct work {
 };
 
 /* On either host. A command that has ended since the first look has taken its mark away. */
-static bool is_being_restored(const struct vt_unitconf *unit)
+static bool is_being_restored(const struct vt_unitconf *unit, const char *job)
 {
-	return claim_is_by("restore", unit->name) ||
+	return claim_is_by(job, unit->name) ||
 	       !vm_is_half_restored(VT_WORD("%s/data", unit->store));
 }
 
@@ -38,7 +38,8 @@ static void judge(struct rd_site *site, struct work *w, struct hc_libvirt *libvi
 	for (unsigned i = 0; i < site->units; i++) {
 		hc_look_at_domain(libvirt, &site->unit[i], site->resource[i].config, &w->domain[i]);
 		w->domain[i].being_restored =
-		    w->domain[i].half_restored && is_being_restored(&site->unit[i]);
+		    w->domain[i].unfinished &&
+		    is_being_restored(&site->unit[i], w->domain[i].unfinished);
 		if (!site->resource[i].disabled)
 			hc_memory_add(&w->host.vms.memory, &w->domain[i]);
 	}

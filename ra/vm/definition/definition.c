@@ -25,6 +25,7 @@ struct vm_kept {
 	struct vm_told told;
 	struct vm_saved old, fresh;
 	struct vt_fail doubt; /* who else could have written the file */
+	bool save_failed;
 };
 
 static bool same_xml(const struct vm_kept *f)
@@ -107,6 +108,7 @@ static void save(struct vm_kept *f, int at, const char *text)
 	int rc = text ? keep_older(f, at, &kept) : -ENOMEM;
 	if (rc == 0)
 		rc = vt_replace_file(at, vm_file_name(config), text, strlen(text));
+	f->save_failed = rc != 0;
 	if (rc != 0)
 		vm_report(f->report, "warning",
 			  "can't save libvirt's definition of domain %s as %s: %s; after a "
@@ -151,4 +153,9 @@ const struct vm_saved *vm_definition_save(struct vm_kept *f, int at, const struc
 		take_directory(f, at);
 	free(text);
 	return &f->fresh;
+}
+
+bool vm_definition_is_saved(const struct vm_kept *f)
+{
+	return !f->save_failed;
 }

@@ -25,5 +25,7 @@ struct vm_told {
 };
 /* at: the directory of the file. Returns what the file should say, also if it can't be saved. */
 const struct vm_saved *vm_definition_save(struct vm_kept *kept, int at, const struct vm_told *told);
+/* Returns false if vm_definition_save() could not write the file. */
+bool vm_definition_is_saved(const struct vm_kept *kept);
 
 #endif

@@ -90,7 +90,7 @@ static void save(const struct vm *vm, struct vm_kept *kept, struct reports *repo
 	DEF_AUTO struct def_vm def = def_read(live);
 	vm_spare_list(&def, vm->directory, &reports->states);
 	vm_states_keep(vm, &reports->states);
-	reports->followed = all ? VM_SAVED : VM_UNSAVED;
+	reports->followed = all && vm_definition_is_saved(kept) ? VM_SAVED : VM_UNSAVED;
 	for (int i = 0; i < VM_KINDS; i++)
 		if (reports->history[i].level && strcmp(reports->history[i].level, "warning") == 0)
 			reports->followed = VM_UNSAVED;

@@ -99,8 +99,13 @@ static enum ocf_code monitor_paused(struct vm *vm, virDomainPtr dom, const char 
 {
 	if (vm->run->probe)
 		return OCF_SUCCESS;
-	vm_story(vm, "the VM is %s", what);
 	follow(vm, dom);
+	/* A command may have changed the VM's images meanwhile, which the unit must name first. */
+	if (vm->followed == VM_SAVED && vm_suspend_tidy(vm->unit, dom)) {
+		vm_quiesce_tidy(vm->unit, dom);
+		return OCF_SUCCESS;
+	}
+	vm_story(vm, "the VM is %s", what);
 	bool asleep = vm_is_asleep(dom);
 	vt_condition_set(&vm->conditions, asleep ? VT_ASLEEP : VT_PAUSED, what);
 	return ocf_fail(OCF_DEGRADED, PAUSE_MARK "%s is %s; to continue: %s", vm->domain, what,

@@ -60,10 +60,10 @@ enum ocf_code vm_refuse_older(const struct vm *vm, const struct vm_saved *saved)
 enum ocf_code vm_refuse_half_restored(const struct vm *vm)
 {
 	guard_doing(vm->note, "looking into %s", vm->directory);
-	if (!vm->unit || !vm->directory[0] || !vm_is_half_restored(vm->directory))
+	const char *job = vm->unit && vm->directory[0] ? vm_unfinished_job(vm->directory) : NULL;
+	if (!job)
 		return OCF_SUCCESS;
 	return ocf_fail(OCF_ERR_CONFIGURED,
-			"domain %s is not started, because its restore is half done; to finish it: "
-			"%s",
-			vm->domain, VT_SHELL("vmtwin", "restore", vm->unit));
+			"domain %s is not started, because its %s is half done; to finish it: %s",
+			vm->domain, job, VT_SHELL("vmtwin", job, vm->unit));
 }

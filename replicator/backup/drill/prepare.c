@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The definition that a takeover would use, turned to overlays and to copies of NVRAM and TPM. */
-#include <endian.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -10,11 +9,10 @@
 #include <unistd.h>
 
 #include "base/os/spawn.h"
-#include "vm/domain/disks.h"
 #include "vm/domain/file.h"
 #include "vm/domain/lacks.h"
 #include "vm/domain/memory.h"
-#include "vm/domain/portable.h"
+#include "vm/domain/next_start.h"
 #include "vm/domain/restoring.h"
 #include "vm/domain/spare.h"
 #include "vm/domain/tpm.h"
@@ -22,7 +20,6 @@
 #include "backup/drill/internal.h"
 #include "backup/drill/rules.h"
 
-#define QCOW2_SIZE_AT 24
 #define QEMU_IMG_MS 60000
 
 struct making {
@@ -50,32 +47,10 @@ static const char *locate(const struct making *m, const char *path, char out[VM_
 
 static char *read_definition(struct making *m)
 {
-	char path[VM_SPARE_PATH];
-	struct vt_fail doubt, why = {.code = 0};
-	struct vm_changes changes;
-	struct vm_refusal refusal;
-	const struct vt_unitconf *conf = m->drill->conf;
-	snprintf(path, sizeof path, "%s/%s.xml", m->drill->files, conf->domain);
-	char *text = vm_read_file(path, &doubt, &why);
-	if (!text || doubt.code != 0) {
-		vt_fail(m->fail, text ? -EPERM : DRILL_BROKEN,
-			"the VM's definition %s.xml cannot be used: %s", conf->domain,
-			text ? doubt.text : why.text);
-		return NULL;
-	}
-	vm_saved_parse(text, &m->saved);
-	text[m->saved.xml_len] = '\0';
-	const struct vm_disk *outside = vm_saved_outside(&m->saved);
-	char *portable = m->saved.intact ? vm_portable(text) : NULL;
-	char *xml = vm_disks_fit(portable ? portable : text, conf->directory, m->files, &m->saved,
-				 &changes, &refusal);
-	if (outside)
-		vt_fail(m->fail, DRILL_BROKEN,
-			"the newest data of disk %s is outside the unit, in %s", outside->target,
-			outside->outside);
-	else if (!xml)
-		vt_fail(m->fail, DRILL_BROKEN, "the VM would not be started: %s", refusal.why.text);
-	return outside ? NULL : xml;
+	char *xml = vm_next_definition(m->drill->conf, m->files, &m->saved, m->fail);
+	if (!xml && m->fail->code != -EPERM)
+		m->fail->code = DRILL_BROKEN;
+	return xml;
 }
 
 static int check_memory(const struct making *m, const struct def_vm *def)
@@ -151,20 +126,11 @@ static int copy_states(const struct making *m, const struct def_vm *def)
 static int make_overlay(const struct making *m, const char *base, bool qcow2, const char *path)
 {
 	char size[32];
-	struct stat st;
-	uint64_t said = 0;
-	int fd = open(base, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
-	bool known = fd >= 0 && fstat(fd, &st) == 0 &&
-		     (!qcow2 || pread(fd, &said, sizeof said, QCOW2_SIZE_AT) == sizeof said);
-	struct vt_image image;
-	char backing[VT_PATH_MAX];
-	known = known && (!qcow2 || vt_image_read(fd, &image, backing) == 1);
-	if (fd >= 0)
-		close(fd);
-	if (!known)
+	uint64_t bytes;
+	if (vt_image_disk_bytes(base, qcow2 ? "qcow2" : "raw", &bytes) < 0)
 		return vt_fail(m->fail, DRILL_BROKEN, "the image %s is damaged or cannot be read",
 			       vm_file_name(base));
-	snprintf(size, sizeof size, "%" PRIu64, qcow2 ? be64toh(said) : (uint64_t)st.st_size);
+	snprintf(size, sizeof size, "%" PRIu64, bytes);
 	if (vt_run(ARGV("/usr/bin/qemu-img", "create", "-q", "-f", "qcow2", path, size),
 		   QEMU_IMG_MS, NULL, 0) != 0)
 		return vt_fail(m->fail, -EIO, "the overlay %s cannot be made", path);

@@ -2,6 +2,7 @@
 #include "base/report/progress.h"
 
 #include <stdio.h>
+#include <time.h>
 
 #define STEP 10		       /* percent */
 #define STALE_NS 300000000000u /* an estimate of a long resync must follow its speed */
@@ -55,4 +56,31 @@ bool vt_progress_is_news(const struct vt_progress *p, const struct vt_progress *
 {
 	return p->percent / STEP != shown->percent / STEP || (p->eta_s >= 0 && shown->eta_s < 0) ||
 	       age_ns >= STALE_NS;
+}
+
+const char *vt_size_text(uint64_t bytes, char out[VT_SIZE_TEXT])
+{
+	static const char *const units[] = {"MiB", "GiB", "TiB"};
+	double number = (double)bytes / (1 << 20);
+	size_t unit = 0;
+	for (; number >= 1024 && unit + 1 < sizeof units / sizeof *units; unit++)
+		number /= 1024;
+	snprintf(out, VT_SIZE_TEXT, "%.1f %s", number, units[unit]);
+	return out;
+}
+
+const char *vt_past_text(int64_t time, int64_t now, char out[VT_PAST_TEXT])
+{
+	const int64_t day_s = 86400;
+	char age[VT_DURATION_TEXT];
+	struct tm local = {0};
+	localtime_r(&(time_t){time}, &local);
+	size_t len = strftime(out, VT_PAST_TEXT, "%F %R", &local);
+	if (now - time >= 2 * day_s)
+		snprintf(out + len, VT_PAST_TEXT - len, " (%lld days ago)",
+			 (long long)((now - time) / day_s));
+	else if (now >= time)
+		snprintf(out + len, VT_PAST_TEXT - len, " (%s ago)",
+			 vt_duration_text((long)(now - time), age));
+	return out;
 }

@@ -27,4 +27,11 @@ bool vt_progress_is_news(const struct vt_progress *p, const struct vt_progress *
 /* "12 s", "5 min" or "2 h 5 min". Returns out. */
 const char *vt_duration_text(long s, char out[VT_DURATION_TEXT]);
 
+#define VT_SIZE_TEXT 24
+/* Writes a size in its best unit, as in "1.5 GiB". Returns out. */
+const char *vt_size_text(uint64_t bytes, char out[VT_SIZE_TEXT]);
+#define VT_PAST_TEXT 96
+/* Writes a local time with its age, as in "2026-03-01 01:00 (9 h 12 min ago)". Returns out. */
+const char *vt_past_text(int64_t time, int64_t now, char out[VT_PAST_TEXT]);
+
 #endif

@@ -50,6 +50,8 @@ void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other)
 		memcpy(r->failed_device, other->failed_device, sizeof r->failed_device);
 	if (!vt_surroundings_same(&other->around, &(struct vt_surroundings){.wired = ""}))
 		r->around = other->around;
+	if (vt_snapshot_exists(&other->snapshot))
+		r->snapshot = other->snapshot;
 	if (other->takeover_s > r->takeover_s)
 		r->takeover_s = other->takeover_s;
 }
@@ -69,6 +71,8 @@ bool vt_ready_same(const struct vt_ready *a, const struct vt_ready *b)
 	       strcmp(a->live.obstacle, b->live.obstacle) == 0 &&
 	       strcmp(a->live.cpu, b->live.cpu) == 0 && a->live.own_cpu == b->live.own_cpu &&
 	       strcmp(a->failed_device, b->failed_device) == 0 &&
+	       a->snapshot.time == b->snapshot.time &&
+	       a->snapshot.unfinished == b->snapshot.unfinished &&
 	       vt_surroundings_same(&a->around, &b->around) &&
 	       memcmp(&a->live.time, &b->live.time, sizeof a->live.time) == 0;
 }
@@ -109,6 +113,7 @@ void vt_ready_put(const struct vt_ready *r, struct vt_kv *kv)
 	if (r->failed_device[0])
 		vt_kv_add(kv, "ready-device", "%s", r->failed_device);
 	vt_surroundings_put(&r->around, kv);
+	vt_snapshot_put(&r->snapshot, kv);
 	vt_move_time_put(&r->live.time, kv);
 	if (r->state == VT_READY_YES)
 		return;
@@ -144,6 +149,7 @@ void vt_ready_take(struct vt_ready *r, const struct vt_kv *kv, const char *prefi
 	snprintf(r->live.obstacle, sizeof r->live.obstacle, "%s", value_of(kv, prefix, "-no-live"));
 	vt_text_line(r->failed_device, sizeof r->failed_device, value_of(kv, prefix, "-device"));
 	r->around = vt_surroundings_take(kv, prefix);
+	r->snapshot = vt_snapshot_take(kv, prefix);
 	r->live.time = vt_move_time_take(kv, prefix);
 	snprintf(key, sizeof key, "%sready-takeover_s", prefix);
 	r->takeover_s = vt_kv_long(kv, key, 0);

@@ -7,6 +7,7 @@
 #define VMTWIN_BASE_REPORT_READY_H
 
 #include "base/report/move_time.h"
+#include "base/report/snapshot.h"
 #include "base/report/surroundings.h"
 
 #define VT_READY_TEXT 768
@@ -58,6 +59,7 @@ struct vt_ready {
 	char command[VT_READY_TEXT]; /* helps if typed on the host that judges; "": none does */
 	struct vt_ready_live live;
 	struct vt_surroundings around;
+	struct vt_snapshot snapshot; /* in this host's copy */
 };
 
 /* Takes the finding unless one that matters as much is there. A command that is too long is left

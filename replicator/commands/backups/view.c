@@ -11,10 +11,20 @@
 #include "base/conf/quantity.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
+#include "commands/backups/view_backup.h"
 #include "commands/backups/viewing.h"
 
 #define NOT_STARTED 127 /* as in a shell */
 #define BY_SIGNAL 128
+
+static const char *hint_for(const char *program)
+{
+	if (program[0] == '.')
+		return "; it runs in the view, so give its whole path";
+	if (strncmp(program, "virt-", strlen("virt-")) == 0)
+		return "; Debian has it in the packages guestfish and guestfs-tools";
+	return "";
+}
 
 /* As system() does it: the command has the terminal, and decides what Ctrl-C means. */
 static int run_in(const char *directory, const char *const *words)
@@ -30,12 +40,26 @@ static int run_in(const char *directory, const char *const *words)
 		if (chdir(directory) == 0 && setenv("PWD", directory, 1) == 0)
 			execvp(words[0], (char *const *)words);
 		_exit(vt_error(NOT_STARTED, "cannot run %s: %s%s", words[0], strerror(errno),
-			       words[0][0] == '.' ? "; it runs in the view, so give its whole path"
-						  : ""));
+			       hint_for(words[0])));
 	}
 	if (pid > 0)
 		TEMP_FAILURE_RETRY(waitpid(pid, &status, 0));
 	return WIFEXITED(status) ? WEXITSTATUS(status) : BY_SIGNAL + WTERMSIG(status);
+}
+
+/* Standard output is the command's alone: it may be an archive. Returns it for restore_output(). */
+static int divert_output(void)
+{
+	int output = dup(STDOUT_FILENO);
+	dup2(STDERR_FILENO, STDOUT_FILENO);
+	return output;
+}
+
+static void restore_output(int output)
+{
+	fflush(stdout);
+	dup2(output, STDOUT_FILENO);
+	close(output);
 }
 
 /* The command and its output belong to this host, so it is not passed on to the other one. */
@@ -62,13 +86,9 @@ static int show(struct job *job, const struct vt_call *call, uint64_t bytes_per_
 	if (need_host(job) != EX_DONE)
 		return EX_FAILED;
 	const struct view_wish wish = {.unit = &conf, .bytes_per_s = bytes_per_s};
-	/* Standard output is the command's alone: it may be an archive. */
-	int output = dup(STDOUT_FILENO);
-	dup2(STDERR_FILENO, STDOUT_FILENO);
+	int output = divert_output();
 	int rc = job_open_view(job, &v, &wish, vt_given(call, "freeze"), &fail);
-	fflush(stdout);
-	dup2(output, STDOUT_FILENO);
-	close(output);
+	restore_output(output);
 	if (rc < 0)
 		return job_fail(job, "no view was made: %s", fail.text);
 	int code = run_in(v.directory, call->argument + 1);
@@ -81,8 +101,31 @@ static int show(struct job *job, const struct vt_call *call, uint64_t bytes_per_
 	return code;
 }
 
+static int show_backup(const struct vt_call *call)
+{
+	struct vt_fail fail = {0};
+	struct backup_view v;
+	int points = call->arguments - 1 - call->after_dashes;
+	if (call->after_dashes == 0 || points < 0 || points > 1)
+		return vt_error(EX_BAD_USAGE,
+				"put -- before the command, as in `vmtwin view %s --backup -- ls "
+				"-l`",
+				call->unit);
+	if (vt_given(call, "freeze") || vt_given(call, "rate"))
+		return vt_error(EX_BAD_USAGE, "--freeze and --rate are not for a backup");
+	int output = divert_output();
+	int rc = backup_view_open(&v, call->unit, points ? call->argument[1] : NULL, &fail);
+	restore_output(output);
+	int code = rc < 0 ? vt_error(EX_FAILED, "%s: %s", call->unit, fail.text)
+			  : run_in(BACKUP_VIEW_FOLDER, call->argument + 1 + points);
+	backup_view_close(&v);
+	return code;
+}
+
 int view_command(const struct vt_call *call)
 {
+	if (vt_given(call, "backup"))
+		return show_backup(call);
 	struct job job = {.cmd = call->cmd, .subject = call->unit};
 	const char *rate = vt_value(call, "rate", "0");
 	uint64_t mib;
@@ -95,11 +138,15 @@ int view_command(const struct vt_call *call)
 }
 
 const char view_help[] =
-    "Usage: vmtwin view UNIT [--freeze] [--rate SIZE] -- COMMAND...\n\n"
+    "Usage: vmtwin view UNIT [--freeze] [--rate SIZE] -- COMMAND...\n"
+    "       vmtwin view UNIT --backup [POINT] -- COMMAND...\n\n"
     "Runs COMMAND in a read-only folder that shows all of the unit's files as they are now,\n"
     "like after a power cut, while the VM goes on. Type it on the secondary, or on a host\n"
     "that is alone. If the view would hold the VM up, it ends, and COMMAND gets errors.\n\n"
     "  --freeze      the guest agent freezes the guest's file systems for that moment\n"
-    "  --rate SIZE   read at most so much in a second\n\n"
+    "  --rate SIZE   read at most so much in a second\n"
+    "  --backup      show the newest backup instead, or the POINT that `vmtwin backup --list`\n"
+    "                names, on either host. Each disk is there under its name, as in\n"
+    "                vmtwin view vm1 --backup -- virt-copy-out -a vda /etc/hosts /root\n\n"
     "Exit codes: that of COMMAND; 1 if no view was made, or if it has ended early; 64 wrong\n"
     "usage.\n";

@@ -83,8 +83,7 @@ static bool suffix_ok(const char *s)
 	return s[0] == '\0' || strcmp(s, deleting) == 0;
 }
 
-/* True if file, beside the store, is a branch of this unit and not another unit's store. */
-static bool is_kept(const struct fk_job *j, const char *file)
+bool fk_is_kept(const struct fk_job *j, const char *file)
 {
 	const char *base = base_name(j->conf.store);
 	size_t n = strlen(base);
@@ -186,7 +185,7 @@ int fk_list(const struct fk_job *j, enum fk_detail detail, struct vt_fail *fail)
 	int found = 0, rc = 0, error = 0;
 	dir_parent(parent, j->conf.store);
 	VT_DIR_EACH_AT (e, AT_FDCWD, parent, &error) {
-		if (!is_kept(j, e.name) || dir_join(path, parent, e.name) < 0)
+		if (!fk_is_kept(j, e.name) || dir_join(path, parent, e.name) < 0)
 			continue;
 		if (found++ == 0)
 			printf("kept branches of %s, in %s:\n", j->conf.name, parent);
@@ -217,7 +216,7 @@ int fk_find_kept(const struct fk_job *j, const char *name, char *path, struct vt
 	int rc = fits ? dir_join(path, parent, file) : -ENAMETOOLONG;
 	if (rc < 0)
 		return vt_fail(fail, rc, "'%.100s' is too long; nothing was changed", name);
-	if (!is_kept(j, file) || (file != given && strcmp(given, path) != 0))
+	if (!fk_is_kept(j, file) || (file != given && strcmp(given, path) != 0))
 		return vt_fail(fail, -EINVAL,
 			       "'%.200s' is not a kept branch of this unit; to list them, run "
 			       "`vmtwin discard-fork %s --list`; nothing was changed",

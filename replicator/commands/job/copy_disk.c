@@ -107,7 +107,7 @@ static bool is_nearly_full(const char *path)
 	return vt_space_at(path, &space) && space.free_bytes < space.spare_bytes / 2;
 }
 
-static int wait_until_whole(struct job *job, const struct copy_disk *c, struct vt_fail *why)
+int copy_disk_await(struct job *job, const struct copy_disk *c, struct vt_fail *why)
 {
 	struct job_bar bar = {.shown = false};
 	virDomainBlockJobInfo info;
@@ -193,7 +193,7 @@ int copy_disk_live(struct job *job, const struct copy_disk *copy)
 	if (!copy->begun && begin(copy, &why) < 0)
 		return job_fail(job, "%s", why.text);
 	job_say(job, "copying disk %s to %s, while the VM runs", copy->target, copy->to);
-	if (wait_until_whole(job, copy, &why) < 0 ||
+	if (copy_disk_await(job, copy, &why) < 0 ||
 	    (copy->before_switch && copy->before_switch(copy, &why) < 0))
 		return give_up(job, copy, false, &why);
 	if (virDomainBlockJobAbort(copy->dom, copy->target, VIR_DOMAIN_BLOCK_JOB_ABORT_PIVOT) < 0) {

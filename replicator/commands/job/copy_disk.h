@@ -33,7 +33,12 @@ uint64_t copy_disk_bytes(struct job *job, const struct copy_disk *copy, bool liv
  */
 int copy_disk_live(struct job *job, const struct copy_disk *copy);
 
-/* The same for a disk that no running VM has; always flattened. The file appears when it is whole.
+/* Waits until a block job of the running VM has caught up, and shows how far it is. Only dom,
+ * target and to are needed. Returns 0, or negative errno with why. */
+int copy_disk_await(struct job *job, const struct copy_disk *c, struct vt_fail *why);
+
+/* As copy_disk_live(), for a disk that no running VM has; always flattened. The file appears when
+ * it is whole.
  */
 int copy_disk_idle(struct job *job, const struct copy_disk *copy);
 

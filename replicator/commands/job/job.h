@@ -111,6 +111,9 @@ int job_survey(struct job *job, const char *unit, struct vt_fail *fail);
 /* Only the mirrors of one unit, which costs Pacemaker nothing. NULL: vmtwind does not tell. */
 const struct sv_unit *job_glance(struct sv_glance *glance, const char *unit);
 
+/* Finds the host that can write the subject's files now. */
+int job_find_primary(const struct job *job, char host[VT_HOST_NAME_MAX + 1]);
+
 struct job_waiting {
 	const char *unit; /* "" for JOB_EMPTY */
 	struct job_aim aim;

@@ -67,6 +67,12 @@ static int ask_start(struct job *job, const struct job_stop *stop, const char *h
 	return stop->backup ? EX_DONE : ask_older(job, stop->unit, host);
 }
 
+bool job_could_start(struct job *job, const char *unit, const char *host, const char *xml)
+{
+	return !stop_is_refused(ask_start(job, &(struct job_stop){unit, .backup = xml}, host),
+				true);
+}
+
 static int refuse(struct job *job, const struct job_stop *stop, const char *what)
 {
 	return job_fail(job, "%s: %s. To stop it in spite of that, %s", what, job->said,

@@ -20,6 +20,9 @@ struct job_stop {
 
 /* A VM that is off passes. */
 int job_may_stop(struct job *job, const struct job_stop *stop);
+/* Asks a host whether the unit's VM could start there from that definition. Returns false if not,
+ * or if the host cannot tell. Nothing is printed; job->said has the reason. */
+bool job_could_start(struct job *job, const char *unit, const char *host, const char *xml);
 /* For a VM of this host that is no unit. */
 int job_may_stop_plain(struct job *job, const char *domain);
 /* Only says what would be lost with that unit's VM, or ("") with any on that host. True: something.

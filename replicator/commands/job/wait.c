@@ -248,3 +248,16 @@ int job_wait(struct job *job, const char *unit, enum job_goal goal)
 {
 	return job_wait_as(job, &(struct job_waiting){.unit = unit, .aim.goal = goal});
 }
+
+int job_find_primary(const struct job *job, char host[VT_HOST_NAME_MAX + 1])
+{
+	struct sv_glance glance;
+	const struct sv_unit *unit = job_glance(&glance, job->subject);
+	for (int i = 0; unit && i < 2; i++)
+		if (sv_is_primary(&unit->host[i]) && !unit->host[i].gone) {
+			snprintf(host, VT_HOST_NAME_MAX + 1, "%s", unit->host[i].name);
+			return EX_DONE;
+		}
+	return job_fail(job, "no host can write its files now; see `%s`",
+			VT_SHELL("vmtwin", "status", job->subject));
+}

@@ -1,22 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin add-disk: an empty image in the unit, on the bus that the guest has a driver for. */
-#include <endian.h>
-#include <fcntl.h>
 #include <libvirt/virterror.h>
 #include <stdlib.h>
 #include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/conf/quantity.h"
 #include "commands/run/disks.h"
 #include "commands/job/room.h"
 #include "commands/job/rules.h"
 #include "vm/domain/tuning.h"
 
-#define QCOW2_SIZE_AT 24
 #define EMPTY_BYTES (2u << 20) /* an empty image of the largest size takes less */
-#define SIZE_MAX_MIB (64ull << 20)
 #define NOW_AND_LATER (VIR_DOMAIN_AFFECT_LIVE | VIR_DOMAIN_AFFECT_CONFIG)
 
 static const char *first_bus(const struct disks *d)
@@ -87,7 +82,7 @@ static int attach(struct disks *d, const char *xml, const char *path, const char
 	job_say(&d->job,
 		"has the new disk %s of %s, in %s. It takes space on both hosts as the guest fills "
 		"it",
-		target, d->argument, path);
+		target, d->size, path);
 	room_warn(&d->job, &d->conf, d->size_mib << 20);
 	if (why.code)
 		job_say(&d->job,
@@ -122,14 +117,8 @@ static bool is_untouched(const char *path, unsigned long long mib)
 {
 	uint64_t size = 0;
 	struct stat st;
-	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-	bool untouched = fd >= 0 && fstat(fd, &st) == 0 &&
-			 add_disk_is_untouched((uint64_t)st.st_size, mib) &&
-			 pread(fd, &size, sizeof size, QCOW2_SIZE_AT) == sizeof size &&
-			 be64toh(size) == mib << 20;
-	if (fd >= 0)
-		close(fd);
-	return untouched;
+	return stat(path, &st) == 0 && add_disk_is_untouched((uint64_t)st.st_size, mib) &&
+	       vt_image_disk_bytes(path, "qcow2", &size) == 0 && size == mib << 20;
 }
 
 /* The command may be typed again because its end was not seen. */
@@ -150,7 +139,7 @@ static int add(struct disks *d)
 		job_say(&d->job,
 			"has an empty disk of %s already: %s. To add another one, let the guest "
 			"partition that first",
-			d->argument, earlier);
+			d->size, earlier);
 		return EX_DONE;
 	}
 	if (!find_target(d, bus, target))
@@ -161,7 +150,7 @@ static int add(struct disks *d)
 		return EX_FAILED;
 	umask(0077);
 	int code = job_run(&d->job, JOB_CALL_MS,
-			   ARGV(QEMU_IMG, "create", "-q", "-f", "qcow2", path, d->argument));
+			   ARGV(QEMU_IMG, "create", "-q", "-f", "qcow2", path, d->size));
 	if (code == EX_DONE)
 		code = add_image(d, path, target, bus);
 	if (code == EX_DONE)
@@ -172,18 +161,10 @@ static int add(struct disks *d)
 
 int add_disk_command(const struct vt_call *call)
 {
-	char size[VT_QUANTITY_TEXT];
-	uint64_t mib = 0;
-	if (!vt_size_parse(call->argument[1], 0, &mib) || mib == 0 || mib > SIZE_MAX_MIB)
-		return vt_error(EX_BAD_USAGE,
-				"'%s' is no size for a disk, which must be a whole number of MiB, "
-				"from 1M to 64T. Give a number with M, G or T, as in 1100M, 1.5G "
-				"or 2T",
-				call->argument[1]);
-	/* A whole number, which every release on the other host reads. */
-	int unit = mib % 1024 ? 0 : mib % (1024 * 1024) ? 1 : 2;
-	snprintf(size, sizeof size, "%llu%c", (unsigned long long)mib >> 10 * unit, "MGT"[unit]);
-	return disks_run(call, (struct disks){.argument = size, .size_mib = mib}, add);
+	struct disks d = {.argument = NULL};
+	if (disks_read_size(&d, call->argument[1]) != EX_DONE)
+		return EX_BAD_USAGE;
+	return disks_run(call, d, add);
 }
 
 const char add_disk_help[] =

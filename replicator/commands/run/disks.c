@@ -8,12 +8,40 @@
 
 #include "base/version.h"
 #include "vm/domain/disks.h"
+#include "vm/domain/restoring.h"
 #include "vm/domain/volume.h"
+
+#define SIZE_MAX_MIB (64ull << 20)
+
+int disks_read_size(struct disks *d, const char *text)
+{
+	uint64_t mib = 0;
+	if (!vt_size_parse(text, 0, &mib) || mib == 0 || mib > SIZE_MAX_MIB)
+		return vt_error(EX_BAD_USAGE,
+				"'%s' is no size for a disk, which must be a whole number of MiB, "
+				"from 1M to 64T. Give a number with M, G or T, as in 1100M, 1.5G "
+				"or 2T",
+				text);
+	/* A whole number, which every release on the other host reads. */
+	int unit = 0;
+	while (unit < 2 && (mib >> 10 * unit) % 1024 == 0)
+		unit++;
+	snprintf(d->size, sizeof d->size, "%llu%c", (unsigned long long)mib >> 10 * unit,
+		 "MGT"[unit]);
+	d->size_mib = mib;
+	return EX_DONE;
+}
 
 static void quiet(void *data, virErrorPtr error)
 {
 	(void)data;
 	(void)error; /* told by the caller */
+}
+
+virConnectPtr disks_connect(void)
+{
+	virSetErrorFunc(NULL, quiet);
+	return virConnectOpen(LIBVIRT_URI);
 }
 
 int disks_fail(const struct disks *d, const char *doing)
@@ -69,8 +97,7 @@ int disks_new_path(const struct disks *d, const char *name, char path[VT_PATH_MA
 
 static int change_here(struct disks *d, int (*change)(struct disks *d))
 {
-	virSetErrorFunc(NULL, quiet);
-	d->conn = virConnectOpen(LIBVIRT_URI);
+	d->conn = disks_connect();
 	d->dom = d->conn ? virDomainLookupByName(d->conn, d->conf.domain) : NULL;
 	int code = d->dom ? job_lock(&d->job, d->conf.name) : disks_fail(d, "find the VM");
 	if (code == EX_DONE)
@@ -90,9 +117,37 @@ static int change_here(struct disks *d, int (*change)(struct disks *d))
 	return code;
 }
 
-/* A change of a VM that is off would be on one host only, until it is started there. */
+static int change_files_here(struct disks *d, int (*change)(struct disks *d))
+{
+	struct job *job = &d->job;
+	if (job_lock(job, d->conf.name) != EX_DONE || job_claim(job, d->conf.name) != EX_DONE)
+		return EX_FAILED;
+	const char *unfinished = vm_unfinished_job(d->conf.directory);
+	if (unfinished)
+		return job_fail(job, "its %s is half done; to finish it, run `%s`", unfinished,
+				VT_SHELL("vmtwin", unfinished, d->conf.name));
+	return change(d);
+}
+
+static int relay(struct disks *d, const char *host)
+{
+	const char *words[7] = {d->job.cmd->name}, **next = words + 1;
+	if (d->option)
+		*next++ = d->option;
+	*next++ = "--";
+	*next++ = d->job.subject;
+	if (d->argument)
+		*next++ = d->argument;
+	if (d->size[0])
+		*next++ = d->size;
+	return job_relay(&d->job, host, words);
+}
+
+/* A change to the definition of a VM that is off would be on one host only, until it starts there.
+ */
 static int change_at_vm(struct disks *d, int (*change)(struct disks *d))
 {
+	char host[VT_HOST_NAME_MAX + 1];
 	struct job *job = &d->job;
 	const struct pacemaker_resource *vm;
 	int code = job_find_vm(job, job->subject, &d->conf, &vm);
@@ -101,12 +156,16 @@ static int change_at_vm(struct disks *d, int (*change)(struct disks *d))
 	if (d->conf.drbd)
 		return job_fail(job,
 				"it is on DRBD, where a VM has one disk; see " VT_GUIDE "DRBD.md");
-	if (!vm->node[0])
+	bool runs = vm->node[0] != '\0';
+	if (!runs && !d->also_when_off)
 		return job_fail(job, "the VM must run for this; run `vmtwin start %s`",
 				job->subject);
-	if (job_is_asked() || strcmp(vm->node, job->self) == 0)
-		return change_here(d, change);
-	return job_relay(job, vm->node, ARGV(job->cmd->name, "--", job->subject, d->argument));
+	snprintf(host, sizeof host, "%s", vm->node);
+	if (!runs && job_find_primary(job, host) != EX_DONE)
+		return EX_FAILED;
+	if (!job_is_asked() && strcmp(host, job->self) != 0)
+		return relay(d, host);
+	return runs ? change_here(d, change) : change_files_here(d, change);
 }
 
 int disks_run(const struct vt_call *call, struct disks d, int (*change)(struct disks *d))

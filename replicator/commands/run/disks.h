@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What add-disk, import-disk and tune-disks share. They run where the VM does, and its agent saves
+/* What the commands share that change a VM's disks. They run where the VM does, and its agent saves
  * what they change in the definition. */
 #ifndef VMTWIN_COMMANDS_RUN_DISKS_H
 #define VMTWIN_COMMANDS_RUN_DISKS_H
 
+#include "base/conf/quantity.h"
 #include "vm/domain/layers.h"
 #include "commands/job/copy_disk.h"
 
@@ -12,9 +13,12 @@
 	"64\nwrong usage.\n"
 
 struct disks {
-	struct job job;	      /* its subject is the unit */
-	const char *argument; /* NULL: the command has none */
-	uint64_t size_mib;    /* of a new disk */
+	struct job job; /* its subject is the unit */
+	/* The command's words beside the unit, which the other host gets too. NULL or "": none. */
+	const char *option, *argument;
+	char size[VT_QUANTITY_TEXT];
+	uint64_t size_mib;
+	bool also_when_off; /* then dom is NULL, and live and defined are not valid */
 	struct vt_unitconf conf;
 	virConnectPtr conn;
 	virDomainPtr dom;
@@ -23,6 +27,10 @@ struct disks {
 
 /* The whole command: `vmtwin NAME UNIT ARGUMENT`. d has the argument. */
 int disks_run(const struct vt_call *call, struct disks d, int (*change)(struct disks *d));
+/* Takes a disk's size as it was typed. Returns EX_DONE, or EX_BAD_USAGE after saying why. */
+int disks_read_size(struct disks *d, const char *text);
+/* Connects to libvirt, which from then on prints no error by itself. Returns NULL if it fails. */
+virConnectPtr disks_connect(void);
 /* Reads the VM's definitions again. */
 int disks_look(struct disks *d);
 /* Begins a walk over the images of one of these definitions. */

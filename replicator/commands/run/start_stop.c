@@ -33,13 +33,15 @@ int job_bring(struct job *job, const struct pacemaker_resource *vm, enum job_goa
 }
 
 /* The agent would refuse too, but only after half a minute. An outdated copy proves nothing. */
-static bool is_half_restored(const struct vt_unitconf *conf)
+static int check_finished(const struct job *job, const struct vt_unitconf *conf)
 {
 	struct sv_glance glance;
-	const struct sv_unit *unit = vm_is_half_restored(VT_WORD("%s/data", conf->store))
-					 ? job_glance(&glance, conf->name)
-					 : NULL;
-	return unit && unit->host[0].uptodate == 1;
+	const char *unfinished = vm_unfinished_job(VT_WORD("%s/data", conf->store));
+	const struct sv_unit *unit = unfinished ? job_glance(&glance, conf->name) : NULL;
+	if (!unit || unit->host[0].uptodate != 1)
+		return EX_DONE;
+	return job_fail(job, "its %s is half done; to finish it, run `%s`", unfinished,
+			VT_SHELL("vmtwin", unfinished, conf->name));
 }
 
 static int run(const struct vt_call *call, bool stops, bool starts)
@@ -56,9 +58,8 @@ static int run(const struct vt_call *call, bool stops, bool starts)
 	job_if_interrupted(JOB_NOT_BEGUN);
 	if (stops && starts)
 		code = job_claim(&job, job.subject);
-	if (code == EX_DONE && starts && is_half_restored(&conf))
-		code = job_fail(&job, "its restore is half done; to finish it, run `%s`",
-				VT_SHELL("vmtwin", "restore", job.subject));
+	if (code == EX_DONE && starts)
+		code = check_finished(&job, &conf);
 	if (code == EX_DONE && stops && !vt_given(call, "force"))
 		code =
 		    job_may_stop(&job, &(struct job_stop){job.subject, starts, .has_force = true});

@@ -134,18 +134,9 @@ void sv_backups_take(struct sv_backups *b, const char *unit, const struct json_o
 
 /* ---- for people ------------------------------------------------------------------------------ */
 
-/* "2026-03-01 01:00 (9 h 12 min ago)" */
 static void print_time(FILE *out, int64_t time, int64_t now)
 {
-	char text[VT_DURATION_TEXT] = "";
-	struct tm local = {0};
-	localtime_r(&(time_t){time}, &local);
-	strftime(text, sizeof text, "%F %R", &local);
-	fputs(text, out);
-	if (now - time >= 2 * DAY_S)
-		fprintf(out, " (%lld days ago)", (long long)(now - time) / DAY_S);
-	else if (now >= time)
-		fprintf(out, " (%s ago)", vt_duration_text((long)(now - time), text));
+	fputs(vt_past_text(time, now, (char[VT_PAST_TEXT]){""}), out);
 }
 
 static void end_line(FILE *out, const struct vt_outcome *failed, int64_t now)

@@ -142,7 +142,9 @@ static void blame_restore(const struct sv_unit *unit, struct vm_cause *cause)
 	const struct sv_host *h = &unit->host[!sv_is_primary(&unit->host[0])];
 	if (!h->ready.restoring || h->gone)
 		return;
-	vt_message(cause->text, sizeof cause->text, "the restore of %s is not finished",
+	const char *job =
+	    strncmp(h->ready.text, "a revert ", strlen("a revert ")) == 0 ? "revert" : "restore";
+	vt_message(cause->text, sizeof cause->text, "the %s of %s is not finished", job,
 		   unit->name);
 	vt_advice_keep(cause->command, sizeof cause->command, h->ready.command);
 }

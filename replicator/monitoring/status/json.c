@@ -7,6 +7,7 @@
 #include "base/text/text.h"
 #include "base/text/json.h"
 #include "monitoring/status/live.h"
+#include "monitoring/status/snapshots.h"
 #include "monitoring/status/spares.h"
 
 /* A negative number is not known, and is left out. */
@@ -142,6 +143,7 @@ static void add_unit(struct json_object *units, const struct sv_unit *unit)
 	add_health(to, unit);
 	if (unit->differ[0])
 		vt_json_text(to, "files_differ", unit->differ);
+	sv_json_snapshot(to, unit);
 	if (unit->backups)
 		sv_backups_put(unit->backups, time(NULL), vt_json_object(to, "backups"));
 }

@@ -8,6 +8,7 @@
 #include "base/text/text.h"
 #include "base/text/wrap.h"
 #include "monitoring/status/live.h"
+#include "monitoring/status/snapshots.h"
 #include "monitoring/status/spares.h"
 
 #define NOTE "\n" /* begins a note; put_plain() lets none through */
@@ -296,6 +297,7 @@ void sv_print_table(FILE *out, const struct sv_list *list, bool ansi)
 		print_rows(out, &list->unit[i], &layout);
 	for (unsigned i = 0; i < list->count; i++)
 		print_differ(out, &list->unit[i]);
+	sv_print_snapshots(out, list);
 	struct sv_backups newest = {.since = 0};
 	for (unsigned i = 0; i < list->count; i++)
 		if (list->unit[i].backups) {

@@ -62,6 +62,15 @@ void vm_disks_set_image(xmlNode *disk, const char *image, const char *format)
 	vt_xml_drop(vt_xml_child(disk, "backingStore"));
 }
 
+void vm_disks_set_base(xmlNode *disk, const char *image, const char *format)
+{
+	vt_xml_drop(vt_xml_child(disk, "backingStore"));
+	xmlNode *base = xmlNewChild(disk, NULL, (const xmlChar *)"backingStore", NULL);
+	vt_xml_set(base, "type", "file");
+	vt_xml_set(xmlNewChild(base, NULL, (const xmlChar *)"format", NULL), "type", format);
+	vt_xml_set(xmlNewChild(base, NULL, (const xmlChar *)"source", NULL), "file", image);
+}
+
 static void describe(struct vm_change *change, const struct def_disk *disk, const char *from,
 		     const char *to)
 {
@@ -172,6 +181,25 @@ static void forget_committed_overlays(struct fitting *f, const char *image)
 	f->images->count = kept;
 }
 
+/*
+ * `vmtwin snapshot` lets a guest write to another top image only after that is saved. So its
+ * overlay on the saved top image is empty or committed, and there is no doubt about it: it is
+ * obsolete if the image was written to later, and as good as the image otherwise.
+ */
+static void settle_snapshot_overlays(struct fitting *f, const char *image)
+{
+	unsigned kept = 0;
+	for (unsigned i = 0; i < f->images->count; i++) {
+		struct vm_overlay *o = &f->images->overlay[i];
+		bool is_ours = strcmp(o->base, image) == 0 && vm_has_snapshot_name(o->path);
+		if (is_ours)
+			o->doubtful = false;
+		if (!is_ours || !vm_time_before(o->written, o->base_written))
+			f->images->overlay[kept++] = *o;
+	}
+	f->images->count = kept;
+}
+
 static int replace_image(struct fitting *f, struct def_disk *disk, const char *next,
 			 const char *format)
 {
@@ -228,10 +256,15 @@ static int fit_disk(struct fitting *f, struct def_disk *disk)
 	const char *start = goes_on ? used->image : image;
 	if (goes_on && used->undefined)
 		forget_committed_overlays(f, start);
-	doubt_older_overlays(f, used && strcmp(used->image, start) == 0);
+	bool was_used = used && strcmp(used->image, start) == 0;
+	if (was_used)
+		settle_snapshot_overlays(f, start);
+	doubt_older_overlays(f, was_used);
 	enum vm_choice choice = vm_images_choose(f->images, start, next, why);
 	if (choice == VM_IMAGE_FITS)
 		return goes_on ? replace_image(f, disk, start, used->format) : 0;
+	if (choice == VM_IMAGE_NEWER && strcmp(next, image) == 0)
+		return 0; /* it was committed, but the VM has not written to its base since */
 	if (choice == VM_IMAGE_NEWER)
 		return replace_image(f, disk, next, "qcow2"); /* all overlays are */
 	snprintf(f->refusal->overlay, sizeof f->refusal->overlay, "%s", next);

@@ -38,6 +38,8 @@ char *vm_disks_fit(const char *xml, const char *directory, const char *at,
 
 /* The disk has this image instead, a file. */
 void vm_disks_set_image(xmlNode *disk, const char *image, const char *format);
+/* Makes a <disk> name the image that its top image is based on. */
+void vm_disks_set_base(xmlNode *disk, const char *image, const char *format);
 /* The disk gets cache='none', unless it bypasses the cache already. */
 void vm_disks_bypass_cache(xmlNode *disk);
 char *vm_disks_print(xmlDoc *doc); /* to be freed; NULL: no memory */

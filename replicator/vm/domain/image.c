@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <fcntl.h>
 #include <unistd.h>
 
 #define QCOW2_MAGIC 0x514649fbu /* "QFI", 0xfb */
@@ -98,6 +99,7 @@ bool vt_image_parse(const uint8_t head[VT_IMAGE_HEAD], struct vt_image *out)
 		return false;
 	uint64_t features = version > 2 ? big_endian(head + 72, 8) : 0;
 	uint64_t bits = big_endian(head + 20, 4), size = big_endian(head + 24, 8);
+	out->disk_bytes = size;
 	out->data_file = features & DATA_FILE;
 	if (bits >= 9 && bits <= 21 && size <= INT64_MAX) {
 		out->cluster = 1ull << bits;
@@ -162,5 +164,24 @@ int vt_image_names(int fd, struct vt_image_names *out)
 			rc = read_text(fd, at, len, out->data_file, sizeof out->data_file);
 		at += (len + 7) / 8 * 8;
 	}
+	return rc;
+}
+
+int vt_image_disk_bytes(const char *path, const char *format, uint64_t *bytes)
+{
+	char backing[VT_PATH_MAX];
+	struct vt_image head;
+	struct stat st;
+	int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+	if (fd < 0)
+		return -errno;
+	int rc = 0;
+	if (strcmp(format, "qcow2") == 0 && vt_image_read(fd, &head, backing) == 1)
+		*bytes = head.disk_bytes;
+	else if ((!format[0] || strcmp(format, "raw") == 0) && fstat(fd, &st) == 0)
+		*bytes = (uint64_t)st.st_size;
+	else
+		rc = -EINVAL;
+	close(fd);
 	return rc;
 }

@@ -24,6 +24,7 @@ struct vt_image {
 	uint64_t offset;       /* of the backing file's name in the file */
 	uint32_t len;	       /* of that name; 0: it has none */
 	bool data_file;	       /* its data is in yet another file */
+	uint64_t disk_bytes;   /* as the guest sees it */
 	uint64_t cluster, map; /* bytes of one, and of its L2 tables; 0: the head is damaged */
 };
 
@@ -35,6 +36,10 @@ bool vt_image_parse(const uint8_t head[VT_IMAGE_HEAD], struct vt_image *out);
  * image of qcow2; 0: another file; negative errno.
  */
 int vt_image_read(int fd, struct vt_image *out, char name[VT_PATH_MAX]);
+
+/* Finds the size of the disk in an image of the format "qcow2", "raw" or "" (raw). Returns 0, or
+ * negative errno. */
+int vt_image_disk_bytes(const char *path, const char *format, uint64_t *bytes);
 
 /* The other files that an image's head names, as they stand there; "": none. */
 struct vt_image_names {

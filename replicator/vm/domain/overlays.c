@@ -10,10 +10,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* The disk reads the heads of so many files at a time: there may be a hundred thousand, and a start
- * has its time limit. */
+#include "vm/domain/file.h"
 #include "vm/domain/layers.h"
 
+/* The disk reads the heads of so many files at a time: there may be a hundred thousand, and a start
+ * has its time limit. */
 #define AHEAD 64u
 #define FILE_MAX (2 * VT_PATH_MAX) /* of a path in another place than the directory */
 #define IMAGE_LEAST 512		   /* bytes: no image is smaller than a sector */
@@ -201,6 +202,11 @@ int vm_images_find(const char *directory, const char *at, struct vm_images **out
 }
 
 /* ---- choosing -------------------------------------------------------------------------------- */
+
+bool vm_has_snapshot_name(const char *path)
+{
+	return strncmp(vm_file_name(path), VM_SNAPSHOT_PREFIX, strlen(VM_SNAPSHOT_PREFIX)) == 0;
+}
 
 bool vm_time_before(struct timespec a, struct timespec b)
 {

@@ -15,6 +15,7 @@
 #define VM_OVERLAYS_MANY 1024 /* from here on a warning tells that there is a limit */
 /* of the unit's directory: what an operator has put aside is not looked at */
 #define VM_UNUSED_DIR "unused"
+#define VM_SNAPSHOT_PREFIX "vmtwin-snapshot-" /* of the overlays that `vmtwin snapshot` makes */
 
 struct vm_overlay {
 	char path[VT_PATH_MAX], base[VT_PATH_MAX]; /* both without symbolic links */
@@ -44,6 +45,8 @@ void vm_images_free(struct vm_images *images);
 /* A new one at the end, all zeros. NULL: no memory, or VM_OVERLAYS_MAX. */
 struct vm_overlay *vm_images_add(struct vm_images *images);
 
+/* Returns true if the file's name begins with VM_SNAPSHOT_PREFIX. */
+bool vm_has_snapshot_name(const char *path);
 bool vm_time_before(struct timespec a, struct timespec b);
 /* The one image is below the other one in its chain. */
 bool vm_images_is_below(const struct vm_images *all, const char *image, const char *top);

@@ -3,10 +3,6 @@
 #ifndef VMTWIN_VM_DOMAIN_RESTORING_H
 #define VMTWIN_VM_DOMAIN_RESTORING_H
 
-#include <limits.h>
-#include <stdio.h>
-#include <unistd.h>
-
 #include "vm/domain/overlays.h"
 
 #define VM_RESTORING ".restoring" /* the files may be those of two VMs: none is started */
@@ -14,12 +10,13 @@
 #define VM_RESTORE_WORK VM_UNUSED_DIR "/restoring"
 #define VM_RESTORE_KEPT VM_UNUSED_DIR "/before-restore-" /* a time follows */
 
-/* files: the unit's directory, or its store's data. */
-static inline bool vm_is_half_restored(const char *files)
-{
-	char mark[PATH_MAX];
-	snprintf(mark, sizeof mark, "%s/" VM_RESTORING, files);
-	return access(mark, F_OK) == 0;
-}
+#define VM_REVERT_MARK                                                            \
+	"revert\n" /* the text of VM_RESTORING, if `vmtwin revert` has written it \
+		    */
+
+/* Returns true if VM_RESTORING is there. files: the unit's directory, or its store's data. */
+bool vm_is_half_restored(const char *files);
+/* Returns the command that has left that mark and removes it, "restore" or "revert", or NULL. */
+const char *vm_unfinished_job(const char *files);
 
 #endif

@@ -10,6 +10,9 @@
 
 #include "vm/domain/overlays.h"
 
+/* No host has this name. So each takes such a file for newer than what its own libvirt has. */
+#define VM_SAVED_BY_NO_HOST "(restore)"
+
 enum vm_writer {
 	VM_WRITER_NONE,	   /* nobody has written to it since it was seen first */
 	VM_WRITER_UNKNOWN, /* somebody has: the VM, if it began to use it at that moment */

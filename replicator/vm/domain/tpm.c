@@ -22,7 +22,7 @@
 #define STACKED_MAX 16
 /* In the unit's tpm/, a link to a host's name: its state is only a copy of what the VM ran with
  * there. */
-#define COPY ".copy"
+#define COPY VT_TPM_COPY
 #define OWN_MAX (VT_PATH_MAX + 16)
 
 /* name "": tpm/ itself. */

@@ -77,7 +77,9 @@ bool trial_of_unit(const struct vt_unitconf *unit, const char *definition, bool 
 	char *portable = saved.intact ? vm_portable(text) : NULL; /* as the agent would start it */
 	trial_start(unit, portable ? portable : text, out);
 	free(portable);
-	if (out->outcome == TRIAL_FAILED && trial_place_of(unit) != place)
+	bool has_changed =
+	    trial_place_of(unit) != place || trial_file_basis(definition) != basis.definition;
+	if (out->outcome == TRIAL_FAILED && has_changed)
 		*out = (struct trial_result){.outcome = TRIAL_UNSURE,
 					     .reason = "the unit's state has changed meanwhile"};
 	struct trial_result counted = *out;

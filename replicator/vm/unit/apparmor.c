@@ -12,6 +12,8 @@
 
 #include "base/conf/conffile.h"
 #include "base/os/spawn.h"
+#include "base/text/shell.h"
+#include "vm/domain/file.h"
 #include "vm/unit/dirs.h"
 
 #define PROFILE "usr.lib.libvirt.virt-aa-helper"
@@ -125,4 +127,22 @@ int apparmor_allow(const char *unit, const char *directory, struct vt_fail *fail
 			       "AppArmor refuses the rules in " APPARMOR_DIR "/local/" PROFILE
 			       "; correct that file, then run `systemctl reload apparmor`");
 	return rc;
+}
+
+int apparmor_drop_denial(const char *dir, const char *uuid, const char *image, struct vt_fail *fail)
+{
+	struct vt_fail doubt, why = {0};
+	const char *path = VT_WORD("%s/libvirt/libvirt-%s.files", dir, uuid);
+	const char *denial = VT_WORD("  deny \"%s\" w,\n", image);
+	char *rules = vm_read_file(path, &doubt, &why);
+	if (!rules)
+		return why.code == -ENOENT
+			   ? 0
+			   : vt_fail(fail, why.code, "cannot read %s: %s", path, why.text);
+	bool changed = false;
+	for (char *at; (at = strstr(rules, denial)); changed = true)
+		memmove(at, at + strlen(denial), strlen(at + strlen(denial)) + 1);
+	int rc = changed ? replace(path, rules) : 0;
+	free(rules);
+	return rc < 0 ? vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc)) : 0;
 }

@@ -23,4 +23,13 @@ int apparmor_write(const char *dir, const char *unit, const char *directory, str
 /* The same in APPARMOR_DIR, and the kernel follows if it has AppArmor. */
 int apparmor_allow(const char *unit, const char *directory, struct vt_fail *fail);
 
+/*
+ * libvirt before 12.1 denies a VM all writes to the images below its overlays, and cannot take that
+ * back when it begins a commit into one. This removes the denial from the VM's profile, which
+ * libvirt loads again with the rule that it adds for the commit. It allows nothing by itself.
+ * Returns 0, or negative errno with fail.
+ */
+int apparmor_drop_denial(const char *dir, const char *uuid, const char *image,
+			 struct vt_fail *fail);
+
 #endif

@@ -134,7 +134,7 @@ static int keep_meta(struct destroy_job *j, struct vt_fail *fail)
 	return 0;
 }
 
-static int remove_unit_file(const struct destroy_job *j, struct vt_fail *fail)
+int destroy_remove_unit_file(const struct destroy_job *j, struct vt_fail *fail)
 {
 	int rc = unlink(j->file) < 0 ? -errno : dir_flush(j->unit_dir);
 	if (rc < 0)
@@ -166,7 +166,7 @@ int destroy_unit(struct destroy_job *j, const char *unit, struct vt_fail *fail)
 	if (rc == 0)
 		rc = keep_meta(j, fail);
 	if (rc == 0)
-		rc = remove_unit_file(j, fail);
+		rc = destroy_remove_unit_file(j, fail);
 	metafile_close(&j->lock);
 	return rc;
 }

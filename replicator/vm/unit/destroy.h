@@ -37,6 +37,9 @@ struct destroy_job {
 /* Files first, unit file last: whatever interrupts it, a further run finishes it. */
 int destroy_unit(struct destroy_job *job, const char *unit, struct vt_fail *fail);
 
+/* Its last step. Returns 0, or negative errno with fail. */
+int destroy_remove_unit_file(const struct destroy_job *j, struct vt_fail *fail);
+
 /* Renames from, in the store, to "KIND.old-DATE", durably. The path goes to out[DIR_PATH_MAX]. */
 int destroy_keep_as(const struct destroy_job *job, const char *from, const char *kind, char *out);
 

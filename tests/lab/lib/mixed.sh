@@ -55,6 +55,31 @@ all_jobs() { # WHAT NUMBER DISK
 	need "$1: ... green" becomes_green
 }
 
+# The commands of release 0.5.0, typed on host2, which has it.
+newer_jobs() {
+	local words
+	for words in 'snapshot vm1' 'grow-disk vm1 vda 1T' 'tune-disks vm1' 'delete vm1 --yes'; do
+		# shellcheck disable=SC2086 # words
+		check "$words is refused" says 1 'upgrade vmtwin there.*nothing was changed' eval 'job host2 $words 2>&1 | tr "\n" " "; (exit "${PIPESTATUS[0]}")'
+	done
+	need "the VM moves to this release" keeps_running host2 job host2 move vm1 --live
+	need "... green" becomes_green
+	check "there a disk grows" job host2 grow-disk vm1 vda 1G
+	check "... and a snapshot is made" job host2 snapshot vm1
+	need "it moves to the older one" keeps_running host1 job host2 move vm1 --live
+	need "... green" becomes_green
+	for words in 'revert vm1 --yes' 'snapshot vm1 --delete'; do
+		# shellcheck disable=SC2086 # words
+		check "$words is refused" says 1 'upgrade vmtwin there' job host2 $words
+	done
+	need "the older one starts it from the overlays" starts_by job host2 restart vm1
+	need "it moves back" keeps_running host2 job host2 move vm1 --live
+	check "the snapshot is deleted" job host2 snapshot vm1 --delete
+	need "... green" becomes_green
+	need "it returns to the older one" keeps_running host1 job host2 move vm1 --live
+	need "... green" becomes_green
+}
+
 works_beside() { # COMMIT
 	local old=$build/tree-$1 new=$build/tree
 	need_release "$1"
@@ -62,6 +87,7 @@ works_beside() { # COMMIT
 	all_jobs "typed on $1" 4 vdb
 	gets host1 "$old"
 	gets host2 "$new"
+	newer_jobs
 	all_jobs "typed on this release" 5 vdc
 	gets host1 "$new"
 	check "no number was acknowledged twice" no_number_twice

@@ -21,11 +21,6 @@ back_up() {
 	point=$(points | tail -n 1)
 	mv "$world/before.log" "$world/$point.log"
 }
-last_boot() { tac "$console" | sed '/^BOOT /q' | tac; }
-# The oracle judges the last boot as the one that came right after those in LOG. The console goes on from there.
-follows() { # LOG
-	{ cat "$1" && echo && last_boot; } >"$world/joined.log" && cat "$world/joined.log" >"$console" && nothing_lost
-}
 has_point() { follows "$world/$point.log"; }
 has_gone_back() { not nothing_lost; }
 
@@ -43,15 +38,16 @@ type_on() { # HOST LINES
 }
 find_kept() { kept=$(grep -om1 "$vm_dir/unused/before-restore-[0-9TZ]*" "$world/said"); }
 
-# Runs the restore up to its first step that no earlier call has reached and that has the text WITH. There it is killed, or HOST
+interrupt() { interrupt_job "${@:1:3}" restore "${@:4}"; } # ON WITH kill|HOST WORD...
+# Runs the command up to its first step that no earlier call has reached and that has the text WITH. There it is killed, or HOST
 # loses its power. Sets step. Fails if there was no such step.
-interrupt() { # ON WITH kill|HOST WORD...
+interrupt_job() { # ON WITH kill|HOST WORD...
 	local pid kill=''
 	[ "$3" != kill ] || kill=VT_STEP_KILL=1
 	rm -f "$world/step"
 	cp "$build/lab-tools/step.so" "$world/"
 	on "$1" timeout 900 env LD_PRELOAD=/run/world/step.so VT_STEP=1 VT_STEP_FILE=/run/world/step VT_STEP_SEEN=/run/world/steps \
-		"VT_STEP_WITH=$2" $kill vmtwin restore "${@:4}" >"$world/said" 2>&1 </dev/null &
+		"VT_STEP_WITH=$2" $kill ${VT_STEP_FINE:+VT_STEP_FINE=1} vmtwin "${@:4}" >"$world/said" 2>&1 </dev/null &
 	pid=$!
 	wait_for 900 eval "[ -s '$world/step' ] || ! kill -0 $pid 2>/dev/null"
 	step=$(sed "s|/var/lib/libvirt/images/||g; s|/usr/s\?bin/||" "$world/step" 2>/dev/null | cut -c1-90)

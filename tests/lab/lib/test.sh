@@ -175,6 +175,11 @@ founds() { grep -c '^FOUND ' "$console"; }
 read_back() { oracle --wait-found "$1" --timeout "${2:-$boot_limit_s}" "$console" || tell_state; } # COUNT [SECONDS]
 goes_on() { oracle --wait-acks "${1:-20}" --timeout "${2:-60}" "$console" || tell_state; } # [ACKS [SECONDS]]
 nothing_lost() { oracle "$console"; }
+last_boot() { tac "$console" | sed '/^BOOT /q' | tac; }
+# The oracle judges the last boot as the one that came right after those in LOG. The console goes on from there.
+follows() { # LOG
+	{ cat "$1" && echo && last_boot; } >"$world/joined.log" && cat "$world/joined.log" >"$console" && nothing_lost
+}
 # No guest has told that it is alive after a newer one of its VM had begun. That needs no disk, and no acknowledged write. When a
 # host has hung as a whole, its guard has hung too, so its guest may run for a moment.
 one_guest_at_a_time() {

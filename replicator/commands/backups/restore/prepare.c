@@ -20,11 +20,10 @@
 #include "vm/domain/spare.h"
 #include "vm/domain/tpm.h"
 #include "commands/backups/restore/rewrite.h"
+#include "vm/snapshot/files.h"
 #include "vm/unit/dirs.h"
 #include "vm/domain/tuning.h"
 
-/* No host has this name. So each takes the file for newer than what its own libvirt has. */
-#define NO_HOST "(restore)"
 #define QCOW2_NAME_LEN_AT 16
 
 struct preparing {
@@ -271,7 +270,8 @@ static int tidy_entry(struct preparing *p, const FTSENT *e)
 	if (e->fts_info == FTS_D)
 		return 0;
 	if (e->fts_info == FTS_F && e->fts_level == 2 && end && strcmp(end, ".xml") == 0 &&
-	    (vt_path_inside(name, "snapshots") || vt_path_inside(name, "checkpoints")))
+	    (vt_path_inside(name, "snapshots") || vt_path_inside(name, "checkpoints") ||
+	     vt_path_inside(name, SNAPSHOT_DIR)))
 		return rewrite_history(p, e, name);
 	return failed(p,
 		      e->fts_errno	      ? -e->fts_errno
@@ -357,7 +357,7 @@ static int move_record(struct preparing *p)
 		restore_move_path(&p->change, s->unused[i].path);
 	for (unsigned i = 0; i < s->states.count; i++)
 		restore_move_path(&p->change, s->states.path[i]);
-	snprintf(s->host, sizeof s->host, NO_HOST);
+	snprintf(s->host, sizeof s->host, VM_SAVED_BY_NO_HOST);
 	s->former[0] = '\0';
 	s->off = true;
 	return p->files->new_vm ? take_xml(p, vm_disks_print(p->def.doc)) : 0;
@@ -418,7 +418,7 @@ static int drop_leftovers(const struct preparing *p)
 			       "the backup was made while a restore was half done; choose another");
 	unlink(VT_WORD("%s/" VM_RESTORED, at));
 	if (dir_kind(VT_WORD("%s/" VT_TPM_DIR, at)) == DIR_FILLED)
-		unlink(VT_WORD("%s/" VT_TPM_DIR "/.copy", at));
+		unlink(VT_WORD("%s/" VT_TPM_DIR "/" VT_TPM_COPY, at));
 	return p->files->new_vm || dir_kind(unused) == DIR_ABSENT
 		   ? 0
 		   : dir_remove_tree(unused, p->fail);

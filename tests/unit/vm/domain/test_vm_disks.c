@@ -384,6 +384,34 @@ static void test_definition_is_older(void **state)
 	refused(-ESTALE, at("two"));
 }
 
+/* The VM has switched to the base of an overlay that was empty, and has not written since. */
+static void test_committed_overlay_of_an_idle_disk(void **state)
+{
+	(void)state;
+	image("idle", "", 30);
+	image("idle.s", "idle", 40);
+	used_last("idle")->undefined = true;
+	fit_disk(at("idle.s"), "");
+	fits();
+}
+
+/* The host has failed while `vmtwin snapshot --delete` merged another disk. */
+static void test_merged_overlay_of_a_snapshot(void **state)
+{
+	(void)state;
+	image("base", "", 30);
+	image("vmtwin-snapshot-vda", "base", 20);
+	used_last("base");
+	fit_disk(at("base"), "");
+	fits();
+	/* QEMU has closed it after the definition was saved, and the guest has not written since.
+	 */
+	snprintf(vm_saved_add(&saved)->path, VT_PATH_MAX, "%s", at("vmtwin-snapshot-vda"));
+	image("vmtwin-snapshot-vda", "base", 40);
+	fit_disk(at("base"), "");
+	becomes(at("vmtwin-snapshot-vda"));
+}
+
 /* It names what the disk was before it was copied. */
 static void test_definition_names_another_image(void **state)
 {
@@ -590,6 +618,8 @@ int main(void)
 	    TEST(test_definition_names_another_image),
 	    TEST(test_definition_names_a_committed_overlay),
 	    TEST(test_disks_change_places),
+	    TEST(test_committed_overlay_of_an_idle_disk),
+	    TEST(test_merged_overlay_of_a_snapshot),
 	    TEST(test_undefined_is_recorded),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

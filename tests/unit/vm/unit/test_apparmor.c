@@ -86,12 +86,31 @@ static void test_without_apparmor(void **state)
 	assert_int_equal(access(local, F_OK), -1);
 }
 
+static void test_denial_of_one_image(void **state)
+{
+	char folder[80], rules[128], text[256];
+	(void)state;
+	assert_int_equal(apparmor_drop_denial(dir, "1", "/a/base", NULL),
+			 0); /* it is not confined */
+	snprintf(folder, sizeof folder, "%s/libvirt", dir);
+	snprintf(rules, sizeof rules, "%s/libvirt-1.files", folder);
+	assert_int_equal(mkdir(folder, 0755), 0);
+	put(rules, "  \"/a/base\" rk,\n  deny \"/a/base\" w,\n  deny \"/a/base2\" w,\n  deny "
+		   "\"/a/base\" w,\n");
+	assert_int_equal(apparmor_drop_denial(dir, "1", "/a/base", NULL), 0);
+	assert_int_equal(vt_conf_read(rules, text, sizeof text, NULL), 0);
+	assert_string_equal(text, "  \"/a/base\" rk,\n  deny \"/a/base2\" w,\n");
+	unlink(rules);
+	rmdir(folder);
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
 	    cmocka_unit_test_setup_teardown(test_units_and_site, setup, teardown),
 	    cmocka_unit_test_setup_teardown(test_any_path, setup, teardown),
 	    cmocka_unit_test_setup_teardown(test_without_apparmor, setup, teardown),
+	    cmocka_unit_test_setup_teardown(test_denial_of_one_image, setup, teardown),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

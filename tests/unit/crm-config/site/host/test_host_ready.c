@@ -385,7 +385,7 @@ static void no_command_is_advised_that_fails(void **state)
 	(void)state;
 	define("<interface type='bridge'><source bridge='VM Network'/></interface>", NULL);
 	expect(VT_READY_NO, VT_READY_HOST, "virsh edit vm1", "");
-	d->half_restored = true;
+	d->unfinished = "restore";
 	expect(VT_READY_NO, VT_READY_DATA, "was interrupted", "vmtwin restore vm1");
 	d->being_restored = true;
 	expect(VT_READY_NO, VT_READY_DATA, "is under way", "");

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * A folder that shows a backup, with an image for each of the VM's disks.
+ *
+ * An overlay may name its base by an absolute path, which on this host leads to the running VM's
+ * image. So this process gets a mount namespace of its own, in which the backup lies at the place
+ * of the unit's directory. All of these mounts end with the process.
+ */
+#include "commands/backups/view_backup.h"
+
+#include <errno.h>
+#include <sched.h>
+#include <stdlib.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/conf/conffile.h"
+#include "base/os/dir.h"
+#include "base/paths.h"
+#include "commands/job/copy_disk.h"
+#include "vm/domain/layers.h"
+#include "vm/domain/next_start.h"
+
+#define PLACE VT_RUN_DIR "/backup-view"
+#define POINT_AT PLACE "/point"
+/* When the unit leaves this host, the kernel takes the lowest mount at its directory away here too.
+ * When it comes, the kernel puts its mount below ours. */
+#define COVERS 2
+
+static int failed(struct vt_fail *fail, const char *doing, const char *path)
+{
+	return vt_fail(fail, -errno, "cannot %s %s: %s", doing, path, strerror(errno));
+}
+
+static int enter_own_mounts(struct vt_fail *fail)
+{
+	mkdir(VT_RUN_DIR, 0700);
+	mkdir(PLACE, 0700);
+	if (unshare(CLONE_NEWNS) != 0 || mount(NULL, "/", NULL, MS_REC | MS_SLAVE, NULL) != 0 ||
+	    mount("vmtwin-view", PLACE, "tmpfs", MS_NODEV | MS_NOSUID, "mode=0700,size=64m") != 0 ||
+	    mkdir(BACKUP_VIEW_FOLDER, 0700) != 0)
+		return failed(fail, "mount", PLACE);
+	return 0;
+}
+
+/* The backup says itself where its files were, so this host need not have the unit. */
+static int read_unit(struct backup_view *v, const struct backup_point *point, struct vt_fail *fail)
+{
+	static char text[VT_CONF_FILE_MAX];
+	const char *path = VT_WORD("%s/" BACKUP_UNIT_FILE, v->mount.directory);
+	int rc = vt_conf_read(path, text, sizeof text, fail);
+	return rc < 0 ? rc : vt_unitconf_parse(&v->conf, point->unit, text, path, fail);
+}
+
+static int cover_directory(struct backup_view *v, const char *files, struct vt_fail *fail)
+{
+	const char *directory = v->conf.directory;
+	/* Otherwise this namespace would keep the unit's own mount alive. */
+	umount2(directory, MNT_DETACH);
+	v->made_directory = mkdir(directory, 0700) == 0;
+	for (int i = 0; i < COVERS; i++)
+		if (mount(files, directory, NULL, MS_BIND, NULL) != 0)
+			return failed(fail, "show the backup at", directory);
+	return 0;
+}
+
+/* The overlay states the image's format, which a program would otherwise guess from guest data. */
+static int add_disk(const struct vt_layer *top, struct vt_fail *fail)
+{
+	char said[512] = "";
+	const struct vt_run how = {.output = VT_KEEP,
+				   .errors = VT_KEEP,
+				   .said = said,
+				   .cap = sizeof said};
+	const char *format = top->format[0] ? top->format : "raw";
+	const char *name = VT_WORD(BACKUP_VIEW_FOLDER "/%s", top->target);
+	if (strchr(top->target, '/') || vt_run_with(ARGV(QEMU_IMG, "create", "-q", "-f", "qcow2",
+							 "-b", top->path, "-F", format, name),
+						    JOB_CALL_MS, &how) != 0)
+		return vt_fail(fail, -EIO, "disk %s cannot be read: %.*s", top->target,
+			       (int)strcspn(said, "\n"), said);
+	return 0;
+}
+
+/* A disk that cannot be shown must not keep a person from the others. */
+static void add_disks(const struct backup_view *v)
+{
+	struct vt_fail why = {0};
+	struct vm_saved saved = {.intact = false};
+	const char *directory = v->conf.directory;
+	char *xml = vm_next_definition(&v->conf, directory, &saved, &why);
+	if (!xml)
+		vt_error(0, "only the backup's files are shown, and no disk: %s", why.text);
+	DEF_AUTO struct def_vm def = def_read(xml);
+	struct vt_walk walk =
+	    vt_layers_of(&def, (struct vt_disks){.directory = directory, .at = directory});
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
+		if (!l->disk->lasting)
+			continue;
+		if (l->place != VT_IN_UNIT && l->depth == 0)
+			vt_error(0, "disk %s is not in the backup", l->target);
+		else if (l->place != VT_IN_UNIT)
+			vt_error(0,
+				 "disk %s is based on %s, which is not in the backup, and is read "
+				 "as it is today",
+				 l->target, l->name);
+		else if (vt_layer_is_top(l) && add_disk(l, &why) < 0)
+			vt_error(0, "%s", why.text);
+	}
+	vm_saved_free(&saved);
+	free(xml);
+}
+
+static int add_files(const char *directory, struct vt_fail *fail)
+{
+	VT_DIR_EACH (entry, directory) {
+		const char *link = VT_WORD(BACKUP_VIEW_FOLDER "/%s", entry.name);
+		if (symlink(VT_WORD("%s/%s", directory, entry.name), link) != 0 && errno != EEXIST)
+			return failed(fail, "make", link);
+	}
+	if (mount(NULL, PLACE, NULL, MS_REMOUNT | MS_BIND | MS_RDONLY | MS_NODEV | MS_NOSUID,
+		  NULL) != 0)
+		return failed(fail, "protect", PLACE);
+	return 0;
+}
+
+int backup_view_open(struct backup_view *v, const char *unit, const char *wish,
+		     struct vt_fail *fail)
+{
+	static struct backup_repository repository; /* large */
+	struct backup_point point;
+	*v = (struct backup_view){.mounted = false};
+	if (backup_conf_load(&repository.conf, VT_BACKUP_CONF, fail) < 0 ||
+	    backup_find(&repository, unit, wish, &point, fail) < 0 || enter_own_mounts(fail) < 0 ||
+	    backup_mount(&v->mount, &repository, &point, POINT_AT, false, fail) < 0)
+		return fail->code;
+	v->mounted = true;
+	fprintf(stderr, "%s: showing %s\n", unit, point.name);
+	if (read_unit(v, &point, fail) < 0 ||
+	    cover_directory(v, VT_WORD("%s/" BACKUP_FILES, v->mount.directory), fail) < 0)
+		return fail->code;
+	/* A QEMU that libvirt starts would see the live files. */
+	setenv("LIBGUESTFS_BACKEND", "direct", 1);
+	add_disks(v);
+	return add_files(v->conf.directory, fail);
+}
+
+void backup_view_close(struct backup_view *v)
+{
+	if (!v->mounted)
+		return;
+	for (int i = 0; i < COVERS; i++)
+		umount2(v->conf.directory, MNT_DETACH);
+	if (v->made_directory)
+		rmdir(v->conf.directory);
+	backup_unmount(&v->mount);
+}

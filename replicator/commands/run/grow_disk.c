@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin grow-disk: makes a disk larger, and never smaller. */
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "base/report/progress.h"
+#include "commands/job/room.h"
+#include "commands/run/disks.h"
+#include "vm/domain/next_start.h"
+
+#define TABLES_BYTES (2u << 20) /* the new space itself is a hole */
+
+static int find_image(const struct disks *d, const struct def_vm *def, struct vt_layer *image)
+{
+	char known[256] = "";
+	struct vt_walk walk = disks_walk(d, def);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
+		if (!vt_layer_is_top(l) || !l->disk->lasting)
+			continue;
+		if (strcmp(l->target, d->argument) == 0) {
+			*image = *l;
+			return EX_DONE;
+		}
+		snprintf(known + strlen(known), sizeof known - strlen(known), " %s", l->target);
+	}
+	return job_fail(&d->job, "it has no disk '%s' that it writes to; its disks are:%s",
+			d->argument, known);
+}
+
+static int find_size(struct disks *d, const struct vt_layer *image, uint64_t *bytes)
+{
+	virDomainBlockInfo info;
+	if (d->live.valid) {
+		if (virDomainGetBlockInfo(d->dom, image->target, &info, 0) < 0)
+			return disks_fail(d, "tell the disk's size");
+		*bytes = info.capacity;
+		return EX_DONE;
+	}
+	if (image->disk->encrypted || vt_image_disk_bytes(image->path, image->format, bytes) < 0)
+		return job_fail(&d->job,
+				"the size of %s can only be read and changed while the VM runs; "
+				"run `%s`",
+				image->path, VT_SHELL("vmtwin", "start", d->conf.name));
+	return EX_DONE;
+}
+
+/* Without --shrink, qemu-img refuses a smaller size too. It also refuses if a VM has started. */
+static int resize(struct disks *d, const struct vt_layer *image, uint64_t bytes)
+{
+	const char *format = image->format[0] ? image->format : "raw";
+	if (!d->live.valid)
+		return job_run(&d->job, JOB_CALL_MS,
+			       ARGV(QEMU_IMG, "resize", "-q", "-f", format, image->path,
+				    VT_WORD("%" PRIu64, bytes)));
+	if (virDomainBlockResize(d->dom, image->target, bytes, VIR_DOMAIN_BLOCK_RESIZE_BYTES) < 0)
+		return disks_fail(d, "enlarge the disk");
+	return EX_DONE;
+}
+
+static int grow_in(struct disks *d, const struct def_vm *def)
+{
+	char size[VT_SIZE_TEXT];
+	struct job *job = &d->job;
+	struct vt_layer image = {.disk = NULL};
+	uint64_t before = 0, after = d->size_mib << 20;
+	if (find_image(d, def, &image) != EX_DONE)
+		return EX_FAILED;
+	if (image.place != VT_IN_UNIT)
+		return job_fail(job, "disk %s is not in the unit; see `%s`", image.target,
+				VT_SHELL("vmtwin", "status", d->conf.name));
+	if (find_size(d, &image, &before) != EX_DONE)
+		return EX_FAILED;
+	vt_size_text(before, size);
+	if (after < before)
+		return job_fail(job,
+				"disk %s has %s, so %s would cut it off. Give its new total size",
+				image.target, size, d->size);
+	if (after == before) {
+		job_say(job, "disk %s has %s already", image.target, size);
+		return EX_DONE;
+	}
+	if (room_check(job, &(struct room_need){&d->conf, "a larger disk", TABLES_BYTES,
+						TABLES_BYTES}) != EX_DONE ||
+	    resize(d, &image, after) != EX_DONE)
+		return EX_FAILED;
+	job_say(job, "disk %s has grown from %s to %s. Now enlarge the partition in the guest",
+		image.target, size, vt_size_text(after, (char[VT_SIZE_TEXT]){""}));
+	room_warn(job, &d->conf, after - before);
+	return EX_DONE;
+}
+
+static int grow(struct disks *d)
+{
+	if (d->live.valid)
+		return grow_in(d, &d->live);
+	struct vt_fail fail = {0};
+	struct vm_saved saved = {.intact = false};
+	char *xml = vm_next_definition(&d->conf, d->conf.directory, &saved, &fail);
+	DEF_AUTO struct def_vm def = def_read(xml);
+	int code = xml ? grow_in(d, &def) : job_fail(&d->job, "%s", fail.text);
+	vm_saved_free(&saved);
+	free(xml);
+	return code;
+}
+
+int grow_disk_command(const struct vt_call *call)
+{
+	struct disks d = {.argument = call->argument[1], .also_when_off = true};
+	if (disks_read_size(&d, call->argument[2]) != EX_DONE)
+		return EX_BAD_USAGE;
+	return disks_run(call, d, grow);
+}
+
+const char grow_disk_help[] =
+    "Usage: vmtwin grow-disk UNIT DISK SIZE\n\n"
+    "Enlarges a disk, such as vdb, to a total of SIZE, such as 200G. The VM may run or be off.\n"
+    "A smaller size than the disk has is refused. Afterwards enlarge the partition in the\n"
+    "guest.\n\n" DISKS_EXIT_CODES;

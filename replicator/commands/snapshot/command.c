@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin snapshot: its options, and the list. */
+#include <fnmatch.h>
+
+#include "base/os/dir.h"
+#include "commands/job/ask.h"
+#include "commands/job/mover.h"
+#include "commands/snapshot/snapshot.h"
+#include "monitoring/status/snapshots.h"
+
+int snapshot_check_libvirts(const struct job *job, const struct vt_unitconf *conf,
+			    const char *files)
+{
+	VT_DIR_EACH (entry, VT_WORD("%s/snapshots", files))
+		if (fnmatch("*.xml", entry.name, FNM_PERIOD) == 0)
+			return job_fail(job,
+					"the VM has snapshots of libvirt, which this could make "
+					"unusable. `%s` on the VM's host shows them; delete them "
+					"first",
+					VT_SHELL("virsh", "snapshot-list", conf->domain));
+	return EX_DONE;
+}
+
+static int list(const struct vt_call *call)
+{
+	struct vt_fail fail = {0};
+	const char *unit = call->unit ? call->unit : "";
+	static struct sv_look seen; /* large */
+	if (call->unit)
+		mover_refresh(unit);
+	int rc = sv_look_at_mirrors(&seen, unit, &fail);
+	if (rc < 0)
+		return vt_error(ask_exit_code(rc), "%s", fail.text);
+	if (call->unit && seen.list.count == 0)
+		return vt_error(EX_NO_ANSWER,
+				"no unit '%s' on this host; `vmtwin status` lists the units", unit);
+	if (sv_print_snapshots(stdout, &seen.list) == 0)
+		printf("%s has no snapshot\n", call->unit ? unit : "this site");
+	return EX_DONE;
+}
+
+int snapshot_command(const struct vt_call *call)
+{
+	bool deletes = vt_given(call, "delete");
+	if (deletes && vt_given(call, "list"))
+		return vt_error(EX_BAD_USAGE, "give --list or --delete, not both");
+	if (vt_given(call, "list"))
+		return list(call);
+	if (!call->unit)
+		return vt_error(EX_BAD_USAGE,
+				"name a unit, or add --list; see `vmtwin snapshot --help`");
+	int code = deletes ? disks_run(call, (struct disks){.option = "--delete"}, snapshot_delete)
+			   : disks_run(call, (struct disks){.option = NULL}, snapshot_take);
+	if (!job_is_asked() && code != EX_NO_ANSWER)
+		mover_refresh(call->unit); /* so that status shows the result at once */
+	return code;
+}
+
+const char snapshot_help[] =
+    "Usage: vmtwin snapshot UNIT [--delete]\n"
+    "       vmtwin snapshot [UNIT] --list\n\n"
+    "Keeps the disks, the definition, the NVRAM and the TPM of the running VM as they are now,\n"
+    "but not its memory. If the guest has an agent, its file systems are frozen for that\n"
+    "moment. `vmtwin revert` goes back to the snapshot. A VM can have one. It grows on both\n"
+    "hosts with each write, and it is no backup, so delete it soon.\n\n"
+    "  --delete   give the snapshot up; the VM goes on running, and keeps its present state\n"
+    "  --list     show the age and the size of each snapshot\n\n" DISKS_EXIT_CODES;

@@ -1,0 +1,442 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * vmtwin revert. With the VM off, it gets new overlays on the snapshot's images, and the snapshot's
+ * NVRAM, TPM and definition. Meanwhile the mark of a restore keeps both hosts from starting it. No
+ * step changes the snapshot, so a further run simply begins anew.
+ */
+#include <errno.h>
+#include <libvirt/virterror.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/os/dir.h"
+#include "base/os/replace.h"
+#include "base/report/story.h"
+#include "base/unit_paths.h"
+#include "cluster/pacemaker/change.h"
+#include "commands/job/ask.h"
+#include "commands/job/may_stop.h"
+#include "commands/job/mover.h"
+#include "commands/job/room.h"
+#include "commands/snapshot/snapshot.h"
+#include "vm/domain/dependents.h"
+#include "vm/domain/disks.h"
+#include "vm/domain/file.h"
+#include "vm/domain/genid.h"
+#include "vm/domain/next_start.h"
+#include "vm/domain/qemu_proc.h"
+#include "vm/domain/restoring.h"
+#include "vm/domain/spare.h"
+#include "vm/unit/dirs.h"
+#include "vm/unit/tree.h"
+
+#define STARTS "starts" /* in SNAPSHOT_DIR: a revert has stopped the VM, and owes its start */
+#define NEEDED_BYTES (4u << 20) /* the old overlays are freed at once */
+#define CLOCKS_DIFFER_S 600	/* at most, between the hosts that have set the files' times */
+
+struct revert {
+	struct job job; /* its subject is the unit */
+	bool yes;
+	struct vt_unitconf conf;
+	struct pacemaker_resource vm;
+	char primary[VT_HOST_NAME_MAX + 1];
+	char files[DIR_PATH_MAX]; /* this host's copy of the unit */
+	struct vt_snapshot snapshot;
+	bool half_done, starts;
+	char *xml;	   /* the snapshot's definition */
+	struct def_vm def; /* of xml */
+};
+
+static const char *in_snapshot(const char *files, const char *name, char out[DIR_PATH_MAX])
+{
+	dir_join(out, files, VT_WORD(SNAPSHOT_DIR "/%s", name));
+	return out;
+}
+
+/* ---- what there is --------------------------------------------------------------------------- */
+
+static int look(struct revert *r)
+{
+	char path[DIR_PATH_MAX];
+	struct job *job = &r->job;
+	const struct pacemaker_resource *vm;
+	int code = job_find_vm(job, job->subject, &r->conf, &vm);
+	if (code != EX_DONE)
+		return code;
+	r->vm = *vm;
+	if (r->conf.drbd)
+		return job_fail(job, "it is on DRBD, and so has no snapshot");
+	if (job_find_primary(job, r->primary) != EX_DONE)
+		return EX_FAILED;
+	dir_join(r->files, r->conf.store, "data");
+	const char *unfinished = vm_unfinished_job(r->files);
+	r->half_done = unfinished && strcmp(unfinished, "revert") == 0;
+	r->snapshot = snapshot_look(r->files);
+	r->starts = !vm->disabled || access(in_snapshot(r->files, STARTS, path), F_OK) == 0;
+	if (unfinished && !r->half_done)
+		return job_fail(job, "its restore is half done; to finish it, run `%s`",
+				VT_SHELL("vmtwin", "restore", job->subject));
+	if (r->snapshot.unfinished)
+		return job_fail(job,
+				"its snapshot is half made or half deleted, so there is no way "
+				"back to "
+				"it. Unless a command is still at it, run `%s`",
+				VT_SHELL("vmtwin", "snapshot", job->subject, "--delete"));
+	if (!r->snapshot.time)
+		return job_fail(job, "it has no snapshot. To go back to a backup, see `%s`",
+				VT_SHELL("vmtwin", "backup", "--list", job->subject));
+	return EX_DONE;
+}
+
+static int ask(struct revert *r)
+{
+	char when[VT_PAST_TEXT];
+	if (!r->yes)
+		job_say(&r->job,
+			"goes back to its snapshot of %s. %s All that it has written since then is "
+			"LOST.",
+			vt_past_text(r->snapshot.time, time(NULL), when),
+			r->starts ? "The VM is switched off for that, and then started."
+				  : "The VM stays off.");
+	return ask_confirmation(r->job.subject, r->yes);
+}
+
+static struct vt_walk walk_of(const struct revert *r, const struct def_vm *def)
+{
+	return vt_layers_of(def, (struct vt_disks){.directory = r->conf.directory,
+						   .at = r->conf.directory});
+}
+
+static bool is_lasting_top(const struct vt_layer *layer)
+{
+	return vt_layer_is_top(layer) && layer->disk->lasting;
+}
+
+static bool is_top_image(const struct revert *r, const struct def_vm *def, const char *path)
+{
+	struct vt_walk walk = walk_of(r, def);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (is_lasting_top(l) && strcmp(l->path, path) == 0)
+			return true;
+	return false;
+}
+
+/* A person may have merged an overlay with virsh, or entered the image below it again. */
+static int check_images(struct revert *r, const struct def_vm *present)
+{
+	struct stat st;
+	struct vt_walk walk = walk_of(r, &r->def);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
+		if (!is_lasting_top(l))
+			continue;
+		if (l->place != VT_IN_UNIT || stat(l->path, &st) != 0)
+			return job_fail(&r->job, "the snapshot needs %s, which is not in the unit",
+					l->name);
+		if (is_top_image(r, present, l->path) ||
+		    st.st_mtime > r->snapshot.time + CLOCKS_DIFFER_S)
+			return job_fail(&r->job,
+					"%s has been written to since the snapshot, so that is "
+					"worthless; run `%s`",
+					l->path,
+					VT_SHELL("vmtwin", "snapshot", r->conf.name, "--delete"));
+	}
+	return EX_DONE;
+}
+
+static void tell_added_disks(const struct revert *r, const struct def_vm *present)
+{
+	struct vt_walk walk = walk_of(r, present);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (is_lasting_top(l) && !snapshot_is_overlay(l->path))
+			job_say(&r->job,
+				"the snapshot does not have today's disk %s. Its image %s is kept",
+				l->target, l->name);
+}
+
+/* A definition that cannot be started any more is a good reason for a revert. */
+static int check_present_vm(struct revert *r)
+{
+	struct vt_fail ignored;
+	struct vm_saved saved = {.intact = false};
+	char *xml = vm_next_definition(&r->conf, r->conf.directory, &saved, &ignored);
+	DEF_AUTO struct def_vm present = def_read(xml);
+	int code = check_images(r, &present);
+	if (code == EX_DONE)
+		tell_added_disks(r, &present);
+	vm_saved_free(&saved);
+	free(xml);
+	return code;
+}
+
+static int read_snapshot(struct revert *r)
+{
+	char path[DIR_PATH_MAX];
+	struct vt_fail doubt = {0}, why = {0};
+	r->xml =
+	    vm_read_file(in_snapshot(r->conf.directory, SNAPSHOT_DEFINITION, path), &doubt, &why);
+	if (!r->xml || doubt.code != 0)
+		return job_fail(&r->job, "%s cannot be used: %s", path,
+				r->xml ? doubt.text : why.text);
+	r->def = def_read(r->xml);
+	if (strcmp(r->def.name, r->conf.domain) != 0)
+		return job_fail(&r->job, "%s is not a definition of %s", path, r->conf.domain);
+	return EX_DONE;
+}
+
+/* Returns true for an overlay that the revert deletes. */
+static bool is_given_up(const struct revert *r, const char *path)
+{
+	char base[VT_PATH_MAX];
+	return snapshot_is_overlay(path) && snapshot_base_of(path, base) &&
+	       is_top_image(r, &r->def, base);
+}
+
+static int check_dependents(struct revert *r)
+{
+	struct vt_fail fail = {0};
+	int rc = 0;
+	virConnectPtr conn = disks_connect();
+	if (!conn)
+		return job_fail(&r->job, "libvirt does not answer: %s", virGetLastErrorMessage());
+	VT_DIR_EACH (entry, r->conf.directory) {
+		const char *path = VT_WORD("%s/%s", r->conf.directory, entry.name);
+		if (rc == 0 && is_given_up(r, path))
+			rc = vm_check_no_dependent(conn, &r->conf, path, &fail);
+	}
+	virConnectClose(conn);
+	return rc < 0 ? job_fail(&r->job, "%s, which this would delete", fail.text) : EX_DONE;
+}
+
+static int check(struct revert *r)
+{
+	char path[DIR_PATH_MAX];
+	struct job *job = &r->job;
+	if (read_snapshot(r) != EX_DONE ||
+	    snapshot_check_libvirts(job, &r->conf, r->conf.directory) != EX_DONE ||
+	    check_dependents(r) != EX_DONE)
+		return EX_FAILED;
+	const struct room_need need = {&r->conf, "the revert", NEEDED_BYTES, NEEDED_BYTES};
+	bool frees_enough = r->snapshot.bytes >= NEEDED_BYTES;
+	if (!frees_enough && room_check(job, &need) != EX_DONE)
+		return EX_FAILED;
+	if (!r->half_done && !job_could_start(job, job->subject, job->self, r->xml))
+		return job_fail(job,
+				"the VM would not start from the snapshot: %s. If that is about a "
+				"disk "
+				"or a device which you no longer need, remove it from %s on %s",
+				job->said,
+				in_snapshot(r->conf.directory, SNAPSHOT_DEFINITION, path),
+				job->self);
+	return check_present_vm(r);
+}
+
+/* ---- the change ------------------------------------------------------------------------------ */
+
+/* The guest may be broken, and what it would still write is given up anyway. */
+static int switch_off(struct revert *r)
+{
+	struct job *job = &r->job;
+	struct vt_fail fail = {0};
+	const char *folder = VT_WORD("%s/" SNAPSHOT_DIR, r->conf.directory);
+	int rc = r->starts ? vt_put_file(folder, STARTS, "", 0600) : 0;
+	if (rc < 0)
+		return job_fail(job, "cannot write into %s: %s", folder, strerror(-rc));
+	job_begin_change(job);
+	if (job_ordered(job, pacemaker_enable(r->vm.id, false, &fail), &fail) != EX_DONE)
+		return EX_FAILED;
+	job_try(job, JOB_CALL_MS, VIRSH("destroy", "--domain", r->conf.domain));
+	if (job_bring(job, &r->vm, JOB_OFF) != EX_DONE)
+		return EX_FAILED;
+	if (qemu_proc_find(r->conf.domain) > 0)
+		return job_fail(job, "the VM still runs; end it with `%s`",
+				VT_SHELL("virsh", "destroy", r->conf.domain));
+	if (tree_in_use_by_others(r->conf.directory, r->conf.domain, &fail) < 0)
+		return job_fail(job, "%s", fail.text);
+	return EX_DONE;
+}
+
+static int remove_overlays(const struct revert *r, struct vt_fail *fail)
+{
+	VT_DIR_EACH (entry, r->conf.directory) {
+		const char *path = VT_WORD("%s/%s", r->conf.directory, entry.name);
+		if (is_given_up(r, path) && unlink(path) != 0)
+			return vt_fail(fail, -errno, "cannot delete %s: %s", path, strerror(errno));
+	}
+	return 0;
+}
+
+/* Changes the XML of r->def, whose values stay those of the snapshot. */
+static int add_overlays(const struct revert *r, struct vm_saved *saved, struct vt_fail *fail)
+{
+	char overlay[VT_PATH_MAX];
+	struct vt_walk walk = walk_of(r, &r->def);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
+		if (!is_lasting_top(l))
+			continue;
+		struct vm_disk *disk = vm_saved_add_disk(saved, l->target);
+		if (!disk)
+			return vt_fail(fail, -ENOMEM, "out of memory");
+		if (snapshot_make_overlay(r->conf.directory, l, overlay, fail) < 0)
+			return fail->code;
+		vm_real_path(overlay, disk->image);
+		strcpy(disk->format, "qcow2");
+	}
+	for (const struct def_disk *disk = r->def.disks; disk; disk = disk->next)
+		if (disk->lasting)
+			vm_disks_set_image(disk->image.node,
+					   vm_saved_disk(saved, disk->target)->image, "qcow2");
+	return 0;
+}
+
+static int write_definition(const struct revert *r, const struct vm_saved *saved,
+			    struct vt_fail *fail)
+{
+	char *xml = vm_disks_print(r->def.doc);
+	char *renewed = xml ? vm_genid_renew(xml, vt_random_u64(), vt_random_u64()) : NULL;
+	char *text = xml ? vm_saved_print(renewed ? renewed : xml, saved) : NULL;
+	int rc = text
+		     ? vt_put_file(r->conf.directory, VT_WORD("%s.xml", r->conf.domain), text, 0600)
+		     : -ENOMEM;
+	free(text);
+	free(renewed);
+	free(xml);
+	return rc < 0 ? vt_fail(fail, rc, "cannot write the VM's definition: %s", strerror(-rc))
+		      : 0;
+}
+
+static int replace_files(const struct revert *r, struct vt_fail *fail)
+{
+	const char *directory = r->conf.directory;
+	struct vm_saved saved = {.host = VM_SAVED_BY_NO_HOST, .off = true};
+	vm_spare_list(&r->def, directory, &saved.states);
+	int rc = remove_overlays(r, fail);
+	if (rc == 0)
+		rc = add_overlays(r, &saved, fail);
+	if (rc == 0)
+		rc = snapshot_restore_states(&r->def, directory, fail);
+	if (rc == 0)
+		rc = write_definition(r, &saved, fail);
+	vm_saved_free(&saved);
+	return rc;
+}
+
+static int put_mark(struct revert *r)
+{
+	int rc = vt_put_file(r->conf.directory, VM_RESTORING, VM_REVERT_MARK, 0600);
+	if (rc < 0)
+		return job_fail(&r->job, "cannot write into %s: %s", r->conf.directory,
+				strerror(-rc));
+	return EX_DONE;
+}
+
+static int remove_mark(struct revert *r)
+{
+	const char *mark = VT_WORD("%s/" VM_RESTORING, r->conf.directory);
+	int rc;
+	if (unlink(mark) == 0)
+		rc = dir_flush(r->conf.directory);
+	else
+		rc = -errno;
+	if (rc < 0)
+		return job_fail(&r->job, "cannot delete %s: %s", mark, strerror(-rc));
+	return EX_DONE;
+}
+
+/* A start that was ordered just before the mark was made may not have seen it. */
+static bool is_still_off(struct revert *r)
+{
+	const struct pacemaker_resource *vm;
+	if (!job_look(&r->job) || job_find_vm(&r->job, r->job.subject, &r->conf, &vm) != EX_DONE)
+		return false;
+	return vm->disabled && !vm->node[0] && qemu_proc_find(r->conf.domain) <= 0;
+}
+
+static int replace_under_mark(struct revert *r)
+{
+	struct vt_fail fail = {0};
+	if (put_mark(r) != EX_DONE)
+		return EX_FAILED;
+	if (!is_still_off(r)) {
+		if (!r->half_done)
+			remove_mark(r);
+		return job_fail(&r->job, "somebody may have started the VM meanwhile");
+	}
+	if (replace_files(r, &fail) < 0)
+		return job_fail(&r->job, "%s", fail.text);
+	return remove_mark(r);
+}
+
+static int finish(struct revert *r)
+{
+	char when[VT_PAST_TEXT], path[DIR_PATH_MAX];
+	struct job *job = &r->job;
+	const struct pacemaker_resource *vm;
+	vt_past_text(r->snapshot.time, 0, when); /* without its age, which a log would outlive */
+	vt_story_add_new(VT_UNIT_LOG(job->subject),
+			 VT_WORD("the VM is reverted to its snapshot of %s", when));
+	job_say(job, "is as it was at its snapshot of %s. The snapshot stays until you run `%s`",
+		when, VT_SHELL("vmtwin", "snapshot", job->subject, "--delete"));
+	mover_refresh(job->subject);
+	if (!r->starts) {
+		job_say(job, "stays off; to start it: %s",
+			VT_SHELL("vmtwin", "start", job->subject));
+		return EX_DONE;
+	}
+	job_look(job);
+	if (job_find_vm(job, job->subject, &r->conf, &vm) != EX_DONE)
+		return EX_FAILED;
+	r->vm = *vm;
+	int code = job_bring(job, &r->vm, JOB_RUNS);
+	if (code == EX_DONE)
+		unlink(in_snapshot(r->conf.directory, STARTS, path));
+	return code;
+}
+
+static int revert(struct revert *r)
+{
+	struct job *job = &r->job;
+	job_if_interrupted(JOB_NOT_BEGUN);
+	int code = look(r);
+	if (code != EX_DONE)
+		return code;
+	const int64_t confirmed = r->snapshot.time;
+	if (ask(r) != EX_DONE)
+		return EX_FAILED;
+	if (strcmp(r->primary, job->self) != 0 && !job_is_asked()) {
+		job_if_interrupted("the revert goes on on the other host; see `vmtwin status`");
+		return job_relay(job, r->primary, ARGV("revert", "--yes", "--", job->subject));
+	}
+	if (job_claim(job, job->subject) != EX_DONE || job_lock(job, job->subject) != EX_DONE)
+		return EX_FAILED;
+	/* A person may have taken long to answer. */
+	job_look(job);
+	if (look(r) != EX_DONE)
+		return EX_FAILED;
+	if (r->snapshot.time != confirmed || strcmp(r->primary, job->self) != 0)
+		return job_fail(job, "the unit has moved or changed meanwhile; try again");
+	if (check(r) != EX_DONE || switch_off(r) != EX_DONE || replace_under_mark(r) != EX_DONE)
+		return EX_FAILED;
+	return finish(r);
+}
+
+int revert_command(const struct vt_call *call)
+{
+	struct revert r = {.job = {.cmd = call->cmd, .subject = call->unit},
+			   .yes = vt_given(call, "yes")};
+	int code = job_begin(&r.job);
+	if (code == EX_DONE)
+		code = revert(&r);
+	def_free(&r.def);
+	free(r.xml);
+	return job_end(&r.job, code);
+}
+
+const char revert_help[] =
+    "Usage: vmtwin revert UNIT [--yes]\n\n"
+    "Takes the VM back to its snapshot: disks, definition, NVRAM and TPM. All that it has\n"
+    "written since is lost. A running VM is switched off for that, and started again. The\n"
+    "snapshot stays. If the command was interrupted, run it again.\n\n"
+    "  --yes   do not ask; for scripts\n\n"
+    "Exit codes: 0 done, 1 refused, not confirmed or failed, 3 vmtwind does not run, 4 no such\n"
+    "unit, 64 wrong usage.\n";

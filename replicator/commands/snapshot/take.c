@@ -1,0 +1,256 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Makes the snapshot of a running VM. */
+#include <errno.h>
+#include <libvirt/virterror.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "base/os/replace.h"
+#include "base/report/moving.h"
+#include "base/report/story.h"
+#include "base/unit_paths.h"
+#include "commands/job/room.h"
+#include "commands/snapshot/snapshot.h"
+#include "vm/domain/portable.h"
+#include "vm/domain/quiesce.h"
+#include "vm/domain/tpm.h"
+#include "vm/unit/dirs.h"
+
+#define FIRST_BYTES (64u << 20) /* for the overlays' tables, and the guest's first writes */
+
+struct taking {
+	char folder[DIR_PATH_MAX];
+	char *request; /* libvirt's <domainsnapshot> */
+	bool frozen;
+};
+
+/* ---- what prevents it ------------------------------------------------------------------------ */
+
+static int check_disk(const struct disks *d, const struct vt_layer *top)
+{
+	const struct def_disk *disk = top->disk, *defined = def_disk(&d->defined, top->target);
+	bool is_plain = !disk->encrypted && !disk->image.sliced && disk->image.file[0];
+	if (top->place == VT_SHARED)
+		return job_fail(&d->job,
+				"disk %s is on shared storage, so a snapshot could not take it "
+				"back",
+				top->target);
+	if (top->place != VT_IN_UNIT)
+		return job_fail(&d->job, "disk %s is not in the unit; run `%s`", top->target,
+				VT_SHELL("vmtwin", "import-disk", d->conf.name, top->target));
+	if (!is_plain || (strcmp(top->format, "raw") != 0 && strcmp(top->format, "qcow2") != 0))
+		return job_fail(&d->job,
+				"disk %s is not a raw or qcow2 file, or libvirt encrypts it",
+				top->target);
+	if (disk->mirror.node)
+		return job_fail(&d->job, "a block job is copying disk %s; wait for its end",
+				top->target);
+	if (!defined || strcmp(defined->image.file, disk->image.file) != 0)
+		return job_fail(&d->job,
+				"the VM runs with another disk %s than its definition has; see "
+				"`vmtwin status`",
+				top->target);
+	return EX_DONE;
+}
+
+static int check_vm(struct disks *d)
+{
+	char link[VT_HOST_NAME_MAX];
+	struct vt_walk walk = disks_walk(d, &d->live);
+	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
+		if (vt_layer_is_top(l) && l->disk->lasting && check_disk(d, l) != EX_DONE)
+			return EX_FAILED;
+	const char *restart = VT_SHELL("vmtwin", "restart", d->conf.name);
+	for (const struct def_disk *disk = d->defined.disks; disk; disk = disk->next)
+		if (disk->lasting && !def_disk(&d->live, disk->target))
+			return job_fail(&d->job,
+					"the VM gets its disk %s only at its next start; run `%s`",
+					disk->target, restart);
+	bool has_copied_tpm = readlink(VT_WORD("%s/" VT_TPM_DIR "/" VT_TPM_COPY, d->conf.directory),
+				       link, sizeof link) > 0;
+	bool same_states = d->live.tpm.emulated == d->defined.tpm.emulated &&
+			   strcmp(d->live.nvram.file, d->defined.nvram.file) == 0;
+	if (has_copied_tpm || !same_states)
+		return job_fail(&d->job,
+				"the VM would have another TPM or NVRAM at its next start; run "
+				"`%s`",
+				restart);
+	return room_check(&d->job,
+			  &(struct room_need){&d->conf, "a snapshot", FIRST_BYTES, FIRST_BYTES});
+}
+
+/* ---- while the guest still runs -------------------------------------------------------------- */
+
+static int make_folder(const struct disks *d, const struct taking *t, struct vt_fail *fail)
+{
+	char *xml = virDomainGetXMLDesc(d->dom, VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE);
+	if (!xml)
+		return vt_fail(fail, -EIO, "libvirt does not return the VM's definition: %s",
+			       virGetLastErrorMessage());
+	char *portable = vm_portable(xml);
+	int rc = portable ? dir_make(t->folder, 0700) : -ENOMEM;
+	if (rc == 0)
+		rc = vt_put_file(t->folder, SNAPSHOT_DEFINITION, portable, 0600);
+	free(portable);
+	free(xml);
+	return rc < 0 ? vt_fail(fail, rc, "cannot write into %s: %s", t->folder, strerror(-rc)) : 0;
+}
+
+static int add_disk(const struct disks *d, const struct vt_layer *top, FILE *request,
+		    struct vt_fail *fail)
+{
+	char overlay[VT_PATH_MAX];
+	if (top->disk->written && !top->disk->own)
+		job_say(&d->job,
+			"disk %s is shared with other VMs, so the snapshot does not have it",
+			top->target);
+	if (!top->disk->lasting) {
+		fprintf(request, "<disk name='%s' snapshot='no'/>", top->target);
+		return 0;
+	}
+	if (snapshot_make_overlay(d->conf.directory, top, overlay, fail) < 0)
+		return fail->code;
+	xmlChar *file = xmlEncodeSpecialChars(NULL, (const xmlChar *)overlay);
+	if (!file)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	fprintf(request,
+		"<disk name='%s' snapshot='external' type='file'><driver type='qcow2'/><source "
+		"file=\"%s\"/></disk>",
+		top->target, file);
+	xmlFree(file);
+	return 0;
+}
+
+static int make_overlays(const struct disks *d, struct taking *t, struct vt_fail *fail)
+{
+	size_t len;
+	int rc = 0;
+	FILE *request = open_memstream(&t->request, &len);
+	if (!request)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	fputs("<domainsnapshot><disks>", request);
+	struct vt_walk walk = disks_walk(d, &d->live);
+	for (const struct vt_layer *l; rc == 0 && (l = vt_layers_next(&walk));)
+		if (vt_layer_is_top(l))
+			rc = add_disk(d, l, request, fail);
+	fputs("</disks></domainsnapshot>", request);
+	if (fclose(request) != 0)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	return rc;
+}
+
+/* ---- the moment ------------------------------------------------------------------------------ */
+
+static int switch_to_overlays(struct disks *d, void *ctx, struct vt_fail *fail)
+{
+	const struct taking *t = ctx;
+	const unsigned flags =
+	    VIR_DOMAIN_SNAPSHOT_CREATE_DISK_ONLY | VIR_DOMAIN_SNAPSHOT_CREATE_ATOMIC |
+	    VIR_DOMAIN_SNAPSHOT_CREATE_NO_METADATA | VIR_DOMAIN_SNAPSHOT_CREATE_REUSE_EXT;
+	if (snapshot_save_states(&d->live, d->conf.directory, t->folder, fail) < 0)
+		return fail->code;
+	virDomainSnapshotPtr made = virDomainSnapshotCreateXML(d->dom, t->request, flags);
+	if (!made)
+		return vt_fail(fail, -EIO, "libvirt does not make the snapshot: %s",
+			       virGetLastErrorMessage());
+	virDomainSnapshotFree(made);
+	return 0;
+}
+
+/* Without a freeze the snapshot is still worth having: it is what a power cut would leave. */
+static int switch_frozen(struct disks *d, struct taking *t, struct vt_fail *fail)
+{
+	const char *unit = d->conf.name;
+	int handle = vm_quiesce_mark(unit);
+	if (handle < 0)
+		return vt_fail(fail, handle,
+			       "a backup is freezing the guest; try again in a minute");
+	/* A move that begins later sees the mark. */
+	if (vt_moving_is_locked(unit, NULL)) {
+		vm_quiesce_thaw(handle, unit, NULL);
+		return vt_fail(fail, -EBUSY, "the VM is moving; try again when it has arrived");
+	}
+	bool has_agent = d->live.agent_connected && vm_is_thawed(d->dom);
+	if (!has_agent) {
+		vm_quiesce_thaw(handle, unit, NULL);
+		return snapshot_switch_images(d, switch_to_overlays, t, fail);
+	}
+	t->frozen = virDomainFSFreeze(d->dom, NULL, 0, 0) > 0;
+	if (!t->frozen)
+		job_say(&d->job, "the guest's agent has frozen no file system: %s",
+			virGetLastErrorMessage());
+	int rc = snapshot_switch_images(d, switch_to_overlays, t, fail);
+	int thawed = vm_quiesce_thaw(handle, unit, d->dom);
+	if (thawed < 0)
+		job_say(&d->job,
+			"the guest may still be frozen, and the cluster goes on trying to thaw it: "
+			"%s",
+			virGetLastErrorMessage());
+	if (thawed == 0) /* Windows thaws by itself after ten seconds */
+		t->frozen = false;
+	return rc;
+}
+
+static int complete(const struct disks *d, const struct taking *t, struct vt_fail *fail)
+{
+	int rc =
+	    vt_put_file(t->folder, SNAPSHOT_TIME, VT_WORD("%lld\n", (long long)time(NULL)), 0600);
+	if (rc == 0)
+		rc = dir_move(t->folder, VT_WORD("%s/" SNAPSHOT_DIR, d->conf.directory), false);
+	return rc < 0 ? vt_fail(fail, rc, "cannot complete %s: %s", t->folder, strerror(-rc)) : 0;
+}
+
+static int take(struct disks *d, struct taking *t, struct vt_fail *fail)
+{
+	dir_join(t->folder, d->conf.directory, SNAPSHOT_UNFINISHED_DIR);
+	if (make_folder(d, t, fail) < 0 || make_overlays(d, t, fail) < 0 ||
+	    switch_frozen(d, t, fail) < 0)
+		return fail->code;
+	return complete(d, t, fail);
+}
+
+static int refuse_second(const struct disks *d, const struct vt_snapshot *old)
+{
+	char text[VT_SNAPSHOT_TEXT];
+	return job_fail(&d->job,
+			"it has a snapshot already (%s), and can have only one. To replace that, "
+			"first run `%s`",
+			vt_snapshot_text(old, d->conf.name, time(NULL), text),
+			VT_SHELL("vmtwin", "snapshot", d->conf.name, "--delete"));
+}
+
+int snapshot_take(struct disks *d)
+{
+	struct job *job = &d->job;
+	struct vt_fail fail = {0};
+	struct taking t = {.request = NULL};
+	const struct vt_snapshot old = snapshot_look(d->conf.directory);
+	if (old.time)
+		return refuse_second(d, &old);
+	if (snapshot_check_libvirts(job, &d->conf, d->conf.directory) != EX_DONE)
+		return EX_FAILED;
+	if (snapshot_has_traces(d)) {
+		job_say(job, "removing what an interrupted command has left of a snapshot");
+		if (snapshot_merge(d) != EX_DONE || disks_look(d) != EX_DONE)
+			return EX_FAILED;
+	}
+	if (check_vm(d) != EX_DONE)
+		return EX_FAILED;
+	job_if_interrupted(JOB_HALF_DONE);
+	int rc = take(d, &t, &fail);
+	free(t.request);
+	if (rc < 0) {
+		job->changed = disks_look(d) != EX_DONE || snapshot_merge(d) != EX_DONE;
+		return job_fail(job, "%s", fail.text);
+	}
+	const char *kind =
+	    t.frozen ? "with frozen file systems"
+		     : "as after a power cut, because no guest agent has frozen the file systems";
+	vt_story_add_new(VT_UNIT_LOG(d->conf.name), VT_WORD("a snapshot is made, %s", kind));
+	job_say(job,
+		"the snapshot is made, %s. It grows on both hosts until you delete it.\n  to go "
+		"back to it: %s\n  to delete it:     %s",
+		kind, VT_SHELL("vmtwin", "revert", d->conf.name),
+		VT_SHELL("vmtwin", "snapshot", d->conf.name, "--delete"));
+	return EX_DONE;
+}

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The VMs' snapshots in status. None of them changes a colour or an exit code. */
+#ifndef VMTWIN_MONITORING_STATUS_SNAPSHOTS_H
+#define VMTWIN_MONITORING_STATUS_SNAPSHOTS_H
+
+#include "monitoring/status/site.h"
+
+/* Prints a line for each unit that has a snapshot. Returns their number. */
+unsigned sv_print_snapshots(FILE *out, const struct sv_list *list);
+/* Adds the key "snapshot" to a unit's object, if the unit has one. */
+void sv_json_snapshot(struct json_object *to, const struct sv_unit *unit);
+
+#endif
