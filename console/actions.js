@@ -6,13 +6,21 @@ import { byHost, primaryOf, site } from "./site.js";
 import { date } from "./words.js";
 
 /**
+ * @typedef {object} Field
+ * @property {string} label
+ * @property {string} value at first
+ * @property {[string, string][]} [choices] values, and their words
+ * @property {boolean} [optional] it may stay empty
+ */
+
+/**
  * @typedef {object} Action
  * @property {string} label of its button
  * @property {string} subject the unit, VM or host
  * @property {string} text what it does
- * @property {(value: string) => string[]} argv the words after "vmtwin"
- * @property {{ label: string, value: string, choices?: [string, string][] }} [field] its value goes to argv
- * @property {(value: string) => string[]} [consult] a command whose output is to be read first
+ * @property {(...values: string[]) => string[]} argv the words after "vmtwin"
+ * @property {Field[]} [fields] their values go to argv
+ * @property {(...values: string[]) => string[]} [consult] a command whose output is to be read first
  * @property {boolean} [grave] the subject's name must be typed
  * @property {string} [download] the name of the file that takes its output
  * @property {number} [alsoDone] an exit code besides 0 that is no failure
@@ -46,7 +54,7 @@ export function protect(vm, host) {
 		subject: vm,
 		text: `The VM is shut down on ${host.host}, its images are moved into a directory of their own, and the cluster starts it again. ` +
 			"Then it is copied to the other host. If a host lacks something, nothing is changed.",
-		field: { label: "Name of its unit", value: suggested },
+		fields: [{ label: "Name of its unit", value: suggested }],
 		// The command derives the same name, and adds a number if it is taken.
 		argv: unit => ["protect", ...unit === suggested ? [] : ["--unit", unit], ...vm.startsWith("-") ? ["--"] : [], vm],
 	};
@@ -98,12 +106,12 @@ export function everyday(unit) {
 	}, {
 		label: "Change mode", subject,
 		text: "The mode says when a write is acknowledged to the guest. The VM keeps running.",
-		field: { label: "Mode", value: primary?.mode ?? "sync", choices: [
+		fields: [{ label: "Mode", value: primary?.mode ?? "sync", choices: [
 			["sync", "sync: when both hosts have written it"],
 			["semi", "semi: when one host has written it, and the other one has received it"],
 			["flush", "flush: when one host has written it. The guest's flush waits for both, and nothing flushed is lost"],
 			["async", "async: when one host has written it. A failover may lose the last writes"],
-		] },
+		] }],
 		argv: mode => ["set", subject, `mode=${mode}`],
 	}, {
 		label: "Verify", subject, disabled: !primary,
@@ -151,7 +159,7 @@ export function restoreAsNew({ unit: subject, backups }, point) {
 	return {
 		label: "Restore as a new VM", subject, detail: date(point.time), disabled: Boolean(backups?.running.restore),
 		text: `The backup of ${date(point.time)} becomes a new mirrored VM, which stays off until you start it. ${subject} is not changed.`,
-		field: { label: "Name of the new VM", value: `${subject.slice(0, 54)}-restored` },
+		fields: [{ label: "Name of the new VM", value: `${subject.slice(0, 54)}-restored` }],
 		argv: name => ["restore", subject, point.name, "--as", name, "--yes"],
 	};
 }
@@ -170,13 +178,13 @@ export function decisions(unit) {
 	return [{
 		label: "Force primary", subject, grave: true, consult, disabled: Boolean(primary) || runs || hosts.length === 0,
 		text: "The VM runs from this host's copy, although the other host may have newer data. Make sure that the VM does not run there.",
-		field: choice("Use the copy on"),
+		fields: [choice("Use the copy on")],
 		argv: host => on(unit, host, ["force-primary", subject, "--yes"]),
 	}, {
 		label: "Decide the fork", subject, grave: true, consult, disabled: !unit.hosts.some(mirror => mirror.figures?.fork),
 		text: "One host gives up its version, and gets a copy of the other one. What it gives up is kept on its disk until you delete it." +
 			(primary ? ` The version on ${primary.host} is in use. To give that one up, follow vmtwin(8), DECISIONS.` : ""),
-		field: choice("Give up the version on"),
+		fields: [choice("Give up the version on")],
 		argv: host => on(unit, host, ["discard-fork", subject, "--yes"]),
 	}];
 }

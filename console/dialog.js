@@ -6,7 +6,7 @@ import { commandLine } from "./words.js";
 
 /** @typedef {import("./actions.js").Action} Action */
 /** @typedef {import("./jobs.js").Job} Job */
-/** @typedef {{ action: Action, value: string, typed: string }} Question */
+/** @typedef {{ action: Action, values: string[], typed: string }} Question */
 
 const element = /** @type {HTMLDialogElement} */ (document.querySelector("dialog"));
 /** @type {Question | Job | null} */
@@ -33,25 +33,24 @@ function open(content) {
 
 /** @param {Action} action */
 export function openDialog(action) {
-	open({ action, value: action.field?.value ?? "", typed: "" });
+	open({ action, values: (action.fields ?? []).map(({ value }) => value), typed: "" });
 }
 
-/** @param {Question} question @param {"value" | "typed"} key */
-function bind(question, key) {
+/** @param {(value: string) => void} take */
+function onInput(take) {
 	return (/** @type {Event} */ event) => {
-		question[key] = /** @type {HTMLInputElement} */ (event.target).value;
+		take(/** @type {HTMLInputElement} */ (event.target).value);
 		changed();
 	};
 }
 
-/** @param {Question} question */
-function field(question) {
-	const { field: wanted } = question.action;
-	const oninput = bind(question, "value");
-	if (!wanted?.choices)
-		return wanted && h("label", {}, wanted.label, h("input", { type: "text", value: wanted.value, spellcheck: "false", oninput }));
+/** @param {Question} question @param {import("./actions.js").Field} wanted @param {number} index */
+function field(question, wanted, index) {
+	const oninput = onInput(value => { question.values[index] = value.trim(); });
+	if (!wanted.choices)
+		return h("label", {}, wanted.label, h("input", { type: "text", value: wanted.value, spellcheck: "false", oninput }));
 	return h("fieldset", {}, h("legend", {}, wanted.label), wanted.choices.map(([value, words]) =>
-		h("label.choice", {}, h("input", { type: "radio", name: "choice", value, checked: value === wanted.value, oninput }), words)));
+		h("label.choice", {}, h("input", { type: "radio", name: `choice-${index}`, value, checked: value === wanted.value, oninput }), words)));
 }
 
 /** @param {string[]} argv */
@@ -66,26 +65,27 @@ function closeButton(label, autofocus) {
 
 /** @param {Question} question */
 function questionForm(question) {
-	const { action, value } = question;
+	const { action, values } = question;
+	const { fields = [] } = action;
 	const title = `${action.label}: ${action.subject}`;
-	const complete = !action.field || value !== "";
+	const complete = fields.every(({ optional }, index) => optional || values[index] !== "");
 	const ready = complete && (!action.grave || question.typed === action.subject);
 	const onsubmit = (/** @type {Event} */ event) => {
 		event.preventDefault();
 		if (ready)
-			open(startJob(title, action.argv(value), action));
+			open(startJob(title, action.argv(...values), action));
 	};
 	return h("form", { onsubmit },
 		h("h2", { id: "dialog-title" }, title),
 		h("p", {}, action.text),
-		field(question),
+		fields.map((wanted, index) => field(question, wanted, index)),
 		h("div", {}, complete && action.consult &&
-			h("div.scroll.start", { tabindex: 0, role: "group", "aria-label": `What ${value || "vmtwin"} says` }, h("pre", {}, outputOf(action.consult(value), "")))),
-		h("div", {}, complete && [h("p.note", {}, "This runs:"), command(action.argv(value))] || []),
+			h("div.scroll.start", { tabindex: 0, role: "group", "aria-label": `What ${values[0] || "vmtwin"} says` }, h("pre", {}, outputOf(action.consult(...values), "")))),
+		h("div", {}, complete && [h("p.note", {}, "This runs:"), command(action.argv(...values))] || []),
 		action.grave && h("label", {}, `To confirm, type ${action.subject}`,
-			h("input", { id: "confirm", type: "text", autocomplete: "off", autocapitalize: "none", oninput: bind(question, "typed") })),
+			h("input", { id: "confirm", type: "text", autocomplete: "off", autocapitalize: "none", oninput: onInput(value => { question.typed = value; }) })),
 		h("div.buttons", {}, h(action.grave ? "button.primary.grave" : "button.primary", { id: "run", type: "submit", disabled: !ready }, action.label),
-			closeButton("Cancel", !action.field)));
+			closeButton("Cancel", fields.length === 0)));
 }
 
 /** @param {Job} job */

@@ -54,12 +54,19 @@ export function startJob(title, argv, { download: file, alsoDone, lasts }) {
 		job.state = alsoDone && error.exit_status === alsoDone ? "done" : "failed";
 		if (error.problem || !job.output)
 			job.output += error.message;
-	}).then(changed);
+	}).then(outdateOutputs);
 	return job;
 }
 
 /** @type {Map<string, { text: string, version: string, due: number }>} */
 const outputs = new Map();
+
+/** A job may have changed what they print. */
+function outdateOutputs() {
+	for (const known of outputs.values())
+		known.version = "outdated";
+	changed();
+}
 
 /**
  * What a command that only reads has printed. It runs again when the version changes, and now and then.

@@ -5,6 +5,7 @@ import { backupCell, backupHint, siteHasBackups } from "./backups.js";
 import { badge, card, h, prose } from "./dom.js";
 import { banner, causeOf, eventList, isHeld, liveNote, mirrorBadge, progressOf, staleBanner, verdictOf, vmWords } from "./parts.js";
 import { byHost, isParked, primaryOf, site } from "./site.js";
+import { snapshotNote } from "./snapshot.js";
 import { bytes, duration, some } from "./words.js";
 
 const EVENTS_SHOWN = 6;
@@ -167,7 +168,7 @@ function unitRow(unit, withBackups) {
 		byHost(unit.hosts).map(mirror => h("td.mirror", {}, h("span.narrow.note", { "aria-hidden": "true" }, mirror.host), mirrorBadge(mirror))),
 		h("td.verdict", {}, badge(colour, word)),
 		withBackups && backupCell(unit),
-		h("td.why", {}, h("p", {}, why), progressOf(unit)));
+		h("td.why", {}, h("p", {}, why), progressOf(unit), snapshotNote(unit)));
 }
 
 /** @param {State} state */

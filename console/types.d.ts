@@ -72,6 +72,12 @@ interface Point {
 	own: boolean;
 }
 
+interface Snapshot {
+	time: number | null;
+	bytes: number;
+	old: boolean;
+}
+
 interface Unit {
 	unit: string;
 	domain: string | null;
@@ -81,6 +87,7 @@ interface Unit {
 	};
 	health: Finding;
 	backups?: Backups;
+	snapshot?: Snapshot;
 	copies: number;
 	planned: boolean;
 	last_verify: number | null;

@@ -6,7 +6,9 @@ import { chart } from "./chart.js";
 import { card, h, prose } from "./dom.js";
 import { outputOf } from "./jobs.js";
 import { adviceWords, banner, causeOf, eventList, liveNote, mirrorBadge, progressOf, staleBanner, verdictOf, vmWords } from "./parts.js";
+import { settingsCard } from "./settings.js";
 import { byHost, primaryOf, site } from "./site.js";
+import { snapshotCard } from "./snapshot.js";
 import { bytes, capital, clock, date, some } from "./words.js";
 
 const EVENTS_SHOWN = 5;
@@ -116,7 +118,8 @@ export function unitPage(state, name) {
 		staleBanner() || banner(colour, word, [`${vmWords(unit)}. `, ...causeOf(unit), ...further]),
 		h("div.buttons", {}, everyday(unit).map(button), !unit.backups && button(drill(unit)), consoleLink(unit)),
 		h("div", { hidden: !decision }, decision),
-		h("div.columns", {}, mirrorCard(unit), chartCard(unit), backupCard(unit), drillCard(unit), failoverCard(unit),
+		h("div.columns", {}, mirrorCard(unit), chartCard(unit), snapshotCard(unit), settingsCard(unit, state),
+			backupCard(unit), drillCard(unit), failoverCard(unit),
 			card("Events", eventList(site.events.filter(event => event.unit === name).slice(0, EVENTS_SHOWN)))),
 		outputCard("Explanation", ["explain", name], unit),
 		outputCard("Log", ["log", name, "-n", LOG_LINES], unit),

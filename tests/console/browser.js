@@ -90,6 +90,7 @@ const steps = {
 	askByKey: label => press(frame.getByRole("button", { name: label, exact: true })),
 	choose: value => frame.locator(`dialog input[value="${value}"]`).check(),
 	type: text => frame.locator("dialog input[type=text]").fill(text),
+	fill: (label, text) => frame.locator("dialog").getByLabel(label).fill(text),
 	async run() {
 		await press(frame.locator("#run"));
 		await steps.sees("#result", "Done|Failed");

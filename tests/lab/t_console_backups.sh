@@ -2,27 +2,13 @@
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
 # Guest: calm
 # Afterwards: any state
-# Backups and drills in the console, by clicks in Chromium, on the host that does not make them. Pictures are in build/console-pictures.
+# Backups and drills in the console, by clicks in Chromium, on the host that does not make them.
 
-if [ ! -x /usr/lib/cockpit/cockpit-ws ] || [ ! -e "$build/npm/installed" ]; then
-	skip "this needs packaging/deps console, and make build/npm/installed"
-	exit 0
-fi
+# shellcheck source=SCRIPTDIR/lib/console.sh
+. "$test_home/lib/console.sh"
 # shellcheck source=SCRIPTDIR/lib/outcomes.sh
 . "$test_home/lib/outcomes.sh"
-# shellcheck source=SCRIPTDIR/lib/cockpit.sh
-. "$test_home/lib/cockpit.sh"
-# shellcheck source=SCRIPTDIR/../machines/lib/page.sh
-. "$repo/tests/machines/lib/page.sh"
-readonly network=127.0.0 port=${VT_PORT:-9098} # so host1 is this machine, for the browser
 
-leave() { [ -z "${cockpit_pid:-}" ] || { kill "$cockpit_pid" && wait "$cockpit_pid"; }; }
-trap leave EXIT
-visit() { # HOST [COMMAND...]
-	leave
-	cockpit_serve "$lab_dir" "$port" "$@" || { fail "Cockpit starts" "$(cat "$lab_dir/cockpit.log")"; exit 1; }
-	need "the console of $1" page visit "http://host1:$port$cockpit_root/vmtwin"
-}
 newest() { quiet_on host1 vmtwin backup vm1 --list --json | jq -r ".points[-1] | $1"; } # JQ
 ask_newest() { page ask "$1: vm1, $(date -d "@$(newest .time)" '+%F %T')"; }           # BUTTON
 

@@ -1,0 +1,86 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154 # sourced by run after lib/test.sh
+# Guest: sector
+# Afterwards: any state
+# The weekly jobs in the console, by clicks in Chromium, on the host that does not run the VM: snapshots, disks, settings, protect, delete.
+
+# shellcheck source=SCRIPTDIR/lib/console.sh
+. "$test_home/lib/console.sh"
+# shellcheck source=SCRIPTDIR/lib/app.sh
+. "$test_home/lib/app.sh"
+# shellcheck source=SCRIPTDIR/lib/outcomes.sh
+. "$test_home/lib/outcomes.sh"
+readonly images=${vm_dir%/*} overview="Mirrored virtual machines"
+
+snapshots() {
+	local reads
+	check "make a snapshot" clicks "Make a snapshot: vm1" "vmtwin snapshot vm1" "the snapshot is made"
+	check "the page has its size" page sees dd 'iB on each host'
+	looks_well snapshot
+	check "so has the overview" eval 'page open "$overview" && page sees td.why "Snapshot made" && page open vm1'
+	need "revert asks" page ask "Revert: vm1"
+	check "... for the VM's name" says 0 '^1$' page count '#run:disabled'
+	page type vm1 >/dev/null
+	looks_well revert
+	reads=$(founds)
+	check "revert" dialog_runs "vmtwin revert vm1 --yes" "is as it was"
+	need "the guest is back" read_back $((reads + 1))
+	need "the snapshot is four days old" on "$(vm_host)" bash -c 'date -d "4 days ago" +%s >"$1/vmtwin-snapshot/time"' - "$vm_dir"
+	check "the overview warns of it" eval 'page open "$overview" && page sees td.why "Old snapshot made 4 days ago"'
+	looks_well snapshot-old
+	check "delete it" eval 'page open vm1 && clicks "Delete the snapshot: vm1" "vmtwin snapshot vm1 --delete" "is deleted"'
+	check "the page has none" page sees .card 'There is none'
+}
+
+disks() {
+	check "add a disk" eval 'page ask "Add a disk: vm1" && page type 100M && dialog_runs "vmtwin add-disk vm1 100M"'
+	need "enlarge asks" eval 'page ask "Enlarge a disk: vm1" && page fill Disk, vdb'
+	check "... for a size too" says 0 '^1$' page count '#run:disabled'
+	check "a smaller one is refused" says 0 'Failed.*would cut it off' eval 'page fill "New total" 20M && page run && page close'
+	need "enlarge asks again" eval 'page ask "Enlarge a disk: vm1" && page fill Disk, vdb && page fill "New total" 200M'
+	looks_well grow-disk
+	check "enlarge" dialog_runs "vmtwin grow-disk vm1 vdb 200M" "to 200.0 MiB"
+}
+
+protects() {
+	need "a VM of libvirt" eval 'on host1 qemu-img create -q -f qcow2 "$images/dc.qcow2" 16M &&
+		app_xml | sed "s|>app<|>dc<|; s|$app_dir/app|$images/dc|" | on host1 virsh -q define /dev/stdin'
+	check "the overview lists it" eval 'page open "$overview" && page sees li "dc on host1 only"'
+	looks_well unprotected
+	need "protect" clicks "Protect: dc" "vmtwin protect dc"
+	need "it is stopped quickly" on host1 vmtwin set dc stop_tries=1 stop_interval=1
+	need "vm1's page" page open vm1
+}
+
+settings() {
+	local other
+	need "the order of starts asks" eval 'page ask "Order of starts: vm1" && page fill "Start after" dc && page fill Seconds 5'
+	looks_well start-order
+	check "... and is set" dialog_runs "vmtwin set vm1 start_after=dc start_delay=5"
+	check "the page has it" page sees dd '^After dc, with a delay of 5 s$'
+	looks_well settings
+	check "it is taken back" eval 'page ask "Order of starts: vm1" && page fill "Start after" "" && page fill Seconds "" &&
+		dialog_runs "vmtwin set vm1 start_after= start_delay=" && page sees dd "^At once$"'
+	other=$(second)
+	need "prefer asks" eval 'page ask "Prefer a host: vm1" && page choose $other'
+	looks_well prefer
+	check "... and is set" dialog_runs "vmtwin set vm1 prefer=$other"
+	check "the VM moves" eval 'page sees dd "^$other$" && page sees .banner "Running on $other"'
+}
+
+deletes() {
+	need "delete asks" eval 'page open "$overview" && page open dc && page ask "Delete the VM: dc"'
+	check "... and shows what will go" page sees 'dialog .scroll' 'on host1: '
+	check "... and wants the VM's name" says 0 '^1$' page count '#run:disabled'
+	page type dc >/dev/null
+	looks_well delete
+	check "delete" dialog_runs "vmtwin delete dc --yes" "is deleted"
+	check "the page knows it no more" page sees .headline 'No such unit'
+	check "no error in the page" page unharmed
+}
+
+need "vmtwin-watch" watch_begins
+browser_start
+visit "$(second)"
+need "vm1's page" page open vm1
+for part in ${VT_PARTS:-snapshots disks protects settings deletes}; do "$part"; done
