@@ -67,7 +67,7 @@ tree_download() { # RELEASE PACKAGE...
 tree_copy() { # RELEASE DIRECTORY
 	cp -ax --reflink=auto "$(tree_dir "$1")" "$2" &&
 		mkdir -p "$2/var/cache/apt/archives" &&
-		find "$(debs_dir "$1")/archives" -maxdepth 1 -name '*.deb' -exec ln -t "$2/var/cache/apt/archives" {} + &&
+		find "$(debs_dir "$1")/archives" -maxdepth 1 -name '*.deb' -exec ln -f -t "$2/var/cache/apt/archives" {} + &&
 		printf '%s\n' 'Binary::apt::APT::Keep-Downloaded-Packages "true";' "$tree_recommends" >"$2/etc/apt/apt.conf.d/machine" &&
 		printf '%s\n' force-unsafe-io 'path-exclude=/usr/share/doc/*' 'path-exclude=/usr/share/locale/*' >"$2/etc/dpkg/dpkg.cfg.d/machine"
 }
