@@ -39,11 +39,23 @@ bool unprotect_is_leftover(enum unprotect_copy copy, bool other_has_files)
 	return copy == COPY_NOTHING || (copy == COPY_OLD && other_has_files);
 }
 
+/* Pacemaker spreads resources evenly, so it may move a fence device whenever it moves a VM. */
+static bool moves_fence_device(const struct forecast *plan, const struct forecast_action *action)
+{
+	const struct pacemaker_state *then = &plan->then;
+	for (unsigned i = 0; action->verb == FORECAST_MOVE && i < then->resources; i++)
+		if (strcmp(then->resource[i].id, action->subject) == 0)
+			return then->resource[i].kind == PACEMAKER_DEVICE;
+	return false;
+}
+
 const struct forecast_action *set_interruption(const struct forecast *plan,
 					       bool (*moves_live)(const char *unit))
 {
 	for (unsigned i = 0; plan && i < plan->actions; i++) {
 		const struct forecast_action *a = &plan->action[i];
+		if (moves_fence_device(plan, a))
+			continue;
 		if (a->verb == FORECAST_RESTART || a->verb == FORECAST_MOVE ||
 		    a->verb == FORECAST_STOP ||
 		    (a->verb == FORECAST_MIGRATE && !moves_live(a->subject)))

@@ -76,6 +76,12 @@ static void set_finds_what_takes_a_vm_down(void **state)
 		plan.action[2] = (struct forecast_action){.verb = down[i], .subject = "vm2"};
 		assert_ptr_equal(set_interruption(&plan, only_vm1), &plan.action[2]);
 	}
+	plan.then.resource[0] = (struct pacemaker_resource){.id = "bmc", .kind = PACEMAKER_DEVICE};
+	plan.then.resources = 1;
+	plan.action[2] = (struct forecast_action){.verb = FORECAST_MOVE, .subject = "bmc"};
+	assert_null(set_interruption(&plan, only_vm1));
+	plan.action[2].verb = FORECAST_STOP;
+	assert_ptr_equal(set_interruption(&plan, only_vm1), &plan.action[2]);
 }
 
 static void add_disk_knows_its_empty_image(void **state)
