@@ -27,10 +27,10 @@ counting_initrd() {
 	mkdir -p "$more" && cp "$repo/tests/guest/count-boots" "$more/" && find "$guest/cache/kernel" -name efivarfs.ko -exec cp {} "$more/" \; &&
 		{ cat "$guest/initrd" && (cd "$more" && find . -type f | cpio -o -H newc --quiet); } >"$world/guest/initrd"
 }
-has_its_states() {
-	local counted
+has_its_states() { # [BOOTS-THAT-ARE-UNDONE]
+	local counted wanted=$(($(boots) - ${1:-0}))
 	counted=$(grep -a '^COUNTED' "$console" | tail -n 1 | tr -d '\r')
-	[ "$counted" = "COUNTED uefi $(boots) tpm $(boots)" ] || { echo "after $(boots) boots: $counted"; return 1; }
+	[ "$counted" = "COUNTED uefi $wanted tpm $wanted" ] || { echo "after $(boots) boots: $counted"; return 1; }
 }
 has_its_past() { says 0 '^on-the-newer$' on "$(vm_host)" virsh -q snapshot-list vm1 --name; }
 
@@ -54,8 +54,8 @@ reverts_on() { # HOST
 	need "$scenario: the command" type_line host1 "$(guide_line go_back) --yes"
 	need "$scenario: the VM reads its disk" read_back $((reads + 2)) 300
 	check "$scenario: that has gone back" not nothing_lost
-	need "$scenario: to the snapshot" follows "$world/snapshot.log"
-	check "$scenario: so have UEFI variables and TPM" has_its_states
+	check "$scenario: so have UEFI variables and TPM, by one boot" has_its_states 1
+	need "$scenario: the disk is that of the snapshot" follows "$world/snapshot.log"
 	check "$scenario: the snapshot is deleted" type_line host1 "$(guide_line delete_it)"
 	settled
 }
