@@ -82,7 +82,8 @@ check "the snapshot is deleted, from the other host" says 0 'snapshot is deleted
 check "nothing is left of it" has_no_snapshot
 check "status no longer shows it" lacks snapshot job host1 status
 check "typed again, there is nothing to do" says 0 'has no snapshot' job host1 snapshot vm1 --delete
-check "the guest has gone on" eval 'goes_on && test "$(boots)" = "$starts"'
+check "the guest has gone on" goes_on
+check "... with its boot" test "$(boots)" = "$starts"
 takes_over "after the deletion"
 check "it has state 3" has_state 3
 check "UEFI and TPM have gone on" has_counted 4

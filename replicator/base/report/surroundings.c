@@ -23,9 +23,7 @@ static const struct field {
 	size_t offset, cap;
 } fields[] = {FIELD("ready-zone", zone.name), FIELD("ready-offsets", zone.offsets),
 	      FIELD("ready-wired", wired), FIELD("ready-isolated", isolated)};
-#define EACH_FIELD(f)                                                                            \
-	for (const struct field *f = (fields); f < (fields) + sizeof(fields) / sizeof *(fields); \
-	     f++)
+#define FIELDS_END (fields + sizeof fields / sizeof fields[0])
 
 static const char *text_of(const struct vt_surroundings *s, const struct field *f)
 {
@@ -34,8 +32,7 @@ static const char *text_of(const struct vt_surroundings *s, const struct field *
 
 void vt_surroundings_put(const struct vt_surroundings *s, struct vt_kv *kv)
 {
-	EACH_FIELD(f)
-	{
+	for (const struct field *f = fields; f < FIELDS_END; f++) {
 		if (text_of(s, f)[0])
 			vt_kv_add(kv, f->key, "%s", text_of(s, f));
 	}
@@ -44,8 +41,7 @@ void vt_surroundings_put(const struct vt_surroundings *s, struct vt_kv *kv)
 struct vt_surroundings vt_surroundings_take(const struct vt_kv *kv, const char *prefix)
 {
 	struct vt_surroundings s = {.wired = ""};
-	EACH_FIELD(f)
-	{
+	for (const struct field *f = fields; f < FIELDS_END; f++) {
 		char key[64];
 		snprintf(key, sizeof key, "%s%s", prefix, f->key);
 		const char *value = vt_kv_get(kv, key);
@@ -56,8 +52,7 @@ struct vt_surroundings vt_surroundings_take(const struct vt_kv *kv, const char *
 
 bool vt_surroundings_same(const struct vt_surroundings *a, const struct vt_surroundings *b)
 {
-	EACH_FIELD(f)
-	{
+	for (const struct field *f = fields; f < FIELDS_END; f++) {
 		if (strcmp(text_of(a, f), text_of(b, f)) != 0)
 			return false;
 	}
