@@ -164,6 +164,34 @@ preferred_host() {
 	skip_mails
 }
 
+is_cancelled() { says 0 cancelled on "$primary" vmtwin update --cancel; }
+service_has_ended() { not on "$secondary" systemctl is-active --quiet vmtwin-update; }
+cancellations() {
+	local host locker
+	begin "it is cancelled while it waits for apt"
+	host "$secondary" "apt-get update -o APT::Update::Pre-Invoke::='touch /run/world/busy; while [ -e /run/world/busy ]; do sleep 1; done'" >/dev/null 2>&1 &
+	locker=$!
+	need "$scenario: another apt has the lock" wait_for 30 test -e "$world/busy"
+	update "$primary" >/dev/null 2>&1 &
+	need "$scenario: status says so" wait_for 120 says 0 'another apt' status_on "$primary"
+	check "$scenario: its service ends at once" eval 'is_cancelled && wait_for 30 service_has_ended'
+	rm "$world/busy"
+	wait $locker $!
+
+	begin "it is cancelled while it installs"
+	program_is "$secondary" 'touch /run/world/busy; while [ -e /run/world/busy ]; do sleep 1; done'
+	update "$primary" >/dev/null 2>&1 &
+	need "$scenario: the command" eval 'wait_for 300 test -e "$world/busy" && is_cancelled'
+	for host in host1 host2; do
+		check "$scenario: unstandby on $host refuses" says 1 'still installing' on $host vmtwin unstandby "$secondary"
+	done
+	rm "$world/busy" && on "$secondary" rm $program
+	wait $!
+	need "$scenario: afterwards it works" eval 'wait_for 60 service_has_ended && on "$primary" vmtwin unstandby "$secondary"'
+	settled
+	skip_mails
+}
+
 # The service prints each step before it takes it.
 kill_at() { # HOST STEP
 	local command out=$lab_dir/$1/var/tmp/update.out
@@ -199,5 +227,5 @@ for host in host1 host2; do
 	echo 'Dir::Etc::sourcelist "own.list"; Dir::State::lists "/var/tmp/lists";' >"$lab_dir/$host/etc/apt/apt.conf.d/own"
 done
 need "the hosts have a repository" offer 0 :
-for part in ${VT_PARTS:-refusals device_goes new_package failing_package absent_host failing_trial preferred_host kills}; do "$part"; done
+for part in ${VT_PARTS:-refusals device_goes new_package failing_package absent_host failing_trial preferred_host cancellations kills}; do "$part"; done
 rm "$lab_dir"/host[12]/etc/apt/apt.conf.d/own

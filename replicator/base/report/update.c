@@ -5,9 +5,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/os/flag.h"
+#include "base/paths.h"
 #include "base/text/advice.h"
 #include "base/text/text.h"
 
+#define INSTALLING VT_RUN_DIR "/installing"
 #define BEGIN_S 300
 #define STEP_S 3600 /* docs/guide/UPDATES.md states it */
 
@@ -106,4 +109,14 @@ void vt_update_resume(struct vt_update *u, bool in_standby, long now)
 	u->why[0] = '\0';
 	u->late = false;
 	u->boot = 0;
+}
+
+int vt_installing_begin(void)
+{
+	return vt_flag_raise(INSTALLING);
+}
+
+bool vt_is_installing(void)
+{
+	return vt_flag_is_raised(INSTALLING);
 }

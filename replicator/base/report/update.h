@@ -52,4 +52,10 @@ void vt_update_enter(struct vt_update *u, enum vt_update_step step, long now, lo
 /* Takes a stuck update up again. */
 void vt_update_resume(struct vt_update *u, bool in_standby, long now);
 
+/* Shows that this host installs an update, until the descriptor is closed. Returns that, or -1. */
+int vt_installing_begin(void);
+/* Returns true while a process on this host has that descriptor. It outlasts a cancellation. */
+bool vt_is_installing(void);
+#define VT_INSTALLING_EXIT 2 /* of the errand that asks for this, if it is true */
+
 #endif

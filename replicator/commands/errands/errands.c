@@ -18,6 +18,7 @@
 #include "base/report/story_read.h"
 #include "base/text/base64.h"
 #include "base/conf/unitfile.h"
+#include "base/report/update.h"
 #include "cluster/errand/ask.h"
 #include "protocol/ipc/ask_worker.h"
 #include "mirror/store/metafile.h"
@@ -313,6 +314,12 @@ static int show_picture(struct task *t)
 	return printed ? EX_DONE : answer(t, EX_FAILED, "the picture cannot be read");
 }
 
+static int show_installing(struct task *t)
+{
+	(void)t;
+	return vt_is_installing() ? VT_INSTALLING_EXIT : EX_DONE;
+}
+
 /* Older releases do not know such an errand. */
 static int affirm(struct task *t)
 {
@@ -370,6 +377,7 @@ static const struct errand_row {
     {"release", release, UNIT, true},
     {"destroy", destroy, UNIT, true},
     {"room", show_room, HOST, false},
+    {"installing", show_installing, HOST, false},
     {"can-move", affirm, HOST, false},
     {"can-pause", affirm, HOST, false},
     {"setup-meet", for_setup, SITE, false},

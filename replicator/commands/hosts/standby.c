@@ -442,15 +442,37 @@ static int await_trials(struct standby *s, const char *host)
 	return code;
 }
 
+/* A cancelled update finishes its step, and a package may restart the cluster's services. */
+static bool still_installs(const struct job *job, const char *host)
+{
+	struct vt_fail ignored = {0};
+	char *output = NULL;
+	const struct pacemaker_node *node = job_node(job, host);
+	if (strcmp(host, job->self) == 0)
+		return vt_is_installing();
+	if (!node || !node->online)
+		return false;
+	int code = errand_ask(ERRAND(host, "installing", ""), &output, &ignored);
+	free(output);
+	return code == VT_INSTALLING_EXIT;
+}
+
 static int leave(struct standby *s)
 {
 	struct job *job = &s->job;
-	for (const char *const *host = s->hosts; *host; host++)
+	for (const char *const *host = s->hosts; *host; host++) {
 		if (vt_update_works_on(&job->crm->update, *host))
 			return job_fail(job,
 					"%s is being updated, and returns by itself; to give that "
 					"up, run `vmtwin update --cancel`",
 					*host);
+		if (still_installs(job, *host))
+			return job_fail(
+			    job,
+			    "%s is still installing the packages of a cancelled update; wait "
+			    "until `systemctl status vmtwin-update` there shows its end",
+			    *host);
+	}
 	int code = may_return(s) == EX_DONE ? end_standby(s) : EX_FAILED;
 	for (const char *const *host = s->hosts; *host && code == EX_DONE; host++)
 		forget_failed_starts(s, *host);

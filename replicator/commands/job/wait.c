@@ -154,7 +154,9 @@ static void show_boot(struct course *c, const struct pacemaker_node *node)
 {
 	bool away = node && !node->online;
 	if (away && !c->away)
-		printf("%s: is not in the cluster; waiting for it to boot\n", node->name);
+		printf("%s: is not in the cluster; waiting for it to boot. If it is up, run `pcs "
+		       "cluster start` there\n",
+		       node->name);
 	if (away)
 		c->news_ns = vt_boottime_ns();
 	c->away = away;

@@ -166,6 +166,17 @@ static int check_idle(struct part *p)
 	return 0;
 }
 
+static int install(struct part *p)
+{
+	int mark = vt_installing_begin();
+	int rc = check_idle(p);
+	if (rc == 0)
+		rc = update_install(&p->observer, &p->fail);
+	if (mark >= 0)
+		close(mark);
+	return rc;
+}
+
 static int make_trials(struct part *p)
 {
 	struct job *job = &p->job;
@@ -201,7 +212,7 @@ static int take_step(struct part *p)
 	case VT_UPDATE_STANDBY:
 		return enter_standby(p);
 	case VT_UPDATE_INSTALL:
-		return check_idle(p) < 0 ? -EBUSY : update_install(&p->observer, &p->fail);
+		return install(p);
 	case VT_UPDATE_REBOOT:
 		return check_idle(p) < 0 || run(p, ARGV(VT_SYSTEMCTL, "reboot", "--no-block")) < 0
 			   ? -EBUSY
@@ -257,7 +268,8 @@ static int show_wait(struct part *p, bool waiting, struct vt_fail *fail)
 	if (!has_turn(&p->job) || p->job.crm->update.due != p->now.due)
 		return vt_fail(fail, -ECANCELED, "it was cancelled");
 	p->now.waits_for_apt = waiting;
-	update_store(&p->job, &p->now, &ignored);
+	if (p->job.crm->update.waits_for_apt != waiting)
+		update_store(&p->job, &p->now, &ignored);
 	return 0;
 }
 

@@ -65,8 +65,10 @@ static int await_locks(const struct update_observer *observer, uint64_t end_ns,
 	printf("waiting until process %d has released apt's lock\n", (int)holder);
 	fflush(stdout);
 	int rc = observer->waits(observer->ctx, true, fail);
-	while (rc == 0 && (holder = vt_apt_lock_holder()) && vt_boottime_ns() < end_ns)
+	while (rc == 0 && (holder = vt_apt_lock_holder()) && vt_boottime_ns() < end_ns) {
 		poll(NULL, 0, UPDATE_LOOK_MS);
+		rc = observer->waits(observer->ctx, true, fail);
+	}
 	if (rc == 0)
 		rc = observer->waits(observer->ctx, false, fail);
 	if (rc < 0)

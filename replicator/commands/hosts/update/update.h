@@ -38,7 +38,8 @@ long update_moves_s(const struct job *job, const char *host);
 /* 1: this host has UPDATE_PROGRAM; 0: apt-get is used. */
 int update_has_program(struct vt_fail *fail);
 
-/* Is told when a wait for another apt begins and ends. A negative errno ends the step. */
+/* Is called again and again during a wait for another apt, and at its end. A negative errno ends
+ * the step. */
 struct update_observer {
 	int (*waits)(void *ctx, bool waiting, struct vt_fail *fail);
 	void *ctx;

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* A flag that other processes can see. It is a lock on a file, so it ends with a killed process. */
+#ifndef VMTWIN_BASE_OS_FLAG_H
+#define VMTWIN_BASE_OS_FLAG_H
+
+#include <stdbool.h>
+
+/* Raises the flag until the returned descriptor is closed. Returns -1 if the file cannot be made.
+ */
+int vt_flag_raise(const char *path);
+/* Returns true while any process has raised the flag. */
+bool vt_flag_is_raised(const char *path);
+
+#endif
