@@ -344,7 +344,7 @@ decides this host's readiness: /usr/share/doc/vmtwin/docs/reference/READINESS.md
 - libvirt answers.
 - For each unit, autostart of its domain is off. Its disks are in the unit's directory and have cache='none' or 'directsync',
   both in the definition and in the running VM.
-- There is a warning for each disk that *vmtwin tune-disks* would make faster.
+- There is a warning for each disk that *vmtwin tune-disks* would make faster, and for an I/O thread with a QEMU before 9.0.
 - In mode flush, there is a warning for each disk that is unfit for it: see *mode* in *vmtwin-unit*(5).
 
 A domain also needs other things beside its disks:

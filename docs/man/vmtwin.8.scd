@@ -208,7 +208,8 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	Gives the mirrored disks of the running VM the settings with which their writes run side by side. *protect*, *add-disk*,
 	*import-disk* and *restore* choose the same *io*. A disk that names no cache mode gets cache='none'. With that mode, a virtio disk
 	gets io='native' and an I/O thread, and so do the disks of a virtio-scsi controller that has no CD drive or shared disk.
-	SATA and IDE can have no I/O thread, and keep QEMU's default. An *io* that you have set stays, so io='threads' keeps a disk as it
+	SATA and IDE can have no I/O thread, and keep QEMU's default. So do all disks with a QEMU before 9.0, as on Debian 12, which
+	crashes at the end of a backup by NBD if the disk has an I/O thread. An *io* that you have set stays, so io='threads' keeps a disk as it
 	is. The settings take effect at the VM's next start.
 
 *snapshot* _UNIT_

@@ -7,7 +7,7 @@
 . "$test_home/lib/ready.sh"
 
 host=$(vm_host) reads=$(founds)
-need "vda becomes hda" redefine "$host" "/<disk /,/<\/disk>/ { s/dev='vda' bus='virtio'/dev='hda' bus='ide'/; s/ io='native'//; s/ iothread='1'//; /<address /d }"
+need "vda becomes hda" redefine "$host" "/<disk /,/<\/disk>/ { s/dev='vda' bus='virtio'/dev='hda' bus='ide'/; $to_default_io; /<address /d }"
 need "the unit has saved that" wait_for 30 is_saved "$host"
 need "the hosts have judged" judged "$host"
 check "status does not call the disk lost" does_not_show "$host" 'come back without it'

@@ -107,7 +107,7 @@ autostart_on() { on "$host" virsh -q autostart vm2; }
 autostart_off() { on "$host" virsh -q autostart --disable vm2; }
 # The unit's definition counts, not what libvirt on this host remembers.
 redefine() { on "$host" bash -c 'sed "$1" /run/world/vm2.xml >"$2/data/vm2.xml"' - "$1" "$store2"; }
-break_cache() { redefine "s/cache='none' io='native'/cache='writeback'/"; }
+break_cache() { redefine "$to_default_io; s/cache='none'/cache='writeback'/"; }
 break_place() { redefine "s|$dir2/disk|/srv/elsewhere|"; }
 copy_place() { on "$host" touch /srv/elsewhere && break_place; }
 mend_place() { on "$host" rm -f /srv/elsewhere && mend_domain; }

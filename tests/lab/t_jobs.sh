@@ -66,7 +66,7 @@ need "a disk from elsewhere" on "$first" bash -c 'head -c 8M /dev/urandom >"$1" 
 check "import-disk: status names it" wait_for 60 shows "$second" "vmtwin import-disk vm1 vdc"
 check "import-disk: a wrong name" says 1 "no disk 'vdx'" job "$second" import-disk vm1 vdx
 check "import-disk" says 0 "vdc is in the unit now" job "$second" import-disk vm1 vdc
-check "import-disk: it gets the settings for parallel writes" says 0 "type='raw' cache='none' io='native' iothread=" on "$first" virsh dumpxml vm1 --inactive
+check "import-disk: it gets vmtwin's settings" has_chosen_io on "$first" bash -c "virsh dumpxml vm1 --inactive | grep \"type='raw' cache='none'\""
 check "import-disk again" says 0 "in the unit already" job "$first" import-disk vm1 vdc
 check "import-disk: $second has its bytes" are_equal "$(quiet_on "$first" sha256sum $elsewhere | cut -c-64)" "$(quiet_on "$second" sha256sum "$store/data/extra.img" | cut -c-64)"
 need "a backup's overlay" on "$first" virsh -q snapshot-create-as vm1 --disk-only --no-metadata --diskspec "vda,file=$elsewhere.a" \

@@ -4,11 +4,16 @@
 # Fencing: vmtwin
 # Lease: short
 # Guest: debian
-# As t_pause_long.sh, with the settings that `protect` chooses. A held write can block the disk's I/O thread, for which QEMU waits before it
-# stops the guest's clock.
+# As t_pause_long.sh, with the settings that `protect` chooses on Debian 13. A held write can block the disk's I/O thread, for which QEMU
+# waits before it stops the guest's clock.
 
 # shellcheck source=SCRIPTDIR/lib/pause.sh
 . "$test_home/lib/pause.sh"
+# shellcheck source=SCRIPTDIR/lib/ready.sh
+. "$test_home/lib/ready.sh"
 
+need "the disk gets those" redefine host1 "$to_iothread"
+need "the VM is restarted" on host1 timeout 200 vmtwin restart vm1
+need "it writes" goes_on 5 120
 need "guests are paused" pauses_are_configured
 outlasts_ten_minutes

@@ -11,7 +11,7 @@
 # shellcheck source=SCRIPTDIR/lib/ready.sh
 . "$test_home/lib/ready.sh"
 
-need "the disk gets libvirt's default for io" redefine host1 "s/ io='native'//; s/ iothread='1'//"
+need "the disk gets libvirt's default for io" redefine host1 "$to_default_io"
 need "the VM is restarted" on host1 timeout 200 vmtwin restart vm1
 need "it writes" goes_on 5 120
 need "guests are paused" pauses_are_configured

@@ -12,7 +12,7 @@
 # shellcheck source=SCRIPTDIR/lib/ready.sh
 . "$test_home/lib/ready.sh"
 
-need "the disk loses its I/O thread" redefine host1 "s/ iothread='1'//"
+need "the disk gets that" redefine host1 "$to_native_io"
 need "the VM is restarted" on host1 timeout 200 vmtwin restart vm1
 need "it writes" goes_on 5 120
 need "guests are paused" pauses_are_configured

@@ -83,7 +83,7 @@ before=$(originals)
 need "Win10 is protected" says 0 "is protected" on host2 timeout 400 vmtwin protect Win10
 need "an adoption that a power cut has ended" on host1 bash -c 'mkdir -p "$1/.vmtwin/srv/adopting.data" && ln "$1/srv.qcow2" "$1/.vmtwin/srv/adopting.data"' - "$images"
 need "srv is protected" says 0 "is protected" protect srv
-check "its disk has the settings for parallel writes" says 0 "cache='none' io='native' iothread='1'" on host1 cat "$images/srv/srv.xml"
+check "its disk has vmtwin's settings" has_chosen_io on host1 cat "$images/srv/srv.xml"
 check "commands take the VM's name" says 0 "win10" on host2 vmtwin status Win10
 
 check "Ctrl-C during the copy" says 0 "interrupted: DC01 still runs" interrupted_at "copying disk vda" DC01

@@ -9,7 +9,7 @@
 . "$test_home/lib/ready.sh"
 
 host=$(vm_host) reads=$(founds)
-need "cache='unsafe'" redefine "$host" "s/cache='none' io='native'/cache='unsafe'/"
+need "cache='unsafe'" redefine "$host" "$to_default_io; s/cache='none'/cache='unsafe'/"
 need "the VM is restarted with it" on "$host" timeout 200 vmtwin restart vm1
 need "it reads back" read_back $((reads + 1))
 need "status names the cache mode" is_named "has cache='unsafe'"

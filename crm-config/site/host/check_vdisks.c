@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The check's verdict on a domain's disks: they are here, and they are mirrored. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "crm-config/site/host/parts.h"
 #include "vm/domain/cache.h"
+#include "vm/domain/tuning.h"
 
 /* What is written past the page cache of one host alone, is on the other one. */
 static bool check_cache(const struct hc_judge *j, const struct vt_unitconf *u,
@@ -36,6 +38,17 @@ static bool check_cache(const struct hc_judge *j, const struct vt_unitconf *u,
 	return safe;
 }
 
+/* Returns 0 if it is not known. */
+static unsigned qemu_major(const struct hc_judge *j)
+{
+	return (unsigned)strtoul(j->host->own.version[HC_QEMU], NULL, 10);
+}
+
+static bool can_be_tuned(const struct hc_judge *j, const struct hc_vdisk *d)
+{
+	return d->untuned && qemu_major(j) >= VM_QEMU_FOR_IOTHREADS;
+}
+
 /* Mode flush waits for the other host only where QEMU flushes. Here it does not, though the guest
  * takes a write for durable. */
 static void check_flushes(const struct hc_judge *j, const struct vt_unitconf *u,
@@ -54,7 +67,7 @@ static void check_flushes(const struct hc_judge *j, const struct vt_unitconf *u,
 	const char *by_command = VT_WORD("run `vmtwin tune-disks %s`", u->name);
 	const char *by_hand =
 	    VT_WORD("set io='native' in <driver> (`%s`)", VT_SHELL("virsh", "edit", u->domain));
-	const char *remedy = d->untuned ? by_command : by_hand;
+	const char *remedy = can_be_tuned(j, d) ? by_command : by_hand;
 	if (raw && strcmp(d->io, "native") != 0 && strcmp(d->io, "io_uring") != 0)
 		cf_say(j->out, CF_WARNING,
 		       "disk %s of domain %s is unfit for mode flush: with a raw image and "
@@ -67,7 +80,15 @@ static void check_flushes(const struct hc_judge *j, const struct vt_unitconf *u,
 static void check_tuning(const struct hc_judge *j, const struct vt_unitconf *u,
 			 const struct hc_vdisk *d)
 {
-	if (d->untuned && d->place == VT_IN_UNIT && !u->drbd)
+	if (d->has_iothread && qemu_major(j) > 0 && qemu_major(j) < VM_QEMU_FOR_IOTHREADS)
+		cf_say(j->out, CF_WARNING,
+		       "disk %s of domain %s has an I/O thread, with which this host's QEMU "
+		       "crashes at the end of a "
+		       "backup by NBD, such as virtnbdbackup's. vmtwin's own backups are safe. If "
+		       "you use such "
+		       "a tool, remove io and iothread from <driver> (`%s`), and restart the VM",
+		       d->target, u->domain, VT_SHELL("virsh", "edit", u->domain));
+	if (can_be_tuned(j, d) && d->place == VT_IN_UNIT && !u->drbd)
 		cf_say(j->out, CF_WARNING,
 		       "disk %s of domain %s is slower than it need be: with io='threads', the "
 		       "default, its writes can wait for each other; run `vmtwin tune-disks %s`",

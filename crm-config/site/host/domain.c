@@ -19,6 +19,7 @@ static void take_disk(struct hc_domain *d, const struct def_vm *def, const struc
 	v->file = strcmp(disk->image.type, "file") == 0 || !disk->image.type[0];
 	v->writable = disk->written;
 	v->untuned = vm_disk_is_untuned(def, disk);
+	v->has_iothread = vm_disk_has_iothread(def, disk);
 	vt_xml_copy(v->target, sizeof v->target, disk->target);
 	vt_xml_copy(v->cache, sizeof v->cache, disk->cache);
 	vt_xml_copy(v->format, sizeof v->format, disk->image.format);

@@ -151,9 +151,9 @@ struct hc_vdisk {
 	char format[HC_TYPE_MAX];		      /* the driver's type; "": the default, raw */
 	char bus[HC_TYPE_MAX], io[HC_TYPE_MAX];	      /* "sata", "native"; "": the default */
 	bool file, writable, shareable;
-	bool lasting;	/* as in struct def_disk, or a shareable file */
-	bool untuned;	/* as in vm/domain/tuning.h */
-	bool in_use;	/* the VM runs here, with this source */
+	bool lasting;		    /* as in struct def_disk, or a shareable file */
+	bool untuned, has_iothread; /* as in vm/domain/tuning.h */
+	bool in_use;		    /* the VM runs here, with this source */
 	bool only_live; /* the definition has neither its image nor a disk of that target */
 	bool redefined; /* the definition has another image for that target */
 	enum vt_place place;

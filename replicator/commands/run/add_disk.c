@@ -37,10 +37,12 @@ static bool find_target(const struct disks *d, const char *bus, char target[4])
 /* Returns the id of a new I/O thread for a virtio disk (tuning.h), or 0 if it gets none. */
 static unsigned add_iothread(const struct disks *d, const char *bus)
 {
+	if (strcmp(bus, "virtio") != 0 || vm_qemu_major(d->conn) < VM_QEMU_FOR_IOTHREADS)
+		return 0;
 	unsigned id = MAX(vm_next_iothread(&d->live), vm_next_iothread(&d->defined));
-	bool added =
-	    strcmp(bus, "virtio") == 0 && virDomainAddIOThread(d->dom, id, NOW_AND_LATER) == 0;
-	return added ? id : 0;
+	if (virDomainAddIOThread(d->dom, id, NOW_AND_LATER) < 0)
+		return 0;
+	return id;
 }
 
 /* To be freed. */
@@ -67,7 +69,9 @@ static int tune_for_next_start(struct disks *d, const char *target)
 	if (disks_look(d) != EX_DONE)
 		return EX_FAILED;
 	const struct def_disk *disk = def_disk(&d->defined, target);
-	return disk && vm_disk_tune(&d->defined, disk) ? disks_define(d) : EX_DONE;
+	if (!disk || !vm_disk_tune(&d->defined, disk, vm_qemu_major(d->conn)))
+		return EX_DONE;
+	return disks_define(d);
 }
 
 /* SATA and IDE cannot be plugged in, and a machine may have no free slot. */

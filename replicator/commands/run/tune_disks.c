@@ -10,7 +10,7 @@ static bool tune_one(struct disks *d, const struct def_disk *disk)
 	bool was_cached = !disk->cache[0]; /* by default; a mode that somebody has chosen stays */
 	if (was_cached)
 		vm_disks_bypass_cache(disk->image.node);
-	bool is_tuned = vm_disk_tune(&d->defined, disk);
+	bool is_tuned = vm_disk_tune(&d->defined, disk, vm_qemu_major(d->conn));
 	if (was_cached)
 		job_say(&d->job, "disk %s gets cache='none'", disk->target);
 	if (is_tuned)
@@ -38,6 +38,10 @@ static int tune(struct disks *d)
 			changed |= tune_one(d, l->disk);
 	if (changed && (disks_define(d) != EX_DONE || disks_look(d) != EX_DONE))
 		return EX_FAILED;
+	if (vm_qemu_major(d->conn) < VM_QEMU_FOR_IOTHREADS)
+		job_say(&d->job,
+			"io='native' and I/O threads need QEMU %d or later, which %s does not have",
+			VM_QEMU_FOR_IOTHREADS, d->job.self);
 	if (runs_with_other_settings(d))
 		job_say(&d->job, "the disks have their new settings after `vmtwin restart %s`",
 			d->conf.name);
@@ -54,6 +58,6 @@ int tune_disks_command(const struct vt_call *call)
 const char tune_disks_help[] =
     "Usage: vmtwin tune-disks UNIT\n\n"
     "Gives the VM's mirrored disks the settings that `vmtwin protect` chooses, with which their\n"
-    "writes run side by side: cache='none', and on virtio also io='native' and an I/O thread.\n"
-    "An `io` or `cache` that you have set stays. The VM goes on running, and has the new\n"
-    "settings after its next start.\n\n" DISKS_EXIT_CODES;
+    "writes run side by side: cache='none', and on virtio with QEMU 9 or later also io='native'\n"
+    "and an I/O thread. An `io` or `cache` that you have set stays. The VM goes on running, and\n"
+    "has the new settings after its next start.\n\n" DISKS_EXIT_CODES;

@@ -93,13 +93,27 @@ bool vm_disk_is_untuned(const struct def_vm *def, const struct def_disk *disk)
 	return !vt_xml_has(vt_xml_child(device, "driver"), "ioeventfd", "off");
 }
 
-bool vm_disk_tune(const struct def_vm *def, const struct def_disk *disk)
+bool vm_disk_has_iothread(const struct def_vm *def, const struct def_disk *disk)
 {
-	if (!vm_disk_is_untuned(def, disk))
+	const xmlNode *driver = vt_xml_child(device_for_thread(def, disk), "driver");
+	return vt_xml_attr(driver, "iothread")[0] || vt_xml_child(driver, "iothreads");
+}
+
+unsigned vm_qemu_major(virConnectPtr conn)
+{
+	unsigned long version = 0;
+	if (!conn || virConnectGetVersion(conn, &version) < 0)
+		return 0;
+	return (unsigned)(version / 1000000);
+}
+
+bool vm_disk_tune(const struct def_vm *def, const struct def_disk *disk, unsigned qemu_major)
+{
+	if (qemu_major < VM_QEMU_FOR_IOTHREADS || !vm_disk_is_untuned(def, disk))
 		return false;
 	vt_xml_set(vt_xml_child(disk->image.node, "driver"), "io", "native");
 	xmlNode *driver = child_or_new(device_for_thread(def, disk), "driver");
-	if (!vt_xml_attr(driver, "iothread")[0] && !vt_xml_child(driver, "iothreads"))
+	if (!vm_disk_has_iothread(def, disk))
 		vt_xml_set(driver, "iothread", VT_WORD("%u", add_iothread(def)));
 	return true;
 }

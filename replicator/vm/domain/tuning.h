@@ -8,16 +8,26 @@
  * waits for a flush of the same image, which lasts for seconds while the other host is being
  * fenced. So native is set only together with an I/O thread, which keeps that wait away from the
  * guest's processors and other devices. Only virtio disks and virtio-scsi controllers can have one.
+ *
+ * A QEMU before 9.0 aborts when an NBD client disconnects from a disk with an I/O thread, as backup
+ * tools do. So on such a host disks keep io='threads'.
  */
 #ifndef VMTWIN_VM_DOMAIN_TUNING_H
 #define VMTWIN_VM_DOMAIN_TUNING_H
 
 #include "vm/domain/definition.h"
 
+#define VM_QEMU_FOR_IOTHREADS 9 /* the first major version with which they are safe */
+
+/* Returns the major version of this host's QEMU, or 0 if conn is NULL or does not tell. */
+unsigned vm_qemu_major(virConnectPtr conn);
+/* Returns true if the disk, or its controller, has an I/O thread. */
+bool vm_disk_has_iothread(const struct def_vm *def, const struct def_disk *disk);
 /* Returns true if the disk can have these settings, and nobody has chosen its `io`. */
 bool vm_disk_is_untuned(const struct def_vm *def, const struct def_disk *disk);
-/* Writes them into def's XML if the disk is untuned. Returns true if it has done so. */
-bool vm_disk_tune(const struct def_vm *def, const struct def_disk *disk);
+/* Writes them into def's XML if the disk is untuned, and that major version of QEMU is fit for
+ * them. Returns true if it has done so. */
+bool vm_disk_tune(const struct def_vm *def, const struct def_disk *disk, unsigned qemu_major);
 /* Returns an id that is higher than those of all I/O threads of the domain. */
 unsigned vm_next_iothread(const struct def_vm *def);
 

@@ -28,6 +28,8 @@ esac
 
 # shellcheck source=SCRIPTDIR/../../lib/suite.sh
 . "$repo/tests/lib/suite.sh"
+# shellcheck source=SCRIPTDIR/../../lib/io.sh
+. "$repo/tests/lib/io.sh"
 # shellcheck source=SCRIPTDIR/fault.sh
 . "$test_home/lib/fault.sh"
 # shellcheck source=SCRIPTDIR/iso.sh

@@ -431,7 +431,7 @@ static char *with_tuned_disks(const struct preparing *p)
 	DEF_AUTO struct def_vm def = def_read(p->xml);
 	for (const struct def_disk *disk = def.disks; disk; disk = disk->next)
 		if (vt_path_inside(disk->image.file, p->change.to))
-			changed |= vm_disk_tune(&def, disk);
+			changed |= vm_disk_tune(&def, disk, p->files->qemu_major);
 	return changed ? vm_disks_print(def.doc) : strdup(p->xml);
 }
 

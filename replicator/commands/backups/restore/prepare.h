@@ -12,7 +12,8 @@ struct restore_files {
 	const char *copy;      /* the name of a VM with an identity of its own, or NULL */
 	const char
 	    *uuid; /* in place: the backup may have another name if it has this one; or NULL */
-	char domain[128]; /* the name that is expected; afterwards the one that the VM has */
+	unsigned qemu_major; /* of this host, as vm_disk_tune() takes it */
+	char domain[128];    /* the name that is expected; afterwards the one that the VM has */
 };
 
 /* Prints what it leaves out. The result is durable. 0, or negative errno with fail. */

@@ -13,6 +13,8 @@
 #include "base/report/task.h"
 #include "commands/job/room.h"
 #include "commands/backups/restore/restore.h"
+#include "commands/run/disks.h"
+#include "vm/domain/tuning.h"
 
 #define COPY_MS (7 * 24 * 3600 * 1000)
 
@@ -131,6 +133,15 @@ static int get(struct restore *r, const char *into)
 	return rc < 0 ? job_fail(r->job, "%s", fail.text) : EX_DONE;
 }
 
+static unsigned own_qemu_major(void)
+{
+	virConnectPtr conn = disks_connect();
+	unsigned major = vm_qemu_major(conn);
+	if (conn)
+		virConnectClose(conn);
+	return major;
+}
+
 /* Each run has a directory of its own, which the engine of a killed one does not know. */
 static int fetch_into(struct restore *r, struct restore_files *files, const char *work,
 		      const char *ready)
@@ -153,6 +164,7 @@ static int fetch_into(struct restore *r, struct restore_files *files, const char
 	const struct backup_vm vm = backup_vm_of(r->unit);
 	prepared.at = at;
 	prepared.uuid = vm.uuid;
+	prepared.qemu_major = own_qemu_major();
 	if (restore_prepare(&prepared, &fail) < 0)
 		return job_fail(r->job, "%s", fail.text);
 	memcpy(r->mark.domain, prepared.domain, sizeof r->mark.domain);

@@ -22,7 +22,8 @@ static unsigned tune(const char *threads, const char *devices)
 	DEF_AUTO struct def_vm def = def_read(tuned);
 	assert_true(def.valid);
 	for (const struct def_disk *disk = def.disks; disk; disk = disk->next) {
-		count += vm_disk_tune(&def, disk);
+		assert_false(vm_disk_tune(&def, disk, 7)); /* a backup would crash it */
+		count += vm_disk_tune(&def, disk, 10);
 		assert_false(vm_disk_is_untuned(&def, disk));
 	}
 	char *xml = vm_disks_print(def.doc);

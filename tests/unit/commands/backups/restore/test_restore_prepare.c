@@ -37,6 +37,7 @@ static int prepare(const char *change, const char *copy, const char *domain)
 				      .directory = directory,
 				      .new_vm = copy,
 				      .uuid = UUID,
+				      .qemu_major = 10,
 				      .copy = copy};
 	snprintf(files.domain, sizeof files.domain, "%s", domain);
 	return restore_prepare(&files, &why);

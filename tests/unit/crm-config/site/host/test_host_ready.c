@@ -355,7 +355,7 @@ static void disks_that_are_unfit_for_mode_flush(void **state)
 	disk_in_mode(VT_FLUSH, "type='raw' io='native'", "ide");
 	assert_true(is_unfit("bus='ide'") && !is_unfit("raw"));
 	disk_in_mode(VT_FLUSH, "type='raw'", "virtio");
-	assert_true(is_unfit("vmtwin tune-disks") && !is_unfit("FUA"));
+	assert_true(is_unfit("set io='native'") && !is_unfit("FUA"));
 	disk_in_mode(VT_FLUSH, "io='threads'", "scsi");
 	assert_true(is_unfit("set io='native'"));
 	disk_in_mode(VT_FLUSH, "type='raw' io='io_uring'", "virtio");

@@ -74,7 +74,13 @@ static void test_domains(void **state)
 	only(CF_ERROR, "autostart of domain vm1 is on");
 	good_domain(d);
 	d->disk[0].untuned = true;
+	text(host.own.version[HC_QEMU], "10.0.2");
+	text(other.version[HC_QEMU], "10.0.2");
 	only(CF_WARNING, "run `vmtwin tune-disks vm1`");
+	d->disk[0].has_iothread = true;
+	text(host.own.version[HC_QEMU], "7.2.22");
+	text(other.version[HC_QEMU], "7.2.22");
+	only(CF_WARNING, "this host's QEMU crashes");
 	good_domain(d);
 	text(d->disk[0].cache, "writeback");
 	only(CF_WARNING, "disk vda of domain vm1: cache='writeback'");
