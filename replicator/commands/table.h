@@ -66,7 +66,8 @@ COMMAND(tune_disks, "tune-disks", GROUP_VMS, "UNIT", "",
 
 #define GROUP_SNAPSHOT "Snapshots"
 COMMAND(snapshot, "snapshot", GROUP_SNAPSHOT, "[UNIT]", "list delete",
-	"keep a VM's present state, as before an update of its guest", .root = true, .relayed = true,
+	"keep a VM's present state, as before an update of its guest",
+	.root = true, .relayed = true,
 	.miscount = "name only the unit: a VM has one snapshot, and that has no name. To delete "
 		    "it, add --delete")
 COMMAND(revert, "revert", GROUP_SNAPSHOT, "UNIT", "yes",

@@ -69,9 +69,6 @@ int fk_tree_bytes(const char *dir, uint64_t *out);
 void fk_size_text(char *out, size_t cap, uint64_t bytes);
 /* Says so if the files of this store or branch are incomplete, and if it has an older copy. */
 void fk_tell_incomplete(const struct fk_job *j, const char *store);
-/* Returns true if that file beside the store is a branch of this unit, and no other unit's store.
- */
-bool fk_is_kept(const struct fk_job *j, const char *file);
 enum fk_detail { FK_BRIEF, FK_RANGES, FK_ALL_RANGES };
 /* Prints the kept branches with size, history and age, and unless FK_BRIEF what differs from the
  * live copy. How many, or negative errno. */

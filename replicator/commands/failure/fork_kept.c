@@ -13,10 +13,11 @@
 #include "base/os/mount.h"
 #include "base/unit_paths.h"
 #include "commands/failure/fork.h"
+#include "vm/unit/branch.h"
 #include "vm/unit/record.h"
 #include "mirror/store/older.h"
 
-static const char deleting[] = ".deleting";
+static const char deleting[] = BRANCH_DELETING;
 
 static const char *base_name(const char *path)
 {
@@ -63,34 +64,6 @@ void fk_size_text(char *out, size_t cap, uint64_t bytes)
 		snprintf(out, cap, "%llu MiB", (unsigned long long)(bytes >> 20));
 	else
 		snprintf(out, cap, "%llu GiB", (unsigned long long)(bytes >> 30));
-}
-
-/* ".fork-20260131-030000", perhaps "-7", perhaps ".deleting", and nothing else. */
-static bool suffix_ok(const char *s)
-{
-	static const char shape[] = ".fork-dddddddd-dddddd";
-	size_t i;
-	for (i = 0; shape[i]; i++)
-		if (shape[i] == 'd' ? s[i] < '0' || s[i] > '9' : s[i] != shape[i])
-			return false;
-	s += i;
-	if (s[0] == '-') {
-		size_t n = strspn(s + 1, "0123456789");
-		if (n == 0 || n > 3)
-			return false;
-		s += 1 + n;
-	}
-	return s[0] == '\0' || strcmp(s, deleting) == 0;
-}
-
-bool fk_is_kept(const struct fk_job *j, const char *file)
-{
-	const char *base = base_name(j->conf.store);
-	size_t n = strlen(base);
-	if (strncmp(file, base, n) != 0 || !suffix_ok(file + n))
-		return false;
-	const char *conf = VT_UNIT_FILE(j->unit_dir, file);
-	return access(conf, F_OK) != 0;
 }
 
 static void put_time(const char *what, time_t when)
@@ -185,7 +158,8 @@ int fk_list(const struct fk_job *j, enum fk_detail detail, struct vt_fail *fail)
 	int found = 0, rc = 0, error = 0;
 	dir_parent(parent, j->conf.store);
 	VT_DIR_EACH_AT (e, AT_FDCWD, parent, &error) {
-		if (!fk_is_kept(j, e.name) || dir_join(path, parent, e.name) < 0)
+		if (!unit_is_kept_branch(j->conf.store, j->unit_dir, e.name) ||
+		    dir_join(path, parent, e.name) < 0)
 			continue;
 		if (found++ == 0)
 			printf("kept branches of %s, in %s:\n", j->conf.name, parent);
@@ -216,7 +190,8 @@ int fk_find_kept(const struct fk_job *j, const char *name, char *path, struct vt
 	int rc = fits ? dir_join(path, parent, file) : -ENAMETOOLONG;
 	if (rc < 0)
 		return vt_fail(fail, rc, "'%.100s' is too long; nothing was changed", name);
-	if (!fk_is_kept(j, file) || (file != given && strcmp(given, path) != 0))
+	if (!unit_is_kept_branch(j->conf.store, j->unit_dir, file) ||
+	    (file != given && strcmp(given, path) != 0))
 		return vt_fail(fail, -EINVAL,
 			       "'%.200s' is not a kept branch of this unit; to list them, run "
 			       "`vmtwin discard-fork %s --list`; nothing was changed",

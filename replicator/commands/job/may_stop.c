@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "commands/job/may_stop.h"
 
-#include <libvirt/virterror.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/paths.h"
 #include "vm/domain/only_copy.h"
+#include "commands/job/libvirt.h"
 #include "commands/job/mover.h"
 #include "commands/job/rules.h"
 
@@ -103,18 +103,12 @@ int job_may_stop(struct job *job, const struct job_stop *stop)
 	return EX_DONE;
 }
 
-static void ignore_error(void *ctx, virErrorPtr error)
-{
-	(void)ctx, (void)error;
-}
-
 int job_may_stop_plain(struct job *job, const char *domain)
 {
 	struct vt_unitconf vm = {.directory = ""};
 	struct vm_only_copy only;
 	snprintf(vm.domain, sizeof vm.domain, "%s", domain);
-	virSetErrorFunc(NULL, ignore_error);
-	virConnectPtr conn = virConnectOpen(LIBVIRT_URI);
+	virConnectPtr conn = job_connect_libvirt();
 	bool loses = vm_only_copy_ask(conn, &vm, &only) || vm_overlay_is_given_up(conn, &vm, &only);
 	if (conn)
 		virConnectClose(conn);

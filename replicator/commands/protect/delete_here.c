@@ -9,13 +9,14 @@
 
 #include "base/os/dir.h"
 #include "base/paths.h"
-#include "commands/failure/fork.h"
-#include "commands/run/disks.h"
+#include "commands/job/job.h"
+#include "commands/job/libvirt.h"
 #include "vm/domain/dependents.h"
 #include "vm/domain/file.h"
 #include "vm/domain/overlays.h"
 #include "vm/domain/volume.h"
 #include "vm/unit/apparmor.h"
+#include "vm/unit/branch.h"
 #include "vm/unit/destroy.h"
 #include "vm/unit/tree.h"
 
@@ -34,11 +35,11 @@ static int each_copy(struct part *p,
 		     struct vt_fail *fail)
 {
 	char parent[DIR_PATH_MAX];
-	const struct fk_job forks = {.conf = p->conf, .unit_dir = VT_UNIT_DIR};
 	dir_parent(parent, p->conf.store);
 	VT_DIR_EACH (entry, parent) {
 		const char *path = VT_WORD("%s/%s", parent, entry.name);
-		if (fk_is_kept(&forks, entry.name) && visit(p, path, fail) < 0)
+		if (unit_is_kept_branch(p->conf.store, VT_UNIT_DIR, entry.name) &&
+		    visit(p, path, fail) < 0)
 			return fail->code;
 	}
 	return dir_kind(p->conf.store) == DIR_ABSENT ? 0 : visit(p, p->conf.store, fail);
@@ -173,7 +174,7 @@ static int act(struct part *p, bool dry_run, struct vt_fail *fail)
 	if (p->conf.drbd)
 		return vt_fail(fail, -ENOTSUP, "it is on DRBD; run `vmtwin-config remove %s`",
 			       p->conf.name);
-	p->conn = disks_connect();
+	p->conn = job_connect_libvirt();
 	if (!p->conn)
 		return vt_fail(fail, -EIO, "libvirt does not answer: %s", virGetLastErrorMessage());
 	if (check_dependents(p, p->conf.directory, fail) < 0 ||

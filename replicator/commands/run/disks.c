@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 
 #include "base/version.h"
+#include "commands/job/libvirt.h"
 #include "vm/domain/disks.h"
 #include "vm/domain/restoring.h"
 #include "vm/domain/volume.h"
@@ -30,18 +31,6 @@ int disks_read_size(struct disks *d, const char *text)
 		 "MGT"[unit]);
 	d->size_mib = mib;
 	return EX_DONE;
-}
-
-static void quiet(void *data, virErrorPtr error)
-{
-	(void)data;
-	(void)error; /* told by the caller */
-}
-
-virConnectPtr disks_connect(void)
-{
-	virSetErrorFunc(NULL, quiet);
-	return virConnectOpen(LIBVIRT_URI);
 }
 
 int disks_fail(const struct disks *d, const char *doing)
@@ -97,7 +86,7 @@ int disks_new_path(const struct disks *d, const char *name, char path[VT_PATH_MA
 
 static int change_here(struct disks *d, int (*change)(struct disks *d))
 {
-	d->conn = disks_connect();
+	d->conn = job_connect_libvirt();
 	d->dom = d->conn ? virDomainLookupByName(d->conn, d->conf.domain) : NULL;
 	int code = d->dom ? job_lock(&d->job, d->conf.name) : disks_fail(d, "find the VM");
 	if (code == EX_DONE)

@@ -29,8 +29,6 @@ struct disks {
 int disks_run(const struct vt_call *call, struct disks d, int (*change)(struct disks *d));
 /* Takes a disk's size as it was typed. Returns EX_DONE, or EX_BAD_USAGE after saying why. */
 int disks_read_size(struct disks *d, const char *text);
-/* Connects to libvirt, which from then on prints no error by itself. Returns NULL if it fails. */
-virConnectPtr disks_connect(void);
 /* Reads the VM's definitions again. */
 int disks_look(struct disks *d);
 /* Begins a walk over the images of one of these definitions. */

@@ -23,8 +23,9 @@ static int find_image(const struct disks *d, const struct def_vm *def, struct vt
 		}
 		snprintf(known + strlen(known), sizeof known - strlen(known), " %s", l->target);
 	}
-	return job_fail(&d->job, "it has no disk '%s' that it writes to; its disks are:%s",
-			d->argument, known);
+	job_fail(&d->job, "it has no disk '%s' that it writes to; its disks are:%s", d->argument,
+		 known);
+	return EX_FAILED;
 }
 
 static int find_size(struct disks *d, const struct vt_layer *image, uint64_t *bytes)

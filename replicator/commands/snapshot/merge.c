@@ -118,15 +118,13 @@ static int check_vm(struct disks *d)
 static int define_base(struct disks *d, const struct def_disk *live, const char *base)
 {
 	const struct def_disk *disk = def_disk(&d->defined, live->target);
-	const xmlNode *below = vt_xml_child(live->image.node, "backingStore");
-	const char *format = vt_xml_attr(vt_xml_child(below, "format"), "type");
-	const char *file = vt_xml_attr(vt_xml_child(below, "source"), "file");
+	const struct def_image *below = live->image.below;
 	if (!disk || strcmp(disk->image.file, live->image.file) != 0)
 		return EX_DONE;
-	if (!format[0] || !file[0])
+	if (!below || !below->format[0] || !below->file[0])
 		return job_fail(&d->job, "the VM does not run with %s below disk %s", base,
 				live->target);
-	vm_disks_set_base(disk->image.node, file, format);
+	vm_disks_set_base(disk->image.node, below->file, below->format);
 	return disks_define(d);
 }
 

@@ -16,6 +16,7 @@
 #include "base/unit_paths.h"
 #include "cluster/pacemaker/change.h"
 #include "commands/job/ask.h"
+#include "commands/job/libvirt.h"
 #include "commands/job/may_stop.h"
 #include "commands/job/mover.h"
 #include "commands/job/room.h"
@@ -196,7 +197,7 @@ static int check_dependents(struct revert *r)
 {
 	struct vt_fail fail = {0};
 	int rc = 0;
-	virConnectPtr conn = disks_connect();
+	virConnectPtr conn = job_connect_libvirt();
 	if (!conn)
 		return job_fail(&r->job, "libvirt does not answer: %s", virGetLastErrorMessage());
 	VT_DIR_EACH (entry, r->conf.directory) {

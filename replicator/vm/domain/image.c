@@ -170,7 +170,7 @@ int vt_image_names(int fd, struct vt_image_names *out)
 int vt_image_disk_bytes(const char *path, const char *format, uint64_t *bytes)
 {
 	char backing[VT_PATH_MAX];
-	struct vt_image head;
+	struct vt_image head = {.disk_bytes = 0};
 	struct stat st;
 	int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
 	if (fd < 0)

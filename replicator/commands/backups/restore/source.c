@@ -13,7 +13,7 @@
 #include "base/report/task.h"
 #include "commands/job/room.h"
 #include "commands/backups/restore/restore.h"
-#include "commands/run/disks.h"
+#include "commands/job/libvirt.h"
 #include "vm/domain/tuning.h"
 
 #define COPY_MS (7 * 24 * 3600 * 1000)
@@ -135,7 +135,7 @@ static int get(struct restore *r, const char *into)
 
 static unsigned own_qemu_major(void)
 {
-	virConnectPtr conn = disks_connect();
+	virConnectPtr conn = job_connect_libvirt();
 	unsigned major = vm_qemu_major(conn);
 	if (conn)
 		virConnectClose(conn);
