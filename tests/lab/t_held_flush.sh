@@ -14,7 +14,7 @@ readonly fencing_s=20
 answers_pings() { on "$host" bash -c 'ip address replace 192.0.2.2/24 dev guest0 && ping -c 3 -i 0.3 -w 5 192.0.2.1'; }
 qemu_answers() { on "$host" timeout 4 virsh qemu-monitor-command vm1 query-status; }
 qemus_stacks() { quiet_on "$host" bash -c 'cat /proc/$(</run/libvirt/qemu/vm1.pid)/task/*/stack'; }
-waits_for_the_lock() { says 0 'io_submit|pwrite' qemus_stacks; }
+waits_for_the_lock() { says 0 "$write_call" qemus_stacks; }
 driver_of() { virsh_on "$host" dumpxml vm1 --xpath "//disk[target/@dev='$1']/driver" | tr '"' "'"; } # DISK
 backs_up_by_nbd() {
 	on "$host" bash -ec 'virsh -q backup-begin vm1 /dev/stdin <<<"$1"; qemu-io -r -f raw -c "read 0 4k" nbd://127.0.0.1/vda; virsh -q domjobabort vm1' - \
@@ -29,6 +29,8 @@ checked() { on "$host" vmtwin check; :; }
 
 # The guest waits for each of its requests, so another program has the flush that is held. The guest rests until then.
 hold_a_flush() {
+	write_call=pwrite
+	[[ $(driver_of vda) != *native* ]] || write_call=io_submit
 	lab fence-mode "$lab_name" slow $fencing_s
 	need "$1: the guest rests" virsh_on "$host" suspend vm1
 	on "$host" bash -c 'touch /run/flushing; while [ -e /run/flushing ]; do sync --data "$1"; done' - "$(disk_of "$host")" &

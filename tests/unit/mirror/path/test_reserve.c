@@ -2,10 +2,12 @@
 /* The hole behind a growing qcow2 image: who gets one, and which requests it spares. */
 #include "tests/unit/mirror/path/path_pair.h"
 
-static bool asker_is(fuse_req_t req, const char *program);
-#define front_comes_from asker_is
-#include "mirror/path/fuse/reserve.c" /* NOLINT(bugprone-suspicious-include): for another asker */
+#include <fcntl.h>
+#include <unistd.h>
 
+#include "mirror/path/fuse/internal.h"
+
+#define LONGEST_RESERVE (64u << 20)
 #define END 32u /* grains that the image has at first */
 
 static struct fuse_lowlevel_ops ops;
@@ -18,10 +20,18 @@ static uint64_t kernels_size;
 
 /* ---- instead of libfuse and the kernel ---- */
 
-static bool asker_is(fuse_req_t req, const char *program)
+const struct fuse_ctx *fuse_req_ctx(fuse_req_t req)
 {
+	static const struct fuse_ctx of_asker = {.pid = 0};
 	(void)req;
-	return strncmp(asker, program, strlen(program)) == 0;
+	return &of_asker;
+}
+
+ssize_t readlink(const char *restrict path, char *restrict buf, size_t len)
+{
+	if (strcmp(path, "/proc/0/exe") == 0)
+		return snprintf(buf, len, "/usr/bin/%s", asker);
+	return readlinkat(AT_FDCWD, path, buf, len);
 }
 
 void *fuse_req_userdata(fuse_req_t req)
@@ -156,7 +166,7 @@ static void both_hosts_get_it_and_it_takes_no_space(void **state)
 	writes(2 * END - 1, "y");
 	both_are_as_long_as(2 * END);
 	writes(1u << 14, "far");
-	both_are_as_long_as((1u << 14) + RESERVE_MAX / GRAIN);
+	both_are_as_long_as((1u << 14) + LONGEST_RESERVE / GRAIN);
 }
 
 static void only_a_hole_is_zeroed_at_once(void **state)

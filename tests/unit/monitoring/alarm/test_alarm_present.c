@@ -201,6 +201,7 @@ static void what_was_told_as_over_is_told_when_it_returns(void **state)
 	mail_leaves();
 	told_only("already over");
 	pass(3);
+	assert_true(al_last(&history, AL_PAUSED, "vm1", NULL)->ended); /* without the usual calm */
 	host1_is_missed();
 	pass(MINUTE);
 	mails_read = mails - 1;
