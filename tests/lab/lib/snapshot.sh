@@ -20,7 +20,8 @@ on_vdb() { # QEMU-IO-COMMAND
 	lacks 'rror|fail' virsh_on "$(vm_host)" qemu-monitor-command vm1 --hmp "qemu-io -d /machine/peripheral/virtio-disk1/virtio-backend \"$1\""
 }
 set_state() { # NUMBER
-	on_vdb "write -P $1 0 64k" && on_vdb flush && virsh_on "$(vm_host)" desc vm1 --config --title "state-$1" && wait_for 30 is_saved "$(vm_host)"
+	on_vdb "write -P $1 0 64k" && on_vdb flush && virsh_on "$(vm_host)" desc vm1 --config --title "state-$1" &&
+		wait_for 30 on "$(vm_host)" grep -q "<title>state-$1<" "$vm_dir/vm1.xml"
 }
 state_of_definition() { definition "$(vm_host)" | sed -n 's|.*<title>state-\(.*\)</title>|\1|p'; }
 has_state() { # NUMBER
