@@ -498,6 +498,28 @@ advice_of_usage() {
 	says "$vmtwin" shutdown vm1
 	said=${said/stop UNIT/stop vm1}
 	advised commands/table.h 'vmtwin stop UNIT'
+	says "$vmtwin" grow-disk vm1
+	advised commands/table.h 'vmtwin grow-disk vm1 vda 200G' 1 # libvirt does not have this VM
+}
+
+# The lab's topics have these states, and a real corosync. Here no cluster acts, so a change is refused.
+advice_of_status_lines() {
+	local form
+	# shellcheck disable=SC2016 # expanded there
+	printf '#!/bin/sh\n[ "$*" = "-s" ]\n' | install /dev/stdin "$work/tools/corosync-cfgtool"
+	for form in 'corosync-cfgtool -s' 'pcs stonith status'; do
+		says_source monitoring/status/spares.c "$form"
+		said="  $said"
+		advised monitoring/status/spares.c "$form"
+	done
+	says_source monitoring/status/conditions.c 'virsh destroy %s'
+	said=${said//destroy vm1/destroy test}
+	advised monitoring/status/conditions.c 'virsh destroy %s'
+	loses_h2
+	echo unit0.peer.member=no >>"$replay_dir/status"
+	says_source monitoring/status/missing.c 'vmtwin lost %s'
+	said=${said//lost vm1/lost h2}
+	advised monitoring/status/missing.c 'vmtwin lost %s'
 }
 
 advice_of_forecast() {

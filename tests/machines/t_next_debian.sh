@@ -49,7 +49,7 @@ upgrade_host() { # HOST [LINE-IN-PLACE-OF-STANDBY]
 	check "$scenario: it has Debian 13" has_next_release "$1"
 	check "$scenario: no package is left behind" is_fully_upgraded "$1"
 	check "$scenario: nor is vmtwin" says 0 '\+deb13$' on "$1" dpkg-query --show vmtwin
-	check "$scenario: the agents for clouds are left out" not on "$1" test -e /usr/sbin/fence_aws
+	check "$scenario: the agents for clouds are left out" on "$1" test ! -e /usr/sbin/fence_aws
 }
 
 trials_on() { on "$1" grep -c 'starting up' /var/log/libvirt/qemu/vmtwin-trial-vm1.log; } # HOST

@@ -165,7 +165,7 @@ preferred_host() {
 }
 
 is_cancelled() { says 0 cancelled on "$primary" vmtwin update --cancel; }
-service_has_ended() { not on "$secondary" systemctl is-active --quiet vmtwin-update; }
+service_has_ended() { says 3 '^inactive' on "$secondary" systemctl is-active vmtwin-update; }
 cancellations() {
 	local host locker
 	begin "it is cancelled while it waits for apt"
