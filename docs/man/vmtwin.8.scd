@@ -75,7 +75,7 @@ Where a command takes an existing _UNIT_, the name of its VM is accepted too. If
 	done. /usr/share/doc/vmtwin/docs/guide/SETUP.md explains the choices.
 
 	*--quorum-device* _MACHINE_ | *--witness* _ADDRESS_ | *--bmc-alone*
-		The third vote: a machine with corosync-qnetd and ssh, an address that answers a ping, or none.
+		What decides which host is cut off: a machine with corosync-qnetd and ssh, an address that answers a ping, or nothing.
 
 	*--ssh-user* _NAME_
 		An account that may use sudo on that machine, or on the remaining host when a new one joins. Default: root.
