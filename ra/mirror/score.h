@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Promotion scores and the unit's node attribute while vmtwind, whose task they are, is away. */
+/*
+ * Maintains promotion scores and the unit's node attribute while vmtwind, which normally does that,
+ * is not running.
+ */
 #ifndef VMTWIN_RA_MIRROR_SCORE_H
 #define VMTWIN_RA_MIRROR_SCORE_H
 
@@ -7,15 +10,26 @@
 
 #include "ra/ocf/ocf.h"
 
-/* This host is not to be promoted until vmtwind is back, which publishes its score anew. False:
- * Pacemaker does not take it. */
+/*
+ * Deletes this host's promotion score, so that it is not promoted until vmtwind publishes a new
+ * one. Returns false if Pacemaker did not accept that in time.
+ */
 bool score_withdraw(const struct ocf_run *run);
-/* Does the node want to be promoted, as far as Pacemaker knows? */
+/*
+ * Returns true if Pacemaker has a promotion score of 0 or more for the node. Returns false also if
+ * it does not answer.
+ */
 bool score_there(const struct ocf_run *run, const char *node);
-/* The unit does not run here any more: its score goes, and crm_mon -A shows it as stopped. */
+/*
+ * Reports to Pacemaker that the unit no longer runs here: deletes its score, and sets its node
+ * attribute so that crm_mon -A shows it as stopped.
+ */
 void score_stopped(const struct ocf_run *run, const char *unit);
-/* The clone has clone-min, as vmtwin-config sets it for such a VM. A demotion that Pacemaker plans
- * then does not imply that it stops the VM. */
+/*
+ * Returns true if the clone has clone-min, which vmtwin-config sets for a VM that may migrate.
+ * Pacemaker then does not necessarily stop the VM when it plans a demotion. Returns false also if
+ * Pacemaker does not answer.
+ */
 bool score_vm_may_migrate(const struct ocf_run *run);
 
 #endif

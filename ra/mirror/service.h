@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* vmtwind as a service of this host, seen by the agents: why it is away, and starting it again
- * where somebody forgot to. */
+/* Asks systemd why vmtwind is not running, and starts it if it was left stopped. */
 #ifndef VMTWIN_RA_MIRROR_SERVICE_H
 #define VMTWIN_RA_MIRROR_SERVICE_H
 
@@ -17,9 +16,9 @@ enum service_state {
 };
 
 /*
- * Looks at vmtwind.service, and starts it if it is enabled but was stopped or has failed; that is
- * logged. Unless it is SERVICE_UNKNOWN, fail says what is so and what helps, for the reason of an
- * action that can't go on without vmtwind.
+ * Returns the state of vmtwind.service. If that is enabled but stopped or failed, it starts the
+ * service and logs that. Unless the result is SERVICE_UNKNOWN, fail describes the state and the
+ * remedy, as the exit reason for an action that needs vmtwind.
  */
 enum service_state service_wake(const struct ocf_run *run, struct vt_fail *fail);
 

@@ -8,7 +8,7 @@
 
 #include "ra/ocf/ocf.h"
 
-/* What the child is doing, for the parent's message: shared memory. */
+/* Memory that the child shares with its parent. text says what the child is doing. */
 struct guard_note {
 	char text[200];
 	_Atomic uint64_t answer_by_ns; /* CLOCK_BOOTTIME; 0: by the end of the action */
@@ -19,19 +19,24 @@ struct guard_note {
 
 typedef enum ocf_code (*guard_fn)(struct ocf_run *run, struct guard_note *note, void *arg);
 
-/* Sets the note. */
+/* Records what the child is doing. The parent prints that if the child hangs or crashes. */
 void guard_doing(struct guard_note *note, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
 /*
- * The child lives, and will call this again within limit_ms (0: no promise), or something hangs: a
- * long action is not to wait for that until its end.
+ * Promises that the child calls this again within limit_ms; 0 withdraws the promise. If it does
+ * not, the parent treats it as hung, and does not wait for the end of a long action.
  */
 void guard_alive(struct guard_note *note, int limit_ms);
-/* This is the action's result, even if what the child does from now on hangs or crashes. */
+/*
+ * Makes code the action's result, even if the child hangs or crashes afterwards. The child then has
+ * one second to exit.
+ */
 void guard_decided(struct guard_note *note, enum ocf_code code);
 /*
- * Runs fn in a child until `share` percent of the action's time limit. Its code; or OCF_ERR_GENERIC
- * with the reason told if it crashed or did not end (it is killed, and may have set if_stuck).
+ * Runs fn in a child process until `share` percent of the action's time limit, and returns fn's
+ * result. If the child crashes, it prints the exit reason and returns OCF_ERR_GENERIC. If the child
+ * does not end in time, it kills it, prints the exit reason and returns the note's if_stuck (by
+ * default OCF_ERR_GENERIC).
  */
 enum ocf_code guard_run(struct ocf_run *run, unsigned share, guard_fn fn, void *arg);
 

@@ -46,7 +46,7 @@ struct ocf_action {
 	unsigned timeout_s;
 	unsigned interval_s; /* 0: none */
 	const char *role;    /* NULL: none */
-	ocf_action_fn fn;    /* NULL: metadata only; the action's first entry has it */
+	ocf_action_fn fn;    /* NULL in further entries of an action, which are only metadata */
 	bool own;	     /* vmtwin's programs call it: it is not in the metadata */
 };
 
@@ -68,45 +68,55 @@ struct ocf_run {
 	bool probe;	     /* a monitor that only asks for the present state */
 };
 
-/* The body of main: finds the action and runs it. Returns the exit code. */
+/* Runs the agent's action that argv[1] names. Returns the exit code for main(). */
 int ocf_main(const struct ocf_agent *agent, int argc, char **argv);
 
-/* A parameter's value: from the environment, else its default, else NULL. Never an empty string. */
+/*
+ * Returns a parameter's value from the environment, else its default, else NULL. It never returns
+ * an empty string.
+ */
 const char *ocf_param(const struct ocf_run *run, const char *name);
 /*
- * An integer parameter in min..max. 0 and *out set; or OCF_ERR_CONFIGURED, the reason already told.
+ * Parses a parameter as an integer from min to max into *out. Returns OCF_SUCCESS, or
+ * OCF_ERR_CONFIGURED after printing the exit reason.
  */
 enum ocf_code ocf_param_int(const struct ocf_run *run, const char *name, long min, long max,
 			    long *out);
 
-/* Milliseconds left until `share` percent of the time limit are used up; 0: none. */
-int ocf_ms_left(const struct ocf_run *run, unsigned share);
 /*
- * The same for what comes last and does not take longer in a long action: of a limit above
- * OCF_LONG_MS no more is kept back than of that one.
+ * Returns the milliseconds left until `share` percent of the action's time limit have passed, or 0
+ * if they have.
  */
+int ocf_ms_left(const struct ocf_run *run, unsigned share);
+/* An action with a longer time limit than this counts as long. */
 #define OCF_LONG_MS 150000
+/*
+ * Returns the milliseconds left until `share` percent of the time limit have passed, or 0. Unlike
+ * ocf_ms_left(), it reserves the remaining percent of at most OCF_LONG_MS. That suits final steps,
+ * which take no longer in a long action.
+ */
 int ocf_ms_late(const struct ocf_run *run, unsigned share);
 
-/* Tells why the action failed: Pacemaker shows the text in crm_mon and pcs status. Returns code. */
+/* Prints the exit reason, which Pacemaker shows in crm_mon and pcs status. Returns code. */
 enum ocf_code ocf_fail(enum ocf_code code, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
 /*
- * The same for a failure whose cause another program has worded. Pacemaker keeps only the first 128
- * bytes of a reason, but such a text has the cause at its end. So Pacemaker's log gets "WHAT:
- * CAUSE", and the reason is abridged in the middle if need be.
+ * Prints "WHAT: CAUSE" as the exit reason, where cause is another program's message. Returns code.
+ * Pacemaker keeps only the first 128 bytes of a reason, but such a message has its point at the
+ * end. So a longer text goes to Pacemaker's log, and the reason is then the cause alone, abridged
+ * in the middle if necessary.
  */
 enum ocf_code ocf_fail_because(enum ocf_code code, const char *what, const char *cause);
-/* What ocf_fail() told last in this process; "": nothing. */
+/* Returns the last exit reason that this process has printed, or "" if there is none. */
 const char *ocf_reason(void);
-/* A line for Pacemaker's log. */
+/* Prints a line to standard error, for Pacemaker's log. level is a word such as "warning". */
 void ocf_log(const struct ocf_run *run, const char *level, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 
 /*
- * Loads the unit's file. 0, or the code of the failure with fail filled and nothing told:
- * OCF_ERR_CONFIGURED (not a unit's name), OCF_ERR_INSTALLED (no file), OCF_ERR_ARGS (bad file),
- * OCF_ERR_GENERIC (can't be read).
+ * Loads the unit's file into conf, and prints nothing. Returns OCF_SUCCESS, or fills fail and
+ * returns OCF_ERR_CONFIGURED (invalid unit name), OCF_ERR_INSTALLED (no file), OCF_ERR_ARGS
+ * (invalid file) or OCF_ERR_GENERIC (unreadable file).
  */
 enum ocf_code ocf_load_unit(const char *unit, struct vt_unitconf *conf, struct vt_fail *fail);
 

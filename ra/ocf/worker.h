@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A unit's worker process seen from outside, without vmtwind's help. It is found among all
- * processes by its name and its last argument, the unit's name: whatever became of the pid file or
- * the unit's file. For its whole life it holds an exclusive lock on VT_RUN_DIR/UNIT.pid as well, so
- * where that is held nobody needs to look; the number in it is never believed.
+ * Finds and kills a unit's worker process without vmtwind's help.
+ *
+ * The worker is found among all processes by its name and its last argument, which is the unit's
+ * name. That works even if the pid file or the unit's file is gone. A worker also holds an
+ * exclusive lock on VT_RUN_DIR/UNIT.pid for its whole life, so no search is needed to see that it
+ * lives while that lock is held. The pid in the file is never trusted.
  */
 #ifndef VMTWIN_RA_OCF_WORKER_H
 #define VMTWIN_RA_OCF_WORKER_H
@@ -11,15 +13,18 @@
 #include "base/log.h"
 #include "protocol/ipc/ask_worker.h"
 
-/* 1: the unit's worker lives, 0: it does not, negative errno: can't be told. */
+/* Returns 1 if the unit's worker is alive, 0 if not, or a negative errno if that is unknown. */
 int worker_alive(const char *unit);
 /*
- * Kills the unit's worker and waits for its end, limit_ms at the most. 0: it is gone (or was never
- * there). -ETIMEDOUT: it does not die (a process stuck in the kernel). Other negative errno: not
- * killed, or can't be told.
+ * Kills the unit's worker and waits at most limit_ms for it to exit. Returns 0 if it is gone or
+ * never existed, -ETIMEDOUT if it does not die (it is stuck in the kernel), or another negative
+ * errno if it was not killed or its state is unknown. An error fills fail.
  */
 int worker_kill(const char *unit, int limit_ms, struct vt_fail *fail);
-/* Waits until it is gone, limit_ms at the most. 0, -ETIMEDOUT, negative errno. */
+/*
+ * Waits at most limit_ms for the unit's worker to exit. Returns 0 if it is gone, -ETIMEDOUT if it
+ * still lives, or another negative errno if that is unknown.
+ */
 int worker_wait_gone(const char *unit, int limit_ms);
 
 #endif

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What the VM's agent takes from the unit's file. People edit that file while the VM runs, and no
- * typing error may keep the VM from being looked at, stopped, or started on the other host: so an
- * error in it is passed over as far as the rest can be understood, and what a VM was started with
- * is kept on its host, in /run/vmtwin/UNIT.vm.
+ * The VM agent's tolerant reader of the unit's file. People edit that file while the VM runs, and
+ * no typing error may keep the VM from being monitored, stopped, or started on the other host. So
+ * errors are ignored as far as the rest can be understood, and the values with which a VM was
+ * started are kept on its host, in /run/vmtwin/UNIT.vm.
  */
 #ifndef VMTWIN_RA_VM_UNIT_H
 #define VMTWIN_RA_VM_UNIT_H
@@ -14,21 +14,27 @@ struct vm_unit {
 	char domain[128];
 	char directory[VT_PATH_MAX];
 	char store[VT_PATH_MAX]; /* "": not known, or none */
-	char fault[512];	 /* of the file, with its line; "": none */
+	char fault[512];	 /* the file's error, with its line; "" if it has none */
 };
 
 /*
- * The unit's file. OCF_SUCCESS also if it has a fault but names a directory; else the code of
- * ocf_load_unit(), with fail.
+ * Reads the unit's file into out. Returns OCF_SUCCESS, also if the file has an error but names a
+ * directory. Else it returns the code of ocf_load_unit(), with fail filled.
  */
 enum ocf_code vm_unit_read(const char *unit, struct vm_unit *out, struct vt_fail *fail);
-/* The same from its text, as far as it can be understood: lines that are none are passed over, and
- * of a key that is there twice the first one counts. "": not there. */
+/*
+ * Extracts the domain and the directory from the text of a unit's file. Invalid lines are ignored,
+ * and the first of duplicate keys counts. A value that is not found is "".
+ */
 void vm_unit_understand(const char *text, struct vm_unit *out);
 
-/* What is kept since this host started. False: nothing. */
+/*
+ * Reads what vm_unit_keep() has stored since this host booted. Returns false if there is nothing.
+ */
 bool vm_unit_recall(const char *unit, struct vm_unit *out);
-/* Keeps it. 0 or negative errno. */
+/*
+ * Stores u's domain, directory and fault until this host reboots. Returns 0, or a negative errno.
+ */
 int vm_unit_keep(const char *unit, const struct vm_unit *u);
 
 #endif

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the parts of ocf:vmtwin:vm share: one call of the agent, and libvirt's view of the
- * domain. */
+/*
+ * Shared by the files of the resource agent ocf:vmtwin:vm: its context, and libvirt's view of the
+ * domain.
+ */
 #ifndef VMTWIN_RA_VM_VM_H
 #define VMTWIN_RA_VM_VM_H
 
@@ -34,16 +36,16 @@ struct vm {
 	char domain[128];
 	char directory[VT_PATH_MAX + 1]; /* the unit's; empty: unknown */
 	char store[VT_PATH_MAX];	 /* empty: unknown */
-	char files[VT_PATH_MAX + 8];	 /* of that, in the unit's store; empty: unknown */
+	char files[VT_PATH_MAX + 8];	 /* the directory's files in the store; empty: unknown */
 	char config[VT_PATH_MAX + 160];	 /* empty: unknown; only start needs it */
 	/* the directory that has snapshots/ and checkpoints/ */
 	char history_dir[VT_PATH_MAX + 160];
 	char conf_problem[512];		 /* why config is unknown */
-	char unmirrored[VM_DISK_NAME];	 /* a disk that is not, as vm_follow() saw; "": none */
+	char unmirrored[VM_DISK_NAME];	 /* an unmirrored disk, from vm_follow(); "": none */
 	struct vm_states states;	 /* as vm_follow() saw */
 	enum vm_followed followed;	 /* by vm_follow() */
 	bool starting;			 /* the VM is off, and about to run */
-	bool shut_down;			 /* the stop has seen its guest do that */
+	bool shut_down;			 /* the stop has seen the guest shut down */
 	bool failure_told;		 /* the unit's log says why it does not start */
 	struct vt_conditions conditions; /* that a monitor has found */
 	long start_tries, start_interval, start_delay, stop_interval;
@@ -54,71 +56,112 @@ struct vm {
 };
 
 enum vm_seen {
-	VM_UNKNOWN, /* libvirt can't tell; the reason is in fail */
+	VM_UNKNOWN, /* libvirt gives no state; the reason is in fail */
 	VM_NONE,    /* libvirt knows no such domain */
 	VM_OFF,
 	VM_RUNNING,
-	/* by a person or by its guest, or libvirt did not resume it; note tells which */
+	/* by a person or by its guest, or libvirt did not resume it; note says which */
 	VM_PAUSED,
 	VM_IN_JOB, /* by libvirt for a moment: a snapshot, a dump; it goes on by itself */
 	VM_FULL,   /* paused by QEMU: its disk has no space */
-	VM_BROKEN, /* active but of no use: note tells why */
+	VM_BROKEN, /* active but of no use: note says why */
 };
 
-/* Connects to libvirt. 0; -ENOENT: its daemon does not run; -EIO: other, with the reason in
- * fail. */
+/*
+ * Connects to libvirt and sets vm->conn. Returns 0, -ENOENT if its daemon does not run, or -EIO for
+ * other errors. An error fills fail.
+ */
 int vm_connect(struct vm *vm, struct vt_fail *fail);
-/* The same with patience while the daemon is absent, and with keepalive: for start and stop. */
+/*
+ * Connects to libvirt with keepalive, for start and stop, and retries for up to VM_ABSENT_GRACE_MS
+ * while the daemon is absent. Returns 0, -ENOENT or -EIO, as vm_connect() does.
+ */
 int vm_connect_patiently(struct vm *vm, struct vt_fail *fail);
-/* The last thing that an action does, with its result. libvirtd logs an error for a client that
- * just goes away. */
+/*
+ * Makes code the action's final result, frees vm->dom and closes the connection. Returns code. Call
+ * it last in an action: libvirtd logs an error for a client that just goes away.
+ */
 enum ocf_code vm_disconnect(struct vm *vm, enum ocf_code code);
-/* True if a domain of this URI is a QEMU process of this host that can be looked for by pid
- * file. */
+/* Returns true if vm->uri is this host's system QEMU, whose processes have pid files here. */
 bool vm_is_local_qemu(const struct vm *vm);
-/* What the domain does. *dom is set (it is vm->dom) unless VM_UNKNOWN, VM_NONE. */
+/*
+ * Finds the domain in libvirt and returns its state, which the static text *note describes. *dom is
+ * set to vm->dom, or to NULL for VM_NONE and VM_UNKNOWN; the latter fills fail. It never returns
+ * VM_FULL, and a VM_IN_JOB that lasts too long becomes VM_PAUSED.
+ */
 enum vm_seen vm_look(struct vm *vm, virDomainPtr *dom, const char **note, struct vt_fail *fail);
-/* The same, and tells VM_FULL from VM_BROKEN. It hangs if QEMU does, so stop does not use it. */
+/*
+ * Returns the domain's state as vm_look() does, but VM_FULL instead of VM_BROKEN if its disks only
+ * lack space. It hangs if QEMU does, so stop does not use it.
+ */
 enum vm_seen vm_look_closely(struct vm *vm, virDomainPtr *dom, const char **note,
 			     struct vt_fail *fail);
-/* The same for a domain handle. */
+/*
+ * Returns the state of dom, which the static text *note describes. Returns VM_NONE if the domain
+ * has vanished, or VM_UNKNOWN with fail filled.
+ */
 enum vm_seen vm_state(virDomainPtr dom, const char **note, struct vt_fail *fail);
-/* Suspended by its own guest (ACPI S3). */
+/* Returns true if the guest has suspended itself (ACPI S3). */
 bool vm_is_asleep(virDomainPtr dom);
-/* Paused by QEMU, since a disk failed or has no space. */
+/* Returns true if QEMU has paused the domain because a disk failed or has no space. */
 bool vm_has_io_error(virDomainPtr dom);
-/* Paused by a live move: after that move it must not go on, for its disks may be newer. */
+/*
+ * Returns true if a live move has left the domain paused. After that move it must not be resumed,
+ * because its disks may be newer than its memory.
+ */
 bool vm_is_stranded(virDomainPtr dom);
-/* Off because its guest shut down. */
+/* Returns true if the domain is off because its guest shut down. */
 bool vm_has_shut_down(virDomainPtr dom);
 /* Returns true if it is off because an administrator has ended it, as by `virsh destroy`. */
 bool vm_was_ended_by_person(virDomainPtr dom);
-/* As vm_state(), but gives libvirt a moment if it may be about to restart the guest itself. */
+/*
+ * Waits up to three seconds while the domain is in a state that libvirt often ends by itself, as by
+ * restarting the guest. Then returns the result of vm_state().
+ */
 enum vm_seen vm_await_passing(virDomainPtr dom, const char **note, struct vt_fail *fail);
 /* Fills fail with libvirt's last error; returns -EIO. */
 int vm_libvirt_error(struct vt_fail *fail);
 
-/* A line for the unit's log, `vmtwin log`; nothing for a VM without a unit. Not again if that is
- * what it ends with. */
+/*
+ * Appends a line to the unit's log (`vmtwin log`), unless the log already ends with it. Does
+ * nothing for a VM without a unit.
+ */
 void vm_story(const struct vm *vm, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
-/* The same, and for Pacemaker's log too. */
+/* Writes a line to the unit's log, as vm_story() does, and to Pacemaker's log at that level. */
 void vm_tell(const struct vm *vm, const char *level, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
-/* When the last action ended that would have told the log of a VM that is off; 0: never. */
+/*
+ * Returns when the last action other than a probe ended, or 0 if none has. Such an action would
+ * have logged that the VM is off.
+ */
 time_t vm_seen_time(const struct vm *vm);
 
-/* Defines the domain from xml, in the place of another one of its name. NULL with fail. */
+/*
+ * Defines the domain from xml, replacing an older definition of the same VM and name. Returns the
+ * domain, which the caller frees, or NULL with fail filled.
+ */
 virDomainPtr vm_define(struct vm *vm, const char *xml, struct vt_fail *fail);
 
-/* The action's body, run under guard_run. arg is struct vm. */
+/*
+ * Starts the VM. It runs under guard_run(), and arg is a struct vm. Returns OCF_SUCCESS, also if
+ * the VM already runs, or an error code after printing the exit reason.
+ */
 enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg);
-/* These call guard_run themselves. */
+/*
+ * Runs the action monitor, and calls guard_run() itself. Returns the OCF code for the VM's state.
+ */
 enum ocf_code vm_monitor(struct vm *vm);
+/*
+ * Shuts the VM down, by force if necessary, and calls guard_run() itself. Returns OCF_SUCCESS once
+ * the VM is seen to be off, or an error code after printing the exit reason.
+ */
 enum ocf_code vm_stop(struct vm *vm);
 
-/* Where all files of the unit's directory are looked at: in its store, if that is what is mounted.
- * Through the mount each file costs requests to the worker: with very many of them the VM would not
- * start in time. */
+/*
+ * Returns the directory in which to scan the unit's files: the one in its store if the unit is
+ * mounted, else vm->directory. Through the mount each file costs requests to the worker, and with
+ * very many files the VM would not start in time.
+ */
 const char *vm_files_at(const struct vm *vm);
 
 #endif

@@ -7,8 +7,9 @@
 #include "ra/vm/vm.h"
 
 /*
- * The XML, to be freed. known: the domain as libvirt here knows it, or NULL. saved gets what the
- * file tells besides. NULL with the reason told and *code set.
+ * Returns the XML from which to start the VM; the caller frees it. known is the domain in this
+ * host's libvirt, or NULL. saved receives the other records in the unit's file. On failure it
+ * prints the exit reason, sets *code and returns NULL.
  */
 char *vm_choose_definition(struct vm *vm, virDomainPtr known, struct vm_saved *saved,
 			   enum ocf_code *code);

@@ -9,12 +9,16 @@
 #include "ra/vm/definition/follow.h"
 #include "vm/domain/saved.h"
 
-#define VM_REPLACED ".replaced" /* after the file's name: the last text that a person wrote */
+/* The suffix of the file that keeps the last definition that a person wrote. */
+#define VM_REPLACED ".replaced"
 
 /*
- * Saving has two steps. The files are looked at before libvirt is asked: an overlay that was there
- * and is not in use afterwards has no data of the VM yet, or none any more. NULL: it can't be told
- * what is there. It lives until the process ends.
+ * Reads the saved definition and lists the unit's images, as the first of the two steps of saving.
+ * Returns the state for vm_definition_save(), which is never freed, or NULL if the images cannot be
+ * listed. Both steps put their messages into report.
+ *
+ * Call it before asking libvirt: an overlay that existed before and is not in use afterwards has no
+ * data of the VM yet, or none any more.
  */
 struct vm_kept *vm_definition_look(const struct vm *vm, struct vm_report *report);
 /* What libvirt says of the domain. */
@@ -23,7 +27,11 @@ struct vm_told {
 	const char *live;   /* what the VM runs with now, volumes as files */
 	const char *backup; /* the backup job that goes on; "": none */
 };
-/* at: the directory of the file. Returns what the file should say, also if it can't be saved. */
+/*
+ * Writes the definition in told to the unit's file, unless that is up to date. at is a descriptor
+ * of the file's directory. Returns the records that the file should have, even if it could not be
+ * written; they belong to kept.
+ */
 const struct vm_saved *vm_definition_save(struct vm_kept *kept, int at, const struct vm_told *told);
 /* Returns false if vm_definition_save() could not write the file. */
 bool vm_definition_is_saved(const struct vm_kept *kept);

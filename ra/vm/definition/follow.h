@@ -1,29 +1,35 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What the unit keeps of the domain follows what libvirt knows on the host that runs the VM: its
+ * Keeps the unit's copy of the domain up to date with libvirt on the host that runs the VM: its
  * definition (ra/vm/definition/definition.h), its snapshots and checkpoints
- * (ra/vm/history/history.h), the state of its TPM and its NVRAM (ra/vm/storage/states.h).
+ * (ra/vm/history/history.h), the state of its TPM and its NVRAM (ra/vm/storage/states.h). The
+ * caller talks to libvirt, and a child process writes the files, because that may hang.
  */
 #ifndef VMTWIN_RA_VM_DEFINITION_FOLLOW_H
 #define VMTWIN_RA_VM_DEFINITION_FOLLOW_H
 
 #include "ra/vm/vm.h"
 
-/* What the files' side has to say in Pacemaker's log. */
+/* A message for Pacemaker's log from the child that writes the files. */
 struct vm_report {
 	const char *level; /* NULL: nothing */
 	char text[800];
 };
+/* Stores a message and its log level in r, replacing the previous one. */
 void vm_report(struct vm_report *r, const char *level, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 
 /*
- * Saves what is missing, damaged or has changed: each file complete or not at all, and durable.
- * Reports what it did or could not do in Pacemaker's log; it changes nothing for the caller and
- * takes limit_ms at the most if the file system hangs.
+ * Saves the files that are missing, damaged or out of date, each atomically and durably, and starts
+ * the saver process if there is none. It sets vm->followed, vm->unmirrored and vm->states. Changes
+ * and failures go to Pacemaker's log, and do not fail the action. It takes at most limit_ms if the
+ * file system hangs.
  */
 void vm_follow(struct vm *vm, virDomainPtr dom, int limit_ms);
-/* To the files' side, with the text's end. */
+/*
+ * Sends text with its terminating NUL over the socket fd, to the child that writes the files.
+ * Returns false if that fails or text is NULL.
+ */
 bool vm_send_text(int fd, const char *text);
 
 #endif

@@ -1,25 +1,34 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * libvirt here learns what the unit has, before a start and after a live move. It migrates no
- * domain with snapshots, and carries no checkpoints. So while the VM moves, the unit's files say
- * what there is, and nothing is saved from libvirt. The file .moving in the unit marks that time,
- * for whichever host has the VM afterwards.
+ * Loads the unit's snapshots and checkpoints into this host's libvirt, before a start and after a
+ * live move. libvirt migrates no domain with snapshots, and does not transfer checkpoints. So while
+ * the VM moves, the unit's files are the source of truth, and nothing is saved from libvirt. The
+ * file .moving in the unit marks that time, for whichever host has the VM afterwards.
  */
 #ifndef VMTWIN_RA_VM_DEFINITION_SETTLE_H
 #define VMTWIN_RA_VM_DEFINITION_SETTLE_H
 
 #include "ra/vm/vm.h"
 
-/* Only the cluster starts the VM, and never from a memory image older than its disks. stale: as of
- * vm_history_restore. Removes the mark. */
+/*
+ * Switches off the domain's autostart and deletes its managed save: only the cluster may start the
+ * VM, and never from memory that is older than its disks. Then it calls vm_history_restore() with
+ * stale, and removes .moving. Returns OCF_SUCCESS, or an error code after printing the exit reason.
+ */
 enum ocf_code vm_prepare(struct vm *vm, virDomainPtr dom, bool stale);
 
-/* Saves what there is, makes the mark, and has libvirt forget the snapshots. 0 or negative errno.
+/*
+ * Prepares the domain for a live move: saves it to the unit, creates .moving, and makes libvirt
+ * forget the snapshots. Returns 0, or a negative errno with fail filled (-ENOTSUP if a disk is not
+ * mirrored).
  */
 int vm_unsettle(struct vm *vm, virDomainPtr dom, struct vt_fail *fail);
-/* The mark is there. This hangs if the mount does. */
+/* Returns true if the unit has the file .moving. It hangs if the mount does. */
 bool vm_is_unsettled(const struct vm *vm);
-/* For a VM that runs here, if the mark is there. */
+/*
+ * Finishes a live move for a VM that runs here: loads its snapshots and checkpoints into libvirt,
+ * and removes .moving. Does nothing if that file is absent.
+ */
 void vm_settle(struct vm *vm, virDomainPtr dom);
 /* Destroys a QEMU that a move has left behind paused. */
 void vm_end_stranded(struct vm *vm);

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What libvirt knows of the VM's past, in the unit: snapshots/NAME.xml and checkpoints/NAME.xml are
- * its XML of each, current history_dir them names the current one. As for the definition, libvirt
- * on the host that runs the VM is the source of truth. Files that a person put there become known
- * to libvirt at the next start.
+ * Mirrors libvirt's snapshots and checkpoints in the unit. snapshots/NAME.xml and
+ * checkpoints/NAME.xml hold libvirt's XML of each, and the file "current" beside them names the
+ * current one. As for the definition, libvirt on the host that runs the VM is the source of truth.
+ * Files that a person put there become known to libvirt at the next start.
  */
 #ifndef VMTWIN_RA_VM_HISTORY_HISTORY_H
 #define VMTWIN_RA_VM_HISTORY_HISTORY_H
@@ -16,7 +16,7 @@
 #define VM_HISTORY_CURRENT "current"
 #define VM_HISTORY_PATH (VT_PATH_MAX + 160 + sizeof "checkpoints" + NAME_MAX + 2)
 
-/* libvirt's calls for one kind. */
+/* The libvirt operations for one kind of object: snapshots or checkpoints. */
 struct vm_kind {
 	const char *directory, *one; /* what a single one is called */
 	/* The current one's name, each one's name and XML, and an empty text, which tells that
@@ -30,38 +30,52 @@ extern const struct vm_kind vm_snapshots, vm_checkpoints, *const vm_kinds[VM_KIN
 
 struct dirent;
 
-/* libvirt's side of saving. */
+/* Sends libvirt's snapshots and checkpoints over the socket fd, for vm_history_save(). */
 void vm_history_send(virDomainPtr dom, int fd);
-/* The files' side: what was sent lies between texts and end. False: it was not all. */
+/*
+ * Updates the unit's files from the output of vm_history_send(), which lies between texts and end.
+ * Returns false if that output is incomplete. Changes and write errors go to reports.
+ */
 bool vm_history_save(const struct vm *vm, const char *texts, const char *end,
 		     struct vm_report reports[VM_KINDS]);
 
 /*
- * Before the VM is started: libvirt learns what the unit has. stale: the VM was on another host
- * since libvirt here knew it, so what it has is replaced.
+ * Redefines the unit's snapshots and checkpoints in libvirt, before the VM starts. Set stale if the
+ * VM has been on another host since this libvirt knew it: libvirt's own are then replaced.
  */
 void vm_history_restore(struct vm *vm, virDomainPtr dom, bool stale);
-/* Once the VM runs: libvirt learns what it did not take before. The unit's log names the rest. */
+/*
+ * Redefines the snapshots and checkpoints that libvirt did not accept before the VM ran. Those that
+ * it still refuses are named in the unit's log.
+ */
 void vm_history_finish(struct vm *vm, virDomainPtr dom);
 /*
- * Once the VM runs: its images have no valid bitmaps for checkpoints if it did not end in order.
- * These checkpoints are deleted, so that the next backup is a full one instead of an error.
+ * Deletes the running VM's checkpoints that have no valid bitmaps, as after an unclean shutdown.
+ * The next backup is then a full one instead of an error.
  */
 void vm_checkpoints_verify(struct vm *vm, virDomainPtr dom);
 
-/* Keeps the XML of what libvirt is to forget as NAME.xml.forgotten, unless the unit has a file of
- * it. False: it can't, and says so. */
+/*
+ * Saves the XML of a snapshot or checkpoint that libvirt is about to forget as NAME.xml.forgotten,
+ * unless the unit has NAME.xml. Frees xml. Returns true if either file now exists; else it logs a
+ * warning and returns false.
+ */
 bool vm_history_forget(const struct vm *vm, const char *directory, const char *name, char *xml);
+/* Writes the path of a file in the unit's directory "snapshots" or "checkpoints" to path. */
 void vm_history_path(const struct vm *vm, const char *directory, const char *file,
 		     char path[VM_HISTORY_PATH]);
-/* As scandir(3). */
+/*
+ * Lists the files *.xml in the unit's directory "snapshots" or "checkpoints", sorted by name.
+ * Returns their number, or -1 with errno set. The caller frees each entry and *names, as with
+ * scandir(3).
+ */
 int vm_history_files(const struct vm *vm, const char *directory, struct dirent ***names);
-/* How much of a file's name is that of the snapshot or checkpoint. */
+/* Returns the length of a file's name without its suffix ".xml", which it must have. */
 size_t vm_history_name_len(const char *file);
 /*
- * The XML in a file that vmtwin saved on this host: libvirt here knew it then, and if it doesn't
- * now, it was deleted. To be freed. NULL: the file is not there, or the other host's, or a
- * person's, or others than root could have written it.
+ * Returns the XML in a file that vmtwin saved on this host; the caller frees it. This libvirt knew
+ * the object then, so if it does not now, the object was deleted. Returns NULL if the file is
+ * missing, was written by the other host or a person, or others than root could have written it.
  */
 char *vm_history_saved(const struct vm *vm, const char *directory, const char *file);
 

@@ -9,7 +9,7 @@
 
 #include "ra/vm/vm.h"
 
-/* Sets the mark, or removes it. */
+/* Sets the mark if by_person is true, and else removes it. */
 void vm_excuse_mark(const struct vm *vm, bool by_person);
 /* If the mark is there, removes it, and takes one failure off Pacemaker's count for this host. */
 void vm_excuse_redeem(const struct vm *vm);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The two ends of a live move. docs/internals/PROTOCOL.md tells the whole of it. */
+/* The two ends of a live move. docs/internals/PROTOCOL.md describes it in full. */
 #ifndef VMTWIN_RA_VM_MOVE_LIVE_H
 #define VMTWIN_RA_VM_MOVE_LIVE_H
 
@@ -11,12 +11,16 @@ struct vm_departure {
 };
 
 /*
- * The source, under guard_run; arg is struct vm_departure. OCF_SUCCESS: the VM has left.
- * OCF_ERR_UNIMPLEMENTED: it cannot move live. OCF_ERR_PERM: it was cancelled, or the other host
- * must not have it. Else the move has failed.
+ * Moves the VM live to the other host. It runs under guard_run(), and arg is a struct vm_departure.
+ * Returns OCF_SUCCESS if the VM has left, OCF_ERR_UNIMPLEMENTED if it cannot move live,
+ * OCF_ERR_PERM if the move was cancelled or the other host must not have the VM, and another code
+ * if the move has failed.
  */
 enum ocf_code vm_leave(struct ocf_run *run, struct guard_note *note, void *arg);
-/* The destination, until Pacemaker knows of the VM here, or the move has failed. */
+/*
+ * Receives a VM that moves here live. Returns when the move has failed, or when Pacemaker knows
+ * that the VM is here or has not answered for minutes.
+ */
 void vm_receive(struct vm *vm);
 
 #endif

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* QEMU locks each file that it may write to. At the source of a live move it gives these locks up
- * when its last write is done, also for files that it keeps open. */
+/*
+ * Detects by QEMU's file locks that it has stopped writing. QEMU locks each file that it may write
+ * to. At the source of a live move it releases these locks after its last write, also for files
+ * that it keeps open.
+ */
 #ifndef VMTWIN_RA_VM_MOVE_LOCKS_H
 #define VMTWIN_RA_VM_MOVE_LOCKS_H
 
@@ -13,9 +16,9 @@ struct vm_locks {
 	int fd[VM_LOCKS_MAX]; /* open until this process ends */
 };
 
-/* Finds the files in the unit that the VM's QEMU has locked so. */
+/* Opens the files in the unit that the VM's QEMU has locked for writing, and fills locks. */
 void vm_locks_find(const struct vm *vm, struct vm_locks *locks);
-/* There were some, and none is locked now. */
+/* Returns true if locks has at least one file, and none of them is locked any more. */
 bool vm_locks_are_gone(const struct vm_locks *locks);
 
 #endif

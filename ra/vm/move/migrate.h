@@ -11,7 +11,7 @@ struct vm_migration {
 	const char *to;	 /* the other host */
 	int handle;	 /* of base/report/moving.h */
 	int waits;	 /* of base/report/stopping.h, if something may wait for the end; else -1 */
-	uint64_t end_ns; /* then it is given up */
+	uint64_t end_ns; /* the deadline, by CLOCK_BOOTTIME */
 	const char *limit; /* what sets that end: "the time that ..." */
 	/* Called now and then during a long move; it may bring the end forward. NULL: nothing does.
 	 */
@@ -23,7 +23,11 @@ struct vm_migration {
 	} error;
 };
 
-/* 0: libvirt says that the VM runs on the other host. -ENOTSUP: it refuses this VM. -ECANCELED. */
+/*
+ * Migrates vm->dom through the tunnels, which it takes over, and stores the results in m. Returns 0
+ * if libvirt reports that the VM runs on the other host. Else it fills fail, and returns -ENOTSUP
+ * if libvirt refuses this VM, -ECANCELED if the move was cancelled, or another negative errno.
+ */
 int vm_migrate(struct vm *vm, struct vl_tunnel *libvirt, struct vm_stream *stream,
 	       struct vm_migration *m, struct vt_fail *fail);
 

@@ -16,16 +16,28 @@ enum vm_role_place {
 	VM_ROLE_ELSEWHERE,
 	VM_ROLE_FAILED,
 };
-/* For a start: after a move the role may not be where Pacemaker believes. arrives: Pacemaker
- * promotes later. */
+/*
+ * Makes this host the primary before a start, since after a move the role may not be where
+ * Pacemaker believes. Set arrives if Pacemaker promotes only later. Returns where the role is, or
+ * VM_ROLE_FAILED with fail filled.
+ */
 enum vm_role_place vm_fetch_role(const struct vm *vm, bool arrives, struct vt_fail *fail);
 
-/* Pacemaker answers a failure by restarting the VM, and counts it. So this succeeds by a shutdown
- * where it cannot do so live. */
+/*
+ * Runs Pacemaker's action migrate_to, and returns its OCF code. If the VM cannot move live, it
+ * shuts the VM down and gives up the role. That counts as success, because Pacemaker would count a
+ * failure and restart the VM.
+ */
 enum ocf_code vm_run_migrate_to(struct ocf_run *run);
-/* For vmtwin move: Pacemaker learns of it only when it has worked, by the scores. */
+/*
+ * Moves the VM live for `vmtwin move`. Pacemaker learns of the move from the scores, and only if it
+ * has worked. Returns an OCF code, as vm_leave() does.
+ */
 enum ocf_code vm_run_move(struct ocf_run *run);
-/* The worker does not wait for it. */
+/*
+ * Runs vm_receive() in a child process, so that the calling worker need not wait. Returns
+ * OCF_SUCCESS at once, or the error of vm_init().
+ */
 enum ocf_code vm_run_receive(struct ocf_run *run);
 
 #endif

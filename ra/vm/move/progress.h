@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Whether a migration gets anywhere, by QEMU's figures. No limit is a fixed time for the whole:
- * they follow from the guest's memory and from what the network carries. Pure. */
+/*
+ * Decides from QEMU's statistics whether a migration makes progress. There is no fixed limit for
+ * its total time: the limits follow from the guest's memory and the network's throughput. Pure.
+ *
+ * A migration stalls if nothing is sent for VM_PATIENCE_S. It gains when a round begins with a
+ * tenth less memory left than at the last such gain, or when QEMU throttles the guest further. It
+ * diverges if it has not gained for VM_PATIENCE_S and for three passes over the remaining memory.
+ */
 #ifndef VMTWIN_RA_VM_MOVE_PROGRESS_H
 #define VMTWIN_RA_VM_MOVE_PROGRESS_H
 
@@ -8,7 +14,7 @@
 
 #define VM_PATIENCE_S 30
 
-/* In bytes. All are 0 until QEMU sends. */
+/* QEMU's statistics, with amounts in bytes. All are 0 until QEMU sends. */
 struct vm_figures {
 	unsigned long long total, left, sent, rate;
 	unsigned long long
@@ -33,8 +39,12 @@ enum vm_course {
 	VM_DIVERGES,
 };
 
+/* Initialises p for a migration that starts at now_ms, of a guest with that much memory. */
 void vm_progress_begin(struct vm_progress *p, uint64_t memory_bytes, uint64_t now_ms);
-/* f NULL: libvirt has no figures now. */
+/*
+ * Records the latest statistics; f is NULL if libvirt has none now. Returns VM_GOES_ON, or the
+ * reason to abort the migration.
+ */
 enum vm_course vm_progress_judge(struct vm_progress *p, const struct vm_figures *f,
 				 uint64_t now_ms);
 

@@ -17,12 +17,16 @@ struct vm_stream {
 
 #define VM_NO_STREAM ((struct vm_stream){.tunnel.fd = -1})
 
-/* Makes the place for the socket. False: the memory has to go through libvirt. */
+/*
+ * Creates the socket's directory and sets s->at. Set receives at the destination. Returns false if
+ * the socket cannot be used; the memory then has to go through libvirt.
+ */
 bool vm_stream_prepare(struct vm_stream *s, const char *domain, const char *move_id, bool receives);
+/* Returns true if vm_stream_prepare() has succeeded and the stream has not been ended. */
 bool vm_stream_is_used(const struct vm_stream *s);
 /* At the destination: waits for the source, and passes its stream to the domain's QEMU. */
 void vm_stream_receive(struct vm_stream *s, const char *domain);
-/* Also closes the tunnel. */
+/* Closes the tunnel, removes the socket and its directory, and marks s as unused. */
 void vm_stream_end(struct vm_stream *s);
 
 #endif

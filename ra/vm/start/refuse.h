@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Refuses to start a VM whose data is incomplete or ambiguous, and explains the remedy. */
 #ifndef VMTWIN_RA_VM_START_REFUSE_H
 #define VMTWIN_RA_VM_START_REFUSE_H
 
@@ -6,15 +7,20 @@
 #include "vm/domain/disks.h"
 
 /*
- * Tells why the VM isn't started from its images, and what to do: on the host where the directory
- * is mounted. Returns OCF_ERR_CONFIGURED, which keeps Pacemaker from trying the other host, only if
- * that one would find the same.
+ * Prints as the exit reason why the VM is not started from its images, and what to do on the host
+ * where the directory is mounted. Returns OCF_ERR_CONFIGURED, which keeps Pacemaker from trying the
+ * other host, if that host would find the same; else OCF_ERR_GENERIC.
  */
 enum ocf_code vm_refuse(const struct vm *vm, const struct vm_refusal *r);
-/* OCF_SUCCESS, unless the other host alone has a disk's newest data. Pacemaker goes on to try that
- * one then, as soon as it can. */
+/*
+ * Returns OCF_SUCCESS unless only the other host has a disk's newest data. In that case it prints
+ * the exit reason and returns OCF_ERR_GENERIC, so that Pacemaker tries that host as soon as it can.
+ */
 enum ocf_code vm_refuse_older(const struct vm *vm, const struct vm_saved *saved);
-/* The same if `vmtwin restore` has not yet put all files in their places. */
+/*
+ * Returns OCF_SUCCESS unless a job such as `vmtwin restore` has not yet put all files in place. In
+ * that case it prints the exit reason and returns OCF_ERR_CONFIGURED.
+ */
 enum ocf_code vm_refuse_half_restored(const struct vm *vm);
 
 #endif

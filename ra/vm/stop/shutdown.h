@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The guest's own shutdown: it is asked again and again, and gets the time that the stop operation
- * has. */
+/* Graceful shutdown: the guest is asked repeatedly, within the stop operation's time limit. */
 #ifndef VMTWIN_RA_VM_STOP_SHUTDOWN_H
 #define VMTWIN_RA_VM_STOP_SHUTDOWN_H
 
@@ -16,22 +15,26 @@ struct vm_patience {
 };
 
 /*
- * Asks the guest to shut down, stop_tries times or, if that is 0, until the limit. The state in
- * which that ended; unless it is off, fail says why it does not help to wait any longer.
+ * Asks the guest to shut down, stop_tries times or, if that is 0, until the limit. Returns the
+ * domain's last state, which *what describes. If the guest still runs, fail says why the wait has
+ * ended.
  */
 enum vm_seen vm_shut_down(struct vm *vm, virDomainPtr dom, const struct vm_patience *patience,
 			  const char **what, struct vt_fail *fail);
 /*
- * A guest that is paused or asleep hears no request: it is resumed or woken. The state after that;
- * an I/O error that persists has paused it again by then.
+ * Resumes a paused guest or wakes a sleeping one, so that it can receive a shutdown request. Waits
+ * about limit_ms at most. Returns the state afterwards, which *what describes; a persistent I/O
+ * error has paused the guest again by then.
  */
 enum vm_seen vm_wake(struct vm *vm, virDomainPtr dom, int limit_ms, const char **what,
 		     struct vt_fail *fail);
-/* Waits for the end of the domain, limit_ms at the most. VM_UNKNOWN, at once: the connection to
- * libvirt is lost. */
+/*
+ * Waits at most limit_ms for the domain to stop. Returns its last state, which *what describes.
+ * Returns VM_UNKNOWN at once, with fail filled, if the connection to libvirt is lost.
+ */
 enum vm_seen vm_wait_off(struct vm *vm, virDomainPtr dom, int limit_ms, const char **what,
 			 struct vt_fail *fail);
-/* Active: still there in any form. */
+/* Returns true for every state but VM_NONE and VM_OFF, so also for VM_UNKNOWN. */
 bool vm_is_active(enum vm_seen seen);
 
 #endif

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Has the guest still a disk to shut down with? If not, waiting for it only prolongs the outage. */
+/*
+ * Checks whether the guest still has a disk to shut down with. If it has none, waiting for it only
+ * prolongs the outage.
+ */
 #ifndef VMTWIN_RA_VM_STORAGE_DISK_GONE_H
 #define VMTWIN_RA_VM_STORAGE_DISK_GONE_H
 
@@ -11,7 +14,11 @@ enum vm_disk_state {
 	VM_DISK_GONE,
 };
 
-/* Takes limit_ms at the most, whatever hangs. Unless the disk works, *why says what is wrong. */
+/*
+ * Returns the state of the VM's disk, from the unit's worker and QEMU's open files. It takes at
+ * most limit_ms, whatever hangs. Unless the disk works, *why is a static text that says what is
+ * wrong.
+ */
 enum vm_disk_state vm_disk_look(const struct vm *vm, int limit_ms, const char **why);
 
 #endif

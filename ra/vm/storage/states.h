@@ -5,9 +5,12 @@
 
 #include "ra/vm/vm.h"
 
-/* Brings their copies up to date. The unit's log tells what goes wrong. */
+/* Updates the spare copies of the TPM and NVRAM files in states. Errors go to the unit's log. */
 void vm_states_keep(const struct vm *vm, const struct vm_states *states);
-/* Before a start from this XML. Not OCF_SUCCESS: the reason is told. */
+/*
+ * Restores missing or outdated TPM and NVRAM files from their spare copies, before a start from
+ * xml. Returns OCF_SUCCESS, or an error code after printing the exit reason.
+ */
 enum ocf_code vm_states_restore(const struct vm *vm, const char *xml, const struct vm_saved *saved);
 
 #endif

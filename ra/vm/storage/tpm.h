@@ -5,19 +5,27 @@
 
 #include "ra/vm/definition/follow.h"
 
-/* The domain has an emulated TPM, and libvirt chooses where its state is. */
+/* Returns true if the domain has an emulated TPM whose state is in libvirt's default place. */
 bool vm_tpm_is_libvirts(const char *xml);
-/* The VM runs with a TPM whose state the other host would not find in the unit. */
+/* Returns true if the VM runs with a TPM whose state the other host would not find in the unit. */
 bool vm_tpm_is_elsewhere(virDomainPtr dom);
-/* Before the domain starts. Not OCF_SUCCESS: it would find another TPM; the reason is told. */
+/*
+ * Bind-mounts the TPM's state in the unit at libvirt's place for it, before the domain starts.
+ * Returns OCF_SUCCESS, also if there is nothing to bind. If the VM would find another TPM, it
+ * prints the exit reason and returns OCF_ERR_GENERIC.
+ */
 enum ocf_code vm_tpm_bind(struct vm *vm, virDomainPtr dom);
-/* The VM runs, or has just ended, and its state is not bound: the unit gets a copy. xml: what it
- * runs with. */
+/*
+ * Copies the TPM's state into the unit if it is not bound there, for a VM that runs or has just
+ * ended. xml is its live definition. A copy or an error is noted in report.
+ */
 void vm_tpm_save(const struct vm *vm, const char *xml, struct vm_report *report);
-/* libvirt deletes the state of a domain that was undefined while it ran, as soon as it ends: such a
- * one is defined again. */
+/*
+ * Defines a running domain with a TPM again if it was undefined, because libvirt would delete the
+ * TPM's state as soon as it ends.
+ */
 void vm_tpm_keep(const struct vm *vm, virDomainPtr dom);
-/* When it is off. */
+/* Undoes vm_tpm_bind() once the VM is off. An error is only logged. */
 void vm_tpm_unbind(const struct vm *vm);
 
 #endif

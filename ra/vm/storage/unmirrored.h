@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A disk of the running VM that is outside of the unit's directory, as virt-manager makes new ones.
+/*
+ * Reports a disk of the running VM that is outside the unit's directory, where virt-manager creates
+ * new ones.
  */
 #ifndef VMTWIN_RA_VM_STORAGE_UNMIRRORED_H
 #define VMTWIN_RA_VM_STORAGE_UNMIRRORED_H
 
 #include "ra/vm/vm.h"
 
-/* The unit's log names the first one. live: what the VM runs
- * with; saved: what is saved of that; disk: its target, "": all are mirrored. */
+/*
+ * Names the first disk that is not mirrored in the unit's log, and writes its target to disk, or ""
+ * if all are mirrored. live is the VM's live XML, and saved has the records made from it.
+ */
 void vm_unmirrored_tell(const struct vm *vm, const char *live, const struct vm_saved *saved,
 			char disk[VM_DISK_NAME]);
 

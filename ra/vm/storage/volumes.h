@@ -5,10 +5,16 @@
 
 #include "ra/vm/vm.h"
 
-/* The XML with the file of each volume in its place, for those who look at files and can't ask
- * libvirt. To be freed. NULL: libvirt is lost, or no memory. */
+/*
+ * Returns a copy of xml in which each volume is replaced by its file, for code that cannot ask
+ * libvirt. The caller frees it. Returns NULL if the connection to libvirt is lost, or memory runs
+ * out.
+ */
 char *vm_volumes_as_files(const struct vm *vm, const char *xml);
-/* Before a start: the VM's pools are active, and have seen what was mounted or copied there. */
+/*
+ * Starts or refreshes the storage pools that xml uses, so that libvirt sees what was mounted or
+ * copied there. Call it before a start. Errors are only logged.
+ */
 void vm_volumes_prepare(const struct vm *vm, const char *xml);
 
 #endif
