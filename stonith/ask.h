@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the agent asks vmtwind (ipc/client.h), and what its answers mean. An answer that is not
- * understood is never success. */
+/*
+ * The fence agent's requests to vmtwind (ipc/client.h), and the meaning of the answers. An answer
+ * that is not understood is never success.
+ */
 #ifndef VMTWIN_STONITH_ASK_H
 #define VMTWIN_STONITH_ASK_H
 
@@ -19,7 +21,7 @@ enum fa_state {
 
 struct fa_answer {
 	enum fa_state state;
-	uint64_t left_ms; /* FA_WAITING: at least so long yet; 0: not told */
+	uint64_t left_ms; /* FA_WAITING: the least time still to wait; 0: unknown */
 	bool stays_away;  /* of the action "power": its leases will end, whatever the device does */
 	char text[768];
 };
@@ -27,20 +29,27 @@ struct fa_answer {
 enum fa_power { FA_POWER_ON, FA_POWER_OFF, FA_POWER_UNKNOWN };
 
 struct fa_ready {
-	bool answered;	  /* vmtwind did; else text says why not */
+	bool answered;	  /* vmtwind has answered; else text says why not */
 	bool again;	  /* not ready yet, may be soon */
 	bool ready;	  /* fence_vmtwin can work here; else text says why not */
-	uint64_t need_ms; /* 0: not told */
-	char self[256];	  /* this host; "": not told */
+	uint64_t need_ms; /* the least time that a fencing takes; 0: unknown */
+	char self[256];	  /* this host; "": unknown */
 	char nodes[4096]; /* separated by spaces */
 	char text[768];
 };
 
-/* timeout_ms: 1..600000, of one request. */
+/*
+ * Sends vmtwind one request to fence node, and stores the outcome in a. All requests for one
+ * fencing have the same id. timeout_ms, from 1 to 600000, limits this request.
+ */
 void fa_ask_fence(const char *node, const char *action, uint64_t id, int timeout_ms,
 		  struct fa_answer *a);
+/* Asks vmtwind whether fencing can work on this host, and stores the outcome in r. */
 void fa_ask_ready(int timeout_ms, struct fa_ready *r);
-/* text (cap bytes): what vmtwind says, or why there is no answer. */
+/*
+ * Asks vmtwind for the power state of node and returns it, or FA_POWER_UNKNOWN on any error. text,
+ * of cap bytes, receives vmtwind's explanation or the error.
+ */
 enum fa_power fa_ask_status(const char *node, int timeout_ms, char *text, size_t cap);
 
 #endif

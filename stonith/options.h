@@ -36,7 +36,7 @@ enum fa_action {
 struct fa_options {
 	enum fa_action action;
 	char plug[FA_NODE_MAX + 1]; /* the host to act on; "": none given */
-	/* the same, as a fencer names it: used when no plug is given */
+	/* the host as a fencer names it; it is used when no plug is given */
 	char nodename[FA_NODE_MAX + 1];
 	/* the power device that it only delays (before.c); "": none */
 	char before[FA_NODE_MAX + 1];
@@ -48,23 +48,25 @@ struct fa_options {
 	char ignored[256];
 };
 
-/* The agent's defaults. */
+/* Sets o to the agent's defaults. */
 void fa_options_init(struct fa_options *o);
 /*
- * Takes size bytes of standard input. Blank lines and lines that begin with '#' are passed over,
- * names that are not known are noted in o->ignored, the last of several values of an option counts,
- * and an empty value is as if not given. 0, or -EINVAL and fail says why: a value that makes no
- * sense, a NUL byte, too much of it.
+ * Parses size bytes of standard input into o. Blank lines and lines starting with '#' are ignored,
+ * and unknown names are listed in o->ignored. The last value of an option counts, and an empty one
+ * means the default. Returns 0, or -EINVAL with fail filled for an invalid value, a NUL byte or too
+ * much input.
  */
 int fa_options_stdin(struct fa_options *o, const char *input, size_t size, struct vt_fail *fail);
-/* Takes the arguments after the program's name. 0, or -EINVAL: also for what is not known. */
+/*
+ * Parses the arguments after the program's name into o. Returns 0, or -EINVAL with fail filled for
+ * an invalid value or an unknown option.
+ */
 int fa_options_argv(struct fa_options *o, int argc, const char *const *argv, struct vt_fail *fail);
-/* The host to act on, a plug before a nodename; "" if none was given. */
+/* Returns the host to act on: plug, else nodename, else "". */
 const char *fa_options_node(const struct fa_options *o);
-/* What all actions ask of the options together. 0, or -EINVAL: an action on a host without a
- * host. */
+/* Checks that a host is given if the action needs one. Returns 0, or -EINVAL with fail filled. */
 int fa_options_check(const struct fa_options *o, struct vt_fail *fail);
-/* "reboot" */
+/* Returns the action's name, such as "reboot". */
 const char *fa_action_name(enum fa_action action);
 
 #endif

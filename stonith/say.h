@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the agent tells people: on standard error, which the fencer logs, and in the debug file,
- * with times. */
+/*
+ * The fence agent's log: standard error, which the fencer records, and the debug file, which has
+ * timestamps.
+ */
 #ifndef VMTWIN_STONITH_SAY_H
 #define VMTWIN_STONITH_SAY_H
 
@@ -8,11 +10,15 @@
 
 enum fa_level { FA_ERROR, FA_INFO, FA_DEBUG };
 
-/* debug_file: a path, "" for none. One that can't be written is told, and does not keep the agent
- * from its work. */
+/*
+ * Configures the log. debug_file is a path to append to, or "" for none. If it cannot be opened,
+ * that is logged and the agent continues without it.
+ */
 void fa_say_setup(bool quiet, bool verbose, const char *debug_file);
-/* One line, whatever is in it. FA_DEBUG goes to standard error with verbose only; with quiet
- * nothing does. */
+/*
+ * Logs the message as a single line. Standard error gets FA_DEBUG only with verbose, and nothing
+ * with quiet. The debug file gets everything.
+ */
 void fa_say(enum fa_level level, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 
 #endif
