@@ -19,8 +19,10 @@
 /* The libvirt operations for one kind of object: snapshots or checkpoints. */
 struct vm_kind {
 	const char *directory, *one; /* what a single one is called */
-	/* The current one's name, each one's name and XML, and an empty text, which tells that
-	 * these are all. False: it failed. */
+	/*
+	 * Sends the current one's name, then each one's name and XML, and an empty text that ends
+	 * the list. Returns false on failure.
+	 */
 	bool (*send)(virDomainPtr dom, int fd);
 	bool (*may_redefine)(virDomainPtr dom); /* while it is off; NULL: always */
 	bool (*redefine)(virDomainPtr dom, const char *xml, bool current);

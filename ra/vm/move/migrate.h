@@ -13,8 +13,7 @@ struct vm_migration {
 	int waits;	 /* of base/report/stopping.h, if something may wait for the end; else -1 */
 	uint64_t end_ns; /* the deadline, by CLOCK_BOOTTIME */
 	const char *limit; /* what sets that end: "the time that ..." */
-	/* Called now and then during a long move; it may bring the end forward. NULL: nothing does.
-	 */
+	/* Is called periodically during a long move, and may bring end_ns forward. May be NULL. */
 	void (*review)(const struct vm *vm, struct vm_migration *m);
 	long pause_ms; /* the result: how long the guest stood still; -1: not known */
 	struct vm_arrival_error {

@@ -17,8 +17,8 @@
 /* QEMU's statistics, with amounts in bytes. All are 0 until QEMU sends. */
 struct vm_figures {
 	unsigned long long total, left, sent, rate;
-	unsigned long long
-	    round; /* rises whenever QEMU has looked for what the guest has changed */
+	/* Grows whenever QEMU has scanned for memory that the guest has changed. */
+	unsigned long long round;
 	unsigned long long pause_ms;
 	int throttle; /* percent of the guest's processor time that QEMU withholds */
 };
@@ -29,7 +29,11 @@ struct vm_progress {
 	uint64_t looked_ms;
 	uint64_t sent_ms;	     /* when a byte was last sent, or the move began */
 	uint64_t gain_ms, gain_sent; /* when the end last came nearer, and what was sent by then */
-	uint64_t least, most;	     /* left at the start of a round: ever, and since that gain */
+	/*
+	 * The bytes left: the lowest at the start of a round that gained, and the highest since
+	 * then.
+	 */
+	uint64_t least, most;
 };
 
 enum vm_course {

@@ -10,7 +10,7 @@
 struct vm_patience {
 	int limit_ms; /* for the whole shutdown */
 	int shown;    /* the stop's handle of base/report/stopping.h */
-	/* the guest can't be waited for any longer, and fail says why; asked every second */
+	/* Is called every second. Returns true, with the reason in fail, to end the wait. */
 	bool (*give_up)(const struct vm *vm, const struct vm_patience *p, struct vt_fail *fail);
 };
 
