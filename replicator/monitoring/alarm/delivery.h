@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * One message on its way to one target, in the helper vmtwin-alert. The helper gets the target and
- * the message in a file without a name, because a URL may be a secret. There it leaves a receipt,
- * or else its errors and those of the program that it has become.
+ * Delivers one message to one target by running the helper vmtwin-alert. The helper gets the target
+ * and the message in an anonymous file, because a URL may be a secret. In the same file it leaves a
+ * receipt, or else its errors and those of the program that it has executed.
  */
 #ifndef VMTWIN_MONITORING_ALARM_DELIVERY_H
 #define VMTWIN_MONITORING_ALARM_DELIVERY_H
@@ -13,7 +13,7 @@
 #include "base/conf/alertconf.h"
 #include "base/text/json.h"
 
-#define AL_DELIVERY_S 45 /* then it is killed, and has failed */
+#define AL_DELIVERY_S 45 /* after this time the helper is killed, and has failed */
 #define AL_RETRY_AFTER_MAX_S 3600
 
 struct al_receipt {
@@ -31,15 +31,22 @@ struct al_delivery {
 	struct al_receipt receipt; /* of the one that has ended */
 };
 
-/* Takes the message, as al_message_json makes it; NULL for a heartbeat. 0 or negative errno. */
+/*
+ * Starts the helper that sends message to target. message comes from al_message_json(), or is NULL
+ * for a heartbeat; this function frees it. Returns 0, or a negative errno with fail filled.
+ */
 int al_delivery_start(struct al_delivery *d, const struct vt_alertconf *conf,
 		      const struct vt_target *target, struct json_object *message,
 		      struct vt_fail *fail);
-/* Never waits. 0: delivered. -EINPROGRESS; or another negative errno, and fail says why. */
+/*
+ * Checks the delivery without waiting, and kills the helper if its time is over. Returns
+ * -EINPROGRESS while the helper runs. Afterwards it fills d->receipt, and returns 0 if the message
+ * was delivered, or another negative errno with fail filled.
+ */
 int al_delivery_poll(struct al_delivery *d, struct vt_fail *fail);
-/* For the helper. */
+/* Prints the receipt as JSON. The helper calls it, and al_delivery_poll() reads the output. */
 void al_receipt_print(const struct al_receipt *receipt, FILE *out);
-/* Gives a delivery that has just started another time than AL_DELIVERY_S. */
+/* Sets the time limit of a running delivery to limit_s from now, instead of AL_DELIVERY_S. */
 void al_delivery_limit(struct al_delivery *d, int limit_s);
 
 #endif

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The history of events, and who has been told of each. Both hosts keep it, and merge what the
- * other one has. An event only moves forward (it ends, a target is told), so they arrive at the
- * same history in whichever order they hear of it. Pure.
+ * The history of events, and which targets have been notified of each. Both hosts keep it, and
+ * merge what the other one has. An event only moves forward (it ends, a target is notified), so
+ * they arrive at the same history in whichever order they receive the changes. Pure.
  */
 #ifndef VMTWIN_MONITORING_ALARM_HISTORY_H
 #define VMTWIN_MONITORING_ALARM_HISTORY_H
@@ -48,19 +48,22 @@ enum al_cause {
 	AL_CAUSES
 };
 
-/* A release drops the events of causes that came later, so it neither judges, sends nor counts
- * them. 1 is release 0.2.0, 2 is 0.3.0. */
+/*
+ * The version of the list of causes; 1 is release 0.2.0, and 2 is 0.3.0. A release drops the events
+ * of causes from later editions, so it neither judges, sends nor counts them.
+ */
 #define AL_EDITION 7
 
 struct al_cause_names {
 	const char *key, *headline;
-	unsigned edition; /* that has added it */
+	unsigned edition; /* the edition that has added this cause */
 };
 extern const struct al_cause_names al_cause[AL_CAUSES];
 
-/* Of a failover, in their usual order. */
+/* The steps of a failover, in their usual order. */
 enum al_step { AL_SILENT, AL_LEFT, AL_FAILED, AL_FENCED, AL_PROMOTED, AL_RUNNING, AL_STEPS };
 
+/* What a target has been sent of an event: nothing, the alarm, or the all-clear too. */
 enum al_told { AL_UNTOLD, AL_TOLD_ALARM, AL_TOLD_END };
 
 struct al_mark {
@@ -68,10 +71,10 @@ struct al_mark {
 	enum al_told told;
 };
 
-/* How the words of an open alarm compare with this host's last look. */
+/* How the text of an open alarm compares with this host's last poll. */
 enum al_standing {
 	AL_AS_RAISED,
-	AL_UNCONFIRMED, /* the look does not tell whether a host is still to be given up */
+	AL_UNCONFIRMED, /* the poll does not show whether a host is still to be given up */
 	AL_REWORDED,	/* the cause has begun anew, or another command helps now */
 	AL_OVER,	/* the cause has ended, and the all-clear waits in case it returns */
 };
@@ -80,7 +83,7 @@ enum al_standing {
 struct al_present {
 	enum al_standing standing;
 	bool returned;	      /* the cause has ended and begun again */
-	unsigned told;	      /* so many targets had the alarm at the last look */
+	unsigned told;	      /* how many targets had the alarm at the last poll */
 	bool told_otherwise;  /* one of them has got it in other words than it was raised with */
 	bool told_as_over;    /* ... in words which say that it is over, or may be */
 	int64_t began, ended; /* the last beginning, and the first end since then */
@@ -99,40 +102,56 @@ struct al_event {
 	int64_t step[AL_STEPS];
 	char text[AL_EVENT_TEXT], command[AL_EVENT_COMMAND], end_text[400];
 	unsigned marks;
-	struct al_mark mark[AL_MARKS_MAX]; /* by target */
+	struct al_mark mark[AL_MARKS_MAX]; /* sorted by target */
 	bool shared;			   /* the other host has been sent it as it is */
 	struct al_present present;
 };
 
-/* Large. The oldest comes first. */
+/* The events, oldest first. This struct is large. */
 struct al_history {
 	unsigned count;
 	bool changed; /* since it was stored */
 	struct al_event event[AL_EVENTS_MAX];
 };
 
-/* Adds the event, or advances the one with its id. Pointers to events are void afterwards. */
+/*
+ * Adds a copy of e to the history. If an event with its id exists, only e's end and marks are
+ * merged into that. Pointers to the history's events are invalid afterwards.
+ */
 void al_merge(struct al_history *h, const struct al_event *e);
+/*
+ * Ends the event at the time now, with text as its all-clear, unless it ended no later than that.
+ */
 void al_end(struct al_history *h, struct al_event *e, int64_t now, const char *text);
-/* The target is to be told, or has been. */
+/*
+ * Records what the target has been sent of the event; AL_UNTOLD only makes it a recipient. A mark
+ * never moves back. Of more than AL_MARKS_MAX targets, those with the lowest ids are kept.
+ */
 void al_mark(struct al_history *h, struct al_event *e, uint32_t target, enum al_told told);
-/* NULL: the event is not for that target. */
+/* Returns the event's mark for the target, or NULL if the event is not for that target. */
 const struct al_mark *al_mark_of(const struct al_event *e, uint32_t target);
-/* Drops old events, unless one is open, waits to be told, or is its unit's last of its kind. */
+/*
+ * Drops events other than the newest AL_RECENT. It keeps those that are open or still to be sent,
+ * and each unit's last failover, interruption and comparisons.
+ */
 void al_trim(struct al_history *h);
 
+/* Returns the event with that id, or NULL. */
 struct al_event *al_find(struct al_history *h, uint64_t id);
-/* The newest; NULL: there is none. host NULL: any. */
+/* Returns the newest event with that cause, unit and host, or NULL. host NULL matches any host. */
 const struct al_event *al_last(const struct al_history *h, enum al_cause cause, const char *unit,
 			       const char *host);
-/* Equal on both hosts if their histories are, as far as that edition knows the causes. */
+/*
+ * Returns a hash of the events whose causes that edition knows. It is equal on both hosts if these
+ * events are.
+ */
 uint64_t al_digest(const struct al_history *h, unsigned edition);
-/* It is about neither one unit nor one host. */
+/* Returns true if the cause concerns the whole site, rather than one unit or one host. */
 bool al_is_of_site(enum al_cause cause);
 
-/* As docs/reference/STATE.md has it. */
+/* Adds the event's fields to the JSON object `to`, as docs/reference/STATE.md describes them. */
 void al_event_put(const struct al_event *e, struct json_object *to);
-/* Merges an array of them. What is not understood is left out. */
+/* Merges a JSON array of events into the history. Events that are not understood are ignored. */
 void al_events_take(struct al_history *h, const struct json_object *array);
 
 #endif

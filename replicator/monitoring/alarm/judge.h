@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * From looks at the site to events: which trouble has lasted long enough to be an alarm, and which
- * has been over for long enough. docs/reference/ALARMS.md has the rules. Pure.
+ * The judge turns polls of the site into events. It decides which trouble has lasted long enough to
+ * be an alarm, and which has been over for long enough. docs/reference/ALARMS.md has the rules.
+ * Pure.
  *
  *   causes.c  does a cause hold now, and in which words     trip.c  a VM's way to the other host
  *   judge.c   for how long; raising and ending events       disk.c  the signs of a sick disk
@@ -16,10 +17,10 @@
 #include "cluster/pacemaker/state.h"
 #include "monitoring/status/site.h"
 
-/* One look. Of two hosts, this one comes first. */
+/* The result of one poll of the site. In each array of two, this host comes first. */
 struct al_site {
 	int64_t now;	 /* since 1970 */
-	int64_t clock_s; /* of a clock that nobody sets */
+	int64_t clock_s; /* by a monotonic clock */
 	long patience_s;
 	const char *host[2];
 	const struct al_news *news[2];	   /* the second NULL: that host is not heard */
@@ -29,17 +30,17 @@ struct al_site {
 	bool met; /* the other host has been heard at some time: its release has vmtwin-watch */
 	bool standby[2], maintenance; /* as Pacemaker said last */
 	bool judges;		      /* else only what happens on this host is recorded */
-	unsigned
-	    judges_after; /* all the same, the causes after the other host's edition; 0: none */
+	unsigned judges_after; /* causes after this edition are judged in any case; 0: none */
 	uint64_t random;
 };
 
+/* How long one cause has held, or has not. */
 struct al_timer {
 	int64_t began;	   /* its last beginning; 0: the cause does not hold */
 	int64_t held;	   /* when it was seen to hold last; 0: never */
-	int64_t held_s;	   /* so long it has held, without short calms */
-	int64_t counted_s; /* so much of that was no planned work */
-	int64_t calm_s;	   /* so long it has not */
+	int64_t held_s;	   /* how long it has held, not counting short breaks */
+	int64_t counted_s; /* how much of that was not planned work */
+	int64_t calm_s;	   /* how long it has not held */
 };
 
 /* Where the VM ran last, and what has happened since. */
@@ -50,12 +51,12 @@ struct al_trip {
 	int64_t began_s;   /* by clock_s; 0: it still runs there */
 	int64_t step[AL_STEPS];
 	long boot; /* its sv_host.vm_since there */
-	int64_t seen,
-	    back_s;   /* when that boot was seen last; by clock_s, when another one was there */
+	/* When that boot was last seen, and (by clock_s) when another one appeared. */
+	int64_t seen, back_s;
 	bool cut_off; /* this host has been without quorum */
 };
 
-/* Of a host's disks. */
+/* The measured speed of a host's disks. */
 struct al_speed {
 	uint64_t requests, busy_us; /* its workers' sums when the present sample began */
 	uint64_t us, other_us;	    /* for a request in the last sample, and on the other host */
@@ -63,43 +64,47 @@ struct al_speed {
 	bool unknown;		    /* other work disturbs the samples, or a host is missing */
 };
 
+/* What the judge remembers of one unit, host or file system between polls. */
 struct al_memory {
 	char unit[VT_UNIT_NAME_MAX + 1];
 	struct al_timer timer[AL_ALARMS];
 	struct al_trip trip;
 	bool excused; /* the second copy is missing because of planned work, or was never seen */
-	bool planned; /* so it is no trouble now */
+	bool planned; /* planned work explains the missing copy now */
 	char fullest[VT_UNIT_NAME_MAX + 1]; /* of a host: the unit whose space ran out */
 	struct al_speed speed;
 	struct sv_disk disk;
 	uint64_t done_bytes;
 	int64_t takeover_s;	  /* the longer one of the last forecasts */
-	uint64_t failure[8];	  /* what stands for Pacemaker's last failures of the unit */
+	uint64_t failure[8];	  /* hashes of Pacemaker's last failures of the unit */
 	int64_t failed, failed_s; /* when one was added, by both clocks */
 };
 
-/* Large. All zero at first. */
+/* The judge's state. It is large, and must be all zero at first. */
 struct al_judge {
-	int64_t clock_s; /* of the last look */
-	uint64_t made;	 /* events */
+	int64_t clock_s; /* of the last poll */
+	uint64_t made;	 /* the number of events created */
 	char record[24]; /* of the other host's last fencing */
 	int64_t fenced, fenced_s;
 	int64_t cut_off_s; /* when this host was without quorum last */
 	int64_t sample_s;  /* when the present sample of the disks' speed began */
-	bool looked;	   /* at the units */
+	bool looked;	   /* the units have been judged at least once */
 	struct al_memory host[2];
 	struct al_memory mount[2][AL_MOUNTS]; /* each has an alarm of its own */
 	unsigned units;
 	struct al_memory unit[VT_UNITS_MAX];
 };
 
-/* To be called about once a second. */
+/* Evaluates one poll of the site, and raises and ends events in h. Call it about once a second. */
 void al_judge(struct al_judge *j, const struct al_site *site, struct al_history *h);
-/* A VM is on its way from a lost host: what is told now would be told again for it. */
+/*
+ * Returns true while a VM is being taken over from a lost host, unless that is overdue or fencing
+ * has failed. Messages should wait then, or another one would follow for that VM.
+ */
 bool al_unsettled(const struct al_judge *j, const struct al_site *site);
-/* Copies that are up to date, as far as it is known. */
+/* Returns how many of the unit's copies are known to be up to date: 0, 1 or 2. */
 unsigned al_copies(const struct sv_unit *unit);
-/* Planned work explains it if the unit lacks a copy, or a host is not ready. */
+/* Returns true if planned work would explain that the unit lacks a copy, or a host is not ready. */
 bool al_is_planned(const struct al_judge *j, const struct al_site *site, const char *unit);
 
 #endif

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What a target is told next. All that is new goes into one message. A message that has failed is
- * not joined by later events, and takes turns with other failed ones, so it blocks nothing. Pure.
+ * Chooses the next message for a target. All new events go into one message. A message that has
+ * failed is not joined by later events, and takes turns with other failed ones, so it blocks
+ * nothing. Pure.
  */
 #ifndef VMTWIN_MONITORING_ALARM_MESSAGE_H
 #define VMTWIN_MONITORING_ALARM_MESSAGE_H
@@ -18,7 +19,7 @@
 #define AL_FRESH_S 5	   /* how long a first attempt may take that names a host as lost */
 #define AL_REFUSALS_MAX 15 /* with those pauses, about a day */
 
-/* Either alarms or all-clears, and the alarms first. */
+/* One message. It has either alarms or all-clears, and alarms are sent first. */
 struct al_message {
 	uint32_t target;
 	enum al_told tells;
@@ -31,7 +32,7 @@ struct al_message {
 	unsigned count;
 	uint64_t id[AL_EVENTS_MAX];
 	bool withheld[AL_EVENTS_MAX];	 /* for each id */
-	bool seemed_over[AL_EVENTS_MAX]; /* the same; that may change during the delivery */
+	bool seemed_over[AL_EVENTS_MAX]; /* for each id, as it was before the delivery */
 };
 
 /* An event whose message has failed. */
@@ -56,7 +57,7 @@ struct al_outbox {
 
 struct al_moment {
 	int64_t now;	 /* since 1970 */
-	int64_t clock_s; /* of a clock that nobody sets */
+	int64_t clock_s; /* by a monotonic clock */
 	bool repeats;	 /* a message that has failed may be tried again */
 };
 
@@ -67,20 +68,31 @@ enum al_fate {
 	AL_DROPPED, /* the target accepts others, so the message itself is the reason */
 };
 
-/* The message leaves out the advice of that event, which is therefore told again. */
+/*
+ * Returns true if the message leaves out the advice of that event, which is therefore sent again.
+ */
 bool al_message_withholds(const struct al_message *m, uint64_t id);
-/* Fills o->message. False: nothing is due now. */
+/* Fills o->message with the next message for the target. Returns false if none is due now. */
 bool al_message_due(struct al_outbox *o, const struct al_history *h, uint32_t target,
 		    struct al_moment at);
+/*
+ * Records that o->message was delivered: marks its events in h, except those whose advice it
+ * withheld, and makes failed messages due again.
+ */
 void al_message_delivered(struct al_outbox *o, struct al_history *h);
-/* refused: the target has said that the same request would fail again. */
+/*
+ * Records that o->message was not delivered, and returns what becomes of it. Set refused if the
+ * target has answered that the same request would fail again.
+ */
 enum al_fate al_message_failed(struct al_outbox *o, struct al_history *h, bool refused,
 			       int64_t clock_s);
-/* Events of which the target has not heard all. */
+/* Returns the number of events whose alarm or all-clear is due to be sent to the target. */
 unsigned al_waiting(const struct al_history *h, uint32_t target);
 
-/* letter.c: its JSON, which is also a webhook's (docs/reference/STATE.md). host[0] sends it. To be
- * freed. */
+/*
+ * Returns the message as JSON, which is also what a webhook gets (docs/reference/STATE.md). host[0]
+ * is the sender. The caller frees the result with json_object_put(). It is in letter.c.
+ */
 struct json_object *al_message_json(const struct al_message *m, struct al_history *h,
 				    const char *const host[2], const char *cluster, int64_t now);
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What each host's vmtwin-watch says of itself. From the same two pieces of news, both work out
- * which of them judges, and which of them sends to a target. Pure.
+ * The news: the report about itself that each host's vmtwin-watch sends to the other. From the same
+ * two reports, both work out which of them judges, and which of them sends to a target. Pure.
  */
 #ifndef VMTWIN_MONITORING_ALARM_NEWS_H
 #define VMTWIN_MONITORING_ALARM_NEWS_H
@@ -40,7 +40,7 @@ struct al_turn {
 	bool failing;
 };
 
-/* Large. */
+/* One host's report. This struct is large. */
 struct al_news {
 	char host[VT_HOST_NAME_MAX + 1];
 	int64_t started;
@@ -59,21 +59,37 @@ struct al_news {
 	char vm[AL_VMS_MAX][AL_VM_TEXT];	/* libvirt's VMs that are in no unit */
 };
 
-/* NULL: there are none, or news is NULL. */
+/* Returns the unit's figures in news, or NULL if there are none or news is NULL. */
 const struct al_figures *al_figures_of(const struct al_news *news, const char *unit);
+/* Returns the unit's backups in news, or NULL if there are none or news is NULL. */
 const struct sv_backups *al_backups_of(const struct al_news *news, const char *unit);
+/* Returns the target's entry in news, or NULL if there is none or news is NULL. */
 const struct al_turn *al_turn_of(const struct al_news *news, uint32_t target);
-/* path is one of al_mount_path. */
+/* Returns the entry in news for path, which must be one of al_mount_path. */
 const struct al_mount *al_mount_of(const struct al_news *news, const char *path);
 
-/* In all three, other is NULL while that host is not heard. */
+/*
+ * Returns true if this host is the one to raise and end alarms: the one where vmtwind answers, else
+ * where Pacemaker does, else the one that started first. other is NULL while the other host is not
+ * heard.
+ */
 bool al_judges(const struct al_news *own, const struct al_news *other);
+/*
+ * Returns true if it is this host's turn to send to the target, and the other host is not busy.
+ * other is NULL while the other host is not heard.
+ */
 bool al_sends(const struct al_news *own, const struct al_news *other, uint32_t target);
-/* After a failure it is the other host's turn. */
+/*
+ * Records the result of a delivery in own. After a failure it is the other host's turn. other is
+ * NULL while the other host is not heard.
+ */
 void al_sent(struct al_turn *own, const struct al_news *other, bool delivered);
 
+/* Adds the figures to the JSON object `to`. */
 void al_figures_put(const struct al_figures *figures, struct json_object *to);
+/* Adds the news to the JSON object `to`, for the other host. */
 void al_news_put(const struct al_news *news, struct json_object *to);
+/* Fills news from the JSON that al_news_put() has made. */
 void al_news_take(struct al_news *news, const struct json_object *from);
 
 #endif

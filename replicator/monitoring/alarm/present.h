@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * An alarm must be true when it is read. The history keeps the words with which it was raised, but
- * a message often cannot leave before the trouble is over. So each look is compared with the open
- * alarms, and messages and the state show the result. Pure.
+ * Keeps the text of open alarms current, because an alarm must be true when it is read. The history
+ * keeps the words with which it was raised, but a message often cannot leave before the trouble is
+ * over. So each poll is compared with the open alarms, and messages and the state show the result.
+ * Pure.
  */
 #ifndef VMTWIN_MONITORING_ALARM_PRESENT_H
 #define VMTWIN_MONITORING_ALARM_PRESENT_H
@@ -17,26 +18,45 @@ struct al_words {
 	const char *end_text; /* "" until then */
 };
 
+/* Returns the event's current wording, whose strings point into e. */
 struct al_words al_words_of(const struct al_event *e);
-/* As al_event_put(), but with those words, and with the key "over". */
+/*
+ * Adds the event to the JSON object `to` as al_event_put() does, but in its current wording and
+ * with the key "over".
+ */
 void al_event_put_present(const struct al_event *e, struct json_object *to);
 
-/* The cause tells of something that has happened, which stays true however late it is read. */
+/*
+ * Returns true if the cause is something that has happened, which stays true however late it is
+ * read.
+ */
 bool al_is_occurrence(enum al_cause cause);
-/* Its command is status's advice, which changes as hosts come and go. */
+/*
+ * Returns true if the cause's command is the advice of status, which changes as hosts come and go.
+ */
 bool al_is_advised_by_status(enum al_cause cause);
-/* Its words may advise to give up a host, which can lose data if that host is well again. */
+/*
+ * Returns true if the event, as it was raised, may advise giving up a host. That can lose data if
+ * the host is well again.
+ */
 bool al_may_give_up_host(const struct al_event *e);
-/* The same of the words that a message would have now. */
+/* Returns true if a message made now about the event may advise giving up a host. */
 bool al_gives_up_host_now(const struct al_event *e);
 
 /* Returns true if a message would now say that the open alarm is over, or may be. */
 bool al_seems_over(const struct al_event *e);
 
-/* The judge calls the first for each open alarm before a look, and one of the others if the look
- * has an answer. seen has the host, the text and the command that the alarm would get now. */
+/*
+ * Resets an open alarm's standing before a poll, unless it is over. One that may advise giving up a
+ * host counts as unconfirmed until the poll confirms it.
+ */
 void al_present_doubt(struct al_event *e);
+/*
+ * Records that the alarm's cause holds, since began. seen has the host, text and command that the
+ * alarm would get now. They become its wording if the advice differs, or the cause has returned.
+ */
 void al_present_holds(struct al_event *e, const struct al_event *seen, int64_t began);
+/* Records that the alarm's cause ended at that time, with the text of its all-clear. */
 void al_present_ends(struct al_event *e, int64_t ended, const char *all_clear);
 
 #endif

@@ -11,7 +11,7 @@
 #include "monitoring/alarm/delivery.h"
 #include "base/command.h"
 
-#define ALERT_ANSWER_READ 4096 /* bytes of an answer that are looked at */
+#define ALERT_ANSWER_READ 4096 /* bytes of an answer that are read */
 
 struct alert_order {
 	const char *to, *from, *proxy, *no_proxy; /* "": none */
@@ -20,32 +20,37 @@ struct alert_order {
 
 enum alert_result {
 	ALERT_DELIVERED,
-	ALERT_FAILED,  /* the same may succeed later */
-	ALERT_REFUSED, /* it will not: the target or the password is wrong */
-	ALERT_UNFIT,   /* it will not, but a shorter message may */
+	ALERT_FAILED,  /* the same request may succeed later */
+	ALERT_REFUSED, /* it will never succeed: the target or the password is wrong */
+	ALERT_UNFIT,   /* it will never succeed, but a shorter message may */
 };
 
-/* One attempt. Each fills the receipt's answer. */
+/* Makes one attempt to send the message, fills the receipt's answer, and returns the result. */
 typedef enum alert_result alert_sender(const struct alert_order *order, struct json_object *message,
 				       struct al_receipt *receipt);
 alert_sender alert_by_web;     /* web.c: a POST of the message, or without one a GET */
 alert_sender alert_by_apprise; /* apprise.c */
 
-/* answer.c */
+/* Returns what an HTTP status means for a delivery (answer.c). */
 enum alert_result alert_of_status(long http_status);
-/* Replaces each part of the URL that may be a secret, wherever text has it. */
+/* Overwrites with asterisks, in text, each part of url that may be a secret. */
 void alert_blank(char *text, const char *url);
-/* Makes Apprise's log one line, and finds in it how the server has refused, if it has. */
+/*
+ * Condenses Apprise's log to one line, in place. Returns ALERT_REFUSED or ALERT_UNFIT if it shows
+ * such a refusal by the server, else ALERT_FAILED.
+ */
 enum alert_result alert_read_apprise(char *log);
 
-/* deliver.c: takes the order that fd has. Returns the exit code, unless another program takes over.
+/*
+ * Reads the order from fd, drops privileges and delivers the message; all output goes to fd.
+ * Returns the exit code, unless it executes sendmail or the target's command (deliver.c).
  */
 int alert_deliver(int fd);
 
-/* mail.c: the message as a mail. from may be "". */
+/* Writes the message to out as a mail with headers. from may be "" (mail.c). */
 void alert_put_mail(FILE *out, const char *to, const char *from, const struct json_object *message);
 
-/* test.c */
+/* The command `vmtwin alert` (test.c). */
 extern const struct vt_command alert_command;
 
 #endif

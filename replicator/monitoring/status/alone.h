@@ -6,8 +6,9 @@
 #include "base/data/kv.h"
 
 /*
- * Fills reply as vmtwind's own to `status`, of the units that are configured here (only: of that
- * one; "": of all), within a few seconds. How many there are.
+ * Asks the workers of this host's units, and fills reply in the format of vmtwind's reply to
+ * `status`. only names one unit, or is "" for all. It takes a few seconds at most. Returns the
+ * number of units.
  */
 unsigned sa_ask_workers(struct vt_kv *reply, const char *only);
 

@@ -8,8 +8,8 @@
 
 struct sv_backups {
 	char unit[VT_UNIT_NAME_MAX + 1];
-	int64_t since;	   /* backups have been configured; 0: they are not */
-	int64_t max_age_s; /* then a good one is expected so often */
+	int64_t since;	   /* when backups were configured; 0: they are not */
+	int64_t max_age_s; /* a good backup is expected this often */
 	bool drills;	   /* a timer runs them */
 	struct vt_outcome last[VT_OUTCOMES];
 	struct sv_task {
@@ -18,27 +18,45 @@ struct sv_backups {
 	} task[VT_TASKS];
 };
 
-/* The outcomes that this host has, and the tasks that run here. */
+/*
+ * Initialises b with the unit's outcomes that are stored on this host, and the tasks that run here.
+ * host is this host's name.
+ */
 void sv_backups_load(struct sv_backups *b, const char *unit, const char *host);
-/* Adds what the other host knows: the newer outcomes, and the stricter expectation. */
+/* Merges other into b: the newer outcomes, the running tasks and the stricter expectation. */
 void sv_backups_add(struct sv_backups *b, const struct sv_backups *other);
-/* Something is configured, has been done, or runs. */
+/* Returns true if a backup or drill is configured, has been done, or is running. */
 bool sv_backups_exist(const struct sv_backups *b);
-/* Since when a good backup has been awaited; 0: none is. */
+/*
+ * Returns since when the next good backup has been awaited: the later of the last one and the time
+ * of configuration. Returns 0 if backups are not configured.
+ */
 int64_t sv_backup_awaited_since(const struct sv_backups *b);
+/*
+ * Returns true if backups are configured, and a good one has been awaited for more than max_age_s.
+ */
 bool sv_backup_is_overdue(const struct sv_backups *b, int64_t now);
-/* NULL: there is none, or it is a failure that a success has followed. */
+/*
+ * Returns the last outcome of that kind, or NULL if there is none, or it is a failure that a
+ * success has followed.
+ */
 const struct vt_outcome *sv_outcome(const struct sv_backups *b, enum vt_outcome_kind kind);
-/* What is wrong with the repository: damage, or readings that have failed for days. NULL: nothing.
+/*
+ * Returns the outcome that shows damage in the repository, or that reading it has failed for days.
+ * Returns NULL if there is neither.
  */
 const struct vt_outcome *sv_repository_trouble(const struct sv_backups *b);
 
-/* As docs/reference/JSON.md has it. The other host gets the same. */
+/*
+ * Adds b to the JSON object `to`, as docs/reference/JSON.md describes it. The other host gets the
+ * same format.
+ */
 void sv_backups_put(const struct sv_backups *b, int64_t now, struct json_object *to);
+/* Fills b, for that unit, from the JSON that sv_backups_put() has made. */
 void sv_backups_take(struct sv_backups *b, const char *unit, const struct json_object *from);
-/* A line about backups, one about the drill and one for each task, as far as there are any. */
+/* Prints a line about backups, one about the drill and one for each task, if there are any. */
 void sv_backups_print(FILE *out, const struct sv_backups *b, int64_t now);
-/* A line about the repository, if it has been read. */
+/* Prints a line about the repository, if reading it back has been attempted. */
 void sv_repository_print(FILE *out, const struct sv_backups *b, int64_t now);
 
 #endif

@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* All that is wrong with a VM, from its agent and from Pacemaker. Pure. */
+/* Collects everything that is wrong with a VM, from its agent and from Pacemaker. Pure. */
 #ifndef VMTWIN_MONITORING_STATUS_CONDITIONS_H
 #define VMTWIN_MONITORING_STATUS_CONDITIONS_H
 
 #include "cluster/pacemaker/verdict.h"
 #include "monitoring/status/site.h"
 
-/* Fills unit->vm, which then points into v and all. crm NULL: Pacemaker does not answer. */
+/*
+ * Fills unit->vm and all from Pacemaker's verdict v, which it may change, and from the hosts'
+ * reports. unit->vm then points into v and all. crm is NULL if Pacemaker does not answer.
+ */
 void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_state *crm, struct vm_verdict *v,
 		 struct sv_conditions *all);
 

@@ -4,9 +4,9 @@
  * it from that key of the control socket (docs/internals/CONTROL.md). Whoever includes this file
  * defines the rows that it needs.
  *
- *   TEXT(member, key)          "" if it is not told
+ *   TEXT(member, key)          "" if it is not reported
  *   FLAG(member, key, word)    the key has that word
- *   NUMBER(member, key)        -1 if it is not told
+ *   NUMBER(member, key)        -1 if it is not reported
  *   SHOWN(name)                a NUMBER with one name as member, as key and in JSON
  *   METRIC(name, metric, help) a SHOWN that is the metric vmtwin_METRIC too
  */

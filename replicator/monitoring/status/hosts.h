@@ -11,11 +11,15 @@ struct ch_names {
 };
 
 /*
- * node: what vmtwind says, "" if it doesn't know. Then it is the one of the unit's two hosts that
- * has this machine's host name, with or without a domain; else the host name.
+ * Finds the names of this host and of the unit's other host. node is this host's name according to
+ * vmtwind, or "" to use the kernel's host name. It is matched with the two hosts in the unit's
+ * file, with or without a domain. Without a match, out->own is that name and out->peer is "".
  */
 void ch_find(const char *unit, const char *node, struct ch_names *out);
-/* Fills list->host. crm NULL: Pacemaker does not answer. */
+/*
+ * Sets the names and states in list->host, and list->update. crm is NULL if Pacemaker does not
+ * answer.
+ */
 void sv_judge_hosts(struct sv_list *list, const struct pacemaker_state *crm);
 
 #endif

@@ -7,7 +7,7 @@
 #include "monitoring/status/site.h"
 
 #define SV_LIVE_TEXT 640
-/* What follows if a move needs more than that time. */
+/* Formats that describe what happens if a move needs more than the time given for %s. */
 #define SV_TOO_LONG_FOR_CLUSTER \
 	"after %s it shuts the guest down. " VT_GUIDE "MOVES.md says what to do instead"
 #define SV_TOO_LONG_FOR_SHUTDOWN \
@@ -19,13 +19,16 @@ enum sv_live {
 	SV_LIVE_NO,
 };
 
-/* The VM's memory is being sent. */
+/* Returns true while the VM's memory is being sent in a live move. */
 bool sv_moves(const struct sv_unit *unit);
-/* why is "" unless the answer is no. */
+/* Returns whether the VM could move live now. why gets the reason for SV_LIVE_NO, and else "". */
 enum sv_live sv_live(const struct sv_unit *unit, char why[SV_LIVE_TEXT]);
-/* The same as a part of readiness, which is shown only while this host has judged it. */
+/*
+ * Returns whether the VM could move live, for display with readiness: the result of sv_live(), or
+ * SV_LIVE_UNKNOWN while this host has not judged that.
+ */
 enum sv_live sv_live_shown(const struct sv_unit *unit, char why[SV_LIVE_TEXT]);
-/* As the primary says. */
+/* Returns the primary's figures for the duration of a live move. They point into unit. */
 const struct vt_move_time *sv_move_time(const struct sv_unit *unit);
 
 #endif

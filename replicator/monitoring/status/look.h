@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* One look at the units: what vmtwind says of both hosts, and Pacemaker of the VMs. */
+/* Polls the units' status: both hosts' mirrors from vmtwind, and the VMs from Pacemaker. */
 #ifndef VMTWIN_MONITORING_STATUS_LOOK_H
 #define VMTWIN_MONITORING_STATUS_LOOK_H
 
@@ -7,7 +7,7 @@
 #include "monitoring/status/hosts.h"
 #include "monitoring/status/site.h"
 
-/* Large, and all zero at first. The list points into the rest. */
+/* The result of a poll. It is large, and must be all zero at first. list points into the rest. */
 struct sv_look {
 	struct sv_list list;
 	struct sv_list told; /* without the VMs' part */
@@ -19,15 +19,24 @@ struct sv_look {
 	struct sv_backups backups[VT_UNITS_MAX];
 };
 
-/* Asks vmtwind about one unit or ("") all. 0; as vt_ctl_call; or -EREMOTEIO: it has refused. */
+/*
+ * Asks vmtwind about one unit, or all if unit is "", and fills look->list without the VMs' part.
+ * Returns 0, the negative errno of vt_ctl_call(), or -EREMOTEIO if vmtwind has refused.
+ */
 int sv_look_at_mirrors(struct sv_look *look, const char *unit, struct vt_fail *fail);
-/* Has both hosts judge a unit's readiness now. sv_is_fresh() tells when they have. */
+/*
+ * Asks both hosts to judge the unit's readiness now; sv_is_fresh() shows when they have. Returns 0,
+ * or the error of daemon_ask().
+ */
 int sv_ask_fresh(const char *unit, struct vt_fail *fail);
-/* In vmtwind's place: this host's part, as its workers know it. */
+/*
+ * Fills look->list with this host's part by asking the workers, for when vmtwind does not answer.
+ * unit is "" for all.
+ */
 void sv_look_at_workers(struct sv_look *look, const char *unit);
-/* Adds the VMs' part. crm NULL: Pacemaker does not answer. */
+/* Adds the VMs' states to look->list. crm is NULL if Pacemaker does not answer. */
 void sv_look_at_vms(struct sv_look *look, const struct pacemaker_state *crm);
-/* Adds backups, drills and sick disks, of which vmtwin-watch knows most. */
+/* Adds backups, drills and sick disks to look->list, mostly from the state file of vmtwin-watch. */
 void sv_look_at_watch(struct sv_look *look);
 
 struct sv_glance {
@@ -35,7 +44,10 @@ struct sv_glance {
 	struct sv_unit unit;
 };
 
-/* The mirrors of one unit, without its VM. NULL: fail says why. */
+/*
+ * Asks vmtwind about one unit's mirrors, without its VM, waiting at most limit_ms. Returns the
+ * unit, which is stored in glance, or NULL with fail filled.
+ */
 const struct sv_unit *sv_glance(struct sv_glance *glance, const char *unit, int limit_ms,
 				struct vt_fail *fail);
 

@@ -1,15 +1,24 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A VM that waits because the other host is missing: does that end by itself, and when? Pure. */
+/*
+ * Explains why a VM waits while the other host is missing, and whether and when that ends by
+ * itself. Pure.
+ */
 #ifndef VMTWIN_MONITORING_STATUS_MISSING_H
 #define VMTWIN_MONITORING_STATUS_MISSING_H
 
 #include "cluster/pacemaker/verdict.h"
 #include "monitoring/status/site.h"
 
-/* Adds what vmtwind knows to the cause in Pacemaker's verdict. */
+/*
+ * Adds what vmtwind knows of the other host to the cause in Pacemaker's verdict v. Returns what the
+ * VM waits for, or SV_WAIT_NONE. crm must not be NULL.
+ */
 enum sv_wait sv_judge_missing(const struct sv_unit *unit, const struct pacemaker_state *crm,
 			      struct vm_verdict *v);
-/* The outage is so young that nobody is advised to give that host up. */
+/*
+ * Returns true if the peer has been gone for less than 30 s, which is too early to advise giving it
+ * up.
+ */
 bool sv_is_just_missed(const struct sv_host *peer);
 
 #endif

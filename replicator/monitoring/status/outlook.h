@@ -5,8 +5,11 @@
 
 #include "monitoring/status/site.h"
 
-/* failing: 0 or 1, as in unit->host. A line; nothing if the hosts are not known, or one has just
- * failed. */
+/*
+ * Prints a line that says what would happen to the VM if unit->host[failing] failed now. Prints
+ * nothing if the hosts' names are unknown, that host is already gone, or the VM waits for a missing
+ * host.
+ */
 void co_print(FILE *out, const struct sv_unit *unit, int failing);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The site as values: its hosts, units and VMs. status/look.h gets them. */
+/* The data model of status: the site's hosts, units and VMs. status/look.h fills it. */
 #ifndef VMTWIN_MONITORING_STATUS_SITE_H
 #define VMTWIN_MONITORING_STATUS_SITE_H
 
@@ -21,7 +21,7 @@
 /* What one host says of a unit. Strings point into the reply. */
 struct sv_host {
 	enum vt_mirror_state state;
-	enum vt_mode mode;     /* VT_MODES: not told */
+	enum vt_mode mode;     /* VT_MODES: not reported */
 	enum vt_colour colour; /* of the mirror alone */
 	struct vt_ready ready;
 	struct vt_conditions
@@ -40,7 +40,7 @@ enum sv_wait {
 	SV_WAIT_BOOT, /* for a while; then this host starts alone */
 	SV_WAIT_FENCING,
 	SV_WAIT_FAILED, /* its fencing has failed */
-	SV_WAIT_PERSON, /* for its return, or for a person's word */
+	SV_WAIT_PERSON, /* for its return, or for a person's decision */
 };
 
 /* One thing that is wrong with a VM, and what helps. */
@@ -63,10 +63,10 @@ struct sv_vm {
 	const struct sv_condition *condition; /* the worst first */
 	const char *text, *command;	      /* of the worst; "": nothing to say */
 	enum vt_colour colour;
-	long stop_s; /* as in struct sv_host */
-	bool full;   /* it is paused because its host has no space */
-	bool untold; /* it is degraded, and may be paused: its host does not tell the condition */
-	bool stray;  /* it runs, but the cluster has not started it and keeps it off */
+	long stop_s;	   /* as in struct sv_host */
+	bool full;	   /* it is paused because its host has no space */
+	bool untold;	   /* it is degraded, and may be paused: its host does not report why */
+	bool stray;	   /* it runs, but the cluster has not started it and keeps it off */
 	enum sv_wait wait; /* then text and command are about that, and for this host */
 };
 
@@ -82,7 +82,7 @@ struct sv_unit {
 
 /* From SV_HOST_OFFLINE on, the host is not in the cluster, and may be off. */
 enum sv_host_state {
-	SV_HOST_UNKNOWN, /* Pacemaker does not tell */
+	SV_HOST_UNKNOWN, /* Pacemaker does not report it */
 	SV_HOST_IN_SERVICE,
 	SV_HOST_STANDBY,
 	SV_HOST_MAINTENANCE,
@@ -115,58 +115,78 @@ struct sv_list {
 	struct sv_unit unit[VT_UNITS_MAX];
 };
 
-/* Takes the unit with that number from a reply, which must outlive it. False: there is none. */
+/*
+ * Parses the unit with that index from a reply to `status`, which must outlive it. Returns false if
+ * the reply has no such unit.
+ */
 bool sv_read_unit(struct sv_unit *unit, const struct vt_kv *reply, unsigned index);
 /*
- * Adds the units of one page of a reply, numbered from `from`, or only the one called only ("":
- * all). The reply must outlive the list. How many units the page held.
+ * Appends the units in one page of a reply, whose indexes start at `from`, to the list. only names
+ * the one unit to add, or is "" for all. The reply must outlive the list. Returns the number of
+ * units in the page.
  */
 unsigned sv_add_page(struct sv_list *list, const struct vt_kv *reply, unsigned from,
 		     const char *only);
-/* Takes what Pacemaker says of the VM, unless a host knows of a stop that is under way. */
+/* Copies vm to unit->vm. If a host reports a stop under way, the VM is shown as stopping there. */
 void sv_take_vm(struct sv_unit *unit, const struct sv_vm *vm);
-/* NULL: there is none. */
+/* Returns the unit with that name, or NULL. */
 const struct sv_unit *sv_find(const struct sv_list *list, const char *name);
-/* It runs, or is paused. */
+/* Returns true if the VM is running or paused. */
 bool sv_vm_is_up(const struct sv_unit *unit);
-/* The host whose row tells of the VM: the one that has it, else this one. */
+/* Returns the index in unit->host of the row that shows the VM: the host that has it, else 0. */
 int sv_row_of_vm(const struct sv_unit *unit);
-/* For people. JSON has "?" for "unknown". */
+/* Returns the VM's state as a word for people. JSON has "?" where this returns "unknown". */
 const char *sv_vm_word(const struct sv_unit *unit);
-/* The host that the VM's text is about, and on which its command can be typed now. */
+/*
+ * Returns the name of the host that the VM's text is about, and on which its command can be typed
+ * now; "" if there is none.
+ */
 const char *sv_vm_place(const struct sv_unit *unit);
-/* Both hosts see some causes of readiness. Then the one with the command speaks. */
+/*
+ * Returns true if the readiness of unit->host[host] has the same cause as the other host's, and so
+ * need not be shown. Of two such hosts, the one that has a command is shown.
+ */
 bool sv_repeats_other(const struct sv_unit *unit, int host);
-/* Seconds until h has started this VM, if that is the last in a takeover. 0: not known. */
+/*
+ * Returns the seconds that h would need to start this VM if it were the last one in a takeover, or
+ * 0 if that is unknown.
+ */
 long sv_takeover_all_s(const struct sv_unit *unit, const struct sv_host *h);
-/* Both hosts have judged their readiness since sv_ask_fresh(). */
+/* Returns true once both hosts have judged their readiness since sv_ask_fresh(). */
 bool sv_is_fresh(const struct sv_unit *unit);
 bool sv_is_primary(const struct sv_host *h);
-/* The colour that is shown for a host: that of its mirror, its readiness and its VM together. */
+/* Returns the colour to show for unit->host[host], from its mirror, its readiness and its VM. */
 enum vt_colour sv_colour_shown(const struct sv_unit *unit, int host);
 
-/* All about a unit in one: the worst colour, and the cause that matters most. */
+/* A summary of a unit: its worst colour, and the cause that matters most. */
 struct sv_health {
 	enum vt_colour colour;
 	const char *host, *text, *command; /* where, what, what helps there; "": nothing */
 };
+/* Returns the unit's summary. Its strings are valid as long as the unit's are. */
 struct sv_health sv_health_of(const struct sv_unit *unit);
-/* The exit code: the worst of all hosts (EX_DONE, EX_ORANGE, EX_RED). */
+/* Returns the exit code of status for the worst unit: EX_DONE, EX_ORANGE or EX_RED. */
 int sv_exit_code(const struct sv_list *list);
+/* Prints the status table and the notes below it, in colour if ansi is set. */
 void sv_print_table(FILE *out, const struct sv_list *list, bool ansi);
-/* A line if the site has BMCs alone, while both hosts are there to change that. */
+/* Prints a note if the site is fenced by BMCs alone, while both hosts are there to change that. */
 void sv_print_bmc_note(FILE *out, const struct sv_list *list);
-/* A line about the quorum device, and one about the witnesses, if the site has them. */
+/*
+ * Prints a line about the quorum device, if the site has one, and a line if a witness is reached.
+ */
 void sv_print_third(FILE *out, const struct sv_list *list);
-/* A line for each host on which VMs run that are in no unit. */
+/* Prints a line for each host that runs VMs which are in no unit. */
 void sv_print_unprotected(FILE *out, const struct sv_list *list);
-/* The same for one host, as the key "running_unprotected" of its JSON. */
+/* Adds the running VMs that are in no unit, if any, to a host's JSON as "running_unprotected". */
 void sv_json_unprotected(struct json_object *host, const struct vt_unprotected *vms);
-/* As the key "disk" of a host. */
+/* Adds the key "disk" to a host's JSON, if anything is wrong with its disks. */
 void sv_json_disk(struct json_object *host, const struct sv_disk *disk);
-/* As the keys "progress", "eta_s" and so on, as far as they are known. */
+/* Adds the keys "progress", "eta_s" and so on to `to`, as far as their values are known. */
 void sv_json_progress(struct json_object *to, const struct vt_progress *p);
-/* {"units": [...], "hosts": [...], "facts": {...}} */
+/*
+ * Returns the status as JSON: {"units": [...], "hosts": [...], "facts": {...}}. The caller frees it
+ * with json_object_put().
+ */
 struct json_object *sv_json(const struct sv_list *list);
 void sv_print_json(FILE *out, const struct sv_list *list);
 

@@ -19,10 +19,11 @@ struct sv_spare {
 	char text[640];	     /* "": it has not failed */
 };
 
+/* Returns the state of that kind of spare part. Its text is "" if no fault is known. */
 struct sv_spare sv_spare_of(const struct sv_list *list, enum sv_part part);
-/* Returns true if any has failed. */
+/* Returns true if any spare part has failed. */
 bool sv_lacks_spare(const struct sv_list *list);
-/* Prints a line for each one that has failed. */
+/* Prints a line for each kind of spare part that has failed. */
 void sv_print_spares(FILE *out, const struct sv_list *list);
 /* Adds the key "failed_spares", if any has failed. */
 void sv_json_spares(struct json_object *document, const struct sv_list *list);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What status makes of hosts with different versions (base/report/versions.h). */
+/* Reports in status that the hosts have different versions (base/report/versions.h). */
 #ifndef VMTWIN_MONITORING_STATUS_VERSIONS_H
 #define VMTWIN_MONITORING_STATUS_VERSIONS_H
 
@@ -9,12 +9,17 @@
 
 /* Returns true if the other host's Pacemaker would refuse that of list->host[host]. */
 bool sv_is_too_old(const struct sv_list *list, int host);
-/* If the cause advises starting the cluster on a host that is too old, it gets the upgrade instead.
+/*
+ * Replaces the cause's text by the advice to upgrade, and clears its command, if it advises
+ * starting the cluster on a host that is too old to join.
  */
 void sv_blame_version(const struct sv_list *list, struct vm_cause *cause);
-/* Words the difference, its cost and its cure. Returns false if there is none. */
+/*
+ * Returns true if the hosts' versions differ, and then writes the difference, its effect and its
+ * remedy to text.
+ */
 bool sv_versions_differ(const struct sv_list *list, char text[VT_VERSIONS_TEXT]);
-/* Prints that as a line, if there is a difference. */
+/* Prints the text of sv_versions_differ(), if the hosts' versions differ. */
 void sv_print_versions(FILE *out, const struct sv_list *list);
 
 #endif

@@ -1,12 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The room in the file systems of this host's own system. */
+/* Measures the free space in this host's /, /var and /boot. */
 #ifndef VMTWIN_MONITORING_WATCH_MOUNTS_H
 #define VMTWIN_MONITORING_WATCH_MOUNTS_H
 
 #include "monitoring/alarm/news.h"
 
+/*
+ * Fills mount with the sizes of the file systems in al_mount_path. An entry is all zero if that
+ * path is not a separate file system, is read-only, or cannot be measured.
+ */
 void wa_measure_mounts(struct al_mount mount[AL_MOUNTS]);
-/* The size of the largest kernel in that directory, with its initrd; 0: there is none. */
+/* Returns the bytes of the largest kernel plus the largest initrd in dir, or 0 if it has none. */
 uint64_t wa_kernel_bytes(const char *dir);
 
 #endif

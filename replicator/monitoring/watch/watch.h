@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * vmtwin-watch: keeps the state and the history that people read (docs/reference/STATE.md), and has
- * alarms delivered. It is a service of its own, so that it can tell when vmtwind is gone. It only
+ * alarms delivered. It is a service of its own, so that it can report when vmtwind is gone. It only
  * reads, and no VM depends on it.
  *
  *   main.c     the loop                                     post.c     deliveries and the heartbeat
  *   observe.c  asks vmtwind, the workers and Pacemaker      publish.c  state.json and events.json
- *   peer.c     news and events, to and from the other host   backups.c  backups and drills
- *   drives.c   what mdraid and SMART say                    mounts.c   the room in /, /var and
- * /boot
+ *   peer.c     news and events, to and from the other host  backups.c  backups and drills
+ *   drives.c   what mdraid and SMART say                    mounts.c   space in /, /var, /boot
  */
 #ifndef VMTWIN_MONITORING_WATCH_WATCH_H
 #define VMTWIN_MONITORING_WATCH_WATCH_H
@@ -20,7 +19,7 @@
 #include "monitoring/status/look.h"
 #include "protocol/system/cpg.h"
 
-#define WA_FIGURES_S 5 /* how often they are fetched; state and news are never older */
+#define WA_FIGURES_S 5 /* how often figures are fetched; state and news are never older */
 #define WA_POINTS 60   /* of the series of recent figures */
 
 struct wa_observer {
@@ -29,9 +28,9 @@ struct wa_observer {
 	char host[2][VT_HOST_NAME_MAX + 1];
 	struct cf_corosync corosync;
 	uint64_t corosync_signature;
-	int64_t answered;    /* when vmtwind did so last */
+	int64_t answered;    /* when vmtwind last answered */
 	uint64_t signature;  /* of what makes Pacemaker worth asking */
-	long crm_pause_s;    /* grows while nothing stirs */
+	long crm_pause_s;    /* between polls of Pacemaker; grows while nothing changes */
 	unsigned crm_misses; /* in a row */
 	bool crm_late;	     /* Pacemaker runs, but its last answer did not come in time */
 	uint64_t crm_due_ns, crm_rest_ns, measured_ns;
@@ -74,7 +73,7 @@ struct wa_publisher {
 	struct wa_series series[VT_UNITS_MAX];
 };
 
-/* Signatures. */
+/* Hashes by which changes of backups and drills are noticed. */
 struct wa_backups {
 	uint64_t files;	    /* of the directories, when they were read last */
 	uint64_t own, pair; /* of what this host knows by itself, and with the other one */
@@ -86,13 +85,13 @@ struct wa_drives {
 	int64_t asked_s; /* when the last one has ended; 0: none has */
 };
 
-/* Large. */
+/* The whole state of vmtwin-watch. This struct is large. */
 struct watch {
 	struct al_site site;
 	struct al_news news[2];
 	struct al_history history;
 	struct al_judge judge;
-	bool changed;  /* something that state.json has */
+	bool changed;  /* state.json has to be written again */
 	bool measured; /* the figures of this second are the regular ones */
 	struct wa_observer observer;
 	struct wa_peer peer;
@@ -102,35 +101,59 @@ struct watch {
 	struct wa_publisher publisher;
 };
 
-/* observe.c: fills site and this host's news. */
+/*
+ * Polls vmtwind, and Pacemaker and the workers when they are due, and fills w->site and this host's
+ * news (observe.c).
+ */
 void wa_observe(struct watch *w);
-/* Changes when the file does. */
+/*
+ * Returns a hash of seed and the file's inode number and ctime, which changes when the file does.
+ */
 uint64_t wa_sign_file(const char *path, uint64_t seed);
 
-/* peer.c */
-/* Joins if need be, and finds out whether this host speaks. */
+/*
+ * Joins the corosync group if necessary, receives pending messages, and sets w->peer.speaks
+ * (peer.c).
+ */
 void wa_peer_follow(struct watch *w);
-/* Events first: whoever has the news has all that happened before it. */
+/*
+ * Sends changed events to the other host, and then this host's news if that is due. So a host that
+ * has the news also has all earlier events.
+ */
 void wa_peer_tell(struct watch *w);
-/* Takes what the other host says until that moment. */
+/* Receives the other host's messages until end_ns (CLOCK_BOOTTIME); with 0 it does not wait. */
 void wa_peer_listen(struct watch *w, uint64_t end_ns);
-/* Of the causes that the other host knows. */
+/* Returns the other host's edition of the causes, or AL_EDITION if that host is not heard. */
 unsigned wa_peer_edition(const struct watch *w);
 
-/* backups.c: adds them to the units and to this host's news, and keeps the other host's. */
+/*
+ * Adds the state of backups and drills to the units and to this host's news, and stores the other
+ * host's newer outcomes (backups.c).
+ */
 void wa_follow_backups(struct watch *w);
 
-/* drives.c: adds them to this host's news. */
+/* Adds the faults that mdraid and SMART report to this host's news (drives.c). */
 void wa_follow_drives(struct watch *w);
 
-/* post.c */
+/*
+ * Reloads alert.conf if it has changed and no message is under way. If it has an error, that is
+ * logged and the previous settings stay (post.c).
+ */
 void wa_post_configure(struct watch *w);
+/* Starts the messages and the heartbeat that are due, and collects finished ones. Never waits. */
 void wa_post(struct watch *w);
-/* Only takes the results of messages. True: one is still under way. */
+/*
+ * Collects the results of finished messages, and starts none. Returns true if one is still under
+ * way.
+ */
 bool wa_post_follow(struct watch *w);
 
-/* publish.c */
+/*
+ * Loads the history from events.json. A file that is damaged or of another format is renamed to
+ * events.json.unread (publish.c).
+ */
 void wa_history_load(struct watch *w);
+/* Writes state.json and events.json, each if its content has changed. */
 void wa_publish(struct watch *w);
 
 #endif
