@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A program of subcommands: their table, its help, the reading of options. Messages go to standard
- * error and name program and command. */
+/*
+ * Command-line handling for programs with subcommands: the table of commands, its help, and the
+ * parsing of options. Messages go to standard error and name the program and the command.
+ */
 #ifndef VMTWIN_BASE_COMMAND_H
 #define VMTWIN_BASE_COMMAND_H
 
@@ -35,12 +37,16 @@ struct vt_command {
 	const char *arguments;
 	/* Each is NAME, then |LETTER if it has a short form, then =KIND if it takes a value. */
 	const char *options;
-	const char *miscount; /* said of too few or too many arguments; NULL: a general text */
-	bool root;	      /* others are refused */
-	bool relayed;	      /* the other host may ask for it: commands/errands/relay.h */
-	bool runs_if_wrong;   /* also after wrong usage, to choose the exit code */
-	const char *program;  /* this other program has the command, and reads its words */
-	const char *help;     /* all of `PROGRAM NAME --help` */
+	/* The message for too few or too many arguments, or NULL for a general one. */
+	const char *miscount;
+	/* Only root may run the command. */
+	bool root;
+	bool relayed; /* the other host may ask for it: commands/errands/relay.h */
+	/* Call the function even after a usage error, so that it can choose the exit code. */
+	bool runs_if_wrong;
+	/* If set, this other program implements the command and parses its arguments. */
+	const char *program;
+	const char *help;			     /* all of `PROGRAM NAME --help` */
 	int (*function)(const struct vt_call *call); /* returns the exit code */
 };
 
@@ -69,16 +75,26 @@ struct vt_program {
 
 /* Runs the command that argv[1] names, or prints help or version. Returns the exit code. */
 int vt_program_run(const struct vt_program *program, int argc, char **argv);
-/* The same for another command of the program that is running. */
+/* Runs another command of the running program, named by argv[1]. Returns its exit code. */
 int vt_command_run(int argc, char **argv);
-/* Reads argv, which begins with a command's name and is reordered. 0, or -EINVAL with fail. */
+/*
+ * Parses argv, which begins with a command's name, into *call; argv is reordered, and *call points
+ * into it. Returns 0, or -EINVAL with a message in fail.
+ */
 int vt_call_read(struct vt_call *call, const struct vt_program *program, int argc, char **argv,
 		 struct vt_fail *fail);
-/* The last value that was given to one of the command's options, or else preset. */
+/*
+ * Returns the last value given for the option (its long name), or preset if it was not given. An
+ * option that takes no value yields "".
+ */
 const char *vt_value(const struct vt_call *call, const char *option, const char *preset);
+/* Returns true if the option (its long name) was given. */
 bool vt_given(const struct vt_call *call, const char *option);
 
-/* Prints "PROGRAM NAME: text" and returns code. */
+/*
+ * Prints "PROGRAM NAME: text" to standard error and returns code. If cmd is NULL, NAME is that of
+ * the running command.
+ */
 int vt_command_error(const struct vt_command *cmd, int code, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 /* vt_command_error for the command that is running. */

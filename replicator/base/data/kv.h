@@ -19,18 +19,25 @@ struct vt_kv {
 
 void vt_kv_init(struct vt_kv *kv);
 /*
- * Adds key with a formatted value. Keys are [a-z0-9._-]{1,31}; a key already there is shadowed by
- * the first one (vt_kv_get returns the first). What does not fit sets failed and is left out whole.
+ * Appends key with a printf-formatted value. Keys are [a-z0-9._-]{1,31}; of duplicate keys,
+ * vt_kv_get() finds the first. If the key is invalid or the pair does not fit, adds nothing and
+ * sets kv->failed.
  */
 void vt_kv_add(struct vt_kv *kv, const char *key, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
-/* The value of key, or NULL. Points into kv. */
+/* Returns the first value of key, which points into kv, or NULL if the key is absent. */
 const char *vt_kv_get(const struct vt_kv *kv, const char *key);
-/* The value of key as a decimal number, or fallback if absent or not a number in range. */
+/* Returns the value of key as a decimal number, or fallback if it is absent or no valid long. */
 long vt_kv_long(const struct vt_kv *kv, const char *key, long fallback);
-/* Checks and copies len bytes from outside. 0, or -EBADMSG and kv is empty. */
+/*
+ * Validates an encoded set of len untrusted bytes and copies it into kv. Returns 0, or -EBADMSG and
+ * leaves kv empty.
+ */
 int vt_kv_decode(struct vt_kv *kv, const void *data, size_t len);
-/* Walks the pairs: start with pos 0; false at the end. */
+/*
+ * Points *key and *value at the pair at *pos, and advances *pos, which starts at 0. Returns false
+ * if no pair is left.
+ */
 bool vt_kv_next(const struct vt_kv *kv, size_t *pos, const char **key, const char **value);
 
 #endif

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* How fast something goes, as far as it says what is to come: over the last half minute. */
+/*
+ * Estimates the speed of a task and its remaining time. It keeps at most one sample of progress a
+ * second in a ring, which covers the last half minute, and averages over that ring.
+ */
 #ifndef VMTWIN_BASE_DATA_RATE_H
 #define VMTWIN_BASE_DATA_RATE_H
 
@@ -13,12 +16,20 @@ struct vt_rate {
 	unsigned count, newest;
 };
 
-/* So much is done altogether, at that moment. May be called as often as one likes. A value below
- * the last one begins anew. */
+/*
+ * Records that the total progress is `done` at now_ns. May be called at any frequency. A total
+ * below the last one discards the earlier samples.
+ */
 void vt_rate_note(struct vt_rate *rate, uint64_t now_ns, uint64_t done);
-/* Per second; it falls while nothing is done. 0: nothing is, or it began less than a second ago. */
+/*
+ * Returns the recent progress per second, which falls while the task stalls. Returns 0 if there is
+ * no progress, or if the task began less than a second ago.
+ */
 uint64_t vt_rate_per_s(const struct vt_rate *rate, uint64_t now_ns);
-/* Seconds until so much more is done, at least 1 if it is not 0. -1: can't be told. */
+/*
+ * Returns the estimated seconds until `left` more is done: 0 if left is 0, -1 if the rate is 0 or
+ * unknown, and otherwise at least 1.
+ */
 long vt_rate_left_s(const struct vt_rate *rate, uint64_t now_ns, uint64_t left);
 
 #endif

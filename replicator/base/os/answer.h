@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Whether a share, a file or a server answers. Each question is asked by a child with a deadline,
- * because a look at a network file system whose server is off never returns. A process remembers
- * for some seconds what has not answered, so many files on one share cost one wait. Not for
- * threads.
+ * Checks whether a share, a file or a server responds. Each check runs in a child with a deadline,
+ * because an access to a network file system whose server is off never returns. A process remembers
+ * for some seconds what has timed out, so many files on one share cost one wait. Not thread-safe.
  */
 #ifndef VMTWIN_BASE_OS_ANSWER_H
 #define VMTWIN_BASE_OS_ANSWER_H
@@ -20,9 +19,15 @@
 const char *vt_share_at(const char *dir);
 /* Returns true if any share is mounted. */
 bool vt_has_shares(void);
-/* Returns false if a look at path, which is on the share at mount_point, does not end in time. */
+/*
+ * Returns true if statfs() of path, which is on the share at mount_point, ends within VT_ANSWER_S
+ * seconds, even with an error.
+ */
 bool vt_share_answers(const char *mount_point, const char *path);
-/* Returns false if reading the beginning of a file does not end in time. An error is an answer. */
+/*
+ * Returns true if a read of the file's beginning ends within VT_ANSWER_S seconds, even with an
+ * error.
+ */
 bool vt_file_answers(const char *path);
 /* Returns true if one of the servers, "NAME:PORT NAME:PORT", accepts a TCP connection in time. */
 bool vt_server_answers(const char *servers);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Questions to apt, the package manager of Debian and its kin. None of them changes anything. */
+/* Read-only queries to apt, the package manager of Debian and its derivatives. */
 #ifndef VMTWIN_BASE_OS_APT_H
 #define VMTWIN_BASE_OS_APT_H
 
@@ -8,7 +8,7 @@
 
 #define VT_APT_GET "/usr/bin/apt-get"
 #define VT_APT_CONFIG "/usr/bin/apt-config"
-/* The words of apt-get for an update. A new kernel is a new package, and nothing is removed. */
+/* The arguments of apt-get for an update. A new kernel is a new package; nothing is removed. */
 #define VT_APT_UPGRADE "upgrade", "--with-new-pkgs"
 
 /* Names of packages, separated by blanks. What does not fit is left out. */
@@ -18,11 +18,18 @@ struct vt_apt_plan {
 	char old_kernels[2048]; /* among those that are removed: images, headers and modules */
 };
 
-/* Reads the output of `apt-get --simulate`. */
+/* Fills in *plan from the output of `apt-get --simulate`. */
 void vt_apt_plan_parse(struct vt_apt_plan *plan, const char *output);
-/* Asks what an update would do, by the lists that were fetched last. Returns 0, or -EIO. */
+/*
+ * Fills in *plan with what an update would do, according to the package lists fetched last. Returns
+ * 0, or -EIO with an empty plan if apt-get fails or takes longer than limit_ms.
+ */
 int vt_apt_plan(struct vt_apt_plan *plan, int limit_ms);
-/* The same for `apt-get autoremove`. It spares the kernel that runs, and the newest other one. */
+/*
+ * Fills in *plan with what `apt-get autoremove` would do; apt spares the running kernel and the
+ * newest other one. Returns 0, or -EIO with an empty plan if apt-get fails or takes longer than
+ * limit_ms.
+ */
 int vt_apt_plan_autoremove(struct vt_apt_plan *plan, int limit_ms);
 /* Returns a process that holds the lock of dpkg, of apt's lists or of its downloads, or 0. */
 pid_t vt_apt_lock_holder(void);

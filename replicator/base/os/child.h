@@ -17,23 +17,36 @@
 #include <sys/types.h>
 
 /*
- * Ended children wait for waitpid from now on. A program whose starter ignored or blocked SIGCHLD
- * inherits that, and the waits of libraries then fail too ("No child processes"). vt_child_fork and
- * spawn.h call it; call it ahead of any other way to start a process that is waited for.
+ * Unblocks SIGCHLD and stops ignoring it, so that ended children remain for waitpid(). A program
+ * inherits an ignored or blocked SIGCHLD from its parent, and the waits of libraries then fail too
+ * ("No child processes"). vt_child_fork() and the functions of spawn.h call this; call it before
+ * starting a process in any other way, if that process is waited for.
  */
 void vt_keep_children(void);
 
-/* Zeroed memory that later children share, until munmap(). NULL: there is none. */
+/*
+ * Returns size bytes of zeroed memory that is shared with children forked later, or NULL on
+ * failure. The caller releases it with munmap().
+ */
 void *vt_child_memory(size_t size);
-/* As fork(), but the child ends with this process, and a failure is a negative errno. */
+/*
+ * Forks a child that is killed when this process ends. Returns 0 in the child; in the parent, the
+ * child's pid or a negative errno.
+ */
 pid_t vt_child_fork(void);
-/* Its exit code. -ETIMEDOUT: it was late, and is killed, which may take VT_CHILD_DEATH_MS more.
- * -ECHILD: it died by a signal. A negative pid is returned as it is. */
+/*
+ * Waits up to limit_ms for the child, reaps it, and returns its exit code, or -ECHILD if a signal
+ * ended it. A child that is late is killed, which may take VT_CHILD_DEATH_MS more, and the result
+ * is -ETIMEDOUT. A negative pid is returned unchanged.
+ */
 int vt_child_finish(pid_t pid, int limit_ms);
 
-/* The steps of that. This one leaves the child to be collected. */
+/* Waits up to limit_ms for the child, without reaping it. Returns true if it has ended. */
 bool vt_child_ends(pid_t pid, int limit_ms);
-/* Kills it, with its process group if it has one, and collects it if it dies within wait_ms. */
+/*
+ * Sends SIGKILL to the child, or to its process group if it leads one, and reaps it if it dies
+ * within wait_ms. Does nothing if pid is 0 or negative.
+ */
 void vt_child_kill(pid_t pid, int wait_ms);
 #define VT_CHILD_DEATH_MS 100 /* enough, unless it is stuck */
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Directories: what is in one, whether it lies in another, and whether it is a mount. */
+/* Lists directories, and tests whether a path lies below a directory or is a mount point. */
 #ifndef VMTWIN_BASE_OS_DIR_H
 #define VMTWIN_BASE_OS_DIR_H
 
@@ -30,21 +30,31 @@ struct vt_dir_entry {
 	DIR *stream;
 	int *error;
 };
+/*
+ * Opens the directory for VT_DIR_EACH_AT and returns its iterator. On failure the iterator is
+ * empty, and *error, unless error is NULL, is set to a negative errno.
+ */
 struct vt_dir_entry vt_dir_open(int at, const char *path, int *error);
+/* Advances e to the next entry other than "." and "..". Returns false at the end or on an error. */
 bool vt_dir_next(struct vt_dir_entry *e);
 void vt_dir_close(struct vt_dir_entry *e);
 
-/* path is dir, or below it. Both absolute; only dir may end with '/'. */
+/*
+ * Returns true if path is dir or lies below it, by comparing the strings. Both must be absolute;
+ * only dir may end with '/'.
+ */
 bool vt_path_within(const char *path, const char *dir);
 /*
- * Is something mounted on name of the directory dir? True also if that can't be told. Device
- * numbers do not tell it: a bind mount has the same one, and each subvolume of btrfs another.
+ * Returns true if something is mounted on the entry name of the directory dir, or if that cannot be
+ * determined. Device numbers would not show it: a bind mount has the same one, and each subvolume
+ * of btrfs a different one.
  */
 bool vt_is_mount(int dir, const char *name);
 
 /*
- * The files NAME.conf in dir: their NAMEs, sorted, whatever they are (vt_unit_name_ok). How many,
- * or negative errno. To be freed by vt_unit_files_free.
+ * Sets *names to the sorted NAMEs of the files NAME.conf in dir, except hidden ones. The names are
+ * not validated (see vt_unit_name_ok). Returns their number, or a negative errno. The caller frees
+ * them with vt_unit_files_free().
  */
 int vt_unit_files(const char *dir, char ***names);
 void vt_unit_files_free(char **names, int count);

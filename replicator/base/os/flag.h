@@ -5,7 +5,9 @@
 
 #include <stdbool.h>
 
-/* Raises the flag until the returned descriptor is closed. Returns -1 if the file cannot be made.
+/*
+ * Raises the flag, creating the file at path if necessary. Returns a descriptor, or -1 if the file
+ * cannot be opened. The flag stays raised until the caller closes the descriptor.
  */
 int vt_flag_raise(const char *path);
 /* Returns true while any process has raised the flag. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* One line of /proc/PID/mountinfo, taken apart (proc(5)). Pure. */
+/* Parses one line of /proc/PID/mountinfo (proc(5)). Does no I/O. */
 #ifndef VMTWIN_BASE_OS_MOUNTINFO_H
 #define VMTWIN_BASE_OS_MOUNTINFO_H
 
@@ -9,8 +9,10 @@ struct vt_mountinfo {
 	char type[64];	       /* file system type with subtype */
 };
 
-/* Parses line (a trailing newline is allowed). 0, or -EBADMSG: not a line of mountinfo, or longer
- * than a path may be. */
+/*
+ * Parses line, which may end with a newline, into *mi. Returns 0, or -EBADMSG if the line is
+ * malformed or a field is too long.
+ */
 int vt_mountinfo_parse(struct vt_mountinfo *mi, const char *line);
 
 #endif

@@ -1,15 +1,20 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Who is at the other end of a local socket. */
+/* Checks the credentials of the process at the other end of a Unix socket. */
 #ifndef VMTWIN_BASE_OS_PEER_H
 #define VMTWIN_BASE_OS_PEER_H
 
 #include <stdbool.h>
 #include <sys/socket.h>
 
-/* Is it a process of root's? who, if not NULL, is told in any case; pid 0 and uid -1: not known. */
+/*
+ * Returns true if the peer of the connected socket fd runs as root. Unless who is NULL, always
+ * stores the peer's credentials there: pid 0 and uid -1 if they are unknown.
+ */
 bool vt_peer_is_root(int fd, struct ucred *who);
-/* Did a process of root's send the next message of fd, a datagram socket with SO_PASSCRED? The
- * message stays there. */
+/*
+ * Returns true if a message is waiting on fd, a datagram socket with SO_PASSCRED, and root has sent
+ * it. Does not block, and leaves the message in the queue.
+ */
 bool vt_peer_next_is_roots(int fd);
 
 #endif

@@ -8,13 +8,13 @@
 #include <sys/types.h>
 #include <unistd.h>
 
-/* A descriptor that becomes readable when the process has ended; or -1 and errno. */
+/* Returns a descriptor that becomes readable when the process has ended, or -1 with errno set. */
 static inline int vt_pidfd_open(pid_t pid)
 {
 	return (int)syscall(SYS_pidfd_open, pid, 0);
 }
 
-/* 0, or -1 and errno. */
+/* Sends the signal to the process of pidfd. Returns 0, or -1 with errno set. */
 static inline int vt_pidfd_signal(int pidfd, int number)
 {
 	return (int)syscall(SYS_pidfd_send_signal, pidfd, number, NULL, 0);

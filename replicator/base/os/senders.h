@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The programs of this host that alerts are handed to, and what keeps them from sending. */
+/* Finds the programs that deliver this host's alerts, and checks that they can send. */
 #ifndef VMTWIN_BASE_OS_SENDERS_H
 #define VMTWIN_BASE_OS_SENDERS_H
 
@@ -7,12 +7,14 @@
 
 #define VT_SENDMAIL "/usr/sbin/sendmail"
 
-/* Its path; NULL: it is not installed. */
+/* Returns the path of the program apprise, as a static string, or NULL if it is not installed. */
 const char *vt_apprise(void);
 /*
- * 0: nothing is known that keeps this host from sending there. Else negative errno, and fail says
- * why and what helps. Sends nothing. A mail server is asked about its routes, for which it may need
- * root's rights. One that asks the DNS may need more than the limit, but then it has a route.
+ * Checks whether this host can send alerts of this kind to the recipient `to`, without sending any.
+ * Returns 0 if no obstacle is known, or a negative errno with the reason and the remedy in fail.
+ *
+ * The mail server is queried for its routes, which may need root. A server that queries the DNS may
+ * take longer than limit_ms, but then it has a route.
  */
 int vt_sender_check(enum vt_target_kind kind, const char *to, int limit_ms, struct vt_fail *fail);
 

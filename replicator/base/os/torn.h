@@ -10,10 +10,17 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-/* Repairs a block in place, and returns its new length. *in_line is carried from one block to the
- * next, and is false before the first. */
+/*
+ * Repairs a block in place: NUL bytes that cut a line short become one newline, and others are
+ * removed. Returns the new length. *in_line carries state from one block to the next, and must be
+ * false before the first.
+ */
 size_t vt_torn_repair(char *block, size_t len, bool *in_line);
-/* As getline(3), for a file that can seek. False: the end of the file, or an error. */
+/*
+ * Reads the next line into *line as getline(3) does, but NUL bytes end the line and are skipped.
+ * The file must be seekable. Returns false at the end of the file or on an error. The caller frees
+ * *line.
+ */
 bool vt_torn_line(char **line, size_t *cap, FILE *in);
 
 #endif

@@ -6,9 +6,9 @@
 #include <stddef.h>
 
 /*
- * The word of known[count] with the fewest insertions, deletions, replacements and swaps of
- * neighbours to reach it from word, if they are few enough to be a slip (a third of the word's
- * letters, at least 2); else NULL. Words of more than 63 bytes have no neighbours.
+ * Returns the word of known[count] that the fewest insertions, deletions, replacements and swaps of
+ * adjacent letters separate from word. Returns NULL if that takes more edits than a typo would: the
+ * limit is a third of the word's letters, but at least 2. Words of more than 63 bytes never match.
  */
 const char *vt_nearest(const char *word, const char *const *known, size_t count);
 

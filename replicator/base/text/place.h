@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* How a message names a place in a file. A macro's result lasts until the end of its block. */
+/*
+ * Formats file names and line numbers for messages. A macro's result is valid until the end of the
+ * enclosing block.
+ */
 #ifndef VMTWIN_BASE_TEXT_PLACE_H
 #define VMTWIN_BASE_TEXT_PLACE_H
 
@@ -7,17 +10,27 @@
 
 #include "base/paths.h"
 
-/* A job judges unit files as they would be in a directory whose path begins like this. It has links
- * to the files that do not change, and is gone when a person reads the message. */
+/*
+ * A job validates a change of unit files in a temporary directory whose path has this prefix. The
+ * directory holds links to the unchanged files, and is gone when a person reads the message.
+ */
 #define VT_DRAFT_DIR VT_RUN_DIR "/draft-"
 #define VT_DRAFT "the unit's new file" /* stands for the path of the one that changes */
 #define VT_NO_LINE UINT_MAX
 
-/* What messages call the file at path. */
+/* Calls vt_source() with a temporary buffer. */
 #define VT_SOURCE(path) vt_source((char[PATH_MAX]){""}, path)
+/*
+ * Returns the name by which messages refer to the file: normally path itself. In a draft directory
+ * it is the link's target, stored in out, or VT_DRAFT for the file that changes.
+ */
 const char *vt_source(char out[PATH_MAX], const char *path);
-/* "SOURCE:LINE", or only the source if nobody can look the line up. */
+/* Calls vt_place() with a temporary buffer. */
 #define VT_PLACE(source, line) vt_place((char[PATH_MAX]){""}, source, line)
+/*
+ * Writes "SOURCE:LINE" to out and returns out. Returns source instead if nobody could look the line
+ * up: if line is VT_NO_LINE or source is VT_DRAFT.
+ */
 const char *vt_place(char out[PATH_MAX], const char *source, unsigned line);
 
 #endif

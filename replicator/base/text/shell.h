@@ -15,18 +15,26 @@
  */
 #define VT_SHELL(...) VT_SHELL_TO((char[VT_SHELL_MAX]){""}, VT_SHELL_MAX, __VA_ARGS__)
 #define VT_SHELL_TO(out, cap, ...) vt_shell(out, cap, (const char *const[]){__VA_ARGS__, NULL})
+/*
+ * Quotes the NULL-terminated words for a shell, joins them in out, and returns out. The result is
+ * "" if the line does not fit.
+ */
 const char *vt_shell(char *out, size_t cap, const char *const *words);
 
-/* The shell's &&, | and >. They are told by their address, so no name can be taken for one. */
+/*
+ * The shell's &&, | and >, which stay unquoted. They are recognised by their address, so no name
+ * can be mistaken for one.
+ */
 extern const char VT_AND[], VT_PIPE[], VT_INTO[];
 
 /* A word of several parts: VT_WORD("%s/%s.xml", directory, domain). Like the text of VT_SHELL(),
  * it lasts until the end of its block, and the body of an `if` is a block even without braces. */
 #define VT_WORD(...) vt_word((char[VT_SHELL_MAX + 1]){""}, __VA_ARGS__)
+/* Formats into out as snprintf() does, and returns out. Nothing is quoted. */
 const char *vt_word(char out[VT_SHELL_MAX + 1], const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* Writes text as one word. */
+/* Prints text as one shell word, in single quotes if it needs them. */
 void vt_shell_word(FILE *out, const char *text);
 
 #endif

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What a line of a configuration file may have in it: UTF-8 without control characters; XML and
- * terminals can hold nothing else. */
+/*
+ * Validates and cleans up UTF-8 text. A line of a configuration file must be UTF-8 without control
+ * characters, because XML and terminals can hold nothing else.
+ */
 #ifndef VMTWIN_BASE_TEXT_TEXT_H
 #define VMTWIN_BASE_TEXT_TEXT_H
 
@@ -11,24 +13,39 @@
 
 enum vt_text { VT_TEXT_OK, VT_TEXT_CONTROL, VT_TEXT_NOT_UTF8 };
 
-/* Bytes of the UTF-8 character at text (RFC 3629); 0: there is none, the text's end excepted, which
- * has 1. */
+/*
+ * Returns the length in bytes of the UTF-8 character at text (RFC 3629), or 0 if it is invalid. The
+ * terminating NUL has length 1.
+ */
 size_t vt_text_bytes(const char *text);
-/* The first fault of a text, and in at the byte where it begins. Tabs are none. at may be NULL. */
+/*
+ * Finds the first control character (other than a tab) or invalid UTF-8 in text. Returns which of
+ * the two it is, with its byte offset in *at unless at is NULL; or VT_TEXT_OK.
+ */
 enum vt_text vt_text_look(const char *text, size_t *at);
-/* Bytes of the blank at text: a space, a tab, or what only looks like a space (a no-break space,
- * U+00A0, and others). 0: there is none. */
+/*
+ * Returns the length in bytes of the blank that text begins with, or 0 if there is none. A blank is
+ * a space, a tab, or a character that looks like a space, such as U+00A0 (no-break space).
+ */
 size_t vt_text_blank(const char *text);
-/* It has a blank that only looks like a space. */
+/* Returns true if text contains a non-ASCII character that looks like a space. */
 bool vt_text_odd_blank(const char *text);
-/* The first character in that line (1: the first one) that looks like a plain blank or quotation
- * mark and is none, by its name. NULL: there is none. */
+/*
+ * Finds the first character in that line of text (counted from 1) that only looks like a plain
+ * space or quotation mark, or is invisible. Returns its name as a static string, or NULL if there
+ * is none.
+ */
 const char *vt_text_lookalike(const char *text, unsigned line);
-/* 0; or -EINVAL, and fail says "PATH:LINE: ..." and what to do. Characters that nobody can see are
- * refused too. */
+/*
+ * Checks that text, a line of the file at path, is UTF-8 without control characters or invisible
+ * characters. Returns 0, or -EINVAL with "PATH:LINE: ..." and the remedy in fail.
+ */
 int vt_text_check(const char *text, const char *path, unsigned line, struct vt_fail *fail);
-/* The same for a comment, which may have anything in it but a carriage return: where these end the
- * lines, it would hide all that follows. */
+/*
+ * Checks a comment in the file at path. It may contain anything but a carriage return: in a file
+ * whose lines end with those, the comment would hide all that follows. Returns 0, or -EINVAL with a
+ * message in fail.
+ */
 int vt_text_check_comment(const char *text, const char *path, unsigned line, struct vt_fail *fail);
 
 /* Copies text as one line of UTF-8: a control character becomes a blank, another byte that does not
@@ -43,8 +60,9 @@ void vt_abridge(char *out, size_t cap, size_t head, const char *text);
 bool vt_word_in(const char *list, const char *word);
 
 /*
- * text with names in its commands: in `backticks`, UNIT and HOST (core/reason.h) become unit and
- * host, if they are known. To be freed; NULL: out of memory.
+ * Returns a copy of text in which, within `backticks`, the placeholders UNIT and HOST
+ * (core/reason.h) are replaced with unit and host. A placeholder stays if its name is "". The
+ * caller frees the copy. Returns NULL if out of memory.
  */
 char *vt_with_names(const char *text, const char *unit, const char *host);
 

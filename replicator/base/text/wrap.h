@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Long texts on a terminal. */
+/* Wraps long lines of text to the width of a terminal. */
 #ifndef VMTWIN_BASE_TEXT_WRAP_H
 #define VMTWIN_BASE_TEXT_WRAP_H
 
 #include <stddef.h>
 #include <stdio.h>
 
-/* The value of COLUMNS, or else the width of that terminal. 0: lines may have any length, as in a
- * pipe, where programs search them. */
+/*
+ * Returns the width to wrap at: the value of COLUMNS, or else the width of the terminal at out.
+ * Returns 0 if lines should not be wrapped, as in a pipe, where programs search them.
+ */
 size_t vt_wrap_columns(FILE *out);
 
 /*

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* libvirt's XML, by names. A missing node is NULL, a missing text "". No network, no DTD, no
- * entities. */
+/*
+ * Helpers over libxml2 that read and edit libvirt's XML by name. A missing node is NULL, and a
+ * missing text is "". The parser uses no network, no DTD and no entities.
+ */
 #ifndef VMTWIN_BASE_TEXT_XML_H
 #define VMTWIN_BASE_TEXT_XML_H
 
@@ -14,8 +16,11 @@
 
 #define VT_XML_MAX (4u << 20)
 
-/* NULL: no XML in UTF-8, whatever it declares (libvirt takes no other either), too long, or it has
- * a DOCTYPE. To be freed by xmlFreeDoc. */
+/*
+ * Parses xml and returns the document, which the caller frees with xmlFreeDoc(). Returns NULL if
+ * the text is too long, has a DOCTYPE, or is not well-formed XML in UTF-8. A declared encoding is
+ * ignored, as libvirt takes no other either.
+ */
 static inline xmlDoc *vt_xml_read(const char *xml)
 {
 	size_t len = strlen(xml);
@@ -37,7 +42,7 @@ static inline bool vt_xml_is_utf8(const char *xml)
 	return !*xml;
 }
 
-/* Why the parser has just refused this text: "line 3: ...". */
+/* Writes to out why the parser has just refused xml, for example "line 3: ...". */
 static inline void vt_xml_why(const char *xml, char *out, size_t cap)
 {
 	if (!xml[strspn(xml, " \t\r\n")]) {
@@ -53,11 +58,13 @@ static inline void vt_xml_why(const char *xml, char *out, size_t cap)
 		 vt_xml_is_utf8(xml) ? "" : "; save the file as UTF-8");
 }
 
+/* Returns true if n, which must not be NULL, is an element with this name. */
 static inline bool vt_xml_is(const xmlNode *n, const char *name)
 {
 	return n->type == XML_ELEMENT_NODE && strcmp((const char *)n->name, name) == 0;
 }
 
+/* Returns the first child element with this name, or NULL if there is none or n is NULL. */
 static inline xmlNode *vt_xml_child(const xmlNode *n, const char *name)
 {
 	for (xmlNode *c = n ? n->children : NULL; c; c = c->next)
@@ -66,18 +73,20 @@ static inline xmlNode *vt_xml_child(const xmlNode *n, const char *name)
 	return NULL;
 }
 
+/* Returns the value of the attribute, owned by the document, or "" if it or n is missing. */
 static inline const char *vt_xml_attr(const xmlNode *n, const char *name)
 {
 	const xmlAttr *a = n ? xmlHasProp((xmlNode *)n, (const xmlChar *)name) : NULL;
 	return a && a->children && a->children->content ? (const char *)a->children->content : "";
 }
 
+/* Returns true if the attribute of n has this value. A missing attribute counts as "". */
 static inline bool vt_xml_has(const xmlNode *n, const char *attribute, const char *value)
 {
 	return strcmp(vt_xml_attr(n, attribute), value) == 0;
 }
 
-/* The first child of that name whose attribute has that value. */
+/* Returns the first child element with this name whose attribute has this value, or NULL. */
 static inline xmlNode *vt_xml_find(const xmlNode *n, const char *name, const char *attribute,
 				   const char *value)
 {
@@ -87,25 +96,27 @@ static inline xmlNode *vt_xml_find(const xmlNode *n, const char *name, const cha
 	return NULL;
 }
 
+/* Sets the attribute of n to a copy of value, and returns n. */
 static inline xmlNode *vt_xml_set(xmlNode *n, const char *attribute, const char *value)
 {
 	xmlSetProp(n, (const xmlChar *)attribute, (const xmlChar *)value);
 	return n;
 }
 
-/* n may be NULL. */
+/* Removes n from its document and frees it. n may be NULL. */
 static inline void vt_xml_drop(xmlNode *n)
 {
 	xmlUnlinkNode(n);
 	xmlFreeNode(n);
 }
 
+/* Returns the text of n's first child node, owned by the document, or "" if there is none. */
 static inline const char *vt_xml_text(const xmlNode *n)
 {
 	return n && n->children && n->children->content ? (const char *)n->children->content : "";
 }
 
-/* Cut at cap. */
+/* Copies text to out, truncated to cap - 1 bytes and terminated. */
 static inline void vt_xml_copy(char *out, size_t cap, const char *text)
 {
 	snprintf(out, cap, "%.*s", (int)cap - 1, text);
