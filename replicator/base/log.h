@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Where messages for people go. Only daemons and commands log; libraries return errors. The sink is
- * set once by main; without one, messages go to standard error.
+ * Logging to standard error, error messages for callers (struct vt_fail), and random numbers. Only
+ * daemons and commands log; libraries return errors.
  */
 #ifndef VMTWIN_BASE_LOG_H
 #define VMTWIN_BASE_LOG_H
@@ -21,13 +21,13 @@ void vt_log(enum vt_level level, const char *unit, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 /* Sets the program's name shown in each line and the most verbose level shown. Call from main. */
 void vt_log_setup(const char *program, enum vt_level threshold);
-/* Time for people, UTC, milliseconds: "2026-01-31T03:00:00.123Z". out holds at least 32 bytes. */
+/* Writes the current UTC time to out, as in "2026-01-31T03:00:00.123Z". cap must be at least 32. */
 void vt_wall_text(char *out, size_t cap);
 
 /*
- * Makes control characters question marks, line ends and tabs excepted: names of files and
- * processes are anybody's, and must not tell root's terminal what to do. The messages below are
- * made so.
+ * Replaces the control characters in text, except newlines and tabs, with question marks. Anybody
+ * can name files and processes, and such names must not control root's terminal. vt_fail() filters
+ * its messages in this way.
  */
 void vt_plain(char *text);
 
@@ -36,11 +36,11 @@ struct vt_fail {
 	int code; /* negative errno, 0 if unset */
 	char text[512];
 };
-/* Sets code and text; returns code. fail may be NULL. */
+/* Stores code and the formatted message in *fail, unless fail is NULL. Returns code. */
 int vt_fail(struct vt_fail *fail, int code, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* Fresh random bits from the kernel. Aborts if the kernel can't give any. */
+/* Returns 64 random bits from the kernel. Aborts if the kernel cannot supply them. */
 uint64_t vt_random_u64(void);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Where things live. One place, so that agents, daemon, command and packaging agree. */
+/* The paths and names that the agents, the daemon, the command and the packaging must agree on. */
 #ifndef VMTWIN_BASE_PATHS_H
 #define VMTWIN_BASE_PATHS_H
 
@@ -41,11 +41,12 @@
 #define VT_COROSYNC_CONF "/etc/corosync/corosync.conf"
 #define VT_AUTHKEY "/etc/corosync/authkey"
 #define VT_CTL_SOCKET "vmtwind.ctl" /* in VT_RUN_DIR: the master's, for agents and commands */
-/* the same for releases that don't know that one: a libqb IPC service */
+/* The master's libqb IPC service, for releases that do not know VT_CTL_SOCKET. */
 #define VT_IPC_NAME "vmtwind"
-#define VT_TRIAL_PREFIX "vmtwin-trial-" /* of the domain of a trial start */
+/* The prefixes of the domain names of trial starts and of drills. */
+#define VT_TRIAL_PREFIX "vmtwin-trial-"
 #define VT_DRILL_PREFIX "vmtwin-drill-" /* and of a drill */
-/* NAME/ of each drill. AppArmor and SELinux let libvirt have images there. */
+/* Holds a directory NAME/ for each drill. AppArmor and SELinux allow libvirt's images there. */
 #define VT_DRILL_DIR "/var/lib/libvirt/images/.vmtwin-drills"
 #define VT_CPG_GROUP "vmtwin"
 

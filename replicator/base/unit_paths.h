@@ -11,7 +11,10 @@
 #define VT_UNIT_FILE(dir, unit) vt_unit_path((char[PATH_MAX + 1]){""}, dir, unit, "conf")
 #define VT_UNIT_LOG(unit) vt_unit_path((char[PATH_MAX + 1]){""}, VT_LOG_DIR, unit, "log")
 
-/* One that is cut is still too long for the kernel, so it never names another file. */
+/*
+ * Writes "DIR/UNIT.ENDING" to out, and returns out. A path that had to be truncated is still too
+ * long for the kernel, so it never names another file.
+ */
 const char *vt_unit_path(char out[PATH_MAX + 1], const char *dir, const char *unit,
 			 const char *ending);
 

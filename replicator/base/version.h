@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The version of this release. */
 #ifndef VMTWIN_BASE_VERSION_H
 #define VMTWIN_BASE_VERSION_H
 

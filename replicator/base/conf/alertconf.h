@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Who is told, and how soon: vmtwin-alert.conf(5). */
+/* Parses vmtwin-alert.conf(5), which says who receives alerts, and how soon. */
 #ifndef VMTWIN_BASE_CONF_ALERTCONF_H
 #define VMTWIN_BASE_CONF_ALERTCONF_H
 
@@ -18,23 +18,31 @@ struct vt_target {
 	enum vt_target_kind kind;
 	char text[VT_TARGET_TEXT]; /* address, URL or command line. It may be a secret */
 	char shown[128];	   /* as much of it as may be logged */
-	uint32_t id; /* the same for the same line on both hosts; too short to tell it */
+	/* A hash of text: equal on both hosts for the same line, too short to reveal it. */
+	uint32_t id;
 };
 
 struct vt_alertconf {
 	unsigned targets;
 	struct vt_target target[VT_TARGETS_MAX];
-	struct vt_target heartbeat;    /* text "": none */
-	struct vt_target proxy;	       /* the same */
+	/* Each of these two is not configured if its text is "". */
+	struct vt_target heartbeat;
+	struct vt_target proxy;
 	char no_proxy[VT_TARGET_TEXT]; /* hosts and domains, with commas between them */
 	char from[VT_ADDRESS_TEXT];    /* "": sendmail's choice */
 	long patience_s;
 };
 
-/* 0; or -EINVAL, fail says file, line and what is wrong, and conf is as it was. */
+/*
+ * Parses text into *conf; path is only for messages. Returns 0, or -EINVAL with the file, the line
+ * and the error in fail; *conf is then unchanged.
+ */
 int vt_alertconf_parse(struct vt_alertconf *conf, const char *text, const char *path,
 		       struct vt_fail *fail);
-/* No file: 0, and nobody is told. */
+/*
+ * Reads and parses the file at path into *conf. A missing file is no error, and yields no targets.
+ * Returns 0, or a negative errno with a message in fail.
+ */
 int vt_alertconf_load(struct vt_alertconf *conf, const char *path, struct vt_fail *fail);
 
 #endif

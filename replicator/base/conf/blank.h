@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Copies of configuration without what may be secret, for people outside. Pure but for the
- * stream. */
+/*
+ * Redacts configuration files: prints copies without possible secrets, to be given to outsiders.
+ * Does no I/O except to the output stream.
+ */
 #ifndef VMTWIN_BASE_CONF_BLANK_H
 #define VMTWIN_BASE_CONF_BLANK_H
 
@@ -8,14 +10,16 @@
 #include <stddef.h>
 #include <stdio.h>
 
-/* True if a parameter of that name may hold a secret. Rather one too many. */
+/*
+ * Returns true if a parameter with this name, of len bytes, may hold a secret. Errs towards true.
+ */
 bool vt_secret_name(const char *name, size_t len);
 /* Copies corosync.conf without comments, and without the values of keys that hold a secret. */
 void vt_blank_conf(const char *text, size_t len, FILE *out);
 /*
- * Copies a unit's file without comments, without the values of fence agents' secrets, and without
- * what stands there for no option: it may be the rest of a password. Nobody should have typed one
- * there; vmtwin-config refuses them.
+ * Copies a unit's file to out without comments, without the values of fence agents' secrets, and
+ * without words in a fence line that are no option, since they may be the rest of a password. No
+ * secret should be there anyway; vmtwin-config refuses them.
  */
 void vt_blank_unit(const char *text, size_t len, FILE *out);
 /*

@@ -11,17 +11,22 @@
 #define VT_HASH_MAX 16
 
 /*
- * The digest of a text of "key = value" lines, into out: "key:hash" words in the order of their
- * first coming. Neither comments nor blanks nor the order of lines change a word. Left out:
- * `store`, which may be another one on each host, and fence.*, which may hold passwords. 0, or
- * -EINVAL (fail: what is wrong), -ENAMETOOLONG.
+ * Writes the digest of a text of "key = value" lines to out: one word "key:hash" for each line, in
+ * their order. Comments, blanks and the order of lines change no word. It omits `store`, which may
+ * differ between the hosts, and fence.* and fence2.*, which may hold passwords. Returns 0, or with
+ * a message in fail -EINVAL for a bad line or -ENAMETOOLONG if out is too small.
  */
 int vt_digest_conf(const char *text, const char *path, char out[VT_DIGEST_MAX],
 		   struct vt_fail *fail);
-/* A hash of a text's lines, without comments, empty lines and blanks around. */
+/*
+ * Writes a hexadecimal hash of text to out. Comment lines, empty lines and the blanks around each
+ * line do not count.
+ */
 void vt_digest_text(const char *text, char out[VT_HASH_MAX]);
-/* The keys whose words differ or are in one digest alone, separated by ", ", into out (cut at cap).
- * Their number. */
+/*
+ * Compares two digests, and returns the number of keys that differ or are in only one of them.
+ * Writes those keys to out[cap], separated by ", " and truncated if necessary.
+ */
 unsigned vt_digest_differ(const char *a, const char *b, char *out, size_t cap);
 
 #endif

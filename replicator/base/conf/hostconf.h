@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The host's file, vmtwind.conf(5): witnesses, and how the host ends itself. */
+/* Parses the host's file, vmtwind.conf(5): witnesses, self-fencing and the watchdog. */
 #ifndef VMTWIN_BASE_CONF_HOSTCONF_H
 #define VMTWIN_BASE_CONF_HOSTCONF_H
 
@@ -21,16 +21,23 @@ struct vt_hostconf {
 	/* the host resets itself when its proofs have run out */
 	bool self_fence;
 	char watchdog[VT_WATCHDOG_PATH_MAX]; /* device that does it if the host hangs; "": none */
-	uint32_t watchdog_ms;		     /* fed for the last time so long ago, it bites */
-	uint32_t start_alone_s;		     /* core/survivor.h; 0: never */
-	bool no_trials;			     /* trial/start.h */
+	/* The watchdog resets the host this long after it was last fed. */
+	uint32_t watchdog_ms;
+	uint32_t start_alone_s; /* core/survivor.h; 0: never */
+	bool no_trials;		/* trial/start.h */
 };
 
-/* Unknown and repeated keys, bad values: -EINVAL, fail says file, line and what is wrong, and conf
- * is empty. */
+/*
+ * Parses text into *conf; path is only for messages. Returns 0, or -EINVAL for an unknown or
+ * repeated key or a bad value. fail then has the file, the line and the error, and *conf has the
+ * defaults.
+ */
 int vt_hostconf_parse(struct vt_hostconf *conf, const char *text, const char *path,
 		      struct vt_fail *fail);
-/* No file: 0, and an empty one. */
+/*
+ * Reads and parses the file at path into *conf. A missing file yields the defaults, but a dangling
+ * link is an error. Returns 0, or a negative errno with a message in fail.
+ */
 int vt_hostconf_load(struct vt_hostconf *conf, const char *path, struct vt_fail *fail);
 
 #endif

@@ -33,9 +33,11 @@ struct vt_key {
 	size_t offset, size; /* of its field */
 	/* The default, as it would stand in a file. NULL: the field stays as it is. */
 	const char *preset;
-	uint32_t fast;	     /* of a time: what `timing = fast` makes of the default; 0: nothing */
-	bool of_site;	     /* it may stand in the site's file too */
-	bool always_written; /* else only if it differs from the default */
+	/* The value that replaces the default with `timing = fast`, or 0 if none does. */
+	uint32_t fast;
+	bool of_site; /* it may stand in the site's file too */
+	/* The key is written even if it has its default value. */
+	bool always_written;
 	enum vt_key_effect effect;
 	const char
 	    *may_differ; /* what follows if the two hosts' values differ; NULL: they must not */
@@ -45,11 +47,14 @@ struct vt_key {
 	/* The words of a choice. Other kinds may have fixed words too, or prefixes such as "tcp:".
 	 */
 	const char *choices[VT_KEY_CHOICES_MAX];
-	const char *suffixes; /* that add nothing to a value, with blanks between them */
+	/* Suffixes that are stripped from a value, separated by blanks. */
+	const char *suffixes;
 	enum { VT_KEY_NAMES_NOTHING, VT_KEY_NAMES_HOST, VT_KEY_NAMES_UNITS } names;
-	const char *refusal;			/* of a number or a choice */
-	const char *(*fault)(const char *text); /* NULL, or why the text is refused */
-	/* 0, or a negative errno and a message in the reader. */
+	/* The message for an invalid number or choice. */
+	const char *refusal;
+	/* Returns why a text value is refused, or NULL if it is valid. */
+	const char *(*fault)(const char *text);
+	/* Parses and stores a value. Returns 0, or a negative errno with a message in reader. */
 	int (*read)(void *reader, const char *key, const char *value);
 	void (*write)(FILE *out, const void *field);
 };
@@ -64,21 +69,33 @@ struct vt_key {
 #define VT_KEY_TEXT_OF(macro) VT_KEY_QUOTED(macro)
 #define VT_KEY_TEXT(function) .kind = VT_KEY_IS_TEXT, .fault = (function)
 
-/* Puts value into the key's field of holder. NULL, or why it is refused. Not for VT_KEY_IS_OWN. */
+/* The size of the buffer for the message of vt_key_store(). */
 #define VT_KEY_WHY 256
+/*
+ * Validates value and stores it in the key's field of the struct holder. Returns NULL on success,
+ * or the reason for refusing it, which may be in why. Not for keys of the kind VT_KEY_IS_OWN.
+ */
 const char *vt_key_store(const struct vt_key *key, void *holder, const char *value,
 			 char why[VT_KEY_WHY]);
-/* `timing = fast`. Also if the default stands in the file, where vmtwin create has put it. */
+/*
+ * Applies `timing = fast`: if the key has a fast value and its field in holder has the default,
+ * stores the fast value there. This includes a default that is written in the file, where `vmtwin
+ * create` has put it.
+ */
 void vt_key_hasten(const struct vt_key *key, void *holder);
-/* The field has what vt_key_hasten makes of the default. */
+/* Returns true if the key has a value for `timing = fast`, and its field in holder equals it. */
 bool vt_key_is_hastened(const struct vt_key *key, const void *holder);
-/* Writes the key's line, if it is due. 0; -EINVAL: no quotes can hold the text. */
+/*
+ * Prints the line "key = value" for the key's field of holder. A default is omitted unless the key
+ * is always_written. Returns 0, or -EINVAL if no quoting can represent the text.
+ */
 int vt_key_write(const struct vt_key *key, const void *holder, FILE *out);
 
-/* The rows of unitkeys.h, by number or by name. NULL: there is no such row. */
+/* Returns the row of unitkeys.h at index, or NULL beyond the last one. */
 const struct vt_key *vt_unit_key_at(size_t index);
+/* Returns the row of unitkeys.h for this key, or NULL if the key is unknown. */
 const struct vt_key *vt_unit_key(const char *name);
-/* A row of vmtwind.conf. */
+/* Returns the row for this key of vmtwind.conf, or NULL if the key is unknown. */
 const struct vt_key *vt_host_key(const char *name);
 
 #endif

@@ -11,11 +11,21 @@
 
 #define VT_QUANTITY_TEXT 32
 
-/* "90s", "2.5min", "1 hour", "1h 30m", "2d". A bare number counts in bare_ms; 0: it is refused. */
+/*
+ * Parses a duration such as "90s", "2.5min", "1 hour", "1h 30m" or "2d" into *ms. A number without
+ * a unit is multiplied by bare_ms, or refused if bare_ms is 0. Returns false if text is invalid.
+ */
 bool vt_duration_parse(const char *text, uint64_t bare_ms, uint64_t *ms);
-/* "500M", "100 G", "1.5TiB", in powers of 1024 as in qemu-img. bare_mib: as above. */
+/*
+ * Parses a size such as "500M", "100 G" or "1.5TiB" into *mib, in powers of 1024 as in qemu-img. A
+ * number without a unit is multiplied by bare_mib, or refused if bare_mib is 0. Returns false if
+ * text is invalid.
+ */
 bool vt_size_parse(const char *text, uint64_t bare_mib, uint64_t *mib);
-/* "2h", "90min", "150s", in whole seconds upwards. Pacemaker reads that too. */
+/*
+ * Writes ms, rounded up to whole seconds, to out in a form that Pacemaker reads too: "2h", "90min"
+ * or "150s". Returns out.
+ */
 const char *vt_duration_spell(uint64_t ms, char out[VT_QUANTITY_TEXT]);
 
 #endif

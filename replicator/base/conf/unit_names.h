@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A VM may have any name. That of its unit becomes part of paths and of the cluster's ids. */
+/*
+ * Maps the names of VMs to the names of units. A VM may have any name, but its unit's name becomes
+ * part of paths and of the cluster's ids.
+ */
 #ifndef VMTWIN_BASE_CONF_UNIT_NAMES_H
 #define VMTWIN_BASE_CONF_UNIT_NAMES_H
 
@@ -9,17 +12,19 @@ struct vt_unit_name {
 	char text[VT_UNIT_NAME_MAX + 1];
 };
 
-/* Fence devices have names like this. */
+/* Returns true if the name is reserved for fence devices: "twin", "power-..." or "power2-...". */
 bool vt_unit_name_is_reserved(const char *name);
-/* One of the unit's further resources in the cluster may have this id. */
+/* Returns true if id is one that the unit's other cluster resources may have, as UNIT-mirror. */
 bool vt_unit_has_resource(const char *unit, const char *id);
+/* Returns true if the two unit names are equal, or one could be the id of the other's resource. */
 bool vt_unit_names_clash(const char *a, const char *b);
 
-/* Of the units in dir, the one that has this VM. "": none has. */
+/* Returns the name of the unit in dir that has this VM. Its text is "" if there is none. */
 struct vt_unit_name vt_unit_of_vm(const char *dir, const char *vm);
 /*
- * That unit, or else a name for a new one: the VM's in small letters, as console/actions.js
- * suggests it, and with a number if it clashes with a unit in dir or is_taken, which may be NULL.
+ * Returns the name of the unit in dir that has this VM, or else a name for a new unit. That is the
+ * VM's name in lower case, as console/actions.js suggests it. It gets a number if it clashes with a
+ * unit in dir or if is_taken, which may be NULL, returns true for it.
  */
 struct vt_unit_name vt_unit_name_for(const char *dir, const char *vm,
 				     bool (*is_taken)(void *ctx, const char *name), void *ctx);

@@ -50,54 +50,82 @@ struct vt_unitconf {
 	char start_after[512];
 };
 
-/* True if name may name a unit: [a-z0-9][a-z0-9._-]{0,62}. */
+/* Returns 1 if name is valid for a unit, else 0: [a-z0-9][a-z0-9._-]{0,62}, but not "vmtwind". */
 int vt_unit_name_ok(const char *name);
-/* The len bytes at name may name a cluster node. */
+/* Returns true if the len bytes at name are a valid name for a cluster node. */
 bool vt_host_name_ok(const char *name, size_t len);
-/* True if key, as it stands in a file, is the one of that row: "fence.host1" of "fence.HOST". */
+/*
+ * Returns true if key, as written in a file, matches row_name: "fence.host1" matches "fence.HOST".
+ */
 bool vt_unitconf_key_is(const char *key, const char *row_name);
-/* A line with this key and value says the opposite of what `timing = fast` does to it. */
+/*
+ * Returns true if value is the key's default and `timing = fast` replaces that default. In a file
+ * with `timing = fast`, such a line would be misleading.
+ */
 bool vt_unitconf_is_hastened(const char *key, const char *value);
-/* vt_conf_make_plain for a unit's file, the site's, vmtwind.conf, or changes to one of them. */
+/*
+ * Rewrites the keys and values in text in their plain form, as vt_conf_make_plain() does. text is a
+ * unit's file, the site's file, vmtwind.conf, or changes to one of them; file is the text that has
+ * the `hosts` line.
+ */
 void vt_unitconf_make_plain(char *text, const char *file);
 /*
- * Reads the unit's file from dir (normally VT_UNIT_DIR) into conf. Unknown keys, repeated keys, bad
- * values, missing keys: -EINVAL with file, line, what is wrong and, for an unknown key, the nearest
- * known one in fail. No such file: -ENOENT. Other: negative errno.
+ * Reads the unit's file from dir (normally VT_UNIT_DIR) into conf. Returns 0, -ENOENT if there is
+ * no such file, or another negative errno, with a message in fail. Unknown, repeated or missing
+ * keys and bad values give -EINVAL; the message then has the file, the line, the error and, for an
+ * unknown key, the nearest known one.
  */
 int vt_unitconf_load(struct vt_unitconf *conf, const char *dir, const char *name,
 		     struct vt_fail *fail);
-/* The same from text in memory (path is only for messages). */
+/*
+ * Parses text, the file of the unit `name`, into conf; path is only for messages. Returns 0, or
+ * -EINVAL with a message in fail.
+ */
 int vt_unitconf_parse(struct vt_unitconf *conf, const char *name, const char *text,
 		      const char *path, struct vt_fail *fail);
-/* The same two for the site's file. conf gets what a new unit would have: hosts and times. */
+/*
+ * Reads the site's file at path, and fills conf with what a new unit would have: hosts and times.
+ * Returns 0; -ENOENT, leaving fail untouched; or another negative errno with a message in fail.
+ */
 int vt_unitconf_load_site(struct vt_unitconf *conf, const char *path, struct vt_fail *fail);
+/*
+ * Parses text, the site's file, and fills conf with what a new unit would have: hosts and times.
+ * path is only for messages. Returns 0, or -EINVAL with a message in fail.
+ */
 int vt_unitconf_parse_site(struct vt_unitconf *conf, const char *text, const char *path,
 			   struct vt_fail *fail);
-/* The pairs of a unit's file, as vt_conf_parse, with what each value means: all who read such files
- * do it by this. */
+/*
+ * Calls pair for each key and value in the text of a unit's file, in their plain form. All readers
+ * of such files use this. Returns 0, or a negative errno with a message in fail, as vt_conf_parse()
+ * does.
+ */
 int vt_unitconf_pairs(const char *text, const char *path, vt_conf_pair pair, void *ctx,
 		      struct vt_fail *fail);
 struct vt_unitconf_value {
 	const char *key, *value;
 };
 /*
- * The same from keys and values of another source, the command's options; source is how messages
- * call it. A key given again counts as set anew.
+ * Fills conf for the unit `name` from count keys and values, such as a command's options, with the
+ * checks and defaults of a file. Messages refer to them as source. If a key is repeated, the last
+ * value counts. Returns 0, or -EINVAL with a message in fail.
  */
 int vt_unitconf_build(struct vt_unitconf *conf, const char *name,
 		      const struct vt_unitconf_value *values, size_t count, const char *source,
 		      struct vt_fail *fail);
-/* Writes conf, or the text that it was read from (NULL: none), as a file of dir atomically and
- * durably. -EEXIST: it is there. */
+/*
+ * Creates the unit's file in dir, atomically and durably. Its content is text, from which conf was
+ * read, or is generated from conf if text is NULL. Returns 0, or a negative errno with a message in
+ * fail: -EEXIST if the file exists already.
+ */
 int vt_unitconf_save(const struct vt_unitconf *conf, const char *text, const char *dir,
 		     struct vt_fail *fail);
 /*
- * The slot (0 or 1) of host in era logs and messages: slot 0 is the host whose name sorts first
- * (strcmp), whatever the order in the file. -ENOENT: host is neither of the two.
+ * Returns the slot (0 or 1) of host in era logs and messages, or -ENOENT if it is not one of the
+ * unit's hosts. Slot 0 is the host whose name sorts first (strcmp), whatever the order in the file,
+ * so a slot is no index into conf->hosts.
  */
 int vt_unitconf_slot(const struct vt_unitconf *conf, const char *host);
-/* The name of the other one of the two. A slot is no index into hosts. */
+/* Returns the name of the unit's host other than `host`. The result points into conf. */
 const char *vt_unitconf_peer(const struct vt_unitconf *conf, const char *host);
 
 #endif

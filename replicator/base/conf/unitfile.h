@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Changes of a unit's file. It keeps its other lines, comments, owner and permissions. "changes"
- * are lines of key=value; a key without a value is taken out, so that its default counts. All
- * keys and values of a changed file get their plain form (plain.h).
+ * Edits a unit's file, and keeps its other lines, comments, owner and permissions. `changes`
+ * consists of key=value lines; a key with an empty value is removed, so that its default applies.
+ * All keys and values of a changed file get their plain form (plain.h).
  */
 #ifndef VMTWIN_BASE_CONF_UNITFILE_H
 #define VMTWIN_BASE_CONF_UNITFILE_H
@@ -12,25 +12,46 @@
 #include "base/log.h"
 #include "base/conf/mode.h"
 
-/* 0 if each line is a change that an existing unit can take; else -EINVAL with fail. */
+/*
+ * Checks that each line of changes is key=value, and that no key is fixed for an existing unit.
+ * Values are not checked. Returns 0, or -EINVAL with a message in fail.
+ */
 int vt_unitfile_check_changes(const char *changes, struct vt_fail *fail);
-/* Changes text, which has room for VT_CONF_FILE_MAX bytes. 0 if it is a valid file before and
- * after, else negative errno with fail. path: for messages. */
+/*
+ * Applies changes to text, a unit's file in a buffer of VT_CONF_FILE_MAX bytes; path is only for
+ * messages. Returns 0 if the text is valid both before and after. Otherwise returns a negative
+ * errno with a message in fail, and text may have been changed.
+ */
 int vt_unitfile_edit(char *text, const char *unit, const char *path, const char *changes,
 		     struct vt_fail *fail);
-/* One change of such a text, or of another file with that syntax. Its meaning is not checked. */
+/*
+ * Sets one key in text, or removes it if value is "", without checking its meaning. text is a
+ * unit's file or another with that syntax, in a buffer of VT_CONF_FILE_MAX bytes. Returns 0, or a
+ * negative errno with a message in fail.
+ */
 int vt_unitfile_put(char *text, const char *key, const char *value, struct vt_fail *fail);
-/* vt_unitfile_edit for the file in dir: complete or not at all, and durable. 1: changed, 0: it says
- * so already; or negative errno with fail. */
+/*
+ * Applies changes to the unit's file in dir, atomically and durably. Returns 1 if the file was
+ * changed, 0 if it needed no change, or a negative errno with a message in fail.
+ */
 int vt_unitfile_set(const char *dir, const char *unit, const char *changes, struct vt_fail *fail);
+/*
+ * Sets `mode` in the unit's file in dir. Returns 1 if the file was changed, 0 if it needed no
+ * change, or a negative errno with a message in fail: -EOPNOTSUPP for a unit on DRBD.
+ */
 int vt_unitfile_set_mode(const char *dir, const char *unit, enum vt_mode mode,
 			 struct vt_fail *fail);
 
 #define VT_UNITFILE_KEY_MAX 300
-/* Finds a key that two valid files do not have alike, other than the store, which is each host's
- * own. False: there is none. */
+/*
+ * Compares the texts of two valid unit files, ignoring `store`, which is each host's own. Returns
+ * true if they differ, and writes one of the differing keys to key.
+ */
 bool vt_unitfile_differ(const char *a, const char *b, char key[VT_UNITFILE_KEY_MAX]);
-/* The value of a key that only vmtwin-config takes from the unit's file; "": it has none. */
+/*
+ * Copies the value of key in the unit's file in dir to out[cap], or "" if the key is not set or the
+ * file is unreadable. This is for keys that only vmtwin-config interprets.
+ */
 void vt_unitfile_value(const char *dir, const char *unit, const char *key, char *out, size_t cap);
 
 #endif

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Witnesses: addresses that a host can ask whether it is the one that is cut off, where no third
- * vote tells (a cluster of two without quorum device). Who they are (vmtwind.conf(5)), and what the
- * prober (cluster/witness) says of them. Pure.
+ * A witness is an address that a host probes to find out whether it is the one that is cut off, in
+ * a cluster of two without a quorum device. This file parses the list of witnesses
+ * (vmtwind.conf(5)) and the reports of the prober (cluster/witness). Does no I/O.
  */
 #ifndef VMTWIN_BASE_CONF_WITNESS_H
 #define VMTWIN_BASE_CONF_WITNESS_H
@@ -37,34 +37,51 @@ struct vt_witness_conf {
 
 /* One round of the prober. */
 struct vt_witness_report {
-	/* CLOCK_BOOTTIME before the round's first packet: what an answer proves is of then */
+	/* CLOCK_BOOTTIME before the round's first packet. An answer is proof for that moment. */
 	uint64_t sent_ns;
-	uint32_t answered; /* a bit for each */
+	/* Bit i is set if witness i has answered. */
+	uint32_t answered;
 };
 
-/* 0, or -EINVAL with a message that says what is wrong with the text. Addresses are numbers: a name
- * needs a name server, which may be what is cut off. This host itself (loopback), multicast and the
- * like are refused. */
+/*
+ * Parses "ping:ADDRESS" or "tcp:ADDRESS:PORT" into *w. Returns 0, or -EINVAL with a message in
+ * fail. The address must be numeric, because a name needs a name server, which may be cut off too.
+ * Loopback, multicast and similar addresses are refused.
+ */
 int vt_witness_parse(struct vt_witness *w, const char *text, struct vt_fail *fail);
-/* The witness is at this address, whatever its port; the same of an address in numbers (false for a
- * name). */
+/* Returns true if the witness has this IP address, ignoring ports. A NULL addr gives false. */
 bool vt_witness_has_address(const struct vt_witness *w, const struct sockaddr *addr);
+/* Returns true if address is the witness's numeric address in any spelling; false for a name. */
 bool vt_witness_has_text(const struct vt_witness *w, const char *address);
-/* A list separated by spaces; conf->all is left as it is. 0 or -EINVAL. */
+/*
+ * Parses a list of witnesses, separated by spaces, into conf; conf->all is left unchanged. Returns
+ * 0, or -EINVAL with a message in fail, also for an empty list or a duplicate.
+ */
 int vt_witness_list_parse(struct vt_witness_conf *conf, const char *value, struct vt_fail *fail);
-/* Enough of them answered, as the configuration asks. */
+/*
+ * Returns true if the bits in answered satisfy the configuration: all witnesses, or any one.
+ * Returns false if none is configured.
+ */
 bool vt_witness_reached(const struct vt_witness_conf *conf, uint32_t answered);
 
-/* "witness SENT_NS ANSWERED\n" into line (VT_WITNESS_LINE_MAX): its length. */
+/*
+ * Writes the report as "witness SENT_NS ANSWERED\n" to line, which has VT_WITNESS_LINE_MAX bytes.
+ * Returns its length.
+ */
 size_t vt_witness_format(const struct vt_witness_report *report, char *line);
-/* 0 or -EBADMSG. */
+/* Parses a line of vt_witness_format(), with its newline, into *report. Returns 0, or -EBADMSG. */
 int vt_witness_report_parse(struct vt_witness_report *report, const char *line, size_t len);
 
 #define VT_ECHO_HEADER 8 /* bytes of ICMP and ICMPv6 alike: type, code, checksum, id, number */
-/* Of an ICMP packet whose own checksum is still 0 (RFC 1071): its high byte comes first. */
+/*
+ * Returns the checksum (RFC 1071) of an ICMP packet whose checksum field is still 0. The caller
+ * stores it with the high byte first.
+ */
 uint16_t vt_echo_checksum(const uint8_t *data, size_t len);
-/* A packet is the reply to the echo request with this payload. ip_header: it comes with IPv4's
- * before it (raw sockets). */
+/*
+ * Returns true if the packet is the reply to the echo request with this payload. six selects
+ * ICMPv6. ip_header says that the packet begins with an IPv4 header, as on raw sockets.
+ */
 bool vt_witness_echo_reply(const uint8_t *data, size_t len, bool six, bool ip_header,
 			   uint64_t payload);
 

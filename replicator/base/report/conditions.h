@@ -9,12 +9,13 @@
 
 #include "base/data/kv.h"
 
-/* The worst first, each with its detail. */
+/* The conditions, worst first. Each comment says what the condition's detail holds. */
 enum vt_condition {
-	VT_NO_SPACE,   /* the directory */
-	VT_CRASHED,    /* what it is kept for, and how long */
-	VT_PAUSED,     /* how: "paused by a user" */
-	VT_ASLEEP,     /* the same */
+	VT_NO_SPACE, /* the directory */
+	VT_CRASHED,  /* what it is kept for, and how long */
+	VT_PAUSED,   /* how: "paused by a user" */
+	/* How it sleeps, worded as for VT_PAUSED. */
+	VT_ASLEEP,
 	VT_UNWATCHED,  /* the URI at which libvirt does not answer */
 	VT_UNMIRRORED, /* the disk */
 	VT_CONDITIONS
@@ -26,12 +27,23 @@ struct vt_conditions {
 
 extern const char *const vt_condition_names[VT_CONDITIONS];
 
+/* Sets the condition with this detail, copied as one line. NULL or "" clears the condition. */
 void vt_condition_set(struct vt_conditions *c, enum vt_condition which, const char *detail);
-/* As the keys PREFIXvm-paused and so on (docs/internals/CONTROL.md). */
+/*
+ * Adds a key to kv for each condition that holds: vm-paused and so on (docs/internals/CONTROL.md).
+ */
 void vt_conditions_put(const struct vt_conditions *c, struct vt_kv *kv);
+/* Fills in *c from the keys PREFIXvm-paused and so on in kv. A missing key clears its condition. */
 void vt_conditions_take(struct vt_conditions *c, const struct vt_kv *kv, const char *prefix);
-/* These never block. If they fail, or unit is NULL, there are no conditions. */
+/*
+ * Writes *c to the unit's run file, without blocking. After a failure, readers find no conditions.
+ * Does nothing if unit is NULL.
+ */
 void vt_conditions_save(const struct vt_conditions *c, const char *unit);
+/*
+ * Reads *c from the unit's run file, without blocking. If that fails, or unit is NULL, no condition
+ * is set.
+ */
 void vt_conditions_load(struct vt_conditions *c, const char *unit);
 
 #endif

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What a worker counts and measures for people. The names are keys of its reply to `figures`, and
- * of state.json (docs/reference/STATE.md). */
+/*
+ * The statistics that a worker collects for people. Their names are keys of its reply to `figures`,
+ * and of state.json (docs/reference/STATE.md).
+ */
 #ifndef VMTWIN_BASE_REPORT_FIGURES_H
 #define VMTWIN_BASE_REPORT_FIGURES_H
 
@@ -19,8 +21,8 @@ enum vt_figure {
 	VT_FORK,
 	VT_VERIFY_TIME, /* when this worker's last comparison ended; 0: none has */
 	VT_VERIFY_FOUND,
-	VT_PAUSE_TIME, /* when the last pause began that its guest has outlived; 0: there was none
-			*/
+	/* When the last pause that the guest survived began, or 0 if there was none. */
+	VT_PAUSE_TIME,
 	VT_PAUSE_MS,
 	VT_DISK_REQUESTS, /* of this host's disk, in any role */
 	VT_DISK_BUSY_US,

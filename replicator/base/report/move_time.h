@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* How long a live move takes, and how long it may take. */
+/* Estimates how long a live migration takes, and defines its time limits. */
 #ifndef VMTWIN_BASE_REPORT_MOVE_TIME_H
 #define VMTWIN_BASE_REPORT_MOVE_TIME_H
 
@@ -12,23 +12,30 @@
 #define VT_MOVE_CLUSTER_S (6 * 3600)
 #define VT_MOVE_OWN_S (24 * 3600) /* of a move by vmtwin's commands */
 
-/* As the VM's host sees it. 0: not known. */
+/* The figures of a live move, as the VM's host sees them. A member is 0 if it is unknown. */
 struct vt_move_time {
-	long mib;	 /* of memory that is to be sent */
-	long kib_per_s;	 /* that the network is expected to carry */
-	long cluster_s;	 /* for so long Pacemaker lets it move */
-	long shutdown_s; /* and all VMs of a host that shuts down */
+	long mib;	/* of memory that is to be sent */
+	long kib_per_s; /* that the network is expected to carry */
+	/* The time that Pacemaker allows for the move. */
+	long cluster_s;
+	/* The time allowed for all VMs of a host that shuts down. */
+	long shutdown_s;
 };
 
-/* For a guest that rests. 0: not known. */
+/* Returns the estimated seconds for moving an idle guest, or 0 if size or rate is unknown. */
 long vt_move_time_s(const struct vt_move_time *t);
 
-/* As the keys PREFIXready-move_mib and so on (docs/internals/CONTROL.md). */
+/*
+ * Adds *t to kv as the keys ready-move_mib and so on (docs/internals/CONTROL.md). Adds nothing if
+ * size or rate is unknown.
+ */
 void vt_move_time_put(const struct vt_move_time *t, struct vt_kv *kv);
+/* Returns the figures in the keys PREFIXready-move_mib and so on; a missing or bad one is 0. */
 struct vt_move_time vt_move_time_take(const struct vt_kv *kv, const char *prefix);
 
-/* The rate of the last long move from this host, which outlasts a reboot. 0: there was none. */
+/* Returns the saved rate of the last long move from this host, in KiB/s, or 0 if there is none. */
 long vt_move_rate_load(void);
+/* Saves the rate for vt_move_rate_load() in a file that survives reboots. Errors are ignored. */
 void vt_move_rate_save(long kib_per_s);
 
 #endif

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * How a unit's last backups and its last drill have ended, and the last reading of the repository.
- * Each is a file in VT_OUTCOME_DIR, which only root may enter. vmtwin-watch copies it to the other
- * host, so both have the newer one. No decision about a VM depends on it. base/report/task.h has
- * what is under way.
+ * Stores the results of a unit's last backups, of its last drill, and of the last read-back of the
+ * repository. Each is a file in VT_OUTCOME_DIR, which only root may enter. vmtwin-watch copies it
+ * to the other host, so both have the newer one. No decision about a VM depends on it.
+ * base/report/task.h covers tasks that are still running.
  */
 #ifndef VMTWIN_BASE_REPORT_OUTCOME_H
 #define VMTWIN_BASE_REPORT_OUTCOME_H
@@ -64,27 +64,47 @@ struct vt_outcome {
 extern const char *const vt_drill_results[];
 
 /*
- * This host has just done that. picture: a PNG file, which is copied; NULL: there is none. It is
- * durable at the return. 0 or negative errno.
+ * Durably stores an outcome that this host has just produced, and sets host, order and picture in
+ * the stored copy. picture is the path of a PNG file to copy, or NULL. Returns 0, or a negative
+ * errno.
  */
 int vt_outcome_record(const char *unit, enum vt_outcome_kind kind, const struct vt_outcome *outcome,
 		      const char *picture);
-/* The newest that this host knows of, whichever host made it. False: none, and all is zero. */
+/*
+ * Reads the newest outcome of this kind that this host knows, whichever host produced it. Returns
+ * false, and zeroes *outcome, if there is none.
+ */
 bool vt_outcome_load(const char *unit, enum vt_outcome_kind kind, struct vt_outcome *outcome);
-/* The picture of the last drill, if this host has made it: a descriptor, or negative errno. */
+/*
+ * Opens the picture of the last drill, which exists only on the host that ran it. Returns a
+ * descriptor that the caller closes, or a negative errno.
+ */
 int vt_outcome_open_picture(const char *unit);
 
-/* For vmtwin-watch: keeps what the other host has sent, if that is newer. 0 or negative errno. */
+/*
+ * Stores an outcome that vmtwin-watch has received from the other host, if it is newer than this
+ * host's. Returns 0, also if it is not newer, or a negative errno.
+ */
 int vt_outcome_merge(const char *unit, enum vt_outcome_kind kind, const struct vt_outcome *outcome);
-/* For vmtwin-watch: since when backups have been configured without a break; 0: they are not. */
+/*
+ * Records, for vmtwin-watch, whether backups of the unit are configured now. Returns since when
+ * they have been configured without a break, in seconds since 1970, or 0 if they are not.
+ */
 int64_t vt_outcome_awaited(const char *unit, bool configured);
-/* VT_EVENTS_DIR, for every account whatever the umask is. */
+/* Creates VT_EVENTS_DIR if it is missing, readable by every account whatever the umask is. */
 void vt_events_dir_make(void);
-/* The unit is gone, and a later one may get its name. */
+/* Deletes all outcomes of a unit that is gone, because a later unit may get its name. */
 void vt_outcome_forget(const char *unit);
 
-/* As it is stored, sent and shown (docs/reference/JSON.md). */
+/*
+ * Adds the outcome's members to the JSON object `to`, in the form in which it is stored, sent and
+ * shown (docs/reference/JSON.md).
+ */
 void vt_outcome_put(const struct vt_outcome *o, enum vt_outcome_kind kind, struct json_object *to);
+/*
+ * Reads *o from a JSON object of vt_outcome_put(). Returns false, and zeroes *o, if from is NULL or
+ * holds no outcome.
+ */
 bool vt_outcome_take(struct vt_outcome *o, const struct json_object *from);
 
 #endif

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* How far a resync is, in the words of `vmtwin status` and of the node attribute. */
+/*
+ * Formats the progress of a resync for `vmtwin status` and the node attribute, and formats
+ * durations, sizes and times.
+ */
 #ifndef VMTWIN_BASE_REPORT_PROGRESS_H
 #define VMTWIN_BASE_REPORT_PROGRESS_H
 
@@ -7,9 +10,11 @@
 #include <stdint.h>
 
 struct vt_progress {
-	long percent; /* -1: not told */
-	long eta_s;   /* seconds left, -1: not told */
-	/* bytes to be compared, those that were, and how fast; 0: not told */
+	/* The percentage done, or -1 if unknown. */
+	long percent;
+	/* The seconds left, or -1 if unknown. */
+	long eta_s;
+	/* The bytes to compare, those already compared, and the rate. Each is 0 if unknown. */
 	uint64_t total_bytes, done_bytes, bytes_per_s;
 };
 
@@ -17,14 +22,19 @@ struct vt_progress {
 #define VT_PROGRESS_TEXT 128
 #define VT_DURATION_TEXT 32
 
+/* Returns true if the percentage is known and below 100. */
 bool vt_progress_runs(const struct vt_progress *p);
-/* "43%, ETA 12 s, 4.3 of 10.0 GiB, 478.1 MiB/s", as far as it is told. Returns out. */
+/* Writes "43%, ETA 12 s, 4.3 of 10.0 GiB, 478.1 MiB/s", without unknown parts. Returns out. */
 const char *vt_progress_text(const struct vt_progress *p, char out[VT_PROGRESS_TEXT]);
-/* For where each change costs something: it is worth replacing what was shown so long ago. */
+/*
+ * Returns true if p is worth publishing in place of shown, which is age_ns old: it is in another
+ * step of 10%, it has the first ETA, or five minutes have passed. This is for places where each
+ * update has a cost.
+ */
 bool vt_progress_is_news(const struct vt_progress *p, const struct vt_progress *shown,
 			 uint64_t age_ns);
 
-/* "12 s", "5 min" or "2 h 5 min". Returns out. */
+/* Writes s seconds as "12 s", "5 min" or "2 h 5 min". Returns out. */
 const char *vt_duration_text(long s, char out[VT_DURATION_TEXT]);
 
 #define VT_SIZE_TEXT 24

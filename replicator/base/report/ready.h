@@ -11,7 +11,7 @@
 #include "base/report/surroundings.h"
 
 #define VT_READY_TEXT 768
-/* What a site is told whose fencing needs the power of the host that is to be fenced. */
+/* The warning for a site whose fencing works only while the host to be fenced has power. */
 #define VT_BMC_RISK                                                                               \
 	"fencing by BMC alone: a host that loses its power cannot be fenced, because its BMC is " \
 	"off too. The VMs then stand still until a person runs `vmtwin lost` for that host"
@@ -62,26 +62,44 @@ struct vt_ready {
 	struct vt_snapshot snapshot; /* in this host's copy */
 };
 
-/* Takes the finding unless one that matters as much is there. A command that is too long is left
- * out. */
+/*
+ * Records a finding in r, with a formatted text and the command that helps ("" for none), unless r
+ * has one that is at least as important: by state first, then by cause. A command that is too long
+ * is left out.
+ */
 void vt_ready_note(struct vt_ready *r, enum vt_ready_state state, enum vt_ready_cause cause,
 		   const char *command, const char *fmt, ...) __attribute__((format(printf, 5, 6)));
-/* The host is gone, so its command becomes a part of the text. stand_in: as in struct vt_advice. */
+/*
+ * Moves r's command into its text, because the host `gone`, on which it was to be run, does not
+ * answer. stand_in is a host on which the command helps as well, or NULL.
+ */
 void vt_ready_redirect(struct vt_ready *r, const char *gone, const char *stand_in);
-/* Adds what another part of the check has found. */
+/* Merges into r what another part of the check has found. The more important finding stays. */
 void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other);
+/* Returns true if a and b are equal, ignoring `checking` and the size of the snapshot. */
 bool vt_ready_same(const struct vt_ready *a, const struct vt_ready *b);
-/* Returns false if the host has not judged, even if it shows a doubt because of that. */
+/* Returns true if the host has really judged; false if not, even if it shows a doubt for that. */
 bool vt_ready_is_verdict(const struct vt_ready *r);
 
-/* yes, doubt, no; "": untold. */
+/* Returns "yes", "doubt" or "no", or "" for VT_READY_UNTOLD. */
 const char *vt_ready_word(enum vt_ready_state state);
-/* "not ready: TEXT; run `COMMAND` on HOST", of a doubt or a no. */
+/* The size of the buffer for vt_ready_line(). */
 #define VT_READY_LINE (2 * VT_READY_TEXT + 320)
+/*
+ * Writes "not ready: TEXT; run `COMMAND` on HOST" to out, or "may not be ready: ..." for a doubt,
+ * and returns out. r's state must be VT_READY_NO or VT_READY_DOUBT.
+ */
 const char *vt_ready_line(const struct vt_ready *r, const char *host, char out[VT_READY_LINE]);
 
-/* As the keys PREFIXready, PREFIXready-text and so on (docs/internals/CONTROL.md). */
+/*
+ * Adds *r to kv as the keys ready, ready-text and so on (docs/internals/CONTROL.md). Adds nothing
+ * for VT_READY_UNTOLD.
+ */
 void vt_ready_put(const struct vt_ready *r, struct vt_kv *kv);
+/*
+ * Fills in *r from the keys PREFIXready, PREFIXready-text and so on. The state is VT_READY_UNTOLD
+ * without them, and VT_READY_DOUBT for a word of a later release.
+ */
 void vt_ready_take(struct vt_ready *r, const struct vt_kv *kv, const char *prefix);
 
 #endif

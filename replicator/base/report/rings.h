@@ -24,7 +24,10 @@ struct vt_ring_sample {
 	uint64_t pings, pongs;
 };
 
-/* It begins as zeros. Times are seconds of a monotonic clock; 0: that has not happened. */
+/*
+ * The history of one ring; zero it at first. Times are seconds of a monotonic clock, or 0 for
+ * never.
+ */
 struct vt_ring {
 	enum vt_ring_state state;
 	struct vt_ring_sample last;
@@ -36,12 +39,13 @@ struct vt_ring {
 };
 
 /*
- * Judges all rings to one host by a new sample of each. Returns false if none is connected. An
- * outage of all rings at once is the host's absence, and counts against none of them.
+ * Updates the state of all count rings to one host from a new sample of each. Returns true if at
+ * least one is connected. An outage of all rings at once means that the host is absent, and counts
+ * against none of them.
  */
 bool vt_rings_follow(struct vt_ring *rings, const struct vt_ring_sample *samples, unsigned count,
 		     int64_t now_s);
-/* Judges one ring, or the cable of a network card, which has no pings, by a new sample. */
+/* Updates the state of one ring, or of a network card's cable (no pings), from a new sample. */
 void vt_cable_follow(struct vt_ring *cable, const struct vt_ring_sample *sample, int64_t now_s);
 /* Returns "is down", "keeps failing", "loses packets", or "" if it is well. */
 const char *vt_ring_words(enum vt_ring_state state);

@@ -18,14 +18,18 @@ struct vt_snapshot {
 
 /* Returns true if there is a snapshot, or a part of one. */
 bool vt_snapshot_exists(const struct vt_snapshot *snapshot);
-/* Returns true if it has probably been forgotten. */
+/* Returns true if the snapshot is VT_SNAPSHOT_OLD_DAYS old or more, and so probably forgotten. */
 bool vt_snapshot_is_old(const struct vt_snapshot *snapshot, int64_t now);
 /* Describes its age and size, and adds the command that deletes it if that is due. Returns out. */
 const char *vt_snapshot_text(const struct vt_snapshot *snapshot, const char *unit, int64_t now,
 			     char out[VT_SNAPSHOT_TEXT]);
 
-/* The keys are PREFIXready-snapshot and so on (docs/internals/CONTROL.md). */
+/*
+ * Adds the snapshot, if there is one, to kv as the keys ready-snapshot and ready-snapshot-bytes
+ * (docs/internals/CONTROL.md).
+ */
 void vt_snapshot_put(const struct vt_snapshot *snapshot, struct vt_kv *kv);
+/* Returns the snapshot in the keys PREFIXready-snapshot and so on, or all zeros without them. */
 struct vt_snapshot vt_snapshot_take(const struct vt_kv *kv, const char *prefix);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Reading the state that vmtwin-watch keeps (docs/reference/STATE.md). Anybody may. */
+/* Reads the state file that vmtwin-watch writes (docs/reference/STATE.md). Any user may do so. */
 #ifndef VMTWIN_BASE_REPORT_STATE_H
 #define VMTWIN_BASE_REPORT_STATE_H
 
@@ -8,11 +8,20 @@
 
 #define VT_STATE_OLD_S 30
 
-/* To be freed by json_object_put; NULL: there is none, and fail says why. */
+/*
+ * Returns the parsed state file, which the caller frees with json_object_put(), or NULL with a
+ * message in fail.
+ */
 struct json_object *vt_state_load(struct vt_fail *fail);
-/* False: it is old, and fail says who is gone. */
+/*
+ * Returns true if the state is at most VT_STATE_OLD_S seconds old. Otherwise fail says whether
+ * vmtwin-watch or vmtwind has to be restarted.
+ */
 bool vt_state_is_fresh(const struct json_object *state, struct vt_fail *fail);
-/* vmtwin-watch runs, whether vmtwind does or not. */
+/*
+ * Returns true if vmtwin-watch runs, that is, has written the state file within VT_STATE_OLD_S
+ * seconds. vmtwind need not run.
+ */
 bool vt_state_is_kept(void);
 
 #endif

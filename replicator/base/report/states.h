@@ -31,10 +31,16 @@ enum vt_vm_state {
 /* Each list ends with NULL. */
 extern const char *const vt_colour_names[], *const vt_mirror_names[], *const vt_vm_names[];
 
-/* The place of a word in such a list, or else unknown. Here and below, NULL is the word "". */
+/*
+ * Returns the index of word in the NULL-terminated list names, or unknown if it is not there. Here
+ * and below, a NULL word counts as "".
+ */
 unsigned vt_name_index(const char *const *names, const char *word, unsigned unknown);
+/* Returns the colour with this name, or VT_UNKNOWN. */
 enum vt_colour vt_colour_of(const char *word);
+/* Returns the state with this name: VT_MIRROR_UNTOLD for "", VT_MIRROR_UNKNOWN if none has it. */
 enum vt_mirror_state vt_mirror_of(const char *word);
+/* Returns true for VT_MIRROR_PRIM and VT_MIRROR_ALONE. */
 bool vt_mirror_is_primary(enum vt_mirror_state state);
 
 #endif

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A stop of a unit's VM that is under way on this host. The agent holds a lock on
- * VT_RUN_DIR/UNIT.stopping, and the position of that lock is the moment at which the guest's time
- * ends. So the kernel takes the news back when the agent ends, also by a kill. A start that waits
- * locks UNIT.starting. vmtwind answers in the file's content: a line with the reason to hurry.
+ * Shows other processes that a unit's VM is being stopped on this host. The agent holds a lock on
+ * VT_RUN_DIR/UNIT.stopping, and the offset of that lock encodes the guest's deadline. The kernel
+ * releases the lock when the agent ends, even if it is killed. A start that waits locks
+ * UNIT.starting. vmtwind replies through the file's content: a line with the reason to hurry.
  */
 #ifndef VMTWIN_BASE_REPORT_STOPPING_H
 #define VMTWIN_BASE_REPORT_STOPPING_H
@@ -12,27 +12,43 @@
 
 #define VT_HURRY_TEXT 512
 
-/* Seconds that the guest still has, rounded up; 0: it is being stopped by force; -1: no stop is
- * under way. Never blocks. */
+/*
+ * Returns the seconds that the guest has left to shut down, rounded up; 0 if it is being stopped by
+ * force; or -1 if no stop is under way. Never blocks.
+ */
 long vt_stop_left_s(const char *unit);
 
-/* For the agent: a stop begins, and the guest has left_ms. A handle, or negative errno. */
+/*
+ * Announces that the agent begins a stop, and that the guest has left_ms to shut down. Returns a
+ * handle for vt_stop_end(), or a negative errno.
+ */
 int vt_stop_begin(const char *unit, long left_ms);
-/* The guest's time has changed. This and what follows do nothing for a negative handle. */
+/* Moves the guest's deadline to left_ms from now. Does nothing for a negative handle. */
 void vt_stop_set_left(int handle, long left_ms);
+/* Removes the stop's file and closes the handle. Does nothing for a negative handle. */
 void vt_stop_end(const char *unit, int handle);
-/* A start waits, from now until the handle is closed. dir is VT_RUN_DIR. */
+/*
+ * Announces that a start of the unit is waiting, until the caller closes the returned descriptor.
+ * Returns a negative errno on failure. dir is VT_RUN_DIR.
+ */
 int vt_start_waits(const char *dir, const char *unit);
-/* True: something waits for the end of this stop or start, and why says what. */
+/*
+ * Returns true if vmtwind has asked the stop or start with this handle to hurry, and stores the
+ * reason in why. Returns false for a negative handle.
+ */
 bool vt_agent_hurried(int handle, char why[VT_HURRY_TEXT]);
 
-/* For vmtwind: a stop is under way, or a start waits. */
+/* Returns true if an agent is stopping the unit's VM or waiting to start it. For vmtwind. */
 bool vt_agent_waits(const char *dir, const char *unit);
-/* Tells that agent why it should not wait any longer; "" takes it back. */
+/*
+ * Asks the unit's stopping or waiting agent, if there is one, to wait no longer, for the reason
+ * why. "" withdraws the request.
+ */
 void vt_agent_hurry(const char *dir, const char *unit, const char *why);
 
-/* The same in another directory, for tests. */
+/* Returns what vt_stop_left_s() does, with dir in place of VT_RUN_DIR. For tests. */
 long vt_stop_left_s_in(const char *dir, const char *unit);
+/* Does and returns what vt_stop_begin() does, with dir in place of VT_RUN_DIR. For tests. */
 int vt_stop_begin_in(const char *dir, const char *unit, long left_ms);
 
 #endif

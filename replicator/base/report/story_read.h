@@ -5,14 +5,15 @@
 
 #include <stdio.h>
 
-/* How far it has been read. */
+/* The position up to which the story has been read. Zero it before the first call. */
 struct vt_story_mark {
 	unsigned long long inode, offset; /* inode 0: not at all */
 };
 
 /*
- * Prints what follows the mark, or at first the last lines, also from before the last rotation.
- * It prints no NUL byte (base/os/torn.h). Moves the mark. 0 or negative errno.
+ * Prints the unit's story from *mark on, and advances *mark. With a zeroed mark it prints the last
+ * `lines` lines, also from before the last rotation. It prints no NUL byte (base/os/torn.h).
+ * Returns 0, or a negative errno.
  */
 int vt_story_read(const char *unit, unsigned long lines, struct vt_story_mark *mark, FILE *out);
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What a guest gets from its host, and has to find alike on the other one. No host can judge that
- * alone, so readiness passes it on, and vmtwind compares.
+ * The properties of a host that a guest must find unchanged on the other host: the time zone and
+ * the bridges. No host can judge that alone, so readiness passes them on, and vmtwind compares
+ * them.
  */
 #ifndef VMTWIN_BASE_REPORT_SURROUNDINGS_H
 #define VMTWIN_BASE_REPORT_SURROUNDINGS_H
@@ -25,9 +26,12 @@ struct vt_surroundings {
 /* Adds the keys ready-zone and so on (docs/internals/CONTROL.md). Those that are empty are left
  * out. */
 void vt_surroundings_put(const struct vt_surroundings *s, struct vt_kv *kv);
+/* Returns the values of the keys PREFIXready-zone and so on. A missing key yields "". */
 struct vt_surroundings vt_surroundings_take(const struct vt_kv *kv, const char *prefix);
 bool vt_surroundings_same(const struct vt_surroundings *a, const struct vt_surroundings *b);
-/* Finds a bridge that is isolated here and wired on the other host. Returns false if there is none.
+/*
+ * Finds a bridge that is isolated here but wired on the other host, and writes its name to out.
+ * Returns false if there is none.
  */
 bool vt_find_unwired(const struct vt_surroundings *here, const struct vt_surroundings *other,
 		     char out[sizeof here->isolated]);
@@ -37,7 +41,10 @@ struct vt_zone vt_zone_here(void);
 /* Returns true if both are known and their clocks differ. Two names may stand for the same times.
  */
 bool vt_zones_differ(const struct vt_zone *a, const struct vt_zone *b);
-/* Says what that difference does to the domain's guest. Returns out. */
+/*
+ * Writes a warning that the domain's clock would be wrong after a takeover, because the two hosts
+ * have these different zones. Returns out.
+ */
 const char *vt_zones_text(const char *domain, const char *host, const struct vt_zone *zone,
 			  const char *other_host, const struct vt_zone *other_zone, char *out,
 			  size_t cap);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A backup, a restore or a drill that is under way on this host. Its command holds a lock on
- * VT_RUN_DIR/UNIT.backup, .restore or .drill, and writes there how far it is. So the kernel takes
- * the news back when the command ends, also by a kill. Nothing here blocks.
+ * Shows other processes that a backup, a restore or a drill is running on this host. Its command
+ * holds a lock on VT_RUN_DIR/UNIT.backup, .restore or .drill, and writes its progress there. The
+ * kernel releases the lock when the command ends, even if it is killed. Nothing here blocks.
  */
 #ifndef VMTWIN_BASE_REPORT_TASK_H
 #define VMTWIN_BASE_REPORT_TASK_H
@@ -13,15 +13,25 @@ enum vt_task { VT_TASK_BACKUP, VT_TASK_RESTORE, VT_TASK_DRILL, VT_TASKS };
 
 extern const char *const vt_task_names[VT_TASKS];
 
-/* A handle, which is closed at the end. -EBUSY: another command has one; other negative errno. */
+/*
+ * Marks the task as running for the unit. Returns a handle, a descriptor that the caller closes at
+ * the end; or a negative errno, which is -EBUSY if another command has one.
+ */
 int vt_task_begin(const char *unit, enum vt_task task);
-/* Optional, and cheap enough for each second. It does nothing for a negative handle. */
+/*
+ * Publishes the task's progress. This is optional, and cheap enough to do every second. Does
+ * nothing for a negative handle.
+ */
 void vt_task_show(int handle, const struct vt_progress *progress);
-/* progress may be NULL; its percent is -1 if none was shown. */
+/*
+ * Returns true if the task is running for the unit on this host. Unless progress is NULL, stores
+ * the progress there; its percent is -1 if none was published.
+ */
 bool vt_task_runs(const char *unit, enum vt_task task, struct vt_progress *progress);
 
-/* For the history of events: the keys "time" and "source" in this run file (run_file.h). */
+/* The suffix of the run file (run_file.h) with the keys "time" and "source" of a restore. */
 #define VT_TASK_RESTORED ".restored"
+/* Records that the unit has just been restored from source, for the history of events. */
 void vt_task_note_restored(const char *unit, const char *source);
 
 #endif

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * How far `vmtwin update` has come. The record is a permanent attribute of the node that waits:
- * Pacemaker shows none of a node that reboots. docs/internals/DISK-FORMAT.md has its form. Pure.
+ * The progress record of `vmtwin update`. It is a permanent attribute of the node that waits,
+ * because Pacemaker shows no attributes of a node that reboots. docs/internals/DISK-FORMAT.md has
+ * its format. Only the last two functions do I/O.
  */
 #ifndef VMTWIN_BASE_REPORT_UPDATE_H
 #define VMTWIN_BASE_REPORT_UPDATE_H
@@ -11,7 +12,7 @@
 #define VT_UPDATE_ATTRIBUTE "vmtwin_update" /* vmtwin-NAME belongs to a unit */
 #define VT_UPDATE_TEXT 900
 
-/* Of one host, in their order. */
+/* The steps of updating one host, in their order. */
 enum vt_update_step {
 	VT_UPDATE_NONE,
 	VT_UPDATE_BEGIN,
@@ -34,27 +35,51 @@ struct vt_update {
 	bool waits_for_apt;   /* another one holds a lock */
 	long boot_s;	      /* the time that a reboot may take */
 	long due;	      /* when the step is overdue, in seconds since 1970 */
-	uint64_t boot; /* stands for the host's boot in which the step began; 0: it has not */
-	char why[600]; /* it has stopped; "": it has not */
+	/* Identifies the host's boot in which the step began, or is 0 if it has not begun. */
+	uint64_t boot;
+	/* Why the update has stopped, or "" if it has not. */
+	char why[600];
 };
 
-/* A value that is not understood is no update. */
+/*
+ * Returns the record parsed from the attribute's value. Its step is VT_UPDATE_NONE if the value is
+ * not understood.
+ */
 struct vt_update vt_update_read(const char *value);
+/* Writes the record as the attribute's value to out, and returns out. */
 const char *vt_update_value(const struct vt_update *u, char out[VT_UPDATE_TEXT]);
-/* It will not go on to the other host without a person. */
+/*
+ * Returns true if the update has stopped or its step is overdue, so that it will not go on to the
+ * other host without a person. now is in seconds since 1970.
+ */
 bool vt_update_is_stuck(const struct vt_update *u, long now);
-/* That host installs packages or reboots, so its standby must not be ended. */
+/*
+ * Returns true if the update is installing packages on host or rebooting it, so that its standby
+ * must not be ended.
+ */
 bool vt_update_works_on(const struct vt_update *u, const char *host);
-/* For people. Returns out. */
+/* Describes the update's state for people in out, and returns out. */
 const char *vt_update_text(const struct vt_update *u, long now, char out[VT_UPDATE_TEXT]);
-/* Begins the step, whose time runs from now. more_s: what it needs beyond the usual. */
+/*
+ * Sets u to this step, which is due after its usual time plus more_s seconds from now. Sets u->late
+ * if the previous step was overdue.
+ */
 void vt_update_enter(struct vt_update *u, enum vt_update_step step, long now, long more_s);
-/* Takes a stuck update up again. */
+/*
+ * Resets a stuck update so that it continues: at VT_UPDATE_RETURN if the host is past its reboot
+ * and not in standby, otherwise at VT_UPDATE_BEGIN.
+ */
 void vt_update_resume(struct vt_update *u, bool in_standby, long now);
 
-/* Shows that this host installs an update, until the descriptor is closed. Returns that, or -1. */
+/*
+ * Marks this host as installing an update, until the caller closes the returned descriptor. Returns
+ * -1 on failure.
+ */
 int vt_installing_begin(void);
-/* Returns true while a process on this host has that descriptor. It outlasts a cancellation. */
+/*
+ * Returns true while a process on this host holds the descriptor of vt_installing_begin(), even if
+ * the update has been cancelled.
+ */
 bool vt_is_installing(void);
 #define VT_INSTALLING_EXIT 2 /* of the errand that asks for this, if it is true */
 

@@ -9,7 +9,7 @@
 #include "base/data/kv.h"
 #include "base/version.h"
 
-/* For vt_run_file_load(). The second file has what the other host has told last. */
+/* Arguments for vt_run_file_load(). The second file has what the other host reported last. */
 #define VT_OWN_VERSIONS_FILE "own", ".versions"
 #define VT_PEER_VERSIONS_FILE "peer", ".versions"
 
@@ -24,22 +24,32 @@ struct vt_versions {
 	char feature_set[16]; /* Pacemaker's, "3.16.1" */
 };
 
-/* Takes the text of os-release(5), and the output of `pacemakerd --features`. */
+/*
+ * Returns the versions found in the text of os-release(5) and in the output of `pacemakerd
+ * --features`. A member that is not found is "".
+ */
 struct vt_versions vt_versions_parse(const char *os_release, const char *features);
 /* Returns true if a package with that version was built for another release than the text of
  * os-release(5) names. A version that does not name its release is accepted. */
 bool vt_package_is_foreign(const char *package_version, const char *os_release);
 
-/* The keys are PREFIXsystem, PREFIXpacemaker and PREFIXfeature-set (docs/internals/CONTROL.md). */
+/*
+ * Adds the known versions to kv as the keys PREFIXsystem, PREFIXpacemaker and PREFIXfeature-set
+ * (docs/internals/CONTROL.md).
+ */
 void vt_versions_put(const struct vt_versions *versions, struct vt_kv *kv, const char *prefix);
+/* Returns the versions in the keys of vt_versions_put(). A missing key yields "". */
 struct vt_versions vt_versions_take(const struct vt_kv *kv, const char *prefix);
 
 /* Returns true if a cluster that is led by `leader` refuses the Pacemaker of `joiner`. */
 bool vt_versions_refused(const struct vt_versions *joiner, const struct vt_versions *leader);
-/* The same for this host or (false) the other one, by the two files. Only root can read them. */
-bool vt_host_is_too_old(bool this_host);
-/* What to say of such a host in place of `pcs cluster start`. The host is a literal, such as "%s".
+/*
+ * Returns true if the Pacemaker of this host (or of the other one, if this_host is false) is too
+ * old to join a cluster that its peer leads. Returns false if that is unknown. It reads the two run
+ * files above, which only root can.
  */
+bool vt_host_is_too_old(bool this_host);
+/* The advice for such a host, in place of `pcs cluster start`. host is a literal, such as "%s". */
 #define VT_TOO_OLD(host)                                                                       \
 	"Pacemaker on " host " is too old to join the cluster while the other host leads it; " \
 	"upgrade as " VT_UPGRADE_GUIDE " says"
@@ -50,8 +60,10 @@ struct vt_host_versions {
 	bool outside; /* it is known that its Pacemaker is not in the cluster now */
 };
 
-/* Words how two hosts differ, what that costs and what to do. Returns false if they do not differ,
- * as far as is known. The order of the hosts does not matter. */
+/*
+ * Returns true if the two hosts' systems or Pacemaker feature sets are known to differ, and writes
+ * to text how they differ, what that costs and what to do. The order of the hosts does not matter.
+ */
 bool vt_versions_compare(const struct vt_host_versions *a, const struct vt_host_versions *b,
 			 char text[VT_VERSIONS_TEXT]);
 
