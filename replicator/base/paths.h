@@ -45,7 +45,7 @@
 #define VT_IPC_NAME "vmtwind"
 /* The prefixes of the domain names of trial starts and of drills. */
 #define VT_TRIAL_PREFIX "vmtwin-trial-"
-#define VT_DRILL_PREFIX "vmtwin-drill-" /* and of a drill */
+#define VT_DRILL_PREFIX "vmtwin-drill-"
 /* Holds a directory NAME/ for each drill. AppArmor and SELinux allow libvirt's images there. */
 #define VT_DRILL_DIR "/var/lib/libvirt/images/.vmtwin-drills"
 #define VT_CPG_GROUP "vmtwin"

@@ -39,12 +39,13 @@ struct vt_key {
 	/* The key is written even if it has its default value. */
 	bool always_written;
 	enum vt_key_effect effect;
-	const char
-	    *may_differ; /* what follows if the two hosts' values differ; NULL: they must not */
+	/* What happens if the two hosts' values differ, or NULL if they must be equal. */
+	const char *may_differ;
 
 	enum vt_key_kind kind;
 	uint32_t low, high;
-	/* The words of a choice. Other kinds may have fixed words too, or prefixes such as "tcp:".
+	/*
+	 * The words of a choice. Other kinds may have fixed words too, or prefixes such as "tcp:".
 	 */
 	const char *choices[VT_KEY_CHOICES_MAX];
 	/* Suffixes that are stripped from a value, separated by blanks. */
@@ -79,8 +80,8 @@ const char *vt_key_store(const struct vt_key *key, void *holder, const char *val
 			 char why[VT_KEY_WHY]);
 /*
  * Applies `timing = fast`: if the key has a fast value and its field in holder has the default,
- * stores the fast value there. This includes a default that is written in the file, where `vmtwin
- * create` has put it.
+ * stores the fast value there. That also applies to a default that `vmtwin create` has written to
+ * the file.
  */
 void vt_key_hasten(const struct vt_key *key, void *holder);
 /* Returns true if the key has a value for `timing = fast`, and its field in holder equals it. */
