@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Modes async and flush, for who drives the data path: the guest is answered ahead of the peer.
- * What core/ahead.h allows is acknowledged when this host has done it.
+ * Controls the modes async and flush, in which the guest is answered ahead of the peer. An
+ * operation that core/ahead.h allows is acknowledged as soon as this host has done it.
  */
 #ifndef VMTWIN_MIRROR_PATH_AHEAD_H
 #define VMTWIN_MIRROR_PATH_AHEAD_H
@@ -15,26 +15,32 @@
 struct data_path;
 
 struct path_ahead {
-	uint32_t writes; /* answered, and not confirmed by the peer; with flushes. 0: nothing */
+	/* Writes and flushes that were acknowledged, but not confirmed by the peer. 0: no lag. */
+	uint32_t writes;
+	/* The memory that they occupy in the lag ring. */
 	size_t bytes;
-	uint64_t ns; /* since the oldest of them came */
+	uint64_t ns; /* the age of the oldest of them */
 };
 
-/* How far ahead the guest may be told, from the next path_set_ahead on. */
+/*
+ * Sets the maximum lag of the peer, in bytes and in nanoseconds. The byte limit takes effect when
+ * path_set_ahead next allocates the memory for the lag.
+ */
 void path_limit_ahead(struct data_path *path, size_t bytes, uint64_t ns);
 /*
- * Source, policy PATH_PAIR: from now on, until the stream ends or turns. In other modes each
- * operation waits for the peer again; what was answered before stays in flight until
- * path_look_ahead shows none. If the memory for it can't be had, that is logged, and nothing is
- * told ahead.
+ * Sets the mode on a source with the policy PATH_PAIR, until the stream ends or is reversed. In
+ * modes other than async and flush each operation waits for the peer again; those already
+ * acknowledged stay in flight until path_look_ahead shows none. If the memory for the lag cannot be
+ * allocated, this is logged and nothing is acknowledged ahead of the peer.
  */
 void path_set_ahead(struct data_path *path, enum vt_mode mode);
 /*
- * Until when, on CLOCK_BOOTTIME, the peer is known not to go on alone: only so long the guest is
- * told ahead. A process that was stopped, or slept with its host, finds out before anything else.
- * 0: that is not known at all.
+ * Sets the time, on CLOCK_BOOTTIME, until which the peer is known not to continue alone; 0 means
+ * that this is not known at all. Writes are acknowledged ahead of the peer only before that time.
+ * Each checks the clock, so a process that was stopped or suspended notices the expiry first.
  */
 void path_trust_ahead(struct data_path *path, uint64_t until_ns);
+/* Fills *out with the peer's current lag. All fields are 0 if there is none. */
 void path_look_ahead(const struct data_path *path, struct path_ahead *out);
 
 #endif

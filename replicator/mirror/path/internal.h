@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The pipeline's own state, for the files at the top of path/ only. */
+/* The private state of the pipeline, for the files at the top of path/ only. */
 #ifndef VMTWIN_MIRROR_PATH_INTERNAL_H
 #define VMTWIN_MIRROR_PATH_INTERNAL_H
 
@@ -10,8 +10,10 @@
 
 #define PATH_RANGES_MAX PATH_OPS_MAX /* operations in the conflict table */
 #define LOCAL_TRIES 16 /* times one request may be continued after a short or broken step */
-/* Source: writes answered because the peer has them in memory, and not written there yet. They keep
- * their buffers, of which guests need the rest. */
+/*
+ * Limits, on the source, for writes that are acknowledged because the peer has them in memory, but
+ * are not written there yet. They keep their buffers, and guests need the remaining ones.
+ */
 #define PATH_EARLY_MAX 128
 #define PATH_EARLY_BYTES (16u << 20)
 /* With less free space, no write is acknowledged early: it may fail on both hosts alike. */
@@ -22,8 +24,10 @@ struct lag {
 	size_t max_bytes;
 	uint64_t max_ns;
 	uint64_t until_ns; /* path_trust_ahead */
-	uint64_t stream;   /* path->gen of the one in which the guest is told ahead; 0: none */
-	bool full;	   /* somebody waits although it is done here */
+	/* path->gen of the stream that may lag; 0 if none may. */
+	uint64_t stream;
+	/* An operation that is done locally waits because the lag is at its limit. */
+	bool full;
 	struct lag_ring ring;
 };
 
@@ -40,7 +44,10 @@ struct pipeline {
 	/* pipeline.c */
 	struct range_table ranges;
 	struct path_op *newest_op;
-	/* They overlap no earlier operation: the guest's, which hold.c may hold; the others. */
+	/*
+	 * Operations that overlap no earlier one. `held` has the guest's, which hold.c may hold;
+	 * `ready` has all others.
+	 */
 	struct path_queue held, ready;
 	bool pumping;
 	bool hands_back; /* path_hand_back */
@@ -57,17 +64,19 @@ struct pipeline {
 	struct vr_thread whole_thread;
 	struct path_op core_flush; /* for path_flush: it must not fail for lack of memory */
 	bool core_flushes;
-	uint64_t short_ns; /* a flush had to wait for memory or descriptors: logged then */
+	/* When a flush last had to wait for memory or descriptors; limits the logging. */
+	uint64_t short_ns;
 
 	/* disk.c */
 	uint32_t asides;      /* see path_aside_begins */
 	uint64_t aside_ns;    /* when the last of them ended, or the first began */
 	uint32_t longs;	      /* flushes and holes of the peer that are under way */
 	uint64_t long_ns;     /* as aside_ns */
-	uint64_t answered_ns; /* when the disk answered a question last */
+	uint64_t answered_ns; /* when the disk last answered a probe */
 	uint64_t room_ns;     /* the disk is asked for its free space again then */
 	bool room;
-	uint64_t unread_log_ns;	   /* runs ahead of the clock with each failed read that is told */
+	/* Rate limit: each failed read that is logged moves this further ahead of the clock. */
+	uint64_t unread_log_ns;
 	struct disk_queue at_disk; /* reads, writes and flushes, by age */
 	uint64_t counted_ns;	   /* disk_busy_ns is counted up to then */
 	uint64_t lively_ns;	   /* when a request ended last */
@@ -81,37 +90,55 @@ struct pipeline {
 	void *lacks_ctx;
 };
 
-/* The guest has had its answer, or an error. */
+/* Returns true if the guest has received the result of op, success or error. */
 static inline bool path_is_answered(const struct path_op *op)
 {
 	return op->life.guest != GUEST_NONE && op->life.guest != GUEST_WAITING;
 }
 
-/* op.c: makes op a new one. It need not come from the free list. */
+/* op.c */
+/* Zeroes op, counts it as in use and returns it. op need not come from the free list. */
 struct path_op *path_op_init(struct data_path *path, struct path_op *op);
 
-/* disk.c: around each request to the disk. path_disk_gets also attaches op to the entry. */
+/* disk.c */
+/* Records that op submits the request sqe to the disk, and attaches op to sqe. */
 void path_disk_gets(struct path_op *op, struct io_uring_sqe *sqe);
+/* Records that the request from path_disk_gets has completed, and updates the statistics. */
 void path_disk_did(struct path_op *op);
 
 /* events.c */
+/* The timer callback that delivers the events queued by path_defer, in a fixed order. */
 void path_report_deferred(struct vr_timer *defer_timer);
 
-/* hold.c, about an operation of the guest */
+/* hold.c, for operations of the guest */
+/* Returns true if op may start now, or false if the policy or the stream requires holding it. */
 bool hold_may_start(const struct path_op *op);
+/* Returns true if op is to be answered with ENOSPC now (see path_hand_back). */
 bool hold_hands_back(const struct path_op *op);
-/* It is done here and not answered. False: it is held; else *how it is answered now. */
+/*
+ * Decides whether op, which is done locally and unanswered, may be answered now. Returns true and
+ * sets *how to the transition to take, or returns false if op is held.
+ */
 bool hold_may_answer(struct path_op *op, enum write_transition *how);
-/* It is done here and answered. False: it is kept for the peer. */
+/*
+ * Returns true if op, which is done locally and answered, may be freed; false if it must be kept
+ * for the peer.
+ */
 bool hold_may_end(struct path_op *op);
 
-/* lag.c. Done here. True: the guest may be answered now; what the stream still needs is kept in the
- * ring, and the request's buffer is given back. */
+/* lag.c */
+/*
+ * Returns true if op, which is done locally, may be acknowledged ahead of the peer now. In that
+ * case a write's payload has been copied into the lag ring and its buffer released.
+ */
 bool lag_keeps(struct path_op *op);
+/* Returns true if the current stream runs in mode async or flush. */
 bool lag_is_on(const struct data_path *path);
+/* Releases the memory that op has in the lag ring, if any. */
 void lag_ends(struct path_op *op);
 
-/* flush_store.c: makes the whole store durable, aside from this thread, and calls op->rw_done. */
+/* flush_store.c */
+/* Makes the whole store durable in another thread, then calls op->rw_done with the result. */
 void path_flush_store(struct path_op *op);
 
 #endif

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Modes async and flush: the guest is answered when this host has done it, ahead of the peer. How
- * far ahead is bounded in bytes and in seconds, and by the stream's window; beyond that it waits
- * for the peer. The frames went out in order and stay in the window until the peer has applied
- * them, so a broken link costs nothing that a resume does not bring.
+ * Bounds the peer's lag in the modes async and flush, where the guest is answered as soon as this
+ * host has done an operation. The lag is limited in bytes, in seconds and by the stream's window;
+ * beyond that the guest waits for the peer. Frames are sent in order and stay in the window until
+ * the peer has applied them, so resuming a broken link recovers all of them.
  */
 #ifndef VMTWIN_MIRROR_PATH_LAG_H
 #define VMTWIN_MIRROR_PATH_LAG_H
@@ -12,11 +12,20 @@
 
 struct path_op;
 
-/* As the frame goes out: may the guest be told ahead of the peer? That marks the frame. */
+/*
+ * Returns true if op may be acknowledged to the guest before the peer has it. The sender asks this
+ * when it emits the frame, and marks the frame accordingly.
+ */
 bool lag_tells(const struct path_op *op);
-/* What was sent before it may keep the peer busy for long: it is not late before its turn. */
+/*
+ * Returns true if the stream may lag, so that earlier frames can keep the peer busy for long. op
+ * then does not count as late before its turn has come.
+ */
 bool lag_delays(const struct path_op *op);
-/* The peer has confirmed something: who waited may be answered now. */
+/*
+ * Answers the operations that waited at the lag's limit, as far as there is room now. Call it when
+ * the peer has confirmed something.
+ */
 void lag_shrank(struct data_path *path);
 
 #endif

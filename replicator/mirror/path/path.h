@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the worker sees of the pipeline: the policy for writes, events, flushes, the disk's health.
- */
+/* The worker's interface to the pipeline: write policy, events, flushes and disk health. */
 #ifndef VMTWIN_MIRROR_PATH_PATH_H
 #define VMTWIN_MIRROR_PATH_PATH_H
 
@@ -25,11 +24,11 @@ struct path_move {
 	bool shut;	/* nothing is changed or opened for writing, whatever the policy */
 };
 
-/* Of the operations that were answered: their bytes, and the time that they took. */
+/* Totals of the bytes and the time of all answered operations. */
 struct path_sums {
 	uint64_t read_bytes, read_ns, write_bytes, write_ns, flush_ns;
-	uint64_t early_flushes; /* that a flush of the guest has joined */
-	/* What this host's disk has done for anybody, and how long it had something to do. */
+	uint64_t early_flushes; /* those that a flush of the guest has joined */
+	/* All requests that this host's disk has completed, and the time that it was busy. */
 	uint64_t disk_requests, disk_busy_ns;
 };
 
@@ -37,84 +36,124 @@ struct path_progress {
 	/* of the running resync: data to be compared, compared, sent; holes don't count */
 	uint64_t total_bytes, done_bytes, sent_bytes;
 	uint64_t bytes_per_s; /* compared, over the last half minute */
-	long left_s;	      /* until the end, at that rate; -1: can't be told */
+	long left_s;	      /* seconds left at that rate; -1 if unknown */
 	uint64_t held;	      /* operations held or waiting for the peer */
 	uint64_t oldest_ns;   /* BOOTTIME of the oldest unanswered changing operation, 0: none */
 	uint64_t writes, reads, flushes; /* answered since start */
 	struct path_sums sums;
-	bool no_space;	    /* the target of the stream has none for what comes */
-	const char *unread; /* what can't be read here, so that the target lacks it; "": nothing */
+	bool no_space; /* the stream's target is out of space */
+	/* Describes a range that the target lacks because it is unreadable here; "" if none. */
+	const char *unread;
 };
 
 struct path_events {
 	void *ctx;
-	/* Source: everything is on the target and was made durable there; the stream goes on. */
+	/* Source: everything is durable on the target. The stream continues. */
 	void (*resync_done)(void *ctx);
-	/* The stream or the resync can't go on (checksum, order, an operation that failed on the
-	 * target only; in a resync not ENOSPC, which is tried again): link must be dropped and a
-	 * new resync made. */
+	/*
+	 * The stream or the resync cannot continue: a wrong checksum or order, or an operation that
+	 * failed on the target only (except ENOSPC in a resync, which is retried). The link must be
+	 * dropped and a new resync made.
+	 */
 	void (*stream_broken)(void *ctx, const char *text);
 	/* This host's disk failed an operation with something else than ENOSPC/EDQUOT. */
 	void (*disk_failed)(void *ctx, int error, const char *text);
-	/* It could not read a range. text NULL: too many have been told lately. May be NULL. */
+	/*
+	 * This host's disk could not read a range; replaced is true if the peer's bytes replace it.
+	 * text is NULL if too many were reported recently. The callback may be NULL.
+	 */
 	void (*bad_sector)(void *ctx, const char *text, bool replaced);
-	/* It is to be asked something small, and path_disk_probed called. False, or NULL: it can't.
+	/*
+	 * Starts a small test request to the disk, whose end is reported by path_disk_probed.
+	 * Returns false if the disk cannot be probed. The callback may be NULL.
 	 */
 	bool (*probe)(void *ctx);
-	/* Source: a verification has found a difference that is not repaired yet. May be NULL. */
+	/*
+	 * Source: returns true if a verification has found a difference that is not repaired yet.
+	 * The callback may be NULL.
+	 */
 	bool (*differs)(void *ctx);
-	/* Target: it has kept files that the source lacks. May be NULL. */
+	/* Target: files that the source lacks were set aside. The callback may be NULL. */
 	void (*set_aside)(void *ctx, const char *text);
 	/* The mount was taken away or its FUSE connection aborted from outside. */
 	void (*mount_gone)(void *ctx);
 	/* Source, after stream_resume: the peer acknowledged something that was held, or nothing
 	 * was. */
 	void (*carried)(void *ctx);
-	/* Target, from within verify_frame: this copy differs from the source's, or does not any
-	 * more. True: that is on the disk; else it is called again. NULL: nobody records it. */
+	/*
+	 * Target, called from within verify_frame: records whether this copy differs from the
+	 * source's. Returns true once the record is on the disk; otherwise it is called again. NULL
+	 * if nobody records it.
+	 */
 	bool (*flawed)(void *ctx, bool flawed);
-	/* In a live move, from within the request: the last writer has closed its files; an open
-	 * waits for front_answer_opens. */
+	/*
+	 * Both are called in a live move, from within the FUSE request. closed: the last writer has
+	 * closed its files. open_waits: an open waits for front_answer_opens.
+	 */
 	void (*closed)(void *ctx);
 	void (*open_waits)(void *ctx);
 };
 
 /*
- * PAIR or FROZEN -> SOLO acknowledges what is done here and starts what was held; FROZEN -> PAIR
- * goes on waiting for the peer; -> FAILED answers held and waiting operations with EIO (those
- * already on the local disk too: not acknowledged); -> READONLY expects that path_drain or FAILED
- * came first.
+ * Sets the write policy and applies it to the pending operations.
+ *
+ * From PAIR or FROZEN to SOLO, what is done locally is acknowledged and what was held starts. From
+ * FROZEN to PAIR, operations continue to wait for the peer. FAILED answers all held and waiting
+ * operations with EIO, even those already on the local disk. READONLY must be preceded by
+ * path_drain or FAILED.
  */
 void path_set_policy(struct data_path *path, enum path_policy policy);
-/* For as long as the policy stays FROZEN, QEMU gets ENOSPC for the writes to its disks, instead of
- * waiting for them. The caller knows that it repeats them. */
+/*
+ * Answers QEMU's writes to its disks with ENOSPC instead of holding them, for as long as the policy
+ * stays FROZEN. Does nothing under other policies. The caller must know that QEMU will repeat them.
+ */
 void path_hand_back(struct data_path *path);
 /*
- * done(ctx), from the loop, once no changing operation is in flight or held, here or received from
- * the peer, and what only one side could write for lack of space was repaired: on a full disk that
- * may last, so the caller has a limit of its own (S7). One at a time.
+ * Calls done(ctx) from the event loop once no changing operation of the guest or the peer is in
+ * flight or held, and all ranges that one host could not write for lack of space are repaired. On a
+ * full disk that can take long, so the caller needs its own timeout (S7). Only one drain may be
+ * pending.
  */
 void path_drain(struct data_path *path, void (*done)(void *ctx), void *ctx);
-/* Makes all that is written in the store durable: files and directories. done(ctx, 0 or -errno),
- * perhaps before this returns. The first one also covers what an earlier process wrote. */
+/*
+ * Makes all written files and directories of the store durable. Calls done(ctx, res) with 0 or a
+ * negative errno, possibly before returning. The first flush also covers what an earlier process
+ * wrote.
+ */
 void path_flush(struct data_path *path, void (*done)(void *ctx, int res), void *ctx);
 
-/* For how long the disk has left something undone and said nothing. now_ns: on CLOCK_BOOTTIME. */
+/*
+ * Returns for how many nanoseconds the disk has had work pending without any response, or 0 if
+ * nothing is pending. now_ns is on CLOCK_BOOTTIME.
+ */
 uint64_t path_disk_wait_ns(const struct data_path *path, uint64_t now_ns);
-/* That was too long (S7). A target breaks its stream, so that the other host's guest goes on. Any
- * other gives the disk up. */
+/*
+ * Handles a disk that has been silent for too long (S7). Under the policy READONLY, a connected
+ * target breaks its stream, so that the other host's guest continues. Under any other policy the
+ * disk is reported as failed.
+ */
 void path_disk_overdue(struct data_path *path);
 /*
- * A flush waits for what everybody has written, and a hole may have any number of extents: such
- * work may take minutes on a disk that is well. So while it goes on the disk is asked something
- * small now and then; its silence is limited, and the work by PATH_LONG_NS.
+ * The time limit for long work. A flush waits for everybody's writes, and a hole may have any
+ * number of extents, so these can take minutes on a healthy disk. Meanwhile the disk is probed
+ * periodically, and the usual limit applies only to its silence.
  */
 #define PATH_LONG_NS 600000000000u
-/* Since when such work is under way; 0: there is none. */
+/*
+ * Returns since when (CLOCK_BOOTTIME) a flush, a hole or other long work has been in progress, or 0
+ * if there is none.
+ */
 uint64_t path_long_since(const struct data_path *path);
-/* The question has ended, with an answer or an error. */
+/*
+ * Reports the end of a disk probe (see path_events.probe); answered is false if it failed. Restarts
+ * the operations that waited for the probe.
+ */
 void path_disk_probed(struct data_path *path, bool answered, uint64_t now_ns);
-/* As path_disk_wait_ns, for work that began at since_ns. */
+/*
+ * Returns the nanoseconds since the later of since_ns, when some work began, and the last answered
+ * probe. Once the work is older than PATH_LONG_NS, probes no longer count. Returns 0 if since_ns is
+ * 0.
+ */
 uint64_t path_disk_silence_ns(const struct data_path *path, uint64_t since_ns, uint64_t now_ns);
 
 #endif

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The pipeline, as the folders beside it see it. One struct path_op is one operation of any kind:
+ * The pipeline's interface for its subfolders. One struct path_op is one operation of any kind:
  * from the guest, from the peer or of a resync. What differs is in its function pointers.
  *
  *   pipeline.c    order, start and end of an operation (S3)   op.c        the list of free ones
@@ -39,17 +39,18 @@
 #include "protocol/wire/metaop.h"
 #include "protocol/wire/viewmsg.h"
 
-#define PATH_OPS_MAX 16384    /* operations of all kinds; FUSE itself stops at a few hundred */
-#define PATH_WINDOW 4096u     /* frames that the stream may have unacknowledged */
-#define PATH_WINDOW_KEEP 2048 /* of them, left by guests to resync and repair */
-/* Long work on many files leaves the thread to others after that. */
+#define PATH_OPS_MAX 16384 /* operations of all kinds; FUSE itself stops at a few hundred */
+#define PATH_WINDOW 4096u  /* frames that the stream may have unacknowledged */
+/* Of these frames, guests leave so many for resync and repair. */
+#define PATH_WINDOW_KEEP 2048
+/* Long work on many files yields the thread after this time. */
 #define PATH_PIECE_NS 10000000u
 /* Content is compared by the hashes of grains, a batch of them at a time. */
 #define PATH_GRAIN 65536u
 #define PATH_BATCH_GRAINS 16u
 #define PATH_BATCH (PATH_GRAIN * PATH_BATCH_GRAINS)
 #define PATH_HASH_SIZE 16u
-/* What a disk loses at once, and takes back without reading anything. */
+/* The unit in which a disk loses data, and which it can overwrite without reading. */
 #define PATH_BLOCK 4096u
 
 struct path_op {
@@ -62,13 +63,15 @@ struct path_op {
 	struct write_life life; /* only write_take() changes it */
 	uint64_t arrival_ns, started_ns;
 
-	void (*start)(struct path_op *op); /* nothing that it must wait for is left */
+	/* Called when nothing is left that the operation must wait for. */
+	void (*start)(struct path_op *op);
 	void (*rw_done)(struct path_op *op, int res);
 	void (*on_ack)(struct path_op *op); /* NULL: a guest operation */
 	struct path_op *owner;		    /* of which this one is a part */
 	uint32_t pending;		    /* parts that have not ended */
-	void *ctx;			    /* its maker's */
-	uint64_t own[5]; /* its maker's too: fuse/ and resync/ lay a struct of their own over it */
+	void *ctx;			    /* private to the operation's creator */
+	/* Also private to the creator: fuse/ and resync/ overlay it with their own structs. */
+	uint64_t own[5];
 
 	/* what it does */
 	struct vs_inode *inode, *parent, *parent2, *made; /* referenced */
@@ -85,8 +88,10 @@ struct path_op {
 	int local_res, peer_res;
 
 	/* changes/ */
-	uint32_t marked; /* the map of changes in which it is marked dirty, counted; 0: none */
-	uint64_t ticket; /* it goes on when the map is on the disk up to there */
+	/* changes_turn of the map in which it is marked dirty; 0 if it is not marked. */
+	uint32_t marked;
+	/* It continues when the map is on the disk up to this ticket. */
+	uint64_t ticket;
 
 	/* stream/ */
 	uint8_t frame; /* enum vf_type, 0: not replicated */
@@ -122,24 +127,31 @@ struct path_queue {
 	struct path_op *head, **tail;
 };
 
-/* What the pipeline reports to the folders. assembly/parts.c says who hears what. */
+/* Callbacks from the pipeline to the subfolders. assembly/parts.c connects them. */
 struct path_hooks {
-	/* A guest's operation is about to start. False: later, by path_wait_none. */
+	/*
+	 * Called before a guest's operation starts. Returns false to postpone it; the hook's owner
+	 * then restarts it with path_wait_none.
+	 */
 	bool (*starts)(struct path_op *op);
-	/* Its range is about to be overwritten, whoever made it. True: it has to wait for
-	 * again(op, 0), or with a negative errno if it must not go on. */
+	/*
+	 * Called before any operation overwrites its range. Returns true if op has to wait for
+	 * again(op, res), where res is 0, or a negative errno if op must not continue.
+	 */
 	bool (*overwrites)(struct path_op *op, bool zeroes,
 			   void (*again)(struct path_op *op, int res));
-	/* A change of names or attributes, op->meta, is about to be done to that file, which may be
-	 * NULL. True: not yet; it is started again by path_wait_none. */
+	/*
+	 * Called before op->meta changes names or attributes of file, which may be NULL. Returns
+	 * true to postpone op; it is restarted with path_wait_none.
+	 */
 	bool (*alters)(struct path_op *op, const struct vs_inode *file);
 	/* A guest's operation is done on this host. */
 	void (*written)(struct path_op *op);
-	/* True: it must neither be answered nor end yet. path_finish_all asks again. */
+	/* Returns true if op must neither be answered nor end yet. path_finish_all asks again. */
 	bool (*unfinished)(const struct path_op *op);
-	/* It is to be answered now; error is 0 or an errno. */
+	/* Answers the guest's request; error is 0 or a positive errno. */
 	void (*answer)(struct path_op *op, int error);
-	/* It ends, whatever has become of it. */
+	/* Called before a guest's operation is freed, whatever its outcome. */
 	void (*ends)(struct path_op *op);
 	/* A change has ended, and the disk is busy with no other. */
 	void (*quiet)(struct data_path *path);
@@ -147,7 +159,7 @@ struct path_hooks {
 	void (*releases)(struct data_path *path, struct vs_inode *inode);
 };
 
-/* What the stream is on this host. */
+/* This host's role in the stream. */
 enum stream_role { STREAM_NONE, STREAM_STARTING, STREAM_SOURCE, STREAM_TARGET };
 
 /* How far the source of a resync is. */
@@ -161,7 +173,10 @@ enum resync_phase {
 	RESYNC_FLUSH
 };
 
-/* What all may read. A field is set by the part under whose heading it stands. */
+/*
+ * The state of one unit's data path. All parts may read it; a field is set by the part under whose
+ * heading it stands.
+ */
 struct data_path {
 	/* assembly/ */
 	struct vr_ring *ring;
@@ -180,7 +195,8 @@ struct data_path {
 	uint64_t guest_ns; /* the last change of a guest came then */
 	uint32_t
 	    running; /* changing operations whose local I/O is under way; stream/ adds flushes */
-	uint32_t withheld; /* of these, what the target is not told of: see withhold.h */
+	/* Those of them that are not sent to the target: see withhold.h. */
+	uint32_t withheld;
 	int disk_error;
 	/* What was written before our start may not be durable. A resync's target sets it too. */
 	bool undurable;
@@ -197,7 +213,8 @@ struct data_path {
 	bool broken;	/* set by path_broken */
 	uint64_t gen;	/* of the stream: what belongs to an older one is dropped */
 	uint64_t next_seq, oldest_seq;
-	uint64_t next_id;     /* of a file; whoever gives a file its id counts on */
+	/* The next file id; whoever assigns an id increments it. */
+	uint64_t next_id;
 	uint32_t apply_count; /* operations of the peer */
 	uint32_t owed;	      /* of them, those that are written whatever becomes of the stream */
 
@@ -220,11 +237,13 @@ struct data_path {
 	struct path_view *view[VIEWS_MAX];
 };
 
+/* Returns true if this host is the source of an unbroken stream that is connected or resumable. */
 static inline bool path_stream_live(const struct data_path *path)
 {
 	return path->role == STREAM_SOURCE && !path->broken && (path->connected || path->resumable);
 }
 
+/* Returns true if the stream's window has more than `keep` free slots. */
 static inline bool path_window_room(const struct data_path *path, uint32_t keep)
 {
 	return path->next_seq - path->oldest_seq + keep < PATH_WINDOW;
@@ -235,6 +254,7 @@ static inline bool path_resyncing(const struct data_path *path)
 	return path->phase != RESYNC_NONE;
 }
 
+/* Returns true if a repair of the peer's copy is waiting or running. */
 static inline bool path_repairing(const struct data_path *path)
 {
 	return path->repairs_due > 0;
@@ -242,6 +262,7 @@ static inline bool path_repairing(const struct data_path *path)
 
 /* ---- write_life.h, for an operation ---- */
 
+/* Applies a state transition to op under the current policy. Aborts if it is not allowed. */
 static inline void path_take(struct path_op *op, enum write_transition transition)
 {
 	write_take(&op->life, transition, op->path->policy);
@@ -252,7 +273,9 @@ static inline bool path_is_guest(const struct path_op *op)
 	return op->life.guest != GUEST_NONE;
 }
 
-/* The peer's acknowledgement will not come, or says nothing about its bytes. */
+/*
+ * Returns true if the peer's acknowledgement of op will not come, or says nothing about its data.
+ */
 static inline bool path_is_lost(const struct path_op *op)
 {
 	return op->life.peer == PEER_DROPPED || op->life.peer == PEER_LOST;
@@ -264,25 +287,33 @@ static inline bool path_no_space(int res)
 {
 	return res == -ENOSPC || res == -EDQUOT;
 }
-/* It may be done in a moment, and nothing is wrong with the disk: too many open files, or no
- * memory. */
+/* Returns true if res is a temporary shortage of descriptors or memory, and no disk fault. */
 static inline bool path_short(int res)
 {
 	return res == -EMFILE || res == -ENFILE || res == -ENOMEM;
 }
-/* Reading extended attributes failed, and not because there are none for us. */
+/*
+ * Returns true if err, a positive errno, means that extended attributes could not be read, as
+ * opposed to being absent or inaccessible.
+ */
 static inline bool path_xattr_unread(int err)
 {
 	return err == EIO || err == EUCLEAN || err == EBADMSG || err == ENOMEM;
 }
-/* The request's own fault, or a limit of its file system: nothing is wrong with the disk. */
+/*
+ * Returns true if the negative errno res is the request's own fault or a limit of the file system,
+ * and no disk fault.
+ */
 static inline bool path_refused(int res)
 {
 	return path_no_space(res) || res == -EFBIG || res == -EOPNOTSUPP || res == -EINVAL ||
 	       path_short(res) || vs_protected(res);
 }
 
-/* A bad sector has many errors: ENODATA with direct I/O, EILSEQ from dm-integrity. */
+/*
+ * Returns true if the result of a read indicates a bad sector. Any error but path_refused counts,
+ * because there are many: ENODATA with direct I/O, EILSEQ from dm-integrity.
+ */
 static inline bool path_unreadable(int res)
 {
 	return res < 0 && !path_refused(res);
@@ -290,14 +321,21 @@ static inline bool path_unreadable(int res)
 
 /* ---- op.c ---- */
 
-/* 0 or -ENOMEM. pipeline_free is fine after either; no operation is in use then. */
+/* Allocates path->pipeline and installs the hooks. Returns 0 or -ENOMEM. */
 int pipeline_open(struct data_path *path, const struct path_hooks *hooks);
+/* Frees the pipeline, also after a failed pipeline_open. No operation may be in use. */
 void pipeline_free(struct data_path *path);
-struct path_op *path_op_get(struct data_path *path); /* zeroed; NULL: PATH_OPS_MAX are in use */
-void path_op_free(struct path_op *op);		     /* gives back references and buffer as well */
+/*
+ * Returns a zeroed operation, to be released with path_op_free. Returns NULL if PATH_OPS_MAX are in
+ * use or memory is short.
+ */
+struct path_op *path_op_get(struct data_path *path);
+/* Releases op, together with its inode references and its buffer. */
+void path_op_free(struct path_op *op);
+/* Returns true if any operation has not been freed yet. */
 bool path_ops_in_use(const struct data_path *path);
 
-/* ---- events.c: what the worker hears ---- */
+/* ---- events.c: events for the worker ---- */
 
 enum path_defer {
 	PATH_EVENT_RESYNCED = 1,
@@ -309,18 +347,28 @@ enum path_defer {
 	PATH_EVENT_LACKS = 64
 };
 
-/* Has events reported from the loop, not from within whatever is running. */
+/* Queues an event, which is delivered later from the event loop and not from within the caller. */
 void path_defer(struct data_path *path, enum path_defer what);
-/* What was deferred is not reported any more. */
+/* Cancels the delivery of the queued events. */
 void path_defer_stop(struct data_path *path);
-/* Who hears of PATH_EVENT_LACKS. */
+/* Registers lacks(ctx) as the handler of PATH_EVENT_LACKS. */
 void path_on_lacks(struct data_path *path, void (*lacks)(void *ctx), void *ctx);
+/*
+ * Marks the stream as broken and queues the event stream_broken with the formatted reason. Does
+ * nothing if the stream is already broken.
+ */
 void path_broken(struct data_path *path, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
 
 /* ---- disk.c ---- */
 
+/*
+ * Records that the disk has failed with error, a positive errno, and queues the event disk_failed.
+ * `what` names the action, such as "a flush". Ignores all but the first failure, shortages
+ * (path_short), and failures while the path is closing.
+ */
 void path_disk_failed(struct data_path *path, int error, const char *what);
+/* What became of a range that could not be read. disk.c has the text for each. */
 enum path_unread {
 	UNREAD_FETCHED,
 	UNREAD_OVERWRITTEN,
@@ -331,52 +379,92 @@ enum path_unread {
 	UNREAD_PEER_LACKS,
 	UNREAD_IN_OLDER_COPY
 };
-/* If res is path_unreadable, that is told, with what has become of it. */
+/*
+ * Reports an unreadable range and its outcome through the event bad_sector. Does nothing unless res
+ * is path_unreadable.
+ */
 void path_read_failed(struct data_path *path, struct vs_inode *inode, uint64_t offset,
 		      uint64_t length, int res, enum path_unread outcome);
 #define PATH_UNREAD_TEXT 400
-/* "images/vm1.raw cannot be read at offset 0, length 65536: Input/output error" */
+/*
+ * Writes a description of a failed read to out, such as "images/vm1.raw cannot be read at offset 0,
+ * length 65536: Input/output error". res is a negative errno.
+ */
 void path_describe_unread(const struct data_path *path, struct vs_inode *inode, uint64_t offset,
 			  uint64_t length, int res, char out[PATH_UNREAD_TEXT]);
-/* Before a change of names, which would block the thread. True: the disk is asked first whether it
- * is there, and op is started again by path_wait_none. */
+/*
+ * Probes a disk that has been idle before op changes names, which would block the thread on a hung
+ * disk. Returns true if op must wait for the probe; it is then restarted with path_wait_none.
+ */
 bool path_awaits_disk(struct path_op *op);
-/* There is so much free space that a write is unlikely to fail for lack of it. */
+/*
+ * Returns true if the store has so much free space that a write is unlikely to fail for lack of it.
+ * The answer is cached for 100 ms.
+ */
 bool path_has_room(struct data_path *path);
-/* Around work that path_disk_wait_ns is to watch: that of no operation, which the guest may wait
- * for all the same; and a flush or hole of the peer. */
+/*
+ * Mark the start and the end of background disk work, so that path_disk_wait_ns watches it. Such
+ * work belongs to no operation, but the guest may wait for it all the same.
+ */
 void path_aside_begins(struct data_path *path);
 void path_aside_ends(struct data_path *path);
+/*
+ * Mark the start and the end of a flush or hole of the peer, so that path_disk_wait_ns watches it.
+ */
 void path_long_begins(struct data_path *path);
 void path_long_ends(struct data_path *path);
 
 /* ---- pipeline.c ---- */
 
 void path_queue_push(struct path_queue *q, struct path_op *op);
-struct path_op *path_queue_pop(struct path_queue *q); /* NULL: it is empty */
-/* How an operation waits for others before its start: */
+/* Removes and returns the first operation of q, or returns NULL if q is empty. */
+struct path_op *path_queue_pop(struct path_queue *q);
+/*
+ * Makes op wait for all earlier operations that overlap this byte range of the file `key` (see
+ * path_key). path_pump then calls op->start, and op holds the range until path_unrange.
+ */
 void path_wait_range(struct path_op *op, uint64_t key, uint64_t offset, uint64_t length);
+/*
+ * Makes op a barrier: it starts after all earlier holders of ranges, and later ones wait for it
+ * until path_unrange.
+ */
 void path_wait_all(struct path_op *op);
+/* Queues op for path_pump to start, without waiting for any range. */
 void path_wait_none(struct path_op *op);
-void path_unrange(struct path_op *op); /* lets those behind it go */
-/* range_track and range_untrack, of the operation's own range. path_track is false if there is no
- * room. */
+/* Releases op's range, if it has one, and queues the operations that waited only for it. */
+void path_unrange(struct path_op *op);
+/*
+ * Starts watching op's range for overlapping operations, without blocking them (range_track).
+ * Returns false if the table is full.
+ */
 bool path_track(struct path_op *op);
+/* Ends path_track. Returns true if no operation has overlapped the range in the meantime. */
 bool path_untrack(struct path_op *op);
-/* Each operation that holds or watches a range, or waits for one. */
+/* Calls visit for each operation that holds, watches or waits for a range. */
 void path_each_in_ranges(struct data_path *path, void (*visit)(const struct path_op *op));
-/* Starts those that may start. */
+/* Starts the queued operations that may start now. A nested call does nothing. */
 void path_pump(struct data_path *path);
-/* Takes a guest's changing operation: it starts when policy and order allow. */
+/* Takes over a guest's changing operation, which starts when policy and order allow. */
 void path_guest_submit(struct path_op *op);
+/*
+ * Records the local result of a guest's operation (a negative errno on failure), releases its range
+ * and calls path_try_finish. op may be freed on return.
+ */
 void path_local_done(struct path_op *op, int res);
+/* Answers a guest's operation and frees it, each only if its state and the policy allow that. */
 void path_try_finish(struct path_op *op);
-void path_finish_all(struct data_path *path); /* the policy or the stream changed */
-/* An operation has ended: these report it if somebody waits for that. */
+/*
+ * Calls path_try_finish for all of the guest's operations; under FAILED or READONLY it first
+ * answers them with EIO. Call it when the policy or the stream has changed.
+ */
+void path_finish_all(struct data_path *path);
+/* Calls the hook `quiet` if no local change is running. Call it when an operation has ended. */
 void path_check_quiet(struct data_path *path);
+/* Completes a pending path_drain if nothing is left. Call it when an operation has ended. */
 void path_check_drained(struct data_path *path);
-/* Fills in held and oldest_ns. */
+/* Fills in out->held and out->oldest_ns. */
 void path_held_progress(const struct data_path *path, struct path_progress *out);
+/* Returns the key that identifies inode in the table of ranges. */
 static inline uint64_t path_key(const struct vs_inode *inode)
 {
 	return (uint64_t)(uintptr_t)inode;
@@ -384,36 +472,54 @@ static inline uint64_t path_key(const struct vs_inode *inode)
 
 /* ---- local_io.c ---- */
 
-/* One local request; rw_done gets what was done, or -errno. */
+/*
+ * Writes op->length bytes from op->payload to op->inode at op->offset, once views and the older
+ * copy have saved the range. Calls done with the length, or a negative errno.
+ */
 void local_write(struct path_op *op, void (*done)(struct path_op *op, int res));
-/* The same for bytes that the file has had all along, so that no view has to save them. */
+/*
+ * Writes like local_write, but without saving the range first. Use it only for bytes that the file
+ * has had all along.
+ */
 void local_rewrite(struct path_op *op, void (*done)(struct path_op *op, int res));
-/* Reads into op->buf; op->payload is where the data begins. Shorter at the end of the file. */
+/*
+ * Reads op's range into op->buf and points op->payload at the data. Calls done with the number of
+ * bytes, which is smaller at the end of the file, or with a negative errno.
+ */
 void local_read(struct path_op *op, void (*done)(struct path_op *op, int res));
+/* Runs fallocate with op->zero_mode on op's range. Calls done with 0 or a negative errno. */
 void local_zero(struct path_op *op, void (*done)(struct path_op *op, int res));
 /*
- * Making a file shorter frees its blocks, for seconds if there are very many extents. So the data
- * of a large tail is freed before, in pieces, as holes: these don't hold up the thread. The next
- * piece behind size, or false: the rest goes quickly.
+ * Finds the next piece to punch out before the file is truncated to size. Returns true and sets
+ * *offset and *length, or returns false if the rest can be truncated quickly.
+ *
+ * Truncating a file with very many extents blocks the thread for seconds. Punching holes does not,
+ * so a large tail is first freed in pieces.
  */
 bool local_tail_next(struct vs_inode *inode, uint64_t size, uint64_t *offset, uint64_t *length);
-/* Has the kernel forget cached pages of the file: a direct write over them would go through one of
- * its threads, at twice the cost. */
+/*
+ * Asks the kernel to drop the file's cached pages. A direct write over them would go through a
+ * kernel thread, at twice the cost.
+ */
 void local_uncache(struct data_path *path, struct vs_inode *inode);
 
 /* ---- flush.c ---- */
 
-/* Makes all dirty inodes durable, and op->inode if there is one; without it also what was
- * written before our start. For lack of memory or descriptors it waits, and tries again. */
+/*
+ * Makes all dirty inodes durable, and op->inode if it is set; if it is NULL, also what was written
+ * before this worker started. Calls done with 0 or a negative errno. If memory or descriptors are
+ * short, it waits and retries.
+ */
 void path_flush_inodes(struct path_op *op, void (*done)(struct path_op *op, int res));
 /*
- * What a flush may be answered with. The kernel reports a write error to the first flush of an open
- * file and to no later one, so once the disk has failed, another flush that succeeds says nothing.
+ * Returns the result to report for a flush that ended with res: res itself, or the disk's earlier
+ * error (negative) if the flush succeeded on a failed disk. The kernel reports a write error only
+ * to the first flush of an open file, so a later success proves nothing.
  */
 int path_flush_result(const struct data_path *path, int res);
-/* Makes one inode durable because the store wants to close it (vs_on_crowd). */
+/* Starts a background flush of an inode that the store wants to close (vs_on_crowd). */
 void path_flush_aside(void *path, struct vs_inode *inode);
-/* If nothing is owed any more, the flushes of path_flush begin that have waited for that. */
+/* Starts the path_flush calls that have waited for owed writes, if none is owed any more. */
 void path_flush_begin(struct data_path *path);
 
 #endif

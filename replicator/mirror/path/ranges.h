@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Who waits for whom: operations on byte ranges in order of arrival. One that overlaps an earlier
- * one still in the table waits for it (S3); all others run side by side. Ranges are rounded
- * outwards to pages, so that buffered and direct I/O never meet in one page. Pure: no I/O.
+ * The conflict table, which orders operations on byte ranges by their arrival. An operation that
+ * overlaps an earlier one in the table waits for it (S3); all others run concurrently. Ranges are
+ * rounded outwards to pages, so that buffered and direct I/O never meet in one page. It does no
+ * I/O.
  */
 #ifndef VMTWIN_MIRROR_PATH_RANGES_H
 #define VMTWIN_MIRROR_PATH_RANGES_H
@@ -16,7 +17,11 @@
 /* Embedded in the operation; private but for reading `blockers`. */
 struct range_node {
 	uint32_t index;
-	uint32_t blockers; /* earlier ones that must end first; 0: may run. Tracking: see below */
+	/*
+	 * The number of earlier operations that must end first; 0 if it may run. For a tracking
+	 * node, the number of overlaps seen.
+	 */
+	uint32_t blockers;
 };
 
 struct range_entry {
@@ -32,7 +37,7 @@ struct range_table {
 	uint64_t next_order;
 };
 
-/* cap: most operations at a time. 0 or -ENOMEM. */
+/* Allocates a table for at most cap operations at a time. Returns 0 or -ENOMEM. */
 int range_init(struct range_table *t, uint32_t cap);
 void range_free(struct range_table *t);
 /*
@@ -41,21 +46,24 @@ void range_free(struct range_table *t);
  */
 int range_add(struct range_table *t, struct range_node *n, uint64_t file, uint64_t start,
 	      uint64_t length);
-/* Adds a barrier: waits for everything in the table, and everything later waits for it. */
+/*
+ * Adds a barrier, which waits for everything in the table; everything later waits for it. Returns
+ * how many earlier operations it waits for, or -ENOSPC if the table is full.
+ */
 int range_add_all(struct range_table *t, struct range_node *n);
 /*
- * Removes n, which had no blockers, or had (it gave up waiting). Calls ready for each operation
- * that now has none left; ready must not add or remove.
+ * Removes n, whether it has run or has given up waiting. Calls ready for each operation that now
+ * has no blockers left; ready must not add or remove entries.
  */
 void range_remove(struct range_table *t, struct range_node *n,
 		  void (*ready)(void *ctx, struct range_node *n), void *ctx);
 /*
- * Notes in n whether anything overlaps this range from now on, or does so already. It waits for
- * nobody, and nobody waits for it. -ENOSPC if the table is full. range_untrack ends it; true:
- * nothing came.
+ * Starts recording in n whether any operation overlaps this range, now or later. n neither waits
+ * nor blocks others. Returns how many overlap it now, or -ENOSPC if the table is full.
  */
 int range_track(struct range_table *t, struct range_node *n, uint64_t file, uint64_t start,
 		uint64_t length);
+/* Ends range_track and removes n. Returns true if no operation has overlapped the range. */
 bool range_untrack(struct range_table *t, struct range_node *n);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Disk space that files have, whether anything is written in it or not. */
+/* Queries about the disk space allocated to files, whether or not it has been written to. */
 #ifndef VMTWIN_MIRROR_PATH_SPACE_H
 #define VMTWIN_MIRROR_PATH_SPACE_H
 
@@ -9,18 +9,22 @@
 struct path_op;
 struct vs_inode;
 
-/* The size of a file that has all of its space on this host's disk; 0: another one, or a small one.
+/*
+ * Returns the size in bytes of a regular file that is (almost) fully allocated on this host.
+ * Returns 0 for a sparse, deleted or other file, one below 1 MiB, or on error.
  */
 uint64_t space_all(struct vs_inode *inode);
-/* Where the file's next data is, from `offset` on. UINT64_MAX: there is none; `offset` itself also
- * if the file system can't tell, or not without a wait. */
+/*
+ * Returns the position of the file's first data at or after offset, or UINT64_MAX if there is none.
+ * Returns offset itself if the file system cannot answer, or not without blocking.
+ */
 uint64_t space_next_data(struct vs_inode *inode, uint64_t offset);
-/* True if it is certain that the file has neither data nor space in the range. */
+/* Returns true if it is certain that the range has neither data nor allocated space. */
 bool space_none(struct vs_inode *inode, uint64_t offset, uint64_t length);
 /*
- * True if a fallocate() can't succeed. It would take all that is left before it fails, and others
- * need that. With VF_IF_ROOM, also if too little would be left afterwards, or if others that are
- * under way take the space; else the operation counts as one of them until it is done.
+ * Returns true if op's fallocate cannot succeed for lack of space; trying it would use up space
+ * that others need. With VF_IF_ROOM it also returns true if too little would be left, counting
+ * other allocations in progress; if it returns false, op counts as one of those until it is done.
  */
 bool space_lacks(struct path_op *op);
 

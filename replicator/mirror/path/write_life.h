@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The life of a write: every change of its state is a row of one table. write_take() is the only
+ * The state machine of a write: every transition is a row of one table. write_take() is the only
  * function that makes such a change, and it ends the worker if the row does not allow it.
  * docs/internals/WRITE.md is written from the table. A "write" is any operation that changes
  * something, or a flush. Pure: no I/O.
@@ -171,11 +171,18 @@ struct write_row {
 
 extern const struct write_row write_rows[WRITE_TRANSITION_COUNT];
 
-/* The states that a row lists for a part or for WRITE_POLICY, a bit each. 0: any will do. */
+/*
+ * Returns the states that row accepts for a part or for WRITE_POLICY, as a mask with one bit for
+ * each state. 0 means that any state is accepted.
+ */
 unsigned write_listed(const struct write_row *row, enum write_part part);
+/* Returns true if a write in the state *life may take the transition under this policy. */
 bool write_allows(const struct write_life *life, enum write_transition transition,
 		  enum path_policy policy);
-/* Aborts if it is not allowed: a wrong answer to the guest would be worse than none. */
+/*
+ * Applies the transition to *life. Aborts if it is not allowed, because a wrong answer to the guest
+ * would be worse than none.
+ */
 void write_take(struct write_life *life, enum write_transition transition, enum path_policy policy);
 
 #endif

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The data path of one unit, as the worker sees it: FUSE front, store, stream to the peer or from
- * it. It obeys the policy that the decision core sets and decides nothing about who may write. This
- * folder puts the parts together (path/pipeline.h lists them) and has what concerns several at
- * once.
+ * The worker's interface to the data path of one unit: FUSE front end, store, and the stream to or
+ * from the peer. The data path obeys the policy that the decision core sets, and never decides who
+ * may write. This folder connects the parts (path/pipeline.h lists them) and has the functions that
+ * involve several of them.
  */
 #ifndef VMTWIN_MIRROR_PATH_ASSEMBLY_DATA_PATH_H
 #define VMTWIN_MIRROR_PATH_ASSEMBLY_DATA_PATH_H
@@ -24,30 +24,51 @@ struct data_path_config {
 	struct changes *changes; /* NULL: no map of changes is kept */
 };
 
-/* Opens the store (locks nothing, changes nothing) and mounts. Policy: PATH_READONLY. */
+/*
+ * Opens the store, without locking or changing it, and mounts the unit with the policy
+ * PATH_READONLY. Returns 0 and sets *path, to be freed with data_path_close; or returns a negative
+ * errno, with the reason in fail.
+ */
 int data_path_open(struct data_path **path, struct vr_ring *ring, struct vp_pool *pool,
 		   const struct data_path_config *config, const struct path_events *events,
 		   struct vt_fail *fail);
-/* A frame of type VF_ACK, VF_WRITE..VF_NEED or VF_DIRTY. The payload is taken over. */
+/*
+ * Handles a received frame of type VF_ACK, VF_WRITE..VF_NEED, VF_DIRTY, VF_FETCH or VF_BLOCK. Takes
+ * ownership of payload, which may be NULL.
+ */
 void data_path_frame(struct data_path *path, const struct vf_header *h, struct vp_buf *payload);
-/* Begin a resync as its source (new stream from sequence 1; tree, then content that differs; guest
- * writes take part from the start) or as its target (forgets file ids; expects a tree).
- * by_map: the maps of both hosts cover each difference in content, so the rest may be left out. */
+/*
+ * Begins a resync as its source: a new stream from sequence number 1 carries the tree, then the
+ * content that differs. Guest writes take part from the start. by_map says that the maps of both
+ * hosts cover every difference in content, so the rest need not be compared.
+ */
 void data_path_start_source(struct data_path *path, bool by_map);
+/* Begins a resync as its target: forgets all file ids and expects a tree. */
 void data_path_start_target(struct data_path *path);
-/* The link went down; the stream may be resumed (same pairing) or replaced by a new start. */
+/*
+ * Reports that the link is down. The stream may later be resumed in the same pairing, or replaced
+ * by a new one.
+ */
 void data_path_link_down(struct data_path *path);
-/* The stream is over (pairing void): forget ids and unacknowledged frames; the policy rules what
- * happens. */
+/*
+ * Ends the stream because the pairing is void, and forgets file ids and unacknowledged frames. The
+ * policy decides what happens to pending writes.
+ */
 void data_path_end_stream(struct data_path *path);
-/* Hand-over in a running stream: the target becomes its sender and the other way round. Both ends
- * are idle (drained). File ids stay. */
+/*
+ * Reverses a running stream for a hand-over: source and target swap roles. Both ends must be
+ * drained. File ids stay valid.
+ */
 void data_path_turn_stream(struct data_path *path);
 
+/* Fills *out with the I/O statistics, the held operations and the progress of a resync. */
 void data_path_progress(const struct data_path *path, struct path_progress *out);
-/* Fails what is held, unmounts (lazily if busy: the FUSE connection is aborted then) and frees.
- * Runs the ring until the kernel has given back all buffers, 10 s at most: never called from a
- * callback. */
+/*
+ * Fails all held operations, unmounts and frees path, which may be NULL. A busy mount is detached
+ * lazily and its FUSE connection aborted. Runs the ring until the kernel has returned all buffers,
+ * for at most 10 s, so it must never be called from a callback. After that timeout the memory is
+ * leaked.
+ */
 void data_path_close(struct data_path *path);
 
 #endif

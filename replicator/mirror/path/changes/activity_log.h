@@ -2,7 +2,7 @@
 /*
  * The activity log of the data path (store/activity.h; the rules are in docs/internals/RESYNC.md,
  * "The activity log"). While the two hosts are a pair, each of them marks dirty on its disk what it
- * is about to change. activity_log.c has the file and who waits for it, checkpoint.c lets it begin
+ * is about to change. activity_log.c writes the file and queues waiters, checkpoint.c starts it
  * anew, activity_exchange.c uses it in a resync. For the files of changes/ only.
  */
 #ifndef VMTWIN_MIRROR_PATH_CHANGES_ACTIVITY_LOG_H
@@ -13,8 +13,9 @@
 
 /* What this host knows of the last checkpoint. */
 struct checkpoint {
-	bool unfinished;       /* perhaps only one of the hosts has its new activity log */
-	bool in_vain;	       /* the last one has not made it shorter for long */
+	bool unfinished; /* perhaps only one of the hosts has its new activity log */
+	/* The last checkpoint did not shorten the log for long. */
+	bool in_vain;
 	uint64_t gen;	       /* of the stream that it belongs to */
 	uint64_t began_ns;     /* the last one */
 	struct path_op *asked; /* target: answered when the new activity log is on the disk */
@@ -22,7 +23,7 @@ struct checkpoint {
 
 struct activity_log {
 	struct data_path *path;
-	const char *meta_dir; /* the owner's, as the next one */
+	const char *meta_dir; /* Borrowed from struct changes, as is dir. */
 	int dir;
 	uint64_t place;
 	struct vs_activity *regions;
@@ -30,7 +31,7 @@ struct activity_log {
 	bool open;  /* it covers all that this host has changed since the checkpoint */
 	bool marks; /* the two are a pair: nothing may be changed unmarked */
 
-	/* A round: bytes, and for a new file its name and the directory. */
+	/* One round of writing: the bytes, and for a new file its name and a directory flush. */
 	struct vr_op io;
 	size_t len;
 	int error;
@@ -50,33 +51,50 @@ struct activity_log {
 
 /* ---- activity_log.c ---- */
 
-/* Reads the file, if there is one that counts since map_base. NULL: no memory. */
+/*
+ * Creates the in-memory log and loads its file, which counts only if it is valid for map_base.
+ * meta_dir and its descriptor dir are borrowed. Returns the log, or NULL if memory is short.
+ */
 struct activity_log *activity_log_open(const char *meta_dir, int dir, uint64_t place,
 				       uint64_t map_base);
-void activity_log_close(struct activity_log *l); /* nothing is under way */
+/* Closes the file and frees l, which may be NULL. No write of the log may be in progress. */
+void activity_log_close(struct activity_log *l);
 /*
- * A pair era begins, and nothing is changed unmarked from now on. done(ctx) is called, perhaps
- * before this returns, when all from before is durable and the new activity log is on the disk:
- * then the metadata may have the new map_base.
+ * Starts a new activity log for a pair era; from now on every change is marked first. Calls
+ * done(ctx), possibly before returning, when all earlier writes are durable and the new log is on
+ * the disk, or when none can be kept. Only then may the metadata get the new map_base.
  */
 void activity_log_begin(struct data_path *path, uint64_t map_base, void (*done)(void *ctx),
 			void *ctx);
-/* The pair ends. The activity log stays as it is, for the next resync. */
+/* Stops marking because the pair has ended. The log is kept for the next resync. */
 void activity_log_rest(struct data_path *path);
-/* It counts for nothing any more. */
+/* Stops marking and treats the log as invalid from now on. Its file is not removed. */
 void activity_log_forget(struct data_path *path);
 
-/* True: it is marked dirty on the disk. Else op starts again, or is looked at again, when it is. */
+/*
+ * Marks [start, end) of the file ino as dirty. Returns true if the change may proceed: the mark is
+ * already on the disk, or none is needed. Returns false if the log must be written first.
+ */
 bool activity_log_touch(struct data_path *path, uint64_t ino, uint64_t start, uint64_t end);
+/* Starts a write of the log, and restarts op when that has ended. */
 void activity_log_wait(struct path_op *op);
-/* Makes what was touched durable, by one write with RWF_DSYNC. Then those that wait go on. */
+/*
+ * Starts making the new marks durable, with one RWF_DSYNC write; the waiting operations continue
+ * afterwards. Does nothing if a write is in progress or there is nothing to write.
+ */
 void activity_log_write(struct activity_log *l);
-/* There is no activity log any more; res, or why: what the reason is. */
+/*
+ * Stops keeping an activity log, removes its file, and logs why, with res if that is a negative
+ * errno. If the file cannot be removed, the disk counts as failed and the policy becomes FAILED.
+ */
 void activity_log_give_up(struct activity_log *l, int res, const char *why);
 
 /* ---- checkpoint.c ---- */
 
-/* The new file is on the disk, or there is no activity log any more. */
+/*
+ * Completes a checkpoint on this host. good is true if the new log is on the disk, and false if the
+ * log was given up. A target answers the source's request with 0 or -ESTALE.
+ */
 void checkpoint_stored(struct activity_log *l, bool good);
 
 #endif

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The state of changes/, for its own files only. open.c finds the map of before, dirty_map.c has it
- * and its file, mark_dirty.c says what an operation marks dirty, and when.
+ * The private state of changes/. open.c loads the previous map, dirty_map.c keeps the map and its
+ * file, and mark_dirty.c decides what an operation marks dirty, and when.
  */
 #ifndef VMTWIN_MIRROR_PATH_CHANGES_INTERNAL_H
 #define VMTWIN_MIRROR_PATH_CHANGES_INTERNAL_H
@@ -18,27 +18,31 @@ struct noted_removal {
 	ino_t renamed; /* the file that has left the name for another one; or 0 */
 };
 
-/* Beside the map of changes, and as long as it. */
+/* The state of a resync's stages. It lives as long as the map of changes. */
 struct stages {
-	/* For so many more stages it counts as crashed (struct vc_stage_note): one after a crash,
-	 * two after it had no memory to mark something dirty. */
+	/*
+	 * For how many more stages this host counts as crashed (struct vc_stage_note): one after a
+	 * crash, two after it had no memory to mark something dirty.
+	 */
 	unsigned forgets;
 	bool receives; /* this host is the target */
-	/* What it was sent since the last stage, and before that since the one before. In memory
-	 * only. NULL: nothing. */
+	/*
+	 * What the target has received since the last stage [0], and in the stage before [1]. In
+	 * memory only; NULL if nothing.
+	 */
 	struct vs_map *received[2];
 };
 
 struct changes {
 	struct data_path *path;
 	char meta_dir[4096];
-	int dir; /* the same, open */
+	int dir; /* a descriptor of meta_dir */
 	uint64_t place;
 	uint32_t records; /* of a new map */
 	struct activity_log *activity_log;
 	struct vs_map *map; /* what the peer may lack; NULL: that is not known */
 	int fd;		    /* the map's file; -1: none that counts */
-	bool is_new;	    /* it has no name yet */
+	bool is_new;	    /* the file has no name yet */
 	/* If the map was made from the activity log: what was marked since. Else NULL. */
 	struct vs_map *since_crash;
 	uint32_t turn;
@@ -47,7 +51,7 @@ struct changes {
 
 	/* A round: pieces, a flush, and for a new file its name. */
 	struct vr_op io;
-	bool writing, again; /* asked for while one is under way */
+	bool writing, again; /* again: another round was requested during this one. */
 	struct vs_map *left; /* given up while it was being written */
 	int left_fd;
 	int error;
@@ -61,25 +65,28 @@ struct changes {
 };
 
 /* dirty_map.c */
-/* The last step of changes_close: the files stay as they are. */
+/* Frees path->changes and leaves its files as they are. It is the last step of changes_close. */
 void changes_free(struct data_path *path);
+/* Starts a write of the map, and restarts op when the round has ended. */
 void changes_wait(struct path_op *op);
-/* Which map it is, counted; 0: none. */
+/* Returns the map's generation number, for path_op.marked, or 0 if there is no map. */
 uint32_t changes_turn(const struct data_path *path);
-/* NULL: none can be kept here. */
+/* Returns the activity log, or NULL if none can be kept here. */
 struct activity_log *changes_activity_log(const struct data_path *path);
 
-/* mark_dirty.c: all operations that are under way, in the activity log's next file; in the map. */
+/* mark_dirty.c */
+/* Marks all operations in flight as dirty for the activity log's next file. */
 void changes_touch_all(struct data_path *path);
+/* Marks all started operations of the guest as dirty in the map. */
 void changes_running(struct data_path *path);
 
 /* stage.c */
-/* The map has a new base: its file says from now on that a resync runs. */
+/* Notes in the map, which has a new base, that a resync is running, and this host's role in it. */
 void stages_begin(struct data_path *path, bool source);
-/* The worker ends in order: all that the target has received becomes dirty in its map. */
+/* Marks all that a target has received as dirty in its map. Call it at a clean shutdown. */
 void stages_close(struct data_path *path);
 void stages_free(struct stages *stages);
-/* Target: this is about to be changed. file 0: every one. */
+/* Target: records that [start, end) of the file is about to change. file 0 means all files. */
 void stage_receives(struct data_path *path, uint64_t file, uint64_t start, uint64_t end);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the other folders of the data path ask of the map of changes and of the activity log. */
+/* The interface of the map of changes and the activity log for the data path's other folders. */
 #ifndef VMTWIN_MIRROR_PATH_CHANGES_MARKS_H
 #define VMTWIN_MIRROR_PATH_CHANGES_MARKS_H
 
@@ -9,90 +9,155 @@
 
 /* ---- open.c, dirty_map.c ---- */
 
+/*
+ * Hands c, which may be NULL, over to path. Marks files as dirty that were put into the store while
+ * the worker was not running.
+ */
 void changes_attach(struct data_path *path, struct changes *c);
-/* The last of it: nothing is under way any more. whole: what was written is durable, and the disk
- * is well. */
+/*
+ * Frees the map and the activity log; nothing may be in flight. If whole is true (all writes are
+ * durable and the disk is healthy), the map is saved first. Otherwise the log's file is removed,
+ * and a resync target's map file too.
+ */
 void changes_close(struct data_path *path, bool whole);
-/* What the peer may lack; NULL: that is not known. */
+/* Returns the map of what the peer may lack, or NULL if that is not known. */
 struct vs_map *changes_map(const struct data_path *path);
-/* Writes what has changed of the map. Then the operations that wait go on. */
+/* Starts writing the changed parts of the map. The waiting operations continue afterwards. */
 void changes_write(struct data_path *path);
-/* The round with this ticket has ended, or there is no map any more. */
+/* Returns true if the map is on the disk up to this ticket, or if there is no map. */
 bool changes_stored(const struct data_path *path, uint64_t ticket);
+/* Returns true while the map or the activity log is being written. */
 bool changes_writing(const struct data_path *path);
 
 /* ---- mark_dirty.c ---- */
 
-/* A guest's operation. False: it starts later, when what it changes is marked dirty on the disk. */
+/*
+ * Marks what a guest's operation will change as dirty. Returns true if op may start now; false if
+ * it is restarted later, when the mark is on the disk.
+ */
 bool changes_before(struct path_op *op);
-/* Its local part is done: only now it is known which file it has made. */
+/*
+ * Marks the file that a guest's operation has created, if any, as dirty. Call it when the local
+ * part is done, because only then is the file known.
+ */
 void changes_made(struct path_op *op);
-/* It must not be answered yet. */
+/* Returns true if op must not be answered yet, because its dirty mark is not on the disk. */
 bool changes_due(const struct path_op *op);
-/* It ends: what may not have succeeded on both hosts is marked dirty. */
+/* Marks an ending operation as dirty, unless it is known to have left both copies equal. */
 void changes_end(struct path_op *op);
-/* Target: before an operation, and after a change of names. False: op starts again later. */
+/*
+ * Target: marks what op will change as dirty. Returns true if op may proceed now; false if it is
+ * restarted later, when the mark is on the disk.
+ */
 bool changes_apply(struct path_op *op);
+/*
+ * Target: marks the file that a change of names has created, if any, as dirty. Returns true if op
+ * may end now; false if it is restarted later.
+ */
 bool changes_applied(struct path_op *op);
-/* The other host has something else there, for whatever reason. */
+/*
+ * Marks a byte range as dirty in the map and the activity log, because the copies differ there for
+ * whatever reason. Does nothing if inode is NULL or there is no map.
+ */
 void changes_differ(struct data_path *path, const struct vs_inode *inode, uint64_t offset,
 		    uint64_t length);
-/* This worker's predecessor has crashed in a pair in which both hosts had all that was flushed:
- * what has become dirty since. Else NULL. */
+/*
+ * Returns the map of what has become dirty since the previous worker crashed, if it crashed in a
+ * pair in which both hosts had all flushed data. Otherwise returns NULL.
+ */
 const struct vs_map *changes_since_crash(const struct data_path *path);
 
 /* ---- renames.c ---- */
 
-/* A guest's operation is done here. */
+/*
+ * Appends op, a guest's operation that is done locally, to the list of renames if it renamed a
+ * directory or a large file and was not sent to the peer.
+ */
 void renames_note(const struct path_op *op);
-/* Fills out[RENAMES_MAX] with the list; its length. */
+/*
+ * Reads the list of renames into out[RENAMES_MAX]. Returns its length in bytes; 0 if there is none
+ * or it is unreadable.
+ */
 size_t renames_read(const struct data_path *path, uint8_t *out);
+/* Deletes the list of renames. */
 void renames_forget(const struct data_path *path);
 
 /* ---- removals.c ---- */
 
-/* Notes what a guest's operation, which is done here, has given up. */
+/*
+ * Adds to the list of removals what op has deleted, replaced or truncated, if op was not sent to
+ * the peer. op is a guest's operation that is done locally.
+ */
 void removals_note(const struct path_op *op);
-/* Fills out[REMOVALS_MAX] with the list, and returns its length. */
+/*
+ * Reads the list of removals into out[REMOVALS_MAX]. Returns its length in bytes; 0 if there is
+ * none or it is unreadable.
+ */
 size_t removals_read(const struct data_path *path, uint8_t *out);
-/* Call it when the peer has taken over the tree. */
+/* Deletes the list of removals. Call it when the peer has taken over the tree. */
 void removals_forget(const struct data_path *path);
 
 /* ---- checkpoint.c; stream/checkpoint.c has the source's messages ---- */
 
-/* Source. True: one was due and has begun; both hosts are to flush now. */
+/* Source: begins a checkpoint if one is due. Returns true if so; both hosts must then flush. */
 bool checkpoint_begin(struct data_path *path, uint64_t now_ns);
-/* The one that began last still belongs to this pair and this stream. */
+/* Returns true if the latest checkpoint still belongs to the current pair and stream. */
 bool checkpoint_counts(const struct data_path *path);
-/* Both have flushed, and the target is about to be asked for its new activity log. */
+/*
+ * Source: marks the checkpoint as unfinished. Call it when both hosts have flushed, before asking
+ * the target for its new activity log.
+ */
 void checkpoint_ask(struct data_path *path);
-/* The target has answered with res: this host writes its own under the id, or keeps none either. */
+/*
+ * Source: handles the target's answer res. On success it starts writing this host's new activity
+ * log under id; on a negative errno it gives the log up too.
+ */
 void checkpoint_answered(struct data_path *path, uint64_t id, int res);
-/* Target: a flush of the stream. False: it is to be done as an ordinary one. Else it asks for the
- * new activity log, and done is called, perhaps before this returns. */
+/*
+ * Target: examines a flush frame. Returns false if it is to be done as an ordinary flush. Returns
+ * true if it requests the new activity log; done is then called with 0 or -ESTALE, possibly before
+ * this returns.
+ */
 bool checkpoint_on_flush(struct path_op *op, void (*done)(struct path_op *op, int res));
 
 /* ---- activity_exchange.c ---- */
 
-/* The offset of VF_TREE_END and VF_DIRTY. */
+/*
+ * Returns the description of this host's activity log (id and flags) that is sent as the offset of
+ * VF_TREE_END and VF_DIRTY.
+ */
 uint64_t activity_log_note(const struct data_path *path);
-/* The same of the other host: adds to the map of changes what the activity log has, or everything.
+/*
+ * Compares the peer's activity_log_note with this host's. If the logs are needed, it adds this
+ * host's to the map of changes, or marks everything dirty if the two do not belong together.
  */
 void activity_log_exchange(struct data_path *path, uint64_t theirs);
 
 /* ---- stage.c: what both hosts remember of a resync's stages; resync/stage.c has the steps ---- */
 
-/* The stream has ended: all that was sent is dirty in the source's map. */
+/*
+ * Source: records in the map that this host did not crash during the resync. Call it when the
+ * stream has ended; all that was sent is dirty in the map by then.
+ */
 void stages_rest(struct data_path *path);
-/* Source, with a map. A stage begins: vs_map_mark, and what is under way is marked dirty again. */
+/*
+ * Source: begins a stage by calling vs_map_mark and marking the operations in flight as dirty
+ * again. There must be a map.
+ */
 void stage_begin_marks(struct data_path *path);
-/* Whether this host counts as crashed (struct vc_stage_note); after a stage it does not. */
+/* Returns true if this host counts as crashed (struct vc_stage_note). */
 bool stages_crashed(const struct data_path *path);
+/* Source: notes that a stage is complete, so that this host no longer counts as crashed. */
 void stage_recorded(struct data_path *path);
-/* Target: the flush of a stage is done. done is called when the stage is recorded, or with -ESTALE
- * if there is no space for that. */
+/*
+ * Target: records a stage in the map's file after the stage's flush. Calls done with 0, or with
+ * -ESTALE if there is no space for that.
+ */
 void stage_record(struct path_op *flush, void (*done)(struct path_op *op, int res));
-/* Target: adds what it has received to its map. The result is the `file` of VF_DIRTY. */
+/*
+ * Target: adds all that it has received to its map. Returns the stage's id and VF_CRASHED flag for
+ * the `file` of VF_DIRTY, or 0 if there is no map.
+ */
 uint64_t stage_note(struct data_path *path);
 
 #endif
