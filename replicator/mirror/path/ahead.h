@@ -23,8 +23,8 @@ struct path_ahead {
 };
 
 /*
- * Sets the maximum lag of the peer, in bytes and in nanoseconds. The byte limit takes effect when
- * path_set_ahead next allocates the memory for the lag.
+ * Sets the maximum lag of the peer, in bytes and in nanoseconds. The time limit applies at once,
+ * the byte limit when path_set_ahead next allocates the memory for the lag.
  */
 void path_limit_ahead(struct data_path *path, size_t bytes, uint64_t ns);
 /*

@@ -2,8 +2,8 @@
 /*
  * The activity log of the data path (store/activity.h; the rules are in docs/internals/RESYNC.md,
  * "The activity log"). While the two hosts are a pair, each of them marks dirty on its disk what it
- * is about to change. activity_log.c writes the file and queues waiters, checkpoint.c starts it
- * anew, activity_exchange.c uses it in a resync. For the files of changes/ only.
+ * is about to change. activity_log.c writes the file and queues waiters, checkpoint.c restarts
+ * the log, activity_exchange.c uses it in a resync. For the files of changes/ only.
  */
 #ifndef VMTWIN_MIRROR_PATH_CHANGES_ACTIVITY_LOG_H
 #define VMTWIN_MIRROR_PATH_CHANGES_ACTIVITY_LOG_H

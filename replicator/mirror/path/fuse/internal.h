@@ -31,7 +31,7 @@ struct front {
 		struct vs_inode *inode;
 		uid_t uid;
 		gid_t gid;
-	} owner[FRONT_OWNERS_MAX]; /* that are only shown: owner.c */
+	} owner[FRONT_OWNERS_MAX]; /* owners shown, but not stored: owner.c */
 	unsigned owners;
 	struct front_reserve *reserves; /* of the images that grow: reserve.c */
 	char mount_dir[FRONT_MOUNT_DIR_MAX];
@@ -45,12 +45,12 @@ enum front_reply {
 	REPLY_ENTRY,
 	REPLY_CREATE,
 	REPLY_ATTR,
-	REPLY_TAIL,    /* to owner, which waits for it: see front_cut */
-	REPLY_RESERVE, /* the same: see reserve.c */
-	REPLY_FLUSHED  /* the same: see front_flush_first */
+	REPLY_TAIL,    /* resumes op->owner: see front_cut */
+	REPLY_RESERVE, /* resumes op->owner: see reserve.c */
+	REPLY_FLUSHED  /* resumes op->owner: see front_flush_first */
 };
 
-/* Of an operation that is made here. */
+/* The private data of an operation that fuse/ has created. */
 struct __attribute__((may_alias)) front_request {
 	fuse_req_t req;
 	enum front_reply reply;
@@ -65,11 +65,14 @@ static inline struct front_request *front_request_of(struct path_op *op)
 /* mount.c */
 struct data_path *front_path_of(fuse_req_t req);
 struct vs_inode *front_inode_of(fuse_req_t req, fuse_ino_t ino);
-/* For the bytes of the request that is being dispatched: its own buffer, if they are many. */
+/*
+ * Returns a referenced buffer for length bytes of the request being dispatched: a small new one if
+ * possible, otherwise the request's own. The caller releases it with vp_put.
+ */
 struct vp_buf *front_buffer(struct data_path *path, size_t length);
 
 /* open.c */
-/* A handle is its kind, and above that the life of the QEMU that has it. */
+/* A file handle is one of these kinds; FH_QEMU has front.life * FH_KINDS added to it. */
 enum { FH_UNCOUNTED, FH_WRITER, FH_QEMU, FH_KINDS = 4 };
 /* A request that may have to wait for the role. */
 struct front_call {
@@ -81,46 +84,74 @@ struct front_call {
 	int mode;
 	uint64_t fh; /* the handle, if it has one */
 };
-/* Runs a change through its handle now or later, or refuses it. */
+/*
+ * Runs call, a change through the handle call->fh. With a handle of QEMU it waits if this host
+ * lacks the role in a move, and fails with EROFS if an earlier move has left that QEMU behind.
+ */
 void front_change_through(const struct front_call *call);
-/* Sets op->of_qemu of a change of op->inode through the handle fh. */
+/* Sets op->of_qemu if fh is a handle of QEMU and op->inode is a disk image. */
 void front_note_handle(struct path_op *op, uint64_t fh);
-/* Returns true if the name of the program that asks begins so. */
+/* Returns true if the name of the requesting process's executable begins with `program`. */
 bool front_comes_from(fuse_req_t req, const char *program);
+/* Installs the handlers for open, create and release in ops. */
 void front_open_ops(struct fuse_lowlevel_ops *ops);
+/* Counts req for front_changes, unless swtpm sends it in a move after all writers have closed. */
 void front_count_change(fuse_req_t req);
+/* Returns true unless the policy is READONLY or a live move has shut the mount. */
 bool front_is_writable(const struct data_path *path);
-/* The answer to an open; once the kernel has taken it, the file is open. */
+/* Returns the reply to an open: the handle and the flags for direct I/O. */
 struct fuse_open_out front_open_out(fuse_req_t req, bool writes);
+/* Counts inode as open with the handle in out. Call it once the kernel has accepted the reply. */
 void front_opened(struct data_path *path, struct vs_inode *inode, const struct fuse_open_out *out);
 
 /* owner.c */
-/* vs_stat, with the owner that this host shows. */
+/*
+ * Fills *st like vs_stat, but with the owner that this host shows. Returns 0 or a negative errno.
+ */
 int front_stat(struct front *front, struct vs_inode *inode, struct stat *st);
+/* Replaces uid and gid in *st if this host shows another owner for inode than the stored one. */
 void front_show_owner(struct front *front, const struct vs_inode *inode, struct stat *st);
-/* Leaves in m what is to be changed in the store. 0 or negative errno. */
+/*
+ * Applies the live move's rules for owners (owner.c) to the attribute change m, and leaves in m
+ * what is to be changed in the store. Returns 0, or a negative errno: -EROFS if it is refused.
+ */
 int front_change_owner(struct front *front, struct vs_inode *inode, struct mo_op *m);
+/* Drops all owners that are only shown, so that the stored ones appear again. */
 void front_forget_owners(struct front *front);
 
 /* read.c */
+/* Installs the handlers of the requests that change nothing in ops. */
 void front_read_ops(struct fuse_lowlevel_ops *ops);
-bool front_xattr_refused(fuse_req_t req, const char *name); /* then it is answered: EOPNOTSUPP */
+/*
+ * Answers req with EOPNOTSUPP and returns true if name is a "system." attribute; else returns
+ * false.
+ */
+bool front_xattr_refused(fuse_req_t req, const char *name);
 
 /* reserve.c */
 /* Submits a guest's write or fallocate, after making a reserve if its image needs one. */
 void front_submit_data(struct path_op *op);
-/* Takes the result of the operation that lengthens a file for a reserve. */
+/* Records the result (0 or a positive errno) of op, which has lengthened a file for a reserve. */
 void front_reserve_made(const struct path_op *op, int error);
 /* Forgets which blocks of the file's reserve are holes. NULL stands for all files. */
 void front_reserve_forget(struct front *front, const struct vs_inode *inode);
-/* Learns from a read or write of that many bytes whether its file is a qcow2 image. */
+/*
+ * Records whether op's file is a qcow2 image, if op has read or written its first bytes. length is
+ * the size of op->payload.
+ */
 void front_note_format(const struct path_op *op, size_t length);
 
 /* write.c */
+/* Installs the handlers for write, fallocate and fsync in ops. */
 void front_change_ops(struct fuse_lowlevel_ops *ops);
-/* A changing operation for req, or NULL after answering it (read-only, failed, no memory). */
+/*
+ * Returns a new changing operation for req. If the mount is read-only or failed, or memory is
+ * short, it answers req with the error and returns NULL.
+ */
 struct path_op *front_new_change(fuse_req_t req, enum front_reply reply);
-/* Makes op a fallocate of the owner's file, for which the owner waits. */
+/*
+ * Sets op up as a fallocate of a range in owner's file, for which owner waits. Does not submit op.
+ */
 void front_zero_for(struct path_op *op, struct path_op *owner, uint64_t offset, uint64_t length);
 /* Submits a guest's change of attributes, once what it cuts off is freed on both hosts. */
 void front_cut(struct path_op *op);
@@ -128,7 +159,9 @@ void front_cut(struct path_op *op);
 void front_flush_first(struct path_op *op);
 
 /* names.c */
+/* Installs the handlers that change names and attributes in ops. */
 void front_name_ops(struct fuse_lowlevel_ops *ops);
+/* Creates and opens the regular file `name` in parent, and answers req when that is done. */
 void front_create_file(fuse_req_t req, fuse_ino_t parent, const char *name, mode_t mode);
 
 #endif

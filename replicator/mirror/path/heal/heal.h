@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What this host's disk cannot read is fetched from the other host, and written back. That makes a
- * bad sector readable again.
+ * Repairs bad sectors. What this disk cannot read is fetched from the other host and written back,
+ * which makes the sector readable again.
  *
  *   heal.c    finds the bad blocks of a read, asks for them, and writes them back
  *   answer.c  the other host's half
@@ -14,19 +14,27 @@
 
 #include "mirror/path/pipeline.h"
 
-/* May the source of a resync take that block from its target? */
+/* Returns true if the source of a resync may take the block at offset from its target. */
 typedef bool (*heal_target_has)(const struct data_path *path, const struct vs_inode *inode,
 				uint64_t offset);
 
-/* 0 or -ENOMEM. */
+/* Allocates path->heal, to be freed with heal_free. Returns 0 or -ENOMEM. */
 int heal_open(struct data_path *path, heal_target_has target_has);
 void heal_free(struct data_path *path);
-/* A local_read has failed with res, which is path_unreadable. It is done again, with repairs, and
- * ends as a local_read does. op must hold no range. */
+/*
+ * Retries a local_read that has failed with res (path_unreadable), block by block, and repairs bad
+ * blocks from the peer. Calls done with the number of bytes read, or a negative errno: -EIO if a
+ * block cannot be fetched. op must hold no range.
+ */
 void heal_read(struct path_op *op, int res, void (*done)(struct path_op *op, int res));
-/* The link or the stream has ended: no answer will come. */
+/*
+ * Abandons the pending request for a block, because the link or the stream has ended. The read is
+ * then retried or fails.
+ */
 void heal_cut(struct data_path *path);
+/* Handles the peer's answer VF_BLOCK and writes the block back. Stale answers are ignored. */
 void heal_on_block(struct data_path *path, const struct vf_header *h, const void *bytes);
+/* Handles the peer's request VF_FETCH: answers with the block, or with why it is unavailable. */
 void heal_on_fetch(struct data_path *path, const struct vf_header *h);
 
 #endif

@@ -1,16 +1,23 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What both halves need. */
+/* Helpers shared by the requesting and the answering side of a sector repair. */
 #ifndef VMTWIN_MIRROR_PATH_HEAL_INTERNAL_H
 #define VMTWIN_MIRROR_PATH_HEAL_INTERNAL_H
 
 #include "mirror/path/heal/heal.h"
 
-/* As far as this host knows, both copies are equal at each point of the stream. */
+/* Returns true if, as far as this host knows, both copies are equal at each point of the stream. */
 bool heal_copies_agree(const struct data_path *path);
-/* An operation on one block, with a buffer. NULL: there is none now. */
+/*
+ * Returns a new operation with a buffer for the block of inode at offset, or NULL if none is
+ * available now. Free it with heal_op_end.
+ */
 struct path_op *heal_op(struct data_path *path, struct vs_inode *inode, uint64_t offset);
-/* start is called when op holds its block and all behind it, so that the file's size stays. */
+/*
+ * Calls start once op holds the range from its block to the end of the file, which keeps the file's
+ * size from changing.
+ */
 void heal_hold(struct path_op *op, void (*start)(struct path_op *op));
+/* Releases op's range, frees op, and starts the operations that waited for it. */
 void heal_op_end(struct path_op *op);
 
 #endif

@@ -5,12 +5,12 @@
  *   tree_source.c  reads and sends the tree of names
  *   tree_target.c  takes it over
  *   discard.c      what becomes of the files that only the target has
- *   scope.c        which content is looked at
- *   withheld.c     the guest's writes until then
+ *   scope.c        which content is compared
+ *   withheld.c     the guest's writes before the target has the tree
  *   source.c       compares and copies the content, in batches
- *   batch.c        one of them
- *   need.c         the target's half of one
- *   stage.c        so that it can go on after a break
+ *   batch.c        compares and copies one batch
+ *   need.c         the target's side of a batch
+ *   stage.c        saves progress, so that an interrupted resync can continue
  *   repair.c       what the target could not write
  *   older_copy.c   what the target had before
  */
@@ -32,13 +32,13 @@
 #define REPAIR_TO_END ((uint64_t)INT64_MAX)
 #define BATCH_NEED_ALL UINT64_MAX /* of a batch that is copied unasked */
 
-/* Of an operation that is a batch, or a repair. */
+/* The private data of an operation that is a batch or a repair. */
 struct __attribute__((may_alias)) batch {
-	uint64_t need;	 /* grains the target asked for */
-	uint64_t number; /* in a resync, see `begun` */
-	bool tracked;	 /* path_untrack tells whether what was read is still so */
-	bool compares;	 /* of a repair */
-	bool refused;	 /* the target had no space for a piece */
+	uint64_t need;				   /* grains the target asked for */
+	uint64_t number;			   /* in a resync, see `begun` */
+	bool tracked;				   /* path_track watches the range that was read */
+	bool compares;				   /* a repair compares hashes before it copies */
+	bool refused;				   /* the target had no space for a piece */
 	void (*batch_read)(struct path_op *batch); /* its first read has ended; NULL: nobody asks */
 	void (*batch_done)(struct path_op *batch);
 };
@@ -65,7 +65,7 @@ struct resync_file {
 	uint64_t spacious : 1;	/* and it gets its disk space when the resync ends */
 };
 
-/* Compared or copied at a time. A target with a file of old data flushes twice for so many. */
+/* The most batches in progress at a time. A target with an undo file flushes twice for so many. */
 #define BATCHES_MOST 256u
 
 /* Where a batch began; done: it is the same on both hosts. */
@@ -75,7 +75,7 @@ struct resync_place {
 	uint64_t pos;
 };
 
-/* Whether the disk has to move its heads, as far as the times of reads tell. */
+/* Estimates from the times of reads whether the disk has to seek. */
 struct heads {
 	uint32_t slow;	    /* short reads in a row */
 	uint32_t long_left; /* reads that are long although a guest uses the disk */
@@ -104,12 +104,13 @@ struct resync_source {
 	struct tree_read tree;
 	struct resync_file *files; /* regular files */
 	uint32_t files_len, files_cap, at;
-	uint32_t timed; /* files whose times were looked at, in the end: they are let go of */
+	/* So many files have had their times sent at the end, and are released. */
+	uint32_t timed;
 	uint64_t pos;
 	uint32_t batches;
-	uint64_t bytes;	  /* theirs */
+	uint64_t bytes;	  /* of the running batches */
 	uint64_t refused; /* bytes that count as done only when they are repaired */
-	uint32_t reads;	  /* of them, what the disk has not answered yet */
+	uint32_t reads;	  /* batches whose read is still pending */
 	bool far;	  /* the last batch took long */
 	struct heads heads;
 	/* All that lies before the oldest of them is done. */
@@ -120,8 +121,8 @@ struct resync_source {
 	bool by_map;	    /* only what is dirty in the map is compared */
 	struct vs_map *map; /* what was dirty when the comparison began; NULL: see changes_map */
 	struct stage stage;
-	bool list_ended; /* the target has said all */
-	bool list_bad;	 /* or something that can't be */
+	bool list_ended; /* the target's dirty list is complete */
+	bool list_bad;	 /* that list was invalid */
 	uint64_t sum;	 /* of the file at `at` */
 };
 
@@ -164,67 +165,113 @@ struct resync {
 	bool cutting;		 /* it waits for the blocks of a file to be freed */
 };
 
-/* batch.c: bringing a range of the target to what ours is. */
+/* batch.c: makes a range of the target equal to this host's */
+/*
+ * Returns a new batch for a byte range of inode, or NULL if no operation is free. done is called
+ * when the batch ends, and must free it.
+ */
 struct path_op *batch_new(struct data_path *path, struct vs_inode *inode, uint64_t offset,
 			  uint64_t length, void (*done)(struct path_op *batch));
+/* Punches the batch's range out on the target. If it has data by now, a repair is scheduled. */
 void batch_hole(struct path_op *batch);
-void batch_copy(struct path_op *batch); /* the grains in its `need` */
-/* batch->buf is set. Asks the target first, but for BATCH_NEED_ALL. */
+/* Copies the grains in the batch's `need` to the target. */
+void batch_copy(struct path_op *batch);
+/*
+ * Reads the batch into batch->buf, which must be set, sends its hashes, and copies the grains that
+ * the target asks for. With BATCH_NEED_ALL it copies them all without asking.
+ */
 void batch_hash(struct path_op *batch);
 
 /* need.c */
+/*
+ * Target: compares a VF_HASH with its own grains, sends VF_NEED for those that differ, and ends op.
+ */
 void need_compare(struct path_op *op);
 
 /* source.c */
+/* Ends the source's resync, if one runs, and frees its state. */
 void resync_stop(struct data_path *path);
-void resync_repaired(struct path_op *batch); /* a batch of a repair has ended */
+/* Counts an ended batch of a repair as progress of the running resync, unless it was refused. */
+void resync_repaired(struct path_op *batch);
+/*
+ * Records that a read of length bytes took took_ns. Several slow short reads in a row allow long
+ * reads for a while.
+ */
 void heads_note_read(struct heads *heads, uint64_t length, uint64_t took_ns);
 
 /* tree_source.c */
+/* Reads the next part of the tree. When it is complete, starts the stream and sends the tree. */
 void tree_read_step(struct data_path *path);
 void tree_read_free(struct tree_read *tree);
 
 /* scope.c */
-/* Target: the whole tree is there, and the source has not been told so yet. their_note: of
- * VF_TREE_END, see activity_log_note. */
+/*
+ * Target: sends its dirty ranges as VF_DIRTY. Call it when the tree is complete, before
+ * acknowledging VF_TREE_END. their_note is that frame's activity_log_note.
+ */
 void scope_send(struct data_path *path, uint64_t their_note);
-/* The target has taken over the tree: now contents. */
+/* Source: begins the comparison of content, after the target has taken over the tree. */
 void scope_begin(struct data_path *path);
-/* What is to be compared of a file from pos on. False: nothing. */
+/*
+ * Finds the next range [*start, *end) of inode to compare, from pos on. Returns false if there is
+ * none.
+ */
 bool scope_next(const struct data_path *path, const struct vs_inode *inode, uint64_t pos,
 		uint64_t *start, uint64_t *end);
-/* Adds up what is to be compared, in pieces; then the copying begins. */
+/* Adds up the bytes to compare, a part in each call, and then begins the copying. */
 void scope_sum(struct data_path *path);
-/* Marks dirty again what is not done yet. False: it is too much, and only a part is marked. */
+/*
+ * Marks all that the resync has not done yet as dirty again. Returns true, or false if there were
+ * too many ranges and only a part is marked.
+ */
 bool scope_mark_rest(struct data_path *path);
 
 /* stage.c */
-/* The target's note has come: everything is dirty if the two maps do not belong together. */
+/*
+ * Source: compares the target's stage_note with this host's, and marks everything dirty if the two
+ * maps do not belong together.
+ */
 void stage_exchange(struct data_path *path, uint64_t note);
-/* While contents are compared: begins a stage if one is due, or goes on with it. */
+/* Begins a stage if one is due, or continues the running one. Call it while content is compared. */
 void stage_step(struct data_path *path);
 
 /* withheld.c */
-/* The target has the tree: all that starts from now on is sent. */
+/*
+ * Stops withholding writes, because the target has the tree. The comparison begins when the
+ * withheld writes have ended.
+ */
 void withheld_no_more(struct data_path *path);
-/* A repair of inode has ended, perhaps of what was withheld: space and times follow. */
+/*
+ * Sends inode's preallocation and times where needed, after a repair of it has ended. The repair
+ * may have carried withheld writes.
+ */
 void withheld_repaired(struct data_path *path, struct vs_inode *inode);
 
 /* preallocate.c */
 /*
- * Source, at the end of a resync: a file that has all of its space here gets it on the target too,
- * also for zeroes and for what was never written. Else a preallocated image would be sparse there,
- * and its VM could run out of space after a takeover. A sparse file is left alone.
+ * Source, at the end of a resync: allocates all of a file's space on the target if it is fully
+ * allocated here, also for zeroes and unwritten parts. Otherwise a preallocated image would be
+ * sparse there, and its VM could run out of space after a takeover. A sparse file is left alone.
  */
 void resync_preallocate(struct data_path *path, struct vs_inode *inode);
 
-/* repair.c: ranges that only one side could write are copied from ours until it worked. */
+/* repair.c */
+/*
+ * Marks a byte range that only one host could write as dirty, and copies it to the target until
+ * that succeeds. Does nothing unless this host is the source and the file is replicated.
+ */
 void repair_range(struct data_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length);
-void repair_step(struct data_path *path); /* goes on, if the limit has held it and allows it */
+/* Continues the repair that the rate limit has held, if the limit allows it now. */
+void repair_step(struct data_path *path);
+/* Drops all waiting repairs. */
 void repair_forget(struct data_path *path);
-void repair_mark_dirty(struct data_path *path); /* what waits for one */
+/* Marks the ranges that wait for a repair as dirty in the map. */
+void repair_mark_dirty(struct data_path *path);
+/* Returns true if the block of inode at offset may still need a repair. */
 bool repair_is_due(const struct data_path *path, const struct vs_inode *inode, uint64_t offset);
-/* A read for the peer failed (path_read_failed): the range is missing there until it can be read.
+/*
+ * Reports that a read for the peer has failed with res (path_read_failed), and schedules a repair.
+ * The peer lacks the range until it can be read. In a pair, a bad sector also breaks the stream.
  */
 void repair_unread(struct data_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,
 		   int res);
@@ -233,13 +280,18 @@ void repair_unread(struct data_path *path, struct vs_inode *inode, uint64_t offs
 
 /* Source: sends the list of removals, before the tree. */
 int discard_send_removals(struct data_path *path);
-/* Target: takes that frame. */
+/* Target: decodes and keeps the list of removals in op's frame. */
 int discard_take_removals(struct path_op *op);
-/* Takes a name away, and deletes its file or sets it aside. name_stays: the source has another file
- * of that name. */
+/*
+ * Removes `name` from parent. Its data is deleted if the source has noted the removal, and set
+ * aside otherwise. name_stays says that the source has another file of that name.
+ */
 int discard_name(struct data_path *path, struct vs_inode *parent, const char *name,
 		 bool name_stays);
-/* Returns true if the file would lose much of its data for the entry, without a noted reason. */
+/*
+ * Returns true if the tree entry e would cut much data off the existing file `have`, although the
+ * source has not noted its removal or replacement.
+ */
 bool discard_would_cut(const struct data_path *path, struct vs_inode *parent,
 		       const struct mo_entry *e, const struct stat *have);
 /* Reports what was set aside, and forgets the list. */
@@ -247,9 +299,14 @@ void discard_end(struct data_path *path);
 
 /* ---- renamed.c ---- */
 
-/* Source, before the tree. 0 or negative errno. */
+/*
+ * Source: sends the list of missed renames, if any, before the tree. Returns 0 or a negative errno.
+ */
 int renamed_send(struct data_path *path);
-/* Target: that frame. 1: it goes on later. */
+/*
+ * Target: repeats the renames in op's frame until the time until_ns. Returns 0 when the list has
+ * ended, or 1 if it must be called again.
+ */
 int renamed_repeat(struct path_op *op, uint64_t until_ns);
 
 #endif

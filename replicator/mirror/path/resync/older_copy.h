@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* On the target of a resync: what is overwritten is kept before (store/undo.h). */
+/* Keeps the older copy on a resync's target: saves data before it is overwritten (store/undo.h). */
 #ifndef VMTWIN_MIRROR_PATH_RESYNC_OLDER_COPY_H
 #define VMTWIN_MIRROR_PATH_RESYNC_OLDER_COPY_H
 
@@ -8,15 +8,22 @@
 struct path_op;
 struct data_path;
 
-/* From now on, in the older copy of this store. If that can't be, the stream is broken, and nothing
- * is overwritten. To be called right after data_path_start_target. */
+/*
+ * Starts saving overwritten data in the older copy of the store directory `store`. If that fails,
+ * the stream is broken and nothing is overwritten. Call it right after data_path_start_target.
+ */
 void older_copy_begin(struct data_path *path, const char *store);
-/* The older copy is not needed any more, or the data path is about to be closed. Fine without a
- * beginning. */
+/*
+ * Stops saving overwritten data. Call it when the older copy is no longer needed, and before
+ * closing the data path. Does nothing without older_copy_begin.
+ */
 void older_copy_end(struct data_path *path);
 
-/* op is about to change its range. True: it has to wait, and again(op, 0) is called when it
- * may, or with a negative errno if it must not. */
+/*
+ * Saves op's range in the older copy before op changes it. Returns false if nothing needs saving.
+ * Returns true if op must wait for again(op, res), possibly called before this returns; res is 0,
+ * or a negative errno if op must not proceed.
+ */
 bool older_copy_saves(struct path_op *op, bool zeroes, void (*again)(struct path_op *op, int res));
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A limit for the bytes that a resync reads here, and so for those that it sends. */
+/* A rate limit for the bytes that a resync reads on this host, and so for those that it sends. */
 #ifndef VMTWIN_MIRROR_PATH_RESYNC_PACE_H
 #define VMTWIN_MIRROR_PATH_RESYNC_PACE_H
 
@@ -13,14 +13,17 @@ struct pace {
 	uint64_t until_ns; /* what was taken so far is paid for at that moment */
 };
 
-/* Takes bytes, whenever it is: who takes more than there is makes the next one wait longer. */
+/* Charges bytes to the limit at now_ns. It never refuses; an excess delays pace_next_ns. */
 void pace_take(struct pace *pace, uint64_t now_ns, uint64_t bytes);
-/* When the next bytes may be taken: a moment not after now, or a later one. */
+/* Returns the earliest time for the next read, which may be in the past; 0 if there is no limit. */
 uint64_t pace_next_ns(const struct pace *pace);
 
-/* True if the resync has to wait; it is called again when it may go on. */
+/*
+ * Returns true if the resync has to wait for the limit. A timer then calls resync_step when it may
+ * continue.
+ */
 bool pace_holds(struct data_path *path);
-/* Nobody waits any more. */
+/* Cancels the timer that pace_holds has armed. */
 void pace_stop(struct data_path *path);
 
 #endif

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* How far a resync is, how fast it goes, and when it will end. Only data counts: holes take no
- * time. */
+/* Measures and logs a resync's progress, rate and remaining time. Holes do not count. */
 #ifndef VMTWIN_MIRROR_PATH_RESYNC_PROGRESS_H
 #define VMTWIN_MIRROR_PATH_RESYNC_PROGRESS_H
 
@@ -12,13 +11,18 @@ struct speed {
 	uint64_t began_ns, told_ns;
 };
 
-/* The copying begins: path->resync->total_bytes bytes are to be compared. */
+/* Starts measuring when the copying begins, and logs path->resync->total_bytes. */
 void speed_begin(struct data_path *path, struct speed *speed);
-/* So many bytes more have been compared, and copied where they differed. */
+/*
+ * Adds bytes that were compared, and copied where they differed. Logs the progress once a minute.
+ */
 void speed_add(struct data_path *path, struct speed *speed, uint64_t bytes);
-/* All of it is on the target and durable there. */
+/* Logs the duration and totals of a resync whose data is all durable on the target. */
 void speed_end(const struct data_path *path, const struct speed *speed);
-/* Fills in bytes_per_s and left_s. speed NULL: no resync runs. */
+/*
+ * Computes out->bytes_per_s and out->left_s (-1 if unknown); the byte counts and no_space must
+ * already be set in *out. speed is NULL if no resync runs.
+ */
 void speed_tell(const struct speed *speed, struct path_progress *out);
 
 #endif

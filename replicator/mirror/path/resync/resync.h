@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Making the peer's copy equal to this one: what the worker and assembly/ see of resync and repair.
+/*
+ * Resync and repair make the peer's copy equal to this one. This is their interface for the worker
+ * and assembly/.
  */
 #ifndef VMTWIN_MIRROR_PATH_RESYNC_RESYNC_H
 #define VMTWIN_MIRROR_PATH_RESYNC_RESYNC_H
@@ -13,36 +15,65 @@ struct vs_inode;
 struct path_progress;
 struct vf_header;
 
-/* A resync reads, and sends, at most so many megabits a second from here. 0: no limit. It counts at
- * once. */
+/*
+ * Limits what a resync reads and sends from this host to mbps megabits a second; 0 means no limit.
+ * It takes effect at once.
+ */
 void resync_limit(struct data_path *path, uint32_t mbps);
-/* The target of the stream lacks ranges that it could not write. */
+/*
+ * Source: returns true if the target may lack data, because repairs are pending or the stream is
+ * broken.
+ */
 bool resync_target_lacks(const struct data_path *path);
 
 /* ---- for assembly/ ---- */
 
-int resync_open(struct data_path *path); /* 0 or -ENOMEM */
+/* Allocates path->resync, to be freed with resync_free. Returns 0 or -ENOMEM. */
+int resync_open(struct data_path *path);
 void resync_stop_timers(struct data_path *path);
 void resync_free(struct data_path *path);
-/* Source, with a stream that is STREAM_STARTING. by_map: see data_path_start_source. */
+/*
+ * Starts a resync as its source; the stream must be STREAM_STARTING. With by_map only what is dirty
+ * in either host's map is compared, otherwise everything.
+ */
 void resync_start(struct data_path *path, bool by_map);
-void resync_try_tree(struct data_path *path); /* the stream begins once nothing runs */
-void resync_step(struct data_path *path);     /* goes on, as far as it can now */
-/* Source: resync and repairs end with their stream. */
+/* Starts reading the tree if the stream is STREAM_STARTING and no local change is running. */
+void resync_try_tree(struct data_path *path);
+/* Source: advances the running resync, if any, as far as it can without waiting. */
+void resync_step(struct data_path *path);
+/* Source: abandons the resync and all waiting repairs, because their stream has ended. */
 void resync_forget(struct data_path *path);
-/* A guest's operation is done here; it ends. If the target lacks it, it is repaired. */
+/*
+ * Handles a guest's operation that is done locally, if it was withheld. Schedules a repair if the
+ * comparison would miss it, and begins the comparison after the last one.
+ */
 void withheld_done(struct path_op *op);
+/*
+ * Schedules a repair of the range of op, a guest's ending write or fallocate, if the peer has
+ * answered it and it failed on either host, unless both refused it as invalid or unsupported.
+ */
 void repair_if_unequal(struct path_op *op);
-/* Source: the target's frames VF_NEED and VF_DIRTY. */
+/*
+ * Source: records which grains of a batch the target asks for in a VF_NEED. An invalid frame breaks
+ * the stream.
+ */
 void resync_on_need(struct data_path *path, const struct vf_header *h, const void *payload);
+/* Source: adds the target's dirty ranges from a VF_DIRTY to the map of changes. */
 void resync_on_dirty(struct data_path *path, const struct vf_header *h, const void *payload);
-/* Target: does a VF_TREE, VF_TREE_END or VF_HASH. */
+/*
+ * Target: starts applying a VF_TREE, VF_TREE_END or VF_HASH. op ends later with stream_apply_done.
+ */
 void resync_frame(struct path_op *op);
-void tree_target_step(struct data_path *path); /* goes on with a frame of the tree */
+/* Target: applies the next part of the pending tree frame, if there is one. */
+void tree_target_step(struct data_path *path);
+/* Target: frees the state of the received tree, and reports the files that were set aside. */
 void tree_target_free(struct data_path *path);
-/* Fills in all but held, oldest_ns and the numbers of requests. */
+/* Fills in the resync's fields of *out: the byte counts, rate, time left, no_space and unread. */
 void resync_progress(const struct data_path *path, struct path_progress *out);
-/* Source: the target's block is as new as this host's, although the resync has not ended. */
+/*
+ * Source: returns true if the target's block of inode at offset is as new as this host's, although
+ * the resync has not ended.
+ */
 bool resync_target_has(const struct data_path *path, const struct vs_inode *inode, uint64_t offset);
 
 #endif

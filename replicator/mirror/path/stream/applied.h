@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What the target received and applied of a stream, so that frames sent again after a broken link
- * are applied once and acknowledged again with the result they had. Frames arrive in order, so what
- * was received is a prefix; what was applied has gaps within the last APPLIED_SIZE. Pure: no I/O.
+ * Duplicate detection on the target. It records which frames were received and applied, so that
+ * frames resent after a broken link are applied once and acknowledged again with the same result.
+ * Frames arrive in order, so the received ones are a prefix; the applied ones may have gaps within
+ * the last APPLIED_SIZE. It does no I/O.
  */
 #ifndef VMTWIN_MIRROR_PATH_STREAM_APPLIED_H
 #define VMTWIN_MIRROR_PATH_STREAM_APPLIED_H
@@ -26,11 +27,14 @@ struct applied_window {
 	int32_t result[APPLIED_SIZE];
 };
 
-/* Begins a stream at sequence number 1. */
+/* Resets w for a new stream, which begins at sequence number 1. */
 void applied_reset(struct applied_window *w);
-/* Judges a received number; APPLIED_NEW takes it. result is set for APPLIED_DONE. */
+/*
+ * Returns what to do with the received sequence number seq. For APPLIED_NEW it records seq as
+ * received; for APPLIED_DONE it sets *result to the stored result.
+ */
 enum applied_verdict applied_receive(struct applied_window *w, uint64_t seq, int32_t *result);
-/* Records the result of a number that was APPLIED_NEW. */
+/* Records the result of a frame for which applied_receive has returned APPLIED_NEW. */
 void applied_record(struct applied_window *w, uint64_t seq, int32_t result);
 
 #endif

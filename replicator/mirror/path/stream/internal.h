@@ -13,7 +13,7 @@ static_assert(APPLIED_SIZE == PATH_WINDOW, "the target remembers all that may be
 
 #define ACK_SIZE 12
 #define STREAM_ACKS_MAX PATH_WINDOW /* answers gathered into one VF_ACK: all there can be */
-/* In an acknowledgement, for a result: the write is in memory. Another one follows. */
+/* A result in an acknowledgement: the write is in memory. A second acknowledgement follows. */
 #define STREAM_IN_MEMORY 1
 
 struct checkpoint_steps {
@@ -44,20 +44,28 @@ struct stream {
 	uint32_t ack_count;
 	bool in_memory; /* see stream_set_memory */
 	bool lacks;	/* an owed write failed */
-	/* Of this stream the tree failed, or a write that the guest was told of; what comes after
-	 * it is not done. 0: of none. */
+	/*
+	 * The generation of the stream in which the tree, or a write already acknowledged to the
+	 * guest, has failed. Its later frames are not applied. 0 if there is none.
+	 */
 	uint64_t halted;
 };
 
-/* sender.c: the frame itself, once or again. */
+/* sender.c */
+/* Sends or resends op's frame on the link. Does nothing while the stream is disconnected. */
 void stream_send(struct path_op *op);
-/* early_flush.c. A write of the guest was sent: a flush may follow it. */
+/* early_flush.c */
+/* Sends an early flush behind op, a guest's write that was just sent, if a flush is predicted. */
 void early_flush_follow(const struct path_op *op);
-/* A flush of the guest is about to be sent. True: it has taken the place of an early one. */
+/*
+ * Lets op, a guest's flush, take the place of the early flush if that was the last frame sent.
+ * Returns true if so; op then needs no frame of its own.
+ */
 bool early_flush_join(struct path_op *op);
-/* Any frame was acknowledged. */
+/* Passes the round-trip time of an acknowledged write or flush to the predictor. */
 void early_flush_time(const struct path_op *op);
-/* stream.c: what became of an operation on the target: has it space? */
+/* stream.c */
+/* Records and logs that the target is out of space, if its result res for op says so. */
 void stream_note_space(const struct path_op *op, int res);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the worker sees of the stream of frames to the peer, or from it. */
+/* The worker's interface to the stream of frames to or from the peer. */
 #ifndef VMTWIN_MIRROR_PATH_STREAM_STREAM_H
 #define VMTWIN_MIRROR_PATH_STREAM_STREAM_H
 
@@ -10,24 +10,39 @@ struct data_path;
 struct vl_link;
 
 void stream_set_link(struct data_path *path, struct vl_link *link);
-/* The link is up again in the same pairing: the source sends again what was not acknowledged, the
- * target skips what it has applied and acknowledges it again. */
+/*
+ * Resumes the stream when the link is up again in the same pairing. The source resends what was not
+ * acknowledged; the target skips what it has applied and acknowledges it again. If the frames
+ * cannot be resent, the event stream_broken follows.
+ */
 void stream_resume(struct data_path *path);
-/* Breaks the stream if the peer has left its oldest frame unanswered for limit_ns: the link may be
- * well while its disk hangs (S7). To be called now and then, now_ns on CLOCK_BOOTTIME. */
+/*
+ * Source: breaks the stream if the peer has left the oldest frame unanswered for limit_ns, since
+ * its disk may hang while the link is fine (S7). Flushes, holes and the tree's end get more time.
+ * Call it periodically, with now_ns on CLOCK_BOOTTIME.
+ */
 void stream_check_peer(struct data_path *path, uint64_t now_ns, uint64_t limit_ns);
-/* Source, now and then: makes a checkpoint if one is due, or the activity log grows for ever. */
+/*
+ * Source: begins a checkpoint if one is due. Call it periodically, or the activity log grows
+ * without limit.
+ */
 void stream_checkpoint(struct data_path *path, uint64_t now_ns);
 /*
- * Target, until the stream begins anew or turns: a write is acknowledged when it is in memory here,
- * and again when it is written. path_flush waits for all of these, whatever becomes of the stream.
- * lacks(ctx), from the loop: one of them could not be written. NULL: none are acknowledged so any
- * more.
+ * Target: from now on acknowledges a write as soon as it is in memory, and again when it is
+ * written. This lasts until the stream restarts or is reversed. path_flush waits for all such
+ * writes, whatever becomes of the stream. If one cannot be written, lacks(ctx) is called from the
+ * event loop. Passing NULL for lacks turns these early acknowledgements off.
  */
 void stream_set_memory(struct data_path *path, void (*lacks)(void *ctx), void *ctx);
-/* One of them could not be written since data_path_start_target. */
+/*
+ * Returns true if a write that was acknowledged in memory (stream_set_memory) has failed on this
+ * host since data_path_start_target.
+ */
 bool stream_lacks(const struct data_path *path);
-/* That, or a write that the guest was told of has failed here. */
+/*
+ * Returns true if this host is the target and its copy has a gap: stream_lacks is true, or the tree
+ * or a write already acknowledged to the guest has failed here.
+ */
 bool stream_has_gap(const struct data_path *path);
 
 #endif

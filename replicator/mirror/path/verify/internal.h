@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A verification inside, on the host that has the VM. One job reads names, then some compare
- * content. A job asks the target something and goes on with the answer.
+ * The private state of a verification on the VM's host. One job compares names, then several
+ * compare content. A job asks the target something and goes on with the answer.
  *
- *   verify.c         begins and ends, whose turn it is    names.c     names and attributes
+ *   verify.c         start, end and scheduling of jobs    names.c     names and attributes
  *   content.c        content                              replaced.c  replaced bytes
  *   repair.c         what follows from a finding
  *   answer.c         the target's half                    aside.c     what it keeps itself
@@ -29,7 +29,7 @@
 #define VERIFY_REST_MAX (MO_NAME_MAX + 2 + VY_REPAIR_MAX + PATH_GRAIN)
 
 struct verify_job;
-/* Does the next step. False: it can't be done now. */
+/* Does the job's next step. Returns false if it cannot be done now and is to be retried. */
 typedef bool (*verify_next)(struct verify_job *job);
 typedef void (*verify_answered)(struct verify_job *job, const struct vy_msg *m,
 				struct vp_buf *payload);
@@ -46,7 +46,8 @@ struct verify_job {
 	struct verify *v;
 	verify_next next; /* NULL: nothing is left. Done once more if the link broke meanwhile */
 	verify_answered answered;
-	verify_next then; /* when the target knows of a flaw */
+	/* The step that follows once the target has recorded a flaw. */
+	verify_next then;
 	struct verify_aside aside;
 	bool busy;	/* an operation or a question is under way */
 	uint64_t token; /* of that question; 0: none */
@@ -109,20 +110,27 @@ struct verify {
 	uint32_t kept, kept_there; /* ranges */
 	uint64_t more;
 
-	bool peer_records;    /* its release knows VY_STATE and VY_ASIDE */
-	bool flawed, told;    /* it may have recorded a flaw; it is known to have */
-	uint32_t repairing;   /* repairs in place, and their flush, that are under way */
-	bool repaired;	      /* something, and no flush has begun since */
+	bool peer_records; /* its release knows VY_STATE and VY_ASIDE */
+	/* flawed: the target may have recorded a flaw. told: it is known to have. */
+	bool flawed, told;
+	uint32_t repairing; /* repairs in place, and their flush, that are under way */
+	/* Something was repaired, and no flush has begun since. */
+	bool repaired;
 	uint64_t repaired_ns; /* when the last one ended */
-	bool resync;	      /* something needs one */
-	bool unkept;	      /* but it would replace what could not be kept */
-	bool resyncs;	      /* see verify_look */
-	bool set_aside;	      /* something was */
-	uint32_t asides;      /* the last number for that, or for a range that is kept */
+	bool resync;	      /* a finding needs a resync */
+	/* That resync would replace data that could not be set aside. */
+	bool unkept;
+	bool resyncs;	/* see verify_look */
+	bool set_aside; /* the target has set a file aside */
+	/* The last number given to a file that was set aside or a range that was kept. */
+	uint32_t asides;
 };
 
 /* verify.c */
-/* An operation of the job, which is busy with it. NULL: none is free, try again. */
+/*
+ * Returns a new operation on inode (which may be NULL) and marks the job as busy. Returns NULL if
+ * none is free; try again later.
+ */
 struct path_op *verify_op(struct verify_job *job, struct vs_inode *inode);
 static inline struct verify_job *verify_job_of(const struct path_op *op)
 {
@@ -132,69 +140,121 @@ static inline bool verify_runs(const struct verify_job *job)
 {
 	return job->v->state == VERIFY_RUNS;
 }
-/* Ends the operation and lets go of its range. The run may be over meanwhile: verify_runs. */
+/* Releases op's range and frees op. The run may have ended meanwhile: check verify_runs. */
 void verify_op_end(struct path_op *op);
-/* The job goes on with next. */
+/* Marks the job as idle, makes `next` its next step, and runs the jobs that can proceed. */
 void verify_go_on(struct verify_job *job, verify_next next);
-/* Asks the target; answered is called with what it says. rest: what follows the head. */
+/*
+ * Sends the target a question about file at offset, with question->rest behind the head, and calls
+ * answered with the answer. If the link is down, job->busy is false on return and the step is
+ * repeated later.
+ */
 void verify_ask(struct verify_job *job, const struct vs_inode *file, uint64_t offset,
 		const struct vy_msg *question, enum vy_kind kind, verify_answered answered);
-/* Something that the disks have felt began then and has ended: beside an active guest, as much
- * again waits a while. */
+/*
+ * Schedules a pause after disk work that began at began_ns and has just ended. The pause is a
+ * bounded multiple of that time, and applies only if a guest is active or the run is gentle.
+ */
 void verify_rest(struct verify *v, uint64_t began_ns);
+/* Returns true during the pause that verify_rest has scheduled. */
 bool verify_rests(const struct verify *v);
+/* Returns true if no content job is busy or has work left. */
 bool verify_content_done(struct verify *v);
-/* A new finding with the file's name, which is taken over. NULL: there are too many; counted. */
+/*
+ * Adds a finding, takes ownership of name, and returns the finding. If the list is full or name is
+ * NULL, it only counts the finding and returns NULL.
+ */
 struct verify_finding *verify_found(struct verify *v, enum verify_what what, char *name);
-/* Where the file is now, below the unit's directory; with a name in it if last isn't "". To be
- * freed. */
+/*
+ * Returns inode's current path relative to the unit's directory, with "/last" appended unless last
+ * is "". The caller frees it. Returns NULL if memory is short.
+ */
 char *verify_name(struct verify *v, struct vs_inode *inode, const char *last);
+/*
+ * Ends a running verification with this state and the formatted reason, and releases its files.
+ * Does nothing if it has already ended.
+ */
 void verify_end(struct verify *v, enum verify_state state, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 
 /* names.c */
+/* The first step of the names job: queues the root directory. Returns false if memory is short. */
 bool verify_names_begin(struct verify_job *job);
+/* Releases the directories and buffers of the names job. */
 void verify_names_end(struct verify *v);
 
 /* content.c */
+/*
+ * A step of a content job: takes the next range to compare, or ends the job if none is left.
+ * Returns false if descriptors or memory are short.
+ */
 bool verify_data_take(struct verify_job *job);
+/* Releases the buffer of a content job and clears its file. */
 void verify_data_end(struct verify_data *d);
 
 /* repair.c */
-/* Has the target record that its copy is flawed. The job goes on with then. */
+/* Asks the target to record that its copy is flawed, then continues the job with `then`. */
 void verify_record_flaw(struct verify_job *job, verify_next then);
-/* The same for a finding that only a resync repairs. */
+/*
+ * Handles a finding that only a resync repairs: has the target record the flaw and set aside what
+ * `aside` names, then continues the job with aside->then.
+ */
 void verify_for_resync(struct verify_job *job, const struct verify_aside *aside);
-/* A repair in place, counted in `repairing`, has ended. */
+/* Reports that an in-place repair, counted in v->repairing, has ended, and schedules its flush. */
 void verify_repair_done(struct verify *v);
-/* The run ends: the resync begins, if one is needed. */
+/*
+ * Breaks the stream at the end of a run if a resync is needed, unless that resync would replace
+ * data that could not be set aside.
+ */
 void verify_repair_end(struct verify *v);
 
 /* replaced.c */
 struct verify_replaced {
 	const char *dir;
-	uint32_t number;  /* its name there */
-	const char *from; /* this is moved there; NULL: a file is made of bytes, which op keeps */
+	uint32_t number; /* the file's name in dir */
+	/* The path to move into dir. If NULL, a file is made of `bytes`, which op keeps valid. */
+	const char *from;
 	const uint8_t *bytes;
 	const struct vy_repair *repair;
 };
-/* Makes it durable with a line in the list, then calls done. 0, or negative errno: then it is not
- * called. */
+/*
+ * Durably stores `what` in what->dir, with the formatted line in the file `list`, then calls done
+ * with 0 or a negative errno. Returns 0, or a negative errno without calling done.
+ */
 int verify_save(struct path_op *op, const struct verify_replaced *what,
 		void (*done)(struct path_op *op, int res), const char *fmt, ...)
     __attribute__((format(printf, 4, 5)));
+/*
+ * Calls verify_save for the range what->repair, with a line that names `host` as the source of the
+ * bytes. Returns 0, or a negative errno without calling done.
+ */
 int verify_save_range(struct path_op *op, const struct verify_replaced *what, const char *host,
 		      void (*done)(struct path_op *op, int res));
 
-/* aside.c: they do VY_KEEP, and VY_ASIDE about op->inode. Results as of verify_save. */
+/* aside.c */
+/*
+ * Target: durably saves the replaced bytes in the VY_KEEP message m, then calls done. Returns 0, or
+ * a negative errno without calling done.
+ */
 int verify_keep(struct path_op *op, const struct vy_msg *m,
 		void (*done)(struct path_op *op, int res));
+/*
+ * Target: durably moves op->inode, or its entry that the VY_ASIDE message m names, to replaced/,
+ * then calls done. Returns 0, or a negative errno without calling done.
+ */
 int verify_set_aside(struct path_op *op, const struct vy_msg *m,
 		     void (*done)(struct path_op *op, int res));
 
 /* answer.c */
+/*
+ * Target: queues a VF_CHECK question, to be answered at its place in the stream. Takes ownership of
+ * payload. A malformed question breaks the stream.
+ */
 void verify_asked(struct data_path *path, const struct vf_header *h, struct vp_buf *payload);
-/* An inode as both hosts describe it, all but its name. 0 or negative errno. */
+/*
+ * Fills in *e, except its name, from inode and st, in the form that both hosts compare. Returns 0
+ * or a negative errno.
+ */
 int verify_describe(struct vs_inode *inode, const struct stat *st, struct vy_entry *e);
 
 #endif

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Comparing both copies while the VM runs, by the host that has it. What differs is compared again
- * at one point of the stream, so a write in flight is no difference. What differs then is repaired:
- * content at once, all else by a resync, for which the stream is broken when the run ends.
+ * Online verification: the host that runs the VM compares both copies. What differs is compared
+ * again at one point of the stream, so that a write in flight does not count as a difference. What
+ * still differs is repaired: content at once, everything else by a resync, for which the stream is
+ * broken when the run ends.
  */
 #ifndef VMTWIN_MIRROR_PATH_VERIFY_VERIFY_H
 #define VMTWIN_MIRROR_PATH_VERIFY_VERIFY_H
@@ -23,18 +24,20 @@ struct verify_config {
 	const char
 	    *keep_dir;	  /* where the replaced bytes go, a new directory; its parent may be new */
 	const char *peer; /* the other host's name, for messages */
-	uint64_t silence_ns; /* ends if nobody looks at it for so long; 0: no limit */
-	bool gentle;	     /* it rests longer, and also for the guests of other units */
+	/* The run ends if verify_look is not called for so long; 0 means no limit. */
+	uint64_t silence_ns;
+	/* Pause longer between steps, even if this unit's guest is idle, for other units' sake. */
+	bool gentle;
 };
 
 enum verify_state { VERIFY_NONE, VERIFY_RUNS, VERIFY_DONE, VERIFY_ENDED };
 
 enum verify_what {
 	FINDING_CONTENT,
-	FINDING_UNREADABLE, /* there */
-	FINDING_UNREAD,	    /* here */
-	FINDING_MISSING,    /* there */
-	FINDING_EXTRA,	    /* only there */
+	FINDING_UNREADABLE, /* the peer cannot read it */
+	FINDING_UNREAD,	    /* this host cannot read it */
+	FINDING_MISSING,    /* the peer lacks it */
+	FINDING_EXTRA,	    /* only the peer has it */
 	FINDING_ATTRIBUTES
 };
 
@@ -51,39 +54,51 @@ struct verify_finding {
 
 struct verify_look {
 	enum verify_state state;
-	const char *text;      /* why it ended */
-	const char *keep_dir;  /* where replaced bytes are; "": there are none */
-	const char *aside_dir; /* the same on the other host, for whole files */
-	bool kept_on_both;     /* the other host has all of keep_dir too */
-	bool flawed;	       /* the other host has recorded that its copy cannot be used */
-	bool resyncs;	       /* the run has ended, and a resync repairs the rest */
+	const char *text;     /* why it ended */
+	const char *keep_dir; /* where replaced bytes are; "": there are none */
+	/* Where the other host has set whole files aside; "" if there are none. */
+	const char *aside_dir;
+	bool kept_on_both; /* the other host has all of keep_dir too */
+	bool flawed;	   /* the other host has recorded that its copy cannot be used */
+	bool resyncs;	   /* the run has ended, and a resync repairs the rest */
 	uint64_t total_bytes, done_bytes, names;
 	uint32_t findings; /* listed */
 	uint64_t more;	   /* not listed */
 };
 
 /*
- * Begins one; *v is NULL or an earlier one, whose findings are forgotten. 0; or negative errno, and
- * fail says why it can't be done now: -EALREADY, -EBUSY, -ENOTCONN (no complete copy there),
- * -EPROTONOSUPPORT (the peer's release), -ENOMEM.
+ * Starts a verification and stores it in *v. *v must be NULL or an earlier run, which is freed with
+ * its findings. Returns 0, or a negative errno with the reason in fail: -EALREADY (one is running),
+ * -EBUSY (the last one is still ending), -ENOTCONN (the peer has no complete copy),
+ * -EPROTONOSUPPORT (the peer's release is too old) or -ENOMEM.
  */
 int verify_start(struct verify **v, struct data_path *path, const struct verify_config *config,
 		 struct vt_fail *fail);
-/* Ends it. To be called before link or data path are closed. v may be NULL in all of these. */
+/*
+ * Aborts a running verification with the reason `why`. Call it before closing the link or the data
+ * path. v may be NULL here and in the functions below, except verify_finding.
+ */
 void verify_stop(struct verify *v, const char *why);
-/* The link went down: what was asked is asked again when the stream goes on. */
+/* Reports that the link is down. Unanswered questions are asked again when the stream resumes. */
 void verify_cut(struct verify *v);
-/* Frames of type VF_CHECK (v is not used) and VF_FOUND. The payload is taken over. */
+/*
+ * Handles a received VF_CHECK (a question; v is not used) or VF_FOUND (an answer). Takes ownership
+ * of payload.
+ */
 void verify_frame(struct verify *v, struct data_path *path, const struct vf_header *h,
 		  struct vp_buf *payload);
+/*
+ * Fills *out with the state and progress of v, and restarts the timeout silence_ns. The strings
+ * belong to v. If v is NULL, the state is VERIFY_NONE.
+ */
 void verify_look(struct verify *v, struct verify_look *out);
-/* The other host's copy is flawed, and this stream has not ended since. */
+/* Returns true if v has reported the peer's copy as flawed, and the stream has not ended since. */
 bool verify_flawed(const struct verify *v);
-/* A difference was found in this stream, and is not repaired yet. */
+/* Returns true if v has found a difference in the current stream that is not repaired yet. */
 bool verify_differs(const struct verify *v);
-/* Number i of its findings, below verify_look's count. */
+/* Returns finding number i, which belongs to v. i must be below verify_look's `findings`. */
 const struct verify_finding *verify_finding(const struct verify *v, uint32_t i);
-/* After the data path was closed. */
+/* Frees v and its findings. Call it after the data path has been closed. */
 void verify_free(struct verify *v);
 
 #endif
