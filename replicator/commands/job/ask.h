@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What a command makes of vmtwind's answer, and asking the operator whether it is really meant. */
+/* Exit codes for vmtwind's answers, and confirmation prompts for dangerous commands. */
 #ifndef VMTWIN_COMMANDS_JOB_ASK_H
 #define VMTWIN_COMMANDS_JOB_ASK_H
 
@@ -8,15 +8,19 @@
 #include "protocol/ipc/ask_daemon.h"
 #include "commands/command.h"
 
-/* The exit code for what daemon_ask returned. */
+/* Returns the command's exit code for rc, a result of daemon_ask() (0 or a negative errno). */
 int ask_exit_code(int rc);
 
 /*
- * Has the unit's name typed on a terminal, unless yes. 0; else an exit code, and the refusal is
- * told: nothing may have been changed before.
+ * Asks the operator to confirm by typing the unit's name, unless `yes` is set. Returns EX_DONE if
+ * confirmed. Returns EX_FAILED after printing an error if the name is wrong or standard input is no
+ * terminal. That error says that nothing was changed, so call this before any change.
  */
 int ask_confirmation(const char *unit, bool yes);
-/* The same for the name of another kind of thing, such as "host". */
+/*
+ * Asks the operator to confirm by typing `name`, unless `yes` is set. `kind` is what the prompt
+ * calls the thing, such as "host". Returns EX_DONE or EX_FAILED, as ask_confirmation() does.
+ */
 int ask_for_name(const char *kind, const char *name, bool yes);
 
 #endif

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Files of a unit's store, by their path in it. Guests' programs can make links there: none is
- * followed. */
+/*
+ * Opens and reads the files of a unit's store by their relative path. Guests' programs can make
+ * symbolic links there, so none is followed.
+ */
 #ifndef VMTWIN_COMMANDS_JOB_BENEATH_H
 #define VMTWIN_COMMANDS_JOB_BENEATH_H
 
@@ -8,18 +10,25 @@
 #include <sys/stat.h>
 #include <sys/types.h>
 
-/* What is at path below the directory dir. 0 or negative errno. */
+/* Fills st for `path` below the directory descriptor `dir`. Returns 0, or a negative errno. */
 int cb_stat(int dir, const char *path, struct stat *st);
 /*
- * Opens a regular file for reading, past the page cache where the file system can do that, and
- * leaves its times alone. A worker may write it at the same time. A descriptor or negative errno;
- * -ELOOP: there is a link on the way.
+ * Opens the regular file `path` below `dir` for reading, with O_DIRECT where the file system
+ * supports it, and without changing its times. A worker may write the file at the same time.
+ * Returns a descriptor that the caller closes, or a negative errno: -ELOOP if the path contains a
+ * symbolic link, -EINVAL if it is not a regular file.
  */
 int cb_open(int dir, const char *path);
-/* For reading and writing. Results as of cb_open. */
+/*
+ * Opens `path` below `dir` for reading and writing, without O_DIRECT. Returns a descriptor that the
+ * caller closes, or a negative errno: -ELOOP if the path contains a symbolic link.
+ */
 int cb_open_writable(int dir, const char *path);
-/* Fills mem (CB_ALIGN) from a place that is a multiple of CB_ALIGN, up to the end of the file. The
- * rest becomes zero. Bytes read, or negative errno. */
+/*
+ * Reads up to `length` bytes at `offset` into mem, and zeroes the part of mem that is beyond the
+ * end of the file. mem and offset must be aligned to CB_ALIGN. Returns the number of bytes read, or
+ * a negative errno.
+ */
 ssize_t cb_read(int fd, uint8_t *mem, size_t length, uint64_t offset);
 #define CB_ALIGN 4096
 

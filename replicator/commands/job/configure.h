@@ -1,27 +1,43 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A job's changes of the cluster's configuration. Each can be judged before anything is changed. */
+/*
+ * Changes of Pacemaker's configuration that a job makes. Each can be checked in a dry run first.
+ * Functions that return int return an exit code, and have printed the error.
+ */
 #ifndef VMTWIN_COMMANDS_JOB_CONFIGURE_H
 #define VMTWIN_COMMANDS_JOB_CONFIGURE_H
 
 #include "commands/job/job.h"
 #include "cluster/pacemaker/forecast.h"
 
-/* A directory with the unit files as they would be. */
+/* A temporary directory with the unit files as they would be after a change. */
 struct draft {
 	char dir[64];
-	bool quiet;	       /* a refusal is not told */
-	struct forecast *plan; /* after job_apply; NULL: nothing would change */
+	bool quiet;	       /* job_apply() prints no error if the draft is refused */
+	struct forecast *plan; /* set by job_apply(); NULL if nothing would change */
 };
-/* It gets this host's files, except for that unit's. draft_end follows in any case. */
+/*
+ * Creates the draft's directory, with links to all of this host's unit files except that of `unit`.
+ * Returns an exit code. Call draft_end() afterwards, also after a failure.
+ */
 int draft_begin(const struct job *job, struct draft *draft, const char *unit);
+/* Removes the draft's directory and frees its plan. */
 void draft_end(const struct draft *draft);
 
-/* Puts the files of these units into force, or only judges those of a draft. job->said gets what
- * changes, for people. */
+/*
+ * Applies the unit files of `units` (a list that ends with NULL) to the cluster. If draft is not
+ * NULL, it only checks the draft's files and sets draft->plan. job->said gets a readable
+ * description of the changes. Returns an exit code.
+ */
 int job_apply(struct job *job, struct draft *draft, const char *const units[]);
-/* The same for one unit that the cluster may lack yet. */
+/*
+ * Applies the file of one unit, which the cluster need not have yet. With stays_off the cluster
+ * does not start the VM. job->said gets a description of the changes. Returns an exit code.
+ */
 int job_add(struct job *job, const char *unit, bool stays_off);
-/* Takes the subject out of the cluster. */
+/*
+ * Removes the unit job->subject from the cluster, or with dry_run only checks that this is
+ * possible. Returns an exit code.
+ */
 int job_remove(struct job *job, bool dry_run);
 
 #endif

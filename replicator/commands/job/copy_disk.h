@@ -14,31 +14,42 @@
 
 struct copy_disk {
 	virDomainPtr dom;
-	const char *target;		    /* vdb */
+	const char *target;		    /* the disk's name in the domain, such as "vdb" */
 	const char *source, *source_format; /* its top image: a path, if it has one */
 	const char *to, *format;	    /* the new file, in a directory that exists */
 	bool shallow;			    /* only the top image; else the chain is flattened */
-	bool begun;			    /* by an interrupted run, and QEMU is still at it */
-	/* Live only; may be NULL. Called when the copy is whole. Negative: it is given up. */
+	bool begun;			    /* an interrupted run began it; QEMU still copies */
+	/*
+	 * For live copies only; may be NULL. It is called when the copy is complete, before the VM
+	 * switches to it. A negative result, with `why` set, aborts the copy.
+	 */
 	int (*before_switch)(const struct copy_disk *copy, struct vt_fail *why);
 };
 
-/* The most space that the copy takes; 0: that cannot be told. live: QEMU will make it. */
+/*
+ * Returns the most bytes that the copy will occupy, or 0 if that is not known. `live` says that the
+ * running VM's QEMU will make the copy.
+ */
 uint64_t copy_disk_bytes(struct job *job, const struct copy_disk *copy, bool live);
 
 /*
- * The running VM copies the disk, and switches to the copy. libvirt changes only some definitions
- * to match, so the caller defines the domain again. A copy that fails, or is about to fill the file
- * system, is removed.
+ * Makes the running VM copy the disk and switch to the copy. libvirt updates only some definitions
+ * to match, so the caller must define the domain again. A copy that fails, or is about to fill the
+ * file system, is removed unless the VM may be using it. Returns an exit code, and has printed the
+ * error.
  */
 int copy_disk_live(struct job *job, const struct copy_disk *copy);
 
-/* Waits until a block job of the running VM has caught up, and shows how far it is. Only dom,
- * target and to are needed. Returns 0, or negative errno with why. */
+/*
+ * Waits until a block job of the running VM has caught up, and shows its progress. Only c->dom,
+ * c->target and c->to are needed. Returns 0, or a negative errno with `why` set: -ENOSPC if the
+ * file system is nearly full, -ETIMEDOUT if the job makes no progress.
+ */
 int copy_disk_await(struct job *job, const struct copy_disk *c, struct vt_fail *why);
 
-/* As copy_disk_live(), for a disk that no running VM has; always flattened. The file appears when
- * it is whole.
+/*
+ * Copies a disk that no running VM uses, with qemu-img. The backing chain is always flattened. The
+ * file copy->to appears only when it is complete. Returns an exit code, and has printed the error.
  */
 int copy_disk_idle(struct job *job, const struct copy_disk *copy);
 

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the jobs decide from a look at the site. Pure. */
+/*
+ * Decisions that jobs make from the state of the mirrors and of Pacemaker: whether a VM may move,
+ * and whether a wait is over. The functions do no input or output.
+ */
 #ifndef VMTWIN_COMMANDS_JOB_DECIDE_H
 #define VMTWIN_COMMANDS_JOB_DECIDE_H
 
@@ -7,22 +10,33 @@
 #include "cluster/pacemaker/state.h"
 #include "monitoring/status/site.h"
 
+/* A planned move of a VM. */
 struct job_trip {
-	const char *to; /* one of the unit's hosts */
+	const char *to; /* the destination, one of the unit's hosts */
 	bool alone;	/* the other host may be switched off afterwards */
 	bool restart;	/* the VM is to be shut down anyway, so it may be paused */
 	bool any_state; /* the VM need not be known to run */
 };
 
-/* May the VM go there? Constraints are judged afterwards, by one forecast for the whole job. */
+/*
+ * Returns true if the unit's VM may move to trip->to, or false with the reason in `why`.
+ * Pacemaker's constraints are not checked here, but afterwards by one forecast for the whole job.
+ */
 bool job_may_go(const struct sv_unit *unit, const struct pacemaker_state *crm,
 		const struct job_trip *trip, char why[VT_ADVICE_MAX]);
-/* That host alone has the unit's primary, whatever Pacemaker believes. */
+/*
+ * Returns true if the unit's mirror is primary on `host` and not on the other host, regardless of
+ * Pacemaker's view.
+ */
 bool job_role_is_on(const struct sv_unit *unit, const char *host);
-/* The VM or its mirror must be on one host with some other resource. The state has its ties. */
+/*
+ * Returns true if the resource `vm`, or its mirror's `clone`, is colocated with some other
+ * resource. The ties of crm must have been read (pacemaker_parse_ties()).
+ */
 bool job_has_company(const struct pacemaker_state *crm, const char *vm, const char *clone);
+/* Returns true if the host is online, and is not unclean, in standby or in maintenance. */
 bool job_is_in_service(const struct pacemaker_state *crm, const char *host);
-/* A resource that is active there; NULL: none is. */
+/* Returns the id of a resource that is active on `host`, or NULL if there is none. */
 const char *job_still_on(const struct pacemaker_state *crm, const char *host);
 
 enum job_goal {
@@ -36,12 +50,15 @@ enum job_goal {
 struct job_aim {
 	enum job_goal goal;
 	const char *host;
-	bool left; /* job_judge() has seen the VM leave for it */
+	bool left; /* set by job_judge() once the VM has stopped, or its role is on `host` */
 };
 
 enum job_outcome { JOB_PENDING, JOB_REACHED, JOB_MISSED };
 
-/* unit NULL: vmtwind does not know it. */
+/*
+ * Compares the current state with the aim, and may set aim->left. Returns JOB_REACHED, JOB_MISSED
+ * if the goal has failed, or else JOB_PENDING. `unit` is NULL if vmtwind does not know the unit.
+ */
 enum job_outcome job_judge(struct job_aim *aim, const struct sv_unit *unit,
 			   const struct pacemaker_state *crm);
 

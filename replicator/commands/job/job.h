@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The commands that do a whole job, typed on either host. They ask the other host by errands, and
- * keep no state: each looks at what is there, so it finishes a run that was killed.
+ * The shared parts of jobs. A job is a command that does a whole task, and can be typed on either
+ * host. It reaches the other host through errands. Jobs store no state: each examines what exists,
+ * so running a killed command again finishes it.
  */
 #ifndef VMTWIN_COMMANDS_JOB_JOB_H
 #define VMTWIN_COMMANDS_JOB_JOB_H
@@ -19,12 +20,12 @@
 #include "commands/command.h"
 
 #define LIBVIRT_URI "qemu:///system"
-#define JOB_CALL_MS 120000			  /* of a program that waits for no guest */
+#define JOB_CALL_MS 120000			  /* timeout of a program that waits for no guest */
 #define JOB_GUEST_MS (20 * 60 * 1000)		  /* as long as a guest may take to shut down */
-#define JOB_MOVE_MS ((VT_MOVE_OWN_S + 60) * 1000) /* a live move gives up before */
-#define JOB_SAID_MAX (256u << 10)
-#define JOB_LOOK_MS 1000
-#define JOB_SLOW_LOOKS 20 /* after so many a guest that is shutting down is called slow */
+#define JOB_MOVE_MS ((VT_MOVE_OWN_S + 60) * 1000) /* a live move times out before this */
+#define JOB_SAID_MAX (256u << 10)		  /* the size of job->said, in bytes */
+#define JOB_LOOK_MS 1000			  /* the interval between two polls */
+#define JOB_SLOW_LOOKS 20 /* polls after which a guest's shutdown is reported as slow */
 
 #define JOB_NOT_BEGUN "nothing was changed"
 #define JOB_HALF_DONE                                                                      \
@@ -34,152 +35,257 @@
 #define VIRSH(...) ARGV("/usr/bin/virsh", "--connect", LIBVIRT_URI, "--quiet", __VA_ARGS__)
 #define ERRAND(...) (&(const struct errand){.host = __VA_ARGS__})
 
-/* Functions that return int return an exit code, and have told what is wrong. */
+/*
+ * A running job. Unless their comment says otherwise, the functions below that return int return an
+ * exit code (EX_DONE on success), and have printed the error.
+ */
 struct job {
 	const struct vt_command *cmd;
 	const char *subject;		  /* the unit or host that messages are about */
-	bool changed;			  /* something: a failure leaves the job half done */
+	bool changed;			  /* a change was made, so a failure leaves it half done */
 	char self[VT_HOST_NAME_MAX + 1];  /* this host */
 	char other[VT_HOST_NAME_MAX + 1]; /* see job_other_node */
-	struct pacemaker_state *crm;	  /* as it was last asked */
-	struct vt_fail no_crm;		  /* why job_look has failed */
-	char *said;			  /* by the last program or errand; never NULL after one */
-	struct sv_look *site;		  /* of the last job_survey(); NULL: there was none */
+	struct pacemaker_state *crm;	  /* Pacemaker's state at the last query */
+	struct vt_fail no_crm;		  /* why job_look() has failed */
+	char *said;			  /* the output of the last program or errand */
+	struct sv_look *site;		  /* from the last job_survey(), or NULL before the first */
 	struct errand_group claim;
-	int lock; /* 0: none is held */
+	int lock; /* the descriptor of job_lock(), or 0 if no lock is held */
 };
 
 /* ---- job.c ---- */
 
-/* For root, in a cluster that works. job_end follows in any case. */
+/*
+ * Starts a job, which needs root and a working cluster: fills job->self and job->crm, and waits for
+ * a cluster that is starting. Returns an exit code; no quorum and maintenance mode are failures.
+ * Call job_end() afterwards, also after a failure.
+ */
 int job_begin(struct job *job);
+/* Releases the job's claim, lock and memory. Returns `code` unchanged. */
 int job_end(struct job *job, int code);
-/* The same, whatever state the cluster is in: self may be "", and Pacemaker is not asked. */
+/*
+ * Starts a job whatever state the cluster is in. job->self may be "" afterwards, and Pacemaker is
+ * not queried. Returns an exit code. Call job_end() afterwards, also after a failure.
+ */
 int job_begin_anyhow(struct job *job);
-/* Waits for the other jobs on this host that change that unit, or (NULL) any unit's settings. The
- * programs of job_try() keep its lock, so those of a killed job are waited for too. */
+/*
+ * Takes this host's lock for changing `unit`, or with NULL the lock for changing any unit's
+ * settings. It waits up to JOB_GUEST_MS for another job that holds it. Programs started by
+ * job_try() inherit the lock, so those of a killed job are waited for too. Returns an exit code.
+ */
 int job_lock(struct job *job, const char *unit);
-/* The same without waiting. -1: another job has the lock. */
+/*
+ * Takes the lock of job_lock() without waiting. Returns an exit code, or -1 without a message if
+ * another job holds the lock.
+ */
 int job_try_lock(struct job *job, const char *unit);
+/* Releases the job's lock, if it holds one. */
 void job_unlock(struct job *job);
-/* Refuses while a job on either host claims that unit or ("") any; else claims it until the job
- * ends. Then it waits for the steps that killed jobs have left. What may be needed in an emergency
- * claims nothing, so it is never refused. */
+/*
+ * Claims `unit`, or all units if it is "", until the job ends, and then waits for the steps that
+ * killed jobs have left running. Returns an exit code; it fails if a job on either host has a
+ * conflicting claim. Commands that may be needed in an emergency claim nothing, so they are never
+ * refused.
+ */
 int job_claim(struct job *job, const char *unit);
-/* This process moves the subject's VM, and goes on if its command is killed. */
+/*
+ * Marks this process as a step that moves the VM of job->subject, and that continues if its command
+ * is killed. The mark replaces the command's claim in job->claim.
+ */
 void job_become_step(struct job *job);
-/* It is certain that no job or step claims the unit. */
+/* Returns true if it is certain that no job or step claims the unit. */
 bool job_none_at_work(const char *unit);
-/* Asks Pacemaker again. False: it does not answer, and the state stays. */
+/*
+ * Queries Pacemaker and replaces job->crm, which invalidates pointers into the old state. Returns
+ * false if Pacemaker does not answer; job->crm is then kept, and job->no_crm has the reason.
+ */
 bool job_look(struct job *job);
-/* Says why, and whether anything was changed. Returns EX_FAILED. */
+/* Prints an error about job->subject, and adds whether anything was changed. Returns EX_FAILED. */
 int job_fail(const struct job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
-/* Takes the result of an order of pacemaker/change.h. */
+/*
+ * Turns rc, the result of a function of pacemaker/change.h, into an exit code and returns that. It
+ * prints `fail` on failure, and sets job->changed if the change was made or may still be.
+ */
 int job_ordered(struct job *job, int rc, const struct vt_fail *fail);
-/* What Ctrl-C says from now on. The text must last. */
+/* Sets the message that Ctrl-C prints before it ends the process. The text is not copied. */
 void job_if_interrupted(const char *text);
-/* From now on a failure or Ctrl-C leaves the job half done. */
+/* Records that changes begin: a later failure or Ctrl-C reports the job as half done. */
 void job_begin_change(struct job *job);
-/* Prints a line about the subject. */
+/* Prints a line on standard output, with job->subject as its prefix. */
 void job_say(const struct job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
-/* Runs a program; its output and errors go to job->said. Its exit code, or negative errno. */
+/*
+ * Runs a program, and stores its output and errors in job->said. Prints nothing. Returns the
+ * program's exit code, or a negative errno if it could not be run, was killed or timed out.
+ */
 int job_try(struct job *job, int timeout_ms, const char *const argv[]);
-/* The same for an answer: job->said has its output alone, or its errors if it fails. virsh warns
- * of a missing locale or polkit, and succeeds. */
+/*
+ * Runs a program whose output will be parsed. job->said gets only its standard output, or its
+ * errors if it fails, because virsh warns of a missing locale or polkit even when it succeeds.
+ * Prints nothing. Returns the program's exit code, or a negative errno.
+ */
 int job_read(struct job *job, int timeout_ms, const char *const argv[]);
-/* job_try; a failure is told. */
+/*
+ * Runs a program as job_try() does. Returns EX_DONE if it exits with 0, and otherwise EX_FAILED
+ * after printing its output as an error.
+ */
 int job_run(struct job *job, int timeout_ms, const char *const argv[]);
-/* The same two for an errand. One that is not answered is told in any case: -1. */
+/*
+ * Runs an errand, and stores its output in job->said. Returns the errand's exit code without
+ * printing anything, or -1 after printing an error if the errand was not answered.
+ */
 int job_try_errand(struct job *job, const struct errand *errand);
+/*
+ * Runs an errand, and stores its output in job->said. Returns EX_DONE if it succeeds, and otherwise
+ * EX_FAILED after printing an error.
+ */
 int job_errand(struct job *job, const struct errand *errand);
 
+/* Returns the host's node in job->crm, or NULL if the cluster has no such host. */
 const struct pacemaker_node *job_node(const struct job *job, const char *host);
+/* Returns EX_DONE if job->crm has the host online and clean, or EX_FAILED after printing why. */
 int job_need_online(const struct job *job, const char *host);
-/* Reads one of this host's units. All have the same two hosts. */
+/*
+ * Loads any one of this host's unit files into conf; all units have the same two hosts. Returns
+ * false if none can be loaded.
+ */
 bool job_any_unit(struct vt_unitconf *conf);
-/* The other host of this host's units, or else of the cluster's two; NULL: not known. */
+/*
+ * Finds the other host's name: the peer of this host's units, or else the other node of a cluster
+ * of two. Stores it in job->other and returns that, or returns NULL if it is not known.
+ */
 const char *job_other_node(struct job *job);
+/* Returns true if job->crm has the unit's mirror resource, and only then sets *disabled. */
 bool job_has_mirror(const struct job *job, const char *unit, bool *disabled);
-/* Reads the unit's file on this host, and finds its VM in job->crm, which the cluster manages. */
+/*
+ * Loads the unit's file on this host into conf, and points *vm at its VM's resource in job->crm.
+ * Returns an exit code: EX_NO_ANSWER if there is no such unit, and EX_FAILED if the file is bad, or
+ * the cluster lacks the VM or does not manage it.
+ */
 int job_find_vm(const struct job *job, const char *unit, struct vt_unitconf *conf,
 		const struct pacemaker_resource **vm);
 
 /* ---- wait.c ---- */
 
-/* Looks at one unit or ("") all: job->crm and job->site. 0, or negative errno with fail. */
+/*
+ * Refreshes job->crm, and fills job->site with the state of `unit`, or of all units if it is "".
+ * Returns 0, or a negative errno with `fail` set.
+ */
 int job_survey(struct job *job, const char *unit, struct vt_fail *fail);
-/* Only the mirrors of one unit, which costs Pacemaker nothing. NULL: vmtwind does not tell. */
+/*
+ * Queries only the mirrors of one unit, which puts no load on Pacemaker. Returns the unit's state,
+ * which is stored in `glance`, or NULL if vmtwind does not report it.
+ */
 const struct sv_unit *job_glance(struct sv_glance *glance, const char *unit);
 
-/* Finds the host that can write the subject's files now. */
+/*
+ * Stores in `host` the name of the host that can write the files of the unit job->subject now.
+ * Returns EX_DONE, or EX_FAILED after printing an error if there is none.
+ */
 int job_find_primary(const struct job *job, char host[VT_HOST_NAME_MAX + 1]);
 
+/* The options and results of a wait. */
 struct job_waiting {
 	const char *unit; /* "" for JOB_EMPTY */
 	struct job_aim aim;
-	bool shared; /* one of a series: it looks at all units, and begins with the last look */
-	bool quiet;  /* the VM's states on the way are not shown */
-	const char *shown_on; /* it has been reported as running there already; may be NULL */
+	/* The wait is one of a series: it polls all units, and starts from the last survey. */
+	bool shared;
+	bool quiet;	      /* the VM's states on the way are not shown */
+	const char *shown_on; /* a host where it was already reported as running, or NULL */
 	uint64_t booting_ns;  /* until then aim.host may be away for a reboot */
-	/* After each look that decides nothing; may be NULL. False ends the wait. */
+	/* Called after each poll that decides nothing; may be NULL. False ends the wait. */
 	bool (*goes_on)(void *ctx, const struct sv_unit *unit);
 	void *ctx;
-	const struct sv_unit *seen; /* the result of the last look; NULL: fail says why */
+	const struct sv_unit *seen; /* the unit at the last poll; if NULL, `fail` says why */
 	struct vt_fail fail;
 };
-/* Waits for as long as something moves, and shows it. True: the goal is reached. */
+/*
+ * Waits for w->aim as long as there is progress, and prints the progress. Returns true if the goal
+ * was reached, or false, without printing an error, if it was missed or nothing happens any more.
+ */
 bool job_await(struct job *job, struct job_waiting *w);
-/* The same, and a failure is reported. Not for JOB_THERE and JOB_EMPTY. */
+/*
+ * Waits as job_await() does. Returns EX_DONE if the goal was reached, or EX_FAILED after printing
+ * why not. The goal must not be JOB_THERE or JOB_EMPTY.
+ */
 int job_wait_as(struct job *job, struct job_waiting *w);
+/*
+ * Waits until the unit reaches `goal` (JOB_RUNS, JOB_OFF or JOB_GREEN), and prints the progress.
+ * Returns EX_DONE, or EX_FAILED after printing why it was not reached.
+ */
 int job_wait(struct job *job, const char *unit, enum job_goal goal);
-/* Says so if the site has BMCs alone. */
+/* Prints VT_BMC_NOTE if a host of the unit reports that BMCs are the site's only fencing. */
 void job_tell_bmc_only(const char *unit);
 
-/* Shows how far a copy is: a bar on a terminal, else a line for each tenth. */
+/* The progress display of a copy: a bar on a terminal, and otherwise a line for each tenth. */
 struct job_bar {
-	bool shown;
-	long tenth; /* that was printed last, plus 1 */
+	bool shown; /* a bar is on the terminal now */
+	long tenth; /* the tenth that was printed last, plus 1 */
 };
+/* Prints or updates the progress `now` on standard output, with `subject` as its prefix. */
 void job_bar_show(struct job_bar *bar, const char *subject, const struct vt_progress *now);
-/* Before anything else is printed. */
+/* Erases the bar from the terminal. Call it before printing anything else. */
 void job_bar_end(struct job_bar *bar);
 
 /* ---- start_stop.c ---- */
 
-/* Has the cluster start or stop the subject's VM, and waits. vm is a copy: the state is replaced.
+/*
+ * Makes the cluster start (JOB_RUNS) or stop (JOB_OFF) the VM of job->subject, and waits for that.
+ * `vm` must point to a copy of its resource, because job->crm is replaced. Returns an exit code.
  */
 int job_bring(struct job *job, const struct pacemaker_resource *vm, enum job_goal goal);
 
 /* ---- relay.c ---- */
 
-/* This job runs for a command on the other host. */
+/* Returns true if this process runs on behalf of a relayed command (see job_relay()). */
 bool job_is_asked(void);
 /* Runs `vmtwin WORDS` on that host, prints its output as it comes, and returns its exit code. */
 int job_relay(struct job *job, const char *host, const char *const words[]);
-/* The same in steps. Following prints what has come, and returns -1 while the job goes on. */
+/* The state of a relayed command, for callers that do other work while it runs. */
 struct job_relay {
 	struct errand_group group; /* until job_relay_follow() has returned the exit code */
 	const char *host;
 	uint64_t id;
 	size_t offset;
-	bool errors_last; /* the last reply has them; 0.2.0 sends them within the output */
+	/* The last reply holds the command's errors. Release 0.2.0 sends them within the output. */
+	bool errors_last;
 };
+/*
+ * Starts `vmtwin WORDS` on `host` without waiting for its end, and fills r for job_relay_follow().
+ * `words` ends with NULL. Returns an exit code.
+ */
 int job_relay_begin(struct job *job, struct job_relay *r, const char *host,
 		    const char *const words[]);
+/*
+ * Fetches and prints the relayed command's new output, after erasing `bar` (which may be NULL).
+ * Returns -1 while the command continues, and then its exit code; EX_FAILED if the host does not
+ * answer.
+ */
 int job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar);
 
 /* ---- live.c ---- */
 
-/* Moves the subject's VM off that host. EX_NOT_LIVE: it cannot move that way. */
+/*
+ * Moves the VM of job->subject, whose resource is `rsc`, live away from `host`, and shows the
+ * progress. Ctrl-C cancels the move. Returns an exit code: EX_NOT_LIVE if the VM cannot move live.
+ */
 int job_live_move(struct job *job, const char *rsc, const char *host);
-/* Reports that the subject's VM is moving already. */
+/* Prints the error that the VM of job->subject is moving already. Returns EX_FAILED. */
 int job_live_refuse(const struct job *job);
-/* Ctrl-C was pressed during such a move, perhaps too late to cancel it. */
+/*
+ * Returns true if Ctrl-C was pressed during job_live_move(), even if too late to cancel the move.
+ */
 bool job_live_is_interrupted(void);
-/* The other steps on the VM's host: "cancel"; "restart", for Pacemaker's next move; and
- * "interrupt", which takes either kind of move back without a word. */
+/*
+ * Runs a step on `host`, where the unit's VM is, and returns its exit code. The steps are:
+ *   "cancel"     cancels a live move
+ *   "restart"    makes Pacemaker's next move a shutdown and a start
+ *   "interrupt"  withdraws either kind of move without a message
+ */
 int job_live_step(struct job *job, const char *step, const char *unit, const char *host);
-/* What readiness says. */
+/*
+ * Returns whether the unit's VM can move live according to the hosts' readiness, with the obstacle,
+ * if any, in `why`. Returns SV_LIVE_UNKNOWN if vmtwind does not report the unit.
+ */
 enum sv_live job_moves_live(const char *unit, char why[SV_LIVE_TEXT]);
 
 #endif

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * S15: no command stops a running VM in order to start it again, unless it has checked that the
- * start can work; and none ends the only copy of some data without a word. The hosts look anew for
- * each question. Functions that return int return an exit code, and have told what is wrong.
+ * Checks before a VM is stopped. S15: no command stops a running VM in order to start it again,
+ * unless it has checked that the start can work; and none destroys the only copy of some data
+ * without a warning. The hosts check afresh for each question. Functions that return int return an
+ * exit code, and have printed the error.
  */
 #ifndef VMTWIN_COMMANDS_JOB_MAY_STOP_H
 #define VMTWIN_COMMANDS_JOB_MAY_STOP_H
@@ -11,21 +12,31 @@
 
 struct job_stop {
 	const char *unit;
-	bool starts;	    /* the VM is started again, */
-	const char *to;	    /* on this host; NULL: where it runs, */
-	const char *backup; /* from this definition, and its present data is given up; NULL: no */
-	bool judged;	    /* job_may_go() has agreed just now, which stands if a host is silent */
-	bool has_force;	    /* the command has that option */
+	bool starts;	/* the VM will be started again */
+	const char *to; /* the host of that start, or NULL for the host where it runs */
+	/* The XML definition from which it will start, if its present data is given up; or NULL. */
+	const char *backup;
+	/* job_may_go() has just agreed, and that stands if a host does not answer. */
+	bool judged;
+	bool has_force; /* the command has a --force option, which the error then suggests */
 };
 
-/* A VM that is off passes. */
+/*
+ * Checks that stopping the VM loses no data and, if stop->starts, that it can start again. Returns
+ * EX_DONE if it may be stopped or is off already, or EX_FAILED after printing why not.
+ */
 int job_may_stop(struct job *job, const struct job_stop *stop);
 /* Asks a host whether the unit's VM could start there from that definition. Returns false if not,
  * or if the host cannot tell. Nothing is printed; job->said has the reason. */
 bool job_could_start(struct job *job, const char *unit, const char *host, const char *xml);
-/* For a VM of this host that is no unit. */
+/*
+ * Checks that stopping `domain`, a VM on this host that belongs to no unit, loses no data. Returns
+ * EX_DONE, or EX_FAILED after printing why it must not be stopped.
+ */
 int job_may_stop_plain(struct job *job, const char *domain);
-/* Only says what would be lost with that unit's VM, or ("") with any on that host. True: something.
+/*
+ * Prints a warning of the data that would be lost by stopping the unit's VM on `host`, or any VM
+ * there if `unit` is "". It refuses nothing. Returns true if data would be lost.
  */
 bool job_tell_loss(struct job *job, const char *host, const char *unit);
 

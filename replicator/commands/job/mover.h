@@ -8,41 +8,52 @@
 
 #include "commands/job/job.h"
 
-/* What draws Pacemaker to the other host; the cheapest first. */
+/* The means by which Pacemaker is made to place the VM on the other host, cheapest first. */
 enum mover_pull {
 	PULL_SCORE,  /* the promotion score that a live move leaves there */
 	PULL_MIRROR, /* a constraint for the promoted mirror, which the VM follows */
-	PULL_VM,     /* one for the VM as well: what is tied to it follows only that */
+	PULL_VM,     /* a constraint for the VM too: colocated resources follow only that */
 };
 
 struct mover_vm {
 	char unit[VT_UNIT_NAME_MAX + 1], rsc[PACEMAKER_NAME_MAX];
 	char mirror[VT_UNIT_NAME_MAX + 16], clone[VT_UNIT_NAME_MAX + 24];
-	char obstacle[SV_LIVE_TEXT]; /* to a live move; "": none is known */
+	char obstacle[SV_LIVE_TEXT]; /* why it cannot move live, or "" if nothing is known */
 	enum mover_pull pull;
 	bool hands_over; /* both workers know live moves */
-	bool arrived;	 /* Pacemaker only has to follow */
+	bool arrived;	 /* the VM has moved, and Pacemaker only has to follow */
 };
 
-/* Large. The caller fills the first three lines. */
+/* A move of several VMs. It is large. The caller sets job, from, to, live and restart. */
 struct mover {
 	struct job *job;
 	char from[PACEMAKER_NAME_MAX], to[PACEMAKER_NAME_MAX];
-	bool live, restart; /* the options */
+	bool live, restart; /* the options --live and --restart */
 	unsigned count, followed;
 	struct mover_vm vm[VT_UNITS_MAX];
 };
 
-/* Has both hosts judge their readiness, since somebody may have changed one a moment ago. They
- * judge all units, whichever is named. */
+/*
+ * Makes both hosts check their readiness again, since somebody may have just changed one of them,
+ * and waits a limited time for the result of `unit`. They check all units, whichever is named.
+ */
 void mover_refresh(const char *unit);
-/* The unit's file prefers the host that it is to leave, so it would come back at once. */
+/* Returns true if the unit's file prefers the host m->from, so the VM would return at once. */
 bool mover_would_return(const struct mover *m, const char *unit);
-/* unit: of job_survey(), and job_may_go() has agreed. */
+/*
+ * Adds the unit's VM to the move, and prints a warning if the destination's readiness is in doubt.
+ * `unit` must come from job_survey(), and job_may_go() must have agreed.
+ */
 void mover_add(struct mover *m, const struct sv_unit *unit);
-/* Refuses unless Pacemaker would run them all there. Changes nothing. */
+/*
+ * Checks by a forecast that Pacemaker would run all added VMs on m->to, and chooses each one's
+ * `pull`. Changes nothing in the cluster. Returns EX_DONE, or EX_FAILED after printing why not.
+ */
 int mover_plan(struct mover *m);
-/* Returns when all are there, or at the first that fails. */
+/*
+ * Moves the added VMs one after the other. Returns EX_DONE when all have arrived, or EX_FAILED
+ * after printing an error at the first that fails.
+ */
 int mover_run(struct mover *m);
 
 #endif

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Whether both hosts can take a copy into a unit. A full file system pauses every VM on it. */
+/*
+ * Checks that both hosts have the free space for a copy into a unit. A full file system pauses
+ * every VM on it.
+ */
 #ifndef VMTWIN_COMMANDS_JOB_ROOM_H
 #define VMTWIN_COMMANDS_JOB_ROOM_H
 
@@ -12,9 +15,12 @@ struct room_need {
 	uint64_t there_bytes;		/* what the other host receives */
 };
 
-/* Refuses if a host has too little room. One that is away or too old to tell is no reason. */
+/*
+ * Returns EX_DONE if both hosts have the space, or EX_FAILED after printing which one lacks it. A
+ * host that is offline, or whose release is too old to report its space, passes.
+ */
 int room_check(struct job *job, const struct room_need *need);
-/* Warns of each host that has less room than a thin disk may take one day. */
+/* Prints a warning for each host that lacks the space for a thin disk to grow to `bytes`. */
 void room_warn(const struct job *job, const struct vt_unitconf *conf, uint64_t bytes);
 
 #endif

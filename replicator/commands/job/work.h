@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Work of a command that reads much: progress on a terminal, an end by Ctrl-C, and guests' disk
- * accesses before its own. */
+/*
+ * Support for commands that read much data: a progress line on a terminal, a clean stop on Ctrl-C,
+ * and an I/O priority below that of the guests.
+ */
 #ifndef VMTWIN_COMMANDS_JOB_WORK_H
 #define VMTWIN_COMMANDS_JOB_WORK_H
 
@@ -15,13 +17,16 @@ struct cw_work {
 	bool terminal, visible;
 };
 
-/* From here on SIGINT, SIGTERM and SIGHUP only end the work, see cw_stopped(). */
+/*
+ * Starts work on about `total` bytes, and gives the process the idle I/O priority. From now on
+ * SIGINT, SIGTERM and SIGHUP do not end the process, but make cw_stopped() return true.
+ */
 void cw_begin(struct cw_work *work, const char *what, uint64_t total);
-/* So many bytes more were read. */
+/* Counts `bytes` more as read, and updates the progress line if standard error is a terminal. */
 void cw_add(struct cw_work *work, uint64_t bytes);
-/* Removes the line of progress: something else is about to be printed, or the work is done. */
+/* Erases the progress line. Call it before printing anything else, and when the work is done. */
 void cw_clear(struct cw_work *work);
-/* True after one of those signals. */
+/* Returns true if SIGINT, SIGTERM or SIGHUP has arrived since the first cw_begin(). */
 bool cw_stopped(void);
 
 #endif
