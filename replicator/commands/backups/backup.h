@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the files of `vmtwin backup` share. */
+/* The state and the functions that the files of `vmtwin backup` share. */
 #ifndef VMTWIN_COMMANDS_BACKUPS_BACKUP_H
 #define VMTWIN_COMMANDS_BACKUPS_BACKUP_H
 
@@ -10,73 +10,125 @@ struct backup {
 	struct job job;
 	struct backup_repository repository;
 	bool if_due;
-	char **units; /* all of this host */
+	char **units; /* the names of all units of this host */
 	int unit_count;
 	bool has_read, has_saved, has_pruned, has_made_room; /* in this run */
 	struct vt_outcome reading; /* the last VT_READ_BACK of this repository */
-	/* Of the turn: */
-	const char *unit; /* that is saved, or any by which the other host is seen */
+	/* The state of the current turn (see backup_take_turn()): */
+	const char *unit; /* the unit being saved, or any unit that shows the other host's state */
 	char holder[CLAIM_NAME_MAX];
-	bool paired; /* the other host has been there */
+	bool paired; /* the other host has been seen during this turn */
 	struct backup_tick tick;
-	/* Of the unit that is being saved: */
+	/* The state of the unit that is being saved: */
 	struct backup_save save;
 	struct view view;
 	struct job_bar bar;
 	int task;
 	uint64_t began_ns;
-	unsigned untold;
+	unsigned untold; /* the polls in a row in which vmtwind has not reported the unit */
 	bool viewing;
 };
 
+/* Returns the seconds that have passed since b->began_ns. */
 static inline long backup_took_s(const struct backup *b)
 {
 	return (long)((vt_boottime_ns() - b->began_ns) / VT_NS_PER_MS / 1000);
 }
 
-/* Unless they say otherwise, functions return 0, or negative errno with fail. */
+/* Unless they say otherwise, functions return 0, or a negative errno with `fail` set. */
 
-/* ---- backup_turn.c: the pair writes with one engine at a time ---- */
+/* ---- backup_turn.c: only one of the two hosts runs a backup engine at a time ---- */
 
+/*
+ * Waits for the turn, which is the right to use the repository, and takes it. `unit` becomes
+ * b->unit. Until backup_end_turn(), SIGINT, SIGTERM and SIGHUP only mark the backup as interrupted.
+ * Returns 0, or a negative errno with `fail` set: -EBUSY if the wait has timed out.
+ */
 int backup_take_turn(struct backup *b, const char *unit, struct vt_fail *fail);
+/* Gives up the turn, and restores the default handling of signals. */
 void backup_end_turn(struct backup *b);
-/* The turn lasts, and if `saves`, this is still the host to save the unit. */
+/*
+ * Checks that this host still has the turn, that an open view has not ended and, if `saves`, that
+ * this is still the host to save the unit. Returns 0 if so; otherwise -ESTALE, or -EINTR after a
+ * signal, with `fail` set.
+ */
 int backup_may_go_on(struct backup *b, bool saves, struct vt_fail *fail);
+/* Returns true if SIGINT, SIGTERM or SIGHUP has arrived during a turn. */
 bool backup_is_interrupted(void);
 
 /* ---- backup_point.c ---- */
 
+/*
+ * Makes one backup of the unit: opens a view of it, checks that the VM's files are complete, and
+ * saves them to the repository. Returns 0, or a negative errno with `fail` set.
+ */
 int backup_make_point(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail);
 
 /* ---- backup_check.c ---- */
 
+/* Records a result of the unit for `vmtwin status`. Prints a warning if that fails. */
 void backup_record(const struct backup *b, const char *unit, enum vt_outcome_kind kind,
 		   struct vt_outcome outcome);
-/* At the beginning of a turn: lists the points, and reads the night's share if that is due. */
+/*
+ * Lists the repository's points at the beginning of a turn. Once in a run it also reads back the
+ * night's share of the data, if that is due. Returns 0, or a negative errno with `fail` set if the
+ * points cannot be listed.
+ */
 int backup_look_at_repository(struct backup *b, struct vt_fail *fail);
-/* These three print and record what they find. False: there is no result. */
+/*
+ * Reads back all saved data, or without `all` the next share, and prints and records what it finds.
+ * Returns true if there is a result in b->reading, even one of damage, and false if the reading has
+ * failed.
+ */
 bool backup_read(struct backup *b, bool all);
+/*
+ * Finds out which points lack data, and prints and records that. Returns true if there is a result
+ * in b->reading, even one of damage, and false if the assessment has failed.
+ */
 bool backup_assess_and_report(struct backup *b);
-bool backup_reassess(struct backup *b); /* only if points are known to lack data */
-/* Damage that the engine's check does not deal with. */
+/*
+ * Calls backup_assess_and_report() if points are known to lack data, and returns its result.
+ * Otherwise it returns true.
+ */
+bool backup_reassess(struct backup *b);
+/*
+ * Records for all units that the repository has damage, described by `what`, that the engine's
+ * check does not deal with. Always returns -EUCLEAN, with `fail` set.
+ */
 int backup_record_damage(struct backup *b, const char *what, struct vt_fail *fail);
-/* --check and --delete-damaged. An exit code. */
+/*
+ * Takes a turn and runs --check, or with `deletes` --delete-damaged. Returns an exit code, which is
+ * EX_FAILED also if damage remains.
+ */
 int backup_check(struct backup *b, bool deletes);
 struct backup_consent {
-	bool yes;    /* the person is not asked */
+	bool yes;    /* the operator is not asked to confirm */
 	bool shared; /* the archives of other machines may be touched */
 };
-/* --repair. An exit code. */
+/*
+ * Takes a turn and runs --repair. Returns an exit code, which is EX_FAILED also if damage remains.
+ */
 int backup_check_and_repair(struct backup *b, const struct backup_consent *consent);
 
-/* ---- backup_repair.c. Both need the turn and the list of points, and return an exit code ---- */
+/* ---- backup_repair.c. The caller must have the turn and the list of points ---- */
 
+/*
+ * Reads back the whole repository and, after confirmation, has the engine remove damaged data.
+ * Returns an exit code.
+ */
 int backup_repair_damage(struct backup *b, const struct backup_consent *consent);
+/*
+ * Reads back the whole repository and deletes the points that lack data. It refuses if none is
+ * known to, or if a repair must come first. Returns an exit code.
+ */
 int backup_delete_damaged(struct backup *b);
 
 /* ---- backup_list.c ---- */
 
-/* An exit code. */
+/*
+ * Prints the good points of `unit`, or of all units if it is NULL, as a table or as JSON. r->points
+ * is reduced to those points. Returns an exit code.
+ */
 int backup_print_list(struct backup_repository *r, const char *unit, bool json);
 
 #endif

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* vmtwin drill: drill.c chooses the host, and drill_here.c does the work there. */
+/*
+ * vmtwin drill, which test-boots a copy or a backup of a VM. drill.c chooses the host, and
+ * drill_here.c does the work there.
+ */
 #ifndef VMTWIN_COMMANDS_BACKUPS_DRILL_H
 #define VMTWIN_COMMANDS_BACKUPS_DRILL_H
 
@@ -7,6 +10,7 @@
 
 enum { EX_NOT_BOOTED = 2, EX_UNPROVEN = 5, EX_CUT_SHORT = 6 };
 
+/* The options of vmtwin drill. */
 struct drill_wish {
 	/* What is booted. With none of these it is this host's copy. */
 	bool backup;
@@ -16,7 +20,11 @@ struct drill_wish {
 	bool keep;
 };
 
-/* A drill of the job's subject on this host. Returns an exit code. */
+/*
+ * Runs a drill of the unit job->subject on this host, and prints the result. Returns EX_DONE if the
+ * guest has booted, EX_NOT_BOOTED if it has failed, EX_UNPROVEN if that is uncertain, EX_CUT_SHORT
+ * if the drill was ended before it had a result, or EX_FAILED on an error.
+ */
 int drill_here(struct job *job, const struct drill_wish *wish);
 
 #endif

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The folder of `vmtwin view --backup`. Only this process and its children see it. */
+/*
+ * Mounts a backup as a folder for `vmtwin view --backup`. Only this process and its children see
+ * the folder.
+ */
 #ifndef VMTWIN_COMMANDS_BACKUPS_VIEW_BACKUP_H
 #define VMTWIN_COMMANDS_BACKUPS_VIEW_BACKUP_H
 
@@ -7,7 +10,7 @@
 #include "base/conf/unitconf.h"
 #include "base/paths.h"
 
-/* It has the backup's files, and a read-only image for each disk, named as the disk is: "vda". */
+/* The folder has the backup's files, and a read-only image for each disk, named like "vda". */
 #define BACKUP_VIEW_FOLDER VT_RUN_DIR "/backup-view/folder"
 
 struct backup_view {
@@ -16,10 +19,14 @@ struct backup_view {
 	bool mounted, made_directory;
 };
 
-/* Shows the unit's point that `wish` names, or (NULL) its newest one. Returns 0, or negative errno
- * with fail. backup_view_close() follows in any case. */
+/*
+ * Mounts the unit's point that `wish` names, or its newest one if wish is NULL, and shows it at
+ * BACKUP_VIEW_FOLDER in a new mount namespace. Returns 0, or a negative errno with `fail` set. Call
+ * backup_view_close() afterwards, also after a failure.
+ */
 int backup_view_open(struct backup_view *v, const char *unit, const char *wish,
 		     struct vt_fail *fail);
+/* Unmounts the backup, if backup_view_open() has mounted it. */
 void backup_view_close(struct backup_view *v);
 
 #endif

@@ -1,16 +1,22 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A view for a job: where it is made, and with the guest's file systems frozen if need be. */
+/* Opens views for jobs: chooses the host, and freezes the guest's file systems on request. */
 #ifndef VMTWIN_COMMANDS_BACKUPS_VIEWING_H
 #define VMTWIN_COMMANDS_BACKUPS_VIEWING_H
 
 #include "commands/job/job.h"
 #include "backup/view/view.h"
 
-/* The host that makes the unit's views now: a secondary that is up to date, or else the primary,
- * unless a resync runs. NULL: none. Pure. */
+/*
+ * Returns the name of the host that makes the unit's views now: a secondary that is up to date, or
+ * else the primary. Returns NULL if there is neither, or a resync runs. It does no input or output.
+ */
 const char *job_view_host(const struct sv_unit *unit);
-/* view_open(), unless some of the VM's data is not in the unit. A freeze needs job_begin(). 0, or
- * negative errno with fail, which does not name the unit. -ENOTSUP: only the freeze has failed. */
+/*
+ * Opens a view with view_open(), unless some of the VM's data is not in the unit. With `freeze`,
+ * which needs job_begin(), a running guest's file systems are frozen meanwhile. Returns 0, or a
+ * negative errno with `fail` set to a text that does not name the unit. -ENOTSUP means that only
+ * the freeze has failed.
+ */
 int job_open_view(struct job *job, struct view *v, const struct view_wish *wish, bool freeze,
 		  struct vt_fail *fail);
 

@@ -8,15 +8,18 @@
 struct restore_files {
 	const char *at;	       /* where they are now; nobody but root reaches that */
 	const char *directory; /* where they will be */
-	bool new_vm;	       /* it must not write to anything outside of its directory */
-	const char *copy;      /* the name of a VM with an identity of its own, or NULL */
-	const char
-	    *uuid; /* in place: the backup may have another name if it has this one; or NULL */
+	bool new_vm;	  /* they become a new VM, which must not write outside its directory */
+	const char *copy; /* the name of a VM with an identity of its own, or NULL */
+	/* For a restore in place: a backup with this UUID may have another name. May be NULL. */
+	const char *uuid;
 	unsigned qemu_major; /* of this host, as vm_disk_tune() takes it */
 	char domain[128];    /* the name that is expected; afterwards the one that the VM has */
 };
 
-/* Prints what it leaves out. The result is durable. 0, or negative errno with fail. */
+/*
+ * Checks the files in files->at, adapts them to files->directory, and sets files->domain. Prints
+ * what it leaves out. The result is durable. Returns 0, or a negative errno with `fail` set.
+ */
 int restore_prepare(struct restore_files *files, struct vt_fail *fail);
 
 #endif

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* vmtwin restore. Functions that return int return an exit code, and have told what is wrong. */
+/*
+ * vmtwin restore, which puts a backup into its unit or makes a new VM of it. Functions that return
+ * int return an exit code, and have printed the error.
+ */
 #ifndef VMTWIN_COMMANDS_BACKUPS_RESTORE_RESTORE_H
 #define VMTWIN_COMMANDS_BACKUPS_RESTORE_RESTORE_H
 
@@ -12,9 +15,10 @@
 
 struct restore {
 	struct job *job;
-	const char *unit;		   /* whose backup it is */
-	const char *wish, *as, *directory; /* as typed; NULL: not given */
-	char from[PATH_MAX];		   /* the same, without links; "": not given */
+	const char *unit; /* whose backup it is */
+	/* The point's name, --as and --directory as they were typed; NULL if not given. */
+	const char *wish, *as, *directory;
+	char from[PATH_MAX]; /* --from with symbolic links resolved, or "" if not given */
 	int (*confirm)(const char *unit, bool yes);
 	bool yes;
 	struct backup_repository backups;
@@ -24,19 +28,35 @@ struct restore {
 	int task; /* base/report/task.h */
 };
 
-/* The unit has this VM in the cluster. */
+/*
+ * Replaces the files of r->unit, whose VM the cluster has, by those of the backup, after
+ * confirmation. The VM is stopped for that, and started again unless it was meant to be off. The
+ * work is done on the primary's host. Returns an exit code.
+ */
 int restore_in_place(struct restore *r);
-/* r->job is p's. */
+/*
+ * Makes a new, protected VM of the backup, named r->as or else r->unit. r->job must be &p->job.
+ * Returns an exit code.
+ */
 int restore_new_vm(struct restore *r, struct protect *p);
 
 /* ---- source.c ---- */
 
-/* Finds the point or looks at the directory: fills bytes, and the mark's source and unit. */
+/*
+ * Finds the point to restore, or examines the directory r->from. Fills r->bytes, r->mark.source and
+ * r->mark.unit. Returns an exit code.
+ */
 int restore_choose(struct restore *r);
-/* The command names no other backup than the mark of an earlier run. */
+/*
+ * Returns true if `mark`, which an earlier run has left, is of r->unit, and the command names
+ * either the same backup or none.
+ */
 bool restore_is_same(const struct restore *r, const struct restore_mark *mark);
-/* Makes `work` anew, checks the room for conf, fetches into `work`, prepares the files and renames
- * them to `ready`. Nothing stays of a failure. */
+/*
+ * Recreates the directory `work`, checks the free space for the unit `conf`, fetches the backup
+ * into `work`, prepares the files and renames them to `ready`. After a failure the fetched files
+ * are removed. Returns an exit code.
+ */
 int restore_fetch(struct restore *r, const struct vt_unitconf *conf, struct restore_files *files,
 		  const char *work, const char *ready);
 
