@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* In which ranges two files differ. Holes are not read, so big sparse images are quick. */
+/* Finds the ranges in which two files differ. Holes are not read, so sparse images are quick. */
 #ifndef VMTWIN_COMMANDS_FAILURE_DIFFER_H
 #define VMTWIN_COMMANDS_FAILURE_DIFFER_H
 
@@ -10,13 +10,14 @@
 #define DIFFER_GRAIN \
 	65536u /* ranges begin and end at multiples of this, or at the end of the file */
 
-/* Called for each range, in order. */
+/* Is called for each differing range, in order. The offset and the length are in bytes. */
 typedef void (*differ_range_fn)(void *ctx, uint64_t offset, uint64_t length);
 
 /*
- * Compares two descriptors of cb_open(). The shorter file counts as continued by zeroes. 0,
- * -ECANCELED if the work was stopped, or negative errno; *at is 0 or 1 for the file that could not
- * be read.
+ * Compares two files that cb_open() has opened, and calls `range` for each range that differs. The
+ * shorter file counts as padded with zeroes. Returns 0 whether or not they differ, -ECANCELED if
+ * the work was stopped, or another negative errno; *at is then the index (0 or 1) of the file that
+ * could not be read.
  */
 int differ_files(const int fd[2], struct cw_work *work, differ_range_fn range, void *ctx, int *at);
 

@@ -1,22 +1,24 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Giving up one host's branch of a fork: it is kept under another name, and an empty store takes
- * its place, which the first resynchronisation fills (S9: nothing is dropped silently, nothing is
- * deleted but by name). Beside the store STORE there may be
+ * Discarding one host's branch of a fork. The branch is kept under another name, and an empty store
+ * takes its place, which the first resynchronisation fills (S9: nothing is dropped silently, and
+ * nothing is deleted except by name). These may exist beside the store STORE:
  *
- *   STORE.discard-new            an empty store being prepared; or, after the exchange, the branch,
- *                                not yet under its name
- *   STORE.fork-DATE-TIME         a branch given up
- *   STORE.fork-DATE-TIME.deleting   one whose deletion was begun
+ *   STORE.discard-new              an empty store being prepared; or, after the exchange, the
+ *                                  branch, not yet under its final name
+ *   STORE.fork-DATE-TIME           a discarded branch
+ *   STORE.fork-DATE-TIME.deleting  a discarded branch whose deletion has begun
  *
- *   1. STORE.discard-new made, as `vmtwin create` makes a second host's store   2. the worker
- * stopped
- *   3. STORE and STORE.discard-new exchanged by one rename                     4. the worker
- * started
- *   5. the branch named
+ * The steps are:
  *
- * There is a whole store under STORE at every moment, the one or the other. A run that was killed
- * is told by STORE.discard-new: if that holds data or a history, 3 was done.
+ *   1. STORE.discard-new is made, as `vmtwin create` makes a second host's store.
+ *   2. The worker is stopped.
+ *   3. STORE and STORE.discard-new are exchanged by one rename.
+ *   4. The worker is started.
+ *   5. The branch gets its final name.
+ *
+ * STORE is a whole store at every moment, either the old or the new one. STORE.discard-new shows
+ * how far a killed run got: if it holds data or a history, step 3 was done.
  */
 #ifndef VMTWIN_COMMANDS_FAILURE_FORK_H
 #define VMTWIN_COMMANDS_FAILURE_FORK_H
@@ -28,71 +30,114 @@
 #include "vm/unit/dirs.h"
 
 struct fk_job {
-	/* given */
+	/* Set by the caller: */
 	struct vt_unitconf conf;
 	const char *unit_dir;
 	bool even_so;
-	/* found */
+	/* Filled in by the steps: */
 	char meta[DIR_PATH_MAX], data[DIR_PATH_MAX];
 	char fresh[DIR_PATH_MAX]; /* STORE.discard-new */
 	char kept[DIR_PATH_MAX];  /* where the branch is in the end */
 	bool started;		  /* vmtwind runs the unit here, and is to do so in the end */
-	bool failed;		  /* ... but could not */
-	bool resumed;		  /* an earlier run had exchanged them */
-	uint64_t bytes;		  /* the branch occupies */
+	bool failed;		  /* vmtwind could not start the unit again */
+	bool resumed;		  /* an earlier run had exchanged the stores */
+	uint64_t bytes;		  /* the space that the branch occupies */
 };
 
 /* ---- fork_make.c: the steps */
 enum fk_left {
 	FK_NONE,
 	FK_SCRATCH, /* an earlier run was killed before the exchange */
-	FK_BRANCH,  /* ... after it: STORE.discard-new is the branch */
+	FK_BRANCH,  /* one was killed after the exchange: STORE.discard-new is the branch */
 };
-/* Fills in the paths and says what an earlier run left. enum fk_left or negative errno. */
+/*
+ * Fills in job->meta, job->data and job->fresh, and checks that the store can be renamed. Returns
+ * what an earlier run has left, as an enum fk_left, or a negative errno with `fail` set.
+ */
 int fk_look(struct fk_job *job, struct vt_fail *fail);
-/* True if the unit's metadata says that the other host's last words were of another branch. False
- * also while a worker holds it: that one is to be asked. */
+/*
+ * Returns true if the unit's metadata records that the other host last reported another branch.
+ * Returns false also while a worker holds the metadata; ask that worker instead.
+ */
 bool fk_fork_recorded(const struct fk_job *job);
-/* Step 1. May be repeated. */
+/*
+ * Creates the empty store STORE.discard-new (step 1). It may be repeated. Returns 0, or a negative
+ * errno with `fail` set.
+ */
 int fk_prepare(struct fk_job *job, struct vt_fail *fail);
-/* Removes what step 1 made. */
+/* Removes the empty store that fk_prepare() has made. It never removes a branch. */
 void fk_unprepare(struct fk_job *job);
-/* Step 3, with the unit's metadata locked: no worker runs, none can start. -EBUSY: one does. */
+/*
+ * Exchanges STORE and STORE.discard-new (step 3), with the unit's metadata locked so that no worker
+ * can start. Returns 0, or a negative errno with `fail` set: -EBUSY if a worker runs, or the unit's
+ * directory is still mounted.
+ */
 int fk_exchange(struct fk_job *job, struct vt_fail *fail);
-/* Step 5. */
+/*
+ * Renames the branch to STORE.fork-DATE-TIME (step 5), and stores that path in job->kept. Returns
+ * 0, or a negative errno with `fail` set.
+ */
 int fk_name_branch(struct fk_job *job, struct vt_fail *fail);
 
 /* ---- fork_kept.c: the branches that are kept */
-/* Bytes that the tree at dir occupies on disk. 0 or negative errno. */
+/*
+ * Sets *out to the bytes that the tree at `dir` occupies on disk. Returns 0, or a negative errno.
+ */
 int fk_tree_bytes(const char *dir, uint64_t *out);
-/* "12 MiB" into out. */
+/* Formats `bytes` in KiB, MiB or GiB, such as "12 MiB", into `out`, which has `cap` bytes. */
 void fk_size_text(char *out, size_t cap, uint64_t bytes);
-/* Says so if the files of this store or branch are incomplete, and if it has an older copy. */
+/*
+ * Prints a note if the files of `store`, a store or a kept branch, are or may be incomplete, and
+ * another if it has an older copy.
+ */
 void fk_tell_incomplete(const struct fk_job *j, const char *store);
 enum fk_detail { FK_BRIEF, FK_RANGES, FK_ALL_RANGES };
-/* Prints the kept branches with size, history and age, and unless FK_BRIEF what differs from the
- * live copy. How many, or negative errno. */
+/*
+ * Prints the kept branches with size, history and age and, unless detail is FK_BRIEF, what differs
+ * from the live copy. Returns the number of branches, or a negative errno with `fail` set.
+ */
 int fk_list(const struct fk_job *job, enum fk_detail detail, struct vt_fail *fail);
-/* The path of the kept branch of that name. */
+/*
+ * Finds the unit's kept branch `name`, given as a name or a full path, and stores its path in
+ * path[DIR_PATH_MAX]. Returns 0, or a negative errno with `fail` set.
+ */
 int fk_find_kept(const struct fk_job *job, const char *name, char *path, struct vt_fail *fail);
-/* Locks a branch, LOCK_EX or LOCK_SH: a worker that serves this store, under whatever unit file,
- * holds its metadata's lock. A descriptor; -EBUSY; -1: an interrupted deletion left no metadata. */
+/*
+ * Locks the metadata of the branch at `path` without waiting; `how` is LOCK_EX or LOCK_SH. A worker
+ * that serves this store, under whatever unit file, holds the same lock. Returns a descriptor that
+ * the caller closes to unlock, -EBUSY with `fail` set if the branch is in use, or -1 if its
+ * metadata cannot be opened, as after an interrupted deletion.
+ */
 int fk_lock_kept(const char *path, int how, struct vt_fail *fail);
-/* Looks whether name is a kept branch of the unit, and how big. Changes nothing. */
+/*
+ * Checks that `name` is a kept branch of the unit with nothing mounted in it, and stores its path
+ * in path[DIR_PATH_MAX] and its size in *bytes. Changes nothing. Returns 0, or a negative errno
+ * with `fail` set.
+ */
 int fk_check_delete(const struct fk_job *job, const char *name, char *path, uint64_t *bytes,
 		    struct vt_fail *fail);
-/* Deletes what fk_check_delete found. Killed: listed as .deleting, and can be repeated. */
+/*
+ * Deletes the branch at `path`, which fk_check_delete() has found. If the process is killed, the
+ * branch is listed as .deleting, and the deletion can be repeated. Returns 0, or a negative errno
+ * with `fail` set: -EBUSY if the branch is in use.
+ */
 int fk_delete(const char *path, struct vt_fail *fail);
 
 /* ---- fork_compare.c */
-/* Prints which files and ranges of a branch differ from the live copy, whose directory is
- * job->data. 0; -ECANCELED: interrupted; other negative errno: not everything could be read. */
+/*
+ * Prints which files and ranges of the branch at the path `branch` differ from the live copy in
+ * job->data. Returns 0, -ECANCELED if it was interrupted, or another negative errno if not
+ * everything could be read. If either directory cannot be opened, it prints that and returns 0.
+ */
 int fk_compare(const struct fk_job *job, const char *branch, bool all_ranges);
-/* Prints the name of a file; control characters as \ooo. */
+/* Prints a file's name on standard output, with control characters and backslashes as \ooo. */
 void fk_put_name(const char *name);
 
 /* ---- fork_export.c */
-/* Copies the file "BRANCH/PATH" to output, which must not exist, and says so. */
+/*
+ * Copies the file `what`, given as "BRANCH/PATH", to `output`, which must not exist, and prints a
+ * confirmation. Returns 0, or a negative errno with `fail` set.
+ */
 int fk_export(const struct fk_job *job, const char *what, const char *output, struct vt_fail *fail);
 
 #endif

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * vmtwin lost: a person's word that a host is off (S8). It keeps no state, so the same command
- * finishes a run that was interrupted.
+ * vmtwin lost, by which the operator declares that a host is off (S8). It keeps no state, so the
+ * same command finishes a run that was interrupted.
  *
  *   lost.c       the command
  *   lost_host.c  does that host still answer? Fencing and quorum without it
@@ -16,27 +16,43 @@
 #define LOST_ANSWER_MS 10000
 #define LOST_LOOK_MS 1000
 
-/* These return an exit code, and have told what is wrong. */
+/*
+ * Checks that `host` is another host of the cluster and shows no sign of life, neither in the
+ * cluster nor on any network, including the data links of the units in `list`. Returns EX_DONE if
+ * so, or another exit code after printing the error.
+ */
 int lost_check_silent(const char *host, const struct sv_list *list);
+/*
+ * Confirms to Pacemaker that `host` is fenced, and makes corosync give this host quorum without it.
+ * Returns EX_DONE, or EX_FAILED after printing the error.
+ */
 int lost_tell_cluster(const char *host);
 
-/* Graver ones last. */
+/* What a unit needs in order to run without the lost host. The graver cases come last. */
 enum lost_plan {
 	LOST_GOES_ON, /* the fencing is all that it needs */
-	LOST_FORCE,
+	LOST_FORCE,   /* this host's copy must be forced */
 	LOST_RESTART, /* it holds writes, and can be forced only when they have failed */
 	LOST_LEAVE,   /* this host has no copy that a VM could run from */
 };
 
 struct lost_unit {
 	char name[VT_UNIT_NAME_MAX + 1];
-	enum lost_plan plan; /* no more is done than the person has agreed to */
-	int code;	     /* -1 until it is settled */
+	/* The operator has agreed to this plan, so nothing graver is done. */
+	enum lost_plan plan;
+	int code; /* the unit's exit code, or -1 while it is pending */
 };
 
-/* Prints a line for it. */
+/*
+ * Decides what the unit needs, and prints a line with that and with what it may lose. Returns the
+ * plan; its code is -1, or EX_FAILED for LOST_LEAVE.
+ */
 struct lost_unit lost_plan_unit(const struct sv_unit *unit);
-/* Does what is due now, and says so. May settle it. */
+/*
+ * Does the step of u->plan that is due in the unit's current state, and prints it. Call it after
+ * each poll until it sets u->code, which it does when the VM runs here, is meant to stay off, or
+ * cannot be brought back. `cause` is the reason why the VM is off.
+ */
 void lost_follow_unit(struct lost_unit *u, const struct sv_unit *unit,
 		      const struct vm_cause *cause);
 

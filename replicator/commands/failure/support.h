@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * One archive for a ticket: what a stranger needs to see why a unit is as it is, and no secrets.
- * Members: vmtwin-support-UNIT-DATE/HOST/NAME, the same names on each host (vmtwin(8)).
+ * vmtwin support, which makes one archive for a ticket. The archive has what a stranger needs to
+ * understand a unit's state, and no secrets. Its members are vmtwin-support-UNIT-DATE/HOST/NAME,
+ * with the same names for each host (vmtwin(8)).
  */
 #ifndef VMTWIN_COMMANDS_FAILURE_SUPPORT_H
 #define VMTWIN_COMMANDS_FAILURE_SUPPORT_H
@@ -21,7 +22,7 @@ struct sp_job {
 	bool have_conf;
 	char conf_error[512];
 	char host[VT_HOST_NAME_MAX + 1];  /* this host's node name */
-	char peer[VT_HOST_NAME_MAX + 1];  /* "": not known */
+	char peer[VT_HOST_NAME_MAX + 1];  /* the other host, or "" if it is not known */
 	char name[VT_UNIT_NAME_MAX + 64]; /* vmtwin-support-UNIT-DATE */
 	char work[DIR_PATH_MAX]; /* where the archive is put together, removed in the end */
 	char dir[DIR_PATH_MAX];	 /* WORK/NAME/HOST */
@@ -29,12 +30,21 @@ struct sp_job {
 };
 
 /* ---- support_collect.c */
-/* Collects this host's part into job->dir. What is missing is told in it; only a full or failing
- * disk is an error. */
+/*
+ * Collects this host's files into job->dir. Anything that is missing is noted in the MANIFEST
+ * there, and is no error. Returns 0, or a negative errno with `fail` set if the disk is full or
+ * fails, or -EINTR if the command was interrupted.
+ */
 int sp_collect(struct sp_job *job, struct vt_fail *fail);
-/* True if a signal that ends this command is waiting: what was begun is to be taken back first. */
+/*
+ * Returns true if a blocked SIGINT, SIGTERM or SIGHUP is pending. The caller should then clean up
+ * what it has begun, before the signal ends the command.
+ */
 bool sp_interrupted(void);
-/* The path of a program in the system's directories into out[DIR_PATH_MAX], or -ENOENT. */
+/*
+ * Searches /usr/sbin, /usr/bin, /sbin and /bin for the program `name`, and stores its path in
+ * out[DIR_PATH_MAX]. Returns 0, or -ENOENT.
+ */
 int sp_find_program(const char *name, char *out);
 
 #endif
