@@ -13,14 +13,18 @@
 #include "base/log.h"
 
 struct ups {
-	const char *program; /* NULL: no daemon that may cut the power runs here */
-	char flag[PATH_MAX]; /* "": its configuration names none */
-	const char *content;
-	int hook_ms; /* that its hook takes at the end */
+	const char *program; /* "NUT" or "apcupsd"; NULL if no daemon here may cut the power */
+	char flag[PATH_MAX]; /* the flag file's path, or "" if the configuration names none */
+	const char *content; /* what the flag file must contain */
+	int hook_ms;	     /* how long the daemon's hook takes at the end of a shutdown */
 };
 
+/* Fills `ups` for the UPS daemon that runs here. Sets ups->program to NULL if there is none. */
 void ups_find(struct ups *ups);
-/* The daemon removes the flag when it starts again. 0, or negative errno. */
+/*
+ * Creates the flag file, so that the UPS cuts the power after the shutdown. The daemon removes the
+ * file when it starts again. Returns 0, also if it exists, or a negative errno with `fail` set.
+ */
 int ups_set_flag(const struct ups *ups, struct vt_fail *fail);
 
 #endif
