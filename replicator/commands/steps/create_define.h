@@ -6,7 +6,10 @@
 
 #include "vm/unit/create.h"
 
-/* Asks on a terminal whether libvirt's definition of the VM is to be saved as path. True: it is. */
+/*
+ * Asks whether libvirt's definition of the VM is to be saved as `path`, and saves it if so. Returns
+ * true if it was saved, and false if there is no terminal, the operator declines, or saving fails.
+ */
 bool create_offer_definition(const struct create_job *job, const char *path);
 
 #endif

@@ -1,18 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Making a unit of a VM that libvirt knows, wherever its images are. The order of the steps is such
- * that the VM can be started as before until the unit's file is there, and is the unit's from then
- * on:
+ * vmtwin adopt, which makes a unit of a VM that libvirt knows, wherever its images are. The steps
+ * are ordered so that the VM can be started as before until the unit's file exists, and belongs to
+ * the unit from then on:
  *
- *   1. the unit's files are put together in the store: further names (hard links) of the images, or
- *   copies of what stays where it is
- *   2. the list of the old names, then the metadata, then the files under their final name
- *   3. autostart is switched off   4. the unit's file: now the VM is adopted
- *   5. libvirt gets the new definition and snapshots, and images get the new names of their bases
- *   6. the old names are removed   7. the list is removed
+ *   1. The unit's files are assembled in the store, as hard links of the images, or as copies of
+ *      those that stay where they are.
+ *   2. The list of the old names is written, then the metadata, and then the files get their
+ *      final name.
+ *   3. Autostart is switched off.
+ *   4. The unit's file is written. Now the VM is adopted.
+ *   5. libvirt gets the new definition and snapshots, and images get the new names of their bases.
+ *   6. The old names are removed.
+ *   7. The list is removed.
  *
- * After a kill before 4 the next run takes everything back and begins anew; after 4 it goes on with
- * 5.
+ * If a run is killed before step 4, the next one undoes everything and starts again. After step 4
+ * it continues with step 5.
  */
 #ifndef VMTWIN_COMMANDS_STEPS_ADOPT_ADOPT_H
 #define VMTWIN_COMMANDS_STEPS_ADOPT_ADOPT_H
@@ -22,27 +25,28 @@
 #include "vm/domain/layers.h"
 #include "vm/unit/create.h"
 
-#define AD_FILES_MAX 4096 /* of one VM; more: it is no directory of one VM */
+#define AD_FILES_MAX 4096 /* for one VM; a directory with more is not that of a single VM */
 
-/* It changes when a file or device is written to. */
+/* A fingerprint that changes when a file or device is written to. */
 struct ad_stamp {
 	uint64_t bytes, changed_ns, sectors;
 };
 
 struct ad_file {
 	char from[VT_PATH_MAX];	  /* without symbolic links */
-	char called[VT_PATH_MAX]; /* of a device: the name that it keeps when the host boots */
+	char called[VT_PATH_MAX]; /* for a device, a name that stays the same across boots */
 	char to[VT_PATH_MAX];	  /* below the unit's directory */
 	bool copy;		  /* the old one stays: it is a device, or on another file system */
 	bool firmware;		  /* copied in any case: it may be a package's file */
 	bool base;		  /* copied in any case: the VM only reads it, and others may too */
 	bool device, directory;
-	bool absent;	       /* an NVRAM that libvirt makes at the first start */
-	bool visited;	       /* as a layer of a disk */
-	uint64_t bytes;	       /* of its data, at most */
-	unsigned below;	       /* 1 + the index of the base that its head must name anew; 0: none */
-	char format[16];       /* of such a base */
-	struct ad_stamp stamp; /* of one that is copied, before step 1 */
+	bool absent;	/* an NVRAM that libvirt makes at the first start */
+	bool visited;	/* it was seen as a layer of a disk */
+	uint64_t bytes; /* the most bytes that its data takes */
+	/* 1 + the index of the base whose new name its header must get, or 0 if there is none. */
+	unsigned below;
+	char format[16];       /* the image format, if this file is such a base */
+	struct ad_stamp stamp; /* for a file that is copied, its stamp before step 1 */
 };
 
 struct ad_files {
@@ -50,15 +54,18 @@ struct ad_files {
 	struct ad_file *file;
 };
 
-/* 0 or -ENOMEM, -E2BIG, -ENAMETOOLONG; the entry is the last one. */
+/*
+ * Appends an entry for the file `from`, which gets the path `to` in the unit. Returns 0, -ENOMEM,
+ * -ENAMETOOLONG, or -E2BIG if there are AD_FILES_MAX entries already.
+ */
 int ad_files_add(struct ad_files *all, const char *from, const char *to);
-/* Any of them is outside of the directory now. */
+/* Returns true if any of the files is outside `directory` now. It moves nothing. */
 bool ad_files_move(const struct ad_files *all, const char *directory);
-/* The entry of the file that has this name, or NULL. */
+/* Returns the entry whose `from` is the path `name`, with symbolic links resolved, or NULL. */
 struct ad_file *ad_files_find(const struct ad_files *all, const char *name);
 
 struct ad_vm {
-	bool only_planned; /* given: it may still run, and xml has no passwords */
+	bool only_planned; /* set by the caller: the VM may still run, and xml has no passwords */
 	const char *uri;
 	virConnectPtr conn;
 	virDomainPtr dom;
@@ -66,16 +73,28 @@ struct ad_vm {
 	int autostart;
 };
 
-/* Finds the domain: defined, and off. 0 or negative errno. */
+/*
+ * Connects to libvirt at `uri`, finds the domain and fills vm. The domain must be persistent, have
+ * no managed save image and, unless vm->only_planned, be off. Returns 0, or a negative errno with
+ * `fail` set. Call ad_vm_close() afterwards, also after a failure.
+ */
 int ad_vm_open(struct ad_vm *vm, const char *uri, const char *domain, struct vt_fail *fail);
 void ad_vm_close(struct ad_vm *vm);
-/* No other domain uses one of the files, as an image or below one. Bases may be shared. */
+/*
+ * Checks that no other domain uses one of the files, as an image or as a backing file. Bases may be
+ * shared. Returns 0, or a negative errno with `fail` set.
+ */
 int ad_vm_alone(const struct ad_vm *vm, const struct ad_files *files, struct vt_fail *fail);
+/*
+ * Returns 0 if the VM is off. Otherwise it sets `fail`, and returns -EBUSY if the VM runs, or -EIO
+ * if libvirt does not report its state.
+ */
 int ad_vm_is_off(const struct ad_vm *vm, struct vt_fail *fail);
+/* Switches libvirt's autostart of the VM on or off. Returns 0, or -EIO with `fail` set. */
 int ad_vm_autostart(const struct ad_vm *vm, bool on, struct vt_fail *fail);
-/* libvirt's pools list the files as they are now. */
+/* Makes libvirt rescan its active directory and file system pools. Errors are ignored. */
 void ad_vm_refresh_pools(const struct ad_vm *vm);
-/* Replaces the domain's definition. */
+/* Replaces the domain's definition in libvirt by `xml`. Returns 0, or -EIO with `fail` set. */
 int ad_vm_define(struct ad_vm *vm, const char *xml, struct vt_fail *fail);
 
 /* ---- the definition ---- */
@@ -92,14 +111,19 @@ struct ad_sources {
 	struct ad_source source[AD_SOURCES_MAX];
 };
 
-/* The files and devices that the VM writes to, and does not share with the other host. What can't
- * be mirrored is refused with the way forward. name: the domain's, for messages. */
+/*
+ * Lists in `out` the files and devices that the VM defined by `xml` writes to, and does not share
+ * with the other host. `name` is the domain's name, for messages. Returns 0, or a negative errno
+ * with `fail` set; for something that cannot be mirrored, `fail` also says what to do.
+ */
 int ad_xml_sources(virConnectPtr conn, const char *xml, const char *name, struct ad_sources *out,
 		   struct vt_fail *fail);
-/* Takes one line for people. */
+/* Receives one line of text for the operator. */
 typedef void (*ad_note)(void *ctx, const char *text);
-/* Notes what the VM only reads, CDs for example, or shares, and has outside of the directory: the
- * other host needs that too, and does not get it. */
+/*
+ * Calls `note` for each image outside `directory` that the VM only reads, such as a CD, or shares.
+ * The other host needs these too, but they are not mirrored.
+ */
 void ad_xml_left_behind(virConnectPtr conn, const char *xml, const char *directory, ad_note note,
 			void *ctx);
 
@@ -110,9 +134,11 @@ struct ad_rewrite {
 	ad_note note; /* gets what changes; may be NULL */
 	void *ctx;
 };
-/* A definition or a snapshot with the paths that the files have in the directory, and with
- * cache='none' and the settings of tuning.h for the disks that are written to; to be freed. NULL:
- * no memory. */
+/*
+ * Rewrites the XML of a definition or a snapshot with the paths that the files have in
+ * how->directory. Disks that are written to also get cache='none' and the settings of tuning.h.
+ * Returns the new XML, which the caller frees, or NULL if `xml` is not XML or memory runs out.
+ */
 char *ad_xml_rewrite(const char *xml, const struct ad_rewrite *how);
 
 /* ---- snapshots: libvirt keeps a definition with each, and so the paths of images ---- */
@@ -121,44 +147,71 @@ struct ad_visitor {
 	void (*visit)(const struct def_vm *snapshot, void *ctx);
 	void *ctx;
 };
-/* Visits each, as def_read_snapshot() reads it. */
+/*
+ * Calls the visitor for each of the VM's snapshots, as def_read_snapshot() reads it. Returns 0, or
+ * a negative errno with `fail` set.
+ */
 int ad_snapshots_visit(const struct ad_vm *vm, struct ad_visitor visitor, struct vt_fail *fail);
-/* libvirt learns their new paths. It may be repeated. */
+/*
+ * Redefines each of the VM's snapshots in libvirt with the new paths. It may be repeated. Returns
+ * 0, or a negative errno with `fail` set.
+ */
 int ad_snapshots_rewrite(const struct ad_vm *vm, const struct ad_rewrite *how,
 			 struct vt_fail *fail);
 
 /* ---- the steps ---- */
 
-#define AD_AHEAD "adopting.copies" /* in the store */
+#define AD_AHEAD "adopting.copies" /* the store's directory for ad_copy_ahead() */
 
 struct adopt {
 	struct create_job job;
 	struct ad_vm vm;
 	struct ad_sources sources;
 	struct ad_files files;
-	bool copy_bases; /* given: else a base outside of the directory is refused */
+	bool copy_bases; /* set by the caller; if false, a base outside the directory is refused */
 	char *xml;	 /* the new definition */
-	char *changes;	 /* in it, and what is left behind, as lines for people */
+	char *changes; /* readable lines on the definition's changes and on what is not mirrored */
 	char scratch[DIR_PATH_MAX], list[DIR_PATH_MAX], ahead[DIR_PATH_MAX]; /* in the store */
 	bool immutable;
 };
 
-/* Fills sources and files: all that comes into the unit. */
+/*
+ * Fills a->sources and a->files with everything that comes into the unit. Returns 0, or a negative
+ * errno with `fail` set.
+ */
 int ad_gather(struct adopt *a, struct vt_fail *fail);
 
+/* Returns the current stamp of f->from, or a stamp of zeroes if stat() fails. */
 struct ad_stamp ad_stamp_of(const struct ad_file *f);
-/* Fails if the file or device was written to since it had that stamp. */
+/*
+ * Returns 0 if the file or device still has the stamp `before`, or -EBUSY with `fail` set if it was
+ * written to since.
+ */
 int ad_unchanged(const struct ad_file *f, struct ad_stamp before, struct vt_fail *fail);
-/* Copies the bases that are files while the VM may still run, so that step 1 only renames them. */
+/*
+ * Copies the bases that are files into the store while the VM may still run, so that step 1 only
+ * has to rename them. Returns 0, or a negative errno with `fail` set.
+ */
 int ad_copy_ahead(const struct adopt *a, struct vt_fail *fail);
-/* Makes or takes the copy of a file, as to. */
+/*
+ * Creates `to` as a copy of f->from, by renaming the copy of ad_copy_ahead() if there is one.
+ * Returns 0, or a negative errno with `fail` set, also if the file was written to meanwhile.
+ */
 int ad_copy(const struct adopt *a, const struct ad_file *f, const char *to, struct vt_fail *fail);
-/* After an interruption: until libvirt has the new definition, it starts the VM from the old files,
- * so a copy in the unit may be older by now. */
+/*
+ * Checks after an interruption that the copies in the unit are still current: until libvirt has the
+ * new definition, it starts the VM from the old files. Returns 0, or sets `fail` and returns
+ * -ESTALE if a copy is outdated, or -EIO if it cannot be compared.
+ */
 int ad_check_copies(struct adopt *a, struct vt_fail *fail);
+/* Returns the most bytes that remain to be copied, without the files that were copied ahead. */
 uint64_t ad_bytes_to_copy(const struct adopt *a);
+/* Deletes the copies of ad_copy_ahead(). Returns 0, or a negative errno with `fail` set. */
 int ad_drop_copies(const struct adopt *a, struct vt_fail *fail);
-/* Each image in the store's data names its base there. It may be repeated. */
+/*
+ * Writes the new, relative name of its base into each image in the store's data that needs it. It
+ * may be repeated. Returns 0, or -EIO with `fail` set.
+ */
 int ad_name_bases(const struct adopt *a, struct vt_fail *fail);
 
 /*
@@ -166,22 +219,28 @@ int ad_name_bases(const struct adopt *a, struct vt_fail *fail);
  * It is renamed before the VM switches to the copy, from when on the original may be outdated.
  */
 enum ad_mark { AD_COPYING, AD_SWITCHING };
+/* Stores in `out` the path of that mark for the disk `target` of the domain. */
 void ad_mark_path(virDomainPtr dom, const char *target, enum ad_mark mark, char out[DIR_PATH_MAX]);
 
-/* Steps 1 to 7. On an error before 5 is done everything is taken back. */
+/*
+ * Does steps 1 to 7. If an error occurs before libvirt has the new definition in step 5, everything
+ * is undone; after that, the next run continues. Returns 0, or a negative errno with `fail` set.
+ */
 int ad_make(struct adopt *a, struct vt_fail *fail);
-/* What a killed run left: 0: nothing (any more); 1: the VM was adopted, and that is finished
- * now. */
+/*
+ * Cleans up after a killed run. Returns 0 if it had left nothing or its steps are now undone, 1 if
+ * it had adopted the VM and the adoption is now finished, or a negative errno with `fail` set.
+ */
 int ad_recover(struct adopt *a, struct vt_fail *fail);
 
 /* ---- all of it ---- */
 
-/* What a plan means for `vmtwin protect`. */
+/* The summary of a plan that `vmtwin protect` needs. */
 struct adopt_outline {
 	struct vt_unitconf conf;
 	uint64_t all_bytes, copied_bytes;
-	bool has_bases; /* that can be copied ahead */
-	unsigned disks; /* whose top image is copied */
+	bool has_bases; /* there are bases that can be copied ahead */
+	unsigned disks; /* the number of disks whose top image is copied */
 	struct adopt_disk {
 		char target[64], path[VT_PATH_MAX];
 		uint64_t bytes;
@@ -193,12 +252,18 @@ struct adopt_wish {
 	const char *domain, *unit, *directory, *port, *host, *unit_dir, *plan_into;
 	char hosts[2 * VT_HOST_NAME_MAX + 8];
 	bool dry_run, copy_bases, ahead;
-	bool takes_back; /* what a killed run has left, although this one only plans */
-	struct adopt_outline *outline; /* is filled */
+	bool takes_back; /* undo what a killed run has left, although this one only plans */
+	struct adopt_outline *outline; /* receives the summary of the plan */
 };
-/* Prints the plan, and carries it out unless this is a dry run. Negative errno if it fails. */
+/*
+ * Prints the plan for adopting the VM, and carries it out unless this is a dry run. Returns 0, or 1
+ * if it has finished an interrupted adoption, or a negative errno with `fail` set.
+ */
 int adopt_vm(struct adopt_wish *wish, struct vt_fail *fail);
-/* The settings that the unit would get in that directory. */
+/*
+ * Fills conf with the settings that the unit would get in `directory`, including a free port unless
+ * one is given. Returns 0, or a negative errno with `fail` set.
+ */
 int adopt_settings(struct vt_unitconf *conf, const struct adopt_wish *wish, const char *directory,
 		   struct vt_fail *fail);
 

@@ -1,21 +1,29 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What `vmtwin adopt` looks at before it changes anything, and what it will do. */
+/* The checks that `vmtwin adopt` makes before it changes anything, and the resulting plan. */
 #ifndef VMTWIN_COMMANDS_STEPS_ADOPT_PLAN_H
 #define VMTWIN_COMMANDS_STEPS_ADOPT_PLAN_H
 
 #include "commands/steps/adopt/adopt.h"
 
-/* The VM's directory: the given one, or that of its first image if it is named after the VM, or one
- * beside that image. */
+/*
+ * Stores the unit's directory in `out`. That is `given` unless it is NULL; or else the directory of
+ * the VM's first image if it is named after the VM or the unit; or else a directory named `unit`
+ * beside that image. Returns 0, or a negative errno with `fail` set.
+ */
 int ad_plan_directory(const struct adopt *a, const char *given, const char *unit,
 		      char out[VT_PATH_MAX], struct vt_fail *fail);
-/* The paths in the store, of job.conf. 0 or -ENAMETOOLONG. */
+/* Fills in the paths in `a` that follow from a->job.conf. Returns 0, or -ENAMETOOLONG. */
 int ad_plan_paths(struct adopt *a);
-/* Looks at all that could be in the way; fills files and xml. 0 or negative errno, with the reason
- * and the way forward. */
+/*
+ * Checks for everything that could prevent the adoption, and fills a->files, a->xml and a->changes.
+ * Returns 0, or a negative errno with the reason and the remedy in `fail`.
+ */
 int ad_plan(struct adopt *a, struct vt_fail *fail);
+/* Fills `out` with the summary of the plan that ad_plan() has made. */
 void ad_plan_outline(const struct adopt *a, struct adopt_outline *out);
+/* Prints the plan on standard output. Prints nothing if an earlier run is only being finished. */
 void ad_plan_print(const struct adopt *a);
+/* Closes the connection to libvirt and frees what `a` holds, but not `a` itself. */
 void ad_plan_free(struct adopt *a);
 
 #endif
