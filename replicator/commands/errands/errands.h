@@ -19,7 +19,11 @@ struct errands_host {
 	struct relays relays;
 };
 
-/* Runs a request that came from that node, and prints to out, which is a file. Its exit code. */
+/*
+ * Runs the errand `request` from the corosync node `sender`, and prints its output to `out`, which
+ * must be a file. Returns the errand's exit code, or EX_FAILED if it is unknown or the sender is
+ * not allowed to ask for it.
+ */
 int errands_run(struct errands_host *self, uint32_t sender, const struct errand_msg *request,
 		FILE *out);
 

@@ -16,8 +16,8 @@
 
 struct relays {
 	struct relay {
-		uint64_t id; /* 0: never used */
-		pid_t pid;   /* 0: it has ended, with code */
+		uint64_t id; /* 0 if this slot was never used */
+		pid_t pid;   /* 0 if the job has ended; `code` is then its exit code */
 		int code, output, errors;
 		uint64_t asked_ns;
 	} relay[RELAYS_MAX];
@@ -25,16 +25,25 @@ struct relays {
 
 struct relay_request {
 	char text[4096], *argv[RELAY_WORDS_MAX + 2];
-	const char *unit; /* that it is about; NULL: it is about the host */
+	const char *unit; /* the unit that the job is about, or NULL if it is about the host */
 	bool makes_unit;
 };
 
-/* words: those after `vmtwin`, a line each. False: commands/table.h does not allow them. */
+/*
+ * Parses `words`, the arguments after `vmtwin` with one on each line, into `request`. Returns false
+ * if they are invalid or too long, or commands/table.h does not allow the command to be relayed.
+ */
 bool relay_read(struct relay_request *request, const char *words);
-/* Prints the job's id and its number of streams, or why it cannot be started. An exit code. */
+/*
+ * Starts the job in the background. Prints its id and its number of streams to `out` and returns
+ * EX_DONE, or prints why it cannot be started and returns EX_FAILED.
+ */
 int relay_begin(struct relays *all, const struct relay_request *request, FILE *out);
-/* request: "ID OFFSET". Prints the job's output from there, with ERRAND_GOES_ON. After the end of
- * that it prints the job's errors, with its exit code. */
+/*
+ * Answers the request "ID OFFSET": prints the next piece of that job's output, from that offset, to
+ * `out` and returns ERRAND_GOES_ON. Once the job has ended and all output is fetched, it prints the
+ * job's errors and returns its exit code. Returns EX_FAILED if the id is not known.
+ */
 int relay_follow(struct relays *all, const char *request, FILE *out);
 
 #endif

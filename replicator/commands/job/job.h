@@ -47,8 +47,9 @@ struct job {
 	char other[VT_HOST_NAME_MAX + 1]; /* see job_other_node */
 	struct pacemaker_state *crm;	  /* Pacemaker's state at the last query */
 	struct vt_fail no_crm;		  /* why job_look() has failed */
-	char *said;			  /* the output of the last program or errand */
-	struct sv_look *site;		  /* from the last job_survey(), or NULL before the first */
+	/* The output of the last program or errand. It is never NULL after one has run. */
+	char *said;
+	struct sv_look *site; /* from the last job_survey(), or NULL before the first */
 	struct errand_group claim;
 	int lock; /* the descriptor of job_lock(), or 0 if no lock is held */
 };

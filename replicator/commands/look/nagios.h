@@ -5,9 +5,15 @@
 
 enum { NAGIOS_OK, NAGIOS_WARNING, NAGIOS_CRITICAL, NAGIOS_UNKNOWN };
 
-/* Of one unit, or ("") of all. It needs no privileges. */
+/*
+ * Prints the plug-in's line for `unit`, or for all units if it is "". It needs no privileges.
+ * Returns the exit code, one of NAGIOS_*.
+ */
 int nagios_check(const char *unit);
-/* For an error that has been told on standard error. */
+/*
+ * Prints the plug-in's line for a usage error, whose details the caller has printed on standard
+ * error. Returns NAGIOS_UNKNOWN.
+ */
 int nagios_bad_usage(void);
 
 #endif

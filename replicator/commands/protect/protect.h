@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* vmtwin protect: protect_command.c chooses the VMs and their units' names, protect.c does one. */
+/*
+ * vmtwin protect, which turns libvirt's VMs into mirrored units of the cluster. protect_command.c
+ * chooses the VMs and their units' names, and protect.c protects one VM.
+ */
 #ifndef VMTWIN_COMMANDS_PROTECT_PROTECT_H
 #define VMTWIN_COMMANDS_PROTECT_PROTECT_H
 
@@ -23,7 +26,7 @@ struct protect {
 	bool twins;	/* both hosts have a VM of this name */
 	bool had_it;	/* the cluster had the VM before */
 	bool left_off;	/* this job has shut the VM down, and the cluster does not have it yet */
-	const char *unit, *peer, *directory, *port; /* options; NULL: the default */
+	const char *unit, *peer, *directory, *port; /* the options; NULL for the default */
 	char hosts[2 * VT_HOST_NAME_MAX + 2];
 	struct vt_unitconf conf;
 	struct adopt_outline outline;
@@ -33,13 +36,22 @@ struct protect {
 	struct protect_warnings warnings; /* of all VMs so far */
 };
 
-/* The subject becomes p->unit, and is green. */
+/*
+ * Makes the VM p->job.subject the unit p->unit, adds it to the cluster, and waits until both hosts
+ * are green (with DRBD, until the VM runs). A dry run or a relayed command does not wait. Returns
+ * an exit code, and has printed the error.
+ */
 int protect_one(struct protect *p);
-/* Fills peer and hosts. False: the other host is not known. */
+/*
+ * Sets p->peer unless it is set, and fills p->hosts with both names in the cluster's order. Returns
+ * false if the other host is not known.
+ */
 bool protect_find_hosts(struct protect *p);
+/* Returns the options for adopt_vm() that correspond to p. They point to p's strings. */
 struct adopt_wish protect_wish(const struct protect *p);
+/* Returns true if this host has a unit file of that name. */
 bool protect_is_unit(const char *unit);
-/* libvirt answers, and does not know that VM. */
+/* Returns true if this host's libvirt answers, and does not know that VM. */
 bool protect_is_elsewhere(struct job *job, const char *vm);
 
 #endif

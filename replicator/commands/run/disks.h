@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the commands share that change a VM's disks. They run where the VM does, and its agent saves
- * what they change in the definition. */
+/*
+ * The shared parts of the commands that change a VM's disks. They run on the VM's host, and the
+ * VM's agent saves their changes of the definition. Functions that return int return an exit code,
+ * and have printed the error.
+ */
 #ifndef VMTWIN_COMMANDS_RUN_DISKS_H
 #define VMTWIN_COMMANDS_RUN_DISKS_H
 
@@ -18,26 +21,42 @@ struct disks {
 	const char *option, *argument;
 	char size[VT_QUANTITY_TEXT];
 	uint64_t size_mib;
-	bool also_when_off; /* then dom is NULL, and live and defined are not valid */
+	/*
+	 * The command also works on a VM that is off. Then dom is NULL, and `live` and `defined`
+	 * are not valid.
+	 */
+	bool also_when_off;
 	struct vt_unitconf conf;
 	virConnectPtr conn;
 	virDomainPtr dom;
 	struct def_vm live, defined; /* as they were last read */
 };
 
-/* The whole command: `vmtwin NAME UNIT ARGUMENT`. d has the argument. */
+/*
+ * Runs the whole command `vmtwin NAME UNIT ARGUMENT`, whose argument is in d. It calls `change` if
+ * this is the VM's host, and otherwise relays the command there. Returns the exit code.
+ */
 int disks_run(const struct vt_call *call, struct disks d, int (*change)(struct disks *d));
-/* Takes a disk's size as it was typed. Returns EX_DONE, or EX_BAD_USAGE after saying why. */
+/*
+ * Parses a disk's size as it was typed, such as "1.5G", into d->size_mib and d->size. Returns
+ * EX_DONE, or EX_BAD_USAGE after printing why.
+ */
 int disks_read_size(struct disks *d, const char *text);
-/* Reads the VM's definitions again. */
+/* Reads d->live and d->defined from libvirt again. Returns an exit code. */
 int disks_look(struct disks *d);
-/* Begins a walk over the images of one of these definitions. */
+/* Returns an iterator for vt_layers_next() over the images of def, d->live or d->defined. */
 struct vt_walk disks_walk(const struct disks *d, const struct def_vm *def);
-/* Gives libvirt the XML of d->defined, which the caller has changed. */
+/*
+ * Defines the domain in libvirt from d->defined, as the caller has changed it. Returns an exit
+ * code.
+ */
 int disks_define(struct disks *d);
-/* Says what was being done, and libvirt's last error. */
+/* Prints the error "libvirt does not DOING", with libvirt's last error. Returns EX_FAILED. */
 int disks_fail(const struct disks *d, const char *doing);
-/* A path in the unit's directory that no file has, as near to this name as possible. */
+/*
+ * Stores in `path` an unused path in the unit's directory: `name`, or if that exists, `name` with
+ * "-2", "-3" and so on before its extension. Creates no file. Returns an exit code.
+ */
 int disks_new_path(const struct disks *d, const char *name, char path[VT_PATH_MAX]);
 
 #endif

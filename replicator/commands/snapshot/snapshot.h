@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * vmtwin snapshot and vmtwin revert; vm/snapshot/files.h describes the files. Functions that return
- * int return an exit code, and have told what is wrong.
+ * int return an exit code, and have printed the error, unless they take a struct vt_fail.
  */
 #ifndef VMTWIN_COMMANDS_SNAPSHOT_SNAPSHOT_H
 #define VMTWIN_COMMANDS_SNAPSHOT_SNAPSHOT_H
@@ -11,11 +11,20 @@
 
 /* ---- take.c and merge.c; the VM runs on this host ---- */
 
-/* Makes the snapshot. */
+/*
+ * Makes the unit's snapshot, and prints the result. It refuses if the unit has one already. Returns
+ * an exit code.
+ */
 int snapshot_take(struct disks *d);
-/* Deletes the snapshot, or what an interrupted command has left of one. The VM keeps its state. */
+/*
+ * Deletes the snapshot, or what an interrupted command has left of one, and prints the result. The
+ * VM keeps its present state. Returns an exit code, which is EX_DONE also if there is no snapshot.
+ */
 int snapshot_delete(struct disks *d);
-/* The same without a word of the result. */
+/*
+ * Merges the snapshot's overlays into their bases and removes its files, as snapshot_delete() does,
+ * but neither prints nor logs that the snapshot is deleted. Returns an exit code.
+ */
 int snapshot_merge(struct disks *d);
 /* Returns true if there is anything for snapshot_merge() to do. */
 bool snapshot_has_traces(const struct disks *d);
@@ -31,13 +40,19 @@ int snapshot_switch_images(struct disks *d,
 			   int (*change)(struct disks *d, void *ctx, struct vt_fail *fail),
 			   void *ctx, struct vt_fail *fail);
 
-/* Waits until that definition names the VM's top images. Returns 0, or negative errno with fail. */
+/*
+ * Waits until the unit's saved definition names the running VM's top images, and flushes the unit's
+ * directory. Returns 0, or a negative errno with `fail` set, such as -ETIMEDOUT.
+ */
 int snapshot_await_saved(const struct disks *d, struct vt_fail *fail);
 
 /* ---- command.c ---- */
 
-/* Refuses if the unit has snapshots of libvirt, whose images or contents these commands would take
- * away. files: the unit's directory, or its store's data. */
+/*
+ * Checks that the VM has none of libvirt's own snapshots, whose images or contents these commands
+ * would take away. `files` is the unit's directory, or its store's data directory. Returns EX_DONE
+ * if it has none, or EX_FAILED after printing the error.
+ */
 int snapshot_check_libvirts(const struct job *job, const struct vt_unitconf *conf,
 			    const char *files);
 
