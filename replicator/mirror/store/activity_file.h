@@ -5,15 +5,27 @@
 
 #include "mirror/store/activity.h"
 
-/* Reads it into a new log, and returns the file to write to. place: vs_place_of. An error: it
- * counts for nothing, and fail says why. -ENOENT: there is none. */
+/*
+ * Reads the log's file into log, which must be new. place comes from vs_place_of. Returns a
+ * descriptor for writing, which the caller closes, or a negative errno with the reason in fail:
+ * then there is no usable log. -ENOENT means that the file does not exist.
+ */
 int vs_activity_open(struct vs_activity *log, const char *meta_dir, uint64_t place,
 		     struct vt_fail *fail);
-/* A new file, and its *place for vs_activity_renew. When all of it is durable it gets its name.
- * Then the directory has to be made durable. */
+/*
+ * Opens the file for the next log under a temporary name. *place comes from vs_place_of, and is
+ * replaced by the value for vs_activity_renew. Returns the descriptor, or a negative errno.
+ */
 int vs_activity_make(int meta_dir, uint64_t *place);
+/*
+ * Renames the file from vs_activity_make to the log's name. Call it when all of the file is
+ * durable, and sync the directory afterwards. Returns 0, or a negative errno.
+ */
 int vs_activity_name(int meta_dir);
-/* There is none any more, durably. Fine if there was none. */
+/*
+ * Deletes the log's file durably; a missing file is no error. Returns 0, or a negative errno with
+ * the reason in fail.
+ */
 int vs_activity_remove(const char *meta_dir, struct vt_fail *fail);
 
 #endif

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Copies of whole directories that share their files' blocks (reflinks: xfs, btrfs), and their end.
- * Blocking calls, for a process of their own. Nobody may change the directories meanwhile.
+ * Copies directory trees by reflinks (xfs, btrfs) or hard links, and deletes them. The calls block,
+ * and are meant for a separate process. Nobody may change the directories meanwhile.
  */
 #ifndef VMTWIN_MIRROR_STORE_CLONE_H
 #define VMTWIN_MIRROR_STORE_CLONE_H
@@ -11,32 +11,38 @@
 
 #include "base/log.h"
 
-/* Can files below the directory dir share blocks? */
+/* Returns true if files in the open directory dir can share blocks (reflinks). */
 bool vs_can_clone(int dir);
 /*
- * Copies what is in the directory from into the new directory name of into: names, hard links,
- * owners, modes, times, extended attributes, holes. Not the flags of chattr, nor space that is only
- * reserved. last_write_s: the newest time of change of a file's content. Not durable yet. 0, or
- * negative errno with the reason in fail.
+ * Copies the content of the directory `from` by reflinks into the new directory `name` in `into`.
+ * It preserves names, hard links, owners, modes, times, extended attributes and holes, but not
+ * chattr flags or space that is only reserved. Sets *last_write_s to the newest mtime of a regular
+ * file. The copy is not yet durable. Returns 0, or a negative errno with the reason in fail.
  */
 int vs_clone_tree(int from, int into, const char *name, int64_t *last_write_s,
 		  struct vt_fail *fail);
 /*
- * The same where blocks can't be shared: the copy's files are those of from, under further names.
- * The directories VS_FILES and VS_TWINS of into have each file by its inode number, and an empty
- * one of the same size and attributes.
+ * Copies a tree like vs_clone_tree, but makes hard links to the regular files, for file systems
+ * without reflinks. It also creates two directories in `into`, with entries named by inode number:
+ * VS_FILES has a link to each file, and VS_TWINS an empty file of the same size and attributes.
+ * Returns 0, or a negative errno with the reason in fail.
  */
 int vs_link_tree(int from, int into, const char *name, int64_t *last_write_s, struct vt_fail *fail);
 #define VS_FILES "files"
 #define VS_TWINS "twins"
-/* Gives the file name of the directory to the owner, mode, times and extended attributes that it
- * has in from. */
+/*
+ * Copies owner, mode, times and extended attributes from the file `name` in the directory `from` to
+ * the file of that name in `to`. Returns 0, or a negative errno with the reason in fail.
+ */
 int vs_copy_attributes(int from, int to, const char *name, struct vt_fail *fail);
-/* chattr +i or +a */
+/* Returns true if the file is immutable or append-only (chattr +i or +a); false on an error. */
 bool vs_is_immutable(int dir, const char *name);
 
-/* Deletes name of the directory dir, with all below it; large files in pieces, so that others can
- * use the disk in between. 0, also if it is not there, or negative errno with the reason. */
+/*
+ * Deletes `name` in the directory dir, recursively. Large files are freed in pieces, so that others
+ * can use the disk in between. A missing name is no error. Returns 0, or a negative errno with the
+ * reason in fail.
+ */
 int vs_delete_tree(int dir, const char *name, struct vt_fail *fail);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Shared by the files of the store only. */
+/* Private declarations that the source files of the store share. */
 #ifndef VMTWIN_MIRROR_STORE_INTERNAL_H
 #define VMTWIN_MIRROR_STORE_INTERNAL_H
 
@@ -30,14 +30,19 @@ struct vs_store {
 	bool making_room;
 	unsigned fds, fds_limit, open_inodes; /* inodes: that have any of them */
 	struct vs_inode *hot, *cold;	      /* of those, by last use; the root isn't among them */
-	/* of the store's file system, to open by handle; -1: that can't be */
+	/*
+	 * A descriptor on the store's file system, for opening by handle; -1 if that is impossible.
+	 */
 	int mount_fd;
 	struct vs_inode *root;
 	dev_t dev;
-	int whole_fd; /* told of write errors since it was opened: see vs_flush_whole */
+	/* Reports the write errors since it was opened: see vs_flush_whole. */
+	int whole_fd;
 	struct vs_inode *dirty_files, *dirty_dirs;
 	uint32_t listed; /* in these two */
-	uint64_t names;	 /* there were when the store was opened */
+	/* The number of names in the store when it was opened. */
+	uint64_t names;
+	/* Some dirty inodes are in neither list, so the whole store must be flushed. */
 	bool unlisted;
 	struct vt_hash by_ino, by_id;
 };
@@ -46,20 +51,31 @@ struct vs_check {
 	char bad[MO_NAME_MAX + 1];
 };
 
-/* Finds or makes the inode of an O_PATH descriptor, which is taken over in every case. */
+/*
+ * Finds or creates the inode of the O_PATH descriptor fd, and takes over fd even on failure. Sets
+ * *out to a new reference and fills *st. Returns 0, or a negative errno (-EXDEV: another file
+ * system).
+ */
 int vs_adopt(struct vs_store *s, int fd, struct vs_inode **out, struct stat *st);
 
 /* Of an entry that readdir gave: DT_REG, DT_DIR, ... */
 struct dirent;
+/* Returns the type (DT_REG, DT_DIR, ...) of an entry that readdir has read from dir. */
 unsigned char vs_entry_type(int dir, const struct dirent *e);
 
 /* ---- fd.c ---- */
 
-/* Whether inodes can be opened by handle: without, a known file's descriptor stays open. */
+/*
+ * Tests whether inodes can be opened by handle. If not, it sets mount_fd to -1, and the descriptors
+ * of known files stay open.
+ */
 void vs_fd_probe(struct vs_store *s);
-/* fd, O_PATH, is this inode's from now on. */
+/* Makes the O_PATH descriptor fd the inode's own. It may close others to stay within the limit. */
 void vs_fd_take(struct vs_inode *inode, int fd);
-/* The inode ends: gives back its O_PATH descriptor, or -1, and closes the others. */
+/*
+ * Closes the data descriptors of an inode that is being freed. Returns its O_PATH descriptor, which
+ * the caller closes, or -1 if it has none.
+ */
 int vs_fd_leave(struct vs_inode *inode);
 
 #endif

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The map of changes of one host: in which ranges of which files the other host may have something
- * else. This is the table in memory, and the blocks of its file that have changed; mapfile.h has
- * the file. Files are known by their inode number, so a new name changes nothing, and what is named
- * of a file that was deleted stays: a power cut may bring the file back.
+ * The map of changes (dirty bitmap) of one host: the ranges of files in which the peer may differ.
+ * This module keeps the table in memory and tracks which blocks of its file have changed; mapfile.h
+ * handles the file. Files are identified by inode number, so a rename changes nothing. The ranges
+ * of a deleted file stay marked, because a power cut may bring the file back.
  *
- * On the disk it is coarse: what surrounds a change is named too, so that the next changes there
- * need not wait for it. Nothing is ever said to be equal for want of room or memory.
+ * The map on disk is coarser: it also marks the surroundings of a change, so that the next writes
+ * there need not wait for it. A lack of room or memory never makes a range count as equal.
  */
 #ifndef VMTWIN_MIRROR_STORE_MAP_H
 #define VMTWIN_MIRROR_STORE_MAP_H
@@ -24,10 +24,10 @@
 struct vs_map;
 
 /*
- * How many neighbouring regions of 4 MiB are named on the disk at once, by the map and by the
- * activity log: the more there are already, the more will come, and each new one makes somebody
- * wait. The price: after a crash, more is compared. So the first few are named alone, and this ends
- * with 64 GiB.
+ * Returns how many neighbouring regions of 4 MiB (1 to 64) the map or the activity log marks on
+ * disk at once, if it has `named` regions already. The more there are, the more will come, and each
+ * new one makes a writer wait. The price is that more is compared after a crash. So the first `few`
+ * are marked singly, and so are all beyond 64 GiB.
  */
 static inline uint32_t vs_named_at_once(uint32_t named, uint32_t few)
 {
@@ -38,86 +38,109 @@ static inline uint32_t vs_named_at_once(uint32_t named, uint32_t few)
 }
 
 /*
- * Nothing is named, since the era with this id. place: vs_place_of() of the store. records: as
- * many can be named, at least. NULL: no memory.
+ * Creates an empty map that covers the changes since the era with the id `since`, and has room for
+ * at least `records` records. place is vs_place_of() of the store. Returns the map, to be freed
+ * with vs_map_free, or NULL if out of memory.
  */
 struct vs_map *vs_map_new(uint64_t place, uint64_t since, uint32_t records);
 /*
- * What the file said, given all of it. A negative errno and a reason: nothing of it can be relied
- * upon, so everything has to be compared.
+ * Creates *map, which the caller frees, from the whole content of its file. Returns 0, or a
+ * negative errno with the reason in fail. After an error everything has to be compared.
  */
 int vs_map_load(struct vs_map **map, const uint8_t *bytes, size_t size, uint64_t place,
 		struct vt_fail *fail);
 void vs_map_free(struct vs_map *map); /* NULL is fine */
 
 /*
- * The other host may have something else in [start, end) of a file; end may be VS_MAP_TO_END. file
- * 0: in every file, as vs_map_all. Who writes there alone may start when vs_map_stored_to() has
- * reached the result.
+ * Marks the bytes [start, end) of a file as changed. end may be VS_MAP_TO_END; file 0 means all
+ * files, as in vs_map_all. Returns a round number: a host that is alone may write there once
+ * vs_map_stored_to() has reached it.
  */
 uint64_t vs_map_add(struct vs_map *map, uint64_t file, uint64_t start, uint64_t end);
+/* Marks all files as possibly changed. Returns the round number to wait for, like vs_map_add. */
 uint64_t vs_map_all(struct vs_map *map);
-/* The same, but perhaps it was not changed. A resync asks before it copies that. */
+/*
+ * Marks a range as possibly changed, so that a resync compares it before copying. Returns the round
+ * number to wait for, like vs_map_add.
+ */
 uint64_t vs_map_add_unsure(struct vs_map *map, uint64_t file, uint64_t start, uint64_t end);
 
-/* The same, and on the disk nothing around it: nobody is about to write there. */
+/*
+ * Marks a range as possibly changed, without marking its surroundings on disk. It is for places
+ * where nobody is about to write.
+ */
 void vs_map_add_exact(struct vs_map *map, uint64_t file, uint64_t start, uint64_t end);
 
-/* A resync begins to copy: of all that is named, it is not known any more whether it differs. */
+/* Turns all marked ranges into only possibly changed ones. Call it when a resync begins to copy. */
 void vs_map_doubt(struct vs_map *map);
-/* What is named from now on, again or for the first time, outlasts vs_map_forget. */
+/* Begins a stage: ranges marked from now on, again or for the first time, survive vs_map_forget. */
 void vs_map_mark(struct vs_map *map);
-/* The rest leaves the map. Its file must name all that stays before this is called: the blocks of
- * the next round reach the disk in any order. */
+/*
+ * Unmarks all ranges that were not marked since vs_map_mark. The map's file must already have all
+ * ranges that stay, because the blocks of the next round reach the disk in any order.
+ */
 void vs_map_forget(struct vs_map *map);
-/* To be read only. NULL: no memory. */
+/* Returns a read-only copy, to be freed with vs_map_free, or NULL if out of memory. */
 struct vs_map *vs_map_copy(const struct vs_map *map);
 
-/* The next round: after it, all that is named now is on the disk. */
+/* Returns the number of the next round of writing, after which all current marks are on disk. */
 uint64_t vs_map_next_round(const struct vs_map *map);
-/* Before a clean stop: the disk is to name what was changed, and nothing around it. */
+/* Makes the next round store only the changed ranges, not their surroundings. For a clean stop. */
 void vs_map_trim(struct vs_map *map);
-/* Whether it names every difference since this moment: map_base in the metadata. */
+/* Returns true if the map has every difference since the id `since` (the metadata's map_base). */
 bool vs_map_covers(const struct vs_map *map, uint64_t since);
 /*
- * It also covers what changes from now on, under another id: durable before the metadata has that
- * instead of `was`. Both hosts change the id when a resync by maps begins (core/core.h). A disk may
- * be replaced by an older copy of itself, even of the same era; then the two have different ids, or
- * the older one's map names what has changed.
+ * Makes the map valid under the new id `since` as well as under `was`. Returns the round that must
+ * be durable before the metadata has `since` instead of `was`.
+ *
+ * Both hosts change the id when a resync by maps begins (core/core.h). A disk may be replaced by an
+ * older copy of itself, even of the same era; then the two have different ids, or the older one's
+ * map has what has changed.
  */
 uint64_t vs_map_rebase(struct vs_map *map, uint64_t was, uint64_t since);
 
-/* Each range that is named; they may overlap, and come in no order. file 0: every file. */
+/* Receives one marked byte range [start, end) of a file. file 0 means all files. */
 typedef void (*vs_map_visit)(void *ctx, uint64_t file, uint64_t start, uint64_t end);
+/* Calls visit for each marked range. The ranges may overlap, and come in no order. */
 void vs_map_each(const struct vs_map *map, vs_map_visit visit, void *ctx);
 /*
- * The next range behind pos that is named of this file, or of every file; what lies before pos is
- * left out of it. The one after it may begin where it ends. False: none.
+ * Finds the first range at or after the byte pos that is marked for this file or for all files, and
+ * stores it in [*start, *end), without any part before pos. The next range may begin where this one
+ * ends. Returns false if there is none.
  */
 bool vs_map_next(const struct vs_map *map, uint64_t file, uint64_t pos, uint64_t *start,
 		 uint64_t *end);
 
-/* What is named at this place was certainly changed. */
+/* Returns true if the byte pos of the file is marked as certainly, not just possibly, changed. */
 bool vs_map_is_sure(const struct vs_map *map, uint64_t file, uint64_t pos);
 
 /*
- * The file. One round writes what has changed: vs_map_gather fills bytes with the next piece and
- * returns its length, 0: no more. When all pieces are durable, vs_map_stored ends the round. Its
- * pieces may reach the disk in any order. After an error the map must not be used any more.
+ * Fills bytes (cap is at least MB_SIZE) with the next changed piece of the map's file, and sets
+ * *offset to its position. The first call begins a round. Returns the piece's length, or 0 if the
+ * round has no more. The pieces may reach the disk in any order. After a write error the map must
+ * not be used any more.
  */
 size_t vs_map_gather(struct vs_map *map, uint8_t *bytes, size_t cap, uint64_t *offset);
+/* Ends the round. Call it when all pieces from vs_map_gather are durable. */
 void vs_map_stored(struct vs_map *map);
+/* Returns the number of the last round that is durable. */
 uint64_t vs_map_stored_to(const struct vs_map *map);
-size_t vs_map_size(const struct vs_map *map); /* of the file */
-/* It was made of the activity log: it may name too little if that of the other host is not added
- * (core/activity.h). */
+/* Returns the size of the map's file in bytes. */
+size_t vs_map_size(const struct vs_map *map);
+/*
+ * Notes that the map was built from the activity log. It may then mark too little, unless the
+ * peer's log is added (core/activity.h).
+ */
 void vs_map_take_log(struct vs_map *map);
+/* Returns true if the note of vs_map_take_log is set. vs_map_forget clears it. */
 bool vs_map_is_from_log(const struct vs_map *map);
-/* What the file says of the last resync. */
+/* Returns the note on the last resync's stage, from the map's header. */
 struct vc_stage_note vs_map_stage(const struct vs_map *map);
+/* Puts the note on a resync's stage into the header. The next round writes it. */
 void vs_map_set_stage(struct vs_map *map, struct vc_stage_note stage);
-/* Its place, and another one: a new file, to which all of it has to be written. */
+/* Returns the map's place: the identity of the store or file that it belongs to (placed.h). */
 uint64_t vs_map_at(const struct vs_map *map);
+/* Sets the map's place to that of a new file. The next round writes the whole map. */
 void vs_map_move(struct vs_map *map, uint64_t place);
 
 #endif

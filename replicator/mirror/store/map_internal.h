@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Shared by map.c (what is named), map_order.c (where) and map_bytes.c (its file) only. */
+/* Private declarations of the map of changes, for map.c, map_order.c and map_bytes.c. */
 #ifndef VMTWIN_MIRROR_STORE_MAP_INTERNAL_H
 #define VMTWIN_MIRROR_STORE_MAP_INTERNAL_H
 
@@ -11,14 +11,14 @@
 
 #define VS_MAP_NONE UINT32_MAX
 
-/* Its place in the array is its place in the file. */
+/* The record of one region. Its index in the array is also its position in the file. */
 struct vs_change {
 	struct vt_hash_link link;
 	uint64_t file, region; /* file and level 0: free */
 	uint64_t dirty;	       /* pieces where the other host may have something else */
 	uint64_t recent;       /* those of them that were named since vs_map_mark */
 	uint64_t around; /* pieces that the disk names: all of the above, and what surrounds it */
-	uint32_t before, behind; /* what hangs from it: see map_order.c */
+	uint32_t before, behind; /* its children in the tree: see map_order.c */
 	uint64_t ticket : 48;	 /* the round that brings it to the disk */
 	uint8_t level;
 	bool taken : 1;
@@ -30,19 +30,21 @@ static_assert(sizeof(struct vs_change) <= 64, "the memory that VS_MAP_RECORDS st
 struct vs_map {
 	struct mb_head head;
 	struct vs_change *records;
-	uint32_t count, used; /* used: those behind were never taken */
+	uint32_t count, used; /* capacity; records from `used` on were never taken */
 	struct vt_hash table; /* of the records that are taken */
-	uint32_t root;	      /* of the order */
+	uint32_t root;	      /* index of the search tree's root */
 	uint64_t rounds, stored;
 	bool running;
 	uint32_t at;	   /* the round's next block */
-	uint64_t *changed; /* a bit a block */
+	uint64_t *changed; /* one bit for each block of the file that must be written */
 };
 
-/* Makes r, which is free, what is known of a region. */
+/* Initialises the free record r for a region, and adds it to table and tree. Returns r. */
 struct vs_change *vs_map_put(struct vs_map *m, struct vs_change *r, uint64_t file, uint64_t region,
 			     unsigned level);
+/* Notes that this block of the map's file must be written. Block 0 is the header. */
 void vs_map_touch_block(struct vs_map *m, uint32_t block);
+/* Inserts r into the search tree, which is ordered by file and offset. */
 void vs_map_order_add(struct vs_map *m, struct vs_change *r);
 
 #endif

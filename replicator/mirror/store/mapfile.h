@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The file of the map of changes in the store's meta directory. Blocking calls: for start
- * and for tests. Who writes by io_uring uses vs_map_gather and the descriptor. The caller holds the
- * lock of that directory (metafile.h).
+ * The file of the map of changes in the store's meta directory. The calls block, and are meant for
+ * the start and for tests; a writer with io_uring uses vs_map_gather and the descriptor. The caller
+ * holds the lock of that directory (metafile.h).
  */
 #ifndef VMTWIN_MIRROR_STORE_MAPFILE_H
 #define VMTWIN_MIRROR_STORE_MAPFILE_H
@@ -10,23 +10,34 @@
 #include "mirror/store/map.h"
 
 /*
- * place: vs_place_of. Reads the map; *fd is its file, to be written and closed. An error:
- * everything has to be compared, and fail says why. -ENOENT: there is none.
+ * Reads the map into *map, and leaves its file open for writing as *fd; the caller releases both.
+ * place comes from vs_place_of. Returns 0, or a negative errno with the reason in fail. -ENOENT
+ * means that there is no map. After any error everything has to be compared.
  */
 int vs_map_open(struct vs_map **map, int *fd, const char *meta_dir, uint64_t place,
 		struct vt_fail *fail);
 /*
- * For who writes it by io_uring: a new file for a new map in the open meta directory (< 0: errno),
- * which takes the place of any older one when it is durable. Then the directory has to be made so.
- * The map counts in this very file only, not in a copy of it.
+ * Creates a file for a new map under a temporary name in the open meta directory, for a caller that
+ * writes by io_uring. The map is valid in this very file only, not in a copy of it. Returns the
+ * descriptor, or a negative errno.
  */
 int vs_map_make(struct vs_map *map, int meta_dir);
+/*
+ * Renames the file from vs_map_make over any older map. Call it when the file is durable, and sync
+ * the directory afterwards. Returns 0, or a negative errno.
+ */
 int vs_map_name(int meta_dir);
-/* Puts a new map in the place of any older one; durable on return. */
+/*
+ * Writes a new map durably, replacing any older one, and leaves its file open as *fd, which the
+ * caller closes. Returns 0, or a negative errno with the reason in fail.
+ */
 int vs_map_create(struct vs_map *map, int *fd, const char *meta_dir, struct vt_fail *fail);
-/* There is no map any more, durably. Fine if there was none. */
+/*
+ * Deletes the map's file durably; a missing file is no error. Returns 0, or a negative errno with
+ * the reason in fail.
+ */
 int vs_map_remove(const char *meta_dir, struct vt_fail *fail);
-/* One round: writes what has changed. 0 or negative errno. */
+/* Writes the map's changed blocks to fd and syncs it. Returns 0, or a negative errno. */
 int vs_map_store(struct vs_map *map, int fd);
 
 #endif

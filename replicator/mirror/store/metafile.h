@@ -14,29 +14,34 @@ struct metafile {
 };
 
 /*
- * Makes the slots in meta_dir (which exists and is empty but for other metadata) with a first
- * record. -EEXIST if slots are there. Durable (files and directory) on return.
+ * Creates both slots with a first record in meta_dir, which must exist and hold nothing but other
+ * metadata. Files and directory are durable on return. Returns 0, or a negative errno with the
+ * reason in fail. -EEXIST means that slots exist.
  */
 int metafile_create(const char *meta_dir, const struct vc_durable *first, struct vt_fail *fail);
 /*
- * Opens both slots, takes the lock, reads the newer valid one. One damaged slot is told by
- * *damaged = 1 and is rewritten by the next store. -EBUSY: another daemon has the unit. -ENOENT:
- * not created. -EBADMSG: no valid slot. -EIO: a slot can't be read. Then nothing is touched. fail
- * tells which file and what to do.
+ * Takes the lock, opens both slots, and reads the newer valid one into *out. If one slot is
+ * damaged, it sets *damaged to 1; the next store rewrites that slot.
+ *
+ * Returns 0, or a negative errno: -EBUSY if another daemon has the unit, -ENOENT if it was not
+ * created, -EBADMSG if no slot is valid, -EIO if a slot cannot be read. Then nothing is changed,
+ * and fail names the file and the remedy.
  */
 int metafile_open(struct metafile *file, const char *meta_dir, struct vc_durable *out, int *damaged,
 		  struct vt_fail *fail);
-/* Writes the next generation into the other slot, durable on return. 0 or negative errno. */
+/* Writes the next generation durably into the other slot. Returns 0, or a negative errno. */
 int metafile_store(struct metafile *file, const struct vc_durable *durable);
 /*
- * The same in steps, for a caller that writes by io_uring: prepare encodes the next generation into
- * bytes[META_SLOT_SIZE], which go to offset 0 of next_fd; once that fd is synced, stored makes it
- * count.
+ * Encodes the next generation into bytes[META_SLOT_SIZE], for a caller that writes by io_uring. The
+ * caller writes them at offset 0 of metafile_next_fd, syncs it, and calls metafile_stored.
  */
 void metafile_prepare(const struct metafile *file, const struct vc_durable *durable,
 		      uint8_t *bytes);
+/* Returns the descriptor of the slot for the next generation. The caller must not close it. */
 int metafile_next_fd(const struct metafile *file);
+/* Makes the slot that was just written and synced the current one. */
 void metafile_stored(struct metafile *file);
+/* Closes both slots and releases the lock. */
 void metafile_close(struct metafile *file);
 
 #endif

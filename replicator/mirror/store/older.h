@@ -13,34 +13,47 @@
 #include "base/log.h"
 
 struct vs_older {
-	uint64_t era;	      /* number of its last one */
-	int64_t last_write_s; /* of the VM, by the clock of people */
-	bool linked;	      /* it has the same files: what they contained is in store/undo.h */
+	uint64_t era;	      /* the number of the copy's last era */
+	int64_t last_write_s; /* the VM's last write, as Unix time */
+	/* It consists of hard links to the files of `data`; their old content is kept by undo.h. */
+	bool linked;
 };
 
 enum vs_older_place {
 	VS_OLDER_NONE,
 	VS_OLDER_KEPT,	/* beside `data` */
-	VS_OLDER_IN_USE /* it is `data`, and what was overwritten in part lies in its place */
+	VS_OLDER_IN_USE /* it is `data` now, exchanged with the partly overwritten copy */
 };
 
-/* Where it is, with its facts in out; or negative errno with the reason: what is there is not this
- * store's (-ESTALE), is damaged (-EBADMSG), or can't be read. */
+/*
+ * Looks for the store's older copy, and describes it in *out. Returns an enum vs_older_place, or a
+ * negative errno with the reason in fail: the copy belongs to another store (-ESTALE), is damaged
+ * (-EBADMSG), or cannot be read.
+ */
 int vs_older_look(const char *store, struct vs_older *out, struct vt_fail *fail);
-/* Is there something of the others' that vs_older_drop would delete? */
+/* Returns true if unfinished, replaced or given-up copies are left for vs_older_drop to delete. */
 bool vs_older_leftovers(const char *store);
 /*
- * For a process of its own, as this may take long. Keeps `data` as it is now, by shared blocks or
- * by links; nobody may write to it meanwhile. It is durable, and replaces an older one, when this
- * returns 0. Else negative errno with the reason.
+ * Saves `data` as it is now as the older copy of this era: by hard links if `links`, else by
+ * reflinks. Nobody may write to `data` meanwhile. This may take long, so run it in a separate
+ * process. Returns 0 when the copy is durable and has replaced any earlier one, or a negative errno
+ * with the reason in fail.
  */
 int vs_older_keep(const char *store, uint64_t era, bool links, struct vt_fail *fail);
-/* The same kind. Deletes what is left of other steps, and with all the older copy too. */
+/*
+ * Deletes the leftovers of other steps and, if `all`, the older copy too. This may take long, so
+ * run it in a separate process. Returns 0, or a negative errno with the reason in fail.
+ */
 int vs_older_drop(const char *store, bool all, struct vt_fail *fail);
-/* The older copy does not count any more, durably; vs_older_drop deletes it. Quick, and it works on
- * a full disk. */
+/*
+ * Marks the older copy durably as invalid; vs_older_drop deletes it later. This is quick, and works
+ * on a full disk. Returns 0, or a negative errno with the reason in fail.
+ */
 int vs_older_give_up(const char *store, struct vt_fail *fail);
-/* Exchanges `data` and the older copy by one rename, durably. Nobody may use `data`. */
+/*
+ * Exchanges `data` and the older copy by one rename, durably. Nobody may use `data` meanwhile.
+ * Returns 0, or a negative errno with the reason in fail.
+ */
 int vs_older_exchange(const char *store, struct vt_fail *fail);
 
 #endif

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What is done for convenience, such as older copies and early allocation, leaves space to others.
- */
+/* The reserve of disk space that optional work (older copies, early allocation) leaves free. */
 #ifndef VMTWIN_MIRROR_STORE_ROOM_H
 #define VMTWIN_MIRROR_STORE_ROOM_H
 
@@ -8,7 +7,10 @@
 #include <stdint.h>
 #include <sys/statvfs.h>
 
-/* How much: 2 GiB, or a twentieth of a small disk. Mode semi needs some of it (PATH_ROOM). */
+/*
+ * Returns the reserve in bytes: 2 GiB, or a twentieth of the file system if that is less. Mode semi
+ * needs some of it (PATH_ROOM).
+ */
 static inline uint64_t vs_room_kept(const struct statvfs *fs)
 {
 	const uint64_t most = 2ull << 30;
@@ -16,7 +18,7 @@ static inline uint64_t vs_room_kept(const struct statvfs *fs)
 	return part < most ? part : most;
 }
 
-/* Is less than that free? Never on a file system without a size. */
+/* Returns true if less than the reserve is free; false for a file system without a size. */
 static inline bool vs_room_lacks(const struct statvfs *fs)
 {
 	return fs->f_blocks > 0 && (uint64_t)fs->f_bavail * fs->f_frsize < vs_room_kept(fs);

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The store: the unit's real files, one object an inode, reached through descriptors only (O_PATH,
- * opened again by way of /proc/self/fd). Names never leave the store: no symlink is followed and
- * nothing mounted inside is entered. FUSE and the applier share this one table.
+ * The store: the unit's real files, with one object for each inode. They are reached through
+ * descriptors only (O_PATH, reopened through /proc/self/fd). No name leads out of the store:
+ * symlinks are not followed, and mounts inside are not entered. FUSE and the applier share this one
+ * table.
  */
 #ifndef VMTWIN_MIRROR_STORE_STORE_H
 #define VMTWIN_MIRROR_STORE_STORE_H
@@ -59,155 +60,218 @@ struct vs_inode {
 };
 
 /*
- * Opens the store at data_dir. Refuses (text in fail, naming unit and remedy): not there, not a
- * directory, device nodes or foreign mounts inside.
+ * Opens the store at data_dir as *store, to be closed with vs_close. It refuses a path that is
+ * missing or no directory, or that contains device nodes or other mounts. Returns 0, or a negative
+ * errno; then fail names the unit and the remedy.
  */
 int vs_open(struct vs_store **store, const char *unit, const char *data_dir, struct vt_fail *fail);
 void vs_close(struct vs_store *store);
 /*
- * The last descriptor of a large deleted file is given to end, which closes it without holding up
- * the caller: the kernel frees the file's blocks then, for seconds if there are many extents. NULL:
- * closed at once, as all others are.
+ * Sets the callback that receives the last descriptor of a large deleted file. It must close fd
+ * without blocking the caller: the kernel then frees the blocks, which takes seconds if there are
+ * many extents. With NULL such descriptors are closed at once, like all others.
  */
 void vs_on_end(struct vs_store *store, void (*end)(void *ctx, int fd), void *ctx);
 /*
- * Too many descriptors are open, and inode keeps its own until its data is durable: flush has that
- * done, soon or at once, by vs_flush_begin and vs_flush_end. NULL: it stays open until somebody
- * asks for a flush.
+ * Sets the callback for when too many descriptors are open, and an inode must keep its own until
+ * its data is durable. It must flush the inode, soon or at once, with vs_flush_begin and
+ * vs_flush_end. With NULL the inode stays open until somebody asks for a flush.
  */
 void vs_on_crowd(struct vs_store *store, void (*flush)(void *ctx, struct vs_inode *inode),
 		 void *ctx);
-/* More files are written than flushed in time: writers have to wait for some flushes. */
+/*
+ * Returns true if files are written faster than they are flushed, so that too many descriptors are
+ * open. Writers must then wait for some flushes.
+ */
 bool vs_crowded(const struct vs_store *store);
 
+/* Returns the inode of the store's root directory, without taking a reference. */
 struct vs_inode *vs_root(struct vs_store *s);
-/* The inode of a name, with a reference. -ENOENT, -EXDEV (foreign mount), -EINVAL (bad name),
- * -ENAMETOOLONG,
- * ... */
+/*
+ * Looks up name in the directory parent, sets *out to a new reference, and fills *st. Returns 0, or
+ * a negative errno such as -ENOENT, -EXDEV (another mount), -EINVAL (bad name) or -ENAMETOOLONG.
+ */
 int vs_lookup(struct vs_store *s, struct vs_inode *parent, const char *name, struct vs_inode **out,
 	      struct stat *st);
+/* Takes a reference, which also keeps the inode's descriptors open. Returns inode. */
 struct vs_inode *vs_ref(struct vs_inode *inode);
-/* Gives a reference back; an inode nobody and no id holds goes away. NULL is fine. */
+/* Releases a reference; an inode with no other holder and no id is freed. Accepts NULL. */
 void vs_unref(struct vs_inode *inode);
-/* The same for long lists of files: their descriptors may be closed meanwhile. */
+/* Keeps the inode alive like vs_ref, but lets its descriptors be closed. For long file lists. */
 void vs_keep(struct vs_inode *inode);
+/* Undoes one vs_keep. This may free the inode. */
 void vs_unkeep(struct vs_inode *inode);
-/* The FUSE client forgets n lookups. */
+/* Subtracts n lookups that the FUSE client has forgotten. This may free the inode. */
 void vs_forget(struct vs_inode *inode, uint64_t n);
+/* Reads the inode's attributes into *st. Returns 0, or a negative errno. */
 int vs_stat(struct vs_inode *inode, struct stat *st);
 
 /*
  * Descriptors are a cache: any number of files may be known, some thousands are open. What these
  * return is good for the next few calls, not to be kept.
  */
-/* O_PATH; < 0: errno. */
+/* Returns the inode's O_PATH descriptor, which the store owns, or a negative errno. */
 int vs_fd(struct vs_inode *inode);
-/* openat() of a name in a directory, with O_CLOEXEC; < 0: errno. mode: of a file that is made. */
+/*
+ * Opens name in dir like openat(), adding O_CLOEXEC; mode is for a file that is created. Returns a
+ * descriptor that the caller closes, or a negative errno.
+ */
 int vs_fd_at(struct vs_inode *dir, const char *name, int flags, mode_t mode);
-/* "/proc/self/fd/N" into out[VS_PROC_PATH]: opens or changes this inode whatever its name. */
+/*
+ * Writes "/proc/self/fd/N" into out[VS_PROC_PATH], and returns out. The path opens or changes this
+ * inode, whatever its name is.
+ */
 const char *vs_proc_path(struct vs_inode *inode, char *out);
-/* Returns the path of a name in a directory, or with "" of the inode itself, below the store's
- * root. It lies in room, which has PATH_MAX bytes. NULL: it cannot be told. */
+/*
+ * Returns the path of name in the directory inode, or with "" of the inode itself, relative to the
+ * store's root. The result points into room, which has PATH_MAX bytes. Returns NULL if the path
+ * cannot be determined, and for the root itself.
+ */
 char *vs_path_in_unit(struct vs_inode *inode, const char *name, char *room);
-/* Its descriptor was closed, so it has a name. */
+/*
+ * Returns true if the inode is known to have a name, because its descriptor was closed. False
+ * proves nothing.
+ */
 static inline bool vs_has_name(const struct vs_inode *inode)
 {
 	return inode->fd < 0;
 }
 
-/* The one with this inode number, if it is known: each that has an id is. NULL: it isn't. */
+/*
+ * Returns the inode with this number, without taking a reference, or NULL if it is not in the
+ * table. Every inode that has an id is in the table.
+ */
 struct vs_inode *vs_by_ino(const struct vs_store *s, uint64_t ino);
-/* Session ids. */
+/* Returns the inode with this session id, without taking a reference, or NULL. */
 struct vs_inode *vs_by_id(struct vs_store *s, uint64_t id);
+/* Sets the inode's session id, which keeps it alive. 0 removes the id, and may free the inode. */
 void vs_set_id(struct vs_inode *inode, uint64_t id);
+/* Removes the session ids of all inodes, and frees those that nothing else holds. */
 void vs_clear_ids(struct vs_store *s);
 
-/* Descriptor for reading and flushing, opened when first asked for; < 0: errno. */
+/*
+ * Returns the inode's buffered descriptor for reading and flushing, or a negative errno. The store
+ * opens it on first use, and owns it.
+ */
 int vs_data_fd(struct vs_inode *inode);
-/* The same for writing. Its errors may be the file's own: see vs_protected. */
+/*
+ * Returns the inode's buffered descriptor for writing, which the store owns, or a negative errno.
+ * The error may concern only this file: see vs_protected.
+ */
 int vs_write_fd(struct vs_inode *inode);
 /*
- * Nobody may write this file, which says nothing about its disk: chattr +i or +a, a program that is
- * running, a swap file that is in use.
+ * Returns true if the negative errno res means that nobody may write this file, which says nothing
+ * about its disk: chattr +i or +a, a running program, a swap file in use.
  */
 static inline bool vs_protected(int res)
 {
 	return res == -EPERM || res == -EACCES || res == -ETXTBSY;
 }
-/* Has it one of these flags (chattr)? */
+/* Returns true if the inode is immutable or append-only (chattr +i or +a). */
 bool vs_is_protected(struct vs_inode *inode);
-/* Takes them away. True if there was one. For a copy that has to become what the other host's
- * is. */
+/*
+ * Clears the inode's immutable and append-only flags, for a copy that has to become equal to the
+ * peer's. Returns true if it had one of them and clearing succeeded.
+ */
 bool vs_unprotect(struct vs_inode *inode);
-/* The one for direct writing if this request suits it, else -1. */
+/*
+ * Returns the inode's O_DIRECT descriptor for writing, which the store owns. Returns -1 if there is
+ * none, or if offset, length or mem is not aligned for it.
+ */
 int vs_direct_fd(struct vs_inode *inode, uint64_t offset, uint64_t length, const void *mem);
-/* Alignment of direct I/O, 0 if the file can't have it. */
+/* Returns the alignment in bytes that direct I/O needs, or 0 if the file cannot have direct I/O. */
 uint32_t vs_direct_align(struct vs_inode *inode);
-/* Closes data descriptors nobody has open. */
+/* Closes the inode's data descriptors, unless it is open, referenced or being flushed. */
 void vs_release_data(struct vs_inode *inode);
 
-/* Asked before a file is made shorter: 0, or the error for which it must not be. ctx: whose it is.
+/*
+ * Is called before a file is truncated from old_size to size. Returns 0 to allow that, or a
+ * negative errno to refuse it.
  */
 typedef int (*vs_shrink)(void *ctx, struct vs_inode *inode, uint64_t size, uint64_t old_size);
+/* Registers the keeper of the older copy: shrink is called with ctx before a file shrinks. */
 void vs_set_older_owner(struct vs_store *store, void *ctx, vs_shrink shrink);
-void *vs_older_owner(const struct vs_store *store); /* ctx; NULL: there is none */
+/* Returns the ctx given to vs_set_older_owner, or NULL if there is none. */
+void *vs_older_owner(const struct vs_store *store);
 
-/* Marks what a later flush must make durable. Keeps the inode alive. */
+/* Marks what a later flush must make durable (enum vs_dirt). A listed inode stays alive. */
 void vs_dirty(struct vs_inode *inode, uint8_t dirt);
-/* A file without a name need not become durable. The caller holds a reference. */
+/*
+ * Clears the inode's dirty flags without a flush, as a file without a name need not become durable.
+ * The caller holds a reference.
+ */
 void vs_clean(struct vs_inode *inode);
-/* Everything in the store counts as dirty (after a start: who wrote before us may not have
- * flushed). */
+/*
+ * Marks everything in the store as dirty. This is for a start, since the previous writer may not
+ * have flushed. Returns 0, or a negative errno.
+ */
 int vs_dirty_tree(struct vs_store *s);
 /*
- * More names and attributes were changed than are listed: only a flush of the whole store makes
- * them durable. It covers what was changed before vs_whole_begin.
+ * Returns true if more names and attributes were changed than the dirty lists hold, so that only a
+ * flush of the whole store makes them durable.
  */
 bool vs_whole_due(const struct vs_store *s);
+/* Notes that a flush of the whole store begins. It covers what was changed before this call. */
 void vs_whole_begin(struct vs_store *s);
+/* Notes that the flush of the whole store has ended. Unless ok, another one is due. */
 void vs_whole_end(struct vs_store *s, bool ok);
-/* A descriptor for vs_flush_whole, to be closed; < 0: errno. */
+/* Returns a descriptor for vs_flush_whole, which the caller closes, or a negative errno. */
 int vs_whole_fd(const struct vs_store *s);
-/* Waits for the disk, perhaps for long: to be called in a thread of its own. 0 or negative errno.
+/*
+ * Flushes the whole store, given a descriptor from vs_whole_fd. This may block for long, so call it
+ * in a separate thread. Returns 0, or a negative errno.
  */
 int vs_flush_whole(int fd);
-/* The first of the dirty directories, or of all else that is dirty. */
+/* Returns the first dirty directory if dirs, else the first other dirty inode; NULL if none. */
 struct vs_inode *vs_dirty_first(struct vs_store *s, bool dirs);
-/* A flush of inode begins: returns its dirt and clears it; the inode stays in the list, syncing. */
+/*
+ * Notes that a flush of the inode begins. Returns its dirty flags, and clears them. The inode stays
+ * in the dirty list until vs_flush_end.
+ */
 uint8_t vs_flush_begin(struct vs_inode *inode);
-/* It ended; dirt is what begin returned. On failure it is dirty again. */
+/*
+ * Notes that a flush has ended; dirt is what vs_flush_begin returned. Unless ok, the inode is dirty
+ * again. This may free the inode.
+ */
 void vs_flush_end(struct vs_inode *inode, uint8_t dirt, bool ok);
 
 /*
- * Walks the tree, parents before children; names come in no order. visit's negative result ends the
- * walk. inode and st are of the name itself, not followed. -ELOOP: deeper than VS_DEPTH_MAX.
+ * Receives one name of a walk. inode and st describe the name itself; symlinks are not followed. A
+ * negative result ends the walk.
  */
 typedef int (*vs_visit)(void *ctx, struct vs_inode *parent, const char *name,
 			struct vs_inode *inode, const struct stat *st);
-int vs_walk(struct vs_store *s, vs_visit visit, void *ctx);
 /*
- * The same in pieces, for a thread that has other things to do: a walk of many files may take many
- * seconds. vs_walk_on goes on until until_ns (CLOCK_BOOTTIME), one name at least. 1: there is more;
- * 0: that was all; negative: an error, which ends the walk.
+ * Calls visit for each name in the store: parents before children, otherwise in no order. Returns
+ * 0, visit's negative result, or a negative errno (-ELOOP: deeper than VS_DEPTH_MAX).
  */
+int vs_walk(struct vs_store *s, vs_visit visit, void *ctx);
+/* A walk in steps, for a thread with other work: walking many files may take many seconds. */
 struct vs_walker;
+/* Creates *walker, which the caller frees with vs_walk_end. Returns 0, or a negative errno. */
 int vs_walk_begin(struct vs_walker **walker, struct vs_store *s, vs_visit visit, void *ctx);
-int vs_walk_on(struct vs_walker *walker, uint64_t until_ns);
-void vs_walk_end(struct vs_walker *walker); /* at any point. NULL is fine */
 /*
- * Can the tree still be walked with a new directory in parent (from is NULL), or with what is
- * from/name now? What isn't there fits.
+ * Continues the walk until the time until_ns (CLOCK_BOOTTIME), for at least one name. Returns 1 if
+ * there is more, 0 if it is complete, or a negative error, which ends the walk.
+ */
+int vs_walk_on(struct vs_walker *walker, uint64_t until_ns);
+/* Frees the walker, whether or not the walk is complete. Accepts NULL. */
+void vs_walk_end(struct vs_walker *walker);
+/*
+ * Returns true if the tree stays within VS_DEPTH_MAX when from/name is moved into parent or, if
+ * from is NULL, when a new directory is made in parent. A name that does not exist fits.
  */
 bool vs_fits(struct vs_inode *from, const char *name, struct vs_inode *parent);
 
 /*
- * Does op here: file, parent and parent2 are the inodes of its ids (NULL where none). A created or
- * linked inode goes to *made with a reference. 0 or negative errno; then nothing was changed, but a
- * MO_SETATTR of several attributes may have done the first of them.
+ * Applies the change op to this store. parent, parent2 and file are the inodes of its ids, or NULL
+ * where it has none. *made gets a reference to a created or linked inode, else NULL. Returns 0, or
+ * a negative errno. After an error nothing was changed, except that a MO_SETATTR of several
+ * attributes may have set the first ones.
  */
 int vs_exec(struct vs_store *s, const struct mo_op *op, struct vs_inode *parent,
 	    struct vs_inode *parent2, struct vs_inode *file, struct vs_inode **made);
-/* Removes parent/name with all that is below it. */
+/* Removes parent/name recursively. Returns 0, or a negative errno. */
 int vs_remove_tree(struct vs_store *s, struct vs_inode *parent, const char *name);
 
 #endif

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The bytes that a resync overwrites, for an older copy on a file system that can't share blocks:
- * its names are links to the files of `data`, and what these contained is appended to a file before
- * it is overwritten (docs/internals/DISK-FORMAT.md). Blocking calls.
+ * The undo file: it keeps the bytes that a resync overwrites, for an older copy on a file system
+ * without reflinks. That copy consists of hard links to the files of `data`, and their content is
+ * appended to the undo file before it is overwritten (docs/internals/DISK-FORMAT.md). The calls
+ * block.
  */
 #ifndef VMTWIN_MIRROR_STORE_UNDO_H
 #define VMTWIN_MIRROR_STORE_UNDO_H
@@ -16,32 +17,40 @@
 
 struct vs_undo;
 
-/* For the older copy in store, which is complete. A new file each time: what an earlier process has
- * kept counts first. 0 or negative errno. */
+/*
+ * Creates an undo file for the store's older copy, which must be complete. Each call makes a new
+ * file; what an earlier process has kept takes precedence. Close *old with vs_undo_close. Returns
+ * 0, or a negative errno.
+ */
 int vs_undo_open(struct vs_undo **old, const char *store);
 void vs_undo_close(struct vs_undo *old); /* NULL is fine */
-/* Is all of this kept already? False also while another thread is in vs_undo_keep. */
+/*
+ * Returns true if the whole byte range of this file is kept already. Returns false also while
+ * another thread is in vs_undo_keep, and after a failed sync.
+ */
 bool vs_undo_has(struct vs_undo *old, uint64_t inode, uint64_t offset, uint64_t length);
 
 struct vs_undo_range {
 	uint64_t inode, offset, length;
-	int fd;	     /* of the file, for reading; closed */
+	int fd;	     /* the file, open for reading; vs_undo_keep closes it */
 	bool zeroes; /* it is overwritten by zeroes: what is a hole may stay one */
+	/* The result of vs_undo_keep: 0, or a negative errno. */
 	int res;
 	uint64_t lost_from, lost_to; /* bad sectors in between were kept as zeroes; 0: none */
 };
-/* How many bytes are worth reading ahead for this range, from *offset; 0: none. */
+/* Returns how many bytes from *offset, which it sets, are worth reading ahead; 0 if none. */
 uint32_t vs_undo_ahead(const struct vs_undo_range *range, uint64_t *offset);
 /*
- * Keeps what these ranges contain, durably, before it returns: they may be overwritten then if res
- * is 0. -ENOSPC: there is no space for it, so they must not be. Any thread.
+ * Appends the present content of the ranges durably to the undo file, closes each fd, and sets each
+ * res. A range may be overwritten only if its res is 0; -ENOSPC means that there was no space to
+ * keep it. Any thread may call this.
  */
 void vs_undo_keep(struct vs_undo *old, struct vs_undo_range *ranges, uint32_t count);
 /*
- * Gives the files of the older copy in the store the content and the attributes that they had. May
- * take long, and may be repeated if it was interrupted. Nobody may use the files. Durable on
- * return. All that was kept is read before anything is written. -EBADMSG: some of it is damaged or
- * missing, and nothing was changed.
+ * Restores the content and attributes of the files of the store's older copy, durably. This may
+ * take long, and may be repeated after an interruption. Nobody may use the files meanwhile. All
+ * undo files are read before anything is written. Returns 0, or a negative errno with the reason in
+ * fail. -EBADMSG means that something is damaged or missing, and nothing was changed.
  */
 int vs_undo_restore(const char *store, struct vt_fail *fail);
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Reads a file of old bytes, and tells its torn end from damage (docs/internals/DISK-FORMAT.md). */
+/* Reads an undo file, and distinguishes a torn end from damage (docs/internals/DISK-FORMAT.md). */
 #ifndef VMTWIN_MIRROR_STORE_UNDO_READ_H
 #define VMTWIN_MIRROR_STORE_UNDO_READ_H
 
@@ -9,7 +9,7 @@
 #include "mirror/store/undo_record.h"
 
 struct undo_reader {
-	/* As many bytes as the file has there, or negative errno. */
+	/* Reads at `at`. Returns the count, short only at the end, or a negative errno. */
 	ssize_t (*read)(void *ctx, uint8_t *out, size_t length, uint64_t at);
 	void *ctx;
 	uint64_t at; /* where the next record begins; 0 at first */
@@ -25,7 +25,10 @@ enum undo_found {
 	UNDO_DAMAGED /* at `at`: something was overwritten whose old content is lost */
 };
 
-/* enum undo_found, or the error of a read. */
+/*
+ * Reads the next grain's record, skipping marks. Returns an enum undo_found, or the negative errno
+ * of a failed read.
+ */
 int undo_next(struct undo_reader *r);
 
 #endif
