@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* How long the worker waits for this host's disk, and what it says of it. */
+/* Watches this host's disk for stalls, slowness and bad sectors, and reports them. */
 #ifndef VMTWIN_MIRROR_WORKER_DISK_H
 #define VMTWIN_MIRROR_WORKER_DISK_H
 
@@ -9,25 +9,40 @@
 struct worker;
 
 struct wk_disk {
-	struct vr_op probe; /* a question to it */
+	struct vr_op probe; /* a read that tests whether the disk answers */
 	int fd;
 	bool asked;
 	uint64_t asked_ns;
 	void *block;
-	long wait_s; /* it has been silent for so long; 0: not worth telling */
+	long wait_s; /* how long the disk has not answered; 0: too short to report */
 	uint64_t sample_ns, requests,
 	    busy_ns; /* when a sample of its speed ends; the sums before it */
 	long bad_sectors;
 	uint64_t bad_ns; /* when the last one was met */
 };
 
-/* To be called now and then. */
+/*
+ * Checks how long the disk has not answered, probes it, and logs stalls and slowness. When the
+ * limit is reached it gives the disk up, which may end the process. Call it at each tick; now is
+ * CLOCK_BOOTTIME in ns.
+ */
 void wk_disk_watch(struct worker *w, uint64_t now);
-/* A silent disk is given up after that; 0: never. */
+/*
+ * Returns after how many seconds a silent disk is given up (disk_timeout_s), or 0 for no such
+ * limit: on a secondary, or if no peer would take the VM over.
+ */
 long wk_disk_limit_s(const struct worker *w);
+/* Adds the keys disk-silent_s, disk-limit_s and disk-errors to status. */
 void wk_disk_put(const struct worker *w, struct vt_kv *status);
-/* For struct path_events. */
+/*
+ * Starts a direct read of a metadata block, whose result goes to path_disk_probed. Returns true if
+ * such a read is in flight, false if none can be started. For struct path_events.
+ */
 bool wk_disk_probe(void *worker);
+/*
+ * Counts a bad sector, and logs text unless it is NULL. One that was not replaced counts only if it
+ * is the first, because it is met repeatedly. For struct path_events.
+ */
 void wk_disk_bad_sector(void *worker, const char *text, bool replaced);
 
 #endif

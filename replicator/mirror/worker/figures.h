@@ -15,8 +15,12 @@ struct wk_figures {
 	char loss[400]; /* what the last promotion has cost; "": not known */
 };
 
-/* After each step of the core. */
+/*
+ * Updates the time spent frozen and the last verification's result. Call it after each step of the
+ * core.
+ */
 void wk_figures_follow(struct worker *w, uint64_t now);
+/* Sends the unit's counters as the reply to the `figures` request with this id. */
 void wk_answer_figures(struct worker *w, uint32_t id);
 
 #endif

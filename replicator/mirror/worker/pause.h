@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Pauses between resyncs that fail again and again. What makes one fail usually lasts, as a full
- * disk does, and each attempt holds up the guest and fills the log. The source's GO is only
- * delayed, which any message may be; and only while the source is alone, so that no guest waits for
+ * Exponential backoff between resyncs that fail repeatedly. The cause usually lasts, as a full disk
+ * does, and each attempt holds up the guest and fills the log. The source's GO is only delayed,
+ * which may happen to any message; and only while the source is alone, so that no guest waits for
  * it.
  */
 #ifndef VMTWIN_MIRROR_WORKER_PAUSE_H
@@ -21,15 +21,22 @@ struct wk_pause {
 	uint64_t until_ns;
 	bool holds;
 	struct vc_msg go;
-	char why[200]; /* the last attempt failed; "": its stream did not break here */
+	char why[200]; /* why the last attempt failed; "": its stream did not break here */
 };
 
-/* For each message that the core sends on the link. True: not now. */
+/*
+ * Checks a message that the core wants to send on the link; call it for each one. Returns true if
+ * it is a GO that must not be sent yet. wk_pause_ends then returns it later.
+ */
 bool wk_pause_holds(struct worker *w, const struct vc_msg *msg, uint64_t now);
-/* Now and then. The message that was held, if it is to be sent now; else NULL. */
+/*
+ * Ends the pause if its time is over or its pairing has ended. Returns the held GO, which belongs
+ * to w, if the caller must send it now; else NULL. Call it at each tick.
+ */
 const struct vc_msg *wk_pause_ends(struct worker *w, uint64_t now);
+/* Records why the stream has broken, so that the current attempt counts as failed. */
 void wk_pause_broken(struct worker *w, const char *why);
-/* For `status` and `explain`; "": there is no pause. */
+/* Writes the reason and length of the pause into out, for `status` and `explain`; "" if none. */
 void wk_pause_words(const struct worker *w, char *out, size_t cap);
 
 #endif

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The older copy of a host that is resynchronised (store/older.h): kept before the first overwrite,
- * deleted when nothing leads back to it, and put back when the operator forces this host. What
- * takes long is done by a process of its own.
+ * Manages the older copy on the target of a resync (store/older.h). It is made before the first
+ * overwrite, deleted when the host can no longer return to it, and restored when the operator
+ * forces this host. A separate process does the slow steps.
  */
 #ifndef VMTWIN_MIRROR_WORKER_UNDO_H
 #define VMTWIN_MIRROR_WORKER_UNDO_H
@@ -17,8 +17,8 @@ struct worker;
 
 struct wk_undo {
 	bool can;	/* the files' blocks can be shared */
-	bool use_links; /* all the same: sharing has failed, and links have not */
-	bool there;	/* the store has one; whether it counts: wk_undo_usable */
+	bool use_links; /* use hard links anyway: sharing has failed, and links have not */
+	bool there;	/* the store has an older copy; see also wk_undo_usable */
 	bool rest;	/* something else may have to be deleted */
 	bool foreign;	/* what is there is not understood, so it is left alone */
 	struct vs_older older;
@@ -28,8 +28,8 @@ struct wk_undo {
 	bool go_waits;
 	struct vc_event go;
 	uint64_t again_ns; /* undo = required: the next try */
-	uint64_t tidy_ns;  /* not before: it failed */
-	char why[160];	   /* there is none in this resync; "": nothing to say */
+	uint64_t tidy_ns;  /* the earliest time to try deleting again */
+	char why[160];	   /* why this resync has no older copy, or "" */
 
 	bool busy; /* the copy is being made, or something deleted */
 	pid_t pid; /* the process that does it; 0: not started yet */
@@ -41,32 +41,60 @@ struct wk_undo {
 	struct vr_timer timer;
 };
 
-/* When the metadata was read, before the store is opened. damaged: it may be an older record. */
+/*
+ * Finds the store's older copy, and reverts an exchange that was not recorded. Call it after
+ * reading the metadata and before opening the store. damaged means that the metadata may be an
+ * older record. Ends the process if a needed copy cannot be read.
+ */
 void wk_undo_start(struct worker *w, bool damaged);
-/* True: this message of the source waits until the older copy is kept. */
+/*
+ * Checks a message from the peer. Returns true if it is a GO that is held back until the older copy
+ * is made, and passed to the core later. Otherwise the caller passes it on.
+ */
 bool wk_undo_holds(struct worker *w, const struct vc_event *e);
-/* There is an older copy, and it is the better one. */
+/* Returns true if this host's data is incomplete and it has an older copy to return to. */
 bool wk_undo_usable(const struct worker *w);
-/* Before the operator is told what force would lose: a damaged one may have been moved away. */
+/*
+ * Checks that the older copy still exists, since a damaged one may have been moved away. Call it
+ * before reporting what force would lose.
+ */
 void wk_undo_look(struct worker *w);
-/* What the core is asked for if the operator forces this host. */
+/*
+ * Returns the core's event for the operator's force: VC_E_UNDO if there is a usable older copy and
+ * the force would be accepted, else VC_E_FORCE.
+ */
 enum vc_event_type wk_undo_request(struct worker *w);
-/* VC_A_TARGET_START: from here on data is overwritten. */
+/*
+ * Starts saving overwritten data if the older copy consists of links, or stops that if there is no
+ * usable copy. Call it at VC_A_TARGET_START, from which on data is overwritten.
+ */
 void wk_undo_target(struct worker *w);
-/* VC_A_UNDO_BACK: done when main has called wk_undo_exchange. */
+/*
+ * Begins the return to the older copy (VC_A_UNDO_BACK). The action is done when main has called
+ * wk_undo_exchange.
+ */
 void wk_undo_back(struct worker *w);
-/* Called when the ring has stopped. True: it was for this, and the worker goes on. */
+/*
+ * Exchanges `data` and the older copy and reopens the data path, if the ring was stopped for that.
+ * Returns true if so: the caller then runs the ring again.
+ */
 bool wk_undo_exchange(struct worker *w);
-/* With an older copy, the sentences of explain are others: what changes this host's state, and what
- * force would lose. */
+/*
+ * Overwrites two sentences of `explain` if there is a usable older copy: what changes this host's
+ * state, and what force would lose. Each buffer has cap bytes.
+ */
 void wk_undo_tell(const struct worker *w, char *changes, char *loses, size_t cap);
-/* Why this host has no older copy in this resync, or waits with it; "": nothing to say. */
+/* Returns why this resync has no older copy or waits for one, or "". The text belongs to w. */
 const char *wk_undo_why(const struct worker *w);
 
-/* undo_job.c: the process's main, with the words behind the option. Returns its exit code. */
+/* The exit codes of the helper process (undo_job.c). */
 enum { WK_JOB_DONE, WK_JOB_FAILED, WK_JOB_NO_SPACE, WK_JOB_DAMAGED };
 #define WK_JOB_OPTION "--older-copy"
 #define WK_JOB_KEEP_S 60 /* for sharing blocks, and again for making links */
+/*
+ * Runs the helper process. argv holds the words after WK_JOB_OPTION: the worker's pid, the unit,
+ * the job, the store and, to make a copy, the era. Returns the exit code.
+ */
 int wk_undo_job(int argc, char **argv);
 
 #endif

@@ -16,15 +16,32 @@ struct wk_vmpause {
 	uint64_t resumed_ns;
 };
 
-/* For vc_use.may_pause. */
+/*
+ * Returns true if this host is a paired primary whose lease has expired, and its guest can be
+ * paused and is not paused yet. For vc_use.may_pause.
+ */
 bool wk_may_pause(const struct worker *w);
+/*
+ * Orders the helper to pause the guest, starting it if needed, and does not wait. A failure reaches
+ * the core as VC_E_PAUSE_FAILED.
+ */
 void wk_vm_pause(struct worker *w);
+/* Orders the helper to resume the guest. Ends the domain if the helper cannot be reached. */
 void wk_vm_resume(struct worker *w);
-/* libvirt may still show the pause. Not for long, so that the monitor reports one that stays. */
+/*
+ * Returns true if the guest is being resumed, so that libvirt may still show the pause. This lasts
+ * a minute at most, so that the monitor reports a pause that stays.
+ */
 bool wk_vm_is_resuming(const struct worker *w);
-/* The guest is to be ended. True: it was paused, so only SIGKILL reaches it. */
+/*
+ * Disconnects from the helper, because the guest is to be ended. Returns true if the guest was
+ * paused, so that only SIGKILL reaches it.
+ */
 bool wk_vm_pause_end(struct worker *w);
-/* Now and then. */
+/*
+ * Polls the helper: reaps it, handles its messages, and sends VC_E_PAUSE_FAILED to the core if it
+ * ends during a pause. Call it at each tick.
+ */
 void wk_vm_pause_follow(struct worker *w);
 
 #endif

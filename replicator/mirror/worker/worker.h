@@ -23,14 +23,17 @@
 
 #define WK_EVENTS 256  /* events waiting for the core; more: the process ends */
 #define WK_TICK_MS 100 /* how often the core looks at the time */
-/* The same while both hosts hold the same: then only the lease can run out, which lasts seconds.
- * With fifty idle units it is what costs most. */
+/*
+ * The tick while both hosts are in sync: then only the lease can run out, which lasts seconds. With
+ * fifty idle units the tick is the largest cost.
+ */
 #define WK_CALM_TICK_MS 300
 /* with no tick for so long the thread was blocked, and proofs of quorum may lie unread */
 #define WK_BLOCKED_MS 1000
 /* the peer's time for one operation of a guest; then it's given up */
 #define WK_PEER_MS 30000
-#define WK_PEER_SYNC_MS 120000 /* the same while it is resynchronised: beginning anew is dear */
+/* Replaces WK_PEER_MS while the peer is resynchronised, since starting over is expensive. */
+#define WK_PEER_SYNC_MS 120000
 #define WK_SHOWN_MAX 8
 #define WK_REPORT_MS 1000	  /* progress is published at most this often */
 #define WK_VM_DOWN_AGAIN_MS 10000 /* the domain is not ended again sooner */
@@ -122,8 +125,10 @@ struct worker {
 	struct vc_durable last;	 /* as written last */
 	uint64_t map_base;	 /* as the core wanted it last */
 	struct changes *changes; /* until the data path is open */
-	bool incomplete; /* the disk says so of this copy, since it began to lack something */
-	bool gives_up;	 /* word of that is being left on the disk; then the process ends */
+	/* The metadata has recorded this copy as incomplete since it began to lack something. */
+	bool incomplete;
+	/* The copy is being recorded as incomplete; then the process ends. */
+	bool gives_up;
 	struct vr_op write_op, sync_op;
 	struct wk_disk disk;
 	uint8_t slot_bytes[META_SLOT_SIZE];
@@ -146,11 +151,12 @@ struct worker {
 	struct vr_timer tick;
 	struct vc_summary shown;
 	struct vw_status reported; /* without the disk's keys */
-	/* what the data link last complained of; "": of nothing since it was up */
+	/* The data link's last warning; "" if there was none since it came up. */
 	char link_note[256];
 	long shown_values[WK_SHOWN_MAX];
 	enum vt_mode shown_mode; /* the pair's */
-	bool shown_busy;	 /* what is shown has numbers that are over when it is done */
+	/* The last report had figures of something in progress, such as a resync. */
+	bool shown_busy;
 	uint64_t shown_ns;
 	uint64_t limit_ns; /* when resync_max_mbps was read; 0: not in this resync */
 	bool limit_unread; /* the file was wrong then, and that was logged */
@@ -167,95 +173,156 @@ struct worker {
 };
 
 /* main.c */
-/* Ends the process at once; the error is left for the master to tell (never returns). */
+/* Logs the error, leaves it in a file for the master to report, unmounts, and exits with 1. */
 void wk_die(struct worker *w, const char *fmt, ...) __attribute__((format(printf, 2, 3), noreturn));
-/* First attach: mounts, listens for the peer, begins the core. */
+/*
+ * Initialises the core, opens the link, mounts, and starts the tick. Call it at the master's first
+ * attach. Ends the process on failure.
+ */
 void wk_open(struct worker *w);
-/* Opens the store and mounts. */
+/* Opens the store and mounts the unit's directory. Ends the process on failure. */
 void wk_open_path(struct worker *w);
 
 /* master.c */
-/* A listening socket of ours at path; ends the process if there can't be one. */
+/*
+ * Returns a new listening Unix socket at path, replacing any old one. Ends the process on failure.
+ */
 int wk_listen(struct worker *w, const char *path);
+/* Starts to accept the master's connections. A new one replaces the old one. */
 void wk_master_listen(struct worker *w);
 /* Sends w->master.out; a master that doesn't take it is dropped. */
 void wk_master_send(struct worker *w);
+/* Returns true if a master is connected. */
 bool wk_master_there(const struct worker *w);
+/* Returns true if a packet from the master waits in the socket. */
 bool wk_master_unread(const struct worker *w);
+/* Ends the connection to the master, if there is one, and reports the loss to the core. */
 void wk_master_close(struct worker *w);
 
 /* ask.c */
+/* Starts to accept requests on the socket that agents use while vmtwind is away. */
 void wk_ask_listen(struct worker *w);
-/* Sends w->master.out, a reply, to whose request it answers. */
+/* Sends the reply in w->master.out to the master or the agent that made the request. */
 void wk_send_reply(struct worker *w);
 
 /* views.c */
+/* Starts to accept connections from the servers of views. */
 void wk_views_listen(struct worker *w);
 
 /* drive.c */
-/* Hands e to the core as soon as the actions before it are done; fills in time and randomness. */
+/*
+ * Queues a copy of e for the core, which gets it when the earlier actions are done; fills in time
+ * and randomness. Does nothing before wk_open. Ends the process if the queue is full.
+ */
 void wk_event(struct worker *w, struct vc_event *e);
+/* Calls wk_event with an event that has only a type. */
 void wk_event_type(struct worker *w, enum vc_event_type type);
-/* The action that was waited for is done: the next one. */
+/* Notes that the awaited action is done, and continues with the next actions and events. */
 void wk_action_done(struct worker *w);
+/* Starts the worker's periodic timer. */
 void wk_tick_start(struct worker *w);
 
 /* events.c */
+/* Opens the data link, whose reports become the core's events. Ends the process on failure. */
 void wk_link_open(struct worker *w);
+/* Returns the callbacks by which the data path reports to this worker. */
 struct path_events wk_path_events(struct worker *w);
 
 /* report.c */
+/* Handles a control request. The reply carries id, and may be sent later. */
 void wk_request(struct worker *w, uint32_t id, const struct vt_kv *request);
-/* The core's VC_A_REPLY answers it. */
+/*
+ * Passes the request with this id to the core, whose VC_A_REPLY answers it. A waiting request of
+ * the same kind is answered with -EBUSY.
+ */
 void wk_ask_core(struct worker *w, uint32_t id, struct vc_event *request);
-/* What a master that is gone has asked is not answered: its successor counts its requests anew. */
+/* Drops the waiting requests of a master that is gone: its successor numbers requests anew. */
 void wk_forget_master(struct worker *w);
-/* The reply being made, with rc in it; wk_send_reply() sends it. */
+/*
+ * Begins the reply to request id, with the result rc. Returns its key-value list, which belongs to
+ * w, for adding keys. wk_send_reply() sends it.
+ */
 struct vt_kv *wk_begin_reply(struct worker *w, uint32_t id, int rc);
+/* Sends the reply to request id, with the result rc and a text, which may be NULL or "". */
 void wk_reply(struct worker *w, uint32_t id, int rc, const char *text);
+/*
+ * Sends the core's result as the reply to the waiting request of this type, if there is one. A
+ * successful VC_E_UNDO is not answered, but continued with VC_E_FORCE.
+ */
 void wk_reply_core(struct worker *w, enum vc_event_type request, int rc, enum vc_reason reason);
-/* A line for the journal and the unit's log. */
+/* Writes a line to the journal and to the unit's log. */
 void wk_tell(const struct worker *w, const char *text);
+/* Logs the reason's text with wk_tell. For a promotion it also records what may have been lost. */
 void wk_story(struct worker *w, enum vc_reason reason);
-/* The reason's text with the peer's name in it. */
+/* Writes the reason's text into out, with the names of the hosts and the unit filled in. */
 void wk_reason_text(const struct worker *w, enum vc_reason reason, char *out, size_t cap);
+/* Returns the constant "primary" (also while demoting) or "secondary". */
 const char *wk_role_name(const struct worker *w);
+/* Returns true if writes are held, other than for the moment at the end of a resync. */
 bool wk_is_frozen(const struct worker *w);
-/* Publishes what is shown if it changed, or if progress is due. */
+/* Sends the unit's status to the master if it has changed, or if a progress report is due. */
 void wk_report(struct worker *w);
-/* During a step, whose state may not be durable yet: the last report, with news of the disk. */
+/*
+ * Sends the last status again, with the disk's current keys. This is safe during a step, whose
+ * state may not be durable yet.
+ */
 void wk_report_again(struct worker *w);
-/* While this host is the source of a resync: applies the limit in the unit's file, also a new one.
+/*
+ * Applies resync_max_mbps while this host is the source of a resync, and rereads it from the unit's
+ * file at most every 5 s.
  */
 void wk_resync_limit(struct worker *w, uint64_t now);
 
 /* ahead.c: modes async and flush */
+/* Sets the data path's mode, and its limits in bytes and time for the peer's lag. */
 void wk_set_ahead(struct worker *w, enum vt_mode mode);
-/* After each decision: until when the guest may be told ahead of the other host. */
+/*
+ * Passes to the data path until when it may acknowledge writes ahead of the peer. Call it after
+ * each decision.
+ */
 void wk_trust_ahead(struct worker *w);
-/* The guest was told of something that the other host has not confirmed. */
+/* Returns true if an operation was acknowledged to the guest that the peer has not confirmed. */
 bool wk_is_ahead(const struct worker *w);
+/* Sets *out to how far the peer is behind; zero on a secondary, or if less than a second. */
 void wk_lag(const struct worker *w, struct wk_lag *out);
-/* For `status`: what may be missing here after a failover; or why the mode in use is stricter than
- * the file's. "": nothing to say. */
+/*
+ * Writes a note for `status` into out: what may be missing here after a failover, or why the mode
+ * `used` is stricter than that in the unit's file. Writes "" if neither applies.
+ */
 void wk_mode_words(const struct worker *w, enum vt_mode used, char *out, size_t cap);
-/* For the log, when it is promoted alone: whether anything is lost. */
+/* Writes into out whether any writes are lost, for the log when this host is promoted alone. */
 void wk_loss_words(const struct worker *w, char *out, size_t cap);
-/* For `explain`: how far the other host is behind, and what a failover would cost or has cost. */
+/*
+ * Writes a line for `explain` into out: how far the peer is behind, or what a failover would cost
+ * or has cost. Writes "" if none of that applies.
+ */
 void wk_lag_words(const struct worker *w, char *out, size_t cap);
 
 /* vmdown.c */
-/* For libvirt, before QEMU gets a signal: within what a host keeps of its lease for this
- * (vt_timing_own_ms), with time to spare. */
+/*
+ * Returns how many milliseconds libvirt is given before QEMU gets a signal. This fits, with time to
+ * spare, into the part of the lease that a host keeps for it (vt_timing_own_ms).
+ */
 unsigned wk_libvirt_ms(const struct worker *w);
+/*
+ * Starts the process that ends the unit's domain (S6), and does not wait. Does nothing within
+ * WK_VM_DOWN_AGAIN_MS of the last start, unless the guest is paused.
+ */
 void wk_vm_down(struct worker *w);
 /* Collects the process that ended the domain, once it is over. */
 void wk_vm_down_reap(struct worker *w);
 
 /* explain.c */
-/* What the core would answer to a force now. */
+/*
+ * Tries a force on a copy of the core. Returns the rc of its reply, with the reason in *why, or 0
+ * if the core would proceed and answer later.
+ */
 int wk_try_force(struct worker *w, uint64_t now, enum vc_reason *why);
+/*
+ * Returns true if a fork is recorded, or the copies were found diverged, unrelated or rolled back.
+ */
 bool wk_knows_fork(const struct worker *w);
+/* Sends the reply to the `explain` request with this id. */
 void wk_answer_explain(struct worker *w, uint32_t id);
 
 #endif
