@@ -13,11 +13,18 @@
 
 #define VM_NEEDS_MAX 10000 /* bytes */
 
-/* From libvirt's status of the domain, whose unit has that directory. To be freed; NULL: it does
- * not run. Devices are left out if they are too many, and without conn what only libvirt knows. */
+/*
+ * Describes, as XML, what a running domain needs of the target host. status is libvirt's status XML
+ * of the domain, and directory is its unit's. Devices are left out if the text would reach
+ * VM_NEEDS_MAX; if conn is NULL, so is what only libvirt knows. Returns the text, which the caller
+ * frees, or NULL if the domain does not run.
+ */
 char *vm_arrival_needs(virConnectPtr conn, const char *status, const char *directory);
-/* 0, or -ENOTSUP with what this host, which has that name, lacks. What it cannot tell passes,
- * unless nobody else would check it: -EIO. */
+/*
+ * Checks this host, called `host` in messages, against the text from vm_arrival_needs. Returns 0,
+ * or -ENOTSUP with what the host lacks in fail. A need that cannot be checked passes, unless nobody
+ * else would check it (the host's own processor): then it returns -EIO.
+ */
 int vm_arrival_check(virConnectPtr conn, const char *needs, const char *host, struct vt_fail *fail);
 
 #endif

@@ -12,7 +12,7 @@ enum vm_cache {
 	VM_CACHE_UNSAFE,   /* QEMU ignores the guest's flushes */
 };
 
-/* mode "": libvirt's default. */
+/* Returns the class of a disk's cache mode, such as "none". "" means libvirt's default. */
 static inline enum vm_cache vm_cache_of(const char *mode)
 {
 	if (strcmp(mode, "none") == 0 || strcmp(mode, "directsync") == 0)

@@ -31,7 +31,7 @@ struct def_image {
 	const char *name;	   /* its path or volume, or else its type; "": it has no source */
 	const char *file, *device; /* the name, if it has that type */
 	const char *pool;	   /* of a volume */
-	bool network, remote;	   /* it has a server; and that is not this host */
+	bool network, remote;	   /* it has a server; that server is not this host */
 	bool encrypted, sliced;
 	/* The backing file and the data file. NULL: the image's head decides. */
 	const struct def_image *below, *data;
@@ -98,7 +98,7 @@ enum def_need_kind {
 	DEF_FILTER,
 	DEF_POOL,
 	DEF_ADDRESS,	    /* that a console listens on */
-	DEF_PORT,	    /* the same */
+	DEF_PORT,	    /* that a console listens on */
 	DEF_LISTEN_ADDRESS, /* that another device listens on */
 	DEF_LISTEN_PORT,
 	DEF_PROCESSOR, /* the highest one that something is pinned to */
@@ -138,7 +138,7 @@ struct def_vm {
 		const char *mode;
 		bool checked;	  /* libvirt compares its model with the host before a start */
 		bool bare_invtsc; /* it has that feature, but its timer has no frequency */
-		bool bare_reenlightenment; /* the same */
+		bool bare_reenlightenment; /* it has that, but no timer frequency */
 		bool unmigratable;	   /* it is given also what QEMU cannot migrate */
 		bool hyperv_passed;	   /* it has all enlightenments of its host */
 	} cpu;
@@ -169,26 +169,47 @@ struct def_vm {
 	struct def_block *blocks;
 };
 
-/* Any text, or NULL. */
+/*
+ * Parses a domain's XML; xml may be any text, or NULL. Returns its values, with `valid` false if it
+ * is no domain or memory ran out. The caller frees the result with def_free in any case.
+ */
 struct def_vm def_read(const char *xml);
-/* The <domain> may also lie one level deeper, as in libvirt's status file. */
+/*
+ * Parses XML like def_read, but also accepts a <domain> one level below the root, as in libvirt's
+ * status file; then `wrapped` is set. The caller frees the result with def_free.
+ */
 struct def_vm def_read_wrapped(const char *xml);
-/* All disks that a snapshot names, and its memory_file. They have no recorded backing files,
- * because a chain may have been shortened since. */
+/*
+ * Parses a snapshot's XML. Returns all disks that it names, and its memory_file, to be freed with
+ * def_free. The disks have no recorded backing files, because a chain may have been shortened
+ * since.
+ */
 struct def_vm def_read_snapshot(const char *xml);
-/* What libvirt has; flags as for virDomainGetXMLDesc(). */
+/*
+ * Fetches a domain's XML from libvirt, with flags as for virDomainGetXMLDesc(), and parses it.
+ * `valid` is false on failure. The caller frees the result with def_free.
+ */
 struct def_vm def_ask(virDomainPtr dom, unsigned flags);
-/* An element of the caller's document. */
+/*
+ * Returns the values of a <domain> element, or an invalid result for NULL, to be freed with
+ * def_free. The document stays the caller's.
+ */
 struct def_vm def_of(xmlNode *domain);
-/* For each of these, valid or not, and for one that is all zeros. */
+/* Frees a result of any function above, valid or not. Also accepts one that is all zeros. */
 void def_free(struct def_vm *def);
 #define DEF_AUTO __attribute__((cleanup(def_free)))
 
-/* NULL: it has none with that target. */
+/* Returns def's disk with that target, such as "vda", or NULL if there is none. */
 struct def_disk *def_disk(const struct def_vm *def, const char *target);
-/* Zeroed memory, and a copy of a text, that are freed with def. Without memory they are NULL and
- * "", and def is no longer valid. */
+/*
+ * Returns zeroed memory that is freed with def. If out of memory, it returns NULL and makes def
+ * invalid.
+ */
 void *def_alloc(struct def_vm *def, size_t bytes);
+/*
+ * Returns a copy of text that is freed with def. If out of memory, it returns "" and makes def
+ * invalid.
+ */
 const char *def_keep(struct def_vm *def, const char *text);
 
 #endif

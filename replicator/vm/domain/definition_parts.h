@@ -16,15 +16,18 @@ void def_directory_add(struct def_vm *def, const char *path);
 /* Appends a DEF_DOUBT. The reason is a literal that can follow "which". */
 void def_doubt_add(struct def_vm *def, const char *name, const char *reason);
 
-/* definition_devices.c: the needs of a child of <devices>. */
+/* Appends to def the needs of one child of <devices> (definition_devices.c). */
 void def_take_device(struct def_vm *def, const xmlNode *device);
 
-/* definition_network.c: the needs of what listens or connects. */
+/* Appends to def the needs of an <interface> (definition_network.c, like all below). */
 void def_take_interface(struct def_vm *def, const xmlNode *interface);
+/* Appends to def the ports, addresses, networks and directories that a <graphics> needs. */
 void def_take_graphics(struct def_vm *def, const xmlNode *graphics);
-/* A serial line, or any other element that has a character device's type and sources. */
+/*
+ * Appends the needs of a serial line, or of any element with a character device's type and sources.
+ */
 void def_take_line(struct def_vm *def, const xmlNode *line);
-/* The <source> of any layer of a disk. */
+/* Appends the needs of the <source> of any layer of a disk: servers, modules and files. */
 void def_take_disk_source(struct def_vm *def, const xmlNode *source);
 /* Returns the servers that such a <source> names, as in a DEF_SERVER. source may be NULL. */
 const char *def_servers_of(struct def_vm *def, const xmlNode *source);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The features of processors, by libvirt's names. A list has a blank between two names; it is to be
- * freed, and NULL means that it is not known.
+ * CPU features, by libvirt's names. Each function returns a list of names separated by blanks,
+ * which the caller frees, or NULL if the list is not known.
  */
 #ifndef VMTWIN_VM_DOMAIN_FEATURES_H
 #define VMTWIN_VM_DOMAIN_FEATURES_H
@@ -15,14 +15,23 @@ struct vm_hypervisor {
 	const char *type, *emulator; /* as in a definition; "": libvirt's default */
 };
 
-/* What this host offers a guest. */
+/* Returns the CPU features that this host offers a guest (to be freed), or NULL if unknown. */
 char *vm_features_offered(const struct vm_hypervisor *h);
-/* What a guest has that runs here with this <cpu>. */
+/*
+ * Returns the CPU features of a guest that runs on this host with this <cpu> (to be freed), or NULL
+ * if unknown.
+ */
 char *vm_features_used(const struct vm_hypervisor *h, const xmlNode *cpu);
 
-/* The same from the offer, and from the features of its model if it names one. Pure. */
+/*
+ * Computes the CPU features of a guest from its <cpu>, the host's offer, and the features of its
+ * model if it names one. Returns them (to be freed), or NULL if a needed list is NULL. Pure.
+ */
 char *vm_features_of_guest(const xmlNode *cpu, const char *offered, const char *of_model);
-/* Those that are used, but not offered. Pure. */
+/*
+ * Returns the features that are used but not offered (to be freed; "" if none), or NULL if either
+ * list is NULL. Pure.
+ */
 char *vm_features_lacking(const char *used, const char *offered);
 
 #endif

@@ -8,7 +8,10 @@
 
 #include <stdint.h>
 
-/* The definition with a new id, to be freed. NULL: it has no id, or one for that event already. */
+/*
+ * Returns the definition with a new generation id, made of random and event; the caller frees it.
+ * Returns NULL if the definition has no id, or already has one for that event.
+ */
 char *vm_genid_renew(const char *xml, uint64_t event, uint64_t random);
 
 #endif

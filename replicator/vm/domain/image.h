@@ -11,12 +11,12 @@
 
 #define VT_IMAGE_HEAD 80 /* bytes of a file that are looked at */
 
-/* It is a path below dir. */
+/* Returns true if path begins with dir and a '/', and has no "/../" after dir. Reads no file. */
 bool vt_path_inside(const char *path, const char *dir);
 /*
- * The path that a backing file's name means in the image at path: itself, or beside that; "." and
- * ".." resolved by their letters. False: none, a protocol's, or too long. Of "json:{...}" it is the
- * absolute file name in it.
+ * Resolves a backing file's name, found in the image at path, into out. A relative name is taken
+ * from the image's directory; "." and ".." are resolved textually. For "json:{...}" it takes the
+ * absolute file name in it. Returns false if the name is empty, names a protocol, or is too long.
  */
 bool vt_path_beside(const char *path, const char *name, char out[VT_PATH_MAX]);
 
@@ -28,12 +28,15 @@ struct vt_image {
 	uint64_t cluster, map; /* bytes of one, and of its L2 tables; 0: the head is damaged */
 };
 
-/* An image of qcow2 by the beginning of its file, short ones filled up with zeros. False: it is
- * none. */
+/*
+ * Parses the header of a qcow2 image into *out; pad a shorter file with zeros. Returns false if it
+ * is no qcow2 image.
+ */
 bool vt_image_parse(const uint8_t head[VT_IMAGE_HEAD], struct vt_image *out);
 /*
- * Reads that, and the backing file's name as it stands there; "": none, or not readable. 1: an
- * image of qcow2; 0: another file; negative errno.
+ * Reads the qcow2 header of fd into *out, and the backing file's name as stored into name ("" if
+ * there is none, or it is unreadable). Returns 1 for a qcow2 image, 0 for another file, or a
+ * negative errno.
  */
 int vt_image_read(int fd, struct vt_image *out, char name[VT_PATH_MAX]);
 
@@ -46,7 +49,10 @@ struct vt_image_names {
 	char backing[VT_PATH_MAX], backing_format[16];
 	char data_file[VT_PATH_MAX];
 };
-/* 0, also for a file that is no image of qcow2; or negative errno. */
+/*
+ * Reads the names of an image's backing file, backing format and data file into *out. Returns 0,
+ * also for a file that is no qcow2 image, or a negative errno.
+ */
 int vt_image_names(int fd, struct vt_image_names *out);
 
 #endif

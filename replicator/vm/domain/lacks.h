@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* S14: whatever vmtwin saves, restores or calls ready has every file that the VM needs. */
+/*
+ * Finds the files that a VM needs and that are missing. S14: whatever vmtwin saves, restores or
+ * calls ready has every file that the VM needs.
+ */
 #ifndef VMTWIN_VM_DOMAIN_LACKS_H
 #define VMTWIN_VM_DOMAIN_LACKS_H
 
@@ -17,10 +20,9 @@ struct vm_lack {
 };
 
 /*
- * What the VM would not start without, and is missing or unreadable; NULL: nothing. The list is
- * freed with def. It covers:
- *  - each layer and data file of each disk, in the unit or not, whether the XML or an image names
- * it;
+ * Returns the files that the VM needs to start and that are missing or unreadable, or NULL if
+ * there are none. The list is freed with def. It covers:
+ *  - each layer and data file of each disk, in the unit or not, named by the XML or an image;
  *  - a firmware, kernel, ROM or persistent memory in the unit;
  *  - an NVRAM or TPM state that the VM has had, unless the unit has its spare copy.
  * A file that exists outside of the unit is no lack; vt_layers_of() tells which those are.
@@ -31,7 +33,10 @@ struct vm_lack {
  */
 const struct vm_lack *vm_lacks(struct def_vm *def, struct vt_disks where,
 			       const struct vm_saved *saved);
-/* The rule for one layer, for those who walk them anyway. */
+/*
+ * Returns true if this layer is missing or unreadable, and the VM needs it to start. This is the
+ * rule of vm_lacks, for callers that walk the layers anyway.
+ */
 bool vm_lacks_layer(const struct vt_layer *layer);
 
 #endif

@@ -20,7 +20,7 @@ enum vt_place {
 struct vt_layer {
 	const struct def_disk *disk; /* NULL: it is another file */
 	const char *target;	     /* vda */
-	const char *format;	     /* qcow2; "": not told */
+	const char *format;	     /* qcow2; "": not stated */
 	const char *pool;	     /* of libvirt, whose volume name is; "": none */
 	char name[VT_PATH_MAX];	     /* as the XML or the image above calls it */
 	char path[VT_PATH_MAX];	     /* without symbolic links; "": no file or device is known */
@@ -39,8 +39,10 @@ struct vt_disks {
 	/* where its files are read: the store's data, or the directory. The directory itself is not
 	 * entered otherwise, so a mount that hangs holds nothing up. */
 	const char *at;
-	/* A volume's path, or another text if it is on the network. False: it can't be told. NULL:
-	 * never. See vt_volume_path. */
+	/*
+	 * Writes a volume's path to out, or another text if it is on the network. Returns false if
+	 * that is unknown. If NULL, no volume is resolved. See vt_volume_path.
+	 */
 	bool (*volume)(void *libvirt, const char *pool, const char *volume, char out[VT_PATH_MAX]);
 	void *libvirt;
 };
@@ -60,12 +62,16 @@ struct vt_walk {
 	} step[2];
 };
 
+/* Returns an iterator over all layers of def's disks, for vt_layers_next. It needs no freeing. */
 struct vt_walk vt_layers_of(const struct def_vm *def, struct vt_disks where);
-/* Valid until the next call. NULL: that was all. */
+/* Returns the next layer, which is valid until the next call, or NULL at the end. */
 const struct vt_layer *vt_layers_next(struct vt_walk *walk);
-/* The image that the disk itself names: no backing file, data file or copy. */
+/* Returns true for the image that the disk itself names: no backing file, data file or copy. */
 bool vt_layer_is_top(const struct vt_layer *layer);
-/* Where any other file or device is, and whether it exists. */
+/*
+ * Resolves the path of any file or device. Returns a layer without a disk, whose path and place say
+ * where it is, and whose error is 0 if it exists.
+ */
 struct vt_layer vt_layers_locate(struct vt_disks where, const char *name);
 /* Returns true if the path leads to a share that does not answer. */
 bool vt_path_hangs(const char *path);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What keeps a running VM from moving live, as far as that can be seen beforehand. */
+/* Finds what prevents the live migration of a running VM, as far as that can be seen beforehand. */
 #ifndef VMTWIN_VM_DOMAIN_LIVE_H
 #define VMTWIN_VM_DOMAIN_LIVE_H
 
@@ -13,16 +13,21 @@ struct vm_live {
 	bool own_cpu;	      /* the guest sees this host's processor, so it needs the same there */
 };
 
-/* libvirt's file of a running domain's status, which is read without waiting for QEMU. To be freed;
- * NULL: there is none. */
+/*
+ * Reads libvirt's status file of a running domain, which needs no answer from QEMU. Returns its
+ * text, which the caller frees, or NULL if it is missing or unreadable.
+ */
 char *vm_status_read(const char *domain);
-/* From that file. False: there is none. */
+/* Fills *out from the domain's status file. Returns false if there is none: it does not run. */
 bool vm_live_look(const char *domain, struct vm_live *out);
-/* The same from that file's text. */
+/* Fills *out from the text of a status file. Returns false if the text is no such status. */
 bool vm_live_judge(const char *status, struct vm_live *out);
-/* With this mode of its <cpu>, the guest sees its host's processor. */
+/* Returns true if a <cpu> of this mode shows the guest its host's processor. */
 bool vm_cpu_is_hosts(const char *mode);
-/* This host's kind of processor: equal for those that a guest cannot tell apart. */
+/*
+ * Writes this host's processor vendor and model to out, or "unknown". The text is equal for
+ * processors that a guest cannot tell apart.
+ */
 void vm_live_cpu(char out[VM_CPU_TEXT]);
 
 #endif

@@ -5,9 +5,12 @@
 
 #include <stdint.h>
 
-/* With a unit as libvirt has them: "KiB", "M", "GB", "bytes". The default is KiB. */
+/*
+ * Returns a size in KiB, given its number and a unit of libvirt such as "KiB", "M", "GB" or
+ * "bytes". The unit "" means KiB.
+ */
 uint64_t vm_kib_of(const char *number, const char *unit);
-/* The number behind key in the file's first line that begins with it; 0: none. */
+/* Returns the number after key in the file's first line that begins with key, or 0 if none does. */
 uint64_t vm_number_in(const char *path, const char *key);
 
 #endif

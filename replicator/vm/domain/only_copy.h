@@ -14,11 +14,17 @@ struct vm_only_copy {
 	char command[VT_READY_TEXT]; /* saves the data while the VM runs */
 };
 
-/* Finds the first such layer of a disk, or else the NVRAM. qemu: the process; if it is 0, or its
- * files cannot be seen, only a missing layer is found. */
+/*
+ * Looks for a layer of a disk, or else the NVRAM, whose file was deleted, renamed or replaced under
+ * the running QEMU. Returns true, and describes the first one in *out, if there is one. qemu is the
+ * pid; if it is 0, or its files cannot be seen, only a missing layer is found.
+ */
 bool vm_only_copy_of(const struct def_vm *live, struct vt_disks where, pid_t qemu,
 		     struct vm_only_copy *out);
-/* The same for the unit's domain on this host. A VM that is no unit has no directory and no store.
+/*
+ * Runs vm_only_copy_of for the unit's domain on this host. Returns true if it finds such a file;
+ * false also if the domain does not run or conn is NULL. For a VM that is no unit, leave the unit's
+ * directory and store empty.
  */
 bool vm_only_copy_ask(virConnectPtr conn, const struct vt_unitconf *unit, struct vm_only_copy *out);
 /* Returns true if the running guest writes to an overlay, and its next start would be on an image

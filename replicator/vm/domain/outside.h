@@ -9,8 +9,8 @@
 #include "vm/domain/disks.h"
 
 /*
- * Fills the disks of fresh from what the VM runs with, is about to, or has run with (fresh->off).
- * at: where the directory's files are read. old: what was saved last.
+ * Fills the disk entries of fresh from def: what the VM runs with, is about to run with, or has run
+ * with (fresh->off). at is where the directory's files are read; old is the last saved record.
  */
 void vm_outside_record(const struct def_vm *def, const char *directory, const char *at,
 		       const struct vm_saved *old, struct vm_saved *fresh);

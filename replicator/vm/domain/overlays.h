@@ -32,23 +32,26 @@ struct vm_images {
 	struct vm_overlay *overlay;
 };
 
-/* The path without symbolic links, or as it is if there is no such file. */
+/*
+ * Writes path with its symbolic links resolved to out, or path unchanged if there is no such file
+ * or its share does not answer.
+ */
 void vm_real_path(const char *path, char out[VT_PATH_MAX]);
 /*
- * Finds all overlays in the directory and below, by looking at its files in another place: at. The
- * paths are those that they have in the directory. 0, or negative errno and fail says what can't be
- * read.
+ * Finds all overlays in the directory and below, reading its files in the directory `at`. The
+ * results have the paths in `directory`. The caller frees *out with vm_images_free. Returns 0, or a
+ * negative errno with the reason in fail.
  */
 int vm_images_find(const char *directory, const char *at, struct vm_images **out,
 		   struct vt_fail *fail);
 void vm_images_free(struct vm_images *images);
-/* A new one at the end, all zeros. NULL: no memory, or VM_OVERLAYS_MAX. */
+/* Appends a zeroed overlay and returns it, or NULL if out of memory or at VM_OVERLAYS_MAX. */
 struct vm_overlay *vm_images_add(struct vm_images *images);
 
 /* Returns true if the file's name begins with VM_SNAPSHOT_PREFIX. */
 bool vm_has_snapshot_name(const char *path);
 bool vm_time_before(struct timespec a, struct timespec b);
-/* The one image is below the other one in its chain. */
+/* Returns true if image is a direct or indirect backing file of top. */
 bool vm_images_is_below(const struct vm_images *all, const char *image, const char *top);
 
 enum vm_choice {
@@ -57,7 +60,10 @@ enum vm_choice {
 	VM_IMAGE_NEWER,
 	VM_IMAGE_UNSURE, /* why says what is in the way, next names the overlay that it is about */
 };
-/* Which image a VM has to write to whose definition names this one (a real path). Pure. */
+/*
+ * Decides which image a VM must write to if its definition names `image`, a real path. Returns the
+ * verdict; next gets the chosen image, or the overlay in doubt with the reason in why. Pure.
+ */
 enum vm_choice vm_images_choose(const struct vm_images *all, const char *image,
 				char next[VT_PATH_MAX], struct vt_fail *why);
 

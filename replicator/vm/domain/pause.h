@@ -5,11 +5,16 @@
 
 #include "vm/domain/layers.h"
 
-/* What makes the paused VM a danger or a hindrance to its successor on the other host. status: as
- * vm_status_read() gives it, or NULL. directory: the unit's. "it uses ..."; NULL: nothing. */
+/*
+ * Returns why the paused VM would endanger or hinder its successor on the other host, as a constant
+ * text such as "it uses ...", or NULL if it would not. status comes from vm_status_read(), and may
+ * be NULL; directory is the unit's.
+ */
 const char *vm_pause_obstacle(const char *status, const char *directory);
-/* If a write to one of its disks gets ENOSPC, QEMU repeats it later, and nobody sees an error.
- * It reads the heads of images. */
+/*
+ * Returns true if, for all of the VM's disks, QEMU retries a write that gets ENOSPC later, so that
+ * nobody sees an error. status comes from vm_status_read(). Reads the headers of images.
+ */
 bool vm_repeats_writes(const char *status, struct vt_disks where);
 
 #endif

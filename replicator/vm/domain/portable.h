@@ -14,10 +14,12 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* Of a domain, snapshot or checkpoint, as libvirt prints it; other texts stay as they are. To be
- * freed. NULL: no memory. */
+/*
+ * Returns the portable form of a domain, snapshot or checkpoint as libvirt prints it; other texts
+ * are copied unchanged. The caller frees it. Returns NULL if out of memory.
+ */
 char *vm_portable(const char *xml);
-/* The first len bytes of text and xml have the same portable form. */
+/* Returns true if the first len bytes of text have the same portable form as xml. */
 bool vm_portable_same(const char *text, size_t len, const char *xml);
 
 #endif

@@ -11,23 +11,36 @@
 
 #include "base/log.h"
 
-/* Is this the command line of domain's QEMU? len bytes and a zero behind them; each argument ends
- * with a zero. */
+/*
+ * Returns true if cmdline is the command line of domain's QEMU. It has len bytes and a NUL after
+ * them; each argument ends with a NUL.
+ */
 bool qemu_proc_names(const char *cmdline, size_t len, const char *domain);
 #define QEMU_PID_FILE_MAX 512
-/* Where libvirt keeps its pid: it escapes the name as if for XML. False: there can be no such file.
+/*
+ * Writes the path of libvirt's pid file for the domain to out; libvirt escapes the name as for XML.
+ * Returns false if the name has a '/' or the path does not fit.
  */
 bool qemu_proc_pid_file(const char *domain, char *out, size_t cap);
-/* The pid of domain's living QEMU, 0: there is none, negative errno: can't be told. */
+/*
+ * Returns the pid of domain's QEMU, 0 if there is none, or a negative errno if that is unknown
+ * (-EAGAIN: the process is exiting).
+ */
 pid_t qemu_proc_find(const char *domain);
 /*
- * Ends domain's QEMU: SIGTERM, which lets it flush, and SIGKILL after half of limit_ms. 0: none is
- * left; -ETIMEDOUT or another negative errno with the reason in fail.
+ * Ends domain's QEMU with SIGTERM, which lets it flush, and with SIGKILL after half of limit_ms.
+ * Returns 0 if none is left, or -ETIMEDOUT or another negative errno with the reason in fail.
  */
 int qemu_proc_end(const char *domain, int limit_ms, struct vt_fail *fail);
-/* The same by SIGKILL at once. */
+/*
+ * Ends domain's QEMU with SIGKILL, and waits up to limit_ms. Returns 0 if none is left, or
+ * -ETIMEDOUT or another negative errno with the reason in fail.
+ */
 int qemu_proc_kill(const char *domain, int limit_ms, struct vt_fail *fail);
-/* No thread of it runs an instruction until SIGCONT. 0 or negative errno. */
+/*
+ * Sends SIGSTOP to each thread of the process, so that none runs an instruction until SIGCONT.
+ * Returns 0, or a negative errno.
+ */
 int qemu_proc_stop(pid_t pid);
 
 #endif

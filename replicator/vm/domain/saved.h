@@ -66,33 +66,54 @@ struct vm_saved {
 	struct timespec entered;
 };
 
-/* A new entry at the end, all zeros. NULL: no memory. */
+/* Appends a zeroed entry to the unused overlays and returns it, or NULL if out of memory. */
 struct vm_unused *vm_saved_add(struct vm_saved *saved);
-/* The entry of this path, or NULL. */
+/* Returns the entry of the unused overlay with this path, or NULL. */
 const struct vm_unused *vm_saved_find(const struct vm_saved *saved, const char *path);
-/* The disk's entry, which is added if there is none. NULL: no memory. */
+/*
+ * Returns the entry of the disk with this target, adding an empty one if needed. Returns NULL if
+ * out of memory, or if there are too many disks.
+ */
 struct vm_disk *vm_saved_add_disk(struct vm_saved *saved, const char *target);
-const struct vm_disk *vm_saved_disk(const struct vm_saved *saved, const char *target); /* or NULL */
-/* The first disk with newer data than the unit has, or NULL. */
+/* Returns the entry of the disk with this target, or NULL. */
+const struct vm_disk *vm_saved_disk(const struct vm_saved *saved, const char *target);
+/* Returns the first disk whose newest data is outside the unit, or NULL. */
 const struct vm_disk *vm_saved_outside(const struct vm_saved *saved);
 bool vm_states_have(const struct vm_states *states, const char *path);
+/* Adds path to the set, unless it is there already, relative or too long, or the set is full. */
 void vm_states_add(struct vm_states *states, const char *path);
-void vm_saved_free(struct vm_saved *saved); /* what it points to */
+/* Frees the lists that saved points to, but not saved itself. */
+void vm_saved_free(struct vm_saved *saved);
 
-/* This host's name as saved has it. */
+/* Writes this host's name, as saved definitions record it, to out. */
 void vm_saved_host(char out[VT_HOST_NAME_MAX + 1]);
+/* Returns the checksum of xml, as saved definitions record it. */
 uint64_t vm_saved_sum(const char *xml);
-/* libvirt's XML was saved with this sum: in its portable form, or as it is by an older release. */
+/*
+ * Returns true if sum is the checksum of xml's portable form, or of xml itself, as an older release
+ * saved it.
+ */
 bool vm_saved_had_sum(const char *xml, uint64_t sum);
-/* Any text; what can't be read counts as not there. To be freed by vm_saved_free. */
+/*
+ * Parses the trailing comment of a saved definition into *out. Accepts any text, and ignores what
+ * it cannot read. The caller frees *out with vm_saved_free.
+ */
 void vm_saved_parse(const char *text, struct vm_saved *out);
-/* The text for XML and what saved tells besides; to be freed. NULL: no memory. */
+/*
+ * Returns the text to save: xml in its portable form, then a comment with the record `saved`. The
+ * caller frees it. Returns NULL if out of memory.
+ */
 char *vm_saved_print(const char *xml, const struct vm_saved *saved);
-/* host saved the text from libvirt's definition there, which is another one now (xml): that is the
- * newer one. */
+/*
+ * Returns true if libvirt's definition on `host` (xml) is newer than the saved text: that host
+ * saved the text, it is intact, and xml differs from it now. saved is the parsed text.
+ */
 bool vm_saved_is_older(const struct vm_saved *saved, const char *text, const char *host,
 		       const char *xml);
-/* The VM had done with this overlay, and nobody has written to it since, or only others. */
+/*
+ * Returns true if saved lists this overlay as unused, and nobody but others (VM_WRITER_OTHER) has
+ * written to it since.
+ */
 bool vm_saved_unused(const struct vm_saved *saved, const struct vm_overlay *overlay);
 
 #endif

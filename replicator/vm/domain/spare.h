@@ -13,21 +13,26 @@
 #define VM_SPARE_DIR "spare"
 #define VM_SPARE_PATH (2 * VT_PATH_MAX + 64)
 
-/* The files that a domain's XML has its states in, whether they are there or not. */
+/* Sets out to the paths of the domain's TPM state and NVRAM files, whether they exist or not. */
 void vm_spare_list(const struct def_vm *def, const char *directory, struct vm_states *out);
-/* Those of them that are there, or were when old was saved: into fresh. */
+/* Adds to fresh->states the domain's state files that exist, or that `old` lists. */
 void vm_spare_record(const struct def_vm *def, const char *directory, const struct vm_saved *old,
 		     struct vm_saved *fresh);
-bool vm_spare_is_missing(const char *path); /* or empty */
-/* The state is missing, and so is its copy. */
+/* Returns true if the file does not exist, or is empty. */
+bool vm_spare_is_missing(const char *path);
+/* Returns true if both the state file at path and its spare copy are missing or empty. */
 bool vm_spare_is_lost(const char *directory, const char *path);
 /*
- * Brings the copy up to date; that of a missing state stays. replaced: "", or where the old copy is
- * kept, because libvirt has made another TPM. 0 or negative errno.
+ * Updates the spare copy of the state file at path; the copy of a missing state stays. If libvirt
+ * has made another TPM, the old copy is renamed, and replaced gets its new path; else "". Returns
+ * 0, or a negative errno.
  */
 int vm_spare_keep(const char *directory, const char *path, char replaced[VM_SPARE_PATH]);
-/* Puts the copy in the state's place. A state that is there is kept with the end VT_TPM_REPLACED.
- * 1: done; 0: they are equal, or there is no copy; or negative errno. */
+/*
+ * Copies the spare copy over the state file at path. An existing state is kept with the suffix
+ * VT_TPM_REPLACED. Returns 1 if it was copied, 0 if the two are equal or there is no copy, or a
+ * negative errno.
+ */
 int vm_spare_restore(const char *directory, const char *path);
 
 #endif

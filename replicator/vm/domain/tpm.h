@@ -18,7 +18,10 @@
 #define VT_TPM_LIBVIRT "/var/lib/libvirt/swtpm"
 #define VT_TPM_REPLACED ".replaced"
 
-/* Where libvirt keeps the state of the domain with this uuid. 0, or -EINVAL: it is no uuid. */
+/*
+ * Writes to place the directory in which libvirt keeps the TPM state of the domain with this uuid.
+ * Returns 0, or -EINVAL if it is no uuid.
+ */
 int vt_tpm_place(char place[VT_PATH_MAX], const char *uuid);
 /* What becomes of a state that is there already. */
 enum vt_tpm_old {
@@ -26,29 +29,41 @@ enum vt_tpm_old {
 	VT_TPM_KEPT,	/* its file gets the end .replaced, unless there is such a file */
 	VT_TPM_DROPPED, /* it was only a copy */
 };
-/* Copies a file with a state, which may be an NVRAM too, between open directories. An empty one is
- * no state. 1: copied; 0: it need not be; or negative errno. */
+/*
+ * Copies the state file `name`, of a TPM or an NVRAM, between two open directories. An empty file
+ * counts as no state. Returns 1 if it was copied, 0 if that was not needed, or a negative errno.
+ */
 int vt_tpm_copy_file(int from, int to, const char *name, enum vt_tpm_old mode);
-/* Makes a directory durably, unless it is there. 0 or negative errno. */
+/* Creates a directory durably, unless it exists. Returns 0, or a negative errno. */
 int vt_tpm_make_directory(const char *path, mode_t mode);
-/* Copies the state from one such directory to another, which is made if need be, durably: how many
- * files that were, or negative errno. */
+/*
+ * Copies a TPM's state durably from one state directory to another, which is created if needed.
+ * Returns the number of files copied, or a negative errno with the reason in fail.
+ */
 int vt_tpm_copy(const char *from, const char *to, enum vt_tpm_old old, struct vt_fail *fail);
 /*
- * Binds the unit's tpm/ to libvirt's place. A state that only libvirt has is copied into the unit
- * before. 1: it was; 0: not; or negative errno.
+ * Bind-mounts the unit's tpm/ on libvirt's state directory. A state that only libvirt has is first
+ * copied into the unit. Returns 1 if a state was copied, 0 if none was, or a negative errno with
+ * the reason in fail.
  */
 int vt_tpm_bind(const char *domain, const char *uuid, const char *directory, struct vt_fail *fail);
 /*
- * For a VM that runs with libvirt's state, as one does that an older release has started: the unit
- * gets a copy, and a newer one with each call until the next start. If the unit has a state of its
- * own, that stays. 1: the first copy; 0; or negative errno.
+ * Copies libvirt's TPM state into the unit, for a VM that runs without the bind mount, as one does
+ * that an older release has started. Each call updates the copy, until the next start. A state of
+ * the unit's own is not replaced. Returns 1 for the first copy, otherwise 0, or a negative errno
+ * with the reason in fail.
  */
 int vt_tpm_save(const char *uuid, const char *directory, struct vt_fail *fail);
-/* Takes the binding away, also if the unit's mount hangs or is gone. Not bound: 0. */
+/*
+ * Removes the bind mount, even if the unit's mount hangs or is gone. Returns 0, also if there was
+ * none, or a negative errno with the reason in fail.
+ */
 int vt_tpm_unbind(const char *domain, struct vt_fail *fail);
-/* The VM leaves the unit: libvirt's place gets the state in files/tpm/, if there is one. 0 or
- * negative errno. */
+/*
+ * Removes the bind mount and copies the state in files/tpm/, if there is one, to libvirt's
+ * directory. This is for a VM that leaves its unit. Returns 0, or a negative errno with the reason
+ * in fail.
+ */
 int vt_tpm_release(const char *domain, const char *uuid, const char *files, struct vt_fail *fail);
 
 #endif

@@ -23,10 +23,12 @@
 unsigned vm_qemu_major(virConnectPtr conn);
 /* Returns true if the disk, or its controller, has an I/O thread. */
 bool vm_disk_has_iothread(const struct def_vm *def, const struct def_disk *disk);
-/* Returns true if the disk can have these settings, and nobody has chosen its `io`. */
+/* Returns true if the disk can have io='native' and an I/O thread, and its `io` is not set. */
 bool vm_disk_is_untuned(const struct def_vm *def, const struct def_disk *disk);
-/* Writes them into def's XML if the disk is untuned, and that major version of QEMU is fit for
- * them. Returns true if it has done so. */
+/*
+ * Gives an untuned disk io='native' and an I/O thread in def's XML, if qemu_major is at least
+ * VM_QEMU_FOR_IOTHREADS. Returns true if it has done so.
+ */
 bool vm_disk_tune(const struct def_vm *def, const struct def_disk *disk, unsigned qemu_major);
 /* Returns an id that is higher than those of all I/O threads of the domain. */
 unsigned vm_next_iothread(const struct def_vm *def);

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* libvirt's storage pools. Asked by lists: a lookup that fails leaves an error in libvirtd's log.
+/*
+ * Finds libvirt's storage pools and volumes. It lists the pools instead of looking one up, because
+ * a failed lookup leaves an error in libvirtd's log.
  */
 #ifndef VMTWIN_VM_DOMAIN_VOLUME_H
 #define VMTWIN_VM_DOMAIN_VOLUME_H
@@ -8,12 +10,18 @@
 
 #include "vm/domain/layers.h"
 
-/* To be freed by virStoragePoolFree. NULL with *known set: there is none of that name. */
+/*
+ * Returns the pool of that name, to be freed with virStoragePoolFree, or NULL. *known is true if
+ * libvirt has answered, so that NULL means that there is no such pool.
+ */
 virStoragePoolPtr vt_pool_find(virConnectPtr conn, const char *name, bool *known);
-/* For struct vt_disks; libvirt is a virConnectPtr or NULL. A pool that is a directory need not be
- * active or know the volume. */
+/*
+ * Writes a volume's path to out, or "TYPE:VOLUME" for a network pool. Returns false if that is
+ * unknown. A pool that is a directory need not be active or know the volume. libvirt is a
+ * virConnectPtr or NULL. This is the callback for struct vt_disks.
+ */
 bool vt_volume_path(void *libvirt, const char *pool, const char *volume, char out[VT_PATH_MAX]);
-/* A walk that follows volumes too. For vt_layers_of(). */
+/* Returns a struct vt_disks for vt_layers_of() that also resolves volumes, through conn. */
 struct vt_disks vt_volume_walk(virConnectPtr conn, const char *directory, const char *at);
 
 #endif
