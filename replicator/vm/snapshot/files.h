@@ -19,7 +19,10 @@
 #define SNAPSHOT_DEFINITION "definition.xml"
 #define SNAPSHOT_TIME "time"
 
-/* Looks at a unit's files, which are in its directory or in its store's data. */
+/*
+ * Returns the time and size of the unit's snapshot, or that it is unfinished; all zero if there is
+ * none. files is the unit's directory or its store's data.
+ */
 struct vt_snapshot snapshot_look(const char *files);
 /* Returns true if the path names one of the overlays that are made here. One that `virsh blockpull`
  * has filled with its base's data is an ordinary image. */
@@ -39,7 +42,10 @@ bool snapshot_base_of(const char *overlay, char base[VT_PATH_MAX]);
  */
 int snapshot_save_states(const struct def_vm *def, const char *directory, const char *folder,
 			 struct vt_fail *fail);
-/* Puts those of SNAPSHOT_DIR back, for a VM that is off. Returns the same. */
+/*
+ * Restores the NVRAM and the TPM's state from SNAPSHOT_DIR. The VM must be off. Returns 0, or a
+ * negative errno with the reason in fail.
+ */
 int snapshot_restore_states(const struct def_vm *def, const char *directory, struct vt_fail *fail);
 
 #endif

@@ -14,29 +14,34 @@ struct trial_copy {
 	const char *name;
 	const char *directory; /* the unit's: libvirt must not relabel a file there */
 	const char *nvram;     /* a copy of the VM's; NULL: there is none */
-	bool runs;	       /* its guest does, as in a drill. A trial start stays paused */
+	bool runs;	       /* its guest runs, as in a drill; a trial start is paused */
 	bool selinux;	       /* libvirt labels files for it */
-	/* That network of libvirt hands out devices of the host. */
+	/* Returns true if that network of libvirt hands out devices of the host. */
 	bool (*has_devices)(void *ctx, const char *network);
 	void *ctx;
 };
 
-/* Turns a <domain> into its copy. Pure. */
+/* Rewrites a <domain> in place into the definition of its harmless copy, without disks. Pure. */
 void trial_make_copy(xmlNode *domain, const struct trial_copy *how);
 /* Adds a file as a read-only disk, with the cache and I/O modes of the <disk> `like`. One that is
  * the unit's keeps its owner and label, and is not locked against the VM. */
 void trial_add_disk(xmlNode *domain, const struct trial_copy *how, const char *path,
 		    const xmlNode *like, bool of_unit);
-/* Adds a disk like that one of the VM, with this image. Returns the element that names the image.
+/*
+ * Adds a disk with the image at path, modelled on the VM's <disk> `like`. Returns the new element,
+ * which names the image.
  */
 xmlNode *trial_add_image(xmlNode *domain, const xmlNode *like, const char *path,
 			 const char *format);
 /* Puts a backing file below the image that this element names, and returns its element. libvirt
  * then ignores the names in the images, which lead to the VM's own files. */
 xmlNode *trial_add_backing(xmlNode *image, const char *path, const char *format);
-/* libvirt is to leave that element's file with its owner and label. */
+/* Marks the file that the element `image` names, so that libvirt keeps its owner and label. */
 void trial_keep_labels(const xmlNode *domain, const struct trial_copy *how, xmlNode *image);
-/* The same for each copy of that name, because libvirt and AppArmor keep files by it. */
+/*
+ * Writes the uuid of the copy with this name to out, and returns out. It depends only on the name,
+ * because libvirt and AppArmor keep files by uuid.
+ */
 const char *trial_uuid(const char *name, char out[TRIAL_UUID]);
 
 #endif

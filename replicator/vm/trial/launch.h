@@ -19,15 +19,27 @@ struct trial_launch {
 	gid_t group;
 };
 
-/* False: libvirt does not answer, or still has an earlier copy of that name. */
+/*
+ * Connects to libvirt, and waits up to 5 s for an earlier copy of the same name to end. Returns
+ * false if libvirt does not answer, or still has that copy.
+ */
 bool trial_connect(struct trial_launch *t);
-/* Makes the copy's definition, without disks. False: there is no memory. */
+/*
+ * Makes the copy's definition from `real`, without disks, as t->copy, and finds QEMU's user and
+ * group. Returns false if out of memory.
+ */
 bool trial_fit(struct trial_launch *t, const struct def_vm *real);
-/* The copy, transient and paused. NULL: libvirt's last error says why. */
+/*
+ * Starts the copy as a transient, paused domain that ends with the connection. Returns it, to be
+ * freed with virDomainFree, or NULL; then libvirt's last error says why.
+ */
 virDomainPtr trial_create(const struct trial_launch *t);
 void trial_disconnect(struct trial_launch *t);
 
-/* Copies a small file, such as an NVRAM, to a new one. An empty one is not copied. */
+/*
+ * Copies a small file, such as an NVRAM, to the new file `to`. Returns true on success. If the copy
+ * fails or the source is empty, it deletes `to` and returns false.
+ */
 bool trial_copy_file(const char *from, const char *to);
 
 #endif

@@ -53,26 +53,46 @@ struct trial_result {
 };
 
 /* These four are pure. */
-/* Returns true if the VM or its copy has started on this host as it is now (trial_host_basis()). */
+/*
+ * Returns true if the VM or its copy has started on this host as it is now (trial_host_basis()).
+ * Pure.
+ */
 bool trial_is_proven(const struct trial_record *r, long host_basis);
+/* Returns true if a trial is due: its time has come, or the basis has changed. Pure. */
 bool trial_is_due(const struct trial_record *r, struct trial_basis basis, long now_ms);
+/*
+ * Enters a trial's result into r, and sets when the next one is due: in an hour after a pass,
+ * otherwise after a delay that grows from 10 s to an hour. Pure.
+ */
 void trial_conclude(struct trial_record *r, const struct trial_result *result,
 		    struct trial_basis basis, long now_ms);
-/* As one line. One that is too long loses its middle: QEMU's warnings come before its error. */
+/*
+ * Writes the error message `said` to out as one line, without QEMU's timestamps. One that is too
+ * long loses its middle, because QEMU's warnings come before its error. Pure.
+ */
 void trial_reason(char out[TRIAL_REASON], const char *said);
 
+/* Returns CLOCK_BOOTTIME in milliseconds. */
 long trial_now_ms(void);
-/* Changes with libvirt's daemon, its hooks and objects, and the installed packages. */
+/*
+ * Returns a hash, never 0, that changes with libvirt's daemon, its hooks and objects, and the
+ * installed packages.
+ */
 long trial_host_basis(void);
+/* Returns a hash, never 0, that changes when the file does. */
 long trial_file_basis(const char *path);
 
-/* One that is missing or damaged is zeroed. */
+/* Reads the unit's record into *r. If it is missing or damaged, *r is zeroed. */
 void trial_load(struct trial_record *r, const char *unit);
+/* Writes the unit's record. Errors are not reported. */
 void trial_save(const struct trial_record *r, const char *unit);
 
-/* The VM itself has failed to start or arrive here, with libvirt's virErrorNumber and message. Or
- * it has started. unit may be NULL. */
+/*
+ * Records that the VM itself has failed to start or arrive here. code and said are libvirt's
+ * virErrorNumber and message. unit may be NULL.
+ */
 void trial_note_failure(const char *unit, enum trial_failure failure, int code, const char *said);
+/* Records that the VM itself has started here, which clears any failure. unit may be NULL. */
 void trial_note_success(const char *unit);
 
 #endif

@@ -8,12 +8,21 @@
 
 #define TRIAL_LIMIT_S 50
 
-/* A host makes one trial at a time. The turn is a descriptor, to be closed; -1: it has not come
- * within the time. */
+/*
+ * Takes the lock that allows one trial at a time on a host (the turn), waiting up to limit_ms.
+ * Returns a descriptor, which the caller closes to release it, or -1 on a timeout or error.
+ */
 int trial_take_turn(int limit_ms);
-/* With the turn. xml: a definition that root may act on. The unit need not exist yet. */
+/*
+ * Runs a trial start of the definition xml, for up to TRIAL_LIMIT_S, and puts the result in *out.
+ * The caller holds the turn. xml must be a definition that root may act on. The unit need not exist
+ * yet.
+ */
 void trial_start(const struct vt_unitconf *unit, const char *xml, struct trial_result *out);
-/* With the turn. Ends the QEMU of a trial during which libvirt's daemon was restarted. */
+/*
+ * Kills the QEMU left by a trial during which libvirt's daemon was restarted. The caller holds the
+ * turn.
+ */
 void trial_tidy(const char *unit);
 
 #endif

@@ -11,11 +11,18 @@
 #define TRIAL_TURN_MS 60000
 #define TRIAL_PATH (VT_PATH_MAX + 160)
 
-/* trial_start in that vmtwind.conf. A file with an error allows none. */
+/*
+ * Returns true if trial_start in the vmtwind.conf at this path allows trials. A file with an error
+ * allows none.
+ */
 bool trial_is_allowed(const char *host_conf);
-/* The file that the VM would be started from. config: its resource's parameter, or "". */
+/*
+ * Writes to path the file that the VM would be started from, and returns path. A file of the unit
+ * is named by its place in the store. config is the resource's parameter, or "".
+ */
 const char *trial_definition(const struct vt_unitconf *unit, const char *config,
 			     char path[TRIAL_PATH]);
+/* Returns the basis made of host, from trial_host_basis(), and a hash of the file `definition`. */
 struct trial_basis trial_basis_of(long host, const char *definition);
 
 enum trial_place {
@@ -23,11 +30,17 @@ enum trial_place {
 	TRIAL_STANDBY,
 	TRIAL_PRIMARY, /* the VM is off, but may start here at any time */
 };
-/* Waits for a worker that hangs for half a second. */
+/*
+ * Returns whether, and in which role, this host can try the unit now. It asks the worker, and waits
+ * up to half a second for one that hangs.
+ */
 enum trial_place trial_place_of(const struct vt_unitconf *unit);
 
-/* With the turn. Makes the trial, and records it. asked: by a command. False: it is not possible
- * now. */
+/*
+ * Runs the unit's trial from the file `definition`, records the result, and puts it in *out. The
+ * caller holds the turn. asked means that a command requested it. Returns false if no trial is
+ * possible now; true says nothing about the outcome.
+ */
 bool trial_of_unit(const struct vt_unitconf *unit, const char *definition, bool asked,
 		   struct trial_result *out);
 

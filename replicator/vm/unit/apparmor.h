@@ -15,12 +15,15 @@
 #define APPARMOR_DIR "/etc/apparmor.d"
 
 /*
- * Lets virt-aa-helper read a unit's directory; directory NULL takes that back. dir: APPARMOR_DIR
- * but for tests. 1: the rules have changed; 0: they were so already, or there is no such profile;
- * or negative errno, and fail says what to do.
+ * Writes the rule that lets virt-aa-helper read a unit's directory, or removes it if directory is
+ * NULL. dir is APPARMOR_DIR except in tests. Returns 1 if the rules have changed, 0 if they were
+ * right already or there is no such profile, or a negative errno with the reason in fail.
  */
 int apparmor_write(const char *dir, const char *unit, const char *directory, struct vt_fail *fail);
-/* The same in APPARMOR_DIR, and the kernel follows if it has AppArmor. */
+/*
+ * Calls apparmor_write for APPARMOR_DIR, and reloads a changed profile if the kernel has AppArmor.
+ * Returns 1 if the rules have changed, 0 if not, or a negative errno with the reason in fail.
+ */
 int apparmor_allow(const char *unit, const char *directory, struct vt_fail *fail);
 
 /*

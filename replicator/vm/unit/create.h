@@ -27,7 +27,7 @@ struct create_job {
 	const char *unit_dir;  /* where unit files are */
 	const char *host;      /* this host's node name */
 	const char *good_host; /* whose files become the unit's */
-	bool good;	       /* this host is it */
+	bool good;	       /* this host is good_host */
 	bool own_store;	       /* --store was given */
 	bool adopting;	       /* the files come from elsewhere, as adopt/adopt.h tells */
 	/* found by create_check */
@@ -43,29 +43,51 @@ struct create_job {
 };
 
 /*
- * Looks at everything; changes nothing. 0: create_make may run. Else negative errno and fail tells
- * what is wrong and what to do. The caller frees job->tree with tree_free in any case.
+ * Checks that the unit can be created, and fills in the rest of job; it changes nothing on disk.
+ * Returns 0 if create_make may run, or a negative errno with the problem and the remedy in fail.
+ * The caller frees job->tree with tree_free in any case.
  */
 int create_check(struct create_job *job, struct vt_fail *fail);
-/* Compares with the units that exist: directories, stores, ports, domains. Part of create_check. */
+/*
+ * Checks that the directory, store, port and domain conflict with no existing unit, and that the
+ * host may have another unit. Part of create_check. Returns 0, or a negative errno with the reason
+ * in fail.
+ */
 int create_check_others(const struct create_job *job, struct vt_fail *fail);
-/* What the first record of this host holds. */
+/*
+ * Fills *out with this host's first metadata record: solo with a new random unit id on the good
+ * host, syncing on the other one.
+ */
 void create_first_record(const struct create_job *job, struct vc_durable *out);
 /*
- * Does the steps. *immutable tells whether the empty directory could be protected. On an error
- * before the VM's directory was renamed everything is taken back; after it, running create again
- * goes on.
+ * Creates the unit by the five steps above. *immutable says whether the empty directory could be
+ * protected. Returns 0, or a negative errno with the reason in fail. An error before the VM's
+ * directory was renamed undoes everything; after that, running create again continues.
  */
 int create_make(struct create_job *job, bool *immutable, struct vt_fail *fail);
 
-/* Makes the directory of unit files and keeps other commands that make units out. The descriptor to
- * close, or negative errno. */
+/*
+ * Creates the directory of unit files, and locks it against other commands that create units,
+ * without waiting. Returns a descriptor, which the caller closes to unlock, or a negative errno
+ * with the reason in fail.
+ */
 int create_lock(const struct create_job *job, struct vt_fail *fail);
-/* Its steps 1, 2 and 4, each of which may be repeated. */
+/*
+ * Creates the store's directories (step 1; repeatable). Returns 0, or a negative errno with the
+ * reason in fail.
+ */
 int create_make_store(const struct create_job *job, struct vt_fail *fail);
+/*
+ * Writes the first metadata, replacing any earlier one (step 2; repeatable). Returns 0, or a
+ * negative errno with the reason in fail.
+ */
 int create_make_meta(const struct create_job *job, struct vt_fail *fail);
+/*
+ * Creates the VM's directory anew, empty and immutable (step 4; repeatable). *immutable says
+ * whether it could be protected. Returns 0, or a negative errno with the reason in fail.
+ */
 int create_make_directory(const struct create_job *job, bool *immutable, struct vt_fail *fail);
-/* Takes back steps 1 and 2, as far as they are there. Data is never touched. */
+/* Undoes steps 1 and 2, as far as they were done. Does nothing if the store has its `data`. */
 void create_take_back(const struct create_job *job);
 
 #endif

@@ -34,23 +34,48 @@ struct destroy_job {
 	char other[DIR_PATH_MAX]; /* where the other one is kept */
 };
 
-/* Files first, unit file last: whatever interrupts it, a further run finishes it. */
+/*
+ * Removes the unit from this host, and moves the VM's files back to its directory. The unit file
+ * goes last, so that another run finishes an interrupted one. Returns 0, or a negative errno with
+ * the reason in fail.
+ */
 int destroy_unit(struct destroy_job *job, const char *unit, struct vt_fail *fail);
 
-/* Its last step. Returns 0, or negative errno with fail. */
+/*
+ * Deletes the unit file durably, the last step of destroy_unit. Returns 0, or a negative errno with
+ * the reason in fail.
+ */
 int destroy_remove_unit_file(const struct destroy_job *j, struct vt_fail *fail);
 
-/* Renames from, in the store, to "KIND.old-DATE", durably. The path goes to out[DIR_PATH_MAX]. */
+/*
+ * Renames `from` durably to "KIND.old-DATE" in the store, and writes the new path to
+ * out[DIR_PATH_MAX]. Returns 0, or a negative errno.
+ */
 int destroy_keep_as(const struct destroy_job *job, const char *from, const char *kind, char *out);
 
 /*
- * destroy_copy.c, in this order. d->standing 0: both records are damaged. slot_damaged: one of
- * them, and *d becomes what the worker would take it for.
+ * Records in job whether the store has an older copy, and whether `data` is incomplete. d->standing
+ * is 0 if both metadata slots are damaged. If only one is (slot_damaged), *d becomes what a worker
+ * would take it for. The functions from here on (destroy_copy.c) are called in this order.
  */
 void destroy_look_for_copies(struct destroy_job *job, struct vc_durable *d, bool slot_damaged);
+/*
+ * Decides which copy is given back, by job->copy or by default; it changes nothing on disk. Returns
+ * 0, or a negative errno with the reason in fail.
+ */
 int destroy_choose_copy(struct destroy_job *job, struct vt_fail *fail);
+/*
+ * Makes the chosen copy the store's `data`, if it is not already. Returns 0, or a negative errno
+ * with the reason in fail.
+ */
 int destroy_take_copy(const struct destroy_job *job, struct vt_fail *fail);
+/*
+ * Keeps the copy that was not chosen as data.old-DATE (job->other), unless the two share their
+ * files, and deletes what is left of the older copy. Returns 0, or a negative errno with the reason
+ * in fail.
+ */
 int destroy_keep_other_copy(struct destroy_job *job, struct vt_fail *fail);
+/* Prints to stdout which copy was given back, and where the other one is kept, if that applies. */
 void destroy_print_copies(const struct destroy_job *job);
 
 #endif

@@ -13,13 +13,13 @@
 
 #define DIR_PATH_MAX 1200 /* a unit's path (VT_PATH_MAX) and what is appended to it */
 
-/* dir/name into out[DIR_PATH_MAX]. 0 or -ENAMETOOLONG. */
+/* Writes "dir/name" to out[DIR_PATH_MAX]. Returns 0 or -ENAMETOOLONG. */
 int dir_join(char *out, const char *dir, const char *name);
-/* The part of path before its last '/', at least "/". */
+/* Writes the part of an absolute path before its last '/', at least "/", to out[DIR_PATH_MAX]. */
 void dir_parent(char *out, const char *path);
 
 enum dir_kind { DIR_ABSENT, DIR_EMPTY, DIR_FILLED, DIR_OTHER }; /* DIR_OTHER: not a directory */
-/* What is at path (a symbolic link is DIR_OTHER). Negative errno if it can't be told. */
+/* Returns the enum dir_kind of path (DIR_OTHER for a symbolic link), or a negative errno. */
 int dir_kind(const char *path);
 
 /* Which mount and device path is on: two paths can be renamed into each other if both agree. */
@@ -27,41 +27,60 @@ struct dir_place {
 	uint64_t mount;
 	uint32_t major, minor;
 };
+/* Finds the mount and the device that path is on. Returns 0, or a negative errno. */
 int dir_place(const char *path, struct dir_place *out);
+/* Returns true if mount and device are equal, so that a rename between the two is possible. */
 bool dir_same_place(const struct dir_place *a, const struct dir_place *b);
-/* 1 if something is mounted at path or below it (found: where), 0 if not, negative errno. */
+/*
+ * Looks for a mount at or below path. Returns 1 with its mount point in found, 0 if there is none,
+ * or a negative errno.
+ */
 int dir_mount_below(const char *path, char *found, size_t cap);
 
-/* fsync of a directory. */
+/* Syncs a directory (fsync). Returns 0, or a negative errno. */
 int dir_flush(const char *path);
-/* mkdir with mode and durable, parent included; an existing directory is fine. */
+/*
+ * Creates a directory with mode, unless it exists, and syncs it and its parent. The parent must
+ * exist. Returns 0, or a negative errno.
+ */
 int dir_make(const char *path, mode_t mode);
-/* Owner and mode of `like`'s directory for path. */
+/*
+ * Gives the directory path the owner, group and mode of `like`, durably. Returns 0, or a negative
+ * errno.
+ */
 int dir_copy_owner(const char *path, const char *like);
 /*
- * The mode that a unit's directory at path needs, or 0 if it is fine as it is: root's, so that
- * nobody else can put a definition there that root starts (base/conf/trust.h), and open enough for
- * QEMU's user to reach the images.
+ * Returns the mode that a unit's directory at path must be given, or 0 if it needs no change or is
+ * no directory. It must be root's, so that nobody else can put a definition there that root starts
+ * (base/conf/trust.h), and open enough for QEMU's user to reach the images.
  */
 mode_t dir_unit_mode(const char *path);
-/* Makes it so. What is in it stays as it is. */
+/*
+ * Gives the directory to root, with the mode from dir_unit_mode; its content stays unchanged.
+ * Returns 0, or a negative errno.
+ */
 int dir_make_roots(const char *path);
 /*
  * Sets or clears the immutable attribute, which stops stray writes into a directory that nothing is
- * mounted on. -EOPNOTSUPP: this file system or this process can't.
+ * mounted on. Returns 0, or a negative errno (-EOPNOTSUPP: this file system or process cannot).
  */
 int dir_immutable(const char *path, bool on);
-/* Renames from to to, which must not exist (or may be an empty directory with over_empty),
- * durable. */
+/*
+ * Renames `from` to `to`, durably. `to` must not exist, but with over_empty it may be an empty
+ * directory. Returns 0, or a negative errno.
+ */
 int dir_move(const char *from, const char *to, bool over_empty);
-/* Removes a metadata directory that no unit uses: its two slots and itself. Absent: 0. */
+/*
+ * Deletes an unused metadata directory and its two slots. Returns 0, also if it is absent, or a
+ * negative errno.
+ */
 int dir_drop_meta(const char *meta);
 
 /* fts_read that enters no mount below the root. NULL: the end, or errno is not 0. */
 FTSENT *dir_walk(FTS *fts);
 /*
- * Deletes dir and all that is in it, following no links and into no mount. What can't be deleted is
- * told with its name, and then the rest stays.
+ * Deletes dir recursively, without following links or entering mounts. It stops at the first entry
+ * that cannot be deleted. Returns 0, or a negative errno with that entry's name in fail.
  */
 int dir_remove_tree(const char *dir, struct vt_fail *fail);
 

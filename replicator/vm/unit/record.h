@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A unit's durable record looked at without its lock. Whether its data may be used is decided
- * by the worker alone. */
+/*
+ * Reads and prints a unit's metadata record without taking its lock. Only the worker decides
+ * whether the unit's data may be used.
+ */
 #ifndef VMTWIN_VM_UNIT_RECORD_H
 #define VMTWIN_VM_UNIT_RECORD_H
 
@@ -9,14 +11,23 @@
 
 #include "protocol/wire/meta.h"
 
-/* The record that counts, and when it was written. 0 or negative errno (meta_decode's, or of the
- * files). A worker may be writing: then it may be the one before. */
+/*
+ * Reads the store's newest valid record into *out, and the time when it was written into *when.
+ * While a worker is writing, this may be the previous record. Returns 0, or a negative errno from
+ * meta_decode or from the files.
+ */
 int cr_read(const char *store, struct meta_record *out, time_t *when);
-/* The same as a worker would take it: beside a damaged slot it is distrusted. */
+/*
+ * Reads the newest valid record like cr_read, but applies meta_distrust if the other slot is
+ * damaged, as a worker would. Returns 0, or a negative errno.
+ */
 int cr_read_as_worker(const char *store, struct vc_durable *out, time_t *when);
-/* Both slots as text, whatever is wrong with them. */
+/* Prints both metadata slots of the store; for an unreadable one, it prints what is wrong. */
 void cr_print_slots(FILE *out, const char *store);
-/* "solo (it holds writes that the other host lacks), last era 7, recorded 2026-..." in one line. */
+/*
+ * Prints a record as one line, such as "standing solo (it has writes that the other host lacks),
+ * last era 7, recorded 2026-...".
+ */
 void cr_print_line(FILE *out, const struct meta_record *rec, time_t when);
 
 #endif

@@ -21,23 +21,29 @@ struct tree {
 };
 
 /*
- * Reads the tree below dir. -EFBIG: more than TREE_FILES_MAX entries; -EXDEV: something else is
- * mounted in it; -EMLINK: a file has a further name outside, by which it could be changed unseen;
- * other negative errno. fail tells it with the file's name.
+ * Lists the inodes below dir in *tree, which the caller frees with tree_free. Returns 0, or a
+ * negative errno with the file's name in fail: -EFBIG for more than TREE_FILES_MAX entries, -EXDEV
+ * if something is mounted inside, -EMLINK if a file has a hard link outside, by which it could be
+ * changed unseen.
  */
 int tree_scan(struct tree *tree, const char *dir, struct vt_fail *fail);
-/* The same, but further names outside are fine. */
+/*
+ * Lists the inodes below dir like tree_scan, but accepts hard links outside of it. Returns 0, or a
+ * negative errno with the reason in fail.
+ */
 int tree_scan_linked(struct tree *tree, const char *dir, struct vt_fail *fail);
 void tree_free(struct tree *tree);
 
 /*
- * Looks for a process that has a file or directory of the tree open or as its working directory.
- * 0: none. -EBUSY: fail names pid, program and what it has open. Other negative errno.
+ * Checks that no other process or loop device has a file or directory of the tree open, or as its
+ * working directory. dir is for messages. Returns 0 if none has, -EBUSY with the pid, program and
+ * file in fail, or another negative errno.
  */
 int tree_in_use(const struct tree *tree, const char *dir, struct vt_fail *fail);
 /*
- * The same for the files of a unit's mounted directory, apart from its own VM and what serves that.
- * A working directory does not count: nothing is taken from it.
+ * Checks that no process has a regular file of a unit's mount open, except its own VM and the
+ * programs that serve it. A working directory does not count: nothing is taken from it. Returns 0
+ * if none has or nothing is mounted, -EBUSY with the process in fail, or another negative errno.
  */
 int tree_in_use_by_others(const char *mount, const char *domain, struct vt_fail *fail);
 

@@ -11,11 +11,17 @@
 
 /* Starts the thread, which suspends the guest. Without it, the functions below do nothing. */
 void suspend_start(const char *domain);
-/* The guest is to be suspended, or to be as it was before. */
+/* Asks the thread to suspend the guest (true), or to restore its earlier state. Does not wait. */
 void suspend_want(bool suspended);
-/* The thread has found the guest running, and will resume it, whatever pauses it now. */
+/*
+ * Returns true if the thread has found the guest running, and so will resume it, whatever pauses it
+ * now.
+ */
 bool suspend_will_resume(void);
-/* It is as it was before, and has been told the time. */
+/*
+ * Returns true if no suspension is wanted, and the thread has restored the guest's earlier state
+ * and tried to set its clock.
+ */
 bool suspend_is_undone(void);
 
 #endif
