@@ -111,7 +111,10 @@ void vs_map_each(const struct vs_map *map, vs_map_visit visit, void *ctx);
 bool vs_map_next(const struct vs_map *map, uint64_t file, uint64_t pos, uint64_t *start,
 		 uint64_t *end);
 
-/* Returns true if the byte pos of the file is marked as certainly, not just possibly, changed. */
+/*
+ * Returns true if the byte pos of the file is known to have been changed. Returns false if it is
+ * unmarked, only possibly changed, or marked only as part of a long range.
+ */
 bool vs_map_is_sure(const struct vs_map *map, uint64_t file, uint64_t pos);
 
 /*

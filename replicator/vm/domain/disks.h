@@ -30,7 +30,7 @@ struct vm_refusal {
 
 /*
  * Checks the disks in a domain's XML that are files of the unit's directory, and chooses their
- * newest images. at is where the directory's files are read (see vm_files_at); saved says which
+ * newest images. at is where the directory's files are read (see struct vt_disks); saved says which
  * overlays to ignore.
  *
  * Returns the XML to start the domain from, which the caller frees: unchanged, or with other

@@ -76,7 +76,10 @@ int dir_move(const char *from, const char *to, bool over_empty);
  */
 int dir_drop_meta(const char *meta);
 
-/* fts_read that enters no mount below the root. NULL: the end, or errno is not 0. */
+/*
+ * Returns the next entry like fts_read, but enters no mount below the root. Returns NULL at the end
+ * (errno is 0) or on an error.
+ */
 FTSENT *dir_walk(FTS *fts);
 /*
  * Deletes dir recursively, without following links or entering mounts. It stops at the first entry
