@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Which unit file was put into force last. The note is in the cluster's configuration, where both
- * hosts see it: in the description of the clone that keeps the unit's copies. So a host whose file
- * is older does not undo what was set from the other host.
+ * Records which unit file was applied last, so that a host with an older file does not undo what
+ * was set from the other host. The note is kept in the CIB, where both hosts see it: in the
+ * description of the clone that manages the unit's copies.
  */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CIB_APPLIED_H
 #define VMTWIN_CRM_CONFIG_PLAN_CIB_APPLIED_H
@@ -18,15 +18,20 @@
 struct cf_applied {
 	char host[VT_HOST_NAME_MAX + 1];
 	time_t at; /* in a note: when it was applied; of a file: when it was last changed */
-	char hash[CF_APPLIED_HASH_MAX]; /* of what it says */
+	/* A hash of the file's content. */
+	char hash[CF_APPLIED_HASH_MAX];
 };
 
-/* -ESTALE: another host has applied another file after this one was last changed, and fail says
- * what to do. Else 0. */
+/*
+ * Checks that this host's unit file may be applied. Returns 0, or -ESTALE with advice in fail if
+ * another host has applied a different file since this one was last changed.
+ */
 int cf_applied_look(const xmlDoc *doc, const char *unit, const struct cf_applied *file,
 		    struct vt_fail *fail);
-/* Notes the file as the one in force. A description that somebody else wrote stays; then nothing is
- * noted. */
+/*
+ * Records in doc that file is the unit's applied file. Does nothing if the unit has no clone, or if
+ * somebody else wrote the clone's description.
+ */
 void cf_applied_note(const xmlDoc *doc, const char *unit, const struct cf_applied *file);
 
 #endif

@@ -1,14 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Which constraints keep a VM with its promoted copy. */
+/* Finds the constraints that keep each VM with the promoted copy of its data. */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CIB_BIND_H
 #define VMTWIN_CRM_CONFIG_PLAN_CIB_BIND_H
 
 #include "crm-config/plan/cib/tree.h"
 
-/* Of each VM among cib's resources whose unit's copies are there too: copy, together and after.
- * constraints may be NULL. */
+/*
+ * Fills in the fields copy, together, after and before of each VM in cib whose mirror or DRBD
+ * resource is in cib too. constraints is the CIB's <constraints> element, and may be NULL.
+ */
 void cf_cib_bind(struct cf_cib *cib, const xmlNode *constraints);
-/* The VM's own meta attributes say allow-migrate. primitive may be NULL. */
+/* Returns true if the primitive's own meta attributes enable allow-migrate; false for NULL. */
 bool cf_may_migrate(const xmlNode *primitive);
 
 #endif

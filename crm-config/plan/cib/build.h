@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * From the model to a CIB: what Pacemaker needs of the hosts' fencing and of each unit. The tree is
- * the one model of all outputs: pcs and crm commands are written from it, and a live cluster is
- * compared with it. Ids are those that pcs gives.
+ * Builds a CIB from the model: the fencing and the units' resources that Pacemaker needs. All
+ * outputs derive from this XML tree: pcs and crm commands are generated from it, and a live cluster
+ * is compared with it. The ids are those that pcs would assign.
  */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CIB_BUILD_H
 #define VMTWIN_CRM_CONFIG_PLAN_CIB_BUILD_H
@@ -10,8 +10,10 @@
 #include "crm-config/plan/cib/tree.h"
 #include "crm-config/plan/model/model.h"
 
-/* A unit's resources: of UNIT its mirror UNIT-mirror (or UNIT-drbd), that one's clone, its VM UNIT,
- * its ping UNIT-ping. */
+/*
+ * Formats of a unit's resource ids: UNIT-mirror (or UNIT-drbd), its clone, and UNIT-ping. The VM's
+ * id is the unit's name.
+ */
 #define CF_MIRROR "%s-mirror"
 #define CF_DRBD "%s-drbd"
 #define CF_CLONE "%s-clone"
@@ -19,14 +21,18 @@
 #define CF_START_AFTER "order-%s-%s-start_after" /* the constraint: first, then */
 #define CF_TWIN "twin"				 /* the device of fence_vmtwin */
 
+/* Selects the parts of the configuration to build. */
 struct cf_wanted {
-	bool site;		  /* fence devices, levels, properties */
-	bool unit[VT_UNITS_MAX];  /* by place in the model */
-	bool there[VT_UNITS_MAX]; /* the cluster has it already */
-	/* its VM moves only by a shutdown and a start, as older releases configure it */
+	bool site; /* fence devices, levels, properties */
+	/* The units to build, indexed like cf_model.unit. */
+	bool unit[VT_UNITS_MAX];
+	/* The units that the cluster already has. */
+	bool there[VT_UNITS_MAX];
+	/* The units whose VM moves only by shutdown and start, as older releases configure it. */
 	bool restarts[VT_UNITS_MAX];
-	bool one_move; /* migration-limit is set: the cluster has none of its own */
-	bool others;   /* the cluster has more hosts than the two: units keep off them */
+	/* Set migration-limit, because the cluster has no value of its own. */
+	bool one_move;
+	bool others; /* the cluster has more hosts than the two: units keep off them */
 	/* What is known of the cluster that runs. */
 	/* what corosync works with, if that is slower than the unit files say; NULL: not known */
 	const struct vt_cluster_timing *timing;
@@ -36,7 +42,10 @@ struct cf_wanted {
 	uint32_t delay_s;
 };
 
-/* A whole CIB (cib/configuration/...), to be freed by xmlFreeDoc; NULL: out of memory. */
+/*
+ * Builds a complete CIB with the parts of the model that wanted selects. Returns the document,
+ * which the caller frees with xmlFreeDoc(), or NULL if memory runs out.
+ */
 xmlDoc *cf_cib_build(const struct cf_model *m, const struct cf_wanted *wanted);
 
 #endif

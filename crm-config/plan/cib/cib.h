@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What the check needs of a CIB: properties, fence devices, topology, what runs there. Filled by
- * read.c, or by tests. Texts are as configured; times are in milliseconds. Pure.
+ * A summary of a CIB for the cluster check: properties, fence devices, fencing topology and
+ * resources. read.c or a test fills it in. Strings are as configured; times are in milliseconds.
+ * This module does no I/O.
  */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CIB_CIB_H
 #define VMTWIN_CRM_CONFIG_PLAN_CIB_CIB_H
@@ -23,15 +24,20 @@
 #define CF_AWAY_MAX 32
 #define CF_SNAGS_MAX 256
 #define CF_SCORE_INFINITY 1000000
-/* What is asked of times, by who makes a CIB and by who checks one. A fence device's timeout must
- * be longer by that than what the fencing takes; and of a promotion's timeout the mirror agent
- * waits for vmtwind so long, in percent. */
+/*
+ * Timing rules shared by the generator and the check. A fence device's timeout must exceed the
+ * duration of fencing by CF_FENCE_RESERVE_MS. The mirror agent waits for vmtwind for
+ * CF_PROMOTE_SHARE percent of the promote timeout.
+ */
 #define CF_FENCE_RESERVE_MS 5000
 #define CF_PROMOTE_SHARE 85
 #define CF_STONITH_TIMEOUT_DEFAULT_MS 60000
-/* a Windows server that installs updates; Pacemaker's own shutdown ends after 20 minutes */
+/*
+ * A VM's default stop timeout. It allows for a Windows server that installs updates; Pacemaker's
+ * own shutdown gives up after 20 minutes.
+ */
 #define CF_VM_STOP_MS 900000
-/* Pacemaker's, when the CIB names none: it doesn't take the agent's */
+/* Pacemaker's operation timeout if the CIB sets none. The agent's own advice is not used. */
 #define CF_OP_TIMEOUT_DEFAULT_MS 20000
 
 /* The pcmk_host_list of a device that has failed the test of vmtwin setup. */
@@ -53,7 +59,8 @@ struct cf_device {
 	char delay_base[CF_LIST_MAX];
 	uint32_t delay_max_ms, delay_ms; /* pcmk_delay_max; the agent's own "delay" */
 	bool monitored;
-	bool delayed; /* by a fence_vmtwin, which fences nothing and is not listed itself */
+	/* A fence_vmtwin device, which fences nothing and is not listed itself, delays this one. */
+	bool delayed;
 };
 
 struct cf_level {
@@ -69,15 +76,15 @@ struct cf_location {
 	char id[CF_ID_MAX], rsc[CF_ID_MAX], node[CF_ID_MAX];
 	int score;
 	bool rule; /* depends on a rule, which this check doesn't evaluate */
-	/* but for one: it may run on these hosts only; "": no such rule */
+	/* The one rule that is evaluated: it may run only on these hosts. "": no such rule. */
 	char only[CF_ONLY_HOSTS][CF_ID_MAX];
 };
 
-/* A resource of vmtwin's, or one of DRBD, a unit's or not. */
+/* A vmtwin resource, or a DRBD resource (which need not belong to a unit). */
 struct cf_resource {
 	char id[CF_ID_MAX], unit[CF_ID_MAX]; /* unit: DRBD's resource is called so */
 	char in[CF_ID_MAX]; /* the clone or group that it lies in, the outermost; "": none */
-	/* ocf:vmtwin:mirror or ocf:linbit:drbd, else ocf:vmtwin:vm */
+	/* True for ocf:vmtwin:mirror and ocf:linbit:drbd, false for ocf:vmtwin:vm. */
 	bool mirror;
 	bool drbd;
 	bool keeps_one;				 /* CF_KEEP_ONE */
@@ -86,8 +93,10 @@ struct cf_resource {
 	int priority;
 	char requires[CF_ID_MAX]; /* "": not given, then fencing */
 	char copy[CF_ID_MAX];	  /* of a VM: the clone of its unit's copies; "": not there */
-	/* constraints keep it where that one is promoted; start it after the promotion; stop it
-	 * before the demotion */
+	/*
+	 * For a VM: whether constraints keep it where its copy is promoted, start it after the
+	 * promotion, and stop it before the demotion.
+	 */
 	bool together, after, before;
 	/* "": not given, then op_default_on_fail */
 	char stop_on_fail[CF_ID_MAX], demote_on_fail[CF_ID_MAX];
@@ -110,14 +119,13 @@ struct cf_snag {
 	char by[CF_ID_MAX], rsc[CF_ID_MAX], other[CF_ID_MAX];
 };
 
-/* A host that an operator has taken out. Others are not kept. */
+/* A host in standby or maintenance. Other hosts are not recorded. */
 struct cf_away {
 	char name[CF_ID_MAX];
 	bool standby, maintenance;
 };
 
-/* What keeps Pacemaker from starting or moving resources, all of them: properties, and
- * rsc_defaults. */
+/* Cluster properties and rsc_defaults that keep Pacemaker from starting or moving any resource. */
 enum cf_halt {
 	CF_HALT_MAINTENANCE,
 	CF_HALT_STOP_ALL,
@@ -128,8 +136,10 @@ enum cf_halt {
 	CF_HALTS
 };
 
-/* Properties that have two names. Newer Pacemakers look at the second one only where the first is
- * not set; older ones know no other. */
+/*
+ * Properties that have a new and an old name. Newer versions of Pacemaker read the old name only if
+ * the new one is not set; older versions know only the old name.
+ */
 enum cf_renamed {
 	CF_FENCING_ENABLED,
 	CF_FENCING_TIMEOUT,
@@ -145,7 +155,9 @@ struct cf_names {
 extern const struct cf_names cf_renamed[CF_RENAMED];
 
 struct cf_cib {
-	/* the name by which it is set; the older one, which all tools take, if it is not */
+	/*
+	 * The name under which each property is set; if unset, the old one, which all tools accept.
+	 */
 	const char *called[CF_RENAMED];
 	bool stonith_enabled, startup_fencing, symmetric, have_watchdog;
 	uint32_t stonith_timeout_ms, priority_delay_ms, op_default_ms;
@@ -171,24 +183,32 @@ struct cf_cib {
 	char ruled[CF_ID_MAX];	       /* the first of them */
 };
 
-/* Pacemaker's defaults, nothing configured. */
+/* Initializes cib to an empty configuration with Pacemaker's defaults. */
 void cf_cib_init(struct cf_cib *cib);
-/* "100", "INFINITY", "-INFINITY"; as a million at most, which is infinity. */
+/*
+ * Parses a score such as "100", "INFINITY" or "-INFINITY". Returns it, clamped to plus or minus
+ * CF_SCORE_INFINITY; text that is not a number gives 0.
+ */
 int cf_score_parse(const char *text);
-/* "true", "yes", "on", "y", "1", whatever their case; fallback for NULL and "". */
+/*
+ * Parses a Pacemaker boolean. Returns true for "true", "yes", "on", "y" and "1" in any case,
+ * fallback for NULL and "", and false for anything else.
+ */
 bool cf_truth(const char *text, bool fallback);
-/* The end of a constraint means that resource: it names it, or what it lies in. */
+/* Returns true if id names r, or the outermost clone or group that contains r. */
 bool cf_resource_is(const struct cf_resource *r, const char *id);
-/* A list separated by blanks, ',' or ';' has the word; case doesn't matter. */
+/* Returns true if list, separated by blanks, ',' or ';', contains word. Case is ignored. */
 bool cf_list_has(const char *list, const char *word);
-/* The device can fence the host: by its list or map, or because it has neither and asks the device
- * itself. */
+/*
+ * Returns true if the device can fence host: its host list or map names the host, or it has
+ * neither, so that Pacemaker asks the device itself.
+ */
 bool cf_device_covers(const struct cf_device *d, const char *host);
-/* pcmk_delay_base for that host. */
+/* Returns the device's pcmk_delay_base for host in milliseconds, or 0 if it is unset or invalid. */
 uint32_t cf_device_base_ms(const struct cf_device *d, const char *host);
-/* Every time in a pcmk_delay_base is one. */
+/* Returns true if text is a valid pcmk_delay_base: one time, or a map of hosts to times. */
 bool cf_delay_base_ok(const char *text);
-/* Location constraints let the host use the device. */
+/* Returns true if the location constraints let host use the device. Rules are ignored. */
 bool cf_device_allowed(const struct cf_cib *cib, const struct cf_device *d, const char *host);
 
 #endif

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Elements of a CIB, each with the id that pcs would give it. */
+/*
+ * Creates CIB elements with the ids that pcs would assign. Each new element belongs to its parent's
+ * document.
+ */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CIB_ELEMENT_H
 #define VMTWIN_CRM_CONFIG_PLAN_CIB_ELEMENT_H
 
@@ -9,7 +12,9 @@
 
 #define EL_ID_MAX 384
 
+/* Appends an empty element called name to parent. Returns it, or NULL if memory runs out. */
 xmlNode *el_add(xmlNode *parent, const char *name);
+/* Adds the attribute name to n, with a printf-formatted value. */
 void el_set(xmlNode *n, const char *name, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 /* name = value in the set KIND of the resource. */
@@ -17,15 +22,26 @@ void el_pair(xmlNode *rsc, const char *kind, const char *name, const char *fmt, 
     __attribute__((format(printf, 4, 5)));
 #define el_param(rsc, ...) el_pair(rsc, "instance_attributes", __VA_ARGS__)
 #define el_meta(rsc, ...) el_pair(rsc, "meta_attributes", __VA_ARGS__)
+/* Adds a cluster property to the <crm_config> element config, creating the set if necessary. */
 void el_property(xmlNode *config, const char *name, const char *value);
+/* Appends a <primitive> to parent and returns it. provider may be NULL. */
 xmlNode *el_primitive(xmlNode *parent, const char *id, const char *class, const char *provider,
 		      const char *type);
+/* Adds an <op> to the resource's operations. timeout and role may be NULL. */
 void el_operation(xmlNode *rsc, const char *name, const char *interval, const char *timeout,
 		  const char *role);
+/*
+ * Appends an <expression> to the rule `in`. number makes its id unique within the rule; 0 adds no
+ * suffix. type may be NULL.
+ */
 void el_expression(xmlNode *in, unsigned number, const char *attribute, const char *operation_name,
 		   const char *type, const char *value);
-/* The resource is not even looked for on other hosts, which need no vmtwin. */
+/*
+ * Adds a location constraint that keeps rsc on the site's two hosts. Other hosts are not even
+ * probed for it, so they need no vmtwin.
+ */
 void el_only_on(xmlNode *constraints, const struct cf_site *site, const char *rsc);
+/* Appends the fencing level number index for host, with the given device, to topology. */
 void el_level(xmlNode *topology, const char *host, unsigned index, const char *device);
 
 #endif

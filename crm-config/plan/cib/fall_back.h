@@ -1,18 +1,24 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A power device may die together with its host. What a site with a file of its own does about
- * that. */
+/*
+ * Configures fallback fencing, because a power device may fail together with its host. This applies
+ * only to sites that have a site file.
+ */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CIB_FALL_BACK_H
 #define VMTWIN_CRM_CONFIG_PLAN_CIB_FALL_BACK_H
 
 #include "crm-config/plan/cib/build.h"
 
 /*
- * For each fence device of the two hosts in doc, whoever configured it: it is tried again after it
- * has failed. If the site has fence_vmtwin, that becomes the last level, and the devices before it
- * get one short try. Values and levels that are there stay. 0, or negative errno with fail.
+ * Changes doc so that each fence device of the two hosts, whoever configured it, is retried after a
+ * failure. If the site uses fence_vmtwin, that becomes the last level, and the devices before it
+ * get one short try. Existing values and levels are kept. Does nothing without a site file. Returns
+ * 0, or a negative errno with the reason in fail.
  */
 int cf_fall_back(xmlDoc *doc, const struct cf_model *m, struct vt_fail *fail);
-/* A device that has CF_WRONG_BMC in before keeps that in after, unless it gets another address. */
+/*
+ * Keeps disarmed fence devices disarmed: a device whose pcmk_host_list is CF_WRONG_BMC in `before`
+ * gets that value in `after` too, unless its address has changed.
+ */
 void cf_keep_disarmed(const xmlDoc *before, xmlDoc *after);
 
 #endif

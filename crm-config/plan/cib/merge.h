@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Putting a wanted configuration into one that is there: what is equal stays untouched, what
- * differs is changed in its place, what is missing is added, what is no longer wanted of the same
- * units is taken out. Others' things are never touched.
+ * Merges a wanted configuration into an existing CIB. Equal elements stay untouched, differing ones
+ * are changed in place, missing ones are added, and those that the same units no longer need are
+ * removed. Elements that belong to others are never touched.
  */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CIB_MERGE_H
 #define VMTWIN_CRM_CONFIG_PLAN_CIB_MERGE_H
@@ -13,26 +13,35 @@
 #include "crm-config/plan/cib/tree.h"
 
 /*
- * Changes current into what it shall be. wanted as of cf_cib_build. owned: ids of the units'
- * resources that are there (owned.h), ended by NULL: constraints that vmtwin-config makes of them
- * and that wanted has not are taken out. Sets that a rule switches, or that are somebody else's
- * (id-ref), stay as they are: cf_tell_ruled. A longer priority-fencing-delay stays too. 0; -EEXIST:
- * an id that is needed is something else's, current is untouched; -ENOMEM. fail says why.
+ * Merges wanted, a result of cf_cib_build(), into current. owned is the NULL-terminated list of the
+ * units' existing resource ids (owned.h); those resources, and the constraints that vmtwin-config
+ * made for them, are removed if wanted lacks them. Attribute sets that have a rule or an id-ref are
+ * left unchanged (see cf_tell_ruled()), and so is a longer priority-fencing-delay.
+ *
+ * Returns 0; -EEXIST, with current untouched, if something else has a needed id; or -ENOMEM. fail
+ * has the reason.
  */
 int cf_merge(xmlDoc *current, const xmlDoc *wanted, const char *const *owned, struct vt_fail *fail);
-/* A line for each value that is wanted and to which such a set gives another one. Returns how
- * many. */
+/*
+ * Prints a warning to out for each wanted value to which a set with a rule or an id-ref in current
+ * gives another value. Returns the number of warnings.
+ */
 unsigned cf_tell_ruled(FILE *out, const xmlDoc *current, const xmlDoc *wanted);
 /*
- * After cf_merge: whatever a VM has to run with, by the administrator's groups and constraints,
- * gets a colocation with the VM's promoted copy, and such colocations that are no longer needed go.
- * copies: ids of the clones whose VMs are meant, ended by NULL. 0, or negative errno with fail.
+ * Colocates everything that a VM must run with, according to the administrator's groups and
+ * constraints, with the VM's promoted copy, and removes such colocations that are no longer needed.
+ * Call it after cf_merge(). copies is the NULL-terminated list of the clone ids whose VMs are
+ * meant. Returns 0, or a negative errno with the reason in fail.
  */
 int cf_follow(xmlDoc *current, const char *const *copies, struct vt_fail *fail);
-/* Takes those colocations out. False: there were none. */
+/*
+ * Removes the colocations that cf_follow() added for these copies. Returns true if there were any.
+ */
 bool cf_follow_no_more(xmlDoc *current, const char *const *copies);
-/* Takes a unit's resources (by id, ended by NULL) out, with every reference to them; and groups,
- * sets and tags that are empty then. False: none of them was there. */
+/*
+ * Removes the resources in the NULL-terminated id list owned, all references to them, and the
+ * groups, sets and tags that become empty. Returns true if any of the resources existed.
+ */
 bool cf_take_out(xmlDoc *current, const char *const *owned);
 
 #endif

@@ -1,33 +1,40 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the parts of the merge share. */
+/* Internal helpers of the CIB merge (merge.h). */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CIB_MERGE_INT_H
 #define VMTWIN_CRM_CONFIG_PLAN_CIB_MERGE_INT_H
 
 #include "base/log.h"
 #include "crm-config/plan/cib/tree.h"
 
-/* They mean the same (normal.h). */
+/* Returns true if the two elements have the same normal form (normal.h). */
 bool cf_merge_same(const xmlNode *a, const xmlNode *b);
-/* The element of the section that means the same, or NULL. */
+/* Returns the child of section that has the same normal form as wanted, or NULL. */
 xmlNode *cf_find_same(const xmlNode *section, const xmlNode *wanted);
-/* ids: ended by NULL. */
+/* Returns true if id is in the NULL-terminated list ids. */
 bool cf_is_among(const char *const *ids, const char *id);
 /*
- * A copy of n becomes the last child of to, of which it is told whether it could be made. An id in
- * it that something else has already becomes another one: there ids are only names. Of what is a
- * resource, constraint or level: cf_clash looks before.
+ * Appends a deep copy of n to `to`. Ids in the copy that are already in use get a numeric suffix.
+ * That suits ids that are mere labels; for resources, constraints and levels, call cf_clash()
+ * first. Returns false if memory runs out.
  */
 bool cf_merge_append(xmlNode *to, const xmlNode *n);
+/* Unlinks n from its document and frees it. */
 void cf_merge_drop(xmlNode *n);
-/* A resource, in its place. 0; -ENOMEM; or -EEXIST: what is there can't become it, and fail says
- * why. */
+/*
+ * Updates the counterpart of the wanted resource in place, or appends a copy to resources if there
+ * is none. Returns 0, or -ENOMEM with the reason in fail.
+ */
 int cf_merge_resource(xmlNode *resources, const xmlNode *wanted, struct vt_fail *fail);
 
-/* The element that a wanted resource, constraint or level replaces: it has the same id and is of
- * the same kind and about the same. */
+/*
+ * Returns the element in section that a wanted resource, constraint or level replaces: the one with
+ * the same id, kind and subject. Returns NULL if there is none.
+ */
 xmlNode *cf_counterpart(const xmlNode *section, const xmlNode *wanted);
-/* -EEXIST: an id that is wanted for a resource, constraint or level is something else's, and fail
- * says what that is. Else 0. */
+/*
+ * Checks that no id of a wanted resource, constraint or level belongs to something else in current.
+ * Returns 0, or -EEXIST with a description of that element in fail.
+ */
 int cf_clash(const xmlDoc *current, const xmlDoc *wanted, struct vt_fail *fail);
 
 #endif

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A configuration as plain lines that mean the same for the same meaning, whoever wrote the XML:
- * sorted, without ids where they are only names (of attributes' sets, operations, constraints),
- * with the defaults that some tools write and others don't.
+ * The normal form of a CIB, for comparing and printing. It is a list of text lines that are equal
+ * for configurations with the same meaning, whichever tool wrote the XML. The lines are sorted,
+ * omit ids that are mere labels (of attribute sets, operations and constraints), and include the
+ * defaults that only some tools write.
  */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CIB_NORMAL_H
 #define VMTWIN_CRM_CONFIG_PLAN_CIB_NORMAL_H
@@ -13,7 +14,8 @@
 
 struct cf_line {
 	char *text;
-	int secret_at; /* from here on it is not shown to people; 0: it has no secret */
+	/* The offset in text from which it is hidden when printed; 0 if it has no secret. */
+	int secret_at;
 };
 struct cf_lines {
 	unsigned count, room;
@@ -21,15 +23,22 @@ struct cf_lines {
 	bool failed;	      /* out of memory: lines are missing */
 };
 
-/* All of the configuration; free it with cf_lines_free. */
+/* Returns the normal form of the whole configuration. Free it with cf_lines_free(). */
 struct cf_lines cf_normal(const xmlDoc *doc);
-/* One element below resources, constraints, fencing-topology or a property's nvpair. */
+/*
+ * Returns the normal form of one resource, constraint, fencing level or property nvpair. Free it
+ * with cf_lines_free().
+ */
 struct cf_lines cf_normal_of(const xmlNode *n);
-/* The operations of a primitive alone. */
+/* Returns the normal form of a primitive's operations. Free it with cf_lines_free(). */
 struct cf_lines cf_normal_operations(const xmlNode *prim);
 void cf_lines_free(struct cf_lines *l);
+/* Returns true if a and b have the same lines, and neither is incomplete for lack of memory. */
 bool cf_lines_same(const struct cf_lines *a, const struct cf_lines *b);
-/* "- line" of what only before has, "+ line" of what only after has. Returns how many. */
+/*
+ * Prints "- line" for each line that only before has, and "+ line" for each that only after has.
+ * Secrets are hidden. Returns the number of lines printed.
+ */
 unsigned cf_lines_diff(FILE *out, const struct cf_lines *before, const struct cf_lines *after);
 
 #endif

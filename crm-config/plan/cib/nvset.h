@@ -1,25 +1,32 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Sets of nvpairs in a CIB: instance_attributes, meta_attributes, cluster_property_set. There may
- * be several of a kind; of those that count, the one with the highest score gives a value. One with
- * a rule counts at times only; one with an id-ref is somebody else's.
+ * Reads the nvpair sets of a CIB: instance_attributes, meta_attributes and cluster_property_set. An
+ * element may have several sets of one kind; among those that apply, the one with the highest score
+ * supplies a value. A set with a rule applies only at times, and a set with an id-ref refers to
+ * another element's set.
  */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CIB_NVSET_H
 #define VMTWIN_CRM_CONFIG_PLAN_CIB_NVSET_H
 
 #include "crm-config/plan/cib/tree.h"
 
-/* An element of that kind which is no other one's (id-ref), and which no rule switches: the only
- * ones that are changed. */
+/*
+ * Returns true if n is a set of that kind with neither a rule nor an id-ref. vmtwin changes only
+ * such sets.
+ */
 bool cf_set_is_plain(const xmlNode *n, const char *kind);
-/* The set that is meant: itself, or the one that its id-ref names; NULL: there is none. */
+/*
+ * Returns the set that set's id-ref names (NULL if it is missing), or set itself without an id-ref.
+ */
 const xmlNode *cf_set_meant(const xmlNode *set);
-/* The nvpair of that name in one set, or NULL. set may be NULL. */
+/* Returns the nvpair called name in set, or NULL. set may be NULL. */
 xmlNode *cf_pair(const xmlNode *set, const char *name);
-/* The value that counts when no rule holds, of n's sets of that kind; NULL: none gives it. n may be
- * NULL. */
+/*
+ * Returns the effective value of name in n's sets of that kind, ignoring sets with a rule. The
+ * string belongs to the document. Returns NULL if no set has the name, or if n is NULL.
+ */
 const char *cf_pair_find(const xmlNode *n, const char *kind, const char *name);
-/* The same, or "". */
+/* Returns the effective value of name like cf_pair_find(), but "" if it is not set. */
 const char *cf_pair_value(const xmlNode *n, const char *kind, const char *name);
 
 #endif

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Which resources of a CIB are a unit's: by their ids, and by what they are; somebody else's may
- * have such an id. */
+/*
+ * Finds the resources in a CIB that belong to a unit. Both the id and the agent are checked,
+ * because somebody else's resource may have such an id.
+ */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CIB_OWNED_H
 #define VMTWIN_CRM_CONFIG_PLAN_CIB_OWNED_H
 
@@ -16,13 +18,16 @@ struct cf_owned {
 	const char **id;
 };
 
-/* Room for so many units. False: out of memory. Free it with cf_owned_free. */
+/*
+ * Initializes o as an empty list with room for that many units. Returns false if memory runs out.
+ * Free it with cf_owned_free() in either case.
+ */
 bool cf_owned_init(struct cf_owned *o, unsigned units);
 /*
- * Adds those of the unit that are in the CIB. -EEXIST, and fail says which: a resource with the id
- * of one of them is something else, or lies where vmtwin-config does not put it (another clone; a
- * group, but for the VM). Without wants_ping (require_ping) an administrator's own ping may have
- * that name.
+ * Adds the ids of the unit's resources in doc to o. Returns 0, or -EEXIST with the reason in fail
+ * if a resource with one of these ids is something else, or is not where vmtwin-config puts it (it
+ * is in another clone, or in a group, which only the VM may be). Unless wants_ping (require_ping)
+ * is set, an administrator's own resource may have the id of the unit's ping.
  */
 int cf_owned_add(struct cf_owned *o, const xmlDoc *doc, const char *unit, bool wants_ping,
 		 struct vt_fail *fail);

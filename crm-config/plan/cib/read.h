@@ -6,10 +6,16 @@
 #include "base/log.h"
 #include "crm-config/plan/cib/tree.h"
 
-/* source: for messages. 0, or -EINVAL: not a CIB, a DOCTYPE in it, a value that can't be
- * understood, more than the tables of cib.h hold; fail says what. cib is defined only after 0. */
+/*
+ * Parses the CIB XML in text and fills in cib. source names the input in messages. Returns 0,
+ * -ENOMEM, or -EINVAL if the text is not a CIB, has a DOCTYPE or an invalid value, or exceeds the
+ * tables of cib.h; fail has the reason. cib is valid only on success.
+ */
 int cf_cib_parse(struct cf_cib *cib, const char *text, const char *source, struct vt_fail *fail);
-/* The same of a tree. */
+/*
+ * Fills in cib from a parsed CIB. source names it in messages. Returns 0, -ENOMEM, or -EINVAL if a
+ * value is invalid or the tables of cib.h are too small; fail has the reason.
+ */
 int cf_cib_read(struct cf_cib *cib, const xmlDoc *doc, const char *source, struct vt_fail *fail);
 
 #endif

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Which units a subcommand is about. */
+/* Selects the units that a subcommand works on. */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CIB_SELECTION_H
 #define VMTWIN_CRM_CONFIG_PLAN_CIB_SELECTION_H
 
 #include "crm-config/plan/cib/build.h"
 
 /*
- * Reads all unit files of dir, since fencing is a matter of all of them, and marks those named;
- * count 0: all, and the site. 0 or negative errno with fail.
+ * Loads the site file (see cf_site_path()) and all unit files of dir into m, since fencing depends
+ * on all of them, and marks the count named units in wanted. A count of 0 selects all units and the
+ * site. Returns 0, or a negative errno (-ENOENT for an unknown unit) with the reason in fail.
  */
 int cf_select(struct cf_model *m, struct cf_wanted *wanted, const char *site_path, const char *dir,
 	      int count, char *const *names, struct vt_fail *fail);

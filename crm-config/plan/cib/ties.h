@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What a CIB's groups and mandatory constraints say of its resources, pair by pair: sets, tags and
- * templates are spelt out. Constraints with a finite score, and optional orders, are left out: they
- * keep nothing from running.
+ * The dependency graph of a CIB's resources. Each edge (a tie) is one pairwise relation from a
+ * group or a mandatory constraint; resource sets, tags and templates are expanded. Constraints with
+ * a finite score and optional orders are left out, because they keep nothing from running.
  */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CIB_TIES_H
 #define VMTWIN_CRM_CONFIG_PLAN_CIB_TIES_H
@@ -11,7 +11,7 @@
 
 #define CF_TIES_MAX 4096
 
-/* A primitive, or the clone or bundle that it lies in; never a group. */
+/* A node of the graph: a primitive, or the clone or bundle that contains it; never a group. */
 struct cf_end {
 	const xmlNode *rsc;
 	bool promoted; /* its promoted instance, or its promotion */
@@ -36,14 +36,19 @@ struct cf_ties {
 	struct cf_tie tie[CF_TIES_MAX];
 };
 
+/* Replaces t with the graph of a <configuration> element. The ties point into its document. */
 void cf_ties_read(struct cf_ties *t, const xmlNode *configuration);
+/* Appends tie to t, unless its two ends are the same. Sets t->full if there is no room. */
 void cf_ties_add(struct cf_ties *t, struct cf_tie tie);
 bool cf_end_same(struct cf_end a, struct cf_end b);
-/* Sets reached[i] for each tie of these kinds that can be followed from there, through any number
- * of them; clears the others. */
+/*
+ * Sets reached[i] for each tie that is reachable from `from` over any number of ties of the given
+ * kinds (a mask of enum cf_tie_kind), and clears the other entries. A path ends at a CF_APART or
+ * CF_BANNED tie.
+ */
 void cf_ties_follow(const struct cf_ties *t, struct cf_end from, unsigned kinds,
 		    bool reached[CF_TIES_MAX]);
-/* One end leads to the other by ties of these kinds. */
+/* Returns true if a path of ties of the given kinds (a mask) leads from `from` to `to`. */
 bool cf_ties_lead(const struct cf_ties *t, struct cf_end from, struct cf_end to, unsigned kinds);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Walking over a CIB that libxml2 has read. Elements are by the name of Pacemaker's schema. */
+/* Parses a CIB with libxml2 and finds elements in it, by their names in Pacemaker's schema. */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CIB_TREE_H
 #define VMTWIN_CRM_CONFIG_PLAN_CIB_TREE_H
 
@@ -7,24 +7,27 @@
 #include "base/text/xml.h"
 #include "crm-config/plan/cib/cib.h"
 
-/* By libxml2: no network, no DTD, no entities; at most CF_CIB_BYTES_MAX. source: for messages.
- * <cib> with <configuration>, without text between elements, to be freed by xmlFreeDoc. NULL: it is
- * none, and fail (-EINVAL) says why. */
+/*
+ * Parses a CIB of at most CF_CIB_BYTES_MAX bytes, without network access, DTDs or entities, and
+ * drops the blanks between elements. source names the input in messages. Returns the document,
+ * which the caller frees with xmlFreeDoc(), or NULL with -EINVAL and the reason in fail if the text
+ * is not a <cib> with a <configuration>.
+ */
 xmlDoc *cf_tree_parse(const char *text, const char *source, struct vt_fail *fail);
 
-/* The first child of that name with that id, or NULL. n may be NULL. */
+/* Returns n's first child with that element name and id (NULL: any id), or NULL. n may be NULL. */
 xmlNode *cf_child_of_id(const xmlNode *n, const char *name, const char *id);
-/* The first one below in that has the id, at whatever depth, or NULL. in may be NULL. */
+/* Returns the first descendant of `in` that has the id, or NULL. `in` may be NULL. */
 xmlNode *cf_find_id(const xmlNode *in, const char *id);
-/* A primitive, or something that holds primitives. */
+/* Returns true if n is a primitive, group, clone, master or bundle. */
 bool cf_is_resource(const xmlNode *n);
-/* The resource with that id, also within another one, or NULL. in may be NULL. */
+/* Returns the resource with that id below `in`, even a nested one, or NULL. `in` may be NULL. */
 xmlNode *cf_resource_of_id(const xmlNode *in, const char *id);
-/* The section of a resource, constraint or level. A group around a primitive does not count. */
+/* Returns the parent of a resource, constraint or level, skipping a group around a primitive. */
 xmlNode *cf_section_of(const xmlNode *n);
-/* cib/configuration. */
+/* Returns the document's <configuration> element, or NULL if it has none. */
 xmlNode *cf_configuration(const xmlDoc *doc);
-/* cib/configuration/NAME; NULL: not there. */
+/* Returns the element cib/configuration/NAME, or NULL if it is missing. */
 xmlNode *cf_section(const xmlDoc *doc, const char *name);
 
 #endif

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The check's verdict: a cluster's facts in, findings out, each with its sum. Pure. Times:
- * base/conf/timing.h; reasons: docs/reference/FENCING-DETAILS.md.
+ * Checks a cluster's configuration: takes facts and produces findings, each with its calculation.
+ * Does no I/O. The times are in base/conf/timing.h, the reasons in
+ * docs/reference/FENCING-DETAILS.md.
  */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CLUSTER_CHECK_H
 #define VMTWIN_CRM_CONFIG_PLAN_CLUSTER_CHECK_H
@@ -19,7 +20,9 @@ enum cf_severity { CF_OK, CF_WARNING, CF_ERROR };
 struct cf_finding {
 	enum cf_severity severity;
 	char text[CF_TEXT_MAX]; /* "WHAT: sum; what to do" */
-	/* If one command corrects it: that, and how much of the text says what is wrong. */
+	/*
+	 * The command that corrects it, or "". The first fault_len bytes of text state the fault.
+	 */
 	char command[CF_TEXT_MAX / 2];
 	int fault_len;
 };
@@ -38,25 +41,34 @@ struct cf_facts {
 	const struct cf_cib *cib;
 	const struct vt_hostconf *host;
 	const struct vt_unitconf *unit;
-	/* all of the host, at least 1: fencing waits for the longest lease of all */
+	/* The number of all units on the host, at least 1: fencing waits for the longest lease. */
 	unsigned units;
-	unsigned named; /* the first of them, whose own findings are asked for */
-	/* what their files mean together; NULL: not read, or it can't be said */
+	/* Per-unit findings are reported only for this many units at the start of the array. */
+	unsigned named;
+	/* The model of all unit files; NULL if they were not read or could not be combined. */
 	const struct cf_model *model;
-	const char *model_trouble; /* why not; NULL: not read */
+	/* Why model is NULL; NULL if the files were not read. */
+	const char *model_trouble;
 };
 
-/* out is overwritten. */
+/* Runs all cluster checks on the facts, and replaces the content of out with the findings. */
 void cf_check(const struct cf_facts *f, struct cf_findings *out);
-/* Finds the later warnings that say of other VMs what the one at first says of its own. They are
- * marked in folded, and names gets their VMs as "vm2, vm3", or "" if there are none. */
+/*
+ * Finds the warnings after index first that differ from that one only in the VM that they name.
+ * Marks them in folded, and writes their units to names as "vm2, vm3", or "" if there are none.
+ */
 void cf_fold_warnings(const struct cf_facts *f, const struct cf_findings *found, unsigned first,
 		      bool folded[CF_FINDINGS_MAX], char names[CF_TEXT_MAX]);
-/* The priority-fencing-delay without which the hosts of the first unit would fence each other; 0:
- * something else decides which one is first. Of the facts it needs corosync, cib and that unit. */
+/*
+ * Returns the priority-fencing-delay, in seconds, that the first unit's hosts need in order not to
+ * fence each other, or 0 if something else decides which host fences first. Only f->corosync,
+ * f->cib and the first unit are used.
+ */
 uint32_t cf_missing_delay_s(const struct cf_facts *f);
-/* The times of the unit's file fit each other: lease, token, link, outdating, as `vmtwin-config
- * check` asks. Else -EPERM, and fail has the sum. */
+/*
+ * Checks that the unit's times (lease, token, link and outdate timeouts) fit each other, as
+ * `vmtwin-config check` does. Returns 0, -ENOMEM, or -EPERM with the calculation in fail.
+ */
 int cf_model_times_fit(const struct cf_model *m, const struct cf_unit *u, struct vt_fail *fail);
 
 #endif

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * corosync.conf(5) as far as fencing and quorum depend on it: sections "NAME {" ... "}", lines
- * "KEY: VALUE", comments that begin with '#'. What is not set has corosync's own default. As in
- * corosync, of a key given twice the last one counts. Pure.
+ * Parses the parts of corosync.conf(5) that fencing and quorum depend on. The format has sections
+ * "NAME {" ... "}", lines "KEY: VALUE", and comments that begin with '#'. Unset keys get corosync's
+ * defaults. As in corosync, the last value of a repeated key counts. Does no I/O.
  */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_MODEL_COROSYNC_CONF_H
 #define VMTWIN_CRM_CONFIG_PLAN_MODEL_COROSYNC_CONF_H
@@ -48,16 +48,23 @@ struct cf_corosync {
 	struct cf_node node[CF_NODES_MAX];
 };
 
-/* 0, or -EINVAL: not this format, a number that is none, too long or too deep, more than
- * CF_NODES_MAX nodes; fail says which line of path. conf is defined only after 0. */
+/*
+ * Parses text into conf; path names the file in messages. Returns 0, or -EINVAL for bad syntax, an
+ * invalid number, too long a line or value, too deep nesting, or more than CF_NODES_MAX nodes; fail
+ * names the line. conf is valid only on success.
+ */
 int cf_corosync_parse(struct cf_corosync *conf, const char *text, const char *path,
 		      struct vt_fail *fail);
-/* Without the device's vote, has this node quorum when it is alone? */
+/* Returns true if the node has quorum on its own, without the quorum device's vote. */
 bool cf_corosync_alone(const struct cf_corosync *conf, const struct cf_node *node);
-/* Each of the hosts has quorum alone: quorum then doesn't tell which side of a split is cut off. */
+/*
+ * Returns true if each host has quorum on its own, so that quorum does not show which side of a
+ * split is cut off.
+ */
 bool cf_corosync_both_quorate(const struct cf_corosync *conf);
+/* Returns the times and quorum settings that corosync uses with this configuration. */
 struct vt_cluster_timing cf_corosync_timing(const struct cf_corosync *conf);
-/* The node that Pacemaker calls so, or NULL. */
+/* Returns the node with that Pacemaker name (its name, else its ring0_addr), or NULL. */
 const struct cf_node *cf_corosync_node(const struct cf_corosync *conf, const char *name);
 
 #endif

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Shared by model.c (files, and what must fit between them) and keys.c (single values) only. */
+/*
+ * Reads single configuration keys into the model. Private to model.c (files) and keys.c (values).
+ */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_MODEL_KEYS_H
 #define VMTWIN_CRM_CONFIG_PLAN_MODEL_KEYS_H
 
@@ -7,7 +9,7 @@
 
 #define CF_SITE_KEYS_MAX 64
 
-/* A key of the hosts, and who said it first: the others have to say the same. */
+/* A site-wide key, and where it was first set. Other files must give it the same value. */
 struct cf_said {
 	char key[VT_HOST_NAME_MAX + 16], value[CF_VALUE_MAX];
 	char path[VT_PATH_MAX];
@@ -25,12 +27,16 @@ struct cf_model_reader {
 	struct cf_said said[CF_SITE_KEYS_MAX];
 };
 
-/* The defaults: of the site once, of r->unit before its file is read. */
+/* Sets the site's keys in r->m to their defaults. Call it once, before any file is read. */
 void cf_keys_preset_site(struct cf_model_reader *r);
-void cf_keys_hasten_site(struct cf_site *site); /* timing = fast */
+/* Applies the defaults of `timing = fast` to the site's keys. */
+void cf_keys_hasten_site(struct cf_site *site);
+/* Sets the keys of r->unit to their defaults. Call it before the unit's file is read. */
 void cf_keys_preset_unit(struct cf_model_reader *r);
-/* Takes the values that only vmtwin-config checks from the file of r->unit. 0, or -EINVAL and
- * r->fail says why. */
+/*
+ * Parses the keys that only vmtwin-config checks from a file's text, into r->unit and the site.
+ * Returns 0, or -EINVAL with the reason in r->fail.
+ */
 int cf_keys_read(struct cf_model_reader *r, const char *text);
 
 #endif

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What the unit files of two hosts say, together: the hosts and how they are fenced, once; and each
- * unit. Everything that vmtwin-config writes is made of it. Keys: vmtwin-unit(5). Pure, but for the
- * reading of files.
+ * The model of a site, combined from its site file and unit files: the two hosts, their fencing,
+ * and each unit. vmtwin-config generates all its output from it. The keys are described in
+ * vmtwin-unit(5). The only I/O is reading those files.
  */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_MODEL_MODEL_H
 #define VMTWIN_CRM_CONFIG_PLAN_MODEL_MODEL_H
@@ -16,7 +16,7 @@
 #define CF_HOSTS 2
 #define CF_RINGS_MAX 8
 #define CF_ADDRESS_MAX 64
-/* Power, and power asked if that fails. fence_vmtwin comes after them. */
+/* A host's power device, and a second one in case that fails. fence_vmtwin comes after them. */
 #define CF_FENCE_LEVELS 2
 #define CF_OPTIONS_MAX 24
 #define CF_VALUE_MAX 512
@@ -75,31 +75,50 @@ struct cf_model {
 };
 
 /*
- * Reads the site's file, unless site_path is NULL or names none, and all unit files of dir. Without
- * the first, there must be a unit. Large: give it memory of the heap. What a file says that is
- * wrong, or that contradicts another one: negative errno, and fail names file, line and what to do.
- * Nothing is configured twice: units must differ in directory, domain and port. Whether it can be
- * fenced: cf_model_can_fence.
+ * Loads the site file and all unit files of dir into m, which is large and belongs on the heap.
+ * site_path may be NULL or name a missing file; then there must be at least one unit. Units must
+ * differ in directory, domain and port. Whether the hosts can be fenced is left to
+ * cf_model_can_fence().
+ *
+ * Returns 0, or a negative errno if a file is unreadable, wrong, or contradicts another; fail then
+ * names the file, the line and the remedy.
  */
 int cf_model_load(struct cf_model *m, const char *site_path, const char *dir, struct vt_fail *fail);
-/* The same with site_text in the place of that file; NULL: there is none. */
+/*
+ * Loads the model like cf_model_load(), but takes the site file's content from site_text (NULL: no
+ * site file). Returns 0, or a negative errno with the reason in fail.
+ */
 int cf_model_load_with(struct cf_model *m, const char *site_text, const char *site_path,
 		       const char *dir, struct vt_fail *fail);
-/* The site's file that goes with unit files: the given one, or this host's for this host's units.
+/*
+ * Returns the site file that goes with the unit directory dir: `given` unless that is NULL, else
+ * VT_SITE_CONF if dir is VT_UNIT_DIR, else NULL.
  */
 const char *cf_site_path(const char *given, const char *dir);
-/* Every host can be fenced, or every unit accepts a fork. Else -EPERM, and fail says what to
- * add. */
+/*
+ * Checks that each host can be fenced, or that every unit accepts a fork. Returns 0, or -EPERM, and
+ * fail says what to add.
+ */
 int cf_model_can_fence(const struct cf_model *m, struct vt_fail *fail);
-/* fence_vmtwin is a device of this cluster. */
+/*
+ * Returns true if the cluster gets a fence_vmtwin device: no unit uses DRBD, and the site has a
+ * quorum device, a witness, or allow_unfenced in all units.
+ */
 bool cf_model_fences_itself(const struct cf_model *m);
-/* Of files that were all read: names of units and resources, rings and witnesses don't contradict
- * each other. Else -EINVAL, and fail says why. */
+/*
+ * Checks a fully read model for contradictions among names, start order, rings, witnesses and power
+ * devices. Returns 0, or -EINVAL with the reason in fail.
+ */
 int cf_model_fits(const struct cf_model *m, struct vt_fail *fail);
-/* "AGENT NAME=VALUE ...", as behind `pcs stonith create NAME`, for that host. Else -EINVAL, and
- * fail says what is wrong with it. */
+/*
+ * Parses host's fence device into p, which must be zeroed. value is "AGENT NAME=VALUE ...", as
+ * after `pcs stonith create NAME`. Returns 0, or -EINVAL with the reason in fail.
+ */
 int cf_power_parse(struct cf_power *p, const char *value, const char *host, struct vt_fail *fail);
-/* Each device switches the one host that it is for. Else -EINVAL, and fail says which does not. */
+/*
+ * Checks that each BMC that is selected by address has one, and that the two hosts do not share it.
+ * Returns 0, or -EINVAL with the device in fail.
+ */
 int cf_model_powers_fit(const struct cf_site *site, struct vt_fail *fail);
 /* What is known of a fence agent's device. A later kind of BMC is also the earlier ones. */
 enum cf_bmc {
@@ -108,32 +127,55 @@ enum cf_bmc {
 	CF_BMC_BY_ADDRESS, /* it switches one machine, the one at its address */
 	CF_BMC_BY_IPMITOOL,
 };
+/* Returns the most specific kind of BMC that the fence agent's name implies, or CF_NO_BMC. */
 enum cf_bmc cf_bmc_kind(const char *agent);
-/* The value of the option name, NULL: not given. */
+/* Returns the value of the device's option name, or NULL if it is not set. */
 const char *cf_power_option(const struct cf_power *p, const char *name);
-/* The next word of a require_ping. False: there is none. */
+/*
+ * Copies the next word of a require_ping list to word, and advances *at. Returns false at the end.
+ */
 bool cf_ping_next(const char **at, char word[CF_ADDRESS_MAX]);
-/* NULL: ping can take the word for an address or a name. Else why not: "is ...". */
+/*
+ * Returns NULL if ping can use word as an address or name, else a static reason such as "is ...".
+ */
 const char *cf_ping_fault(const char *word);
-/* The same of the first such word of a list. */
+/*
+ * Finds the first word in list that ping cannot use, and copies it to word. Returns the reason from
+ * cf_ping_fault(), or NULL if all words are usable.
+ */
 const char *cf_ping_mistake(const char *list, char word[CF_ADDRESS_MAX]);
-/* The list can work: one usable word is enough for that, so a mistake beside it does not keep the
- * file from being read. Else -EINVAL, and fail says why. */
+/*
+ * Checks that a require_ping list can work. One usable word is enough, so that a typing mistake
+ * beside it does not make the file unreadable. Returns 0, or -EINVAL with the reason in fail.
+ */
 int cf_ping_fits(const char *list, struct vt_fail *fail);
-/* The VM of u is to be started after that of unit name. */
+/* Returns true if u's start_after lists the unit called name. */
 bool cf_unit_starts_after(const struct cf_unit *u, const char *name);
-/* May be the name of a unit in a cluster. Else -EINVAL, and fail says why. */
+/*
+ * Checks that a unit's name can be a resource id: it has no leading digit and is not reserved for
+ * fence devices. Returns 0, or -EINVAL with the reason in fail.
+ */
 int cf_unit_name_fits(const char *name, struct vt_fail *fail);
-/* What corosync will work with. */
+/* Returns the times that corosync will use with a configuration generated from m. */
 struct vt_cluster_timing cf_model_timing(const struct cf_model *m);
 
-/* One file's text, for tests and importers: as cf_model_load of that file alone. Add each; then
- * cf_model_end. */
+/*
+ * Builds a model from texts instead of files, for tests and importers. Call cf_model_begin(),
+ * cf_model_add() for each unit, and then cf_model_end().
+ */
 struct cf_model_reader;
-struct cf_model_reader *cf_model_begin(struct cf_model *m); /* NULL: out of memory */
+/* Clears m and returns a reader for it, which cf_model_end() frees, or NULL if memory runs out. */
+struct cf_model_reader *cf_model_begin(struct cf_model *m);
+/*
+ * Parses text as the file of the unit called name, and adds the unit to the model. path names it in
+ * messages. Returns 0, or a negative errno with the reason in fail.
+ */
 int cf_model_add(struct cf_model_reader *r, const char *name, const char *text, const char *path,
 		 struct vt_fail *fail);
-/* frees r, whatever it returns */
+/*
+ * Completes the model and checks it as a whole. Always frees r. Returns 0, or a negative errno with
+ * the reason in fail.
+ */
 int cf_model_end(struct cf_model_reader *r, struct vt_fail *fail);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the parts of the import share: the plan of a unit as it grows, and the report. */
+/* Internals of the SafeKit import: the plan of the unit that is being built, and the report. */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_SAFEKIT_INTERNAL_H
 #define VMTWIN_CRM_CONFIG_PLAN_SAFEKIT_INTERNAL_H
 
@@ -13,9 +13,10 @@
 #define SK_NODES_MAX 16
 #define SK_TODO_MAX 16
 
-/* Limits of what is taken over. Those of times are closer than the unit file's own, vmtwin-unit(5):
- * with them the default lease fits, and a silent host or line is not waited for longer than is of
- * use. */
+/*
+ * Limits for imported values. Those for times are tighter than in vmtwin-unit(5), so that the
+ * default lease fits and a silent host or link is not waited for longer than is useful.
+ */
 #define SK_TOKEN_LOW_MS 1000
 #define SK_TOKEN_HIGH_MS 10000
 #define SK_LINK_LOW_MS 1000
@@ -80,64 +81,84 @@ struct sk_import {
 
 enum sk_verdict { SK_TAKEN, SK_CHANGED, SK_LEFT };
 
-/* A line of the report. fmt: what was met, and what becomes of it, without the verdict's word. */
+/*
+ * Adds a line about the given line of m->doc to the report, and counts the verdict. fmt says what
+ * was found and what becomes of it; the verdict's word is put in front.
+ */
 void sk_say(struct sk_import *m, enum sk_verdict verdict, unsigned line, const char *fmt, ...)
     __attribute__((format(printf, 4, 5)));
-/* The same of an attribute, which is put first: `rfs async="second" TEXT`. */
+/* Adds a report line like sk_say() that begins with the attribute: `rfs async="second" TEXT`. */
 void sk_say_attr(struct sk_import *m, enum sk_verdict verdict, const struct sk_elem *e,
 		 const struct sk_attr *a, const char *fmt, ...)
     __attribute__((format(printf, 5, 6)));
-/* The value of what is called so, for people: "(not shown)" if it is a secret. */
+/* Returns value for display, or "(not shown)" if name denotes a secret or value contains one. */
 const char *sk_shown(const struct sk_doc *doc, const char *name, const char *value);
-/* `<rfs a="b" c="d">`, cut where it does not fit. */
+/* Formats e's start tag into out, such as `<rfs a="b">`, truncated to cap bytes. Returns out. */
 const char *sk_tag(const struct sk_doc *doc, const struct sk_elem *e, char *out, size_t cap);
-/* Something is left for the administrator. */
+/*
+ * Records an item that the administrator must complete in the unit file. line is an example "key =
+ * value", or ""; why is a printf format for the explanation.
+ */
 void sk_todo(struct sk_import *m, const char *line, const char *why, ...)
     __attribute__((format(printf, 3, 4)));
-/* "FILE:LINE: text" as the error; -EINVAL. */
+/* Sets m->fail to "FILE:LINE: text" for that line of m->doc. Returns -EINVAL. */
 int sk_bad(struct sk_import *m, unsigned line, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 
 /*
- * A time as SafeKit's attributes have it: a number, whose unit is then unit_ms (each attribute has
- * its own), or numbers with units: 500ms, 30s, 5min (m, mn), 24h, 2d, 1h30min. At most ten years.
+ * Parses a SafeKit time into *ms: a bare number, whose unit is unit_ms (each attribute has its
+ * own), or numbers with units: 500ms, 30s, 5min (m, mn), 24h, 2d, 1h30min. Returns false if the
+ * text is invalid, has a fraction, or exceeds ten years.
  */
 bool sk_time_parse(const char *text, uint64_t unit_ms, uint64_t *ms);
-/* An address, in numbers or not, without blanks and the like. */
+/* Returns true if text has the length and characters of a numeric address or a host name. */
 bool sk_address_ok(const char *text);
 
-/* cluster.xml into m->cluster, and the two hosts into the plan. Without cluster.xml: the hosts of
- * the options, or none. */
+/*
+ * Reads cluster.xml into m->cluster, and the two hosts into the plan. Without cluster.xml, the
+ * hosts come from the options or stay unknown. Returns 0, or -EINVAL with m->fail.
+ */
 int sk_cluster_take(struct sk_import *m);
-/* Numbers the networks that the module's heartbeats name: the one for the data first. */
+/*
+ * Assigns ring numbers to the networks that the module's heartbeats name, the data network first.
+ * Returns 0, or -EINVAL with m->fail if a network is unknown.
+ */
 int sk_cluster_rings(struct sk_import *m);
-/* The network that an element (heartbeat, flow) names, NULL: no cluster.xml, or none of that
- * name. */
+/*
+ * Returns the network that a <heartbeat> or <flow> names, or NULL if there is no cluster.xml or no
+ * such network.
+ */
 struct sk_lan *sk_cluster_lan(struct sk_import *m, const struct sk_elem *e);
-/* Why a network of the two hosts can't be a ring of the cluster, beside those that there are; NULL:
- * it can. */
+/* Returns why lan cannot be another ring of the cluster (a static string), or NULL if it can. */
 const char *sk_not_a_ring(const struct sk_import *m, const struct sk_lan *lan);
+/* Adds the lines about cluster.xml to the report, if that file was given. */
 void sk_cluster_report(struct sk_import *m);
 
-/* "NAME as domain = ..., and ... as the unit's name", of a macro or variable. */
+/* Reports how e, the macro or variable VM_NAME, became the domain and the unit's name. */
 void sk_say_name(struct sk_import *m, const struct sk_elem *e);
 
-/* What becomes of an attribute (NULL: the element hasn't the one that matters most). 0 or
- * -EINVAL. */
+/*
+ * A handler that imports attribute a of element e into the plan, and reports it. a is NULL if e
+ * lacks its main attribute. Returns 0, or -EINVAL with m->fail.
+ */
 typedef int sk_take(struct sk_import *m, const struct sk_elem *e, const struct sk_attr *a);
 sk_take sk_take_mode, sk_take_defaultprim, sk_take_maxloop, sk_take_loop_interval, sk_take_failover,
     sk_take_boot;
 sk_take sk_take_timeout, sk_take_heartbeat, sk_take_ident;
 sk_take sk_take_async, sk_take_locktimeout, sk_take_sendtimeout, sk_take_replicated;
 sk_take sk_take_macro, sk_take_var, sk_take_witness, sk_take_ping, sk_take_ping_action;
-/* All elements of userconfig.xml, each by its rule. */
+/* Imports each element of userconfig.xml by its rule. Returns 0, or a negative errno. */
 int sk_rules_apply(struct sk_import *m);
 
-/* The directory and the domain are such that vmtwind takes them, unchanged; with the line where
- * they are not. */
+/*
+ * Checks that vmtwind accepts the planned directory and domain unchanged. Returns 0, or a negative
+ * errno, and m->fail names the line.
+ */
 int sk_plan_prove_names(struct sk_import *m);
-/* The plan as text, and its proof: the unit file's parser accepts it and finds in it what was
- * meant. */
+/*
+ * Writes the plan as a unit file to m->out->conf, and verifies that the unit file parser accepts it
+ * and reads the intended values. Returns 0, or a negative errno with m->fail.
+ */
 int sk_plan_text(struct sk_import *m);
 
 #endif

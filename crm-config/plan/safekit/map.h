@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What becomes of a SafeKit module (userconfig.xml, and cluster.xml for the hosts' names and
- * addresses): the text of a unit's file (vmtwin-unit(5)), and a report that has a line for each
- * element and attribute. Pure: nothing is read or written. For administrators:
- * docs/guide/IMPORT.md.
+ * Converts a SafeKit module (userconfig.xml, and cluster.xml for the hosts' names and addresses)
+ * into the text of a unit file (vmtwin-unit(5)), and a report with a line for each element and
+ * attribute. Does no I/O. The guide for administrators is docs/guide/IMPORT.md.
  */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_SAFEKIT_MAP_H
 #define VMTWIN_CRM_CONFIG_PLAN_SAFEKIT_MAP_H
@@ -11,7 +10,7 @@
 #include "base/conf/unitconf.h"
 #include "crm-config/plan/safekit/safekit.h"
 
-/* What the administrator says. */
+/* The administrator's options for the import. */
 struct sk_want {
 	const char *unit;  /* the unit's name, NULL: from VM_NAME */
 	const char *hosts; /* "A,B", NULL: from cluster.xml */
@@ -30,10 +29,12 @@ struct sk_result {
 };
 
 /*
- * cluster may be NULL. Both come from sk_read() and sk_macros(). 0, or -EINVAL (the module is none
- * that can be a unit, or has a value that is not understood) or -ENOMEM, and fail says why; conf
- * and report are NULL then. What is returned in conf is accepted by vt_unitconf_parse() and
- * cf_model_add(), but for what is left to complete. sk_result_free() is due in any case.
+ * Converts module into a unit file and a report in out. module and cluster, which may be NULL, come
+ * from sk_read() and sk_macros(). vt_unitconf_parse() and cf_model_add() accept out->conf, apart
+ * from the lines that are left to complete.
+ *
+ * Returns 0, -ENOMEM, or -EINVAL if the module cannot become a unit or has an invalid value. On
+ * error, fail has the reason, and conf and report are NULL. Call sk_result_free() in either case.
  */
 int sk_map(const struct sk_doc *module, const struct sk_doc *cluster, const struct sk_want *want,
 	   struct sk_result *out, struct vt_fail *fail);
