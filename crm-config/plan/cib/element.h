@@ -17,7 +17,10 @@ xmlNode *el_add(xmlNode *parent, const char *name);
 /* Adds the attribute name to n, with a printf-formatted value. */
 void el_set(xmlNode *n, const char *name, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
-/* name = value in the set KIND of the resource. */
+/*
+ * Adds an nvpair with a printf-formatted value to the resource's set of the given kind, such as
+ * "meta_attributes". Creates the set if it is missing.
+ */
 void el_pair(xmlNode *rsc, const char *kind, const char *name, const char *fmt, ...)
     __attribute__((format(printf, 4, 5)));
 #define el_param(rsc, ...) el_pair(rsc, "instance_attributes", __VA_ARGS__)

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * SafeKit's two configuration files, userconfig.xml (a module) and cluster.xml (nodes and
- * networks), as a flat list of elements in the order of the file. Nothing is interpreted here but
- * macros; what the elements mean: map.h.
+ * Parses SafeKit's two configuration files, userconfig.xml (a module) and cluster.xml (nodes and
+ * networks), into a flat list of elements in file order. Only macros are interpreted here; map.h
+ * gives the elements their meaning.
  *
- * The files are somebody else's, so the reader takes nothing on trust: no entities, no external
- * parts, no declarations in the DOCTYPE, no XInclude, no control characters in values, and a limit
- * for everything. libxml2 is used as a SAX parser: no tree is built, nothing is ever fetched.
+ * The files are untrusted input. The parser refuses entities, external parts, declarations in the
+ * DOCTYPE, XInclude and control characters in values, and limits every size. It uses libxml2 as a
+ * SAX parser: no tree is built, and nothing is ever fetched.
  */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_SAFEKIT_SAFEKIT_H
 #define VMTWIN_CRM_CONFIG_PLAN_SAFEKIT_SAFEKIT_H
@@ -44,7 +44,7 @@ struct sk_macro {
 	bool used;
 };
 
-/* Large: on the heap. */
+/* A parsed file. It is large, so allocate it on the heap. */
 struct sk_doc {
 	char path[512]; /* for messages */
 	unsigned elems, attrs, macros;
@@ -54,29 +54,33 @@ struct sk_doc {
 };
 
 /*
- * Reads text (len bytes); path is for messages; root is the name its outermost element must have.
- * 0, or -EINVAL or -ENOMEM and fail says why with file and line. In both cases sk_free() is due.
- * doc is overwritten. Macros are put in by sk_macros().
+ * Parses len bytes of NUL-terminated text into doc, which is overwritten. path names the file in
+ * messages; root is the required name of the outermost element. Macros are left to sk_macros().
+ * Returns 0, or -EINVAL or -ENOMEM with file, line and reason in fail. Call sk_free() in either
+ * case.
  */
 int sk_read(struct sk_doc *doc, const char *text, size_t len, const char *path, const char *root,
 	    struct vt_fail *fail);
 /*
- * Collects <macro name="" value=""/> wherever they stand and puts their values in for %NAME% in all
- * attributes' values, the macros' own included. A macro may be used before the line that defines
- * it. Not defined, defined twice, defined by itself, value too long: -EINVAL. A '%' that is not
- * followed by letters, digits, '_', '-' or '.', and another '%', is left as it is.
+ * Collects all <macro name="" value=""/> elements and expands %NAME% in all attribute values,
+ * including those of macros. A macro may be used before its definition. A '%' that is not followed
+ * by a name (letters, digits, '_', '-', '.') and another '%' is left unchanged.
+ *
+ * Returns 0, -ENOMEM, or -EINVAL if a macro is undefined, defined twice or recursive, or a value
+ * gets too long; fail has the reason.
  */
 int sk_macros(struct sk_doc *doc, struct vt_fail *fail);
-/* The attribute of an element, NULL: it has none of that name. */
+/* Returns e's attribute called name, or NULL if it has none. */
 const struct sk_attr *sk_attr(const struct sk_doc *doc, const struct sk_elem *e, const char *name);
-/* Its value, "": none. */
+/* Returns the value of e's attribute called name, or "" if it has none. */
 const char *sk_value(const struct sk_doc *doc, const struct sk_elem *e, const char *name);
-/* The element around it, NULL: it is the outermost. */
+/* Returns the element that contains e, or NULL for the outermost element. */
 const struct sk_elem *sk_parent(const struct sk_doc *doc, const struct sk_elem *e);
-/* The attribute that has the macro's value, NULL: no such macro. */
+/* Returns the attribute that holds the macro's value, or NULL if there is no such macro. */
 const struct sk_attr *sk_macro(const struct sk_doc *doc, const char *name);
-/* Some value refers to it. */
+/* Returns true if sk_macros() has found a reference to the macro called name. */
 bool sk_macro_used(const struct sk_doc *doc, const char *name);
+/* Frees the attribute values and empties doc. It does not free doc itself. */
 void sk_free(struct sk_doc *doc);
 
 #endif

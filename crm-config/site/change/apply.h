@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Puts into force what the unit files say, and nothing else. */
+/* Applies the unit files to the running cluster, and changes nothing else. */
 #ifndef VMTWIN_CRM_CONFIG_SITE_CHANGE_APPLY_H
 #define VMTWIN_CRM_CONFIG_SITE_CHANGE_APPLY_H
 
@@ -17,12 +17,19 @@ struct cf_apply {
 	FILE *out;	/* for people: what differs, and what Pacemaker will do */
 	FILE *errors;	/* warnings, and the errors to which a failure refers as "above" */
 
-	/* Results, also after a failure. */
-	bool changed; /* the cluster's configuration is, or may be, another one now */
+	/* Results, which are also set after a failure. */
+	bool changed; /* the cluster's configuration has changed, or may have */
+	/* Pacemaker's plan with the change; the caller frees it. NULL on success: no change. */
 	struct forecast
 	    *plan; /* with the change, to be freed; NULL after success: nothing differs */
 };
 
+/*
+ * Merges the units' configuration into the live CIB, after printing the differences and checking
+ * that the result is safe. Sets job's results. Returns CF_EXIT_OK, also for a dry run or if nothing
+ * differs; CF_EXIT_REFUSED if the change is unsafe or fails; or CF_EXIT_BAD if an input cannot be
+ * read. fail has the reason.
+ */
 enum cf_exit cf_apply(struct cf_apply *job, struct vt_fail *fail);
 
 #endif

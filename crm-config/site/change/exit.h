@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* How a check or a change ends. These are the exit codes of vmtwin-config(8). */
+/* The results of a check or a change, which are the exit codes of vmtwin-config(8). */
 #ifndef VMTWIN_CRM_CONFIG_SITE_CHANGE_EXIT_H
 #define VMTWIN_CRM_CONFIG_SITE_CHANGE_EXIT_H
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The files of this host against which a CIB is checked. */
+/* Loads this host's configuration files, against which a CIB is checked. */
 #ifndef VMTWIN_CRM_CONFIG_SITE_CHANGE_FILES_H
 #define VMTWIN_CRM_CONFIG_SITE_CHANGE_FILES_H
 
 #include "crm-config/plan/cluster/check.h"
 #include "crm-config/plan/model/model.h"
 
-/* Large: on the heap, zeroed, with the paths set. */
+/* The files' content. It is large: allocate it zeroed on the heap, and then set the paths. */
 struct cf_files {
 	const char *corosync_path, *host_path, *unit_dir,
 	    *site_path; /* only the last may be NULL */
@@ -20,12 +20,23 @@ struct cf_files {
 	char model_trouble[sizeof((struct vt_fail *)0)->text]; /* "": there is none */
 };
 
-/* Reads all of them. names: the units whose own findings are wanted; none: all. */
+/*
+ * Reads corosync.conf, vmtwind.conf, the site file and all unit files into `in`. names lists the
+ * count units whose own findings are wanted; a count of 0 means all. Returns 0, or a negative errno
+ * with the reason in fail.
+ */
 int cf_files_read(struct cf_files *in, int count, char **names, struct vt_fail *fail);
-/* Leaves out those that are missing: hosts are also compared before there is a cluster. */
+/*
+ * Reads the files like cf_files_read() for all units, but missing files are no error, because hosts
+ * are also compared before a cluster exists. Returns 0, or a negative errno with fail.
+ */
 int cf_files_read_present(struct cf_files *in, struct vt_fail *fail);
+/* Returns the facts for cf_check(). They point into `in` and cib, which must outlive them. */
 struct cf_facts cf_files_facts(const struct cf_files *in, const struct cf_cib *cib);
-/* A cluster without units is judged as it would be for its first one. */
+/*
+ * Checks cib against the files, and replaces the content of out with the findings. A cluster
+ * without units is checked as it would be for its first unit.
+ */
 void cf_files_check(const struct cf_files *in, const struct cf_cib *cib, struct cf_findings *out);
 
 #endif

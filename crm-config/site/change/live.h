@@ -1,24 +1,32 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The running cluster's CIB, and the steps that each change of it takes. */
+/* Reads, verifies and changes the CIB of the running cluster. */
 #ifndef VMTWIN_CRM_CONFIG_SITE_CHANGE_LIVE_H
 #define VMTWIN_CRM_CONFIG_SITE_CHANGE_LIVE_H
 
 #include "base/log.h"
 #include "crm-config/plan/cib/tree.h"
 
-/* To be freed by xmlFreeDoc. NULL: fail says why. */
+/* Returns the live CIB, to be freed with xmlFreeDoc(), or NULL with the reason in fail. */
 xmlDoc *cf_live_read(struct vt_fail *fail);
 
-/* 0; or -EPROTO: the CIB's schema is older than what units need, and fail says how to bring it
- * up. */
+/*
+ * Checks that the CIB's schema is new enough for units. Returns 0, or -EPROTO, and fail says how to
+ * upgrade it.
+ */
 int cf_live_schema(const xmlDoc *doc, struct vt_fail *fail);
 
-/* Prints the lines that differ, and returns how many. */
+/* Prints the lines in which the two CIBs' normal forms differ. Returns their number. */
 unsigned cf_live_show(FILE *out, const xmlDoc *before, const xmlDoc *after);
-/* -EINVAL: Pacemaker finds errors in that configuration even if all hosts are well. */
+/*
+ * Runs crm_verify on doc, assuming that all hosts are healthy; its messages go to remarks. Returns
+ * 0, -EINVAL if Pacemaker finds errors, or another negative errno. fail has the reason.
+ */
 int cf_live_verify(const xmlDoc *doc, FILE *remarks, struct vt_fail *fail);
-/* The difference goes into the live CIB, at once or not at all. Sets *changed if it has, or may
- * have. -EAGAIN: the live one is not `before` any more. */
+/*
+ * Applies the difference between before and after to the live CIB atomically, and verifies the
+ * result. Sets *changed if the CIB has changed or may have. Returns 0, -EAGAIN if the live CIB no
+ * longer equals before, or another negative errno. fail has the reason.
+ */
 int cf_live_change(const xmlDoc *before, const xmlDoc *after, bool *changed, struct vt_fail *fail);
 
 #endif

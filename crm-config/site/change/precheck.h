@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What can stop a VM is tried before it is applied. A check that fails refuses what is new: -EPERM,
- * and fail says why. Of what is in force already it only warns, so that it holds
- * up no other change.
+ * Tests settings that could stop a VM before they are applied. A failed test refuses a new setting.
+ * For a setting that is already in force it only warns, so that it blocks no other change.
  */
 #ifndef VMTWIN_CRM_CONFIG_SITE_CHANGE_PRECHECK_H
 #define VMTWIN_CRM_CONFIG_SITE_CHANGE_PRECHECK_H
@@ -13,10 +12,19 @@
 #include "crm-config/plan/model/corosync_conf.h"
 #include "crm-config/plan/model/model.h"
 
-/* The unit's require_ping, from this host. It takes a few seconds for each silent address. */
+/*
+ * Pings the unit's require_ping addresses from this host, which takes a few seconds for each silent
+ * one. Returns 0 if the list is empty or a third machine answers. If none does, or a new list has
+ * an invalid word, returns -EPERM with the reason in fail; with in_force it prints that to warnings
+ * and returns 0 instead.
+ */
 int cf_try_ping(const struct cf_site *site, const struct cf_corosync *corosync,
 		const struct cf_unit *u, bool in_force, FILE *warnings, struct vt_fail *fail);
-/* The witnesses of the file at path, on which fence_vmtwin would rely. */
+/*
+ * Probes the witnesses on which fence_vmtwin would rely; path names their file in messages. Returns
+ * 0 if there are none or enough answer. Otherwise returns -EPERM with the reason in fail; with
+ * in_force it prints that to warnings and returns 0 instead.
+ */
 int cf_try_witnesses(const struct vt_witness_conf *conf, const char *path, bool in_force,
 		     FILE *warnings, struct vt_fail *fail);
 

@@ -20,6 +20,12 @@ struct cf_remove {
 	char last[PACEMAKER_NAME_MAX]; /* the host with the good copy; "": it is not known */
 };
 
+/*
+ * Stops the unit's VM and mirror, deletes their resources from the live CIB, and sets job's
+ * results. A dry run only prints the difference. Returns CF_EXIT_OK; CF_EXIT_REFUSED if the unit
+ * cannot be stopped or removed; or CF_EXIT_BAD if the CIB is unreadable or lacks the unit. fail has
+ * the reason.
+ */
 enum cf_exit cf_remove(struct cf_remove *job, struct vt_fail *fail);
 
 #endif

@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The part of `vmtwin-config check` that tests whether each host can make backups. */
 #ifndef VMTWIN_CRM_CONFIG_SITE_CONFIG_BACKUPS_H
 #define VMTWIN_CRM_CONFIG_SITE_CONFIG_BACKUPS_H
 
 #include "crm-config/site/host/host.h"
 
-/* Has both hosts try the repository. compares: also whether they have the same settings. */
+/*
+ * Has both hosts probe the backup repository, and adds the findings to out. If compares is set, it
+ * also compares their backup settings. Does nothing unless run as root.
+ */
 void cf_check_backups(const struct cf_facts *f, const struct hc_host *host, bool compares,
 		      struct cf_findings *out);
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the subcommands of vmtwin-config share. */
+/* The subcommands of vmtwin-config. */
 #ifndef VMTWIN_CRM_CONFIG_SITE_CONFIG_CMD_H
 #define VMTWIN_CRM_CONFIG_SITE_CONFIG_CMD_H
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The trial starts of `vmtwin-config check`. */
 #ifndef VMTWIN_CRM_CONFIG_SITE_CONFIG_TRIALS_H
 #define VMTWIN_CRM_CONFIG_SITE_CONFIG_TRIALS_H
 

@@ -1,14 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What one host tells about itself so that the other can compare: lines "key = value", as
- * `vmtwin-config check --facts` prints them. Keys: facts (the format, 1), host, version.PROGRAM,
- * cpu, machines, interfaces, networks (libvirt's that are active), programs (that VMs may need),
- * corosync.conf, vmtwind.conf, backup.conf, clock, synchronised, zone, zone.offsets, and unit.NAME,
- * machine.NAME, data.NAME for each unit; for one of DRBD also disk.NAME (bytes of drbd_disk) and
- * definition.NAME (a hash of its domain's XML). version.drbd is the kernel module's, "none" where a
- * unit needs it and there is none. Of configuration there are only digests, a word "key:hash" for
- * each key, so that a difference can be named without telling values. Unknown keys are passed over:
- * the other host may have another version. Pure.
+ * The facts that a host reports about itself, so that the other host can compare them with its own.
+ * They are lines "key = value", as `vmtwin-config check --facts` prints them. This module only
+ * parses and prints them.
+ *
+ * The keys are: facts (the format, 1), host, version.PROGRAM, cpu, machines, interfaces, networks
+ * (libvirt's active ones), programs (that VMs may need), corosync.conf, vmtwind.conf, backup.conf,
+ * clock, synchronised, zone and zone.offsets. Each unit has unit.NAME, machine.NAME and data.NAME;
+ * a unit on DRBD also has disk.NAME (bytes of drbd_disk) and definition.NAME (a hash of its
+ * domain's XML). version.drbd is the kernel module's version, or "none" if a unit needs it and it
+ * is missing.
+ *
+ * Configuration appears only as digests, a word "key:hash" for each key, so that a difference can
+ * be named without revealing values. Unknown keys are ignored, because the other host may have
+ * another version.
  */
 #ifndef VMTWIN_CRM_CONFIG_SITE_HOST_FACTS_H
 #define VMTWIN_CRM_CONFIG_SITE_HOST_FACTS_H
@@ -54,41 +59,57 @@ struct hc_unit_facts {
 };
 
 struct hc_facts {
-	/* its cluster node name; "": not known, as all texts here. Told facts have one */
+	/* The cluster node name; parsed facts always have one. In all strings, "" means unknown. */
 	char host[VT_HOST_NAME_MAX + 1];
 	char version[HC_PROGRAMS][HC_VERSION_MAX];
 	/* vendor and model of the host's CPU, as libvirt names them */
 	char cpu[HC_CPU_MAX];
 	/* machine types of its QEMU, separated by blanks; ends with "..." if there are more */
 	char machines[HC_MACHINES_MAX];
-	/* network interfaces; libvirt's networks that are active; programs that VMs may need: the
-	 * same, "none" for none */
+	/*
+	 * Lists like machines: network interfaces, libvirt's active networks, and programs that VMs
+	 * may need. An empty list is "none".
+	 */
 	char interfaces[HC_LIST_MAX], networks[HC_LIST_MAX], programs[HC_LIST_MAX];
 	char corosync_conf[VT_HASH_MAX];
 	char vmtwind_conf[VT_DIGEST_MAX];
 	char backup_conf[VT_HASH_MAX]; /* of what is no secret in it; HC_NO_BACKUP: no file */
 	struct vt_zone zone;
 	bool has_clock, synchronised;
-	int64_t clock_ms; /* wall clock when the facts were told, since 1970 */
+	/* The wall clock when the facts were gathered, in milliseconds since 1970. */
+	int64_t clock_ms;
 	unsigned units;
 	struct hc_unit_facts unit[VT_UNITS_MAX];
 };
 
-/* The program's name for people and in keys: "pacemaker". */
+/* Returns the program's name for messages, as a static string such as "Pacemaker". */
 const char *hc_program_name(enum hc_program p);
-/* The unit of that name, NULL: none. */
+/* Returns the entry of the unit called name, or NULL if there is none. */
 struct hc_unit_facts *hc_facts_unit(struct hc_facts *facts, const char *name);
-/* The same; it is added if need be. NULL: no room, or it can't be a unit's name. */
+/*
+ * Returns the entry of the unit called name, adding an empty one if necessary. Returns NULL if the
+ * table is full or the name is invalid.
+ */
 struct hc_unit_facts *hc_facts_add_unit(struct hc_facts *facts, const char *name);
-/* source: for messages. 0, or -EINVAL: not facts, another format, a key twice, a value too long or
- * no number, too many units; fail says which line. facts is defined only after 0. */
+/*
+ * Parses text into facts; source names it in messages. Returns 0, or -EINVAL if the text is not
+ * facts, has another format, a repeated key, too long a value, an invalid number or too many units;
+ * fail names the line. facts is valid only on success.
+ */
 int hc_facts_parse(struct hc_facts *facts, const char *text, const char *source,
 		   struct vt_fail *fail);
-/* Prints what hc_facts_parse reads; what is not known is left out. 0, or -EIO: out refused it. */
+/*
+ * Prints the facts for hc_facts_parse(), omitting unknown ones. Returns 0, or -EIO on a write
+ * error.
+ */
 int hc_facts_print(const struct hc_facts *facts, FILE *out);
 
-/* own, other: as backup_conf above. */
+/* Defined in crm-config/plan/cluster/check.h. */
 struct cf_findings;
+/*
+ * Adds a warning to out if the backup settings of this host and of peer differ. own and other are
+ * values of hc_facts.backup_conf; if either is "", nothing is compared.
+ */
 void hc_compare_backups(const char *own, const char *other, const char *peer,
 			struct cf_findings *out);
 

@@ -1,28 +1,32 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Finds out what the check judges: looks at this host, asks its daemons, pings the other one.
- * Changes nothing but for a file without a name in each store's file system, which is gone with the
- * process. */
+/*
+ * Gathers the facts for the host check: inspects this host, queries its daemons, and pings the
+ * other host. It changes nothing, apart from an unnamed file in each store's file system that
+ * disappears with the process.
+ */
 #ifndef VMTWIN_CRM_CONFIG_SITE_HOST_GATHER_H
 #define VMTWIN_CRM_CONFIG_SITE_HOST_GATHER_H
 
 #include "crm-config/site/host/host.h"
 
+/* The options of hc_gather(). */
 struct hc_wish {
 	const char *unit_dir, *corosync_path, *host_path; /* for digests */
-	/* look at the way to this host only; NULL: to each unit's other one */
+	/* Test the network paths to this host only; NULL: to each unit's other host. */
 	const char *peer;
 	bool facts_only; /* what hc_facts_print prints, no more */
 };
 
 /*
- * f->corosync (without nodes if there is none yet), f->host and f->unit count; f->cib does not.
- * Takes less than 15 s: what does not end is left alone and told as late. Free the result by
- * hc_gather_free. NULL: no memory, told in fail.
+ * Gathers the facts about this host in less than 15 s; a part that does not finish is marked
+ * HC_LATE. It uses f->corosync (without nodes if there is no cluster yet), f->host and f->unit, but
+ * not f->cib. Returns the result, which the caller frees with hc_gather_free(), or NULL with the
+ * reason in fail if memory runs out.
  */
 struct hc_host *hc_gather(const struct cf_facts *f, const struct hc_wish *wish,
 			  struct vt_fail *fail);
 void hc_gather_free(struct hc_host *host);
-/* Wall clock, milliseconds since 1970. */
+/* Returns the wall clock in milliseconds since 1970. */
 int64_t hc_wall_ms(void);
 
 #endif

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The check of a host: what was found out about it and about the path to the other one, and the
- * verdict on it. gather*.c fill the structures in, check*.c judge them. Here nothing is looked up
- * but the names in advice (base/os/distribution.h). Zero means "not found out" throughout; what was
- * not found out is not judged, but a part that did not end in time is told.
+ * The host check: the facts about this host and its network paths to the other one, and their
+ * evaluation. gather*.c fill in the structures, and check*.c evaluate them. The evaluation looks up
+ * nothing but the names in its advice (base/os/distribution.h). Throughout, zero means "unknown".
+ * Unknown facts are not evaluated, but a part that timed out is reported.
  */
 #ifndef VMTWIN_CRM_CONFIG_SITE_HOST_HOST_H
 #define VMTWIN_CRM_CONFIG_SITE_HOST_HOST_H
@@ -31,7 +31,8 @@
 #define HC_STATE_MAX 32
 #define HC_META_BYTES 4096
 
-enum hc_told { HC_UNTOLD, HC_LATE, HC_TOLD }; /* not asked; it did not end in time; it did */
+/* The state of one part of the gathering: not started, timed out, or finished. */
+enum hc_told { HC_UNTOLD, HC_LATE, HC_TOLD };
 enum hc_truth { HC_UNKNOWN, HC_NO, HC_YES };
 
 /* A systemd unit at boot. */
@@ -59,7 +60,7 @@ struct hc_system {
 	enum hc_truth selinux, selinux_fuse; /* it enforces; it lets VMs use FUSE */
 	enum hc_truth apparmor;		     /* it confines */
 	char apparmor_local[4096];	     /* what the site added to virt-aa-helper's profile */
-	/* alert.conf has a target; there is a sendmail if one needs it; vmtwin-watch runs */
+	/* Whether alert.conf has a target, sendmail exists if needed, and vmtwin-watch runs. */
 	enum hc_truth alerts, sendmail, watched;
 	char alert_error[512];
 	char backup_error[512];	 /* why no backup could be made */
@@ -74,15 +75,18 @@ struct hc_cluster {
 	enum hc_truth corosync, vmtwind; /* they answer */
 	char vmtwind_trouble[256];	 /* why vmtwind doesn't */
 	char node[VT_HOST_NAME_MAX + 1]; /* own name by vmtwind; "": unknown */
-	/* The longest that vmtwind has observed within that time; 0 s: it does not say. */
+	/* The longest delays that vmtwind saw in the last delays_within_s seconds (0: unknown). */
 	long host_delay_ms, ring_delay_ms, delays_within_s;
-	struct vt_zone peer_zone;	 /* as readiness there tells it */
-	long nodes_lost;		 /* since its start */
+	/* The other host's time zone, as its readiness reports it. */
+	struct vt_zone peer_zone;
+	/* How often vmtwind has lost a node since it started. */
+	long nodes_lost;
 	uint32_t lease_ms[VT_UNITS_MAX]; /* in force; 0: the unit does not run here */
 	uint8_t link_up[VT_UNITS_MAX];	 /* enum hc_truth: the unit's data link is up */
-	/* the same: its worker here knows promises (docs/internals/PROTOCOL.md) */
+	/* enum hc_truth: the unit's worker here supports promises (docs/internals/PROTOCOL.md). */
 	uint8_t promises[VT_UNITS_MAX];
-	uint8_t peer_promises[VT_UNITS_MAX]; /* and that on the other host */
+	/* enum hc_truth: the unit's worker on the other host supports promises. */
+	uint8_t peer_promises[VT_UNITS_MAX];
 	/* What vmtwind knows of both hosts' versions. */
 	char peer[VT_HOST_NAME_MAX + 1];
 	struct vt_versions versions, peer_versions;
@@ -93,14 +97,14 @@ struct hc_cluster {
 struct hc_name {
 	char host[VT_HOST_NAME_MAX + 1];
 	int error; /* of getaddrinfo; 0: it resolves */
-	/* to an address of this host's loopback (the first such), of corosync.conf's nodelist */
+	/* Whether the name resolves to a loopback address, and to one in corosync's nodelist. */
 	bool loopback, listed;
 	char addr[HC_ADDR_MAX]; /* the first address, or the loopback one */
 };
 
 enum hc_port { HC_PORT_UNASKED, HC_PORT_OPEN, HC_PORT_REFUSED, HC_PORT_SILENT };
 
-/* From an own ring address to the same ring's of the other host. */
+/* The network path from one of this host's ring addresses to the other host's in that ring. */
 struct hc_path {
 	enum hc_told told;
 	char peer[VT_HOST_NAME_MAX + 1];
@@ -117,8 +121,9 @@ struct hc_path {
 	int ping_error;	       /* errno: could not be asked */
 	unsigned sent, answered;
 	uint32_t median_us;
-	/* the largest packet of those tried that got through whole; 0: none was tried or none
-	 * did */
+	/*
+	 * The largest packet size, in bytes, that got through unfragmented; 0: none, or not tried.
+	 */
 	int mtu_passed;
 	enum hc_truth link;	    /* corosync's own word: connected */
 	uint8_t port[VT_UNITS_MAX]; /* enum hc_port, of the unit's data port there */
@@ -126,7 +131,7 @@ struct hc_path {
 
 enum hc_cache { HC_CACHE_UNKNOWN, HC_CACHE_NONE, HC_CACHE_VOLATILE };
 
-/* Where a unit's store is, or will be. */
+/* The file system that holds a unit's store, or will hold it. */
 struct hc_disk {
 	enum hc_told told;
 	int error;		/* errno: it could not be looked at */
@@ -145,6 +150,7 @@ struct hc_disk {
 	enum hc_cache cache;	   /* of the device, by the kernel's word */
 };
 
+/* A virtual disk of a domain. */
 struct hc_vdisk {
 	char target[HC_TYPE_MAX], cache[HC_TYPE_MAX]; /* "vda"; "": the default */
 	char source[VT_PATH_MAX];		      /* the file, device or volume; "": none */
@@ -168,6 +174,7 @@ enum hc_uplink {
 	HC_UPLINK_NONE,
 };
 
+/* Something that a domain needs from its host, such as a file, a device or a network. */
 struct hc_need {
 	enum def_need_kind kind;
 	enum hc_truth here; /* this host has it */
@@ -234,7 +241,7 @@ struct hc_domain {
 	struct hc_need need[HC_NEEDS_MAX];
 };
 
-/* In KiB. "coming" is what those VMs need that do not run here. */
+/* The host's memory in KiB. "coming" is the need of the VMs that do not run here now. */
 struct hc_memory {
 	uint64_t total, available, coming; /* total counts swap space too; 0: not found out */
 	struct hc_pages {
@@ -246,14 +253,17 @@ struct hc_vms {
 	enum hc_told told;
 	struct hc_memory memory;
 	char trouble[256]; /* why libvirt can't be asked; "": it can */
-	bool asked;	   /* what is late is the files that domains need, not libvirt */
+	/* libvirt has answered, so a timeout was caused by the files that domains need. */
+	bool asked;
 	struct hc_domain domain[VT_UNITS_MAX];
 };
 
 /* ---- DRBD: looked at only where a unit is on it ---- */
 
-/* A resource that runs, as `drbdsetup status --verbose` tells of its first volume and connection.
- * Texts "": not told. */
+/*
+ * A running DRBD resource, with the state of its first volume and connection from `drbdsetup status
+ * --verbose`. A string is "" if it was not reported.
+ */
 struct hc_resource {
 	char name[VT_UNIT_NAME_MAX + 1]; /* cut */
 	bool has_minor;
@@ -312,13 +322,16 @@ struct hc_host {
 	struct hc_volume volume[VT_UNITS_MAX];
 };
 
-/* The other host's facts, and when they were told by this host's clock. */
+/* The other host's facts, and when they were gathered, by this host's wall clock. */
 struct hc_peer {
 	const struct hc_facts *facts; /* NULL: none given */
 	int64_t here_ms;
 };
 
-/* Findings are added to out. f->cib is not looked at. */
+/*
+ * Evaluates the facts gathered in host, compares them with peer's if those are given, and adds the
+ * findings to out. f->cib is not used.
+ */
 void hc_check(const struct cf_facts *f, const struct hc_host *host, const struct hc_peer *peer,
 	      struct cf_findings *out);
 

@@ -16,10 +16,14 @@ struct hc_updates {
 	bool needrestart_unaware; /* that program is installed, and lacks vmtwin's rules */
 };
 
-/* Takes the output of `apt-config dump`, and the packages that have a newer version. Pure. */
+/*
+ * Fills in updates from the output of `apt-config dump`, and from the space-separated list of
+ * packages that have a newer version. Does no I/O.
+ */
 void hc_updates_take(struct hc_updates *updates, const char *configuration, const char *upgradable);
-/* Asks this host. That may take some seconds. */
+/* Fills in updates from this host's apt and needrestart settings. May take several seconds. */
 void hc_look_at_updates(struct hc_updates *updates);
+/* Adds findings to out on whether automatic updates could restart the cluster or the host. */
 void hc_check_updates(const struct hc_updates *updates, struct cf_findings *out);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Readiness of the cluster: what was found out about it, and the verdict on that. */
+/* Decides from the cluster's state whether this host could take over. Does no I/O. */
 #ifndef VMTWIN_CRM_CONFIG_SITE_READY_CLUSTER_H
 #define VMTWIN_CRM_CONFIG_SITE_READY_CLUSTER_H
 
@@ -11,7 +11,8 @@ struct rd_cluster {
 	const char *self, *peer;
 	const struct cf_facts *facts;
 	const struct pacemaker_state *now;
-	const struct pacemaker_state *then; /* after the peer's death; NULL: it can't be told */
+	/* The forecast of the state after the peer's death; NULL if it is unknown. */
+	const struct pacemaker_state *then;
 	/* Votes that this host would have without the peer, and that it needs; 0: not known. */
 	unsigned votes_left, quorum;
 	const char *witness_trouble; /* "": they answer, or there are none */
@@ -19,11 +20,20 @@ struct rd_cluster {
 	uint32_t twin_ms; /* what it would wait, by the leases in force; 0: go by the files */
 };
 
-/* Could this host go on if the peer died? The same for all units of these two hosts. Pure. */
+/*
+ * Checks whether this host could keep quorum and fence the peer if that died. Records obstacles and
+ * the expected takeover time in out. The result holds for all units of these two hosts.
+ */
 void rd_check_survival(const struct rd_cluster *c, struct vt_ready *out);
-/* Would the unit's VM have to start here then? If none would, `then` is not needed. Pure. */
+/*
+ * Returns true if the unit's VM would have to start here after the peer's death. If no VM would,
+ * c->then is not needed.
+ */
 bool rd_must_come(const struct rd_cluster *c, const struct vt_unitconf *u);
-/* Would Pacemaker start it here? False: `then` says no, and `now` shows no cause. Pure. */
+/*
+ * Records in out if Pacemaker would not start the unit's VM here after the peer's death. Returns
+ * false only if the forecast refuses the start and the present state shows no cause.
+ */
 bool rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, struct vt_ready *out);
 
 #endif

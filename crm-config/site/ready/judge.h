@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * vmtwin-ready: judges for each unit whether this host could run its VM (base/report/ready.h), with
- * the code of `vmtwin-config check`, and tells vmtwind. It changes nothing.
+ * the code of `vmtwin-config check`, and reports to vmtwind. It changes nothing.
  *
  *   main.c     what has changed; each part runs in a child, because libvirt or a disk may hang
  *   pace.c     when to judge
- *   host.c     the part that looks at the VM's definition and at this host
- *   moves.c    what that part says of a live move
- *   gather_cluster.c, cluster.c  the part that looks at fencing, quorum, and where Pacemaker would
+ *   host.c     checks the VM's definition and this host
+ *   moves.c    checks whether a live move is possible
+ *   gather_cluster.c, cluster.c  check fencing, quorum, and where Pacemaker would
  *              start the VM
  *   stop.c     whether a command may stop a VM now
- *   trials.c   has libvirt start a copy of each VM now and then
+ *   trials.c   has libvirt start a copy of each VM periodically
  */
 #ifndef VMTWIN_CRM_CONFIG_SITE_READY_JUDGE_H
 #define VMTWIN_CRM_CONFIG_SITE_READY_JUDGE_H
@@ -35,7 +35,7 @@ struct rd_site {
 		bool migrates;		  /* Pacemaker may move it live, */
 		long move_s, shutdown_s;  /* for so long: see struct vt_move_time */
 	} resource[VT_UNITS_MAX];
-	/* What the other host has last said of each running VM's needs, which have that hash. */
+	/* The other host's last answer on each running VM's needs, with their hash. */
 	struct rd_answer {
 		uint64_t needs;
 		char obstacle[sizeof((struct vt_ready_live *)0)->obstacle];
@@ -46,9 +46,16 @@ struct rd_site {
 	uint64_t then_signature;
 };
 
-/* Each part fills a verdict for each unit. False: it could not find out, and fail says why;
- * -EHOSTDOWN: libvirt or Pacemaker does not run; -ETIMEDOUT: it is late. */
+/*
+ * Checks whether this host could run each unit's VM, and fills in out, which has an entry for each
+ * unit. Returns true, or false with the reason in fail (-EHOSTDOWN) if libvirt does not answer.
+ */
 bool rd_judge_host(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail);
+/*
+ * Checks fencing, quorum and placement for each unit, and fills in out, which has an entry for each
+ * unit, and site->resource. Returns true, or false with the reason in fail if it could not find
+ * out: -EHOSTDOWN if Pacemaker does not run, -ETIMEDOUT if it answers too late.
+ */
 bool rd_judge_cluster(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What readiness says of live moves: what would prevent one, and how long it would take. */
+/* Readiness for live moves: what would prevent one, and how long it would take. */
 #ifndef VMTWIN_CRM_CONFIG_SITE_READY_MOVES_H
 #define VMTWIN_CRM_CONFIG_SITE_READY_MOVES_H
 
@@ -7,9 +7,12 @@
 
 #include "crm-config/site/ready/judge.h"
 
-/* Fills `live` of each unit's verdict. It asks the other host about the VMs that run here. */
+/* Fills in `live` of each unit's entry in out. Asks the other host about the VMs that run here. */
 void rd_judge_moves(struct rd_site *site, virConnectPtr conn, struct vt_ready *out);
-/* That host's answer: a line with what it lacks of the needs in the file, if anything. */
+/*
+ * Implements vmtwin-ready --arrival. Prints what this host, called host, lacks of the VM's needs in
+ * file, if anything. Returns the exit code: 0 if it could check, whatever the result, else 1.
+ */
 int rd_print_obstacle(const char *host, const char *file);
 
 #endif

@@ -1,5 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* When a part of readiness is judged, and how long its verdict outlives a failure. Pure. */
+/*
+ * Schedules the readiness checks, and decides how long a result outlives a failed check. Does no
+ * I/O.
+ *
+ * A check is due after a change, and otherwise periodically: more often while something is wrong or
+ * has changed recently. Each check is followed by a rest in proportion to its duration. A change
+ * during the rest restarts it, up to a limit, so that a burst of changes is checked once.
+ */
 #ifndef VMTWIN_CRM_CONFIG_SITE_READY_PACE_H
 #define VMTWIN_CRM_CONFIG_SITE_READY_PACE_H
 
@@ -8,12 +15,14 @@
 
 enum rd_outcome {
 	RD_WELL,
-	RD_WRONG,  /* a unit is not ready */
-	RD_FAILED, /* it could not find out */
-	RD_LATE,   /* the same, because an answer took too long */
+	RD_WRONG, /* a unit is not ready */
+	/* The check could not find out. */
+	RD_FAILED,
+	/* The check could not find out, because an answer took too long. */
+	RD_LATE,
 };
 
-/* Zeroed, it is due. Times are of one clock, which is never 0. */
+/* A zeroed schedule is due at once. All times come from one clock, which is never 0. */
 struct rd_pace {
 	uint64_t due_ms;
 	uint64_t rest_ms; /* how long the last judgement makes it rest */
@@ -23,12 +32,15 @@ struct rd_pace {
 	uint64_t failing_ms;  /* the start of the first failure in a row; 0: none */
 };
 
-/* Something has changed that the verdict depends on. */
+/* Records that an input of the check has changed, which makes it due after the current rest. */
 void rd_pace_changed(struct rd_pace *p, uint64_t now_ms);
-/* A command waits for the verdict, or a unit that is orange without it. */
+/* Makes the check due at once, because a command or an orange unit waits for its result. */
 void rd_pace_hurry(struct rd_pace *p);
 bool rd_pace_is_due(const struct rd_pace *p, uint64_t now_ms);
-/* True: the verdict before this judgement stays. */
+/*
+ * Records a check that ran from begun_ms to now_ms, and schedules the next one. Returns true if the
+ * previous result should be kept, because checks have been failing for only a short time.
+ */
 bool rd_pace_judged(struct rd_pace *p, enum rd_outcome outcome, uint64_t begun_ms, uint64_t now_ms);
 
 #endif

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The trial starts that nobody asks for: one at a time, in a child, when the host is calm. */
+/*
+ * Automatic trial starts: one at a time, in a child process, when nothing has changed for a while.
+ */
 #ifndef VMTWIN_CRM_CONFIG_SITE_READY_TRIALS_H
 #define VMTWIN_CRM_CONFIG_SITE_READY_TRIALS_H
 
@@ -11,13 +13,19 @@ struct rd_trials {
 	unsigned next; /* the unit that is looked at first */
 };
 
-/* Called each second. round: changes with the units' states. host: the verdicts of that part; a
- * unit that it refuses gets no trial, because the rules give the better advice. */
+/*
+ * Begins at most one trial start that is due, in a child that closes master_fd. Call it each
+ * second. round changes with the units' states. host has the results of rd_judge_host(); a unit
+ * that they refuse gets no trial, because the rules give the better advice.
+ */
 void rd_trials_go_on(struct rd_trials *t, const struct rd_site *site, long round,
 		     const struct vt_ready *host, int master_fd);
 
-/* vmtwin-ready --try, for `vmtwin protect`: makes the unit's trial if it is due. The exit code is
- * 0, or one of trial/record.h, and then the reason is printed. */
+/*
+ * Implements vmtwin-ready --try, for `vmtwin protect`: runs the unit's trial start if it is due.
+ * Returns the exit code: 0, or TRIAL_EXIT_FAILED or TRIAL_EXIT_UNSURE (trial/record.h) after
+ * printing the reason.
+ */
 int rd_try_unit(const char *name);
 
 #endif

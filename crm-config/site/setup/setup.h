@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * vmtwin setup. It is typed on both hosts. Each prepares itself, so no password has to travel. The
+ * vmtwin setup creates the cluster and its fencing.
+ *
+ * The command is run on both hosts. Each prepares itself, so no password has to travel. The
  * host whose name sorts first then does what concerns both. Nothing is changed before all is
  * checked, and a step is due only while its result is missing, so a killed run can be repeated.
  *
@@ -13,7 +15,7 @@
  *   renew.c   new workers, by live moves  switch_on.c  a host that a fencing has left off
  *   talk.c, run.c, net.c, pcsd.c          the terminal, programs and files, addresses, pcsd
  *
- * Functions that return int return 0, or negative errno and the reason in setup.fail.
+ * Unless stated otherwise, a function that returns a negative errno puts the reason in setup.fail.
  */
 #ifndef VMTWIN_CRM_CONFIG_SITE_SETUP_SETUP_H
 #define VMTWIN_CRM_CONFIG_SITE_SETUP_SETUP_H
@@ -51,7 +53,7 @@ struct setup_list {
 	const char *item[SETUP_LIST_MAX];
 };
 
-/* Options, and answers in their place. NULL: not given. */
+/* The command-line options, or the answers given in their place. NULL means not given. */
 struct setup_wish {
 	const char *host[CF_HOSTS];
 	const char *device, *witness, *timing, *cluster, *ssh_user, *password_file;
@@ -63,7 +65,8 @@ struct setup_wish {
 struct setup {
 	struct setup_wish wish;
 	struct vt_fail fail;
-	bool changed, finished; /* something; all but the test */
+	/* Whether steps have begun, and whether all but the fencing test are done. */
+	bool changed, finished;
 	int lock;
 
 	char host[CF_HOSTS][VT_HOST_NAME_MAX + 1]; /* sorted */
@@ -88,157 +91,341 @@ struct setup {
 	char password[SETUP_LINE_MAX], sudo_password[SETUP_LINE_MAX];
 	char bmc_password[CF_HOSTS][SETUP_LINE_MAX]; /* by the model's hosts; "": not setup's */
 	const char *bmc_cipher;			     /* words for ipmitool; NULL: it asks the BMC */
-	char said[VT_CONF_FILE_MAX];		     /* by the last program or errand */
+	/* The output of the last program or errand. */
+	char said[VT_CONF_FILE_MAX];
 };
 
 /* ---- wish.c ---- */
 
+/* Parses the command line into wish. Returns EX_DONE, or EX_BAD_USAGE after printing the error. */
 int setup_read_wish(struct setup_wish *wish, const struct vt_call *call);
 extern const char setup_options[];
-/* The command that asks the other host for the same. */
+/* Prints the `vmtwin setup` command with the same options, to be run on the other host. */
 void setup_print_command(const struct setup *s);
-/* What follows "HOST=" in the last such item; NULL: there is none. */
+/* Returns what follows "HOST=" in the last such item of list, or NULL if there is none. */
 const char *setup_for_host(const struct setup_list *list, const char *host);
 
 /* ---- talk.c ---- */
 
+/* Returns true if questions are allowed: stdin is a terminal, and --yes was not given. */
 bool setup_may_ask(const struct setup *s);
-/* The answer lasts as long as the program. NULL: it was empty. */
+/*
+ * Prints a prompt and reads a line. Returns the trimmed answer in allocated memory, which callers
+ * may keep until the program ends, or NULL if it is empty.
+ */
 const char *setup_ask(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
+/* Asks a yes/no question. Returns true only for "y" or "yes", in any case. */
 bool setup_agrees(const char *question);
-/* The first line of file, or (NULL) what is typed unseen. option: that names such a file. */
+/*
+ * Reads the password of `what` into out: from the first line of file, or from the terminal without
+ * echo if file is NULL. option is suggested in the error if there is no terminal. Returns 0 or
+ * -EINVAL.
+ */
 int setup_secret(struct setup *s, const char *file, const char *option, const char *what,
 		 char out[SETUP_LINE_MAX]);
 
 /* ---- run.c ---- */
 
-/* Its exit code or negative errno; what it prints goes to s->said. input may be NULL. */
+/*
+ * Runs a program with input (may be NULL) on its stdin, and stores its output in s->said. Returns
+ * its exit code, or a negative errno. Does not set s->fail.
+ */
 int setup_try(struct setup *s, const char *input, const char *const argv[]);
-/* The same; a failure is shown. */
+/*
+ * Runs a program like setup_try(). Returns 0, or prints its output and returns -EINVAL if it fails.
+ */
 int setup_run(struct setup *s, const char *input, const char *const argv[]);
+/* Returns 0 if path is executable, else -EINVAL with the advice to install package. */
 int setup_need_program(struct setup *s, const char *path, const char *package);
-/* Runs a line of shell as root on that machine, with its output going to a file here. */
+/*
+ * Runs a shell command line as root on machine over ssh, and writes its standard output to the
+ * local file output. line must have no single quote; input may be NULL. Returns 0 or -EINVAL.
+ */
 int setup_ssh(struct setup *s, const char *machine, const char *line, const char *input,
 	      const char *output);
-/* Has the other host run `vmtwin-setup WHAT`. Its exit code or negative errno, with s->said. */
+/*
+ * Runs the errand `what` on the other host. Returns its exit code or a negative errno. s->said gets
+ * its output, or the first line of the error.
+ */
 int setup_errand(struct setup *s, const char *what);
-/* Until done returns 0 or anything but -EAGAIN; with that, each new reason in s->fail is shown. */
+/*
+ * Calls done every 2 s while it returns -EAGAIN, for up to limit_ms. During a longer wait, prints
+ * each new reason in s->fail. Returns done's last result, which is -EAGAIN on a timeout.
+ */
 int setup_wait(struct setup *s, int limit_ms, int (*done)(struct setup *s));
-/* -EAGAIN: another setup runs here, or a program that a killed one has started. */
+/*
+ * Takes this host's setup lock. Returns 0; -EAGAIN if another setup runs here, or a program that a
+ * killed one started; or -EINVAL.
+ */
 int setup_lock(struct setup *s);
 bool setup_exists(const char *path);
+/* Returns true if the file can be read and its content equals text. */
 bool setup_file_is(const char *path, const char *text);
-/* Complete or not at all, and durable. */
+/* Writes text to path atomically and durably, creating its directory. Returns 0 or -EINVAL. */
 int setup_write(struct setup *s, const char *path, const char *text, mode_t mode);
+/* Removes the directory tree dir if it exists. Returns 0, or a negative errno. */
 int setup_remove(struct setup *s, const char *dir);
-/* What other programs have written is durable: a pulled plug is the next thing that users try. */
+/*
+ * Syncs the file systems of /etc and /var/lib, so that what other programs wrote is durable:
+ * pulling the plug is the next thing that users try. Returns 0 or -EINVAL.
+ */
 int setup_flush(struct setup *s);
 
 /* ---- net.c ---- */
 
+/* Returns true if the name or address resolves to an address of this host. */
 bool setup_is_local(const char *name);
-/* Of another machine. */
+/*
+ * Resolves the name of another machine to a numeric address in out. Returns 0, or -EINVAL if it
+ * does not resolve or is this host.
+ */
 int setup_resolve(struct setup *s, const char *name, char out[HC_ADDR_MAX]);
+/* Writes this host's source address for packets to `towards` to out. Returns 0 or -EINVAL. */
 int setup_own_address(struct setup *s, const char *towards, char out[HC_ADDR_MAX]);
-/* No firewall is in the way. With advice, something must listen there too. */
+/*
+ * Checks that no firewall blocks that TCP port. Unless advice is NULL, something must also listen
+ * there, and advice says what to do otherwise. Returns 0 or -EINVAL.
+ */
 int setup_need_port(struct setup *s, const char *address, unsigned port, const char *advice);
 
 /* ---- pcsd.c ---- */
 
 #define PCSD_PORT 2224
-/* Sets s->there and s->peer_corosync. */
+/*
+ * Asks the other host's pcsd for its cluster, and sets s->there and s->peer_corosync. Returns 0,
+ * also if the login fails (SETUP_UNKNOWN), or -EINVAL, as for a cluster of other hosts.
+ */
 int setup_look_there(struct setup *s);
 
 /* ---- look.c, choose.c, tell.c, steps.c ---- */
 
-/* -ENOENT: there is none, and s->corosync is empty. */
+/*
+ * Reads corosync.conf into s->corosync. Returns 0, -ENOENT with s->corosync empty if there is no
+ * such file, or another negative errno.
+ */
 int setup_read_corosync(struct setup *s);
-/* Sets s->here, and refuses a cluster of other hosts. */
+/*
+ * Reads this host's cluster, determines the hosts' names, and sets s->here. Returns 0, or -EINVAL,
+ * as for a cluster of other hosts.
+ */
 int setup_look_here(struct setup *s);
-int setup_find_rings(struct setup *s); /* of a new cluster */
+/*
+ * Sets the rings of a new cluster from --ring and the hosts' names, and checks that each reaches
+ * the other host. Returns 0 or -EINVAL.
+ */
+int setup_find_rings(struct setup *s);
+/*
+ * Inspects both hosts: names, addresses, pcsd and existing clusters. Gets the password of hacluster
+ * if it is needed. Returns 0 or -EINVAL.
+ */
 int setup_look(struct setup *s);
-/* Makes s->site and s->model, and checks all that they name. */
+/*
+ * Builds s->site and s->model from the options and answers, and tests the devices that they name.
+ * Returns 0 or -EINVAL.
+ */
 int setup_choose(struct setup *s);
+/* Prints a summary of the planned site, and its risks. */
 void setup_tell_site(const struct setup *s);
+/* Prints that the setup is complete, and what is left for the user to do. */
 void setup_tell_next(const struct setup *s);
-/* This host's vmtwind.conf with the site's witness. */
+/*
+ * Writes this host's vmtwind.conf, with the site's witness, to path. Returns 0 or a negative errno.
+ */
 int setup_write_host_conf(struct setup *s, const char *path);
+/*
+ * Plans the steps that are due, prints them, and runs them after confirmation, unless this is a dry
+ * run. Returns 0, or a negative errno.
+ */
 int setup_take_steps(struct setup *s);
 
 /* ---- bmc.c ---- */
 
-/* Puts the wish's BMCs into s->site. */
+/* Puts the BMCs from the options into s->site. Returns 0 or -EINVAL. */
 int setup_bmc_choose(struct setup *s);
+/*
+ * Gets the passwords of the BMCs that setup manages, and checks that the other host's BMC answers
+ * and reports "on". Returns 0, or a negative errno.
+ */
 int setup_bmc_check(struct setup *s);
+/* Returns true if a BMC's password file or script is missing or out of date. */
 bool setup_bmc_is_due(struct setup *s);
+/* Writes the BMCs' password files and scripts, for root only. Returns 0 or -EIO. */
 int setup_bmc_store(struct setup *s);
-/* The first power device of that host; its agent is "" if the files name none. */
+/* Returns host's first-level power device. Its agent is "" if the files name none. */
 const struct cf_power *setup_bmc_of(const struct setup *s, const char *host);
+/*
+ * Runs host's fence agent with an action such as "status" or "on". Returns SETUP_ON if the agent
+ * succeeds, SETUP_OFF if it reports "off", and SETUP_SILENT otherwise.
+ */
 enum setup_power setup_bmc_do(struct setup *s, const char *host, const char *action);
 
 /* ---- switch_on.c ---- */
 
-/* For fence_vmtwin, when it has fenced that host in the place of a reboot. */
+/*
+ * Switches the peer, host, on by its BMC if it is off or goes off within 60 s. For fence_vmtwin,
+ * when that has fenced the host in place of a reboot. Returns 0, also if there is nothing to do, or
+ * a negative errno.
+ */
 int setup_switch_on(struct setup *s, const char *host);
 
 /* ---- device.c ---- */
 
+/* Returns true if the site has a quorum device that corosync.conf lacks. */
 bool setup_device_is_due(struct setup *s);
+/*
+ * Checks that the quorum device can be added, and fetches its CA certificate if that is needed.
+ * Returns 0, or a negative errno.
+ */
 int setup_device_check(struct setup *s);
+/* Returns true if the quorum device is to be added, and this host has no certificate for it. */
 bool setup_certificate_is_due(struct setup *s);
+/*
+ * Has the quorum device sign a certificate for this host, and keeps it aside for
+ * setup_certificate_install(). Returns 0, or a negative errno.
+ */
 int setup_certificate_fetch(struct setup *s);
+/*
+ * Moves a fetched certificate into place, if there is one. Returns 0, or a negative errno, as when
+ * it is needed but was not fetched.
+ */
 int setup_certificate_install(struct setup *s);
-int setup_device_draft(struct setup *s); /* into SETUP_DRAFT, if it is due */
+/*
+ * Copies corosync.conf to SETUP_DRAFT, and adds the quorum device there if it is due. Returns 0, or
+ * a negative errno.
+ */
+int setup_device_draft(struct setup *s);
+/*
+ * Installs the certificate, and adds the quorum device to this host's corosync.conf. Returns 0, or
+ * a negative errno.
+ */
 int setup_device_add(struct setup *s);
+/*
+ * Distributes corosync.conf, starts the device's service on both hosts and waits for its vote,
+ * unless both have that already. Returns 0, or a negative errno.
+ */
 int setup_device_start(struct setup *s);
-int setup_device_await(struct setup *s); /* until both hosts have its vote */
+/* Waits until both hosts have the quorum device's vote. Returns 0, or -EAGAIN after 2 minutes. */
+int setup_device_await(struct setup *s);
 
 /* ---- cluster.c ---- */
 
+/*
+ * Waits until the other host accepts the password of hacluster, and authenticates pcs to both
+ * hosts. Returns 0 or -EINVAL.
+ */
 int setup_authorise(struct setup *s);
+/*
+ * Creates the cluster with pcs, or takes corosync.conf from the other host after an interrupted
+ * run. Returns 0, or a negative errno.
+ */
 int setup_found_cluster(struct setup *s);
+/*
+ * Starts the cluster on both hosts, and waits until both are online. Returns 0 or a negative errno.
+ */
 int setup_start_cluster(struct setup *s);
-int setup_both_are_online(struct setup *s); /* for setup_wait */
+/* Returns 0 if Pacemaker has both hosts online, else -EAGAIN. Suitable for setup_wait(). */
+int setup_both_are_online(struct setup *s);
+/*
+ * Waits until the other host is prepared and has the same site file. Returns 0, or -EAGAIN after 15
+ * minutes.
+ */
 int setup_meet_peer(struct setup *s);
-int setup_answer_meeting(struct setup *s); /* the errand */
-/* Shows what setup_apply would change in a running cluster, or why it would refuse. */
+/*
+ * Answers setup_meet_peer() on the other host: installs the quorum device's certificate, and prints
+ * the site file. Returns 0 or -EINVAL.
+ */
+int setup_answer_meeting(struct setup *s);
+/*
+ * Prints what setup_apply() would change in a running cluster. Returns 0, or -EINVAL if it would be
+ * refused or the trial fails.
+ */
 int setup_preview(struct setup *s);
+/*
+ * Applies the site's fencing and properties to the cluster, and waits until the fence devices run.
+ * Returns 0, or a negative errno.
+ */
 int setup_apply(struct setup *s);
 
 /* ---- timing.c, renew.c ---- */
 
-/* --timing is given for a cluster that exists: fast, normal, either. */
+/* Returns true if --timing fast is given for an existing cluster. */
 bool setup_hastens(struct setup *s);
+/* Returns true if --timing normal is given for an existing cluster. */
 bool setup_slows(struct setup *s);
+/* Returns true if --timing is given for an existing cluster. */
 bool setup_retimes(struct setup *s);
+/*
+ * Returns true if fencing can be applied before the times change. That is false with --timing fast
+ * if a unit is fast already, because it is refused until corosync is fast too.
+ */
 bool setup_applies_first(struct setup *s);
+/* Has the other host write the new timing to its site file. Returns 0 even if that fails. */
 int setup_share_timing(struct setup *s);
+/*
+ * Sets the new timing in each unit that is not on DRBD, and runs setup_apply(). Returns 0, or a
+ * negative errno.
+ */
 int setup_time_units(struct setup *s);
-int setup_draft_times(struct setup *s); /* in SETUP_DRAFT */
+/* Sets the site's token and quorum device times in SETUP_DRAFT. Returns 0, or a negative errno. */
+int setup_draft_times(struct setup *s);
+/*
+ * Puts the site's times into force in corosync and corosync-qdevice on both hosts. Returns 0, or a
+ * negative errno.
+ */
 int setup_time_corosync(struct setup *s);
-/* The errands: to write the site's timing, and to restart corosync-qdevice. */
+/* Errand: writes `timing = fast` to this host's site file. Returns 0, or a negative errno. */
 int setup_answer_fast(struct setup *s);
+/* Errand: writes `timing = normal` to this host's site file. Returns 0, or a negative errno. */
 int setup_answer_normal(struct setup *s);
+/* Errand: restarts corosync-qdevice. Returns 0, or -EAGAIN if that keeps failing for 30 s. */
 int setup_answer_vote(struct setup *s);
-bool setup_leases_differ(const struct setup *s); /* those of the workers from the files' */
+/* Returns true if a worker on either host runs with another lease than its unit file gives. */
+bool setup_leases_differ(const struct setup *s);
+/* Returns true if workers may need a restart, for a new timing or to support pauses. */
 bool setup_renewal_is_due(struct setup *s);
+/*
+ * Restarts outdated workers by a standby of each host in turn, while the VMs move live. If they
+ * cannot, it only prints advice. Returns 0, or -EIO if a command fails.
+ */
 int setup_renew(struct setup *s);
 
 /* ---- join.c ---- */
 
+/* Returns true if this host is to join the other host's cluster, or has begun to. */
 bool setup_joins(const struct setup *s);
+/*
+ * Fetches the living host's configuration over ssh, and checks that this host can replace the lost
+ * one. Returns 0, or a negative errno.
+ */
 int setup_join_check(struct setup *s);
+/*
+ * Marks the join as begun, and creates an empty copy of each unit here. Returns 0, or a negative
+ * errno.
+ */
 int setup_join_units(struct setup *s);
+/* Installs the fetched keys and settings, and restarts vmtwind. Returns 0, or a negative errno. */
 int setup_join_files(struct setup *s);
+/* Starts the cluster here, and completes the join once both hosts are online. Returns 0 or -EIO. */
 int setup_join_start(struct setup *s);
 
 /* ---- test.c ---- */
 
+/*
+ * Tests fencing by rebooting the other host, if --test-fencing is given or the user agrees. Returns
+ * 0 if the test passes or is skipped, else a negative errno.
+ */
 int setup_offer_test(struct setup *s);
-/* The errands: to flush the disks and tell the boot's id, the same if the host may be fenced, and
- * then to power it off. */
+/* Errand: syncs the disks, and prints this host's boot id. Returns 0, or a negative errno. */
 int setup_answer_boot(struct setup *s);
+/*
+ * Errand: runs setup_answer_boot() if this host may be fenced, and returns its result. Returns
+ * -EBUSY if a VM or another setup runs here.
+ */
 int setup_answer_idle(struct setup *s);
+/*
+ * Errand: begins to power this host off. Returns 0, -EBUSY if a VM or another setup runs here, or
+ * -EINVAL.
+ */
 int setup_answer_off(struct setup *s);
 
 #endif
