@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Who may ask for an errand. corosync lets the group haclient send and read every message, so each
- * one ends with a seal that only a reader of the cluster's key can make, and a request needs a
- * ticket that counts once (docs/reference/SECURITY.md).
+ * Authentication of errands. corosync lets the group haclient send and read every message. So each
+ * message ends with a seal (HMAC-SHA256) that only a reader of the cluster's key can compute, and a
+ * request needs a ticket that is valid once (docs/reference/SECURITY.md).
  */
 #ifndef VMTWIN_CLUSTER_ERRAND_SEAL_H
 #define VMTWIN_CLUSTER_ERRAND_SEAL_H
@@ -15,10 +15,15 @@
 #define ERRAND_SEAL_BYTES 32
 #define ERRAND_TICKETS 16 /* open at once; a further one replaces the oldest */
 
-/* Writes the seal of the node that sends it behind the len bytes of packet. False: GnuTLS failed.
+/*
+ * Appends the seal of the sending node to the len bytes of packet, which must have room for
+ * ERRAND_SEAL_BYTES more. Returns false if GnuTLS fails.
  */
 bool errand_seal(const uint8_t key[ERRAND_KEY_BYTES], uint32_t node, uint8_t *packet, size_t len);
-/* The last bytes of the len are that node's seal of the others. */
+/*
+ * Returns true if packet ends with that node's valid seal of the bytes before it. len includes the
+ * seal.
+ */
 bool errand_is_sealed(const uint8_t key[ERRAND_KEY_BYTES], uint32_t node, const uint8_t *packet,
 		      size_t len);
 
@@ -26,8 +31,9 @@ struct errand_tickets {
 	uint64_t open[ERRAND_TICKETS]; /* 0: none */
 	unsigned next;
 };
+/* Creates a random ticket, records it as open, and returns it. It is never 0. */
 uint64_t errand_ticket_give(struct errand_tickets *tickets);
-/* True once for each ticket that was given. */
+/* Uses up a ticket. Returns true if it was open, which holds only once for each ticket. */
 bool errand_ticket_take(struct errand_tickets *tickets, uint64_t ticket);
 
 #endif

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What the master does about a sick disk.
+ * How the master handles a disk that hangs or fails.
  *
  * Any call of a worker into the file system may block while the disk hangs. The master then answers
  * Pacemaker's monitors in its place, for as long as the worker would have waited. If the lease
@@ -9,7 +9,7 @@
  * A secondary whose disk hangs cannot record that it steps back. But a worker's end is evidence too
  * (core/gate.c), so it is ended before its host would be fenced, and started again.
  *
- * The VMs leave a disk that keeps losing sectors.
+ * VMs are moved away from a disk that keeps losing sectors.
  */
 #ifndef VMTWIN_CLUSTER_MASTER_DISK_H
 #define VMTWIN_CLUSTER_MASTER_DISK_H
@@ -22,30 +22,41 @@
 struct ma_master;
 struct ma_unit;
 
-struct ma_disk {	     /* of a unit */
+/* The disk's state for one unit. */
+struct ma_disk {
 	uint64_t blocked_ns; /* since when its worker hangs in the kernel; 0: it does not */
-	long wait_s;	     /* as it is shown */
+	long wait_s;	     /* how long the disk has not answered, as shown in the status */
 	bool guest_paused;   /* by its guard, while the worker hangs */
 	qb_loop_timer_handle consent_timer;
 	enum { MA_KEPT, MA_DISMISSED, MA_RECALLED } worker;
-	uint64_t silent_ns; /* once it is dismissed: since when the disk has been so */
-	long errors;	    /* as its worker said last */
-	uint64_t move_ns;   /* no move is tried before */
+	uint64_t silent_ns; /* after MA_DISMISSED: since when the disk has not answered */
+	long errors;	    /* the count of disk errors that the worker last reported */
+	uint64_t move_ns;   /* no move of the VM is tried before this time */
 };
 
-struct ma_disks { /* of the host */
+/* The disks' state for the whole host. */
+struct ma_disks {
 	qb_loop_timer_handle timer;
 	long bad_sectors;
-	uint64_t bad_ns; /* when the last one was met */
+	uint64_t bad_ns; /* when the last bad sector was found */
 	bool moving;
-	bool stall; /* whoever writes a file now may block */
+	bool stall; /* a disk hangs, so writing any file may block */
 };
 
+/* Starts the timer that checks the disks of all units twice a second. */
 void ma_disk_start(struct ma_master *m);
-/* A message of the other host's worker to this one's, or (own) the other way. */
+/*
+ * Inspects a message from the peer's worker to this host's, or the other way if own is true. A
+ * request for consent starts a timer, and this worker's answer stops it. If it expires, a
+ * secondary's worker is killed.
+ */
 void ma_disk_overhear(struct ma_unit *unit, const struct vw_cpg *cpg, bool own);
-/* Before the worker's own keys, which these override. */
+/*
+ * Adds the status keys about the unit's disk to kv. Call it before adding the worker's own keys,
+ * which these override.
+ */
 void ma_disk_put(const struct ma_unit *unit, struct vt_kv *kv);
+/* Marks the host as not ready in `ready` if its disk keeps losing sectors. */
 void ma_disk_judge(const struct ma_master *m, struct vt_ready *ready);
 
 #endif

@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The helper that does what commands on either host ask of this one (commands/errands/). It ends
- * with the master. */
+/*
+ * Supervises vmtwin-errands, the helper that runs errands (commands/errands/) on this host for
+ * commands on either host. It exits with the master.
+ */
 #ifndef VMTWIN_CLUSTER_MASTER_ERRANDS_H
 #define VMTWIN_CLUSTER_MASTER_ERRANDS_H
 
 #include "cluster/master/master.h"
 
+/* Starts the timer that starts and restarts the helper while this host is in the cluster. */
 void ma_errands_start(struct ma_master *m);
-/* False: that was not the helper. */
+/* Handles the exit of a child. Returns true if pid was the helper, which is restarted later. */
 bool ma_errands_child_ended(struct ma_master *m, pid_t pid);
 
 #endif

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The master: one a host, one thread on libqb's loop. It passes facts of the cluster to the
+ * The master: one per host, one thread on libqb's loop. It passes facts of the cluster to the
  * workers, their messages to the group, and control requests both ways. It decides nothing about
  * data. What may block runs in short-lived children (jobs) or in the fencing watcher.
  *
  *   main.c     arguments, the lock, signals
  *   cluster.c  corosync: group, quorum, lease proofs
- *   unit.c     units: starting workers, what they say, their death
+ *   unit.c     units: starting workers, handling their messages and their exit
  *   attach.c   what a worker is told when it is attached, and facts passed on to it
  *   worker.c   the socket to one worker: connecting, sending, receiving
  *   control.c  the control socket's requests
@@ -14,7 +14,7 @@
  *   publish.c  promotion scores and node attributes; attrd.c and display.c give them to Pacemaker
  *   order.c    whose first score waits for other units (start_after)
  *   fencer.c   the fencing watcher, and asking for fencing
- *   missing.c  how the fencing of a host that has left is going, for people
+ *   missing.c  reports the progress of fencing a host that has left
  *   survivor.c when a host that boots alone stops waiting for the other one
  *   stall.c    what must not wait while Pacemaker waits for a slow action
  *   witness.c  the host's witnesses
@@ -23,8 +23,8 @@
  *   disk.c     a disk that hangs or keeps losing sectors (disk.h)
  *   networks.c the faults of spare networks (networks.h)
  *   versions.c what is installed on both hosts (versions.h)
- *   helper.c   programs that tell it lines: the watcher, the prober of the witnesses
- *   fence_agent.c  what fence_vmtwin is told; fence_words.c says it to people
+ *   helper.c   long-running child programs: the watcher, the prober of the witnesses
+ *   fence_agent.c  answers fence_vmtwin; fence_words.c words the verdicts
  *   self_fence.c   when this host has to end itself, and the watchdog
  *   end.c      ending this host: ordered to, or its proofs are over
  *   jobs.c     children with a time limit
@@ -72,25 +72,30 @@ enum {
 	MA_CONNECT_TRIES = 200,	     /* then a start fails, and trying goes on slowly */
 	MA_RECONNECT_INTERVAL_MS = 2000,
 	MA_HELLO_TIMEOUT_MS = 5000, /* then the connection is closed and made again */
-	MA_DEATH_INTERVAL_MS = 50,  /* between looks at a dying worker's lock */
+	MA_DEATH_INTERVAL_MS = 50,  /* between polls of a dying worker's lock */
 	MA_DEATH_TRIES = 100,	    /* then it counts as alive and is connected to again */
 	MA_CLUSTER_RETRY_MS = 1000,
 	MA_CLUSTER_CALL_S = 10, /* a corosync call that blocks longer ends the master */
-	MA_TIMING_CALL_S = 5,	/* the same where others wait for the loop */
+	MA_TIMING_CALL_S = 5,	/* the same limit, for calls while others wait for the loop */
 	MA_GROUP_RETRY_MS = 20,
-	MA_ODD_INTERVAL_MS = 60000,   /* "is not understood" is told at most this often */
+	MA_ODD_INTERVAL_MS = 60000,   /* "is not understood" is logged at most this often */
 	MA_MONITOR_TIMEOUT_MS = 5000, /* then the worker counts as hung, to be shown */
-	/* a master speaks every second: then its words are not shown */
+	/* A master sends every second; after this much silence its status is not shown. */
 	MA_PEER_SILENCE_MS = 5000,
-	MA_REQUEST_TIMEOUT_MS = 60000, /* of a request that gives none */
-	MA_RESTART_MAX_MS = 120000,    /* of the time that a command takes between stop and start */
+	MA_REQUEST_TIMEOUT_MS = 60000, /* for a request that gives no timeout */
+	/* the longest time that a command may take between stop and start */
+	MA_RESTART_MAX_MS = 120000,
 	MA_PUBLISH_TIMEOUT_MS = 10000,
 	MA_PENDING_INTERVAL_MS = 10000,
-	MA_PENDING_SELDOM = 6,	     /* intervals between looks while all units run */
-	MA_PENDING_LOOKS = 3,	     /* that find this host pending: longer than joining takes */
-	MA_PENDING_FAILURES = 2,     /* in a row, each after so many looks: then it is told */
-	MA_FENCE_ANSWER_MS = 5000,   /* asked: then the watcher is killed and started again */
-	MA_FENCE_SILENCE_MS = 12000, /* the same; it speaks every 5 s unasked */
+	MA_PENDING_SELDOM = 6, /* intervals between polls while all units run */
+	/* polls that must find this host pending: longer than joining takes */
+	MA_PENDING_LOOKS = 3,
+	/* failed corrections in a row, after which an error is logged */
+	MA_PENDING_FAILURES = 2,
+	/* for the watcher's answer; then it is killed and restarted */
+	MA_FENCE_ANSWER_MS = 5000,
+	/* The watcher reports every 5 s unasked; after this much silence it is restarted. */
+	MA_FENCE_SILENCE_MS = 12000,
 	MA_FENCE_RESTART_MS = 1000,
 	MA_HELPER_ARGS_MAX = VT_WITNESSES_MAX,
 	MA_FENCE_PEER_INTERVAL_MS = 60000,
@@ -101,20 +106,22 @@ enum {
 	MA_FENCE_FORGET_MS = 5000,  /* not asked for that long: nobody waits for it */
 	MA_END_UNITS_MS = 1500,	    /* for units to die; then the host is reset all the same */
 	MA_END_LOOK_MS = 20,
-	MA_END_SAY_MS = 200,	      /* for the answer to leave the host */
-	MA_END_ALIVE_MS = 5000,	      /* not reset by then: otherwise */
+	MA_END_SAY_MS = 200, /* for the answer to leave the host */
+	/* if sysrq has not reset the host by then, reboot(2) is called */
+	MA_END_ALIVE_MS = 5000,
 	MA_GUARD_SHUTDOWN_MS = 20000, /* corosync ends so soon after its shutdown was asked for */
 	/* a vmtwind that begins waits so long for a proof before it ends the host for the lack of
 	   one */
 	MA_GUARD_GRACE_MS = 5000,
 	MA_END_LATEST_MS = 2500, /* whatever hangs, the reset comes then */
 	MA_GUARD_TICK_MS = 500,
-	/* it speaks every 4 s: then it is killed and started again */
+	/* The nodes helper reports every 4 s; after this much silence it is restarted. */
 	MA_TELLER_SILENCE_MS = 12000,
-	/* corosync has not answered it for so long: nor would it answer us */
+	/* If corosync has not answered the nodes helper for so long, it would not answer us. */
 	MA_COROSYNC_SILENCE_MS = 6000,
-	MA_WITNESS_STALE_MS = 3000, /* an answer older than that: not reached, to be told */
-	/* it speaks every second: then it is killed and started again */
+	/* with an older answer, the witnesses count as not reached */
+	MA_WITNESS_STALE_MS = 3000,
+	/* The prober reports every second; after this much silence it is restarted. */
 	MA_WITNESS_SILENCE_MS = 5000,
 };
 
@@ -141,10 +148,10 @@ enum ma_state {
 	/* VW_HELLO is here; VW_ATTACH waits for the cluster or a readable unit file */
 	MA_GREETED,
 	MA_ATTACHED,
-	MA_DYING, /* the connection ended; whether the worker did is being looked at */
+	MA_DYING, /* the connection ended; checking whether the worker did too */
 };
 
-/* One value that Pacemaker is told, the newest only. */
+/* The values that are published to Pacemaker for a unit. Only the newest of each kind is sent. */
 enum ma_kind { MA_SCORE, MA_STATE, MA_PROGRESS, MA_LAG, MA_KINDS };
 
 #define MA_ATTRIBUTE_MAX 160
@@ -163,15 +170,16 @@ struct ma_published {
 };
 
 struct ma_attrd {
-	unsigned commands; /* that run */
+	unsigned commands; /* attrd_updater commands that are running */
 	bool failing;
 	qb_loop_timer_handle timer;
 };
 
 struct ma_display {
-	uint64_t latest_ns; /* for what waits for Pacemaker's rest; 0: nothing does */
-	uint64_t busy_ns;   /* until then a new score keeps it busy */
-	unsigned turn;	    /* of the node that is taken for the DC */
+	/* deadline for updates that wait until Pacemaker is idle; 0: none waits */
+	uint64_t latest_ns;
+	uint64_t busy_ns; /* until then, Pacemaker counts as busy with a new score */
+	unsigned turn;	  /* selects the node that is assumed to be the DC */
 	qb_loop_timer_handle timer;
 };
 
@@ -186,8 +194,8 @@ struct ma_unit {
 	struct vt_unitconf conf;
 	char peer_name[VT_HOST_NAME_MAX + 1]; /* known while attached */
 	uint32_t peer_node;		      /* 0: not attached */
-	struct vw_addresses at;		      /* as told to the worker */
-	uint8_t avoided_rings;		      /* the same */
+	struct vw_addresses at;		      /* as last sent to the worker */
+	uint8_t avoided_rings;		      /* as last sent to the worker */
 
 	enum ma_state state;
 	int fd;		      /* -1: not connected */
@@ -210,7 +218,7 @@ struct ma_unit {
 	struct vw_status status;
 	struct vt_kv peer_status;
 	struct ma_published published[MA_KINDS];
-	bool score_deferred;		   /* a higher one waits for Pacemaker's rest */
+	bool score_deferred;		   /* a higher score waits until Pacemaker is idle */
 	struct vt_progress progress_shown; /* what MA_PROGRESS says, and since when */
 	uint64_t progress_ns;
 	bool fresh;	      /* we have started its worker, and it has had no score since */
@@ -239,12 +247,16 @@ struct ma_request {
 };
 
 struct ma_job;
-/* result: exit code, -ETIMEDOUT, -ECHILD (died by a signal) */
+/*
+ * Called when a job has ended. result is its exit code, -ETIMEDOUT, or -ECHILD if a signal killed
+ * it.
+ */
 typedef void (*ma_job_done)(struct ma_master *m, void *arg, int result);
 
-struct ma_helper { /* a program that tells lines */
+/* A long-running child program that sends packets over a socket. */
+struct ma_helper {
 	pid_t pid; /* 0: not running */
-	int fd;	   /* -1: not heard */
+	int fd;	   /* its socket; -1 if closed */
 };
 
 struct ma_watcher { /* the fencing watcher */
@@ -259,7 +271,7 @@ struct ma_watcher { /* the fencing watcher */
 struct ma_versions {
 	struct vt_versions own;
 	uint32_t peer_node;	 /* 0: it has not been heard yet */
-	struct vt_versions peer; /* as it has told them last */
+	struct vt_versions peer; /* as the other host last reported them */
 	qb_loop_timer_handle timer;
 };
 
@@ -269,11 +281,12 @@ struct ma_networks {
 	qb_loop_timer_handle timer;
 };
 
-struct ma_teller { /* of the cluster's nodes */
+/* The helper that reports the cluster's nodes (tell_nodes.c). */
+struct ma_teller {
 	struct ma_helper helper;
-	struct vt_nodes told;	    /* as it told them last */
+	struct vt_nodes told;	    /* as it last reported them */
 	uint64_t told_ns;	    /* when corosync answered it last; 0: never */
-	bool silent;		    /* that it does not was logged */
+	bool silent;		    /* corosync's silence has been logged */
 	qb_loop_timer_handle timer; /* overdue, or restart */
 };
 
@@ -281,8 +294,9 @@ struct ma_witness {		     /* the witnesses and their prober */
 	struct vt_witness_conf conf; /* of the host's file */
 	char trouble[512];	     /* why the file can't be used; "": nothing */
 	struct ma_helper prober;
-	uint64_t proof_ns; /* when it was last asked what was answered as needed; 0: never */
-	uint64_t since_ns; /* answered as needed without a gap since */
+	/* send time of the last probe that enough witnesses answered; 0: never */
+	uint64_t proof_ns;
+	uint64_t since_ns; /* since when enough have answered without a gap */
 	bool told, told_reached;
 	qb_loop_timer_handle timer; /* overdue, or restart */
 };
@@ -290,43 +304,49 @@ struct ma_witness {		     /* the witnesses and their prober */
 struct ma_seen { /* what has become of a node; times are CLOCK_BOOTTIME, 0: not so */
 	struct vc_seen s;
 	uint64_t doomed_ns;  /* when it was ordered to end itself, by whomever */
-	enum vc_order order; /* ours */
+	enum vc_order order; /* the state of this host's order to it */
 	uint64_t order_ns, order_id;
 	uint64_t ended_ns; /* when it left, having obeyed it */
 	struct vc_told_lease lease;
 };
 
-struct ma_fence_request { /* of fence_vmtwin */
+/* A fencing request from fence_vmtwin. */
+struct ma_fence_request {
 	uint64_t id;
 	uint64_t begun_ns, asked_ns;
 	bool away; /* it was no member when this began */
 	bool told;
 };
 
-struct ma_leases { /* of all units that are configured here */
+/* A summary of the leases of all units that are configured here. */
+struct ma_leases {
 	unsigned units;
 	uint32_t longest_ms;
-	bool known;	     /* of each */
-	bool allow_unfenced; /* each does */
+	bool known;	     /* the lease of every unit is known */
+	bool allow_unfenced; /* every unit allows it */
 	char trouble[600];   /* why not known */
 };
 
-struct ma_end { /* of this host */
+/* The progress of resetting or switching off this host. */
+struct ma_end {
 	bool under_way, off;
-	uint64_t request; /* whose; 0: nobody's */
+	uint64_t request; /* the id of the order; 0 if nobody ordered it */
 	uint64_t begun_ns;
-	unsigned vms; /* being killed */
-	bool pressed; /* the key that resets */
-	bool said;    /* the answer to who ordered it */
+	unsigned vms; /* VMs that are being killed */
+	bool pressed; /* the sysrq key that resets has been written */
+	bool said;    /* the answer to the order has been sent */
 	int sysrq_fd; /* -1: it can't be written */
 	qb_loop_timer_handle timer;
 };
 
 struct ma_guard {	      /* self_fence and watchdog */
-	uint64_t proof_ns;    /* the last one; 0: none yet, nothing to end */
+	uint64_t proof_ns;    /* the last proof of quorum; 0: none yet, nothing to end */
 	uint64_t shutdown_ns; /* when corosync's shutdown was asked for last; 0: never */
 	bool disarmed;	      /* it was shut down in order: nothing is ended for that */
-	/* it began with its proofs over, for the first time: until then it waits for new ones */
+	/*
+	 * If vmtwind started with an expired proof for the first time, it waits for a new one until
+	 * then.
+	 */
 	uint64_t grace_ns;
 	bool stale_told, watchdog_told, feed_told;
 	char path[VT_WATCHDOG_PATH_MAX]; /* "": no watchdog */
@@ -336,16 +356,18 @@ struct ma_guard {	      /* self_fence and watchdog */
 	qb_loop_timer_handle tick;
 };
 
-struct ma_absence {	   /* of a node */
+/* The absence of a node from the cluster (stall.c). */
+struct ma_absence {
 	uint64_t since_ns; /* no member while this host has quorum; 0: not so */
-	uint64_t next_ns;  /* not looked at before */
+	uint64_t next_ns;  /* time of the next check */
 	uint64_t record;   /* of its last fencing */
 	bool unclean;	   /* the scheduler would fence it */
 	bool settled;	   /* it was fenced, or Pacemaker has had its turn */
 	bool told;
 };
 
-struct ma_missing {	    /* a node, since it has left or was fenced last */
+/* The fencing of a node, since it left or was last fenced (missing.c). */
+struct ma_missing {
 	uint64_t record;    /* of its last fencing */
 	bool begun, failed; /* its fencing */
 	bool fenced;
@@ -353,8 +375,9 @@ struct ma_missing {	    /* a node, since it has left or was fenced last */
 };
 
 struct ma_survivor {
-	uint64_t waits_ns;	     /* for the other host, since; 0: not so */
-	uint64_t quorate_ns;	     /* the same for having quorum */
+	/* since when it waits for the other host; 0: it does not */
+	uint64_t waits_ns;
+	uint64_t quorate_ns;	     /* since when it has quorum; 0: it has none */
 	bool looked, newest, struck; /* core/survivor.h */
 	bool unmarked;
 	qb_loop_timer_handle timer;
@@ -362,16 +385,16 @@ struct ma_survivor {
 
 struct ma_stall {
 	struct ma_absence absence[VT_NODES_MAX]; /* by place in nodes */
-	bool looking;				 /* a program runs, for the look that began at */
+	bool looking;				 /* a check is running; it began at begun_ns */
 	uint64_t begun_ns;
-	bool stuck;  /* this look has found the controller in a transition, and a node absent */
-	bool asking; /* for a fencing */
+	bool stuck;  /* this check found the controller in a transition, and a node absent */
+	bool asking; /* a request for fencing is running */
 	bool failure_told;
 	uint64_t waits_next_ns;
 	qb_loop_timer_handle timer;
 };
 
-/* What is due of the attribute that has Pacemaker decide anew (pending.c). */
+/* The next step for the attribute that makes Pacemaker run its scheduler again (pending.c). */
 enum ma_touch { MA_TOUCH_NONE, MA_TOUCH_MAKE, MA_TOUCH_DELETE };
 
 struct ma_master {
@@ -379,7 +402,7 @@ struct ma_master {
 	const char *run_dir, *unit_dir, *host_conf, *worker_path, *watcher_path, *witness_path,
 	    *vmdown_path, *sysrq_path;
 	bool tells_nodes;  /* this process is the helper: tell_nodes.c */
-	bool tells_newest; /* the same: survivor.c */
+	bool tells_newest; /* this process is the helper of survivor.c */
 	int tell_fd;
 	int lock_fd;
 	int exit_code;
@@ -397,7 +420,8 @@ struct ma_master {
 	struct vt_quorum *quorum;
 	struct vt_nodes nodes;
 	uint64_t heard_ns[VT_NODES_MAX]; /* by place in nodes: when its master spoke; 0: not yet */
-	uint64_t odd_ns[VT_NODES_MAX];	 /* the same: when it was told that it isn't understood */
+	/* by place in nodes: when "is not understood" was last logged */
+	uint64_t odd_ns[VT_NODES_MAX];
 	char self_name[VT_HOST_NAME_MAX + 1];
 	uint32_t self_node;
 	uint64_t self;	   /* node << 32 | pid */
@@ -413,7 +437,7 @@ struct ma_master {
 	struct ma_queue group_out;
 	qb_loop_timer_handle cluster_timer, group_timer, proof_timer;
 
-	unsigned pending_looks; /* in a row that found this host pending */
+	unsigned pending_looks; /* polls in a row that found this host pending */
 	unsigned pending_failures, pending_intervals;
 	enum ma_touch pending_touch;
 	qb_loop_timer_handle pending_timer;
@@ -438,7 +462,8 @@ struct ma_master {
 	/* For vmtwin check: how late a proof is sent, and how long it takes to come back. */
 	struct vt_delays host_delays, ring_delays;
 	uint64_t proof_due_ns, membership_ns;
-	unsigned losses; /* of another node: a stall that long is no delay any more */
+	/* Losses of another node. A stall that long no longer counts as a delay. */
+	unsigned losses;
 	struct ma_seen seen[VT_NODES_MAX]; /* by place in nodes */
 	struct vc_vote vote;
 	struct vc_outage outage;
@@ -452,244 +477,512 @@ struct ma_master {
 };
 
 /* main.c */
+
+/*
+ * Arms *timer to call fn(data) once after ms milliseconds, replacing a running timer. fn must reset
+ * *timer to 0.
+ */
 void ma_timer(struct ma_master *m, qb_loop_timer_handle *timer, unsigned ms, void *data,
-	      qb_loop_timer_dispatch_fn fn); /* replaces a running one */
+	      qb_loop_timer_dispatch_fn fn);
+/* Cancels the timer if it is running, and sets *timer to 0. */
 void ma_timer_stop(struct ma_master *m, qb_loop_timer_handle *timer);
-void ma_exit(struct ma_master *m, int code); /* ends the loop */
+/*
+ * Stops the event loop, so that vmtwind exits with the first code given. If the host is being
+ * ended, it triggers the reset at once instead.
+ */
+void ma_exit(struct ma_master *m, int code);
 void ma_queue_init(struct ma_queue *q);
-int ma_queue_add(struct ma_queue *q, const void *data, size_t len); /* 0 or -ENOMEM */
+/* Appends a copy of the data to the queue. Returns 0 or -ENOMEM. */
+int ma_queue_add(struct ma_queue *q, const void *data, size_t len);
+/* Removes and frees the first packet. The queue must not be empty. */
 void ma_queue_pop(struct ma_queue *q);
 void ma_queue_clear(struct ma_queue *q);
 
 /* jobs.c */
+
+/*
+ * Starts argv as a child that is killed after timeout_ms. Returns 0, and done(m, arg, result) is
+ * called when it has ended. Otherwise returns a negative errno (-EBUSY at MA_JOBS_MAX), and done is
+ * not called.
+ */
 int ma_job_start(struct ma_master *m, const char *const argv[], unsigned timeout_ms,
 		 ma_job_done done, void *arg);
-/* The same for a question that the exit code answers: "no" is no error for the log. */
+/*
+ * Starts a job like ma_job_start(), with the same results, but keeps its messages out of the log.
+ * It is for questions that the exit code answers, where "no" is not an error.
+ */
 int ma_job_ask(struct ma_master *m, const char *const argv[], unsigned timeout_ms, ma_job_done done,
 	       void *arg);
-void ma_reap(struct ma_master *m); /* after SIGCHLD */
+/* Reaps all children that have exited, and calls the handler of each. Called after SIGCHLD. */
+void ma_reap(struct ma_master *m);
 
 /* cluster.c */
+
+/* Starts the nodes helper, and tries to connect to corosync every second until it succeeds. */
 void ma_cluster_start(struct ma_master *m);
-/* now, not at the next round: what was waited for is there */
+/* Makes a scheduled attempt to connect to corosync now, without waiting for its timer. */
 void ma_cluster_try(struct ma_master *m);
+/*
+ * Handles the loss of corosync: logs why, reports the loss of quorum to the workers, and makes
+ * vmtwind exit with code 1, to be restarted.
+ */
 void ma_cluster_lost(struct ma_master *m, const char *why);
+/* Closes the connections to corosync, and clears quorum, membership and unsent messages. */
 void ma_cluster_close(struct ma_master *m);
-/* Multicasts, now or as soon as CPG takes it. */
-/* what quorum has to tell; false: corosync is gone, and the master ends */
+/* Processes pending quorum events. Returns false if corosync is gone or the master is exiting. */
 bool ma_refresh_quorum(struct ma_master *m);
-/* At once or not at all: a message that may not come late. False: CPG takes none now. */
+/*
+ * Multicasts a message that must not arrive late: at once or not at all. Returns true if it was
+ * sent, false if CPG cannot take it now.
+ */
 bool ma_group_send_now(struct ma_master *m, const struct vg_msg *msg);
+/*
+ * Multicasts msg to the masters, now or as soon as CPG takes it. It is dropped if this master is
+ * not in the group. If the queue is full, the master exits.
+ */
 void ma_group_send(struct ma_master *m, const struct vg_msg *msg);
+/* Returns true if the node with this id is in corosync's current membership. */
 bool ma_is_member(const struct ma_master *m, uint32_t node);
 
 /* unit.c */
+
+/* Returns the entry of the unit with that name, or NULL if there is none. */
 struct ma_unit *ma_unit_find(struct ma_master *m, const char *name);
-/* The unit's entry, made if need be. NULL: VT_UNITS_MAX, or out of memory. */
+/*
+ * Returns the unit's entry, creating it if necessary; m owns it. Returns NULL if there are
+ * VT_UNITS_MAX already, or memory runs out.
+ */
 struct ma_unit *ma_unit_get(struct ma_master *m, const char *name);
-void ma_units_scan(struct ma_master *m);       /* at start: workers that outlived a master */
-void ma_units_configured(struct ma_master *m); /* each unit with a file has an entry */
+/* Finds the workers that have outlived an earlier master, and connects to them. Called at start. */
+void ma_units_scan(struct ma_master *m);
+/* Creates an entry for each unit that has a unit file. */
+void ma_units_configured(struct ma_master *m);
+/*
+ * Starts the unit's worker, or connects to one that runs, without waiting for it. rsc names the
+ * Pacemaker resource; NULL or "" keeps the known name. Returns 0, also if the unit is started
+ * already, or a negative errno with a message in fail.
+ */
 int ma_unit_start(struct ma_unit *unit, const char *rsc, struct vt_fail *fail);
-bool ma_unit_alive(struct ma_unit *unit); /* a worker of it lives, by its lock */
+/* Returns true if a worker holds the lock on the unit's pid file, or that cannot be checked. */
+bool ma_unit_alive(struct ma_unit *unit);
+/* Handles the exit of a worker that this master started. status is its wait status. */
 void ma_unit_child_ended(struct ma_unit *unit, int status);
+/* Handles one message from the unit's worker. */
 void ma_unit_message(struct ma_unit *unit, struct vw_msg *msg);
-void ma_unit_silent(struct ma_unit *unit);	 /* the worker does not answer */
-void ma_unit_killed(struct ma_unit *unit);	 /* its worker has got SIGKILL: the peer is told */
-void ma_unit_disconnected(struct ma_unit *unit); /* the socket ended or was given up */
+/* Marks an attached worker as not answering, and logs and publishes that. */
+void ma_unit_silent(struct ma_unit *unit);
+/* Reports the worker's end to the peer and disconnects it, after it was sent SIGKILL. */
+void ma_unit_killed(struct ma_unit *unit);
+/*
+ * Closes the worker's socket after it has ended or was given up. Then finds out whether the worker
+ * is dead, and reconnects if it is not.
+ */
+void ma_unit_disconnected(struct ma_unit *unit);
+/* Reads the unit file into unit->conf, and sets has_conf, conf_error and, on failure, trouble. */
 void ma_unit_load_conf(struct ma_unit *unit);
 
 /* attach.c */
-/* Do the unit file and the cluster fit together? 0 (or not in the cluster yet: nothing known
- * against it), or -EINVAL and unit->trouble says why not. */
+/*
+ * Checks that the unit file's hosts are this host and another node of the cluster. Returns 0, also
+ * if the cluster is not joined yet, or -EINVAL with the reason in unit->trouble.
+ */
 int ma_check_hosts(struct ma_unit *unit);
+/*
+ * Attaches a worker that has greeted: sends it the hosts, quorum, group and fencing state, and then
+ * the waiting requests. Does nothing in other states or before the cluster is joined. If the unit
+ * file does not fit the cluster, the waiting requests are refused.
+ */
 void ma_attach(struct ma_unit *unit);
+/* Calls ma_attach() for every unit. */
 void ma_attach_all(struct ma_master *m);
-/* of the nodes, to each worker whose hosts have others now */
+/* Sends the hosts' addresses to each attached worker for which they have changed. */
 void ma_tell_addresses(struct ma_master *m);
+/* Sends each attached worker whether this host has quorum, and whether its peer is a member. */
 void ma_tell_quorum(struct ma_master *m);
+/*
+ * Reports that a master has joined or left the group, to the attached workers whose peer is on its
+ * node.
+ */
 void ma_tell_group(struct ma_master *m, uint64_t member, enum vw_left how);
+/* Sends the current fencing state to each attached worker. */
 void ma_tell_fence(struct ma_master *m);
-/* Maps the place in which ma_tell_proof leaves each proof for the guards of the VMs. */
+/*
+ * Maps the shared memory in which ma_tell_proof() stores each proof for the guards of the VMs. A
+ * failure is only logged.
+ */
 void ma_share_proofs(struct ma_master *m);
+/*
+ * Passes a proof of quorum that was sent at sent_ns to the attached workers and the guards of the
+ * VMs, as far as the witnesses allow.
+ */
 void ma_tell_proof(struct ma_master *m, uint64_t sent_ns);
+/* Multicasts this host's status of the unit, for display on the other host. */
 void ma_send_status(struct ma_unit *unit);
 
 /* worker.c */
+
+/* Starts trying to connect to the worker's socket, for the first time after first_ms. */
 void ma_worker_seek(struct ma_unit *unit, unsigned first_ms);
+/*
+ * Sends or queues a message for the worker, without blocking. It is dropped if no worker is
+ * connected. If it cannot be queued, the worker is detached.
+ */
 void ma_worker_send(struct ma_unit *unit, const struct vw_msg *msg);
+/* Closes the worker's socket, stops the unit's timer, and drops the queued messages. */
 void ma_worker_close(struct ma_unit *unit);
 
 /* control.c */
+
+/*
+ * Opens the control socket and serves its requests. Returns 0, or a negative errno with a message
+ * in fail.
+ */
 int ma_control_open(struct ma_master *m, struct vt_fail *fail);
-void ma_control_pump(struct ma_unit *unit); /* sends what waited for the attachment */
-/* Answers the monitors that wait for the worker. */
+/* Sends the unit's waiting requests to its worker, if that is attached. */
+void ma_control_pump(struct ma_unit *unit);
+/*
+ * Answers the unit's pending monitor requests in the worker's place, with the role primary or
+ * secondary.
+ */
 void ma_control_stand_in(struct ma_unit *unit, bool primary);
+/*
+ * Passes a worker's reply to the client. A late reply is dropped, and a successful stop is answered
+ * only when the worker has exited.
+ */
 void ma_control_reply(struct ma_unit *unit, const struct vw_request *reply);
-/* The worker is gone: its requests are answered. text says why. */
+/*
+ * Answers the unit's requests after its worker has ended; text is the reason for those that fail.
+ * During a planned restart, they wait for the next worker instead.
+ */
 void ma_control_gone(struct ma_unit *unit, const char *text);
-/* Its requests that wait for it to start are answered with rc and text. */
+/* Answers the unit's requests that still wait for its worker with the error rc and text. */
 void ma_control_refuse(struct ma_unit *unit, int rc, const char *text);
 
-/* running.c: looks at the VMs, and tells the other host what has changed. */
+/* Checks which VMs run on this host, and reports changes to the other host (running.c). */
 void ma_running_follow(struct ma_master *m);
 
 /* status.c */
+
+/*
+ * Initializes reply and fills it with the answer to the request `status`: the master's state, then
+ * as many units as fit.
+ */
 void ma_status_reply(struct ma_master *m, const struct vt_kv *request, struct vt_kv *reply);
 
 /* order.c */
 #define MA_ORDER_START_MS 5000
 #define MA_ORDER_READY_MS 20000
-/* The unit could have its first score, but waits for those that are to be started before it. It is
- * published again by itself. */
+/*
+ * Returns true if the unit's first score must wait for the units named in its start_after. A timer
+ * then publishes the unit again.
+ */
 bool ma_order_defers(struct ma_unit *unit);
 
 /* publish.c */
+
+/* Updates the unit's promotion score and node attributes in Pacemaker, asynchronously. */
 void ma_publish(struct ma_unit *unit);
-void ma_publish_all(struct ma_master *m);      /* Pacemaker is back: it may have forgotten */
-void ma_publish_deferred(struct ma_master *m); /* it is at rest, or the membership has changed */
+/* Sends all published values again, because a restarted Pacemaker may have lost them. */
+void ma_publish_all(struct ma_master *m);
+/* Publishes the deferred scores. Called when Pacemaker is idle or the membership has changed. */
+void ma_publish_deferred(struct ma_master *m);
 
 /* attrd.c */
-void ma_attrd_set(struct ma_unit *unit, enum ma_kind kind, const char *value); /* "": delete */
+
+/* Schedules an update of one of the unit's attributes, if the value has changed. "" deletes it. */
+void ma_attrd_set(struct ma_unit *unit, enum ma_kind kind, const char *value);
+/* Schedules the value to be sent again now. Does nothing if it has never been set. */
 void ma_attrd_repeat(struct ma_published *p);
+/* Writes the name of the value's node attribute to out, and returns out. */
 const char *ma_attrd_name(const struct ma_published *p, char out[MA_ATTRIBUTE_MAX]);
 
 /* display.c */
-void ma_display_follow(struct ma_published *p);	 /* the attribute manager has taken a new value */
-void ma_display_await_rest(struct ma_master *m); /* ma_publish_deferred is called then */
+
+/*
+ * Notes that the attribute manager has accepted a new value. Values other than scores are then
+ * written to the CIB when Pacemaker is idle.
+ */
+void ma_display_follow(struct ma_published *p);
+/*
+ * Arranges for ma_publish_deferred() to be called, and unwritten values to be written, when
+ * Pacemaker is idle, or after 30 s at the latest.
+ */
+void ma_display_await_rest(struct ma_master *m);
 
 /* pending.c */
+
+/* Starts the periodic check that repairs this host's CIB record if it is stuck in "pending". */
 void ma_pending_start(struct ma_master *m);
 
 /* helper.c */
-/* Starts path --fd N args (at most MA_HELPER_ARGS_MAX, NULL after the last). on_packet, with m as
- * its data, is called when a packet waits; it takes it with ma_helper_receive. 0, or negative
- * errno: nothing runs. h->fd is -1 and h->pid 0 before. */
+/*
+ * Starts `path --fd N args`, where args ends with NULL and has at most MA_HELPER_ARGS_MAX entries.
+ * h->fd must be -1 and h->pid 0. When a packet waits, on_packet is called with m as its data, and
+ * reads it with ma_helper_receive(). Returns 0, or a negative errno if nothing was started.
+ */
 int ma_helper_start(struct ma_master *m, struct ma_helper *h, const char *path,
 		    const char *const *args, qb_loop_poll_dispatch_fn on_packet);
-/* One packet of at most cap bytes into line: its length; 0: none. One whose socket is closed is
- * killed. */
+/*
+ * Reads one packet of at most cap bytes into line, without blocking. Returns its length, or 0 if
+ * there is none. A helper that has closed its socket is killed.
+ */
 ssize_t ma_helper_receive(struct ma_master *m, struct ma_helper *h, char *line, size_t cap);
-void ma_helper_kill(const struct ma_helper *h);			/* SIGCHLD follows, if it runs */
-void ma_helper_ended(struct ma_master *m, struct ma_helper *h); /* its pid has been waited for */
+/* Sends SIGKILL to the helper if it runs; SIGCHLD follows. */
+void ma_helper_kill(const struct ma_helper *h);
+/* Closes the helper's socket and clears its pid, after it has been reaped. */
+void ma_helper_ended(struct ma_master *m, struct ma_helper *h);
 
 /* stall.c */
-void ma_stall_quorum(struct ma_master *m); /* quorum or membership has been told */
-void ma_stall_fenced(struct ma_master *m); /* the watcher has spoken */
+
+/* Updates which nodes are absent after a report of quorum or membership, and schedules a check. */
+void ma_stall_quorum(struct ma_master *m);
+/* Takes note of the nodes that the watcher's latest snapshot shows as newly fenced. */
+void ma_stall_fenced(struct ma_master *m);
 
 /* missing.c */
-/* To the log, and to the story of each unit that has this host. */
+/* Logs a warning, and adds it to the story of each unit that has `node` as one of its hosts. */
 void ma_tell_units(struct ma_master *m, const char *node, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
-/* Reads the files of units that were never started, which may name a node that corosync does not.
+/*
+ * Reads the files of units that are not started, because they may name a node that has no name in
+ * corosync.
  */
 void ma_units_know(struct ma_master *m);
-void ma_missing_follow(struct ma_master *m); /* the membership, or the watcher's word, is new */
+/*
+ * Updates and logs the fencing progress of absent nodes, after a change of membership or a new
+ * snapshot from the watcher.
+ */
+void ma_missing_follow(struct ma_master *m);
+/* Records that fencing the absent node of that name has failed, and logs advice once. */
 void ma_missing_failed(struct ma_master *m, const char *name);
-/* fence_vmtwin waits so much longer for it; 0: that is not known */
+/* Records that fence_vmtwin will wait left_ns longer for the node; 0 means unknown. */
 void ma_missing_waits(struct ma_master *m, const struct vt_node *node, uint64_t left_ns);
+/* Adds the status keys that say what this host waits for while the node is absent. */
 void ma_missing_put(const struct ma_master *m, const struct vt_node *node, struct vt_kv *kv);
-/* The reply to the request `node`. */
+/*
+ * Initializes reply and fills it with the answer to the request `node`: that node's membership and
+ * addresses, and this host's quorum.
+ */
 void ma_node_reply(struct ma_master *m, const struct vt_kv *request, struct vt_kv *reply);
 
 /* survivor.c */
+
+/* Starts the timer that decides whether this host stops waiting for the other after a boot. */
 void ma_survivor_start(struct ma_master *m);
+/* Removes the "started alone" mark when vmtwind exits in order, if this host has had quorum. */
 void ma_survivor_stop(struct ma_master *m);
-long ma_survivor_left_s(const struct ma_master *m); /* -1: it does not start alone */
-int ma_tell_newest(const char *unit_dir); /* the helper's exit code: 0 if all copies are */
+/* Returns the seconds until this host starts alone, or -1 if it is not going to. */
+long ma_survivor_left_s(const struct ma_master *m);
+/*
+ * Runs as the helper --tell-newest. Returns its exit code: 0 if there are units and this host has
+ * the newest copy of each, otherwise 1.
+ */
+int ma_tell_newest(const char *unit_dir);
 
 /* fencer.c */
 struct ma_fence_order {
 	const char *node;
 	bool off; /* else reboot */
 	unsigned timeout_s;
-	unsigned tolerance_s; /* a fencing that is not older counts instead */
+	unsigned tolerance_s; /* a fencing within so many seconds counts instead */
 };
-/* Asks Pacemaker's fencer. 0, and done is called; or negative errno, which is logged. */
+/*
+ * Asks Pacemaker's fencer to fence a node, as a job. Returns 0, and done is called later; or logs
+ * and returns a negative errno.
+ */
 int ma_fence_run(struct ma_master *m, const struct ma_fence_order *order, ma_job_done done,
 		 void *arg);
+/* Starts the fencing watcher, and retries later if that fails. */
 void ma_fence_start(struct ma_master *m);
+/* Asks the watcher for a fresh snapshot of the fencing history. The answer comes later. */
 void ma_fence_ask(struct ma_master *m);
+/*
+ * Handles the watcher's exit: reports to the workers that the fencing state is unknown, and
+ * schedules a restart. status is its wait status.
+ */
 void ma_fence_child_ended(struct ma_master *m, int status);
+/*
+ * Asks Pacemaker to reboot the unit's peer, and logs the reason. A repeated request for that node
+ * within MA_FENCE_PEER_INTERVAL_MS is only logged.
+ */
 void ma_fence_peer(struct ma_unit *unit, const char *reason);
+/* Kills the fencing watcher. */
 void ma_fence_stop(struct ma_master *m);
+/* Fills in fence with the fencing state of the unit's hosts, from the watcher's last snapshot. */
 void ma_fence_fill(const struct ma_unit *unit, struct vw_fence *fence);
 
 /* nodes.c, tell_nodes.c */
+
+/* Starts the helper that reports corosync's node list. */
 void ma_nodes_start(struct ma_master *m);
+/* Kills the nodes helper. */
 void ma_nodes_stop(struct ma_master *m);
+/* Handles the exit of the nodes helper, and schedules its restart. */
 void ma_nodes_child_ended(struct ma_master *m);
-/* m->nodes as told last; -EAGAIN: nothing was told yet */
+/*
+ * Copies the helper's latest node list to m->nodes. Returns 0, or -EAGAIN with a message in fail if
+ * there is none yet or corosync does not answer.
+ */
 int ma_nodes_take(struct ma_master *m, struct vt_fail *fail);
-/* Corosync answers nobody while it has no ring, and its library waits for ever: only while this is
- * true may it be asked anything. */
+/*
+ * Returns true if corosync has recently answered the helper. Call corosync only then: it answers
+ * nobody while it has no ring, and its library waits for ever.
+ */
 bool ma_corosync_answers(const struct ma_master *m);
-/* m->self_name, by m->self_node; -EINVAL: no such node */
+/*
+ * Sets m->self_name to the name of the node m->self_node. Returns 0, or -EINVAL with a message in
+ * fail if there is no such node.
+ */
 int ma_nodes_own(struct ma_master *m, struct vt_fail *fail);
-/* The node of that name; NULL: none, or it can't be told which. */
+/*
+ * Returns the node of that name in m->nodes, or NULL if there is none or it is ambiguous. A node
+ * without a name in corosync may be given this one.
+ */
 const struct vt_node *ma_nodes_peer(struct ma_master *m, const char *name);
-/* What the helper has seen of the quorum device, as vt_totem_device() tells it. */
+/*
+ * Loads into facts the quorum device's state as the helper last saw it. The keys are those of
+ * vt_totem_device().
+ */
 void ma_device_facts(struct vt_kv *facts);
-int ma_tell_nodes(int fd); /* the helper's life: its exit code */
+/*
+ * Runs as the helper --tell-nodes: sends the node list to the socket fd until the master closes it.
+ * Returns the exit code.
+ */
+int ma_tell_nodes(int fd);
 
 /* witness.c */
+
+/*
+ * Loads the host's configuration into m->host, and starts the prober if it names witnesses. If the
+ * file cannot be used, no witness counts as reached.
+ */
 void ma_witness_start(struct ma_master *m);
-/* the cluster's nodes are known: none of them is a witness */
+/*
+ * Checks that no witness is a node of the cluster. If one is, logs an error, and no witness counts
+ * from then on.
+ */
 void ma_witness_check(struct ma_master *m);
+/* Handles the prober's exit, and schedules its restart. status is its wait status. */
 void ma_witness_child_ended(struct ma_master *m, int status);
+/* Kills the prober, if it runs. */
 void ma_witness_stop(struct ma_master *m);
-/* From when the proof of a message sent at sent_ns is for this unit: earlier if its host is alone
- * and the witnesses answered earlier, 0 if never. CLOCK_BOOTTIME. */
+/*
+ * Returns the time (CLOCK_BOOTTIME) from which a proof of quorum sent at sent_ns counts for the
+ * unit. That is sent_ns if there are no witnesses or the peer is a member. Otherwise it is no later
+ * than the last probe that the witnesses answered, and 0 if they never did or cannot be used.
+ */
 uint64_t ma_witness_proof(const struct ma_master *m, const struct ma_unit *unit, uint64_t sent_ns);
-/* the same for the host as a whole */
+/*
+ * Returns the time from which a proof sent at sent_ns counts for the whole host, or 0 if it does
+ * not count. This is like ma_witness_proof(), but the witnesses matter whenever any node is absent.
+ */
 uint64_t ma_witness_host_proof(const struct ma_master *m, uint64_t sent_ns);
-/* they have answered as needed since; 0: they don't, or there are none */
+/*
+ * Returns since when (CLOCK_BOOTTIME) enough witnesses have answered without a gap, or 0 if they do
+ * not answer now or there are none.
+ */
 uint64_t ma_witness_since(const struct ma_master *m);
+/*
+ * Adds the keys "witness" and "witness-text" to a status reply, if witnesses are configured or the
+ * host's file cannot be used.
+ */
 void ma_witness_status(const struct ma_master *m, struct vt_kv *reply);
 
 /* fence_agent.c */
-void ma_fencing_ready(struct ma_master *m);  /* the group and quorum are known */
-void ma_fencing_quorum(struct ma_master *m); /* quorum or membership has been told */
-/* a vmtwind came or went; m->group has it */
+
+/* Records which nodes have no vmtwind. Called once the group and quorum are known. */
+void ma_fencing_ready(struct ma_master *m);
+/* Records the current quorum and membership for the verdicts of fence_vmtwin. */
+void ma_fencing_quorum(struct ma_master *m);
+/* Records that the vmtwind of a node has joined or left. m->group must be updated already. */
 void ma_fencing_group(struct ma_master *m, uint32_t node, enum vt_cpg_change how);
+/* Records a node's answer (VG_ENDING) to this host's order to end itself. */
 void ma_fencing_ending(struct ma_master *m, uint32_t node, const struct vg_msg *msg);
-/* read again every few seconds, as long as proofs come */
+/*
+ * Returns the summary of all units' leases, which m owns. The unit files are read again every few
+ * seconds, as long as proofs of quorum arrive.
+ */
 const struct ma_leases *ma_leases(struct ma_master *m);
-/* this host was quorate when that was sent */
+/* Records for the verdicts of fence_vmtwin that this host had quorum at sent_ns. */
 void ma_fencing_proof(struct ma_master *m, uint64_t sent_ns);
+/* Records the lease that a node has announced with its proof of quorum. */
 void ma_fencing_lease(struct ma_master *m, uint32_t node, uint32_t lease_ms);
-/* Answers the requests of fence_vmtwin (ipc/client.h). False: it is none. */
+/*
+ * Answers a request of fence_vmtwin (ipc/client.h) in reply, and returns true. Returns false, with
+ * reply untouched, if cmd is no such request.
+ */
 bool ma_fencing_request(struct ma_master *m, const char *cmd, const struct vt_kv *request,
 			struct vt_kv *reply);
 
 /* fence_words.c */
+
+/* Writes the verdict v about fencing the node to out, as a message for people. */
 void ma_fence_words(const struct ma_master *m, const char *node, const struct vc_fence_facts *f,
 		    const struct vc_fence_verdict *v, char *out, size_t cap);
 
 /* end.c */
+
+/* Prepares for ending the host: opens the sysrq trigger, and locks vmtwind into memory. */
 void ma_end_start(struct ma_master *m);
-/* Units and VMs die, then the machine is reset, or switched off. request: whose order it is,
- * answered to the group; 0: nobody's. */
+/*
+ * Begins to end this host, and returns: the workers and VMs are killed, then the machine is reset,
+ * or switched off if off is true. request is the id of the order, which is answered to the group; 0
+ * if nobody ordered it.
+ */
 void ma_end_host(struct ma_master *m, bool off, uint64_t request);
-bool ma_end_is_running(
-    struct ma_master *m); /* the host is being ended: the master stays for that */
+/*
+ * Returns true if the host is being ended, so that the master must not exit. In that case it also
+ * triggers the reset at once, if that has not been done yet.
+ */
+bool ma_end_is_running(struct ma_master *m);
+/*
+ * Handles an order (VG_END_NODE) from the node `from`, and ends this host if it is the target. An
+ * order is ignored if it is late, or if its sender was ordered to end first.
+ */
 void ma_end_ordered(struct ma_master *m, uint32_t from, const struct vg_msg *msg);
 
 /* self_fence.c; ma_guard_start after ma_end_start */
+
+/*
+ * Starts self-fencing and the watchdog as configured, taking over the last proof and an armed
+ * watchdog from an earlier vmtwind.
+ */
 void ma_guard_start(struct ma_master *m);
+/*
+ * Closes the watchdog when vmtwind exits. It and self-fencing are disarmed only if the exit code is
+ * 0 and no worker runs.
+ */
 void ma_guard_stop(struct ma_master *m);
+/*
+ * Disarms self-fencing and the watchdog if corosync was shut down on purpose and Pacemaker does not
+ * run.
+ */
 void ma_guard_corosync_lost(struct ma_master *m);
-/* with corosync; as vt_shutdown_open */
+/*
+ * Subscribes to corosync's shutdown requests, if self_fence or a watchdog is configured. Returns 0,
+ * or a negative errno with a message in fail.
+ */
 int ma_guard_watch(struct ma_master *m, struct vt_fail *fail);
+/* Ends the subscription of ma_guard_watch(), if there is one. */
 void ma_guard_unwatch(struct ma_master *m);
-/* this host was quorate when that was sent */
+/*
+ * Records that this host had quorum at sent_ns, which postpones self-fencing. Arms a configured
+ * watchdog if it is not armed yet.
+ */
 void ma_guard_proof(struct ma_master *m, uint64_t sent_ns);
 
-/* runfile.c: vmtwind.NAME in the run directory. What can't be written is told; nothing else can be
- * done. */
+/* runfile.c: small files named vmtwind.NAME in the run directory */
+
+/* Replaces the content of the run file `name` with text. A failure is only logged. */
 void ma_run_write(const struct ma_master *m, const char *name, const char *text);
-/* false: not there, or empty */
+/*
+ * Reads up to cap - 1 bytes of the run file into text, as a string. Returns false if the file is
+ * missing, unreadable or empty.
+ */
 bool ma_run_read(const struct ma_master *m, const char *name, char *text, size_t cap);
-bool ma_run_first(const struct ma_master *m, const char *name); /* makes it, if it is not there */
+/* Creates the run file. Returns true if this call created it, false if it exists or on an error. */
+bool ma_run_first(const struct ma_master *m, const char *name);
+/* Removes the run file, if it exists. */
 void ma_run_remove(const struct ma_master *m, const char *name);
 
 #endif

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The spare networks of a host: corosync's rings to the other hosts, and the cards in its bonds and
- * bridges. The helper of tell_nodes.c samples them, and leaves its findings in a file. vmtwind
- * shows and logs them, and tells each worker which rings its data link is to avoid.
+ * Monitors a host's redundant networks: corosync's rings to the other hosts, and the cards in its
+ * bonds and bridges. The helper of tell_nodes.c samples them, and writes its findings to a file.
+ * vmtwind shows and logs them, and tells each worker which rings its data link must avoid.
  */
 #ifndef VMTWIN_CLUSTER_MASTER_NETWORKS_H
 #define VMTWIN_CLUSTER_MASTER_NETWORKS_H
@@ -13,12 +13,15 @@
  * and absent while no other host is reached, and "avoid.NODEID" with a bit for each faulty ring. */
 #define MA_NETWORKS_FILE "network", ".faults"
 
-/* networks_sample.c, in the helper: takes a sample if one is due. */
+/*
+ * Samples the rings and cards if a sample is due, and updates the file. Runs in the helper
+ * (networks_sample.c).
+ */
 void ma_networks_sample(const struct vt_nodes *nodes);
 
-/* networks.c, in vmtwind */
+/* Starts vmtwind's timer that reads the file every second and passes changes on (networks.c). */
 void ma_networks_start(struct ma_master *m);
-/* Adds the key "network" (docs/internals/CONTROL.md), if it is known. */
+/* Adds the key "network" (docs/internals/CONTROL.md) to kv, if the networks' state is known. */
 void ma_networks_put(const struct ma_master *m, struct vt_kv *kv);
 
 #endif

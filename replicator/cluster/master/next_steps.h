@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What Pacemaker would do next, as crm_simulate writes it: the transition's graph (--save-graph)
- * and the report (--output-as=xml). These are a few attributes of a few tags in text that a program
- * wrote, so vmtwind needs no XML library for them. Pure; what is not understood is not there.
+ * Reads what Pacemaker would do next from crm_simulate's output: the transition graph
+ * (--save-graph) and the report (--output-as=xml). Only a few attributes of a few tags in generated
+ * text are needed, so vmtwind uses no XML library. Does no I/O; text that is not understood counts
+ * as absent.
  */
 #ifndef VMTWIN_CLUSTER_MASTER_NEXT_STEPS_H
 #define VMTWIN_CLUSTER_MASTER_NEXT_STEPS_H
@@ -21,15 +22,21 @@ struct ma_next_fencing {
 	unsigned timeout_s; /* stonith-timeout */
 };
 
-/* It would fence the node with this id; 0: any node. */
+/*
+ * Returns true, with the details in out, if the graph fences the node with this id, or any node if
+ * the id is 0.
+ */
 bool ma_next_fences(const char *graph, uint32_t node, struct ma_next_fencing *out);
-/* It would start the unit's VM, on whichever host; id is that resource. */
+/* Returns true if the graph starts the unit's VM on any host, and copies its resource id to id. */
 bool ma_next_starts_vm(const char *graph, const char *unit, char id[MA_NEXT_ID]);
-/* A node is joining. Until it is known what runs there, the graph starts nothing. */
+/*
+ * Returns true if the report shows a node that is joining. Until it is known what runs there, the
+ * graph starts nothing.
+ */
 bool ma_next_node_joins(const char *report);
-/* The resource, or an instance of it, has failed and is not recovered yet. */
+/* Returns true if the resource, or an instance of it, has failed and is not recovered yet. */
 bool ma_next_has_failed(const char *report, const char *id);
-/* An agent is stopping the resource now. */
+/* Returns true if the report shows that an agent is stopping the resource now. */
 bool ma_next_is_stopping(const char *report, const char *id);
 
 #endif

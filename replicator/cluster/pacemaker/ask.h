@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Asks Pacemaker on this host about the cluster. tools.h has the limits and the failures. */
+/* Queries Pacemaker on this host about the cluster. tools.h describes time limits and errors. */
 #ifndef VMTWIN_CLUSTER_PACEMAKER_ASK_H
 #define VMTWIN_CLUSTER_PACEMAKER_ASK_H
 
@@ -9,16 +9,28 @@
 #include "cluster/pacemaker/state.h"
 #include "cluster/pacemaker/verdict.h"
 
-/* What it says, to be freed. NULL: fail has the code. */
+/*
+ * Returns the cluster's current state, which the caller frees. On failure, returns NULL with the
+ * code and a message in fail.
+ */
 struct pacemaker_state *pacemaker_ask(int limit_ms, struct vt_fail *fail);
-/* The same for the whole CIB as text. */
+/*
+ * Returns the whole CIB as XML text, which the caller frees. On failure, returns NULL with the code
+ * and a message in fail.
+ */
 char *pacemaker_ask_cib(int limit_ms, struct vt_fail *fail);
-/* When it last started the resource, on whichever host. 0: never, or it can't be told. */
+/*
+ * Returns the time of the resource's last successful start on any host, or 0 if there was none or
+ * the query fails.
+ */
 time_t pacemaker_ask_started(const char *rsc, int limit_ms);
-/* This host's name in the cluster. */
+/* Copies this host's node name to `name`. Returns 0, or an error of tools.h. */
 int pacemaker_ask_name(char *name, size_t cap, int limit_ms, struct vt_fail *fail);
-/* A move has left a constraint that ties the resource to this host, perhaps one that expires.
- * False: there is none, or it can't be asked. */
+/*
+ * Returns true if a move has left a constraint that ties the resource to a host. That host's name
+ * is then stored in `host`, and *expires says whether the constraint has a lifetime. Returns false
+ * if there is none, it has expired, or the query fails.
+ */
 bool pacemaker_ask_tied(const char *rsc, char host[PACEMAKER_NAME_MAX], bool *expires);
 
 #endif

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* XML for one of Pacemaker's tools to read. A CIB may hold passwords, so the file is in memory and
- * ends with this process. */
+/*
+ * A temporary file that passes XML to one of Pacemaker's tools. A CIB may hold passwords, so the
+ * file is in memory and disappears with this process.
+ */
 #ifndef VMTWIN_CLUSTER_PACEMAKER_FILE_H
 #define VMTWIN_CLUSTER_PACEMAKER_FILE_H
 
@@ -12,7 +14,10 @@ struct pacemaker_file {
 	char path[64];
 };
 
-/* 0, and the caller closes fd; or negative errno. */
+/*
+ * Writes doc to a new file in memory, which tools can open as file->path. Returns 0, and the caller
+ * closes file->fd; or -EIO with a message in fail, also if doc is NULL.
+ */
 int pacemaker_file_open(struct pacemaker_file *file, const xmlDoc *doc, struct vt_fail *fail);
 
 #endif

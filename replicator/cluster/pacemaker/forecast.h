@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What Pacemaker would do, by its own scheduler (crm_simulate). So groups, constraints and rules
- * apply as they really would. Changes nothing. One run judges all resources: make one forecast for
- * a job, not one for each VM.
+ * Predicts what Pacemaker would do by running its own scheduler (crm_simulate), so groups,
+ * constraints and rules apply as they really would. Nothing is changed. One run covers all
+ * resources: make one forecast for a job, not one for each VM.
  */
 #ifndef VMTWIN_CLUSTER_PACEMAKER_FORECAST_H
 #define VMTWIN_CLUSTER_PACEMAKER_FORECAST_H
@@ -35,10 +35,11 @@ struct forecast_action {
 struct forecast {
 	unsigned actions;
 	struct forecast_action action[FORECAST_ACTIONS_MAX];
-	struct pacemaker_state then; /* only the resources, afterwards */
+	/* the state afterwards; only its resources are filled in */
+	struct pacemaker_state then;
 };
 
-/* Each member but the first may be NULL. The lists end with NULL. */
+/* A hypothetical event. Each member but the first may be NULL. The lists end with NULL. */
 struct forecast_event {
 	const char *host;	    /* whose copies are taken to be up to date */
 	const char *failed;	    /* a host that dies */
@@ -47,16 +48,27 @@ struct forecast_event {
 	const char *const *start;   /* resources that are moved there */
 };
 
-/* For a CIB as it is; to be freed. NULL: it is unknown, and a guard must refuse. */
+/*
+ * Returns what Pacemaker would do with the CIB as it is; the caller frees the result. Returns NULL
+ * with a message in fail if that is unknown; a safety check must then refuse.
+ */
 struct forecast *forecast_of(const xmlDoc *cib, struct vt_fail *fail);
-/* The same after an event. now: the state of that CIB. */
+/*
+ * Returns what Pacemaker would do after the event e; the caller frees the result. cib is XML text,
+ * and `now` the state that belongs to it. Returns NULL with a message in fail if that is unknown; a
+ * safety check must then refuse.
+ */
 struct forecast *forecast_make(const char *cib, const struct pacemaker_state *now,
 			       const struct forecast_event *e, struct vt_fail *fail);
-/* Reads crm_simulate's XML. -EBADMSG: that is no whole forecast. */
+/* Parses crm_simulate's XML into f. Returns 0, or -EBADMSG if it is not a complete forecast. */
 int forecast_parse(struct forecast *f, const char *xml);
 
-/* subject NULL: any. */
+/*
+ * Returns true if the forecast has an action with that verb for the subject, or for any subject if
+ * that is NULL.
+ */
 bool forecast_has(const struct forecast *f, enum forecast_verb verb, const char *subject);
+/* Returns true if, in the state `then`, the resource is active on the host and has not failed. */
 bool forecast_runs_on(const struct pacemaker_state *then, const char *rsc, const char *host);
 
 #endif

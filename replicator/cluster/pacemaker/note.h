@@ -8,9 +8,12 @@
 
 #include <stdbool.h>
 
-/* Of this host. Fails as tools.h says. */
+/* Sets this host's note `name` to yes or no. Returns 0, or an error of tools.h. */
 int pacemaker_note(const char *name, bool holds, int limit_ms);
-/* 1 or 0, also if that host has never left it. Else it fails as tools.h says. */
+/*
+ * Returns 1 if that host's note `name` is yes, 0 if it is no or was never set, or a negative error
+ * of tools.h.
+ */
 int pacemaker_has_note(const char *host, const char *name, int limit_ms);
 
 #endif

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What Pacemaker says of the cluster (`crm_mon --output-as=xml`), as far as it tells why a unit's
- * VM or mirror does not run. Pure. */
+/*
+ * Parses the cluster's state (`crm_mon --output-as=xml`), as far as it explains why a unit's VM or
+ * mirror does not run. Does no I/O.
+ */
 #ifndef VMTWIN_CLUSTER_PACEMAKER_STATE_H
 #define VMTWIN_CLUSTER_PACEMAKER_STATE_H
 
@@ -28,11 +30,11 @@ enum pacemaker_kind { PACEMAKER_OTHER, PACEMAKER_VM, PACEMAKER_MIRROR, PACEMAKER
 
 /* An instance of a resource. */
 struct pacemaker_resource {
-	char id[PACEMAKER_NAME_MAX],
-	    clone[PACEMAKER_NAME_MAX];	/* clone: that it lies in, "": none */
-	char group[PACEMAKER_NAME_MAX]; /* the same */
+	/* clone is the id of the clone that contains it, or "". */
+	char id[PACEMAKER_NAME_MAX], clone[PACEMAKER_NAME_MAX];
+	char group[PACEMAKER_NAME_MAX]; /* the group that contains it, or "" */
 	char node[PACEMAKER_NAME_MAX];	/* where it is active; "": nowhere */
-	/* what is being done with it: Starting, Stopping, ... */
+	/* the action in progress: Starting, Stopping, ... */
 	char pending[32];
 	enum pacemaker_kind kind;
 	bool promoted, disabled, managed, blocked, failed;
@@ -42,9 +44,9 @@ struct pacemaker_resource {
 struct pacemaker_failure {
 	char rsc[PACEMAKER_NAME_MAX], node[PACEMAKER_NAME_MAX], task[32], reason[512];
 	char when[40]; /* in Pacemaker's words */
-	bool degraded; /* it runs all the same */
+	bool degraded; /* the resource is still running */
 	bool fatal;    /* it keeps the resource off all hosts */
-	bool forgiven; /* too few yet to keep it off that host */
+	bool forgiven; /* too few failures so far to keep the resource off that host */
 };
 
 /* Where a resource must not run. */
@@ -54,14 +56,14 @@ struct pacemaker_ban {
 	bool by_command; /* `pcs resource move` or `ban`: `clear` takes it back */
 };
 
-/* A resource, group or clone runs only if another one does. */
+/* A dependency: the resource, group or clone rsc runs only if `needs` does. */
 struct pacemaker_tie {
 	char rsc[PACEMAKER_NAME_MAX], needs[PACEMAKER_NAME_MAX];
 	bool together; /* on the same host */
 };
 
 struct pacemaker_state {
-	bool coordinator; /* else the cluster is still coming up */
+	bool coordinator; /* a DC is elected; otherwise the cluster is still starting */
 	bool quorate, fencing, maintenance, stop_all;
 	unsigned fence_devices;
 	struct vt_update update;
@@ -74,17 +76,27 @@ struct pacemaker_state {
 	struct pacemaker_tie tie[PACEMAKER_TIES_MAX];
 };
 
-/* 0; -EBADMSG: that is no such answer, or one that says that the cluster can't be asked. Large: v
- * belongs on the heap. */
+/*
+ * Parses crm_mon's XML into v, which is large and belongs on the heap. Returns 0, or -EBADMSG if
+ * the text is not such output, or reports that the cluster cannot be queried.
+ */
 int pacemaker_parse(struct pacemaker_state *v, const char *xml);
-/* Makes v a state of nothing but the <resources> in that element, which may be NULL. */
+/*
+ * Resets v, and fills in only the resources from the <resources> child of status. If status is
+ * NULL, v stays empty.
+ */
 void pacemaker_read_resources(struct pacemaker_state *v, const xmlNode *status);
-/* Adds the ties of a CIB's mandatory constraints. Those of groups are there already. */
+/*
+ * Adds to v the dependencies from the mandatory constraints of a CIB, given as XML text. Those
+ * within groups are in v already.
+ */
 void pacemaker_parse_ties(struct pacemaker_state *v, const char *cib);
-/* crm_mon shows each pending node as in standby, so pacemaker_parse() believes that of none. This
- * takes their standby from the attributes in a CIB. */
+/*
+ * Sets the standby flag of v's pending nodes from the attributes in a CIB, given as XML text.
+ * crm_mon shows every pending node as in standby, so pacemaker_parse() ignores that flag for them.
+ */
 void pacemaker_parse_standby(struct pacemaker_state *v, const char *cib);
-/* NULL: the cluster has no such node. */
+/* Returns the node of that name in v, or NULL if the cluster has none. */
 const struct pacemaker_node *pacemaker_node(const struct pacemaker_state *v, const char *name);
 
 #endif

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Pacemaker's tools, and what it means when one fails. The commands run them only through this
+ * Runs Pacemaker's tools, and classifies their failures. The commands run them only through this
  * folder; vmtwind and the agents, which have their own ways to wait, take the paths. With CIB_file
  * in the environment, that file takes the place of the cluster.
  *
  * Each function of this folder that runs a tool fails with one of these codes, and with a whole
  * message in `fail`, which may be NULL:
- *   PACEMAKER_DOWN     it does not run on this host
+ *   PACEMAKER_DOWN     Pacemaker does not run on this host
  *   PACEMAKER_LATE     it has not answered within the limit; a change may still take effect
  *   PACEMAKER_REFUSED  the tool has ended with another error
  *   any other          the tool can't be run, or its answer is not understood
@@ -36,21 +36,30 @@
 #define PACEMAKER_LATE (-ETIMEDOUT)
 #define PACEMAKER_REFUSED (-EREMOTEIO)
 
-/* The limits of a display and of a job. Asking again would only add to the load that makes
- * Pacemaker late, so a job asks once and waits. */
+/*
+ * The time limits for a status display and for a job. Retrying would only add to the load that
+ * makes Pacemaker late, so a job asks once and waits.
+ */
 #define PACEMAKER_GLANCE_MS 3000
 #define PACEMAKER_PATIENT_MS 180000
 
 struct pacemaker_call {
 	const char *const *argv;
 	int limit_ms;
-	bool once;     /* it is not repeated while one of Pacemaker's daemons starts again */
-	int success;   /* the exit code that means it */
-	char **output; /* on success what it has printed, to be freed; NULL: not wanted */
-	char **errors; /* the same of its standard error, also on failure; it may become NULL */
+	bool once;   /* do not retry while one of Pacemaker's daemons restarts */
+	int success; /* the exit code that means success */
+	/* If not NULL, receives the standard output on success; the caller frees it. */
+	char **output;
+	/*
+	 * If not NULL, receives the standard error or NULL, also on failure; the caller frees it.
+	 */
+	char **errors;
 };
 
-/* For the files of this folder. */
+/*
+ * Runs a tool within call->limit_ms; for use in this folder only. Returns 0 if it exits with
+ * call->success, or else one of the errors above with a message in fail.
+ */
 int pacemaker_run(const struct pacemaker_call *call, struct vt_fail *fail);
 
 #endif
