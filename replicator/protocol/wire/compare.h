@@ -12,8 +12,9 @@
 
 enum vy_kind {
 	VY_GRAINS = 1, /* rest: hashes of grains. Answer: value has a bit for each that differs */
-	VY_BYTES,      /* the same for one grain. Answer: rest has the target's bytes if it does */
-	VY_HOLE,       /* value: length of a hole. Answer: value is where the target has data */
+	/* As VY_GRAINS, for one grain. Answer: rest has the target's bytes if they differ. */
+	VY_BYTES,
+	VY_HOLE,  /* value: length of a hole. Answer: value is where the target has data */
 	VY_NAMES, /* rest: entries of a directory. Answer: rest has a byte for each, vy_differs */
 	VY_LIST,  /* value: 0, or of the last answer. Answer: rest has names; value 0: all */
 	/* Only for a target whose answers to VY_NAMES have the value VY_RECORDS: */
@@ -40,15 +41,18 @@ struct vy_msg {
 
 #define VY_HEAD 20u /* bytes before the rest */
 
-/* Writes all but the rest, which follows. */
+/* Appends the VY_HEAD bytes of m to w. The caller appends the rest. */
 void vy_put_head(struct vt_wbuf *w, const struct vy_msg *m);
-/* 0 or -EBADMSG. */
+/* Decodes a payload into m; m->rest then points into it. Returns 0 or -EBADMSG. */
 int vy_get(struct vy_msg *m, const void *payload, size_t len);
 
-/* The two names of VY_ASIDE, into MO_NAME_MAX + 1 bytes each. 0 or -EBADMSG. */
+/*
+ * Copies the two names of a VY_ASIDE message to run and name, which have MO_NAME_MAX + 1 bytes
+ * each. Returns 0, or -EBADMSG if a name or the message's number is invalid.
+ */
 int vy_get_aside(const struct vy_msg *m, char *run, char *name);
 
-/* What is needed to take the repair of a range back (docs/internals/DISK-FORMAT.md). */
+/* The record needed to undo the repair of a range (docs/internals/DISK-FORMAT.md). */
 struct vy_repair {
 	uint64_t offset;
 	uint32_t length;
@@ -63,10 +67,14 @@ struct vy_repair {
 #define VY_REPAIR_MAX (sizeof(struct vy_repair) + 2)
 #define VY_REPAIR_LENGTH_MAX 65536u
 
+/* Appends a repair record to w, at most VY_REPAIR_MAX bytes. */
 void vy_put_repair(struct vt_wbuf *w, const struct vy_repair *repair);
-/* 0 or -EBADMSG. */
+/* Reads a repair record from r. Returns 0 or -EBADMSG. */
 int vy_get_repair(struct vy_repair *repair, struct vt_rbuf *r);
-/* The parts of VY_KEEP. Returns the bytes; NULL: it is malformed. */
+/*
+ * Decodes a VY_KEEP message into run[MO_NAME_MAX + 1] and repair. Returns a pointer to the
+ * repair->length replaced bytes in the payload, or NULL if the message is malformed.
+ */
 const uint8_t *vy_get_keep(const struct vy_msg *m, char *run, struct vy_repair *repair);
 
 /* How an entry differs; 0: it does not. */
@@ -83,7 +91,7 @@ enum vy_differs {
 struct vy_entry {
 	char name[MO_NAME_MAX + 1]; /* ".": the directory itself */
 	bool absent;		    /* the source has no such name; the rest means nothing */
-	uint64_t file;		    /* the session's id of it */
+	uint64_t file;		    /* the file's id in this session */
 	uint32_t mode, uid, gid;
 	uint64_t size;		 /* of a regular file */
 	uint64_t xattrs, target; /* checksums */
@@ -91,10 +99,14 @@ struct vy_entry {
 
 #define VY_ENTRY_MAX (2u + MO_NAME_MAX + 1 + 8 + 12 + 24)
 
+/* Appends a directory entry to w, at most VY_ENTRY_MAX bytes. */
 void vy_put_entry(struct vt_wbuf *w, const struct vy_entry *e);
-/* 0 or -EBADMSG; also if the name is none. */
+/* Reads a directory entry from r. Returns 0, or -EBADMSG if it or its name is invalid. */
 int vy_get_entry(struct vy_entry *e, struct vt_rbuf *r);
-/* How theirs differs from mine, both being there: enum vy_differs. */
+/*
+ * Compares two entries that both exist. Returns the differences as bits of enum vy_differs, or 0 if
+ * there are none.
+ */
 uint8_t vy_differs(const struct vy_entry *mine, const struct vy_entry *theirs);
 
 #endif

@@ -17,13 +17,18 @@
 #define VT_CTL_MSG_ID 1 /* the only message id */
 
 /*
- * Encode kv into out[cap]. Return the message's size in bytes, or -EMSGSIZE: kv is marked failed or
- * does not fit.
+ * Encodes kv as a request into out[cap]. Returns the message's size in bytes, or -EMSGSIZE if kv is
+ * marked failed or does not fit.
  */
 ssize_t vt_ctl_encode_request(const struct vt_kv *kv, void *out, size_t cap);
+/*
+ * Encodes kv as a reply into out[cap]. Returns the message's size in bytes, or -EMSGSIZE if kv is
+ * marked failed or does not fit.
+ */
 ssize_t vt_ctl_encode_reply(const struct vt_kv *kv, void *out, size_t cap);
-/* Decode a message of len bytes. 0, or -EBADMSG and kv is empty. */
+/* Decodes a request of len bytes into kv. Returns 0, or -EBADMSG with kv empty. */
 int vt_ctl_decode_request(struct vt_kv *kv, const void *msg, size_t len);
+/* Decodes a reply of len bytes into kv. Returns 0, or -EBADMSG with kv empty. */
 int vt_ctl_decode_reply(struct vt_kv *kv, const void *msg, size_t len);
 
 #endif

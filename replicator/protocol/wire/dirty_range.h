@@ -8,16 +8,17 @@
 
 #include "base/data/buf.h"
 
-#define DIRTY_RANGE_SIZE 24u /* bytes of one */
+#define DIRTY_RANGE_SIZE 24u /* bytes of one encoded range */
 #define DIRTY_RANGE_TO_END UINT64_MAX
 
 struct dirty_range {
-	uint64_t file;	     /* the session's id of it; 0: every file, and all that is in it */
+	uint64_t file;	     /* the file's id in this session; 0: all of every file */
 	uint64_t start, end; /* bytes; end may be DIRTY_RANGE_TO_END */
 };
 
+/* Appends a range to w, in DIRTY_RANGE_SIZE bytes. */
 void dirty_range_put(struct vt_wbuf *w, const struct dirty_range *range);
-/* 0 or -EBADMSG: cut short, or no range. */
+/* Reads a range from r. Returns 0, or -EBADMSG if it is truncated, empty or otherwise invalid. */
 int dirty_range_get(struct dirty_range *range, struct vt_rbuf *r);
 
 #endif

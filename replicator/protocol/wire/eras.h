@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Bytes of the log of eras. They are part of the messages between the hosts and of the file on
- * disk: a change needs a new VX_VERSION and a new META_FORMAT.
+ * The encoding of the era log. It is part of the messages between the hosts and of the file on
+ * disk, so a change needs a new VX_VERSION and a new META_FORMAT.
  */
 #ifndef VMTWIN_PROTOCOL_WIRE_ERAS_H
 #define VMTWIN_PROTOCOL_WIRE_ERAS_H
@@ -9,8 +9,9 @@
 #include "base/data/buf.h"
 #include "protocol/core/msg.h"
 
+/* Appends the era log to w. */
 void vx_put_log(struct vt_wbuf *w, const struct vc_eralog *log);
-/* Marks r as failed if the bytes are no log. */
+/* Reads an era log from r. Marks r as failed if the bytes are not a valid log. */
 void vx_get_log(struct vt_rbuf *r, struct vc_eralog *log);
 
 #endif

@@ -17,7 +17,7 @@
 
 /* In the place of an exit code: the job that the errand "follow" asks about is still running. */
 #define ERRAND_GOES_ON 255
-/* Set for a job that the errand "begin" has started. */
+/* This environment variable is set for a job that the errand "begin" has started. */
 #define ERRAND_ASKED "VMTWIN_ERRAND"
 /* With these words every release answers an errand that it does not know. */
 #define ERRAND_NOT_KNOWN "its release cannot do this; upgrade vmtwin there"
@@ -34,7 +34,7 @@ struct errand_msg {
 	uint64_t call;			 /* chosen by the command, and repeated in the answers */
 	uint64_t ticket;		 /* chosen by the host */
 	uint8_t code;			 /* of a reply: an exit code */
-	char host[VT_HOST_NAME_MAX + 1]; /* that is asked */
+	char host[VT_HOST_NAME_MAX + 1]; /* the host that is asked */
 	char what[16];			 /* the errand's name */
 	char unit[VT_UNIT_NAME_MAX + 1];
 	/* A unit's file; the errand's input or output. NULL is encoded as "". Decoded ones point
@@ -42,9 +42,12 @@ struct errand_msg {
 	const char *file, *text;
 };
 
-/* Encodes into out[ERRAND_PACKET_MAX]; returns the length in bytes, or -EMSGSIZE. */
+/* Encodes msg into out[ERRAND_PACKET_MAX]. Returns the length in bytes, or -EMSGSIZE. */
 int errand_encode(const struct errand_msg *msg, uint8_t *out);
-/* 0; -EPROTONOSUPPORT: another version; -EBADMSG. A unit's name is valid, or "". */
+/*
+ * Decodes a packet into msg, whose file and text then point into it. Returns 0, -EPROTONOSUPPORT
+ * for another version, or -EBADMSG. On success, msg->unit is a valid name or "".
+ */
 int errand_decode(struct errand_msg *msg, const void *packet, size_t len);
 
 #endif

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The data link's frames: a header of VF_HEADER_SIZE bytes, then `length` bytes of payload. What
- * covers them from the buffer that was written locally to the buffer that the peer writes (S3) is
- * the authentication of TLS, and a checksum: of the header, and for older releases of the payload
- * as well. See docs/internals/PROTOCOL.md.
+ * The data link's frames: a header of VF_HEADER_SIZE bytes, then `length` bytes of payload. From
+ * the buffer that was written locally to the buffer that the peer writes (S3), they are protected
+ * by the authentication of TLS and by a checksum. That covers the header, and for older releases
+ * the payload as well. See docs/internals/PROTOCOL.md.
  */
 #ifndef VMTWIN_PROTOCOL_WIRE_FRAME_H
 #define VMTWIN_PROTOCOL_WIRE_FRAME_H
@@ -25,7 +25,7 @@ enum vf_type {
 	VF_ACK,	 /* payload: any number of (u64 seq, i32 result) */
 	/* in stream order, each with a sequence number, each acknowledged once */
 	VF_WRITE,    /* file, offset, payload: bytes written by the guest */
-	VF_COPY,     /* the same from resync or repair */
+	VF_COPY,     /* like VF_WRITE, but the bytes come from a resync or a repair */
 	VF_ZERO,     /* file, offset, u64 length in payload: hole, or zero range (flags) */
 	VF_FLUSH,    /* barrier: all before it durable, nothing after it durable before (S2) */
 	VF_META,     /* create, rename, truncate, ... (payload: wire/metaop.h) */
@@ -50,18 +50,18 @@ enum vf_type {
 };
 
 /* flags of VF_HELLO: */
-#define VF_CAN_MOVE 1 /* the speaker understands the next two */
+#define VF_CAN_MOVE 1 /* the sender understands the next two */
 #define VF_SPARE 2    /* this connection is to take over from the one in use */
-#define VF_PROMISES 4 /* the speaker's core knows ASK and PROMISE */
-#define VF_COMPARES 8 /* the speaker answers VF_CHECK */
-#define VF_SEALED 16  /* the speaker leaves payloads to TLS: checksums cover headers only */
-#define VF_LOGS 32 /* the speaker keeps an activity log, and knows the next offsets of VF_FLUSH */
-#define VF_HANDS_OVER 64 /* the speaker's core knows MOVE, WANT, GIVE and REFUSE */
-#define VF_UNPACKS 128	 /* the speaker takes packed payloads, and VF_RENAMES */
+#define VF_PROMISES 4 /* the sender's core knows ASK and PROMISE */
+#define VF_COMPARES 8 /* the sender answers VF_CHECK */
+#define VF_SEALED 16  /* the sender leaves payloads to TLS: checksums cover headers only */
+#define VF_LOGS 32    /* the sender keeps an activity log, and knows the next offsets of VF_FLUSH */
+#define VF_HANDS_OVER 64 /* the sender's core knows MOVE, WANT, GIVE and REFUSE */
+#define VF_UNPACKS 128	 /* the sender takes packed payloads, and VF_RENAMES */
 /* offset of VF_HELLO: */
-#define VF_HEALS 1 /* the speaker answers VF_FETCH and VY_KEEP */
+#define VF_HEALS 1 /* the sender answers VF_FETCH and VY_KEEP */
 /* flags of VF_BLOCK, which then has no payload: */
-#define VF_UNREADABLE 1 /* here too */
+#define VF_UNREADABLE 1 /* the block is unreadable on this host too */
 #define VF_NOT_NOW 2	/* the copies may differ, or memory is short */
 /* offset of VF_TREE: */
 #define VF_RENAMES 1 /* before all entries: a list of wire/renames.h, or of wire/removals.h */
@@ -69,20 +69,22 @@ enum vf_type {
  * VF_COMPARES: */
 #define VF_IF_ROOM 0x80 /* the range gets its space only if enough remains for others */
 /* flags of VF_DIRTY: */
-#define VF_DIRTY_ALL 1 /* that was the last one */
-/* offset of VF_TREE_END and of VF_DIRTY: the id of the speaker's activity log or 0, and in its
+#define VF_DIRTY_ALL 1 /* this is the last VF_DIRTY frame */
+/* offset of VF_TREE_END and of VF_DIRTY: the id of the sender's activity log or 0, and in its
  * lowest bits: */
-#define VF_ASKS_NAMED 1 /* the speaker wants VF_DIRTY, or sends it */
+#define VF_ASKS_NAMED 1 /* the sender wants VF_DIRTY, or sends it */
 #define VF_FROM_LOG 2	/* its map of changes was made from the log */
 /* offset of VF_FLUSH, only for a peer that said VF_LOGS: the checkpoint of this id is complete, and
  * the log begins anew. Or: */
 #define VF_MARKS_LOG 1 /* a checkpoint begins with this flush */
 /* file of VF_FLUSH: if not 0, the id of a stage of the resync, which the target records after the
  * flush. file of VF_DIRTY: the id of its last one, and in the lowest bit: */
-#define VF_CRASHED 1 /* it has forgotten what it received since */
-/* flags of VF_WRITE and VF_ZERO: the guest may have been told already. The peer does it although
- * the stream ends, or nothing that comes after it. Only in mode async, which older releases don't
- * know: */
+#define VF_CRASHED 1 /* the target has lost what it received since that stage */
+/*
+ * flags of VF_WRITE and VF_ZERO: the change may have been acknowledged to the guest already. The
+ * peer applies it even if the stream ends, or else applies nothing that follows it. Only in mode
+ * async, which older releases don't know:
+ */
 #define VF_TOLD 0x40
 /* flags of VF_PING: */
 #define VF_LAST 1 /* the last frame on this connection; the next ones come on the spare one */
@@ -100,14 +102,20 @@ struct vf_header {
 	uint32_t packed; /* unless that is PACK_NONE: so many bytes follow, fewer than `length` */
 };
 
-/* Encodes h into out[VF_HEADER_SIZE], computing the checksum over header and payload[h->length].
- * payload NULL: of the header alone. */
+/*
+ * Encodes h into out[VF_HEADER_SIZE], and sets h->checksum. The checksum covers the header and
+ * payload[h->length], or the header alone if payload is NULL.
+ */
 void vf_encode(struct vf_header *h, const void *payload, uint8_t *out);
-/* 0, or -EBADMSG: unknown type, lengths out of bounds, reserved bytes not zero. Checksum: see
- * below. */
+/*
+ * Decodes the header in[VF_HEADER_SIZE] into h. Returns 0, or -EBADMSG if the magic number, type,
+ * codec or lengths are invalid, or reserved bytes are not zero. vf_verify() checks the checksum.
+ */
 int vf_decode(struct vf_header *h, const uint8_t *in);
-/* 0, or -EBADMSG if the checksum of in (the encoded header) and payload is wrong; payload NULL: of
- * the header alone. */
+/*
+ * Checks h->checksum against the encoded header `in` and the payload, or the header alone if
+ * payload is NULL. Returns 0, or -EBADMSG if it does not match.
+ */
 int vf_verify(const struct vf_header *h, const uint8_t *in, const void *payload);
 
 #endif

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What masters say to each other in the CPG group VT_CPG_GROUP: version u8, kind u8, then the
+ * The messages between masters in the CPG group VT_CPG_GROUP: version u8, kind u8, then the
  * fields in the order of the struct. CPG delivers in one total order to all members, the sender
  * included. Bulk data never goes this way (docs/internals/PROTOCOL.md of the data link: TCP).
  */
@@ -18,7 +18,7 @@
 #define VG_VERSION 2
 #endif
 #define VG_PACKET_MAX (VW_PAYLOAD_MAX + 256) /* below CPG's limit for one unfragmented message */
-/* bytes of a unit's status told to the peer's master */
+/* The largest status of a unit that is sent to the peer's master, in bytes. */
 #define VG_STATUS_MAX 4096
 
 enum vg_kind {
@@ -28,7 +28,7 @@ enum vg_kind {
 	VG_STATUS,	     /* the sender's summary of a unit, for people */
 	/* fencing of a member: this node is to end its VMs and itself (docs/guide/FENCING.md) */
 	VG_END_NODE,
-	VG_ENDING, /* its answer, the last that it says */
+	VG_ENDING, /* the answer to VG_END_NODE, and that node's last message */
 };
 
 struct vg_msg {
@@ -47,7 +47,7 @@ struct vg_msg {
 			uint32_t lease_ms; /* the longest of the sender's units */
 		} proof;
 		struct {
-			uint32_t node;	  /* that is to end */
+			uint32_t node;	  /* the node that must end itself */
 			uint64_t request; /* names the request; repeated in the answer */
 			bool off;	  /* power off instead of a reset */
 		} end;			  /* VG_END_NODE */
@@ -59,11 +59,11 @@ struct vg_msg {
 	} u;
 };
 
-/* Encodes into out[VG_PACKET_MAX]; returns the length in bytes, or -EMSGSIZE. */
+/* Encodes msg into out[VG_PACKET_MAX]. Returns the length in bytes, or -EMSGSIZE. */
 int vg_encode(const struct vg_msg *msg, uint8_t *out);
 /*
- * Decodes a message. 0; -EPROTONOSUPPORT: another version (the peer runs another vmtwin); -EBADMSG:
- * damaged or not ours. msg is undefined after an error.
+ * Decodes a packet into msg. Returns 0, -EPROTONOSUPPORT if the peer runs another version of the
+ * protocol, or -EBADMSG if it is damaged or not ours. msg is undefined after an error.
  */
 int vg_decode(struct vg_msg *msg, const void *packet, size_t len);
 

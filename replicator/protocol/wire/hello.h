@@ -15,19 +15,22 @@
 #define VH_MAX 256 /* bytes of an encoded hello */
 
 struct vh_hello {
-	uint16_t version; /* VF_VERSION of the speaker */
+	uint16_t version; /* VF_VERSION of the sender */
 	char unit[VT_UNIT_NAME_MAX + 1];
 	uint8_t unit_id[16];
 	uint64_t pairing;
-	uint64_t self; /* incarnation of the speaker's worker */
+	uint64_t self; /* incarnation of the sender's worker */
 	uint64_t peer; /* incarnation that it expects at the other end */
 };
 
-/* Encodes into out[VH_MAX]; returns the length, or -EMSGSIZE (never for a terminated unit). */
+/*
+ * Encodes hello into out[VH_MAX]. Returns the length in bytes, or -EMSGSIZE, which cannot happen if
+ * the unit's name is NUL-terminated.
+ */
 int vh_encode(const struct vh_hello *hello, uint8_t *out);
 /*
- * 0; -EPROTONOSUPPORT: another version (only hello->version is set, so that the message can name
- * it); -EBADMSG: not a hello.
+ * Decodes a payload into hello. Returns 0, -EBADMSG if it is not a hello, or -EPROTONOSUPPORT for
+ * another version. In that case only hello->version is set, so that a message can name it.
  */
 int vh_decode(struct vh_hello *hello, const void *payload, size_t len);
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The file of the map of changes as bytes: blocks of one disk sector, each with its own
+ * The on-disk format of the map of changes: blocks of one disk sector, each with its own
  * checksum, so that each is written as a whole or not at all. Block 0 is the head, the others hold
  * records. Layout: docs/internals/DISK-FORMAT.md.
  */
@@ -23,22 +23,29 @@
 
 struct mb_head {
 	uint64_t map;	   /* random: which blocks belong to this file */
-	uint64_t place;	   /* of the store whose files are meant */
+	uint64_t place;	   /* identifies the store whose files the records name */
 	uint64_t since[2]; /* the last two moments since which every difference is named: map_base
 			    * in the metadata is one of them */
-	uint32_t blocks;   /* of records, behind the head */
+	uint32_t blocks;   /* number of record blocks after the head */
 	bool from_log;	   /* it was made of the activity log (wire/activity_block.h) */
-	/* crashed: a resync is running, so that is true for who reads this file */
+	/*
+	 * stage.crashed is stored as true while a resync runs, so a reader after a crash finds it
+	 * set.
+	 */
 	struct vc_stage_note stage;
 };
 
-/* 64 pieces of a file. Nothing set: the place is free, and all of it is zero. */
+/* A bitmap of 64 pieces of a file. A record with no bit set is unused, and all zero. */
 struct mb_record {
 	uint64_t file;	 /* inode number; 0: every file, only with the last level */
 	uint64_t region; /* number of these 64 pieces in the file */
 	uint8_t level;
-	uint64_t dirty;	 /* the other host may have something else there */
-	uint64_t around; /* so may it here, as far as the disk says: no write there waits for it */
+	uint64_t dirty; /* pieces in which the other host's data may differ */
+	/*
+	 * Pieces that only the file on disk marks as dirty too, so that a write there need not wait
+	 * for the map.
+	 */
+	uint64_t around;
 };
 
 struct mb_block {
@@ -47,17 +54,22 @@ struct mb_block {
 	struct mb_record record[MB_RECORDS];
 };
 
-/* How many regions a file can have at a level. */
+/* Returns how many regions a file can have at a level. */
 static inline uint64_t mb_regions(unsigned level)
 {
 	return 1ull << (MB_LEVEL_BITS * (MB_LEVELS - 1 - level));
 }
 
-/* Encode into out[MB_SIZE]. */
+/* Encodes the head block, with its checksum, into out[MB_SIZE]. */
 void mb_put_head(const struct mb_head *head, uint8_t *out);
+/* Encodes a block of records, with its checksum, into out[MB_SIZE]. */
 void mb_put_block(const struct mb_block *block, uint8_t *out);
-/* 0; -EBADMSG: damaged (checksum, bounds); -EPROTONOSUPPORT: a format of another version. */
+/*
+ * Decodes the head block from in[MB_SIZE]. Returns 0, -EBADMSG if it is damaged (checksum, bounds),
+ * or -EPROTONOSUPPORT if it has another version's format.
+ */
 int mb_get_head(struct mb_head *head, const uint8_t *in);
+/* Decodes a block of records from in[MB_SIZE]. Returns 0, or -EBADMSG if it is damaged. */
 int mb_get_block(struct mb_block *block, const uint8_t *in);
 
 #endif

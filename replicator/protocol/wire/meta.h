@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The unit's durable record as bytes: one slot file of META_SLOT_SIZE bytes. Two slots (slot0,
- * slot1 in the store's meta directory) are written in turn, so that a torn write leaves the older
- * one whole. Layout: docs/internals/DISK-FORMAT.md.
+ * The on-disk format of a unit's metadata: one slot file of META_SLOT_SIZE bytes. Two slots (slot0
+ * and slot1 in the store's meta directory) are written in turn, so that a torn write leaves the
+ * older one intact. Layout: docs/internals/DISK-FORMAT.md.
  */
 #ifndef VMTWIN_PROTOCOL_WIRE_META_H
 #define VMTWIN_PROTOCOL_WIRE_META_H
@@ -20,25 +20,27 @@ struct meta_record {
 	struct vc_durable durable;
 };
 
-/* Encodes into out[META_SLOT_SIZE], padding with zeroes. */
+/* Encodes rec, with its checksum, into out[META_SLOT_SIZE], padding with zeroes. */
 void meta_encode(const struct meta_record *rec, uint8_t *out);
 /*
- * 0; -ENODATA: all zero (never written); -EBADMSG: damaged (checksum, bounds); -EPROTONOSUPPORT: a
- * format of another version of the software.
+ * Decodes the slot in[META_SLOT_SIZE] into rec. Returns 0, -ENODATA if it is all zero (never
+ * written), -EBADMSG if it is damaged (checksum, bounds), or -EPROTONOSUPPORT if it has another
+ * version's format.
  */
 int meta_decode(struct meta_record *rec, const uint8_t *in);
 
 /*
- * Which of the two slots counts: 0 or 1, given what reading and decoding each gave (res[i] 0 or a
- * negative error, rec[i] where it is 0). -EBADMSG: neither; -EPROTONOSUPPORT: one is of another
- * version. *damaged: one slot could not be read, or the two do not follow each other (a lost
- * write). The next record goes into the slot that does not count, with the next generation.
+ * Chooses the current one of the two slots. res[i] is the result of reading and decoding slot i,
+ * and rec[i] its record if that is 0. Returns the slot's index, -EBADMSG if neither is valid, or
+ * -EPROTONOSUPPORT if one is of another version. Sets *damaged if exactly one slot is unreadable,
+ * or their generations are not consecutive (a lost write). The next record goes into the other
+ * slot, with the next generation.
  */
 int meta_choose(const struct meta_record rec[2], const int res[2], int *damaged);
 /*
- * What is left of a record's word if the other slot was damaged: that one may have been the newer
- * and have said that the peer went on, so nothing starts alone on the older one (S8); nor does it
- * say what has changed since.
+ * Weakens a record whose other slot was damaged: solo becomes outdated, and map_base is cleared.
+ * The damaged slot may have been the newer one, and have recorded that the peer continued. So
+ * nothing may start alone on the older one (S8), nor rely on it for what has changed since.
  */
 void meta_distrust(struct vc_durable *durable);
 

@@ -77,19 +77,36 @@ struct mo_xattr {
 	uint32_t len;
 };
 
-/* A name of one path component: not empty, "." or "..", no slash, at most MO_NAME_MAX bytes. */
+/*
+ * Returns true if name is a valid path component: not empty, "." or "..", without a slash, and at
+ * most MO_NAME_MAX bytes long.
+ */
 bool mo_name_ok(const char *name);
 
+/* Appends an operation to w. NULL strings are encoded as "". */
 void mo_put_op(struct vt_wbuf *w, const struct mo_op *op);
-/* 0 or -EBADMSG. The whole payload must be this one operation. */
+/*
+ * Decodes and validates a payload that holds exactly one operation. The strings and the value in op
+ * point into it. Returns 0 or -EBADMSG.
+ */
 int mo_get_op(struct mo_op *op, const void *payload, size_t len);
 
-/* Writes the entry without its attributes; exactly e->xattr_count mo_put_xattr must follow. */
+/*
+ * Appends an entry without its extended attributes to w. Exactly e->xattr_count calls of
+ * mo_put_xattr() must follow.
+ */
 void mo_put_entry(struct vt_wbuf *w, const struct mo_entry *e);
+/* Appends one extended attribute of the preceding entry to w. */
 void mo_put_xattr(struct vt_wbuf *w, const struct mo_xattr *x);
-/* Reads the next entry, attributes checked. 0 or -EBADMSG. At the end vt_rbuf_done tells. */
+/*
+ * Reads the next entry from r, and validates it and its attributes. Returns 0 or -EBADMSG. Use
+ * vt_rbuf_done() to detect the end of the list.
+ */
 int mo_get_entry(struct mo_entry *e, struct vt_rbuf *r);
-/* Reads one attribute of e->xattrs. 0 or -EBADMSG. */
+/*
+ * Reads the next extended attribute from r, a reader over an entry's xattrs. x points into those
+ * bytes. Returns 0 or -EBADMSG.
+ */
 int mo_next_xattr(struct mo_xattr *x, struct vt_rbuf *r);
 
 #endif

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The cluster's nodes as corosync has them: who is called what, at which addresses. vmtwind's
- * helper reads them, finds the addresses of names, and tells vmtwind both in one packet: version
- * u8, the trouble, count u32, then the nodes' fields in the struct's order.
+ * Corosync's node list: the names and addresses of the cluster's nodes. vmtwind's helper reads it,
+ * resolves the names, and sends the result to vmtwind in one packet: version u8, the text
+ * `trouble`, count u32, then the nodes' fields in the struct's order.
  */
 #ifndef VMTWIN_PROTOCOL_WIRE_NODELIST_H
 #define VMTWIN_PROTOCOL_WIRE_NODELIST_H
@@ -19,8 +19,10 @@
 
 struct vt_node {
 	uint32_t id; /* never 0 */
-	/* as Pacemaker takes it from corosync.conf; "": it gives none, the host's own name
-	 * counts */
+	/*
+	 * As Pacemaker takes it from corosync.conf; "" if that has none, and the host's own name
+	 * counts.
+	 */
 	char name[VT_HOST_NAME_MAX + 1];
 	unsigned rings; /* highest ring with an address, plus 1; gaps are empty strings */
 	/* as written in corosync.conf: a name, or an address in numbers */
@@ -29,28 +31,32 @@ struct vt_node {
 };
 
 struct vt_nodes {
-	char trouble[256]; /* why there are none */
+	char trouble[256]; /* why the list is empty */
 	unsigned count;
 	struct vt_node node[VT_NODES_MAX];
 };
 
-/* NULL if there is no such node. */
+/* Returns the node of that name, or NULL if there is none or name is "". */
 const struct vt_node *vt_nodes_by_name(const struct vt_nodes *nodes, const char *name);
+/* Returns the node with that id, or NULL if there is none. */
 const struct vt_node *vt_nodes_by_id(const struct vt_nodes *nodes, uint32_t id);
-/* The name that Pacemaker takes from what corosync.conf has of a node ("": absent): "" if it asks
- * the host itself. */
+/*
+ * Returns the name that Pacemaker derives from a node's name and ring0_addr in corosync.conf ("" if
+ * absent). That is the name, or else ring0_addr unless it is numeric. Returns "" if Pacemaker asks
+ * the host itself.
+ */
 const char *vt_node_name_of(const char *name, const char *ring0_addr);
 /*
- * Names the nodes that corosync.conf gives none: this host, self, is called own, as `uname -n` has
- * it. The only other one without a name is the one that a unit calls peer. The node called peer, or
- * NULL: none, or it can't be told which.
+ * Names the nodes that have no name in corosync.conf. This host's node, with the id self, gets the
+ * name `own`, as from `uname -n`. If no node is called `peer` and exactly one is still nameless, it
+ * gets that name. Returns the node called `peer`, or NULL if there is none or it is ambiguous.
  */
 const struct vt_node *vt_nodes_call(struct vt_nodes *nodes, uint32_t self, const char *own,
 				    const char *peer);
 
-/* Encodes into out[VT_NODES_PACKET_MAX]: the length, or -EMSGSIZE. */
+/* Encodes the list into out[VT_NODES_PACKET_MAX]. Returns the length in bytes, or -EMSGSIZE. */
 int vt_nodes_encode(const struct vt_nodes *nodes, uint8_t *out);
-/* 0 or -EBADMSG; nodes is undefined then. */
+/* Decodes a packet into nodes. Returns 0, or -EBADMSG with nodes undefined. */
 int vt_nodes_decode(struct vt_nodes *nodes, const void *packet, size_t len);
 
 #endif

@@ -26,10 +26,13 @@ struct removals {
 
 /* Returns the entry for the first `length` bytes of the path. */
 uint64_t removals_entry(enum removal_kind kind, const char *path, size_t length);
-/* Reads a frame's payload, and ignores a torn last entry. Returns 0, -EBADMSG or -ENOMEM. */
+/*
+ * Decodes a frame's payload into list, and ignores a torn last entry. The caller frees it with
+ * removals_free(). Returns 0, -EBADMSG or -ENOMEM.
+ */
 int removals_decode(struct removals *list, const uint8_t *payload, size_t length);
 void removals_free(struct removals *list);
-/* Returns true if the list has the path, or a directory above it. */
+/* Returns true if the list has an entry of that kind for the path, or for a directory above it. */
 bool removals_cover(const struct removals *list, enum removal_kind kind, const char *path);
 
 #endif

@@ -14,11 +14,15 @@
 
 struct rename_note {
 	bool exchanged;
-	const char *from, *to; /* who uses them checks each of their names */
+	const char *from, *to; /* unchecked: the user must validate each component */
 };
 
+/* Appends one rename to w. */
 void renames_put(struct vt_wbuf *w, const struct rename_note *note);
-/* The paths lie in the reader's bytes. 0, or -EBADMSG: the list ends here. */
+/*
+ * Reads the next rename from r; its paths point into r's bytes. Returns 0, or -EBADMSG at the end
+ * of the list or at an invalid entry.
+ */
 int renames_get(struct rename_note *note, struct vt_rbuf *r);
 
 #endif

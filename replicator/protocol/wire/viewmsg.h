@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What a worker tells the server of a view, on the socket VT_RUN_DIR/UNIT.VIEW_SUFFIX: kind u8,
+ * Messages from a worker to a view's server, on the socket VT_RUN_DIR/UNIT.VIEW_SUFFIX: kind u8,
  * inode u64, offset u64, length u64. The server answers the first three kinds with one byte, in
  * their order. Any other kind says why the view is over, and is the last message.
  */
@@ -12,14 +12,14 @@
 
 #define VIEW_SUFFIX "view"
 #define VIEW_MSG_SIZE 25
-#define VIEW_GRAIN 65536u  /* a range is saved in whole ones */
-#define VIEWS_MAX 4	   /* of a unit at once */
+#define VIEW_GRAIN 65536u  /* a range is saved in whole grains of this size */
+#define VIEWS_MAX 4	   /* views of one unit at a time */
 #define VIEW_WAIT_MS 2000u /* a change waits for a view no longer than this */
 
 enum view_kind {
 	VIEW_MOMENT = 1, /* nothing changes until the answer */
 	VIEW_SAVE,	 /* this range changes after the answer */
-	VIEW_GROW,	 /* the same, and it may take that much more space */
+	VIEW_GROW,	 /* like VIEW_SAVE, and it may take that much more space */
 	VIEW_UNFIT,	 /* this host's copy is not the VM's present data */
 	VIEW_CROWDED,
 	VIEW_BUSY, /* what was under way has not ended in time, so there was no moment */
@@ -34,8 +34,12 @@ struct view_msg {
 	uint64_t inode, offset, length;
 };
 
+/* Encodes msg into exactly VIEW_MSG_SIZE bytes. */
 void view_msg_encode(const struct view_msg *msg, uint8_t out[VIEW_MSG_SIZE]);
-/* 0 or -EBADMSG. The range ends below 2^63. */
+/*
+ * Decodes a packet into msg. Returns 0, or -EBADMSG if it is malformed or its range does not end
+ * below 2^63.
+ */
 int view_msg_decode(struct view_msg *msg, const void *packet, size_t len);
 
 #endif

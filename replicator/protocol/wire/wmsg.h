@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Between master and worker on one host: SOCK_SEQPACKET, /run/vmtwin/UNIT.sock, listened on by the
- * worker (mode 0600), one master at a time: a new connection replaces the old one, so that workers
- * outlive their master and attach to the next. One message a packet: type u8, then fields in the
- * order of the struct. The order of VW_GROUP and VW_CPG is CPG's total order and is never changed.
+ * The messages between the master and a worker on one host. The worker listens on
+ * /run/vmtwin/UNIT.sock (SOCK_SEQPACKET, mode 0600), and serves one master at a time. A new
+ * connection replaces the old one, so that workers outlive their master and attach to the next.
+ * Each packet is one message: type u8, then fields in the order of the struct. The order of
+ * VW_GROUP and VW_CPG is CPG's total order and is never changed.
  *
- * The worker listens at /run/vmtwin/UNIT.ask as well, for the agents while vmtwind is away: one
- * VW_REQUEST a connection, one VW_REPLY. Nobody's place is taken by that.
+ * The worker also listens on /run/vmtwin/UNIT.ask, for the agents while vmtwind is away: one
+ * VW_REQUEST and one VW_REPLY per connection. Such a connection replaces no other.
  */
 #ifndef VMTWIN_PROTOCOL_WIRE_WMSG_H
 #define VMTWIN_PROTOCOL_WIRE_WMSG_H
@@ -33,7 +34,7 @@ enum vw_type {
 	VW_PROOF,      /* a message to oneself came back, quorate at sending and at delivery */
 	VW_FENCE,      /* what the fencer knows, at attach, at each change and when asked */
 	VW_REQUEST,    /* a control request for this unit */
-	VW_ADDRESSES,  /* those of VW_ATTACH have changed */
+	VW_ADDRESSES,  /* the addresses sent with VW_ATTACH have changed */
 	VW_AVOID,      /* the rings that are faulty have changed. After VW_ATTACH there are none */
 	/* worker -> master */
 	VW_HELLO = 64,	    /* first, once a connection */
@@ -44,8 +45,10 @@ enum vw_type {
 	VW_FENCE_PEER,	    /* have the peer's node fenced (docs/internals/PROTOCOL.md) */
 };
 
-/* By ring, in numbers. A name in place of an address has none yet: the next VW_ADDRESSES may bring
- * it. */
+/*
+ * The numeric addresses of both hosts, by ring. A host name stands for an address that is not
+ * resolved yet; the next VW_ADDRESSES may bring it.
+ */
 struct vw_addresses {
 	uint8_t rings; /* addresses in self and peer */
 	char self[VW_RINGS][VW_ADDR_MAX];
@@ -117,7 +120,7 @@ struct vw_msg {
 	union {
 		struct vw_attach attach;
 		struct vw_addresses addresses;
-		uint8_t avoided_rings; /* a bit for each */
+		uint8_t avoided_rings; /* a bit for each ring */
 		struct vw_quorum quorum;
 		struct vw_group group;
 		struct vw_cpg cpg; /* VW_CPG; VW_SEND with sender 0 */
@@ -131,9 +134,9 @@ struct vw_msg {
 	} u;
 };
 
-/* Encodes into out[VW_PACKET_MAX]; returns the length, or -EMSGSIZE. */
+/* Encodes msg into out[VW_PACKET_MAX]. Returns the length in bytes, or -EMSGSIZE. */
 int vw_encode(const struct vw_msg *msg, uint8_t *out);
-/* Decodes a packet. 0 or -EBADMSG; msg is undefined then. */
+/* Decodes a packet into msg. Returns 0, or -EBADMSG with msg undefined. */
 int vw_decode(struct vw_msg *msg, const void *packet, size_t len);
 
 #endif
