@@ -14,26 +14,33 @@
 
 #define TL_HEAD 5   /* of a record: type, version, length */
 #define TL_TAG 16   /* bytes, of every cipher that the link offers */
-#define TL_NONCE 12 /* the same */
+#define TL_NONCE 12 /* bytes, also of every cipher */
 
-/* Zeroed: it has no key. */
+/* An AEAD cipher. One that is all zero has no key. */
 struct tl_cipher {
 	gnutls_aead_cipher_hd_t aead;
 };
 
-/* Replaces its key. 0 or gnutls' code; it has none then. */
+/*
+ * Sets the algorithm and key, replacing earlier ones. Returns 0, or a GnuTLS error code, and the
+ * cipher then has no key.
+ */
 int tl_cipher_begin(struct tl_cipher *c, gnutls_cipher_algorithm_t algorithm,
 		    const gnutls_datum_t *key);
+/* Frees the cipher's key, if it has one. */
 void tl_cipher_end(struct tl_cipher *c);
 bool tl_cipher_has_key(const struct tl_cipher *c);
 /*
- * The record has its head, and gets body and tag. The plaintext is data[length] and then `last`.
- * data lies where the body goes, or outside of the record. 0 or gnutls' code.
+ * Encrypts data[length], followed by the byte `last`, into the record's body, and appends the tag.
+ * The record's head must be filled in already. data lies either exactly where the body goes, or
+ * outside the record. Returns 0, or a GnuTLS error code.
  */
 int tl_cipher_seal(const struct tl_cipher *c, const uint8_t nonce[TL_NONCE], uint8_t *record,
 		   const uint8_t *data, size_t length, uint8_t last);
-/* The body has `length` bytes, and so has `to`. False: it is not genuine, and `to` is not to be
- * used. */
+/*
+ * Decrypts the record's body of `length` bytes into to[length]. Returns false if authentication
+ * fails; `to` must then not be used.
+ */
 bool tl_cipher_open(const struct tl_cipher *c, const uint8_t nonce[TL_NONCE], const uint8_t *record,
 		    size_t length, uint8_t *to);
 

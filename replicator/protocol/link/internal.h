@@ -32,8 +32,9 @@
 #define VL_CONNECT_NS (1000 * VT_NS_PER_MS)   /* for TCP's handshake, then the next ring's turn */
 #define VL_HANDSHAKE_NS (5000 * VT_NS_PER_MS) /* for TLS and hello */
 #define VL_LOOK_NS (5000 * VT_NS_PER_MS)      /* between attempts to reach a better ring */
-#define VL_GOOD_NS (10000 * VT_NS_PER_MS) /* it has worked so long before the link moves there */
-/* twice as long each time that it broke within VL_KEPT_NS, at most this */
+/* A better ring must have worked for so long before the link moves there. */
+#define VL_GOOD_NS (10000 * VT_NS_PER_MS)
+/* That time doubles whenever the link breaks within VL_KEPT_NS of a move, up to this limit. */
 #define VL_GOOD_MAX_NS (600000 * VT_NS_PER_MS)
 #define VL_KEPT_NS (120000 * VT_NS_PER_MS)
 #define VL_HALF_OPEN_MAX 8		  /* accepted and not up; more: the oldest is dropped */
@@ -92,7 +93,7 @@ struct vl_conn {
 	struct window_limit window;
 	uint8_t small[VH_MAX];
 	bool starved; /* no buffer: nothing is received until the pool has one */
-	bool refused; /* why it is refused was told already */
+	bool refused; /* the reason for refusing it has been logged */
 	/* moving (move.c) */
 	bool peer_moves;    /* its hello said VF_CAN_MOVE */
 	bool peer_promises; /* and VF_PROMISES */
@@ -105,7 +106,7 @@ struct vl_conn {
 	bool held;    /* only pings are read: the old connection's frames come first */
 	bool stopped; /* a frame waits for that, and nothing is received */
 	bool sent_last, got_last;
-	uint64_t since_ns; /* spare since */
+	uint64_t since_ns; /* when it became the spare connection */
 };
 
 struct vl_listener {
@@ -122,10 +123,13 @@ struct vl_listener {
 
 struct vl_outbox {
 	struct vr_thread thread;
-	struct vl_parcel *packing;	/* the thread has it, and the packer's side that shrinks */
+	/*
+	 * The frame that the thread compresses. The thread also owns the packer's compressing side.
+	 */
+	struct vl_parcel *packing;
 	bool dropped;			/* the link that it was meant for has gone down */
-	struct vl_parcel *first, *last; /* behind it */
-	size_t bytes;			/* of these */
+	struct vl_parcel *first, *last; /* the frames that wait behind it */
+	size_t bytes;			/* the size of the waiting frames */
 };
 
 struct vl_link {
@@ -146,14 +150,16 @@ struct vl_link {
 	unsigned try_ring;     /* connector: the ring whose turn it is */
 	struct vl_conn *conns; /* newest first, dead ones too */
 	struct vl_conn *up;
-	/* to take over from `up`; taken over from, and perhaps not read to its end */
+	/*
+	 * spare will take over from `up`. leaving was replaced, and may not be read to its end yet.
+	 */
 	struct vl_conn *spare, *leaving;
 	struct vr_timer look;
 	unsigned better_try;
 	uint64_t look_ns, good_ns, good_first_ns;
 	uint64_t moved_ns; /* 0: not since it came up */
 	uint8_t avoided;   /* a bit for each ring */
-	unsigned bad_ring; /* whose network failed last */
+	unsigned bad_ring; /* the ring whose network failed last */
 	uint64_t bad_ns;   /* when; 0: never */
 	bool down_pending; /* `up` was called and the connection is gone */
 	char down_text[VL_TEXT];
@@ -164,62 +170,123 @@ struct vl_link {
 };
 
 /* link.c */
+
+/* Passes a message to the owner's `note` callback, unless one of this kind was passed recently. */
 void vl_note(struct vl_link *link, enum vl_kind kind, enum vt_level level, const char *fmt, ...)
     __attribute__((format(printf, 4, 5)));
+/* Calls the owner's `down` callback if that is pending. */
 void vl_deliver_down(struct vl_link *link);
+/* Lets starved connections resume. The pool calls it when it has buffers again; ctx is the link. */
 void vl_pool_wake(void *ctx);
 
 /* conn.c */
+
+/*
+ * Adds a connection for the socket fd to the link; `who` is the peer's address as text. Takes
+ * ownership of fd, also on failure. Returns the connection, or NULL if memory runs out.
+ */
 struct vl_conn *vl_conn_new(struct vl_link *link, int fd, int ring, const char *who);
+/* Starts the TLS handshake and its deadline on a connected socket. */
 void vl_conn_start_tls(struct vl_conn *c);
+/*
+ * Marks the connection dead and shuts its socket down; it is freed later. If it carried frames, the
+ * link goes down with the formatted text as the reason.
+ */
 void vl_conn_fail(struct vl_conn *c, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+/* Processes the received bytes, as handshake or frames, and receives more unless it must wait. */
 void vl_conn_pump(struct vl_conn *c);
+/* Sends what is queued: at once as far as the socket takes it, and the rest by the io_uring. */
 void vl_conn_flush(struct vl_conn *c);
+/* Encrypts and queues a frame, and sets h->checksum. Parts of a large payload are sent at once. */
 void vl_conn_send(struct vl_conn *c, struct vf_header *h, const void *payload);
-/* from now on with pings, and a limit to silence */
+/* Sets the connection's state, and starts its pings and its timeout for silence. */
 void vl_conn_watch(struct vl_conn *c, enum vl_conn_state state);
-/* True if nothing of it is in flight any more; it is freed then. */
+/* Frees a dead connection and returns true, or returns false while an operation is in flight. */
 bool vl_conn_reap(struct vl_conn *c);
 
-/* gauge.c: after so many bytes were sent, or an answer has come. It asks TCP now and then. */
+/* gauge.c */
+
+/*
+ * Samples TCP's statistics if that is due, and adapts the codec and the window. Call it after
+ * sending `sent` bytes, or with 0 after receiving.
+ */
 void vl_gauge(struct vl_conn *c, size_t sent, uint64_t now_ns);
 
 /* outbox.c */
-void vl_outbox_put(struct vl_link *link, struct vf_header h, const void *payload); /* it is up */
+
+/* Queues a frame in order, compressing it if that pays. The link must be up. */
+void vl_outbox_put(struct vl_link *link, struct vf_header h, const void *payload);
+/* Returns the bytes of the frames that are being compressed or wait behind those. */
 size_t vl_outbox_bytes(const struct vl_outbox *box);
+/* Discards the waiting frames, and the result of a compression in progress. */
 void vl_outbox_drop(struct vl_outbox *box);
 
 /* connect.c */
-/* Opens what is not open yet. patient: waits for a port that a killed worker had. All that can be
- * opened is; the first error. */
+/*
+ * Opens a listening socket on each own address that has none yet. If patient is true, waits for a
+ * port that a killed worker had. Opens all that it can, and returns 0, or the first negative errno
+ * with a message in fail.
+ */
 int vl_listen(struct vl_link *link, bool patient, struct vt_fail *fail);
 /* Closes the sockets whose address is no longer ours, opens the new ones. */
 void vl_listen_follow(struct vl_link *link);
+/* Retries vl_listen_follow(); the callback of the timer link->relisten. */
 void vl_relisten(struct vr_timer *timer);
+/* Closes all listening sockets, and stops retrying. */
 void vl_listen_stop(struct vl_link *link);
-bool vl_listen_reap(struct vl_link *link); /* true: none is left */
+/* Frees the closed listeners whose operations have ended. Returns true if no listener is left. */
+bool vl_listen_reap(struct vl_link *link);
+/* Connects on the next ring whose address is known; the callback of the timer link->retry. */
 void vl_try(struct vr_timer *timer);
-/* Numbers only: names would mean waiting for a name server. Length, or -EINVAL. */
+/*
+ * Converts a numeric address and a port to a socket address. Names are refused, because they would
+ * mean waiting for a name server. Returns the length of *out, or -EINVAL.
+ */
 int vl_parse_addr(const char *text, uint16_t port, struct sockaddr_storage *out);
+/* Returns true if text is a numeric IPv4 or IPv6 address. */
 bool vl_is_address(const char *text);
+/*
+ * Starts to connect to the peer on that ring. If spare is true, the connection is meant to take
+ * over from the one in use.
+ */
 void vl_connect(struct vl_link *link, int ring, bool spare);
+/*
+ * Returns true if a client's TLS identity is this unit's; otherwise reports the refusal. ctx is the
+ * connection.
+ */
 bool vl_identity_ok(void *ctx, const char *identity);
+/* Writes the link's TLS identity, "NAME/ID" of the unit, to out. */
 void vl_identity(const struct vl_link *link, char out[TL_IDENTITY_MAX]);
+/* Queues this end's VF_HELLO. Returns 0, or a negative errno. */
 int vl_say_hello(struct vl_conn *c);
+/* Checks the peer's VF_HELLO, and makes the connection the active or the spare one, or fails it. */
 void vl_on_hello(struct vl_conn *c);
+/* Reports the likely cause of a failed TLS handshake through vl_note(). */
 void vl_handshake_failed(struct vl_conn *c);
 
 /* move.c */
+
+/* Starts a spare connection if there is a better ring; the callback of the timer link->look. */
 void vl_move_look(struct vr_timer *timer);
+/* Makes c the link's spare connection after its hello, or fails it if it cannot take over. */
 void vl_spare_made(struct vl_conn *c);
+/* Lets the connector's spare connection take over once it has worked for long enough. */
 void vl_spare_tick(struct vl_conn *c, uint64_t now);
+/* Handles the peer's VF_LAST on the old connection: reading continues on the new one. */
 void vl_on_last(struct vl_conn *c);
-void vl_move_lost(struct vl_link *link);     /* the link went down */
-void vl_blame_ring(const struct vl_conn *c); /* its network has failed, not the peer */
-/* Which ring is tried first: the lowest, but for a while after it has failed the next one. The link
- * comes back to it by moving. */
-/* Returns the ring that is to be tried first. */
+/*
+ * Notes that the link went down. If that was soon after a move, the wait before the next move
+ * doubles; otherwise it is reset.
+ */
+void vl_move_lost(struct vl_link *link);
+/* Records that the network of the connection's ring has failed, and not the peer. */
+void vl_blame_ring(const struct vl_conn *c);
+/* Returns the lowest ring that is not to be avoided, or ring 0 if all are. */
 unsigned vl_best_ring(const struct vl_link *link);
+/*
+ * Chooses the ring that is tried first: the best one, or for a while after a ring has failed, the
+ * one after that. The link returns to the best ring by moving.
+ */
 void vl_begin_with(struct vl_link *link);
 
 #endif

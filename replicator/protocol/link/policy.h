@@ -6,13 +6,15 @@
 
 #include <gnutls/gnutls.h>
 
-/* What a person needs to know if this host's policy allows none, or none that the other one's does.
- */
+/* The advice to show if this host's policy allows no cipher, or none that the other host's does. */
 #define TL_POLICY_ADVICE                                                                     \
 	"the crypto policies of both hosts must allow TLS 1.3, the same one of AES-128-GCM " \
 	"and CHACHA20-POLY1305, and the same one of X25519, SECP256R1 and SECP384R1"
 
-/* 0; -ENOTSUP: the policy leaves nothing to offer; -ENOMEM. */
+/*
+ * Restricts the session to the link's algorithms that the system's policy allows. Returns 0,
+ * -ENOTSUP if that leaves nothing to offer, or -ENOMEM.
+ */
 int tl_policy_apply(gnutls_session_t session);
 
 #endif

@@ -49,7 +49,7 @@ struct tl_creds {
 struct tl_session {
 	gnutls_session_t gnutls;
 	const struct tl_creds *creds;
-	/* Server: may this identity come in? It was not proven yet when this is asked. */
+	/* On the server: returns true to admit this identity, which is not authenticated yet. */
 	bool (*identity_ok)(void *ctx, const char *identity);
 	void *ctx;
 	uint8_t *in; /* TL_IN_SIZE bytes; received ciphertext is in[in_pos..in_len): see tl_room */
@@ -67,47 +67,72 @@ struct tl_session {
 	bool dry;    /* GnuTLS has asked for more input than there is */
 };
 
-/* 0 or -ENOMEM. identity: what a client presents, in clear on the wire. */
+/*
+ * Initializes the credentials of a server or a client with a copy of key. identity is what a client
+ * presents, in clear on the wire. Returns 0 or -ENOMEM.
+ */
 int tl_creds_init(struct tl_creds *creds, bool server, const uint8_t key[32], const char *identity);
-/* Another key and identity for sessions to come. 0 or -ENOMEM. */
+/* Replaces the key and identity for future sessions. Returns 0 or -ENOMEM. */
 int tl_creds_rekey(struct tl_creds *creds, const uint8_t key[32], const char *identity);
+/* Frees the credentials, and wipes the key. */
 void tl_creds_free(struct tl_creds *creds);
 
-/* s is zeroed but for identity_ok and ctx. 0, or as tl_policy_apply; tl_close in any case. */
+/*
+ * Starts a session in s, which must be zeroed except for identity_ok and ctx. Returns 0, -ENOMEM,
+ * or -ENOTSUP as tl_policy_apply() does. Call tl_close() in any case.
+ */
 int tl_open(struct tl_session *s, const struct tl_creds *creds);
+/* Frees the session's buffers and keys, and zeroes s. Nothing is sent. */
 void tl_close(struct tl_session *s);
-/* 0: done; -EAGAIN: needs more from the peer; -EPROTO: failed, s->error says why. */
+/*
+ * Advances the handshake. Returns 0 when it is complete, -EAGAIN if it needs more from the peer, or
+ * -EPROTO with the cause in s->error.
+ */
 int tl_handshake(struct tl_session *s);
-/* Where received ciphertext goes, and how much of it; tl_received takes what has come. What was
- * not read yet moves, so there is one receive at a time. */
+/*
+ * Sets *at to where received ciphertext must be stored, and returns how many bytes fit. It moves
+ * unread input, so only one receive may be in flight.
+ */
 size_t tl_room(struct tl_session *s, uint8_t **at);
+/* Adds the n bytes that were stored at the place from tl_room() to the input. */
 void tl_received(struct tl_session *s, size_t n);
 /*
- * Bytes read (> 0), -EAGAIN, -EPIPE: the peer ended the session, -EPROTO: s->error says why. All of
- * data[n] may be written to, also behind the bytes that were read.
+ * Decrypts up to n bytes into data. Returns their number (> 0), -EAGAIN if more input is needed,
+ * -EPIPE if the peer has ended the session, or -EPROTO with the cause in s->error. All of data[n]
+ * may be overwritten, also beyond the bytes returned.
  */
 ssize_t tl_read(struct tl_session *s, void *data, size_t n);
-/* Encrypts or stages all of it; errors show in s->failed. */
+/*
+ * Queues n bytes: full records are encrypted at once, and the rest is staged until tl_flush(). An
+ * error sets s->failed.
+ */
 void tl_write(struct tl_session *s, const void *data, size_t n);
-/* Turns what is staged into a record. */
+/* Encrypts the staged bytes, if there are any, into a record. */
 void tl_flush(struct tl_session *s);
-/* The same, filled up to the size of a full record; the reader does not see what fills it. */
+/*
+ * Encrypts the staged bytes into a record that is padded to full size. The reader does not see the
+ * padding.
+ */
 void tl_flush_full(struct tl_session *s);
-/* New keys for what is sent. Made by itself before a key has done as much as it may. whose: 0;
- * tests ask the peer for the same with GNUTLS_KU_PEER, which ends the session if both do it at
- * once. */
+/*
+ * Switches to new keys for sending. This happens automatically before a key reaches its limit.
+ * whose is 0; tests pass GNUTLS_KU_PEER to ask the peer for new keys too, which ends the session if
+ * both do it at once.
+ */
 void tl_renew(struct tl_session *s, unsigned whose);
-/* Queues the alert that fits s->error. */
+/* Queues the alert that matches s->error, if there is one. Nothing can be written after it. */
 void tl_alert(struct tl_session *s);
-/* Fills iov[max] with what is to be sent now; how many were filled. tl_sent takes n bytes away. */
+/* Points up to max entries of iov at the ciphertext to be sent. Returns how many it has filled. */
 int tl_outgoing(struct tl_session *s, struct iovec *iov, int max);
+/* Removes n bytes, which the socket has taken, from the front of the queue. */
 void tl_sent(struct tl_session *s, size_t n);
 
 /* record.c, for tls.c: */
-/* Queues bytes for the socket. 0, -ENOBUFS or -ENOMEM. */
+/* Queues bytes for the socket as they are. Returns 0, -ENOBUFS beyond TL_OUT_MAX, or -ENOMEM. */
 int tl_queue(struct tl_session *s, const void *data, size_t n);
-/* The handshake is done: takes over its keys. 0 or gnutls' code. */
+/* Takes over the keys from GnuTLS after the handshake. Returns 0, or a GnuTLS error code. */
 int tl_records_begin(struct tl_session *s);
+/* Frees the ciphers, the plaintext buffer and the queued output. */
 void tl_records_end(struct tl_session *s);
 
 #endif

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A connection of one live move: TLS as on the data link, with a key of that move's own. Its ends
- * may say sets of keys, and then it carries a connection of libvirt or QEMU. For a process that may
- * block.
+ * An encrypted connection for one live move: TLS as on the data link, with a key for that move
+ * alone. Its ends may first exchange key/value sets, and then it carries a connection of libvirt or
+ * QEMU. The functions block.
  */
 #ifndef VMTWIN_PROTOCOL_LINK_TUNNEL_H
 #define VMTWIN_PROTOCOL_LINK_TUNNEL_H
@@ -16,12 +16,15 @@ struct vl_tunnel_config {
 	const char *authkey;	 /* corosync's file */
 	const char *id;		 /* of the move: 16 hexadecimal digits */
 	const char *self, *peer; /* addresses in numbers */
-	/* This host's addresses on other rings, each after a space, or NULL. It listens there too:
-	 * the data link may change its ring between the two hosts' looks at it. */
+	/*
+	 * This host's addresses on other rings, each after a space, or NULL. A listener uses them
+	 * too, because the data link may change its ring between the moments when the two hosts
+	 * check it.
+	 */
 	const char *others;
 	uint16_t port;
 	bool listens;
-	/* Asked once a second while the other end does not come, or NULL. */
+	/* Called once a second while waiting for the other end; false cancels. May be NULL. */
 	bool (*is_wanted)(const void *ctx);
 	const void *ctx;
 };
@@ -33,16 +36,32 @@ struct vl_tunnel {
 	struct window window;
 };
 
-/* These return 0, or negative errno with the reason in fail. vl_tunnel_close follows in any case.
+/*
+ * Connects or listens, and completes the TLS handshake, trying for limit_ms. Returns 0, or a
+ * negative errno with a message in fail: -ECANCELED if is_wanted() returned false. Call
+ * vl_tunnel_close() in any case.
  */
 int vl_tunnel_open(struct vl_tunnel *t, const struct vl_tunnel_config *config, int limit_ms,
 		   struct vt_fail *fail);
+/*
+ * Sends a key/value set to the other end within limit_ms. Returns 0, or a negative errno with a
+ * message in fail.
+ */
 int vl_tunnel_say(struct vl_tunnel *t, const struct vt_kv *kv, int limit_ms, struct vt_fail *fail);
+/*
+ * Receives a key/value set into kv within limit_ms. Returns 0, or a negative errno with a message
+ * in fail.
+ */
 int vl_tunnel_hear(struct vl_tunnel *t, struct vt_kv *kv, int limit_ms, struct vt_fail *fail);
-/* Carries bytes to and from the socket fd until either side ends, or goes_on says no. That is asked
- * every ask_ms; with 0 also between the reading of any bytes and their sending. */
+/*
+ * Relays bytes in both directions between the tunnel and the socket fd. goes_on(ctx) is called
+ * every ask_ms; with 0, also between reading any bytes and sending them. Returns 0 when fd ends or
+ * fails. Otherwise fills in fail, and returns -ECONNRESET if the tunnel has ended, or -ECANCELED if
+ * goes_on() returned false.
+ */
 int vl_tunnel_carry(struct vl_tunnel *t, int fd, bool (*goes_on)(void *ctx), void *ctx, int ask_ms,
 		    struct vt_fail *fail);
+/* Closes the connection, and frees its session and key. */
 void vl_tunnel_close(struct vl_tunnel *t);
 
 #endif
