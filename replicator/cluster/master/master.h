@@ -73,7 +73,7 @@ enum {
 	MA_RECONNECT_INTERVAL_MS = 2000,
 	MA_HELLO_TIMEOUT_MS = 5000, /* then the connection is closed and made again */
 	MA_DEATH_INTERVAL_MS = 50,  /* between polls of a dying worker's lock */
-	MA_DEATH_TRIES = 100,	    /* then it counts as alive and is connected to again */
+	MA_DEATH_TRIES = 100,	    /* then its requests fail, and polling goes on slowly */
 	MA_CLUSTER_RETRY_MS = 1000,
 	MA_CLUSTER_CALL_S = 10, /* a corosync call that blocks longer ends the master */
 	MA_TIMING_CALL_S = 5,	/* the same limit, for calls while others wait for the loop */

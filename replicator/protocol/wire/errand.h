@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The messages of an errand, in the CPG group VT_ERRAND_GROUP (docs/internals/PROTOCOL.md): version
- * u8, kind u8, then all fields in the order of the struct. A text is its length u32, its bytes and
- * a NUL.
+ * The messages of an errand, in the CPG group "vmtwin-errands" (docs/internals/PROTOCOL.md):
+ * version u8, kind u8, then all fields in the order of the struct. A text is its length u32, its
+ * bytes and a NUL.
  */
 #ifndef VMTWIN_PROTOCOL_WIRE_ERRAND_H
 #define VMTWIN_PROTOCOL_WIRE_ERRAND_H

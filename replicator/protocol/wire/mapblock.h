@@ -42,8 +42,7 @@ struct mb_record {
 	uint8_t level;
 	uint64_t dirty; /* pieces in which the other host's data may differ */
 	/*
-	 * Pieces that only the file on disk marks as dirty too, so that a write there need not wait
-	 * for the map.
+	 * Pieces that also count as dirty on disk, so that a write there need not wait for the map.
 	 */
 	uint64_t around;
 };
