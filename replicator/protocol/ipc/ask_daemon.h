@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Asking vmtwind for one thing of one unit. */
+/* Sends a request about one unit to this host's vmtwind, and evaluates the reply. */
 #ifndef VMTWIN_PROTOCOL_IPC_ASK_DAEMON_H
 #define VMTWIN_PROTOCOL_IPC_ASK_DAEMON_H
 
@@ -9,12 +9,14 @@
 #define DAEMON_NO_REASON "vmtwind refused this and gave no reason; its log: `journalctl -u vmtwind`"
 
 /*
- * Sends `verb` for the unit, with one more key if `key` is not NULL, and waits for timeout_ms at
- * the most. 0, or the transport's error or the reply's rc (negative errno) with its text in fail.
+ * Sends the command `verb` for the unit to vmtwind, and waits at most timeout_ms for the reply. If
+ * `key` is not NULL, the request also contains key=value. Returns 0 if vmtwind reports success.
+ * Otherwise returns the error of vt_ctl_call() or the reply's rc (a negative errno), with a message
+ * in `fail`.
  */
 int daemon_ask(const char *verb, const char *unit, const char *key, long value, int timeout_ms,
 	       struct vt_kv *reply, struct vt_fail *fail);
-/* The value of key, "" if the reply has none. */
+/* Returns the value of `key`, which points into `reply`, or "" if the reply has no such key. */
 const char *daemon_word(const struct vt_kv *reply, const char *key);
 
 #endif

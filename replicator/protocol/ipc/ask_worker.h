@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Asking a unit's worker itself, for when vmtwind is away or hangs. */
+/* Sends requests directly to a unit's worker, for when vmtwind is not running or hangs. */
 #ifndef VMTWIN_PROTOCOL_IPC_ASK_WORKER_H
 #define VMTWIN_PROTOCOL_IPC_ASK_WORKER_H
 
@@ -7,15 +7,21 @@
 #include "base/log.h"
 
 /*
- * cmd is monitor, explain, figures, demote, stop, fail-held, mode (its unit's file says another
- * one), or one of a live move. The reply's rc, with the text in fail.
- * -ECONNREFUSED: there is no worker, or it is of a release that can't be asked. -ETIMEDOUT: it does
- * not answer within limit_ms.
+ * Sends `cmd` to the unit's worker and stores its answer in `reply`. cmd is monitor, explain,
+ * figures, demote, stop, fail-held, mode (the mode in the unit file has changed), or a command of a
+ * live move. Not thread-safe.
+ *
+ * Returns the reply's rc, which is 0 on success, or a negative errno if there is no reply:
+ * -ECONNREFUSED if no worker runs or its release takes no such requests, and -ETIMEDOUT if it does
+ * not answer within limit_ms. Every error comes with a message in `fail`.
  */
 int worker_ask(const char *unit, const char *cmd, int limit_ms, struct vt_kv *reply,
 	       struct vt_fail *fail);
-/* One of its sockets, which does not block; or negative errno: -ECONNREFUSED if nobody listens,
- * -EAGAIN if it may come later. */
+/*
+ * Connects to the worker's socket RUN_DIR/UNIT.SUFFIX. Returns a non-blocking descriptor, which the
+ * caller closes, or a negative errno: -ECONNREFUSED if nobody listens, and -EAGAIN if a later
+ * attempt may succeed.
+ */
 int worker_connect(const char *run_dir, const char *unit, const char *suffix);
 
 #endif

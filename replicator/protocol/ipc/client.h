@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The client's side of the master's control socket. Used by the agents and by the
- * command. Requests (key cmd, and unit where it concerns one), replies: rc (0 or negative errno),
- * text (for people, when rc is not 0), and what is listed:
+ * The client of the master's control socket, used by the agents and by the vmtwin command.
+ *
+ * A request has the key cmd, and the key unit if it concerns one. A reply has rc (0 or a negative
+ * errno) and, if rc is not 0, a message in text. The commands, their further keys and results:
  *
  *   start    unit, rsc (the resource's name, for scores), timeout_ms
  *            -> worker runs, store checked, mount there (read-only), instance WAIT or SECOND
@@ -21,8 +22,8 @@
  *               state=waiting  text (what for), left_ms (at least so long yet, if nothing breaks)
  *               state=done     the node has surely ended its VMs (and, in an order, itself); text
  *               state=refused  this request is never fulfilled; text says why and what to do
- *            Not asked for 5 s it is forgotten; what was begun (an order to a member) is not taken
- *            back.
+ *            A request that is not repeated for 5 s is forgotten. An order that was already sent to
+ *            a member is not withdrawn.
  *   fence-status node   -> state=on (a member), off (surely ended), unknown; text
  *   fence-ready         -> rc 0: fence_vmtwin can work here; else text says why not.
  *                          nodes="NAME NAME", self, need_ms (silence that success takes at least)
@@ -35,9 +36,10 @@
 #include "base/log.h"
 
 /*
- * Sends request to this host's vmtwind and waits for the reply, timeout_ms at the most (1..600000).
- * 0: reply is filled (look at its rc). -ECONNREFUSED: vmtwind does not run. -ETIMEDOUT: no answer.
- * -EACCES: not root. Other negative errno. fail tells it to people.
+ * Sends `request` to this host's vmtwind and waits at most timeout_ms (1..600000) for the reply.
+ * Returns 0 if `reply` was filled; the caller must still check its key rc. Otherwise returns a
+ * negative errno with a message in `fail`: -ECONNREFUSED if vmtwind does not run, -ETIMEDOUT if it
+ * does not answer, -EACCES if the caller is not root, or another code.
  */
 int vt_ctl_call(const struct vt_kv *request, struct vt_kv *reply, int timeout_ms,
 		struct vt_fail *fail);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The server's side of the control socket, on libqb's default loop: VT_RUN_DIR/VT_CTL_SOCKET, one
- * packet a message, root only. Programs of releases that don't know it are answered at the name
- * that they use (server_old.c).
+ * The server of the control socket VT_RUN_DIR/VT_CTL_SOCKET. It runs on libqb's default loop,
+ * accepts only root, and takes one message per packet. Programs of older releases, which do not
+ * know this socket, are served at their old address (server_old.c).
  */
 #ifndef VMTWIN_PROTOCOL_IPC_SERVER_H
 #define VMTWIN_PROTOCOL_IPC_SERVER_H
@@ -14,21 +14,26 @@ struct vt_ipcs;	     /* the service */
 struct vt_ipcs_conn; /* one client */
 
 struct vt_ipcs_ops {
-	/* A request. Answer it now or later, once, with vt_ipcs_reply. */
+	/* Called for each request. Answer it exactly once with vt_ipcs_reply(), now or later. */
 	void (*request)(void *ctx, struct vt_ipcs_conn *conn, const struct vt_kv *kv);
-	/* The client went away; conn is invalid after the return. */
+	/* Called when a client has gone. conn is invalid once this returns. */
 	void (*closed)(void *ctx, struct vt_ipcs_conn *conn);
 };
 
 /*
- * run_dir: where the socket is made, in a directory that becomes root's alone; NULL: only for older
- * releases, in tests. ops and ctx must outlive the service. 0 and *out is the caller's to close, or
- * negative errno.
+ * Starts the service. The socket is created in run_dir, which is made accessible to root only. If
+ * run_dir is NULL, only older releases are served (for tests). ops and ctx must outlive the
+ * service. Returns 0 and sets *out, which the caller closes with vt_ipcs_close(), or a negative
+ * errno with a message in `fail`.
  */
 int vt_ipcs_open(struct vt_ipcs **out, const char *run_dir, const struct vt_ipcs_ops *ops,
 		 void *ctx, struct vt_fail *fail);
-void vt_ipcs_close(struct vt_ipcs *ipcs); /* NULL is fine */
-/* 0 or negative errno (the client is gone, or the reply too large). */
+/* Closes all connections, removes the socket and frees the service. NULL is ignored. */
+void vt_ipcs_close(struct vt_ipcs *ipcs);
+/*
+ * Sends `kv` to the client as the reply to its request. Returns 0, or a negative errno if the
+ * client is gone or the reply is too large.
+ */
 int vt_ipcs_reply(struct vt_ipcs_conn *conn, const struct vt_kv *kv);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What server.c and server_old.c share. */
+/* Declarations shared by server.c and server_old.c. */
 #ifndef VMTWIN_PROTOCOL_IPC_SERVER_INT_H
 #define VMTWIN_PROTOCOL_IPC_SERVER_INT_H
 
@@ -14,22 +14,28 @@ struct vt_ipcs {
 	int listen_fd; /* -1: none */
 	char path[108];
 	unsigned count;
-	struct vt_ipcs_conn *conns;	   /* those of listen_fd */
-	qb_ipcs_service_t *old;		   /* NULL: none */
-	qb_ipcs_dispatch_fn_t old_request; /* libqb's, for what comes on a connection of old */
+	struct vt_ipcs_conn *conns;	   /* the connections accepted on listen_fd */
+	qb_ipcs_service_t *old;		   /* the service for older releases, or NULL */
+	qb_ipcs_dispatch_fn_t old_request; /* libqb's handler for requests on `old` */
 };
 
 struct vt_ipcs_conn {
 	struct vt_ipcs *ipcs;
-	qb_ipcs_connection_t *old; /* NULL: it is one of listen_fd */
+	qb_ipcs_connection_t *old; /* NULL if the client has connected to listen_fd */
 	int fd;
 	qb_loop_timer_handle idle; /* runs while no request is being answered */
 	struct vt_ipcs_conn *next;
 };
 
-/* Passes a message to the service's user, or says that it is none. */
+/*
+ * Decodes a message of `len` bytes and passes it to ops->request. If the message is not a valid
+ * request, it replies with rc -EBADMSG instead.
+ */
 void vt_ipcs_request(struct vt_ipcs_conn *conn, const void *msg, size_t len);
-/* 0, or negative errno: older releases can't talk to this one. */
+/*
+ * Starts the libqb service for clients of older releases, and stores it in ipcs->old. Returns 0, or
+ * a negative errno, in which case those clients cannot reach this daemon.
+ */
 int vt_ipcs_old_open(struct vt_ipcs *ipcs);
 
 #endif
