@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * One membership in one CPG group. A member is (node id << 32 | pid). Everything a caller hears
- * comes in CPG's total order, out of vt_cpg_dispatch. A handle that broke stays broken: close it.
+ * Membership in one closed process group (CPG) of corosync. A member's id is (node id << 32 | pid).
+ * vt_cpg_dispatch() delivers all messages and membership changes, in CPG's total order. A handle
+ * whose connection has broken never recovers, and must be closed.
  */
 #ifndef VMTWIN_PROTOCOL_SYSTEM_CPG_H
 #define VMTWIN_PROTOCOL_SYSTEM_CPG_H
@@ -14,30 +15,46 @@
 enum vt_cpg_change { VT_CPG_JOINED, VT_CPG_LEFT, VT_CPG_PROCDOWN, VT_CPG_NODEDOWN };
 
 struct vt_cpg_ops {
-	/* A message, own ones included. data lives until the return. */
+	/* Called for each message, including this member's own. data is valid during the call. */
 	void (*message)(void *ctx, uint64_t sender, const void *data, size_t len);
-	/* A member came or went; ourselves too, once joined. Members already there are told as
-	 * joined. Leavings of one change are told before joinings. */
+	/*
+	 * Called when a member joins or leaves, including this process once it has joined. Members
+	 * that were already there are reported as joined. Within one membership change, departures
+	 * are reported before arrivals.
+	 */
 	void (*change)(void *ctx, uint64_t member, enum vt_cpg_change how);
 };
 
 struct vt_cpg;
 
 /*
- * Connects to corosync and joins group. Blocks for as long as corosync does: guard it. 0 and *out
- * is the caller's to close; -EAGAIN: corosync does not run, or not yet; other negative errno.
+ * Connects to corosync and joins `group`. It blocks while corosync hangs, so the caller must guard
+ * against that. Returns 0 and sets *out, which the caller closes, or a negative errno with a
+ * message in `fail`: -EAGAIN if corosync does not run, or not yet.
  */
 int vt_cpg_open(struct vt_cpg **out, const char *group, const struct vt_cpg_ops *ops, void *ctx,
 		struct vt_fail *fail);
-void vt_cpg_close(struct vt_cpg *cpg); /* NULL is fine */
+/* Disconnects from corosync, which leaves the group, and frees the handle. NULL is ignored. */
+void vt_cpg_close(struct vt_cpg *cpg);
+/* Returns the descriptor to poll; when it is readable, call vt_cpg_dispatch(). */
 int vt_cpg_fd(const struct vt_cpg *cpg);
+/* Returns this host's corosync node id. */
 uint32_t vt_cpg_self_node(const struct vt_cpg *cpg);
-/* Delivers what is there; does not block. 0, or -ECONNRESET: corosync or our membership is gone. */
+/*
+ * Runs the callbacks for all pending events, without blocking. Returns 0, or -ECONNRESET if
+ * corosync or this membership is gone.
+ */
 int vt_cpg_dispatch(struct vt_cpg *cpg);
-/* Multicasts. 0; -EAGAIN: corosync takes no more now; -ECONNRESET: broken. Does not block. */
+/*
+ * Multicasts `len` bytes to the group, without blocking. Returns 0, -EAGAIN if corosync accepts no
+ * more at the moment, or -ECONNRESET if the connection is broken.
+ */
 int vt_cpg_send(struct vt_cpg *cpg, const void *data, size_t len);
-/* Names each group that has a member on any host. Blocks as vt_cpg_open does. 0; -ECONNREFUSED:
- * corosync does not run; -EAGAIN: some may be missing. */
+/*
+ * Calls `each` with the name of every group that has a member on any host. It blocks while corosync
+ * hangs. Returns 0, -ECONNREFUSED if corosync does not run, or -EAGAIN if some groups may have been
+ * missed.
+ */
 int vt_cpg_groups(void (*each)(void *ctx, const char *group), void *ctx);
 
 #endif

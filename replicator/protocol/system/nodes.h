@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The cluster's node list, from corosync's configuration map, and its changes. */
+/* Reads the cluster's node list from corosync's configuration map, and watches it for changes. */
 #ifndef VMTWIN_PROTOCOL_SYSTEM_NODES_H
 #define VMTWIN_PROTOCOL_SYSTEM_NODES_H
 
@@ -8,20 +8,33 @@
 #include "protocol/wire/nodelist.h"
 
 /*
- * Reads the list; no ip is known yet. May block as long as corosync does: guard it. 0; -EAGAIN:
- * corosync does not run; -EINVAL: a node has no id; -E2BIG.
+ * Reads the node list into `nodes`, without resolving any name to an IP address. It blocks while
+ * corosync hangs, so the caller must guard against that. Returns 0, or a negative errno with a
+ * message in `fail`: -EAGAIN if corosync does not run, -EINVAL if there is no list or a node has no
+ * id, and -E2BIG if there are more than VT_NODES_MAX nodes.
  */
 int vt_nodes_load(struct vt_nodes *nodes, struct vt_fail *fail);
 
-/* The same by a connection that stays and hears of changes. */
+/* A lasting connection to corosync that is notified when the node list changes. */
 struct vt_nodes_feed;
-int vt_nodes_feed_open(struct vt_nodes_feed **out, struct vt_fail *fail); /* 0 or -EAGAIN */
-void vt_nodes_feed_close(struct vt_nodes_feed *watch);			  /* NULL is fine */
-/* Readable when something changed: vt_nodes_feed_read then, also if it had nothing to say. */
+/*
+ * Connects to corosync and subscribes to changes. Returns 0 and sets *out, which the caller closes,
+ * or a negative errno with a message in `fail`: -EAGAIN if corosync does not answer, or -ENOMEM.
+ */
+int vt_nodes_feed_open(struct vt_nodes_feed **out, struct vt_fail *fail);
+/* Disconnects from corosync and frees the feed. NULL is ignored. */
+void vt_nodes_feed_close(struct vt_nodes_feed *watch);
+/*
+ * Returns a descriptor that becomes readable when something has changed. The caller must then call
+ * vt_nodes_feed_read(), which consumes the notification, even if the list is still the same.
+ */
 int vt_nodes_feed_fd(const struct vt_nodes_feed *watch);
-/* The list as it is now, and in *family which address of a name corosync takes (totem.ip_version).
- * As vt_nodes_load; -EBUSY: corosync is reading its file again, ask again soon; -ECONNRESET:
- * corosync is gone. */
+/*
+ * Reads the current node list into `nodes`, and the address family that corosync uses for names
+ * (totem.ip_version) into *family. Returns 0, or a negative errno with a message in `fail`: -EBUSY
+ * if corosync is reloading its file (try again soon), -ECONNRESET if corosync is gone, and -EINVAL
+ * or -E2BIG as for vt_nodes_load().
+ */
 int vt_nodes_feed_read(struct vt_nodes_feed *watch, struct vt_nodes *nodes, enum vt_family *family,
 		       struct vt_fail *fail);
 

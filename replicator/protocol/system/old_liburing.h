@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What ring.c uses of liburing 2.3, for 2.1 and 2.2. The ring is then opened without the flags that
+ * Emulates, on liburing 2.1 and 2.2, the parts of liburing 2.3 that ring.c uses.
+ *
+ * The ring is then opened without the flags that
  * defer the kernel's work, as on an older kernel. So completions arrive by themselves, and there
  * are no events to get. A wait that follows a submission is a system call of its own.
  */
@@ -21,6 +23,10 @@
 #define IORING_SETUP_TASKRUN_FLAG 0
 #define IORING_SQ_TASKRUN 0
 
+/*
+ * Submits the queued entries, then waits for `count` completions or until `limit` has passed.
+ * Returns the error of the submission, except -EBUSY, or else the result of io_uring_wait_cqes().
+ */
 static inline int submit_then_wait(struct io_uring *uring, struct io_uring_cqe **cqe,
 				   unsigned count, struct __kernel_timespec *limit, sigset_t *mask)
 {

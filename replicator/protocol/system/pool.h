@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Buffers of one size, reference-counted, page-aligned, bounded in number: the only memory that
- * grows with load. When the pool is empty nobody reads more requests or frames: that is the
- * back-pressure.
+ * A bounded pool of reference-counted, page-aligned buffers of one size. They are the only memory
+ * that grows with load. While the pool is empty, no more requests or frames are read, which
+ * provides back-pressure.
  *
- * A buffer has memory as far as it was ever filled. So those that have held much are kept for who
- * needs much: else each of them would be filled in time, however few large requests there are.
+ * A buffer occupies memory only as far as it has ever been filled. So buffers that have held large
+ * payloads have their own free list, and are preferred for large requests. Otherwise every buffer
+ * would be filled eventually, however rare large requests are.
  */
 #ifndef VMTWIN_PROTOCOL_SYSTEM_POOL_H
 #define VMTWIN_PROTOCOL_SYSTEM_POOL_H
@@ -16,7 +17,7 @@
 
 #define VP_SIZE ((1u << 20) + 8192) /* a FUSE request of 1 MiB with its header, aligned */
 
-#define VP_LITTLE 65536u /* up to this, a payload is not much */
+#define VP_LITTLE 65536u /* a payload of up to this many bytes counts as small */
 
 struct vp_pool;
 
@@ -24,33 +25,47 @@ struct vp_buf {
 	uint8_t *mem;  /* VP_SIZE bytes, page-aligned */
 	uint8_t *data; /* where the payload begins, in mem */
 	uint32_t refs;
-	bool large; /* somebody may have filled it */
+	bool large; /* it was handed out for a large payload, so all of it may occupy memory */
 	struct vp_pool *pool;
 	struct vp_buf *next;
 };
 
-/* A burst that used more large buffers than this leaves no memory behind when it is over. */
+/* If more large buffers than this were used, the memory is released once all buffers are free. */
 #define VP_WARM 64u
 
-/* count buffers at most; memory is only touched when used. NULL: out of memory. */
+/*
+ * Creates a pool of `count` buffers, whose memory is touched only when they are used. Returns the
+ * pool, which the caller frees with vp_destroy(), or NULL if memory is short.
+ */
 struct vp_pool *vp_create(unsigned count);
+/* Frees the pool and all its buffers. NULL is ignored. */
 void vp_destroy(struct vp_pool *pool);
-/* A buffer with one reference, or NULL if all are in use. `urgent` may use the last reserve (an
- * eighth of the pool), which keeps acknowledgements flowing when requests fill the rest. */
+/*
+ * Takes a buffer from the pool and returns it with one reference, or returns NULL if none is
+ * available. Only `urgent` callers get the reserve, the last eighth of the pool, which keeps
+ * acknowledgements flowing when requests fill the rest.
+ */
 struct vp_buf *vp_get(struct vp_pool *pool, bool urgent);
-/* The same, for who will use about `length` bytes of it. */
+/*
+ * Takes a buffer for a caller that will use about `length` bytes of it; the length only decides
+ * which buffer is preferred. Returns it with one reference, or NULL if none is available. Only
+ * `urgent` callers get the last eighth of the pool.
+ */
 struct vp_buf *vp_get_for(struct vp_pool *pool, size_t length, bool urgent);
+/* Adds a reference to `buf`, and returns `buf`. */
 struct vp_buf *vp_ref(struct vp_buf *buf);
-/* Gives a reference back; NULL is ignored. */
+/* Drops a reference. After the last one, the buffer returns to its pool. NULL is ignored. */
 void vp_put(struct vp_buf *buf);
+/* Returns the number of free buffers, including the reserve for urgent callers. */
 unsigned vp_free_count(const struct vp_pool *pool);
 /*
- * Calls wake (once per call of vp_wait) when a buffer is free again; it may be one for urgent users
- * only, or be gone: who gets none waits again. It is called from inside vp_put: it should only note
- * the fact and call vr_again, not act. A wait that is already there is not added twice.
+ * Registers wake(ctx) to be called once when a buffer becomes free. That buffer may be for urgent
+ * callers only, or be taken by then; a caller that gets none must register again. `wake` runs
+ * inside vp_put(), so it should only set a flag and call vr_again(). Registering the same wake and
+ * ctx twice has no further effect.
  */
 void vp_wait(struct vp_pool *pool, void (*wake)(void *ctx), void *ctx);
-/* Takes a wait back; for owners that go away. */
+/* Cancels the registration that vp_wait() has made for this wake and ctx, if there is one. */
 void vp_unwait(struct vp_pool *pool, void (*wake)(void *ctx), void *ctx);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Quorum and membership as corosync tells them. */
+/* Receives notifications of quorum and cluster membership from corosync. */
 #ifndef VMTWIN_PROTOCOL_SYSTEM_QUORUM_H
 #define VMTWIN_PROTOCOL_SYSTEM_QUORUM_H
 
@@ -13,12 +13,20 @@ typedef void (*vt_quorum_fn)(void *ctx, bool quorate, const uint32_t *node, unsi
 
 struct vt_quorum;
 
-/* As vt_cpg_open: may block as long as corosync does; -EAGAIN: corosync does not run, or not
- * yet. */
+/*
+ * Connects to corosync's quorum service and registers `fn`. It blocks while corosync hangs. Returns
+ * 0 and sets *out, which the caller closes, or a negative errno with a message in `fail`: -EAGAIN
+ * if corosync does not run (yet) or has no quorum provider.
+ */
 int vt_quorum_open(struct vt_quorum **out, vt_quorum_fn fn, void *ctx, struct vt_fail *fail);
-void vt_quorum_close(struct vt_quorum *quorum); /* NULL is fine */
+/* Disconnects from corosync and frees the handle. NULL is ignored. */
+void vt_quorum_close(struct vt_quorum *quorum);
+/* Returns the descriptor to poll; when it is readable, call vt_quorum_dispatch(). */
 int vt_quorum_fd(const struct vt_quorum *quorum);
-/* Does not block. 0, or -ECONNRESET: corosync is gone. */
+/*
+ * Runs the callback for all pending notifications, without blocking. Returns 0, or -ECONNRESET if
+ * corosync is gone.
+ */
 int vt_quorum_dispatch(struct vt_quorum *quorum);
 
 #endif

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The worker's loop: one io_uring, one thread, no locks (docs/internals/ARCHITECTURE.md).
- * Everything that completes later is a vr_op embedded in its owner's struct; its callback runs from
- * vr_run, never from a submit.
+ * The worker's event loop: one io_uring, one thread, no locks (docs/internals/ARCHITECTURE.md).
+ * Each asynchronous operation is a vr_op that is embedded in its owner's struct. Its callback runs
+ * from vr_run() or vr_step(), never during a submission.
  */
 #ifndef VMTWIN_PROTOCOL_SYSTEM_RING_H
 #define VMTWIN_PROTOCOL_SYSTEM_RING_H
@@ -15,7 +15,7 @@ struct vr_ring;
 
 /* One operation in flight. The owner keeps it alive until done was called. */
 struct vr_op {
-	/* res as in the cqe; more: a multishot operation goes on. */
+	/* Called on completion, with the cqe's result. `more` is true if a multishot goes on. */
 	void (*done)(struct vr_op *op, int res, bool more);
 };
 
@@ -26,46 +26,61 @@ struct vr_timer {
 	struct vr_timer *next; /* private */
 };
 
-/* entries: size of the submission queue (power of two). 0 or negative errno. The process and thread
- * that opens a ring is the one that runs it: no fork in between. */
+/*
+ * Creates a loop whose submission queue has `entries` places (a power of two). Returns 0 and sets
+ * *ring, which the caller frees with vr_close(), or a negative errno. The thread that opens a ring
+ * must also run it, with no fork in between.
+ */
 int vr_open(struct vr_ring **ring, unsigned entries);
+/* Frees the ring, without running the callbacks of pending operations. NULL is ignored. */
 void vr_close(struct vr_ring *ring);
-/* One file stays open until the ring is closed and its last request has ended. 0 or -errno. */
+/*
+ * Registers `fd` with the ring, so that its file stays open until the ring is closed and its last
+ * request has ended. A ring takes only one such file. Returns 0, or a negative errno.
+ */
 int vr_keep_open(struct vr_ring *ring, int fd);
 /*
- * A submission entry, never NULL (a full queue is submitted first). The caller preps it with
- * io_uring_prep_* and must then call vr_attach. It is handed to the kernel at the latest when the
- * loop waits.
+ * Returns a free submission entry, never NULL: a full queue is submitted first. The caller fills it
+ * with io_uring_prep_*() and must then call vr_attach(). The entry goes to the kernel at the latest
+ * when the loop next waits.
  */
 struct io_uring_sqe *vr_sqe(struct vr_ring *ring);
+/* Ties `op` to a prepared entry, so that op->done is called when that entry completes. */
 static inline void vr_attach(struct io_uring_sqe *sqe, struct vr_op *op)
 {
 	io_uring_sqe_set_data(sqe, op);
 }
-/* Asks to cancel op; its done is still called (with -ECANCELED or its result). */
+/* Asks the kernel to cancel `op`. op->done is still called, with -ECANCELED or the result. */
 void vr_cancel(struct vr_ring *ring, struct vr_op *op);
+/* Sets the timer to fire once at the CLOCK_BOOTTIME time at_ns, replacing any previous time. */
 void vr_timer_arm(struct vr_ring *ring, struct vr_timer *t, uint64_t at_ns);
+/* Disarms the timer. Does nothing if it is not armed. */
 void vr_timer_cancel(struct vr_ring *ring, struct vr_timer *t);
-/*
- * Called once after each batch of completions, before waiting again: flush outgoing data here. Up
- * to VR_IDLE_MAX owners register, each with its own ctx, and are called in that order; idle NULL
- * takes ctx's registration back.
- */
+/* The number of idle hooks that one ring can have. */
 #define VR_IDLE_MAX 8
+/*
+ * Registers idle(ctx) to be called after each batch of completions, before the loop waits again;
+ * that is the place to flush outgoing data. Each ctx has one hook, and hooks run in the order of
+ * their registration. If `idle` is NULL, the hook of ctx is removed.
+ */
 void vr_on_idle(struct vr_ring *ring, void (*idle)(void *ctx), void *ctx);
-/* The next wait doesn't block, so idle hooks come once more: for work that turns up after one's own
- * hook ran in this round (another hook sent a frame, or gave a buffer back). */
+/*
+ * Makes the loop run the idle hooks again before it blocks. Use it for work that turns up after its
+ * owner's hook has run in this round, as when another hook sends a frame or frees a buffer.
+ */
 void vr_again(struct vr_ring *ring);
-/* Runs until vr_stop. 0 or negative errno of the ring itself. */
+/* Runs the loop until vr_stop() is called. Returns 0, or a negative errno if io_uring fails. */
 int vr_run(struct vr_ring *ring);
 /*
- * One round: waits for completions or a timer, until CLOCK_BOOTTIME until_ns at the latest (0:
- * looks only), dispatches them. 0 or negative errno of the ring itself. For closing down and for
- * tests; never called from a callback.
+ * Runs one round of the loop: calls the idle hooks, waits for a completion or a timer, and runs
+ * their callbacks. It waits at most until the CLOCK_BOOTTIME time until_ns; 0 only polls. Returns
+ * 0, or a negative errno if io_uring fails. It is meant for shutdown and for tests, and must not be
+ * called from a callback.
  */
 int vr_step(struct vr_ring *ring, uint64_t until_ns);
+/* Makes vr_run() return at the end of the current round. */
 void vr_stop(struct vr_ring *ring);
-/* Operations not completed yet (polls and timers of the loop itself not counted). */
+/* Returns the number of operations from vr_sqe() that have not completed. Timers do not count. */
 unsigned vr_in_flight(const struct vr_ring *ring);
 
 #endif

@@ -1,20 +1,25 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Work that would stop the ring's loop, done by a thread of its own and completed on the ring. */
+/* Runs blocking work in a separate thread, and delivers its result on the ring's event loop. */
 #ifndef VMTWIN_PROTOCOL_SYSTEM_THREAD_H
 #define VMTWIN_PROTOCOL_SYSTEM_THREAD_H
 
 #include "protocol/system/ring.h"
 
-/* The owner sets done, and keeps it alive until that was called. */
+/* One piece of work. The owner sets `done`, and keeps the struct alive until that is called. */
 struct vr_thread {
 	struct vr_op op; /* first; private, as are fd and res */
-	/* res: what the work has returned. Not ran: there was no thread for it, and res is -ENOMEM.
+	/*
+	 * Called with the return value of the work in `res`. If no thread could be started, `ran`
+	 * is false and `res` is -ENOMEM.
 	 */
 	void (*done)(struct vr_thread *thread, int res, bool ran);
 	int fd, res;
 };
 
-/* Until done is called, from vr_run, the loop must not touch what work(arg) uses. */
+/*
+ * Starts work(arg) in a new thread, and returns at once. The loop later calls thread->done, also if
+ * the thread could not be started. Until then the loop must not touch what work(arg) uses.
+ */
 void vr_thread_run(struct vr_ring *ring, struct vr_thread *thread, int (*work)(void *arg),
 		   void *arg);
 

@@ -12,15 +12,17 @@
 #include "base/log.h"
 
 /*
- * Opens it and sets its time, which begins now. Whole seconds; a device that can only do longer
- * ones is disarmed and refused. Returns a descriptor, or negative errno (-EBUSY: somebody else has
- * it) and fail says why.
+ * Opens the watchdog device at `path` and starts it, with timeout_ms rounded down to whole seconds.
+ * Returns its descriptor, or a negative errno with a message in `fail`: -EBUSY if another program
+ * has it open, and -ERANGE if it supports only longer timeouts, in which case it is disarmed.
  */
 int vt_watchdog_open(const char *path, uint32_t timeout_ms, struct vt_fail *fail);
-/* False: the device takes it no more. */
+/* Restarts the watchdog's timeout. Returns false if the device refuses that. */
 bool vt_watchdog_feed(int fd);
-/* Closes it. disarm: it shall not bite (a device that can't be disarmed does); else it bites when
- * its time is over. */
+/*
+ * Closes the watchdog. If `disarm` is true, it is stopped first, provided that the device allows
+ * that. Otherwise it resets the machine when its timeout expires.
+ */
 void vt_watchdog_close(int fd, bool disarm);
 
 #endif
