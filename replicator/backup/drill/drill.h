@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A drill: a copy of a VM boots from files that nobody changes, without a network. */
+/* Runs a drill: a test boot of a copy of a VM, from read-only files and without a network. */
 #ifndef VMTWIN_BACKUP_DRILL_DRILL_H
 #define VMTWIN_BACKUP_DRILL_DRILL_H
 
@@ -8,31 +8,36 @@
 #define DRILL_KEEP_S (24 * 3600)
 
 enum drill_news {
-	DRILL_LEAVES_OUT, /* the disk that text names */
+	DRILL_LEAVES_OUT, /* the disk that `text` names is left out of the drill */
 	DRILL_RUNS,
-	DRILL_HAS_RESULT, /* only if it is kept */
+	DRILL_HAS_RESULT, /* the result is known; reported only if the guest is kept */
 };
 
 struct drill {
-	/* Given: */
+	/* Set by the caller: */
 	const char *unit;
 	const struct vt_unitconf *conf; /* says where the definition expects the files */
-	const char *files;		/* where they are */
-	int end_fd;			/* readable when they are gone; or -1 */
-	long limit_s;			/* for the boot; 0: the default */
-	uint64_t limit_bytes;		/* of the overlays */
-	bool keep;			/* until it is ended, or for DRILL_KEEP_S */
+	const char *files;		/* the directory that really holds the files */
+	int end_fd;			/* becomes readable when the files are gone; or -1 */
+	long limit_s;			/* time limit for the boot; 0 selects the default */
+	uint64_t limit_bytes;		/* limit for the size of the overlays */
+	/* keep the guest running after the result, until it is ended or DRILL_KEEP_S is over */
+	bool keep;
 	void (*tell)(const struct drill *d, enum drill_news news,
-		     const char *text); /* in a child */
+		     const char *text); /* reports progress; called in a child process */
 	void *ctx;
-	/* Found: */
+	/* Set by drill_run(): */
 	bool judged;
-	struct vt_outcome outcome; /* with picture, DRILL_PICTURE is there until drill_tidy() */
-	struct vt_fail end;	   /* why it has ended early; code 0: it has not */
+	/* valid if `judged`. If outcome.picture is set, DRILL_PICTURE exists until drill_tidy() */
+	struct vt_outcome outcome;
+	struct vt_fail end; /* why the drill ended early; code is 0 if it did not */
 };
 
-/* For the holder of the unit's VT_TASK_DRILL, after drill_place_make(). The guest is gone when it
- * returns. SIGINT, SIGTERM and SIGHUP end it early: end.code is then -EINTR. */
+/*
+ * Runs the drill, waits for its end, and sets d->judged, d->outcome and d->end. The guest is gone
+ * when it returns. The caller must hold the unit's VT_TASK_DRILL, and have called
+ * drill_place_make(). SIGINT, SIGTERM and SIGHUP end the drill early; d->end.code is then -EINTR.
+ */
 void drill_run(struct drill *d);
 
 #endif

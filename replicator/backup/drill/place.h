@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The directory of a drill, VT_DRILL_DIR/UNIT. It has the overlays, the copy of the NVRAM and the
- * screenshot, and shows the files that are booted. Only the holder of the unit's VT_TASK_DRILL may
- * touch it. Functions that return int return 0, or negative errno with fail.
+ * The working directory of a drill, VT_DRILL_DIR/UNIT. It holds the overlays, the copy of the
+ * NVRAM, the screenshot, and a mount of the files that are booted. Only the holder of the unit's
+ * VT_TASK_DRILL may touch it.
  */
 #ifndef VMTWIN_BACKUP_DRILL_PLACE_H
 #define VMTWIN_BACKUP_DRILL_PLACE_H
@@ -13,21 +13,40 @@
 #define DRILL_SOURCE "source" /* a view or a backup may be mounted here */
 #define DRILL_PICTURE "screen.png"
 
-/* Of that file in the drill's directory; "": of the directory. */
+/*
+ * Writes the path of the file `name` in the directory of the unit's drill to `out`, and returns
+ * `out`. If `name` is "", the path is that of the directory itself.
+ */
 const char *drill_path(const char *unit, const char *name, char out[DIR_PATH_MAX]);
-/* Makes it, for root alone. */
+/*
+ * Creates the directory of the unit's drill, accessible to root only. Returns 0, or a negative
+ * errno with a message in `fail`.
+ */
 int drill_place_make(const char *unit, struct vt_fail *fail);
-/* Shows a directory as DRILL_FILES. Owners and modes can be changed there, while the directory
- * itself stays as it is. */
+/*
+ * Mounts `directory` at DRILL_FILES with overlayfs, so that owners and modes can be changed there
+ * while `directory` stays as it is. Returns 0, or a negative errno with a message in `fail`.
+ */
 int drill_place_show(const char *unit, const char *directory, struct vt_fail *fail);
+/* Unmounts DRILL_FILES, if drill_place_show() has mounted it. */
 void drill_place_hide(const char *unit);
-/* That user may read this file below DRILL_FILES. */
+/*
+ * Lets `user` read the file `path`, a full path below DRILL_FILES, by making that user the owner of
+ * the file and of its directories up to DRILL_FILES. Returns 0, or a negative errno with a message
+ * in `fail`.
+ */
 int drill_place_lend(const char *unit, const char *path, uid_t user, struct vt_fail *fail);
-/* What its files occupy. */
+/* Returns the disk space that the overlays of the unit's drill occupy, in bytes. */
 uint64_t drill_place_bytes(const char *unit);
-/* Removes all that a drill has made, and its guest. It enters no mount. */
+/*
+ * Kills the guest of the unit's drill, and removes the drill's mounts, directory and TPM state. It
+ * does not enter any mount.
+ */
 void drill_tidy(const char *unit);
-/* The same for each drill whose command was killed. Anybody may call it. */
+/*
+ * Calls drill_tidy() for each drill whose command was killed, and leaves running drills alone. The
+ * caller does not need to hold VT_TASK_DRILL.
+ */
 void drill_tidy_all(void);
 
 #endif

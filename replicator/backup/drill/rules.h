@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The decisions of a drill. Pure. */
+/* The decisions of a drill, as pure functions. */
 #ifndef VMTWIN_BACKUP_DRILL_RULES_H
 #define VMTWIN_BACKUP_DRILL_RULES_H
 
@@ -8,26 +8,35 @@
 #include "vm/domain/layers.h"
 
 enum drill_use {
-	DRILL_LEAVE_OUT, /* the whole disk */
+	DRILL_LEAVE_OUT, /* the whole disk is left out of the drill */
 	DRILL_OVERLAY,	 /* the guest's writes go to a new image above it */
 	DRILL_READ,
 	DRILL_MISSING, /* the VM would not start either */
 	DRILL_UNFIT,   /* a drill cannot use it safely */
 };
-/* What becomes of a layer. One below the top is asked about only if its disk is kept. */
+/*
+ * Returns how a drill treats this layer of a disk's image chain. Call it for a lower layer only if
+ * the disk is not left out.
+ */
 enum drill_use drill_use_of(const struct vt_layer *layer);
 
 struct drill_sight {
-	bool has_channel; /* for a guest agent */
+	bool has_channel; /* the VM has a channel for a guest agent */
 	bool answers, runs;
 	long waited_s, limit_s;
 };
-/* False: it is too early to say. Else result, seconds and text are filled. */
+/*
+ * Decides the result of a boot from what has been observed. Returns false if it is too early to
+ * say. Otherwise fills result, seconds and text of `outcome`, and returns true.
+ */
 bool drill_judge(const struct drill_sight *sight, struct vt_outcome *outcome);
 
-/* The available memory that a guest of that size needs. */
+/* Returns the available host memory, in KiB, that a drill needs for a guest of guest_kib. */
 uint64_t drill_needs_kib(uint64_t guest_kib);
-/* The overlays may still grow. The VMs' images on the same disk come first. */
+/*
+ * Returns true if the disk has enough free space for the overlays to keep growing. It leaves a
+ * reserve for the VMs' images on the same disk.
+ */
 bool drill_has_space(const struct vt_space *space);
 
 #endif

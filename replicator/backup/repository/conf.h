@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Where backups go, and when: vmtwin-backup.conf(5). */
+/* The backup configuration, which says where backups go and when: vmtwin-backup.conf(5). */
 #ifndef VMTWIN_BACKUP_REPOSITORY_CONF_H
 #define VMTWIN_BACKUP_REPOSITORY_CONF_H
 
@@ -21,39 +21,60 @@ enum backup_period { BACKUP_DAYS, BACKUP_WEEKS, BACKUP_MONTHS, BACKUP_YEARS, BAC
 struct backup_conf {
 	enum backup_engine engine;
 	char target[BACKUP_TEXT]; /* the repository or the command line. It may hold a secret */
-	char shown[256];	  /* as much of it as may be printed */
+	char shown[256];	  /* `target` without secrets, for messages */
 	char password_file[VT_PATH_MAX];
 	unsigned variables;
 	char variable[BACKUP_VARIABLES_MAX][BACKUP_TEXT]; /* NAME=VALUE; secrets too */
 	uint32_t keep[BACKUP_PERIODS];			  /* all 0: nothing is pruned */
-	char skip[4096];				  /* as typed; once loaded, units */
+	char skip[4096];				  /* as typed; unit names once loaded */
 	uint32_t hour;					  /* local time at which a night begins */
-	uint32_t rate_mib;				  /* a second; 0: no limit */
-	uint32_t patience_s;				  /* with an engine that does nothing */
-	uint32_t alarm_after_s;				  /* without a good backup */
+	uint32_t rate_mib;				  /* MiB per second; 0: no limit */
+	/* how long an engine may make no progress */
+	uint32_t patience_s;
+	/* time without a good backup until the alarm */
+	uint32_t alarm_after_s;
 	bool freeze;
 };
 
-/* 0; or -EINVAL, and fail names the file, the line and what is wrong. */
+/*
+ * Parses `text` into `conf`; `path` is used only in messages. Returns 0, or -EINVAL with a message
+ * in `fail` that names the file, the line and the mistake.
+ */
 int backup_conf_parse(struct backup_conf *conf, const char *text, const char *path,
 		      struct vt_fail *fail);
-/* The same from a file, normally VT_BACKUP_CONF, that only root can have written. Each error fills
- * fail. -ENOENT: no backups are configured on this host. */
+/*
+ * Reads and parses the file at `path`, normally VT_BACKUP_CONF, and refuses one that anybody but
+ * root could have written. Returns 0, or a negative errno with a message in `fail`. -ENOENT means
+ * that no backups are configured on this host.
+ */
 int backup_conf_load(struct backup_conf *conf, const char *path, struct vt_fail *fail);
-/* Of what both hosts should agree on. It has no secret. */
+/* Writes a digest of the settings that both hosts should agree on. No secret goes into it. */
 void backup_conf_digest(const struct backup_conf *conf, char digest[VT_HASH_MAX]);
-/* The timer leaves this unit out. */
+/* Returns true if `skip` lists this unit, so that the timer does not back it up. */
 bool backup_conf_skips(const struct backup_conf *conf, const char *unit);
-/* A clock was wrong then, or is now. */
+/* Returns true if `moment` is more than an hour after `now`, so a clock was or is wrong. */
 bool backup_is_future(time_t moment, time_t now);
-/* A backup of that moment is this night's, so no other is due. */
+/*
+ * Returns true if a backup made at `moment` counts for the current night, so that no other is due.
+ * A night begins at conf->hour. Returns false if backup_is_future() holds for `moment`.
+ */
 bool backup_is_fresh(const struct backup_conf *conf, time_t moment, time_t now);
-/* Takes passwords out of a text that an engine has printed. */
+/*
+ * Overwrites secrets in an engine's output with '*', in place: passwords in URLs, and those values
+ * of the configured environment variables that have at least 8 bytes.
+ */
 void backup_conf_censor(const struct backup_conf *conf, char *text);
-/* This host has the program and the password that conf needs. 0, or negative errno with fail. */
+/*
+ * Checks that this host has the program and the password file that `conf` needs, and that only root
+ * can read the secrets. Writes the program's path to `program`. Returns 0, or a negative errno with
+ * a message in `fail`: -ENOEXEC if the program is missing, and -ENOKEY if the password file is.
+ */
 int backup_conf_check_host(const struct backup_conf *conf, char program[VT_PATH_MAX],
 			   struct vt_fail *fail);
-/* A person may have typed the command on the other host, and would take "this host" for that. */
+/*
+ * Returns this host's name, in static memory, or "this host" if uname() fails. Messages use the
+ * name because the command may have been typed on the other host.
+ */
 const char *backup_host_name(void);
 
 #endif

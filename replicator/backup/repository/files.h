@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The files of a repository that this host can reach by a path: borg's segments, data/DIR/NUMBER,
- * and restic's packs, data/XX/SUM. Functions that return int return 0 or a negative errno.
+ * Direct access to the files of a repository that this host can reach by a path: borg's segments,
+ * data/DIR/NUMBER, and restic's packs, data/XX/SUM.
  */
 #ifndef VMTWIN_BACKUP_REPOSITORY_FILES_H
 #define VMTWIN_BACKUP_REPOSITORY_FILES_H
@@ -11,24 +11,41 @@
 #define FILES_PATH_MAX (BACKUP_TEXT + 600)
 #define FILES_SUM_TEXT (RESTIC_ID_BYTES + 1)
 
-/* Reads the file from its disk, not from the cache, and gives its SHA-256 in hexadecimal. */
+/*
+ * Reads the file from its disk, not from the cache, and writes its SHA-256 to `sum` in hexadecimal.
+ * Returns 0, or a negative errno.
+ */
 int files_sum(const char *path, char sum[FILES_SUM_TEXT]);
-/* Makes a folder that only root can enter, and the one above it. */
+/*
+ * Creates a folder that only root can enter, and its parent if that is missing. Returns 0, or a
+ * negative errno, also if the folder exists.
+ */
 int files_make_folder(const char *path);
 
+/* Writes the path of restic's pack `id` in this repository to `path`. */
 void files_pack_path(const char *repository, const char *id, char path[FILES_PATH_MAX]);
-/* Moves these packs into the folder. */
+/* Moves these packs from the repository into `folder`. Returns 0, or the first negative errno. */
 int files_move_packs(const char *repository, const struct said_ids *packs, const char *folder);
 
-/* Returns false if there is no segment with this number. */
+/*
+ * Finds borg's segment with this number and writes its path to `path`. Returns false if there is no
+ * such segment.
+ */
 bool files_find_segment(const char *repository, unsigned long number, char path[FILES_PATH_MAX]);
-/* Returns true if the index is newer than all commits. borg would go back to an older commit
- * without a word, and then overwrite the segments after it. */
+/*
+ * Returns true if the index of this borg repository is newer than all its commits. borg would
+ * silently go back to an older commit, and then overwrite the segments after it.
+ */
 bool files_lack_last_commit(const char *repository);
-/* Gives each segment a second name in the folder, which it makes. If the file system has no hard
- * links, it copies the bad segments instead. */
+/*
+ * Creates `folder`, and hard-links every segment of the borg repository into it. If the file system
+ * has no hard links, it copies only the `bad` segments. Returns 0, or a negative errno.
+ */
 int files_keep_segments(const char *repository, const struct said_ids *bad, const char *folder);
-/* Removes those from the folder that the repository still has, and the folder if it is empty. */
+/*
+ * Removes each segment from `folder` that the repository still has with the same size, and then the
+ * folder itself if it is empty.
+ */
 void files_drop_unchanged(const char *repository, const char *folder);
 
 #endif

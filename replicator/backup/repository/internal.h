@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Private declarations of backup/repository: the names of points, the interpretation of the
+ * engines' messages, and running an engine (borg, restic or a site's command).
+ */
 #ifndef VMTWIN_BACKUP_REPOSITORY_INTERNAL_H
 #define VMTWIN_BACKUP_REPOSITORY_INTERNAL_H
 
@@ -18,30 +22,46 @@
 /* Matches the time in a name. No unit has capital letters, so it matches no part of a unit. */
 #define ANY_TIME "????????T??????Z"
 
-/* "vmtwin-SITE-UNIT", with which the names of a unit's points begin. */
+/* Writes "vmtwin-SITE-UNIT", the prefix of the names of a unit's points, to `out`. */
 void backup_series(char out[BACKUP_NAME_TEXT], const char *site, const char *unit);
-/* Gives the point its name, from site, unit and moment. */
+/* Sets point->name from the point's site, unit and moment. */
 void backup_name(struct backup_point *point);
-/* An engine's list, as JSON. What vmtwin has not made is left out. 0, or
- * negative errno. */
+/*
+ * Parses an engine's JSON list into `points`, oldest first, and ignores entries that vmtwin has not
+ * made. Points of own_site are marked as own. The caller frees points->point. Returns 0, -EBADMSG
+ * or -ENOMEM.
+ */
 int backup_points_decode(struct backup_points *points, enum backup_engine engine, const char *json,
 			 const char *own_site);
-/* Returns the length of such a list, whoever has made its entries, or -1. */
+/*
+ * Returns the number of entries in an engine's JSON list, whoever has made them, or -1 if `json` is
+ * not such a list.
+ */
 long backup_archives_count(enum backup_engine engine, const char *json);
 
 /* ---- said.c: what an engine's messages mean. Pure ---- */
 
-/* Why `what` has failed on `host`, and what helps. -ENOSPC; -EUCLEAN: the repository is damaged;
- * -EKEYREJECTED: see old_tags; -EIO: anything else. */
+/*
+ * Writes to `fail` why the step `what` has failed on `host`, and what helps, judging by the
+ * engine's messages `said`. Always returns a negative errno: -ENOSPC if the repository is full,
+ * -EUCLEAN if it is damaged, -EKEYREJECTED for old tags (see old_tags), -EPERM if a mount was
+ * denied, and -EIO for anything else.
+ */
 int said_failure(const struct backup_conf *conf, const char *host, const char *what,
 		 const char *said, struct vt_fail *fail);
+/* Writes to `fail` that `host` needs `package` to mount a point. Always returns -EIO. */
 int said_cannot_mount(const char *host, const char *package, struct vt_fail *fail);
-/* Marks the points of which `borg check --info --archives-only` complains. False: no archive of
- * vmtwin lacks anything. */
+/*
+ * Marks those points as damaged that lack data according to `said`, the messages of `borg check
+ * --info --archives-only`. Returns true if any archive of vmtwin lacks data.
+ */
 bool said_damaged_archives(const char *said, struct backup_points *points);
-/* Counts the other archives of which it complains. */
+/*
+ * Fills `strangers` with the damaged archives that vmtwin has not made, according to `said`, the
+ * messages of `borg check --info --archives-only`.
+ */
 void said_damaged_strangers(const char *said, struct backup_strangers *strangers);
-/* Marks those that `restic find` names. */
+/* Marks those points as damaged whose snapshots appear in `said`, the output of `restic find`. */
 void said_found_snapshots(const char *said, struct backup_points *points);
 
 #define SAID_IDS_MAX 480
@@ -49,10 +69,17 @@ struct said_ids {
 	char id[SAID_IDS_MAX][RESTIC_ID_BYTES + 1];
 	size_t count;
 };
-/* Adds what `restic check` complains of, each once. */
+/* The kinds of objects that `restic check` complains of. */
 enum said_kind { SAID_BAD_PACK, SAID_MISSING_PACK, SAID_BAD_TREE };
+/*
+ * Adds to `ids` the id of each object of this kind that `restic check` reports in `said`.
+ * Duplicates, and ids beyond SAID_IDS_MAX, are ignored.
+ */
 void said_ids(const char *said, enum said_kind kind, struct said_ids *ids);
-/* Adds the entries of which `borg check --repository-only` complains, as "SEGMENT@OFFSET". */
+/*
+ * Adds to `ids` each damaged entry that `borg check --repository-only` reports in `said`, in the
+ * form "SEGMENT@OFFSET".
+ */
 void said_bad_entries(const char *said, struct said_ids *ids);
 bool said_has_id(const struct said_ids *ids, const char *id);
 /* Returns true if `restic check` could not read the index. */
@@ -68,7 +95,7 @@ struct backup_findings {
 #define ENGINE_WORDS_MAX (SAID_IDS_MAX + 32)
 /* The cache is the writer's, who knows whether a power cut has torn it. */
 #define RESTIC_READS "--no-lock", "--no-cache"
-/* For work on a whole repository, of which borg's server tells nothing until it is done. */
+/* Extra time for work on a whole repository, during which borg's server prints nothing. */
 #define SERVER_WORKS_S (24 * 3600)
 
 enum engine_role {
@@ -83,39 +110,61 @@ struct engine_call {
 	enum engine_role role;
 	const char *const *words; /* the engine's arguments; or a whole command, by its full path */
 	const char *directory;	  /* NULL: the root */
-	const struct backup_point *point; /* of which a site's command is told; may be NULL */
-	/* NULL: the repository's. Its result 1 leaves the engine running. */
+	const struct backup_point *point; /* passed to a site's command; may be NULL */
+	/* If NULL, the repository's tick is used. A result of 1 leaves the engine running. */
 	const struct backup_tick *tick;
 	const char *variable; /* one more NAME=VALUE; may be NULL */
-	uint32_t silent_s;    /* a server may work so much longer than patience_s without a sign */
-	/* A pair of sockets, or NULL. It reads the first, and keeps the second open. */
+	uint32_t silent_s;    /* extra time, beyond patience_s, that a server may work silently */
+	/* A socket pair, or NULL. The engine reads the first, and keeps the second open. */
 	const int *input;
-	/* Where its output and its messages go, if they are wanted: NULL, or to be freed. */
+	/* If not NULL, these receive the engine's stdout and stderr. The caller frees the texts. */
 	char **printed, **said;
 	pid_t pid;  /* result */
-	int errors; /* while it runs: for engine_text() */
+	int errors; /* the engine's stderr while it runs, for engine_text() */
 };
 
-/* 0; as said_failure(): its exit code is not 0; -ETIMEDOUT: it hung; other negative errno. All with
- * fail. */
+/*
+ * Runs the engine as `call` describes, and waits for its end. Returns 0 if it exits with 0, or 1 if
+ * the tick has asked to leave it running as call->pid. Otherwise returns a negative errno with a
+ * message in `fail`: that of said_failure() if the engine has failed, -ETIMEDOUT if it hung, or
+ * another code.
+ */
 int engine_run(struct engine_call *call, struct vt_fail *fail);
-/* Appends the ids to the words, and returns these. */
+/*
+ * Appends the ids to the NULL-terminated list `words`, whose rest must be zeroed. Returns `words`.
+ */
 const char *const *engine_with_ids(const char *words[ENGINE_WORDS_MAX], const struct said_ids *ids);
 #define WITH_IDS(ids, ...) engine_with_ids((const char *[ENGINE_WORDS_MAX]){__VA_ARGS__}, ids)
-/* All of a file that an engine writes, to be freed. NULL: it is too long. */
+/*
+ * Reads all of the file `fd`, to which an engine writes. Returns a string that the caller frees, or
+ * NULL if the file is too long or cannot be read.
+ */
 char *engine_text(int fd);
-/* Ends one that was left running. */
+/*
+ * Stops an engine that is still running: sends it signal_number, waits up to 3 s, and then kills
+ * its process group.
+ */
 void engine_stop(pid_t pid, int signal_number);
-/* This pair's name in a repository. "": it has no cluster key. */
+/*
+ * Writes the id that names this pair in a repository to `site`. It is derived from the cluster key,
+ * and is "" if that cannot be read.
+ */
 void engine_site(char site[BACKUP_SITE_TEXT]);
 
 /* ---- write.c ---- */
 
-/* engine_run() for a call that takes the repository's lock. */
+/*
+ * Runs an engine that takes the repository's lock, after discarding a cache that a power cut may
+ * have damaged. Returns what engine_run() returns, or a negative errno with a message in `fail` if
+ * the cache cannot be written.
+ */
 int engine_write(struct engine_call *call, struct vt_fail *fail);
 #define ENGINE_WRITE(r, fail, ...) \
 	engine_write(&(struct engine_call){.repository = (r), .words = __VA_ARGS__}, fail)
-/* Removes the locks that the pair has left. borg does that by itself. */
+/*
+ * Removes the stale locks that this pair has left in a restic repository. It does nothing for borg,
+ * which removes them itself. Returns 0, or a negative errno with a message in `fail`.
+ */
 int engine_unlock(const struct backup_repository *r, struct vt_fail *fail);
 
 #endif

@@ -12,25 +12,37 @@
 #include "backup/repository/save.h"
 
 struct backup_repair {
-	size_t bad_files;	 /* they lose the data that cannot be read */
+	size_t bad_files;	 /* files that will lose their unreadable data */
 	size_t missing_files;	 /* restic forgets them; borg does not tell their number */
 	bool takes_whole_files;	 /* restic before 0.17 cannot save the sound rest of a file */
-	size_t foreign_archives; /* that this pair has not made */
+	size_t foreign_archives; /* archives that this pair has not made */
 	char
 	    kept_at[VT_PATH_MAX + 64]; /* for the files that are replaced; "": it cannot keep any */
 };
 
-/* Counts the archives or snapshots that this pair has not made. */
+/*
+ * Stores in *count the number of archives or snapshots that this pair has not made. Returns 0, or a
+ * negative errno with a message in `fail`.
+ */
 int backup_count_foreign(const struct backup_repository *r, size_t *count, struct vt_fail *fail);
-/* Call it after a whole reading that has found VT_DAMAGE_INSIDE. It reads everything again, and
- * fails with -EAGAIN unless the same damage is found. Then it says what a repair would do. */
+/*
+ * Reads the whole repository again to confirm the damage, updates `state`, and fills `plan` with
+ * what a repair would do. Call it after a whole reading that has found VT_DAMAGE_INSIDE. Returns 0,
+ * or a negative errno with a message in `fail`: -EAGAIN if the same damage is not found again.
+ */
 int backup_plan_repair(struct backup_repository *r, struct vt_outcome *state,
 		       struct backup_repair *plan, struct vt_fail *fail);
-/* Carries the plan out. */
+/*
+ * Takes the damaged data out of the repository, as backup_plan_repair() has planned. Returns 0, or
+ * a negative errno with a message in `fail`.
+ */
 int backup_repair(const struct backup_repository *r, const struct backup_repair *plan,
 		  struct vt_fail *fail);
-/* Makes the engine know again of files that were away when its index was made. Call it only after
- * a whole reading that has missed no file, so that the index only grows. */
+/*
+ * Rebuilds restic's index, so that it includes files that were absent when it was made. It does
+ * nothing for borg. Call it only after a whole reading that has missed no file, so that the index
+ * only grows. Returns 0, or a negative errno with a message in `fail`.
+ */
 int backup_reindex(const struct backup_repository *r, struct vt_fail *fail);
 
 #endif

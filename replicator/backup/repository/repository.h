@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The points in a borg or restic repository. Reading needs root and backup.conf, but no unit and no
- * cluster. It takes no lock, so neither a running backup nor one that died keeps it waiting. An
- * engine that hangs is given up, and none outlives this process.
- *
- * Functions that return int return 0, or negative errno with fail.
+ * Lists, fetches and mounts the points (backups) in a borg or restic repository. Reading needs root
+ * and backup.conf, but no unit and no cluster. It takes no lock, so neither a running backup nor
+ * one that died keeps it waiting. An engine that hangs is stopped, and none outlives this process.
  */
 #ifndef VMTWIN_BACKUP_REPOSITORY_REPOSITORY_H
 #define VMTWIN_BACKUP_REPOSITORY_REPOSITORY_H
@@ -35,7 +33,7 @@ struct backup_point {
 	char uuid[BACKUP_UUID_TEXT]; /* of the VM; "": not known */
 	unsigned long format;
 	time_t moment;
-	uint64_t data_bytes; /* that its files had allocated */
+	uint64_t data_bytes; /* disk space that its files had allocated */
 };
 
 struct backup_points {
@@ -43,32 +41,48 @@ struct backup_points {
 	size_t count;
 };
 
-/* Whose points are wanted. */
+/* Identifies the VM whose points are wanted. */
 struct backup_vm {
 	const char *unit;
-	char uuid[BACKUP_UUID_TEXT]; /* finds those from before a rename; "": not known */
+	char uuid[BACKUP_UUID_TEXT]; /* finds points from before a rename; "": not known */
 };
 
-/* With the UUID that the unit has on this host. */
+/*
+ * Returns the identity of the unit's VM, with the UUID from its definition on this host, or "" if
+ * that cannot be read. The result points to `unit`, without copying it.
+ */
 struct backup_vm backup_vm_of(const char *unit);
+/* Returns true if the point belongs to this VM, by its unit's name or by its UUID. */
 bool backup_is_of(const struct backup_point *point, const struct backup_vm *vm);
-/* Its VM has no later point that is good and undamaged. */
+/*
+ * Returns true if the VM of `point` has no later point that is good and undamaged. `point` must be
+ * an element of `points`.
+ */
 bool backup_is_last_hope(const struct backup_points *points, const struct backup_point *point);
 /*
- * Pure: the good point that a person means. wish is the name of any point, or the time at the end
- * of one of this VM. Without one (NULL) it is this pair's newest point, or else the newest if all
- * are of one other pair. One from the future is taken only if there is no other. NULL with fail.
+ * Selects the good point that a user has asked for. `wish` is the full name of any point, or the
+ * time at the end of the name of a point of this VM. If it is NULL, the choice is this pair's
+ * newest point of the VM, or else the newest one if all come from one other pair. A point from the
+ * future is taken only if there is no other. The function is pure.
+ *
+ * Returns a pointer into `points`, or NULL with a message in `fail` if no point matches, several
+ * other pairs do, or the point's format is too new.
  */
 const struct backup_point *backup_pick(const struct backup_points *points,
 				       const struct backup_vm *vm, const char *wish, time_t now,
 				       struct vt_fail *fail);
 
-/* What to do about a secret of libvirt that the domain needs. uuid: "" if it is not known. */
+/*
+ * Writes a warning to `out` that backups of `domain` lack the libvirt secret `secret`, with the
+ * command that exports it. `uuid` is the secret's, or "" if it is not known. Returns `out`.
+ */
 const char *backup_secret_warning(const char *domain, const char *secret, const char *uuid,
 				  char out[BACKUP_TEXT]);
 
-/* Is called about once a second while an engine works. To stop it, return negative errno with
- * fail. */
+/*
+ * A callback that runs about once a second while an engine works. It returns 0 to continue, or a
+ * negative errno with a message in `fail` to stop the engine.
+ */
 struct backup_tick {
 	int (*look)(void *ctx, struct vt_fail *fail);
 	void *ctx;
@@ -92,19 +106,38 @@ struct backup_repository {
 	struct backup_strangers damaged_strangers;
 };
 
+/*
+ * Replaces r->points with the repository's current points, oldest first, and sets r->unopened and
+ * r->old_tags. The caller frees the last r->points.point. Returns 0, or a negative errno with a
+ * message in `fail`: -ENOTSUP if a site's own command makes the backups.
+ */
 int backup_list(struct backup_repository *r, struct vt_fail *fail);
-/* Renews the list faster, but may leave out sizes, UUIDs and formats. */
+/*
+ * Refreshes r->points faster than backup_list(), but may leave out sizes, UUIDs and formats.
+ * Returns 0, or a negative errno with a message in `fail`.
+ */
 int backup_list_names(struct backup_repository *r, struct vt_fail *fail);
-/* backup_list() and backup_pick(). It prints a line if a point from the future is left out. Nothing
- * has to be freed. */
+/*
+ * Lists the repository, and copies the unit's point that backup_pick() selects for `wish` (NULL for
+ * the newest) to *point. Prints a line if it ignores a point from the future. Nothing has to be
+ * freed after a success. Returns 0, or a negative errno with a message in `fail`.
+ */
 int backup_find(struct backup_repository *r, const char *unit, const char *wish,
 		struct backup_point *point, struct vt_fail *fail);
-/* This host reaches the repository and can mount a point. It ends within BACKUP_PROBE_S. */
+/* How long backup_probe() waits for the repository. */
 #define BACKUP_PROBE_S 30
+/*
+ * Checks that this host reaches the repository within BACKUP_PROBE_S, may write to it if it is
+ * local, and has the software to mount a point. For a site's command, it only calls
+ * backup_conf_check_host(). Returns 0, or a negative errno with a message in `fail`.
+ */
 int backup_probe(struct backup_repository *r, struct vt_fail *fail);
 
-/* Writes the point into an empty directory, sparse, with owners and modes. Nothing is flushed, and
- * a failure leaves a part of it there. */
+/*
+ * Extracts the point into an empty directory, as sparse files with their owners and modes. Nothing
+ * is flushed. Returns 0, or a negative errno with a message in `fail`; a failure may leave a part
+ * of the files there.
+ */
 int backup_fetch(const struct backup_repository *r, const struct backup_point *point,
 		 const char *directory, struct vt_fail *fail);
 
@@ -114,11 +147,15 @@ struct backup_mount {
 	char at[VT_PATH_MAX];
 	pid_t pid;
 };
-/* Shows the point read-only, in or below the directory `at`, which is made and later removed. If it
- * is for_all, every user who can reach `at` may read all of it, so guard its parent. */
+/*
+ * Mounts the point read-only at mount->directory, which is `at` or below it. `at` is created, and
+ * backup_unmount() removes it. If for_all is true, every user who can reach `at` may read all of
+ * the point, so protect its parent. Returns 0, or a negative errno with a message in `fail`.
+ */
 int backup_mount(struct backup_mount *mount, const struct backup_repository *r,
 		 const struct backup_point *point, const char *at, bool for_all,
 		 struct vt_fail *fail);
+/* Kills the engine that serves the mount, unmounts it, and removes the mount point. */
 void backup_unmount(struct backup_mount *mount);
 
 #endif

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Writing to a repository. The caller sees to it that no other process of the pair does so at the
- * same time, because the locks that the pair has left there are taken for stale. Functions return
- * 0, or negative errno with fail: -ENOSPC if it is full, and -EUCLEAN if it is damaged.
+ * Creates, prunes and checks the points (backups) in a repository. The caller must make sure that
+ * no other process of the pair writes there at the same time, because all locks of the pair are
+ * treated as stale. Among the errors, -ENOSPC means that the repository is full, and -EUCLEAN that
+ * it is damaged.
  */
 #ifndef VMTWIN_BACKUP_REPOSITORY_SAVE_H
 #define VMTWIN_BACKUP_REPOSITORY_SAVE_H
@@ -12,9 +13,12 @@
 
 /* ---- write.c ---- */
 
-/* Makes an encrypted repository, and a password if there is none. */
+/*
+ * Creates an encrypted repository, and a random password if there is no password file. Returns 0,
+ * or a negative errno with a message in `fail`.
+ */
 int backup_init(const struct backup_repository *r, struct vt_fail *fail);
-/* After the last writer's call: makes the engine's cache durable. */
+/* Flushes the engine's cache to disk and marks it as intact. Call it after the last write. */
 void backup_settle(void);
 
 /* ---- save.c ---- */
@@ -27,26 +31,48 @@ struct backup_save {
 	/* Is called when the engine has read the files. Only if it returns 0 is there a point. */
 	int (*confirm)(void *ctx, struct vt_fail *fail);
 	void *ctx;
-	uint64_t read_bytes; /* so many the engine will read; set by backup_save() */
+	uint64_t read_bytes; /* bytes that the engine will read; set by backup_save() */
 };
 
-/* Saves the directory, which has BACKUP_FILES and BACKUP_UNIT_FILE. */
+/*
+ * Saves `directory`, which holds BACKUP_FILES and BACKUP_UNIT_FILE, as a new point, and completes
+ * s->point. Returns 0, or a negative errno with a message in `fail`.
+ */
 int backup_save(struct backup_save *s, const char *directory, struct vt_fail *fail);
 
 /* ---- prune.c ---- */
 
+/*
+ * Deletes the point; backup_compact() frees its space. Returns 0, or a negative errno with a
+ * message in `fail`.
+ */
 int backup_delete(const struct backup_repository *r, const struct backup_point *point,
 		  struct vt_fail *fail);
-/* What this pair's failed backups of the unit, or (NULL) of any unit, have left. */
+/*
+ * Deletes the incomplete points and checkpoints that this pair's failed backups of the unit have
+ * left, or those of all units if `unit` is NULL. Returns 0, or a negative errno with a message in
+ * `fail`.
+ */
 int backup_delete_incomplete(const struct backup_repository *r, const char *unit,
 			     struct vt_fail *fail);
-/* The next three may be called. */
+/*
+ * Returns true if old points are to be pruned: the engine is borg or restic, and `keep` is not
+ * "all". Only then may backup_prune(), backup_compact() and backup_make_room() be called.
+ */
 bool backup_prunes(const struct backup_conf *conf);
-/* Deletes those of this pair's points of the unit that are incomplete or not to be kept. */
+/*
+ * Deletes this pair's points of the unit that are incomplete, or that `keep` does not retain.
+ * Returns 0, or a negative errno with a message in `fail`.
+ */
 int backup_prune(const struct backup_repository *r, const char *unit, struct vt_fail *fail);
-/* Frees the space of all points that were deleted. */
+/*
+ * Frees the space of all deleted points. Returns 0, or a negative errno with a message in `fail`.
+ */
 int backup_compact(const struct backup_repository *r, struct vt_fail *fail);
-/* Both, for several units in a repository that is full. */
+/*
+ * Makes room in a full repository: prunes the points of `count` units, frees their space, and
+ * refreshes r->points. Returns 0, or a negative errno with a message in `fail`.
+ */
 int backup_make_room(struct backup_repository *r, char *const *units, int count,
 		     struct vt_fail *fail);
 
@@ -54,22 +80,34 @@ int backup_make_room(struct backup_repository *r, char *const *units, int count,
 
 #define BACKUP_SHARES 30
 
-/* All of it is read each time. */
+/* Returns true if the points hold at most 4 GiB together, so that each check reads everything. */
 bool backup_is_small(const struct backup_points *points);
-/* borg measures a share in seconds. done: the shares that this round has had. */
+/*
+ * Returns for how many seconds borg should read the repository back tonight. `done` is the number
+ * of shares that have been read in the current round.
+ */
 uint32_t backup_share_s(const struct backup_points *points, unsigned done);
-/* True on one day in BACKUP_SHARES, which depends on the unit. */
+/* Returns true on one day out of every BACKUP_SHARES. The unit's name decides which day. */
 bool backup_is_day_of(const char *unit, time_t now);
 
 /* ---- read_back.c. `state` is the last VT_READ_BACK, or zeros; a success changes it ---- */
 
-/* Reads the next share of the repository, or all of it. Damage is a result, and no failure. It
- * stays where it is. */
+/*
+ * Checks the next share of the repository. It checks everything if `all` is true, the repository is
+ * small, or the last result was VT_DAMAGE_INSIDE. Damage is recorded in `state` and is not
+ * repaired. Returns 0, even if damage was found, or a negative errno with a message in `fail`.
+ */
 int backup_read_back(struct backup_repository *r, struct vt_outcome *state, bool all,
 		     struct vt_fail *fail);
-/* Marks the points that still lack data, without reading the data. */
+/*
+ * Lists the repository again, marks the points that still lack data, without reading the data, and
+ * updates `state`. Returns 0, even if some lack data, or a negative errno with a message in `fail`.
+ */
 int backup_assess(struct backup_repository *r, struct vt_outcome *state, struct vt_fail *fail);
-/* Reads and decrypts all of one point. */
+/*
+ * Reads and decrypts all of one point, and discards the data. Returns 0, or a negative errno with a
+ * message in `fail`: -EUCLEAN if the point is damaged.
+ */
 int backup_read_point(const struct backup_repository *r, const struct backup_point *point,
 		      struct vt_fail *fail);
 

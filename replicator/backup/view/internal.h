@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The server of a view has two threads. One saves what the worker is about to overwrite (server.c),
- * the other answers the readers (mount.c). They meet in the files (files.c).
+ * The server process of a view, which is a copy-on-write snapshot. One thread saves the data that
+ * the worker is about to overwrite (server.c), and the other answers the readers (mount.c). They
+ * share the files (files.c).
+ *
+ * A grain is copied aside, then marked, and only then overwritten. A reader reads the live file
+ * first and checks the mark afterwards, so it gets the old bytes without a lock.
  */
 #ifndef VMTWIN_BACKUP_VIEW_INTERNAL_H
 #define VMTWIN_BACKUP_VIEW_INTERNAL_H
@@ -12,9 +16,9 @@
 #include "backup/view/view.h"
 
 #define VIEW_NAMES_MAX 4096
-#define VIEW_PIECE (1u << 20) /* is read at once, at most */
+#define VIEW_PIECE (1u << 20) /* the most bytes that are read at once */
 
-/* What the server tells its parent. */
+/* What the server reports to its parent, in shared memory. */
 struct view_shared {
 	time_t moment;
 	uint64_t data_bytes;
@@ -47,33 +51,62 @@ struct view_server {
 	struct view_file file[VIEW_NAMES_MAX];
 };
 
-/* server.c. The process ends in both. */
+/* Connects to the worker and serves the view until it ends, then exits the process (server.c). */
 void view_serve(struct view_server *s) __attribute__((noreturn));
+/*
+ * Ends the view with an error: records the negative errno `code` and the formatted message for the
+ * parent, and exits the process.
+ */
 void view_die(struct view_server *s, int code, const char *fmt, ...)
     __attribute__((format(printf, 3, 4), noreturn));
-/* Neither side has given this view up, so nothing was overwritten that is not saved. */
+/*
+ * Returns true if neither the worker nor the server has given this view up, so that nothing was
+ * overwritten without being saved.
+ */
 bool view_holds(const struct view_server *s);
-/* A view leaves the last of the disk to the VM. */
+/* Returns true if the file system of `dir` has `bytes` free beyond the reserve for the VM. */
 bool view_has_room(int dir, uint64_t bytes);
-/* Of the calling thread; disk: from 0, the most urgent, to 7. */
+/* Sets the calling thread's nice value and its I/O priority `disk`, from 0 (most urgent) to 7. */
 void view_set_priority(int nice, int disk);
 
-/* names.c. At the moment. 0 or negative errno; -EMFILE: too many. */
+/*
+ * Records all names in the unit's data in s->name, and opens its files (names.c). Call it at the
+ * moment that the view is to show. Returns 0, or a negative errno: -EMFILE if there are more than
+ * VIEW_NAMES_MAX names.
+ */
 int view_list_names(struct view_server *s);
+/* Returns the view's entry for `path`, such as "/dir/file", or NULL if there is none. */
 const struct view_name *view_find_name(const struct view_server *s, const char *path);
 
-/* files.c. Each returns negative errno if it fails. */
-/* The file of that inode; NULL: the view does not have it. */
+/* ---- files.c ---- */
+/* Returns the view's file with this inode number, or NULL if there is none. */
 struct view_file *view_file_of(struct view_server *s, uint64_t inode);
+/*
+ * Initialises `f` for the file `name` in `dir`, whose attributes are `st`, and opens it for
+ * reading. Returns 0, or a negative errno.
+ */
 int view_file_open(struct view_file *f, int dir, const char *name, const struct stat *st);
-/* Only one thread may call it. dir: where the nameless file is made. */
+/*
+ * Saves the old content of the grains in this byte range, unless they are saved already, in a
+ * nameless file in `dir`. Only one thread may call it. Returns 0, or a negative errno.
+ */
 int view_file_save(struct view_file *f, int dir, uint64_t offset, uint64_t length);
-/* Only one thread may call it. The number of bytes. */
+/*
+ * Reads up to `length` bytes, at most VIEW_PIECE, of the file as it was at the view's moment. Only
+ * one thread may call it. Returns the number of bytes read, 0 at the end of the file, or a negative
+ * errno.
+ */
 int view_file_read(const struct view_file *f, char *out, size_t length, uint64_t offset);
-/* SEEK_DATA or SEEK_HOLE. The size, if there is none. */
+/*
+ * Returns the offset of the next data (SEEK_DATA) or hole (SEEK_HOLE) at or after `offset`, the
+ * file's size if there is none, or a negative errno.
+ */
 off_t view_file_seek(const struct view_file *f, off_t offset, int whence);
 
-/* mount.c: the thread. It tells the parent when the view is there. */
+/*
+ * The readers' thread (mount.c). Mounts the view of `server`, a struct view_server, notifies the
+ * parent, and answers FUSE requests. It never returns.
+ */
 void *view_mount(void *server);
 
 #endif

@@ -16,23 +16,31 @@ struct view_wish {
 	/* Where it is mounted; NULL: at a place of its own. The caller sees to it that nobody else
 	 * uses that name. The directory is made, and removed at the end. Only root may enter. */
 	const char *directory;
-	uint64_t bytes_per_s; /* 0: the reader is only kept to half of the disk's time */
-	const char *run_dir;  /* NULL: VT_RUN_DIR */
+	/* read limit; with 0, readers are limited only to half of the disk's time */
+	uint64_t bytes_per_s;
+	const char *run_dir; /* NULL: VT_RUN_DIR */
 };
 
 struct view {
 	char directory[VT_PATH_MAX];
 	time_t moment;
-	uint64_t data_bytes; /* that the files take on the disk */
+	uint64_t data_bytes; /* disk space that the files occupy */
 	int end_fd;	     /* becomes readable when the view has ended by itself */
 	pid_t server;
 	struct view_shared *shared;
 };
 
-/* Of this host's copy. It ends with this process at the latest. 0, or negative errno with fail. */
+/*
+ * Mounts a view of this host's copy of the unit at v->directory. It lasts until view_close(), or
+ * until this process ends at the latest. Returns 0, or a negative errno with a message in `fail`.
+ */
 int view_open(struct view *v, const struct view_wish *wish, struct vt_fail *fail);
+/* Returns the number of bytes that readers have read from the open view so far. */
 uint64_t view_bytes_read(const struct view *v);
-/* 0: it has lasted until now. Else fail says what has ended it. */
+/*
+ * Ends the view, unmounts it and removes its directory. Returns 0 if the view was intact until now.
+ * Otherwise returns a negative errno, and `fail` says what has ended it earlier.
+ */
 int view_close(struct view *v, struct vt_fail *fail);
 
 #endif
