@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * When the activity logs of the two hosts count (docs/internals/RESYNC.md, "What a resync
- * compares"). A log names the regions in which its host's copy may differ from what both had at the
- * last checkpoint, whose id it carries. So two copies with the same id differ only where one of the
- * two logs says so, whatever a power cut has taken, and even if one disk was replaced by an older
- * copy. Pure.
+ * Pure rules for when the two hosts' activity logs can limit a resync (docs/internals/RESYNC.md,
+ * "What a resync compares").
+ *
+ * A log lists the regions in which its host's copy may differ from what both had at the last
+ * checkpoint, and it carries that checkpoint's id. So two copies with the same id differ only in
+ * regions that one of the two logs lists. That holds whatever a power cut has lost, and even if one
+ * disk was replaced by an older copy.
  */
 #ifndef VMTWIN_PROTOCOL_CORE_ACTIVITY_H
 #define VMTWIN_PROTOCOL_CORE_ACTIVITY_H
@@ -14,15 +16,19 @@
 
 #include "protocol/core/types.h"
 
-/* The log belongs to the pair era since which map_base counts. base: from the log's head. */
+/*
+ * Returns true if an activity log is valid for the current map of changes: `base`, from the log's
+ * header, is not 0 and equals map_base.
+ */
 bool vc_log_counts(uint64_t base, uint64_t map_base);
 /*
- * A worker that starts without the map's file may take the log for the map: this host has written
- * nothing alone. What it writes alone is in no log.
+ * Returns true if a worker that starts without the map's file may build the map from the activity
+ * log whose header has this `base`. The log must be valid, and this host must not have written
+ * alone, because such writes are in no log.
  */
 bool vc_log_becomes_map(uint64_t base, const struct vc_durable *durable);
 
-/* What a host says of its log when a resync by maps begins. */
+/* What a host reports about its activity log when a resync by maps begins. */
 struct vc_log_note {
 	uint64_t id;   /* of the last checkpoint that it has recorded; 0: there is no log */
 	bool from_log; /* its map was made from the log, and may name too little */
@@ -30,10 +36,14 @@ struct vc_log_note {
 
 enum vc_logs {
 	VC_LOGS_NOT_NEEDED, /* the two maps name every difference */
-	VC_LOGS_BOTH,	    /* the two maps and the two logs do */
+	VC_LOGS_BOTH,	    /* the two maps and the two logs together name every difference */
 	VC_LOGS_DIFFER,	    /* everything has to be compared */
 };
 
+/*
+ * Returns what a resync has to compare, given both hosts' reports: the maps alone, the maps and
+ * both activity logs, or everything.
+ */
 enum vc_logs vc_logs_of(const struct vc_log_note *mine, const struct vc_log_note *theirs);
 
 #endif

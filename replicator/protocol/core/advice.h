@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What `vmtwin explain` and `vmtwin force-primary` tell: may this host's data be used, by which
- * rule of docs/internals/PROTOCOL.md, what would change that, and what force would lose. One table,
- * beside the reasons (core/reason.h, which explains UNIT and HOST). %P stands for the peer's name,
- * %T for when the present standing was recorded.
+ * The texts that `vmtwin explain` and `vmtwin force-primary` print: whether this host's data may be
+ * used, by which rule of docs/internals/PROTOCOL.md, what would change that, and what forcing would
+ * lose. They form one table, beside the reasons in core/reason.h, which explains the placeholders
+ * UNIT and HOST. %P stands for the peer's name, and %T for the time at which the present standing
+ * was recorded.
  */
 #ifndef VMTWIN_PROTOCOL_CORE_ADVICE_H
 #define VMTWIN_PROTOCOL_CORE_ADVICE_H
@@ -153,18 +154,27 @@ struct vc_advice {
 	const char *name, *because, *changes, *loses; /* with %P and %T still in them */
 };
 
-/* Agrees with vc_look: NO where its score is below 0, unless only the operator is waited for. */
+/*
+ * Returns the rule that decides whether this host's data may be used now, with its answer and its
+ * static texts. It agrees with vc_look(): the answer is VC_NO where the score is below 0, unless
+ * the host only waits for the operator.
+ */
 struct vc_advice vc_advise(const struct vc_state *s, uint64_t now_ns);
 
-/* One of the gate's three ways is open, for a host that has the token: it may go on alone. */
+/*
+ * Returns true if the gate is open: the peer has consented, has ended, or was fenced. A host that
+ * has the token may then continue alone. The token itself is not checked.
+ */
 bool vc_gate_is_open(const struct vc_state *s);
-/* failover = manual, and the other host wrote last: the cluster does not promote this one by
- * itself. */
+/*
+ * Returns true if only the operator may promote this host: the unit has failover = manual, and this
+ * host is not the writer of its last era.
+ */
 bool vc_waits_for_operator(const struct vc_state *s);
 
 /*
- * Writes text with %P replaced by peer and %T by time into out, cut at cap - 1. An unknown %X
- * stays.
+ * Copies `text` to `out`, replacing %P by `peer` and %T by `time`. Any other %X is left unchanged.
+ * The result is cut to cap - 1 bytes, and always terminated.
  */
 void vc_expand(char *out, size_t cap, const char *text, const char *peer, const char *time);
 

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What may be acknowledged before the peer has it. Data path, model and simulator ask here. */
+/*
+ * Defines which operations each mode may acknowledge before the peer has them. The data path, the
+ * model checker and the simulator all use this table.
+ */
 #ifndef VMTWIN_PROTOCOL_CORE_AHEAD_H
 #define VMTWIN_PROTOCOL_CORE_AHEAD_H
 
@@ -14,9 +17,10 @@ enum vc_operation {
 	VC_OPERATIONS
 };
 
+/* Returns true if `mode` may acknowledge this operation to the guest before the peer has it. */
 bool vc_goes_ahead(enum vt_mode mode, enum vc_operation operation);
 
-/* Something does. */
+/* Returns true if `mode` acknowledges any operation before the peer has it (async and flush). */
 static inline bool vc_lags(enum vt_mode mode)
 {
 	return vc_goes_ahead(mode, VC_DISK_WRITE);

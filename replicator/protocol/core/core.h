@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The decision core: what one host does for one unit. A pure function of (state, event) to (state,
- * actions): no system call, clock, allocation or log. The worker, the simulator and the model
- * checker run this same code. Rules and their reasons: docs/internals/PROTOCOL.md.
+ * The decision core: the state machine of one unit on one host. It is a pure function from (state,
+ * event) to (state, actions), and uses no system call, clock, allocation or log. The worker, the
+ * simulator and the model checker all run this code. docs/internals/PROTOCOL.md has the rules and
+ * their reasons.
  *
- * The shell's duties: it carries out the actions of a step in order, each one done before the next
- * begins (persist before send before acknowledge is an order on actions, S5), hands over the next
- * event only then, and ends the process if a persist or a flush fails. Only proofs of quorum do not
- * wait: see vc_prove.
+ * The caller, known as the shell, must carry out the actions of a step in order, and finish each
+ * before the next begins. That order is what guarantees "persist, then send, then acknowledge"
+ * (S5). Only then may it deliver the next event. It must end the process if a persist or a flush
+ * fails. Only proofs of quorum need not wait: see vc_prove().
  */
 #ifndef VMTWIN_PROTOCOL_CORE_CORE_H
 #define VMTWIN_PROTOCOL_CORE_CORE_H
@@ -20,7 +21,7 @@
 #include "protocol/core/transition.h"
 #include "protocol/core/types.h"
 
-/* Where the two hosts stand with each other. How each state changes: transition.h. */
+/* The phase of the pairing with the peer. transition.h lists all changes of state. */
 enum vc_phase {
 	VC_APART,    /* no agreed pairing, or it can't be used */
 	VC_LINKING,  /* pairing agreed, waiting for the data link */
@@ -29,7 +30,7 @@ enum vc_phase {
 	VC_SRC_END,  /* recorded as paired here, waiting for the target to have done so */
 	VC_TARGET,   /* resync runs to here */
 	VC_INSYNC,   /* both hold the same */
-	VC_LOST,     /* in sync until the link went; nothing forgotten yet */
+	VC_LOST,     /* was in sync until the link broke; the stream can still resume */
 	VC_PHASES
 };
 
@@ -46,7 +47,7 @@ enum vc_scope { VC_SCOPE_ALL, VC_SCOPE_MAPS };
 
 enum vc_event_type {
 	VC_E_TICK,
-	VC_E_ATTACHED,	  /* a master is there; nothing known yet of quorum or peer */
+	VC_E_ATTACHED,	  /* a master has attached; quorum and peer are not known yet */
 	VC_E_MASTER_LOST, /* the master's connection ended: our place in CPG is gone */
 	VC_E_QUORUM,
 	VC_E_GROUP,	/* a master of the peer's host joined or left the group */
@@ -63,7 +64,7 @@ enum vc_event_type {
 	VC_E_STREAM_BROKEN,
 	VC_E_DISK_FAILED,
 	VC_E_LACKS, /* semi: a write that was acknowledged in memory can't be written here */
-	VC_E_MODE,  /* the unit's file says another mode */
+	VC_E_MODE,  /* the mode in the unit file has changed */
 	/* no changing operation is in flight or held; async: nor is one that the peer has not
 	   confirmed */
 	VC_E_DRAINED,
@@ -74,9 +75,9 @@ enum vc_event_type {
 	VC_E_FORCE,    /* the operator's: go on with this copy, whatever the other holds */
 	VC_E_UNDO,     /* the operator's: go back to the copy from before the resync */
 	VC_E_FLAWED,   /* the peer's verification has found that this copy differs */
-	VC_E_REPAIRED, /* and has repaired all of that, durably */
+	VC_E_REPAIRED, /* the verification has durably repaired all those differences */
 	VC_E_MOVE,     /* a request: a live move from here begins, or is still under way */
-	VC_E_MOVE_END, /* it is over, however it went */
+	VC_E_MOVE_END, /* the live move has ended, successfully or not */
 	VC_E_CLOSED,   /* the last file that was open for writing is closed */
 	VC_E_OPEN,     /* the VM's open for writing waits for VC_A_OPEN */
 	/* it is not certain that the guest stands still since VC_A_VM_PAUSE */
@@ -88,16 +89,21 @@ struct vc_use {
 	uint32_t changes; /* counts their operations that change something */
 	bool writers;	  /* one of them has a file open for writing */
 	bool ahead;	  /* async: something was acknowledged that the peer has not confirmed */
-	bool may_pause;	  /* at the end of the lease: the cluster leaves a paused guest alone */
+	/*
+	 * the guest may be paused when the lease ends, because the cluster leaves a paused guest
+	 * alone
+	 */
+	bool may_pause;
 };
 
 enum vc_departure { VC_JOINED, VC_LEFT_CLEAN, VC_LEFT_PROCDOWN, VC_LEFT_NODEDOWN };
 
 struct vc_event {
 	enum vc_event_type type;
-	uint64_t now_ns;   /* CLOCK_BOOTTIME */
-	uint64_t rnd;	   /* fresh random bits, not 0 */
-	struct vc_use use; /* as now_ns: when the core gets the event, not when it happened */
+	uint64_t now_ns; /* CLOCK_BOOTTIME */
+	uint64_t rnd;	 /* fresh random bits, not 0 */
+	/* sampled like now_ns: when the core gets the event, not when it happened */
+	struct vc_use use;
 	union {
 		struct {
 			bool quorate, peer_member;
@@ -150,28 +156,34 @@ enum vc_action_type {
 	VC_A_LINK_DISABLE,
 	VC_A_LINK_SEND, /* msg */
 	VC_A_POLICY,	/* policy */
-	VC_A_DRAIN,	/* begin to; VC_E_DRAINED tells the end */
+	VC_A_DRAIN,	/* begin to drain writes; VC_E_DRAINED reports the end */
 	VC_A_FOLD, /* the map names what is under way too, and its file is durable: see above */
 	VC_A_SOURCE_START, /* scope: what is compared */
 	VC_A_TARGET_START, /* keep_older: before a grain is overwritten, its old content is kept */
 	VC_A_RESUME,	   /* send again what is not acknowledged */
 	VC_A_STREAM_END,   /* forget the stream */
 	VC_A_STREAM_TURN,  /* the other end sends from now on */
-	/* mode, until the stream ends or turns. Receiver, semi: a write is acknowledged when it is
-	   in memory. Sender, async or flush: the guest is told ahead of the peer, until
-	   vc_ahead_until at the latest. A new stream begins in sync */
+	/*
+	 * Sets `mode` until the stream ends or turns. A receiver in mode semi acknowledges a write
+	 * when it is in memory. A sender in mode async or flush acknowledges to the guest before
+	 * the peer has the write, until vc_ahead_until() at the latest. A new stream begins in mode
+	 * sync.
+	 */
 	VC_A_MODE,
-	VC_A_ASK_FENCE, /* a VC_E_FENCE read after now */
+	VC_A_ASK_FENCE, /* read the fencing history anew, and deliver a VC_E_FENCE */
 	VC_A_FENCE_PEER,
 	VC_A_VM_DOWN,
-	VC_A_VM_PAUSE, /* it runs no instruction until VC_A_VM_RESUME, whoever asks for that */
+	/*
+	 * The guest must run no instruction until VC_A_VM_RESUME, whoever else tries to resume it.
+	 */
+	VC_A_VM_PAUSE,
 	VC_A_VM_RESUME,
 	VC_A_UNDO_BACK, /* put the kept grains back and make them dirty, durably */
-	VC_A_UNDO_DROP, /* forget them */
+	VC_A_UNDO_DROP, /* discard the kept grains */
 	VC_A_RECEIVE,	/* a VM is about to move here: start what receives it */
-	VC_A_OPEN,	/* granted: the answer to the opens that wait */
-	VC_A_REPLY,	/* to request: rc, reason */
-	VC_A_STORY,	/* reason: a line for the unit's log */
+	VC_A_OPEN,	/* answer the waiting opens with `granted` */
+	VC_A_REPLY,	/* answer a request with `reply` */
+	VC_A_STORY,	/* write the reason in `story` to the unit's log */
 	VC_A_EXIT,
 };
 
@@ -209,7 +221,7 @@ struct vc_out {
 };
 
 struct vc_config {
-	unsigned slot; /* ours */
+	unsigned slot; /* this host's slot */
 	uint64_t incarnation;
 	uint8_t boot_id[16];
 	uint16_t port;
@@ -219,21 +231,24 @@ struct vc_config {
 	enum vt_mode mode;	  /* what the unit's file says; the pair's may be stricter */
 	/* activity log and dirty map are written; else all is compared each time */
 	bool keeps_maps;
-	bool has_map;	 /* one was found, or a log, of the map_base that is on disk */
-	bool keeps_undo; /* a target keeps what it overwrites */
-	/* who did not write last is promoted by the operator only: it gives no promotion score */
+	bool has_map;	 /* a map or an activity log was found for the map_base that is on disk */
+	bool keeps_undo; /* a resync's target keeps what it overwrites */
+	/* a host that did not write last has no score; only the operator promotes it */
 	bool manual_failover;
 };
 
-/* What the gate of docs/internals/PROTOCOL.md has reached. */
+/*
+ * The progress through the gate (docs/internals/PROTOCOL.md): waiting for evidence, or for this
+ * host's own ping to come back through CPG.
+ */
 enum vc_stage { VC_S_EVIDENCE, VC_S_ROUNDTRIP };
 
-/* A live move (move.c). Times of 0 mean: nothing waits. */
+/* The state of a live move (move.c). A time of 0 means that nothing is waiting. */
 struct vc_move {
 	uint64_t id;		  /* 0: none */
-	uint64_t until_ns;	  /* source: it ends then, unless it is asked for again */
-	uint64_t open_until_ns;	  /* an open for writing waits here */
-	uint64_t wanted_until_ns; /* one waits on the peer */
+	uint64_t until_ns;	  /* source: when the move ends, unless it is renewed */
+	uint64_t open_until_ns;	  /* deadline of an open for writing that waits here */
+	uint64_t wanted_until_ns; /* deadline of an open that waits on the peer */
 	uint32_t changes;	  /* use.changes when both QEMUs had the same memory */
 	enum vc_move_stage stage;
 	bool from_here;
@@ -246,10 +261,10 @@ struct vc_state {
 	struct vc_config config;
 	struct vc_durable d;
 
-	/* The world as last told. */
+	/* The cluster's state, as last reported. */
 	bool attached, quorate, peer_member;
 	uint64_t attached_ns;
-	/* the group says that the peer's node is gone; the quorum service has yet to speak */
+	/* CPG has reported the peer's node as gone, but the quorum service has not yet */
 	bool peer_dropped;
 	uint64_t peer_master; /* 0: not in the group */
 	uint64_t peer_since_ns;
@@ -258,13 +273,13 @@ struct vc_state {
 		bool known, pending;
 	} fence;
 
-	/* Hellos: what we said last and what the peer said last in this membership. */
+	/* The last hello that each host has sent in this membership. */
 	struct vc_hello mine, theirs;
 	bool mine_delivered;	/* nonces of 0 mean: none */
 	enum vc_reason verdict; /* why hellos that met led to no link; NONE otherwise */
 	enum vc_reason fork;	/* why d.fork: DIVERGED, UNRELATED or ROLLED_BACK */
 
-	/* The pairing: kept as the frame of evidence after the peer is gone. */
+	/* The pairing. It is kept after the peer is gone, because all evidence refers to it. */
 	uint64_t pairing, pair_incarnation, pair_master;
 	uint64_t pair_fence; /* the peer's fence record when the pairing was made */
 	uint64_t pair_nonce; /* of the hello that the pairing was made on */
@@ -275,9 +290,10 @@ struct vc_state {
 	bool maps_given_up; /* no maps are kept any more, which is not on disk yet */
 	enum vt_mode pair_mode; /* agreed with the last pair era */
 	bool in_memory; /* receiver in mode semi: what it has acknowledged may not be written yet */
-	bool mode_asked;     /* to agree on the mode anew; not again before something changes */
-	bool mode_open;	     /* asked, not answered yet */
-	bool mode_closing;   /* to be asked once the peer has all that the guest was told of */
+	/* a new agreement on the mode was requested; not again until something changes */
+	bool mode_asked;
+	bool mode_open;	     /* that request has not been answered yet */
+	bool mode_closing;   /* the request waits until the peer has all acknowledged writes */
 	enum vc_scope scope; /* of the resync of this pairing */
 
 	enum vc_phase phase;
@@ -288,19 +304,20 @@ struct vc_state {
 	bool sender;	  /* we are the sending end of the stream */
 	bool sync_done;	  /* SOURCE: all sent, but the lease was not proven yet */
 	bool failed;	  /* primary whose writes fail (lease end, FAIL_HELD, disk) until demoted */
-	bool vm_down_due; /* VM_DOWN was said, and nobody has demoted us since */
-	bool paused;	  /* the guest, since the end of the lease (pause.c) */
+	bool vm_down_due; /* VC_A_VM_DOWN was issued, and no demotion has followed */
+	bool paused;	  /* the guest is paused, because the lease has ended (pause.c) */
 	bool disk_failed;
-	bool flawed; /* it stands paired and receives, but its disk says syncing (flaw.c) */
+	bool flawed; /* paired and receiving, but recorded on disk as syncing (flaw.c) */
 
 	bool certain;
-	uint64_t lease_end_ns; /* last proof's sending + lease, less a rest: vt_timing_own_ms */
+	/* when the last proof was sent, plus the lease less a margin (vt_timing_own_ms) */
+	uint64_t lease_end_ns;
 
 	/* The lease from the peer (promise.c). */
 	bool peer_promises;
 	bool peer_modes;		   /* mode.c */
 	uint64_t asked_ns, promise_end_ns; /* primary */
-	/* secondary: it doesn't go alone before, whatever the evidence */
+	/* secondary: it does not continue alone before this time, whatever the evidence */
 	uint64_t promised_until_ns;
 
 	bool peer_hands_over;
@@ -329,18 +346,29 @@ struct vc_state {
 	bool exited;
 };
 
-/* Begins with what the disk says. Not certain (docs/internals/PROTOCOL.md). Actions: none. */
+/*
+ * Initialises `s` from the configuration and from the state stored on disk. The host begins as a
+ * read-only secondary that is not certain (docs/internals/PROTOCOL.md). No actions result.
+ */
 void vc_init(struct vc_state *s, const struct vc_config *config, const struct vc_durable *durable);
-/* One step. out is overwritten. */
+/*
+ * Processes one event: updates `s`, and overwrites `out` with the actions that the caller must
+ * carry out in order. After VC_A_EXIT, events are ignored.
+ */
 void vc_step(struct vc_state *s, const struct vc_event *e, struct vc_out *out);
 /*
- * A proof of quorum that comes while an action is waited for: a flush may take longer than the
- * lease. True: it is counted. False: it is an event like any other, in its turn. Only an unbroken
- * chain of proofs counts, each sent before the lease of the one before it had ended: in a gap the
- * other host may have gone alone (S6).
+ * Renews the lease with a proof of quorum, sent at sent_ns, that arrives while the shell is still
+ * waiting for an action; a flush may take longer than the lease. Returns true if the proof was
+ * counted. If it returns false, the caller must queue the proof like any other event.
+ *
+ * Only an unbroken chain of proofs counts, each sent before the lease from the previous one had
+ * ended. In a gap, the other host may have continued alone (S6).
  */
 bool vc_prove(struct vc_state *s, uint64_t sent_ns);
-/* This event came before a proof and waits: the proof waits behind it. */
+/*
+ * Returns true if `e` reports the loss of the master or of quorum. While such an event is queued,
+ * later proofs must queue behind it, and not go to vc_prove().
+ */
 bool vc_holds_proofs(const struct vc_event *e);
 
 /* ---- what is shown and asked, derived from the state ----------------------------------------- */
@@ -350,50 +378,72 @@ struct vc_summary {
 	enum vt_colour colour;
 	bool uptodate;
 	int score;	       /* promotion score; -1: must not be promoted */
-	enum vc_reason reason; /* why not promotable or not green; NONE */
+	enum vc_reason reason; /* why it is not promotable or not green; or VC_R_NONE */
 };
 
-/* On the shell's clock: until when the guest may be told ahead of the peer. A shell
- * that was stopped must not find out by an event that comes later. */
+/*
+ * Returns the time (CLOCK_BOOTTIME, ns) until which writes may be acknowledged before the peer has
+ * them, or 0 if they may not. The shell compares it with its own clock, because a shell that was
+ * stopped would get an event too late.
+ */
 uint64_t vc_ahead_until(const struct vc_state *s);
-/* The other host wrote last, and may have acknowledged more than this one has. */
+/*
+ * Returns true if this paired copy may lack writes that the peer has acknowledged, because the peer
+ * wrote last and in mode async.
+ */
 bool vc_may_lack(const struct vc_state *s);
-/* Why the pair's mode is stricter than the one that this host's file says. */
+/*
+ * Returns the reason to report when the pair works in a stricter mode than `wanted`, the mode in
+ * this host's unit file.
+ */
 enum vc_reason vc_stricter_reason(enum vt_mode wanted);
 
-/* In a live move: nothing may be changed or opened for writing here, whatever the policy still is.
+/*
+ * Returns true if a live move forbids changing files or opening them for writing on this host,
+ * whatever the policy still allows.
  */
 bool vc_shuts_out_writers(const struct vc_state *s);
-/* A live move has taken the role to the peer, and the cluster manager has not followed yet. */
+/*
+ * Returns true if a live move has taken the primary role to the peer, and the cluster manager has
+ * not followed yet.
+ */
 bool vc_has_left(const struct vc_state *s);
 
-/* The state in the operators' words and the promotion score (docs/internals/PROTOCOL.md). */
+/*
+ * Returns the summary of the state at now_ns that operators see, with the promotion score
+ * (docs/internals/PROTOCOL.md).
+ */
 struct vc_summary vc_look(const struct vc_state *s, uint64_t now_ns);
 
-/* Time after which a lost link is not waited for any more before OUTDATE is sent. */
+/* How long a host waits for a lost link to return before it sends OUTDATE. */
 #define VC_RECONNECT_MS 1500
-/* A solo host that begins waits so long for what the peer, if its master is there, has to say. */
+/* How long a starting solo host waits for the peer's hello, if the peer's master is present. */
 #define VC_HEAR_MS 3000
-/* Limits of a drain and of a leave. */
+/* The time limits of a drain in each mode, and of a clean leave. This one is for mode sync. */
 #define VC_DRAIN_MS 3000
-/* Semi: the guest was told of what is drained; giving it up costs a resync. */
+/* Semi: the drained writes are already acknowledged, so giving them up costs a resync. */
 #define VC_DRAIN_TOLD_MS 10000
-/* Async: it may cost the writes themselves. The agent's demote has 60 s. */
+/* Async: giving up may lose the writes themselves. The agent's demote has 60 s. */
 #define VC_DRAIN_AHEAD_MS 40000
 #define VC_LEAVE_MS 3000
 /* A fence request is repeated at the earliest after this. */
 #define VC_FENCE_AGAIN_MS 60000
-/* A primary without proofs asks its secondary so often. */
+/* The interval at which a primary without proofs asks its secondary for a promise. */
 #define VC_ASK_MS 1000
 /* The promotion score of a host that a live move has brought the VM to: more than stickiness and
  * prefer together. */
 #define VC_SCORE_ARRIVED 10000
-/* That of a host whose guest is paused: less than a successor's, which Pacemaker then keeps. */
+/*
+ * The promotion score of a host whose guest is paused. It is less than a successor's, so that
+ * Pacemaker keeps the successor.
+ */
 #define VC_SCORE_PAUSED 590
-/* A live move ends so long after its agent has last asked for it. */
+/* A live move ends this long after its agent has last renewed it. */
 #define VC_MOVE_MS 15000
-/* An open waits so long for the role: at the destination, where the guest is paused meanwhile; at
- * the source, where it would be restarted otherwise. */
+/*
+ * How long an open for writing waits for the primary role: at the destination, where the guest is
+ * paused meanwhile, and back at the source, where it would otherwise be restarted.
+ */
 #define VC_HAND_OVER_MS 5000
 #define VC_WAY_BACK_MS 20000
 /* How long a FAIL_HELD request covers freezes that are noticed after it. */

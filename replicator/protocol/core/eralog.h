@@ -17,39 +17,43 @@ enum vc_compare {
 };
 
 /*
- * Compares two logs. Trailing pair eras that the other side lacks are ignored: a pair era in which
- * something was acknowledged is durable on both hosts (S5, TRAPS 14).
+ * Compares two era logs, and returns how their histories relate. Trailing pair eras that the other
+ * log lacks are ignored, because a pair era in which something was acknowledged is durable on both
+ * hosts (S5, TRAPS 14).
  */
 enum vc_compare vc_eralog_compare(const struct vc_eralog *a, const struct vc_eralog *b);
-/* The newest era that both hold, or NULL. */
+/* Returns the newest era that both logs hold, as a pointer into `a`, or NULL if there is none. */
 const struct vc_era *vc_eralog_common(const struct vc_eralog *a, const struct vc_eralog *b);
 /*
- * True if `other` holds an era that host `self` is sure to have recorded and `mine` lacks: one that
- * self began, or a pair era that both are known to have recorded. Then self's disk is older than
- * what the other remembers: put back from a copy, or its writes were lost.
+ * Returns true if the disk of the host in slot `self`, whose log is `mine`, is older than the other
+ * host remembers: it was restored from a copy, or has lost writes. That is so if `mine` lacks an
+ * era of `other` that self must have recorded: one that self began, or a pair era that both are
+ * known to have recorded. Returns false if `mine` is blank.
  */
 bool vc_eralog_rolled_back(const struct vc_eralog *mine, const struct vc_eralog *other,
 			   unsigned self);
 /*
- * The writer whose acknowledged writes within the lag bound are not in `other`'s history although
- * they may be in `mine`'s (async); VC_SLOTS: nobody.
+ * Returns the slot of the host whose last acknowledged writes (mode async, within the lag bound)
+ * may be in the history of `mine` but missing from that of `other`, or VC_SLOTS if there is none.
  */
 unsigned vc_eralog_tail_of(const struct vc_eralog *mine, const struct vc_eralog *other);
 /*
- * Who may have written last. Eras that were to be written in by both and that the other is not
- * known to have recorded don't count: nothing is written before it has. VC_SLOTS: nobody.
+ * Returns the slot of the host that may have written last, or VC_SLOTS if none has. Pair eras that
+ * are not confirmed are ignored, because nothing is written before both hosts have recorded them.
  */
 unsigned vc_eralog_last_writer(const struct vc_eralog *log);
-/* The last era, or NULL for a blank log. */
+/* Returns the last era of the log, or NULL if the log is blank. */
 const struct vc_era *vc_eralog_last(const struct vc_eralog *log);
 /*
- * Appends an era after the last one. A full log drops its oldest eras first; that is safe only when
- * both hosts hold the whole log, so callers trim when they pair (vc_eralog_trim) and a full log
- * here is refused: false.
+ * Appends an era with the next number. Returns true, or false without a change if the log is full.
+ * Dropping old eras is safe only when both hosts hold the whole log, so callers make room with
+ * vc_eralog_trim() when they pair.
  */
 bool vc_eralog_append(struct vc_eralog *log, uint64_t id, unsigned writer, unsigned members,
 		      unsigned flags);
-/* Keeps the newest `keep` eras. Only when both hosts hold the same log (TRAPS 18). */
+/*
+ * Drops all but the newest `keep` eras. Call it only when both hosts hold the same log (TRAPS 18).
+ */
 void vc_eralog_trim(struct vc_eralog *log, uint32_t keep);
 
 #endif

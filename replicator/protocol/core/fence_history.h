@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What a fencing history says about each node, reduced to what a gate may use
- * (docs/internals/PROTOCOL.md): which off or reboot succeeded last, as an opaque identity, and
- * whether one is under way. Unfencing ("on") proves nothing. Callers compare identities for being
- * different, never for being newer: the clocks of several hosts, which may be set, stand behind the
- * times. No system calls.
+ * Reduces a fencing history to what the gate may use (docs/internals/PROTOCOL.md). For each node,
+ * that is an opaque id of the last successful off or reboot, its record, and whether one is under
+ * way. Unfencing ("on") proves nothing. Callers only test records for inequality, never for being
+ * newer, because the times come from several hosts' clocks, which may be set. Nothing here makes a
+ * system call.
  */
 #ifndef VMTWIN_PROTOCOL_CORE_FENCE_HISTORY_H
 #define VMTWIN_PROTOCOL_CORE_FENCE_HISTORY_H
@@ -15,7 +15,7 @@
 
 #include "base/conf/unitconf.h"
 
-#define VT_FENCE_NODES 64	/* nodes told apart; more: -E2BIG */
+#define VT_FENCE_NODES 64	/* the most nodes; more give -E2BIG */
 #define VT_FENCE_LINE_MAX 24576 /* bytes of one snapshot as text */
 
 enum vt_fence_state {
@@ -37,7 +37,7 @@ struct vt_fence_node {
 	char name[VT_HOST_NAME_MAX + 1];
 	uint64_t record; /* identity of its last successful off or reboot; 0: none */
 	bool pending;
-	int64_t last_s, last_ns; /* while reducing only */
+	int64_t last_s, last_ns; /* when that completed; only for vt_fence_add() */
 };
 
 struct vt_fence_snapshot {
@@ -47,9 +47,13 @@ struct vt_fence_snapshot {
 	struct vt_fence_node node[VT_FENCE_NODES];
 };
 
-/* Takes one entry into account; entries may come in any order. 0 or -E2BIG (too many nodes). */
+/*
+ * Merges one entry of the history into the snapshot. Entries may come in any order; all but pending
+ * or successful off and reboot actions are ignored. Returns 0, or -E2BIG if there are too many
+ * nodes.
+ */
 int vt_fence_add(struct vt_fence_snapshot *snap, const struct vt_fence_entry *entry);
-/* The node's part of a snapshot, or NULL: the history has nothing about it. */
+/* Returns the snapshot's entry for the node `name`, or NULL if the history has nothing about it. */
 const struct vt_fence_node *vt_fence_find(const struct vt_fence_snapshot *snap, const char *name);
 
 /*
@@ -57,7 +61,7 @@ const struct vt_fence_node *vt_fence_find(const struct vt_fence_snapshot *snap, 
  * For a gate a record must change only when something was fenced: what was seen once never counts
  * as new, and what vanished stays the last one.
  */
-#define VT_FENCE_SEEN 32 /* records remembered a node; the oldest is forgotten */
+#define VT_FENCE_SEEN 32 /* records kept for each node; the oldest is dropped */
 
 struct vt_fence_memory {
 	unsigned nodes;
@@ -69,15 +73,18 @@ struct vt_fence_memory {
 	} node[VT_FENCE_NODES];
 };
 
-/* Learns from a known snapshot and replaces its records by the last new ones. Unknown: no
- * effect. */
+/*
+ * Adds the snapshot's records to `memory`, and then sets each node's record in the snapshot to the
+ * last one that was new when it was seen. Does nothing if snap->known is false.
+ */
 void vt_fence_remember(struct vt_fence_memory *memory, struct vt_fence_snapshot *snap);
 
 /*
- * What was told as it happened. Fencers give each other their histories up to half a minute after
- * they met: an old entry that comes late would look like a fencing since the pairing, in the
- * history of a host that was rebooted. And a clock that was set back hides a new entry behind an
- * older one. So the history says what is under way; what was done counts from hearing it.
+ * Counts the fencings that were announced as they happened. The history cannot replace that.
+ * Fencers exchange their histories up to half a minute after they meet, so on a rebooted host an
+ * old entry that arrives late would look like a fencing since the pairing. And a clock that was set
+ * back hides a new entry behind an older one. So the history only shows what is under way, and a
+ * completed fencing counts from its announcement.
  */
 struct vt_fence_live {
 	uint64_t nonce; /* of this listener: drawn at its start, not 0 */
@@ -88,21 +95,30 @@ struct vt_fence_live {
 	} node[VT_FENCE_NODES];
 };
 
-/* A fencing has just succeeded. Others than off and reboot are passed over. 0 or -E2BIG (too many
- * nodes). */
+/*
+ * Counts a fencing of `target` that has just succeeded. Actions other than off and reboot are
+ * ignored. Returns 0, or -E2BIG if there are too many nodes.
+ */
 int vt_fence_heard(struct vt_fence_live *live, const char *target, const char *action);
-/* Replaces a known snapshot's records by what was heard: another one after each fencing, 0: none
- * heard yet. 0 or -E2BIG. */
+/*
+ * Replaces the records of a known snapshot by values derived from `live`. A node's record then
+ * changes with each announced fencing, and is 0 before the first. Returns 0, or -E2BIG if there are
+ * too many nodes.
+ */
 int vt_fence_apply(const struct vt_fence_live *live, struct vt_fence_snapshot *snap);
 
 /*
- * One snapshot as a line of text, "known READ_NS NODE RECORD PENDING ...\n" or "unknown READ_NS\n",
- * between the watcher and the master. Format returns the length in bytes or -EMSGSIZE; parse takes
- * a line of len bytes with or without its newline, 0 or -EBADMSG.
+ * Writes the snapshot to `out` as the line that the watcher sends to the master: "known READ_NS
+ * NODE RECORD PENDING ...\n" or "unknown READ_NS\n". Returns its length in bytes, or -EMSGSIZE if
+ * it does not fit into `cap`.
  */
 int vt_fence_format(const struct vt_fence_snapshot *snap, char *out, size_t cap);
+/*
+ * Parses a line from vt_fence_format(), of `len` bytes with or without its newline, into `snap`.
+ * Returns 0, or -EBADMSG.
+ */
 int vt_fence_parse(struct vt_fence_snapshot *snap, const char *line, size_t len);
-/* With a node's name and a newline, a line of its own: a fencing of it has just failed. */
+/* The prefix of the line "failed NODE\n", which reports that a fencing of NODE has just failed. */
 #define VT_FENCE_FAILED "failed "
 
 #endif

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * When a host ends itself because it has no proof any more that the cluster is with it (self_fence
- * and watchdog, vmtwind.conf(5)). Pure. Times are CLOCK_BOOTTIME in nanoseconds. Reasons:
- * docs/reference/FENCING-DETAILS.md.
+ * Self-fencing: decides when a host ends itself because it no longer has proofs of quorum
+ * (self_fence and watchdog in vmtwind.conf(5)). The functions are pure, and times are
+ * CLOCK_BOOTTIME in nanoseconds. docs/reference/FENCING-DETAILS.md has the reasons.
  */
 #ifndef VMTWIN_PROTOCOL_CORE_GUARD_H
 #define VMTWIN_PROTOCOL_CORE_GUARD_H
@@ -11,35 +11,47 @@
 #include <stdint.h>
 
 struct vc_guard {
-	bool armed;	 /* it is asked for, and was not taken back */
-	bool self_fence; /* not by the watchdog alone */
+	bool armed;	 /* the guard was requested, and not withdrawn since */
+	bool self_fence; /* the host ends itself actively, not only by the watchdog */
 	bool ending;	 /* the host is being ended already */
-	/* the last proof; 0: none since it was armed: there is nothing to end */
+	/* time of the last proof; 0 if none came since arming, so that there is nothing to end */
 	uint64_t proof_ns;
-	uint64_t own_ns;      /* what a host counts on of its longest lease (vt_timing_own_ms) */
-	uint64_t watchdog_ns; /* it bites so long after it was fed last; 0: there is none */
+	uint64_t own_ns;      /* the usable part of the longest lease (vt_timing_own_ms) */
+	uint64_t watchdog_ns; /* the watchdog's timeout; 0: there is no watchdog */
 	/* before this moment it does not end itself: it waits for a first proof */
 	uint64_t grace_ns;
 };
 
 enum vc_guard_act {
-	VC_GUARD_FEED = 1,   /* the watchdog, if there is one */
-	VC_GUARD_STARVE = 2, /* not any more: it bites before the lease is over */
+	VC_GUARD_FEED = 1,   /* feed the watchdog, if there is one */
+	VC_GUARD_STARVE = 2, /* stop feeding it, so that it fires before the lease is over */
 	VC_GUARD_END = 4     /* the host ends itself now */
 };
 
-/* Proofs come every second: one so young needs no arithmetic. */
+/* Proofs come every second. While the last is younger than this, the watchdog is always fed. */
 #define VC_GUARD_FRESH_MS 2000
 
-/* A set of enum vc_guard_act; empty while the host is being ended. Asked twice a second. */
+/*
+ * Returns what the host must do now, as a bit mask of enum vc_guard_act, or 0 while the host is
+ * already being ended. It is called twice a second.
+ */
 unsigned vc_guard(const struct vc_guard *g, uint64_t now_ns);
-/* A watchdog of that time can be starved early enough. */
+/*
+ * Returns true if a watchdog with this timeout can be starved early enough, that is, if the timeout
+ * is at most half of own_ns, the usable part of the lease.
+ */
 bool vc_guard_watchdog_fits(uint64_t watchdog_ns, uint64_t own_ns);
-/* The proofs that an earlier life had are over, or so nearly that a watchdog can't be armed on
- * them. */
+/*
+ * Returns true if the lease from the last proof, which an earlier run may have received, has
+ * expired, or would expire before a watchdog armed now fires. Returns false if there is no proof.
+ */
 bool vc_guard_overdue(const struct vc_guard *g, uint64_t now_ns);
 
-/* The lease that others must wait for. A watchdog keeps its time when the lease gets shorter. */
+/*
+ * Returns the lease that other hosts must wait for: lease_ms, raised if necessary to the shortest
+ * lease that fits watchdog_ms, because a watchdog keeps its timeout when the lease gets shorter.
+ * Returns 0 if lease_ms is 0.
+ */
 uint32_t vc_guard_lease_ms(uint32_t lease_ms, uint32_t watchdog_ms);
 
 #endif

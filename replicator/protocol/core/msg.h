@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Messages between the cores of the two hosts, as values; their bytes: wire/coremsg.h. */
+/* The messages between the cores of the two hosts, as structs. wire/coremsg.h encodes them. */
 #ifndef VMTWIN_PROTOCOL_CORE_MSG_H
 #define VMTWIN_PROTOCOL_CORE_MSG_H
 
@@ -30,10 +30,10 @@ enum vc_msg_type {
 	VC_M_MOVE,   /* source: it begins */
 	VC_M_WANT,   /* an open for writing waits here; id 0: a promotion does, outside of a move */
 	VC_M_GIVE,   /* I am secondary, and nothing was written here since the pause began */
-	VC_M_REFUSE, /* it is over here */
+	VC_M_REFUSE, /* the move is refused, or has ended on the sender */
 };
 
-/* ERA_NO's request: nothing is refused, the speaker's file says another mode. */
+/* As the request of an ERA_NO: nothing is refused, but the sender's unit file has another mode. */
 enum { VC_MODE_NEWS = 1 };
 
 enum vc_role { VC_SECONDARY, VC_PROMOTING, VC_PRIMARY, VC_DEMOTING };
@@ -41,7 +41,7 @@ enum vc_role { VC_SECONDARY, VC_PROMOTING, VC_PRIMARY, VC_DEMOTING };
 struct vc_hello {
 	uint8_t unit_id[16];
 	uint64_t incarnation; /* of the worker */
-	uint64_t nonce;	      /* names exactly this content; never 0 */
+	uint64_t nonce;	      /* identifies exactly this content; never 0 */
 	uint64_t echo;	      /* nonce of the peer's hello that the sender holds, 0: none */
 	uint64_t pairing;     /* pairing that the sender could resume, 0: none */
 	enum vc_standing standing;
@@ -57,11 +57,17 @@ struct vc_hello {
 struct vc_msg {
 	enum vc_msg_type type;
 	uint64_t pairing; /* or nonce of a ping */
-	uint64_t request; /* OUTDATE names itself, OUTDATED and REFUSED what they answer; 0:
-			   * unasked; RESUME: which end of the stream the speaker is; ASK, PROMISE:
-			   * when it was asked; PAIR, ERA: the mode that the speaker's file says;
-			   * PAIRED, ERA_OK: the mode agreed on. Both 0 in releases that know only
-			   * sync */
+	/*
+	 * The meaning depends on the type.
+	 *
+	 * OUTDATE: the id of this request. OUTDATED, REFUSED: the id that they answer; 0 if
+	 * unasked. RESUME: which end of the stream the sender is. ASK, PROMISE: the time of the
+	 * ASK. MOVE, WANT, GIVE, REFUSE: the id of the move.
+	 *
+	 * PAIR, ERA: the mode in the sender's unit file. PAIRED, ERA_OK: the agreed mode. Both are
+	 * 0 in releases that know only sync.
+	 */
+	uint64_t request;
 	union {
 		struct vc_hello hello;
 		struct vc_eralog log; /* PAIR, ERA */

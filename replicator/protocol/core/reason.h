@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Why the core did, or does not, something: one list for the unit's log, for agents' exit reasons
- * and for `vmtwin explain`. Each text says what is so and what helps. %P stands for the peer's
- * name. In a command, UNIT stands for the unit and HOST for the host that says it: whoever
- * shows the text puts the names in (base/text/text.h).
+ * The reasons why the core does or refuses something. One list serves the unit's log, the agents'
+ * exit reasons and `vmtwin explain`. Each text states the situation and what helps. %P stands for
+ * the peer's name. In a command, UNIT stands for the unit and HOST for the reporting host; the code
+ * that shows the text fills the names in (base/text/text.h).
  */
 #ifndef VMTWIN_PROTOCOL_CORE_REASON_H
 #define VMTWIN_PROTOCOL_CORE_REASON_H
@@ -157,9 +157,9 @@ enum vc_reason {
 	    VC_R_COUNT
 };
 
-/* The text with %P still in it. */
+/* Returns the reason's static text, with placeholders such as %P unexpanded, or "" if unknown. */
 const char *vc_reason_text(enum vc_reason reason);
-/* The name as in VC_REASONS, for traces. */
+/* Returns the reason's name in VC_REASONS, for traces, or "?" if it is unknown. */
 const char *vc_reason_name(enum vc_reason reason);
 
 #endif

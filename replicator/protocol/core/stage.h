@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * When an interrupted resync goes on by the maps (docs/internals/RESYNC.md, "Stages of a resync").
- * At a stage, all that has been compared is on both disks, and both maps get its id. From then on
- * the source names what is left and what it sends, and the target names what it receives. Pure.
+ * The pure rule for when an interrupted resync may continue from the maps of changes
+ * (docs/internals/RESYNC.md, "Stages of a resync").
+ *
+ * At a stage, everything compared so far is on both disks, and both maps get the stage's id. From
+ * then on the source's map names what is left and what it sends, and the target's map names what it
+ * receives.
  */
 #ifndef VMTWIN_PROTOCOL_CORE_STAGE_H
 #define VMTWIN_PROTOCOL_CORE_STAGE_H
@@ -13,7 +16,7 @@
 /* What a host's map says of the last resync. */
 struct vc_stage_note {
 	uint64_t id;   /* of the last stage; 0: none was reached */
-	uint64_t next; /* source: the target may have this one already; 0: no */
+	uint64_t next; /* source: a later stage that the target may already have; 0: none */
 	/*
 	 * The map was read from a file that was written in the middle of that resync. A target has
 	 * forgotten what it received. A source can't tell a crash from an older copy of its disk,
@@ -22,7 +25,10 @@ struct vc_stage_note {
 	bool crashed;
 };
 
-/* The two maps together name every difference. */
+/*
+ * Returns true if the two maps together name every difference, so that the resync can continue from
+ * them: both are of the same stage, and at most one of the hosts has crashed.
+ */
 bool vc_stages_fit(const struct vc_stage_note *source, const struct vc_stage_note *target);
 
 #endif

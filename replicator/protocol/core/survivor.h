@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * In a cluster of two without a third vote, a host that boots gets no quorum before it has seen the
- * other one. May it stop waiting? That only lets Pacemaker fence the other host and start the
- * units; each worker still judges its own data (S8). Pure.
+ * The pure rule for starting alone. In a cluster of two without a third vote, a host that boots
+ * gets no quorum until it has seen the other one. This decides when it may stop waiting. That only
+ * lets Pacemaker fence the other host and start the units; each worker still judges its own data
+ * (S8).
  */
 #ifndef VMTWIN_PROTOCOL_CORE_SURVIVOR_H
 #define VMTWIN_PROTOCOL_CORE_SURVIVOR_H
@@ -19,8 +20,12 @@ struct vc_survivor {
 	bool struck;
 };
 
+/* Returns true if this copy is known to be the newest: its standing is solo, without a fork. */
 bool vc_is_newest(const struct vc_durable *d);
-/* Seconds until it stops waiting. 0: now; -1: not without a person. */
+/*
+ * Returns the seconds until the host may stop waiting for the other one, 0 if it may now, or -1 if
+ * only an operator can decide that.
+ */
 long vc_survivor_left_s(const struct vc_survivor *s);
 
 #endif

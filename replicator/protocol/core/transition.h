@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Every change of a unit's state on one host: one table that the core moves by,
- * docs/internals/STATE-MACHINE.md is written from, and the tests count coverage of. A row: name,
- * machine, the states it may leave, the state it enters, why. take() in transition.c is the only
- * function that changes these states.
+ * The transition table of a unit's state machines on one host. The core obeys it,
+ * docs/internals/STATE-MACHINE.md is generated from it, and the tests measure their coverage by it.
+ * Each row has a name, a machine, the states that it may leave, the state that it enters, and a
+ * reason. take() in transition.c is the only function that changes these states.
  */
 #ifndef VMTWIN_PROTOCOL_CORE_TRANSITION_H
 #define VMTWIN_PROTOCOL_CORE_TRANSITION_H
@@ -150,9 +150,12 @@ struct vc_taken {
 extern const struct vc_transition_row vc_transitions[VC_T_COUNT];
 extern const char *const vc_machine_names[VC_MACHINES];
 
-/* Name of a state of a machine, NULL if there is none; states count from 0. */
+/*
+ * Returns the static name of a machine's state, or NULL if it has no state with that number. States
+ * count from 0.
+ */
 const char *vc_machine_state_name(enum vc_machine machine, unsigned state);
-/* The state that a machine is in. */
+/* Returns the current state of `machine` in `s`, as a value of that machine's enum. */
 unsigned vc_machine_state(const struct vc_state *s, enum vc_machine machine);
 
 #endif

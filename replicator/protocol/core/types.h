@@ -20,7 +20,7 @@ enum { VC_SLOTS = 2 };
 enum vc_standing {
 	VC_SYNCING = 1, /* inconsistent: a resync overwrites the store, or nothing is there yet */
 	VC_OUTDATED,	/* consistent but old: the peer may hold acknowledged writes that we lack */
-	VC_PAIRED,	/* the last era was a pair: whether the peer went on alone is to be shown */
+	VC_PAIRED,	/* the last era was a pair; the peer may have continued alone since */
 	VC_SOLO,	/* we hold acknowledged writes that the peer lacks */
 };
 
@@ -51,10 +51,13 @@ struct vc_eralog {
 /* What is durable. Nothing else of a unit's state outlives its worker. */
 struct vc_durable {
 	uint8_t unit_id[16]; /* all zero: not known yet (a new, empty second host) */
-	/* Whose memory held the unflushed writes of the last pair era, to tell whether it has
-	 * survived: the boot's page cache or, in mode semi, one worker's (mode.c); all
-	 * VC_BOOT_FLUSHED: stopped cleanly since, nothing of them is left in a cache; half
-	 * of it VC_BOOT_AHEAD: mode async, the last writer may be ahead. */
+	/*
+	 * Identifies the memory that held the unflushed writes of the last pair era, to show
+	 * whether they have survived. It is the boot's id for the page cache, or in mode semi one
+	 * worker's (mode.c). If all bytes are VC_BOOT_FLUSHED, the worker has stopped cleanly
+	 * since, and no cache holds any of them. If the second half is VC_BOOT_AHEAD, the mode was
+	 * async, and the last writer may be ahead.
+	 */
 	uint8_t boot_id[16];
 	enum vc_standing standing;
 	uint32_t lease_ms; /* agreed at the last pairing; 0: never paired */
@@ -66,7 +69,10 @@ struct vc_durable {
 	struct vc_eralog log;
 };
 
-/* In the last pair era a flush may have been acknowledged that only one host has: mode async. */
+/*
+ * Returns true if the last pair era ran in mode async, so that a flush may have been acknowledged
+ * that only one host has.
+ */
 bool vc_ran_ahead(const struct vc_durable *d);
 
 #endif

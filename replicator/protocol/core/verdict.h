@@ -1,8 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * May fence_vmtwin say that another host has ended its VMs? A pure function of what this host's
- * master has seen. Rules and reasons: docs/reference/FENCING-DETAILS.md; TRAPS 16. Times are
- * CLOCK_BOOTTIME in nanoseconds, 0: not so.
+ * Decides whether fence_vmtwin may report that another host has ended its VMs. The verdict is a
+ * pure function of what this host's master has observed.
+ *
+ * A host that still answers is ordered to end itself. A silent host counts as fenced when its
+ * leases must have expired while this host had the vote without a break.
+ * docs/reference/FENCING-DETAILS.md and TRAPS 16 have the rules and their reasons. Times are
+ * CLOCK_BOOTTIME in nanoseconds; a time of 0 means that the condition does not hold.
  */
 #ifndef VMTWIN_PROTOCOL_CORE_VERDICT_H
 #define VMTWIN_PROTOCOL_CORE_VERDICT_H
@@ -10,18 +14,18 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* A host that has come back is not ended by a request that may be older than its return. */
+/* For this long after its return a host is not ended, because the request may be older. */
 #define VC_RETURN_GRACE_MS 20000
-/* The two hosts learn of a return by no more than this apart. */
+/* The two hosts notice a return at most this far apart. */
 #define VC_RETURN_APART_MS 5000
-/* A host that is back so soon after it was missed is not switched off. */
+/* A host that returns within this time after it was missed is not switched off. */
 #define VC_HICCUP_MS 10000
-/* After an outage the ports of a switch come back one by one: the other host has so long. */
+/* The other host's time to return after an outage, as a switch's ports come back one by one. */
 #define VC_PATIENCE_MS 60000
-/* An order that was obeyed shows its effect by then. */
+/* An order that was obeyed must take effect within this time. */
 #define VC_ORDER_LIMIT_MS 30000
 
-/* How the order to end itself has gone (a member whose vmtwind lives). */
+/* The progress of the order to end itself, which goes to a member whose vmtwind is alive. */
 enum vc_order { VC_ORDER_NONE, VC_ORDER_SENT, VC_ORDER_OBEYED, VC_ORDER_FAILED };
 
 struct vc_fence_facts {
@@ -29,10 +33,10 @@ struct vc_fence_facts {
 	bool third_vote;     /* quorum tells the two sides of a split apart */
 	bool witness;	     /* this host has witnesses: they are needed too */
 	bool allow_unfenced; /* every unit accepts a fork rather than a stop */
-	bool lease_known;    /* of every unit */
+	bool lease_known;    /* the lease of every unit is known */
 	uint32_t wait_ms;    /* vt_timing_fence_ms() of the longest lease */
 
-	/* Without a break since. */
+	/* Since when this host has had quorum, and has reached its witnesses, without a break. */
 	uint64_t quorate_ns, witness_ns;
 
 	/* The other host. */
@@ -40,12 +44,12 @@ struct vc_fence_facts {
 	bool member; /* of the cluster's membership */
 	/* its vmtwind is in the group (it may hang: then it is silent all the same) */
 	bool daemon;
-	uint64_t member_ns; /* it has been a member since */
+	uint64_t member_ns; /* since when it has been a member */
 	uint64_t ended_ns;  /* when it left the membership after it had obeyed an order */
-	/* nothing was heard of its vmtwind, nor did its membership change, since */
+	/* since when its vmtwind has been silent, and its membership unchanged */
 	uint64_t silent_ns;
 
-	/* when an outage of this host ended, if the other one is missed since */
+	/* when an outage of this host ended, if the other host has been missing since */
 	uint64_t outage_ns;
 
 	/* This request. */
@@ -55,88 +59,119 @@ struct vc_fence_facts {
 	uint64_t order_ns;
 };
 
-/* The longest lease of another host's units, by its proofs. */
+/* The longest lease of another host's units, as reported in its proofs. */
 struct vc_told_lease {
 	uint32_t ms;
-	uint64_t told_ns; /* last; 0: it has told none */
+	uint64_t told_ns; /* when it was last reported; 0: never */
 };
 
-/* A shorter one counts when the one before has certainly run out. */
+/*
+ * Records a lease that the other host has reported, capped at VC_LEASE_MAX_MS. A shorter lease is
+ * ignored until the previous one has certainly expired, after twice its length.
+ */
 void vc_lease_told(struct vc_told_lease *l, uint32_t lease_ms, uint64_t now_ns);
 
-/* What has become of another host, as its going is told. */
+/* What this host has observed of another host's membership and vmtwind. */
 struct vc_seen {
-	uint64_t member_ns; /* a member since */
+	uint64_t member_ns; /* since when it has been a member; 0: it is none */
 	uint64_t left_ns;   /* when it left the membership last */
-	/* its vmtwind out of the group, and no leaving of the membership, since */
+	/* since when its vmtwind has been out of the group; restarts when the host leaves */
 	uint64_t silent_ns;
 };
 
+/* Records whether the quorum service reports the other host as a member at now_ns. */
 void vc_seen_member(struct vc_seen *s, bool member, uint64_t now_ns);
-/* It left the membership, as the group tells: earlier than quorum does, which may wait for its
- * device. */
+/*
+ * Records that the other host has left the membership, and restarts the count of its silence. CPG
+ * reports that earlier than the quorum service, which may wait for its device.
+ */
 void vc_seen_left(struct vc_seen *s, uint64_t now_ns);
-/* also at the beginning, when it is not there */
+/*
+ * Records that the other host's vmtwind has joined the group (`there`) or left it. Call it at
+ * startup too, if that vmtwind is absent.
+ */
 void vc_seen_daemon(struct vc_seen *s, bool there, uint64_t now_ns);
-/* Since when something is so without a break: *since. */
+/*
+ * Tracks since when a condition has held without a break. Sets *since_ns to 0 if `so` is false, and
+ * to now_ns if `so` is true and *since_ns was 0.
+ */
 void vc_seen_since(uint64_t *since_ns, bool so, uint64_t now_ns);
 
-/* Nothing proves quorum for so long: it was not without a break. Proofs come every second. */
+/* A gap this long between proofs counts as a break in quorum. Proofs come every second. */
 #define VC_PROOF_GAP_MS 3000
-/* In the group, and nothing is heard of it for so long: it hangs. It speaks every second. */
+/* A vmtwind in the group that is silent this long counts as hung. It sends every second. */
 #define VC_HEARD_GAP_MS 5000
-/* corosync has not told its votes and times for so long: nothing is confirmed on them. */
+/* Nothing is confirmed if corosync's votes and timeouts were last read this long ago. */
 #define VC_VOTES_STALE_MS 15000
 
 /* What this host knows of its own side having the vote. */
 struct vc_vote {
-	uint64_t told_ns; /* corosync says so without a break since */
+	uint64_t told_ns; /* since when corosync has reported quorum without a break */
 	/* the last own proof; and since when they have come without a gap */
 	uint64_t proof_ns, proof_since_ns;
 	uint64_t votes_ns; /* when votes and times were read last */
 };
 
+/* Records whether corosync reports quorum at now_ns. */
 void vc_vote_told(struct vc_vote *v, bool quorate, uint64_t now_ns);
-/* Sent through the cluster at sent_ns, by a host that was quorate then. */
+/* Records a proof of quorum, which this host sent through the cluster at sent_ns while quorate. */
 void vc_vote_proof(struct vc_vote *v, uint64_t sent_ns);
-/* Votes and times have been read: what was waited with others counts for nothing. */
+/*
+ * Records that corosync's votes and timeouts were read at now_ns. If they have changed, the time
+ * with quorum starts again, because waiting under other values counts for nothing.
+ */
 void vc_vote_read(struct vc_vote *v, bool changed, uint64_t now_ns);
-/* Proofs come: nothing hangs here. */
+/* Returns true if the last proof is younger than VC_PROOF_GAP_MS, so nothing hangs on this host. */
 bool vc_vote_proved(const struct vc_vote *v, uint64_t now_ns);
-/* The vote is this side's without a break since: told and proved all the time. What a host is told
- * after it hung was perhaps not so meanwhile. 0: it is not, or nothing is known of the votes. */
+/*
+ * Returns the time since which this side has had the vote without a break, both reported by
+ * corosync and proved. The report alone is not enough, because a host that hung may have missed a
+ * change. Returns 0 if it does not have the vote, or if the votes are unknown or stale.
+ */
 uint64_t vc_vote_since(const struct vc_vote *v, uint64_t now_ns);
 
 /* The times in which this host itself was cut off. */
 struct vc_outage {
-	uint64_t proof_ns; /* the last one that the witnesses cover too */
+	uint64_t proof_ns; /* the last proof of quorum that the witnesses cover too */
 	uint64_t ended_ns;
 };
 
-/* gap_ms: vt_timing_outage_ms(). */
+/*
+ * Records a proof of quorum at proof_ns. If it comes gap_ms (vt_timing_outage_ms()) or more after
+ * the previous one, it marks the end of an outage of this host.
+ */
 void vc_outage_proof(struct vc_outage *o, uint64_t proof_ns, uint32_t gap_ms);
-/* For vc_fence_facts.outage_ns. */
+/*
+ * Returns when this host's last outage ended, if the other host `s` left before then and is still
+ * missing, and 0 otherwise. That is the value of vc_fence_facts.outage_ns.
+ */
 uint64_t vc_outage_of(const struct vc_outage *o, const struct vc_seen *s);
 
-/* Since when nothing is heard of the other host: not in the group, or hanging there. heard_ns: its
- * last word. 0: it is heard. */
+/*
+ * Returns the time since which the other host has been silent, because its vmtwind is out of the
+ * group or hangs, or 0 if it is not silent. heard_ns is the time of its last message.
+ */
 uint64_t vc_silent_since(const struct vc_seen *s, uint64_t heard_ns, uint64_t now_ns);
 
 /*
- * An order to end a node has arrived, and the other host of it (who gave it, or who is to end) is
- * seen like this: it was given before the two were apart, and corosync has kept it over the break.
- * After a return none is given for VC_RETURN_GRACE_MS.
+ * Returns true if an order to end a node, which has just arrived, is stale: it was given before the
+ * two hosts were apart, and corosync has kept it over the break. `s` describes the other host,
+ * which has given the order or is its target. The test relies on no order being given for
+ * VC_RETURN_GRACE_MS after a return.
  */
 bool vc_order_is_late(const struct vc_seen *s, uint64_t now_ns);
 
-/* It obeyed an order, left the membership for that (ended_ns), and has not been back since. */
+/*
+ * Returns true if the other host has obeyed the order, left the membership for that at ended_ns,
+ * and has not been back since.
+ */
 bool vc_seen_stays_ended(const struct vc_seen *s, enum vc_order order, uint64_t ended_ns);
 
 enum vc_fence_state {
 	VC_FENCE_WAITING,
 	VC_FENCE_ORDER, /* send the order to end itself, then ask again */
 	VC_FENCE_DONE,
-	VC_FENCE_REFUSED, /* for good: ask anew */
+	VC_FENCE_REFUSED, /* final for this request; only a new one can succeed */
 };
 
 enum vc_fence_why {
@@ -164,19 +199,33 @@ enum vc_fence_why {
 struct vc_fence_verdict {
 	enum vc_fence_state state;
 	enum vc_fence_why why;
-	uint64_t left_ns; /* waiting for silence: at least so long yet, if nothing breaks */
+	uint64_t left_ns; /* while waiting: the least time left, if nothing breaks */
 };
 
 #define VC_LEASE_MAX_MS 600000	  /* as vmtwin-unit(5) */
 #define VC_LEASE_DEFAULT_MS 30000 /* by which a host without units arms its watchdog */
-/* How long another host's leases may last. longest_ms: that this host has, or any node has told; 0:
- * none. told: that host has told its own, even if it has no units. */
+/*
+ * Returns how long another host's leases may last, in ms. That is longest_ms, the longest lease
+ * that this host has or any node has reported. If longest_ms is 0, it is VC_LEASE_DEFAULT_MS if
+ * `told` (that host has reported, even without units), and VC_LEASE_MAX_MS otherwise.
+ */
 uint32_t vc_fence_lease_ms(uint32_t longest_ms, bool told);
 
+/*
+ * Returns the verdict on a fencing request at now_ns, with its reason: keep waiting, send the
+ * order, done (the other host has certainly ended its VMs), or refused.
+ */
 struct vc_fence_verdict vc_fence_verdict(const struct vc_fence_facts *f, uint64_t now_ns);
-/* May a power device be used against it now? This "done" does not say that anything has ended. */
+/*
+ * Returns whether a power device may be used against the other host now: VC_FENCE_DONE if it may,
+ * and otherwise VC_FENCE_WAITING or VC_FENCE_REFUSED. Here "done" does not mean that anything has
+ * ended.
+ */
 struct vc_fence_verdict vc_power_verdict(const struct vc_fence_facts *f, uint64_t now_ns);
-/* The set-up alone: VC_WHYS, or why no request could ever succeed. */
+/*
+ * Checks only the set-up. Returns VC_WHYS if fencing can work, and otherwise the reason why no
+ * request could succeed: VC_WHY_NO_WITNESS or VC_WHY_LEASE_UNKNOWN.
+ */
 enum vc_fence_why vc_fence_setup(const struct vc_fence_facts *f);
 
 #endif
