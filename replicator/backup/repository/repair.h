@@ -13,11 +13,12 @@
 
 struct backup_repair {
 	size_t bad_files;	 /* files that will lose their unreadable data */
-	size_t missing_files;	 /* restic forgets them; borg does not tell their number */
+	size_t missing_files;	 /* restic forgets them; borg does not report their number */
 	bool takes_whole_files;	 /* restic before 0.17 cannot save the sound rest of a file */
 	size_t foreign_archives; /* archives that this pair has not made */
 	char
-	    kept_at[VT_PATH_MAX + 64]; /* for the files that are replaced; "": it cannot keep any */
+	    /* the folder that keeps the replaced files; "" if none can be kept */
+	    kept_at[VT_PATH_MAX + 64];
 };
 
 /*

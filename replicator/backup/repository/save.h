@@ -57,7 +57,7 @@ int backup_delete_incomplete(const struct backup_repository *r, const char *unit
 			     struct vt_fail *fail);
 /*
  * Returns true if old points are to be pruned: the engine is borg or restic, and `keep` is not
- * "all". Only then may backup_prune(), backup_compact() and backup_make_room() be called.
+ * "all". Only then may backup_prune() be called, or units be passed to backup_make_room().
  */
 bool backup_prunes(const struct backup_conf *conf);
 /*
@@ -70,8 +70,9 @@ int backup_prune(const struct backup_repository *r, const char *unit, struct vt_
  */
 int backup_compact(const struct backup_repository *r, struct vt_fail *fail);
 /*
- * Makes room in a full repository: prunes the points of `count` units, frees their space, and
- * refreshes r->points. Returns 0, or a negative errno with a message in `fail`.
+ * Makes room in a full repository: prunes the points of `count` units, which may be 0, frees the
+ * space of all deleted points, and refreshes r->points. Returns 0, or a negative errno with a
+ * message in `fail`.
  */
 int backup_make_room(struct backup_repository *r, char *const *units, int count,
 		     struct vt_fail *fail);

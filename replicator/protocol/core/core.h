@@ -30,7 +30,7 @@ enum vc_phase {
 	VC_SRC_END,  /* recorded as paired here, waiting for the target to have done so */
 	VC_TARGET,   /* resync runs to here */
 	VC_INSYNC,   /* both hold the same */
-	VC_LOST,     /* was in sync until the link broke; the stream can still resume */
+	VC_LOST,     /* was in sync until the link broke; nothing is discarded yet */
 	VC_PHASES
 };
 
@@ -89,10 +89,7 @@ struct vc_use {
 	uint32_t changes; /* counts their operations that change something */
 	bool writers;	  /* one of them has a file open for writing */
 	bool ahead;	  /* async: something was acknowledged that the peer has not confirmed */
-	/*
-	 * the guest may be paused when the lease ends, because the cluster leaves a paused guest
-	 * alone
-	 */
+	/* The cluster leaves a paused guest alone, so it may be paused when the lease ends. */
 	bool may_pause;
 };
 

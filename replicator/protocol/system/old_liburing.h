@@ -2,9 +2,9 @@
 /*
  * Emulates, on liburing 2.1 and 2.2, the parts of liburing 2.3 that ring.c uses.
  *
- * The ring is then opened without the flags that
- * defer the kernel's work, as on an older kernel. So completions arrive by themselves, and there
- * are no events to get. A wait that follows a submission is a system call of its own.
+ * The ring is then opened without the flags that defer the kernel's work, as on an older kernel. So
+ * completions arrive by themselves, and there are no events to get. A wait that follows a
+ * submission is a system call of its own.
  */
 #ifndef VMTWIN_PROTOCOL_SYSTEM_OLD_LIBURING_H
 #define VMTWIN_PROTOCOL_SYSTEM_OLD_LIBURING_H
