@@ -19,7 +19,7 @@ vmtwind.service starts *vmtwin-backup.timer*, which runs *vmtwin backup --due* e
 
 Keys and fixed words may be in any letter case, and have the other spellings that *vmtwin-unit*(5) describes.
 
-Exactly one of the first three is needed.
+Set exactly one of the keys *borg*, *restic* and *command*.
 
 *borg*
 	A repository of borg 1.2 or 1.4: a full path, or an address such as ssh://backup@nas/./vms.
@@ -30,44 +30,45 @@ Exactly one of the first three is needed.
 
 *command*
 	A program of your own, with its full path and arguments. There is no shell, and no quoting. It runs as root, in a folder with the
-	unit's files in _files/_ and the unit's file as _unit.conf_. *VMTWIN_UNIT* has the unit, and *VMTWIN_POINT* a name for this
-	backup. The backup is good if the exit code is 0 and the view has lasted to the end. The beginning of its error output is shown if
-	it fails, also to accounts other than root.
+	unit's files in _files/_ and the unit's file as _unit.conf_. The variable *VMTWIN_UNIT* holds the unit's name, and *VMTWIN_POINT* holds a
+	name for this backup. The backup is good if the program exits with 0 and the view of the files has not ended early. If the program fails, the
+	beginning of its error output is shown. Accounts other than root can see that output too.
 
 *password_file*
 	The file with the repository's password. Only root may read it. Default: /etc/vmtwin/backup.password.
 
 *environment*
 	_NAME_=_VALUE_: a variable for the program, such as a bucket's keys or BORG_RSH. Up to 16 lines. The program does not get the
-	environment of your shell, so what works by hand also works at night.
+	environment of your shell, so a backup that works by hand also works at night.
 
 *keep*
-	For how many days, weeks, months and years the last point is kept, as in *7d 4w 6m 1y* or *7 days, 4 weeks*. The points of
-	the last two days are always kept. *all* switches pruning off. Default: 7d 4w 6m.
+	How many daily, weekly, monthly and yearly backups are kept, for example *7d 4w 6m 1y* or *7 days, 4 weeks*. The last backup of each such
+	day, week, month or year is kept. The backups of the last two days are always kept. *all* switches pruning off. Default: 7d 4w 6m.
 
 *skip*
-	Units or VMs that are saved only if you name them, with blanks or commas between them: *test1, "Windows 10"*. They raise no
-	alarm. Letter case matters only between names that differ in nothing else. An unknown name is ignored.
+	Units or VMs that get no nightly backup. They are saved only if you name them in the command. Separate them with blanks or commas: *test1,
+	"Windows 10"*. They raise no alarm. Letter case matters only between names that differ in nothing else. An unknown name is ignored.
 
 *hour*
 	The hour of local time at which a night begins, from 0 to 23, or as *02:00* or *10pm*. A VM is due when it has no good backup
 	since then. Default: 1.
 
 *freeze*
-	*yes*: the guest agent freezes the guest's file systems for the moment of the backup. If it does not, the VM is saved without
-	that. In a Windows guest with backups of its own, set the registry value VssOption to 5: see
+	*yes*: the guest agent freezes the guest's file systems for the moment of the backup. If the agent does not freeze them, the VM is saved all
+	the same. In a Windows guest with backups of its own, set the registry value VssOption to 5: see
 	/usr/share/doc/vmtwin/docs/reference/BACKUP-DETAILS.md. Default: no.
 
 *rate_mib*
-	How much of a VM is read in a second at most, in MiB or as a size such as 1G. Default: 0, which keeps the backup to half of the
+	The highest rate at which a VM is read, in MiB per second or as a size such as 1G. Default: 0, which lets the backup use at most half of the
 	disk's time.
 
 *patience_s*
-	A program that reads, writes and computes next to nothing for so long is stopped. vmtwin waits no longer for somebody else's lock
-	either. borg's server gets a day more for compacting or checking, of which it tells nothing. In seconds or as a time such as 30min, from 5 seconds to a day. Default: 10min.
+	The backup program is stopped if it reads, writes and computes almost nothing for this time. This is also the longest time that vmtwin waits
+	for a lock that somebody else holds. borg's server gets one day more while it compacts or checks, because it reports no progress then. Give
+	seconds, or a time such as 30min, from 5 seconds to a day. Default: 10min.
 
 *alarm_after_s*
-	A VM without a good backup for so long is an alarm. From 10 seconds to a year. Default: 36h.
+	An alarm is raised if a VM has had no good backup for this time. From 10 seconds to a year. Default: 36h.
 
 # FILES
 

@@ -70,12 +70,13 @@ Where a command takes an existing _UNIT_, the name of its VM is accepted too. If
 # CLUSTER AND FENCING
 
 *setup* [_HOST1_ _HOST2_]
-	Makes the cluster, its third vote and its fencing, adds what an existing cluster lacks, or joins a newly installed host to the
-	cluster. Type it on both hosts. On a terminal it asks for what the options leave open. It exits with 0 when this host's part is
-	done. /usr/share/doc/vmtwin/docs/guide/SETUP.md explains the choices.
+	Creates the cluster and its fencing, and sets up a quorum device or a witness if you choose one. In an existing cluster, it adds what is
+	missing. It also joins a newly installed host to the cluster. Type it on both hosts. On a terminal it asks for each setting that you have not
+	given as an option. It exits with 0 when this host's part is done. /usr/share/doc/vmtwin/docs/guide/SETUP.md explains the choices.
 
 	*--quorum-device* _MACHINE_ | *--witness* _ADDRESS_ | *--bmc-alone*
-		What decides which host is cut off: a machine with corosync-qnetd and ssh, an address that answers a ping, or nothing.
+		Chooses how the cluster decides which host is cut off. A quorum device is a machine with corosync-qnetd and ssh. A witness is an address
+		that answers a ping. With *--bmc-alone*, the cluster has neither.
 
 	*--ssh-user* _NAME_
 		An account that may use sudo on that machine, or on the remaining host when a new one joins. Default: root.
@@ -106,26 +107,26 @@ Where a command takes an existing _UNIT_, the name of its VM is accepted too. If
 
 # JOBS
 
-These commands do a whole job, typed on either host, and wait until it is done. They show progress as a bar on a terminal, and as lines in
-a pipe. If one was interrupted, run it again: it first waits for a step that is still running. A job that needs the other host changes
-nothing if that host is unreachable, or has a release without these commands. /usr/share/doc/vmtwin/docs/guide/OPERATIONS.md has examples.
+Each of these commands does a whole job and waits until it is done. You can type it on either host. They show progress as a bar on a terminal,
+and as lines in a pipe. If one was interrupted, run it again: it first waits for a step that is still running. A job that needs the other host
+changes nothing if that host is unreachable, or has a release without these commands. /usr/share/doc/vmtwin/docs/guide/OPERATIONS.md has
+examples.
 
 *protect* _VM_
 	Checks whether both hosts could run the VM, and whether the cluster would be safe. If not, it says why and changes nothing.
-	Otherwise it starts the networks of libvirt that the VM uses on both hosts and sets their autostart, creates the unit on the other
-	host, shuts the VM down, does what *adopt* and *vmtwin-config apply* do, and waits until both hosts are green. The guest has 20
-	minutes to shut down, and is never ended by force. If libvirt on this host has no VM of that name, the command protects the other
-	host's VM.
+	Otherwise it starts the VM's libvirt networks on both hosts, and sets their autostart. It creates the unit on the other host, and shuts the
+	VM down. Then it does what *adopt* and *vmtwin-config apply* do, and waits until both hosts are green. The guest has 20 minutes to shut down,
+	and is never ended by force. If libvirt on this host has no VM of that name, the command protects the other host's VM.
 
-	What *adopt* would copy is copied before the shutdown, while the VM runs, once both hosts are known to have room. The VM switches
-	to the copy of a disk that it writes to. Such a disk is copied after the shutdown only if a live copy would lose snapshots,
-	checkpoints or encryption, or take much more space. If the command is interrupted, it says whether the VM is off.
+	If *adopt* would have to copy files, *protect* first checks that both hosts have room. It then copies them before the shutdown, while the VM
+	runs. If the VM writes to a copied disk, it switches to the copy. Such a disk is copied after the shutdown only if a live copy would lose
+	snapshots, checkpoints or encryption, or would take much more space. If the command is interrupted, it says whether the VM is off.
 
 	*--all*
-		Every VM of this host, one after the other, and then a summary. One that fails does not stop the others.
+		Protects every VM of this host, one after the other, and then prints a summary. If one VM fails, the command continues with the others.
 
 	*--to* _HOST_
-		The other host. Default: that of the other units, or the cluster's other node if it has two.
+		The other host. Default: the host that the other units are mirrored to, or the other node of a cluster with two nodes.
 
 	*--dry-run*, *--unit* _NAME_, *--directory* _DIR_, *--port* _N_
 		As for *adopt*.
@@ -137,26 +138,26 @@ nothing if that host is unreachable, or has a release without these commands. /u
 *delete* _UNIT_
 	Shuts the VM down, takes it out of the cluster, and deletes on both hosts: the unit's store with all files of the VM, the branches
 	that *discard-fork* has kept, libvirt's definition with NVRAM and TPM, and the unit's file. Backups, the unit's log and images
-	outside of the unit stay. It first shows what will go, and has the unit's name typed unless *--yes* is given. It is refused if a
-	host is away, or if another VM of libvirt on either host needs one of the files.
+	outside of the unit stay. The command first shows what it will delete. It then asks you to type the unit's name, unless *--yes* is given. It
+	is refused if a host is away, or if another VM of libvirt on either host needs one of the files.
 
 *start*, *stop*, *restart* _UNIT_
 	Set the *target-role* of the VM's resource, and wait. *start* also clears the VM's earlier failures. If nothing has changed for
 	30 seconds and Pacemaker has nothing left to do, the command fails with the reason that *status* shows. It also fails if the VM's
-	start or a resynchronisation has been repeated ten times while it waits. If the VM was started past the cluster, as by
-	*virsh start*, *start* takes it over without a restart, and *stop* shuts it down.
+	start or a resynchronisation has been repeated ten times while it waits. If the VM was started without Pacemaker, for example by *virsh
+	start*, *start* takes it over without a restart, and *stop* shuts it down.
 
-	*stop* and *restart* are refused if only QEMU has some of the VM's data, because a file was deleted or replaced. *restart* is also
-	refused if the host lacks something that the VM needs, if a trial start fails, or if the host cannot be asked.
+	*stop* and *restart* are refused if the stop would lose data. That is the case if a file of the VM was deleted or replaced while QEMU has it
+	open. *restart* is also refused if the host lacks something that the VM needs, if a trial start fails, or if the host cannot be asked.
 
 	*--force*
-		Leave these checks out. If another command refuses for these reasons, run *stop --force* before it.
+		Skip these checks. If another command refuses for these reasons, run *stop --force* before it.
 
 *set* _UNIT_ [_KEY_=_VALUE_...]
 	Changes keys of *vmtwin-unit*(5) in the unit's file on both hosts, and runs *vmtwin-config apply*. Comments in the file are kept.
 	_KEY_= without a value removes the key, so that its default applies. The command says which changes do not take effect at once. It
 	is refused if the two files would still differ, and for the keys that say where the VM is: *directory*, *hosts*, *store*, *domain*,
-	*port*, *storage* and those of DRBD. Without a setting, it shows those of the unit's file on this host.
+	*port*, *storage* and those of DRBD. If you give no setting, it shows the settings in the unit's file on this host.
 
 	*--restart*
 		Proceed even if Pacemaker restarts or moves the VM for the change.
@@ -164,18 +165,19 @@ nothing if that host is unreachable, or has a release without these commands. /u
 *standby* [_HOST_]
 	Moves the host's VMs one after the other, as *move* does, and puts the host into Pacemaker's standby. It waits until nothing runs
 	there. It is refused if a VM's other host is not ready or not up to date, or if the VM has *failover* = manual. If a live move
-	fails, the host stays in service. Default: this host. *--live* and *--restart* are as for *move*. It is refused while a unit's VM
-	runs there that was started past the cluster. Running VMs that belong to no unit are named, and stay on the host.
+	fails, the host stays in service. Default: this host. *--live* and *--restart* are as for *move*. The command is also refused while the host
+	runs a unit's VM that was started without Pacemaker. It lists the running VMs that belong to no unit; these stay on the host.
 
 *unstandby* [_HOST_...]
 	Ends the standby, and waits until the host's units are green. A host that is rebooting gets 10 minutes to return. After a
 	reboot, or a change of its packages or of libvirt, a trial start of each VM must pass there too.
 
 *update*
-	Updates one host after the other: standby, *apt-get upgrade* or that host's program _/etc/vmtwin/update_, a reboot if one is
-	needed, the resync, and trial starts. It shows its plan and asks, unless *--yes* is given. Each host works in the service
-	vmtwin-update, so the update goes on without the terminal. Any trouble stops it and raises an alarm; the same command then goes on.
-	It removes old kernels and apt's downloads, and names the packages that were kept back and the configuration files with a new version.
+	Updates one host after the other. It puts the host into standby, and runs *apt-get upgrade* or that host's program _/etc/vmtwin/update_. It
+	reboots the host if that is needed. Then it waits for the resync and for the trial starts. It shows its plan and asks, unless *--yes* is
+	given. Each host works in the service vmtwin-update, so the update goes on without the terminal. If anything goes wrong, the update stops and
+	raises an alarm. Run the same command again to continue it. The update removes old kernels and apt's downloads. It lists the packages that
+	were kept back, and the configuration files that have a new version.
 
 	*--restart* accepts VMs that cannot move live or are not protected. *--reboot* reboots both hosts in any case. *--boot-time* is
 	how long a reboot may take (default: 15min). *--cancel* ends the update after its present step, and leaves a standby as it is.
@@ -205,18 +207,18 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	If the disk is in the unit already, the command only makes the definition name the image that the guest writes to.
 
 *tune-disks* _UNIT_
-	Gives the mirrored disks of the running VM the settings with which their writes run side by side. *protect*, *add-disk*,
-	*import-disk* and *restore* choose the same *io*. A disk that names no cache mode gets cache='none'. With that mode, a virtio disk
-	gets io='native' and an I/O thread, and so do the disks of a virtio-scsi controller that has no CD drive or shared disk.
-	SATA and IDE can have no I/O thread, and keep QEMU's default. So do all disks with a QEMU before 9.0, as on Debian 12, which
-	crashes at the end of a backup by NBD if the disk has an I/O thread. An *io* that you have set stays, so io='threads' keeps a disk as it
-	is. The settings take effect at the VM's next start.
+	Gives the mirrored disks of the running VM the settings that let several writes run in parallel. *protect*, *add-disk*, *import-disk* and
+	*restore* choose the same *io*. A disk that names no cache mode gets cache='none'. With that mode, a virtio disk gets io='native' and an I/O
+	thread, and so do the disks of a virtio-scsi controller that has no CD drive or shared disk. SATA and IDE can have no I/O thread, and keep
+	QEMU's default. With a QEMU before 9.0, as on Debian 12, all disks keep the default. The reason is that such a QEMU crashes at the end of a
+	backup by NBD if the disk has an I/O thread. An *io* that you have set stays, so io='threads' keeps a disk as it is. The settings take effect
+	at the VM's next start.
 
 *snapshot* _UNIT_
-	Keeps the disks, the definition, the NVRAM and the TPM of the running VM as they are. The guest writes to an overlay on each image
-	from then on. It is suspended for the switch, and its file systems are frozen if it has an agent. If the command is killed just
-	then, the cluster's next monitor ends both. A VM has at most one snapshot; a second one is refused.
-	/usr/share/doc/vmtwin/docs/guide/SNAPSHOTS.md has the limits.
+	Saves the present state of the running VM's disks, definition, NVRAM and TPM. From then on, the guest writes to an overlay on each image.
+	During the switch to the overlays the guest is suspended, and its file systems are frozen if it has an agent. If the command is killed at
+	that moment, the cluster's next monitor operation resumes the guest and thaws its file systems. A VM has at most one snapshot; a second one
+	is refused. /usr/share/doc/vmtwin/docs/guide/SNAPSHOTS.md has the limits.
 
 	*--delete*
 		Merge the overlays into the images, while the VM runs. It also removes what an interrupted command has left.
@@ -225,22 +227,22 @@ nothing if that host is unreachable, or has a release without these commands. /u
 		Show the age and the size of the snapshots.
 
 *revert* _UNIT_
-	Takes the VM back to its snapshot, which stays. What the guest has written since is deleted, so the unit's name must be typed
-	unless *--yes* is given. A running VM is switched off without a shutdown, and started again with a new genid. While a revert is
-	half done, neither host starts the VM.
+	Takes the VM back to its snapshot. The snapshot is kept. Everything that the guest has written since the snapshot is deleted, so the unit's
+	name must be typed unless *--yes* is given. A running VM is switched off without a shutdown, and started again with a new genid. While a
+	revert is half done, neither host starts the VM.
 
 *shutdown* --site
-	Shuts the whole site down, for example when a UPS runs out. It puts both hosts into a standby that ends when they are off, asks all
-	their guests to shut down, also those that vmtwin does not protect, and powers both hosts off. Nothing has to be typed when they are
-	on again. Ctrl-C does not cancel the shutdown. If the other host is not in the cluster, or the cluster does not run, only this host
-	is shut down. Other nodes of the cluster stay on.
+	Shuts the whole site down, for example when a UPS runs out. It puts both hosts into a standby that ends when they are off. It asks all their
+	guests to shut down, including those that vmtwin does not protect. Then it powers both hosts off. You need not type anything when they are on
+	again. Ctrl-C does not cancel the shutdown. If the other host is not in the cluster, or the cluster does not run, only this host is shut
+	down. Other nodes of the cluster stay on.
 
-	On each host on which apcupsd runs, or NUT's upsmon as a primary, the command has the UPS cut the power at the end. It restores the
-	power as soon as there is mains power, also if the mains never failed. That affects everything that is plugged into it.
+	On each host on which apcupsd runs, or NUT's upsmon as a primary, the command tells the UPS to cut the power at the end. The UPS restores the
+	power as soon as there is mains power, even if the mains never failed. The cut affects every device that is plugged into the UPS.
 
 	*--force*
-		Go on although a unit's VM runs on a deleted file, whose data is then lost. This is needed only on a terminal. Without one,
-		as when a UPS calls it, the command warns and goes on.
+		Proceed even if a unit's VM runs on a deleted file. The data in that file is then lost. This option is needed only on a terminal. Without
+		a terminal, for example when a UPS calls it, the command prints a warning and continues.
 
 	*--stay-off*
 		For planned work: the UPS is not told to cut the power, so the hosts stay off. It is refused if the other host's release
@@ -253,17 +255,18 @@ nothing if that host is unreachable, or has a release without these commands. /u
 		end a host that is still on is powered off without waiting for its services; with apcupsd, twenty seconds before.
 
 *restore* _UNIT_ [_POINT_]
-	Brings a backup back: the newest point, or the one with this name or time. The point is fetched and checked while the VM runs. Then
-	the VM is shut down, its files are moved to unused/before-restore-_TIME_ in its directory, and it is started from the point's. A VM
-	that was stopped stays off. Both hosts need room for the point. The command asks for the unit's name. If it is interrupted after the
-	fetch, no host starts the VM until the same command has finished the job.
+	Restores the newest backup, or the backup whose name or time is _POINT_. The backup is fetched and checked while the VM runs. Then the VM is
+	shut down, and its files are moved to unused/before-restore-_TIME_ in its directory. The VM is started from the backup's files. A VM that was
+	stopped stays off. Both hosts need room for the backup. The command asks for the unit's name. If it is interrupted after the fetch, no host
+	starts the VM until the same command has finished the job.
 
 	If the pair has no such unit, the VM is made with its old name, UUID and MAC addresses, protected with default settings, and started.
-	/usr/share/doc/vmtwin/docs/guide/RESTORE.md in the guide has examples.
+	/usr/share/doc/vmtwin/docs/guide/RESTORE.md has examples.
 
 	*--from* _DIR_
-		Copy the VM's files from this directory instead of the repository. It has either these files, or a whole point: the
-		directory files and unit.conf. In place, type this on the VM's host, unless _DIR_ is inside the unit's directory.
+		Copy the VM's files from this directory instead of the repository. The directory holds either the VM's files themselves, or a whole
+		backup: a subdirectory named files, and the file unit.conf. To restore over the existing VM, type the command on the VM's host, unless
+		_DIR_ is inside the unit's directory.
 
 	*--as* _NAME_
 		Make a new VM and unit of this name, with its own UUID and MAC addresses, and leave it off. The original is not touched.
@@ -272,65 +275,67 @@ nothing if that host is unreachable, or has a release without these commands. /u
 		The directory of a new VM. Default: named after its unit, beside the original's or in /var/lib/libvirt/images.
 
 	*--yes*
-		Do not ask. Without a terminal it is needed, except with *--as*.
+		Do not ask. Without a terminal this option is required, except with *--as*.
 
 *check*
 	Checks the cluster's timeouts and fencing, this host and the network, and makes a trial start of each VM that does not run here.
-	On a terminal it shows only warnings and errors, and the rest with *--verbose*.
-	*vmtwin-config*(8) describes the checks, the options and the exit codes, which differ from those below. *vmtwin-config check* is another name for this command.
+	On a terminal it shows only warnings and errors, and *--verbose* adds the rest. *vmtwin-config*(8) describes the checks, the options and the
+	exit codes, which differ from those below. *vmtwin-config check* is another name for this command.
 
 # BACKUPS
 
 *backup* [_UNIT_]
 	Saves the VM now to the repository that *vmtwin-backup.conf*(5) names. Without _UNIT_ it saves all VMs that the file does not skip,
-	one after the other, and goes on if one fails. Type it on either host: the secondary does the work, or else the host that is alone.
-	It waits while another backup runs. After a good backup it prunes the unit's old points; if that fails, it says so and still exits
-	with 0. Ctrl-C ends a backup that runs on this host, but not one on the other host. A timer makes the nightly backups;
-	/usr/share/doc/vmtwin/docs/guide/BACKUP.md explains them.
+	one after the other, and goes on if one fails. Type it on either host: the secondary does the work, or else the host that runs the unit
+	alone. The command waits while another backup runs. After a good backup it prunes the unit's old backups. If the pruning fails, the command
+	says so and still exits with 0. Ctrl-C ends a backup that runs on this host, but not one on the other host. A timer makes the nightly
+	backups; /usr/share/doc/vmtwin/docs/guide/BACKUP.md explains them.
 
 	*--list* [*--json*]
-		Shows the good points of the unit, or of all units, the oldest first. The column PAIR says whether this pair of hosts has
-		made a point. It needs no cluster, and the unit need not exist.
+		Shows the good backups of the unit, or of all units, the oldest first. The column PAIR says whether this pair of hosts has made the
+		backup. The command needs no cluster, and the unit need not exist.
 
 	*--init*
 		Makes an encrypted repository, and a random password if there is none. Keep a copy of the password away from both hosts.
 
 	*--check*
-		Reads all of the repository back, of which each night reads a share. It changes nothing, names the damaged points,
+		Reads the whole repository back. (The nightly check reads only a part of it.) The command changes nothing. It lists the damaged backups,
 		and exits with 1 if there is damage. Backups wait meanwhile.
 
 	*--repair* [*--shared*] [*--yes*]
-		Reads all of the repository twice. If both readings find the same damage, it says what it would give up, asks unless *--yes* is
-		given, and takes the unreadable data out. It deletes no point, and keeps the files that it replaces where it can. Without
-		*--shared*, it refuses a repository that has archives which this pair has not made. It exits with 1 if points still lack data.
+		Reads all of the repository twice. If both readings find the same damage, it shows what would be lost, and asks for confirmation unless
+		*--yes* is given. Then it removes the unreadable data. It deletes no backup, and it keeps the files that it replaces where it can.
+		Without *--shared*, it refuses a repository that holds archives which this pair of hosts has not made. It exits with 1 if backups still
+		lack data.
 
 	*--delete-damaged*
-		Reads all of the repository again. Then it deletes this pair's points that still lack data, if their VM has a later one that is
-		whole. It exits with 1 if damage is left.
+		Reads all of the repository again. Then it deletes each backup of this pair that still lacks data, but only if the same VM has a later
+		backup that is complete. It exits with 1 if damage is left.
 
 	*--probe*
-		What *vmtwin check* runs on the other host: tries the repository, and prints a digest of the settings and what is wrong.
+		Tests the repository, and prints a digest of the settings and any problems. *vmtwin check* runs this on the other host.
 
 	*--due*
-		What the timer runs: saves the VMs that this host has to save, and that have no good backup of this night.
+		Saves the VMs that this host is responsible for and that have no good backup from this night. The timer runs this.
 
 # DRILLS
 
 *drill* _UNIT_ | *--all*
 	Boots a copy of the VM beside the real one, without a network, and throws away what it writes. The result is _booted_ (exit code 0)
-	if the guest agent answers, _unproven_ (5) if the VM has no channel for an agent, and otherwise _failed_ (2). There is no result if
-	the drill is refused or meets an error (1), or if it is interrupted or a VM needs the host (6). Type it on either host. Without an
-	option it boots the secondary's copy, or that of a host that is alone. /usr/share/doc/vmtwin/docs/guide/DRILLS.md says what a drill
-	does not prove, and /usr/share/doc/vmtwin/docs/reference/BACKUP-DETAILS.md how the copy differs from the VM.
+	if the guest agent answers, _unproven_ (5) if the VM has no channel for an agent, and otherwise _failed_ (2). A drill has no result if it is
+	refused or meets an error (1). Nor does it have one if it is interrupted, or if a real VM needs the host (6). Type the command on either
+	host. Without an option it boots the secondary's copy, or the copy of a host that runs the unit alone.
+	/usr/share/doc/vmtwin/docs/guide/DRILLS.md says what a drill does not prove, and /usr/share/doc/vmtwin/docs/reference/BACKUP-DETAILS.md how
+	the copy differs from the VM.
 
 	*--backup*, *--point* _POINT_
-		Boot the newest backup, or that one.
+		*--backup* boots the newest backup. *--point* boots the backup _POINT_.
 
 	*--from* _DIR_
 		Boot a directory on this host that holds the unit's files, or a whole backup that was extracted there.
 
 	*--branch* _BRANCH_, *--side* _HOST_
-		Boot a branch that *discard-fork* has kept, or that host's side of a fork that waits for the decision.
+		*--branch* boots a branch that *discard-fork* has kept. *--side* boots _HOST_'s side of a fork that you have not resolved yet.
 
 	*--keep*, *--end*
 		*--keep* leaves the guest running as the domain vmtwin-drill-_UNIT_, for a day at most. Ctrl-C or *--end* ends it.
@@ -404,13 +409,13 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	true. Either the VM still belongs to libvirt and its data is untouched, but its autostart may be off. Or the VM already belongs
 	to the unit.
 
-	The command refuses a VM that is running. It also refuses an image that the VM writes to if a disk of another VM on this host
-	names it or is based on it, as a linked clone is: as a file or as a volume, whether that VM runs or not. In each case it prints the
-	command that helps.
+	The command refuses a VM that is running. It also refuses a VM that writes to an image which another VM on this host uses, either directly or
+	as a base, as a linked clone does. It does not matter whether the other VM names the image as a file or as a volume, or whether it runs. In
+	each case it prints the command that helps.
 
 	*--copy-bases*
-		Copies the images outside the VM's directory that a disk is based on, and enters the copies in the images above them. The
-		originals stay. Without this option such a VM is refused. *protect* always gives it.
+		Copies the images outside the VM's directory that a disk is based on, and makes the images above them refer to the copies. The originals
+		stay. Without this option such a VM is refused. *protect* always uses this option.
 
 	*--dry-run*
 		Prints the plan and changes nothing.
@@ -424,17 +429,17 @@ nothing if that host is unreachable, or has a release without these commands. /u
 		directory beside that image. If the directory exists, everything in it becomes part of the unit.
 
 	*--unit* _NAME_
-		The unit's name. Default: the VM's name in small letters, from its first letter on, with '-' for what a unit's name cannot
-		have, and with a number if that name is taken.
+		The unit's name. Default: the VM's name in lower case, starting at its first letter. Characters that a unit's name cannot have become
+		'-'. A number is added if that name is taken.
 
 	*--port* _N_, *--host* _NAME_, *--unit-dir* _DIR_
 		As for *create*. Default port: the first one from 7790 that no unit on this host uses.
 
 *release* _UNIT_
 	Undoes *adopt*. Run it on the host whose copy you want to keep. The VM must no longer be in the cluster: run *vmtwin-config
-	remove* _UNIT_ first. The command moves the files back to the VM's directory, defines the VM in libvirt as the unit has it, unless
-	libvirt's definition on this host is newer, and removes the unit file. *--dry-run* works as for *adopt*, *--force* and *--copy* as
-	for *destroy*. *--force* is also needed if the cluster does not answer, because it is gone for good.
+	remove* _UNIT_ first. The command moves the files back to the VM's directory. It defines the VM in libvirt with the unit's definition, unless
+	libvirt's definition on this host is newer. Then it removes the unit file. *--dry-run* works as for *adopt*, *--force* and *--copy* as for
+	*destroy*. *--force* is also needed if the cluster does not answer, because it is gone for good.
 
 *status* [_UNIT_]
 	Shows the state of both hosts (STOP, WAIT, PRIM, SECOND or ALONE), its colour, whether the data is up to date, and the progress
@@ -458,20 +463,20 @@ nothing if that host is unreachable, or has a release without these commands. /u
 		Shows the state every 2 seconds, until Ctrl-C. With *--json* each update is one line.
 
 	Green on both hosts means that the VM would survive the loss of either one with all its data, except for the last writes that the
-	modes flush and async allow to be lost. A host that could not run the VM is orange and "not ready": it lacks a bridge or a secret, a
-	disk is outside of the unit, fencing does not work, or the cluster would not start the VM there. The cause and the command that
+	modes flush and async allow to be lost. A host that could not run the VM is orange and "not ready". For example, it lacks a bridge or a
+	secret, a disk is outside of the unit, fencing does not work, or the cluster would not start the VM there. The cause and the command that
 	helps follow. /usr/share/doc/vmtwin/docs/reference/READINESS.md lists what is judged.
 
 	The column VM shows whether the VM runs. If the VM should run but does not, its host is red. The reason and the command that
 	helps follow. While the cluster stops the VM, the time that its guest has left is shown.
 
-	A line below the table names the keys in which the hosts' unit files differ. That changes no colour. Nor does the line about a
-	spare network or fence device that has failed, but without _UNIT_ the exit code is then 1.
+	A line below the table names the keys in which the hosts' unit files differ. Another line reports a spare network or fence device that has
+	failed. Neither line changes a colour. But if a spare part has failed, *status* without _UNIT_ exits with 1.
 
 *status* [_UNIT_] *--nagios*
-	Prints one line with performance data, as a plug-in of Nagios, Icinga and the like. Any account may run it. The exit code is 0 if all
-	units are green; 1 if one is orange, space runs out, a spare part has failed or alerts cannot be sent; 2 if one is red or vmtwind does not answer; 3 if there is no such unit,
-	the state is old, or the usage is wrong.
+	Prints one line with performance data, as a plug-in of Nagios, Icinga and the like. Any account may run it. The exit code is 0 if all units
+	are green. It is 1 if a unit is orange, space runs out, a spare part has failed, or alerts cannot be sent. It is 2 if a unit is red, or
+	vmtwind does not answer. It is 3 if there is no such unit, the state is old, or the usage is wrong.
 
 *metrics* [*--output* _FILE_]
 	Prints this host's metrics in Prometheus's text format, or replaces _FILE_ with them in one step. Any account may run it. The
@@ -498,9 +503,9 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	is tied to), and the command that helps. *--json* is for programs: see /usr/share/doc/vmtwin/docs/reference/JSON.md.
 
 	*--verbose*
-		Also shows the rule that decides, the facts behind it (such as eras, token and quorum), and how long a move takes. A pipe or
-		a file always gets these. A terminal gets the rule and the facts anyway if vmtwind does not answer, or if the unit's worker
-		is of an older release.
+		Also shows the rule that decides, the facts behind it (such as eras, token and quorum), and how long a move takes. Output into a pipe or
+		a file always includes these. On a terminal, the rule and the facts are also shown without this option if vmtwind does not answer, or if
+		the unit's worker is of an older release.
 
 *log* _UNIT_
 	Prints what happened to the unit and its VM on both hosts: starts, stops, crashes and restarts with their reasons, each change of
@@ -516,8 +521,8 @@ nothing if that host is unreachable, or has a release without these commands. /u
 
 *move* _UNIT_ [_HOST_]
 	Moves the VM to _HOST_. Default: the other host. Its guest keeps running if that is possible; *status* says beforehand if not, and
-	why. Otherwise it is shut down and started. A live move that fails, or that Ctrl-C cancels, leaves the guest running where it was.
-	The command returns when the VM runs there. Resources that are in a group with the VM, or colocated with it, go along.
+	why. Otherwise the VM is shut down, and started on the other host. A live move that fails, or that Ctrl-C cancels, leaves the guest running
+	where it was. The command returns when the VM runs there. Resources that are in a group with the VM, or colocated with it, go along.
 	/usr/share/doc/vmtwin/docs/guide/MOVES.md is the guide, and /usr/share/doc/vmtwin/docs/reference/LIVE-MOVES.md has the details.
 
 	The move is refused, and nothing is changed, if that host's copy is not up to date, if that host lacks something that the VM needs,
@@ -552,19 +557,20 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	The VM's reads and writes come first: while there are any, the comparison pauses most of the time. Progress is shown on a
 	terminal. To stop it, press Ctrl-C. If the other host or the link fails meanwhile, only the comparison ends, with exit code 1.
 
-	Each difference is repaired from this host's copy, because that is what the VM reads. If you suspect this host's disk, move the VM
-	first. From the first finding until the repair is durable, the other host is not green and cannot take over, also after a restart.
-	If this host is lost meanwhile, *force-primary* uses the other copy as it is.
+	Each difference is repaired with the data of this host's copy, because that is what the VM reads. If you suspect this host's disk, move the
+	VM first. From the first finding until the repair is durable, the other host is not green and cannot take over, also after a restart. If this
+	host is lost meanwhile, *force-primary* uses the other copy as it is.
 
-	Content, and ranges that the other host cannot read, are written again at once. The replaced bytes are kept first, on both hosts in
-	_STORE_/replaced/_DATE_-_TIME_: one file for each range, and the file _list_ has their positions.
+	Ranges whose content differs, and ranges that the other host cannot read, are written again at once. Before that, the bytes that will be
+	replaced are saved on both hosts in _STORE_/replaced/_DATE_-_TIME_. There is one file for each range, and the file _list_ has their
+	positions.
 
 	Names and attributes are repaired by a resynchronisation of everything, which begins when the comparison ends or is stopped. Files
 	that it would delete or overwrite are first moved to _STORE_/replaced/_DATE_-_TIME_ on the other host: a file that only that host
 	has, a different file under the same name, and a file of another size. A file with different content is moved there too if 1000
 	differences have been found already, or if this host cannot save the replaced bytes. Such a file is copied anew and needs its
-	space again. If it cannot be moved, no resynchronisation begins: correct the error and run the command again. Differences that a
-	stopped comparison had not reached are replaced and not kept.
+	space again. If it cannot be moved, no resynchronisation begins: correct the error and run the command again. If you stop the comparison
+	early, the resynchronisation also replaces the differences that were not found yet, and does not keep their old data.
 
 	Ranges that this host cannot read are taken from the other host.
 
@@ -576,12 +582,13 @@ nothing if that host is unreachable, or has a release without these commands. /u
 		For programs.
 
 	*--list*
-		Shows the replaced bytes and files that are kept on this host. A resync keeps files here too, if the other host lacks them although
-		nobody has deleted them in the unit's directory.
+		Shows the replaced bytes and files that are kept on this host. The list also has files that a resync has set aside. A resync does that if
+		a file is missing on the other host although nobody has deleted it in the unit's directory.
 
 	*--due*
-		Compares, one after the other and with long rests, the units whose VM this host has and which were not compared for 30 days.
-		It refuses if only this host's disk is sick. *vmtwin-verify.timer*, which *vmtwin setup* enables, runs this every night.
+		Compares each unit whose VM is on this host and that was not compared for 30 days. It takes one unit after the other, with long pauses.
+		It refuses if this host's disk is sick and the other host's is not. *vmtwin-verify.timer*, which *vmtwin setup* enables, runs this every
+		night.
 
 	*--undo* _NAME_
 		Writes the replaced bytes of one repair back into both copies. Ranges that were written since, and files that were set aside,
@@ -591,7 +598,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 		Permanently deletes the replaced bytes of one repair. *--list* shows the names. The command asks for the unit's name,
 		unless *--yes* is given.
 
-	For a schedule of its own, a unit has a timer too. Enable it on both hosts; the host that has the VM compares:
+	Each unit also has its own timer, so that you can give it its own schedule. Enable it on both hosts; the host that has the VM compares:
 
 		systemctl enable --now vmtwin-verify@_UNIT_.timer
 
@@ -625,18 +632,18 @@ nothing if that host is unreachable, or has a release without these commands. /u
 		store, where branches of forks are kept.
 
 *lost* _HOST_
-	Goes on without _HOST_, which you know to be off. The command shows what each VM would lose, and asks you to type the host's
-	name. Without a terminal it is refused unless *--yes* is given. With *--dry-run* it stops after showing that. Otherwise it confirms
-	the fencing to Pacemaker, gives this host quorum, does what *force-primary* does for each unit that needs it, and waits until the
-	VMs run. That includes units with failover = manual. If Pacemaker has already begun a fencing, the command waits for its end. The
-	command can be repeated.
+	Lets this host continue without _HOST_. Use it only if you know that _HOST_ is off. The command shows what each VM would lose, and asks you
+	to type the host's name. Without a terminal it is refused unless *--yes* is given. With *--dry-run* it stops after showing that. Otherwise it
+	confirms the fencing to Pacemaker, gives this host quorum, does what *force-primary* does for each unit that needs it, and waits until the
+	VMs run. That includes units with failover = manual. If Pacemaker has already begun a fencing, the command waits for its end. The command can
+	be repeated.
 
 	It is refused while _HOST_ is a member of the cluster, has a data link, or answers a ping, ssh or pcsd at one of its cluster
-	addresses. It is also refused if the quorum device answers but withholds its vote, and without quorum if a third node is missing
+	addresses. It is also refused if the quorum device answers but withholds its vote, or if this host has no quorum and a third node is missing
 	too. A host that is cut off completely looks like one that is off: only you can tell them apart.
 
-	A copy that is incomplete or known to be damaged is not forced, unless there is an older copy to return to; the exit code is
-	then 1. A VM whose writes are held goes on without a restart, unless vmtwind was restarted meanwhile.
+	The command does not force a copy that is incomplete or known to be damaged, unless there is an older copy to return to. If it leaves such a
+	copy out, the exit code is 1. A VM whose writes are held goes on without a restart, unless vmtwind was restarted meanwhile.
 
 *force-primary* _UNIT_
 	Makes this host use its data although it may not be the newest. The command shows what may be lost, and asks you to type the
@@ -659,9 +666,10 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	once the VM has written to an image, an overlay of that image on the other host no longer fits it.
 
 *discard-fork* _UNIT_
-	Gives up this host's branch after both hosts wrote without each other. The whole store is kept as _STORE_.fork-_DATE_-_TIME_
-	beside a new, empty store. Then all data is copied from the other host. The command asks for the unit's name, like
-	*force-primary*. The unit restarts, but Pacemaker does not notice it. If the command was interrupted, run it again.
+	Resolves a fork, in which each host has written data that the other lacks. The command gives up this host's version of the data, its branch.
+	The whole store is kept as _STORE_.fork-_DATE_-_TIME_ beside a new, empty store. Then all data is copied from the other host. The command
+	asks for the unit's name, like *force-primary*. The unit restarts, but Pacemaker does not notice it. If the command was interrupted, run it
+	again.
 
 	The command is refused in these cases: this host is the primary; no fork is known; there may not be enough space for the other
 	host's data beside the branch.
@@ -692,7 +700,7 @@ nothing if that host is unreachable, or has a release without these commands. /u
 			vmtwin discard-fork vm1 --export vm1.fork-20260131-030000/disk.qcow2 --output /root/disk.qcow2
 
 	*--delete* _NAME_
-		Deletes one of them permanently. The command asks for the unit's name.
+		Deletes a kept branch permanently. The command asks for the unit's name.
 
 *support* _UNIT_
 	Collects information for a support ticket in one compressed tar archive, and prints its name. The archive contains these files
@@ -736,10 +744,10 @@ nothing if that host is unreachable, or has a release without these commands. /u
 	is up to date. It is refused during a resynchronisation, and while some of the VM's data is not in the unit. Only root can enter
 	the folder. It has no extended attributes, sockets or pipes.
 
-	The view keeps what the VM overwrites meanwhile, on the disk of the store. It ends early if less than 2 GiB or a twentieth of that
-	disk is free, if a write would have to wait for more than two seconds, as for a large discard, if writes keep waiting long, or if the mirror stops or is
-	resynchronised. From then on _COMMAND_ gets errors, and never other data. Its reads take at most half of the disk's time. A unit
-	can have four views at once, and up to 4096 files and folders.
+	When the VM overwrites data meanwhile, the view saves the old data on the store's disk. The view ends early if less than 2 GiB or a twentieth
+	of that disk is free. It also ends if a write would have to wait for more than two seconds (a large discard, for example), or if writes keep
+	waiting long. And it ends if the mirror stops or is resynchronised. From then on _COMMAND_ gets errors; it never gets data from another
+	moment. The view's reads take at most half of the disk's time. A unit can have four views at once, and up to 4096 files and folders.
 
 	The exit code is that of _COMMAND_. It is 1 if no view was made, or if the view has ended early although _COMMAND_ has succeeded.
 
@@ -748,12 +756,12 @@ nothing if that host is unreachable, or has a release without these commands. /u
 		at most 20 seconds after the agent has reported the freeze. If that process is killed, the cluster's next monitor thaws them.
 
 	*--rate* _SIZE_
-		Read at most so much in a second, as in 50M.
+		Read at most _SIZE_ per second, for example 50M.
 
 	*--backup* [_POINT_]
-		Show the newest backup or that point instead, on either host. Beside its files, the folder has a read-only image for each
-		disk, named as the disk is: vda, vdb. For _COMMAND_, the backup also takes the place of the unit's directory, so that no
-		image leads to a file of the running VM.
+		Show the newest backup, or the backup _POINT_, instead of the present files. This works on either host. Beside its files, the folder has
+		a read-only image for each disk, named as the disk is: vda, vdb. For _COMMAND_, the backup also takes the place of the unit's directory,
+		so that no image leads to a file of the running VM.
 
 # EXIT STATUS
 
@@ -802,11 +810,11 @@ data is right, you decide. First run *vmtwin explain* _UNIT_ on each host. It sh
 ## Both hosts wrote without each other (a fork)
 
 This also applies if both hosts were created as the good host. Compare *vmtwin explain --verbose* and *vmtwin log* of both hosts, and decide whose
-data you keep. On the other host run:
+data you keep. Run this on the host whose data you discard:
 
 	vmtwin discard-fork _UNIT_
 
-That host then copies all data from the first one. Its own branch is kept until you delete it:
+That host then copies all data from the host whose data you keep. Its own branch is kept until you delete it:
 
 	vmtwin discard-fork _UNIT_ --list++
 vmtwin discard-fork _UNIT_ --delete _NAME_
