@@ -26,8 +26,8 @@ that the other host has paused or ended its VMs. Only then does it report succes
   cluster.
 - *The host is a member, but its vmtwind does not run or hangs.* Its units get no proofs of quorum, so the agent waits as if the host were
   not heard. A vmtwind that hangs is still sent the order, and obeys when it wakes up.
-- *The host came back during the fencing, or within the last 20 s.* The agent refuses, so that a request from the time of the break does
-  not kill a healthy host. Pacemaker requests the fencing again if it is still needed. An order that was sent just before the break, and
+- *The host came back during the fencing, or within the last 20 s.* The agent refuses, so that a request that was made during the network break
+  does not kill a healthy host. Pacemaker requests the fencing again if it is still needed. An order that was sent just before the break, and
   that corosync delivers only now, is ignored.
 - *Nothing shows which side is cut off* (plain two_node without a witness). Both sides would succeed, so the agent refuses, and its device
   does not start, unless all units have allow_unfenced = yes.
@@ -63,10 +63,11 @@ is used. An empty value is treated as not given.
 	The host to fence or to ask about, by its name in the cluster.
 
 *--before* _DEVICE_
-	Fences nothing, but delays that power device. *vmtwin setup* configures this, as the device wait-_DEVICE_ before _DEVICE_ in one
-	fencing level; without such a level, off and reboot fail. They succeed when the host has been missing for 10 s, or for 60 s after an
-	outage of this host, and at once for a member, without a quorum device or without vmtwind. They fail if the
-	host returns or _DEVICE_ does not answer.
+	With this option the agent fences nothing. It only delays the power device _DEVICE_. *vmtwin setup* configures this as a device named
+	wait-_DEVICE_, which comes before _DEVICE_ in the same fencing level. Without such a level, the actions off and reboot fail.
+
+	The two actions succeed when the host has been missing for 10 s, or for 60 s after an outage of this host. They succeed at once if the host
+	is a member, if there is no quorum device, or if vmtwind does not run. They fail if the host returns, or if _DEVICE_ does not answer.
 
 *--delay* _SECONDS_
 	Waits for this time before off and reboot begin.

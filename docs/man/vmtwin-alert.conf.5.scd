@@ -6,8 +6,8 @@ vmtwin-alert.conf - where vmtwin sends its alerts
 
 # DESCRIPTION
 
-*vmtwin-watch*(8) reads /etc/vmtwin/alert.conf, and again as soon as it changes. Write the same file on both hosts, and run
-*vmtwin alert --test* on both. Only root needs to read it: use *chmod 600* if a URL in it has a token.
+*vmtwin-watch*(8) reads /etc/vmtwin/alert.conf, and reads it again as soon as it changes. Write the same file on both hosts, and run *vmtwin
+alert --test* on both. Only root needs to read it: use *chmod 600* if a URL in it has a token.
 
 Each line is _key_ = _value_, in UTF-8. Empty lines and lines starting with # are ignored. If the file has an error, that is logged, the
 previous settings stay in force until the service is restarted, and *vmtwin check* shows the line.
@@ -16,10 +16,10 @@ Messages are delivered by the account *vmtwin*, which has no privileges (*nobody
 takes more than 45 seconds, is repeated until it succeeds, by both hosts in turn. The pause doubles from 5 seconds to a minute, and a
 webhook's Retry-After is honoured for up to an hour. Later messages do not wait for a failed one.
 
-A web server refuses a message with a status 3xx or 4xx, except 408, 409, 423, 425 and 429; an SMTP server does so with a code 5xx. A
-refused message is tried 15 times in about a day. After that it is kept, and is tried again when the target has accepted another message,
-when this file has changed, or when the service is restarted. If the target accepts another message and then refuses this one again, it is
-given up, and that is logged.
+A message counts as refused if a web server answers with a status 3xx or 4xx, except 408, 409, 423, 425 and 429. It also counts as refused if an
+SMTP server answers with a code 5xx. A refused message is tried 15 times in about a day. After that it is kept, and is tried again when the
+target has accepted another message, when this file has changed, or when the service is restarted. If the target accepts another message and then
+refuses this one again, vmtwin gives this message up and logs that.
 
 # KEYS
 
@@ -56,16 +56,17 @@ Keys and fixed words may be in any letter case, and have the other spellings tha
 	alarm when the requests stop: a site without power or network cannot send any itself.
 
 *proxy*
-	The URL of a web proxy for webhooks, the heartbeat and Apprise's web services, such as http://proxy.example.org:3128. It may have a
-	user and a password, but not if a target uses Apprise, which would get them in its environment. Mail does not use it. Default: none.
+	The URL of a web proxy for webhooks, the heartbeat and Apprise's web services, such as http://proxy.example.org:3128. The URL may contain a
+	user and a password. That is not allowed if a target uses Apprise, because Apprise would get them in its environment. Mail does not use the
+	proxy. Default: none.
 
 *no_proxy*
 	Host names, domains or addresses that are reached without the proxy, with commas or blanks between them.
 
 *patience_s*
 	How long a unit may have one copy, or not be ready, before that is an alarm: 10 to 86400 seconds. The other delays and the
-	heartbeat's interval change in proportion. But a takeover always gets one and a half times the duration that *vmtwin explain*
-	forecasts, up to 3 minutes. The value may have a unit, as in 10min. Default: 300.
+	heartbeat's interval change in proportion. But before vmtwin raises an alarm during a takeover, it always waits one and a half times the
+	duration that *vmtwin explain* predicts, up to 3 minutes. The value may have a unit, as in 10min. Default: 300.
 
 # EXAMPLE
 

@@ -13,10 +13,10 @@ All keys except *hosts* and *timing* may be written in the unit files instead, a
 several files, it must have the same value in all of them. *vmtwin setup* does not read *cluster* and the rings; *vmtwin-config generate*
 uses them.
 
-If this file exists, *vmtwin-config*(8) gives each fence device a failure-timeout, so that Pacemaker starts a device again that has failed
-because it lost power. With a *witness*, it puts *fence_vmtwin*(8) behind all other devices, as the last level, and limits each other device
-to one attempt of at most 20 s, or of 30 s to switch off if there is a quorum device.
-Values that you have set for a device are kept, such as pcmk_reboot_timeout=40s for a slow BMC.
+If this file exists, *vmtwin-config*(8) gives each fence device a failure-timeout, so that Pacemaker restarts a device that has failed because it
+lost power. With a *witness*, it puts *fence_vmtwin*(8) behind all other devices, as the last level. It then limits each other device to one
+attempt of at most 20 s. If there is a quorum device, an attempt to switch off may take 30 s. Values that you have set for a device are kept,
+such as pcmk_reboot_timeout=40s for a slow BMC.
 
 # KEYS
 
@@ -40,9 +40,9 @@ Values that you have set for a device are kept, such as pcmk_reboot_timeout=40s 
 	with *timing* = fast.
 
 *witness*
-	What shows which host is cut off when the two do not hear each other. *qdevice:*_HOST_ is a quorum device on the machine _HOST_
-	(recommended). A list of *ping:*_ADDRESS_ and *tcp:*_ADDRESS_*:*_PORT_ is also possible, see *vmtwind.conf*(5), or none. With a
-	witness, *fence_vmtwin*(8) is configured: alone, or after *fence.*_HOST_. Default: none.
+	How the cluster finds out which host is cut off when the two hosts lose contact. *qdevice:*_HOST_ is a quorum device on the machine _HOST_
+	(recommended). A list of *ping:*_ADDRESS_ and *tcp:*_ADDRESS_*:*_PORT_ is also possible, see *vmtwind.conf*(5), or none. With a witness,
+	*fence_vmtwin*(8) is configured: alone, or after *fence.*_HOST_. Default: none.
 
 *witness_need*
 	any: one of the addresses must answer. all: every address must answer. Default: any.
@@ -53,7 +53,7 @@ Values that you have set for a device are kept, such as pcmk_reboot_timeout=40s 
 	must be in quotes (plug="Outlet 3"). A ',' or ';' after a value is ignored. Within quotes each character is kept, except that a tab
 	becomes a space.
 
-	A password itself is refused, because everybody on the hosts could read it in the CIB. A cluster without any way to fence is
+	A password in these options is refused, because everybody on the hosts could read it in the CIB. A cluster without any way to fence is
 	refused, unless all units have *allow_unfenced*.
 
 	An agent for management boards (fence_ipmilan, fence_idrac, fence_ilo and similar ones, fence_imm, fence_redfish) needs the

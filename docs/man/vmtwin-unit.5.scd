@@ -14,10 +14,11 @@ both sides of the #. A value may be in quotes. This is necessary only for a path
 quotes. If a key is unknown or repeated, or a value is out of range, the unit does not start, and the log shows the error with its line.
 A VM that is already running continues, and can be stopped and started on the other host.
 
-Keys and fixed words may be in any letter case, and may have - or a space for \_. *true*, *on* and *1* mean *yes*. *no*, *false*, *off* and
-*none* mean the same, except where a host or unit could have that name. A directory may end with /. Letter case does matter in paths, in
-*hosts*, *domain* and *cluster*, and in a fence agent's name and options. Older releases read only the plain form that this page shows.
-A command that changes or copies the file writes all its keys and values in that form, and the hosts compare their files in it.
+Keys and fixed words may be in any letter case. You may write - or a space instead of \_. *true*, *on* and *1* mean *yes*. *no*, *false*, *off*
+and *none* mean the same, except where a host or unit could have that name. A directory may end with /. Letter case does matter in paths, in
+*hosts*, *domain* and *cluster*, and in a fence agent's name and options. Older releases read only the plain form that this page shows. A command
+that changes or copies the file writes all its keys and values in that plain form. The hosts also use the plain form when they compare their
+files.
 
 A duration may have a unit (ms, s, min or m, h, d, w), and so may a size (M, G, T, in powers of 1024): *guest\_timeout = 5m*,
 *lease\_ms = 0.5min*. A bare number has the unit that is described for its key. A value that is not a whole number of that unit is refused.
@@ -34,7 +35,7 @@ digit. For *vmtwin-config*(8) it must start with a letter.
 *vmtwin set* changes a key on both hosts and in the cluster. If you edit the file yourself, do so on both hosts. The next step depends on the key:
 
 *resync\_max\_mbps*, *allow\_unfenced*
-	None. The change applies within 5 s.
+	No further step is needed. The change applies within 5 s.
 
 *mode*, *compress*
 	Do not edit the file, but run *vmtwin set*. The VM keeps running.
@@ -49,8 +50,8 @@ The KEYS FOR THE CLUSTER
 
 All other keys
 	They take effect on a host when the unit starts there. Run *vmtwin standby* and then *vmtwin unstandby*, for one host after the
-	other. The VM keeps running if it can move live. After a change of times, also run *vmtwin-config apply*, which adapts the cluster's
-	timeouts.
+	other. The VM keeps running if it can move live. If you have changed a timeout or the lease, also run *vmtwin-config apply*, which adapts the
+	cluster's timeouts.
 
 # KEYS
 
@@ -64,9 +65,9 @@ All other keys
 	On Debian 13 files can be mapped (this needs Linux 6.9 and libfuse 3.17); on the secondary, a mapping may show old content until the
 	file is opened again.
 
-	Each write goes to both hosts at once, without a cache that gathers small ones: copy with large blocks,
-	for example *dd bs=1M*, and pack many small files into an archive. With more than about 10 million files the other host can't be
-	synchronised, and the log says so. Directories can be 64 levels deep; creating a deeper one fails with "File name too long".
+	Each write goes to both hosts at once. There is no cache that combines small writes. So copy with large blocks, for example *dd bs=1M*, and
+	pack many small files into an archive. With more than about 10 million files the other host can't be synchronised, and the log says so.
+	Directories can be 64 levels deep; creating a deeper one fails with "File name too long".
 
 	Flags set with *chattr* are not mirrored. A protected file (*+i*, *+a*), such as a base image, can be read but not written on the
 	host that has the flag. After a resynchronisation, only files that were the same on both hosts keep the flag.
@@ -79,9 +80,9 @@ All other keys
 	already there is copied into the unit at the VM's first start, if the unit has none. So let only the cluster start such a VM. If you
 	start it with *virsh start*, it gets this host's older state, or a new TPM.
 
-	*virsh undefine* deletes that state, and with *--nvram* the NVRAM too. So _spare/_ in this directory has a copy of each, made a moment
-	after every change. A start restores a file that is missing or empty, and the log says so. If its copy is gone too, the VM is not
-	started. To give the VM a new TPM, stop it, delete _tpm/_ and the copy in _spare/_, and run *vmtwin force-start*.
+	*virsh undefine* deletes that state, and with *--nvram* the NVRAM too. So vmtwin keeps a copy of each in _spare/_ in this directory, and
+	updates it a moment after every change. A start restores a file that is missing or empty, and the log says so. If its copy is gone too, the
+	VM is not started. To give the VM a new TPM, stop it, delete _tpm/_ and the copy in _spare/_, and run *vmtwin force-start*.
 
 *hosts*
 	The cluster node names of the two hosts, separated by a space or a comma. Required.
@@ -94,57 +95,56 @@ All other keys
 	The libvirt domain's name. Default: the unit's name.
 
 *mode*
-	When a write of the VM is acknowledged. sync: when both hosts have written it. semi: when this host has written it and the other
-	one has received it; writes then do not wait for the other host's disk. flush and async: when this host has written it. Default:
-	sync.
+	Decides when a write is acknowledged to the VM, that is, reported as done. sync: when both hosts have written it. semi: when this host has
+	written it and the other one has received it; writes then do not wait for the other host's disk. flush and async: when this host has written
+	it. Default: sync.
 
-	Except in mode async, a flush (fsync) waits until everything before it is durable on both disks. So nothing is lost that the guest
-	has flushed, and file systems and databases need no more.
+	Except in mode async, a flush (fsync) waits until everything before it is durable on both disks. So data that the guest has flushed is never
+	lost. That is all that file systems and databases need.
 
-	Writes since the last flush can be lost, as on any disk with a write cache. With a qcow2 image that is so in every mode: QEMU keeps
-	in its memory where it has put newly allocated data, until the guest flushes. For a guest that does not flush, use a raw image or
-	cache='directsync', and mode sync. Such writes are then lost only if both hosts lose power. In mode semi they can also be lost if
-	the VM's host loses power, and at the same moment the other host's worker ends or its disk fails.
+	Writes since the last flush can be lost, as on any disk with a write cache. With a qcow2 image this can happen in every mode, because QEMU
+	keeps the location of newly allocated data only in its memory until the guest flushes. For a guest that does not flush, use a raw image or
+	cache='directsync', and mode sync. Such writes are then lost only if both hosts lose power. In mode semi they can also be lost if the VM's
+	host loses power, and at the same moment the other host's worker ends or its disk fails.
 
 	In mode semi, writes that make a file longer, and all writes while the other host's store has less than 1 GiB free, are acknowledged
 	as with sync. So preallocate raw images, or let qcow2 images grow once.
 
-	A commit of one write and a flush takes one round trip in the modes sync and semi, if the guest commits regularly enough for
-	its flushes to be foreseen. Otherwise it takes two.
+	A commit of one write and a flush takes one round trip in the modes sync and semi, if the guest commits regularly enough for vmtwin to
+	predict its flushes. Otherwise it takes two.
 
-	Mode flush saves all waiting for writes, so a commit of many writes takes one round trip too. After a failover
-	the guest finds everything that it has flushed, as on any disk with a write cache. It may lack writes since its last flush. Only
-	files that are written with O\_DIRECT are treated so: disks with cache='none'. NVRAM, the TPM's state and other files are mirrored as
-	in mode sync, and a write with O\_DSYNC is acknowledged when both disks have it. Do not use this mode for a guest whose flushes are
-	switched off.
+	In mode flush, writes do not wait for the other host, so a commit of many writes takes one round trip too. After a failover the guest finds
+	everything that it has flushed, as on any disk with a write cache. It may lack writes since its last flush. This applies only to files that
+	are written with O\_DIRECT, that is, to disks with cache='none'. NVRAM, the TPM's state and other files are mirrored as in mode sync, and a
+	write with O\_DSYNC is acknowledged when both disks have it. Do not use this mode for a guest whose flushes are switched off.
 
-	Two kinds of disks are unfit for mode flush, and *vmtwin check* warns of them. On both, QEMU may not flush a write that the guest
-	wants to be durable at once (FUA, or a write cache that is switched off). One is a disk with bus='sata' or 'ide': use virtio or
-	scsi. The other is a raw image with io='threads', the default, in QEMU 10: run *vmtwin tune-disks*. Mode sync mirrors such writes
-	before they are acknowledged.
+	Two kinds of disks are not suitable for mode flush, and *vmtwin check* warns of them. On both, QEMU may not flush a write that the guest
+	wants to be durable at once (FUA, or a write cache that is switched off). One is a disk with bus='sata' or 'ide': use virtio or scsi. The
+	other is a raw image with io='threads', the default, in QEMU 10: run *vmtwin tune-disks*. Mode sync mirrors such writes before they are
+	acknowledged.
 
 	Mode async is for a slow link or a distant host. A flush is acknowledged when everything before it is durable on this host. The
 	other host receives all writes and flushes in the same order, and is behind by *lag\_max\_mib* and *lag\_max\_s* at most. Beyond
-	that, the VM waits for it. If the VM's host fails, the other one takes over without the last writes, flushed ones too. The disk is
-	then as after a power failure shortly before: nothing is missing in the middle. *vmtwin status* shows how far the other host is
-	behind, and after a failover how much may be missing. *vmtwin explain* _UNIT_ also says before a failover what it would cost.
+	that, the VM waits for it. If the VM's host fails, the other one takes over without the last writes, flushed ones too. The disk then looks as
+	if the power had failed a little earlier: only the last writes are missing, never earlier ones. *vmtwin status* shows how far the other host
+	is behind, and after a failover how much may be missing. *vmtwin explain* _UNIT_ shows in advance what a failover would lose.
 
 	A VM that is moved or stopped cleanly loses nothing if the other host receives the rest within 40 s; the link may be away for a
 	part of that time. Otherwise the last writes may be missing, as after a failure of the host. While the store on the VM's host has
 	less than 1 GiB free, everything waits for the other host.
 
-	If the two hosts' files differ, the stricter mode is used; sync, if one of them says flush.
+	If the two hosts' files name different modes, the stricter mode is used. If only one of them says flush, sync is used.
 
 *lag\_max\_mib*
 	Modes flush and async: how many MiB may be acknowledged to the VM and not yet written by the other host, 4 to 256. The host that has the VM
-	locks that much memory, and may need the same again for what the link has not sent. Apart from that, at most 2048 writes and
-	flushes are ahead. Default: 16.
+	locks that much memory, and may need the same again for what the link has not sent. In addition, the other host is never more than 2048
+	writes and flushes behind. Default: 16.
 
 	Choose no more than the link carries within half of *lease\_ms*: 10 Mbit/s carry 1.2 MiB a second.
 
 *lag\_max\_s*
-	Modes flush and async: how many seconds of the VM's writes may be missing after a failover. When the oldest write that the other host has not
-	confirmed is older, the VM waits. The range is 1 to 20, but at most half of *lease\_ms* is used, which is 4 s with *timing = fast*.
+	Modes flush and async: how many seconds of the VM's writes may be missing after a failover. The VM waits when the oldest write that the other
+	host has not confirmed is older than this. The range is 1 to 20, but at most half of *lease\_ms* is used, which is 4 s with *timing = fast*.
 	Default: 5.
 
 	Write the same *lag\_max\_mib* and *lag\_max\_s* on both hosts.
@@ -152,7 +152,8 @@ All other keys
 *compress*
 	auto: writes and resynchronisations are compressed while the network is the bottleneck: by LZ4 below about 1.6 Gbit/s, by
 	zstd below about 320 Mbit/s. Data that does not shrink is sent as it is. Writes of zeroes are sent without their bytes, on any
-	network. off: neither is done; see /usr/share/doc/vmtwin/docs/reference/SECURITY.md. The host that has the VM decides. Default: auto.
+	network. off: nothing is compressed, and zeroes are sent like other data; see /usr/share/doc/vmtwin/docs/reference/SECURITY.md. The setting
+	on the host that has the VM is used. Default: auto.
 
 *port*
 	TCP port of the unit's data link and of its live moves, on both hosts, 1 to 65535. Each unit needs its own port. Default: 7790.
@@ -177,8 +178,8 @@ All other keys
 	How long to wait for the other host's answer before that host is fenced. 1000 to 60000. Default: 5000.
 
 *disk_timeout_s*
-	How long the disk of the VM's host may leave a request unanswered. Then the VM is restarted on the other host. There is no limit while
-	no other host would take over. A flush may take ten minutes if the disk answers other requests. 10 to 600. Default: 180.
+	How long the disk of the VM's host may leave a request unanswered. After this time the VM is restarted on the other host. There is no limit
+	while no other host would take over. A flush may take ten minutes if the disk answers other requests. 10 to 600. Default: 180.
 
 *allow_unfenced*
 	yes: *fence_vmtwin*(8) may confirm a fencing although neither quorum nor a witness shows which host is cut off. Then both hosts
@@ -190,9 +191,9 @@ All other keys
 	until you run *vmtwin force-primary* _UNIT_ on the other host. Default: auto.
 
 *resync_max_mbps*
-	Limit for a resynchronisation, in megabits per second. Example: 800 lets it read and compare 100 MB/s, and so send at most as
-	much. The value on the host that has the VM is used. A change also applies to a running resynchronisation; if the file has an
-	error, the log says so and the limit stays. The VM's own disk accesses go first in any case. 0 to 1000000. Default: 0, no limit.
+	Limit for a resynchronisation, in megabits per second. Example: 800 lets it read and compare 100 MB/s, so it sends at most 100 MB/s. The
+	value on the host that has the VM is used. A change also applies to a running resynchronisation; if the file has an error, the log says so
+	and the limit stays. The VM's own disk accesses go first in any case. 0 to 1000000. Default: 0, no limit.
 
 *undo*
 	Whether a host that is resynchronised keeps its older, consistent copy until the resynchronisation has ended. If the other host is
@@ -234,10 +235,10 @@ chmod a+x DIRECTORY
 All disks that the guest writes to must be files in the unit's directory. virt-manager puts new ones elsewhere. *vmtwin status* is orange
 then, and names the command that brings the disk in while the VM runs.
 
-Until then the unit records which host has the disk's newest data, and the other host does not start the VM, even if it has a file of that
-name. This applies to overlays, copies, external data files, volumes, block devices and disks that were plugged in, from a moment after the
-change. It does not apply to network disks, files on NFS, backing files that the VM never wrote to, and disks with <shareable/>, <readonly/>
-or <transient/>. The host that has the data starts the VM as usual. *vmtwin force-start* starts it without that data.
+While a disk is outside the unit, the unit records which host has the disk's newest data. The other host does not start the VM, even if it has a
+file of that name. This applies to overlays, copies, external data files, volumes, block devices and disks that were plugged in, from a moment
+after the change. It does not apply to network disks, files on NFS, backing files that the VM never wrote to, and disks with <shareable/>,
+<readonly/> or <transient/>. The host that has the data starts the VM as usual. *vmtwin force-start* starts it without that data.
 
 If the file in a CD or floppy drive is missing on a host, the VM starts there with the drive empty, and the log says how to insert it again.
 The definition stays as it is.
@@ -245,19 +246,20 @@ The definition stays as it is.
 The VM is started from the images that it used last. If its host failed a moment after an external snapshot, that is the snapshot's
 image, which the definition does not name yet. Other images that are based on the VM's are left alone: old snapshots, the files of backup
 jobs, and linked clones for test VMs. If it is not certain what an image is, the VM is not started, and the failed action in *crm_mon*
-says what to do. Images below _unused_ in the unit's directory are ignored: move there what the VM no longer needs.
+says what to do. Images below _unused_ in the unit's directory are ignored: move the images that the VM no longer needs there.
 
-That also holds if the definition was changed while the VM ran, so that it names another image for a disk, as when a playbook defines the VM
-again after a snapshot. Such a change takes effect only if the cluster stops the VM and the guest shuts down. After any other end, the VM
-comes back on the image that it last wrote, and the definition is corrected. Until then *vmtwin status* is orange, and names the command that
-corrects it at once. If the definition names an image below the guest's overlay, *vmtwin stop* and *restart* need *--force*. A disk that the definition lacks altogether is not added; status warns of that too.
+The VM also starts from the images that it used last if its definition was changed while it ran, and now names another image for a disk. This
+happens, for example, when a playbook defines the VM again after a snapshot. Such a change takes effect only if the cluster stops the VM and the
+guest shuts down. If the VM ends in any other way, it starts again from the image that it last wrote, and the definition is corrected. Until then
+*vmtwin status* is orange, and names the command that corrects it at once. If the definition names an image below the guest's overlay, *vmtwin
+stop* and *restart* need *--force*. A disk that the definition lacks altogether is not added; status warns of that too.
 
-*vmtwin snapshot* and *vmtwin revert* are the easy way to a snapshot and back; the rest of this section is about those of libvirt.
-To go back to the state before an external snapshot, stop the VM and point its disk to the older image, with *virsh edit* on the primary
-or in the saved definition. The next start uses that image, and the log names the overlay that was given up. The start is refused in two
-cases, and the message has the commands that help: you edited libvirt's outdated definition on the other host, or you replaced the whole
-saved definition by one whose image has a newer overlay. If the agent does not use a change that was made in libvirt, it saves that
-definition as _DOMAIN_.xml.libvirt.
+*vmtwin snapshot* and *vmtwin revert* are the easy way to make a snapshot and to return to it. The rest of this section is about libvirt's own
+snapshots. To go back to the state before an external snapshot, stop the VM and point its disk to the older image, with *virsh edit* on the
+primary or in the saved definition. The next start uses that image, and the log names the overlay that was given up. The start is refused in two
+cases. One is that you edited libvirt's outdated definition on the other host. The other is that you replaced the whole saved definition by one
+whose image has a newer overlay. In both cases the message has the commands that help. If the agent does not use a change that was made in
+libvirt, it saves that definition as _DOMAIN_.xml.libvirt.
 
 Snapshots and backup checkpoints move with the VM. The agent saves libvirt's metadata about them in _snapshots_ and _checkpoints_ in the
 unit's directory, and restores it at the next start, on either host. Create and delete them while the VM runs. You can list, revert
@@ -279,8 +281,8 @@ directory to /etc/apparmor.d/local/usr.lib.libvirt.virt-aa-helper, and *vmtwin d
 *vmtwin check* prints it.
 
 With libvirt older than 12.1, *virsh blockcommit* fails ("Permission denied") if the VM was started after the snapshot was taken, for
-example by a takeover. Use *virsh blockpull* instead. *vmtwin snapshot --delete* does not have that limit: it takes libvirt's denial of
-the one image out of the VM's profile, as libvirt 12.1 does.
+example by a takeover. Use *virsh blockpull* instead. *vmtwin snapshot --delete* does not have that limit: it removes the rule that denies access
+to this one image from the VM's AppArmor profile, as libvirt 12.1 does.
 
 # KEYS FOR THE CLUSTER
 
@@ -293,10 +295,10 @@ of *vmtwin-site.conf*(5), which describe the hosts, may be written in a unit fil
 
 *restarts*, *restart_window*
 	How many times a failed VM is restarted on the same host. After that it is started on the other host, if that host's copy is up
-	to date. Otherwise it stays down until the copy is up to date, or until you run *pcs resource cleanup*. Failures are forgotten
-	when there was none for the time *restart_window*. *restarts*: 1 to 1000. *restart_window*: 1min to 720h, and longer than
-	*start_tries* x *start_interval* plus 10 s. Default: 2, 24h. It does not count if you end the VM by *virsh destroy*, *virsh managedsave*
-	or a revert to a snapshot.
+	to date. Otherwise it stays down until the copy is up to date, or until you run *pcs resource cleanup*. The count of failures is reset when
+	there has been no failure for the time *restart_window*. *restarts*: 1 to 1000. *restart_window*: 1min to 720h, and longer than *start_tries*
+	x *start_interval* plus 10 s. Default: 2, 24h. It does not count as a failure if you end the VM by *virsh destroy*, *virsh managedsave* or a
+	revert to a snapshot.
 
 *start_after*
 	Units whose VMs are started before this one, separated by spaces, as in *start_after* = dc sql. This applies when several VMs
@@ -304,8 +306,8 @@ of *vmtwin-site.conf*(5), which describe the hosts, may be written in a unit fil
 	than 20 seconds. Default: none.
 
 *start_delay*
-	How many seconds the VMs of *start_after* have to boot before this VM is started, 0 to 600. If they have been running for that
-	long, it does not wait. While it waits, the cluster starts and moves nothing else. Default: 0.
+	How many seconds the VMs of *start_after* have to boot before this VM is started, 0 to 600. If they have already run for that long, this VM
+	does not wait. While it waits, the cluster starts and moves nothing else. Default: 0.
 
 *start_tries*, *start_interval*
 	How many times the start of the VM is tried, and the seconds between two tries. 1 to 60; 1 to 300. Default: 5 each.
@@ -318,7 +320,7 @@ of *vmtwin-site.conf*(5), which describe the hosts, may be written in a unit fil
 	and moves of other VMs wait until the guest is off.
 
 	So set fewer tries for a guest that ignores the request: *stop_tries* = 24 gives it 2 minutes. *vmtwin shutdown* has a limit of its
-	own. To end a VM at once that is shutting down: *virsh destroy* _DOMAIN_.
+	own. If a VM is shutting down and you want to end it at once, run *virsh destroy* _DOMAIN_.
 
 *on_guest_shutdown*
 	restart: a VM that was shut down from inside is started again, and that counts as a failure. stay_off: it stays off until you
@@ -340,8 +342,8 @@ of *vmtwin-site.conf*(5), which describe the hosts, may be written in a unit fil
 
 *require_ping*
 	Up to 18 addresses, separated by spaces. Names are possible too, but need a name server. The VM runs only on a host from which
-	at least one of them answers. If none answers on either host, the VM is stopped on both. A host that has not tried yet may run
-	the VM. Default: none.
+	at least one of them answers. If none answers on either host, the VM is stopped on both. A host that has not pinged them yet may run the VM.
+	Default: none.
 
 	*vmtwin-config apply* pings a new list first, and refuses it if nothing answers. The two hosts' own addresses are ignored. Words
 	such as None or no, and malformed addresses such as 192.0.2.256 or ping:192.0.2.1, are refused.

@@ -17,8 +17,8 @@ promotion scores and the node attribute vmtwin-_UNIT_, which *crm_mon -A* shows.
 resynchronised, its attribute vmtwin.resync-_UNIT_ has the progress: "40%, ETA 12 min, 4.0 of 10.0 GiB, 8.5 MiB/s". Each change of an
 attribute makes Pacemaker run its scheduler, so the progress is updated only every 10 % or every 5 minutes. *vmtwin status* shows the
 current value. While the other host is a second or more behind (modes flush and async), vmtwin.lag-_UNIT_ says how far: 1s, 2s, 4s and so
-on. So that these attributes do not interrupt Pacemaker, *crm_mon* gets them together, a few seconds after the cluster has come to rest, or
-after about 30 s if it stays busy. *attrd_updater --query* has them at once.
+on. Changes of these attributes should not interrupt Pacemaker. So *crm_mon* gets them together, a few seconds after the cluster has become idle,
+or after about 30 s if it stays busy. *attrd_updater --query* shows them at once.
 
 Its helper *vmtwin-errands* carries out the steps that commands on either host need on this one, and logs each request. It serves *vmtwin
 protect*, *unprotect*, *set*, *move*, *shutdown*, *log*, *on*, *support*, *setup* and the commands for disks.
@@ -27,10 +27,9 @@ Its helper *vmtwin-ready* judges all the time whether this host could run each u
 and in the node attribute. That changes no score.
 
 Pacemaker does nothing else while one of its actions is under way. If a host is lost during that time, vmtwind requests the fencing itself,
-and cuts a slow start or stop short if another VM is down because of it.
-/usr/share/doc/vmtwin/docs/reference/FENCING-DETAILS.md has the rules.
+and ends a slow start or stop early if another VM is down because of it. /usr/share/doc/vmtwin/docs/reference/FENCING-DETAILS.md has the rules.
 
-systemd starts it (vmtwind.service). It waits for corosync as long as necessary. It does not start any VM by itself. If it ends, the
+systemd starts *vmtwind* (vmtwind.service). It waits for corosync as long as necessary. It does not start any VM by itself. If it ends, the
 workers continue to serve their VMs, and connect to the next *vmtwind*. So you can restart or upgrade it while VMs run.
 
 Each worker has a guard, the process *vmtwin-vmguard*. It pauses or kills the guest when the lease is over and the worker does not act,
@@ -40,7 +39,7 @@ for example because its disk hangs.
 
 While *vmtwind* does not run, the agents ask the workers directly. The VM continues and is mirrored as long as the data link connects
 the two hosts: the other host promises not to take the VM. Without that connection, the VM is paused or ended when its lease is over
-(_lease_ms_ in *vmtwin-unit*(5)). Otherwise, the time without *vmtwind* decides what happens next:
+(_lease_ms_ in *vmtwin-unit*(5)). While the connection works, what happens next depends on how long *vmtwind* has been away:
 
 *1 minute*
 	If vmtwind.service is enabled but was stopped or has failed, the agent starts it again and logs that. To keep it stopped for
@@ -136,8 +135,8 @@ unit file has keys for the addresses (*ring0* and others in *vmtwin-unit*(5)), c
 	Unit files, *vmtwin-unit*(5).
 
 /etc/vmtwin/vmtwind.conf
-	Witnesses for a cluster without a third vote, and whether the host resets itself, see *vmtwind.conf*(5). You need the file only
-	for these settings.
+	Witnesses for a cluster without a quorum device, and whether the host resets itself, see *vmtwind.conf*(5). You need the file only for these
+	settings.
 
 /run/vmtwin/
 	Sockets and pid files of the daemon and its workers. Only root has access. Agents and commands connect to the daemon at

@@ -6,13 +6,13 @@ vmtwind.conf - witnesses of a host, how it resets itself, and its trial starts
 
 # DESCRIPTION
 
-*vmtwind*(8) reads /etc/vmtwin/vmtwind.conf when it starts. Two kinds of clusters need this file. One is a cluster of two hosts without
-a third vote (no quorum device): the file names its witnesses. The other is a cluster that runs more than vmtwin's VMs and has no power
-fencing: the file says whether a host resets itself. A time in it is a number of seconds, or has a unit, as in 5min.
+*vmtwind*(8) reads /etc/vmtwin/vmtwind.conf when it starts. Two kinds of clusters need this file. One is a cluster of two hosts without a quorum
+device. There, the file names the witnesses. The other is a cluster that runs more than vmtwin's VMs and has no power fencing. There, the file
+says whether a host resets itself. A time in the file is a number of seconds, or has a unit, as in 5min.
 
-Without a third vote, each side has quorum when the network breaks. Neither side knows whether it is the one that is cut off. A
-*witness* is an address that shows this: a router or switch, or a server in another place. If you have a third host, a quorum device
-(qnetd on that host) is better. It gives its vote to one side only, while both sides may reach a witness.
+Without a quorum device, each side has quorum when the network breaks. Neither side knows whether it is the one that is cut off. A *witness* is
+an address that shows this: a router or switch, or a server in another place. If you have a third host, a quorum device (qnetd on that host) is
+better. It gives its vote to one side only, while both sides may reach a witness.
 
 While both hosts are members of the cluster, no witness is needed, and nothing happens if none answers. When the other host is gone, a
 host that does not reach its witnesses gets no more proof that it may continue. It pauses or ends its VM before the unit's lease is over
@@ -69,13 +69,13 @@ Keys and fixed words may be in any letter case, and have the other spellings tha
 	lease. Default: 10.
 
 *start_alone_after_s*
-	Without a third vote, a host that boots has no quorum until it has seen the other one. This key says after how many seconds it stops
-	waiting, 10 to 1800. It stops waiting only if it was ALONE in every unit before it went down, knows of no fork, and reaches its
-	witnesses if it has any. Pacemaker then fences the other host, which may reset it or switch it on, and starts the VMs. With *never*,
-	the host waits for the other one, or for *vmtwin lost*. Default: 180.
+	Without a quorum device, a host that boots has no quorum until it has seen the other one. This key says after how many seconds it stops
+	waiting, 10 to 1800. It stops waiting only if it was ALONE in every unit before it went down, knows of no fork, and reaches its witnesses if
+	it has any. Pacemaker then fences the other host, which may reset it or switch it on, and starts the VMs. With *never*, the host waits for
+	the other one, or for *vmtwin lost*. Default: 180.
 
-	A host that is switched off within an hour of such a start, without a shutdown, does not start alone again, so two hosts cannot
-	keep fencing each other. The file /var/lib/vmtwin/started-alone records that, until the hosts meet.
+	If the host loses power or is reset within an hour of such a start, it does not start alone again. So two hosts cannot keep fencing each
+	other. The file /var/lib/vmtwin/started-alone records the start until the hosts are in contact again.
 
 	If you run *vmtwin lost* or *force-primary* on the other host while this one is off, this host cannot know that. If it then boots
 	without reaching the other one, it starts the VMs from its own data, which makes a fork. Both branches are kept.
