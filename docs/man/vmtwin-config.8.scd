@@ -57,26 +57,26 @@ quotation mark. The format *crm* is refused for such values.
 ## apply
 
 *apply* changes the configuration of the running cluster. Run it on one host, after *vmtwin create* on both hosts. It first shows each
-difference, and what Pacemaker will do about it. Then it changes all differences in one step, and nothing else. If you run it again,
+difference, and what Pacemaker will do about it. Then it applies all these changes in one step, and changes nothing else. If you run it again,
 there is nothing to change. A VM is restarted only if a change concerns it. *--site* changes only fencing and properties.
 
 Before anything is changed, *crm_verify*(8) and *check* examine the result. An unsafe result is refused. Settings that could stop a VM are
 tested first, also with *--dry-run*:
 
-- Each address of *require_ping* is pinged. At least one must answer that is not an address of the two hosts.
+- Each address of *require_ping* is pinged. At least one must answer. The two hosts' own addresses do not count.
 - If *fence_vmtwin*(8) is used, the witnesses of *vmtwind.conf*(5) must answer.
 - Pacemaker's plan for the change must not stop a VM without starting it again. If *crm_simulate*(8) gives no plan, the change is
   refused.
 
-A new value that fails is refused. For a value that is in force already there is a warning. These tests run on this host only, so
-run *apply --dry-run* on the other host first if its network differs.
+If a new value fails a test, it is refused. If a value that is already in force fails, there is only a warning. These tests run on this host
+only, so run *apply --dry-run* on the other host first if its network differs.
 
 If the unit files name no fence devices, the cluster's own devices stay unchanged. If both hosts would then fence each other at the same
 moment, *apply* sets priority-fencing-delay: 2 s, or twice the devices' own delay if that is longer.
 
 Both hosts need the same unit files. *apply* notes in the cluster which host has applied which file, in the description of the clone
-UNIT-mirror. If the other host has applied another file after this host's file was last changed, *apply* refuses, because it would undo
-what was set there. Copy the newer file, or use *--force* if this host's file is right.
+UNIT-mirror. If the other host has applied another file after this host's file was last changed, *apply* refuses, because it would undo the other
+host's change. Copy the newer file, or use *--force* if this host's file is right.
 
 A new unit gets the configuration with which its VM can move live, unless the other host has an older release. An existing unit without
 allow-migrate keeps moving by a shutdown and a start. *--live* enables live moves for it, while its VM keeps running. *apply* sets
@@ -101,16 +101,15 @@ If the cluster already contains other settings, *apply* treats them like this:
 	gets the value, whatever their scores are.
 
 *Constraints*
-	If only the score or the kind of a constraint was changed, it is set back, and the list of differences shows this. Constraints
-	between two units, or between a unit and something else, are yours and are left unchanged.
+	If only the score or the kind of a constraint was changed, it is reset, and the list of differences shows this. Constraints between two
+	units, or between a unit and something else, are yours and are left unchanged.
 
 *Groups, and resources that the VM must run with*
 	A VM may be in a group, or be tied to an address or another resource by your own constraints, also with sets or tags. They stay as
-	they are. But Pacemaker places such a resource first, without regard to the copies, and the VM stays off if its copy is promoted
-	on the other host. So *apply* adds a colocation vmtwin-follow-... that makes the resource, or its group, follow the promoted copy.
-	If the VM must run with another unit's VM, its mirror follows that unit's mirror. Resources that come after the VM in its group
-	need no such colocation. Run *apply* after each change of such a group or constraint; it also removes the colocations that are no
-	longer needed.
+	they are. But Pacemaker places such a resource first, and does not consider where the VM's copy is promoted. If the copy is promoted on the
+	other host, the VM stays off. So *apply* adds a colocation vmtwin-follow-... that makes the resource, or its group, follow the promoted copy.
+	If the VM must run with another unit's VM, its mirror follows that unit's mirror. Resources that come after the VM in its group need no such
+	colocation. Run *apply* after each change of such a group or constraint; it also removes the colocations that are no longer needed.
 
 *Ids*
 	A resource, constraint or level may need an id that something else already uses. Then nothing is changed, and the command shows
@@ -126,16 +125,16 @@ If the cluster already contains other settings, *apply* treats them like this:
 
 *Times of corosync*
 	If corosync's times (token, the quorum device's) are longer than those in the unit files, the longer ones are used. The device of
-	*fence_vmtwin* and the promotion get the time that they need. To enlarge these times, change corosync first, then run *apply*.
+	*fence_vmtwin* and the promotion get the time that they need. To increase these times, change corosync first, then run *apply*.
 
 *Your own ping resource*
 	A resource called UNIT-ping is kept as long as the unit has no *require_ping*. With *require_ping* your resource needs another
 	name.
 
 *A cluster with problems*
-	*crm_verify* examines the configuration as if all hosts were well. So a host that waits for its fencing, or a stop that failed,
-	does not prevent a correction that may solve the problem. But errors that were in the configuration before, in any resource, do
-	prevent it. They are reported.
+	*crm_verify* examines the configuration as if no host had failed. So a host that waits for its fencing, or a stop that failed, does not
+	prevent a correction that may solve the problem. But errors that were in the configuration before, in any resource, do prevent it. They are
+	reported.
 
 *More than two hosts*
 	A unit belongs to two hosts. The cluster may have a third host, or hosts or guests of *pacemaker_remote*(8). Then *apply* adds
@@ -149,14 +148,14 @@ If the cluster already contains other settings, *apply* treats them like this:
 
 ## remove
 
-*remove* takes a unit out of the cluster. The VM is shut down, then the secondary stops, then the primary, whose copy is the good one.
-Then the unit's resources and constraints are deleted. The command prints on which host to run *vmtwin release* _UNIT_, which gives the
+*remove* takes a unit out of the cluster. The VM is shut down first. Then the secondary stops, and then the primary. The primary's copy is the
+good one. Then the unit's resources and constraints are deleted. The command prints on which host to run *vmtwin release* _UNIT_, which gives the
 files and the saved definition back to libvirt. After that the VM is an ordinary one. *vmtwin unprotect* does all these steps. *remove* is
 refused while a host waits for its fencing.
 
-Your other resources stay. The unit leaves its group and all sets and tags; one that is empty then is deleted. Your own constraints that
-name the unit's resources are deleted too, and each change is shown. A resource that depends on the VM stops with it, and is started
-again when the unit is gone.
+Your other resources stay. The unit is removed from its group and from all sets and tags. A group, set or tag that becomes empty is deleted. Your
+own constraints that name the unit's resources are deleted too, and each change is shown. A resource that depends on the VM stops with it, and is
+started again when the unit is gone.
 
 # CHECK
 
@@ -170,7 +169,7 @@ longest lease of all units is used in both cases, because fencing waits for it.
 	A CIB as *cibadmin -Q* or *pcs cluster cib* prints it. Default: the CIB of the running cluster, from *cibadmin -Q*.
 
 *--host-conf* _FILE_
-	The file should be the same on both hosts. Only this host's file is read. Default: /etc/vmtwin/vmtwind.conf.
+	The file should be the same on both hosts. The command reads only this host's file. Default: /etc/vmtwin/vmtwind.conf.
 
 *--unit-dir* _DIR_
 	Default: /etc/vmtwin/units.
@@ -190,8 +189,8 @@ longest lease of all units is used in both cases, because fencing waits for it.
 	digest for each key.
 
 *--verbose*
-	Also shows the results that are *ok*, with their sums and measurements. Without it, a terminal gets only warnings, errors and their
-	count, and a warning that is true of several VMs only once. A pipe or a file always gets everything.
+	Also shows the results that are *ok*, with their sums and measurements. Without this option, a terminal shows only warnings, errors and their
+	count. A warning that applies to several VMs is shown there only once. Output into a pipe or a file always includes everything.
 
 *--json*
 	For programs: see /usr/share/doc/vmtwin/docs/reference/JSON.md.
@@ -219,7 +218,7 @@ error    pcmk_reboot_timeout of twin = 60 s (stonith-timeout), but fencing
 - No device only pretends to fence. This can be caused by its agent, or by a pcmk_reboot_action or pcmk_off_action that switches nothing
   off.
 - If a host has both power devices and *fence_vmtwin*(8), levels define which one is used first.
-- A host can be fenced when it has no power. With its BMC alone it cannot, which is a warning.
+- A host can be fenced when it has no power. That is impossible if the BMC is its only fence device, and *check* warns of it.
 - For each *fence_vmtwin* device, pcmk_reboot_timeout and pcmk_off_timeout (or stonith-timeout) are long enough. They must cover the
   time that fencing needs, the device's delay, pcmk_delay_base or pcmk_delay_max, and 5 s. Both are checked, because Pacemaker turns a
   reboot by several devices into off and on. priority-fencing-delay comes before the device's time and is not part of the sum.
@@ -239,8 +238,8 @@ error    pcmk_reboot_timeout of twin = 60 s (stonith-timeout), but fencing
 
 *Names in unit files*
 
-- A directory or a domain's name does not contain a no-break space or the like, which looks like a space but is none. If the name really
-  has one, ignore the warning.
+- A directory or a domain's name does not contain a no-break space or the like, which only looks like a space. If the name really has one, ignore
+  the warning.
 
 *Quorum device and witnesses*
 
@@ -249,7 +248,8 @@ error    pcmk_reboot_timeout of twin = 60 s (stonith-timeout), but fencing
 *Reset of the host itself*
 
 - Twice the watchdog's time fits into the lease, as vmtwind uses it.
-- If the cluster has resources that are not vmtwin's, the host resets itself (self_fence, watchdog). No lease ends those resources.
+- If the cluster has resources that are not vmtwin's, the host resets itself (self_fence, watchdog). The end of a lease does not stop those
+  resources.
 
 *Operations*
 
@@ -301,9 +301,9 @@ decides this host's readiness: /usr/share/doc/vmtwin/docs/reference/READINESS.md
 - FUSE and io_uring work.
 - The running vmtwind is the installed one.
 - The longest delays of this host and of corosync's network, as vmtwind has observed them in the last day or two, are short enough for
-  *timing = fast*. This is a warning only if a unit has that.
-- Automatic updates, if the host has them, leave the cluster's packages and services alone. The packages that therefore wait for
-  *vmtwin update* are named.
+  *timing = fast*. Longer delays cause a warning only if a unit has that setting.
+- Automatic updates, if the host has them, leave the cluster's packages and services alone. The command lists the packages that therefore wait
+  for *vmtwin update*.
 - No unit on either host still runs in a worker of release 0.1.0: see /usr/share/doc/vmtwin/docs/guide/UPGRADING.md.
 
 *Clock and services*
@@ -345,7 +345,7 @@ decides this host's readiness: /usr/share/doc/vmtwin/docs/reference/READINESS.md
 - For each unit, autostart of its domain is off. Its disks are in the unit's directory and have cache='none' or 'directsync',
   both in the definition and in the running VM.
 - There is a warning for each disk that *vmtwin tune-disks* would make faster, and for an I/O thread with a QEMU before 9.0.
-- In mode flush, there is a warning for each disk that is unfit for it: see *mode* in *vmtwin-unit*(5).
+- In mode flush, there is a warning for each disk that is not suitable for this mode: see *mode* in *vmtwin-unit*(5).
 
 A domain also needs other things beside its disks:
 

@@ -7,9 +7,9 @@ vmtwin-watch - keeps the state and history of vmtwin's units, and sends alerts
 # DESCRIPTION
 
 The service vmtwin-watch runs on both hosts. vmtwind.service starts it, and it has no options. Each second it asks *vmtwind*(8) about all
-units, and Pacemaker when something has changed. It writes what it finds to two files that every account may read. *vmtwin metrics*,
-*vmtwin status --nagios* and the web console read them. It records events in a history that both hosts share, and sends the alarms among
-them to the targets in *vmtwin-alert.conf*(5).
+units, and it asks Pacemaker when something has changed. It writes what it finds to two files that every account may read. *vmtwin metrics*,
+*vmtwin status --nagios* and the web console read them. It records events in a history that both hosts share, and sends the alarms among them to
+the targets in *vmtwin-alert.conf*(5).
 
 It also copies the outcomes of backups and drills to the other host, and reads *vmtwin-backup.conf*(5) to know when a backup is missing.
 

@@ -112,8 +112,8 @@ vmtwin status                # wait until both are green
 pcs cluster link remove 0    # the number of the old link in /etc/corosync/corosync.conf
 ```
 
-Then change the names on both hosts so that they resolve to the new addresses, and remove the old addresses from the interfaces. If a
-unit file has keys for the addresses (*ring0* and others in *vmtwin-unit*(5)), change them there too. That needs no restart.
+Then change the names on both hosts so that they resolve to the new addresses, and remove the old addresses from the interfaces. If site.conf or
+a unit file has keys for the addresses (*ring0* and others in *vmtwin-site.conf*(5)), change them there too. That needs no restart.
 
 # OPTIONS
 
