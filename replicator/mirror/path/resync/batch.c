@@ -116,6 +116,7 @@ static void hole_start(struct path_op *op)
 	op->frame = VF_ZERO;
 	op->zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
 	op->on_ack = hole_acked;
+	op->inode->timed = true; /* it changes the file's time there */
 	stream_emit(op);
 	path_unrange(op);
 	if (!op->seq)
