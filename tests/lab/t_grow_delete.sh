@@ -57,7 +57,8 @@ check "the guest goes on" goes_on 5
 # Ctrl-C, as soon as the other host's mirror has stopped.
 interrupts_deletion() {
 	on "$first" bash -c 'exec 3< <(exec env --default-signal=INT vmtwin delete vm1 --yes 2>&1)
-		until cibadmin --query --scope constraints | grep -q cli-ban-vm1; do sleep 0.05; done; kill -INT $!; cat <&3'
+		until cibadmin --query --scope constraints | grep -q cli-ban-vm1 || ((SECONDS > 120)); do sleep 0.05; done
+		kill -INT $!; cat <&3'
 }
 reads=$(founds)
 way_back=$(interrupts_deletion | sed -n 's/.*no file is deleted yet.*To keep it, run `\(.*\)`.*/\1/p')

@@ -108,13 +108,31 @@ static void a_hole_is_not_punched_again(void **state)
 	assert_false(resync_punches());
 }
 
+/* A takeover compares the times of images to find those that were written last. */
+static void a_punched_file_gets_the_time_of_the_source(void **state)
+{
+	const struct timespec long_ago[2] = {{.tv_sec = 7}, {.tv_sec = 7}};
+	(void)state;
+	fill(&a, "disk", 0, 1, 'a');
+	assert_int_equal(truncate(name_of(&a, "disk"), GRAINS * GRAIN), 0);
+	resync(false);
+	assert_int_equal(truncate(name_of(&a, "disk"), 0), 0);
+	assert_int_equal(truncate(name_of(&a, "disk"), GRAINS * GRAIN), 0);
+	assert_int_equal(utimensat(AT_FDCWD, name_of(&a, "disk"), long_ago, 0), 0);
+	copies = 0;
+	resync(false);
+	assert_int_equal(copies, 0);
+	assert_int_equal(at(&b, "disk", 0), 0);
+	assert_int_equal(stat_of(&b).st_mtim.tv_sec, 7);
+}
+
 int main(void)
 {
 #define TEST(f) cmocka_unit_test_setup(f, begin)
 	const struct CMUnitTest tests[] = {
 	    TEST(neighbours_are_one_frame),	  TEST(what_is_equal_or_zero_parts_them),
 	    TEST(data_behind_a_hole_is_compared), TEST(space_that_was_never_written_is_freed),
-	    TEST(a_hole_is_not_punched_again),
+	    TEST(a_hole_is_not_punched_again),	  TEST(a_punched_file_gets_the_time_of_the_source),
 	};
 	return cmocka_run_group_tests(tests, setup, teardown);
 }
