@@ -21,6 +21,8 @@ import { date } from "./words.js";
  * @property {(...values: string[]) => string[]} argv the words after "vmtwin"
  * @property {Field[]} [fields] their values go to argv
  * @property {(...values: string[]) => string[]} [consult] a command whose output is to be read first
+ * @property {boolean} [mustConsult] it cannot be run before that output is there
+ * @property {() => boolean} [outdated] what its text says has changed since the dialog was opened
  * @property {boolean} [grave] the subject's name must be typed
  * @property {string} [download] the name of the file that takes its output
  * @property {number} [alsoDone] an exit code besides 0 that is no failure

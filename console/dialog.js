@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The one dialog: it asks before an action, and then shows its output. A job goes on when the dialog is closed.
 import { badge, h, show } from "./dom.js";
-import { changed, jobs, outputOf, startJob } from "./jobs.js";
+import { changed, forgetOutput, hasOutput, jobs, outputOf, startJob } from "./jobs.js";
 import { commandLine } from "./words.js";
 
 /** @typedef {import("./actions.js").Action} Action */
@@ -33,7 +33,10 @@ function open(content) {
 
 /** @param {Action} action */
 export function openDialog(action) {
-	open({ action, values: (action.fields ?? []).map(({ value }) => value), typed: "" });
+	const values = (action.fields ?? []).map(({ value }) => value);
+	if (action.consult && action.mustConsult)
+		forgetOutput(action.consult(...values));
+	open({ action, values, typed: "" });
 }
 
 /** @param {(value: string) => void} take */
@@ -69,7 +72,9 @@ function questionForm(question) {
 	const { fields = [] } = action;
 	const title = `${action.label}: ${action.subject}`;
 	const complete = fields.every(({ optional }, index) => optional || values[index] !== "");
-	const ready = complete && (!action.grave || question.typed === action.subject);
+	const consulted = !action.consult || !action.mustConsult || hasOutput(action.consult(...values));
+	const outdated = action.outdated?.() ?? false;
+	const ready = complete && consulted && !outdated && (!action.grave || question.typed === action.subject);
 	const onsubmit = (/** @type {Event} */ event) => {
 		event.preventDefault();
 		if (ready)
@@ -78,6 +83,7 @@ function questionForm(question) {
 	return h("form", { onsubmit },
 		h("h2", { id: "dialog-title" }, title),
 		h("p", {}, action.text),
+		h("div", { role: "alert" }, outdated && h("p", {}, badge("orange", "Changed"), " This is no longer the state of the VM. Cancel, and look again.")),
 		fields.map((wanted, index) => field(question, wanted, index)),
 		h("div", {}, complete && action.consult &&
 			h("div.scroll.start", { tabindex: 0, role: "group", "aria-label": `What ${values[0] || "vmtwin"} says` }, h("pre", {}, outputOf(action.consult(...values), "")))),

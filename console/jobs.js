@@ -61,6 +61,18 @@ export function startJob(title, argv, { download: file, alsoDone, lasts }) {
 /** @type {Map<string, { text: string, version: string, due: number }>} */
 const outputs = new Map();
 
+const NO_OUTPUT = "…";
+
+/** @param {string[]} argv */
+export function hasOutput(argv) {
+	return (outputs.get(argv.join())?.text ?? NO_OUTPUT) !== NO_OUTPUT;
+}
+
+/** @param {string[]} argv */
+export function forgetOutput(argv) {
+	outputs.delete(argv.join());
+}
+
 /** A job may have changed what they print. */
 function outdateOutputs() {
 	for (const known of outputs.values())
@@ -73,7 +85,7 @@ function outdateOutputs() {
  * @param {string[]} argv @param {string} version
  */
 export function outputOf(argv, version) {
-	const known = outputs.get(argv.join()) ?? { text: "…", version, due: 0 };
+	const known = outputs.get(argv.join()) ?? { text: NO_OUTPUT, version, due: 0 };
 	outputs.set(argv.join(), known);
 	if (known.due === Infinity || (known.version === version && performance.now() < known.due))
 		return known.text;

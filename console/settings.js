@@ -28,6 +28,16 @@ function prefer({ unit: subject, hosts, vm }, settings) {
 	};
 }
 
+/** Only what was edited, so that another person's change stays. @param {Settings} settings @param {Record<string, string>} wanted */
+function changes(settings, wanted) {
+	return Object.entries(wanted).filter(([key, value]) => value !== (settings[key] ?? "")).map(([key, value]) => `${key}=${value}`);
+}
+
+/** Keeps a typed word such as "-h" from being taken for an option. @param {string[]} words */
+function operands(...words) {
+	return words.some(word => word.startsWith("-")) ? ["--", ...words] : words;
+}
+
 /** @param {Unit} unit @param {Settings} settings @param {State} state @returns {Action} */
 function startOrder({ unit: subject }, settings, state) {
 	const others = state.units.map(({ unit }) => unit).filter(unit => unit !== subject);
@@ -38,7 +48,7 @@ function startOrder({ unit: subject }, settings, state) {
 			{ label: "Start after these, separated by spaces", value: settings.start_after ?? "", optional: true },
 			{ label: "Seconds that they have to boot", value: settings.start_delay ?? "", optional: true },
 		],
-		argv: (units, delay) => ["set", subject, `start_after=${units}`, `start_delay=${delay}`],
+		argv: (units, delay) => ["set", subject, ...changes(settings, { start_after: units, start_delay: delay })],
 	};
 }
 
@@ -48,7 +58,7 @@ function addDisk({ unit: subject, vm }) {
 		label: "Add a disk", subject, disabled: vm.state === "off",
 		text: "The running VM gets an empty disk, which is mirrored. It takes room on the hosts only as it fills.",
 		fields: [{ label: "Size, such as 500M, 100G or 2T", value: "" }],
-		argv: size => ["add-disk", subject, size],
+		argv: size => ["add-disk", ...operands(subject, size)],
 	};
 }
 
@@ -58,14 +68,14 @@ function growDisk({ unit: subject }) {
 		label: "Enlarge a disk", subject,
 		text: "A size below the present one is refused. Afterwards enlarge the partition in the guest.",
 		fields: [{ label: "Disk, such as vda or sdb", value: "" }, { label: "New total size, such as 200G", value: "" }],
-		argv: (disk, size) => ["grow-disk", subject, disk, size],
+		argv: (disk, size) => ["grow-disk", ...operands(subject, disk, size)],
 	};
 }
 
 /** @param {Unit} unit @returns {Action} */
 function deleteVm({ unit: subject }) {
 	return {
-		label: "Delete the VM", subject, grave: true,
+		label: "Delete the VM", subject, grave: true, mustConsult: true,
 		text: "The VM is shut down, and deleted with all of its files on both hosts. Its backups are kept.",
 		consult: () => ["delete", subject, "--dry-run"],
 		argv: () => ["delete", subject, "--yes"],

@@ -2,6 +2,7 @@
 // A VM's snapshot. It says nothing about a failover, so it changes no verdict.
 import { button } from "./actions.js";
 import { badge, card, h } from "./dom.js";
+import { jobs } from "./jobs.js";
 import { hostTime, site } from "./site.js";
 import { age, bytes, date } from "./words.js";
 
@@ -17,10 +18,17 @@ function take({ unit: subject, vm }) {
 	};
 }
 
+/** A dialog may stay open while somebody else makes another snapshot, or starts the VM. @param {Unit} shown */
+function hasChanged(shown) {
+	const now = site.state?.units.find(({ unit }) => unit === shown.unit);
+	return !now || now.snapshot?.time !== shown.snapshot?.time || (now.vm.state === "off") !== (shown.vm.state === "off");
+}
+
 /** @param {Unit} unit @param {number} time @returns {Action} */
-function revert({ unit: subject, vm }, time) {
+function revert(unit, time) {
+	const { unit: subject, vm } = unit;
 	return {
-		label: "Revert", subject, grave: true,
+		label: "Revert", subject, grave: true, outdated: () => hasChanged(unit),
 		text: `${subject} goes back to ${date(time)}. All that it has written since then is lost. ` +
 			(vm.state === "off" ? "" : "The VM is switched off for that, and started again. ") + "The snapshot stays.",
 		argv: () => ["revert", subject, "--yes"],
@@ -28,10 +36,13 @@ function revert({ unit: subject, vm }, time) {
 }
 
 /** @param {Unit} unit @returns {Action} */
-function remove({ unit: subject, vm }) {
+function remove(unit) {
+	const { unit: subject, vm, snapshot } = unit;
+	const isBusy = [...jobs].some(({ state, argv }) => state === "running" && argv[0] === "snapshot" && argv[1] === subject);
+	const which = snapshot?.time ? `the snapshot of ${date(snapshot.time)}` : "the snapshot";
 	return {
-		label: "Delete the snapshot", subject, disabled: vm.state === "off",
-		text: "The VM keeps running, and keeps its present state. Afterwards there is no way back to the snapshot.",
+		label: "Delete the snapshot", subject, disabled: vm.state === "off" || isBusy, outdated: () => hasChanged(unit),
+		text: `The VM keeps running, and keeps its present state. Afterwards there is no way back to ${which}.`,
 		argv: () => ["snapshot", subject, "--delete"],
 	};
 }

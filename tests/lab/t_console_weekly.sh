@@ -25,7 +25,11 @@ snapshots() {
 	reads=$(founds)
 	check "revert" dialog_runs "vmtwin revert vm1 --yes" "is as it was"
 	need "the guest is back" read_back $((reads + 1))
+	need "revert asks again" eval 'page ask "Revert: vm1" && page type vm1'
 	need "the snapshot is four days old" on "$(vm_host)" bash -c 'date -d "4 days ago" +%s >"$1/vmtwin-snapshot/time"' - "$vm_dir"
+	check "the open dialog notices that it is another one" page sees dialog 'no longer the state'
+	check "... and runs nothing" says 0 '^1$' page count '#run:disabled'
+	page close >/dev/null
 	check "the overview warns of it" eval 'page open "$overview" && page sees td.why "Old snapshot made 4 days ago"'
 	looks_well snapshot-old
 	check "delete it" eval 'page open vm1 && clicks "Delete the snapshot: vm1" "vmtwin snapshot vm1 --delete" "is deleted"'
@@ -33,6 +37,7 @@ snapshots() {
 }
 
 disks() {
+	check "an option is no size" says 0 Failed eval 'page ask "Add a disk: vm1" && page type -h && page run && page close'
 	check "add a disk" eval 'page ask "Add a disk: vm1" && page type 100M && dialog_runs "vmtwin add-disk vm1 100M"'
 	need "enlarge asks" eval 'page ask "Enlarge a disk: vm1" && page fill Disk, vdb'
 	check "... for a size too" says 0 '^1$' page count '#run:disabled'
