@@ -286,6 +286,7 @@ static void size_start(struct path_op *job)
 					   .file = job->inode->id,
 					   .size = (uint64_t)st.st_size};
 		job->on_ack = size_acked;
+		job->inode->timed = true; /* it changes the file's time there */
 		stream_emit(job);
 	}
 	path_unrange(job);

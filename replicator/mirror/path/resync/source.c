@@ -288,8 +288,7 @@ static void finish(struct data_path *path)
 		}
 		if (source->files[source->timed].touched)
 			resync_preallocate(path, inode);
-		if (inode->opens == 0)
-			stream_note_times(path, inode);
+		stream_note_times(path, inode);
 		leave_file(path, inode);
 	}
 	if (stream_emit_plain(path, VF_FLUSH, 0, NULL, 0, flush_acked) == 0)

@@ -25,8 +25,7 @@ void withheld_repaired(struct data_path *path, struct vs_inode *inode)
 	/* The end of the resync looks only at files that are in the tree. */
 	if (path_resyncing(path) && inode->id >= path->first_new && path_window_room(path, 0))
 		resync_preallocate(path, inode);
-	if (inode->opens == 0)
-		stream_note_times(path, inode);
+	stream_note_times(path, inode);
 }
 
 void withheld_no_more(struct data_path *path)

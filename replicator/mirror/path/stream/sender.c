@@ -267,8 +267,10 @@ void stream_note(struct data_path *path, struct vs_inode *inode, const struct mo
 	stream_emit(op);
 }
 
-/* Writes change times on each host at its own pace; when a file comes to rest they are made
- * equal. */
+/*
+ * Writes change times on each host at its own pace. They are made equal when a file is closed, and
+ * after a resync or a repair, since QEMU keeps a backing file open for as long as it runs.
+ */
 void stream_note_times(struct data_path *path, struct vs_inode *inode)
 {
 	struct stat st;
@@ -276,7 +278,7 @@ void stream_note_times(struct data_path *path, struct vs_inode *inode)
 	if (!inode->timed || !path_stream_live(path) || path_withholds(path) ||
 	    vs_stat(inode, &st) < 0)
 		return;
-	inode->timed = false;
+	inode->timed = inode->opens > 0; /* a write may be under way */
 	struct mo_op meta = {
 	    .kind = MO_SETATTR,
 	    .flags = MO_SET_ATIME | MO_SET_MTIME,

@@ -179,6 +179,7 @@ static void copied(struct path_op *batch)
 	const struct data_path *path = batch->path;
 	/* Without the link nothing may have been sent. */
 	bool sent = path->connected && !path->broken;
+	stream_note_times(batch->path, batch->inode);
 	verify_op_end(batch);
 	if (verify_runs(job)) /* only if it is equal now, it is repaired */
 		verify_go_on(job, sent ? look_again : copy);

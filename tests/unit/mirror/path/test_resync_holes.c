@@ -126,13 +126,35 @@ static void a_punched_file_gets_the_time_of_the_source(void **state)
 	assert_int_equal(stat_of(&b).st_mtim.tv_sec, 7);
 }
 
+/* QEMU never closes a backing file. */
+static void an_open_file_gets_the_time_of_the_source(void **state)
+{
+	const struct timespec long_ago[2] = {{.tv_sec = 7}, {.tv_sec = 7}};
+	struct vs_store *store = a.path.store;
+	struct vs_inode *inode;
+	struct stat st;
+	(void)state;
+	fill(&a, "disk", 0, 1, 'a');
+	assert_int_equal(utimensat(AT_FDCWD, name_of(&a, "disk"), long_ago, 0), 0);
+	assert_int_equal(vs_lookup(store, vs_root(store), "disk", &inode, &st), 0);
+	inode->opens++;
+	resync(false);
+	inode->opens--;
+	vs_unref(inode);
+	assert_int_equal(stat_of(&b).st_mtim.tv_sec, 7);
+}
+
 int main(void)
 {
 #define TEST(f) cmocka_unit_test_setup(f, begin)
 	const struct CMUnitTest tests[] = {
-	    TEST(neighbours_are_one_frame),	  TEST(what_is_equal_or_zero_parts_them),
-	    TEST(data_behind_a_hole_is_compared), TEST(space_that_was_never_written_is_freed),
-	    TEST(a_hole_is_not_punched_again),	  TEST(a_punched_file_gets_the_time_of_the_source),
+	    TEST(neighbours_are_one_frame),
+	    TEST(what_is_equal_or_zero_parts_them),
+	    TEST(data_behind_a_hole_is_compared),
+	    TEST(space_that_was_never_written_is_freed),
+	    TEST(a_hole_is_not_punched_again),
+	    TEST(a_punched_file_gets_the_time_of_the_source),
+	    TEST(an_open_file_gets_the_time_of_the_source),
 	};
 	return cmocka_run_group_tests(tests, setup, teardown);
 }
