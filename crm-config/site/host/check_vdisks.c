@@ -46,6 +46,10 @@ static unsigned qemu_major(const struct hc_judge *j)
 
 static bool can_be_tuned(const struct hc_judge *j, const struct hc_vdisk *d)
 {
+	const struct hc_facts *other = j->peer->facts;
+	const char *theirs = other ? other->version[HC_QEMU] : "";
+	if (theirs[0] && strtoul(theirs, NULL, 10) < VM_QEMU_FOR_IOTHREADS)
+		return false;
 	return d->untuned && qemu_major(j) >= VM_QEMU_FOR_IOTHREADS;
 }
 

@@ -105,19 +105,30 @@ bool vt_versions_refused(const struct vt_versions *joiner, const struct vt_versi
 	return minor < leader_minor;
 }
 
-bool vt_host_is_too_old(bool this_host)
+static struct vt_versions load(const char *host, const char *suffix)
 {
 	struct vt_kv kv;
-	vt_run_file_load(&kv, VT_OWN_VERSIONS_FILE);
-	const struct vt_versions own = vt_versions_take(&kv, "");
-	vt_run_file_load(&kv, VT_PEER_VERSIONS_FILE);
-	const struct vt_versions peer = vt_versions_take(&kv, "");
+	vt_run_file_load(&kv, host, suffix);
+	return vt_versions_take(&kv, "");
+}
+
+bool vt_host_is_too_old(bool this_host)
+{
+	const struct vt_versions own = load(VT_OWN_VERSIONS_FILE);
+	const struct vt_versions peer = load(VT_PEER_VERSIONS_FILE);
 	return this_host ? vt_versions_refused(&own, &peer) : vt_versions_refused(&peer, &own);
 }
 
 static bool differ(const char *a, const char *b)
 {
 	return a[0] && b[0] && strcmp(a, b) != 0;
+}
+
+bool vt_systems_differ(void)
+{
+	const struct vt_versions own = load(VT_OWN_VERSIONS_FILE);
+	const struct vt_versions peer = load(VT_PEER_VERSIONS_FILE);
+	return differ(own.system, peer.system);
 }
 
 static void tell_refusal(const struct vt_host_versions *older, const struct vt_host_versions *newer,

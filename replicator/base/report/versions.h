@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The releases of the system and of Pacemaker that are installed on the two hosts, and what a
- * difference costs. vmtwind exchanges them. They are only shown: nothing is decided by them.
+ * difference costs. vmtwind exchanges them. No takeover depends on them.
  */
 #ifndef VMTWIN_BASE_REPORT_VERSIONS_H
 #define VMTWIN_BASE_REPORT_VERSIONS_H
@@ -53,6 +53,9 @@ bool vt_host_is_too_old(bool this_host);
 #define VT_TOO_OLD(host)                                                                       \
 	"Pacemaker on " host " is too old to join the cluster while the other host leads it; " \
 	"upgrade as " VT_UPGRADE_GUIDE " says"
+
+/* Returns true if the two run files show different releases of the system on the two hosts. */
+bool vt_systems_differ(void);
 
 struct vt_host_versions {
 	const char *name;

@@ -37,7 +37,7 @@ static bool find_target(const struct disks *d, const char *bus, char target[4])
 /* Returns the id of a new I/O thread for a virtio disk (tuning.h), or 0 if it gets none. */
 static unsigned add_iothread(const struct disks *d, const char *bus)
 {
-	if (strcmp(bus, "virtio") != 0 || vm_qemu_major(d->conn) < VM_QEMU_FOR_IOTHREADS)
+	if (strcmp(bus, "virtio") != 0 || vm_common_qemu_major(d->conn) < VM_QEMU_FOR_IOTHREADS)
 		return 0;
 	unsigned id = MAX(vm_next_iothread(&d->live), vm_next_iothread(&d->defined));
 	if (virDomainAddIOThread(d->dom, id, NOW_AND_LATER) < 0)
@@ -69,7 +69,7 @@ static int tune_for_next_start(struct disks *d, const char *target)
 	if (disks_look(d) != EX_DONE)
 		return EX_FAILED;
 	const struct def_disk *disk = def_disk(&d->defined, target);
-	if (!disk || !vm_disk_tune(&d->defined, disk, vm_qemu_major(d->conn)))
+	if (!disk || !vm_disk_tune(&d->defined, disk, vm_common_qemu_major(d->conn)))
 		return EX_DONE;
 	return disks_define(d);
 }

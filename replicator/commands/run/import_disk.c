@@ -113,7 +113,7 @@ static int redefine(struct disks *d, const char *target, const char *image, cons
 	DEF_AUTO struct def_vm changed = def_of(d->defined.node);
 	for (const struct def_disk *disk = changed.disks; disk; disk = disk->next)
 		if (disk->image.node == node)
-			vm_disk_tune(&changed, disk, vm_qemu_major(d->conn));
+			vm_disk_tune(&changed, disk, vm_common_qemu_major(d->conn));
 	return disks_define(d);
 }
 

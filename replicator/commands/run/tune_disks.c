@@ -10,7 +10,7 @@ static bool tune_one(struct disks *d, const struct def_disk *disk)
 	bool was_cached = !disk->cache[0]; /* by default; a mode that somebody has chosen stays */
 	if (was_cached)
 		vm_disks_bypass_cache(disk->image.node);
-	bool is_tuned = vm_disk_tune(&d->defined, disk, vm_qemu_major(d->conn));
+	bool is_tuned = vm_disk_tune(&d->defined, disk, vm_common_qemu_major(d->conn));
 	if (was_cached)
 		job_say(&d->job, "disk %s gets cache='none'", disk->target);
 	if (is_tuned)
@@ -38,10 +38,9 @@ static int tune(struct disks *d)
 			changed |= tune_one(d, l->disk);
 	if (changed && (disks_define(d) != EX_DONE || disks_look(d) != EX_DONE))
 		return EX_FAILED;
-	if (vm_qemu_major(d->conn) < VM_QEMU_FOR_IOTHREADS)
-		job_say(&d->job,
-			"io='native' and I/O threads need QEMU %d or later, which %s does not have",
-			VM_QEMU_FOR_IOTHREADS, d->job.self);
+	if (vm_common_qemu_major(d->conn) < VM_QEMU_FOR_IOTHREADS)
+		job_say(&d->job, "io='native' and I/O threads need QEMU %d or later on both hosts",
+			VM_QEMU_FOR_IOTHREADS);
 	if (runs_with_other_settings(d))
 		job_say(&d->job, "the disks have their new settings after `vmtwin restart %s`",
 			d->conf.name);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
+#include "base/report/versions.h"
 #include "base/text/shell.h"
 #include "vm/domain/cache.h"
 
@@ -99,10 +100,10 @@ bool vm_disk_has_iothread(const struct def_vm *def, const struct def_disk *disk)
 	return vt_xml_attr(driver, "iothread")[0] || vt_xml_child(driver, "iothreads");
 }
 
-unsigned vm_qemu_major(virConnectPtr conn)
+unsigned vm_common_qemu_major(virConnectPtr conn)
 {
 	unsigned long version = 0;
-	if (!conn || virConnectGetVersion(conn, &version) < 0)
+	if (!conn || vt_systems_differ() || virConnectGetVersion(conn, &version) < 0)
 		return 0;
 	return (unsigned)(version / 1000000);
 }

@@ -19,8 +19,12 @@
 
 #define VM_QEMU_FOR_IOTHREADS 9 /* the first major version with which they are safe */
 
-/* Returns the major version of this host's QEMU, or 0 if conn is NULL or does not tell. */
-unsigned vm_qemu_major(virConnectPtr conn);
+/*
+ * Returns the major version of QEMU that both hosts have, as far as this host can tell. Returns 0
+ * if conn is NULL or does not report it, and while the hosts run different releases of their
+ * system.
+ */
+unsigned vm_common_qemu_major(virConnectPtr conn);
 /* Returns true if the disk, or its controller, has an I/O thread. */
 bool vm_disk_has_iothread(const struct def_vm *def, const struct def_disk *disk);
 /* Returns true if the disk can have io='native' and an I/O thread, and its `io` is not set. */

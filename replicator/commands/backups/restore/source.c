@@ -136,7 +136,7 @@ static int get(struct restore *r, const char *into)
 static unsigned own_qemu_major(void)
 {
 	virConnectPtr conn = job_connect_libvirt();
-	unsigned major = vm_qemu_major(conn);
+	unsigned major = vm_common_qemu_major(conn);
 	if (conn)
 		virConnectClose(conn);
 	return major;

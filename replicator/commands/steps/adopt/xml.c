@@ -197,7 +197,7 @@ static void rewrite_driver(const struct ad_rewrite *how, const struct def_vm *de
 			    d->cache[0] ? "'" : "libvirt's default", d->cache,
 			    d->cache[0] ? "'" : "");
 		vm_disks_bypass_cache(n);
-		if (vm_disk_tune(def, d, vm_qemu_major(how->conn)))
+		if (vm_disk_tune(def, d, vm_common_qemu_major(how->conn)))
 			say(how->note, how->ctx,
 			    "%s: io='native' and an I/O thread, for parallel writes", d->target);
 	}

@@ -77,6 +77,8 @@ static void test_domains(void **state)
 	text(host.own.version[HC_QEMU], "10.0.2");
 	text(other.version[HC_QEMU], "10.0.2");
 	only(CF_WARNING, "run `vmtwin tune-disks vm1`");
+	text(other.version[HC_QEMU], "7.2.22");
+	only(CF_WARNING, "7.2.22"); /* that the versions differ, and no advice to tune */
 	d->disk[0].has_iothread = true;
 	text(host.own.version[HC_QEMU], "7.2.22");
 	text(other.version[HC_QEMU], "7.2.22");
