@@ -61,6 +61,10 @@ reads=$(founds)
 need "it is restarted" eval 'job host1 restart vm1 && read_back $((reads + 1)) 300 && has_counted 3'
 
 check "a revert asks first" says 1 'is LOST.*add --yes; nothing was changed' eval 'job "$second" revert vm1 2>&1 | tr "\n" " "; (exit "${PIPESTATUS[0]}")'
+kept_nvram=$vm_dir/vmtwin-snapshot/vars.fd
+need "the snapshot's NVRAM is away" on "$(vm_host)" mv "$kept_nvram" "$kept_nvram.away"
+check "then a revert is refused" says 1 'snapshot needs .*vars.fd.*nothing was changed' job "$(vm_host)" revert vm1 --yes
+need "it is back" on "$(vm_host)" mv "$kept_nvram.away" "$kept_nvram"
 reads=$(founds) began=$SECONDS
 need "the revert names the disk that it leaves out" says 0 "does not have today's disk vdc" job "$second" revert vm1 --yes
 note "the revert took $((SECONDS - began)) s"
@@ -88,7 +92,16 @@ takes_over "after the deletion"
 check "it has state 3" has_state 3
 check "UEFI and TPM have gone on" has_counted 4
 
+# As if a command had switched the images, and the unit could not take the new definition.
 host=$(vm_host)
+need "the definition cannot be saved" on "$host" sh -c 'mv "$0" "$0.away" && mkdir -p "$0/in-the-way"' "$vm_dir/vm1.xml"
+need "the guest is suspended" on "$host" sh -c 'virsh -q suspend vm1 && touch /run/vmtwin/vm1.suspended'
+check "status warns against resuming it" wait_for 60 with_line 'do not resume it' job "$host" status
+check "... and the guest waits" says 0 paused virsh_on "$host" domstate vm1
+need "it can be saved again" on "$host" sh -c 'rm -r "$0" && mv "$0.away" "$0"' "$vm_dir/vm1.xml"
+check "then the guest goes on by itself" wait_for 60 says 0 running virsh_on "$host" domstate vm1
+need "both are green" becomes_green
+
 need "libvirt makes a snapshot" virsh_on "$host" snapshot-create-as vm1 own --disk-only
 need "the unit has it" wait_for 30 on "$host" test -e "$vm_dir/snapshots/own.xml"
 check "then vmtwin says why it makes none" says 1 'has snapshots of libvirt.*nothing was changed' job "$host" snapshot vm1

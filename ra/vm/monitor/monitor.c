@@ -106,6 +106,13 @@ static enum ocf_code monitor_paused(struct vm *vm, virDomainPtr dom, const char 
 		return OCF_SUCCESS;
 	}
 	vm_story(vm, "the VM is %s", what);
+	if (vm_is_suspended_by_us(vm->unit)) {
+		vt_condition_set(&vm->conditions, VT_UNSAVED, vm->directory);
+		return ocf_fail(OCF_DEGRADED,
+				PAUSE_MARK
+				"%s waits until its new images are saved; do not resume it",
+				vm->domain);
+	}
 	bool asleep = vm_is_asleep(dom);
 	vt_condition_set(&vm->conditions, asleep ? VT_ASLEEP : VT_PAUSED, what);
 	return ocf_fail(OCF_DEGRADED, PAUSE_MARK "%s is %s; to continue: %s", vm->domain, what,

@@ -193,13 +193,23 @@ static enum ocf_code confirm_off(const struct vm *vm)
 			vm->domain, (int)pid, (int)pid);
 }
 
+/* A guest that a snapshot has suspended must not write before the unit names its new images. */
+static bool may_wake(struct vm *vm, virDomainPtr dom)
+{
+	if (!vm_is_suspended_by_us(vm->unit))
+		return true;
+	vm_follow(vm, dom, FOLLOW_MS);
+	return vm->followed == VM_SAVED;
+}
+
 /* Gives the guest its time if that can help; then ends the domain by force, and logs why. With
  * no_disk, fail has the reason. */
 static enum vm_seen end_domain(struct vm *vm, virDomainPtr dom, enum vm_seen seen, bool no_disk,
 			       int shown, const char **what, struct vt_fail *fail)
 {
 	int limit_ms = polite_ms_left(vm);
-	if (!no_disk && limit_ms >= WAKE_LEAST_MS && (seen == VM_PAUSED || vm_has_io_error(dom))) {
+	if (!no_disk && limit_ms >= WAKE_LEAST_MS && (seen == VM_PAUSED || vm_has_io_error(dom)) &&
+	    may_wake(vm, dom)) {
 		vm_story(vm, "the VM is %s; it is resumed, so that its guest can shut down", *what);
 		seen = vm_wake(vm, dom, limit_ms / 2, what, fail);
 	}

@@ -9,7 +9,7 @@
 
 #define SUFFIX ".conditions"
 
-const char *const vt_condition_names[] = {"no-space", "crashed",   "paused",
+const char *const vt_condition_names[] = {"no-space", "crashed",   "unsaved",	"paused",
 					  "asleep",   "unwatched", "unmirrored"};
 
 void vt_condition_set(struct vt_conditions *c, enum vt_condition which, const char *detail)

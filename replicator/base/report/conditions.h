@@ -13,6 +13,7 @@
 enum vt_condition {
 	VT_NO_SPACE, /* the directory */
 	VT_CRASHED,  /* what it is kept for, and how long */
+	VT_UNSAVED,  /* the directory, in which the VM's new images are still to be recorded */
 	VT_PAUSED,   /* how: "paused by a user" */
 	/* How it sleeps, worded as for VT_PAUSED. */
 	VT_ASLEEP,

@@ -37,11 +37,12 @@ static const struct def_disk *disk_on_overlay(const struct def_vm *def)
 	return disk;
 }
 
+/* Returns true if the guest writes to this image, and to no overlay on it. */
 static bool is_top_image(const struct disks *d, const char *path)
 {
 	struct vt_walk walk = disks_walk(d, &d->live);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
-		if (vt_layer_is_top(l) && strcmp(l->path, path) == 0)
+		if (vt_layer_is_top(l) && l->disk->lasting && strcmp(l->path, path) == 0)
 			return true;
 	return false;
 }

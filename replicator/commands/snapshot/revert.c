@@ -217,6 +217,9 @@ static int check(struct revert *r)
 	    snapshot_check_libvirts(job, &r->conf, r->conf.directory) != EX_DONE ||
 	    check_dependents(r) != EX_DONE)
 		return EX_FAILED;
+	struct vt_fail fail = {0};
+	if (snapshot_check_states(&r->def, r->conf.directory, &fail) < 0)
+		return job_fail(job, "%s", fail.text);
 	const struct room_need need = {&r->conf, "the revert", NEEDED_BYTES, NEEDED_BYTES};
 	bool frees_enough = r->snapshot.bytes >= NEEDED_BYTES;
 	if (!frees_enough && room_check(job, &need) != EX_DONE)

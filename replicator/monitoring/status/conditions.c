@@ -32,6 +32,13 @@ static void describe(struct sv_condition *c, enum vt_condition which, const char
 			   "domain %s is %s; to give that up, run `%s` on %s", domain, detail,
 			   VT_SHELL("virsh", "destroy", domain), c->host);
 		break;
+	case VT_UNSAVED:
+		vt_message(c->text, sizeof c->text,
+			   "domain %s waits until %s can save its new images in %s, and then goes "
+			   "on "
+			   "by itself; do not resume it, but see that there is space",
+			   domain, c->host, detail);
+		break;
 	case VT_PAUSED:
 	case VT_ASLEEP:
 		vt_message(c->text, sizeof c->text, "domain %s is %s", domain, detail);

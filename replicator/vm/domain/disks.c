@@ -263,8 +263,13 @@ static int fit_disk(struct fitting *f, struct def_disk *disk)
 	enum vm_choice choice = vm_images_choose(f->images, start, next, why);
 	if (choice == VM_IMAGE_FITS)
 		return goes_on ? replace_image(f, disk, start, used->format) : 0;
-	if (choice == VM_IMAGE_NEWER && strcmp(next, image) == 0)
-		return 0; /* it was committed, but the VM has not written to its base since */
+	/* It was committed, and by the files' times the VM has not written to its base since. Those
+	 * come from two clocks, and the overlay of a snapshot does not depend on them. */
+	bool is_committed = choice == VM_IMAGE_NEWER && strcmp(next, image) == 0;
+	if (is_committed && goes_on && vm_has_snapshot_name(image))
+		return replace_image(f, disk, start, used->format);
+	if (is_committed)
+		return 0;
 	if (choice == VM_IMAGE_NEWER)
 		return replace_image(f, disk, next, "qcow2"); /* all overlays are */
 	snprintf(f->refusal->overlay, sizeof f->refusal->overlay, "%s", next);

@@ -112,6 +112,11 @@ void vm_suspend_end(int handle, const char *unit, virDomainPtr dom)
 	close(handle);
 }
 
+bool vm_is_suspended_by_us(const char *unit)
+{
+	return unit && access(SUSPENDED(unit), F_OK) == 0;
+}
+
 bool vm_suspend_tidy(const char *unit, virDomainPtr dom)
 {
 	int handle = unit ? take(SUSPENDED(unit), 0) : -ENOENT;

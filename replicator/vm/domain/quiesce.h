@@ -46,6 +46,8 @@ bool vm_quiesce_tidy(const char *unit, virDomainPtr dom);
 int vm_suspend(const char *unit, virDomainPtr dom, struct vt_fail *fail);
 /* Resumes the guest if vm_suspend() has suspended it, and closes the handle. */
 void vm_suspend_end(int handle, const char *unit, virDomainPtr dom);
+/* Returns true if vm_suspend() has suspended the guest, and that has not been ended yet. */
+bool vm_is_suspended_by_us(const char *unit);
 /* Ends a suspension that a killed process has left. Returns true if there was one, or if a process
  * is still at work. dom is NULL if the VM is off. */
 bool vm_suspend_tidy(const char *unit, virDomainPtr dom);

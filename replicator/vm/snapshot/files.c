@@ -159,6 +159,20 @@ int snapshot_save_states(const struct def_vm *def, const char *directory, const 
 	return 0;
 }
 
+int snapshot_check_states(const struct def_vm *def, const char *directory, struct vt_fail *fail)
+{
+	struct vm_states states;
+	vm_spare_list(def, directory, &states);
+	for (unsigned i = 0; i < states.count; i++) {
+		const char *copy =
+		    VT_WORD("%s/" SNAPSHOT_DIR "/%s", directory, vm_file_name(states.path[i]));
+		if (access(copy, R_OK) != 0)
+			return vt_fail(fail, -errno, "the snapshot needs %s: %s", copy,
+				       strerror(errno));
+	}
+	return 0;
+}
+
 /* The way leads through the spare copy, from which the other host gets a state that lies outside of
  * the unit. */
 int snapshot_restore_states(const struct def_vm *def, const char *directory, struct vt_fail *fail)

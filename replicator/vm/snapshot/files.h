@@ -43,6 +43,11 @@ bool snapshot_base_of(const char *overlay, char base[VT_PATH_MAX]);
 int snapshot_save_states(const struct def_vm *def, const char *directory, const char *folder,
 			 struct vt_fail *fail);
 /*
+ * Checks that SNAPSHOT_DIR has the NVRAM and the TPM's state that def names. Returns 0, or a
+ * negative errno with the reason in fail.
+ */
+int snapshot_check_states(const struct def_vm *def, const char *directory, struct vt_fail *fail);
+/*
  * Restores the NVRAM and the TPM's state from SNAPSHOT_DIR. The VM must be off. Returns 0, or a
  * negative errno with the reason in fail.
  */

@@ -395,6 +395,17 @@ static void test_committed_overlay_of_an_idle_disk(void **state)
 	fits();
 }
 
+/* The other host's clock was ahead, so the base looks older though the guest has written to it. */
+static void test_merged_overlay_that_looks_newer(void **state)
+{
+	(void)state;
+	image("base", "", 30);
+	image("vmtwin-snapshot-vda", "base", 40);
+	used_last("base")->undefined = true;
+	fit_disk(at("vmtwin-snapshot-vda"), "");
+	becomes(at("base"));
+}
+
 /* The host has failed while `vmtwin snapshot --delete` merged another disk. */
 static void test_merged_overlay_of_a_snapshot(void **state)
 {
@@ -620,6 +631,7 @@ int main(void)
 	    TEST(test_disks_change_places),
 	    TEST(test_committed_overlay_of_an_idle_disk),
 	    TEST(test_merged_overlay_of_a_snapshot),
+	    TEST(test_merged_overlay_that_looks_newer),
 	    TEST(test_undefined_is_recorded),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
