@@ -19,7 +19,7 @@ static bool too_short(const struct fa_options *o, const struct fa_ready *r)
 {
 	if (o->wait_timeout_s == 0 || (uint64_t)o->wait_timeout_s * 1000 > r->need_ms)
 		return false;
-	fa_say(FA_ERROR,
+	fa_log(FA_ERROR,
 	       "wait_timeout is %u s, but confirming that a silent host has stopped its VMs takes "
 	       "at least %llu s; set a longer wait_timeout",
 	       o->wait_timeout_s, (unsigned long long)(r->need_ms + 999) / 1000);
@@ -34,11 +34,11 @@ int fa_monitor(const struct fa_options *o)
 		fa_ask_ready(left_ms < ASK_TIMEOUT_MS ? left_ms : ASK_TIMEOUT_MS, &r);
 		if (!r.again)
 			break;
-		fa_say(FA_DEBUG, "monitor: %s", r.text);
+		fa_log(FA_DEBUG, "monitor: %s", r.text);
 		poll(NULL, 0, MONITOR_PAUSE_MS);
 	}
 	if (!r.ready) {
-		fa_say(FA_ERROR, "fencing does not work on this host: %s", r.text);
+		fa_log(FA_ERROR, "fencing does not work on this host: %s", r.text);
 		return FA_EXIT_FAILED;
 	}
 	return too_short(o, &r) ? FA_EXIT_FAILED : FA_EXIT_OK;
@@ -63,7 +63,7 @@ int fa_status(const struct fa_options *o)
 	const char *node = fa_options_node(o);
 	enum fa_power power = fa_ask_status(node, ASK_TIMEOUT_MS, text, sizeof text);
 	printf("Status: %s\n", power_name(power));
-	fa_say(power == FA_POWER_UNKNOWN ? FA_ERROR : FA_DEBUG, "status of %s: %s", node, text);
+	fa_log(power == FA_POWER_UNKNOWN ? FA_ERROR : FA_DEBUG, "status of %s: %s", node, text);
 	return power == FA_POWER_ON    ? FA_EXIT_OK
 	       : power == FA_POWER_OFF ? FA_EXIT_OFF
 				       : FA_EXIT_FAILED;
@@ -74,10 +74,10 @@ int fa_on(const struct fa_options *o)
 	char text[768];
 	const char *node = fa_options_node(o);
 	if (fa_ask_status(node, ASK_TIMEOUT_MS, text, sizeof text) == FA_POWER_ON) {
-		fa_say(FA_INFO, "%s is on", node);
+		fa_log(FA_INFO, "%s is on", node);
 		return FA_EXIT_OK;
 	}
-	fa_say(FA_ERROR,
+	fa_log(FA_ERROR,
 	       "%s can't be switched on: %s; this agent can't switch hosts on, do it by hand", node,
 	       text);
 	return FA_EXIT_FAILED;
@@ -89,7 +89,7 @@ int fa_list(const struct fa_options *o, bool with_status)
 	char text[768], *rest = NULL;
 	fa_ask_ready(ASK_TIMEOUT_MS, &r);
 	if (!r.ready || !r.nodes[0]) {
-		fa_say(FA_ERROR, "%s failed: %s", fa_action_name(o->action),
+		fa_log(FA_ERROR, "%s failed: %s", fa_action_name(o->action),
 		       r.ready ? "vmtwind does not list any hosts" : r.text);
 		return FA_EXIT_FAILED;
 	}

@@ -21,7 +21,7 @@ int fa_fence(const struct fa_options *o);
  * device. Returns FA_EXIT_OK to let Pacemaker use the device, or FA_EXIT_FAILED, as when the host
  * has returned or the device does not answer.
  */
-int fa_before(const struct fa_options *o);
+int fa_delay_power_device(const struct fa_options *o);
 /* Returns FA_EXIT_OK if the host is already on, else FA_EXIT_FAILED: it cannot switch a host on. */
 int fa_on(const struct fa_options *o);
 /*

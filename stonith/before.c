@@ -35,28 +35,28 @@ struct probe {
 /* Anywhere else, Pacemaker would take its success for a fencing. */
 static bool stands_before_device(const struct fa_options *o)
 {
-	char level[4 * FA_NODE_MAX], said[1024];
+	char level[4 * FA_NODE_MAX], output[1024];
 	snprintf(level, sizeof level,
 		 "//fencing-level[@target='%s'][starts-with(concat(@devices,','),'" VT_WAIT_DEVICE
 		 "%s,%s,')]",
 		 fa_options_node(o), o->before, o->before);
-	return vt_run(ARGV(CIBADMIN, "--query", "--xpath", level), ANSWER_MS, said, sizeof said) ==
-	       0;
+	return vt_run(ARGV(CIBADMIN, "--query", "--xpath", level), ANSWER_MS, output,
+		      sizeof output) == 0;
 }
 
 /* A device that has been given more time to switch needs more for an answer too. */
 static int answer_ms_of(const char *device)
 {
-	enum { CALLS = 5, MOST_S = 150 };
-	char pair[4 * FA_NODE_MAX], said[1024] = "";
+	enum { CALLS = 5, MAX_S = 150 };
+	char pair[4 * FA_NODE_MAX], output[1024] = "";
 	snprintf(pair, sizeof pair, "//primitive[@id='%s']//nvpair[@name='pcmk_off_timeout']",
 		 device);
-	vt_run(ARGV(CIBADMIN, "--query", "--xpath", pair), ANSWER_MS, said, sizeof said);
-	const char *value = strstr(said, " value=\"");
+	vt_run(ARGV(CIBADMIN, "--query", "--xpath", pair), ANSWER_MS, output, sizeof output);
+	const char *value = strstr(output, " value=\"");
 	char limit[32];
 	bool given = value && sscanf(value, " value=\"%31[^\"]", limit) == 1;
 	unsigned limit_s = given ? vt_time_capped_s(limit, 0) : 0;
-	return MAX(ANSWER_MS, (int)MIN(limit_s, MOST_S) * 1000 / CALLS);
+	return MAX(ANSWER_MS, (int)MIN(limit_s, MAX_S) * 1000 / CALLS);
 }
 
 static void probe_device(struct probe *p, const char *device, int answer_ms)
@@ -74,7 +74,7 @@ static void probe_device(struct probe *p, const char *device, int answer_ms)
 
 static int decide(const struct fa_options *o, bool used, const char *why)
 {
-	fa_say(used ? FA_INFO : FA_ERROR, "%s is %s against %s: %s", o->before,
+	fa_log(used ? FA_INFO : FA_ERROR, "%s is %s against %s: %s", o->before,
 	       used ? "used" : "not used", fa_options_node(o), why);
 	return used ? FA_EXIT_OK : FA_EXIT_FAILED;
 }
@@ -105,7 +105,7 @@ static int await_host(const struct fa_options *o)
 	return decide(o, false, a.text);
 }
 
-int fa_before(const struct fa_options *o)
+int fa_delay_power_device(const struct fa_options *o)
 {
 	if (!stands_before_device(o))
 		return decide(o, false,

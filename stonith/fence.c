@@ -13,7 +13,7 @@
 
 #define ASK_EVERY_MS 500
 #define ASK_TIMEOUT_MS 2000
-#define ASK_LEAST_MS 100 /* with less time than that no answer is expected */
+#define ASK_MIN_MS 100 /* with less time than that no answer is expected */
 /* longer than a restart of vmtwind takes; then the fencer may ask somebody else */
 #define ABSENT_MS 20000
 
@@ -24,8 +24,8 @@ struct fencing {
 	uint64_t end_ns;   /* 0: no limit */
 	uint64_t heard_ns; /* vmtwind answered last */
 	bool self_known;
-	char told[768]; /* what people were told last; "": nothing yet */
-	enum fa_state told_of;
+	char logged_text[768]; /* what people were told last; "": nothing yet */
+	enum fa_state logged_state;
 };
 
 static uint64_t ms_since(uint64_t then_ns)
@@ -61,23 +61,24 @@ static bool same_but_numbers(const char *a, const char *b)
 	}
 }
 
-static void tell(struct fencing *f, const struct fa_answer *a)
+static void log_answer(struct fencing *f, const struct fa_answer *a)
 {
-	bool first = !f->told[0];
-	bool news = first || a->state != f->told_of || !same_but_numbers(a->text, f->told);
+	bool first = !f->logged_text[0];
+	bool changed =
+	    first || a->state != f->logged_state || !same_but_numbers(a->text, f->logged_text);
 	char about[64] = "";
-	if (a->left_ms > 0 && (news || strcmp(a->text, f->told) != 0))
+	if (a->left_ms > 0 && (changed || strcmp(a->text, f->logged_text) != 0))
 		snprintf(about, sizeof about, "; about %llu s left",
 			 (unsigned long long)(a->left_ms + 999) / 1000);
 	if (first)
-		fa_say(FA_INFO, "%s of %s has started: %s%s", f->action, f->node, a->text, about);
-	else if (news || strcmp(a->text, f->told) != 0)
-		fa_say(news ? FA_INFO : FA_DEBUG, "%s of %s: %s%s", f->action, f->node, a->text,
+		fa_log(FA_INFO, "%s of %s has started: %s%s", f->action, f->node, a->text, about);
+	else if (changed || strcmp(a->text, f->logged_text) != 0)
+		fa_log(changed ? FA_INFO : FA_DEBUG, "%s of %s: %s%s", f->action, f->node, a->text,
 		       about);
-	snprintf(f->told, sizeof f->told, "%s", a->text);
-	f->told_of = a->state;
+	snprintf(f->logged_text, sizeof f->logged_text, "%s", a->text);
+	f->logged_state = a->state;
 	if (first && f->end_ns && a->left_ms > (uint64_t)ms_left(f, FA_SECONDS_MAX * 1000))
-		fa_say(FA_ERROR,
+		fa_log(FA_ERROR,
 		       "wait_timeout is too short for this, so fencing can't succeed; set it to "
 		       "more than %llu s",
 		       (unsigned long long)(a->left_ms + 999) / 1000);
@@ -91,7 +92,7 @@ static bool is_this_host(struct fencing *f)
 	struct fa_ready ready;
 	struct utsname kernel;
 	int timeout_ms = ms_left(f, ASK_TIMEOUT_MS);
-	if (f->self_known || timeout_ms < ASK_LEAST_MS)
+	if (f->self_known || timeout_ms < ASK_MIN_MS)
 		return false;
 	fa_ask_ready(timeout_ms, &ready);
 	f->self_known = ready.answered && ready.self[0];
@@ -104,25 +105,26 @@ static int end(const struct fencing *f, const struct fa_answer *a)
 {
 	double s = (double)ms_since(f->begun_ns) / 1000;
 	if (a->state == FA_DONE)
-		fa_say(FA_INFO, "%s of %s is confirmed after %.1f s: %s", f->action, f->node, s,
+		fa_log(FA_INFO, "%s of %s is confirmed after %.1f s: %s", f->action, f->node, s,
 		       a->text);
 	else
-		fa_say(FA_ERROR, "%s of %s failed after %.1f s: %s", f->action, f->node, s,
+		fa_log(FA_ERROR, "%s of %s failed after %.1f s: %s", f->action, f->node, s,
 		       a->text);
 	return a->state == FA_DONE ? FA_EXIT_OK : FA_EXIT_FAILED;
 }
 
 static int gave_up(const struct fencing *f, unsigned wait_timeout_s)
 {
-	fa_say(FA_ERROR, "%s of %s is not confirmed within %u s (wait_timeout): %s", f->action,
-	       f->node, wait_timeout_s, f->told[0] ? f->told : "vmtwind did not answer");
+	fa_log(FA_ERROR, "%s of %s is not confirmed within %u s (wait_timeout): %s", f->action,
+	       f->node, wait_timeout_s,
+	       f->logged_text[0] ? f->logged_text : "vmtwind did not answer");
 	return FA_EXIT_FAILED;
 }
 
 static int nobody_answers(const struct fencing *f)
 {
-	fa_say(FA_ERROR, "%s of %s failed: no answer from vmtwind on this host for %u s: %s",
-	       f->action, f->node, ABSENT_MS / 1000, f->told);
+	fa_log(FA_ERROR, "%s of %s failed: no answer from vmtwind on this host for %u s: %s",
+	       f->action, f->node, ABSENT_MS / 1000, f->logged_text);
 	return FA_EXIT_FAILED;
 }
 
@@ -132,19 +134,19 @@ static int ask_until(struct fencing *f, unsigned wait_timeout_s)
 	for (;;) {
 		uint64_t round_ns = vt_boottime_ns();
 		if (is_this_host(f)) {
-			fa_say(FA_ERROR,
+			fa_log(FA_ERROR,
 			       "%s of %s is refused: that is this host, and no host can confirm "
 			       "its own fencing; run this on the other host",
 			       f->action, f->node);
 			return FA_EXIT_FAILED;
 		}
 		int timeout_ms = ms_left(f, ASK_TIMEOUT_MS);
-		if (timeout_ms < ASK_LEAST_MS)
+		if (timeout_ms < ASK_MIN_MS)
 			return gave_up(f, wait_timeout_s);
 		fa_ask_fence(f->node, f->action, f->id, timeout_ms, &a);
 		if (a.state != FA_WAITING && a.state != FA_ABSENT)
 			return end(f, &a);
-		tell(f, &a);
+		log_answer(f, &a);
 		if (a.state == FA_WAITING)
 			f->heard_ns = vt_boottime_ns();
 		else if (ms_since(f->heard_ns) >= ABSENT_MS)
@@ -161,7 +163,7 @@ int fa_fence(const struct fa_options *o)
 	if (is_this_host(&f) || o->delay_s == 0) {
 		f.self_known = false; /* told below */
 	} else {
-		fa_say(FA_INFO, "%s of %s starts in %u s (delay)", f.action, f.node, o->delay_s);
+		fa_log(FA_INFO, "%s of %s starts in %u s (delay)", f.action, f.node, o->delay_s);
 		sleep_ms((uint64_t)o->delay_s * 1000);
 	}
 	f.id = vt_random_u64() >> 1 | 1;

@@ -51,7 +51,7 @@ static int act(const struct fa_options *o)
 	switch (o->action) {
 	case FA_OFF:
 	case FA_REBOOT:
-		return o->before[0] ? fa_before(o) : fence(o);
+		return o->before[0] ? fa_delay_power_device(o) : fence(o);
 	case FA_ON:
 		return fa_on(o);
 	case FA_STATUS:
@@ -80,7 +80,7 @@ static int run(int argc, char **argv)
 	fa_options_init(&o);
 	int rc = argc > 1 ? fa_options_argv(&o, argc - 1, (const char *const *)argv + 1, &fail)
 			  : read_stdin(&o, &fail);
-	fa_say_setup(o.quiet, o.verbose, o.debug_file);
+	fa_log_setup(o.quiet, o.verbose, o.debug_file);
 	if (rc == 0 && o.help) {
 		fa_print_help();
 		return FA_EXIT_OK;
@@ -92,11 +92,11 @@ static int run(int argc, char **argv)
 	if (rc == 0)
 		rc = fa_options_check(&o, &fail);
 	if (rc != 0) {
-		fa_say(FA_ERROR, "%s", fail.text);
+		fa_log(FA_ERROR, "%s", fail.text);
 		return FA_EXIT_FAILED;
 	}
 	if (o.ignored[0])
-		fa_say(FA_INFO, "unknown options are ignored: %s", o.ignored);
+		fa_log(FA_INFO, "unknown options are ignored: %s", o.ignored);
 	return act(&o);
 }
 

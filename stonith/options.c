@@ -139,10 +139,10 @@ static int set_flag(bool *out, const char *name, const char *value, struct vt_fa
 {
 	static const char *const words[2][5] = {{"", "0", "no", "off", "false"},
 						{"1", "yes", "on", "true", "1"}};
-	for (int truth = 0; truth < 2; truth++) {
+	for (int is_true = 0; is_true < 2; is_true++) {
 		for (int i = 0; i < 5; i++) {
-			if (strcasecmp(value, words[truth][i]) == 0) {
-				*out = truth;
+			if (strcasecmp(value, words[is_true][i]) == 0) {
+				*out = is_true;
 				return 0;
 			}
 		}

@@ -15,7 +15,7 @@ static struct {
 	int debug_fd; /* 0: none */
 } how;
 
-void fa_say_setup(bool quiet, bool verbose, const char *debug_file)
+void fa_log_setup(bool quiet, bool verbose, const char *debug_file)
 {
 	how.quiet = quiet;
 	how.verbose = verbose;
@@ -26,11 +26,11 @@ void fa_say_setup(bool quiet, bool verbose, const char *debug_file)
 	if (fd > 0)
 		how.debug_fd = fd;
 	else
-		fa_say(FA_ERROR, "can't write the debug file %s: %s; continuing without it",
+		fa_log(FA_ERROR, "can't write the debug file %s: %s; continuing without it",
 		       debug_file, strerror(errno));
 }
 
-void fa_say(enum fa_level level, const char *fmt, ...)
+void fa_log(enum fa_level level, const char *fmt, ...)
 {
 	char text[1280], when[32];
 	va_list ap;

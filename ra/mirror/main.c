@@ -73,12 +73,12 @@ static int ask_patiently(const struct mirror *m, const char *cmd, struct vt_fail
 {
 	struct vt_kv reply;
 	struct vt_fail away = {.code = 0};
-	for (bool looked = false;;) {
+	for (bool service_checked = false;;) {
 		int rc = mirror_ask(m, cmd, ASK_SHARE, &reply, fail);
 		bool in_vain = false;
-		if (rc == -ECONNREFUSED && !looked) {
+		if (rc == -ECONNREFUSED && !service_checked) {
 			in_vain = service_wake(m->run, &away) == SERVICE_OFF;
-			looked = true;
+			service_checked = true;
 		}
 		if ((rc == -EAGAIN || rc == -ECONNREFUSED) && !in_vain &&
 		    ocf_ms_left(m->run, WORK_SHARE) >= AGAIN_PAUSE_MS) {
@@ -91,7 +91,7 @@ static int ask_patiently(const struct mirror *m, const char *cmd, struct vt_fail
 	}
 }
 
-enum ocf_code mirror_told(const struct mirror *m, enum ocf_code code, const struct vt_fail *fail)
+enum ocf_code mirror_fail(const struct mirror *m, enum ocf_code code, const struct vt_fail *fail)
 {
 	return ocf_fail_because(code, VT_WORD("can't %s unit %s", m->run->action, m->unit),
 				fail->text);
@@ -123,7 +123,7 @@ static enum ocf_code mirror_start(struct ocf_run *run)
 	if (code != OCF_SUCCESS)
 		return code;
 	if (m.have_conf && vt_mount_check_path(m.conf.directory, &fail) != 0)
-		return mirror_told(&m, OCF_ERR_GENERIC, &fail);
+		return mirror_fail(&m, OCF_ERR_GENERIC, &fail);
 	int rc = mirror_ask(&m, "start", ASK_SHARE, &reply, &fail);
 	if (rc == -ECONNREFUSED && runs_already(&m)) {
 		ocf_log(run, "notice", "unit %s is already running, without vmtwind: %s", m.unit,
@@ -134,7 +134,7 @@ static enum ocf_code mirror_start(struct ocf_run *run)
 		rc = ask_patiently(&m, "start", &fail);
 	if (rc == 0)
 		return OCF_SUCCESS;
-	return mirror_told(&m, rc == -EINVAL ? OCF_ERR_ARGS : OCF_ERR_GENERIC, &fail);
+	return mirror_fail(&m, rc == -EINVAL ? OCF_ERR_ARGS : OCF_ERR_GENERIC, &fail);
 }
 
 static enum ocf_code mirror_promote(struct ocf_run *run)
@@ -149,7 +149,7 @@ static enum ocf_code mirror_promote(struct ocf_run *run)
 		return OCF_SUCCESS;
 	if (rc == -ECONNREFUSED) /* its score is from before: the other host is to be tried */
 		score_withdraw(run);
-	return mirror_told(&m, rc == -ENOENT ? OCF_NOT_RUNNING : OCF_ERR_GENERIC, &fail);
+	return mirror_fail(&m, rc == -ENOENT ? OCF_NOT_RUNNING : OCF_ERR_GENERIC, &fail);
 }
 
 /* By vmtwind, or by the worker itself if vmtwind is away or hangs: to go back needs nobody's
@@ -183,7 +183,7 @@ static enum ocf_code mirror_demote(struct ocf_run *run)
 	int rc = demote(&m, &fail);
 	if (rc == 0)
 		return OCF_SUCCESS;
-	return mirror_told(&m, rc == -ENOENT ? OCF_NOT_RUNNING : OCF_ERR_GENERIC, &fail);
+	return mirror_fail(&m, rc == -ENOENT ? OCF_NOT_RUNNING : OCF_ERR_GENERIC, &fail);
 }
 
 static enum ocf_code mirror_validate(struct ocf_run *run)
@@ -198,8 +198,8 @@ static enum ocf_code mirror_validate(struct ocf_run *run)
 		return OCF_SUCCESS;
 	if (lstat(m.conf.directory, &st) != 0)
 		return ocf_fail(OCF_ERR_INSTALLED,
-				"unit %s: the directory %s can't be used: %s; create it "
-				"(empty) or correct %s/%s.conf",
+				"unit %s: the directory %s can't be used: %s; create it (empty) or "
+				"correct %s/%s.conf",
 				m.unit, m.conf.directory, strerror(errno), VT_UNIT_DIR, m.unit);
 	if (!S_ISDIR(st.st_mode))
 		return ocf_fail(OCF_ERR_INSTALLED,

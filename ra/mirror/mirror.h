@@ -36,7 +36,7 @@ enum ocf_code mirror_init(struct mirror *m, const struct ocf_run *run, bool need
 int mirror_ask(const struct mirror *m, const char *cmd, unsigned share, struct vt_kv *reply,
 	       struct vt_fail *fail);
 /* Prints "can't ACTION unit UNIT" and fail's text as the exit reason. Returns code. */
-enum ocf_code mirror_told(const struct mirror *m, enum ocf_code code, const struct vt_fail *fail);
+enum ocf_code mirror_fail(const struct mirror *m, enum ocf_code code, const struct vt_fail *fail);
 /*
  * Returns 1 if vmtwin's file system is mounted at the unit's directory, 0 if it is not or the
  * directory is unknown, or a negative errno.

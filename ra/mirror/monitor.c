@@ -69,7 +69,7 @@ static enum ocf_code with_mount(const struct mirror *m, const struct vt_kv *repl
 	struct vt_fail link;
 	code = code == OCF_SUCCESS ? OCF_ERR_GENERIC : OCF_FAILED_PROMOTED;
 	if (vt_mount_check_path(m->conf.directory, &link) != 0)
-		return mirror_told(m, code, &link);
+		return mirror_fail(m, code, &link);
 	return ocf_fail(code,
 			"unit %s: %s is no longer mounted, because somebody unmounted or moved it. "
 			"A running VM continues, but could not be started again, so Pacemaker "
@@ -105,7 +105,7 @@ static enum ocf_code alone(const struct mirror *m, enum ocf_code code, const str
 	if (away_ms >= FORGOTTEN_MS && !primary)
 		score_withdraw(m->run);
 	if (away_ms >= HAND_OVER_MS && primary && peer && vt_kv_long(reply, "spare", 0) == 1 &&
-	    score_there(m->run, peer))
+	    score_allows_promotion(m->run, peer))
 		return hand_over(m, peer, away_ms / 1000, why);
 	if (away_ms >= HAND_OVER_MS)
 		return ocf_fail(primary ? OCF_DEGRADED_PROMOTED : OCF_DEGRADED,
@@ -138,7 +138,7 @@ static bool by_worker(const struct mirror *m, struct vt_fail *why, enum ocf_code
 }
 
 /* Nobody can be asked: OCF_NOT_RUNNING only if nothing is left of the unit. */
-static enum ocf_code by_looks(const struct mirror *m, const struct vt_fail *why)
+static enum ocf_code judge_by_leftovers(const struct mirror *m, const struct vt_fail *why)
 {
 	int alive = worker_alive(m->unit);
 	if (alive != 0)
@@ -151,7 +151,7 @@ static enum ocf_code by_looks(const struct mirror *m, const struct vt_fail *why)
 	return OCF_NOT_RUNNING;
 }
 
-static enum ocf_code look(const struct mirror *m)
+static enum ocf_code query_state(const struct mirror *m)
 {
 	const struct ocf_run *run = m->run;
 	struct vt_kv reply;
@@ -185,7 +185,7 @@ static enum ocf_code look(const struct mirror *m)
 		bool wait = (unknown || rc == -ECONNREFUSED) && worker_alive(m->unit) != 0 &&
 			    ocf_ms_left(run, WORK_SHARE) > AGAIN_PAUSE_MS;
 		if (!wait)
-			return by_looks(m, &why);
+			return judge_by_leftovers(m, &why);
 		poll(NULL, 0, AGAIN_PAUSE_MS);
 	}
 }
@@ -233,7 +233,7 @@ enum ocf_code mirror_monitor(struct ocf_run *run)
 	if (code != OCF_SUCCESS)
 		return code;
 	bool was_under_way = vt_moving_age_s(m.unit) < 0 || is_under_way(&m);
-	code = look(&m);
+	code = query_state(&m);
 	/* Pacemaker would restart the mirror under a VM that may migrate, unless that has to go. */
 	bool failed = code == OCF_FAILED_PROMOTED || code == OCF_ERR_GENERIC;
 	if (failed && is_of_promoted() && score_vm_may_migrate(run))

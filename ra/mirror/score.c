@@ -45,7 +45,7 @@ bool score_withdraw(const struct ocf_run *run)
 	return crm_attribute(run, this_node(), "--delete", NULL, 0) == 0;
 }
 
-bool score_there(const struct ocf_run *run, const char *node)
+bool score_allows_promotion(const struct ocf_run *run, const char *node)
 {
 	char text[32] = "", *end = text;
 	if (crm_attribute(run, node, "--query", text, sizeof text) != 0)
@@ -63,7 +63,7 @@ bool score_vm_may_migrate(const struct ocf_run *run)
 	return call(run, argv, text, sizeof text) == 0 && text[0] == '1';
 }
 
-void score_stopped(const struct ocf_run *run, const char *unit)
+void score_report_stopped(const struct ocf_run *run, const char *unit)
 {
 	char name[VT_UNIT_NAME_MAX + 16];
 	const char *node = this_node();

@@ -19,12 +19,12 @@ bool score_withdraw(const struct ocf_run *run);
  * Returns true if Pacemaker has a promotion score of 0 or more for the node. Returns false also if
  * it does not answer.
  */
-bool score_there(const struct ocf_run *run, const char *node);
+bool score_allows_promotion(const struct ocf_run *run, const char *node);
 /*
  * Reports to Pacemaker that the unit no longer runs here: deletes its score, and sets its node
  * attribute so that crm_mon -A shows it as stopped.
  */
-void score_stopped(const struct ocf_run *run, const char *unit);
+void score_report_stopped(const struct ocf_run *run, const char *unit);
 /*
  * Returns true if the clone has clone-min, which vmtwin-config sets for a VM that may migrate.
  * Pacemaker then does not necessarily stop the VM when it plans a demotion. Returns false also if

@@ -54,7 +54,7 @@ static enum ocf_code stop_by_force(const struct mirror *m)
 		/* also when the kill failed: the abort may be what the worker is stuck on */
 		struct vt_fail mount_fail = {.code = 0};
 		if (vt_mount_detach(m->conf.directory, &mount_fail) != 0)
-			return mirror_told(m, OCF_ERR_GENERIC, &mount_fail);
+			return mirror_fail(m, OCF_ERR_GENERIC, &mount_fail);
 	}
 	if (kill_rc != 0) {
 		limit_ms = ocf_ms_left(m->run, GONE_SHARE);
@@ -66,8 +66,8 @@ static enum ocf_code stop_by_force(const struct mirror *m)
 				fail.text);
 	if (!m->have_conf)
 		ocf_log(m->run, "warning",
-			"unit %s has no readable file in %s: its worker is gone, but "
-			"its directory may still be mounted; see: findmnt -t %s",
+			"unit %s has no readable file in %s: its worker is gone, but its directory "
+			"may still be mounted; see: findmnt -t %s",
 			m->unit, VT_UNIT_DIR, VT_FUSE_SUBTYPE);
 	return OCF_SUCCESS;
 }
@@ -76,7 +76,7 @@ static enum ocf_code stop_by_force(const struct mirror *m)
 static enum ocf_code stopped_alone(const struct mirror *m, enum ocf_code code)
 {
 	if (code == OCF_SUCCESS)
-		score_stopped(m->run, m->unit);
+		score_report_stopped(m->run, m->unit);
 	return code;
 }
 

@@ -12,10 +12,10 @@
 
 #include "base/os/child.h"
 
-#define EXIT_MS 600   /* to tell the reason and end, on a busy machine; */
-#define EXIT_SHARE 90 /* ... of a short limit no more than the rest of this, in percent */
-#define TIDY_MS 1000  /* for what the child does once its result is decided */
-#define LOOK_MS 5000  /* whether the child has made a promise since */
+#define EXIT_MS 600	/* to tell the reason and end, on a busy machine; */
+#define EXIT_SHARE 90	/* ... of a short limit no more than the rest of this, in percent */
+#define CLEANUP_MS 1000 /* for what the child does once its result is decided */
+#define POLL_MS 5000	/* whether the child has made a promise since */
 
 void guard_doing(struct guard_note *note, const char *fmt, ...)
 {
@@ -35,7 +35,7 @@ void guard_decided(struct guard_note *note, enum ocf_code code)
 	fflush(NULL);
 	note->code = code;
 	note->decided = true;
-	guard_alive(note, TIDY_MS);
+	guard_alive(note, CLEANUP_MS);
 }
 
 static void run_child(struct ocf_run *run, guard_fn fn, struct guard_note *note, void *arg)
@@ -80,7 +80,7 @@ static bool wait_child(const struct ocf_run *run, unsigned share, const struct g
 {
 	for (;;) {
 		int left = ms_to_wait(run, share, note);
-		if (vt_child_ends(pid, left < LOOK_MS ? left : LOOK_MS))
+		if (vt_child_wait_for_exit(pid, left < POLL_MS ? left : POLL_MS))
 			return true;
 		if (left == 0)
 			return false;

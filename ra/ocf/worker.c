@@ -158,7 +158,7 @@ static int open_if_worker(const char *unit, int proc, const char *pid)
 	return is < 0 ? is : -ESRCH;
 }
 
-static int look_at_all(const char *unit)
+static int scan_all_processes(const char *unit)
 {
 	int found = -ESRCH;
 	VT_DIR_EACH_AT (e, AT_FDCWD, "/proc", &found)
@@ -176,7 +176,7 @@ static int find_worker(const char *unit)
 	for (int i = 0; i < ENDING_TRIES && found == -EBUSY; i++) {
 		if (i > 0)
 			poll(NULL, 0, POLL_MS);
-		found = look_at_all(unit);
+		found = scan_all_processes(unit);
 	}
 	return found;
 }

@@ -126,7 +126,7 @@ static void start_keepalive(struct vm *vm)
 		virConnectSetKeepAlive(vm->conn, KEEPALIVE_INTERVAL_S, KEEPALIVE_COUNT);
 }
 
-int vm_connect_patiently(struct vm *vm, struct vt_fail *fail)
+int vm_connect_with_retries(struct vm *vm, struct vt_fail *fail)
 {
 	static bool events; /* libvirt takes this once */
 	uint64_t end_ns = vt_boottime_in_ms(VM_ABSENT_GRACE_MS);
@@ -142,7 +142,7 @@ int vm_connect_patiently(struct vm *vm, struct vt_fail *fail)
 	}
 }
 
-void vm_story(const struct vm *vm, const char *fmt, ...)
+void vm_unit_log(const struct vm *vm, const char *fmt, ...)
 {
 	char text[900];
 	va_list ap;
@@ -152,17 +152,17 @@ void vm_story(const struct vm *vm, const char *fmt, ...)
 	vsnprintf(text, sizeof text, fmt, ap);
 	va_end(ap);
 	mkdir(VT_LOG_DIR, 0750);
-	vt_story_add_new(VT_UNIT_LOG(vm->unit), text);
+	vt_unit_log_add_unless_repeated(VT_UNIT_LOG(vm->unit), text);
 }
 
-void vm_tell(const struct vm *vm, const char *level, const char *fmt, ...)
+void vm_log_to_both(const struct vm *vm, const char *level, const char *fmt, ...)
 {
 	char text[900];
 	va_list ap;
 	va_start(ap, fmt);
 	vsnprintf(text, sizeof text, fmt, ap);
 	va_end(ap);
-	vm_story(vm, "%s", text);
+	vm_unit_log(vm, "%s", text);
 	ocf_log(vm->run, level, "%s", text);
 }
 
@@ -235,7 +235,7 @@ bool vm_was_ended_by_person(virDomainPtr dom)
 	return state_row(dom)->by_person;
 }
 
-enum vm_seen vm_await_passing(virDomainPtr dom, const char **note, struct vt_fail *fail)
+enum vm_seen vm_await_stable_state(virDomainPtr dom, const char **note, struct vt_fail *fail)
 {
 	uint64_t end_ns = vt_boottime_in_ms(PASSING_MS);
 	while (state_row(dom)->passing && vt_boottime_ns() < end_ns)
@@ -243,7 +243,8 @@ enum vm_seen vm_await_passing(virDomainPtr dom, const char **note, struct vt_fai
 	return vm_state(dom, note, fail);
 }
 
-enum vm_seen vm_look(struct vm *vm, virDomainPtr *dom, const char **note, struct vt_fail *fail)
+enum vm_seen vm_query_state(struct vm *vm, virDomainPtr *dom, const char **note,
+			    struct vt_fail *fail)
 {
 	guard_doing(vm->note, "asking libvirt for domain %s", vm->domain);
 	*note = "not defined";
@@ -262,16 +263,16 @@ enum vm_seen vm_look(struct vm *vm, virDomainPtr *dom, const char **note, struct
 		*dom = NULL;
 	}
 	vm->dom = *dom;
-	if (!vm_in_job_long(vm, seen == VM_IN_JOB))
+	if (!vm_track_job_overdue(vm, seen == VM_IN_JOB))
 		return seen;
 	*note = "paused by libvirt for a snapshot, dump, save or the like, for minutes now";
 	return VM_PAUSED;
 }
 
-enum vm_seen vm_look_closely(struct vm *vm, virDomainPtr *dom, const char **note,
-			     struct vt_fail *fail)
+enum vm_seen vm_query_detailed_state(struct vm *vm, virDomainPtr *dom, const char **note,
+				     struct vt_fail *fail)
 {
-	enum vm_seen seen = vm_look(vm, dom, note, fail);
+	enum vm_seen seen = vm_query_state(vm, dom, note, fail);
 	if (seen != VM_BROKEN)
 		return seen;
 	if (!lacks_space(*dom)) /* or libvirtd has ended, and did not tell */

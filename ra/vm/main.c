@@ -21,8 +21,8 @@ static enum ocf_code start(struct ocf_run *run, struct guard_note *note, void *a
 	struct vm *vm = arg;
 	vm_keep_unit(vm);
 	enum ocf_code code = vm_start(run, note, vm);
-	if (code != OCF_SUCCESS && !vm->failure_told)
-		vm_story(vm, "the VM does not start: %s", ocf_reason());
+	if (code != OCF_SUCCESS && !vm->failure_logged)
+		vm_unit_log(vm, "the VM does not start: %s", ocf_reason());
 	return vm_disconnect(vm, code);
 }
 
@@ -48,7 +48,7 @@ static enum ocf_code run_start(struct ocf_run *run)
 	if (code == OCF_SUCCESS)
 		code = guard_run(run, VM_GUARD_SHARE, start, &vm);
 	if (code != OCF_SUCCESS && ocf_reason()[0]) /* start() tells what it refuses itself */
-		vm_story(&vm, "the VM does not start: %s", ocf_reason());
+		vm_unit_log(&vm, "the VM does not start: %s", ocf_reason());
 	return code;
 }
 
@@ -58,7 +58,7 @@ static enum ocf_code run_stop(struct ocf_run *run)
 	enum ocf_code code = vm_init(&vm, run, TO_STOP);
 	if (code != OCF_SUCCESS)
 		return code == OCF_NOT_RUNNING ? OCF_SUCCESS : code;
-	vt_moving_take_wish(vm.unit);
+	vt_moving_take_restart_request(vm.unit);
 	if (vt_moving_age_s(vm.unit) >= 0)
 		vm_end_move(&vm);
 	vt_conditions_save(&(struct vt_conditions){0}, vm.unit);
@@ -68,7 +68,7 @@ static enum ocf_code run_stop(struct ocf_run *run)
 static enum ocf_code run_monitor(struct ocf_run *run)
 {
 	struct vm vm;
-	enum ocf_code code = vm_init(&vm, run, TO_LOOK);
+	enum ocf_code code = vm_init(&vm, run, TO_INSPECT);
 	return code == OCF_SUCCESS ? vm_monitor(&vm) : code;
 }
 
@@ -101,7 +101,7 @@ static enum ocf_code run_validate(struct ocf_run *run)
 static enum ocf_code run_reload(struct ocf_run *run)
 {
 	struct vm vm;
-	enum ocf_code code = vm_init(&vm, run, TO_LOOK);
+	enum ocf_code code = vm_init(&vm, run, TO_INSPECT);
 	return code == OCF_SUCCESS ? vm_init_numbers(&vm) : code;
 }
 
@@ -188,18 +188,16 @@ static const struct ocf_param params[] = {
      .fallback = "off",
      .reloadable = true,
      .shortdesc = "How a guest that hangs is found",
-     .longdesc =
-	 "How a guest that hangs is found, so that it is restarted. off: not at all. agent: "
-	 "each monitor pings QEMU's guest agent, while that is connected. watchdog: the VM "
-	 "is started with a watchdog device, which the guest has to feed."},
+     .longdesc = "How a guest that hangs is found, so that it is restarted. off: not at all. "
+		 "agent: each monitor pings QEMU's guest agent, while that is connected. watchdog: "
+		 "the VM is started with a watchdog device, which the guest has to feed."},
     {.name = "guest_timeout",
      .type = "integer",
      .fallback = "120",
      .reloadable = true,
      .shortdesc = "Seconds that the guest agent may be silent",
-     .longdesc =
-	 "With guest_check=agent: the guest hangs if its agent has not answered for so many "
-	 "seconds, 1 to 3600."},
+     .longdesc = "With guest_check=agent: the guest hangs if its agent has not answered for so "
+		 "many seconds, 1 to 3600."},
     {.name = NULL},
 };
 

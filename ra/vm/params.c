@@ -42,7 +42,7 @@ static enum ocf_code read_unit(const struct vm *vm, enum vm_purpose purpose, str
 		snprintf(u->domain, sizeof u->domain, "%s", domain);
 	if (code == OCF_SUCCESS && u->fault[0] && purpose == TO_CHECK)
 		return OCF_ERR_ARGS;
-	if (purpose < TO_LOOK || !vm_unit_recall(vm->unit, &kept))
+	if (purpose < TO_INSPECT || !vm_unit_recall(vm->unit, &kept))
 		return code;
 	if (code == OCF_SUCCESS && !u->fault[0]) {
 		if (is_same(&kept, u) || !vm_is_local_qemu(vm) || qemu_proc_find(kept.domain) == 0)
@@ -82,9 +82,9 @@ static enum ocf_code read_params(struct vm *vm, enum vm_purpose purpose, struct 
 		code = read_unit(vm, purpose, &u, &why);
 	if (!domain && !vm->unit)
 		vt_fail(fail, -EINVAL,
-			"parameter domain is missing: name the libvirt domain "
-			"(or, with parameter unit, it is the one of the unit's file)");
-	else if (vm->unit && code == OCF_ERR_CONFIGURED && (!domain || purpose < TO_LOOK))
+			"parameter domain is missing: name the libvirt domain (or, with parameter "
+			"unit, it is the one of the unit's file)");
+	else if (vm->unit && code == OCF_ERR_CONFIGURED && (!domain || purpose < TO_INSPECT))
 		*fail = why;
 	else if (!domain && code != OCF_SUCCESS)
 		vt_fail(fail, why.code,
@@ -131,18 +131,18 @@ void vm_keep_unit(const struct vm *vm)
 	snprintf(u.domain, sizeof u.domain, "%s", vm->domain);
 	snprintf(u.directory, sizeof u.directory, "%.*s", VT_PATH_MAX - 1, vm->directory);
 	snprintf(u.fault, sizeof u.fault, "%s", vm->conf_problem);
-	bool known = vm_unit_recall(vm->unit, &kept), told = strcmp(kept.fault, u.fault) == 0;
-	if (u.fault[0] && !told) {
-		vm_story(vm, "the VM does not depend on it, but correct the unit's file: %s",
-			 u.fault);
+	bool known = vm_unit_recall(vm->unit, &kept), logged = strcmp(kept.fault, u.fault) == 0;
+	if (u.fault[0] && !logged) {
+		vm_unit_log(vm, "the VM does not depend on it, but correct the unit's file: %s",
+			    u.fault);
 		ocf_log(vm->run, "warning", "domain %s does not depend on it, but: %s", vm->domain,
 			u.fault);
 	}
-	int rc = known && told && is_same(&kept, &u) ? 0 : vm_unit_keep(vm->unit, &u);
+	int rc = known && logged && is_same(&kept, &u) ? 0 : vm_unit_keep(vm->unit, &u);
 	if (rc != 0)
 		ocf_log(vm->run, "warning",
-			"can't write " VT_RUN_DIR "/%s.vm: %s; without the unit's file the VM "
-			"could not be stopped",
+			"can't write " VT_RUN_DIR
+			"/%s.vm: %s; without the unit's file the VM could not be stopped",
 			vm->unit, strerror(-rc));
 }
 

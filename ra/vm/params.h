@@ -11,7 +11,7 @@
 enum vm_purpose {
 	TO_CHECK, /* the unit's file has to be right */
 	TO_START,
-	TO_LOOK, /* the VM may run: it is the one that was started, whatever the file says now */
+	TO_INSPECT, /* the VM may run: it is the one that was started, whatever the file says now */
 	TO_STOP,
 };
 

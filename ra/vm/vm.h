@@ -46,7 +46,7 @@ struct vm {
 	enum vm_followed followed;	 /* by vm_follow() */
 	bool starting;			 /* the VM is off, and about to run */
 	bool shut_down;			 /* the stop has seen the guest shut down */
-	bool failure_told;		 /* the unit's log says why it does not start */
+	bool failure_logged;		 /* the unit's log says why it does not start */
 	struct vt_conditions conditions; /* that a monitor has found */
 	long start_tries, start_interval, start_delay, stop_interval;
 	long stop_tries; /* 0: as many as the operation's timeout allows */
@@ -76,7 +76,7 @@ int vm_connect(struct vm *vm, struct vt_fail *fail);
  * Connects to libvirt with keepalive, for start and stop, and retries for up to VM_ABSENT_GRACE_MS
  * while the daemon is absent. Returns 0, -ENOENT or -EIO, as vm_connect() does.
  */
-int vm_connect_patiently(struct vm *vm, struct vt_fail *fail);
+int vm_connect_with_retries(struct vm *vm, struct vt_fail *fail);
 /*
  * Makes code the action's final result, frees vm->dom and closes the connection. Returns code. Call
  * it last in an action: libvirtd logs an error for a client that just goes away.
@@ -89,13 +89,14 @@ bool vm_is_local_qemu(const struct vm *vm);
  * set to vm->dom, or to NULL for VM_NONE and VM_UNKNOWN; the latter fills fail. It never returns
  * VM_FULL, and a VM_IN_JOB that lasts too long becomes VM_PAUSED.
  */
-enum vm_seen vm_look(struct vm *vm, virDomainPtr *dom, const char **note, struct vt_fail *fail);
+enum vm_seen vm_query_state(struct vm *vm, virDomainPtr *dom, const char **note,
+			    struct vt_fail *fail);
 /*
- * Returns the domain's state as vm_look() does, but VM_FULL instead of VM_BROKEN if its disks only
- * lack space. It hangs if QEMU does, so stop does not use it.
+ * Returns the domain's state as vm_query_state() does, but VM_FULL instead of VM_BROKEN if its
+ * disks only lack space. It hangs if QEMU does, so stop does not use it.
  */
-enum vm_seen vm_look_closely(struct vm *vm, virDomainPtr *dom, const char **note,
-			     struct vt_fail *fail);
+enum vm_seen vm_query_detailed_state(struct vm *vm, virDomainPtr *dom, const char **note,
+				     struct vt_fail *fail);
 /*
  * Returns the state of dom, which the static text *note describes. Returns VM_NONE if the domain
  * has vanished, or VM_UNKNOWN with fail filled.
@@ -118,7 +119,7 @@ bool vm_was_ended_by_person(virDomainPtr dom);
  * Waits up to three seconds while the domain is in a state that libvirt often ends by itself, as by
  * restarting the guest. Then returns the result of vm_state().
  */
-enum vm_seen vm_await_passing(virDomainPtr dom, const char **note, struct vt_fail *fail);
+enum vm_seen vm_await_stable_state(virDomainPtr dom, const char **note, struct vt_fail *fail);
 /* Fills fail with libvirt's last error; returns -EIO. */
 int vm_libvirt_error(struct vt_fail *fail);
 
@@ -126,9 +127,9 @@ int vm_libvirt_error(struct vt_fail *fail);
  * Appends a line to the unit's log (`vmtwin log`), unless the log already ends with it. Does
  * nothing for a VM without a unit.
  */
-void vm_story(const struct vm *vm, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
-/* Writes a line to the unit's log, as vm_story() does, and to Pacemaker's log at that level. */
-void vm_tell(const struct vm *vm, const char *level, const char *fmt, ...)
+void vm_unit_log(const struct vm *vm, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+/* Writes a line to the unit's log, as vm_unit_log() does, and to Pacemaker's log at that level. */
+void vm_log_to_both(const struct vm *vm, const char *level, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 /*
  * Returns when the last action other than a probe ended, or 0 if none has. Such an action would

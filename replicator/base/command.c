@@ -34,7 +34,7 @@ int vt_command_error(const struct vt_command *cmd, int code, const char *fmt, ..
 		text = NULL;
 	va_end(ap);
 	if (text)
-		vt_plain(text);
+		vt_replace_control_chars(text);
 	fprintf(stderr, "%s %s: %s\n", running->name, (cmd ? cmd : current)->name,
 		text ? text : "out of memory");
 	free(text);

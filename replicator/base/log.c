@@ -50,7 +50,7 @@ static const char *level_name(enum vt_level level)
 	return "?";
 }
 
-void vt_plain(char *text)
+void vt_replace_control_chars(char *text)
 {
 	for (unsigned char *c = (unsigned char *)text; *c; c++) {
 		if ((*c < ' ' && *c != '\n' && *c != '\t') || *c == 0x7f)
@@ -74,7 +74,7 @@ void vt_log(enum vt_level level, const char *unit, const char *fmt, ...)
 	va_start(ap, fmt);
 	vt_vline(line + at, sizeof line - (size_t)at - 1, fmt, ap);
 	va_end(ap);
-	vt_plain(line); /* the unit's name too */
+	vt_replace_control_chars(line); /* the unit's name too */
 	size_t len = strlen(line);
 	line[len++] = '\n';
 	ssize_t ignored = write(STDERR_FILENO, line, len);

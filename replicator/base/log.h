@@ -29,7 +29,7 @@ void vt_wall_text(char *out, size_t cap);
  * can name files and processes, and such names must not control root's terminal. vt_fail() filters
  * its messages in this way.
  */
-void vt_plain(char *text);
+void vt_replace_control_chars(char *text);
 
 /* An error for people, filled where the reason is known and printed where it is handled. */
 struct vt_fail {

@@ -29,16 +29,16 @@ COMMAND(unprotect, "unprotect", GROUP_SET_UP, "UNIT", "dry-run",
 COMMAND(delete, "delete", GROUP_SET_UP, "UNIT", "dry-run yes",
 	"delete a VM and its files on both hosts; backups are kept", .root = true)
 
-#define GROUP_LOOK "Looking"
-COMMAND(status, "status", GROUP_LOOK, "[UNIT]", "json|j watch|w nagios",
+#define GROUP_INSPECT "Looking"
+COMMAND(status, "status", GROUP_INSPECT, "[UNIT]", "json|j watch|w nagios",
 	"show the state of all units, or of one, on both hosts", .runs_if_wrong = true)
-COMMAND(explain, "explain", GROUP_LOOK, "UNIT", "json verbose",
+COMMAND(explain, "explain", GROUP_INSPECT, "UNIT", "json verbose",
 	"why the unit is in its state on this host, and what it waits for")
-COMMAND(log, "log", GROUP_LOOK, "UNIT", "lines|n=NUMBER follow|f json local",
+COMMAND(log, "log", GROUP_INSPECT, "UNIT", "lines|n=NUMBER follow|f json local",
 	"what happened to the unit on both hosts, when and why")
-COMMAND(metrics, "metrics", GROUP_LOOK, "", "output=FILE",
+COMMAND(metrics, "metrics", GROUP_INSPECT, "", "output=FILE",
 	"print this host's metrics for Prometheus")
-COMMAND(verify, "verify", GROUP_LOOK, "[UNIT]",
+COMMAND(verify, "verify", GROUP_INSPECT, "[UNIT]",
 	"repair json due list delete=REPAIR undo=REPAIR yes unit-dir=DIR",
 	"compare both copies while the VM runs", .root = true)
 
@@ -105,18 +105,18 @@ COMMAND(on, "on", GROUP_HOSTS, "HOST explain,verify,force-primary,discard-fork U
 	"run explain, verify or a decision on the other host", .root = true, .relayed = true,
 	.miscount = "name a host, a command and a unit; see `vmtwin on --help`")
 
-#define GROUP_TROUBLE "After a failure"
-COMMAND(lost, "lost", GROUP_TROUBLE, "HOST", "yes dry-run",
+#define GROUP_FAILURE "After a failure"
+COMMAND(lost, "lost", GROUP_FAILURE, "HOST", "yes dry-run",
 	"the other host is off: go on without it", .root = true,
 	.miscount = "name the one host that is lost; `crm_node -l` lists the hosts")
-COMMAND(force_primary, "force-primary", GROUP_TROUBLE, "UNIT", "yes",
+COMMAND(force_primary, "force-primary", GROUP_FAILURE, "UNIT", "yes",
 	"use this host's data although it may not be the newest", .root = true)
-COMMAND(force_start, "force-start", GROUP_TROUBLE, "UNIT", "yes",
+COMMAND(force_start, "force-start", GROUP_FAILURE, "UNIT", "yes",
 	"start the VM although some of its data is not in the unit", .root = true)
-COMMAND(discard_fork, "discard-fork", GROUP_TROUBLE, "UNIT",
+COMMAND(discard_fork, "discard-fork", GROUP_FAILURE, "UNIT",
 	"even-so yes list brief ranges delete=BRANCH export=BRANCH output=FILE unit-dir=DIR",
 	"discard this host's branch of a fork; it is kept until you delete it", .root = true)
-COMMAND(support, "support", GROUP_TROUBLE, "UNIT",
+COMMAND(support, "support", GROUP_FAILURE, "UNIT",
 	"output=FILE peer-archive=FILE local unit-dir=DIR",
 	"collect information from both hosts for a support ticket, without secrets", .root = true)
 

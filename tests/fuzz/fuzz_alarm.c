@@ -23,13 +23,13 @@ static void as_conf(const char *text)
 static void as_message(const char *text, size_t size)
 {
 	static struct al_history history, again;
-	static struct al_news news;
+	static struct al_host_report news;
 	static struct al_outbox due;
 	struct json_object *message = vt_json_parse(text, size), *out = vt_json_begin(),
 			   *events = vt_json_array(out, "events");
 	history.count = again.count = 0;
-	al_news_take(&news, vt_json_get(message, "news"));
-	al_news_put(&news, out);
+	al_host_report_take(&news, vt_json_get(message, "news"));
+	al_host_report_put(&news, out);
 	FILE *lines = fmemopen(NULL, 4096, "w");
 	for (unsigned i = 0; lines && i < news.backups; i++)
 		sv_backups_print(lines, &news.backup[i], 1800000000);
@@ -41,7 +41,7 @@ static void as_message(const char *text, size_t size)
 		al_event_put(&history.event[i], vt_json_element(events));
 	al_events_take(&again, events);
 	require(al_digest(&again, AL_EDITION) == al_digest(&history, AL_EDITION));
-	if (al_message_due(&due, &history, 1, (struct al_moment){.now = 1800000000})) {
+	if (al_message_select_next(&due, &history, 1, (struct al_moment){.now = 1800000000})) {
 		struct json_object *told =
 		    al_message_json(&due.message, &history, (const char *const[]){"a", "b"}, "c",
 				    1800000000);
@@ -62,7 +62,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	as_conf(text);
 	as_message(text, size);
 	alert_read_apprise(text);
-	alert_blank(text, "ntfy://a:b%40c@example.org/topic?x=%00");
+	alert_redact_url(text, "ntfy://a:b%40c@example.org/topic?x=%00");
 	free(text);
 	return 0;
 }

@@ -16,14 +16,14 @@ static bool has_newer_format(const struct backup_points *points)
 /* An id becomes an argument of restic, and a part of a path. */
 static void check_ids(const char *text)
 {
-	static struct said_ids ids;
+	static struct object_ids ids;
 	ids.count = 0;
-	said_ids(text, SAID_BAD_PACK, &ids);
-	said_ids(text, SAID_BAD_TREE, &ids);
+	output_parse_ids(text, OUTPUT_BAD_PACK, &ids);
+	output_parse_ids(text, OUTPUT_BAD_TREE, &ids);
 	for (size_t i = 0; i < ids.count; i++)
 		require(ids.id[i][0] && !ids.id[i][strspn(ids.id[i], HEX)]);
 	ids.count = 0;
-	said_bad_entries(text, &ids);
+	output_parse_bad_entries(text, &ids);
 	for (size_t i = 0; i < ids.count; i++)
 		require(!ids.id[i][strspn(ids.id[i], "0123456789@")]);
 }
@@ -41,10 +41,10 @@ static void check_list(enum backup_engine engine, const char *text)
 		    backup_pick(&points, &(struct backup_vm){.unit = p.unit}, p.name, 0, NULL);
 		require(picked ? picked->good : !p.good || has_newer_format(&points));
 	}
-	said_damaged_archives(text, &points);
-	said_damaged_strangers(text, &(struct backup_strangers){.count = 0});
+	output_mark_damaged_archives(text, &points);
+	output_parse_damaged_foreign(text, &(struct backup_foreign_archives){.count = 0});
 	require(points.count == 0 || backup_archives_count(engine, text) >= (long)points.count);
-	said_found_snapshots(text, &points);
+	output_mark_found_snapshots(text, &points);
 	free(points.point);
 }
 
@@ -61,7 +61,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		backup_conf_censor(&conf, text);
 	}
 	check_ids(text);
-	require(said_failure(&conf, "host1", "it", text, &(struct vt_fail){0}) < 0);
+	require(output_explain_failure(&conf, "host1", "it", text, &(struct vt_fail){0}) < 0);
 	free(text);
 	return 0;
 }

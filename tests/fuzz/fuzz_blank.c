@@ -26,11 +26,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	if (size > 4096)
 		return 0;
 	memcpy(text, data, size);
-	run(vt_blank_conf, size);
-	run(vt_blank_cib, size);
+	run(vt_redact_corosync_conf, size);
+	run(vt_redact_cib, size);
 	/* a blanked value may be longer than an empty one */
 	require(out_len <= size + size / 2 + 16);
-	run(vt_blank_unit, size);
+	run(vt_redact_unit, size);
 	require(out_len <= 6 * size + 16); /* here each word may be one */
 	for (size_t i = 0; i < size; i++)
 		if (data[i] == '"')
@@ -38,7 +38,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	memcpy(text, head, sizeof head - 1);
 	memcpy(text + sizeof head - 1, data, size);
 	memcpy(text + sizeof head - 1 + size, tail, sizeof tail - 1);
-	run(vt_blank_cib, sizeof head + size + sizeof tail - 2);
+	run(vt_redact_cib, sizeof head + size + sizeof tail - 2);
 	require(out_len == sizeof want - 1 && memcmp(out, want, out_len) == 0);
 	return 0;
 }

@@ -93,7 +93,7 @@ static void tell(const xmlDoc *doc, const xmlDoc *before)
 	cf_lines_diff(out, &x, &y);
 	cf_lines_free(&x);
 	cf_lines_free(&y);
-	cf_tell_ruled(out, doc, wanted());
+	cf_print_rule_conflicts(out, doc, wanted());
 	fclose(out);
 	free(text);
 }
@@ -115,7 +115,8 @@ static void put_in(const xmlDoc *before)
 		tell(doc, before);
 		if (unique)
 			put_in_again(doc, &owned);
-		rc = cf_follow(doc, (const char *const[]){"vm1-mirror-clone", NULL}, &fail);
+		rc = cf_colocate_with_copies(doc, (const char *const[]){"vm1-mirror-clone", NULL},
+					     &fail);
 		require(rc == 0 || (rc == -EINVAL && fail.text[0]));
 		require(!unique || ids_are_unique(doc));
 	}
@@ -129,7 +130,7 @@ static void take_out(xmlDoc *doc)
 	struct vt_fail fail = {.code = 0};
 	require(cf_owned_init(&owned, 1));
 	if (cf_owned_add(&owned, doc, "vm1", false, &fail) == 0) {
-		require(cf_take_out(doc, owned.id) == (owned.count > 0));
+		require(cf_remove_resources(doc, owned.id) == (owned.count > 0));
 		for (unsigned i = 0; i < owned.count; i++)
 			require(!cf_child_of_id(cf_section(doc, "resources"), "primitive",
 						owned.id[i]));

@@ -19,8 +19,9 @@ static void check_values(struct def_vm def)
 	for (const struct def_secret *s = def.secrets; s; s = s->next)
 		require(s->name[0] && s->of[0]);
 	const struct vt_disks where = {.directory = "/u", .at = "/nonexistent"};
-	for (const struct vm_lack *l = vm_lacks(&def, where, &(struct vm_saved){.off = false}); l;
-	     l = l->next)
+	for (const struct vm_missing_file *l =
+		 vm_find_missing_files(&def, where, &(struct vm_saved){.off = false});
+	     l; l = l->next)
 		require(l->error > 0 && l->of[0]);
 	def_free(&def);
 }

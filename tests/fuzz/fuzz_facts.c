@@ -79,7 +79,7 @@ static void read_drbd(const char *text)
 			memchr(r->replication, '\0', HC_STATE_MAX) &&
 			memchr(r->peer_disk, '\0', HC_STATE_MAX));
 	}
-	hc_complaint(text, said, sizeof said);
+	hc_first_drbdadm_error(text, said, sizeof said);
 	require(memchr(said, '\0', sizeof said) != NULL);
 	(void)hc_is_swap(text, "/dev/dm-1");
 	said[0] = '\0';

@@ -10,7 +10,7 @@
 static void read_name(const char *text)
 {
 	char out[VT_PATH_MAX];
-	if (!vt_path_beside("/srv/vm1/a.qcow2", text, out))
+	if (!vt_path_resolve_backing("/srv/vm1/a.qcow2", text, out))
 		return;
 	require(out[0] == '/' && memchr(out, '\0', sizeof out) && !strstr(out, "/../") &&
 		!strstr(out, "/./") && !strstr(out, "//"));

@@ -11,7 +11,7 @@ static void check_view(const struct pacemaker_state *v)
 {
 	require(v->nodes <= PACEMAKER_NODES_MAX && v->resources <= PACEMAKER_RESOURCES_MAX &&
 		v->failures <= PACEMAKER_FAILURES_MAX && v->bans <= PACEMAKER_BANS_MAX &&
-		v->ties <= PACEMAKER_TIES_MAX);
+		v->dependencies <= PACEMAKER_DEPENDENCIES_MAX);
 	for (unsigned i = 0; i < v->failures; i++) {
 		ENDS(v->failure[i].rsc);
 		ENDS(v->failure[i].task);
@@ -47,7 +47,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	require(rc == 0 || rc == -EBADMSG);
 	check_view(&forecast.then);
 	rc = pacemaker_parse(&v, text);
-	pacemaker_parse_ties(&v, text);
+	pacemaker_parse_dependencies(&v, text);
 	free(text);
 	require(rc == 0 || rc == -EBADMSG);
 	check_view(&v);

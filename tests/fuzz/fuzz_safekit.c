@@ -47,7 +47,7 @@ static void check_result(const struct sk_result *r, bool hosts)
 	require(!hosts || !c.allow_unfenced);
 }
 
-static void map(const struct sk_doc *other, const struct sk_want *want)
+static void map(const struct sk_doc *other, const struct sk_options *want)
 {
 	struct sk_result r;
 	struct vt_fail fail = {.code = 0};
@@ -60,8 +60,9 @@ static void map(const struct sk_doc *other, const struct sk_want *want)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	static const struct sk_want none = {.port = NULL},
-				    all = {.unit = "vm1", .hosts = "host1,host2", .port = "7791"};
+	static const struct sk_options none = {.port = NULL}, all = {.unit = "vm1",
+								     .hosts = "host1,host2",
+								     .port = "7791"};
 	struct vt_fail fail = {.code = 0};
 	char *text = text_of(data, size);
 	size_t first = strlen(text);

@@ -23,7 +23,7 @@ static void read_file(const char *text)
 		memchr(saved.former, '\0', sizeof saved.former));
 	for (unsigned i = 0; i < saved.disk_count; i++)
 		require(vm_saved_disk(&saved, saved.disk[i].target) == &saved.disk[i]);
-	char *xml = vm_disks_fit(text, NOWHERE, NOWHERE, &saved, &changes, &refusal);
+	char *xml = vm_disks_choose_images(text, NOWHERE, NOWHERE, &saved, &changes, &refusal);
 	require((xml != NULL) == (refusal.why.code == 0));
 	require(!xml || changes.count > 0 || strcmp(xml, text) == 0);
 	free(xml);
@@ -63,7 +63,7 @@ static void save_and_read(const char *text)
 	require(disk != NULL);
 	at += take_path(at, (unsigned char)*at % 40u, disk->image);
 	take_path(at, (unsigned char)*at % 40u, disk->outside);
-	char *file = vm_saved_print(text, &wrote);
+	char *file = vm_saved_format(text, &wrote);
 	require(file != NULL);
 	vm_saved_parse(file, &read);
 	char *portable = vm_portable(text);

@@ -65,7 +65,7 @@ void m_check_hand_over(struct m_world *w, unsigned h, const struct m_before *b,
 	if (e->type == VC_E_TICK)
 		check_deadlines(w, &b->move, &s->move);
 	if (s->move.id && s->move.id == peer->move.id && s->move.from_here &&
-	    vc_look(s, M_NOW).score <= vc_look(peer, M_NOW).score)
+	    vc_summarize(s, M_NOW).score <= vc_summarize(peer, M_NOW).score)
 		m_violate(w, "the scores change sides before the move is over");
 	if (m_older_peer && (says(out, VC_M_MOVE) || says(out, VC_M_WANT)))
 		m_violate(w, "a message of a move goes to a release that does not know it");

@@ -134,9 +134,10 @@ static void manage(struct m_world *w, unsigned h)
 	else if (s->failed && s->role == VC_PRIMARY)
 		m_step_type(w, h, VC_E_DEMOTE);
 	else if (s->role == VC_SECONDARY && !s->want_promote && !s->want_stop &&
-		 vc_look(s, M_NOW).score >= 0 &&
+		 vc_summarize(s, M_NOW).score >= 0 &&
 		 !(peer->s.worker && peer->core.role != VC_SECONDARY) &&
-		 !(peer->s.worker && vc_look(&peer->core, M_NOW).score > vc_look(s, M_NOW).score))
+		 !(peer->s.worker &&
+		   vc_summarize(&peer->core, M_NOW).score > vc_summarize(s, M_NOW).score))
 		m_vm_start(w, h, false);
 }
 

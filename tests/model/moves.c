@@ -260,7 +260,7 @@ static bool may_promote(const struct list *l, unsigned h)
 	if (w->env.ring_up && primary(peer))
 		return false;
 	bool fenced = w->env.by_wait[1 - h] || !peer->s.powered;
-	return (w->env.ring_up || fenced) && vc_look(&me->core, M_NOW).score >= 0;
+	return (w->env.ring_up || fenced) && vc_summarize(&me->core, M_NOW).score >= 0;
 }
 
 static void list_manager(struct list *l, unsigned h)

@@ -156,7 +156,7 @@ static void perform(struct m_world *w, unsigned h, const struct vc_action *a)
 	case VC_A_UNDO_BACK: /* kept grains are not modelled */
 	case VC_A_UNDO_DROP:
 	case VC_A_REPLY:
-	case VC_A_STORY:
+	case VC_A_LOG:
 		break;
 	}
 }

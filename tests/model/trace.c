@@ -237,7 +237,7 @@ void m_print_host(const struct m_world *w, unsigned h, FILE *out)
 static void print_why(const struct m_world *w, unsigned h, FILE *out)
 {
 	const struct vc_state *s = &w->host[h].core;
-	struct vc_summary v = vc_look(s, M_NOW);
+	struct vc_summary v = vc_summarize(s, M_NOW);
 	fprintf(out,
 		"        host%u: score %d, %s; attached %d, quorate %d, the other: member %d, "
 		"master %d; fencer known %d, pending %d, %s; said %d, heard %d (%s the other's), "

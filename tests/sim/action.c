@@ -162,8 +162,8 @@ void sim_perform(struct world *w, unsigned h, const struct vc_action *a)
 	case VC_A_UNDO_DROP:
 		me->has_old = false;
 		break;
-	case VC_A_STORY:
-		on_story(w, h, a->u.story);
+	case VC_A_LOG:
+		on_story(w, h, a->u.log_reason);
 		break;
 	case VC_A_FENCE_PEER:
 		w->fence_wanted[1 - h] = true;

@@ -43,7 +43,7 @@ void sim_flaw_check(struct world *w, unsigned h)
 		me->flaw = SIM_FLAW_TOLD;
 	if (me->flaw != SIM_FLAW_TOLD || !is_idle(w, h))
 		return;
-	struct vc_summary v = vc_look(&me->core, sim_clock(w, h));
+	struct vc_summary v = vc_summarize(&me->core, sim_clock(w, h));
 	if (v.score >= 0 || v.uptodate || v.colour == VT_GREEN)
 		sim_violation(w, h, "S8: a copy with a flaw is shown as one that can take over");
 }

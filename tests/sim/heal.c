@@ -48,7 +48,7 @@ static void restart(struct world *w, unsigned h)
 static void manage(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
-	struct vc_summary v = vc_look(&me->core, sim_clock(w, h));
+	struct vc_summary v = vc_summarize(&me->core, sim_clock(w, h));
 	if (me->core.disk_failed && me->worker) { /* its agent restarts it */
 		world_event_type(w, h, VC_E_STOP);
 	} else if (me->core.failed && sim_is_primary(w, h)) {

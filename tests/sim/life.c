@@ -66,8 +66,8 @@ static struct sim_op op_of(struct world *w, enum sim_op_kind kind, unsigned h, u
 static struct sim_op manage(struct world *w, unsigned h)
 {
 	const struct host *me = &w->host[h], *peer = &w->host[1 - h];
-	struct vc_summary v = vc_look(&me->core, sim_clock(w, h));
-	struct vc_summary other = vc_look(&peer->core, sim_clock(w, 1 - h));
+	struct vc_summary v = vc_summarize(&me->core, sim_clock(w, h));
+	struct vc_summary other = vc_summarize(&peer->core, sim_clock(w, 1 - h));
 	bool primary = sim_is_primary(w, h);
 	bool failed = me->core.failed || me->core.disk_failed;
 	if (!me->worker || !me->master)

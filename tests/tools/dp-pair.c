@@ -173,7 +173,7 @@ static void went_down(struct node *n)
 {
 	event(n, "down");
 	data_path_link_down(n->path);
-	verify_cut(n->verify);
+	verify_on_link_down(n->verify);
 	if (n->policy == PATH_PAIR && !n->ahead) {
 		n->freeze = true;
 		set_policy(n, PATH_FROZEN);
@@ -327,7 +327,7 @@ static void do_stat(struct node *n)
 	struct path_progress g;
 	struct path_ahead ahead;
 	data_path_progress(n->path, &g);
-	path_look_ahead(n->path, &ahead);
+	path_get_lag(n->path, &ahead);
 	printf("stat %c total %llu done %llu sent %llu held %llu writes %llu reads %llu flushes "
 	       "%llu ahead %u bytes %zu\n",
 	       n->name, (unsigned long long)g.total_bytes, (unsigned long long)g.done_bytes,
@@ -378,7 +378,7 @@ static const char *do_both(struct pair *p, const char *word)
 	return NULL;
 }
 
-static void tell_findings(const struct node *n, const struct verify_look *look)
+static void tell_findings(const struct node *n, const struct verify_status *look)
 {
 	static const char *const what[] = {"content", "unreadable", "unread",
 					   "missing", "extra",	    "attributes"};
@@ -396,8 +396,8 @@ static void tell_findings(const struct node *n, const struct verify_look *look)
 static void look_at_verify(struct vr_timer *t)
 {
 	struct pair *p = (struct pair *)((char *)t - offsetof(struct pair, verify_timer));
-	struct verify_look look;
-	verify_look(p->verifier->verify, &look);
+	struct verify_status look;
+	verify_poll(p->verifier->verify, &look);
 	if (look.state == VERIFY_RUNS) {
 		vr_timer_arm(p->ring, t, vt_boottime_ns() + 10000000u);
 		return;
@@ -476,7 +476,7 @@ static void command(struct pair *p)
 	} else if (strcmp(words[0], "checkpoint") == 0) {
 		stream_checkpoint(n->path, vt_boottime_ns());
 	} else if (strcmp(words[0], "fold") == 0) {
-		changes_fold(n->path, done_ctx, p);
+		changes_persist_in_flight(n->path, done_ctx, p);
 		return;
 	} else if (strcmp(words[0], "wait") == 0) {
 		do_wait(p, words[1], words[2]);

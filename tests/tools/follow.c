@@ -60,10 +60,10 @@ static void follow_writer(int writers)
 
 static void follow_state(void)
 {
-	static struct sv_glance glance;
+	static struct sv_overview glance;
 	static char before[1024];
 	char seen[sizeof before], draft[sizeof host + 8];
-	const struct sv_unit *unit = sv_glance(&glance, UNIT, ANSWER_MS, NULL);
+	const struct sv_unit *unit = sv_overview(&glance, UNIT, ANSWER_MS, NULL);
 	bool green = unit != NULL;
 	int len = sprintf(seen, "%lld %lld", size_of("/var/log/pacemaker/pacemaker.log"),
 			  size_of(VT_UNIT_LOG(UNIT)));

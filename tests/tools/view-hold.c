@@ -23,7 +23,7 @@ int main(int argc, char **argv)
 	sigemptyset(&end);
 	sigaddset(&end, SIGTERM);
 	sigprocmask(SIG_BLOCK, &end, NULL);
-	const struct view_wish wish = {.unit = &unit, .directory = argv[4], .run_dir = argv[1]};
+	const struct view_options wish = {.unit = &unit, .directory = argv[4], .run_dir = argv[1]};
 	if (view_open(&v, &wish, &fail) == 0) {
 		printf("open %d\n", (int)v.server);
 		fflush(stdout);

@@ -34,8 +34,8 @@ static bool parse(const char *text, struct cf_applied *out)
 	return end && !*end;
 }
 
-int cf_applied_look(const xmlDoc *doc, const char *unit, const struct cf_applied *file,
-		    struct vt_fail *fail)
+int cf_applied_check(const xmlDoc *doc, const char *unit, const struct cf_applied *file,
+		     struct vt_fail *fail)
 {
 	struct cf_applied last;
 	char when[32];
@@ -52,7 +52,7 @@ int cf_applied_look(const xmlDoc *doc, const char *unit, const struct cf_applied
 		       unit, last.host, when, unit, last.host);
 }
 
-void cf_applied_note(const xmlDoc *doc, const char *unit, const struct cf_applied *file)
+void cf_applied_record(const xmlDoc *doc, const char *unit, const struct cf_applied *file)
 {
 	char when[32], text[VT_HOST_NAME_MAX + 128];
 	xmlNode *clone = clone_of(doc, unit);

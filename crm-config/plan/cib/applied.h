@@ -26,12 +26,12 @@ struct cf_applied {
  * Checks that this host's unit file may be applied. Returns 0, or -ESTALE with advice in fail if
  * another host has applied a different file since this one was last changed.
  */
-int cf_applied_look(const xmlDoc *doc, const char *unit, const struct cf_applied *file,
-		    struct vt_fail *fail);
+int cf_applied_check(const xmlDoc *doc, const char *unit, const struct cf_applied *file,
+		     struct vt_fail *fail);
 /*
  * Records in doc that file is the unit's applied file. Does nothing if the unit has no clone, or if
  * somebody else wrote the clone's description.
  */
-void cf_applied_note(const xmlDoc *doc, const char *unit, const struct cf_applied *file);
+void cf_applied_record(const xmlDoc *doc, const char *unit, const struct cf_applied *file);
 
 #endif

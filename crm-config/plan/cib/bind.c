@@ -56,7 +56,7 @@ static bool stops_before(const xmlNode *n, const struct cf_resource *vm,
 			 const struct cf_resource *copy)
 {
 	if (starts_after(n, vm, copy))
-		return cf_truth(vt_xml_attr(n, "symmetrical"), true);
+		return cf_bool_parse(vt_xml_attr(n, "symmetrical"), true);
 	return cf_resource_is(vm, vt_xml_attr(n, "first")) &&
 	       strcmp(vt_xml_attr(n, "first-action"), "stop") == 0 &&
 	       cf_resource_is(copy, vt_xml_attr(n, "then")) &&
@@ -65,7 +65,7 @@ static bool stops_before(const xmlNode *n, const struct cf_resource *vm,
 
 bool cf_may_migrate(const xmlNode *primitive)
 {
-	return cf_truth(cf_pair_value(primitive, "meta_attributes", "allow-migrate"), false);
+	return cf_bool_parse(cf_pair_value(primitive, "meta_attributes", "allow-migrate"), false);
 }
 
 /* A VM on DRBD doesn't name its unit to the agent, but has its name. */

@@ -18,7 +18,7 @@
  * stickiness: it moves back. Only while that host's copy is in sync. */
 #define PREFER_SCORE "1000"
 #define PREFER_SCORE_LIVE "5000" /* Pacemaker 2 counts the stickiness several times */
-#define PREFER_LEAST "600"
+#define PREFER_MIN_COPY_SCORE "600"
 #define STICKINESS "100"
 /* More than those two scores differ: `pcs resource move` refuses if the VM would return by the
  * scores from before the move. */
@@ -95,7 +95,7 @@ static uint32_t promote_s(const struct cf_model *m, const struct cf_wanted *want
 			  const struct cf_unit *u)
 {
 	uint64_t ms = (uint64_t)VC_RECONNECT_MS + u->conf.outdate_timeout_ms;
-	if (cf_model_fences_itself(m) || wanted->twin)
+	if (cf_model_uses_fence_vmtwin(m) || wanted->twin)
 		ms += cf_twin_ms(m, wanted);
 	ms = ms * 100 / CF_PROMOTE_SHARE;
 	return ms < PROMOTE_MS ? PROMOTE_MS / 1000 : cf_step_s((uint32_t)ms);
@@ -246,7 +246,7 @@ static void prefers(xmlNode *constraints, const struct cf_site *site, const stru
 	snprintf(score, sizeof score, "master-%s", rsc);
 	el_set(r, "boolean-op", "and");
 	el_expression(r, 0, "#uname", "eq", NULL, site->host[u->prefer]);
-	el_expression(r, 1, score, "gte", "number", PREFER_LEAST);
+	el_expression(r, 1, score, "gte", "number", PREFER_MIN_COPY_SCORE);
 }
 
 /* Addresses of both kinds: the agent refuses to ask fping for them. */
@@ -397,7 +397,7 @@ xmlDoc *cf_cib_build(const struct cf_model *m, const struct cf_wanted *wanted)
 		xmlFreeNode(topology);
 	}
 	/* Of a wrong value the caller hears when it checks the result. */
-	if (wanted->site && cf_fall_back(doc, m, NULL) == -ENOMEM) {
+	if (wanted->site && cf_configure_fallback_fencing(doc, m, NULL) == -ENOMEM) {
 		xmlFreeDoc(doc);
 		return NULL;
 	}

@@ -85,8 +85,8 @@ static void twin(xmlNode *resources, const struct cf_model *m, const struct cf_w
 {
 	xmlNode *n = el_primitive(resources, CF_TWIN, "stonith", NULL, "fence_vmtwin");
 	uint32_t wait_ms = cf_twin_ms(m, wanted);
-	if (wanted->pauses && wait_ms < VC_PATIENCE_MS)
-		wait_ms = VC_PATIENCE_MS;
+	if (wanted->pauses && wait_ms < VC_OUTAGE_GRACE_MS)
+		wait_ms = VC_OUTAGE_GRACE_MS;
 	uint32_t timeout_s = cf_step_s(wait_ms + CF_FENCE_RESERVE_MS);
 	el_param(n, "pcmk_action_limit", "-1"); /* a monitor does not wait behind a fencing */
 	el_param(n, "pcmk_host_list", "%s %s", m->site.host[0], m->site.host[1]);
@@ -101,7 +101,7 @@ static void levels(xmlNode *topology, const struct cf_model *m, int host)
 	const struct cf_site *site = &m->site;
 	char id[EL_ID_MAX];
 	unsigned index = 1;
-	bool last = cf_model_fences_itself(m);
+	bool last = cf_model_uses_fence_vmtwin(m);
 	if (!site->power[0][host].agent[0] || (!site->power[1][host].agent[0] && !last))
 		return;
 	for (int l = 0; l < CF_FENCE_LEVELS; l++) {
@@ -129,7 +129,7 @@ void cf_build_site(xmlNode *config, xmlNode *resources, xmlNode *constraints, xm
 			}
 		levels(topology, m, host);
 	}
-	if (cf_model_fences_itself(m)) {
+	if (cf_model_uses_fence_vmtwin(m)) {
 		twin(resources, m, wanted);
 		if (wanted->others)
 			el_only_on(constraints, site, CF_TWIN);

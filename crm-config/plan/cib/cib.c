@@ -31,7 +31,7 @@ void cf_cib_init(struct cf_cib *cib)
 	snprintf(cib->fence_reaction, sizeof cib->fence_reaction, "stop");
 }
 
-bool cf_truth(const char *text, bool fallback)
+bool cf_bool_parse(const char *text, bool fallback)
 {
 	if (!text || !text[0])
 		return fallback;

@@ -22,7 +22,7 @@
 #define CF_LOCATIONS_MAX 512
 #define CF_RESOURCES_MAX 256 /* a mirror and a VM for each unit that vmtwind runs */
 #define CF_AWAY_MAX 32
-#define CF_SNAGS_MAX 256
+#define CF_OBSTACLES_MAX 256
 #define CF_SCORE_INFINITY 1000000
 /*
  * Timing rules shared by the generator and the check. A fence device's timeout must exceed the
@@ -104,17 +104,19 @@ struct cf_resource {
 
 /* An arrangement of groups and constraints that would leave a VM off. What the VM needs may be
  * several constraints away from it. */
-enum cf_snag_kind {
-	CF_SNAG_LOOSE, /* it needs other, which does not follow its copy; rsc: that, or its group */
-	CF_SNAG_OTHER_COPY, /* it needs the promoted clone rsc, which its copy does not follow */
-	CF_SNAG_BANNED,	    /* by keeps rsc off the host other */
-	CF_SNAG_APART,	    /* by keeps rsc off the host that runs other */
-	CF_SNAG_DISABLED,   /* it needs rsc */
-	CF_SNAG_CIRCLE,	    /* by starts rsc after other, which waits for rsc */
+enum cf_obstacle_kind {
+	CF_OBSTACLE_NOT_COLOCATED, /* it needs other, which does not follow its copy; rsc: that, or
+				      its group */
+	CF_OBSTACLE_OTHER_COPY,	 /* it needs the promoted clone rsc, which its copy does not follow
+				  */
+	CF_OBSTACLE_BANNED,	 /* by keeps rsc off the host other */
+	CF_OBSTACLE_APART,	 /* by keeps rsc off the host that runs other */
+	CF_OBSTACLE_DISABLED,	 /* it needs rsc */
+	CF_OBSTACLE_ORDER_CYCLE, /* by starts rsc after other, which waits for rsc */
 };
 
-struct cf_snag {
-	enum cf_snag_kind kind;
+struct cf_obstacle {
+	enum cf_obstacle_kind kind;
 	unsigned vm; /* its place among the resources */
 	char by[CF_ID_MAX], rsc[CF_ID_MAX], other[CF_ID_MAX];
 };
@@ -172,9 +174,9 @@ struct cf_cib {
 	struct cf_location location[CF_LOCATIONS_MAX];
 	struct cf_resource resource[CF_RESOURCES_MAX];
 	struct cf_away away[CF_AWAY_MAX];
-	unsigned snags;
-	bool more_snags; /* there are, or may be, more than these */
-	struct cf_snag snag[CF_SNAGS_MAX];
+	unsigned obstacles;
+	bool more_obstacles; /* there are, or may be, more than these */
+	struct cf_obstacle obstacle[CF_OBSTACLES_MAX];
 	unsigned others; /* primitives that are neither vmtwin's nor fence devices; DRBD's too */
 	char other[CF_ID_MAX];	       /* the first of them */
 	int other_priority;	       /* the highest of theirs; at least 0 */
@@ -194,7 +196,7 @@ int cf_score_parse(const char *text);
  * Parses a Pacemaker boolean. Returns true for "true", "yes", "on", "y" and "1" in any case,
  * fallback for NULL and "", and false for anything else.
  */
-bool cf_truth(const char *text, bool fallback);
+bool cf_bool_parse(const char *text, bool fallback);
 /* Returns true if id names r, or the outermost clone or group that contains r. */
 bool cf_resource_is(const struct cf_resource *r, const char *id);
 /* Returns true if list, separated by blanks, ',' or ';', contains word. Case is ignored. */

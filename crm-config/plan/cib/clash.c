@@ -48,7 +48,7 @@ static const char *describe(const xmlNode *n, char *out, size_t cap)
 	return out;
 }
 
-static int look(const xmlDoc *current, const xmlNode *wanted, struct vt_fail *fail)
+static int check_id(const xmlDoc *current, const xmlNode *wanted, struct vt_fail *fail)
 {
 	char has[384], want[384];
 	const char *id = vt_xml_attr(wanted, "id");
@@ -68,7 +68,7 @@ static bool is_there(const xmlNode *in, const xmlNode *wanted)
 	return in && cf_find_same(in, wanted);
 }
 
-int cf_clash(const xmlDoc *current, const xmlDoc *wanted, struct vt_fail *fail)
+int cf_check_id_conflicts(const xmlDoc *current, const xmlDoc *wanted, struct vt_fail *fail)
 {
 	static const char *const sections[] = {"resources", "constraints", "fencing-topology"};
 	int rc = 0;
@@ -78,12 +78,12 @@ int cf_clash(const xmlDoc *current, const xmlDoc *wanted, struct vt_fail *fail)
 		for (const xmlNode *n = want ? want->children : NULL; n && rc == 0; n = n->next) {
 			if (n->type != XML_ELEMENT_NODE || is_there(in, n))
 				continue;
-			rc = look(current, n, fail);
+			rc = check_id(current, n, fail);
 			const xmlNode *prim =
 			    vt_xml_is(n, "clone") ? vt_xml_child(n, "primitive") : NULL;
 			if (prim && rc == 0 &&
 			    !cf_find_id(cf_configuration(current), vt_xml_attr(n, "id")))
-				rc = look(current, prim, fail);
+				rc = check_id(current, prim, fail);
 		}
 	}
 	return rc;

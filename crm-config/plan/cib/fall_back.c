@@ -71,8 +71,7 @@ static int complete_levels(xmlDoc *doc, const struct cf_cib *cib, const char *ho
 		return vt_fail(fail, -EPERM,
 			       "the cluster has fencing levels by a pattern or an attribute, so "
 			       "fence_vmtwin cannot be put behind those of %s; give them the "
-			       "hosts' "
-			       "names (`pcs stonith level config` shows them)",
+			       "hosts' names (`pcs stonith level config` shows them)",
 			       host);
 	bool has_levels = last > 0;
 	for (const struct cf_device *d = cib->device; d < cib->device + cib->devices; d++)
@@ -91,12 +90,12 @@ static void preset_devices(xmlDoc *doc, const struct cf_cib *cib, const struct c
 				!cf_device_covers(d, m->site.host[1])))
 			continue;
 		preset(device, "meta_attributes", "failure-timeout", FORGET_FAILURE);
-		if (!d->vmtwin && cf_model_fences_itself(m))
+		if (!d->vmtwin && cf_model_uses_fence_vmtwin(m))
 			shorten(device, m);
 	}
 }
 
-int cf_fall_back(xmlDoc *doc, const struct cf_model *m, struct vt_fail *fail)
+int cf_configure_fallback_fencing(xmlDoc *doc, const struct cf_model *m, struct vt_fail *fail)
 {
 	if (!m->site.has_file)
 		return 0;
@@ -106,7 +105,7 @@ int cf_fall_back(xmlDoc *doc, const struct cf_model *m, struct vt_fail *fail)
 	int rc = cf_cib_read(cib, doc, "the new configuration", fail);
 	if (rc == 0)
 		preset_devices(doc, cib, m);
-	for (int host = 0; host < CF_HOSTS && rc == 0 && cf_model_fences_itself(m); host++)
+	for (int host = 0; host < CF_HOSTS && rc == 0 && cf_model_uses_fence_vmtwin(m); host++)
 		rc = complete_levels(doc, cib, m->site.host[host], fail);
 	free(cib);
 	return rc;

@@ -14,7 +14,7 @@
  * get one short try. Existing values and levels are kept. Does nothing without a site file. Returns
  * 0, or a negative errno with the reason in fail.
  */
-int cf_fall_back(xmlDoc *doc, const struct cf_model *m, struct vt_fail *fail);
+int cf_configure_fallback_fencing(xmlDoc *doc, const struct cf_model *m, struct vt_fail *fail);
 /*
  * Keeps disarmed fence devices disarmed: a device whose pcmk_host_list is CF_WRONG_BMC in `before`
  * gets that value in `after` too, unless its address has changed.

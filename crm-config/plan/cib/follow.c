@@ -35,7 +35,7 @@ static bool drop_ours(xmlNode *constraints, const char *const *copies, const xml
 	return any;
 }
 
-bool cf_follow_no_more(xmlDoc *current, const char *const *copies)
+bool cf_remove_copy_colocations(xmlDoc *current, const char *const *copies)
 {
 	return drop_ours(cf_section(current, "constraints"), copies, NULL);
 }
@@ -65,27 +65,27 @@ static int find_needed(xmlDoc *bare, const char *const *copies, struct vt_fail *
 	int rc = cib ? cf_cib_read(cib, bare, "the cluster's configuration", fail) : -ENOMEM;
 	while (in->children)
 		cf_merge_drop(in->children);
-	for (unsigned i = 0; rc == 0 && i < cib->snags; i++) {
-		const struct cf_snag *s = &cib->snag[i];
+	for (unsigned i = 0; rc == 0 && i < cib->obstacles; i++) {
+		const struct cf_obstacle *s = &cib->obstacle[i];
 		const char *copy = cib->resource[s->vm].copy;
 		if (!cf_is_among(copies, copy))
 			continue;
-		if ((s->kind == CF_SNAG_LOOSE && !add(in, s->rsc, "Started", copy)) ||
-		    (s->kind == CF_SNAG_OTHER_COPY && !add(in, copy, "Promoted", s->rsc)))
+		if ((s->kind == CF_OBSTACLE_NOT_COLOCATED && !add(in, s->rsc, "Started", copy)) ||
+		    (s->kind == CF_OBSTACLE_OTHER_COPY && !add(in, copy, "Promoted", s->rsc)))
 			rc = -ENOMEM;
 	}
 	free(cib);
 	return rc;
 }
 
-int cf_follow(xmlDoc *current, const char *const *copies, struct vt_fail *fail)
+int cf_colocate_with_copies(xmlDoc *current, const char *const *copies, struct vt_fail *fail)
 {
 	xmlNode *in = cf_section(current, "constraints");
 	if (!in)
 		return 0;
 	xmlDoc *bare = xmlCopyDoc(current, 1);
 	if (bare)
-		cf_follow_no_more(bare, copies);
+		cf_remove_copy_colocations(bare, copies);
 	int rc = bare ? find_needed(bare, copies, fail) : -ENOMEM;
 	const xmlNode *needed = rc == 0 ? cf_section(bare, "constraints") : NULL;
 	if (needed)

@@ -158,7 +158,7 @@ static void switch_fencing_on(xmlNode *config)
 			continue;
 		xmlNode *pair[] = {cf_pair(set, names->now), cf_pair(set, names->before)};
 		for (size_t i = 0; i < sizeof pair / sizeof pair[0]; i++)
-			if (pair[i] && !cf_truth(vt_xml_attr(pair[i], "value"), true))
+			if (pair[i] && !cf_bool_parse(vt_xml_attr(pair[i], "value"), true))
 				xmlSetProp(pair[i], (const xmlChar *)"value",
 					   (const xmlChar *)"true");
 	}
@@ -191,7 +191,7 @@ static bool merge_properties(xmlDoc *current, const xmlNode *wanted)
 
 int cf_merge(xmlDoc *current, const xmlDoc *wanted, const char *const *owned, struct vt_fail *fail)
 {
-	int rc = cf_clash(current, wanted, fail);
+	int rc = cf_check_id_conflicts(current, wanted, fail);
 	if (rc < 0)
 		return rc;
 	xmlNode *resources = section(current, "resources");

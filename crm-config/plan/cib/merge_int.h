@@ -14,8 +14,8 @@ xmlNode *cf_find_same(const xmlNode *section, const xmlNode *wanted);
 bool cf_is_among(const char *const *ids, const char *id);
 /*
  * Appends a deep copy of n to `to`. Ids in the copy that are already in use get a numeric suffix.
- * That suits ids that are mere labels; for resources, constraints and levels, call cf_clash()
- * first. Returns false if memory runs out.
+ * That suits ids that are mere labels; for resources, constraints and levels, call
+ * cf_check_id_conflicts() first. Returns false if memory runs out.
  */
 bool cf_merge_append(xmlNode *to, const xmlNode *n);
 /* Unlinks n from its document and frees it. */
@@ -35,6 +35,6 @@ xmlNode *cf_counterpart(const xmlNode *section, const xmlNode *wanted);
  * Checks that no id of a wanted resource, constraint or level belongs to something else in current.
  * Returns 0, or -EEXIST with a description of that element in fail.
  */
-int cf_clash(const xmlDoc *current, const xmlDoc *wanted, struct vt_fail *fail);
+int cf_check_id_conflicts(const xmlDoc *current, const xmlDoc *wanted, struct vt_fail *fail);
 
 #endif

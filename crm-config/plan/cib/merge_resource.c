@@ -50,7 +50,7 @@ void cf_merge_drop(xmlNode *n)
 /* ---- ids that are only names ----------------------------------------------------------------- */
 
 /* Gives n, which is not in the tree yet, and what is in it ids that the configuration has not. */
-static void name_anew(const xmlNode *configuration, xmlNode *n)
+static void make_ids_unique(const xmlNode *configuration, xmlNode *n)
 {
 	char id[ID_MAX];
 	const char *own = vt_xml_attr(n, "id");
@@ -61,7 +61,7 @@ static void name_anew(const xmlNode *configuration, xmlNode *n)
 		xmlSetProp(n, (const xmlChar *)"id", (const xmlChar *)id);
 	for (xmlNode *c = n->children; c; c = c->next)
 		if (c->type == XML_ELEMENT_NODE)
-			name_anew(configuration, c);
+			make_ids_unique(configuration, c);
 }
 
 bool cf_merge_append(xmlNode *to, const xmlNode *n)
@@ -69,7 +69,7 @@ bool cf_merge_append(xmlNode *to, const xmlNode *n)
 	xmlNode *copy = xmlDocCopyNode((xmlNode *)n, to->doc, 1);
 	if (!copy)
 		return false;
-	name_anew(cf_configuration(to->doc), copy);
+	make_ids_unique(cf_configuration(to->doc), copy);
 	return xmlAddChild(to, copy);
 }
 
@@ -112,7 +112,7 @@ static xmlNode *make_in(xmlNode *rsc, const char *kind, const xmlNode *wanted)
 	xmlNode *in = xmlDocCopyNode((xmlNode *)wanted, rsc->doc, 2); /* its attributes only */
 	if (!in)
 		return NULL;
-	name_anew(cf_configuration(rsc->doc), in);
+	make_ids_unique(cf_configuration(rsc->doc), in);
 	return put_in_order(rsc, kind, in);
 }
 

@@ -10,8 +10,9 @@
 
 #define LINE_MAX_BYTES 2048
 
-static void say(struct cf_lines *l, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
-static void say(struct cf_lines *l, const char *fmt, ...)
+static void add_line(struct cf_lines *l, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
+static void add_line(struct cf_lines *l, const char *fmt, ...)
 {
 	char text[LINE_MAX_BYTES];
 	va_list ap;
@@ -116,7 +117,7 @@ static unsigned long ms_of(const char *text)
 
 /* ---- resources ------------------------------------------------------------------------------- */
 
-static void say_expressions(char *out, size_t cap, const xmlNode *rule)
+static void format_expressions(char *out, size_t cap, const xmlNode *rule)
 {
 	size_t at = 0;
 	out[0] = '\0';
@@ -142,24 +143,24 @@ static void rule_of(char *out, size_t cap, const xmlNode *set)
 	out[0] = '\0';
 	if (!rule)
 		return;
-	say_expressions(text, sizeof text, rule);
+	format_expressions(text, sizeof text, rule);
 	snprintf(out, cap, " where %s (set %s)", text, vt_xml_attr(set, "id"));
 }
 
-static void say_pair(struct cf_lines *l, const xmlNode *owner, const char *word,
-		     const xmlNode *pair, const char *rule)
+static void describe_pair(struct cf_lines *l, const xmlNode *owner, const char *word,
+			  const xmlNode *pair, const char *rule)
 {
 	char head[LINE_MAX_BYTES];
 	const char *name = vt_xml_attr(pair, "name");
 	unsigned at = l->count;
 	int len = snprintf(head, sizeof head, "%s %s: %s %s=", owner->name,
 			   vt_xml_attr(owner, "id"), word, name);
-	say(l, "%s%s%s", head, vt_xml_attr(pair, "value"), rule);
+	add_line(l, "%s%s%s", head, vt_xml_attr(pair, "value"), rule);
 	if (l->count > at && vt_xml_is(pair->parent, "instance_attributes") && vt_is_secret(name))
 		l->line[at].secret_at = len;
 }
 
-static void say_pairs(struct cf_lines *l, const xmlNode *n, const char *kind, const char *word)
+static void describe_pairs(struct cf_lines *l, const xmlNode *n, const char *kind, const char *word)
 {
 	for (const xmlNode *in = n->children; in; in = in->next) {
 		char rule[1280] = "";
@@ -168,11 +169,11 @@ static void say_pairs(struct cf_lines *l, const xmlNode *n, const char *kind, co
 		rule_of(rule, sizeof rule, in);
 		for (const xmlNode *p = in->children; p; p = p->next)
 			if (vt_xml_is(p, "nvpair"))
-				say_pair(l, n, word, p, rule);
+				describe_pair(l, n, word, p, rule);
 	}
 }
 
-static void say_operation(struct cf_lines *l, const char *rsc, const xmlNode *op)
+static void describe_operation(struct cf_lines *l, const char *rsc, const xmlNode *op)
 {
 	char more[512] = "";
 	size_t at = 0;
@@ -199,40 +200,40 @@ static void say_operation(struct cf_lines *l, const char *rsc, const xmlNode *op
 		if (in->type == XML_ELEMENT_NODE)
 			at += (size_t)snprintf(more + at, sizeof more - at, " with %s %s", in->name,
 					       vt_xml_attr(in, "id"));
-	say(l, "primitive %s: op %s%s%s%s, timeout %s%s", rsc, vt_xml_attr(op, "name"), every,
-	    role[0] ? " as " : "", role[0] ? role_of(role) : "", limit, more);
+	add_line(l, "primitive %s: op %s%s%s%s, timeout %s%s", rsc, vt_xml_attr(op, "name"), every,
+		 role[0] ? " as " : "", role[0] ? role_of(role) : "", limit, more);
 }
 
-static void say_operations(struct cf_lines *l, const xmlNode *prim)
+static void describe_operations(struct cf_lines *l, const xmlNode *prim)
 {
 	const xmlNode *ops = vt_xml_child(prim, "operations");
 	for (const xmlNode *op = ops ? ops->children : NULL; op; op = op->next)
 		if (vt_xml_is(op, "op"))
-			say_operation(l, vt_xml_attr(prim, "id"), op);
+			describe_operation(l, vt_xml_attr(prim, "id"), op);
 }
 
-static void say_resource(struct cf_lines *l, const xmlNode *n)
+static void describe_resource(struct cf_lines *l, const xmlNode *n)
 {
 	const char *id = vt_xml_attr(n, "id");
-	say_pairs(l, n, "meta_attributes", "meta");
+	describe_pairs(l, n, "meta_attributes", "meta");
 	if (!vt_xml_is(n, "primitive")) {
 		for (const xmlNode *c = n->children; c; c = c->next)
 			if (vt_xml_is(c, "primitive") || vt_xml_is(c, "group") ||
 			    vt_xml_is(c, "clone")) {
-				say(l, "%s %s: of %s", n->name, id, vt_xml_attr(c, "id"));
-				say_resource(l, c);
+				add_line(l, "%s %s: of %s", n->name, id, vt_xml_attr(c, "id"));
+				describe_resource(l, c);
 			}
 		return;
 	}
-	say(l, "primitive %s: %s:%s:%s", id, vt_xml_attr(n, "class"), vt_xml_attr(n, "provider"),
-	    vt_xml_attr(n, "type"));
-	say_pairs(l, n, "instance_attributes", "param");
-	say_operations(l, n);
+	add_line(l, "primitive %s: %s:%s:%s", id, vt_xml_attr(n, "class"),
+		 vt_xml_attr(n, "provider"), vt_xml_attr(n, "type"));
+	describe_pairs(l, n, "instance_attributes", "param");
+	describe_operations(l, n);
 }
 
 /* ---- constraints ----------------------------------------------------------------------------- */
 
-static void say_location(struct cf_lines *l, const xmlNode *n, const char *rest)
+static void describe_location(struct cf_lines *l, const xmlNode *n, const char *rest)
 {
 	char text[1024];
 	bool rules = false;
@@ -240,16 +241,16 @@ static void say_location(struct cf_lines *l, const xmlNode *n, const char *rest)
 		if (!vt_xml_is(rule, "rule"))
 			continue;
 		rules = true;
-		say_expressions(text, sizeof text, rule);
-		say(l, "location %s as %s: %s where %s%s", vt_xml_attr(n, "rsc"),
-		    role_of(or (vt_xml_attr(rule, "role"), vt_xml_attr(n, "role"))),
-		    or (vt_xml_attr(rule, "score"), vt_xml_attr(rule, "score-attribute")), text,
-		    rest);
+		format_expressions(text, sizeof text, rule);
+		add_line(l, "location %s as %s: %s where %s%s", vt_xml_attr(n, "rsc"),
+			 role_of(or (vt_xml_attr(rule, "role"), vt_xml_attr(n, "role"))),
+			 or (vt_xml_attr(rule, "score"), vt_xml_attr(rule, "score-attribute")),
+			 text, rest);
 	}
 	if (!rules)
-		say(l, "location %s as %s: %s on %s%s", vt_xml_attr(n, "rsc"),
-		    role_of(vt_xml_attr(n, "role")), vt_xml_attr(n, "score"),
-		    vt_xml_attr(n, "node"), rest);
+		add_line(l, "location %s as %s: %s on %s%s", vt_xml_attr(n, "rsc"),
+			 role_of(vt_xml_attr(n, "role")), vt_xml_attr(n, "score"),
+			 vt_xml_attr(n, "node"), rest);
 }
 
 /* " (a b)" of a set of resources, else "". */
@@ -269,17 +270,17 @@ static const char *members_of(char *out, size_t cap, const xmlNode *set)
 /* What else a constraint says: such attributes and children change what it means. */
 static void rest_of(char *out, size_t cap, const xmlNode *n)
 {
-	static const char *const told[] = {"id",	  "rsc",	   "rsc-role",
-					   "with-rsc",	  "with-rsc-role", "score",
-					   "first",	  "then",	   "first-action",
-					   "then-action", "kind",	   "symmetrical",
-					   "node",	  "role"};
+	static const char *const described[] = {"id",	       "rsc",		"rsc-role",
+						"with-rsc",    "with-rsc-role", "score",
+						"first",       "then",		"first-action",
+						"then-action", "kind",		"symmetrical",
+						"node",	       "role"};
 	size_t at = 0;
 	out[0] = '\0';
 	for (const xmlAttr *a = n->properties; a && at < cap; a = a->next) {
 		bool known = false;
-		for (size_t i = 0; i < sizeof told / sizeof told[0]; i++)
-			known |= strcmp((const char *)a->name, told[i]) == 0;
+		for (size_t i = 0; i < sizeof described / sizeof described[0]; i++)
+			known |= strcmp((const char *)a->name, described[i]) == 0;
 		if (!known)
 			at += (size_t)snprintf(out + at, cap - at, " %s=%s", a->name,
 					       vt_xml_attr(n, (const char *)a->name));
@@ -293,77 +294,78 @@ static void rest_of(char *out, size_t cap, const xmlNode *n)
 	}
 }
 
-static void say_constraint(struct cf_lines *l, const xmlNode *n)
+static void describe_constraint(struct cf_lines *l, const xmlNode *n)
 {
 	char rest[LINE_MAX_BYTES / 2];
 	rest_of(rest, sizeof rest, n);
 	if (vt_xml_child(n, "resource_set"))
-		say(l, "%s %s: %s%s", n->name, vt_xml_attr(n, "id"),
-		    or (vt_xml_attr(n, "score"), or (vt_xml_attr(n, "kind"), "Mandatory")), rest);
+		add_line(l, "%s %s: %s%s", n->name, vt_xml_attr(n, "id"),
+			 or (vt_xml_attr(n, "score"), or (vt_xml_attr(n, "kind"), "Mandatory")),
+			 rest);
 	else if (vt_xml_is(n, "rsc_location"))
-		say_location(l, n, rest);
+		describe_location(l, n, rest);
 	else if (vt_xml_is(n, "rsc_colocation"))
-		say(l, "colocation %s as %s with %s as %s: %s%s", vt_xml_attr(n, "rsc"),
-		    role_of(vt_xml_attr(n, "rsc-role")), vt_xml_attr(n, "with-rsc"),
-		    role_of(vt_xml_attr(n, "with-rsc-role")), vt_xml_attr(n, "score"), rest);
+		add_line(l, "colocation %s as %s with %s as %s: %s%s", vt_xml_attr(n, "rsc"),
+			 role_of(vt_xml_attr(n, "rsc-role")), vt_xml_attr(n, "with-rsc"),
+			 role_of(vt_xml_attr(n, "with-rsc-role")), vt_xml_attr(n, "score"), rest);
 	else if (vt_xml_is(n, "rsc_order"))
-		say(l, "order %s %s then %s %s: %s%s%s",
-		    or (vt_xml_attr(n, "first-action"), "start"), vt_xml_attr(n, "first"),
-		    or (vt_xml_attr(n, "then-action"),
-			or (vt_xml_attr(n, "first-action"), "start")),
-		    vt_xml_attr(n, "then"), or (vt_xml_attr(n, "kind"), "Mandatory"),
-		    strcmp(or (vt_xml_attr(n, "symmetrical"), "true"), "true") == 0
-			? ""
-			: " not symmetrical",
-		    rest);
+		add_line(l, "order %s %s then %s %s: %s%s%s",
+			 or (vt_xml_attr(n, "first-action"), "start"), vt_xml_attr(n, "first"),
+			 or (vt_xml_attr(n, "then-action"),
+			     or (vt_xml_attr(n, "first-action"), "start")),
+			 vt_xml_attr(n, "then"), or (vt_xml_attr(n, "kind"), "Mandatory"),
+			 strcmp(or (vt_xml_attr(n, "symmetrical"), "true"), "true") == 0
+			     ? ""
+			     : " not symmetrical",
+			 rest);
 	else
-		say(l, "%s %s", n->name, vt_xml_attr(n, "id"));
+		add_line(l, "%s %s", n->name, vt_xml_attr(n, "id"));
 }
 
-static void say_property(struct cf_lines *l, const xmlNode *n)
+static void describe_property(struct cf_lines *l, const xmlNode *n)
 {
 	char rule[1280];
 	rule_of(rule, sizeof rule, n->parent);
-	say(l, "property %s=%s%s", vt_xml_attr(n, "name"), vt_xml_attr(n, "value"), rule);
+	add_line(l, "property %s=%s%s", vt_xml_attr(n, "name"), vt_xml_attr(n, "value"), rule);
 }
 
-static void say_tag(struct cf_lines *l, const xmlNode *tag)
+static void describe_tag(struct cf_lines *l, const xmlNode *tag)
 {
 	for (const xmlNode *n = tag->children; n; n = n->next)
 		if (vt_xml_is(n, "obj_ref"))
-			say(l, "tag %s: of %s", vt_xml_attr(tag, "id"), vt_xml_attr(n, "id"));
+			add_line(l, "tag %s: of %s", vt_xml_attr(tag, "id"), vt_xml_attr(n, "id"));
 }
 
-static void say_any(struct cf_lines *l, const xmlNode *n)
+static void describe_element(struct cf_lines *l, const xmlNode *n)
 {
 	const char *parent = n->parent ? (const char *)n->parent->name : "";
 	if (n->type != XML_ELEMENT_NODE)
 		return;
 	if (strcmp(parent, "constraints") == 0)
-		say_constraint(l, n);
+		describe_constraint(l, n);
 	else if (vt_xml_is(n, "fencing-level"))
-		say(l, "level %s of %s: %s", vt_xml_attr(n, "index"),
-		    or (vt_xml_attr(n, "target"), "a pattern or attribute"),
-		    vt_xml_attr(n, "devices"));
+		add_line(l, "level %s of %s: %s", vt_xml_attr(n, "index"),
+			 or (vt_xml_attr(n, "target"), "a pattern or attribute"),
+			 vt_xml_attr(n, "devices"));
 	else if (vt_xml_is(n, "nvpair"))
-		say_property(l, n);
+		describe_property(l, n);
 	else if (vt_xml_is(n, "tag"))
-		say_tag(l, n);
+		describe_tag(l, n);
 	else
-		say_resource(l, n);
+		describe_resource(l, n);
 }
 
 struct cf_lines cf_normal_of(const xmlNode *n)
 {
 	struct cf_lines l = {0};
-	say_any(&l, n);
+	describe_element(&l, n);
 	return sorted(l);
 }
 
 struct cf_lines cf_normal_operations(const xmlNode *prim)
 {
 	struct cf_lines l = {0};
-	say_operations(&l, prim);
+	describe_operations(&l, prim);
 	return sorted(l);
 }
 
@@ -375,13 +377,13 @@ struct cf_lines cf_normal(const xmlDoc *doc)
 	for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++) {
 		const xmlNode *in = cf_section(doc, sections[i]);
 		for (const xmlNode *n = in ? in->children : NULL; n; n = n->next)
-			say_any(&l, n);
+			describe_element(&l, n);
 	}
 	const xmlNode *config = cf_section(doc, "crm_config");
 	for (const xmlNode *in = config ? config->children : NULL; in; in = in->next)
 		for (const xmlNode *n = vt_xml_is(in, "cluster_property_set") ? in->children : NULL;
 		     n; n = n->next)
 			if (vt_xml_is(n, "nvpair"))
-				say_any(&l, n);
+				describe_element(&l, n);
 	return sorted(l);
 }

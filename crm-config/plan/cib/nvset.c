@@ -14,7 +14,7 @@ bool cf_set_is_plain(const xmlNode *n, const char *kind)
 	return vt_xml_is(n, kind) && !vt_xml_child(n, "rule") && !vt_xml_attr(n, "id-ref")[0];
 }
 
-const xmlNode *cf_set_meant(const xmlNode *set)
+const xmlNode *cf_set_resolve_ref(const xmlNode *set)
 {
 	const char *other = vt_xml_attr(set, "id-ref");
 	return other[0] ? cf_find_id(cf_configuration(set->doc), other) : set;
@@ -33,7 +33,7 @@ const char *cf_pair_find(const xmlNode *n, const char *kind, const char *name)
 	const char *value = NULL;
 	int best = INT_MIN;
 	for (const xmlNode *s = n ? n->children : NULL; s; s = s->next) {
-		const xmlNode *set = vt_xml_is(s, kind) ? cf_set_meant(s) : NULL;
+		const xmlNode *set = vt_xml_is(s, kind) ? cf_set_resolve_ref(s) : NULL;
 		const xmlNode *pair = set && !vt_xml_child(set, "rule") ? cf_pair(set, name) : NULL;
 		int score = pair && strcmp(vt_xml_attr(set, "id"), FIRST_PROPERTIES) == 0 ? INT_MAX
 			    : pair ? cf_score_parse(vt_xml_attr(set, "score"))

@@ -18,7 +18,7 @@ bool cf_set_is_plain(const xmlNode *n, const char *kind);
 /*
  * Returns the set that set's id-ref names (NULL if it is missing), or set itself without an id-ref.
  */
-const xmlNode *cf_set_meant(const xmlNode *set);
+const xmlNode *cf_set_resolve_ref(const xmlNode *set);
 /* Returns the nvpair called name in set, or NULL. set may be NULL. */
 xmlNode *cf_pair(const xmlNode *set, const char *name);
 /*

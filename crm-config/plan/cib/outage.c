@@ -63,7 +63,7 @@ static void add_delay(xmlNode *resources, const struct cf_site *site, const char
 	el_param(n, "pcmk_action_limit", "-1");
 	el_param(n, "pcmk_host_list", "%s %s", site->host[0], site->host[1]);
 	el_param(n, "pcmk_off_retries", "1");
-	el_param(n, "pcmk_off_timeout", "%us", cf_step_s(VC_PATIENCE_MS + VC_HICCUP_MS));
+	el_param(n, "pcmk_off_timeout", "%us", cf_step_s(VC_OUTAGE_GRACE_MS + VC_BRIEF_ABSENCE_MS));
 	el_operation(n, "monitor", "60s", NULL, NULL);
 }
 

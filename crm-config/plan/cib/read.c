@@ -107,13 +107,13 @@ static void read_fencing_enabled(struct reader *r, const xmlNode *crm_config)
 {
 	const char *const names[] = {cf_renamed[CF_FENCING_ENABLED].now,
 				     cf_renamed[CF_FENCING_ENABLED].before};
-	r->cib->stonith_enabled = cf_truth(renamed(r, crm_config, CF_FENCING_ENABLED), true);
+	r->cib->stonith_enabled = cf_bool_parse(renamed(r, crm_config, CF_FENCING_ENABLED), true);
 	for (const xmlNode *in = crm_config ? crm_config->children : NULL; in; in = in->next) {
 		if (!vt_xml_is(in, "cluster_property_set") || !vt_xml_child(in, "rule"))
 			continue;
 		for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
 			if (r->cib->stonith_enabled && cf_pair(in, names[i]) &&
-			    !cf_truth(vt_xml_attr(cf_pair(in, names[i]), "value"), true)) {
+			    !cf_bool_parse(vt_xml_attr(cf_pair(in, names[i]), "value"), true)) {
 				r->cib->stonith_enabled = false;
 				r->cib->called[CF_FENCING_ENABLED] = names[i];
 			}
@@ -127,12 +127,12 @@ static void read_properties(struct reader *r, const xmlNode *crm_config)
 	read_fencing_enabled(r, crm_config);
 	note_rules(r, crm_config);
 	c->halt[CF_HALT_MAINTENANCE] =
-	    cf_truth(cf_pair_find(crm_config, set, "maintenance-mode"), false);
+	    cf_bool_parse(cf_pair_find(crm_config, set, "maintenance-mode"), false);
 	c->halt[CF_HALT_STOP_ALL] =
-	    cf_truth(cf_pair_find(crm_config, set, "stop-all-resources"), false);
-	c->startup_fencing = cf_truth(cf_pair_find(crm_config, set, "startup-fencing"), true);
-	c->symmetric = cf_truth(cf_pair_find(crm_config, set, "symmetric-cluster"), true);
-	c->have_watchdog = cf_truth(cf_pair_find(crm_config, set, "have-watchdog"), false);
+	    cf_bool_parse(cf_pair_find(crm_config, set, "stop-all-resources"), false);
+	c->startup_fencing = cf_bool_parse(cf_pair_find(crm_config, set, "startup-fencing"), true);
+	c->symmetric = cf_bool_parse(cf_pair_find(crm_config, set, "symmetric-cluster"), true);
+	c->have_watchdog = cf_bool_parse(cf_pair_find(crm_config, set, "have-watchdog"), false);
 	c->stonith_timeout_ms =
 	    renamed_time(r, crm_config, CF_FENCING_TIMEOUT, CF_STONITH_TIMEOUT_DEFAULT_MS);
 	c->priority_delay_ms = time_or(r, cf_pair_find(crm_config, set, "priority-fencing-delay"),
@@ -469,9 +469,9 @@ static struct outer read_rsc_defaults(struct reader *r, const xmlNode *defaults)
 	halt[CF_HALT_STOPPED] = strcasecmp(role, "Stopped") == 0;
 	halt[CF_HALT_UNPROMOTED] =
 	    strcasecmp(role, "Unpromoted") == 0 || strcasecmp(role, "Slave") == 0;
-	halt[CF_HALT_UNMANAGED] = !cf_truth(cf_pair_find(defaults, set, "is-managed"), true);
+	halt[CF_HALT_UNMANAGED] = !cf_bool_parse(cf_pair_find(defaults, set, "is-managed"), true);
 	halt[CF_HALT_DEFAULT_MAINTENANCE] =
-	    cf_truth(cf_pair_find(defaults, set, "maintenance"), false);
+	    cf_bool_parse(cf_pair_find(defaults, set, "maintenance"), false);
 	return (struct outer){.priority = cf_score_parse(cf_pair_value(defaults, set, "priority")),
 			      .requires = cf_pair_value(defaults, set, "requires"),
 			      .in = ""};
@@ -480,8 +480,8 @@ static struct outer read_rsc_defaults(struct reader *r, const xmlNode *defaults)
 static void read_node(struct reader *r, const xmlNode *n)
 {
 	const char *set = "instance_attributes";
-	bool standby = cf_truth(cf_pair_find(n, set, "standby"), false),
-	     maintenance = cf_truth(cf_pair_find(n, set, "maintenance"), false);
+	bool standby = cf_bool_parse(cf_pair_find(n, set, "standby"), false),
+	     maintenance = cf_bool_parse(cf_pair_find(n, set, "maintenance"), false);
 	if (!standby && !maintenance)
 		return;
 	if (r->cib->aways == CF_AWAY_MAX) {
@@ -512,7 +512,7 @@ static void read_configuration(struct reader *r, const xmlNode *conf)
 	if (r->resources)
 		read_resources(r, r->resources, &outer, 0);
 	cf_cib_bind(r->cib, vt_xml_child(conf, "constraints"));
-	if (r->rc == 0 && !cf_cib_snags(r->cib, conf))
+	if (r->rc == 0 && !cf_cib_find_obstacles(r->cib, conf))
 		r->rc = vt_fail(r->fail, -ENOMEM, "%s: out of memory", r->source);
 	read_each(r, vt_xml_child(conf, "nodes"), "node", read_node);
 	read_each(r, vt_xml_child(conf, "constraints"), "rsc_location", read_location);

@@ -9,12 +9,12 @@
 #include "crm-config/plan/cib/ties.h"
 
 /* One VM. */
-struct look {
+struct vm_analysis {
 	struct cf_cib *cib;
-	struct cf_ties *ties;
+	struct cf_dependencies *graph;
 	unsigned number; /* among the CIB's resources */
 	struct cf_end vm, copy;
-	bool reached[CF_TIES_MAX];
+	bool reached[CF_DEPENDENCIES_MAX];
 };
 
 static const char *id_of(const xmlNode *n)
@@ -23,21 +23,21 @@ static const char *id_of(const xmlNode *n)
 }
 
 /* Once for each constraint, or without one for each resource. */
-static void note(const struct look *l, enum cf_snag_kind kind, const xmlNode *by, const char *rsc,
-		 const char *other)
+static void note(const struct vm_analysis *l, enum cf_obstacle_kind kind, const xmlNode *by,
+		 const char *rsc, const char *other)
 {
 	struct cf_cib *cib = l->cib;
-	struct cf_snag snag = {.kind = kind, .vm = l->number};
-	vt_xml_copy(snag.by, sizeof snag.by, id_of(by));
-	vt_xml_copy(snag.rsc, sizeof snag.rsc, rsc);
-	vt_xml_copy(snag.other, sizeof snag.other, other);
-	for (const struct cf_snag *s = cib->snag; s < cib->snag + cib->snags; s++)
-		if (s->kind == kind && s->vm == snag.vm &&
-		    strcmp(by ? s->by : s->rsc, by ? snag.by : snag.rsc) == 0)
+	struct cf_obstacle obstacle = {.kind = kind, .vm = l->number};
+	vt_xml_copy(obstacle.by, sizeof obstacle.by, id_of(by));
+	vt_xml_copy(obstacle.rsc, sizeof obstacle.rsc, rsc);
+	vt_xml_copy(obstacle.other, sizeof obstacle.other, other);
+	for (const struct cf_obstacle *s = cib->obstacle; s < cib->obstacle + cib->obstacles; s++)
+		if (s->kind == kind && s->vm == obstacle.vm &&
+		    strcmp(by ? s->by : s->rsc, by ? obstacle.by : obstacle.rsc) == 0)
 			return;
-	cib->more_snags |= cib->snags == CF_SNAGS_MAX;
-	if (cib->snags < CF_SNAGS_MAX)
-		cib->snag[cib->snags++] = snag;
+	cib->more_obstacles |= cib->obstacles == CF_OBSTACLES_MAX;
+	if (cib->obstacles < CF_OBSTACLES_MAX)
+		cib->obstacle[cib->obstacles++] = obstacle;
 }
 
 /* ---- placed without regard to the copy ------------------------------------------------------- */
@@ -49,9 +49,10 @@ static bool is_on_one_host(struct cf_end e)
 }
 
 /* Pacemaker chooses its host first, and the VM has to follow. */
-static bool chooses_freely(const struct look *l, struct cf_end e)
+static bool chooses_freely(const struct vm_analysis *l, struct cf_end e)
 {
-	for (const struct cf_tie *t = l->ties->tie; t < l->ties->tie + l->ties->count; t++)
+	for (const struct cf_dependency *t = l->graph->edge; t < l->graph->edge + l->graph->count;
+	     t++)
 		if (t->kind == CF_WITH && cf_end_same(t->from, e) && is_on_one_host(t->to) &&
 		    !cf_end_same(t->to, l->vm))
 			return false;
@@ -72,41 +73,43 @@ static const xmlNode *as_named(const xmlNode *rsc)
  * that. Each remedy counts as made from here on: a second VM at the same address then follows the
  * first one.
  */
-static void look_for_loose(struct look *l)
+static void find_not_colocated(struct vm_analysis *l)
 {
-	unsigned count = l->ties->count;
-	cf_ties_follow(l->ties, l->vm, CF_WITH, l->reached);
+	unsigned count = l->graph->count;
+	cf_dependencies_mark_reachable(l->graph, l->vm, CF_WITH, l->reached);
 	for (unsigned i = 0; i < count; i++) {
-		struct cf_end e = l->ties->tie[i].to;
+		struct cf_end e = l->graph->edge[i].to;
 		if (!l->reached[i] || e.rsc == l->copy.rsc || e.rsc == l->vm.rsc ||
-		    !chooses_freely(l, e) || cf_ties_lead(l->ties, l->copy, e, CF_WITH))
+		    !chooses_freely(l, e) ||
+		    cf_dependencies_have_path(l->graph, l->copy, e, CF_WITH))
 			continue;
-		note(l, e.promoted ? CF_SNAG_OTHER_COPY : CF_SNAG_LOOSE, NULL,
+		note(l, e.promoted ? CF_OBSTACLE_OTHER_COPY : CF_OBSTACLE_NOT_COLOCATED, NULL,
 		     id_of(as_named(e.rsc)), id_of(e.rsc));
-		cf_ties_add(l->ties, (struct cf_tie){CF_WITH, e.promoted ? l->copy : e,
-						     e.promoted ? e : l->copy, NULL});
+		cf_dependencies_add(l->graph,
+				    (struct cf_dependency){CF_WITH, e.promoted ? l->copy : e,
+							   e.promoted ? e : l->copy, NULL});
 	}
 }
 
 /* ---- what no further constraint helps against ------------------------------------------------ */
 
 /* Such a ban is reported with the others that an operator may have left: cluster/failover.c. */
-static bool names_the_unit(const struct look *l, const xmlNode *location)
+static bool names_the_unit(const struct vm_analysis *l, const xmlNode *location)
 {
 	const char *rsc = vt_xml_attr(location, "rsc");
 	return cf_resource_is(&l->cib->resource[l->number], rsc) ||
 	       strcmp(rsc, id_of(l->copy.rsc)) == 0;
 }
 
-static void look_for_bans(struct look *l)
+static void find_bans(struct vm_analysis *l)
 {
-	cf_ties_follow(l->ties, l->vm, CF_WITH | CF_APART | CF_BANNED, l->reached);
-	for (unsigned i = 0; i < l->ties->count; i++) {
-		const struct cf_tie *t = &l->ties->tie[i];
+	cf_dependencies_mark_reachable(l->graph, l->vm, CF_WITH | CF_APART | CF_BANNED, l->reached);
+	for (unsigned i = 0; i < l->graph->count; i++) {
+		const struct cf_dependency *t = &l->graph->edge[i];
 		if (l->reached[i] && t->kind == CF_APART)
-			note(l, CF_SNAG_APART, t->by, id_of(t->from.rsc), id_of(t->to.rsc));
+			note(l, CF_OBSTACLE_APART, t->by, id_of(t->from.rsc), id_of(t->to.rsc));
 		else if (l->reached[i] && t->kind == CF_BANNED && !names_the_unit(l, t->by))
-			note(l, CF_SNAG_BANNED, t->by, id_of(t->from.rsc),
+			note(l, CF_OBSTACLE_BANNED, t->by, id_of(t->from.rsc),
 			     vt_xml_attr(t->by, "node"));
 	}
 }
@@ -122,36 +125,37 @@ static const xmlNode *disabled(const xmlNode *rsc)
 	return NULL;
 }
 
-static void look_for_disabled(struct look *l)
+static void find_disabled(struct vm_analysis *l)
 {
 	if (disabled(l->vm.rsc) || disabled(l->copy.rsc))
 		return; /* it is meant to be off */
-	cf_ties_follow(l->ties, l->vm, CF_WITH | CF_AFTER, l->reached);
-	for (unsigned i = 0; i < l->ties->count; i++) {
-		const xmlNode *off = l->reached[i] ? disabled(l->ties->tie[i].to.rsc) : NULL;
+	cf_dependencies_mark_reachable(l->graph, l->vm, CF_WITH | CF_AFTER, l->reached);
+	for (unsigned i = 0; i < l->graph->count; i++) {
+		const xmlNode *off = l->reached[i] ? disabled(l->graph->edge[i].to.rsc) : NULL;
 		if (off)
-			note(l, CF_SNAG_DISABLED, NULL, id_of(off), "");
+			note(l, CF_OBSTACLE_DISABLED, NULL, id_of(off), "");
 	}
 }
 
 /* One constraint of the circle is named, and never the one that the VM's copy needs. */
-static void look_for_circle(struct look *l)
+static void find_order_cycle(struct vm_analysis *l)
 {
-	if (!cf_ties_lead(l->ties, l->vm, l->vm, CF_AFTER))
+	if (!cf_dependencies_have_path(l->graph, l->vm, l->vm, CF_AFTER))
 		return;
-	cf_ties_follow(l->ties, l->vm, CF_AFTER, l->reached);
-	for (unsigned i = l->ties->count; i-- > 0;) {
-		const struct cf_tie *t = &l->ties->tie[i];
+	cf_dependencies_mark_reachable(l->graph, l->vm, CF_AFTER, l->reached);
+	for (unsigned i = l->graph->count; i-- > 0;) {
+		const struct cf_dependency *t = &l->graph->edge[i];
 		if (l->reached[i] && vt_xml_is(t->by, "rsc_order") && t->to.rsc != l->copy.rsc &&
-		    cf_ties_lead(l->ties, t->to, l->vm, CF_AFTER)) {
-			note(l, CF_SNAG_CIRCLE, t->by, id_of(t->from.rsc), id_of(t->to.rsc));
+		    cf_dependencies_have_path(l->graph, t->to, l->vm, CF_AFTER)) {
+			note(l, CF_OBSTACLE_ORDER_CYCLE, t->by, id_of(t->from.rsc),
+			     id_of(t->to.rsc));
 			return;
 		}
 	}
 }
 
 /* False: it is no VM with a copy. */
-static bool begin(struct look *l, const xmlNode *resources, unsigned number)
+static bool begin(struct vm_analysis *l, const xmlNode *resources, unsigned number)
 {
 	const struct cf_resource *r = &l->cib->resource[number];
 	const xmlNode *group = r->in[0] ? cf_child_of_id(resources, "group", r->in) : resources;
@@ -161,21 +165,21 @@ static bool begin(struct look *l, const xmlNode *resources, unsigned number)
 	return r->copy[0] && l->vm.rsc && l->copy.rsc;
 }
 
-bool cf_cib_snags(struct cf_cib *cib, const xmlNode *configuration)
+bool cf_cib_find_obstacles(struct cf_cib *cib, const xmlNode *configuration)
 {
 	const xmlNode *resources = vt_xml_child(configuration, "resources");
-	struct look l = {.cib = cib, .ties = malloc(sizeof *l.ties)};
-	if (!l.ties)
+	struct vm_analysis l = {.cib = cib, .graph = malloc(sizeof *l.graph)};
+	if (!l.graph)
 		return false;
-	cf_ties_read(l.ties, configuration);
-	for (unsigned i = 0; i < cib->resources && !l.ties->full; i++)
+	cf_dependencies_read(l.graph, configuration);
+	for (unsigned i = 0; i < cib->resources && !l.graph->full; i++)
 		if (begin(&l, resources, i)) {
-			look_for_bans(&l);
-			look_for_disabled(&l);
-			look_for_circle(&l);
-			look_for_loose(&l);
+			find_bans(&l);
+			find_disabled(&l);
+			find_order_cycle(&l);
+			find_not_colocated(&l);
 		}
-	cib->more_snags |= l.ties->full;
-	free(l.ties);
+	cib->more_obstacles |= l.graph->full;
+	free(l.graph);
 	return true;
 }

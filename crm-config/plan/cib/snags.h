@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Finds groups and constraints of the administrator that would keep a VM off (struct cf_snag). */
+/* Finds groups and constraints of the administrator that would keep a VM off (struct cf_obstacle).
+ */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CIB_SNAGS_H
 #define VMTWIN_CRM_CONFIG_PLAN_CIB_SNAGS_H
 
@@ -9,6 +10,6 @@
  * Analyzes the <configuration> element and fills in cib->snag. cf_cib_bind() must have run. Returns
  * false if memory runs out.
  */
-bool cf_cib_snags(struct cf_cib *cib, const xmlNode *configuration);
+bool cf_cib_find_obstacles(struct cf_cib *cib, const xmlNode *configuration);
 
 #endif

@@ -82,7 +82,7 @@ static void forget(xmlDoc *doc, const xmlNode *gone)
 			forget(doc, n);
 }
 
-bool cf_take_out(xmlDoc *current, const char *const *owned)
+bool cf_remove_resources(xmlDoc *current, const char *const *owned)
 {
 	bool found = false;
 	for (; *owned; owned++) {

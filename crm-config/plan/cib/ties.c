@@ -19,29 +19,32 @@ bool cf_end_same(struct cf_end a, struct cf_end b)
 	return a.rsc == b.rsc && a.promoted == b.promoted;
 }
 
-void cf_ties_add(struct cf_ties *t, struct cf_tie tie)
+void cf_dependencies_add(struct cf_dependencies *t, struct cf_dependency edge)
 {
-	t->full |= t->count == CF_TIES_MAX;
-	if (!t->full && !cf_end_same(tie.from, tie.to))
-		t->tie[t->count++] = tie;
+	t->full |= t->count == CF_DEPENDENCIES_MAX;
+	if (!t->full && !cf_end_same(edge.from, edge.to))
+		t->edge[t->count++] = edge;
 }
 
-static void tie_all(struct cf_ties *t, enum cf_tie_kind kind, const struct ends *from,
-		    const struct ends *to, const xmlNode *by)
+static void add_all_pairs(struct cf_dependencies *t, enum cf_dependency_kind kind,
+			  const struct ends *from, const struct ends *to, const xmlNode *by)
 {
 	for (unsigned i = 0; i < from->count && !t->full; i++)
 		for (unsigned k = 0; k < to->count; k++)
-			cf_ties_add(t, (struct cf_tie){kind, from->end[i], to->end[k], by});
+			cf_dependencies_add(t, (struct cf_dependency){kind, from->end[i],
+								      to->end[k], by});
 }
 
 /* Each to the one before it; apart: from all before it. */
-static void tie_in_turn(struct cf_ties *t, enum cf_tie_kind kind, const struct ends *all,
-			bool backwards, const xmlNode *by)
+static void add_sequence(struct cf_dependencies *t, enum cf_dependency_kind kind,
+			 const struct ends *all, bool backwards, const xmlNode *by)
 {
 	for (unsigned i = 1; i < all->count && !t->full; i++)
 		for (unsigned k = kind == CF_APART ? 0 : i - 1; k < i; k++)
-			cf_ties_add(t, (struct cf_tie){kind, all->end[backwards ? k : i],
-						       all->end[backwards ? i : k], by});
+			cf_dependencies_add(t, (struct cf_dependency){kind,
+								      all->end[backwards ? k : i],
+								      all->end[backwards ? i : k],
+								      by});
 }
 
 /* ---- what an id stands for ------------------------------------------------------------------- */
@@ -102,7 +105,7 @@ static void members(struct ends *out, const xmlNode *set, const char *how)
 
 /* 0: it is not mandatory. set: one of its sets, which may have a score or a kind of its own; or the
  * constraint again. */
-static enum cf_tie_kind kind_of(const xmlNode *constraint, const xmlNode *set)
+static enum cf_dependency_kind kind_of(const xmlNode *constraint, const xmlNode *set)
 {
 	bool order = vt_xml_is(constraint, "rsc_order");
 	const char *score = vt_xml_attr(vt_xml_attr(set, "score")[0] ? set : constraint, "score"),
@@ -120,7 +123,7 @@ static enum cf_tie_kind kind_of(const xmlNode *constraint, const xmlNode *set)
 
 /* A sequential set is like a group. Of two sets, an order starts the first one first, but a
  * colocation places the first one with the second. */
-static void read_sets(struct cf_ties *t, const xmlNode *n)
+static void read_sets(struct cf_dependencies *t, const xmlNode *n)
 {
 	struct ends before = {0}, now;
 	bool order = vt_xml_is(n, "rsc_order");
@@ -128,22 +131,22 @@ static void read_sets(struct cf_ties *t, const xmlNode *n)
 		if (!vt_xml_is(set, "resource_set"))
 			continue;
 		members(&now, set, order ? "action" : "role");
-		if (kind_of(n, set) && cf_truth(vt_xml_attr(set, "sequential"), true))
-			tie_in_turn(t, kind_of(n, set), &now,
-				    strcmp(vt_xml_attr(set, "ordering"), "listed") == 0, n);
+		if (kind_of(n, set) && cf_bool_parse(vt_xml_attr(set, "sequential"), true))
+			add_sequence(t, kind_of(n, set), &now,
+				     strcmp(vt_xml_attr(set, "ordering"), "listed") == 0, n);
 		if (kind_of(n, n))
-			tie_all(t, kind_of(n, n), order ? &now : &before, order ? &before : &now,
-				n);
+			add_all_pairs(t, kind_of(n, n), order ? &now : &before,
+				      order ? &before : &now, n);
 		before = now;
-		if (order && !cf_truth(vt_xml_attr(set, "require-all"), true))
+		if (order && !cf_bool_parse(vt_xml_attr(set, "require-all"), true))
 			before.count = 0; /* any one of them will do */
 	}
 }
 
-static void read_pair(struct cf_ties *t, const xmlNode *n)
+static void read_pair(struct cf_dependencies *t, const xmlNode *n)
 {
 	const xmlDoc *doc = n->doc;
-	enum cf_tie_kind kind = kind_of(n, n);
+	enum cf_dependency_kind kind = kind_of(n, n);
 	struct ends from = {0}, to = {0};
 	if (!kind)
 		return;
@@ -152,10 +155,10 @@ static void read_pair(struct cf_ties *t, const xmlNode *n)
 	add_named(&to, doc, vt_xml_attr(n, "with-rsc"), vt_xml_attr(n, "with-rsc-role"));
 	add_named(&from, doc, vt_xml_attr(n, "then"), then[0] ? then : first);
 	add_named(&to, doc, vt_xml_attr(n, "first"), first);
-	tie_all(t, kind, &from, &to, n);
+	add_all_pairs(t, kind, &from, &to, n);
 }
 
-static void read_ban(struct cf_ties *t, const xmlNode *n)
+static void read_ban(struct cf_dependencies *t, const xmlNode *n)
 {
 	static const struct ends nothing = {.count = 1};
 	const xmlDoc *doc = n->doc;
@@ -164,25 +167,25 @@ static void read_ban(struct cf_ties *t, const xmlNode *n)
 	    cf_score_parse(vt_xml_attr(n, "score")) > -CF_SCORE_INFINITY)
 		return;
 	add_named(&banned, doc, vt_xml_attr(n, "rsc"), vt_xml_attr(n, "role"));
-	tie_all(t, CF_BANNED, &banned, &nothing, n);
+	add_all_pairs(t, CF_BANNED, &banned, &nothing, n);
 	for (const xmlNode *set = n->children; set; set = set->next)
 		if (vt_xml_is(set, "resource_set")) {
 			members(&banned, set, "role");
-			tie_all(t, CF_BANNED, &banned, &nothing, n);
+			add_all_pairs(t, CF_BANNED, &banned, &nothing, n);
 		}
 }
 
-static void read_group(struct cf_ties *t, const xmlNode *n)
+static void read_group(struct cf_dependencies *t, const xmlNode *n)
 {
 	struct ends all = {0};
 	add_end(&all, n, false);
-	if (cf_truth(cf_pair_find(n, "meta_attributes", "collocated"), true))
-		tie_in_turn(t, CF_WITH, &all, false, n);
-	if (cf_truth(cf_pair_find(n, "meta_attributes", "ordered"), true))
-		tie_in_turn(t, CF_AFTER, &all, false, n);
+	if (cf_bool_parse(cf_pair_find(n, "meta_attributes", "collocated"), true))
+		add_sequence(t, CF_WITH, &all, false, n);
+	if (cf_bool_parse(cf_pair_find(n, "meta_attributes", "ordered"), true))
+		add_sequence(t, CF_AFTER, &all, false, n);
 }
 
-void cf_ties_read(struct cf_ties *t, const xmlNode *configuration)
+void cf_dependencies_read(struct cf_dependencies *t, const xmlNode *configuration)
 {
 	const xmlNode *resources = vt_xml_child(configuration, "resources"),
 		      *constraints = vt_xml_child(configuration, "constraints");
@@ -192,7 +195,10 @@ void cf_ties_read(struct cf_ties *t, const xmlNode *configuration)
 		if (vt_xml_is(n, "group"))
 			read_group(t, n);
 		else if (vt_xml_is(n, "clone"))
-			cf_ties_add(t, (struct cf_tie){CF_AFTER, {n, true}, {n, false}, n});
+			cf_dependencies_add(t, (struct cf_dependency){CF_AFTER,
+								      {n, true},
+								      {n, false},
+								      n});
 	for (const xmlNode *n = constraints ? constraints->children : NULL; n; n = n->next)
 		if (vt_xml_is(n, "rsc_location"))
 			read_ban(t, n);
@@ -206,34 +212,36 @@ void cf_ties_read(struct cf_ties *t, const xmlNode *configuration)
 
 /* ---- following them -------------------------------------------------------------------------- */
 
-static void follow(const struct cf_ties *t, struct cf_end from, unsigned kinds, bool *reached)
+static void follow(const struct cf_dependencies *t, struct cf_end from, unsigned kinds,
+		   bool *reached)
 {
 	for (unsigned i = 0; i < t->count; i++) {
-		const struct cf_tie *tie = &t->tie[i];
-		if (reached[i] || !(tie->kind & kinds) || tie->from.rsc != from.rsc)
+		const struct cf_dependency *edge = &t->edge[i];
+		if (reached[i] || !(edge->kind & kinds) || edge->from.rsc != from.rsc)
 			continue;
 		/* What holds for all instances of a clone holds for the promoted one. */
-		if (tie->from.promoted && !from.promoted)
+		if (edge->from.promoted && !from.promoted)
 			continue;
 		reached[i] = true;
-		if (tie->kind & (CF_WITH | CF_AFTER))
-			follow(t, tie->to, kinds, reached);
+		if (edge->kind & (CF_WITH | CF_AFTER))
+			follow(t, edge->to, kinds, reached);
 	}
 }
 
-void cf_ties_follow(const struct cf_ties *t, struct cf_end from, unsigned kinds,
-		    bool reached[CF_TIES_MAX])
+void cf_dependencies_mark_reachable(const struct cf_dependencies *t, struct cf_end from,
+				    unsigned kinds, bool reached[CF_DEPENDENCIES_MAX])
 {
-	memset(reached, 0, CF_TIES_MAX * sizeof *reached);
+	memset(reached, 0, CF_DEPENDENCIES_MAX * sizeof *reached);
 	follow(t, from, kinds, reached);
 }
 
-bool cf_ties_lead(const struct cf_ties *t, struct cf_end from, struct cf_end to, unsigned kinds)
+bool cf_dependencies_have_path(const struct cf_dependencies *t, struct cf_end from,
+			       struct cf_end to, unsigned kinds)
 {
-	bool reached[CF_TIES_MAX];
-	cf_ties_follow(t, from, kinds, reached);
+	bool reached[CF_DEPENDENCIES_MAX];
+	cf_dependencies_mark_reachable(t, from, kinds, reached);
 	for (unsigned i = 0; i < t->count; i++)
-		if (reached[i] && cf_end_same(t->tie[i].to, to))
+		if (reached[i] && cf_end_same(t->edge[i].to, to))
 			return true;
 	return false;
 }

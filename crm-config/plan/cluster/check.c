@@ -64,5 +64,5 @@ void cf_check(const struct cf_facts *f, struct cf_findings *out)
 	cf_check_operations(f, out);
 	cf_check_failover(f, out);
 	cf_check_outage(f, out);
-	cf_check_company(f, out);
+	cf_check_obstacles(f, out);
 }

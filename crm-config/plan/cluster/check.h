@@ -48,7 +48,7 @@ struct cf_facts {
 	/* The model of all unit files; NULL if they were not read or could not be combined. */
 	const struct cf_model *model;
 	/* Why model is NULL; NULL if the files were not read. */
-	const char *model_trouble;
+	const char *model_error;
 };
 
 /* Runs all cluster checks on the facts, and replaces the content of out with the findings. */
@@ -69,6 +69,6 @@ uint32_t cf_missing_delay_s(const struct cf_facts *f);
  * Checks that the unit's times (lease, token, link and outdate timeouts) fit each other, as
  * `vmtwin-config check` does. Returns 0, -ENOMEM, or -EPERM with the calculation in fail.
  */
-int cf_model_times_fit(const struct cf_model *m, const struct cf_unit *u, struct vt_fail *fail);
+int cf_model_check_times(const struct cf_model *m, const struct cf_unit *u, struct vt_fail *fail);
 
 #endif

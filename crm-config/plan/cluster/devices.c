@@ -56,7 +56,7 @@ static void check_limit(const struct cf_facts *f, const struct cf_device *d, con
 	cf_sum_end(&s);
 	uint64_t need = s.ms + CF_FENCE_RESERVE_MS;
 	if (limit >= need) {
-		cf_say(out, CF_OK, "%s >= %s, and 5 s of reserve", what, s.text);
+		cf_report(out, CF_OK, "%s >= %s, and 5 s of reserve", what, s.text);
 		return;
 	}
 	uint32_t lease =
@@ -66,10 +66,10 @@ static void check_limit(const struct cf_facts *f, const struct cf_device *d, con
 	    VT_SHELL("pcs", "stonith", "update", d->id,
 		     VT_WORD("pcmk_%s_timeout=%us", action, (unsigned)((need + 999) / 1000)));
 	if (lease)
-		cf_say(out, CF_ERROR,
-		       "%s, but fencing takes at least %s, and 5 s of reserve; `%s`, or lease_ms = "
-		       "%u in the units' files",
-		       what, s.text, longer, lease);
+		cf_report(out, CF_ERROR,
+			  "%s, but fencing takes at least %s, and 5 s of reserve; `%s`, or "
+			  "lease_ms = %u in the units' files",
+			  what, s.text, longer, lease);
 	else
 		cf_advise(out, CF_ERROR, longer,
 			  "%s, but fencing takes at least %s, and 5 s of reserve", what, s.text);
@@ -91,12 +91,12 @@ static void check_hosts(const struct cf_facts *f, const struct cf_device *d,
 					  "%s: the device can't fence that host",
 					  d->id, d->hosts, host, f->unit[i].name);
 			if (!cf_device_allowed(f->cib, d, host))
-				cf_say(out, CF_ERROR,
-				       "location constraints keep %s off %s (or the cluster is not "
-				       "symmetric): fence_vmtwin asks vmtwind on its own host, so "
-				       "each host must be able to run it; see `pcs constraint "
-				       "location`, and remove the ban",
-				       d->id, host);
+				cf_report(out, CF_ERROR,
+					  "location constraints keep %s off %s (or the cluster is "
+					  "not symmetric): fence_vmtwin asks vmtwind on its own "
+					  "host, so each host must be able to run it; see `pcs "
+					  "constraint location`, and remove the ban",
+					  d->id, host);
 		}
 }
 
@@ -136,11 +136,11 @@ static void check_twin(const struct cf_facts *f, const struct cf_device *d, stru
 	check_limit(f, d, "off", d->off_ms, out);
 	check_hosts(f, d, out);
 	if (!d->monitored)
-		cf_say(out, CF_WARNING,
-		       "%s has no monitor: a fault (vmtwind stopped, wrong witness) is noticed "
-		       "only when the device is needed; `pcs stonith update %s op monitor "
-		       "interval=60s`",
-		       d->id, d->id);
+		cf_report(out, CF_WARNING,
+			  "%s has no monitor: a fault (vmtwind stopped, wrong witness) is noticed "
+			  "only when the device is needed; `pcs stonith update %s op monitor "
+			  "interval=60s`",
+			  d->id, d->id);
 }
 
 /* It may run on both hosts of the units, whatever others there are. */
@@ -160,11 +160,11 @@ static void warn_rules(const struct cf_facts *f, struct cf_findings *out)
 		for (unsigned k = 0; k < f->cib->devices; k++)
 			if (l->rule && !leaves_hosts(f, l) &&
 			    strcmp(l->rsc, f->cib->device[k].id) == 0)
-				cf_say(out, CF_WARNING,
-				       "a location constraint of %s has a rule, which this check "
-				       "does not evaluate: make sure that each host can use the "
-				       "device",
-				       l->rsc);
+				cf_report(out, CF_WARNING,
+					  "a location constraint of %s has a rule, which this "
+					  "check does not evaluate: make sure that each host can "
+					  "use the device",
+					  l->rsc);
 	}
 }
 
@@ -174,10 +174,11 @@ void cf_check_devices(const struct cf_facts *f, struct cf_findings *out)
 		const struct cf_device *d = &f->cib->device[i];
 		bool used = cf_device_used(f, d);
 		if (strcmp(d->hosts, CF_WRONG_BMC) == 0)
-			cf_say(out, CF_WARNING,
-			       "fence device %s is not used, because its BMC has failed the test "
-			       "of vmtwin setup; on both hosts: `vmtwin setup --bmc HOST=ADDRESS`",
-			       d->id);
+			cf_report(out, CF_WARNING,
+				  "fence device %s is not used, because its BMC has failed the "
+				  "test of vmtwin setup; on both hosts: `vmtwin setup --bmc "
+				  "HOST=ADDRESS`",
+				  d->id);
 		if (used)
 			check_actions(d, out);
 		if (!d->vmtwin || d->disabled)
@@ -185,11 +186,11 @@ void cf_check_devices(const struct cf_facts *f, struct cf_findings *out)
 		if (used)
 			check_twin(f, d, out);
 		else
-			cf_say(out, CF_WARNING,
-			       "%s (fence_vmtwin) is not used for any host of these units: it is "
-			       "in none of their fencing levels, or pcmk_host_list has other "
-			       "hosts; `pcs stonith level add 2 HOST %s`",
-			       d->id, d->id);
+			cf_report(out, CF_WARNING,
+				  "%s (fence_vmtwin) is not used for any host of these units: it "
+				  "is in none of their fencing levels, or pcmk_host_list has other "
+				  "hosts; `pcs stonith level add 2 HOST %s`",
+				  d->id, d->id);
 	}
 	warn_rules(f, out);
 }
@@ -217,17 +218,18 @@ static void check_watchdog(const struct cf_facts *f, struct cf_findings *out)
 		snprintf(shorter, sizeof shorter, "watchdog_timeout_s = %u or less, or ",
 			 own / 2000);
 	if (!watchdog_armed(f))
-		cf_say(out, CF_ERROR,
-		       "watchdog: 2 x watchdog_timeout_s %s = %s s > nine tenths of the longest "
-		       "lease_ms, %s s: vmtwind does not use the watchdog, and a host that hangs "
-		       "is not reset; set %slease_ms = %llu",
-		       seconds, twice, own_text, shorter,
-		       (2ull * f->host->watchdog_ms * 10 + 8999) / 9000 * 1000);
+		cf_report(out, CF_ERROR,
+			  "watchdog: 2 x watchdog_timeout_s %s = %s s > nine tenths of the longest "
+			  "lease_ms, %s s: vmtwind does not use the watchdog, and a host that "
+			  "hangs is not reset; set %slease_ms = %llu",
+			  seconds, twice, own_text, shorter,
+			  (2ull * f->host->watchdog_ms * 10 + 8999) / 9000 * 1000);
 	else
-		cf_say(out, CF_OK,
-		       "watchdog: 2 x watchdog_timeout_s %s = %s s <= nine tenths of the longest "
-		       "lease_ms, %s s: a host that hangs or has no proof for that long is reset",
-		       seconds, twice, own_text);
+		cf_report(out, CF_OK,
+			  "watchdog: 2 x watchdog_timeout_s %s = %s s <= nine tenths of the "
+			  "longest lease_ms, %s s: a host that hangs or has no proof for that long "
+			  "is reset",
+			  seconds, twice, own_text);
 }
 
 void cf_check_host(const struct cf_facts *f, struct cf_findings *out)
@@ -239,23 +241,24 @@ void cf_check_host(const struct cf_facts *f, struct cf_findings *out)
 	if (!cf_uses_vmtwin(f) || c->others == 0)
 		return;
 	if (!f->host->self_fence && !watchdog_armed(f))
-		cf_say(out, CF_ERROR,
-		       "self_fence = no and no active watchdog, but %u other resources (%s): after "
-		       "fence_vmtwin has succeeded, Pacemaker starts them too, but the host that "
-		       "is cut off may still run them, because they have no lease; set self_fence "
-		       "= yes and watchdog = /dev/watchdog in vmtwind.conf on both hosts",
-		       c->others, c->other);
+		cf_report(out, CF_ERROR,
+			  "self_fence = no and no active watchdog, but %u other resources (%s): "
+			  "after fence_vmtwin has succeeded, Pacemaker starts them too, but the "
+			  "host that is cut off may still run them, because they have no lease; "
+			  "set self_fence = yes and watchdog = /dev/watchdog in vmtwind.conf on "
+			  "both hosts",
+			  c->others, c->other);
 	else if (!watchdog_armed(f))
-		cf_say(out, CF_WARNING,
-		       "self_fence = yes without a watchdog, and %u other resources (%s): a host "
-		       "that hangs can't reset itself after %s s, and may still run them when it "
-		       "continues; set watchdog = /dev/watchdog",
-		       c->others, c->other,
-		       cf_seconds(vt_timing_own_ms(cf_longest_lease_ms(f)), own));
+		cf_report(out, CF_WARNING,
+			  "self_fence = yes without a watchdog, and %u other resources (%s): a "
+			  "host that hangs can't reset itself after %s s, and may still run them "
+			  "when it continues; set watchdog = /dev/watchdog",
+			  c->others, c->other,
+			  cf_seconds(vt_timing_own_ms(cf_longest_lease_ms(f)), own));
 	else
-		cf_say(out, CF_OK,
-		       "self_fence = %s and a watchdog: the host's %u other resources (%s) are "
-		       "stopped with the host, at most %s s after its last proof",
-		       f->host->self_fence ? "yes" : "no", c->others, c->other,
-		       cf_seconds(vt_timing_own_ms(cf_longest_lease_ms(f)), own));
+		cf_report(out, CF_OK,
+			  "self_fence = %s and a watchdog: the host's %u other resources (%s) are "
+			  "stopped with the host, at most %s s after its last proof",
+			  f->host->self_fence ? "yes" : "no", c->others, c->other,
+			  cf_seconds(vt_timing_own_ms(cf_longest_lease_ms(f)), own));
 }

@@ -33,7 +33,7 @@ static void check_halts(const struct cf_facts *f, struct cf_findings *out)
 {
 	for (int i = 0; i < CF_HALTS; i++)
 		if (f->cib->halt[i])
-			cf_say(out, CF_WARNING, "%s; `%s`", halts[i].what, halts[i].undo);
+			cf_report(out, CF_WARNING, "%s; `%s`", halts[i].what, halts[i].undo);
 }
 
 static bool has_host(const struct vt_unitconf *u, const char *host)
@@ -54,16 +54,16 @@ static void check_nodes(const struct cf_facts *f, struct cf_findings *out)
 	for (unsigned i = 0; i < f->cib->aways; i++) {
 		const struct cf_away *n = &f->cib->away[i];
 		if (n->standby && is_host(f, n->name))
-			cf_say(out, CF_WARNING,
-			       "standby = on for %s: no VM starts there when the other host is "
-			       "lost; `vmtwin unstandby %s`",
-			       n->name, n->name);
+			cf_report(out, CF_WARNING,
+				  "standby = on for %s: no VM starts there when the other host is "
+				  "lost; `vmtwin unstandby %s`",
+				  n->name, n->name);
 		if (n->maintenance && is_host(f, n->name))
-			cf_say(out, CF_WARNING,
-			       "maintenance = true for %s: Pacemaker does not start or stop "
-			       "anything there, even when the other host is lost; `pcs node "
-			       "unmaintenance %s`",
-			       n->name, n->name);
+			cf_report(out, CF_WARNING,
+				  "maintenance = true for %s: Pacemaker does not start or stop "
+				  "anything there, even when the other host is lost; `pcs node "
+				  "unmaintenance %s`",
+				  n->name, n->name);
 	}
 }
 
@@ -90,12 +90,12 @@ static void check_bans(const struct cf_facts *f, struct cf_findings *out)
 		/* by pcs resource move or ban, crm_resource */
 		bool moved = strncmp(l->id, "cli-", 4) == 0;
 		if (u && has_host(u, l->node))
-			cf_say(out, CF_WARNING,
-			       "constraint %s keeps %s off %s: the VM of unit %s can't start there "
-			       "when the other host is lost; `pcs %s %s`",
-			       l->id, l->rsc, l->node, u->name,
-			       moved ? "resource clear" : "constraint delete",
-			       moved ? l->rsc : l->id);
+			cf_report(out, CF_WARNING,
+				  "constraint %s keeps %s off %s: the VM of unit %s can't start "
+				  "there when the other host is lost; `pcs %s %s`",
+				  l->id, l->rsc, l->node, u->name,
+				  moved ? "resource clear" : "constraint delete",
+				  moved ? l->rsc : l->id);
 	}
 }
 
@@ -113,10 +113,10 @@ static void check_applied(const struct cf_facts *f, struct cf_findings *out)
 {
 	for (unsigned i = 0; i < f->named; i++)
 		if (!is_applied(f->cib, f->unit[i].name))
-			cf_say(out, CF_WARNING,
-			       "unit %s is not applied yet: the cluster has no resources for it "
-			       "and does not start its VM; `vmtwin protect %s`",
-			       f->unit[i].name, f->unit[i].name);
+			cf_report(out, CF_WARNING,
+				  "unit %s is not applied yet: the cluster has no resources for it "
+				  "and does not start its VM; `vmtwin protect %s`",
+				  f->unit[i].name, f->unit[i].name);
 }
 
 void cf_check_failover(const struct cf_facts *f, struct cf_findings *out)

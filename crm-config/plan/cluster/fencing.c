@@ -95,15 +95,15 @@ static void check_each_host(const struct cf_facts *f, struct cf_findings *out)
 		for (int k = 0; k < 2; k++) {
 			const char *victim = f->unit[i].hosts[k], *by = f->unit[i].hosts[!k];
 			if (!can_fence(f, victim, by))
-				cf_say(out, CF_ERROR,
-				       "%s has no fence device that it can use against %s%s: when "
-				       "%s is lost, its VMs stay down; add the host to "
-				       "pcmk_host_list, and see `pcs constraint location` and `pcs "
-				       "stonith level`",
-				       by, victim,
-				       cf_has_levels(f->cib, victim) ? " in its fencing levels"
-								     : "",
-				       victim);
+				cf_report(out, CF_ERROR,
+					  "%s has no fence device that it can use against %s%s: "
+					  "when %s is lost, its VMs stay down; add the host to "
+					  "pcmk_host_list, and see `pcs constraint location` and "
+					  "`pcs stonith level`",
+					  by, victim,
+					  cf_has_levels(f->cib, victim) ? " in its fencing levels"
+									: "",
+					  victim);
 		}
 	}
 }
@@ -125,10 +125,10 @@ static bool check_present(const struct cf_facts *f, struct cf_findings *out)
 			  "lost, while they may still run there for the lease of %u s%s",
 			  enabled, cf_longest_lease_ms(f) / 1000, unfenced);
 	if (used == 0)
-		cf_say(out, CF_ERROR,
-		       "fence devices: %u configured, 0 in use: when a host is lost, its VMs are "
-		       "not started on the other one%s; see " VT_GUIDE "FENCING.md",
-		       f->cib->devices, unfenced);
+		cf_report(out, CF_ERROR,
+			  "fence devices: %u configured, 0 in use: when a host is lost, its VMs "
+			  "are not started on the other one%s; see " VT_GUIDE "FENCING.md",
+			  f->cib->devices, unfenced);
 	return used > 0;
 }
 
@@ -138,12 +138,12 @@ static void check_drbd(const struct cf_facts *f, struct cf_findings *out)
 {
 	for (unsigned i = 0; cf_uses_vmtwin(f) && i < f->units; i++)
 		if (f->unit[i].drbd)
-			cf_say(out, CF_ERROR,
-			       "storage of unit %s = drbd, but fence_vmtwin is used: it relies on "
-			       "leases, which DRBD does not have, and would report a host as down "
-			       "whose VM is still running; use power fencing only (`pcs stonith "
-			       "delete`, and fence.HOST in the units' files)",
-			       f->unit[i].name);
+			cf_report(out, CF_ERROR,
+				  "storage of unit %s = drbd, but fence_vmtwin is used: it relies "
+				  "on leases, which DRBD does not have, and would report a host as "
+				  "down whose VM is still running; use power fencing only (`pcs "
+				  "stonith delete`, and fence.HOST in the units' files)",
+				  f->unit[i].name);
 }
 
 /* fence_vmtwin has nothing but quorum and witnesses to tell the sides of a split apart. */
@@ -152,35 +152,36 @@ static void check_sides(const struct cf_facts *f, struct cf_findings *out)
 	bool both = cf_corosync_both_quorate(f->corosync);
 	if (both && f->host->witness.count == 0 && cf_uses_vmtwin(f)) {
 		if (cf_all_unfenced(f)) {
-			cf_say(out, CF_WARNING,
-			       "allow_unfenced = yes in all units: votes that a host needs = 1, "
-			       "votes it has alone = 1, witnesses = 0: when the network is split, "
-			       "both hosts write (a fork), and one copy of each VM must be "
-			       "discarded; a quorum device or a witness prevents this");
+			cf_report(out, CF_WARNING,
+				  "allow_unfenced = yes in all units: votes that a host needs = 1, "
+				  "votes it has alone = 1, witnesses = 0: when the network is "
+				  "split, both hosts write (a fork), and one copy of each VM must "
+				  "be discarded; a quorum device or a witness prevents this");
 			return;
 		}
 		for (unsigned i = 0; i < f->units; i++)
 			if (!f->unit[i].allow_unfenced)
-				cf_say(out, CF_ERROR,
-				       "fence_vmtwin: votes that a host needs = 1 (two_node), "
-				       "votes it has alone = 1, witnesses = 0: neither side of a "
-				       "split knows that it is cut off, so fence_vmtwin refuses "
-				       "(unit %s does not have allow_unfenced); add a quorum "
-				       "device or a witness: `vmtwin setup` on both hosts",
-				       f->unit[i].name);
+				cf_report(out, CF_ERROR,
+					  "fence_vmtwin: votes that a host needs = 1 (two_node), "
+					  "votes it has alone = 1, witnesses = 0: neither side of "
+					  "a split knows that it is cut off, so fence_vmtwin "
+					  "refuses (unit %s does not have allow_unfenced); add a "
+					  "quorum device or a witness: `vmtwin setup` on both "
+					  "hosts",
+					  f->unit[i].name);
 		return;
 	}
 	for (unsigned i = 0; i < f->units; i++)
 		if (f->unit[i].allow_unfenced)
-			cf_say(out, CF_WARNING,
-			       "allow_unfenced = yes in unit %s: it is not needed here, and would "
-			       "allow a fork if the %s were removed one day; run `vmtwin set %s "
-			       "allow_unfenced=no`",
-			       f->unit[i].name,
-			       both && !f->host->witness.count ? "fencing"
-			       : both			       ? "witness"
-							       : "third vote",
-			       f->unit[i].name);
+			cf_report(out, CF_WARNING,
+				  "allow_unfenced = yes in unit %s: it is not needed here, and "
+				  "would allow a fork if the %s were removed one day; run `vmtwin "
+				  "set %s allow_unfenced=no`",
+				  f->unit[i].name,
+				  both && !f->host->witness.count ? "fencing"
+				  : both			  ? "witness"
+								  : "third vote",
+				  f->unit[i].name);
 }
 
 static void check_policy(const struct cf_facts *f, struct cf_findings *out)
@@ -201,36 +202,37 @@ static void check_policy(const struct cf_facts *f, struct cf_findings *out)
 			  "startup-fencing = false: when the cluster starts, it assumes that hosts "
 			  "it does not see are off, and does not fence them");
 	if (vmtwin && c->others > 0 && strcmp(c->fence_reaction, "panic") != 0)
-		cf_say(out, CF_WARNING,
-		       "%s = %s: a host that learns that it was fenced, but was not switched off, "
-		       "leaves the cluster with its %u other resources (%s) running; `pcs property "
-		       "set %s=panic`",
-		       c->called[CF_FENCING_REACTION], c->fence_reaction, c->others, c->other,
-		       c->called[CF_FENCING_REACTION]);
+		cf_report(out, CF_WARNING,
+			  "%s = %s: a host that learns that it was fenced, but was not switched "
+			  "off, leaves the cluster with its %u other resources (%s) running; `pcs "
+			  "property set %s=panic`",
+			  c->called[CF_FENCING_REACTION], c->fence_reaction, c->others, c->other,
+			  c->called[CF_FENCING_REACTION]);
 }
 
 static void check_sbd(const struct cf_facts *f, struct cf_findings *out)
 {
 	const char *timeout = f->cib->called[CF_FENCING_WATCHDOG_TIMEOUT];
 	if (f->host->watchdog[0] && (f->cib->have_watchdog || f->cib->watchdog_timeout_ms != 0))
-		cf_say(out, CF_ERROR,
-		       "watchdog = %s in vmtwind.conf, but sbd runs here (have-watchdog, %s) and "
-		       "also uses one: only one program can use a watchdog; remove one of the two",
-		       f->host->watchdog, timeout);
+		cf_report(out, CF_ERROR,
+			  "watchdog = %s in vmtwind.conf, but sbd runs here (have-watchdog, %s) "
+			  "and also uses one: only one program can use a watchdog; remove one of "
+			  "the two",
+			  f->host->watchdog, timeout);
 	if (f->cib->watchdog_timeout_ms == 0)
 		return;
 	if (cf_corosync_both_quorate(f->corosync))
-		cf_say(out, CF_ERROR,
-		       "%s is set, but a host alone is quorate (votes 1 >= quorum 1): sbd without "
-		       "a disk never resets a host that is cut off; add a quorum device, or set "
-		       "%s=0",
-		       timeout, timeout);
+		cf_report(out, CF_ERROR,
+			  "%s is set, but a host alone is quorate (votes 1 >= quorum 1): sbd "
+			  "without a disk never resets a host that is cut off; add a quorum "
+			  "device, or set %s=0",
+			  timeout, timeout);
 	else
-		cf_say(out, CF_WARNING,
-		       "%s is set: Pacemaker assumes after this time that a lost host is off; it "
-		       "must be longer than SBD_WATCHDOG_TIMEOUT of both hosts (/etc/default/sbd), "
-		       "which this check does not read",
-		       timeout);
+		cf_report(out, CF_WARNING,
+			  "%s is set: Pacemaker assumes after this time that a lost host is off; "
+			  "it must be longer than SBD_WATCHDOG_TIMEOUT of both hosts "
+			  "(/etc/default/sbd), which this check does not read",
+			  timeout);
 }
 
 const struct cf_device *cf_device_named(const struct cf_cib *c, const char *id)
@@ -249,21 +251,23 @@ static void check_levels(const struct cf_facts *f, struct cf_findings *out)
 		for (unsigned k = 0; k < l->count; k++) {
 			const struct cf_device *d = cf_device_named(f->cib, l->device[k]);
 			if (!d || d->disabled)
-				cf_say(out, CF_ERROR,
-				       "fencing level %u of %s contains %s, which %s: the level "
-				       "always fails; see `pcs stonith level config`, and correct "
-				       "it",
-				       l->index, l->target, l->device[k],
-				       d ? "is disabled" : "is not a fence device of this cluster");
+				cf_report(out, CF_ERROR,
+					  "fencing level %u of %s contains %s, which %s: the level "
+					  "always fails; see `pcs stonith level config`, and "
+					  "correct it",
+					  l->index, l->target, l->device[k],
+					  d ? "is disabled"
+					    : "is not a fence device of this cluster");
 			twin |= d && d->vmtwin;
 			other |= d && !d->vmtwin;
 		}
 		if (twin && other)
-			cf_say(out, CF_WARNING,
-			       "fencing level %u of %s has fence_vmtwin and %u more: all devices "
-			       "of a level must succeed, so the level fails if the power device "
-			       "fails; put fence_vmtwin into a later level of its own",
-			       l->index, l->target, l->count - 1);
+			cf_report(out, CF_WARNING,
+				  "fencing level %u of %s has fence_vmtwin and %u more: all "
+				  "devices of a level must succeed, so the level fails if the "
+				  "power device fails; put fence_vmtwin into a later level of its "
+				  "own",
+				  l->index, l->target, l->count - 1);
 	}
 }
 
@@ -293,11 +297,11 @@ static void check_order(const struct cf_facts *f, const char *host, struct cf_fi
 	const struct cf_device *power = first_against(f, host, false),
 			       *twin = first_against(f, host, true);
 	if (power && twin && !cf_has_levels(f->cib, host) && !has_pattern_levels(f->cib))
-		cf_say(out, CF_WARNING,
-		       "fence devices of %s: %s and %s (fence_vmtwin), but no fencing levels: "
-		       "either may be used first, and fence_vmtwin takes longer; `pcs stonith "
-		       "level add 1 %s %s` and `pcs stonith level add 2 %s %s`",
-		       host, power->id, twin->id, host, power->id, host, twin->id);
+		cf_report(out, CF_WARNING,
+			  "fence devices of %s: %s and %s (fence_vmtwin), but no fencing levels: "
+			  "either may be used first, and fence_vmtwin takes longer; `pcs stonith "
+			  "level add 1 %s %s` and `pcs stonith level add 2 %s %s`",
+			  host, power->id, twin->id, host, power->id, host, twin->id);
 }
 
 static void check_orders(const struct cf_facts *f, struct cf_findings *out)
@@ -359,27 +363,29 @@ static void check_priority_delay(const struct cf_facts *f, uint32_t longest_ms, 
 			  "priority: neither host is delayed, and both fence each other",
 			  delay);
 	else if (longest_ms > 0 && ms < 2 * longest_ms)
-		cf_say(out, CF_WARNING,
-		       "priority-fencing-delay = %s s < 2 x the devices' own delay = %s s: it may "
-		       "be too short to decide which host fences first; set a longer delay",
-		       delay, cf_seconds(2ull * longest_ms, twice));
+		cf_report(out, CF_WARNING,
+			  "priority-fencing-delay = %s s < 2 x the devices' own delay = %s s: it "
+			  "may be too short to decide which host fences first; set a longer delay",
+			  delay, cf_seconds(2ull * longest_ms, twice));
 	else if (vms(f->cib) > 1 && !differ)
-		cf_say(out, CF_WARNING,
-		       "priority-fencing-delay = %s s has no effect while both hosts have VMs of "
-		       "the same priority: they then fence each other; set pcmk_delay_base=2s on "
-		       "one host's device, and priority-fencing-delay=4s",
-		       delay);
+		cf_report(out, CF_WARNING,
+			  "priority-fencing-delay = %s s has no effect while both hosts have VMs "
+			  "of the same priority: they then fence each other; set "
+			  "pcmk_delay_base=2s on one host's device, and priority-fencing-delay=4s",
+			  delay);
 	else if (f->cib->other_priority > 0)
-		cf_say(out, CF_WARNING,
-		       "priority-fencing-delay = %s s: %s has priority %d and counts for its host "
-		       "like a VM: the hosts may have the same priority and fence each other, or "
-		       "the host with the VM is fenced; `pcs resource meta %s priority=0`",
-		       delay, f->cib->other_weighty, f->cib->other_priority, f->cib->other_weighty);
+		cf_report(out, CF_WARNING,
+			  "priority-fencing-delay = %s s: %s has priority %d and counts for its "
+			  "host like a VM: the hosts may have the same priority and fence each "
+			  "other, or the host with the VM is fenced; `pcs resource meta %s "
+			  "priority=0`",
+			  delay, f->cib->other_weighty, f->cib->other_priority,
+			  f->cib->other_weighty);
 	else
-		cf_say(out, CF_OK,
-		       "priority-fencing-delay = %s s: the host with the VM fences first (this "
-		       "delay is not part of the devices' timeouts)",
-		       delay);
+		cf_report(out, CF_OK,
+			  "priority-fencing-delay = %s s: the host with the VM fences first (this "
+			  "delay is not part of the devices' timeouts)",
+			  delay);
 }
 
 static void check_duel(const struct cf_facts *f, const struct vt_unitconf *u,
@@ -399,23 +405,26 @@ static void check_duel(const struct cf_facts *f, const struct vt_unitconf *u,
 	if (f->cib->priority_delay_ms > 0)
 		check_priority_delay(f, longest, base[0] != base[1] || span[0] != span[1], out);
 	else if (base[0] != base[1])
-		cf_say(out, CF_OK,
-		       "delay of fencing: against %s %s s, against %s %s s: one host fences first",
-		       u->hosts[0], a, u->hosts[1], b);
+		cf_report(out, CF_OK,
+			  "delay of fencing: against %s %s s, against %s %s s: one host fences "
+			  "first",
+			  u->hosts[0], a, u->hosts[1], b);
 	else if (span[0] > 0 || span[1] > 0)
-		cf_say(out, CF_WARNING,
-		       "delay of fencing: against %s %s s, against %s %s s, and a random part up "
-		       "to %u s: both hosts fence each other if the random parts are similar; `pcs "
-		       "property set priority-fencing-delay=2s`, or pcmk_delay_base on one",
-		       u->hosts[0], a, u->hosts[1], b,
-		       (span[0] > span[1] ? span[0] : span[1]) / 1000);
+		cf_report(out, CF_WARNING,
+			  "delay of fencing: against %s %s s, against %s %s s, and a random part "
+			  "up to %u s: both hosts fence each other if the random parts are "
+			  "similar; `pcs property set priority-fencing-delay=2s`, or "
+			  "pcmk_delay_base on one",
+			  u->hosts[0], a, u->hosts[1], b,
+			  (span[0] > span[1] ? span[0] : span[1]) / 1000);
 	else
-		cf_say(out, CF_ERROR,
-		       "delay of fencing: against %s %s s, against %s %s s, priority-fencing-delay "
-		       "0 s: when the network fails, both hosts have quorum and fence each other; "
-		       "`pcs property set priority-fencing-delay=2s` (and a priority for the VM), "
-		       "or pcmk_delay_base on one",
-		       u->hosts[0], a, u->hosts[1], b);
+		cf_report(out, CF_ERROR,
+			  "delay of fencing: against %s %s s, against %s %s s, "
+			  "priority-fencing-delay 0 s: when the network fails, both hosts have "
+			  "quorum and fence each other; `pcs property set "
+			  "priority-fencing-delay=2s` (and a priority for the VM), or "
+			  "pcmk_delay_base on one",
+			  u->hosts[0], a, u->hosts[1], b);
 }
 
 uint32_t cf_missing_delay_s(const struct cf_facts *f)
@@ -446,10 +455,10 @@ void cf_check_fencing(const struct cf_facts *f, struct cf_findings *out)
 	cf_check_power_loss(f, out);
 	for (unsigned i = 0; i < f->cib->devices; i++)
 		if (!f->cib->device[i].disabled && pretends(f->cib->device[i].agent))
-			cf_say(out, CF_ERROR,
-			       "fence device %s (%s) reports success without switching anything "
-			       "off: the VM would run on both hosts; remove the device",
-			       f->cib->device[i].id, f->cib->device[i].agent);
+			cf_report(out, CF_ERROR,
+				  "fence device %s (%s) reports success without switching anything "
+				  "off: the VM would run on both hosts; remove the device",
+				  f->cib->device[i].id, f->cib->device[i].agent);
 	for (unsigned i = 0; i < f->units; i++)
 		if (cf_corosync_both_quorate(f->corosync) && !seen_before(f, i))
 			check_duel(f, &f->unit[i], out);

@@ -43,13 +43,13 @@ void cf_sum_end(struct cf_sum *s)
 /* With many units, the sums that are fine would fill the table and hide what is wrong. */
 static bool make_room(struct cf_findings *out, enum cf_severity severity)
 {
-	struct cf_finding *least = out->list, *end = out->list + out->count;
+	struct cf_finding *mildest = out->list, *end = out->list + out->count;
 	for (struct cf_finding *f = out->list; f < end; f++)
-		if (f->severity <= least->severity)
-			least = f;
-	if (least->severity >= severity)
+		if (f->severity <= mildest->severity)
+			mildest = f;
+	if (mildest->severity >= severity)
 		return false;
-	memmove(least, least + 1, (size_t)(end - least - 1) * sizeof *least);
+	memmove(mildest, mildest + 1, (size_t)(end - mildest - 1) * sizeof *mildest);
 	out->count--;
 	return true;
 }
@@ -73,7 +73,7 @@ __attribute__((format(printf, 4, 0))) static void add(struct cf_findings *out,
 			   command);
 }
 
-void cf_say(struct cf_findings *out, enum cf_severity severity, const char *fmt, ...)
+void cf_report(struct cf_findings *out, enum cf_severity severity, const char *fmt, ...)
 {
 	va_list ap;
 	va_start(ap, fmt);

@@ -63,15 +63,15 @@ static bool lacks_fast_times(const struct cf_facts *f, const struct vt_unitconf 
 	bool device = c->device && (c->device_timeout_ms > VT_FAST_DEVICE_MS ||
 				    c->device_sync_ms > VT_FAST_DEVICE_MS);
 	if (token)
-		cf_say(out, severity,
-		       "timing of unit %s = fast, but corosync's token is %u ms; run `pcs cluster "
-		       "config update totem token=%u`",
-		       u->name, c->token_ms, token_ms);
+		cf_report(out, severity,
+			  "timing of unit %s = fast, but corosync's token is %u ms; run `pcs "
+			  "cluster config update totem token=%u`",
+			  u->name, c->token_ms, token_ms);
 	if (device)
-		cf_say(out, severity,
-		       "timing of unit %s = fast, but the quorum device has timeout %u ms and "
-		       "sync_timeout %u ms; run `vmtwin setup --timing fast`",
-		       u->name, c->device_timeout_ms, c->device_sync_ms);
+		cf_report(out, severity,
+			  "timing of unit %s = fast, but the quorum device has timeout %u ms and "
+			  "sync_timeout %u ms; run `vmtwin setup --timing fast`",
+			  u->name, c->device_timeout_ms, c->device_sync_ms);
 	return token || device;
 }
 
@@ -90,22 +90,22 @@ static void check_lease(const struct cf_facts *f, const struct vt_unitconf *u,
 	if (u->fast && lacks_fast_times(f, u, own < s.ms ? CF_ERROR : CF_WARNING, out))
 		return;
 	if (own < s.ms)
-		cf_say(out, CF_ERROR,
-		       "lease_ms of unit %s = %s s, of which the host uses nine tenths, %s s, but "
-		       "when the other host is lost, it may be without proof for %s: any change of "
-		       "the membership would stop the VM; set lease_ms = %llu",
-		       u->name, lease_text, own_text, s.text,
-		       (unsigned long long)lease_for_s(s.ms) * 1000);
+		cf_report(out, CF_ERROR,
+			  "lease_ms of unit %s = %s s, of which the host uses nine tenths, %s s, "
+			  "but when the other host is lost, it may be without proof for %s: any "
+			  "change of the membership would stop the VM; set lease_ms = %llu",
+			  u->name, lease_text, own_text, s.text,
+			  (unsigned long long)lease_for_s(s.ms) * 1000);
 	else if (own < hang.ms)
-		cf_say(out, CF_WARNING,
-		       "lease_ms of unit %s: 0.9 x %s = %s s >= %s; but in the worst case (the "
-		       "other host hangs instead of being cut off, slow heuristics) it takes %s, "
-		       "and the VM here is stopped too; set lease_ms = %llu if that matters",
-		       u->name, lease_text, own_text, s.text, hang.text,
-		       (unsigned long long)lease_for_s(hang.ms) * 1000);
+		cf_report(out, CF_WARNING,
+			  "lease_ms of unit %s: 0.9 x %s = %s s >= %s; but in the worst case (the "
+			  "other host hangs instead of being cut off, slow heuristics) it takes "
+			  "%s, and the VM here is stopped too; set lease_ms = %llu if that matters",
+			  u->name, lease_text, own_text, s.text, hang.text,
+			  (unsigned long long)lease_for_s(hang.ms) * 1000);
 	else
-		cf_say(out, CF_OK, "lease_ms of unit %s: 0.9 x %s = %s s >= %s", u->name,
-		       lease_text, own_text, s.text);
+		cf_report(out, CF_OK, "lease_ms of unit %s: 0.9 x %s = %s s >= %s", u->name,
+			  lease_text, own_text, s.text);
 }
 
 static void check_outdate(const struct vt_unitconf *u, struct cf_findings *out)
@@ -119,16 +119,17 @@ static void check_outdate(const struct vt_unitconf *u, struct cf_findings *out)
 	cf_sum_end(&s);
 	cf_seconds(own, own_text);
 	if (s.ms >= own)
-		cf_say(out, CF_ERROR,
-		       "outdate_timeout_ms of unit %s: a broken data link is dealt with after %s, "
-		       "but nine tenths of the lease are only %s s: writes would be held until the "
-		       "lease ends, and then fail; set link_timeout_ms and outdate_timeout_ms "
-		       "lower, or lease_ms = %llu",
-		       u->name, s.text, own_text, (unsigned long long)lease_for_s(s.ms + 1) * 1000);
+		cf_report(out, CF_ERROR,
+			  "outdate_timeout_ms of unit %s: a broken data link is dealt with after "
+			  "%s, but nine tenths of the lease are only %s s: writes would be held "
+			  "until the lease ends, and then fail; set link_timeout_ms and "
+			  "outdate_timeout_ms lower, or lease_ms = %llu",
+			  u->name, s.text, own_text,
+			  (unsigned long long)lease_for_s(s.ms + 1) * 1000);
 	else
-		cf_say(out, CF_OK,
-		       "outdate_timeout_ms of unit %s: %s < nine tenths of the lease, %s s",
-		       u->name, s.text, own_text);
+		cf_report(out, CF_OK,
+			  "outdate_timeout_ms of unit %s: %s < nine tenths of the lease, %s s",
+			  u->name, s.text, own_text);
 }
 
 static void check_hosts(const struct cf_facts *f, const struct vt_unitconf *u,
@@ -136,10 +137,10 @@ static void check_hosts(const struct cf_facts *f, const struct vt_unitconf *u,
 {
 	for (int i = 0; i < 2; i++)
 		if (!cf_corosync_node(f->corosync, u->hosts[i]))
-			cf_say(out, CF_ERROR,
-			       "hosts of unit %s: '%s' is not in the nodelist of corosync.conf; "
-			       "write the name as `crm_node -l` shows it",
-			       u->name, u->hosts[i]);
+			cf_report(out, CF_ERROR,
+				  "hosts of unit %s: '%s' is not in the nodelist of corosync.conf; "
+				  "write the name as `crm_node -l` shows it",
+				  u->name, u->hosts[i]);
 }
 
 void cf_check_leases(const struct cf_facts *f, struct cf_findings *out)
@@ -154,10 +155,11 @@ void cf_check_leases(const struct cf_facts *f, struct cf_findings *out)
 		check_lease(f, u, out);
 		check_outdate(u, out);
 		if (u->lease_ms != longest)
-			cf_say(out, CF_WARNING,
-			       "lease_ms of unit %s = %s s, but the longest of all units is %s s, "
-			       "and fencing waits for that one; set the same value in all units%s",
-			       u->name, cf_seconds(u->lease_ms, a), cf_seconds(longest, b),
-			       u->fast ? ", by timing = fast" : "");
+			cf_report(out, CF_WARNING,
+				  "lease_ms of unit %s = %s s, but the longest of all units is %s "
+				  "s, and fencing waits for that one; set the same value in all "
+				  "units%s",
+				  u->name, cf_seconds(u->lease_ms, a), cf_seconds(longest, b),
+				  u->fast ? ", by timing = fast" : "");
 	}
 }

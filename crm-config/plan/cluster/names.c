@@ -13,12 +13,13 @@ void cf_check_names(const struct cf_facts *f, struct cf_findings *out)
 			    {"store", u->store},
 			    {"domain", u->domain}};
 		for (size_t k = 0; k < sizeof name / sizeof name[0]; k++)
-			if (vt_text_odd_blank(name[k].value))
-				cf_say(out, CF_WARNING,
-				       "%s of unit %s = '%s': it contains a no-break space or the "
-				       "like, as text copied from a web page may; libvirt and the "
-				       "file system distinguish it from a space; type the name "
-				       "again in the unit's file, unless it really is so",
-				       name[k].key, u->name, name[k].value);
+			if (vt_text_has_non_ascii_blank(name[k].value))
+				cf_report(out, CF_WARNING,
+					  "%s of unit %s = '%s': it contains a no-break space or "
+					  "the like, as text copied from a web page may; libvirt "
+					  "and the file system distinguish it from a space; type "
+					  "the name again in the unit's file, unless it really is "
+					  "so",
+					  name[k].key, u->name, name[k].value);
 	}
 }

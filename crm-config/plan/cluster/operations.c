@@ -57,14 +57,14 @@ static void check_promote(const struct cf_facts *f, const struct cf_resource *r,
 	op_text(f, r, "promote", r->promote_ms, what, sizeof what);
 	cf_seconds(share, share_text);
 	if (share < s.ms)
-		cf_say(out, CF_WARNING,
-		       "%s, of which vmtwind may use 0.85, %s s, but a promotion that has to wait "
-		       "for fencing takes %s: it would fail, and be tried again; `pcs resource "
-		       "update %s op promote timeout=%llus`",
-		       what, share_text, s.text, r->id,
-		       (unsigned long long)((s.ms * 100 / CF_PROMOTE_SHARE + 999) / 1000));
+		cf_report(out, CF_WARNING,
+			  "%s, of which vmtwind may use 0.85, %s s, but a promotion that has to "
+			  "wait for fencing takes %s: it would fail, and be tried again; `pcs "
+			  "resource update %s op promote timeout=%llus`",
+			  what, share_text, s.text, r->id,
+			  (unsigned long long)((s.ms * 100 / CF_PROMOTE_SHARE + 999) / 1000));
 	else
-		cf_say(out, CF_OK, "%s: 0.85 of it = %s s >= %s", what, share_text, s.text);
+		cf_report(out, CF_OK, "%s: 0.85 of it = %s s >= %s", what, share_text, s.text);
 }
 
 static void check_mirror_ends(const struct cf_facts *f, const struct cf_resource *r,
@@ -81,10 +81,10 @@ static void check_mirror_ends(const struct cf_facts *f, const struct cf_resource
 		cf_sum_end(&s);
 		op_text(f, r, names[i], given[i], what, sizeof what);
 		if ((uint64_t)ms * 6 / 10 < s.ms) /* WORKER_SHARE of ra/mirror/stop.c */
-			cf_say(out, CF_WARNING,
-			       "%s, but six tenths of it must cover %s; if the %s fails, its host "
-			       "is fenced: `pcs resource update %s op %s timeout=60s`",
-			       what, s.text, names[i], r->id, names[i]);
+			cf_report(out, CF_WARNING,
+				  "%s, but six tenths of it must cover %s; if the %s fails, its "
+				  "host is fenced: `pcs resource update %s op %s timeout=60s`",
+				  what, s.text, names[i], r->id, names[i]);
 	}
 }
 
@@ -94,10 +94,10 @@ static void check_drbd_stop(const struct cf_facts *f, const struct cf_resource *
 	char what[256];
 	op_text(f, r, "stop", r->stop_ms, what, sizeof what);
 	if ((r->stop_ms ? r->stop_ms : f->cib->op_default_ms) < DRBD_STOP_ADVISED_MS)
-		cf_say(out, CF_WARNING,
-		       "%s, but DRBD's agent needs 100 s, and if the stop fails, its host is "
-		       "fenced; `pcs resource update %s op stop timeout=100s`",
-		       what, r->id);
+		cf_report(out, CF_WARNING,
+			  "%s, but DRBD's agent needs 100 s, and if the stop fails, its host is "
+			  "fenced; `pcs resource update %s op stop timeout=100s`",
+			  what, r->id);
 }
 
 /* What the vm agent keeps for itself (ra/vm/stop/stop.c): a fifth of the timeout to end the VM by
@@ -119,21 +119,21 @@ static void check_vm_stop(const struct cf_facts *f, const struct cf_resource *r,
 	cf_seconds(kept_ms(ms), kept);
 	op_text(f, r, "stop", r->stop_ms, what, sizeof what);
 	if (ms < VM_STOP_ADVISED_MS)
-		cf_say(out, CF_WARNING,
-		       "%s: the guest has %s s to shut down (%s s are reserved for stopping it by "
-		       "force) and is then switched off, and if the stop fails, its host is "
-		       "fenced; `pcs resource update %s op stop timeout=%us`",
-		       what, guest, kept, r->id, CF_VM_STOP_MS / 1000);
+		cf_report(out, CF_WARNING,
+			  "%s: the guest has %s s to shut down (%s s are reserved for stopping it "
+			  "by force) and is then switched off, and if the stop fails, its host is "
+			  "fenced; `pcs resource update %s op stop timeout=%us`",
+			  what, guest, kept, r->id, CF_VM_STOP_MS / 1000);
 	else if (tries)
-		cf_say(out, CF_OK,
-		       "%s: the guest has %s s to shut down, which is stop_tries x stop_interval; "
-		       "without stop_tries it has the whole time",
-		       what, guest);
+		cf_report(out, CF_OK,
+			  "%s: the guest has %s s to shut down, which is stop_tries x "
+			  "stop_interval; without stop_tries it has the whole time",
+			  what, guest);
 	else
-		cf_say(out, CF_OK, "%s: the guest has %s s to shut down%s", what, guest,
-		       ms < CF_VM_STOP_MS
-			   ? "; a Windows server that installs updates needs longer (timeout=900s)"
-			   : "");
+		cf_report(out, CF_OK, "%s: the guest has %s s to shut down%s", what, guest,
+			  ms < CF_VM_STOP_MS ? "; a Windows server that installs updates needs "
+					       "longer (timeout=900s)"
+					     : "");
 }
 
 /* Settings that let Pacemaker start a resource while it may still run elsewhere: before its host is
@@ -141,10 +141,11 @@ static void check_vm_stop(const struct cf_facts *f, const struct cf_resource *r,
 static void check_start(const struct cf_resource *r, struct cf_findings *out)
 {
 	if (strcmp(r->requires, "quorum") == 0 || strcmp(r->requires, "nothing") == 0)
-		cf_say(out, CF_ERROR,
-		       "requires = %s of %s: Pacemaker starts it 0 s after a host is lost, without "
-		       "waiting for its fencing; `pcs resource meta %s requires=fencing`",
-		       r->requires, r->id, r->id);
+		cf_report(out, CF_ERROR,
+			  "requires = %s of %s: Pacemaker starts it 0 s after a host is lost, "
+			  "without waiting for its fencing; `pcs resource meta %s "
+			  "requires=fencing`",
+			  r->requires, r->id, r->id);
 }
 
 /* pcs makes the operation anew: its timeout goes along. */
@@ -167,15 +168,15 @@ static void check_on_fail(const struct cf_facts *f, const struct cf_resource *r,
 	if (strcmp(own[0] ? own : f->cib->op_default_on_fail, "ignore") != 0)
 		return;
 	if (own[0])
-		cf_say(out, CF_ERROR,
-		       "on-fail = ignore of the %s of %s: %s; `pcs resource update %s op %s "
-		       "on-fail=fence%s`",
-		       op, r->id, does, r->id, op, keep_timeout(ms, timeout, sizeof timeout));
+		cf_report(out, CF_ERROR,
+			  "on-fail = ignore of the %s of %s: %s; `pcs resource update %s op %s "
+			  "on-fail=fence%s`",
+			  op, r->id, does, r->id, op, keep_timeout(ms, timeout, sizeof timeout));
 	else
-		cf_say(out, CF_ERROR,
-		       "on-fail = ignore of the %s of %s (from op_defaults): %s; `pcs resource op "
-		       "defaults update on-fail=`",
-		       op, r->id, does);
+		cf_report(out, CF_ERROR,
+			  "on-fail = ignore of the %s of %s (from op_defaults): %s; `pcs resource "
+			  "op defaults update on-fail=`",
+			  op, r->id, does);
 }
 
 static void check_failures(const struct cf_facts *f, const struct cf_resource *r,
@@ -189,35 +190,36 @@ static void check_failures(const struct cf_facts *f, const struct cf_resource *r
 static void check_rules(const struct cf_facts *f, struct cf_findings *out)
 {
 	if (f->cib->rules)
-		cf_say(out, CF_WARNING,
-		       "set %s%s: values that depend on a rule are not checked here, but fencing "
-		       "that is off at times is an error; make sure that the set does not change "
-		       "fencing or the units' resources: `cibadmin -Q -A \"//*[@id='%s']\"`",
-		       f->cib->ruled, f->cib->rules > 1 ? ", and others with a rule" : "",
-		       f->cib->ruled);
+		cf_report(out, CF_WARNING,
+			  "set %s%s: values that depend on a rule are not checked here, but "
+			  "fencing that is off at times is an error; make sure that the set does "
+			  "not change fencing or the units' resources: `cibadmin -Q -A "
+			  "\"//*[@id='%s']\"`",
+			  f->cib->ruled, f->cib->rules > 1 ? ", and others with a rule" : "",
+			  f->cib->ruled);
 }
 
 /* Without these the VM could start where its copy is not promoted, which may be an old one. */
 static void check_bound(const struct cf_resource *vm, struct cf_findings *out)
 {
 	if (vm->copy[0] && !vm->together)
-		cf_say(out, CF_ERROR,
-		       "%s and %s: no colocation (with the role Promoted, INFINITY) keeps the VM "
-		       "where its copy is promoted: it could start on an old one; `pcs constraint "
-		       "colocation add %s with Promoted %s score=INFINITY`",
-		       vm->id, vm->copy, vm->id, vm->copy);
+		cf_report(out, CF_ERROR,
+			  "%s and %s: no colocation (with the role Promoted, INFINITY) keeps the "
+			  "VM where its copy is promoted: it could start on an old one; `pcs "
+			  "constraint colocation add %s with Promoted %s score=INFINITY`",
+			  vm->id, vm->copy, vm->id, vm->copy);
 	if (vm->copy[0] && !vm->after)
-		cf_say(out, CF_ERROR,
-		       "%s and %s: no order (mandatory) starts the VM after the promotion: it "
-		       "could start before its copy may be used; `pcs constraint order promote %s "
-		       "then start %s`",
-		       vm->id, vm->copy, vm->copy, vm->id);
+		cf_report(out, CF_ERROR,
+			  "%s and %s: no order (mandatory) starts the VM after the promotion: it "
+			  "could start before its copy may be used; `pcs constraint order promote "
+			  "%s then start %s`",
+			  vm->id, vm->copy, vm->copy, vm->id);
 	else if (vm->copy[0] && !vm->before)
-		cf_say(out, CF_WARNING,
-		       "%s and %s: no order stops the VM before the demotion: its guest could lose "
-		       "its disk while it shuts down; `pcs constraint order stop %s then demote %s "
-		       "symmetrical=false`",
-		       vm->id, vm->copy, vm->id, vm->copy);
+		cf_report(out, CF_WARNING,
+			  "%s and %s: no order stops the VM before the demotion: its guest could "
+			  "lose its disk while it shuts down; `pcs constraint order stop %s then "
+			  "demote %s symmetrical=false`",
+			  vm->id, vm->copy, vm->id, vm->copy);
 }
 
 static void check_resource(const struct cf_facts *f, const struct cf_resource *r,
@@ -245,10 +247,10 @@ void cf_check_operations(const struct cf_facts *f, struct cf_findings *out)
 		check_start(r, out);
 		check_failures(f, r, out);
 		if (!u && r->unit[0])
-			cf_say(out, CF_WARNING,
-			       "resource %s belongs to unit '%s', which has no file on this host: "
-			       "it can't run here; copy the file from the other host",
-			       r->id, r->unit);
+			cf_report(out, CF_WARNING,
+				  "resource %s belongs to unit '%s', which has no file on this "
+				  "host: it can't run here; copy the file from the other host",
+				  r->id, r->unit);
 		if (u && u < f->unit + f->named)
 			check_resource(f, r, u, out);
 	}

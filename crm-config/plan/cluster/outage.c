@@ -22,9 +22,10 @@ void cf_check_outage(const struct cf_facts *f, struct cf_findings *out)
 	/* Only what `vmtwin setup` would change is worth a warning. */
 	bool due = obstacle && f->model && f->model->site.has_file && cf_uses_vmtwin(f) &&
 		   f->corosync->node_count == CF_HOSTS && !cf_outage_obstacle(f->cib, f->host);
-	cf_say(out, due ? CF_WARNING : CF_OK,
-	       "the hosts have one ring: when its switch is away, %s%s. A direct cable keeps them "
-	       "running: `pcs cluster link add %s=ADDRESS %s=ADDRESS`",
-	       obstacle ? "VMs may be restarted, because " : "all VMs stand still until it is back",
-	       obstacle ? obstacle : "", f->unit[0].hosts[0], f->unit[0].hosts[1]);
+	cf_report(out, due ? CF_WARNING : CF_OK,
+		  "the hosts have one ring: when its switch is away, %s%s. A direct cable keeps "
+		  "them running: `pcs cluster link add %s=ADDRESS %s=ADDRESS`",
+		  obstacle ? "VMs may be restarted, because "
+			   : "all VMs stand still until it is back",
+		  obstacle ? obstacle : "", f->unit[0].hosts[0], f->unit[0].hosts[1]);
 }

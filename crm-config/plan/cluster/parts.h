@@ -26,9 +26,9 @@ void cf_sum_end(struct cf_sum *s);
  * Adds a finding with a printf-formatted text to out. If the list is full, it replaces a less
  * severe finding, or is only counted.
  */
-void cf_say(struct cf_findings *out, enum cf_severity severity, const char *fmt, ...)
+void cf_report(struct cf_findings *out, enum cf_severity severity, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
-/* Adds a finding like cf_say(), with the command that corrects it. Readiness offers it too. */
+/* Adds a finding like cf_report(), with the command that corrects it. Readiness offers it too. */
 void cf_advise(struct cf_findings *out, enum cf_severity severity, const char *command,
 	       const char *fmt, ...) __attribute__((format(printf, 4, 5)));
 
@@ -99,6 +99,6 @@ void cf_check_outage(const struct cf_facts *f, struct cf_findings *out);
  */
 void cf_check_failover(const struct cf_facts *f, struct cf_findings *out);
 /* Adds warnings to out for the administrator's groups and constraints that would keep a VM off. */
-void cf_check_company(const struct cf_facts *f, struct cf_findings *out);
+void cf_check_obstacles(const struct cf_facts *f, struct cf_findings *out);
 
 #endif

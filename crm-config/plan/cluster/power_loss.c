@@ -46,8 +46,8 @@ void cf_check_power_loss(const struct cf_facts *f, struct cf_findings *out)
 		drbd |= u->drbd;
 	}
 	if (bmc_only)
-		cf_say(out, CF_WARNING, "%s",
-		       drbd ? VT_BMC_RISK ". With DRBD, only a switchable power strip as a second "
-					  "fencing level changes that"
-			    : VT_BMC_NOTE);
+		cf_report(out, CF_WARNING, "%s",
+			  drbd ? VT_BMC_RISK ". With DRBD, only a switchable power strip as a "
+					     "second fencing level changes that"
+			       : VT_BMC_NOTE);
 }

@@ -30,7 +30,7 @@ static int first_error(const struct cf_findings *found, struct vt_fail *fail)
 	return 0;
 }
 
-int cf_model_times_fit(const struct cf_model *m, const struct cf_unit *u, struct vt_fail *fail)
+int cf_model_check_times(const struct cf_model *m, const struct cf_unit *u, struct vt_fail *fail)
 {
 	struct cf_corosync *c = calloc(1, sizeof *c);
 	struct cf_findings *found = calloc(1, sizeof *found);

@@ -145,8 +145,7 @@ static const char *damage_to(const char *text)
 	for (; *text; text++) {
 		if (*text & 0x80)
 			return "damages characters that are not ASCII: it would write &#...; "
-			       "instead "
-			       "of them";
+			       "instead of them";
 		if (*text == '\\' && (!text[1] || text[1] == '"'))
 			return "can't read a backslash at the end of a value or before a quotation "
 			       "mark";
@@ -166,7 +165,7 @@ static const xmlNode *damaged(const xmlNode *n)
 	return NULL;
 }
 
-int cf_crm_can(const xmlDoc *doc, struct vt_fail *fail)
+int cf_crm_check_values(const xmlDoc *doc, struct vt_fail *fail)
 {
 	const xmlNode *n = damaged(cf_configuration(doc));
 	if (!n)

@@ -163,7 +163,7 @@ static void put_paths(FILE *out, const struct cf_site *site, const struct cf_uni
 	fputs("\t}\n", out);
 }
 
-int cf_drbd_fits(const struct cf_site *site, const struct cf_unit *u, struct vt_fail *fail)
+int cf_drbd_check_unit(const struct cf_site *site, const struct cf_unit *u, struct vt_fail *fail)
 {
 	if (!u->conf.drbd)
 		return vt_fail(fail, -EINVAL,

@@ -11,10 +11,11 @@
 void cf_emit_cib(FILE *out, const xmlDoc *doc);
 /* Prints doc, a result of cf_cib_build(), as pcs commands for a shell. */
 void cf_emit_pcs(FILE *out, const xmlDoc *doc);
-/* Prints doc, a result of cf_cib_build(), as input for `crm configure`. See cf_crm_can(). */
+/* Prints doc, a result of cf_cib_build(), as input for `crm configure`. See cf_crm_check_values().
+ */
 void cf_emit_crm(FILE *out, const xmlDoc *doc);
 /* Checks that crmsh can take all values in doc. Returns 0, or -ENOTSUP with the value in fail. */
-int cf_crm_can(const xmlDoc *doc, struct vt_fail *fail);
+int cf_crm_check_values(const xmlDoc *doc, struct vt_fail *fail);
 /* Prints the site's corosync.conf(5). Returns 0, or -EINVAL with fail if no ring is configured. */
 int cf_emit_corosync(FILE *out, const struct cf_model *m, struct vt_fail *fail);
 /* DRBD's kernel module, for which a resource is written. By rings: 8.4 with one, 9 with several,
@@ -31,8 +32,8 @@ const char *cf_drbd_script(enum cf_drbd module, bool unfence);
  * Checks that a DRBD resource file can be generated for the unit. Returns 0, or -EINVAL with the
  * reason in fail if its storage is not DRBD, drbdadm reserves its name, or no ring is configured.
  */
-int cf_drbd_fits(const struct cf_site *site, const struct cf_unit *u, struct vt_fail *fail);
-/* Prints the unit's resource file for /etc/drbd.d. cf_drbd_fits() must have succeeded. */
+int cf_drbd_check_unit(const struct cf_site *site, const struct cf_unit *u, struct vt_fail *fail);
+/* Prints the unit's resource file for /etc/drbd.d. cf_drbd_check_unit() must have succeeded. */
 void cf_emit_drbd(FILE *out, const struct cf_site *site, const struct cf_unit *u,
 		  enum cf_drbd module);
 /* Prints the part of vmtwind.conf(5) that follows from the unit files: the witnesses. */

@@ -72,20 +72,20 @@ static int bad(struct parser *p, const char *what, const char *text)
  * wrong. */
 static int check_lookalikes(struct parser *p, const char *text)
 {
-	const char *odd = vt_text_lookalike(text, 1);
-	return odd ? vt_fail(p->fail, -EINVAL,
-			     "%s:%u: there is %s in '%.64s', and corosync takes it for a letter; "
-			     "type the line anew",
-			     p->path, p->line, odd, text)
-		   : 0;
+	const char *lookalike = vt_text_lookalike(text, 1);
+	return lookalike ? vt_fail(p->fail, -EINVAL,
+				   "%s:%u: there is %s in '%.64s', and corosync takes it for a "
+				   "letter; type the line anew",
+				   p->path, p->line, lookalike, text)
+			 : 0;
 }
 
 static int take_number(struct parser *p, const char *value, uint32_t *out)
 {
 	size_t n = strlen(value);
-	int odd = check_lookalikes(p, value);
-	if (odd < 0)
-		return odd;
+	int lookalike_rc = check_lookalikes(p, value);
+	if (lookalike_rc < 0)
+		return lookalike_rc;
 	if (n == 0 || n > NUMBER_DIGITS || strspn(value, "0123456789") != n)
 		return bad(p, "must be a whole number", value);
 	*out = (uint32_t)strtoul(value, NULL, 10);
@@ -117,9 +117,9 @@ static int take_node(struct parser *p, const char *key, const char *value)
 static int take_pair(struct parser *p, const char *key, const char *value)
 {
 	char *base = (char *)p->conf;
-	int odd = check_lookalikes(p, key);
-	if (odd < 0)
-		return odd;
+	int lookalike_rc = check_lookalikes(p, key);
+	if (lookalike_rc < 0)
+		return lookalike_rc;
 	if (strcmp(p->section, "nodelist.node") == 0)
 		return take_node(p, key, value);
 	for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {

@@ -65,7 +65,7 @@ static const char *option_behind_comma(const char *value)
 	return NULL;
 }
 
-static int look_at_value(const struct cf_option *o, bool quoted, struct vt_fail *fail)
+static int check_value(const struct cf_option *o, bool quoted, struct vt_fail *fail)
 {
 	const char *other = quoted ? NULL : option_behind_comma(o->value);
 	if (!o->value[0])
@@ -108,7 +108,7 @@ static int add_option(struct cf_power *p, const char *text, bool quoted, struct 
 	for (unsigned i = 0; i + 1 < p->options; i++)
 		if (strcmp(p->option[i].name, o->name) == 0)
 			return vt_fail(fail, -EINVAL, "an option is given twice: %s", o->name);
-	return look_at_value(o, quoted, fail);
+	return check_value(o, quoted, fail);
 }
 
 /* host is one of a list of hosts, or of a map HOST:PLUG;... */
@@ -207,7 +207,7 @@ static bool same_machine(const struct cf_power *a, const struct cf_power *b)
 		      or_nothing(cf_power_option(b, "ipport"))) == 0;
 }
 
-int cf_model_powers_fit(const struct cf_site *site, struct vt_fail *fail)
+int cf_model_check_power_devices(const struct cf_site *site, struct vt_fail *fail)
 {
 	for (int l = 0; l < CF_FENCE_LEVELS; l++)
 		for (int h = 0; h < CF_HOSTS; h++)
@@ -238,14 +238,14 @@ static const struct cf_unit *a_drbd_unit(const struct cf_model *m)
 	return NULL;
 }
 
-bool cf_model_fences_itself(const struct cf_model *m)
+bool cf_model_uses_fence_vmtwin(const struct cf_model *m)
 {
 	if (a_drbd_unit(m))
 		return false;
 	return m->site.device_host[0] || m->site.witness[0] || m->site.allow_unfenced;
 }
 
-int cf_model_can_fence(const struct cf_model *m, struct vt_fail *fail)
+int cf_model_check_fencing(const struct cf_model *m, struct vt_fail *fail)
 {
 	const struct cf_site *site = &m->site;
 	for (int i = 0; i < CF_HOSTS; i++) {
@@ -260,7 +260,7 @@ int cf_model_can_fence(const struct cf_model *m, struct vt_fail *fail)
 				       "fence_vmtwin relies on leases, which DRBD does not have; "
 				       "power fencing is needed: fence.%s = AGENT OPTIONS",
 				       site->host[i], drbd->conf.name, site->host[i]);
-		if (!site->power[0][i].agent[0] && !cf_model_fences_itself(m))
+		if (!site->power[0][i].agent[0] && !cf_model_uses_fence_vmtwin(m))
 			return vt_fail(fail, -EPERM,
 				       "%s can't be fenced: if it stops answering, nobody can find "
 				       "out whether its VMs are still running. Add to a unit file: "

@@ -69,7 +69,7 @@ static int witness_fits(const struct cf_site *site, struct vt_fail *fail)
 }
 
 /* The VM is a resource of that id, and ids don't begin with a digit. */
-int cf_unit_name_fits(const char *name, struct vt_fail *fail)
+int cf_unit_check_name(const char *name, struct vt_fail *fail)
 {
 	if (isdigit((unsigned char)name[0]))
 		return vt_fail(fail, -EINVAL,
@@ -89,7 +89,7 @@ static int ids_fit(const struct cf_model *m, struct vt_fail *fail)
 {
 	for (unsigned i = 0; i < m->units; i++) {
 		const char *name = m->unit[i].conf.name;
-		if (cf_unit_name_fits(name, fail) < 0)
+		if (cf_unit_check_name(name, fail) < 0)
 			return -EINVAL;
 		for (unsigned k = 0; k < m->units; k++)
 			if (vt_unit_has_resource(m->unit[k].conf.name, name))
@@ -162,7 +162,7 @@ static int starts_fit(const struct cf_model *m, struct vt_fail *fail)
 		     : 0;
 }
 
-int cf_model_fits(const struct cf_model *m, struct vt_fail *fail)
+int cf_model_validate(const struct cf_model *m, struct vt_fail *fail)
 {
 	int rc = ids_fit(m, fail);
 	if (rc == 0)
@@ -171,5 +171,5 @@ int cf_model_fits(const struct cf_model *m, struct vt_fail *fail)
 		rc = rings_fit(&m->site, fail);
 	if (rc == 0)
 		rc = witness_fits(&m->site, fail);
-	return rc < 0 ? rc : cf_model_powers_fit(&m->site, fail);
+	return rc < 0 ? rc : cf_model_check_power_devices(&m->site, fail);
 }

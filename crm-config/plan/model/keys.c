@@ -58,7 +58,7 @@ static bool is_host(const char *text)
 /* ---- keys of the hosts ----------------------------------------------------------------------- */
 
 /* One of a ring: a number, at which the other host can reach this one. */
-static int look_at_address(struct cf_model_reader *r, const char *key, const char *text)
+static int check_address(struct cf_model_reader *r, const char *key, const char *text)
 {
 	struct in6_addr number;
 	const char *fault = vt_address_fault(text);
@@ -69,8 +69,8 @@ static int look_at_address(struct cf_model_reader *r, const char *key, const cha
 	if (!fault)
 		return 0;
 	return vt_fail(r->fail, -EINVAL,
-		       "%s: %s: '%s' %s: the other host could not reach it there; give the "
-		       "address of the interface in that network",
+		       "%s: %s: '%s' %s: the other host could not reach it there; give the address "
+		       "of the interface in that network",
 		       VT_PLACE(r->path, r->line), key, text, fault);
 }
 
@@ -89,7 +89,7 @@ static int read_ring(void *reader, const char *key, const char *value)
 	for (int i = 0; i < CF_HOSTS; i++) {
 		if (!word(&at, address[i], CF_ADDRESS_MAX))
 			return bad(r, key, value, "too long for an address");
-		int rc = look_at_address(r, key, address[i]);
+		int rc = check_address(r, key, address[i]);
 		if (rc < 0)
 			return rc;
 	}
@@ -205,7 +205,7 @@ static int read_ping(void *reader, const char *key, const char *value)
 		if (!word(&at, address, sizeof address) || !is_host(address))
 			return bad(r, key, value,
 				   "must be addresses or names, separated by spaces, or none");
-	if (cf_ping_fits(value, &why) < 0)
+	if (cf_ping_check_list(value, &why) < 0)
 		return vt_fail(r->fail, -EINVAL, "%s: %s", VT_PLACE(r->path, r->line), why.text);
 	return put(r, r->unit->ping, sizeof r->unit->ping, key, value);
 }
@@ -303,7 +303,7 @@ void cf_keys_preset_unit(struct cf_model_reader *r)
 	preset(r, false);
 }
 
-void cf_keys_hasten_site(struct cf_site *site)
+void cf_keys_preset_fast_timing(struct cf_site *site)
 {
 	for (const struct row *row = rows; row < rows + ROWS; row++)
 		if (row->of_site)
@@ -330,20 +330,20 @@ static int site_pair(struct cf_model_reader *r, const struct row *row, const cha
 {
 	char text[CF_VALUE_MAX * 2];
 	in_order(r, key, value, text, sizeof text);
-	for (unsigned i = 0; i < r->saids; i++) {
-		const struct cf_said *s = &r->said[i];
+	for (unsigned i = 0; i < r->site_keys; i++) {
+		const struct cf_site_key *s = &r->site_key[i];
 		if (strcmp(s->key, key) != 0)
 			continue;
 		if (strcmp(s->value, text) == 0)
 			return 0;
 		return vt_fail(r->fail, -EINVAL,
-			       "%s: %s differs from %s; this setting applies to both hosts: "
-			       "set it in one file only, or to the same value in all files",
+			       "%s: %s differs from %s; this setting applies to both hosts: set it "
+			       "in one file only, or to the same value in all files",
 			       VT_PLACE(r->path, r->line), key, VT_PLACE(s->path, s->line));
 	}
-	if (r->saids == CF_SITE_KEYS_MAX)
+	if (r->site_keys == CF_SITE_KEYS_MAX)
 		return bad(r, key, value, "too many keys");
-	struct cf_said *s = &r->said[r->saids++];
+	struct cf_site_key *s = &r->site_key[r->site_keys++];
 	s->line = r->line;
 	int rc = put(r, s->key, sizeof s->key, key, key);
 	if (rc == 0)

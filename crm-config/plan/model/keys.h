@@ -10,7 +10,7 @@
 #define CF_SITE_KEYS_MAX 64
 
 /* A site-wide key, and where it was first set. Other files must give it the same value. */
-struct cf_said {
+struct cf_site_key {
 	char key[VT_HOST_NAME_MAX + 16], value[CF_VALUE_MAX];
 	char path[VT_PATH_MAX];
 	unsigned line;
@@ -23,14 +23,14 @@ struct cf_model_reader {
 	const char *path;
 	unsigned line;
 	struct vt_fail *fail;
-	unsigned saids;
-	struct cf_said said[CF_SITE_KEYS_MAX];
+	unsigned site_keys;
+	struct cf_site_key site_key[CF_SITE_KEYS_MAX];
 };
 
 /* Sets the site's keys in r->m to their defaults. Call it once, before any file is read. */
 void cf_keys_preset_site(struct cf_model_reader *r);
 /* Applies the defaults of `timing = fast` to the site's keys. */
-void cf_keys_hasten_site(struct cf_site *site);
+void cf_keys_preset_fast_timing(struct cf_site *site);
 /* Sets the keys of r->unit to their defaults. Call it before the unit's file is read. */
 void cf_keys_preset_unit(struct cf_model_reader *r);
 /*

@@ -27,8 +27,8 @@ static int same_hosts(struct cf_model_reader *r)
 	    (strcmp(host[0], site->host[0]) == 0 && strcmp(host[1], site->host[1]) == 0))
 		return 0;
 	return vt_fail(r->fail, -EINVAL,
-		       "%s: its hosts are %s and %s, those of %s%s are %s and %s: all units of "
-		       "a cluster must have the same two hosts",
+		       "%s: its hosts are %s and %s, those of %s%s are %s and %s: all units of a "
+		       "cluster must have the same two hosts",
 		       r->path, host[0], host[1], site->has_file ? "the site's file" : "unit ",
 		       site->has_file ? "" : r->m->unit[0].conf.name, site->host[0], site->host[1]);
 }
@@ -147,12 +147,12 @@ int cf_model_end(struct cf_model_reader *r, struct vt_fail *fail)
 		return vt_fail(fail, -ENOENT, "there is no unit");
 	m->site.allow_unfenced &= m->units > 0;
 	if (m->site.fast)
-		cf_keys_hasten_site(&m->site);
+		cf_keys_preset_fast_timing(&m->site);
 	if (m->site.witness_all && !m->site.witness[0])
 		return vt_fail(fail, -EINVAL,
 			       "witness_need = all, but no witness that answers a ping or a "
 			       "connection is configured");
-	return cf_model_fits(m, fail);
+	return cf_model_validate(m, fail);
 }
 
 static int add_file(struct cf_model_reader *r, const char *dir, const char *name, char *text,

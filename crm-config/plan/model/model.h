@@ -78,7 +78,7 @@ struct cf_model {
  * Loads the site file and all unit files of dir into m, which is large and belongs on the heap.
  * site_path may be NULL or name a missing file; then there must be at least one unit. Units must
  * differ in directory, domain and port. Whether the hosts can be fenced is left to
- * cf_model_can_fence().
+ * cf_model_check_fencing().
  *
  * Returns 0, or a negative errno if a file is unreadable, wrong, or contradicts another; fail then
  * names the file, the line and the remedy.
@@ -99,17 +99,17 @@ const char *cf_site_path(const char *given, const char *dir);
  * Checks that each host can be fenced, or that every unit accepts a fork. Returns 0, or -EPERM, and
  * fail says what to add.
  */
-int cf_model_can_fence(const struct cf_model *m, struct vt_fail *fail);
+int cf_model_check_fencing(const struct cf_model *m, struct vt_fail *fail);
 /*
  * Returns true if the cluster gets a fence_vmtwin device: no unit uses DRBD, and the site has a
  * quorum device, a witness, or allow_unfenced in all units.
  */
-bool cf_model_fences_itself(const struct cf_model *m);
+bool cf_model_uses_fence_vmtwin(const struct cf_model *m);
 /*
  * Checks a fully read model for contradictions among names, start order, rings, witnesses and power
  * devices. Returns 0, or -EINVAL with the reason in fail.
  */
-int cf_model_fits(const struct cf_model *m, struct vt_fail *fail);
+int cf_model_validate(const struct cf_model *m, struct vt_fail *fail);
 /*
  * Parses host's fence device into p, which must be zeroed. value is "AGENT NAME=VALUE ...", as
  * after `pcs stonith create NAME`. Returns 0, or -EINVAL with the reason in fail.
@@ -119,7 +119,7 @@ int cf_power_parse(struct cf_power *p, const char *value, const char *host, stru
  * Checks that each BMC that is selected by address has one, and that the two hosts do not share it.
  * Returns 0, or -EINVAL with the device in fail.
  */
-int cf_model_powers_fit(const struct cf_site *site, struct vt_fail *fail);
+int cf_model_check_power_devices(const struct cf_site *site, struct vt_fail *fail);
 /* What is known of a fence agent's device. A later kind of BMC is also the earlier ones. */
 enum cf_bmc {
 	CF_NO_BMC,	   /* or an unknown agent, which gets the benefit of the doubt */
@@ -148,14 +148,14 @@ const char *cf_ping_mistake(const char *list, char word[CF_ADDRESS_MAX]);
  * Checks that a require_ping list can work. One usable word is enough, so that a typing mistake
  * beside it does not make the file unreadable. Returns 0, or -EINVAL with the reason in fail.
  */
-int cf_ping_fits(const char *list, struct vt_fail *fail);
+int cf_ping_check_list(const char *list, struct vt_fail *fail);
 /* Returns true if u's start_after lists the unit called name. */
 bool cf_unit_starts_after(const struct cf_unit *u, const char *name);
 /*
  * Checks that a unit's name can be a resource id: it has no leading digit and is not reserved for
  * fence devices. Returns 0, or -EINVAL with the reason in fail.
  */
-int cf_unit_name_fits(const char *name, struct vt_fail *fail);
+int cf_unit_check_name(const char *name, struct vt_fail *fail);
 /* Returns the times that corosync will use with a configuration generated from m. */
 struct vt_cluster_timing cf_model_timing(const struct cf_model *m);
 

@@ -15,7 +15,7 @@
 /* ocf:pacemaker:ping tries each address so often, a second and a tenth at least each time, and has
  * that long for all. */
 #define PING_TRIES 3
-#define PING_LEAST_MS 1100
+#define PING_MIN_MS 1100
 #define PING_LIMIT_MS 60000
 
 bool cf_ping_next(const char **at, char word[CF_ADDRESS_MAX])
@@ -98,18 +98,18 @@ const char *cf_ping_mistake(const char *list, char word[CF_ADDRESS_MAX])
 
 static int time_fits(const char *list, unsigned count, struct vt_fail *fail)
 {
-	unsigned ms = count * PING_TRIES * PING_LEAST_MS;
+	unsigned ms = count * PING_TRIES * PING_MIN_MS;
 	if (ms <= PING_LIMIT_MS)
 		return 0;
 	return vt_fail(fail, -EINVAL,
 		       "require_ping = '%.80s...': %u addresses x %d tries x %.1f s = %.1f s when "
 		       "none answers, but the operation has %d s: it would fail instead of "
 		       "reporting; give at most %d addresses",
-		       list, count, PING_TRIES, PING_LEAST_MS / 1000.0, ms / 1000.0,
-		       PING_LIMIT_MS / 1000, PING_LIMIT_MS / PING_TRIES / PING_LEAST_MS);
+		       list, count, PING_TRIES, PING_MIN_MS / 1000.0, ms / 1000.0,
+		       PING_LIMIT_MS / 1000, PING_LIMIT_MS / PING_TRIES / PING_MIN_MS);
 }
 
-int cf_ping_fits(const char *list, struct vt_fail *fail)
+int cf_ping_check_list(const char *list, struct vt_fail *fail)
 {
 	char word[CF_ADDRESS_MAX];
 	unsigned count = 0, usable = 0;

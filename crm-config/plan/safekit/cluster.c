@@ -295,22 +295,22 @@ static void report_lan(struct sk_import *m, const struct sk_elem *e)
 	if (!lan || !name)
 		return;
 	if (lan->ring >= 0)
-		sk_say_attr(m, SK_TAKEN, e, name, " as ring%d", lan->ring);
+		sk_report_attr(m, SK_TAKEN, e, name, " as ring%d", lan->ring);
 	else if (!lan->addr[0] || !lan->addr[1])
-		sk_say_attr(m, SK_LEFT, e, name,
-			    ": add a ring yourself instead: %s has no address in it",
-			    m->plan.host[lan->addr[0] ? 1 : 0]);
+		sk_report_attr(m, SK_LEFT, e, name,
+			       ": add a ring yourself instead: %s has no address in it",
+			       m->plan.host[lan->addr[0] ? 1 : 0]);
 	else if (sk_not_a_ring(m, lan)) {
-		sk_say_attr(m, SK_LEFT, e, name,
-			    ": add a ring yourself instead, if the cluster should have another "
-			    "one: %s",
-			    sk_not_a_ring(m, lan));
+		sk_report_attr(m, SK_LEFT, e, name,
+			       ": add a ring yourself instead, if the cluster should have another "
+			       "one: %s",
+			       sk_not_a_ring(m, lan));
 		ask_for_numbers(m, lan);
 	} else
-		sk_say_attr(m, SK_LEFT, e, name,
-			    ": add ring%u = %s %s instead, if the cluster should use it: no "
-			    "heartbeat of the module uses this network",
-			    m->plan.rings, lan->addr[0], lan->addr[1]);
+		sk_report_attr(m, SK_LEFT, e, name,
+			       ": add ring%u = %s %s instead, if the cluster should use it: no "
+			       "heartbeat of the module uses this network",
+			       m->plan.rings, lan->addr[0], lan->addr[1]);
 }
 
 static void report_node(struct sk_import *m, const struct sk_elem *e)
@@ -319,22 +319,22 @@ static void report_node(struct sk_import *m, const struct sk_elem *e)
 	const char *name = sk_value(m->doc, e, "name"), *addr = sk_value(m->doc, e, "addr");
 	bool ours = strcmp(name, m->plan.host[0]) == 0 || strcmp(name, m->plan.host[1]) == 0;
 	if (!ours)
-		sk_say(m, SK_LEFT, e->line,
-		       "node name=\"%s\" addr=\"%s\": no action needed: it is not one of the two "
-		       "hosts",
-		       name, addr);
+		sk_report(m, SK_LEFT, e->line,
+			  "node name=\"%s\" addr=\"%s\": no action needed: it is not one of the "
+			  "two hosts",
+			  name, addr);
 	else if (lan && lan->ring >= 0)
-		sk_say(m, SK_TAKEN, e->line,
-		       "node name=\"%s\" addr=\"%s\" as one of hosts, and of ring%d", name, addr,
-		       lan->ring);
+		sk_report(m, SK_TAKEN, e->line,
+			  "node name=\"%s\" addr=\"%s\" as one of hosts, and of ring%d", name, addr,
+			  lan->ring);
 	else
-		sk_say(m, SK_CHANGED, e->line,
-		       "node name=\"%s\" addr=\"%s\" is one of hosts only, because the lan is no "
-		       "ring",
-		       name, addr);
+		sk_report(m, SK_CHANGED, e->line,
+			  "node name=\"%s\" addr=\"%s\" is one of hosts only, because the lan is "
+			  "no ring",
+			  name, addr);
 }
 
-static bool told_already(const struct sk_doc *doc, const struct sk_elem *e, const char *attr)
+static bool already_reported(const struct sk_doc *doc, const struct sk_elem *e, const char *attr)
 {
 	return (is_lan(doc, e) && strcmp(attr, "name") == 0) ||
 	       (is_node(doc, e) && (strcmp(attr, "name") == 0 || strcmp(attr, "addr") == 0));
@@ -346,27 +346,27 @@ static void report_others(struct sk_import *m, const struct sk_elem *e)
 		     (is(e, "lans") && is(sk_parent(m->doc, e), "cluster"));
 	char tag[200];
 	if (is(e, "macro"))
-		sk_say(m, SK_TAKEN, e->line, "%s: its value replaces its name",
-		       sk_tag(m->doc, e, tag, sizeof tag));
+		sk_report(m, SK_TAKEN, e->line, "%s: its value replaces its name",
+			  sk_tag(m->doc, e, tag, sizeof tag));
 	else if (!known)
-		sk_say(m, SK_LEFT, e->line,
-		       "%s: find out what it is for: this program does not know it",
-		       sk_tag(m->doc, e, tag, sizeof tag));
+		sk_report(m, SK_LEFT, e->line,
+			  "%s: find out what it is for: this program does not know it",
+			  sk_tag(m->doc, e, tag, sizeof tag));
 	else if (e->attrs == 0)
-		sk_say(m, SK_TAKEN, e->line, "<%s> with its contents", e->name);
+		sk_report(m, SK_TAKEN, e->line, "<%s> with its contents", e->name);
 	for (unsigned i = 0; known && i < e->attrs; i++) {
 		const struct sk_attr *a = &m->doc->attr[e->first + i];
 		if (is_node(m->doc, e) && strcmp(a->name, "laddr") == 0)
-			sk_say_attr(m, SK_LEFT, e, a,
-				    ": no action needed: it is the address on the host's own "
-				    "interface, which a ring needs%s",
-				    vt_address_same(a->value, sk_value(m->doc, e, "addr"))
-					? ", and the same as addr"
-					: "; addr is the one that others see");
-		else if (!told_already(m->doc, e, a->name))
-			sk_say_attr(m, SK_LEFT, e, a,
-				    ": no action needed: it belongs to SafeKit's own console and "
-				    "cluster service; corosync has its own settings");
+			sk_report_attr(m, SK_LEFT, e, a,
+				       ": no action needed: it is the address on the host's own "
+				       "interface, which a ring needs%s",
+				       vt_address_same(a->value, sk_value(m->doc, e, "addr"))
+					   ? ", and the same as addr"
+					   : "; addr is the one that others see");
+		else if (!already_reported(m->doc, e, a->name))
+			sk_report_attr(m, SK_LEFT, e, a,
+				       ": no action needed: it belongs to SafeKit's own console "
+				       "and cluster service; corosync has its own settings");
 	}
 }
 

@@ -71,7 +71,7 @@ struct sk_plan {
 struct sk_import {
 	const struct sk_doc *module, *cluster_doc;
 	const struct sk_doc *doc; /* the one whose lines are reported now */
-	const struct sk_want *want;
+	const struct sk_options *want;
 	struct sk_cluster cluster;
 	struct sk_plan plan;
 	struct sk_result *out;
@@ -85,11 +85,11 @@ enum sk_verdict { SK_TAKEN, SK_CHANGED, SK_LEFT };
  * Adds a line about the given line of m->doc to the report, and counts the verdict. fmt says what
  * was found and what becomes of it; the verdict's word is put in front.
  */
-void sk_say(struct sk_import *m, enum sk_verdict verdict, unsigned line, const char *fmt, ...)
+void sk_report(struct sk_import *m, enum sk_verdict verdict, unsigned line, const char *fmt, ...)
     __attribute__((format(printf, 4, 5)));
-/* Adds a report line like sk_say() that begins with the attribute: `rfs async="second" TEXT`. */
-void sk_say_attr(struct sk_import *m, enum sk_verdict verdict, const struct sk_elem *e,
-		 const struct sk_attr *a, const char *fmt, ...)
+/* Adds a report line like sk_report() that begins with the attribute: `rfs async="second" TEXT`. */
+void sk_report_attr(struct sk_import *m, enum sk_verdict verdict, const struct sk_elem *e,
+		    const struct sk_attr *a, const char *fmt, ...)
     __attribute__((format(printf, 5, 6)));
 /* Returns value for display, or "(not shown)" if name denotes a secret or value contains one. */
 const char *sk_shown(const struct sk_doc *doc, const char *name, const char *value);
@@ -135,7 +135,7 @@ const char *sk_not_a_ring(const struct sk_import *m, const struct sk_lan *lan);
 void sk_cluster_report(struct sk_import *m);
 
 /* Reports how e, the macro or variable VM_NAME, became the domain and the unit's name. */
-void sk_say_name(struct sk_import *m, const struct sk_elem *e);
+void sk_report_name(struct sk_import *m, const struct sk_elem *e);
 
 /*
  * A handler that imports attribute a of element e into the plan, and reports it. a is NULL if e

@@ -99,7 +99,7 @@ static int name_unit(struct sk_import *m)
 			      "VM_NAME '%.80s' can't be turned into a unit's name; add --unit NAME",
 			      p->domain);
 	struct vt_fail why = {.code = 0};
-	if (cf_unit_name_fits(p->unit, &why) < 0)
+	if (cf_unit_check_name(p->unit, &why) < 0)
 		return unit ? vt_fail(m->fail, -EINVAL, "--unit: %s", why.text)
 			    : sk_bad(m, p->domain_line, "VM_NAME '%.80s': %s: --unit NAME",
 				     p->domain, why.text);
@@ -133,9 +133,10 @@ static bool is_path(const char *dir, const char *wanted)
  * behind it or without. */
 static bool is_vm_path(const struct sk_import *m, const char *dir)
 {
-	const struct sk_attr *said = var(m->doc, "VM_PATH"), *macro = sk_macro(m->doc, "VM_PATH");
+	const struct sk_attr *variable = var(m->doc, "VM_PATH"),
+			     *macro = sk_macro(m->doc, "VM_PATH");
 	char joined[2 * SK_VALUE_MAX + 2];
-	if (said && is_path(dir, said->value))
+	if (variable && is_path(dir, variable->value))
 		return true;
 	if (!macro)
 		return false;
@@ -228,7 +229,7 @@ static int import(struct sk_import *m)
 	return sk_plan_text(m);
 }
 
-int sk_map(const struct sk_doc *module, const struct sk_doc *cluster, const struct sk_want *want,
+int sk_map(const struct sk_doc *module, const struct sk_doc *cluster, const struct sk_options *want,
 	   struct sk_result *out, struct vt_fail *fail)
 {
 	size_t len = 0;

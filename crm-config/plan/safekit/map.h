@@ -11,7 +11,7 @@
 #include "crm-config/plan/safekit/safekit.h"
 
 /* The administrator's options for the import. */
-struct sk_want {
+struct sk_options {
 	const char *unit;  /* the unit's name, NULL: from VM_NAME */
 	const char *hosts; /* "A,B", NULL: from cluster.xml */
 	const char *port;  /* of the data link, NULL: 7790 */
@@ -36,7 +36,7 @@ struct sk_result {
  * Returns 0, -ENOMEM, or -EINVAL if the module cannot become a unit or has an invalid value. On
  * error, fail has the reason, and conf and report are NULL. Call sk_result_free() in either case.
  */
-int sk_map(const struct sk_doc *module, const struct sk_doc *cluster, const struct sk_want *want,
+int sk_map(const struct sk_doc *module, const struct sk_doc *cluster, const struct sk_options *want,
 	   struct sk_result *out, struct vt_fail *fail);
 void sk_result_free(struct sk_result *r);
 

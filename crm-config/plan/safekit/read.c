@@ -62,7 +62,7 @@ static unsigned line_of(const struct reader *r, const xmlChar *value)
  * and a unit file. */
 static bool plain(const char *text)
 {
-	return vt_text_look(text, NULL) == VT_TEXT_OK && !strchr(text, '\t');
+	return vt_text_find_invalid(text, NULL) == VT_TEXT_OK && !strchr(text, '\t');
 }
 
 /* "prefix:name" */
@@ -274,10 +274,10 @@ static void on_error(void *ctx, const xmlError *e)
 	if (r->rc != 0 || e->level < XML_ERR_ERROR)
 		return;
 	unsigned line = e->line > 0 ? (unsigned)e->line : line_now(r);
-	const char *odd = vt_text_lookalike(r->text, line);
-	const char *said = e->message ? e->message : "not well-formed";
-	size_t first_line = strcspn(said, "\r\n") + 1;
-	vt_text_line(what, first_line < sizeof what ? first_line : sizeof what, said);
+	const char *lookalike = vt_text_lookalike(r->text, line);
+	const char *message = e->message ? e->message : "not well-formed";
+	size_t first_line = strcspn(message, "\r\n") + 1;
+	vt_text_line(what, first_line < sizeof what ? first_line : sizeof what, message);
 	if (e->code == XML_ERR_INVALID_CHAR || e->code == XML_ERR_INVALID_ENCODING)
 		refuse(r, line,
 		       "not XML in UTF-8: %s; if the file is in another encoding, say so in its "
@@ -285,8 +285,9 @@ static void on_error(void *ctx, const xmlError *e)
 		       what);
 	else
 		refuse(r, line, "not well-formed XML: %s%s%s%s", what,
-		       odd ? "; the line contains " : "", odd ? odd : "",
-		       odd ? ", as text copied from a web page or a PDF may: type the line again"
+		       lookalike ? "; the line contains " : "", lookalike ? lookalike : "",
+		       lookalike
+			   ? ", as text copied from a web page or a PDF may: type the line again"
 			   : "");
 }
 

@@ -217,7 +217,7 @@ static const struct attr_rule *rule_for(const struct sk_elem *e, const char *nam
 }
 
 /* The outermost element around e that is told as a whole, NULL: none. */
-static const struct sk_elem *told_with(const struct sk_import *m, const struct sk_elem *e)
+static const struct sk_elem *reported_with(const struct sk_import *m, const struct sk_elem *e)
 {
 	const struct sk_elem *found = NULL;
 	for (const struct sk_elem *in = sk_parent(m->doc, e); in; in = sk_parent(m->doc, in)) {
@@ -232,14 +232,15 @@ static int apply_attr(struct sk_import *m, const struct sk_elem *e, const struct
 {
 	const struct attr_rule *rule = rule_for(e, a->name);
 	if (!rule) {
-		sk_say_attr(m, SK_LEFT, e, a,
-			    ": find out what it is for: this program does not know the attribute");
+		sk_report_attr(m, SK_LEFT, e, a,
+			       ": find out what it is for: this program does not know the "
+			       "attribute");
 		return 0;
 	}
 	if (rule->take)
 		return rule->take(m, e, a);
 	if (rule->instead)
-		sk_say_attr(m, SK_LEFT, e, a, ": %s", rule->instead);
+		sk_report_attr(m, SK_LEFT, e, a, ": %s", rule->instead);
 	return 0;
 }
 
@@ -249,12 +250,12 @@ static int apply_known(struct sk_import *m, const struct sk_elem *e, const struc
 	if (rule->main && !sk_attr(m->doc, e, rule->main))
 		rc = rule_for(e, rule->main)->take(m, e, NULL);
 	else if (e->attrs == 0)
-		sk_say(m, SK_TAKEN, e->line, "<%s> with its contents", e->name);
+		sk_report(m, SK_TAKEN, e->line, "<%s> with its contents", e->name);
 	for (unsigned i = 0; i < e->attrs && rc == 0; i++)
 		rc = apply_attr(m, e, &m->doc->attr[e->first + i]);
 	if (rc == 0 && e->text)
-		sk_say(m, SK_LEFT, e->line,
-		       "the text in <%s>: no action needed: there should be no text", e->name);
+		sk_report(m, SK_LEFT, e->line,
+			  "the text in <%s>: no action needed: there should be no text", e->name);
 	return rc;
 }
 
@@ -276,7 +277,7 @@ static void ask_for_checker(struct sk_import *m, const struct sk_elem *e, const 
 
 static int apply(struct sk_import *m, const struct sk_elem *e)
 {
-	const struct sk_elem *whole = told_with(m, e);
+	const struct sk_elem *whole = reported_with(m, e);
 	const struct elem_rule *rule = rule_of(m, e);
 	char tag[240];
 	if (!whole && rule && !rule->instead)
@@ -284,14 +285,16 @@ static int apply(struct sk_import *m, const struct sk_elem *e)
 	sk_tag(m->doc, e, tag, sizeof tag);
 	ask_for_checker(m, e, tag);
 	if (whole)
-		sk_say(m, SK_LEFT, e->line, "%s: see line %u, <%s>, which covers this element too",
-		       tag, whole->line, whole->name);
+		sk_report(m, SK_LEFT, e->line,
+			  "%s: see line %u, <%s>, which covers this element too", tag, whole->line,
+			  whole->name);
 	else if (rule)
-		sk_say(m, SK_LEFT, e->line, "%s: %s", tag, rule->instead);
+		sk_report(m, SK_LEFT, e->line, "%s: %s", tag, rule->instead);
 	else
-		sk_say(m, SK_LEFT, e->line,
-		       "%s: find out what it is for: this program does not know the element here",
-		       tag);
+		sk_report(m, SK_LEFT, e->line,
+			  "%s: find out what it is for: this program does not know the element "
+			  "here",
+			  tag);
 	return 0;
 }
 

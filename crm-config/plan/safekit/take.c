@@ -39,15 +39,16 @@ int sk_take_macro(struct sk_import *m, const struct sk_elem *e, const struct sk_
 {
 	const char *value = a ? sk_shown(m->doc, a->value, sk_value(m->doc, e, "value")) : "";
 	if (a && m->plan.name_of_macro && strcmp(a->value, "VM_NAME") == 0)
-		sk_say_name(m, e);
+		sk_report_name(m, e);
 	else if (a && strncmp(a->value, "VM_", 3) != 0 && !sk_macro_used(m->doc, a->value))
-		sk_say(m, SK_LEFT, e->line,
-		       "macro name=\"%s\" value=\"%.200s\": no action needed: nothing refers to it",
-		       a->value, value);
+		sk_report(m, SK_LEFT, e->line,
+			  "macro name=\"%s\" value=\"%.200s\": no action needed: nothing refers to "
+			  "it",
+			  a->value, value);
 	else if (a)
-		sk_say(m, SK_TAKEN, e->line,
-		       "macro name=\"%s\" value=\"%.200s\": its value replaces %%%s%%", a->value,
-		       value, a->value);
+		sk_report(m, SK_TAKEN, e->line,
+			  "macro name=\"%s\" value=\"%.200s\": its value replaces %%%s%%", a->value,
+			  value, a->value);
 	return 0;
 }
 
@@ -63,7 +64,7 @@ int sk_take_mode(struct sk_import *m, const struct sk_elem *e, const struct sk_a
 		return bad_value(m, e, a,
 				 "only a mirror module can become a unit: a farm's hosts all run "
 				 "the application, and a light module replicates nothing");
-	sk_say_attr(m, SK_TAKEN, e, a, " as a unit of two hosts");
+	sk_report_attr(m, SK_TAKEN, e, a, " as a unit of two hosts");
 	return 0;
 }
 
@@ -74,9 +75,10 @@ static int prefer_host(struct sk_import *m, const struct sk_elem *e, const struc
 		return bad_value(m, e, a, "neither alone nor lastprim nor a node's name");
 	if (p->hosts_known && strcmp(a->value, p->host[0]) != 0 &&
 	    strcmp(a->value, p->host[1]) != 0) {
-		sk_say_attr(m, SK_LEFT, e, a,
-			    ": complete prefer in the unit's file instead: it is neither %s nor %s",
-			    p->host[0], p->host[1]);
+		sk_report_attr(m, SK_LEFT, e, a,
+			       ": complete prefer in the unit's file instead: it is neither %s nor "
+			       "%s",
+			       p->host[0], p->host[1]);
 		sk_todo(m, "prefer = none",
 			"the host on which the VM shall run when both can (%s or %s); SafeKit's "
 			"defaultprim was %.80s, which is neither",
@@ -84,8 +86,9 @@ static int prefer_host(struct sk_import *m, const struct sk_elem *e, const struc
 		return 0;
 	}
 	snprintf(p->prefer, sizeof p->prefer, "%s", a->value);
-	sk_say_attr(m, SK_TAKEN, e, a,
-		    " as prefer = %s: the VM goes back there once the data is the same", p->prefer);
+	sk_report_attr(m, SK_TAKEN, e, a,
+		       " as prefer = %s: the VM goes back there once the data is the same",
+		       p->prefer);
 	return 0;
 }
 
@@ -95,11 +98,11 @@ int sk_take_defaultprim(struct sk_import *m, const struct sk_elem *e, const stru
 		return prefer_host(m, e, a);
 	snprintf(m->plan.prefer, sizeof m->plan.prefer, "none");
 	if (a->value[0] == 'a')
-		sk_say_attr(m, SK_TAKEN, e, a, " as prefer = none: the VM stays where it runs");
+		sk_report_attr(m, SK_TAKEN, e, a, " as prefer = none: the VM stays where it runs");
 	else
-		sk_say_attr(m, SK_CHANGED, e, a,
-			    " to prefer = none, because the host with the newest data is always "
-			    "the one that is started, whichever was primary");
+		sk_report_attr(m, SK_CHANGED, e, a,
+			       " to prefer = none, because the host with the newest data is always "
+			       "the one that is started, whichever was primary");
 	return 0;
 }
 
@@ -114,13 +117,13 @@ int sk_take_maxloop(struct sk_import *m, const struct sk_elem *e, const struct s
 		n = n * 10 + (unsigned long)(text[i] - '0');
 	m->plan.restarts = n < 1 ? 1 : n > SK_RESTARTS_HIGH ? SK_RESTARTS_HIGH : (unsigned)n;
 	if (n == m->plan.restarts)
-		sk_say_attr(m, SK_TAKEN, e, a,
-			    " as restarts = %u; after these the VM is started on the other host, "
-			    "not left stopped",
-			    m->plan.restarts);
+		sk_report_attr(m, SK_TAKEN, e, a,
+			       " as restarts = %u; after these the VM is started on the other "
+			       "host, not left stopped",
+			       m->plan.restarts);
 	else
-		sk_say_attr(m, SK_CHANGED, e, a, " to restarts = %u, because it is 1 to %d",
-			    m->plan.restarts, SK_RESTARTS_HIGH);
+		sk_report_attr(m, SK_CHANGED, e, a, " to restarts = %u, because it is 1 to %d",
+			       m->plan.restarts, SK_RESTARTS_HIGH);
 	return 0;
 }
 
@@ -143,20 +146,20 @@ int sk_take_loop_interval(struct sk_import *m, const struct sk_elem *e, const st
 	if (!sk_time_parse(a->value, HOUR_MS, &ms))
 		return bad_time(m, e, a);
 	if (ms == 0) {
-		sk_say_attr(m, SK_CHANGED, e, a,
-			    " to restart_window's default, 24h, because restarts are not counted "
-			    "in no time");
+		sk_report_attr(m, SK_CHANGED, e, a,
+			       " to restart_window's default, 24h, because restarts are not "
+			       "counted in no time");
 		return 0;
 	}
 	m->plan.window_ms = window_of(ms);
 	vt_duration_spell(m->plan.window_ms, text);
 	if (m->plan.window_ms == ms)
-		sk_say_attr(m, SK_TAKEN, e, a, " as restart_window = %s", text);
+		sk_report_attr(m, SK_TAKEN, e, a, " as restart_window = %s", text);
 	else
-		sk_say_attr(m, SK_CHANGED, e, a,
-			    " to restart_window = %s, because it is 1min to %uh, and whole hours "
-			    "if longer than a day",
-			    text, SK_WINDOW_HIGH_H);
+		sk_report_attr(m, SK_CHANGED, e, a,
+			       " to restart_window = %s, because it is 1min to %uh, and whole "
+			       "hours if longer than a day",
+			       text, SK_WINDOW_HIGH_H);
 	return 0;
 }
 
@@ -165,24 +168,24 @@ int sk_take_failover(struct sk_import *m, const struct sk_elem *e, const struct 
 	if (!is_on(a->value) && !is_off(a->value))
 		return bad_value(m, e, a, "neither on nor off");
 	m->plan.manual = is_off(a->value);
-	sk_say_attr(m, SK_TAKEN, e, a, " as failover = %s", m->plan.manual ? "manual" : "auto");
+	sk_report_attr(m, SK_TAKEN, e, a, " as failover = %s", m->plan.manual ? "manual" : "auto");
 	return 0;
 }
 
 int sk_take_boot(struct sk_import *m, const struct sk_elem *e, const struct sk_attr *a)
 {
 	if (is_on(a->value))
-		sk_say_attr(m, SK_LEFT, e, a,
-			    ": run `systemctl enable vmtwind` and `pcs cluster enable --all` "
-			    "instead: units start with the cluster");
+		sk_report_attr(m, SK_LEFT, e, a,
+			       ": run `systemctl enable vmtwind` and `pcs cluster enable --all` "
+			       "instead: units start with the cluster");
 	else if (is_off(a->value))
-		sk_say_attr(m, SK_LEFT, e, a,
-			    ": run `pcs cluster disable --all` instead, or `pcs resource disable` "
-			    "for this VM alone");
+		sk_report_attr(m, SK_LEFT, e, a,
+			       ": run `pcs cluster disable --all` instead, or `pcs resource "
+			       "disable` for this VM alone");
 	else if (strcmp(a->value, "auto") == 0 || strcmp(a->value, "ignore") == 0)
-		sk_say_attr(m, SK_LEFT, e, a,
-			    ": run `pcs cluster enable --all` instead if the cluster should start "
-			    "with the hosts; it then starts what was running");
+		sk_report_attr(m, SK_LEFT, e, a,
+			       ": run `pcs cluster enable --all` instead if the cluster should "
+			       "start with the hosts; it then starts what was running");
 	else
 		return bad_value(m, e, a, "neither on nor off, auto or ignore");
 	return 0;
@@ -200,7 +203,7 @@ static uint32_t within(uint64_t ms, uint32_t low, uint32_t high)
 static const struct sk_attr *longest_timeout(const struct sk_import *m)
 {
 	const struct sk_attr *longest = NULL;
-	uint64_t most = 0, ms;
+	uint64_t max_ms = 0, ms;
 	for (unsigned i = 0; i < m->doc->elems; i++) {
 		const struct sk_elem *e = &m->doc->elem[i];
 		const struct sk_elem *in = sk_parent(m->doc, e);
@@ -210,10 +213,10 @@ static const struct sk_attr *longest_timeout(const struct sk_import *m)
 		const struct sk_attr *a = asks ? sk_attr(m->doc, e, "timeout") : NULL;
 		if (!a || !sk_time_parse(a->value, 1, &ms) ||
 		    (longest && within(ms, SK_TOKEN_LOW_MS, SK_TOKEN_HIGH_MS) <=
-				    within(most, SK_TOKEN_LOW_MS, SK_TOKEN_HIGH_MS)))
+				    within(max_ms, SK_TOKEN_LOW_MS, SK_TOKEN_HIGH_MS)))
 			continue;
 		longest = a;
-		most = ms;
+		max_ms = ms;
 	}
 	return longest;
 }
@@ -229,30 +232,30 @@ int sk_take_timeout(struct sk_import *m, const struct sk_elem *e, const struct s
 	uint32_t token = within(ms, SK_TOKEN_LOW_MS, SK_TOKEN_HIGH_MS);
 	const struct sk_attr *longest = longest_timeout(m);
 	if (longest && longest != a) {
-		sk_say_attr(m, SK_LEFT, e, a,
-			    ": no action needed: there is one token for all networks, and line %u "
-			    "asks for as much or more",
-			    longest->line);
+		sk_report_attr(m, SK_LEFT, e, a,
+			       ": no action needed: there is one token for all networks, and line "
+			       "%u asks for as much or more",
+			       longest->line);
 		return 0;
 	}
 	p->token_ms = token;
 	if (token == ms)
-		sk_say_attr(m, SK_TAKEN, e, a, " as token_ms = %u", token);
+		sk_report_attr(m, SK_TAKEN, e, a, " as token_ms = %u", token);
 	else
-		sk_say_attr(m, SK_CHANGED, e, a,
-			    " to token_ms = %u, because it is %d to %d here: a longer one only "
-			    "makes every failover slower",
-			    token, SK_TOKEN_LOW_MS, SK_TOKEN_HIGH_MS);
+		sk_report_attr(m, SK_CHANGED, e, a,
+			       " to token_ms = %u, because it is %d to %d here: a longer one only "
+			       "makes every failover slower",
+			       token, SK_TOKEN_LOW_MS, SK_TOKEN_HIGH_MS);
 	return 0;
 }
 
-static void say_heartbeat(struct sk_import *m, const struct sk_elem *e, const struct sk_attr *a,
-			  enum sk_verdict verdict, const char *text)
+static void report_heartbeat(struct sk_import *m, const struct sk_elem *e, const struct sk_attr *a,
+			     enum sk_verdict verdict, const char *text)
 {
 	if (a)
-		sk_say_attr(m, verdict, e, a, "%s", text);
+		sk_report_attr(m, verdict, e, a, "%s", text);
 	else
-		sk_say(m, verdict, e->line, "<%s> without a name%s", e->name, text);
+		sk_report(m, verdict, e->line, "<%s> without a name%s", e->name, text);
 }
 
 /* That its network exists was seen when the rings were numbered. */
@@ -271,7 +274,7 @@ int sk_take_heartbeat(struct sk_import *m, const struct sk_elem *e, const struct
 	else
 		snprintf(text, sizeof text, " as ring%d = %s %s", lan->ring, lan->addr[0],
 			 lan->addr[1]);
-	say_heartbeat(m, e, a, lan && lan->ring >= 0 ? SK_TAKEN : SK_LEFT, text);
+	report_heartbeat(m, e, a, lan && lan->ring >= 0 ? SK_TAKEN : SK_LEFT, text);
 	return 0;
 }
 
@@ -279,19 +282,19 @@ int sk_take_ident(struct sk_import *m, const struct sk_elem *e, const struct sk_
 {
 	const struct sk_lan *lan = sk_cluster_lan(m, e);
 	if (strcmp(a->value, "flow") != 0)
-		sk_say_attr(m, SK_LEFT, e, a, ": no action needed: a ring has no name");
+		sk_report_attr(m, SK_LEFT, e, a, ": no action needed: a ring has no name");
 	else if (!lan || lan->ring < 0)
-		sk_say_attr(m, SK_LEFT, e, a,
-			    ": write this network's addresses as ring0 instead: the data goes "
-			    "through the lowest ring that works");
+		sk_report_attr(m, SK_LEFT, e, a,
+			       ": write this network's addresses as ring0 instead: the data goes "
+			       "through the lowest ring that works");
 	else if (lan->ring == 0)
-		sk_say_attr(m, SK_TAKEN, e, a,
-			    " as ring0: the data goes through the lowest ring that works");
+		sk_report_attr(m, SK_TAKEN, e, a,
+			       " as ring0: the data goes through the lowest ring that works");
 	else
-		sk_say_attr(m, SK_CHANGED, e, a,
-			    " to ring%d, because there is an earlier flow: the data goes through "
-			    "the lowest ring that works",
-			    lan->ring);
+		sk_report_attr(m, SK_CHANGED, e, a,
+			       " to ring%d, because there is an earlier flow: the data goes "
+			       "through the lowest ring that works",
+			       lan->ring);
 	return 0;
 }
 
@@ -300,12 +303,12 @@ int sk_take_ident(struct sk_import *m, const struct sk_elem *e, const struct sk_
 int sk_take_async(struct sk_import *m, const struct sk_elem *e, const struct sk_attr *a)
 {
 	if (strcmp(a->value, "none") == 0)
-		sk_say_attr(m, SK_TAKEN, e, a, " as mode = sync");
+		sk_report_attr(m, SK_TAKEN, e, a, " as mode = sync");
 	else
-		sk_say_attr(m, SK_CHANGED, e, a,
-			    " to mode = sync, the strictest one: a write is acknowledged when both "
-			    "hosts have written it. `vmtwin mode UNIT semi` on both hosts "
-			    "corresponds to SafeKit's \"second\"");
+		sk_report_attr(m, SK_CHANGED, e, a,
+			       " to mode = sync, the strictest one: a write is acknowledged when "
+			       "both hosts have written it. `vmtwin mode UNIT semi` on both hosts "
+			       "corresponds to SafeKit's \"second\"");
 	return 0;
 }
 
@@ -321,20 +324,20 @@ static int take_link(struct sk_import *m, const struct sk_elem *e, const struct 
 	if (other && !sk_time_parse(other->value, SECOND_MS, &other_ms))
 		return bad_time(m, e, other);
 	if (other && (other_ms < ms || (other_ms == ms && other < a))) {
-		sk_say_attr(m, SK_LEFT, e, a,
-			    ": no action needed: there is one timeout of the link, and "
-			    "%s=\"%.60s\" is not longer",
-			    other_name, other->value);
+		sk_report_attr(m, SK_LEFT, e, a,
+			       ": no action needed: there is one timeout of the link, and "
+			       "%s=\"%.60s\" is not longer",
+			       other_name, other->value);
 		return 0;
 	}
 	m->plan.link_ms = within(ms, SK_LINK_LOW_MS, SK_LINK_HIGH_MS);
 	if (m->plan.link_ms == ms)
-		sk_say_attr(m, SK_TAKEN, e, a, " as link_timeout_ms = %u", m->plan.link_ms);
+		sk_report_attr(m, SK_TAKEN, e, a, " as link_timeout_ms = %u", m->plan.link_ms);
 	else
-		sk_say_attr(m, SK_CHANGED, e, a,
-			    " to link_timeout_ms = %u, because it is %d to %d here: the VM stands "
-			    "still for this time when the other host stops answering",
-			    m->plan.link_ms, SK_LINK_LOW_MS, SK_LINK_HIGH_MS);
+		sk_report_attr(m, SK_CHANGED, e, a,
+			       " to link_timeout_ms = %u, because it is %d to %d here: the VM "
+			       "stands still for this time when the other host stops answering",
+			       m->plan.link_ms, SK_LINK_LOW_MS, SK_LINK_HIGH_MS);
 	return 0;
 }
 

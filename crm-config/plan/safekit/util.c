@@ -38,7 +38,7 @@ const char *sk_shown(const struct sk_doc *doc, const char *name, const char *val
 	return vt_is_secret(name) || has_secret(doc, value) ? "(not shown)" : value;
 }
 
-void sk_say(struct sk_import *m, enum sk_verdict verdict, unsigned line, const char *fmt, ...)
+void sk_report(struct sk_import *m, enum sk_verdict verdict, unsigned line, const char *fmt, ...)
 {
 	va_list ap;
 	begin_line(m, verdict, line);
@@ -48,8 +48,8 @@ void sk_say(struct sk_import *m, enum sk_verdict verdict, unsigned line, const c
 	fputc('\n', m->report);
 }
 
-void sk_say_attr(struct sk_import *m, enum sk_verdict verdict, const struct sk_elem *e,
-		 const struct sk_attr *a, const char *fmt, ...)
+void sk_report_attr(struct sk_import *m, enum sk_verdict verdict, const struct sk_elem *e,
+		    const struct sk_attr *a, const char *fmt, ...)
 {
 	va_list ap;
 	begin_line(m, verdict, a->line);

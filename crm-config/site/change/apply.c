@@ -56,7 +56,7 @@ static bool uses_twin(const struct cf_cib *cib)
 
 /* A cluster that is fenced by what somebody else has configured stays so; the check below looks at
  * it. */
-static int look_at_fencing(struct apply *a, struct vt_fail *fail)
+static int check_fencing(struct apply *a, struct vt_fail *fail)
 {
 	bool drbd = false;
 	for (unsigned i = 0; i < a->m.units; i++)
@@ -67,13 +67,13 @@ static int look_at_fencing(struct apply *a, struct vt_fail *fail)
 			       "fence_vmtwin relies on leases, which DRBD does not have. Configure "
 			       "power fencing for both hosts, and first delete the device of "
 			       "fence_vmtwin with pcs stonith delete");
-	if ((!a->wanted.site && !drbd) || cf_model_can_fence(&a->m, fail) == 0)
+	if ((!a->wanted.site && !drbd) || cf_model_check_fencing(&a->m, fail) == 0)
 		return 0;
-	bool said = false;
+	bool has_power_device = false;
 	for (int l = 0; l < CF_FENCE_LEVELS; l++)
 		for (int h = 0; h < CF_HOSTS; h++)
-			said |= a->m.site.power[l][h].agent[0] != '\0';
-	if (drbd || said || cf_model_fences_itself(&a->m) || a->cib.devices == 0)
+			has_power_device |= a->m.site.power[l][h].agent[0] != '\0';
+	if (drbd || has_power_device || cf_model_uses_fence_vmtwin(&a->m) || a->cib.devices == 0)
 		return -EPERM;
 	fprintf(a->job->out,
 		"The unit files do not contain any fencing: the configured fence devices stay "
@@ -83,7 +83,7 @@ static int look_at_fencing(struct apply *a, struct vt_fail *fail)
 }
 
 /* One storage is not changed into the other under a VM. */
-static int look_at_storage(const struct apply *a, struct vt_fail *fail)
+static int check_storage(const struct apply *a, struct vt_fail *fail)
 {
 	char id[VT_UNIT_NAME_MAX + 32];
 	for (unsigned i = 0; i < a->m.units; i++) {
@@ -101,7 +101,7 @@ static int look_at_storage(const struct apply *a, struct vt_fail *fail)
 }
 
 /* The times are those that corosync has. That its file can't be read is said by the check. */
-static void look_at_corosync(struct apply *a)
+static void take_corosync_timing(struct apply *a)
 {
 	if (a->unread.code)
 		return;
@@ -126,7 +126,7 @@ static int follow(struct apply *a, struct vt_fail *fail)
 		if (a->wanted.unit[i])
 			copies[count++] = id[i];
 	}
-	return cf_follow(a->after, copies, fail);
+	return cf_colocate_with_copies(a->after, copies, fail);
 }
 
 /* The cluster has that host now. */
@@ -142,10 +142,10 @@ static bool is_online(const struct apply *a, const char *host)
 static bool knows(const char *host, const char *what)
 {
 	struct vt_fail fail = {0};
-	char *said;
-	const struct errand errand = {host, what, "", .patience_ms = ERRAND_MS};
-	int code = errand_ask(&errand, &said, &fail);
-	free(said);
+	char *output;
+	const struct errand errand = {host, what, "", .timeout_ms = ERRAND_MS};
+	int code = errand_ask(&errand, &output, &fail);
+	free(output);
 	return code == 0;
 }
 
@@ -161,7 +161,7 @@ static const char *find_older_host(const struct apply *a)
 }
 
 /* A VM stays as it is configured, unless --live is given. */
-static int look_at_moves(struct apply *a, struct vt_fail *fail)
+static int choose_live_moves(struct apply *a, struct vt_fail *fail)
 {
 	const xmlNode *resources = cf_section(a->before, "resources");
 	const char *older = NULL;
@@ -221,7 +221,7 @@ static bool has_other_nodes(const struct apply *a)
 static bool pauses(const struct apply *a)
 {
 	const struct cf_site *site = &a->m.site;
-	if (!site->has_file || !cf_model_fences_itself(&a->m) || a->wanted.others ||
+	if (!site->has_file || !cf_model_uses_fence_vmtwin(&a->m) || a->wanted.others ||
 	    cf_outage_obstacle(&a->cib, &a->files.host))
 		return false;
 	if (cf_freezes(&a->cib) || !a->wanted.site)
@@ -256,13 +256,13 @@ static int merge(struct apply *a, struct vt_fail *fail)
 	if (rc == 0)
 		rc = cf_merge(a->after, wanted, owned.id, fail);
 	if (rc == 0 && a->wanted.site)
-		rc = cf_fall_back(a->after, &a->m, fail);
+		rc = cf_configure_fallback_fencing(a->after, &a->m, fail);
 	if (rc == 0)
 		rc = follow(a, fail);
 	if (rc == 0) {
 		cf_outage_configure(a->after, &a->m, &a->wanted);
 		cf_keep_disarmed(a->before, a->after);
-		cf_tell_ruled(a->job->errors, a->after, wanted);
+		cf_print_rule_conflicts(a->job->errors, a->after, wanted);
 	}
 	cf_owned_free(&owned);
 	xmlFreeDoc(wanted);
@@ -272,7 +272,7 @@ static int merge(struct apply *a, struct vt_fail *fail)
 /* ---- whether it is safe ---------------------------------------------------------------------- */
 
 /* The sums of `vmtwin check`, for the configuration as it would be. */
-static enum cf_exit look_at_sums(struct apply *a, const char *verdict, struct vt_fail *fail)
+static enum cf_exit check_new_cib(struct apply *a, const char *verdict, struct vt_fail *fail)
 {
 	struct cf_findings *found = &a->findings;
 	if (a->unread.code || cf_cib_read(&a->cib_after, a->after, "the new CIB", &a->unread) < 0) {
@@ -302,11 +302,11 @@ static int write_pair(void *ctx, unsigned line, const char *key, const char *val
 }
 
 /* The unit's file on this host. 0 or negative errno with fail. */
-static int look_at_file(struct apply *a, const char *unit, struct cf_applied *file,
-			struct vt_fail *fail)
+static int inspect_unit_file(struct apply *a, const char *unit, struct cf_applied *file,
+			     struct vt_fail *fail)
 {
 	char hash[VT_HASH_MAX];
-	char *said = NULL;
+	char *pairs = NULL;
 	size_t size;
 	struct stat st;
 	*file = (struct cf_applied){0};
@@ -316,22 +316,22 @@ static int look_at_file(struct apply *a, const char *unit, struct cf_applied *fi
 		return vt_fail(fail, -errno, "cannot read %s: %s", path, strerror(errno));
 	file->at = st.st_mtime;
 	int rc = vt_conf_read(path, a->text, sizeof a->text, fail);
-	FILE *out = rc == 0 ? open_memstream(&said, &size) : NULL;
+	FILE *out = rc == 0 ? open_memstream(&pairs, &size) : NULL;
 	if (rc == 0)
 		rc = out ? vt_unitconf_pairs(a->text, path, write_pair, out, fail)
 			 : vt_fail(fail, -ENOMEM, "out of memory");
 	if (out && fclose(out) != 0 && rc == 0)
 		rc = vt_fail(fail, -ENOMEM, "out of memory");
 	if (rc == 0) {
-		vt_digest_text(said, hash);
+		vt_digest_text(pairs, hash);
 		snprintf(file->hash, sizeof file->hash, "%.8s", hash);
 	}
-	free(said);
+	free(pairs);
 	return rc;
 }
 
 /* Nothing that the other host has set is undone by an older file; and the other one will know. */
-static int look_at_age(struct apply *a, struct vt_fail *fail)
+static int check_and_record_files(struct apply *a, struct vt_fail *fail)
 {
 	int rc = 0;
 	for (unsigned i = 0; i < a->m.units && rc == 0; i++) {
@@ -339,12 +339,12 @@ static int look_at_age(struct apply *a, struct vt_fail *fail)
 		struct cf_applied file;
 		if (!a->wanted.unit[i])
 			continue;
-		rc = look_at_file(a, unit, &file, fail);
+		rc = inspect_unit_file(a, unit, &file, fail);
 		if (rc == 0 && !a->job->force)
-			rc = cf_applied_look(a->before, unit, &file, fail);
+			rc = cf_applied_check(a->before, unit, &file, fail);
 		file.at = time(NULL);
 		if (rc == 0)
-			cf_applied_note(a->after, unit, &file);
+			cf_applied_record(a->after, unit, &file);
 	}
 	return rc;
 }
@@ -365,7 +365,7 @@ static int try_values(const struct apply *a, struct vt_fail *fail)
 		if (a->wanted.unit[i])
 			rc = cf_try_ping(&a->m.site, &a->files.corosync, &a->m.unit[i],
 					 ping_is_in_force(a, &a->m.unit[i]), a->job->errors, fail);
-	bool twin = a->wanted.twin || (a->wanted.site && cf_model_fences_itself(&a->m));
+	bool twin = a->wanted.twin || (a->wanted.site && cf_model_uses_fence_vmtwin(&a->m));
 	if (rc == 0 && twin && !a->unread.code)
 		rc = cf_try_witnesses(&a->files.host.witness, a->files.host_path, a->wanted.twin,
 				      a->job->errors, fail);
@@ -428,9 +428,9 @@ static int try_plan(const struct apply *a, struct vt_fail *fail)
 static enum cf_exit put_into_force(struct apply *a, struct vt_fail *fail)
 {
 	struct cf_apply *job = a->job;
-	if (look_at_age(a, fail) < 0 || cf_live_verify(a->after, job->errors, fail) < 0)
+	if (check_and_record_files(a, fail) < 0 || cf_live_verify(a->after, job->errors, fail) < 0)
 		return CF_EXIT_REFUSED;
-	enum cf_exit code = look_at_sums(a, "this configuration would be unsafe", fail);
+	enum cf_exit code = check_new_cib(a, "this configuration would be unsafe", fail);
 	if (code != CF_EXIT_OK)
 		return code;
 	if (try_plan(a, fail) < 0 ||
@@ -442,22 +442,22 @@ static enum cf_exit put_into_force(struct apply *a, struct vt_fail *fail)
 
 static enum cf_exit change(struct apply *a, struct vt_fail *fail)
 {
-	if (cf_live_schema(a->before, fail) < 0 || look_at_fencing(a, fail) < 0 ||
-	    look_at_storage(a, fail) < 0)
+	if (cf_live_check_schema(a->before, fail) < 0 || check_fencing(a, fail) < 0 ||
+	    check_storage(a, fail) < 0)
 		return CF_EXIT_REFUSED;
 	a->wanted.others = has_other_nodes(a);
 	a->wanted.twin = uses_twin(&a->cib);
 	a->wanted.pauses = pauses(a);
-	look_at_corosync(a);
+	take_corosync_timing(a);
 	fflush(a->job->out);
-	if (look_at_moves(a, fail) < 0 || merge(a, fail) < 0 || try_values(a, fail) < 0)
+	if (choose_live_moves(a, fail) < 0 || merge(a, fail) < 0 || try_values(a, fail) < 0)
 		return CF_EXIT_REFUSED;
 	if (cf_live_show(a->job->out, a->before, a->after) > 0)
 		return put_into_force(a, fail);
 	fputs("Nothing to change.\n", a->job->out);
 	fflush(a->job->out);
 	/* A unit file that has changed may have made unsafe what stays as it is. */
-	return look_at_sums(a, "with these unit files the cluster is unsafe", fail);
+	return check_new_cib(a, "with these unit files the cluster is unsafe", fail);
 }
 
 static int read_all(struct apply *a, struct vt_fail *fail)

@@ -80,7 +80,7 @@ static void read_model(struct cf_files *in)
 		drbd |= in->unit[i].drbd;
 	in->has_model = drbd && cf_model_load(&in->model, in->site_path, in->unit_dir, &fail) == 0;
 	if (drbd && !in->has_model)
-		snprintf(in->model_trouble, sizeof in->model_trouble, "%s", fail.text);
+		snprintf(in->model_error, sizeof in->model_error, "%s", fail.text);
 }
 
 /* Those named first, then all others: fencing waits for the longest lease of all. */
@@ -126,7 +126,7 @@ struct cf_facts cf_files_facts(const struct cf_files *in, const struct cf_cib *c
 				 .units = in->units,
 				 .named = in->named,
 				 .model = in->has_model ? &in->model : NULL,
-				 .model_trouble = in->model_trouble[0] ? in->model_trouble : NULL};
+				 .model_error = in->model_error[0] ? in->model_error : NULL};
 }
 
 void cf_files_check(const struct cf_files *in, const struct cf_cib *cib, struct cf_findings *out)

@@ -17,7 +17,7 @@ struct cf_files {
 	unsigned units, named;	 /* the named ones come first */
 	struct cf_model model;
 	bool has_model;
-	char model_trouble[sizeof((struct vt_fail *)0)->text]; /* "": there is none */
+	char model_error[sizeof((struct vt_fail *)0)->text]; /* "": there is none */
 };
 
 /*

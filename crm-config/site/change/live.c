@@ -16,7 +16,7 @@
 xmlDoc *cf_live_read(struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
-	char *text = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, &why);
+	char *text = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &why);
 	xmlDoc *doc = text ? cf_tree_parse(text, "the output of cibadmin", fail) : NULL;
 	if (!text)
 		vt_fail(fail, why.code, "the cluster's configuration can't be read: %s", why.text);
@@ -24,7 +24,7 @@ xmlDoc *cf_live_read(struct vt_fail *fail)
 	return doc;
 }
 
-int cf_live_schema(const xmlDoc *doc, struct vt_fail *fail)
+int cf_live_check_schema(const xmlDoc *doc, struct vt_fail *fail)
 {
 	const xmlNode *root = xmlDocGetRootElement((xmlDoc *)doc);
 	const char *schema = vt_xml_attr(root, "validate-with");
@@ -56,7 +56,7 @@ unsigned cf_live_show(FILE *out, const xmlDoc *before, const xmlDoc *after)
 /* The status as it is when all is well: each host is there, nothing runs. What is wrong with the
  * cluster at the moment (a host that waits for its fencing, a stop that failed) is no mistake of
  * the configuration, and a correct one may be the way out of it. */
-static bool suppose_all_is_well(xmlDoc *doc)
+static bool assume_healthy_hosts(xmlDoc *doc)
 {
 	static const char *const state[][2] = {{"in_ccm", "true"},
 					       {"crmd", "online"},
@@ -94,7 +94,7 @@ static bool is_set_anywhere(const xmlNode *config, const char *name)
 }
 
 /* Beside the older name, in each set that has it, the same value by the newer one. */
-static bool say_again(xmlNode *config, const struct cf_names *names)
+static bool add_newer_name(xmlNode *config, const struct cf_names *names)
 {
 	bool ok = true;
 	unsigned number = 0;
@@ -117,20 +117,20 @@ static bool say_again(xmlNode *config, const struct cf_names *names)
 
 /* A newer crm_verify ends with an error at the older name of a property, though it is valid: it
  * gets both names, and takes the newer. */
-static bool say_by_both_names(xmlDoc *doc)
+static bool add_newer_names(xmlDoc *doc)
 {
 	xmlNode *config = cf_section(doc, "crm_config");
 	bool ok = true;
 	for (int i = 0; i < CF_RENAMED && config; i++)
 		if (!is_set_anywhere(config, cf_renamed[i].now))
-			ok = ok && say_again(config, &cf_renamed[i]);
+			ok = ok && add_newer_name(config, &cf_renamed[i]);
 	return ok;
 }
 
 int cf_live_verify(const xmlDoc *doc, FILE *remarks, struct vt_fail *fail)
 {
 	xmlDoc *alone = xmlCopyDoc((xmlDoc *)doc, 1);
-	int rc = alone && suppose_all_is_well(alone) && say_by_both_names(alone)
+	int rc = alone && assume_healthy_hosts(alone) && add_newer_names(alone)
 		     ? pacemaker_verify(alone, remarks, fail)
 		     : vt_fail(fail, -ENOMEM, "out of memory");
 	xmlFreeDoc(alone);

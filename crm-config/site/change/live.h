@@ -13,7 +13,7 @@ xmlDoc *cf_live_read(struct vt_fail *fail);
  * Checks that the CIB's schema is new enough for units. Returns 0, or -EPROTO, and fail says how to
  * upgrade it.
  */
-int cf_live_schema(const xmlDoc *doc, struct vt_fail *fail);
+int cf_live_check_schema(const xmlDoc *doc, struct vt_fail *fail);
 
 /* Prints the lines in which the two CIBs' normal forms differ. Returns their number. */
 unsigned cf_live_show(FILE *out, const xmlDoc *before, const xmlDoc *after);

@@ -91,9 +91,9 @@ static bool is_of_a_host(const struct cf_site *site, const struct cf_corosync *c
 static bool answers(const char *word, char address[CF_ADDRESS_MAX])
 {
 	const char *const argv[] = {PING, "-n", "-q", "-c", "1", "-w", PING_WAIT_S, word, NULL};
-	char said[512] = "";
-	int rc = vt_run(argv, PING_LIMIT_MS, said, sizeof said);
-	if (sscanf(said, "PING %*[^(](%63[^)%]", address) != 1)
+	char output[512] = "";
+	int rc = vt_run(argv, PING_LIMIT_MS, output, sizeof output);
+	if (sscanf(output, "PING %*[^(](%63[^)%]", address) != 1)
 		snprintf(address, CF_ADDRESS_MAX, "%s", word);
 	return rc == 0;
 }
@@ -121,8 +121,7 @@ static int try_list(const struct cf_site *site, const struct cf_corosync *corosy
 	if (access(PING, X_OK) != 0)
 		return vt_fail(why, -ENOENT,
 			       "unit %s: require_ping needs " PING
-			       ", without which the VM would be "
-			       "stopped; on both hosts: %s",
+			       ", without which the VM would be stopped; on both hosts: %s",
 			       u->conf.name, VT_INSTALL("iputils-ping"));
 	for (const char *at = u->ping; cf_ping_next(&at, word);) {
 		const char *fault = try_word(site, corosync, word);

@@ -33,17 +33,17 @@ static int read_cib(struct removal *r, struct vt_fail *fail)
 
 /* ---- where it runs --------------------------------------------------------------------------- */
 
-static int look(struct removal *r, struct vt_fail *fail)
+static int refresh_state(struct removal *r, struct vt_fail *fail)
 {
 	free(r->crm);
-	r->crm = pacemaker_ask(PACEMAKER_PATIENT_MS, fail);
+	r->crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, fail);
 	return r->crm ? 0 : -EIO;
 }
 
 static int settle(struct removal *r, struct vt_fail *fail)
 {
 	pacemaker_wait_idle(STOP_LIMIT_S, NULL); /* it may be busy with something else */
-	return look(r, fail);
+	return refresh_state(r, fail);
 }
 
 /* A host on which the resource or clone is active, or promoted. NULL: there is none. */
@@ -112,7 +112,7 @@ static int stop_vm(struct removal *r, struct vt_fail *fail)
 static int let_followers_go(struct removal *r, struct vt_fail *fail)
 {
 	int rc = read_cib(r, fail);
-	if (rc == 0 && cf_follow_no_more(r->after, r->owned.id))
+	if (rc == 0 && cf_remove_copy_colocations(r->after, r->owned.id))
 		cf_live_change(r->before, r->after, &r->job->changed, NULL);
 	return rc;
 }
@@ -158,7 +158,7 @@ static bool stop_all(struct removal *r, struct vt_fail *fail)
 
 static int take_out(const struct removal *r, struct vt_fail *fail)
 {
-	if (r->owned.count > 0 && cf_take_out(r->after, r->owned.id))
+	if (r->owned.count > 0 && cf_remove_resources(r->after, r->owned.id))
 		return 0;
 	return vt_fail(fail, -ENOENT,
 		       "the cluster has no resource of unit '%s'; to list the resources, run `pcs "
@@ -194,12 +194,12 @@ static enum cf_exit prepare(struct removal *r, struct vt_fail *fail)
 	struct vt_fail why = {0};
 	if (read_cib(r, fail) < 0)
 		return CF_EXIT_BAD;
-	if (cf_live_schema(r->before, fail) < 0 ||
+	if (cf_live_check_schema(r->before, fail) < 0 ||
 	    cf_owned_add(&r->owned, r->before, r->unit, false, fail) < 0)
 		return CF_EXIT_REFUSED;
 	if (take_out(r, fail) < 0)
 		return CF_EXIT_BAD;
-	if (try_without(r, &why) < 0 || look(r, &why) < 0) {
+	if (try_without(r, &why) < 0 || refresh_state(r, &why) < 0) {
 		vt_fail(fail, why.code, "unit %s can't be removed: %s", r->unit, why.text);
 		return CF_EXIT_REFUSED;
 	}

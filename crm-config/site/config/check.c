@@ -30,8 +30,8 @@ struct input {
 	bool facts_only, want_host, no_host, described, json;
 	bool brief; /* without the findings that are fine, and without repetitions */
 	struct cf_cib cib;
-	struct hc_facts peer_told;
-	int64_t peer_told_ms; /* this host's clock then */
+	struct hc_facts peer_report;
+	int64_t peer_report_ms; /* this host's clock then */
 	struct cf_findings findings;
 	char text[CF_CIB_BYTES_MAX + 2];
 };
@@ -74,7 +74,7 @@ static const char help[] =
 static int read_live_cib(struct input *in, struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
-	char *text = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, &why);
+	char *text = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &why);
 	int rc = text ? cf_cib_parse(&in->cib, text, "the live CIB", fail)
 		      : vt_fail(fail, why.code,
 				"the live CIB can't be read: %s; or use a CIB that was saved to "
@@ -158,10 +158,10 @@ static int read_peer_facts(struct input *in, struct vt_fail *fail)
 	struct stat st;
 	int rc =
 	    vt_conf_read(piped ? "/dev/stdin" : in->peer_facts, in->text, HC_FACTS_BYTES_MAX, fail);
-	in->peer_told_ms = hc_wall_ms();
+	in->peer_report_ms = hc_wall_ms();
 	/* a file was written when it was told, by this host's clock */
 	if (!piped && stat(in->peer_facts, &st) == 0)
-		in->peer_told_ms =
+		in->peer_report_ms =
 		    (int64_t)st.st_mtim.tv_sec * 1000 + st.st_mtim.tv_nsec / (long)VT_NS_PER_MS;
 	if (rc == -ENOENT)
 		return vt_fail(fail, rc,
@@ -169,19 +169,19 @@ static int read_peer_facts(struct input *in, struct vt_fail *fail)
 			       "--facts >FILE`",
 			       in->peer_facts);
 	return rc < 0 ? rc
-		      : hc_facts_parse(&in->peer_told, in->text,
+		      : hc_facts_parse(&in->peer_report, in->text,
 				       piped ? "standard input" : in->peer_facts, fail);
 }
 
 static struct hc_host *gather(const struct input *in, struct vt_fail *fail)
 {
 	struct cf_facts facts = cf_files_facts(&in->files, &in->cib);
-	struct hc_wish wish = {.unit_dir = in->files.unit_dir,
-			       .corosync_path = in->files.corosync_path,
-			       .host_path = in->files.host_path,
-			       .peer = in->peer,
-			       .facts_only = in->facts_only};
-	return hc_gather(&facts, &wish, fail);
+	struct hc_gather_options options = {.unit_dir = in->files.unit_dir,
+					    .corosync_path = in->files.corosync_path,
+					    .host_path = in->files.host_path,
+					    .peer = in->peer,
+					    .facts_only = in->facts_only};
+	return hc_gather(&facts, &options, fail);
 }
 
 /* Only the other host's BMC: one that shares a network port cannot be reached by its own host. */
@@ -193,20 +193,20 @@ static void check_mains(const struct cf_files *files, const char *self, struct c
 		return;
 	int peer = strcmp(model.site.host[0], self) == 0;
 	if (hc_mains_warning(&model.site.power[0][peer], model.site.host[peer], text))
-		cf_say(out, CF_WARNING, "%s", text);
+		cf_report(out, CF_WARNING, "%s", text);
 }
 
 /* Adds what there is to say of this host. 0 or negative errno. */
 static int check_host(struct input *in, struct vt_fail *fail)
 {
 	struct cf_facts facts = cf_files_facts(&in->files, &in->cib);
-	struct hc_peer peer = {.facts = in->peer_facts ? &in->peer_told : NULL,
-			       .here_ms = in->peer_told_ms};
+	struct hc_peer peer = {.facts = in->peer_facts ? &in->peer_report : NULL,
+			       .here_ms = in->peer_report_ms};
 	struct hc_host *host = gather(in, fail);
 	if (!host)
 		return fail->code;
 	hc_check(&facts, host, &peer, &in->findings);
-	if (!in->described && host->vms.told == HC_TOLD && !host->vms.trouble[0])
+	if (!in->described && host->vms.progress == HC_FINISHED && !host->vms.problem[0])
 		cf_check_by_trials(&facts, in->files.host_path, &in->findings);
 	if (!in->described)
 		cf_check_backups(&facts, host, !in->peer_facts, &in->findings);

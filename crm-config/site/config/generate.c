@@ -65,19 +65,19 @@ static int print_drbd(const struct request *q, const struct cf_model *m,
 		if (!wanted->unit[i] || (wanted->site && !m->unit[i].conf.drbd))
 			continue;
 		unit[units++] = &m->unit[i];
-		if (cf_drbd_fits(&m->site, &m->unit[i], &fail) < 0)
+		if (cf_drbd_check_unit(&m->site, &m->unit[i], &fail) < 0)
 			return vt_error(CF_EXIT_BAD, "%s", fail.text);
 	}
 	if (units == 0)
 		return vt_error(CF_EXIT_BAD, "no unit has storage = drbd (vmtwin-unit(5))");
-	if (cf_model_can_fence(m, &fail) < 0)
+	if (cf_model_check_fencing(m, &fail) < 0)
 		return vt_error(CF_EXIT_REFUSED, "%s", fail.text);
 	for (unsigned i = 0; i < units; i++)
 		cf_emit_drbd(stdout, &m->site, unit[i], q->module);
 	return CF_EXIT_OK;
 }
 
-static void tell_mistakes(const struct cf_model *m, const struct cf_wanted *wanted)
+static void print_ping_mistakes(const struct cf_model *m, const struct cf_wanted *wanted)
 {
 	char word[CF_ADDRESS_MAX];
 	for (unsigned i = 0; i < m->units; i++) {
@@ -92,16 +92,16 @@ static int print_cluster(const struct request *q, const struct cf_model *m,
 			 const struct cf_wanted *wanted)
 {
 	struct vt_fail fail = {0};
-	if (wanted->site && cf_model_can_fence(m, &fail) < 0)
+	if (wanted->site && cf_model_check_fencing(m, &fail) < 0)
 		return vt_error(CF_EXIT_REFUSED, "%s", fail.text);
 	xmlDoc *doc = cf_cib_build(m, wanted);
 	if (!doc)
 		return vt_error(CF_EXIT_BAD, "out of memory");
-	if (strcmp(q->format, "crm") == 0 && cf_crm_can(doc, &fail) < 0) {
+	if (strcmp(q->format, "crm") == 0 && cf_crm_check_values(doc, &fail) < 0) {
 		xmlFreeDoc(doc);
 		return vt_error(CF_EXIT_REFUSED, "%s", fail.text);
 	}
-	tell_mistakes(m, wanted);
+	print_ping_mistakes(m, wanted);
 	if (strcmp(q->format, "pcs") == 0)
 		cf_emit_pcs(stdout, doc);
 	else if (strcmp(q->format, "crm") == 0)
@@ -113,20 +113,20 @@ static int print_cluster(const struct request *q, const struct cf_model *m,
 }
 
 /* Those asked for; a DRBD has no lease. */
-static int look_at_times(const struct cf_model *m, const struct cf_wanted *wanted,
-			 struct vt_fail *fail)
+static int check_times(const struct cf_model *m, const struct cf_wanted *wanted,
+		       struct vt_fail *fail)
 {
 	int rc = 0;
 	for (unsigned i = 0; i < m->units && rc == 0; i++)
 		if (wanted->unit[i] && !m->unit[i].conf.drbd)
-			rc = cf_model_times_fit(m, &m->unit[i], fail);
+			rc = cf_model_check_times(m, &m->unit[i], fail);
 	return rc;
 }
 
 static int print(const struct request *q, const struct cf_model *m, const struct cf_wanted *wanted)
 {
 	struct vt_fail fail = {0};
-	if (look_at_times(m, wanted, &fail) < 0)
+	if (check_times(m, wanted, &fail) < 0)
 		return vt_error(CF_EXIT_REFUSED, "%s", fail.text);
 	if (strcmp(q->format, "corosync") == 0 || strcmp(q->format, "vmtwind") == 0)
 		return print_file(q, m);

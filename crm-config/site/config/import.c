@@ -15,7 +15,7 @@
 
 struct job {
 	const char *module_path, *cluster_path, *output; /* the last two may be NULL */
-	struct sk_want want;
+	struct sk_options want;
 	struct sk_doc module, cluster;
 	char text[SK_BYTES_MAX + 1];
 	struct sk_result result;

@@ -19,7 +19,7 @@ static const char help[] =
     "accept the change; 2 wrong usage, no such unit.\n";
 /* clang-format on */
 
-static void tell_way_back(const struct cf_remove *r)
+static void print_way_back(const struct cf_remove *r)
 {
 	const char *unit = r->unit, *last = r->last[0] ? r->last : "the host that stopped last";
 	if (r->drbd)
@@ -48,7 +48,7 @@ static int run_remove(const struct vt_call *call)
 	if (r.dry_run)
 		puts("Nothing was changed (--dry-run).");
 	else
-		tell_way_back(&r);
+		print_way_back(&r);
 	return code;
 }
 

@@ -14,26 +14,27 @@ static bool try_unit(const struct vt_unitconf *u, struct cf_findings *out)
 	char path[TRIAL_PATH];
 	struct trial_result result = {.outcome = TRIAL_UNSURE,
 				      .reason = "another trial does not end"};
-	int turn = trial_take_turn(TRIAL_TURN_MS);
-	bool tried = turn < 0 || trial_of_unit(u, trial_definition(u, "", path), true, &result);
+	int turn = trial_lock(TRIAL_TURN_MS);
+	bool tried =
+	    turn < 0 || trial_run_for_unit(u, trial_definition(u, "", path), true, &result);
 	if (turn >= 0)
 		close(turn);
 	if (!tried)
 		return true;
 	if (result.outcome == TRIAL_FAILED)
-		cf_say(out, CF_ERROR,
-		       "trial start of domain %s: it does not start on this host: %s", u->domain,
-		       result.reason);
+		cf_report(out, CF_ERROR,
+			  "trial start of domain %s: it does not start on this host: %s", u->domain,
+			  result.reason);
 	else if (result.outcome == TRIAL_UNSURE)
-		cf_say(out, CF_WARNING, "trial start of domain %s: no result, because %s",
-		       u->domain, result.reason);
+		cf_report(out, CF_WARNING, "trial start of domain %s: no result, because %s",
+			  u->domain, result.reason);
 	else
-		cf_say(out, CF_OK,
-		       "trial start of domain %s: a paused copy has started in %ld ms%s", u->domain,
-		       result.took_ms,
-		       result.outcome == TRIAL_PARTLY
-			   ? ", without the images that QEMU's user cannot read at present"
-			   : "");
+		cf_report(out, CF_OK,
+			  "trial start of domain %s: a paused copy has started in %ld ms%s",
+			  u->domain, result.took_ms,
+			  result.outcome == TRIAL_PARTLY
+			      ? ", without the images that QEMU's user cannot read at present"
+			      : "");
 	return result.outcome != TRIAL_UNSURE && result.took_ms < TRIAL_LIMIT_S * 1000L;
 }
 
@@ -41,8 +42,8 @@ void cf_check_by_trials(const struct cf_facts *f, const char *host_conf, struct 
 {
 	bool allowed = trial_is_allowed(host_conf), goes_on = allowed && geteuid() == 0;
 	if (!allowed && f->named > 0)
-		cf_say(out, CF_OK, "trial starts: none are made on this host, because of %s",
-		       host_conf);
+		cf_report(out, CF_OK, "trial starts: none are made on this host, because of %s",
+			  host_conf);
 	for (unsigned i = 0; goes_on && i < f->named; i++)
 		if (trial_place_of(&f->unit[i]) != TRIAL_NOWHERE)
 			goes_on = try_unit(&f->unit[i], out);

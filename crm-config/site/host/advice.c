@@ -17,30 +17,30 @@ const char *hc_other_host(const struct hc_judge *j, const struct vt_unitconf *u)
 }
 
 /* Data outside of the unit may be there on purpose: to the check that is a warning. */
-void hc_unready(const struct hc_judge *j, enum vt_ready_state state, enum vt_ready_cause cause,
-		const char *command, const char *fmt, ...)
+void hc_report_unready(const struct hc_judge *j, enum vt_ready_state state,
+		       enum vt_ready_cause cause, const char *command, const char *fmt, ...)
 {
 	char text[VT_READY_TEXT];
 	va_list ap;
 	va_start(ap, fmt);
 	vt_vmessage(text, sizeof text, fmt, ap);
 	va_end(ap);
-	cf_say(j->out, state == VT_READY_NO && cause != VT_READY_DATA ? CF_ERROR : CF_WARNING, "%s",
-	       VT_ADVICE(.text = text, .command = command));
+	cf_report(j->out, state == VT_READY_NO && cause != VT_READY_DATA ? CF_ERROR : CF_WARNING,
+		  "%s", VT_ADVICE(.text = text, .command = command));
 	if (j->ready)
 		vt_ready_note(j->ready, state, cause, command, "%s", text);
 	if (state == VT_READY_NO && cause == VT_READY_HOST)
-		hc_no_start(j, command, text);
+		hc_record_start_obstacle(j, command, text);
 }
 
-void hc_no_start(const struct hc_judge *j, const char *command, const char *text)
+void hc_record_start_obstacle(const struct hc_judge *j, const char *command, const char *text)
 {
 	if (j->start)
 		vt_ready_note(j->start, VT_READY_NO, VT_READY_HOST, command, "%s", text);
 }
 
-const char *hc_fetch(const struct hc_judge *j, const struct vt_unitconf *u, const char *file,
-		     char out[VT_READY_TEXT])
+const char *hc_fetch_command(const struct hc_judge *j, const struct vt_unitconf *u,
+			     const char *file, char out[VT_READY_TEXT])
 {
 	char directory[VT_PATH_MAX];
 	const char *slash = strrchr(file, '/');
@@ -51,8 +51,8 @@ const char *hc_fetch(const struct hc_judge *j, const struct vt_unitconf *u, cons
 			   VT_WORD("%s:%s", hc_other_host(j, u), file), directory);
 }
 
-const char *hc_block_copy(const struct vt_unitconf *u, const struct hc_vdisk *d,
-			  char out[VT_READY_TEXT])
+const char *hc_block_copy_command(const struct vt_unitconf *u, const struct hc_vdisk *d,
+				  char out[VT_READY_TEXT])
 {
 	return VT_SHELL_TO(out, VT_READY_TEXT, "virsh", "blockcopy", u->domain, d->target, "--dest",
 			   d->spare, "--format", d->format[0] ? d->format : "raw",

@@ -41,18 +41,20 @@ static void check_own_versions(const struct hc_judge *j)
 			   *name = hc_program_name(n->program);
 		size_t len = strlen(fine);
 		if (!version[0] && n->program != HC_LIBVIRT && n->program != HC_QEMU)
-			cf_say(j->out, CF_ERROR, "version of %s: none was found; install it", name);
+			cf_report(j->out, CF_ERROR, "version of %s: none was found; install it",
+				  name);
 		if (!version[0])
 			continue; /* that libvirt can't be asked is told with its VMs */
 		if (!hc_version_at_least(version, n->major, n->minor))
-			cf_say(j->out, CF_ERROR, "version of %s = %s, at least %u.%u is needed; %s",
-			       name, version, n->major, n->minor, n->what);
+			cf_report(j->out, CF_ERROR,
+				  "version of %s = %s, at least %u.%u is needed; %s", name, version,
+				  n->major, n->minor, n->what);
 		else
 			snprintf(fine + len, sizeof fine - len, "%s%s %s", len ? ", " : "", name,
 				 version);
 	}
 	if (fine[0])
-		cf_say(j->out, CF_OK, "versions: %s", fine);
+		cf_report(j->out, CF_OK, "versions: %s", fine);
 }
 
 static void check_vmtwind(const struct hc_judge *j)
@@ -60,24 +62,24 @@ static void check_vmtwind(const struct hc_judge *j)
 	const struct hc_cluster *c = &j->host->cluster;
 	const char *own = j->host->own.version[HC_VMTWIN],
 		   *running = j->host->own.version[HC_VMTWIND];
-	if (c->told != HC_TOLD)
+	if (c->progress != HC_FINISHED)
 		return;
 	if (c->vmtwind != HC_YES)
-		cf_say(j->out, CF_ERROR,
-		       "vmtwind on this host: %s; its log: `journalctl -u vmtwind`",
-		       c->vmtwind_trouble);
+		cf_report(j->out, CF_ERROR,
+			  "vmtwind on this host: %s; its log: `journalctl -u vmtwind`",
+			  c->vmtwind_error);
 	else if (!running[0])
-		cf_say(j->out, CF_WARNING,
-		       "the running vmtwind is older than this command (%s) and does not report "
-		       "its version; restart it: `systemctl restart vmtwind` (VMs continue)",
-		       own);
+		cf_report(j->out, CF_WARNING,
+			  "the running vmtwind is older than this command (%s) and does not report "
+			  "its version; restart it: `systemctl restart vmtwind` (VMs continue)",
+			  own);
 	else if (strcmp(own, running) != 0)
-		cf_say(j->out, CF_WARNING,
-		       "the running vmtwind has version %s, but %s is installed; restart it: "
-		       "`systemctl restart vmtwind` (VMs continue)",
-		       running, own);
+		cf_report(j->out, CF_WARNING,
+			  "the running vmtwind has version %s, but %s is installed; restart it: "
+			  "`systemctl restart vmtwind` (VMs continue)",
+			  running, own);
 	else
-		cf_say(j->out, CF_OK, "vmtwind is running in the installed version %s", running);
+		cf_report(j->out, CF_OK, "vmtwind is running in the installed version %s", running);
 }
 
 /* Half of the token leaves room for a day that is worse than those observed. */
@@ -87,7 +89,7 @@ static void check_delays(const struct hc_judge *j)
 	const long limit_ms = VT_FAST_TOKEN_MS / 2;
 	char within[VT_DURATION_TEXT], lost[128] = "";
 	bool fast = false;
-	if (c->told != HC_TOLD || c->delays_within_s <= 0)
+	if (c->progress != HC_FINISHED || c->delays_within_s <= 0)
 		return;
 	for (unsigned i = 0; i < hc_units(j->f); i++)
 		fast |= j->f->unit[i].fast;
@@ -99,14 +101,14 @@ static void check_delays(const struct hc_judge *j)
 			    : c->ring_delay_ms >= limit_ms
 				? "the network is too slow, or the other host too busy,"
 				: NULL;
-	cf_say(j->out, fast && fault ? CF_WARNING : CF_OK,
-	       "delays within %s: vmtwind was late by up to %ld ms, a message through corosync "
-	       "took up to %ld ms%s; %s for timing = fast (below %ld ms)%s",
-	       vt_duration_text(c->delays_within_s, within), c->host_delay_ms, c->ring_delay_ms,
-	       lost, fault ? fault : "that is enough", limit_ms,
-	       fast && fault ? ", so a healthy host may be fenced; remove the cause, or return to "
-			       "timing = normal (" VT_GUIDE "FENCING.md)"
-			     : "");
+	cf_report(j->out, fast && fault ? CF_WARNING : CF_OK,
+		  "delays within %s: vmtwind was late by up to %ld ms, a message through corosync "
+		  "took up to %ld ms%s; %s for timing = fast (below %ld ms)%s",
+		  vt_duration_text(c->delays_within_s, within), c->host_delay_ms, c->ring_delay_ms,
+		  lost, fault ? fault : "that is enough", limit_ms,
+		  fast && fault ? ", so a healthy host may be fenced; remove the cause, or return "
+				  "to timing = normal (" VT_GUIDE "FENCING.md)"
+				: "");
 }
 
 /* Workers outlive an upgrade. Without promises on both sides a VM ends with its lease when the
@@ -114,46 +116,48 @@ static void check_delays(const struct hc_judge *j)
 static void check_workers(const struct hc_judge *j)
 {
 	const struct hc_cluster *c = &j->host->cluster;
-	for (unsigned i = 0; c->told == HC_TOLD && i < hc_units(j->f); i++) {
+	for (unsigned i = 0; c->progress == HC_FINISHED && i < hc_units(j->f); i++) {
 		bool here = c->promises[i] == HC_NO, there = c->peer_promises[i] == HC_NO;
 		if (c->lease_ms[i] && c->lease_ms[i] != j->f->unit[i].lease_ms)
-			cf_say(j->out, CF_WARNING,
-			       "unit %s still runs with a lease of %u ms, and its file makes that "
-			       "%u ms; run `vmtwin standby`, then `vmtwin unstandby`, on one host "
-			       "after the other",
-			       j->f->unit[i].name, c->lease_ms[i], j->f->unit[i].lease_ms);
+			cf_report(j->out, CF_WARNING,
+				  "unit %s still runs with a lease of %u ms, and its file makes "
+				  "that %u ms; run `vmtwin standby`, then `vmtwin unstandby`, on "
+				  "one host after the other",
+				  j->f->unit[i].name, c->lease_ms[i], j->f->unit[i].lease_ms);
 		if (here || there)
-			cf_say(j->out, CF_WARNING,
-			       "unit %s still runs in the worker of an older release on %s: its VM "
-			       "does not survive `pcs cluster stop` in maintenance mode; when the "
-			       "VM may stop for a moment: `pcs resource restart %s-mirror-clone`",
-			       j->f->unit[i].name,
-			       here && there ? "both hosts"
-			       : here	     ? "this host"
-					     : "the other host",
-			       j->f->unit[i].name);
+			cf_report(j->out, CF_WARNING,
+				  "unit %s still runs in the worker of an older release on %s: its "
+				  "VM does not survive `pcs cluster stop` in maintenance mode; "
+				  "when the VM may stop for a moment: `pcs resource restart "
+				  "%s-mirror-clone`",
+				  j->f->unit[i].name,
+				  here && there ? "both hosts"
+				  : here	? "this host"
+						: "the other host",
+				  j->f->unit[i].name);
 	}
 }
 
 static void check_corosync(const struct hc_judge *j)
 {
 	const struct hc_cluster *c = &j->host->cluster;
-	if (c->told != HC_TOLD || c->corosync != HC_NO)
+	if (c->progress != HC_FINISHED || c->corosync != HC_NO)
 		return;
-	cf_say(j->out, CF_ERROR,
-	       "corosync on this host does not run; `pcs cluster start`; its log: "
-	       "`journalctl -u corosync`");
+	cf_report(j->out, CF_ERROR,
+		  "corosync on this host does not run; `pcs cluster start`; its log: `journalctl "
+		  "-u corosync`");
 }
 
 static void check_package(const struct hc_judge *j)
 {
 	const struct hc_cluster *c = &j->host->cluster;
-	if (c->told == HC_TOLD && c->foreign_package[0])
-		cf_say(j->out, CF_WARNING,
-		       "the package vmtwin %s was built for another release of the system, so it "
-		       "runs on libraries that get no updates and may not fit this Pacemaker; "
-		       "install the one for this release as " VT_UPGRADE_GUIDE " says",
-		       c->foreign_package);
+	if (c->progress == HC_FINISHED && c->foreign_package[0])
+		cf_report(j->out, CF_WARNING,
+			  "the package vmtwin %s was built for another release of the system, so "
+			  "it runs on libraries that get no updates and may not fit this "
+			  "Pacemaker; install the one for this release as " VT_UPGRADE_GUIDE
+			  " says",
+			  c->foreign_package);
 }
 
 /* Compares what the hosts have told each other by themselves. Returns true if it has warned. */
@@ -167,9 +171,9 @@ static bool compare_releases(const struct hc_judge *j)
 									       : "the other host",
 					      .versions = c->peer_versions};
 	char text[VT_VERSIONS_TEXT];
-	if (c->told != HC_TOLD || !vt_versions_compare(&own, &peer, text))
+	if (c->progress != HC_FINISHED || !vt_versions_compare(&own, &peer, text))
 		return false;
-	cf_say(j->out, CF_WARNING, "%s", text);
+	cf_report(j->out, CF_WARNING, "%s", text);
 	return true;
 }
 
@@ -186,16 +190,16 @@ static void compare_versions(const struct hc_judge *j)
 		    strcmp(own->version[p], other->version[p]) == 0)
 			continue;
 		differ++;
-		cf_say(j->out, CF_WARNING,
-		       "version of %s: %s here, %s on %s; install the same on both hosts%s",
-		       hc_program_name(p), own->version[p], other->version[p], other->host,
-		       p == HC_PACEMAKER
-			   ? ": once the host with the older one has left the cluster, it may be "
-			     "unable to rejoin (" VT_GUIDE "UPGRADING.md)"
-			   : "");
+		cf_report(j->out, CF_WARNING,
+			  "version of %s: %s here, %s on %s; install the same on both hosts%s",
+			  hc_program_name(p), own->version[p], other->version[p], other->host,
+			  p == HC_PACEMAKER ? ": once the host with the older one has left the "
+					      "cluster, it may be unable to rejoin (" VT_GUIDE
+					      "UPGRADING.md)"
+					    : "");
 	}
 	if (other && differ == 0)
-		cf_say(j->out, CF_OK, "versions are the same on %s", other->host);
+		cf_report(j->out, CF_OK, "versions are the same on %s", other->host);
 }
 
 void hc_check_programs(const struct hc_judge *j)
@@ -209,7 +213,7 @@ void hc_check_programs(const struct hc_judge *j)
 	check_delays(j);
 	check_workers(j);
 	compare_versions(j);
-	if (mirror && j->host->system.told == HC_TOLD)
+	if (mirror && j->host->system.progress == HC_FINISHED)
 		hc_check_worker_needs(&j->host->system, j->out);
 }
 
@@ -217,22 +221,22 @@ void hc_check_clock(const struct hc_judge *j)
 {
 	const struct hc_facts *other = j->peer->facts;
 	if (j->host->system.synchronised == HC_NO)
-		cf_say(j->out, CF_WARNING,
-		       "clock: not synchronised; leases don't need it, but logs and certificates "
-		       "do: `%s`",
-		       VT_INSTALL("chrony"));
+		cf_report(j->out, CF_WARNING,
+			  "clock: not synchronised; leases don't need it, but logs and "
+			  "certificates do: `%s`",
+			  VT_INSTALL("chrony"));
 	else if (j->host->system.synchronised == HC_YES)
-		cf_say(j->out, CF_OK, "clock: synchronised");
+		cf_report(j->out, CF_OK, "clock: synchronised");
 	if (!other || !other->has_clock)
 		return;
 	long long apart = (long long)j->peer->here_ms - other->clock_ms;
 	if (llabs(apart) > CLOCK_APART_MS)
-		cf_say(j->out, CF_WARNING,
-		       "clock: %s's is %lld s %s this host's (or its facts are that old); logs "
-		       "can't be compared: let both follow the same NTP servers",
-		       other->host, llabs(apart) / 1000, apart > 0 ? "behind" : "ahead of");
+		cf_report(j->out, CF_WARNING,
+			  "clock: %s's is %lld s %s this host's (or its facts are that old); logs "
+			  "can't be compared: let both follow the same NTP servers",
+			  other->host, llabs(apart) / 1000, apart > 0 ? "behind" : "ahead of");
 	else
-		cf_say(j->out, CF_OK, "clock: as on %s", other->host);
+		cf_report(j->out, CF_OK, "clock: as on %s", other->host);
 }
 
 /* ---- at boot --------------------------------------------------------------------------------- */
@@ -248,16 +252,16 @@ static void check_started(const struct hc_judge *j)
 		size_t len = strlen(fine);
 		switch (j->host->system.boot[i]) {
 		case HC_BOOT_ABSENT:
-			cf_say(j->out, CF_ERROR,
-			       "service %s is not installed on this host; install its package",
-			       names[i]);
+			cf_report(j->out, CF_ERROR,
+				  "service %s is not installed on this host; install its package",
+				  names[i]);
 			break;
 		case HC_BOOT_OFF:
-			cf_say(j->out, CF_WARNING,
-			       "service %s is not started at boot: after a power cut this host "
-			       "stays out of the cluster; `systemctl enable %s`, unless that is "
-			       "intended",
-			       names[i], names[i]);
+			cf_report(j->out, CF_WARNING,
+				  "service %s is not started at boot: after a power cut this host "
+				  "stays out of the cluster; `systemctl enable %s`, unless that is "
+				  "intended",
+				  names[i], names[i]);
 			break;
 		case HC_BOOT_ON:
 			snprintf(fine + len, sizeof fine - len, "%s%s", len ? ", " : "", names[i]);
@@ -267,29 +271,29 @@ static void check_started(const struct hc_judge *j)
 		}
 	}
 	if (fine[0])
-		cf_say(j->out, CF_OK, "started at boot: %s", fine);
+		cf_report(j->out, CF_OK, "started at boot: %s", fine);
 }
 
 void hc_check_boot(const struct hc_judge *j)
 {
 	const struct hc_system *s = &j->host->system;
-	if (s->told != HC_TOLD)
+	if (s->progress != HC_FINISHED)
 		return;
 	check_started(j);
 	if (s->boot[HC_S_GUESTS] == HC_BOOT_ON && !s->guests_only_stop)
-		cf_say(j->out, CF_WARNING,
-		       "service libvirt-guests is started at boot: it suspends and starts VMs "
-		       "without asking the cluster; `systemctl disable --now libvirt-guests`");
+		cf_report(j->out, CF_WARNING,
+			  "service libvirt-guests is started at boot: it suspends and starts VMs "
+			  "without asking the cluster; `systemctl disable --now libvirt-guests`");
 	if (j->f->host->watchdog[0] && s->watchdog_error)
-		cf_say(j->out, CF_ERROR,
-		       "watchdog = %s of vmtwind.conf: %s; remove the line, or load its driver; "
-		       "where there is no hardware: " HC_LOAD_MODULE("softdog"),
-		       j->f->host->watchdog,
-		       s->watchdog_error == ENODEV ? "no watchdog device"
-						   : strerror(s->watchdog_error));
+		cf_report(j->out, CF_ERROR,
+			  "watchdog = %s of vmtwind.conf: %s; remove the line, or load its driver; "
+			  "where there is no hardware: " HC_LOAD_MODULE("softdog"),
+			  j->f->host->watchdog,
+			  s->watchdog_error == ENODEV ? "no watchdog device"
+						      : strerror(s->watchdog_error));
 	else if (j->f->host->watchdog[0])
-		cf_say(j->out, CF_OK, "watchdog = %s of vmtwind.conf: the device exists",
-		       j->f->host->watchdog);
+		cf_report(j->out, CF_OK, "watchdog = %s of vmtwind.conf: the device exists",
+			  j->f->host->watchdog);
 }
 
 /* ---- security modules ------------------------------------------------------------------------ */
@@ -306,17 +310,17 @@ static void check_apparmor(const struct hc_judge *j)
 		snprintf(mark, sizeof mark, "# vmtwin: unit %s\n", u->name);
 		if (strstr(j->host->system.apparmor_local, mark) ||
 		    strstr(j->host->system.apparmor_local, u->directory))
-			cf_say(j->out, CF_OK,
-			       "AppArmor: the site's profile of virt-aa-helper names %s",
-			       u->directory);
+			cf_report(j->out, CF_OK,
+				  "AppArmor: the site's profile of virt-aa-helper names %s",
+				  u->directory);
 		else
-			cf_say(j->out, CF_WARNING,
-			       "AppArmor: directory of unit %s = %s is outside "
-			       "/var/lib/libvirt/images, so virt-aa-helper may not read disk "
-			       "images there; add the line `%s/** r,` to "
-			       "/etc/apparmor.d/local/usr.lib.libvirt.virt-aa-helper, and "
-			       "`systemctl reload apparmor`",
-			       u->name, u->directory, u->directory);
+			cf_report(j->out, CF_WARNING,
+				  "AppArmor: directory of unit %s = %s is outside "
+				  "/var/lib/libvirt/images, so virt-aa-helper may not read disk "
+				  "images there; add the line `%s/** r,` to "
+				  "/etc/apparmor.d/local/usr.lib.libvirt.virt-aa-helper, and "
+				  "`systemctl reload apparmor`",
+				  u->name, u->directory, u->directory);
 	}
 }
 
@@ -325,10 +329,10 @@ void hc_check_security(const struct hc_judge *j)
 	const struct hc_system *s = &j->host->system;
 	bool fuse = s->selinux == HC_YES && hc_has_mirror(j->f);
 	if (fuse && s->selinux_fuse == HC_YES)
-		cf_say(j->out, CF_OK, "SELinux: VMs may use FUSE (virt_use_fusefs)");
+		cf_report(j->out, CF_OK, "SELinux: VMs may use FUSE (virt_use_fusefs)");
 	else if (fuse)
-		cf_say(j->out, CF_ERROR,
-		       "SELinux: VMs may not use files on FUSE; `" HC_ALLOW_FUSE "`");
+		cf_report(j->out, CF_ERROR,
+			  "SELinux: VMs may not use files on FUSE; `" HC_ALLOW_FUSE "`");
 	if (s->apparmor == HC_YES)
 		check_apparmor(j);
 }
@@ -346,18 +350,18 @@ static void compare_keys(const struct hc_judge *j, const char *unit, char *keys)
 		const struct vt_key *key = vt_unit_key(name);
 		size_t len = strlen(wrong);
 		if (key && key->may_differ)
-			cf_say(j->out, CF_WARNING,
-			       "unit file of %s: `%s` is different on %s. %s. Run `vmtwin set %s "
-			       "%s=VALUE` with the value that you want",
-			       unit, name, peer, key->may_differ, unit, name);
+			cf_report(j->out, CF_WARNING,
+				  "unit file of %s: `%s` is different on %s. %s. Run `vmtwin set "
+				  "%s %s=VALUE` with the value that you want",
+				  unit, name, peer, key->may_differ, unit, name);
 		else
 			snprintf(wrong + len, sizeof wrong - len, "%s%s", len ? ", " : "", name);
 	}
 	if (wrong[0])
-		cf_say(j->out, CF_ERROR,
-		       "unit file of %s: not the same on %s, in %s; give the right values to "
-		       "`vmtwin set`, or edit the wrong file if that command cannot change them",
-		       unit, peer, wrong);
+		cf_report(j->out, CF_ERROR,
+			  "unit file of %s: not the same on %s, in %s; give the right values to "
+			  "`vmtwin set`, or edit the wrong file if that command cannot change them",
+			  unit, peer, wrong);
 }
 
 /* Either host may be the secondary tonight. */
@@ -368,16 +372,16 @@ void hc_compare_backups(const char *own, const char *other, const char *peer,
 		return;
 	bool here = strcmp(own, HC_NO_BACKUP) == 0;
 	if (here || strcmp(other, HC_NO_BACKUP) == 0)
-		cf_say(out, CF_WARNING,
-		       "backups: %s lacks " VT_BACKUP_CONF
-		       ", so it does not save the VMs whose secondary it is; copy that file and "
-		       "the password's file from %s",
-		       here ? "this host" : peer, here ? peer : "this host");
+		cf_report(out, CF_WARNING,
+			  "backups: %s lacks " VT_BACKUP_CONF
+			  ", so it does not save the VMs whose secondary it is; copy that file and "
+			  "the password's file from %s",
+			  here ? "this host" : peer, here ? peer : "this host");
 	else
-		cf_say(out, CF_WARNING,
-		       "backups: %s has another repository, or other values of keep, skip or hour; "
-		       "make " VT_BACKUP_CONF " the same on both hosts",
-		       peer);
+		cf_report(out, CF_WARNING,
+			  "backups: %s has another repository, or other values of keep, skip or "
+			  "hour; make " VT_BACKUP_CONF " the same on both hosts",
+			  peer);
 }
 
 static void compare_unit(const struct hc_judge *j, const struct hc_unit_facts *own)
@@ -386,11 +390,11 @@ static void compare_unit(const struct hc_judge *j, const struct hc_unit_facts *o
 	const struct hc_unit_facts *other = hc_facts_unit((struct hc_facts *)facts, own->name);
 	char keys[300];
 	if (!other || !other->digest[0])
-		cf_say(j->out, CF_ERROR,
-		       "unit file of %s: %s has none; copy /etc/vmtwin/units/%s.conf there",
-		       own->name, facts->host, own->name);
+		cf_report(j->out, CF_ERROR,
+			  "unit file of %s: %s has none; copy /etc/vmtwin/units/%s.conf there",
+			  own->name, facts->host, own->name);
 	else if (vt_digest_differ(own->digest, other->digest, keys, sizeof keys) == 0)
-		cf_say(j->out, CF_OK, "unit file of %s: the same on %s", own->name, facts->host);
+		cf_report(j->out, CF_OK, "unit file of %s: the same on %s", own->name, facts->host);
 	else
 		compare_keys(j, own->name, keys);
 }
@@ -406,20 +410,21 @@ void hc_check_same(const struct hc_judge *j)
 			compare_unit(j, &own->unit[i]);
 	if (own->corosync_conf[0] && other->corosync_conf[0] &&
 	    strcmp(own->corosync_conf, other->corosync_conf) != 0)
-		cf_say(j->out, CF_ERROR,
-		       "corosync.conf: not the same on %s; `pcs cluster sync`, then `pcs cluster "
-		       "reload corosync`",
-		       other->host);
+		cf_report(j->out, CF_ERROR,
+			  "corosync.conf: not the same on %s; `pcs cluster sync`, then `pcs "
+			  "cluster reload corosync`",
+			  other->host);
 	if (vt_digest_differ(own->vmtwind_conf, other->vmtwind_conf, keys, sizeof keys) > 0)
-		cf_say(j->out, CF_WARNING,
-		       "vmtwind.conf: not the same on %s, in %s; both hosts should reset "
-		       "themselves in the same cases and ask the same witnesses",
-		       other->host, keys);
+		cf_report(j->out, CF_WARNING,
+			  "vmtwind.conf: not the same on %s, in %s; both hosts should reset "
+			  "themselves in the same cases and ask the same witnesses",
+			  other->host, keys);
 	hc_compare_backups(own->backup_conf, other->backup_conf, other->host, j->out);
 	if (own->host[0] && strcmp(own->host, other->host) == 0)
-		cf_say(j->out, CF_ERROR,
-		       "facts: these are the facts of this host, %s; create them on the other host",
-		       own->host);
+		cf_report(j->out, CF_ERROR,
+			  "facts: these are the facts of this host, %s; create them on the other "
+			  "host",
+			  own->host);
 }
 
 void hc_check_crypto(const struct hc_judge *j)
@@ -430,63 +435,63 @@ void hc_check_crypto(const struct hc_judge *j)
 	bool cipher = c->cipher[0] && strcmp(c->cipher, "none") != 0,
 	     hash = c->hash[0] && strcmp(c->hash, "none") != 0;
 	if (strcmp(c->secauth, "on") == 0 || (cipher && hash))
-		cf_say(j->out, CF_OK, "corosync's messages are encrypted and signed");
+		cf_report(j->out, CF_OK, "corosync's messages are encrypted and signed");
 	else
-		cf_say(j->out, CF_WARNING,
-		       "corosync's messages are not %s: anyone in its network can pretend to be "
-		       "one of the hosts; `pcs cluster config update crypto cipher=aes256 "
-		       "hash=sha256`",
-		       hash ? "encrypted" : "signed");
+		cf_report(j->out, CF_WARNING,
+			  "corosync's messages are not %s: anyone in its network can pretend to be "
+			  "one of the hosts; `pcs cluster config update crypto cipher=aes256 "
+			  "hash=sha256`",
+			  hash ? "encrypted" : "signed");
 }
 
 static void check_alerts(const struct hc_judge *j)
 {
 	const struct hc_system *s = &j->host->system;
 	if (s->alert_error[0])
-		cf_say(j->out, CF_WARNING,
-		       "alerts: %s; until that is corrected, this host may tell nobody",
-		       s->alert_error);
+		cf_report(j->out, CF_WARNING,
+			  "alerts: %s; until that is corrected, this host may tell nobody",
+			  s->alert_error);
 	else if (s->alerts == HC_NO)
-		cf_say(j->out, CF_WARNING,
-		       "alerts: this host would tell nobody of a failover or a lost copy; write "
-		       "'alert = mailto:ADDRESS' into " VT_ALERT_CONF
-		       ", then run `vmtwin alert --test`");
+		cf_report(j->out, CF_WARNING,
+			  "alerts: this host would tell nobody of a failover or a lost copy; write "
+			  "'alert = mailto:ADDRESS' into " VT_ALERT_CONF
+			  ", then run `vmtwin alert --test`");
 	else if (s->sendmail == HC_NO)
-		cf_say(j->out, CF_WARNING, "alerts: this host has no sendmail; `%s`",
-		       VT_INSTALL("msmtp-mta"));
+		cf_report(j->out, CF_WARNING, "alerts: this host has no sendmail; `%s`",
+			  VT_INSTALL("msmtp-mta"));
 	else if (s->watched == HC_NO)
-		cf_say(j->out, CF_WARNING,
-		       "alerts: none is sent, because vmtwin-watch does not run; `systemctl "
-		       "restart vmtwin-watch`");
+		cf_report(j->out, CF_WARNING,
+			  "alerts: none is sent, because vmtwin-watch does not run; `systemctl "
+			  "restart vmtwin-watch`");
 	else if (s->alerts == HC_YES)
-		cf_say(j->out, CF_OK,
-		       "alerts: this host has a target; to try it, run `vmtwin alert --test`");
+		cf_report(j->out, CF_OK,
+			  "alerts: this host has a target; to try it, run `vmtwin alert --test`");
 }
 
 static void check_parts(const struct hc_judge *j)
 {
 	const struct hc_host *h = j->host;
-	if (h->system.told == HC_LATE)
-		cf_say(j->out, CF_ERROR,
-		       "this host: services, FUSE and packet filters could not be checked in time; "
-		       "something hangs: `ps axo pid,stat,wchan,args | grep ' D'`");
-	if (h->system.told == HC_TOLD && !h->system.root)
-		cf_say(j->out, CF_WARNING,
-		       "this host: much of it can be checked only by root; run this command as "
-		       "root, or with --no-host");
-	if (h->cluster.told == HC_LATE)
-		cf_say(j->out, CF_ERROR,
-		       "corosync or vmtwind on this host does not answer in time: one of them "
-		       "hangs; see `systemctl status corosync vmtwind`");
+	if (h->system.progress == HC_TIMED_OUT)
+		cf_report(j->out, CF_ERROR,
+			  "this host: services, FUSE and packet filters could not be checked in "
+			  "time; something hangs: `ps axo pid,stat,wchan,args | grep ' D'`");
+	if (h->system.progress == HC_FINISHED && !h->system.root)
+		cf_report(j->out, CF_WARNING,
+			  "this host: much of it can be checked only by root; run this command as "
+			  "root, or with --no-host");
+	if (h->cluster.progress == HC_TIMED_OUT)
+		cf_report(j->out, CF_ERROR,
+			  "corosync or vmtwind on this host does not answer in time: one of them "
+			  "hangs; see `systemctl status corosync vmtwind`");
 	if (h->more_units)
-		cf_say(j->out, CF_WARNING,
-		       "more than %d units: the rest was not checked; give single units",
-		       VT_UNITS_MAX);
+		cf_report(j->out, CF_WARNING,
+			  "more than %d units: the rest was not checked; give single units",
+			  VT_UNITS_MAX);
 	if (h->more_paths)
-		cf_say(j->out, CF_WARNING,
-		       "more than %d paths to other hosts: the rest was not checked; use --peer "
-		       "HOST",
-		       HC_PATHS_MAX);
+		cf_report(j->out, CF_WARNING,
+			  "more than %d paths to other hosts: the rest was not checked; use --peer "
+			  "HOST",
+			  HC_PATHS_MAX);
 }
 
 void hc_check(const struct cf_facts *f, const struct hc_host *host, const struct hc_peer *peer,
@@ -500,8 +505,8 @@ void hc_check(const struct cf_facts *f, const struct hc_host *host, const struct
 	hc_check_updates(&j.host->updates, j.out);
 	check_alerts(&j);
 	if (j.host->system.backup_error[0])
-		cf_say(j.out, CF_WARNING, "backups: %s. Until then this host makes none",
-		       j.host->system.backup_error);
+		cf_report(j.out, CF_WARNING, "backups: %s. Until then this host makes none",
+			  j.host->system.backup_error);
 	hc_check_security(&j);
 	hc_check_names(&j);
 	hc_check_paths(&j);

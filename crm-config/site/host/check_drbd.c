@@ -66,20 +66,21 @@ static void check_module(const struct hc_judge *j)
 	const struct cf_model *m = j->f->model;
 	enum cf_drbd here = module_here(j);
 	if (strcmp(version, "none") == 0)
-		cf_say(j->out, CF_ERROR,
-		       "DRBD's module: the running kernel does not have it; boot a kernel that "
-		       "does (Debian's has 8.4), or install LINBIT's 9");
+		cf_report(j->out, CF_ERROR,
+			  "DRBD's module: the running kernel does not have it; boot a kernel that "
+			  "does (Debian's has 8.4), or install LINBIT's 9");
 	else if (version[0] && here == CF_DRBD_BY_RINGS)
-		cf_say(j->out, CF_ERROR,
-		       "DRBD's module = %s, at least 8.4 is needed; boot a newer kernel", version);
+		cf_report(j->out, CF_ERROR,
+			  "DRBD's module = %s, at least 8.4 is needed; boot a newer kernel",
+			  version);
 	else if (here == CF_DRBD_8_4 && m && m->site.rings > 1)
-		cf_say(j->out, CF_WARNING,
-		       "DRBD's module = %s supports one address per host: if ring0 fails, the "
-		       "units on it are not replicated, although there are %u rings; LINBIT's "
-		       "module 9 uses all of them",
-		       version, m->site.rings);
+		cf_report(j->out, CF_WARNING,
+			  "DRBD's module = %s supports one address per host: if ring0 fails, the "
+			  "units on it are not replicated, although there are %u rings; LINBIT's "
+			  "module 9 uses all of them",
+			  version, m->site.rings);
 	else if (version[0])
-		cf_say(j->out, CF_OK, "DRBD's module = %s", version);
+		cf_report(j->out, CF_OK, "DRBD's module = %s", version);
 }
 
 /* False: nothing of DRBD is here. */
@@ -87,17 +88,17 @@ static bool check_utils(const struct hc_judge *j)
 {
 	const char *version = j->host->own.version[HC_DRBD_UTILS];
 	if (!version[0])
-		cf_say(j->out, CF_ERROR,
-		       "drbd-utils are not installed on this host (drbdadm does not answer); "
-		       "`%s`",
-		       VT_INSTALL("drbd-utils"));
+		cf_report(j->out, CF_ERROR,
+			  "drbd-utils are not installed on this host (drbdadm does not answer); "
+			  "`%s`",
+			  VT_INSTALL("drbd-utils"));
 	else if (j->host->drbd.agent == HC_NO)
-		cf_say(j->out, CF_ERROR,
-		       "drbd-utils %s: their agent ocf:linbit:drbd is not in "
-		       "/usr/lib/ocf/resource.d; `%s`",
-		       version, VT_REINSTALL("drbd-utils"));
+		cf_report(j->out, CF_ERROR,
+			  "drbd-utils %s: their agent ocf:linbit:drbd is not in "
+			  "/usr/lib/ocf/resource.d; `%s`",
+			  version, VT_REINSTALL("drbd-utils"));
 	else
-		cf_say(j->out, CF_OK, "drbd-utils %s, with the agent ocf:linbit:drbd", version);
+		cf_report(j->out, CF_OK, "drbd-utils %s, with the agent ocf:linbit:drbd", version);
 	return version[0] != '\0';
 }
 
@@ -106,10 +107,10 @@ static bool check_uname(const struct hc_judge *j)
 	const char *own = j->host->own.host, *name = j->host->drbd.uname;
 	if (!own[0] || !name[0] || strcmp(own, name) == 0)
 		return true;
-	cf_say(j->out, CF_ERROR,
-	       "`uname -n` = %s, but the cluster calls this host %s: drbdadm does not find this "
-	       "name in its files; `hostnamectl set-hostname %s`",
-	       name, own, own);
+	cf_report(j->out, CF_ERROR,
+		  "`uname -n` = %s, but the cluster calls this host %s: drbdadm does not find this "
+		  "name in its files; `hostnamectl set-hostname %s`",
+		  name, own, own);
 	return false;
 }
 
@@ -154,42 +155,42 @@ static void check_file(const struct hc_judge *j, const struct cf_unit *u, const 
 	snprintf(make, sizeof make, "`vmtwin-config generate drbd --drbd %s %s >%s`",
 		 module_name(wanted), name, what);
 	if (v->res_error)
-		cf_say(j->out, CF_ERROR, "%s: %s; %s", what, strerror(v->res_error), make);
+		cf_report(j->out, CF_ERROR, "%s: %s; %s", what, strerror(v->res_error), make);
 	else if (is == CF_DRBD_BY_RINGS)
-		cf_say(j->out, CF_ERROR,
-		       "%s does not match the units' files, neither for module 8.4 nor for 9: "
-		       "fencing or addresses may be missing; %s, and if it is running, `drbdadm "
-		       "adjust %s`, on both hosts",
-		       what, make, name);
+		cf_report(j->out, CF_ERROR,
+			  "%s does not match the units' files, neither for module 8.4 nor for 9: "
+			  "fencing or addresses may be missing; %s, and if it is running, `drbdadm "
+			  "adjust %s`, on both hosts",
+			  what, make, name);
 	else if (here != CF_DRBD_BY_RINGS && is != here)
-		cf_say(j->out, CF_ERROR,
-		       "%s is for DRBD's module %s, but the module here is %s, which refuses it; "
-		       "%s",
-		       what, module_name(is), j->host->own.version[HC_DRBD], make);
+		cf_report(j->out, CF_ERROR,
+			  "%s is for DRBD's module %s, but the module here is %s, which refuses "
+			  "it; %s",
+			  what, module_name(is), j->host->own.version[HC_DRBD], make);
 	else if (v->refused[0] && named && here != CF_DRBD_BY_RINGS)
-		cf_say(j->out, CF_ERROR,
-		       "%s: drbdadm refuses it, or a file beside it: %s; correct that, then "
-		       "`drbdadm dump %s`",
-		       what, v->refused, name);
+		cf_report(j->out, CF_ERROR,
+			  "%s: drbdadm refuses it, or a file beside it: %s; correct that, then "
+			  "`drbdadm dump %s`",
+			  what, v->refused, name);
 	else
-		cf_say(j->out, CF_OK, "%s matches the units' files, for DRBD's module %s", what,
-		       module_name(is));
+		cf_report(j->out, CF_OK, "%s matches the units' files, for DRBD's module %s", what,
+			  module_name(is));
 	if (is != CF_DRBD_BY_RINGS && j->host->drbd.scripts[is] == HC_NO)
-		cf_say(j->out, CF_ERROR,
-		       "%s: its handlers %s and %s are not both there and executable: I/O would "
-		       "wait for ever when the other host is lost; `%s`",
-		       what, cf_drbd_script(is, false), cf_drbd_script(is, true),
-		       VT_REINSTALL("drbd-utils"));
+		cf_report(j->out, CF_ERROR,
+			  "%s: its handlers %s and %s are not both there and executable: I/O would "
+			  "wait for ever when the other host is lost; `%s`",
+			  what, cf_drbd_script(is, false), cf_drbd_script(is, true),
+			  VT_REINSTALL("drbd-utils"));
 }
 
 static void check_boot(const struct hc_judge *j, const struct vt_unitconf *u,
 		       const struct hc_volume *v)
 {
 	if (v->boot == HC_YES)
-		cf_say(j->out, CF_WARNING,
-		       "service drbd@%s is started at boot, but Pacemaker starts DRBD; `systemctl "
-		       "disable drbd@%s.service drbd@%s.target`",
-		       u->name, u->name, u->name);
+		cf_report(j->out, CF_WARNING,
+			  "service drbd@%s is started at boot, but Pacemaker starts DRBD; "
+			  "`systemctl disable drbd@%s.service drbd@%s.target`",
+			  u->name, u->name, u->name);
 }
 
 /* ---- its volume ------------------------------------------------------------------------------ */
@@ -208,17 +209,17 @@ static bool check_meta(const struct hc_judge *j, const struct cf_unit *u, const 
 	enum cf_drbd here = module_here(j);
 	const char *name = u->conf.name;
 	if (v->meta == HC_META_NONE)
-		cf_say(j->out, CF_ERROR,
-		       "drbd_disk of unit %s = %s has no metadata of DRBD at its end; `drbdadm "
-		       "create-md %s` (it overwrites the volume's end)",
-		       name, u->drbd_disk, name);
+		cf_report(j->out, CF_ERROR,
+			  "drbd_disk of unit %s = %s has no metadata of DRBD at its end; `drbdadm "
+			  "create-md %s` (it overwrites the volume's end)",
+			  name, u->drbd_disk, name);
 	else if ((v->meta == HC_META_9 && here == CF_DRBD_8_4) ||
 		 (v->meta == HC_META_8 && here == CF_DRBD_9))
-		cf_say(j->out, CF_ERROR,
-		       "drbd_disk of unit %s = %s has metadata of DRBD %s, but the module here is "
-		       "%s; `drbdadm create-md %s` offers to convert them",
-		       name, u->drbd_disk, v->meta == HC_META_9 ? "9" : "8.4",
-		       j->host->own.version[HC_DRBD], name);
+		cf_report(j->out, CF_ERROR,
+			  "drbd_disk of unit %s = %s has metadata of DRBD %s, but the module here "
+			  "is %s; `drbdadm create-md %s` offers to convert them",
+			  name, u->drbd_disk, v->meta == HC_META_9 ? "9" : "8.4",
+			  j->host->own.version[HC_DRBD], name);
 	else
 		return true;
 	return false;
@@ -231,15 +232,16 @@ static void check_size(const struct hc_judge *j, const struct cf_unit *u, const 
 	if (!other || !other->has_disk || v->bytes == 0)
 		return;
 	if (other->disk_bytes != v->bytes)
-		cf_say(j->out, CF_WARNING,
-		       "drbd_disk of unit %s has %llu bytes here and %llu on %s: DRBD uses only "
-		       "the size of the smaller one; make both the same size (`lvextend`, then "
-		       "`drbdadm resize %s`)",
-		       u->conf.name, (unsigned long long)v->bytes,
-		       (unsigned long long)other->disk_bytes, j->peer->facts->host, u->conf.name);
+		cf_report(j->out, CF_WARNING,
+			  "drbd_disk of unit %s has %llu bytes here and %llu on %s: DRBD uses only "
+			  "the size of the smaller one; make both the same size (`lvextend`, then "
+			  "`drbdadm resize %s`)",
+			  u->conf.name, (unsigned long long)v->bytes,
+			  (unsigned long long)other->disk_bytes, j->peer->facts->host,
+			  u->conf.name);
 	else
-		cf_say(j->out, CF_OK, "drbd_disk of unit %s: the same size on %s", u->conf.name,
-		       j->peer->facts->host);
+		cf_report(j->out, CF_OK, "drbd_disk of unit %s: the same size on %s", u->conf.name,
+			  j->peer->facts->host);
 }
 
 static void check_volume(const struct hc_judge *j, const struct cf_unit *u,
@@ -247,25 +249,25 @@ static void check_volume(const struct hc_judge *j, const struct cf_unit *u,
 {
 	const char *name = u->conf.name;
 	if (v->disk_error == ENOTBLK)
-		cf_say(j->out, CF_ERROR,
-		       "drbd_disk of unit %s = %s is not a block device; give one, as in "
-		       "/dev/vg0/%s",
-		       name, u->drbd_disk, name);
+		cf_report(j->out, CF_ERROR,
+			  "drbd_disk of unit %s = %s is not a block device; give one, as in "
+			  "/dev/vg0/%s",
+			  name, u->drbd_disk, name);
 	else if (v->disk_error)
-		cf_say(j->out, CF_ERROR,
-		       "drbd_disk of unit %s = %s: %s; create it, with the same size as on the "
-		       "other host (`lvcreate -L SIZE -n NAME VG`)",
-		       name, u->drbd_disk, strerror(v->disk_error));
+		cf_report(j->out, CF_ERROR,
+			  "drbd_disk of unit %s = %s: %s; create it, with the same size as on the "
+			  "other host (`lvcreate -L SIZE -n NAME VG`)",
+			  name, u->drbd_disk, strerror(v->disk_error));
 	if (v->disk_error)
 		return;
 	if (v->used[0])
-		cf_say(j->out, CF_ERROR,
-		       "drbd_disk of unit %s = %s is %s: DRBD must be its only user; free it, or "
-		       "use another volume",
-		       name, u->drbd_disk, v->used);
+		cf_report(j->out, CF_ERROR,
+			  "drbd_disk of unit %s = %s is %s: DRBD must be its only user; free it, "
+			  "or use another volume",
+			  name, u->drbd_disk, v->used);
 	else if (resource_of(j, name) || check_meta(j, u, v))
-		cf_say(j->out, CF_OK, "drbd_disk of unit %s = %s: %llu MiB", name, u->drbd_disk,
-		       (unsigned long long)(v->bytes / MIB));
+		cf_report(j->out, CF_OK, "drbd_disk of unit %s = %s: %llu MiB", name, u->drbd_disk,
+			  (unsigned long long)(v->bytes / MIB));
 	check_size(j, u, v);
 }
 
@@ -277,11 +279,11 @@ static void check_minor(const struct hc_judge *j, const struct cf_unit *u)
 	for (unsigned i = 0; i < j->host->drbd.resources; i++) {
 		const struct hc_resource *r = &j->host->drbd.resource[i];
 		if (r->has_minor && r->minor == minor && strcmp(r->name, u->conf.name) != 0)
-			cf_say(j->out, CF_ERROR,
-			       "drbd_device of unit %s = %s is used by DRBD's resource %s, which "
-			       "is running; set another device for the unit, in the files of both "
-			       "hosts",
-			       u->conf.name, u->drbd_device, r->name);
+			cf_report(j->out, CF_ERROR,
+				  "drbd_device of unit %s = %s is used by DRBD's resource %s, "
+				  "which is running; set another device for the unit, in the files "
+				  "of both hosts",
+				  u->conf.name, u->drbd_device, r->name);
 	}
 }
 
@@ -300,41 +302,42 @@ static bool resynchronises(const char *replication)
 static void check_disks(const struct hc_judge *j, const char *name, const struct hc_resource *r)
 {
 	if (is(r->disk, "UpToDate") && is(r->peer_disk, "UpToDate"))
-		cf_say(j->out, CF_OK, "DRBD of unit %s: Connected, UpToDate on both hosts", name);
+		cf_report(j->out, CF_OK, "DRBD of unit %s: Connected, UpToDate on both hosts",
+			  name);
 	else if (resynchronises(r->replication))
-		cf_say(j->out, CF_WARNING,
-		       "DRBD of unit %s: %s, %s here and %s on the other host: only one copy can "
-		       "take over now; `drbdadm status %s` shows the progress",
-		       name, r->replication, r->disk, r->peer_disk, name);
+		cf_report(j->out, CF_WARNING,
+			  "DRBD of unit %s: %s, %s here and %s on the other host: only one copy "
+			  "can take over now; `drbdadm status %s` shows the progress",
+			  name, r->replication, r->disk, r->peer_disk, name);
 	else if (is(r->disk, "Inconsistent") && is(r->peer_disk, "Inconsistent"))
-		cf_say(j->out, CF_WARNING,
-		       "DRBD of unit %s: Inconsistent on both hosts, as after create-md: neither "
-		       "copy is valid; run once, on the host whose content you want to keep: "
-		       "`drbdadm primary --force %s`, then `drbdadm secondary %s`",
-		       name, name, name);
+		cf_report(j->out, CF_WARNING,
+			  "DRBD of unit %s: Inconsistent on both hosts, as after create-md: "
+			  "neither copy is valid; run once, on the host whose content you want to "
+			  "keep: `drbdadm primary --force %s`, then `drbdadm secondary %s`",
+			  name, name, name);
 	else
-		cf_say(j->out, CF_WARNING,
-		       "DRBD of unit %s: %s here and %s on the other host: one copy can't take "
-		       "over; see `dmesg` and `drbdadm status %s`, on both hosts",
-		       name, r->disk, r->peer_disk[0] ? r->peer_disk : "unknown", name);
+		cf_report(j->out, CF_WARNING,
+			  "DRBD of unit %s: %s here and %s on the other host: one copy can't take "
+			  "over; see `dmesg` and `drbdadm status %s`, on both hosts",
+			  name, r->disk, r->peer_disk[0] ? r->peer_disk : "unknown", name);
 }
 
 static void check_connection(const struct hc_judge *j, const char *name,
 			     const struct hc_resource *r)
 {
 	if (is(r->connection, "StandAlone"))
-		cf_say(j->out, CF_ERROR,
-		       "DRBD of unit %s: StandAlone: it no longer connects, as after a split in "
-		       "which both copies were written to. Choose which copy to discard; on that "
-		       "host, with the VM stopped: `drbdadm disconnect %s`, `drbdadm secondary "
-		       "%s`, `drbdadm connect --discard-my-data %s`; on the other host `drbdadm "
-		       "connect %s`",
-		       name, name, name, name, name);
+		cf_report(j->out, CF_ERROR,
+			  "DRBD of unit %s: StandAlone: it no longer connects, as after a split in "
+			  "which both copies were written to. Choose which copy to discard; on "
+			  "that host, with the VM stopped: `drbdadm disconnect %s`, `drbdadm "
+			  "secondary %s`, `drbdadm connect --discard-my-data %s`; on the other "
+			  "host `drbdadm connect %s`",
+			  name, name, name, name, name);
 	else if (r->connection[0] && !is(r->connection, "Connected"))
-		cf_say(j->out, CF_WARNING,
-		       "DRBD of unit %s: %s: the other host can't be reached and receives no "
-		       "writes; if DRBD is running there, check the rings and the port above",
-		       name, r->connection);
+		cf_report(j->out, CF_WARNING,
+			  "DRBD of unit %s: %s: the other host can't be reached and receives no "
+			  "writes; if DRBD is running there, check the rings and the port above",
+			  name, r->connection);
 	else if (!is(r->disk, "Diskless") && !is(r->disk, "Failed"))
 		check_disks(j, name, r);
 }
@@ -345,21 +348,21 @@ static void check_state(const struct hc_judge *j, const struct cf_unit *u)
 	const struct hc_resource *r = resource_of(j, name);
 	check_minor(j, u);
 	if (!r) {
-		cf_say(j->out, CF_OK,
-		       "DRBD of unit %s is not running on this host: Pacemaker starts it", name);
+		cf_report(j->out, CF_OK,
+			  "DRBD of unit %s is not running on this host: Pacemaker starts it", name);
 		return;
 	}
 	if (is(r->disk, "Diskless") || is(r->disk, "Failed"))
-		cf_say(j->out, CF_ERROR,
-		       "DRBD of unit %s: %s: it continues without %s; check `dmesg`, repair or "
-		       "replace the disk, then `drbdadm attach %s` (a new one: `drbdadm create-md "
-		       "%s` before)",
-		       name, r->disk, u->drbd_disk, name, name);
+		cf_report(j->out, CF_ERROR,
+			  "DRBD of unit %s: %s: it continues without %s; check `dmesg`, repair or "
+			  "replace the disk, then `drbdadm attach %s` (a new one: `drbdadm "
+			  "create-md %s` before)",
+			  name, r->disk, u->drbd_disk, name, name);
 	if (r->suspended[0] && !is(r->suspended, "no"))
-		cf_say(j->out, CF_ERROR,
-		       "DRBD of unit %s: its I/O is suspended (%s), until the other host is "
-		       "fenced; see `crm_mon -1` and `stonith_admin --history '*'`",
-		       name, r->suspended);
+		cf_report(j->out, CF_ERROR,
+			  "DRBD of unit %s: its I/O is suspended (%s), until the other host is "
+			  "fenced; see `crm_mon -1` and `stonith_admin --history '*'`",
+			  name, r->suspended);
 	check_connection(j, name, r);
 }
 
@@ -375,19 +378,19 @@ static void check_definition(const struct hc_judge *j, const struct vt_unitconf 
 	    j->peer->facts ? hc_facts_unit((struct hc_facts *)j->peer->facts, u->name) : NULL;
 	hc_definition(u, path);
 	if (v->definition_error)
-		cf_say(j->out, CF_ERROR,
-		       "%s, the definition of unit %s's domain: %s: the VM can't start here; copy "
-		       "it from the other host, or `%s`",
-		       path, u->name, strerror(v->definition_error),
-		       VT_SHELL("virsh", "dumpxml", u->domain, "--inactive", "--security-info",
-				VT_INTO, path));
+		cf_report(j->out, CF_ERROR,
+			  "%s, the definition of unit %s's domain: %s: the VM can't start here; "
+			  "copy it from the other host, or `%s`",
+			  path, u->name, strerror(v->definition_error),
+			  VT_SHELL("virsh", "dumpxml", u->domain, "--inactive", "--security-info",
+				   VT_INTO, path));
 	else if (own && other && own->definition[0] &&
 		 strcmp(own->definition, other->definition) != 0)
-		cf_say(j->out, CF_ERROR, "%s is %s %s; copy the right one to the other host", path,
-		       other->definition[0] ? "not the same on" : "not there on",
-		       j->peer->facts->host);
+		cf_report(j->out, CF_ERROR, "%s is %s %s; copy the right one to the other host",
+			  path, other->definition[0] ? "not the same on" : "not there on",
+			  j->peer->facts->host);
 	else if (own && other && own->definition[0])
-		cf_say(j->out, CF_OK, "%s: the same on %s", path, j->peer->facts->host);
+		cf_report(j->out, CF_OK, "%s: the same on %s", path, j->peer->facts->host);
 }
 
 static void check_unit(const struct hc_judge *j, unsigned i, bool named)
@@ -395,15 +398,15 @@ static void check_unit(const struct hc_judge *j, unsigned i, bool named)
 	const struct cf_unit *u = hc_model_unit(j->f, i);
 	const struct hc_volume *v = &j->host->volume[i];
 	struct vt_fail fail = {.code = 0};
-	if (v->told == HC_LATE)
-		cf_say(j->out, CF_ERROR,
-		       "DRBD of unit %s: its files and volume could not be checked in time; check "
-		       "`dmesg` and the disk",
-		       j->f->unit[i].name);
-	if (v->told != HC_TOLD || !u)
+	if (v->progress == HC_TIMED_OUT)
+		cf_report(j->out, CF_ERROR,
+			  "DRBD of unit %s: its files and volume could not be checked in time; "
+			  "check `dmesg` and the disk",
+			  j->f->unit[i].name);
+	if (v->progress != HC_FINISHED || !u)
 		return;
-	if (cf_drbd_fits(&j->f->model->site, u, &fail) < 0)
-		cf_say(j->out, CF_ERROR, "%s", fail.text);
+	if (cf_drbd_check_unit(&j->f->model->site, u, &fail) < 0)
+		cf_report(j->out, CF_ERROR, "%s", fail.text);
 	else
 		check_file(j, u, v, named);
 	check_boot(j, &u->conf, v);
@@ -418,18 +421,18 @@ void hc_check_drbd(const struct hc_judge *j)
 	bool named = true;
 	if (!hc_has_drbd(j->f))
 		return;
-	if (d->told == HC_LATE)
-		cf_say(j->out, CF_ERROR,
-		       "DRBD: its programs or its module do not answer in time; see `dmesg`");
-	if (d->told != HC_TOLD)
+	if (d->progress == HC_TIMED_OUT)
+		cf_report(j->out, CF_ERROR,
+			  "DRBD: its programs or its module do not answer in time; see `dmesg`");
+	if (d->progress != HC_FINISHED)
 		return;
-	if (!j->f->model && j->f->model_trouble)
-		cf_say(j->out, CF_ERROR, "DRBD: the units' files can't be used together: %s",
-		       j->f->model_trouble);
+	if (!j->f->model && j->f->model_error)
+		cf_report(j->out, CF_ERROR, "DRBD: the units' files can't be used together: %s",
+			  j->f->model_error);
 	if (j->host->system.boot[HC_S_DRBD] == HC_BOOT_ON)
-		cf_say(j->out, CF_WARNING,
-		       "service drbd is started at boot, but Pacemaker starts DRBD; `systemctl "
-		       "disable drbd.service`");
+		cf_report(j->out, CF_WARNING,
+			  "service drbd is started at boot, but Pacemaker starts DRBD; `systemctl "
+			  "disable drbd.service`");
 	check_module(j);
 	if (!check_utils(j))
 		return;

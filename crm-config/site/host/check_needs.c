@@ -90,12 +90,12 @@ static const struct kind_row {
 		  .missing = "plug it in, or remove it from the VM",
 		  .by_edit = true},
     [DEF_RANDOM] = {.noun = "source of <rng>", .missing = "use /dev/urandom", .by_edit = true},
-    [DEF_BRIDGE] = {.noun = "bridge",
-		    .missing = "the command creates it, but the guest has no network until you "
-			       "add the same ports as on the other host; make it permanent too. "
-			       "Or choose another bridge",
-		    .by_edit = true,
-		    .list = offsetof(struct hc_facts, interfaces)},
+    [DEF_BRIDGE] =
+	{.noun = "bridge",
+	 .missing = "the command creates it, but the guest has no network until you add the same "
+		    "ports as on the other host; make it permanent too. Or choose another bridge",
+	 .by_edit = true,
+	 .list = offsetof(struct hc_facts, interfaces)},
     [DEF_LINK] = {.noun = "network interface",
 		  .missing =
 		      "create it, and make sure that it is created at boot, or choose another one",
@@ -117,14 +117,13 @@ static const struct kind_row {
 	 .todo = SEE,
 	 .missing = "plug it in, or remove it from the VM",
 	 .by_edit = true},
-    [DEF_TPM_STATE] =
-	{.noun = "state of the emulated TPM",
-	 .why = "after a failover the guest finds another TPM, and can't use what was sealed with "
-		"this one (such as BitLocker's keys)",
-	 .todo = "with the VM off remove <source> in <backend>, and copy what is in that directory "
-		 "to tpm/tpm2 in the unit's",
-	 .by_hand = "remove <tpm>, or have the recovery keys ready",
-	 .data = true},
+    [DEF_TPM_STATE] = {.noun = "state of the emulated TPM",
+		       .why = "after a failover the guest finds another TPM, and can't use what "
+			      "was sealed with this one (such as BitLocker's keys)",
+		       .todo = "with the VM off remove <source> in <backend>, and copy what is in "
+			       "that directory to tpm/tpm2 in the unit's",
+		       .by_hand = "remove <tpm>, or have the recovery keys ready",
+		       .data = true},
     [DEF_TPM_TOOL] = {.noun = "program for the emulated TPM",
 		      .missing = "install the package swtpm-tools",
 		      .list = offsetof(struct hc_facts, programs)},
@@ -245,7 +244,7 @@ static const char *bring_in(const struct subject *s, const struct hc_need *n,
 			return n->kind == DEF_BACKING
 				   ? VT_SHELL_TO(out, VT_READY_TEXT, "virsh", "blockpull",
 						 s->u->domain, n->of, "--wait")
-				   : hc_block_copy(s->u, v, out);
+				   : hc_block_copy_command(s->u, v, out);
 	return "";
 }
 
@@ -261,20 +260,22 @@ static bool may_be_read_only(const struct hc_need *n)
 	return n->kind == DEF_SHARED && !n->virtiofs;
 }
 
-static void say_lost(const struct subject *s, const struct hc_need *n)
+static void report_lost(const struct subject *s, const struct hc_need *n)
 {
 	const struct kind_row *row = &rows[n->kind];
 	char what[400], command[VT_READY_TEXT];
 	const char *help = bring_in(s, n, command);
 	if (n->here == HC_NO && row->missing)
-		hc_no_start(s->j, "",
-			    VT_WORD("%s %s is missing; %s", row->noun, n->name, row->missing));
-	hc_unready(s->j, VT_READY_NO, VT_READY_DATA, help,
-		   "%s is not mirrored: %.200s %s%.200s; %s%s",
-		   subject_text(s, n, what, sizeof what), n->name, row->by_hand ? "is not in " : "",
-		   row->by_hand ? s->u->directory : row->why,
-		   help[0] ? "it can be brought in while the VM runs" : row->todo,
-		   may_be_read_only(n) ? ", or add <readonly/>" : "");
+		hc_record_start_obstacle(s->j, "",
+					 VT_WORD("%s %s is missing; %s", row->noun, n->name,
+						 row->missing));
+	hc_report_unready(s->j, VT_READY_NO, VT_READY_DATA, help,
+			  "%s is not mirrored: %.200s %s%.200s; %s%s",
+			  subject_text(s, n, what, sizeof what), n->name,
+			  row->by_hand ? "is not in " : "",
+			  row->by_hand ? s->u->directory : row->why,
+			  help[0] ? "it can be brought in while the VM runs" : row->todo,
+			  may_be_read_only(n) ? ", or add <readonly/>" : "");
 }
 
 /* There is no command: only a person knows which of the data is to be kept. */
@@ -282,10 +283,11 @@ static void check_live_need(const struct subject *s, const struct hc_need *n)
 {
 	char what[400];
 	if (is_lost_data(s, n))
-		hc_unready(s->j, VT_READY_NO, VT_READY_DATA, "",
-			   "%s is not mirrored: unlike its definition, the running VM writes to "
-			   "%.200s; save what the guest needs of it, then run `vmtwin restart %s`",
-			   subject_text(s, n, what, sizeof what), n->name, s->u->name);
+		hc_report_unready(s->j, VT_READY_NO, VT_READY_DATA, "",
+				  "%s is not mirrored: unlike its definition, the running VM "
+				  "writes to %.200s; save what the guest needs of it, then run "
+				  "`vmtwin restart %s`",
+				  subject_text(s, n, what, sizeof what), n->name, s->u->name);
 }
 
 static void check_alone(const struct subject *s, const struct hc_need *n)
@@ -294,15 +296,15 @@ static void check_alone(const struct subject *s, const struct hc_need *n)
 	char what[400];
 	subject_text(s, n, what, sizeof what);
 	if (!row->by_hand)
-		cf_say(s->j->out, CF_WARNING, "%s: %.512s %s; %s (%s)", what, n->name, row->why,
-		       row->todo, s->edit);
+		cf_report(s->j->out, CF_WARNING, "%s: %.512s %s; %s (%s)", what, n->name, row->why,
+			  row->todo, s->edit);
 	else if (s->u->drbd)
-		cf_say(s->j->out, CF_WARNING, "%s: %.512s is not on DRBD: %s; %s", what, n->name,
-		       row->why, row->by_hand);
+		cf_report(s->j->out, CF_WARNING, "%s: %.512s is not on DRBD: %s; %s", what, n->name,
+			  row->why, row->by_hand);
 	else
-		cf_say(s->j->out, CF_WARNING,
-		       "%s: %.300s is not in %.200s and not mirrored: %s; %s (%s)", what, n->name,
-		       s->u->directory, row->why, row->todo, s->edit);
+		cf_report(s->j->out, CF_WARNING,
+			  "%s: %.300s is not in %.200s and not mirrored: %s; %s (%s)", what,
+			  n->name, s->u->directory, row->why, row->todo, s->edit);
 }
 
 /* libvirt does not hand out the value of a private secret, but root can read its file, unless
@@ -348,7 +350,7 @@ static const char *provide(const struct subject *s, const struct hc_need *n,
 	const struct kind_row *row = &rows[n->kind];
 	char second[VT_READY_TEXT];
 	if (row->fetch)
-		return hc_fetch(s->j, s->u, n->name, out);
+		return hc_fetch_command(s->j, s->u, n->name, out);
 	if (n->kind == DEF_BRIDGE)
 		return VT_SHELL_TO(out, VT_READY_TEXT, "ip", "link", "add", "name", n->name, "up",
 				   "type", "bridge");
@@ -373,15 +375,16 @@ static void check_active(const struct subject *s, const struct hc_need *n)
 	char what[400], command[VT_READY_TEXT];
 	subject_text(s, n, what, sizeof what);
 	if (n->active == HC_NO)
-		hc_unready(s->j, VT_READY_NO, VT_READY_HOST, activate(s, n, command),
-			   "%s: %.200s %s on %s: the VM can't start", what, n->name,
-			   n->kind == DEF_SECRET ? "has no value" : "is not active", hc_here(s->j));
+		hc_report_unready(s->j, VT_READY_NO, VT_READY_HOST, activate(s, n, command),
+				  "%s: %.200s %s on %s: the VM can't start", what, n->name,
+				  n->kind == DEF_SECRET ? "has no value" : "is not active",
+				  hc_here(s->j));
 	else if (n->at_boot == HC_NO)
-		cf_say(s->j->out, CF_WARNING,
-		       "%s: %.200s is not started at boot: after a reboot the VM can't start here; "
-		       "`%s`",
-		       what, n->name,
-		       VT_SHELL("virsh", VT_WORD("%s-autostart", rows[n->kind].tool), n->name));
+		cf_report(s->j->out, CF_WARNING,
+			  "%s: %.200s is not started at boot: after a reboot the VM can't start "
+			  "here; `%s`",
+			  what, n->name,
+			  VT_SHELL("virsh", VT_WORD("%s-autostart", rows[n->kind].tool), n->name));
 }
 
 const char *hc_network_caveat(const struct hc_need *n, const char *domain, char out[VT_ADVICE_MAX])
@@ -417,10 +420,10 @@ static void check_other(const struct subject *s, const struct hc_need *n)
 	const char *list = other && row->list ? (const char *)other + row->list : "";
 	char what[400];
 	if (list[0] && !is_impossible(n) && !hc_word_in(list, n->name))
-		cf_say(s->j->out, CF_ERROR,
-		       "%s: %s has no %s%.512s: the VM can't start there; there: %s",
-		       subject_text(s, n, what, sizeof what), other->host,
-		       n->kind == DEF_NETWORK ? "active " : "", n->name, row->missing);
+		cf_report(s->j->out, CF_ERROR,
+			  "%s: %s has no %s%.512s: the VM can't start there; there: %s",
+			  subject_text(s, n, what, sizeof what), other->host,
+			  n->kind == DEF_NETWORK ? "active " : "", n->name, row->missing);
 }
 
 static void check_need(const struct subject *s, const struct hc_need *n)
@@ -433,35 +436,37 @@ static void check_need(const struct subject *s, const struct hc_need *n)
 	if (!of_use(s, n) || (ours && (n->here != HC_NO || !row->missing)))
 		return;
 	if (ours)
-		hc_unready(s->j, VT_READY_NO, VT_READY_HOST, "",
-			   "%s: %.300s is not in the unit's store on %s: the VM can't start; if it "
-			   "was deleted, put it back on the host that has the VM; if that host has "
-			   "it, wait for the first copy, or repair this one (`vmtwin verify %s`)",
-			   subject_text(s, n, what, sizeof what), n->name, hc_here(s->j),
-			   s->u->name);
+		hc_report_unready(s->j, VT_READY_NO, VT_READY_HOST, "",
+				  "%s: %.300s is not in the unit's store on %s: the VM can't "
+				  "start; if it was deleted, put it back on the host that has the "
+				  "VM; if that host has it, wait for the first copy, or repair "
+				  "this one (`vmtwin verify %s`)",
+				  subject_text(s, n, what, sizeof what), n->name, hc_here(s->j),
+				  s->u->name);
 	else if (is_lost_data(s, n))
-		say_lost(s, n);
+		report_lost(s, n);
 	else if (is_impossible(n))
-		hc_unready(s->j, VT_READY_NO, VT_READY_HOST, "",
-			   "%s: '%.300s' is not on %s, and Linux allows no such name: the VM can't "
-			   "start; choose one that both hosts have (%s)",
-			   subject_text(s, n, what, sizeof what), n->name, hc_here(s->j), s->edit);
+		hc_report_unready(s->j, VT_READY_NO, VT_READY_HOST, "",
+				  "%s: '%.300s' is not on %s, and Linux allows no such name: the "
+				  "VM can't start; choose one that both hosts have (%s)",
+				  subject_text(s, n, what, sizeof what), n->name, hc_here(s->j),
+				  s->edit);
 	else if (n->here == HC_NO && row->missing)
-		hc_unready(s->j, VT_READY_NO, VT_READY_HOST, provide(s, n, command),
-			   "%s: %.300s is not on %s: the VM can't start; %s%s%s%s",
-			   subject_text(s, n, what, sizeof what), n->name, hc_here(s->j),
-			   row->missing, open, edit, close);
+		hc_report_unready(s->j, VT_READY_NO, VT_READY_HOST, provide(s, n, command),
+				  "%s: %.300s is not on %s: the VM can't start; %s%s%s%s",
+				  subject_text(s, n, what, sizeof what), n->name, hc_here(s->j),
+				  row->missing, open, edit, close);
 	else if (row->why && n->place != VT_SHARED)
 		check_alone(s, n);
 	hc_check_working(s->j, s->u, n, subject_text(s, n, what, sizeof what));
 	check_active(s, n);
 	check_other(s, n);
 	if (hc_network_caveat(n, s->u->domain, caveat))
-		cf_say(s->j->out, CF_WARNING, "%s", caveat);
+		cf_report(s->j->out, CF_WARNING, "%s", caveat);
 }
 
 /* What is well, by short names: "NVRAM, firmware, bridge br0". */
-static void say_well(const struct subject *s)
+static void report_ok(const struct subject *s)
 {
 	char fine[400] = "";
 	for (unsigned i = 0; i < s->d->needs; i++) {
@@ -476,8 +481,8 @@ static void say_well(const struct subject *s)
 				 noun, named ? " " : "", named ? n->name : "");
 	}
 	if (fine[0])
-		cf_say(s->j->out, CF_OK, "domain %s has everything else that it needs: %s",
-		       s->u->domain, fine);
+		cf_report(s->j->out, CF_OK, "domain %s has everything else that it needs: %s",
+			  s->u->domain, fine);
 }
 
 void hc_check_needs(const struct hc_judge *j, const struct vt_unitconf *u,
@@ -497,10 +502,10 @@ void hc_check_needs(const struct hc_judge *j, const struct vt_unitconf *u,
 	hc_check_answers(j, u, d);
 	hc_check_doubts(j, u, d);
 	if (d->more_needs)
-		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
-			   "domain %s needs more than %d things of the host: the rest was not "
-			   "checked",
-			   u->domain, HC_NEEDS_MAX);
+		hc_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
+				  "domain %s needs more than %d things of the host: the rest was "
+				  "not checked",
+				  u->domain, HC_NEEDS_MAX);
 	if (j->out->errors + j->out->warnings == before)
-		say_well(&s);
+		report_ok(&s);
 }

@@ -62,30 +62,31 @@ void hc_updates_take(struct hc_updates *updates, const char *configuration, cons
 void hc_check_updates(const struct hc_updates *updates, struct cf_findings *out)
 {
 	if (updates->needrestart_unaware)
-		cf_say(out, CF_WARNING,
-		       "automatic updates: needrestart may restart the cluster under running VMs, "
-		       "because /etc/needrestart/conf.d/vmtwin.conf is missing or old; take it "
-		       "from vmtwin's package");
+		cf_report(out, CF_WARNING,
+			  "automatic updates: needrestart may restart the cluster under running "
+			  "VMs, because /etc/needrestart/conf.d/vmtwin.conf is missing or old; "
+			  "take it from vmtwin's package");
 	if (!updates->unattended)
 		return;
 	if (updates->reboots)
-		cf_say(out, CF_WARNING,
-		       "automatic updates: unattended-upgrades reboots this host, perhaps together "
-		       "with the other one; set Unattended-Upgrade::Automatic-Reboot to \"false\" "
-		       "in /etc/apt/apt.conf.d, and reboot by `vmtwin update`");
+		cf_report(out, CF_WARNING,
+			  "automatic updates: unattended-upgrades reboots this host, perhaps "
+			  "together with the other one; set Unattended-Upgrade::Automatic-Reboot "
+			  "to \"false\" in /etc/apt/apt.conf.d, and reboot by `vmtwin update`");
 	if (updates->unheld[0])
-		cf_say(out, CF_WARNING,
-		       "automatic updates: unattended-upgrades may upgrade %s, which restarts the "
-		       "cluster under running VMs; make sure that /etc/apt/apt.conf.d/51vmtwin is "
-		       "there, and that no later file clears its list",
-		       updates->unheld);
+		cf_report(out, CF_WARNING,
+			  "automatic updates: unattended-upgrades may upgrade %s, which restarts "
+			  "the cluster under running VMs; make sure that "
+			  "/etc/apt/apt.conf.d/51vmtwin is there, and that no later file clears "
+			  "its list",
+			  updates->unheld);
 	else
-		cf_say(out, CF_OK,
-		       "automatic updates: corosync, Pacemaker and vmtwin are held for `vmtwin "
-		       "update`");
+		cf_report(out, CF_OK,
+			  "automatic updates: corosync, Pacemaker and vmtwin are held for `vmtwin "
+			  "update`");
 	if (updates->waiting[0])
-		cf_say(out, CF_WARNING,
-		       "automatic updates leave these packages alone, which have newer versions: "
-		       "%s; run `vmtwin update`",
-		       updates->waiting);
+		cf_report(out, CF_WARNING,
+			  "automatic updates leave these packages alone, which have newer "
+			  "versions: %s; run `vmtwin update`",
+			  updates->waiting);
 }

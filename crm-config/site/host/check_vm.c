@@ -15,27 +15,27 @@ static void check_machine(const struct hc_judge *j, const struct vt_unitconf *u,
 	bool passthrough = vm_cpu_is_hosts(d->cpu_mode);
 	if (passthrough && other && own->cpu[0] && other->cpu[0] &&
 	    strcmp(own->cpu, other->cpu) != 0)
-		cf_say(j->out, CF_WARNING,
-		       "CPU of domain %s is the host's own (%s), which is %s here but %s on %s: "
-		       "after a failover the guest finds another CPU; choose a model that both "
-		       "hosts have (<cpu mode='custom'>), or accept this",
-		       u->domain, d->cpu_mode, own->cpu, other->cpu, other->host);
+		cf_report(j->out, CF_WARNING,
+			  "CPU of domain %s is the host's own (%s), which is %s here but %s on %s: "
+			  "after a failover the guest finds another CPU; choose a model that both "
+			  "hosts have (<cpu mode='custom'>), or accept this",
+			  u->domain, d->cpu_mode, own->cpu, other->cpu, other->host);
 	else if (passthrough && !other)
-		cf_say(j->out, CF_WARNING,
-		       "CPU of domain %s is the host's own (%s): both hosts should have the same; "
-		       "compare them by --peer-facts",
-		       u->domain, d->cpu_mode);
+		cf_report(j->out, CF_WARNING,
+			  "CPU of domain %s is the host's own (%s): both hosts should have the "
+			  "same; compare them by --peer-facts",
+			  u->domain, d->cpu_mode);
 	if (!d->machine[0] || !other || !other->machines[0])
 		return;
 	if (!hc_word_in(other->machines, d->machine))
-		cf_say(j->out, CF_ERROR,
-		       "machine type of domain %s = %s, which QEMU on %s (%s) does not have: the "
-		       "VM can't start there; install the same QEMU, or set an older type",
-		       u->domain, d->machine, other->host,
-		       other->version[HC_QEMU][0] ? other->version[HC_QEMU] : "unknown version");
+		cf_report(j->out, CF_ERROR,
+			  "machine type of domain %s = %s, which QEMU on %s (%s) does not have: "
+			  "the VM can't start there; install the same QEMU, or set an older type",
+			  u->domain, d->machine, other->host,
+			  other->version[HC_QEMU][0] ? other->version[HC_QEMU] : "unknown version");
 	else
-		cf_say(j->out, CF_OK, "machine type of domain %s = %s, which %s has too", u->domain,
-		       d->machine, other->host);
+		cf_report(j->out, CF_OK, "machine type of domain %s = %s, which %s has too",
+			  u->domain, d->machine, other->host);
 }
 
 static void check_pages(const struct hc_judge *j, const struct vt_unitconf *u,
@@ -51,12 +51,12 @@ static void check_pages(const struct hc_judge *j, const struct vt_unitconf *u,
 			    VT_WORD("%llu",
 				    (unsigned long long)(p->count +
 							 (p->coming - p->free - 1) / p->size + 1)));
-	hc_unready(j, p && d->memory_kib <= p->free ? VT_READY_DOUBT : VT_READY_NO, VT_READY_HOST,
-		   command,
-		   "huge pages of domain %s: %s has too few free ones for the VMs that would come "
-		   "(%llu MiB); reserve them, also at boot",
-		   u->domain, hc_here(j),
-		   (unsigned long long)((p ? p->coming : d->memory_kib) >> 10));
+	hc_report_unready(j, p && d->memory_kib <= p->free ? VT_READY_DOUBT : VT_READY_NO,
+			  VT_READY_HOST, command,
+			  "huge pages of domain %s: %s has too few free ones for the VMs that "
+			  "would come (%llu MiB); reserve them, also at boot",
+			  u->domain, hc_here(j),
+			  (unsigned long long)((p ? p->coming : d->memory_kib) >> 10));
 }
 
 /* Guests seldom use all their memory at once, so only the kernel's own refusal is certain. No text
@@ -70,17 +70,18 @@ static void check_memory(const struct hc_judge *j, const struct vt_unitconf *u,
 	if (d->page_kib)
 		check_pages(j, u, d);
 	else if (d->memory_kib > m->total)
-		hc_unready(j, VT_READY_NO, VT_READY_HOST, "",
-			   "memory of domain %s: it has %llu MiB, and %s only %llu MiB: the VM "
-			   "can't start; give it less (`%s`)",
-			   u->domain, (unsigned long long)(d->memory_kib >> 10), hc_here(j),
-			   (unsigned long long)(m->total >> 10),
-			   VT_SHELL("virsh", "setmaxmem", u->domain, "SIZE", "--config"));
+		hc_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
+				  "memory of domain %s: it has %llu MiB, and %s only %llu MiB: the "
+				  "VM can't start; give it less (`%s`)",
+				  u->domain, (unsigned long long)(d->memory_kib >> 10), hc_here(j),
+				  (unsigned long long)(m->total >> 10),
+				  VT_SHELL("virsh", "setmaxmem", u->domain, "SIZE", "--config"));
 	else if (m->coming > m->available)
-		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
-			   "memory of domain %s: the VMs that would come to %s have %llu MiB, more "
-			   "than is available there (`free -m`); free some, or give them less",
-			   u->domain, hc_here(j), (unsigned long long)(m->coming >> 10));
+		hc_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
+				  "memory of domain %s: the VMs that would come to %s have %llu "
+				  "MiB, more than is available there (`free -m`); free some, or "
+				  "give them less",
+				  u->domain, hc_here(j), (unsigned long long)(m->coming >> 10));
 }
 
 /* False: there is none to judge. */
@@ -91,33 +92,34 @@ static bool check_definition(const struct hc_judge *j, const struct vt_unitconf 
 	const char *directory = u->drbd ? VT_DOMAIN_DIR : u->directory;
 	hc_definition(u, definition);
 	if (d->doubted)
-		hc_unready(j, VT_READY_NO, VT_READY_HOST, "",
-			   "users other than root can change %s or its directory, so the VM is not "
-			   "started from it; on the host that has the VM: `%s`",
-			   definition,
-			   VT_SHELL("chown", "root:root", directory, definition, VT_AND, "chmod",
-				    "go-w", directory, definition, VT_AND, "chmod", "a+x",
-				    directory));
+		hc_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
+				  "users other than root can change %s or its directory, so the VM "
+				  "is not started from it; on the host that has the VM: `%s`",
+				  definition,
+				  VT_SHELL("chown", "root:root", directory, definition, VT_AND,
+					   "chmod", "go-w", directory, definition, VT_AND, "chmod",
+					   "a+x", directory));
 	if (d->spoilt)
-		hc_unready(j, VT_READY_NO, VT_READY_HOST, "",
-			   "definition of domain %s: %s can't be read (%s): the VM can't be "
-			   "started from it; correct it on the host that has the unit's files, or "
-			   "save libvirt's there: `%s`",
-			   u->domain, definition, d->trouble,
-			   VT_SHELL("virsh", "dumpxml", u->domain, "--inactive",
-				    "--security-info"));
+		hc_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
+				  "definition of domain %s: %s can't be read (%s): the VM can't be "
+				  "started from it; correct it on the host that has the unit's "
+				  "files, or save libvirt's there: `%s`",
+				  u->domain, definition, d->problem,
+				  VT_SHELL("virsh", "dumpxml", u->domain, "--inactive",
+					   "--security-info"));
 	else if (d->unfilled && !j->ready)
-		cf_say(j->out, CF_WARNING,
-		       "domain %s cannot be checked yet: the first copy from %s brings its "
-		       "definition; see `vmtwin status %s`",
-		       u->domain, hc_other_host(j, u), u->name);
-	else if (d->trouble[0] && !u->drbd) /* on DRBD that is reported with the volume */
-		hc_unready(j, j->ready ? VT_READY_NO : VT_READY_DOUBT, VT_READY_HOST, "",
-			   "domain %s: %s can't be read (%s), and the VM is started from that "
-			   "file; save its definition there on the host that has the VM: `%s`",
-			   u->domain, definition, d->trouble,
-			   VT_SHELL("virsh", "dumpxml", u->domain, "--inactive",
-				    "--security-info"));
+		cf_report(j->out, CF_WARNING,
+			  "domain %s cannot be checked yet: the first copy from %s brings its "
+			  "definition; see `vmtwin status %s`",
+			  u->domain, hc_other_host(j, u), u->name);
+	else if (d->problem[0] && !u->drbd) /* on DRBD that is reported with the volume */
+		hc_report_unready(j, j->ready ? VT_READY_NO : VT_READY_DOUBT, VT_READY_HOST, "",
+				  "domain %s: %s can't be read (%s), and the VM is started from "
+				  "that file; save its definition there on the host that has the "
+				  "VM: `%s`",
+				  u->domain, definition, d->problem,
+				  VT_SHELL("virsh", "dumpxml", u->domain, "--inactive",
+					   "--security-info"));
 	return d->source != HC_S_NONE;
 }
 
@@ -125,17 +127,19 @@ static bool check_definition(const struct hc_judge *j, const struct vt_unitconf 
 static void check_namesake(const struct hc_judge *j, const struct vt_unitconf *u, const char *other)
 {
 	if (strcmp(other, u->domain) == 0)
-		hc_unready(j, VT_READY_NO, VT_READY_HOST,
-			   VT_SHELL("virsh", "domrename", other, VT_WORD("%s-old", other)),
-			   "domain %s can't be defined on %s: libvirt there has another VM of that "
-			   "name",
-			   u->domain, hc_here(j));
+		hc_report_unready(j, VT_READY_NO, VT_READY_HOST,
+				  VT_SHELL("virsh", "domrename", other, VT_WORD("%s-old", other)),
+				  "domain %s can't be defined on %s: libvirt there has another VM "
+				  "of that name",
+				  u->domain, hc_here(j));
 	else
-		hc_unready(j, VT_READY_NO, VT_READY_HOST, "",
-			   "domain %s can't be defined on %s: its uuid is that of %s there, which "
-			   "has other disks; give that a new uuid, or if nobody needs it: `%s`",
-			   u->domain, hc_here(j), other,
-			   VT_SHELL("virsh", "undefine", other, "--keep-nvram", "--keep-tpm"));
+		hc_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
+				  "domain %s can't be defined on %s: its uuid is that of %s there, "
+				  "which has other disks; give that a new uuid, or if nobody needs "
+				  "it: `%s`",
+				  u->domain, hc_here(j), other,
+				  VT_SHELL("virsh", "undefine", other, "--keep-nvram",
+					   "--keep-tpm"));
 }
 
 static void check_secrets(const struct hc_judge *j, const struct vt_unitconf *u,
@@ -147,8 +151,8 @@ static void check_secrets(const struct hc_judge *j, const struct vt_unitconf *u,
 	char text[BACKUP_TEXT];
 	for (const struct hc_need *n = d->need; n < d->need + d->needs; n++)
 		if (n->kind == DEF_SECRET)
-			cf_say(j->out, CF_WARNING, "%s",
-			       backup_secret_warning(u->domain, n->name, n->uuid, text));
+			cf_report(j->out, CF_WARNING, "%s",
+				  backup_secret_warning(u->domain, n->name, n->uuid, text));
 }
 
 static void check_unfinished(const struct hc_judge *j, const struct vt_unitconf *u,
@@ -158,14 +162,14 @@ static void check_unfinished(const struct hc_judge *j, const struct vt_unitconf 
 	if (j->ready)
 		j->ready->restoring = true;
 	if (d->being_restored)
-		hc_unready(j, VT_READY_NO, VT_READY_DATA, "", "a %s of domain %s is under way",
-			   d->unfinished, u->domain);
+		hc_report_unready(j, VT_READY_NO, VT_READY_DATA, "",
+				  "a %s of domain %s is under way", d->unfinished, u->domain);
 	else
-		hc_unready(j, VT_READY_NO, VT_READY_DATA, command,
-			   "a %s of domain %s is under way or was interrupted, and the VM is not "
-			   "started until it is finished",
-			   d->unfinished, u->domain);
-	hc_no_start(j, command, VT_WORD("its %s is half done", d->unfinished));
+		hc_report_unready(j, VT_READY_NO, VT_READY_DATA, command,
+				  "a %s of domain %s is under way or was interrupted, and the VM "
+				  "is not started until it is finished",
+				  d->unfinished, u->domain);
+	hc_record_start_obstacle(j, command, VT_WORD("its %s is half done", d->unfinished));
 }
 
 static void check_snapshot(const struct hc_judge *j, const struct vt_unitconf *u,
@@ -175,8 +179,8 @@ static void check_snapshot(const struct hc_judge *j, const struct vt_unitconf *u
 	if (j->ready)
 		j->ready->snapshot = *snapshot;
 	if (snapshot->unfinished || vt_snapshot_is_old(snapshot, time(NULL)))
-		cf_say(j->out, CF_WARNING, "snapshot of domain %s: %s", u->domain,
-		       vt_snapshot_text(snapshot, u->name, time(NULL), text));
+		cf_report(j->out, CF_WARNING, "snapshot of domain %s: %s", u->domain,
+			  vt_snapshot_text(snapshot, u->name, time(NULL), text));
 }
 
 void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_domain *d)
@@ -188,55 +192,57 @@ void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_
 			  "cluster",
 			  u->domain);
 	else if (d->autostart == HC_NO)
-		cf_say(j->out, CF_OK, "autostart of domain %s is off", u->domain);
+		cf_report(j->out, CF_OK, "autostart of domain %s is off", u->domain);
 	/* The check says that once for all units. */
 	if (d->fuse_forbidden && j->ready)
-		hc_unready(j, VT_READY_NO, VT_READY_HOST, HC_ALLOW_FUSE,
-			   "SELinux on %s does not let VMs use files on FUSE: domain %s can't open "
-			   "its disks there",
-			   hc_here(j), u->domain);
+		hc_report_unready(j, VT_READY_NO, VT_READY_HOST, HC_ALLOW_FUSE,
+				  "SELinux on %s does not let VMs use files on FUSE: domain %s "
+				  "can't open its disks there",
+				  hc_here(j), u->domain);
 	if (d->run_full)
-		hc_unready(j, VT_READY_NO, VT_READY_HOST, "du -xh -d 2 /run",
-			   "/run on %s is nearly full, so libvirt cannot start domain %s there; "
-			   "delete what fills it",
-			   hc_here(j), u->domain);
+		hc_report_unready(j, VT_READY_NO, VT_READY_HOST, "du -xh -d 2 /run",
+				  "/run on %s is nearly full, so libvirt cannot start domain %s "
+				  "there; delete what fills it",
+				  hc_here(j), u->domain);
 	if (d->unfinished)
 		check_unfinished(j, u, d);
 	check_snapshot(j, u, &d->snapshot);
 	if (d->refused[0])
-		hc_no_start(j, "", d->refused);
+		hc_record_start_obstacle(j, "", d->refused);
 	if (d->only_copy.text[0])
-		hc_unready(j, VT_READY_NO, VT_READY_DATA, d->only_copy.command, "%s",
-			   d->only_copy.text);
+		hc_report_unready(j, VT_READY_NO, VT_READY_DATA, d->only_copy.command, "%s",
+				  d->only_copy.text);
 	if (d->unfinished || !check_definition(j, u, d))
 		return;
 	hc_check_vdisks(j, number, d);
 	hc_check_needs(j, u, d);
 	check_secrets(j, u, d);
 	if (d->unsaved)
-		hc_unready(j, VT_READY_NO, VT_READY_DATA, "",
-			   "domain %s was changed in libvirt on %s while it is off, and the other "
-			   "host would start it without that change; start it there, which saves "
-			   "the change",
-			   u->domain, hc_here(j));
+		hc_report_unready(j, VT_READY_NO, VT_READY_DATA, "",
+				  "domain %s was changed in libvirt on %s while it is off, and the "
+				  "other host would start it without that change; start it there, "
+				  "which saves the change",
+				  u->domain, hc_here(j));
 	if (d->refused[0])
-		hc_unready(j, VT_READY_NO, VT_READY_DATA, "", "%s", d->refused);
+		hc_report_unready(j, VT_READY_NO, VT_READY_DATA, "", "%s", d->refused);
 	if (d->namesake[0])
 		check_namesake(j, u, d->namesake);
 	if (d->unfit[0])
-		hc_unready(j, VT_READY_NO, VT_READY_HOST, "",
-			   "domain %s can't start on %s: %s; install the same QEMU and firmware on "
-			   "both hosts, or choose what both have (`%s`)",
-			   u->domain, hc_here(j), d->unfit, VT_SHELL("virsh", "edit", u->domain));
+		hc_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
+				  "domain %s can't start on %s: %s; install the same QEMU and "
+				  "firmware on both hosts, or choose what both have (`%s`)",
+				  u->domain, hc_here(j), d->unfit,
+				  VT_SHELL("virsh", "edit", u->domain));
 	if (d->live_unknown)
-		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
-			   "domain %s: it is unknown which disks it runs with on %s; see `%s`",
-			   u->domain, hc_here(j), VT_SHELL("virsh", "dumpxml", u->domain));
+		hc_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
+				  "domain %s: it is unknown which disks it runs with on %s; see "
+				  "`%s`",
+				  u->domain, hc_here(j), VT_SHELL("virsh", "dumpxml", u->domain));
 	if (d->unanswered)
-		hc_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
-			   "domain %s: libvirt on %s does not list its networks, secrets, filters "
-			   "or pools; see `journalctl -u %s`",
-			   u->domain, hc_here(j), vt_libvirt_daemon());
+		hc_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
+				  "domain %s: libvirt on %s does not list its networks, secrets, "
+				  "filters or pools; see `journalctl -u %s`",
+				  u->domain, hc_here(j), vt_libvirt_daemon());
 	check_machine(j, u, d);
 	hc_check_zone(j, u, d);
 	check_memory(j, u, d);
@@ -245,21 +251,21 @@ void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_
 void hc_check_domains(const struct hc_judge *j)
 {
 	const struct hc_vms *v = &j->host->vms;
-	if (v->told == HC_LATE && v->asked)
-		cf_say(j->out, CF_ERROR,
-		       "files that the VMs need (images, kernels, shared directories) could not be "
-		       "checked in time: a disk or a network file system hangs; see `dmesg`");
-	else if (v->told == HC_LATE)
-		cf_say(j->out, CF_ERROR,
-		       "libvirt does not answer in time: its daemon hangs; `systemctl restart "
-		       "%s` (VMs continue), but not while `vmtwin status` shows a VM as paused",
-		       vt_libvirt_daemon());
-	else if (v->told == HC_TOLD && v->trouble[0])
-		cf_say(j->out, CF_ERROR, "libvirt: %s; `systemctl enable --now %s`", v->trouble,
-		       vt_libvirt_daemon());
-	else if (v->told == HC_TOLD)
-		cf_say(j->out, CF_OK, "libvirt answers");
-	for (unsigned i = 0; v->told == HC_TOLD && i < hc_units(j->f); i++)
-		if (!v->trouble[0] || v->domain[i].source != HC_S_NONE || v->domain[i].spoilt)
+	if (v->progress == HC_TIMED_OUT && v->asked)
+		cf_report(j->out, CF_ERROR,
+			  "files that the VMs need (images, kernels, shared directories) could not "
+			  "be checked in time: a disk or a network file system hangs; see `dmesg`");
+	else if (v->progress == HC_TIMED_OUT)
+		cf_report(j->out, CF_ERROR,
+			  "libvirt does not answer in time: its daemon hangs; `systemctl restart "
+			  "%s` (VMs continue), but not while `vmtwin status` shows a VM as paused",
+			  vt_libvirt_daemon());
+	else if (v->progress == HC_FINISHED && v->problem[0])
+		cf_report(j->out, CF_ERROR, "libvirt: %s; `systemctl enable --now %s`", v->problem,
+			  vt_libvirt_daemon());
+	else if (v->progress == HC_FINISHED)
+		cf_report(j->out, CF_OK, "libvirt answers");
+	for (unsigned i = 0; v->progress == HC_FINISHED && i < hc_units(j->f); i++)
+		if (!v->problem[0] || v->domain[i].source != HC_S_NONE || v->domain[i].spoilt)
 			hc_check_domain(j, i, &v->domain[i]);
 }

@@ -113,7 +113,7 @@ void hc_status_parse(struct hc_drbd *d, const char *text)
 	}
 }
 
-void hc_complaint(const char *text, char *out, size_t cap)
+void hc_first_drbdadm_error(const char *text, char *out, size_t cap)
 {
 	out[0] = '\0';
 	while (*text && !out[0]) {

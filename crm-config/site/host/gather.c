@@ -29,7 +29,7 @@
 struct part {
 	void (*run)(const struct hc_ask *a, unsigned number);
 	unsigned number;
-	enum hc_told *told; /* in shared memory */
+	enum hc_progress *progress; /* in shared memory */
 	pid_t pid;
 };
 
@@ -46,20 +46,21 @@ int64_t hc_wall_ms(void)
 }
 
 static void add(struct parts *all, void (*run)(const struct hc_ask *, unsigned), unsigned number,
-		enum hc_told *told)
+		enum hc_progress *progress)
 {
 	if (all->count < PARTS_MAX)
-		all->part[all->count++] = (struct part){.run = run, .number = number, .told = told};
+		all->part[all->count++] =
+		    (struct part){.run = run, .number = number, .progress = progress};
 }
 
 static void begin(const struct hc_ask *a, struct part *p)
 {
-	*p->told = HC_LATE;
+	*p->progress = HC_TIMED_OUT;
 	p->pid = vt_child_fork();
 	if (p->pid == 0) {
 		setpgid(0, 0); /* its own programs are killed with it */
 		p->run(a, p->number);
-		__atomic_store_n(p->told, HC_TOLD, __ATOMIC_RELEASE);
+		__atomic_store_n(p->progress, HC_FINISHED, __ATOMIC_RELEASE);
 		_exit(0);
 	}
 	if (p->pid > 0)
@@ -70,7 +71,7 @@ static void begin(const struct hc_ask *a, struct part *p)
 static void end(const struct part *p, uint64_t end_ns)
 {
 	if (p->pid > 0)
-		vt_child_ends(p->pid, vt_ms_until(end_ns));
+		vt_child_wait_for_exit(p->pid, vt_ms_until(end_ns));
 	vt_child_kill(p->pid, VT_CHILD_DEATH_MS);
 }
 
@@ -86,7 +87,7 @@ static void run(const struct hc_ask *a, struct parts *all, int limit_ms)
 static void ask_updates(const struct hc_ask *a, unsigned number)
 {
 	(void)number;
-	hc_look_at_updates(&a->host->updates);
+	hc_inspect_updates(&a->host->updates);
 }
 
 /* ---- who is who ------------------------------------------------------------------------------ */
@@ -196,34 +197,34 @@ static void plan(const struct hc_ask *a, const struct cf_node *own)
  * trying of its port. */
 static void add_cluster(const struct hc_ask *a, struct parts *to)
 {
-	add(to, hc_ask_cluster, 0, &a->host->cluster.told);
+	add(to, hc_ask_cluster, 0, &a->host->cluster.progress);
 	if (hc_has_drbd(a->f))
-		add(to, hc_ask_drbd, 0, &a->host->drbd.told);
+		add(to, hc_ask_drbd, 0, &a->host->drbd.progress);
 }
 
-static void find_out(const struct hc_ask *a, const struct hc_wish *wish)
+static void find_out(const struct hc_ask *a, const struct hc_gather_options *options)
 {
 	struct hc_host *h = a->host;
 	struct parts lines = {.count = 0}, rest = {.count = 0};
-	if (!wish->facts_only) {
-		add(&lines, hc_ask_names, 0, &h->names.told);
+	if (!options->facts_only) {
+		add(&lines, hc_ask_names, 0, &h->names.progress);
 		add_cluster(a, &lines);
 		run(a, &lines, ASK_LIMIT_MS);
 		lines.count = 0;
 		for (unsigned i = 0; i < h->paths; i++)
-			add(&lines, hc_ask_path, i, &h->path[i].told);
+			add(&lines, hc_ask_path, i, &h->path[i].progress);
 		run(a, &lines, PATHS_LIMIT_MS);
 	} else {
 		add_cluster(a, &rest);
 	}
-	add(&rest, hc_ask_system, 0, &h->system.told);
-	add(&rest, ask_updates, 0, &h->updates_told);
-	add(&rest, hc_ask_vms, 0, &h->vms.told);
+	add(&rest, hc_ask_system, 0, &h->system.progress);
+	add(&rest, ask_updates, 0, &h->updates_progress);
+	add(&rest, hc_ask_vms, 0, &h->vms.progress);
 	for (unsigned i = 0; i < hc_units(a->f); i++)
 		if (a->f->unit[i].drbd)
-			add(&rest, hc_ask_volume, i, &h->volume[i].told);
+			add(&rest, hc_ask_volume, i, &h->volume[i].progress);
 		else
-			add(&rest, hc_ask_disk, i, &h->disk[i].told);
+			add(&rest, hc_ask_disk, i, &h->disk[i].progress);
 	hc_ask_digests(a);
 	run(a, &rest, REST_LIMIT_MS);
 }
@@ -237,9 +238,9 @@ static void finish_facts(const struct hc_ask *a)
 		if (!u)
 			continue;
 		snprintf(u->machine, sizeof u->machine, "%s", h->vms.domain[i].machine);
-		u->has_data = h->disk[i].told == HC_TOLD && h->disk[i].has_data;
+		u->has_data = h->disk[i].progress == HC_FINISHED && h->disk[i].has_data;
 		u->data_bytes = h->disk[i].data_bytes;
-		u->has_disk = h->volume[i].told == HC_TOLD && h->volume[i].bytes > 0;
+		u->has_disk = h->volume[i].progress == HC_FINISHED && h->volume[i].bytes > 0;
 		u->disk_bytes = u->has_disk ? h->volume[i].bytes : 0;
 	}
 	if (!h->own.host[0])
@@ -250,7 +251,7 @@ static void finish_facts(const struct hc_ask *a)
 	h->own.clock_ms = hc_wall_ms();
 }
 
-struct hc_host *hc_gather(const struct cf_facts *f, const struct hc_wish *wish,
+struct hc_host *hc_gather(const struct cf_facts *f, const struct hc_gather_options *options,
 			  struct vt_fail *fail)
 {
 	struct hc_host *h = vt_child_memory(sizeof *h);
@@ -259,21 +260,21 @@ struct hc_host *hc_gather(const struct cf_facts *f, const struct hc_wish *wish,
 		return NULL;
 	}
 	struct hc_ask a = {.f = f,
-			   .unit_dir = wish->unit_dir,
-			   .corosync_path = wish->corosync_path,
-			   .host_path = wish->host_path,
+			   .unit_dir = options->unit_dir,
+			   .corosync_path = options->corosync_path,
+			   .host_path = options->host_path,
 			   .host = h};
 	const struct cf_node *own = own_node(f->corosync);
 	if (own)
 		snprintf(h->own.host, sizeof h->own.host, "%s", node_name(own));
 	else if (f->corosync->node_count == 0)
 		gethostname(h->own.host, sizeof h->own.host - 1);
-	snprintf(h->peer, sizeof h->peer, "%s", wish->peer ? wish->peer : "");
+	snprintf(h->peer, sizeof h->peer, "%s", options->peer ? options->peer : "");
 	h->more_units = f->named > VT_UNITS_MAX;
 	snprintf(h->own.version[HC_VMTWIN], HC_VERSION_MAX, "%s", VT_VERSION);
 	plan(&a, own);
 	fflush(stdout);
-	find_out(&a, wish);
+	find_out(&a, options);
 	finish_facts(&a);
 	return h;
 }

@@ -10,7 +10,7 @@
 #include "crm-config/site/host/host.h"
 
 /* The options of hc_gather(). */
-struct hc_wish {
+struct hc_gather_options {
 	const char *unit_dir, *corosync_path, *host_path; /* for digests */
 	/* Test the network paths to this host only; NULL: to each unit's other host. */
 	const char *peer;
@@ -19,11 +19,11 @@ struct hc_wish {
 
 /*
  * Gathers the facts about this host in less than 15 s; a part that does not finish is marked
- * HC_LATE. It uses f->corosync (without nodes if there is no cluster yet), f->host and f->unit, but
- * not f->cib. Returns the result, which the caller frees with hc_gather_free(), or NULL with the
- * reason in fail if memory runs out.
+ * HC_TIMED_OUT. It uses f->corosync (without nodes if there is no cluster yet), f->host and
+ * f->unit, but not f->cib. Returns the result, which the caller frees with hc_gather_free(), or
+ * NULL with the reason in fail if memory runs out.
  */
-struct hc_host *hc_gather(const struct cf_facts *f, const struct hc_wish *wish,
+struct hc_host *hc_gather(const struct cf_facts *f, const struct hc_gather_options *options,
 			  struct vt_fail *fail);
 void hc_gather_free(struct hc_host *host);
 /* Returns the wall clock in milliseconds since 1970. */

@@ -18,7 +18,7 @@
 #define ROUNDS_MAX 64 /* a reply holds some of the units */
 
 /* Only a worker tells whether its copy is up to date, and whether it knows promises. */
-static enum hc_truth promises(const struct sv_host *h)
+static enum hc_tristate promises(const struct sv_host *h)
 {
 	return h->promises ? HC_YES : h->uptodate >= 0 ? HC_NO : HC_UNKNOWN;
 }
@@ -54,8 +54,8 @@ static long take_status(const struct hc_ask *a, long from, struct vt_kv *reply)
 	vt_kv_add(&request, "from", "%ld", from);
 	if (vt_ctl_call(&request, reply, ANSWER_MS, &fail) < 0) {
 		c->vmtwind = HC_NO;
-		snprintf(c->vmtwind_trouble, sizeof c->vmtwind_trouble, "%.*s",
-			 (int)sizeof c->vmtwind_trouble - 1, fail.text);
+		snprintf(c->vmtwind_error, sizeof c->vmtwind_error, "%.*s",
+			 (int)sizeof c->vmtwind_error - 1, fail.text);
 		return -1;
 	}
 	c->vmtwind = HC_YES;
@@ -74,16 +74,17 @@ static long take_status(const struct hc_ask *a, long from, struct vt_kv *reply)
 	return vt_kv_long(reply, "next", -1);
 }
 
-static void look_at_package(struct hc_cluster *c)
+static void inspect_package(struct hc_cluster *c)
 {
-	char os_release[4096], said[128] = "", version[HC_VERSION_MAX];
-	const struct vt_run how = {.output = VT_KEEP,
+	char os_release[4096], output[128] = "", version[HC_VERSION_MAX];
+	const struct vt_run how = {.output = VT_CAPTURE,
 				   .errors = VT_DROP,
-				   .said = said,
-				   .cap = sizeof said};
+				   .captured = output,
+				   .cap = sizeof output};
 	const char *const *query =
 	    ARGV(DPKG_QUERY, "--show", "--showformat=${db:Status-Status} ${Version}", "vmtwin");
-	if (vt_run_with(query, DPKG_MS, &how) != 0 || sscanf(said, "installed %63s", version) != 1)
+	if (vt_run_with(query, DPKG_MS, &how) != 0 ||
+	    sscanf(output, "installed %63s", version) != 1)
 		return;
 	if (vt_conf_read(VT_OS_RELEASE, os_release, sizeof os_release, NULL) == 0 &&
 	    vt_package_is_foreign(version, os_release))
@@ -103,5 +104,5 @@ void hc_ask_cluster(const struct hc_ask *a, unsigned number)
 	for (int i = 0; reply && from >= 0 && i < ROUNDS_MAX; i++)
 		from = take_status(a, from, reply);
 	free(reply);
-	look_at_package(&a->host->cluster);
+	inspect_package(&a->host->cluster);
 }

@@ -42,7 +42,7 @@ static void find_directory(struct hc_disk *d, const char *store)
 	snprintf(d->path, sizeof d->path, "%.*s", VT_PATH_MAX - 1, real);
 }
 
-static void look_at_mount(struct hc_disk *d)
+static void inspect_mount(struct hc_disk *d)
 {
 	struct statvfs v;
 	char *text = malloc(MOUNTS_MAX);
@@ -58,7 +58,7 @@ static void look_at_mount(struct hc_disk *d)
 }
 
 /* queue/write_cache of the device, or of the disk that a partition is on. */
-static void look_at_cache(struct hc_disk *d)
+static void inspect_cache(struct hc_disk *d)
 {
 	static const char *const places[] = {"queue", "../queue"};
 	struct stat st;
@@ -74,7 +74,7 @@ static void look_at_cache(struct hc_disk *d)
 	}
 }
 
-static void look_at_entries(struct hc_disk *d)
+static void inspect_entries(struct hc_disk *d)
 {
 	DIR *dir = opendir(d->path);
 	for (const struct dirent *e; dir && d->entry_types == HC_UNKNOWN && (e = readdir(dir));)
@@ -151,7 +151,7 @@ static int add_file(const char *path, const struct stat *st, int kind, struct FT
 	return 0;
 }
 
-static void look_at_data(struct hc_disk *d, const char *store)
+static void inspect_data(struct hc_disk *d, const char *store)
 {
 	char path[VT_PATH_MAX + 8];
 	snprintf(path, sizeof path, "%s/data", store);
@@ -169,11 +169,11 @@ void hc_ask_disk(const struct hc_ask *a, unsigned number)
 		vt_mount_check_path(a->f->unit[number].directory, &d->link);
 	find_directory(d, store);
 	if (d->error == 0)
-		look_at_mount(d);
+		inspect_mount(d);
 	if (d->error)
 		return;
-	look_at_cache(d);
-	look_at_entries(d);
-	look_at_data(d, store);
+	inspect_cache(d);
+	inspect_entries(d);
+	inspect_data(d, store);
 	try_file(d);
 }

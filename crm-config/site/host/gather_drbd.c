@@ -28,7 +28,7 @@
 #define XML_BYTES_MAX (1u << 20)
 #define FILE_MAX (VT_UNIT_NAME_MAX + 64)
 
-static enum hc_truth is_program(const char *path)
+static enum hc_tristate is_program(const char *path)
 {
 	return access(path, X_OK) == 0 ? HC_YES : HC_NO;
 }
@@ -36,7 +36,7 @@ static enum hc_truth is_program(const char *path)
 /* ---- the host's ------------------------------------------------------------------------------ */
 
 /* The module's version: of the one that is loaded, else of the one that would be. */
-static void look_at_module(char version[HC_VERSION_MAX])
+static void inspect_module(char version[HC_VERSION_MAX])
 {
 	static const char *const modinfo[] = {"/usr/sbin/modinfo", "/sbin/modinfo"};
 	char text[TEXT_BYTES];
@@ -53,7 +53,7 @@ static void look_at_module(char version[HC_VERSION_MAX])
 	}
 }
 
-static void look_at_programs(struct hc_host *h)
+static void inspect_programs(struct hc_host *h)
 {
 	struct hc_drbd *d = &h->drbd;
 	char text[4096];
@@ -86,8 +86,8 @@ void hc_ask_drbd(const struct hc_ask *a, unsigned number)
 	(void)number;
 	if (uname(&u) == 0)
 		snprintf(d->uname, sizeof d->uname, "%.*s", VT_HOST_NAME_MAX, u.nodename);
-	look_at_module(a->host->own.version[HC_DRBD]);
-	look_at_programs(a->host);
+	inspect_module(a->host->own.version[HC_DRBD]);
+	inspect_programs(a->host);
 	/* without a module loaded drbdsetup would load one */
 	if (access("/proc/drbd", F_OK) == 0 &&
 	    hc_run(DRBDSETUP, "status", "--verbose", text, sizeof text) == 0)
@@ -101,9 +101,9 @@ void hc_ask_drbd(const struct hc_ask *a, unsigned number)
 static void ask_drbdadm(struct hc_volume *v, const char *unit)
 {
 	char text[4096];
-	const struct vt_run how = {VT_DROP, VT_KEEP, .said = text, .cap = sizeof text};
+	const struct vt_run how = {VT_DROP, VT_CAPTURE, .captured = text, .cap = sizeof text};
 	if (vt_run_with(ARGV(DRBDADM, "dump", unit), RUN_MS, &how) > 0)
-		hc_complaint(text, v->refused, sizeof v->refused);
+		hc_first_drbdadm_error(text, v->refused, sizeof v->refused);
 }
 
 /* errno of reading it; 0, and its hash. */
@@ -118,13 +118,13 @@ static int hash_file(const char *path, size_t cap, char out[VT_HASH_MAX])
 	return -rc;
 }
 
-static void look_at_files(const struct hc_ask *a, struct hc_volume *v, const struct vt_unitconf *u)
+static void inspect_files(const struct hc_ask *a, struct hc_volume *v, const struct vt_unitconf *u)
 {
 	char path[HC_DEFINITION_MAX];
-	struct hc_unit_facts *told = hc_facts_unit(&a->host->own, u->name);
+	struct hc_unit_facts *unit_facts = hc_facts_unit(&a->host->own, u->name);
 	char hash[VT_HASH_MAX];
-	v->definition_error =
-	    hash_file(hc_definition(u, path), XML_BYTES_MAX, told ? told->definition : hash);
+	v->definition_error = hash_file(hc_definition(u, path), XML_BYTES_MAX,
+					unit_facts ? unit_facts->definition : hash);
 	snprintf(path, FILE_MAX, RES_DIR "/%s.res", u->name);
 	v->res_error = hash_file(path, TEXT_BYTES, v->res);
 	if (v->res_error == 0)
@@ -151,7 +151,7 @@ static bool find_holder(dev_t device, char *out, size_t cap)
 	return false;
 }
 
-static void look_at_use(struct hc_volume *v, const char *path, dev_t device)
+static void inspect_use(struct hc_volume *v, const char *path, dev_t device)
 {
 	char *text = malloc(XML_BYTES_MAX), real[4096], dir[128];
 	if (!text)
@@ -168,7 +168,7 @@ static void look_at_use(struct hc_volume *v, const char *path, dev_t device)
 	free(text);
 }
 
-static void look_at_meta(struct hc_volume *v, int fd)
+static void inspect_meta(struct hc_volume *v, int fd)
 {
 	void *block = NULL;
 	if (v->bytes < HC_META_BYTES || posix_memalign(&block, HC_META_BYTES, HC_META_BYTES) != 0)
@@ -179,7 +179,7 @@ static void look_at_meta(struct hc_volume *v, int fd)
 	free(block);
 }
 
-static void look_at_disk(struct hc_volume *v, const char *path)
+static void inspect_disk(struct hc_volume *v, const char *path)
 {
 	struct stat st;
 	/* O_DIRECT: what DRBD writes passes by the page cache, which must not keep an old head */
@@ -193,8 +193,8 @@ static void look_at_disk(struct hc_volume *v, const char *path)
 	else if (ioctl(fd, BLKGETSIZE64, &v->bytes) != 0)
 		v->disk_error = errno;
 	if (v->disk_error == 0) {
-		look_at_meta(v, fd);
-		look_at_use(v, path, st.st_rdev);
+		inspect_meta(v, fd);
+		inspect_use(v, path, st.st_rdev);
 	}
 	close(fd);
 }
@@ -203,7 +203,7 @@ void hc_ask_volume(const struct hc_ask *a, unsigned number)
 {
 	struct hc_volume *v = &a->host->volume[number];
 	const struct cf_unit *u = hc_model_unit(a->f, number);
-	look_at_files(a, v, &a->f->unit[number]);
+	inspect_files(a, v, &a->f->unit[number]);
 	if (u)
-		look_at_disk(v, u->drbd_disk);
+		inspect_disk(v, u->drbd_disk);
 }

@@ -45,7 +45,7 @@ static void quiet(void *data, virErrorPtr err)
 	(void)err;
 }
 
-struct hc_libvirt *hc_libvirt_open(char *trouble, size_t cap)
+struct hc_libvirt *hc_libvirt_open(char *problem, size_t cap)
 {
 	struct hc_libvirt *l = calloc(1, sizeof *l);
 	if (!l)
@@ -55,7 +55,7 @@ struct hc_libvirt *hc_libvirt_open(char *trouble, size_t cap)
 	l->conn = l->may_ask_qemu ? virConnectOpen(URI) : virConnectOpenReadOnly(URI);
 	l->domains = l->conn ? virConnectListAllDomains(l->conn, &l->domain, 0) : -1;
 	l->networks = l->secrets = l->filters = l->conn ? UNASKED : -1;
-	vt_xml_copy(trouble, cap, l->domains < 0 ? virGetLastErrorMessage() : "");
+	vt_xml_copy(problem, cap, l->domains < 0 ? virGetLastErrorMessage() : "");
 	return l;
 }
 
@@ -88,7 +88,7 @@ void *hc_libvirt_connection(const struct hc_libvirt *l)
 	return l->conn;
 }
 
-static enum hc_truth truth_of(int answer)
+static enum hc_tristate tristate_of(int answer)
 {
 	return answer < 0 ? HC_UNKNOWN : answer ? HC_YES : HC_NO;
 }
@@ -104,7 +104,7 @@ void hc_libvirt_domain(struct hc_libvirt *l, const char *name, struct hc_domain 
 			continue;
 		bool lasting = virDomainIsPersistent(dom) == 1;
 		if (lasting && virDomainGetAutostart(dom, &autostart) == 0)
-			d->autostart = truth_of(autostart);
+			d->autostart = tristate_of(autostart);
 		if (lasting)
 			*persistent =
 			    virDomainGetXMLDesc(dom,
@@ -154,15 +154,15 @@ static void ask_network(struct hc_libvirt *l, const struct def_vm *def, struct h
 		if (strcmp(virNetworkGetName(net), n->name) != 0)
 			continue;
 		n->here = HC_YES;
-		n->active = truth_of(virNetworkIsActive(net));
+		n->active = tristate_of(virNetworkIsActive(net));
 		if (virNetworkIsPersistent(net) == 1 && virNetworkGetAutostart(net, &at_boot) == 0)
-			n->at_boot = truth_of(at_boot);
+			n->at_boot = tristate_of(at_boot);
 		take_forwarding(net, def, d, n);
 	}
 }
 
 /* libvirt has no call for it. A secret without files is ephemeral, or root is not asking. */
-static enum hc_truth has_value(const char *uuid)
+static enum hc_tristate has_value(const char *uuid)
 {
 	char pattern[sizeof DEF_SECRET_DIR + HC_UUID_MAX + 4];
 	struct stat st;
@@ -173,7 +173,7 @@ static enum hc_truth has_value(const char *uuid)
 	for (size_t i = 0; i < count; i++)
 		filled += stat(files.gl_pathv[i], &st) == 0 && st.st_size > 0;
 	globfree(&files);
-	return count == 0 ? HC_UNKNOWN : truth_of(filled > 1); /* beside its XML */
+	return count == 0 ? HC_UNKNOWN : tristate_of(filled > 1); /* beside its XML */
 }
 
 static void ask_secret(struct hc_libvirt *l, struct hc_need *n)
@@ -227,12 +227,12 @@ static void ask_pool(const struct hc_libvirt *l, struct hc_need *n)
 	bool known;
 	int at_boot = 0;
 	virStoragePoolPtr pool = vt_pool_find(l->conn, n->name, &known);
-	n->here = known ? truth_of(pool != NULL) : HC_UNKNOWN;
+	n->here = known ? tristate_of(pool != NULL) : HC_UNKNOWN;
 	if (!pool)
 		return;
-	n->active = truth_of(virStoragePoolIsActive(pool));
+	n->active = tristate_of(virStoragePoolIsActive(pool));
 	if (virStoragePoolGetAutostart(pool, &at_boot) == 0)
-		n->at_boot = truth_of(at_boot);
+		n->at_boot = tristate_of(at_boot);
 	char *xml = virStoragePoolGetXMLDesc(pool, 0);
 	n->directory = xml && strncmp(xml, "<pool type='dir'", 16) == 0;
 	free(xml);

@@ -21,16 +21,16 @@ const char *hc_mains_warning(const struct cf_power *bmc, const char *host, char 
 	const char *argv[16] = {cf_power_option(bmc, "ipmitool_path"), "-Ilanplus", "chassis",
 				"status"},
 		   **word = argv + 4;
-	char said[2048] = "";
+	char output[2048] = "";
 	for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++)
 		if ((word[1] = cf_power_option(bmc, flags[i][0]))) {
 			word[0] = flags[i][1];
 			word += 2;
 		}
-	const struct vt_run how = {VT_KEEP, VT_DROP, .said = said, .cap = sizeof said};
+	const struct vt_run how = {VT_CAPTURE, VT_DROP, .captured = output, .cap = sizeof output};
 	bool answers = argv[0] && strncmp(argv[0], VT_BMC_DIR, strlen(VT_BMC_DIR)) == 0 &&
 		       vt_run_with(argv, ANSWER_MS, &how) == 0;
-	if (!answers || !(strstr(said, POLICY "always-off") || strstr(said, POLICY "previous")))
+	if (!answers || !(strstr(output, POLICY "always-off") || strstr(output, POLICY "previous")))
 		return NULL;
 	vt_message(out, VT_ADVICE_MAX,
 		   "%s may stay off when the power returns, and the VMs would wait for it; change "

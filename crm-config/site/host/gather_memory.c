@@ -20,7 +20,7 @@ static uint64_t pages_in(uint64_t size, const char *file)
 	return vm_number_in(path, "");
 }
 
-static struct hc_pages look_at_pages(uint64_t size)
+static struct hc_pages inspect_pages(uint64_t size)
 {
 	return (struct hc_pages){.size = size,
 				 .count = pages_in(size, "nr_hugepages"),
@@ -28,7 +28,7 @@ static struct hc_pages look_at_pages(uint64_t size)
 }
 
 /* Drills give their memory back before a VM starts. */
-void hc_look_at_memory(struct hc_memory *m)
+void hc_inspect_memory(struct hc_memory *m)
 {
 	static const char info[] = "/proc/meminfo";
 	unsigned sizes = 1;
@@ -36,12 +36,12 @@ void hc_look_at_memory(struct hc_memory *m)
 					 vm_number_in(info, "SwapTotal:"),
 				.available =
 				    vm_number_in(info, "MemAvailable:") + drill_memory_kib(),
-				.pages = {look_at_pages(vm_number_in(info, "Hugepagesize:"))}};
+				.pages = {inspect_pages(vm_number_in(info, "Hugepagesize:"))}};
 	VT_DIR_EACH (e, PAGES_DIR) {
 		bool pages = strncmp(e.name, PAGES_PREFIX, strlen(PAGES_PREFIX)) == 0;
 		uint64_t size = pages ? strtoull(e.name + strlen(PAGES_PREFIX), NULL, 10) : 0;
 		if (size && sizes < HC_PAGE_SIZES && size != m->pages[0].size)
-			m->pages[sizes++] = look_at_pages(size);
+			m->pages[sizes++] = inspect_pages(size);
 	}
 }
 

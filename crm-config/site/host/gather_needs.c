@@ -25,7 +25,7 @@
 #define USB_DIR "/sys/bus/usb/devices"
 #define REAL_MAX (2 * VT_PATH_MAX)
 
-static enum hc_truth exists(const char *path)
+static enum hc_tristate exists(const char *path)
 {
 	if (access(path, F_OK) == 0)
 		return HC_YES;
@@ -33,7 +33,7 @@ static enum hc_truth exists(const char *path)
 }
 
 /* A name below a directory, and what is below that. */
-static enum hc_truth in_sys(const char *dir, const char *name, const char *below)
+static enum hc_tristate in_sys(const char *dir, const char *name, const char *below)
 {
 	char path[VT_PATH_MAX + 64];
 	if (strchr(name, '/') || name[0] == '.')
@@ -43,7 +43,7 @@ static enum hc_truth in_sys(const char *dir, const char *name, const char *below
 }
 
 /* Where libvirt looks for programs, as a service. */
-static enum hc_truth is_installed(const char *program)
+static enum hc_tristate is_installed(const char *program)
 {
 	static const char *const places[] = {"/usr/local/sbin", "/usr/local/bin", "/usr/sbin",
 					     "/usr/bin",	"/usr/libexec",	  "/usr/lib/qemu"};
@@ -57,10 +57,10 @@ static enum hc_truth is_installed(const char *program)
 }
 
 /* A QEMU without a directory of modules has them built in. */
-static enum hc_truth has_module(const char *module)
+static enum hc_tristate has_module(const char *module)
 {
 	glob_t found = {.gl_pathc = 0};
-	enum hc_truth here = HC_UNKNOWN;
+	enum hc_tristate here = HC_UNKNOWN;
 	glob("{/usr/lib/*/qemu,/usr/lib64/qemu,/usr/lib64/qemu-kvm}", GLOB_BRACE | GLOB_ONLYDIR,
 	     NULL, &found);
 	for (size_t i = 0; i < found.gl_pathc && here != HC_YES; i++)
@@ -75,13 +75,13 @@ static long number_in(const char *dir, const char *device, const char *file, int
 	char path[REAL_MAX], text[16] = "";
 	snprintf(path, sizeof path, "%s/%s/%s", dir, device, file);
 	int fd = open(path, O_RDONLY | O_CLOEXEC);
-	bool told = fd >= 0 && read(fd, text, sizeof text - 1) > 0;
+	bool was_read = fd >= 0 && read(fd, text, sizeof text - 1) > 0;
 	if (fd >= 0)
 		close(fd);
-	return told ? strtol(text, NULL, base) : -1;
+	return was_read ? strtol(text, NULL, base) : -1;
 }
 
-static enum hc_truth has_usb(const char *file_a, long a, const char *file_b, long b, int base)
+static enum hc_tristate has_usb(const char *file_a, long a, const char *file_b, long b, int base)
 {
 	VT_DIR_EACH (e, USB_DIR)
 		if (number_in(USB_DIR, e.name, file_a, base) == a &&
@@ -90,7 +90,7 @@ static enum hc_truth has_usb(const char *file_a, long a, const char *file_b, lon
 	return HC_NO;
 }
 
-static enum hc_truth has_device(const struct hc_need *n)
+static enum hc_tristate has_device(const struct hc_need *n)
 {
 	if (n->usb.by == DEF_USB_BY_PLACE)
 		return has_usb("busnum", n->usb.number[0], "devnum", n->usb.number[1], 10);
@@ -99,7 +99,7 @@ static enum hc_truth has_device(const struct hc_need *n)
 	return n->uuid[0] ? in_sys("/sys/bus/mdev/devices", n->uuid, "") : HC_UNKNOWN;
 }
 
-enum hc_truth hc_can_listen(const char *address, const char *port)
+enum hc_tristate hc_can_listen(const char *address, const char *port)
 {
 	struct addrinfo *a,
 	    hints = {.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV, .ai_socktype = SOCK_STREAM};
@@ -108,16 +108,16 @@ enum hc_truth hc_can_listen(const char *address, const char *port)
 	int fd = socket(a->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
 	if (fd >= 0)
 		setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &(int){1}, sizeof(int));
-	enum hc_truth here = fd >= 0 && bind(fd, a->ai_addr, a->ai_addrlen) == 0 ? HC_YES
-			     : errno == EADDRNOTAVAIL || errno == EADDRINUSE	 ? HC_NO
-										 : HC_UNKNOWN;
+	enum hc_tristate here = fd >= 0 && bind(fd, a->ai_addr, a->ai_addrlen) == 0 ? HC_YES
+				: errno == EADDRNOTAVAIL || errno == EADDRINUSE	    ? HC_NO
+										    : HC_UNKNOWN;
 	if (fd >= 0)
 		close(fd);
 	freeaddrinfo(a);
 	return here;
 }
 
-static void look_at(const struct hc_domain *d, struct hc_need *n)
+static void inspect_need(const struct hc_domain *d, struct hc_need *n)
 {
 	switch (n->kind) {
 	case DEF_BRIDGE:
@@ -200,11 +200,11 @@ static void note_hanging(const struct places *p, const struct vt_layer *l)
 	vt_xml_copy(first->drive, sizeof first->drive, l->target);
 }
 
-static enum hc_truth is_here(const struct places *p, const struct vt_layer *l)
+static enum hc_tristate is_here(const struct places *p, const struct vt_layer *l)
 {
 	if (!l->path[0] || l->error == ETIMEDOUT || (l->place == VT_IN_UNIT && !p->has_store))
 		return HC_UNKNOWN;
-	return (l->disk ? vm_lacks_layer(l) : l->error != 0) ? HC_NO : HC_YES;
+	return (l->disk ? vm_needed_layer_is_missing(l) : l->error != 0) ? HC_NO : HC_YES;
 }
 
 static const char *source_of(const struct vt_layer *l)
@@ -308,11 +308,11 @@ static void take_lower(struct places *p, const struct vt_layer *l)
 	n->here = is_here(p, l);
 }
 
-void hc_look_at_disks(const struct vt_unitconf *u, void *libvirt, const struct def_vm *def,
+void hc_inspect_disks(const struct vt_unitconf *u, void *libvirt, const struct def_vm *def,
 		      bool live, struct hc_domain *d)
 {
 	struct places p = {.d = d, .live = live};
-	p.walk = vt_volume_walk(libvirt, "", "");
+	p.walk = vt_disks_with_volumes(libvirt, "", "");
 	find_places(u, &p);
 	struct vt_walk walk = vt_layers_of(def, p.walk);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
@@ -335,18 +335,18 @@ static bool selinux_forbids_fuse(void)
 	       allowed[0] == '0';
 }
 
-void hc_look_at_needs(const struct vt_unitconf *u, struct hc_domain *d)
+void hc_inspect_needs(const struct vt_unitconf *u, struct hc_domain *d)
 {
 	struct places p = {.d = d};
 	find_places(u, &p);
-	d->run_full = vt_run_is_full();
+	d->run_full = vt_run_dir_is_full();
 	d->fuse_forbidden = !u->drbd && selinux_forbids_fuse();
 	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
 		/* found with its disk; libvirt's, though its name may be a path */
 		if (n->of[0] || n->kind == DEF_SECRET)
 			continue;
 		if (n->name[0] != '/') {
-			look_at(d, n);
+			inspect_need(d, n);
 			continue;
 		}
 		const struct vt_layer file = vt_layers_locate(p.walk, n->name);

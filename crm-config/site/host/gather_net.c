@@ -124,7 +124,7 @@ static bool ask_device(int fd, unsigned long what, const char *name, struct ifre
 	return ioctl(fd, what, r) == 0;
 }
 
-static void look_at_device(struct hc_path *p)
+static void inspect_device(struct hc_path *p)
 {
 	struct ifreq r;
 	char path[64], text[32];
@@ -148,7 +148,7 @@ long hc_speed_mbit(const char *own_address)
 	if (hc_resolve(own_address, &own) == 0)
 		find_device(&p, &own);
 	if (p.own_here)
-		look_at_device(&p);
+		inspect_device(&p);
 	return p.speed_mbit;
 }
 
@@ -176,10 +176,10 @@ static void find_route(struct hc_path *p, const struct hc_address *own,
 
 /* ---- corosync's own word --------------------------------------------------------------------- */
 
-static enum hc_truth ask_corosync(const char *peer, unsigned ring)
+static enum hc_tristate ask_corosync(const char *peer, unsigned ring)
 {
 	struct vt_nodes *nodes = calloc(1, sizeof *nodes);
-	enum hc_truth up = HC_UNKNOWN;
+	enum hc_tristate up = HC_UNKNOWN;
 	char key[CMAP_KEYNAME_MAXLEN + 1];
 	uint8_t connected = 0;
 	cmap_handle_t map;
@@ -218,7 +218,7 @@ void hc_ask_path(const struct hc_ask *a, unsigned number)
 	find_device(p, &own);
 	if (!p->own_here)
 		return;
-	look_at_device(p);
+	inspect_device(p);
 	find_route(p, &own, &other);
 	if (p->carrier == HC_NO || p->route_error)
 		return;

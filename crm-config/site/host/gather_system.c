@@ -32,7 +32,7 @@ static bool read_text(const char *path, char *out, size_t cap)
 
 /* ---- kernel ---------------------------------------------------------------------------------- */
 
-static void look_at_clock(struct hc_system *s)
+static void inspect_clock(struct hc_system *s)
 {
 	struct timex t = {.modes = 0}; /* reads only */
 	int state = adjtimex(&t);
@@ -41,7 +41,7 @@ static void look_at_clock(struct hc_system *s)
 }
 
 /* Not opened: that would arm it. */
-static void look_at_watchdog(const struct hc_ask *a)
+static void inspect_watchdog(const struct hc_ask *a)
 {
 	struct stat st;
 	const char *path = a->f->host->watchdog;
@@ -53,7 +53,7 @@ static void look_at_watchdog(const struct hc_ask *a)
 		a->host->system.watchdog_error = ENODEV;
 }
 
-static void look_at_alerts(struct hc_system *s)
+static void inspect_alerts(struct hc_system *s)
 {
 	struct vt_alertconf conf;
 	struct vt_fail fail = {0};
@@ -76,7 +76,7 @@ static void look_at_alerts(struct hc_system *s)
 	}
 }
 
-static void look_at_backups(struct hc_system *s, char digest[VT_HASH_MAX])
+static void inspect_backups(struct hc_system *s, char digest[VT_HASH_MAX])
 {
 	struct backup_conf c;
 	struct vt_fail fail = {0};
@@ -143,7 +143,7 @@ static bool guests_have(const char *variable, const char *value)
 	return has;
 }
 
-static void look_at_services(struct hc_system *s)
+static void inspect_services(struct hc_system *s)
 {
 	static const char *const names[HC_SERVICES] = {"corosync", "pacemaker", "vmtwind",
 						       "libvirt-guests", "drbd"};
@@ -160,7 +160,7 @@ static void look_at_services(struct hc_system *s)
 
 /* ---- security modules, packet filters -------------------------------------------------------- */
 
-static void look_at_security(struct hc_system *s)
+static void inspect_security(struct hc_system *s)
 {
 	char text[64];
 	s->selinux = read_text("/sys/fs/selinux/enforce", text, sizeof text) && text[0] == '1'
@@ -186,7 +186,7 @@ int hc_run(const char *program, const char *word1, const char *word2, char *out,
 	return vt_run(argv, PROGRAM_LIMIT_MS, out, cap);
 }
 
-static void look_at_filters(struct hc_system *s)
+static void inspect_filters(struct hc_system *s)
 {
 	char state[64] = "";
 	char *rules = malloc(RULES_MAX);
@@ -202,7 +202,7 @@ static void look_at_filters(struct hc_system *s)
 
 /* ---- versions and digests -------------------------------------------------------------------- */
 
-static void look_at_versions(struct hc_facts *own)
+static void inspect_versions(struct hc_facts *own)
 {
 	char text[1024];
 	struct utsname u;
@@ -219,15 +219,15 @@ void hc_ask_system(const struct hc_ask *a, unsigned number)
 {
 	struct hc_system *s = &a->host->system;
 	(void)number;
-	hc_look_at_worker_needs(s);
-	look_at_clock(s);
-	look_at_watchdog(a);
-	look_at_alerts(&a->host->system);
-	look_at_backups(&a->host->system, a->host->own.backup_conf);
-	look_at_services(s);
-	look_at_security(s);
-	look_at_versions(&a->host->own);
-	look_at_filters(s);
+	hc_inspect_worker_needs(s);
+	inspect_clock(s);
+	inspect_watchdog(a);
+	inspect_alerts(&a->host->system);
+	inspect_backups(&a->host->system, a->host->own.backup_conf);
+	inspect_services(s);
+	inspect_security(s);
+	inspect_versions(&a->host->own);
+	inspect_filters(s);
 }
 
 static void digest_of(const char *path, char *text, size_t cap, char out[VT_DIGEST_MAX])

@@ -12,7 +12,7 @@
 #define CONFIG_MS 1500
 #define PLAN_MS 5000
 
-void hc_look_at_updates(struct hc_updates *updates)
+void hc_inspect_updates(struct hc_updates *updates)
 {
 	static struct vt_apt_plan plan; /* large */
 	char text[16384] = "";

@@ -41,7 +41,7 @@ static char *read_file(const char *path, struct hc_domain *d)
 		rc = hc_domain_parse(d, text, &fail);
 	if (rc == 0)
 		return text;
-	vt_xml_copy(d->trouble, sizeof d->trouble,
+	vt_xml_copy(d->problem, sizeof d->problem,
 		    rc == -ENOENT || !text ? strerror(-rc) : fail.text);
 	d->spoilt = rc == -EINVAL;
 	free(text);
@@ -54,7 +54,8 @@ static const char *lost_state(const struct vt_unitconf *u, struct def_vm *def,
 {
 	const struct vt_disks store = {.directory = u->directory,
 				       .at = VT_WORD("%s/data", u->store)};
-	const struct vm_lack *lack = saved->states.count ? vm_lacks(def, store, saved) : NULL;
+	const struct vm_missing_file *lack =
+	    saved->states.count ? vm_find_missing_files(def, store, saved) : NULL;
 	while (lack && !lack->state)
 		lack = lack->next;
 	return lack ? lack->name : NULL;
@@ -82,9 +83,8 @@ static bool take_record(const struct vt_unitconf *u, const char *text, const cha
 	const char *lost = d->refused[0] ? NULL : lost_state(u, &def, &saved);
 	if (lost)
 		snprintf(d->refused, sizeof d->refused,
-			 "the TPM or NVRAM of domain %.100s is gone: %.200s and its copy "
-			 "are missing; restore it, or give it up by `vmtwin force-start "
-			 "%s`",
+			 "the TPM or NVRAM of domain %.100s is gone: %.200s and its copy are "
+			 "missing; restore it, or give it up by `vmtwin force-start %s`",
 			 u->domain, lost, u->name);
 	/* While the VM runs, the agent saves each change within a moment. */
 	d->unsaved = saved.off && !d->running && persistent &&
@@ -93,16 +93,16 @@ static bool take_record(const struct vt_unitconf *u, const char *text, const cha
 	return here && intact;
 }
 
-static void look_at(struct hc_libvirt *l, const struct vt_unitconf *u, const char *xml, bool live,
-		    struct hc_domain *d)
+static void inspect_definition(struct hc_libvirt *l, const struct vt_unitconf *u, const char *xml,
+			       bool live, struct hc_domain *d)
 {
 	DEF_AUTO struct def_vm def = def_read_wrapped(xml);
-	hc_look_at_disks(u, hc_libvirt_connection(l), &def, live, d);
+	hc_inspect_disks(u, hc_libvirt_connection(l), &def, live, d);
 	if (def.valid && !live)
 		hc_libvirt_needs(l, u, &def, d);
 }
 
-void hc_look_at_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const char *config,
+void hc_inspect_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const char *config,
 		       struct hc_domain *d)
 {
 	char path[HC_DEFINITION_MAX], *persistent, *live;
@@ -112,7 +112,7 @@ void hc_look_at_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const 
 	char *file = read_file(path, d);
 	if (!u->drbd) {
 		d->unfinished = vm_unfinished_job(VT_WORD("%s/data", u->store));
-		d->snapshot = snapshot_look(VT_WORD("%s/data", u->store));
+		d->snapshot = snapshot_inspect(VT_WORD("%s/data", u->store));
 	}
 	d->source = file ? HC_S_FILE : HC_S_NONE;
 	d->unfilled = !u->drbd && !persistent && access(path, F_OK) != 0 && errno == ENOENT;
@@ -124,33 +124,33 @@ void hc_look_at_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const 
 		d->source = hc_domain_parse(d, persistent, &fail) == 0 ? HC_S_LIBVIRT : HC_S_NONE;
 	}
 	if (xml && d->source != HC_S_NONE)
-		look_at(l, u, xml, false, d);
+		inspect_definition(l, u, xml, false, d);
 	if (d->running)
 		hc_domain_add_live(d, live);
 	if (live && !u->drbd)
-		look_at(l, u, live, true, d);
+		inspect_definition(l, u, live, true, d);
 	if (live)
-		vm_only_copy_ask(hc_libvirt_connection(l), u, &d->only_copy);
+		vm_only_copy_query(hc_libvirt_connection(l), u, &d->only_copy);
 	free(file);
 	free(persistent);
 	free(live);
-	hc_look_at_needs(u, d);
+	hc_inspect_needs(u, d);
 }
 
 void hc_ask_vms(const struct hc_ask *a, unsigned number)
 {
 	struct hc_vms *v = &a->host->vms;
 	(void)number;
-	struct hc_libvirt *l = hc_libvirt_open(v->trouble, sizeof v->trouble);
+	struct hc_libvirt *l = hc_libvirt_open(v->problem, sizeof v->problem);
 	if (!l)
 		return;
 	hc_libvirt_facts(l, &a->host->own);
 	v->asked = true;
 	hc_list_interfaces(a->host->own.interfaces, sizeof a->host->own.interfaces);
 	hc_list_programs(a->host->own.programs, sizeof a->host->own.programs);
-	hc_look_at_memory(&v->memory);
+	hc_inspect_memory(&v->memory);
 	for (unsigned i = 0; i < hc_units(a->f); i++) {
-		hc_look_at_domain(l, &a->f->unit[i], "", &v->domain[i]);
+		hc_inspect_domain(l, &a->f->unit[i], "", &v->domain[i]);
 		hc_memory_add(&v->memory, &v->domain[i]);
 	}
 	hc_libvirt_close(l);

@@ -32,8 +32,8 @@
 #define HC_META_BYTES 4096
 
 /* The state of one part of the gathering: not started, timed out, or finished. */
-enum hc_told { HC_UNTOLD, HC_LATE, HC_TOLD };
-enum hc_truth { HC_UNKNOWN, HC_NO, HC_YES };
+enum hc_progress { HC_NOT_STARTED, HC_TIMED_OUT, HC_FINISHED };
+enum hc_tristate { HC_UNKNOWN, HC_NO, HC_YES };
 
 /* A systemd unit at boot. */
 enum hc_boot { HC_BOOT_UNKNOWN, HC_BOOT_ABSENT, HC_BOOT_OFF, HC_BOOT_ON };
@@ -47,34 +47,34 @@ enum hc_service {
 };
 
 struct hc_system {
-	enum hc_told told;
-	bool root;		    /* else little can be found out */
-	enum hc_truth fuse_known;   /* the kernel lists the file system */
-	int fuse_error;		    /* errno of opening /dev/fuse; 0: it opens */
-	int uring_error;	    /* errno of io_uring_setup; 0: it works */
-	enum hc_truth synchronised; /* the clock, by the kernel's word */
+	enum hc_progress progress;
+	bool root;		       /* else little can be found out */
+	enum hc_tristate fuse_known;   /* the kernel lists the file system */
+	int fuse_error;		       /* errno of opening /dev/fuse; 0: it opens */
+	int uring_error;	       /* errno of io_uring_setup; 0: it works */
+	enum hc_tristate synchronised; /* the clock, by the kernel's word */
 	enum hc_boot boot[HC_SERVICES];
 	bool guests_only_stop; /* libvirt-guests neither saves nor starts VMs, as on Debian */
 	/* errno of looking at the configured watchdog; ENODEV: no character device */
 	int watchdog_error;
-	enum hc_truth selinux, selinux_fuse; /* it enforces; it lets VMs use FUSE */
-	enum hc_truth apparmor;		     /* it confines */
-	char apparmor_local[4096];	     /* what the site added to virt-aa-helper's profile */
+	enum hc_tristate selinux, selinux_fuse; /* it enforces; it lets VMs use FUSE */
+	enum hc_tristate apparmor;		/* it confines */
+	char apparmor_local[4096]; /* what the site added to virt-aa-helper's profile */
 	/* Whether alert.conf has a target, sendmail exists if needed, and vmtwin-watch runs. */
-	enum hc_truth alerts, sendmail, watched;
+	enum hc_tristate alerts, sendmail, watched;
 	char alert_error[512];
-	char backup_error[512];	 /* why no backup could be made */
-	enum hc_truth firewalld; /* it runs */
+	char backup_error[512];	    /* why no backup could be made */
+	enum hc_tristate firewalld; /* it runs */
 	/* nftables' rules for incoming packets drop or reject something */
-	enum hc_truth nft_filters;
+	enum hc_tristate nft_filters;
 };
 
 /* The running cluster, asked through its sockets. */
 struct hc_cluster {
-	enum hc_told told;
-	enum hc_truth corosync, vmtwind; /* they answer */
-	char vmtwind_trouble[256];	 /* why vmtwind doesn't */
-	char node[VT_HOST_NAME_MAX + 1]; /* own name by vmtwind; "": unknown */
+	enum hc_progress progress;
+	enum hc_tristate corosync, vmtwind; /* they answer */
+	char vmtwind_error[256];	    /* why vmtwind doesn't */
+	char node[VT_HOST_NAME_MAX + 1];    /* own name by vmtwind; "": unknown */
 	/* The longest delays that vmtwind saw in the last delays_within_s seconds (0: unknown). */
 	long host_delay_ms, ring_delay_ms, delays_within_s;
 	/* The other host's time zone, as its readiness reports it. */
@@ -82,10 +82,11 @@ struct hc_cluster {
 	/* How often vmtwind has lost a node since it started. */
 	long nodes_lost;
 	uint32_t lease_ms[VT_UNITS_MAX]; /* in force; 0: the unit does not run here */
-	uint8_t link_up[VT_UNITS_MAX];	 /* enum hc_truth: the unit's data link is up */
-	/* enum hc_truth: the unit's worker here supports promises (docs/internals/PROTOCOL.md). */
+	uint8_t link_up[VT_UNITS_MAX];	 /* enum hc_tristate: the unit's data link is up */
+	/* enum hc_tristate: the unit's worker here supports promises (docs/internals/PROTOCOL.md).
+	 */
 	uint8_t promises[VT_UNITS_MAX];
-	/* enum hc_truth: the unit's worker on the other host supports promises. */
+	/* enum hc_tristate: the unit's worker on the other host supports promises. */
 	uint8_t peer_promises[VT_UNITS_MAX];
 	/* What vmtwind knows of both hosts' versions. */
 	char peer[VT_HOST_NAME_MAX + 1];
@@ -106,14 +107,14 @@ enum hc_port { HC_PORT_UNASKED, HC_PORT_OPEN, HC_PORT_REFUSED, HC_PORT_SILENT };
 
 /* The network path from one of this host's ring addresses to the other host's in that ring. */
 struct hc_path {
-	enum hc_told told;
+	enum hc_progress progress;
 	char peer[VT_HOST_NAME_MAX + 1];
 	unsigned ring;
 	char own[HC_ADDR_MAX], other[HC_ADDR_MAX]; /* as corosync.conf has them */
 	bool unresolved;			   /* one of them is a name that does not resolve */
 	bool own_here;				   /* own is configured on device */
 	char device[HC_DEVICE_MAX];
-	enum hc_truth carrier;
+	enum hc_tristate carrier;
 	int mtu;
 	long speed_mbit;       /* 0: the device doesn't say */
 	int route_error;       /* errno; 0: there is a route */
@@ -125,7 +126,7 @@ struct hc_path {
 	 * The largest packet size, in bytes, that got through unfragmented; 0: none, or not tried.
 	 */
 	int mtu_passed;
-	enum hc_truth link;	    /* corosync's own word: connected */
+	enum hc_tristate link;	    /* corosync's own word: connected */
 	uint8_t port[VT_UNITS_MAX]; /* enum hc_port, of the unit's data port there */
 };
 
@@ -133,21 +134,21 @@ enum hc_cache { HC_CACHE_UNKNOWN, HC_CACHE_NONE, HC_CACHE_VOLATILE };
 
 /* The file system that holds a unit's store, or will hold it. */
 struct hc_disk {
-	enum hc_told told;
+	enum hc_progress progress;
 	int error;		/* errno: it could not be looked at */
 	char path[VT_PATH_MAX]; /* the deepest directory that is there already */
 	char type[HC_TYPE_MAX]; /* of the file system: "ext4" */
 	bool no_barrier;	/* a mount option says that flushes may be lost */
 	uint64_t total, free_bytes;
 	bool has_data;
-	uint64_t data_bytes;	   /* of the unit's files in the store */
-	int write_error;	   /* errno of making a file there */
-	int direct_error;	   /* errno of opening it with O_DIRECT, or of writing so */
-	int xattr_error;	   /* errno of setting an extended attribute */
-	enum hc_truth entry_types; /* readdir tells what is a directory */
-	uint32_t flush_us;	   /* median of a 4 KiB write and its flush; 0: not measured */
-	struct vt_fail link;	   /* vt_mount_check_path() of the unit's directory */
-	enum hc_cache cache;	   /* of the device, by the kernel's word */
+	uint64_t data_bytes;	      /* of the unit's files in the store */
+	int write_error;	      /* errno of making a file there */
+	int direct_error;	      /* errno of opening it with O_DIRECT, or of writing so */
+	int xattr_error;	      /* errno of setting an extended attribute */
+	enum hc_tristate entry_types; /* readdir tells what is a directory */
+	uint32_t flush_us;	      /* median of a 4 KiB write and its flush; 0: not measured */
+	struct vt_fail link;	      /* vt_mount_check_path() of the unit's directory */
+	enum hc_cache cache;	      /* of the device, by the kernel's word */
 };
 
 /* A virtual disk of a domain. */
@@ -163,7 +164,7 @@ struct hc_vdisk {
 	bool only_live; /* the definition has neither its image nor a disk of that target */
 	bool redefined; /* the definition has another image for that target */
 	enum vt_place place;
-	enum hc_truth here;	 /* this host has the source, or the VM starts without it */
+	enum hc_tristate here;	 /* this host has the source, or the VM starts without it */
 	char spare[VT_PATH_MAX]; /* a name in the unit that no file has, for a copy */
 };
 
@@ -177,9 +178,9 @@ enum hc_uplink {
 /* Something that a domain needs from its host, such as a file, a device or a network. */
 struct hc_need {
 	enum def_need_kind kind;
-	enum hc_truth here; /* this host has it */
+	enum hc_tristate here; /* this host has it */
 	/* of a network or a pool; a secret is active if it has a value */
-	enum hc_truth active, at_boot;
+	enum hc_tristate active, at_boot;
 	enum vt_place place;	/* of a file */
 	bool passing;		/* nothing that the guest writes is kept there */
 	bool only_live;		/* the running VM writes there; by its definition it would not */
@@ -202,8 +203,8 @@ enum hc_source { HC_S_NONE, HC_S_LIBVIRT, HC_S_FILE }; /* where the domain's XML
 
 struct hc_domain {
 	enum hc_source source;
-	enum hc_truth autostart;
-	char trouble[256]; /* why the file that the VM is started from can't be read */
+	enum hc_tristate autostart;
+	char problem[256]; /* why the file that the VM is started from can't be read */
 	bool unfilled;	   /* it is missing, and libvirt does not know the VM: it never was here */
 	bool spoilt;	   /* it is there, but it is no definition */
 	bool doubted;	   /* others than root can change the file that the VM is started from */
@@ -211,7 +212,7 @@ struct hc_domain {
 	bool running;		/* on this host */
 	bool live_unknown;	/* what it runs with could not be read */
 	bool unanswered;	/* libvirt could not tell whether it has all that is needed */
-	bool run_full;		/* vt_run_is_full() */
+	bool run_full;		/* vt_run_dir_is_full() */
 	bool fuse_forbidden;	/* SELinux keeps QEMU from the files in a unit's mount */
 	bool unsaved;		/* libvirt's definition was changed while the VM is off */
 	const char *unfinished; /* "restore" or "revert" is half done; NULL: neither */
@@ -250,9 +251,9 @@ struct hc_memory {
 };
 
 struct hc_vms {
-	enum hc_told told;
+	enum hc_progress progress;
 	struct hc_memory memory;
-	char trouble[256]; /* why libvirt can't be asked; "": it can */
+	char problem[256]; /* why libvirt can't be asked; "": it can */
 	/* libvirt has answered, so a timeout was caused by the files that domains need. */
 	bool asked;
 	struct hc_domain domain[VT_UNITS_MAX];
@@ -273,9 +274,9 @@ struct hc_resource {
 };
 
 struct hc_drbd {
-	enum hc_told told;
-	enum hc_truth agent;	  /* ocf:linbit:drbd is installed */
-	enum hc_truth scripts[3]; /* by enum cf_drbd: both of that module's scripts are */
+	enum hc_progress progress;
+	enum hc_tristate agent;	     /* ocf:linbit:drbd is installed */
+	enum hc_tristate scripts[3]; /* by enum cf_drbd: both of that module's scripts are */
 	char uname[VT_HOST_NAME_MAX + 1];
 	bool more_resources; /* than the table holds */
 	unsigned resources;
@@ -286,11 +287,11 @@ enum hc_meta { HC_META_UNKNOWN, HC_META_NONE, HC_META_8, HC_META_9 };
 
 /* A unit's volume. */
 struct hc_volume {
-	enum hc_told told;
+	enum hc_progress progress;
 	int res_error;	       /* errno of reading /etc/drbd.d/UNIT.res */
 	char res[VT_HASH_MAX]; /* vt_digest_text of it */
 	char refused[200];     /* what drbdadm says to it; "": it takes it, or was not asked */
-	enum hc_truth boot;    /* drbd@UNIT is started at boot */
+	enum hc_tristate boot; /* drbd@UNIT is started at boot */
 	int definition_error;  /* errno of reading its domain's XML */
 	int disk_error;	       /* errno of opening drbd_disk; ENOTBLK: no block device */
 	uint64_t bytes;
@@ -299,7 +300,7 @@ struct hc_volume {
 };
 
 struct hc_names {
-	enum hc_told told;
+	enum hc_progress progress;
 	unsigned count;
 	struct hc_name name[HC_NAMES_MAX];
 };
@@ -311,7 +312,7 @@ struct hc_host {
 	struct hc_system system;
 	struct hc_cluster cluster;
 	struct hc_names names;
-	enum hc_told updates_told;
+	enum hc_progress updates_progress;
 	struct hc_updates updates;
 	unsigned paths;
 	struct hc_path path[HC_PATHS_MAX];

@@ -122,7 +122,7 @@ static bool has_word(const char *line, const char *word)
 
 /* A rule of a chain that packets reach. True: it drops or rejects. What it jumps to is reached
  * too. */
-static bool take_rule(struct ruleset *r, const struct chain *c, const char *line, bool *news)
+static bool take_rule(struct ruleset *r, const struct chain *c, const char *line, bool *changed)
 {
 	static const char *const verbs[] = {"jump ", "goto "};
 	for (int i = 0; i < 2; i++) {
@@ -131,7 +131,7 @@ static bool take_rule(struct ruleset *r, const struct chain *c, const char *line
 		if (!at || sscanf(at + 5, "%63s", name) != 1)
 			continue;
 		struct chain *to = find(r, c->table, name);
-		*news = *news || (to && !to->reached);
+		*changed = *changed || (to && !to->reached);
 		if (to)
 			to->reached = true;
 	}
@@ -140,7 +140,7 @@ static bool take_rule(struct ruleset *r, const struct chain *c, const char *line
 
 /* One line; table and chain are where it is in. */
 static bool take_line(struct ruleset *r, const char *line, char table[CHAIN_NAME_MAX],
-		      struct chain **in, bool *news)
+		      struct chain **in, bool *changed)
 {
 	char family[16], name[CHAIN_NAME_MAX];
 	if (sscanf(line, " table %15s %47s", family, name) == 2) {
@@ -151,8 +151,8 @@ static bool take_line(struct ruleset *r, const char *line, char table[CHAIN_NAME
 	} else if (*in) {
 		const char *hook = strstr(line, "hook input");
 		if (hook && !(*in)->reached)
-			(*in)->reached = *news = true;
-		return (*in)->reached && take_rule(r, *in, line, news);
+			(*in)->reached = *changed = true;
+		return (*in)->reached && take_rule(r, *in, line, changed);
 	}
 	return false;
 }
@@ -160,18 +160,18 @@ static bool take_line(struct ruleset *r, const char *line, char table[CHAIN_NAME
 bool hc_nft_filters(const char *ruleset)
 {
 	struct ruleset r = {.count = 0};
-	bool news = true;
+	bool changed = true;
 	/* again as long as a jump has reached another chain: at most once a chain */
-	for (unsigned round = 0; news && round <= CHAINS_MAX; round++) {
+	for (unsigned round = 0; changed && round <= CHAINS_MAX; round++) {
 		char table[CHAIN_NAME_MAX] = "", line[LINE_BYTES];
 		struct chain *in = NULL;
-		news = false;
+		changed = false;
 		for (const char *at = ruleset; *at;) {
 			size_t len = strcspn(at, "\n");
 			snprintf(line, sizeof line, "%.*s",
 				 (int)(len < sizeof line ? len : sizeof line - 1), at);
 			at += len + (at[len] == '\n');
-			if (take_line(&r, line, table, &in, &news))
+			if (take_line(&r, line, table, &in, &changed))
 				return true;
 		}
 	}

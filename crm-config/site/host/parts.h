@@ -39,25 +39,26 @@ const char *hc_other_host(const struct hc_judge *j, const struct vt_unitconf *u)
  * error if state is VT_READY_NO and cause is not VT_READY_DATA, else a warning. command is the
  * remedy to run on this host, or "".
  */
-void hc_unready(const struct hc_judge *j, enum vt_ready_state state, enum vt_ready_cause cause,
-		const char *command, const char *fmt, ...) __attribute__((format(printf, 5, 6)));
+void hc_report_unready(const struct hc_judge *j, enum vt_ready_state state,
+		       enum vt_ready_cause cause, const char *command, const char *fmt, ...)
+    __attribute__((format(printf, 5, 6)));
 /*
- * Records in j->start, if that is set, why the VM cannot start here. hc_unready() does this itself
- * for what the host lacks.
+ * Records in j->start, if that is set, why the VM cannot start here. hc_report_unready() does this
+ * itself for what the host lacks.
  */
-void hc_no_start(const struct hc_judge *j, const char *command, const char *text);
+void hc_record_start_obstacle(const struct hc_judge *j, const char *command, const char *text);
 /*
  * Returns the shell command, built in out, that copies file from the unit's other host, or "" if
  * file is not an absolute path.
  */
-const char *hc_fetch(const struct hc_judge *j, const struct vt_unitconf *u, const char *file,
-		     char out[VT_READY_TEXT]);
+const char *hc_fetch_command(const struct hc_judge *j, const struct vt_unitconf *u,
+			     const char *file, char out[VT_READY_TEXT]);
 /*
  * Returns the shell command, built in out, that copies all layers of the disk into the unit while
  * the VM runs, and switches to the copy.
  */
-const char *hc_block_copy(const struct vt_unitconf *u, const struct hc_vdisk *d,
-			  char out[VT_READY_TEXT]);
+const char *hc_block_copy_command(const struct vt_unitconf *u, const struct hc_vdisk *d,
+				  char out[VT_READY_TEXT]);
 
 /* Returns the number of named units, limited to the size of the tables (VT_UNITS_MAX). */
 unsigned hc_units(const struct cf_facts *f);
@@ -132,10 +133,10 @@ void hc_ask_system(const struct hc_ask *a, unsigned number);
  * address is not local or the port is in use, or HC_UNKNOWN. Names are not resolved, because that
  * may take long.
  */
-enum hc_truth hc_can_listen(const char *address, const char *port);
+enum hc_tristate hc_can_listen(const char *address, const char *port);
 /* Tests whether the kernel gives a worker FUSE and io_uring, and stores the results in s. */
-void hc_look_at_worker_needs(struct hc_system *s);
-/* Adds findings to out for the results of hc_look_at_worker_needs(). */
+void hc_inspect_worker_needs(struct hc_system *s);
+/* Adds findings to out for the results of hc_inspect_worker_needs(). */
 void hc_check_worker_needs(const struct hc_system *s, struct cf_findings *out);
 /* Fills in a->host->cluster by querying corosync, vmtwind and dpkg. */
 void hc_ask_cluster(const struct hc_ask *a, unsigned number);
@@ -158,7 +159,7 @@ struct hc_libvirt;
  * Connects to libvirt. Returns a handle for hc_libvirt_close(), or NULL if memory runs out. A
  * handle is returned even if libvirt does not answer; trouble then has the reason, else "".
  */
-struct hc_libvirt *hc_libvirt_open(char *trouble, size_t cap);
+struct hc_libvirt *hc_libvirt_open(char *problem, size_t cap);
 void hc_libvirt_close(struct hc_libvirt *l);
 /* Returns true if libvirt still answers on this connection. */
 bool hc_libvirt_lives(const struct hc_libvirt *l);
@@ -183,18 +184,18 @@ void hc_libvirt_facts(struct hc_libvirt *l, struct hc_facts *own);
  * Fills in d for the unit's domain, from the definition that would be started here and from the
  * live one. config is the file that its resource names, or "" for the default.
  */
-void hc_look_at_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const char *config,
+void hc_inspect_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const char *config,
 		       struct hc_domain *d);
 /*
  * Records in d where the data of def's disks is, and whether this host has it. libvirt is a
  * virConnectPtr. If live is set, def is the running VM's, and adds to what d already has.
  */
-void hc_look_at_disks(const struct vt_unitconf *u, void *libvirt, const struct def_vm *def,
+void hc_inspect_disks(const struct vt_unitconf *u, void *libvirt, const struct def_vm *def,
 		      bool live, struct hc_domain *d);
 /* Records in d whether this host has the files and devices that the domain needs. */
-void hc_look_at_needs(const struct vt_unitconf *u, struct hc_domain *d);
+void hc_inspect_needs(const struct vt_unitconf *u, struct hc_domain *d);
 /* Sets m to this host's total and available memory and huge pages. */
-void hc_look_at_memory(struct hc_memory *m);
+void hc_inspect_memory(struct hc_memory *m);
 /* Adds the domain's memory to the "coming" counters of m, unless it already runs here. */
 void hc_memory_add(struct hc_memory *m, const struct hc_domain *d);
 /*
@@ -299,7 +300,7 @@ bool hc_is_swap(const char *swaps, const char *device);
 /* Writes the device's mount point, by the text of mountinfo(5), to out. Returns false if none. */
 bool hc_mounted_at(const char *mountinfo, unsigned major, unsigned minor, char *out, size_t cap);
 /* Copies to out the first non-empty line of drbdadm's errors that is not from modinfo, or "". */
-void hc_complaint(const char *text, char *out, size_t cap);
+void hc_first_drbdadm_error(const char *text, char *out, size_t cap);
 /* Sorts values in place and returns their median, or 0 if count is 0. */
 uint32_t hc_median(uint32_t *values, unsigned count);
 /*

@@ -22,7 +22,7 @@ struct hc_updates {
  */
 void hc_updates_take(struct hc_updates *updates, const char *configuration, const char *upgradable);
 /* Fills in updates from this host's apt and needrestart settings. May take several seconds. */
-void hc_look_at_updates(struct hc_updates *updates);
+void hc_inspect_updates(struct hc_updates *updates);
 /* Adds findings to out on whether automatic updates could restart the cluster or the host. */
 void hc_check_updates(const struct hc_updates *updates, struct cf_findings *out);
 

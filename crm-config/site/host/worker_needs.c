@@ -15,7 +15,7 @@
 /* Advice must outlast a boot. */
 #define SYSCTL_FILE "/etc/sysctl.d/99-vmtwin.conf"
 
-static void look_at_fuse(struct hc_system *s)
+static void inspect_fuse(struct hc_system *s)
 {
 	static char text[16384];
 	struct stat st;
@@ -30,11 +30,11 @@ static void look_at_fuse(struct hc_system *s)
 		s->fuse_known = strstr(text, "\tfuse\n") ? HC_YES : HC_NO;
 }
 
-void hc_look_at_worker_needs(struct hc_system *s)
+void hc_inspect_worker_needs(struct hc_system *s)
 {
 	struct vr_ring *ring = NULL;
 	s->root = geteuid() == 0;
-	look_at_fuse(s);
+	inspect_fuse(s);
 	s->uring_error = -vr_open(&ring, 1);
 	vr_close(ring);
 }
@@ -42,16 +42,16 @@ void hc_look_at_worker_needs(struct hc_system *s)
 static void check_fuse(const struct hc_system *s, struct cf_findings *out)
 {
 	if (s->fuse_known == HC_NO)
-		cf_say(out, CF_ERROR,
-		       "FUSE: the kernel does not support it; " HC_LOAD_MODULE("fuse"));
+		cf_report(out, CF_ERROR,
+			  "FUSE: the kernel does not support it; " HC_LOAD_MODULE("fuse"));
 	else if (s->fuse_error)
-		cf_say(out, CF_ERROR, "FUSE: /dev/fuse can't be opened: %s; %s",
-		       strerror(s->fuse_error),
-		       s->fuse_error == ENOENT
-			   ? HC_LOAD_MODULE("fuse") ", or mknod -m 666 /dev/fuse c 10 229"
-			   : "it must be a device that root may read and write");
+		cf_report(out, CF_ERROR, "FUSE: /dev/fuse can't be opened: %s; %s",
+			  strerror(s->fuse_error),
+			  s->fuse_error == ENOENT
+			      ? HC_LOAD_MODULE("fuse") ", or mknod -m 666 /dev/fuse c 10 229"
+			      : "it must be a device that root may read and write");
 	else
-		cf_say(out, CF_OK, "FUSE: /dev/fuse opens");
+		cf_report(out, CF_OK, "FUSE: /dev/fuse opens");
 }
 
 static void check_uring(const struct hc_system *s, struct cf_findings *out)
@@ -63,9 +63,9 @@ static void check_uring(const struct hc_system *s, struct cf_findings *out)
 	    "`echo kernel.io_uring_disabled=0 >" SYSCTL_FILE " && sysctl -p " SYSCTL_FILE "`";
 	if (s->uring_error == ENOSYS || s->uring_error == EINVAL)
 		advice = "boot a kernel that has CONFIG_IO_URING, Linux 5.19 or newer";
-	cf_say(out, CF_ERROR,
-	       "io_uring: %s; vmtwin writes through it: %s, and no seccomp filter may forbid it",
-	       strerror(s->uring_error), advice);
+	cf_report(out, CF_ERROR,
+		  "io_uring: %s; vmtwin writes through it: %s, and no seccomp filter may forbid it",
+		  strerror(s->uring_error), advice);
 }
 
 void hc_check_worker_needs(const struct hc_system *s, struct cf_findings *out)

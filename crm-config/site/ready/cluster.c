@@ -79,16 +79,16 @@ static const struct cf_device *check_devices(const struct rd_cluster *c, struct 
 		VT_SHELL_TO(command, sizeof command, "pcs", "stonith",
 			    d->disabled ? "enable" : "cleanup", d->id);
 		if (!d->disabled &&
-		    (f || is_being_tried(c->now, d) || (d->vmtwin && c->twin_trouble[0])))
+		    (f || is_being_tried(c->now, d) || (d->vmtwin && c->twin_problem[0])))
 			failed = d;
 		if (d->disabled)
 			vt_ready_note(&broken, VT_READY_NO, VT_READY_CLUSTER, command,
 				      "%s could not fence %s: the device %s is disabled", c->self,
 				      c->peer, d->id);
-		else if (d->vmtwin && c->twin_trouble[0])
+		else if (d->vmtwin && c->twin_problem[0])
 			vt_ready_note(&broken, VT_READY_NO, VT_READY_CLUSTER, "",
 				      "%s could not fence %s: %s", c->self, c->peer,
-				      c->twin_trouble);
+				      c->twin_problem);
 		else if (f)
 			vt_ready_note(&broken, VT_READY_NO, VT_READY_CLUSTER, command,
 				      "%s could not fence %s: %s of the device %s failed on %s "
@@ -112,10 +112,10 @@ static const struct cf_device *check_devices(const struct rd_cluster *c, struct 
 static void check_votes(const struct rd_cluster *c, struct vt_ready *out)
 {
 	const struct cf_corosync *conf = c->facts->corosync;
-	if (c->witness_trouble[0])
+	if (c->witness_problem[0])
 		vt_ready_note(out, VT_READY_NO, VT_READY_CLUSTER, "",
 			      "without %s, %s would stop its VMs: its witness is %s", c->peer,
-			      c->self, c->witness_trouble);
+			      c->self, c->witness_problem);
 	if (c->votes_left >= c->quorum)
 		return;
 	if (conf->device)
@@ -167,7 +167,7 @@ static long takeover_s(const struct rd_cluster *c, const struct cf_device *d)
 void rd_check_survival(const struct rd_cluster *c, struct vt_ready *out)
 {
 	const struct pacemaker_node *peer = pacemaker_node(c->now, c->peer);
-	struct vt_ready found = {.state = VT_READY_UNTOLD};
+	struct vt_ready found = {.state = VT_READY_UNREPORTED};
 	out->bmc_only = cf_bmc_only(c->facts, c->peer);
 	if (!peer || (!peer->online && !peer->unclean))
 		return; /* it has happened */
@@ -181,7 +181,7 @@ void rd_check_survival(const struct rd_cluster *c, struct vt_ready *out)
 }
 
 /* Status says why a VM is off; one that runs here need not come. */
-bool rd_must_come(const struct rd_cluster *c, const struct vt_unitconf *u)
+bool rd_would_start_here(const struct rd_cluster *c, const struct vt_unitconf *u)
 {
 	const struct pacemaker_resource *vm = vm_find(c->now, u->name, u->domain);
 	return vm && !vm->disabled && strcmp(vm->node, c->self) != 0 && is_online(c->now, c->peer);
@@ -199,7 +199,7 @@ bool rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, str
 			      "the cluster has no resource for the VM, and does not start it");
 		return true;
 	}
-	if (!rd_must_come(c, u))
+	if (!rd_would_start_here(c, u))
 		return true;
 	/* The forecast is made from a CIB that was read a moment before the state. */
 	const struct pacemaker_resource *earlier =

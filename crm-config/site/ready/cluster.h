@@ -15,8 +15,8 @@ struct rd_cluster {
 	const struct pacemaker_state *then;
 	/* Votes that this host would have without the peer, and that it needs; 0: not known. */
 	unsigned votes_left, quorum;
-	const char *witness_trouble; /* "": they answer, or there are none */
-	const char *twin_trouble;    /* why fence_vmtwin could not work here; "": it could */
+	const char *witness_problem; /* "": they answer, or there are none */
+	const char *twin_problem;    /* why fence_vmtwin could not work here; "": it could */
 	uint32_t twin_ms; /* what it would wait, by the leases in force; 0: go by the files */
 };
 
@@ -29,7 +29,7 @@ void rd_check_survival(const struct rd_cluster *c, struct vt_ready *out);
  * Returns true if the unit's VM would have to start here after the peer's death. If no VM would,
  * c->then is not needed.
  */
-bool rd_must_come(const struct rd_cluster *c, const struct vt_unitconf *u);
+bool rd_would_start_here(const struct rd_cluster *c, const struct vt_unitconf *u);
 /*
  * Records in out if Pacemaker would not start the unit's VM here after the peer's death. Returns
  * false only if the forecast refuses the start and the present state shows no cause.

@@ -123,7 +123,7 @@ static int ask_pacemaker(const struct rd_site *site, struct work *w, struct vt_f
 	if (!w->now || !w->now->coordinator)
 		return vt_fail(fail, -EHOSTDOWN, "Pacemaker on %s does not answer, or is starting",
 			       site->self);
-	pacemaker_parse_ties(w->now, w->cib_text);
+	pacemaker_parse_dependencies(w->now, w->cib_text);
 	return cf_cib_parse(&w->cib, w->cib_text, "the live CIB", fail);
 }
 
@@ -190,16 +190,16 @@ static bool judge_pair(struct rd_site *site, const struct work *w, unsigned firs
 	    .peer = peer_of(site, first),
 	    .facts = &w->facts,
 	    .now = w->now,
-	    .witness_trouble = !witness[0] || strcmp(witness, "reached") == 0 ? ""
+	    .witness_problem = !witness[0] || strcmp(witness, "reached") == 0 ? ""
 			       : strcmp(witness, "not-reached") == 0
 				   ? "not reached"
 				   : daemon_word(&w->status, "witness-text"),
-	    .twin_trouble = w->twin.text,
+	    .twin_problem = w->twin.text,
 	    .twin_ms = w->twin_ms,
 	};
 	bool needed = false, explained = true;
 	for (unsigned i = first; i < site->units; i++)
-		needed = needed || rd_must_come(&c, &site->unit[i]);
+		needed = needed || rd_would_start_here(&c, &site->unit[i]);
 	c.then = needed ? without_peer(site, w, c.peer) : NULL;
 	count_votes(&w->corosync, &c);
 	rd_check_survival(&c, &survival);
@@ -221,7 +221,7 @@ static bool judge(struct rd_site *site, struct vt_ready *out, bool *explained, s
 	if (rc == 0)
 		find_resources(w, site);
 	for (unsigned i = 0; rc == 0 && i < site->units; i++)
-		if (out[i].state == VT_READY_UNTOLD)
+		if (out[i].state == VT_READY_UNREPORTED)
 			*explained &= judge_pair(site, w, i, out);
 	free(w->now);
 	free(w->cib_text);
@@ -238,6 +238,6 @@ bool rd_judge_cluster(struct rd_site *site, struct vt_ready *out, struct vt_fail
 	if (explained || vt_boottime_ns() > late_ns)
 		return judged;
 	for (unsigned i = 0; i < site->units; i++)
-		out[i].state = VT_READY_UNTOLD;
+		out[i].state = VT_READY_UNREPORTED;
 	return judge(site, out, &explained, fail);
 }

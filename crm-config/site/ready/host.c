@@ -34,9 +34,9 @@ static void judge(struct rd_site *site, struct work *w, struct hc_libvirt *libvi
 	const struct hc_peer peer = {.facts = NULL};
 	memcpy(w->host.own.host, site->self, sizeof site->self);
 	w->host.own.zone = vt_zone_here();
-	hc_look_at_memory(&w->host.vms.memory);
+	hc_inspect_memory(&w->host.vms.memory);
 	for (unsigned i = 0; i < site->units; i++) {
-		hc_look_at_domain(libvirt, &site->unit[i], site->resource[i].config, &w->domain[i]);
+		hc_inspect_domain(libvirt, &site->unit[i], site->resource[i].config, &w->domain[i]);
 		w->domain[i].being_restored =
 		    w->domain[i].unfinished &&
 		    is_being_restored(&site->unit[i], w->domain[i].unfinished);
@@ -57,16 +57,16 @@ static void judge(struct rd_site *site, struct work *w, struct hc_libvirt *libvi
 
 bool rd_judge_host(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail)
 {
-	char trouble[200] = "there is no memory";
+	char problem[200] = "there is no memory";
 	struct work *w = calloc(1, sizeof *w);
-	struct hc_libvirt *libvirt = w ? hc_libvirt_open(trouble, sizeof trouble) : NULL;
-	if (libvirt && !trouble[0])
+	struct hc_libvirt *libvirt = w ? hc_libvirt_open(problem, sizeof problem) : NULL;
+	if (libvirt && !problem[0])
 		judge(site, w, libvirt, out);
 	/* What a connection that broke meanwhile has said is worth nothing. */
-	bool done = libvirt && !trouble[0] && hc_libvirt_lives(libvirt);
+	bool done = libvirt && !problem[0] && hc_libvirt_lives(libvirt);
 	if (!done)
 		vt_fail(fail, -EHOSTDOWN, "libvirt on %s does not answer: %s", site->self,
-			trouble[0] ? trouble : "it has ended");
+			problem[0] ? problem : "it has ended");
 	if (libvirt)
 		hc_libvirt_close(libvirt);
 	free(w);

@@ -32,14 +32,14 @@ struct work {
 };
 
 /* On the VM's host that is as it should be. On the other one it may be the newer of the two. */
-static void tell_twin(struct hc_libvirt *libvirt, struct work *w)
+static void print_twin(struct hc_libvirt *libvirt, struct work *w)
 {
 	char *persistent, *live;
 	hc_libvirt_domain(libvirt, w->unit.domain, &w->domain, &persistent, &live);
 	DEF_AUTO struct def_vm twin = def_read(persistent);
 	char image[VT_PATH_MAX] = "";
 	struct vt_walk walk =
-	    vt_layers_of(&twin, vt_volume_walk(hc_libvirt_connection(libvirt), "", ""));
+	    vt_layers_of(&twin, vt_disks_with_volumes(hc_libvirt_connection(libvirt), "", ""));
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		if (!image[0] && vt_layer_is_top(l) && l->disk->written && l->error == 0)
 			memcpy(image, l->path, sizeof l->path);
@@ -61,7 +61,7 @@ static void tell_twin(struct hc_libvirt *libvirt, struct work *w)
 }
 
 /* One that is shared or read-only stays outside of the unit, so each host needs it. */
-static void tell_missing_disk(struct work *w, const struct vm_lack *l)
+static void print_missing_disk(struct work *w, const struct vm_missing_file *l)
 {
 	if (l->place == VT_IN_UNIT || l->error != ENOENT || !l->disk || l->disk->drive)
 		return;
@@ -73,22 +73,24 @@ static void tell_missing_disk(struct work *w, const struct vm_lack *l)
 
 static int gather(struct work *w, struct vt_fail *fail)
 {
-	char trouble[200] = "there is no memory";
-	struct hc_libvirt *libvirt = hc_libvirt_open(trouble, sizeof trouble);
+	char problem[200] = "there is no memory";
+	struct hc_libvirt *libvirt = hc_libvirt_open(problem, sizeof problem);
 	DEF_AUTO struct def_vm def = def_read_wrapped(w->text);
-	int rc = libvirt && !trouble[0] ? hc_domain_parse(&w->domain, w->text, fail)
-					: vt_fail(fail, -1, "libvirt does not answer: %s", trouble);
+	int rc = libvirt && !problem[0] ? hc_domain_parse(&w->domain, w->text, fail)
+					: vt_fail(fail, -1, "libvirt does not answer: %s", problem);
 	if (rc == 0) {
 		w->domain.source = HC_S_FILE;
 		hc_libvirt_needs(libvirt, &w->unit, &def, &w->domain);
-		tell_twin(libvirt, w);
-		hc_look_at_needs(&w->unit, &w->domain);
-		hc_look_at_memory(&w->host.vms.memory);
+		print_twin(libvirt, w);
+		hc_inspect_needs(&w->unit, &w->domain);
+		hc_inspect_memory(&w->host.vms.memory);
 		w->domain.disks = 0;
-		const struct vt_disks where = vt_volume_walk(hc_libvirt_connection(libvirt),
-							     w->unit.directory, w->unit.directory);
-		for (const struct vm_lack *l = vm_lacks(&def, where, NULL); l; l = l->next)
-			tell_missing_disk(w, l);
+		const struct vt_disks where =
+		    vt_disks_with_volumes(hc_libvirt_connection(libvirt), w->unit.directory,
+					  w->unit.directory);
+		for (const struct vm_missing_file *l = vm_find_missing_files(&def, where, NULL); l;
+		     l = l->next)
+			print_missing_disk(w, l);
 	}
 	if (libvirt)
 		hc_libvirt_close(libvirt);
@@ -119,8 +121,7 @@ static void pass_networks(struct work *w)
 static bool trial_fails(const struct work *w)
 {
 	struct trial_result result;
-	int turn =
-	    w->untried || !trial_is_allowed(VT_HOST_CONF) ? -1 : trial_take_turn(TRIAL_TURN_MS);
+	int turn = w->untried || !trial_is_allowed(VT_HOST_CONF) ? -1 : trial_lock(TRIAL_TURN_MS);
 	if (turn < 0)
 		return false;
 	trial_start(&w->unit, w->text, &result);
@@ -138,15 +139,15 @@ static void check_port(struct work *w)
 		return;
 	const char *port = VT_WORD("%u", w->unit.port);
 	if (hc_can_listen("0.0.0.0", port) == HC_NO || hc_can_listen("::", port) == HC_NO)
-		cf_say(&w->findings, CF_ERROR,
-		       "port %u, which the mirror needs, is in use (`ss -ltnp` shows by what); "
-		       "give the unit another one with --port",
-		       w->unit.port);
+		cf_report(&w->findings, CF_ERROR,
+			  "port %u, which the mirror needs, is in use (`ss -ltnp` shows by what); "
+			  "give the unit another one with --port",
+			  w->unit.port);
 }
 
 static int judge(struct work *w)
 {
-	struct vt_ready ready = {.state = VT_READY_UNTOLD}; /* then findings name the host */
+	struct vt_ready ready = {.state = VT_READY_UNREPORTED}; /* then findings name the host */
 	const struct cf_facts facts = {.unit = &w->unit, .units = 1, .named = 1};
 	const struct hc_peer peer = {.facts = NULL};
 	const struct hc_judge j = {.f = &facts,
@@ -159,7 +160,7 @@ static int judge(struct work *w)
 	for (unsigned i = 0; i < w->domain.needs; i++)
 		if (hc_doubt_text(&w->domain, &w->domain.need[i], w->unit.domain, doubt))
 			lack_print(LACK_WARNING, doubt);
-	hc_look_at_worker_needs(&w->host.system);
+	hc_inspect_worker_needs(&w->host.system);
 	hc_check_worker_needs(&w->host.system, &w->findings);
 	check_port(w);
 	hc_check_domain(&j, 0, &w->domain);

@@ -139,7 +139,7 @@ static uint64_t sign_host(const struct rd_site *site)
 					     "/etc/libvirt/storage", "/run/libvirt/qemu",
 					     "/run/libvirt/network", "/run/libvirt/storage",
 					     "/run/libvirt",	     "/etc/localtime"};
-	uint64_t sum = vt_run_is_full();
+	uint64_t sum = vt_run_dir_is_full();
 	for (size_t i = 0; i < sizeof places / sizeof places[0]; i++)
 		sum = vt_stamp_file(sum, places[i]);
 	for (unsigned i = 0; i < site->units; i++) {
@@ -157,12 +157,12 @@ static uint64_t now_ms(void)
 	return vt_boottime_ns() / VT_NS_PER_MS;
 }
 
-static void note_change(struct judge *j, bool hurry)
+static void note_change(struct judge *j, bool expedite)
 {
 	for (struct part *p = j->part; p < j->part + PARTS; p++) {
 		rd_pace_changed(&p->pace, now_ms());
-		if (hurry)
-			rd_pace_hurry(&p->pace);
+		if (expedite)
+			rd_pace_expedite(&p->pace);
 	}
 }
 
@@ -176,9 +176,9 @@ static int find_unit(const struct rd_site *site, const char *name)
 }
 
 /* Its mirror runs on, but the VM's agent would not know what to start. */
-static void tell_gone(const struct judge *j, const char *unit)
+static void report_missing_file(const struct judge *j, const char *unit)
 {
-	struct vt_ready gone = {.state = VT_READY_UNTOLD};
+	struct vt_ready gone = {.state = VT_READY_UNREPORTED};
 	vt_ready_note(&gone, VT_READY_NO, VT_READY_HOST, "",
 		      "%s/%s.conf is missing on %s; copy it from the other host", j->unit_dir, unit,
 		      j->site->self);
@@ -190,13 +190,13 @@ static void renumber(struct judge *j, const struct rd_site *old)
 {
 	static struct part before[PARTS]; /* large */
 	static const struct rd_resource unknown;
-	static const struct vt_ready untold = {.state = VT_READY_UNTOLD};
+	static const struct vt_ready unreported = {.state = VT_READY_UNREPORTED};
 	memcpy(before, j->part, sizeof before);
 	for (unsigned i = 0; i < j->site->units; i++) {
 		int was = find_unit(old, j->site->unit[i].name);
 		j->site->resource[i] = was < 0 ? unknown : old->resource[was];
 		for (unsigned p = 0; p < PARTS; p++)
-			j->part[p].verdict[i] = was < 0 ? untold : before[p].verdict[was];
+			j->part[p].verdict[i] = was < 0 ? unreported : before[p].verdict[was];
 	}
 }
 
@@ -220,7 +220,7 @@ static void read_units(struct judge *j, char **names, int count)
 	}
 	for (unsigned i = 0; i < old->units; i++)
 		if (find_unit(site, old->unit[i].name) < 0)
-			tell_gone(j, old->unit[i].name);
+			report_missing_file(j, old->unit[i].name);
 	renumber(j, old);
 	free(old);
 	note_change(j, false);
@@ -269,8 +269,8 @@ static enum rd_outcome outcome_of(const struct answer *a, unsigned units)
 		return a->fail.code == -ETIMEDOUT ? RD_LATE : RD_FAILED;
 	for (unsigned i = 0; i < units; i++)
 		if (a->verdict[i].state > VT_READY_YES)
-			return RD_WRONG;
-	return RD_WELL;
+			return RD_NOT_READY;
+	return RD_ALL_READY;
 }
 
 static void take_answer(struct part *p, unsigned unit, const struct answer *a)
@@ -279,7 +279,7 @@ static void take_answer(struct part *p, unsigned unit, const struct answer *a)
 	const char *command = a->fail.code == -EHOSTDOWN   ? p->if_down
 			      : a->fail.code == -ETIMEDOUT ? p->if_late
 							   : "vmtwin check";
-	*verdict = a->done ? a->verdict[unit] : (struct vt_ready){.state = VT_READY_UNTOLD};
+	*verdict = a->done ? a->verdict[unit] : (struct vt_ready){.state = VT_READY_UNREPORTED};
 	vt_ready_note(verdict, a->done ? VT_READY_YES : VT_READY_DOUBT, p->cause,
 		      a->done ? "" : command, "%s", a->done ? "" : a->fail.text);
 }
@@ -297,27 +297,29 @@ static bool run_part(struct judge *j, struct part *p)
 	if (!a)
 		exit(1);
 	ask_child(j, p, a);
-	bool kept = rd_pace_judged(&p->pace, outcome_of(a, j->site->units), begun_ms, now_ms());
+	bool kept =
+	    rd_pace_record_check(&p->pace, outcome_of(a, j->site->units), begun_ms, now_ms());
 	for (unsigned i = 0; i < j->site->units; i++)
-		if (!kept || p->verdict[i].state == VT_READY_UNTOLD)
+		if (!kept || p->verdict[i].state == VT_READY_UNREPORTED)
 			take_answer(p, i, a);
 	p->round = j->round;
 	munmap(a, sizeof *a);
 	return true;
 }
 
-static void tell(const struct judge *j, unsigned unit, bool trials)
+static void report_unit(const struct judge *j, unsigned unit, bool trials)
 {
 	const struct vt_unitconf *u = &j->site->unit[unit];
 	struct vt_ready all = j->part[HOST].verdict[unit];
 	struct vt_fail users = {.code = 0};
-	if (all.state == VT_READY_UNTOLD || j->part[CLUSTER].verdict[unit].state == VT_READY_UNTOLD)
+	if (all.state == VT_READY_UNREPORTED ||
+	    j->part[CLUSTER].verdict[unit].state == VT_READY_UNREPORTED)
 		return; /* the unit is new, and a part still rests */
 	struct trial_record record;
 	trial_load(&record, u->name);
 	trial_judge(&record, u->name, j->site->self, trials, &all);
 	vt_ready_merge(&all, &j->part[CLUSTER].verdict[unit]);
-	if (j->users && tree_in_use_by_others(u->directory, u->domain, &users) != -EBUSY)
+	if (j->users && tree_check_unused_by_others(u->directory, u->domain, &users) != -EBUSY)
 		users.text[0] = '\0';
 	send_verdict(j, u->name, &all, j->users ? users.text : NULL);
 }
@@ -330,9 +332,9 @@ static void judge_what_is_due(struct judge *j)
 	judged = run_part(j, &j->part[HOST]) || judged;
 	bool trials = judged && trial_is_allowed(j->site->host_conf);
 	for (unsigned i = 0; judged && i < j->site->units; i++)
-		tell(j, i, trials);
+		report_unit(j, i, trials);
 	j->users = false;
-	rd_trials_go_on(&j->trials, j->site, j->round, j->part[HOST].verdict, j->fd);
+	rd_trials_start_due(&j->trials, j->site, j->round, j->part[HOST].verdict, j->fd);
 }
 
 /* ---- vmtwind --------------------------------------------------------------------------------- */
@@ -384,10 +386,10 @@ int main(int argc, char **argv)
 		return 1;
 	j.site->host_conf = argv[4];
 	vt_log_setup("vmtwin-ready", VT_INFO);
-	vt_keep_children();
+	vt_reset_sigchld();
 	for (;;) {
 		listen_to_master(&j);
-		drill_tidy_all();
+		drill_clean_up_all();
 		follow_units(&j);
 		judge_what_is_due(&j);
 	}

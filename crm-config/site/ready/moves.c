@@ -43,18 +43,19 @@ static bool find_answer(struct round *r, unsigned unit, const struct errand *err
 {
 	struct rd_answer *answer = &r->site->answer[unit];
 	struct vt_fail ignored;
-	char *said = NULL;
+	char *output = NULL;
 	for (unsigned i = 0; i < r->site->units; i++)
 		if (r->fresh[i] && r->site->answer[i].needs == needs) {
 			*answer = r->site->answer[i];
 			return true;
 		}
-	int code = vt_boottime_ns() < r->end_ns ? errand_ask(errand, &said, &ignored) : -ETIMEDOUT;
+	int code =
+	    vt_boottime_ns() < r->end_ns ? errand_ask(errand, &output, &ignored) : -ETIMEDOUT;
 	if (code == 0) {
 		answer->needs = needs;
-		vt_text_line(answer->obstacle, sizeof answer->obstacle, said);
+		vt_text_line(answer->obstacle, sizeof answer->obstacle, output);
 	}
-	free(said);
+	free(output);
 	return code == 0;
 }
 
@@ -68,7 +69,7 @@ static void ask_peer(struct round *r, unsigned unit, const char *status)
 				      .what = "arrival",
 				      .unit = u->name,
 				      .text = needs,
-				      .patience_ms = ERRAND_ARRIVAL_MS,
+				      .timeout_ms = ERRAND_ARRIVAL_MS,
 				      .group = &r->group};
 	if (!needs)
 		return;
@@ -90,12 +91,12 @@ static const char *own_obstacle(const struct rd_resource *r, const struct vm_liv
 
 int rd_print_obstacle(const char *host, const char *file)
 {
-	char needs[VM_NEEDS_MAX + 1], trouble[200];
+	char needs[VM_NEEDS_MAX + 1], problem[200];
 	struct vt_fail fail;
-	struct hc_libvirt *libvirt = hc_libvirt_open(trouble, sizeof trouble);
+	struct hc_libvirt *libvirt = hc_libvirt_open(problem, sizeof problem);
 	if (!libvirt)
 		return 1;
-	bool known = !trouble[0] && vt_conf_read(file, needs, sizeof needs, NULL) == 0;
+	bool known = !problem[0] && vt_conf_read(file, needs, sizeof needs, NULL) == 0;
 	if (known && vm_arrival_check(hc_libvirt_connection(libvirt), needs, host, &fail) != 0)
 		fputs(fail.text, stdout);
 	hc_libvirt_close(libvirt);
@@ -118,11 +119,11 @@ static long used_mib(virDomainPtr dom)
 {
 	static const char *const kinds[] = {"RssAnon:", "RssShmem:", "HugetlbPages:", "VmSwap:"};
 	char path[64];
-	uint64_t kib = 0, most_kib = virDomainGetMaxMemory(dom);
+	uint64_t kib = 0, max_kib = virDomainGetMaxMemory(dom);
 	snprintf(path, sizeof path, "/proc/%d/status", (int)qemu_proc_find(virDomainGetName(dom)));
 	for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
 		kib += vm_number_in(path, kinds[i]);
-	return roughly(MIN(kib, most_kib) >> 10);
+	return roughly(MIN(kib, max_kib) >> 10);
 }
 
 /* The narrowest of the network card, the last move, and `virsh migrate-setspeed`. */
@@ -171,7 +172,7 @@ static void judge(struct round *r, unsigned unit)
 	bool runs = vm_live_judge(status ? status : "", &live);
 	const char *obstacle = own_obstacle(&r->site->resource[unit], &live);
 	static_assert(sizeof out->cpu >= VM_CPU_TEXT, "it has room");
-	vm_live_cpu(out->cpu);
+	vm_host_cpu_model(out->cpu);
 	out->own_cpu = live.own_cpu;
 	if (!r->site->resource[unit].migrates) {
 		/* Without the unit, the command would include VMs that must not move live. */

@@ -26,7 +26,7 @@ void rd_pace_changed(struct rd_pace *p, uint64_t now_ms)
 		p->rest_end_ms = MIN(now_ms + p->rest_ms, p->unjudged_ms + POSTPONE_MAX_MS);
 }
 
-void rd_pace_hurry(struct rd_pace *p)
+void rd_pace_expedite(struct rd_pace *p)
 {
 	p->due_ms = p->rest_end_ms = 0;
 }
@@ -38,18 +38,19 @@ bool rd_pace_is_due(const struct rd_pace *p, uint64_t now_ms)
 
 static uint64_t pause_ms(enum rd_outcome outcome, bool recent)
 {
-	if (outcome == RD_WELL)
+	if (outcome == RD_ALL_READY)
 		return recent ? SOMETIMES_MS : SELDOM_MS;
-	return outcome == RD_WRONG && !recent ? SOMETIMES_MS : OFTEN_MS;
+	return outcome == RD_NOT_READY && !recent ? SOMETIMES_MS : OFTEN_MS;
 }
 
-bool rd_pace_judged(struct rd_pace *p, enum rd_outcome outcome, uint64_t begun_ms, uint64_t now_ms)
+bool rd_pace_record_check(struct rd_pace *p, enum rd_outcome outcome, uint64_t begun_ms,
+			  uint64_t now_ms)
 {
 	p->unjudged_ms = 0;
 	p->rest_ms = MIN((now_ms - begun_ms) * REST_FACTOR, REST_MAX_MS);
 	p->rest_end_ms = now_ms + p->rest_ms;
 	p->due_ms = now_ms + pause_ms(outcome, now_ms - p->changed_ms < RECENT_MS);
-	if (outcome == RD_WELL || outcome == RD_WRONG) {
+	if (outcome == RD_ALL_READY || outcome == RD_NOT_READY) {
 		p->failing_ms = 0;
 		return false;
 	}

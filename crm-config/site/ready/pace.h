@@ -14,8 +14,8 @@
 #include <stdint.h>
 
 enum rd_outcome {
-	RD_WELL,
-	RD_WRONG, /* a unit is not ready */
+	RD_ALL_READY,
+	RD_NOT_READY, /* a unit is not ready */
 	/* The check could not find out. */
 	RD_FAILED,
 	/* The check could not find out, because an answer took too long. */
@@ -35,12 +35,13 @@ struct rd_pace {
 /* Records that an input of the check has changed, which makes it due after the current rest. */
 void rd_pace_changed(struct rd_pace *p, uint64_t now_ms);
 /* Makes the check due at once, because a command or an orange unit waits for its result. */
-void rd_pace_hurry(struct rd_pace *p);
+void rd_pace_expedite(struct rd_pace *p);
 bool rd_pace_is_due(const struct rd_pace *p, uint64_t now_ms);
 /*
  * Records a check that ran from begun_ms to now_ms, and schedules the next one. Returns true if the
  * previous result should be kept, because checks have been failing for only a short time.
  */
-bool rd_pace_judged(struct rd_pace *p, enum rd_outcome outcome, uint64_t begun_ms, uint64_t now_ms);
+bool rd_pace_record_check(struct rd_pace *p, enum rd_outcome outcome, uint64_t begun_ms,
+			  uint64_t now_ms);
 
 #endif

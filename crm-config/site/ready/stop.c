@@ -26,11 +26,11 @@ struct work {
 /* For as long as this process lives. NULL: the reason is printed. */
 static struct hc_libvirt *open_libvirt(void)
 {
-	char trouble[200] = "there is no memory";
-	struct hc_libvirt *libvirt = hc_libvirt_open(trouble, sizeof trouble);
-	if (libvirt && !trouble[0])
+	char problem[200] = "there is no memory";
+	struct hc_libvirt *libvirt = hc_libvirt_open(problem, sizeof problem);
+	if (libvirt && !problem[0])
 		return libvirt;
-	printf("libvirt does not answer: %s\n", trouble);
+	printf("libvirt does not answer: %s\n", problem);
 	return NULL;
 }
 
@@ -54,7 +54,7 @@ int rd_may_stop(const char *host, const char *unit)
 		bool is_meant = !unit[0] || strcmp(unit, names[i]) == 0;
 		if (!is_meant || vt_unitconf_load(&conf, VT_UNIT_DIR, names[i], NULL) != 0)
 			continue;
-		if (vm_only_copy_ask(conn, &conf, &only) ||
+		if (vm_only_copy_query(conn, &conf, &only) ||
 		    vm_overlay_is_given_up(conn, &conf, &only))
 			code = refuse(only.text, only.command, host);
 	}
@@ -62,7 +62,7 @@ int rd_may_stop(const char *host, const char *unit)
 	return code;
 }
 
-static void look_at_backup(struct work *w)
+static void inspect_backup(struct work *w)
 {
 	struct vt_fail ignored;
 	struct hc_domain *d = &w->domain;
@@ -72,9 +72,9 @@ static void look_at_backup(struct work *w)
 		return;
 	d->source = HC_S_FILE;
 	d->running = true; /* so its ports and its memory will be free */
-	hc_look_at_disks(&w->unit, hc_libvirt_connection(w->libvirt), &def, false, d);
+	hc_inspect_disks(&w->unit, hc_libvirt_connection(w->libvirt), &def, false, d);
 	hc_libvirt_needs(w->libvirt, &w->unit, &def, d);
-	hc_look_at_needs(&w->unit, d);
+	hc_inspect_needs(&w->unit, d);
 	d->namesake[0] = '\0'; /* that is the VM which it replaces */
 }
 
@@ -86,7 +86,7 @@ static int try_beside(struct work *w)
 	hc_libvirt_domain(w->libvirt, w->unit.domain, &w->domain, &next, &live);
 	strcpy(w->unit.store, NO_STORE);
 	if (next && live && !w->unit.drbd && trial_is_allowed(VT_HOST_CONF) &&
-	    trial_take_turn(TURN_MS) >= 0)
+	    trial_lock(TURN_MS) >= 0)
 		trial_start(&w->unit, next, &result);
 	free(next);
 	free(live);
@@ -101,7 +101,7 @@ static int try_beside(struct work *w)
 int rd_may_start(const char *host, const char *unit, const char *file)
 {
 	static struct work w; /* large */
-	struct vt_ready ready = {.state = VT_READY_UNTOLD}, start = ready;
+	struct vt_ready ready = {.state = VT_READY_UNREPORTED}, start = ready;
 	const struct cf_facts facts = {.unit = &w.unit, .units = 1, .named = 1};
 	const struct hc_peer peer = {.facts = NULL};
 	const struct hc_judge j = {.f = &facts,
@@ -115,14 +115,14 @@ int rd_may_start(const char *host, const char *unit, const char *file)
 	    !(w.libvirt = open_libvirt()))
 		return VT_READY_EXIT_UNKNOWN;
 	snprintf(w.host.own.host, sizeof w.host.own.host, "%s", host);
-	hc_look_at_memory(&w.host.vms.memory);
+	hc_inspect_memory(&w.host.vms.memory);
 	if (w.backup[0])
-		look_at_backup(&w);
+		inspect_backup(&w);
 	else
-		hc_look_at_domain(w.libvirt, &w.unit, "", &w.domain);
+		hc_inspect_domain(w.libvirt, &w.unit, "", &w.domain);
 	/* The agent saves the definition of a running VM, perhaps under another name. */
 	if (w.domain.running && !w.domain.spoilt)
-		w.domain.trouble[0] = '\0';
+		w.domain.problem[0] = '\0';
 	hc_check_domain(&j, 0, &w.domain);
 	if (start.state == VT_READY_NO)
 		return refuse(start.text, start.command, host);

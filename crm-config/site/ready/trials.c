@@ -13,10 +13,10 @@
 #include "vm/trial/start.h"
 #include "vm/trial/unit.h"
 
-#define CALM_MS 5000 /* docs/reference/READINESS.md states it */
-#define LOOK_MS 500  /* for all units, whose workers may hang */
+#define QUIET_MS 5000	  /* docs/reference/READINESS.md states it */
+#define SCAN_LIMIT_MS 500 /* for all units, whose workers may hang */
 
-static bool is_calm(struct rd_trials *t, const struct rd_site *site, long round, long host)
+static bool is_quiet(struct rd_trials *t, const struct rd_site *site, long round, long host)
 {
 	char path[TRIAL_PATH];
 	uint64_t stamp = vt_stamp((uint64_t)round, &host, sizeof host);
@@ -26,7 +26,7 @@ static bool is_calm(struct rd_trials *t, const struct rd_site *site, long round,
 	if (stamp != t->stamp)
 		t->changed_ms = trial_now_ms();
 	t->stamp = stamp;
-	return trial_now_ms() - t->changed_ms >= CALM_MS;
+	return trial_now_ms() - t->changed_ms >= QUIET_MS;
 }
 
 static bool any_moves(const struct rd_site *site)
@@ -68,20 +68,20 @@ static void begin(const struct vt_unitconf *unit, const char *definition, int ma
 	if (vt_child_fork() != 0)
 		return;
 	close(master_fd);
-	if (trial_of_unit(unit, definition, false, &result) && result.outcome >= TRIAL_PARTLY)
+	if (trial_run_for_unit(unit, definition, false, &result) && result.outcome >= TRIAL_PARTLY)
 		vt_log(VT_INFO, unit->name, "a trial start has succeeded in %ld ms",
 		       result.took_ms);
 	_exit(0);
 }
 
-void rd_trials_go_on(struct rd_trials *t, const struct rd_site *site, long round,
-		     const struct vt_ready *host, int master_fd)
+void rd_trials_start_due(struct rd_trials *t, const struct rd_site *site, long round,
+			 const struct vt_ready *host, int master_fd)
 {
-	long basis = trial_host_basis(), end_ms = trial_now_ms() + LOOK_MS;
+	long basis = trial_host_basis(), end_ms = trial_now_ms() + SCAN_LIMIT_MS;
 	while (waitpid(-1, NULL, WNOHANG) > 0)
 		;
 	forget_explained(site, host);
-	int turn = is_calm(t, site, round, basis) ? trial_take_turn(0) : -1;
+	int turn = is_quiet(t, site, round, basis) ? trial_lock(0) : -1;
 	for (unsigned n = 0; turn >= 0 && n < site->units && trial_now_ms() < end_ms; n++) {
 		char path[TRIAL_PATH];
 		struct trial_record record;
@@ -91,7 +91,7 @@ void rd_trials_go_on(struct rd_trials *t, const struct rd_site *site, long round
 		trial_load(&record, unit->name);
 		if (!trial_is_due(&record, trial_basis_of(basis, path), trial_now_ms()))
 			continue;
-		trial_tidy(unit->name);
+		trial_clean_up(unit->name);
 		if (is_refused(&host[i]) || !is_wanted(unit, &record))
 			continue;
 		if (trial_is_allowed(site->host_conf) && !any_moves(site) && !vt_site_goes_down())
@@ -113,13 +113,13 @@ int rd_try_unit(const char *name)
 	    vt_unitconf_load(&unit, VT_UNIT_DIR, name, NULL) != 0 ||
 	    trial_place_of(&unit) == TRIAL_NOWHERE)
 		return 0;
-	if (trial_take_turn(TRIAL_TURN_MS) >= 0) { /* until this process ends */
+	if (trial_lock(TRIAL_TURN_MS) >= 0) { /* until this process ends */
 		trial_load(&record, name);
 		struct trial_basis basis =
 		    trial_basis_of(trial_host_basis(), trial_definition(&unit, "", path));
 		bool passed = !record.failure && !record.since_ms &&
 			      !trial_is_due(&record, basis, trial_now_ms());
-		if (passed || !trial_of_unit(&unit, path, true, &result))
+		if (passed || !trial_run_for_unit(&unit, path, true, &result))
 			return 0;
 	}
 	if (result.outcome >= TRIAL_PARTLY)

@@ -18,8 +18,8 @@ struct rd_trials {
  * second. round changes with the units' states. host has the results of rd_judge_host(); a unit
  * that they refuse gets no trial, because the rules give the better advice.
  */
-void rd_trials_go_on(struct rd_trials *t, const struct rd_site *site, long round,
-		     const struct vt_ready *host, int master_fd);
+void rd_trials_start_due(struct rd_trials *t, const struct rd_site *site, long round,
+			 const struct vt_ready *host, int master_fd);
 
 /*
  * Implements vmtwin-ready --try, for `vmtwin protect`: runs the unit's trial start if it is due.

@@ -81,9 +81,9 @@ static void set(struct cf_power *p, const char *name, const char *value)
 
 static int set_given(struct setup *s, struct cf_power *p)
 {
-	for (unsigned i = 0; i < s->wish.bmc_option.count; i++) {
+	for (unsigned i = 0; i < s->options.bmc_option.count; i++) {
 		char text[SETUP_LINE_MAX], *value = text;
-		snprintf(text, sizeof text, "%s", s->wish.bmc_option.item[i]);
+		snprintf(text, sizeof text, "%s", s->options.bmc_option.item[i]);
 		const char *name = strsep(&value, "=");
 		if (!value || vt_is_secret(name))
 			return setup_fail(s,
@@ -114,7 +114,7 @@ static int put_line(struct setup *s, const char *host, const struct cf_power *p)
 /* What is not given stays as it is. */
 static int choose(struct setup *s, const char *host)
 {
-	struct setup_wish *w = &s->wish;
+	struct setup_cli_options *w = &s->options;
 	struct cf_power p = *setup_bmc_of(s, host);
 	if (!is_ours(s, host) || (w->bmc_agent && strcmp(w->bmc_agent, p.agent) != 0)) {
 		p.options = 0;
@@ -137,7 +137,7 @@ static int choose(struct setup *s, const char *host)
 
 int setup_bmc_choose(struct setup *s)
 {
-	const struct setup_wish *w = &s->wish;
+	const struct setup_cli_options *w = &s->options;
 	const char *address[] = {setup_for_host(&w->bmc, s->host[0]),
 				 setup_for_host(&w->bmc, s->host[1])};
 	bool details =
@@ -157,7 +157,7 @@ int setup_bmc_choose(struct setup *s)
 
 static const char *given_file(const struct setup *s, const char *host)
 {
-	const struct setup_list *files = &s->wish.bmc_password_file;
+	const struct setup_list *files = &s->options.bmc_password_file;
 	const char *file = setup_for_host(files, host);
 	for (unsigned i = 0; i < files->count && !file; i++)
 		if (!strchr(files->item[i], '='))
@@ -170,14 +170,14 @@ static int get_password(struct setup *s, const char *host)
 	char what[VT_HOST_NAME_MAX + 16], *password = s->bmc_password[place_of(s, host)];
 	const struct files stored = files_of(s, VT_BMC_DIR, host);
 	const char *file = given_file(s, host);
-	bool ask_anew = setup_for_host(&s->wish.bmc, host) && setup_may_ask(s);
+	bool ask_again = setup_for_host(&s->options.bmc, host) && setup_may_ask(s);
 	/* A pipe can be read only once. */
 	if (file && host == s->host[1] && file == given_file(s, s->host[0]) &&
 	    is_ours(s, s->host[0])) {
 		memcpy(password, s->bmc_password[!place_of(s, host)], SETUP_LINE_MAX);
 		return 0;
 	}
-	if (!file && !ask_anew && setup_exists(stored.password))
+	if (!file && !ask_again && setup_exists(stored.password))
 		file = stored.password;
 	snprintf(what, sizeof what, "%s's BMC", host);
 	return setup_secret(s, file, "--bmc-password-file FILE", what, password);
@@ -215,7 +215,7 @@ bool setup_bmc_is_due(struct setup *s)
 
 static enum setup_power run_agent(struct setup *s, const struct cf_power *p, const char *action)
 {
-	enum { AGENT_SAYS_OFF = 2 };
+	enum { AGENT_EXIT_OFF = 2 };
 	char path[SETUP_LINE_MAX], input[2 * sizeof *p];
 	/* Under Pacemaker an agent has no limit of its own, but here it would give up after 20 s.
 	 */
@@ -226,7 +226,7 @@ static enum setup_power run_agent(struct setup *s, const struct cf_power *p, con
 						o->value);
 	snprintf(path, sizeof path, "/usr/sbin/%s", p->agent);
 	int code = setup_try(s, input, ARGV(path));
-	return code == 0 ? SETUP_ON : code == AGENT_SAYS_OFF ? SETUP_OFF : SETUP_SILENT;
+	return code == 0 ? SETUP_ON : code == AGENT_EXIT_OFF ? SETUP_OFF : SETUP_SILENT;
 }
 
 enum setup_power setup_bmc_do(struct setup *s, const char *host, const char *action)
@@ -238,7 +238,7 @@ enum setup_power setup_bmc_do(struct setup *s, const char *host, const char *act
 static int knows_options(struct setup *s, const char *agent, const struct cf_power *p)
 {
 	xmlDoc *doc = setup_try(s, NULL, ARGV(agent, "-o", "metadata")) == 0
-			  ? vt_xml_read(strchrnul(s->said, '<'))
+			  ? vt_xml_read(strchrnul(s->output, '<'))
 			  : NULL;
 	const xmlNode *known = doc ? vt_xml_child(xmlDocGetRootElement(doc), "parameters") : NULL;
 	int rc = 0;
@@ -281,7 +281,7 @@ static void choose_cipher(struct setup *s, const struct cf_power *p, long *took_
 	s->bmc_cipher = NULL;
 }
 
-static void tell_risks(struct setup *s, const struct cf_power *p, long took_ms)
+static void print_risks(struct setup *s, const struct cf_power *p, long took_ms)
 {
 	char text[VT_ADVICE_MAX];
 	long limit_s = 20 + 10 * (took_ms / 1000); /* five calls, with time to spare */
@@ -309,7 +309,7 @@ static int try_peers_bmc(struct setup *s)
 	if (took_ms > SLOW_MS && uses_ipmitool(&p) && !cf_power_option(&p, "cipher"))
 		choose_cipher(s, &p, &took_ms);
 	if (power == SETUP_ON)
-		tell_risks(s, &p, took_ms);
+		print_risks(s, &p, took_ms);
 	if (setup_remove(s, TRY_DIR) < 0)
 		return -EIO;
 	if (power == SETUP_ON)
@@ -320,7 +320,7 @@ static int try_peers_bmc(struct setup *s)
 				  "the BMC at %s says that its machine is off, so it is not that "
 				  "of %s; correct --bmc %s=ADDRESS",
 				  address, s->peer, s->peer);
-	fputs(s->said, stderr);
+	fputs(s->output, stderr);
 	return setup_fail(s,
 			  "%s's BMC at %s does not answer, or refuses the login; check --bmc "
 			  "%s=ADDRESS, the account and its password. %s",

@@ -38,7 +38,7 @@ static int begin_file(struct setup *s)
 			 "# The same on both hosts. vmtwin setup writes it; the keys: "
 			 "vmtwin-site.conf(5)\nhosts = %s\ntiming = %s\n",
 			 hosts, fast ? "fast" : "normal");
-	if ((s->wish.timing && put(s, "timing", s->wish.timing) < 0) || load(s) < 0)
+	if ((s->options.timing && put(s, "timing", s->options.timing) < 0) || load(s) < 0)
 		return -EINVAL;
 	const struct cf_site *site = &s->model.site;
 	int first = strcmp(site->host[0], s->host[0]) != 0;
@@ -56,7 +56,7 @@ static bool has_power(const struct setup *s, const char *host)
 	for (const struct cf_device *d = s->cib.device; d < s->cib.device + s->cib.devices; d++)
 		if (!d->vmtwin && !d->disabled && cf_device_covers(d, host))
 			return true;
-	return setup_bmc_of(s, host)->agent[0] || setup_for_host(&s->wish.bmc, host);
+	return setup_bmc_of(s, host)->agent[0] || setup_for_host(&s->options.bmc, host);
 }
 
 /* ---- questions ------------------------------------------------------------------------------- */
@@ -70,13 +70,13 @@ static void ask_for_bmcs(struct setup *s)
 		if (!address)
 			continue;
 		snprintf(given[i], sizeof given[i], "%s=%s", s->host[i], address);
-		s->wish.bmc.item[s->wish.bmc.count++] = given[i];
+		s->options.bmc.item[s->options.bmc.count++] = given[i];
 	}
 }
 
 static void ask_for_vote(struct setup *s)
 {
-	struct setup_wish *w = &s->wish;
+	struct setup_cli_options *w = &s->options;
 	puts(
 	    "\nA third vote lets one host go on when the other has lost power. A quorum device is\n"
 	    "the best: any third machine with ssh and the package corosync-qnetd, but no VM of\n"
@@ -98,14 +98,14 @@ static int ask_for_cable(struct setup *s)
 	    setup_ask("Addresses on such a cable, as in 10.1.0.1,10.1.0.2 (Enter: none):");
 	if (!ends)
 		return 0;
-	s->wish.ring = (struct setup_list){1, {ends}};
+	s->options.ring = (struct setup_list){1, {ends}};
 	return setup_find_rings(s);
 }
 
 /* Who has given options has thought about it. */
 static int ask(struct setup *s)
 {
-	const struct setup_wish *w = &s->wish;
+	const struct setup_cli_options *w = &s->options;
 	const struct cf_site *site = &s->model.site;
 	if (!setup_may_ask(s) || w->device || w->witness || w->bmc_alone || site->device_host[0] ||
 	    site->witness[0])
@@ -143,10 +143,10 @@ static int take_present_vote(struct setup *s)
 static int choose_device(struct setup *s)
 {
 	char address[HC_ADDR_MAX], present[HC_ADDR_MAX];
-	if (strchr(s->wish.device, '@'))
+	if (strchr(s->options.device, '@'))
 		return setup_fail(s, "give the quorum device's machine alone, and its account with "
 				     "--ssh-user");
-	if (setup_resolve(s, s->wish.device, address) < 0)
+	if (setup_resolve(s, s->options.device, address) < 0)
 		return -EINVAL;
 	if (vt_address_same(address, s->address[!s->me]))
 		return setup_fail(s,
@@ -168,8 +168,8 @@ static int choose_witness(struct setup *s)
 {
 	char value[CF_VALUE_MAX];
 	struct vt_witness w;
-	bool bare = vt_address_parse(&(struct in6_addr){0}, NULL, s->wish.witness);
-	snprintf(value, sizeof value, "%s%s", bare ? "ping:" : "", s->wish.witness);
+	bool bare = vt_address_parse(&(struct in6_addr){0}, NULL, s->options.witness);
+	snprintf(value, sizeof value, "%s%s", bare ? "ping:" : "", s->options.witness);
 	if (s->corosync.device)
 		return setup_fail(s, "the cluster has a quorum device, and needs no witness");
 	if (vt_witness_parse(&w, value, &s->fail) < 0)
@@ -189,11 +189,11 @@ static int choose_witness(struct setup *s)
 
 static int choose_vote(struct setup *s)
 {
-	if (s->wish.device)
+	if (s->options.device)
 		return choose_device(s);
-	if (s->wish.witness)
+	if (s->options.witness)
 		return choose_witness(s);
-	if (!s->wish.bmc_alone || (!s->model.site.device_host[0] && !s->model.site.witness[0]))
+	if (!s->options.bmc_alone || (!s->model.site.device_host[0] && !s->model.site.witness[0]))
 		return 0;
 	if (s->here == SETUP_PAIR || s->model.site.witness[0])
 		return setup_fail(s, "the site has a third vote, and this command removes nothing; "
@@ -209,15 +209,15 @@ static int check_fencing(struct setup *s)
 	bool power = has_power(s, s->self) && has_power(s, s->peer);
 	if (vt_hostconf_load(&s->host_conf, VT_HOST_CONF, &s->fail) < 0)
 		return -EINVAL;
-	if (cf_model_fences_itself(&s->model) && s->cib.others > 0 && !s->host_conf.self_fence &&
-	    !s->host_conf.watchdog[0])
+	if (cf_model_uses_fence_vmtwin(&s->model) && s->cib.others > 0 &&
+	    !s->host_conf.self_fence && !s->host_conf.watchdog[0])
 		return setup_fail(s,
 				  "the cluster also runs %s, which a host that is cut off would "
 				  "not stop in time; first write `self_fence = yes` "
 				  "into " VT_HOST_CONF " and restart vmtwind, on both hosts",
 				  s->cib.other);
 	if (site->device_host[0] || site->witness[0] ||
-	    (power && (s->wish.bmc_alone || setup_exists(VT_SITE_CONF))))
+	    (power && (s->options.bmc_alone || setup_exists(VT_SITE_CONF))))
 		return 0;
 	if (power)
 		return setup_fail(s, "a BMC loses power together with its host, and the VMs then "

@@ -23,7 +23,7 @@ static int wait_for_person(struct setup *s, int (*done)(struct setup *s))
 
 static int peer_has_password(struct setup *s)
 {
-	if (setup_look_there(s) < 0)
+	if (setup_inspect_peer(s) < 0)
 		return -EINVAL;
 	if (s->there == SETUP_UNKNOWN)
 		return vt_fail(&s->fail, -EAGAIN,
@@ -65,7 +65,7 @@ static int run_cluster_setup(struct setup *s)
 
 /* pcs gives the hosts their keys first, and corosync.conf last. If it is killed then, one host may
  * lack that file: this step and the next one bring it there. */
-int setup_found_cluster(struct setup *s)
+int setup_create_cluster(struct setup *s)
 {
 	if (setup_joins(s))
 		return setup_fail(s,
@@ -102,7 +102,7 @@ int setup_start_cluster(struct setup *s)
 
 int setup_both_are_online(struct setup *s)
 {
-	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
+	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, NULL);
 	int online = 0;
 	for (unsigned i = 0; crm && crm->coordinator && i < crm->nodes; i++) {
 		const struct pacemaker_node *n = &crm->node[i];
@@ -119,8 +119,8 @@ static int peer_is_prepared(struct setup *s)
 {
 	char key[VT_UNITFILE_KEY_MAX];
 	if (setup_errand(s, "setup-meet") != 0)
-		return vt_fail(&s->fail, -EAGAIN, "%s is not prepared: %s", s->peer, s->said);
-	if (vt_unitfile_differ(s->site, s->said, key))
+		return vt_fail(&s->fail, -EAGAIN, "%s is not prepared: %s", s->peer, s->output);
+	if (vt_unitfile_differ(s->site, s->output, key))
 		return vt_fail(&s->fail, -EAGAIN,
 			       "'%s' is different in " VT_SITE_CONF
 			       " of %s; vmtwin setup needs the same options on both hosts",
@@ -152,17 +152,17 @@ int setup_answer_meeting(struct setup *s)
 static int apply_site(struct setup *s, struct cf_apply job)
 {
 	job.site_only = true;
-	job.out = job.errors = fmemopen(s->said, sizeof s->said, "w+");
+	job.out = job.errors = fmemopen(s->output, sizeof s->output, "w+");
 	if (!job.out)
 		return setup_fail(s, "out of memory");
 	enum cf_exit code = cf_apply(&job, &s->fail);
 	fclose(job.out);
 	free(job.plan);
-	s->said[sizeof s->said - 1] = '\0';
-	vt_plain(s->said);
+	s->output[sizeof s->output - 1] = '\0';
+	vt_replace_control_chars(s->output);
 	if (code == CF_EXIT_OK)
 		return 0;
-	fputs(s->said, stderr);
+	fputs(s->output, stderr);
 	return -EIO;
 }
 
@@ -177,16 +177,16 @@ int setup_preview(struct setup *s)
 	if (!s->running || s->cib.devices + s->cib.resources + s->cib.others == 0)
 		return 0;
 	if (setup_write(s, site, s->site, 0600) < 0 || setup_write_host_conf(s, host) < 0 ||
-	    setup_device_draft(s) < 0 || (setup_hastens(s) && setup_draft_times(s) < 0) ||
+	    setup_device_draft(s) < 0 || (setup_wants_fast_timing(s) && setup_draft_times(s) < 0) ||
 	    apply_site(s, dry_run) < 0)
 		return -EINVAL;
-	printf("\nA trial on a copy of the cluster's configuration:\n%s", s->said);
+	printf("\nA trial on a copy of the cluster's configuration:\n%s", s->output);
 	return 0;
 }
 
 static int devices_run(struct setup *s)
 {
-	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_PATIENT_MS, &s->fail);
+	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, &s->fail);
 	int rc = crm ? 0 : -EAGAIN;
 	bool serving = crm && !crm->maintenance;
 	for (unsigned i = 0; serving && i < crm->nodes; i++)

@@ -27,7 +27,7 @@ static const char authority[] = SETUP_SCRATCH "/authority",
 
 static const char *machine(const struct setup *s)
 {
-	return s->wish.device ? s->wish.device : s->model.site.device_host;
+	return s->options.device ? s->options.device : s->model.site.device_host;
 }
 
 static const char *label(const struct setup *s, char out[LABEL_MAX])
@@ -105,7 +105,7 @@ static int have_signed(struct setup *s)
 		 "; exec 9>vmtwin.lock; flock 9; base64 -d >vmtwin.crq; corosync-qnetd-certutil -s "
 		 "-c vmtwin.crq -n %s >&2; rm vmtwin.crq; cat cluster-%s.crt",
 		 s->cluster, s->cluster);
-	char text[sizeof s->said] = "";
+	char text[sizeof s->output] = "";
 	FILE *in = fopen(request, "re"), *out = fmemopen(text, sizeof text - 1, "w");
 	bool encoded = in && out && vt_base64_encode(in, out);
 	if (in)

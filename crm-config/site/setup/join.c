@@ -84,8 +84,8 @@ int setup_join_check(struct setup *s)
 	printf("%s has the cluster already. This host joins it, and takes all settings from "
 	       "there.\n",
 	       s->peer);
-	if (!s->wish.ssh_user && setup_may_ask(s))
-		s->wish.ssh_user =
+	if (!s->options.ssh_user && setup_may_ask(s))
+		s->options.ssh_user =
 		    setup_ask("Account for ssh to %s that may use sudo (Enter: root):", s->peer);
 	if (has_no_units(s) < 0 ||
 	    setup_ssh(s, s->peer,

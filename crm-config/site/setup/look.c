@@ -28,7 +28,7 @@ int setup_read_corosync(struct setup *s)
 static int read_cib(struct setup *s)
 {
 	struct vt_fail why = {0};
-	char *text = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, &why);
+	char *text = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &why);
 	if (why.code == PACEMAKER_LATE)
 		return setup_fail(s, "%s", why.text);
 	s->running = text;
@@ -43,7 +43,7 @@ static int read_cib(struct setup *s)
 
 static int name_hosts(struct setup *s)
 {
-	const char **host = s->wish.host;
+	const char **host = s->options.host;
 	bool known = cf_model_load(&s->model, VT_SITE_CONF, VT_UNIT_DIR, NULL) == 0;
 	for (int i = 0; i < CF_HOSTS; i++) {
 		const struct cf_node *node = &s->corosync.node[i];
@@ -99,8 +99,8 @@ int setup_find_rings(struct setup *s)
 	bool given = false;
 	int rc = 0;
 	s->rings = 0;
-	for (unsigned i = 0; i < s->wish.ring.count && rc == 0; i++) {
-		rc = add_ring(s, s->wish.ring.item[i]);
+	for (unsigned i = 0; i < s->options.ring.count && rc == 0; i++) {
+		rc = add_ring(s, s->options.ring.item[i]);
 		given |= rc == 0 && vt_address_same(s->ring[i][!s->me], s->address[!s->me]);
 	}
 	if (!given && s->rings < CF_RINGS_MAX)
@@ -117,9 +117,9 @@ static void name_cluster(struct setup *s)
 	snprintf(text, sizeof text, "%s %s %s %s", s->host[0], s->host[1], s->address[0],
 		 s->address[1]);
 	vt_digest_text(text, hash);
-	if (s->here == SETUP_PAIR || s->wish.cluster)
+	if (s->here == SETUP_PAIR || s->options.cluster)
 		snprintf(s->cluster, sizeof s->cluster, "%s",
-			 s->here == SETUP_PAIR ? s->corosync.name : s->wish.cluster);
+			 s->here == SETUP_PAIR ? s->corosync.name : s->options.cluster);
 	else
 		snprintf(s->cluster, sizeof s->cluster, "twin-%.8s", hash);
 }
@@ -136,11 +136,11 @@ static bool has_ring(const struct setup *s, unsigned ring)
 /* What only a new cluster can be given. */
 static int fits_cluster(struct setup *s)
 {
-	if (s->wish.cluster && strcmp(s->wish.cluster, s->cluster) != 0)
+	if (s->options.cluster && strcmp(s->options.cluster, s->cluster) != 0)
 		return setup_fail(s, "the cluster exists, and is called %s; leave --cluster out",
 				  s->cluster);
-	for (unsigned i = 0; i < s->wish.ring.count; i++) {
-		if (add_ring(s, s->wish.ring.item[i]) < 0)
+	for (unsigned i = 0; i < s->options.ring.count; i++) {
+		if (add_ring(s, s->options.ring.item[i]) < 0)
 			return -EINVAL;
 		if (!has_ring(s, i))
 			return setup_fail(s,
@@ -151,7 +151,7 @@ static int fits_cluster(struct setup *s)
 	return 0;
 }
 
-int setup_look_here(struct setup *s)
+int setup_inspect_local(struct setup *s)
 {
 	int rc = setup_read_corosync(s);
 	if ((rc < 0 && rc != -ENOENT) || read_cib(s) < 0 || (!s->self && name_hosts(s) < 0))
@@ -191,11 +191,12 @@ static int find_addresses(struct setup *s)
 static int get_password(struct setup *s)
 {
 	char again[SETUP_LINE_MAX];
-	const char *file = s->wish.password_file, *option = "--password-file FILE";
+	const char *file = s->options.password_file, *option = "--password-file FILE";
 	if (!file && setup_may_ask(s))
 		puts("The hosts know each other by the password of the account hacluster.\n"
 		     "For a new pair, choose one, and give the same on both hosts.");
-	if (setup_secret(s, file, option, "hacluster", s->password) < 0 || setup_look_there(s) < 0)
+	if (setup_secret(s, file, option, "hacluster", s->password) < 0 ||
+	    setup_inspect_peer(s) < 0)
 		return -EINVAL;
 	if (file || s->there != SETUP_UNKNOWN)
 		return 0;
@@ -210,8 +211,8 @@ static int get_password(struct setup *s)
 /* A wrong name is not repeated: somebody may have given the password in its place. */
 static int find_files(struct setup *s)
 {
-	const struct setup_list *files = &s->wish.bmc_password_file;
-	if (s->wish.password_file && !setup_exists(s->wish.password_file))
+	const struct setup_list *files = &s->options.bmc_password_file;
+	if (s->options.password_file && !setup_exists(s->options.password_file))
 		return setup_fail(s, "--password-file names no file; write the password into one");
 	for (unsigned i = 0; i < files->count; i++) {
 		const struct setup_list one = {1, {files->item[i]}};
@@ -240,8 +241,8 @@ static int both_have_pcsd(struct setup *s)
 static void warn_of_kernel(void)
 {
 	static struct cf_findings findings; /* large */
-	struct hc_system system = {.told = HC_TOLD};
-	hc_look_at_worker_needs(&system);
+	struct hc_system system = {.progress = HC_FINISHED};
+	hc_inspect_worker_needs(&system);
 	hc_check_worker_needs(&system, &findings);
 	for (unsigned i = 0; i < findings.count; i++)
 		if (findings.list[i].severity == CF_ERROR)
@@ -249,9 +250,9 @@ static void warn_of_kernel(void)
 			       findings.list[i].text);
 }
 
-int setup_look(struct setup *s)
+int setup_inspect_hosts(struct setup *s)
 {
-	if (setup_need_program(s, PCS_PATH, "pcs") < 0 || setup_look_here(s) < 0 ||
+	if (setup_need_program(s, PCS_PATH, "pcs") < 0 || setup_inspect_local(s) < 0 ||
 	    find_files(s) < 0 || find_addresses(s) < 0)
 		return -EINVAL;
 	warn_of_kernel();

@@ -46,14 +46,14 @@ static int set_up(struct setup *s)
 		return -EBUSY;
 	if (mkdir(SETUP_SCRATCH, 0700) < 0)
 		return setup_fail(s, "cannot make " SETUP_SCRATCH ": %s", strerror(errno));
-	int rc = setup_look(s) < 0 ? -EINVAL : setup_take_steps(s);
+	int rc = setup_inspect_hosts(s) < 0 ? -EINVAL : setup_take_steps(s);
 	return setup_remove(s, SETUP_SCRATCH) < 0 ? -EIO : rc;
 }
 
 static int run(const struct vt_call *call)
 {
 	struct setup *s = &setup;
-	if (setup_read_wish(&s->wish, call) != EX_DONE)
+	if (setup_read_options(&s->options, call) != EX_DONE)
 		return EX_BAD_USAGE;
 	if (set_up(s) == 0)
 		return EX_DONE;

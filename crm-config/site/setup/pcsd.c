@@ -58,7 +58,7 @@ static int ask(struct setup *s, CURL *curl)
 	return 0;
 }
 
-int setup_look_there(struct setup *s)
+int setup_inspect_peer(struct setup *s)
 {
 	CURL *curl = curl_easy_init();
 	if (!curl)

@@ -12,13 +12,13 @@
 #define MOVES_MS (24 * 3600 * 1000)
 #define GREEN_MS 120000
 
-static struct sv_look look; /* large */
+static struct sv_sample site_state; /* large */
 
 static bool has_stale_worker(const struct setup *s, bool release_counts)
 {
-	sv_look_at_mirrors(&look, "", NULL);
+	sv_inspect_mirrors(&site_state, "", NULL);
 	for (const struct cf_unit *u = s->model.unit; u < s->model.unit + s->model.units; u++) {
-		const struct sv_unit *seen = sv_find(&look.list, u->conf.name);
+		const struct sv_unit *seen = sv_find(&site_state.list, u->conf.name);
 		for (int i = 0; seen && i < CF_HOSTS; i++) {
 			const struct sv_host *h = &seen->host[i];
 			if (h->lease_ms > 0 &&
@@ -36,30 +36,31 @@ bool setup_leases_differ(const struct setup *s)
 
 static bool lacks_pauses(struct setup *s)
 {
-	return s->running && cf_model_fences_itself(&s->model) &&
+	return s->running && cf_model_uses_fence_vmtwin(&s->model) &&
 	       !cf_outage_obstacle(&s->cib, &s->host_conf) && has_stale_worker(s, true) &&
 	       setup_errand(s, "can-pause") == 0;
 }
 
-bool setup_renewal_is_due(struct setup *s)
+bool setup_worker_restart_is_due(struct setup *s)
 {
-	return (setup_retimes(s) && s->model.units > 0) || lacks_pauses(s);
+	return (setup_wants_new_timing(s) && s->model.units > 0) || lacks_pauses(s);
 }
 
 static int all_move_live(struct setup *s)
 {
 	char why[SV_LIVE_TEXT];
-	if (sv_look_at_mirrors(&look, "", &s->fail) < 0)
+	if (sv_inspect_mirrors(&site_state, "", &s->fail) < 0)
 		return -EAGAIN;
-	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
-	sv_look_at_vms(&look, crm);
+	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, NULL);
+	sv_inspect_vms(&site_state, crm);
 	free(crm);
 	for (int i = 0; i < CF_HOSTS; i++)
-		if (look.list.host[i].state != SV_HOST_IN_SERVICE)
-			return setup_fail(s, "%s is not in service", look.list.host[i].name);
+		if (site_state.list.host[i].state != SV_HOST_IN_SERVICE)
+			return setup_fail(s, "%s is not in service", site_state.list.host[i].name);
 	if (s->cib.others > 0)
 		return setup_fail(s, "%s would be restarted", s->cib.other);
-	for (const struct sv_unit *u = look.list.unit; u < look.list.unit + look.list.count; u++) {
+	for (const struct sv_unit *u = site_state.list.unit;
+	     u < site_state.list.unit + site_state.list.count; u++) {
 		if (u->vm.state == VT_VM_OFF)
 			continue;
 		if (sv_health_of(u).colour != VT_GREEN)
@@ -77,7 +78,7 @@ static int command(struct setup *s, const char *verb, const char *subject, const
 	return setup_fail(s, "`vmtwin %s %s` has failed: see its words above", verb, subject);
 }
 
-int setup_renew(struct setup *s)
+int setup_restart_workers(struct setup *s)
 {
 	if (!lacks_pauses(s) && !setup_leases_differ(s))
 		return 0;
@@ -91,7 +92,8 @@ int setup_renew(struct setup *s)
 		if (command(s, "standby", s->host[i], NULL) < 0 ||
 		    command(s, "unstandby", s->host[i], NULL) < 0)
 			return -EIO;
-	for (const struct sv_unit *u = look.list.unit; u < look.list.unit + look.list.count; u++)
+	for (const struct sv_unit *u = site_state.list.unit;
+	     u < site_state.list.unit + site_state.list.count; u++)
 		if (u->vm.state == VT_VM_RUNNING && strcmp(u->vm.host, s->host[1]) == 0 &&
 		    command(s, "move", u->name, s->host[1]) < 0)
 			return -EIO;

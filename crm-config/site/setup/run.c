@@ -11,24 +11,24 @@
 #include "cluster/errand/ask.h"
 #include "vm/unit/dirs.h"
 
-#define LOOK_MS 2000
-#define QUIET_LOOKS 3 /* a shorter wait is not mentioned */
+#define POLL_MS 2000
+#define QUIET_POLLS 3 /* a shorter wait is not mentioned */
 #define SSH "/usr/bin/ssh"
 
 /* Passwords reach a program this way only. */
 static int run_with(struct setup *s, const char *input, int output, const char *const argv[])
 {
-	const struct vt_run how = {.output = output < 0 ? VT_KEEP : output,
-				   .errors = VT_KEEP,
-				   .said = s->said,
-				   .cap = sizeof s->said,
+	const struct vt_run how = {.output = output < 0 ? VT_CAPTURE : output,
+				   .errors = VT_CAPTURE,
+				   .captured = s->output,
+				   .cap = sizeof s->output,
 				   .input = input,
 				   .keep_fd = s->lock,
 				   .terminal = strcmp(argv[0], SSH) == 0};
 	int code = vt_run_with(argv, SETUP_CALL_MS, &how);
-	for (char *at = s->said; (at = strchr(at, '\r'));)
+	for (char *at = s->output; (at = strchr(at, '\r'));)
 		*at = ' ';
-	vt_plain(s->said);
+	vt_replace_control_chars(s->output);
 	return code;
 }
 
@@ -42,7 +42,7 @@ int setup_run(struct setup *s, const char *input, const char *const argv[])
 	int code = setup_try(s, input, argv);
 	if (code == 0)
 		return 0;
-	fputs(s->said, stderr);
+	fputs(s->output, stderr);
 	return setup_fail(s, "%s has failed: %s", argv[0],
 			  code > 0	    ? "see its words above"
 			  : code == -ECHILD ? "it was killed"
@@ -65,7 +65,8 @@ static int ssh(struct setup *s, const char *machine, const char *line, const cha
 			ARGV(SSH, "-o", isatty(STDIN_FILENO) ? "BatchMode=no" : "BatchMode=yes",
 			     "-o", "ConnectTimeout=20", "-o", "ControlMaster=auto", "-o",
 			     "ControlPersist=120", "-o", shared, "-l",
-			     s->wish.ssh_user ? s->wish.ssh_user : "root", "--", machine, line));
+			     s->options.ssh_user ? s->options.ssh_user : "root", "--", machine,
+			     line));
 }
 
 int setup_ssh(struct setup *s, const char *machine, const char *line, const char *input,
@@ -73,9 +74,10 @@ int setup_ssh(struct setup *s, const char *machine, const char *line, const char
 {
 	enum { SUDO_REFUSES = 1, NO_LOGIN = 255 };
 	char command[4096], text[VT_CONF_FILE_MAX];
-	bool sudo = s->wish.ssh_user && strcmp(s->wish.ssh_user, "root") != 0;
+	bool sudo = s->options.ssh_user && strcmp(s->options.ssh_user, "root") != 0;
 	int rc = setup_need_program(s, SSH, "openssh-client");
-	snprintf(text, sizeof text, "%s on %s (for sudo)", sudo ? s->wish.ssh_user : "", machine);
+	snprintf(text, sizeof text, "%s on %s (for sudo)", sudo ? s->options.ssh_user : "",
+		 machine);
 	if (rc == 0 && sudo && !s->sudo_password[0] &&
 	    ssh(s, machine, "sudo -k -n true", NULL, -1) == SUDO_REFUSES)
 		rc = setup_secret(s, NULL, "an --ssh-user whose sudo needs none", text,
@@ -92,13 +94,13 @@ int setup_ssh(struct setup *s, const char *machine, const char *line, const char
 	close(fd);
 	if (code == 0)
 		return 0;
-	fputs(s->said, stderr);
+	fputs(s->output, stderr);
 	if (code != NO_LOGIN)
 		return setup_fail(s, "a command has failed on %s: see its words above", machine);
 	return setup_fail(s,
 			  "cannot log in to %s: `ssh %s@%s` must work from this host; for an "
 			  "account that may use sudo there, add --ssh-user NAME",
-			  machine, sudo ? s->wish.ssh_user : "root", machine);
+			  machine, sudo ? s->options.ssh_user : "root", machine);
 }
 
 int setup_errand(struct setup *s, const char *what)
@@ -107,10 +109,10 @@ int setup_errand(struct setup *s, const char *what)
 	char *output;
 	int code =
 	    errand_ask(&(struct errand){.host = s->peer, .what = what, .unit = ""}, &output, &fail);
-	snprintf(s->said, sizeof s->said, "%s", output ? output : fail.text);
+	snprintf(s->output, sizeof s->output, "%s", output ? output : fail.text);
 	free(output);
 	if (code != 0)
-		s->said[strcspn(s->said, "\n")] = '\0';
+		s->output[strcspn(s->output, "\n")] = '\0';
 	return code;
 }
 
@@ -119,12 +121,12 @@ int setup_wait(struct setup *s, int limit_ms, int (*done)(struct setup *s))
 	struct vt_fail shown = {0};
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	int rc;
-	for (int looks = 1; (rc = done(s)) == -EAGAIN && vt_boottime_ns() < end_ns; looks++) {
-		if (looks >= QUIET_LOOKS && strcmp(shown.text, s->fail.text) != 0) {
+	for (int polls = 1; (rc = done(s)) == -EAGAIN && vt_boottime_ns() < end_ns; polls++) {
+		if (polls >= QUIET_POLLS && strcmp(shown.text, s->fail.text) != 0) {
 			shown = s->fail;
 			printf("  waiting: %s\n", shown.text);
 		}
-		poll(NULL, 0, LOOK_MS);
+		poll(NULL, 0, POLL_MS);
 	}
 	return rc;
 }

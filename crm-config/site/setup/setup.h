@@ -54,7 +54,7 @@ struct setup_list {
 };
 
 /* The command-line options, or the answers given in their place. NULL means not given. */
-struct setup_wish {
+struct setup_cli_options {
 	const char *host[CF_HOSTS];
 	const char *device, *witness, *timing, *cluster, *ssh_user, *password_file;
 	const char *bmc_user, *bmc_agent;
@@ -63,7 +63,7 @@ struct setup_wish {
 };
 
 struct setup {
-	struct setup_wish wish;
+	struct setup_cli_options options;
 	struct vt_fail fail;
 	/* Whether steps have begun, and whether all but the fencing test are done. */
 	bool changed, finished;
@@ -92,13 +92,13 @@ struct setup {
 	char bmc_password[CF_HOSTS][SETUP_LINE_MAX]; /* by the model's hosts; "": not setup's */
 	const char *bmc_cipher;			     /* words for ipmitool; NULL: it asks the BMC */
 	/* The output of the last program or errand. */
-	char said[VT_CONF_FILE_MAX];
+	char output[VT_CONF_FILE_MAX];
 };
 
 /* ---- wish.c ---- */
 
 /* Parses the command line into wish. Returns EX_DONE, or EX_BAD_USAGE after printing the error. */
-int setup_read_wish(struct setup_wish *wish, const struct vt_call *call);
+int setup_read_options(struct setup_cli_options *options, const struct vt_call *call);
 extern const char setup_options[];
 /* Prints the `vmtwin setup` command with the same options, to be run on the other host. */
 void setup_print_command(const struct setup *s);
@@ -195,7 +195,7 @@ int setup_need_port(struct setup *s, const char *address, unsigned port, const c
  * Asks the other host's pcsd for its cluster, and sets s->there and s->peer_corosync. Returns 0,
  * also if the login fails (SETUP_UNKNOWN), or -EINVAL, as for a cluster of other hosts.
  */
-int setup_look_there(struct setup *s);
+int setup_inspect_peer(struct setup *s);
 
 /* ---- look.c, choose.c, tell.c, steps.c ---- */
 
@@ -208,7 +208,7 @@ int setup_read_corosync(struct setup *s);
  * Reads this host's cluster, determines the hosts' names, and sets s->here. Returns 0, or -EINVAL,
  * as for a cluster of other hosts.
  */
-int setup_look_here(struct setup *s);
+int setup_inspect_local(struct setup *s);
 /*
  * Sets the rings of a new cluster from --ring and the hosts' names, and checks that each reaches
  * the other host. Returns 0 or -EINVAL.
@@ -218,16 +218,16 @@ int setup_find_rings(struct setup *s);
  * Inspects both hosts: names, addresses, pcsd and existing clusters. Gets the password of hacluster
  * if it is needed. Returns 0 or -EINVAL.
  */
-int setup_look(struct setup *s);
+int setup_inspect_hosts(struct setup *s);
 /*
  * Builds s->site and s->model from the options and answers, and tests the devices that they name.
  * Returns 0 or -EINVAL.
  */
 int setup_choose(struct setup *s);
 /* Prints a summary of the planned site, and its risks. */
-void setup_tell_site(const struct setup *s);
+void setup_print_site(const struct setup *s);
 /* Prints that the setup is complete, and what is left for the user to do. */
-void setup_tell_next(const struct setup *s);
+void setup_print_next_steps(const struct setup *s);
 /*
  * Writes this host's vmtwind.conf, with the site's witness, to path. Returns 0 or a negative errno.
  */
@@ -318,7 +318,7 @@ int setup_authorise(struct setup *s);
  * Creates the cluster with pcs, or takes corosync.conf from the other host after an interrupted
  * run. Returns 0, or a negative errno.
  */
-int setup_found_cluster(struct setup *s);
+int setup_create_cluster(struct setup *s);
 /*
  * Starts the cluster on both hosts, and waits until both are online. Returns 0 or a negative errno.
  */
@@ -349,11 +349,11 @@ int setup_apply(struct setup *s);
 /* ---- timing.c, renew.c ---- */
 
 /* Returns true if --timing fast is given for an existing cluster. */
-bool setup_hastens(struct setup *s);
+bool setup_wants_fast_timing(struct setup *s);
 /* Returns true if --timing normal is given for an existing cluster. */
-bool setup_slows(struct setup *s);
+bool setup_wants_normal_timing(struct setup *s);
 /* Returns true if --timing is given for an existing cluster. */
-bool setup_retimes(struct setup *s);
+bool setup_wants_new_timing(struct setup *s);
 /*
  * Returns true if fencing can be applied before the times change. That is false with --timing fast
  * if a unit is fast already, because it is refused until corosync is fast too.
@@ -382,12 +382,12 @@ int setup_answer_vote(struct setup *s);
 /* Returns true if a worker on either host runs with another lease than its unit file gives. */
 bool setup_leases_differ(const struct setup *s);
 /* Returns true if workers may need a restart, for a new timing or to support pauses. */
-bool setup_renewal_is_due(struct setup *s);
+bool setup_worker_restart_is_due(struct setup *s);
 /*
  * Restarts outdated workers by a standby of each host in turn, while the VMs move live. If they
  * cannot, it only prints advice. Returns 0, or -EIO if a command fails.
  */
-int setup_renew(struct setup *s);
+int setup_restart_workers(struct setup *s);
 
 /* ---- join.c ---- */
 

@@ -47,7 +47,7 @@ static bool witness_is_due(struct setup *s)
 	/* The site's file is written later, so it also shows that vmtwind was restarted. */
 	return s->model.site.witness[0] &&
 	       (strcmp(has, s->model.site.witness) != 0 ||
-		(s->wish.witness && !setup_file_is(VT_SITE_CONF, s->site)));
+		(s->options.witness && !setup_file_is(VT_SITE_CONF, s->site)));
 }
 
 int setup_write_host_conf(struct setup *s, const char *path)
@@ -99,7 +99,7 @@ static bool has_debians(struct setup *s)
 /* The questions may have been on the screen for a long time, so it looks again. */
 static int remove_debians(struct setup *s)
 {
-	if (setup_look_here(s) < 0)
+	if (setup_inspect_local(s) < 0)
 		return -EINVAL;
 	return has_debians(s) ? setup_run(s, NULL, PCS("cluster", "destroy")) : 0;
 }
@@ -157,18 +157,18 @@ static const struct step {
     {LEADS | JOINS, "let pcs use both hosts", is_unauthorised, setup_authorise},
     {JOINS, "join the cluster", NULL, setup_join_start},
 
-    {LEADS, "make the cluster", has_no_cluster, setup_found_cluster},
+    {LEADS, "make the cluster", has_no_cluster, setup_create_cluster},
     {LEADS, "start the cluster on both hosts", start_is_due, setup_start_cluster},
-    {LEADS, "tell the other host the timing", setup_retimes, setup_share_timing},
+    {LEADS, "tell the other host the timing", setup_wants_new_timing, setup_share_timing},
     {LEADS, "compare the settings with the other host's", NULL, setup_meet_peer},
     {LEADS, "add the quorum device", setup_device_is_due, setup_device_add},
     {LEADS, "make sure that both hosts have its vote", has_device, setup_device_start},
     {LEADS, "configure the fence devices and their levels", setup_applies_first, setup_apply},
-    {LEADS, "shorten corosync's times", setup_hastens, setup_time_corosync},
-    {LEADS, "give each unit the timing", setup_retimes, setup_time_units},
-    {LEADS, "renew the workers that need it: the VMs move live, and back", setup_renewal_is_due,
-     setup_renew},
-    {LEADS, "lengthen corosync's times", setup_slows, setup_time_corosync},
+    {LEADS, "shorten corosync's times", setup_wants_fast_timing, setup_time_corosync},
+    {LEADS, "give each unit the timing", setup_wants_new_timing, setup_time_units},
+    {LEADS, "renew the workers that need it: the VMs move live, and back",
+     setup_worker_restart_is_due, setup_restart_workers},
+    {LEADS, "lengthen corosync's times", setup_wants_normal_timing, setup_time_corosync},
 };
 #define STEPS (sizeof steps / sizeof steps[0])
 
@@ -188,11 +188,11 @@ static int take(struct setup *s, unsigned due)
 	for (size_t i = 0; i < STEPS; i++)
 		if (due & 1u << i)
 			printf("  - %s\n", steps[i].text);
-	if (s->wish.dry_run) {
+	if (s->options.dry_run) {
 		puts("nothing was changed (--dry-run)");
 		return 0;
 	}
-	if (due && !s->wish.yes && !(setup_may_ask(s) && setup_agrees("Go on?")))
+	if (due && !s->options.yes && !(setup_may_ask(s) && setup_agrees("Go on?")))
 		return setup_fail(s, "not confirmed; answer y on a terminal, or add --yes");
 	s->changed = true;
 	for (size_t i = 0; i < STEPS; i++) {
@@ -209,7 +209,7 @@ static int join(struct setup *s)
 {
 	if (setup_join_check(s) < 0 || take(s, plan(s, JOINS)) < 0)
 		return -EINVAL;
-	if (!s->wish.dry_run)
+	if (!s->options.dry_run)
 		printf("%s is in the cluster. `vmtwin status` shows how far the copies are, and "
 		       "what the VMs\nlack here.\n",
 		       s->self);
@@ -219,8 +219,9 @@ static int join(struct setup *s)
 static bool only_timing_changes(struct setup *s)
 {
 	char text[VT_CONF_FILE_MAX];
-	return setup_retimes(s) && vt_conf_read(VT_SITE_CONF, text, sizeof text, NULL) == 0 &&
-	       vt_unitfile_put(text, "timing", s->wish.timing, NULL) == 0 &&
+	return setup_wants_new_timing(s) &&
+	       vt_conf_read(VT_SITE_CONF, text, sizeof text, NULL) == 0 &&
+	       vt_unitfile_put(text, "timing", s->options.timing, NULL) == 0 &&
 	       strcmp(text, s->site) == 0;
 }
 
@@ -234,20 +235,20 @@ int setup_take_steps(struct setup *s)
 	/* Either host can look a finished site over, and so test the other one's fencing. */
 	bool leads = s->me == 0 || ((due == 0 || only_timing_changes(s)) && s->running &&
 				    s->cib.devices > 0 && !setup_device_is_due(s));
-	setup_tell_site(s);
+	setup_print_site(s);
 	if (setup_preview(s) < 0)
 		return -EINVAL;
 	int rc = take(s, leads ? due | plan(s, LEADS) : due);
-	if (rc < 0 || s->wish.dry_run)
+	if (rc < 0 || s->options.dry_run)
 		return rc;
 	if (!leads) {
 		printf("%s is prepared. The same command on %s does the rest%s:\n", s->self,
-		       s->peer, s->wish.test ? ", and reboots this host" : "");
+		       s->peer, s->options.test ? ", and reboots this host" : "");
 		setup_print_command(s);
 		return 0;
 	}
 	s->finished = true;
 	setup_errand(s, "setup-boot"); /* it flushes what pcs has written there */
-	setup_tell_next(s);
+	setup_print_next_steps(s);
 	return setup_offer_test(s);
 }

@@ -10,7 +10,7 @@
 #include "crm-config/site/setup/setup.h"
 
 #define GOES_OFF_MS 60000
-#define LOOK_MS 3000
+#define POLL_MS 3000
 
 /* Whoever has disabled the device, or replaced its reboot, does not want the host switched on. */
 static bool is_in_use(const struct setup *s, const char *host)
@@ -26,7 +26,7 @@ static bool is_in_use(const struct setup *s, const char *host)
 
 int setup_switch_on(struct setup *s, const char *host)
 {
-	if (setup_look_here(s) < 0)
+	if (setup_inspect_local(s) < 0)
 		return -EINVAL;
 	if (strcmp(host, s->peer) != 0 || !is_in_use(s, host))
 		return 0;
@@ -34,7 +34,7 @@ int setup_switch_on(struct setup *s, const char *host)
 	enum setup_power power;
 	while ((power = setup_bmc_do(s, host, "status")) != SETUP_OFF && vt_ms_until(end_ns) > 0 &&
 	       setup_both_are_online(s) < 0)
-		poll(NULL, 0, LOOK_MS);
+		poll(NULL, 0, POLL_MS);
 	if (power == SETUP_SILENT)
 		syslog(LOG_NOTICE,
 		       "the BMC of %s does not answer; if that host is off, switch it on by hand",

@@ -10,7 +10,7 @@
 
 bool setup_may_ask(const struct setup *s)
 {
-	return !s->wish.yes && isatty(STDIN_FILENO);
+	return !s->options.yes && isatty(STDIN_FILENO);
 }
 
 const char *setup_ask(const char *fmt, ...)
@@ -61,7 +61,7 @@ int setup_secret(struct setup *s, const char *file, const char *option, const ch
 	if (len == 0 || len >= SETUP_LINE_MAX)
 		return setup_fail(s, "the password of %s is empty or too long", what);
 	snprintf(out, SETUP_LINE_MAX, "%.*s", (int)len, secret);
-	if (vt_text_look(out, NULL) != VT_TEXT_OK)
+	if (vt_text_find_invalid(out, NULL) != VT_TEXT_OK)
 		return setup_fail(s, "the password of %s has a control character, or is not UTF-8",
 				  what);
 	return 0;

@@ -2,9 +2,9 @@
 /* What the site will be, what that risks, and what is left to do. */
 #include "crm-config/site/setup/setup.h"
 
-static void tell_risk(const struct setup *s)
+static void print_risk(const struct setup *s)
 {
-	if (!cf_model_fences_itself(&s->model))
+	if (!cf_model_uses_fence_vmtwin(&s->model))
 		puts("\nRISK: a BMC loses power together with its host. When either host loses "
 		     "power, all VMs\n"
 		     "stand still until a person runs `vmtwin lost HOST`. A quorum device prevents "
@@ -18,7 +18,7 @@ static void tell_risk(const struct setup *s)
 		     "A quorum device prevents that.");
 }
 
-void setup_tell_site(const struct setup *s)
+void setup_print_site(const struct setup *s)
 {
 	const struct cf_site *site = &s->model.site;
 	printf("\nThe cluster %s:\n", s->cluster);
@@ -37,10 +37,10 @@ void setup_tell_site(const struct setup *s)
 	printf("  timing         %s\n",
 	       site->fast ? "fast: a host that is silent for about 12 s is taken over"
 			  : "normal: a takeover can take more than a minute; see --timing");
-	tell_risk(s);
+	print_risk(s);
 }
 
-void setup_tell_next(const struct setup *s)
+void setup_print_next_steps(const struct setup *s)
 {
 	const struct cf_model *m = &s->model;
 	printf("\nCluster and fencing are set up.%s\n",

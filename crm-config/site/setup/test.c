@@ -23,7 +23,7 @@ static int runs_no_vm(struct setup *s)
 		      ARGV("/usr/bin/virsh", "--connect", "qemu:///system", "--quiet", "list",
 			   "--name")) != 0)
 		return setup_fail(s, "libvirt does not say which VMs run; see `virsh list`");
-	for (char *rest = s->said, *name; (name = strsep(&rest, "\n"));)
+	for (char *rest = s->output, *name; (name = strsep(&rest, "\n"));)
 		if (name[0] && !vt_running_is_copy(name))
 			return setup_fail(s, "the VM %s runs there; move it away or shut it down",
 					  name);
@@ -34,9 +34,10 @@ int setup_answer_boot(struct setup *s)
 {
 	if (setup_flush(s) < 0)
 		return -EIO;
-	int rc = vt_conf_read("/proc/sys/kernel/random/boot_id", s->said, sizeof s->said, &s->fail);
+	int rc =
+	    vt_conf_read("/proc/sys/kernel/random/boot_id", s->output, sizeof s->output, &s->fail);
 	if (rc == 0)
-		fputs(s->said, stdout);
+		fputs(s->output, stdout);
 	return rc;
 }
 
@@ -86,7 +87,7 @@ static void disarm(struct setup *s, const char *host)
 						      : "is STILL in use");
 }
 
-static int tell_swapped(struct setup *s)
+static int handle_swapped_bmcs(struct setup *s)
 {
 	const char *own = cf_power_option(setup_bmc_of(s, s->self), "ip");
 	const char *other = cf_power_option(setup_bmc_of(s, s->peer), "ip");
@@ -107,7 +108,7 @@ static int bmc_has_noticed(struct setup *s)
 	enum setup_wiring wiring = setup_judge_bmcs(stopped, setup_bmc_do(s, s->self, "status"));
 	if (wiring == SETUP_UNPROVEN)
 		return vt_fail(&s->fail, -EAGAIN, "%s is shutting down", s->peer);
-	return wiring == SETUP_SWAPPED ? tell_swapped(s) : use_device(s, s->peer, s->peer);
+	return wiring == SETUP_SWAPPED ? handle_swapped_bmcs(s) : use_device(s, s->peer, s->peer);
 }
 
 static int prove_bmc(struct setup *s)
@@ -119,7 +120,7 @@ static int prove_bmc(struct setup *s)
 	printf("%s: shut %s down, and see which BMC notices it\n", s->self, s->peer);
 	int code = setup_errand(s, "setup-off");
 	if (code != 0 && code != -ECONNRESET)
-		return setup_fail(s, "%s was not shut down: %s", s->peer, s->said);
+		return setup_fail(s, "%s was not shut down: %s", s->peer, s->output);
 	int rc = setup_wait(s, OFF_MS, bmc_has_noticed);
 	if (rc != -EAGAIN)
 		return rc;
@@ -133,7 +134,7 @@ static int prove_bmc(struct setup *s)
 
 static int has_booted(struct setup *s)
 {
-	if (setup_errand(s, "setup-boot") != 0 || strcmp(s->said, s->peer_boot) == 0)
+	if (setup_errand(s, "setup-boot") != 0 || strcmp(s->output, s->peer_boot) == 0)
 		return vt_fail(&s->fail, -EAGAIN, "%s has not booted again", s->peer);
 	return setup_both_are_online(s);
 }
@@ -165,7 +166,7 @@ static int test(struct setup *s)
 	if (!has_power_device(s)) /* fence_vmtwin spares a host that has just joined */
 		poll(NULL, 0, VC_RETURN_GRACE_MS);
 	if (!has_bmc(s) && setup_errand(s, "setup-idle") != 0)
-		return setup_fail(s, "%s was not fenced: %s", s->peer, s->said);
+		return setup_fail(s, "%s was not fenced: %s", s->peer, s->output);
 	/* A BMC only switches on at first. It shows that it switches off while the host tests
 	 * itself. */
 	if (fence(s) < 0 || (has_bmc(s) && fence(s) < 0))
@@ -184,7 +185,7 @@ static int test(struct setup *s)
 static int may_test(struct setup *s)
 {
 	const struct vt_witness_conf *w = &s->host_conf.witness;
-	if (!s->wish.witness && w->count > 0 &&
+	if (!s->options.witness && w->count > 0 &&
 	    !vt_witness_reached(w, vt_probe(w->witness, w->count, SETUP_WITNESS_MS)))
 		return setup_fail(s,
 				  "the fencing cannot be tested now: this host needs its witness "
@@ -195,21 +196,22 @@ static int may_test(struct setup *s)
 				     "name the BMCs with --bmc");
 	if (setup_errand(s, "setup-idle") != 0)
 		return setup_fail(s, "the fencing of %s cannot be tested now: %s", s->peer,
-				  s->said);
-	snprintf(s->peer_boot, sizeof s->peer_boot, "%.*s", (int)sizeof s->peer_boot - 1, s->said);
+				  s->output);
+	snprintf(s->peer_boot, sizeof s->peer_boot, "%.*s", (int)sizeof s->peer_boot - 1,
+		 s->output);
 	return 0;
 }
 
 int setup_offer_test(struct setup *s)
 {
 	char question[2 * SETUP_LINE_MAX];
-	if (s->wish.test)
+	if (s->options.test)
 		return may_test(s) < 0 ? -EBUSY : test(s);
 	snprintf(question, sizeof question,
 		 "Only a real fencing shows that the right host is hit. Fence %s now, which "
 		 "reboots it?",
 		 s->peer);
-	if (!s->wish.no_test && setup_may_ask(s) && may_test(s) == 0 && setup_agrees(question))
+	if (!s->options.no_test && setup_may_ask(s) && may_test(s) == 0 && setup_agrees(question))
 		return test(s);
 	puts("The fencing was not tested. `vmtwin setup --test-fencing` on one host reboots the "
 	     "other\none, if no VM runs there.");

@@ -9,31 +9,31 @@
 
 #define RESTART_MS 30000
 
-static bool wishes(const struct setup *s, const char *timing)
+static bool wants_timing(const struct setup *s, const char *timing)
 {
-	return s->here == SETUP_PAIR && s->wish.timing && strcmp(s->wish.timing, timing) == 0;
+	return s->here == SETUP_PAIR && s->options.timing && strcmp(s->options.timing, timing) == 0;
 }
 
-bool setup_hastens(struct setup *s)
+bool setup_wants_fast_timing(struct setup *s)
 {
-	return wishes(s, "fast");
+	return wants_timing(s, "fast");
 }
 
-bool setup_slows(struct setup *s)
+bool setup_wants_normal_timing(struct setup *s)
 {
-	return wishes(s, "normal");
+	return wants_timing(s, "normal");
 }
 
-bool setup_retimes(struct setup *s)
+bool setup_wants_new_timing(struct setup *s)
 {
-	return setup_hastens(s) || setup_slows(s);
+	return setup_wants_fast_timing(s) || setup_wants_normal_timing(s);
 }
 
 /* A unit that is fast already is refused until corosync is too. setup_time_units applies then. */
 bool setup_applies_first(struct setup *s)
 {
 	for (const struct cf_unit *u = s->model.unit; u < s->model.unit + s->model.units; u++)
-		if (u->conf.fast && setup_hastens(s))
+		if (u->conf.fast && setup_wants_fast_timing(s))
 			return false;
 	return true;
 }
@@ -41,7 +41,7 @@ bool setup_applies_first(struct setup *s)
 /* A failure is ignored here: setup_meet_peer then reports that the hosts' settings differ. */
 int setup_share_timing(struct setup *s)
 {
-	setup_errand(s, setup_hastens(s) ? "setup-fast" : "setup-normal");
+	setup_errand(s, setup_wants_fast_timing(s) ? "setup-fast" : "setup-normal");
 	return 0;
 }
 
@@ -67,11 +67,11 @@ int setup_answer_normal(struct setup *s)
  * are set. */
 int setup_time_units(struct setup *s)
 {
-	const char *setting = setup_hastens(s) ? "timing=fast" : "timing=normal";
+	const char *setting = setup_wants_fast_timing(s) ? "timing=fast" : "timing=normal";
 	for (int all = 0; all < 2; all++)
 		for (const struct cf_unit *u = s->model.unit; u < s->model.unit + s->model.units;
 		     u++)
-			if (!u->conf.drbd && (all || u->conf.fast != setup_hastens(s)) &&
+			if (!u->conf.drbd && (all || u->conf.fast != setup_wants_fast_timing(s)) &&
 			    setup_run(s, NULL, ARGV(VMTWIN, "set", u->conf.name, setting)) < 0)
 				return -EIO;
 	return cf_model_load(&s->model, VT_SITE_CONF, VT_UNIT_DIR, &s->fail) < 0 ? -EINVAL
@@ -83,8 +83,8 @@ int setup_draft_times(struct setup *s)
 	static const char draft[] = SETUP_DRAFT;
 	const struct vt_cluster_timing t = cf_model_timing(&s->model);
 	/* A token that somebody has made longer or shorter still is left alone. */
-	bool token = setup_hastens(s) ? s->corosync.token_ms > t.token_ms
-				      : s->corosync.token_ms < t.token_ms;
+	bool token = setup_wants_fast_timing(s) ? s->corosync.token_ms > t.token_ms
+						: s->corosync.token_ms < t.token_ms;
 	if (token && setup_run(s, NULL,
 			       PCS("cluster", "config", "update", "totem",
 				   VT_WORD("token=%u", t.token_ms), "--corosync_conf", draft)) < 0)
@@ -115,7 +115,7 @@ int setup_answer_vote(struct setup *s)
 int setup_time_corosync(struct setup *s)
 {
 	char text[VT_CONF_FILE_MAX];
-	if (setup_slows(s) && setup_leases_differ(s))
+	if (setup_wants_normal_timing(s) && setup_leases_differ(s))
 		return setup_fail(s, "the units still run with short leases; see above how to "
 				     "renew their workers");
 	if (setup_both_are_online(s) < 0 || setup_read_corosync(s) < 0)
@@ -137,6 +137,6 @@ int setup_time_corosync(struct setup *s)
 		return -EIO;
 	if (setup_errand(s, "setup-vote") != 0)
 		return setup_fail(s, "corosync-qdevice was not restarted on %s: %s", s->peer,
-				  s->said);
+				  s->output);
 	return setup_device_await(s);
 }

@@ -25,7 +25,7 @@
 	ROW("yes", "", FLAG, yes)                                  \
 	ROW("dry-run", "", FLAG, dry_run)
 #define AS_WORD(name, value, kind, field) name value " "
-#define AS_ROW(name, value, kind, field) {name, kind, offsetof(struct setup_wish, field)},
+#define AS_ROW(name, value, kind, field) {name, kind, offsetof(struct setup_cli_options, field)},
 
 const char setup_options[] = OPTIONS(AS_WORD);
 
@@ -36,9 +36,9 @@ static const struct row {
 } rows[] = {OPTIONS(AS_ROW)};
 #define ROWS (sizeof rows / sizeof rows[0])
 
-static bool store(struct setup_wish *wish, const struct row *row, const char *value)
+static bool store(struct setup_cli_options *options, const struct row *row, const char *value)
 {
-	void *field = (char *)wish + row->offset;
+	void *field = (char *)options + row->offset;
 	struct setup_list *list = field;
 	if (row->kind == FLAG)
 		*(bool *)field = true;
@@ -58,7 +58,7 @@ static bool is_name(const char *text)
 	return !text || vt_host_name_ok(text, strlen(text));
 }
 
-static const char *mistake(const struct setup_wish *w, int hosts)
+static const char *mistake(const struct setup_cli_options *w, int hosts)
 {
 	if (hosts != 0 && hosts != CF_HOSTS)
 		return "name the two hosts, as in: vmtwin setup host1 host2";
@@ -73,20 +73,21 @@ static const char *mistake(const struct setup_wish *w, int hosts)
 	return NULL;
 }
 
-int setup_read_wish(struct setup_wish *wish, const struct vt_call *call)
+int setup_read_options(struct setup_cli_options *options, const struct vt_call *call)
 {
 	for (const struct vt_given *given = call->option; given < call->option + call->options;
 	     given++)
 		for (const struct row *row = rows; row < rows + ROWS; row++)
-			if (strcmp(row->name, given->name) == 0 && !store(wish, row, given->value))
+			if (strcmp(row->name, given->name) == 0 &&
+			    !store(options, row, given->value))
 				return vt_error(EX_BAD_USAGE,
 						"--%s is empty, too long, or given too often",
 						row->name);
-	const char *wrong = mistake(wish, call->arguments);
+	const char *wrong = mistake(options, call->arguments);
 	if (wrong)
 		return vt_error(EX_BAD_USAGE, "%s", wrong);
 	for (int i = 0; i < call->arguments; i++)
-		wish->host[i] = call->argument[i];
+		options->host[i] = call->argument[i];
 	return EX_DONE;
 }
 
@@ -100,7 +101,7 @@ void setup_print_command(const struct setup *s)
 {
 	printf("\n    vmtwin setup %s %s", s->host[0], s->host[1]);
 	for (const struct row *row = rows; row < rows + ROWS; row++) {
-		const void *field = (const char *)&s->wish + row->offset;
+		const void *field = (const char *)&s->options + row->offset;
 		const struct setup_list *list = field;
 		if (row->kind == FLAG && *(const bool *)field)
 			printf(" --%s", row->name);

@@ -19,7 +19,7 @@
 
 #define LIBVIRTS ".libvirt" /* after the file's name: a change in libvirt that was not used */
 
-static bool says_same(const char *text, const char *xml)
+static bool is_same_definition(const char *text, const char *xml)
 {
 	return vm_portable_same(text, strlen(text), xml);
 }
@@ -30,7 +30,7 @@ static bool says_same(const char *text, const char *xml)
  * only root can write. */
 static bool is_known(const struct vm *vm, const char *xml, const char *text)
 {
-	if (!xml || !says_same(text, xml))
+	if (!xml || !is_same_definition(text, xml))
 		return false;
 	int at = vm_open_directory(vm->config);
 	bool same = at >= 0 && vt_trust_take(at) == 0;
@@ -129,11 +129,11 @@ static enum choice choose(const struct vm *vm, const struct vm_saved *saved, con
 	bool was_here = here || strcmp(saved->former, host) == 0;
 	uint64_t left =
 	    here ? saved->sum : saved->former_sum; /* in libvirt, when the VM was here */
-	if (!xml || says_same(text, xml) || (was_here && vm_saved_had_sum(xml, left)))
+	if (!xml || is_same_definition(text, xml) || (was_here && vm_saved_had_sum(xml, left)))
 		return THE_FILE;
 	/* -1 also after a return to an older copy of the unit */
 	int images =
-	    vm_disks_in_unit(xml, vt_volume_walk(vm->conn, vm->directory, vm_files_at(vm)));
+	    vm_disks_in_unit(xml, vt_disks_with_volumes(vm->conn, vm->directory, vm_files_at(vm)));
 	if (!vm->directory[0] || (images <= 0 && !same_uuid(xml, text)))
 		return THE_FILE; /* nothing is saved for this VM, or it is a namesake */
 	bool since_stop = saved->off && vm_time_before(time_of(vm->config), time_of_libvirts(vm));
@@ -153,11 +153,11 @@ static void keep_libvirts(const struct vm *vm, const char *xml)
 	int rc = at < 0 ? at : vt_replace_file(at, name, xml, strlen(xml));
 	if (at >= 0)
 		close(at);
-	vm_tell(vm, "warning",
-		"libvirt's definition of domain %s was changed on this host, but the VM is started "
-		"from %s; libvirt's %s kept as %s" LIBVIRTS "%s%s",
-		vm->domain, vm->config, rc == 0 ? "is" : "can't be", vm->config,
-		rc == 0 ? "" : ": ", rc == 0 ? "" : strerror(-rc));
+	vm_log_to_both(vm, "warning",
+		       "libvirt's definition of domain %s was changed on this host, but the VM is "
+		       "started from %s; libvirt's %s kept as %s" LIBVIRTS "%s%s",
+		       vm->domain, vm->config, rc == 0 ? "is" : "can't be", vm->config,
+		       rc == 0 ? "" : ": ", rc == 0 ? "" : strerror(-rc));
 }
 
 static enum ocf_code refuse_unclear(const struct vm *vm)

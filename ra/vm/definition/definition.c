@@ -22,7 +22,7 @@ struct vm_kept {
 	struct vm_report *report;
 	struct vm_images *images;
 	char *text; /* of the file; NULL: there is none */
-	struct vm_told told;
+	struct vm_libvirt_xml reported;
 	struct vm_saved old, fresh;
 	struct vt_fail doubt; /* who else could have written the file */
 	bool save_failed;
@@ -30,10 +30,10 @@ struct vm_kept {
 
 static bool same_xml(const struct vm_kept *f)
 {
-	return f->text && vm_portable_same(f->text, f->old.xml_len, f->told.xml);
+	return f->text && vm_portable_same(f->text, f->old.xml_len, f->reported.xml);
 }
 
-struct vm_kept *vm_definition_look(const struct vm *vm, struct vm_report *report)
+struct vm_kept *vm_definition_begin_save(const struct vm *vm, struct vm_report *report)
 {
 	struct vt_fail fail = {.code = 0};
 	struct vm_kept *f = calloc(1, sizeof *f);
@@ -66,8 +66,8 @@ static bool is_roots(const char *path)
 /* What the file should say. */
 static void make_fresh(struct vm_kept *f)
 {
-	DEF_AUTO struct def_vm live = def_read(f->told.live);
-	DEF_AUTO struct def_vm defined = def_read(f->told.xml);
+	DEF_AUTO struct def_vm live = def_read(f->reported.live);
+	DEF_AUTO struct def_vm defined = def_read(f->reported.xml);
 	struct vm_sources *used = calloc(2, sizeof *used);
 	vm_saved_host(f->fresh.host);
 	bool moved = strcmp(f->old.host, f->fresh.host) != 0;
@@ -82,22 +82,22 @@ static void make_fresh(struct vm_kept *f)
 	vm_spare_record(&defined, f->vm->directory, &f->old, &f->fresh);
 	if (!used)
 		return;
-	vm_disks_sources(&live, used);
-	vm_disks_sources(&defined, used);
+	vm_disks_add_sources(&live, used);
+	vm_disks_add_sources(&defined, used);
 	vm_disks_undefined_sources(&f->fresh, used);
-	vm_disks_backup(f->told.backup, f->vm->directory, used + 1);
-	vm_disks_unused(used, used + 1, f->images, &f->old, &f->fresh);
+	vm_disks_add_backup_targets(f->reported.backup, f->vm->directory, used + 1);
+	vm_disks_record_unused(used, used + 1, f->images, &f->old, &f->fresh);
 	free(used);
 }
 
 /* What a person wrote is kept beside the file. 0 or negative errno. */
-static int keep_older(const struct vm_kept *f, int at, const char **told)
+static int keep_older(const struct vm_kept *f, int at, const char **reported)
 {
 	char kept[NAME_MAX + sizeof VM_REPLACED];
-	*told = "";
+	*reported = "";
 	if (!f->text || !f->text[0] || f->old.intact || same_xml(f))
 		return 0;
-	*told = "; the previous text is kept in the file of the same name with " VM_REPLACED;
+	*reported = "; the previous text is kept in the file of the same name with " VM_REPLACED;
 	snprintf(kept, sizeof kept, "%s" VM_REPLACED, vm_file_name(f->vm->config));
 	return vt_replace_file(at, kept, f->text, strlen(f->text));
 }
@@ -142,11 +142,12 @@ static void take_directory(const struct vm_kept *f, int at)
 			  f->vm->domain, f->doubt.text);
 }
 
-const struct vm_saved *vm_definition_save(struct vm_kept *f, int at, const struct vm_told *told)
+const struct vm_saved *vm_definition_save(struct vm_kept *f, int at,
+					  const struct vm_libvirt_xml *reported)
 {
-	f->told = *told;
+	f->reported = *reported;
 	make_fresh(f);
-	char *text = vm_saved_print(f->told.xml, &f->fresh);
+	char *text = vm_saved_format(f->reported.xml, &f->fresh);
 	if (!text || !f->text || strcmp(text, f->text) != 0 || !is_roots(f->vm->config))
 		save(f, at, text);
 	else if (f->doubt.code != 0)

@@ -20,9 +20,9 @@
  * Call it before asking libvirt: an overlay that existed before and is not in use afterwards has no
  * data of the VM yet, or none any more.
  */
-struct vm_kept *vm_definition_look(const struct vm *vm, struct vm_report *report);
+struct vm_kept *vm_definition_begin_save(const struct vm *vm, struct vm_report *report);
 /* What libvirt says of the domain. */
-struct vm_told {
+struct vm_libvirt_xml {
 	const char *xml;    /* its persistent definition */
 	const char *live;   /* what the VM runs with now, volumes as files */
 	const char *backup; /* the backup job that goes on; "": none */
@@ -32,7 +32,8 @@ struct vm_told {
  * of the file's directory. Returns the records that the file should have, even if it could not be
  * written; they belong to kept.
  */
-const struct vm_saved *vm_definition_save(struct vm_kept *kept, int at, const struct vm_told *told);
+const struct vm_saved *vm_definition_save(struct vm_kept *kept, int at,
+					  const struct vm_libvirt_xml *reported);
 /* Returns false if vm_definition_save() could not write the file. */
 bool vm_definition_is_saved(const struct vm_kept *kept);
 

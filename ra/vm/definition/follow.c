@@ -50,8 +50,8 @@ void vm_report(struct vm_report *r, const char *level, const char *fmt, ...)
 
 /* ---- the child ------------------------------------------------------------------------------- */
 
-/* Until the other side closes it; to be freed. NULL: not the three texts of struct vm_told at
- * least. */
+/* Until the other side closes it; to be freed. NULL: not the three texts of struct vm_libvirt_xml
+ * at least. */
 static char *receive(int fd, const char **end)
 {
 	char *text = NULL, bytes[4096];
@@ -82,9 +82,9 @@ static void save(const struct vm *vm, struct vm_kept *kept, struct reports *repo
 	/* The lock keeps out an earlier call that hangs in a write and goes on later. */
 	if (at < 0 || flock(at, LOCK_EX | LOCK_NB) != 0)
 		return;
-	const struct vm_told told = {.xml = xml, .live = live, .backup = backup};
-	const struct vm_saved *saved = vm_definition_save(kept, at, &told);
-	vm_unmirrored_tell(vm, live, saved, reports->unmirrored);
+	const struct vm_libvirt_xml reported = {.xml = xml, .live = live, .backup = backup};
+	const struct vm_saved *saved = vm_definition_save(kept, at, &reported);
+	vm_unmirrored_report(vm, live, saved, reports->unmirrored);
 	bool all = vm_history_save(vm, backup + strlen(backup) + 1, end, reports->history);
 	vm_tpm_save(vm, live, &reports->tpm);
 	DEF_AUTO struct def_vm def = def_read(live);
@@ -101,11 +101,11 @@ static void run_child(const struct vm *vm, struct reports *reports, int fd)
 	int null = open("/dev/null", O_RDWR | O_CLOEXEC);
 	for (int i = 0; null >= 0 && i < 3; i++)
 		dup2(null, i); /* it must not keep the action's output open */
-	if (vm_is_unsettled(vm)) {
+	if (vm_has_unfinished_move(vm)) {
 		reports->followed = VM_UNSETTLED;
 		_exit(0);
 	}
-	struct vm_kept *kept = vm_definition_look(vm, &reports->definition);
+	struct vm_kept *kept = vm_definition_begin_save(vm, &reports->definition);
 	if (!kept || send(fd, "", 1, MSG_NOSIGNAL) != 1)
 		_exit(1);
 	const char *end;
@@ -202,11 +202,11 @@ static void follow_in_child(struct vm *vm, virDomainPtr dom, struct reports *rep
 			"could not compare %s with libvirt's definition within %d ms, because "
 			"libvirt or the mirror does not answer; the next monitor tries again",
 			vm->config, limit_ms);
-	const struct vm_report *said[] = {&reports->definition, &reports->tpm, &reports->history[0],
-					  &reports->history[1]};
+	const struct vm_report *messages[] = {&reports->definition, &reports->tpm,
+					      &reports->history[0], &reports->history[1]};
 	for (int i = 0; pid > 0 && i < VM_KINDS + 2; i++)
-		if (said[i]->level)
-			ocf_log(vm->run, said[i]->level, "%s", said[i]->text);
+		if (messages[i]->level)
+			ocf_log(vm->run, messages[i]->level, "%s", messages[i]->text);
 	close(fd[0]);
 }
 
@@ -217,7 +217,7 @@ void vm_follow(struct vm *vm, virDomainPtr dom, int limit_ms)
 	guard_doing(vm->note, "comparing %s with libvirt's definition", vm->config);
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	vm_tpm_keep(vm, dom);
-	int turn = vm_saver_turn(vm, limit_ms);
+	int turn = vm_saver_lock(vm, limit_ms);
 	struct reports *reports = vt_child_memory(sizeof *reports);
 	if (reports) {
 		reports->states = vm->states;
@@ -227,6 +227,6 @@ void vm_follow(struct vm *vm, virDomainPtr dom, int limit_ms)
 		vm->followed = reports->followed;
 		munmap(reports, sizeof *reports);
 	}
-	vm_saver_done(turn);
+	vm_saver_unlock(turn);
 	vm_saver_start(vm);
 }

@@ -49,10 +49,10 @@ static enum ocf_code rename_back(struct vm *vm, virDomainPtr dom, const char *na
 				"%s; try: %s",
 				vm->domain, name, virGetLastErrorMessage(),
 				VT_SHELL("virsh", "domrename", name, vm->domain));
-	vm_story(vm,
-		 "libvirt on this host knew the VM as %s, and knows it as %s now; its name is that "
-		 "of the unit's file (domain) on both hosts",
-		 name, vm->domain);
+	vm_unit_log(vm,
+		    "libvirt on this host knew the VM as %s, and knows it as %s now; its name is "
+		    "that of the unit's file (domain) on both hosts",
+		    name, vm->domain);
 	return OCF_SUCCESS;
 }
 
@@ -96,9 +96,8 @@ int vm_undefine_namesake(struct vm *vm, const char *xml, struct vt_fail *fail)
 	virDomainFree(old);
 	if (rc == 0)
 		ocf_log(vm->run, "warning",
-			"libvirt knew another domain %s, with another uuid; it is "
-			"replaced. Give %s a uuid, so that the guest sees the same machine on both "
-			"hosts",
+			"libvirt knew another domain %s, with another uuid; it is replaced. Give "
+			"%s a uuid, so that the guest sees the same machine on both hosts",
 			vm->domain, vm->config);
 	return rc;
 }

@@ -24,7 +24,7 @@ static const char *mark_path(const struct vm *vm, char path[MARK_PATH])
 	return path;
 }
 
-bool vm_is_unsettled(const struct vm *vm)
+bool vm_has_unfinished_move(const struct vm *vm)
 {
 	char mark[MARK_PATH];
 	return vm->directory[0] && access(mark_path(vm, mark), F_OK) == 0;
@@ -35,8 +35,8 @@ enum ocf_code vm_prepare(struct vm *vm, virDomainPtr dom, bool stale)
 	guard_doing(vm->note, "preparing domain %s", vm->domain);
 	if (virDomainSetAutostart(dom, 0) != 0 && virGetLastErrorCode() != VIR_ERR_NO_SUPPORT)
 		return ocf_fail(OCF_ERR_GENERIC,
-				"can't switch off autostart of domain %s: %s; on a "
-				"restart libvirt could start it outside the cluster",
+				"can't switch off autostart of domain %s: %s; on a restart libvirt "
+				"could start it outside the cluster",
 				vm->domain, virGetLastErrorMessage());
 	if (virDomainHasManagedSaveImage(dom, 0) == 1) {
 		ocf_log(vm->run, "notice",
@@ -50,14 +50,14 @@ enum ocf_code vm_prepare(struct vm *vm, virDomainPtr dom, bool stale)
 					vm->domain, virGetLastErrorMessage());
 	}
 	char mark[MARK_PATH];
-	bool unsettled = vm_is_unsettled(vm);
+	bool unsettled = vm_has_unfinished_move(vm);
 	vm_history_restore(vm, dom, stale || unsettled);
 	if (unsettled && unlink(mark_path(vm, mark)) != 0)
 		return ocf_fail(OCF_ERR_GENERIC, "can't remove %s: %s", mark, strerror(errno));
 	return OCF_SUCCESS;
 }
 
-void vm_settle(struct vm *vm, virDomainPtr dom)
+void vm_finish_live_move(struct vm *vm, virDomainPtr dom)
 {
 	/* With time of its own: what libvirt has not learnt when the mark goes, it lacks until the
 	 * next start. If this is killed before, the next monitor begins again. */
@@ -65,17 +65,17 @@ void vm_settle(struct vm *vm, virDomainPtr dom)
 	own.started_ns = vt_boottime_ns();
 	own.timeout_ms = SETTLE_MS;
 	vm->run = &own;
-	if (vm_is_unsettled(vm) && vm_prepare(vm, dom, true) == OCF_SUCCESS) {
+	if (vm_has_unfinished_move(vm) && vm_prepare(vm, dom, true) == OCF_SUCCESS) {
 		vm_history_finish(vm, dom);
 		vm_checkpoints_verify(vm, dom);
 	}
 	vm->run = action;
 }
 
-int vm_unsettle(struct vm *vm, virDomainPtr dom, struct vt_fail *fail)
+int vm_prepare_live_move(struct vm *vm, virDomainPtr dom, struct vt_fail *fail)
 {
 	char mark[MARK_PATH];
-	vm_settle(vm, dom);
+	vm_finish_live_move(vm, dom);
 	vm_follow(vm, dom, FOLLOW_MS);
 	if (vm->unmirrored[0])
 		return vt_fail(fail, -ENOTSUP, "its disk %s is not mirrored", vm->unmirrored);
@@ -83,9 +83,9 @@ int vm_unsettle(struct vm *vm, virDomainPtr dom, struct vt_fail *fail)
 		return vt_fail(fail, -EIO,
 			       "its definition, snapshots or checkpoints can't be saved in %s",
 			       vm->directory);
-	int turn = vm_saver_turn(vm, FOLLOW_MS), dir = vm_open_directory(mark_path(vm, mark));
+	int turn = vm_saver_lock(vm, FOLLOW_MS), dir = vm_open_directory(mark_path(vm, mark));
 	int rc = turn < 0 ? -EBUSY : dir < 0 ? dir : vt_replace_file(dir, MARK, "", 0);
-	vm_saver_done(turn);
+	vm_saver_unlock(turn);
 	if (dir >= 0)
 		close(dir);
 	if (rc < 0)
@@ -102,6 +102,6 @@ void vm_end_stranded(struct vm *vm)
 		return;
 	guard_doing(vm->note, "destroying what a move has left of domain %s", vm->domain);
 	if (vm_is_stranded(dom) && virDomainDestroy(dom) == 0)
-		vm_story(vm, "a paused QEMU that the move has left on this host is ended");
+		vm_unit_log(vm, "a paused QEMU that the move has left on this host is ended");
 	virDomainFree(dom);
 }

@@ -22,14 +22,14 @@ enum ocf_code vm_prepare(struct vm *vm, virDomainPtr dom, bool stale);
  * forget the snapshots. Returns 0, or a negative errno with fail filled (-ENOTSUP if a disk is not
  * mirrored).
  */
-int vm_unsettle(struct vm *vm, virDomainPtr dom, struct vt_fail *fail);
+int vm_prepare_live_move(struct vm *vm, virDomainPtr dom, struct vt_fail *fail);
 /* Returns true if the unit has the file .moving. It hangs if the mount does. */
-bool vm_is_unsettled(const struct vm *vm);
+bool vm_has_unfinished_move(const struct vm *vm);
 /*
  * Finishes a live move for a VM that runs here: loads its snapshots and checkpoints into libvirt,
  * and removes .moving. Does nothing if that file is absent.
  */
-void vm_settle(struct vm *vm, virDomainPtr dom);
+void vm_finish_live_move(struct vm *vm, virDomainPtr dom);
 /* Destroys a QEMU that a move has left behind paused. */
 void vm_end_stranded(struct vm *vm);
 

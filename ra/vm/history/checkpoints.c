@@ -52,10 +52,10 @@ static void forget_all(struct vm *vm, virDomainPtr dom)
 		if (kept &&
 		    virDomainCheckpointDelete(all[i], VIR_DOMAIN_CHECKPOINT_DELETE_METADATA_ONLY) !=
 			0)
-			vm_tell(vm, "warning",
-				"libvirt does not forget the checkpoint %s of domain %s: %s",
-				virDomainCheckpointGetName(all[i]), vm->domain,
-				virGetLastErrorMessage());
+			vm_log_to_both(vm, "warning",
+				       "libvirt does not forget the checkpoint %s of domain %s: %s",
+				       virDomainCheckpointGetName(all[i]), vm->domain,
+				       virGetLastErrorMessage());
 		virDomainCheckpointFree(all[i]);
 	}
 	free(all);
@@ -93,12 +93,12 @@ void vm_checkpoints_verify(struct vm *vm, virDomainPtr dom)
 		if (valid)
 			virDomainCheckpointFree(valid);
 		else if (xml && virGetLastErrorCode() == VIR_ERR_CHECKPOINT_INCONSISTENT)
-			vm_tell(vm, "notice",
-				"checkpoint %s of domain %s %s: the VM did not shut down in order, "
-				"so the next backup must be a full one",
-				name, vm->domain,
-				delete (all[i]) ? "is deleted"
-						: "is not valid, but can't be deleted");
+			vm_log_to_both(vm, "notice",
+				       "checkpoint %s of domain %s %s: the VM did not shut down in "
+				       "order, so the next backup must be a full one",
+				       name, vm->domain,
+				       delete (all[i]) ? "is deleted"
+						       : "is not valid, but can't be deleted");
 		free(xml);
 		virDomainCheckpointFree(all[i]);
 	}

@@ -110,7 +110,7 @@ static int save_one(const struct vm *vm, const char *directory, int dir, const c
 	free(old);
 	free(portable);
 	vm_saved_host(saved->host);
-	char *text = same ? NULL : vm_saved_print(xml, saved);
+	char *text = same ? NULL : vm_saved_format(xml, saved);
 	int rc = same ? 0 : text ? vt_replace_file(dir, file, text, strlen(text)) : -ENOMEM;
 	free(text);
 	free(saved);
@@ -127,8 +127,8 @@ static int remove_deleted(const struct vm *vm, const char *directory, int dir, c
 				? NULL
 				: vm_history_saved(vm, directory, names[i]->d_name);
 		if (xml && unlinkat(dir, names[i]->d_name, 0) == 0) {
-			vm_story(vm, "%s/%s is deleted, because it was deleted in libvirt",
-				 directory, names[i]->d_name);
+			vm_unit_log(vm, "%s/%s is deleted, because it was deleted in libvirt",
+				    directory, names[i]->d_name);
 			removed++;
 		}
 		free(xml);
@@ -188,10 +188,10 @@ static void save(const struct vm *vm, const char *directory, const char *texts,
 	if (dir >= 0 && rc >= 0 && (any || removed > 0))
 		rc = save_current(vm, directory, dir, texts);
 	if (rc < 0)
-		vm_story(vm,
-			 "can't save the VM's %s in %s: %s; after a failover libvirt would not "
-			 "know them",
-			 directory, path, strerror(-rc));
+		vm_unit_log(vm,
+			    "can't save the VM's %s in %s: %s; after a failover libvirt would not "
+			    "know them",
+			    directory, path, strerror(-rc));
 	if (rc < 0)
 		vm_report(report, "warning",
 			  "can't save the %s of domain %s in %s: %s; after a failover libvirt "
@@ -236,14 +236,14 @@ bool vm_history_forget(const struct vm *vm, const char *directory, const char *n
 	}
 	free(xml);
 	if (dir >= 0 && kept)
-		vm_story(vm,
-			 "%s of domain %s: libvirt on this host forgets %s, which the unit does "
-			 "not have; its XML is kept as %s" FORGOTTEN,
-			 directory, vm->domain, name, path);
+		vm_unit_log(vm,
+			    "%s of domain %s: libvirt on this host forgets %s, which the unit does "
+			    "not have; its XML is kept as %s" FORGOTTEN,
+			    directory, vm->domain, name, path);
 	if (!kept)
-		vm_tell(vm, "warning",
-			"%s of domain %s: libvirt keeps its old %s, because its XML can't be saved "
-			"as %s" FORGOTTEN,
-			directory, vm->domain, name, path);
+		vm_log_to_both(vm, "warning",
+			       "%s of domain %s: libvirt keeps its old %s, because its XML can't "
+			       "be saved as %s" FORGOTTEN,
+			       directory, vm->domain, name, path);
 	return kept;
 }

@@ -19,7 +19,7 @@
 #define FINISH_SHARE 60
 
 /* The files of one kind that libvirt is to learn. */
-struct lesson {
+struct redefine_batch {
 	struct vm *vm;
 	virDomainPtr dom;
 	const struct vm_kind *kind;
@@ -29,14 +29,14 @@ struct lesson {
 	int count;
 };
 
-static void done_with(struct lesson *l, int i)
+static void done_with(struct redefine_batch *l, int i)
 {
 	free(l->names[i]);
 	l->names[i] = NULL;
 }
 
 /* all: also what this libvirt has had all the time. It knows better whether that is still there. */
-static void begin(struct lesson *l, bool all)
+static void begin(struct redefine_batch *l, bool all)
 {
 	char path[VM_HISTORY_PATH];
 	struct vt_fail doubt = {.code = 0}, why;
@@ -53,7 +53,7 @@ static void begin(struct lesson *l, bool all)
 	}
 }
 
-static void end(struct lesson *l)
+static void end(struct redefine_batch *l)
 {
 	for (int i = 0; i < l->count; i++)
 		free(l->names[i]);
@@ -67,7 +67,7 @@ static bool is_file_of(const char *file, const char *name)
 	return strlen(name) == len && memcmp(name, file, len) == 0;
 }
 
-static bool waits_for_parent(const struct lesson *l, const char *xml)
+static bool waits_for_parent(const struct redefine_batch *l, const char *xml)
 {
 	xmlDoc *doc = vt_xml_read(xml);
 	const xmlNode *parent = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "parent");
@@ -80,7 +80,7 @@ static bool waits_for_parent(const struct lesson *l, const char *xml)
 }
 
 /* 0, or negative errno with the reason. */
-static int redefine(const struct lesson *l, const char *file, struct vt_fail *why)
+static int redefine(const struct redefine_batch *l, const char *file, struct vt_fail *why)
 {
 	char path[VM_HISTORY_PATH];
 	struct vt_fail doubt = {.code = 0};
@@ -103,7 +103,7 @@ static int redefine(const struct lesson *l, const char *file, struct vt_fail *wh
 }
 
 /* A parent must be there before its child: passes go on as long as one brings something. */
-static void redefine_all(struct lesson *l)
+static void redefine_all(struct redefine_batch *l)
 {
 	struct vt_fail why;
 	for (bool more = true; more;) {
@@ -119,7 +119,7 @@ static void redefine_all(struct lesson *l)
 
 /* A file that this host has saved counts as deleted if libvirt lacks it. So one that libvirt has
  * not learned becomes like a person's, which stays and is tried at each start. */
-static void keep_unlearned(const struct lesson *l, const char *file)
+static void keep_unlearned(const struct redefine_batch *l, const char *file)
 {
 	char path[VM_HISTORY_PATH];
 	char *xml = vm_history_saved(l->vm, l->kind->directory, file);
@@ -134,19 +134,19 @@ static void keep_unlearned(const struct lesson *l, const char *file)
 
 void vm_history_restore(struct vm *vm, virDomainPtr dom, bool stale)
 {
-	struct lesson lessons[VM_KINDS];
+	struct redefine_batch lessons[VM_KINDS];
 	/* What was deleted on the other host is not to come back. All of it goes first, because
 	 * old checkpoints would keep the snapshots out. */
 	for (int k = VM_KINDS - 1; k >= 0; k--) {
-		lessons[k] = (struct lesson){.vm = vm,
-					     .dom = dom,
-					     .kind = vm_kinds[k],
-					     .share = RESTORE_SHARE};
+		lessons[k] = (struct redefine_batch){.vm = vm,
+						     .dom = dom,
+						     .kind = vm_kinds[k],
+						     .share = RESTORE_SHARE};
 		begin(&lessons[k], stale);
 		if (stale && lessons[k].current)
 			vm_kinds[k]->forget_all(vm, dom);
 	}
-	for (struct lesson *l = lessons; l < lessons + VM_KINDS; l++) {
+	for (struct redefine_batch *l = lessons; l < lessons + VM_KINDS; l++) {
 		if (!l->kind->may_redefine || l->kind->may_redefine(dom))
 			redefine_all(l);
 		for (int i = 0; i < l->count; i++)
@@ -161,20 +161,20 @@ void vm_history_finish(struct vm *vm, virDomainPtr dom)
 	char path[VM_HISTORY_PATH];
 	struct vt_fail why;
 	for (int k = 0; k < VM_KINDS; k++) {
-		struct lesson l = {.vm = vm,
-				   .dom = dom,
-				   .kind = vm_kinds[k],
-				   .share = FINISH_SHARE};
+		struct redefine_batch l = {.vm = vm,
+					   .dom = dom,
+					   .kind = vm_kinds[k],
+					   .share = FINISH_SHARE};
 		begin(&l, false);
 		redefine_all(&l);
 		for (int i = 0; i < l.count; i++) {
 			if (!l.names[i] || redefine(&l, l.names[i]->d_name, &why) == 0)
 				continue;
 			vm_history_path(vm, l.kind->directory, l.names[i]->d_name, path);
-			vm_tell(vm, "warning",
-				"%s %s was not made known to libvirt: %s; the file stays, and is "
-				"tried again at the next start",
-				l.kind->one, path, why.text);
+			vm_log_to_both(vm, "warning",
+				       "%s %s was not made known to libvirt: %s; the file stays, "
+				       "and is tried again at the next start",
+				       l.kind->one, path, why.text);
 		}
 		end(&l);
 	}

@@ -57,10 +57,10 @@ static void forget_all(struct vm *vm, virDomainPtr dom)
 								  VIR_DOMAIN_SNAPSHOT_XML_SECURE));
 		if (kept &&
 		    virDomainSnapshotDelete(all[i], VIR_DOMAIN_SNAPSHOT_DELETE_METADATA_ONLY) != 0)
-			vm_tell(vm, "warning",
-				"libvirt does not forget the snapshot %s of domain %s: %s",
-				virDomainSnapshotGetName(all[i]), vm->domain,
-				virGetLastErrorMessage());
+			vm_log_to_both(vm, "warning",
+				       "libvirt does not forget the snapshot %s of domain %s: %s",
+				       virDomainSnapshotGetName(all[i]), vm->domain,
+				       virGetLastErrorMessage());
 		virDomainSnapshotFree(all[i]);
 	}
 	free(all);

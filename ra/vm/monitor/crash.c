@@ -18,7 +18,7 @@ static bool is_being_dumped(virDomainPtr dom)
 
 static bool is_preserved(virDomainPtr dom)
 {
-	DEF_AUTO struct def_vm def = def_ask(dom, 0);
+	DEF_AUTO struct def_vm def = def_query(dom, 0);
 	return def.preserves_crash;
 }
 
@@ -39,6 +39,6 @@ static const char *reason_to_keep(virDomainPtr dom)
 const char *vm_crash_is_kept(const struct vm *vm, virDomainPtr dom)
 {
 	const char *why = dom ? reason_to_keep(dom) : NULL;
-	uint64_t kept_ms = vm_lasted_ms(vm, "crashed", why != NULL);
+	uint64_t kept_ms = vm_track_duration_ms(vm, "crashed", why != NULL);
 	return kept_ms < VM_CRASH_KEPT_MIN * 60000ull ? why : NULL;
 }

@@ -22,7 +22,7 @@ static long marked_interval_ms(const struct vm *vm)
 	return vt_kv_long(&mark, "interval_ms", 0);
 }
 
-void vm_excuse_mark(const struct vm *vm, bool by_person)
+void vm_mark_ended_by_person(const struct vm *vm, bool by_person)
 {
 	const char *interval_ms = getenv("OCF_RESKEY_CRM_meta_interval");
 	struct vt_kv mark;
@@ -35,11 +35,11 @@ void vm_excuse_mark(const struct vm *vm, bool by_person)
 
 /* A cleanup would also erase the VM's history on this host. After a live move, Pacemaker then takes
  * that move for a failed one, and restarts the VM. */
-void vm_excuse_redeem(const struct vm *vm)
+void vm_discount_marked_failure(const struct vm *vm)
 {
 	char answer[512] = "";
 	long interval_ms = marked_interval_ms(vm);
-	vm_excuse_mark(vm, false);
+	vm_mark_ended_by_person(vm, false);
 	if (interval_ms <= 0 || ocf_ms_left(vm->run, ALL_SHARE) < 2 * CALL_MS)
 		return;
 	const char *name = VT_WORD("fail-count-%s#monitor_%ld", vm->run->instance, interval_ms);

@@ -10,8 +10,8 @@
 #include "ra/vm/vm.h"
 
 /* Sets the mark if by_person is true, and else removes it. */
-void vm_excuse_mark(const struct vm *vm, bool by_person);
+void vm_mark_ended_by_person(const struct vm *vm, bool by_person);
 /* If the mark is there, removes it, and takes one failure off Pacemaker's count for this host. */
-void vm_excuse_redeem(const struct vm *vm);
+void vm_discount_marked_failure(const struct vm *vm);
 
 #endif

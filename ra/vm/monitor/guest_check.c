@@ -62,17 +62,17 @@ static void add_watchdog(xmlNode *devices)
 char *vm_guest_check_prepare(const struct vm *vm, const char *xml)
 {
 	DEF_AUTO struct def_vm def = def_read(xml);
-	vm_guest_hangs(vm, NULL, NULL);
+	vm_guest_detect_hang(vm, NULL, NULL);
 	if (checks_by(vm->run, "agent") && !def.has_agent)
-		vm_tell(vm, "warning",
-			"guest_check = agent has no effect: domain %s has no "
-			"channel " DEF_AGENT_CHANNEL
-			"; add one in virt-manager, or with virsh edit",
-			vm->domain);
+		vm_log_to_both(vm, "warning",
+			       "guest_check = agent has no effect: domain %s has no "
+			       "channel " DEF_AGENT_CHANNEL
+			       "; add one in virt-manager, or with virsh edit",
+			       vm->domain);
 	if (!checks_by(vm->run, "watchdog") || !def.devices)
 		return NULL;
 	add_watchdog(def.devices);
-	return vm_disks_print(def.doc);
+	return vm_disks_format_xml(def.doc);
 }
 
 /* ---- the guest's agent ----------------------------------------------------------------------- */
@@ -81,7 +81,7 @@ char *vm_guest_check_prepare(const struct vm *vm, const char *xml)
  */
 static bool is_connected(virDomainPtr dom)
 {
-	DEF_AUTO struct def_vm def = def_ask(dom, 0);
+	DEF_AUTO struct def_vm def = def_query(dom, 0);
 	return def.agent_connected;
 }
 
@@ -93,11 +93,11 @@ static _Atomic enum {
 
 static void *ping(void *dom)
 {
-	uint64_t least_ns = vt_boottime_in_ms((PING_S - 1) * 1000);
+	uint64_t earliest_timeout_ns = vt_boottime_in_ms((PING_S - 1) * 1000);
 	char *answer = virDomainQemuAgentCommand(dom, "{\"execute\":\"guest-ping\"}", PING_S, 0);
 	/* libvirt says the same at once if it has given up its connection to the agent. */
 	bool silent = !answer && virGetLastErrorCode() == VIR_ERR_AGENT_UNRESPONSIVE &&
-		      vt_boottime_ns() >= least_ns;
+		      vt_boottime_ns() >= earliest_timeout_ns;
 	free(answer);
 	virDomainFree(dom);
 	ping_result = silent ? SILENT : ANSWERED;
@@ -122,13 +122,13 @@ static bool is_silent(virDomainPtr dom)
 /* Then it is not the guest's fault. */
 static bool writes_are_held(const struct vm *vm)
 {
-	struct sv_glance glance;
+	struct sv_overview overview;
 	const struct sv_unit *unit =
-	    vm->unit ? sv_glance(&glance, vm->unit, DAEMON_MS, NULL) : NULL;
+	    vm->unit ? sv_overview(&overview, vm->unit, DAEMON_MS, NULL) : NULL;
 	return unit && unit->host[0].held > 0;
 }
 
-bool vm_guest_hangs(const struct vm *vm, virDomainPtr dom, struct vt_fail *fail)
+bool vm_guest_detect_hang(const struct vm *vm, virDomainPtr dom, struct vt_fail *fail)
 {
 	long timeout_s = 0;
 	bool checked =
@@ -136,9 +136,9 @@ bool vm_guest_hangs(const struct vm *vm, virDomainPtr dom, struct vt_fail *fail)
 	if (checked)
 		guard_doing(vm->note, "asking the guest agent of domain %s", vm->domain);
 	bool silent = checked && is_connected(dom) && is_silent(dom) && !writes_are_held(vm);
-	uint64_t silent_s = vm_lasted_ms(vm, "silent", silent) / 1000;
+	uint64_t silent_s = vm_track_duration_ms(vm, "silent", silent) / 1000;
 	bool hangs = silent && silent_s >= (uint64_t)timeout_s;
-	vm_lasted_ms(vm, "hung", hangs);
+	vm_track_duration_ms(vm, "hung", hangs);
 	if (hangs)
 		vt_fail(fail, -ETIMEDOUT,
 			"its guest agent has not answered for %llu s (guest_check)",

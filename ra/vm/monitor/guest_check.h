@@ -23,8 +23,8 @@ char *vm_guest_check_prepare(const struct vm *vm, const char *xml);
  * has been silent for guest_timeout. Call it at each monitor. Pass dom NULL while the guest cannot
  * answer, as when it is paused; that resets the timer.
  */
-bool vm_guest_hangs(const struct vm *vm, virDomainPtr dom, struct vt_fail *fail);
-/* Returns true if the last call of vm_guest_hangs(), in any process, found the guest hung. */
+bool vm_guest_detect_hang(const struct vm *vm, virDomainPtr dom, struct vt_fail *fail);
+/* Returns true if the last call of vm_guest_detect_hang(), in any process, found the guest hung. */
 bool vm_guest_has_hung(const struct vm *vm);
 
 #endif

@@ -26,7 +26,7 @@ bool vm_is_marked(const struct vm *vm, const char *state)
 }
 
 /* The time since when is in a file, as each monitor is a process of its own. */
-uint64_t vm_lasted_ms(const struct vm *vm, const char *state, bool is)
+uint64_t vm_track_duration_ms(const struct vm *vm, const char *state, bool is)
 {
 	char path[PATH_BYTES], text[32] = "";
 	path_of(vm, state, path);
@@ -46,7 +46,7 @@ uint64_t vm_lasted_ms(const struct vm *vm, const char *state, bool is)
 	return since_ms > 0 && now_ms > since_ms ? now_ms - since_ms : 0;
 }
 
-bool vm_in_job_long(const struct vm *vm, bool in_job)
+bool vm_track_job_overdue(const struct vm *vm, bool in_job)
 {
-	return vm_lasted_ms(vm, "held", in_job) > (uint64_t)VM_IN_JOB_MAX_MS;
+	return vm_track_duration_ms(vm, "held", in_job) > (uint64_t)VM_IN_JOB_MAX_MS;
 }

@@ -13,13 +13,13 @@
  * in_job has been true at every call for longer than VM_IN_JOB_MAX_MS, so that the VM cannot be
  * expected to resume by itself.
  */
-bool vm_in_job_long(const struct vm *vm, bool in_job);
+bool vm_track_job_overdue(const struct vm *vm, bool in_job);
 /*
  * Records whether the named state holds now. Returns the milliseconds for which `is` has been true
  * at every call, or 0 if it is false. The first 8 bytes of state become part of a file's name.
  */
-uint64_t vm_lasted_ms(const struct vm *vm, const char *state, bool is);
-/* Returns true if the last call of vm_lasted_ms() recorded that the state holds. */
+uint64_t vm_track_duration_ms(const struct vm *vm, const char *state, bool is);
+/* Returns true if the last call of vm_track_duration_ms() recorded that the state holds. */
 bool vm_is_marked(const struct vm *vm, const char *state);
 
 #endif

@@ -50,17 +50,17 @@ static enum ocf_code monitor_process(const struct vm *vm, const struct vt_fail *
  * any restart. */
 static bool disable(const struct vm *vm)
 {
-	char said[512] = "";
+	char output[512] = "";
 	const char *argv[] =
 	    {CRM_RESOURCE,  "--resource",	 vm->run->instance, "--meta", "--set-parameter",
 	     "target-role", "--parameter-value", "Stopped",	    NULL};
 	guard_doing(vm->note, "disabling the resource %s", vm->run->instance);
-	int rc = vt_run(argv, ocf_ms_left(vm->run, DISABLE_SHARE), said, sizeof said);
+	int rc = vt_run(argv, ocf_ms_left(vm->run, DISABLE_SHARE), output, sizeof output);
 	if (rc == 0)
-		vm_story(vm,
-			 "the guest has shut down, and the VM stays off (on_guest_shutdown); to "
-			 "start it: vmtwin start %s",
-			 vm->unit);
+		vm_unit_log(vm,
+			    "the guest has shut down, and the VM stays off (on_guest_shutdown); to "
+			    "start it: vmtwin start %s",
+			    vm->unit);
 	else
 		ocf_log(vm->run, "warning",
 			"domain %s was shut down by its guest and should stay off, but "
@@ -77,7 +77,7 @@ static void follow(struct vm *vm, virDomainPtr dom)
 	int handle = vm->followed == VM_UNSETTLED ? vt_moving_begin(vm->unit) : -1;
 	if (handle < 0)
 		return;
-	vm_settle(vm, dom);
+	vm_finish_live_move(vm, dom);
 	close(handle);
 }
 
@@ -85,7 +85,7 @@ static void follow(struct vm *vm, virDomainPtr dom)
  * it. */
 static enum ocf_code monitor_running(struct vm *vm, virDomainPtr dom)
 {
-	vm_quiesce_tidy(vm->unit, dom);
+	vm_quiesce_clean_up(vm->unit, dom);
 	follow(vm, dom);
 	if (!vm->unmirrored[0])
 		return OCF_SUCCESS;
@@ -101,11 +101,11 @@ static enum ocf_code monitor_paused(struct vm *vm, virDomainPtr dom, const char 
 		return OCF_SUCCESS;
 	follow(vm, dom);
 	/* A command may have changed the VM's images meanwhile, which the unit must name first. */
-	if (vm->followed == VM_SAVED && vm_suspend_tidy(vm->unit, dom)) {
-		vm_quiesce_tidy(vm->unit, dom);
+	if (vm->followed == VM_SAVED && vm_suspend_clean_up(vm->unit, dom)) {
+		vm_quiesce_clean_up(vm->unit, dom);
 		return OCF_SUCCESS;
 	}
-	vm_story(vm, "the VM is %s", what);
+	vm_unit_log(vm, "the VM is %s", what);
 	if (vm_is_suspended_by_us(vm->unit)) {
 		vt_condition_set(&vm->conditions, VT_UNSAVED, vm->directory);
 		return ocf_fail(OCF_DEGRADED,
@@ -123,7 +123,7 @@ static enum ocf_code monitor_paused(struct vm *vm, virDomainPtr dom, const char 
  * space. */
 static enum ocf_code monitor_full(struct vm *vm, virDomainPtr dom, const char *what)
 {
-	vm_story(vm, "the VM is %s", what);
+	vm_unit_log(vm, "the VM is %s", what);
 	virDomainResume(dom);
 	const char *place = vm->directory[0] ? vm->directory : "its disks";
 	vt_condition_set(&vm->conditions, VT_NO_SPACE, place);
@@ -137,7 +137,7 @@ static enum ocf_code monitor_crashed(struct vm *vm, const char *what)
 	    VT_WORD("%s. It is restarted after %d minutes at the latest", what, VM_CRASH_KEPT_MIN);
 	if (vm->run->probe)
 		return OCF_SUCCESS;
-	vm_story(vm, "the VM is %s", detail);
+	vm_unit_log(vm, "the VM is %s", detail);
 	vt_condition_set(&vm->conditions, VT_CRASHED, detail);
 	return ocf_fail(OCF_DEGRADED, PAUSE_MARK "%s is %s", vm->domain, what);
 }
@@ -153,16 +153,16 @@ static bool is_moving(const struct vm *vm, enum ocf_code *code)
 	if (age_s < 0)
 		return false;
 	bool held = vt_moving_is_locked(vm->unit, NULL);
-	vm_role_look(vm, &seen);
-	bool arrives = vm_role_says(&seen, "move", "arrives"),
-	     left = vm_role_says(&seen, "move-left", "1");
+	vm_role_query(vm, &seen);
+	bool arrives = vm_role_reply_has(&seen, "move", "arrives"),
+	     left = vm_role_reply_has(&seen, "move-left", "1");
 	*code = arrives && vm->run->probe ? OCF_NOT_RUNNING : OCF_SUCCESS;
-	if (arrives || vm_role_says(&seen, "move", "leaves"))
+	if (arrives || vm_role_reply_has(&seen, "move", "leaves"))
 		return true;
 	return !vm->run->probe && (held || (left && age_s < LEFT_S));
 }
 
-static enum ocf_code look(struct vm *vm)
+static enum ocf_code inspect_domain(struct vm *vm)
 {
 	const struct ocf_run *run = vm->run;
 	struct vt_fail fail = {.code = 0};
@@ -173,21 +173,21 @@ static enum ocf_code look(struct vm *vm)
 	if (vm_is_local_qemu(vm) && qemu_proc_find(vm->domain) > 0)
 		vm->note->if_stuck = run->probe ? OCF_SUCCESS : OCF_DEGRADED;
 	int rc = vm_connect(vm, &fail);
-	enum vm_seen seen = rc == 0 ? vm_look_closely(vm, &dom, &what, &fail) : VM_UNKNOWN;
+	enum vm_seen seen = rc == 0 ? vm_query_detailed_state(vm, &dom, &what, &fail) : VM_UNKNOWN;
 	const char *kept = vm_crash_is_kept(vm, seen == VM_BROKEN ? dom : NULL);
 	if (!kept && !run->probe && (seen == VM_BROKEN || seen == VM_OFF))
-		seen = vm_await_passing(dom, &what, &fail);
+		seen = vm_await_stable_state(dom, &what, &fail);
 	if (!kept && seen == VM_BROKEN) /* a dump may have begun meanwhile */
 		kept = vm_crash_is_kept(vm, dom);
 	if (seen != VM_UNKNOWN && vm_is_active(seen))
 		vm_keep_unit(vm);
 	if (!run->probe)
-		vm_excuse_mark(vm, seen == VM_OFF && vm_was_ended_by_person(dom));
+		vm_mark_ended_by_person(vm, seen == VM_OFF && vm_was_ended_by_person(dom));
 	if (seen == VM_PAUSED && vt_moving_age_s(vm->unit) >= 0 && vm_is_stranded(dom))
 		seen = VM_BROKEN;
-	if (vm_guest_hangs(vm, seen == VM_RUNNING && !run->probe ? dom : NULL, &fail)) {
-		vm_story(vm, "the VM is hanging: %s; the cluster stops it and starts it again",
-			 fail.text);
+	if (vm_guest_detect_hang(vm, seen == VM_RUNNING && !run->probe ? dom : NULL, &fail)) {
+		vm_unit_log(vm, "the VM is hanging: %s; the cluster stops it and starts it again",
+			    fail.text);
 		return ocf_fail(OCF_ERR_GENERIC, "domain %s hangs: %s", vm->domain, fail.text);
 	}
 	switch (seen) {
@@ -207,15 +207,15 @@ static enum ocf_code look(struct vm *vm)
 		if (seen == VM_OFF && vm_has_shut_down(dom) && !vt_site_goes_down() &&
 		    strcmp(ocf_param(run, "on_guest_shutdown"), VM_STAY_OFF) == 0 && disable(vm))
 			return OCF_SUCCESS; /* no failure: Pacemaker stops it now */
-		vm_story(vm,
-			 "the VM is %s; the cluster starts it again, unless its resource is "
-			 "disabled or not managed",
-			 what);
+		vm_unit_log(vm,
+			    "the VM is %s; the cluster starts it again, unless its resource is "
+			    "disabled or not managed",
+			    what);
 		return ocf_fail(OCF_NOT_RUNNING, "domain %s is %s", vm->domain, what);
 	case VM_BROKEN:
 		if (kept)
 			return monitor_crashed(vm, kept);
-		vm_story(vm, "the VM is %s; the cluster stops it and starts it again", what);
+		vm_unit_log(vm, "the VM is %s; the cluster stops it and starts it again", what);
 		return ocf_fail(OCF_ERR_GENERIC, "domain %s is %s", vm->domain, what);
 	case VM_UNKNOWN:
 		break;
@@ -231,7 +231,7 @@ static enum ocf_code monitor(struct ocf_run *run, struct guard_note *note, void 
 	enum ocf_code code;
 	if (is_moving(vm, &code))
 		return code;
-	code = look(vm);
+	code = inspect_domain(vm);
 	if (!run->probe)
 		vt_conditions_save(&vm->conditions, vm->unit);
 	/* A move may have begun meanwhile. */
@@ -246,15 +246,16 @@ static bool is_held_by_worker(const struct vm *vm)
 	if (vm->unit && vt_vmguard_holds(VT_RUN_DIR, vm->unit))
 		return true;
 	return vm->unit && worker_ask(vm->unit, "monitor", WORKER_MS, &seen, NULL) == 0 &&
-	       (vm_role_says(&seen, "paused", "1") || vm_role_says(&seen, "resuming", "1") ||
-		vm_role_says(&seen, "stalled", "1")) &&
+	       (vm_role_reply_has(&seen, "paused", "1") ||
+		vm_role_reply_has(&seen, "resuming", "1") ||
+		vm_role_reply_has(&seen, "stalled", "1")) &&
 	       qemu_proc_find(vm->domain) > 0;
 }
 
 enum ocf_code vm_monitor(struct vm *vm)
 {
 	if (is_held_by_worker(vm)) {
-		vm_guest_hangs(vm, NULL, NULL); /* its silence counts anew */
+		vm_guest_detect_hang(vm, NULL, NULL); /* its silence counts anew */
 		return OCF_SUCCESS;
 	}
 	enum ocf_code code = guard_run(vm->run, VM_GUARD_SHARE, monitor, vm);

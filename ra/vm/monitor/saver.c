@@ -22,11 +22,11 @@
 #include "ra/vm/storage/states.h"
 #include "vm/domain/qemu_proc.h"
 
-#define TURN_MS 20	/* asked again after this */
-#define SETTLE_MS 500	/* libvirt needs no longer to finish a change */
-#define FOLLOW_MS 15000 /* as long as a monitor has for it */
-#ifndef TELL_MS		/* tests wait less */
-#define TELL_MS 20000	/* twice the time from one monitor to the next */
+#define TURN_MS 20	       /* asked again after this */
+#define SETTLE_MS 500	       /* libvirt needs no longer to finish a change */
+#define FOLLOW_MS 15000	       /* as long as a monitor has for it */
+#ifndef LOG_END_AFTER_MS       /* tests wait less */
+#define LOG_END_AFTER_MS 20000 /* twice the time from one monitor to the next */
 #endif
 #define KEPT_FD 64 /* where the descriptors begin that outlive the monitor; it has fewer */
 
@@ -48,7 +48,7 @@ struct saver {
 /* ---- one after the other --------------------------------------------------------------------- */
 
 /* What is said between two monitors waits in this file, and its lock tells whose turn it is. */
-static int open_said(const struct vm *vm, int flags)
+static int open_message_file(const struct vm *vm, int flags)
 {
 	char path[sizeof VT_RUN_DIR + sizeof vm->domain + 16];
 	if (snprintf(path, sizeof path, "%s/%s.follow", VT_RUN_DIR, vm->domain) >= (int)sizeof path)
@@ -61,20 +61,20 @@ static void pass_on(int fd)
 {
 	char text[4096];
 	ssize_t n;
-	struct stat mine, said;
-	if (fstat(STDERR_FILENO, &mine) != 0 || fstat(fd, &said) != 0 ||
-	    (mine.st_dev == said.st_dev && mine.st_ino == said.st_ino))
+	struct stat mine, message_file;
+	if (fstat(STDERR_FILENO, &mine) != 0 || fstat(fd, &message_file) != 0 ||
+	    (mine.st_dev == message_file.st_dev && mine.st_ino == message_file.st_ino))
 		return; /* this is the process between the monitors */
 	while ((n = read(fd, text, sizeof text)) > 0)
 		fwrite(text, 1, (size_t)n, stderr);
-	if (said.st_size > 0 && ftruncate(fd, 0) != 0)
+	if (message_file.st_size > 0 && ftruncate(fd, 0) != 0)
 		return; /* it is told again */
 }
 
-int vm_saver_turn(const struct vm *vm, int limit_ms)
+int vm_saver_lock(const struct vm *vm, int limit_ms)
 {
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
-	int fd = open_said(vm, 0);
+	int fd = open_message_file(vm, 0);
 	while (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) != 0) {
 		if (vt_boottime_ns() >= end_ns) {
 			close(fd);
@@ -88,7 +88,7 @@ int vm_saver_turn(const struct vm *vm, int limit_ms)
 }
 
 /* A child that hangs may have the lock too: it is not to keep it. */
-void vm_saver_done(int turn)
+void vm_saver_unlock(int turn)
 {
 	if (turn < 0)
 		return;
@@ -99,7 +99,7 @@ void vm_saver_done(int turn)
 /* ---- the process between the monitors -------------------------------------------------------- */
 
 /* Each time: libvirt makes a directory with the first snapshot, and deletes it with the last. */
-static void look_for_changes(struct saver *w)
+static void add_watches(struct saver *w)
 {
 	static const struct {
 		const char *directory;
@@ -234,26 +234,26 @@ static void keep_last_states(const struct vm *vm)
 	if (vm->states.count == 0)
 		return;
 	alarm(2 * FOLLOW_MS / 1000);
-	int turn = vm_saver_turn(vm, FOLLOW_MS);
-	if (vm_directory_is_here(vm->directory) && !vm_is_unsettled(vm))
+	int turn = vm_saver_lock(vm, FOLLOW_MS);
+	if (vm_directory_is_here(vm->directory) && !vm_has_unfinished_move(vm))
 		vm_states_keep(vm, &vm->states);
-	vm_saver_done(turn);
+	vm_saver_unlock(turn);
 	alarm(0);
 }
 
 /* Whoever ends a VM, or notices that it has ended, tells the unit's log. If the cluster is stopped
  * or in maintenance, nobody does. */
-static void tell_end(const struct vm *vm)
+static void log_end(const struct vm *vm)
 {
 	time_t ended = time(NULL);
 	for (int waited_ms = 0; vm_seen_time(vm) + 1 < ended; waited_ms += SETTLE_MS) {
 		if (qemu_proc_find(vm->domain) > 0)
 			return; /* a revert to a snapshot has replaced the process */
-		if (waited_ms >= TELL_MS) {
-			vm_story(vm,
-				 "the VM has ended, and the cluster has not started it again; to "
-				 "see why: vmtwin explain %s",
-				 vm->unit);
+		if (waited_ms >= LOG_END_AFTER_MS) {
+			vm_unit_log(vm,
+				    "the VM has ended, and the cluster has not started it again; "
+				    "to see why: vmtwin explain %s",
+				    vm->unit);
 			return;
 		}
 		poll(NULL, 0, SETTLE_MS);
@@ -266,12 +266,13 @@ static void tell_end(const struct vm *vm)
  */
 static void run(struct vm *vm, int pidfd, int lock)
 {
-	int said = open_said(vm, O_APPEND), null = open("/dev/null", O_RDWR | O_CLOEXEC);
-	if (said < 0 || null < 0 || setsid() < 0 || chdir("/") != 0)
+	int message_file = open_message_file(vm, O_APPEND),
+	    null = open("/dev/null", O_RDWR | O_CLOEXEC);
+	if (message_file < 0 || null < 0 || setsid() < 0 || chdir("/") != 0)
 		return;
 	dup2(null, STDIN_FILENO);
 	dup2(null, STDOUT_FILENO);
-	dup2(said, STDERR_FILENO);
+	dup2(message_file, STDERR_FILENO);
 	prctl(PR_SET_NAME, "vmtwin-follow");
 	struct saver w = {.vm = vm, .pidfd = pidfd};
 	w.changes = inotify_init1(IN_CLOEXEC | IN_NONBLOCK);
@@ -284,7 +285,7 @@ static void run(struct vm *vm, int pidfd, int lock)
 	while (waited != ENDED) {
 		/* libvirt hangs: the next monitor starts another one */
 		alarm(2 * FOLLOW_MS / 1000);
-		look_for_changes(&w);
+		add_watches(&w);
 		follow(vm);
 		alarm(0);
 		while (waitpid(-1, NULL, WNOHANG) > 0)
@@ -294,7 +295,7 @@ static void run(struct vm *vm, int pidfd, int lock)
 		waited = wait_for_change(&w, waited == CHANGED ? SETTLE_MS : -1);
 	}
 	keep_last_states(vm);
-	tell_end(vm);
+	log_end(vm);
 }
 
 void vm_saver_start(struct vm *vm)

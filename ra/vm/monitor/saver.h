@@ -12,12 +12,12 @@
 
 /*
  * Takes the lock that lets one process at a time save the domain, waiting at most limit_ms, and
- * copies the saver's pending messages to Pacemaker's log. Returns a handle for vm_saver_done(), or
- * -1 on timeout or if the lock file cannot be opened.
+ * copies the saver's pending messages to Pacemaker's log. Returns a handle for vm_saver_unlock(),
+ * or -1 on timeout or if the lock file cannot be opened.
  */
-int vm_saver_turn(const struct vm *vm, int limit_ms);
-/* Releases the lock of vm_saver_turn(). Does nothing if turn is -1. */
-void vm_saver_done(int turn);
+int vm_saver_lock(const struct vm *vm, int limit_ms);
+/* Releases the lock of vm_saver_lock(). Does nothing if turn is -1. */
+void vm_saver_unlock(int turn);
 /* Forks the saver if the VM runs here and has none. The caller must have no threads. */
 void vm_saver_start(struct vm *vm);
 

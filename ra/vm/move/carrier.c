@@ -16,7 +16,7 @@
 #include "ra/vm/move/locks.h"
 #include "ra/vm/move/role.h"
 
-#define SAY_MS 10000
+#define SEND_MS 10000
 
 void vm_end_child(pid_t *pid)
 {
@@ -72,8 +72,8 @@ static void carry(const struct vm *vm, struct vl_tunnel *tunnel, int listener, b
 	close(listener);
 	vt_kv_init(&begun);
 	vt_kv_add(&begun, "stream", "1");
-	if (fd >= 0 && (!of_qemu || vl_tunnel_say(tunnel, &begun, SAY_MS, &fail) == 0))
-		vl_tunnel_carry(tunnel, fd, goes_on, &c, 0, &fail);
+	if (fd >= 0 && (!of_qemu || vl_tunnel_send(tunnel, &begun, SEND_MS, &fail) == 0))
+		vl_tunnel_relay(tunnel, fd, goes_on, &c, 0, &fail);
 	_exit(0);
 }
 

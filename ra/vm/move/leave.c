@@ -23,18 +23,18 @@
 
 #define PREPARE_MS 45000 /* for the other host to be ready */
 #define ROLE_MS 10000	 /* for the role, once libvirt has finished */
-#define LOOK_MS 50
+#define POLL_MS 50
 #define FOLLOW_MS 5000
 #define ERRAND_MS 3000
 
 static int check_mirror(const struct vt_kv *seen, const char *peer, struct vt_fail *fail)
 {
-	if (seen->len == 0 || vm_role_says(seen, "failed", "1"))
+	if (seen->len == 0 || vm_role_reply_has(seen, "failed", "1"))
 		return vt_fail(fail, -ENOTSUP, "its mirror has failed on this host");
 	if (!vt_kv_get(seen, "move"))
 		return vt_fail(fail, -ENOTSUP,
 			       "the unit's worker on this host is of an older release");
-	if (vm_role_says(seen, "move-old-peer", "1"))
+	if (vm_role_reply_has(seen, "move-old-peer", "1"))
 		return vt_fail(fail, -ENOTSUP, "the unit's worker on %s is of an older release",
 			       peer);
 	return 0;
@@ -44,7 +44,7 @@ static int check_mirror(const struct vt_kv *seen, const char *peer, struct vt_fa
 static bool is_thawed(const struct vm *vm, virDomainPtr dom)
 {
 	uint64_t end_ns = vt_boottime_in_ms((VM_QUIESCE_S + 5) * 1000);
-	for (; !vm_quiesce_tidy(vm->unit, dom); poll(NULL, 0, 500))
+	for (; !vm_quiesce_clean_up(vm->unit, dom); poll(NULL, 0, 500))
 		if (vt_boottime_ns() > end_ns)
 			return false;
 	return true;
@@ -56,13 +56,14 @@ static int check_vm(struct vm *vm, struct vm_live *live, struct vt_fail *fail)
 	virDomainPtr dom;
 	if (!vm_is_local_qemu(vm) || !vm->directory[0])
 		return vt_fail(fail, -ENOTSUP, "it is not a VM of QEMU in a unit of this host");
-	enum vm_seen seen = vm_connect(vm, fail) == 0 ? vm_look(vm, &dom, &what, fail) : VM_UNKNOWN;
+	enum vm_seen seen =
+	    vm_connect(vm, fail) == 0 ? vm_query_state(vm, &dom, &what, fail) : VM_UNKNOWN;
 	if (seen == VM_UNKNOWN)
 		return fail->code = -EIO;
 	if (vt_stop_left_s(vm->unit) >= 0)
 		return vt_fail(fail, -EBUSY, "the cluster is stopping it");
 	/* No reason for vmtwin move to shut it down: it would have refused a moment later. */
-	if (seen != VM_RUNNING || !vm_live_look(vm->domain, live))
+	if (seen != VM_RUNNING || !vm_live_inspect(vm->domain, live))
 		return vt_fail(fail, -EBUSY, "it is %s", what);
 	if (live->obstacle)
 		return vt_fail(fail, -ENOTSUP, "%s", live->obstacle);
@@ -73,11 +74,11 @@ static int check_vm(struct vm *vm, struct vm_live *live, struct vt_fail *fail)
 				  : vt_fail(fail, -EBUSY, "its file systems are frozen for a view");
 }
 
-static void say_needs(const struct vm *vm, const struct vm_live *live, struct vt_kv *hello)
+static void build_hello(const struct vm *vm, const struct vm_live *live, struct vt_kv *hello)
 {
 	char cpu[VM_CPU_TEXT], *status = vm_status_read(vm->domain);
 	char *needs = status ? vm_arrival_needs(vm->conn, status, vm->directory) : NULL;
-	vm_live_cpu(cpu);
+	vm_host_cpu_model(cpu);
 	vt_kv_init(hello);
 	vt_kv_add(hello, "domain", "%s", vm->domain);
 	vt_kv_add(hello, "rsc", "%s", vm->run->instance);
@@ -94,9 +95,9 @@ static void say_needs(const struct vm *vm, const struct vm_live *live, struct vt
 static int greet(const struct vm *vm, struct vl_tunnel *tunnel, struct vt_kv *kv,
 		 struct vt_fail *fail)
 {
-	int rc = vl_tunnel_say(tunnel, kv, VM_ALIVE_MS, fail);
+	int rc = vl_tunnel_send(tunnel, kv, VM_ALIVE_MS, fail);
 	for (int waited_ms = VM_ALIVE_MS; rc == 0; waited_ms += VM_ALIVE_MS) {
-		rc = vl_tunnel_hear(tunnel, kv, VM_ALIVE_MS, fail);
+		rc = vl_tunnel_receive(tunnel, kv, VM_ALIVE_MS, fail);
 		if (rc != -ETIMEDOUT || waited_ms >= PREPARE_MS)
 			break;
 		rc = vm_role_keep_alive(vm->unit, fail);
@@ -118,7 +119,7 @@ static int connect_hosts(const struct vm *vm, const struct vt_kv *seen, struct v
 	if (rc != 0 || (rc = vm_role_keep_alive(vm->unit, fail)) != 0 ||
 	    (rc = greet(vm, libvirt, hello, fail)) != 0)
 		return rc;
-	if (!vm_stream_is_used(stream) || !vm_role_says(hello, "stream", "1")) {
+	if (!vm_stream_is_used(stream) || !vm_role_reply_has(hello, "stream", "1")) {
 		vm_stream_end(stream); /* an older release takes the memory from libvirt */
 		return 0;
 	}
@@ -126,14 +127,14 @@ static int connect_hosts(const struct vm *vm, const struct vt_kv *seen, struct v
 	return rc != 0 ? rc : vm_role_tunnel(seen, NULL, NULL, &stream->tunnel, fail);
 }
 
-static bool comes_to_say(const struct vm *vm, const char *key, const char *value)
+static bool await_reply_value(const struct vm *vm, const char *key, const char *value)
 {
 	struct vt_kv seen;
-	for (uint64_t end_ns = vt_boottime_in_ms(ROLE_MS);; poll(NULL, 0, LOOK_MS)) {
-		vm_role_look(vm, &seen);
-		if (vm_role_says(&seen, key, value))
+	for (uint64_t end_ns = vt_boottime_in_ms(ROLE_MS);; poll(NULL, 0, POLL_MS)) {
+		vm_role_query(vm, &seen);
+		if (vm_role_reply_has(&seen, key, value))
 			return true;
-		if (!vm_role_says(&seen, "move", "leaves") || vt_boottime_ns() >= end_ns)
+		if (!vm_role_reply_has(&seen, "move", "leaves") || vt_boottime_ns() >= end_ns)
 			return false;
 	}
 }
@@ -143,13 +144,13 @@ static int wait_for_role(struct vm *vm, int rc, struct vt_fail *fail)
 {
 	struct vt_fail ignored;
 	struct vt_kv reply;
-	if (rc == 0 && !comes_to_say(vm, "move-left", "1"))
+	if (rc == 0 && !await_reply_value(vm, "move-left", "1"))
 		return vt_fail(fail, -EIO,
 			       "libvirt has migrated the VM, but the other host has not taken the "
 			       "unit");
 	if (rc != 0 && virDomainIsActive(vm->dom) == 1 && !vm_is_stranded(vm->dom) &&
 	    worker_ask(vm->unit, "move-take", VM_WORKER_MS, &reply, &ignored) == 0)
-		comes_to_say(vm, "role", "primary");
+		await_reply_value(vm, "role", "primary");
 	return rc;
 }
 
@@ -160,10 +161,10 @@ static int send_vm(struct vm_departure *d, const struct vm_live *live, struct vt
 	struct vl_tunnel libvirt;
 	struct vm_stream stream = VM_NO_STREAM;
 	struct vt_fail ignored;
-	say_needs(vm, live, &hello);
+	build_hello(vm, live, &hello);
 	if (worker_ask(vm->unit, "move-begin", VM_WORKER_MS, &seen, fail) != 0)
 		return fail->code = -EIO;
-	vm_role_look(vm, &seen);
+	vm_role_query(vm, &seen);
 	guard_doing(vm->note, "connecting to the other host");
 	int rc = connect_hosts(vm, &seen, &hello, &libvirt, &stream, fail);
 	if (rc == 0)
@@ -176,7 +177,7 @@ static int send_vm(struct vm_departure *d, const struct vm_live *live, struct vt
 }
 
 /* True: the VM runs here as before. libvirt may have been restarted. */
-static bool tidy(struct vm *vm)
+static bool clean_up(struct vm *vm)
 {
 	struct vt_fail fail = {.code = 0};
 	const char *what;
@@ -189,16 +190,16 @@ static bool tidy(struct vm *vm)
 	if (vm_connect(vm, &fail) != 0)
 		return false;
 	vm_end_stranded(vm);
-	enum vm_seen seen = vm_look(vm, &dom, &what, &fail);
+	enum vm_seen seen = vm_query_state(vm, &dom, &what, &fail);
 	if (seen == VM_UNKNOWN || !vm_is_active(seen) || qemu_proc_find(vm->domain) <= 0)
 		return false;
-	vm_settle(vm, dom);
+	vm_finish_live_move(vm, dom);
 	vm_follow(vm, dom, FOLLOW_MS);
 	return true;
 }
 
-static enum ocf_code tell_left(const struct vm_departure *d, const char *peer,
-			       const struct vt_fail *fail)
+static enum ocf_code report_departure(const struct vm_departure *d, const char *peer,
+				      const struct vt_fail *fail)
 {
 	char pause[64] = "", how[VT_ADVICE_MAX];
 	if (d->migration.pause_ms >= 0)
@@ -210,31 +211,31 @@ static enum ocf_code tell_left(const struct vm_departure *d, const char *peer,
 		vt_message(how, sizeof how,
 			   "moved to %s, and is started there if its QEMU has ended: %s", peer,
 			   fail->text);
-	vm_tell(d->vm, fail->code == 0 ? "notice" : "warning", "the VM is %s", how);
+	vm_log_to_both(d->vm, fail->code == 0 ? "notice" : "warning", "the VM is %s", how);
 	printf(VT_MOVE_RESULT "%s\n", how);
 	return OCF_SUCCESS;
 }
 
-static enum ocf_code tell_failure(const struct vm_departure *d, struct vt_fail *fail, bool stays)
+static enum ocf_code report_failure(const struct vm_departure *d, struct vt_fail *fail, bool stays)
 {
 	const struct vm *vm = d->vm;
 	if (vt_moving_is_cancelled(d->migration.handle)) /* no shutdown is to follow */
 		vt_fail(fail, -ECANCELED, "it was cancelled");
 	if (fail->code == -ENOTSUP) {
-		vm_story(vm, "the VM cannot move live: %s", fail->text);
+		vm_unit_log(vm, "the VM cannot move live: %s", fail->text);
 		return ocf_fail(OCF_ERR_UNIMPLEMENTED, "%s", fail->text);
 	}
-	vm_story(vm, "the live move has ended%s: %s", stays ? ", and the VM stays here" : "",
-		 fail->text);
+	vm_unit_log(vm, "the live move has ended%s: %s", stays ? ", and the VM stays here" : "",
+		    fail->text);
 	return ocf_fail(fail->code == -ECANCELED ? OCF_ERR_PERM : OCF_ERR_GENERIC, "%s",
 			fail->text);
 }
 
 /* Only this host has libvirt's reason, and the other one is to show it. */
-static void tell_destination(const struct vm_departure *d, const char *peer)
+static void notify_destination(const struct vm_departure *d, const char *peer)
 {
 	const struct vm_arrival_error *error = &d->migration.error;
-	char text[TRIAL_REASON + 16], *said = NULL;
+	char text[TRIAL_REASON + 16], *output = NULL;
 	struct vt_fail ignored;
 	if (!error->code || vt_moving_is_cancelled(d->migration.handle))
 		return;
@@ -243,9 +244,9 @@ static void tell_destination(const struct vm_departure *d, const char *peer)
 				    .what = "move-failed",
 				    .unit = d->vm->unit,
 				    .text = text,
-				    .patience_ms = ERRAND_MS},
-		   &said, &ignored);
-	free(said);
+				    .timeout_ms = ERRAND_MS},
+		   &output, &ignored);
+	free(output);
 }
 
 static enum ocf_code leave(struct vm_departure *d)
@@ -254,28 +255,28 @@ static enum ocf_code leave(struct vm_departure *d)
 	struct vt_fail fail = {.code = 0};
 	struct vm_live live = {.obstacle = NULL};
 	struct vt_kv seen;
-	vm_role_look(vm, &seen);
+	vm_role_query(vm, &seen);
 	const char *peer = vt_kv_get(&seen, "peer") ? vt_kv_get(&seen, "peer") : "the other host";
 	d->migration.to = peer;
-	if (vm_role_says(&seen, "move-left", "1")) {
-		tidy(vm);
+	if (vm_role_reply_has(&seen, "move-left", "1")) {
+		clean_up(vm);
 		return OCF_SUCCESS;
 	}
 	if (check_mirror(&seen, peer, &fail) < 0 || check_vm(vm, &live, &fail) < 0)
-		return tell_failure(d, &fail, false);
-	if (vm_unsettle(vm, vm->dom, &fail) == 0) {
-		vm_story(vm, "the VM is moving live to %s", peer);
+		return report_failure(d, &fail, false);
+	if (vm_prepare_live_move(vm, vm->dom, &fail) == 0) {
+		vm_unit_log(vm, "the VM is moving live to %s", peer);
 		fail.code = send_vm(d, &live, &fail);
 	}
-	bool stays = fail.code != 0 && tidy(vm);
+	bool stays = fail.code != 0 && clean_up(vm);
 	vt_moving_show(d->migration.handle, &VT_PROGRESS_NONE);
 	/* The role tells it too: libvirt may have lost the answer. */
 	if (!stays && (fail.code == 0 || vm_role_has_left(vm)))
-		return tell_left(d, peer, &fail);
+		return report_departure(d, peer, &fail);
 	if (stays && fail.code == -EIO) /* a standby stops the other mirror, and so the move */
 		vm_check_barred(vm, peer, &fail);
-	enum ocf_code code = tell_failure(d, &fail, stays);
-	tell_destination(d, peer);
+	enum ocf_code code = report_failure(d, &fail, stays);
+	notify_destination(d, peer);
 	return code;
 }
 

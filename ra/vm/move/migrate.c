@@ -30,7 +30,7 @@
 #define FLAGS                                                            \
 	(VIR_MIGRATE_LIVE | VIR_MIGRATE_PEER2PEER | VIR_MIGRATE_UNSAFE | \
 	 VIR_MIGRATE_PERSIST_DEST | VIR_MIGRATE_AUTO_CONVERGE | VIR_MIGRATE_ABORT_ON_ERROR)
-#define LOOK_MS 200
+#define POLL_MS 200
 #define THROTTLE_FIRST 30 /* percent of the guest's processor time; */
 #define THROTTLE_STEP 20  /* QEMU takes more every second round, up to 99 */
 #define THROTTLE_HARD 90  /* then a longer pause hurts the guest less than going on */
@@ -59,7 +59,7 @@ struct migration {
 	pid_t caller;
 	struct vm_carriers carriers;
 	struct vm_progress progress;
-	uint64_t unhurried_ms, reviewed_ms, checked_ms;
+	uint64_t not_expedited_ms, reviewed_ms, checked_ms;
 	struct amount span_start, measured;
 };
 
@@ -72,29 +72,29 @@ static uint64_t now_ms(void)
 
 /* It would say the same next time. libvirt has no codes of their own for the two cases that are
  * told by their words. If these are not recognised, they are ordinary failures. */
-static bool is_refusal(int code, const char *said)
+static bool is_refusal(int code, const char *message)
 {
 	if (code == VIR_ERR_OPERATION_INVALID) /* also "domain is not running" */
-		return strstr(said, "migrat") != NULL;
+		return strstr(message, "migrat") != NULL;
 	return code == VIR_ERR_OPERATION_UNSUPPORTED || code == VIR_ERR_CONFIG_UNSUPPORTED ||
 	       code == VIR_ERR_CPU_INCOMPATIBLE || code == VIR_ERR_ARGUMENT_UNSUPPORTED ||
 	       code == VIR_ERR_NO_SUPPORT;
 }
 
-static void tell_error(struct result *r)
+static void record_libvirt_error(struct result *r)
 {
 	struct vt_fail *fail = &r->fail;
-	const char *said = virGetLastErrorMessage();
-	trial_reason(r->error.reason, said);
+	const char *message = virGetLastErrorMessage();
+	trial_reason(r->error.reason, message);
 	r->error.code = virGetLastErrorDomain() == VIR_FROM_RPC ? 0 : virGetLastErrorCode();
-	if (virGetLastErrorCode() == VIR_ERR_INTERNAL_ERROR && strstr(said, "to the same host"))
+	if (virGetLastErrorCode() == VIR_ERR_INTERNAL_ERROR && strstr(message, "to the same host"))
 		vt_fail(fail, -ENOTSUP,
 			"libvirt has the same name or UUID for both hosts; set host_uuid in "
 			"/etc/libvirt/%s.conf on one of them, and restart %s there",
 			vt_libvirt_daemon(), vt_libvirt_daemon());
 	else
-		vt_fail(fail, is_refusal(virGetLastErrorCode(), said) ? -ENOTSUP : -EIO,
-			"libvirt: %s", said);
+		vt_fail(fail, is_refusal(virGetLastErrorCode(), message) ? -ENOTSUP : -EIO,
+			"libvirt: %s", message);
 }
 
 static void call(struct migration *m, const struct vm_stream *stream)
@@ -119,7 +119,7 @@ static void call(struct migration *m, const struct vm_stream *stream)
 	if (dom && virDomainMigrateToURI3(dom, uri, params, (unsigned)count, flags) == 0)
 		m->result->fail.code = 0;
 	else
-		tell_error(m->result);
+		record_libvirt_error(m->result);
 	if (dom)
 		virDomainFree(dom);
 	if (conn)
@@ -131,7 +131,7 @@ static int begin(struct migration *m, struct vl_tunnel *libvirt, struct vm_strea
 		 struct vt_fail *fail)
 {
 	vm_progress_begin(&m->progress, (uint64_t)virDomainGetMaxMemory(m->dom) << 10, now_ms());
-	m->unhurried_ms = m->reviewed_ms = m->checked_ms = now_ms();
+	m->not_expedited_ms = m->reviewed_ms = m->checked_ms = now_ms();
 	if (vm_carriers_begin(&m->carriers, m->vm, libvirt, stream, fail) != 0)
 		return fail->code;
 	vt_fail(&m->result->fail, -EIO, "libvirt's call was killed, or did not end");
@@ -202,18 +202,18 @@ static void allow_longer_pause(const struct migration *m, const struct vm_figure
 static int follow(struct migration *m, struct vt_fail *why)
 {
 	struct vm_figures f;
-	bool told = ask_figures(m->dom, 0, &f);
-	if (told) {
+	bool has_figures = ask_figures(m->dom, 0, &f);
+	if (has_figures) {
 		show(m, &f);
 		measure(m, &f);
 		allow_longer_pause(m, &f);
 	}
-	switch (vm_progress_judge(&m->progress, told ? &f : NULL, now_ms())) {
+	switch (vm_progress_judge(&m->progress, has_figures ? &f : NULL, now_ms())) {
 	case VM_NOT_BEGUN:
 		return vt_fail(why, -EIO, "the other host has not started its QEMU within %ld s",
 			       (long)m->progress.start_s);
 	case VM_STALLS:
-		return vt_fail(why, -EIO, "no memory was sent for %d s", VM_PATIENCE_S);
+		return vt_fail(why, -EIO, "no memory was sent for %d s", VM_PROGRESS_TIMEOUT_S);
 	case VM_DIVERGES:
 		return vt_fail(why, -EIO,
 			       "its guest changes its memory faster than the network carries it, "
@@ -234,13 +234,13 @@ static int check_destination(struct migration *m, struct vt_fail *why)
 	return rc;
 }
 
-static int look(struct migration *m, struct vt_fail *why)
+static int poll_migration(struct migration *m, struct vt_fail *why)
 {
-	char hurry[VT_HURRY_TEXT];
+	char expedite_reason[VT_EXPEDITE_TEXT];
 	struct vt_fail course = {.code = 0};
 	follow(m, &course);
-	if (!vt_agent_hurried(m->asked->waits, hurry))
-		m->unhurried_ms = now_ms();
+	if (!vt_agent_is_expedited(m->asked->waits, expedite_reason))
+		m->not_expedited_ms = now_ms();
 	if (m->asked->review && now_ms() - m->reviewed_ms > REVIEW_MS) {
 		m->asked->review(m->vm, m->asked);
 		m->reviewed_ms = now_ms();
@@ -253,8 +253,8 @@ static int look(struct migration *m, struct vt_fail *why)
 		return vt_fail(why, -ECANCELED, "the site is being shut down");
 	if (course.code != 0)
 		return (*why = course).code;
-	if (now_ms() - m->unhurried_ms > VM_PATIENCE_S * 1000)
-		return vt_fail(why, -EIO, "it can't be given more time: %s", hurry);
+	if (now_ms() - m->not_expedited_ms > VM_PROGRESS_TIMEOUT_S * 1000)
+		return vt_fail(why, -EIO, "it can't be given more time: %s", expedite_reason);
 	if (vt_boottime_ns() >= m->asked->end_ns)
 		return vt_fail(why, -EIO, "its memory was not sent within %s", m->asked->limit);
 	return check_destination(m, why);
@@ -265,10 +265,10 @@ static void supervise(struct migration *m, struct vt_fail *why)
 {
 	struct pollfd call = {.fd = vt_pidfd_open(m->caller), .events = POLLIN};
 	uint64_t cut_ns = UINT64_MAX, end_ns = UINT64_MAX;
-	while (poll(&call, 1, LOOK_MS) != 1 && vt_boottime_ns() < end_ns) {
+	while (poll(&call, 1, POLL_MS) != 1 && vt_boottime_ns() < end_ns) {
 		struct vt_fail now = {.code = 0};
 		guard_alive(m->vm->note, VM_HANG_MS);
-		if (look(m, &now) != 0 && why->code == 0) {
+		if (poll_migration(m, &now) != 0 && why->code == 0) {
 			*why = now;
 			cut_ns = vt_boottime_in_ms(ABORT_MS);
 			end_ns = vt_boottime_in_ms(ABORT_MS + END_MS);

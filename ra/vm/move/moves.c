@@ -22,28 +22,29 @@
 
 #define CANCEL_SHARE \
 	20 /* percent of the time limit until which a move that is under way has to give way */
-#define ROLE_SHARE 60 /* ... until which a start after a move waits for the role */
-#define COPY_SHARE 90 /* ... of a live move's, after which no more memory is sent */
-#define MEND_MS 15000 /* for the mirror, before a second try */
-#define MEND_LOOK_MS 500
+#define ROLE_SHARE 60	  /* ... until which a start after a move waits for the role */
+#define COPY_SHARE 90	  /* ... of a live move's, after which no more memory is sent */
+#define RECOVERY_MS 15000 /* for the mirror, before a second try */
+#define POLL_MS 500
 #define DEMOTE_MS 20000
 #define ASK_MS 5000
-#define NEWS_MS 10000 /* for the other host's word that the VM has stopped, or runs there */
+#define PEER_UPDATE_MS 10000 /* for the other host's word that the VM has stopped, or runs there \
+			      */
 #define SCORE_MS 20000
-#define SCORE_LOOK_MS 100
-#define LIVE_LEAST_S 10
+#define SCORE_POLL_MS 100
+#define LIVE_MIN_S 10
 
 void vm_end_move(const struct vm *vm)
 {
 	struct vt_fail fail = {.code = 0};
-	if (vm_role_await(vm, -1, 0, ocf_ms_left(vm->run, CANCEL_SHARE), &fail) < 0)
+	if (vm_role_lock_move(vm, -1, 0, ocf_ms_left(vm->run, CANCEL_SHARE), &fail) < 0)
 		ocf_log(vm->run, "warning", "domain %s: %s", vm->domain, fail.text);
 }
 
 static bool runs_over_there(const struct vm *vm)
 {
-	struct sv_glance glance;
-	const struct sv_unit *unit = sv_glance(&glance, vm->unit, ASK_MS, NULL);
+	struct sv_overview overview;
+	const struct sv_unit *unit = sv_overview(&overview, vm->unit, ASK_MS, NULL);
 	return unit && unit->host[1].vm_runs == 1 && !unit->host[1].gone;
 }
 
@@ -52,11 +53,11 @@ static bool may_start_here(const struct vm *vm)
 	return !vm_role_has_left(vm) || !runs_over_there(vm);
 }
 
-static bool comes_true(const struct vm *vm, bool (*news)(const struct vm *))
+static bool comes_true(const struct vm *vm, bool (*condition)(const struct vm *))
 {
-	for (uint64_t end_ns = vt_boottime_in_ms(NEWS_MS); vt_boottime_ns() < end_ns;
-	     poll(NULL, 0, MEND_LOOK_MS))
-		if (news(vm))
+	for (uint64_t end_ns = vt_boottime_in_ms(PEER_UPDATE_MS); vt_boottime_ns() < end_ns;
+	     poll(NULL, 0, POLL_MS))
+		if (condition(vm))
 			return true;
 	return false;
 }
@@ -65,8 +66,8 @@ static enum vm_role_place recall_move(const struct vm *vm)
 {
 	const char *const argv[] = {CRM_RESOURCE, "--refresh", "--resource", vm->run->instance,
 				    NULL};
-	vm_story(vm, "the cluster has forgotten that the VM has moved to the other host, and is "
-		     "asked to look for it");
+	vm_unit_log(vm, "the cluster has forgotten that the VM has moved to the other host, and is "
+			"asked to look for it");
 	vt_run(argv, ASK_MS, NULL, 0); /* its answer waits for this very start */
 	return VM_ROLE_ELSEWHERE;
 }
@@ -140,14 +141,14 @@ static void review(const struct vm *vm, struct vm_migration *m)
 /* The data link may only have been broken for a moment. */
 static bool may_work_now(const struct vm *vm, int handle, int waits)
 {
-	char why[VT_HURRY_TEXT];
+	char why[VT_EXPEDITE_TEXT];
 	struct vt_kv seen;
-	for (uint64_t end_ns = vt_boottime_in_ms(MEND_MS); vt_boottime_ns() < end_ns;) {
-		if (vt_agent_hurried(waits, why) || vt_moving_is_cancelled(handle))
+	for (uint64_t end_ns = vt_boottime_in_ms(RECOVERY_MS); vt_boottime_ns() < end_ns;) {
+		if (vt_agent_is_expedited(waits, why) || vt_moving_is_cancelled(handle))
 			return false;
-		poll(NULL, 0, MEND_LOOK_MS);
-		vm_role_look(vm, &seen);
-		if (!vm_role_says(&seen, "spare", "0"))
+		poll(NULL, 0, POLL_MS);
+		vm_role_query(vm, &seen);
+		if (!vm_role_reply_has(&seen, "spare", "0"))
 			return true;
 	}
 	return false;
@@ -159,21 +160,21 @@ static enum ocf_code try_hard(struct vm *vm, struct ocf_run *run)
 	struct vt_fail fail = {.code = 0};
 	struct ocf_run live = *run;
 	struct pacemaker_shares shares = ask_shares(vm, run->timeout_ms / 1000);
-	struct vm_migration how = {.waits = vt_start_waits(VT_RUN_DIR, vm->unit),
+	struct vm_migration how = {.waits = vt_start_announce_wait(VT_RUN_DIR, vm->unit),
 				   .limit = limit_of(&shares),
 				   .review = review};
 	enum ocf_code code = OCF_ERR_UNIMPLEMENTED;
-	live.timeout_ms = (uint32_t)MAX(shares.live_s, LIVE_LEAST_S) * 1000;
-	how.handle = vm_role_await(vm, how.waits, ocf_ms_late(&live, COPY_SHARE),
-				   ocf_ms_left(&live, 100), &fail);
-	bool wanted = how.handle >= 0 && !vt_moving_take_wish(vm->unit);
-	if (wanted && shares.live_s < LIVE_LEAST_S)
-		vm_story(vm, "the VM cannot move live within %s", how.limit);
+	live.timeout_ms = (uint32_t)MAX(shares.live_s, LIVE_MIN_S) * 1000;
+	how.handle = vm_role_lock_move(vm, how.waits, ocf_ms_late(&live, COPY_SHARE),
+				       ocf_ms_left(&live, 100), &fail);
+	bool wanted = how.handle >= 0 && !vt_moving_take_restart_request(vm->unit);
+	if (wanted && shares.live_s < LIVE_MIN_S)
+		vm_unit_log(vm, "the VM cannot move live within %s", how.limit);
 	else if (wanted)
 		code = move_live(vm, &live, &how);
 	if (code == OCF_ERR_GENERIC && ocf_ms_left(&live, 50) > 0 &&
 	    may_work_now(vm, how.handle, how.waits) &&
-	    ask_shares(vm, run->timeout_ms / 1000).live_s >= LIVE_LEAST_S)
+	    ask_shares(vm, run->timeout_ms / 1000).live_s >= LIVE_MIN_S)
 		code = move_live(vm, &live, &how);
 	close(how.waits);
 	return code;
@@ -188,18 +189,18 @@ static void await_score(const struct vm *vm)
 {
 	char text[32];
 	struct vt_kv seen;
-	vm_role_look(vm, &seen);
+	vm_role_query(vm, &seen);
 	const char *const argv[] = {CRM_ATTRIBUTE, "--quiet",
 				    "--query",	   "--lifetime=reboot",
 				    "--name",	   VT_WORD("master-%s-mirror", vm->unit),
 				    "--node",	   vt_kv_get(&seen, "peer"),
 				    NULL};
 	uint64_t end_ns = vt_boottime_in_ms(MIN(SCORE_MS, ocf_ms_left(vm->run, 90)));
-	for (; vt_kv_get(&seen, "peer") && vt_boottime_ns() < end_ns; poll(NULL, 0, SCORE_LOOK_MS))
+	for (; vt_kv_get(&seen, "peer") && vt_boottime_ns() < end_ns; poll(NULL, 0, SCORE_POLL_MS))
 		if (vt_run(argv, vt_ms_until(end_ns), text, sizeof text) == 0 &&
 		    strtol(text, NULL, 10) >= VC_SCORE_ARRIVED)
 			return;
-	vm_story(vm, "the other host has not told the cluster of the VM's arrival in time");
+	vm_unit_log(vm, "the other host has not told the cluster of the VM's arrival in time");
 }
 
 /* The other host starts the VM in migrate_from, for which it needs the role. */
@@ -207,9 +208,9 @@ static enum ocf_code move_by_shutdown(struct vm *vm)
 {
 	struct vt_fail fail = {.code = 0};
 	struct vt_kv seen;
-	vm_role_look(vm, &seen);
-	if (vm_role_says(&seen, "role", "primary") && vm_role_says(&seen, "failed", "0") &&
-	    vm_role_says(&seen, "spare", "0"))
+	vm_role_query(vm, &seen);
+	if (vm_role_reply_has(&seen, "role", "primary") &&
+	    vm_role_reply_has(&seen, "failed", "0") && vm_role_reply_has(&seen, "spare", "0"))
 		return ocf_fail(OCF_ERR_GENERIC,
 				"domain %s can't move: the other host's copy is not up to date",
 				vm->domain);
@@ -225,9 +226,8 @@ enum ocf_code vm_run_migrate_to(struct ocf_run *run)
 	struct ocf_run rest = *run;
 	enum ocf_code code = vm_init(&vm, &rest, TO_STOP);
 	if (code != OCF_SUCCESS || !vm.unit)
-		return ocf_fail(OCF_ERR_CONFIGURED,
-				"only the VM of a unit can migrate: set parameter unit, or remove "
-				"allow-migrate");
+		return ocf_fail(OCF_ERR_CONFIGURED, "only the VM of a unit can migrate: set "
+						    "parameter unit, or remove allow-migrate");
 	if (try_hard(&vm, run) == OCF_SUCCESS) {
 		await_score(&vm);
 		return OCF_SUCCESS;
@@ -244,11 +244,11 @@ enum ocf_code vm_run_move(struct ocf_run *run)
 {
 	struct vt_fail fail = {.code = 0};
 	struct vm vm;
-	enum ocf_code code = vm_init(&vm, run, TO_LOOK);
+	enum ocf_code code = vm_init(&vm, run, TO_INSPECT);
 	if (code != OCF_SUCCESS)
 		return code;
 	/* The last move's agents may be ending. None is cancelled. */
-	int handle = vm_role_await(&vm, -1, INT_MAX, VM_WORKER_MS, &fail);
+	int handle = vm_role_lock_move(&vm, -1, INT_MAX, VM_WORKER_MS, &fail);
 	const struct vm_migration how = {.handle = handle, .waits = -1, .limit = "a day"};
 	return handle < 0 ? ocf_fail(OCF_ERR_GENERIC, "%s", fail.text) : move_live(&vm, run, &how);
 }
@@ -257,7 +257,7 @@ enum ocf_code vm_run_receive(struct ocf_run *run)
 {
 	struct vm vm;
 	struct guard_note note = {.text = ""};
-	enum ocf_code code = vm_init(&vm, run, TO_LOOK);
+	enum ocf_code code = vm_init(&vm, run, TO_INSPECT);
 	if (code != OCF_SUCCESS || fork() != 0)
 		return code;
 	vm.note = &note;

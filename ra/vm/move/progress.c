@@ -13,23 +13,24 @@ void vm_progress_begin(struct vm_progress *p, uint64_t memory_bytes, uint64_t no
 {
 	*p = (struct vm_progress){.start_s = START_S + START_S_PER_GIB * (memory_bytes >> 30),
 				  .sent_ms = now_ms,
-				  .least = UINT64_MAX};
+				  .min_left = UINT64_MAX};
 }
 
 /* The number of rounds says nothing: QEMU 10 begins one every five seconds. What is left falls
  * during each, so it counts only at a round's start. */
 static void take(struct vm_progress *p, const struct vm_figures *f, uint64_t now_ms)
 {
-	bool new_round = f->round != p->last.round, less = new_round && f->left < p->least / 10 * 9;
+	bool new_round = f->round != p->last.round,
+	     less = new_round && f->left < p->min_left / 10 * 9;
 	if (less) {
-		p->least = f->left;
-		p->most = 0;
+		p->min_left = f->left;
+		p->max_left = 0;
 	}
 	if (less || f->throttle > p->last.throttle) {
 		p->gain_ms = now_ms;
 		p->gain_sent = f->sent;
 	}
-	p->most = MAX(p->most, f->left);
+	p->max_left = MAX(p->max_left, f->left);
 	if (f->sent != p->last.sent)
 		p->sent_ms = now_ms;
 	p->last = *f;
@@ -37,16 +38,16 @@ static void take(struct vm_progress *p, const struct vm_figures *f, uint64_t now
 
 enum vm_course vm_progress_judge(struct vm_progress *p, const struct vm_figures *f, uint64_t now_ms)
 {
-	const uint64_t patience_ms = VM_PATIENCE_S * 1000;
+	const uint64_t timeout_ms = VM_PROGRESS_TIMEOUT_S * 1000;
 	if (f)
 		take(p, f, now_ms);
 	/* Up to the look before: QEMU may have been too busy to answer, and have just gone on. */
-	uint64_t idle_ms = p->looked_ms - MIN(p->sent_ms, p->looked_ms);
-	p->looked_ms = now_ms;
+	uint64_t idle_ms = p->polled_ms - MIN(p->sent_ms, p->polled_ms);
+	p->polled_ms = now_ms;
 	if (p->last.sent == 0)
 		return idle_ms > p->start_s * 1000 ? VM_NOT_BEGUN : VM_GOES_ON;
-	if (idle_ms > patience_ms)
+	if (idle_ms > timeout_ms)
 		return VM_STALLS;
-	bool in_vain = p->last.sent - p->gain_sent > PASSES * p->most;
-	return in_vain && now_ms - p->gain_ms > patience_ms ? VM_DIVERGES : VM_GOES_ON;
+	bool in_vain = p->last.sent - p->gain_sent > PASSES * p->max_left;
+	return in_vain && now_ms - p->gain_ms > timeout_ms ? VM_DIVERGES : VM_GOES_ON;
 }

@@ -3,16 +3,17 @@
  * Decides from QEMU's statistics whether a migration makes progress. There is no fixed limit for
  * its total time: the limits follow from the guest's memory and the network's throughput. Pure.
  *
- * A migration stalls if nothing is sent for VM_PATIENCE_S. It gains when a round begins with a
- * tenth less memory left than at the last such gain, or when QEMU throttles the guest further. It
- * diverges if it has not gained for VM_PATIENCE_S and for three passes over the remaining memory.
+ * A migration stalls if nothing is sent for VM_PROGRESS_TIMEOUT_S. It gains when a round begins
+ * with a tenth less memory left than at the last such gain, or when QEMU throttles the guest
+ * further. It diverges if it has not gained for VM_PROGRESS_TIMEOUT_S and for three passes over the
+ * remaining memory.
  */
 #ifndef VMTWIN_RA_VM_MOVE_PROGRESS_H
 #define VMTWIN_RA_VM_MOVE_PROGRESS_H
 
 #include <stdint.h>
 
-#define VM_PATIENCE_S 30
+#define VM_PROGRESS_TIMEOUT_S 30
 
 /* QEMU's statistics, with amounts in bytes. All are 0 until QEMU sends. */
 struct vm_figures {
@@ -26,14 +27,14 @@ struct vm_figures {
 struct vm_progress {
 	uint64_t start_s; /* for the other host to start its QEMU */
 	struct vm_figures last;
-	uint64_t looked_ms;
+	uint64_t polled_ms;
 	uint64_t sent_ms;	     /* when a byte was last sent, or the move began */
 	uint64_t gain_ms, gain_sent; /* when the end last came nearer, and what was sent by then */
 	/*
 	 * The bytes left: the lowest at the start of a round that gained, and the highest since
 	 * then.
 	 */
-	uint64_t least, most;
+	uint64_t min_left, max_left;
 };
 
 enum vm_course {

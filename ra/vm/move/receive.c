@@ -32,7 +32,7 @@
 #define HANG_S 120 /* of libvirt or the mount: then this process ends, and with it the lock */
 #define KILL_MS 5000
 #define ASK_MS 1000
-#define LOOK_MS 50
+#define POLL_MS 50
 #define FOLLOW_S 60	 /* for Pacemaker to follow; then it is made to look, */
 #define FOLLOW_TRIES 600 /* once a second. A Pacemaker that starts later looks by itself */
 
@@ -49,8 +49,8 @@ static bool is_under_way(const void *ctx)
 {
 	const struct arrival *a = ctx;
 	struct vt_kv now;
-	vm_role_look(a->vm, &now);
-	return vm_role_says(&now, "move-id", vt_kv_get(&a->move, "move-id"));
+	vm_role_query(a->vm, &now);
+	return vm_role_reply_has(&now, "move-id", vt_kv_get(&a->move, "move-id"));
 }
 
 static bool goes_on(void *ctx)
@@ -66,8 +66,8 @@ static int check(const struct arrival *a, const char *host, struct vt_fail *fail
 {
 	char cpu[VM_CPU_TEXT];
 	const char *needed = vt_kv_get(&a->hello, "cpu"), *needs = vt_kv_get(&a->hello, "needs");
-	vm_live_cpu(cpu);
-	if (!vm_role_says(&a->hello, "domain", a->vm->domain) || !a->vm->config[0])
+	vm_host_cpu_model(cpu);
+	if (!vm_role_reply_has(&a->hello, "domain", a->vm->domain) || !a->vm->config[0])
 		return vt_fail(fail, -ENOTSUP, "the unit's file on %s names another domain", host);
 	if (needed && strcmp(needed, cpu) != 0)
 		return vt_fail(fail, -ENOTSUP,
@@ -132,10 +132,10 @@ static int prepare(struct arrival *a, struct vl_tunnel *tunnel, struct vt_fail *
 		vt_kv_add(&answer, "text", "on %s: %s", host, fail->text);
 	else if (fd < 0)
 		vt_kv_add(&answer, "text", "%s", fail->text);
-	else if (vm_role_says(&a->hello, "stream", "1") &&
+	else if (vm_role_reply_has(&a->hello, "stream", "1") &&
 		 vm_stream_prepare(&a->stream, a->vm->domain, vt_kv_get(&a->move, "move-id"), true))
 		vt_kv_add(&answer, "stream", "1");
-	vl_tunnel_say(tunnel, &answer, BEGIN_MS, &unsaid);
+	vl_tunnel_send(tunnel, &answer, BEGIN_MS, &unsaid);
 	return fd;
 }
 
@@ -151,7 +151,7 @@ static void carry(struct arrival *a, struct vl_tunnel *tunnel, int libvirt, stru
 		_exit(0);
 	}
 	vl_tunnel_close(&a->stream.tunnel);
-	vl_tunnel_carry(tunnel, libvirt, goes_on, a, ASK_MS, fail);
+	vl_tunnel_relay(tunnel, libvirt, goes_on, a, ASK_MS, fail);
 	vm_end_child(&child);
 }
 
@@ -159,7 +159,7 @@ static void serve(struct arrival *a, struct vt_fail *fail)
 {
 	struct vl_tunnel tunnel;
 	int fd = vm_role_tunnel(&a->move, is_under_way, a, &tunnel, fail);
-	if (fd == 0 && (fd = vl_tunnel_hear(&tunnel, &a->hello, BEGIN_MS, fail)) == 0)
+	if (fd == 0 && (fd = vl_tunnel_receive(&tunnel, &a->hello, BEGIN_MS, fail)) == 0)
 		fd = prepare(a, &tunnel, fail);
 	if (fd >= 0) {
 		carry(a, &tunnel, fd, fail);
@@ -186,7 +186,7 @@ static void wait_for_end(const struct arrival *a)
 	if (has_arrived(a->vm))
 		worker_ask(a->vm->unit, "move-take", VM_WORKER_MS, &reply, &fail);
 	while (is_under_way(a))
-		poll(NULL, 0, LOOK_MS);
+		poll(NULL, 0, POLL_MS);
 }
 
 /* True: the VM is here. Else nothing of it is left. */
@@ -196,13 +196,13 @@ static bool conclude(struct vm *vm)
 	struct vt_kv seen;
 	if (vm->dom)
 		vm_end_stranded(vm);
-	vm_role_look(vm, &seen);
-	if (vm_role_says(&seen, "role", "primary") && qemu_proc_find(vm->domain) > 0) {
+	vm_role_query(vm, &seen);
+	if (vm_role_reply_has(&seen, "role", "primary") && qemu_proc_find(vm->domain) > 0) {
 		trial_note_success(vm->unit);
-		vm_story(vm,
-			 "the VM is running here after a live move; it waited %ld ms for the "
-			 "mirror",
-			 vt_kv_long(&seen, "move-took-ms", 0));
+		vm_unit_log(vm,
+			    "the VM is running here after a live move; it waited %ld ms for the "
+			    "mirror",
+			    vt_kv_long(&seen, "move-took-ms", 0));
 		return true;
 	}
 	if (!vm->dom || virDomainIsActive(vm->dom) == 0 || virDomainDestroy(vm->dom) != 0)
@@ -218,20 +218,21 @@ static void wait_for_pacemaker(const struct arrival *a)
 	const char *const argv[] = {CRM_RESOURCE, "--refresh", "--resource", rsc, NULL};
 	pid_t qemu = qemu_proc_find(a->vm->domain);
 	for (int waited_s = 0;
-	     rsc && vm_is_unsettled(a->vm) && qemu_proc_find(a->vm->domain) == qemu; waited_s++) {
+	     rsc && vm_has_unfinished_move(a->vm) && qemu_proc_find(a->vm->domain) == qemu;
+	     waited_s++) {
 		alarm(HANG_S);
 		if (waited_s == FOLLOW_S)
-			vm_story(a->vm,
-				 "the cluster has not followed the move for %d s, and is asked "
-				 "to look for the VM",
-				 FOLLOW_S);
+			vm_unit_log(a->vm,
+				    "the cluster has not followed the move for %d s, and is asked "
+				    "to look for the VM",
+				    FOLLOW_S);
 		if (waited_s >= FOLLOW_S && vt_run(argv, FOLLOW_S * 1000, NULL, 0) == 0)
 			return;
 		if (waited_s == FOLLOW_S + FOLLOW_TRIES) {
-			vm_story(a->vm,
-				 "the cluster does not answer; if it runs and does not know that "
-				 "the VM is here, run `pcs resource refresh %s`",
-				 rsc);
+			vm_unit_log(a->vm,
+				    "the cluster does not answer; if it runs and does not know "
+				    "that the VM is here, run `pcs resource refresh %s`",
+				    rsc);
 			return;
 		}
 		sleep(1);
@@ -243,14 +244,14 @@ void vm_receive(struct vm *vm)
 	struct arrival a = {.vm = vm, .stream = VM_NO_STREAM};
 	struct vt_fail fail = {.code = 0};
 	alarm(HANG_S);
-	vm_role_look(vm, &a.move);
-	if (!vm_role_says(&a.move, "move", "arrives") || !vt_kv_get(&a.move, "move-id"))
+	vm_role_query(vm, &a.move);
+	if (!vm_role_reply_has(&a.move, "move", "arrives") || !vt_kv_get(&a.move, "move-id"))
 		return;
-	a.handle = vm_role_await(vm, -1, BEGIN_MS, BEGIN_MS, &fail);
+	a.handle = vm_role_lock_move(vm, -1, BEGIN_MS, BEGIN_MS, &fail);
 	if (a.handle >= 0)
 		serve(&a, &fail);
 	if (!a.prepared) {
-		vm_story(vm, "the VM cannot move here live: %s", fail.text);
+		vm_unit_log(vm, "the VM cannot move here live: %s", fail.text);
 		vm_disconnect(vm, OCF_SUCCESS);
 		return;
 	}

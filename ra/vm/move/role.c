@@ -16,7 +16,7 @@
 #define KILL_MS 5000
 #define AGAIN_MS 100
 
-void vm_role_look(const struct vm *vm, struct vt_kv *seen)
+void vm_role_query(const struct vm *vm, struct vt_kv *seen)
 {
 	struct vt_fail fail = {.code = 0};
 	if (!vm->unit || worker_ask(vm->unit, "monitor", VM_WORKER_MS, seen, &fail) != 0)
@@ -35,7 +35,7 @@ static const char *word(const struct vt_kv *seen, const char *key)
 	return value ? value : "";
 }
 
-bool vm_role_says(const struct vt_kv *seen, const char *key, const char *value)
+bool vm_role_reply_has(const struct vt_kv *seen, const char *key, const char *value)
 {
 	return strcmp(word(seen, key), value) == 0;
 }
@@ -43,8 +43,8 @@ bool vm_role_says(const struct vt_kv *seen, const char *key, const char *value)
 bool vm_role_has_left(const struct vm *vm)
 {
 	struct vt_kv seen;
-	vm_role_look(vm, &seen);
-	return vm_role_says(&seen, "move-left", "1");
+	vm_role_query(vm, &seen);
+	return vm_role_reply_has(&seen, "move-left", "1");
 }
 
 int vm_role_tunnel(const struct vt_kv *seen, bool (*is_wanted)(const void *ctx), const void *ctx,
@@ -57,7 +57,7 @@ int vm_role_tunnel(const struct vt_kv *seen, bool (*is_wanted)(const void *ctx),
 	    .peer = word(seen, "move-peer"),
 	    .others = word(seen, "move-others"),
 	    .port = (uint16_t)vt_kv_long(seen, "move-port", 0),
-	    .listens = vm_role_says(seen, "move-listens", "1"),
+	    .listens = vm_role_reply_has(seen, "move-listens", "1"),
 	    .is_wanted = is_wanted,
 	    .ctx = ctx,
 	};
@@ -84,8 +84,8 @@ int vm_role_take(const struct vm *vm, bool expected, int limit_ms, struct vt_fai
 	struct vt_kv seen;
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	for (;; poll(NULL, 0, AGAIN_MS)) {
-		vm_role_look(vm, &seen);
-		if (vm_role_says(&seen, "role", "primary"))
+		vm_role_query(vm, &seen);
+		if (vm_role_reply_has(&seen, "role", "primary"))
 			return 0;
 		int rc = ask_vmtwind(vm, "promote", !expected, vt_ms_until(end_ns), fail);
 		bool may_change = rc == -EAGAIN || rc == -ECONNREFUSED;
@@ -98,10 +98,11 @@ void vm_role_end_stale(const struct vm *vm)
 {
 	struct vt_fail fail = {.code = 0};
 	struct vt_kv seen;
-	vm_role_look(vm, &seen);
-	if (vm_role_says(&seen, "role", "secondary") && vm_role_says(&seen, "move", "none") &&
-	    qemu_proc_find(vm->domain) > 0 && qemu_proc_kill(vm->domain, KILL_MS, &fail) == 0)
-		vm_story(vm, "a QEMU that the move has left on this host is ended");
+	vm_role_query(vm, &seen);
+	if (vm_role_reply_has(&seen, "role", "secondary") &&
+	    vm_role_reply_has(&seen, "move", "none") && qemu_proc_find(vm->domain) > 0 &&
+	    qemu_proc_kill(vm->domain, KILL_MS, &fail) == 0)
+		vm_unit_log(vm, "a QEMU that the move has left on this host is ended");
 }
 
 int vm_role_give(const struct vm *vm, int limit_ms, struct vt_fail *fail)
@@ -113,14 +114,15 @@ int vm_role_give(const struct vm *vm, int limit_ms, struct vt_fail *fail)
 	return rc == -ENOENT || rc == -ECONNREFUSED ? 0 : rc;
 }
 
-int vm_role_await(const struct vm *vm, int waits, int patience_ms, int limit_ms,
-		  struct vt_fail *fail)
+int vm_role_lock_move(const struct vm *vm, int waits, int cancel_after_ms, int limit_ms,
+		      struct vt_fail *fail)
 {
-	uint64_t cancel_ns = vt_boottime_in_ms(patience_ms), end_ns = vt_boottime_in_ms(limit_ms);
+	uint64_t cancel_ns = vt_boottime_in_ms(cancel_after_ms),
+		 end_ns = vt_boottime_in_ms(limit_ms);
 	int handle;
 	while ((handle = vt_moving_begin(vm->unit)) == -EBUSY && vt_boottime_ns() < end_ns) {
-		char why[VT_HURRY_TEXT];
-		if (vt_boottime_ns() >= cancel_ns || vt_agent_hurried(waits, why))
+		char why[VT_EXPEDITE_TEXT];
+		if (vt_boottime_ns() >= cancel_ns || vt_agent_is_expedited(waits, why))
 			vt_moving_cancel(vm->unit);
 		poll(NULL, 0, AGAIN_MS);
 	}

@@ -16,9 +16,9 @@
  * Sends "monitor" to the unit's worker (docs/internals/CONTROL.md), and stores the reply in seen.
  * seen is empty if there is no reply.
  */
-void vm_role_look(const struct vm *vm, struct vt_kv *seen);
+void vm_role_query(const struct vm *vm, struct vt_kv *seen);
 /* Returns true if key has that value in the reply. A missing key counts as "". */
-bool vm_role_says(const struct vt_kv *seen, const char *key, const char *value);
+bool vm_role_reply_has(const struct vt_kv *seen, const char *key, const char *value);
 /*
  * Returns true if the role has moved to the other host with the VM, and Pacemaker has not followed
  * yet.
@@ -51,11 +51,11 @@ void vm_role_end_stale(const struct vm *vm);
 int vm_role_give(const struct vm *vm, int limit_ms, struct vt_fail *fail);
 /*
  * Takes the unit's move lock, waiting at most limit_ms while another agent moves the VM. That move
- * is cancelled after patience_ms, or when waits (a handle of base/report/stopping.h, or -1) is
+ * is cancelled after cancel_after_ms, or when waits (a handle of base/report/stopping.h, or -1) is
  * hurried. Returns a handle of base/report/moving.h, which holds the lock until it is closed, or a
  * negative errno with fail filled (-EBUSY on timeout).
  */
-int vm_role_await(const struct vm *vm, int waits, int patience_ms, int limit_ms,
-		  struct vt_fail *fail);
+int vm_role_lock_move(const struct vm *vm, int waits, int cancel_after_ms, int limit_ms,
+		      struct vt_fail *fail);
 
 #endif

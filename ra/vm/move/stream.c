@@ -62,11 +62,11 @@ void vm_stream_receive(struct vm_stream *s, const char *domain)
 	struct vt_kv begun;
 	struct ucred peer;
 	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-	if (vl_tunnel_hear(&s->tunnel, &begun, INT_MAX, &ignored) == 0 &&
+	if (vl_tunnel_receive(&s->tunnel, &begun, INT_MAX, &ignored) == 0 &&
 	    connect(fd, (struct sockaddr *)&s->at, sizeof s->at) == 0 &&
 	    getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &(socklen_t){sizeof peer}) == 0 &&
 	    peer.pid == qemu_proc_find(domain))
-		vl_tunnel_carry(&s->tunnel, fd, always, NULL, INT_MAX, &ignored);
+		vl_tunnel_relay(&s->tunnel, fd, always, NULL, INT_MAX, &ignored);
 	close(fd);
 }
 

@@ -8,16 +8,16 @@
 
 #define POLL_MS 200
 
-void vm_pause(const struct vm *vm, int ms)
+void vm_interruptible_sleep(const struct vm *vm, int ms)
 {
 	static int handle = -1; /* until the agent ends: what it was told holds for each pause */
-	char why[VT_HURRY_TEXT];
+	char why[VT_EXPEDITE_TEXT];
 	uint64_t end_ns = vt_boottime_in_ms(ms);
 	if (handle < 0 && ms > 0)
-		handle = vt_start_waits(VT_RUN_DIR, vm->unit);
+		handle = vt_start_announce_wait(VT_RUN_DIR, vm->unit);
 	for (int left_ms = ms; left_ms > 0; left_ms = vt_ms_until(end_ns)) {
-		if (vt_agent_hurried(handle, why)) {
-			vm_story(vm, "the start of the VM waits no longer: %s", why);
+		if (vt_agent_is_expedited(handle, why)) {
+			vm_unit_log(vm, "the start of the VM waits no longer: %s", why);
 			return;
 		}
 		poll(NULL, 0, left_ms < POLL_MS ? left_ms : POLL_MS);

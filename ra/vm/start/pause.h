@@ -9,6 +9,6 @@
  * Sleeps for ms milliseconds. It returns early, with a line in the unit's log, if another VM is
  * down and waits for the end of this start.
  */
-void vm_pause(const struct vm *vm, int ms);
+void vm_interruptible_sleep(const struct vm *vm, int ms);
 
 #endif

@@ -71,14 +71,15 @@ static char *fit_disks(const struct vm *vm, char *xml, const struct vm_saved *sa
 	struct vm_refusal refusal;
 	guard_doing(vm->note, "looking at the images in %s", vm->directory);
 	char *files = vm_volumes_as_files(vm, xml);
-	char *fitting = vm_disks_fit(files ? files : xml, vm->directory, vm_files_at(vm), saved,
-				     &changes, &refusal);
+	char *fitting = vm_disks_choose_images(files ? files : xml, vm->directory, vm_files_at(vm),
+					       saved, &changes, &refusal);
 	free(files);
 	if (fitting && changes.revert.disk[0])
-		vm_tell(vm, "notice",
-			"disk %s of domain %s is %s, as its definition says now; what the VM wrote "
-			"to %s is not used any more",
-			changes.revert.disk, vm->domain, changes.revert.to, changes.revert.from);
+		vm_log_to_both(vm, "notice",
+			       "disk %s of domain %s is %s, as its definition says now; what the "
+			       "VM wrote to %s is not used any more",
+			       changes.revert.disk, vm->domain, changes.revert.to,
+			       changes.revert.from);
 	if (fitting && changes.count == 0) {
 		free(fitting);
 		return xml;
@@ -87,11 +88,11 @@ static char *fit_disks(const struct vm *vm, char *xml, const struct vm_saved *sa
 	if (!fitting)
 		*code = vm_refuse(vm, &refusal);
 	for (unsigned i = 0; fitting && i < changes.count; i++)
-		vm_tell(vm, "warning",
-			"disk %s of domain %s is %s, which has newer data than %s, although %s "
-			"does not name it",
-			changes.change[i].disk, vm->domain, changes.change[i].to,
-			changes.change[i].from, vm->config);
+		vm_log_to_both(vm, "warning",
+			       "disk %s of domain %s is %s, which has newer data than %s, although "
+			       "%s does not name it",
+			       changes.change[i].disk, vm->domain, changes.change[i].to,
+			       changes.change[i].from, vm->config);
 	return fitting;
 }
 
@@ -107,7 +108,8 @@ static char *renew_genid(const struct vm *vm, char *xml)
 	char *renewed = eras ? vm_genid_renew(xml, d.log.era[eras - 1].id, vt_random_u64()) : NULL;
 	if (!renewed)
 		return xml;
-	vm_story(vm, "the VM gets a new generation id, because its disks may lack its last writes");
+	vm_unit_log(vm,
+		    "the VM gets a new generation id, because its disks may lack its last writes");
 	free(xml);
 	return renewed;
 }
@@ -146,8 +148,8 @@ static virDomainPtr define(struct vm *vm, virDomainPtr known, struct vm_saved *s
 	const char *name = virDomainGetName(dom);
 	if (!name || strcmp(name, vm->domain) != 0) {
 		*code = ocf_fail(OCF_ERR_ARGS,
-				 "%s describes the domain \"%s\", not \"%s\": correct the "
-				 "file or the parameter domain",
+				 "%s describes the domain \"%s\", not \"%s\": correct the file or "
+				 "the parameter domain",
 				 vm->config, name ? name : "?", vm->domain);
 		virDomainFree(dom);
 		return NULL;
@@ -178,18 +180,18 @@ static enum vm_seen wait_running(struct vm *vm, virDomainPtr dom, int limit_ms, 
 	}
 }
 
-static void tell_empty_drive(const struct vm *vm, const struct vm_medium *medium)
+static void log_empty_drive(const struct vm *vm, const struct vm_medium *medium)
 {
 	if (medium->path[0] != '/') {
-		vm_story(vm, "drive %s of the VM is empty, because its server does not answer",
-			 medium->drive);
+		vm_unit_log(vm, "drive %s of the VM is empty, because its server does not answer",
+			    medium->drive);
 		return;
 	}
-	vm_story(vm,
-		 "drive %s of the VM is empty, because %s %s on this host; when it is there: %s",
-		 medium->drive, medium->path, medium->hangs ? "does not answer" : "is missing",
-		 VT_SHELL("virsh", "change-media", vm->domain, medium->drive, medium->path,
-			  "--insert", "--live"));
+	vm_unit_log(vm,
+		    "drive %s of the VM is empty, because %s %s on this host; when it is there: %s",
+		    medium->drive, medium->path, medium->hangs ? "does not answer" : "is missing",
+		    VT_SHELL("virsh", "change-media", vm->domain, medium->drive, medium->path,
+			     "--insert", "--live"));
 }
 
 /* For this start only: libvirt's persistent definition, which the unit has too, stays as it is. */
@@ -197,7 +199,7 @@ static int create_changed(struct vm *vm, const char *xml, const struct vm_media 
 {
 	virDomainPtr dom = virDomainCreateXML(vm->conn, xml, 0);
 	for (unsigned i = 0; dom && i < missing->count; i++)
-		tell_empty_drive(vm, &missing->medium[i]);
+		log_empty_drive(vm, &missing->medium[i]);
 	if (!dom)
 		return -1;
 	virDomainFree(dom);
@@ -208,7 +210,8 @@ static int create_changed(struct vm *vm, const char *xml, const struct vm_media 
 static int create_fresh(struct vm *vm, virDomainPtr dom)
 {
 	struct vm_media missing = {.count = 0};
-	const struct vt_disks where = vt_volume_walk(vm->conn, vm->directory, vm_files_at(vm));
+	const struct vt_disks where =
+	    vt_disks_with_volumes(vm->conn, vm->directory, vm_files_at(vm));
 	char *xml = virDomainGetXMLDesc(dom, VM_INACTIVE);
 	char *without = xml ? vm_without_media(xml, where, &missing) : NULL;
 	char *watched = xml ? vm_guest_check_prepare(vm, without ? without : xml) : NULL;
@@ -242,21 +245,21 @@ static enum ocf_code create(struct vm *vm, virDomainPtr dom)
 		int left_ms = (int)(vm->start_interval * 1000);
 		enum vm_seen seen = wait_running(vm, dom, rc == 0 ? left_ms : 0, &note, &fail);
 		if (seen == VM_RUNNING || seen == VM_PAUSED) {
-			vm_story(vm, "the VM is started");
+			vm_unit_log(vm, "the VM is started");
 			vm_history_finish(vm, dom);
 			vm_checkpoints_verify(vm, dom);
 			return OCF_SUCCESS;
 		}
 		ocf_log(vm->run, "warning", "domain %s does not run yet (try %ld of %ld): %s",
 			vm->domain, try, vm->start_tries, fail.text[0] ? fail.text : note);
-		int pause_ms = vt_ms_until(next_ns), most_ms = ocf_ms_late(vm->run, START_SHARE);
+		int pause_ms = vt_ms_until(next_ns), max_ms = ocf_ms_late(vm->run, START_SHARE);
 		if (try < vm->start_tries)
-			vm_pause(vm, pause_ms < most_ms ? pause_ms : most_ms);
+			vm_interruptible_sleep(vm, pause_ms < max_ms ? pause_ms : max_ms);
 		if (ocf_ms_late(vm->run, START_SHARE) == 0)
 			break;
 	}
-	vm->failure_told = true;
-	vm_story(vm, "the VM does not start: %s", fail.text[0] ? fail.text : note);
+	vm->failure_logged = true;
+	vm_unit_log(vm, "the VM does not start: %s", fail.text[0] ? fail.text : note);
 	char cause[TRIAL_REASON];
 	trial_reason(cause, fail.text[0] ? fail.text : note);
 	ocf_log(vm->run, "notice", "see /var/log/libvirt/qemu/%s.log", vm->domain);
@@ -274,11 +277,11 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 	vm->run = run;
 	vm->note = note;
 	drill_give_way(vm->domain);
-	if (vm_connect_patiently(vm, &fail) != 0)
+	if (vm_connect_with_retries(vm, &fail) != 0)
 		return ocf_fail(OCF_ERR_GENERIC, "can't start domain %s: %s", vm->domain,
 				fail.text);
 	vm_end_stranded(vm);
-	enum vm_seen seen = vm_look_closely(vm, &dom, &what, &fail);
+	enum vm_seen seen = vm_query_detailed_state(vm, &dom, &what, &fail);
 	if (seen == VM_UNKNOWN)
 		return ocf_fail(OCF_ERR_GENERIC, "can't start domain %s: %s", vm->domain,
 				fail.text);
@@ -286,7 +289,7 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 		return ocf_fail(OCF_ERR_GENERIC, "domain %s is active but %s; stop it first",
 				vm->domain, what);
 	if (seen == VM_RUNNING || seen == VM_PAUSED || seen == VM_IN_JOB || seen == VM_FULL) {
-		vm_settle(vm, dom);
+		vm_finish_live_move(vm, dom);
 		return OCF_SUCCESS;
 	}
 	enum ocf_code refused = vm_refuse_half_restored(vm);

@@ -10,9 +10,9 @@
 #include <string.h>
 
 #define POLL_MS 200
-#define LOOK_MS 1000   /* whether waiting still makes sense */
-#define WAKE_MS 10000  /* for libvirt and QEMU to resume a guest */
-#define SETTLE_MS 1000 /* a write that failed is tried again at once, and fails again */
+#define GIVE_UP_POLL_MS 1000 /* whether waiting still makes sense */
+#define WAKE_MS 10000	     /* for libvirt and QEMU to resume a guest */
+#define SETTLE_MS 1000	     /* a write that failed is tried again at once, and fails again */
 
 /* ---- requests -------------------------------------------------------------------------------- */
 
@@ -63,7 +63,7 @@ static void begin(struct request *r, virDomainPtr dom)
 }
 
 /* A refusal is logged once, not every few seconds. */
-static void tell_refusal(const struct vm *vm, struct asking *a)
+static void log_refusal(const struct vm *vm, struct asking *a)
 {
 	if (a->first.under_way || strcmp(a->first.refusal, a->refusal) == 0)
 		return;
@@ -77,7 +77,7 @@ static void ask(struct vm *vm, struct asking *a, virDomainPtr dom)
 {
 	a->count++;
 	guard_doing(vm->note, "asking domain %s to shut down (request %ld)", vm->domain, a->count);
-	tell_refusal(vm, a);
+	log_refusal(vm, a);
 	if (!a->first.under_way)
 		begin(&a->first, dom);
 	else if (!a->button.under_way)
@@ -161,7 +161,8 @@ enum vm_seen vm_wake(struct vm *vm, virDomainPtr dom, int limit_ms, const char *
 }
 
 static enum vm_seen ask_until(struct vm *vm, struct asking *a, virDomainPtr dom,
-			      const struct vm_patience *p, const char **what, struct vt_fail *fail)
+			      const struct vm_shutdown_limits *p, const char **what,
+			      struct vt_fail *fail)
 {
 	uint64_t begun_ns = vt_boottime_ns(), end_ns = vt_boottime_in_ms(p->limit_ms);
 	uint64_t next_ns = 0;
@@ -175,11 +176,12 @@ static enum vm_seen ask_until(struct vm *vm, struct asking *a, virDomainPtr dom,
 			next_ns = vt_boottime_in_ms(vm->stop_interval * 1000);
 		}
 		int wait_ms = vt_ms_until(next_ns < end_ns ? next_ns : end_ns);
-		seen = vm_wait_off(vm, dom, wait_ms < LOOK_MS ? wait_ms : LOOK_MS, what, fail);
+		seen = vm_wait_off(vm, dom, wait_ms < GIVE_UP_POLL_MS ? wait_ms : GIVE_UP_POLL_MS,
+				   what, fail);
 		if (may_end_itself(seen) && p->give_up(vm, p, fail))
 			return seen;
 	}
-	tell_refusal(vm, a);
+	log_refusal(vm, a);
 	if (may_end_itself(seen))
 		vt_fail(fail, -ETIMEDOUT,
 			"it was asked %ld times to shut down, but did not do so within %llu s%s%s",
@@ -189,7 +191,7 @@ static enum vm_seen ask_until(struct vm *vm, struct asking *a, virDomainPtr dom,
 	return seen;
 }
 
-enum vm_seen vm_shut_down(struct vm *vm, virDomainPtr dom, const struct vm_patience *patience,
+enum vm_seen vm_shut_down(struct vm *vm, virDomainPtr dom, const struct vm_shutdown_limits *limits,
 			  const char **what, struct vt_fail *fail)
 {
 	vm->asking = calloc(1, sizeof *vm->asking);
@@ -198,5 +200,5 @@ enum vm_seen vm_shut_down(struct vm *vm, virDomainPtr dom, const struct vm_patie
 		return VM_RUNNING;
 	}
 	vm->asking->button.button = true;
-	return ask_until(vm, vm->asking, dom, patience, what, fail);
+	return ask_until(vm, vm->asking, dom, limits, what, fail);
 }

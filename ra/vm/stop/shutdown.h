@@ -7,11 +7,12 @@
 
 #define VM_HANG_MS 120000 /* a call of libvirt without an answer for so long will not get one */
 
-struct vm_patience {
+struct vm_shutdown_limits {
 	int limit_ms; /* for the whole shutdown */
 	int shown;    /* the stop's handle of base/report/stopping.h */
 	/* Is called every second. Returns true, with the reason in fail, to end the wait. */
-	bool (*give_up)(const struct vm *vm, const struct vm_patience *p, struct vt_fail *fail);
+	bool (*give_up)(const struct vm *vm, const struct vm_shutdown_limits *p,
+			struct vt_fail *fail);
 };
 
 /*
@@ -19,7 +20,7 @@ struct vm_patience {
  * domain's last state, which *what describes. If the guest still runs, fail says why the wait has
  * ended.
  */
-enum vm_seen vm_shut_down(struct vm *vm, virDomainPtr dom, const struct vm_patience *patience,
+enum vm_seen vm_shut_down(struct vm *vm, virDomainPtr dom, const struct vm_shutdown_limits *limits,
 			  const char **what, struct vt_fail *fail);
 /*
  * Resumes a paused guest or wakes a sleeping one, so that it can receive a shutdown request. Waits

@@ -24,17 +24,17 @@
 #include "ra/vm/storage/tpm.h"
 #include "ra/ocf/worker.h"
 
-#define DESTROY_SHARE 80    /* percent of the time limit at which destroy begins at the latest */
-#define END_SHARE 95	    /* percent of the time limit at which the wait for destroy ends */
-#define FAIL_HELD_MS 5000   /* for vmtwind's answer; at most a tenth of the time limit */
-#define ABSENT_PAUSE_MS 250 /* vmtwind is being restarted: asked again after this */
-#define FOLLOW_MS 2000	    /* for the saved definition, if there is that much time */
-#define KILL_MS 2000	    /* for the death of a worker */
-#define END_QEMU_MS 60000   /* for QEMU's own end, without libvirt */
-#define SILENT_LOOKS 5	    /* without an answer of the worker, until the guest is given up */
-#define LEAST_MS 15000	    /* a guest with a disk gets that, whatever waits for it */
-#define WAKE_LEAST_MS 3000  /* with less time a guest that is paused is not resumed any more */
-#define RECONNECT_MS 1000   /* libvirt is being restarted: connected again after this */
+#define DESTROY_SHARE 80      /* percent of the time limit at which destroy begins at the latest */
+#define END_SHARE 95	      /* percent of the time limit at which the wait for destroy ends */
+#define FAIL_HELD_MS 5000     /* for vmtwind's answer; at most a tenth of the time limit */
+#define ABSENT_PAUSE_MS 250   /* vmtwind is being restarted: asked again after this */
+#define FOLLOW_MS 2000	      /* for the saved definition, if there is that much time */
+#define KILL_MS 2000	      /* for the death of a worker */
+#define END_QEMU_MS 60000     /* for QEMU's own end, without libvirt */
+#define MAX_SILENT_POLLS 5    /* without an answer of the worker, until the guest is given up */
+#define SHUTDOWN_MIN_MS 15000 /* a guest with a disk gets that, whatever waits for it */
+#define WAKE_MIN_MS 3000      /* with less time a guest that is paused is not resumed any more */
+#define RECONNECT_MS 1000     /* libvirt is being restarted: connected again after this */
 
 static int fail_held_ms(const struct vm *vm)
 {
@@ -116,10 +116,10 @@ static bool disk_is_gone(const struct vm *vm, struct vt_fail *fail)
 {
 	const char *why = "";
 	enum vm_disk_state disk = VM_DISK_SILENT;
-	for (int i = 0; i < SILENT_LOOKS && disk == VM_DISK_SILENT; i++) {
+	for (int i = 0; i < MAX_SILENT_POLLS && disk == VM_DISK_SILENT; i++) {
 		if (polite_ms_left(vm) < 2 * fail_held_ms(vm))
 			return false; /* its time is nearly over anyway */
-		disk = vm_disk_look(vm, fail_held_ms(vm), &why);
+		disk = vm_disk_query_state(vm, fail_held_ms(vm), &why);
 	}
 	if (disk != VM_DISK_WORKS)
 		vt_fail(fail, -EIO, "its disk no longer works: %s", why);
@@ -127,20 +127,21 @@ static bool disk_is_gone(const struct vm *vm, struct vt_fail *fail)
 }
 
 /* This VM or another one is down until this stop ends. Most guests that obey have ended after
- * LEAST_MS. */
+ * SHUTDOWN_MIN_MS. */
 static bool is_hurried(const struct vm *vm, int shown, struct vt_fail *fail)
 {
-	char why[VT_HURRY_TEXT];
+	char why[VT_EXPEDITE_TEXT];
 	bool hung = vm_guest_has_hung(vm);
-	if ((!hung && !vt_agent_hurried(shown, why)) ||
-	    vt_boottime_ns() - vm->run->started_ns < LEAST_MS * VT_NS_PER_MS)
+	if ((!hung && !vt_agent_is_expedited(shown, why)) ||
+	    vt_boottime_ns() - vm->run->started_ns < SHUTDOWN_MIN_MS * VT_NS_PER_MS)
 		return false;
 	vt_fail(fail, -ECANCELED, "its guest can't be given more time: %s",
 		hung ? "it hangs" : why);
 	return true;
 }
 
-static bool must_give_up(const struct vm *vm, const struct vm_patience *p, struct vt_fail *fail)
+static bool must_give_up(const struct vm *vm, const struct vm_shutdown_limits *p,
+			 struct vt_fail *fail)
 {
 	return is_hurried(vm, p->shown, fail) || disk_is_gone(vm, fail);
 }
@@ -208,30 +209,31 @@ static enum vm_seen end_domain(struct vm *vm, virDomainPtr dom, enum vm_seen see
 			       int shown, const char **what, struct vt_fail *fail)
 {
 	int limit_ms = polite_ms_left(vm);
-	if (!no_disk && limit_ms >= WAKE_LEAST_MS && (seen == VM_PAUSED || vm_has_io_error(dom)) &&
+	if (!no_disk && limit_ms >= WAKE_MIN_MS && (seen == VM_PAUSED || vm_has_io_error(dom)) &&
 	    may_wake(vm, dom)) {
-		vm_story(vm, "the VM is %s; it is resumed, so that its guest can shut down", *what);
+		vm_unit_log(vm, "the VM is %s; it is resumed, so that its guest can shut down",
+			    *what);
 		seen = vm_wake(vm, dom, limit_ms / 2, what, fail);
 	}
-	const struct vm_patience patience = {.limit_ms = polite_ms_left(vm),
-					     .shown = shown,
-					     .give_up = must_give_up};
+	const struct vm_shutdown_limits limits = {.limit_ms = polite_ms_left(vm),
+						  .shown = shown,
+						  .give_up = must_give_up};
 	if (!no_disk && (seen == VM_RUNNING || seen == VM_IN_JOB)) {
 		vt_stop_set_left(shown, guest_ms_left(vm));
-		vm_story(vm,
-			 "the cluster stops the VM: its guest has %ld s to shut down; to stop it "
-			 "at once: %s",
-			 guest_ms_left(vm) / 1000, VT_SHELL("virsh", "destroy", vm->domain));
-		seen = vm_shut_down(vm, dom, &patience, what, fail);
+		vm_unit_log(vm,
+			    "the cluster stops the VM: its guest has %ld s to shut down; to stop "
+			    "it at once: %s",
+			    guest_ms_left(vm) / 1000, VT_SHELL("virsh", "destroy", vm->domain));
+		seen = vm_shut_down(vm, dom, &limits, what, fail);
 	}
 	if (seen == VM_UNKNOWN)
 		return seen; /* libvirt is lost, not the guest: no reason to use force */
 	if (!vm_is_active(seen)) {
-		vm_story(vm, "the VM is %s", *what);
+		vm_unit_log(vm, "the VM is %s", *what);
 		return seen;
 	}
-	vm_story(vm, "the VM is stopped by force: it is %s%s%s", *what,
-		 fail->text[0] ? ", and " : "", fail->text);
+	vm_unit_log(vm, "the VM is stopped by force: it is %s%s%s", *what,
+		    fail->text[0] ? ", and " : "", fail->text);
 	ocf_log(vm->run, "warning",
 		"domain %s is %s; destroying it without a shutdown of its guest%s%s", vm->domain,
 		*what, fail->text[0] ? ": " : "", fail->text);
@@ -240,7 +242,7 @@ static enum vm_seen end_domain(struct vm *vm, virDomainPtr dom, enum vm_seen see
 	fail_held(vm);
 	seen = destroy(vm, dom, what, fail);
 	if (seen != VM_UNKNOWN && !vm_is_active(seen))
-		vm_story(vm, "the VM is %s", *what);
+		vm_unit_log(vm, "the VM is %s", *what);
 	return seen;
 }
 
@@ -253,12 +255,12 @@ static enum ocf_code try_stop(struct vm *vm, int shown, bool *again)
 	virDomainPtr dom;
 	*again = false;
 	guard_alive(vm->note, VM_HANG_MS);
-	int rc = vm_connect_patiently(vm, &fail);
+	int rc = vm_connect_with_retries(vm, &fail);
 	if (rc == -ENOENT)
 		return stop_process(vm, &fail);
 	if (rc != 0)
 		return ocf_fail(OCF_ERR_GENERIC, "can't stop domain %s: %s", vm->domain, fail.text);
-	enum vm_seen seen = vm_look(vm, &dom, &what, &fail);
+	enum vm_seen seen = vm_query_state(vm, &dom, &what, &fail);
 	if (seen == VM_UNKNOWN)
 		return ocf_fail(OCF_ERR_GENERIC, "can't stop domain %s: %s", vm->domain, fail.text);
 	bool was_active = vm_is_active(seen), no_disk = was_active && disk_is_gone(vm, &fail);
@@ -309,8 +311,8 @@ enum ocf_code vm_stop(struct vm *vm)
 	enum ocf_code code = guard_run(vm->run, VM_GUARD_SHARE, stop, vm);
 	if (code != OCF_SUCCESS)
 		return code;
-	vm_quiesce_tidy(vm->unit, NULL);
+	vm_quiesce_clean_up(vm->unit, NULL);
 	vm_crash_is_kept(vm, NULL); /* the next crash counts anew */
-	vm_excuse_redeem(vm);
+	vm_discount_marked_failure(vm);
 	return code;
 }

@@ -135,7 +135,7 @@ static bool holds_dead_file(pid_t qemu, int limit_ms)
 	return vt_child_finish(pid, limit_ms) == 1;
 }
 
-enum vm_disk_state vm_disk_look(const struct vm *vm, int limit_ms, const char **why)
+enum vm_disk_state vm_disk_query_state(const struct vm *vm, int limit_ms, const char **why)
 {
 	if (!vm->unit)
 		return VM_DISK_WORKS;

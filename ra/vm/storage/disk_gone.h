@@ -19,6 +19,6 @@ enum vm_disk_state {
  * most limit_ms, whatever hangs. Unless the disk works, *why is a static text that says what is
  * wrong.
  */
-enum vm_disk_state vm_disk_look(const struct vm *vm, int limit_ms, const char **why);
+enum vm_disk_state vm_disk_query_state(const struct vm *vm, int limit_ms, const char **why);
 
 #endif

@@ -13,19 +13,18 @@ void vm_states_keep(const struct vm *vm, const struct vm_states *states)
 	char replaced[VM_SPARE_PATH];
 	for (unsigned i = 0; i < states->count; i++) {
 		const char *path = states->path[i];
-		int rc = vm_spare_keep(vm->directory, path, replaced);
+		int rc = vm_spare_update(vm->directory, path, replaced);
 		if (replaced[0])
-			vm_story(
-			    vm,
-			    "the VM's TPM was deleted, and another state was put in its place; "
-			    "the old one is kept as %s. To return to it, stop the VM and copy it "
-			    "to %s",
-			    replaced, path);
+			vm_unit_log(vm,
+				    "the VM's TPM was deleted, and another state was put in its "
+				    "place; the old one is kept as %s. To return to it, stop the "
+				    "VM and copy it to %s",
+				    replaced, path);
 		if (rc < 0)
-			vm_story(vm,
-				 "can't copy %s to %s/" VM_SPARE_DIR ": %s; if it is deleted, its "
-				 "last changes are lost",
-				 path, vm->directory, strerror(-rc));
+			vm_unit_log(vm,
+				    "can't copy %s to %s/" VM_SPARE_DIR
+				    ": %s; if it is deleted, its last changes are lost",
+				    path, vm->directory, strerror(-rc));
 	}
 }
 
@@ -46,10 +45,9 @@ static enum ocf_code restore(const struct vm *vm, const char *path, const struct
 		return ocf_fail(vt_path_inside(path, vm->directory) ? OCF_ERR_CONFIGURED
 								    : OCF_ERR_GENERIC,
 				"the VM's TPM or NVRAM is gone: %s is missing, and so is its copy "
-				"in "
-				"%s/" VM_SPARE_DIR
-				". Put it back from a backup, then: pcs resource "
-				"cleanup %s. To start the VM without it: vmtwin force-start %s",
+				"in %s/" VM_SPARE_DIR
+				". Put it back from a backup, then: pcs resource cleanup %s. To "
+				"start the VM without it: vmtwin force-start %s",
 				path, vm->directory, vm->run->instance, vm->unit);
 	int rc =
 	    missing || is_outdated(vm, path, saved) ? vm_spare_restore(vm->directory, path) : 0;
@@ -59,11 +57,13 @@ static enum ocf_code restore(const struct vm *vm, const char *path, const struct
 				"%s/" VM_SPARE_DIR ": %s",
 				path, vm->directory, strerror(-rc));
 	if (rc > 0)
-		vm_tell(vm, "notice",
-			"%s %s, and is restored from its copy in %s/" VM_SPARE_DIR "%s", path,
-			missing ? "was missing" : "was older than the other host's", vm->directory,
-			missing ? ""
-				: "; this host's first one is kept with the end " VT_TPM_REPLACED);
+		vm_log_to_both(vm, "notice",
+			       "%s %s, and is restored from its copy in %s/" VM_SPARE_DIR "%s",
+			       path, missing ? "was missing" : "was older than the other host's",
+			       vm->directory,
+			       missing ? ""
+				       : "; this host's first one is kept with the "
+					 "end " VT_TPM_REPLACED);
 	return OCF_SUCCESS;
 }
 

@@ -45,10 +45,10 @@ enum ocf_code vm_tpm_bind(struct vm *vm, virDomainPtr dom)
 				"domain %s is not started, because it would find another TPM: %s",
 				vm->domain, fail.text);
 	if (rc > 0)
-		vm_story(vm,
-			 "the state of the VM's TPM is mirrored from now on: it was copied "
-			 "from " VT_TPM_LIBVIRT "/%s to %s/" VT_TPM_DIR,
-			 uuid, vm->directory);
+		vm_unit_log(vm,
+			    "the state of the VM's TPM is mirrored from now on: it was copied "
+			    "from " VT_TPM_LIBVIRT "/%s to %s/" VT_TPM_DIR,
+			    uuid, vm->directory);
 	return OCF_SUCCESS;
 }
 

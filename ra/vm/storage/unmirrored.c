@@ -5,8 +5,8 @@
 
 #include "vm/domain/outside.h"
 
-void vm_unmirrored_tell(const struct vm *vm, const char *live, const struct vm_saved *saved,
-			char disk[VM_DISK_NAME])
+void vm_unmirrored_report(const struct vm *vm, const char *live, const struct vm_saved *saved,
+			  char disk[VM_DISK_NAME])
 {
 	const struct vm_disk *found = vm_saved_outside(saved);
 	DEF_AUTO struct def_vm def = def_read(found ? live : NULL);
@@ -14,9 +14,9 @@ void vm_unmirrored_tell(const struct vm *vm, const char *live, const struct vm_s
 	if (!vm->unit || !found || !def.live)
 		return;
 	snprintf(disk, VM_DISK_NAME, "%s", found->target);
-	vm_story(vm,
-		 "disk %s of the VM is not mirrored: %s is not in the unit's directory, and the "
-		 "other host does not start the VM without it; `vmtwin status %s` has the command "
-		 "that brings it in",
-		 found->target, found->outside, vm->unit);
+	vm_unit_log(vm,
+		    "disk %s of the VM is not mirrored: %s is not in the unit's directory, and the "
+		    "other host does not start the VM without it; `vmtwin status %s` has the "
+		    "command that brings it in",
+		    found->target, found->outside, vm->unit);
 }

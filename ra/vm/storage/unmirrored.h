@@ -12,7 +12,7 @@
  * Names the first disk that is not mirrored in the unit's log, and writes its target to disk, or ""
  * if all are mirrored. live is the VM's live XML, and saved has the records made from it.
  */
-void vm_unmirrored_tell(const struct vm *vm, const char *live, const struct vm_saved *saved,
-			char disk[VM_DISK_NAME]);
+void vm_unmirrored_report(const struct vm *vm, const char *live, const struct vm_saved *saved,
+			  char disk[VM_DISK_NAME]);
 
 #endif

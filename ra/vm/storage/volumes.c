@@ -34,7 +34,7 @@ char *vm_volumes_as_files(const struct vm *vm, const char *xml)
 			any = turn_to_file(vm, image) || any;
 	if (virConnectIsAlive(vm->conn) != 1) /* a volume in the unit would seem not to be */
 		return NULL;
-	return any ? vm_disks_print(def.doc) : strdup(xml);
+	return any ? vm_disks_format_xml(def.doc) : strdup(xml);
 }
 
 void vm_volumes_prepare(const struct vm *vm, const char *xml)
@@ -52,8 +52,8 @@ void vm_volumes_prepare(const struct vm *vm, const char *xml)
 		guard_doing(vm->note, "refreshing the storage pool %s", name);
 		if ((virStoragePoolIsActive(pool) == 1 ? virStoragePoolRefresh(pool, 0)
 						       : virStoragePoolCreate(pool, 0)) != 0)
-			vm_tell(vm, "warning", "can't refresh the storage pool %s: %s", name,
-				virGetLastErrorMessage());
+			vm_log_to_both(vm, "warning", "can't refresh the storage pool %s: %s", name,
+				       virGetLastErrorMessage());
 		virStoragePoolFree(pool);
 	}
 }

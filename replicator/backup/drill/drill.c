@@ -12,7 +12,7 @@
 #include "backup/drill/internal.h"
 #include "backup/drill/rules.h"
 
-#define LOOK_MS 200
+#define POLL_MS 200
 #define LIBVIRT_S 300 /* for its start and its end together */
 #define KILL_MS 10000
 
@@ -28,13 +28,13 @@ static void on_signal(int number)
 }
 
 /* 0: it may go on. */
-static int look(struct drill *d, uint64_t end_ns)
+static int check_may_continue(struct drill *d, uint64_t end_ns)
 {
 	char why[DRILL_WHY];
 	struct vt_space space;
 	if (interrupted)
 		return vt_fail(&d->end, -EINTR, "it was interrupted");
-	if (drill_is_ended(d->unit, why))
+	if (drill_end_is_requested(d->unit, why))
 		return vt_fail(&d->end, -ECANCELED, "%s", why);
 	if (drill_place_bytes(d->unit) > d->limit_bytes)
 		return vt_fail(&d->end, -EFBIG,
@@ -57,22 +57,22 @@ static void supervise(struct drill *d, pid_t child)
 	uint64_t end_ns = vt_boottime_in_ms(limit_s * 1000);
 	struct pollfd p[] = {{.fd = vt_pidfd_open(child), .events = POLLIN},
 			     {.fd = d->end_fd, .events = POLLIN}};
-	while (look(d, end_ns) == 0 && poll(p, 2, LOOK_MS) <= 0)
+	while (check_may_continue(d, end_ns) == 0 && poll(p, 2, POLL_MS) <= 0)
 		;
 	if (p[1].revents)
 		vt_fail(&d->end, -ESTALE, "the program that serves its files has ended");
-	vt_child_kill(child, LOOK_MS);
+	vt_child_kill(child, POLL_MS);
 	close(p[0].fd);
 	/* It is killed again and again, because libvirt may still be starting it. */
 	for (end_ns = vt_boottime_in_ms(KILL_MS);
-	     drill_qemu(d->unit) > 0 && vt_boottime_ns() < end_ns; poll(NULL, 0, LOOK_MS))
+	     drill_qemu(d->unit) > 0 && vt_boottime_ns() < end_ns; poll(NULL, 0, POLL_MS))
 		drill_kill(d->unit);
 }
 
 void drill_run(struct drill *d)
 {
 	struct sigaction before[SIGNALS];
-	if (look(d, UINT64_MAX) < 0)
+	if (check_may_continue(d, UINT64_MAX) < 0)
 		return;
 	struct drill *shared = vt_child_memory(sizeof *d);
 	if (!shared) {
@@ -92,7 +92,7 @@ void drill_run(struct drill *d)
 	}
 	if (child > 0)
 		supervise(d, child);
-	drill_place_hide(d->unit);
+	drill_unmount_files(d->unit);
 	d->judged = shared->judged;
 	d->outcome = shared->outcome;
 	if (d->end.code == 0)

@@ -7,7 +7,7 @@
 
 #define DRILL_KEEP_S (24 * 3600)
 
-enum drill_news {
+enum drill_event {
 	DRILL_LEAVES_OUT, /* the disk that `text` names is left out of the drill */
 	DRILL_RUNS,
 	DRILL_HAS_RESULT, /* the result is known; reported only if the guest is kept */
@@ -23,12 +23,13 @@ struct drill {
 	uint64_t limit_bytes;		/* limit for the size of the overlays */
 	/* keep the guest running after the result, until it is ended or DRILL_KEEP_S is over */
 	bool keep;
-	void (*tell)(const struct drill *d, enum drill_news news,
-		     const char *text); /* reports progress; called in a child process */
+	void (*on_event)(const struct drill *d, enum drill_event event,
+			 const char *text); /* reports progress; called in a child process */
 	void *ctx;
 	/* Set by drill_run(): */
 	bool judged;
-	/* valid if `judged`. If outcome.picture is set, DRILL_PICTURE exists until drill_tidy() */
+	/* valid if `judged`. If outcome.picture is set, DRILL_PICTURE exists until drill_clean_up()
+	 */
 	struct vt_outcome outcome;
 	struct vt_fail end; /* why the drill ended early; code is 0 if it did not */
 };

@@ -50,7 +50,7 @@ static const char *mark_of(const char *unit, char out[PATH_MAX])
 	return out;
 }
 
-bool drill_is_ended(const char *unit, char why[DRILL_WHY])
+bool drill_end_is_requested(const char *unit, char why[DRILL_WHY])
 {
 	char mark[PATH_MAX];
 	ssize_t n = readlink(mark_of(unit, mark), why, DRILL_WHY - 1);

@@ -40,7 +40,7 @@ void drill_give_way(const char *domain);
  * Returns true if drill_end() has asked the unit's drill to end, and copies the reason to `why`,
  * which is "" otherwise. The drill itself calls this.
  */
-bool drill_is_ended(const char *unit, char why[DRILL_WHY]);
+bool drill_end_is_requested(const char *unit, char why[DRILL_WHY]);
 /* Removes the request that drill_end() has recorded, so that it does not end the next drill. */
 void drill_forget_end(const char *unit);
 

@@ -14,12 +14,12 @@
 #include "vm/trial/record.h"
 
 #define PING_S 5
-#define LOOK_MS 500
+#define POLL_MS 500
 
 /* libvirt logs an error for each question to an agent that has not opened its channel. */
 static bool agent_answers(virDomainPtr dom)
 {
-	DEF_AUTO struct def_vm def = def_ask(dom, 0);
+	DEF_AUTO struct def_vm def = def_query(dom, 0);
 	char *answer =
 	    def.agent_connected
 		? virDomainQemuAgentCommand(dom, "{\"execute\":\"guest-ping\"}", PING_S, 0)
@@ -57,7 +57,7 @@ static bool take_picture(const struct drill *d, virDomainPtr dom)
 static bool is_disturbed(struct drill *d, virConnectPtr conn)
 {
 	char why[DRILL_WHY];
-	if (drill_is_ended(d->unit, why))
+	if (drill_end_is_requested(d->unit, why))
 		vt_fail(&d->end, -ECANCELED, "%s", why);
 	else if (virConnectNumOfDomains(conn) < 0)
 		vt_fail(&d->end, -ECONNRESET, "libvirt does not answer any more");
@@ -68,10 +68,10 @@ static void judge(struct drill *d, const struct trial_launch *launch, virDomainP
 {
 	uint64_t begun_ns = vt_boottime_ns();
 	DEF_AUTO struct def_vm copy = def_of(launch->copy);
-	struct drill_sight s = {.has_channel = copy.has_agent};
+	struct drill_observation s = {.has_channel = copy.has_agent};
 	s.limit_s = d->limit_s ? d->limit_s : s.has_channel ? DRILL_AGENT_S : DRILL_NO_AGENT_S;
 	do {
-		poll(NULL, 0, LOOK_MS);
+		poll(NULL, 0, POLL_MS);
 		s.answers = s.has_channel && agent_answers(dom);
 		s.runs = virDomainIsActive(dom) == 1;
 		s.waited_s = (long)((vt_boottime_ns() - begun_ns) / VT_NS_PER_MS + 999) / 1000;
@@ -82,9 +82,9 @@ static void judge(struct drill *d, const struct trial_launch *launch, virDomainP
 
 static void keep(struct drill *d, virDomainPtr dom)
 {
-	d->tell(d, DRILL_HAS_RESULT, "");
+	d->on_event(d, DRILL_HAS_RESULT, "");
 	while (virDomainIsActive(dom) == 1)
-		poll(NULL, 0, LOOK_MS);
+		poll(NULL, 0, POLL_MS);
 	if (!is_disturbed(d, virDomainGetConnect(dom)))
 		vt_fail(&d->end, -ESHUTDOWN, "its guest is off");
 }
@@ -123,7 +123,7 @@ static void run(struct drill *d, struct trial_launch *launch)
 			vt_fail(&d->end, -EIO, "libvirt does not let its guest run");
 	} else {
 		offer_memory(d->unit);
-		d->tell(d, DRILL_RUNS, "");
+		d->on_event(d, DRILL_RUNS, "");
 		judge(d, launch, dom);
 		if (d->judged && d->keep)
 			keep(d, dom);
@@ -138,7 +138,7 @@ void drill_boot(struct drill *d)
 					      .directory = d->conf->directory,
 					      .nvram = drill_path(d->unit, "nvram.fd", nvram),
 					      .runs = true}};
-	if (vt_run_is_full())
+	if (vt_run_dir_is_full())
 		vt_fail(&d->end, -ENOSPC,
 			"/run is nearly full; `du -xh -d 2 /run` shows what fills it");
 	else if (trial_connect(&launch))

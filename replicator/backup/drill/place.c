@@ -38,7 +38,7 @@ int drill_place_make(const char *unit, struct vt_fail *fail)
  * QEMU's user may read neither a store nor a backup, and libvirt must not give it those files. With
  * overlayfs and metacopy, a new owner is only noted in memory. That tmpfs is too small for data.
  */
-int drill_place_show(const char *unit, const char *directory, struct vt_fail *fail)
+int drill_mount_files(const char *unit, const char *directory, struct vt_fail *fail)
 {
 	char at[DIR_PATH_MAX], upper[DIR_PATH_MAX], work[DIR_PATH_MAX], options[3 * DIR_PATH_MAX];
 	int lower =
@@ -70,12 +70,12 @@ static void unmount(const char *unit, const char *name)
 		;
 }
 
-void drill_place_hide(const char *unit)
+void drill_unmount_files(const char *unit)
 {
 	unmount(unit, DRILL_FILES);
 }
 
-int drill_place_lend(const char *unit, const char *path, uid_t user, struct vt_fail *fail)
+int drill_grant_read_access(const char *unit, const char *path, uid_t user, struct vt_fail *fail)
 {
 	char at[DIR_PATH_MAX];
 	size_t root_len = strlen(drill_path(unit, DRILL_FILES, at));
@@ -98,25 +98,25 @@ uint64_t drill_place_bytes(const char *unit)
 	return bytes;
 }
 
-void drill_tidy(const char *unit)
+void drill_clean_up(const char *unit)
 {
 	char path[DIR_PATH_MAX], name[DRILL_NAME], uuid[TRIAL_UUID];
 	struct vt_fail ignored;
 	drill_kill(unit);
 	if (vt_tpm_place(path, trial_uuid(drill_name(unit, name), uuid)) == 0)
 		dir_remove_tree(path, &ignored);
-	drill_place_hide(unit);
+	drill_unmount_files(unit);
 	unmount(unit, DRILL_SOURCE);
 	dir_remove_tree(drill_path(unit, "", path), &ignored);
 }
 
-void drill_tidy_all(void)
+void drill_clean_up_all(void)
 {
 	VT_DIR_EACH (e, VT_DRILL_DIR) {
 		int task = vt_task_begin(e.name, VT_TASK_DRILL);
 		if (task < 0)
 			continue;
-		drill_tidy(e.name);
+		drill_clean_up(e.name);
 		close(task);
 	}
 }

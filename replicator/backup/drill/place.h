@@ -27,26 +27,26 @@ int drill_place_make(const char *unit, struct vt_fail *fail);
  * Mounts `directory` at DRILL_FILES with overlayfs, so that owners and modes can be changed there
  * while `directory` stays as it is. Returns 0, or a negative errno with a message in `fail`.
  */
-int drill_place_show(const char *unit, const char *directory, struct vt_fail *fail);
-/* Unmounts DRILL_FILES, if drill_place_show() has mounted it. */
-void drill_place_hide(const char *unit);
+int drill_mount_files(const char *unit, const char *directory, struct vt_fail *fail);
+/* Unmounts DRILL_FILES, if drill_mount_files() has mounted it. */
+void drill_unmount_files(const char *unit);
 /*
  * Lets `user` read the file `path`, a full path below DRILL_FILES, by making that user the owner of
  * the file and of its directories up to DRILL_FILES. Returns 0, or a negative errno with a message
  * in `fail`.
  */
-int drill_place_lend(const char *unit, const char *path, uid_t user, struct vt_fail *fail);
+int drill_grant_read_access(const char *unit, const char *path, uid_t user, struct vt_fail *fail);
 /* Returns the disk space that the overlays of the unit's drill occupy, in bytes. */
 uint64_t drill_place_bytes(const char *unit);
 /*
  * Kills the guest of the unit's drill, and removes the drill's mounts, directory and TPM state. It
  * does not enter any mount.
  */
-void drill_tidy(const char *unit);
+void drill_clean_up(const char *unit);
 /*
- * Calls drill_tidy() for each drill whose command was killed, and leaves running drills alone. The
- * caller does not need to hold VT_TASK_DRILL.
+ * Calls drill_clean_up() for each drill whose command was killed, and leaves running drills alone.
+ * The caller does not need to hold VT_TASK_DRILL.
  */
-void drill_tidy_all(void);
+void drill_clean_up_all(void);
 
 #endif

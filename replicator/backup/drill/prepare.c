@@ -152,7 +152,8 @@ static void add_layer(struct making *m, const struct vt_layer *l, bool overlay)
 	}
 	m->image = m->image ? trial_add_backing(m->image, file, format)
 			    : trial_add_image(copy, l->disk->image.node, file, format);
-	if (file == own && drill_place_lend(m->drill->unit, file, m->launch->user, m->fail) == 0)
+	if (file == own &&
+	    drill_grant_read_access(m->drill->unit, file, m->launch->user, m->fail) == 0)
 		trial_keep_labels(copy, &m->launch->how, m->image);
 }
 
@@ -164,7 +165,7 @@ static void take_layer(struct making *m, const struct vt_layer *l)
 		return;
 	enum drill_use use = drill_use_of(l);
 	if (use == DRILL_LEAVE_OUT)
-		m->drill->tell(m->drill, DRILL_LEAVES_OUT, l->target);
+		m->drill->on_event(m->drill, DRILL_LEAVES_OUT, l->target);
 	else if (use == DRILL_MISSING)
 		vt_fail(m->fail, DRILL_BROKEN, "disk %s needs %s: %s", l->target, l->name,
 			strerror(l->error));
@@ -198,7 +199,7 @@ int drill_prepare(const struct drill *d, struct trial_launch *launch, struct vt_
 	if (vm_is_half_restored(d->files))
 		return vt_fail(fail, -EBUSY,
 			       "a restore is under way or half done; finish it first");
-	char *xml = drill_place_show(d->unit, d->files, fail) == 0 ? read_definition(&m) : NULL;
+	char *xml = drill_mount_files(d->unit, d->files, fail) == 0 ? read_definition(&m) : NULL;
 	if (!xml)
 		return fail->code;
 	DEF_AUTO struct def_vm def = def_read(xml);
@@ -208,11 +209,13 @@ int drill_prepare(const struct drill *d, struct trial_launch *launch, struct vt_
 	if (check_memory(&m, &def) < 0 || copy_boot_files(&m, &def) < 0 ||
 	    copy_states(&m, &def) < 0)
 		return fail->code;
-	if (!trial_fit(launch, &def))
+	if (!trial_build_definition(launch, &def))
 		return vt_fail(fail, -ENOMEM, "out of memory");
-	const struct vt_disks where = vt_volume_walk(launch->conn, d->conf->directory, m.files);
+	const struct vt_disks where =
+	    vt_disks_with_volumes(launch->conn, d->conf->directory, m.files);
 	/* S14: also what the copy does without. */
-	for (const struct vm_lack *l = vm_lacks(&def, where, &m.saved); l; l = l->next)
+	for (const struct vm_missing_file *l = vm_find_missing_files(&def, where, &m.saved); l;
+	     l = l->next)
 		if (l->place == VT_IN_UNIT)
 			return vt_fail(fail, DRILL_BROKEN, "%s needs %s: %s", l->of, l->name,
 				       strerror(l->error));

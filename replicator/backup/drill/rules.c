@@ -14,7 +14,7 @@ enum drill_use drill_use_of(const struct vt_layer *l)
 	/* The firmware would pass over a broken disk, and the agent of a live CD would answer. */
 	if (top && ((!ours && (written || !is_file)) || l->disk->drive))
 		return DRILL_LEAVE_OUT;
-	if (vm_lacks_layer(l))
+	if (vm_needed_layer_is_missing(l))
 		return DRILL_MISSING;
 	/* QEMU would open a data file by its name in the image. An overlay would keep in plain what
 	 * the VM encrypts. */
@@ -25,7 +25,7 @@ enum drill_use drill_use_of(const struct vt_layer *l)
 	return written ? DRILL_OVERLAY : DRILL_READ;
 }
 
-bool drill_judge(const struct drill_sight *s, struct vt_outcome *o)
+bool drill_judge(const struct drill_observation *s, struct vt_outcome *o)
 {
 	if (!s->answers && s->runs && s->waited_s < s->limit_s)
 		return false;

@@ -20,7 +20,7 @@ enum drill_use {
  */
 enum drill_use drill_use_of(const struct vt_layer *layer);
 
-struct drill_sight {
+struct drill_observation {
 	bool has_channel; /* the VM has a channel for a guest agent */
 	bool answers, runs;
 	long waited_s, limit_s;
@@ -29,7 +29,7 @@ struct drill_sight {
  * Decides the result of a boot from what has been observed. Returns false if it is too early to
  * say. Otherwise fills result, seconds and text of `outcome`, and returns true.
  */
-bool drill_judge(const struct drill_sight *sight, struct vt_outcome *outcome);
+bool drill_judge(const struct drill_observation *observed, struct vt_outcome *outcome);
 
 /* Returns the available host memory, in KiB, that a drill needs for a guest of guest_kib. */
 uint64_t drill_needs_kib(uint64_t guest_kib);

@@ -23,7 +23,7 @@
 #include "base/text/shell.h"
 #include "protocol/link/link.h"
 
-#define LOOK_MS 1000
+#define POLL_MS 1000
 #define STOP_MS 3000
 #define NICE 19
 #define IOPRIO_LOWEST                                                              \
@@ -191,7 +191,7 @@ static int attend(const struct engine_call *c, const char *name, struct vt_fail 
 	uint64_t work = UINT64_MAX, end_ns = 0;
 	if (pidfd < 0)
 		return vt_fail(fail, -errno, "cannot wait for %s: %s", name, strerror(errno));
-	while (rc == 0 && !ends_within(pidfd, LOOK_MS)) {
+	while (rc == 0 && !ends_within(pidfd, POLL_MS)) {
 		uint64_t now = work_of(c->pid, conf->patience_s);
 		if (now != work)
 			end_ns = vt_boottime_in_ms(patience_s * 1000L);
@@ -203,13 +203,14 @@ static int attend(const struct engine_call *c, const char *name, struct vt_fail 
 				     name, patience_s, backup_host_name(),
 				     conf->engine == BACKUP_COMMAND ? "its target" : conf->shown);
 		else if (tick)
-			rc = tick->look(tick->ctx, fail);
+			rc = tick->on_tick(tick->ctx, fail);
 	}
 	close(pidfd);
 	return rc;
 }
 
-const char *const *engine_with_ids(const char *words[ENGINE_WORDS_MAX], const struct said_ids *ids)
+const char *const *engine_with_ids(const char *words[ENGINE_WORDS_MAX],
+				   const struct object_ids *ids)
 {
 	size_t count = 0;
 	while (words[count])
@@ -230,20 +231,21 @@ static int judge(const struct engine_call *c, const char *name, struct vt_fail *
 	waitpid(c->pid, &status, 0);
 	if (status == 0)
 		return 0;
-	char *said = engine_text(c->errors);
-	int rc = said_failure(&c->repository->conf, backup_host_name(),
-			      VT_WORD("%s has ended with %s %d", name,
-				      WIFEXITED(status) ? "exit code" : "signal",
-				      WIFEXITED(status) ? WEXITSTATUS(status) : WTERMSIG(status)),
-			      said ? said : "", fail);
-	free(said);
+	char *stderr_text = engine_text(c->errors);
+	int rc = output_explain_failure(&c->repository->conf, backup_host_name(),
+					VT_WORD("%s has ended with %s %d", name,
+						WIFEXITED(status) ? "exit code" : "signal",
+						WIFEXITED(status) ? WEXITSTATUS(status)
+								  : WTERMSIG(status)),
+					stderr_text ? stderr_text : "", fail);
+	free(stderr_text);
 	return rc;
 }
 
 static int start(struct engine_call *c, const char *const *argv, int output)
 {
 	int self = vt_pidfd_open(getpid());
-	vt_keep_children();
+	vt_reset_sigchld();
 	c->pid = c->errors < 0 || self < 0
 		     ? -1
 		     : (pid_t)syscall(SYS_clone, namespaces_of(c) | SIGCHLD, 0, 0, 0, 0);
@@ -286,7 +288,7 @@ int engine_run(struct engine_call *c, struct vt_fail *fail)
 	argv[count] = c->role == ENGINE_WRITES && conf->engine == BACKUP_BORG ? wait : NULL;
 	const char *name =
 	    whole ? c->words[0] : VT_WORD("%s %s", backup_engine_names[conf->engine], c->words[0]);
-	int output = c->printed ? memfd_create("output", MFD_CLOEXEC) : -1;
+	int output = c->stdout_text ? memfd_create("output", MFD_CLOEXEC) : -1;
 	c->errors = memfd_create("errors", MFD_CLOEXEC);
 	rc = start(c, argv, conf->engine == BACKUP_COMMAND ? STDOUT_FILENO : output);
 	rc = rc < 0 ? vt_fail(fail, rc, "cannot start %s: %s", name, strerror(-rc))
@@ -295,10 +297,10 @@ int engine_run(struct engine_call *c, struct vt_fail *fail)
 		rc = judge(c, name, fail);
 	else if (rc < 0 && c->pid > 0)
 		engine_stop(c->pid, conf->engine == BACKUP_RESTIC ? SIGINT : SIGTERM);
-	if (c->said)
-		*c->said = engine_text(c->errors);
-	if (c->printed) {
-		*c->printed = engine_text(output);
+	if (c->stderr_text)
+		*c->stderr_text = engine_text(c->errors);
+	if (c->stdout_text) {
+		*c->stdout_text = engine_text(output);
 		close(output);
 	}
 	close(c->errors);

@@ -54,7 +54,7 @@ void files_pack_path(const char *repository, const char *id, char path[FILES_PAT
 	snprintf(path, FILES_PATH_MAX, "%s/data/%.2s/%s", repository, id, id);
 }
 
-int files_move_packs(const char *repository, const struct said_ids *packs, const char *folder)
+int files_move_packs(const char *repository, const struct object_ids *packs, const char *folder)
 {
 	char path[FILES_PATH_MAX];
 	for (size_t i = 0; i < packs->count; i++) {
@@ -155,7 +155,7 @@ static int link_segments(const char *repository, const char *folder)
 	return error;
 }
 
-int files_keep_segments(const char *repository, const struct said_ids *bad, const char *folder)
+int files_keep_segments(const char *repository, const struct object_ids *bad, const char *folder)
 {
 	char path[FILES_PATH_MAX], sum[FILES_SUM_TEXT];
 	int rc = files_make_folder(folder);

@@ -25,7 +25,7 @@ int files_make_folder(const char *path);
 /* Writes the path of restic's pack `id` in this repository to `path`. */
 void files_pack_path(const char *repository, const char *id, char path[FILES_PATH_MAX]);
 /* Moves these packs from the repository into `folder`. Returns 0, or the first negative errno. */
-int files_move_packs(const char *repository, const struct said_ids *packs, const char *folder);
+int files_move_packs(const char *repository, const struct object_ids *packs, const char *folder);
 
 /*
  * Finds borg's segment with this number and writes its path to `path`. Returns false if there is no
@@ -41,7 +41,7 @@ bool files_lack_last_commit(const char *repository);
  * Creates `folder`, and hard-links every segment of the borg repository into it. If the file system
  * has no hard links, it copies only the `bad` segments. Returns 0, or a negative errno.
  */
-int files_keep_segments(const char *repository, const struct said_ids *bad, const char *folder);
+int files_keep_segments(const char *repository, const struct object_ids *bad, const char *folder);
 /*
  * Removes each segment from `folder` that the repository still has with the same size, and then the
  * folder itself if it is empty.

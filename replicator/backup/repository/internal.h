@@ -47,52 +47,52 @@ long backup_archives_count(enum backup_engine engine, const char *json);
  * -EUCLEAN if it is damaged, -EKEYREJECTED for old tags (see old_tags), -EPERM if a mount was
  * denied, and -EIO for anything else.
  */
-int said_failure(const struct backup_conf *conf, const char *host, const char *what,
-		 const char *said, struct vt_fail *fail);
+int output_explain_failure(const struct backup_conf *conf, const char *host, const char *what,
+			   const char *output, struct vt_fail *fail);
 /* Writes to `fail` that `host` needs `package` to mount a point. Always returns -EIO. */
-int said_cannot_mount(const char *host, const char *package, struct vt_fail *fail);
+int output_explain_cannot_mount(const char *host, const char *package, struct vt_fail *fail);
 /*
  * Marks those points as damaged that lack data according to `said`, the messages of `borg check
  * --info --archives-only`. Returns true if any archive of vmtwin lacks data.
  */
-bool said_damaged_archives(const char *said, struct backup_points *points);
+bool output_mark_damaged_archives(const char *output, struct backup_points *points);
 /*
- * Fills `strangers` with the damaged archives that vmtwin has not made, according to `said`, the
+ * Fills `foreign` with the damaged archives that vmtwin has not made, according to `said`, the
  * messages of `borg check --info --archives-only`.
  */
-void said_damaged_strangers(const char *said, struct backup_strangers *strangers);
+void output_parse_damaged_foreign(const char *output, struct backup_foreign_archives *foreign);
 /* Marks those points as damaged whose snapshots appear in `said`, the output of `restic find`. */
-void said_found_snapshots(const char *said, struct backup_points *points);
+void output_mark_found_snapshots(const char *output, struct backup_points *points);
 
-#define SAID_IDS_MAX 480
-struct said_ids {
-	char id[SAID_IDS_MAX][RESTIC_ID_BYTES + 1];
+#define OBJECT_IDS_MAX 480
+struct object_ids {
+	char id[OBJECT_IDS_MAX][RESTIC_ID_BYTES + 1];
 	size_t count;
 };
 /* The kinds of objects that `restic check` complains of. */
-enum said_kind { SAID_BAD_PACK, SAID_MISSING_PACK, SAID_BAD_TREE };
+enum output_id_kind { OUTPUT_BAD_PACK, OUTPUT_MISSING_PACK, OUTPUT_BAD_TREE };
 /*
  * Adds to `ids` the id of each object of this kind that `restic check` reports in `said`.
- * Duplicates, and ids beyond SAID_IDS_MAX, are ignored.
+ * Duplicates, and ids beyond OBJECT_IDS_MAX, are ignored.
  */
-void said_ids(const char *said, enum said_kind kind, struct said_ids *ids);
+void output_parse_ids(const char *output, enum output_id_kind kind, struct object_ids *ids);
 /*
  * Adds to `ids` each damaged entry that `borg check --repository-only` reports in `said`, in the
  * form "SEGMENT@OFFSET".
  */
-void said_bad_entries(const char *said, struct said_ids *ids);
-bool said_has_id(const struct said_ids *ids, const char *id);
+void output_parse_bad_entries(const char *output, struct object_ids *ids);
+bool object_ids_contain(const struct object_ids *ids, const char *id);
 /* Returns true if `restic check` could not read the index. */
-bool said_bad_index(const char *said);
+bool output_reports_bad_index(const char *output);
 
 /* What the last reading has found in the repository's files. */
 struct backup_findings {
-	struct said_ids bad, missing;
+	struct object_ids bad, missing;
 };
 
 /* ---- engine.c ---- */
 
-#define ENGINE_WORDS_MAX (SAID_IDS_MAX + 32)
+#define ENGINE_WORDS_MAX (OBJECT_IDS_MAX + 32)
 /* The cache is the writer's, who knows whether a power cut has torn it. */
 #define RESTIC_READS "--no-lock", "--no-cache"
 /* Extra time for work on a whole repository, during which borg's server prints nothing. */
@@ -118,7 +118,7 @@ struct engine_call {
 	/* A socket pair, or NULL. The engine reads the first, and keeps the second open. */
 	const int *input;
 	/* If not NULL, these receive the engine's stdout and stderr. The caller frees the texts. */
-	char **printed, **said;
+	char **stdout_text, **stderr_text;
 	pid_t pid;  /* result */
 	int errors; /* the engine's stderr while it runs, for engine_text() */
 };
@@ -126,14 +126,15 @@ struct engine_call {
 /*
  * Runs the engine as `call` describes, and waits for its end. Returns 0 if it exits with 0, or 1 if
  * the tick has asked to leave it running as call->pid. Otherwise returns a negative errno with a
- * message in `fail`: that of said_failure() if the engine has failed, -ETIMEDOUT if it hung, or
- * another code.
+ * message in `fail`: that of output_explain_failure() if the engine has failed, -ETIMEDOUT if it
+ * hung, or another code.
  */
 int engine_run(struct engine_call *call, struct vt_fail *fail);
 /*
  * Appends the ids to the NULL-terminated list `words`, whose rest must be zeroed. Returns `words`.
  */
-const char *const *engine_with_ids(const char *words[ENGINE_WORDS_MAX], const struct said_ids *ids);
+const char *const *engine_with_ids(const char *words[ENGINE_WORDS_MAX],
+				   const struct object_ids *ids);
 #define WITH_IDS(ids, ...) engine_with_ids((const char *[ENGINE_WORDS_MAX]){__VA_ARGS__}, ids)
 /*
  * Reads all of the file `fd`, to which an engine writes. Returns a string that the caller frees, or

@@ -164,7 +164,8 @@ bool backup_is_of(const struct backup_point *p, const struct backup_vm *vm)
 	return strcmp(p->unit, vm->unit) == 0 || (vm->uuid[0] && strcmp(p->uuid, vm->uuid) == 0);
 }
 
-bool backup_is_last_hope(const struct backup_points *points, const struct backup_point *point)
+bool backup_has_no_good_successor(const struct backup_points *points,
+				  const struct backup_point *point)
 {
 	for (const struct backup_point *p = point + 1; p < points->point + points->count; p++)
 		if (p->good && !p->damaged &&
@@ -173,24 +174,25 @@ bool backup_is_last_hope(const struct backup_points *points, const struct backup
 	return true;
 }
 
-static bool is_meant(const struct backup_point *p, const struct backup_vm *vm, const char *wish)
+static bool is_meant(const struct backup_point *p, const struct backup_vm *vm,
+		     const char *requested)
 {
-	if (wish && strcmp(wish, p->name) == 0)
+	if (requested && strcmp(requested, p->name) == 0)
 		return true;
 	return backup_is_of(p, vm) &&
-	       (!wish || strcmp(wish, p->name + strlen(p->name) - TIME_BYTES) == 0);
+	       (!requested || strcmp(requested, p->name + strlen(p->name) - TIME_BYTES) == 0);
 }
 
 const struct backup_point *backup_pick(const struct backup_points *points,
-				       const struct backup_vm *vm, const char *wish, time_t now,
-				       struct vt_fail *fail)
+				       const struct backup_vm *vm, const char *requested,
+				       time_t now, struct vt_fail *fail)
 {
 	const struct backup_point *own = NULL, *other = NULL;
 	const char *unit = vm->unit, *list = VT_SHELL("vmtwin", "backup", "--list", unit);
 	bool several = false;
 	for (size_t i = 0; i < points->count; i++) {
 		const struct backup_point *p = &points->point[i], **best = p->own ? &own : &other;
-		if (!p->good || !is_meant(p, vm, wish))
+		if (!p->good || !is_meant(p, vm, requested))
 			continue;
 		several |= !p->own && other && strcmp(other->site, p->site) != 0;
 		if (!*best ||
@@ -209,11 +211,11 @@ const struct backup_point *backup_pick(const struct backup_points *points,
 			"several pairs of hosts have saved a unit %s there; name one of the points "
 			"that `%s` shows",
 			unit, list);
-	else if (wish)
+	else if (requested)
 		vt_fail(fail, -ENOENT,
 			"the repository has no point '%.128s' of %s; give a name from the column "
 			"POINT of `%s`",
-			wish, unit, list);
+			requested, unit, list);
 	else
 		vt_fail(fail, -ENOENT,
 			"the repository has no point of %s. If the VM had another name, name one "

@@ -22,17 +22,18 @@
 struct reading {
 	struct backup_repository *r;
 	struct vt_fail *fail;
-	char *said; /* by the last check */
+	char *output; /* by the last check */
 	bool round_ends;
 	enum vt_damage found;
 };
 
 static int check(struct reading *g, const char *const *words, uint32_t silent_s)
 {
-	free(g->said);
-	g->said = NULL;
-	int rc = ENGINE_WRITE(g->r, g->fail, words, .said = &g->said, .silent_s = silent_s);
-	return g->said || (rc < 0 && rc != -EUCLEAN)
+	free(g->output);
+	g->output = NULL;
+	int rc =
+	    ENGINE_WRITE(g->r, g->fail, words, .stderr_text = &g->output, .silent_s = silent_s);
+	return g->output || (rc < 0 && rc != -EUCLEAN)
 		   ? rc
 		   : vt_fail(g->fail, -E2BIG, "the check has printed too much; " SEE_GUIDE);
 }
@@ -46,7 +47,7 @@ static int keep_key(const struct reading *g)
 	int rc =
 	    engine_run(&(struct engine_call){.repository = g->r,
 					     .words = ARGV("key", "export", "--bypass-lock", "::"),
-					     .printed = &key},
+					     .stdout_text = &key},
 		       NULL);
 	vt_events_dir_make();
 	/* A repository without encryption has none. */
@@ -75,11 +76,11 @@ static int read_borg(struct reading *g, bool all, unsigned done)
 			     ARGV("check", "--repository-only", "--info",
 				  VT_WORD("--max-duration=%u", seconds)),
 			     seconds);
-	g->round_ends = all || rc != 0 || !strstr(g->said, "last segment checked is");
+	g->round_ends = all || rc != 0 || !strstr(g->output, "last segment checked is");
 	if (rc != -EUCLEAN)
 		return rc;
 	g->found = VT_DAMAGE_INSIDE;
-	said_bad_entries(g->said, &g->r->findings->bad);
+	output_parse_bad_entries(g->output, &g->r->findings->bad);
 	mark_unreadable(g->r);
 	return 0;
 }
@@ -88,23 +89,23 @@ static int read_borg(struct reading *g, bool all, unsigned done)
 static int assess_borg(struct reading *g)
 {
 	int rc = check(g, ARGV("check", "--archives-only", "--info"), 0);
-	if ((rc != 0 && rc != -EUCLEAN) || !strstr(g->said, "consistency check complete"))
+	if ((rc != 0 && rc != -EUCLEAN) || !strstr(g->output, "consistency check complete"))
 		return rc;
-	said_damaged_strangers(g->said, &g->r->damaged_strangers);
-	return said_damaged_archives(g->said, &g->r->points) ? -EUCLEAN : 0;
+	output_parse_damaged_foreign(g->output, &g->r->damaged_foreign);
+	return output_mark_damaged_archives(g->output, &g->r->points) ? -EUCLEAN : 0;
 }
 
 /* ---- restic ---------------------------------------------------------------------------------- */
 
-static void mark_users(struct reading *g, const char *option, const struct said_ids *ids)
+static void mark_users(struct reading *g, const char *option, const struct object_ids *ids)
 {
 	char *found = NULL;
 	struct engine_call call = {.repository = g->r,
-				   .printed = &found,
+				   .stdout_text = &found,
 				   .words = WITH_IDS(ids, "find", RESTIC_READS, option)};
 	if (ids->count > 0)
 		engine_run(&call, NULL);
-	said_found_snapshots(found ? found : "", &g->r->points);
+	output_mark_found_snapshots(found ? found : "", &g->r->points);
 	free(found);
 }
 
@@ -120,14 +121,15 @@ static int read_restic(struct reading *g, bool all, unsigned done)
 	g->round_ends = all || share == BACKUP_SHARES;
 	if (rc != -EUCLEAN)
 		return rc;
-	said_ids(g->said, SAID_BAD_PACK, &findings->bad);
-	said_ids(g->said, SAID_MISSING_PACK, &findings->missing);
+	output_parse_ids(g->output, OUTPUT_BAD_PACK, &findings->bad);
+	output_parse_ids(g->output, OUTPUT_MISSING_PACK, &findings->missing);
 	bool names_packs = findings->bad.count > 0 || findings->missing.count > 0;
-	if (!names_packs && strstr(g->said, "download"))
+	if (!names_packs && strstr(g->output, "download"))
 		return vt_fail(g->fail, -EIO,
 			       "restic could not fetch some of the data; check the repository's "
 			       "disks and the network");
-	g->found = names_packs || said_bad_index(g->said) ? VT_DAMAGE_INSIDE : VT_DAMAGE_LACKING;
+	g->found = names_packs || output_reports_bad_index(g->output) ? VT_DAMAGE_INSIDE
+								      : VT_DAMAGE_LACKING;
 	mark_users(g, "--pack", &findings->bad);
 	mark_users(g, "--pack", &findings->missing);
 	return 0;
@@ -135,10 +137,10 @@ static int read_restic(struct reading *g, bool all, unsigned done)
 
 static int assess_restic(struct reading *g)
 {
-	struct said_ids trees = {.count = 0};
+	struct object_ids trees = {.count = 0};
 	int rc = check(g, ARGV("check"), 0);
 	if (rc == -EUCLEAN)
-		said_ids(g->said, SAID_BAD_TREE, &trees);
+		output_parse_ids(g->output, OUTPUT_BAD_TREE, &trees);
 	mark_users(g, "--tree", &trees);
 	return rc;
 }
@@ -176,11 +178,11 @@ static void conclude(const struct reading *g, struct vt_outcome *state)
 			   "the repository was damaged, and all its points are whole again. Check "
 			   "its disks and cables, and then run `vmtwin backup --check`");
 	else if (g->found == VT_DAMAGE_INSIDE)
-		vt_message(
-		    state->text, sizeof state->text,
-		    "the repository is damaged: %s. Nothing was changed, and new backups may "
-		    "fail. Check its disks and cables, and then run `vmtwin backup --repair`",
-		    points);
+		vt_message(state->text, sizeof state->text,
+			   "the repository is damaged: %s. Nothing was changed, and new backups "
+			   "may fail. Check its disks and cables, and then run `vmtwin backup "
+			   "--repair`",
+			   points);
 	else if (g->found == VT_DAMAGE_LACKING)
 		vt_message(state->text, sizeof state->text,
 			   "the repository is damaged: %s. Check its disks. `vmtwin backup` stores "
@@ -208,7 +210,7 @@ int backup_assess(struct backup_repository *r, struct vt_outcome *state, struct 
 		rc = backup_list(r, fail);
 	if (rc == 0 && (rc = assess(&g)) == 0)
 		conclude(&g, state);
-	free(g.said);
+	free(g.output);
 	return rc;
 }
 
@@ -241,7 +243,7 @@ int backup_read_back(struct backup_repository *r, struct vt_outcome *state, bool
 		assess(&g);
 	else if (rc == 0 && !g.found && due)
 		rc = assess(&g);
-	free(g.said);
+	free(g.output);
 	if (rc < 0)
 		return rc;
 	conclude(&g, state);

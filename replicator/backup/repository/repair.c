@@ -30,7 +30,7 @@ static bool is_local(const struct backup_repository *r)
 int backup_count_foreign(const struct backup_repository *r, size_t *count, struct vt_fail *fail)
 {
 	char *json = NULL;
-	struct engine_call call = {.repository = r, .printed = &json};
+	struct engine_call call = {.repository = r, .stdout_text = &json};
 	call.words = r->conf.engine == BACKUP_BORG ? ARGV("list", "--bypass-lock", "--json")
 						   : ARGV("snapshots", RESTIC_READS, "--json");
 	int rc = engine_run(&call, fail);
@@ -48,10 +48,10 @@ int backup_count_foreign(const struct backup_repository *r, size_t *count, struc
 	return 0;
 }
 
-static bool same_ids(const struct said_ids *a, const struct said_ids *b)
+static bool same_ids(const struct object_ids *a, const struct object_ids *b)
 {
 	for (size_t i = 0; i < a->count; i++)
-		if (!said_has_id(b, a->id[i]))
+		if (!object_ids_contain(b, a->id[i]))
 			return false;
 	return a->count == b->count;
 }
@@ -94,7 +94,7 @@ static bool can_salvage_packs(const struct backup_repository *r)
 	char *help = NULL;
 	struct engine_call call = {.repository = r,
 				   .words = ARGV("repair", "packs", "--help"),
-				   .printed = &help};
+				   .stdout_text = &help};
 	bool can = engine_run(&call, NULL) == 0 && help && strstr(help, "repair packs") &&
 		   !strcasestr(help, "experimental");
 	free(help);
@@ -121,12 +121,12 @@ int backup_plan_repair(struct backup_repository *r, struct vt_outcome *state,
 	int rc = confirm_by_reading(r, state, fail);
 	if (rc < 0)
 		return rc;
-	const struct said_ids *bad = &r->findings->bad;
-	if (bad->count == SAID_IDS_MAX)
+	const struct object_ids *bad = &r->findings->bad;
+	if (bad->count == OBJECT_IDS_MAX)
 		return vt_fail(fail, -E2BIG,
 			       "%d or more files are damaged, so the disk is failing. Begin a new "
 			       "repository, as \"Damage\" in " BACKUP_GUIDE " describes",
-			       SAID_IDS_MAX);
+			       OBJECT_IDS_MAX);
 	for (size_t i = 0; i < bad->count && is_local(r); i++)
 		if (confirm_file(r, bad->id[i], fail) < 0)
 			return fail->code;
@@ -160,15 +160,15 @@ static int repair_borg(const struct backup_repository *r, const struct backup_re
 			       "check the rights",
 			       kept_at, strerror(-rc));
 	}
-	char *said = NULL;
+	char *output = NULL;
 	rc = ENGINE_WRITE(r, fail, ARGV("check", "--repository-only", "--repair"),
-			  .variable = "BORG_CHECK_I_KNOW_WHAT_I_AM_DOING=YES", .said = &said,
-			  .silent_s = SERVER_WORKS_S);
-	if (rc < 0 && said && strstr(said, "append-only"))
+			  .variable = "BORG_CHECK_I_KNOW_WHAT_I_AM_DOING=YES",
+			  .stderr_text = &output, .silent_s = SERVER_WORKS_S);
+	if (rc < 0 && output && strstr(output, "append-only"))
 		vt_fail(fail, rc,
 			"the repository is append-only. Copy it, run 'borg check --repository-only "
 			"--repair' on its machine, and then run `vmtwin backup --check`");
-	free(said);
+	free(output);
 	if (kept_at[0])
 		files_drop_unchanged(r->conf.target, kept_at);
 	return rc;
@@ -177,7 +177,7 @@ static int repair_borg(const struct backup_repository *r, const struct backup_re
 static int take_out_packs(const struct backup_repository *r, const struct backup_repair *plan,
 			  struct vt_fail *fail)
 {
-	const struct said_ids *packs = &r->findings->bad;
+	const struct object_ids *packs = &r->findings->bad;
 	vt_events_dir_make();
 	int rc = files_make_folder(plan->kept_at);
 	if (rc == 0 && !plan->takes_whole_files) /* it copies each into its working directory */

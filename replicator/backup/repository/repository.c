@@ -27,7 +27,7 @@ static int list(struct backup_repository *r, bool notes, struct vt_fail *fail)
 			       "the backups are made by %s, and vmtwin cannot read them; it reads "
 			       "borg's and restic's",
 			       conf->shown);
-	struct engine_call call = {.repository = r, .printed = &json};
+	struct engine_call call = {.repository = r, .stdout_text = &json};
 	call.words = conf->engine == BACKUP_BORG
 			 ? ARGV("list", "--bypass-lock", "--json", "--glob-archives",
 				("*vmtwin-*-" ANY_TIME), notes ? "--format={comment}" : NULL)
@@ -76,14 +76,15 @@ struct backup_vm backup_vm_of(const char *unit)
 	return vm;
 }
 
-int backup_find(struct backup_repository *r, const char *unit, const char *wish,
+int backup_find(struct backup_repository *r, const char *unit, const char *requested,
 		struct backup_point *point, struct vt_fail *fail)
 {
 	if (backup_list(r, fail) < 0)
 		return fail->code;
 	const struct backup_vm vm = backup_vm_of(unit);
-	const struct backup_point *found = backup_pick(&r->points, &vm, wish, time(NULL), fail);
-	const struct backup_point *last = backup_pick(&r->points, &vm, wish, LONG_MAX, NULL);
+	const struct backup_point *found =
+	    backup_pick(&r->points, &vm, requested, time(NULL), fail);
+	const struct backup_point *last = backup_pick(&r->points, &vm, requested, LONG_MAX, NULL);
 	int rc = found ? 0 : fail->code;
 	if (found)
 		*point = *found;
@@ -112,14 +113,14 @@ static int probe_mount(const struct backup_repository *r, struct vt_fail *fail)
 	if (r->conf.engine == BACKUP_BORG)
 		engine_run(&(struct engine_call){.repository = r,
 						 .words = ARGV("debug", "info"),
-						 .printed = &info},
+						 .stdout_text = &info},
 			   NULL);
 	const char *package = info && strstr(info, "fuse: None") ? "python3-pyfuse3" : NULL;
 	/* restic knows the program only by its old name. */
 	if (r->conf.engine == BACKUP_RESTIC && access("/bin/fusermount", X_OK) < 0)
 		package = "fuse3";
 	free(info);
-	return package ? said_cannot_mount(backup_host_name(), package, fail) : 0;
+	return package ? output_explain_cannot_mount(backup_host_name(), package, fail) : 0;
 }
 
 int backup_probe(struct backup_repository *r, struct vt_fail *fail)

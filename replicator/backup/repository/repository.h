@@ -58,10 +58,11 @@ bool backup_is_of(const struct backup_point *point, const struct backup_vm *vm);
  * Returns true if the VM of `point` has no later point that is good and undamaged. `point` must be
  * an element of `points`.
  */
-bool backup_is_last_hope(const struct backup_points *points, const struct backup_point *point);
+bool backup_has_no_good_successor(const struct backup_points *points,
+				  const struct backup_point *point);
 /*
- * Selects the good point that a user has asked for. `wish` is the full name of any point, or the
- * time at the end of the name of a point of this VM. If it is NULL, the choice is this pair's
+ * Selects the good point that a user has asked for. `requested` is the full name of any point, or
+ * the time at the end of the name of a point of this VM. If it is NULL, the choice is this pair's
  * newest point of the VM, or else the newest one if all come from one other pair. A point from the
  * future is taken only if there is no other. The function is pure.
  *
@@ -69,8 +70,8 @@ bool backup_is_last_hope(const struct backup_points *points, const struct backup
  * other pairs do, or the point's format is too new.
  */
 const struct backup_point *backup_pick(const struct backup_points *points,
-				       const struct backup_vm *vm, const char *wish, time_t now,
-				       struct vt_fail *fail);
+				       const struct backup_vm *vm, const char *requested,
+				       time_t now, struct vt_fail *fail);
 
 /*
  * Writes a warning to `out` that backups of `domain` lack the libvirt secret `secret`, with the
@@ -84,12 +85,12 @@ const char *backup_secret_warning(const char *domain, const char *secret, const 
  * negative errno with a message in `fail` to stop the engine.
  */
 struct backup_tick {
-	int (*look)(void *ctx, struct vt_fail *fail);
+	int (*on_tick)(void *ctx, struct vt_fail *fail);
 	void *ctx;
 };
 
 /* Archives that vmtwin has not made. */
-struct backup_strangers {
+struct backup_foreign_archives {
 	size_t count;
 	char first[BACKUP_NAME_TEXT];
 };
@@ -103,7 +104,7 @@ struct backup_repository {
 	bool old_tags; /* borg before 1.2.5 has renamed some, and this borg objects to them */
 	/* Set by a reading: */
 	struct backup_findings *findings; /* private */
-	struct backup_strangers damaged_strangers;
+	struct backup_foreign_archives damaged_foreign;
 };
 
 /*
@@ -118,11 +119,11 @@ int backup_list(struct backup_repository *r, struct vt_fail *fail);
  */
 int backup_list_names(struct backup_repository *r, struct vt_fail *fail);
 /*
- * Lists the repository, and copies the unit's point that backup_pick() selects for `wish` (NULL for
- * the newest) to *point. Prints a line if it ignores a point from the future. Nothing has to be
- * freed after a success. Returns 0, or a negative errno with a message in `fail`.
+ * Lists the repository, and copies the unit's point that backup_pick() selects for `requested`
+ * (NULL for the newest) to *point. Prints a line if it ignores a point from the future. Nothing has
+ * to be freed after a success. Returns 0, or a negative errno with a message in `fail`.
  */
-int backup_find(struct backup_repository *r, const char *unit, const char *wish,
+int backup_find(struct backup_repository *r, const char *unit, const char *requested,
 		struct backup_point *point, struct vt_fail *fail);
 /* How long backup_probe() waits for the repository. */
 #define BACKUP_PROBE_S 30

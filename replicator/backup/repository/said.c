@@ -14,7 +14,7 @@
 #define UNKNOWN_BYTES 300
 #define SHORT_ID_BYTES 8
 
-enum trouble {
+enum problem {
 	OLD_TAGS,
 	HOST_KEY,
 	LOGIN,
@@ -39,7 +39,7 @@ enum trouble {
 
 /* The first row that matches counts, so a cause stands before what follows from it. */
 static const struct sign {
-	enum trouble trouble;
+	enum problem problem;
 	const char *words[10];
 } signs[] = {
     {OLD_TAGS, {"Archive authentication did not verify"}},
@@ -112,19 +112,19 @@ static bool is_noise(const char *line)
 	return !line[0];
 }
 
-static bool find_line(const char *said, const char *words, char line[LINE_BYTES])
+static bool find_line(const char *output, const char *words, char line[LINE_BYTES])
 {
-	while ((said = take_line(said, line)))
+	while ((output = take_line(output, line)))
 		if (!is_noise(line) && strcasestr(line, words))
 			return true;
 	return false;
 }
 
-static const struct sign *find_sign(const char *said, char line[LINE_BYTES])
+static const struct sign *find_sign(const char *output, char line[LINE_BYTES])
 {
 	for (const struct sign *s = signs; s < signs + sizeof signs / sizeof *signs; s++)
 		for (const char *const *words = s->words; *words; words++)
-			if (find_line(said, *words, line))
+			if (find_line(output, *words, line))
 				return s;
 	return NULL;
 }
@@ -152,13 +152,13 @@ static struct login login_of(const char *address)
 #define SSH(program, l) \
 	((l).port[0] ? VT_SHELL(program, (l).port, (l).who) : VT_SHELL(program, (l).who))
 
-int said_cannot_mount(const char *host, const char *package, struct vt_fail *fail)
+int output_explain_cannot_mount(const char *host, const char *package, struct vt_fail *fail)
 {
 	return vt_fail(fail, -EIO, "%s cannot mount a point, as a drill does; run `%s` there", host,
 		       VT_INSTALL(package));
 }
 
-static int advise(const struct backup_conf *conf, const char *host, enum trouble trouble,
+static int advise(const struct backup_conf *conf, const char *host, enum problem problem,
 		  struct vt_fail *f)
 {
 	const struct login l = login_of(conf->shown);
@@ -166,7 +166,7 @@ static int advise(const struct backup_conf *conf, const char *host, enum trouble
 			       ? ". A folder in the account's home is written with /./, as in "
 				 "ssh://backup@nas/./vms"
 			       : "";
-	switch (trouble) {
+	switch (problem) {
 	case OLD_TAGS:
 		return vt_fail(f, -EKEYREJECTED,
 			       "an older borg has renamed archives there; see \"Old tags\" "
@@ -192,14 +192,16 @@ static int advise(const struct backup_conf *conf, const char *host, enum trouble
 			       l.who);
 	case NO_FUSE:
 	case NO_FUSERMOUNT:
-		return said_cannot_mount(host, trouble == NO_FUSE ? "python3-pyfuse3" : "fuse3", f);
+		return output_explain_cannot_mount(host,
+						   problem == NO_FUSE ? "python3-pyfuse3" : "fuse3",
+						   f);
 	case MOUNT_FORBIDDEN:
-		return vt_fail(
-		    f, -EPERM,
-		    "fusermount may not mount the backup on %s. If `journalctl -k` shows that "
-		    "AppArmor has denied it, allow that mount point in "
-		    "/etc/apparmor.d/local/fusermount3, and run `systemctl reload apparmor`",
-		    host);
+		return vt_fail(f, -EPERM,
+			       "fusermount may not mount the backup on %s. If `journalctl -k` "
+			       "shows that AppArmor has denied it, allow that mount point in "
+			       "/etc/apparmor.d/local/fusermount3, and run `systemctl reload "
+			       "apparmor`",
+			       host);
 	case FULL:
 		return vt_fail(f, -ENOSPC,
 			       "there is no free space in the repository, or on %s; make room, or "
@@ -264,19 +266,19 @@ static int advise(const struct backup_conf *conf, const char *host, enum trouble
 		       "in " BACKUP_GUIDE);
 }
 
-int said_failure(const struct backup_conf *conf, const char *host, const char *what,
-		 const char *said, struct vt_fail *fail)
+int output_explain_failure(const struct backup_conf *conf, const char *host, const char *what,
+			   const char *output, struct vt_fail *fail)
 {
 	char line[LINE_BYTES], quoted[UNKNOWN_BYTES], all[2 * LINE_BYTES] = "";
 	struct vt_fail advice;
-	const struct sign *sign = conf->engine == BACKUP_COMMAND ? NULL : find_sign(said, line);
+	const struct sign *sign = conf->engine == BACKUP_COMMAND ? NULL : find_sign(output, line);
 	if (sign) {
 		backup_conf_censor(conf, line);
 		vt_text_line(quoted, QUOTED_BYTES, line);
-		int rc = advise(conf, host, sign->trouble, &advice);
+		int rc = advise(conf, host, sign->problem, &advice);
 		return vt_fail(fail, rc, "%s (%s: %s)", advice.text, what, vt_conf_trim(quoted));
 	}
-	for (size_t len = 0; len < UNKNOWN_BYTES && (said = take_line(said, line));)
+	for (size_t len = 0; len < UNKNOWN_BYTES && (output = take_line(output, line));)
 		if (!is_noise(line))
 			len += (size_t)snprintf(all + len, sizeof all - len, "%s\n", line);
 	backup_conf_censor(conf, all);
@@ -287,25 +289,25 @@ int said_failure(const struct backup_conf *conf, const char *host, const char *w
 
 /* Returns the rest of the text after the next archive that lacks data, and that one's name; or
  * NULL. Orphaned objects and a missing tag are problems for borg too, but cost no data. */
-static const char *next_damaged_archive(const char *said, char name[BACKUP_NAME_TEXT])
+static const char *next_damaged_archive(const char *output, char name[BACKUP_NAME_TEXT])
 {
 	char line[LINE_BYTES];
 	name[0] = '\0';
-	while ((said = take_line(said, line))) {
+	while ((output = take_line(output, line))) {
 		if (sscanf(line, "Analyzing archive %127s", name) == 1 || !name[0])
 			continue;
 		if (strstr(line, " missing") || strstr(line, " is corrupted") ||
 		    strstr(line, "[chunk: "))
-			return said;
+			return output;
 	}
 	return NULL;
 }
 
-bool said_damaged_archives(const char *said, struct backup_points *points)
+bool output_mark_damaged_archives(const char *output, struct backup_points *points)
 {
 	char name[BACKUP_NAME_TEXT];
 	bool any = false;
-	while ((said = next_damaged_archive(said, name))) {
+	while ((output = next_damaged_archive(output, name))) {
 		any |= strstr(name, "vmtwin-") != NULL;
 		for (size_t i = 0; i < points->count; i++)
 			points->point[i].damaged |= strcmp(points->point[i].id, name) == 0;
@@ -313,23 +315,23 @@ bool said_damaged_archives(const char *said, struct backup_points *points)
 	return any;
 }
 
-void said_damaged_strangers(const char *said, struct backup_strangers *strangers)
+void output_parse_damaged_foreign(const char *output, struct backup_foreign_archives *foreign)
 {
 	char name[BACKUP_NAME_TEXT];
-	*strangers = (struct backup_strangers){.count = 0};
-	while ((said = next_damaged_archive(said, name)))
-		if (!strstr(name, "vmtwin-") && strangers->count++ == 0)
-			vt_text_line(strangers->first, sizeof strangers->first, name);
+	*foreign = (struct backup_foreign_archives){.count = 0};
+	while ((output = next_damaged_archive(output, name)))
+		if (!strstr(name, "vmtwin-") && foreign->count++ == 0)
+			vt_text_line(foreign->first, sizeof foreign->first, name);
 }
 
-void said_found_snapshots(const char *said, struct backup_points *points)
+void output_mark_found_snapshots(const char *output, struct backup_points *points)
 {
 	for (size_t i = 0; i < points->count; i++)
-		points->point[i].damaged |= strstr(said, VT_WORD(" snapshot %.*s", SHORT_ID_BYTES,
-								 points->point[i].id)) != NULL;
+		points->point[i].damaged |= strstr(output, VT_WORD(" snapshot %.*s", SHORT_ID_BYTES,
+								   points->point[i].id)) != NULL;
 }
 
-bool said_has_id(const struct said_ids *ids, const char *id)
+bool object_ids_contain(const struct object_ids *ids, const char *id)
 {
 	for (size_t i = 0; i < ids->count; i++)
 		if (strcmp(ids->id[i], id) == 0)
@@ -337,18 +339,18 @@ bool said_has_id(const struct said_ids *ids, const char *id)
 	return false;
 }
 
-static void add_id(struct said_ids *ids, const char *text, size_t len)
+static void add_id(struct object_ids *ids, const char *text, size_t len)
 {
 	char id[sizeof ids->id[0]];
 	snprintf(id, sizeof id, "%.*s", (int)len, text);
-	if (ids->count < SAID_IDS_MAX && !said_has_id(ids, id))
+	if (ids->count < OBJECT_IDS_MAX && !object_ids_contain(ids, id))
 		memcpy(ids->id[ids->count++], id, sizeof id);
 }
 
-void said_bad_entries(const char *said, struct said_ids *ids)
+void output_parse_bad_entries(const char *output, struct object_ids *ids)
 {
 	char line[LINE_BYTES], segment[21], offset[21];
-	while ((said = take_line(said, line))) {
+	while ((output = take_line(output, line))) {
 		const char *at = strstr(line, "[segment ");
 		if (!at || sscanf(at, "[segment %20[0-9], offset %20[0-9]", segment, offset) != 2)
 			continue;
@@ -357,26 +359,26 @@ void said_bad_entries(const char *said, struct said_ids *ids)
 	}
 }
 
-bool said_bad_index(const char *said)
+bool output_reports_bad_index(const char *output)
 {
-	return strstr(said, "LoadIndex returned errors") || strstr(said, "error loading index") ||
-	       strstr(said, "index is damaged");
+	return strstr(output, "LoadIndex returned errors") ||
+	       strstr(output, "error loading index") || strstr(output, "index is damaged");
 }
 
 /* A pack that could not be fetched is not among them: it may be sound. */
-void said_ids(const char *said, enum said_kind kind, struct said_ids *ids)
+void output_parse_ids(const char *output, enum output_id_kind kind, struct object_ids *ids)
 {
 	static const struct form {
-		enum said_kind kind;
+		enum output_id_kind kind;
 		const char *before, *after;
-	} forms[] = {{SAID_BAD_PACK, "Pack ID does not match, want ", ","},
-		     {SAID_BAD_PACK, "pack ", " contains "},
-		     {SAID_BAD_PACK, "pack ", ": unexpected file size"},
-		     {SAID_MISSING_PACK, "pack ", ": does not exist"},
-		     {SAID_BAD_TREE, "error for tree ", ":"}};
-	size_t len = kind == SAID_BAD_TREE ? SHORT_ID_BYTES : RESTIC_ID_BYTES;
+	} forms[] = {{OUTPUT_BAD_PACK, "Pack ID does not match, want ", ","},
+		     {OUTPUT_BAD_PACK, "pack ", " contains "},
+		     {OUTPUT_BAD_PACK, "pack ", ": unexpected file size"},
+		     {OUTPUT_MISSING_PACK, "pack ", ": does not exist"},
+		     {OUTPUT_BAD_TREE, "error for tree ", ":"}};
+	size_t len = kind == OUTPUT_BAD_TREE ? SHORT_ID_BYTES : RESTIC_ID_BYTES;
 	for (const struct form *f = forms; f < forms + sizeof forms / sizeof *forms; f++)
-		for (const char *at = said; f->kind == kind && (at = strstr(at, f->before));) {
+		for (const char *at = output; f->kind == kind && (at = strstr(at, f->before));) {
 			at += strlen(f->before);
 			if (strspn(at, HEX) == len &&
 			    strncmp(at + len, f->after, strlen(f->after)) == 0)

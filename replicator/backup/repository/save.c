@@ -101,12 +101,13 @@ struct gate {
 /* borg goes on without a file that it cannot read or store, and only lists it. */
 static int check_all_read(const struct gate *g, struct vt_fail *fail)
 {
-	char *said = engine_text(g->call.errors);
-	bool all = said && !strstr(said, "\nE " BACKUP_FILES);
-	int rc = all ? 0
-		     : said_failure(&g->save->repository->conf, backup_host_name(),
-				    "borg has left a file out", said ? said : "", fail);
-	free(said);
+	char *output = engine_text(g->call.errors);
+	bool all = output && !strstr(output, "\nE " BACKUP_FILES);
+	int rc =
+	    all ? 0
+		: output_explain_failure(&g->save->repository->conf, backup_host_name(),
+					 "borg has left a file out", output ? output : "", fail);
+	free(output);
 	return rc;
 }
 
@@ -114,7 +115,7 @@ static int keep_gate(void *ctx, struct vt_fail *fail)
 {
 	struct gate *g = ctx;
 	const struct backup_tick *tick = g->save->repository->tick;
-	int unread = 1, rc = tick ? tick->look(tick->ctx, fail) : 0;
+	int unread = 1, rc = tick ? tick->on_tick(tick->ctx, fail) : 0;
 	if (rc < 0 || g->open || ioctl(g->socket[1], SIOCOUTQ, &unread) < 0 || unread > 0)
 		return rc;
 	rc = g->save->confirm(g->save->ctx, fail);

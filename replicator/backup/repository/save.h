@@ -19,7 +19,7 @@
  */
 int backup_init(const struct backup_repository *r, struct vt_fail *fail);
 /* Flushes the engine's cache to disk and marks it as intact. Call it after the last write. */
-void backup_settle(void);
+void backup_flush_cache(void);
 
 /* ---- save.c ---- */
 

@@ -24,14 +24,14 @@ bool backup_is_small(const struct backup_points *points)
 /* The points of one night are all VMs once. A night in which some have failed does not count. */
 static double bytes_of_largest_night(const struct backup_points *points)
 {
-	double bytes = 0, most = 0;
+	double bytes = 0, max_bytes = 0;
 	for (size_t first = 0, last = 0; last < points->count; last++) {
 		bytes += (double)points->point[last].data_bytes;
 		while (points->point[last].moment - points->point[first].moment > DAY_S * 3 / 4)
 			bytes -= (double)points->point[first++].data_bytes;
-		most = MAX(most, bytes);
+		max_bytes = MAX(max_bytes, bytes);
 	}
-	return most;
+	return max_bytes;
 }
 
 uint32_t backup_share_s(const struct backup_points *points, unsigned done)

@@ -42,7 +42,7 @@ static int use_cache(struct vt_fail *fail)
 		      : 0;
 }
 
-void backup_settle(void)
+void backup_flush_cache(void)
 {
 	char boot[BOOT_TEXT];
 	int dir = open(VT_CACHE_DIR, O_RDONLY | O_DIRECTORY | O_CLOEXEC);

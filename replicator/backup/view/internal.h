@@ -41,7 +41,7 @@ struct view_name {
 };
 
 struct view_server {
-	const struct view_wish *wish;
+	const struct view_options *options;
 	const char *directory;
 	struct view_shared *shared;
 	int parent, worker, store; /* two sockets and a directory */
@@ -63,7 +63,7 @@ void view_die(struct view_server *s, int code, const char *fmt, ...)
  * Returns true if neither the worker nor the server has given this view up, so that nothing was
  * overwritten without being saved.
  */
-bool view_holds(const struct view_server *s);
+bool view_is_intact(const struct view_server *s);
 /* Returns true if the file system of `dir` has `bytes` free beyond the reserve for the VM. */
 bool view_has_room(int dir, uint64_t bytes);
 /* Sets the calling thread's nice value and its I/O priority `disk`, from 0 (most urgent) to 7. */

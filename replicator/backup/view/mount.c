@@ -11,7 +11,7 @@
 #include "backup/view/internal.h"
 
 #define FOR_EVER_S 1e9
-#define REST_LEAST_NS 2000000u /* shorter rests are added up */
+#define REST_MIN_NS 2000000u /* shorter rests are added up */
 #define NS_PER_S 1000000000u
 
 static struct view_server *server(void)
@@ -56,11 +56,11 @@ static int list(const char *path, void *out, fuse_fill_dir_t fill, off_t offset,
 static off_t checked(const char *path, off_t result)
 {
 	struct view_server *s = server();
-	if (!view_holds(s))
+	if (!view_is_intact(s))
 		return -EIO;
 	if (result < 0)
 		view_die(s, (int)result, "%s cannot be read: %s; check the disk of %s", path + 1,
-			 strerror((int)-result), s->wish->unit->store);
+			 strerror((int)-result), s->options->unit->store);
 	return result;
 }
 
@@ -68,9 +68,9 @@ static off_t checked(const char *path, off_t result)
 static void rest(const struct view_server *s, uint64_t took_ns, uint64_t bytes)
 {
 	static uint64_t due_ns;
-	uint64_t rate = s->wish->bytes_per_s, allowed_ns = rate ? bytes * NS_PER_S / rate : 0;
+	uint64_t rate = s->options->bytes_per_s, allowed_ns = rate ? bytes * NS_PER_S / rate : 0;
 	due_ns += MAX(2 * took_ns, allowed_ns) - took_ns;
-	if (due_ns < REST_LEAST_NS)
+	if (due_ns < REST_MIN_NS)
 		return;
 	nanosleep(&(struct timespec){(time_t)(due_ns / NS_PER_S), (long)(due_ns % NS_PER_S)}, NULL);
 	due_ns = 0;
@@ -80,7 +80,7 @@ static void rest(const struct view_server *s, uint64_t took_ns, uint64_t bytes)
 static bool have_repaired(const char *path, char *scratch, size_t length, off_t offset)
 {
 	char live[VT_PATH_MAX + PATH_MAX];
-	snprintf(live, sizeof live, "%s%s", server()->wish->unit->directory, path);
+	snprintf(live, sizeof live, "%s%s", server()->options->unit->directory, path);
 	int fd = open(live, O_RDONLY | O_DIRECT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
 	if (fd < 0)
 		return false;
@@ -160,7 +160,7 @@ void *view_mount(void *ctx)
 	struct view_server *s = ctx;
 	char options[VT_UNIT_NAME_MAX + 128];
 	snprintf(options, sizeof options, "-oro,noexec,subtype=vmtwin-view,fsname=%s",
-		 s->wish->unit->name);
+		 s->options->unit->name);
 	char *words[] = {(char[]){"vmtwin"}, options};
 	struct fuse_args args = FUSE_ARGS_INIT(2, words);
 	struct fuse *fuse = fuse_new(&args, &operations, sizeof operations, s);

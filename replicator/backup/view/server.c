@@ -22,7 +22,7 @@
 #include "backup/view/internal.h"
 #include "protocol/wire/viewmsg.h"
 
-#define ROOM_LOOK_MS 250
+#define ROOM_POLL_MS 250
 #define MOMENT_MS 30000
 #define IOPRIO_OF_THREAD 1
 #define IOPRIO_BEST_EFFORT (2 << 13)
@@ -54,7 +54,7 @@ void view_die(struct view_server *s, int code, const char *fmt, ...)
 	_exit(1);
 }
 
-bool view_holds(const struct view_server *s)
+bool view_is_intact(const struct view_server *s)
 {
 	struct pollfd hang_up = {.fd = s->worker, .events = POLLRDHUP};
 	return poll(&hang_up, 1, 0) == 0 && !s->given_up;
@@ -92,12 +92,12 @@ static void need(struct view_server *s, int rc, const char *what)
 		view_die(s, rc,
 			 "the disk of %s is nearly full, and the rest is left to the VM; free some "
 			 "space there",
-			 s->wish->unit->store);
+			 s->options->unit->store);
 	}
 	if (rc == -EMFILE)
 		view_die(s, rc, "it has more than %d files and folders", VIEW_NAMES_MAX);
 	if (rc < 0)
-		view_die(s, rc, "%s in %s: %s", what, s->wish->unit->store, strerror(-rc));
+		view_die(s, rc, "%s in %s: %s", what, s->options->unit->store, strerror(-rc));
 }
 
 static void take_moment(struct view_server *s)
@@ -124,7 +124,7 @@ static void hear_worker(struct view_server *s)
 	struct view_file *f = view_file_of(s, msg.inode);
 	if (msg.kind == VIEW_MOMENT && s->names == 0)
 		take_moment(s);
-	else if (f && view_holds(s))
+	else if (f && view_is_intact(s))
 		need(s, view_file_save(f, s->store, msg.offset, msg.length),
 		     "old data cannot be saved");
 	send(s->worker, "", 1, MSG_NOSIGNAL);
@@ -145,21 +145,21 @@ void view_serve(struct view_server *s)
 	const rlim_t files = 2 * VIEW_NAMES_MAX + 64;
 	setrlimit(RLIMIT_NOFILE, &(struct rlimit){files, files});
 	view_set_priority(-10, 0); /* the guest's writes wait for this thread */
-	s->store = open(s->wish->unit->store, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	s->store = open(s->options->unit->store, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	need(s, s->store < 0 ? -errno : 0, "its files cannot be opened");
-	s->worker = worker_connect(s->wish->run_dir ? s->wish->run_dir : VT_RUN_DIR,
-				   s->wish->unit->name, VIEW_SUFFIX);
+	s->worker = worker_connect(s->options->run_dir ? s->options->run_dir : VT_RUN_DIR,
+				   s->options->unit->name, VIEW_SUFFIX);
 	if (s->worker < 0)
 		view_die(s, s->worker,
 			 "its mirror does not run on this host, or was started by an older "
 			 "release");
 	for (uint64_t end_ns = vt_boottime_in_ms(MOMENT_MS);;) {
-		struct pollfd news[] = {{s->worker, POLLIN, 0}, {s->parent, POLLIN, 0}};
+		struct pollfd fds[] = {{s->worker, POLLIN, 0}, {s->parent, POLLIN, 0}};
 		need(s, view_has_room(s->store, 0) ? 0 : -ENOSPC, "");
-		poll(news, 2, ROOM_LOOK_MS);
-		if (news[1].revents && view_holds(s))
+		poll(fds, 2, ROOM_POLL_MS);
+		if (fds[1].revents && view_is_intact(s))
 			leave(s);
-		if (news[0].revents)
+		if (fds[0].revents)
 			hear_worker(s);
 		else if (s->names == 0 && vt_boottime_ns() > end_ns)
 			view_die(s, -ETIMEDOUT, "its mirror does not answer");

@@ -46,7 +46,7 @@ static void choose_directory(char out[VT_PATH_MAX], const char *run_dir)
 
 /* The terminal's signals and the caller's locks and connections are not for it. */
 static void __attribute__((noreturn))
-become_server(struct view *v, const struct view_wish *wish, int parent)
+become_server(struct view *v, const struct view_options *options, int parent)
 {
 	static struct view_server s; /* large */
 	sigset_t all;
@@ -54,7 +54,7 @@ become_server(struct view *v, const struct view_wish *wish, int parent)
 	sigprocmask(SIG_BLOCK, &all, NULL);
 	setsid();
 	prctl(PR_SET_NAME, "vmtwin-view");
-	s.wish = wish;
+	s.options = options;
 	s.directory = v->directory;
 	s.shared = v->shared;
 	s.parent = dup2(parent, STDERR_FILENO + 1);
@@ -62,7 +62,7 @@ become_server(struct view *v, const struct view_wish *wish, int parent)
 	view_serve(&s);
 }
 
-static int start(struct view *v, const struct view_wish *wish, struct vt_fail *fail)
+static int start(struct view *v, const struct view_options *options, struct vt_fail *fail)
 {
 	int ends[2];
 	clear(v->directory);
@@ -71,10 +71,10 @@ static int start(struct view *v, const struct view_wish *wish, struct vt_fail *f
 	v->shared = vt_child_memory(sizeof *v->shared);
 	if (!v->shared || socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) < 0)
 		return vt_fail(fail, -errno, "%s", strerror(errno));
-	vt_keep_children();
+	vt_reset_sigchld();
 	v->server = fork();
 	if (v->server == 0)
-		become_server(v, wish, ends[1]);
+		become_server(v, options, ends[1]);
 	close(ends[1]);
 	v->end_fd = ends[0];
 	if (TEMP_FAILURE_RETRY(read(v->end_fd, &(char){0}, 1)) != 1) {
@@ -86,17 +86,17 @@ static int start(struct view *v, const struct view_wish *wish, struct vt_fail *f
 	return 0;
 }
 
-int view_open(struct view *v, const struct view_wish *wish, struct vt_fail *fail)
+int view_open(struct view *v, const struct view_options *options, struct vt_fail *fail)
 {
 	int rc = -EAGAIN;
 	*v = (struct view){.end_fd = -1};
-	if (wish->directory)
-		snprintf(v->directory, sizeof v->directory, "%s", wish->directory);
+	if (options->directory)
+		snprintf(v->directory, sizeof v->directory, "%s", options->directory);
 	else
-		choose_directory(v->directory, wish->run_dir ? wish->run_dir : VT_RUN_DIR);
+		choose_directory(v->directory, options->run_dir ? options->run_dir : VT_RUN_DIR);
 	for (int i = 0; i < TRIES && rc == -EAGAIN; i++) {
 		poll(NULL, 0, i ? AGAIN_MS : 0);
-		rc = start(v, wish, fail);
+		rc = start(v, options, fail);
 	}
 	return rc;
 }
@@ -116,11 +116,11 @@ int view_close(struct view *v, struct vt_fail *fail)
 		waitpid(v->server, NULL, ended ? 0 : WNOHANG);
 	close(v->end_fd);
 	clear(v->directory);
-	const struct view_shared said = {.lasted = v->shared->lasted, .fail = v->shared->fail};
+	const struct view_shared result = {.lasted = v->shared->lasted, .fail = v->shared->fail};
 	munmap(v->shared, sizeof *v->shared);
-	if (said.lasted)
+	if (result.lasted)
 		return 0;
-	if (said.fail.code)
-		return vt_fail(fail, said.fail.code, "%s", said.fail.text);
+	if (result.fail.code)
+		return vt_fail(fail, result.fail.code, "%s", result.fail.text);
 	return vt_fail(fail, -ECHILD, "the view's process was killed, or hangs");
 }

@@ -11,7 +11,7 @@
 
 #include "base/conf/unitconf.h"
 
-struct view_wish {
+struct view_options {
 	const struct vt_unitconf *unit;
 	/* Where it is mounted; NULL: at a place of its own. The caller sees to it that nobody else
 	 * uses that name. The directory is made, and removed at the end. Only root may enter. */
@@ -34,7 +34,7 @@ struct view {
  * Mounts a view of this host's copy of the unit at v->directory. It lasts until view_close(), or
  * until this process ends at the latest. Returns 0, or a negative errno with a message in `fail`.
  */
-int view_open(struct view *v, const struct view_wish *wish, struct vt_fail *fail);
+int view_open(struct view *v, const struct view_options *options, struct vt_fail *fail);
 /* Returns the number of bytes that readers have read from the open view so far. */
 uint64_t view_bytes_read(const struct view *v);
 /*

@@ -56,7 +56,7 @@ static void blank_conf_line(const char *line, size_t len, FILE *out)
 		fprintf(out, "%.*s\n", (int)len, line);
 }
 
-void vt_blank_conf(const char *text, size_t len, FILE *out)
+void vt_redact_corosync_conf(const char *text, size_t len, FILE *out)
 {
 	const char *end = text + len;
 	while (text < end) {
@@ -134,7 +134,7 @@ static void blank_unit_line(const char *line, const char *end, FILE *out)
 	fputc('\n', out);
 }
 
-void vt_blank_unit(const char *text, size_t len, FILE *out)
+void vt_redact_unit(const char *text, size_t len, FILE *out)
 {
 	const char *end = text + len;
 	while (text < end) {
@@ -222,7 +222,7 @@ static bool begins(const char *s, const char *end, const char *word)
 	return (size_t)(end - s) >= n && memcmp(s, word, n) == 0;
 }
 
-void vt_blank_cib(const char *text, size_t len, FILE *out)
+void vt_redact_cib(const char *text, size_t len, FILE *out)
 {
 	const char *s = text, *end = text + len;
 	while (s < end) {

@@ -15,18 +15,18 @@
  */
 bool vt_secret_name(const char *name, size_t len);
 /* Copies corosync.conf without comments, and without the values of keys that hold a secret. */
-void vt_blank_conf(const char *text, size_t len, FILE *out);
+void vt_redact_corosync_conf(const char *text, size_t len, FILE *out);
 /*
  * Copies a unit's file to out without comments, without the values of fence agents' secrets, and
  * without words in a fence line that are no option, since they may be the rest of a password. No
  * secret should be there anyway; vmtwin-config refuses them.
  */
-void vt_blank_unit(const char *text, size_t len, FILE *out);
+void vt_redact_unit(const char *text, size_t len, FILE *out);
 /*
  * Copies a CIB (XML) without comments; of nvpairs whose name may be a secret's, or whose value has
  * a login in an address, the value is left out. Text that is no XML is copied or cut, never
  * overrun.
  */
-void vt_blank_cib(const char *text, size_t len, FILE *out);
+void vt_redact_cib(const char *text, size_t len, FILE *out);
 
 #endif

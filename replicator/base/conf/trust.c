@@ -22,7 +22,8 @@ static bool others_write(int fd, const struct stat *st)
 	       (st->st_gid != 0 || fgetxattr(fd, "system.posix_acl_access", NULL, 0) > 0);
 }
 
-static void look(int fd, const struct stat *st, const char *path, struct vt_fail *doubt)
+static void check_owner_and_mode(int fd, const struct stat *st, const char *path,
+				 struct vt_fail *doubt)
 {
 	bool dir = S_ISDIR(st->st_mode); /* QEMU's user has to pass it to its images */
 	if (doubt->code != 0)
@@ -70,9 +71,9 @@ int vt_trust_open(const char *path, struct vt_fail *doubt, struct vt_fail *fail)
 	if (rc == 0 && (fstat(fd, &st) < 0 || !S_ISREG(st.st_mode)))
 		rc = vt_fail(fail, -EINVAL, "%s is not a regular file", path);
 	if (rc == 0)
-		look(fd, &st, path, doubt);
+		check_owner_and_mode(fd, &st, path, doubt);
 	if (rc == 0 && fstat(at, &st) == 0)
-		look(at, &st, dir, doubt);
+		check_owner_and_mode(at, &st, dir, doubt);
 	if (rc < 0 && fd >= 0)
 		close(fd);
 	if (at >= 0)

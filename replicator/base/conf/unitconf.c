@@ -129,8 +129,8 @@ static int read_hosts(void *reader, const char *key, const char *value)
 				   "two cluster node names are needed, as in: hosts = host1 host2");
 		if (!vt_host_name_ok(at, len))
 			return bad(p, key, value,
-				   "not a node name (letters, digits, '.', '-' and '_'); "
-				   "separate the two names by a space");
+				   "not a node name (letters, digits, '.', '-' and '_'); separate "
+				   "the two names by a space");
 		memcpy(p->conf->hosts[i], at, len);
 		p->conf->hosts[i][len] = '\0';
 		at += len;
@@ -240,8 +240,7 @@ static int unknown_key(struct parser *p, const char *key)
 		return vt_fail(p->fail, -EINVAL, "%s: unknown key '%.64s': did you mean '%s'?",
 			       VT_PLACE(p->path, p->line), key, near);
 	return vt_fail(p->fail, -EINVAL,
-		       "%s: unknown key '%.64s'; the keys are described in "
-		       "vmtwin-unit(5)",
+		       "%s: unknown key '%.64s'; the keys are described in vmtwin-unit(5)",
 		       VT_PLACE(p->path, p->line), key);
 }
 
@@ -303,8 +302,8 @@ static int fill_defaults(struct parser *p)
 		 store_line = p->seen[row_of("store")];
 	if (!directory_line)
 		return vt_fail(p->fail, -EINVAL,
-			       "%s: 'directory' is missing; add a line such as: "
-			       "directory = /var/lib/libvirt/images/%s",
+			       "%s: 'directory' is missing; add a line such as: directory = "
+			       "/var/lib/libvirt/images/%s",
 			       p->path, c->name);
 	if (need_hosts(p) < 0)
 		return -EINVAL;
@@ -315,8 +314,7 @@ static int fill_defaults(struct parser *p)
 		if (n < 0 || (size_t)n >= sizeof c->store)
 			return vt_fail(p->fail, -EINVAL,
 				       "%s: directory: the path is too long for the store beside "
-				       "it; "
-				       "set 'store'",
+				       "it; set 'store'",
 				       VT_PLACE(p->path, directory_line));
 	}
 	if (vt_path_within(c->store, c->directory) || vt_path_within(c->directory, c->store))
@@ -398,7 +396,7 @@ int vt_unitconf_build(struct vt_unitconf *conf, const char *name,
 	struct parser p = {.conf = conf, .path = source, .line = VT_NO_LINE, .fail = fail};
 	int rc = begin(&p, name);
 	for (size_t i = 0; i < count && rc == 0; i++) {
-		enum vt_text fault = vt_text_look(values[i].value, NULL);
+		enum vt_text fault = vt_text_find_invalid(values[i].value, NULL);
 		if (fault != VT_TEXT_OK)
 			rc = vt_fail(fail, -EINVAL, "%s: %s in the value of %s", source,
 				     fault == VT_TEXT_CONTROL ? "control character"

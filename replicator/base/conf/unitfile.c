@@ -25,8 +25,8 @@ struct search {
 	unsigned line;		 /* 0: not found */
 };
 
-static int look_at_pair(void *ctx, unsigned line, const char *key, const char *value,
-			struct vt_fail *fail)
+static int match_pair(void *ctx, unsigned line, const char *key, const char *value,
+		      struct vt_fail *fail)
 {
 	struct search *s = ctx;
 	(void)fail;
@@ -38,7 +38,7 @@ static int look_at_pair(void *ctx, unsigned line, const char *key, const char *v
 static unsigned find_line(const char *text, const char *key, const char *value)
 {
 	struct search s = {.key = key, .value = value};
-	vt_unitconf_pairs(text, "", look_at_pair, &s, NULL);
+	vt_unitconf_pairs(text, "", match_pair, &s, NULL);
 	return s.line;
 }
 
@@ -71,7 +71,7 @@ static int edit_key(void *ctx, const char *key, const char *value, struct vt_fai
 
 int vt_unitfile_put(char *text, const char *key, const char *value, struct vt_fail *fail)
 {
-	if (vt_text_look(value, NULL) != VT_TEXT_OK || strpbrk(value, "\r\n"))
+	if (vt_text_find_invalid(value, NULL) != VT_TEXT_OK || strpbrk(value, "\r\n"))
 		return vt_fail(fail, -EINVAL, "the value of %s is not one line of text", key);
 	int rc = edit_key(text, key, value, fail);
 	vt_unitconf_make_plain(text, text);
@@ -92,7 +92,7 @@ static int each_change(const char *changes, take_change take, char *file, struct
 	     line = strtok_r(NULL, "\n", &rest)) {
 		char *sign = strchr(line, '=');
 		if (!sign || sign == line || line[0] == '#' ||
-		    vt_text_look(line, NULL) != VT_TEXT_OK) {
+		    vt_text_find_invalid(line, NULL) != VT_TEXT_OK) {
 			rc = vt_fail(fail, -EINVAL, "'%.80s' is not KEY=VALUE", line);
 			break;
 		}
@@ -110,8 +110,8 @@ static int check_key(void *ctx, const char *key, const char *value, struct vt_fa
 	(void)value;
 	if (row && row->effect == VT_KEY_FIXED)
 		return vt_fail(fail, -EINVAL,
-			       "%s says where the VM and its copies are, so this command "
-			       "does not change it; see vmtwin-unit(5)",
+			       "%s says where the VM and its copies are, so this command does not "
+			       "change it; see vmtwin-unit(5)",
 			       key);
 	return 0;
 }
@@ -244,8 +244,8 @@ static int lock(const char *dir, struct vt_fail *fail)
 		if (ms >= LOCK_MS) {
 			close(at);
 			return vt_fail(fail, -EBUSY,
-				       "another command has been changing a file in %s for "
-				       "%d s; try again when it is done",
+				       "another command has been changing a file in %s for %d s; "
+				       "try again when it is done",
 				       dir, LOCK_MS / 1000);
 		}
 		usleep(50000);

@@ -158,14 +158,14 @@ size_t vt_witness_format(const struct vt_witness_report *report, char *line)
 }
 
 /* A decimal number and the character after it. */
-static int take_number(const char **at, uint64_t most, char end, uint64_t *out)
+static int take_number(const char **at, uint64_t max, char end, uint64_t *out)
 {
 	char *after;
 	if (**at < '0' || **at > '9')
 		return -EBADMSG;
 	errno = 0;
 	unsigned long long v = strtoull(*at, &after, 10);
-	if (errno || v > most || *after != end)
+	if (errno || v > max || *after != end)
 		return -EBADMSG;
 	*at = after + 1;
 	*out = v;

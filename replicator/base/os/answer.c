@@ -121,7 +121,7 @@ static bool answers(const char *subject, bool (*ask)(const char *), const char *
 }
 
 /* NFS answers stat() from its cache, but asks the server for statfs(). */
-static bool look_at(const char *path)
+static bool probe_file_system(const char *path)
 {
 	struct statfs ignored;
 	statfs(path, &ignored);
@@ -130,7 +130,7 @@ static bool look_at(const char *path)
 
 bool vt_share_answers(const char *mount_point, const char *path)
 {
-	return answers(mount_point, look_at, path);
+	return answers(mount_point, probe_file_system, path);
 }
 
 static bool read_beginning(const char *path)

@@ -65,17 +65,17 @@ void vt_apt_plan_parse(struct vt_apt_plan *plan, const char *output)
 
 static int simulate(const char *const argv[], struct vt_apt_plan *plan, int limit_ms)
 {
-	struct vt_words words = {.output = NULL};
-	const struct vt_run how = {.output = VT_KEEP,
+	struct vt_captured_output words = {.output = NULL};
+	const struct vt_run how = {.output = VT_CAPTURE,
 				   .errors = VT_DROP,
 				   .whole = &words,
 				   .cap = OUTPUT_MAX};
 	int rc = vt_run_with(argv, limit_ms, &how);
-	bool told = rc == 0 && words.output;
-	vt_apt_plan_parse(plan, told ? words.output : "");
+	bool has_output = rc == 0 && words.output;
+	vt_apt_plan_parse(plan, has_output ? words.output : "");
 	free(words.output);
 	free(words.errors);
-	return told ? 0 : -EIO;
+	return has_output ? 0 : -EIO;
 }
 
 int vt_apt_plan(struct vt_apt_plan *plan, int limit_ms)

@@ -12,9 +12,9 @@
 #include "base/log.h"
 #include "base/os/pidfd.h"
 
-#define LOOK_MS 10 /* without a pidfd, as when descriptors have run out */
+#define POLL_MS 10 /* without a pidfd, as when descriptors have run out */
 
-void vt_keep_children(void)
+void vt_reset_sigchld(void)
 {
 	struct sigaction act;
 	sigset_t child;
@@ -35,7 +35,7 @@ void *vt_child_memory(size_t size)
 pid_t vt_child_fork(void)
 {
 	pid_t parent = getpid();
-	vt_keep_children();
+	vt_reset_sigchld();
 	fflush(NULL); /* else both might print what is buffered */
 	pid_t pid = fork();
 	if (pid == 0 && (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != parent))
@@ -50,12 +50,12 @@ static bool has_ended(pid_t pid)
 	       info.si_pid != 0;
 }
 
-bool vt_child_ends(pid_t pid, int limit_ms)
+bool vt_child_wait_for_exit(pid_t pid, int limit_ms)
 {
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	struct pollfd p = {.fd = vt_pidfd_open(pid), .events = POLLIN};
 	for (int left; !has_ended(pid) && (left = vt_ms_until(end_ns)) > 0;)
-		poll(&p, 1, p.fd < 0 ? LOOK_MS : left);
+		poll(&p, 1, p.fd < 0 ? POLL_MS : left);
 	if (p.fd >= 0)
 		close(p.fd);
 	return has_ended(pid);
@@ -67,7 +67,7 @@ void vt_child_kill(pid_t pid, int wait_ms)
 		return;
 	if (kill(-pid, SIGKILL) < 0)
 		kill(pid, SIGKILL);
-	if (vt_child_ends(pid, wait_ms))
+	if (vt_child_wait_for_exit(pid, wait_ms))
 		waitpid(pid, NULL, WNOHANG);
 }
 
@@ -76,7 +76,7 @@ int vt_child_finish(pid_t pid, int limit_ms)
 	int status;
 	if (pid < 0)
 		return pid;
-	if (!vt_child_ends(pid, limit_ms)) {
+	if (!vt_child_wait_for_exit(pid, limit_ms)) {
 		vt_child_kill(pid, VT_CHILD_DEATH_MS);
 		return -ETIMEDOUT;
 	}

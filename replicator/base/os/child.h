@@ -22,7 +22,7 @@
  * ("No child processes"). vt_child_fork() and the functions of spawn.h call this; call it before
  * starting a process in any other way, if that process is waited for.
  */
-void vt_keep_children(void);
+void vt_reset_sigchld(void);
 
 /*
  * Returns size bytes of zeroed memory that is shared with children forked later, or NULL on
@@ -42,7 +42,7 @@ pid_t vt_child_fork(void);
 int vt_child_finish(pid_t pid, int limit_ms);
 
 /* Waits up to limit_ms for the child, without reaping it. Returns true if it has ended. */
-bool vt_child_ends(pid_t pid, int limit_ms);
+bool vt_child_wait_for_exit(pid_t pid, int limit_ms);
 /*
  * Sends SIGKILL to the child, or to its process group if it leads one, and reaps it if it dies
  * within wait_ms. Does nothing if pid is 0 or negative.

@@ -37,11 +37,11 @@ static bool exim_drops(const char *address, int limit_ms)
 /* Debian's "Local only". With a table that may have a route, nothing is known. */
 static bool postfix_drops(const char *address, int limit_ms)
 {
-	char said[1024], *rest = said;
+	char output[1024], *rest = output;
 	const char *at = strchr(address, '@');
 	if (!at || vt_run(ARGV(POSTCONF, "-xh", "default_transport", "transport_maps",
 			       "virtual_alias_maps", "virtual_mailbox_domains", "mydestination"),
-			  limit_ms, said, sizeof said) != 0)
+			  limit_ms, output, sizeof output) != 0)
 		return false;
 	const char *transport = strsep(&rest, "\n");
 	if (!rest || strncmp(transport, "error", strlen("error")) != 0 || strspn(rest, "\n") < 3 ||
@@ -70,9 +70,9 @@ int vt_sender_check(enum vt_target_kind kind, const char *to, int limit_ms, stru
 			       "shows; run `dpkg-reconfigure exim4-config`, and choose a "
 			       "smarthost");
 	if (postfix_drops(to, limit_ms))
-		return vt_fail(
-		    fail, -EHOSTUNREACH,
-		    "Postfix would accept the mail and drop it, because it delivers only "
-		    "on this host; run `dpkg-reconfigure postfix`, and choose a smarthost");
+		return vt_fail(fail, -EHOSTUNREACH,
+			       "Postfix would accept the mail and drop it, because it delivers "
+			       "only on this host; run `dpkg-reconfigure postfix`, and choose a "
+			       "smarthost");
 	return 0;
 }

@@ -8,7 +8,7 @@
 #include <sys/statvfs.h>
 
 #define SPARE_MAX_BYTES (512ull << 20)
-#define RUN_LEAST_BYTES (8u << 20)
+#define RUN_MIN_FREE_BYTES (8u << 20)
 
 bool vt_space_at(const char *path, struct vt_space *space)
 {
@@ -34,8 +34,8 @@ bool vt_space_fits(const struct vt_space *space, uint64_t bytes)
 	       (bytes <= space->free_bytes && space->free_bytes - bytes >= space->spare_bytes);
 }
 
-bool vt_run_is_full(void)
+bool vt_run_dir_is_full(void)
 {
 	struct vt_space space;
-	return vt_space_at("/run/libvirt", &space) && space.free_bytes < RUN_LEAST_BYTES;
+	return vt_space_at("/run/libvirt", &space) && space.free_bytes < RUN_MIN_FREE_BYTES;
 }

@@ -22,6 +22,6 @@ bool vt_space_fits(const struct vt_space *space, uint64_t bytes);
  * Returns true if the file system of /run/libvirt has less than 8 MiB free. If libvirt starts a
  * domain then, it may abort and lose the running ones.
  */
-bool vt_run_is_full(void);
+bool vt_run_dir_is_full(void);
 
 #endif

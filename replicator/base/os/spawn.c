@@ -89,7 +89,7 @@ static pid_t spawn(struct child_plan *plan)
 		return -EINVAL;
 	if (pipe2(report, O_CLOEXEC) != 0)
 		return -errno;
-	vt_keep_children();
+	vt_reset_sigchld();
 	plan->report_fd = report[1];
 	pid_t pid = fork();
 	if (pid == 0) {
@@ -148,7 +148,7 @@ static int run_to_end(struct child_plan *plan, int timeout_ms)
 {
 	uint64_t end_ns = vt_boottime_in_ms(timeout_ms);
 	pid_t pid = spawn(plan);
-	if (pid < 0 || vt_child_ends(pid, vt_ms_until(end_ns)))
+	if (pid < 0 || vt_child_wait_for_exit(pid, vt_ms_until(end_ns)))
 		return vt_child_finish(pid, 0);
 	vt_child_kill(pid, KILLED_MS);
 	return -ETIMEDOUT;
@@ -172,8 +172,8 @@ enum { INPUT, KEPT, APART, FILES };
 static int open_files(const struct vt_run *how, int file[FILES])
 {
 	const bool needed[FILES] = {how->input != NULL,
-				    how->output == VT_KEEP || how->errors == VT_KEEP,
-				    how->errors == VT_KEEP_APART};
+				    how->output == VT_CAPTURE || how->errors == VT_CAPTURE,
+				    how->errors == VT_CAPTURE_SEPARATELY};
 	for (int i = 0; i < FILES; i++)
 		if (needed[i] && (file[i] = memfd_create("words", MFD_CLOEXEC)) < 0)
 			return -errno;
@@ -181,20 +181,22 @@ static int open_files(const struct vt_run *how, int file[FILES])
 											: 0;
 }
 
-static int target(int wish, const int file[FILES])
+static int target(int destination, const int file[FILES])
 {
-	return wish == VT_KEEP ? file[KEPT] : wish == VT_KEEP_APART ? file[APART] : wish;
+	return destination == VT_CAPTURE	      ? file[KEPT]
+	       : destination == VT_CAPTURE_SEPARATELY ? file[APART]
+						      : destination;
 }
 
-static void take_words(const struct vt_run *how, const int file[FILES], bool failed)
+static void read_captured_output(const struct vt_run *how, const int file[FILES], bool failed)
 {
 	if (how->whole) {
 		how->whole->output = vt_file_text(file[KEPT], how->cap);
 		how->whole->errors = vt_file_text(file[APART], how->cap);
-	} else if (how->said && how->cap > 0) {
-		ssize_t len = pread(file[failed && file[APART] >= 0 ? APART : KEPT], how->said,
+	} else if (how->captured && how->cap > 0) {
+		ssize_t len = pread(file[failed && file[APART] >= 0 ? APART : KEPT], how->captured,
 				    how->cap - 1, 0);
-		how->said[len > 0 ? len : 0] = '\0';
+		how->captured[len > 0 ? len : 0] = '\0';
 	}
 }
 
@@ -209,7 +211,7 @@ int vt_run_with(const char *const argv[], int timeout_ms, const struct vt_run *h
 				  .new_group = !how->terminal};
 	if (rc == 0)
 		rc = run_to_end(&plan, timeout_ms);
-	take_words(how, file, rc != 0);
+	read_captured_output(how, file, rc != 0);
 	for (int i = 0; i < FILES; i++)
 		if (file[i] >= 0)
 			close(file[i]);
@@ -218,7 +220,8 @@ int vt_run_with(const char *const argv[], int timeout_ms, const struct vt_run *h
 
 int vt_run(const char *const argv[], int timeout_ms, char *out, size_t cap)
 {
-	const struct vt_run how = {out ? VT_KEEP : VT_INHERIT, VT_INHERIT, .said = out, .cap = cap};
+	const struct vt_run how = {out ? VT_CAPTURE : VT_INHERIT, VT_INHERIT, .captured = out,
+				   .cap = cap};
 	return vt_run_with(argv, timeout_ms, &how);
 }
 

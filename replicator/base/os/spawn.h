@@ -30,15 +30,15 @@ enum {
 	VT_INHERIT = -1,
 	VT_DROP = -2,
 	/* Capture it. All of it stays in memory until the program ends. */
-	VT_KEEP = -3,
+	VT_CAPTURE = -3,
 	/*
 	 * For stderr only: capture it separately. If the program fails, vt_run.said gets it instead
 	 * of stdout.
 	 */
-	VT_KEEP_APART = -4,
+	VT_CAPTURE_SEPARATELY = -4,
 };
 /* The captured output of a program. */
-struct vt_words {
+struct vt_captured_output {
 	/* The caller frees both. Each is NULL if it was not captured or is too long. */
 	char *output, *errors;
 };
@@ -47,9 +47,9 @@ struct vt_run {
 	/* Where stdout and stderr go: a descriptor, or VT_INHERIT, VT_DROP and so on. */
 	int output, errors;
 	/* Receives the captured text, truncated to cap - 1 bytes. May be NULL. */
-	char *said;
+	char *captured;
 	/* If set, receives the captured text instead of said, if it is shorter than cap. */
-	struct vt_words *whole;
+	struct vt_captured_output *whole;
 	size_t cap;
 	/* The text for stdin, or NULL for /dev/null. */
 	const char *input;

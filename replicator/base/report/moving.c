@@ -20,9 +20,9 @@
 #define MOVING "moving"
 #define BOOKING "claim"
 #define RESTART "restart"
-#define WISH_S 600
-#define TIDY_MS 20000 /* for an agent that tidies up after the last move */
-#define LOOK_MS 50
+#define RESTART_REQUEST_MAX_AGE_S 600
+#define CLEANUP_MS 20000 /* for an agent that tidies up after the last move */
+#define POLL_MS 50
 
 struct content {
 	struct vt_progress memory;
@@ -89,14 +89,14 @@ int vt_moving_begin(const char *unit)
 int vt_moving_book(const char *unit)
 {
 	struct vt_progress memory;
-	uint64_t end_ns = vt_boottime_in_ms(TIDY_MS);
+	uint64_t end_ns = vt_boottime_in_ms(CLEANUP_MS);
 	int booking = lock_file(unit, BOOKING);
 	while (booking >= 0 && vt_moving_is_locked(unit, &memory)) {
 		if (memory.percent >= 0 || vt_boottime_ns() >= end_ns) {
 			close(booking);
 			return -EBUSY;
 		}
-		poll(NULL, 0, LOOK_MS);
+		poll(NULL, 0, POLL_MS);
 	}
 	return booking;
 }
@@ -189,16 +189,16 @@ struct vt_progress vt_moving_take(const struct vt_kv *kv, const char *prefix)
 	};
 }
 
-int vt_moving_wish_restart(const char *unit)
+int vt_moving_request_restart(const char *unit)
 {
 	char path[PATH_MAX];
 	int fd = open_file(unit, RESTART, O_WRONLY | O_CREAT | O_TRUNC, path);
 	return fd < 0 ? fd : close(fd);
 }
 
-bool vt_moving_take_wish(const char *unit)
+bool vt_moving_take_restart_request(const char *unit)
 {
 	char path[PATH_MAX];
 	long age = age_s(unit, RESTART, path);
-	return age >= 0 && unlink(path) == 0 && age < WISH_S;
+	return age >= 0 && unlink(path) == 0 && age < RESTART_REQUEST_MAX_AGE_S;
 }

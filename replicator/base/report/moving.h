@@ -57,11 +57,11 @@ struct vt_progress vt_moving_take(const struct vt_kv *kv, const char *prefix);
  * Requests that the move which Pacemaker is about to begin shuts the VM down instead of moving it
  * live. Returns 0, or a negative errno.
  */
-int vt_moving_wish_restart(const char *unit);
+int vt_moving_request_restart(const char *unit);
 /*
- * Consumes a request of vt_moving_wish_restart(). Returns true if there was one and it is less than
- * ten minutes old.
+ * Consumes a request of vt_moving_request_restart(). Returns true if there was one and it is less
+ * than ten minutes old.
  */
-bool vt_moving_take_wish(const char *unit);
+bool vt_moving_take_restart_request(const char *unit);
 
 #endif

@@ -51,8 +51,8 @@ const char *vt_progress_text(const struct vt_progress *p, char out[VT_PROGRESS_T
 	return out;
 }
 
-bool vt_progress_is_news(const struct vt_progress *p, const struct vt_progress *shown,
-			 uint64_t age_ns)
+bool vt_progress_is_worth_publishing(const struct vt_progress *p, const struct vt_progress *shown,
+				     uint64_t age_ns)
 {
 	return p->percent / STEP != shown->percent / STEP || (p->eta_s >= 0 && shown->eta_s < 0) ||
 	       age_ns >= STALE_NS;

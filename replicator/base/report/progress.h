@@ -31,8 +31,8 @@ const char *vt_progress_text(const struct vt_progress *p, char out[VT_PROGRESS_T
  * step of 10%, it has the first ETA, or five minutes have passed. This is for places where each
  * update has a cost.
  */
-bool vt_progress_is_news(const struct vt_progress *p, const struct vt_progress *shown,
-			 uint64_t age_ns);
+bool vt_progress_is_worth_publishing(const struct vt_progress *p, const struct vt_progress *shown,
+				     uint64_t age_ns);
 
 /* Writes s seconds as "12 s", "5 min" or "2 h 5 min". Returns out. */
 const char *vt_duration_text(long s, char out[VT_DURATION_TEXT]);

@@ -59,7 +59,8 @@ void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other)
 /* Only a judgement tells the kind of processor. */
 bool vt_ready_is_verdict(const struct vt_ready *r)
 {
-	return r->state == VT_READY_DOUBT ? r->live.cpu[0] != '\0' : r->state != VT_READY_UNTOLD;
+	return r->state == VT_READY_DOUBT ? r->live.cpu[0] != '\0'
+					  : r->state != VT_READY_UNREPORTED;
 }
 
 bool vt_ready_same(const struct vt_ready *a, const struct vt_ready *b)
@@ -92,7 +93,7 @@ const char *vt_ready_line(const struct vt_ready *r, const char *host, char out[V
 
 void vt_ready_put(const struct vt_ready *r, struct vt_kv *kv)
 {
-	if (r->state == VT_READY_UNTOLD)
+	if (r->state == VT_READY_UNREPORTED)
 		return;
 	vt_kv_add(kv, "ready", "%s", states[r->state]);
 	vt_kv_add(kv, "ready-takeover_s", "%ld", r->takeover_s);
@@ -134,7 +135,7 @@ static const char *value_of(const struct vt_kv *kv, const char *prefix, const ch
 void vt_ready_take(struct vt_ready *r, const struct vt_kv *kv, const char *prefix)
 {
 	char key[64];
-	*r = (struct vt_ready){.state = VT_READY_UNTOLD};
+	*r = (struct vt_ready){.state = VT_READY_UNREPORTED};
 	/* A word of a later release is no promise. */
 	vt_ready_note(r, vt_name_index(states, value_of(kv, prefix, ""), VT_READY_DOUBT),
 		      vt_name_index(causes, value_of(kv, prefix, "-cause"), VT_READY_HOST),

@@ -23,7 +23,7 @@ enum { VT_READY_EXIT_NO = 10, VT_READY_EXIT_UNKNOWN };
 
 /* Worse ones last. */
 enum vt_ready_state {
-	VT_READY_UNTOLD, /* not judged yet, or by a release that does not judge */
+	VT_READY_UNREPORTED, /* not judged yet, or by a release that does not judge */
 	VT_READY_YES,
 	VT_READY_DOUBT, /* it might work: memory is tight, or the check itself failed */
 	VT_READY_NO,
@@ -81,7 +81,7 @@ bool vt_ready_same(const struct vt_ready *a, const struct vt_ready *b);
 /* Returns true if the host has really judged; false if not, even if it shows a doubt for that. */
 bool vt_ready_is_verdict(const struct vt_ready *r);
 
-/* Returns "yes", "doubt" or "no", or "" for VT_READY_UNTOLD. */
+/* Returns "yes", "doubt" or "no", or "" for VT_READY_UNREPORTED. */
 const char *vt_ready_word(enum vt_ready_state state);
 /* The size of the buffer for vt_ready_line(). */
 #define VT_READY_LINE (2 * VT_READY_TEXT + 320)
@@ -93,12 +93,12 @@ const char *vt_ready_line(const struct vt_ready *r, const char *host, char out[V
 
 /*
  * Adds *r to kv as the keys ready, ready-text and so on (docs/internals/CONTROL.md). Adds nothing
- * for VT_READY_UNTOLD.
+ * for VT_READY_UNREPORTED.
  */
 void vt_ready_put(const struct vt_ready *r, struct vt_kv *kv);
 /*
- * Fills in *r from the keys PREFIXready, PREFIXready-text and so on. The state is VT_READY_UNTOLD
- * without them, and VT_READY_DOUBT for a word of a later release.
+ * Fills in *r from the keys PREFIXready, PREFIXready-text and so on. The state is
+ * VT_READY_UNREPORTED without them, and VT_READY_DOUBT for a word of a later release.
  */
 void vt_ready_take(struct vt_ready *r, const struct vt_kv *kv, const char *prefix);
 

@@ -63,7 +63,7 @@ static enum vt_ring_state state_of(const struct vt_ring *ring, int64_t now_s)
 		return VT_RING_DOWN;
 	if (ring->flaps)
 		return VT_RING_FLAPS;
-	return ring->lossy ? VT_RING_LOSSY : VT_RING_WELL;
+	return ring->lossy ? VT_RING_LOSSY : VT_RING_HEALTHY;
 }
 
 void vt_cable_follow(struct vt_ring *cable, const struct vt_ring_sample *sample, int64_t now_s)
@@ -96,7 +96,7 @@ bool vt_rings_follow(struct vt_ring *rings, const struct vt_ring_sample *samples
 	}
 	for (unsigned i = 0; i < count; i++) {
 		if (!samples[i].exists) {
-			rings[i] = (struct vt_ring){.state = VT_RING_WELL};
+			rings[i] = (struct vt_ring){.state = VT_RING_HEALTHY};
 			continue;
 		}
 		if (!reached_throughout)
@@ -109,7 +109,7 @@ bool vt_rings_follow(struct vt_ring *rings, const struct vt_ring_sample *samples
 
 const char *vt_ring_words(enum vt_ring_state state)
 {
-	static const char *const words[] = {[VT_RING_WELL] = "",
+	static const char *const words[] = {[VT_RING_HEALTHY] = "",
 					    [VT_RING_LOSSY] = "loses packets",
 					    [VT_RING_FLAPS] = "keeps failing",
 					    [VT_RING_DOWN] = "is down"};

@@ -16,7 +16,7 @@
 #define VT_RING_FLAP_S 600 /* the same for two outages */
 #define VT_RING_LONG_S 60  /* a ring that flaps counts as down after so long */
 
-enum vt_ring_state { VT_RING_WELL, VT_RING_LOSSY, VT_RING_FLAPS, VT_RING_DOWN };
+enum vt_ring_state { VT_RING_HEALTHY, VT_RING_LOSSY, VT_RING_FLAPS, VT_RING_DOWN };
 
 struct vt_ring_sample {
 	bool exists, connected;

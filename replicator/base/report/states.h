@@ -9,7 +9,7 @@
 enum vt_colour { VT_GREEN, VT_ORANGE, VT_RED, VT_UNKNOWN };
 
 enum vt_mirror_state {
-	VT_MIRROR_UNTOLD,
+	VT_MIRROR_UNREPORTED,
 	VT_MIRROR_UNKNOWN, /* that host is not heard, or uses a word of a later release */
 	VT_MIRROR_STOP,
 	VT_MIRROR_WAIT,
@@ -38,7 +38,8 @@ extern const char *const vt_colour_names[], *const vt_mirror_names[], *const vt_
 unsigned vt_name_index(const char *const *names, const char *word, unsigned unknown);
 /* Returns the colour with this name, or VT_UNKNOWN. */
 enum vt_colour vt_colour_of(const char *word);
-/* Returns the state with this name: VT_MIRROR_UNTOLD for "", VT_MIRROR_UNKNOWN if none has it. */
+/* Returns the state with this name: VT_MIRROR_UNREPORTED for "", VT_MIRROR_UNKNOWN if none has it.
+ */
 enum vt_mirror_state vt_mirror_of(const char *word);
 /* Returns true for VT_MIRROR_PRIM and VT_MIRROR_ALONE. */
 bool vt_mirror_is_primary(enum vt_mirror_state state);

@@ -90,7 +90,7 @@ int vt_stop_begin_in(const char *dir, const char *unit, long left_ms)
 	return begin(dir, unit, STOPPING, left_ms);
 }
 
-int vt_start_waits(const char *dir, const char *unit)
+int vt_start_announce_wait(const char *dir, const char *unit)
 {
 	return begin(dir, unit, STARTING, 0);
 }
@@ -116,9 +116,9 @@ void vt_stop_end(const char *unit, int handle)
 	close(handle);
 }
 
-bool vt_agent_hurried(int handle, char why[VT_HURRY_TEXT])
+bool vt_agent_is_expedited(int handle, char why[VT_EXPEDITE_TEXT])
 {
-	ssize_t n = handle < 0 ? 0 : pread(handle, why, VT_HURRY_TEXT, 0);
+	ssize_t n = handle < 0 ? 0 : pread(handle, why, VT_EXPEDITE_TEXT, 0);
 	char *end = n > 0 ? memchr(why, '\n', (size_t)n) : NULL;
 	if (!end)
 		return false;
@@ -141,11 +141,11 @@ bool vt_agent_waits(const char *dir, const char *unit)
 	return fd >= 0;
 }
 
-void vt_agent_hurry(const char *dir, const char *unit, const char *why)
+void vt_agent_expedite(const char *dir, const char *unit, const char *why)
 {
 	int fd = open_agent(dir, unit);
 	if (fd < 0)
 		return;
-	dprintf(fd, "%.*s\n", VT_HURRY_TEXT - 1, why); /* if that fails: at the next look */
+	dprintf(fd, "%.*s\n", VT_EXPEDITE_TEXT - 1, why); /* if that fails: at the next look */
 	close(fd);
 }

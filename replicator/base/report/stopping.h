@@ -10,7 +10,7 @@
 
 #include <stdbool.h>
 
-#define VT_HURRY_TEXT 512
+#define VT_EXPEDITE_TEXT 512
 
 /*
  * Returns the seconds that the guest has left to shut down, rounded up; 0 if it is being stopped by
@@ -31,12 +31,12 @@ void vt_stop_end(const char *unit, int handle);
  * Announces that a start of the unit is waiting, until the caller closes the returned descriptor.
  * Returns a negative errno on failure. dir is VT_RUN_DIR.
  */
-int vt_start_waits(const char *dir, const char *unit);
+int vt_start_announce_wait(const char *dir, const char *unit);
 /*
  * Returns true if vmtwind has asked the stop or start with this handle to hurry, and stores the
  * reason in why. Returns false for a negative handle.
  */
-bool vt_agent_hurried(int handle, char why[VT_HURRY_TEXT]);
+bool vt_agent_is_expedited(int handle, char why[VT_EXPEDITE_TEXT]);
 
 /* Returns true if an agent is stopping the unit's VM or waiting to start it. For vmtwind. */
 bool vt_agent_waits(const char *dir, const char *unit);
@@ -44,7 +44,7 @@ bool vt_agent_waits(const char *dir, const char *unit);
  * Asks the unit's stopping or waiting agent, if there is one, to wait no longer, for the reason
  * why. "" withdraws the request.
  */
-void vt_agent_hurry(const char *dir, const char *unit, const char *why);
+void vt_agent_expedite(const char *dir, const char *unit, const char *why);
 
 /* Returns what vt_stop_left_s() does, with dir in place of VT_RUN_DIR. For tests. */
 long vt_stop_left_s_in(const char *dir, const char *unit);

@@ -13,7 +13,7 @@
 
 #define LINE_MAX_BYTES 1024
 
-void vt_story_add(const char *path, const char *text)
+void vt_unit_log_add(const char *path, const char *text)
 {
 	char line[LINE_MAX_BYTES], when[32];
 	vt_wall_text(when, sizeof when);
@@ -52,12 +52,12 @@ static bool is_last(const char *path, const char *text)
 	if (!read_tail(path, tail, sizeof tail))
 		return false;
 	const char *line = strrchr(tail, '\n');
-	const char *said = strchr(line ? line : tail, ' ');
-	return said && strcmp(said + 1, text) == 0;
+	const char *message = strchr(line ? line : tail, ' ');
+	return message && strcmp(message + 1, text) == 0;
 }
 
-void vt_story_add_new(const char *path, const char *text)
+void vt_unit_log_add_unless_repeated(const char *path, const char *text)
 {
 	if (!is_last(path, text))
-		vt_story_add(path, text);
+		vt_unit_log_add(path, text);
 }

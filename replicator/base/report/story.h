@@ -10,8 +10,8 @@
  * Appends the current time and the first line of text to the file, in a single write. Errors are
  * ignored, because the daemon's log has the text as well.
  */
-void vt_story_add(const char *path, const char *text);
-/* Appends text as vt_story_add() does, unless the file's last line has the same text. */
-void vt_story_add_new(const char *path, const char *text);
+void vt_unit_log_add(const char *path, const char *text);
+/* Appends text as vt_unit_log_add() does, unless the file's last line has the same text. */
+void vt_unit_log_add_unless_repeated(const char *path, const char *text);
 
 #endif

@@ -70,15 +70,15 @@ static off_t copy_out(int fd, off_t at, FILE *out)
 	return at;
 }
 
-static bool has_mark(const struct file *f, const struct vt_story_mark *mark)
+static bool has_mark(const struct file *f, const struct vt_unit_log_position *mark)
 {
 	return f->fd >= 0 && f->st.st_ino == mark->inode &&
 	       (unsigned long long)f->st.st_size >= mark->offset;
 }
 
 /* The newest rotated file is not compressed yet. */
-static void copy_rotated(const char *unit, unsigned long lines, const struct vt_story_mark *mark,
-			 FILE *out)
+static void copy_rotated(const char *unit, unsigned long lines,
+			 const struct vt_unit_log_position *mark, FILE *out)
 {
 	struct file old;
 	open_file(&old, unit, ".1");
@@ -90,7 +90,8 @@ static void copy_rotated(const char *unit, unsigned long lines, const struct vt_
 		close(old.fd);
 }
 
-int vt_story_read(const char *unit, unsigned long lines, struct vt_story_mark *mark, FILE *out)
+int vt_unit_log_print(const char *unit, unsigned long lines, struct vt_unit_log_position *mark,
+		      FILE *out)
 {
 	struct file f;
 	off_t at = 0;
@@ -107,6 +108,6 @@ int vt_story_read(const char *unit, unsigned long lines, struct vt_story_mark *m
 	close(f.fd);
 	if (at < 0)
 		return (int)at;
-	*mark = (struct vt_story_mark){f.st.st_ino, (unsigned long long)at};
+	*mark = (struct vt_unit_log_position){f.st.st_ino, (unsigned long long)at};
 	return 0;
 }

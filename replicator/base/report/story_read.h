@@ -6,7 +6,7 @@
 #include <stdio.h>
 
 /* The position up to which the story has been read. Zero it before the first call. */
-struct vt_story_mark {
+struct vt_unit_log_position {
 	unsigned long long inode, offset; /* inode 0: not at all */
 };
 
@@ -15,6 +15,7 @@ struct vt_story_mark {
  * `lines` lines, also from before the last rotation. It prints no NUL byte (base/os/torn.h).
  * Returns 0, or a negative errno.
  */
-int vt_story_read(const char *unit, unsigned long lines, struct vt_story_mark *mark, FILE *out);
+int vt_unit_log_print(const char *unit, unsigned long lines, struct vt_unit_log_position *mark,
+		      FILE *out);
 
 #endif

@@ -84,11 +84,11 @@ static void take(char *out, size_t cap, const struct vt_kv *kv, const char *pref
 
 struct vt_versions vt_versions_take(const struct vt_kv *kv, const char *prefix)
 {
-	struct vt_versions told = {.system = ""};
-	take(told.system, sizeof told.system, kv, prefix, "system");
-	take(told.pacemaker, sizeof told.pacemaker, kv, prefix, "pacemaker");
-	take(told.feature_set, sizeof told.feature_set, kv, prefix, "feature-set");
-	return told;
+	struct vt_versions reported = {.system = ""};
+	take(reported.system, sizeof reported.system, kv, prefix, "system");
+	take(reported.pacemaker, sizeof reported.pacemaker, kv, prefix, "pacemaker");
+	take(reported.feature_set, sizeof reported.feature_set, kv, prefix, "feature-set");
+	return reported;
 }
 
 /* ---- comparing ------------------------------------------------------------------------------- */
@@ -131,8 +131,8 @@ bool vt_systems_differ(void)
 	return differ(own.system, peer.system);
 }
 
-static void tell_refusal(const struct vt_host_versions *older, const struct vt_host_versions *newer,
-			 char text[VT_VERSIONS_TEXT])
+static void describe_refusal(const struct vt_host_versions *older,
+			     const struct vt_host_versions *newer, char text[VT_VERSIONS_TEXT])
 {
 	const char *now =
 	    VT_WORD("%s cannot rejoin the cluster, so the VMs have only one copy", older->name);
@@ -159,15 +159,14 @@ bool vt_versions_compare(const struct vt_host_versions *a, const struct vt_host_
 
 	text[0] = '\0';
 	if (vt_versions_refused(&a->versions, &b->versions))
-		tell_refusal(a, b, text);
+		describe_refusal(a, b, text);
 	else if (vt_versions_refused(&b->versions, &a->versions))
-		tell_refusal(b, a, text);
+		describe_refusal(b, a, text);
 	else if (differ(a->versions.system, b->versions.system))
-		vt_message(
-		    text, VT_VERSIONS_TEXT,
-		    "version of the system: %s on %s, but %s on %s. A VM that uses what only "
-		    "one of them has cannot run on the other. To end that, upgrade the older "
-		    "host as " VT_UPGRADE_GUIDE " says",
-		    a->versions.system, a->name, b->versions.system, b->name);
+		vt_message(text, VT_VERSIONS_TEXT,
+			   "version of the system: %s on %s, but %s on %s. A VM that uses what "
+			   "only one of them has cannot run on the other. To end that, upgrade the "
+			   "older host as " VT_UPGRADE_GUIDE " says",
+			   a->versions.system, a->name, b->versions.system, b->name);
 	return text[0] != '\0';
 }

@@ -70,10 +70,11 @@ bool vt_advice_hide_name(char *text, const char *name)
 	return found;
 }
 
-/* Cuts a text that has at least `most` bytes, before the character or the command that is there. */
-static void cut(char *text, size_t most)
+/* Cuts a text that has at least `max_bytes` bytes, before the character or the command that is
+ * there. */
+static void cut(char *text, size_t max_bytes)
 {
-	char *end = text + most, *command = NULL;
+	char *end = text + max_bytes, *command = NULL;
 	while (end > text && (*end & 0xc0) == 0x80)
 		end--;
 	for (char *c = text; c < end; c++)
@@ -86,7 +87,7 @@ void vt_vmessage(char *out, size_t cap, const char *fmt, va_list ap)
 {
 	if (vsnprintf(out, cap, fmt, ap) >= (int)cap && cap >= sizeof "...")
 		cut(out, cap - sizeof "...");
-	vt_plain(out);
+	vt_replace_control_chars(out);
 }
 
 void vt_vline(char *out, size_t cap, const char *fmt, va_list ap)

@@ -58,9 +58,9 @@ void vt_advice_keep(char *out, size_t cap, const char *command);
 bool vt_advice_hide_name(char *text, const char *name);
 
 /*
- * Formats a message for people into out, as snprintf() does, and filters it with vt_plain(). A
- * message that does not fit ends with "...". It is never cut within a `command`, because half of
- * one might do harm.
+ * Formats a message for people into out, as snprintf() does, and filters it with
+ * vt_replace_control_chars(). A message that does not fit ends with "...". It is never cut within a
+ * `command`, because half of one might do harm.
  */
 void vt_message(char *out, size_t cap, const char *fmt, ...) __attribute__((format(printf, 3, 4)));
 /* Formats a message into out as vt_message() does, from a va_list. */

@@ -5,7 +5,7 @@
 
 #define WORD_MAX 63
 
-static unsigned least(unsigned a, unsigned b)
+static unsigned min_of(unsigned a, unsigned b)
 {
 	return a < b ? a : b;
 }
@@ -23,9 +23,9 @@ static unsigned distance(const char *a, size_t a_len, const char *b, size_t b_le
 		now[0] = (unsigned)i;
 		for (size_t j = 1; j <= b_len; j++) {
 			unsigned change = a[i - 1] == b[j - 1] ? 0 : 1;
-			now[j] = least(up[j - 1] + change, least(up[j], now[j - 1]) + 1);
+			now[j] = min_of(up[j - 1] + change, min_of(up[j], now[j - 1]) + 1);
 			if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1])
-				now[j] = least(now[j], up2[j - 2] + 1);
+				now[j] = min_of(now[j], up2[j - 2] + 1);
 		}
 	}
 	return row[a_len % 3][b_len];

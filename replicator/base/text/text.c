@@ -24,7 +24,7 @@ static unsigned length_of(unsigned char c)
 /* The character at text, of so many bytes; UINT32_MAX: it is none (RFC 3629). */
 static uint32_t decode(const char *text, unsigned bytes)
 {
-	static const uint32_t least[] = {0, 0, 0x80, 0x800, 0x10000};
+	static const uint32_t min_code_point[] = {0, 0, 0x80, 0x800, 0x10000};
 	uint32_t c = (unsigned char)text[0];
 	if (bytes > 1)
 		c &= 0x7fu >> bytes;
@@ -33,7 +33,8 @@ static uint32_t decode(const char *text, unsigned bytes)
 			return UINT32_MAX;
 		c = c << 6 | ((unsigned char)text[i] & 0x3f);
 	}
-	return bytes == 0 || c < least[bytes] || (c >= 0xd800 && c < 0xe000) || c > 0x10ffff
+	return bytes == 0 || c < min_code_point[bytes] || (c >= 0xd800 && c < 0xe000) ||
+		       c > 0x10ffff
 		   ? UINT32_MAX
 		   : c;
 }
@@ -50,7 +51,7 @@ size_t vt_text_bytes(const char *text)
 	return decode(text, bytes) == UINT32_MAX ? 0 : bytes;
 }
 
-enum vt_text vt_text_look(const char *text, size_t *at)
+enum vt_text vt_text_find_invalid(const char *text, size_t *at)
 {
 	const char *from = text;
 	while (*text) {
@@ -76,7 +77,7 @@ size_t vt_text_blank(const char *text)
 	return blank ? bytes : 0;
 }
 
-bool vt_text_odd_blank(const char *text)
+bool vt_text_has_non_ascii_blank(const char *text)
 {
 	while (*text) {
 		size_t blank = vt_text_blank(text);
@@ -160,7 +161,7 @@ int vt_text_check_comment(const char *text, const char *path, unsigned line, str
 int vt_text_check(const char *text, const char *path, unsigned line, struct vt_fail *fail)
 {
 	size_t at = 0;
-	enum vt_text fault = vt_text_look(text, &at);
+	enum vt_text fault = vt_text_find_invalid(text, &at);
 	if (fault == VT_TEXT_OK && !unseen(text))
 		return 0;
 	if (fault == VT_TEXT_OK)
@@ -170,9 +171,9 @@ int vt_text_check(const char *text, const char *path, unsigned line, struct vt_f
 			       VT_PLACE(path, line), unseen(text));
 	if (fault == VT_TEXT_NOT_UTF8)
 		return vt_fail(fail, -EINVAL,
-			       "%s: byte 0x%02x is not UTF-8, but all files of the cluster must "
-			       "be in UTF-8; save the file as UTF-8 (from Latin-1: iconv -f latin1 "
-			       "-t utf-8)",
+			       "%s: byte 0x%02x is not UTF-8, but all files of the cluster must be "
+			       "in UTF-8; save the file as UTF-8 (from Latin-1: iconv -f latin1 -t "
+			       "utf-8)",
 			       VT_PLACE(path, line), (unsigned char)text[at]);
 	if (text[at] == '\r')
 		return vt_text_check_comment(text, path, line, fail);

@@ -22,14 +22,14 @@ size_t vt_text_bytes(const char *text);
  * Finds the first control character (other than a tab) or invalid UTF-8 in text. Returns which of
  * the two it is, with its byte offset in *at unless at is NULL; or VT_TEXT_OK.
  */
-enum vt_text vt_text_look(const char *text, size_t *at);
+enum vt_text vt_text_find_invalid(const char *text, size_t *at);
 /*
  * Returns the length in bytes of the blank that text begins with, or 0 if there is none. A blank is
  * a space, a tab, or a character that looks like a space, such as U+00A0 (no-break space).
  */
 size_t vt_text_blank(const char *text);
 /* Returns true if text contains a non-ASCII character that looks like a space. */
-bool vt_text_odd_blank(const char *text);
+bool vt_text_has_non_ascii_blank(const char *text);
 /*
  * Finds the first character in that line of text (counted from 1) that only looks like a plain
  * space or quotation mark, or is invisible. Returns its name as a static string, or NULL if there

@@ -10,8 +10,8 @@
 
 size_t vt_wrap_columns(FILE *out)
 {
-	const char *wish = getenv("COLUMNS");
-	long columns = wish ? strtol(wish, NULL, 10) : 0;
+	const char *from_env = getenv("COLUMNS");
+	long columns = from_env ? strtol(from_env, NULL, 10) : 0;
 	struct winsize terminal;
 	if (columns > 0)
 		return (size_t)columns;

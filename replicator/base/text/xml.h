@@ -52,9 +52,10 @@ static inline void vt_xml_why(const char *xml, char *out, size_t cap)
 	const xmlError *e = xmlGetLastError();
 	unsigned line = e && e->line > 0 ? (unsigned)e->line : 1;
 	const char *what = e && e->message ? e->message : "not well-formed",
-		   *odd = vt_text_lookalike(xml, line);
+		   *lookalike = vt_text_lookalike(xml, line);
 	snprintf(out, cap, "line %u: %.*s%s%s%s%s", line, (int)strcspn(what, "\r\n"), what,
-		 odd ? "; the line contains " : "", odd ? odd : "", odd ? ": type it again" : "",
+		 lookalike ? "; the line contains " : "", lookalike ? lookalike : "",
+		 lookalike ? ": type it again" : "",
 		 vt_xml_is_utf8(xml) ? "" : "; save the file as UTF-8");
 }
 

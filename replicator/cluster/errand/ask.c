@@ -40,9 +40,9 @@ static void on_left(void *ctx, uint64_t member)
 	a->gone |= member == a->server;
 }
 
-static int get_ticket(struct asking *a, int patience_ms, struct vt_fail *fail)
+static int get_ticket(struct asking *a, int timeout_ms, struct vt_fail *fail)
 {
-	uint64_t end_ns = vt_boottime_in_ms(patience_ms > 0 ? patience_ms : TICKET_MS);
+	uint64_t end_ns = vt_boottime_in_ms(timeout_ms > 0 ? timeout_ms : TICKET_MS);
 	int rc = 0;
 	while (rc == 0 && !a->server && vt_boottime_ns() < end_ns) {
 		uint64_t again_ns = vt_boottime_in_ms(CALL_AGAIN_MS);
@@ -53,17 +53,15 @@ static int get_ticket(struct asking *a, int patience_ms, struct vt_fail *fail)
 	if (rc == 0 && !a->server)
 		vt_fail(fail, -ENOTCONN,
 			"%s does not answer: it has just failed, or its vmtwind is stopped, busy "
-			"with another "
-			"command, or of an older release; if it is on, see `systemctl status "
-			"vmtwind` and "
-			"`vmtwind --version` there",
+			"with another command, or of an older release; if it is on, see `systemctl "
+			"status vmtwind` and `vmtwind --version` there",
 			a->msg.host);
 	return rc == 0 && a->server ? 0 : -ENOTCONN;
 }
 
-static int get_reply(struct asking *a, int patience_ms, struct vt_fail *fail)
+static int get_reply(struct asking *a, int timeout_ms, struct vt_fail *fail)
 {
-	uint64_t end_ns = vt_boottime_in_ms(patience_ms > 0 ? patience_ms : REPLY_MS);
+	uint64_t end_ns = vt_boottime_in_ms(timeout_ms > 0 ? timeout_ms : REPLY_MS);
 	int rc = errand_group_send(a->group, &a->msg, fail);
 	while (rc == 0 && !a->output && !a->gone && vt_boottime_ns() < end_ns)
 		rc = errand_group_listen(a->group, vt_ms_until(end_ns), fail);
@@ -87,12 +85,12 @@ int errand_ask(const struct errand *errand, char **output, struct vt_fail *fail)
 	a.group->left = on_left;
 	a.group->ctx = &a;
 	bool joined = a.group->cpg || errand_group_join(a.group, fail) == 0;
-	int rc = joined ? get_ticket(&a, errand->patience_ms, fail) : -ENOTCONN;
+	int rc = joined ? get_ticket(&a, errand->timeout_ms, fail) : -ENOTCONN;
 	a.msg.kind = ERRAND_REQUEST;
 	a.msg.file = errand->file;
 	a.msg.text = errand->text;
 	if (rc == 0)
-		rc = get_reply(&a, errand->patience_ms, fail);
+		rc = get_reply(&a, errand->timeout_ms, fail);
 	a.group->ctx = NULL;
 	errand_group_leave(&own);
 	*output = a.output;

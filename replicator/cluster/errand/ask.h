@@ -18,7 +18,7 @@ struct errand {
 	const char *host, *what, *unit; /* unit is "" if the errand is about the host */
 	const char *file, *text;	/* as that errand needs them, or NULL */
 	/* How long to wait for the host to accept, and again for its reply; 0 for the defaults. */
-	int patience_ms;
+	int timeout_ms;
 	/*
 	 * A connection to reuse for errands in quick succession, because corosync fills megabytes
 	 * of buffers for each one. errand_ask() joins it if necessary, and the caller leaves it. If

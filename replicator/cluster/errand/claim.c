@@ -23,7 +23,7 @@ void claim_name(char out[CLAIM_NAME_MAX], enum claim_kind kind, const char *unit
 	vt_message(out, CLAIM_NAME_MAX, "%s%s/%x %s", prefixes[kind], unit, number, holder);
 }
 
-const char *claim_rival(const char *group, enum claim_kind kind, const char *unit)
+const char *claim_conflicting_holder(const char *group, enum claim_kind kind, const char *unit)
 {
 	const char *holder = strchr(group, ' '), *prefix = prefixes[kind];
 	if (strncmp(group, prefix, strlen(prefix)) != 0 || !holder)
@@ -45,7 +45,7 @@ struct attempt {
 static void on_group(void *ctx, const char *group)
 {
 	struct attempt *a = ctx;
-	const char *rival = claim_rival(group, a->kind, a->unit);
+	const char *rival = claim_conflicting_holder(group, a->kind, a->unit);
 	if (strcmp(group, a->name) == 0)
 		a->joined = true;
 	else if (rival)
@@ -102,7 +102,7 @@ int claim_take_backup(struct errand_group *claim, const char *holder, struct vt_
 static void on_backup(void *ctx, const char *group)
 {
 	struct attempt *a = ctx;
-	const char *holder = claim_rival(group, CLAIM_OF_BACKUP, "");
+	const char *holder = claim_conflicting_holder(group, CLAIM_OF_BACKUP, "");
 	a->joined |= holder && strcmp(holder, a->name) == 0;
 }
 

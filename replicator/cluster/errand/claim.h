@@ -58,6 +58,6 @@ void claim_name(char out[CLAIM_NAME_MAX], enum claim_kind kind, const char *unit
  * Returns the holder, as a pointer into the name `group`, if that group is a claim of the given
  * kind that conflicts with a claim of the unit. Otherwise returns NULL. Does no I/O.
  */
-const char *claim_rival(const char *group, enum claim_kind kind, const char *unit);
+const char *claim_conflicting_holder(const char *group, enum claim_kind kind, const char *unit);
 
 #endif

@@ -35,14 +35,14 @@ bool errand_is_sealed(const uint8_t key[ERRAND_KEY_BYTES], uint32_t node, const 
 	       gnutls_memcmp(seal, packet + len - sizeof seal, sizeof seal) == 0;
 }
 
-uint64_t errand_ticket_give(struct errand_tickets *tickets)
+uint64_t errand_ticket_issue(struct errand_tickets *tickets)
 {
 	uint64_t ticket = vt_random_u64() | 1;
 	tickets->open[tickets->next++ % ERRAND_TICKETS] = ticket;
 	return ticket;
 }
 
-bool errand_ticket_take(struct errand_tickets *tickets, uint64_t ticket)
+bool errand_ticket_redeem(struct errand_tickets *tickets, uint64_t ticket)
 {
 	for (unsigned i = 0; ticket && i < ERRAND_TICKETS; i++)
 		if (tickets->open[i] == ticket) {

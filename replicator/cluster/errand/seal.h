@@ -32,8 +32,8 @@ struct errand_tickets {
 	unsigned next;
 };
 /* Creates a random ticket, records it as open, and returns it. It is never 0. */
-uint64_t errand_ticket_give(struct errand_tickets *tickets);
+uint64_t errand_ticket_issue(struct errand_tickets *tickets);
 /* Uses up a ticket. Returns true if it was open, which holds only once for each ticket. */
-bool errand_ticket_take(struct errand_tickets *tickets, uint64_t ticket);
+bool errand_ticket_redeem(struct errand_tickets *tickets, uint64_t ticket);
 
 #endif

@@ -50,7 +50,7 @@ enum {
 struct watch {
 	stonith_t *st; /* NULL: not connected */
 	int fd;
-	bool told_down;	     /* the log has it that the fencer does not answer */
+	bool down_logged;    /* the log has it that the fencer does not answer */
 	bool due;	     /* a line is to be written */
 	uint64_t settled_ns; /* the history may be believed from then on */
 	struct vt_fence_snapshot snap;
@@ -147,16 +147,16 @@ static void connect_fencer(struct watch *w)
 {
 	int rc = sign_on(w);
 	if (rc < 0) {
-		if (!w->told_down)
+		if (!w->down_logged)
 			vt_log(VT_WARN, NULL,
 			       "Pacemaker's fencer does not answer (%s): is Pacemaker running? "
 			       "Trying again every second; meanwhile no fencing is known to vmtwin",
 			       strerror(-rc));
-		w->told_down = true;
+		w->down_logged = true;
 		return;
 	}
 	vt_log(VT_INFO, NULL, "connected to Pacemaker's fencer");
-	w->told_down = false;
+	w->down_logged = false;
 	w->settled_ns = later_ns(SETTLE_MS);
 }
 
@@ -207,9 +207,9 @@ static void take_snapshot(struct watch *w, struct vt_fence_snapshot *snap)
 	int rc = read_history(w, snap);
 	/* A fencing that the history calls done, and not pending any more, was told before it was
 	 * read. */
-	struct pollfd told = {.fd = w->fd, .events = POLLIN};
-	for (int i = 0; rc == 0 && w->st && i < EVENTS_MAX && poll(&told, 1, 0) > 0; i++)
-		dispatch(w, told.revents);
+	struct pollfd pending = {.fd = w->fd, .events = POLLIN};
+	for (int i = 0; rc == 0 && w->st && i < EVENTS_MAX && poll(&pending, 1, 0) > 0; i++)
+		dispatch(w, pending.revents);
 	if (!w->st)
 		return;
 	if (rc == 0)

@@ -24,7 +24,7 @@ static int find_hosts(struct ma_unit *unit, const struct vt_node **self,
 		  : strcmp(unit->conf.hosts[1], m->self_name) == 0 ? 1
 								   : -1;
 	if (own < 0) {
-		snprintf(unit->trouble, sizeof unit->trouble,
+		snprintf(unit->problem, sizeof unit->problem,
 			 "this host is %.100s in the cluster, but the unit's hosts are %.100s and "
 			 "%.100s: correct 'hosts' in %.60s/%s.conf",
 			 m->self_name, unit->conf.hosts[0], unit->conf.hosts[1], m->unit_dir,
@@ -34,7 +34,7 @@ static int find_hosts(struct ma_unit *unit, const struct vt_node **self,
 	*self = vt_nodes_by_id(&m->nodes, m->self_node);
 	*peer = ma_nodes_peer(m, unit->conf.hosts[1 - own]);
 	if (!*self || !*peer) {
-		snprintf(unit->trouble, sizeof unit->trouble,
+		snprintf(unit->problem, sizeof unit->problem,
 			 "corosync's nodelist has no node named %.100s: correct 'hosts' in "
 			 "%.60s/%s.conf, or give that host's node this name (name: in "
 			 "corosync.conf, on all hosts; then corosync-cfgtool -R)",
@@ -114,12 +114,12 @@ void ma_attach(struct ma_unit *unit)
 	if (unit->state != MA_GREETED || !m->ready)
 		return;
 	if (find_hosts(unit, &self, &peer) < 0) {
-		vt_log(VT_ERR, unit->name, "the worker is not attached: %s", unit->trouble);
-		ma_control_refuse(unit, -EINVAL, unit->trouble);
+		vt_log(VT_ERR, unit->name, "the worker is not attached: %s", unit->problem);
+		ma_control_refuse(unit, -EINVAL, unit->problem);
 		return;
 	}
 	unit->state = MA_ATTACHED;
-	unit->trouble[0] = '\0';
+	unit->problem[0] = '\0';
 	unit->peer_node = peer->id;
 	memcpy(unit->peer_name, peer->name, sizeof unit->peer_name);
 	send_attach(unit, self, peer);
@@ -129,7 +129,7 @@ void ma_attach(struct ma_unit *unit)
 	send_fence(unit);
 	vt_log(VT_INFO, unit->name, "worker attached; the peer is %s (node %u)", peer->name,
 	       peer->id);
-	ma_control_pump(unit);
+	ma_control_send_waiting(unit);
 }
 
 void ma_attach_all(struct ma_master *m)
@@ -138,7 +138,7 @@ void ma_attach_all(struct ma_master *m)
 		ma_attach(unit);
 }
 
-void ma_tell_addresses(struct ma_master *m)
+void ma_notify_addresses(struct ma_master *m)
 {
 	const struct vt_node *self = vt_nodes_by_id(&m->nodes, m->self_node);
 	for (struct ma_unit *unit = m->units; self && unit; unit = unit->next) {
@@ -156,21 +156,21 @@ void ma_tell_addresses(struct ma_master *m)
 	}
 }
 
-void ma_tell_quorum(struct ma_master *m)
+void ma_notify_quorum(struct ma_master *m)
 {
 	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
 		if (unit->state == MA_ATTACHED)
 			send_quorum(unit);
 }
 
-void ma_tell_group(struct ma_master *m, uint64_t member, enum vw_left how)
+void ma_notify_group(struct ma_master *m, uint64_t member, enum vw_left how)
 {
 	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
 		if (unit->state == MA_ATTACHED)
 			send_group(unit, member, how);
 }
 
-void ma_tell_fence(struct ma_master *m)
+void ma_notify_fence(struct ma_master *m)
 {
 	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
 		if (unit->state == MA_ATTACHED)
@@ -187,7 +187,7 @@ void ma_share_proofs(struct ma_master *m)
 		       m->run_dir, strerror(errno));
 }
 
-void ma_tell_proof(struct ma_master *m, uint64_t sent_ns)
+void ma_notify_proof(struct ma_master *m, uint64_t sent_ns)
 {
 	if (m->last_proof_ns)
 		atomic_store(m->last_proof_ns, ma_witness_host_proof(m, sent_ns));
@@ -212,7 +212,7 @@ void ma_send_status(struct ma_unit *unit)
 	vt_kv_init(kv);
 	if (unit->silent) { /* of equal keys the first counts */
 		vt_kv_add(kv, "colour", "%s", vt_colour_names[VT_RED]);
-		vt_kv_add(kv, "text", "%.200s", unit->trouble);
+		vt_kv_add(kv, "text", "%.200s", unit->problem);
 	}
 	ma_disk_put(unit, kv);
 	ma_ready_put(unit, kv);
@@ -226,6 +226,6 @@ void ma_send_status(struct ma_unit *unit)
 		vt_kv_add(kv, "state", "%s", vt_mirror_names[VT_MIRROR_STOP]);
 		vt_kv_add(kv, "colour", "%s", vt_colour_names[VT_RED]);
 	}
-	ma_versions_tell(unit->m, kv);
+	ma_versions_put_for_peer(unit->m, kv);
 	ma_group_send(unit->m, &msg);
 }

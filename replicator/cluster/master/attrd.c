@@ -38,7 +38,7 @@ const char *ma_attrd_name(const struct ma_published *p, char out[MA_ATTRIBUTE_MA
 static void on_due(void *data);
 
 /* Not at once: an event may change the values of all units. */
-static void look_in(struct ma_master *m, unsigned ms)
+static void schedule_poll(struct ma_master *m, unsigned ms)
 {
 	ma_timer(m, &m->attrd.timer, ms, m, on_due);
 }
@@ -85,10 +85,10 @@ static void on_done(struct ma_master *m, void *arg, int result)
 	else
 		failed(m, p, result);
 	m->attrd.failing = result != 0;
-	look_in(m, 0);
+	schedule_poll(m, 0);
 }
 
-static void tell(struct ma_master *m, struct ma_published *p)
+static void send_update(struct ma_master *m, struct ma_published *p)
 {
 	char name[MA_ATTRIBUTE_MAX], update[sizeof p->sent + 16];
 	bool delayed = p->kind != MA_SCORE && p->want[0];
@@ -138,10 +138,10 @@ static void on_due(void *data)
 		if (!p)
 			return;
 		if (p->due_ns > vt_boottime_ns()) {
-			look_in(m, (unsigned)vt_ms_until(p->due_ns) + 1);
+			schedule_poll(m, (unsigned)vt_ms_until(p->due_ns) + 1);
 			return;
 		}
-		tell(m, p);
+		send_update(m, p);
 	}
 }
 
@@ -154,7 +154,7 @@ void ma_attrd_repeat(struct ma_published *p)
 		p->due_ns = now_ns;
 	p->is_new = true;
 	p->retry_ms = 0;
-	look_in(p->unit->m, 0);
+	schedule_poll(p->unit->m, 0);
 }
 
 void ma_attrd_set(struct ma_unit *unit, enum ma_kind kind, const char *value)

@@ -36,8 +36,8 @@ void ma_cluster_close(struct ma_master *m)
 	ma_guard_unwatch(m);
 	m->cpg = NULL;
 	m->quorum = NULL;
-	m->ready = m->quorum_told = m->quorate = false;
-	vc_vote_told(&m->vote, false, 0);
+	m->ready = m->quorum_known = m->quorate = false;
+	vc_vote_on_quorum(&m->vote, false, 0);
 	m->member_nodes = m->group_size = 0;
 	ma_queue_clear(&m->group_out);
 	ma_timer_stop(m, &m->group_timer);
@@ -55,7 +55,7 @@ void ma_cluster_lost(struct ma_master *m, const char *why)
 	m->breaks++;
 	m->quorate = false;
 	m->member_nodes = 0;
-	ma_tell_quorum(m);
+	ma_notify_quorum(m);
 	ma_guard_corosync_lost(m);
 	ma_exit(m, 1);
 }
@@ -75,7 +75,7 @@ static void check_ready(struct ma_master *m)
 	bool in_group = false;
 	for (unsigned i = 0; i < m->group_size; i++)
 		in_group |= m->group[i] == m->self;
-	if (m->ready || !in_group || !m->quorum_told)
+	if (m->ready || !in_group || !m->quorum_known)
 		return;
 	m->ready = true;
 	ma_fencing_ready(m);
@@ -93,10 +93,10 @@ static void on_quorum(void *ctx, bool quorate, const uint32_t *node, unsigned no
 	struct ma_master *m = ctx;
 	if (m->quorate && !quorate)
 		m->breaks++; /* proofs under way are void (S6) */
-	if (m->quorum_told && m->quorate != quorate)
+	if (m->quorum_known && m->quorate != quorate)
 		vt_log(VT_NOTICE, NULL, "quorum %s", quorate ? "gained" : "lost");
 	m->membership_ns = vt_boottime_ns();
-	m->quorum_told = true;
+	m->quorum_known = true;
 	m->quorate = quorate;
 	m->member_nodes = 0;
 	for (unsigned i = 0; i < nodes && i < VT_NODES_MAX; i++)
@@ -104,7 +104,7 @@ static void on_quorum(void *ctx, bool quorate, const uint32_t *node, unsigned no
 	ma_fencing_quorum(m);
 	ma_stall_quorum(m);
 	ma_publish_deferred(m);
-	ma_tell_quorum(m);
+	ma_notify_quorum(m);
 	ma_missing_follow(m);
 }
 
@@ -118,7 +118,7 @@ static void peer_status(struct ma_master *m, uint64_t sender, const struct vg_ms
 		return;
 	unit->peer_status = msg->u.status;
 	unit->has_peer_status = true;
-	ma_versions_hear(m, (uint32_t)(sender >> 32), &unit->peer_status);
+	ma_versions_take_from_peer(m, (uint32_t)(sender >> 32), &unit->peer_status);
 }
 
 static void to_worker(struct ma_master *m, uint64_t sender, const struct vg_msg *msg)
@@ -140,7 +140,7 @@ static void to_worker(struct ma_master *m, uint64_t sender, const struct vg_msg 
 		out.u.cpg.len = msg->u.message.len;
 		memcpy(out.u.cpg.payload, msg->u.message.payload, msg->u.message.len);
 		if (sender != m->self)
-			ma_disk_overhear(unit, &out.u.cpg, false);
+			ma_disk_inspect_message(unit, &out.u.cpg, false);
 	}
 	ma_worker_send(unit, &out);
 }
@@ -161,15 +161,15 @@ static const char *name_of(const struct vt_node *node)
 }
 
 /* A master of another version says something every second. */
-static void note_odd(struct ma_master *m, uint64_t sender, int rc)
+static void log_bad_message(struct ma_master *m, uint64_t sender, int rc)
 {
 	const struct vt_node *node = vt_nodes_by_id(&m->nodes, (uint32_t)(sender >> 32));
 	uint64_t now = vt_boottime_ns();
 	if (node) {
-		uint64_t *told_ns = &m->odd_ns[node - m->nodes.node];
-		if (*told_ns && now - *told_ns < MA_ODD_INTERVAL_MS * VT_NS_PER_MS)
+		uint64_t *logged_ns = &m->bad_message_ns[node - m->nodes.node];
+		if (*logged_ns && now - *logged_ns < MA_BAD_MESSAGE_LOG_INTERVAL_MS * VT_NS_PER_MS)
 			return;
-		*told_ns = now;
+		*logged_ns = now;
 	}
 	vt_log(VT_WARN, NULL, "messages of %s in the group are not understood: %s", name_of(node),
 	       rc == -EPROTONOSUPPORT
@@ -203,7 +203,7 @@ static void on_message(void *ctx, uint64_t sender, const void *data, size_t len)
 	note_heard(m, sender);
 	int rc = vg_decode(&msg, data, len);
 	if (rc < 0) {
-		note_odd(m, sender, rc);
+		log_bad_message(m, sender, rc);
 		return;
 	}
 	switch (msg.kind) {
@@ -219,7 +219,7 @@ static void on_message(void *ctx, uint64_t sender, const void *data, size_t len)
 		if (sender == m->self && msg.u.proof.nonce == m->nonce && m->quorate &&
 		    msg.u.proof.breaks == m->breaks) {
 			note_ring_delay(m, msg.u.proof.sent_ns);
-			ma_tell_proof(m, msg.u.proof.sent_ns);
+			ma_notify_proof(m, msg.u.proof.sent_ns);
 			ma_guard_proof(m, msg.u.proof.sent_ns);
 			ma_fencing_proof(m, msg.u.proof.sent_ns);
 		}
@@ -255,7 +255,7 @@ static void forget_peer_status(struct ma_master *m, uint32_t node)
 
 static void on_change(void *ctx, uint64_t member, enum vt_cpg_change how)
 {
-	static const enum vw_left told[] = {
+	static const enum vw_left wire_change[] = {
 	    [VT_CPG_JOINED] = VW_JOINED,
 	    [VT_CPG_LEFT] = VW_LEFT_CLEAN,
 	    [VT_CPG_PROCDOWN] = VW_LEFT_PROCDOWN,
@@ -277,7 +277,7 @@ static void on_change(void *ctx, uint64_t member, enum vt_cpg_change how)
 	       (unsigned)(member & UINT32_MAX), text[how]);
 	m->losses += how == VT_CPG_NODEDOWN;
 	ma_fencing_group(m, (uint32_t)(member >> 32), how);
-	ma_tell_group(m, member, told[how]);
+	ma_notify_group(m, member, wire_change[how]);
 	if (how != VT_CPG_JOINED)
 		forget_peer_status(m, (uint32_t)(member >> 32));
 	for (struct ma_unit *unit = m->units; how == VT_CPG_JOINED && unit; unit = unit->next)
@@ -414,7 +414,7 @@ static int open_all(struct ma_master *m, struct vt_fail *fail)
 		return rc;
 	m->self_node = vt_cpg_self_node(m->cpg);
 	m->self = (uint64_t)m->self_node << 32 | (uint32_t)getpid();
-	return ma_nodes_own(m, fail);
+	return ma_nodes_set_self_name(m, fail);
 }
 
 static void on_cluster_due(void *data)

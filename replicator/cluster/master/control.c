@@ -64,8 +64,8 @@ static void reply_role(struct vt_ipcs_conn *conn, const char *role, bool restart
 static void explain(const struct ma_unit *unit, char *out, size_t cap)
 {
 	const struct ma_master *m = unit->m;
-	if (unit->trouble[0])
-		snprintf(out, cap, "%s", unit->trouble);
+	if (unit->problem[0])
+		snprintf(out, cap, "%s", unit->problem);
 	else if (!m->ready)
 		snprintf(out, cap, "vmtwind is not in the cluster yet: %.300s", m->waiting);
 	else if (unit->state == MA_ATTACHED)
@@ -82,7 +82,7 @@ static void on_overdue(void *data)
 	char why[512], text[768];
 	request->timer = 0;
 	if (strcmp(request->cmd, "monitor") == 0 && request->state == MA_REQ_SENT)
-		ma_unit_silent(request->unit);
+		ma_unit_mark_silent(request->unit);
 	explain(request->unit, why, sizeof why);
 	snprintf(text, sizeof text, "unit %s: %s took too long: %s", request->unit->name,
 		 request->cmd, why);
@@ -132,7 +132,7 @@ static void add_request(struct ma_unit *unit, struct vt_ipcs_conn *conn, const c
 	if (unit->state == MA_GREETED)
 		ma_attach(unit); /* refused before? perhaps its file was corrected */
 	else
-		ma_control_pump(unit);
+		ma_control_send_waiting(unit);
 }
 
 /*
@@ -165,8 +165,7 @@ static void on_restart_overdue(void *data)
 	unit->restart_timer = 0;
 	unit->restarting = false;
 	vt_log(VT_WARN, unit->name,
-	       "the command that stopped the unit has not started it again; "
-	       "starting it");
+	       "the command that stopped the unit has not started it again; starting it");
 	if (ma_unit_start(unit, NULL, &fail) < 0) {
 		ma_control_refuse(unit, -EIO, fail.text);
 		return;
@@ -187,7 +186,7 @@ static void begin_restart(struct ma_unit *unit, const struct vt_kv *stop)
 	ma_timer(unit->m, &unit->restart_timer, (unsigned)ms, unit, on_restart_overdue);
 }
 
-void ma_control_pump(struct ma_unit *unit)
+void ma_control_send_waiting(struct ma_unit *unit)
 {
 	if (unit->state != MA_ATTACHED)
 		return;
@@ -196,7 +195,7 @@ void ma_control_pump(struct ma_unit *unit)
 			send_request(r);
 }
 
-void ma_control_stand_in(struct ma_unit *unit, bool primary)
+void ma_control_answer_monitors(struct ma_unit *unit, bool primary)
 {
 	struct ma_request *next;
 	for (struct ma_request *r = unit->m->requests; r; r = next) {
@@ -334,14 +333,14 @@ static void on_request(void *ctx, struct vt_ipcs_conn *conn, const struct vt_kv 
 		return;
 	if (!cmd || !command_ok(cmd)) {
 		reply_to(conn, -EINVAL,
-			 "vmtwind does not know this request; are the agents or the "
-			 "command of another version than the daemon?");
+			 "vmtwind does not know this request; are the agents or the command of "
+			 "another version than the daemon?");
 		return;
 	}
 	if (!name || !vt_unit_name_ok(name)) {
 		reply_to(conn, -EINVAL,
-			 "the request names no unit, or one that can't exist: unit "
-			 "names are made of a-z, 0-9, '.', '_' and '-'");
+			 "the request names no unit, or one that can't exist: unit names are made "
+			 "of a-z, 0-9, '.', '_' and '-'");
 		return;
 	}
 	struct ma_unit *unit = ma_unit_get(m, name);

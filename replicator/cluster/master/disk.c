@@ -26,7 +26,7 @@ static long seconds_since(uint64_t ns)
 	return ns ? (long)((vt_boottime_ns() - ns) / (1000 * VT_NS_PER_MS)) : 0;
 }
 
-static long told(const struct ma_unit *unit, const char *key)
+static long status_number(const struct ma_unit *unit, const char *key)
 {
 	return unit->has_status ? vt_kv_long(&unit->status.kv, key, 0) : 0;
 }
@@ -62,14 +62,15 @@ static bool is_blocked(const struct ma_unit *unit)
 
 static long limit_s(const struct ma_unit *unit)
 {
-	return ma_is_member(unit->m, unit->peer_node) ? told(unit, "disk-limit_s") : 0;
+	return ma_is_member(unit->m, unit->peer_node) ? status_number(unit, "disk-limit_s") : 0;
 }
 
 /* If the other host has taken over, Pacemaker must keep that VM when the hosts meet again. */
 static void follow_guard(struct ma_unit *unit)
 {
 	struct ma_disk *d = &unit->disk;
-	bool paused = !told(unit, "paused") && vt_vmguard_holds(unit->m->run_dir, unit->name);
+	bool paused =
+	    !status_number(unit, "paused") && vt_vmguard_holds(unit->m->run_dir, unit->name);
 	if (paused == d->guest_paused)
 		return;
 	d->guest_paused = paused;
@@ -82,10 +83,10 @@ static void follow_wait(struct ma_unit *unit)
 	struct ma_disk *d = &unit->disk;
 	d->blocked_ns = !is_blocked(unit) ? 0 : d->blocked_ns ? d->blocked_ns : vt_boottime_ns();
 	long wait_s = d->worker == MA_KEPT
-			  ? told(unit, "disk-silent_s") + seconds_since(d->blocked_ns)
+			  ? status_number(unit, "disk-silent_s") + seconds_since(d->blocked_ns)
 			  : seconds_since(d->silent_ns);
 	if (seconds_since(d->blocked_ns) > 0 && (!limit_s(unit) || wait_s < limit_s(unit)))
-		ma_control_stand_in(unit, has_role(unit, "primary"));
+		ma_control_answer_monitors(unit, has_role(unit, "primary"));
 	wait_s -= wait_s % VT_DISK_STALL_S;
 	if (wait_s == d->wait_s)
 		return;
@@ -114,11 +115,11 @@ static void on_consent_overdue(void *data)
 	       unit->peer_name);
 	unit->disk.worker = MA_DISMISSED;
 	unit->disk.silent_ns = vt_boottime_ns() - (uint64_t)unit->disk.wait_s * 1000 * VT_NS_PER_MS;
-	ma_control_stand_in(unit, false);
+	ma_control_answer_monitors(unit, false);
 	ma_unit_killed(unit);
 }
 
-void ma_disk_overhear(struct ma_unit *unit, const struct vw_cpg *cpg, bool own)
+void ma_disk_inspect_message(struct ma_unit *unit, const struct vw_cpg *cpg, bool own)
 {
 	struct vc_msg msg;
 	if (vx_decode(&msg, cpg->payload, cpg->len) < 0)
@@ -149,7 +150,7 @@ static void count_sectors(struct ma_master *m)
 	struct ma_disks *all = &m->disks;
 	long count = seconds_since(all->bad_ns) > VT_DISK_MEMORY_S ? 0 : all->bad_sectors;
 	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
-		long errors = told(unit, "disk-errors");
+		long errors = status_number(unit, "disk-errors");
 		if (errors > unit->disk.errors) {
 			count += errors - unit->disk.errors;
 			all->bad_ns = vt_boottime_ns();

@@ -50,7 +50,7 @@ void ma_disk_start(struct ma_master *m);
  * request for consent starts a timer, and this worker's answer stops it. If it expires, a
  * secondary's worker is killed.
  */
-void ma_disk_overhear(struct ma_unit *unit, const struct vw_cpg *cpg, bool own);
+void ma_disk_inspect_message(struct ma_unit *unit, const struct vw_cpg *cpg, bool own);
 /*
  * Adds the status keys about the unit's disk to kv. Call it before adding the worker's own keys,
  * which these override.

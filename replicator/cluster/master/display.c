@@ -15,14 +15,14 @@
 #include "cluster/pacemaker/tools.h"
 
 enum {
-	LOOK_MS = 500,
+	POLL_MS = 500,
 	BUSY_MS = 2000, /* Pacemaker is not asked for so long after a new score, or after its no */
 	LATEST_MS = 30000, /* then they are written although Pacemaker is busy */
 };
 
 static void on_due(void *data);
 
-static void look_in(struct ma_master *m, unsigned ms)
+static void schedule_poll(struct ma_master *m, unsigned ms)
 {
 	ma_timer(m, &m->display.timer, ms, m, on_due);
 }
@@ -104,7 +104,7 @@ static void on_controller(struct ma_master *m, void *arg, int result)
 	if (strstr(state, "S_IDLE"))
 		write_all(m);
 	else
-		look_in(m, other ? LOOK_MS : BUSY_MS);
+		schedule_poll(m, other ? POLL_MS : BUSY_MS);
 }
 
 /* False: it can't be asked now. */
@@ -129,15 +129,15 @@ static void on_due(void *data)
 	if (vt_boottime_ns() >= m->display.latest_ns)
 		write_all(m);
 	else if (busy || !ask_controller(m))
-		look_in(m, LOOK_MS);
+		schedule_poll(m, POLL_MS);
 }
 
-void ma_display_await_rest(struct ma_master *m)
+void ma_display_await_idle(struct ma_master *m)
 {
 	if (m->display.latest_ns)
 		return;
 	m->display.latest_ns = vt_boottime_in_ms(LATEST_MS);
-	look_in(m, LOOK_MS);
+	schedule_poll(m, POLL_MS);
 }
 
 void ma_display_follow(struct ma_published *p)
@@ -147,5 +147,5 @@ void ma_display_follow(struct ma_published *p)
 		return;
 	}
 	p->unwritten = true;
-	ma_display_await_rest(p->unit->m);
+	ma_display_await_idle(p->unit->m);
 }

@@ -53,7 +53,7 @@ static void kill_units(struct ma_master *m)
 	}
 }
 
-static void say_ending(struct ma_master *m, bool able)
+static void send_ending(struct ma_master *m, bool able)
 {
 	struct vg_msg msg = {.kind = VG_ENDING,
 			     .u.ending = {.request = m->end.request, .able = able}};
@@ -70,7 +70,7 @@ static void on_still_alive(void *data)
 	if (reboot(m->end.off ? RB_POWER_OFF : RB_AUTOBOOT) < 0) {
 		vt_log(VT_ERR, NULL, "this host can't end itself: %s; switch it off",
 		       strerror(errno));
-		say_ending(m, false);
+		send_ending(m, false);
 		m->end.under_way = false;
 	}
 }
@@ -116,24 +116,24 @@ static void on_units_due(void *data)
 		alive |= ma_unit_alive(unit);
 	if ((alive || m->end.vms > 0) &&
 	    vt_boottime_ns() - m->end.begun_ns < MA_END_UNITS_MS * VT_NS_PER_MS) {
-		ma_timer(m, &m->end.timer, MA_END_LOOK_MS, m, on_units_due);
+		ma_timer(m, &m->end.timer, MA_END_POLL_MS, m, on_units_due);
 		return;
 	}
-	m->end.said = true;
-	say_ending(m, m->end.sysrq_fd >= 0);
-	ma_timer(m, &m->end.timer, MA_END_SAY_MS, m, on_reset_due);
+	m->end.answer_sent = true;
+	send_ending(m, m->end.sysrq_fd >= 0);
+	ma_timer(m, &m->end.timer, MA_END_SEND_MS, m, on_reset_due);
 }
 
 void ma_end_host(struct ma_master *m, bool off, uint64_t request)
 {
 	m->end.under_way = true;
-	m->end.pressed = m->end.said = false;
+	m->end.pressed = m->end.answer_sent = false;
 	m->end.off = off;
 	m->end.request = request;
 	m->end.begun_ns = vt_boottime_ns();
 	reset_at_the_latest(m);
 	kill_units(m);
-	ma_timer(m, &m->end.timer, MA_END_LOOK_MS, m, on_units_due);
+	ma_timer(m, &m->end.timer, MA_END_POLL_MS, m, on_units_due);
 }
 
 /* ---- ordered to ------------------------------------------------------------------------------ */
@@ -180,8 +180,8 @@ void ma_end_ordered(struct ma_master *m, uint32_t from, const struct vg_msg *msg
 		return;
 	if (m->end.under_way) {
 		m->end.request = msg->u.end.request;
-		if (m->end.said)
-			say_ending(m, m->end.sysrq_fd >= 0);
+		if (m->end.answer_sent)
+			send_ending(m, m->end.sysrq_fd >= 0);
 		return;
 	}
 	vt_log(VT_ERR, NULL,
@@ -193,7 +193,7 @@ void ma_end_ordered(struct ma_master *m, uint32_t from, const struct vg_msg *msg
 /* ---- the master's life ----------------------------------------------------------------------- */
 
 /* The master's end would be that of the end of the host. */
-bool ma_end_is_running(struct ma_master *m)
+bool ma_end_reset_if_under_way(struct ma_master *m)
 {
 	if (m->end.under_way && !m->end.pressed) {
 		ma_timer_stop(m, &m->end.timer);

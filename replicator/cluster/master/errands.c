@@ -2,7 +2,7 @@
 /* Keeps vmtwin-errands running while this host is in the cluster. Nothing else depends on it. */
 #include "cluster/master/errands.h"
 
-#define LOOK_MS 1000
+#define POLL_MS 1000
 
 static struct ma_helper helper = {.fd = -1};
 static qb_loop_timer_handle timer;
@@ -24,7 +24,7 @@ static void on_due(void *data)
 	if (m->ready && !helper.pid)
 		ma_helper_start(m, &helper, VT_LIBEXEC_DIR "/vmtwin-errands",
 				(const char *const[]){m->self_name, NULL}, on_packet);
-	ma_timer(m, &timer, LOOK_MS, m, on_due);
+	ma_timer(m, &timer, POLL_MS, m, on_due);
 }
 
 void ma_errands_start(struct ma_master *m)

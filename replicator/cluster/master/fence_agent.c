@@ -47,7 +47,7 @@ static void note_ended(struct ma_seen *seen, uint64_t now)
 void ma_fencing_quorum(struct ma_master *m)
 {
 	uint64_t now = vt_boottime_ns();
-	vc_vote_told(&m->vote, m->quorate, now);
+	vc_vote_on_quorum(&m->vote, m->quorate, now);
 	for (unsigned i = 0; i < m->nodes.count; i++) {
 		vc_seen_member(&m->seen[i].s, ma_is_member(m, m->nodes.node[i].id), now);
 		if (m->seen[i].s.member_ns == 0)
@@ -94,7 +94,7 @@ void ma_fencing_lease(struct ma_master *m, uint32_t id, uint32_t lease_ms)
 {
 	const struct vt_node *node = vt_nodes_by_id(&m->nodes, id);
 	if (node)
-		vc_lease_told(&seen_of(m, node)->lease, lease_ms, vt_boottime_ns());
+		vc_lease_on_report(&seen_of(m, node)->lease, lease_ms, vt_boottime_ns());
 }
 
 static void add_unit(struct ma_leases *l, struct ma_unit *unit)
@@ -118,14 +118,14 @@ static void add_unit(struct ma_leases *l, struct ma_unit *unit)
 	if (runs && agreed > 0)
 		return; /* its file is gone or broken, but what it agreed upon is known */
 	if (l->known)
-		snprintf(l->trouble, sizeof l->trouble, "unit %s: %s", unit->name, fail.text);
+		snprintf(l->problem, sizeof l->problem, "unit %s: %s", unit->name, fail.text);
 	l->known = false;
 }
 
 static void read_leases(struct ma_master *m)
 {
 	struct ma_leases l = {.known = true, .allow_unfenced = true};
-	ma_units_configured(m);
+	ma_units_add_configured(m);
 	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
 		add_unit(&l, unit);
 	l.allow_unfenced &= l.units > 0;
@@ -138,8 +138,8 @@ const struct ma_leases *ma_leases(struct ma_master *m)
 {
 	uint64_t now = vt_boottime_ns();
 	bool due = m->leases_ns == 0 || now - m->leases_ns >= MA_LEASES_MS * VT_NS_PER_MS;
-	bool well = vc_vote_proved(&m->vote, now);
-	if (due && (well || m->leases_ns == 0)) {
+	bool proved = vc_vote_proved(&m->vote, now);
+	if (due && (proved || m->leases_ns == 0)) {
 		read_leases(m);
 		m->leases_ns = now;
 	}
@@ -179,7 +179,7 @@ static uint32_t lease_of(struct ma_master *m, const struct ma_leases *own,
 	for (unsigned i = 0; i < m->nodes.count; i++)
 		if (m->nodes.node[i].id != m->self_node)
 			longest_ms = longer(longest_ms, m->seen[i].lease.ms);
-	return vc_fence_lease_ms(longest_ms, !node || seen_of(m, node)->lease.told_ns);
+	return vc_fence_lease_ms(longest_ms, !node || seen_of(m, node)->lease.reported_ns);
 }
 
 /* Where the set-up is the question, and the node does not matter: node NULL. */
@@ -190,7 +190,7 @@ static void gather(struct ma_master *m, const struct vt_node *node, struct vc_fe
 	refresh_timing(m, now);
 	*f = (struct vc_fence_facts){
 	    .third_vote = !m->timing.two_node,
-	    .witness = m->witness.conf.count > 0 || m->witness.trouble[0],
+	    .witness = m->witness.conf.count > 0 || m->witness.problem[0],
 	    .allow_unfenced = leases->allow_unfenced,
 	    .lease_known = leases->known,
 	    .wait_ms = vt_timing_fence_ms(&m->timing, lease_of(m, leases, node)),
@@ -302,7 +302,7 @@ static void answer(struct ma_master *m, const char *name, const struct vc_fence_
 		   const struct vc_fence_verdict *v, struct vt_kv *reply)
 {
 	char text[768];
-	ma_fence_words(m, name, f, v, text, sizeof text);
+	ma_fence_describe_verdict(m, name, f, v, text, sizeof text);
 	vt_kv_add(reply, "rc", "0");
 	vt_kv_add(reply, "state", "%s", state_name[v->state]);
 	vt_kv_add(reply, "text", "%s", text);
@@ -348,14 +348,14 @@ static void on_fence(struct ma_master *m, const struct vt_kv *request, struct vt
 		send_order(m, node, id, off);
 	answer(m, name, &f, &v, reply);
 	if (node)
-		ma_missing_waits(m, node, by_lease.left_ns);
-	if (r && (v.state == VC_FENCE_DONE || v.state == VC_FENCE_REFUSED) && !r->told) {
+		ma_missing_set_wait(m, node, by_lease.left_ns);
+	if (r && (v.state == VC_FENCE_DONE || v.state == VC_FENCE_REFUSED) && !r->logged) {
 		vt_log(VT_WARN, NULL, "fencing of %s %s: %s", name,
 		       v.state != VC_FENCE_DONE ? "is refused"
 		       : power			? "goes on"
 						: "is confirmed",
 		       vt_kv_get(reply, "text"));
-		r->told = true;
+		r->logged = true;
 	}
 }
 
@@ -375,7 +375,7 @@ static void on_status(struct ma_master *m, const struct vt_kv *request, struct v
 	f.order = vc_seen_stays_ended(&seen->s, seen->order, seen->ended_ns) ? VC_ORDER_OBEYED
 									     : VC_ORDER_NONE;
 	struct vc_fence_verdict v = vc_fence_verdict(&f, vt_boottime_ns());
-	ma_fence_words(m, name, &f, &v, text, sizeof text);
+	ma_fence_describe_verdict(m, name, &f, &v, text, sizeof text);
 	vt_kv_add(reply, "rc", "0");
 	if (f.member || f.is_self) {
 		vt_kv_add(reply, "state", "on");
@@ -392,10 +392,10 @@ static void on_ready(struct ma_master *m, struct vt_kv *reply)
 	char text[768], names[VT_KV_MAX / 4] = "";
 	gather(m, NULL, &f);
 	struct vc_fence_verdict v = {.why = vc_fence_setup(&f)};
-	if (v.why == VC_WHYS && m->witness.trouble[0]) {
-		refuse(reply, -EINVAL, m->witness.trouble);
+	if (v.why == VC_WHYS && m->witness.problem[0]) {
+		refuse(reply, -EINVAL, m->witness.problem);
 	} else if (v.why != VC_WHYS) {
-		ma_fence_words(m, "", &f, &v, text, sizeof text);
+		ma_fence_describe_verdict(m, "", &f, &v, text, sizeof text);
 		refuse(reply, -EPERM, text);
 	} else {
 		vt_kv_add(reply, "rc", "0");

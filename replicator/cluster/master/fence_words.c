@@ -8,11 +8,12 @@
 
 static const char *host_conf_hint(const struct ma_master *m)
 {
-	return m->witness.trouble[0] ? m->witness.trouble : "see vmtwin status";
+	return m->witness.problem[0] ? m->witness.problem : "see vmtwin status";
 }
 
-void ma_fence_words(const struct ma_master *m, const char *node, const struct vc_fence_facts *f,
-		    const struct vc_fence_verdict *v, char *out, size_t cap)
+void ma_fence_describe_verdict(const struct ma_master *m, const char *node,
+			       const struct vc_fence_facts *f, const struct vc_fence_verdict *v,
+			       char *out, size_t cap)
 {
 	unsigned left_s = (unsigned)((v->left_ns + NS_PER_S - 1) / NS_PER_S),
 		 wait_s = (f->wait_ms + 999) / 1000;
@@ -38,7 +39,7 @@ void ma_fence_words(const struct ma_master *m, const char *node, const struct vc
 			 m->host_conf);
 		return;
 	case VC_WHY_LEASE_UNKNOWN:
-		snprintf(out, cap, "how long to wait is not known: %.300s", m->leases.trouble);
+		snprintf(out, cap, "how long to wait is not known: %.300s", m->leases.problem);
 		return;
 	case VC_WHY_CAME_BACK:
 		snprintf(out, cap,
@@ -75,7 +76,7 @@ void ma_fence_words(const struct ma_master *m, const char *node, const struct vc
 			 "from now",
 			 node, wait_s, left_s);
 		return;
-	case VC_WHY_PATIENCE:
+	case VC_WHY_GRACE_PERIOD:
 		snprintf(out, cap,
 			 "%s is not heard, but may only be cut off for a moment: it has %u s more "
 			 "to return",
@@ -84,7 +85,7 @@ void ma_fence_words(const struct ma_master *m, const char *node, const struct vc
 	case VC_WHY_STAYS_AWAY:
 		snprintf(out, cap, "%s has not returned: its power device may be used", node);
 		return;
-	case VC_WHY_NO_HICCUP:
+	case VC_WHY_NO_GRACE_NEEDED:
 		snprintf(out, cap, "%s is not waited for: its power device may be used", node);
 		return;
 	case VC_WHY_HANGS:

@@ -25,11 +25,11 @@ void ma_fence_fill(const struct ma_unit *unit, struct vw_fence *fence)
 	fence->pending = (peer && peer->pending) || (self && self->pending);
 }
 
-static void tell_unknown(struct ma_master *m)
+static void notify_unknown(struct ma_master *m)
 {
 	memset(&m->watcher.snap, 0, sizeof m->watcher.snap);
 	m->watcher.snap.read_ns = vt_boottime_ns();
-	ma_tell_fence(m);
+	ma_notify_fence(m);
 }
 
 static void on_overdue(void *data)
@@ -68,7 +68,7 @@ static void take_line(struct ma_master *m, const char *line, size_t len)
 		w->asked = false;
 	expect_line(m);
 	ma_stall_fenced(m); /* before a worker can become primary by it */
-	ma_tell_fence(m);
+	ma_notify_fence(m);
 	ma_missing_follow(m);
 	if (!was_known && snap->known)
 		ma_publish_all(m); /* Pacemaker came back */
@@ -135,7 +135,7 @@ void ma_fence_child_ended(struct ma_master *m, int status)
 		return;
 	vt_log(VT_WARN, NULL, "the fencing watcher ended (wait status %d); starting it again",
 	       status);
-	tell_unknown(m);
+	notify_unknown(m);
 	ma_timer(m, &w->timer, MA_FENCE_RESTART_MS, m, on_restart);
 }
 
@@ -166,8 +166,8 @@ static void on_fenced(struct ma_master *m, void *arg, int result)
 		vt_log(VT_NOTICE, unit->name, "fencing of %s succeeded", m->fence_asked_node);
 	else
 		vt_log(VT_ERR, unit->name,
-		       "fencing of %s failed (result %d): see 'stonith_admin "
-		       "--history %s --verbose' and the log of pacemaker-fenced",
+		       "fencing of %s failed (result %d): see 'stonith_admin --history %s "
+		       "--verbose' and the log of pacemaker-fenced",
 		       m->fence_asked_node, result, m->fence_asked_node);
 	ma_fence_ask(m);
 }

@@ -99,7 +99,7 @@ void ma_reap(struct ma_master *m)
 			ma_fence_child_ended(m, status);
 			continue;
 		}
-		if (pid == m->teller.helper.pid) {
+		if (pid == m->nodes_helper.helper.pid) {
 			ma_nodes_child_ended(m);
 			continue;
 		}

@@ -35,7 +35,7 @@ void ma_timer_stop(struct ma_master *m, qb_loop_timer_handle *timer)
 
 void ma_exit(struct ma_master *m, int code)
 {
-	if (ma_end_is_running(m))
+	if (ma_end_reset_if_under_way(m))
 		return;
 	if (!m->closing)
 		m->exit_code = code;
@@ -113,9 +113,7 @@ static int take_lock(struct ma_master *m)
 	}
 	if (flock(m->lock_fd, LOCK_EX | LOCK_NB) != 0) {
 		vt_log(VT_ERR, NULL,
-		       "another vmtwind runs on this host (it holds %s); "
-		       "only one may",
-		       path);
+		       "another vmtwind runs on this host (it holds %s); only one may", path);
 		return -1;
 	}
 	int n = snprintf(pid, sizeof pid, "%d\n", (int)getpid());
@@ -187,13 +185,13 @@ static int parse(struct ma_master *m, int argc, char **argv)
 			m->vmdown_path = optarg;
 			break;
 		case 'F':
-			m->tell_fd = atoi(optarg);
+			m->helper_fd = atoi(optarg);
 			break;
 		case 't':
-			m->tells_nodes = true;
+			m->is_nodes_helper = true;
 			break;
 		case 'N':
-			m->tells_newest = true;
+			m->is_newest_helper = true;
 			break;
 		case 'h':
 			usage(stdout);
@@ -216,7 +214,7 @@ static int run(struct ma_master *m)
 {
 	struct vt_fail fail = {0};
 	signal(SIGPIPE, SIG_IGN);
-	vt_keep_children();
+	vt_reset_sigchld();
 	m->loop = qb_loop_create(); /* the first one: ipc/server.c relies on libqb's default */
 	if (!m->loop) {
 		vt_log(VT_ERR, NULL, "no event loop: out of memory");
@@ -273,17 +271,17 @@ int main(int argc, char **argv)
 	    .sysrq_path = "/proc/sysrq-trigger",
 	    .watcher.helper.fd = -1,
 	    .witness.prober.fd = -1,
-	    .teller.helper.fd = -1,
-	    .tell_fd = -1,
+	    .nodes_helper.helper.fd = -1,
+	    .helper_fd = -1,
 	};
 	ma_queue_init(&m.group_out);
 	int rc = parse(&m, argc, argv);
 	if (rc != 0)
 		return rc;
-	if (m.tells_nodes)
-		return ma_tell_nodes(m.tell_fd);
-	if (m.tells_newest)
-		return ma_tell_newest(m.unit_dir);
+	if (m.is_nodes_helper)
+		return ma_nodes_helper_main(m.helper_fd);
+	if (m.is_newest_helper)
+		return ma_newest_helper_main(m.unit_dir);
 	if (geteuid() != 0) {
 		vt_log(VT_ERR, NULL, "must run as root");
 		return 1;

@@ -78,7 +78,8 @@ enum {
 	MA_CLUSTER_CALL_S = 10, /* a corosync call that blocks longer ends the master */
 	MA_TIMING_CALL_S = 5,	/* the same limit, for calls while others wait for the loop */
 	MA_GROUP_RETRY_MS = 20,
-	MA_ODD_INTERVAL_MS = 60000,   /* "is not understood" is logged at most this often */
+	MA_BAD_MESSAGE_LOG_INTERVAL_MS =
+	    60000,		      /* "is not understood" is logged at most this often */
 	MA_MONITOR_TIMEOUT_MS = 5000, /* then the worker counts as hung, to be shown */
 	/* A master sends every second; after this much silence its status is not shown. */
 	MA_PEER_SILENCE_MS = 5000,
@@ -89,7 +90,7 @@ enum {
 	MA_PENDING_INTERVAL_MS = 10000,
 	MA_PENDING_SELDOM = 6, /* intervals between polls while all units run */
 	/* polls that must find this host pending: longer than joining takes */
-	MA_PENDING_LOOKS = 3,
+	MA_PENDING_POLLS = 3,
 	/* failed corrections in a row, after which an error is logged */
 	MA_PENDING_FAILURES = 2,
 	/* for the watcher's answer; then it is killed and restarted */
@@ -105,8 +106,8 @@ enum {
 	MA_LEASES_MS = 5000,	    /* unit files are read again after that */
 	MA_FENCE_FORGET_MS = 5000,  /* not asked for that long: nobody waits for it */
 	MA_END_UNITS_MS = 1500,	    /* for units to die; then the host is reset all the same */
-	MA_END_LOOK_MS = 20,
-	MA_END_SAY_MS = 200, /* for the answer to leave the host */
+	MA_END_POLL_MS = 20,
+	MA_END_SEND_MS = 200, /* for the answer to leave the host */
 	/* if sysrq has not reset the host by then, reboot(2) is called */
 	MA_END_ALIVE_MS = 5000,
 	MA_GUARD_SHUTDOWN_MS = 20000, /* corosync ends so soon after its shutdown was asked for */
@@ -116,7 +117,7 @@ enum {
 	MA_END_LATEST_MS = 2500, /* whatever hangs, the reset comes then */
 	MA_GUARD_TICK_MS = 500,
 	/* The nodes helper reports every 4 s; after this much silence it is restarted. */
-	MA_TELLER_SILENCE_MS = 12000,
+	MA_NODES_HELPER_SILENCE_MS = 12000,
 	/* If corosync has not answered the nodes helper for so long, it would not answer us. */
 	MA_COROSYNC_SILENCE_MS = 6000,
 	/* with an older answer, the witnesses count as not reached */
@@ -188,7 +189,7 @@ struct ma_unit {
 	struct ma_master *m;
 	char name[VT_UNIT_NAME_MAX + 1];
 	char rsc[128];	   /* the Pacemaker resource; "": not told yet */
-	char trouble[512]; /* why the unit is not attached, for people; "": nothing known */
+	char problem[512]; /* why the unit is not attached, for people; "": nothing known */
 	bool has_conf;
 	int conf_error; /* why not, 0: readable */
 	struct vt_unitconf conf;
@@ -282,22 +283,22 @@ struct ma_networks {
 };
 
 /* The helper that reports the cluster's nodes (tell_nodes.c). */
-struct ma_teller {
+struct ma_nodes_helper {
 	struct ma_helper helper;
-	struct vt_nodes told;	    /* as it last reported them */
-	uint64_t told_ns;	    /* when corosync answered it last; 0: never */
+	struct vt_nodes reported;   /* as it last reported them */
+	uint64_t answered_ns;	    /* when corosync answered it last; 0: never */
 	bool silent;		    /* corosync's silence has been logged */
 	qb_loop_timer_handle timer; /* overdue, or restart */
 };
 
 struct ma_witness {		     /* the witnesses and their prober */
 	struct vt_witness_conf conf; /* of the host's file */
-	char trouble[512];	     /* why the file can't be used; "": nothing */
+	char problem[512];	     /* why the file can't be used; "": nothing */
 	struct ma_helper prober;
 	/* send time of the last probe that enough witnesses answered; 0: never */
 	uint64_t proof_ns;
 	uint64_t since_ns; /* since when enough have answered without a gap */
-	bool told, told_reached;
+	bool logged, logged_reached;
 	qb_loop_timer_handle timer; /* overdue, or restart */
 };
 
@@ -307,7 +308,7 @@ struct ma_seen { /* what has become of a node; times are CLOCK_BOOTTIME, 0: not 
 	enum vc_order order; /* the state of this host's order to it */
 	uint64_t order_ns, order_id;
 	uint64_t ended_ns; /* when it left, having obeyed it */
-	struct vc_told_lease lease;
+	struct vc_reported_lease lease;
 };
 
 /* A fencing request from fence_vmtwin. */
@@ -315,7 +316,7 @@ struct ma_fence_request {
 	uint64_t id;
 	uint64_t begun_ns, asked_ns;
 	bool away; /* it was no member when this began */
-	bool told;
+	bool logged;
 };
 
 /* A summary of the leases of all units that are configured here. */
@@ -324,7 +325,7 @@ struct ma_leases {
 	uint32_t longest_ms;
 	bool known;	     /* the lease of every unit is known */
 	bool allow_unfenced; /* every unit allows it */
-	char trouble[600];   /* why not known */
+	char problem[600];   /* why not known */
 };
 
 /* The progress of resetting or switching off this host. */
@@ -332,10 +333,10 @@ struct ma_end {
 	bool under_way, off;
 	uint64_t request; /* the id of the order; 0 if nobody ordered it */
 	uint64_t begun_ns;
-	unsigned vms; /* VMs that are being killed */
-	bool pressed; /* the sysrq key that resets has been written */
-	bool said;    /* the answer to the order has been sent */
-	int sysrq_fd; /* -1: it can't be written */
+	unsigned vms;	  /* VMs that are being killed */
+	bool pressed;	  /* the sysrq key that resets has been written */
+	bool answer_sent; /* the answer to the order has been sent */
+	int sysrq_fd;	  /* -1: it can't be written */
 	qb_loop_timer_handle timer;
 };
 
@@ -348,7 +349,7 @@ struct ma_guard {	      /* self_fence and watchdog */
 	 * then.
 	 */
 	uint64_t grace_ns;
-	bool stale_told, watchdog_told, feed_told;
+	bool stale_logged, watchdog_logged, feed_logged;
 	char path[VT_WATCHDOG_PATH_MAX]; /* "": no watchdog */
 	uint32_t watchdog_ms;
 	int fd; /* -1: none */
@@ -363,7 +364,7 @@ struct ma_absence {
 	uint64_t record;   /* of its last fencing */
 	bool unclean;	   /* the scheduler would fence it */
 	bool settled;	   /* it was fenced, or Pacemaker has had its turn */
-	bool told;
+	bool logged;
 };
 
 /* The fencing of a node, since it left or was last fenced (missing.c). */
@@ -377,19 +378,19 @@ struct ma_missing {
 struct ma_survivor {
 	/* since when it waits for the other host; 0: it does not */
 	uint64_t waits_ns;
-	uint64_t quorate_ns;	     /* since when it has quorum; 0: it has none */
-	bool looked, newest, struck; /* core/survivor.h */
+	uint64_t quorate_ns;		/* since when it has quorum; 0: it has none */
+	bool inspected, newest, struck; /* core/survivor.h */
 	bool unmarked;
 	qb_loop_timer_handle timer;
 };
 
 struct ma_stall {
 	struct ma_absence absence[VT_NODES_MAX]; /* by place in nodes */
-	bool looking;				 /* a check is running; it began at begun_ns */
+	bool polling;				 /* a check is running; it began at begun_ns */
 	uint64_t begun_ns;
 	bool stuck;  /* this check found the controller in a transition, and a node absent */
 	bool asking; /* a request for fencing is running */
-	bool failure_told;
+	bool failure_logged;
 	uint64_t waits_next_ns;
 	qb_loop_timer_handle timer;
 };
@@ -401,9 +402,9 @@ struct ma_master {
 	qb_loop_t *loop;
 	const char *run_dir, *unit_dir, *host_conf, *worker_path, *watcher_path, *witness_path,
 	    *vmdown_path, *sysrq_path;
-	bool tells_nodes;  /* this process is the helper: tell_nodes.c */
-	bool tells_newest; /* this process is the helper of survivor.c */
-	int tell_fd;
+	bool is_nodes_helper;  /* this process is the helper: tell_nodes.c */
+	bool is_newest_helper; /* this process is the helper of survivor.c */
+	int helper_fd;
 	int lock_fd;
 	int exit_code;
 	bool closing;
@@ -421,13 +422,13 @@ struct ma_master {
 	struct vt_nodes nodes;
 	uint64_t heard_ns[VT_NODES_MAX]; /* by place in nodes: when its master spoke; 0: not yet */
 	/* by place in nodes: when "is not understood" was last logged */
-	uint64_t odd_ns[VT_NODES_MAX];
+	uint64_t bad_message_ns[VT_NODES_MAX];
 	char self_name[VT_HOST_NAME_MAX + 1];
 	uint32_t self_node;
 	uint64_t self;	   /* node << 32 | pid */
 	char waiting[512]; /* why the cluster is not joined, for people */
 	bool ready;	   /* joined, quorum told: workers can be attached */
-	bool quorum_told, quorate;
+	bool quorum_known, quorate;
 	uint64_t breaks; /* times quorum was lost: a proof spans none of them */
 	uint64_t nonce;
 	unsigned member_nodes;
@@ -437,7 +438,7 @@ struct ma_master {
 	struct ma_queue group_out;
 	qb_loop_timer_handle cluster_timer, group_timer, proof_timer;
 
-	unsigned pending_looks; /* polls in a row that found this host pending */
+	unsigned pending_polls; /* polls in a row that found this host pending */
 	unsigned pending_failures, pending_intervals;
 	enum ma_touch pending_touch;
 	qb_loop_timer_handle pending_timer;
@@ -453,7 +454,7 @@ struct ma_master {
 	_Atomic uint64_t *last_proof_ns; /* for the guards of the VMs; may be NULL */
 	struct ma_watcher watcher;
 	struct ma_witness witness;
-	struct ma_teller teller;
+	struct ma_nodes_helper nodes_helper;
 	struct ma_readiness *readiness;
 	struct vt_unprotected unprotected;
 	struct timespec units_read; /* the time that unit_dir had then */
@@ -556,7 +557,7 @@ struct ma_unit *ma_unit_get(struct ma_master *m, const char *name);
 /* Finds the workers that have outlived an earlier master, and connects to them. Called at start. */
 void ma_units_scan(struct ma_master *m);
 /* Creates an entry for each unit that has a unit file. */
-void ma_units_configured(struct ma_master *m);
+void ma_units_add_configured(struct ma_master *m);
 /*
  * Starts the unit's worker, or connects to one that runs, without waiting for it. rsc names the
  * Pacemaker resource; NULL or "" keeps the known name. Returns 0, also if the unit is started
@@ -570,7 +571,7 @@ void ma_unit_child_ended(struct ma_unit *unit, int status);
 /* Handles one message from the unit's worker. */
 void ma_unit_message(struct ma_unit *unit, struct vw_msg *msg);
 /* Marks an attached worker as not answering, and logs and publishes that. */
-void ma_unit_silent(struct ma_unit *unit);
+void ma_unit_mark_silent(struct ma_unit *unit);
 /* Reports the worker's end to the peer and disconnects it, after it was sent SIGKILL. */
 void ma_unit_killed(struct ma_unit *unit);
 /*
@@ -596,18 +597,18 @@ void ma_attach(struct ma_unit *unit);
 /* Calls ma_attach() for every unit. */
 void ma_attach_all(struct ma_master *m);
 /* Sends the hosts' addresses to each attached worker for which they have changed. */
-void ma_tell_addresses(struct ma_master *m);
+void ma_notify_addresses(struct ma_master *m);
 /* Sends each attached worker whether this host has quorum, and whether its peer is a member. */
-void ma_tell_quorum(struct ma_master *m);
+void ma_notify_quorum(struct ma_master *m);
 /*
  * Reports that a master has joined or left the group, to the attached workers whose peer is on its
  * node.
  */
-void ma_tell_group(struct ma_master *m, uint64_t member, enum vw_left how);
+void ma_notify_group(struct ma_master *m, uint64_t member, enum vw_left how);
 /* Sends the current fencing state to each attached worker. */
-void ma_tell_fence(struct ma_master *m);
+void ma_notify_fence(struct ma_master *m);
 /*
- * Maps the shared memory in which ma_tell_proof() stores each proof for the guards of the VMs. A
+ * Maps the shared memory in which ma_notify_proof() stores each proof for the guards of the VMs. A
  * failure is only logged.
  */
 void ma_share_proofs(struct ma_master *m);
@@ -615,7 +616,7 @@ void ma_share_proofs(struct ma_master *m);
  * Passes a proof of quorum that was sent at sent_ns to the attached workers and the guards of the
  * VMs, as far as the witnesses allow.
  */
-void ma_tell_proof(struct ma_master *m, uint64_t sent_ns);
+void ma_notify_proof(struct ma_master *m, uint64_t sent_ns);
 /* Multicasts this host's status of the unit, for display on the other host. */
 void ma_send_status(struct ma_unit *unit);
 
@@ -639,12 +640,12 @@ void ma_worker_close(struct ma_unit *unit);
  */
 int ma_control_open(struct ma_master *m, struct vt_fail *fail);
 /* Sends the unit's waiting requests to its worker, if that is attached. */
-void ma_control_pump(struct ma_unit *unit);
+void ma_control_send_waiting(struct ma_unit *unit);
 /*
  * Answers the unit's pending monitor requests in the worker's place, with the role primary or
  * secondary.
  */
-void ma_control_stand_in(struct ma_unit *unit, bool primary);
+void ma_control_answer_monitors(struct ma_unit *unit, bool primary);
 /*
  * Passes a worker's reply to the client. A late reply is dropped, and a successful stop is answered
  * only when the worker has exited.
@@ -707,7 +708,7 @@ void ma_display_follow(struct ma_published *p);
  * Arranges for ma_publish_deferred() to be called, and unwritten values to be written, when
  * Pacemaker is idle, or after 30 s at the latest.
  */
-void ma_display_await_rest(struct ma_master *m);
+void ma_display_await_idle(struct ma_master *m);
 
 /* pending.c */
 
@@ -741,13 +742,13 @@ void ma_stall_fenced(struct ma_master *m);
 
 /* missing.c */
 /* Logs a warning, and adds it to the story of each unit that has `node` as one of its hosts. */
-void ma_tell_units(struct ma_master *m, const char *node, const char *fmt, ...)
+void ma_log_to_units(struct ma_master *m, const char *node, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 /*
  * Reads the files of units that are not started, because they may name a node that has no name in
  * corosync.
  */
-void ma_units_know(struct ma_master *m);
+void ma_units_load_unstarted(struct ma_master *m);
 /*
  * Updates and logs the fencing progress of absent nodes, after a change of membership or a new
  * snapshot from the watcher.
@@ -756,7 +757,7 @@ void ma_missing_follow(struct ma_master *m);
 /* Records that fencing the absent node of that name has failed, and logs advice once. */
 void ma_missing_failed(struct ma_master *m, const char *name);
 /* Records that fence_vmtwin will wait left_ns longer for the node; 0 means unknown. */
-void ma_missing_waits(struct ma_master *m, const struct vt_node *node, uint64_t left_ns);
+void ma_missing_set_wait(struct ma_master *m, const struct vt_node *node, uint64_t left_ns);
 /* Adds the status keys that say what this host waits for while the node is absent. */
 void ma_missing_put(const struct ma_master *m, const struct vt_node *node, struct vt_kv *kv);
 /*
@@ -777,7 +778,7 @@ long ma_survivor_left_s(const struct ma_master *m);
  * Runs as the helper --tell-newest. Returns its exit code: 0 if there are units and this host has
  * the newest copy of each, otherwise 1.
  */
-int ma_tell_newest(const char *unit_dir);
+int ma_newest_helper_main(const char *unit_dir);
 
 /* fencer.c */
 struct ma_fence_order {
@@ -833,7 +834,7 @@ bool ma_corosync_answers(const struct ma_master *m);
  * Sets m->self_name to the name of the node m->self_node. Returns 0, or -EINVAL with a message in
  * fail if there is no such node.
  */
-int ma_nodes_own(struct ma_master *m, struct vt_fail *fail);
+int ma_nodes_set_self_name(struct ma_master *m, struct vt_fail *fail);
 /*
  * Returns the node of that name in m->nodes, or NULL if there is none or it is ambiguous. A node
  * without a name in corosync may be given this one.
@@ -848,7 +849,7 @@ void ma_device_facts(struct vt_kv *facts);
  * Runs as the helper --tell-nodes: sends the node list to the socket fd until the master closes it.
  * Returns the exit code.
  */
-int ma_tell_nodes(int fd);
+int ma_nodes_helper_main(int fd);
 
 /* witness.c */
 
@@ -917,8 +918,9 @@ bool ma_fencing_request(struct ma_master *m, const char *cmd, const struct vt_kv
 /* fence_words.c */
 
 /* Writes the verdict v about fencing the node to out, as a message for people. */
-void ma_fence_words(const struct ma_master *m, const char *node, const struct vc_fence_facts *f,
-		    const struct vc_fence_verdict *v, char *out, size_t cap);
+void ma_fence_describe_verdict(const struct ma_master *m, const char *node,
+			       const struct vc_fence_facts *f, const struct vc_fence_verdict *v,
+			       char *out, size_t cap);
 
 /* end.c */
 
@@ -934,7 +936,7 @@ void ma_end_host(struct ma_master *m, bool off, uint64_t request);
  * Returns true if the host is being ended, so that the master must not exit. In that case it also
  * triggers the reset at once, if that has not been done yet.
  */
-bool ma_end_is_running(struct ma_master *m);
+bool ma_end_reset_if_under_way(struct ma_master *m);
 /*
  * Handles an order (VG_END_NODE) from the node `from`, and ends this host if it is the target. An
  * order is ignored if it is late, or if its sender was ordered to end first.
@@ -981,7 +983,7 @@ void ma_run_write(const struct ma_master *m, const char *name, const char *text)
  */
 bool ma_run_read(const struct ma_master *m, const char *name, char *text, size_t cap);
 /* Creates the run file. Returns true if this call created it, false if it exists or on an error. */
-bool ma_run_first(const struct ma_master *m, const char *name);
+bool ma_run_create_exclusive(const struct ma_master *m, const char *name);
 /* Removes the run file, if it exists. */
 void ma_run_remove(const struct ma_master *m, const char *name);
 

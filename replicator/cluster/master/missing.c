@@ -10,7 +10,7 @@
 #include "base/report/story.h"
 #include "base/unit_paths.h"
 
-void ma_tell_units(struct ma_master *m, const char *node, const char *fmt, ...)
+void ma_log_to_units(struct ma_master *m, const char *node, const char *fmt, ...)
 {
 	char text[1024];
 	va_list ap;
@@ -21,13 +21,13 @@ void ma_tell_units(struct ma_master *m, const char *node, const char *fmt, ...)
 	for (const struct ma_unit *unit = m->units; unit; unit = unit->next) {
 		if (!unit->has_conf || vt_unitconf_slot(&unit->conf, node) < 0)
 			continue;
-		vt_story_add_new(VT_UNIT_LOG(unit->name), text);
+		vt_unit_log_add_unless_repeated(VT_UNIT_LOG(unit->name), text);
 	}
 }
 
-void ma_units_know(struct ma_master *m)
+void ma_units_load_unstarted(struct ma_master *m)
 {
-	ma_units_configured(m);
+	ma_units_add_configured(m);
 	for (struct ma_unit *unit = m->units; m->ready && unit; unit = unit->next) {
 		if (unit->state == MA_DOWN)
 			ma_unit_load_conf(unit);
@@ -49,7 +49,7 @@ void ma_missing_follow(struct ma_master *m)
 		if (member || missing->fenced || missing->begun || !fence || !fence->pending)
 			continue;
 		missing->begun = true;
-		ma_tell_units(m, node->name, "%s is being fenced", node->name);
+		ma_log_to_units(m, node->name, "%s is being fenced", node->name);
 	}
 }
 
@@ -61,10 +61,10 @@ void ma_missing_failed(struct ma_master *m, const char *name)
 	if (!missing || ma_is_member(m, node->id) || missing->failed || missing->fenced)
 		return;
 	missing->begun = missing->failed = true;
-	ma_tell_units(m, name,
-		      "the fencing of %s has failed. Make sure that it is off, then run `vmtwin "
-		      "lost %s` on %s",
-		      name, name, m->self_name);
+	ma_log_to_units(m, name,
+			"the fencing of %s has failed. Make sure that it is off, then run `vmtwin "
+			"lost %s` on %s",
+			name, name, m->self_name);
 }
 
 static int left_s(const struct ma_missing *missing)
@@ -72,15 +72,15 @@ static int left_s(const struct ma_missing *missing)
 	return (vt_ms_until(missing->due_ns) + 999) / 1000;
 }
 
-void ma_missing_waits(struct ma_master *m, const struct vt_node *node, uint64_t left_ns)
+void ma_missing_set_wait(struct ma_master *m, const struct vt_node *node, uint64_t left_ns)
 {
 	struct ma_missing *missing = &m->missing[node - m->nodes.node];
 	bool first = missing->due_ns == 0;
 	missing->due_ns = left_ns ? vt_boottime_ns() + left_ns : 0;
 	if (first && left_ns && !ma_is_member(m, node->id))
-		ma_tell_units(m, node->name,
-			      "the fencing of %s ends in %d s, when its leases have run out",
-			      node->name, left_s(missing));
+		ma_log_to_units(m, node->name,
+				"the fencing of %s ends in %d s, when its leases have run out",
+				node->name, left_s(missing));
 }
 
 void ma_missing_put(const struct ma_master *m, const struct vt_node *node, struct vt_kv *kv)
@@ -102,7 +102,7 @@ void ma_missing_put(const struct ma_master *m, const struct vt_node *node, struc
 void ma_node_reply(struct ma_master *m, const struct vt_kv *request, struct vt_kv *reply)
 {
 	const char *name = vt_kv_get(request, "node");
-	ma_units_know(m);
+	ma_units_load_unstarted(m);
 	const struct vt_node *node = m->ready && name ? vt_nodes_by_name(&m->nodes, name) : NULL;
 	vt_kv_init(reply);
 	vt_kv_add(reply, "rc", "%d", node ? 0 : m->ready ? -ENOENT : -EAGAIN);

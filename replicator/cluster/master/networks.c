@@ -24,7 +24,7 @@ static void log_change(struct ma_master *m, const char *faults)
 	vt_log(faults[0] ? VT_WARN : VT_NOTICE, NULL, "%s", line);
 	for (const struct ma_unit *unit = m->units; unit && !m->disks.stall; unit = unit->next)
 		if (unit->has_status)
-			vt_story_add(VT_UNIT_LOG(unit->name), line);
+			vt_unit_log_add(VT_UNIT_LOG(unit->name), line);
 }
 
 /* faults NULL: nothing is known. */

@@ -40,7 +40,7 @@ static void sample_node(const struct vt_node *node, struct vt_ring rings[VW_RING
 	vt_totem_rings(node->id, samples, node->rings);
 	found->reached |= vt_rings_follow(rings, samples, VW_RINGS, now_s);
 	for (unsigned ring = 0; ring < VW_RINGS; ring++) {
-		if (rings[ring].state == VT_RING_WELL)
+		if (rings[ring].state == VT_RING_HEALTHY)
 			continue;
 		avoid |= 1u << ring;
 		add_fault(found, VT_WORD("ring %u to %.64s (%.64s) %s", ring,
@@ -94,7 +94,7 @@ static void sample_card(const char *card, int64_t now_s, struct findings *found)
 					      .outages =
 						  (uint32_t)number_of(card, "carrier_down_count")};
 	vt_cable_follow(cable, &sample, now_s);
-	if (in_bond && cable->state != VT_RING_WELL)
+	if (in_bond && cable->state != VT_RING_HEALTHY)
 		add_fault(found,
 			  VT_WORD("%s, a member of a bond, %s", card, vt_ring_words(cable->state)));
 	else if (cable->flaps)

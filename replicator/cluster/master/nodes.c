@@ -22,7 +22,7 @@ static void own_name(char *out, size_t cap)
 static void keep_places(struct ma_master *m, const struct vt_nodes *now)
 {
 	static struct ma_seen seen[VT_NODES_MAX];
-	uint64_t heard_ns[VT_NODES_MAX] = {0}, odd_ns[VT_NODES_MAX] = {0};
+	uint64_t heard_ns[VT_NODES_MAX] = {0}, bad_message_ns[VT_NODES_MAX] = {0};
 	memset(seen, 0, sizeof seen);
 	for (unsigned i = 0; i < now->count; i++) {
 		const struct vt_node *old = vt_nodes_by_id(&m->nodes, now->node[i].id);
@@ -30,11 +30,11 @@ static void keep_places(struct ma_master *m, const struct vt_nodes *now)
 			continue;
 		seen[i] = m->seen[old - m->nodes.node];
 		heard_ns[i] = m->heard_ns[old - m->nodes.node];
-		odd_ns[i] = m->odd_ns[old - m->nodes.node];
+		bad_message_ns[i] = m->bad_message_ns[old - m->nodes.node];
 	}
 	memcpy(m->seen, seen, sizeof m->seen);
 	memcpy(m->heard_ns, heard_ns, sizeof m->heard_ns);
-	memcpy(m->odd_ns, odd_ns, sizeof m->odd_ns);
+	memcpy(m->bad_message_ns, bad_message_ns, sizeof m->bad_message_ns);
 }
 
 /* A node that corosync.conf gives no name keeps the one it was called by. */
@@ -49,31 +49,31 @@ static void keep_names(const struct vt_nodes *before, struct vt_nodes *now)
 
 bool ma_corosync_answers(const struct ma_master *m)
 {
-	return m->teller.told_ns &&
-	       vt_boottime_ns() - m->teller.told_ns < MA_COROSYNC_SILENCE_MS * VT_NS_PER_MS;
+	return m->nodes_helper.answered_ns && vt_boottime_ns() - m->nodes_helper.answered_ns <
+						  MA_COROSYNC_SILENCE_MS * VT_NS_PER_MS;
 }
 
 int ma_nodes_take(struct ma_master *m, struct vt_fail *fail)
 {
-	if (m->teller.told.count == 0)
+	if (m->nodes_helper.reported.count == 0)
 		return vt_fail(fail, -EAGAIN, "%s",
-			       m->teller.told.trouble[0]
-				   ? m->teller.told.trouble
+			       m->nodes_helper.reported.error[0]
+				   ? m->nodes_helper.reported.error
 				   : "corosync does not answer yet: has it formed a ring? See "
 				     "corosync-cfgtool -s");
 	if (!ma_corosync_answers(m))
 		return vt_fail(fail, -EAGAIN,
 			       "corosync does not answer: has it formed a ring? See "
 			       "corosync-cfgtool -s");
-	m->nodes = m->teller.told;
+	m->nodes = m->nodes_helper.reported;
 	return 0;
 }
 
-int ma_nodes_own(struct ma_master *m, struct vt_fail *fail)
+int ma_nodes_set_self_name(struct ma_master *m, struct vt_fail *fail)
 {
 	char own[VT_HOST_NAME_MAX + 1];
 	own_name(own, sizeof own);
-	vt_nodes_call(&m->nodes, m->self_node, own, "");
+	vt_nodes_assign_names(&m->nodes, m->self_node, own, "");
 	const struct vt_node *node = vt_nodes_by_id(&m->nodes, m->self_node);
 	if (!node)
 		return vt_fail(fail, -EINVAL,
@@ -85,14 +85,14 @@ int ma_nodes_own(struct ma_master *m, struct vt_fail *fail)
 
 const struct vt_node *ma_nodes_peer(struct ma_master *m, const char *name)
 {
-	return vt_nodes_call(&m->nodes, m->self_node, m->self_name, name);
+	return vt_nodes_assign_names(&m->nodes, m->self_node, m->self_name, name);
 }
 
 static void follow(struct ma_master *m)
 {
 	static struct vt_nodes now; /* large */
 	struct vt_fail fail = {0};
-	now = m->teller.told;
+	now = m->nodes_helper.reported;
 	if (!vt_nodes_by_id(&now, m->self_node)) {
 		vt_log(VT_WARN, NULL,
 		       "this host (node %u) is no longer in corosync's nodelist; going on with the "
@@ -103,49 +103,49 @@ static void follow(struct ma_master *m)
 	keep_names(&m->nodes, &now);
 	keep_places(m, &now);
 	m->nodes = now;
-	ma_nodes_own(m, &fail);
+	ma_nodes_set_self_name(m, &fail);
 	ma_fencing_quorum(m);
 	ma_witness_check(m);
-	ma_tell_addresses(m);
+	ma_notify_addresses(m);
 	ma_attach_all(m); /* refused before? perhaps its hosts have names now */
 }
 
 static void on_overdue(void *data)
 {
 	struct ma_master *m = data;
-	m->teller.timer = 0;
-	if (!m->teller.silent)
+	m->nodes_helper.timer = 0;
+	if (!m->nodes_helper.silent)
 		vt_log(VT_WARN, NULL,
 		       "corosync has not answered for %d s: it answers nobody while it has no ring "
 		       "(corosync-cfgtool -s; is the MTU the same on the whole way?). Asking again "
 		       "all the time",
-		       MA_TELLER_SILENCE_MS / 1000);
-	m->teller.silent = true;
-	ma_helper_kill(&m->teller.helper); /* goes on in ma_nodes_child_ended */
+		       MA_NODES_HELPER_SILENCE_MS / 1000);
+	m->nodes_helper.silent = true;
+	ma_helper_kill(&m->nodes_helper.helper); /* goes on in ma_nodes_child_ended */
 }
 
 static int32_t on_packet(int32_t fd, int32_t events, void *data)
 {
 	static char packet[VT_NODES_PACKET_MAX];
-	static struct vt_nodes told;
+	static struct vt_nodes reported;
 	struct ma_master *m = data;
 	(void)fd;
 	(void)events;
-	ssize_t n = ma_helper_receive(m, &m->teller.helper, packet, sizeof packet);
-	if (n <= 0 || vt_nodes_decode(&told, packet, (size_t)n) < 0)
+	ssize_t n = ma_helper_receive(m, &m->nodes_helper.helper, packet, sizeof packet);
+	if (n <= 0 || vt_nodes_decode(&reported, packet, (size_t)n) < 0)
 		return 0;
-	ma_timer(m, &m->teller.timer, MA_TELLER_SILENCE_MS, m, on_overdue);
-	if (told.count > 0) {
-		if (m->teller.silent)
+	ma_timer(m, &m->nodes_helper.timer, MA_NODES_HELPER_SILENCE_MS, m, on_overdue);
+	if (reported.count > 0) {
+		if (m->nodes_helper.silent)
 			vt_log(VT_NOTICE, NULL, "corosync answers again");
-		m->teller.silent = false;
-		m->teller.told_ns = vt_boottime_ns();
+		m->nodes_helper.silent = false;
+		m->nodes_helper.answered_ns = vt_boottime_ns();
 	}
-	if (told.count == 0 && m->teller.told.count > 0)
+	if (reported.count == 0 && m->nodes_helper.reported.count > 0)
 		return 0; /* corosync is away: whoever is connected to it hears that otherwise */
-	bool news = memcmp(&told, &m->teller.told, sizeof told) != 0;
-	m->teller.told = told;
-	if (!news)
+	bool changed = memcmp(&reported, &m->nodes_helper.reported, sizeof reported) != 0;
+	m->nodes_helper.reported = reported;
+	if (!changed)
 		return 0;
 	if (m->cpg)
 		follow(m);
@@ -158,14 +158,15 @@ static void on_start_due(void *data)
 {
 	static const char *const args[] = {"--tell-nodes", NULL};
 	struct ma_master *m = data;
-	m->teller.timer = 0;
+	m->nodes_helper.timer = 0;
 	if (m->closing)
 		return;
-	int rc = ma_helper_start(m, &m->teller.helper, "/proc/self/exe", args, on_packet);
+	int rc = ma_helper_start(m, &m->nodes_helper.helper, "/proc/self/exe", args, on_packet);
 	if (rc < 0)
 		vt_log(VT_ERR, NULL, "vmtwind can't start its helper (%s): trying again",
 		       strerror(-rc));
-	ma_timer(m, &m->teller.timer, rc < 0 ? MA_RECONNECT_INTERVAL_MS : MA_TELLER_SILENCE_MS, m,
+	ma_timer(m, &m->nodes_helper.timer,
+		 rc < 0 ? MA_RECONNECT_INTERVAL_MS : MA_NODES_HELPER_SILENCE_MS, m,
 		 rc < 0 ? on_start_due : on_overdue);
 }
 
@@ -176,12 +177,12 @@ void ma_nodes_start(struct ma_master *m)
 
 void ma_nodes_child_ended(struct ma_master *m)
 {
-	ma_helper_ended(m, &m->teller.helper);
+	ma_helper_ended(m, &m->nodes_helper.helper);
 	if (!m->closing)
-		ma_timer(m, &m->teller.timer, MA_CLUSTER_RETRY_MS, m, on_start_due);
+		ma_timer(m, &m->nodes_helper.timer, MA_CLUSTER_RETRY_MS, m, on_start_due);
 }
 
 void ma_nodes_stop(struct ma_master *m)
 {
-	ma_helper_kill(&m->teller.helper);
+	ma_helper_kill(&m->nodes_helper.helper);
 }

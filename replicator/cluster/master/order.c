@@ -11,7 +11,7 @@
 
 #include "base/report/states.h"
 
-#define LOOK_MS 500
+#define POLL_MS 500
 #define BLANKS " \t"
 
 /* Its copy may be promoted here, or has been on the other host. */
@@ -31,7 +31,7 @@ static bool waits_for(const struct ma_unit *unit, const char *name, uint64_t hel
 	return held_ms < (first->state == MA_DOWN ? MA_ORDER_START_MS : MA_ORDER_READY_MS);
 }
 
-static void on_look(void *data)
+static void on_poll(void *data)
 {
 	struct ma_unit *unit = data;
 	unit->order_timer = 0;
@@ -57,7 +57,7 @@ bool ma_order_defers(struct ma_unit *unit)
 			       "that one, at most %d s",
 			       name, MA_ORDER_READY_MS / 1000);
 		unit->deferred_ns = unit->deferred_ns ? unit->deferred_ns : now_ns;
-		ma_timer(unit->m, &unit->order_timer, LOOK_MS, unit, on_look);
+		ma_timer(unit->m, &unit->order_timer, POLL_MS, unit, on_poll);
 		return true;
 	}
 	unit->fresh = false; /* only once: nobody waits again because another one fails later */

@@ -14,7 +14,7 @@
 
 #include "cluster/pacemaker/tools.h"
 
-static void look_again(struct ma_master *m);
+static void schedule_next_poll(struct ma_master *m);
 
 /* The record of a host that has joined, although it is expected to be down: not because it is being
  * shut down, which Pacemaker notes beside it. */
@@ -39,7 +39,7 @@ static void on_touched(struct ma_master *m, void *arg, int result)
 	if (result == 0) /* it has been made, or deleted again */
 		m->pending_touch =
 		    m->pending_touch == MA_TOUCH_MAKE ? MA_TOUCH_DELETE : MA_TOUCH_NONE;
-	look_again(m);
+	schedule_next_poll(m);
 }
 
 /* Pacemaker decides anew what runs where when an attribute of a node changes, not when its record
@@ -60,7 +60,7 @@ static bool touch(struct ma_master *m)
 static void on_corrected(struct ma_master *m, void *arg, int result)
 {
 	(void)arg;
-	m->pending_looks = result == 0 ? 0 : 1; /* if it is gone by now, the next look tells */
+	m->pending_polls = result == 0 ? 0 : 1; /* if it is gone by now, the next look tells */
 	if (result == 0) {
 		vt_log(VT_WARN, NULL,
 		       "Pacemaker kept this host in the state 'pending' after the network was "
@@ -77,23 +77,23 @@ static void on_corrected(struct ma_master *m, void *arg, int result)
 		       "on this host",
 		       CIBADMIN, result);
 	}
-	look_again(m);
+	schedule_next_poll(m);
 }
 
-static void on_looked(struct ma_master *m, void *arg, int result)
+static void on_polled(struct ma_master *m, void *arg, int result)
 {
 	(void)arg;
-	if (result != 0 && m->pending_looks > 0) {
+	if (result != 0 && m->pending_polls > 0) {
 		vt_log(VT_NOTICE, NULL,
 		       "Pacemaker had this host in the state 'pending' for a while; it is asked to "
 		       "start what is due here");
 		m->pending_touch = MA_TOUCH_MAKE;
 	}
-	m->pending_looks = result == 0 ? m->pending_looks + 1 : 0;
+	m->pending_polls = result == 0 ? m->pending_polls + 1 : 0;
 	if (result != 0)
 		m->pending_failures = 0;
-	if (m->pending_looks < MA_PENDING_LOOKS || run(m, true, on_corrected) < 0)
-		look_again(m);
+	if (m->pending_polls < MA_PENDING_POLLS || run(m, true, on_corrected) < 0)
+		schedule_next_poll(m);
 }
 
 static bool a_unit_is_down(const struct ma_master *m)
@@ -105,9 +105,9 @@ static bool a_unit_is_down(const struct ma_master *m)
 }
 
 /* Mirrors that outlived the fencing by lease give no sign of it. */
-static bool look_is_due(struct ma_master *m)
+static bool poll_is_due(struct ma_master *m)
 {
-	return m->units && (a_unit_is_down(m) || m->pending_looks > 0 ||
+	return m->units && (a_unit_is_down(m) || m->pending_polls > 0 ||
 			    ++m->pending_intervals % MA_PENDING_SELDOM == 0);
 }
 
@@ -118,20 +118,20 @@ static void on_due(void *data)
 	if (touch(m))
 		return;
 	/* alone in the cluster, this host is its only controller */
-	if (!m->ready || !m->quorate || m->member_nodes < 2 || !look_is_due(m)) {
-		m->pending_looks = 0;
-		look_again(m);
-	} else if (run(m, false, on_looked) < 0) {
-		look_again(m);
+	if (!m->ready || !m->quorate || m->member_nodes < 2 || !poll_is_due(m)) {
+		m->pending_polls = 0;
+		schedule_next_poll(m);
+	} else if (run(m, false, on_polled) < 0) {
+		schedule_next_poll(m);
 	}
 }
 
-static void look_again(struct ma_master *m)
+static void schedule_next_poll(struct ma_master *m)
 {
 	ma_timer(m, &m->pending_timer, MA_PENDING_INTERVAL_MS, m, on_due);
 }
 
 void ma_pending_start(struct ma_master *m)
 {
-	look_again(m);
+	schedule_next_poll(m);
 }

@@ -44,7 +44,8 @@ static void publish_progress(struct ma_unit *unit)
 			ma_attrd_set(unit, MA_PROGRESS, "");
 		return;
 	}
-	if (shown && !vt_progress_is_news(&now, &unit->progress_shown, now_ns - unit->progress_ns))
+	if (shown && !vt_progress_is_worth_publishing(&now, &unit->progress_shown,
+						      now_ns - unit->progress_ns))
 		return;
 	unit->progress_shown = now;
 	unit->progress_ns = now_ns;
@@ -108,14 +109,14 @@ static void publish_score(struct ma_unit *unit, bool may_defer)
 		snprintf(text, sizeof text, "%d", score);
 	unit->score_deferred = may_defer && text[0] && score_can_wait(unit);
 	if (unit->score_deferred)
-		ma_display_await_rest(unit->m);
+		ma_display_await_idle(unit->m);
 	else
 		ma_attrd_set(unit, MA_SCORE, text);
 }
 
 void ma_publish(struct ma_unit *unit)
 {
-	ma_ready_look(unit);
+	ma_ready_refresh(unit);
 	publish_score(unit, true);
 	publish_state(unit);
 	publish_progress(unit);

@@ -48,7 +48,7 @@ struct entry {
 struct ma_readiness {
 	struct ma_helper judge;
 	long round, sent_round;
-	bool hurry, users; /* of the round that is to be sent */
+	bool expedite, users; /* of the round that is to be sent */
 	uint64_t heard_ns, start_ns;
 	qb_loop_timer_handle timer;
 	unsigned entries;
@@ -71,7 +71,7 @@ static struct entry *entry_of(const struct ma_unit *unit)
 
 static bool is_judged(const struct entry *e)
 {
-	return e->verdict.state != VT_READY_UNTOLD && e->round >= e->valid_from;
+	return e->verdict.state != VT_READY_UNREPORTED && e->round >= e->valid_from;
 }
 
 /* The guest is used to the zone of the host that has it, so the other one is to follow. */
@@ -111,7 +111,7 @@ static void judge_bridges(const struct entry *e, struct vt_ready *r)
 /* A mirror that is not green has its own reason, and its files may be incomplete. */
 static struct vt_ready shown(const struct entry *e)
 {
-	struct vt_ready r = {.state = VT_READY_UNTOLD};
+	struct vt_ready r = {.state = VT_READY_UNREPORTED};
 	if (!e->state[0])
 		return r;
 	if (is_judged(e)) {
@@ -164,16 +164,16 @@ static void log_change(const struct ma_unit *unit, const char *host, const struc
 		       struct vt_ready *logged)
 {
 	char why[VT_READY_LINE], line[sizeof why + VT_HOST_NAME_MAX + 2];
-	bool well = now->state == VT_READY_YES;
-	if (now->state == VT_READY_UNTOLD || (well && logged->state <= VT_READY_YES) ||
+	bool is_ready = now->state == VT_READY_YES;
+	if (now->state == VT_READY_UNREPORTED || (is_ready && logged->state <= VT_READY_YES) ||
 	    now->checking || (now->state == logged->state && strcmp(now->text, logged->text) == 0))
 		return;
 	*logged = *now;
 	snprintf(line, sizeof line, "%s: %s", host,
-		 well ? "ready again" : vt_ready_line(now, host, why));
-	vt_log(well ? VT_NOTICE : VT_WARN, unit->name, "%s", line);
+		 is_ready ? "ready again" : vt_ready_line(now, host, why));
+	vt_log(is_ready ? VT_NOTICE : VT_WARN, unit->name, "%s", line);
 	if (!unit->m->disks.stall)
-		vt_story_add(VT_UNIT_LOG(unit->name), line);
+		vt_unit_log_add(VT_UNIT_LOG(unit->name), line);
 }
 
 static void announce(struct ma_unit *unit)
@@ -194,12 +194,12 @@ static void send_round(struct ma_master *m)
 	vt_kv_init(&kv);
 	vt_kv_add(&kv, "round", "%ld", r->round);
 	vt_kv_add(&kv, "host", "%s", m->self_name);
-	vt_kv_add(&kv, "hurry", "%d", r->hurry || r->users);
+	vt_kv_add(&kv, "hurry", "%d", r->expedite || r->users);
 	vt_kv_add(&kv, "users", "%d", r->users);
 	if (send(r->judge.fd, kv.bytes, kv.len, MSG_DONTWAIT | MSG_NOSIGNAL) < 0)
 		return; /* again at the next tick */
 	r->sent_round = r->round;
-	r->hurry = r->users = false;
+	r->expedite = r->users = false;
 }
 
 static void take_verdict(struct ma_unit *unit, const struct vt_kv *kv)
@@ -290,7 +290,7 @@ static long ask_judge(struct ma_master *m, bool users)
 }
 
 /* A yes stays until the judge has looked again: that takes a moment, and is no news. */
-void ma_ready_look(struct ma_unit *unit)
+void ma_ready_refresh(struct ma_unit *unit)
 {
 	struct entry *e = entry_of(unit);
 	const char *colour = unit->has_status ? vt_kv_get(&unit->status.kv, "colour") : NULL;
@@ -301,7 +301,7 @@ void ma_ready_look(struct ma_unit *unit)
 	snprintf(e->state, sizeof e->state, "%s", state ? state : "");
 	if (!state)
 		return;
-	unit->m->readiness->hurry |= e->verdict.state != VT_READY_YES;
+	unit->m->readiness->expedite |= e->verdict.state != VT_READY_YES;
 	long round = ask_judge(unit->m, false);
 	e->since_ns = vt_boottime_ns();
 	if (e->verdict.state != VT_READY_YES)
@@ -336,17 +336,17 @@ static void follow_unit(struct ma_unit *unit)
 	struct entry *e = entry_of(unit);
 	long stop_s = vt_stop_left_s(unit->name);
 	const struct vt_ready now = shown(e);
-	bool news =
+	bool changed =
 	    stop_s != e->stop_s || (now.command[0] && strcmp(now.text, e->logged[0].text) != 0);
 	e->stop_s = stop_s;
 	const struct vt_conditions before = e->conditions;
 	vt_conditions_load(&e->conditions, unit->name);
-	news |= memcmp(&before, &e->conditions, sizeof before) != 0;
-	news |= vt_progress_runs(&e->memory);
+	changed |= memcmp(&before, &e->conditions, sizeof before) != 0;
+	changed |= vt_progress_runs(&e->memory);
 	vt_moving_is_locked(unit->name, &e->memory);
-	news |= vt_progress_runs(&e->memory);
+	changed |= vt_progress_runs(&e->memory);
 	log_change(unit, unit->m->self_name, &now, &e->logged[0]);
-	if (news)
+	if (changed)
 		ma_send_status(unit);
 	if (unit->has_peer_status && unit->peer_name[0])
 		follow_peer(unit, e);

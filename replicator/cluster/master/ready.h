@@ -16,7 +16,7 @@ void ma_ready_stop(struct ma_master *m);
 /* Handles the exit of a child. Returns true if pid was the judge; its verdicts are discarded. */
 bool ma_ready_child_ended(struct ma_master *m, pid_t pid);
 /* Checks whether the unit's state has changed, and asks for a new verdict if it is a green one. */
-void ma_ready_look(struct ma_unit *unit);
+void ma_ready_refresh(struct ma_unit *unit);
 /* Asks both hosts to check their readiness now (docs/internals/CONTROL.md, status with fresh). */
 void ma_ready_ask(struct ma_unit *unit);
 /* Returns true if the unit's mirror is green, but this host is not known to be ready for the VM. */

@@ -40,7 +40,7 @@ bool ma_run_read(const struct ma_master *m, const char *name, char *text, size_t
 	return n > 0;
 }
 
-bool ma_run_first(const struct ma_master *m, const char *name)
+bool ma_run_create_exclusive(const struct ma_master *m, const char *name)
 {
 	char path[512];
 	path_of(m, name, path, sizeof path);

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-struct look {
+struct scan {
 	const struct ma_master *m;
 	struct vt_unprotected unprotected;
 	time_t since[VT_UNITS_MAX]; /* in the order of m->units */
@@ -13,17 +13,17 @@ struct look {
 
 static void take_domain(const char *domain, time_t since, void *ctx)
 {
-	struct look *look = ctx;
+	struct scan *scan = ctx;
 	bool has_unit = false;
 	unsigned i = 0;
-	for (const struct ma_unit *unit = look->m->units; unit && i < VT_UNITS_MAX;
+	for (const struct ma_unit *unit = scan->m->units; unit && i < VT_UNITS_MAX;
 	     unit = unit->next, i++)
 		if (unit->has_conf && strcmp(unit->conf.domain, domain) == 0) {
-			look->since[i] = since;
+			scan->since[i] = since;
 			has_unit = true;
 		}
 	if (!has_unit)
-		vt_unprotected_add(&look->unprotected, domain);
+		vt_unprotected_add(&scan->unprotected, domain);
 }
 
 /* A unit that does not run is made and removed without a word to vmtwind. */
@@ -34,7 +34,7 @@ static void follow_unit_files(struct ma_master *m)
 					   st.st_mtim.tv_nsec == m->units_read.tv_nsec))
 		return;
 	m->units_read = st.st_mtim;
-	ma_units_configured(m);
+	ma_units_add_configured(m);
 	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
 		if (unit->state == MA_DOWN)
 			ma_unit_load_conf(unit);
@@ -42,15 +42,16 @@ static void follow_unit_files(struct ma_master *m)
 
 void ma_running_follow(struct ma_master *m)
 {
-	struct look look = {.m = m};
+	struct scan scan = {.m = m};
 	follow_unit_files(m);
-	vt_running_visit(VT_RUNNING_DIR, take_domain, &look);
-	bool news = memcmp(&m->unprotected, &look.unprotected, sizeof m->unprotected) != 0;
-	m->unprotected = look.unprotected;
+	vt_running_visit(VT_RUNNING_DIR, take_domain, &scan);
+	bool unprotected_changed =
+	    memcmp(&m->unprotected, &scan.unprotected, sizeof m->unprotected) != 0;
+	m->unprotected = scan.unprotected;
 	unsigned i = 0;
 	for (struct ma_unit *unit = m->units; unit && i < VT_UNITS_MAX; unit = unit->next, i++) {
-		bool changed = news || unit->vm_since != look.since[i];
-		unit->vm_since = look.since[i];
+		bool changed = unprotected_changed || unit->vm_since != scan.since[i];
+		unit->vm_since = scan.since[i];
 		/* A worker that is being attached is not to be reported as stopped. */
 		if (changed && unit->has_conf && (unit->has_status || unit->state == MA_DOWN))
 			ma_send_status(unit);

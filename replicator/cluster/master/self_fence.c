@@ -25,7 +25,7 @@
 static bool is_armed(const struct ma_master *m)
 {
 	return (m->host.self_fence || m->guard.path[0]) && !m->guard.disarmed &&
-	       !m->witness.trouble[0];
+	       !m->witness.problem[0];
 }
 
 static uint64_t own_ns(struct ma_master *m)
@@ -79,14 +79,14 @@ static bool watchdog_fits(struct ma_master *m)
 {
 	if (vc_guard_watchdog_fits(m->guard.watchdog_ms * VT_NS_PER_MS, own_ns(m)))
 		return true;
-	if (!m->guard.watchdog_told)
+	if (!m->guard.watchdog_logged)
 		vt_log(VT_ERR, NULL,
 		       "watchdog_timeout_s = %u in %s is more than half of the %u s that a host "
 		       "counts on of its longest lease (nine tenths of lease_ms): the watchdog is "
 		       "not armed; make it shorter, or lease_ms longer",
 		       m->guard.watchdog_ms / 1000, m->host_conf,
 		       (unsigned)(own_ns(m) / VT_NS_PER_MS / 1000));
-	m->guard.watchdog_told = true;
+	m->guard.watchdog_logged = true;
 	return false;
 }
 
@@ -101,9 +101,9 @@ static void open_watchdog(struct ma_master *m)
 		       "watchdog %s is armed: it resets this host %u s after the last good word of "
 		       "the cluster",
 		       m->guard.path, m->guard.watchdog_ms / 1000);
-	else if (!m->guard.watchdog_told)
+	else if (!m->guard.watchdog_logged)
 		vt_log(VT_ERR, NULL, "%s; no watchdog guards this host, trying again", fail.text);
-	m->guard.watchdog_told = fd < 0;
+	m->guard.watchdog_logged = fd < 0;
 	m->guard.fd = fd;
 	if (fd >= 0)
 		keep_watchdog(m);
@@ -115,7 +115,7 @@ static void adopt_watchdog(struct ma_master *m)
 	char device[VT_WATCHDOG_PATH_MAX] = "";
 	uint32_t ms = 0;
 	struct vt_fail fail = {0};
-	bool file_bad = m->witness.trouble[0] != '\0';
+	bool file_bad = m->witness.problem[0] != '\0';
 	if (!kept_watchdog(m, device, &ms))
 		return;
 	m->guard.fd = vt_watchdog_open(device, ms, &fail);
@@ -141,10 +141,10 @@ static void adopt_watchdog(struct ma_master *m)
 static void feed(struct ma_master *m)
 {
 	bool fed = m->guard.fd < 0 || vt_watchdog_feed(m->guard.fd);
-	if (!fed && !m->guard.feed_told)
+	if (!fed && !m->guard.feed_logged)
 		vt_log(VT_ERR, NULL, "watchdog %s can't be fed: %s", m->guard.path,
 		       strerror(errno));
-	m->guard.feed_told = !fed;
+	m->guard.feed_logged = !fed;
 }
 
 /* ---- proofs ---------------------------------------------------------------------------------- */
@@ -173,7 +173,7 @@ void ma_guard_proof(struct ma_master *m, uint64_t sent_ns)
 		       "this host ends itself when it has no proof of quorum for nine tenths of "
 		       "the longest lease");
 	m->guard.proof_ns = proof_ns;
-	m->guard.stale_told = false;
+	m->guard.stale_logged = false;
 	ma_run_remove(m, GRACE);
 	keep_proof(m);
 	open_watchdog(m);
@@ -192,10 +192,10 @@ static void on_tick(void *data)
 	unsigned long long silent_s = (now - g.proof_ns) / (1000 * VT_NS_PER_MS);
 	if (acts & VC_GUARD_FEED)
 		feed(m);
-	if ((acts & VC_GUARD_STARVE) && m->guard.fd >= 0 && !m->guard.stale_told) {
+	if ((acts & VC_GUARD_STARVE) && m->guard.fd >= 0 && !m->guard.stale_logged) {
 		vt_log(VT_ERR, NULL,
 		       "no proof of quorum for %llu s: the watchdog is not fed any more", silent_s);
-		m->guard.stale_told = true;
+		m->guard.stale_logged = true;
 	}
 	if (acts & VC_GUARD_END) {
 		vt_log(VT_ERR, NULL,
@@ -293,7 +293,7 @@ void ma_guard_start(struct ma_master *m)
 	struct vc_guard g = facts(m);
 	/* another life of ours is no reason for more time, but for a moment */
 	bool overdue = vc_guard_overdue(&g, now);
-	bool grace = overdue && ma_run_first(m, GRACE);
+	bool grace = overdue && ma_run_create_exclusive(m, GRACE);
 	if (grace)
 		m->guard.grace_ns = now + MA_GUARD_GRACE_MS * VT_NS_PER_MS;
 	if (!overdue || grace)

@@ -40,9 +40,9 @@ enum {
 
 static void on_due(void *data);
 
-static void look_in(struct ma_master *m, unsigned ms)
+static void schedule_poll(struct ma_master *m, unsigned ms)
 {
-	m->stall.looking = false;
+	m->stall.polling = false;
 	ma_timer(m, &m->stall.timer, ms, m, on_due);
 }
 
@@ -71,7 +71,7 @@ static const char *output_option(const struct ma_master *m, const char *option, 
 
 /* ---- a lost host ----------------------------------------------------------------------------- */
 
-static bool needs_look(const struct ma_master *m, unsigned place)
+static bool needs_poll(const struct ma_master *m, unsigned place)
 {
 	const struct ma_absence *a = &m->stall.absence[place];
 	const struct vt_fence_node *fencing =
@@ -105,10 +105,10 @@ static void ask_fencing(struct ma_master *m, struct ma_absence *a, const struct 
 	};
 	a->next_ns = vt_boottime_in_ms(AGAIN_MS);
 	m->stall.asking = ma_fence_run(m, &order, on_fenced, a) == 0;
-	ma_tell_units(m, f->node,
-		      "%s has left the cluster, and Pacemaker still waits for another action: "
-		      "vmtwind asks for the fencing",
-		      f->node);
+	ma_log_to_units(m, f->node,
+			"%s has left the cluster, and Pacemaker still waits for another action: "
+			"vmtwind asks for the fencing",
+			f->node);
 }
 
 /*
@@ -119,7 +119,7 @@ static void judge_absence(struct ma_master *m, unsigned place, const char *graph
 {
 	struct ma_absence *a = &m->stall.absence[place];
 	struct ma_next_fencing f;
-	if (!m->ready || !ma_refresh_quorum(m) || !needs_look(m, place) ||
+	if (!m->ready || !ma_refresh_quorum(m) || !needs_poll(m, place) ||
 	    a->since_ns > m->stall.begun_ns)
 		return; /* the answer is about another state */
 	if (ma_next_fences(graph, m->nodes.node[place].id, &f)) {
@@ -128,12 +128,12 @@ static void judge_absence(struct ma_master *m, unsigned place, const char *graph
 		if (vt_boottime_ns() >= a->next_ns)
 			ask_fencing(m, a, &f);
 	} else if (age_ms(a->since_ns) >= NEW_MS) {
-		if (!a->told)
+		if (!a->logged)
 			vt_log(VT_NOTICE, NULL,
 			       "%s is not in the cluster, but Pacemaker would not fence it now; "
 			       "vmtwind does not ask for it either",
 			       m->nodes.node[place].name);
-		a->told = true;
+		a->logged = true;
 		a->next_ns = vt_boottime_in_ms(SLOW_MS);
 	}
 }
@@ -161,9 +161,9 @@ static bool vm_waits(const struct ma_unit *unit, const char *graph, const char *
 	       ma_next_has_failed(report, unit->rsc);
 }
 
-static void hurry(const struct ma_unit *slow)
+static void expedite(const struct ma_unit *slow)
 {
-	char why[VT_HURRY_TEXT] = "";
+	char why[VT_EXPEDITE_TEXT] = "";
 	for (const struct ma_unit *unit = slow->m->units; unit && !why[0]; unit = unit->next) {
 		if (unit == slow || !unit->waits_ns || age_ms(unit->waits_ns) < CERTAIN_MS)
 			continue;
@@ -173,7 +173,7 @@ static void hurry(const struct ma_unit *slow)
 			 unit->name, is_orphan(unit) ? unit->peer_name : "it",
 			 is_orphan(unit) ? "was lost" : "has failed");
 	}
-	vt_agent_hurry(slow->m->run_dir, slow->name, why);
+	vt_agent_expedite(slow->m->run_dir, slow->name, why);
 }
 
 /* As long as a fencing is outstanding, no VM would be started a moment earlier. A host that is back
@@ -194,12 +194,12 @@ static void judge_waits(struct ma_master *m, const char *graph, const char *repo
 	}
 	for (const struct ma_unit *unit = m->units; unit; unit = unit->next)
 		if (may_be_in_the_way(unit))
-			hurry(unit);
+			expedite(unit);
 	m->stall.waits_next_ns = vt_boottime_in_ms(soon ? QUICK_MS : SLOW_MS);
 }
 
 /* False: no agent waits here, or it is too early to look again. */
-static bool waits_need_look(struct ma_master *m)
+static bool waits_need_poll(struct ma_master *m)
 {
 	for (const struct ma_unit *unit = m->units; unit && m->unit_count > 1; unit = unit->next)
 		if (may_be_in_the_way(unit))
@@ -211,12 +211,12 @@ static bool waits_need_look(struct ma_master *m)
 
 /* ---- asking Pacemaker ------------------------------------------------------------------------ */
 
-static void look_again(struct ma_master *m)
+static void schedule_next_poll(struct ma_master *m)
 {
 	bool absent = false;
 	for (unsigned i = 0; i < m->nodes.count; i++)
 		absent |= m->stall.absence[i].since_ns && !m->stall.absence[i].settled;
-	look_in(m, absent ? FIRST_MS : TICK_MS);
+	schedule_poll(m, absent ? FIRST_MS : TICK_MS);
 }
 
 static void on_simulated(struct ma_master *m, void *arg, int result)
@@ -228,17 +228,16 @@ static void on_simulated(struct ma_master *m, void *arg, int result)
 		for (unsigned i = 0; m->stall.stuck && i < m->nodes.count; i++)
 			judge_absence(m, i, graph);
 		judge_waits(m, graph, report);
-		look_again(m);
+		schedule_next_poll(m);
 	} else {
-		if (!m->stall.failure_told)
+		if (!m->stall.failure_logged)
 			vt_log(VT_WARN, NULL,
 			       "%s --live-check failed (result %d): until it works, a lost host "
-			       "and "
-			       "its VMs wait for the action that Pacemaker is busy with",
+			       "and its VMs wait for the action that Pacemaker is busy with",
 			       CRM_SIMULATE, result);
-		look_in(m, SLOW_MS);
+		schedule_poll(m, SLOW_MS);
 	}
-	m->stall.failure_told = !usable;
+	m->stall.failure_logged = !usable;
 	free(graph);
 	free(report);
 }
@@ -247,8 +246,8 @@ static void simulate(struct ma_master *m, bool stuck)
 {
 	char graph[OPTION_MAX], report[OPTION_MAX];
 	m->stall.stuck = stuck;
-	if (!stuck && !waits_need_look(m)) {
-		look_again(m);
+	if (!stuck && !waits_need_poll(m)) {
+		schedule_next_poll(m);
 		return;
 	}
 	const char *argv[] = {CRM_SIMULATE,
@@ -284,7 +283,7 @@ static void on_controller(struct ma_master *m, void *arg, int result)
 	ma_run_remove(m, "controller");
 	for (unsigned i = 0; i < m->nodes.count; i++) {
 		struct ma_absence *a = &m->stall.absence[i];
-		if (!needs_look(m, i))
+		if (!needs_poll(m, i))
 			continue;
 		bool old = age_ms(a->since_ns) >= NEW_MS;
 		if (may_be_stuck(state, old))
@@ -303,10 +302,10 @@ static void on_due(void *data)
 	char output[OPTION_MAX];
 	bool absent = false;
 	m->stall.timer = 0;
-	m->stall.looking = true;
+	m->stall.polling = true;
 	m->stall.begun_ns = vt_boottime_ns();
 	for (unsigned i = 0; i < m->nodes.count; i++)
-		absent |= needs_look(m, i);
+		absent |= needs_poll(m, i);
 	if (!absent) {
 		simulate(m, false);
 		return;
@@ -320,10 +319,10 @@ static void on_due(void *data)
 
 /* ---- news ------------------------------------------------------------------------------------ */
 
-static void look_soon(struct ma_master *m)
+static void poll_soon(struct ma_master *m)
 {
-	if (!m->stall.looking)
-		look_in(m, FIRST_MS);
+	if (!m->stall.polling)
+		schedule_poll(m, FIRST_MS);
 }
 
 /* The VMs that this host does not have may have gone down with that node. */
@@ -351,7 +350,7 @@ void ma_stall_quorum(struct ma_master *m)
 		else if (!a->since_ns)
 			a->since_ns = vt_boottime_ns();
 	}
-	look_soon(m);
+	poll_soon(m);
 }
 
 void ma_stall_fenced(struct ma_master *m)
@@ -365,6 +364,6 @@ void ma_stall_fenced(struct ma_master *m)
 		a->record = fenced->record;
 		a->settled = a->since_ns != 0;
 		note_orphans(m, name);
-		look_soon(m);
+		poll_soon(m);
 	}
 }

@@ -16,7 +16,7 @@
 #define NEXT_RESERVE 64 /* bytes kept for the keys after the last unit */
 
 /* Makes entries for the units that are configured but were never started here. */
-void ma_units_configured(struct ma_master *m)
+void ma_units_add_configured(struct ma_master *m)
 {
 	char **names;
 	int count = vt_unit_files(m->unit_dir, &names);
@@ -123,11 +123,11 @@ static void add_unit(struct vt_kv *kv, unsigned n, struct ma_unit *unit)
 	}
 	if (unit->rsc[0])
 		add(kv, n, "", "rsc", unit->rsc);
-	if (unit->trouble[0])
-		add(kv, n, "", "trouble", unit->trouble);
+	if (unit->problem[0])
+		add(kv, n, "", "trouble", unit->problem);
 	if (unit->has_status && unit->silent) { /* of equal keys the first counts */
 		add(kv, n, "", "colour", vt_colour_names[VT_RED]);
-		add(kv, n, "", "text", unit->trouble);
+		add(kv, n, "", "text", unit->problem);
 	}
 	vt_kv_init(&own);
 	ma_disk_put(unit, &own);
@@ -196,7 +196,7 @@ void ma_status_reply(struct ma_master *m, const struct vt_kv *request, struct vt
 	add_master(m, reply);
 	ma_device_facts(&device);
 	append(reply, &device);
-	ma_units_configured(m);
+	ma_units_add_configured(m);
 	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
 		struct vt_kv one;
 		if (only && strcmp(only, unit->name) != 0)
@@ -223,8 +223,7 @@ void ma_status_reply(struct ma_master *m, const struct vt_kv *request, struct vt
 		vt_kv_init(reply);
 		vt_kv_add(reply, "rc", "%d", -ENOENT);
 		vt_kv_add(reply, "text",
-			  "unit %.63s is not configured on this host: there is no "
-			  "%s/%.63s.conf",
+			  "unit %.63s is not configured on this host: there is no %s/%.63s.conf",
 			  only, m->unit_dir, only);
 	}
 }

@@ -26,7 +26,7 @@ enum {
 	MARK_S = 2 * VT_START_ALONE_MAX_S, /* the other host has booted and waited by then */
 };
 
-int ma_tell_newest(const char *unit_dir)
+int ma_newest_helper_main(const char *unit_dir)
 {
 	struct vt_unitconf conf;
 	struct vc_durable d;
@@ -62,8 +62,8 @@ static const char *peer_name(const struct ma_master *m)
 long ma_survivor_left_s(const struct ma_master *m)
 {
 	const struct ma_survivor *s = &m->survivor;
-	bool witnesses = m->witness.conf.count > 0 || m->witness.trouble[0];
-	if (!waits(m) || !s->looked)
+	bool witnesses = m->witness.conf.count > 0 || m->witness.problem[0];
+	if (!waits(m) || !s->inspected)
 		return -1;
 	return vc_survivor_left_s(
 	    &(struct vc_survivor){.after_s = m->host.start_alone_s,
@@ -78,11 +78,11 @@ static void on_unblocked(struct ma_master *m, void *arg, int result)
 	(void)arg;
 	if (result != 0) {
 		m->survivor.newest = false;
-		ma_tell_units(m, peer_name(m),
-			      "this host cannot start alone: writing " MARK_PATH
-			      " or running " VT_CMAPCTL
-			      " failed (result %d). If %s is off, run `vmtwin lost %s`",
-			      result, peer_name(m), peer_name(m));
+		ma_log_to_units(m, peer_name(m),
+				"this host cannot start alone: writing " MARK_PATH
+				" or running " VT_CMAPCTL
+				" failed (result %d). If %s is off, run `vmtwin lost %s`",
+				result, peer_name(m), peer_name(m));
 	}
 	ma_survivor_start(m);
 }
@@ -107,10 +107,10 @@ static int mark(struct ma_survivor *s)
 static void unblock(struct ma_master *m)
 {
 	const char *argv[] = {VT_CMAPCTL, "-s", "quorum.cancel_wait_for_all", "u8", "1", NULL};
-	ma_tell_units(m, peer_name(m),
-		      "%s has not come; this host has the newest data, and starts alone once %s is "
-		      "fenced",
-		      peer_name(m), peer_name(m));
+	ma_log_to_units(m, peer_name(m),
+			"%s has not come; this host has the newest data, and starts alone once %s "
+			"is fenced",
+			peer_name(m), peer_name(m));
 	int rc = mark(&m->survivor);
 	if (rc == 0)
 		rc = ma_job_start(m, argv, PROGRAM_MS, on_unblocked, NULL);
@@ -118,33 +118,33 @@ static void unblock(struct ma_master *m)
 		on_unblocked(m, NULL, rc);
 }
 
-static void tell_wait(struct ma_master *m)
+static void log_wait(struct ma_master *m)
 {
 	const struct ma_survivor *s = &m->survivor;
-	ma_units_know(m);
+	ma_units_load_unstarted(m);
 	const char *peer = peer_name(m);
 	long left_s = ma_survivor_left_s(m);
 	if (left_s >= 0)
-		ma_tell_units(m, peer, "waiting %ld s more for %s, before this host starts alone",
-			      left_s, peer);
+		ma_log_to_units(m, peer, "waiting %ld s more for %s, before this host starts alone",
+				left_s, peer);
 	else
-		ma_tell_units(m, peer,
-			      "waiting for %s, because %s. If %s is lost, make sure that it is "
-			      "off, then run `vmtwin lost %s`",
-			      peer,
-			      !s->newest  ? "this host may not have the newest data of every unit"
-			      : s->struck ? "this host was switched off soon after it last started "
-					    "alone, perhaps by the other one"
-			      : m->host.start_alone_s ? "no witness answers"
-						      : "start_alone_after_s = never",
-			      peer, peer);
+		ma_log_to_units(m, peer,
+				"waiting for %s, because %s. If %s is lost, make sure that it is "
+				"off, then run `vmtwin lost %s`",
+				peer,
+				!s->newest  ? "this host may not have the newest data of every unit"
+				: s->struck ? "this host was switched off soon after it last "
+					      "started alone, perhaps by the other one"
+				: m->host.start_alone_s ? "no witness answers"
+							: "start_alone_after_s = never",
+				peer, peer);
 }
 
-static void on_looked(struct ma_master *m, void *arg, int result)
+static void on_inspected(struct ma_master *m, void *arg, int result)
 {
 	struct ma_survivor *s = &m->survivor;
 	(void)arg;
-	s->looked = true;
+	s->inspected = true;
 	s->newest = result == 0;
 	s->struck = access(MARK_PATH, F_OK) == 0;
 	if (ma_survivor_left_s(m) == 0) {
@@ -152,7 +152,7 @@ static void on_looked(struct ma_master *m, void *arg, int result)
 		return;
 	}
 	if (waits(m))
-		tell_wait(m);
+		log_wait(m);
 	ma_survivor_start(m);
 }
 
@@ -196,14 +196,14 @@ static void on_tick(void *data)
 	const char *argv[] = {"/proc/self/exe", "--tell-newest", "--unit-dir", m->unit_dir, NULL};
 	bool lasts = s->waits_ns && waits(m);
 	s->timer = 0;
-	s->looked &= lasts;
+	s->inspected &= lasts;
 	vc_seen_since(&s->waits_ns, waits(m), vt_boottime_ns());
 	vc_seen_since(&s->quorate_ns, m->quorate, vt_boottime_ns());
 	if (m->member_nodes > 1 || (s->quorate_ns && age_s(s->quorate_ns) >= MARK_S))
 		unmark(s);
 	put_vote_back(m);
-	bool due = lasts && (!s->looked || ma_survivor_left_s(m) == 0);
-	if (!due || ma_job_ask(m, argv, PROGRAM_MS, on_looked, NULL) < 0)
+	bool due = lasts && (!s->inspected || ma_survivor_left_s(m) == 0);
+	if (!due || ma_job_ask(m, argv, PROGRAM_MS, on_inspected, NULL) < 0)
 		ma_survivor_start(m);
 }
 

@@ -31,20 +31,20 @@ enum {
 	NEW_NAME_MS = 2000,
 };
 
-struct teller {
+struct nodes_reporter {
 	int fd;
 	struct vt_names *names;
 	struct vt_nodes_feed *watch;
-	struct vt_nodes nodes, told;
+	struct vt_nodes nodes, sent;
 	enum vt_family family;
-	uint64_t asked_ns, told_ns;
+	uint64_t asked_ns, sent_ns;
 	bool asking;			   /* for the first address of a name */
 	uint64_t since_ns;		   /* when that began; 0: it is not so */
 	int error[VT_NODES_MAX][VW_RINGS]; /* as logged */
 };
 
 /* Once for each change. */
-static void log_error(struct teller *t, unsigned node, unsigned ring, int error)
+static void log_error(struct nodes_reporter *t, unsigned node, unsigned ring, int error)
 {
 	const struct vt_node *n = &t->nodes.node[node];
 	if (t->error[node][ring] == error)
@@ -75,7 +75,7 @@ static void drop_useless(struct vt_node *n, unsigned ring, int *error)
 	n->ip[ring][0] = '\0';
 }
 
-static void find_address(struct teller *t, unsigned node, unsigned ring, bool ask)
+static void find_address(struct nodes_reporter *t, unsigned node, unsigned ring, bool ask)
 {
 	struct vt_node *n = &t->nodes.node[node];
 	struct in6_addr number;
@@ -97,7 +97,7 @@ static void find_address(struct teller *t, unsigned node, unsigned ring, bool as
 		log_error(t, node, ring, error);
 }
 
-static void find_addresses(struct teller *t)
+static void find_addresses(struct nodes_reporter *t)
 {
 	uint64_t now = vt_boottime_ns();
 	bool ask = now - t->asked_ns >= ASK_MS * VT_NS_PER_MS;
@@ -110,7 +110,7 @@ static void find_addresses(struct teller *t)
 }
 
 /* A change is told with the addresses that belong to it, unless they take long. */
-static bool worth_waiting(struct teller *t)
+static bool worth_waiting(struct nodes_reporter *t)
 {
 	uint64_t now = vt_boottime_ns();
 	if (!t->asking)
@@ -121,14 +121,14 @@ static bool worth_waiting(struct teller *t)
 }
 
 /* What corosync has; of one that does not answer, why. */
-static void read_nodes(struct teller *t)
+static void read_nodes(struct nodes_reporter *t)
 {
 	struct vt_fail fail = {0};
 	int rc = t->watch ? 0 : vt_nodes_feed_open(&t->watch, &fail);
 	if (rc == 0)
 		rc = vt_nodes_feed_read(t->watch, &t->nodes, &t->family, &fail);
 	if (rc == -EBUSY) {
-		t->nodes = t->told;
+		t->nodes = t->sent;
 		return;
 	}
 	if (rc == -ECONNRESET) {
@@ -137,12 +137,12 @@ static void read_nodes(struct teller *t)
 	}
 	if (rc < 0)
 		t->nodes.count = 0;
-	snprintf(t->nodes.trouble, sizeof t->nodes.trouble, "%.*s",
-		 (int)sizeof t->nodes.trouble - 1, rc < 0 ? fail.text : "");
+	snprintf(t->nodes.error, sizeof t->nodes.error, "%.*s", (int)sizeof t->nodes.error - 1,
+		 rc < 0 ? fail.text : "");
 }
 
 /* False: nobody listens any more. */
-static bool tell(struct teller *t)
+static bool send_nodes(struct nodes_reporter *t)
 {
 	static uint8_t packet[VT_NODES_PACKET_MAX];
 	static uint8_t last[VT_NODES_PACKET_MAX];
@@ -151,22 +151,22 @@ static bool tell(struct teller *t)
 	int len = vt_nodes_encode(&t->nodes, packet);
 	if (len < 0) {
 		t->nodes.count = 0;
-		snprintf(t->nodes.trouble, sizeof t->nodes.trouble,
+		snprintf(t->nodes.error, sizeof t->nodes.error,
 			 "the names in corosync.conf's nodelist are too long");
 		len = vt_nodes_encode(&t->nodes, packet);
 	}
-	bool news = len != last_len || memcmp(packet, last, (size_t)len) != 0;
-	if (!news && now - t->told_ns < SPEAK_MS * VT_NS_PER_MS)
+	bool changed = len != last_len || memcmp(packet, last, (size_t)len) != 0;
+	if (!changed && now - t->sent_ns < SPEAK_MS * VT_NS_PER_MS)
 		return true;
 	memcpy(last, packet, (size_t)len);
 	last_len = len;
-	t->told = t->nodes;
-	t->told_ns = now;
+	t->sent = t->nodes;
+	t->sent_ns = now;
 	return send(t->fd, packet, (size_t)len, MSG_NOSIGNAL) == len;
 }
 
 /* For a change, or until it is time to look again. False: nobody listens any more. */
-static bool wait_for_news(const struct teller *t)
+static bool wait_for_change(const struct nodes_reporter *t)
 {
 	struct pollfd p[3] = {{.fd = t->fd, .events = POLLIN},
 			      {.fd = vt_names_fd(t->names), .events = POLLIN},
@@ -192,9 +192,9 @@ static void note_device(void)
 		vt_run_file_save(&now, "quorum", ".device");
 }
 
-int ma_tell_nodes(int fd)
+int ma_nodes_helper_main(int fd)
 {
-	static struct teller t; /* large */
+	static struct nodes_reporter t; /* large */
 	t.fd = fd;
 	signal(SIGPIPE, SIG_IGN);
 	prctl(PR_SET_NAME, "vmtwind-nodes"); /* it was started as /proc/self/exe */
@@ -203,11 +203,11 @@ int ma_tell_nodes(int fd)
 	do {
 		read_nodes(&t);
 		find_addresses(&t);
-		if (!worth_waiting(&t) && !tell(&t))
+		if (!worth_waiting(&t) && !send_nodes(&t))
 			return 0;
 		note_device();
 		ma_networks_sample(&t.nodes);
 		ma_versions_sample();
-	} while (wait_for_news(&t));
+	} while (wait_for_change(&t));
 	return 0;
 }

@@ -67,8 +67,8 @@ static void keep_rsc(const struct ma_unit *unit)
 		close(fd);
 	if (n != (ssize_t)strlen(unit->rsc) || rename(temp, path) != 0)
 		vt_log(VT_WARN, unit->name,
-		       "%s can't be written (%s): after a restart of vmtwind "
-		       "scores stay as they are until the resource is started again",
+		       "%s can't be written (%s): after a restart of vmtwind scores stay as they "
+		       "are until the resource is started again",
 		       path, strerror(errno));
 }
 
@@ -121,10 +121,10 @@ void ma_unit_load_conf(struct ma_unit *unit)
 	int rc = vt_unitconf_load(&unit->conf, unit->m->unit_dir, unit->name, &fail);
 	unit->has_conf = rc == 0;
 	if (rc == 0 && unit->conf_error != 0)
-		unit->trouble[0] = '\0'; /* it was that */
+		unit->problem[0] = '\0'; /* it was that */
 	unit->conf_error = rc;
 	if (rc < 0)
-		snprintf(unit->trouble, sizeof unit->trouble, "%s",
+		snprintf(unit->problem, sizeof unit->problem, "%s",
 			 fail.text[0] ? fail.text : strerror(-rc));
 }
 
@@ -158,9 +158,9 @@ static void gone(struct ma_unit *unit)
 	unit->has_status = unit->silent = false;
 	unit->state = MA_DOWN;
 	if (!unit->stopping)
-		snprintf(unit->trouble, sizeof unit->trouble, "the worker died%s%s",
+		snprintf(unit->problem, sizeof unit->problem, "the worker died%s%s",
 			 last_words[0] ? ": " : "", last_words);
-	ma_control_gone(unit, unit->trouble);
+	ma_control_gone(unit, unit->problem);
 	unit->stopping = false;
 	ma_publish(unit);
 	ma_send_status(unit);
@@ -173,7 +173,7 @@ static bool process_ended(const struct ma_unit *unit)
 }
 
 /* Dead or only disconnected? Its lock may outlive the process by a moment (closing of files). */
-static void on_look(void *data)
+static void on_poll(void *data)
 {
 	struct ma_unit *unit = data;
 	unit->timer = 0;
@@ -183,7 +183,7 @@ static void on_look(void *data)
 		return;
 	}
 	if (unit->disk.worker == MA_DISMISSED) {
-		ma_timer(unit->m, &unit->timer, MA_DEATH_INTERVAL_MS, unit, on_look);
+		ma_timer(unit->m, &unit->timer, MA_DEATH_INTERVAL_MS, unit, on_poll);
 		return;
 	}
 	if (!process_ended(unit)) {
@@ -192,28 +192,28 @@ static void on_look(void *data)
 		return;
 	}
 	if (++unit->tries == MA_DEATH_TRIES) {
-		snprintf(unit->trouble, sizeof unit->trouble,
+		snprintf(unit->problem, sizeof unit->problem,
 			 "the worker's process %d ended but something still holds the lock on "
 			 "%s/%s.pid: find it with fuser and end it",
 			 (int)unit->pid, unit->m->run_dir, unit->name);
-		vt_log(VT_ERR, unit->name, "%s", unit->trouble);
-		ma_control_gone(unit, unit->trouble);
+		vt_log(VT_ERR, unit->name, "%s", unit->problem);
+		ma_control_gone(unit, unit->problem);
 	}
 	ma_timer(unit->m, &unit->timer,
 		 unit->tries < MA_DEATH_TRIES ? MA_DEATH_INTERVAL_MS : MA_RECONNECT_INTERVAL_MS,
-		 unit, on_look);
+		 unit, on_poll);
 }
 
-void ma_unit_silent(struct ma_unit *unit)
+void ma_unit_mark_silent(struct ma_unit *unit)
 {
 	if (unit->silent || unit->state != MA_ATTACHED)
 		return;
 	unit->silent = true;
-	snprintf(unit->trouble, sizeof unit->trouble,
+	snprintf(unit->problem, sizeof unit->problem,
 		 "the worker (pid %d) does not answer: it hangs, or its disk does; Pacemaker stops "
 		 "the unit here, or end it by hand: kill -9 %d",
 		 (int)unit->pid, (int)unit->pid);
-	vt_log(VT_ERR, unit->name, "%s", unit->trouble);
+	vt_log(VT_ERR, unit->name, "%s", unit->problem);
 	ma_publish(unit);
 	ma_send_status(unit);
 }
@@ -221,7 +221,7 @@ void ma_unit_silent(struct ma_unit *unit)
 static void no_longer_silent(struct ma_unit *unit)
 {
 	unit->silent = false;
-	unit->trouble[0] = '\0';
+	unit->problem[0] = '\0';
 	vt_log(VT_NOTICE, unit->name, "the worker (pid %d) answers again", (int)unit->pid);
 	ma_publish(unit);
 	ma_send_status(unit);
@@ -232,7 +232,7 @@ void ma_unit_disconnected(struct ma_unit *unit)
 	ma_worker_close(unit);
 	unit->state = MA_DYING;
 	unit->tries = 0;
-	on_look(unit);
+	on_poll(unit);
 }
 
 void ma_unit_killed(struct ma_unit *unit)
@@ -261,16 +261,16 @@ void ma_unit_child_ended(struct ma_unit *unit, int status)
 	remove_run_file(unit, "sock");
 	read_run_file(unit, "error", text, sizeof text);
 	if (text[0])
-		snprintf(unit->trouble, sizeof unit->trouble, "%s", text);
+		snprintf(unit->problem, sizeof unit->problem, "%s", text);
 	else
-		snprintf(unit->trouble, sizeof unit->trouble,
+		snprintf(unit->problem, sizeof unit->problem,
 			 "the worker (pid %d) ended with %s %d before it was ready; see %s/%s.log",
 			 (int)pid, WIFSIGNALED(status) ? "signal" : "status",
 			 WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status), VT_LOG_DIR,
 			 unit->name);
-	vt_log(VT_ERR, unit->name, "the worker did not start: %s", unit->trouble);
-	ma_control_refuse(unit, -EIO, unit->trouble);
-	ma_control_gone(unit, unit->trouble);
+	vt_log(VT_ERR, unit->name, "the worker did not start: %s", unit->problem);
+	ma_control_refuse(unit, -EIO, unit->problem);
+	ma_control_gone(unit, unit->problem);
 	ma_publish(unit);
 }
 
@@ -321,10 +321,10 @@ int ma_unit_start(struct ma_unit *unit, const char *rsc, struct vt_fail *fail)
 	if (unit->state != MA_DOWN)
 		return 0;
 	ma_attrd_repeat(&unit->published[MA_SCORE]); /* somebody else may have set it meanwhile */
-	unit->trouble[0] = '\0';
+	unit->problem[0] = '\0';
 	ma_unit_load_conf(unit);
 	if (!unit->has_conf || ma_check_hosts(unit) < 0)
-		return vt_fail(fail, -EINVAL, "unit %s: %s", unit->name, unit->trouble);
+		return vt_fail(fail, -EINVAL, "unit %s: %s", unit->name, unit->problem);
 	if (ma_unit_alive(unit)) {
 		unit->state = MA_SEEKING;
 		ma_worker_seek(unit, 0);
@@ -371,7 +371,7 @@ void ma_unit_message(struct ma_unit *unit, struct vw_msg *msg)
 		greet(unit, &msg->u.hello);
 		break;
 	case VW_SEND:
-		ma_disk_overhear(unit, &msg->u.cpg, true);
+		ma_disk_inspect_message(unit, &msg->u.cpg, true);
 		multicast(unit, &msg->u.cpg);
 		break;
 	case VW_REPLY:

@@ -37,16 +37,16 @@ static struct vt_versions load(const char *name, const char *suffix)
 static bool find_versions(void)
 {
 	char os_release[TEXT_MAX], features[TEXT_MAX];
-	const struct vt_run how = {.output = VT_KEEP,
+	const struct vt_run how = {.output = VT_CAPTURE,
 				   .errors = VT_DROP,
-				   .said = features,
+				   .captured = features,
 				   .cap = sizeof features};
 	if (vt_conf_read(VT_OS_RELEASE, os_release, sizeof os_release, NULL) < 0)
 		os_release[0] = '\0';
-	bool told = vt_run_with(ARGV(PACEMAKERD, "--features"), PROGRAM_MS, &how) == 0;
-	const struct vt_versions found = vt_versions_parse(os_release, told ? features : "");
+	bool succeeded = vt_run_with(ARGV(PACEMAKERD, "--features"), PROGRAM_MS, &how) == 0;
+	const struct vt_versions found = vt_versions_parse(os_release, succeeded ? features : "");
 	save(&found, VT_OWN_VERSIONS_FILE);
-	return told;
+	return succeeded;
 }
 
 /* vmtwind takes a silent helper for a corosync that hangs, so a child does the waiting. */
@@ -80,7 +80,7 @@ void ma_versions_sample(void)
 
 /* ---- in vmtwind ------------------------------------------------------------------------------ */
 
-void ma_versions_tell(const struct ma_master *m, struct vt_kv *status)
+void ma_versions_put_for_peer(const struct ma_master *m, struct vt_kv *status)
 {
 	if (status->len + sizeof m->versions.own + KEYS_BYTES <= VG_STATUS_MAX)
 		vt_versions_put(&m->versions.own, status, "");
@@ -94,11 +94,11 @@ static void set_peer(struct ma_master *m, const struct vt_versions *versions)
 	save(versions, VT_PEER_VERSIONS_FILE);
 }
 
-void ma_versions_hear(struct ma_master *m, uint32_t node, const struct vt_kv *status)
+void ma_versions_take_from_peer(struct ma_master *m, uint32_t node, const struct vt_kv *status)
 {
-	const struct vt_versions told = vt_versions_take(status, "");
+	const struct vt_versions reported = vt_versions_take(status, "");
 	m->versions.peer_node = node;
-	set_peer(m, &told);
+	set_peer(m, &reported);
 }
 
 void ma_versions_forget_newer(struct ma_master *m)

@@ -30,11 +30,11 @@ static void note_change(struct ma_master *m)
 	struct ma_witness *w = &m->witness;
 	char text[VT_WITNESSES_MAX * VT_WITNESS_TEXT];
 	bool reached = reached_lately(w, vt_boottime_ns());
-	if (w->told && reached == w->told_reached)
+	if (w->logged && reached == w->logged_reached)
 		return;
 	names(&w->conf, text, sizeof text);
-	w->told = true;
-	w->told_reached = reached;
+	w->logged = true;
+	w->logged_reached = reached;
 	if (reached)
 		vt_log(VT_NOTICE, NULL, "witness reached (%s)", text);
 	else
@@ -47,9 +47,9 @@ static void note_change(struct ma_master *m)
 uint64_t ma_witness_proof(const struct ma_master *m, const struct ma_unit *unit, uint64_t sent_ns)
 {
 	const struct ma_witness *w = &m->witness;
-	if ((w->conf.count == 0 && !w->trouble[0]) || ma_is_member(m, unit->peer_node))
+	if ((w->conf.count == 0 && !w->problem[0]) || ma_is_member(m, unit->peer_node))
 		return sent_ns;
-	if (w->trouble[0])
+	if (w->problem[0])
 		return 0;
 	return w->proof_ns < sent_ns ? w->proof_ns : sent_ns;
 }
@@ -57,9 +57,9 @@ uint64_t ma_witness_proof(const struct ma_master *m, const struct ma_unit *unit,
 uint64_t ma_witness_host_proof(const struct ma_master *m, uint64_t sent_ns)
 {
 	const struct ma_witness *w = &m->witness;
-	if ((w->conf.count == 0 && !w->trouble[0]) || m->member_nodes >= m->nodes.count)
+	if ((w->conf.count == 0 && !w->problem[0]) || m->member_nodes >= m->nodes.count)
 		return sent_ns;
-	if (w->trouble[0])
+	if (w->problem[0])
 		return 0;
 	return w->proof_ns < sent_ns ? w->proof_ns : sent_ns;
 }
@@ -67,7 +67,7 @@ uint64_t ma_witness_host_proof(const struct ma_master *m, uint64_t sent_ns)
 uint64_t ma_witness_since(const struct ma_master *m)
 {
 	const struct ma_witness *w = &m->witness;
-	return !w->trouble[0] && reached_lately(w, vt_boottime_ns()) ? w->since_ns : 0;
+	return !w->problem[0] && reached_lately(w, vt_boottime_ns()) ? w->since_ns : 0;
 }
 
 void ma_witness_status(const struct ma_master *m, struct vt_kv *reply)
@@ -75,9 +75,9 @@ void ma_witness_status(const struct ma_master *m, struct vt_kv *reply)
 	const struct ma_witness *w = &m->witness;
 	char text[VT_WITNESSES_MAX * VT_WITNESS_TEXT];
 	uint64_t now = vt_boottime_ns();
-	if (w->trouble[0]) {
+	if (w->problem[0]) {
 		vt_kv_add(reply, "witness", "unknown");
-		vt_kv_add(reply, "witness-text", "%s", w->trouble);
+		vt_kv_add(reply, "witness-text", "%s", w->problem);
 		return;
 	}
 	if (w->conf.count == 0)
@@ -166,7 +166,7 @@ void ma_witness_start(struct ma_master *m)
 	m->witness.conf = m->host.witness;
 	if (rc < 0) {
 		/* as if none answered: whoever wrote the file wanted one */
-		snprintf(m->witness.trouble, sizeof m->witness.trouble, "%s", fail.text);
+		snprintf(m->witness.problem, sizeof m->witness.problem, "%s", fail.text);
 		vt_log(VT_ERR, NULL,
 		       "%s; until that is mended and vmtwind restarted, no witness counts, and "
 		       "this host does not end itself",
@@ -186,16 +186,16 @@ void ma_witness_check(struct ma_master *m)
 	struct ma_witness *w = &m->witness;
 	for (unsigned n = 0; n < m->nodes.count; n++)
 		for (unsigned r = 0; r < m->nodes.node[n].rings; r++)
-			for (unsigned i = 0; i < w->conf.count && !w->trouble[0]; i++)
+			for (unsigned i = 0; i < w->conf.count && !w->problem[0]; i++)
 				if (vt_witness_has_text(&w->conf.witness[i],
 							m->nodes.node[n].addr[r]))
-					snprintf(w->trouble, sizeof w->trouble,
+					snprintf(w->problem, sizeof w->problem,
 						 "%s: %s is %s itself, a host of the cluster: it "
 						 "can be no witness; mend it and restart vmtwind",
 						 m->host_conf, w->conf.witness[i].text,
 						 m->nodes.node[n].name);
-	if (w->trouble[0])
-		vt_log(VT_ERR, NULL, "%s", w->trouble);
+	if (w->problem[0])
+		vt_log(VT_ERR, NULL, "%s", w->problem);
 }
 
 void ma_witness_child_ended(struct ma_master *m, int status)

@@ -96,8 +96,8 @@ static bool receive(struct ma_unit *unit)
 		return false;
 	if ((size_t)n > sizeof packet || vw_decode(&msg, packet, (size_t)n) < 0) {
 		vt_log(VT_ERR, unit->name,
-		       "the worker (pid %d) sent a packet of %zd bytes that is "
-		       "no message; is it of another version than vmtwind?",
+		       "the worker (pid %d) sent a packet of %zd bytes that is no message; is it "
+		       "of another version than vmtwind?",
 		       (int)unit->pid, n);
 		return false;
 	}
@@ -194,11 +194,11 @@ static void seek_failed(struct ma_unit *unit, int err)
 	unit->tries++;
 	bool fast = unit->tries < MA_CONNECT_TRIES;
 	if (unit->tries == MA_CONNECT_TRIES) {
-		snprintf(unit->trouble, sizeof unit->trouble,
+		snprintf(unit->problem, sizeof unit->problem,
 			 "the worker runs but can't be reached at %s/%s.sock: %s; see %s/%s.log",
 			 unit->m->run_dir, unit->name, strerror(-err), VT_LOG_DIR, unit->name);
-		vt_log(VT_ERR, unit->name, "%s", unit->trouble);
-		ma_control_refuse(unit, -ETIMEDOUT, unit->trouble);
+		vt_log(VT_ERR, unit->name, "%s", unit->problem);
+		ma_control_refuse(unit, -ETIMEDOUT, unit->problem);
 	}
 	/* One that we started tells its end by SIGCHLD; of others only the lock tells. */
 	if (unit->child == 0 && !ma_unit_alive(unit)) {

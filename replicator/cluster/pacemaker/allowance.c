@@ -14,7 +14,7 @@
 #define ESCALATION_S 1200 /* Pacemaker's default; then it ends, whatever still runs */
 #define SYSTEMD_S 1800	  /* for pacemaker.service to stop, and for a reboot as a whole */
 #define LAST_STOP_S 30	  /* for each guest, also when that time is over */
-#define TIDY_S 60	  /* for the mirrors to stop after the last VM */
+#define CLEANUP_S 60	  /* for the mirrors to stop after the last VM */
 
 /* To be freed by xmlFree; NULL: there is none. */
 static __attribute__((format(printf, 2, 3))) xmlChar *value_at(xmlDoc *cib, const char *fmt, ...)
@@ -80,7 +80,7 @@ struct pacemaker_shares pacemaker_share_out(const struct pacemaker_allowance *a,
 	long past_s = MAX(now - a->shutdown_at, 0);
 	s.live_s = MIN(s.live_s, MAX(pacemaker_live_in_shutdown_s(a) - past_s, 0));
 	long kept_s =
-	    TIDY_S + MIN(a->others * LAST_STOP_S, a->shutdown_s / 4); /* they go one by one */
+	    CLEANUP_S + MIN(a->others * LAST_STOP_S, a->shutdown_s / 4); /* they go one by one */
 	s.stop_s = MIN(s.stop_s, MAX(a->shutdown_s - kept_s - past_s, LAST_STOP_S));
 	return s;
 }

@@ -26,7 +26,7 @@ static void add_from_cib(struct pacemaker_state *v, int limit_ms)
 		pending = pending || n->pending;
 	char *cib = off || pending ? pacemaker_ask_cib(limit_ms, NULL) : NULL;
 	if (cib && off)
-		pacemaker_parse_ties(v, cib);
+		pacemaker_parse_dependencies(v, cib);
 	if (cib && pending)
 		pacemaker_parse_standby(v, cib);
 	free(cib);
@@ -100,9 +100,10 @@ static const char *host_of_rule(const xmlNode *rule)
 		   : "";
 }
 
-bool pacemaker_ask_tied(const char *rsc, char host[PACEMAKER_NAME_MAX], bool *expires)
+bool pacemaker_ask_move_constraint(const char *rsc, char host[PACEMAKER_NAME_MAX], bool *expires)
 {
-	char id[PACEMAKER_NAME_MAX + 16], *cib = pacemaker_ask_cib(PACEMAKER_GLANCE_MS, NULL);
+	char id[PACEMAKER_NAME_MAX + 16],
+	    *cib = pacemaker_ask_cib(PACEMAKER_STATUS_TIMEOUT_MS, NULL);
 	xmlDoc *doc = cib ? vt_xml_read(cib) : NULL;
 	const xmlNode *all =
 	    vt_xml_child(vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "configuration"),

@@ -31,6 +31,6 @@ int pacemaker_ask_name(char *name, size_t cap, int limit_ms, struct vt_fail *fai
  * is then stored in `host`, and *expires says whether the constraint has a lifetime. Returns false
  * if there is none, it has expired, or the query fails.
  */
-bool pacemaker_ask_tied(const char *rsc, char host[PACEMAKER_NAME_MAX], bool *expires);
+bool pacemaker_ask_move_constraint(const char *rsc, char host[PACEMAKER_NAME_MAX], bool *expires);
 
 #endif

@@ -12,7 +12,7 @@ static int order_within(int limit_ms, const char *const *argv, struct vt_fail *f
 
 static int order(const char *const *argv, struct vt_fail *fail)
 {
-	return order_within(PACEMAKER_PATIENT_MS, argv, fail);
+	return order_within(PACEMAKER_JOB_TIMEOUT_MS, argv, fail);
 }
 
 int pacemaker_enable(const char *rsc, bool enabled, struct vt_fail *fail)
@@ -120,7 +120,7 @@ int pacemaker_fence(const char *host, int limit_ms, struct vt_fail *fail)
 int pacemaker_confirm_fenced(const char *host, struct vt_fail *fail)
 {
 	const struct pacemaker_call call = {.argv = ARGV(STONITH_ADMIN, "--confirm", host),
-					    .limit_ms = PACEMAKER_PATIENT_MS,
+					    .limit_ms = PACEMAKER_JOB_TIMEOUT_MS,
 					    .once = true};
 	return pacemaker_run(&call, fail);
 }
@@ -129,6 +129,6 @@ int pacemaker_wait_idle(int limit_s, struct vt_fail *fail)
 {
 	char limit[16];
 	snprintf(limit, sizeof limit, "%d", limit_s);
-	return order_within(limit_s * 1000 + PACEMAKER_PATIENT_MS,
+	return order_within(limit_s * 1000 + PACEMAKER_JOB_TIMEOUT_MS,
 			    ARGV(CRM_RESOURCE, "--wait", "--timeout", limit), fail);
 }

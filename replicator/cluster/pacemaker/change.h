@@ -2,7 +2,7 @@
 /*
  * Sends commands to Pacemaker. Each function returns 0 when Pacemaker has accepted the command, not
  * when it has carried it out, or else an error of tools.h. Functions without a time limit as a
- * parameter wait up to PACEMAKER_PATIENT_MS.
+ * parameter wait up to PACEMAKER_JOB_TIMEOUT_MS.
  */
 #ifndef VMTWIN_CLUSTER_PACEMAKER_CHANGE_H
 #define VMTWIN_CLUSTER_PACEMAKER_CHANGE_H

@@ -114,7 +114,7 @@ static char *simulate(const xmlDoc *cib)
 	const char *const *argv =
 	    ARGV(ENV, shadow, CRM_SIMULATE, "--run", "--output-as=xml", "--xml-file", file.path);
 	const struct pacemaker_call call = {.argv = access(VT_RUN_DIR, W_OK) == 0 ? argv : argv + 2,
-					    .limit_ms = PACEMAKER_PATIENT_MS,
+					    .limit_ms = PACEMAKER_JOB_TIMEOUT_MS,
 					    .output = &answer};
 	pacemaker_run(&call, NULL);
 	close(file.fd);

@@ -6,7 +6,7 @@
 
 #include "cluster/pacemaker/tools.h"
 
-int pacemaker_note(const char *name, bool holds, int limit_ms)
+int pacemaker_set_note(const char *name, bool holds, int limit_ms)
 {
 	const struct pacemaker_call call = {.argv = ARGV(ATTRD_UPDATER, "--private", "--name", name,
 							 "--update", holds ? "yes" : "no"),
@@ -16,13 +16,13 @@ int pacemaker_note(const char *name, bool holds, int limit_ms)
 
 int pacemaker_has_note(const char *host, const char *name, int limit_ms)
 {
-	char *said = NULL;
+	char *output = NULL;
 	const struct pacemaker_call call = {.argv = ARGV(ATTRD_UPDATER, "--query", "--name", name,
 							 "--node", host),
 					    .limit_ms = limit_ms,
-					    .output = &said};
+					    .output = &output};
 	int rc = pacemaker_run(&call, NULL);
-	bool holds = said && strstr(said, "value=\"yes\"");
-	free(said);
+	bool holds = output && strstr(output, "value=\"yes\"");
+	free(output);
 	return rc == 0 || rc == PACEMAKER_REFUSED ? holds : rc;
 }

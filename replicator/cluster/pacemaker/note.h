@@ -9,7 +9,7 @@
 #include <stdbool.h>
 
 /* Sets this host's note `name` to yes or no. Returns 0, or an error of tools.h. */
-int pacemaker_note(const char *name, bool holds, int limit_ms);
+int pacemaker_set_note(const char *name, bool holds, int limit_ms);
 /*
  * Returns 1 if that host's note `name` is yes, 0 if it is no or was never set, or a negative error
  * of tools.h.

@@ -17,7 +17,7 @@ static int run_on(const char *tool, const char *option, const xmlDoc *doc, char 
 	if (rc < 0)
 		return rc;
 	const struct pacemaker_call call = {.argv = ARGV(tool, option, "--xml-file", file.path),
-					    .limit_ms = PACEMAKER_PATIENT_MS,
+					    .limit_ms = PACEMAKER_JOB_TIMEOUT_MS,
 					    .once = true,
 					    .errors = errors};
 	rc = pacemaker_run(&call, fail);
@@ -27,10 +27,10 @@ static int run_on(const char *tool, const char *option, const xmlDoc *doc, char 
 
 int pacemaker_verify(const xmlDoc *cib, FILE *remarks, struct vt_fail *fail)
 {
-	char *said = NULL;
-	int rc = run_on(CRM_VERIFY, "--verbose", cib, &said, fail);
-	fputs(said ? said : "", remarks);
-	free(said);
+	char *errors = NULL;
+	int rc = run_on(CRM_VERIFY, "--verbose", cib, &errors, fail);
+	fputs(errors ? errors : "", remarks);
+	free(errors);
 	return rc;
 }
 
@@ -40,7 +40,7 @@ xmlDoc *pacemaker_make_patch(const xmlDoc *before, const xmlDoc *after, struct v
 	char *text = NULL;
 	const struct pacemaker_call call = {.argv = ARGV(CRM_DIFF, "--original", from.path, "--new",
 							 to.path, "--no-version"),
-					    .limit_ms = PACEMAKER_PATIENT_MS,
+					    .limit_ms = PACEMAKER_JOB_TIMEOUT_MS,
 					    .success = THEY_DIFFER,
 					    .output = &text};
 	if (pacemaker_file_open(&from, before, fail) < 0)

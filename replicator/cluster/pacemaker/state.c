@@ -63,11 +63,12 @@ static enum pacemaker_kind kind_of(const char *agent)
 						       : PACEMAKER_OTHER;
 }
 
-static void add_tie(struct pacemaker_state *v, const char *rsc, const char *needs, bool together)
+static void add_dependency(struct pacemaker_state *v, const char *rsc, const char *needs,
+			   bool together)
 {
-	if (v->ties == PACEMAKER_TIES_MAX || !rsc[0] || !needs[0])
+	if (v->dependencies == PACEMAKER_DEPENDENCIES_MAX || !rsc[0] || !needs[0])
 		return;
-	struct pacemaker_tie *t = &v->tie[v->ties++];
+	struct pacemaker_dependency *t = &v->dependency[v->dependencies++];
 	vt_message(t->rsc, sizeof t->rsc, "%s", rsc);
 	vt_message(t->needs, sizeof t->needs, "%s", needs);
 	t->together = together;
@@ -87,7 +88,7 @@ static void read_resource(struct pacemaker_state *v, const xmlNode *n, const cha
 	if (vt_xml_is(n->parent, "group"))
 		COPY(o->group, n->parent, "id");
 	if (o->group[0] && o > v->resource && strcmp(o[-1].group, o->group) == 0)
-		add_tie(v, o->id, o[-1].id, true);
+		add_dependency(v, o->id, o[-1].id, true);
 	if (is_true(n, "active"))
 		COPY(o->node, vt_xml_child(n, "node"), "name");
 	/* A start or stop under way is shown in place of the role, and the resource as active. */
@@ -114,11 +115,11 @@ static void read_resources(struct pacemaker_state *v, const xmlNode *in, const c
 	}
 }
 
-static void note_well(struct pacemaker_state *v, const char *id, const char *node)
+static void note_monitor_ok(struct pacemaker_state *v, const char *id, const char *node)
 {
 	for (unsigned i = 0; i < v->resources; i++)
 		if (strcmp(v->resource[i].id, id) == 0 && strcmp(v->resource[i].node, node) == 0)
-			v->resource[i].well = true;
+			v->resource[i].monitor_ok = true;
 }
 
 /* As this release of Pacemaker and newer ones print it. -1: not understood. */
@@ -154,7 +155,7 @@ static void read_history(struct pacemaker_state *v, const xmlNode *nodes)
 	for (const xmlNode *n = nodes ? nodes->children : NULL; n; n = n->next)
 		for (const xmlNode *h = n->children; h; h = h->next)
 			if (vt_xml_is(h, "resource_history") && has_good_monitor(h))
-				note_well(v, vt_xml_attr(h, "id"), vt_xml_attr(n, "name"));
+				note_monitor_ok(v, vt_xml_attr(h, "id"), vt_xml_attr(n, "name"));
 }
 
 /* "vm1_migrate_from_0": resource, task, interval. The first two may contain underscores. */
@@ -288,17 +289,17 @@ int pacemaker_parse(struct pacemaker_state *v, const char *xml)
 	return summary ? 0 : -EBADMSG;
 }
 
-void pacemaker_parse_ties(struct pacemaker_state *v, const char *cib)
+void pacemaker_parse_dependencies(struct pacemaker_state *v, const char *cib)
 {
 	xmlDoc *doc = vt_xml_read(cib);
-	struct cf_ties *all = doc ? malloc(sizeof *all) : NULL;
+	struct cf_dependencies *all = doc ? malloc(sizeof *all) : NULL;
 	if (all)
-		cf_ties_read(all, cf_configuration(doc));
+		cf_dependencies_read(all, cf_configuration(doc));
 	for (unsigned i = 0; all && i < all->count; i++) {
-		const struct cf_tie *t = &all->tie[i];
+		const struct cf_dependency *t = &all->edge[i];
 		if ((t->kind == CF_WITH || t->kind == CF_AFTER) && !cf_is_resource(t->by))
-			add_tie(v, vt_xml_attr(t->from.rsc, "id"), vt_xml_attr(t->to.rsc, "id"),
-				t->kind == CF_WITH);
+			add_dependency(v, vt_xml_attr(t->from.rsc, "id"),
+				       vt_xml_attr(t->to.rsc, "id"), t->kind == CF_WITH);
 	}
 	free(all);
 	xmlFreeDoc(doc);

@@ -17,7 +17,7 @@
 #define PACEMAKER_RESOURCES_MAX 1024
 #define PACEMAKER_FAILURES_MAX PACEMAKER_RESOURCES_MAX
 #define PACEMAKER_BANS_MAX PACEMAKER_RESOURCES_MAX
-#define PACEMAKER_TIES_MAX PACEMAKER_RESOURCES_MAX
+#define PACEMAKER_DEPENDENCIES_MAX PACEMAKER_RESOURCES_MAX
 
 struct pacemaker_node {
 	char name[PACEMAKER_NAME_MAX];
@@ -38,7 +38,7 @@ struct pacemaker_resource {
 	char pending[32];
 	enum pacemaker_kind kind;
 	bool promoted, disabled, managed, blocked, failed;
-	bool well; /* the last monitor found it running, whatever is listed of earlier */
+	bool monitor_ok; /* the last monitor found it running, whatever is listed of earlier */
 };
 
 struct pacemaker_failure {
@@ -57,7 +57,7 @@ struct pacemaker_ban {
 };
 
 /* A dependency: the resource, group or clone rsc runs only if `needs` does. */
-struct pacemaker_tie {
+struct pacemaker_dependency {
 	char rsc[PACEMAKER_NAME_MAX], needs[PACEMAKER_NAME_MAX];
 	bool together; /* on the same host */
 };
@@ -67,13 +67,14 @@ struct pacemaker_state {
 	bool quorate, fencing, maintenance, stop_all;
 	unsigned fence_devices;
 	struct vt_update update;
-	unsigned nodes, resources, failures, bans, ties; /* what is beyond the limits is left out */
+	unsigned nodes, resources, failures, bans,
+	    dependencies; /* what is beyond the limits is left out */
 	struct pacemaker_node node[PACEMAKER_NODES_MAX];
 	struct pacemaker_resource resource[PACEMAKER_RESOURCES_MAX];
 	struct pacemaker_failure
 	    failure[PACEMAKER_FAILURES_MAX]; /* the latest last, as Pacemaker lists them */
 	struct pacemaker_ban ban[PACEMAKER_BANS_MAX];
-	struct pacemaker_tie tie[PACEMAKER_TIES_MAX];
+	struct pacemaker_dependency dependency[PACEMAKER_DEPENDENCIES_MAX];
 };
 
 /*
@@ -90,7 +91,7 @@ void pacemaker_read_resources(struct pacemaker_state *v, const xmlNode *status);
  * Adds to v the dependencies from the mandatory constraints of a CIB, given as XML text. Those
  * within groups are in v already.
  */
-void pacemaker_parse_ties(struct pacemaker_state *v, const char *cib);
+void pacemaker_parse_dependencies(struct pacemaker_state *v, const char *cib);
 /*
  * Sets the standby flag of v's pending nodes from the attributes in a CIB, given as XML text.
  * crm_mon shows every pending node as in standby, so pacemaker_parse() ignores that flag for them.

@@ -21,10 +21,12 @@ struct result {
 
 static struct result run_once(const char *const *argv, int limit_ms)
 {
-	struct vt_words said = {NULL};
-	const struct vt_run how = {VT_KEEP, VT_KEEP_APART, .whole = &said, .cap = OUTPUT_MAX};
+	struct vt_captured_output captured = {NULL};
+	const struct vt_run how = {VT_CAPTURE, VT_CAPTURE_SEPARATELY, .whole = &captured,
+				   .cap = OUTPUT_MAX};
 	int code = vt_run_with(argv, limit_ms, &how);
-	return (struct result){code >= 0 && !said.output ? -EFBIG : code, said.output, said.errors};
+	return (struct result){code >= 0 && !captured.output ? -EFBIG : code, captured.output,
+			       captured.errors};
 }
 
 static void forget(struct result r)
@@ -36,7 +38,7 @@ static void forget(struct result r)
 /* A tool can't connect either while pacemakerd starts one of its daemons again. */
 static bool pacemakerd_runs(void)
 {
-	struct result r = run_once(ARGV(CRMADMIN, "--pacemakerd"), PACEMAKER_GLANCE_MS);
+	struct result r = run_once(ARGV(CRMADMIN, "--pacemakerd"), PACEMAKER_STATUS_TIMEOUT_MS);
 	forget(r);
 	return r.code == 0 || r.code == -ETIMEDOUT;
 }
@@ -57,7 +59,7 @@ static struct result run_connected(const struct pacemaker_call *call)
 
 static int explain(const char *tool, struct result r, struct vt_fail *fail)
 {
-	const char *said = r.errors ? r.errors : "";
+	const char *errors = r.errors ? r.errors : "";
 	if (r.code == -ETIMEDOUT || r.code == EXIT_TIMEOUT)
 		return vt_fail(fail, PACEMAKER_LATE,
 			       "Pacemaker answers late on this host, which may be overloaded");
@@ -73,7 +75,7 @@ static int explain(const char *tool, struct result r, struct vt_fail *fail)
 		return vt_fail(fail, -EIO, "%s has failed: %s", tool,
 			       r.code == -ECHILD ? "it was killed" : strerror(-r.code));
 	return vt_fail(fail, PACEMAKER_REFUSED, "%s has ended with exit code %d%s%.*s", tool,
-		       r.code, said[0] ? ": " : "", (int)strcspn(said, "\n"), said);
+		       r.code, errors[0] ? ": " : "", (int)strcspn(errors, "\n"), errors);
 }
 
 int pacemaker_run(const struct pacemaker_call *call, struct vt_fail *fail)

@@ -40,8 +40,8 @@
  * The time limits for a status display and for a job. Retrying would only add to the load that
  * makes Pacemaker late, so a job asks once and waits.
  */
-#define PACEMAKER_GLANCE_MS 3000
-#define PACEMAKER_PATIENT_MS 180000
+#define PACEMAKER_STATUS_TIMEOUT_MS 3000
+#define PACEMAKER_JOB_TIMEOUT_MS 180000
 
 struct pacemaker_call {
 	const char *const *argv;

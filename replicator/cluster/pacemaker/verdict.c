@@ -129,7 +129,7 @@ static bool by_no_device(const struct question *q, struct vm_cause *c)
 		       "agent and create a device");
 }
 
-static bool tell_maintenance(const struct pacemaker_node *n, struct vm_cause *c)
+static bool describe_maintenance(const struct pacemaker_node *n, struct vm_cause *c)
 {
 	return because(c, false, VT_SHELL("pcs", "node", "unmaintenance", n->name),
 		       "%s is in maintenance mode", n->name);
@@ -142,7 +142,7 @@ static bool by_maintenance(const struct question *q, struct vm_cause *c)
 			       "the cluster is in maintenance mode and starts nothing");
 	for (const struct pacemaker_node *n = q->v->node; n < q->v->node + q->v->nodes; n++)
 		if (!q->r->managed && n->maintenance && strcmp(n->name, q->r->node) == 0)
-			return tell_maintenance(n, c);
+			return describe_maintenance(n, c);
 	if (!q->r->managed)
 		return because(c, false, VT_SHELL("pcs", "resource", "manage", name_of(q->r)),
 			       "%s is not managed by the cluster", name_of(q->r));
@@ -162,11 +162,11 @@ static bool by_standby(const struct question *q, const struct pacemaker_node *aw
 	char text[PACEMAKER_NAME_MAX * 2] = "", all[VT_SHELL_MAX];
 	for (unsigned i = 0; i < q->v->nodes; i++) {
 		const struct pacemaker_node *n = &q->v->node[i];
-		size_t said = strlen(text);
+		size_t used = strlen(text);
 		if (!is_asked(q, n) || !n->online || !n->standby)
 			continue;
 		*next++ = n->name;
-		snprintf(text + said, sizeof text - said, "%s%s is in standby", said ? ", " : "",
+		snprintf(text + used, sizeof text - used, "%s%s is in standby", used ? ", " : "",
 			 n->name);
 	}
 	return words[2] &&
@@ -194,7 +194,7 @@ static bool by_nodes(const struct question *q, struct vm_cause *c)
 	if (by_standby(q, away, c))
 		return true;
 	if (idle)
-		return tell_maintenance(idle, c);
+		return describe_maintenance(idle, c);
 	if (!away)
 		return false;
 	because(c, false, VT_SHELL("pcs", "cluster", "start", away->name),
@@ -227,8 +227,8 @@ static const struct pacemaker_failure *failure_on(const struct question *q, cons
 
 /* A cleanup of the mirror on the VM's host can restart the VM. Unless one host is asked about,
  * the VM does not run. */
-static bool tell_failure(const struct question *q, const struct pacemaker_failure *f,
-			 struct vm_cause *c)
+static bool describe_failure(const struct question *q, const struct pacemaker_failure *f,
+			     struct vm_cause *c)
 {
 	bool only_there = q->r->kind == PACEMAKER_MIRROR && q->host[0];
 	return because(c, false,
@@ -238,7 +238,8 @@ static bool tell_failure(const struct question *q, const struct pacemaker_failur
 		       "%s of %s failed on %s: %s", f->task, q->r->id, f->node, f->reason);
 }
 
-static bool tell_ban(const struct question *q, const struct pacemaker_ban *b, struct vm_cause *c)
+static bool describe_ban(const struct question *q, const struct pacemaker_ban *b,
+			 struct vm_cause *c)
 {
 	size_t len = strlen(b->id);
 	if (b->by_command)
@@ -258,7 +259,7 @@ static bool by_history(const struct question *q, struct vm_cause *c)
 	const struct pacemaker_ban *banned = NULL;
 	const struct pacemaker_failure *failure = NULL, *last = failure_on(q, NULL);
 	if (last && last->fatal && !q->r->node[0])
-		return tell_failure(q, last, c);
+		return describe_failure(q, last, c);
 	for (unsigned i = 0; i < q->v->nodes; i++) {
 		const struct pacemaker_node *n = &q->v->node[i];
 		if (!is_asked(q, n) || !is_usable(n))
@@ -273,14 +274,14 @@ static bool by_history(const struct question *q, struct vm_cause *c)
 			return false;
 	}
 	if (failure)
-		return tell_failure(q, failure, c);
-	return banned && tell_ban(q, banned, c);
+		return describe_failure(q, failure, c);
+	return banned && describe_ban(q, banned, c);
 }
 
 static bool by_block(const struct question *q, struct vm_cause *c)
 {
 	const struct pacemaker_failure *f = q->r->blocked ? failure_on(q, NULL) : NULL;
-	return f && tell_failure(q, f, c);
+	return f && describe_failure(q, f, c);
 }
 
 static bool find_cause(const struct question *q, struct vm_cause *c)
@@ -309,8 +310,8 @@ static bool by_partner(const struct question *q, const struct pacemaker_resource
 
 /* Looks at all that the resource needs, nearest first. *apart: one that has to be on the host that
  * is asked about runs on another. */
-static bool by_ties(const struct question *q, struct vm_cause *c,
-		    const struct pacemaker_resource **apart)
+static bool by_dependencies(const struct question *q, struct vm_cause *c,
+			    const struct pacemaker_resource **apart)
 {
 	const struct pacemaker_state *v = q->v;
 	struct {
@@ -320,7 +321,8 @@ static bool by_ties(const struct question *q, struct vm_cause *c,
 	unsigned count = 1;
 	bool seen[PACEMAKER_RESOURCES_MAX][2] = {{false}};
 	for (unsigned at = 0; at < count; at++)
-		for (const struct pacemaker_tie *t = v->tie; t < v->tie + v->ties; t++)
+		for (const struct pacemaker_dependency *t = v->dependency;
+		     t < v->dependency + v->dependencies; t++)
 			for (unsigned i = 0; is_about(t->rsc, found[at].r) && i < v->resources;
 			     i++) {
 				const struct pacemaker_resource *r = &v->resource[i];
@@ -344,7 +346,7 @@ static bool by_ties(const struct question *q, struct vm_cause *c,
 static bool by_company(const struct question *q, const char *unit, struct vm_cause *c)
 {
 	const struct pacemaker_resource *apart = NULL;
-	return by_ties(q, c, &apart) ||
+	return by_dependencies(q, c, &apart) ||
 	       (apart && because(c, false, VT_SHELL("vmtwin-config", "apply", unit),
 				 "it must run together with %s, which is on %s, but its mirror is "
 				 "promoted on %s",
@@ -383,7 +385,7 @@ static const struct pacemaker_resource *find_mirror(const struct pacemaker_state
 static const struct pacemaker_failure *degraded_on(const struct pacemaker_state *v,
 						   const struct pacemaker_resource *r)
 {
-	for (unsigned i = r->well ? 0 : v->failures; i > 0; i--) {
+	for (unsigned i = r->monitor_ok ? 0 : v->failures; i > 0; i--) {
 		const struct pacemaker_failure *f = &v->failure[i - 1];
 		if (f->degraded && strcmp(f->rsc, r->id) == 0 && strcmp(f->node, r->node) == 0)
 			return f;
@@ -391,7 +393,7 @@ static const struct pacemaker_failure *degraded_on(const struct pacemaker_state 
 	return NULL;
 }
 
-static void say(struct vm_verdict *out, enum vt_vm_state state, enum vt_colour colour)
+static void set_state(struct vm_verdict *out, enum vt_vm_state state, enum vt_colour colour)
 {
 	out->state = state;
 	out->colour = colour;
@@ -418,22 +420,22 @@ static void judge_active(const struct question *q, struct vm_verdict *out)
 	snprintf(out->host, sizeof out->host, "%s", r->node);
 	for (unsigned i = 0; i < q->v->nodes; i++)
 		if (strcmp(q->v->node[i].name, r->node) == 0 && q->v->node[i].unclean) {
-			say(out, VT_VM_UNKNOWN, VT_RED);
+			set_state(out, VT_VM_UNKNOWN, VT_RED);
 			by_loss(q, &out->cause);
 			return;
 		}
 	if (strcmp(r->pending, "Starting") == 0)
-		say(out, VT_VM_STARTING, VT_ORANGE);
+		set_state(out, VT_VM_STARTING, VT_ORANGE);
 	else if (strcmp(r->pending, "Stopping") == 0 || r->disabled)
-		say(out, VT_VM_STOPPING, VT_ORANGE);
+		set_state(out, VT_VM_STOPPING, VT_ORANGE);
 	else if (r->blocked && by_block(q, &out->cause))
-		say(out, VT_VM_UNKNOWN, VT_RED);
+		set_state(out, VT_VM_UNKNOWN, VT_RED);
 	else if (r->failed && r->managed && failure_on(q, r->node)) {
-		say(out, VT_VM_STOPPING, VT_RED); /* which is what Pacemaker does next */
-		tell_failure(q, failure_on(q, r->node), &out->cause);
+		set_state(out, VT_VM_STOPPING, VT_RED); /* which is what Pacemaker does next */
+		describe_failure(q, failure_on(q, r->node), &out->cause);
 		out->cause.command[0] = '\0';
 	} else {
-		say(out, VT_VM_RUNNING, degraded ? VT_ORANGE : VT_GREEN);
+		set_state(out, VT_VM_RUNNING, degraded ? VT_ORANGE : VT_GREEN);
 		out->degraded = degraded ? degraded->reason : NULL;
 	}
 }
@@ -444,7 +446,7 @@ void vm_judge(const struct pacemaker_state *v, const char *unit, const char *dom
 	char mirror_id[PACEMAKER_NAME_MAX + 8];
 	struct question q = {.v = v, .r = vm_find(v, unit, domain), .host = "", .unit = unit};
 	memset(out, 0, sizeof *out);
-	say(out, VT_VM_UNKNOWN, VT_UNKNOWN);
+	set_state(out, VT_VM_UNKNOWN, VT_UNKNOWN);
 	if (!q.r) {
 		because(&out->cause, false, VT_SHELL("vmtwin", "protect", unit),
 			"the cluster has no resource %s for the VM", unit);
@@ -461,7 +463,7 @@ void vm_judge(const struct pacemaker_state *v, const char *unit, const char *dom
 	if (copy.r && copy.r->promoted)
 		snprintf(out->host, sizeof out->host, "%s", copy.r->node);
 	if (strcmp(q.r->pending, "Starting") == 0) {
-		say(out, VT_VM_STARTING, VT_ORANGE);
+		set_state(out, VT_VM_STARTING, VT_ORANGE);
 		return;
 	}
 	const struct question there = {.v = v, .r = q.r, .host = out->host};
@@ -479,7 +481,7 @@ void vm_judge(const struct pacemaker_state *v, const char *unit, const char *dom
 	/* What it needs may just be following it, after a live move. */
 	out->kept_off = (own || (found && out->cause.wanted)) && v->coordinator &&
 			out->cause.wait == VM_WAIT_OTHER;
-	say(out, VT_VM_OFF, out->cause.wanted ? VT_ORANGE : VT_RED);
+	set_state(out, VT_VM_OFF, out->cause.wanted ? VT_ORANGE : VT_RED);
 }
 
 bool vm_host_cause(const struct pacemaker_state *v, const char *unit,
@@ -493,7 +495,8 @@ bool vm_host_cause(const struct pacemaker_state *v, const char *unit,
 				      .r = find_mirror(v, mirror),
 				      .host = host,
 				      .promoted = true};
-	if (find_cause(&q, out) || (copy.r && find_cause(&copy, out)) || by_ties(&q, out, &apart))
+	if (find_cause(&q, out) || (copy.r && find_cause(&copy, out)) ||
+	    by_dependencies(&q, out, &apart))
 		return true;
 	because(out, false, "pcs constraint config --full",
 		"a constraint, a rule or a limit of its capacity keeps %s off %s", vm->id, host);
@@ -504,7 +507,7 @@ static bool by_ban(const struct question *q, struct vm_cause *c)
 {
 	const struct pacemaker_node *n = pacemaker_node(q->v, q->host);
 	const struct pacemaker_ban *b = q->r && n ? ban_on(q, n) : NULL;
-	return b && tell_ban(q, b, c);
+	return b && describe_ban(q, b, c);
 }
 
 bool vm_is_barred(const struct pacemaker_state *v, const char *unit,

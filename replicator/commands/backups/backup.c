@@ -59,7 +59,7 @@ static bool clear_the_way(struct backup *b, int error)
 {
 	struct vt_fail fail = {0};
 	if (error == -EUCLEAN && b->reading.damage != VT_DAMAGE_INSIDE)
-		return backup_read(b, true);
+		return backup_read_back_and_report(b, true);
 	/* Without pruning, there is still what a failed attempt of borg has left in the way of the
 	 * next VM. */
 	bool tidies = b->repository.conf.engine == BACKUP_BORG && !b->reading.damage;
@@ -67,10 +67,10 @@ static bool clear_the_way(struct backup *b, int error)
 		return false;
 	int units = may_prune(b) && !b->has_made_room ? b->unit_count : 0;
 	b->has_made_room = true;
-	job_say(&b->job, "the repository is full; freeing what has expired or was left over");
+	job_print(&b->job, "the repository is full; freeing what has expired or was left over");
 	int rc = backup_make_room(&b->repository, b->units, units, &fail);
 	if (rc < 0)
-		job_say(&b->job, "nothing was freed: %s", fail.text);
+		job_print(&b->job, "nothing was freed: %s", fail.text);
 	return rc == 0 && may_prune(b);
 }
 
@@ -80,21 +80,21 @@ static void prune(struct backup *b)
 	if (backup_prune(&b->repository, b->unit, &fail) == 0)
 		b->has_pruned = true;
 	else
-		job_say(&b->job,
-			"old points were not pruned: %s. If the repository is append-only, write "
-			"'keep = all' into " VT_BACKUP_CONF,
-			fail.text);
+		job_print(&b->job,
+			  "old points were not pruned: %s. If the repository is append-only, write "
+			  "'keep = all' into " VT_BACKUP_CONF,
+			  fail.text);
 }
 
 static int save_here(struct backup *b, const struct vt_unitconf *unit)
 {
 	char took[VT_DURATION_TEXT];
 	struct vt_fail fail = {0};
-	int rc = backup_look_at_repository(b, &fail);
+	int rc = backup_list_and_check_if_due(b, &fail);
 	if (rc == 0 && b->if_due && has_fresh_point(b))
 		return EX_DONE;
 	/* While it has waited for its turn, the VM may have moved. That is no failed attempt. */
-	if (rc == 0 && backup_may_go_on(b, true, &fail) < 0)
+	if (rc == 0 && backup_check_may_continue(b, true, &fail) < 0)
 		return failed(b, fail.text);
 	if (rc == 0 && (rc = backup_make_point(b, unit, &fail)) < 0 && clear_the_way(b, rc))
 		rc = backup_make_point(b, unit, &fail);
@@ -114,8 +114,8 @@ static int save_here(struct backup *b, const struct vt_unitconf *unit)
 	if (rc < 0)
 		return failed(b, fail.text);
 	b->has_saved = true;
-	job_say(&b->job, "saved as %s, in %s", b->save.point.name,
-		vt_duration_text(backup_took_s(b), took));
+	job_print(&b->job, "saved as %s, in %s", b->save.point.name,
+		  vt_duration_text(backup_took_s(b), took));
 	if (may_prune(b))
 		prune(b);
 	return EX_DONE;
@@ -125,7 +125,7 @@ static int back_up(struct backup *b, const char *name, bool named)
 {
 	struct vt_unitconf conf;
 	struct vt_fail fail = {0};
-	struct sv_glance glance;
+	struct sv_overview overview;
 	b->job.subject = name;
 	b->job.changed = false;
 	if (!named &&
@@ -139,14 +139,14 @@ static int back_up(struct backup *b, const char *name, bool named)
 		return failed(b, fail.text);
 	if (conf.drbd)
 		return named ? failed(b, "it is on DRBD, of which vmtwin has no view") : EX_DONE;
-	const struct sv_unit *unit = job_glance(&glance, name);
+	const struct sv_unit *unit = job_overview(&overview, name);
 	const char *host = unit ? job_view_host(unit) : NULL;
-	if (!host || (job_is_asked() && strcmp(host, b->job.self) != 0))
+	if (!host || (job_is_relayed() && strcmp(host, b->job.self) != 0))
 		return failed(b, VT_ADVICE(.text = "no copy can be read now, as during a resync or "
 						   "a takeover",
 					   .command = VT_SHELL("vmtwin", "status", name)));
 	if (strcmp(host, b->job.self) != 0) {
-		job_if_interrupted(
+		job_set_interrupt_message(
 		    "the backup goes on on the other host; `vmtwin status` shows it");
 		return b->if_due ? EX_DONE : job_relay(&b->job, host, ARGV("backup", name));
 	}
@@ -170,7 +170,7 @@ static void finish(struct backup *b)
 		rc = backup_compact(&b->repository, &fail);
 	backup_end_turn(b);
 	if (rc < 0)
-		job_say(&b->job, "the space of old points was not freed: %s", fail.text);
+		job_print(&b->job, "the space of old points was not freed: %s", fail.text);
 }
 
 /* unit: NULL for all. */
@@ -235,7 +235,7 @@ int backup_command(const struct vt_call *call)
 	if (vt_given(call, "probe"))
 		return probe(&b.repository);
 	if (backup_conf_load(&b.repository.conf, VT_BACKUP_CONF, &fail) < 0)
-		return job_is_asked() && fail.code != -ENOENT
+		return job_is_relayed() && fail.code != -ENOENT
 			   ? vt_error(EX_FAILED, "on the other host: %s", fail.text)
 			   : vt_error(EX_FAILED, "%s", fail.text);
 	if (list)

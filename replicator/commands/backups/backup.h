@@ -25,7 +25,8 @@ struct backup {
 	struct job_bar bar;
 	int task;
 	uint64_t began_ns;
-	unsigned untold; /* the polls in a row in which vmtwind has not reported the unit */
+	unsigned
+	    unreported_polls; /* the polls in a row in which vmtwind has not reported the unit */
 	bool viewing;
 };
 
@@ -52,7 +53,7 @@ void backup_end_turn(struct backup *b);
  * this is still the host to save the unit. Returns 0 if so; otherwise -ESTALE, or -EINTR after a
  * signal, with `fail` set.
  */
-int backup_may_go_on(struct backup *b, bool saves, struct vt_fail *fail);
+int backup_check_may_continue(struct backup *b, bool saves, struct vt_fail *fail);
 /* Returns true if SIGINT, SIGTERM or SIGHUP has arrived during a turn. */
 bool backup_is_interrupted(void);
 
@@ -74,13 +75,13 @@ void backup_record(const struct backup *b, const char *unit, enum vt_outcome_kin
  * night's share of the data, if that is due. Returns 0, or a negative errno with `fail` set if the
  * points cannot be listed.
  */
-int backup_look_at_repository(struct backup *b, struct vt_fail *fail);
+int backup_list_and_check_if_due(struct backup *b, struct vt_fail *fail);
 /*
  * Reads back all saved data, or without `all` the next share, and prints and records what it finds.
  * Returns true if there is a result in b->reading, even one of damage, and false if the reading has
  * failed.
  */
-bool backup_read(struct backup *b, bool all);
+bool backup_read_back_and_report(struct backup *b, bool all);
 /*
  * Finds out which points lack data, and prints and records that. Returns true if there is a result
  * in b->reading, even one of damage, and false if the assessment has failed.

@@ -11,9 +11,9 @@ void backup_record(const struct backup *b, const char *unit, enum vt_outcome_kin
 {
 	int rc = vt_outcome_record(unit, kind, &outcome, NULL);
 	if (rc < 0)
-		job_say(&b->job,
-			"the status will not show this result, which cannot be recorded: %s",
-			strerror(-rc));
+		job_print(&b->job,
+			  "the status will not show this result, which cannot be recorded: %s",
+			  strerror(-rc));
 }
 
 static void record_for_all(const struct backup *b, enum vt_outcome_kind kind,
@@ -60,14 +60,14 @@ static bool report(struct backup *b, int rc, const struct vt_fail *fail)
 	for (size_t i = 0; i < points->count; i++)
 		if (points->point[i].good && points->point[i].damaged)
 			printf("  damaged: %s\n", points->point[i].name);
-	const struct backup_strangers *strangers = &b->repository.damaged_strangers;
+	const struct backup_foreign_archives *strangers = &b->repository.damaged_foreign;
 	if (strangers->count > 0)
 		printf("Archives of other machines lack data: %zu, such as %s. Tell their owners\n",
 		       strangers->count, strangers->first);
 	return true;
 }
 
-bool backup_read(struct backup *b, bool all)
+bool backup_read_back_and_report(struct backup *b, bool all)
 {
 	char took[VT_DURATION_TEXT];
 	struct vt_fail fail = {0};
@@ -75,7 +75,7 @@ bool backup_read(struct backup *b, bool all)
 	printf("reading back what is saved in %s\n", b->repository.conf.shown);
 	int rc = backup_read_back(&b->repository, &b->reading, all, &fail);
 	b->reading.seconds = backup_took_s(b);
-	if (rc == 0 && !b->reading.damage && b->repository.damaged_strangers.count == 0)
+	if (rc == 0 && !b->reading.damage && b->repository.damaged_foreign.count == 0)
 		printf("what was read is sound; that took %s\n",
 		       vt_duration_text(b->reading.seconds, took));
 	return report(b, rc, &fail);
@@ -118,7 +118,7 @@ static int list(struct backup *b, struct vt_fail *fail)
 }
 
 /* It comes before the night's backups, so that these do not build on what it finds damaged. */
-int backup_look_at_repository(struct backup *b, struct vt_fail *fail)
+int backup_list_and_check_if_due(struct backup *b, struct vt_fail *fail)
 {
 	struct backup_repository *r = &b->repository;
 	if (r->conf.engine == BACKUP_COMMAND)
@@ -132,7 +132,7 @@ int backup_look_at_repository(struct backup *b, struct vt_fail *fail)
 	b->has_read = true;
 	if (!backup_is_fresh(&r->conf, b->reading.time, time(NULL)) ||
 	    (!b->if_due && backup_is_small(&r->points)))
-		backup_read(b, false);
+		backup_read_back_and_report(b, false);
 	return 0;
 }
 
@@ -162,7 +162,7 @@ int backup_check(struct backup *b, bool deletes)
 		return code;
 	if (deletes)
 		code = backup_delete_damaged(b);
-	else if (!backup_read(b, true))
+	else if (!backup_read_back_and_report(b, true))
 		code = EX_FAILED;
 	return end_check(b, code);
 }

@@ -18,9 +18,10 @@
 static int open_view(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail)
 {
 	char text[VT_CONF_FILE_MAX];
-	const struct view_wish wish = {.unit = unit,
-				       .directory = STAGE "/" BACKUP_FILES,
-				       .bytes_per_s = (uint64_t)b->repository.conf.rate_mib << 20};
+	const struct view_options options = {.unit = unit,
+					     .directory = STAGE "/" BACKUP_FILES,
+					     .bytes_per_s = (uint64_t)b->repository.conf.rate_mib
+							    << 20};
 	mkdir(STAGE, 0700);
 	int rc = vt_conf_read(VT_UNIT_FILE(VT_UNIT_DIR, unit->name), text, sizeof text, NULL);
 	if (rc == 0)
@@ -28,11 +29,11 @@ static int open_view(struct backup *b, const struct vt_unitconf *unit, struct vt
 	if (rc < 0 || (rc = vt_put_file(STAGE, BACKUP_UNIT_FILE, text, 0600)) < 0)
 		return vt_fail(fail, rc, "cannot copy the unit's file to " STAGE ": %s",
 			       strerror(-rc));
-	rc = job_open_view(&b->job, &b->view, &wish, b->repository.conf.freeze, fail);
+	rc = job_open_view(&b->job, &b->view, &options, b->repository.conf.freeze, fail);
 	if (rc != -ENOTSUP || !b->repository.conf.freeze)
 		return rc;
-	job_say(&b->job, "%s. It is saved as a power cut would leave it", fail->text);
-	return job_open_view(&b->job, &b->view, &wish, false, fail);
+	job_print(&b->job, "%s. It is saved as a power cut would leave it", fail->text);
+	return job_open_view(&b->job, &b->view, &options, false, fail);
 }
 
 /* A CD's image outside of the unit is no part of a point, and a shared disk is left out on purpose.
@@ -42,7 +43,8 @@ static int check_layers(struct def_vm *def, const struct vt_unitconf *unit,
 {
 	const struct vt_disks where = {.directory = unit->directory, .at = STAGE "/" BACKUP_FILES};
 	const char *status = VT_SHELL("vmtwin", "status", unit->name);
-	for (const struct vm_lack *l = vm_lacks(def, where, saved); l; l = l->next)
+	for (const struct vm_missing_file *l = vm_find_missing_files(def, where, saved); l;
+	     l = l->next)
 		if (l->place == VT_IN_UNIT && !(l->disk && l->disk->drive))
 			return vt_fail(fail, -ENODATA, "%s is missing, and %s needs it; see `%s`",
 				       l->name, l->of, status);
@@ -72,9 +74,9 @@ static int check_vm(struct backup *b, const struct vt_unitconf *unit, struct vt_
 	snprintf(b->save.point.uuid, sizeof b->save.point.uuid, "%.*s",
 		 (int)strspn(def.uuid, "0123456789abcdef-"), def.uuid);
 	for (const struct def_secret *s = def.secrets; s && rc == 0; s = s->next)
-		job_say(&b->job, "%s",
-			backup_secret_warning(def.name, s->name, s->by_usage ? "" : s->name,
-					      (char[BACKUP_TEXT]){""}));
+		job_print(&b->job, "%s",
+			  backup_secret_warning(def.name, s->name, s->by_usage ? "" : s->name,
+						(char[BACKUP_TEXT]){""}));
 	vm_saved_free(&saved);
 	free(xml);
 	return rc;
@@ -113,8 +115,8 @@ int backup_make_point(struct backup *b, const struct vt_unitconf *unit, struct v
 		rc = open_view(b, unit, fail);
 	if (rc < 0)
 		return rc;
-	job_say(&b->job, "saving the copy on %s %s %s", b->job.self,
-		conf->engine == BACKUP_COMMAND ? "with" : "to", conf->shown);
+	job_print(&b->job, "saving the copy on %s %s %s", b->job.self,
+		  conf->engine == BACKUP_COMMAND ? "with" : "to", conf->shown);
 	b->save = (struct backup_save){.repository = &b->repository,
 				       .point.moment = b->view.moment,
 				       .damaged = b->reading.damage > VT_DAMAGE_HEALED,

@@ -52,9 +52,9 @@ static int repair(struct backup *b, const struct backup_consent *consent)
 	if (plan.foreign_archives > 0 && !consent->shared)
 		return vt_error(EX_FAILED,
 				NOT_REPAIRED
-				"it has archives that this pair has not made (%zu), and "
-				"the repair may take data from them too. Ask their "
-				"owners, and then run `vmtwin backup --repair --shared`",
+				"it has archives that this pair has not made (%zu), and the repair "
+				"may take data from them too. Ask their owners, and then run "
+				"`vmtwin backup --repair --shared`",
 				plan.foreign_archives);
 	printf("reading all of it a second time, to be sure\n");
 	if (backup_plan_repair(r, &b->reading, &plan, &fail) < 0)
@@ -63,7 +63,7 @@ static int repair(struct backup *b, const struct backup_consent *consent)
 	if (ask_for_name("repository", r->conf.shown, consent->yes) != EX_DONE)
 		return EX_FAILED;
 	/* The turn may have ended while the person was thinking. */
-	if ((r->tick && r->tick->look(r->tick->ctx, &fail) < 0) ||
+	if ((r->tick && r->tick->on_tick(r->tick->ctx, &fail) < 0) ||
 	    backup_repair(r, &plan, &fail) < 0)
 		return vt_error(EX_FAILED, NOT_REPAIRED "%s", fail.text);
 	printf("the damaged data is taken out\n");
@@ -84,7 +84,7 @@ static int reindex(struct backup *b)
 
 int backup_repair_damage(struct backup *b, const struct backup_consent *consent)
 {
-	if (!backup_read(b, true))
+	if (!backup_read_back_and_report(b, true))
 		return EX_FAILED;
 	if (b->reading.damage == VT_DAMAGE_INSIDE)
 		return repair(b, consent);
@@ -106,7 +106,7 @@ static int delete_point(const struct backup_repository *r, const struct backup_p
 		       p->name, engine);
 		return 0;
 	}
-	if (backup_is_last_hope(&r->points, p)) {
+	if (backup_has_no_good_successor(&r->points, p)) {
 		printf("%s stays, because %s has no later point that is whole; run `%s` first. If "
 		       "that VM is gone, delete it with %s itself\n",
 		       p->name, p->unit, VT_SHELL("vmtwin", "backup", p->unit), engine);
@@ -139,7 +139,7 @@ int backup_delete_damaged(struct backup *b)
 	if (b->reading.damage <= VT_DAMAGE_HEALED)
 		return vt_error(EX_FAILED, "no point is known to lack data, so none was deleted; "
 					   "run `vmtwin backup --check`");
-	if (!backup_read(b, true))
+	if (!backup_read_back_and_report(b, true))
 		return EX_FAILED;
 	if (b->reading.damage == VT_DAMAGE_INSIDE)
 		return vt_error(EX_FAILED, "no point was deleted, because a repair may heal some; "

@@ -9,8 +9,8 @@
 #include "commands/backups/backup.h"
 
 #define TURN_MS (24L * 3600 * 1000)
-#define LOST_TURN_MS 15000 /* within which a host that has lost its turn stops its engine */
-#define UNTOLD_LOOKS 5	   /* vmtwind may be busy, or be restarted */
+#define LOST_TURN_MS 15000     /* within which a host that has lost its turn stops its engine */
+#define MAX_UNREPORTED_POLLS 5 /* vmtwind may be busy, or be restarted */
 
 static volatile sig_atomic_t interrupted;
 
@@ -47,29 +47,29 @@ static bool has_turn(struct backup *b, const struct sv_unit *unit)
 	return !(unit && b->paired && unit->host[1].gone) && claim_has_backup(b->holder);
 }
 
-int backup_may_go_on(struct backup *b, bool saves, struct vt_fail *fail)
+int backup_check_may_continue(struct backup *b, bool saves, struct vt_fail *fail)
 {
-	struct sv_glance glance;
-	const struct sv_unit *unit = job_glance(&glance, b->unit);
+	struct sv_overview overview;
+	const struct sv_unit *unit = job_overview(&overview, b->unit);
 	const char *host = unit ? job_view_host(unit) : NULL;
-	b->untold = unit ? 0 : b->untold + 1;
+	b->unreported_polls = unit ? 0 : b->unreported_polls + 1;
 	if (interrupted)
 		return vt_fail(fail, -EINTR, "it was interrupted");
 	if (b->viewing && poll(&(struct pollfd){.fd = b->view.end_fd, .events = POLLIN}, 1, 0) > 0)
 		return vt_fail(fail, -ESTALE, "the view has ended");
 	if (!has_turn(b, unit))
 		return vt_fail(fail, -ESTALE, "a host has left the cluster meanwhile");
-	if (saves &&
-	    (b->untold > UNTOLD_LOOKS || (unit && (!host || strcmp(host, b->job.self) != 0))))
+	if (saves && (b->unreported_polls > MAX_UNREPORTED_POLLS ||
+		      (unit && (!host || strcmp(host, b->job.self) != 0))))
 		return vt_fail(fail, -ESTALE, "the mirror's state has changed meanwhile; see `%s`",
 			       VT_SHELL("vmtwin", "log", b->job.subject));
 	return 0;
 }
 
-static int look(void *ctx, struct vt_fail *fail)
+static int on_tick(void *ctx, struct vt_fail *fail)
 {
 	struct backup *b = ctx;
-	int rc = backup_may_go_on(b, b->viewing, fail);
+	int rc = backup_check_may_continue(b, b->viewing, fail);
 	if (rc == 0 && b->viewing)
 		show_progress(b);
 	return rc;
@@ -86,24 +86,24 @@ static void on_signals(void (*handler)(int))
 int backup_take_turn(struct backup *b, const char *name, struct vt_fail *fail)
 {
 	char other[CLAIM_NAME_MAX];
-	struct sv_glance glance;
+	struct sv_overview overview;
 	bool waited = false;
 	int rc;
 	on_signals(SIG_DFL);
 	b->unit = name;
-	b->untold = 0;
-	b->tick = (struct backup_tick){look, b};
+	b->unreported_polls = 0;
+	b->tick = (struct backup_tick){on_tick, b};
 	b->repository.tick = &b->tick;
 	vt_message(b->holder, sizeof b->holder, "the backup of %.32s on %.32s", b->job.subject,
 		   b->job.self);
 	for (uint64_t end_ns = vt_boottime_in_ms(TURN_MS);
 	     (rc = claim_take_backup(&b->job.claim, b->holder, fail)) == -EBUSY &&
 	     vt_boottime_ns() < end_ns;
-	     poll(NULL, 0, JOB_LOOK_MS), waited = true)
+	     poll(NULL, 0, JOB_POLL_MS), waited = true)
 		if (!waited && claim_find(CLAIM_OF_BACKUP, "", other) == 1)
-			job_say(&b->job, "waiting for %s", other);
+			job_print(&b->job, "waiting for %s", other);
 	/* The other host may have lost its turn, and not given it up. */
-	const struct sv_unit *unit = job_glance(&glance, b->unit);
+	const struct sv_unit *unit = job_overview(&overview, b->unit);
 	b->paired = unit && !unit->host[1].gone;
 	if (rc == 0 && (waited || !b->paired))
 		poll(NULL, 0, LOST_TURN_MS);
@@ -116,6 +116,6 @@ int backup_take_turn(struct backup *b, const char *name, struct vt_fail *fail)
 void backup_end_turn(struct backup *b)
 {
 	on_signals(SIG_DFL);
-	backup_settle();
+	backup_flush_cache();
 	errand_group_leave(&b->job.claim);
 }

@@ -22,17 +22,17 @@
 #define FOLLOW_MS 500
 #define END_MS 60000
 
-static int read_wish(const struct vt_call *call, struct drill_wish *w)
+static int parse_options(const struct vt_call *call, struct drill_options *w)
 {
 	const char *timeout = vt_value(call, "timeout", NULL),
 		   *space = vt_value(call, "space", SPACE);
 	uint64_t ms = 0;
-	*w = (struct drill_wish){.backup = vt_given(call, "backup") || vt_given(call, "point"),
-				 .point = vt_value(call, "point", NULL),
-				 .from = vt_value(call, "from", NULL),
-				 .branch = vt_value(call, "branch", NULL),
-				 .side = vt_value(call, "side", NULL),
-				 .keep = vt_given(call, "keep")};
+	*w = (struct drill_options){.backup = vt_given(call, "backup") || vt_given(call, "point"),
+				    .point = vt_value(call, "point", NULL),
+				    .from = vt_value(call, "from", NULL),
+				    .branch = vt_value(call, "branch", NULL),
+				    .side = vt_value(call, "side", NULL),
+				    .keep = vt_given(call, "keep")};
 	if (!call->unit == !vt_given(call, "all"))
 		return vt_error(EX_BAD_USAGE,
 				"name one unit, or give --all; see `vmtwin drill --help`");
@@ -88,7 +88,7 @@ static int relay(struct job *job, const char *host, const struct vt_call *call)
 		if (call->option[i].value[0])
 			*word++ = call->option[i].value;
 	}
-	if (!job_look(job))
+	if (!job_refresh(job))
 		return job_fail(job, "%s. You can also type the command on %s", job->no_crm.text,
 				host);
 	if (job_relay_begin(job, &drill, host, words) != EX_DONE)
@@ -119,10 +119,10 @@ static bool keeps_branch(const char *unit, const char *branch)
 }
 
 /* NULL: none can boot the unit's copy now. A backup goes where the memory is free, if it can. */
-static const char *choose_host(struct job *job, const struct drill_wish *w,
-			       struct sv_glance *glance)
+static const char *choose_host(struct job *job, const struct drill_options *w,
+			       struct sv_overview *overview)
 {
-	const struct sv_unit *unit = w->from ? NULL : job_glance(glance, job->subject);
+	const struct sv_unit *unit = w->from ? NULL : job_overview(overview, job->subject);
 	if (!unit)
 		return job->self;
 	if (w->side)
@@ -133,11 +133,11 @@ static const char *choose_host(struct job *job, const struct drill_wish *w,
 	return host || !w->backup ? host : job->self;
 }
 
-static int drill_unit(struct job *job, const struct vt_call *call, const struct drill_wish *w)
+static int drill_unit(struct job *job, const struct vt_call *call, const struct drill_options *w)
 {
-	struct sv_glance glance;
+	struct sv_overview overview;
 	bool here = vt_given(call, "here");
-	const char *host = here && call->unit ? job->self : choose_host(job, w, &glance);
+	const char *host = here && call->unit ? job->self : choose_host(job, w, &overview);
 	if (!host)
 		return job_fail(job, "no host has a whole and current copy to boot now; see `%s`",
 				VT_SHELL("vmtwin", "status", job->subject));
@@ -145,12 +145,12 @@ static int drill_unit(struct job *job, const struct vt_call *call, const struct 
 		return drill_here(job, w);
 	if (!here)
 		return relay(job, host, call);
-	job_say(job, "its drill is left to %s", host);
+	job_print(job, "its drill is left to %s", host);
 	return EX_DONE;
 }
 
 /* The exit code is that of the worst. A host that was needed for a VM is left in peace. */
-static int drill_all(struct job *job, const struct vt_call *call, const struct drill_wish *w)
+static int drill_all(struct job *job, const struct vt_call *call, const struct drill_options *w)
 {
 	char **names = NULL;
 	uint64_t stamp = drill_ends_stamp();
@@ -180,7 +180,7 @@ static int drill_all(struct job *job, const struct vt_call *call, const struct d
 /* It may have one on each host. */
 static int end_drill(struct job *job, const struct vt_call *call)
 {
-	struct sv_glance glance;
+	struct sv_overview overview;
 	bool ran = drill_end(job->subject, "it was ended by a command");
 	for (uint64_t end_ns = vt_boottime_in_ms(END_MS);
 	     vt_task_runs(job->subject, VT_TASK_DRILL, NULL); poll(NULL, 0, FOLLOW_MS))
@@ -189,27 +189,27 @@ static int end_drill(struct job *job, const struct vt_call *call)
 					"%s: the drill's guest is off, but its command does not "
 					"end; `pgrep -a vmtwin` shows it",
 					job->subject);
-	job_say(job, "%s on %s", ran ? "the drill is ended" : "there is no drill",
-		job->self[0] ? job->self : "this host");
+	job_print(job, "%s on %s", ran ? "the drill is ended" : "there is no drill",
+		  job->self[0] ? job->self : "this host");
 	const struct sv_unit *unit =
-	    vt_given(call, "here") ? NULL : job_glance(&glance, job->subject);
+	    vt_given(call, "here") ? NULL : job_overview(&overview, job->subject);
 	return unit && !unit->host[1].gone ? relay(job, unit->host[1].name, call) : EX_DONE;
 }
 
 int drill_command(const struct vt_call *call)
 {
-	struct drill_wish wish;
+	struct drill_options options;
 	struct job job = {.cmd = call->cmd, .subject = call->unit ? call->unit : "all units"};
-	int code = read_wish(call, &wish);
+	int code = parse_options(call, &options);
 	if (code != EX_DONE)
 		return code;
-	if (job_is_asked() && (!call->unit || wish.from))
+	if (job_is_relayed() && (!call->unit || options.from))
 		return vt_error(EX_BAD_USAGE, "the other host may not ask for that");
-	code = job_begin_anyhow(&job);
+	code = job_begin_without_cluster(&job);
 	if (code == EX_DONE)
 		code = vt_given(call, "end") ? end_drill(&job, call)
-		       : call->unit	     ? drill_unit(&job, call, &wish)
-					     : drill_all(&job, call, &wish);
+		       : call->unit	     ? drill_unit(&job, call, &options)
+					     : drill_all(&job, call, &options);
 	return job_end(&job, code);
 }
 

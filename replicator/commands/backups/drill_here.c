@@ -52,8 +52,9 @@ static int load_unit(struct source *s, struct vt_fail *fail)
 static int open_copy(struct source *s, const char *at, struct vt_fail *fail)
 {
 	if (load_unit(s, fail) < 0 ||
-	    job_open_view(s->job, &s->view, &(struct view_wish){.unit = &s->conf, .directory = at},
-			  false, fail) < 0)
+	    job_open_view(s->job, &s->view,
+			  &(struct view_options){.unit = &s->conf, .directory = at}, false,
+			  fail) < 0)
 		return fail->code;
 	s->has_view = s->counts = true;
 	snprintf(s->files, sizeof s->files, "%s", s->view.directory);
@@ -98,15 +99,16 @@ static int open_given(struct source *s, const char *from, struct vt_fail *fail)
 	return 0;
 }
 
-static int open_backup(struct source *s, const char *wish, const char *at, struct vt_fail *fail)
+static int open_backup(struct source *s, const char *point_name, const char *at,
+		       struct vt_fail *fail)
 {
 	static struct backup_repository r;
 	struct backup_point point;
 	if (backup_conf_load(&r.conf, VT_BACKUP_CONF, fail) < 0 ||
-	    backup_find(&r, s->job->subject, wish, &point, fail) < 0)
+	    backup_find(&r, s->job->subject, point_name, &point, fail) < 0)
 		return fail->code;
 	s->has_mount = backup_mount(&s->mount, &r, &point, at, false, fail) == 0;
-	s->counts = point.own && !wish;
+	s->counts = point.own && !point_name;
 	strftime(s->name, sizeof s->name, "the backup of %F %R UTC", gmtime(&point.moment));
 	return s->has_mount ? open_directory(s, s->mount.directory, point.unit, fail) : fail->code;
 }
@@ -124,7 +126,7 @@ static int open_branch(struct source *s, const char *name, struct vt_fail *fail)
 	s->lock = fk_lock_kept(path, LOCK_SH, NULL);
 	if (s->lock == -EBUSY)
 		return vt_fail(fail, -EBUSY, "%s is in use by a worker or another command", path);
-	fk_tell_incomplete(&fork, path);
+	fk_print_incomplete_note(&fork, path);
 	snprintf(s->files, sizeof s->files, "%s/data", path);
 	snprintf(s->name, sizeof s->name, "the branch %.100s", strrchr(path, '/') + 1);
 	return 0;
@@ -149,7 +151,7 @@ static int open_side(struct source *s, struct vt_fail *fail)
 	return 0;
 }
 
-static int open_source(struct source *s, const struct drill_wish *w, struct vt_fail *fail)
+static int open_source(struct source *s, const struct drill_options *w, struct vt_fail *fail)
 {
 	char at[DIR_PATH_MAX];
 	drill_path(s->job->subject, DRILL_SOURCE, at);
@@ -191,22 +193,22 @@ static const char *result_of(const struct drill *d, char *out, size_t cap)
 	return out;
 }
 
-static void tell(const struct drill *d, enum drill_news news, const char *text)
+static void report_event(const struct drill *d, enum drill_event event, const char *text)
 {
 	const struct source *s = d->ctx;
 	const char *host = s->job->self[0] ? s->job->self : "this host";
 	char name[DRILL_NAME], line[1024];
 	drill_name(d->unit, name);
-	if (news == DRILL_LEAVES_OUT)
-		job_say(s->job,
-			"disk %s is left out: it is removable, or its data is not in the unit",
-			text);
-	else if (news == DRILL_HAS_RESULT)
-		job_say(s->job, "%s", result_of(d, line, sizeof line));
+	if (event == DRILL_LEAVES_OUT)
+		job_print(s->job,
+			  "disk %s is left out: it is removable, or its data is not in the unit",
+			  text);
+	else if (event == DRILL_HAS_RESULT)
+		job_print(s->job, "%s", result_of(d, line, sizeof line));
 	else
-		job_say(s->job, "%s is booting as %s on %s, without a network", s->name, name,
-			host);
-	if (news == DRILL_RUNS && d->keep)
+		job_print(s->job, "%s is booting as %s on %s, without a network", s->name, name,
+			  host);
+	if (event == DRILL_RUNS && d->keep)
 		printf("  to look inside, run `%s` or `%s` on %s\n  to end it and lose its "
 		       "changes, press Ctrl-C or run `%s`\n",
 		       VT_SHELL("virt-viewer", "--attach", name),
@@ -220,24 +222,24 @@ static int conclude(const struct source *s, struct drill *d)
 	char line[1024] = "drill: ", picture[DIR_PATH_MAX], kept[PATH_MAX];
 	const char *unit = d->unit;
 	if (!d->judged)
-		vt_story_add(VT_UNIT_LOG(unit), VT_WORD("drill: no result: %s", d->end.text));
+		vt_unit_log_add(VT_UNIT_LOG(unit), VT_WORD("drill: no result: %s", d->end.text));
 	if (!d->judged)
 		return vt_error(d->end.code == -ECANCELED || d->end.code == -EINTR ? EX_CUT_SHORT
 										   : EX_FAILED,
 				"%s: the drill has no result: %s", unit, d->end.text);
 	const char *result = result_of(d, line + strlen(line), sizeof line - strlen(line));
-	vt_story_add(VT_UNIT_LOG(unit), line);
+	vt_unit_log_add(VT_UNIT_LOG(unit), line);
 	if (d->keep)
-		job_say(s->job, "the drill has ended%s%s", d->end.code ? ": " : "", d->end.text);
+		job_print(s->job, "the drill has ended%s%s", d->end.code ? ": " : "", d->end.text);
 	else
-		job_say(s->job, "%s", result);
+		job_print(s->job, "%s", result);
 	drill_path(unit, DRILL_PICTURE, picture);
 	snprintf(kept, sizeof kept, VT_LOG_DIR "/%s.drill.png", unit);
 	unlink(kept);
 	mkdir(VT_LOG_DIR, 0750);
 	if (d->outcome.picture && trial_copy_file(picture, kept))
-		job_say(s->job, "its screen is in %s%s%s", kept, s->job->self[0] ? " on " : "",
-			s->job->self);
+		job_print(s->job, "its screen is in %s%s%s", kept, s->job->self[0] ? " on " : "",
+			  s->job->self);
 	d->outcome.time = time(NULL);
 	memcpy(d->outcome.source, s->name, sizeof s->name);
 	int rc = s->counts && !d->keep ? vt_outcome_record(unit, VT_LAST_DRILL, &d->outcome,
@@ -251,7 +253,7 @@ static int conclude(const struct source *s, struct drill *d)
 						      : EX_UNPROVEN;
 }
 
-int drill_here(struct job *job, const struct drill_wish *wish)
+int drill_here(struct job *job, const struct drill_options *options)
 {
 	const char *unit = job->subject;
 	struct source s = {.job = job};
@@ -259,10 +261,10 @@ int drill_here(struct job *job, const struct drill_wish *wish)
 	struct drill d = {.unit = unit,
 			  .conf = &s.conf,
 			  .files = s.files,
-			  .limit_s = wish->limit_s,
-			  .limit_bytes = wish->limit_mib << 20,
-			  .keep = wish->keep,
-			  .tell = tell,
+			  .limit_s = options->limit_s,
+			  .limit_bytes = options->limit_mib << 20,
+			  .keep = options->keep,
+			  .on_event = report_event,
 			  .ctx = &s};
 	mkdir(VT_RUN_DIR, 0700);
 	int task = vt_task_begin(unit, VT_TASK_DRILL);
@@ -272,8 +274,8 @@ int drill_here(struct job *job, const struct drill_wish *wish)
 	if (task < 0)
 		return job_fail(job, "cannot write to " VT_RUN_DIR ": %s", strerror(-task));
 	drill_forget_end(unit);
-	drill_tidy(unit);
-	if (drill_place_make(unit, &fail) == 0 && open_source(&s, wish, &fail) == 0) {
+	drill_clean_up(unit);
+	if (drill_place_make(unit, &fail) == 0 && open_source(&s, options, &fail) == 0) {
 		d.end_fd = s.has_view	 ? s.view.end_fd
 			   : s.has_mount ? vt_pidfd_open(s.mount.pid)
 					 : -1;
@@ -281,7 +283,7 @@ int drill_here(struct job *job, const struct drill_wish *wish)
 	}
 	close_source(&s, &d);
 	int code = fail.code != 0 ? job_fail(job, "%s", fail.text) : conclude(&s, &d);
-	drill_tidy(unit);
+	drill_clean_up(unit);
 	close(task);
 	return code;
 }

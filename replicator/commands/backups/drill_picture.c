@@ -15,9 +15,9 @@ static int fetch(struct job *job, const char *host)
 		if (job_errand(job, ERRAND(host, "picture", job->subject,
 					   .text = VT_WORD("%u", piece))) != EX_DONE)
 			return EX_FAILED;
-		if (!job->said[0])
+		if (!job->output[0])
 			return EX_DONE;
-		FILE *in = fmemopen(job->said, strlen(job->said), "r");
+		FILE *in = fmemopen(job->output, strlen(job->output), "r");
 		bool written = in && vt_base64_decode(in, stdout);
 		if (in)
 			fclose(in);

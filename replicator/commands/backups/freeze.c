@@ -15,7 +15,7 @@
 #include "protocol/ipc/ask_worker.h"
 #include "commands/job/job.h"
 
-#define LOOK_MS 20
+#define POLL_MS 20
 #define WORKER_MS 1000
 
 static volatile sig_atomic_t ended;
@@ -38,10 +38,10 @@ static bool has_arrived(const char *unit)
 static bool claim(const char *unit, int handle, long ticket)
 {
 	uint64_t end_ns = vt_boottime_in_ms(VM_QUIESCE_S * 1000);
-	for (bool told = false; !ended && vt_boottime_ns() < end_ns; poll(NULL, 0, LOOK_MS)) {
+	for (bool reported = false; !ended && vt_boottime_ns() < end_ns; poll(NULL, 0, POLL_MS)) {
 		if (vm_quiesce_is_released(handle, ticket))
 			return true;
-		if (!told && (told = has_arrived(unit)))
+		if (!reported && (reported = has_arrived(unit)))
 			printf("%s: the guest's file systems are frozen\n", unit);
 		fflush(stdout);
 	}
@@ -70,8 +70,7 @@ static int freeze(const char *unit, virDomainPtr dom, long ticket)
 	if (thawed < 0)
 		return vt_error(EX_FAILED,
 				"%s: its guest may still be frozen, and the cluster goes on trying "
-				"to "
-				"thaw it: %s",
+				"to thaw it: %s",
 				unit, virGetLastErrorMessage());
 	if (code == EX_DONE && quiesced > 0 && thawed == 0)
 		return vt_error(EX_FAILED, "%s: its guest has thawed too early", unit);

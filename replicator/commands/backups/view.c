@@ -65,8 +65,8 @@ static void restore_output(int output)
 /* The command and its output belong to this host, so it is not passed on to the other one. */
 static int need_host(struct job *job)
 {
-	struct sv_glance glance;
-	const struct sv_unit *unit = job_glance(&glance, job->subject);
+	struct sv_overview overview;
+	const struct sv_unit *unit = job_overview(&overview, job->subject);
 	const char *host = unit ? job_view_host(unit) : NULL;
 	if (!host)
 		return job_fail(job, "no host has a copy that is up to date and at rest; see `%s`",
@@ -85,9 +85,9 @@ static int show(struct job *job, const struct vt_call *call, uint64_t bytes_per_
 		return job_fail(job, "%s", fail.text);
 	if (need_host(job) != EX_DONE)
 		return EX_FAILED;
-	const struct view_wish wish = {.unit = &conf, .bytes_per_s = bytes_per_s};
+	const struct view_options options = {.unit = &conf, .bytes_per_s = bytes_per_s};
 	int output = divert_output();
-	int rc = job_open_view(job, &v, &wish, vt_given(call, "freeze"), &fail);
+	int rc = job_open_view(job, &v, &options, vt_given(call, "freeze"), &fail);
 	restore_output(output);
 	if (rc < 0)
 		return job_fail(job, "no view was made: %s", fail.text);
@@ -95,8 +95,7 @@ static int show(struct job *job, const struct vt_call *call, uint64_t bytes_per_
 	if (view_close(&v, &fail) < 0)
 		return vt_error(code ? code : EX_FAILED,
 				"%s: the view has ended early, so do not rely on what %s has made "
-				"of "
-				"it: %s",
+				"of it: %s",
 				call->unit, call->argument[1], fail.text);
 	return code;
 }
@@ -132,8 +131,8 @@ int view_command(const struct vt_call *call)
 	if (!vt_size_parse(rate, 1, &mib) || mib > UINT32_MAX)
 		return vt_error(EX_BAD_USAGE, "--rate is '%s', and must be a size such as 50M",
 				rate);
-	int code = vt_given(call, "freeze") ? job_begin(&job) : job_begin_anyhow(&job);
-	job_if_interrupted("no view was made, and a frozen guest is thawed");
+	int code = vt_given(call, "freeze") ? job_begin(&job) : job_begin_without_cluster(&job);
+	job_set_interrupt_message("no view was made, and a frozen guest is thawed");
 	return job_end(&job, code == EX_DONE ? show(&job, call, mib << 20) : code);
 }
 

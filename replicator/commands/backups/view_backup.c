@@ -68,18 +68,18 @@ static int cover_directory(struct backup_view *v, const char *files, struct vt_f
 /* The overlay states the image's format, which a program would otherwise guess from guest data. */
 static int add_disk(const struct vt_layer *top, struct vt_fail *fail)
 {
-	char said[512] = "";
-	const struct vt_run how = {.output = VT_KEEP,
-				   .errors = VT_KEEP,
-				   .said = said,
-				   .cap = sizeof said};
+	char error_output[512] = "";
+	const struct vt_run how = {.output = VT_CAPTURE,
+				   .errors = VT_CAPTURE,
+				   .captured = error_output,
+				   .cap = sizeof error_output};
 	const char *format = top->format[0] ? top->format : "raw";
 	const char *name = VT_WORD(BACKUP_VIEW_FOLDER "/%s", top->target);
 	if (strchr(top->target, '/') || vt_run_with(ARGV(QEMU_IMG, "create", "-q", "-f", "qcow2",
 							 "-b", top->path, "-F", format, name),
 						    JOB_CALL_MS, &how) != 0)
 		return vt_fail(fail, -EIO, "disk %s cannot be read: %.*s", top->target,
-			       (int)strcspn(said, "\n"), said);
+			       (int)strcspn(error_output, "\n"), error_output);
 	return 0;
 }
 
@@ -125,14 +125,15 @@ static int add_files(const char *directory, struct vt_fail *fail)
 	return 0;
 }
 
-int backup_view_open(struct backup_view *v, const char *unit, const char *wish,
+int backup_view_open(struct backup_view *v, const char *unit, const char *point_name,
 		     struct vt_fail *fail)
 {
 	static struct backup_repository repository; /* large */
 	struct backup_point point;
 	*v = (struct backup_view){.mounted = false};
 	if (backup_conf_load(&repository.conf, VT_BACKUP_CONF, fail) < 0 ||
-	    backup_find(&repository, unit, wish, &point, fail) < 0 || enter_own_mounts(fail) < 0 ||
+	    backup_find(&repository, unit, point_name, &point, fail) < 0 ||
+	    enter_own_mounts(fail) < 0 ||
 	    backup_mount(&v->mount, &repository, &point, POINT_AT, false, fail) < 0)
 		return fail->code;
 	v->mounted = true;

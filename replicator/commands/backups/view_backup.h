@@ -20,11 +20,11 @@ struct backup_view {
 };
 
 /*
- * Mounts the unit's point that `wish` names, or its newest one if wish is NULL, and shows it at
- * BACKUP_VIEW_FOLDER in a new mount namespace. Returns 0, or a negative errno with `fail` set. Call
- * backup_view_close() afterwards, also after a failure.
+ * Mounts the unit's point that `point_name` names, or its newest one if wish is NULL, and shows it
+ * at BACKUP_VIEW_FOLDER in a new mount namespace. Returns 0, or a negative errno with `fail` set.
+ * Call backup_view_close() afterwards, also after a failure.
  */
-int backup_view_open(struct backup_view *v, const char *unit, const char *wish,
+int backup_view_open(struct backup_view *v, const char *unit, const char *point_name,
 		     struct vt_fail *fail);
 /* Unmounts the backup, if backup_view_open() has mounted it. */
 void backup_view_close(struct backup_view *v);

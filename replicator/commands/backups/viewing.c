@@ -41,15 +41,15 @@ static int follow(struct job *job, struct job_relay *relay, bool until_it_speaks
 	return code;
 }
 
-static int open_quiesced(struct job *job, struct view *v, const struct view_wish *wish,
+static int open_quiesced(struct job *job, struct view *v, const struct view_options *options,
 			 const char *host, struct vt_fail *fail)
 {
-	const char *unit = wish->unit->name, *ticket = VT_WORD("%d", (int)getpid());
+	const char *unit = options->unit->name, *ticket = VT_WORD("%d", (int)getpid());
 	struct job_relay relay, release;
 	int rc = -ENOTSUP;
 	if (job_relay_begin(job, &relay, host, ARGV("freeze", unit, ticket)) == EX_DONE &&
 	    follow(job, &relay, true) < 0) {
-		rc = relay.offset > 0 ? view_open(v, wish, fail) : rc;
+		rc = relay.offset > 0 ? view_open(v, options, fail) : rc;
 		job_relay_begin(job, &release, host, ARGV("freeze", unit, ticket, "--end"));
 		if (follow(job, &relay, false) != EX_DONE && rc == 0) {
 			view_close(v, NULL);
@@ -61,15 +61,15 @@ static int open_quiesced(struct job *job, struct view *v, const struct view_wish
 	return rc;
 }
 
-int job_open_view(struct job *job, struct view *v, const struct view_wish *wish, bool freeze,
+int job_open_view(struct job *job, struct view *v, const struct view_options *options, bool freeze,
 		  struct vt_fail *fail)
 {
-	struct sv_glance glance;
-	const struct sv_unit *unit = job_glance(&glance, wish->unit->name);
+	struct sv_overview overview;
+	const struct sv_unit *unit = job_overview(&overview, options->unit->name);
 	const char *runs_on = NULL;
 	if (!unit)
 		return vt_fail(fail, -ECONNREFUSED, "vmtwind does not tell its state; run `%s`",
-			       VT_SHELL("vmtwin", "status", wish->unit->name));
+			       VT_SHELL("vmtwin", "status", options->unit->name));
 	for (const struct sv_host *h = unit->host; h < unit->host + 2; h++) {
 		if (h->ready.state == VT_READY_NO && h->ready.cause == VT_READY_DATA)
 			return vt_fail(fail, -ENODATA,
@@ -79,6 +79,6 @@ int job_open_view(struct job *job, struct view *v, const struct view_wish *wish,
 		if (sv_is_primary(h) && h->vm_runs != 0 && !h->gone)
 			runs_on = h->name;
 	}
-	return freeze && runs_on ? open_quiesced(job, v, wish, runs_on, fail)
-				 : view_open(v, wish, fail);
+	return freeze && runs_on ? open_quiesced(job, v, options, runs_on, fail)
+				 : view_open(v, options, fail);
 }

@@ -17,7 +17,7 @@ const char *job_view_host(const struct sv_unit *unit);
  * negative errno with `fail` set to a text that does not name the unit. -ENOTSUP means that only
  * the freeze has failed.
  */
-int job_open_view(struct job *job, struct view *v, const struct view_wish *wish, bool freeze,
+int job_open_view(struct job *job, struct view *v, const struct view_options *options, bool freeze,
 		  struct vt_fail *fail);
 
 #endif

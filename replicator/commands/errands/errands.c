@@ -185,9 +185,9 @@ static int make_trial(struct task *t)
 /* The request's text is "CODE MESSAGE" of libvirt. */
 static int note_failed_move(struct task *t)
 {
-	char *said;
-	long code = strtol(t->request->text, &said, 10);
-	trial_note_failure(t->conf.name, TRIAL_MOVE_FAILED, (int)code, said + (*said == ' '));
+	char *message;
+	long code = strtol(t->request->text, &message, 10);
+	trial_note_failure(t->conf.name, TRIAL_MOVE_FAILED, (int)code, message + (*message == ' '));
 	return EX_DONE;
 }
 
@@ -261,15 +261,15 @@ static int keep_network(struct task *t)
 /* The request's text is "LINES INODE OFFSET". Prints "INODE OFFSET CUT", then the lines. */
 static int show_log(struct task *t)
 {
-	struct vt_story_mark mark;
+	struct vt_unit_log_position mark;
 	unsigned long lines;
 	char *text = NULL;
 	size_t len = 0;
 	if (sscanf(t->request->text, "%lu %llu %llu", &lines, &mark.inode, &mark.offset) != 3)
 		return answer(t, EX_FAILED, "the request is not understood");
 	FILE *all = open_memstream(&text, &len);
-	int rc = all ? vt_story_read(t->conf.name, lines < LOG_LINES_MAX ? lines : LOG_LINES_MAX,
-				     &mark, all)
+	int rc = all ? vt_unit_log_print(t->conf.name,
+					 lines < LOG_LINES_MAX ? lines : LOG_LINES_MAX, &mark, all)
 		     : -ENOMEM;
 	if (all && fclose(all) != 0)
 		rc = -ENOMEM;
@@ -397,7 +397,8 @@ static bool is_of_pair(struct errands_host *self, uint32_t sender, const struct 
 	if (vt_unitconf_slot(conf, self->name) < 0)
 		return false;
 	const char *other = vt_unitconf_peer(conf, self->name);
-	const struct vt_node *peer = vt_nodes_call(&self->nodes, self->node, self->name, other);
+	const struct vt_node *peer =
+	    vt_nodes_assign_names(&self->nodes, self->node, self->name, other);
 	return sender == self->node || (peer && peer->id == sender);
 }
 

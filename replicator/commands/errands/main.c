@@ -57,8 +57,8 @@ static void on_message(void *ctx, uint64_t sender, const struct errand_msg *msg)
 		return;
 	if (msg->kind == ERRAND_CALL) {
 		answer.kind = ERRAND_TICKET;
-		answer.ticket = errand_ticket_give(&s->tickets);
-	} else if (msg->kind == ERRAND_REQUEST && errand_ticket_take(&s->tickets, msg->ticket)) {
+		answer.ticket = errand_ticket_issue(&s->tickets);
+	} else if (msg->kind == ERRAND_REQUEST && errand_ticket_redeem(&s->tickets, msg->ticket)) {
 		answer.kind = ERRAND_REPLY;
 		answer.code = (uint8_t)run(s, (uint32_t)(sender >> 32), msg);
 		answer.text = s->output;

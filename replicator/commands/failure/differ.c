@@ -24,7 +24,7 @@ struct found {
 	uint64_t offset, length; /* not reported yet: it may go on */
 };
 
-static void look(struct side *s, uint64_t pos)
+static void find_data_extent(struct side *s, uint64_t pos)
 {
 	if (pos < s->end)
 		return;
@@ -77,8 +77,8 @@ static int compare(struct side side[2], struct cw_work *work, struct found *f, i
 	for (uint64_t pos = 0; pos < size;) {
 		if (cw_stopped())
 			return -ECANCELED;
-		look(&side[0], pos);
-		look(&side[1], pos);
+		find_data_extent(&side[0], pos);
+		find_data_extent(&side[1], pos);
 		uint64_t data = side[0].data < side[1].data ? side[0].data : side[1].data;
 		if (data >= size)
 			return 0;

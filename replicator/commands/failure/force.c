@@ -50,7 +50,7 @@ static int refused(const char *unit, long rc, const char *why, const struct vt_k
 	return EX_FAILED;
 }
 
-static void tell_loss(const char *unit, const struct vt_kv *facts)
+static void print_possible_loss(const char *unit, const struct vt_kv *facts)
 {
 	const char *peer = daemon_word(facts, "peer");
 	printf("unit %s: use the copy on %s from now on, whatever %s has\n\n"
@@ -66,7 +66,7 @@ static void tell_loss(const char *unit, const struct vt_kv *facts)
 	       peer);
 }
 
-static void tell_next(const char *unit, const struct vt_kv *facts)
+static void print_next_steps(const char *unit, const struct vt_kv *facts)
 {
 	const char *host = daemon_word(facts, "host"), *peer = daemon_word(facts, "peer");
 	printf("unit %s: the copy on %s may be used from now on; Pacemaker promotes it and starts "
@@ -96,7 +96,7 @@ static int force(const char *unit, bool yes)
 	long would = vt_kv_long(&facts, "force-rc", 0);
 	if (would != 0)
 		return refused(unit, would, daemon_word(&facts, "force-text"), &facts);
-	tell_loss(unit, &facts);
+	print_possible_loss(unit, &facts);
 	int code = ask_confirmation(unit, yes);
 	if (code != EX_DONE)
 		return code;
@@ -109,7 +109,7 @@ static int force(const char *unit, bool yes)
 		return refused(unit, rc, fail.text, &facts);
 	if (rc != 0)
 		return vt_error(EX_FAILED, "%s: refused: %s", unit, fail.text);
-	tell_next(unit, &facts);
+	print_next_steps(unit, &facts);
 	return EX_DONE;
 }
 

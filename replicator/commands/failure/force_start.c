@@ -120,8 +120,8 @@ static bool plan(struct forcing *f)
 static char *new_text(const struct forcing *f)
 {
 	char *old = strndup(f->text, f->saved.xml_len), *text = NULL;
-	char *saved = old ? vm_saved_print(old, &f->saved) : NULL;
-	char *xml = f->disks_changed ? vm_disks_print(f->def.doc) : NULL;
+	char *saved = old ? vm_saved_format(old, &f->saved) : NULL;
+	char *xml = f->disks_changed ? vm_disks_format_xml(f->def.doc) : NULL;
 	if (saved && (xml || !f->disks_changed) &&
 	    asprintf(&text, "%s%s", xml ? xml : old, saved + f->saved.xml_len) < 0)
 		text = NULL;
@@ -147,14 +147,14 @@ static int write_files(const struct forcing *f, int at, const char *kept)
 	return rc;
 }
 
-static void tell_log(const struct forcing *f)
+static void log_forced_start(const struct forcing *f)
 {
 	char path[sizeof VT_LOG_DIR + VT_UNIT_NAME_MAX + 8], text[900];
 	snprintf(path, sizeof path, VT_LOG_DIR "/%s.log", f->unit);
 	for (const char *line = f->losses, *end; (end = strchr(line, '\n')); line = end + 1) {
 		snprintf(text, sizeof text, "the operator forces the VM's start: %.*s",
 			 (int)(end - line), line);
-		vt_story_add(path, text);
+		vt_unit_log_add(path, text);
 	}
 }
 
@@ -170,7 +170,7 @@ static int carry_out(const struct forcing *f)
 		return vt_error(EX_FAILED, "%s: can't change %s: %s" UNCHANGED, f->unit, f->path,
 				rc == -EAGAIN ? "it was changed meanwhile; try again"
 					      : strerror(-rc));
-	tell_log(f);
+	log_forced_start(f);
 	printf("unit %s: the VM may start; its definition from before is kept as %s\n", f->unit,
 	       kept);
 	fflush(stdout);

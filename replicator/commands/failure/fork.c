@@ -49,7 +49,7 @@ static int lock_units(const struct fk_job *j, struct vt_fail *fail)
 }
 
 /* Is there a fork at all, and may this host give up its branch now? */
-static int check_fork(struct fk_job *j, enum fk_left left, struct vt_kv *facts,
+static int check_fork(struct fk_job *j, enum fk_leftover left, struct vt_kv *facts,
 		      struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
@@ -62,8 +62,8 @@ static int check_fork(struct fk_job *j, enum fk_left left, struct vt_kv *facts,
 			       "this host is primary: its data is in use; to keep it, run `vmtwin "
 			       "discard-fork %s` on %s; to give it up, stop the unit on both hosts "
 			       "with `pcs resource disable %s-mirror-clone --wait`, repeat this "
-			       "command, then "
-			       "run `pcs resource enable %s-mirror-clone`; nothing was changed",
+			       "command, then run `pcs resource enable %s-mirror-clone`; nothing "
+			       "was changed",
 			       j->conf.name, daemon_word(facts, "peer"), j->conf.name,
 			       j->conf.name);
 	if (left == FK_BRANCH || j->even_so)
@@ -100,11 +100,11 @@ static int check_space(struct fk_job *j, struct vt_fail *fail)
 		return 0;
 	fk_size_text(needed, sizeof needed, j->bytes);
 	fk_size_text(there, sizeof there, free_bytes);
-	return vt_fail(
-	    fail, -ENOSPC,
-	    "%s has %s free, but this branch, which is kept, needs %s, and the other host's data "
-	    "will need about the same; free some space, or add --even-so; nothing was changed",
-	    j->conf.store, there, needed);
+	return vt_fail(fail, -ENOSPC,
+		       "%s has %s free, but this branch, which is kept, needs %s, and the other "
+		       "host's data will need about the same; free some space, or add --even-so; "
+		       "nothing was changed",
+		       j->conf.store, there, needed);
 }
 
 /* Step 4, also when step 3 failed. False: the unit doesn't start, and that is told. */
@@ -143,7 +143,7 @@ static int replace_store(struct fk_job *j, struct vt_fail *fail)
 	return rc;
 }
 
-static void tell_plan(const struct fk_job *j, const struct vt_kv *facts)
+static void print_plan(const struct fk_job *j, const struct vt_kv *facts)
 {
 	char size[32];
 	const char *peer = daemon_word(facts, "peer");
@@ -156,11 +156,11 @@ static void tell_plan(const struct fk_job *j, const struct vt_kv *facts)
 	       *peer ? peer : "the other host");
 	if (*peer && vt_kv_long(facts, "peer-member", 1) == 0)
 		printf("%s is not in the cluster: nothing is copied until it returns.\n", peer);
-	fk_tell_incomplete(j, j->conf.store);
+	fk_print_incomplete_note(j, j->conf.store);
 	putchar('\n');
 }
 
-static void tell_done(const struct fk_job *j)
+static void print_result(const struct fk_job *j)
 {
 	char size[32] = "?";
 	uint64_t bytes;
@@ -201,8 +201,8 @@ static int do_discard(struct fk_job *j, bool yes, struct vt_fail *fail)
 {
 	struct vt_kv facts;
 	vt_kv_init(&facts);
-	int left = fk_look(j, fail);
-	int rc = left < 0 ? left : check_fork(j, (enum fk_left)left, &facts, fail);
+	int left = fk_inspect_store(j, fail);
+	int rc = left < 0 ? left : check_fork(j, (enum fk_leftover)left, &facts, fail);
 	if (rc == 0 && left != FK_BRANCH)
 		rc = check_space(j, fail);
 	if (rc < 0)
@@ -210,7 +210,7 @@ static int do_discard(struct fk_job *j, bool yes, struct vt_fail *fail)
 				fail->text);
 	j->resumed = left == FK_SCRATCH && !j->started; /* killed after it had stopped the unit */
 	if (left != FK_BRANCH) {
-		tell_plan(j, &facts);
+		print_plan(j, &facts);
 		int code = ask_confirmation(j->conf.name, yes);
 		if (code != EX_DONE)
 			return code;
@@ -218,7 +218,7 @@ static int do_discard(struct fk_job *j, bool yes, struct vt_fail *fail)
 	rc = left == FK_BRANCH ? go_on(j, fail) : carry_out(j, fail);
 	if (rc < 0)
 		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail->text);
-	tell_done(j);
+	print_result(j);
 	return j->failed ? EX_FAILED : EX_DONE;
 }
 
@@ -242,7 +242,7 @@ static int delete_branch(const struct fk_job *j, const char *name, bool yes)
 		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail.text);
 	fk_size_text(size, sizeof size, bytes);
 	printf("unit %s: delete the kept branch %s (%s) permanently\n", j->conf.name, path, size);
-	fk_tell_incomplete(j, path);
+	fk_print_incomplete_note(j, path);
 	putchar('\n');
 	int code = ask_confirmation(j->conf.name, yes);
 	if (code != EX_DONE)

@@ -45,16 +45,16 @@ struct fk_job {
 };
 
 /* ---- fork_make.c: the steps */
-enum fk_left {
+enum fk_leftover {
 	FK_NONE,
 	FK_SCRATCH, /* an earlier run was killed before the exchange */
 	FK_BRANCH,  /* one was killed after the exchange: STORE.discard-new is the branch */
 };
 /*
  * Fills in job->meta, job->data and job->fresh, and checks that the store can be renamed. Returns
- * what an earlier run has left, as an enum fk_left, or a negative errno with `fail` set.
+ * what an earlier run has left, as an enum fk_leftover, or a negative errno with `fail` set.
  */
-int fk_look(struct fk_job *job, struct vt_fail *fail);
+int fk_inspect_store(struct fk_job *job, struct vt_fail *fail);
 /*
  * Returns true if the unit's metadata records that the other host last reported another branch.
  * Returns false also while a worker holds the metadata; ask that worker instead.
@@ -90,7 +90,7 @@ void fk_size_text(char *out, size_t cap, uint64_t bytes);
  * Prints a note if the files of `store`, a store or a kept branch, are or may be incomplete, and
  * another if it has an older copy.
  */
-void fk_tell_incomplete(const struct fk_job *j, const char *store);
+void fk_print_incomplete_note(const struct fk_job *j, const char *store);
 enum fk_detail { FK_BRIEF, FK_RANGES, FK_ALL_RANGES };
 /*
  * Prints the kept branches with size, history and age and, unless detail is FK_BRIEF, what differs

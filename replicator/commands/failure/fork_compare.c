@@ -147,7 +147,7 @@ static int compare_one(struct compare *c, const char *name, const struct stat *b
 	return 0;
 }
 
-static int look_for_live(struct compare *c, const char *name, const struct stat *live)
+static int find_live_in_branch(struct compare *c, const char *name, const struct stat *live)
 {
 	struct stat st;
 	int rc = cb_stat(c->branch, name, &st);
@@ -161,7 +161,7 @@ static int look_for_live(struct compare *c, const char *name, const struct stat 
 
 /* Each file below dir, directories excepted. What disappears meanwhile is skipped. */
 static int each_file(struct compare *c, const char *dir,
-		     int (*look)(struct compare *, const char *, const struct stat *))
+		     int (*visit)(struct compare *, const char *, const struct stat *))
 {
 	char path[DIR_PATH_MAX];
 	char *const roots[] = {path, NULL};
@@ -181,7 +181,7 @@ static int each_file(struct compare *c, const char *dir,
 		else if (e->fts_info == FTS_ERR || e->fts_info == FTS_NS || e->fts_info == FTS_DNR)
 			rc = -e->fts_errno;
 		else
-			rc = look(c, e->fts_path + n + 1, e->fts_statp);
+			rc = visit(c, e->fts_path + n + 1, e->fts_statp);
 	}
 	if (rc == 0 && errno != 0)
 		rc = -errno;
@@ -189,7 +189,7 @@ static int each_file(struct compare *c, const char *dir,
 	return rc;
 }
 
-static void tell_live(const struct fk_job *j)
+static void print_heading(const struct fk_job *j)
 {
 	struct meta_record rec;
 	time_t when;
@@ -201,7 +201,7 @@ static void tell_live(const struct fk_job *j)
 		     "the other host is listed too)");
 }
 
-static void tell_sum(struct compare *c, int rc)
+static void print_summary(struct compare *c, int rc)
 {
 	cw_clear(&c->work);
 	if (rc == -ECANCELED)
@@ -232,15 +232,15 @@ int fk_compare(const struct fk_job *j, const char *branch, bool all)
 		printf("  not compared: cannot open %s: %s\n", c.branch < 0 ? data : j->data,
 		       strerror(errno));
 	} else {
-		tell_live(j);
+		print_heading(j);
 		fflush(stdout);
 		(void)fk_tree_bytes(data, &bytes[0]); /* for progress only */
 		(void)fk_tree_bytes(j->data, &bytes[1]);
 		cw_begin(&c.work, "comparing", bytes[0] + bytes[1]);
 		rc = each_file(&c, data, compare_one);
 		if (rc == 0)
-			rc = each_file(&c, j->data, look_for_live);
-		tell_sum(&c, rc);
+			rc = each_file(&c, j->data, find_live_in_branch);
+		print_summary(&c, rc);
 		if (rc == 0 && c.unread > 0)
 			rc = -EIO;
 	}

@@ -273,6 +273,6 @@ int fk_export(const struct fk_job *j, const char *what, const char *output, stru
 	if (rc < 0)
 		return vt_fail(fail, rc, "%s; nothing was exported", why.text);
 	printf("unit %s: %s was exported to %s\n", j->conf.name, what, output);
-	fk_tell_incomplete(j, branch);
+	fk_print_incomplete_note(j, branch);
 	return 0;
 }

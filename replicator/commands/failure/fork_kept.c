@@ -26,7 +26,7 @@ static const char *base_name(const char *path)
 }
 
 /* Also when a file below dir was last written to, if changed isn't NULL. */
-static int look_at_tree(const char *dir, uint64_t *out, time_t *changed)
+static int measure_tree(const char *dir, uint64_t *out, time_t *changed)
 {
 	char path[DIR_PATH_MAX];
 	char *const roots[] = {path, NULL};
@@ -53,7 +53,7 @@ static int look_at_tree(const char *dir, uint64_t *out, time_t *changed)
 
 int fk_tree_bytes(const char *dir, uint64_t *out)
 {
-	return look_at_tree(dir, out, NULL);
+	return measure_tree(dir, out, NULL);
 }
 
 void fk_size_text(char *out, size_t cap, uint64_t bytes)
@@ -91,7 +91,7 @@ static void print_age(const struct fk_job *j, const char *path, const char *name
 	const char *stamp = name + strlen(base_name(j->conf.store)) + strlen(".fork-");
 	if (strptime(stamp, "%Y%m%d-%H%M%S", &tm))
 		put_time("  discarded", timegm(&tm));
-	if (dir_join(data, path, "data") == 0 && look_at_tree(data, &bytes, &changed) == 0 &&
+	if (dir_join(data, path, "data") == 0 && measure_tree(data, &bytes, &changed) == 0 &&
 	    changed > 0)
 		put_time("; its newest file was last written to", changed);
 	putchar('\n');
@@ -108,11 +108,11 @@ static enum copy copy_in(const char *store, struct vs_older *older)
 	if (rec.durable.standing != VC_SYNCING)
 		return COMPLETE;
 	bool has =
-	    vs_older_look(store, older, NULL) > VS_OLDER_NONE && rec.durable.undo == older->era;
+	    vs_older_find(store, older, NULL) > VS_OLDER_NONE && rec.durable.undo == older->era;
 	return has ? HAS_OLDER : INCOMPLETE;
 }
 
-void fk_tell_incomplete(const struct fk_job *j, const char *store)
+void fk_print_incomplete_note(const struct fk_job *j, const char *store)
 {
 	struct vs_older older;
 	enum copy copy = copy_in(store, &older);
@@ -149,7 +149,7 @@ static void print_kept(const struct fk_job *j, const char *path, const char *nam
 	else
 		puts("its metadata cannot be read");
 	print_age(j, path, name);
-	fk_tell_incomplete(j, path);
+	fk_print_incomplete_note(j, path);
 }
 
 int fk_list(const struct fk_job *j, enum fk_detail detail, struct vt_fail *fail)
@@ -215,8 +215,7 @@ int fk_check_delete(const struct fk_job *j, const char *name, char *path, uint64
 	rc = dir_mount_below(path, found, sizeof found);
 	if (rc != 0)
 		return vt_fail(fail, rc < 0 ? rc : -EBUSY,
-			       "%s is mounted; unmount it first; nothing "
-			       "was changed",
+			       "%s is mounted; unmount it first; nothing was changed",
 			       rc < 0 ? path : found);
 	rc = fk_tree_bytes(path, bytes);
 	return rc < 0 ? vt_fail(fail, rc, "cannot read %s: %s; nothing was changed", path,

@@ -52,7 +52,7 @@ bool fk_fork_recorded(const struct fk_job *j)
 	return d.fork;
 }
 
-static int look_at_fresh(const struct fk_job *j, struct vt_fail *fail)
+static int inspect_fresh_store(const struct fk_job *j, struct vt_fail *fail)
 {
 	char meta[DIR_PATH_MAX], data[DIR_PATH_MAX];
 	int kind = dir_kind(j->fresh);
@@ -67,7 +67,7 @@ static int look_at_fresh(const struct fk_job *j, struct vt_fail *fail)
 	return (kind == DIR_ABSENT || kind == DIR_EMPTY) && is_blank(meta) ? FK_SCRATCH : FK_BRANCH;
 }
 
-int fk_look(struct fk_job *j, struct vt_fail *fail)
+int fk_inspect_store(struct fk_job *j, struct vt_fail *fail)
 {
 	int rc = fill_paths(j, fail);
 	if (rc < 0)
@@ -78,12 +78,12 @@ int fk_look(struct fk_job *j, struct vt_fail *fail)
 			       "the unit's store %s is missing: %s; nothing was changed",
 			       j->conf.store, kind < 0 ? strerror(-kind) : "no such directory");
 	if (vt_mount_at(j->conf.store, NULL, 0, NULL) == 1)
-		return vt_fail(
-		    fail, -EBUSY,
-		    "the store %s is a mount point and cannot be renamed; use a directory inside "
-		    "it as the store (key 'store' in the unit file); nothing was changed",
-		    j->conf.store);
-	return look_at_fresh(j, fail);
+		return vt_fail(fail, -EBUSY,
+			       "the store %s is a mount point and cannot be renamed; use a "
+			       "directory inside it as the store (key 'store' in the unit file); "
+			       "nothing was changed",
+			       j->conf.store);
+	return inspect_fresh_store(j, fail);
 }
 
 static int make_fresh_meta(const struct fk_job *j, struct vt_fail *fail)
@@ -133,7 +133,7 @@ int fk_prepare(struct fk_job *j, struct vt_fail *fail)
 void fk_unprepare(struct fk_job *j)
 {
 	char path[DIR_PATH_MAX];
-	if (look_at_fresh(j, NULL) != FK_SCRATCH)
+	if (inspect_fresh_store(j, NULL) != FK_SCRATCH)
 		return; /* it is the branch: never touched */
 	if (dir_join(path, j->fresh, "meta.new") == 0)
 		(void)dir_drop_meta(path);

@@ -11,31 +11,31 @@
 #include "base/report/story.h"
 #include "cluster/pacemaker/ask.h"
 
-#define STARTING_LOOKS 60
-#define PATIENCE_MS 90000 /* while nothing is under way */
+#define STARTING_POLLS 60
+#define IDLE_TIMEOUT_MS 90000 /* while nothing is under way */
 #define LIMIT_MS (30 * 60 * 1000)
 
 struct lost {
 	const char *host;
-	struct sv_look look;
+	struct sv_sample site;
 	bool answers, coordinator; /* Pacemaker, at the last look */
 	unsigned units;
 	struct lost_unit unit[VT_UNITS_MAX];
 };
 
-static int look(struct lost *l)
+static int refresh_site(struct lost *l)
 {
 	struct vt_fail fail = {0};
-	int rc = sv_look_at_mirrors(&l->look, "", &fail);
+	int rc = sv_inspect_mirrors(&l->site, "", &fail);
 	if (rc < 0)
 		return vt_error(ask_exit_code(rc), "%s", fail.text);
-	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_PATIENT_MS, &fail);
+	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, &fail);
 	if (!crm && fail.code == PACEMAKER_LATE)
 		return vt_error(EX_FAILED, "%s; run this command again", fail.text);
 	l->answers = crm != NULL;
 	l->coordinator = crm && crm->coordinator;
 	if (crm)
-		sv_look_at_vms(&l->look, crm);
+		sv_inspect_vms(&l->site, crm);
 	free(crm);
 	return EX_DONE;
 }
@@ -43,23 +43,23 @@ static int look(struct lost *l)
 /* Only a coordinator records a fencing. */
 static int check(struct lost *l)
 {
-	int code = look(l);
-	for (int i = 0; code == EX_DONE && !l->coordinator && i < (l->answers ? STARTING_LOOKS : 1);
+	int code = refresh_site(l);
+	for (int i = 0; code == EX_DONE && !l->coordinator && i < (l->answers ? STARTING_POLLS : 1);
 	     i++) {
 		if (i == 0)
 			puts("waiting for the cluster on this host");
-		poll(NULL, 0, LOST_LOOK_MS);
-		code = look(l);
+		poll(NULL, 0, LOST_POLL_MS);
+		code = refresh_site(l);
 	}
 	if (code == EX_DONE && !l->coordinator)
 		return vt_error(EX_FAILED, "the cluster does not run on this host; run `pcs "
 					   "cluster start`; nothing was changed");
-	return code == EX_DONE ? lost_check_silent(l->host, &l->look.list) : code;
+	return code == EX_DONE ? lost_check_silent(l->host, &l->site.list) : code;
 }
 
 static void plan(struct lost *l)
 {
-	const struct sv_list *list = &l->look.list;
+	const struct sv_list *list = &l->site.list;
 	printf("%s does not answer. Without it:\n\n", l->host);
 	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
 		if (strcmp(u->host[1].name, l->host) == 0)
@@ -75,22 +75,22 @@ static void record(const struct lost *l)
 	snprintf(text, sizeof text, "the operator says that %s is off", l->host);
 	for (const struct lost_unit *u = l->unit; u < l->unit + l->units; u++) {
 		snprintf(path, sizeof path, VT_LOG_DIR "/%.*s.log", VT_UNIT_NAME_MAX, u->name);
-		vt_story_add(path, text);
+		vt_unit_log_add(path, text);
 	}
 }
 
 /* True: the cluster is at work for it. It also waits for a fencing that it had begun. */
 static bool follow(struct lost *l, struct lost_unit *u)
 {
-	for (unsigned i = 0; u->code < 0 && i < l->look.list.count; i++) {
-		const struct sv_unit *unit = &l->look.list.unit[i];
+	for (unsigned i = 0; u->code < 0 && i < l->site.list.count; i++) {
+		const struct sv_unit *unit = &l->site.list.unit[i];
 		if (strcmp(unit->name, u->name) != 0)
 			continue;
 		if (!unit->host[1].gone)
 			u->code = vt_error(EX_FAILED, "%s: %s is back, so nothing more is forced",
 					   u->name, l->host);
 		else
-			lost_follow_unit(u, unit, &l->look.verdict[i].cause);
+			lost_advance_unit(u, unit, &l->site.verdict[i].cause);
 		return u->code >= 0 || unit->host[1].fencing || unit->vm.state == VT_VM_STARTING ||
 		       unit->vm.state == VT_VM_STOPPING;
 	}
@@ -99,18 +99,19 @@ static bool follow(struct lost *l, struct lost_unit *u)
 
 static int bring_back(struct lost *l)
 {
-	uint64_t quiet_ns = vt_boottime_in_ms(PATIENCE_MS), end_ns = vt_boottime_in_ms(LIMIT_MS);
+	uint64_t quiet_ns = vt_boottime_in_ms(IDLE_TIMEOUT_MS),
+		 end_ns = vt_boottime_in_ms(LIMIT_MS);
 	int code = EX_DONE;
-	while (vt_ms_until(quiet_ns) > 0 && vt_ms_until(end_ns) > 0 && look(l) == EX_DONE) {
+	while (vt_ms_until(quiet_ns) > 0 && vt_ms_until(end_ns) > 0 && refresh_site(l) == EX_DONE) {
 		bool open = false;
 		for (struct lost_unit *u = l->unit; u < l->unit + l->units; u++) {
 			if (follow(l, u))
-				quiet_ns = vt_boottime_in_ms(PATIENCE_MS);
+				quiet_ns = vt_boottime_in_ms(IDLE_TIMEOUT_MS);
 			open |= u->code < 0;
 		}
 		if (!open)
 			break;
-		poll(NULL, 0, LOST_LOOK_MS);
+		poll(NULL, 0, LOST_POLL_MS);
 	}
 	for (const struct lost_unit *u = l->unit; u < l->unit + l->units; u++) {
 		if (u->code < 0)
@@ -140,7 +141,7 @@ static int go_on_without(struct lost *l, bool yes, bool dry_run)
 	if (code != EX_DONE)
 		return code;
 	record(l);
-	code = lost_tell_cluster(l->host);
+	code = lost_confirm_fenced_and_gain_quorum(l->host);
 	return code == EX_DONE ? bring_back(l) : code;
 }
 

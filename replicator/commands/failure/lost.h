@@ -14,7 +14,7 @@
 #include "monitoring/status/look.h"
 
 #define LOST_ANSWER_MS 10000
-#define LOST_LOOK_MS 1000
+#define LOST_POLL_MS 1000
 
 /*
  * Checks that `host` is another host of the cluster and shows no sign of life, neither in the
@@ -26,7 +26,7 @@ int lost_check_silent(const char *host, const struct sv_list *list);
  * Confirms to Pacemaker that `host` is fenced, and makes corosync give this host quorum without it.
  * Returns EX_DONE, or EX_FAILED after printing the error.
  */
-int lost_tell_cluster(const char *host);
+int lost_confirm_fenced_and_gain_quorum(const char *host);
 
 /* What a unit needs in order to run without the lost host. The graver cases come last. */
 enum lost_plan {
@@ -53,7 +53,7 @@ struct lost_unit lost_plan_unit(const struct sv_unit *unit);
  * each poll until it sets u->code, which it does when the VM runs here, is meant to stay off, or
  * cannot be brought back. `cause` is the reason why the VM is off.
  */
-void lost_follow_unit(struct lost_unit *u, const struct sv_unit *unit,
-		      const struct vm_cause *cause);
+void lost_advance_unit(struct lost_unit *u, const struct sv_unit *unit,
+		       const struct vm_cause *cause);
 
 #endif

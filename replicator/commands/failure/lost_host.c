@@ -19,7 +19,7 @@
 #define QDEVICE_SOCKET "/run/corosync-qdevice/corosync-qdevice.sock"
 #define PROGRAM_MS 60000
 #define PROBE_MS 1500
-#define QUORUM_LOOKS 5
+#define QUORUM_POLLS 5
 
 static int ask_node(const char *host, struct vt_kv *node)
 {
@@ -49,10 +49,10 @@ static bool answers_at(const char *address)
 
 static bool reaches_quorum_device(void)
 {
-	char said[4096] = "";
+	char output[4096] = "";
 	return access(QDEVICE_SOCKET, F_OK) == 0 &&
-	       vt_run(ARGV(QDEVICE_TOOL, "-s"), LOST_ANSWER_MS, said, sizeof said) == 0 &&
-	       strstr(said, "\tConnected\n");
+	       vt_run(ARGV(QDEVICE_TOOL, "-s"), LOST_ANSWER_MS, output, sizeof output) == 0 &&
+	       strstr(output, "\tConnected\n");
 }
 
 static int still_answers(const char *host, const char *how, const char *where)
@@ -115,21 +115,21 @@ int lost_check_silent(const char *host, const struct sv_list *list)
 	return check_networks(host, &node, list);
 }
 
-static bool gets_quorum(const char *host, int looks)
+static bool gets_quorum(const char *host, int polls_left)
 {
 	struct vt_kv node;
-	for (; ask_node(host, &node) != 0 || vt_kv_long(&node, "quorate", 0) == 0; looks--) {
-		if (looks == 0)
+	for (; ask_node(host, &node) != 0 || vt_kv_long(&node, "quorate", 0) == 0; polls_left--) {
+		if (polls_left == 0)
 			return false;
-		poll(NULL, 0, LOST_LOOK_MS);
+		poll(NULL, 0, LOST_POLL_MS);
 	}
 	return true;
 }
 
 static bool run(const char *const argv[])
 {
-	char said[256];
-	return vt_run(argv, PROGRAM_MS, said, sizeof said) == 0;
+	char output[256];
+	return vt_run(argv, PROGRAM_MS, output, sizeof output) == 0;
 }
 
 /* Corosync expects at least the votes of its members and its device, even of one that is away. */
@@ -149,7 +149,7 @@ static bool count_alone(const char *host)
 }
 
 /* The fencing comes first: with quorum, Pacemaker would begin one of its own and wait for that. */
-int lost_tell_cluster(const char *host)
+int lost_confirm_fenced_and_gain_quorum(const char *host)
 {
 	struct vt_fail fail = {0};
 	if (pacemaker_confirm_fenced(host, &fail) < 0)
@@ -161,8 +161,8 @@ int lost_tell_cluster(const char *host)
 	if (gets_quorum(host, 0))
 		return EX_DONE;
 	if (!(run(ARGV(VT_CMAPCTL, "-s", "quorum.cancel_wait_for_all", "u8", "1")) &&
-	      gets_quorum(host, QUORUM_LOOKS)) &&
-	    !(count_alone(host) && gets_quorum(host, QUORUM_LOOKS)))
+	      gets_quorum(host, QUORUM_POLLS)) &&
+	    !(count_alone(host) && gets_quorum(host, QUORUM_POLLS)))
 		return vt_error(EX_FAILED,
 				"corosync gives this host no quorum without %s; see "
 				"`corosync-quorumtool -s`, and try again",

@@ -11,7 +11,7 @@
 #define FORCE_MS (10 * 60 * 1000) /* it may have to put an older copy back */
 #define LOSS_TEXT 1024
 
-static bool says(const struct vt_kv *facts, const char *key, const char *word)
+static bool fact_equals(const struct vt_kv *facts, const char *key, const char *word)
 {
 	return strcmp(daemon_word(facts, key), word) == 0;
 }
@@ -19,17 +19,19 @@ static bool says(const struct vt_kv *facts, const char *key, const char *word)
 /* Its vmtwind was restarted since the pairing: no fencing lets its writes go on. */
 static bool is_stranded(const struct vt_kv *facts)
 {
-	return says(facts, "role", "primary") && says(facts, "usable", "yes") &&
-	       says(facts, "standing", "paired") && says(facts, "token", "0");
+	return fact_equals(facts, "role", "primary") && fact_equals(facts, "usable", "yes") &&
+	       fact_equals(facts, "standing", "paired") && fact_equals(facts, "token", "0");
 }
 
 static enum lost_plan plan_by_worker(const struct sv_unit *unit, const struct vt_kv *facts,
 				     char loss[LOSS_TEXT])
 {
-	if (says(facts, "usable", "no")) {
+	if (fact_equals(facts, "usable", "no")) {
 		snprintf(loss, LOSS_TEXT, "%s", daemon_word(facts, "loses"));
-		bool torn = says(facts, "standing", "syncing") && unit->host[0].older_copy < 0;
-		return torn || says(facts, "rule", "disk") || says(facts, "rule", "verification")
+		bool torn =
+		    fact_equals(facts, "standing", "syncing") && unit->host[0].older_copy < 0;
+		return torn || fact_equals(facts, "rule", "disk") ||
+			       fact_equals(facts, "rule", "verification")
 			   ? LOST_LEAVE
 			   : LOST_FORCE;
 	}
@@ -40,7 +42,7 @@ static enum lost_plan plan_by_worker(const struct sv_unit *unit, const struct vt
 			 unit->host[1].name);
 		return LOST_RESTART;
 	}
-	if (says(facts, "role", "secondary") && says(facts, "standing", "paired") &&
+	if (fact_equals(facts, "role", "secondary") && fact_equals(facts, "standing", "paired") &&
 	    unit->host[0].mode == VT_ASYNC)
 		snprintf(loss, LOSS_TEXT, "its last writes (mode async)");
 	return LOST_GOES_ON;
@@ -136,14 +138,15 @@ static bool free_copy(struct lost_unit *u, const struct sv_unit *unit)
 				   u->name);
 	else if (now == LOST_RESTART)
 		order(u, "fail-held", "its held writes have failed; the cluster stops it");
-	else if (now == LOST_FORCE || says(&facts, "reason", "MANUAL"))
+	else if (now == LOST_FORCE || fact_equals(&facts, "reason", "MANUAL"))
 		order(u, "force", "forced");
 	else
 		return false;
 	return true;
 }
 
-void lost_follow_unit(struct lost_unit *u, const struct sv_unit *unit, const struct vm_cause *cause)
+void lost_advance_unit(struct lost_unit *u, const struct sv_unit *unit,
+		       const struct vm_cause *cause)
 {
 	const struct sv_host *own = &unit->host[0];
 	if (free_copy(u, unit) || unit->vm.wait)

@@ -23,7 +23,7 @@ static int print_archive(struct job *job)
 
 static int fetch(struct job *job)
 {
-	const char *other = job_look(job) ? job_other_node(job) : NULL;
+	const char *other = job_refresh(job) ? job_other_node(job) : NULL;
 	return other ? job_relay(job, other, ARGV(job->cmd->name, job->subject))
 		     : job_fail(job, "the cluster names no other host");
 }
@@ -31,9 +31,9 @@ static int fetch(struct job *job)
 int peer_archive_command(const struct vt_call *call)
 {
 	struct job job = {.cmd = call->cmd, .subject = call->unit};
-	int code = job_begin_anyhow(&job);
+	int code = job_begin_without_cluster(&job);
 	if (code == EX_DONE)
-		code = job_is_asked() ? print_archive(&job) : fetch(&job);
+		code = job_is_relayed() ? print_archive(&job) : fetch(&job);
 	return job_end(&job, code);
 }
 

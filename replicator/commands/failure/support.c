@@ -55,8 +55,8 @@ static int load(struct sp_job *j, struct vt_fail *fail)
 	int rc = vt_unitconf_load(&j->conf, j->unit_dir, j->unit, &why);
 	j->have_conf = rc == 0;
 	snprintf(j->conf_error, sizeof j->conf_error, "%s", why.text);
-	const char *story = VT_UNIT_LOG(j->unit);
-	if (rc == -ENOENT && access(story, F_OK) != 0)
+	const char *log_path = VT_UNIT_LOG(j->unit);
+	if (rc == -ENOENT && access(log_path, F_OK) != 0)
 		return vt_fail(fail, rc, "%s, and there is no log of it either", why.text);
 	find_hosts(j);
 	gmtime_r(&now, &tm);
@@ -188,7 +188,7 @@ static int fetch_peer(const struct sp_job *j, struct vt_fail *fail)
 }
 
 /* Said on the screen and in the archive: exactly what to type, and where. */
-static int tell_missing(const struct sp_job *j, const char *why)
+static int report_missing_peer_part(const struct sp_job *j, const char *why)
 {
 	char text[2048], path[DIR_PATH_MAX];
 	snprintf(text, sizeof text,
@@ -232,7 +232,7 @@ static int add_peer(const struct sp_job *j, const struct args *a, struct vt_fail
 	}
 	if (fetch_peer(j, &why) == 0)
 		return 0;
-	rc = tell_missing(j, why.text);
+	rc = report_missing_peer_part(j, why.text);
 	return rc < 0 ? vt_fail(fail, rc, "cannot write in %s: %s", j->work, strerror(-rc)) : 0;
 }
 

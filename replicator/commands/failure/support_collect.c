@@ -219,7 +219,7 @@ static void take_cluster(struct sp_job *j)
 	static const char *const query[] = {"cibadmin", "-Q"};
 	int rc = run_into(raw, query, 2);
 	if (rc == 0)
-		(void)take_blanked(j, raw, "cib.xml", "cibadmin -Q", vt_blank_cib);
+		(void)take_blanked(j, raw, "cib.xml", "cibadmin -Q", vt_redact_cib);
 	else
 		note(j, "cib.xml", "not taken: cibadmin -Q: %s %d", rc < 0 ? "error" : "exit code",
 		     rc);
@@ -276,7 +276,7 @@ static int take_vm(struct sp_job *j)
 {
 	char path[DIR_PATH_MAX + sizeof j->conf.domain + 32];
 	snprintf(path, sizeof path, "%s/data/%s.xml", j->conf.store, j->conf.domain);
-	int rc = take_blanked(j, path, "domain.xml", path, sp_blank_domain);
+	int rc = take_blanked(j, path, "domain.xml", path, sp_redact_domain);
 	snprintf(path, sizeof path, "/var/log/libvirt/qemu/%s.log", j->conf.domain);
 	if (rc == 0)
 		rc = take_lines(j, path, "qemu.log", sp_keeps_qemu, j->conf.domain);
@@ -394,11 +394,11 @@ int sp_collect(struct sp_job *j, struct vt_fail *fail)
 	rc = take_file(j, VT_UNIT_LOG(j->unit), "story.log");
 	const char *path = VT_UNIT_FILE(j->unit_dir, j->unit);
 	if (rc == 0)
-		rc = take_blanked(j, path, "unit.conf", path, vt_blank_unit);
+		rc = take_blanked(j, path, "unit.conf", path, vt_redact_unit);
 	if (rc == 0 && access(VT_HOST_CONF, F_OK) == 0)
-		rc = take_blanked(j, VT_HOST_CONF, "vmtwind.conf", VT_HOST_CONF, vt_blank_unit);
+		rc = take_blanked(j, VT_HOST_CONF, "vmtwind.conf", VT_HOST_CONF, vt_redact_unit);
 	if (rc == 0 && access(VT_SITE_CONF, F_OK) == 0)
-		rc = take_blanked(j, VT_SITE_CONF, "site.conf", VT_SITE_CONF, vt_blank_unit);
+		rc = take_blanked(j, VT_SITE_CONF, "site.conf", VT_SITE_CONF, vt_redact_unit);
 	if (rc == 0 && access("/var/log/vmtwind.out", F_OK) == 0)
 		rc = take_file(j, "/var/log/vmtwind.out", "vmtwind.log");
 	if (rc == 0 && access(VT_EVENTS_DIR "/" VT_EVENTS_FILE, F_OK) == 0)
@@ -408,7 +408,7 @@ int sp_collect(struct sp_job *j, struct vt_fail *fail)
 	take_cluster(j);
 	if (rc == 0)
 		rc = take_blanked(j, "/etc/corosync/corosync.conf", "corosync.conf",
-				  "/etc/corosync/corosync.conf", vt_blank_conf);
+				  "/etc/corosync/corosync.conf", vt_redact_corosync_conf);
 	if (rc == 0 && j->have_conf)
 		rc = take_eras(j);
 	if (rc == 0 && j->have_conf)

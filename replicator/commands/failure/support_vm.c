@@ -30,7 +30,7 @@ static void blank(xmlNode *parent)
 	}
 }
 
-void sp_blank_domain(const char *text, size_t len, FILE *out)
+void sp_redact_domain(const char *text, size_t len, FILE *out)
 {
 	char *xml = strndup(text, len);
 	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;

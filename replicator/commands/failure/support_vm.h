@@ -14,7 +14,7 @@
  * Writes a domain's XML (`len` bytes at `text`) to `out` without passwords, and without the free
  * text in which guests are given theirs. If the text is not XML, only a comment is written.
  */
-void sp_blank_domain(const char *text, size_t len, FILE *out);
+void sp_redact_domain(const char *text, size_t len, FILE *out);
 
 /*
  * Returns true if this line of Pacemaker's log belongs in the archive: it is a notice or worse

@@ -17,14 +17,14 @@ static bool is_allowed(const char *command, bool yes)
 /* yes: "--yes", or NULL. */
 static int run_there(struct job *job, const char *host, const char *command, const char *yes)
 {
-	if (job_is_asked() || strcmp(host, job->self) == 0) {
+	if (job_is_relayed() || strcmp(host, job->self) == 0) {
 		/* The other host sees no terminal, and tells all. So does this one. */
 		const char *option = strcmp(command, "explain") == 0 ? "--verbose" : yes;
 		char *argv[] = {(char *)"vmtwin", (char *)command, (char *)job->subject,
 				(char *)option, NULL};
 		return vt_command_run(option ? 4 : 3, argv);
 	}
-	if (!job_look(job))
+	if (!job_refresh(job))
 		return job_fail(job, "%s. You can also type the command on %s", job->no_crm.text,
 				host);
 	return job_relay(job, host, ARGV("on", host, command, job->subject, yes));
@@ -40,7 +40,7 @@ int on_command(const struct vt_call *call)
 	if (vt_given(call, "verbose") && strcmp(command, "explain") != 0)
 		return vt_error(EX_BAD_USAGE, "only explain has --verbose");
 	struct job job = {.cmd = call->cmd, .subject = call->unit};
-	int code = job_begin_anyhow(&job);
+	int code = job_begin_without_cluster(&job);
 	return job_end(&job, code == EX_DONE ? run_there(&job, host, command, yes) : code);
 }
 

@@ -22,7 +22,7 @@ static int hooks_ms(const struct ups *ups)
 	return ups->hook_ms > HOOKS_MS ? ups->hook_ms : HOOKS_MS;
 }
 
-int power_off_ms(const struct ups *ups)
+int power_off_max_ms(const struct ups *ups)
 {
 	return SYNC_MS + hooks_ms(ups) + KERNEL_MS;
 }

@@ -6,7 +6,7 @@
 #include "commands/hosts/ups.h"
 
 /* Returns the most milliseconds that power_off_now() takes with this UPS. */
-int power_off_ms(const struct ups *ups);
+int power_off_max_ms(const struct ups *ups);
 /*
  * Switches this host off, without waiting for its services: systemd waits for minutes if one hangs,
  * also with --force. Returns only if the kernel refuses, with a negative errno.

@@ -75,7 +75,7 @@ static bool is_idle(const struct job *job, const char *host)
 }
 
 /* False: Pacemaker does not answer. vmtwind may be away all the same. */
-static bool look(struct site *s)
+static bool refresh_site(struct site *s)
 {
 	struct job *job = &s->job;
 	struct vt_fail fail = {0};
@@ -100,8 +100,8 @@ static void hold_cluster(struct site *s)
 	s->held = pacemaker_standby_together(ARGV(job->self, s->other), CALL_MS, NULL) == 0;
 	while (s->held && !(is_idle(job, job->self) && is_idle(job, s->other)) &&
 	       vt_boottime_ns() < end_ns) {
-		poll(NULL, 0, JOB_LOOK_MS / 2);
-		look(s);
+		poll(NULL, 0, JOB_POLL_MS / 2);
+		refresh_site(s);
 	}
 }
 
@@ -109,10 +109,10 @@ static void hold_cluster(struct site *s)
  * time, so its own stop on this host may come only after that wait. */
 static void leave_first(struct site *s)
 {
-	static struct sv_look seen; /* large */
+	static struct sv_sample seen; /* large */
 	struct vt_kv reply;
 	if (!s->other || strcmp(s->job.self, s->other) < 0 || s->job.crm->maintenance ||
-	    !is_idle(&s->job, s->job.self) || sv_look_at_mirrors(&seen, "", NULL) < 0)
+	    !is_idle(&s->job, s->job.self) || sv_inspect_mirrors(&seen, "", NULL) < 0)
 		return;
 	for (const struct sv_unit *u = seen.list.unit; u < seen.list.unit + seen.list.count; u++)
 		if (u->host[0].state == VT_MIRROR_SECOND && u->host[1].uptodate == 1 &&
@@ -126,7 +126,7 @@ static void leave_first(struct site *s)
 static bool cluster_is_busy(struct site *s)
 {
 	const struct job *job = &s->job;
-	if (!look(s))
+	if (!refresh_site(s))
 		return s->late && s->held;
 	if (!s->held)
 		hold_cluster(s);
@@ -143,7 +143,7 @@ static bool cluster_is_busy(struct site *s)
 
 /* To the log of each unit; or of the one whose domain is about to be destroyed. Its held writes are
  * answered then, or libvirt would hang for all VMs. */
-static void tell_units(const char *domain, const char *text)
+static void log_and_fail_held_writes(const char *domain, const char *text)
 {
 	struct vt_kv reply;
 	char **names = NULL;
@@ -154,9 +154,9 @@ static void tell_units(const char *domain, const char *text)
 		    (domain && strcmp(domain, conf.domain) != 0))
 			continue;
 		const char *path = VT_UNIT_LOG(conf.name);
-		vt_story_add_new(path, text);
+		vt_unit_log_add_unless_repeated(path, text);
 		if (domain)
-			daemon_ask("fail-held", conf.name, NULL, 0, JOB_LOOK_MS, &reply, NULL);
+			daemon_ask("fail-held", conf.name, NULL, 0, JOB_POLL_MS, &reply, NULL);
 	}
 	if (count >= 0)
 		vt_unit_files_free(names, count);
@@ -186,9 +186,9 @@ static void ask(struct site *s, struct guest *g)
 	if (g->virsh > 0 && waitpid(g->virsh, NULL, WNOHANG) != 0)
 		g->virsh = 0;
 	if (late && !g->forced) {
-		job_say(&s->job, "%s has not shut down in time, and is ended by force", g->name);
-		tell_units(g->name,
-			   "the VM is stopped by force: the time of vmtwin shutdown is over");
+		job_print(&s->job, "%s has not shut down in time, and is ended by force", g->name);
+		log_and_fail_held_writes(g->name, "the VM is stopped by force: the time of vmtwin "
+						  "shutdown is over");
 		g->forced = true;
 		run_virsh(VIRSH("destroy", "--domain", g->name));
 	} else if (vt_boottime_ns() < g->ask_ns) {
@@ -210,7 +210,7 @@ static bool ask_guests(struct site *s)
 	bool listed[GUESTS_MAX] = {false}, any = false;
 	drill_end_all("the site is being shut down");
 	bool known = job_read(&s->job, CALL_MS, VIRSH("list", "--name")) == 0;
-	for (char *rest = s->job.said, *name; known && (name = strsep(&rest, "\n"));) {
+	for (char *rest = s->job.output, *name; known && (name = strsep(&rest, "\n"));) {
 		/* The copy of a trial start ends by itself, and must not be resumed. */
 		const struct guest *g =
 		    name[0] && !vt_running_is_copy(name) ? guest_of(s, name) : NULL;
@@ -220,8 +220,8 @@ static bool ask_guests(struct site *s)
 	for (struct guest *g = s->guest; g < s->guest + s->guests; g++) {
 		bool runs = known ? listed[g - s->guest] : g->runs;
 		if (runs != g->runs)
-			job_say(&s->job, "%s %s", g->name,
-				runs ? "is asked to shut down" : "is off");
+			job_print(&s->job, "%s %s", g->name,
+				  runs ? "is asked to shut down" : "is off");
 		g->runs = runs;
 		if (runs)
 			ask(s, g);
@@ -235,17 +235,17 @@ static bool ask_guests(struct site *s)
 /* Release 0.2.0 refuses this errand. It knows neither of a UPS nor of the note on guests. */
 static bool is_older(const char *host)
 {
-	char *said = NULL;
+	char *output = NULL;
 	struct vt_fail ignored;
-	int code = errand_ask(ERRAND(host, "room", "", NULL, "/", CALL_MS), &said, &ignored);
-	free(said);
+	int code = errand_ask(ERRAND(host, "room", "", NULL, "/", CALL_MS), &output, &ignored);
+	free(output);
 	return code > 0;
 }
 
 /* Pacemaker knows nothing of the guests that are no units, so each host says whether it has any. */
 static void note_guests(struct site *s, bool some)
 {
-	if (s->noted != some && pacemaker_note(GUESTS_NOTE, some, CALL_MS) == 0)
+	if (s->noted != some && pacemaker_set_note(GUESTS_NOTE, some, CALL_MS) == 0)
 		s->noted = some;
 }
 
@@ -255,20 +255,20 @@ static bool other_has_guests(const struct site *s)
 	return rc > 0 || rc == PACEMAKER_LATE;
 }
 
-static void tell_ups(struct site *s)
+static void request_ups_power_cut(struct site *s)
 {
 	struct vt_fail fail = {0};
 	if (s->ups.program && !s->stay_off && ups_set_flag(&s->ups, &fail) < 0)
-		job_say(&s->job,
-			"%s will not cut the power, because %s; if this host stays off, switch it "
-			"on by hand",
-			s->ups.program, fail.text);
+		job_print(&s->job,
+			  "%s will not cut the power, because %s; if this host stays off, switch "
+			  "it on by hand",
+			  s->ups.program, fail.text);
 }
 
 /* For the part that is vmtwind's child: systemd leaves those until the very end. */
 static int see_it_through(struct site *s)
 {
-	uint64_t force_ns = s->end_ns - (uint64_t)power_off_ms(&s->ups) * VT_NS_PER_MS;
+	uint64_t force_ns = s->end_ns - (uint64_t)power_off_max_ms(&s->ups) * VT_NS_PER_MS;
 	/* Debian's pcsd-ruby may ignore SIGTERM, which costs 90 s of the battery. */
 	if (vt_ms_until(force_ns) > PCSD_MS + CALL_MS) {
 		poll(NULL, 0, PCSD_MS);
@@ -282,20 +282,20 @@ static int see_it_through(struct site *s)
 static int power_off(struct site *s)
 {
 	struct job *job = &s->job;
-	tell_ups(s);
-	job_say(job, "powers off; when both hosts are on again, the VMs start by themselves");
+	request_ups_power_cut(s);
+	job_print(job, "powers off; when both hosts are on again, the VMs start by themselves");
 	int rc = job_try(job, CALL_MS,
 			 ARGV(VT_SYSTEMCTL, "poweroff", "--no-block", "--check-inhibitors=no"));
-	if (job_is_asked())
+	if (job_is_relayed())
 		return see_it_through(s);
 	if (rc == 0 || rc == -ECHILD)
 		return EX_DONE;
 	struct vt_fail why = {0};
-	vt_fail(&why, -EIO, "%.*s", (int)strcspn(job->said, "\n"), job->said);
+	vt_fail(&why, -EIO, "%.*s", (int)strcspn(job->output, "\n"), job->output);
 	/* Another part was faster. */
-	for (int i = 0; i < CALL_MS / JOB_LOOK_MS; i++, poll(NULL, 0, JOB_LOOK_MS))
+	for (int i = 0; i < CALL_MS / JOB_POLL_MS; i++, poll(NULL, 0, JOB_POLL_MS))
 		if (job_try(job, CALL_MS, ARGV(VT_SYSTEMCTL, "is-system-running")) == -ECHILD ||
-		    strstr(job->said, "stopping"))
+		    strstr(job->output, "stopping"))
 			return EX_DONE;
 	return vt_error(EX_FAILED,
 			"%s: systemd does not power off (%s); it is switched off by force in %d s",
@@ -305,11 +305,11 @@ static int power_off(struct site *s)
 static int do_part(struct site *s)
 {
 	vt_site_down_begin();
-	tell_units(NULL, "the site is shut down (vmtwin shutdown --site)");
+	log_and_fail_held_writes(NULL, "the site is shut down (vmtwin shutdown --site)");
 	note_guests(s, true);
 	/* A shared UPS must not cut off a host that does not say when its guests are off. */
 	bool outlasts = s->other && s->ups.program && !s->stay_off && is_older(s->other);
-	for (;; poll(NULL, 0, JOB_LOOK_MS)) {
+	for (;; poll(NULL, 0, JOB_POLL_MS)) {
 		bool busy = cluster_is_busy(s); /* first: else it would start the guests again */
 		bool guests = ask_guests(s);
 		note_guests(s, guests);
@@ -321,14 +321,14 @@ static int do_part(struct site *s)
 
 static bool start_part(struct site *s, const char *host, struct vt_fail *fail)
 {
-	char words[64], *said;
+	char words[64], *output;
 	bool stay_off = s->stay_off && !is_older(host); /* which would end for the option */
 	snprintf(words, sizeof words, "shutdown\n--site\n--within\n%dms%s", vt_ms_until(s->end_ns),
 		 stay_off ? "\n--stay-off" : "");
-	int code = errand_ask(ERRAND(host, "begin", "", NULL, words, CALL_MS), &said, fail);
+	int code = errand_ask(ERRAND(host, "begin", "", NULL, words, CALL_MS), &output, fail);
 	if (code > 0)
-		vt_fail(fail, -EIO, "on %s: %.*s", host, (int)strcspn(said, "\n"), said);
-	free(said);
+		vt_fail(fail, -EIO, "on %s: %.*s", host, (int)strcspn(output, "\n"), output);
+	free(output);
 	return code == 0;
 }
 
@@ -339,8 +339,8 @@ static int start_other_part(struct site *s)
 	if (!s->other || start_part(s, s->other, &fail))
 		return EX_DONE;
 	for (uint64_t end_ns = vt_boottime_in_ms(NOTICE_MS); s->other && vt_boottime_ns() < end_ns;
-	     look(s))
-		poll(NULL, 0, JOB_LOOK_MS);
+	     refresh_site(s))
+		poll(NULL, 0, JOB_POLL_MS);
 	if (s->other && !start_part(s, s->other, &fail))
 		return job_fail(&s->job, "%s", fail.text);
 	return EX_DONE;
@@ -366,14 +366,14 @@ static int shut_down(struct site *s, bool dry_run)
 	struct job *job = &s->job;
 	struct vt_unitconf conf;
 	ups_find(&s->ups);
-	if (job_is_asked())
+	if (job_is_relayed())
 		return do_part(s);
-	if (!job_any_unit(&conf))
+	if (!job_load_any_unit(&conf))
 		return job_fail(job, "it has no units; run this on a host that has some, or "
 				     "`systemctl poweroff`");
-	look(s);
-	bool loses = job_tell_loss(job, job->self, "");
-	loses |= s->other && job_tell_loss(job, s->other, "");
+	refresh_site(s);
+	bool loses = job_warn_of_data_loss(job, job->self, "");
+	loses |= s->other && job_warn_of_data_loss(job, s->other, "");
 	if (loses && s->may_refuse)
 		return job_fail(job, "save that data first, or add --force to give it up");
 	int code = !dry_run   ? start_other_part(s)
@@ -381,21 +381,21 @@ static int shut_down(struct site *s, bool dry_run)
 			      : EX_DONE;
 	if (code != EX_DONE)
 		return code;
-	job_say(job, "the guests get %d s, side by side; then %s",
-		(vt_ms_until(s->guests_end_ns) + 500) / 1000,
-		s->other ? "both hosts power off"
-			 : "this host powers off. The cluster does not reach the other one: if it "
-			   "is on, run this there too");
+	job_print(job, "the guests get %d s, side by side; then %s",
+		  (vt_ms_until(s->guests_end_ns) + 500) / 1000,
+		  s->other ? "both hosts power off"
+			   : "this host powers off. The cluster does not reach the other one: if "
+			     "it is on, run this there too");
 	if (s->ups.program && s->ups.flag[0] && !s->stay_off)
-		job_say(job,
-			"at the end %s has the UPS cut the power, which returns with the mains",
-			s->ups.program);
+		job_print(job,
+			  "at the end %s has the UPS cut the power, which returns with the mains",
+			  s->ups.program);
 	if (dry_run) {
 		puts("nothing was changed (--dry-run)");
 		return EX_DONE;
 	}
 	start_own_part(s);
-	job_if_interrupted("the shutdown goes on");
+	job_set_interrupt_message("the shutdown goes on");
 	return do_part(s);
 }
 
@@ -408,7 +408,7 @@ int shutdown_command(const struct vt_call *call)
 	if (!vt_given(call, "site"))
 		return vt_error(EX_BAD_USAGE, "%s", call->cmd->miscount);
 	if (!vt_duration_parse(within, 1000, &ms) || ms > WITHIN_MAX_MS ||
-	    (ms < WITHIN_MIN_MS && !job_is_asked()))
+	    (ms < WITHIN_MIN_MS && !job_is_relayed()))
 		return vt_error(EX_BAD_USAGE,
 				"--within %s: must be a time from 1min to 24h, such as 90s or 5min",
 				within);
@@ -419,7 +419,7 @@ int shutdown_command(const struct vt_call *call)
 	s.stay_off = vt_given(call, "stay-off");
 	s.may_refuse = isatty(STDIN_FILENO) && !vt_given(call, "force");
 	s.job = (struct job){.cmd = call->cmd, .subject = "this host"};
-	int code = job_begin_anyhow(&s.job);
+	int code = job_begin_without_cluster(&s.job);
 	if (s.job.self[0])
 		s.job.subject = s.job.self;
 	return job_end(&s.job, code == EX_DONE ? shut_down(&s, dry_run) : code);

@@ -26,7 +26,7 @@ struct standby {
 	struct mover *ahead;
 	unsigned movers;
 	/* For each unit: its VM must run in the end; Pacemaker has to know of --restart. */
-	bool awaited[VT_UNITS_MAX], wish[VT_UNITS_MAX];
+	bool awaited[VT_UNITS_MAX], needs_restart_request[VT_UNITS_MAX];
 	const char *shown_on[VT_UNITS_MAX]; /* where its mover has reported it */
 	long live_s, shutdown_s; /* that the live moves take together, and may take in a reboot */
 };
@@ -34,7 +34,8 @@ struct standby {
 static int set_standby(struct job *job, const char *lifetime, bool on)
 {
 	struct vt_fail fail = {0};
-	return job_ordered(job, pacemaker_standby(job->subject, lifetime, on, &fail), &fail);
+	return job_finish_cluster_change(job, pacemaker_standby(job->subject, lifetime, on, &fail),
+					 &fail);
 }
 
 /* ---- standby --------------------------------------------------------------------------------- */
@@ -53,18 +54,19 @@ static struct mover *mover_to(struct standby *s, const char *to)
 	return m;
 }
 
-static void tell_live_move(struct standby *s, const struct sv_unit *unit, const char *to,
-			   bool by_cluster)
+static void print_live_move(struct standby *s, const struct sv_unit *unit, const char *to,
+			    bool by_cluster)
 {
 	char text[VT_DURATION_TEXT];
 	const struct vt_move_time *t = sv_move_time(unit);
 	long takes_s = vt_move_time_s(t);
-	job_say(&s->job, "%s moves to %s, live%s%s", unit->name, to, takes_s ? ", in about " : "",
-		takes_s ? vt_duration_text(takes_s, text) : "");
+	job_print(&s->job, "%s moves to %s, live%s%s", unit->name, to, takes_s ? ", in about " : "",
+		  takes_s ? vt_duration_text(takes_s, text) : "");
 	if (by_cluster && takes_s > t->cluster_s)
-		job_say(&s->job,
-			"that is too long for Pacemaker, which moves it: " SV_TOO_LONG_FOR_CLUSTER,
-			vt_duration_text(t->cluster_s, text));
+		job_print(&s->job,
+			  "that is too long for Pacemaker, which moves "
+			  "it: " SV_TOO_LONG_FOR_CLUSTER,
+			  vt_duration_text(t->cluster_s, text));
 	s->live_s += takes_s;
 	s->shutdown_s = takes_s ? t->shutdown_s : s->shutdown_s;
 }
@@ -79,21 +81,20 @@ static int choose_way(struct standby *s, struct mover *m, int i, const struct vt
 				conf->name);
 	bool can = unit && sv_live(unit, obstacle) != SV_LIVE_NO;
 	bool by_cluster = !can || mover_would_return(m, conf->name);
-	const struct job_trip trip = {.to = m->to,
-				      .alone = true,
-				      .restart = m->restart,
-				      .any_state = by_cluster};
-	if (unit && !job_may_go(unit, job->crm, &trip, why))
+	const struct job_route route = {.to = m->to,
+					.alone = true,
+					.restart = m->restart,
+					.any_state = by_cluster};
+	if (unit && !job_may_move(unit, job->crm, &route, why))
 		return job_fail(job, "%s cannot leave: %s", conf->name, why);
 	if (m->live && !can)
 		return job_fail(job, "%s cannot move live: %s", conf->name, obstacle);
 	if (m->live && by_cluster)
-		return job_fail(
-		    job,
-		    "%s prefers this host, so only Pacemaker can move it, and that shuts it "
-		    "down if the live move fails; leave out --live, or run `vmtwin set %s "
-		    "prefer=none`",
-		    conf->name, conf->name);
+		return job_fail(job,
+				"%s prefers this host, so only Pacemaker can move it, and that "
+				"shuts it down if the live move fails; leave out --live, or run "
+				"`vmtwin set %s prefer=none`",
+				conf->name, conf->name);
 	if (by_cluster && job_may_stop(job, &(struct job_stop){conf->name, !conf->drbd, .to = m->to,
 							       .judged = true}) != EX_DONE)
 		return EX_FAILED;
@@ -101,12 +102,12 @@ static int choose_way(struct standby *s, struct mover *m, int i, const struct vt
 		mover_add(m, unit);
 	s->shown_on[i] = by_cluster ? NULL : m->to;
 	s->awaited[i] = unit != NULL;
-	s->wish[i] = can && by_cluster && m->restart;
+	s->needs_restart_request[i] = can && by_cluster && m->restart;
 	if (can && !m->restart)
-		tell_live_move(s, unit, m->to, by_cluster);
+		print_live_move(s, unit, m->to, by_cluster);
 	else
-		job_say(job, "%s moves to %s, by a shutdown and a start%s%s", conf->name, m->to,
-			can ? "" : ": ", obstacle);
+		job_print(job, "%s moves to %s, by a shutdown and a start%s%s", conf->name, m->to,
+			  can ? "" : ": ", obstacle);
 	return EX_DONE;
 }
 
@@ -126,11 +127,12 @@ static int plan_unit(struct standby *s, int i, bool begun)
 				"host would be fenced; wait for the disk, or switch the host off",
 				conf.name);
 	if (unit && unit->vm.stray && strcmp(unit->vm.host, job->subject) == 0)
-		return job_fail(
-		    job,
-		    "%s was started past the cluster, so it would be shut down and stay "
-		    "off. To have it moved, first run `%s`; to shut it down, run `vmtwin stop %s`",
-		    conf.name, unit->vm.command[0] ? unit->vm.command : "vmtwin status", conf.name);
+		return job_fail(job,
+				"%s was started past the cluster, so it would be shut down and "
+				"stay off. To have it moved, first run `%s`; to shut it down, run "
+				"`vmtwin stop %s`",
+				conf.name, unit->vm.command[0] ? unit->vm.command : "vmtwin status",
+				conf.name);
 	if (!vm || vm->disabled)
 		return EX_DONE;
 	s->awaited[i] = begun && !conf.drbd;
@@ -155,7 +157,7 @@ static int plan_unit(struct standby *s, int i, bool begun)
 static void await_arrival(struct job *job, const char *unit, const struct pacemaker_resource *vm)
 {
 	struct job_waiting w = {.unit = unit,
-				.aim = {.goal = JOB_THERE, .host = job->subject},
+				.aim = {.goal = JOB_VM_ON_HOST, .host = job->subject},
 				.quiet = true};
 	if (vm && vm->node[0] && strcmp(vm->node, job->subject) != 0)
 		job_await(job, &w);
@@ -166,13 +168,13 @@ static int plan(struct standby *s)
 {
 	struct job *job = &s->job;
 	struct vt_fail fail = {0};
-	struct sv_glance glance;
+	struct sv_overview overview;
 	const char *last = NULL;
 	if (!s->dry_run && job_claim(job, "") != EX_DONE)
 		return EX_FAILED;
 	bool begun = job_node(job, job->subject)->standby;
 	for (int i = 0; i < s->count && !begun; i++) {
-		const struct sv_unit *unit = job_glance(&glance, s->units[i]);
+		const struct sv_unit *unit = job_overview(&overview, s->units[i]);
 		if (unit && sv_moves(unit))
 			return job_fail(job,
 					"%s is moving; wait for that. If a vmtwin command has "
@@ -207,7 +209,7 @@ static int move_ahead(struct standby *s)
 					"%s is not in standby, because a VM has not moved",
 					job->subject);
 		/* pcs and older releases know nothing of the claim. */
-		if (m->count > 0 && job_look(job) && !job_is_in_service(job->crm, m->to))
+		if (m->count > 0 && job_refresh(job) && !job_is_in_service(job->crm, m->to))
 			return job_fail(job,
 					"it is not in standby, because %s is out of service now",
 					m->to);
@@ -215,7 +217,7 @@ static int move_ahead(struct standby *s)
 	if (job_live_is_interrupted())
 		return vt_error(EX_FAILED, "%s is not in standby: it was cancelled", job->subject);
 	for (int i = 0; i < s->count; i++)
-		if (s->wish[i] &&
+		if (s->needs_restart_request[i] &&
 		    job_live_step(job, "restart", s->units[i], job->subject) != EX_DONE)
 			return EX_FAILED;
 	return EX_DONE;
@@ -224,9 +226,9 @@ static int move_ahead(struct standby *s)
 static int wait_until_empty(struct standby *s)
 {
 	struct job *job = &s->job;
-	struct job_waiting w = {.unit = "", .aim = {.goal = JOB_EMPTY, .host = job->subject}};
+	struct job_waiting w = {.unit = "", .aim = {.goal = JOB_HOST_EMPTY, .host = job->subject}};
 	if (!job_await(job, &w)) {
-		const char *left = job_still_on(job->crm, job->subject);
+		const char *left = job_active_resource_on(job->crm, job->subject);
 		return job_fail(job, "%s was not seen to stop there: %s",
 				left ? left : "a resource", w.fail.text);
 	}
@@ -256,13 +258,13 @@ static int enter(struct standby *s)
 	if (job_need_online(job, job->subject) != EX_DONE || plan(s) != EX_DONE)
 		return EX_FAILED;
 	if (unprotected(job, names))
-		job_say(job, "these VMs are not protected, and stay on %s: %s", job->subject,
-			names);
+		job_print(job, "these VMs are not protected, and stay on %s: %s", job->subject,
+			  names);
 	if (s->dry_run && s->live_s > s->shutdown_s)
-		job_say(job,
-			"its VMs need about %s, too long for a reboot: " SV_TOO_LONG_FOR_SHUTDOWN,
-			vt_duration_text(s->live_s, (char[VT_DURATION_TEXT]){""}),
-			vt_duration_text(s->shutdown_s, (char[VT_DURATION_TEXT]){""}));
+		job_print(job,
+			  "its VMs need about %s, too long for a reboot: " SV_TOO_LONG_FOR_SHUTDOWN,
+			  vt_duration_text(s->live_s, (char[VT_DURATION_TEXT]){""}),
+			  vt_duration_text(s->shutdown_s, (char[VT_DURATION_TEXT]){""}));
 	if (s->dry_run) {
 		puts("nothing was changed (--dry-run)");
 		return EX_DONE;
@@ -271,27 +273,25 @@ static int enter(struct standby *s)
 		return EX_FAILED;
 	int code = wait_until_empty(s);
 	if (code == EX_DONE && unprotected(job, names))
-		job_say(job,
-			"is in standby, but VMs that are not protected still run there: %s. Shut "
-			"them down before you reboot it or switch it off. The other VMs have one "
-			"copy until you run `vmtwin unstandby %s`",
-			names, job->subject);
+		job_print(job,
+			  "is in standby, but VMs that are not protected still run there: %s. Shut "
+			  "them down before you reboot it or switch it off. The other VMs have one "
+			  "copy until you run `vmtwin unstandby %s`",
+			  names, job->subject);
 	else if (code == EX_DONE && vt_host_is_too_old(strcmp(job->subject, job->self) == 0))
-		job_say(job,
-			"is in standby. Upgrade it as " VT_UPGRADE_GUIDE
-			" says before you reboot it, "
-			"because its Pacemaker is too old to rejoin. The VMs have one copy until "
-			"you "
-			"run `vmtwin unstandby %s`",
-			job->subject);
+		job_print(job,
+			  "is in standby. Upgrade it as " VT_UPGRADE_GUIDE
+			  " says before you reboot it, because its Pacemaker is too old to rejoin. "
+			  "The VMs have one copy until you run `vmtwin unstandby %s`",
+			  job->subject);
 	else if (code == EX_DONE)
-		job_say(job,
-			"is in standby, and may be rebooted or switched off. The VMs have one copy "
-			"until you run `vmtwin unstandby %s`",
-			job->subject);
+		job_print(job,
+			  "is in standby, and may be rebooted or switched off. The VMs have one "
+			  "copy until you run `vmtwin unstandby %s`",
+			  job->subject);
 	else
-		job_say(job, "is in standby; to take that back, run `vmtwin unstandby %s`",
-			job->subject);
+		job_print(job, "is in standby; to take that back, run `vmtwin unstandby %s`",
+			  job->subject);
 	return code;
 }
 
@@ -327,14 +327,14 @@ static int end_standby(struct standby *s)
 static bool stays_alone(struct standby *s)
 {
 	struct vt_unitconf conf;
-	if (!job_any_unit(&conf))
+	if (!job_load_any_unit(&conf))
 		return false;
 	const struct pacemaker_node *other =
 	    job_node(&s->job, vt_unitconf_peer(&conf, s->job.subject));
 	if (!other || (other->online && (!other->standby || s->hosts[1])))
 		return false;
-	job_say(&s->job, "is in service, but %s is %s `vmtwin unstandby %s`", other->name,
-		other->online ? "in standby; run" : "off; switch it on, and run", other->name);
+	job_print(&s->job, "is in service, but %s is %s `vmtwin unstandby %s`", other->name,
+		  other->online ? "in standby; run" : "off; switch it on, and run", other->name);
 	return true;
 }
 
@@ -391,7 +391,7 @@ static bool returns_from_update(const struct job *job, const char *host)
 static bool judges_readiness(const struct job *job, const char *host, const char *name)
 {
 	const struct sv_unit *unit = sv_find(&job->site->list, name);
-	return unit && unit->host[strcmp(host, job->self) != 0].ready.state != VT_READY_UNTOLD;
+	return unit && unit->host[strcmp(host, job->self) != 0].ready.state != VT_READY_UNREPORTED;
 }
 
 /* A release without trial starts refuses the errand, which is no fault. */
@@ -408,14 +408,14 @@ static int try_unit(struct job *job, const char *unit, struct errand_group *grou
 		code = job_try_errand(job, &trial);
 	if (code < 0)
 		return EX_FAILED;
-	if (code == EX_DONE || strstr(job->said, ERRAND_NOT_KNOWN))
+	if (code == EX_DONE || strstr(job->output, ERRAND_NOT_KNOWN))
 		return EX_DONE;
-	job->said[strcspn(job->said, "\n")] = '\0';
+	job->output[strcspn(job->output, "\n")] = '\0';
 	return vt_error(EX_FAILED,
 			"%s is in service, but its trial start of %s %s: %s. Do not take the other "
 			"host out of service. Correct that, and run `%s` on %s",
 			host, unit, code == TRIAL_EXIT_FAILED ? "has failed" : "has no result",
-			job->said, VT_SHELL("vmtwin", "check"), host);
+			job->output, VT_SHELL("vmtwin", "check"), host);
 }
 
 /* A host is green while its trial starts are pending, and the other host's standby often follows at
@@ -433,7 +433,7 @@ static int await_trials(struct standby *s, const char *host)
 		if (!comes_back(job, s->units[i]) || !judges_readiness(job, host, s->units[i]))
 			continue;
 		if (vt_boottime_ns() >= announce_ns) {
-			job_say(job, "is making a trial start of each VM");
+			job_print(job, "is making a trial start of each VM");
 			announce_ns = UINT64_MAX;
 		}
 		code = try_unit(job, s->units[i], &group);
@@ -467,11 +467,11 @@ static int leave(struct standby *s)
 					"up, run `vmtwin update --cancel`",
 					*host);
 		if (still_installs(job, *host))
-			return job_fail(
-			    job,
-			    "%s is still installing the packages of a cancelled update; wait "
-			    "until `systemctl status vmtwin-update` there shows its end",
-			    *host);
+			return job_fail(job,
+					"%s is still installing the packages of a cancelled "
+					"update; wait until `systemctl status vmtwin-update` there "
+					"shows its end",
+					*host);
 	}
 	int code = may_return(s) == EX_DONE ? end_standby(s) : EX_FAILED;
 	for (const char *const *host = s->hosts; *host && code == EX_DONE; host++)
@@ -489,7 +489,7 @@ static int leave(struct standby *s)
 	for (const char *const *host = s->hosts; *host && code == EX_DONE; host++)
 		code = await_trials(s, *host);
 	if (code == EX_DONE)
-		job_say(job, "is in service, and all units are green");
+		job_print(job, "is in service, and all units are green");
 	return code;
 }
 

@@ -42,16 +42,16 @@ void draft_end(const struct draft *draft)
 		dir_remove_tree(draft->dir, &ignored);
 }
 
-static FILE *open_said(struct job *job)
+static FILE *open_output_stream(struct job *job)
 {
-	job->said[0] = '\0';
-	return fmemopen(job->said, JOB_SAID_MAX - 1, "w");
+	job->output[0] = '\0';
+	return fmemopen(job->output, JOB_OUTPUT_MAX - 1, "w");
 }
 
 static int refuse(struct job *job, const struct vt_fail *fail)
 {
-	vt_plain(job->said);
-	fputs(job->said, stderr);
+	vt_replace_control_chars(job->output);
+	fputs(job->output, stderr);
 	return job_fail(job, "%s", fail->text);
 }
 
@@ -64,7 +64,7 @@ static int apply_units(struct job *job, struct draft *draft, const char *const u
 				 .units = units,
 				 .stays_off = stays_off,
 				 .dry_run = draft != NULL};
-	apply.out = apply.errors = open_said(job);
+	apply.out = apply.errors = open_output_stream(job);
 	if (!apply.out)
 		return job_fail(job, "out of memory");
 	bool done = cf_apply(&apply, &fail) == CF_EXIT_OK;
@@ -93,7 +93,7 @@ int job_remove(struct job *job, bool dry_run)
 {
 	struct vt_fail fail = {0};
 	struct cf_remove removal = {.unit = job->subject, .dry_run = dry_run};
-	removal.out = removal.errors = open_said(job);
+	removal.out = removal.errors = open_output_stream(job);
 	if (!removal.out)
 		return job_fail(job, "out of memory");
 	bool done = cf_remove(&removal, &fail) == CF_EXIT_OK;

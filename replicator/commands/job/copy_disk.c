@@ -15,7 +15,7 @@
 #include "vm/domain/definition.h"
 #include "vm/unit/dirs.h"
 
-#define LOOK_MS 500
+#define POLL_MS 500
 #define STUCK_MINUTES 30	 /* in which what is left to copy has not become less */
 #define QEMU_FILLS_HOLES 9001000 /* 9.1 */
 #define CONVERT_MS (24 * 3600 * 1000)
@@ -29,9 +29,9 @@ struct seen {
 	bool discards;
 };
 
-static struct seen look(const struct copy_disk *c)
+static struct seen query_disk(const struct copy_disk *c)
 {
-	DEF_AUTO struct def_vm def = def_ask(c->dom, 0);
+	DEF_AUTO struct def_vm def = def_query(c->dom, 0);
 	const struct def_disk *disk = def_disk(&def, c->target);
 	if (!disk)
 		return (struct seen){.known = false};
@@ -51,7 +51,7 @@ static bool measure(struct job *job, const struct copy_disk *c, uint64_t *bytes)
 	       job_try(job, JOB_CALL_MS,
 		       ARGV(QEMU_IMG, "measure", "-U", "-f", c->source_format, "-O", "qcow2",
 			    c->source)) == 0 &&
-	       sscanf(job->said, "required size: %" SCNu64, bytes) == 1;
+	       sscanf(job->output, "required size: %" SCNu64, bytes) == 1;
 }
 
 /* Newer QEMUs leave holes in a raw copy only if the disk may discard. */
@@ -59,7 +59,7 @@ static bool fills_holes(const struct copy_disk *c)
 {
 	unsigned long version = 0;
 	virConnectGetVersion(virDomainGetConnect(c->dom), &version);
-	return version >= QEMU_FILLS_HOLES && !look(c).discards;
+	return version >= QEMU_FILLS_HOLES && !query_disk(c).discards;
 }
 
 uint64_t copy_disk_bytes(struct job *job, const struct copy_disk *copy, bool live)
@@ -111,13 +111,14 @@ int copy_disk_await(struct job *job, const struct copy_disk *c, struct vt_fail *
 {
 	struct job_bar bar = {.shown = false};
 	virDomainBlockJobInfo info;
-	uint64_t least = UINT64_MAX, end_ns = vt_boottime_in_ms(STUCK_MINUTES * 60000L);
+	uint64_t min_remaining_bytes = UINT64_MAX,
+		 end_ns = vt_boottime_in_ms(STUCK_MINUTES * 60000L);
 	int rc;
 	while ((rc = virDomainGetBlockJobInfo(c->dom, c->target, &info, 0)) == 1 &&
-	       !look(c).ready && !is_nearly_full(c->to) && vt_boottime_ns() < end_ns) {
+	       !query_disk(c).ready && !is_nearly_full(c->to) && vt_boottime_ns() < end_ns) {
 		/* libvirt says 0 of 1 until QEMU knows the size. */
-		if (info.cur > 0 && info.end - info.cur < least) {
-			least = info.end - info.cur;
+		if (info.cur > 0 && info.end - info.cur < min_remaining_bytes) {
+			min_remaining_bytes = info.end - info.cur;
 			end_ns = vt_boottime_in_ms(STUCK_MINUTES * 60000L);
 		}
 		const struct vt_progress now = {.percent = info.end
@@ -127,12 +128,12 @@ int copy_disk_await(struct job *job, const struct copy_disk *c, struct vt_fail *
 						.total_bytes = info.end,
 						.done_bytes = info.cur};
 		job_bar_show(&bar, job->subject, &now);
-		poll(NULL, 0, LOOK_MS);
+		poll(NULL, 0, POLL_MS);
 	}
 	job_bar_end(&bar);
 	if (rc < 0)
 		return libvirt_fails(why, "report on the copy");
-	if (rc == 1 && look(c).ready)
+	if (rc == 1 && query_disk(c).ready)
 		return 0;
 	if (is_nearly_full(c->to))
 		return vt_fail(why, -ENOSPC,
@@ -142,13 +143,11 @@ int copy_disk_await(struct job *job, const struct copy_disk *c, struct vt_fail *
 	if (rc == 1)
 		return vt_fail(why, -ETIMEDOUT,
 			       "the copy of disk %s has gained nothing on the guest's writes for "
-			       "%d "
-			       "minutes; try again when the guest is quiet",
+			       "%d minutes; try again when the guest is quiet",
 			       c->target, STUCK_MINUTES);
 	return vt_fail(why, -EIO,
 		       "the copy of disk %s has ended early. It was cancelled, or a disk has "
-		       "failed "
-		       "or is full; see /var/log/libvirt/qemu/%s.log on %s",
+		       "failed or is full; see /var/log/libvirt/qemu/%s.log on %s",
 		       c->target, virDomainGetName(c->dom), job->self);
 }
 
@@ -156,9 +155,9 @@ int copy_disk_await(struct job *job, const struct copy_disk *c, struct vt_fail *
  * ended no longer tells whether a switch that was asked for has happened. */
 static bool take_back(const struct copy_disk *c, bool may_have_switched)
 {
-	if (look(c).copying)
+	if (query_disk(c).copying)
 		virDomainBlockJobAbort(c->dom, c->target, 0);
-	const struct seen seen = look(c);
+	const struct seen seen = query_disk(c);
 	return seen.known && !seen.copying && !seen.switched &&
 	       (!may_have_switched || virDomainIsActive(c->dom) == 1) &&
 	       (unlink(c->to) == 0 || errno == ENOENT);
@@ -192,7 +191,7 @@ int copy_disk_live(struct job *job, const struct copy_disk *copy)
 	/* libvirt removes the file itself, and a block job that refuses this one is another's. */
 	if (!copy->begun && begin(copy, &why) < 0)
 		return job_fail(job, "%s", why.text);
-	job_say(job, "copying disk %s to %s, while the VM runs", copy->target, copy->to);
+	job_print(job, "copying disk %s to %s, while the VM runs", copy->target, copy->to);
 	if (copy_disk_await(job, copy, &why) < 0 ||
 	    (copy->before_switch && copy->before_switch(copy, &why) < 0))
 		return give_up(job, copy, false, &why);
@@ -214,7 +213,7 @@ int copy_disk_idle(struct job *job, const struct copy_disk *copy)
 	dir_parent(dir, copy->to);
 	/* The next run writes over what a killed one has left. */
 	snprintf(temp, sizeof temp, "%s/.import-%.63s", dir, copy->target);
-	job_say(job, "copying disk %s to %s", copy->target, copy->to);
+	job_print(job, "copying disk %s to %s", copy->target, copy->to);
 	mode_t mask = umask(0077);
 	int code = job_run(job, CONVERT_MS,
 			   ARGV(QEMU_IMG, "convert", "-t", "none", "-f", copy->source_format, "-O",

@@ -28,9 +28,10 @@ bool job_role_is_on(const struct sv_unit *unit, const char *host)
 	return sv_is_primary(&unit->host[there]) && !sv_is_primary(&unit->host[!there]);
 }
 
-bool job_has_company(const struct pacemaker_state *crm, const char *vm, const char *clone)
+bool job_is_colocated(const struct pacemaker_state *crm, const char *vm, const char *clone)
 {
-	for (const struct pacemaker_tie *t = crm->tie; t < crm->tie + crm->ties; t++)
+	for (const struct pacemaker_dependency *t = crm->dependency;
+	     t < crm->dependency + crm->dependencies; t++)
 		if (t->together && (is(t->rsc, vm) || is(t->rsc, clone)) !=
 				       (is(t->needs, vm) || is(t->needs, clone)))
 			return true;
@@ -43,7 +44,7 @@ bool job_is_in_service(const struct pacemaker_state *crm, const char *host)
 	return node && node->online && !node->unclean && !node->standby && !node->maintenance;
 }
 
-const char *job_still_on(const struct pacemaker_state *crm, const char *host)
+const char *job_active_resource_on(const struct pacemaker_state *crm, const char *host)
 {
 	for (unsigned i = 0; i < crm->resources; i++)
 		if (is(crm->resource[i].node, host))
@@ -108,27 +109,29 @@ static bool is_ready(const struct sv_host *from, const struct sv_host *to, bool 
 	return false;
 }
 
-bool job_may_go(const struct sv_unit *unit, const struct pacemaker_state *crm,
-		const struct job_trip *trip, char why[VT_ADVICE_MAX])
+bool job_may_move(const struct sv_unit *unit, const struct pacemaker_state *crm,
+		  const struct job_route *route, char why[VT_ADVICE_MAX])
 {
 	const struct sv_vm *vm = &unit->vm;
-	int to = side(unit, trip->to);
-	bool fit = trip->restart ? sv_vm_is_up(unit) : vm->state == VT_VM_RUNNING && !vm->untold;
-	if (vm->stray || (!fit && !trip->any_state)) {
+	int to = side(unit, route->to);
+	bool fit = route->restart ? sv_vm_is_up(unit)
+				  : vm->state == VT_VM_RUNNING && !vm->cause_unreported;
+	if (vm->stray || (!fit && !route->any_state)) {
 		const struct vt_advice advice =
 		    {.text = vm->text[0] ? vm->text : "the VM is being started or stopped",
-		     .command = vm->untold ? VT_SHELL("vmtwin", "move", unit->name, "--restart")
-					   : vm->command,
+		     .command = vm->cause_unreported
+				    ? VT_SHELL("vmtwin", "move", unit->name, "--restart")
+				    : vm->command,
 		     .host = vm->conditions ? vm->condition->host : NULL};
 		vt_advice_line(why, VT_ADVICE_MAX, &advice);
 		return false;
 	}
 	if (!is_managed(unit, crm, why))
 		return false;
-	if (job_role_is_on(unit, trip->to)) /* Pacemaker only has to follow an earlier move */
+	if (job_role_is_on(unit, route->to)) /* Pacemaker only has to follow an earlier move */
 		return true;
 	return has_copy(unit, crm, &unit->host[to], why) &&
-	       is_ready(&unit->host[!to], &unit->host[to], trip->alone, why);
+	       is_ready(&unit->host[!to], &unit->host[to], route->alone, why);
 }
 
 /* ---- is the goal reached --------------------------------------------------------------------- */
@@ -172,16 +175,16 @@ static bool is_reached(enum job_goal goal, const struct sv_unit *unit)
 	       sv_colour_shown(unit, 1) == VT_GREEN;
 }
 
-enum job_outcome job_judge(struct job_aim *aim, const struct sv_unit *unit,
-			   const struct pacemaker_state *crm)
+enum job_outcome job_evaluate_goal(struct job_aim *aim, const struct sv_unit *unit,
+				   const struct pacemaker_state *crm)
 {
-	if (aim->goal == JOB_EMPTY)
-		return job_still_on(crm, aim->host) ? JOB_PENDING : JOB_REACHED;
+	if (aim->goal == JOB_HOST_EMPTY)
+		return job_active_resource_on(crm, aim->host) ? JOB_PENDING : JOB_REACHED;
 	if (!unit)
 		return JOB_PENDING;
-	if (aim->goal != JOB_THERE && is_reached(aim->goal, unit))
+	if (aim->goal != JOB_VM_ON_HOST && is_reached(aim->goal, unit))
 		return JOB_REACHED;
 	if (unit->vm.wait == SV_WAIT_FAILED)
 		return JOB_MISSED;
-	return aim->goal == JOB_THERE ? judge_move(aim, unit, crm) : JOB_PENDING;
+	return aim->goal == JOB_VM_ON_HOST ? judge_move(aim, unit, crm) : JOB_PENDING;
 }

@@ -11,7 +11,7 @@
 #include "monitoring/status/site.h"
 
 /* A planned move of a VM. */
-struct job_trip {
+struct job_route {
 	const char *to; /* the destination, one of the unit's hosts */
 	bool alone;	/* the other host may be switched off afterwards */
 	bool restart;	/* the VM is to be shut down anyway, so it may be paused */
@@ -22,8 +22,8 @@ struct job_trip {
  * Returns true if the unit's VM may move to trip->to, or false with the reason in `why`.
  * Pacemaker's constraints are not checked here, but afterwards by one forecast for the whole job.
  */
-bool job_may_go(const struct sv_unit *unit, const struct pacemaker_state *crm,
-		const struct job_trip *trip, char why[VT_ADVICE_MAX]);
+bool job_may_move(const struct sv_unit *unit, const struct pacemaker_state *crm,
+		  const struct job_route *route, char why[VT_ADVICE_MAX]);
 /*
  * Returns true if the unit's mirror is primary on `host` and not on the other host, regardless of
  * Pacemaker's view.
@@ -31,26 +31,27 @@ bool job_may_go(const struct sv_unit *unit, const struct pacemaker_state *crm,
 bool job_role_is_on(const struct sv_unit *unit, const char *host);
 /*
  * Returns true if the resource `vm`, or its mirror's `clone`, is colocated with some other
- * resource. The ties of crm must have been read (pacemaker_parse_ties()).
+ * resource. The ties of crm must have been read (pacemaker_parse_dependencies()).
  */
-bool job_has_company(const struct pacemaker_state *crm, const char *vm, const char *clone);
+bool job_is_colocated(const struct pacemaker_state *crm, const char *vm, const char *clone);
 /* Returns true if the host is online, and is not unclean, in standby or in maintenance. */
 bool job_is_in_service(const struct pacemaker_state *crm, const char *host);
 /* Returns the id of a resource that is active on `host`, or NULL if there is none. */
-const char *job_still_on(const struct pacemaker_state *crm, const char *host);
+const char *job_active_resource_on(const struct pacemaker_state *crm, const char *host);
 
 enum job_goal {
 	JOB_RUNS,
 	JOB_OFF,
-	JOB_GREEN, /* on both hosts */
-	JOB_THERE, /* Pacemaker has the VM and its promoted mirror on the host */
-	JOB_EMPTY, /* the host has no resources; this goal needs no unit */
+	JOB_GREEN,	/* on both hosts */
+	JOB_VM_ON_HOST, /* Pacemaker has the VM and its promoted mirror on the host */
+	JOB_HOST_EMPTY, /* the host has no resources; this goal needs no unit */
 };
 
 struct job_aim {
 	enum job_goal goal;
 	const char *host;
-	bool left; /* set by job_judge() once the VM has stopped, or its role is on `host` */
+	bool
+	    left; /* set by job_evaluate_goal() once the VM has stopped, or its role is on `host` */
 };
 
 enum job_outcome { JOB_PENDING, JOB_REACHED, JOB_MISSED };
@@ -59,7 +60,7 @@ enum job_outcome { JOB_PENDING, JOB_REACHED, JOB_MISSED };
  * Compares the current state with the aim, and may set aim->left. Returns JOB_REACHED, JOB_MISSED
  * if the goal has failed, or else JOB_PENDING. `unit` is NULL if vmtwind does not know the unit.
  */
-enum job_outcome job_judge(struct job_aim *aim, const struct sv_unit *unit,
-			   const struct pacemaker_state *crm);
+enum job_outcome job_evaluate_goal(struct job_aim *aim, const struct sv_unit *unit,
+				   const struct pacemaker_state *crm);
 
 #endif

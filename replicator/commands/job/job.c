@@ -21,7 +21,7 @@
 
 #define ANSWER_MS 5000
 #define LINE_MAX_BYTES 8192
-#define STARTING_LOOKS 60
+#define STARTING_POLLS 60
 
 int job_fail(const struct job *job, const char *fmt, ...)
 {
@@ -31,12 +31,12 @@ int job_fail(const struct job *job, const char *fmt, ...)
 	vt_vmessage(why, sizeof why, fmt, ap);
 	va_end(ap);
 	return vt_command_error(job->cmd, EX_FAILED, "%s: %s%s", job->subject, why,
-				job->changed ? ". When that is corrected, the same command "
-					       "finishes the job"
-					     : "; nothing was changed");
+				job->changed
+				    ? ". When that is corrected, the same command finishes the job"
+				    : "; nothing was changed");
 }
 
-int job_ordered(struct job *job, int rc, const struct vt_fail *fail)
+int job_finish_cluster_change(struct job *job, int rc, const struct vt_fail *fail)
 {
 	job->changed |= rc == 0 || rc == PACEMAKER_LATE;
 	return rc == 0 ? EX_DONE : job_fail(job, "%s", fail->text);
@@ -45,10 +45,10 @@ int job_ordered(struct job *job, int rc, const struct vt_fail *fail)
 void job_begin_change(struct job *job)
 {
 	job->changed = true;
-	job_if_interrupted(JOB_HALF_DONE);
+	job_set_interrupt_message(JOB_HALF_DONE);
 }
 
-void job_say(const struct job *job, const char *fmt, ...)
+void job_print(const struct job *job, const char *fmt, ...)
 {
 	char line[LINE_MAX_BYTES];
 	va_list ap;
@@ -72,7 +72,7 @@ static void on_interrupt(int signal_number)
 	raise(signal_number);
 }
 
-void job_if_interrupted(const char *text)
+void job_set_interrupt_message(const char *text)
 {
 	if_interrupted = text;
 	signal(SIGINT, on_interrupt);
@@ -80,9 +80,9 @@ void job_if_interrupted(const char *text)
 
 /* ---- the cluster ----------------------------------------------------------------------------- */
 
-bool job_look(struct job *job)
+bool job_refresh(struct job *job)
 {
-	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_PATIENT_MS, &job->no_crm);
+	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, &job->no_crm);
 	if (!crm)
 		return false;
 	free(job->crm);
@@ -104,11 +104,11 @@ static int find_self(struct job *job, struct vt_fail *fail)
 static int prepare(struct job *job)
 {
 	setvbuf(stdout, NULL, _IOLBF, 0);
-	job->said = calloc(1, JOB_SAID_MAX);
-	return job->said ? EX_DONE : job_fail(job, "out of memory");
+	job->output = calloc(1, JOB_OUTPUT_MAX);
+	return job->output ? EX_DONE : job_fail(job, "out of memory");
 }
 
-int job_begin_anyhow(struct job *job)
+int job_begin_without_cluster(struct job *job)
 {
 	struct vt_fail ignored = {0};
 	if (prepare(job) != EX_DONE)
@@ -122,21 +122,21 @@ int job_begin(struct job *job)
 	struct vt_fail fail = {0};
 	if (prepare(job) != EX_DONE)
 		return EX_FAILED;
-	job_if_interrupted(JOB_NOT_BEGUN);
+	job_set_interrupt_message(JOB_NOT_BEGUN);
 	int rc = find_self(job, &fail);
 	if (rc < 0)
 		return vt_command_error(job->cmd, rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER,
 					"%s", fail.text);
 	if (!job->self[0])
-		return job_fail(job, "the cluster does not run on this host; run `pcs cluster "
-				     "start`");
-	if (!job_look(job))
+		return job_fail(job,
+				"the cluster does not run on this host; run `pcs cluster start`");
+	if (!job_refresh(job))
 		return job_fail(job, "%s", job->no_crm.text);
-	for (int i = 0; i < STARTING_LOOKS && !job->crm->coordinator; i++) {
+	for (int i = 0; i < STARTING_POLLS && !job->crm->coordinator; i++) {
 		if (i == 0)
-			job_say(job, "waiting for the cluster, which is starting");
-		poll(NULL, 0, JOB_LOOK_MS);
-		job_look(job);
+			job_print(job, "waiting for the cluster, which is starting");
+		poll(NULL, 0, JOB_POLL_MS);
+		job_refresh(job);
 	}
 	struct vm_cause cause;
 	if (job->crm->coordinator && !job->crm->quorate && vm_cluster_waits(job->crm, &cause))
@@ -147,7 +147,7 @@ int job_begin(struct job *job)
 	if (job->crm->maintenance)
 		return job_fail(job, "the cluster is in maintenance mode; run `pcs property set "
 				     "maintenance-mode=false`");
-	job_if_interrupted(JOB_HALF_DONE);
+	job_set_interrupt_message(JOB_HALF_DONE);
 	return EX_DONE;
 }
 
@@ -171,15 +171,15 @@ int job_lock(struct job *job, const char *unit)
 	int code = job_try_lock(job, unit);
 	if (code >= 0)
 		return code;
-	job_say(job, "waiting for another vmtwin command on %s to end", job->self);
+	job_print(job, "waiting for another vmtwin command on %s to end", job->self);
 	for (uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS);
-	     (code = job_try_lock(job, unit)) < 0; poll(NULL, 0, JOB_LOOK_MS))
+	     (code = job_try_lock(job, unit)) < 0; poll(NULL, 0, JOB_POLL_MS))
 		if (vt_boottime_ns() > end_ns)
 			return job_fail(job,
 					"that command is still running; `pgrep -a vmtwin` on %s "
 					"shows it",
 					job->self);
-	job_look(job);
+	job_refresh(job);
 	return code;
 }
 
@@ -195,15 +195,15 @@ static int wait_for_steps(struct job *job, const char *unit)
 	char step[CLAIM_NAME_MAX];
 	if (claim_find(CLAIM_OF_STEP, unit, step) != 1)
 		return EX_DONE;
-	job_say(job, "waiting for what an earlier command has begun: %s", step);
+	job_print(job, "waiting for what an earlier command has begun: %s", step);
 	uint64_t end_ns = vt_boottime_in_ms(JOB_MOVE_MS);
 	/* The last pause lets the status catch up. */
-	for (bool runs = true; runs; poll(NULL, 0, JOB_LOOK_MS)) {
+	for (bool runs = true; runs; poll(NULL, 0, JOB_POLL_MS)) {
 		runs = claim_find(CLAIM_OF_STEP, unit, step) == 1;
 		if (runs && vt_boottime_ns() > end_ns)
 			return job_fail(job, "%s does not end; see `vmtwin status`", step);
 	}
-	job_look(job);
+	job_refresh(job);
 	return EX_DONE;
 }
 
@@ -227,7 +227,7 @@ void job_become_step(struct job *job)
 	errand_group_disown(&command);
 }
 
-bool job_none_at_work(const char *unit)
+bool job_is_unit_unclaimed(const char *unit)
 {
 	char holder[CLAIM_NAME_MAX];
 	return claim_find(CLAIM_OF_COMMAND, unit, holder) == 0 &&
@@ -240,7 +240,7 @@ int job_end(struct job *job, int code)
 	free(job->site);
 	job_unlock(job);
 	free(job->crm);
-	free(job->said);
+	free(job->output);
 	return code;
 }
 
@@ -265,7 +265,7 @@ int job_need_online(const struct job *job, const char *host)
 	return EX_DONE;
 }
 
-bool job_any_unit(struct vt_unitconf *conf)
+bool job_load_any_unit(struct vt_unitconf *conf)
 {
 	char **names = NULL;
 	int count = vt_unit_files(VT_UNIT_DIR, &names);
@@ -282,7 +282,7 @@ const char *job_other_node(struct job *job)
 	const struct pacemaker_state *v = job->crm;
 	struct vt_unitconf conf;
 	const char *other = NULL;
-	if (job_any_unit(&conf) && vt_unitconf_slot(&conf, job->self) >= 0)
+	if (job_load_any_unit(&conf) && vt_unitconf_slot(&conf, job->self) >= 0)
 		other = vt_unitconf_peer(&conf, job->self);
 	else if (v && v->nodes == 2)
 		other = v->node[strcmp(v->node[0].name, job->self) == 0].name;
@@ -334,33 +334,33 @@ static void cut_newlines(char *text)
 
 static int run(struct job *job, int timeout_ms, const char *const argv[], int errors)
 {
-	const struct vt_run how = {VT_KEEP, errors, .said = job->said, .cap = JOB_SAID_MAX,
-				   .keep_fd = job->lock};
+	const struct vt_run how = {VT_CAPTURE, errors, .captured = job->output,
+				   .cap = JOB_OUTPUT_MAX, .keep_fd = job->lock};
 	int rc = vt_run_with(argv, timeout_ms, &how);
 	if (rc < 0)
-		snprintf(job->said, JOB_SAID_MAX, "%s: %s", argv[0],
+		snprintf(job->output, JOB_OUTPUT_MAX, "%s: %s", argv[0],
 			 rc == -ECHILD ? "it was killed" : strerror(-rc));
 	return rc;
 }
 
 int job_try(struct job *job, int timeout_ms, const char *const argv[])
 {
-	return run(job, timeout_ms, argv, VT_KEEP);
+	return run(job, timeout_ms, argv, VT_CAPTURE);
 }
 
 int job_read(struct job *job, int timeout_ms, const char *const argv[])
 {
-	return run(job, timeout_ms, argv, VT_KEEP_APART);
+	return run(job, timeout_ms, argv, VT_CAPTURE_SEPARATELY);
 }
 
 int job_run(struct job *job, int timeout_ms, const char *const argv[])
 {
 	if (job_try(job, timeout_ms, argv) == 0)
 		return EX_DONE;
-	cut_newlines(job->said);
+	cut_newlines(job->output);
 	/* The reason comes last. */
-	size_t len = strlen(job->said), most = LINE_MAX_BYTES / 2;
-	const char *why = job->said + (len > most ? len - most : 0);
+	size_t len = strlen(job->output), max_len = LINE_MAX_BYTES / 2;
+	const char *why = job->output + (len > max_len ? len - max_len : 0);
 	return job_fail(job, "%s%s", strchr(why, '\n') ? "a step failed:\n" : "", why);
 }
 
@@ -369,7 +369,7 @@ int job_try_errand(struct job *job, const struct errand *errand)
 	struct vt_fail fail = {0};
 	char *output;
 	int code = errand_ask(errand, &output, &fail);
-	snprintf(job->said, JOB_SAID_MAX, "%s", output ? output : "");
+	snprintf(job->output, JOB_OUTPUT_MAX, "%s", output ? output : "");
 	free(output);
 	if (code < 0)
 		job_fail(job, "%s", fail.text);
@@ -381,6 +381,6 @@ int job_errand(struct job *job, const struct errand *errand)
 	int code = job_try_errand(job, errand);
 	if (code <= 0)
 		return code == 0 ? EX_DONE : EX_FAILED;
-	cut_newlines(job->said);
-	return job_fail(job, "on %s: %s", errand->host, job->said);
+	cut_newlines(job->output);
+	return job_fail(job, "on %s: %s", errand->host, job->output);
 }

@@ -23,9 +23,9 @@
 #define JOB_CALL_MS 120000			  /* timeout of a program that waits for no guest */
 #define JOB_GUEST_MS (20 * 60 * 1000)		  /* as long as a guest may take to shut down */
 #define JOB_MOVE_MS ((VT_MOVE_OWN_S + 60) * 1000) /* a live move times out before this */
-#define JOB_SAID_MAX (256u << 10)		  /* the size of job->said, in bytes */
-#define JOB_LOOK_MS 1000			  /* the interval between two polls */
-#define JOB_SLOW_LOOKS 20 /* polls after which a guest's shutdown is reported as slow */
+#define JOB_OUTPUT_MAX (256u << 10)		  /* the size of job->said, in bytes */
+#define JOB_POLL_MS 1000			  /* the interval between two polls */
+#define JOB_SLOW_POLLS 20 /* polls after which a guest's shutdown is reported as slow */
 
 #define JOB_NOT_BEGUN "nothing was changed"
 #define JOB_HALF_DONE                                                                      \
@@ -46,10 +46,10 @@ struct job {
 	char self[VT_HOST_NAME_MAX + 1];  /* this host */
 	char other[VT_HOST_NAME_MAX + 1]; /* see job_other_node */
 	struct pacemaker_state *crm;	  /* Pacemaker's state at the last query */
-	struct vt_fail no_crm;		  /* why job_look() has failed */
+	struct vt_fail no_crm;		  /* why job_refresh() has failed */
 	/* The output of the last program or errand. It is never NULL after one has run. */
-	char *said;
-	struct sv_look *site; /* from the last job_survey(), or NULL before the first */
+	char *output;
+	struct sv_sample *site; /* from the last job_survey(), or NULL before the first */
 	struct errand_group claim;
 	int lock; /* the descriptor of job_lock(), or 0 if no lock is held */
 };
@@ -68,7 +68,7 @@ int job_end(struct job *job, int code);
  * Starts a job whatever state the cluster is in. job->self may be "" afterwards, and Pacemaker is
  * not queried. Returns an exit code. Call job_end() afterwards, also after a failure.
  */
-int job_begin_anyhow(struct job *job);
+int job_begin_without_cluster(struct job *job);
 /*
  * Takes this host's lock for changing `unit`, or with NULL the lock for changing any unit's
  * settings. It waits up to JOB_GUEST_MS for another job that holds it. Programs started by
@@ -95,25 +95,25 @@ int job_claim(struct job *job, const char *unit);
  */
 void job_become_step(struct job *job);
 /* Returns true if it is certain that no job or step claims the unit. */
-bool job_none_at_work(const char *unit);
+bool job_is_unit_unclaimed(const char *unit);
 /*
  * Queries Pacemaker and replaces job->crm, which invalidates pointers into the old state. Returns
  * false if Pacemaker does not answer; job->crm is then kept, and job->no_crm has the reason.
  */
-bool job_look(struct job *job);
+bool job_refresh(struct job *job);
 /* Prints an error about job->subject, and adds whether anything was changed. Returns EX_FAILED. */
 int job_fail(const struct job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /*
  * Turns rc, the result of a function of pacemaker/change.h, into an exit code and returns that. It
  * prints `fail` on failure, and sets job->changed if the change was made or may still be.
  */
-int job_ordered(struct job *job, int rc, const struct vt_fail *fail);
+int job_finish_cluster_change(struct job *job, int rc, const struct vt_fail *fail);
 /* Sets the message that Ctrl-C prints before it ends the process. The text is not copied. */
-void job_if_interrupted(const char *text);
+void job_set_interrupt_message(const char *text);
 /* Records that changes begin: a later failure or Ctrl-C reports the job as half done. */
 void job_begin_change(struct job *job);
 /* Prints a line on standard output, with job->subject as its prefix. */
-void job_say(const struct job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+void job_print(const struct job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /*
  * Runs a program, and stores its output and errors in job->said. Prints nothing. Returns the
  * program's exit code, or a negative errno if it could not be run, was killed or timed out.
@@ -149,7 +149,7 @@ int job_need_online(const struct job *job, const char *host);
  * Loads any one of this host's unit files into conf; all units have the same two hosts. Returns
  * false if none can be loaded.
  */
-bool job_any_unit(struct vt_unitconf *conf);
+bool job_load_any_unit(struct vt_unitconf *conf);
 /*
  * Finds the other host's name: the peer of this host's units, or else the other node of a cluster
  * of two. Stores it in job->other and returns that, or returns NULL if it is not known.
@@ -174,9 +174,9 @@ int job_find_vm(const struct job *job, const char *unit, struct vt_unitconf *con
 int job_survey(struct job *job, const char *unit, struct vt_fail *fail);
 /*
  * Queries only the mirrors of one unit, which puts no load on Pacemaker. Returns the unit's state,
- * which is stored in `glance`, or NULL if vmtwind does not report it.
+ * which is stored in `overview`, or NULL if vmtwind does not report it.
  */
-const struct sv_unit *job_glance(struct sv_glance *glance, const char *unit);
+const struct sv_unit *job_overview(struct sv_overview *overview, const char *unit);
 
 /*
  * Stores in `host` the name of the host that can write the files of the unit job->subject now.
@@ -186,7 +186,7 @@ int job_find_primary(const struct job *job, char host[VT_HOST_NAME_MAX + 1]);
 
 /* The options and results of a wait. */
 struct job_waiting {
-	const char *unit; /* "" for JOB_EMPTY */
+	const char *unit; /* "" for JOB_HOST_EMPTY */
 	struct job_aim aim;
 	/* The wait is one of a series: it polls all units, and starts from the last survey. */
 	bool shared;
@@ -206,7 +206,7 @@ struct job_waiting {
 bool job_await(struct job *job, struct job_waiting *w);
 /*
  * Waits as job_await() does. Returns EX_DONE if the goal was reached, or EX_FAILED after printing
- * why not. The goal must not be JOB_THERE or JOB_EMPTY.
+ * why not. The goal must not be JOB_VM_ON_HOST or JOB_HOST_EMPTY.
  */
 int job_wait_as(struct job *job, struct job_waiting *w);
 /*
@@ -215,7 +215,7 @@ int job_wait_as(struct job *job, struct job_waiting *w);
  */
 int job_wait(struct job *job, const char *unit, enum job_goal goal);
 /* Prints VT_BMC_NOTE if a host of the unit reports that BMCs are the site's only fencing. */
-void job_tell_bmc_only(const char *unit);
+void job_print_bmc_only_note(const char *unit);
 
 /* The progress display of a copy: a bar on a terminal, and otherwise a line for each tenth. */
 struct job_bar {
@@ -233,12 +233,12 @@ void job_bar_end(struct job_bar *bar);
  * Makes the cluster start (JOB_RUNS) or stop (JOB_OFF) the VM of job->subject, and waits for that.
  * `vm` must point to a copy of its resource, because job->crm is replaced. Returns an exit code.
  */
-int job_bring(struct job *job, const struct pacemaker_resource *vm, enum job_goal goal);
+int job_start_or_stop_vm(struct job *job, const struct pacemaker_resource *vm, enum job_goal goal);
 
 /* ---- relay.c ---- */
 
 /* Returns true if this process runs on behalf of a relayed command (see job_relay()). */
-bool job_is_asked(void);
+bool job_is_relayed(void);
 /* Runs `vmtwin WORDS` on that host, prints its output as it comes, and returns its exit code. */
 int job_relay(struct job *job, const char *host, const char *const words[]);
 /* The state of a relayed command, for callers that do other work while it runs. */
@@ -287,6 +287,6 @@ int job_live_step(struct job *job, const char *step, const char *unit, const cha
  * Returns whether the unit's VM can move live according to the hosts' readiness, with the obstacle,
  * if any, in `why`. Returns SV_LIVE_UNKNOWN if vmtwind does not report the unit.
  */
-enum sv_live job_moves_live(const char *unit, char why[SV_LIVE_TEXT]);
+enum sv_live job_can_move_live(const char *unit, char why[SV_LIVE_TEXT]);
 
 #endif

@@ -15,15 +15,15 @@
 #include "base/report/stopping.h"
 #include "commands/job/job.h"
 
-#define LOOK_MS 150
+#define POLL_MS 150
 #define AGENT_CANNOT 3	 /* OCF_ERR_UNIMPLEMENTED */
 #define AGENT_MUST_NOT 4 /* OCF_ERR_PERM */
 #define REASON "ocf-exit-reason:"
 
-enum sv_live job_moves_live(const char *unit, char why[SV_LIVE_TEXT])
+enum sv_live job_can_move_live(const char *unit, char why[SV_LIVE_TEXT])
 {
-	struct sv_glance glance;
-	const struct sv_unit *now = job_glance(&glance, unit);
+	struct sv_overview overview;
+	const struct sv_unit *now = job_overview(&overview, unit);
 	why[0] = '\0';
 	return now ? sv_live(now, why) : SV_LIVE_UNKNOWN;
 }
@@ -39,17 +39,17 @@ int job_live_refuse(const struct job *job)
 /* ---- on the VM's host ------------------------------------------------------------------------ */
 
 /* The rest of the last line with that key; NULL: there is none. */
-static const char *last_with(char *said, const char *key)
+static const char *last_with(char *output, const char *key)
 {
 	char *found = NULL;
-	for (char *at = said; (at = strstr(at, key)); at++)
+	for (char *at = output; (at = strstr(at, key)); at++)
 		found = at + strlen(key);
 	if (found)
 		found[strcspn(found, "\n")] = '\0';
 	return found;
 }
 
-static int tell_cancelled(const struct job *job)
+static int report_cancelled(const struct job *job)
 {
 	return vt_command_error(job->cmd, EX_FAILED, "%s was not moved: it was cancelled",
 				job->subject);
@@ -60,10 +60,10 @@ static int wait_for_turn(struct job *job, int booking)
 {
 	int code = job_try_lock(job, ".move");
 	if (code < 0)
-		job_say(job, "waiting for another VM to leave %s", job->self);
+		job_print(job, "waiting for another VM to leave %s", job->self);
 	for (; code < 0 && !vt_moving_is_cancelled(booking); code = job_try_lock(job, ".move"))
-		poll(NULL, 0, LOOK_MS);
-	return vt_moving_is_cancelled(booking) ? tell_cancelled(job) : code;
+		poll(NULL, 0, POLL_MS);
+	return vt_moving_is_cancelled(booking) ? report_cancelled(job) : code;
 }
 
 static int move(struct job *job, const char *rsc, int booking)
@@ -75,38 +75,39 @@ static int move(struct job *job, const char *rsc, int booking)
 	setenv("OCF_RESKEY_unit", unit, 1);
 	setenv("OCF_RESOURCE_INSTANCE", rsc, 1);
 	int code = job_try(job, JOB_MOVE_MS, ARGV(VT_VM_AGENT_PATH, "move"));
-	const char *said = last_with(job->said, code == 0 ? VT_MOVE_RESULT : REASON);
-	if (code == 0 && said)
-		job_say(job, "%s", said);
+	const char *message = last_with(job->output, code == 0 ? VT_MOVE_RESULT : REASON);
+	if (code == 0 && message)
+		job_print(job, "%s", message);
 	if (code == 0)
 		return EX_DONE;
 	if (vt_moving_is_cancelled(booking))
-		return tell_cancelled(job);
-	if (code == AGENT_CANNOT && said) {
-		job_say(job, "it cannot move live: %s", said);
+		return report_cancelled(job);
+	if (code == AGENT_CANNOT && message) {
+		job_print(job, "it cannot move live: %s", message);
 		return EX_NOT_LIVE;
 	}
-	if (code == AGENT_MUST_NOT && said)
+	if (code == AGENT_MUST_NOT && message)
 		return vt_command_error(job->cmd, EX_FAILED,
-					"%s was not moved: %s; see `vmtwin status %s`", unit, said,
-					unit);
+					"%s was not moved: %s; see `vmtwin status %s`", unit,
+					message, unit);
 	return vt_command_error(job->cmd, EX_FAILED,
 				"%s was not moved: %s; see `vmtwin status %s`. If the cause has "
-				"passed, run the same command again. To move it by a "
-				"shutdown and a start, run `vmtwin move %s --restart`",
-				unit, said ? said : job->said, unit, unit);
+				"passed, run the same command again. To move it by a shutdown and "
+				"a start, run `vmtwin move %s --restart`",
+				unit, message ? message : job->output, unit, unit);
 }
 
 static int cancel(struct job *job, bool quietly)
 {
 	if (quietly)
-		vt_moving_take_wish(job->subject);
+		vt_moving_take_restart_request(job->subject);
 	bool pacemakers = vt_agent_waits(VT_RUN_DIR, job->subject);
 	bool cancelled = !pacemakers && vt_moving_cancel_booking(job->subject);
 	cancelled |= !pacemakers && vt_moving_cancel(job->subject);
 	if (cancelled && !quietly)
-		job_say(job, "the move is being cancelled; `vmtwin status %s` shows where it runs",
-			job->subject);
+		job_print(job,
+			  "the move is being cancelled; `vmtwin status %s` shows where it runs",
+			  job->subject);
 	if (cancelled || quietly)
 		return EX_DONE;
 	return job_fail(job, "%s",
@@ -126,7 +127,7 @@ static int do_here(struct job *job, const char *step, const char *rsc)
 	if (rc >= 0 && moves)
 		return move(job, rsc, rc);
 	if (rc >= 0)
-		rc = vt_moving_wish_restart(job->subject);
+		rc = vt_moving_request_restart(job->subject);
 	return rc == 0 ? EX_DONE
 		       : job_fail(job, "cannot write in " VT_RUN_DIR ": %s", strerror(-rc));
 }
@@ -153,8 +154,8 @@ int job_live_step(struct job *job, const char *step, const char *unit, const cha
 
 static void show_memory(const struct job *job, const char *host, struct job_bar *bar)
 {
-	struct sv_glance glance;
-	const struct sv_unit *now = job_glance(&glance, job->subject);
+	struct sv_overview overview;
+	const struct sv_unit *now = job_overview(&overview, job->subject);
 	if (now)
 		job_bar_show(bar, job->subject, &now->host[strcmp(host, job->self) != 0].memory);
 }
@@ -163,23 +164,23 @@ static void show_memory(const struct job *job, const char *host, struct job_bar 
 static int watch_move(struct job *job, const char *host, const char *const words[],
 		      const sigset_t *in_pauses)
 {
-	const struct timespec pause = {.tv_nsec = LOOK_MS * VT_NS_PER_MS};
+	const struct timespec pause = {.tv_nsec = POLL_MS * VT_NS_PER_MS};
 	struct job_relay relay;
 	struct job_bar bar = {.shown = false};
 	int code = job_relay_begin(job, &relay, host, words);
 	if (code != EX_DONE)
 		return code;
 	job->changed = true;
-	for (bool said = false; (code = job_relay_follow(job, &relay, &bar)) < 0;
+	for (bool reported = false; (code = job_relay_follow(job, &relay, &bar)) < 0;
 	     ppoll(NULL, 0, &pause, in_pauses)) {
 		if (!interrupted) {
 			show_memory(job, host, &bar);
 			continue;
 		}
 		job_bar_end(&bar);
-		if (!said)
-			job_say(job, "cancelling");
-		said = true;
+		if (!reported)
+			job_print(job, "cancelling");
+		reported = true;
 		/* A process can be in the group only once; the next look joins it anew. */
 		errand_group_leave(&relay.group);
 		/* Again and again: the move may not have begun yet. */
@@ -203,7 +204,7 @@ int job_live_move(struct job *job, const char *rsc, const char *host)
 	signal(SIGINT, before);
 	if (code == EX_NOT_LIVE)
 		job->changed = changed;
-	return interrupted && code == EX_NOT_LIVE ? tell_cancelled(job) : code;
+	return interrupted && code == EX_NOT_LIVE ? report_cancelled(job) : code;
 }
 
 int live_command(const struct vt_call *call)
@@ -213,7 +214,7 @@ int live_command(const struct vt_call *call)
 	const struct vt_command typed = {.name =
 					     strcmp(words[2], "standby") == 0 ? "standby" : "move"};
 	struct job job = {.cmd = &typed, .subject = call->unit};
-	int code = job_begin_anyhow(&job);
+	int code = job_begin_without_cluster(&job);
 	return job_end(&job, code == EX_DONE ? do_here(&job, words[0], words[3]) : code);
 }
 

@@ -13,8 +13,8 @@
 /* The mirror knows before Pacemaker of a live move, and of `virsh start`. False: the VM is off. */
 static bool find_host(const struct job *job, const char *name, char host[VT_HOST_NAME_MAX + 1])
 {
-	struct sv_glance glance;
-	const struct sv_unit *unit = job_glance(&glance, name);
+	struct sv_overview overview;
+	const struct sv_unit *unit = job_overview(&overview, name);
 	const struct pacemaker_resource *vm = vm_find(job->crm, name, unit ? unit->domain : name);
 	const char *found = vm ? vm->node : "";
 	for (int i = 0; unit && i < 2; i++)
@@ -30,13 +30,13 @@ static bool find_host(const struct job *job, const char *name, char host[VT_HOST
 static int ask(struct job *job, const struct errand *errand)
 {
 	struct vt_fail fail = {0};
-	char *said;
-	int code = errand_ask(errand, &said, &fail);
-	size_t len = said ? strlen(said) : 0;
-	if (len > 0 && said[len - 1] == '\n')
-		said[len - 1] = '\0';
-	snprintf(job->said, JOB_SAID_MAX, "%s", said ? said : fail.text);
-	free(said);
+	char *output;
+	int code = errand_ask(errand, &output, &fail);
+	size_t len = output ? strlen(output) : 0;
+	if (len > 0 && output[len - 1] == '\n')
+		output[len - 1] = '\0';
+	snprintf(job->output, JOB_OUTPUT_MAX, "%s", output ? output : fail.text);
+	free(output);
 	return code;
 }
 
@@ -44,13 +44,13 @@ static int ask(struct job *job, const struct errand *errand)
  * mirrored. */
 static int ask_older(struct job *job, const char *name, const char *host)
 {
-	struct sv_glance glance;
+	struct sv_overview overview;
 	mover_refresh(name);
-	const struct sv_unit *unit = job_glance(&glance, name);
+	const struct sv_unit *unit = job_overview(&overview, name);
 	const struct sv_host *h = unit ? &unit->host[strcmp(unit->host[1].name, host) == 0] : NULL;
 	if (!h || h->ready.state != VT_READY_NO || h->ready.cause < VT_READY_HOST)
 		return EX_DONE;
-	vt_ready_line(&h->ready, host, job->said);
+	vt_ready_line(&h->ready, host, job->output);
 	return VT_READY_EXIT_NO;
 }
 
@@ -75,7 +75,7 @@ bool job_could_start(struct job *job, const char *unit, const char *host, const 
 
 static int refuse(struct job *job, const struct job_stop *stop, const char *what)
 {
-	return job_fail(job, "%s: %s. To stop it in spite of that, %s", what, job->said,
+	return job_fail(job, "%s: %s. To stop it in spite of that, %s", what, job->output,
 			stop->has_force
 			    ? "add --force"
 			    : VT_WORD("first run `%s`",
@@ -93,8 +93,8 @@ int job_may_stop(struct job *job, const struct job_stop *stop)
 			      code == VT_READY_EXIT_NO ? "a stop of the VM would lose data"
 						       : "the VM cannot be checked");
 	if (stop_is_refused(code, !stop->judged))
-		job_say(job, "it is not known whether all files of %s still exist: %s", stop->unit,
-			job->said);
+		job_print(job, "it is not known whether all files of %s still exist: %s",
+			  stop->unit, job->output);
 	code = stop->starts ? ask_start(job, stop, stop->to ? stop->to : host) : EX_DONE;
 	if (stop_is_refused(code, true))
 		return refuse(job, stop,
@@ -109,7 +109,8 @@ int job_may_stop_plain(struct job *job, const char *domain)
 	struct vm_only_copy only;
 	snprintf(vm.domain, sizeof vm.domain, "%s", domain);
 	virConnectPtr conn = job_connect_libvirt();
-	bool loses = vm_only_copy_ask(conn, &vm, &only) || vm_overlay_is_given_up(conn, &vm, &only);
+	bool loses =
+	    vm_only_copy_query(conn, &vm, &only) || vm_overlay_is_given_up(conn, &vm, &only);
 	if (conn)
 		virConnectClose(conn);
 	return !loses ? EX_DONE
@@ -120,14 +121,14 @@ int job_may_stop_plain(struct job *job, const char *domain)
 }
 
 /* This host is asked without the cluster, which may be away when the UPS runs out. */
-bool job_tell_loss(struct job *job, const char *host, const char *unit)
+bool job_warn_of_data_loss(struct job *job, const char *host, const char *unit)
 {
 	const char *const judge = VT_READY_PATH;
 	int limit_ms = unit[0] ? ERRAND_STOP_MS : ERRAND_STOP_ALL_MS;
 	int code = strcmp(host, job->self) == 0
 		       ? job_try(job, limit_ms, ARGV(judge, "--may-stop", host, unit))
 		       : ask(job, ERRAND(host, "may-stop", unit, NULL, NULL, limit_ms));
-	for (char *rest = job->said; code == VT_READY_EXIT_NO && rest && *rest;)
-		job_say(job, "WARNING: this loses data: %s", strsep(&rest, "\n"));
+	for (char *rest = job->output; code == VT_READY_EXIT_NO && rest && *rest;)
+		job_print(job, "WARNING: this loses data: %s", strsep(&rest, "\n"));
 	return code == VT_READY_EXIT_NO;
 }

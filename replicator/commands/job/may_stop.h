@@ -16,7 +16,7 @@ struct job_stop {
 	const char *to; /* the host of that start, or NULL for the host where it runs */
 	/* The XML definition from which it will start, if its present data is given up; or NULL. */
 	const char *backup;
-	/* job_may_go() has just agreed, and that stands if a host does not answer. */
+	/* job_may_move() has just agreed, and that stands if a host does not answer. */
 	bool judged;
 	bool has_force; /* the command has a --force option, which the error then suggests */
 };
@@ -38,6 +38,6 @@ int job_may_stop_plain(struct job *job, const char *domain);
  * Prints a warning of the data that would be lost by stopping the unit's VM on `host`, or any VM
  * there if `unit` is "". It refuses nothing. Returns true if data would be lost.
  */
-bool job_tell_loss(struct job *job, const char *host, const char *unit);
+bool job_warn_of_data_loss(struct job *job, const char *host, const char *unit);
 
 #endif

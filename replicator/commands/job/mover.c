@@ -17,7 +17,7 @@
 #include "cluster/pacemaker/forecast.h"
 
 #define FRESH_MS 20000 /* for both hosts' readiness; then what is known applies */
-#define FRESH_LOOK_MS 100
+#define FRESH_POLL_MS 100
 #define OFF_MS 5000	 /* for so long a VM is off before Pacemaker is asked what it intends */
 #define LIFETIME "PT30M" /* of a constraint, in case this host dies: longer than JOB_GUEST_MS */
 /* So many VMs may be ahead of Pacemaker. It follows them in the same transitions, and must have
@@ -28,11 +28,12 @@
 
 void mover_refresh(const char *unit)
 {
-	struct sv_glance glance;
+	struct sv_overview overview;
 	const struct sv_unit *now;
 	uint64_t end_ns = vt_boottime_in_ms(sv_ask_fresh(unit, NULL) == 0 ? FRESH_MS : 0);
-	while (vt_boottime_ns() < end_ns && (now = job_glance(&glance, unit)) && !sv_is_fresh(now))
-		poll(NULL, 0, FRESH_LOOK_MS);
+	while (vt_boottime_ns() < end_ns && (now = job_overview(&overview, unit)) &&
+	       !sv_is_fresh(now))
+		poll(NULL, 0, FRESH_POLL_MS);
 }
 
 bool mover_would_return(const struct mover *m, const char *unit)
@@ -113,12 +114,12 @@ int mover_plan(struct mover *m)
 	int code = -1;
 	if (m->count == 0)
 		return EX_DONE;
-	char *cib = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, &fail);
+	char *cib = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &fail);
 	if (cib)
-		pacemaker_parse_ties(m->job->crm, cib);
+		pacemaker_parse_dependencies(m->job->crm, cib);
 	/* The forecast has all VMs arrive at once, but these must not wait for each other. */
 	for (struct mover_vm *vm = m->vm; vm < m->vm + m->count; vm++)
-		if (job_has_company(m->job->crm, vm->rsc, vm->clone))
+		if (job_is_colocated(m->job->crm, vm->rsc, vm->clone))
 			vm->pull = PULL_VM;
 	while (code < 0) {
 		struct forecast *plan = foresee(m, cib, &fail);
@@ -134,12 +135,12 @@ int mover_plan(struct mover *m)
 static struct job_waiting tick_of(const struct mover *m, const struct mover_vm *vm)
 {
 	return (struct job_waiting){.unit = vm->unit,
-				    .aim = {.goal = JOB_THERE, .host = m->to},
+				    .aim = {.goal = JOB_VM_ON_HOST, .host = m->to},
 				    .shared = m->count > 1,
 				    .quiet = vm->arrived};
 }
 
-static int tell_failure(const struct mover *m, const struct job_waiting *w)
+static int report_failure(const struct mover *m, const struct job_waiting *w)
 {
 	const struct sv_unit *unit = w->seen;
 	if (!unit)
@@ -161,7 +162,7 @@ static int tell_failure(const struct mover *m, const struct job_waiting *w)
 
 /* ---- with constraints ------------------------------------------------------------------------ */
 
-struct haul {
+struct constraint_move {
 	const struct mover *m;
 	const struct mover_vm *vm;
 	bool lends_score;
@@ -169,7 +170,7 @@ struct haul {
 	uint64_t ask_ns;
 };
 
-static int constrain(const struct haul *h, const char *rsc)
+static int constrain(const struct constraint_move *h, const char *rsc)
 {
 	struct vt_fail fail = {0};
 	int rc = pacemaker_move(rsc, rsc == h->vm->clone, h->m->to, LIFETIME, &fail);
@@ -180,7 +181,7 @@ static int constrain(const struct haul *h, const char *rsc)
 			fail.text);
 }
 
-static int unconstrain(const struct haul *h, const char *rsc)
+static int unconstrain(const struct constraint_move *h, const char *rsc)
 {
 	struct vt_fail fail = {0};
 	if (pacemaker_clear(rsc, h->m->to, &fail) == 0)
@@ -194,7 +195,7 @@ static int unconstrain(const struct haul *h, const char *rsc)
  * nothing. It gets one for the move. vmtwind there takes it back within a minute, so it is given
  * again until the mirror is promoted there. unit NULL: the VM may run there, and need the score.
  */
-static void lend_score(const struct haul *h, const struct sv_unit *unit, bool yes)
+static void lend_score(const struct constraint_move *h, const struct sv_unit *unit, bool yes)
 {
 	if (h->lends_score && unit && strcmp(unit->vm.host, h->m->to) != 0)
 		pacemaker_allow_promotion(h->vm->mirror, h->m->to, yes, NULL);
@@ -203,13 +204,13 @@ static void lend_score(const struct haul *h, const struct sv_unit *unit, bool ye
 /* The constraint must not keep a VM off that could run where it was. */
 static bool goes_on(void *ctx, const struct sv_unit *unit)
 {
-	struct haul *h = ctx;
+	struct constraint_move *h = ctx;
 	lend_score(h, unit, true);
 	bool off = unit->vm.state == VT_VM_OFF;
 	if (off && vt_boottime_ns() < h->ask_ns)
 		return true;
 	if (off) {
-		char *cib = pacemaker_ask_cib(PACEMAKER_PATIENT_MS, NULL);
+		char *cib = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, NULL);
 		struct forecast *plan = foresee(h->m, cib, NULL);
 		h->hopeless = plan && !forecast_runs_on(&plan->then, h->vm->rsc, h->m->to);
 		free(plan);
@@ -219,18 +220,20 @@ static bool goes_on(void *ctx, const struct sv_unit *unit)
 	return !h->hopeless;
 }
 
-static int haul(const struct mover *m, const struct mover_vm *vm)
+static int move_by_constraints(const struct mover *m, const struct mover_vm *vm)
 {
 	char failover[16];
 	vt_unitfile_value(VT_UNIT_DIR, vm->unit, "failover", failover, sizeof failover);
-	struct haul h = {.m = m,
-			 .vm = vm,
-			 .lends_score = !vm->arrived && strcasecmp(failover, "manual") == 0};
+	struct constraint_move h = {.m = m,
+				    .vm = vm,
+				    .lends_score =
+					!vm->arrived && strcasecmp(failover, "manual") == 0};
 	struct job_waiting w = tick_of(m, vm);
 	w.goes_on = goes_on;
 	w.ctx = &h;
-	bool wishes = m->restart && vm->hands_over && !vm->arrived, both = vm->pull == PULL_VM;
-	if (wishes && job_live_step(m->job, "restart", vm->unit, m->from) != EX_DONE)
+	bool requests_restart = m->restart && vm->hands_over && !vm->arrived,
+	     both = vm->pull == PULL_VM;
+	if (requests_restart && job_live_step(m->job, "restart", vm->unit, m->from) != EX_DONE)
 		return EX_FAILED;
 	bool accepted =
 	    constrain(&h, vm->clone) == EX_DONE && (!both || constrain(&h, vm->rsc) == EX_DONE);
@@ -239,7 +242,7 @@ static int haul(const struct mover *m, const struct mover_vm *vm)
 	int code = unconstrain(&h, vm->clone);
 	if (both && unconstrain(&h, vm->rsc) != EX_DONE)
 		code = EX_FAILED;
-	if (wishes && !accepted)
+	if (requests_restart && !accepted)
 		job_live_step(m->job, "interrupt", vm->unit, m->from);
 	if (there || !accepted)
 		return there ? code : EX_FAILED;
@@ -248,7 +251,7 @@ static int haul(const struct mover *m, const struct mover_vm *vm)
 		if (job_await(m->job, &w) && job_role_is_on(w.seen, m->to))
 			return code;
 	}
-	return tell_failure(m, &w);
+	return report_failure(m, &w);
 }
 
 static void fall_silent(int signal_number)
@@ -261,10 +264,10 @@ static void fall_silent(int signal_number)
 
 /* In a process that outlives a killed command. So the constraints are neither left behind nor
  * removed in the middle of the move. */
-static int haul_to_the_end(const struct mover *m, const struct mover_vm *vm)
+static int move_by_constraints_detached(const struct mover *m, const struct mover_vm *vm)
 {
 	int status = 0;
-	vt_keep_children();
+	vt_reset_sigchld();
 	fflush(NULL);
 	pid_t pid = fork();
 	if (pid == 0) {
@@ -274,7 +277,7 @@ static int haul_to_the_end(const struct mover *m, const struct mover_vm *vm)
 		signal(SIGHUP, fall_silent);
 		prctl(PR_SET_PDEATHSIG, SIGHUP);
 		job_become_step(m->job);
-		_exit(haul(m, vm));
+		_exit(move_by_constraints(m, vm));
 	}
 	if (pid < 0)
 		return job_fail(m->job, "cannot start a process: %s", strerror(errno));
@@ -291,9 +294,9 @@ static int try_live(struct mover *m, struct mover_vm *vm)
 {
 	int code = EX_NOT_LIVE;
 	if (vm->obstacle[0])
-		job_say(m->job, "it cannot move live: %s", vm->obstacle);
+		job_print(m->job, "it cannot move live: %s", vm->obstacle);
 	else {
-		job_say(m->job, "moving live from %s to %s; Ctrl-C cancels", m->from, m->to);
+		job_print(m->job, "moving live from %s to %s; Ctrl-C cancels", m->from, m->to);
 		code = job_live_move(m->job, vm->rsc, m->from);
 	}
 	vm->arrived = code == EX_DONE;
@@ -301,7 +304,7 @@ static int try_live(struct mover *m, struct mover_vm *vm)
 		return vm->arrived ? EX_DONE : EX_FAILED;
 	if (m->live)
 		return job_fail(m->job, "--live is given, so it is not shut down");
-	job_say(m->job, "moving by a shutdown and a start");
+	job_print(m->job, "moving by a shutdown and a start");
 	if (vm->pull == PULL_SCORE)
 		vm->pull = PULL_MIRROR;
 	return EX_DONE;
@@ -313,7 +316,7 @@ static int await_before(struct mover *m, const struct mover_vm *end)
 	for (; m->vm + m->followed < end; m->followed++) {
 		struct job_waiting w = tick_of(m, &m->vm[m->followed]);
 		if (m->vm[m->followed].pull == PULL_SCORE && !job_await(m->job, &w))
-			return tell_failure(m, &w);
+			return report_failure(m, &w);
 	}
 	return EX_DONE;
 }
@@ -321,14 +324,14 @@ static int await_before(struct mover *m, const struct mover_vm *end)
 static int send_off(struct mover *m, struct mover_vm *vm)
 {
 	char why[VT_ADVICE_MAX];
-	const struct job_trip trip = {.to = m->to, .any_state = true};
-	struct sv_glance glance;
-	const struct sv_unit *now = job_glance(&glance, vm->unit);
+	const struct job_route route = {.to = m->to, .any_state = true};
+	struct sv_overview overview;
+	const struct sv_unit *now = job_overview(&overview, vm->unit);
 	if (job_live_is_interrupted())
 		return vt_error(EX_FAILED, "%s was not moved: it was cancelled", vm->unit);
 	/* Since the plan, Pacemaker may have taken it along, or its copy may have fallen behind. */
 	vm->arrived = now && (job_role_is_on(now, m->to) || sv_moves(now));
-	if (now && !vm->arrived && !job_may_go(now, m->job->crm, &trip, why))
+	if (now && !vm->arrived && !job_may_move(now, m->job->crm, &route, why))
 		return job_fail(m->job, "%s", why);
 	if (!vm->arrived && !m->restart && try_live(m, vm) != EX_DONE)
 		return EX_FAILED;
@@ -338,7 +341,7 @@ static int send_off(struct mover *m, struct mover_vm *vm)
 								    .judged = true}) != EX_DONE)
 		return EX_FAILED;
 	/* A shutdown may keep Pacemaker from following the others for minutes. */
-	return await_before(m, vm) == EX_DONE ? haul_to_the_end(m, vm) : EX_FAILED;
+	return await_before(m, vm) == EX_DONE ? move_by_constraints_detached(m, vm) : EX_FAILED;
 }
 
 int mover_run(struct mover *m)

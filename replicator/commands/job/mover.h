@@ -42,7 +42,7 @@ void mover_refresh(const char *unit);
 bool mover_would_return(const struct mover *m, const char *unit);
 /*
  * Adds the unit's VM to the move, and prints a warning if the destination's readiness is in doubt.
- * `unit` must come from job_survey(), and job_may_go() must have agreed.
+ * `unit` must come from job_survey(), and job_may_move() must have agreed.
  */
 void mover_add(struct mover *m, const struct sv_unit *unit);
 /*

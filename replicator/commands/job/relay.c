@@ -12,7 +12,7 @@
 #define WORDS_BYTES_MAX 4096
 #define FOLLOW_MS 500
 
-bool job_is_asked(void)
+bool job_is_relayed(void)
 {
 	return getenv(ERRAND_ASKED) != NULL;
 }
@@ -36,7 +36,7 @@ int job_relay_begin(struct job *job, struct job_relay *r, const char *host,
 	if (job_need_online(job, host) != EX_DONE || start_on(job, host, words) != EX_DONE)
 		return EX_FAILED;
 	char *streams;
-	*r = (struct job_relay){.host = host, .id = strtoull(job->said, &streams, 10)};
+	*r = (struct job_relay){.host = host, .id = strtoull(job->output, &streams, 10)};
 	r->errors_last = strtol(streams, NULL, 10) == 2;
 	return EX_DONE;
 }
@@ -49,11 +49,11 @@ int job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar)
 	    job_try_errand(job, ERRAND(r->host, "follow", "", .text = request, .group = &r->group));
 	if (code != ERRAND_GOES_ON)
 		errand_group_leave(&r->group);
-	r->offset += strlen(job->said);
-	if (bar && job->said[0])
+	r->offset += strlen(job->output);
+	if (bar && job->output[0])
 		job_bar_end(bar);
-	vt_plain(job->said);
-	fputs(job->said, r->errors_last && code != ERRAND_GOES_ON ? stderr : stdout);
+	vt_replace_control_chars(job->output);
+	fputs(job->output, r->errors_last && code != ERRAND_GOES_ON ? stderr : stdout);
 	return code < 0 ? EX_FAILED : code == ERRAND_GOES_ON ? -1 : code;
 }
 

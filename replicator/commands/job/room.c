@@ -13,14 +13,14 @@ static bool ask_other(const struct job *job, const struct vt_unitconf *conf, con
 {
 	const struct pacemaker_node *node = job_node(job, host);
 	struct vt_fail ignored = {0};
-	char *said = NULL;
-	bool told =
+	char *output = NULL;
+	bool reported =
 	    node && node->online &&
-	    errand_ask(ERRAND(host, "room", conf->name, .text = conf->store), &said, &ignored) ==
+	    errand_ask(ERRAND(host, "room", conf->name, .text = conf->store), &output, &ignored) ==
 		EX_DONE &&
-	    sscanf(said, "%" SCNu64 " %" SCNu64, &space->free_bytes, &space->spare_bytes) == 2;
-	free(said);
-	return told;
+	    sscanf(output, "%" SCNu64 " %" SCNu64, &space->free_bytes, &space->spare_bytes) == 2;
+	free(output);
+	return reported;
 }
 
 static int refuse(const struct job *job, const struct room_need *need, const char *host,
@@ -31,8 +31,8 @@ static int refuse(const struct job *job, const struct room_need *need, const cha
 	return job_fail(job,
 			"there is no room for %s on %s: it needs %" PRIu64 " MiB, %" PRIu64
 			" MiB must stay free for the running VMs, and the file system of %s has "
-			"%" PRIu64 " MiB free. Free at least %" PRIu64 " MiB there, and run the "
-			"command again",
+			"%" PRIu64 " MiB free. Free at least %" PRIu64
+			" MiB there, and run the command again",
 			need->what, host, need_mib, spare_mib, need->conf->store, free_mib,
 			need_mib + spare_mib - free_mib);
 }
@@ -53,8 +53,8 @@ static void warn(const struct job *job, const char *host, const struct vt_space 
 		 uint64_t bytes, const char *then)
 {
 	if (!vt_space_fits(space, bytes))
-		job_say(job, "warning: %s has only %.1f GiB free; when that is used up, %s", host,
-			(double)space->free_bytes / MIB / 1024, then);
+		job_print(job, "warning: %s has only %.1f GiB free; when that is used up, %s", host,
+			  (double)space->free_bytes / MIB / 1024, then);
 }
 
 void room_warn(const struct job *job, const struct vt_unitconf *conf, uint64_t bytes)

@@ -49,8 +49,8 @@ static bool moves_fence_device(const struct forecast *plan, const struct forecas
 	return false;
 }
 
-const struct forecast_action *set_interruption(const struct forecast *plan,
-					       bool (*moves_live)(const char *unit))
+const struct forecast_action *set_find_interruption(const struct forecast *plan,
+						    bool (*moves_live)(const char *unit))
 {
 	for (unsigned i = 0; plan && i < plan->actions; i++) {
 		const struct forecast_action *a = &plan->action[i];

@@ -54,8 +54,8 @@ bool unprotect_is_leftover(enum unprotect_copy copy, bool other_has_files);
  * Returns the first action of `plan` that interrupts a resource, or NULL if there is none or plan
  * is NULL. Moves of fence devices do not count, nor do migrations for which moves_live() is true.
  */
-const struct forecast_action *set_interruption(const struct forecast *plan,
-					       bool (*moves_live)(const char *unit));
+const struct forecast_action *set_find_interruption(const struct forecast *plan,
+						    bool (*moves_live)(const char *unit));
 
 /*
  * Returns true if a qcow2 image of file_bytes, for a disk of disk_mib, is so short that it holds

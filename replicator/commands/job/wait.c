@@ -9,12 +9,12 @@
 #include "commands/job/job.h"
 #include "cluster/pacemaker/change.h"
 
-#define GLANCE_MS 5000
+#define OVERVIEW_TIMEOUT_MS 5000
 /* Without any change while Pacemaker has nothing to do. More than start_after may wait. */
-#define PATIENCE_MS 30000
+#define IDLE_TIMEOUT_MS 30000
 #define IDLE_ASK_MS 15000 /* between two questions whether it has: they run its scheduler */
 #define BLIND_MS 60000	  /* for vmtwind or Pacemaker to come back */
-#define SLOW_MS (JOB_SLOW_LOOKS * JOB_LOOK_MS)
+#define SLOW_MS (JOB_SLOW_POLLS * JOB_POLL_MS)
 /* A pause lasts some times as long as the look before it, so a busy Pacemaker is asked less. */
 #define PAUSE_FACTOR 4
 #define PAUSE_MIN_MS 250
@@ -27,27 +27,27 @@ int job_survey(struct job *job, const char *unit, struct vt_fail *fail)
 	if (!job->site && !(job->site = calloc(1, sizeof *job->site)))
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	job->site->list.count = 0;
-	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_PATIENT_MS, fail);
+	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, fail);
 	if (!crm)
 		return fail->code;
 	free(job->crm);
 	job->crm = crm;
-	int rc = sv_look_at_mirrors(job->site, unit, fail);
+	int rc = sv_inspect_mirrors(job->site, unit, fail);
 	if (rc == 0)
-		sv_look_at_vms(job->site, crm);
+		sv_inspect_vms(job->site, crm);
 	return rc;
 }
 
-const struct sv_unit *job_glance(struct sv_glance *glance, const char *unit)
+const struct sv_unit *job_overview(struct sv_overview *overview, const char *unit)
 {
 	struct vt_fail ignored = {0};
-	return sv_glance(glance, unit, GLANCE_MS, &ignored);
+	return sv_overview(overview, unit, OVERVIEW_TIMEOUT_MS, &ignored);
 }
 
-void job_tell_bmc_only(const char *unit)
+void job_print_bmc_only_note(const char *unit)
 {
-	struct sv_glance glance;
-	const struct sv_unit *now = job_glance(&glance, unit);
+	struct sv_overview overview;
+	const struct sv_unit *now = job_overview(&overview, unit);
 	if (now && (now->host[0].ready.bmc_only || now->host[1].ready.bmc_only))
 		puts(VT_BMC_NOTE);
 }
@@ -84,7 +84,7 @@ struct course {
 	char state[VT_HOST_NAME_MAX + 32];
 	struct vt_progress resync;
 	unsigned setbacks; /* a resync has begun again, or the VM has stopped running, so often */
-	uint64_t news_ns, answer_ns, idle_ask_ns, no_stop_ns; /* when each was last */
+	uint64_t change_ns, answer_ns, idle_ask_ns, no_stop_ns; /* when each was last */
 };
 
 static uint64_t ms_since(uint64_t ns)
@@ -114,7 +114,7 @@ static void show_vm(struct course *c, const struct sv_unit *unit)
 	c->setbacks += vm->state == VT_VM_OFF;
 	memcpy(c->state, state, sizeof state);
 	printf("%s: %s\n", unit->name, state);
-	c->news_ns = vt_boottime_ns();
+	c->change_ns = vt_boottime_ns();
 }
 
 /* As long as a guest has time, or its memory is being sent, nothing is stuck. */
@@ -124,7 +124,7 @@ static void show_stops(struct course *c, const struct sv_list *list)
 	for (const struct sv_unit *unit = list->unit; unit < list->unit + list->count; unit++) {
 		any |= unit->vm.stop_s > 0;
 		if (sv_moves(unit))
-			c->news_ns = vt_boottime_ns();
+			c->change_ns = vt_boottime_ns();
 		if (unit->vm.stop_s > 0 && slow && !c->slow)
 			printf("%s: its guest has not shut down yet; `vmtwin status` shows its "
 			       "time. "
@@ -134,7 +134,7 @@ static void show_stops(struct course *c, const struct sv_list *list)
 	}
 	c->slow = any && slow;
 	if (any)
-		c->news_ns = vt_boottime_ns();
+		c->change_ns = vt_boottime_ns();
 	else
 		c->no_stop_ns = vt_boottime_ns();
 }
@@ -146,7 +146,7 @@ static void show_resync(struct course *c, const struct sv_unit *unit)
 		return;
 	c->setbacks += now.percent < c->resync.percent;
 	c->resync = now;
-	c->news_ns = vt_boottime_ns();
+	c->change_ns = vt_boottime_ns();
 	job_bar_show(&c->bar, unit->name, &now);
 }
 
@@ -158,7 +158,7 @@ static void show_boot(struct course *c, const struct pacemaker_node *node)
 		       "cluster start` there\n",
 		       node->name);
 	if (away)
-		c->news_ns = vt_boottime_ns();
+		c->change_ns = vt_boottime_ns();
 	c->away = away;
 }
 
@@ -167,7 +167,7 @@ static void show_boot(struct course *c, const struct pacemaker_node *node)
 static enum job_outcome judge(struct job *job, struct job_waiting *w, struct course *c)
 {
 	w->seen = sv_find(&job->site->list, w->unit);
-	enum job_outcome outcome = job_judge(&w->aim, w->seen, job->crm);
+	enum job_outcome outcome = job_evaluate_goal(&w->aim, w->seen, job->crm);
 	show_stops(c, &job->site->list);
 	if (vt_boottime_ns() < w->booting_ns)
 		show_boot(c, job_node(job, w->aim.host));
@@ -187,18 +187,18 @@ static enum job_outcome judge(struct job *job, struct job_waiting *w, struct cou
 
 static bool is_stuck(struct course *c)
 {
-	if (ms_since(c->news_ns) < PATIENCE_MS || ms_since(c->idle_ask_ns) < IDLE_ASK_MS)
+	if (ms_since(c->change_ns) < IDLE_TIMEOUT_MS || ms_since(c->idle_ask_ns) < IDLE_ASK_MS)
 		return false;
-	bool stuck = ms_since(c->news_ns) > JOB_GUEST_MS || pacemaker_wait_idle(3, NULL) == 0;
+	bool stuck = ms_since(c->change_ns) > JOB_GUEST_MS || pacemaker_wait_idle(3, NULL) == 0;
 	c->idle_ask_ns = vt_boottime_ns();
 	return stuck;
 }
 
-static enum job_outcome look(struct job *job, struct job_waiting *w, struct course *c)
+static enum job_outcome poll_goal(struct job *job, struct job_waiting *w, struct course *c)
 {
 	/* Before the look, so that the look has the result of what Pacemaker was doing. */
 	bool stuck = is_stuck(c);
-	uint64_t news_ns = c->news_ns;
+	uint64_t change_ns = c->change_ns;
 	w->seen = NULL;
 	int rc = job_survey(job, w->shared ? "" : w->unit, &w->fail);
 	if (rc != 0)
@@ -207,20 +207,20 @@ static enum job_outcome look(struct job *job, struct job_waiting *w, struct cour
 			   : JOB_MISSED;
 	c->answer_ns = vt_boottime_ns();
 	enum job_outcome outcome = judge(job, w, c);
-	return outcome == JOB_PENDING && stuck && c->news_ns == news_ns ? JOB_MISSED : outcome;
+	return outcome == JOB_PENDING && stuck && c->change_ns == change_ns ? JOB_MISSED : outcome;
 }
 
 bool job_await(struct job *job, struct job_waiting *w)
 {
 	struct course c = {.resync = VT_PROGRESS_NONE};
-	c.news_ns = c.answer_ns = c.no_stop_ns = vt_boottime_ns();
+	c.change_ns = c.answer_ns = c.no_stop_ns = vt_boottime_ns();
 	if (w->shown_on)
 		name_state(c.state, sizeof c.state, VT_VM_RUNNING, w->shown_on);
 	enum job_outcome outcome = w->shared && job->site ? judge(job, w, &c) : JOB_PENDING;
 	for (uint64_t pause_ms = 0; outcome == JOB_PENDING;) {
 		poll(NULL, 0, pause_ms < PAUSE_MAX_MS ? (int)pause_ms : PAUSE_MAX_MS);
 		uint64_t begun_ns = vt_boottime_ns();
-		outcome = look(job, w, &c);
+		outcome = poll_goal(job, w, &c);
 		pause_ms = PAUSE_MIN_MS + PAUSE_FACTOR * ms_since(begun_ns);
 	}
 	job_bar_end(&c.bar);
@@ -253,8 +253,8 @@ int job_wait(struct job *job, const char *unit, enum job_goal goal)
 
 int job_find_primary(const struct job *job, char host[VT_HOST_NAME_MAX + 1])
 {
-	struct sv_glance glance;
-	const struct sv_unit *unit = job_glance(&glance, job->subject);
+	struct sv_overview overview;
+	const struct sv_unit *unit = job_overview(&overview, job->subject);
 	for (int i = 0; unit && i < 2; i++)
 		if (sv_is_primary(&unit->host[i]) && !unit->host[i].gone) {
 			snprintf(host, VT_HOST_NAME_MAX + 1, "%s", unit->host[i].name);

@@ -34,7 +34,7 @@
 #define WORKER_MS 3000
 
 /* Nobody to ask: what the disk says of this host's copy, on standard output. */
-static void tell_record(FILE *out, const char *unit)
+static void print_stored_record(FILE *out, const char *unit)
 {
 	struct vt_unitconf conf;
 	struct meta_record rec;
@@ -54,7 +54,8 @@ static const char *worker_text(const struct vt_kv *reply, bool brief)
 }
 
 /* The worker's words, with the names in its commands. */
-static void tell_text(FILE *out, const char *unit, const struct vt_kv *reply, const char *text)
+static void print_worker_text(FILE *out, const char *unit, const struct vt_kv *reply,
+			      const char *text)
 {
 	const char *host = vt_kv_get(reply, "host");
 	char *named = vt_with_names(text, unit, host ? host : "");
@@ -64,7 +65,7 @@ static void tell_text(FILE *out, const char *unit, const struct vt_kv *reply, co
 
 /* Vmtwind does not answer: the worker does, if there is one. Its facts are all that is known then,
  * so none is left out. */
-static void tell_without(FILE *out, const char *unit)
+static void print_without_daemon(FILE *out, const char *unit)
 {
 	struct vt_kv reply;
 	struct vt_fail fail = {0};
@@ -72,12 +73,12 @@ static void tell_without(FILE *out, const char *unit)
 			       ? vt_kv_get(&reply, "text")
 			       : NULL;
 	if (text)
-		tell_text(out, unit, &reply, text);
+		print_worker_text(out, unit, &reply, text);
 	else
-		tell_record(out, unit);
+		print_stored_record(out, unit);
 }
 
-static void tell_live_move(FILE *out, const struct vt_move_time *t, bool brief)
+static void print_live_move(FILE *out, const struct vt_move_time *t, bool brief)
 {
 	char text[VT_DURATION_TEXT];
 	long s = vt_move_time_s(t);
@@ -97,8 +98,8 @@ static void tell_live_move(FILE *out, const struct vt_move_time *t, bool brief)
 }
 
 /* What a wish to move it would meet. */
-static void tell_move(FILE *out, const struct pacemaker_state *crm, const struct sv_unit *u,
-		      bool brief)
+static void print_move(FILE *out, const struct pacemaker_state *crm, const struct sv_unit *u,
+		       bool brief)
 {
 	char mirror[VT_UNIT_NAME_MAX + 16], host[PACEMAKER_NAME_MAX];
 	const char *unit = u->name;
@@ -112,8 +113,8 @@ static void tell_move(FILE *out, const struct pacemaker_state *crm, const struct
 	snprintf(mirror, sizeof mirror, "%s-mirror-clone", unit);
 	for (const char *const *rsc = (const char *const[]){unit, mirror, NULL}; *rsc; rsc++) {
 		bool expires = false; /* as that of a vmtwin command does */
-		if (!pacemaker_ask_tied(*rsc, host, &expires) ||
-		    (expires && !job_none_at_work(unit)))
+		if (!pacemaker_ask_move_constraint(*rsc, host, &expires) ||
+		    (expires && !job_is_unit_unclaimed(unit)))
 			continue;
 		fprintf(out,
 			"the VM: running; an earlier move ties it to %s, so that it goes back "
@@ -130,42 +131,42 @@ static void tell_move(FILE *out, const struct pacemaker_state *crm, const struct
 	}
 	char why[SV_LIVE_TEXT] = "";
 	enum sv_live live = sv_live(u, why);
-	vt_plain(why);
+	vt_replace_control_chars(why);
 	fprintf(out, "the VM: running; to move it to the other host, run `vmtwin move %s`\n", unit);
 	if (live == SV_LIVE_YES)
-		tell_live_move(out, sv_move_time(u), brief);
+		print_live_move(out, sv_move_time(u), brief);
 	else if (live == SV_LIVE_NO)
 		fprintf(out, "a move: by a shutdown and a start, because %s\n", why);
 }
 
 /* As status sees it. crm NULL: Pacemaker does not answer. NULL: vmtwind does not tell. */
-static struct sv_look *look_at(const struct pacemaker_state *crm, const char *unit)
+static struct sv_sample *query_site(const struct pacemaker_state *crm, const char *unit)
 {
-	static struct sv_look look; /* large */
-	if (sv_look_at_mirrors(&look, unit, NULL) != 0 || look.list.count == 0)
+	static struct sv_sample site; /* large */
+	if (sv_inspect_mirrors(&site, unit, NULL) != 0 || site.list.count == 0)
 		return NULL;
-	sv_look_at_vms(&look, crm);
-	return &look;
+	sv_inspect_vms(&site, crm);
+	return &site;
 }
 
-static void tell_disks(FILE *out, const struct sv_look *look)
+static void print_stalled_disks(FILE *out, const struct sv_sample *site)
 {
-	for (int i = 0; look && i < 2; i++) {
-		const struct sv_host *h = &look->list.unit->host[i];
+	for (int i = 0; site && i < 2; i++) {
+		const struct sv_host *h = &site->list.unit->host[i];
 		if (h->disk_wait_s > 0)
 			fprintf(out, "the disk of %s: no answer for %ld s\n", h->name,
 				h->disk_wait_s);
 	}
 }
 
-static void tell_vm(FILE *out, const struct pacemaker_state *crm, const struct sv_look *look,
-		    bool brief)
+static void print_vm(FILE *out, const struct pacemaker_state *crm, const struct sv_sample *site,
+		     bool brief)
 {
-	if (!look)
+	if (!site)
 		return;
-	const struct sv_unit *u = look->list.unit;
+	const struct sv_unit *u = site->list.unit;
 	/* Then the command that helps is the one that is running. */
-	bool circular = look->verdict->cause.wait == VM_WAIT_PROMOTION && !u->vm.wait;
+	bool circular = site->verdict->cause.wait == VM_WAIT_PROMOTION && !u->vm.wait;
 	for (unsigned i = 0; i < u->vm.conditions; i++) {
 		const struct sv_condition *c = &u->vm.condition[i];
 		if (i == 0)
@@ -177,47 +178,47 @@ static void tell_vm(FILE *out, const struct pacemaker_state *crm, const struct s
 				  .host = c->host));
 	}
 	if (!u->vm.conditions && crm && u->vm.state == VT_VM_RUNNING && !u->host[1].gone)
-		tell_move(out, crm, u, brief);
+		print_move(out, crm, u, brief);
 }
 
 /* The unit's mirror isn't started on this host: Pacemaker knows why. */
-static int tell_not_started(FILE *out, const struct pacemaker_state *crm,
-			    const struct vt_fail *unseen, const char *unit, const char *text)
+static int print_not_started(FILE *out, const struct pacemaker_state *crm,
+			     const struct vt_fail *unseen, const char *unit, const char *text)
 {
 	struct ch_names names;
 	struct vm_cause cause;
 	struct vt_unitconf conf;
-	tell_record(out, unit);
+	print_stored_record(out, unit);
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) == -ENOENT)
 		return vt_error(EX_NO_ANSWER,
 				"no unit '%s' on this host; to list its units, run `vmtwin status`",
 				unit);
 	if (!crm)
 		return vt_error(EX_NO_ANSWER, "%s; %s", text, unseen->text);
-	const struct sv_look *look = look_at(crm, unit);
-	ch_find(unit, look ? look->list.host[0].name : "", &names);
+	const struct sv_sample *site = query_site(crm, unit);
+	ch_find(unit, site ? site->list.host[0].name : "", &names);
 	vm_mirror_cause(crm, unit, names.own, &cause);
-	tell_vm(out, crm, look, false);
+	print_vm(out, crm, site, false);
 	return vt_error(EX_NO_ANSWER, "%s: %s", text,
 			VT_ADVICE(.text = cause.text, .command = cause.command));
 }
 
 /* The question that matters most comes first. */
-static void tell_outlook(FILE *out, const struct sv_look *look)
+static void print_outlook(FILE *out, const struct sv_sample *site)
 {
-	if (!look)
+	if (!site)
 		return;
-	int first = sv_is_primary(&look->list.unit->host[1]);
-	co_print(out, look->list.unit, first);
-	co_print(out, look->list.unit, !first);
-	sv_print_bmc_note(out, &look->list);
-	sv_print_versions(out, &look->list);
+	int first = sv_is_primary(&site->list.unit->host[1]);
+	co_print_failure_outlook(out, site->list.unit, first);
+	co_print_failure_outlook(out, site->list.unit, !first);
+	sv_print_bmc_note(out, &site->list);
+	sv_print_versions(out, &site->list);
 }
 
 /* Only the VM's host knows its devices. */
-static void tell_outage(FILE *out, const struct sv_look *look)
+static void print_outage(FILE *out, const struct sv_sample *site)
 {
-	const struct sv_unit *u = look ? look->list.unit : NULL;
+	const struct sv_unit *u = site ? site->list.unit : NULL;
 	struct vt_unitconf conf;
 	struct vt_kv room;
 	if (!u || u->host[0].vm_runs != 1 || u->host[0].state != VT_MIRROR_PRIM ||
@@ -237,24 +238,25 @@ static void tell_outage(FILE *out, const struct sv_look *look)
 }
 
 /* What vmtwind or the worker behind it answers. */
-static int tell_answer(FILE *out, const char *unit, const struct vt_kv *reply, bool brief)
+static int print_answer(FILE *out, const char *unit, const struct vt_kv *reply, bool brief)
 {
 	const char *text = worker_text(reply, brief);
 	long refused = vt_kv_long(reply, "rc", -EBADMSG);
 	if (refused != 0 && refused != -ENOENT)
 		return vt_error(EX_NO_ANSWER, "%s: %s", unit, text ? text : DAEMON_NO_REASON);
 	struct vt_fail unseen = {0};
-	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_GLANCE_MS, &unseen);
+	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_STATUS_TIMEOUT_MS, &unseen);
 	int rc = EX_DONE;
 	if (refused == -ENOENT) {
-		rc = tell_not_started(out, crm, &unseen, unit, text ? text : unit);
+		rc = print_not_started(out, crm, &unseen, unit, text ? text : unit);
 	} else {
-		struct sv_look *look = look_at(crm, unit);
-		tell_outlook(out, look);
-		tell_text(out, unit, reply, text && *text ? text : "vmtwind gave no explanation");
-		tell_outage(out, look);
-		tell_disks(out, look);
-		tell_vm(out, crm, look, brief);
+		struct sv_sample *site = query_site(crm, unit);
+		print_outlook(out, site);
+		print_worker_text(out, unit, reply,
+				  text && *text ? text : "vmtwind gave no explanation");
+		print_outage(out, site);
+		print_stalled_disks(out, site);
+		print_vm(out, crm, site, brief);
 		if (brief)
 			fputs("(--verbose shows the details)\n", out);
 	}
@@ -271,9 +273,9 @@ static int explain(FILE *out, const char *unit, struct vt_kv *reply, bool brief)
 	vt_kv_add(&request, "unit", "%s", unit);
 	int rc = vt_ctl_call(&request, reply, ANSWER_MS, &fail);
 	if (rc == 0)
-		return tell_answer(out, unit, reply, brief);
+		return print_answer(out, unit, reply, brief);
 	vt_kv_init(reply);
-	tell_without(out, unit);
+	print_without_daemon(out, unit);
 	return vt_error(rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER, "%s: %s", unit,
 			fail.text);
 }

@@ -19,14 +19,14 @@
 #include "protocol/wire/errand.h"
 
 #define LINES_MAX 1000000
-#define FOLLOW_MS 300	 /* between looks at this host's file */
-#define PEER_MS 2000	 /* at the other host's */
-#define PATIENCE_MS 3000 /* for vmtwind, and for the other host */
-#define AWAY_MS 20000	 /* until a host that did not answer is asked again */
+#define FOLLOW_MS 300	       /* between looks at this host's file */
+#define PEER_MS 2000	       /* at the other host's */
+#define ANSWER_TIMEOUT_MS 3000 /* for vmtwind, and for the other host */
+#define AWAY_MS 20000	       /* until a host that did not answer is asked again */
 
 struct side {
 	char host[VT_HOST_NAME_MAX + 1]; /* "": not known */
-	struct vt_story_mark mark;
+	struct vt_unit_log_position mark;
 	char *text, *next; /* the last reading; what is not printed of it */
 };
 
@@ -45,7 +45,7 @@ static int read_here(struct log *l)
 {
 	size_t len;
 	FILE *out = open_memstream(&l->here.text, &len);
-	int rc = out ? vt_story_read(l->unit, l->lines, &l->here.mark, out) : -ENOMEM;
+	int rc = out ? vt_unit_log_print(l->unit, l->lines, &l->here.mark, out) : -ENOMEM;
 	if (out && fclose(out) != 0)
 		rc = -ENOMEM;
 	l->here.next = l->here.text;
@@ -55,8 +55,8 @@ static int read_here(struct log *l)
 /* True: the other host is in the cluster. */
 static bool find_hosts(struct log *l)
 {
-	struct sv_glance glance;
-	const struct sv_unit *unit = sv_glance(&glance, l->unit, PATIENCE_MS, NULL);
+	struct sv_overview overview;
+	const struct sv_unit *unit = sv_overview(&overview, l->unit, ANSWER_TIMEOUT_MS, NULL);
 	if (!unit)
 		return false;
 	snprintf(l->here.host, sizeof l->here.host, "%s", unit->host[0].name);
@@ -83,7 +83,7 @@ static int ask_apart(const struct errand *errand, char **output, struct vt_fail 
 		r->code = code;
 		_exit(0);
 	}
-	vt_child_finish(pid, 3 * PATIENCE_MS);
+	vt_child_finish(pid, 3 * ANSWER_TIMEOUT_MS);
 	*fail = r->fail;
 	*output = strdup(r->text);
 	int code = *output ? r->code : vt_fail(fail, -ENOMEM, "out of memory");
@@ -99,8 +99,8 @@ static bool ask_there(struct log *l, struct vt_fail *fail)
 	int cut = 0;
 	snprintf(request, sizeof request, "%lu %llu %llu", l->lines, s->mark.inode, s->mark.offset);
 	const struct errand errand = {s->host, "log", l->unit, .text = request,
-				      .patience_ms = PATIENCE_MS};
-	struct vt_story_mark mark;
+				      .timeout_ms = ANSWER_TIMEOUT_MS};
+	struct vt_unit_log_position mark;
 	char *text = NULL;
 	int code = ask_apart(&errand, &text, fail);
 	if (code > 0 && text)
@@ -162,7 +162,7 @@ static struct side *earlier(struct log *l)
 
 static void print_line(const struct log *l, struct json_object *list, const char *host, char *line)
 {
-	vt_plain(line);
+	vt_replace_control_chars(line);
 	const char *time = strsep(&line, " ");
 	if (list) {
 		struct json_object *to = vt_json_element(list);
@@ -203,7 +203,7 @@ static void forget(struct side *s)
 
 /* ---- the command ----------------------------------------------------------------------------- */
 
-static int tell_error(const struct log *l, int rc)
+static int report_read_error(const struct log *l, int rc)
 {
 	if (rc == -ENOENT)
 		return vt_error(EX_FAILED,
@@ -230,7 +230,7 @@ static int show(struct log *l)
 		forget(&l->here);
 		forget(&l->there);
 		if (rc < 0)
-			return tell_error(l, rc);
+			return report_read_error(l, rc);
 		if (fflush(stdout) != 0 || ferror(stdout))
 			return EX_FAILED;
 		if (!l->follow)

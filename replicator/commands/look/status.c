@@ -16,18 +16,18 @@
 #define WATCH_S 2
 
 /* Nobody else to ask: the workers know at least this host's part. */
-static void show_without(struct sv_look *look, const char *unit, bool json)
+static void show_without(struct sv_sample *site, const char *unit, bool json)
 {
-	sv_look_at_workers(look, unit);
-	if (look->list.count == 0)
+	sv_inspect_workers(site, unit);
+	if (site->list.count == 0)
 		return;
-	sv_look_at_watch(look);
+	sv_inspect_watch(site);
 	if (json) {
-		sv_print_json(stdout, &look->list);
+		sv_print_json(stdout, &site->list);
 		return;
 	}
 	puts("vmtwind does not answer. This is what the units' workers on this host report:");
-	sv_print_table(stdout, &look->list, isatty(STDOUT_FILENO));
+	sv_print_table(stdout, &site->list, isatty(STDOUT_FILENO));
 }
 
 static int show(const char *unit, const struct sv_list *list, bool json)
@@ -45,18 +45,18 @@ static int show(const char *unit, const struct sv_list *list, bool json)
 	if (!json)
 		sv_print_versions(stdout, list);
 	if (!json && !unit[0]) {
-		sv_print_third(stdout, list);
+		sv_print_tiebreakers(stdout, list);
 		sv_print_unprotected(stdout, list);
 	}
 	int code = sv_exit_code(list);
 	return code == EX_DONE && !unit[0] && sv_lacks_spare(list) ? EX_ORANGE : code;
 }
 
-static int look(const char *unit, bool json)
+static int show_status(const char *unit, bool json)
 {
-	static struct sv_look seen;
+	static struct sv_sample seen;
 	struct vt_fail fail = {0};
-	int rc = sv_look_at_mirrors(&seen, unit, &fail);
+	int rc = sv_inspect_mirrors(&seen, unit, &fail);
 	if (rc < 0) {
 		vt_error(0, "%s", fail.text);
 		if (rc != -EREMOTEIO && rc != -EACCES)
@@ -64,10 +64,10 @@ static int look(const char *unit, bool json)
 		return rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER;
 	}
 	struct pacemaker_state *crm =
-	    seen.list.count > 0 ? pacemaker_ask(PACEMAKER_GLANCE_MS, NULL) : NULL;
-	sv_look_at_vms(&seen, crm);
+	    seen.list.count > 0 ? pacemaker_ask(PACEMAKER_STATUS_TIMEOUT_MS, NULL) : NULL;
+	sv_inspect_vms(&seen, crm);
 	free(crm);
-	sv_look_at_watch(&seen);
+	sv_inspect_watch(&seen);
 	return show(unit, &seen.list, json);
 }
 
@@ -78,7 +78,7 @@ static int watch(const char *unit, bool json)
 	for (;;) {
 		if (terminal) /* from the top, and nothing of before below */
 			fputs("\033[H\033[J", stdout);
-		int rc = look(unit, json);
+		int rc = show_status(unit, json);
 		if (fflush(stdout) != 0)
 			return rc;
 		sleep(WATCH_S);
@@ -93,7 +93,7 @@ int status_command(const struct vt_call *call)
 		return call->wrong || json || again ? nagios_bad_usage() : nagios_check(unit);
 	if (call->wrong)
 		return EX_BAD_USAGE;
-	return again ? watch(unit, json) : look(unit, json);
+	return again ? watch(unit, json) : show_status(unit, json);
 }
 
 const char status_help[] =

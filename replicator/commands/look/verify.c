@@ -19,7 +19,7 @@
 #include "commands/job/work.h"
 
 #define ANSWER_MS 10000
-#define LOOK_MS 500
+#define POLL_MS 500
 #define DUE_S (30 * 86400)
 #define AWAY_S 50	   /* vmtwind may be restarted meanwhile; the worker waits for a minute */
 #define NO_LIST 1000000000 /* more than there can be differences */
@@ -70,7 +70,7 @@ static int wait_for_end(const char *unit, struct vt_kv *reply, struct vt_fail *f
 					     fail) == 0;
 			continue;
 		}
-		pause_ms(LOOK_MS);
+		pause_ms(POLL_MS);
 	}
 	cw_clear(&work);
 	return 0;
@@ -163,8 +163,7 @@ static bool verify_if_due(size_t index, int *code)
 	else if (is_due(unit) && is_the_sick_one(vt_json_get(state, "hosts")))
 		own = vt_error(EX_FAILED,
 			       "%s: it is not compared, because this host's disk is sick and its "
-			       "bytes "
-			       "would win; run `vmtwin move %s`",
+			       "bytes would win; run `vmtwin move %s`",
 			       name, name);
 	else if (is_due(unit))
 		own = verify(name, "gentle", true, false);

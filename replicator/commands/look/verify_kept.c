@@ -47,7 +47,7 @@ static void print_list(const char *dir)
 		return;
 	}
 	while (vt_torn_line(&line, &cap, f)) {
-		vt_plain(line);
+		vt_replace_control_chars(line);
 		printf("  %s", line);
 	}
 	if (ferror(f))

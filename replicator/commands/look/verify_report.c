@@ -70,7 +70,7 @@ static void size_text(char *out, size_t cap, const char *bytes)
 	snprintf(out, cap, size < 1e9 ? "%.1f MB" : "%.1f GB", size / (size < 1e9 ? 1e6 : 1e9));
 }
 
-static void tell_result(const char *unit, const struct vt_kv *end)
+static void print_result(const char *unit, const struct vt_kv *end)
 {
 	char size[32];
 	const char *found = daemon_word(end, "found"), *host = daemon_word(end, "host"),
@@ -88,7 +88,7 @@ static void tell_result(const char *unit, const struct vt_kv *end)
 }
 
 /* What became of it, behind the difference itself. */
-static void tell_fate(const struct vt_kv *page, long i)
+static void print_repair_outcome(const struct vt_kv *page, long i)
 {
 	const char *kept = value(page, i, "kept"), *error = value(page, i, "error");
 	const char *aside = value(page, i, "aside");
@@ -101,12 +101,12 @@ static void tell_fate(const struct vt_kv *page, long i)
 		puts("; repaired");
 }
 
-static void tell_difference(const struct vt_kv *page, long i)
+static void print_difference(const struct vt_kv *page, long i)
 {
 	char file[4200];
 	const char *kind = value(page, i, "kind"), *to = value(page, i, "to");
 	snprintf(file, sizeof file, "%s", value(page, i, "file"));
-	vt_plain(file);
+	vt_replace_control_chars(file);
 	printf("  %s", file[0] ? file : "the unit's directory");
 	unsigned long long from = strtoull(value(page, i, "from"), NULL, 10);
 	if (to[0])
@@ -122,10 +122,10 @@ static void tell_difference(const struct vt_kv *page, long i)
 	else
 		printf(": cannot be read on %s",
 		       daemon_word(page, strcmp(kind, "unread") == 0 ? "host" : "peer"));
-	tell_fate(page, i);
+	print_repair_outcome(page, i);
 }
 
-static void tell_kept(const char *unit, const char *what, const char *dir, const char *host)
+static void print_kept(const char *unit, const char *what, const char *dir, const char *host)
 {
 	if (dir[0])
 		printf("%s kept in %s on %s. To delete them when nobody needs them, run `vmtwin "
@@ -133,12 +133,12 @@ static void tell_kept(const char *unit, const char *what, const char *dir, const
 		       what, dir, host, unit, strrchr(dir, '/') ? strrchr(dir, '/') + 1 : dir);
 }
 
-static void tell_replaced(const char *unit, const struct vt_kv *end)
+static void print_replaced(const char *unit, const struct vt_kv *end)
 {
 	const char *dir = daemon_word(end, "kept-in"), *host = daemon_word(end, "host");
 	const char *name = strrchr(dir, '/');
 	long on_both = vt_kv_long(end, "kept-on-both", -1); /* older workers keep no way back */
-	tell_kept(unit, "The replaced bytes are", dir, on_both == 1 ? "both hosts" : host);
+	print_kept(unit, "The replaced bytes are", dir, on_both == 1 ? "both hosts" : host);
 	if (name && on_both >= 0)
 		printf("If the copy on %s was the wrong one, take the repair back: `vmtwin stop "
 		       "%s`, then "
@@ -147,7 +147,7 @@ static void tell_replaced(const char *unit, const struct vt_kv *end)
 }
 
 /* False: the other host's state is as it was. */
-static bool tell_state(const struct vt_kv *end)
+static bool print_peer_state(const struct vt_kv *end)
 {
 	const char *peer = daemon_word(end, "peer");
 	bool resync = vt_kv_long(end, "resync", 0), flawed = vt_kv_long(end, "flawed", 0);
@@ -163,12 +163,12 @@ static bool tell_state(const struct vt_kv *end)
 	return resync || flawed;
 }
 
-static void tell_next(const char *unit, const struct vt_kv *end, const struct cv_seen *seen)
+static void print_next_steps(const char *unit, const struct vt_kv *end, const struct cv_seen *seen)
 {
 	const char *host = daemon_word(end, "host"), *peer = daemon_word(end, "peer");
 	long more = vt_kv_long(end, "found", 0) - vt_kv_long(end, "listed", 0);
 	if (vt_kv_long(end, "found", 0) == 0) {
-		tell_state(end); /* of an earlier run */
+		print_peer_state(end); /* of an earlier run */
 		return;
 	}
 	if (more > 0)
@@ -178,9 +178,9 @@ static void tell_next(const char *unit, const struct vt_kv *end, const struct cv
 		printf("Where content differed, %s received the bytes of %s, because the VM reads "
 		       "those.\n",
 		       peer, host);
-	tell_replaced(unit, end);
-	tell_kept(unit, "The files that were set aside are", daemon_word(end, "aside-in"), peer);
-	if (tell_state(end)) {
+	print_replaced(unit, end);
+	print_kept(unit, "The files that were set aside are", daemon_word(end, "aside-in"), peer);
+	if (print_peer_state(end)) {
 		if (seen->unread)
 			printf("%s cannot read all of its own copy, so neither is whole. Back up "
 			       "the VM's data now.\n",
@@ -190,9 +190,8 @@ static void tell_next(const char *unit, const struct vt_kv *end, const struct cv
 	}
 	if (seen->unread) { /* the other copy may have the only good bytes: it must stay */
 		printf("%s cannot read all of its copy. If the unit's log says that %s has lost it "
-		       "too, "
-		       "restore that data from a backup. Otherwise the copy there may be the only "
-		       "good one. "
+		       "too, restore that data from a backup. Otherwise the copy there may be the "
+		       "only good one. "
 		       "Move the VM to %s, then replace the disk of %s.\n",
 		       host, peer, peer, host);
 		return;
@@ -231,7 +230,7 @@ void cv_begin(struct cv_report *report, const char *unit, const struct vt_kv *en
 {
 	*report = (struct cv_report){.json = json ? vt_json_begin() : NULL};
 	if (!json) {
-		tell_result(unit, end);
+		print_result(unit, end);
 		return;
 	}
 	add_result(report->json, unit, end);
@@ -244,7 +243,7 @@ void cv_difference(struct cv_report *report, const struct vt_kv *page, long i)
 	if (report->json)
 		add_difference(report->differences, page, i);
 	else
-		tell_difference(page, i);
+		print_difference(page, i);
 }
 
 void cv_end(struct cv_report *report, const char *unit, const struct vt_kv *end)
@@ -252,5 +251,5 @@ void cv_end(struct cv_report *report, const char *unit, const struct vt_kv *end)
 	if (report->json)
 		vt_json_end(report->json, stdout);
 	else
-		tell_next(unit, end, &report->seen);
+		print_next_steps(unit, end, &report->seen);
 }

@@ -53,8 +53,7 @@ static int load(struct undo *u, const char *record)
 		return EX_DONE;
 	return job_fail(&u->job,
 			"the kept bytes with number %s are damaged; copy the files %s and %s from "
-			"the "
-			"same directory of the other host",
+			"the same directory of the other host",
 			number, number, record);
 }
 
@@ -81,22 +80,22 @@ static int put_back(struct undo *u)
 	int fd = cb_open_writable(u->unit, r->file), rc = fd < 0 ? fd : write_back(u, fd);
 	if (fd >= 0)
 		close(fd);
-	vt_plain(r->file);
+	vt_replace_control_chars(r->file);
 	if (rc < 0 && rc != -ENOENT)
 		return job_fail(&u->job, "%s cannot be written: %s", r->file, strerror(-rc));
-	job_say(&u->job, "%s, offset %llu, length %u: %s", r->file, (unsigned long long)r->offset,
-		r->length,
-		rc > 0	  ? "put back"
-		: rc == 0 ? "left as it is, because it was written since"
-			  : "left out, because the file is gone");
+	job_print(&u->job, "%s, offset %llu, length %u: %s", r->file, (unsigned long long)r->offset,
+		  r->length,
+		  rc > 0    ? "put back"
+		  : rc == 0 ? "left as it is, because it was written since"
+			    : "left out, because the file is gone");
 	return EX_DONE;
 }
 
 static int need_stopped_here(struct undo *u)
 {
-	struct sv_glance glance;
+	struct sv_overview overview;
 	const char *name = u->conf.name;
-	const struct sv_unit *unit = job_glance(&glance, name);
+	const struct sv_unit *unit = job_overview(&overview, name);
 	if (unit && sv_is_primary(&unit->host[1])) {
 		job_fail(&u->job, "%s has the VM's files; run this command there",
 			 unit->host[1].name);
@@ -136,7 +135,7 @@ static int undo_all(struct undo *u, struct dirent **records, int count, bool yes
 		code = load(u, records[i]->d_name) == EX_DONE ? put_back(u) : EX_FAILED;
 	close(u->unit);
 	if (code == EX_DONE)
-		job_say(&u->job, "to start the VM, run `vmtwin start %s`", u->conf.name);
+		job_print(&u->job, "to start the VM, run `vmtwin start %s`", u->conf.name);
 	return code;
 }
 
@@ -152,7 +151,7 @@ int cv_undo(const struct vt_call *call, const struct cv_kept *kept, bool yes)
 	u.job = (struct job){.cmd = call->cmd, .subject = call->unit};
 	u.kept = open(path, O_PATH | O_CLOEXEC);
 	int count = scandir(path, &records, is_record, versionsort);
-	code = job_begin_anyhow(&u.job);
+	code = job_begin_without_cluster(&u.job);
 	if (code == EX_DONE)
 		code = count > 0 ? undo_all(&u, records, count, yes)
 				 : job_fail(&u.job,

@@ -13,7 +13,7 @@ struct deletion {
 	struct vt_unitconf conf;
 };
 
-static int look_at(struct deletion *d, const char *host)
+static int inspect_host(struct deletion *d, const char *host)
 {
 	struct job *job = &d->job;
 	if (job_need_online(job, host) != EX_DONE)
@@ -22,7 +22,7 @@ static int look_at(struct deletion *d, const char *host)
 	if (code == EX_NO_ANSWER)
 		return EX_DONE;
 	if (code != EX_DONE)
-		return code < 0 ? EX_FAILED : job_fail(job, "on %s: %s", host, job->said);
+		return code < 0 ? EX_FAILED : job_fail(job, "on %s: %s", host, job->output);
 	snprintf(d->host[d->hosts++], sizeof d->host[0], "%s", host);
 	return EX_DONE;
 }
@@ -32,7 +32,7 @@ static int find_hosts(struct deletion *d)
 	struct job *job = &d->job;
 	bool is_here = vt_unitconf_load(&d->conf, VT_UNIT_DIR, job->subject, NULL) == 0;
 	const char *other = is_here ? vt_unitconf_peer(&d->conf, job->self) : job_other_node(job);
-	if ((other && look_at(d, other) != EX_DONE) || look_at(d, job->self) != EX_DONE)
+	if ((other && inspect_host(d, other) != EX_DONE) || inspect_host(d, job->self) != EX_DONE)
 		return EX_FAILED;
 	if (d->hosts == 0)
 		return vt_error(EX_NO_ANSWER,
@@ -64,9 +64,9 @@ static int leave_cluster(struct job *job)
 		   VT_SHELL("vmtwin-config", "apply", job->subject, VT_AND, "pcs", "resource",
 			    "clear", clone, VT_AND, "pcs", "resource", "enable", clone,
 			    job->subject));
-	job_if_interrupted(way_back);
+	job_set_interrupt_message(way_back);
 	int code = job_remove(job, false);
-	job_if_interrupted(JOB_HALF_DONE);
+	job_set_interrupt_message(JOB_HALF_DONE);
 	return code;
 }
 
@@ -74,7 +74,7 @@ static int delete_unit(struct deletion *d, bool dry_run, bool yes)
 {
 	struct job *job = &d->job;
 	bool disabled;
-	job_if_interrupted(JOB_NOT_BEGUN);
+	job_set_interrupt_message(JOB_NOT_BEGUN);
 	int code = find_hosts(d);
 	if (code != EX_DONE)
 		return code;
@@ -82,8 +82,8 @@ static int delete_unit(struct deletion *d, bool dry_run, bool yes)
 	if ((in_cluster && job_remove(job, true) != EX_DONE) ||
 	    on_each_host(d, "--dry-run") != EX_DONE)
 		return EX_FAILED;
-	job_say(job, "will be shut down, and all of that will be deleted for good. Its backups and "
-		     "its log are kept");
+	job_print(job, "will be shut down, and all of that will be deleted for good. Its backups "
+		       "and its log are kept");
 	if (dry_run) {
 		puts("nothing was changed (--dry-run)");
 		return EX_DONE;
@@ -96,8 +96,8 @@ static int delete_unit(struct deletion *d, bool dry_run, bool yes)
 		return EX_FAILED;
 	if (on_each_host(d, "--yes") != EX_DONE)
 		return EX_FAILED;
-	job_say(job, "is deleted. If it has backups, `%s` brings it back",
-		VT_SHELL("vmtwin", "restore", job->subject));
+	job_print(job, "is deleted. If it has backups, `%s` brings it back",
+		  VT_SHELL("vmtwin", "restore", job->subject));
 	return EX_DONE;
 }
 

@@ -53,9 +53,10 @@ static void find_domain(struct part *p)
 	p->dom = virDomainLookupByName(p->conn, p->conf.domain);
 	if (!p->dom)
 		return;
-	DEF_AUTO struct def_vm def = def_ask(p->dom, VIR_DOMAIN_XML_INACTIVE);
-	struct vt_walk walk = vt_layers_of(&def, vt_volume_walk(p->conn, p->conf.directory,
-								VT_WORD("%s/data", p->conf.store)));
+	DEF_AUTO struct def_vm def = def_query(p->dom, VIR_DOMAIN_XML_INACTIVE);
+	struct vt_walk walk =
+	    vt_layers_of(&def, vt_disks_with_volumes(p->conn, p->conf.directory,
+						     VT_WORD("%s/data", p->conf.store)));
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		if (l->place == VT_IN_UNIT)
 			return;
@@ -120,8 +121,8 @@ static int remove_copy(struct part *p, const char *path, struct vt_fail *fail)
 	VT_DIR_EACH (entry, path) {
 		const char *file = VT_WORD("%s/%s", path, entry.name);
 		if (!is_part_of_store(entry.name))
-			job_say(&p->job, "%s stays on %s, because vmtwin has not made it", file,
-				p->job.self);
+			job_print(&p->job, "%s stays on %s, because vmtwin has not made it", file,
+				  p->job.self);
 		else if (dir_remove_tree(file, fail) < 0)
 			return fail->code;
 	}
@@ -143,10 +144,10 @@ static int remove_all(struct destroy_job *j, struct vt_fail *fail)
 		return fail->code;
 	dir_immutable(p->conf.directory, false);
 	if (rmdir(p->conf.directory) != 0 && errno != ENOENT)
-		job_say(&p->job, "%s stays on %s: %s", p->conf.directory, p->job.self,
-			strerror(errno));
+		job_print(&p->job, "%s stays on %s: %s", p->conf.directory, p->job.self,
+			  strerror(errno));
 	if (apparmor_allow(p->conf.name, NULL, fail) < 0)
-		job_say(&p->job, "note: %s", fail->text);
+		job_print(&p->job, "note: %s", fail->text);
 	return destroy_remove_unit_file(j, fail) < 0 ? fail->code : DELETED;
 }
 
@@ -189,7 +190,7 @@ int delete_here_command(const struct vt_call *call)
 	struct vt_fail fail = {0};
 	struct part p = {.job = {.cmd = call->cmd, .subject = call->unit}};
 	bool dry_run = !vt_given(call, "yes");
-	if (!job_is_asked())
+	if (!job_is_relayed())
 		return vt_error(EX_BAD_USAGE, "this is a part of `vmtwin delete`");
 	int code = job_begin(&p.job);
 	p.job.changed = !dry_run;

@@ -23,7 +23,7 @@
 #include "vm/trial/record.h"
 #include "vm/unit/dirs.h"
 
-#define ASK_AGAIN_LOOKS 5	    /* a guest that is booting misses the request to shut down */
+#define ASK_AGAIN_POLLS 5	    /* a guest that is booting misses the request to shut down */
 #define ADOPT_MS (24 * 3600 * 1000) /* it may copy images from another file system */
 #define WORDS_MAX 20
 
@@ -50,11 +50,11 @@ static void add_words(const struct protect *p, const char *words[WORDS_MAX], con
 static void if_interrupted(const struct protect *p, const char *state)
 {
 	static char text[512];
-	job_if_interrupted(JOB_HALF_DONE);
+	job_set_interrupt_message(JOB_HALF_DONE);
 	vt_message(text, sizeof text, "%s %s; the same command finishes the job", p->job.subject,
 		   state);
-	vt_plain(text);
-	job_if_interrupted(text);
+	vt_replace_control_chars(text);
+	job_set_interrupt_message(text);
 }
 
 /* In a process of its own: a copy of hours is to outlive this command's terminal. */
@@ -72,7 +72,7 @@ static int relay(struct protect *p, const char *host)
 	const char *words[WORDS_MAX] = {"protect", p->dry_run ? "--dry-run" : NULL};
 	add_words(p, words, "--to", p->job.self);
 	job_unlock(&p->job);
-	job_say(&p->job, "is not on %s; asking %s", p->job.self, host);
+	job_print(&p->job, "is not on %s; asking %s", p->job.self, host);
 	if_interrupted(p, "is being protected by the other host, which goes on: it may be off for "
 			  "a moment, and the cluster starts it");
 	return job_relay(&p->job, host, words);
@@ -85,29 +85,29 @@ static int ask_peer(struct protect *p, const char *what)
 
 /* ---- a VM that is no unit yet ---------------------------------------------------------------- */
 
-struct adopt_wish protect_wish(const struct protect *p)
+struct adopt_options protect_adopt_options(const struct protect *p)
 {
-	struct adopt_wish wish = {.domain = p->job.subject,
-				  .unit = p->unit,
-				  .directory = p->directory,
-				  .port = p->port,
-				  .host = p->job.self,
-				  .unit_dir = VT_UNIT_DIR};
-	snprintf(wish.hosts, sizeof wish.hosts, "%s", p->hosts);
-	return wish;
+	struct adopt_options options = {.domain = p->job.subject,
+					.unit = p->unit,
+					.directory = p->directory,
+					.port = p->port,
+					.host = p->job.self,
+					.unit_dir = VT_UNIT_DIR};
+	snprintf(options.hosts, sizeof options.hosts, "%s", p->hosts);
+	return options;
 }
 
 static int plan_adoption(struct protect *p, const struct draft *draft)
 {
 	char path[sizeof draft->dir + 16];
 	struct vt_fail fail = {.text = "adopt has saved no plan"};
-	struct adopt_wish wish = protect_wish(p);
-	wish.plan_into = draft->dir;
-	wish.outline = &p->outline;
-	wish.copy_bases = true;
-	wish.takes_back = !p->dry_run;
+	struct adopt_options options = protect_adopt_options(p);
+	options.plan_into = draft->dir;
+	options.outline = &p->outline;
+	options.copy_bases = true;
+	options.takes_back = !p->dry_run;
 	snprintf(path, sizeof path, "%s/definition", draft->dir);
-	if (adopt_vm(&wish, &fail) < 0 ||
+	if (adopt_vm(&options, &fail) < 0 ||
 	    vt_conf_read(VT_UNIT_FILE(draft->dir, p->unit), p->file, sizeof p->file, &fail) < 0 ||
 	    vt_conf_read(path, p->definition, sizeof p->definition, &fail) < 0)
 		return job_fail(&p->job, "%s", fail.text);
@@ -118,8 +118,8 @@ static int plan_adoption(struct protect *p, const struct draft *draft)
 static bool take_lacks(struct protect *p, const char *host, bool failed)
 {
 	bool lacks = failed;
-	for (char *rest = p->job.said, *line; (line = strsep(&rest, "\n"));) {
-		vt_plain(line);
+	for (char *rest = p->job.output, *line; (line = strsep(&rest, "\n"));) {
+		vt_replace_control_chars(line);
 		struct lack lack = lack_decode(line);
 		bool twin = lack.kind == LACK_TWIN;
 		if (lack.kind <= LACK_NET_AUTOSTART && p->network_steps < NETWORK_STEPS_MAX) {
@@ -201,7 +201,7 @@ static int plan(struct protect *p)
 static bool runs(struct job *job)
 {
 	return job_read(job, JOB_CALL_MS, VIRSH("domid", "--domain", job->subject)) != 0 ||
-	       job->said[0] != '-';
+	       job->output[0] != '-';
 }
 
 /* Never by force: the guest may be installing updates. */
@@ -211,20 +211,20 @@ static int shut_down(struct protect *p)
 	uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS);
 	if_interrupted(p, "was told to shut down, so it is OFF or will be soon, and nothing starts "
 			  "it");
-	job_say(job, "shutting it down; the cluster starts it again");
-	for (unsigned looks = 0; runs(job); looks++) {
+	job_print(job, "shutting it down; the cluster starts it again");
+	for (unsigned polls = 0; runs(job); polls++) {
 		if (vt_boottime_ns() > end_ns)
 			return job_fail(job,
 					"the guest does not shut down; shut it down from inside");
-		if (looks == JOB_SLOW_LOOKS)
-			job_say(job,
-				"its guest has %d minutes for that; to end it at once, run on %s: "
-				"%s",
-				JOB_GUEST_MS / 60000, job->self,
-				VT_SHELL("virsh", "destroy", job->subject));
-		if (looks % ASK_AGAIN_LOOKS == 0)
+		if (polls == JOB_SLOW_POLLS)
+			job_print(job,
+				  "its guest has %d minutes for that; to end it at once, run on "
+				  "%s: %s",
+				  JOB_GUEST_MS / 60000, job->self,
+				  VT_SHELL("virsh", "destroy", job->subject));
+		if (polls % ASK_AGAIN_POLLS == 0)
 			job_try(job, JOB_CALL_MS, VIRSH("shutdown", "--domain", job->subject));
-		poll(NULL, 0, JOB_LOOK_MS);
+		poll(NULL, 0, JOB_POLL_MS);
 	}
 	p->left_off = true;
 	return EX_DONE;
@@ -256,7 +256,7 @@ static int copy_ahead(struct protect *p)
 		return EX_FAILED;
 	if (!p->outline.has_bases)
 		return EX_DONE;
-	job_say(&p->job, "copying the images that it is based on, while it runs");
+	job_print(&p->job, "copying the images that it is based on, while it runs");
 	return adopt(p, true);
 }
 
@@ -267,14 +267,13 @@ static bool store_has(const struct vt_unitconf *conf, const char *name, int kind
 }
 
 /* They may be large, and are in a hidden directory. */
-static void tell_copies(struct protect *p)
+static void print_kept_copies(struct protect *p)
 {
 	if (store_has(&p->outline.conf, AD_AHEAD, DIR_FILLED))
-		job_say(&p->job,
-			"the copies of its bases stay in %s/" AD_AHEAD
-			" for the next run; delete that "
-			"directory if there will be none",
-			p->outline.conf.store);
+		job_print(&p->job,
+			  "the copies of its bases stay in %s/" AD_AHEAD
+			  " for the next run; delete that directory if there will be none",
+			  p->outline.conf.store);
 }
 
 static int make_unit(struct protect *p)
@@ -306,7 +305,7 @@ static int make_unit(struct protect *p)
 	int code = adopt(p, false);
 	if (code != EX_DONE && ran && !protect_is_unit(p->unit) &&
 	    job_try(job, JOB_CALL_MS, VIRSH("start", "--domain", job->subject)) == 0) {
-		job_say(job, "runs again as before, and is not protected");
+		job_print(job, "runs again as before, and is not protected");
 		p->left_off = false;
 	}
 	return code == EX_DONE ? apply(p) : code;
@@ -325,10 +324,10 @@ static int complete_unit(struct protect *p)
 		return EX_FAILED;
 	int there = job_try_errand(job, ERRAND(p->peer, "file", p->unit));
 	if (there != EX_DONE && there != EX_NO_ANSWER)
-		return there < 0 ? EX_FAILED : job_fail(job, "on %s: %s", p->peer, job->said);
+		return there < 0 ? EX_FAILED : job_fail(job, "on %s: %s", p->peer, job->output);
 	if (there != EX_DONE && ask_peer(p, p->dry_run ? "try-create" : "create") != EX_DONE)
 		return EX_FAILED;
-	job_say(job, "is a unit already, and is given to the cluster");
+	job_print(job, "is a unit already, and is given to the cluster");
 	job->changed = !p->dry_run;
 	if (p->dry_run)
 		return EX_DONE;
@@ -352,7 +351,7 @@ static bool means_other_vm(struct protect *p)
 static bool takes_name_of_other_vm(struct protect *p)
 {
 	const char *vm = p->job.subject;
-	return job_is_asked() && strcmp(vm, p->unit) != 0 &&
+	return job_is_relayed() && strcmp(vm, p->unit) != 0 &&
 	       strcmp(vt_unit_name_for(VT_UNIT_DIR, vm, NULL, NULL).text, p->unit) == 0 &&
 	       !protect_is_elsewhere(&p->job, vm) &&
 	       job_try(&p->job, JOB_CALL_MS, VIRSH("domstate", "--domain", p->unit)) == 0;
@@ -382,7 +381,7 @@ static int take_step(struct protect *p, bool exists)
 			   : !protect_is_elsewhere(job, job->subject),
 	    .cluster_has_vm = exists && vm_find(job->crm, p->unit, p->conf.domain),
 	    .cluster_has_mirror = job_has_mirror(job, p->unit, &(bool){false}),
-	    .asked = job_is_asked(),
+	    .asked = job_is_relayed(),
 	};
 	switch (protect_decide(&facts)) {
 	case PROTECT_MAKE:
@@ -393,7 +392,7 @@ static int take_step(struct protect *p, bool exists)
 		return p->dry_run ? EX_DONE : apply(p);
 	case PROTECT_NOTHING:
 		p->had_it = true;
-		job_say(job, "the cluster has it already");
+		job_print(job, "the cluster has it already");
 		return job_need_online(job, p->peer);
 	case PROTECT_RELAY:
 		return relay(p, p->peer);
@@ -441,14 +440,14 @@ static int try_on_both(struct protect *p)
 		int code = job_try_errand(job, ERRAND(*host, "trial", p->unit));
 		if (code < 0)
 			return EX_FAILED;
-		job->said[strcspn(job->said, "\n")] = '\0';
+		job->output[strcspn(job->output, "\n")] = '\0';
 		if (code == TRIAL_EXIT_UNSURE)
 			return job_fail(job,
 					"it is mirrored, but a trial start on %s has no result: %s",
-					*host, job->said);
+					*host, job->output);
 		if (code == TRIAL_EXIT_FAILED)
 			return job_fail(job, "it is mirrored, but would not start on %s: %s", *host,
-					job->said);
+					job->output);
 	}
 	return EX_DONE;
 }
@@ -462,11 +461,11 @@ int protect_one(struct protect *p)
 		code = protect(p);
 	job_unlock(&p->job);
 	if (code != EX_DONE)
-		tell_copies(p);
+		print_kept_copies(p);
 	if (p->left_off)
-		job_say(&p->job, "is off, and stays off until the job is finished");
+		job_print(&p->job, "is off, and stays off until the job is finished");
 	if_interrupted(p, "is run by the cluster, and its copy to the other host goes on");
-	if (code != EX_DONE || job_is_asked())
+	if (code != EX_DONE || job_is_relayed())
 		return code;
 	if (p->dry_run) {
 		puts("nothing was changed (--dry-run)");
@@ -479,7 +478,7 @@ int protect_one(struct protect *p)
 		code = try_on_both(p);
 	if (code != EX_DONE)
 		return code;
-	job_tell_bmc_only(p->unit);
-	job_say(&p->job, "is protected: both hosts are green");
+	job_print_bmc_only_note(p->unit);
+	job_print(&p->job, "is protected: both hosts are green");
 	return EX_DONE;
 }

@@ -48,7 +48,7 @@ int protect_one(struct protect *p);
  */
 bool protect_find_hosts(struct protect *p);
 /* Returns the options for adopt_vm() that correspond to p. They point to p's strings. */
-struct adopt_wish protect_wish(const struct protect *p);
+struct adopt_options protect_adopt_options(const struct protect *p);
 /* Returns true if this host has a unit file of that name. */
 bool protect_is_unit(const char *unit);
 /* Returns true if this host's libvirt answers, and does not know that VM. */

@@ -96,12 +96,12 @@ static bool add_to_draft(const struct protect *p, const struct draft *draft,
 {
 	char directory[VT_PATH_MAX];
 	struct vt_unitconf conf;
-	struct adopt_wish wish = protect_wish(p);
-	wish.domain = c->vm;
-	wish.unit = c->unit.text;
-	wish.unit_dir = draft->dir;
-	snprintf(directory, sizeof directory, "/var/lib/libvirt/images/%s", wish.unit);
-	return adopt_settings(&conf, &wish, directory, NULL) == 0 &&
+	struct adopt_options options = protect_adopt_options(p);
+	options.domain = c->vm;
+	options.unit = c->unit.text;
+	options.unit_dir = draft->dir;
+	snprintf(directory, sizeof directory, "/var/lib/libvirt/images/%s", options.unit);
+	return adopt_settings(&conf, &options, directory, NULL) == 0 &&
 	       vt_unitconf_save(&conf, NULL, draft->dir, NULL) == 0;
 }
 
@@ -143,7 +143,7 @@ static void print_summary(const struct candidate *all)
 		bool named = strcmp(c->vm, c->unit.text) != 0;
 		vt_message(line, sizeof line, "  %s%s%s%s %s", c->vm, named ? " (unit " : "",
 			   named ? c->unit.text : "", named ? ")" : "", c->result);
-		vt_plain(line);
+		vt_replace_control_chars(line);
 		puts(line);
 	}
 }
@@ -177,8 +177,8 @@ static int protect_all(struct protect *p)
 	int code =
 	    job_read(&p->job, JOB_CALL_MS, VIRSH("list", "--all", "--persistent", "--name")) == 0
 		? EX_DONE
-		: job_fail(&p->job, "%s", vt_conf_trim(p->job.said));
-	char *list = code == EX_DONE ? strdup(p->job.said) : NULL, *rest = NULL;
+		: job_fail(&p->job, "%s", vt_conf_trim(p->job.output));
+	char *list = code == EX_DONE ? strdup(p->job.output) : NULL, *rest = NULL;
 	if (!list)
 		return EX_FAILED;
 	for (int i = 0; i <= ALL_MAX; i++)

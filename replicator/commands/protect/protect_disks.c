@@ -32,8 +32,8 @@ static int open_vm(struct vm_at_hand *v, struct job *job)
 	if (ad_vm_open(&v->vm, LIBVIRT_URI, job->subject, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	bool runs = virDomainIsActive(v->vm.dom) != 0;
-	v->defined = def_ask(v->vm.dom, VIR_DOMAIN_XML_INACTIVE);
-	v->live = runs ? def_ask(v->vm.dom, 0) : def_read(NULL);
+	v->defined = def_query(v->vm.dom, VIR_DOMAIN_XML_INACTIVE);
+	v->live = runs ? def_query(v->vm.dom, 0) : def_read(NULL);
 	if (!v->defined.valid || (runs && !v->live.valid))
 		return job_fail(job, "libvirt does not return the VM's definition: %s",
 				virGetLastErrorMessage());
@@ -94,11 +94,11 @@ static int forget(const struct copy_disk *c)
 static int define(struct vm_at_hand *v, const struct copy_disk *c)
 {
 	DEF_AUTO struct def_vm def =
-	    def_ask(c->dom, VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE);
+	    def_query(c->dom, VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE);
 	const struct def_disk *disk = def_disk(&def, c->target);
 	if (disk)
 		vm_disks_set_image(disk->image.node, c->to, c->format);
-	char *xml = def.valid ? vm_disks_print(def.doc) : NULL;
+	char *xml = def.valid ? vm_disks_format_xml(def.doc) : NULL;
 	virDomainPtr dom = xml ? virDomainDefineXML(v->vm.conn, xml) : NULL;
 	free(xml);
 	v->job->changed = true;
@@ -110,8 +110,8 @@ static int define(struct vm_at_hand *v, const struct copy_disk *c)
 				c->target, c->to, virGetLastErrorMessage());
 	virDomainFree(dom);
 	dir_flush(DEFINITIONS_DIR);
-	job_say(v->job, "disk %s is %s now; the original is outdated, and stays as it is",
-		c->target, c->to);
+	job_print(v->job, "disk %s is %s now; the original is outdated, and stays as it is",
+		  c->target, c->to);
 	return forget(c);
 }
 
@@ -192,7 +192,7 @@ static int resume(struct vm_at_hand *v, const struct def_disk *defined)
 		if (unlink(to) < 0)
 			return job_fail(v->job, "cannot remove the partial copy %s: %s", to,
 					strerror(errno));
-		job_say(v->job, "the partial copy %s of an interrupted run was removed", to);
+		job_print(v->job, "the partial copy %s of an interrupted run was removed", to);
 		return forget(&c);
 	case COPY_FORGET:
 		return forget(&c);
@@ -216,7 +216,7 @@ int protect_disks_resume(struct job *job)
 /* NULL: the running VM does not write to that image. */
 static const struct def_disk *find_live(const struct vm_at_hand *v, const struct adopt_disk *disk)
 {
-	struct vt_walk walk = vt_layers_of(&v->live, vt_volume_walk(v->vm.conn, "", ""));
+	struct vt_walk walk = vt_layers_of(&v->live, vt_disks_with_volumes(v->vm.conn, "", ""));
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		if (vt_layer_is_top(l) && l->disk->lasting &&
 		    strcmp(l->target, disk->target) == 0 && strcmp(l->path, disk->path) == 0)
@@ -249,7 +249,7 @@ static const char *why_not_live(struct vm_at_hand *v, const struct adopt_disk *d
 	    virDomainListAllCheckpoints(c.dom, NULL, 0) > 0 ||
 	    (qcow2 && (job_read(v->job, JOB_CALL_MS,
 				ARGV(QEMU_IMG, "snapshot", "-l", "-U", disk->path)) != 0 ||
-		       v->job->said[0])))
+		       v->job->output[0])))
 		return "a live copy would lose snapshots or checkpoints";
 	*bytes = copy_disk_bytes(v->job, &c, true);
 	return *bytes > 2 * disk->bytes + SMALL_BYTES ? "a live copy would take much more space"

@@ -29,7 +29,7 @@ static int ask(struct unprotect *u, const struct side *side, const char *what)
 	return job_errand(&u->job, ERRAND(side->host, what, u->job.subject));
 }
 
-static int look_at(struct unprotect *u, struct side *side, const char *host)
+static int inspect_host(struct unprotect *u, struct side *side, const char *host)
 {
 	struct job *job = &u->job;
 	struct vt_fail fail = {0};
@@ -41,24 +41,24 @@ static int look_at(struct unprotect *u, struct side *side, const char *host)
 	if (code == EX_NO_ANSWER)
 		return EX_DONE;
 	if (code != EX_DONE)
-		return code < 0 ? EX_FAILED : job_fail(job, "on %s: %s", host, job->said);
-	if (vt_unitconf_parse(&side->conf, job->subject, job->said, host, &fail) < 0)
+		return code < 0 ? EX_FAILED : job_fail(job, "on %s: %s", host, job->output);
+	if (vt_unitconf_parse(&side->conf, job->subject, job->output, host, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
-	snprintf(side->file, sizeof side->file, "%s", job->said);
+	snprintf(side->file, sizeof side->file, "%s", job->output);
 	if (side->conf.drbd)
 		return job_fail(job, "it is on DRBD; run `vmtwin-config remove %s`", job->subject);
 	return EX_DONE;
 }
 
-static int look_at_both(struct unprotect *u)
+static int inspect_both_hosts(struct unprotect *u)
 {
 	struct job *job = &u->job;
 	struct side *here = &u->side[0], *there = &u->side[1];
-	if (look_at(u, here, job->self) != EX_DONE)
+	if (inspect_host(u, here, job->self) != EX_DONE)
 		return EX_FAILED;
 	const char *peer =
 	    here->has_unit ? vt_unitconf_peer(&here->conf, job->self) : job_other_node(job);
-	if (peer && look_at(u, there, peer) != EX_DONE)
+	if (peer && inspect_host(u, there, peer) != EX_DONE)
 		return EX_FAILED;
 	if (!here->has_unit && !there->has_unit)
 		return vt_error(EX_NO_ANSWER,
@@ -114,7 +114,7 @@ static bool is_leftover(struct unprotect *u)
 	struct side *keeper = &u->side[0], *left = &u->side[1];
 	bool known = keeper->host[0] &&
 		     job_try_errand(job, ERRAND(left->host, "copy", job->subject)) == EX_DONE;
-	enum unprotect_copy copy = unprotect_copy_of(known ? job->said : "");
+	enum unprotect_copy copy = unprotect_copy_of(known ? job->output : "");
 	bool has_files =
 	    copy == COPY_OLD && job_try_errand(job, ERRAND(keeper->host, "has-files", job->subject,
 							   left->file)) == EX_DONE;
@@ -138,9 +138,9 @@ static int give_back(struct unprotect *u)
 	keeper->has_unit = false;
 	if (u->side[1].empty)
 		return EX_DONE;
-	job_say(&u->job,
-		"is an ordinary VM on %s now. To start it, now and with the host, run there:",
-		keeper->host);
+	job_print(&u->job,
+		  "is an ordinary VM on %s now. To start it, now and with the host, run there:",
+		  keeper->host);
 	printf("    %s\n", VT_SHELL("virsh", "start", conf->domain));
 	printf("    %s\n", VT_SHELL("virsh", "autostart", conf->domain));
 	return EX_DONE;
@@ -150,14 +150,14 @@ static int give_back(struct unprotect *u)
 static int end_unit(struct unprotect *u, const struct side *side)
 {
 	if (side->empty) {
-		job_say(&u->job, "was never protected; its empty unit on %s is removed",
-			side->host);
+		job_print(&u->job, "was never protected; its empty unit on %s is removed",
+			  side->host);
 		return ask(u, side, "destroy");
 	}
-	job_say(&u->job,
-		"%s keeps a copy that may be old; do not start that. When you have seen the VM "
-		"run on %s, delete the copy, and its definition if it has one, on %s:",
-		side->host, vt_unitconf_peer(&side->conf, side->host), side->host);
+	job_print(&u->job,
+		  "%s keeps a copy that may be old; do not start that. When you have seen the VM "
+		  "run on %s, delete the copy, and its definition if it has one, on %s:",
+		  side->host, vt_unitconf_peer(&side->conf, side->host), side->host);
 	printf("    %s\n", VT_SHELL("rm", "-r", side->conf.directory, side->conf.store));
 	printf("    %s\n", VT_SHELL("virsh", "undefine", side->conf.domain, "--nvram"));
 	return ask(u, side, "destroy");
@@ -166,10 +166,10 @@ static int end_unit(struct unprotect *u, const struct side *side)
 static int unprotect(struct unprotect *u)
 {
 	struct job *job = &u->job;
-	job_if_interrupted(JOB_NOT_BEGUN);
+	job_set_interrupt_message(JOB_NOT_BEGUN);
 	int code = job_lock(job, NULL);
 	if (code == EX_DONE)
-		code = look_at_both(u);
+		code = inspect_both_hosts(u);
 	if (code == EX_DONE && !u->dry_run)
 		code = job_claim(job, job->subject);
 	if (code != EX_DONE)
@@ -179,10 +179,10 @@ static int unprotect(struct unprotect *u)
 			   job_remove(job, true) != EX_DONE))
 		return EX_FAILED;
 	if (in_cluster)
-		job_say(job,
-			"is shut down, for as long as its guest needs, and taken out of the "
-			"cluster; it stays on %s",
-			u->side[0].host);
+		job_print(job,
+			  "is shut down, for as long as its guest needs, and taken out of the "
+			  "cluster; it stays on %s",
+			  u->side[0].host);
 	if (u->dry_run) {
 		puts("nothing was changed (--dry-run)");
 		return EX_DONE;

@@ -5,7 +5,7 @@
 
 static const struct protect_warning *find(const struct protect_warnings *all, const char *pattern)
 {
-	for (const struct protect_warning *w = all->said; w < all->said + all->count; w++)
+	for (const struct protect_warning *w = all->printed; w < all->printed + all->count; w++)
 		if (strcmp(w->pattern, pattern) == 0)
 			return w;
 	return NULL;
@@ -25,5 +25,5 @@ void protect_warn(struct protect_warnings *all, FILE *out, const char *host, con
 	}
 	fprintf(out, "  warning on %s: %s\n", host, text);
 	if (all->count < PROTECT_WARNINGS_MAX)
-		all->said[all->count++] = warning;
+		all->printed[all->count++] = warning;
 }

@@ -19,7 +19,7 @@ struct protect_warning {
 /* The warnings that were printed so far. Initialise it to zero. */
 struct protect_warnings {
 	unsigned count;
-	struct protect_warning said[PROTECT_WARNINGS_MAX];
+	struct protect_warning printed[PROTECT_WARNINGS_MAX];
 };
 
 /*

@@ -51,12 +51,11 @@ static char *describe(const char *path, const char *target, const char *bus, uns
 	const char *tuning = iothread ? VT_WORD(" io='native' iothread='%u'", iothread) : "";
 	xmlChar *file = xmlEncodeSpecialChars(NULL, (const xmlChar *)path);
 	char *xml = NULL;
-	if (file &&
-	    asprintf(&xml,
-		     "<disk type='file' device='disk'><driver name='qemu' type='qcow2' "
-		     "cache='none' discard='unmap'%s/><source file=\"%s\"/><target dev='%s' "
-		     "bus='%s'/></disk>",
-		     tuning, file, target, bus) < 0)
+	if (file && asprintf(&xml,
+			     "<disk type='file' device='disk'><driver name='qemu' type='qcow2' "
+			     "cache='none' discard='unmap'%s/><source file=\"%s\"/><target "
+			     "dev='%s' bus='%s'/></disk>",
+			     tuning, file, target, bus) < 0)
 		xml = NULL;
 	xmlFree(file);
 	return xml;
@@ -66,7 +65,7 @@ static char *describe(const char *path, const char *target, const char *bus, uns
  * start. */
 static int tune_for_next_start(struct disks *d, const char *target)
 {
-	if (disks_look(d) != EX_DONE)
+	if (disks_refresh(d) != EX_DONE)
 		return EX_FAILED;
 	const struct def_disk *disk = def_disk(&d->defined, target);
 	if (!disk || !vm_disk_tune(&d->defined, disk, vm_common_qemu_major(d->conn)))
@@ -83,16 +82,16 @@ static int attach(struct disks *d, const char *xml, const char *path, const char
 		if (virDomainAttachDeviceFlags(d->dom, xml, VIR_DOMAIN_AFFECT_CONFIG) < 0)
 			return disks_fail(d, "add the disk");
 	}
-	job_say(&d->job,
-		"has the new disk %s of %s, in %s. It takes space on both hosts as the guest fills "
-		"it",
-		target, d->size, path);
+	job_print(&d->job,
+		  "has the new disk %s of %s, in %s. It takes space on both hosts as the guest "
+		  "fills it",
+		  target, d->size, path);
 	room_warn(&d->job, &d->conf, d->size_mib << 20);
 	if (why.code)
-		job_say(&d->job,
-			"the guest sees it after `vmtwin restart %s`, because it cannot be plugged "
-			"in: %s",
-			d->conf.name, why.text);
+		job_print(&d->job,
+			  "the guest sees it after `vmtwin restart %s`, because it cannot be "
+			  "plugged in: %s",
+			  d->conf.name, why.text);
 	return EX_DONE;
 }
 
@@ -111,7 +110,7 @@ static int add_image(struct disks *d, const char *path, const char *target, cons
 /* If libvirt's answer was lost, the VM may have the image all the same. */
 static void drop_unused(struct disks *d, const char *path, const char *target)
 {
-	if (disks_look(d) == EX_DONE && !def_disk(&d->live, target) &&
+	if (disks_refresh(d) == EX_DONE && !def_disk(&d->live, target) &&
 	    !def_disk(&d->defined, target))
 		unlink(path);
 }
@@ -140,10 +139,10 @@ static int add(struct disks *d)
 	char target[4], name[VT_UNIT_NAME_MAX + 16], path[VT_PATH_MAX];
 	const char *bus = first_bus(d), *earlier = find_earlier(d);
 	if (earlier) {
-		job_say(&d->job,
-			"has an empty disk of %s already: %s. To add another one, let the guest "
-			"partition that first",
-			d->size, earlier);
+		job_print(&d->job,
+			  "has an empty disk of %s already: %s. To add another one, let the guest "
+			  "partition that first",
+			  d->size, earlier);
 		return EX_DONE;
 	}
 	if (!find_target(d, bus, target))

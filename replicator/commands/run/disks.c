@@ -41,11 +41,11 @@ int disks_fail(const struct disks *d, const char *doing)
 static bool read_xml(const struct disks *d, unsigned flags, struct def_vm *def)
 {
 	def_free(def);
-	*def = def_ask(d->dom, flags | VIR_DOMAIN_XML_SECURE);
+	*def = def_query(d->dom, flags | VIR_DOMAIN_XML_SECURE);
 	return def->valid;
 }
 
-int disks_look(struct disks *d)
+int disks_refresh(struct disks *d)
 {
 	bool read = read_xml(d, 0, &d->live) && read_xml(d, VIR_DOMAIN_XML_INACTIVE, &d->defined);
 	return read ? EX_DONE : disks_fail(d, "return the VM's definition");
@@ -53,12 +53,13 @@ int disks_look(struct disks *d)
 
 struct vt_walk disks_walk(const struct disks *d, const struct def_vm *def)
 {
-	return vt_layers_of(def, vt_volume_walk(d->conn, d->conf.directory, d->conf.directory));
+	return vt_layers_of(def,
+			    vt_disks_with_volumes(d->conn, d->conf.directory, d->conf.directory));
 }
 
 int disks_define(struct disks *d)
 {
-	char *xml = vm_disks_print(d->defined.doc);
+	char *xml = vm_disks_format_xml(d->defined.doc);
 	virDomainPtr dom = xml ? virDomainDefineXML(d->conn, xml) : NULL;
 	free(xml);
 	if (!dom)
@@ -94,7 +95,7 @@ static int change_here(struct disks *d, int (*change)(struct disks *d))
 	if (code == EX_DONE && virDomainIsActive(d->dom) != 1)
 		code = job_fail(&d->job, "the VM does not run now; see `vmtwin status`");
 	if (code == EX_DONE)
-		code = disks_look(d);
+		code = disks_refresh(d);
 	if (code == EX_DONE)
 		code = change(d);
 	def_free(&d->live);
@@ -152,7 +153,7 @@ static int change_at_vm(struct disks *d, int (*change)(struct disks *d))
 	snprintf(host, sizeof host, "%s", vm->node);
 	if (!runs && job_find_primary(job, host) != EX_DONE)
 		return EX_FAILED;
-	if (!job_is_asked() && strcmp(host, job->self) != 0)
+	if (!job_is_relayed() && strcmp(host, job->self) != 0)
 		return relay(d, host);
 	return runs ? change_here(d, change) : change_files_here(d, change);
 }

@@ -43,7 +43,7 @@ int disks_run(const struct vt_call *call, struct disks d, int (*change)(struct d
  */
 int disks_read_size(struct disks *d, const char *text);
 /* Reads d->live and d->defined from libvirt again. Returns an exit code. */
-int disks_look(struct disks *d);
+int disks_refresh(struct disks *d);
 /* Returns an iterator for vt_layers_next() over the images of def, d->live or d->defined. */
 struct vt_walk disks_walk(const struct disks *d, const struct def_vm *def);
 /*

@@ -77,15 +77,15 @@ static int grow_in(struct disks *d, const struct def_vm *def)
 				"disk %s has %s, so %s would cut it off. Give its new total size",
 				image.target, size, d->size);
 	if (after == before) {
-		job_say(job, "disk %s has %s already", image.target, size);
+		job_print(job, "disk %s has %s already", image.target, size);
 		return EX_DONE;
 	}
 	if (room_check(job, &(struct room_need){&d->conf, "a larger disk", TABLES_BYTES,
 						TABLES_BYTES}) != EX_DONE ||
 	    resize(d, &image, after) != EX_DONE)
 		return EX_FAILED;
-	job_say(job, "disk %s has grown from %s to %s. Now enlarge the partition in the guest",
-		image.target, size, vt_size_text(after, (char[VT_SIZE_TEXT]){""}));
+	job_print(job, "disk %s has grown from %s to %s. Now enlarge the partition in the guest",
+		  image.target, size, vt_size_text(after, (char[VT_SIZE_TEXT]){""}));
 	room_warn(job, &d->conf, after - before);
 	return EX_DONE;
 }

@@ -90,7 +90,7 @@ static int copy_in(struct disks *d, struct import_disk *disk, bool live, bool sh
 			return EX_FAILED;
 	}
 	int code = live ? copy_disk_live(&d->job, &copy) : copy_disk_idle(&d->job, &copy);
-	return code == EX_DONE ? disks_look(d) : code;
+	return code == EX_DONE ? disks_refresh(d) : code;
 }
 
 /* ---- the definition -------------------------------------------------------------------------- */
@@ -117,13 +117,13 @@ static int redefine(struct disks *d, const char *target, const char *image, cons
 	return disks_define(d);
 }
 
-static void tell_cache(struct disks *d)
+static void print_cache_note(struct disks *d)
 {
 	const struct def_disk *disk = def_disk(&d->live, d->argument);
 	if (disk && vm_cache_of(disk->cache) != VM_CACHE_DIRECT)
-		job_say(&d->job,
-			"disk %s keeps cache='%s' until the VM is restarted: vmtwin restart %s",
-			d->argument, disk->cache[0] ? disk->cache : "default", d->conf.name);
+		job_print(&d->job,
+			  "disk %s keeps cache='%s' until the VM is restarted: vmtwin restart %s",
+			  d->argument, disk->cache[0] ? disk->cache : "default", d->conf.name);
 }
 
 /* Only a copy into the unit is taken for an earlier run's. */
@@ -136,8 +136,8 @@ static int refuse_other_job(struct disks *d, const struct import_disk *live)
 	if (jobs != 1 || (info.type == VIR_DOMAIN_BLOCK_JOB_TYPE_COPY && live->copy[0]))
 		return EX_DONE;
 	return job_fail(&d->job,
-			"another program, perhaps a backup, is at work on disk %s; wait until "
-			"`%s` on %s shows no job",
+			"another program, perhaps a backup, is at work on disk %s; wait until `%s` "
+			"on %s shows no job",
 			live->target, VT_SHELL("virsh", "blockjob", d->conf.domain, live->target),
 			d->job.self);
 }
@@ -148,7 +148,7 @@ static int refuse_snapshots(struct disks *d, const struct import_disk *disk)
 	if (disk->source[0] != '/' ||
 	    job_read(&d->job, JOB_CALL_MS, ARGV(QEMU_IMG, "snapshot", "-l", "-U", disk->source)) !=
 		0 ||
-	    !d->job.said[0])
+	    !d->job.output[0])
 		return EX_DONE;
 	return job_fail(&d->job,
 			"%s holds snapshots, which a copy would lack; delete them first (`%s` on "
@@ -169,8 +169,7 @@ static int import(struct disks *d)
 	const struct import_plan plan = import_decide(&live, &defined);
 	if (plan.verdict == IMPORT_NO_DISK)
 		return job_fail(&d->job,
-				"it has no disk '%s' with an image; `%s` on %s "
-				"lists its disks",
+				"it has no disk '%s' with an image; `%s` on %s lists its disks",
 				disk->target, VT_SHELL("virsh", "domblklist", d->conf.domain),
 				d->job.self);
 	if (plan.verdict == IMPORT_NOT_LASTING)
@@ -195,15 +194,15 @@ static int import(struct disks *d)
 	if (code == EX_DONE)
 		code = redefine(d, defined_target, image, disk->format);
 	if (code == EX_DONE && copies)
-		job_say(&d->job, "disk %s is in the unit now. The VM no longer uses %s on %s",
-			disk->target, disk->source, d->job.self);
+		job_print(&d->job, "disk %s is in the unit now. The VM no longer uses %s on %s",
+			  disk->target, disk->source, d->job.self);
 	else if (code == EX_DONE && plan.defines_source)
-		job_say(&d->job, "the definition of disk %s now names %s, instead of %s",
-			disk->target, disk->source, defined.source);
+		job_print(&d->job, "the definition of disk %s now names %s, instead of %s",
+			  disk->target, disk->source, defined.source);
 	else if (code == EX_DONE)
-		job_say(&d->job, "disk %s is in the unit already", disk->target);
+		job_print(&d->job, "disk %s is in the unit already", disk->target);
 	if (code == EX_DONE)
-		tell_cache(d);
+		print_cache_note(d);
 	return code;
 }
 

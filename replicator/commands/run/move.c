@@ -7,23 +7,25 @@
 
 #define STATUS_MS 5000
 
-static int move(struct mover *m, const struct sv_unit *unit, const char *wish)
+static int move(struct mover *m, const struct sv_unit *unit, const char *requested_host)
 {
 	struct job *job = m->job;
 	char why[VT_ADVICE_MAX];
 	const char *hosts[] = {unit->host[0].name, unit->host[1].name};
-	if (wish && strcmp(wish, hosts[0]) != 0 && strcmp(wish, hosts[1]) != 0)
+	if (requested_host && strcmp(requested_host, hosts[0]) != 0 &&
+	    strcmp(requested_host, hosts[1]) != 0)
 		return job_fail(job, "%.255s is not one of the unit's hosts, which are %s and %s",
-				wish, hosts[0], hosts[1]);
+				requested_host, hosts[0], hosts[1]);
 	snprintf(m->from, sizeof m->from, "%s", unit->vm.host);
-	snprintf(m->to, sizeof m->to, "%s", wish ? wish : hosts[strcmp(hosts[0], m->from) == 0]);
+	snprintf(m->to, sizeof m->to, "%s",
+		 requested_host ? requested_host : hosts[strcmp(hosts[0], m->from) == 0]);
 	if (unit->vm.state == VT_VM_RUNNING && strcmp(m->to, m->from) == 0) {
 		printf("%s already runs on %s\n", unit->name, m->to);
 		return EX_DONE;
 	}
-	const struct job_trip trip = {.to = m->to,
-				      .restart = m->restart && strcmp(m->to, m->from) != 0};
-	if (!job_may_go(unit, job->crm, &trip, why))
+	const struct job_route route = {.to = m->to,
+					.restart = m->restart && strcmp(m->to, m->from) != 0};
+	if (!job_may_move(unit, job->crm, &route, why))
 		return job_fail(job, "%s", why);
 	if (mover_would_return(m, unit->name))
 		return job_fail(job,
@@ -31,16 +33,16 @@ static int move(struct mover *m, const struct sv_unit *unit, const char *wish)
 				"run `vmtwin set %s prefer=%s --restart`",
 				m->from, unit->name, m->to);
 	mover_add(m, unit);
-	job_if_interrupted("a move that has begun goes on");
+	job_set_interrupt_message("a move that has begun goes on");
 	return mover_plan(m) == EX_DONE ? mover_run(m) : EX_FAILED;
 }
 
-static int run(struct mover *m, const char *wish, bool cancel)
+static int run(struct mover *m, const char *requested_host, bool cancel)
 {
 	struct job *job = m->job;
-	struct sv_glance glance;
+	struct sv_overview overview;
 	struct vt_fail fail = {0};
-	const struct sv_unit *unit = sv_glance(&glance, job->subject, STATUS_MS, &fail);
+	const struct sv_unit *unit = sv_overview(&overview, job->subject, STATUS_MS, &fail);
 	if (!unit)
 		return vt_error(ask_exit_code(fail.code), "%s: %s", job->subject, fail.text);
 	if (!cancel) {
@@ -55,7 +57,7 @@ static int run(struct mover *m, const char *wish, bool cancel)
 		return job_fail(job, "%s",
 				fail.code ? fail.text : "the unit has just been removed");
 	if (!cancel)
-		return move(m, unit, wish);
+		return move(m, unit, requested_host);
 	const char *host = unit->vm.host[0] ? unit->vm.host : job->self;
 	return job_live_step(job, "cancel", job->subject, host) == EX_DONE ? EX_DONE : EX_FAILED;
 }
@@ -69,7 +71,7 @@ int move_command(const struct vt_call *call)
 	bool cancel = vt_given(call, "cancel");
 	if (m.live + m.restart + cancel > 1)
 		return vt_error(EX_BAD_USAGE, "give only one of --live, --restart and --cancel");
-	int code = job_begin_anyhow(&job);
+	int code = job_begin_without_cluster(&job);
 	return job_end(&job, code == EX_DONE ? run(&m, call->argument[1], cancel) : code);
 }
 

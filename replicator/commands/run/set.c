@@ -24,29 +24,29 @@ struct set {
 	char file[2][VT_CONF_FILE_MAX]; /* of these hosts, afterwards */
 };
 
-static void tell_later(const struct set *s)
+static void print_delayed_effects(const struct set *s)
 {
 	if (strstr(s->changes, "guest_check=watchdog\n"))
-		job_say(&s->job, "the VM gets a watchdog device at its next start; a program in "
-				 "the guest must feed that");
+		job_print(&s->job, "the VM gets a watchdog device at its next start; a program in "
+				   "the guest must feed that");
 	if (strstr(s->changes, "guest_check=agent\n"))
-		job_say(&s->job, "guest_check works only while the guest runs QEMU's guest agent; "
-				 "`virsh guestinfo` shows whether it does");
+		job_print(&s->job, "guest_check works only while the guest runs QEMU's guest "
+				   "agent; `virsh guestinfo` shows whether it does");
 	for (const char *line = s->changes; *line; line += strcspn(line, "\n") + 1) {
 		char name[VT_UNITFILE_KEY_MAX];
 		snprintf(name, sizeof name, "%.*s", (int)strcspn(line, " ="), line);
 		const struct vt_key *key = vt_unit_key(name);
 		if (key && key->effect == VT_KEY_AT_START)
-			job_say(&s->job,
-				"%s takes effect on a host when the unit starts there again: "
-				"`vmtwin standby`, then `vmtwin unstandby`, on one host after the "
-				"other",
-				name);
+			job_print(&s->job,
+				  "%s takes effect on a host when the unit starts there again: "
+				  "`vmtwin standby`, then `vmtwin unstandby`, on one host after "
+				  "the other",
+				  name);
 		if (key && key->effect == VT_KEY_BY_HAND)
-			job_say(&s->job,
-				"%s is not written into corosync.conf or vmtwind.conf by this "
-				"command; see `vmtwin-config generate --help`",
-				name);
+			job_print(&s->job,
+				  "%s is not written into corosync.conf or vmtwind.conf by this "
+				  "command; see `vmtwin-config generate --help`",
+				  name);
 	}
 }
 
@@ -60,7 +60,7 @@ static int edit_files(struct set *s)
 		int code = job_errand(job, ERRAND(s->hosts[i], "file", job->subject));
 		if (code != EX_DONE)
 			return code;
-		snprintf(s->file[i], sizeof s->file[i], "%s", job->said);
+		snprintf(s->file[i], sizeof s->file[i], "%s", job->output);
 		if (vt_unitfile_edit(s->file[i], job->subject, path, s->changes, &fail) < 0)
 			return job_fail(job, "%s", fail.text);
 	}
@@ -75,14 +75,14 @@ static int edit_files(struct set *s)
 static bool moves_live(const char *unit)
 {
 	char why[SV_LIVE_TEXT];
-	return job_moves_live(unit, why) == SV_LIVE_YES;
+	return job_can_move_live(unit, why) == SV_LIVE_YES;
 }
 
 /* If a live move of Pacemaker's fails, it stops the VM too. job->said is kept. */
 static int may_follow(struct job *job, const struct forecast *plan)
 {
 	struct vt_unitconf conf;
-	char *changes = strdup(job->said);
+	char *changes = strdup(job->output);
 	int code = EX_DONE;
 	for (unsigned i = 0; plan && i < plan->actions && code == EX_DONE; i++) {
 		const struct forecast_action *a = &plan->action[i];
@@ -93,7 +93,7 @@ static int may_follow(struct job *job, const struct forecast *plan)
 			code = job_may_stop(job, &(struct job_stop){conf.name, starts,
 								    .to = a->to[0] ? a->to : NULL});
 	}
-	snprintf(job->said, JOB_SAID_MAX, "%s", changes ? changes : "");
+	snprintf(job->output, JOB_OUTPUT_MAX, "%s", changes ? changes : "");
 	free(changes);
 	return code;
 }
@@ -107,7 +107,7 @@ static int judge(struct set *s, struct draft *draft)
 	if (job_apply(job, draft, ARGV(job->subject)) != EX_DONE)
 		return EX_FAILED;
 	const struct forecast_action *action =
-	    s->restart || s->dry_run ? NULL : set_interruption(draft->plan, moves_live);
+	    s->restart || s->dry_run ? NULL : set_find_interruption(draft->plan, moves_live);
 	if (!action)
 		return may_follow(job, draft->plan);
 	return job_fail(job, "Pacemaker would %s %s for this; to allow that, add --restart",
@@ -152,15 +152,15 @@ static int set(struct set *s)
 	s->hosts[0] = vt_unitconf_peer(&s->conf, job->self);
 	s->hosts[1] = job->self;
 	/* Always on the same host, whose lock puts two of these commands in order. */
-	if (!job_is_asked() && vt_unitconf_slot(&s->conf, job->self) == 1)
+	if (!job_is_relayed() && vt_unitconf_slot(&s->conf, job->self) == 1)
 		return relay(s);
-	job_if_interrupted(JOB_NOT_BEGUN);
+	job_set_interrupt_message(JOB_NOT_BEGUN);
 	if (job_lock(job, NULL) != EX_DONE || job_need_online(job, s->hosts[0]) != EX_DONE ||
 	    edit_files(s) != EX_DONE || try_draft(s) != EX_DONE)
 		return EX_FAILED;
 	if (s->dry_run) {
-		tell_later(s);
-		fputs(job->said, stdout);
+		print_delayed_effects(s);
+		fputs(job->output, stdout);
 		return EX_DONE;
 	}
 	job_begin_change(job);
@@ -170,8 +170,8 @@ static int set(struct set *s)
 		code = job_apply(job, NULL, ARGV(unit));
 	if (code != EX_DONE)
 		return code;
-	job_say(job, "set on %s and %s, and in the cluster", s->conf.hosts[0], s->conf.hosts[1]);
-	tell_later(s);
+	job_print(job, "set on %s and %s, and in the cluster", s->conf.hosts[0], s->conf.hosts[1]);
+	print_delayed_effects(s);
 	return EX_DONE;
 }
 

@@ -17,7 +17,7 @@ static bool is_stray(struct job *job)
 
 /* A VM that was started past the cluster is taken over by the agent's start. A probe would have it
  * stopped while it is disabled, and would make a start fail that is just being issued. */
-int job_bring(struct job *job, const struct pacemaker_resource *vm, enum job_goal goal)
+int job_start_or_stop_vm(struct job *job, const struct pacemaker_resource *vm, enum job_goal goal)
 {
 	struct vt_fail fail = {0};
 	bool stray = !vm->node[0] && is_stray(job);
@@ -28,16 +28,17 @@ int job_bring(struct job *job, const struct pacemaker_resource *vm, enum job_goa
 		rc = pacemaker_enable(vm->id, goal == JOB_RUNS, &fail);
 	if (rc == 0 && stray && goal == JOB_OFF)
 		rc = pacemaker_probe(vm->id, &fail);
-	return job_ordered(job, rc, &fail) == EX_DONE ? job_wait(job, job->subject, goal)
-						      : EX_FAILED;
+	return job_finish_cluster_change(job, rc, &fail) == EX_DONE
+		   ? job_wait(job, job->subject, goal)
+		   : EX_FAILED;
 }
 
 /* The agent would refuse too, but only after half a minute. An outdated copy proves nothing. */
 static int check_finished(const struct job *job, const struct vt_unitconf *conf)
 {
-	struct sv_glance glance;
+	struct sv_overview overview;
 	const char *unfinished = vm_unfinished_job(VT_WORD("%s/data", conf->store));
-	const struct sv_unit *unit = unfinished ? job_glance(&glance, conf->name) : NULL;
+	const struct sv_unit *unit = unfinished ? job_overview(&overview, conf->name) : NULL;
 	if (!unit || unit->host[0].uptodate != 1)
 		return EX_DONE;
 	return job_fail(job, "its %s is half done; to finish it, run `%s`", unfinished,
@@ -55,7 +56,7 @@ static int run(const struct vt_call *call, bool stops, bool starts)
 	if (code != EX_DONE || !found)
 		return job_end(&job, code);
 	const struct pacemaker_resource vm = *found; /* a wait replaces the state */
-	job_if_interrupted(JOB_NOT_BEGUN);
+	job_set_interrupt_message(JOB_NOT_BEGUN);
 	if (stops && starts)
 		code = job_claim(&job, job.subject);
 	if (code == EX_DONE && starts)
@@ -63,12 +64,12 @@ static int run(const struct vt_call *call, bool stops, bool starts)
 	if (code == EX_DONE && stops && !vt_given(call, "force"))
 		code =
 		    job_may_stop(&job, &(struct job_stop){job.subject, starts, .has_force = true});
-	job_if_interrupted(stops && starts ? "the VM may stay off now; run `vmtwin start` for it"
-					   : JOB_HALF_DONE);
+	job_set_interrupt_message(
+	    stops && starts ? "the VM may stay off now; run `vmtwin start` for it" : JOB_HALF_DONE);
 	if (code == EX_DONE && stops)
-		code = job_bring(&job, &vm, JOB_OFF);
+		code = job_start_or_stop_vm(&job, &vm, JOB_OFF);
 	if (code == EX_DONE && starts)
-		code = job_bring(&job, &vm, JOB_RUNS);
+		code = job_start_or_stop_vm(&job, &vm, JOB_RUNS);
 	return job_end(&job, code);
 }
 

@@ -12,9 +12,9 @@ static bool tune_one(struct disks *d, const struct def_disk *disk)
 		vm_disks_bypass_cache(disk->image.node);
 	bool is_tuned = vm_disk_tune(&d->defined, disk, vm_common_qemu_major(d->conn));
 	if (was_cached)
-		job_say(&d->job, "disk %s gets cache='none'", disk->target);
+		job_print(&d->job, "disk %s gets cache='none'", disk->target);
 	if (is_tuned)
-		job_say(&d->job, "disk %s gets io='native' and an I/O thread", disk->target);
+		job_print(&d->job, "disk %s gets io='native' and an I/O thread", disk->target);
 	return was_cached || is_tuned;
 }
 
@@ -36,16 +36,17 @@ static int tune(struct disks *d)
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		if (vt_layer_is_top(l) && l->disk->own && l->place == VT_IN_UNIT)
 			changed |= tune_one(d, l->disk);
-	if (changed && (disks_define(d) != EX_DONE || disks_look(d) != EX_DONE))
+	if (changed && (disks_define(d) != EX_DONE || disks_refresh(d) != EX_DONE))
 		return EX_FAILED;
 	if (vm_common_qemu_major(d->conn) < VM_QEMU_FOR_IOTHREADS)
-		job_say(&d->job, "io='native' and I/O threads need QEMU %d or later on both hosts",
-			VM_QEMU_FOR_IOTHREADS);
+		job_print(&d->job,
+			  "io='native' and I/O threads need QEMU %d or later on both hosts",
+			  VM_QEMU_FOR_IOTHREADS);
 	if (runs_with_other_settings(d))
-		job_say(&d->job, "the disks have their new settings after `vmtwin restart %s`",
-			d->conf.name);
+		job_print(&d->job, "the disks have their new settings after `vmtwin restart %s`",
+			  d->conf.name);
 	else
-		job_say(&d->job, "no disk has a setting that this command would change");
+		job_print(&d->job, "no disk has a setting that this command would change");
 	return EX_DONE;
 }
 

@@ -8,8 +8,8 @@
 #include "commands/snapshot/snapshot.h"
 #include "monitoring/status/snapshots.h"
 
-int snapshot_check_libvirts(const struct job *job, const struct vt_unitconf *conf,
-			    const char *files)
+int snapshot_check_no_libvirt_snapshots(const struct job *job, const struct vt_unitconf *conf,
+					const char *files)
 {
 	VT_DIR_EACH (entry, VT_WORD("%s/snapshots", files))
 		if (fnmatch("*.xml", entry.name, FNM_PERIOD) == 0)
@@ -25,10 +25,10 @@ static int list(const struct vt_call *call)
 {
 	struct vt_fail fail = {0};
 	const char *unit = call->unit ? call->unit : "";
-	static struct sv_look seen; /* large */
+	static struct sv_sample seen; /* large */
 	if (call->unit)
 		mover_refresh(unit);
-	int rc = sv_look_at_mirrors(&seen, unit, &fail);
+	int rc = sv_inspect_mirrors(&seen, unit, &fail);
 	if (rc < 0)
 		return vt_error(ask_exit_code(rc), "%s", fail.text);
 	if (call->unit && seen.list.count == 0)
@@ -51,7 +51,7 @@ int snapshot_command(const struct vt_call *call)
 				"name a unit, or add --list; see `vmtwin snapshot --help`");
 	int code = deletes ? disks_run(call, (struct disks){.option = "--delete"}, snapshot_delete)
 			   : disks_run(call, (struct disks){.option = NULL}, snapshot_take);
-	if (!job_is_asked() && code != EX_NO_ANSWER)
+	if (!job_is_relayed() && code != EX_NO_ANSWER)
 		mover_refresh(call->unit); /* so that status shows the result at once */
 	return code;
 }

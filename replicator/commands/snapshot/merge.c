@@ -99,7 +99,8 @@ static int check_vm(struct disks *d)
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
 		if (!snapshot_is_overlay(l->path))
 			continue;
-		if (snapshot_check_libvirts(&d->job, &d->conf, d->conf.directory) != EX_DONE ||
+		if (snapshot_check_no_libvirt_snapshots(&d->job, &d->conf, d->conf.directory) !=
+			EX_DONE ||
 		    check_overlay(d, l) != EX_DONE)
 			return EX_FAILED;
 		bytes += growth_of_base(l);
@@ -133,7 +134,7 @@ static int define_base(struct disks *d, const struct def_disk *live, const char 
 static int correct_definition(struct disks *d)
 {
 	bool changed = false;
-	if (disks_look(d) != EX_DONE)
+	if (disks_refresh(d) != EX_DONE)
 		return EX_FAILED;
 	for (const struct def_disk *disk = d->defined.disks; disk; disk = disk->next) {
 		const struct def_disk *live = def_disk(&d->live, disk->target);
@@ -145,7 +146,7 @@ static int correct_definition(struct disks *d)
 	}
 	if (changed && disks_define(d) != EX_DONE)
 		return EX_FAILED;
-	return changed ? disks_look(d) : EX_DONE;
+	return changed ? disks_refresh(d) : EX_DONE;
 }
 
 static int pivot(struct disks *d, void *ctx, struct vt_fail *fail)
@@ -179,8 +180,8 @@ static int merge_disk(struct disks *d, const struct def_disk *disk)
 	vt_xml_copy(m.overlay, sizeof m.overlay, disk->image.file);
 	if (!snapshot_base_of(disk->image.file, m.base))
 		return job_fail(&d->job, "cannot read %s", disk->image.file);
-	job_say(&d->job, "merging the writes to disk %s into %s, while the VM runs", m.target,
-		m.base);
+	job_print(&d->job, "merging the writes to disk %s into %s, while the VM runs", m.target,
+		  m.base);
 	if (define_base(d, disk, m.base) != EX_DONE)
 		return EX_FAILED;
 	if (!m.begun && begin_commit(d, &m, &fail) < 0)
@@ -211,15 +212,14 @@ static void remove_overlays(const struct disks *d)
 			continue;
 		bool obsolete = snapshot_base_of(path, base) && is_top_image(d, base);
 		if (!obsolete)
-			job_say(&d->job,
-				"%s is kept, because it belongs to no disk of the running VM. If "
-				"you have "
-				"detached that disk, this file has its newest data, and needs its "
-				"base",
-				path);
+			job_print(&d->job,
+				  "%s is kept, because it belongs to no disk of the running VM. If "
+				  "you have detached that disk, this file has its newest data, and "
+				  "needs its base",
+				  path);
 		else if (unlink(path) != 0)
-			job_say(&d->job, "%s is obsolete, but cannot be deleted: %s", path,
-				strerror(errno));
+			job_print(&d->job, "%s is obsolete, but cannot be deleted: %s", path,
+				  strerror(errno));
 	}
 }
 
@@ -250,7 +250,7 @@ int snapshot_merge(struct disks *d)
 			return EX_FAILED;
 	if (snapshot_await_saved(d, &fail) < 0)
 		return job_fail(&d->job, "%s", fail.text);
-	vm_quiesce_tidy(d->conf.name, d->dom); /* after a run that was killed */
+	vm_quiesce_clean_up(d->conf.name, d->dom); /* after a run that was killed */
 	remove_overlays(d);
 	if (dir_kind(unfinished) != DIR_ABSENT && dir_remove_tree(unfinished, &fail) < 0)
 		return job_fail(&d->job, "%s", fail.text);
@@ -260,12 +260,12 @@ int snapshot_merge(struct disks *d)
 int snapshot_delete(struct disks *d)
 {
 	if (!snapshot_has_traces(d)) {
-		job_say(&d->job, "has no snapshot");
+		job_print(&d->job, "has no snapshot");
 		return EX_DONE;
 	}
 	if (snapshot_merge(d) != EX_DONE)
 		return EX_FAILED;
-	vt_story_add_new(VT_UNIT_LOG(d->conf.name), "the snapshot is deleted");
-	job_say(&d->job, "the snapshot is deleted, and the VM keeps its present state");
+	vt_unit_log_add_unless_repeated(VT_UNIT_LOG(d->conf.name), "the snapshot is deleted");
+	job_print(&d->job, "the snapshot is deleted, and the VM keeps its present state");
 	return EX_DONE;
 }

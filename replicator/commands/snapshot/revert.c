@@ -57,7 +57,7 @@ static const char *in_snapshot(const char *files, const char *name, char out[DIR
 
 /* ---- what there is --------------------------------------------------------------------------- */
 
-static int look(struct revert *r)
+static int inspect_unit(struct revert *r)
 {
 	char path[DIR_PATH_MAX];
 	struct job *job = &r->job;
@@ -73,7 +73,7 @@ static int look(struct revert *r)
 	dir_join(r->files, r->conf.store, "data");
 	const char *unfinished = vm_unfinished_job(r->files);
 	r->half_done = unfinished && strcmp(unfinished, "revert") == 0;
-	r->snapshot = snapshot_look(r->files);
+	r->snapshot = snapshot_inspect(r->files);
 	r->starts = !vm->disabled || access(in_snapshot(r->files, STARTS, path), F_OK) == 0;
 	if (unfinished && !r->half_done)
 		return job_fail(job, "its restore is half done; to finish it, run `%s`",
@@ -81,8 +81,7 @@ static int look(struct revert *r)
 	if (r->snapshot.unfinished)
 		return job_fail(job,
 				"its snapshot is half made or half deleted, so there is no way "
-				"back to "
-				"it. Unless a command is still at it, run `%s`",
+				"back to it. Unless a command is still at it, run `%s`",
 				VT_SHELL("vmtwin", "snapshot", job->subject, "--delete"));
 	if (!r->snapshot.time)
 		return job_fail(job, "it has no snapshot. To go back to a backup, see `%s`",
@@ -94,12 +93,12 @@ static int ask(struct revert *r)
 {
 	char when[VT_PAST_TEXT];
 	if (!r->yes)
-		job_say(&r->job,
-			"goes back to its snapshot of %s. %s All that it has written since then is "
-			"LOST.",
-			vt_past_text(r->snapshot.time, time(NULL), when),
-			r->starts ? "The VM is switched off for that, and then started."
-				  : "The VM stays off.");
+		job_print(&r->job,
+			  "goes back to its snapshot of %s. %s All that it has written since then "
+			  "is LOST.",
+			  vt_past_text(r->snapshot.time, time(NULL), when),
+			  r->starts ? "The VM is switched off for that, and then started."
+				    : "The VM stays off.");
 	return ask_confirmation(r->job.subject, r->yes);
 }
 
@@ -145,14 +144,15 @@ static int check_images(struct revert *r, const struct def_vm *present)
 	return EX_DONE;
 }
 
-static void tell_added_disks(const struct revert *r, const struct def_vm *present)
+static void print_added_disks(const struct revert *r, const struct def_vm *present)
 {
 	struct vt_walk walk = walk_of(r, present);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		if (is_lasting_top(l) && !snapshot_is_overlay(l->path))
-			job_say(&r->job,
-				"the snapshot does not have today's disk %s. Its image %s is kept",
-				l->target, l->name);
+			job_print(&r->job,
+				  "the snapshot does not have today's disk %s. Its image %s is "
+				  "kept",
+				  l->target, l->name);
 }
 
 /* A definition that cannot be started any more is a good reason for a revert. */
@@ -164,7 +164,7 @@ static int check_present_vm(struct revert *r)
 	DEF_AUTO struct def_vm present = def_read(xml);
 	int code = check_images(r, &present);
 	if (code == EX_DONE)
-		tell_added_disks(r, &present);
+		print_added_disks(r, &present);
 	vm_saved_free(&saved);
 	free(xml);
 	return code;
@@ -214,22 +214,22 @@ static int check(struct revert *r)
 	char path[DIR_PATH_MAX];
 	struct job *job = &r->job;
 	if (read_snapshot(r) != EX_DONE ||
-	    snapshot_check_libvirts(job, &r->conf, r->conf.directory) != EX_DONE ||
+	    snapshot_check_no_libvirt_snapshots(job, &r->conf, r->conf.directory) != EX_DONE ||
 	    check_dependents(r) != EX_DONE)
 		return EX_FAILED;
 	struct vt_fail fail = {0};
 	if (snapshot_check_states(&r->def, r->conf.directory, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	const struct room_need need = {&r->conf, "the revert", NEEDED_BYTES, NEEDED_BYTES};
-	bool frees_enough = r->snapshot.bytes >= NEEDED_BYTES;
-	if (!frees_enough && room_check(job, &need) != EX_DONE)
+	bool frees_needed_space = r->snapshot.bytes >= NEEDED_BYTES;
+	if (!frees_needed_space && room_check(job, &need) != EX_DONE)
 		return EX_FAILED;
 	if (!r->half_done && !job_could_start(job, job->subject, job->self, r->xml))
 		return job_fail(job,
 				"the VM would not start from the snapshot: %s. If that is about a "
-				"disk "
-				"or a device which you no longer need, remove it from %s on %s",
-				job->said,
+				"disk or a device which you no longer need, remove it from %s on "
+				"%s",
+				job->output,
 				in_snapshot(r->conf.directory, SNAPSHOT_DEFINITION, path),
 				job->self);
 	return check_present_vm(r);
@@ -247,15 +247,16 @@ static int switch_off(struct revert *r)
 	if (rc < 0)
 		return job_fail(job, "cannot write into %s: %s", folder, strerror(-rc));
 	job_begin_change(job);
-	if (job_ordered(job, pacemaker_enable(r->vm.id, false, &fail), &fail) != EX_DONE)
+	if (job_finish_cluster_change(job, pacemaker_enable(r->vm.id, false, &fail), &fail) !=
+	    EX_DONE)
 		return EX_FAILED;
 	job_try(job, JOB_CALL_MS, VIRSH("destroy", "--domain", r->conf.domain));
-	if (job_bring(job, &r->vm, JOB_OFF) != EX_DONE)
+	if (job_start_or_stop_vm(job, &r->vm, JOB_OFF) != EX_DONE)
 		return EX_FAILED;
 	if (qemu_proc_find(r->conf.domain) > 0)
 		return job_fail(job, "the VM still runs; end it with `%s`",
 				VT_SHELL("virsh", "destroy", r->conf.domain));
-	if (tree_in_use_by_others(r->conf.directory, r->conf.domain, &fail) < 0)
+	if (tree_check_unused_by_others(r->conf.directory, r->conf.domain, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	return EX_DONE;
 }
@@ -296,9 +297,9 @@ static int add_overlays(const struct revert *r, struct vm_saved *saved, struct v
 static int write_definition(const struct revert *r, const struct vm_saved *saved,
 			    struct vt_fail *fail)
 {
-	char *xml = vm_disks_print(r->def.doc);
+	char *xml = vm_disks_format_xml(r->def.doc);
 	char *renewed = xml ? vm_genid_renew(xml, vt_random_u64(), vt_random_u64()) : NULL;
-	char *text = xml ? vm_saved_print(renewed ? renewed : xml, saved) : NULL;
+	char *text = xml ? vm_saved_format(renewed ? renewed : xml, saved) : NULL;
 	int rc = text
 		     ? vt_put_file(r->conf.directory, VT_WORD("%s.xml", r->conf.domain), text, 0600)
 		     : -ENOMEM;
@@ -351,7 +352,7 @@ static int remove_mark(struct revert *r)
 static bool is_still_off(struct revert *r)
 {
 	const struct pacemaker_resource *vm;
-	if (!job_look(&r->job) || job_find_vm(&r->job, r->job.subject, &r->conf, &vm) != EX_DONE)
+	if (!job_refresh(&r->job) || job_find_vm(&r->job, r->job.subject, &r->conf, &vm) != EX_DONE)
 		return false;
 	return vm->disabled && !vm->node[0] && qemu_proc_find(r->conf.domain) <= 0;
 }
@@ -377,21 +378,21 @@ static int finish(struct revert *r)
 	struct job *job = &r->job;
 	const struct pacemaker_resource *vm;
 	vt_past_text(r->snapshot.time, 0, when); /* without its age, which a log would outlive */
-	vt_story_add_new(VT_UNIT_LOG(job->subject),
-			 VT_WORD("the VM is reverted to its snapshot of %s", when));
-	job_say(job, "is as it was at its snapshot of %s. The snapshot stays until you run `%s`",
-		when, VT_SHELL("vmtwin", "snapshot", job->subject, "--delete"));
+	vt_unit_log_add_unless_repeated(VT_UNIT_LOG(job->subject),
+					VT_WORD("the VM is reverted to its snapshot of %s", when));
+	job_print(job, "is as it was at its snapshot of %s. The snapshot stays until you run `%s`",
+		  when, VT_SHELL("vmtwin", "snapshot", job->subject, "--delete"));
 	mover_refresh(job->subject);
 	if (!r->starts) {
-		job_say(job, "stays off; to start it: %s",
-			VT_SHELL("vmtwin", "start", job->subject));
+		job_print(job, "stays off; to start it: %s",
+			  VT_SHELL("vmtwin", "start", job->subject));
 		return EX_DONE;
 	}
-	job_look(job);
+	job_refresh(job);
 	if (job_find_vm(job, job->subject, &r->conf, &vm) != EX_DONE)
 		return EX_FAILED;
 	r->vm = *vm;
-	int code = job_bring(job, &r->vm, JOB_RUNS);
+	int code = job_start_or_stop_vm(job, &r->vm, JOB_RUNS);
 	if (code == EX_DONE)
 		unlink(in_snapshot(r->conf.directory, STARTS, path));
 	return code;
@@ -400,22 +401,23 @@ static int finish(struct revert *r)
 static int revert(struct revert *r)
 {
 	struct job *job = &r->job;
-	job_if_interrupted(JOB_NOT_BEGUN);
-	int code = look(r);
+	job_set_interrupt_message(JOB_NOT_BEGUN);
+	int code = inspect_unit(r);
 	if (code != EX_DONE)
 		return code;
 	const int64_t confirmed = r->snapshot.time;
 	if (ask(r) != EX_DONE)
 		return EX_FAILED;
-	if (strcmp(r->primary, job->self) != 0 && !job_is_asked()) {
-		job_if_interrupted("the revert goes on on the other host; see `vmtwin status`");
+	if (strcmp(r->primary, job->self) != 0 && !job_is_relayed()) {
+		job_set_interrupt_message(
+		    "the revert goes on on the other host; see `vmtwin status`");
 		return job_relay(job, r->primary, ARGV("revert", "--yes", "--", job->subject));
 	}
 	if (job_claim(job, job->subject) != EX_DONE || job_lock(job, job->subject) != EX_DONE)
 		return EX_FAILED;
 	/* A person may have taken long to answer. */
-	job_look(job);
-	if (look(r) != EX_DONE)
+	job_refresh(job);
+	if (inspect_unit(r) != EX_DONE)
 		return EX_FAILED;
 	if (r->snapshot.time != confirmed || strcmp(r->primary, job->self) != 0)
 		return job_fail(job, "the unit has moved or changed meanwhile; try again");

@@ -53,7 +53,7 @@ int snapshot_await_saved(const struct disks *d, struct vt_fail *fail);
  * would take away. `files` is the unit's directory, or its store's data directory. Returns EX_DONE
  * if it has none, or EX_FAILED after printing the error.
  */
-int snapshot_check_libvirts(const struct job *job, const struct vt_unitconf *conf,
-			    const char *files);
+int snapshot_check_no_libvirt_snapshots(const struct job *job, const struct vt_unitconf *conf,
+					const char *files);
 
 #endif

@@ -14,7 +14,7 @@
 #include "vm/unit/dirs.h"
 
 #define SAVE_S 30 /* the agent saves at once, and at the latest in its next monitor */
-#define LOOK_MS 10
+#define POLL_MS 10
 
 static bool names_top_images(const struct disks *d, const struct def_vm *live,
 			     const struct vm_saved *saved)
@@ -47,7 +47,7 @@ static bool is_saved(const struct disks *d, const struct def_vm *live)
 
 int snapshot_await_saved(const struct disks *d, struct vt_fail *fail)
 {
-	DEF_AUTO struct def_vm live = def_ask(d->dom, 0);
+	DEF_AUTO struct def_vm live = def_query(d->dom, 0);
 	uint64_t end_ns = vt_boottime_in_ms(SAVE_S * 1000);
 	while (!is_saved(d, &live)) {
 		if (vt_boottime_ns() > end_ns)
@@ -55,7 +55,7 @@ int snapshot_await_saved(const struct disks *d, struct vt_fail *fail)
 				       "the cluster has not saved the VM's new images within %d s, "
 				       "and the guest waits until it has; see `vmtwin status`",
 				       SAVE_S);
-		poll(NULL, 0, LOOK_MS);
+		poll(NULL, 0, POLL_MS);
 	}
 	int rc = dir_flush(d->conf.directory);
 	return rc < 0 ? vt_fail(fail, rc, "cannot flush %s: %s", d->conf.directory, strerror(-rc))

@@ -101,9 +101,9 @@ static int add_disk(const struct disks *d, const struct vt_layer *top, FILE *req
 {
 	char overlay[VT_PATH_MAX];
 	if (top->disk->written && !top->disk->own)
-		job_say(&d->job,
-			"disk %s is shared with other VMs, so the snapshot does not have it",
-			top->target);
+		job_print(&d->job,
+			  "disk %s is shared with other VMs, so the snapshot does not have it",
+			  top->target);
 	if (!top->disk->lasting) {
 		fprintf(request, "<disk name='%s' snapshot='no'/>", top->target);
 		return 0;
@@ -177,15 +177,15 @@ static int switch_frozen(struct disks *d, struct taking *t, struct vt_fail *fail
 	}
 	t->frozen = virDomainFSFreeze(d->dom, NULL, 0, 0) > 0;
 	if (!t->frozen)
-		job_say(&d->job, "the guest's agent has frozen no file system: %s",
-			virGetLastErrorMessage());
+		job_print(&d->job, "the guest's agent has frozen no file system: %s",
+			  virGetLastErrorMessage());
 	int rc = snapshot_switch_images(d, switch_to_overlays, t, fail);
 	int thawed = vm_quiesce_thaw(handle, unit, d->dom);
 	if (thawed < 0)
-		job_say(&d->job,
-			"the guest may still be frozen, and the cluster goes on trying to thaw it: "
-			"%s",
-			virGetLastErrorMessage());
+		job_print(&d->job,
+			  "the guest may still be frozen, and the cluster goes on trying to thaw "
+			  "it: %s",
+			  virGetLastErrorMessage());
 	if (thawed == 0) /* Windows thaws by itself after ten seconds */
 		t->frozen = false;
 	return rc;
@@ -224,33 +224,34 @@ int snapshot_take(struct disks *d)
 	struct job *job = &d->job;
 	struct vt_fail fail = {0};
 	struct taking t = {.request = NULL};
-	const struct vt_snapshot old = snapshot_look(d->conf.directory);
+	const struct vt_snapshot old = snapshot_inspect(d->conf.directory);
 	if (old.time)
 		return refuse_second(d, &old);
-	if (snapshot_check_libvirts(job, &d->conf, d->conf.directory) != EX_DONE)
+	if (snapshot_check_no_libvirt_snapshots(job, &d->conf, d->conf.directory) != EX_DONE)
 		return EX_FAILED;
 	if (snapshot_has_traces(d)) {
-		job_say(job, "removing what an interrupted command has left of a snapshot");
-		if (snapshot_merge(d) != EX_DONE || disks_look(d) != EX_DONE)
+		job_print(job, "removing what an interrupted command has left of a snapshot");
+		if (snapshot_merge(d) != EX_DONE || disks_refresh(d) != EX_DONE)
 			return EX_FAILED;
 	}
 	if (check_vm(d) != EX_DONE)
 		return EX_FAILED;
-	job_if_interrupted(JOB_HALF_DONE);
+	job_set_interrupt_message(JOB_HALF_DONE);
 	int rc = take(d, &t, &fail);
 	free(t.request);
 	if (rc < 0) {
-		job->changed = disks_look(d) != EX_DONE || snapshot_merge(d) != EX_DONE;
+		job->changed = disks_refresh(d) != EX_DONE || snapshot_merge(d) != EX_DONE;
 		return job_fail(job, "%s", fail.text);
 	}
 	const char *kind =
 	    t.frozen ? "with frozen file systems"
 		     : "as after a power cut, because no guest agent has frozen the file systems";
-	vt_story_add_new(VT_UNIT_LOG(d->conf.name), VT_WORD("a snapshot is made, %s", kind));
-	job_say(job,
-		"the snapshot is made, %s. It grows on both hosts until you delete it.\n  to go "
-		"back to it: %s\n  to delete it:     %s",
-		kind, VT_SHELL("vmtwin", "revert", d->conf.name),
-		VT_SHELL("vmtwin", "snapshot", d->conf.name, "--delete"));
+	vt_unit_log_add_unless_repeated(VT_UNIT_LOG(d->conf.name),
+					VT_WORD("a snapshot is made, %s", kind));
+	job_print(job,
+		  "the snapshot is made, %s. It grows on both hosts until you delete it.\n  to go "
+		  "back to it: %s\n  to delete it:     %s",
+		  kind, VT_SHELL("vmtwin", "revert", d->conf.name),
+		  VT_SHELL("vmtwin", "snapshot", d->conf.name, "--delete"));
 	return EX_DONE;
 }

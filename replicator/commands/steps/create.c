@@ -60,8 +60,8 @@ static void read_args(const struct vt_call *call, struct args *a)
 }
 
 /* What would do harm here, though only vmtwin-config reads it. */
-static int look_at_pair(void *ctx, unsigned line, const char *key, const char *value,
-			struct vt_fail *fail)
+static int inspect_setting(void *ctx, unsigned line, const char *key, const char *value,
+			   struct vt_fail *fail)
 {
 	const char *path = ctx;
 	char name[64];
@@ -107,7 +107,7 @@ static int read_file(struct create_job *job, const struct args *a, const char *u
 	if (rc == 0)
 		vt_unitconf_make_plain(text, text);
 	if (rc == 0)
-		rc = vt_unitconf_pairs(text, a->from, look_at_pair, (void *)(uintptr_t)a->from,
+		rc = vt_unitconf_pairs(text, a->from, inspect_setting, (void *)(uintptr_t)a->from,
 				       fail);
 	if (rc < 0)
 		return rc;
@@ -185,7 +185,7 @@ static bool lets_some_in(const char *path, const struct stat *st)
 
 /* A umask of 077 leaves directories above the VM's that only root can pass. libvirt does not change
  * them. */
-static void tell_closed(const char *directory)
+static void warn_of_closed_directories(const char *directory)
 {
 	char path[DIR_PATH_MAX], next[DIR_PATH_MAX];
 	struct stat st;
@@ -200,11 +200,11 @@ static void tell_closed(const char *directory)
 }
 
 /* It may belong to the name, but more often it comes from a web page. */
-static void tell_odd_blanks(const struct vt_unitconf *c)
+static void warn_of_unusual_spaces(const struct vt_unitconf *c)
 {
 	const char *const name[] = {c->directory, c->store, c->domain};
 	for (size_t i = 0; i < sizeof name / sizeof name[0]; i++)
-		if (vt_text_odd_blank(name[i]))
+		if (vt_text_has_non_ascii_blank(name[i]))
 			printf("  note: '%s' contains a no-break space or the like, which is not "
 			       "the same as a space; if that is wrong, remove the unit (`vmtwin "
 			       "destroy %s --keep-data`), and create it with the right name\n",
@@ -230,8 +230,8 @@ static void print_done(const struct create_job *job, bool immutable)
 		       "started only from such a directory; the owners of its files are "
 		       "unchanged\n",
 		       (unsigned)job->mode);
-	tell_closed(c->directory);
-	tell_odd_blanks(c);
+	warn_of_closed_directories(c->directory);
+	warn_of_unusual_spaces(c);
 	if (!immutable)
 		printf("  note: this file system cannot protect the empty directory %s from "
 		       "writes; do not put files there\n",

@@ -40,7 +40,7 @@ static int ask(const char *unit, enum vt_mode mode, struct vt_kv *reply, struct 
 	}
 }
 
-static int tell(const char *unit, enum vt_mode mode)
+static int notify_worker(const char *unit, enum vt_mode mode)
 {
 	struct vt_kv reply = {0};
 	struct vt_fail fail = {0};
@@ -104,7 +104,7 @@ int mode_command(const struct vt_call *call)
 				unit);
 	if (vt_unitfile_set_mode(VT_UNIT_DIR, unit, mode, &fail) < 0)
 		return vt_error(EX_FAILED, "%s; nothing was changed", fail.text);
-	return tell(unit, mode);
+	return notify_worker(unit, mode);
 }
 
 const char mode_help[] =

@@ -31,8 +31,8 @@ static int take_over(struct cs_job *j, struct vt_fail *fail)
 		     : 0;
 	if (rc != 0)
 		return vt_fail(fail, rc,
-			       "the unit cannot be stopped on this host: %s; the copy is "
-			       "ready in %s: run the command again",
+			       "the unit cannot be stopped on this host: %s; the copy is ready in "
+			       "%s: run the command again",
 			       why.text, j->fresh);
 	rc = cs_accept(j, fail);
 	int started =
@@ -43,9 +43,8 @@ static int take_over(struct cs_job *j, struct vt_fail *fail)
 	struct ch_names hosts = {.own = ""};
 	ch_find(unit, "", &hosts);
 	return vt_fail(fail, started,
-		       "the copy was accepted, but the unit does not start on this host "
-		       "again: %s; correct this, then run `pcs resource cleanup "
-		       "%s-mirror-clone node=%s`",
+		       "the copy was accepted, but the unit does not start on this host again: %s; "
+		       "correct this, then run `pcs resource cleanup %s-mirror-clone node=%s`",
 		       why.text, unit, hosts.own);
 }
 
@@ -76,7 +75,7 @@ static int seed(struct cs_job *j, const char *unit, const char *from, struct vt_
 		return lock;
 	rc = cs_check(j, fail);
 	if (rc == 0)
-		rc = cs_bring(j, fail);
+		rc = cs_stage_copy(j, fail);
 	if (rc == 0)
 		rc = take_over(j, fail);
 	tree_free(&j->tree);
@@ -84,7 +83,7 @@ static int seed(struct cs_job *j, const char *unit, const char *from, struct vt_
 	return rc;
 }
 
-static void tell_done(const struct cs_job *j)
+static void print_result(const struct cs_job *j)
 {
 	const char *unit = j->conf.name;
 	struct vs_older older;
@@ -112,7 +111,7 @@ static void tell_done(const struct cs_job *j)
 		printf("  the incomplete copy that was here is kept in %s; delete it when the new "
 		       "one is up to date\n",
 		       j->old);
-	if (j->old[0] && vs_older_look(j->conf.store, &older, NULL) > VS_OLDER_NONE && older.linked)
+	if (j->old[0] && vs_older_find(j->conf.store, &older, NULL) > VS_OLDER_NONE && older.linked)
 		puts("  change nothing in it: its files are also those of the older copy, to which "
 		     "force-primary returns if the other host is lost before then");
 }
@@ -126,7 +125,7 @@ int seed_command(const struct vt_call *call)
 	const char *unit = call->argument[0];
 	if (seed(&j, unit, call->argument[1], &fail) != 0)
 		return vt_error(EX_FAILED, "%s: %s", unit, fail.text);
-	tell_done(&j);
+	print_result(&j);
 	return EX_DONE;
 }
 

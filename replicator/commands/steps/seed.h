@@ -59,7 +59,7 @@ int cs_check(struct cs_job *job, struct vt_fail *fail);
  * Copies or renames job->from to seed.new (step 1), unless an earlier run has done so. Returns 0,
  * or a negative errno with `fail` set.
  */
-int cs_bring(struct cs_job *job, struct vt_fail *fail);
+int cs_stage_copy(struct cs_job *job, struct vt_fail *fail);
 /*
  * Puts an incomplete copy aside and makes seed.new the store's data (steps 3 and 4). It locks the
  * unit's metadata, so no worker may be running, and none can start. Returns 0, or a negative errno

@@ -262,7 +262,7 @@ static int check_source(struct cs_job *j, struct vt_fail *fail)
 	j->copies = !(movable && j->move);
 	rc = check_files(j, !j->copies, &j->tree, fail);
 	if (rc == 0)
-		rc = tree_in_use(&j->tree, j->from, fail);
+		rc = tree_check_unused(&j->tree, j->from, fail);
 	return rc == 0 && j->copies ? check_room(j, movable, fail) : rc;
 }
 

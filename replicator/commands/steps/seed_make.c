@@ -15,7 +15,7 @@
 #include "commands/job/work.h"
 
 #define CP "/bin/cp"
-#define LOOK_MS 500
+#define POLL_MS 500
 #define SAME_SECOND 100
 
 /* Holes stay holes. Its progress is what the copy occupies. */
@@ -30,7 +30,7 @@ static int run_copy(const struct cs_job *j, struct vt_fail *fail)
 			      j->from,
 			      j->part,
 			      NULL};
-	const struct timespec wait = {.tv_nsec = LOOK_MS * 1000000};
+	const struct timespec wait = {.tv_nsec = POLL_MS * 1000000};
 	struct cw_work work;
 	uint64_t bytes;
 	int status = 0;
@@ -69,7 +69,7 @@ static int sync_tree(const char *dir, struct vt_fail *fail)
 		      : 0;
 }
 
-int cs_bring(struct cs_job *j, struct vt_fail *fail)
+int cs_stage_copy(struct cs_job *j, struct vt_fail *fail)
 {
 	int rc = 0;
 	if (j->resumed)
@@ -155,7 +155,7 @@ static int check_unused(struct cs_job *j, struct vt_fail *fail)
 	tree_free(&j->tree);
 	int rc = tree_scan(&j->tree, j->fresh, &why);
 	if (rc == 0)
-		rc = tree_in_use(&j->tree, j->fresh, &why);
+		rc = tree_check_unused(&j->tree, j->fresh, &why);
 	return rc < 0 ? vt_fail(fail, rc, "%s; then run the command again; nothing was replaced",
 				why.text)
 		      : 0;
@@ -180,7 +180,7 @@ int cs_accept(struct cs_job *j, struct vt_fail *fail)
 	if (rc == 0 && !j->finished)
 		rc = put_aside(j, fail);
 	if (rc == 0 && !j->finished &&
-	    (dir_copy_owner(j->fresh, j->data) < 0 || dir_make_roots(j->fresh) < 0))
+	    (dir_copy_owner(j->fresh, j->data) < 0 || dir_give_to_root(j->fresh) < 0))
 		rc = vt_fail(fail, -errno, "cannot set the owner of %s: %s", j->fresh,
 			     strerror(errno));
 	if (rc == 0 && !j->finished)

@@ -30,7 +30,7 @@ void path_limit_ahead(struct data_path *path, size_t bytes, uint64_t ns);
 /*
  * Sets the mode on a source with the policy PATH_PAIR, until the stream ends or is reversed. In
  * modes other than async and flush each operation waits for the peer again; those already
- * acknowledged stay in flight until path_look_ahead shows none. If the memory for the lag cannot be
+ * acknowledged stay in flight until path_get_lag shows none. If the memory for the lag cannot be
  * allocated, this is logged and nothing is acknowledged ahead of the peer.
  */
 void path_set_ahead(struct data_path *path, enum vt_mode mode);
@@ -41,6 +41,6 @@ void path_set_ahead(struct data_path *path, enum vt_mode mode);
  */
 void path_trust_ahead(struct data_path *path, uint64_t until_ns);
 /* Fills *out with the peer's current lag. All fields are 0 if there is none. */
-void path_look_ahead(const struct data_path *path, struct path_ahead *out);
+void path_get_lag(const struct data_path *path, struct path_ahead *out);
 
 #endif

@@ -21,7 +21,7 @@
 
 void path_disk_failed(struct data_path *path, int error, const char *what)
 {
-	if (path->disk_error || path->closing || path_short(-error))
+	if (path->disk_error || path->closing || path_is_shortage(-error))
 		return; /* said once: the unit leaves this disk */
 	path->disk_error = error;
 	snprintf(path->pipeline->disk_text, sizeof path->pipeline->disk_text,
@@ -93,7 +93,7 @@ bool path_has_room(struct data_path *path)
 /* ext4 updates a file's times in the submitting thread, and may wait for its journal there. A
  * thread of the kernel's costs too much for each write, so it gets only those after a silence, and
  * only if the disk is watched. Such threads are few: a read must not wait for one. */
-void path_disk_gets(struct path_op *op, struct io_uring_sqe *sqe)
+void path_disk_on_submit(struct path_op *op, struct io_uring_sqe *sqe)
 {
 	struct pipeline *p = op->path->pipeline;
 	op->rw_ns = vt_boottime_ns();
@@ -106,7 +106,7 @@ void path_disk_gets(struct path_op *op, struct io_uring_sqe *sqe)
 	vr_attach(sqe, &op->io);
 }
 
-void path_disk_did(struct path_op *op)
+void path_disk_on_complete(struct path_op *op)
 {
 	struct pipeline *p = op->path->pipeline;
 	TAILQ_REMOVE(&p->at_disk, op, at_disk);
@@ -116,7 +116,7 @@ void path_disk_did(struct path_op *op)
 	p->counted_ns = p->lively_ns;
 }
 
-bool path_awaits_disk(struct path_op *op)
+bool path_defer_for_disk_probe(struct path_op *op)
 {
 	const struct data_path *path = op->path;
 	uint64_t now = vt_boottime_ns();
@@ -133,7 +133,7 @@ void path_disk_probed(struct data_path *path, bool answered, uint64_t now_ns)
 	if (answered)
 		path->pipeline->answered_ns = path->pipeline->lively_ns = now_ns;
 	for (struct path_op *op; (op = path_queue_pop(&path->pipeline->probing));)
-		path_wait_none(op);
+		path_queue_ready(op);
 	path_pump(path);
 }
 
@@ -203,5 +203,5 @@ void path_disk_overdue(struct data_path *path)
 	if (path->policy != PATH_READONLY)
 		path_disk_failed(path, ETIMEDOUT, "an operation");
 	else if (path->role == STREAM_TARGET && path->connected)
-		path_broken(path, "this host's disk does not answer");
+		path_break_stream(path, "this host's disk does not answer");
 }

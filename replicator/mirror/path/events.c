@@ -49,7 +49,7 @@ void path_defer(struct data_path *path, enum path_defer what)
 	path->pipeline->deferred |= what;
 }
 
-void path_broken(struct data_path *path, const char *fmt, ...)
+void path_break_stream(struct data_path *path, const char *fmt, ...)
 {
 	if (path->broken)
 		return;

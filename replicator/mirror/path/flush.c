@@ -15,7 +15,7 @@
 /* In flight for nobody but the store, which has too many files open. */
 #define ASIDE 64u
 /* Between messages about the same shortage. */
-#define TELL_NS 60000000000u
+#define LOG_INTERVAL_NS 60000000000u
 
 struct flush_todo {
 	uint32_t len, cap, at;
@@ -26,7 +26,7 @@ static void flush_one(struct path_op *op, struct vs_inode *inode, bool datasync)
 
 static void first_error(struct path_op *op, int res)
 {
-	if (res < 0 && (op->local_res == 0 || path_short(op->local_res)))
+	if (res < 0 && (op->local_res == 0 || path_is_shortage(op->local_res)))
 		op->local_res =
 		    res; /* the kernel tells it once: it must not hide behind what passes */
 }
@@ -71,8 +71,8 @@ static void flush_cqe(struct vr_op *io, int res, bool more)
 {
 	struct path_op *child = (struct path_op *)io, *op = child->owner;
 	(void)more;
-	path_disk_did(child);
-	vs_flush_end(child->inode, child->dirt, res >= 0);
+	path_disk_on_complete(child);
+	vs_flush_end(child->inode, child->dirty_flags, res >= 0);
 	first_error(op,
 		    res == -ENOMEM ? -EIO : res); /* a write was lost for it, and it is told once */
 	path_op_free(child);
@@ -89,13 +89,13 @@ static void flush_one(struct path_op *op, struct vs_inode *inode, bool datasync)
 	}
 	child->owner = op;
 	child->inode = vs_ref(inode);
-	child->dirt = vs_flush_begin(inode);
+	child->dirty_flags = vs_flush_begin(inode);
 	op->pending++;
 	struct io_uring_sqe *sqe = vr_sqe(op->path->ring);
-	bool only_data = datasync && !(child->dirt & VS_META);
+	bool only_data = datasync && !(child->dirty_flags & VS_META);
 	io_uring_prep_fsync(sqe, fd, only_data ? IORING_FSYNC_DATASYNC : 0);
 	child->io.done = flush_cqe;
-	path_disk_gets(child, sqe);
+	path_disk_on_submit(child, sqe);
 }
 
 /* All directories, or all other inodes, that are dirty now. */
@@ -142,10 +142,10 @@ static void begin_again(struct vr_op *io, int res, bool more)
 	begin((struct path_op *)io);
 }
 
-static void tell_shortage(struct data_path *path, int res)
+static void log_shortage(struct data_path *path, int res)
 {
 	uint64_t now = vt_boottime_ns();
-	if (path->pipeline->short_ns == 0 || now - path->pipeline->short_ns > TELL_NS)
+	if (path->pipeline->short_ns == 0 || now - path->pipeline->short_ns > LOG_INTERVAL_NS)
 		vt_log(VT_WARN, path->unit, "a flush has to wait: %s. It is tried again",
 		       strerror(-res));
 	path->pipeline->short_ns = now;
@@ -157,11 +157,11 @@ static void settled(struct path_op *op, int res)
 {
 	static struct __kernel_timespec soon = {.tv_nsec = 100000000};
 	struct data_path *path = op->path;
-	if (!path_short(res) || path->closing) {
+	if (!path_is_shortage(res) || path->closing) {
 		op->flushed(op, res);
 		return;
 	}
-	tell_shortage(path, res);
+	log_shortage(path, res);
 	struct io_uring_sqe *sqe = vr_sqe(path->ring);
 	io_uring_prep_timeout(sqe, &soon, 0, 0);
 	op->io.done = begin_again;

@@ -87,8 +87,9 @@ static bool peer_falls_behind(struct path_op *op)
 	if (!(path->policy == PATH_PAIR || op->life.guest == GUEST_ANSWERED_EARLY) ||
 	    op->life.peer != PEER_CONFIRMED || op->local_res < 0 || op->peer_res >= 0)
 		return false;
-	path_take(op, WRITE_PEER_FAILS);
-	path_broken(path, "a write that succeeds here fails there: %s", strerror(-op->peer_res));
+	path_transition(op, WRITE_PEER_FAILS);
+	path_break_stream(path, "a write that succeeds here fails there: %s",
+			  strerror(-op->peer_res));
 	return true;
 }
 
@@ -112,7 +113,7 @@ static bool counts_early(struct path_op *op, enum write_transition *how)
 	bool room = pipeline->early < PATH_EARLY_MAX && pipeline->early_bytes < PATH_EARLY_BYTES;
 	bool in_memory = op->life.owed == OWED_YES && room;
 	*how = in_memory ? WRITE_ANSWERED_SEMI : WRITE_ANSWERED_AHEAD;
-	return in_memory || lag_keeps(op);
+	return in_memory || lag_try_admit(op);
 }
 
 bool hold_may_answer(struct path_op *op, enum write_transition *how)

@@ -80,7 +80,7 @@ struct pipeline {
 	struct disk_queue at_disk; /* reads, writes and flushes, by age */
 	uint64_t counted_ns;	   /* disk_busy_ns is counted up to then */
 	uint64_t lively_ns;	   /* when a request ended last */
-	struct path_queue probing; /* see path_awaits_disk */
+	struct path_queue probing; /* see path_defer_for_disk_probe */
 
 	/* events.c */
 	struct vr_timer defer_timer;
@@ -102,9 +102,9 @@ struct path_op *path_op_init(struct data_path *path, struct path_op *op);
 
 /* disk.c */
 /* Records that op submits the request sqe to the disk, and attaches op to sqe. */
-void path_disk_gets(struct path_op *op, struct io_uring_sqe *sqe);
-/* Records that the request from path_disk_gets has completed, and updates the statistics. */
-void path_disk_did(struct path_op *op);
+void path_disk_on_submit(struct path_op *op, struct io_uring_sqe *sqe);
+/* Records that the request from path_disk_on_submit has completed, and updates the statistics. */
+void path_disk_on_complete(struct path_op *op);
 
 /* events.c */
 /* The timer callback that delivers the events queued by path_defer, in a fixed order. */
@@ -131,7 +131,7 @@ bool hold_may_end(struct path_op *op);
  * Returns true if op, which is done locally, may be acknowledged ahead of the peer now. In that
  * case a write's payload has been copied into the lag ring and its buffer released.
  */
-bool lag_keeps(struct path_op *op);
+bool lag_try_admit(struct path_op *op);
 /* Returns true if the current stream runs in mode async or flush. */
 bool lag_is_on(const struct data_path *path);
 /* Releases the memory that op has in the lag ring, if any. */

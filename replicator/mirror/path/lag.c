@@ -39,7 +39,7 @@ void path_set_ahead(struct data_path *path, enum vt_mode mode)
 	close_if_idle(path);
 }
 
-bool lag_tells(const struct path_op *op)
+bool lag_may_ack_early(const struct path_op *op)
 {
 	const struct data_path *path = op->path;
 	if (!lag_is_on(path) || !path_is_guest(op) || path->policy != PATH_PAIR)
@@ -71,7 +71,7 @@ static bool in_time(const struct data_path *path)
 	       (!op || now - op->arrival_ns <= path->pipeline->lag.max_ns);
 }
 
-bool lag_keeps(struct path_op *op)
+bool lag_try_admit(struct path_op *op)
 {
 	struct lag *lag = &op->path->pipeline->lag;
 	if (!lag_is_on(op->path) || op->life.ahead == AHEAD_NO)
@@ -132,7 +132,7 @@ void lag_ends(struct path_op *op)
 	close_if_idle(op->path);
 }
 
-void path_look_ahead(const struct data_path *path, struct path_ahead *out)
+void path_get_lag(const struct data_path *path, struct path_ahead *out)
 {
 	const struct path_op *op = oldest(path);
 	*out = (struct path_ahead){0};

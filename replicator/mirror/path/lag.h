@@ -16,7 +16,7 @@ struct path_op;
  * Returns true if op may be acknowledged to the guest before the peer has it. The sender asks this
  * when it emits the frame, and marks the frame accordingly.
  */
-bool lag_tells(const struct path_op *op);
+bool lag_may_ack_early(const struct path_op *op);
 /*
  * Returns true if the stream may lag, so that earlier frames can keep the peer busy for long. op
  * then does not count as late before its turn has come.

@@ -37,7 +37,7 @@ static void write_cqe(struct vr_op *io, int res, bool more)
 {
 	struct path_op *op = (struct path_op *)io;
 	(void)more;
-	path_disk_did(op);
+	path_disk_on_complete(op);
 	if (res == -EINVAL && op->rw_align && ++op->rw_tries < LOCAL_TRIES) {
 		op->inode->align = 0; /* alignment isn't what the kernel said */
 		op->inode->mem_align = 0;
@@ -74,7 +74,7 @@ static void write_step(struct path_op *op)
 	struct io_uring_sqe *sqe = vr_sqe(op->path->ring);
 	io_uring_prep_write(sqe, fd, mem, (unsigned)len, off);
 	op->io.done = write_cqe;
-	path_disk_gets(op, sqe);
+	path_disk_on_submit(op, sqe);
 }
 
 static void write_begin(struct path_op *op, int res)
@@ -118,7 +118,7 @@ static void read_cqe(struct vr_op *io, int res, bool more)
 {
 	struct path_op *op = (struct path_op *)io;
 	(void)more;
-	path_disk_did(op);
+	path_disk_on_complete(op);
 	if (try_again(op, res)) {
 		read_step(op);
 	} else if (res < 0) {
@@ -140,7 +140,7 @@ static void read_step(struct path_op *op)
 	io_uring_prep_read(sqe, op->rw_fd, op->rw_mem + op->rw_pos,
 			   (unsigned)(op->rw_len - op->rw_pos), op->rw_off + op->rw_pos);
 	op->io.done = read_cqe;
-	path_disk_gets(op, sqe);
+	path_disk_on_submit(op, sqe);
 }
 
 /* Rounded up, its end would be more than the kernel takes for a place in a file. */

@@ -63,12 +63,12 @@ void path_wait_all(struct path_op *op)
 	waits(op, range_add_all(&op->path->pipeline->ranges, &op->range));
 }
 
-void path_wait_none(struct path_op *op)
+void path_queue_ready(struct path_op *op)
 {
 	ready(op);
 }
 
-void path_unrange(struct path_op *op)
+void path_release_range(struct path_op *op)
 {
 	if (!op->in_ranges)
 		return;
@@ -120,8 +120,8 @@ static void end_guest(struct path_op *op)
 		path->pipeline->early_bytes -= sent_bytes(op);
 	}
 	path->hooks->ends(op);
-	path_take(op, op->life.local == LOCAL_WAITING ? WRITE_NEVER_STARTED : WRITE_ENDED);
-	path_unrange(op);
+	path_transition(op, op->life.local == LOCAL_WAITING ? WRITE_NEVER_STARTED : WRITE_ENDED);
+	path_release_range(op);
 	unlink_guest(op);
 	path_op_free(op);
 	path_check_drained(path);
@@ -136,7 +136,7 @@ static void start(struct path_op *op)
 	if (path_is_guest(op)) {
 		if (!op->path->hooks->starts(op))
 			return;
-		path_take(op, WRITE_STARTED);
+		path_transition(op, WRITE_STARTED);
 	}
 	op->started_ns = vt_boottime_ns();
 	op->start(op);
@@ -162,14 +162,14 @@ static void hand_back_if_due(struct path_op *op)
 {
 	if (!hold_hands_back(op))
 		return;
-	path_take(op, WRITE_HANDED_BACK);
+	path_transition(op, WRITE_HANDED_BACK);
 	op->path->hooks->answer(op, ENOSPC);
 }
 
 void path_guest_submit(struct path_op *op)
 {
 	struct data_path *path = op->path;
-	path_take(op, WRITE_SUBMITTED);
+	path_transition(op, WRITE_SUBMITTED);
 	op->arrival_ns = path->guest_ns = vt_boottime_ns();
 	op->list_prev = path->pipeline->newest_op;
 	if (path->pipeline->newest_op)
@@ -182,7 +182,7 @@ void path_guest_submit(struct path_op *op)
 	if (op->frame == VF_META)
 		path_wait_all(op);
 	else if (op->frame == VF_FLUSH)
-		path_wait_none(op);
+		path_queue_ready(op);
 	else
 		path_wait_range(op, path_key(op->inode), op->offset, op->length);
 	path_pump(path);
@@ -191,11 +191,11 @@ void path_guest_submit(struct path_op *op)
 void path_local_done(struct path_op *op, int res)
 {
 	struct data_path *path = op->path;
-	path_take(op, WRITE_WRITTEN);
+	path_transition(op, WRITE_WRITTEN);
 	op->local_res = res;
 	path->withheld -= path_is_withheld(op);
 	path->hooks->written(op);
-	path_unrange(op); /* the stream's order is fixed by now */
+	path_release_range(op); /* the stream's order is fixed by now */
 	path_try_finish(op);
 	path_check_quiet(path);
 	path_pump(path);
@@ -211,7 +211,7 @@ void path_try_finish(struct path_op *op)
 		enum write_transition how;
 		if (!hold_may_answer(op, &how))
 			return;
-		path_take(op, how);
+		path_transition(op, how);
 		if (op->life.guest == GUEST_ANSWERED_EARLY) {
 			path->pipeline->early++;
 			path->pipeline->early_bytes += sent_bytes(op);
@@ -232,7 +232,7 @@ void path_finish_all(struct data_path *path)
 	for (struct path_op *op = path->oldest_op; op; op = next) {
 		next = op->list_next;
 		if (fail && !path_is_answered(op)) {
-			path_take(op, WRITE_GIVEN_UP);
+			path_transition(op, WRITE_GIVEN_UP);
 			path->hooks->answer(op, EIO);
 		}
 		path_try_finish(op);
@@ -255,7 +255,7 @@ void path_check_drained(struct data_path *path)
 			 path_repairing(path) && !path_resyncing(path);
 	if (repairing && path->pipeline->drain_done && path->policy == PATH_FAILED) {
 		/* A peer that has no space may not have any for ever: a resync is to settle it. */
-		path_broken(path, "the peer still lacks ranges that it had no space for");
+		path_break_stream(path, "the peer still lacks ranges that it had no space for");
 		repairing = false;
 	}
 	if (path->pipeline->drain_done && path->guest_count == 0 && path->apply_count == 0 &&

@@ -118,7 +118,7 @@ struct path_op {
 	/* flushes: a parent with one child an inode, and perhaps one for the whole store */
 	void (*flushed)(struct path_op *op, int res);
 	struct flush_todo *todo; /* inodes whose turn comes later */
-	uint8_t dirt;
+	uint8_t dirty_flags;
 	bool datasync;
 	void (*flush_done)(void *ctx, int res);
 };
@@ -131,7 +131,7 @@ struct path_queue {
 struct path_hooks {
 	/*
 	 * Called before a guest's operation starts. Returns false to postpone it; the hook's owner
-	 * then restarts it with path_wait_none.
+	 * then restarts it with path_queue_ready.
 	 */
 	bool (*starts)(struct path_op *op);
 	/*
@@ -142,7 +142,7 @@ struct path_hooks {
 			   void (*again)(struct path_op *op, int res));
 	/*
 	 * Called before op->meta changes names or attributes of file, which may be NULL. Returns
-	 * true to postpone op; it is restarted with path_wait_none.
+	 * true to postpone op; it is restarted with path_queue_ready.
 	 */
 	bool (*alters)(struct path_op *op, const struct vs_inode *file);
 	/* A guest's operation is done on this host. */
@@ -210,7 +210,7 @@ struct data_path {
 	enum stream_role role;
 	bool connected; /* frames flow */
 	bool resumable; /* every unacknowledged frame can be sent again */
-	bool broken;	/* set by path_broken */
+	bool broken;	/* set by path_break_stream */
 	uint64_t gen;	/* of the stream: what belongs to an older one is dropped */
 	uint64_t next_seq, oldest_seq;
 	/* The next file id; whoever assigns an id increments it. */
@@ -263,7 +263,7 @@ static inline bool path_repairing(const struct data_path *path)
 /* ---- write_life.h, for an operation ---- */
 
 /* Applies a state transition to op under the current policy. Aborts if it is not allowed. */
-static inline void path_take(struct path_op *op, enum write_transition transition)
+static inline void path_transition(struct path_op *op, enum write_transition transition)
 {
 	write_take(&op->life, transition, op->path->policy);
 }
@@ -288,7 +288,7 @@ static inline bool path_no_space(int res)
 	return res == -ENOSPC || res == -EDQUOT;
 }
 /* Returns true if res is a temporary shortage of descriptors or memory, and no disk fault. */
-static inline bool path_short(int res)
+static inline bool path_is_shortage(int res)
 {
 	return res == -EMFILE || res == -ENFILE || res == -ENOMEM;
 }
@@ -307,7 +307,7 @@ static inline bool path_xattr_unread(int err)
 static inline bool path_refused(int res)
 {
 	return path_no_space(res) || res == -EFBIG || res == -EOPNOTSUPP || res == -EINVAL ||
-	       path_short(res) || vs_protected(res);
+	       path_is_shortage(res) || vs_protected(res);
 }
 
 /*
@@ -357,7 +357,7 @@ void path_on_lacks(struct data_path *path, void (*lacks)(void *ctx), void *ctx);
  * Marks the stream as broken and queues the event stream_broken with the formatted reason. Does
  * nothing if the stream is already broken.
  */
-void path_broken(struct data_path *path, const char *fmt, ...)
+void path_break_stream(struct data_path *path, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
 
 /* ---- disk.c ---- */
@@ -365,7 +365,7 @@ void path_broken(struct data_path *path, const char *fmt, ...)
 /*
  * Records that the disk has failed with error, a positive errno, and queues the event disk_failed.
  * `what` names the action, such as "a flush". Ignores all but the first failure, shortages
- * (path_short), and failures while the path is closing.
+ * (path_is_shortage), and failures while the path is closing.
  */
 void path_disk_failed(struct data_path *path, int error, const char *what);
 /* What became of a range that could not be read. disk.c has the text for each. */
@@ -394,9 +394,9 @@ void path_describe_unread(const struct data_path *path, struct vs_inode *inode, 
 			  uint64_t length, int res, char out[PATH_UNREAD_TEXT]);
 /*
  * Probes a disk that has been idle before op changes names, which would block the thread on a hung
- * disk. Returns true if op must wait for the probe; it is then restarted with path_wait_none.
+ * disk. Returns true if op must wait for the probe; it is then restarted with path_queue_ready.
  */
-bool path_awaits_disk(struct path_op *op);
+bool path_defer_for_disk_probe(struct path_op *op);
 /*
  * Returns true if the store has so much free space that a write is unlikely to fail for lack of it.
  * The answer is cached for 100 ms.
@@ -421,18 +421,18 @@ void path_queue_push(struct path_queue *q, struct path_op *op);
 struct path_op *path_queue_pop(struct path_queue *q);
 /*
  * Makes op wait for all earlier operations that overlap this byte range of the file `key` (see
- * path_key). path_pump then calls op->start, and op holds the range until path_unrange.
+ * path_key). path_pump then calls op->start, and op holds the range until path_release_range.
  */
 void path_wait_range(struct path_op *op, uint64_t key, uint64_t offset, uint64_t length);
 /*
  * Makes op a barrier: it starts after all earlier holders of ranges, and later ones wait for it
- * until path_unrange.
+ * until path_release_range.
  */
 void path_wait_all(struct path_op *op);
 /* Queues op for path_pump to start, without waiting for any range. */
-void path_wait_none(struct path_op *op);
+void path_queue_ready(struct path_op *op);
 /* Releases op's range, if it has one, and queues the operations that waited only for it. */
-void path_unrange(struct path_op *op);
+void path_release_range(struct path_op *op);
 /*
  * Starts watching op's range for overlapping operations, without blocking them (range_track).
  * Returns false if the table is full.

@@ -12,13 +12,13 @@
 #include "mirror/path/internal.h"
 #include "mirror/store/room.h"
 
-#define LEAST (1u << 20) /* smaller files are not worth an operation each */
+#define FILE_BYTES_MIN (1u << 20) /* smaller files are not worth an operation each */
 
-uint64_t space_all(struct vs_inode *inode)
+uint64_t space_size_if_allocated(struct vs_inode *inode)
 {
 	struct stat st;
 	if (vs_stat(inode, &st) < 0 || !S_ISREG(st.st_mode) || st.st_nlink == 0 ||
-	    st.st_size < LEAST)
+	    st.st_size < FILE_BYTES_MIN)
 		return 0;
 	uint64_t size = (uint64_t)st.st_size;
 	/* A preallocated qcow2 image has small holes between its tables. */

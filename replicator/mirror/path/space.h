@@ -13,7 +13,7 @@ struct vs_inode;
  * Returns the size in bytes of a regular file that is (almost) fully allocated on this host.
  * Returns 0 for a sparse, deleted or other file, one below 1 MiB, or on error.
  */
-uint64_t space_all(struct vs_inode *inode);
+uint64_t space_size_if_allocated(struct vs_inode *inode);
 /*
  * Returns the position of the file's first data at or after offset, or UINT64_MAX if there is none.
  * Returns offset itself if the file system cannot answer, or not without blocking.

@@ -27,7 +27,7 @@ bool path_withhold(struct path_op *op)
 	/* Sizes are in the tree, which may have been read before, and so are the files that will be
 	 * compared. */
 	bool unseen = op->inode->id >= path->first_new || grows(op);
-	path_take(op, unseen ? WRITE_WITHHELD_UNSEEN : WRITE_WITHHELD);
+	path_transition(op, unseen ? WRITE_WITHHELD_UNSEEN : WRITE_WITHHELD);
 	path->withheld++;
 	return true;
 }

@@ -11,7 +11,7 @@ static const struct vs_placed file = {
     .name = "log",
     .new_name = "log.new",
     .what = "activity log",
-    .most = (1 + VS_ACTIVITY_BLOCKS) * SC_SIZE,
+    .max_bytes = (1 + VS_ACTIVITY_BLOCKS) * SC_SIZE,
     .again = true,
 };
 

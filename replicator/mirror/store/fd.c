@@ -26,7 +26,7 @@
 
 /* Inodes looked at when there are too many descriptors; half of the open ones at most, so that what
  * was just used stays. */
-#define LOOK_AT 256u
+#define EVICT_SCAN_MAX 256u
 
 /* ---- by last use ---- */
 
@@ -115,7 +115,7 @@ static void close_inode(struct vs_inode *inode)
 	struct stat st;
 	if (inode->refs > 0 || inode->opens > 0 || inode->syncing > 0)
 		return;
-	if (inode->dirt & VS_DATA) {
+	if (inode->dirty_flags & VS_DATA) {
 		if (s->flush_file)
 			s->flush_file(s->flush_ctx, inode);
 		return;
@@ -137,14 +137,15 @@ static void make_room(struct vs_store *s)
 	if (s->making_room) /* a flush opens its file */
 		return;
 	s->making_room = true;
-	for (unsigned n = s->open_inodes / 2 < LOOK_AT ? s->open_inodes / 2 : LOOK_AT; n > 0; n--) {
+	for (unsigned n = s->open_inodes / 2 < EVICT_SCAN_MAX ? s->open_inodes / 2 : EVICT_SCAN_MAX;
+	     n > 0; n--) {
 		struct vs_inode *inode = s->cold;
 		take_out(inode);
 		put_first(inode);
 		close_inode(inode);
 	}
 	/* If all of these are in use, a few more are opened before the next ones are looked at. */
-	unsigned next = s->fds + LOOK_AT / 4;
+	unsigned next = s->fds + EVICT_SCAN_MAX / 4;
 	s->fds_limit = next > VS_FDS_MAX ? next : VS_FDS_MAX;
 	s->making_room = false;
 }

@@ -242,7 +242,7 @@ uint64_t vs_map_rebase(struct vs_map *m, uint64_t was, uint64_t since)
 	return m->rounds + 1;
 }
 
-static void tell(const struct vs_change *r, vs_map_visit visit, void *ctx)
+static void visit_dirty_ranges(const struct vs_change *r, vs_map_visit visit, void *ctx)
 {
 	uint64_t bits = r->dirty;
 	uint64_t piece = (uint64_t)MB_GRAIN << (r->level * MB_LEVEL_BITS), at = r->region * 64;
@@ -259,5 +259,5 @@ void vs_map_each(const struct vs_map *m, vs_map_visit visit, void *ctx)
 {
 	for (uint32_t i = 0; i < m->used; i++)
 		if (m->records[i].taken)
-			tell(&m->records[i], visit, ctx);
+			visit_dirty_ranges(&m->records[i], visit, ctx);
 }

@@ -81,7 +81,7 @@ static const struct vs_change *first(const struct vs_map *m, uint64_t file, uint
 }
 
 /* Makes [*start, *end) what r names behind pos, if that begins before *start. */
-static void look(const struct vs_change *r, uint64_t pos, uint64_t *start, uint64_t *end)
+static void take_if_earlier(const struct vs_change *r, uint64_t pos, uint64_t *start, uint64_t *end)
 {
 	uint64_t bits = r->dirty, piece = piece_of(r), base = place(r);
 	uint64_t skip = pos > base ? (pos - base) / piece : 0;
@@ -102,21 +102,21 @@ static void look(const struct vs_change *r, uint64_t pos, uint64_t *start, uint6
 bool vs_map_next(const struct vs_map *m, uint64_t file, uint64_t pos, uint64_t *start,
 		 uint64_t *end)
 {
-	uint64_t found = VS_MAP_TO_END, looked = VS_MAP_TO_END;
+	uint64_t found = VS_MAP_TO_END, scanned_at = VS_MAP_TO_END;
 	if (m->records[0].taken) /* names every file */
-		look(&m->records[0], pos, &found, end);
+		take_if_earlier(&m->records[0], pos, &found, end);
 	/* What begins before pos may reach behind it: a region of each level. */
 	for (unsigned level = 0; level < MB_LEVELS; level++) {
 		uint64_t piece = (uint64_t)MB_GRAIN << (level * MB_LEVEL_BITS);
 		uint64_t at = pos / piece / 64 * 64 * piece;
-		const struct vs_change *r = at != looked ? first(m, file, at, NULL) : NULL;
+		const struct vs_change *r = at != scanned_at ? first(m, file, at, NULL) : NULL;
 		for (; r && place(r) == at; r = first(m, file, at, r))
-			look(r, pos, &found, end);
-		looked = at;
+			take_if_earlier(r, pos, &found, end);
+		scanned_at = at;
 	}
 	for (const struct vs_change *r = first(m, file, pos, NULL); r && place(r) < found;
 	     r = first(m, file, place(r), r))
-		look(r, pos, &found, end);
+		take_if_earlier(r, pos, &found, end);
 	*start = found;
 	return found != VS_MAP_TO_END;
 }

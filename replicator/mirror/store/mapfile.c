@@ -16,7 +16,7 @@ static const struct vs_placed maps = {
     .name = "maps",
     .new_name = "maps.new",
     .what = "map of changes",
-    .most = (MB_BLOCKS_MAX + 1) * MB_SIZE,
+    .max_bytes = (MB_BLOCKS_MAX + 1) * MB_SIZE,
 };
 
 static int write_all(int fd, const uint8_t *bytes, size_t len, uint64_t offset)

@@ -113,7 +113,7 @@ static bool is_given_up(int dir)
 	return is_there(dir, KEPT) && is_absent(dir, KEPT "/" ABOUT);
 }
 
-static int look(int dir, struct vs_older *out, struct vt_fail *fail)
+static int find_in_dir(int dir, struct vs_older *out, struct vt_fail *fail)
 {
 	uint64_t inode;
 	if (is_given_up(dir))
@@ -130,13 +130,13 @@ static int look(int dir, struct vs_older *out, struct vt_fail *fail)
 	return rc;
 }
 
-int vs_older_look(const char *store, struct vs_older *out, struct vt_fail *fail)
+int vs_older_find(const char *store, struct vs_older *out, struct vt_fail *fail)
 {
 	int dir = open_store(store, false, fail);
 	*out = (struct vs_older){0};
 	if (dir < 0)
 		return dir;
-	int rc = look(dir, out, fail);
+	int rc = find_in_dir(dir, out, fail);
 	close(dir);
 	return rc;
 }

@@ -30,7 +30,7 @@ enum vs_older_place {
  * negative errno with the reason in fail: the copy belongs to another store (-ESTALE), is damaged
  * (-EBADMSG), or cannot be read.
  */
-int vs_older_look(const char *store, struct vs_older *out, struct vt_fail *fail);
+int vs_older_find(const char *store, struct vs_older *out, struct vt_fail *fail);
 /* Returns true if unfinished, replaced or given-up copies are left for vs_older_drop to delete. */
 bool vs_older_leftovers(const char *store);
 /*

@@ -62,7 +62,7 @@ static int read_file(const struct vs_placed *file, int fd, uint64_t *place, uint
 	int rc = place_of(fd, "", *place, place);
 	if (rc < 0)
 		return vt_fail(fail, rc, "it cannot be read: %s", strerror(-rc));
-	if (!S_ISREG(st.st_mode) || st.st_size <= 0 || (uint64_t)st.st_size > file->most)
+	if (!S_ISREG(st.st_mode) || st.st_size <= 0 || (uint64_t)st.st_size > file->max_bytes)
 		return vt_fail(fail, -EBADMSG, "it is damaged or incomplete");
 	*size = (size_t)st.st_size;
 	*bytes = malloc(*size);

@@ -17,7 +17,7 @@
 struct vs_placed {
 	const char *name, *new_name; /* new_name: until it is complete */
 	const char *what;	     /* for messages */
-	size_t most;		     /* its maximum size in bytes */
+	size_t max_bytes;	     /* its maximum size in bytes */
 	bool again; /* the file that it replaces becomes the next new one: so a full disk
 		     * refuses only the first two */
 };

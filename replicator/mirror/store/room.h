@@ -13,9 +13,9 @@
  */
 static inline uint64_t vs_room_kept(const struct statvfs *fs)
 {
-	const uint64_t most = 2ull << 30;
+	const uint64_t max_bytes = 2ull << 30;
 	uint64_t part = (uint64_t)fs->f_blocks * fs->f_frsize / 20;
-	return part < most ? part : most;
+	return part < max_bytes ? part : max_bytes;
 }
 
 /* Returns true if less than the reserve is free; false for a file system without a size. */

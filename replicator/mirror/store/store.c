@@ -195,14 +195,14 @@ static struct vs_inode **dirty_list(struct vs_store *s, bool dirs)
 	return dirs ? &s->dirty_dirs : &s->dirty_files;
 }
 
-void vs_dirty(struct vs_inode *inode, uint8_t dirt)
+void vs_dirty(struct vs_inode *inode, uint8_t dirty_flags)
 {
 	struct vs_store *s = inode->store;
-	if (!inode->in_dirty && !(dirt & VS_DATA) && s->listed >= VS_LISTED_MAX) {
+	if (!inode->in_dirty && !(dirty_flags & VS_DATA) && s->listed >= VS_LISTED_MAX) {
 		s->unlisted = true;
 		return;
 	}
-	inode->dirt |= dirt;
+	inode->dirty_flags |= dirty_flags;
 	if (inode->in_dirty)
 		return;
 	inode->in_dirty = true;
@@ -222,15 +222,15 @@ struct vs_inode *vs_dirty_first(struct vs_store *s, bool dirs)
 
 uint8_t vs_flush_begin(struct vs_inode *inode)
 {
-	uint8_t dirt = inode->dirt;
-	inode->dirt = 0;
+	uint8_t dirty_flags = inode->dirty_flags;
+	inode->dirty_flags = 0;
 	inode->syncing++;
-	return dirt;
+	return dirty_flags;
 }
 
 static void leave_dirty(struct vs_inode *inode)
 {
-	if (inode->dirt || inode->syncing || !inode->in_dirty)
+	if (inode->dirty_flags || inode->syncing || !inode->in_dirty)
 		return;
 	if (inode->dirty_prev)
 		inode->dirty_prev->dirty_next = inode->dirty_next;
@@ -253,7 +253,7 @@ static void clean_listed(struct vs_inode *list)
 	for (struct vs_inode *next; list; list = next) {
 		next = list->dirty_next;
 		/* One that is kept waits in another flush, which ends only after it. */
-		if (!(list->dirt & VS_DATA) && list->syncing == 0 && list->kept == 0)
+		if (!(list->dirty_flags & VS_DATA) && list->syncing == 0 && list->kept == 0)
 			vs_clean(list);
 	}
 }
@@ -278,18 +278,18 @@ int vs_whole_fd(const struct vs_store *s)
 	return fd < 0 ? -errno : fd;
 }
 
-void vs_flush_end(struct vs_inode *inode, uint8_t dirt, bool ok)
+void vs_flush_end(struct vs_inode *inode, uint8_t dirty_flags, bool ok)
 {
 	assert(inode->syncing > 0);
 	inode->syncing--;
 	if (!ok)
-		inode->dirt |= dirt;
+		inode->dirty_flags |= dirty_flags;
 	leave_dirty(inode);
 }
 
 void vs_clean(struct vs_inode *inode)
 {
-	inode->dirt = 0;
+	inode->dirty_flags = 0;
 	leave_dirty(inode);
 }
 
@@ -312,14 +312,12 @@ static int check_tree(struct vs_store *s, const char *unit, const char *dir, str
 	if (rc == -ENOTBLK)
 		return vt_fail(fail, -EINVAL,
 			       "unit %s: the store %s holds a device node '%s', which can't be "
-			       "mirrored; "
-			       "remove it or move it out of the unit",
+			       "mirrored; remove it or move it out of the unit",
 			       unit, dir, check.bad);
 	if (rc == -EXDEV)
 		return vt_fail(fail, rc,
 			       "unit %s: something is mounted inside the store %s; unmount it, a "
-			       "unit "
-			       "must be one file system",
+			       "unit must be one file system",
 			       unit, dir);
 	if (rc == -ELOOP)
 		return vt_fail(fail, -EINVAL,
@@ -369,8 +367,7 @@ int vs_open(struct vs_store **out, const char *unit, const char *data_dir, struc
 		int err = errno;
 		return vt_fail(fail, -err,
 			       "unit %s: can't open the store %s: %s; mount its file system, or "
-			       "create "
-			       "the unit on this host",
+			       "create the unit on this host",
 			       unit, data_dir, strerror(err));
 	}
 	struct stat st;

@@ -25,7 +25,7 @@
 
 struct vs_store;
 
-enum vs_dirt { VS_DATA = 1, VS_META = 2 }; /* what a flush has to make durable */
+enum vs_dirty_flag { VS_DATA = 1, VS_META = 2 }; /* what a flush has to make durable */
 
 struct vs_inode {
 	struct vs_store *store;
@@ -47,7 +47,7 @@ struct vs_inode {
 	uint32_t zeroing; /* fallocate() calls on it in flight */
 	uint64_t reaches; /* its size is known to be at least this */
 	mode_t mode;	  /* type bits are valid, others may be old */
-	uint8_t dirt;
+	uint8_t dirty_flags;
 	bool in_dirty, in_repair, timed; /* timed: written since its times were last replicated */
 	bool was_cut;			 /* by the last change of its size */
 	bool read_only;			 /* the data descriptors: see vs_write_fd */
@@ -194,8 +194,8 @@ void vs_set_older_owner(struct vs_store *store, void *ctx, vs_shrink shrink);
 /* Returns the ctx given to vs_set_older_owner, or NULL if there is none. */
 void *vs_older_owner(const struct vs_store *store);
 
-/* Marks what a later flush must make durable (enum vs_dirt). A listed inode stays alive. */
-void vs_dirty(struct vs_inode *inode, uint8_t dirt);
+/* Marks what a later flush must make durable (enum vs_dirty_flag). A listed inode stays alive. */
+void vs_dirty(struct vs_inode *inode, uint8_t dirty_flags);
 /*
  * Clears the inode's dirty flags without a flush, as a file without a name need not become durable.
  * The caller holds a reference.
@@ -233,7 +233,7 @@ uint8_t vs_flush_begin(struct vs_inode *inode);
  * Notes that a flush has ended; dirt is what vs_flush_begin returned. Unless ok, the inode is dirty
  * again. This may free the inode.
  */
-void vs_flush_end(struct vs_inode *inode, uint8_t dirt, bool ok);
+void vs_flush_end(struct vs_inode *inode, uint8_t dirty_flags, bool ok);
 
 /*
  * Receives one name of a walk. inode and st describe the name itself; symlinks are not followed. A

@@ -23,7 +23,7 @@ struct vs_undo {
 	pthread_mutex_t lock; /* held from the first byte until all are durable */
 	int fd;
 	uint64_t end;
-	unsigned looked;
+	unsigned room_check_counter;
 	int failed; /* what is kept may not be durable: nothing may be overwritten any more */
 	struct undo_table kept;
 	uint8_t buf[UNDO_HEAD + VS_UNDO_GRAIN];
@@ -99,8 +99,9 @@ bool vs_undo_has(struct vs_undo *old, uint64_t inode, uint64_t offset, uint64_t 
 static int append(struct vs_undo *old, uint64_t inode, uint64_t offset, uint32_t length)
 {
 	struct statvfs fs;
-	if (old->looked++ % SPARE == 0 && fstatvfs(old->fd, &fs) == 0 && vs_room_lacks(&fs)) {
-		old->looked = 0;
+	if (old->room_check_counter++ % SPARE == 0 && fstatvfs(old->fd, &fs) == 0 &&
+	    vs_room_lacks(&fs)) {
+		old->room_check_counter = 0;
 		return -ENOSPC;
 	}
 	size_t size = undo_encode(old->buf, inode, offset, length);

@@ -12,8 +12,8 @@
  * not end meanwhile. */
 static unsigned limit_s(const struct worker *w)
 {
-	unsigned most_s = w->conf.lease_ms / 2000;
-	return w->conf.lag_max_s < most_s ? w->conf.lag_max_s : most_s;
+	unsigned max_s = w->conf.lease_ms / 2000;
+	return w->conf.lag_max_s < max_s ? w->conf.lag_max_s : max_s;
 }
 
 void wk_set_ahead(struct worker *w, enum vt_mode mode)
@@ -31,7 +31,7 @@ void wk_trust_ahead(struct worker *w)
 bool wk_is_ahead(const struct worker *w)
 {
 	struct path_ahead ahead;
-	path_look_ahead(w->path, &ahead);
+	path_get_lag(w->path, &ahead);
 	return ahead.writes > 0;
 }
 
@@ -42,7 +42,7 @@ void wk_lag(const struct worker *w, struct wk_lag *out)
 	*out = (struct wk_lag){0};
 	if (w->core.role == VC_SECONDARY)
 		return;
-	path_look_ahead(w->path, &ahead);
+	path_get_lag(w->path, &ahead);
 	if (ahead.ns < VT_NS_PER_MS * WK_REPORT_MS)
 		return;
 	out->s = (uint32_t)(ahead.ns / 1000000000u);
@@ -55,7 +55,7 @@ static bool lacks_tail(const struct worker *w)
 	return w->core.d.standing == VC_SOLO && last && (last->flags & VC_ERA_TAIL);
 }
 
-void wk_mode_words(const struct worker *w, enum vt_mode used, char *out, size_t cap)
+void wk_describe_mode(const struct worker *w, enum vt_mode used, char *out, size_t cap)
 {
 	out[0] = '\0';
 	if (lacks_tail(w))
@@ -67,28 +67,28 @@ void wk_mode_words(const struct worker *w, enum vt_mode used, char *out, size_t 
 		wk_reason_text(w, vc_stricter_reason(w->conf.mode), out, cap);
 }
 
-void wk_loss_words(const struct worker *w, char *out, size_t cap)
+void wk_describe_loss(const struct worker *w, char *out, size_t cap)
 {
 	const struct vc_era *last = vc_eralog_last(&w->core.d.log);
 	if (last && (last->flags & VC_ERA_FORCED))
 		snprintf(out, cap, "this copy is used by force: what only %s has is missing here",
 			 w->who.peer_name);
 	else if (lacks_tail(w))
-		wk_mode_words(w, VT_ASYNC, out, cap);
+		wk_describe_mode(w, VT_ASYNC, out, cap);
 	else
 		/* No more, in any mode: QEMU keeps qcow2's tables in memory until a flush. */
 		snprintf(out, cap,
 			 "nothing is lost: this copy has every write that the guest had flushed");
 }
 
-void wk_lag_words(const struct worker *w, char *out, size_t cap)
+void wk_describe_lag(const struct worker *w, char *out, size_t cap)
 {
 	struct path_ahead ahead;
 	const char *peer = w->who.peer_name;
 	out[0] = '\0';
 	if (lacks_tail(w)) {
 		char text[400];
-		wk_mode_words(w, VT_ASYNC, text, sizeof text);
+		wk_describe_mode(w, VT_ASYNC, text, sizeof text);
 		snprintf(out, cap, "%s\n", text);
 	} else if (vc_may_lack(&w->core)) {
 		snprintf(out, cap,
@@ -97,7 +97,7 @@ void wk_lag_words(const struct worker *w, char *out, size_t cap)
 			 peer, peer, w->conf.lag_max_mib, limit_s(w));
 	} else if (w->core.role != VC_SECONDARY && w->core.d.standing == VC_PAIRED &&
 		   vc_lags(w->core.pair_mode)) {
-		path_look_ahead(w->path, &ahead);
+		path_get_lag(w->path, &ahead);
 		snprintf(out, cap,
 			 "mode %s: %u operations, %.1f MiB, are acknowledged and not "
 			 "confirmed by %s, the oldest for %llu ms. At most %u MiB and %u s\n",

@@ -86,7 +86,7 @@ static void follow_wait(struct worker *w, long wait_s)
 		return;
 	snprintf(text, sizeof text, "this host's disk did not answer for %ld s. Check it",
 		 before_s);
-	wk_tell(w, text);
+	wk_log(w, text);
 }
 
 /* Only for the log. Whether that is the disk's fault, alarm/disk.c judges with both hosts in view.
@@ -110,7 +110,7 @@ static void follow_speed(struct worker *w, uint64_t now)
 	snprintf(text, sizeof text,
 		 "this host's disk is slow: it has taken %llu ms for each request",
 		 (unsigned long long)(ns / requests / VT_NS_PER_MS));
-	wk_tell(w, text);
+	wk_log(w, text);
 }
 
 void wk_disk_watch(struct worker *w, uint64_t now)
@@ -127,8 +127,7 @@ void wk_disk_watch(struct worker *w, uint64_t now)
 	if (overdue && w->actions.waiting)
 		wk_die(w,
 		       "unit %s: the disk did not answer for %ld s (disk_timeout_s); ending, so "
-		       "that "
-		       "the other host can go on. Check the disk with %s",
+		       "that the other host can go on. Check the disk with %s",
 		       w->conf.name, wait_s, w->conf.store);
 	if (overdue || (w->core.role == VC_SECONDARY && wait_s >= SECONDARY_S))
 		path_disk_overdue(w->path);
@@ -144,7 +143,7 @@ void wk_disk_bad_sector(void *worker, const char *text, bool replaced)
 	if (!text)
 		return;
 	vt_text_line(line, sizeof line, text); /* it has a file's name */
-	wk_tell(w, line);
+	wk_log(w, line);
 }
 
 void wk_disk_put(const struct worker *w, struct vt_kv *status)

@@ -213,7 +213,7 @@ static void disable_link(struct worker *w)
 {
 	vl_disable(w->link);
 	data_path_link_down(w->path);
-	verify_cut(w->verify);
+	verify_on_link_down(w->verify);
 	for (unsigned i = 0; i < w->event_count; i++) {
 		struct vc_event *e = &w->events[(w->event_head + i) % WK_EVENTS];
 		if (e->type == VC_E_LINK_UP || e->type == VC_E_LINK_DOWN ||
@@ -222,7 +222,7 @@ static void disable_link(struct worker *w)
 	}
 }
 
-static void tell_master(struct worker *w, enum vw_type type, const char *text)
+static void notify_master(struct worker *w, enum vw_type type, const char *text)
 {
 	w->master.out.type = type;
 	snprintf(w->master.out.u.text.text, sizeof w->master.out.u.text.text, "%s", text);
@@ -257,7 +257,8 @@ static bool perform(struct worker *w, const struct vc_action *a)
 		disable_link(w);
 		break;
 	case VC_A_LINK_SEND:
-		if (still_whole(w, &a->u.msg) && !wk_pause_holds(w, &a->u.msg, vt_boottime_ns()))
+		if (still_whole(w, &a->u.msg) &&
+		    !wk_backoff_intercept_go(w, &a->u.msg, vt_boottime_ns()))
 			send_link(w, &a->u.msg);
 		break;
 	case VC_A_POLICY:
@@ -276,7 +277,7 @@ static bool perform(struct worker *w, const struct vc_action *a)
 		wk_undo_target(w);
 		break;
 	case VC_A_FOLD:
-		changes_fold(w->path, on_folded, w);
+		changes_persist_in_flight(w->path, on_folded, w);
 		return false;
 	case VC_A_UNDO_BACK:
 		wk_undo_back(w);
@@ -301,7 +302,7 @@ static bool perform(struct worker *w, const struct vc_action *a)
 		wk_master_send(w);
 		break;
 	case VC_A_FENCE_PEER:
-		tell_master(w, VW_FENCE_PEER, "a member, but its vmtwind does not answer");
+		notify_master(w, VW_FENCE_PEER, "a member, but its vmtwind does not answer");
 		break;
 	case VC_A_VM_DOWN:
 		wk_vm_down(w);
@@ -321,8 +322,8 @@ static bool perform(struct worker *w, const struct vc_action *a)
 	case VC_A_REPLY:
 		wk_reply_core(w, a->u.reply.request, a->u.reply.rc, a->u.reply.reason);
 		break;
-	case VC_A_STORY:
-		wk_story(w, a->u.story);
+	case VC_A_LOG:
+		wk_log_reason(w, a->u.log_reason);
 		break;
 	case VC_A_EXIT:
 		do_exit(w);
@@ -423,9 +424,9 @@ void wk_event_type(struct worker *w, enum vc_event_type type)
 
 static uint64_t next_tick(const struct worker *w, uint64_t now)
 {
-	bool calm = w->core.phase == VC_INSYNC && w->core.link_up && !w->core.failed &&
-		    w->core.move.stage == VC_MOVE_NONE && w->conf.lease_ms >= 100 * WK_CALM_TICK_MS;
-	return now + (calm ? WK_CALM_TICK_MS : WK_TICK_MS) * VT_NS_PER_MS;
+	bool idle = w->core.phase == VC_INSYNC && w->core.link_up && !w->core.failed &&
+		    w->core.move.stage == VC_MOVE_NONE && w->conf.lease_ms >= 100 * WK_IDLE_TICK_MS;
+	return now + (idle ? WK_IDLE_TICK_MS : WK_TICK_MS) * VT_NS_PER_MS;
 }
 
 /* A packet may be on its way from the socket, so it takes two rounds at least. */
@@ -455,7 +456,7 @@ static void on_tick(struct vr_timer *t)
 	uint64_t peer_ms = w->core.phase == VC_SOURCE ? WK_PEER_SYNC_MS : WK_PEER_MS;
 	stream_check_peer(w->path, now, peer_ms * VT_NS_PER_MS);
 	stream_checkpoint(w->path, now);
-	const struct vc_msg *go = wk_pause_ends(w, now);
+	const struct vc_msg *go = wk_backoff_poll(w, now);
 	if (go)
 		send_link(w, go);
 	if (!w->actions.waiting && w->event_count == 0)

@@ -37,7 +37,7 @@ static void on_link_down(void *ctx, const char *text)
 	vt_log(VT_WARN, w->conf.name, "data link to %s lost: %s", w->who.peer_name, text);
 	snprintf(w->link_note, sizeof w->link_note, "lost: %s", text);
 	data_path_link_down(w->path);
-	verify_cut(w->verify);
+	verify_on_link_down(w->verify);
 	wk_event_type(w, VC_E_LINK_DOWN);
 }
 
@@ -45,7 +45,7 @@ static void on_core_frame(struct worker *w, const struct vf_header *h, const str
 {
 	struct vc_event e = {.type = VC_E_LINK_MSG};
 	if (payload && vx_decode(&e.u.msg.msg, payload->data, h->length) == 0) {
-		if (!wk_undo_holds(w, &e))
+		if (!wk_undo_intercept_go(w, &e))
 			wk_event(w, &e);
 	} else
 		vt_log(VT_WARN, w->conf.name, "a message of %s on the data link is not understood",
@@ -144,7 +144,7 @@ static void on_stream_broken(void *ctx, const char *text)
 {
 	struct worker *w = ctx;
 	vt_log(VT_WARN, w->conf.name, "stream with %s broken: %s", w->who.peer_name, text);
-	wk_pause_broken(w, text);
+	wk_backoff_on_failure(w, text);
 	wk_event_type(w, VC_E_STREAM_BROKEN);
 }
 
@@ -158,7 +158,7 @@ static void on_disk_failed(void *ctx, int error, const char *text)
 
 static void on_set_aside(void *ctx, const char *text)
 {
-	wk_tell(ctx, text);
+	wk_log(ctx, text);
 }
 
 static void on_mount_gone(void *ctx)

@@ -52,7 +52,7 @@ static void recorded_text(const struct worker *w, char *out, size_t cap)
 
 /* What the core would answer to a force now, found by asking a copy of it: it is a pure
  * function. */
-int wk_try_force(struct worker *w, uint64_t now, enum vc_reason *why)
+int wk_dry_run_force(struct worker *w, uint64_t now, enum vc_reason *why)
 {
 	struct vc_state copy = w->core;
 	struct vc_event e = {.type = VC_E_FORCE, .now_ns = now, .rnd = 1};
@@ -134,7 +134,7 @@ static void add_keys(struct worker *w, struct vt_kv *kv, const struct vc_summary
 	const struct vc_state *s = &w->core;
 	enum vc_reason why = VC_R_NONE;
 	char text[400];
-	int rc = wk_try_force(w, now, &why);
+	int rc = wk_dry_run_force(w, now, &why);
 	wk_reason_text(w, why, text, sizeof text);
 	vt_kv_add(kv, "host", "%s", w->who.self_name);
 	vt_kv_add(kv, "peer", "%s", w->who.peer_name);
@@ -159,7 +159,7 @@ static void hindrance_words(const struct worker *w, char *out, size_t cap)
 	struct path_progress p;
 	char pause[400];
 	data_path_progress(w->path, &p);
-	wk_pause_words(w, pause, sizeof pause);
+	wk_backoff_describe(w, pause, sizeof pause);
 	snprintf(out, cap, "%s%s", pause, pause[0] ? "\n" : "");
 	if (w->core.phase == VC_SOURCE && p.unread[0])
 		snprintf(out, cap,
@@ -194,7 +194,7 @@ struct sentences {
 
 /* For a terminal: the verdict, and what needs doing. */
 static void add_brief(struct worker *w, struct vt_kv *kv, const struct vc_summary *v,
-		      const struct vc_advice *a, const struct sentences *say)
+		      const struct vc_advice *a, const struct sentences *sentences)
 {
 	char faults[1024];
 	bool settled = a->rule == VC_RULE_USED || a->rule == VC_RULE_PAIR;
@@ -204,29 +204,29 @@ static void add_brief(struct worker *w, struct vt_kv *kv, const struct vc_summar
 		  "state: %s %s, %s, since %s%s\n"
 		  "%s%sMay this host's data be used: %s, because %s%s%s%s%s",
 		  vt_mirror_names[v->show], vt_colour_names[v->colour],
-		  v->uptodate ? "uptodate" : "not uptodate", w->since_text, faults, say->hindrance,
-		  say->lag, answer_names[a->answer], say->because,
-		  settled ? "" : "\nwhat changes it: ", settled ? "" : say->changes,
-		  loses ? "\nforce-primary here would lose: " : "", loses ? say->loses : "");
+		  v->uptodate ? "uptodate" : "not uptodate", w->since_text, faults,
+		  sentences->hindrance, sentences->lag, answer_names[a->answer], sentences->because,
+		  settled ? "" : "\nwhat changes it: ", settled ? "" : sentences->changes,
+		  loses ? "\nforce-primary here would lose: " : "", loses ? sentences->loses : "");
 }
 
 void wk_answer_explain(struct worker *w, uint32_t id)
 {
 	uint64_t now = vt_boottime_ns();
-	struct vc_summary v = vc_look(&w->core, now);
+	struct vc_summary v = vc_summarize(&w->core, now);
 	struct vc_advice a = vc_advise(&w->core, now);
-	struct sentences say;
+	struct sentences sentences;
 	char recorded[48], facts[2048];
 	const char *peer = w->who.peer_name;
 	recorded_text(w, recorded, sizeof recorded);
-	vc_expand(say.because, sizeof say.because, a.because, peer, recorded);
-	vc_expand(say.changes, sizeof say.changes, a.changes, peer, recorded);
-	vc_expand(say.loses, sizeof say.loses, a.loses, peer, recorded);
-	wk_undo_look(w);
-	wk_undo_tell(w, say.changes, say.loses, SENTENCE);
+	vc_expand(sentences.because, sizeof sentences.because, a.because, peer, recorded);
+	vc_expand(sentences.changes, sizeof sentences.changes, a.changes, peer, recorded);
+	vc_expand(sentences.loses, sizeof sentences.loses, a.loses, peer, recorded);
+	wk_undo_refresh(w);
+	wk_undo_describe(w, sentences.changes, sentences.loses, SENTENCE);
 	fact_words(w, &v, now, facts, sizeof facts);
-	hindrance_words(w, say.hindrance, sizeof say.hindrance);
-	wk_lag_words(w, say.lag, sizeof say.lag);
+	hindrance_words(w, sentences.hindrance, sizeof sentences.hindrance);
+	wk_describe_lag(w, sentences.lag, sizeof sentences.lag);
 	struct vt_kv *kv = wk_begin_reply(w, id, 0);
 	vt_kv_add(kv, "text",
 		  "state: %s %s, %s\n"
@@ -236,10 +236,11 @@ void wk_answer_explain(struct worker *w, uint32_t id)
 		  "force-primary here would lose: %s\n"
 		  "%s%s%s",
 		  vt_mirror_names[v.show], vt_colour_names[v.colour],
-		  v.uptodate ? "uptodate" : "not uptodate", answer_names[a.answer], say.because,
-		  a.name, w->since_text, say.changes, say.loses, say.hindrance, say.lag, facts);
-	vt_kv_add(kv, "loses", "%s", say.loses);
+		  v.uptodate ? "uptodate" : "not uptodate", answer_names[a.answer],
+		  sentences.because, a.name, w->since_text, sentences.changes, sentences.loses,
+		  sentences.hindrance, sentences.lag, facts);
+	vt_kv_add(kv, "loses", "%s", sentences.loses);
 	add_keys(w, kv, &v, &a, now);
-	add_brief(w, kv, &v, &a, &say);
+	add_brief(w, kv, &v, &a, &sentences);
 	wk_send_reply(w);
 }

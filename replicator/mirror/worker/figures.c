@@ -12,11 +12,11 @@
 /* One that was stopped says nothing, unless it has found something. */
 static void follow_verify(struct worker *w)
 {
-	struct verify_look look;
-	verify_look(w->verify, &look);
-	uint64_t found = look.findings + look.more;
-	w->figures.verifying = look.state == VERIFY_RUNS;
-	if (w->figures.verifying || (look.state != VERIFY_DONE && found == 0))
+	struct verify_status status;
+	verify_poll(w->verify, &status);
+	uint64_t found = status.findings + status.more;
+	w->figures.verifying = status.state == VERIFY_RUNS;
+	if (w->figures.verifying || (status.state != VERIFY_DONE && found == 0))
 		return;
 	w->figures.verify_time = (uint64_t)time(NULL);
 	w->figures.verify_found = found;

@@ -69,7 +69,7 @@ static void set_paths(struct worker *w, const char *run_dir, const char *log_dir
 	snprintf(p->commits, sizeof p->commits, "%s/commits", run_dir);
 	snprintf(p->pid, sizeof p->pid, "%s/%s.pid", run_dir, name);
 	snprintf(p->error, sizeof p->error, "%s/%s.error", run_dir, name);
-	snprintf(p->story, sizeof p->story, "%s/%s.log", log_dir, name);
+	snprintf(p->unit_log, sizeof p->unit_log, "%s/%s.log", log_dir, name);
 	snprintf(p->data, sizeof p->data, "%s/data", w->conf.store);
 	snprintf(p->meta, sizeof p->meta, "%s/meta", w->conf.store);
 }
@@ -219,7 +219,7 @@ void wk_open(struct worker *w)
 	wk_open_path(w);
 	w->opened = true;
 	wk_views_listen(w);
-	wk_story(w, w->first.standing == VC_SOLO ? VC_R_STARTED_SOLO : VC_R_STARTED);
+	wk_log_reason(w, w->first.standing == VC_SOLO ? VC_R_STARTED_SOLO : VC_R_STARTED);
 	wk_tick_start(w);
 }
 

@@ -19,7 +19,7 @@ static unsigned pause_s(unsigned failures)
 }
 
 /* If it only lost its link, and not at once, it has probably copied something. */
-static void count_last_attempt(struct wk_pause *p, uint64_t now)
+static void count_last_attempt(struct wk_backoff *p, uint64_t now)
 {
 	bool failed = p->why[0] || now - p->began_ns < AT_ONCE_NS;
 	p->failures = failed ? p->failures + 1 : 0;
@@ -27,18 +27,18 @@ static void count_last_attempt(struct wk_pause *p, uint64_t now)
 	p->began_ns = 0;
 }
 
-static void attempt_begins(struct wk_pause *p, uint64_t now)
+static void attempt_begins(struct wk_backoff *p, uint64_t now)
 {
 	p->began_ns = now;
 	p->why[0] = '\0';
 }
 
-bool wk_pause_holds(struct worker *w, const struct vc_msg *msg, uint64_t now)
+bool wk_backoff_intercept_go(struct worker *w, const struct vc_msg *msg, uint64_t now)
 {
-	struct wk_pause *p = &w->pause;
+	struct wk_backoff *p = &w->backoff;
 	char words[400];
 	if (msg->type == VC_M_PAIR || p->peer != w->core.pair_incarnation)
-		*p = (struct wk_pause){.peer = w->core.pair_incarnation};
+		*p = (struct wk_backoff){.peer = w->core.pair_incarnation};
 	if (msg->type != VC_M_GO)
 		return false;
 	if (p->began_ns)
@@ -50,7 +50,7 @@ bool wk_pause_holds(struct worker *w, const struct vc_msg *msg, uint64_t now)
 	}
 	p->go = *msg;
 	w->shown_valid = false;
-	wk_pause_words(w, words, sizeof words);
+	wk_backoff_describe(w, words, sizeof words);
 	vt_log(VT_WARN, w->conf.name, "%s", words);
 	return true;
 }
@@ -58,13 +58,13 @@ bool wk_pause_holds(struct worker *w, const struct vc_msg *msg, uint64_t now)
 /* Else the pairing has ended meanwhile, and the next one has its own GO. */
 static bool is_awaited(const struct worker *w)
 {
-	return w->pause.holds && w->core.phase == VC_SRC_WAIT &&
-	       w->core.pairing == w->pause.go.pairing;
+	return w->backoff.holds && w->core.phase == VC_SRC_WAIT &&
+	       w->core.pairing == w->backoff.go.pairing;
 }
 
-const struct vc_msg *wk_pause_ends(struct worker *w, uint64_t now)
+const struct vc_msg *wk_backoff_poll(struct worker *w, uint64_t now)
 {
-	struct wk_pause *p = &w->pause;
+	struct wk_backoff *p = &w->backoff;
 	bool awaited = is_awaited(w);
 	if (!p->holds || (awaited && now < p->until_ns))
 		return NULL;
@@ -76,14 +76,14 @@ const struct vc_msg *wk_pause_ends(struct worker *w, uint64_t now)
 	return &p->go;
 }
 
-void wk_pause_broken(struct worker *w, const char *why)
+void wk_backoff_on_failure(struct worker *w, const char *why)
 {
-	snprintf(w->pause.why, sizeof w->pause.why, "%s", why);
+	snprintf(w->backoff.why, sizeof w->backoff.why, "%s", why);
 }
 
-void wk_pause_words(const struct worker *w, char *out, size_t cap)
+void wk_backoff_describe(const struct worker *w, char *out, size_t cap)
 {
-	const struct wk_pause *p = &w->pause;
+	const struct wk_backoff *p = &w->backoff;
 	out[0] = '\0';
 	if (is_awaited(w))
 		snprintf(out, cap,

@@ -36,25 +36,25 @@ void wk_reason_text(const struct worker *w, enum vc_reason reason, char *out, si
 	free(named);
 }
 
-void wk_tell(const struct worker *w, const char *text)
+void wk_log(const struct worker *w, const char *text)
 {
 	vt_log(VT_NOTICE, w->conf.name, "%s", text);
-	vt_story_add(w->paths.story, text);
+	vt_unit_log_add(w->paths.unit_log, text);
 }
 
-void wk_story(struct worker *w, enum vc_reason reason)
+void wk_log_reason(struct worker *w, enum vc_reason reason)
 {
 	char text[400];
 	wk_reason_text(w, reason, text, sizeof text);
-	wk_tell(w, text);
+	wk_log(w, text);
 	if (reason != VC_R_PROMOTED_SOLO && reason != VC_R_PROMOTED_PAIR)
 		return;
 	/* In mode async a pair may have agreed on a copy that lacks the last writes. */
 	w->figures.loss[0] = '\0';
 	if (reason == VC_R_PROMOTED_SOLO || w->core.pair_mode != VT_ASYNC)
-		wk_loss_words(w, w->figures.loss, sizeof w->figures.loss);
+		wk_describe_loss(w, w->figures.loss, sizeof w->figures.loss);
 	if (reason == VC_R_PROMOTED_SOLO)
-		wk_tell(w, w->figures.loss);
+		wk_log(w, w->figures.loss);
 }
 
 /* ---- replies --------------------------------------------------------------------------------- */
@@ -146,7 +146,7 @@ static void answer_monitor(struct worker *w, uint32_t id)
 {
 	char text[400];
 	uint64_t now = vt_boottime_ns();
-	struct vc_summary v = vc_look(&w->core, now);
+	struct vc_summary v = vc_summarize(&w->core, now);
 	bool failed = w->core.failed || w->core.disk_failed;
 	wk_reason_text(w, v.reason, text, sizeof text);
 	struct vt_kv *kv = wk_begin_reply(w, id, 0);
@@ -287,7 +287,7 @@ static void cause_text(const struct worker *w, char *out, size_t cap)
 	struct path_progress p;
 	char pause[400];
 	data_path_progress(w->path, &p);
-	wk_pause_words(w, pause, sizeof pause);
+	wk_backoff_describe(w, pause, sizeof pause);
 	bool source = w->core.phase == VC_SOURCE;
 	if (p.no_space && (source || w->core.phase == VC_TARGET))
 		snprintf(out, cap, "%s has no space for the rest of the copy",
@@ -300,7 +300,7 @@ static void cause_text(const struct worker *w, char *out, size_t cap)
 	else if (pause[0])
 		snprintf(out, cap, "%s", pause);
 	else if (!out[0])
-		wk_mode_words(w, mode_of(w), out, cap);
+		wk_describe_mode(w, mode_of(w), out, cap);
 }
 
 void wk_report(struct worker *w)
@@ -309,7 +309,7 @@ void wk_report(struct worker *w)
 	uint64_t now = vt_boottime_ns();
 	if (!w->opened || !w->path)
 		return;
-	struct vc_summary v = vc_look(&w->core, now);
+	struct vc_summary v = vc_summarize(&w->core, now);
 	wk_resync_limit(w, now);
 	note_since(w, &v);
 	wk_figures_follow(w, now);
@@ -362,7 +362,7 @@ void wk_report(struct worker *w)
 	add_progress(w, kv, now);
 	if (w->shown_valid && mode != w->shown_mode && w->core.phase == VC_INSYNC) {
 		snprintf(text, sizeof text, "the unit works in mode %s now", vt_mode_name(mode));
-		wk_tell(w, text);
+		wk_log(w, text);
 	}
 	w->shown = v;
 	memcpy(w->shown_values, values, sizeof values);

@@ -22,9 +22,9 @@
 
 /* Between two looks whether the process has ended. The source waits for it, and mostly it takes a
  * few milliseconds: so the pause begins short, and grows by a part of the time that has passed. */
-#define LOOK_FIRST_NS 1000000u
-#define LOOK_PART 16
-#define LOOK_MOST_NS 20000000u
+#define POLL_MIN_NS 1000000u
+#define POLL_ELAPSED_DIVISOR 16
+#define POLL_MAX_NS 20000000u
 #define SECOND_NS 1000000000u
 #define AGAIN_NS 60000000000u	      /* undo = required */
 #define DELETE_AGAIN_NS 600000000000u /* what could not be deleted */
@@ -41,12 +41,13 @@ bool wk_undo_usable(const struct worker *w)
 }
 
 /* Most of the time there is nothing to look after. */
-static void look_again(struct worker *w)
+static void schedule_poll(struct worker *w)
 {
 	struct wk_undo *u = &w->undo;
-	uint64_t now = vt_boottime_ns(), soon = LOOK_FIRST_NS + (now - u->begun_ns) / LOOK_PART;
+	uint64_t now = vt_boottime_ns(),
+		 soon = POLL_MIN_NS + (now - u->begun_ns) / POLL_ELAPSED_DIVISOR;
 	if (u->busy)
-		vr_timer_arm(w->ring, &u->timer, now + (soon < LOOK_MOST_NS ? soon : LOOK_MOST_NS));
+		vr_timer_arm(w->ring, &u->timer, now + (soon < POLL_MAX_NS ? soon : POLL_MAX_NS));
 	else if (u->go_waits || u->there || u->rest)
 		vr_timer_arm(w->ring, &u->timer, now + SECOND_NS);
 }
@@ -110,7 +111,7 @@ static void make_room(struct worker *w)
 	older_copy_end(w->path);
 	u->there = false;
 	u->rest = true;
-	u->tidy_ns = 0;
+	u->cleanup_ns = 0;
 	snprintf(u->why, sizeof u->why,
 		 "the older copy was deleted during this resynchronisation, because the disk is "
 		 "nearly full");
@@ -184,7 +185,7 @@ static bool shares(const struct wk_undo *u)
 /*
  * Sharing takes time for each extent, and an image may have millions. And a file system may refuse
  * it for single files, with all kinds of errors. Links have neither trouble, so the next try
- * (look_after) is with them. If they fail too, nothing speaks for them any more.
+ * (maintain_older_copy) is with them. If they fail too, nothing speaks for them any more.
  */
 static bool turns_to_links(struct worker *w, int status)
 {
@@ -203,10 +204,10 @@ static void copied(struct worker *w, int status)
 {
 	struct wk_undo *u = &w->undo;
 	u->there = status == 0 && is_as_it_was(w) &&
-		   vs_older_look(w->conf.store, &u->older, NULL) == VS_OLDER_KEPT;
+		   vs_older_find(w->conf.store, &u->older, NULL) == VS_OLDER_KEPT;
 	u->rest = true; /* an earlier one, or this */
 	u->foreign = false;
-	u->tidy_ns = 0;
+	u->cleanup_ns = 0;
 	if (!u->there) {
 		if (!turns_to_links(w, status))
 			none_kept(w, reason_of(status));
@@ -246,7 +247,7 @@ static void begin(struct worker *w)
 	path_flush(w->path, on_flushed, w);
 }
 
-bool wk_undo_holds(struct worker *w, const struct vc_event *e)
+bool wk_undo_intercept_go(struct worker *w, const struct vc_event *e)
 {
 	struct wk_undo *u = &w->undo;
 	const struct vc_state *s = &w->core;
@@ -267,7 +268,7 @@ bool wk_undo_holds(struct worker *w, const struct vc_event *e)
 	stop_deleting(u);
 	if (!u->busy)
 		begin(w);
-	look_again(w);
+	schedule_poll(w);
 	return true;
 }
 
@@ -280,7 +281,7 @@ static void discard(struct worker *w, bool all)
 	u->job = WK_DELETES;
 	u->there &= !all;
 	u->rest = start_job(w, all ? "drop" : "tidy") < 0;
-	u->tidy_ns = vt_boottime_ns() + DELETE_AGAIN_NS;
+	u->cleanup_ns = vt_boottime_ns() + DELETE_AGAIN_NS;
 }
 
 /* The data path can't be closed in a callback. */
@@ -300,8 +301,7 @@ static void not_restored(struct worker *w, int status)
 	vt_message(text, sizeof text,
 		   "unit %s: the older copy %s; the unit's log has the details. This host was not "
 		   "forced. %s To give the older copy up and use the incomplete one, run `%s`, "
-		   "then "
-		   "force-primary again",
+		   "then force-primary again",
 		   w->conf.name,
 		   damaged ? "is damaged, so no file was changed" : "cannot be restored",
 		   damaged ? "If you can, start the other host instead."
@@ -347,7 +347,7 @@ static void restore(struct worker *w)
 		job_ended(w, -1);
 }
 
-static void look_after(struct worker *w, uint64_t now)
+static void maintain_older_copy(struct worker *w, uint64_t now)
 {
 	const struct wk_undo *u = &w->undo;
 	/* In the middle of a decision it may be about to count. */
@@ -368,7 +368,7 @@ static void look_after(struct worker *w, uint64_t now)
 		vt_log(VT_NOTICE, w->conf.name,
 		       "the older copy of the data is not needed any more, and is deleted");
 		discard(w, true);
-	} else if (u->rest && now >= u->tidy_ns && !u->foreign) {
+	} else if (u->rest && now >= u->cleanup_ns && !u->foreign) {
 		discard(w, !u->there);
 	}
 }
@@ -382,8 +382,8 @@ static void on_timer(struct vr_timer *t)
 	if (w->undo.returns)
 		restore(w);
 	else
-		look_after(w, vt_boottime_ns());
-	look_again(w);
+		maintain_older_copy(w, vt_boottime_ns());
+	schedule_poll(w);
 }
 
 /* ---- the way back ---------------------------------------------------------------------------- */
@@ -405,7 +405,7 @@ void wk_undo_start(struct worker *w, bool damaged)
 	u->can = dir >= 0 && w->conf.undo != VT_UNDO_OFF && vs_can_clone(dir);
 	if (dir >= 0)
 		close(dir);
-	int place = vs_older_look(w->conf.store, &u->older, &fail);
+	int place = vs_older_find(w->conf.store, &u->older, &fail);
 	/* The resync would overwrite its files and keep nothing. A later worker that can read it
 	 * would return to that. */
 	if (leads_back && place < 0 && place != -ESTALE && place != -EBADMSG)
@@ -432,13 +432,13 @@ void wk_undo_start(struct worker *w, bool damaged)
 	u->foreign = place < 0;
 	u->rest = vs_older_leftovers(w->conf.store);
 	u->timer.fire = on_timer;
-	look_again(w);
+	schedule_poll(w);
 }
 
-void wk_undo_look(struct worker *w)
+void wk_undo_refresh(struct worker *w)
 {
 	struct vs_older older;
-	if (wk_undo_usable(w) && vs_older_look(w->conf.store, &older, NULL) == VS_OLDER_NONE) {
+	if (wk_undo_usable(w) && vs_older_find(w->conf.store, &older, NULL) == VS_OLDER_NONE) {
 		w->undo.there = false;
 		w->shown_valid = false;
 	}
@@ -447,7 +447,7 @@ void wk_undo_look(struct worker *w)
 enum vc_event_type wk_undo_request(struct worker *w)
 {
 	enum vc_reason why;
-	bool back = wk_undo_usable(w) && wk_try_force(w, vt_boottime_ns(), &why) == 0;
+	bool back = wk_undo_usable(w) && wk_dry_run_force(w, vt_boottime_ns(), &why) == 0;
 	return back ? VC_E_UNDO : VC_E_FORCE;
 }
 
@@ -463,7 +463,7 @@ void wk_undo_back(struct worker *w)
 {
 	w->undo.returns = w->undo.older.linked;
 	if (w->undo.returns)
-		look_again(w);
+		schedule_poll(w);
 	else
 		exchange_soon(w);
 }
@@ -495,7 +495,7 @@ const char *wk_undo_why(const struct worker *w)
 	return waits || w->core.phase == VC_TARGET ? w->undo.why : "";
 }
 
-void wk_undo_tell(const struct worker *w, char *changes, char *loses, size_t cap)
+void wk_undo_describe(const struct worker *w, char *changes, char *loses, size_t cap)
 {
 	char when[32] = "a time not known";
 	struct tm tm;
@@ -507,8 +507,7 @@ void wk_undo_tell(const struct worker *w, char *changes, char *loses, size_t cap
 	long minutes = (long)(time(NULL) - at) / 60;
 	snprintf(changes, cap,
 		 "the end of the resynchronisation, which continues by itself when %s is "
-		 "available. "
-		 "If %s is lost for good, run `vmtwin lost %s`: it returns to the copy "
+		 "available. If %s is lost for good, run `vmtwin lost %s`: it returns to the copy "
 		 "from before the resynchronisation",
 		 w->who.peer_name, w->who.peer_name, w->who.peer_name);
 	snprintf(loses, cap,

@@ -27,9 +27,9 @@ struct wk_undo {
 	 * none. */
 	bool go_waits;
 	struct vc_event go;
-	uint64_t again_ns; /* undo = required: the next try */
-	uint64_t tidy_ns;  /* the earliest time to try deleting again */
-	char why[160];	   /* why this resync has no older copy, or "" */
+	uint64_t again_ns;   /* undo = required: the next try */
+	uint64_t cleanup_ns; /* the earliest time to try deleting again */
+	char why[160];	     /* why this resync has no older copy, or "" */
 
 	bool busy; /* the copy is being made, or something deleted */
 	pid_t pid; /* the process that does it; 0: not started yet */
@@ -51,14 +51,14 @@ void wk_undo_start(struct worker *w, bool damaged);
  * Checks a message from the peer. Returns true if it is a GO that is held back until the older copy
  * is made, and passed to the core later. Otherwise the caller passes it on.
  */
-bool wk_undo_holds(struct worker *w, const struct vc_event *e);
+bool wk_undo_intercept_go(struct worker *w, const struct vc_event *e);
 /* Returns true if this host's data is incomplete and it has an older copy to return to. */
 bool wk_undo_usable(const struct worker *w);
 /*
  * Checks that the older copy still exists, since a damaged one may have been moved away. Call it
  * before reporting what force would lose.
  */
-void wk_undo_look(struct worker *w);
+void wk_undo_refresh(struct worker *w);
 /*
  * Returns the core's event for the operator's force: VC_E_UNDO if there is a usable older copy and
  * the force would be accepted, else VC_E_FORCE.
@@ -83,7 +83,7 @@ bool wk_undo_exchange(struct worker *w);
  * Overwrites two sentences of `explain` if there is a usable older copy: what changes this host's
  * state, and what force would lose. Each buffer has cap bytes.
  */
-void wk_undo_tell(const struct worker *w, char *changes, char *loses, size_t cap);
+void wk_undo_describe(const struct worker *w, char *changes, char *loses, size_t cap);
 /* Returns why this resync has no older copy or waits for one, or "". The text belongs to w. */
 const char *wk_undo_why(const struct worker *w);
 

@@ -97,10 +97,10 @@ static void add_finding(struct vt_kv *kv, uint32_t i, const struct verify_findin
 #undef ADD
 }
 
-static void look(struct worker *w, struct verify *v, uint32_t id, long from)
+static void reply_with_status(struct worker *w, struct verify *v, uint32_t id, long from)
 {
-	struct verify_look l;
-	verify_look(v, &l);
+	struct verify_status l;
+	verify_poll(v, &l);
 	struct vt_kv *kv = wk_begin_reply(w, id, 0);
 	vt_kv_add(kv, "state", "%s", states[l.state]);
 	vt_kv_add(kv, "host", "%s", w->who.self_name);
@@ -138,7 +138,7 @@ bool wk_answer_verify(struct worker *w, struct verify **v, uint32_t id, const ch
 	if (strcmp(cmd, "verify") == 0) {
 		start(w, v, id, vt_kv_long(request, "gentle", 0) == 1);
 	} else if (strcmp(cmd, "verify-look") == 0) {
-		look(w, *v, id, vt_kv_long(request, "from", 0));
+		reply_with_status(w, *v, id, vt_kv_long(request, "from", 0));
 	} else if (strcmp(cmd, "verify-stop") == 0) {
 		verify_stop(*v, "it was stopped");
 		wk_reply(w, id, 0, NULL);

@@ -75,7 +75,7 @@ void wk_vm_resume(struct worker *w)
 	w->figures.pause_ms = ms;
 	w->figures.pause_time = (uint64_t)time(NULL) - ms / 1000;
 	snprintf(text, sizeof text, "the VM goes on after a pause of %.1f s", (double)ms / 1000);
-	wk_tell(w, text);
+	wk_log(w, text);
 }
 
 bool wk_vm_is_resuming(const struct worker *w)

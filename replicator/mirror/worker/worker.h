@@ -27,7 +27,7 @@
  * The tick while both hosts are in sync: then only the lease can run out, which lasts seconds. With
  * fifty idle units the tick is the largest cost.
  */
-#define WK_CALM_TICK_MS 300
+#define WK_IDLE_TICK_MS 300
 /* with no tick for so long the thread was blocked, and proofs of quorum may lie unread */
 #define WK_BLOCKED_MS 1000
 /* the peer's time for one operation of a guest; then it's given up */
@@ -46,7 +46,7 @@ struct wk_paths {
 	char sock[VT_PATH_MAX + 128], ask[VT_PATH_MAX + 128], pid[VT_PATH_MAX + 128],
 	    error[VT_PATH_MAX + 128];
 	char view[VT_PATH_MAX + 128], commits[VT_PATH_MAX + 128];
-	char story[VT_PATH_MAX + 128], data[VT_PATH_MAX + 8], meta[VT_PATH_MAX + 8];
+	char unit_log[VT_PATH_MAX + 128], data[VT_PATH_MAX + 8], meta[VT_PATH_MAX + 8];
 };
 
 /* The connection to the master. */
@@ -134,7 +134,7 @@ struct worker {
 	uint8_t slot_bytes[META_SLOT_SIZE];
 
 	struct wk_undo undo;
-	struct wk_pause pause;
+	struct wk_backoff backoff;
 	struct wk_vmguard vmguard;
 	struct wk_vmpause vmpause;
 	struct wk_figures figures;
@@ -251,9 +251,9 @@ void wk_reply(struct worker *w, uint32_t id, int rc, const char *text);
  */
 void wk_reply_core(struct worker *w, enum vc_event_type request, int rc, enum vc_reason reason);
 /* Writes a line to the journal and to the unit's log. */
-void wk_tell(const struct worker *w, const char *text);
-/* Logs the reason's text with wk_tell. For a promotion it also records what may have been lost. */
-void wk_story(struct worker *w, enum vc_reason reason);
+void wk_log(const struct worker *w, const char *text);
+/* Logs the reason's text with wk_log. For a promotion it also records what may have been lost. */
+void wk_log_reason(struct worker *w, enum vc_reason reason);
 /* Writes the reason's text into out, with the names of the hosts and the unit filled in. */
 void wk_reason_text(const struct worker *w, enum vc_reason reason, char *out, size_t cap);
 /* Returns the constant "primary" (also while demoting) or "secondary". */
@@ -289,14 +289,14 @@ void wk_lag(const struct worker *w, struct wk_lag *out);
  * Writes a note for `status` into out: what may be missing here after a failover, or why the mode
  * `used` is stricter than that in the unit's file. Writes "" if neither applies.
  */
-void wk_mode_words(const struct worker *w, enum vt_mode used, char *out, size_t cap);
+void wk_describe_mode(const struct worker *w, enum vt_mode used, char *out, size_t cap);
 /* Writes into out whether any writes are lost, for the log when this host is promoted alone. */
-void wk_loss_words(const struct worker *w, char *out, size_t cap);
+void wk_describe_loss(const struct worker *w, char *out, size_t cap);
 /*
  * Writes a line for `explain` into out: how far the peer is behind, or what a failover would cost
  * or has cost. Writes "" if none of that applies.
  */
-void wk_lag_words(const struct worker *w, char *out, size_t cap);
+void wk_describe_lag(const struct worker *w, char *out, size_t cap);
 
 /* vmdown.c */
 /*
@@ -317,7 +317,7 @@ void wk_vm_down_reap(struct worker *w);
  * Tries a force on a copy of the core. Returns the rc of its reply, with the reason in *why, or 0
  * if the core would proceed and answer later.
  */
-int wk_try_force(struct worker *w, uint64_t now, enum vc_reason *why);
+int wk_dry_run_force(struct worker *w, uint64_t now, enum vc_reason *why);
 /*
  * Returns true if a fork is recorded, or the copies were found diverged, unrelated or rolled back.
  */

@@ -70,14 +70,14 @@ static enum al_likeness compare_texts(const struct al_event *a, const char *of_a
 	return compare((struct reader){of_a, a->unit}, (struct reader){of_b, b->unit});
 }
 
-enum al_likeness al_alike(const struct al_event *a, const struct al_event *b, enum al_told tells)
+enum al_likeness al_alike(const struct al_event *a, const struct al_event *b, enum al_notice notice)
 {
-	if (a->cause != b->cause || !a->unit[0] || !b->unit[0] || al_is(a->unit, b->unit))
+	if (a->cause != b->cause || !a->unit[0] || !b->unit[0] || al_text_equals(a->unit, b->unit))
 		return AL_UNLIKE;
 	const struct al_words of_a = al_words_of(a), of_b = al_words_of(b);
-	if (tells == AL_TOLD_END)
+	if (notice == AL_NOTICE_ALL_CLEAR)
 		return compare_texts(a, of_a.end_text, b, of_b.end_text);
-	if (!al_is(of_a.host, of_b.host) || !of_a.over != !of_b.over)
+	if (!al_text_equals(of_a.host, of_b.host) || !of_a.over != !of_b.over)
 		return AL_UNLIKE;
 	if (compare_texts(a, of_a.command, b, of_b.command) != AL_SAME ||
 	    compare_texts(a, of_a.end_text, b, of_b.end_text) == AL_UNLIKE)

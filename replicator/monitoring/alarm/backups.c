@@ -19,10 +19,10 @@ static const struct sv_backups *backups_of(const struct sv_unit *unit)
 /* The other host may be the one that has it configured. */
 static enum al_answer not_wanted(struct al_case *c, const char *what)
 {
-	if (!c->site->news[1] || !c->site->news[1]->vmtwind)
+	if (!c->site->report[1] || !c->site->report[1]->vmtwind)
 		return AL_UNKNOWN;
-	al_say(&c->event, "%s of %s have been switched off.", what,
-	       c->unit ? c->unit->name : "all VMs");
+	al_append_text(&c->event, "%s of %s have been switched off.", what,
+		       c->unit ? c->unit->name : "all VMs");
 	return AL_NO;
 }
 
@@ -47,55 +47,56 @@ enum al_answer al_backup_missing(struct al_case *c)
 	if (!b->since)
 		return not_wanted(c, "Backups");
 	if (good->time && llabs(now - good->time) < fresh_s) {
-		al_say(&c->event, "%s has a good backup again, of %s.", b->unit,
-		       al_time_text(good->time, 0, time));
+		al_append_text(&c->event, "%s has a good backup again, of %s.", b->unit,
+			       al_time_text(good->time, 0, time));
 		return AL_NO;
 	}
 	if (!round_is_overdue(c->site, b))
 		return AL_UNKNOWN;
 	c->delay = AL_SLOW;
 	VT_SHELL_TO(c->event.command, sizeof c->event.command, "vmtwin", "backup", b->unit);
-	al_say(&c->event,
-	       good->time
-		   ? "%s has had no good backup since %s."
-		   : "%s has no good backup, although backups have been configured since %s.",
-	       b->unit, al_time_text(good->time ? good->time : b->since, 0, time));
+	al_append_text(&c->event,
+		       good->time ? "%s has had no good backup since %s."
+				  : "%s has no good backup, although backups have been configured "
+				    "since %s.",
+		       b->unit, al_time_text(good->time ? good->time : b->since, 0, time));
 	if (b->task[VT_TASK_BACKUP].host[0])
-		al_say(&c->event, " One is still running on %s.", b->task[VT_TASK_BACKUP].host);
+		al_append_text(&c->event, " One is still running on %s.",
+			       b->task[VT_TASK_BACKUP].host);
 	else if (failed)
-		al_say(&c->event, " The last attempt, on %s, has failed: %s.", failed->host,
-		       failed->text);
+		al_append_text(&c->event, " The last attempt, on %s, has failed: %s.", failed->host,
+			       failed->text);
 	else
-		al_say(&c->event, " No later attempt has ended. Check vmtwin-backup.timer and "
-				  "backup.conf on both hosts.");
+		al_append_text(&c->event, " No later attempt has ended. Check vmtwin-backup.timer "
+					  "and backup.conf on both hosts.");
 	return AL_YES;
 }
 
-enum al_answer al_repository_trouble(struct al_case *c)
+enum al_answer al_repository_problem(struct al_case *c)
 {
 	struct sv_backups all = {.since = 0};
 	for (unsigned i = 0; i < c->site->list->count; i++)
 		sv_backups_add(&all, backups_of(&c->site->list->unit[i]));
-	const struct vt_outcome *trouble = sv_repository_trouble(&all);
+	const struct vt_outcome *problem = sv_repository_problem(&all);
 	if (!all.since)
 		return not_wanted(c, "Backups");
-	if (!trouble) {
-		al_say(&c->event,
-		       "The backup repository has been read back, and no damage was found.");
+	if (!problem) {
+		al_append_text(&c->event, "The backup repository has been read back, and no damage "
+					  "was found.");
 		return all.last[VT_READ_BACK].time ? AL_NO : AL_UNKNOWN;
 	}
 	c->delay = AL_QUICK;
-	snprintf(c->event.host, sizeof c->event.host, "%s", trouble->host);
+	snprintf(c->event.host, sizeof c->event.host, "%s", problem->host);
 	static const char *const way_out[] = {[VT_DAMAGE_NONE] = "--check",
 					      [VT_DAMAGE_HEALED] = "--check",
 					      [VT_DAMAGE_LACKING] = NULL,
 					      [VT_DAMAGE_INSIDE] = "--repair"};
 	VT_SHELL_TO(c->event.command, sizeof c->event.command, "vmtwin", "backup",
-		    way_out[trouble->damage]);
-	al_say(&c->event,
-	       trouble->damage ? "Reading the backups has shown that %s."
-			       : "The backups could not be read back for days: %s.",
-	       trouble->text);
+		    way_out[problem->damage]);
+	al_append_text(&c->event,
+		       problem->damage ? "Reading the backups has shown that %s."
+				       : "The backups could not be read back for days: %s.",
+		       problem->text);
 	return AL_YES;
 }
 
@@ -121,18 +122,18 @@ enum al_answer al_drill_failed(struct al_case *c)
 	if (!drill->time)
 		return AL_UNKNOWN;
 	if (drill->result != VT_DRILL_FAILED) {
-		al_say(&c->event,
-		       drill->result == VT_DRILL_BOOTED ? "%s has booted in a drill again."
-							: "The last drill of %s has not failed, "
-							  "but only its picture shows whether "
-							  "the guest boots.",
-		       b->unit);
+		al_append_text(&c->event,
+			       drill->result == VT_DRILL_BOOTED
+				   ? "%s has booted in a drill again."
+				   : "The last drill of %s has not failed, but only its picture "
+				     "shows whether the guest boots.",
+			       b->unit);
 		return AL_NO;
 	}
 	c->delay = AL_QUICK;
 	c->excused = drills_go_on(c->site);
 	VT_SHELL_TO(c->event.command, sizeof c->event.command, "vmtwin", "drill", b->unit);
-	al_say(&c->event, "%s has not booted in its drill of %s, from %s: %s.", b->unit,
-	       al_time_text(drill->time, 0, time), drill->source, drill->text);
+	al_append_text(&c->event, "%s has not booted in its drill of %s, from %s: %s.", b->unit,
+		       al_time_text(drill->time, 0, time), drill->source, drill->text);
 	return AL_YES;
 }

@@ -11,7 +11,7 @@
 #include "cluster/pacemaker/verdict.h"
 #include "monitoring/status/spares.h"
 
-void al_say(struct al_event *e, const char *fmt, ...)
+void al_append_text(struct al_event *e, const char *fmt, ...)
 {
 	char more[2 * sizeof e->text];
 	size_t len = strlen(e->text);
@@ -66,17 +66,17 @@ static void blame(struct al_case *c, const char *host, const char *command, enum
 static void advise_explain(struct al_case *c)
 {
 	const struct sv_host *peer = &c->unit->host[1];
-	if (!c->event.command[0] && !(peer->gone && al_is(c->event.host, peer->name)))
+	if (!c->event.command[0] && !(peer->gone && al_text_equals(c->event.host, peer->name)))
 		VT_SHELL_TO(c->event.command, sizeof c->event.command, "vmtwin", "explain",
 			    c->unit->name);
 }
 
 /* What status shows for that host. */
-static void say_why(struct al_case *c, const struct sv_host *h)
+static void describe_reason(struct al_case *c, const struct sv_host *h)
 {
 	char *text = vt_with_names(h->text[0] ? h->text : h->ready.text, c->unit->name, h->name);
 	if (text && text[0])
-		al_say(&c->event, " On %s: %s.", h->name, text);
+		al_append_text(&c->event, " On %s: %s.", h->name, text);
 	free(text);
 }
 
@@ -97,8 +97,8 @@ static enum al_answer two_copies(struct al_case *c)
 {
 	if (!is_mirrored(c->unit))
 		return AL_UNKNOWN;
-	al_say(&c->event, "%s has two up-to-date copies again, on %s and %s.", c->unit->name,
-	       c->unit->host[0].name, c->unit->host[1].name);
+	al_append_text(&c->event, "%s has two up-to-date copies again, on %s and %s.",
+		       c->unit->name, c->unit->host[0].name, c->unit->host[1].name);
 	return AL_NO;
 }
 
@@ -108,10 +108,10 @@ static enum al_answer runs_again(struct al_case *c)
 {
 	const struct sv_unit *u = c->unit;
 	if (al_disabled(c->site, u))
-		al_say(&c->event, "%s has been stopped on purpose.", u->name);
+		al_append_text(&c->event, "%s has been stopped on purpose.", u->name);
 	else if (u->vm.state == VT_VM_RUNNING)
-		al_say(&c->event, "%s runs again, on %s.", u->name,
-		       u->vm.host[0] ? u->vm.host : u->host[0].name);
+		al_append_text(&c->event, "%s runs again, on %s.", u->name,
+			       u->vm.host[0] ? u->vm.host : u->host[0].name);
 	return c->event.text[0] ? AL_NO : AL_UNKNOWN;
 }
 
@@ -121,7 +121,8 @@ static bool is_down_by_plan(const struct al_case *c)
 {
 	const struct sv_unit *u = c->unit;
 	if (c->site->maintenance)
-		return !al_trip_lost(&c->memory->trip) || u->host[0].state == VT_MIRROR_SECOND;
+		return !al_vm_host_is_lost(&c->memory->tracker) ||
+		       u->host[0].state == VT_MIRROR_SECOND;
 	return u->vm.colour != VT_RED && (!u->host[1].gone || c->site->standby[1]);
 }
 
@@ -134,33 +135,34 @@ static enum al_delay takeover_delay(const struct sv_unit *u)
 static enum al_answer down(struct al_case *c)
 {
 	const struct sv_unit *u = c->unit;
-	const struct al_trip *trip = &c->memory->trip;
-	bool lost = al_trip_lost(trip);
+	const struct al_vm_tracker *tracker = &c->memory->tracker;
+	bool lost = al_vm_host_is_lost(tracker);
 	if (al_disabled(c->site, u) || (u->vm.colour != VT_RED && u->vm.state != VT_VM_OFF))
 		return runs_again(c);
 	/* Unless it has failed, it may wait for the other host after a boot, or for other VMs. */
 	blame(c, u->host[1].gone || !u->vm.host[0] ? u->host[0].name : sv_vm_place(u),
 	      u->vm.command,
-	      lost		      ? takeover_delay(u)
-	      : trip->step[AL_FAILED] ? AL_QUICK
-				      : AL_SLOW);
+	      lost			 ? takeover_delay(u)
+	      : tracker->step[AL_FAILED] ? AL_QUICK
+					 : AL_SLOW);
 	c->excused = is_down_by_plan(c);
 	if (!c->site->quorate || u->vm.state == VT_VM_UNKNOWN)
-		al_say(&c->event, "%s has not known since %s whether %s runs", u->host[0].name,
-		       c->since, u->name);
+		al_append_text(&c->event, "%s has not known since %s whether %s runs",
+			       u->host[0].name, c->since, u->name);
 	else
-		al_say(&c->event, "%s has not been running since %s", u->name, c->since);
-	al_say(&c->event, "%s%s.", u->vm.text[0] ? ": " : "", u->vm.text);
+		al_append_text(&c->event, "%s has not been running since %s", u->name, c->since);
+	al_append_text(&c->event, "%s%s.", u->vm.text[0] ? ": " : "", u->vm.text);
 	return AL_YES;
 }
 
 static enum al_answer paused(struct al_case *c)
 {
 	const struct sv_unit *u = c->unit;
-	if (u->vm.state == VT_VM_PAUSED || u->vm.untold) {
+	if (u->vm.state == VT_VM_PAUSED || u->vm.cause_unreported) {
 		blame(c, u->vm.host, u->vm.command, AL_QUICK);
-		al_say(&c->event, "%s has been %s on %s since %s: %s.", u->name,
-		       u->vm.untold ? "degraded" : "paused", u->vm.host, c->since, u->vm.text);
+		al_append_text(&c->event, "%s has been %s on %s since %s: %s.", u->name,
+			       u->vm.cause_unreported ? "degraded" : "paused", u->vm.host, c->since,
+			       u->vm.text);
 		return AL_YES;
 	}
 	for (const struct sv_host *h = u->host; h < u->host + 2; h++) {
@@ -169,10 +171,10 @@ static enum al_answer paused(struct al_case *c)
 		blame(c, u->vm.wait ? sv_vm_place(u) : h->name, u->vm.wait ? u->vm.command : "",
 		      takeover_delay(u));
 		advise_explain(c);
-		al_say(&c->event, "%s has not been able to write since %s%s%s.", u->name, c->since,
-		       u->vm.wait ? ": " : "", u->vm.wait ? u->vm.text : "");
+		al_append_text(&c->event, "%s has not been able to write since %s%s%s.", u->name,
+			       c->since, u->vm.wait ? ": " : "", u->vm.wait ? u->vm.text : "");
 		if (!u->vm.wait)
-			say_why(c, h);
+			describe_reason(c, h);
 		return AL_YES;
 	}
 	bool seen = sv_is_primary(&u->host[0]) || sv_is_primary(&u->host[1]);
@@ -184,15 +186,16 @@ static enum al_answer paused(struct al_case *c)
 static enum al_answer forked(struct al_case *c)
 {
 	for (int i = 0; i < 2; i++) {
-		const struct al_figures *f = al_figures_of(c->site->news[i], c->unit->name);
+		const struct al_figures *f = al_figures_of(c->site->report[i], c->unit->name);
 		if (!f || !f->value[VT_FORK])
 			continue;
 		blame(c, c->unit->host[i].name, "", AL_AT_ONCE);
 		advise_explain(c);
-		al_say(&c->event,
-		       "%s and %s have different versions of %s (a fork), seen at %s. Both are "
-		       "kept. Nothing is mirrored until you decide which one to use.",
-		       c->unit->host[0].name, c->unit->host[1].name, c->unit->name, c->since);
+		al_append_text(&c->event,
+			       "%s and %s have different versions of %s (a fork), seen at %s. Both "
+			       "are kept. Nothing is mirrored until you decide which one to use.",
+			       c->unit->host[0].name, c->unit->host[1].name, c->unit->name,
+			       c->since);
 		return AL_YES;
 	}
 	return two_copies(c);
@@ -221,11 +224,12 @@ static enum al_answer stalled(struct al_case *c)
 	}
 	blame(c, target->name, "", AL_TAKEOVER);
 	advise_explain(c);
-	al_say(&c->event,
-	       "The resync of %s to %s has not advanced since %s (%s). Until it ends there is one "
-	       "copy.",
-	       c->unit->name, target->name, c->since, vt_progress_text(&target->resync, progress));
-	say_why(c, target);
+	al_append_text(&c->event,
+		       "The resync of %s to %s has not advanced since %s (%s). Until it ends there "
+		       "is one copy.",
+		       c->unit->name, target->name, c->since,
+		       vt_progress_text(&target->resync, progress));
+	describe_reason(c, target);
 	return AL_YES;
 }
 
@@ -235,7 +239,7 @@ static bool has_just_failed(const struct al_case *c, const char *host)
 	for (const struct al_event *e = c->history->event;
 	     e < c->history->event + c->history->count; e++)
 		if (e->cause == AL_FAILOVER && !e->ended && e->step[AL_LEFT] &&
-		    al_is(e->host, host) &&
+		    al_text_equals(e->host, host) &&
 		    c->site->now - e->raised < al_delay_s(c->site, AL_TAKEOVER))
 			return true;
 	return false;
@@ -261,15 +265,15 @@ static enum al_answer one_copy(struct al_case *c)
 	c->memory->excused = c->memory->excused || al_planned(c->site);
 	c->excused = al_planned(c->site) || (c->memory->excused && target_of(u));
 	c->memory->planned = c->excused;
-	c->covered = al_trip_lost(&c->memory->trip) || is_open(c, AL_FAILOVER) ||
+	c->covered = al_vm_host_is_lost(&c->memory->tracker) || is_open(c, AL_FAILOVER) ||
 		     is_open(c, AL_FORK) || is_open(c, AL_DIFFERENCES) || is_open(c, AL_STALL);
 	blame(c, lacking->name, lacking->ready.command,
 	      has_just_failed(c, lacking->name) ? AL_AT_ONCE : AL_SLOW);
-	al_say(&c->event,
-	       "%s has had only one up-to-date copy since %s, on %s, and would not survive the "
-	       "loss of that host.",
-	       u->name, c->since, u->host[good].name);
-	say_why(c, lacking);
+	al_append_text(&c->event,
+		       "%s has had only one up-to-date copy since %s, on %s, and would not survive "
+		       "the loss of that host.",
+		       u->name, c->since, u->host[good].name);
+	describe_reason(c, lacking);
 	return AL_YES;
 }
 
@@ -288,15 +292,15 @@ static enum al_answer not_ready(struct al_case *c)
 			continue; /* AL_FENCING */
 		blame(c, h->name, h->ready.command, AL_SLOW);
 		c->excused = al_planned(c->site);
-		al_say(&c->event,
-		       "Since %s, %s %s not survive the loss of a host, although it has two "
-		       "copies.",
-		       c->since, u->name, h->ready.state == VT_READY_NO ? "would" : "may");
-		say_why(c, h);
+		al_append_text(&c->event,
+			       "Since %s, %s %s not survive the loss of a host, although it has "
+			       "two copies.",
+			       c->since, u->name, h->ready.state == VT_READY_NO ? "would" : "may");
+		describe_reason(c, h);
 		return AL_YES;
 	}
 	if (answer == AL_NO)
-		al_say(&c->event, "Both hosts are ready to run %s again.", u->name);
+		al_append_text(&c->event, "Both hosts are ready to run %s again.", u->name);
 	return answer;
 }
 
@@ -318,14 +322,15 @@ static enum al_answer fencing(struct al_case *c)
 				dependent = h;
 		}
 	if (!dependent && judged[0] && judged[1])
-		al_say(&c->event, "Each host could go on without the other one again.");
+		al_append_text(&c->event, "Each host could go on without the other one again.");
 	if (!dependent)
 		return c->event.text[0] ? AL_NO : AL_UNKNOWN;
 	bool shown = dependent->ready.cause == VT_READY_CLUSTER;
 	blame(c, dependent->name, shown ? dependent->ready.command : "vmtwin check", AL_QUICK);
 	c->excused = al_planned(c->site);
-	al_say(&c->event, "Since %s, %s could not go on if the other host failed%s%s.", c->since,
-	       dependent->name, shown ? ": " : "", shown ? dependent->ready.text : "");
+	al_append_text(&c->event, "Since %s, %s could not go on if the other host failed%s%s.",
+		       c->since, dependent->name, shown ? ": " : "",
+		       shown ? dependent->ready.text : "");
 	return AL_YES;
 }
 
@@ -339,14 +344,14 @@ static enum al_answer update(struct al_case *c)
 	const struct vt_update *u = &site->crm->update;
 	if (!vt_update_is_stuck(u, site->now)) {
 		const struct pacemaker_node *peer = pacemaker_node(site->crm, site->host[1]);
-		al_say(&c->event, "The update %s.", u->step ? "goes on" : "has ended");
+		al_append_text(&c->event, "The update %s.", u->step ? "goes on" : "has ended");
 		return !u->late && peer && peer->online ? AL_NO : AL_UNKNOWN;
 	}
 	blame(c, u->host, u->why[0] ? "vmtwin update" : "", AL_AT_ONCE);
-	al_say(&c->event, "The update has been stuck since %s: %s.%s%s", c->since,
-	       vt_update_text(u, site->now, text),
-	       u->second ? "" : " The other host has not been touched.",
-	       site->standby[0] || site->standby[1] ? " The VMs have only one copy." : "");
+	al_append_text(&c->event, "The update has been stuck since %s: %s.%s%s", c->since,
+		       vt_update_text(u, site->now, text),
+		       u->second ? "" : " The other host has not been touched.",
+		       site->standby[0] || site->standby[1] ? " The VMs have only one copy." : "");
 	return AL_YES;
 }
 
@@ -356,12 +361,13 @@ static enum al_answer spare_has_failed(struct al_case *c, enum sv_part part, con
 	if (!spare.text[0] && !spare.known)
 		return AL_UNKNOWN;
 	if (!spare.text[0]) {
-		al_say(&c->event, "%s", all_clear);
+		al_append_text(&c->event, "%s", all_clear);
 		return AL_NO;
 	}
 	blame(c, spare.host, spare.command, AL_QUICK);
 	c->excused = al_planned(c->site);
-	al_say(&c->event, "The site has had less redundancy since %s: %s.", c->since, spare.text);
+	al_append_text(&c->event, "The site has had less redundancy since %s: %s.", c->since,
+		       spare.text);
 	return AL_YES;
 }
 
@@ -381,8 +387,8 @@ static enum al_answer is_away(struct al_case *c, const char *who, const char *co
 	const char *host = c->site->host[c->host];
 	blame(c, host, command, delay);
 	c->excused = c->site->standby[c->host] || c->site->maintenance;
-	al_say(&c->event, "%s on %s has not answered since %s. Without it, %s.", who, host,
-	       c->since, so);
+	al_append_text(&c->event, "%s on %s has not answered since %s. Without it, %s.", who, host,
+		       c->since, so);
 	return AL_YES;
 }
 
@@ -390,26 +396,26 @@ static enum al_answer is_away(struct al_case *c, const char *who, const char *co
 static enum al_answer away(struct al_case *c)
 {
 	const struct al_site *site = c->site;
-	const struct al_news *news = site->news[c->host];
+	const struct al_host_report *report = site->report[c->host];
 	bool units = site->list->count > 0;
-	if (!news && site->met && site->joined && units && !site->list->unit[0].host[1].gone)
+	if (!report && site->met && site->joined && units && !site->list->unit[0].host[1].gone)
 		return is_away(c, "vmtwin-watch", "systemctl restart vmtwin-watch", AL_SLOW,
 			       "a failover to that host is not told");
-	if (!news)
+	if (!report)
 		return AL_UNKNOWN;
-	if (!news->vmtwind)
+	if (!report->vmtwind)
 		return is_away(c, "vmtwind", "systemctl restart vmtwind", AL_QUICK,
 			       "that host cannot take a VM over");
-	if (news->pacemaker || !units) {
-		al_say(&c->event, "vmtwin and the cluster work again on %s.", news->host);
+	if (report->pacemaker || !units) {
+		al_append_text(&c->event, "vmtwin and the cluster work again on %s.", report->host);
 		return AL_NO;
 	}
-	if (c->host == 1 || (site->news[1] && site->news[1]->pacemaker))
+	if (c->host == 1 || (site->report[1] && site->report[1]->pacemaker))
 		return AL_UNKNOWN;
 	return is_away(c, "Pacemaker", "pcs cluster start", AL_SLOW, "no VM is started or watched");
 }
 
-enum al_answer al_ask(enum al_cause cause, struct al_case *c)
+enum al_answer al_evaluate_cause(enum al_cause cause, struct al_case *c)
 {
 	static enum al_answer (*const question[AL_ALARMS])(struct al_case *) = {
 	    [AL_FAILOVER] = two_copies,
@@ -424,12 +430,12 @@ enum al_answer al_ask(enum al_cause cause, struct al_case *c)
 	    [AL_BACKUP] = al_backup_missing,
 	    [AL_DRILL] = al_drill_failed,
 	    [AL_FENCING] = fencing,
-	    [AL_REPOSITORY] = al_repository_trouble,
+	    [AL_REPOSITORY] = al_repository_problem,
 	    [AL_UPDATE] = update,
 	    [AL_NETWORK] = network,
 	    [AL_FENCE_DEVICE] = fence_device,
 	    [AL_SPACE] = al_space_runs_out,
-	    [AL_DISK] = al_disk_is_sick,
+	    [AL_DISK] = al_disk_is_failing,
 	    [AL_AWAY] = away,
 	};
 	return question[cause](c);

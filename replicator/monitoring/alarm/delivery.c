@@ -64,23 +64,23 @@ void al_receipt_print(const struct al_receipt *receipt, FILE *out)
 /* If the helper died before it had taken its order, that is still there. */
 static void take_receipt(struct al_receipt *r, int fd)
 {
-	char said[4 * sizeof *r] = "";
-	ssize_t len = pread(fd, said, sizeof said - 1, 0);
-	while (len > 0 && said[len - 1] == '\n')
-		said[--len] = '\0';
-	struct json_object *json = vt_json_parse(said, strlen(said)),
+	char output[4 * sizeof *r] = "";
+	ssize_t len = pread(fd, output, sizeof output - 1, 0);
+	while (len > 0 && output[len - 1] == '\n')
+		output[--len] = '\0';
+	struct json_object *json = vt_json_parse(output, strlen(output)),
 			   *from = vt_json_get(json, "receipt");
 	vt_text_line(r->answer, sizeof r->answer,
-		     from				   ? vt_json_get_text(from, "answer")
-		     : strncmp(said, "{ \"kind\"", 8) == 0 ? ""
-							   : said);
+		     from				     ? vt_json_get_text(from, "answer")
+		     : strncmp(output, "{ \"kind\"", 8) == 0 ? ""
+							     : output);
 	vt_text_line(r->shortened, sizeof r->shortened, vt_json_get_text(from, "shortened"));
 	r->refused = vt_json_get_bool(from, "refused");
 	r->retry_after_s = MIN(vt_json_get_number(from, "retry_after_s"), AL_RETRY_AFTER_MAX_S);
 	json_object_put(json);
 }
 
-static int tell_failure(const struct al_delivery *d, int status, struct vt_fail *fail)
+static int describe_failure(const struct al_delivery *d, int status, struct vt_fail *fail)
 {
 	if (vt_ms_until(d->end_ns) == 0)
 		return vt_fail(fail, -ETIMEDOUT, "no answer within %d s", d->limit_s);
@@ -99,7 +99,7 @@ int al_delivery_poll(struct al_delivery *d, struct vt_fail *fail)
 		return -EINPROGRESS;
 	}
 	take_receipt(&d->receipt, d->fd);
-	int rc = status == 0 ? 0 : tell_failure(d, status, fail);
+	int rc = status == 0 ? 0 : describe_failure(d, status, fail);
 	close(d->fd);
 	d->pid = 0;
 	return rc;

@@ -19,11 +19,11 @@
 #define SAMPLE_REQUESTS 3
 #define SAMPLE_MAX_S 600
 
-static uint64_t sum(const struct al_news *news, enum vt_figure figure)
+static uint64_t sum(const struct al_host_report *report, enum vt_figure figure)
 {
 	uint64_t all = 0;
-	for (unsigned i = 0; news && i < news->units; i++)
-		all += news->unit[i].value[figure];
+	for (unsigned i = 0; report && i < report->units; i++)
+		all += report->unit[i].value[figure];
 	return all;
 }
 
@@ -31,7 +31,7 @@ static uint64_t sum(const struct al_news *news, enum vt_figure figure)
 static bool is_comparable(const struct al_site *site)
 {
 	bool mirrors = false;
-	if (!site->news[0]->vmtwind || !site->news[1])
+	if (!site->report[0]->vmtwind || !site->report[1])
 		return false;
 	for (const struct sv_unit *u = site->list->unit; u < site->list->unit + site->list->count;
 	     u++) {
@@ -48,22 +48,23 @@ static bool is_comparable(const struct al_site *site)
 void al_follow_disk_speed(struct al_judge *j, const struct al_site *site)
 {
 	uint64_t requests[2], busy_us[2], us[2];
-	bool valid = is_comparable(site), enough = true;
+	bool valid = is_comparable(site), has_min_requests = true;
 	for (int i = 0; i < 2; i++) {
 		const struct al_speed *s = &j->host[i].speed;
-		requests[i] = sum(site->news[i], VT_DISK_REQUESTS);
-		busy_us[i] = sum(site->news[i], VT_DISK_BUSY_US);
+		requests[i] = sum(site->report[i], VT_DISK_REQUESTS);
+		busy_us[i] = sum(site->report[i], VT_DISK_BUSY_US);
 		valid &=
 		    requests[i] >= s->requests && busy_us[i] >= s->busy_us; /* the same workers */
-		enough &= requests[i] - s->requests >= SAMPLE_REQUESTS;
+		has_min_requests &= requests[i] - s->requests >= SAMPLE_REQUESTS;
 		us[i] = (busy_us[i] - s->busy_us) / MAX(requests[i] - s->requests, 1);
 	}
-	if (valid && site->clock_s - j->sample_s < (enough ? SAMPLE_S : SAMPLE_MAX_S))
+	if (valid && site->clock_s - j->sample_s < (has_min_requests ? SAMPLE_S : SAMPLE_MAX_S))
 		return;
 	j->sample_s = site->clock_s;
 	for (int i = 0; i < 2; i++) {
 		struct al_speed *s = &j->host[i].speed;
-		bool slow = enough && us[i] >= VT_DISK_SLOW_US && us[i] / SLOW_FACTOR >= us[!i];
+		bool slow =
+		    has_min_requests && us[i] >= VT_DISK_SLOW_US && us[i] / SLOW_FACTOR >= us[!i];
 		s->requests = requests[i];
 		s->busy_us = busy_us[i];
 		s->unknown = !valid;
@@ -92,9 +93,9 @@ static struct signs signs_of(const struct sv_list *list, int host)
 	return s;
 }
 
-enum al_answer al_disk_is_sick(struct al_case *c)
+enum al_answer al_disk_is_failing(struct al_case *c)
 {
-	const struct al_news *news = c->site->news[c->host];
+	const struct al_host_report *report = c->site->report[c->host];
 	const struct al_speed *speed = &c->memory->speed;
 	const struct signs s = signs_of(c->site->list, c->host);
 	const char *host = c->site->host[c->host];
@@ -103,29 +104,32 @@ enum al_answer al_disk_is_sick(struct al_case *c)
 	bool slow = speed->slow >= SLOW_SAMPLES;
 	*disk = (struct sv_disk){.text = ""};
 	if (s.wait_s > 0)
-		al_say(&found, "it does not answer; ");
+		al_append_text(&found, "it does not answer; ");
 	if (s.bad_sectors > 0)
-		al_say(&found, "it has had %ld bad sector%s lately, which `vmtwin log` names; ",
-		       s.bad_sectors, s.bad_sectors == 1 ? "" : "s");
-	if (news && news->drives[0])
-		al_say(&found, "%s; ", news->drives);
+		al_append_text(&found,
+			       "it has had %ld bad sector%s lately, which `vmtwin log` names; ",
+			       s.bad_sectors, s.bad_sectors == 1 ? "" : "s");
+	if (report && report->drives[0])
+		al_append_text(&found, "%s; ", report->drives);
 	c->delay = found.text[0] ? AL_QUICK : AL_SLOW;
 	if (slow && !speed->unknown)
-		al_say(&found,
-		       "it is slow: the guests wait %llu ms for each request, and %.1f ms on %s; ",
-		       (unsigned long long)speed->us / 1000, (double)speed->other_us / 1000,
-		       c->site->host[!c->host]);
+		al_append_text(&found,
+			       "it is slow: the guests wait %llu ms for each request, and %.1f ms "
+			       "on %s; ",
+			       (unsigned long long)speed->us / 1000, (double)speed->other_us / 1000,
+			       c->site->host[!c->host]);
 	if (!found.text[0]) {
-		al_say(&c->event, "The disks of %s show no further sign of trouble.", host);
-		return news && s.bad_sectors == 0 && !slow ? AL_NO : AL_UNKNOWN;
+		al_append_text(&c->event, "The disks of %s show no further sign of trouble.", host);
+		return report && s.bad_sectors == 0 && !slow ? AL_NO : AL_UNKNOWN;
 	}
-	al_say(&found, "check it, and replace it if need be");
+	al_append_text(&found, "check it, and replace it if need be");
 	vt_text_line(disk->text, sizeof disk->text, found.text);
 	/* A host whose disk hangs cannot stop its units, and would be fenced. */
 	if (s.spare && s.wait_s <= 0 && !al_planned(c->site))
 		VT_SHELL_TO(disk->command, sizeof disk->command, "vmtwin", "standby", host);
 	vt_text_line(c->event.host, sizeof c->event.host, host);
 	vt_text_line(c->event.command, sizeof c->event.command, disk->command);
-	al_say(&c->event, "A disk of %s has been sick since %s: %s.", host, c->since, disk->text);
+	al_append_text(&c->event, "A disk of %s has been sick since %s: %s.", host, c->since,
+		       disk->text);
 	return AL_YES;
 }

@@ -79,19 +79,19 @@ const struct al_mark *al_mark_of(const struct al_event *e, uint32_t target)
 }
 
 /* Of too many targets the lowest stay, so that both hosts keep the same. */
-void al_mark(struct al_history *h, struct al_event *e, uint32_t target, enum al_told told)
+void al_mark(struct al_history *h, struct al_event *e, uint32_t target, enum al_notice notice)
 {
 	unsigned at = 0;
 	while (at < e->marks && e->mark[at].target < target)
 		at++;
 	bool known = at < e->marks && e->mark[at].target == target;
-	if (at == AL_MARKS_MAX || (known && e->mark[at].told >= told))
+	if (at == AL_MARKS_MAX || (known && e->mark[at].told >= notice))
 		return;
 	if (!known) {
 		e->marks += e->marks < AL_MARKS_MAX;
 		memmove(e->mark + at + 1, e->mark + at, (e->marks - at - 1) * sizeof *e->mark);
 	}
-	e->mark[at] = (struct al_mark){target, told};
+	e->mark[at] = (struct al_mark){target, notice};
 	touch(h, e);
 }
 
@@ -142,7 +142,7 @@ void al_merge(struct al_history *h, const struct al_event *e)
 static bool is_needed(const struct al_history *h, const struct al_event *e)
 {
 	for (const struct al_mark *m = e->mark; m < e->mark + e->marks; m++)
-		if (m->told != AL_TOLD_END)
+		if (m->told != AL_NOTICE_ALL_CLEAR)
 			return true;
 	bool lasting = e->cause == AL_FAILOVER || e->cause == AL_INTERRUPTED ||
 		       e->cause == AL_VERIFIED || e->cause == AL_DIFFERENCES;

@@ -64,15 +64,15 @@ extern const struct al_cause_names al_cause[AL_CAUSES];
 enum al_step { AL_SILENT, AL_LEFT, AL_FAILED, AL_FENCED, AL_PROMOTED, AL_RUNNING, AL_STEPS };
 
 /* What a target has been sent of an event: nothing, the alarm, or the all-clear too. */
-enum al_told { AL_UNTOLD, AL_TOLD_ALARM, AL_TOLD_END };
+enum al_notice { AL_NOTICE_NONE, AL_NOTICE_ALARM, AL_NOTICE_ALL_CLEAR };
 
 struct al_mark {
 	uint32_t target;
-	enum al_told told;
+	enum al_notice told;
 };
 
 /* How the text of an open alarm compares with this host's last poll. */
-enum al_standing {
+enum al_validity {
 	AL_AS_RAISED,
 	AL_UNCONFIRMED, /* the poll does not show whether a host is still to be given up */
 	AL_REWORDED,	/* the cause has begun anew, or another command helps now */
@@ -81,11 +81,11 @@ enum al_standing {
 
 /* What this host sees of an open alarm now (present.h). It is neither stored nor shared. */
 struct al_present {
-	enum al_standing standing;
-	bool returned;	      /* the cause has ended and begun again */
-	unsigned told;	      /* how many targets had the alarm at the last poll */
-	bool told_otherwise;  /* one of them has got it in other words than it was raised with */
-	bool told_as_over;    /* ... in words which say that it is over, or may be */
+	enum al_validity validity;
+	bool returned;		   /* the cause has ended and begun again */
+	unsigned notified_targets; /* how many targets had the alarm at the last poll */
+	bool sent_reworded;   /* one of them has got it in other words than it was raised with */
+	bool sent_as_over;    /* ... in words which say that it is over, or may be */
 	int64_t began, ended; /* the last beginning, and the first end since then */
 	char host[VT_HOST_NAME_MAX + 1];
 	char text[AL_EVENT_TEXT]; /* the alarm while it is reworded, the all-clear after its end */
@@ -124,10 +124,10 @@ void al_merge(struct al_history *h, const struct al_event *e);
  */
 void al_end(struct al_history *h, struct al_event *e, int64_t now, const char *text);
 /*
- * Records what the target has been sent of the event; AL_UNTOLD only makes it a recipient. A mark
- * never moves back. Of more than AL_MARKS_MAX targets, those with the lowest ids are kept.
+ * Records what the target has been sent of the event; AL_NOTICE_NONE only makes it a recipient. A
+ * mark never moves back. Of more than AL_MARKS_MAX targets, those with the lowest ids are kept.
  */
-void al_mark(struct al_history *h, struct al_event *e, uint32_t target, enum al_told told);
+void al_mark(struct al_history *h, struct al_event *e, uint32_t target, enum al_notice notice);
 /* Returns the event's mark for the target, or NULL if the event is not for that target. */
 const struct al_mark *al_mark_of(const struct al_event *e, uint32_t target);
 /*

@@ -11,7 +11,7 @@
 
 static const char *const step_name[AL_STEPS] = {"silent", "left",     "failed",
 						"fenced", "promoted", "running"};
-static const char *const told_name[] = {"nothing", "alarm", "all-clear"};
+static const char *const notice_name[] = {"nothing", "alarm", "all-clear"};
 
 void al_event_put(const struct al_event *e, struct json_object *to)
 {
@@ -37,7 +37,7 @@ void al_event_put(const struct al_event *e, struct json_object *to)
 	for (const struct al_mark *m = e->mark; m < e->mark + e->marks; m++) {
 		struct json_object *mark = vt_json_element(marks);
 		vt_json_id(mark, "id", m->target);
-		vt_json_text(mark, "told", told_name[m->told]);
+		vt_json_text(mark, "told", notice_name[m->told]);
 	}
 }
 
@@ -47,9 +47,10 @@ static void take_marks(struct al_event *e, const struct json_object *marks)
 		const struct json_object *from = vt_json_at(marks, e->marks);
 		struct al_mark *m = &e->mark[e->marks];
 		m->target = (uint32_t)vt_json_get_id(from, "id");
-		for (enum al_told told = AL_UNTOLD; told <= AL_TOLD_END; told++)
-			if (strcmp(vt_json_get_text(from, "told"), told_name[told]) == 0)
-				m->told = told;
+		for (enum al_notice notice = AL_NOTICE_NONE; notice <= AL_NOTICE_ALL_CLEAR;
+		     notice++)
+			if (strcmp(vt_json_get_text(from, "told"), notice_name[notice]) == 0)
+				m->told = notice;
 	}
 }
 

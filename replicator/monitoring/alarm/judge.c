@@ -14,7 +14,7 @@
 #define FLAP_WINDOW_S 3600
 #define FLAP_FACTOR 4
 #define TAKEOVER_MAX_S (VT_PATIENCE_S * AL_TAKEOVER / AL_SLOW)
-#define LOOK_MAX_S 10 /* a longer gap between two looks proves nothing */
+#define POLL_GAP_MAX_S 10 /* a longer gap between two looks proves nothing */
 
 struct round {
 	struct al_judge *j;
@@ -54,27 +54,27 @@ static bool is_about(const struct al_event *e, enum al_cause cause, const struct
 {
 	if (cause == AL_SPACE && !al_space_is_about(e, c))
 		return false;
-	return e->cause == cause && al_is(e->unit, c->memory->unit) &&
-	       (c->unit || al_is_of_site(cause) || al_is(e->host, c->site->host[c->host]));
+	return e->cause == cause && al_text_equals(e->unit, c->memory->unit) &&
+	       (c->unit || al_is_of_site(cause) || al_text_equals(e->host, c->site->host[c->host]));
 }
 
 /* A cause that keeps returning needs a longer calm each time, so it stays one alarm. Failovers,
  * interruptions, differences and updates are reported each time, so waiting would only delay their
  * all-clear. */
-static int64_t calm_needed_s(const struct round *r, const struct al_event *open,
-			     const struct al_case *c)
+static int64_t quiet_needed_s(const struct round *r, const struct al_event *open,
+			      const struct al_case *c)
 {
-	int64_t calm_s = al_delay_s(r->site, AL_CALM);
+	int64_t quiet_s = al_delay_s(r->site, AL_QUIET_PERIOD);
 	/* Whoever has read that it is over, or lacks its command, must hear of its return. */
-	if (open->present.told_otherwise)
+	if (open->present.sent_reworded)
 		return 0;
 	if (al_is_occurrence(open->cause) || open->cause == AL_UPDATE)
-		return calm_s;
+		return quiet_s;
 	for (const struct al_event *e = r->history->event; e < open; e++)
 		if (is_about(e, open->cause, c) && open->raised - e->raised < FLAP_WINDOW_S &&
-		    calm_s * FLAP_FACTOR <= FLAP_WINDOW_S)
-			calm_s *= FLAP_FACTOR;
-	return calm_s;
+		    quiet_s * FLAP_FACTOR <= FLAP_WINDOW_S)
+			quiet_s *= FLAP_FACTOR;
+	return quiet_s;
 }
 
 static bool is_open(const struct round *r, enum al_cause cause, const struct al_case *c)
@@ -103,7 +103,7 @@ static void follow_forecast(struct al_memory *m, const struct sv_unit *u)
 /* Then the words of the other host are better than any that this one could find. */
 static bool sees_less(const struct al_site *site)
 {
-	const struct al_news *own = site->news[0], *other = site->news[1];
+	const struct al_host_report *own = site->report[0], *other = site->report[1];
 	return other && other->vmtwind && other->pacemaker && !(own->vmtwind && own->pacemaker);
 }
 
@@ -121,7 +121,7 @@ static void holds(struct round *r, enum al_cause cause, struct al_case *c)
 			continue;
 		al_present_holds(e, &c->event, t->began);
 		/* Its readers think that it is over, so a new alarm has to tell them. */
-		if (e->present.told_as_over && judges(r, cause))
+		if (e->present.sent_as_over && judges(r, cause))
 			al_end(r->history, e, r->site->now, "A later alarm has taken its place.");
 	}
 	int64_t delay_s = c->delay == AL_TAKEOVER && cause != AL_STALL
@@ -149,10 +149,10 @@ static void end_alarm(struct round *r, struct al_event *e, const char *all_clear
 {
 	struct al_event end = {.id = 0};
 	char now[AL_TIME_TEXT];
-	al_say(&end, "%s", e->present.text);
-	if (!al_is(e->present.text, all_clear_now))
-		al_say(&end, " Later, as of %s: %s", al_time_text(r->site->now, r->site->now, now),
-		       all_clear_now);
+	al_append_text(&end, "%s", e->present.text);
+	if (!al_text_equals(e->present.text, all_clear_now))
+		al_append_text(&end, " Later, as of %s: %s",
+			       al_time_text(r->site->now, r->site->now, now), all_clear_now);
 	al_end(r->history, e, e->present.ended, end.text);
 }
 
@@ -160,20 +160,21 @@ static void is_over(struct round *r, enum al_cause cause, struct al_case *c)
 {
 	struct al_timer *t = &c->memory->timer[cause];
 	t->began = 0;
-	t->calm_s += r->elapsed_s;
-	int64_t calm_since = r->site->now - t->calm_s;
+	t->quiet_s += r->elapsed_s;
+	int64_t quiet_since = r->site->now - t->quiet_s;
 	/* The delay is counted across short calms, but short outages do not make a VM down. */
-	if (cause == AL_DOWN || t->calm_s >= al_delay_s(r->site, AL_CALM))
+	if (cause == AL_DOWN || t->quiet_s >= al_delay_s(r->site, AL_QUIET_PERIOD))
 		t->held_s = t->counted_s = 0;
 	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count;
 	     e++) {
 		if (e->ended || !is_about(e, cause, c) || !sees_end(r, e, t))
 			continue;
 		/* A failover may leave two copies, so that it has been calm since before. */
-		al_present_ends(e, MAX(calm_since, e->raised), c->event.text);
-		int64_t needed_s = calm_needed_s(r, e, c);
-		bool calm = t->calm_s >= needed_s && llabs(r->site->now - e->raised) >= needed_s;
-		if (calm && judges(r, cause))
+		al_present_ends(e, MAX(quiet_since, e->raised), c->event.text);
+		int64_t needed_s = quiet_needed_s(r, e, c);
+		bool stayed_quiet =
+		    t->quiet_s >= needed_s && llabs(r->site->now - e->raised) >= needed_s;
+		if (stayed_quiet && judges(r, cause))
 			end_alarm(r, e, c->event.text);
 	}
 }
@@ -182,13 +183,13 @@ static void judge_case(struct round *r, enum al_cause cause, struct al_case *c)
 {
 	struct al_timer *t = &c->memory->timer[cause];
 	al_time_text(t->began ? t->began : r->site->now, r->site->now, c->since);
-	enum al_answer answer = al_ask(cause, c);
+	enum al_answer answer = al_evaluate_cause(cause, c);
 	if (answer == AL_YES)
 		holds(r, cause, c);
 	else if (answer == AL_NO)
 		is_over(r, cause, c);
 	else
-		t->calm_s = 0;
+		t->quiet_s = 0;
 }
 
 static void judge_cause(struct round *r, enum al_cause cause, struct al_memory *memory,
@@ -211,7 +212,7 @@ static void judge_mounts(struct round *r, int host)
 /* The worker tells its last one for as long as it runs. */
 static void follow_verify(struct round *r, struct al_memory *memory, const struct sv_unit *unit)
 {
-	const struct al_figures *f = al_figures_of(r->site->news[0], unit->name);
+	const struct al_figures *f = al_figures_of(r->site->report[0], unit->name);
 	if (!f || !f->value[VT_VERIFY_TIME])
 		return;
 	struct al_case c = case_of(r, memory, unit);
@@ -223,16 +224,16 @@ static void follow_verify(struct round *r, struct al_memory *memory, const struc
 	if (last && last->began >= e->began)
 		return;
 	snprintf(e->host, sizeof e->host, "%s", unit->host[1].name);
-	al_say(e, "The comparison of %s that ended at %s found ", unit->name,
-	       al_time_text(e->began, r->site->now, c.since));
+	al_append_text(e, "The comparison of %s that ended at %s found ", unit->name,
+		       al_time_text(e->began, r->site->now, c.since));
 	if (found)
-		al_say(e,
-		       "%llu difference%s between the copies on %s and %s. vmtwin repairs the copy "
-		       "on %s, and what either disk cannot read. Check the disks and the memory of "
-		       "both hosts.",
-		       found, found == 1 ? "" : "s", unit->host[0].name, e->host, e->host);
+		al_append_text(e,
+			       "%llu difference%s between the copies on %s and %s. vmtwin repairs "
+			       "the copy on %s, and what either disk cannot read. Check the disks "
+			       "and the memory of both hosts.",
+			       found, found == 1 ? "" : "s", unit->host[0].name, e->host, e->host);
 	else
-		al_say(e, "both copies equal.");
+		al_append_text(e, "both copies equal.");
 	record(r, &c);
 }
 
@@ -240,7 +241,7 @@ static void follow_verify(struct round *r, struct al_memory *memory, const struc
 static void follow_pause(struct round *r, struct al_memory *memory, const struct sv_unit *unit)
 {
 	char length[VT_DURATION_TEXT];
-	const struct al_figures *f = al_figures_of(r->site->news[0], unit->name);
+	const struct al_figures *f = al_figures_of(r->site->report[0], unit->name);
 	const struct al_event *last = al_last(r->history, AL_INTERRUPTED, unit->name, NULL);
 	int64_t began = f ? (int64_t)f->value[VT_PAUSE_TIME] : 0;
 	if (!began || (last && last->began >= began))
@@ -249,11 +250,11 @@ static void follow_pause(struct round *r, struct al_memory *memory, const struct
 	c.event.cause = AL_INTERRUPTED;
 	c.event.began = began;
 	snprintf(c.event.host, sizeof c.event.host, "%s", unit->host[0].name);
-	al_say(&c.event,
-	       "%s was paused on %s at %s for %s, because that host was cut off from the cluster, "
-	       "or stood still. It was not restarted. Check the network.",
-	       unit->name, c.event.host, al_time_text(began, r->site->now, c.since),
-	       vt_duration_text((long)(f->value[VT_PAUSE_MS] + 999) / 1000, length));
+	al_append_text(&c.event,
+		       "%s was paused on %s at %s for %s, because that host was cut off from the "
+		       "cluster, or stood still. It was not restarted. Check the network.",
+		       unit->name, c.event.host, al_time_text(began, r->site->now, c.since),
+		       vt_duration_text((long)(f->value[VT_PAUSE_MS] + 999) / 1000, length));
 	record(r, &c);
 }
 
@@ -287,7 +288,7 @@ static void forget_removed(struct round *r)
 static struct al_memory *memory_of(struct al_judge *j, const char *unit)
 {
 	for (struct al_memory *m = j->unit; m < j->unit + j->units; m++)
-		if (al_is(m->unit, unit))
+		if (al_text_equals(m->unit, unit))
 			return m;
 	struct al_memory *m = &j->unit[j->units++];
 	*m = (struct al_memory){.excused = true};
@@ -300,11 +301,11 @@ static void judge_units(struct round *r)
 	const struct sv_list *list = r->site->list;
 	forget_removed(r);
 	al_follow_fencing(r->j, r->site);
-	r->j->looked = true;
+	r->j->polled = true;
 	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++) {
 		struct al_case c = case_of(r, memory_of(r->j, u->name), u);
 		follow_forecast(c.memory, u);
-		if (al_follow_trip(r->j, &c))
+		if (al_track_vm(r->j, &c))
 			record(r, &c);
 		if (c.event.cause == AL_RESTART)
 			raise_restart(r, &c);
@@ -325,8 +326,8 @@ static bool is_stranded(const struct al_site *site, const struct al_event *e)
 {
 	bool waits = false;
 	for (const struct al_mark *m = e->mark; m < e->mark + e->marks; m++) {
-		if (m->told != AL_UNTOLD || al_turn_of(site->news[0], m->target) ||
-		    al_turn_of(site->news[1], m->target))
+		if (m->told != AL_NOTICE_NONE || al_turn_of(site->report[0], m->target) ||
+		    al_turn_of(site->report[1], m->target))
 			return false;
 		waits = true;
 	}
@@ -339,10 +340,10 @@ static void address(struct round *r)
 	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count;
 	     e++) {
 		bool wanted = !e->ended || is_stranded(r->site, e);
-		for (int i = 0; i < 2 && wanted && r->site->news[i]; i++)
-			for (unsigned t = 0; t < r->site->news[i]->targets; t++)
-				al_mark(r->history, e, r->site->news[i]->target[t].target,
-					AL_UNTOLD);
+		for (int i = 0; i < 2 && wanted && r->site->report[i]; i++)
+			for (unsigned t = 0; t < r->site->report[i]->targets; t++)
+				al_mark(r->history, e, r->site->report[i]->target[t].target,
+					AL_NOTICE_NONE);
 	}
 }
 
@@ -352,13 +353,13 @@ void al_judge(struct al_judge *j, const struct al_site *site, struct al_history 
 			  .site = site,
 			  .history = h,
 			  .elapsed_s = site->clock_s - j->clock_s};
-	if (r.elapsed_s > LOOK_MAX_S)
-		r.elapsed_s = LOOK_MAX_S;
+	if (r.elapsed_s > POLL_GAP_MAX_S)
+		r.elapsed_s = POLL_GAP_MAX_S;
 	j->clock_s = site->clock_s;
 	for (struct al_event *e = h->event; e < h->event + h->count; e++)
 		if (!e->ended)
-			al_present_doubt(e);
-	if (site->news[0]->vmtwind && site->joined)
+			al_present_reset(e);
+	if (site->report[0]->vmtwind && site->joined)
 		judge_units(&r);
 	al_follow_disk_speed(j, site);
 	for (int i = 0; i < 2; i++) {
@@ -371,14 +372,14 @@ void al_judge(struct al_judge *j, const struct al_site *site, struct al_history 
 	al_trim(h);
 }
 
-bool al_unsettled(const struct al_judge *j, const struct al_site *site)
+bool al_takeover_in_progress(const struct al_judge *j, const struct al_site *site)
 {
 	for (unsigned i = 0; i < site->list->count; i++)
 		if (site->list->unit[i].vm.wait == SV_WAIT_FAILED)
 			return false;
 	for (const struct al_memory *m = j->unit; m < j->unit + j->units; m++)
-		if (al_trip_lost(&m->trip) &&
-		    site->clock_s - m->trip.began_s < takeover_time_s(site, m))
+		if (al_vm_host_is_lost(&m->tracker) &&
+		    site->clock_s - m->tracker.began_s < takeover_time_s(site, m))
 			return true;
 	return false;
 }
@@ -386,7 +387,7 @@ bool al_unsettled(const struct al_judge *j, const struct al_site *site)
 bool al_is_planned(const struct al_judge *j, const struct al_site *site, const char *unit)
 {
 	for (const struct al_memory *m = j->unit; m < j->unit + j->units; m++)
-		if (al_is(m->unit, unit) && m->planned)
+		if (al_text_equals(m->unit, unit) && m->planned)
 			return true;
 	return al_planned(site);
 }

@@ -23,10 +23,10 @@ struct al_site {
 	int64_t clock_s; /* by a monotonic clock */
 	long patience_s;
 	const char *host[2];
-	const struct al_news *news[2];	   /* the second NULL: that host is not heard */
-	const struct sv_list *list;	   /* means nothing unless news[0]->vmtwind */
-	const struct pacemaker_state *crm; /* NULL: Pacemaker does not answer */
-	bool joined, quorate;		   /* vmtwind is in the cluster; that has quorum */
+	const struct al_host_report *report[2]; /* the second NULL: that host is not heard */
+	const struct sv_list *list;		/* means nothing unless news[0]->vmtwind */
+	const struct pacemaker_state *crm;	/* NULL: Pacemaker does not answer */
+	bool joined, quorate;			/* vmtwind is in the cluster; that has quorum */
 	bool met; /* the other host has been heard at some time: its release has vmtwin-watch */
 	bool standby[2], maintenance; /* as Pacemaker said last */
 	bool judges;		      /* else only what happens on this host is recorded */
@@ -40,11 +40,11 @@ struct al_timer {
 	int64_t held;	   /* when it was seen to hold last; 0: never */
 	int64_t held_s;	   /* how long it has held, not counting short breaks */
 	int64_t counted_s; /* how much of that was not planned work */
-	int64_t calm_s;	   /* how long it has not held */
+	int64_t quiet_s;   /* how long it has not held */
 };
 
 /* Where the VM ran last, and what has happened since. */
-struct al_trip {
+struct al_vm_tracker {
 	bool known; /* it has run, and was not stopped on purpose since */
 	int from;
 	bool stepped_down; /* that host was seen without the VM's mirror, in the cluster */
@@ -68,7 +68,7 @@ struct al_speed {
 struct al_memory {
 	char unit[VT_UNIT_NAME_MAX + 1];
 	struct al_timer timer[AL_ALARMS];
-	struct al_trip trip;
+	struct al_vm_tracker tracker;
 	bool excused; /* the second copy is missing because of planned work, or was never seen */
 	bool planned; /* planned work explains the missing copy now */
 	char fullest[VT_UNIT_NAME_MAX + 1]; /* of a host: the unit whose space ran out */
@@ -88,7 +88,7 @@ struct al_judge {
 	int64_t fenced, fenced_s;
 	int64_t cut_off_s; /* when this host was without quorum last */
 	int64_t sample_s;  /* when the present sample of the disks' speed began */
-	bool looked;	   /* the units have been judged at least once */
+	bool polled;	   /* the units have been judged at least once */
 	struct al_memory host[2];
 	struct al_memory mount[2][AL_MOUNTS]; /* each has an alarm of its own */
 	unsigned units;
@@ -101,7 +101,7 @@ void al_judge(struct al_judge *j, const struct al_site *site, struct al_history 
  * Returns true while a VM is being taken over from a lost host, unless that is overdue or fencing
  * has failed. Messages should wait then, or another one would follow for that VM.
  */
-bool al_unsettled(const struct al_judge *j, const struct al_site *site);
+bool al_takeover_in_progress(const struct al_judge *j, const struct al_site *site);
 /* Returns how many of the unit's copies are known to be up to date: 0, 1 or 2. */
 unsigned al_copies(const struct sv_unit *unit);
 /* Returns true if planned work would explain that the unit lacks a copy, or a host is not ready. */

@@ -33,7 +33,7 @@ struct events {
 
 struct letter {
 	const struct al_message *message;
-	enum al_told tells;
+	enum al_notice notice;
 	struct events all;
 	struct events open; /* of an all-clear: the alarms that go on */
 	const char *const *host;
@@ -59,7 +59,7 @@ static const char *name_of(const struct al_event *e)
 static bool repeats_name(const struct al_event *const *event, unsigned at)
 {
 	for (unsigned i = 0; i < at; i++)
-		if (al_is(name_of(event[i]), name_of(event[at])))
+		if (al_text_equals(name_of(event[i]), name_of(event[at])))
 			return true;
 	return false;
 }
@@ -138,12 +138,12 @@ static void write_subject(char out[AL_SUBJECT_MAX + 1], const struct letter *l)
 {
 	int first = l->host[1][0] && strcmp(l->host[1], l->host[0]) < 0;
 	int len = snprintf(out, AL_SUBJECT_MAX + 1, "vmtwin %s on %.*s%s%.*s: ",
-			   l->tells == AL_TOLD_ALARM ? "ALARM" : "all clear", HOST_SHOWN,
+			   l->notice == AL_NOTICE_ALARM ? "ALARM" : "all clear", HOST_SHOWN,
 			   l->host[first], l->host[1][0] ? "/" : "", HOST_SHOWN, l->host[!first]);
 	char open[OPEN_MAX], cluster[HOST_SHOWN + 1];
 	struct words end = {.len = 0};
 	summarise(open, sizeof open, &l->open);
-	if (l->tells == AL_TOLD_ALARM && are_all_over(&l->all))
+	if (l->notice == AL_NOTICE_ALARM && are_all_over(&l->all))
 		add(&end, "; already over");
 	if (open[0])
 		add(&end, "; still open: %s", open);
@@ -189,7 +189,7 @@ static void add_alarm(struct words *w, const struct letter *l, const struct al_e
 		add_former_words(w, l, e);
 		return;
 	}
-	if (e->present.standing == AL_UNCONFIRMED) {
+	if (e->present.validity == AL_UNCONFIRMED) {
 		add(w, "Things have changed since this alarm was raised, and it may be over.\n");
 		add_former_words(w, l, e);
 		return;
@@ -209,7 +209,7 @@ static void add_event(struct words *w, const struct letter *l, const struct al_e
 		      bool with_command)
 {
 	char began[AL_TIME_TEXT], ended[AL_TIME_TEXT];
-	if (l->tells == AL_TOLD_ALARM) {
+	if (l->notice == AL_NOTICE_ALARM) {
 		add_alarm(w, l, e, with_command);
 		return;
 	}
@@ -223,19 +223,19 @@ static void add_paragraph(struct words *w, const struct letter *l, const struct 
 			  bool in_full)
 {
 	const struct al_event *first = alike->event[0];
-	enum al_likeness least = AL_SAME;
+	enum al_likeness min_likeness = AL_SAME;
 	unsigned shown = 0;
 	size_t bytes = 0;
 	add_event(w, l, first, in_full);
 	for (unsigned i = 1; i < alike->count; i++) {
-		if (al_alike(first, alike->event[i], l->tells) != AL_SAME)
-			least = AL_OTHER_FIGURES;
+		if (al_alike(first, alike->event[i], l->notice) != AL_SAME)
+			min_likeness = AL_OTHER_FIGURES;
 		bytes += strlen(alike->event[i]->unit) + strlen(", ");
 		shown += i == 1 || (in_full && bytes <= NAMES_MAX);
 	}
 	if (alike->count > 1) {
 		add(w, "Apart from the times%s, the same is true of %u more VMs: ",
-		    least == AL_SAME ? "" : " and figures",
+		    min_likeness == AL_SAME ? "" : " and figures",
 		    count_names(alike->event + 1, alike->count - 1));
 		add_names(w, alike->event + 1, alike->count - 1, shown);
 		add(w, ".\n");
@@ -244,13 +244,13 @@ static void add_paragraph(struct words *w, const struct letter *l, const struct 
 }
 
 /* A command is left out rather than cut. */
-static bool add_if_it_fits(struct words *body, size_t most, const struct letter *l,
+static bool add_if_it_fits(struct words *body, size_t max_len, const struct letter *l,
 			   const struct events *alike)
 {
 	for (int in_full = 1; in_full >= 0; in_full--) {
 		struct words paragraph = {.len = 0};
 		add_paragraph(&paragraph, l, alike, in_full);
-		if (body->len + paragraph.len <= most) {
+		if (body->len + paragraph.len <= max_len) {
 			add(body, "%s", paragraph.text);
 			return true;
 		}
@@ -261,25 +261,25 @@ static bool add_if_it_fits(struct words *body, size_t most, const struct letter 
 enum place { UNPLACED, PLACED, NO_ROOM };
 
 /* Places the event at first, with the later ones that are like it. */
-static void place_event(struct words *body, size_t most, const struct letter *l, unsigned first,
+static void place_event(struct words *body, size_t max_len, const struct letter *l, unsigned first,
 			enum place place[])
 {
 	struct events alike = {.count = 1, .event[0] = l->all.event[first]};
 	unsigned at[AL_EVENTS_MAX] = {first};
 	for (unsigned i = first + 1; i < l->all.count; i++)
-		if (place[i] == UNPLACED && al_alike(alike.event[0], l->all.event[i], l->tells)) {
+		if (place[i] == UNPLACED && al_alike(alike.event[0], l->all.event[i], l->notice)) {
 			at[alike.count] = i;
 			alike.event[alike.count++] = l->all.event[i];
 		}
 	if (alike.count < ALIKE_MIN)
 		alike.count = 1;
-	bool fits = add_if_it_fits(body, most, l, &alike);
+	bool fits = add_if_it_fits(body, max_len, l, &alike);
 	for (unsigned i = 0; i < alike.count; i++)
 		place[at[i]] = fits ? PLACED : NO_ROOM;
 }
 
 /* Within most bytes. Those that have no room there are left in rest. */
-static void write_paragraphs(struct words *body, size_t most, const struct letter *l,
+static void write_paragraphs(struct words *body, size_t max_len, const struct letter *l,
 			     struct events *rest)
 {
 	enum place place[AL_EVENTS_MAX] = {UNPLACED};
@@ -287,7 +287,7 @@ static void write_paragraphs(struct words *body, size_t most, const struct lette
 	rest->count = 0;
 	for (unsigned i = 0; i < l->all.count; i++) {
 		if (place[i] == UNPLACED)
-			place_event(body, most, l, i, place);
+			place_event(body, max_len, l, i, place);
 		if (place[i] == NO_ROOM)
 			rest->event[rest->count++] = l->all.event[i];
 	}
@@ -323,14 +323,14 @@ struct json_object *al_message_json(const struct al_message *m, struct al_histor
 				    const char *const host[2], const char *cluster, int64_t now)
 {
 	struct letter l = {.message = m,
-			   .tells = m->tells,
+			   .notice = m->notice,
 			   .host = host,
 			   .cluster = cluster,
 			   .now = now};
 	char subject[AL_SUBJECT_MAX + 1];
 	struct words body, text = {.len = 0};
 	struct json_object *to = vt_json_begin();
-	uint64_t id = (uint64_t)m->target << 2 | m->tells;
+	uint64_t id = (uint64_t)m->target << 2 | m->notice;
 	for (enum al_cause cause = 0; cause < AL_CAUSES; cause++)
 		for (unsigned i = 0; i < m->count; i++) {
 			const struct al_event *e = al_find(h, m->id[i]);
@@ -341,13 +341,13 @@ struct json_object *al_message_json(const struct al_message *m, struct al_histor
 		id += m->id[i];
 	if (m->withholds) /* or else the next one would be taken for a duplicate */
 		id = ~id;
-	if (m->tells == AL_TOLD_END)
+	if (m->notice == AL_NOTICE_ALL_CLEAR)
 		find_open(&l.open, h);
 	write_subject(subject, &l);
 	write_body(&body, &l);
 	add(&text, "%s\n\n%s", subject, body.text);
 	vt_json_id(to, "id", id);
-	vt_json_text(to, "kind", m->tells == AL_TOLD_ALARM ? "alarm" : "all-clear");
+	vt_json_text(to, "kind", m->notice == AL_NOTICE_ALARM ? "alarm" : "all-clear");
 	vt_json_text(to, "host", host[0]);
 	vt_json_text(to, "subject", subject);
 	vt_json_text(to, "body", body.text);

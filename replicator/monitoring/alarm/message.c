@@ -14,17 +14,18 @@
 /* The rest is for the words, which are there twice, and may double in JSON. */
 #define EVENTS_BYTES (AL_JSON_MAX - 5 * AL_TEXT_MAX)
 
-static bool is_due(const struct al_event *e, uint32_t target, enum al_told tells)
+static bool is_due(const struct al_event *e, uint32_t target, enum al_notice notice)
 {
 	const struct al_mark *m = al_mark_of(e, target);
-	return m && m->told + 1 == tells && (tells == AL_TOLD_ALARM || e->ended);
+	return m && m->told + 1 == notice && (notice == AL_NOTICE_ALARM || e->ended);
 }
 
 unsigned al_waiting(const struct al_history *h, uint32_t target)
 {
 	unsigned count = 0;
 	for (const struct al_event *e = h->event; e < h->event + h->count; e++)
-		count += is_due(e, target, AL_TOLD_ALARM) || is_due(e, target, AL_TOLD_END);
+		count +=
+		    is_due(e, target, AL_NOTICE_ALARM) || is_due(e, target, AL_NOTICE_ALL_CLEAR);
 	return count;
 }
 
@@ -35,7 +36,7 @@ static enum al_cause family_of(const struct al_event *e)
 
 static bool is_sibling(const struct al_event *a, const struct al_event *b)
 {
-	return family_of(a) == family_of(b) && al_is(a->host, b->host) &&
+	return family_of(a) == family_of(b) && al_text_equals(a->host, b->host) &&
 	       llabs(a->raised - b->raised) <= SIBLING_S;
 }
 
@@ -57,8 +58,9 @@ static bool must_wait(const struct al_history *h, const struct al_event *e, int6
 	for (const struct al_event *o = h->event; o < h->event + h->count; o++) {
 		if (o->ended || family_of(o) != family_of(e))
 			continue;
-		bool same_host = al_is(o->host, e->host);
-		if (al_is(o->unit, e->unit) && (e->unit[0] || same_host || al_is_of_site(e->cause)))
+		bool same_host = al_text_equals(o->host, e->host);
+		if (al_text_equals(o->unit, e->unit) &&
+		    (e->unit[0] || same_host || al_is_of_site(e->cause)))
 			return true;
 		if (is_sibling(o, e) && waits_for_siblings(h, e, now))
 			return true;
@@ -66,10 +68,10 @@ static bool must_wait(const struct al_history *h, const struct al_event *e, int6
 	return false;
 }
 
-static struct al_failure *failure_of(struct al_outbox *o, uint64_t id, enum al_told tells)
+static struct al_failure *failure_of(struct al_outbox *o, uint64_t id, enum al_notice notice)
 {
 	for (struct al_failure *f = o->failure; f < o->failure + o->failures; f++)
-		if (f->id == id && f->tells == tells)
+		if (f->id == id && f->notice == notice)
 			return f;
 	return NULL;
 }
@@ -100,31 +102,31 @@ static void keep_within_bounds(struct al_message *m, const struct al_history *h)
 }
 
 static bool may_go(const struct al_history *h, const struct al_event *e, const struct al_outbox *o,
-		   enum al_told tells, int64_t now)
+		   enum al_notice notice, int64_t now)
 {
-	return is_due(e, o->message.target, tells) && al_cause[e->cause].edition > o->only_after &&
-	       !(tells == AL_TOLD_END && must_wait(h, e, now));
+	return is_due(e, o->message.target, notice) && al_cause[e->cause].edition > o->only_after &&
+	       !(notice == AL_NOTICE_ALL_CLEAR && must_wait(h, e, now));
 }
 
 /*
  * The events of that attempt; 0: those that have had none. False: there are none, or more may come.
  * A time in the future is of a clock that has been set back since: nothing waits for it.
  */
-static bool gather(struct al_outbox *o, const struct al_history *h, enum al_told tells,
+static bool gather(struct al_outbox *o, const struct al_history *h, enum al_notice notice,
 		   uint64_t attempt, int64_t now)
 {
 	struct al_message *m = &o->message;
 	bool fresh = false, overdue = false;
-	m->tells = tells;
+	m->notice = notice;
 	m->count = 0;
 	m->withholds = m->perishable = false;
 	for (const struct al_event *e = h->event; e < h->event + h->count; e++) {
-		if (!may_go(h, e, o, tells, now))
+		if (!may_go(h, e, o, notice, now))
 			continue;
-		const struct al_failure *f = failure_of(o, e->id, tells);
+		const struct al_failure *f = failure_of(o, e->id, notice);
 		if ((f ? f->attempt : 0) != attempt)
 			continue;
-		int64_t age_s = llabs(now - (tells == AL_TOLD_END ? e->ended : e->raised));
+		int64_t age_s = llabs(now - (notice == AL_NOTICE_ALL_CLEAR ? e->ended : e->raised));
 		fresh = fresh || age_s < GATHER_S;
 		overdue = overdue || (age_s >= GATHER_MAX_S && m->count == 0);
 		m->withheld[m->count] = attempt != 0 && al_gives_up_host_now(e);
@@ -145,27 +147,28 @@ static const struct al_failure *longest_waiting(struct al_outbox *o, const struc
 {
 	const struct al_failure *first = NULL;
 	for (const struct al_event *e = h->event; e < h->event + h->count; e++)
-		for (enum al_told tells = AL_TOLD_ALARM; tells <= AL_TOLD_END; tells++) {
+		for (enum al_notice notice = AL_NOTICE_ALARM; notice <= AL_NOTICE_ALL_CLEAR;
+		     notice++) {
 			const struct al_failure *f =
-			    may_go(h, e, o, tells, at.now) ? failure_of(o, e->id, tells) : NULL;
+			    may_go(h, e, o, notice, at.now) ? failure_of(o, e->id, notice) : NULL;
 			if (f && f->next_s <= at.clock_s && (!first || f->attempt < first->attempt))
 				first = f;
 		}
 	return first;
 }
 
-bool al_message_due(struct al_outbox *o, const struct al_history *h, uint32_t target,
-		    struct al_moment at)
+bool al_message_select_next(struct al_outbox *o, const struct al_history *h, uint32_t target,
+			    struct al_moment at)
 {
 	o->message.target = target;
-	for (enum al_told tells = AL_TOLD_ALARM; tells <= AL_TOLD_END; tells++) {
-		if (gather(o, h, tells, 0, at.now))
+	for (enum al_notice notice = AL_NOTICE_ALARM; notice <= AL_NOTICE_ALL_CLEAR; notice++) {
+		if (gather(o, h, notice, 0, at.now))
 			return true;
 		if (o->message.count > 0)
 			return false;
 	}
 	const struct al_failure *f = at.repeats ? longest_waiting(o, h, at) : NULL;
-	return f && gather(o, h, f->tells, f->attempt, at.now);
+	return f && gather(o, h, f->notice, f->attempt, at.now);
 }
 
 bool al_message_withholds(const struct al_message *m, uint64_t id)
@@ -176,25 +179,25 @@ bool al_message_withholds(const struct al_message *m, uint64_t id)
 	return false;
 }
 
-static void mark_told(const struct al_message *m, struct al_history *h)
+static void mark_sent(const struct al_message *m, struct al_history *h)
 {
 	for (unsigned i = 0; i < m->count; i++) {
 		struct al_event *e = al_find(h, m->id[i]);
 		if (!e || m->withheld[i])
 			continue;
-		al_mark(h, e, m->target, m->tells);
+		al_mark(h, e, m->target, m->notice);
 		if (m->seemed_over[i])
-			e->present.told_as_over = true;
+			e->present.sent_as_over = true;
 	}
 }
 
 /* The other host may have delivered them. Afterwards an event has at most one failure. */
-static void forget_told(struct al_outbox *o, struct al_history *h)
+static void forget_sent(struct al_outbox *o, struct al_history *h)
 {
 	for (unsigned i = o->failures; i > 0; i--) {
 		struct al_failure *f = &o->failure[i - 1];
 		const struct al_event *e = al_find(h, f->id);
-		if (!e || !is_due(e, o->message.target, f->tells))
+		if (!e || !is_due(e, o->message.target, f->notice))
 			*f = o->failure[--o->failures];
 	}
 }
@@ -202,8 +205,8 @@ static void forget_told(struct al_outbox *o, struct al_history *h)
 void al_message_delivered(struct al_outbox *o, struct al_history *h)
 {
 	o->way_is_open = o->message.withholds;
-	mark_told(&o->message, h);
-	forget_told(o, h);
+	mark_sent(&o->message, h);
+	forget_sent(o, h);
 	/* The way is open, so what was withheld goes next as if it had never failed. */
 	for (unsigned i = o->failures; i > 0; i--)
 		if (al_message_withholds(&o->message, o->failure[i - 1].id))
@@ -214,7 +217,7 @@ void al_message_delivered(struct al_outbox *o, struct al_history *h)
 	}
 }
 
-static enum al_fate note_refusal(struct al_failure *f, int64_t clock_s)
+static enum al_disposition note_refusal(struct al_failure *f, int64_t clock_s)
 {
 	if (f->overtaken)
 		return AL_DROPPED;
@@ -226,27 +229,27 @@ static enum al_fate note_refusal(struct al_failure *f, int64_t clock_s)
 	return AL_REPEATED;
 }
 
-enum al_fate al_message_failed(struct al_outbox *o, struct al_history *h, bool refused,
-			       int64_t clock_s)
+enum al_disposition al_message_failed(struct al_outbox *o, struct al_history *h, bool refused,
+				      int64_t clock_s)
 {
 	const struct al_message *m = &o->message;
-	enum al_fate fate = AL_REPEATED;
-	forget_told(o, h);
+	enum al_disposition disposition = AL_REPEATED;
+	forget_sent(o, h);
 	o->way_is_open = false;
 	o->attempts++;
 	for (unsigned i = 0; i < m->count && o->failures < AL_EVENTS_MAX; i++) {
-		struct al_failure *f = failure_of(o, m->id[i], m->tells);
+		struct al_failure *f = failure_of(o, m->id[i], m->notice);
 		if (!f) {
 			f = &o->failure[o->failures++];
-			*f = (struct al_failure){.id = m->id[i], .tells = m->tells};
+			*f = (struct al_failure){.id = m->id[i], .notice = m->notice};
 		}
 		f->attempt = o->attempts;
 		if (refused)
-			fate = note_refusal(f, clock_s);
+			disposition = note_refusal(f, clock_s);
 	}
-	if (fate == AL_DROPPED) {
+	if (disposition == AL_DROPPED) {
 		memset(o->message.withheld, 0, sizeof o->message.withheld);
-		mark_told(m, h);
+		mark_sent(m, h);
 	}
-	return fate;
+	return disposition;
 }

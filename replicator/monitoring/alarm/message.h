@@ -22,7 +22,7 @@
 /* One message. It has either alarms or all-clears, and alarms are sent first. */
 struct al_message {
 	uint32_t target;
-	enum al_told tells;
+	enum al_notice notice;
 	/* A message that has failed may get through just as the network returns, before this host
 	 * knows that. So it names no host as lost, and such alarms follow after AL_SETTLE_S. */
 	bool withholds;
@@ -38,7 +38,7 @@ struct al_message {
 /* An event whose message has failed. */
 struct al_failure {
 	uint64_t id;
-	enum al_told tells;
+	enum al_notice notice;
 	uint64_t attempt; /* the last one; the same for all events of that message */
 	unsigned refusals;
 	int64_t next_s;
@@ -62,7 +62,7 @@ struct al_moment {
 };
 
 /* What becomes of a message that was not delivered. */
-enum al_fate {
+enum al_disposition {
 	AL_REPEATED,
 	AL_SHELVED, /* until the target accepts another one */
 	AL_DROPPED, /* the target accepts others, so the message itself is the reason */
@@ -73,8 +73,8 @@ enum al_fate {
  */
 bool al_message_withholds(const struct al_message *m, uint64_t id);
 /* Fills o->message with the next message for the target. Returns false if none is due now. */
-bool al_message_due(struct al_outbox *o, const struct al_history *h, uint32_t target,
-		    struct al_moment at);
+bool al_message_select_next(struct al_outbox *o, const struct al_history *h, uint32_t target,
+			    struct al_moment at);
 /*
  * Records that o->message was delivered: marks its events in h, except those whose advice it
  * withheld, and makes failed messages due again.
@@ -84,8 +84,8 @@ void al_message_delivered(struct al_outbox *o, struct al_history *h);
  * Records that o->message was not delivered, and returns what becomes of it. Set refused if the
  * target has answered that the same request would fail again.
  */
-enum al_fate al_message_failed(struct al_outbox *o, struct al_history *h, bool refused,
-			       int64_t clock_s);
+enum al_disposition al_message_failed(struct al_outbox *o, struct al_history *h, bool refused,
+				      int64_t clock_s);
 /* Returns the number of events whose alarm or all-clear is due to be sent to the target. */
 unsigned al_waiting(const struct al_history *h, uint32_t target);
 

@@ -41,7 +41,7 @@ struct al_turn {
 };
 
 /* One host's report. This struct is large. */
-struct al_news {
+struct al_host_report {
 	char host[VT_HOST_NAME_MAX + 1];
 	int64_t started;
 	bool vmtwind, pacemaker; /* they answer */
@@ -60,36 +60,37 @@ struct al_news {
 };
 
 /* Returns the unit's figures in news, or NULL if there are none or news is NULL. */
-const struct al_figures *al_figures_of(const struct al_news *news, const char *unit);
+const struct al_figures *al_figures_of(const struct al_host_report *report, const char *unit);
 /* Returns the unit's backups in news, or NULL if there are none or news is NULL. */
-const struct sv_backups *al_backups_of(const struct al_news *news, const char *unit);
+const struct sv_backups *al_backups_of(const struct al_host_report *report, const char *unit);
 /* Returns the target's entry in news, or NULL if there is none or news is NULL. */
-const struct al_turn *al_turn_of(const struct al_news *news, uint32_t target);
+const struct al_turn *al_turn_of(const struct al_host_report *report, uint32_t target);
 /* Returns the entry in news for path, which must be one of al_mount_path. */
-const struct al_mount *al_mount_of(const struct al_news *news, const char *path);
+const struct al_mount *al_mount_of(const struct al_host_report *report, const char *path);
 
 /*
  * Returns true if this host is the one to raise and end alarms: the one where vmtwind answers, else
  * where Pacemaker does, else the one that started first. other is NULL while the other host is not
  * heard.
  */
-bool al_judges(const struct al_news *own, const struct al_news *other);
+bool al_should_judge(const struct al_host_report *own, const struct al_host_report *other);
 /*
  * Returns true if it is this host's turn to send to the target, and the other host is not busy.
  * other is NULL while the other host is not heard.
  */
-bool al_sends(const struct al_news *own, const struct al_news *other, uint32_t target);
+bool al_should_send(const struct al_host_report *own, const struct al_host_report *other,
+		    uint32_t target);
 /*
  * Records the result of a delivery in own. After a failure it is the other host's turn. other is
  * NULL while the other host is not heard.
  */
-void al_sent(struct al_turn *own, const struct al_news *other, bool delivered);
+void al_record_delivery(struct al_turn *own, const struct al_host_report *other, bool delivered);
 
 /* Adds the figures to the JSON object `to`. */
 void al_figures_put(const struct al_figures *figures, struct json_object *to);
 /* Adds the news to the JSON object `to`, for the other host. */
-void al_news_put(const struct al_news *news, struct json_object *to);
-/* Fills news from the JSON that al_news_put() has made. */
-void al_news_take(struct al_news *news, const struct json_object *from);
+void al_host_report_put(const struct al_host_report *report, struct json_object *to);
+/* Fills news from the JSON that al_host_report_put() has made. */
+void al_host_report_take(struct al_host_report *report, const struct json_object *from);
 
 #endif

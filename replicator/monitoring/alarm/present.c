@@ -37,36 +37,36 @@ bool al_may_give_up_host(const struct al_event *e)
 bool al_gives_up_host_now(const struct al_event *e)
 {
 	const struct al_words words = al_words_of(e);
-	if (words.over || e->present.standing == AL_UNCONFIRMED)
+	if (words.over || e->present.validity == AL_UNCONFIRMED)
 		return false;
 	return may_give_up_host(e->cause, words.text, words.command);
 }
 
 bool al_seems_over(const struct al_event *e)
 {
-	return e->present.standing == AL_OVER || e->present.standing == AL_UNCONFIRMED;
+	return e->present.validity == AL_OVER || e->present.validity == AL_UNCONFIRMED;
 }
 
 /* The standing is still that of the last look, from which a message was made. */
 static void follow_targets(struct al_event *e)
 {
-	unsigned told = 0;
+	unsigned notified_targets = 0;
 	for (const struct al_mark *m = e->mark; m < e->mark + e->marks; m++)
-		told += m->told != AL_UNTOLD;
-	if (told > e->present.told && e->present.standing != AL_AS_RAISED)
-		e->present.told_otherwise = true;
-	if (told > e->present.told && al_seems_over(e))
-		e->present.told_as_over = true;
-	e->present.told = told;
+		notified_targets += m->told != AL_NOTICE_NONE;
+	if (notified_targets > e->present.notified_targets && e->present.validity != AL_AS_RAISED)
+		e->present.sent_reworded = true;
+	if (notified_targets > e->present.notified_targets && al_seems_over(e))
+		e->present.sent_as_over = true;
+	e->present.notified_targets = notified_targets;
 }
 
-void al_present_doubt(struct al_event *e)
+void al_present_reset(struct al_event *e)
 {
 	struct al_present *present = &e->present;
 	follow_targets(e);
-	if (present->standing == AL_OVER)
+	if (present->validity == AL_OVER)
 		return;
-	present->standing = al_may_give_up_host(e) ? AL_UNCONFIRMED : AL_AS_RAISED;
+	present->validity = al_may_give_up_host(e) ? AL_UNCONFIRMED : AL_AS_RAISED;
 }
 
 void al_present_holds(struct al_event *e, const struct al_event *seen, int64_t began)
@@ -75,13 +75,13 @@ void al_present_holds(struct al_event *e, const struct al_event *seen, int64_t b
 	if (present->ended)
 		present->returned = true;
 	present->ended = 0;
-	present->standing = AL_AS_RAISED;
-	bool same_advice = al_is(seen->command, e->command);
+	present->validity = AL_AS_RAISED;
+	bool same_advice = al_text_equals(seen->command, e->command);
 	if (al_may_give_up_host(e) && has_command(e->text))
-		same_advice = same_advice && al_is(seen->text, e->text);
+		same_advice = same_advice && al_text_equals(seen->text, e->text);
 	if (same_advice && !present->returned)
 		return;
-	present->standing = AL_REWORDED;
+	present->validity = AL_REWORDED;
 	present->began = began;
 	vt_text_line(present->host, sizeof present->host, seen->host);
 	vt_text_line(present->text, sizeof present->text, seen->text);
@@ -97,7 +97,7 @@ void al_present_ends(struct al_event *e, int64_t ended, const char *all_clear)
 	present->ended = ended;
 	vt_text_line(present->text, sizeof present->text, all_clear);
 	if (!al_is_occurrence(e->cause))
-		present->standing = AL_OVER;
+		present->validity = AL_OVER;
 }
 
 struct al_words al_words_of(const struct al_event *e)
@@ -113,7 +113,7 @@ struct al_words al_words_of(const struct al_event *e)
 		words.end_text = e->end_text;
 		return words;
 	}
-	switch (present->standing) {
+	switch (present->validity) {
 	case AL_AS_RAISED:
 		words.command = e->command;
 		break;

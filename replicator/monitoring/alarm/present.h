@@ -50,7 +50,7 @@ bool al_seems_over(const struct al_event *e);
  * Resets an open alarm's standing before a poll, unless it is over. One that may advise giving up a
  * host counts as unconfirmed until the poll confirms it.
  */
-void al_present_doubt(struct al_event *e);
+void al_present_reset(struct al_event *e);
 /*
  * Records that the alarm's cause holds, since began. seen has the host, text and command that the
  * alarm would get now. They become its wording if the advice differs, or the cause has returned.

@@ -8,11 +8,11 @@
 
 /* Of a file system; the second is higher, so that the alarm does not come and go. */
 #define SPACE_LOW_PERCENT 10
-#define SPACE_WELL_PERCENT 12
+#define SPACE_ALL_CLEAR_PERCENT 12
 #define MIB (double)(1 << 20)
 #define GIB (double)(1 << 30)
 /* This is enough for logs and an update, however large the file system is. */
-#define SYSTEM_ENOUGH_BYTES (UINT64_C(2) << 30)
+#define SYSTEM_RESERVE_MAX_BYTES (UINT64_C(2) << 30)
 
 static void write_command(const struct al_case *c, char out[AL_EVENT_COMMAND])
 {
@@ -29,7 +29,7 @@ bool al_space_is_about(const struct al_event *e, const struct al_case *c)
 	if (e->cause != AL_SPACE)
 		return false;
 	write_command(c, command);
-	return al_is(e->command, command);
+	return al_text_equals(e->command, command);
 }
 
 static void advise(struct al_case *c, const char *host)
@@ -48,27 +48,28 @@ static double free_percent(const struct al_figures *f)
 
 static enum al_answer space_of_units(struct al_case *c)
 {
-	const struct al_news *news = c->site->news[c->host];
-	if (!news || news->units == 0)
+	const struct al_host_report *report = c->site->report[c->host];
+	if (!report || report->units == 0)
 		return AL_UNKNOWN;
-	const struct al_figures *fullest = news->unit;
-	for (const struct al_figures *f = news->unit; f < news->unit + news->units; f++)
+	const struct al_figures *fullest = report->unit;
+	for (const struct al_figures *f = report->unit; f < report->unit + report->units; f++)
 		if (free_percent(f) < free_percent(fullest))
 			fullest = f;
-	if (free_percent(fullest) >= SPACE_WELL_PERCENT) {
-		if (!al_figures_of(news, c->memory->fullest) &&
+	if (free_percent(fullest) >= SPACE_ALL_CLEAR_PERCENT) {
+		if (!al_figures_of(report, c->memory->fullest) &&
 		    sv_find(c->site->list, c->memory->fullest))
 			return AL_UNKNOWN; /* its worker has stopped, perhaps for that reason */
-		al_say(&c->event, "%s has enough space again.", news->host);
+		al_append_text(&c->event, "%s has enough space again.", report->host);
 		return AL_NO;
 	}
 	memcpy(c->memory->fullest, fullest->unit, sizeof fullest->unit);
-	advise(c, news->host);
-	al_say(&c->event,
-	       "Space runs out on %s: %.1f of %.1f GiB (%.0f%%) are free on the file system that "
-	       "has %s.",
-	       news->host, (double)fullest->value[VT_FREE_BYTES] / GIB,
-	       (double)fullest->value[VT_SIZE_BYTES] / GIB, free_percent(fullest), fullest->unit);
+	advise(c, report->host);
+	al_append_text(&c->event,
+		       "Space runs out on %s: %.1f of %.1f GiB (%.0f%%) are free on the file "
+		       "system that has %s.",
+		       report->host, (double)fullest->value[VT_FREE_BYTES] / GIB,
+		       (double)fullest->value[VT_SIZE_BYTES] / GIB, free_percent(fullest),
+		       fullest->unit);
 	return free_percent(fullest) < SPACE_LOW_PERCENT ? AL_YES : AL_UNKNOWN;
 }
 
@@ -77,28 +78,31 @@ static uint64_t needed_bytes(const struct al_mount *mount)
 {
 	if (mount->kernel_bytes)
 		return mount->kernel_bytes;
-	return MIN(mount->size_bytes / 100 * SPACE_LOW_PERCENT, SYSTEM_ENOUGH_BYTES);
+	return MIN(mount->size_bytes / 100 * SPACE_LOW_PERCENT, SYSTEM_RESERVE_MAX_BYTES);
 }
 
 static enum al_answer space_of_system(struct al_case *c)
 {
-	const struct al_news *news = c->site->news[c->host];
-	if (!news)
+	const struct al_host_report *report = c->site->report[c->host];
+	if (!report)
 		return AL_UNKNOWN;
-	const struct al_mount *mount = al_mount_of(news, c->mount);
+	const struct al_mount *mount = al_mount_of(report, c->mount);
 	uint64_t needed = needed_bytes(mount);
-	if (mount->free_bytes >= needed / SPACE_LOW_PERCENT * SPACE_WELL_PERCENT) {
-		al_say(&c->event, "%s has enough space in %s again.", news->host, c->mount);
+	if (mount->free_bytes >= needed / SPACE_LOW_PERCENT * SPACE_ALL_CLEAR_PERCENT) {
+		al_append_text(&c->event, "%s has enough space in %s again.", report->host,
+			       c->mount);
 		return AL_NO;
 	}
-	advise(c, news->host);
-	al_say(&c->event, "Space runs out on %s: %.0f of %.0f MiB are free in %s.", news->host,
-	       (double)mount->free_bytes / MIB, (double)mount->size_bytes / MIB, c->mount);
+	advise(c, report->host);
+	al_append_text(&c->event, "Space runs out on %s: %.0f of %.0f MiB are free in %s.",
+		       report->host, (double)mount->free_bytes / MIB,
+		       (double)mount->size_bytes / MIB, c->mount);
 	if (mount->kernel_bytes)
-		al_say(&c->event, " The next kernel needs about %.0f MiB, so remove an old one.",
-		       (double)needed / MIB);
+		al_append_text(&c->event,
+			       " The next kernel needs about %.0f MiB, so remove an old one.",
+			       (double)needed / MIB);
 	else
-		al_say(&c->event, " The cluster and updates need space there.");
+		al_append_text(&c->event, " The cluster and updates need space there.");
 	/* During an update, the new kernel is there before the oldest one goes. */
 	c->excused = mount->kernel_bytes && c->site->standby[c->host];
 	return mount->free_bytes < needed ? AL_YES : AL_UNKNOWN;

@@ -34,7 +34,7 @@ alert_sender alert_by_apprise; /* apprise.c */
 /* Returns what an HTTP status means for a delivery (answer.c). */
 enum alert_result alert_of_status(long http_status);
 /* Overwrites with asterisks, in text, each part of url that may be a secret. */
-void alert_blank(char *text, const char *url);
+void alert_redact_url(char *text, const char *url);
 /*
  * Condenses Apprise's log to one line, in place. Returns ALERT_REFUSED or ALERT_UNFIT if it shows
  * such a refusal by the server, else ALERT_FAILED.

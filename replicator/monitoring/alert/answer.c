@@ -53,7 +53,7 @@ static void decode_percents(char *word)
 	*out = '\0';
 }
 
-void alert_blank(char *text, const char *url)
+void alert_redact_url(char *text, const char *url)
 {
 	char word[VT_TARGET_TEXT];
 	const char *at = strstr(url, "://");

@@ -56,9 +56,9 @@ static int run(const struct alert_order *order, const struct json_object *messag
 	const char *const *argv =
 	    ARGV(apprise, "-vvv", "--config", config, "--tag", "vmtwin", "--notification-type",
 		 type_of(message), "--title", vt_json_get_text(message, "subject"));
-	const struct vt_run how = {.output = VT_KEEP,
-				   .errors = VT_KEEP,
-				   .said = log,
+	const struct vt_run how = {.output = VT_CAPTURE,
+				   .errors = VT_CAPTURE,
+				   .captured = log,
 				   .cap = LOG_READ,
 				   .input = vt_json_get_text(message, "body"),
 				   .keep_fd = fd};
@@ -75,7 +75,7 @@ enum alert_result alert_by_apprise(const struct alert_order *order, struct json_
 	if (config >= 0)
 		close(config);
 	enum alert_result refusal = alert_read_apprise(log);
-	alert_blank(log, order->to);
+	alert_redact_url(log, order->to);
 	snprintf(text, sizeof text, "Apprise reports: %.1000s", log);
 	vt_text_line(receipt->answer, sizeof receipt->answer, text);
 	return rc == 0 ? ALERT_DELIVERED : refusal;

@@ -14,7 +14,7 @@
 #include "base/conf/unitconf.h"
 #include "base/command.h"
 
-#define LOOK_MS 20
+#define POLL_MS 20
 #define FILLER "This line makes the test as long as the longest alarm.\n"
 #define END "This is the end of the test.\n"
 
@@ -63,7 +63,7 @@ static bool try_target(const struct vt_command *cmd, const struct vt_alertconf *
 	const char *what = message ? "the test" : "the heartbeat";
 	if (al_delivery_start(&delivery, conf, target, message, &fail) == 0)
 		while (al_delivery_poll(&delivery, &fail) == -EINPROGRESS)
-			poll(NULL, 0, LOOK_MS);
+			poll(NULL, 0, POLL_MS);
 	if (fail.code) {
 		vt_command_error(cmd, EX_FAILED, "cannot send %s to %s: %s", what, target->shown,
 				 fail.text);
@@ -86,13 +86,14 @@ static int test(const struct vt_command *cmd)
 {
 	struct vt_alertconf conf;
 	struct vt_fail fail = {0};
-	bool well = true;
+	bool all_delivered = true;
 	if (vt_alertconf_load(&conf, VT_ALERT_CONF, &fail) < 0)
 		return vt_command_error(cmd, EX_FAILED, "%s; nothing was sent", fail.text);
 	for (unsigned i = 0; i < conf.targets; i++)
-		well = try_target(cmd, &conf, &conf.target[i], test_message()) && well;
+		all_delivered =
+		    try_target(cmd, &conf, &conf.target[i], test_message()) && all_delivered;
 	if (conf.heartbeat.text[0])
-		well = try_target(cmd, &conf, &conf.heartbeat, NULL) && well;
+		all_delivered = try_target(cmd, &conf, &conf.heartbeat, NULL) && all_delivered;
 	if (conf.targets == 0)
 		return vt_command_error(cmd, EX_FAILED,
 					"no alerts are set up; write a line such as 'alert = "
@@ -102,7 +103,7 @@ static int test(const struct vt_command *cmd)
 		return vt_command_error(cmd, EX_FAILED,
 					"no alarm would be sent, because vmtwin-watch does not "
 					"run; run `systemctl restart vmtwin-watch`");
-	return well ? EX_DONE : EX_FAILED;
+	return all_delivered ? EX_DONE : EX_FAILED;
 }
 
 static int run(const struct vt_call *call)

@@ -28,8 +28,8 @@ static enum alert_result read_answer(CURL *curl, const struct alert_order *order
 	curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &pause_s);
 	for (size_t len = strlen(body); len > 0 && strchr("\r\n ", body[len - 1]);)
 		body[--len] = '\0';
-	alert_blank(body, order->to);
-	alert_blank(body, order->proxy);
+	alert_redact_url(body, order->to);
+	alert_redact_url(body, order->proxy);
 	snprintf(text, sizeof text, "the server answered with status %ld%s%s", status,
 		 body[0] ? ": " : "", body);
 	vt_text_line(receipt->answer, sizeof receipt->answer, text);
@@ -68,7 +68,7 @@ enum alert_result alert_by_web(const struct alert_order *order, struct json_obje
 		result = read_answer(curl, order, body, receipt);
 	} else {
 		if (rc == CURLE_COULDNT_RESOLVE_PROXY) /* these may quote the proxy's whole URL */
-			alert_blank(error, order->proxy);
+			alert_redact_url(error, order->proxy);
 		vt_text_line(receipt->answer, sizeof receipt->answer,
 			     error[0] ? error : curl_easy_strerror(rc));
 	}

@@ -25,22 +25,23 @@ static void add(struct vt_kv *reply, unsigned n, const char *key, const char *va
 
 static void add_unit(struct vt_kv *reply, unsigned n, const char *unit, int limit_ms)
 {
-	struct vt_kv said;
+	struct vt_kv worker_reply;
 	struct vt_fail fail = {0};
 	struct ch_names names = {0};
-	int rc = limit_ms > 0 ? worker_ask(unit, "monitor", limit_ms, &said, &fail) : -ETIMEDOUT;
+	int rc =
+	    limit_ms > 0 ? worker_ask(unit, "monitor", limit_ms, &worker_reply, &fail) : -ETIMEDOUT;
 	add(reply, n, "name", unit);
 	ch_find(unit, "", &names);
 	add(reply, n, "host", names.own);
 	if (rc == 0) {
-		add(reply, n, "state", daemon_word(&said, "state"));
-		add(reply, n, "text", daemon_word(&said, "reason"));
+		add(reply, n, "state", daemon_word(&worker_reply, "state"));
+		add(reply, n, "text", daemon_word(&worker_reply, "reason"));
 	} else {
 		add(reply, n, "state", vt_mirror_names[VT_MIRROR_UNKNOWN]);
 		add(reply, n, "text",
 		    fail.text[0] ? fail.text : "not asked, because the others took too long");
 	}
-	add(reply, n, "peer.host", rc == 0 ? daemon_word(&said, "peer") : names.peer);
+	add(reply, n, "peer.host", rc == 0 ? daemon_word(&worker_reply, "peer") : names.peer);
 	add(reply, n, "peer.state", vt_mirror_names[VT_MIRROR_UNKNOWN]);
 }
 

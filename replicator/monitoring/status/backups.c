@@ -68,7 +68,7 @@ const struct vt_outcome *sv_outcome(const struct sv_backups *b, enum vt_outcome_
 	return b->last[kind].time && b->last[kind].order > success ? &b->last[kind] : NULL;
 }
 
-const struct vt_outcome *sv_repository_trouble(const struct sv_backups *b)
+const struct vt_outcome *sv_repository_problem(const struct sv_backups *b)
 {
 	const struct vt_outcome *read = &b->last[VT_READ_BACK],
 				*failed = sv_outcome(b, VT_FAILED_READ_BACK);
@@ -85,7 +85,7 @@ void sv_backups_put(const struct sv_backups *b, int64_t now, struct json_object 
 		vt_json_number(to, "configured_since", (uint64_t)b->since);
 		vt_json_number(to, "max_age_s", (uint64_t)b->max_age_s);
 		vt_json_bool(to, "overdue", sv_backup_is_overdue(b, now));
-		vt_json_bool(to, "repository_alarm", sv_repository_trouble(b) != NULL);
+		vt_json_bool(to, "repository_alarm", sv_repository_problem(b) != NULL);
 	}
 	vt_json_bool(to, "drills_scheduled", b->drills);
 	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
@@ -205,10 +205,10 @@ void sv_backups_print(FILE *out, const struct sv_backups *b, int64_t now)
 	print_drill(out, b, now);
 	for (enum vt_task t = 0; t < VT_TASKS; t++) {
 		const struct sv_task *task = &b->task[t];
-		bool told = task->progress.percent >= 0;
+		bool has_percent = task->progress.percent >= 0;
 		if (task->host[0])
 			fprintf(out, "%s of %s: running on %s%s%s\n", vt_task_names[t], b->unit,
-				task->host, told ? ", " : "",
-				told ? vt_progress_text(&task->progress, words) : "");
+				task->host, has_percent ? ", " : "",
+				has_percent ? vt_progress_text(&task->progress, words) : "");
 	}
 }

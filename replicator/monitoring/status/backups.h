@@ -45,7 +45,7 @@ const struct vt_outcome *sv_outcome(const struct sv_backups *b, enum vt_outcome_
  * Returns the outcome that shows damage in the repository, or that reading it has failed for days.
  * Returns NULL if there is neither.
  */
-const struct vt_outcome *sv_repository_trouble(const struct sv_backups *b);
+const struct vt_outcome *sv_repository_problem(const struct sv_backups *b);
 
 /*
  * Adds b to the JSON object `to`, as docs/reference/JSON.md describes it. The other host gets the

@@ -35,8 +35,7 @@ static void describe(struct sv_condition *c, enum vt_condition which, const char
 	case VT_UNSAVED:
 		vt_message(c->text, sizeof c->text,
 			   "domain %s waits until %s can save its new images in %s, and then goes "
-			   "on "
-			   "by itself; do not resume it, but see that there is space",
+			   "on by itself; do not resume it, but see that there is space",
 			   domain, c->host, detail);
 		break;
 	case VT_PAUSED:
@@ -163,8 +162,8 @@ void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_state *crm, struct
 	if (v->degraded && add_degraded(all, unit, v))
 		v->state = VT_VM_PAUSED;
 	/* That host has an older release, or its vmtwind is away. Its words are only passed on. */
-	bool untold = v->degraded && all->count == 0;
-	if (untold)
+	bool cause_unreported = v->degraded && all->count == 0;
+	if (cause_unreported)
 		add(all, "degraded", v->degraded, "");
 	enum sv_wait wait = crm ? sv_judge_missing(unit, crm, v) : SV_WAIT_NONE;
 	if (v->cause.text[0] && wait == SV_WAIT_NONE)
@@ -183,6 +182,6 @@ void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_state *crm, struct
 					 .full = all->count &&
 						 all->item->name == vt_condition_names[VT_NO_SPACE],
 					 .stray = stray,
-					 .untold = untold,
+					 .cause_unreported = cause_unreported,
 					 .wait = wait});
 }

@@ -31,7 +31,7 @@ void sv_json_progress(struct json_object *to, const struct vt_progress *p)
 static void add_ready(struct json_object *host, const struct sv_unit *unit, const struct sv_host *h)
 {
 	const struct vt_ready *r = &h->ready;
-	if (r->state == VT_READY_UNTOLD)
+	if (r->state == VT_READY_UNREPORTED)
 		return;
 	struct json_object *to = vt_json_object(host, "ready");
 	vt_json_text_or_null(to, "state", vt_ready_word(r->state));

@@ -38,29 +38,29 @@ static int ask(const char *unit, long from, struct vt_kv *reply, struct vt_fail 
 }
 
 /* Without corosync vmtwind doesn't know its own host's name, and so not which one the other is. */
-static void name_hosts(struct sv_look *look)
+static void name_hosts(struct sv_sample *sample)
 {
-	for (unsigned i = 0; i < look->list.count; i++) {
-		struct sv_unit *unit = &look->list.unit[i];
+	for (unsigned i = 0; i < sample->list.count; i++) {
+		struct sv_unit *unit = &sample->list.unit[i];
 		if (unit->host[0].name[0])
 			continue;
-		ch_find(unit->name, "", &look->names[i]);
-		unit->host[0].name = look->names[i].own;
-		if (look->names[i].peer[0])
-			unit->host[1].name = look->names[i].peer;
+		ch_find(unit->name, "", &sample->names[i]);
+		unit->host[0].name = sample->names[i].own;
+		if (sample->names[i].peer[0])
+			unit->host[1].name = sample->names[i].peer;
 	}
 }
 
 /* Taking the pages apart costs more than asking for them, and they are mostly the same as before.
  */
-int sv_look_at_mirrors(struct sv_look *look, const char *unit, struct vt_fail *fail)
+int sv_inspect_mirrors(struct sv_sample *sample, const char *unit, struct vt_fail *fail)
 {
 	long from[VT_UNITS_MAX + 1] = {0};
-	uint64_t before = look->signature, signature = 0;
+	uint64_t before = sample->signature, signature = 0;
 	unsigned pages = 0;
-	look->list.count = look->signature = 0;
+	sample->list.count = sample->signature = 0;
 	do {
-		struct vt_kv *reply = &look->page[pages];
+		struct vt_kv *reply = &sample->page[pages];
 		int rc = ask(unit, from[pages], reply, fail);
 		if (rc < 0)
 			return rc;
@@ -68,15 +68,16 @@ int sv_look_at_mirrors(struct sv_look *look, const char *unit, struct vt_fail *f
 		from[++pages] = vt_kv_long(reply, "next", 0);
 	} while (pages < VT_UNITS_MAX && from[pages] > from[pages - 1]);
 	if (signature != before) {
-		look->told.count = 0;
+		sample->reported.count = 0;
 		for (unsigned i = 0; i < pages; i++)
-			sv_add_page(&look->told, &look->page[i], (unsigned)from[i], unit);
+			sv_add_page(&sample->reported, &sample->page[i], (unsigned)from[i], unit);
 	}
-	look->signature = signature;
-	memcpy(&look->list, &look->told,
-	       offsetof(struct sv_list, unit) + look->told.count * sizeof *look->told.unit);
-	name_hosts(look);
-	sv_judge_hosts(&look->list, NULL);
+	sample->signature = signature;
+	memcpy(&sample->list, &sample->reported,
+	       offsetof(struct sv_list, unit) +
+		   sample->reported.count * sizeof *sample->reported.unit);
+	name_hosts(sample);
+	sv_judge_hosts(&sample->list, NULL);
 	return 0;
 }
 
@@ -86,12 +87,12 @@ int sv_ask_fresh(const char *unit, struct vt_fail *fail)
 	return daemon_ask("status", unit, "fresh", 1, ANSWER_MS, &reply, fail);
 }
 
-void sv_look_at_workers(struct sv_look *look, const char *unit)
+void sv_inspect_workers(struct sv_sample *sample, const char *unit)
 {
-	look->list.count = look->signature = 0;
-	sa_ask_workers(look->page, unit);
-	sv_add_page(&look->list, look->page, 0, unit);
-	sv_judge_hosts(&look->list, NULL);
+	sample->list.count = sample->signature = 0;
+	sa_ask_workers(sample->page, unit);
+	sv_add_page(&sample->list, sample->page, 0, unit);
+	sv_judge_hosts(&sample->list, NULL);
 }
 
 /* A host on which the unit does not run judges nothing; Pacemaker may know why. While the VM does
@@ -129,7 +130,7 @@ static bool pacemaker_is_absent(int *known)
 {
 	struct vt_fail why = {0};
 	if (*known < 0) {
-		free(pacemaker_ask(PACEMAKER_GLANCE_MS, &why));
+		free(pacemaker_ask(PACEMAKER_STATUS_TIMEOUT_MS, &why));
 		*known = why.code != 0 && why.code != PACEMAKER_LATE;
 	}
 	return *known;
@@ -183,15 +184,15 @@ static bool judge_alone(const struct sv_list *list, const struct sv_unit *unit, 
 	return true;
 }
 
-void sv_look_at_vms(struct sv_look *look, const struct pacemaker_state *crm)
+void sv_inspect_vms(struct sv_sample *sample, const struct pacemaker_state *crm)
 {
-	struct sv_list *list = &look->list;
+	struct sv_list *list = &sample->list;
 	int absent = -1; /* Pacemaker; asked at most once for all units */
 	sv_judge_hosts(list, crm);
 	find_shut_out(list, crm, &absent);
 	for (unsigned i = 0; i < list->count; i++) {
 		struct sv_unit *unit = &list->unit[i];
-		struct vm_verdict *v = &look->verdict[i];
+		struct vm_verdict *v = &sample->verdict[i];
 		if (list->host[0].shut_out)
 			vt_ready_note(&unit->host[0].ready, VT_READY_NO, VT_READY_PLACE, "",
 				      VT_TOO_OLD("%s"), list->host[0].name);
@@ -200,7 +201,7 @@ void sv_look_at_vms(struct sv_look *look, const struct pacemaker_state *crm)
 		else if (!judge_alone(list, unit, &absent, v))
 			continue;
 		sv_blame_version(list, &v->cause);
-		sv_judge_vm(unit, crm, v, &look->conditions[i]);
+		sv_judge_vm(unit, crm, v, &sample->conditions[i]);
 		if (!crm)
 			continue;
 		unit->neighbours = count_neighbours(crm, unit);
@@ -225,16 +226,16 @@ static void take_disk(struct sv_disk *disk, const struct json_object *host)
 	vt_text_line(disk->command, sizeof disk->command, vt_json_get_text(from, "command"));
 }
 
-void sv_look_at_watch(struct sv_look *look)
+void sv_inspect_watch(struct sv_sample *sample)
 {
 	struct json_object *state = vt_state_load(NULL);
 	const struct json_object *units =
 	    state && vt_state_is_fresh(state, NULL) ? vt_json_get(state, "units") : NULL;
 	for (size_t i = 0; units && i < 2; i++)
-		take_disk(&look->list.host[i].disk, vt_json_at(vt_json_get(state, "hosts"), i));
-	for (unsigned i = 0; i < look->list.count; i++) {
-		struct sv_unit *unit = &look->list.unit[i];
-		struct sv_backups *b = &look->backups[i];
+		take_disk(&sample->list.host[i].disk, vt_json_at(vt_json_get(state, "hosts"), i));
+	for (unsigned i = 0; i < sample->list.count; i++) {
+		struct sv_unit *unit = &sample->list.unit[i];
+		struct sv_backups *b = &sample->backups[i];
 		sv_backups_load(b, unit->name, unit->host[0].name);
 		for (size_t u = 0; u < vt_json_count(units); u++)
 			if (strcmp(vt_json_get_text(vt_json_at(units, u), "unit"), unit->name) == 0)

@@ -50,16 +50,16 @@ static enum sv_wait for_quorum(const struct sv_host *own, const struct sv_host *
 {
 	/* A guest on the only copy needs no decision while it runs. */
 	bool runs_on = own->state == VT_MIRROR_ALONE && own->vm_runs == 1;
-	bool calm = runs_on || sv_is_just_missed(peer);
-	if (peer->awaited_s < 0 && (calm || peer->no_vote[0])) {
+	bool can_wait = runs_on || sv_is_just_missed(peer);
+	if (peer->awaited_s < 0 && (can_wait || peer->no_vote[0])) {
 		vt_message(c->text, sizeof c->text, "no quorum without %s%s%s%s", peer->name,
 			   peer->no_vote[0] ? " and the quorum device " : "", peer->no_vote,
-			   runs_on ? ": the VM runs on, but would not be started again"
-			   : calm  ? ": the network may be away"
-				   : VT_WORD(": switch them on, or repair the network. Only if %s "
-					      "is lost, make sure that it is off",
-					     peer->name));
-		if (calm)
+			   runs_on    ? ": the VM runs on, but would not be started again"
+			   : can_wait ? ": the network may be away"
+				      : VT_WORD(": switch them on, or repair the network. Only if "
+						"%s is lost, make sure that it is off",
+						peer->name));
+		if (can_wait)
 			c->command[0] = '\0';
 	}
 	if (peer->awaited_s < 0)

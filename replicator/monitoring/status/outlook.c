@@ -74,7 +74,7 @@ static void put_takeover(FILE *out, const struct sv_unit *unit, const struct sv_
 		fprintf(out, "%s %s not start on %s", unit->name,
 			left->ready.state == VT_READY_NO ? "does" : "may", left->name);
 		put_cause(out, left);
-	} else if (left->colour != VT_GREEN || left->ready.state == VT_READY_UNTOLD) {
+	} else if (left->colour != VT_GREEN || left->ready.state == VT_READY_UNREPORTED) {
 		fprintf(out, "it is not certain that %s starts on %s, which %s", unit->name,
 			left->name,
 			left->colour != VT_GREEN ? "is not green"
@@ -86,7 +86,7 @@ static void put_takeover(FILE *out, const struct sv_unit *unit, const struct sv_
 	}
 }
 
-void co_print(FILE *out, const struct sv_unit *unit, int failing)
+void co_print_failure_outlook(FILE *out, const struct sv_unit *unit, int failing)
 {
 	const struct sv_host *gone = &unit->host[failing], *left = &unit->host[!failing];
 	if (!gone->name[0] || !left->name[0] || gone->gone || unit->vm.wait)

@@ -35,12 +35,12 @@ bool sv_is_fresh(const struct sv_unit *unit)
 {
 	const struct sv_host *own = &unit->host[0], *peer = &unit->host[1];
 	return !own->judging &&
-	       (peer->ready.state == VT_READY_UNTOLD || own->asked == peer->answered);
+	       (peer->ready.state == VT_READY_UNREPORTED || own->asked == peer->answered);
 }
 
 const char *sv_vm_word(const struct sv_unit *unit)
 {
-	if (unit->vm.untold)
+	if (unit->vm.cause_unreported)
 		return "degraded";
 	return unit->vm.state == VT_VM_UNKNOWN ? "unknown" : vt_vm_names[unit->vm.state];
 }

@@ -63,11 +63,11 @@ struct sv_vm {
 	const struct sv_condition *condition; /* the worst first */
 	const char *text, *command;	      /* of the worst; "": nothing to say */
 	enum vt_colour colour;
-	long stop_s;	   /* as in struct sv_host */
-	bool full;	   /* it is paused because its host has no space */
-	bool untold;	   /* it is degraded, and may be paused: its host does not report why */
-	bool stray;	   /* it runs, but the cluster has not started it and keeps it off */
-	enum sv_wait wait; /* then text and command are about that, and for this host */
+	long stop_s;	       /* as in struct sv_host */
+	bool full;	       /* it is paused because its host has no space */
+	bool cause_unreported; /* it is degraded, and may be paused: its host does not report why */
+	bool stray;	       /* it runs, but the cluster has not started it and keeps it off */
+	enum sv_wait wait;     /* then text and command are about that, and for this host */
 };
 
 struct sv_unit {
@@ -174,7 +174,7 @@ void sv_print_bmc_note(FILE *out, const struct sv_list *list);
 /*
  * Prints a line about the quorum device, if the site has one, and a line if a witness is reached.
  */
-void sv_print_third(FILE *out, const struct sv_list *list);
+void sv_print_tiebreakers(FILE *out, const struct sv_list *list);
 /* Prints a line for each host that runs VMs which are in no unit. */
 void sv_print_unprotected(FILE *out, const struct sv_list *list);
 /* Adds the running VMs that are in no unit, if any, to a host's JSON as "running_unprotected". */

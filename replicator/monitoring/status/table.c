@@ -125,7 +125,7 @@ static void put_move(FILE *out, const struct sv_unit *unit, int host)
 }
 
 /* While a guest stands still for a missing host, the VM's note has the cause and what helps. */
-static bool vm_tells_cause(const struct sv_unit *unit, int host)
+static bool vm_shows_cause(const struct sv_unit *unit, int host)
 {
 	const struct sv_host *h = &unit->host[host];
 	bool stands_still = h->paused == 1 || h->held >= 0;
@@ -141,7 +141,7 @@ static char *notes_of(const struct sv_unit *unit, int host, bool brief)
 	if (!out)
 		return NULL;
 	put_details(out, &unit->host[host]);
-	if (!brief || !vm_tells_cause(unit, host))
+	if (!brief || !vm_shows_cause(unit, host))
 		put_mirror_text(out, unit->name, &unit->host[host]);
 	if (host == sv_row_of_vm(unit))
 		put_vm(out, unit);
@@ -246,7 +246,7 @@ static void print_update(FILE *out, const struct vt_update *update)
 			update->why[0] ? ". To go on, run `vmtwin update`" : "");
 }
 
-void sv_print_third(FILE *out, const struct sv_list *list)
+void sv_print_tiebreakers(FILE *out, const struct sv_list *list)
 {
 	const char *device = vt_kv_get(list->facts, "device"),
 		   *votes = vt_kv_get(list->facts, "device-votes"),

@@ -18,7 +18,7 @@
 #include "base/text/advice.h"
 
 #define MAX_AGE_S (36 * 3600) /* while the file has an error */
-#define NEWS_S 3600	      /* an older restore may have been dropped from the history */
+#define RECENT_S 3600	      /* an older restore may have been dropped from the history */
 #define DRILL_TIMER "/etc/systemd/system/timers.target.wants/vmtwin-drill.timer"
 
 static bool has_drill_timer(void)
@@ -38,19 +38,19 @@ static void record_restore(struct watch *w, const char *unit)
 			     .began = when,
 			     .raised = when,
 			     .ended = when};
-	if (!source || when < w->site.now - NEWS_S || al_find(&w->history, e.id))
+	if (!source || when < w->site.now - RECENT_S || al_find(&w->history, e.id))
 		return;
 	snprintf(e.unit, sizeof e.unit, "%s", unit);
-	snprintf(e.host, sizeof e.host, "%s", w->news[0].host);
+	snprintf(e.host, sizeof e.host, "%s", w->report[0].host);
 	vt_message(e.text, sizeof e.text, "%s was restored from %s.", unit, source);
 	al_merge(&w->history, &e);
 }
 
 /* A file with an error makes no backups, but shows that they are wanted. */
-static void look(struct watch *w)
+static void refresh_own(struct watch *w)
 {
 	static struct backup_conf conf; /* large */
-	struct al_news *own = &w->news[0];
+	struct al_host_report *own = &w->report[0];
 	struct vt_fail fail = {0};
 	int rc = backup_conf_load(&conf, VT_BACKUP_CONF, &fail);
 	bool drills = has_drill_timer();
@@ -95,11 +95,11 @@ static uint64_t sign(const struct sv_backups *b, uint64_t seed)
 /* What a host that is not heard has configured still counts, but nothing runs there. */
 static void add_other(struct watch *w, struct sv_backups *b)
 {
-	const struct sv_backups *told = al_backups_of(&w->news[1], b->unit);
-	if (!told)
+	const struct sv_backups *reported = al_backups_of(&w->report[1], b->unit);
+	if (!reported)
 		return;
-	struct sv_backups other = *told;
-	if (w->site.news[1])
+	struct sv_backups other = *reported;
+	if (w->site.report[1])
 		keep(w, b, &other);
 	else
 		memset(other.task, 0, sizeof other.task);
@@ -108,16 +108,17 @@ static void add_other(struct watch *w, struct sv_backups *b)
 
 void wa_follow_backups(struct watch *w)
 {
-	struct sv_look *seen = &w->observer.look;
+	struct sv_sample *seen = &w->observer.sample;
 	const struct wa_backups before = w->backups;
-	w->backups.files = wa_sign_file(VT_OUTCOME_DIR, wa_sign_file(VT_RUN_DIR, seen->list.count));
+	w->backups.files =
+	    wa_file_signature(VT_OUTCOME_DIR, wa_file_signature(VT_RUN_DIR, seen->list.count));
 	if (w->measured || w->backups.files != before.files)
-		look(w);
+		refresh_own(w);
 	w->backups.own = w->backups.pair = 0;
 	for (unsigned i = 0; i < seen->list.count; i++) {
 		struct sv_unit *unit = &seen->list.unit[i];
 		struct sv_backups *b = &seen->backups[i];
-		const struct sv_backups *own = al_backups_of(&w->news[0], unit->name);
+		const struct sv_backups *own = al_backups_of(&w->report[0], unit->name);
 		*b = own ? *own : (struct sv_backups){.since = 0};
 		snprintf(b->unit, sizeof b->unit, "%s", unit->name);
 		w->backups.own = sign(b, w->backups.own);

@@ -28,9 +28,9 @@
 /* Its exit code has a bit for each kind of remark; the verdict is in the output. */
 static struct json_object *smartctl(const char *const argv[])
 {
-	static char said[65536];
-	int rc = vt_run(argv, SMART_MS, said, sizeof said);
-	return rc < 0 ? NULL : vt_json_parse(said, strlen(said));
+	static char output[65536];
+	int rc = vt_run(argv, SMART_MS, output, sizeof output);
+	return rc < 0 ? NULL : vt_json_parse(output, strlen(output));
 }
 
 /* "/dev/sdb" */
@@ -101,16 +101,16 @@ static void list_degraded(char *out, size_t cap)
 
 void wa_follow_drives(struct watch *w)
 {
-	char degraded[100] = "", *text = w->news[0].drives;
+	char degraded[100] = "", *text = w->report[0].drives;
 	if (!w->measured)
 		return;
 	list_degraded(degraded, sizeof degraded);
-	snprintf(text, sizeof w->news[0].drives, "%s%s", degraded[0] ? "a RAID is degraded:" : "",
+	snprintf(text, sizeof w->report[0].drives, "%s%s", degraded[0] ? "a RAID is degraded:" : "",
 		 degraded);
 	if (access(SMARTCTL, X_OK) < 0)
 		return;
 	struct json_object *memory = vt_json_load(MEMORY_PATH);
-	smart_describe(memory, text, sizeof w->news[0].drives);
+	smart_describe(memory, text, sizeof w->report[0].drives);
 	json_object_put(memory);
 	follow_smart(&w->drives, w->site.clock_s, text[0] != '\0');
 }

@@ -15,7 +15,7 @@
 #include "base/os/spawn.h"
 
 #define TICK_MS 1000
-#define DELIVERY_LOOK_MS 10
+#define DELIVERY_POLL_MS 10
 #define STUCK_S \
 	90 /* in a call of corosync, or on a disk: then it ends, and systemd starts it again */
 
@@ -40,12 +40,12 @@ static void tick(struct watch *w)
 	wa_peer_follow(w);
 	wa_follow_backups(w);
 	wa_follow_drives(w);
-	w->site.judges =
-	    w->peer.speaks && al_judges(w->site.news[0], w->site.news[1]) && !vt_site_goes_down();
+	w->site.judges = w->peer.speaks && al_should_judge(w->site.report[0], w->site.report[1]) &&
+			 !vt_site_goes_down();
 	w->site.judges_after = w->peer.speaks ? wa_peer_edition(w) : 0;
 	al_judge(&w->judge, &w->site, &w->history);
 	wa_post(w);
-	wa_peer_tell(w);
+	wa_peer_send_updates(w);
 	wa_publish(w);
 }
 
@@ -54,10 +54,10 @@ static void rest(struct watch *w)
 {
 	uint64_t end_ns = vt_boottime_in_ms(TICK_MS);
 	w->measured = false;
-	for (bool sending = w->news[0].busy; sending && vt_ms_until(end_ns) > 0;) {
-		wa_peer_listen(w, vt_boottime_in_ms(DELIVERY_LOOK_MS));
+	for (bool sending = w->report[0].busy; sending && vt_ms_until(end_ns) > 0;) {
+		wa_peer_listen(w, vt_boottime_in_ms(DELIVERY_POLL_MS));
 		sending = wa_post_follow(w);
-		wa_peer_tell(w);
+		wa_peer_send_updates(w);
 	}
 	wa_peer_listen(w, end_ns);
 }
@@ -75,12 +75,12 @@ int main(int argc, char **argv)
 	if (!is_only_one())
 		return 1;
 	signal(SIGPIPE, SIG_IGN);
-	vt_keep_children();
-	w.site = (struct al_site){.news[0] = &w.news[0],
+	vt_reset_sigchld();
+	w.site = (struct al_site){.report[0] = &w.report[0],
 				  .host = {w.observer.host[0], w.observer.host[1]},
-				  .list = &w.observer.look.list,
+				  .list = &w.observer.sample.list,
 				  .random = vt_random_u64()};
-	w.news[0].started = time(NULL);
+	w.report[0].started = time(NULL);
 	wa_history_load(&w);
 	for (;;) {
 		alarm(STUCK_S);

@@ -33,7 +33,7 @@
 #define WORKERS_MS 3000
 #define NS_PER_S (1000 * VT_NS_PER_MS)
 
-uint64_t wa_sign_file(const char *path, uint64_t seed)
+uint64_t wa_file_signature(const char *path, uint64_t seed)
 {
 	struct stat st = {.st_ino = 0};
 	stat(path, &st);
@@ -49,7 +49,7 @@ static uint64_t sign_text(const char *text, uint64_t seed)
 /* Without the numbers and texts that change all the time. */
 static uint64_t sign_states(const struct watch *w)
 {
-	uint64_t sum = wa_sign_file(CIB_FILE, w->news[0].stir ^ w->news[1].stir);
+	uint64_t sum = wa_file_signature(CIB_FILE, w->report[0].stir ^ w->report[1].stir);
 	for (const struct sv_unit *u = w->site.list->unit;
 	     u < w->site.list->unit + w->site.list->count; u++)
 		for (const struct sv_host *h = u->host; h < u->host + 2; h++) {
@@ -73,18 +73,18 @@ static void learn_names(struct watch *w)
 {
 	struct wa_observer *o = &w->observer;
 	for (int i = 0; i < 2; i++)
-		if (o->look.list.host[i].name[0])
-			snprintf(o->host[i], sizeof o->host[i], "%s", o->look.list.host[i].name);
+		if (o->sample.list.host[i].name[0])
+			snprintf(o->host[i], sizeof o->host[i], "%s", o->sample.list.host[i].name);
 	if (!o->host[0][0])
 		gethostname(o->host[0], sizeof o->host[0] - 1);
-	memcpy(w->news[0].host, o->host[0], sizeof o->host[0]);
+	memcpy(w->report[0].host, o->host[0], sizeof o->host[0]);
 }
 
 /* Its name tells cloned sites apart. It is needed also while corosync does not run. */
 static void learn_cluster(struct wa_observer *o)
 {
 	char text[VT_CONF_FILE_MAX];
-	uint64_t signature = wa_sign_file(VT_COROSYNC_CONF, 0);
+	uint64_t signature = wa_file_signature(VT_COROSYNC_CONF, 0);
 	if (signature != o->corosync_signature &&
 	    (vt_conf_read(VT_COROSYNC_CONF, text, sizeof text, NULL) < 0 ||
 	     cf_corosync_parse(&o->corosync, text, VT_COROSYNC_CONF, NULL) < 0))
@@ -95,14 +95,14 @@ static void learn_cluster(struct wa_observer *o)
 static void ask_daemon(struct watch *w)
 {
 	struct wa_observer *o = &w->observer;
-	uint64_t before = o->look.signature;
-	bool answers = sv_look_at_mirrors(&o->look, "", NULL) == 0;
+	uint64_t before = o->sample.signature;
+	bool answers = sv_inspect_mirrors(&o->sample, "", NULL) == 0;
 	if (!answers)
-		sv_look_at_workers(&o->look, "");
-	w->changed = w->changed || o->look.signature != before;
-	w->news[0].vmtwind = answers;
-	w->site.joined = answers && o->look.list.joined;
-	w->site.quorate = answers && strcmp(daemon_word(o->look.page, "quorate"), "yes") == 0;
+		sv_inspect_workers(&o->sample, "");
+	w->changed = w->changed || o->sample.signature != before;
+	w->report[0].vmtwind = answers;
+	w->site.joined = answers && o->sample.list.joined;
+	w->site.quorate = answers && strcmp(daemon_word(o->sample.page, "quorate"), "yes") == 0;
 	learn_names(w);
 }
 
@@ -134,7 +134,7 @@ static void ask_pacemaker(struct watch *w)
 	struct wa_observer *o = &w->observer;
 	uint64_t begun_ns = vt_boottime_ns();
 	struct vt_fail why = {0};
-	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_GLANCE_MS, &why);
+	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_STATUS_TIMEOUT_MS, &why);
 	o->crm_late = why.code == PACEMAKER_LATE;
 	o->crm_misses = crm ? 0 : o->crm_misses + 1;
 	if (crm || o->crm_misses > (o->crm_late ? CRM_LATE_MAX : 1)) {
@@ -164,18 +164,18 @@ static void follow_pacemaker(struct watch *w, bool stirred)
 	uint64_t now = vt_boottime_ns();
 	if (stirred)
 		o->crm_due_ns = o->crm_pause_s = 0;
-	if (o->look.list.count > 0 && now >= o->crm_due_ns && now >= o->crm_rest_ns)
+	if (o->sample.list.count > 0 && now >= o->crm_due_ns && now >= o->crm_rest_ns)
 		ask_pacemaker(w);
 	if (o->crm)
-		sv_look_at_vms(&o->look, o->crm);
-	if (!o->crm && !o->crm_late && sv_is_too_old(&o->look.list, 0)) {
+		sv_inspect_vms(&o->sample, o->crm);
+	if (!o->crm && !o->crm_late && sv_is_too_old(&o->sample.list, 0)) {
 		unseen.text = VT_TOO_OLD("this host");
 		unseen.command = "";
 	}
-	for (unsigned i = 0; !o->crm && i < o->look.list.count; i++)
-		sv_take_vm(&o->look.list.unit[i], &unseen);
+	for (unsigned i = 0; !o->crm && i < o->sample.list.count; i++)
+		sv_take_vm(&o->sample.list.unit[i], &unseen);
 	w->site.crm = o->crm;
-	w->news[0].pacemaker = o->crm != NULL;
+	w->report[0].pacemaker = o->crm != NULL;
 }
 
 /* ---- the workers, and libvirt ---------------------------------------------------------------- */
@@ -194,7 +194,7 @@ static void take_figures(struct al_figures *f, const struct al_figures *before,
 static void ask_workers(struct watch *w)
 {
 	static struct al_figures fresh[VT_UNITS_MAX]; /* large */
-	struct al_news *own = &w->news[0];
+	struct al_host_report *own = &w->report[0];
 	struct vt_kv reply;
 	uint64_t now = vt_boottime_ns(), end_ns = vt_boottime_in_ms(WORKERS_MS);
 	unsigned count = 0;
@@ -224,7 +224,7 @@ static bool is_protected(const struct sv_list *list, const char *domain)
 /* By their files: libvirtd may hang, or sleep until it is asked. */
 static void list_vms(struct watch *w)
 {
-	struct al_news *own = &w->news[0];
+	struct al_host_report *own = &w->report[0];
 	struct dirent **entries = NULL;
 	int count = own->vmtwind ? scandir(DEFINED_VMS, &entries, NULL, alphasort) : 0;
 	own->vms = 0;
@@ -248,10 +248,10 @@ void wa_observe(struct watch *w)
 	learn_cluster(o);
 	w->site.now = time(NULL);
 	w->site.clock_s = (int64_t)(vt_boottime_ns() / NS_PER_S);
-	if (w->news[0].vmtwind)
+	if (w->report[0].vmtwind)
 		o->answered = w->site.now;
 	/* A file in it is replaced at each change of a VM's state. */
-	w->news[0].stir = wa_sign_file(VT_RUNNING_DIR, 0);
+	w->report[0].stir = wa_file_signature(VT_RUNNING_DIR, 0);
 	uint64_t signature = sign_states(w);
 	bool stirred = signature != o->signature;
 	o->signature = signature;
@@ -263,6 +263,6 @@ void wa_observe(struct watch *w)
 		return;
 	ask_workers(w);
 	list_vms(w);
-	wa_measure_mounts(w->news[0].mount);
+	wa_measure_mounts(w->report[0].mount);
 	w->changed = true;
 }

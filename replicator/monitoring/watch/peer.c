@@ -26,23 +26,23 @@
 static void lose_peer(struct watch *w)
 {
 	w->peer.member = 0;
-	w->site.news[1] = NULL;
+	w->site.report[1] = NULL;
 	w->changed = true;
 }
 
-static void take_news(struct watch *w, uint64_t sender, const struct json_object *news)
+static void take_report(struct watch *w, uint64_t sender, const struct json_object *report)
 {
 	struct wa_peer *p = &w->peer;
 	if (p->member != sender) {
 		p->member = sender;
 		p->met_s = w->site.clock_s;
 		p->synced = false;
-		p->equal_s = p->resent_s = p->said = 0;
+		p->equal_s = p->resent_s = p->sent_hash = 0;
 		w->changed = true;
 	}
 	p->heard_s = w->site.clock_s;
-	al_news_take(&w->news[1], news);
-	w->site.news[1] = &w->news[1];
+	al_host_report_take(&w->report[1], report);
+	w->site.report[1] = &w->report[1];
 	w->site.met = true;
 }
 
@@ -56,7 +56,7 @@ static void on_message(void *ctx, uint64_t sender, const void *data, size_t len)
 	    strcmp(vt_json_get_text(message, "host"), w->site.host[1]) == 0) {
 		al_events_take(&w->history, vt_json_get(message, "events"));
 		if (vt_json_get(message, "news"))
-			take_news(w, sender, vt_json_get(message, "news"));
+			take_report(w, sender, vt_json_get(message, "news"));
 	}
 	json_object_put(message);
 }
@@ -67,7 +67,7 @@ static void on_change(void *ctx, uint64_t member, enum vt_cpg_change how)
 	if (how != VT_CPG_JOINED && member == w->peer.member)
 		lose_peer(w);
 	else if (how == VT_CPG_JOINED)
-		w->peer.said = 0;
+		w->peer.sent_hash = 0;
 }
 
 /* Outside the cluster nothing is known of the other host. If it was there until now, it speaks. */
@@ -81,7 +81,7 @@ static void leave(struct watch *w)
 
 unsigned wa_peer_edition(const struct watch *w)
 {
-	return w->site.news[1] ? w->news[1].edition : AL_EDITION;
+	return w->site.report[1] ? w->report[1].edition : AL_EDITION;
 }
 
 static uint64_t common_digest(const struct watch *w)
@@ -93,7 +93,7 @@ static void compare_histories(struct watch *w)
 {
 	struct wa_peer *p = &w->peer;
 	int64_t now_s = w->site.clock_s;
-	if (w->news[1].digest == common_digest(w))
+	if (w->report[1].digest == common_digest(w))
 		p->equal_s = now_s;
 	p->synced = p->synced || p->equal_s || now_s - p->met_s >= SILENCE_S;
 	if ((p->equal_s && now_s - p->equal_s < UNEQUAL_S) ||
@@ -139,7 +139,7 @@ static bool send_message(struct watch *w, struct json_object *message)
 	return rc == 0;
 }
 
-static bool tell_events(struct watch *w)
+static bool send_events(struct watch *w)
 {
 	struct al_event *e = w->history.event, *end = e + w->history.count;
 	while (e < end) {
@@ -160,7 +160,7 @@ static bool tell_events(struct watch *w)
 }
 
 /* All but the figures and the VMs, which can wait. */
-static uint64_t sign_news(const struct al_news *n)
+static uint64_t report_signature(const struct al_host_report *n)
 {
 	uint64_t facts[3 + VT_TARGETS_MAX] = {n->digest, n->stir,
 					      n->vmtwind | n->pacemaker << 1 | n->busy << 2};
@@ -169,18 +169,18 @@ static uint64_t sign_news(const struct al_news *n)
 	return XXH3_64bits(facts, sizeof facts);
 }
 
-void wa_peer_tell(struct watch *w)
+void wa_peer_send_updates(struct watch *w)
 {
 	struct wa_peer *p = &w->peer;
-	if (!p->cpg || !w->site.host[1][0] || !tell_events(w))
+	if (!p->cpg || !w->site.host[1][0] || !send_events(w))
 		return;
-	w->news[0].digest = common_digest(w);
-	uint64_t signature = sign_news(&w->news[0]) ^ w->backups.own;
-	if (signature == p->said && !w->measured)
+	w->report[0].digest = common_digest(w);
+	uint64_t signature = report_signature(&w->report[0]) ^ w->backups.own;
+	if (signature == p->sent_hash && !w->measured)
 		return;
 	struct json_object *message = begin_message(w);
-	al_news_put(&w->news[0], vt_json_object(message, "news"));
-	p->said = send_message(w, message) ? signature : 0;
+	al_host_report_put(&w->report[0], vt_json_object(message, "news"));
+	p->sent_hash = send_message(w, message) ? signature : 0;
 }
 
 void wa_peer_listen(struct watch *w, uint64_t end_ns)

@@ -13,7 +13,7 @@
 
 static bool is_sending(const struct wa_post *p)
 {
-	for (const struct wa_courier *c = p->courier; c < p->courier + p->conf.targets; c++)
+	for (const struct wa_sender *c = p->sender; c < p->sender + p->conf.targets; c++)
 		if (c->delivery.pid)
 			return true;
 	return false;
@@ -23,9 +23,9 @@ static bool is_sending(const struct wa_post *p)
 void wa_post_configure(struct watch *w)
 {
 	struct wa_post *p = &w->post;
-	struct al_news *own = &w->news[0];
+	struct al_host_report *own = &w->report[0];
 	struct vt_fail fail = {0};
-	uint64_t signature = wa_sign_file(VT_ALERT_CONF, 0);
+	uint64_t signature = wa_file_signature(VT_ALERT_CONF, 0);
 	if (signature == p->conf_signature || is_sending(p))
 		return;
 	p->conf_signature = signature;
@@ -41,21 +41,21 @@ void wa_post_configure(struct watch *w)
 	own->targets = p->conf.targets;
 	for (unsigned i = 0; i < own->targets; i++) {
 		own->target[i] = (struct al_turn){.target = p->conf.target[i].id};
-		memset(&p->courier[i], 0, sizeof p->courier[i]);
+		memset(&p->sender[i], 0, sizeof p->sender[i]);
 		vt_log(VT_INFO, NULL, "alerts go to %s", p->conf.target[i].shown);
 	}
 	p->heartbeat.next_s = p->heartbeat.quiet_s = 0;
 }
 
 /* The pause doubles up to the heartbeat's interval, and fewer and fewer failures are logged. */
-static void note_result(struct watch *w, struct wa_courier *c, const struct vt_target *target,
+static void note_result(struct watch *w, struct wa_sender *c, const struct vt_target *target,
 			const struct vt_fail *fail)
 {
-	int64_t most_s = w->site.patience_s / HEARTBEATS, pause_s = AL_RETRY_S;
+	int64_t max_s = w->site.patience_s / HEARTBEATS, pause_s = AL_RETRY_S;
 	c->failures = fail->code ? c->failures + 1 : 0;
-	for (unsigned i = 1; i < c->failures && pause_s < most_s; i++)
+	for (unsigned i = 1; i < c->failures && pause_s < max_s; i++)
 		pause_s *= 2;
-	c->next_s = c->failures ? w->site.clock_s + (pause_s < most_s ? pause_s : most_s) : 0;
+	c->next_s = c->failures ? w->site.clock_s + (pause_s < max_s ? pause_s : max_s) : 0;
 	/* From now, rounded up: the last look may be seconds ago. */
 	int64_t asked_s = c->delivery.receipt.retry_after_s;
 	c->quiet_s = asked_s ? (int64_t)(vt_boottime_ns() / VT_NS_PER_MS / 1000) + 1 + asked_s : 0;
@@ -69,15 +69,16 @@ static void note_result(struct watch *w, struct wa_courier *c, const struct vt_t
 static bool start_message(struct watch *w, unsigned i, struct vt_fail *fail)
 {
 	struct wa_post *p = &w->post;
-	struct wa_courier *c = &p->courier[i];
+	struct wa_sender *c = &p->sender[i];
 	const struct vt_target *target = &p->conf.target[i];
 	struct al_moment at = {w->site.now, w->site.clock_s,
 			       .repeats = w->site.clock_s >= c->next_s};
-	c->outbox.only_after =
-	    al_sends(w->site.news[0], w->site.news[1], target->id) ? 0 : wa_peer_edition(w);
-	if (!w->peer.speaks || w->site.clock_s < c->quiet_s || al_unsettled(&w->judge, &w->site) ||
-	    c->outbox.only_after >= AL_EDITION ||
-	    !al_message_due(&c->outbox, &w->history, target->id, at))
+	c->outbox.only_after = al_should_send(w->site.report[0], w->site.report[1], target->id)
+				   ? 0
+				   : wa_peer_edition(w);
+	if (!w->peer.speaks || w->site.clock_s < c->quiet_s ||
+	    al_takeover_in_progress(&w->judge, &w->site) || c->outbox.only_after >= AL_EDITION ||
+	    !al_message_select_next(&c->outbox, &w->history, target->id, at))
 		return false;
 	struct json_object *message = al_message_json(&c->outbox.message, &w->history, w->site.host,
 						      w->observer.corosync.name, w->site.now);
@@ -91,7 +92,7 @@ static bool start_message(struct watch *w, unsigned i, struct vt_fail *fail)
 	return false;
 }
 
-static void note_delivery(struct watch *w, struct wa_courier *c, const struct vt_target *target)
+static void note_delivery(struct watch *w, struct wa_sender *c, const struct vt_target *target)
 {
 	const char *shortened = c->delivery.receipt.shortened;
 	al_message_delivered(&c->outbox, &w->history);
@@ -102,27 +103,26 @@ static void note_delivery(struct watch *w, struct wa_courier *c, const struct vt
 		vt_log(VT_INFO, NULL, "delivered to %s", target->shown);
 }
 
-static void note_failure(struct watch *w, struct wa_courier *c, const struct vt_target *target)
+static void note_failure(struct watch *w, struct wa_sender *c, const struct vt_target *target)
 {
 	const struct al_receipt *receipt = &c->delivery.receipt;
-	enum al_fate fate =
+	enum al_disposition disposition =
 	    al_message_failed(&c->outbox, &w->history, receipt->refused, w->site.clock_s);
-	if (fate == AL_SHELVED)
+	if (disposition == AL_SHELVED)
 		vt_log(VT_ERR, NULL,
 		       "%s has refused a message for a day: %s; it is kept, but no longer tried. "
 		       "Correct the target, then run `systemctl restart vmtwin-watch`",
 		       target->shown, receipt->answer);
-	else if (fate == AL_DROPPED)
+	else if (disposition == AL_DROPPED)
 		vt_log(VT_ERR, NULL,
 		       "a message to %s is given up, because that target accepts others and "
-		       "refuses "
-		       "this one: %s; its events are in " VT_EVENTS_DIR "/" VT_EVENTS_FILE,
+		       "refuses this one: %s; its events are in " VT_EVENTS_DIR "/" VT_EVENTS_FILE,
 		       target->shown, receipt->answer);
 }
 
 static void tend_target(struct watch *w, unsigned i)
 {
-	struct wa_courier *c = &w->post.courier[i];
+	struct wa_sender *c = &w->post.sender[i];
 	const struct vt_target *target = &w->post.conf.target[i];
 	struct vt_fail fail = {0};
 	if (c->delivery.pid ? al_delivery_poll(&c->delivery, &fail) == -EINPROGRESS
@@ -134,9 +134,9 @@ static void tend_target(struct watch *w, unsigned i)
 		note_delivery(w, c, target);
 	/* The other host knows nothing of a pause that the target has asked for. */
 	if (c->delivery.receipt.retry_after_s)
-		w->news[0].target[i].failing = true;
+		w->report[0].target[i].failing = true;
 	else
-		al_sent(&w->news[0].target[i], w->site.news[1], !fail.code);
+		al_record_delivery(&w->report[0].target[i], w->site.report[1], !fail.code);
 	note_result(w, c, target, &fail);
 	if (!fail.code && c->outbox.message.withholds)
 		c->quiet_s = MAX(c->quiet_s, w->site.clock_s + AL_SETTLE_S);
@@ -146,7 +146,7 @@ static void tend_target(struct watch *w, unsigned i)
 /* It stops when no host of the site could run a VM, or tell about it. */
 static void tend_heartbeat(struct watch *w)
 {
-	struct wa_courier *c = &w->post.heartbeat;
+	struct wa_sender *c = &w->post.heartbeat;
 	const struct vt_target *target = &w->post.conf.heartbeat;
 	struct vt_fail fail = {0};
 	bool due = target->text[0] && w->site.quorate && w->site.crm &&
@@ -163,7 +163,7 @@ static void tend_heartbeat(struct watch *w)
 bool wa_post_follow(struct watch *w)
 {
 	for (unsigned i = 0; i < w->post.conf.targets; i++)
-		if (w->post.courier[i].delivery.pid)
+		if (w->post.sender[i].delivery.pid)
 			tend_target(w, i);
 	return is_sending(&w->post);
 }
@@ -173,5 +173,5 @@ void wa_post(struct watch *w)
 	for (unsigned i = 0; i < w->post.conf.targets; i++)
 		tend_target(w, i);
 	tend_heartbeat(w);
-	w->news[0].busy = is_sending(&w->post) || al_unsettled(&w->judge, &w->site);
+	w->report[0].busy = is_sending(&w->post) || al_takeover_in_progress(&w->judge, &w->site);
 }

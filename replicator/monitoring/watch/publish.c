@@ -77,7 +77,7 @@ static void add_point(struct watch *w, const struct sv_unit *unit)
 	unsigned at = s->points++ % WA_POINTS;
 	s->write_bytes_per_s[at] = s->lag_s[at] = 0;
 	for (int i = 0; i < 2; i++) {
-		const struct al_figures *f = al_figures_of(w->site.news[i], unit->name);
+		const struct al_figures *f = al_figures_of(w->site.report[i], unit->name);
 		s->write_bytes_per_s[at] += f ? f->write_bytes_per_s : 0;
 		s->lag_s[at] += unit->host[i].lag_s > 0 ? (uint64_t)unit->host[i].lag_s : 0;
 	}
@@ -101,7 +101,7 @@ static void put_outlook(const struct sv_unit *unit, int failing, struct json_obj
 	char text[4096] = "";
 	FILE *out = fmemopen(text, sizeof text - 1, "w");
 	if (out) {
-		co_print(out, unit, failing);
+		co_print_failure_outlook(out, unit, failing);
 		fclose(out);
 	}
 	text[strcspn(text, "\n")] = '\0';
@@ -130,8 +130,8 @@ static void add_to_unit(struct watch *w, const struct sv_unit *unit, struct json
 	vt_json_bool(to, "last_verify_differed", differed);
 	for (int i = 0; i < 2; i++) {
 		struct json_object *host = vt_json_at(vt_json_get(to, "hosts"), (size_t)i);
-		const struct al_figures *f = al_figures_of(w->site.news[i], unit->name);
-		if (w->news[0].vmtwind)
+		const struct al_figures *f = al_figures_of(w->site.report[i], unit->name);
+		if (w->report[0].vmtwind)
 			put_outlook(unit, i, host);
 		if (f)
 			al_figures_put(f, vt_json_object(host, "figures"));
@@ -139,38 +139,39 @@ static void add_to_unit(struct watch *w, const struct sv_unit *unit, struct json
 	put_series(series_of(w, unit->name), vt_json_object(to, "recent"));
 }
 
-static void put_alerts(const struct watch *w, const struct al_news *news, struct json_object *to)
+static void put_alerts(const struct watch *w, const struct al_host_report *report,
+		       struct json_object *to)
 {
 	unsigned waiting = 0, failing = 0;
-	for (const struct al_turn *t = news->target; t < news->target + news->targets; t++) {
+	for (const struct al_turn *t = report->target; t < report->target + report->targets; t++) {
 		unsigned events = al_waiting(&w->history, t->target);
 		waiting += events;
 		failing += t->failing && events > 0;
 	}
-	vt_json_number(to, "targets", news->targets);
+	vt_json_number(to, "targets", report->targets);
 	vt_json_number(to, "failing", failing);
 	vt_json_number(to, "waiting", waiting);
-	vt_json_bool(to, "misconfigured", news->misconfigured);
+	vt_json_bool(to, "misconfigured", report->misconfigured);
 }
 
 static void put_host(const struct watch *w, int i, struct json_object *to)
 {
-	const struct al_news *news = w->site.news[i];
+	const struct al_host_report *report = w->site.report[i];
 	vt_json_text(to, "host", w->site.host[i]);
 	vt_json_bool(to, "local", i == 0);
 	vt_json_text(to, "state", sv_host_state_names[w->site.list->host[i].state]);
 	vt_json_bool(to, "standby", w->site.standby[i]);
-	vt_json_bool(to, "heard", news != NULL);
+	vt_json_bool(to, "heard", report != NULL);
 	sv_json_unprotected(to, &w->site.list->host[i].unprotected);
 	sv_json_disk(to, &w->judge.host[i].disk);
-	if (!news)
+	if (!report)
 		return;
-	vt_json_bool(to, "vmtwind", news->vmtwind);
-	vt_json_bool(to, "pacemaker", news->pacemaker);
-	put_alerts(w, news, vt_json_object(to, "alerts"));
+	vt_json_bool(to, "vmtwind", report->vmtwind);
+	vt_json_bool(to, "pacemaker", report->pacemaker);
+	put_alerts(w, report, vt_json_object(to, "alerts"));
 	struct json_object *vms = vt_json_array(to, "unprotected");
-	for (unsigned v = 0; v < news->vms; v++)
-		vt_json_append_text(vms, news->vm[v]);
+	for (unsigned v = 0; v < report->vms; v++)
+		vt_json_append_text(vms, report->vm[v]);
 }
 
 static void write_state(struct watch *w)

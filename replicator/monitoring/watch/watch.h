@@ -23,7 +23,7 @@
 #define WA_POINTS 60   /* of the series of recent figures */
 
 struct wa_observer {
-	struct sv_look look;
+	struct sv_sample sample;
 	struct pacemaker_state *crm;
 	char host[2][VT_HOST_NAME_MAX + 1];
 	struct cf_corosync corosync;
@@ -41,14 +41,14 @@ struct wa_peer {
 	struct vt_cpg *cpg; /* NULL: corosync does not run */
 	uint64_t member;    /* 0: the other host is not heard */
 	int64_t joined_s, met_s, heard_s;
-	bool synced;	  /* our histories have been equal since we met */
-	bool speaks;	  /* this host may judge and send */
-	int64_t equal_s;  /* when they were so last */
-	int64_t resent_s; /* when the whole history was sent last */
-	uint64_t said;	  /* a hash of the last news; 0: it is due */
+	bool synced;	    /* our histories have been equal since we met */
+	bool speaks;	    /* this host may judge and send */
+	int64_t equal_s;    /* when they were so last */
+	int64_t resent_s;   /* when the whole history was sent last */
+	uint64_t sent_hash; /* a hash of the last news; 0: it is due */
 };
 
-struct wa_courier {
+struct wa_sender {
 	struct al_delivery delivery;
 	struct al_outbox outbox;
 	int64_t next_s;	   /* until then nothing that has failed is repeated */
@@ -59,7 +59,7 @@ struct wa_courier {
 struct wa_post {
 	struct vt_alertconf conf;
 	uint64_t conf_signature;
-	struct wa_courier courier[VT_TARGETS_MAX], heartbeat;
+	struct wa_sender sender[VT_TARGETS_MAX], heartbeat;
 };
 
 struct wa_series {
@@ -88,7 +88,7 @@ struct wa_drives {
 /* The whole state of vmtwin-watch. This struct is large. */
 struct watch {
 	struct al_site site;
-	struct al_news news[2];
+	struct al_host_report report[2];
 	struct al_history history;
 	struct al_judge judge;
 	bool changed;  /* state.json has to be written again */
@@ -109,7 +109,7 @@ void wa_observe(struct watch *w);
 /*
  * Returns a hash of seed and the file's inode number and ctime, which changes when the file does.
  */
-uint64_t wa_sign_file(const char *path, uint64_t seed);
+uint64_t wa_file_signature(const char *path, uint64_t seed);
 
 /*
  * Joins the corosync group if necessary, receives pending messages, and sets w->peer.speaks
@@ -120,7 +120,7 @@ void wa_peer_follow(struct watch *w);
  * Sends changed events to the other host, and then this host's news if that is due. So a host that
  * has the news also has all earlier events.
  */
-void wa_peer_tell(struct watch *w);
+void wa_peer_send_updates(struct watch *w);
 /* Receives the other host's messages until end_ns (CLOCK_BOOTTIME); with 0 it does not wait. */
 void wa_peer_listen(struct watch *w, uint64_t end_ns);
 /* Returns the other host's edition of the causes, or AL_EDITION if that host is not heard. */

@@ -156,8 +156,8 @@ struct vc_advice {
 
 /*
  * Returns the rule that decides whether this host's data may be used now, with its answer and its
- * static texts. It agrees with vc_look(): the answer is VC_NO where the score is below 0, unless
- * the host only waits for the operator.
+ * static texts. It agrees with vc_summarize(): the answer is VC_NO where the score is below 0,
+ * unless the host only waits for the operator.
  */
 struct vc_advice vc_advise(const struct vc_state *s, uint64_t now_ns);
 

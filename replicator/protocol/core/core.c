@@ -66,12 +66,12 @@ void act_reply(struct step *x, enum vc_event_type request, int rc, enum vc_reaso
 	a->u.reply.reason = reason;
 }
 
-void story(struct step *x, enum vc_reason reason)
+void act_log_reason(struct step *x, enum vc_reason reason)
 {
-	act(x, VC_A_STORY)->u.story = reason;
+	act(x, VC_A_LOG)->u.log_reason = reason;
 }
 
-uint64_t draw(struct step *x)
+uint64_t draw_random(struct step *x)
 {
 	/* splitmix64: distinct numbers from the one that came with the event */
 	uint64_t z = x->e->rnd + ++x->used_rnd * 0x9e3779b97f4a7c15ull;
@@ -115,7 +115,7 @@ static void on_master_lost(struct step *x)
 	s->mine_delivered = false;
 	if (s->phase != VC_INSYNC && s->phase != VC_APART)
 		session_apart(x);
-	story(x, VC_R_MASTER_LOST);
+	act_log_reason(x, VC_R_MASTER_LOST);
 }
 
 static void on_group(struct step *x)
@@ -150,7 +150,7 @@ static void on_unit_down(struct step *x)
 	if (s->pairing && x->e->u.incarnation == s->pair_incarnation) {
 		s->procdown = !s->split;
 		s->promised_until_ns = 0; /* nobody counts on it any more */
-		story(x, VC_R_PEER_GONE_UNIT);
+		act_log_reason(x, VC_R_PEER_GONE_UNIT);
 		if (s->phase != VC_APART)
 			session_apart(x);
 	}
@@ -196,7 +196,7 @@ static void on_disk_failed(struct step *x)
 	if (s->disk_failed)
 		return;
 	s->disk_failed = true;
-	story(x, VC_R_DISK_FAILED);
+	act_log_reason(x, VC_R_DISK_FAILED);
 	if (s->role == VC_PROMOTING)
 		take(x,
 		     VC_T_PROMOTION_GIVEN_UP); /* nothing was written yet; the request is refused */
@@ -322,12 +322,12 @@ void vc_step(struct vc_state *s, const struct vc_event *e, struct vc_out *out)
 	gate_lease(&x);
 	flaw_guard(&x);
 	dispatch(&x);
-	session_pursue(&x);
-	request_pursue(&x);
-	gate_pursue(&x);
-	promise_pursue(&x);
-	mode_pursue(&x);
-	handshake_pursue(&x);
-	move_pursue(&x);
-	pause_pursue(&x);
+	session_advance(&x);
+	request_advance(&x);
+	gate_advance(&x);
+	promise_advance(&x);
+	mode_advance(&x);
+	handshake_advance(&x);
+	move_advance(&x);
+	pause_advance(&x);
 }

@@ -118,7 +118,7 @@ struct vc_event {
 		uint64_t sent_ns;	      /* PROOF */
 		struct {		      /* LINK_UP: the peer's release knows ... */
 			bool peer_promises;   /* ASK and PROMISE */
-			bool peer_modes;      /* VC_MODE_NEWS */
+			bool peer_modes;      /* VC_MODE_CHANGED */
 			bool peer_hands_over; /* MOVE, WANT, GIVE and REFUSE */
 		};
 		struct {
@@ -180,7 +180,7 @@ enum vc_action_type {
 	VC_A_RECEIVE,	/* a VM is about to move here: start what receives it */
 	VC_A_OPEN,	/* answer the waiting opens with `granted` */
 	VC_A_REPLY,	/* answer a request with `reply` */
-	VC_A_STORY,	/* write the reason in `story` to the unit's log */
+	VC_A_LOG,	/* write the reason in `log_reason` to the unit's log */
 	VC_A_EXIT,
 };
 
@@ -203,7 +203,7 @@ struct vc_action {
 			int rc;
 			enum vc_reason reason;
 		} reply;
-		enum vc_reason story;
+		enum vc_reason log_reason;
 	} u;
 };
 
@@ -410,7 +410,7 @@ bool vc_has_left(const struct vc_state *s);
  * Returns the summary of the state at now_ns that operators see, with the promotion score
  * (docs/internals/PROTOCOL.md).
  */
-struct vc_summary vc_look(const struct vc_state *s, uint64_t now_ns);
+struct vc_summary vc_summarize(const struct vc_state *s, uint64_t now_ns);
 
 /* How long a host waits for a lost link to return before it sends OUTDATE. */
 #define VC_RECONNECT_MS 1500
@@ -419,7 +419,7 @@ struct vc_summary vc_look(const struct vc_state *s, uint64_t now_ns);
 /* The time limits of a drain in each mode, and of a clean leave. This one is for mode sync. */
 #define VC_DRAIN_MS 3000
 /* Semi: the drained writes are already acknowledged, so giving them up costs a resync. */
-#define VC_DRAIN_TOLD_MS 10000
+#define VC_DRAIN_SEMI_MS 10000
 /* Async: giving up may lose the writes themselves. The agent's demote has 60 s. */
 #define VC_DRAIN_AHEAD_MS 40000
 #define VC_LEAVE_MS 3000

@@ -22,7 +22,7 @@ void flaw_give_up(struct step *x, enum vc_reason why)
 	if (s->d.standing == VC_OUTDATED) { /* it has consented, or left, in the meantime */
 		take(x, VC_T_INCOMPLETE);
 		act_persist(x);
-		story(x, why);
+		act_log_reason(x, why);
 	}
 	if (s->d.standing != VC_PAIRED)
 		return;
@@ -44,7 +44,7 @@ void flaw_found(struct step *x)
 	} else if (!x->s->flawed) {
 		x->s->flawed = true;
 		act_persist(x);
-		story(x, VC_R_FLAWED);
+		act_log_reason(x, VC_R_FLAWED);
 	}
 }
 
@@ -54,7 +54,7 @@ void flaw_repaired(struct step *x)
 		return;
 	x->s->flawed = false;
 	act_persist(x);
-	story(x, VC_R_FLAW_REPAIRED);
+	act_log_reason(x, VC_R_FLAW_REPAIRED);
 }
 
 /* A list of what is harmless, so that no other rule needs to know of flaws. */

@@ -90,7 +90,7 @@ void fail_writes(struct step *x, enum vc_reason why)
 {
 	struct vc_state *s = x->s;
 	if (!s->failed)
-		story(x, why);
+		act_log_reason(x, why);
 	s->failed = true;
 	s->forgot = true; /* what was answered with an error is not sent again */
 	take_unless_there(x, VC_T_POLICY_FAILED);
@@ -111,7 +111,7 @@ void become_outdated(struct step *x, enum vc_transition by, enum vc_reason why)
 	if (s->d.standing == VC_PAIRED) {
 		take(x, by);
 		act_persist(x);
-		story(x, why);
+		act_log_reason(x, why);
 	}
 	if (s->want_promote)
 		request_refuse_promote(x, -EPERM, VC_R_OUTDATED);
@@ -134,8 +134,8 @@ void go_solo(struct step *x, enum vc_transition by, enum vc_reason why)
 	struct vc_state *s = x->s;
 	unsigned self = s->config.slot;
 	unsigned tail = tail_flag(s, by);
-	if (!vc_eralog_append(&s->d.log, draw(x), self, 1u << self, tail)) {
-		story(x, VC_R_LOG_FULL);
+	if (!vc_eralog_append(&s->d.log, draw_random(x), self, 1u << self, tail)) {
+		act_log_reason(x, VC_R_LOG_FULL);
 		return;
 	}
 	session_apart(x);
@@ -150,11 +150,11 @@ void go_solo(struct step *x, enum vc_transition by, enum vc_reason why)
 	act(x, VC_A_FLUSH);
 	act(x, VC_A_FOLD);
 	act_persist(x);
-	story(x, why);
+	act_log_reason(x, why);
 	if (unproven && by == VC_T_SOLO_BY_CONSENT)
-		story(x, VC_R_LINK_USELESS);
+		act_log_reason(x, VC_R_LINK_USELESS);
 	if (tail)
-		story(x, VC_R_TAIL_LEFT);
+		act_log_reason(x, VC_R_TAIL_LEFT);
 	if (s->role == VC_PRIMARY && !s->failed)
 		take_unless_there(x, VC_T_POLICY_SOLO);
 }
@@ -212,7 +212,7 @@ void gate_on_peer_gone(struct step *x, enum vc_departure how)
 {
 	struct vc_state *s = x->s;
 	bool node = how == VC_LEFT_NODEDOWN;
-	story(x, node ? VC_R_PEER_GONE_NODE : VC_R_PEER_GONE_DAEMON);
+	act_log_reason(x, node ? VC_R_PEER_GONE_NODE : VC_R_PEER_GONE_DAEMON);
 	if (node)
 		s->split = true;
 	else
@@ -252,7 +252,7 @@ static void press(struct step *x)
 		return;
 	if (s->peer_master && s->outdate_sent_ns == 0) {
 		s->outdate_sent_ns = x->now;
-		s->outdate_request = draw(x);
+		s->outdate_request = draw_random(x);
 		act_cpg(x, VC_M_OUTDATE, s->pairing, s->outdate_request);
 		return;
 	}
@@ -269,11 +269,11 @@ static void press(struct step *x)
 	if (s->fence_asked_ns && x->now - s->fence_asked_ns < VC_FENCE_AGAIN_MS * VT_NS_PER_MS)
 		return;
 	s->fence_asked_ns = x->now;
-	story(x, VC_R_FENCE_ASKED);
+	act_log_reason(x, VC_R_FENCE_ASKED);
 	act(x, VC_A_FENCE_PEER);
 }
 
-void gate_pursue(struct step *x)
+void gate_advance(struct step *x)
 {
 	struct vc_state *s = x->s;
 	if (!gate_needed(s)) {
@@ -299,7 +299,7 @@ void gate_pursue(struct step *x)
 		press(x);
 	} else if (s->stage == VC_S_EVIDENCE) {
 		s->stage = VC_S_ROUNDTRIP;
-		s->ping_nonce = draw(x);
+		s->ping_nonce = draw_random(x);
 		act_cpg(x, VC_M_PING, s->ping_nonce, 0);
 	}
 }

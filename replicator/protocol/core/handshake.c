@@ -57,8 +57,8 @@ static void fill_hello(const struct vc_state *s, struct vc_hello *h)
 /*
  * A pairing is made only inside one quorate membership with no fence of either host pending, and
  * once quorum is proven: without a lease it would end uncertain. That the fencer was asked since
- * the peer came is seen to before anything is said (handshake_pursue()), and without a word of ours
- * nothing is agreed.
+ * the peer came is seen to before anything is said (handshake_advance()), and without a word of
+ * ours nothing is agreed.
  */
 static bool may_pair(const struct vc_state *s, uint64_t now)
 {
@@ -72,12 +72,12 @@ static bool wants_pair(const struct vc_state *s)
 	       (s->phase == VC_INSYNC && !s->certain);
 }
 
-static void say_hello(struct step *x)
+static void send_hello(struct step *x)
 {
 	struct vc_state *s = x->s;
 	struct vc_hello now = {0};
 	fill_hello(s, &now);
-	now.nonce = s->mine.nonce ? s->mine.nonce : draw(x);
+	now.nonce = s->mine.nonce ? s->mine.nonce : draw_random(x);
 	now.echo = s->theirs.nonce;
 	s->mine = now;
 	struct vc_msg *m = &act(x, VC_A_CPG_SEND)->u.msg;
@@ -261,7 +261,7 @@ static void agree(struct step *x)
 	}
 	if (v == V_NONE) {
 		if (s->verdict != why)
-			story(x, why);
+			act_log_reason(x, why);
 		s->verdict = why;
 		return;
 	}
@@ -296,7 +296,7 @@ static void agree(struct step *x)
 	s->pair_port = s->theirs.port;
 	s->pair_lease_ms =
 	    s->theirs.lease_ms > s->config.lease_ms ? s->theirs.lease_ms : s->config.lease_ms;
-	story(x, VC_R_PEER_SEEN);
+	act_log_reason(x, VC_R_PEER_SEEN);
 	take(x, VC_T_AGREED);
 	struct vc_action *a = act(x, VC_A_LINK_ENABLE);
 	a->u.link.pairing = s->pairing;
@@ -309,7 +309,7 @@ static bool heard_each_other(const struct vc_state *s)
 	return s->mine.nonce && s->mine_delivered && s->theirs.echo == s->mine.nonce;
 }
 
-bool peer_said_anew(const struct vc_state *s)
+bool peer_sent_new_hello(const struct vc_state *s)
 {
 	return s->theirs.nonce && s->theirs.nonce != s->pair_nonce;
 }
@@ -319,7 +319,7 @@ static bool in_use(const struct vc_state *s)
 	/* A pairing that serves is not disturbed by a late hello of the same peer. But a peer that
 	 * says hello does not wait for the lost link any more. */
 	return s->phase != VC_APART && s->theirs.incarnation == s->pair_incarnation &&
-	       s->phase != VC_LINKING && !(s->phase == VC_LOST && peer_said_anew(s)) &&
+	       s->phase != VC_LINKING && !(s->phase == VC_LOST && peer_sent_new_hello(s)) &&
 	       !(s->phase == VC_INSYNC && !s->certain) && s->theirs.certain;
 }
 
@@ -334,7 +334,7 @@ static void see_log(struct step *x, const struct vc_eralog *log)
 	else if (vc_eralog_compare(&s->d.log, log) == VC_B_AHEAD)
 		become_outdated(x, VC_T_OUTDATED_BY_SIGHT, VC_R_SAW_SOLO);
 	if (tail_here)
-		story(x, VC_R_TAIL_HERE);
+		act_log_reason(x, VC_R_TAIL_HERE);
 }
 
 void handshake_on_hello(struct step *x, bool own, uint64_t sender, const struct vc_hello *hello)
@@ -346,14 +346,14 @@ void handshake_on_hello(struct step *x, bool own, uint64_t sender, const struct 
 			s->mine_delivered = true;
 		return;
 	}
-	bool news = hello->nonce != s->theirs.nonce;
+	bool is_new_hello = hello->nonce != s->theirs.nonce;
 	s->theirs = *hello;
 	if (s->d.standing == VC_PAIRED &&
 	    memcmp(hello->unit_id, s->d.unit_id, sizeof hello->unit_id) == 0)
 		see_log(x, &hello->log);
 	if (in_use(s) && hello->incarnation == s->pair_incarnation)
 		return;
-	if (s->phase == VC_LINKING && !news)
+	if (s->phase == VC_LINKING && !is_new_hello)
 		return;
 	if (s->phase == VC_LINKING || (s->phase != VC_APART && s->phase != VC_INSYNC) ||
 	    (s->phase == VC_INSYNC && !hello->certain && s->certain))
@@ -362,7 +362,7 @@ void handshake_on_hello(struct step *x, bool own, uint64_t sender, const struct 
 		agree(x);
 }
 
-void handshake_pursue(struct step *x)
+void handshake_advance(struct step *x)
 {
 	struct vc_state *s = x->s;
 	if (!s->attached || !s->peer_master)
@@ -387,7 +387,7 @@ void handshake_pursue(struct step *x)
 	if (s->mine.nonce && s->phase != VC_LINKING && memcmp(&now, &s->mine, sizeof now) != 0)
 		handshake_changed(x);
 	if (!s->mine.nonce || (s->theirs.nonce && s->mine.echo != s->theirs.nonce))
-		say_hello(x);
+		send_hello(x);
 	/* The peer's answer may have come while we were not allowed to pair. */
 	else if (s->phase != VC_LINKING && heard_each_other(s))
 		agree(x);

@@ -38,9 +38,9 @@ void act_link_log(struct step *x, enum vc_msg_type type);
 /* Answers `request` with rc (0 or a negative errno) and a reason. */
 void act_reply(struct step *x, enum vc_event_type request, int rc, enum vc_reason reason);
 /* Writes the text of `reason` to the unit's log. */
-void story(struct step *x, enum vc_reason reason);
+void act_log_reason(struct step *x, enum vc_reason reason);
 /* Returns a random number that is never 0, and different for each call within a step. */
-uint64_t draw(struct step *x);
+uint64_t draw_random(struct step *x);
 unsigned peer_slot(const struct vc_state *s);
 
 /* ---- transition.c: the only way to another phase, standing, role, policy or certainty */
@@ -64,12 +64,12 @@ bool cache_survived(const struct vc_state *s);
  * Sends a hello, or agrees on a pairing, if that is due and allowed (S: one quorate membership, no
  * fence pending).
  */
-void handshake_pursue(struct step *x);
+void handshake_advance(struct step *x);
 /*
  * Returns true if the peer has sent a new hello since the pairing, and so no longer waits for a
  * lost link of that pairing.
  */
-bool peer_said_anew(const struct vc_state *s);
+bool peer_sent_new_hello(const struct vc_state *s);
 /*
  * Discards this host's hello as out of date, so that a new one is sent. A pairing that has no link
  * yet is abandoned.
@@ -86,7 +86,7 @@ void session_on_link_msg(struct step *x, const struct vc_msg *msg);
 /* Handles VC_E_STREAM_BROKEN: closes the link, and rules out a resume of the stream. */
 void session_on_stream_broken(struct step *x);
 /* Completes a resync on its source, once all is durable on the target and the lease is valid. */
-void session_pursue(struct step *x);
+void session_advance(struct step *x);
 /*
  * Closes the link and enters VC_APART. The stream is ended too, unless it may still be resumed. The
  * pairing is kept, because evidence refers to it.
@@ -125,7 +125,7 @@ void gate_on_peer_gone(struct step *x, enum vc_departure how);
  * Advances through the gate while it is needed. With evidence, it sends the ping whose return lets
  * this host continue alone. Without, it asks for the peer's consent, and then for its fencing.
  */
-void gate_pursue(struct step *x);
+void gate_advance(struct step *x);
 /*
  * Acts if the lease of a paired host has expired: the host becomes uncertain, and unless a promise
  * covers it, it closes the link and pauses or ends its VM.
@@ -154,7 +154,7 @@ void pause_at_lease_end(struct step *x);
 /* Handles VC_E_PAUSE_FAILED: ends the guest that should be paused. */
 void pause_on_failed(struct step *x);
 /* Resumes a paused guest once this host writes alone, or ends it if its writes have failed. */
-void pause_pursue(struct step *x);
+void pause_advance(struct step *x);
 
 /* ---- flaw.c: a copy in a pair that is not whole */
 /*
@@ -173,7 +173,7 @@ void flaw_guard(struct step *x);
 /* Handles ASK by promising if this host may, and PROMISE by extending the primary's time. */
 void promise_on_msg(struct step *x, const struct vc_msg *msg);
 /* Asks the secondary for a promise, if this primary's proofs of quorum have stopped coming. */
-void promise_pursue(struct step *x);
+void promise_advance(struct step *x);
 /* Returns true if this host holds an unexpired promise from the peer, so that its VM may run. */
 bool promise_counts(const struct vc_state *s, uint64_t now);
 /* Returns true if this host has given an unexpired promise, and so must not take over. */
@@ -206,9 +206,9 @@ bool mode_has_tail(const struct vc_state *s);
  */
 void mode_written(struct step *x);
 /* Sets the mode of a pair era that this host begins to its unit file's, until the peer answers. */
-void mode_wish(struct vc_state *s);
+void mode_use_configured(struct vc_state *s);
 /* Puts the mode from this host's unit file into the message that was appended last. */
-void mode_say(struct step *x);
+void mode_put_in_msg(struct step *x);
 /*
  * Sets the pair's mode from the peer's mode `theirs` and this host's own. The receiver calls it
  * before it persists the pair era.
@@ -227,7 +227,7 @@ bool mode_on_msg(struct step *x, const struct vc_msg *msg);
 /* Handles VC_E_MODE: stores the new mode of this host's unit file. */
 void mode_on_file(struct step *x);
 /* Begins or continues a new agreement on the mode, if the unit file's differs from the pair's. */
-void mode_pursue(struct step *x);
+void mode_advance(struct step *x);
 /* Returns to mode async or flush after a live move, if the VM is still on this host. */
 void mode_go_on(struct step *x);
 
@@ -248,7 +248,7 @@ void move_on_role_request(struct step *x);
 /* Ends the live move, if any, here and on a connected peer. Waiting opens fail. */
 void move_end(struct step *x);
 /* Advances a live move: checks its deadlines, and asks for the role or gives it up. */
-void move_pursue(struct step *x);
+void move_advance(struct step *x);
 
 /* ---- request.c: promote, demote, stop */
 /* Handles the requests PROMOTE, DEMOTE, STOP, FAIL_HELD, FORCE and UNDO. */
@@ -258,7 +258,7 @@ void request_on_drained(struct step *x);
 /* Handles a LEAVE. This host's own completes its stop; the peer's makes a certain host solo. */
 void request_on_leave(struct step *x, bool own, uint64_t pairing);
 /* Advances a waiting promotion or stop, and fails the writes of a drain that cannot succeed. */
-void request_pursue(struct step *x);
+void request_advance(struct step *x);
 /*
  * Persists a pair era with this host as its writer, and asks the peer to record it too, which must
  * precede the promotion (S5). The hosts must be in sync and connected.

@@ -103,16 +103,16 @@ void mode_written(struct step *x)
 	act_persist(x);
 }
 
-void mode_say(struct step *x)
+void mode_put_in_msg(struct step *x)
 {
 	x->out->action[x->out->count - 1].u.msg.request = x->s->config.mode;
 	x->s->mode_asked = true;
 }
 
-static void tell_difference(struct step *x)
+static void log_if_stricter(struct step *x)
 {
 	if (x->s->pair_mode < x->s->config.mode)
-		story(x, vc_stricter_reason(x->s->config.mode));
+		act_log_reason(x, vc_stricter_reason(x->s->config.mode));
 }
 
 /* Sender: acknowledges writes before the peer has them. */
@@ -122,7 +122,7 @@ static void go_ahead(struct step *x)
 		act(x, VC_A_MODE)->u.mode = x->s->pair_mode;
 }
 
-void mode_wish(struct vc_state *s)
+void mode_use_configured(struct vc_state *s)
 {
 	s->pair_mode = s->config.mode;
 	s->in_memory = false;
@@ -152,7 +152,7 @@ void mode_received(struct step *x, enum vc_msg_type answer)
 		act(x, VC_A_MODE)->u.mode = VT_SEMI;
 	act_link_msg(x, answer);
 	x->out->action[x->out->count - 1].u.msg.request = s->pair_mode;
-	tell_difference(x);
+	log_if_stricter(x);
 }
 
 /*
@@ -182,7 +182,7 @@ void mode_agreed(struct step *x, uint64_t agreed)
 	if (mode_ahead(s) != (s->pair_mode == VT_ASYNC))
 		record_mode(x);
 	go_ahead(x);
-	tell_difference(x);
+	log_if_stricter(x);
 }
 
 void mode_resumed(struct step *x)
@@ -220,11 +220,11 @@ static void ask(struct step *x)
 	}
 	s->mode_open = true;
 	act_link_log(x, VC_M_ERA);
-	mode_say(x);
+	mode_put_in_msg(x);
 }
 
 /* A question that is open reaches the peer after it said this, and is answered by its new file. */
-static void on_news(struct step *x)
+static void on_peer_mode_changed(struct step *x)
 {
 	if (in_use(x->s) && x->s->role == VC_PRIMARY && !x->s->mode_open && !x->s->mode_closing)
 		ask(x);
@@ -236,8 +236,8 @@ bool mode_on_msg(struct step *x, const struct vc_msg *msg)
 	bool answer = msg->type == VC_M_ERA_OK || msg->type == VC_M_ERA_NO;
 	if (!answer || !s->link_up || msg->pairing != s->pairing)
 		return false;
-	if (msg->type == VC_M_ERA_NO && msg->request == VC_MODE_NEWS) {
-		on_news(x);
+	if (msg->type == VC_M_ERA_NO && msg->request == VC_MODE_CHANGED) {
+		on_peer_mode_changed(x);
 		return true;
 	}
 	if (!s->mode_open || s->phase != VC_INSYNC)
@@ -256,7 +256,7 @@ void mode_on_file(struct step *x)
 	x->s->mode_asked = false;
 }
 
-void mode_pursue(struct step *x)
+void mode_advance(struct step *x)
 {
 	struct vc_state *s = x->s;
 	if (s->mode_closing) {
@@ -275,6 +275,6 @@ void mode_pursue(struct step *x)
 		/* An older release would take it for a refusal, and knows only sync anyway. */
 		s->mode_asked = true;
 		act_link_msg(x, VC_M_ERA_NO);
-		x->out->action[x->out->count - 1].u.msg.request = VC_MODE_NEWS;
+		x->out->action[x->out->count - 1].u.msg.request = VC_MODE_CHANGED;
 	}
 }

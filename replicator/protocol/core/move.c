@@ -15,12 +15,12 @@ static bool connected(const struct vc_state *s)
 	return s->phase == VC_INSYNC && s->link_up;
 }
 
-static bool well(const struct vc_state *s)
+static bool is_healthy(const struct vc_state *s)
 {
 	return connected(s) && !s->failed && !s->disk_failed && !s->flawed && !s->want_stop;
 }
 
-static void say(struct step *x, enum vc_msg_type type, uint64_t id)
+static void send_move_msg(struct step *x, enum vc_msg_type type, uint64_t id)
 {
 	act_link_msg(x, type);
 	x->out->action[x->out->count - 1].u.msg.request = id;
@@ -62,7 +62,7 @@ void move_end(struct step *x)
 	if (x->s->move.stage == VC_MOVE_NONE)
 		return;
 	if (connected(x->s))
-		say(x, VC_M_REFUSE, x->s->move.id);
+		send_move_msg(x, VC_M_REFUSE, x->s->move.id);
 	forget(x);
 }
 
@@ -71,7 +71,7 @@ static enum vc_reason obstacle(const struct step *x)
 	const struct vc_state *s = x->s;
 	if (s->role != VC_PRIMARY || !x->e->use.writers)
 		return VC_R_MOVE_NO_WRITER;
-	if (!well(s))
+	if (!is_healthy(s))
 		return VC_R_MOVE_APART;
 	return s->peer_hands_over ? VC_R_NONE : VC_R_MOVE_OLD_PEER;
 }
@@ -83,8 +83,8 @@ void move_on_request(struct step *x)
 	enum vc_reason why = id == 0 ? obstacle(x) : id == s->move.id ? VC_R_NONE : VC_R_MOVE_OVER;
 	if (why == VC_R_NONE && id == 0) {
 		move_end(x); /* one whose agent was killed */
-		begin(x, VC_T_MOVE_BEGUN, draw(x));
-		say(x, VC_M_MOVE, s->move.id);
+		begin(x, VC_T_MOVE_BEGUN, draw_random(x));
+		send_move_msg(x, VC_M_MOVE, s->move.id);
 		/* The peer catches up during the copy, not during the guest's pause. */
 		if (vc_lags(s->pair_mode))
 			act(x, VC_A_MODE)->u.mode = VT_SYNC;
@@ -97,8 +97,8 @@ void move_on_request(struct step *x)
 static void on_move(struct step *x, uint64_t id)
 {
 	struct vc_state *s = x->s;
-	if (s->role != VC_SECONDARY || s->want_promote || !well(s) || id == 0) {
-		say(x, VC_M_REFUSE, id);
+	if (s->role != VC_SECONDARY || s->want_promote || !is_healthy(s) || id == 0) {
+		send_move_msg(x, VC_M_REFUSE, id);
 		return;
 	}
 	move_end(x);
@@ -131,7 +131,7 @@ static void on_want(struct step *x, uint64_t id)
 		    s->move.stage == VC_MOVE_NONE)
 			step_down(x);
 	} else if (id != s->move.id) {
-		say(x, VC_M_REFUSE, id);
+		send_move_msg(x, VC_M_REFUSE, id);
 	} else if (!s->move.from_here || !s->move.open_until_ns) {
 		/* If both want it, the VM stays: the source has given the move up. */
 		if (s->move.open_until_ns && s->role == VC_SECONDARY)
@@ -140,7 +140,7 @@ static void on_want(struct step *x, uint64_t id)
 	}
 }
 
-static void pursue_give(struct step *x)
+static void advance_give(struct step *x)
 {
 	struct vc_state *s = x->s;
 	struct vc_move *m = &s->move;
@@ -153,7 +153,7 @@ static void pursue_give(struct step *x)
 		step_down(x);
 	} else if (unused && s->role == VC_SECONDARY) {
 		m->wanted_until_ns = 0;
-		say(x, VC_M_GIVE, m->id);
+		send_move_msg(x, VC_M_GIVE, m->id);
 	}
 }
 
@@ -181,7 +181,7 @@ static void on_give(struct step *x, uint64_t id)
 		request_ask_era(x);
 }
 
-static void pursue_open(struct step *x)
+static void advance_open(struct step *x)
 {
 	struct vc_state *s = x->s;
 	struct vc_move *m = &s->move;
@@ -191,7 +191,7 @@ static void pursue_open(struct step *x)
 		answer_opens(x, false);
 	} else if (s->role == VC_SECONDARY && !m->asked) {
 		m->asked = true;
-		say(x, VC_M_WANT, m->id);
+		send_move_msg(x, VC_M_WANT, m->id);
 	}
 }
 
@@ -208,7 +208,7 @@ void move_on_role_request(struct step *x)
 	s->move.unannounced = own;
 	s->move.from_here = false;
 	if (promote && connected(s) && s->peer_hands_over)
-		say(x, VC_M_WANT, 0);
+		send_move_msg(x, VC_M_WANT, 0);
 }
 
 /* ---- for the rest of the core ---------------------------------------------------------------- */
@@ -225,22 +225,22 @@ void move_on_msg(struct step *x, const struct vc_msg *msg)
 		forget(x);
 }
 
-void move_pursue(struct step *x)
+void move_advance(struct step *x)
 {
 	struct vc_state *s = x->s;
 	struct vc_move *m = &s->move;
 	m->giving &= s->role == VC_DEMOTING;
-	if (!well(s) || (m->from_here && !m->open_until_ns && x->now >= m->until_ns))
+	if (!is_healthy(s) || (m->from_here && !m->open_until_ns && x->now >= m->until_ns))
 		move_end(x);
 	if (m->stage == VC_MOVE_PAUSED && x->e->use.changes != m->changes)
 		take(x, VC_T_MOVE_WRITTEN);
 	if (m->open_until_ns) {
-		pursue_open(x);
+		advance_open(x);
 		if (s->role == VC_PRIMARY)
 			return; /* it has a writer now, which this event does not show */
 	}
 	if (m->wanted_until_ns)
-		pursue_give(x);
+		advance_give(x);
 }
 
 bool vc_shuts_out_writers(const struct vc_state *s)

@@ -20,7 +20,7 @@ enum vc_msg_type {
 	VC_M_PAIRED,  /* target: recorded */
 	VC_M_ERA,     /* new pair era with me as writer, recorded here (log) */
 	VC_M_ERA_OK,  /* recorded here too */
-	VC_M_ERA_NO,  /* I am primary, or not in sync; or VC_MODE_NEWS */
+	VC_M_ERA_NO,  /* I am primary, or not in sync; or VC_MODE_CHANGED */
 	VC_M_RESUME,  /* same pairing, nothing forgotten; request: 1 receiver, 2 sender */
 	/* primary: no proof of quorum comes, may I go on? (request: when, by my clock) */
 	VC_M_ASK,
@@ -34,7 +34,7 @@ enum vc_msg_type {
 };
 
 /* As the request of an ERA_NO: nothing is refused, but the sender's unit file has another mode. */
-enum { VC_MODE_NEWS = 1 };
+enum { VC_MODE_CHANGED = 1 };
 
 enum vc_role { VC_SECONDARY, VC_PROMOTING, VC_PRIMARY, VC_DEMOTING };
 

@@ -49,7 +49,7 @@ void operator_force(struct step *x)
 	int rc;
 	enum vc_reason why = no_force(s, &rc);
 	if (why == VC_R_NONE &&
-	    !vc_eralog_append(&s->d.log, draw(x), self, 1u << self, VC_ERA_FORCED | tail)) {
+	    !vc_eralog_append(&s->d.log, draw_random(x), self, 1u << self, VC_ERA_FORCED | tail)) {
 		rc = -EPERM;
 		why = VC_R_LOG_FULL;
 	}
@@ -68,9 +68,9 @@ void operator_force(struct step *x)
 	act_persist(x);
 	if (s->paused)
 		take(x, VC_T_POLICY_SOLO);
-	story(x, VC_R_FORCED);
+	act_log_reason(x, VC_R_FORCED);
 	if (tail)
-		story(x, VC_R_TAIL_LEFT);
+		act_log_reason(x, VC_R_TAIL_LEFT);
 	act_reply(x, VC_E_FORCE, 0, VC_R_NONE);
 	handshake_changed(x);
 }
@@ -94,7 +94,7 @@ void operator_undo(struct step *x)
 	s->d.undo = 0;
 	act_persist(x);
 	act(x, VC_A_UNDO_DROP);
-	story(x, VC_R_UNDONE);
+	act_log_reason(x, VC_R_UNDONE);
 	act_reply(x, VC_E_UNDO, 0, VC_R_NONE);
 	handshake_changed(x);
 }

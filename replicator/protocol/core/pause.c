@@ -24,7 +24,7 @@ void pause_at_lease_end(struct step *x)
 	}
 	s->paused = true;
 	act(x, VC_A_VM_PAUSE);
-	story(x, VC_R_PAUSED);
+	act_log_reason(x, VC_R_PAUSED);
 }
 
 void pause_on_failed(struct step *x)
@@ -33,7 +33,7 @@ void pause_on_failed(struct step *x)
 		end_guest(x);
 }
 
-void pause_pursue(struct step *x)
+void pause_advance(struct step *x)
 {
 	struct vc_state *s = x->s;
 	if (!s->paused)

@@ -25,7 +25,7 @@ static void on_ask(struct step *x, uint64_t asked_ns)
 	if (s->role != VC_SECONDARY || doomed(s))
 		return; /* it asks again */
 	if (!promise_binds(s, x->now))
-		story(x, VC_R_GAVE_PROMISE);
+		act_log_reason(x, VC_R_GAVE_PROMISE);
 	s->promised_until_ns = x->now + bound_ns(s->d.lease_ms);
 	act_link_msg(x, VC_M_PROMISE);
 	x->out->action[x->out->count - 1].u.msg.request = asked_ns;
@@ -43,7 +43,7 @@ void promise_on_msg(struct step *x, const struct vc_msg *msg)
 	if (msg->request > x->now || end <= s->promise_end_ns)
 		return;
 	if (!promise_counts(s, x->now))
-		story(x, VC_R_HAS_PROMISE);
+		act_log_reason(x, VC_R_HAS_PROMISE);
 	s->promise_end_ns = end;
 }
 
@@ -57,7 +57,7 @@ bool promise_binds(const struct vc_state *s, uint64_t now)
 	return now < s->promised_until_ns;
 }
 
-void promise_pursue(struct step *x)
+void promise_advance(struct step *x)
 {
 	struct vc_state *s = x->s;
 	bool writes = (s->role == VC_PRIMARY || s->role == VC_DEMOTING) && !s->failed;

@@ -17,7 +17,7 @@ void request_refuse_promote(struct step *x, int rc, enum vc_reason why)
 void request_promoted(struct step *x, enum vc_transition by, enum vc_reason why)
 {
 	take(x, by);
-	story(x, why);
+	act_log_reason(x, why);
 	if (x->s->want_promote)
 		act_reply(x, VC_E_PROMOTE, 0, VC_R_NONE);
 	x->s->want_promote = false;
@@ -33,14 +33,14 @@ void request_ask_era(struct step *x)
 		vc_eralog_trim(&s->d.log, VC_ERAS / 2);
 	const struct vc_era *last = vc_eralog_last(&s->d.log);
 	bool ours = last && last->writer == s->config.slot && last->members == 3;
-	if (!ours && !vc_eralog_append(&s->d.log, draw(x), s->config.slot, 3, 0)) {
+	if (!ours && !vc_eralog_append(&s->d.log, draw_random(x), s->config.slot, 3, 0)) {
 		request_refuse_promote(x, -EPERM, VC_R_LOG_FULL);
 		return;
 	}
 	mode_note_memory(s);
 	act_persist(x);
 	act_link_log(x, VC_M_ERA);
-	mode_say(x);
+	mode_put_in_msg(x);
 	s->era_asked = true;
 	take(x, VC_T_PROMOTION_ASKED);
 }
@@ -65,7 +65,7 @@ static bool may_hear_more(const struct vc_state *s, uint64_t now)
 	       now < since + VC_HEAR_MS * VT_NS_PER_MS;
 }
 
-static void pursue_promote(struct step *x)
+static void advance_promote(struct step *x)
 {
 	struct vc_state *s = x->s;
 	if (s->disk_failed) {
@@ -120,7 +120,7 @@ void request_begin_demote(struct step *x)
 	take(x, VC_T_DEMOTION_BEGUN);
 	uint64_t drain_ms = owes_tail(s)	      ? VC_DRAIN_AHEAD_MS
 			    : s->pair_mode == VT_SYNC ? VC_DRAIN_MS
-						      : VC_DRAIN_TOLD_MS;
+						      : VC_DRAIN_SEMI_MS;
 	s->drain_until_ns = x->now + drain_ms * VT_NS_PER_MS;
 	act(x, VC_A_DRAIN);
 }
@@ -138,7 +138,7 @@ void request_on_drained(struct step *x)
 	take_unless_there(x, VC_T_POLICY_CLOSED);
 	take(x, VC_T_DEMOTION_DONE);
 	s->failed = s->vm_down_due = false;
-	story(x, VC_R_DEMOTED);
+	act_log_reason(x, VC_R_DEMOTED);
 	if (s->want_demote)
 		act_reply(x, VC_E_DEMOTE, 0, VC_R_NONE);
 	s->want_demote = false;
@@ -162,7 +162,7 @@ static void finish_stop(struct step *x)
 	session_apart(x);
 	act(x, VC_A_FLUSH);
 	record_flushed(x);
-	story(x, VC_R_STOPPED);
+	act_log_reason(x, VC_R_STOPPED);
 	act_reply(x, VC_E_STOP, 0, VC_R_NONE);
 	act(x, VC_A_EXIT);
 	s->want_stop = false;
@@ -175,7 +175,7 @@ static bool leaves_a_pair(const struct vc_state *s)
 	       s->attached && s->peer_master == s->pair_master;
 }
 
-static void pursue_stop(struct step *x)
+static void advance_stop(struct step *x)
 {
 	struct vc_state *s = x->s;
 	if (s->role != VC_SECONDARY) {
@@ -215,25 +215,25 @@ void request_on_leave(struct step *x, bool own, uint64_t pairing)
 			take(x, VC_T_OUTDATED_BY_LEAVING);
 			take(x, VC_T_UNCERTAIN_GIVEN);
 			act_persist(x);
-			story(x, VC_R_LEFT_OUTDATED);
+			act_log_reason(x, VC_R_LEFT_OUTDATED);
 		}
 		finish_stop(x);
 	} else if (current && s->certain) {
-		/* a waiting promotion finds us solo in request_pursue */
+		/* a waiting promotion finds us solo in request_advance */
 		go_solo(x, VC_T_SOLO_BY_LEAVE, VC_R_PEER_LEFT);
 	}
 }
 
-void request_pursue(struct step *x)
+void request_advance(struct step *x)
 {
 	struct vc_state *s = x->s;
 	if (s->role == VC_DEMOTING && !s->failed &&
 	    (s->policy == VC_POLICY_FROZEN || drains_in_vain(s) || x->now >= s->drain_until_ns))
 		fail_writes(x, VC_R_FAILED_HELD);
 	if (s->want_promote)
-		pursue_promote(x);
+		advance_promote(x);
 	if (s->want_stop)
-		pursue_stop(x);
+		advance_stop(x);
 }
 
 static void on_promote(struct step *x)

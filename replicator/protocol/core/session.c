@@ -100,7 +100,7 @@ static void begin_target(struct step *x)
 	s->forgot = false; /* of this stream */
 	act_link_msg(x, VC_M_READY);
 	take(x, VC_T_LINKED_TARGET);
-	story(x, VC_R_RESYNC_TARGET);
+	act_log_reason(x, VC_R_RESYNC_TARGET);
 }
 
 void session_on_link_up(struct step *x)
@@ -128,7 +128,7 @@ void session_on_link_down(struct step *x)
 {
 	struct vc_state *s = x->s;
 	s->link_up = s->era_asked = false;
-	if (s->phase == VC_INSYNC && !s->forgot && !peer_said_anew(s)) {
+	if (s->phase == VC_INSYNC && !s->forgot && !peer_sent_new_hello(s)) {
 		take(x, VC_T_LINK_LOST);
 		if (s->role == VC_PROMOTING)
 			take(x, VC_T_PROMOTION_GIVEN_UP);
@@ -136,10 +136,10 @@ void session_on_link_down(struct step *x)
 		 * is kept and the peer can't go alone. */
 		if (s->role == VC_PRIMARY && !s->failed && !(vc_lags(s->pair_mode) && s->certain))
 			take_unless_there(x, VC_T_POLICY_FROZEN);
-		story(x, s->policy == VC_POLICY_FROZEN ? VC_R_LINK_LOST : VC_R_LINK_DOWN);
+		act_log_reason(x, s->policy == VC_POLICY_FROZEN ? VC_R_LINK_LOST : VC_R_LINK_DOWN);
 	} else if (s->phase != VC_APART && s->phase != VC_LOST) {
 		session_apart(x);
-		story(x, s->policy == VC_POLICY_FROZEN ? VC_R_LINK_LOST : VC_R_LINK_DOWN);
+		act_log_reason(x, s->policy == VC_POLICY_FROZEN ? VC_R_LINK_LOST : VC_R_LINK_DOWN);
 	}
 }
 
@@ -147,7 +147,7 @@ void session_on_link_down(struct step *x)
 static bool source_alone(struct step *x, unsigned tail)
 {
 	unsigned self = x->s->config.slot;
-	if (!vc_eralog_append(&x->s->d.log, draw(x), self, 1u << self, tail))
+	if (!vc_eralog_append(&x->s->d.log, draw_random(x), self, 1u << self, tail))
 		return false;
 	take(x, VC_T_SOLO_AS_SOURCE);
 	take_unless_there(x, VC_T_UNCERTAIN_SOLO);
@@ -171,20 +171,20 @@ static void on_ready(struct step *x)
 	bool was_solo = s->d.standing == VC_SOLO;
 	unsigned tail = was_solo ? 0 : tail_flag(s, VC_T_SOLO_AS_SOURCE);
 	if (!was_solo && !source_alone(x, tail)) {
-		story(x, VC_R_LOG_FULL);
+		act_log_reason(x, VC_R_LOG_FULL);
 		session_apart(x);
 		return;
 	}
 	s->d.map_base = s->config.keeps_maps ? s->pairing : 0;
 	act_persist(x);
 	if (tail)
-		story(x, VC_R_TAIL_LEFT);
+		act_log_reason(x, VC_R_TAIL_LEFT);
 	if (s->role == VC_PRIMARY && !s->failed)
 		take_unless_there(x, VC_T_POLICY_SOLO);
 	act(x, VC_A_SOURCE_START)->u.scope = s->scope;
 	s->forgot = false; /* of this stream */
 	take(x, VC_T_TARGET_READY);
-	story(x, VC_R_RESYNC_SOURCE);
+	act_log_reason(x, VC_R_RESYNC_SOURCE);
 }
 
 /* The end of a resync, first half: nothing is acknowledged until the target has recorded it too
@@ -194,10 +194,10 @@ static void finish_source(struct step *x)
 	struct vc_state *s = x->s;
 	if (s->d.log.count > VC_ERAS - 8)
 		vc_eralog_trim(&s->d.log, VC_ERAS / 2); /* the target takes over this very log */
-	if (!vc_eralog_append(&s->d.log, draw(x), s->config.slot, both_members, 0))
+	if (!vc_eralog_append(&s->d.log, draw_random(x), s->config.slot, both_members, 0))
 		return;
 	s->sync_done = false;
-	mode_wish(s);
+	mode_use_configured(s);
 	record_paired(s, x->now);
 	take(x, VC_T_PAIRED_AS_SOURCE);
 	s->d.map_base = s->config.keeps_maps ? vc_eralog_last(&s->d.log)->id : 0;
@@ -210,7 +210,7 @@ static void finish_source(struct step *x)
 	act(x, VC_A_FLUSH);
 	act_persist(x);
 	act_link_log(x, VC_M_PAIR);
-	mode_say(x);
+	mode_put_in_msg(x);
 	take(x, VC_T_SYNCED);
 }
 
@@ -238,7 +238,7 @@ static void on_pair(struct step *x, const struct vc_msg *msg)
 		act(x, VC_A_UNDO_DROP);
 	mode_received(x, VC_M_PAIRED);
 	enter_insync(x, VC_T_TARGET_RECORDED);
-	story(x, VC_R_PAIRED);
+	act_log_reason(x, VC_R_PAIRED);
 }
 
 /* Hand-over: the peer wants to write in a new pair era. Or it goes on in this one, and asks for
@@ -315,7 +315,7 @@ static void on_resume(struct step *x, const struct vc_msg *msg)
 	mode_resumed(x);
 	enter_insync(x, VC_T_RESUMED);
 	act(x, VC_A_RESUME);
-	story(x, VC_R_LINK_BACK);
+	act_log_reason(x, VC_R_LINK_BACK);
 }
 
 void session_on_link_msg(struct step *x, const struct vc_msg *msg)
@@ -341,7 +341,7 @@ void session_on_link_msg(struct step *x, const struct vc_msg *msg)
 			mode_agreed(x, msg->request);
 			confirm_era(x);
 			enter_insync(x, VC_T_BOTH_RECORDED);
-			story(x, VC_R_PAIRED);
+			act_log_reason(x, VC_R_PAIRED);
 		}
 		break;
 	case VC_M_ERA:
@@ -378,12 +378,12 @@ void session_on_stream_broken(struct step *x)
 {
 	if (x->s->phase == VC_APART)
 		return;
-	story(x, VC_R_STREAM_BROKEN);
+	act_log_reason(x, VC_R_STREAM_BROKEN);
 	x->s->forgot = true;
 	session_apart(x);
 }
 
-void session_pursue(struct step *x)
+void session_advance(struct step *x)
 {
 	struct vc_state *s = x->s;
 	/* While writes are drained (for a bounded time) they may still be acknowledged: not into a

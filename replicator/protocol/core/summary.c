@@ -18,7 +18,7 @@ static bool lease_is_over(const struct vc_state *s, uint64_t now)
 	return s->failed && s->d.standing == VC_PAIRED && !s->certain && now >= s->lease_end_ns;
 }
 
-static struct vc_summary look_primary(const struct vc_state *s, uint64_t now)
+static struct vc_summary summarize_primary(const struct vc_state *s, uint64_t now)
 {
 	bool alone = s->d.standing != VC_PAIRED && s->phase != VC_INSYNC && s->phase != VC_SOURCE &&
 		     s->phase != VC_SRC_END && s->phase != VC_LOST;
@@ -61,7 +61,7 @@ static struct vc_summary look_primary(const struct vc_state *s, uint64_t now)
 	return v;
 }
 
-static struct vc_summary look_paired(const struct vc_state *s, uint64_t now)
+static struct vc_summary summarize_paired(const struct vc_state *s, uint64_t now)
 {
 	const struct vc_era *last = vc_eralog_last(&s->d.log);
 	bool writer = last && last->writer == s->config.slot;
@@ -110,14 +110,14 @@ static enum vc_reason why_not(const struct vc_state *s, enum vc_reason standing)
 	return s->phase == VC_LINKING ? VC_R_NOT_CONNECTED : standing;
 }
 
-static struct vc_summary look(const struct vc_state *s, uint64_t now_ns)
+static struct vc_summary summarize(const struct vc_state *s, uint64_t now_ns)
 {
 	if (s->exited)
 		return (struct vc_summary){.show = VT_MIRROR_STOP,
 					   .colour = VT_RED,
 					   .score = SCORE_NONE};
 	if (s->role == VC_PRIMARY || s->role == VC_DEMOTING)
-		return look_primary(s, now_ns);
+		return summarize_primary(s, now_ns);
 	struct vc_summary v = {.show = VT_MIRROR_WAIT, .colour = VT_RED, .score = SCORE_NONE};
 	switch (s->d.standing) {
 	case VC_SYNCING:
@@ -127,7 +127,7 @@ static struct vc_summary look(const struct vc_state *s, uint64_t now_ns)
 		v.reason = why_not(s, VC_R_OUTDATED);
 		break;
 	case VC_PAIRED:
-		v = look_paired(s, now_ns);
+		v = summarize_paired(s, now_ns);
 		break;
 	case VC_SOLO:
 		v.uptodate = !s->d.fork;
@@ -153,9 +153,9 @@ static struct vc_summary look(const struct vc_state *s, uint64_t now_ns)
 }
 
 /* The cluster manager follows a live move by the scores, and only when it is over. */
-struct vc_summary vc_look(const struct vc_state *s, uint64_t now_ns)
+struct vc_summary vc_summarize(const struct vc_state *s, uint64_t now_ns)
 {
-	struct vc_summary v = look(s, now_ns);
+	struct vc_summary v = summarize(s, now_ns);
 	bool moves = s->move.stage != VC_MOVE_NONE;
 	if (moves && s->move.from_here)
 		v.score = SCORE_PRIMARY;

@@ -3,7 +3,7 @@
 
 #include "base/conf/timing.h"
 
-static struct vc_fence_verdict say(enum vc_fence_state state, enum vc_fence_why why)
+static struct vc_fence_verdict make_verdict(enum vc_fence_state state, enum vc_fence_why why)
 {
 	return (struct vc_fence_verdict){.state = state, .why = why};
 }
@@ -19,18 +19,19 @@ enum vc_fence_why vc_fence_setup(const struct vc_fence_facts *f)
 
 /* Only the other host of a unit can take its VM over. That one has the same lease, and is this host
  * or has told it. */
-uint32_t vc_fence_lease_ms(uint32_t longest_ms, bool told)
+uint32_t vc_fence_lease_ms(uint32_t longest_ms, bool reported)
 {
 	if (longest_ms == 0)
-		return told ? VC_LEASE_DEFAULT_MS : VC_LEASE_MAX_MS;
+		return reported ? VC_LEASE_DEFAULT_MS : VC_LEASE_MAX_MS;
 	return longest_ms;
 }
 
-void vc_lease_told(struct vc_told_lease *l, uint32_t lease_ms, uint64_t now)
+void vc_lease_on_report(struct vc_reported_lease *l, uint32_t lease_ms, uint64_t now)
 {
-	if (lease_ms >= l->ms || now - l->told_ns > 2ull * l->ms * VT_NS_PER_MS)
-		*l = (struct vc_told_lease){lease_ms < VC_LEASE_MAX_MS ? lease_ms : VC_LEASE_MAX_MS,
-					    now};
+	if (lease_ms >= l->ms || now - l->reported_ns > 2ull * l->ms * VT_NS_PER_MS)
+		*l = (struct vc_reported_lease){lease_ms < VC_LEASE_MAX_MS ? lease_ms
+									   : VC_LEASE_MAX_MS,
+						now};
 }
 
 /* Pacemaker gives up after ten failures in a row, so these must outlast the grace. */
@@ -43,22 +44,23 @@ static struct vc_fence_verdict by_order(const struct vc_fence_facts *f, uint64_t
 	case VC_ORDER_NONE:
 		break;
 	case VC_ORDER_SENT:
-		return say(VC_FENCE_WAITING, VC_WHY_ORDERED);
+		return make_verdict(VC_FENCE_WAITING, VC_WHY_ORDERED);
 	case VC_ORDER_OBEYED:
 		return now - f->order_ns > VC_ORDER_LIMIT_MS * VT_NS_PER_MS
-			   ? say(VC_FENCE_REFUSED, VC_WHY_ORDER_FAILED)
-			   : say(VC_FENCE_WAITING, VC_WHY_LEAVING);
+			   ? make_verdict(VC_FENCE_REFUSED, VC_WHY_ORDER_FAILED)
+			   : make_verdict(VC_FENCE_WAITING, VC_WHY_LEAVING);
 	case VC_ORDER_FAILED:
-		return say(VC_FENCE_REFUSED, VC_WHY_ORDER_FAILED);
+		return make_verdict(VC_FENCE_REFUSED, VC_WHY_ORDER_FAILED);
 	}
 	/* What was asked for while it was away is not done to it now that it is back. */
 	if (f->away)
-		return say(VC_FENCE_REFUSED, VC_WHY_CAME_BACK);
+		return make_verdict(VC_FENCE_REFUSED, VC_WHY_CAME_BACK);
 	if (!f->member_ns || now - f->member_ns < VC_RETURN_GRACE_MS * VT_NS_PER_MS)
-		return say(now - f->begun_ns < REFUSAL_MS * VT_NS_PER_MS ? VC_FENCE_WAITING
-									 : VC_FENCE_REFUSED,
-			   VC_WHY_JUST_BACK);
-	return say(VC_FENCE_ORDER, VC_WHY_ORDERED);
+		return make_verdict(now - f->begun_ns < REFUSAL_MS * VT_NS_PER_MS
+					? VC_FENCE_WAITING
+					: VC_FENCE_REFUSED,
+				    VC_WHY_JUST_BACK);
+	return make_verdict(VC_FENCE_ORDER, VC_WHY_ORDERED);
 }
 
 static uint64_t later(uint64_t a, uint64_t b)
@@ -80,19 +82,19 @@ static uint64_t missed_since(const struct vc_fence_facts *f)
 	return since;
 }
 
-static uint64_t patient_until(const struct vc_fence_facts *f)
+static uint64_t outage_grace_until(const struct vc_fence_facts *f)
 {
-	return f->outage_ns ? f->outage_ns + VC_PATIENCE_MS * VT_NS_PER_MS : 0;
+	return f->outage_ns ? f->outage_ns + VC_OUTAGE_GRACE_MS * VT_NS_PER_MS : 0;
 }
 
 /* It hears nothing, so its leases run out; and nobody else can have the vote while we have it. */
 static struct vc_fence_verdict by_silence(const struct vc_fence_facts *f, uint64_t now)
 {
 	uint64_t due = missed_since(f) + f->wait_ms * VT_NS_PER_MS;
-	if (patient_until(f) > later(due, now))
-		return wait_for(VC_WHY_PATIENCE, patient_until(f) - now);
+	if (outage_grace_until(f) > later(due, now))
+		return wait_for(VC_WHY_GRACE_PERIOD, outage_grace_until(f) - now);
 	if (now >= due)
-		return say(VC_FENCE_DONE, VC_WHY_SILENT);
+		return make_verdict(VC_FENCE_DONE, VC_WHY_SILENT);
 	return wait_for(f->member ? VC_WHY_HANGS : VC_WHY_SILENCE, due - now);
 }
 
@@ -100,45 +102,46 @@ struct vc_fence_verdict vc_fence_verdict(const struct vc_fence_facts *f, uint64_
 {
 	enum vc_fence_why setup = vc_fence_setup(f);
 	if (!f->is_node)
-		return say(VC_FENCE_REFUSED, VC_WHY_UNKNOWN_NODE);
+		return make_verdict(VC_FENCE_REFUSED, VC_WHY_UNKNOWN_NODE);
 	if (f->is_self)
-		return say(VC_FENCE_REFUSED, VC_WHY_SELF);
+		return make_verdict(VC_FENCE_REFUSED, VC_WHY_SELF);
 	if (setup != VC_WHYS)
-		return say(VC_FENCE_REFUSED, setup);
+		return make_verdict(VC_FENCE_REFUSED, setup);
 	if (f->order == VC_ORDER_OBEYED && f->ended_ns &&
 	    f->begun_ns <= f->ended_ns) /* perhaps it is back already */
-		return say(VC_FENCE_DONE, VC_WHY_OBEYED);
+		return make_verdict(VC_FENCE_DONE, VC_WHY_OBEYED);
 	if (!f->quorate_ns)
-		return say(VC_FENCE_WAITING, VC_WHY_NO_QUORUM);
+		return make_verdict(VC_FENCE_WAITING, VC_WHY_NO_QUORUM);
 	if (f->member && f->daemon && !(f->silent_ns && f->order == VC_ORDER_SENT))
 		return by_order(f, now); /* one that hangs gets it too, for when it wakes */
 	if (f->witness && !f->member && !f->witness_ns)
-		return say(VC_FENCE_WAITING, VC_WHY_NOT_REACHED);
+		return make_verdict(VC_FENCE_WAITING, VC_WHY_NOT_REACHED);
 	if (!f->silent_ns)
-		return say(VC_FENCE_WAITING, VC_WHY_SILENCE);
+		return make_verdict(VC_FENCE_WAITING, VC_WHY_SILENCE);
 	return by_silence(f, now);
 }
 
 struct vc_fence_verdict vc_power_verdict(const struct vc_fence_facts *f, uint64_t now)
 {
-	const uint64_t hiccup_ns = VC_HICCUP_MS * VT_NS_PER_MS;
+	const uint64_t brief_absence_ns = VC_BRIEF_ABSENCE_MS * VT_NS_PER_MS;
 	if (f->is_self)
-		return say(VC_FENCE_REFUSED, VC_WHY_SELF);
+		return make_verdict(VC_FENCE_REFUSED, VC_WHY_SELF);
 	/* Both sides may reach a witness. Only the race of the power devices then prevents a fork,
 	 * and a wait would take the head start out of it. */
 	if (!f->third_vote)
-		return say(VC_FENCE_DONE, VC_WHY_NO_HICCUP);
+		return make_verdict(VC_FENCE_DONE, VC_WHY_NO_GRACE_NEEDED);
 	if (!f->is_node || vc_fence_setup(f) != VC_WHYS) /* nothing else could fence it */
-		return say(VC_FENCE_DONE, VC_WHY_NO_HICCUP);
-	if (f->member_ns && (f->away || now - f->member_ns < hiccup_ns))
-		return say(VC_FENCE_REFUSED, f->away ? VC_WHY_CAME_BACK : VC_WHY_JUST_BACK);
+		return make_verdict(VC_FENCE_DONE, VC_WHY_NO_GRACE_NEEDED);
+	if (f->member_ns && (f->away || now - f->member_ns < brief_absence_ns))
+		return make_verdict(VC_FENCE_REFUSED,
+				    f->away ? VC_WHY_CAME_BACK : VC_WHY_JUST_BACK);
 	if (f->member)
-		return say(VC_FENCE_DONE, VC_WHY_NO_HICCUP);
+		return make_verdict(VC_FENCE_DONE, VC_WHY_NO_GRACE_NEEDED);
 	if (!f->quorate_ns || (f->witness && !f->witness_ns))
 		return wait_for(f->quorate_ns ? VC_WHY_NOT_REACHED : VC_WHY_NO_QUORUM, 0);
-	uint64_t until = later(missed_since(f) + hiccup_ns, patient_until(f));
-	return now < until ? wait_for(VC_WHY_PATIENCE, until - now)
-			   : say(VC_FENCE_DONE, VC_WHY_STAYS_AWAY);
+	uint64_t until = later(missed_since(f) + brief_absence_ns, outage_grace_until(f));
+	return now < until ? wait_for(VC_WHY_GRACE_PERIOD, until - now)
+			   : make_verdict(VC_FENCE_DONE, VC_WHY_STAYS_AWAY);
 }
 
 void vc_outage_proof(struct vc_outage *o, uint64_t proof_ns, uint32_t gap_ms)
@@ -183,9 +186,9 @@ void vc_seen_since(uint64_t *since, bool so, uint64_t now)
 		*since = now;
 }
 
-void vc_vote_told(struct vc_vote *v, bool quorate, uint64_t now)
+void vc_vote_on_quorum(struct vc_vote *v, bool quorate, uint64_t now)
 {
-	vc_seen_since(&v->told_ns, quorate, now);
+	vc_seen_since(&v->reported_ns, quorate, now);
 }
 
 void vc_vote_proof(struct vc_vote *v, uint64_t sent_ns)
@@ -198,8 +201,8 @@ void vc_vote_proof(struct vc_vote *v, uint64_t sent_ns)
 void vc_vote_read(struct vc_vote *v, bool changed, uint64_t now)
 {
 	v->votes_ns = now;
-	if (changed && v->told_ns)
-		v->told_ns = now;
+	if (changed && v->reported_ns)
+		v->reported_ns = now;
 }
 
 bool vc_vote_proved(const struct vc_vote *v, uint64_t now)
@@ -209,11 +212,11 @@ bool vc_vote_proved(const struct vc_vote *v, uint64_t now)
 
 uint64_t vc_vote_since(const struct vc_vote *v, uint64_t now)
 {
-	if (!v->told_ns || !vc_vote_proved(v, now))
+	if (!v->reported_ns || !vc_vote_proved(v, now))
 		return 0;
 	if (!v->votes_ns || now - v->votes_ns >= VC_VOTES_STALE_MS * VT_NS_PER_MS)
 		return 0;
-	return later(v->told_ns, v->proof_since_ns);
+	return later(v->reported_ns, v->proof_since_ns);
 }
 
 uint64_t vc_silent_since(const struct vc_seen *s, uint64_t heard_ns, uint64_t now)

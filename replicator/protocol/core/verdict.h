@@ -19,9 +19,9 @@
 /* The two hosts notice a return at most this far apart. */
 #define VC_RETURN_APART_MS 5000
 /* A host that returns within this time after it was missed is not switched off. */
-#define VC_HICCUP_MS 10000
+#define VC_BRIEF_ABSENCE_MS 10000
 /* The other host's time to return after an outage, as a switch's ports come back one by one. */
-#define VC_PATIENCE_MS 60000
+#define VC_OUTAGE_GRACE_MS 60000
 /* An order that was obeyed must take effect within this time. */
 #define VC_ORDER_LIMIT_MS 30000
 
@@ -60,16 +60,16 @@ struct vc_fence_facts {
 };
 
 /* The longest lease of another host's units, as reported in its proofs. */
-struct vc_told_lease {
+struct vc_reported_lease {
 	uint32_t ms;
-	uint64_t told_ns; /* when it was last reported; 0: never */
+	uint64_t reported_ns; /* when it was last reported; 0: never */
 };
 
 /*
  * Records a lease that the other host has reported, capped at VC_LEASE_MAX_MS. A shorter lease is
  * ignored until the previous one has certainly expired, after twice its length.
  */
-void vc_lease_told(struct vc_told_lease *l, uint32_t lease_ms, uint64_t now_ns);
+void vc_lease_on_report(struct vc_reported_lease *l, uint32_t lease_ms, uint64_t now_ns);
 
 /* What this host has observed of another host's membership and vmtwind. */
 struct vc_seen {
@@ -106,14 +106,14 @@ void vc_seen_since(uint64_t *since_ns, bool so, uint64_t now_ns);
 
 /* What this host knows of its own side having the vote. */
 struct vc_vote {
-	uint64_t told_ns; /* since when corosync has reported quorum without a break */
+	uint64_t reported_ns; /* since when corosync has reported quorum without a break */
 	/* the last own proof; and since when they have come without a gap */
 	uint64_t proof_ns, proof_since_ns;
 	uint64_t votes_ns; /* when votes and times were read last */
 };
 
 /* Records whether corosync reports quorum at now_ns. */
-void vc_vote_told(struct vc_vote *v, bool quorate, uint64_t now_ns);
+void vc_vote_on_quorum(struct vc_vote *v, bool quorate, uint64_t now_ns);
 /* Records a proof of quorum, which this host sent through the cluster at sent_ns while quorate. */
 void vc_vote_proof(struct vc_vote *v, uint64_t sent_ns);
 /*
@@ -185,14 +185,14 @@ enum vc_fence_why {
 	VC_WHY_NO_QUORUM, /* waiting */
 	VC_WHY_NOT_REACHED,
 	VC_WHY_SILENCE,
-	VC_WHY_PATIENCE,
+	VC_WHY_GRACE_PERIOD,
 	VC_WHY_HANGS,
 	VC_WHY_ORDERED,
 	VC_WHY_LEAVING,
 	VC_WHY_SILENT, /* done */
 	VC_WHY_OBEYED,
 	VC_WHY_STAYS_AWAY, /* done, of vc_power_verdict */
-	VC_WHY_NO_HICCUP,
+	VC_WHY_NO_GRACE_NEEDED,
 	VC_WHYS
 };
 
@@ -207,9 +207,9 @@ struct vc_fence_verdict {
 /*
  * Returns how long another host's leases may last, in ms. That is longest_ms, the longest lease
  * that this host has or any node has reported. If longest_ms is 0, it is VC_LEASE_DEFAULT_MS if
- * `told` (that host has reported, even without units), and VC_LEASE_MAX_MS otherwise.
+ * `reported` (that host has reported, even without units), and VC_LEASE_MAX_MS otherwise.
  */
-uint32_t vc_fence_lease_ms(uint32_t longest_ms, bool told);
+uint32_t vc_fence_lease_ms(uint32_t longest_ms, bool reported);
 
 /*
  * Returns the verdict on a fencing request at now_ns, with its reason: keep waiting, send the

@@ -27,7 +27,7 @@ struct vl_conn *vl_conn_new(struct vl_link *link, int fd, int ring, const char *
 		return NULL;
 	}
 	c->timer.fire = on_timer;
-	c->squeeze = SQUEEZE_NEW;
+	c->compression = COMPRESSION_INIT;
 	c->link = link;
 	c->fd = fd;
 	c->ring = ring;
@@ -147,8 +147,7 @@ static void unreachable(struct vl_conn *c, const char *why)
 	if (!c->spare && vt_boottime_ns() - link->enabled_ns > VL_HANDSHAKE_NS)
 		vl_note(link, VL_NOTE_UNREACHABLE, VT_NOTICE,
 			"no data link to the peer yet: %s port %u: %s; is vmtwind running there, "
-			"and does "
-			"its firewall let the port through? Tried again all the time",
+			"and does its firewall let the port through? Tried again all the time",
 			c->who, link->config.peer_port, why);
 	vl_conn_fail(c, "cannot connect to %s: %s", c->who, why);
 }
@@ -337,7 +336,7 @@ static int deliver(struct vl_conn *c)
 	c->dest = NULL;
 	c->payload = NULL;
 	if (h.type == VF_FLUSH)
-		neighbours_tell(&link->neighbours, vt_boottime_ns());
+		neighbours_announce_flush(&link->neighbours, vt_boottime_ns());
 	if (h.type == VF_HELLO)
 		vl_on_hello(c);
 	else if (h.type == VF_PING && (h.flags & VF_LAST))
@@ -408,7 +407,7 @@ static int shake(struct vl_conn *c)
 	if (rc < 0)
 		return rc;
 	c->state = CONN_HELLO;
-	return vl_say_hello(c);
+	return vl_send_hello(c);
 }
 
 void vl_conn_pump(struct vl_conn *c)

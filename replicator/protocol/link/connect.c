@@ -386,7 +386,7 @@ void vl_handshake_failed(struct vl_conn *c)
 		link->config.connector ? "refused by" : "refused:", c->who, gnutls_strerror(error));
 }
 
-int vl_say_hello(struct vl_conn *c)
+int vl_send_hello(struct vl_conn *c)
 {
 	uint8_t payload[VH_MAX];
 	const struct vl_link *link = c->link;

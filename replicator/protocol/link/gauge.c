@@ -14,10 +14,10 @@ static void give_way(struct vl_conn *c, const struct window_network *net, uint64
 	uint64_t was = c->window.bytes;
 	if (was == 0 && net->bytes_per_s == 0)
 		return;
-	if (!neighbours_commit(&c->link->neighbours, now_ns))
+	if (!neighbours_are_committing(&c->link->neighbours, now_ns))
 		c->window.bytes = 0;
 	else if (net->bytes_per_s > 0)
-		window_fit(&c->window, net, window_most(), now_ns);
+		window_fit(&c->window, net, window_max_bytes(), now_ns);
 	if (c->window.bytes != was)
 		window_set(c->fd, &c->window);
 }
@@ -34,9 +34,9 @@ void vl_gauge(struct vl_conn *c, size_t sent, uint64_t now_ns)
 		return;
 	/* With a small window, frames wait before the socket and not in it. */
 	bool waits = info.tcpi_notsent_bytes > 0 || c->send.busy;
-	const struct squeeze_sample sample = {info.tcpi_bytes_acked, info.tcpi_busy_time,
-					      info.tcpi_rwnd_limited, waits};
-	const struct window_network net = {squeeze_note(&c->squeeze, &sample, now_ns),
+	const struct compression_sample sample = {info.tcpi_bytes_acked, info.tcpi_busy_time,
+						  info.tcpi_rwnd_limited, waits};
+	const struct window_network net = {compression_on_sample(&c->compression, &sample, now_ns),
 					   info.tcpi_min_rtt, info.tcpi_rtt};
 	give_way(c, &net, now_ns);
 }

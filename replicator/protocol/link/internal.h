@@ -27,11 +27,11 @@
 #include "protocol/link/window.h"
 #include "protocol/wire/hello.h"
 
-#define VL_RETRY_NS (200 * VT_NS_PER_MS)      /* between attempts to connect */
-#define VL_RELISTEN_NS (2000 * VT_NS_PER_MS)  /* between attempts to bind an address */
-#define VL_CONNECT_NS (1000 * VT_NS_PER_MS)   /* for TCP's handshake, then the next ring's turn */
-#define VL_HANDSHAKE_NS (5000 * VT_NS_PER_MS) /* for TLS and hello */
-#define VL_LOOK_NS (5000 * VT_NS_PER_MS)      /* between attempts to reach a better ring */
+#define VL_RETRY_NS (200 * VT_NS_PER_MS)       /* between attempts to connect */
+#define VL_RELISTEN_NS (2000 * VT_NS_PER_MS)   /* between attempts to bind an address */
+#define VL_CONNECT_NS (1000 * VT_NS_PER_MS)    /* for TCP's handshake, then the next ring's turn */
+#define VL_HANDSHAKE_NS (5000 * VT_NS_PER_MS)  /* for TLS and hello */
+#define VL_RING_PROBE_NS (5000 * VT_NS_PER_MS) /* between attempts to reach a better ring */
 /* A better ring must have worked for so long before the link moves there. */
 #define VL_GOOD_NS (10000 * VT_NS_PER_MS)
 /* That time doubles whenever the link breaks within VL_KEPT_NS of a move, up to this limit. */
@@ -88,7 +88,7 @@ struct vl_conn {
 	uint8_t *dest; /* small or payload's data; NULL: not chosen yet */
 	struct vp_buf *payload;
 	uint8_t *packed; /* VF_PAYLOAD_MAX bytes, from the first packed payload on */
-	struct squeeze squeeze;
+	struct compression compression;
 	uint64_t gauged_ns;
 	struct window_limit window;
 	uint8_t small[VH_MAX];
@@ -126,10 +126,10 @@ struct vl_outbox {
 	/*
 	 * The frame that the thread compresses. The thread also owns the packer's compressing side.
 	 */
-	struct vl_parcel *packing;
-	bool dropped;			/* the link that it was meant for has gone down */
-	struct vl_parcel *first, *last; /* the frames that wait behind it */
-	size_t bytes;			/* the size of the waiting frames */
+	struct vl_queued_frame *packing;
+	bool dropped;			      /* the link that it was meant for has gone down */
+	struct vl_queued_frame *first, *last; /* the frames that wait behind it */
+	size_t bytes;			      /* the size of the waiting frames */
 };
 
 struct vl_link {
@@ -154,9 +154,9 @@ struct vl_link {
 	 * spare will take over from `up`. leaving was replaced, and may not be read to its end yet.
 	 */
 	struct vl_conn *spare, *leaving;
-	struct vr_timer look;
+	struct vr_timer ring_probe;
 	unsigned better_try;
-	uint64_t look_ns, good_ns, good_first_ns;
+	uint64_t ring_probe_ns, good_ns, good_first_ns;
 	uint64_t moved_ns; /* 0: not since it came up */
 	uint8_t avoided;   /* a bit for each ring */
 	unsigned bad_ring; /* the ring whose network failed last */
@@ -258,7 +258,7 @@ bool vl_identity_ok(void *ctx, const char *identity);
 /* Writes the link's TLS identity, "NAME/ID" of the unit, to out. */
 void vl_identity(const struct vl_link *link, char out[TL_IDENTITY_MAX]);
 /* Queues this end's VF_HELLO. Returns 0, or a negative errno. */
-int vl_say_hello(struct vl_conn *c);
+int vl_send_hello(struct vl_conn *c);
 /* Checks the peer's VF_HELLO, and makes the connection the active or the spare one, or fails it. */
 void vl_on_hello(struct vl_conn *c);
 /* Reports the likely cause of a failed TLS handshake through vl_note(). */
@@ -267,7 +267,7 @@ void vl_handshake_failed(struct vl_conn *c);
 /* move.c */
 
 /* Starts a spare connection if there is a better ring; the callback of the timer link->look. */
-void vl_move_look(struct vr_timer *timer);
+void vl_probe_better_ring(struct vr_timer *timer);
 /* Makes c the link's spare connection after its hello, or fails it if it cannot take over. */
 void vl_spare_made(struct vl_conn *c);
 /* Lets the connector's spare connection take over once it has worked for long enough. */

@@ -117,8 +117,8 @@ int vl_open(struct vl_link **out, struct vr_ring *ring, struct vp_pool *pool,
 		return vt_fail(fail, -ENOMEM, "out of memory for the data link");
 	link->retry.fire = vl_try;
 	link->relisten.fire = vl_relisten;
-	link->look.fire = vl_move_look;
-	link->look_ns = VL_LOOK_NS;
+	link->ring_probe.fire = vl_probe_better_ring;
+	link->ring_probe_ns = VL_RING_PROBE_NS;
 	link->good_ns = link->good_first_ns = VL_GOOD_NS;
 	link->abilities = VF_CAN_MOVE | VF_PROMISES | VF_SEALED | VF_HANDS_OVER | VF_UNPACKS |
 			  (config->compares ? VF_COMPARES : 0) | (config->logs ? VF_LOGS : 0);
@@ -188,7 +188,7 @@ void vl_enable(struct vl_link *link, uint64_t pairing, uint64_t self, uint64_t p
 	if (!link->config.connector)
 		return;
 	vr_timer_arm(link->ring, &link->retry, vt_boottime_ns());
-	vr_timer_arm(link->ring, &link->look, vt_boottime_ns() + link->look_ns);
+	vr_timer_arm(link->ring, &link->ring_probe, vt_boottime_ns() + link->ring_probe_ns);
 }
 
 void vl_disable(struct vl_link *link)
@@ -196,7 +196,7 @@ void vl_disable(struct vl_link *link)
 	uint64_t good_ns = link->good_ns;
 	link->enabled = false;
 	vr_timer_cancel(link->ring, &link->retry);
-	vr_timer_cancel(link->ring, &link->look);
+	vr_timer_cancel(link->ring, &link->ring_probe);
 	for (struct vl_conn *c = link->conns; c; c = c->next)
 		vl_conn_fail(c, "the link was disabled");
 	link->down_pending = false;

@@ -62,10 +62,11 @@ void vl_avoid(struct vl_link *link, uint8_t rings)
 		link->try_ring = vl_best_ring(link);
 }
 
-void vl_move_look(struct vr_timer *timer)
+void vl_probe_better_ring(struct vr_timer *timer)
 {
-	struct vl_link *link = (struct vl_link *)((char *)timer - offsetof(struct vl_link, look));
-	vr_timer_arm(link->ring, timer, vt_boottime_ns() + link->look_ns);
+	struct vl_link *link =
+	    (struct vl_link *)((char *)timer - offsetof(struct vl_link, ring_probe));
+	vr_timer_arm(link->ring, timer, vt_boottime_ns() + link->ring_probe_ns);
 	if (!link->up || !link->up->peer_moves || link->spare || link->leaving)
 		return;
 	for (const struct vl_conn *c = link->conns; c; c = c->next)
@@ -91,7 +92,7 @@ void vl_spare_made(struct vl_conn *c)
 	vl_conn_watch(c, CONN_SPARE);
 }
 
-static void say_last(struct vl_conn *c)
+static void send_last_frame(struct vl_conn *c)
 {
 	struct vf_header last = {.type = VF_PING, .flags = VF_LAST};
 	vl_conn_send(c, &last, NULL);
@@ -114,7 +115,7 @@ static void take_over(struct vl_link *link)
 	link->spare = NULL;
 	c->spare = false;
 	c->state = CONN_UP;
-	say_last(link->leaving);
+	send_last_frame(link->leaving);
 	link->moved_ns = vt_boottime_ns();
 	link->better_try = 0;
 	if (link->events.moved)

@@ -6,7 +6,7 @@
 
 #include "base/os/clock.h"
 
-#define TELL_NS (100 * VT_NS_PER_MS)
+#define ANNOUNCE_INTERVAL_NS (100 * VT_NS_PER_MS)
 /* Longer than a commit takes behind a full queue. */
 #define LASTS_NS (500 * VT_NS_PER_MS)
 
@@ -22,22 +22,22 @@ static void exchange(struct neighbours *n, uint64_t now_ns, bool flushes)
 	if (fd < 0)
 		return;
 	if (pread(fd, &last, sizeof last, 0) == sizeof last && last.who != n->self &&
-	    last.ns < now_ns + TELL_NS)
+	    last.ns < now_ns + ANNOUNCE_INTERVAL_NS)
 		n->heard_ns = last.ns;
 	if (flushes)
 		(void)!pwrite(fd, &(struct last_flush){n->self, now_ns}, sizeof last, 0);
 	close(fd);
 }
 
-void neighbours_tell(struct neighbours *n, uint64_t now_ns)
+void neighbours_announce_flush(struct neighbours *n, uint64_t now_ns)
 {
-	if (now_ns - n->told_ns < TELL_NS)
+	if (now_ns - n->announced_ns < ANNOUNCE_INTERVAL_NS)
 		return;
-	n->told_ns = now_ns;
+	n->announced_ns = now_ns;
 	exchange(n, now_ns, true);
 }
 
-bool neighbours_commit(struct neighbours *n, uint64_t now_ns)
+bool neighbours_are_committing(struct neighbours *n, uint64_t now_ns)
 {
 	exchange(n, now_ns, false);
 	return now_ns < n->heard_ns + LASTS_NS;

@@ -13,15 +13,15 @@
 struct neighbours {
 	const char *file; /* the shared file; NULL if there are no neighbours */
 	uint64_t self;
-	uint64_t told_ns, heard_ns;
+	uint64_t announced_ns, heard_ns;
 };
 
 /*
  * Records in the file, at most every 100 ms, that this link has sent or received a flush. In both
  * cases the commit needs this host's path to the peer.
  */
-void neighbours_tell(struct neighbours *n, uint64_t now_ns);
+void neighbours_announce_flush(struct neighbours *n, uint64_t now_ns);
 /* Returns true if another unit's link has carried a flush within the last 500 ms. */
-bool neighbours_commit(struct neighbours *n, uint64_t now_ns);
+bool neighbours_are_committing(struct neighbours *n, uint64_t now_ns);
 
 #endif

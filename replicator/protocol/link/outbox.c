@@ -11,8 +11,8 @@
 /* A smaller payload is compressed in less than half a millisecond, which is not worth a thread. */
 static const uint32_t thread_from[PACK_CODECS] = {[PACK_LZ4] = 256u << 10, [PACK_ZSTD] = 64u << 10};
 
-struct vl_parcel {
-	struct vl_parcel *next;
+struct vl_queued_frame {
+	struct vl_queued_frame *next;
 	struct vf_header h;
 	uint8_t payload[];
 };
@@ -33,7 +33,7 @@ static enum pack_codec choose(struct vl_conn *c, const struct vf_header *h, cons
 		return PACK_NONE;
 	if (pack_is_zeroes(payload, h->length))
 		return PACK_ZEROES;
-	return squeeze_choose(&c->squeeze, vt_boottime_ns());
+	return compression_choose_codec(&c->compression, vt_boottime_ns());
 }
 
 static bool needs_thread(const struct vf_header *h)
@@ -52,7 +52,7 @@ static uint32_t shrink(struct vl_link *link, const struct vf_header *h, const vo
 static void post(struct vl_conn *c, struct vf_header h, const void *payload, uint32_t packed)
 {
 	if (h.codec > PACK_ZEROES) {
-		squeeze_tried(&c->squeeze, packed > 0);
+		compression_record_result(&c->compression, packed > 0);
 		h.packed = packed;
 		h.codec = packed > 0 ? h.codec : PACK_NONE;
 	}
@@ -63,7 +63,7 @@ static void post(struct vl_conn *c, struct vf_header h, const void *payload, uin
 
 /* ---- those that wait ---- */
 
-static size_t size_of(const struct vl_parcel *p)
+static size_t size_of(const struct vl_queued_frame *p)
 {
 	return VF_HEADER_SIZE + p->h.length;
 }
@@ -72,7 +72,7 @@ static size_t size_of(const struct vl_parcel *p)
 static bool add(struct vl_link *link, const struct vf_header *h, const void *payload)
 {
 	struct vl_outbox *box = &link->outbox;
-	struct vl_parcel *p = box->bytes < TL_OUT_MAX ? malloc(sizeof *p + h->length) : NULL;
+	struct vl_queued_frame *p = box->bytes < TL_OUT_MAX ? malloc(sizeof *p + h->length) : NULL;
 	if (!p) {
 		vl_conn_fail(link->up,
 			     "cannot queue for the peer at %s: %zu bytes wait for compression "
@@ -90,9 +90,9 @@ static bool add(struct vl_link *link, const struct vf_header *h, const void *pay
 	return true;
 }
 
-static struct vl_parcel *take_first(struct vl_outbox *box)
+static struct vl_queued_frame *take_first(struct vl_outbox *box)
 {
-	struct vl_parcel *p = box->first;
+	struct vl_queued_frame *p = box->first;
 	box->first = p->next;
 	box->bytes -= size_of(p);
 	return p;
@@ -101,7 +101,7 @@ static struct vl_parcel *take_first(struct vl_outbox *box)
 static int work(void *arg)
 {
 	struct vl_link *link = arg;
-	const struct vl_parcel *p = link->outbox.packing;
+	const struct vl_queued_frame *p = link->outbox.packing;
 	return (int)shrink(link, &p->h, p->payload);
 }
 
@@ -119,7 +119,7 @@ static void pack_first(struct vl_link *link)
 /* Each may find the link down, which empties the outbox. */
 static void post_waiting(struct vl_link *link)
 {
-	for (struct vl_parcel *p; (p = link->outbox.first);) {
+	for (struct vl_queued_frame *p; (p = link->outbox.first);) {
 		p->h.codec = choose(link->up, &p->h, p->payload);
 		if (needs_thread(&p->h)) {
 			pack_first(link);
@@ -135,7 +135,7 @@ static void worked(struct vr_thread *thread, int res, bool ran)
 {
 	struct vl_link *link =
 	    (struct vl_link *)((char *)thread - offsetof(struct vl_link, outbox.thread));
-	struct vl_parcel *p = link->outbox.packing;
+	struct vl_queued_frame *p = link->outbox.packing;
 	link->outbox.packing = NULL;
 	if (!link->outbox.dropped)
 		post(link->up, p->h, p->payload, ran && res > 0 ? (uint32_t)res : 0);
@@ -146,7 +146,7 @@ static void worked(struct vr_thread *thread, int res, bool ran)
 void vl_outbox_put(struct vl_link *link, struct vf_header h, const void *payload)
 {
 	if (h.type == VF_FLUSH)
-		neighbours_tell(&link->neighbours, vt_boottime_ns());
+		neighbours_announce_flush(&link->neighbours, vt_boottime_ns());
 	if (link->outbox.packing) {
 		add(link, &h, payload);
 		return;

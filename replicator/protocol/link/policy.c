@@ -60,11 +60,11 @@ int tl_policy_apply(gnutls_session_t session)
 		rc = gnutls_priority_init(&policy, NULL, NULL);
 	if (rc != 0)
 		return rc == GNUTLS_E_MEMORY_ERROR ? -ENOMEM : -ENOTSUP;
-	bool enough = true;
-	for (size_t i = 0; enough && i < sizeof kinds / sizeof kinds[0]; i++)
-		enough = add_allowed(policy, &kinds[i], priority);
+	bool all_kinds_allowed = true;
+	for (size_t i = 0; all_kinds_allowed && i < sizeof kinds / sizeof kinds[0]; i++)
+		all_kinds_allowed = add_allowed(policy, &kinds[i], priority);
 	gnutls_priority_deinit(policy);
-	if (!enough)
+	if (!all_kinds_allowed)
 		return -ENOTSUP;
 	rc = gnutls_priority_set_direct(session, priority, NULL);
 	return rc == 0 ? 0 : rc == GNUTLS_E_MEMORY_ERROR ? -ENOMEM : -ENOTSUP;

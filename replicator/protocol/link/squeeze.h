@@ -10,15 +10,15 @@
 #include "protocol/wire/pack.h"
 
 /* TCP's statistics of a connection. The sums count from its beginning. */
-struct squeeze_sample {
+struct compression_sample {
 	uint64_t acked_bytes;
 	uint64_t busy_us;      /* time with unacknowledged data */
 	uint64_t peer_full_us; /* the part of it in which the peer's window was full */
 	bool waits;	       /* some bytes have not left yet */
 };
 
-struct squeeze {
-	struct squeeze_sample last;
+struct compression {
+	struct compression_sample last;
 	uint64_t waited_ns;
 	enum pack_codec codec;	/* the codec that suits the network's speed */
 	enum pack_codec suited; /* the codec that suits the last measurement alone */
@@ -27,18 +27,20 @@ struct squeeze {
 };
 
 /* A resync fills a new connection's queue before anything can be measured. */
-#define SQUEEZE_NEW ((struct squeeze){.codec = PACK_LZ4, .suited = PACK_ZSTD})
+#define COMPRESSION_INIT ((struct compression){.codec = PACK_LZ4, .suited = PACK_ZSTD})
 
 /*
  * Takes a sample, and adapts the codec. Returns the network's speed in bytes per second if the
  * sample completes a measurement, otherwise 0.
  */
-uint64_t squeeze_note(struct squeeze *s, const struct squeeze_sample *sample, uint64_t now_ns);
+uint64_t compression_on_sample(struct compression *s, const struct compression_sample *sample,
+			       uint64_t now_ns);
 /*
- * Returns the codec for the next payload. Unless it is PACK_NONE, call squeeze_tried() afterwards.
+ * Returns the codec for the next payload. Unless it is PACK_NONE, call compression_record_result()
+ * afterwards.
  */
-enum pack_codec squeeze_choose(struct squeeze *s, uint64_t now_ns);
+enum pack_codec compression_choose_codec(struct compression *s, uint64_t now_ns);
 /* Records whether compression has made the payload smaller. */
-void squeeze_tried(struct squeeze *s, bool shrank);
+void compression_record_result(struct compression *s, bool shrank);
 
 #endif

@@ -268,7 +268,7 @@ void vl_tunnel_close(struct vl_tunnel *t)
 
 /* ---- the first record in each direction ------------------------------------------------------ */
 
-int vl_tunnel_say(struct vl_tunnel *t, const struct vt_kv *kv, int limit_ms, struct vt_fail *fail)
+int vl_tunnel_send(struct vl_tunnel *t, const struct vt_kv *kv, int limit_ms, struct vt_fail *fail)
 {
 	static_assert(VT_KV_MAX < TL_RECORD, "one record has it all");
 	tl_write(&t->tls, kv->bytes, kv->len);
@@ -277,7 +277,7 @@ int vl_tunnel_say(struct vl_tunnel *t, const struct vt_kv *kv, int limit_ms, str
 	return rc == 0 ? 0 : unanswered(t, rc, fail);
 }
 
-int vl_tunnel_hear(struct vl_tunnel *t, struct vt_kv *kv, int limit_ms, struct vt_fail *fail)
+int vl_tunnel_receive(struct vl_tunnel *t, struct vt_kv *kv, int limit_ms, struct vt_fail *fail)
 {
 	char record[TL_RECORD];
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
@@ -336,7 +336,7 @@ static void wait_for_either(const struct vl_tunnel *t, int fd, const struct arri
 	poll(p, 2, WAIT_MS);
 }
 
-int vl_tunnel_carry(struct vl_tunnel *t, int fd, bool (*goes_on)(void *ctx), void *ctx, int ask_ms,
+int vl_tunnel_relay(struct vl_tunnel *t, int fd, bool (*goes_on)(void *ctx), void *ctx, int ask_ms,
 		    struct vt_fail *fail)
 {
 	static char out[TL_IN_SIZE]; /* large */

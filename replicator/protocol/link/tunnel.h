@@ -47,19 +47,19 @@ int vl_tunnel_open(struct vl_tunnel *t, const struct vl_tunnel_config *config, i
  * Sends a key/value set to the other end within limit_ms. Returns 0, or a negative errno with a
  * message in fail.
  */
-int vl_tunnel_say(struct vl_tunnel *t, const struct vt_kv *kv, int limit_ms, struct vt_fail *fail);
+int vl_tunnel_send(struct vl_tunnel *t, const struct vt_kv *kv, int limit_ms, struct vt_fail *fail);
 /*
  * Receives a key/value set into kv within limit_ms. Returns 0, or a negative errno with a message
  * in fail.
  */
-int vl_tunnel_hear(struct vl_tunnel *t, struct vt_kv *kv, int limit_ms, struct vt_fail *fail);
+int vl_tunnel_receive(struct vl_tunnel *t, struct vt_kv *kv, int limit_ms, struct vt_fail *fail);
 /*
  * Relays bytes in both directions between the tunnel and the socket fd. goes_on(ctx) is called
  * every ask_ms; with 0, also between reading any bytes and sending them. Returns 0 when fd ends or
  * fails. Otherwise fills in fail, and returns -ECONNRESET if the tunnel has ended, or -ECANCELED if
  * goes_on() returned false.
  */
-int vl_tunnel_carry(struct vl_tunnel *t, int fd, bool (*goes_on)(void *ctx), void *ctx, int ask_ms,
+int vl_tunnel_relay(struct vl_tunnel *t, int fd, bool (*goes_on)(void *ctx), void *ctx, int ask_ms,
 		    struct vt_fail *fail);
 /* Closes the connection, and frees its session and key. */
 void vl_tunnel_close(struct vl_tunnel *t);

@@ -22,7 +22,7 @@ uint64_t window_bytes(uint64_t bytes_per_s, uint32_t round_trip_us);
  * decides. Nothing that vmtwind starts has the right to force a larger one. Returns 0 if no size
  * should be set.
  */
-uint64_t window_most(void);
+uint64_t window_max_bytes(void);
 
 struct window_limit {
 	uint64_t bytes;		      /* 0: none; the kernel chooses */
@@ -33,10 +33,10 @@ struct window_network {
 	uint32_t shortest_us, recent_us; /* round trips */
 };
 /*
- * Updates the limit after a measurement of the network. `most` is from window_most(); a network
- * that needs much more than that gets no limit.
+ * Updates the limit after a measurement of the network. `max_bytes` is from window_max_bytes(); a
+ * network that needs much more than that gets no limit.
  */
-void window_fit(struct window_limit *limit, const struct window_network *net, uint64_t most,
+void window_fit(struct window_limit *limit, const struct window_network *net, uint64_t max_bytes,
 		uint64_t now_ns);
 /* Sets the socket's send buffer to the limit, or leaves it to the kernel if there is none. */
 void window_set(int fd, const struct window_limit *limit);

@@ -104,13 +104,13 @@ static void *ask(void *arg)
 	pthread_mutex_unlock(&all->lock);
 	int rc = all->find(text, family, ip, sizeof ip);
 	pthread_mutex_lock(&all->lock);
-	bool news = rc != name->error || (rc == 0 && strcmp(ip, name->ip) != 0);
+	bool changed = rc != name->error || (rc == 0 && strcmp(ip, name->ip) != 0);
 	name->error = rc;
 	if (rc == 0) /* a name server that is away takes nothing back */
 		memcpy(name->ip, ip, sizeof name->ip);
 	name->asking = false;
 	pthread_mutex_unlock(&all->lock);
-	if (news) {
+	if (changed) {
 		ssize_t ignored = write(all->event_fd, &once, sizeof once);
 		(void)ignored;
 	}

@@ -36,7 +36,7 @@ static void add_free(struct vp_pool *pool, struct vp_buf *buf)
 }
 
 /* All are free, and none has memory. */
-static void begin_anew(struct vp_pool *pool)
+static void reset_buffers(struct vp_pool *pool)
 {
 	pool->free[false] = pool->free[true] = NULL;
 	pool->free_count = pool->count;
@@ -66,7 +66,7 @@ struct vp_pool *vp_create(unsigned count)
 		free(pool);
 		return NULL;
 	}
-	begin_anew(pool);
+	reset_buffers(pool);
 	return pool;
 }
 
@@ -122,7 +122,7 @@ static void wake_all(struct vp_pool *pool)
 static void give_memory_back(struct vp_pool *pool)
 {
 	if (madvise(pool->area, pool->area_size, MADV_DONTNEED_LOCKED) == 0)
-		begin_anew(pool);
+		reset_buffers(pool);
 }
 
 void vp_put(struct vp_buf *buf)

@@ -63,7 +63,7 @@ static int ask(const struct vt_witness *w, struct probe *p)
 }
 
 /* 1: it answered, 0: not yet, -1: it won't. */
-static int look(int fd, const struct probe *p)
+static int read_answer(int fd, const struct probe *p)
 {
 	uint8_t data[ANSWER_MAX];
 	int error = 0;
@@ -99,11 +99,12 @@ uint32_t vt_probe(const struct vt_witness *witness, unsigned count, unsigned tim
 		if (poll(fds, count, vt_ms_until(end_ns)) < 0 && errno != EINTR)
 			break;
 		for (unsigned i = 0; i < count; i++) {
-			int told =
-			    fds[i].fd >= 0 && fds[i].revents ? look(fds[i].fd, &probe[i]) : 0;
-			if (told == 0)
+			int result = fds[i].fd >= 0 && fds[i].revents
+					 ? read_answer(fds[i].fd, &probe[i])
+					 : 0;
+			if (result == 0)
 				continue;
-			answered |= told > 0 ? 1u << i : 0;
+			answered |= result > 0 ? 1u << i : 0;
 			close_one(&fds[i]);
 			open--;
 		}

@@ -23,8 +23,8 @@
  * To be woken takes longer than a fast disk needs for a read. So before the thread sleeps, it looks
  * out for the next completion, if the last one came within this time.
  */
-#define LOOK_NS 20000u
-#define LOOKS 64 /* between two looks at the clock */
+#define BUSY_POLL_NS 20000u
+#define POLLS_PER_CLOCK_READ 64 /* between two looks at the clock */
 /* If more time than this has passed in between, somebody else needs the processor. */
 #define PREEMPTED_NS 10000u
 #define GIVE_WAY_NS 20000000u
@@ -44,7 +44,7 @@ struct vr_ring {
 	unsigned in_flight;
 	bool stopped;
 	bool again;	      /* don't block in the coming wait */
-	bool soon;	      /* the last wait was shorter than LOOK_NS */
+	bool soon;	      /* the last wait was shorter than BUSY_POLL_NS */
 	uint64_t give_way_ns; /* nobody looks out until then */
 };
 
@@ -252,15 +252,15 @@ static bool is_there(const struct vr_ring *ring)
 }
 
 /* True: a completion is there, and nobody has to sleep. */
-static bool look_out(struct vr_ring *ring)
+static bool busy_poll(struct vr_ring *ring)
 {
 	uint64_t began = vt_boottime_ns(), last = began, now = began;
 	if (!ring->soon || began < ring->give_way_ns ||
 	    (io_uring_sq_ready(&ring->uring) > 0 &&
 	     io_uring_submit_and_get_events(&ring->uring) < 0))
 		return false; /* the wait that follows tells an error */
-	for (; now - began < LOOK_NS; last = now) {
-		for (int i = 0; i < LOOKS; i++)
+	for (; now - began < BUSY_POLL_NS; last = now) {
+		for (int i = 0; i < POLLS_PER_CLOCK_READ; i++)
 			if (is_there(ring))
 				return true;
 		now = vt_boottime_ns();
@@ -280,10 +280,10 @@ static int wait_for_one(struct vr_ring *ring, uint64_t ns)
 	    .tv_nsec = (long long)(ns % 1000000000u),
 	};
 	struct io_uring_cqe *cqe;
-	int rc = ns > LOOK_NS && look_out(ring)
+	int rc = ns > BUSY_POLL_NS && busy_poll(ring)
 		     ? 0
 		     : io_uring_submit_and_wait_timeout(&ring->uring, &cqe, 1, &ts, NULL);
-	ring->soon = vt_boottime_ns() - began < LOOK_NS;
+	ring->soon = vt_boottime_ns() - began < BUSY_POLL_NS;
 	return rc;
 }
 

@@ -27,9 +27,9 @@ static bool ask_votes(struct votequorum_info *info)
 	if (votequorum_initialize(&handle, &none) != CS_OK)
 		return false;
 	/* means: this node */
-	bool told = votequorum_getinfo(handle, VOTEQUORUM_QDEVICE_NODEID, info) == CS_OK;
+	bool got_info = votequorum_getinfo(handle, VOTEQUORUM_QDEVICE_NODEID, info) == CS_OK;
 	votequorum_finalize(handle);
-	return told;
+	return got_info;
 }
 
 /* Whether one host has quorum by its own votes: two_node, or votes given so. */

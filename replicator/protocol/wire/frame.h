@@ -85,7 +85,7 @@ enum vf_type {
  * peer applies it even if the stream ends, or else applies nothing that follows it. Only in mode
  * async, which older releases don't know:
  */
-#define VF_TOLD 0x40
+#define VF_ACKED_EARLY 0x40
 /* flags of VF_PING: */
 #define VF_LAST 1 /* the last frame on this connection; the next ones come on the spare one */
 

@@ -39,8 +39,8 @@ const char *vt_node_name_of(const char *name, const char *ring0_addr)
 	return looks_like_an_address(ring0_addr) ? "" : ring0_addr;
 }
 
-const struct vt_node *vt_nodes_call(struct vt_nodes *nodes, uint32_t self, const char *own,
-				    const char *peer)
+const struct vt_node *vt_nodes_assign_names(struct vt_nodes *nodes, uint32_t self, const char *own,
+					    const char *peer)
 {
 	struct vt_node *nameless = NULL;
 	for (unsigned i = 0; i < nodes->count; i++) {
@@ -68,7 +68,7 @@ int vt_nodes_encode(const struct vt_nodes *nodes, uint8_t *out)
 	struct vt_wbuf w;
 	vt_wbuf_init(&w, out, VT_NODES_PACKET_MAX);
 	vt_put_u8(&w, VERSION);
-	vt_put_str(&w, nodes->trouble);
+	vt_put_str(&w, nodes->error);
 	vt_put_u32(&w, nodes->count);
 	for (unsigned i = 0; i < nodes->count; i++) {
 		const struct vt_node *node = &nodes->node[i];
@@ -102,7 +102,7 @@ int vt_nodes_decode(struct vt_nodes *nodes, const void *packet, size_t len)
 	vt_rbuf_init(&r, packet, len);
 	memset(nodes, 0, sizeof *nodes);
 	uint8_t version = vt_get_u8(&r);
-	vt_get_str(&r, nodes->trouble, sizeof nodes->trouble);
+	vt_get_str(&r, nodes->error, sizeof nodes->error);
 	uint32_t count = vt_get_u32(&r);
 	if (r.failed || version != VERSION || count > VT_NODES_MAX)
 		return -EBADMSG;

@@ -2,7 +2,7 @@
 /*
  * Corosync's node list: the names and addresses of the cluster's nodes. vmtwind's helper reads it,
  * resolves the names, and sends the result to vmtwind in one packet: version u8, the text
- * `trouble`, count u32, then the nodes' fields in the struct's order.
+ * `error`, count u32, then the nodes' fields in the struct's order.
  */
 #ifndef VMTWIN_PROTOCOL_WIRE_NODELIST_H
 #define VMTWIN_PROTOCOL_WIRE_NODELIST_H
@@ -31,7 +31,7 @@ struct vt_node {
 };
 
 struct vt_nodes {
-	char trouble[256]; /* why the list is empty */
+	char error[256]; /* why the list is empty */
 	unsigned count;
 	struct vt_node node[VT_NODES_MAX];
 };
@@ -51,8 +51,8 @@ const char *vt_node_name_of(const char *name, const char *ring0_addr);
  * name `own`, as from `uname -n`. If no node is called `peer` and exactly one is still nameless, it
  * gets that name. Returns the node called `peer`, or NULL if there is none or it is ambiguous.
  */
-const struct vt_node *vt_nodes_call(struct vt_nodes *nodes, uint32_t self, const char *own,
-				    const char *peer);
+const struct vt_node *vt_nodes_assign_names(struct vt_nodes *nodes, uint32_t self, const char *own,
+					    const char *peer);
 
 /* Encodes the list into out[VT_NODES_PACKET_MAX]. Returns the length in bytes, or -EMSGSIZE. */
 int vt_nodes_encode(const struct vt_nodes *nodes, uint8_t *out);

@@ -20,16 +20,16 @@ bool pack_is_zeroes(const void *data, size_t length)
 
 size_t pack_shrink(struct packer *p, enum pack_codec codec, const void *data, size_t length)
 {
-	const size_t most = length - (length + 15) / 16;
+	const size_t max_bytes = length - (length + 15) / 16;
 	assert(length <= VF_PAYLOAD_MAX);
 	if (!p->packed && !(p->packed = malloc(VF_PAYLOAD_MAX)))
 		return 0;
 	if (codec == PACK_LZ4)
 		return (size_t)LZ4_compress_default(data, (char *)p->packed, (int)length,
-						    (int)most);
+						    (int)max_bytes);
 	if (!p->zstd_out && !(p->zstd_out = ZSTD_createCCtx()))
 		return 0;
-	size_t n = ZSTD_compressCCtx(p->zstd_out, p->packed, most, data, length, ZSTD_LEVEL);
+	size_t n = ZSTD_compressCCtx(p->zstd_out, p->packed, max_bytes, data, length, ZSTD_LEVEL);
 	return ZSTD_isError(n) ? 0 : n;
 }
 

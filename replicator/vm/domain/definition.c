@@ -25,7 +25,7 @@ void *def_alloc(struct def_vm *def, size_t bytes)
 	return block->bytes;
 }
 
-const char *def_keep(struct def_vm *def, const char *text)
+const char *def_strdup(struct def_vm *def, const char *text)
 {
 	char *copy = text[0] ? def_alloc(def, strlen(text) + 1) : NULL;
 	return copy ? strcpy(copy, text) : "";
@@ -33,12 +33,12 @@ const char *def_keep(struct def_vm *def, const char *text)
 
 static const char *attr(struct def_vm *def, const xmlNode *n, const char *name)
 {
-	return def_keep(def, vt_xml_attr(n, name));
+	return def_strdup(def, vt_xml_attr(n, name));
 }
 
 static const char *text(struct def_vm *def, const xmlNode *n, const char *child)
 {
-	return def_keep(def, vt_xml_text(vt_xml_child(n, child)));
+	return def_strdup(def, vt_xml_text(vt_xml_child(n, child)));
 }
 
 /* ---- disks ----------------------------------------------------------------------------------- */
@@ -170,7 +170,7 @@ static void take_firmware(struct def_vm *def, const xmlNode *os)
 			(flash || (def->efi && vt_xml_has(loader, "type", "")));
 	if (!def->nvram.place[0] && (nvram ? !vt_xml_has(nvram, "type", "network") : gets_one))
 		def->nvram.place =
-		    def_keep(def, VT_WORD(DEF_NVRAM_DIR "/%.250s_VARS.fd", def->name));
+		    def_strdup(def, VT_WORD(DEF_NVRAM_DIR "/%.250s_VARS.fd", def->name));
 }
 
 static void take_cpu(struct def_vm *def, const xmlNode *cpu)
@@ -278,7 +278,7 @@ struct def_vm def_read_snapshot(const char *xml)
 	return all_or_nothing(&def);
 }
 
-struct def_vm def_ask(virDomainPtr dom, unsigned flags)
+struct def_vm def_query(virDomainPtr dom, unsigned flags)
 {
 	char *xml = virDomainGetXMLDesc(dom, flags);
 	struct def_vm def = def_read(xml);

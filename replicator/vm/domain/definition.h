@@ -189,7 +189,7 @@ struct def_vm def_read_snapshot(const char *xml);
  * Fetches a domain's XML from libvirt, with flags as for virDomainGetXMLDesc(), and parses it.
  * `valid` is false on failure. The caller frees the result with def_free.
  */
-struct def_vm def_ask(virDomainPtr dom, unsigned flags);
+struct def_vm def_query(virDomainPtr dom, unsigned flags);
 /*
  * Returns the values of a <domain> element, or an invalid result for NULL, to be freed with
  * def_free. The document stays the caller's.
@@ -210,6 +210,6 @@ void *def_alloc(struct def_vm *def, size_t bytes);
  * Returns a copy of text that is freed with def. If out of memory, it returns "" and makes def
  * invalid.
  */
-const char *def_keep(struct def_vm *def, const char *text);
+const char *def_strdup(struct def_vm *def, const char *text);
 
 #endif

@@ -60,7 +60,7 @@ static void take_passed(struct def_vm *d, const xmlNode *n)
 	else if (interface || strcmp(type, "pci") == 0)
 		take_pci(d, source);
 	else if ((need = def_need_add(d, DEF_DEVICE, name)) && strcmp(type, "mdev") == 0)
-		need->uuid = def_keep(d, mdev);
+		need->uuid = def_strdup(d, mdev);
 }
 
 /* The state of an emulated TPM is where libvirt keeps it, or where the XML of a newer libvirt
@@ -77,7 +77,7 @@ static void take_tpm(struct def_vm *d, const xmlNode *n)
 	if (strcmp(type, "emulator") == 0) {
 		d->tpm.emulated = true;
 		d->tpm.old = vt_xml_has(backend, "version", "1.2");
-		d->tpm.state = def_keep(d, place);
+		d->tpm.state = def_strdup(d, place);
 		d->tpm.state_is_directory = vt_xml_find(backend, "source", "type", "dir");
 		def_need_add(d, DEF_TPM_STATE, place[0] ? place : VT_TPM_LIBVIRT);
 		def_need_add(d, DEF_TPM_TOOL, DEF_TPM_PROGRAM);

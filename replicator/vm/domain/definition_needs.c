@@ -16,7 +16,7 @@ struct def_need *def_need_add(struct def_vm *d, enum def_need_kind kind, const c
 	struct def_need *need = name[0] ? def_alloc(d, sizeof *need) : NULL;
 	if (!need)
 		return NULL;
-	*need = (struct def_need){.kind = kind, .name = def_keep(d, name), .uuid = ""};
+	*need = (struct def_need){.kind = kind, .name = def_strdup(d, name), .uuid = ""};
 	if (d->last_need)
 		d->last_need->next = need;
 	else
@@ -123,8 +123,9 @@ static const char *owner_of(struct def_vm *d, const xmlNode *n)
 {
 	for (; n != d->node; n = n->parent) {
 		if (vt_xml_is(n, "disk"))
-			return def_keep(d, VT_WORD("disk %.64s",
-						   vt_xml_attr(vt_xml_child(n, "target"), "dev")));
+			return def_strdup(d,
+					  VT_WORD("disk %.64s",
+						  vt_xml_attr(vt_xml_child(n, "target"), "dev")));
 		if (vt_xml_is(n, "tpm") || vt_xml_is(n, "nvram"))
 			return vt_xml_is(n, "tpm") ? "the TPM" : "the NVRAM";
 	}

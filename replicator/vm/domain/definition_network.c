@@ -206,7 +206,7 @@ const char *def_servers_of(struct def_vm *d, const xmlNode *source)
 		snprintf(servers + len, sizeof servers - len, "%s%s:%s", len ? " " : "",
 			 vt_xml_attr(host, "name"), port[0] ? port : protocol->port);
 	}
-	return def_keep(d, servers);
+	return def_strdup(d, servers);
 }
 
 /* A drive is emptied if its server does not answer. */

@@ -15,7 +15,7 @@
 static int check_domain(virDomainPtr dom, unsigned flags, struct vt_disks where, const char *path,
 			struct vt_fail *fail)
 {
-	DEF_AUTO struct def_vm def = def_ask(dom, flags);
+	DEF_AUTO struct def_vm def = def_query(dom, flags);
 	if (!def.valid && virGetLastErrorCode() != VIR_ERR_NO_DOMAIN)
 		return vt_fail(fail, -EIO, "libvirt does not tell the disks of %s: %s",
 			       virDomainGetName(dom), virGetLastErrorMessage());
@@ -33,7 +33,7 @@ int vm_check_no_dependent(virConnectPtr conn, const struct vt_unitconf *unit, co
 	char real[VT_PATH_MAX];
 	virDomainPtr *all = NULL;
 	const struct vt_disks where =
-	    vt_volume_walk(conn, unit->directory, VT_WORD("%s/data", unit->store));
+	    vt_disks_with_volumes(conn, unit->directory, VT_WORD("%s/data", unit->store));
 	int rc = 0, count = virConnectListAllDomains(conn, &all, 0);
 	if (count < 0)
 		return vt_fail(fail, -EIO, "libvirt does not list its VMs: %s",

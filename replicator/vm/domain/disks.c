@@ -215,7 +215,7 @@ static int replace_image(struct fitting *f, struct def_disk *disk, const char *n
 			       next);
 	note_change(f->changes, disk, old, next);
 	vm_disks_set_image(disk->image.node, next, format);
-	disk->image.file = def_keep(f->def, next);
+	disk->image.file = def_strdup(f->def, next);
 	return 0;
 }
 
@@ -291,7 +291,7 @@ static int fit_disks(struct fitting *f)
 	return found ? 0 : vt_fail(&f->refusal->why, -ENOENT, "it has no disk");
 }
 
-char *vm_disks_print(xmlDoc *doc)
+char *vm_disks_format_xml(xmlDoc *doc)
 {
 	xmlChar *text = NULL;
 	int len = 0;
@@ -301,9 +301,9 @@ char *vm_disks_print(xmlDoc *doc)
 	return copy;
 }
 
-char *vm_disks_fit(const char *xml, const char *directory, const char *at,
-		   const struct vm_saved *saved, struct vm_changes *changes,
-		   struct vm_refusal *refusal)
+char *vm_disks_choose_images(const char *xml, const char *directory, const char *at,
+			     const struct vm_saved *saved, struct vm_changes *changes,
+			     struct vm_refusal *refusal)
 {
 	char root[VT_PATH_MAX];
 	*refusal = (struct vm_refusal){.why = {.code = 0}};
@@ -323,7 +323,7 @@ char *vm_disks_fit(const char *xml, const char *directory, const char *at,
 		fit_disks(&f);
 	char *out = NULL;
 	if (refusal->why.code == 0)
-		out = changes->count ? vm_disks_print(def.doc) : strdup(xml);
+		out = changes->count ? vm_disks_format_xml(def.doc) : strdup(xml);
 	if (!out && refusal->why.code == 0)
 		vt_fail(&refusal->why, -ENOMEM, "no memory");
 	vm_images_free(f.images);
@@ -348,7 +348,7 @@ static void add_source(struct vm_sources *out, const char *file)
 		memcpy(out->path[out->count - 1], real, sizeof real);
 }
 
-void vm_disks_sources(const struct def_vm *def, struct vm_sources *out)
+void vm_disks_add_sources(const struct def_vm *def, struct vm_sources *out)
 {
 	for (const struct def_disk *d = def->disks; d; d = d->next) {
 		if (d->drive)
@@ -369,7 +369,7 @@ void vm_disks_mark_undefined(const struct def_vm *defined, struct vm_saved *save
 	struct vm_sources *named = calloc(1, sizeof *named);
 	if (!named)
 		return;
-	vm_disks_sources(defined, named);
+	vm_disks_add_sources(defined, named);
 	bool known = defined->valid && named->count <= VM_SOURCES_MAX;
 	for (struct vm_disk *d = saved->disk; known && d < saved->disk + saved->disk_count; d++)
 		d->undefined = d->image[0] && !d->outside[0] && !is_source(named, d->image) &&
@@ -419,7 +419,7 @@ int vm_disks_in_unit(const char *xml, struct vt_disks where)
 	return found;
 }
 
-void vm_disks_backup(const char *xml, const char *directory, struct vm_sources *out)
+void vm_disks_add_backup_targets(const char *xml, const char *directory, struct vm_sources *out)
 {
 	char root[VT_PATH_MAX], file[VT_PATH_MAX];
 	xmlDoc *doc = xml[0] ? vt_xml_read(xml) : NULL;
@@ -465,9 +465,9 @@ static void add_unused(struct vm_saved *saved, const char *path, const struct vm
 	u->size = o->size;
 }
 
-void vm_disks_unused(const struct vm_sources *used, const struct vm_sources *backup,
-		     const struct vm_images *all, const struct vm_saved *before,
-		     struct vm_saved *saved)
+void vm_disks_record_unused(const struct vm_sources *used, const struct vm_sources *backup,
+			    const struct vm_images *all, const struct vm_saved *before,
+			    struct vm_saved *saved)
 {
 	saved->unused_count = 0;
 	if (used->count > VM_SOURCES_MAX)

@@ -37,9 +37,9 @@ struct vm_refusal {
  * images, which are listed in changes. Returns NULL, with the reason in refusal, if it must not be
  * started. Text that is no domain's XML is returned unchanged, for libvirt to refuse.
  */
-char *vm_disks_fit(const char *xml, const char *directory, const char *at,
-		   const struct vm_saved *saved, struct vm_changes *changes,
-		   struct vm_refusal *refusal);
+char *vm_disks_choose_images(const char *xml, const char *directory, const char *at,
+			     const struct vm_saved *saved, struct vm_changes *changes,
+			     struct vm_refusal *refusal);
 
 /* Makes a <disk> use this image file, and drops its recorded backing and data files. */
 void vm_disks_set_image(xmlNode *disk, const char *image, const char *format);
@@ -48,7 +48,7 @@ void vm_disks_set_base(xmlNode *disk, const char *image, const char *format);
 /* Sets cache='none' on a <disk>, unless it bypasses the cache already. */
 void vm_disks_bypass_cache(xmlNode *disk);
 /* Returns the document as text, which the caller frees, or NULL if out of memory. */
-char *vm_disks_print(xmlDoc *doc);
+char *vm_disks_format_xml(xmlDoc *doc);
 
 #define VM_SOURCES_MAX 256
 
@@ -59,12 +59,12 @@ struct vm_sources {
 	char path[VM_SOURCES_MAX][VT_PATH_MAX];
 };
 /* Adds to out the top image files of def's disks, except drives, and the targets of block jobs. */
-void vm_disks_sources(const struct def_vm *def, struct vm_sources *out);
+void vm_disks_add_sources(const struct def_vm *def, struct vm_sources *out);
 /*
  * Adds to out the files in the directory that a backup job writes to. xml is the output of `virsh
  * backup-dumpxml`, or "" if there is no job.
  */
-void vm_disks_backup(const char *xml, const char *directory, struct vm_sources *out);
+void vm_disks_add_backup_targets(const char *xml, const char *directory, struct vm_sources *out);
 /* Marks the disks of a running VM whose image its definition does not name. */
 void vm_disks_mark_undefined(const struct def_vm *defined, struct vm_saved *saved);
 /*
@@ -84,11 +84,11 @@ int vm_disks_in_unit(const char *xml, struct vt_disks where);
 /*
  * Replaces saved's list of unused overlays, sorted by path. It lists the overlays in `all` that are
  * based on a used image but are not used themselves: the VM has finished with them, or they belong
- * to others. It also lists the files in backup, from vm_disks_backup. before is the record that was
- * saved last.
+ * to others. It also lists the files in backup, from vm_disks_add_backup_targets. before is the
+ * record that was saved last.
  */
-void vm_disks_unused(const struct vm_sources *used, const struct vm_sources *backup,
-		     const struct vm_images *all, const struct vm_saved *before,
-		     struct vm_saved *saved);
+void vm_disks_record_unused(const struct vm_sources *used, const struct vm_sources *backup,
+			    const struct vm_images *all, const struct vm_saved *before,
+			    struct vm_saved *saved);
 
 #endif

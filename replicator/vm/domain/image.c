@@ -69,7 +69,7 @@ static const char *json_file(const char *name, char out[VT_PATH_MAX])
 	return out;
 }
 
-bool vt_path_beside(const char *path, const char *name, char out[VT_PATH_MAX])
+bool vt_path_resolve_backing(const char *path, const char *name, char out[VT_PATH_MAX])
 {
 	char file[VT_PATH_MAX];
 	if (strncmp(name, "json:", 5) == 0)

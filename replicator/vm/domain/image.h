@@ -18,7 +18,7 @@ bool vt_path_inside(const char *path, const char *dir);
  * from the image's directory; "." and ".." are resolved textually. For "json:{...}" it takes the
  * absolute file name in it. Returns false if the name is empty, names a protocol, or is too long.
  */
-bool vt_path_beside(const char *path, const char *name, char out[VT_PATH_MAX]);
+bool vt_path_resolve_backing(const char *path, const char *name, char out[VT_PATH_MAX]);
 
 struct vt_image {
 	uint64_t offset;       /* of the backing file's name in the file */

@@ -9,20 +9,20 @@
 struct search {
 	struct def_vm *def;
 	struct vt_disks where;
-	const struct vm_lack **end;
+	const struct vm_missing_file **end;
 };
 
 static void add(struct search *s, const struct vt_layer *file, const struct def_disk *disk,
 		bool state)
 {
-	struct vm_lack *lack = def_alloc(s->def, sizeof *lack);
+	struct vm_missing_file *lack = def_alloc(s->def, sizeof *lack);
 	if (!lack)
 		return;
-	*lack = (struct vm_lack){
+	*lack = (struct vm_missing_file){
 	    .disk = disk,
 	    .state = state,
-	    .of = disk ? def_keep(s->def, VT_WORD("disk %.64s", disk->target)) : "the VM",
-	    .name = def_keep(s->def, file->pool[0] ? file->path : file->name),
+	    .of = disk ? def_strdup(s->def, VT_WORD("disk %.64s", disk->target)) : "the VM",
+	    .name = def_strdup(s->def, file->pool[0] ? file->path : file->name),
 	    .place = file->place,
 	    .error = file->error ? file->error : ENODATA,
 	};
@@ -31,7 +31,7 @@ static void add(struct search *s, const struct vt_layer *file, const struct def_
 }
 
 /* A drive is emptied only if its medium itself is missing. */
-bool vm_lacks_layer(const struct vt_layer *l)
+bool vm_needed_layer_is_missing(const struct vt_layer *l)
 {
 	return l->error != 0 && !l->copy && !(l->disk->optional && vt_layer_is_top(l));
 }
@@ -50,7 +50,7 @@ static void search_disk(struct search *s, const struct def_disk *disk, const str
 					  .pool = ""};
 	struct vt_walk walk = {.where = s->where, .disk = &alone};
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
-		if (vm_lacks_layer(l))
+		if (vm_needed_layer_is_missing(l))
 			add(s, l, disk, false);
 }
 
@@ -78,14 +78,14 @@ static void search_states(struct search *s, const struct vm_states *had)
 	}
 }
 
-const struct vm_lack *vm_lacks(struct def_vm *def, struct vt_disks where,
-			       const struct vm_saved *saved)
+const struct vm_missing_file *vm_find_missing_files(struct def_vm *def, struct vt_disks where,
+						    const struct vm_saved *saved)
 {
-	static const struct vm_lack unread = {.of = "the VM",
-					      .name = "a readable definition",
-					      .place = VT_IN_UNIT,
-					      .error = EINVAL};
-	const struct vm_lack *first = NULL;
+	static const struct vm_missing_file unread = {.of = "the VM",
+						      .name = "a readable definition",
+						      .place = VT_IN_UNIT,
+						      .error = EINVAL};
+	const struct vm_missing_file *first = NULL;
 	struct search s = {.def = def, .where = where, .end = &first};
 	for (const struct def_disk *disk = def->disks; disk; disk = disk->next)
 		search_disk(&s, disk, saved ? vm_saved_disk(saved, disk->target) : NULL);

@@ -9,8 +9,8 @@
 #include "vm/domain/layers.h"
 #include "vm/domain/saved.h"
 
-struct vm_lack {
-	const struct vm_lack *next;
+struct vm_missing_file {
+	const struct vm_missing_file *next;
 	const struct def_disk *disk; /* whose layer it is; NULL: it is another file */
 	bool state;		     /* it is the NVRAM or the TPM's state */
 	const char *of;		     /* for people: "disk vda", "the VM" */
@@ -31,12 +31,12 @@ struct vm_lack {
  * saved: the record of the saved definition, or NULL. It tells which states the VM has had, and
  * which file a volume is if libvirt cannot be asked.
  */
-const struct vm_lack *vm_lacks(struct def_vm *def, struct vt_disks where,
-			       const struct vm_saved *saved);
+const struct vm_missing_file *vm_find_missing_files(struct def_vm *def, struct vt_disks where,
+						    const struct vm_saved *saved);
 /*
  * Returns true if this layer is missing or unreadable, and the VM needs it to start. This is the
- * rule of vm_lacks, for callers that walk the layers anyway.
+ * rule of vm_find_missing_files, for callers that walk the layers anyway.
  */
-bool vm_lacks_layer(const struct vt_layer *layer);
+bool vm_needed_layer_is_missing(const struct vt_layer *layer);
 
 #endif

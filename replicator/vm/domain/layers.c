@@ -167,7 +167,7 @@ static bool take_name(const struct vt_disks *w, const struct vt_step *above, con
 {
 	struct vt_layer *l = &s->layer;
 	l->format = format;
-	if (vt_path_beside(above->base, name, l->name)) {
+	if (vt_path_resolve_backing(above->base, name, l->name)) {
 		take_file(w, l->name, s);
 		return true;
 	}

@@ -53,7 +53,7 @@ char *vm_status_read(const char *domain)
 	return vm_read_file(path, &doubt, &fail);
 }
 
-bool vm_live_look(const char *domain, struct vm_live *out)
+bool vm_live_inspect(const char *domain, struct vm_live *out)
 {
 	char *text = vm_status_read(domain);
 	bool runs = vm_live_judge(text ? text : "", out);
@@ -61,7 +61,7 @@ bool vm_live_look(const char *domain, struct vm_live *out)
 	return runs;
 }
 
-void vm_live_cpu(char out[VM_CPU_TEXT])
+void vm_host_cpu_model(char out[VM_CPU_TEXT])
 {
 	/* x86, then Arm */
 	static const char *const keys[] = {"vendor_id", "cpu family", "model", "CPU implementer",

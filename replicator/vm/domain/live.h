@@ -19,7 +19,7 @@ struct vm_live {
  */
 char *vm_status_read(const char *domain);
 /* Fills *out from the domain's status file. Returns false if there is none: it does not run. */
-bool vm_live_look(const char *domain, struct vm_live *out);
+bool vm_live_inspect(const char *domain, struct vm_live *out);
 /* Fills *out from the text of a status file. Returns false if the text is no such status. */
 bool vm_live_judge(const char *status, struct vm_live *out);
 /* Returns true if a <cpu> of this mode shows the guest its host's processor. */
@@ -28,6 +28,6 @@ bool vm_cpu_is_hosts(const char *mode);
  * Writes this host's processor vendor and model to out, or "unknown". The text is equal for
  * processors that a guest cannot tell apart.
  */
-void vm_live_cpu(char out[VM_CPU_TEXT]);
+void vm_host_cpu_model(char out[VM_CPU_TEXT]);
 
 #endif

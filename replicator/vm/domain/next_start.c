@@ -21,8 +21,8 @@ static char *fit_disks(const struct vt_unitconf *conf, const char *files, const 
 		return NULL;
 	}
 	char *portable = saved->intact ? vm_portable(text) : NULL;
-	char *xml = vm_disks_fit(portable ? portable : text, conf->directory, files, saved,
-				 &changes, &refusal);
+	char *xml = vm_disks_choose_images(portable ? portable : text, conf->directory, files,
+					   saved, &changes, &refusal);
 	free(portable);
 	if (!xml)
 		vt_fail(fail, -EINVAL, "the VM would not be started: %s", refusal.why.text);

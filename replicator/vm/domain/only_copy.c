@@ -130,16 +130,18 @@ static bool is_settled(virDomainPtr dom)
 						reason == VIR_DOMAIN_PAUSED_MIGRATION));
 }
 
-bool vm_only_copy_ask(virConnectPtr conn, const struct vt_unitconf *unit, struct vm_only_copy *out)
+bool vm_only_copy_query(virConnectPtr conn, const struct vt_unitconf *unit,
+			struct vm_only_copy *out)
 {
 	const char *directory = unit->drbd ? "" : unit->directory;
 	const struct vt_disks where =
-	    vt_volume_walk(conn, directory, directory[0] ? VT_WORD("%s/data", unit->store) : "");
+	    vt_disks_with_volumes(conn, directory,
+				  directory[0] ? VT_WORD("%s/data", unit->store) : "");
 	virDomainPtr dom = conn ? virDomainLookupByName(conn, unit->domain) : NULL;
 	bool found = dom != NULL;
 	/* Twice: a block job may have ended between libvirt's answer and the look at QEMU. */
-	for (int looks = 0; found && looks < 2; looks++) {
-		DEF_AUTO struct def_vm live = def_ask(dom, 0);
+	for (int attempt = 0; found && attempt < 2; attempt++) {
+		DEF_AUTO struct def_vm live = def_query(dom, 0);
 		found = live.live &&
 			vm_only_copy_of(&live, where,
 					is_settled(dom) ? qemu_proc_find(unit->domain) : 0, out);
@@ -169,12 +171,13 @@ bool vm_overlay_is_given_up(virConnectPtr conn, const struct vt_unitconf *unit,
 	if (!dom)
 		return false;
 	/* In this order, a snapshot in between makes the definition the newer one. */
-	DEF_AUTO struct def_vm live = def_ask(dom, 0);
-	DEF_AUTO struct def_vm defined = def_ask(dom, VIR_DOMAIN_XML_INACTIVE);
+	DEF_AUTO struct def_vm live = def_query(dom, 0);
+	DEF_AUTO struct def_vm defined = def_query(dom, VIR_DOMAIN_XML_INACTIVE);
 	virDomainFree(dom);
 	const char *directory = unit->drbd ? "" : unit->directory;
 	const struct vt_disks where =
-	    vt_volume_walk(conn, directory, directory[0] ? VT_WORD("%s/data", unit->store) : "");
+	    vt_disks_with_volumes(conn, directory,
+				  directory[0] ? VT_WORD("%s/data", unit->store) : "");
 	struct vt_walk walk = vt_layers_of(&live, where);
 	for (const struct vt_layer *l; live.live && (l = vt_layers_next(&walk));) {
 		bool is_base = l->depth > 0 && l->disk->lasting && !l->copy && l->path[0];

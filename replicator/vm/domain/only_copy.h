@@ -26,7 +26,8 @@ bool vm_only_copy_of(const struct def_vm *live, struct vt_disks where, pid_t qem
  * false also if the domain does not run or conn is NULL. For a VM that is no unit, leave the unit's
  * directory and store empty.
  */
-bool vm_only_copy_ask(virConnectPtr conn, const struct vt_unitconf *unit, struct vm_only_copy *out);
+bool vm_only_copy_query(virConnectPtr conn, const struct vt_unitconf *unit,
+			struct vm_only_copy *out);
 /* Returns true if the running guest writes to an overlay, and its next start would be on an image
  * below that. */
 bool vm_overlay_is_given_up(virConnectPtr conn, const struct vt_unitconf *unit,

@@ -17,7 +17,7 @@
  * has its time limit. */
 #define AHEAD 64u
 #define FILE_MAX (2 * VT_PATH_MAX) /* of a path in another place than the directory */
-#define IMAGE_LEAST 512		   /* bytes: no image is smaller than a sector */
+#define IMAGE_MIN_BYTES 512	   /* bytes: no image is smaller than a sector */
 
 void vm_real_path(const char *path, char out[VT_PATH_MAX])
 {
@@ -95,7 +95,7 @@ static int add(const struct search *s, const char *path, const char *base, const
 }
 
 /* Closes fd. 0, also if the file is no overlay. */
-static int look_at(const struct search *s, int fd, const char *file)
+static int inspect_image(const struct search *s, int fd, const char *file)
 {
 	char name[VT_PATH_MAX] = "", path[VT_PATH_MAX], base[VT_PATH_MAX], base_file[FILE_MAX];
 	struct vt_image head;
@@ -107,7 +107,7 @@ static int look_at(const struct search *s, int fd, const char *file)
 	if (rc < 0)
 		return vt_fail(s->fail, rc, "can't read %s: %s", file, strerror(-rc));
 	move_path(file, s->at, s->directory, path, sizeof path);
-	if (rc == 0 || !name[0] || !vt_path_beside(path, name, base))
+	if (rc == 0 || !name[0] || !vt_path_resolve_backing(path, name, base))
 		return 0;
 	move_path(base, s->directory, s->at, base_file, sizeof base_file);
 	return !vt_path_hangs(base_file) && stat(base_file, &base_st) == 0
@@ -115,18 +115,18 @@ static int look_at(const struct search *s, int fd, const char *file)
 		   : 0;
 }
 
-static int look_at_oldest(struct search *s)
+static int inspect_oldest(struct search *s)
 {
 	const struct ahead *a = &s->ahead[s->first];
 	s->first = (s->first + 1) % AHEAD;
 	s->count--;
-	return look_at(s, a->fd, a->file);
+	return inspect_image(s, a->fd, a->file);
 }
 
 /* The file is gone again, or the disk reads it now. */
 static int read_ahead(struct search *s, const char *file)
 {
-	int rc = s->count == AHEAD ? look_at_oldest(s) : 0;
+	int rc = s->count == AHEAD ? inspect_oldest(s) : 0;
 	if (rc < 0)
 		return rc;
 	struct ahead *a = &s->ahead[(s->first + s->count) % AHEAD];
@@ -152,7 +152,7 @@ static int visit(struct search *s, FTS *tree, FTSENT *e)
 		if (e->fts_pathlen - strlen(s->at) + strlen(s->directory) >= VT_PATH_MAX)
 			return vt_fail(s->fail, -ENAMETOOLONG, "the path of %s is too long",
 				       e->fts_name);
-		return e->fts_statp->st_size < IMAGE_LEAST ? 0 : read_ahead(s, e->fts_path);
+		return e->fts_statp->st_size < IMAGE_MIN_BYTES ? 0 : read_ahead(s, e->fts_path);
 	case FTS_DNR:
 	case FTS_ERR:
 	case FTS_NS:
@@ -180,7 +180,7 @@ static int walk(struct search *s)
 			rc = vt_fail(s->fail, -errno, "can't read %s: %s", s->at, strerror(errno));
 	} while (e && rc == 0);
 	while (s->count > 0 && rc == 0)
-		rc = look_at_oldest(s);
+		rc = inspect_oldest(s);
 	while (s->count > 0)
 		close(s->ahead[(s->first + --s->count) % AHEAD].fd);
 	if (tree)

@@ -42,7 +42,7 @@ static bool value_is(const char *value, const char *text)
 	return *value == '\0' || (value[0] == ',' && value[1] != ',');
 }
 
-bool qemu_proc_names(const char *cmdline, size_t len, const char *domain)
+bool qemu_proc_cmdline_matches(const char *cmdline, size_t len, const char *domain)
 {
 	const char *before = "";
 	for (size_t at = 0; at < len; at += strlen(cmdline + at) + 1) {
@@ -64,7 +64,7 @@ static int is_qemu_of(pid_t pid, const char *domain)
 	if (!cmdline)
 		return -ENOMEM;
 	ssize_t len = read_file(path, cmdline, CMDLINE_MAX);
-	int rc = len > 0 ? qemu_proc_names(cmdline, (size_t)len, domain) : 0;
+	int rc = len > 0 ? qemu_proc_cmdline_matches(cmdline, (size_t)len, domain) : 0;
 	if (len == 0 && kill(pid, 0) == 0)
 		rc = -EAGAIN; /* a zombie, or a process in the middle of its exit: still there */
 	free(cmdline);
@@ -128,8 +128,7 @@ static int end(const char *domain, int gentle_ms, int limit_ms, struct vt_fail *
 			vt_pidfd_signal(pidfd, SIGKILL);
 			if (!ended(pidfd, limit_ms - gentle_ms))
 				rc = vt_fail(fail, -ETIMEDOUT,
-					     "QEMU of domain %s (pid %d) does not die "
-					     "within %d ms",
+					     "QEMU of domain %s (pid %d) does not die within %d ms",
 					     domain, (int)pid, limit_ms);
 		}
 	}

@@ -15,7 +15,7 @@
  * Returns true if cmdline is the command line of domain's QEMU. It has len bytes and a NUL after
  * them; each argument ends with a NUL.
  */
-bool qemu_proc_names(const char *cmdline, size_t len, const char *domain);
+bool qemu_proc_cmdline_matches(const char *cmdline, size_t len, const char *domain);
 #define QEMU_PID_FILE_MAX 512
 /*
  * Writes the path of libvirt's pid file for the domain to out; libvirt escapes the name as for XML.

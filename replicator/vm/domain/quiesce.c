@@ -67,9 +67,9 @@ int vm_quiesce_thaw(int handle, const char *unit, virDomainPtr dom)
 	return thawed;
 }
 
-bool vm_quiesce_tidy(const char *unit, virDomainPtr dom)
+bool vm_quiesce_clean_up(const char *unit, virDomainPtr dom)
 {
-	vm_suspend_tidy(unit, dom);
+	vm_suspend_clean_up(unit, dom);
 	int handle = unit ? take(MARK(unit), 0) : -ENOENT;
 	return handle < 0 ? handle != -EBUSY : vm_quiesce_thaw(handle, unit, dom) >= 0;
 }
@@ -117,7 +117,7 @@ bool vm_is_suspended_by_us(const char *unit)
 	return unit && access(SUSPENDED(unit), F_OK) == 0;
 }
 
-bool vm_suspend_tidy(const char *unit, virDomainPtr dom)
+bool vm_suspend_clean_up(const char *unit, virDomainPtr dom)
 {
 	int handle = unit ? take(SUSPENDED(unit), 0) : -ENOENT;
 	if (handle >= 0)

@@ -39,7 +39,7 @@ int vm_quiesce_thaw(int handle, const char *unit, virDomainPtr dom);
  * Ends a freeze or suspension that a killed process has left. dom is NULL if the VM is off. Returns
  * false if the guest may still be frozen.
  */
-bool vm_quiesce_tidy(const char *unit, virDomainPtr dom);
+bool vm_quiesce_clean_up(const char *unit, virDomainPtr dom);
 
 /* Suspends a guest, unless it is paused already. Returns a handle for vm_suspend_end(), or negative
  * errno with fail. */
@@ -50,6 +50,6 @@ void vm_suspend_end(int handle, const char *unit, virDomainPtr dom);
 bool vm_is_suspended_by_us(const char *unit);
 /* Ends a suspension that a killed process has left. Returns true if there was one, or if a process
  * is still at work. dom is NULL if the VM is off. */
-bool vm_suspend_tidy(const char *unit, virDomainPtr dom);
+bool vm_suspend_clean_up(const char *unit, virDomainPtr dom);
 
 #endif

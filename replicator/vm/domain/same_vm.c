@@ -5,7 +5,7 @@
 
 /* Different VMs may have a CD or a backing file in common. A source without a name goes by its
  * disk's type. */
-static bool tells_vms_apart(const struct vt_layer *l)
+static bool identifies_vm(const struct vt_layer *l)
 {
 	return vt_layer_is_top(l) && l->disk->written && strcmp(l->name, l->disk->image.type) != 0;
 }
@@ -21,7 +21,7 @@ static bool has_image(const struct def_vm *def, struct vt_disks where, const str
 {
 	struct vt_walk walk = vt_layers_of(def, where);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
-		if (tells_vms_apart(l) && is_same_image(l, image))
+		if (identifies_vm(l) && is_same_image(l, image))
 			return true;
 	return false;
 }
@@ -29,11 +29,12 @@ static bool has_image(const struct def_vm *def, struct vt_disks where, const str
 bool vm_is_same(virDomainPtr other, const struct def_vm *ours, const char *directory,
 		const char *at)
 {
-	const struct vt_disks where = vt_volume_walk(virDomainGetConnect(other), directory, at);
-	DEF_AUTO struct def_vm theirs = def_ask(other, VIR_DOMAIN_XML_INACTIVE);
+	const struct vt_disks where =
+	    vt_disks_with_volumes(virDomainGetConnect(other), directory, at);
+	DEF_AUTO struct def_vm theirs = def_query(other, VIR_DOMAIN_XML_INACTIVE);
 	struct vt_walk walk = vt_layers_of(&theirs, where);
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
-		if (tells_vms_apart(l) && (l->place == VT_IN_UNIT || has_image(ours, where, l)))
+		if (identifies_vm(l) && (l->place == VT_IN_UNIT || has_image(ours, where, l)))
 			return true;
 	return false;
 }

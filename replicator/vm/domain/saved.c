@@ -297,7 +297,7 @@ static char *print(const char *xml, const struct vm_saved *saved)
 	return text;
 }
 
-char *vm_saved_print(const char *xml, const struct vm_saved *saved)
+char *vm_saved_format(const char *xml, const struct vm_saved *saved)
 {
 	char *portable = vm_portable(xml);
 	char *text = portable ? print(portable, saved) : NULL;

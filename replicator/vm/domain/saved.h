@@ -103,7 +103,7 @@ void vm_saved_parse(const char *text, struct vm_saved *out);
  * Returns the text to save: xml in its portable form, then a comment with the record `saved`. The
  * caller frees it. Returns NULL if out of memory.
  */
-char *vm_saved_print(const char *xml, const struct vm_saved *saved);
+char *vm_saved_format(const char *xml, const struct vm_saved *saved);
 /*
  * Returns true if libvirt's definition on `host` (xml) is newer than the saved text: that host
  * saved the text, it is intact, and xml differs from it now. saved is the parsed text.

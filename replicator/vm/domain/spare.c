@@ -117,7 +117,7 @@ static int put_aside(const char *copy, char replaced[VM_SPARE_PATH])
 
 /* The copy gets the state's time once that lies so far back that the next write is sure to change
  * it. From then on neither has to be read. */
-int vm_spare_keep(const char *directory, const char *path, char replaced[VM_SPARE_PATH])
+int vm_spare_update(const char *directory, const char *path, char replaced[VM_SPARE_PATH])
 {
 	char copy[VM_SPARE_PATH], mark[VM_SPARE_PATH];
 	struct stat st, kept;

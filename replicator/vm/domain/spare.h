@@ -27,7 +27,7 @@ bool vm_spare_is_lost(const char *directory, const char *path);
  * has made another TPM, the old copy is renamed, and replaced gets its new path; else "". Returns
  * 0, or a negative errno.
  */
-int vm_spare_keep(const char *directory, const char *path, char replaced[VM_SPARE_PATH]);
+int vm_spare_update(const char *directory, const char *path, char replaced[VM_SPARE_PATH]);
 /*
  * Copies the spare copy over the state file at path. An existing state is kept with the suffix
  * VT_TPM_REPLACED. Returns 1 if it was copied, 0 if the two are equal or there is no copy, or a

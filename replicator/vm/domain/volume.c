@@ -41,15 +41,15 @@ bool vt_volume_path(void *libvirt, const char *pool, const char *volume, char ou
 	virStoragePoolPtr found = vt_pool_find(libvirt, pool, &known);
 	char *xml = found ? virStoragePoolGetXMLDesc(found, 0) : NULL;
 	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
-	bool told = doc && path_in(xmlDocGetRootElement(doc), volume, out);
+	bool resolved = doc && path_in(xmlDocGetRootElement(doc), volume, out);
 	xmlFreeDoc(doc);
 	free(xml);
 	if (found)
 		virStoragePoolFree(found);
-	return told;
+	return resolved;
 }
 
-struct vt_disks vt_volume_walk(virConnectPtr conn, const char *directory, const char *at)
+struct vt_disks vt_disks_with_volumes(virConnectPtr conn, const char *directory, const char *at)
 {
 	return (struct vt_disks){.directory = directory,
 				 .at = at,

@@ -22,6 +22,6 @@ virStoragePoolPtr vt_pool_find(virConnectPtr conn, const char *name, bool *known
  */
 bool vt_volume_path(void *libvirt, const char *pool, const char *volume, char out[VT_PATH_MAX]);
 /* Returns a struct vt_disks for vt_layers_of() that also resolves volumes, through conn. */
-struct vt_disks vt_volume_walk(virConnectPtr conn, const char *directory, const char *at);
+struct vt_disks vt_disks_with_volumes(virConnectPtr conn, const char *directory, const char *at);
 
 #endif

@@ -41,7 +41,7 @@ bool snapshot_is_overlay(const char *path)
 	return !stands_alone;
 }
 
-struct vt_snapshot snapshot_look(const char *files)
+struct vt_snapshot snapshot_inspect(const char *files)
 {
 	char time[32];
 	struct stat st;
@@ -66,7 +66,7 @@ struct vt_snapshot snapshot_look(const char *files)
 static int create_image(const char *path, const char *directory, const struct vt_layer *image,
 			struct vt_fail *fail)
 {
-	char real[VT_PATH_MAX], said[512] = "";
+	char real[VT_PATH_MAX], output[512] = "";
 	const char *format = image->format[0] ? image->format : "raw";
 	uint64_t bytes;
 	int rc = vt_image_disk_bytes(image->path, format, &bytes);
@@ -77,10 +77,10 @@ static int create_image(const char *path, const char *directory, const struct vt
 	const char *name = image->path + strlen(real) + 1;
 	/* QEMU would take what is before a colon for a protocol. */
 	const char *base = VT_WORD("%s%s", strchr(name, ':') ? "./" : "", name);
-	const struct vt_run how = {.output = VT_KEEP,
-				   .errors = VT_KEEP,
-				   .said = said,
-				   .cap = sizeof said};
+	const struct vt_run how = {.output = VT_CAPTURE,
+				   .errors = VT_CAPTURE,
+				   .captured = output,
+				   .cap = sizeof output};
 	mode_t mask = umask(0077);
 	rc = vt_run_with(ARGV("/usr/bin/qemu-img", "create", "-q", "-f", "qcow2", "-u", "-b", base,
 			      "-F", format, path, VT_WORD("%" PRIu64, bytes)),
@@ -88,7 +88,7 @@ static int create_image(const char *path, const char *directory, const struct vt
 	umask(mask);
 	if (rc != 0)
 		return vt_fail(fail, -EIO, "cannot make an overlay on %s: %.*s", image->path,
-			       (int)strcspn(said, "\n"), said);
+			       (int)strcspn(output, "\n"), output);
 	return 0;
 }
 
@@ -121,7 +121,8 @@ int snapshot_make_overlay(const char *directory, const struct vt_layer *image,
 bool snapshot_base_of(const char *overlay, char base[VT_PATH_MAX])
 {
 	char name[VT_PATH_MAX], beside[VT_PATH_MAX];
-	if (!read_base_name(overlay, name) || !name[0] || !vt_path_beside(overlay, name, beside))
+	if (!read_base_name(overlay, name) || !name[0] ||
+	    !vt_path_resolve_backing(overlay, name, beside))
 		return false;
 	vm_real_path(beside, base);
 	return true;

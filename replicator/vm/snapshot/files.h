@@ -23,7 +23,7 @@
  * Returns the time and size of the unit's snapshot, or that it is unfinished; all zero if there is
  * none. files is the unit's directory or its store's data.
  */
-struct vt_snapshot snapshot_look(const char *files);
+struct vt_snapshot snapshot_inspect(const char *files);
 /* Returns true if the path names one of the overlays that are made here. One that `virsh blockpull`
  * has filled with its base's data is an ordinary image. */
 bool snapshot_is_overlay(const char *path);

@@ -16,7 +16,7 @@
 
 #define FILE_BYTES_MAX (1 << 30)
 #define GONE_MS 5000
-#define LOOK_MS 100
+#define POLL_MS 100
 
 /*
  * An earlier copy may be stuck in a hook. To start another one of its name, libvirt would wait for
@@ -24,7 +24,7 @@
  */
 static bool last_copy_is_gone(const struct trial_launch *t)
 {
-	for (uint64_t end_ns = vt_boottime_in_ms(GONE_MS);; poll(NULL, 0, LOOK_MS)) {
+	for (uint64_t end_ns = vt_boottime_in_ms(GONE_MS);; poll(NULL, 0, POLL_MS)) {
 		virDomainPtr *all = NULL;
 		int count = virConnectListAllDomains(t->conn, &all, 0);
 		bool there = count < 0;
@@ -104,7 +104,7 @@ static void ask_security(struct trial_launch *t)
 	xmlFreeDoc(doc);
 }
 
-bool trial_fit(struct trial_launch *t, const struct def_vm *real)
+bool trial_build_definition(struct trial_launch *t, const struct def_vm *real)
 {
 	xmlDoc *doc = xmlCopyDoc(real->doc, 1);
 	if (!doc)
@@ -120,7 +120,7 @@ bool trial_fit(struct trial_launch *t, const struct def_vm *real)
 
 virDomainPtr trial_create(const struct trial_launch *t)
 {
-	char *xml = vm_disks_print(t->copy->doc);
+	char *xml = vm_disks_format_xml(t->copy->doc);
 	virDomainPtr dom =
 	    virDomainCreateXML(t->conn, xml,
 			       VIR_DOMAIN_START_PAUSED | VIR_DOMAIN_START_AUTODESTROY);

@@ -12,7 +12,7 @@
 #include "vm/trial/copy.h"
 
 struct trial_launch {
-	struct trial_copy how; /* given; trial_fit() adds what libvirt knows */
+	struct trial_copy how; /* given; trial_build_definition() adds what libvirt knows */
 	virConnectPtr conn;
 	xmlNode *copy;
 	uid_t user; /* QEMU's */
@@ -28,7 +28,7 @@ bool trial_connect(struct trial_launch *t);
  * Makes the copy's definition from `real`, without disks, as t->copy, and finds QEMU's user and
  * group. Returns false if out of memory.
  */
-bool trial_fit(struct trial_launch *t, const struct def_vm *real);
+bool trial_build_definition(struct trial_launch *t, const struct def_vm *real);
 /*
  * Starts the copy as a transient, paused domain that ends with the connection. Returns it, to be
  * freed with virDomainFree, or NULL; then libvirt's last error says why.

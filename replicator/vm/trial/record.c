@@ -68,14 +68,14 @@ static int prefix_at(const char *text)
 	return len;
 }
 
-void trial_reason(char out[TRIAL_REASON], const char *said)
+void trial_reason(char out[TRIAL_REASON], const char *message)
 {
-	char *plain = strdup(said), *to = plain;
-	for (const char *from = said; plain && *(from += prefix_at(from));)
+	char *plain = strdup(message), *to = plain;
+	for (const char *from = message; plain && *(from += prefix_at(from));)
 		*to++ = *from++;
 	if (plain)
 		*to = '\0';
-	vt_abridge(out, TRIAL_REASON, HEAD_BYTES, plain ? plain : said);
+	vt_abridge(out, TRIAL_REASON, HEAD_BYTES, plain ? plain : message);
 	free(plain);
 }
 
@@ -156,14 +156,14 @@ void trial_save(const struct trial_record *r, const char *unit)
 	vt_run_file_save(&kv, unit, TRIAL_SUFFIX);
 }
 
-void trial_note_failure(const char *unit, enum trial_failure failure, int code, const char *said)
+void trial_note_failure(const char *unit, enum trial_failure failure, int code, const char *message)
 {
 	/* Many hooks act only for certain VMs. They would let the copy pass at once. */
 	long wait_ms = code == VIR_ERR_HOOK_SCRIPT_FAILED ? DAY_MS : 0;
 	struct trial_record r = {.failure = failure,
 				 .basis.host = trial_host_basis(),
 				 .due_ms = trial_now_ms() + wait_ms};
-	trial_reason(r.reason, said);
+	trial_reason(r.reason, message);
 	trial_save(&r, unit);
 }
 

@@ -67,10 +67,10 @@ bool trial_is_due(const struct trial_record *r, struct trial_basis basis, long n
 void trial_conclude(struct trial_record *r, const struct trial_result *result,
 		    struct trial_basis basis, long now_ms);
 /*
- * Writes the error message `said` to out as one line, without QEMU's timestamps. One that is too
+ * Writes the error message `message` to out as one line, without QEMU's timestamps. One that is too
  * long loses its middle, because QEMU's warnings come before its error. Pure.
  */
-void trial_reason(char out[TRIAL_REASON], const char *said);
+void trial_reason(char out[TRIAL_REASON], const char *message);
 
 /* Returns CLOCK_BOOTTIME in milliseconds. */
 long trial_now_ms(void);
@@ -91,7 +91,8 @@ void trial_save(const struct trial_record *r, const char *unit);
  * Records that the VM itself has failed to start or arrive here. code and said are libvirt's
  * virErrorNumber and message. unit may be NULL.
  */
-void trial_note_failure(const char *unit, enum trial_failure failure, int code, const char *said);
+void trial_note_failure(const char *unit, enum trial_failure failure, int code,
+			const char *message);
 /* Records that the VM itself has started here, which clears any failure. unit may be NULL. */
 void trial_note_success(const char *unit);
 

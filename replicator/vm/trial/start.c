@@ -21,7 +21,7 @@
 
 #define NAME_BYTES (sizeof VT_TRIAL_PREFIX + VT_UNIT_NAME_MAX)
 #define KILL_MS 5000
-#define LOOK_MS 100
+#define POLL_MS 100
 
 struct trial {
 	const struct vt_unitconf *unit;
@@ -31,10 +31,10 @@ struct trial {
 	bool partly;
 };
 
-int trial_take_turn(int limit_ms)
+int trial_lock(int limit_ms)
 {
 	int fd = open(VT_RUN_DIR "/" TRIAL_SUFFIX, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
-	for (uint64_t end_ns = vt_boottime_in_ms(limit_ms); fd >= 0; poll(NULL, 0, LOOK_MS)) {
+	for (uint64_t end_ns = vt_boottime_in_ms(limit_ms); fd >= 0; poll(NULL, 0, POLL_MS)) {
 		if (flock(fd, LOCK_EX | LOCK_NB) == 0)
 			return fd;
 		if (vt_boottime_ns() >= end_ns) {
@@ -45,7 +45,7 @@ int trial_take_turn(int limit_ms)
 	return -1;
 }
 
-void trial_tidy(const char *unit)
+void trial_clean_up(const char *unit)
 {
 	char name[NAME_BYTES];
 	struct vt_fail ignored;
@@ -88,14 +88,15 @@ static bool make_copy(struct trial *t, struct def_vm *real)
 {
 	char files[VT_PATH_MAX + 8];
 	t->launch.how.nvram = trial_copy_file(real->nvram.file, t->nvram) ? t->nvram : NULL;
-	if (!trial_fit(&t->launch, real))
+	if (!trial_build_definition(&t->launch, real))
 		return false;
 	snprintf(files, sizeof files, "%s/data", t->unit->store);
 	struct vt_walk walk =
-	    vt_layers_of(real, vt_volume_walk(t->launch.conn, t->unit->directory, files));
+	    vt_layers_of(real, vt_disks_with_volumes(t->launch.conn, t->unit->directory, files));
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		take_layer(t, l);
-	t->partly |= vm_lacks(real, walk.where, NULL) != NULL; /* readiness says what is missing */
+	t->partly |= vm_find_missing_files(real, walk.where, NULL) !=
+		     NULL; /* readiness says what is missing */
 	return true;
 }
 
@@ -156,7 +157,7 @@ void trial_start(const struct vt_unitconf *unit, const char *xml, struct trial_r
 	struct trial t = {.unit = unit};
 	long begun_ms = trial_now_ms();
 	*out = (struct trial_result){.outcome = TRIAL_UNSURE, .reason = "libvirt does not answer"};
-	if (vt_run_is_full()) {
+	if (vt_run_dir_is_full()) {
 		snprintf(out->reason, sizeof out->reason, "/run is nearly full");
 		return;
 	}
@@ -167,7 +168,7 @@ void trial_start(const struct vt_unitconf *unit, const char *xml, struct trial_r
 	snprintf(t.name, sizeof t.name, VT_TRIAL_PREFIX "%s", unit->name);
 	snprintf(t.nvram, sizeof t.nvram, DEF_NVRAM_DIR "/%s_VARS.fd",
 		 t.name); /* as libvirt names it */
-	trial_tidy(unit->name);
+	trial_clean_up(unit->name);
 	unlink(t.nvram);
 	pid_t pid = vt_child_fork(); /* libvirt ends the copy with it */
 	if (pid == 0) {

@@ -58,8 +58,8 @@ enum trial_place trial_place_of(const struct vt_unitconf *unit)
 	return vt_kv_long(&reply, "spare", 0) == 1 ? TRIAL_STANDBY : TRIAL_NOWHERE;
 }
 
-bool trial_of_unit(const struct vt_unitconf *unit, const char *definition, bool asked,
-		   struct trial_result *out)
+bool trial_run_for_unit(const struct vt_unitconf *unit, const char *definition, bool asked,
+			struct trial_result *out)
 {
 	struct vt_fail doubt, fail = {.code = 0};
 	struct trial_basis basis = trial_basis_of(trial_host_basis(), definition);

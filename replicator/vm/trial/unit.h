@@ -41,8 +41,8 @@ enum trial_place trial_place_of(const struct vt_unitconf *unit);
  * caller holds the turn. asked means that a command requested it. Returns false if no trial is
  * possible now; true says nothing about the outcome.
  */
-bool trial_of_unit(const struct vt_unitconf *unit, const char *definition, bool asked,
-		   struct trial_result *out);
+bool trial_run_for_unit(const struct vt_unitconf *unit, const char *definition, bool asked,
+			struct trial_result *out);
 
 /* Adds a recorded failure to the verdict on this host. Pure. */
 void trial_judge(const struct trial_record *r, const char *unit, const char *host, bool allowed,

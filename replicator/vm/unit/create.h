@@ -88,6 +88,6 @@ int create_make_meta(const struct create_job *job, struct vt_fail *fail);
  */
 int create_make_directory(const struct create_job *job, bool *immutable, struct vt_fail *fail);
 /* Undoes steps 1 and 2, as far as they were done. Does nothing if the store has its `data`. */
-void create_take_back(const struct create_job *job);
+void create_undo(const struct create_job *job);
 
 #endif

@@ -72,9 +72,9 @@ static int check_unit_file(const struct create_job *job, struct vt_fail *fail)
 	if (lost_store(job, store))
 		return vt_fail(fail, -EEXIST,
 			       "unit '%s' exists already on this host (%s), but its store %s is "
-			       "missing; "
-			       "mount its file system; or, if this host's disk was replaced, "
-			       "run `vmtwin destroy %s --keep-data`, then repeat this command",
+			       "missing; mount its file system; or, if this host's disk was "
+			       "replaced, run `vmtwin destroy %s --keep-data`, then repeat this "
+			       "command",
 			       job->conf.name, path, store, job->conf.name);
 	return vt_fail(fail, -EEXIST,
 		       "unit '%s' exists already on this host (%s); to see its state, run `vmtwin "
@@ -147,8 +147,7 @@ static int check_directory(struct create_job *job, struct vt_fail *fail)
 	if (dir_kind(job->parent) == DIR_ABSENT)
 		return vt_fail(fail, -ENOENT,
 			       "the directory's parent %s does not exist on this host; create it, "
-			       "or "
-			       "choose another place with --directory",
+			       "or choose another place with --directory",
 			       job->parent);
 	rc = check_plain_path(job->parent, "the path of the directory's parent", fail);
 	if (rc < 0)
@@ -233,7 +232,7 @@ static int check_store_path(struct create_job *job, struct vt_fail *fail)
 enum found_meta { META_NONE, META_GOOD, META_OTHER, META_USED };
 
 /* What an earlier run left, told by its first record, which only a worker changes. */
-static int look_at_meta(const struct create_job *job, enum found_meta *out, struct vt_fail *fail)
+static int inspect_meta(const struct create_job *job, enum found_meta *out, struct vt_fail *fail)
 {
 	struct metafile file;
 	struct vc_durable d;
@@ -279,16 +278,15 @@ static int check_resume(struct create_job *job, enum found_meta meta, struct vt_
 	if (meta == META_GOOD && !job->good)
 		return vt_fail(fail, -EEXIST,
 			       "an earlier create with --good-host %s was interrupted, and the "
-			       "VM's files are "
-			       "in %s; to finish it, repeat this command with --good-host %s; to "
-			       "undo it, run `vmtwin destroy %s --keep-data` after that",
+			       "VM's files are in %s; to finish it, repeat this command with "
+			       "--good-host %s; to undo it, run `vmtwin destroy %s --keep-data` "
+			       "after that",
 			       job->host, data, job->host, job->conf.name);
 	if (meta == META_OTHER && job->good)
 		return vt_fail(fail, -EEXIST,
 			       "an earlier create with --good-host %s was interrupted; to finish "
-			       "it, repeat "
-			       "this command with --good-host %s; to undo it, run `vmtwin destroy "
-			       "%s --keep-data` after that",
+			       "it, repeat this command with --good-host %s; to undo it, run "
+			       "`vmtwin destroy %s --keep-data` after that",
 			       other, other, job->conf.name);
 	if (meta == META_GOOD && job->directory_kind == DIR_FILLED)
 		return vt_fail(fail, -ENOTEMPTY,
@@ -309,7 +307,7 @@ static int check_store(struct create_job *job, struct vt_fail *fail)
 	enum found_meta meta = META_NONE;
 	int rc = check_store_path(job, fail);
 	if (rc == 0)
-		rc = look_at_meta(job, &meta, fail);
+		rc = inspect_meta(job, &meta, fail);
 	if (rc < 0)
 		return rc;
 	job->data_kind = dir_kind(job->data);
@@ -340,7 +338,7 @@ static int check_files(struct create_job *job, struct vt_fail *fail)
 				       "other host with --good-host",
 				       dir, job->host);
 		int rc = tree_scan(&job->tree, dir, fail);
-		return rc < 0 ? rc : tree_in_use(&job->tree, dir, fail);
+		return rc < 0 ? rc : tree_check_unused(&job->tree, dir, fail);
 	}
 	if (job->good || job->directory_kind != DIR_FILLED)
 		return 0;

@@ -90,7 +90,7 @@ int create_make_meta(const struct create_job *job, struct vt_fail *fail)
 	return 0;
 }
 
-void create_take_back(const struct create_job *job)
+void create_undo(const struct create_job *job)
 {
 	if (dir_kind(job->data) != DIR_ABSENT)
 		return;
@@ -121,7 +121,7 @@ static int move_files(const struct create_job *job, struct vt_fail *fail)
 		return vt_fail(fail, rc, "cannot rename %s to %s: %s; nothing was changed", dir,
 			       job->data, strerror(-rc));
 	/* whoever opened a file since the check has it still; nobody else can from here on */
-	rc = tree_in_use(&job->tree, dir, &why);
+	rc = tree_check_unused(&job->tree, dir, &why);
 	if (rc == 0)
 		return 0;
 	int back = dir_move(job->data, dir, false);
@@ -157,7 +157,7 @@ int create_make_directory(const struct create_job *job, bool *immutable, struct 
 	if (rc == 0)
 		rc = dir_make(dir, 0700);
 	if (rc == 0)
-		rc = dir_make_roots(job->data);
+		rc = dir_give_to_root(job->data);
 	if (rc == 0)
 		rc = dir_copy_owner(dir, job->data);
 	if (rc == 0) {
@@ -184,7 +184,7 @@ int create_make(struct create_job *job, bool *immutable, struct vt_fail *fail)
 		if (rc == 0)
 			rc = make_data(job, fail);
 		if (rc < 0) {
-			create_take_back(job);
+			create_undo(job);
 			return rc;
 		}
 	}

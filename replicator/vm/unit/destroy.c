@@ -27,8 +27,8 @@ static int check_standing(const struct destroy_job *j, const struct vc_durable *
 	const char *older =
 	    j->two ? ", which gives back those from before the resynchronisation" : "";
 	return vt_fail(fail, -ESTALE,
-		       "the files on this host are %s; run this command on the other host; if "
-		       "only these files are left, add --force%s; nothing was changed",
+		       "the files on this host are %s; run this command on the other host; if only "
+		       "these files are left, add --force%s; nothing was changed",
 		       d->standing == VC_SYNCING
 			   ? "an incomplete copy, which cannot be used"
 			   : "old, because the other host continued without this one",
@@ -65,7 +65,7 @@ static int check(struct destroy_job *j, struct vt_fail *fail)
 		    0; /* damaged metadata is no reason to keep the files from a user who insists */
 	if (rc < 0)
 		return rc;
-	destroy_look_for_copies(j, &d, damaged);
+	destroy_find_copies(j, &d, damaged);
 	rc = check_standing(j, &d, fail);
 	return rc < 0 ? rc : destroy_choose_copy(j, fail);
 }

@@ -58,7 +58,7 @@ int destroy_keep_as(const struct destroy_job *job, const char *from, const char 
  * is 0 if both metadata slots are damaged. If only one is (slot_damaged), *d becomes what a worker
  * would take it for. The functions from here on (destroy_copy.c) are called in this order.
  */
-void destroy_look_for_copies(struct destroy_job *job, struct vc_durable *d, bool slot_damaged);
+void destroy_find_copies(struct destroy_job *job, struct vc_durable *d, bool slot_damaged);
 /*
  * Decides which copy is given back, by job->copy or by default; it changes nothing on disk. Returns
  * 0, or a negative errno with the reason in fail.

@@ -60,10 +60,10 @@ static int ask(const struct vs_older *older, bool damaged, struct vt_fail *fail)
 		       older->linked ? "; the other ones are lost" : "");
 }
 
-void destroy_look_for_copies(struct destroy_job *j, struct vc_durable *d, bool slot_damaged)
+void destroy_find_copies(struct destroy_job *j, struct vc_durable *d, bool slot_damaged)
 {
 	const struct vc_era *last = vc_eralog_last(&d->log);
-	j->place = vs_older_look(j->conf.store, &j->kept, &j->why);
+	j->place = vs_older_find(j->conf.store, &j->kept, &j->why);
 	/* The lost record may have said that the files are being overwritten: as for a worker that
 	 * starts. */
 	if (slot_damaged && j->place == VS_OLDER_KEPT && last && last->number == j->kept.era) {

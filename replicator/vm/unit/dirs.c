@@ -140,7 +140,7 @@ mode_t dir_unit_mode(const char *path)
 	return st.st_uid == 0 && mode == old ? 0 : mode;
 }
 
-int dir_make_roots(const char *path)
+int dir_give_to_root(const char *path)
 {
 	mode_t mode = dir_unit_mode(path);
 	int fd = mode ? open_dir(path) : -1;

@@ -59,7 +59,7 @@ mode_t dir_unit_mode(const char *path);
  * Gives the directory to root, with the mode from dir_unit_mode; its content stays unchanged.
  * Returns 0, or a negative errno.
  */
-int dir_make_roots(const char *path);
+int dir_give_to_root(const char *path);
 /*
  * Sets or clears the immutable attribute, which stops stray writes into a directory that nothing is
  * mounted on. Returns 0, or a negative errno (-EOPNOTSUPP: this file system or process cannot).

@@ -16,13 +16,14 @@
 #include "vm/unit/tree.h"
 #include "vm/domain/qemu_proc.h"
 
-#define LOOKS_MAX 4000000 /* open files of all processes looked at; more: refuse, don't guess */
+#define INSPECTED_FILES_MAX \
+	4000000 /* open files of all processes looked at; more: refuse, don't guess */
 
-struct look {
+struct scan {
 	const struct tree *tree;
 	const char *dir;
 	pid_t own; /* of a mount: the QEMU that may use it */
-	unsigned long looks;
+	unsigned long inspected_files;
 	struct vt_fail *fail;
 };
 
@@ -56,7 +57,8 @@ static bool serves_vm(const char *program)
 	return false;
 }
 
-static int tell(const struct look *l, int dir, const char *pid, const char *name, const char *how)
+static int report_user(const struct scan *l, int dir, const char *pid, const char *name,
+		       const char *how)
 {
 	char program[64] = "?", target[256] = "?", path[64];
 	ssize_t n = readlinkat(dir, name, target, sizeof target - 1);
@@ -76,40 +78,40 @@ static int tell(const struct look *l, int dir, const char *pid, const char *name
 		       l->dir, pid, program, how, target);
 }
 
-static int look_at_files(struct look *l, int process, const char *pid)
+static int inspect_files(struct scan *l, int process, const char *pid)
 {
 	int rc = 0;
 	/* There are none if it has ended meanwhile, or is a kernel thread. */
 	VT_DIR_EACH_AT (e, process, "fd", NULL) {
-		if (++l->looks > LOOKS_MAX)
+		if (++l->inspected_files > INSPECTED_FILES_MAX)
 			rc = vt_fail(l->fail, -EOVERFLOW,
 				     "there are more than %d open files on this host, so it is not "
 				     "certain that nobody uses %s; try again when there are fewer",
-				     LOOKS_MAX, l->dir);
+				     INSPECTED_FILES_MAX, l->dir);
 		else if (of_tree(l->tree, e.dir, e.name))
-			rc = tell(l, e.dir, pid, e.name, "open: ");
+			rc = report_user(l, e.dir, pid, e.name, "open: ");
 		if (rc != 0)
 			break;
 	}
 	return rc;
 }
 
-static int look_at_process(struct look *l, int proc, const char *pid)
+static int inspect_process(struct scan *l, int proc, const char *pid)
 {
 	int process = openat(proc, pid, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (process < 0)
 		return 0;
 	int rc = 0;
 	if (of_tree(l->tree, process, "cwd"))
-		rc = tell(l, process, pid, "cwd", "its working directory there: ");
+		rc = report_user(l, process, pid, "cwd", "its working directory there: ");
 	if (rc == 0)
-		rc = look_at_files(l, process, pid);
+		rc = inspect_files(l, process, pid);
 	close(process);
 	return rc;
 }
 
 /* Loop devices hold files open without any process. */
-static int look_at_loops(const struct look *l)
+static int inspect_loop_devices(const struct scan *l)
 {
 	VT_DIR_EACH (e, "/sys/block") {
 		char name[300], backing[4096] = "";
@@ -131,33 +133,33 @@ static int look_at_loops(const struct look *l)
 	return 0;
 }
 
-static int look_at_all(struct look l)
+static int inspect_all(struct scan l)
 {
 	int rc, error = 0;
 	VT_DIR_EACH_AT (e, AT_FDCWD, "/proc", &error) {
 		long pid = strtol(e.name, NULL, 10);
-		if (pid > 0 && pid != getpid() && (rc = look_at_process(&l, e.dir, e.name)) != 0)
+		if (pid > 0 && pid != getpid() && (rc = inspect_process(&l, e.dir, e.name)) != 0)
 			return rc;
 	}
 	if (error)
 		return vt_fail(l.fail, error,
 			       "cannot read /proc: %s; so it is not certain that nobody uses %s",
 			       strerror(-error), l.dir);
-	return look_at_loops(&l);
+	return inspect_loop_devices(&l);
 }
 
-int tree_in_use(const struct tree *tree, const char *dir, struct vt_fail *fail)
+int tree_check_unused(const struct tree *tree, const char *dir, struct vt_fail *fail)
 {
-	return look_at_all((struct look){.tree = tree, .dir = dir, .fail = fail});
+	return inspect_all((struct scan){.tree = tree, .dir = dir, .fail = fail});
 }
 
-int tree_in_use_by_others(const char *mount, const char *domain, struct vt_fail *fail)
+int tree_check_unused_by_others(const char *mount, const char *domain, struct vt_fail *fail)
 {
 	struct statx st;
 	if (statx(AT_FDCWD, mount, AT_STATX_DONT_SYNC, 0, &st) < 0 ||
 	    !(st.stx_attributes & STATX_ATTR_MOUNT_ROOT))
 		return 0;
 	const struct tree all = {.dev_major = st.stx_dev_major, .dev_minor = st.stx_dev_minor};
-	return look_at_all(
-	    (struct look){.tree = &all, .dir = mount, .own = qemu_proc_find(domain), .fail = fail});
+	return inspect_all(
+	    (struct scan){.tree = &all, .dir = mount, .own = qemu_proc_find(domain), .fail = fail});
 }

@@ -84,7 +84,7 @@ static void note_link(struct reader *r, const FTSENT *e)
 	bool out = n > 0 && (target[0] == '/' || (n == 2 && target[0] == '.' && target[1] == '.'));
 	if (out && !r->tree->link[0]) {
 		snprintf(r->tree->link, sizeof r->tree->link, "%s", e->fts_path);
-		vt_plain(r->tree->link); /* it is only to be shown */
+		vt_replace_control_chars(r->tree->link); /* it is only to be shown */
 	}
 }
 

@@ -39,12 +39,12 @@ void tree_free(struct tree *tree);
  * working directory. dir is for messages. Returns 0 if none has, -EBUSY with the pid, program and
  * file in fail, or another negative errno.
  */
-int tree_in_use(const struct tree *tree, const char *dir, struct vt_fail *fail);
+int tree_check_unused(const struct tree *tree, const char *dir, struct vt_fail *fail);
 /*
  * Checks that no process has a regular file of a unit's mount open, except its own VM and the
  * programs that serve it. A working directory does not count: nothing is taken from it. Returns 0
  * if none has or nothing is mounted, -EBUSY with the process in fail, or another negative errno.
  */
-int tree_in_use_by_others(const char *mount, const char *domain, struct vt_fail *fail);
+int tree_check_unused_by_others(const char *mount, const char *domain, struct vt_fail *fail);
 
 #endif

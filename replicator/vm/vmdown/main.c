@@ -103,7 +103,7 @@ int main(int argc, char **argv)
 		return 2;
 	}
 	const char *unit = argv[1], *domain = argv[2];
-	vt_keep_children();
+	vt_reset_sigchld();
 	int asked = limit_ms > 0 ? by_libvirt_within(unit, domain, limit_ms) : 1;
 	if (asked == 0)
 		vt_log(VT_NOTICE, unit, "domain %s does not run here any more", domain);

@@ -209,19 +209,19 @@ static void sleep_until(const struct guard *g, uint64_t ns)
 {
 	const struct itimerspec due = {
 	    .it_value = {.tv_sec = (time_t)(ns / NS_PER_S), .tv_nsec = (long)(ns % NS_PER_S)}};
-	struct pollfd news[] = {
+	struct pollfd fds[] = {
 	    {.fd = g->timer_fd, .events = POLLIN},
 	    {.fd = g->config.worker_fd, .events = POLLIN},
 	    {.fd = g->qemu_fd, .events = POLLIN},
 	};
 	timerfd_settime(g->timer_fd, TFD_TIMER_ABSTIME, &due, NULL);
-	poll(news, sizeof news / sizeof *news, -1);
+	poll(fds, sizeof fds / sizeof *fds, -1);
 }
 
 static int open_guard(struct guard *g)
 {
 	const struct guard_config *c = &g->config;
-	vt_keep_children();
+	vt_reset_sigchld();
 	g->timer_fd = timerfd_create(CLOCK_BOOTTIME, TFD_CLOEXEC);
 	if (g->timer_fd < 0) {
 		int error = errno;

@@ -31,7 +31,7 @@
 #include "vm/domain/pause.h"
 #include "vm/domain/qemu_proc.h"
 
-enum { LOOK_MS = 100, HURRY_MS = 10, KILL_MS = 5000 };
+enum { POLL_MS = 100, FAST_POLL_MS = 10, KILL_MS = 5000 };
 
 struct pause {
 	int fd;
@@ -50,7 +50,7 @@ static void take_orders(struct pause *p, int wait_ms)
 		p->hung_up = recv(p->fd, &p->by_ns, sizeof p->by_ns, 0) != sizeof p->by_ns;
 }
 
-static void say(const struct pause *p, enum vt_pause_word word)
+static void notify_worker(const struct pause *p, enum vt_pause_word word)
 {
 	send(p->fd, &(char){(char)word}, 1, MSG_NOSIGNAL | MSG_DONTWAIT);
 }
@@ -96,10 +96,10 @@ static const char *hold(struct pause *p)
 		if (left_ms == 0 && p->qemu && qemu_proc_stop(p->qemu) < 0)
 			return "its QEMU cannot be stopped";
 		if (p->wants_writes && suspend_will_resume()) {
-			say(p, VT_HAND_WRITES_BACK);
+			notify_worker(p, VT_HAND_WRITES_BACK);
 			p->wants_writes = false;
 		}
-		take_orders(p, left_ms ? MIN(left_ms, HURRY_MS) : LOOK_MS);
+		take_orders(p, left_ms ? MIN(left_ms, FAST_POLL_MS) : POLL_MS);
 	}
 	return NULL;
 }
@@ -115,8 +115,8 @@ static void release(struct pause *p)
 		if (done && p->hung_up)
 			return;
 		if (done)
-			say(p, VT_GUEST_GOES_ON);
-		take_orders(p, done ? -1 : LOOK_MS);
+			notify_worker(p, VT_GUEST_GOES_ON);
+		take_orders(p, done ? -1 : POLL_MS);
 	}
 }
 

@@ -7,7 +7,7 @@
 #include <pthread.h>
 #include <time.h>
 
-#define LOOK_MS 50
+#define POLL_MS 50
 #define AGAIN_MS 1000
 
 static _Atomic bool wanted, begun, will_resume;
@@ -60,11 +60,11 @@ static bool take_step(const char *domain, bool (*step)(virDomainPtr dom))
 static void *follow(void *domain)
 {
 	virSetErrorFunc(NULL, be_quiet);
-	for (;; poll(NULL, 0, LOOK_MS)) {
+	for (;; poll(NULL, 0, POLL_MS)) {
 		begun = true; /* before the look, so that nobody ends the process in between */
 		bool suspended = wanted && take_step(domain, suspend);
 		while (wanted)
-			poll(NULL, 0, LOOK_MS);
+			poll(NULL, 0, POLL_MS);
 		will_resume = false;
 		while (suspended && !take_step(domain, resume))
 			poll(NULL, 0, AGAIN_MS);

@@ -22,8 +22,8 @@ static bool is_in_place(struct restore *r)
 static int restore(struct restore *r, struct protect *p)
 {
 	if (!is_in_place(r))
-		return job_is_asked() ? job_fail(r->job, "type a new VM's restore on this host")
-				      : restore_new_vm(r, p);
+		return job_is_relayed() ? job_fail(r->job, "type a new VM's restore on this host")
+					: restore_new_vm(r, p);
 	return r->directory ? job_fail(r->job, "--directory is only for a new VM; add --as NAME")
 			    : restore_in_place(r);
 }
@@ -36,13 +36,13 @@ int restore_command(const struct vt_call *call)
 	p.job = (struct job){.cmd = call->cmd, .subject = call->unit};
 	r = (struct restore){.job = &p.job,
 			     .unit = call->unit,
-			     .wish = call->argument[1],
+			     .point_name = call->argument[1],
 			     .as = vt_value(call, "as", NULL),
 			     .directory = vt_value(call, "directory", NULL),
 			     .confirm = ask_confirmation,
 			     .yes = vt_given(call, "yes"),
 			     .task = -1};
-	if (from && r.wish)
+	if (from && r.point_name)
 		return vt_error(EX_BAD_USAGE, "give either a point or --from");
 	if (r.as && (!vt_unit_name_ok(r.as) || vt_unit_name_is_reserved(r.as)))
 		return vt_error(EX_BAD_USAGE,

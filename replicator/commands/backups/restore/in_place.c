@@ -24,10 +24,10 @@ struct place {
 };
 
 /* Either host has the marks in its store. */
-static int look(struct place *p)
+static int inspect_unit(struct place *p)
 {
 	struct restore *r = p->r;
-	struct sv_glance glance;
+	struct sv_overview overview;
 	struct restore_mark old = {.starts = false};
 	const struct pacemaker_resource *vm;
 	int code = job_find_vm(p->job, r->unit, &p->conf, &vm);
@@ -36,19 +36,18 @@ static int look(struct place *p)
 	p->vm = *vm;
 	if (p->conf.drbd)
 		return job_fail(p->job, "it is on DRBD; restore it as a new VM with --as NAME");
-	const struct sv_unit *unit = job_glance(&glance, r->unit);
+	const struct sv_unit *unit = job_overview(&overview, r->unit);
 	const struct sv_host *h = unit ? &unit->host[!sv_is_primary(&unit->host[0])] : NULL;
 	if (!h || !sv_is_primary(h))
 		return job_fail(p->job,
 				"no host can write its files now; see `vmtwin status %s`, or "
-				"restore "
-				"it as a new VM with --as NAME",
+				"restore it as a new VM with --as NAME",
 				r->unit);
 	snprintf(p->primary, sizeof p->primary, "%s", h->name);
 	const char *files = VT_WORD("%s/data", p->conf.store);
 	bool half = restore_mark_read(&old, files, VM_RESTORING);
 	bool done = !half && restore_mark_read(&old, files, VM_RESTORED);
-	p->step = half && restore_can_go_on(files)		   ? SWAP
+	p->step = half && restore_can_resume(files)		   ? SWAP
 		  : done && old.starts && restore_is_same(r, &old) ? START
 								   : FETCH;
 	if (p->step == SWAP && !restore_is_same(r, &old))
@@ -65,14 +64,14 @@ static int ask(const struct place *p)
 {
 	struct restore *r = p->r;
 	if (!r->yes)
-		job_say(p->job,
-			"%s will replace the VM, which %s. Its present files are kept in "
-			"%s/" VM_UNUSED_DIR,
-			r->mark.source,
-			r->mark.starts ? "is shut down for that and then started" : "stays off",
-			p->conf.directory);
-	if (p->vm.node[0] && !job_is_asked())
-		job_tell_loss(p->job, p->primary, r->unit);
+		job_print(p->job,
+			  "%s will replace the VM, which %s. Its present files are kept in "
+			  "%s/" VM_UNUSED_DIR,
+			  r->mark.source,
+			  r->mark.starts ? "is shut down for that and then started" : "stays off",
+			  p->conf.directory);
+	if (p->vm.node[0] && !job_is_relayed())
+		job_warn_of_data_loss(p->job, p->primary, r->unit);
 	int code = r->confirm(r->unit, r->yes);
 	r->yes = code == EX_DONE;
 	return code;
@@ -88,8 +87,7 @@ static int refuse_relay(const struct place *p)
 {
 	return job_fail(p->job,
 			"the VM's files are written on %s; run the command there, with a copy of "
-			"%s, "
-			"or first run `%s`",
+			"%s, or first run `%s`",
 			p->primary, p->r->from, VT_SHELL("vmtwin", "move", p->r->unit));
 }
 
@@ -100,9 +98,9 @@ static int relay(const struct place *p)
 	const char *words[6] = {"restore", r->unit}, **next = words + 2;
 	if (r->yes)
 		*next++ = "--yes";
-	*next++ = r->from[0] ? "--from" : p->step == FETCH ? r->point.name : r->wish;
+	*next++ = r->from[0] ? "--from" : p->step == FETCH ? r->point.name : r->point_name;
 	*next = r->from[0] ? r->from : NULL;
-	job_if_interrupted("the restore goes on on the other host; see `vmtwin status`");
+	job_set_interrupt_message("the restore goes on on the other host; see `vmtwin status`");
 	return job_relay(p->job, p->primary, words);
 }
 
@@ -144,7 +142,7 @@ static int fetch(struct place *p)
 	    may_replace(p) != EX_DONE)
 		return EX_FAILED;
 	for (r->mark.begun = time(NULL);
-	     access(restore_kept(&r->mark, directory, kept), F_OK) == 0;)
+	     access(restore_old_files_path(&r->mark, directory, kept), F_OK) == 0;)
 		r->mark.begun++;
 	return restore_mark_write(&r->mark, directory, VM_RESTORING, &fail) < 0
 		   ? job_fail(p->job, "%s", fail.text)
@@ -155,13 +153,13 @@ static int swap(struct place *p)
 {
 	struct vt_fail fail = {0};
 	const char *directory = p->conf.directory;
-	if (job_bring(p->job, &p->vm, JOB_OFF) != EX_DONE)
+	if (job_start_or_stop_vm(p->job, &p->vm, JOB_OFF) != EX_DONE)
 		return job_fail(p->job, "the restore is half done");
 	if (qemu_proc_find(p->conf.domain) > 0)
 		return job_fail(p->job, "the VM still runs; shut it down with `%s`",
 				VT_SHELL("virsh", "shutdown", p->conf.domain));
 	unlink(VT_WORD("%s/" VM_RESTORED, directory));
-	if (tree_in_use_by_others(directory, p->conf.domain, &fail) < 0 ||
+	if (tree_check_unused_by_others(directory, p->conf.domain, &fail) < 0 ||
 	    restore_swap(&p->r->mark, directory, &fail) < 0)
 		return job_fail(p->job, "%s", fail.text);
 	return EX_DONE;
@@ -174,23 +172,25 @@ static int finish(struct place *p)
 	const struct pacemaker_resource *vm;
 	const char *directory = p->conf.directory;
 	dir_remove_tree(VT_WORD("%s/" VM_RESTORE_WORK, directory), NULL);
-	restore_kept(&r->mark, directory, kept);
+	restore_old_files_path(&r->mark, directory, kept);
 	vt_task_note_restored(r->unit, r->mark.source);
-	vt_story_add_new(VT_UNIT_LOG(r->unit),
-			 VT_WORD("the VM is restored from %s; its files from before are in %s",
-				 r->mark.source, kept));
-	job_say(p->job,
-		"is restored from %s. Its files from before are in %s, on both hosts.\n"
-		"  to go back to them: %s\n  to delete them, on the VM's host: %s",
-		r->mark.source, kept, VT_SHELL("vmtwin", "restore", r->unit, "--from", kept),
-		VT_SHELL("rm", "-r", kept));
-	job_look(p->job);
+	vt_unit_log_add_unless_repeated(VT_UNIT_LOG(r->unit),
+					VT_WORD("the VM is restored from %s; its files from before "
+						"are in %s",
+						r->mark.source, kept));
+	job_print(p->job,
+		  "is restored from %s. Its files from before are in %s, on both hosts.\n"
+		  "  to go back to them: %s\n  to delete them, on the VM's host: %s",
+		  r->mark.source, kept, VT_SHELL("vmtwin", "restore", r->unit, "--from", kept),
+		  VT_SHELL("rm", "-r", kept));
+	job_refresh(p->job);
 	int code = r->mark.starts ? job_find_vm(p->job, r->unit, &p->conf, &vm) : EX_DONE;
 	if (!r->mark.starts) {
-		job_say(p->job, "stays off; to start it: %s", VT_SHELL("vmtwin", "start", r->unit));
+		job_print(p->job, "stays off; to start it: %s",
+			  VT_SHELL("vmtwin", "start", r->unit));
 	} else if (code == EX_DONE) {
 		p->vm = *vm;
-		code = job_bring(p->job, &p->vm, JOB_RUNS);
+		code = job_start_or_stop_vm(p->job, &p->vm, JOB_RUNS);
 	}
 	if (code == EX_DONE)
 		unlink(VT_WORD("%s/" VM_RESTORED, directory));
@@ -200,16 +200,16 @@ static int finish(struct place *p)
 int restore_in_place(struct restore *r)
 {
 	struct place p = {.r = r, .job = r->job};
-	job_if_interrupted(JOB_NOT_BEGUN);
-	int code = look(&p);
+	job_set_interrupt_message(JOB_NOT_BEGUN);
+	int code = inspect_unit(&p);
 	if (code != EX_DONE)
 		return code;
 	bool here = strcmp(p.primary, p.job->self) == 0;
-	if (p.step == FETCH && !can_relay(&p) && (!here || job_is_asked()))
+	if (p.step == FETCH && !can_relay(&p) && (!here || job_is_relayed()))
 		return refuse_relay(&p);
 	if (p.step == FETCH && restore_choose(r) != EX_DONE)
 		return EX_FAILED;
-	if (r->point.name[0] && !r->point.own && !r->wish)
+	if (r->point.name[0] && !r->point.own && !r->point_name)
 		return job_fail(p.job,
 				"its newest point was made by another pair, and may be of another "
 				"VM. To take it: `%s`",
@@ -217,20 +217,20 @@ int restore_in_place(struct restore *r)
 	/* A VM that has run on since an interrupted restore may have days of new work. */
 	if ((p.step == FETCH || (p.step == SWAP && p.vm.node[0])) && ask(&p) != EX_DONE)
 		return EX_FAILED;
-	if (!here && !job_is_asked())
+	if (!here && !job_is_relayed())
 		return relay(&p);
 	/* A person may have taken long to answer. */
 	unsigned planned = p.step;
 	if (job_claim(p.job, r->unit) != EX_DONE || job_lock(p.job, r->unit) != EX_DONE)
 		return EX_FAILED;
-	job_look(p.job);
-	if (look(&p) != EX_DONE)
+	job_refresh(p.job);
+	if (inspect_unit(&p) != EX_DONE)
 		return EX_FAILED;
 	if (p.step != planned || strcmp(p.primary, p.job->self) != 0)
 		return job_fail(p.job, "the unit has moved or changed meanwhile; try again");
 	r->task = vt_task_begin(r->unit, VT_TASK_RESTORE);
 	if (p.step != FETCH)
-		job_say(p.job, "finishing the restore of %s", r->mark.source);
+		job_print(p.job, "finishing the restore of %s", r->mark.source);
 	else if (fetch(&p) != EX_DONE)
 		return EX_FAILED;
 	job_begin_change(p.job);

@@ -56,10 +56,10 @@ static int plan(struct making *m, struct protect *p)
 		vm_real_path(IMAGES_DIR, parent);
 	}
 	p->unit = m->name;
-	const struct adopt_wish wish = protect_wish(p);
+	const struct adopt_options options = protect_adopt_options(p);
 	int rc = protect_is_unit(m->name)
 		     ? vt_unitconf_load(&m->conf, VT_UNIT_DIR, m->name, &fail)
-		     : adopt_settings(&m->conf, &wish,
+		     : adopt_settings(&m->conf, &options,
 				      m->r->directory ? m->r->directory
 						      : VT_WORD("%s/%s", parent, m->name),
 				      &fail);
@@ -69,8 +69,8 @@ static int plan(struct making *m, struct protect *p)
 static int refuse_name(const struct making *m, const char *what)
 {
 	return job_fail(m->job,
-			"%s exists already; choose another name with --as. If that is left from "
-			"a restore on the other host, finish it there",
+			"%s exists already; choose another name with --as. If that is left from a "
+			"restore on the other host, finish it there",
 			what);
 }
 
@@ -80,10 +80,10 @@ static int ask(const struct making *m)
 	if (r->as)
 		return EX_DONE;
 	if (!r->yes)
-		job_say(m->job,
-			"this pair has no such unit. %s will be started here with its old UUID and "
-			"MAC addresses, so the original must not run anywhere",
-			r->mark.source);
+		job_print(m->job,
+			  "this pair has no such unit. %s will be started here with its old UUID "
+			  "and MAC addresses, so the original must not run anywhere",
+			  r->mark.source);
 	return r->confirm(m->name, r->yes);
 }
 
@@ -120,9 +120,9 @@ static int define_as(struct making *m, const char *path, const char *uuid)
 	const char *domain = m->r->mark.domain, *directory = m->conf.directory;
 	struct ad_vm vm = {.only_planned = true};
 	if (libvirt_has(m->job, uuid) || libvirt_has(m->job, domain)) {
-		bool ours =
-		    ad_vm_open(&vm, LIBVIRT_URI, domain, &fail) == 0 &&
-		    vm_disks_in_unit(vm.xml, vt_volume_walk(vm.conn, directory, directory)) > 0;
+		bool ours = ad_vm_open(&vm, LIBVIRT_URI, domain, &fail) == 0 &&
+			    vm_disks_in_unit(vm.xml, vt_disks_with_volumes(vm.conn, directory,
+									   directory)) > 0;
 		ad_vm_close(&vm);
 		return ours ? EX_DONE
 			    : job_fail(m->job,
@@ -130,7 +130,7 @@ static int define_as(struct making *m, const char *path, const char *uuid)
 				       "undefine it, or delete %s and restore with --as NAME",
 				       domain, uuid, directory);
 	}
-	int rc = dir_make_roots(directory);
+	int rc = dir_give_to_root(directory);
 	if (rc < 0)
 		return job_fail(m->job, "cannot change %s: %s", directory, strerror(-rc));
 	if (vt_tpm_release(domain, uuid, directory, &fail) < 0)
@@ -138,7 +138,7 @@ static int define_as(struct making *m, const char *path, const char *uuid)
 	if (job_try(m->job, JOB_CALL_MS, VIRSH("define", "--file", path)) == 0)
 		return EX_DONE;
 	return job_fail(m->job, "libvirt does not accept %s, which you can edit: %s", path,
-			vt_conf_trim(m->job->said));
+			vt_conf_trim(m->job->output));
 }
 
 static int define(struct making *m)
@@ -165,15 +165,15 @@ static int protect(struct making *m, struct protect *p)
 		return code;
 	unlink(VT_WORD("%s/" VM_RESTORED, m->conf.directory));
 	vt_task_note_restored(m->name, r->mark.source);
-	job_say(m->job, "is restored from %s", r->mark.source);
+	job_print(m->job, "is restored from %s", r->mark.source);
 	if (access(settings, F_OK) == 0)
-		job_say(m->job,
-			"has the default settings; the old ones, for `vmtwin set`, are in %s",
-			settings);
+		job_print(m->job,
+			  "has the default settings; the old ones, for `vmtwin set`, are in %s",
+			  settings);
 	if (r->as)
-		job_say(m->job,
-			"is off, because its guest has the IP addresses of %s. To start it: %s",
-			r->unit, VT_SHELL("vmtwin", "start", m->name));
+		job_print(m->job,
+			  "is off, because its guest has the IP addresses of %s. To start it: %s",
+			  r->unit, VT_SHELL("vmtwin", "start", m->name));
 	return EX_DONE;
 }
 
@@ -183,7 +183,7 @@ int restore_new_vm(struct restore *r, struct protect *p)
 	struct restore_mark old;
 	char parent[DIR_PATH_MAX];
 	m.job->subject = m.name;
-	job_if_interrupted(JOB_NOT_BEGUN);
+	job_set_interrupt_message(JOB_NOT_BEGUN);
 	if (wait_for_adoption(m.job) != EX_DONE || plan(&m, p) != EX_DONE ||
 	    job_claim(m.job, m.name) != EX_DONE || job_lock(m.job, m.name) != EX_DONE)
 		return EX_FAILED;
@@ -194,7 +194,7 @@ int restore_new_vm(struct restore *r, struct protect *p)
 	const char *files = is_unit ? VT_WORD("%s/data", m.conf.store) : m.conf.directory;
 	if (restore_mark_read(&old, files, VM_RESTORED) && old.new_vm && restore_is_same(r, &old)) {
 		r->mark = old;
-		job_say(m.job, "finishing the restore of %s", old.source);
+		job_print(m.job, "finishing the restore of %s", old.source);
 	} else if (fetch(&m, work) != EX_DONE) {
 		return EX_FAILED;
 	}

@@ -209,7 +209,7 @@ static int name_base(struct preparing *p, int fd, const char *name, const struct
 }
 
 /* libvirt counts an image's users in its attributes, and would count the VM that was backed up. */
-static int tidy_file(struct preparing *p, const FTSENT *e, const char *name)
+static int sanitize_file(struct preparing *p, const FTSENT *e, const char *name)
 {
 	static const char *const labels[] = {"dac",	"ref_dac",     "timestamp_dac",
 					     "selinux", "ref_selinux", "timestamp_selinux"};
@@ -229,7 +229,7 @@ static int tidy_file(struct preparing *p, const FTSENT *e, const char *name)
 }
 
 /* Root writes into the VM's directory, so no link may lead out of it. */
-static int tidy_other(const struct preparing *p, const FTSENT *e, const char *name)
+static int sanitize_other(const struct preparing *p, const FTSENT *e, const char *name)
 {
 	char target[VT_PATH_MAX] = "";
 	ssize_t len = readlink(e->fts_path, target, sizeof target - 1);
@@ -263,7 +263,7 @@ static int rewrite_history(struct preparing *p, const FTSENT *e, const char *nam
 	return failed(p, rc, e->fts_path);
 }
 
-static int tidy_entry(struct preparing *p, const FTSENT *e)
+static int sanitize_entry(struct preparing *p, const FTSENT *e)
 {
 	const char *name = e->fts_path + strlen(p->files->at) + (e->fts_level > 0);
 	const char *end = strrchr(name, '.');
@@ -276,18 +276,18 @@ static int tidy_entry(struct preparing *p, const FTSENT *e)
 	return failed(p,
 		      e->fts_errno	      ? -e->fts_errno
 		      : e->fts_info == FTS_DP ? dir_flush(e->fts_path)
-		      : e->fts_info == FTS_F  ? tidy_file(p, e, name)
-					      : tidy_other(p, e, name),
+		      : e->fts_info == FTS_F  ? sanitize_file(p, e, name)
+					      : sanitize_other(p, e, name),
 		      e->fts_path);
 }
 
-static int tidy_all(struct preparing *p)
+static int sanitize_all(struct preparing *p)
 {
 	FTS *fts =
 	    fts_open((char *const[]){(char *)p->files->at, NULL}, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
 	int rc = 0;
 	for (const FTSENT *e; fts && rc == 0 && (e = dir_walk(fts));)
-		rc = tidy_entry(p, e);
+		rc = sanitize_entry(p, e);
 	if (rc == 0)
 		rc = failed(p, -errno, p->files->at);
 	if (fts)
@@ -304,8 +304,8 @@ static int check_place(const struct preparing *p, const struct vt_layer *l)
 	bool foreign = shared ? p->files->copy != NULL : p->files->new_vm;
 	if (outside && (l->depth == 0 ? foreign : vt_path_inside(l->path, c->from)))
 		return vt_fail(p->fail, -EXDEV,
-			       "disk %s would use %s, which is not a file of the backup and may "
-			       "be another VM's",
+			       "disk %s would use %s, which is not a file of the backup and may be "
+			       "another VM's",
 			       l->target, l->name);
 	if (outside && l->error == 0 && !l->pool[0])
 		note(VT_WORD("not restored: %s of disk %s, which is outside of the VM's directory",
@@ -321,7 +321,9 @@ static int check_files(struct preparing *p)
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		if (l->disk->lasting && check_place(p, l) < 0)
 			return p->fail->code;
-	for (const struct vm_lack *l = vm_lacks(&p->def, walk.where, &p->saved); l; l = l->next) {
+	for (const struct vm_missing_file *l =
+		 vm_find_missing_files(&p->def, walk.where, &p->saved);
+	     l; l = l->next) {
 		const char *text =
 		    VT_WORD("%s needs %s, which %s", l->of, l->name,
 			    l->place == VT_IN_UNIT ? "the backup lacks"
@@ -360,7 +362,7 @@ static int move_record(struct preparing *p)
 	snprintf(s->host, sizeof s->host, VM_SAVED_BY_NO_HOST);
 	s->former[0] = '\0';
 	s->off = true;
-	return p->files->new_vm ? take_xml(p, vm_disks_print(p->def.doc)) : 0;
+	return p->files->new_vm ? take_xml(p, vm_disks_format_xml(p->def.doc)) : 0;
 }
 
 /* A new VM is libvirt's first, so it gets now what the agent does before a start. */
@@ -380,7 +382,8 @@ static int fit_new_vm(struct preparing *p)
 		if (vm_spare_is_missing(path) && failed(p, vm_spare_restore(f->at, path), path) < 0)
 			return p->fail->code;
 	}
-	char *xml = vm_disks_fit(p->xml, f->directory, f->at, &p->saved, &changes, &refusal);
+	char *xml =
+	    vm_disks_choose_images(p->xml, f->directory, f->at, &p->saved, &changes, &refusal);
 	if (!xml)
 		note(VT_WORD("the disks are those of the definition, although %s",
 			     refusal.why.text));
@@ -400,7 +403,7 @@ static int mark_history(const struct preparing *p, const char *kind)
 static int write_definition(struct preparing *p)
 {
 	struct restore_files *f = p->files;
-	char *text = vm_saved_print(p->xml, &p->saved);
+	char *text = vm_saved_format(p->xml, &p->saved);
 	unlink(VT_WORD("%s/%s.xml", f->at, f->domain));
 	if (p->change.name)
 		snprintf(f->domain, sizeof f->domain, "%s", p->change.name);
@@ -432,7 +435,7 @@ static char *with_tuned_disks(const struct preparing *p)
 	for (const struct def_disk *disk = def.disks; disk; disk = disk->next)
 		if (vt_path_inside(disk->image.file, p->change.to))
 			changed |= vm_disk_tune(&def, disk, p->files->qemu_major);
-	return changed ? vm_disks_print(def.doc) : strdup(p->xml);
+	return changed ? vm_disks_format_xml(def.doc) : strdup(p->xml);
 }
 
 static int prepare(struct preparing *p)
@@ -441,7 +444,7 @@ static int prepare(struct preparing *p)
 	if (dir_kind(f->at) != DIR_FILLED)
 		return vt_fail(p->fail, -ENOENT, "the backup has no files");
 	if (drop_leftovers(p) < 0 || find_definition(p) < 0 || plan_change(p) < 0 ||
-	    tidy_all(p) < 0 || move_record(p) < 0 ||
+	    sanitize_all(p) < 0 || move_record(p) < 0 ||
 	    take_xml(p, restore_rewrite(&p->change, p->xml)) < 0 ||
 	    take_xml(p, with_tuned_disks(p)) < 0 || (f->new_vm && fit_new_vm(p) < 0))
 		return p->fail->code;

@@ -17,7 +17,7 @@ struct restore {
 	struct job *job;
 	const char *unit; /* whose backup it is */
 	/* The point's name, --as and --directory as they were typed; NULL if not given. */
-	const char *wish, *as, *directory;
+	const char *point_name, *as, *directory;
 	char from[PATH_MAX]; /* --from with symbolic links resolved, or "" if not given */
 	int (*confirm)(const char *unit, bool yes);
 	bool yes;

@@ -25,11 +25,11 @@ static int choose_point(struct restore *r)
 	if (rc == -ENOENT || (rc == 0 && r->backups.conf.engine == BACKUP_COMMAND))
 		return job_fail(r->job,
 				VT_BACKUP_CONF
-				" on %s names no repository; enter it there, or "
-				"give a directory with the backup's files with --from",
+				" on %s names no repository; enter it there, or give a directory "
+				"with the backup's files with --from",
 				r->job->self);
 	if (rc == 0)
-		rc = backup_find(&r->backups, r->unit, r->wish, &r->point, &fail);
+		rc = backup_find(&r->backups, r->unit, r->point_name, &r->point, &fail);
 	const struct backup_vm vm = backup_vm_of(r->unit);
 	if (rc == 0 && !r->as && !backup_is_of(&r->point, &vm) && (r->point.uuid[0] || !vm.uuid[0]))
 		return job_fail(r->job, "%s is a point of another VM; see `%s`", r->point.name,
@@ -46,15 +46,14 @@ static bool has_definition(const char *directory)
 	return false;
 }
 
-static int look_at_directory(struct restore *r)
+static int inspect_directory(struct restore *r)
 {
 	struct vt_fail fail = {0};
 	struct tree tree;
 	if (!has_definition(r->from) && !has_definition(VT_WORD("%s/" BACKUP_FILES, r->from)))
 		return job_fail(r->job,
 				"%s has no VM's definition; --from takes a VM's files. A "
-				"repository of borg "
-				"or restic is named in " VT_BACKUP_CONF,
+				"repository of borg or restic is named in " VT_BACKUP_CONF,
 				r->from);
 	int rc = tree_scan_linked(&tree, r->from, &fail);
 	r->bytes = tree.bytes;
@@ -64,7 +63,7 @@ static int look_at_directory(struct restore *r)
 
 int restore_choose(struct restore *r)
 {
-	int code = r->from[0] ? look_at_directory(r) : choose_point(r);
+	int code = r->from[0] ? inspect_directory(r) : choose_point(r);
 	snprintf(r->mark.source, sizeof r->mark.source, "%.*s", VT_PATH_MAX - 1,
 		 r->from[0] ? r->from : r->point.name);
 	snprintf(r->mark.unit, sizeof r->mark.unit, "%s", r->unit);
@@ -73,12 +72,13 @@ int restore_choose(struct restore *r)
 
 bool restore_is_same(const struct restore *r, const struct restore_mark *mark)
 {
-	size_t len = strlen(mark->source), end = r->wish ? strlen(r->wish) : 0;
+	size_t len = strlen(mark->source), end = r->point_name ? strlen(r->point_name) : 0;
 	if (strcmp(mark->unit, r->unit) != 0)
 		return false;
 	return r->from[0]
 		   ? strcmp(r->from, mark->source) == 0
-		   : !r->wish || (end <= len && strcmp(mark->source + len - end, r->wish) == 0);
+		   : !r->point_name ||
+			 (end <= len && strcmp(mark->source + len - end, r->point_name) == 0);
 }
 
 struct fetching {
@@ -117,7 +117,7 @@ static int get(struct restore *r, const char *into)
 {
 	struct vt_fail fail = {0};
 	struct fetching f = {.r = r, .into = into};
-	job_say(r->job, "fetching %s", r->mark.source);
+	job_print(r->job, "fetching %s", r->mark.source);
 	if (r->from[0]) {
 		bool whole = access(VT_WORD("%s/" BACKUP_UNIT_FILE, r->from), F_OK) == 0 &&
 			     dir_kind(VT_WORD("%s/" BACKUP_FILES, r->from)) == DIR_FILLED;
@@ -187,11 +187,11 @@ int restore_fetch(struct restore *r, const struct vt_unitconf *conf, struct rest
 	if (room_check(r->job, &(struct room_need){conf, "the backup", r->bytes, r->bytes}) !=
 	    EX_DONE)
 		return EX_FAILED;
-	job_if_interrupted("no VM was changed. What was fetched takes space until the same command "
-			   "is run again");
+	job_set_interrupt_message(
+	    "no VM was changed. What was fetched takes space until the same command is run again");
 	int code = fetch_into(r, files, work, ready);
 	if (code != EX_DONE)
 		dir_remove_tree(work, &fail);
-	job_if_interrupted(JOB_HALF_DONE);
+	job_set_interrupt_message(JOB_HALF_DONE);
 	return code;
 }

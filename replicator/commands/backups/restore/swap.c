@@ -57,8 +57,8 @@ int restore_mark_write(const struct restore_mark *mark, const char *files, const
 	return rc < 0 ? vt_fail(fail, rc, "cannot write %s/%s: %s", files, name, strerror(-rc)) : 0;
 }
 
-const char *restore_kept(const struct restore_mark *mark, const char *directory,
-			 char out[DIR_PATH_MAX])
+const char *restore_old_files_path(const struct restore_mark *mark, const char *directory,
+				   char out[DIR_PATH_MAX])
 {
 	char stamp[32] = "";
 	struct tm tm;
@@ -74,7 +74,7 @@ static bool has(const char *directory, const char *name)
 	return lstat(VT_WORD("%s/%s", directory, name), &st) == 0;
 }
 
-bool restore_can_go_on(const char *files)
+bool restore_can_resume(const char *files)
 {
 	return vm_is_half_restored(files) &&
 	       (has(files, RESTORE_READY) || has(files, RESTORE_INCOMING));
@@ -113,7 +113,7 @@ static int move_aside(const struct restore_mark *mark, const char *directory,
 		      const char *definition, struct vt_fail *fail)
 {
 	char kept[DIR_PATH_MAX];
-	int rc = dir_make(restore_kept(mark, directory, kept), 0700);
+	int rc = dir_make(restore_old_files_path(mark, directory, kept), 0700);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot make %s: %s", kept, strerror(-rc));
 	rc = move_all(directory, kept, definition, true, fail);

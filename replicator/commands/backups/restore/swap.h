@@ -44,14 +44,14 @@ bool restore_mark_read(struct restore_mark *mark, const char *files, const char 
 int restore_mark_write(const struct restore_mark *mark, const char *files, const char *name,
 		       struct vt_fail *fail);
 /* Stores in `out` the path below `directory` where the old files are kept. Returns out. */
-const char *restore_kept(const struct restore_mark *mark, const char *directory,
-			 char out[DIR_PATH_MAX]);
+const char *restore_old_files_path(const struct restore_mark *mark, const char *directory,
+				   char out[DIR_PATH_MAX]);
 
 /*
  * Returns true if the restore in the directory `files` can be continued: step 2 is done, step 6 is
  * not, and the prepared files still exist.
  */
-bool restore_can_go_on(const char *files);
+bool restore_can_resume(const char *files);
 /*
  * Does steps 3 to 6, or those that remain, in the unit's `directory`. The VM must be off. Returns
  * 0, or a negative errno with `fail` set.

@@ -22,7 +22,7 @@ static unsigned count_vms(const struct job *job, const char *host)
 	return count;
 }
 
-static void tell_vm(const struct sv_unit *unit, const char *first, const char *second)
+static void print_vm_plan(const struct sv_unit *unit, const char *first, const char *second)
 {
 	char why[SV_LIVE_TEXT];
 	if (!sv_vm_is_up(unit))
@@ -34,7 +34,7 @@ static void tell_vm(const struct sv_unit *unit, const char *first, const char *s
 		       update_prefers(unit, second) ? second : first);
 }
 
-static int tell_host(struct job *job, const char *host, const struct vt_update *u)
+static int print_host_plan(struct job *job, const char *host, const struct vt_update *u)
 {
 	char names[VT_UNPROTECTED_TEXT];
 	const struct vt_unprotected *vms =
@@ -60,8 +60,7 @@ static int check_versions(const struct job *job)
 		if (sv_is_too_old(list, i))
 			return job_fail(job,
 					"%s has an older Pacemaker than the other host, and could "
-					"not "
-					"rejoin after a reboot; upgrade it as " VT_UPGRADE_GUIDE
+					"not rejoin after a reboot; upgrade it as " VT_UPGRADE_GUIDE
 					" says",
 					list->host[i].name);
 	return EX_DONE;
@@ -80,10 +79,10 @@ static int plan(struct job *job, struct vt_update *u)
 	if (check_versions(job) != EX_DONE)
 		return EX_FAILED;
 	printf("%s is updated first, and %s only if that goes well.\n", first, second);
-	if (tell_host(job, first, u) != EX_DONE || tell_host(job, second, u) != EX_DONE)
+	if (print_host_plan(job, first, u) != EX_DONE || print_host_plan(job, second, u) != EX_DONE)
 		return EX_FAILED;
 	for (unsigned i = 0; i < job->site->list.count; i++)
-		tell_vm(&job->site->list.unit[i], first, second);
+		print_vm_plan(&job->site->list.unit[i], first, second);
 	long all_s = 2 * (HOST_S + update_moves_s(job, first)) + update_moves_s(job, second);
 	printf("With reboots this takes about %s. The VMs have one copy while a host is in "
 	       "standby.\n",
@@ -97,7 +96,7 @@ static int confirm(const struct job *job)
 	char line[64] = "";
 	if (!isatty(STDIN_FILENO))
 		return job_fail(job, "to confirm, run this on a terminal, or add --yes");
-	job_if_interrupted(JOB_NOT_BEGUN);
+	job_set_interrupt_message(JOB_NOT_BEGUN);
 	fputs("Go on? [y/N] ", stderr);
 	if (fgets(line, sizeof line, stdin) && (line[0] == 'y' || line[0] == 'Y'))
 		return EX_DONE;
@@ -111,21 +110,21 @@ static int begin(struct job *job, struct vt_update *u)
 	long seen_due = job->crm->update.due;
 	if (job_claim(job, "") != EX_DONE)
 		return EX_FAILED;
-	if (!job_look(job) || job->crm->update.due != seen_due)
+	if (!job_refresh(job) || job->crm->update.due != seen_due)
 		return job_fail(job, "the state has changed meanwhile; run the command again");
 	const struct pacemaker_node *node = job_node(job, u->host);
 	vt_update_resume(u, node && node->standby, time(NULL));
-	int code = job_ordered(job, update_store(job, u, &fail), &fail);
+	int code = job_finish_cluster_change(job, update_store(job, u, &fail), &fail);
 	errand_group_leave(&job->claim);
 	return code;
 }
 
 /* The other host refuses the question if it has an older release. */
-static void tell_remarks(struct job *job)
+static void print_remarks(struct job *job)
 {
-	update_tell_remarks(job->self);
+	update_print_remarks(job->self);
 	if (job_read(job, JOB_CALL_MS, ARGV(VMTWIN, "update-host", "other-remarks")) == 0)
-		fputs(job->said, stdout);
+		fputs(job->output, stdout);
 }
 
 /* While the cluster restarts on this host, the last record that was seen counts. */
@@ -133,10 +132,10 @@ static int follow(struct job *job, struct vt_update last)
 {
 	char text[VT_UPDATE_TEXT], shown[VT_UPDATE_TEXT] = "";
 	puts("The update goes on without this terminal. `vmtwin status` shows it too.");
-	job_if_interrupted("the update goes on; to end it, run `vmtwin update --cancel`");
+	job_set_interrupt_message("the update goes on; to end it, run `vmtwin update --cancel`");
 	for (;;) {
-		poll(NULL, 0, UPDATE_LOOK_MS);
-		bool seen = job_look(job);
+		poll(NULL, 0, UPDATE_POLL_MS);
+		bool seen = job_refresh(job);
 		if (seen && job->crm->update.step != VT_UPDATE_NONE)
 			last = job->crm->update;
 		else if (seen && update_is_online(job, job->self) &&
@@ -160,8 +159,8 @@ static int cancel(struct job *job)
 {
 	struct vt_fail fail = {0};
 	const struct vt_update *u = &job->crm->update;
-	if (job_ordered(job, update_forget(job->self, &fail), &fail) != EX_DONE ||
-	    job_ordered(job, update_forget(job->other, &fail), &fail) != EX_DONE)
+	if (job_finish_cluster_change(job, update_forget(job->self, &fail), &fail) != EX_DONE ||
+	    job_finish_cluster_change(job, update_forget(job->other, &fail), &fail) != EX_DONE)
 		return EX_FAILED;
 	if (u->step == VT_UPDATE_NONE) {
 		puts("No update is under way.");
@@ -186,7 +185,7 @@ static int update(struct job *job, const struct vt_call *call, long boot_s)
 	struct vt_fail fail = {0};
 	if (job_survey(job, "", &fail) != 0)
 		return job_fail(job, "%s", fail.text);
-	if (!job_any_unit(&(struct vt_unitconf){.drbd = false}) || !job_other_node(job))
+	if (!job_load_any_unit(&(struct vt_unitconf){.drbd = false}) || !job_other_node(job))
 		return job_fail(job, "no VM is protected; update each host as usual");
 	if (vt_given(call, "cancel"))
 		return cancel(job);
@@ -217,7 +216,7 @@ static int update(struct job *job, const struct vt_call *call, long boot_s)
 	int code = follow(job, u);
 	if (code != EX_DONE)
 		return code;
-	tell_remarks(job);
+	print_remarks(job);
 	puts("Both hosts are updated and in service.");
 	return EX_DONE;
 }

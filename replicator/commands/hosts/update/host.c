@@ -31,10 +31,10 @@ struct part {
 static int run(struct part *p, const char *const argv[])
 {
 	int rc = job_read(&p->job, INT_MAX, argv);
-	fputs(p->job.said, stdout);
-	return rc == 0
-		   ? 0
-		   : vt_fail(&p->fail, -EIO, "%.*s", (int)strcspn(p->job.said, "\n"), p->job.said);
+	fputs(p->job.output, stdout);
+	return rc == 0 ? 0
+		       : vt_fail(&p->fail, -EIO, "%.*s", (int)strcspn(p->job.output, "\n"),
+				 p->job.output);
 }
 
 static bool is_in_standby(const struct job *job)
@@ -50,7 +50,7 @@ static int await_site(struct part *p)
 	       update_check_site(&p->job, p->now.restart, &p->fail) < 0) {
 		if (vt_boottime_ns() > end_ns)
 			return -EBUSY;
-		poll(NULL, 0, UPDATE_LOOK_MS);
+		poll(NULL, 0, UPDATE_POLL_MS);
 	}
 	return 0;
 }
@@ -139,7 +139,7 @@ static int check_independence(struct part *p)
 static int await_independence(struct part *p)
 {
 	uint64_t end_ns = vt_boottime_in_ms(SETTLE_MS);
-	for (;; poll(NULL, 0, UPDATE_LOOK_MS)) {
+	for (;; poll(NULL, 0, UPDATE_POLL_MS)) {
 		const struct sv_unit *unit = unit_on_peer(&p->job);
 		if (unit)
 			mover_refresh(unit->name);
@@ -158,7 +158,7 @@ static int check_idle(struct part *p)
 	const struct job *job = &p->job;
 	if (await_independence(p) < 0)
 		return -EBUSY;
-	if (!is_in_standby(job) || job_still_on(job->crm, job->self))
+	if (!is_in_standby(job) || job_active_resource_on(job->crm, job->self))
 		return vt_fail(&p->fail, -EBUSY, "its standby was ended meanwhile");
 	if (job->site->list.host[0].unprotected.count > 0 && !p->now.restart)
 		return vt_fail(&p->fail, -EBUSY,
@@ -185,13 +185,13 @@ static int make_trials(struct part *p)
 	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
 		if (job_try(job, ERRAND_LIMIT_MS, ARGV(judge, "--try", u->name)) != 0)
 			return vt_fail(&p->fail, -EIO, "the trial start of %s has not passed: %.*s",
-				       u->name, (int)strcspn(job->said, "\n"), job->said);
+				       u->name, (int)strcspn(job->output, "\n"), job->output);
 	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
 		if (is_lifted(u) && (await_site(p) < 0 || restore_preference(p, u) < 0))
 			return -EIO;
-	if (update_tidy(&p->observer, &p->fail) < 0)
+	if (update_clean_up(&p->observer, &p->fail) < 0)
 		return -EIO;
-	update_tell_remarks(job->self);
+	update_print_remarks(job->self);
 	if ((p->now.late || time(NULL) > p->now.due) && !p->now.second)
 		return vt_fail(&p->fail, -ETIME,
 			       "it is updated and in service, but took longer than planned");
@@ -201,7 +201,7 @@ static int make_trials(struct part *p)
 /* 1: the host is going down. */
 static int take_step(struct part *p)
 {
-	bool booted = p->now.boot && p->now.boot != update_boot();
+	bool booted = p->now.boot && p->now.boot != update_boot_id();
 	if (booted)
 		return p->now.step == VT_UPDATE_REBOOT
 			   ? 0
@@ -229,7 +229,7 @@ static int take_step(struct part *p)
 /* ---- the record ------------------------------------------------------------------------------ */
 
 /* False: the record cannot be seen now. */
-static bool look(struct job *job)
+static bool refresh_site(struct job *job)
 {
 	struct vt_fail ignored = {0};
 	if (job_survey(job, "", &ignored) != 0 || !job->crm->coordinator || !job->site->list.joined)
@@ -243,13 +243,13 @@ static bool look(struct job *job)
  * no limit: the other host raises the alarm when the step is overdue. */
 static void await_cluster(struct job *job)
 {
-	if (look(job))
+	if (refresh_site(job))
 		return;
 	puts("waiting until both hosts are in the cluster");
 	job_try(job, JOB_CALL_MS,
 		ARGV(VT_SYSTEMCTL, "start", "--no-block", "--job-mode=fail", "pacemaker"));
-	while (!look(job))
-		poll(NULL, 0, UPDATE_LOOK_MS);
+	while (!refresh_site(job))
+		poll(NULL, 0, UPDATE_POLL_MS);
 }
 
 static bool has_turn(const struct job *job)
@@ -263,7 +263,7 @@ static bool has_turn(const struct job *job)
 static int show_wait(struct part *p, bool waiting, struct vt_fail *fail)
 {
 	struct vt_fail ignored;
-	if (!look(&p->job))
+	if (!refresh_site(&p->job))
 		return 0;
 	if (!has_turn(&p->job) || p->job.crm->update.due != p->now.due)
 		return vt_fail(fail, -ECANCELED, "it was cancelled");
@@ -316,7 +316,7 @@ static int advance(struct part *p)
 							      : update_forget(job->other, &p->fail);
 	if (next == VT_UPDATE_REBOOT && !p->now.reboot && !update_needs_reboot())
 		next = VT_UPDATE_RETURN;
-	p->now.boot = update_boot();
+	p->now.boot = update_boot_id();
 	vt_update_enter(&p->now, next, time(NULL),
 			next == VT_UPDATE_STANDBY ? 2 * update_moves_s(job, job->self) : 0);
 	return update_store(job, &p->now, &p->fail);
@@ -351,7 +351,7 @@ static int serve(struct part *p)
 static int report_kill(struct part *p)
 {
 	const char *how = getenv("EXIT_CODE");
-	if (!how || strcmp(how, "exited") == 0 || !look(&p->job) || !has_turn(&p->job))
+	if (!how || strcmp(how, "exited") == 0 || !refresh_site(&p->job) || !has_turn(&p->job))
 		return EX_DONE;
 	p->now = p->job.crm->update;
 	return p->now.step == VT_UPDATE_REBOOT || stop(p, "its service was killed") == 0
@@ -368,7 +368,7 @@ static int start(struct job *job)
 	return job_run(job, JOB_CALL_MS, ARGV(VT_SYSTEMCTL, "start", "vmtwin-update.service"));
 }
 
-static int tell_plan(struct part *p)
+static int print_plan(struct part *p)
 {
 	int own = update_has_program(&p->fail);
 	if (own < 0)
@@ -376,17 +376,18 @@ static int tell_plan(struct part *p)
 	if (access(VT_SYSTEMD_RUNS, F_OK) != 0)
 		return job_fail(&p->job, "it does not run systemd; " VT_GUIDE
 					 "UPDATES.md has the single steps");
-	job_say(&p->job, "goes into standby, and runs %s",
-		own ? UPDATE_PROGRAM : "apt-get upgrade");
+	job_print(&p->job, "goes into standby, and runs %s",
+		  own ? UPDATE_PROGRAM : "apt-get upgrade");
 	/* The last update's terminal may have ended with a reboot before it could tell these. */
-	update_tell_remarks(p->job.self);
+	update_print_remarks(p->job.self);
 	return EX_DONE;
 }
 
 /* After a cancellation the host may be broken, so a person decides when the VMs return. */
-static int tell_lifted(struct job *job)
+static int report_lifted_preferences(struct job *job)
 {
-	for (unsigned i = 0, count = look(job) ? job->site->list.count : 0; i < count; i++) {
+	for (unsigned i = 0, count = refresh_site(job) ? job->site->list.count : 0; i < count;
+	     i++) {
 		const char *unit = job->site->list.unit[i].name;
 		if (unlink(VT_WORD(LIFTED, unit)) == 0)
 			printf("%s prefers no host now. To restore that, run `%s`.\n", unit,
@@ -398,21 +399,21 @@ static int tell_lifted(struct job *job)
 static int act(struct part *p, const char *what)
 {
 	if (strcmp(what, "plan") == 0)
-		return tell_plan(p);
+		return print_plan(p);
 	if (strcmp(what, "start") == 0)
 		return start(&p->job);
-	if (strcmp(what, "serve") == 0 && !job_is_asked())
+	if (strcmp(what, "serve") == 0 && !job_is_relayed())
 		return serve(p);
 	if (strcmp(what, "remarks") == 0) {
-		update_tell_remarks(p->job.self);
+		update_print_remarks(p->job.self);
 		return EX_DONE;
 	}
-	if (strcmp(what, "other-remarks") == 0 && !job_is_asked())
-		return look(&p->job)
+	if (strcmp(what, "other-remarks") == 0 && !job_is_relayed())
+		return refresh_site(&p->job)
 			   ? job_relay(&p->job, p->job.other, ARGV("update-host", "remarks"))
 			   : EX_FAILED;
 	if (strcmp(what, "cancelled") == 0)
-		return tell_lifted(&p->job);
+		return report_lifted_preferences(&p->job);
 	if (strcmp(what, "ended") == 0)
 		return report_kill(p);
 	return vt_error(EX_BAD_USAGE, "this is a part of `vmtwin update`");
@@ -421,7 +422,7 @@ static int act(struct part *p, const char *what)
 int update_host_command(const struct vt_call *call)
 {
 	struct part p = {.job = {.cmd = call->cmd, .subject = p.job.self}};
-	int code = job_begin_anyhow(&p.job);
+	int code = job_begin_without_cluster(&p.job);
 	return job_end(&p.job, code == EX_DONE ? act(&p, call->argument[0]) : code);
 }
 

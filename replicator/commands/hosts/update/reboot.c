@@ -21,7 +21,7 @@ struct boot_files {
 	time_t last_change;
 };
 
-static struct boot_files look_at(const char *pattern)
+static struct boot_files scan_boot_files(const char *pattern)
 {
 	struct boot_files all = {.largest_bytes = 0};
 	glob_t found = {0};
@@ -38,19 +38,19 @@ static struct boot_files look_at(const char *pattern)
 }
 
 /* Many packages have the initial RAM disk made anew, and the new one is written beside the old. */
-int update_check_boot(bool kernel_comes, struct vt_fail *fail)
+int update_check_boot_space(bool kernel_comes, struct vt_fail *fail)
 {
 	struct statvfs fs;
-	uint64_t needed = look_at("/boot/initr*").largest_bytes;
+	uint64_t needed = scan_boot_files("/boot/initr*").largest_bytes;
 	if (kernel_comes)
-		needed += look_at("/boot/vmlinuz*").largest_bytes;
+		needed += scan_boot_files("/boot/vmlinuz*").largest_bytes;
 	needed += needed * GROWTH_PERCENT / 100;
 	if (statvfs("/boot", &fs) != 0 || (uint64_t)fs.f_bfree * fs.f_frsize >= needed)
 		return 0;
 	return vt_fail(fail, -ENOSPC,
 		       "/boot has %llu MiB free, and needs %llu. Delete what else fills it, or "
-		       "remove a kernel "
-		       "that does not run: `dpkg --list 'linux-image-*'` shows them",
+		       "remove a kernel that does not run: `dpkg --list 'linux-image-*'` shows "
+		       "them",
 		       (unsigned long long)((uint64_t)fs.f_bfree * fs.f_frsize >> 20),
 		       (unsigned long long)(needed >> 20) + 1);
 }
@@ -99,8 +99,8 @@ bool update_needs_reboot(void)
 {
 	time_t booted = time(NULL) - (time_t)(vt_boottime_ns() / VT_NS_PER_MS / 1000);
 	if (access("/run/reboot-required", F_OK) == 0 ||
-	    look_at("/boot/vmlinuz*").last_change > booted ||
-	    look_at("/boot/initr*").last_change > booted)
+	    scan_boot_files("/boot/vmlinuz*").last_change > booted ||
+	    scan_boot_files("/boot/initr*").last_change > booted)
 		return true;
 	VT_DIR_EACH (process, "/proc")
 		if (atoi(process.name) > 0 && is_daemon(process.name) &&
@@ -109,7 +109,7 @@ bool update_needs_reboot(void)
 	return false;
 }
 
-uint64_t update_boot(void)
+uint64_t update_boot_id(void)
 {
 	char id[40] = "";
 	FILE *in = fopen("/proc/sys/kernel/random/boot_id", "re");

@@ -85,7 +85,8 @@ static int check_unit(const struct job *job, const char *name, bool restart, str
 			       name);
 	if (!job_has_mirror(job, name, &disabled) || disabled)
 		return 0;
-	if (!unit || job_judge(&(struct job_aim){.goal = JOB_GREEN}, unit, job->crm) != JOB_REACHED)
+	if (!unit ||
+	    job_evaluate_goal(&(struct job_aim){.goal = JOB_GREEN}, unit, job->crm) != JOB_REACHED)
 		return vt_fail(fail, -EBUSY, "%s is not green; see `vmtwin status`", name);
 	if (sv_vm_is_up(unit) && !restart && sv_live(unit, why) == SV_LIVE_NO)
 		return vt_fail(fail, -EBUSY,

@@ -66,7 +66,7 @@ static int await_locks(const struct update_observer *observer, uint64_t end_ns,
 	fflush(stdout);
 	int rc = observer->waits(observer->ctx, true, fail);
 	while (rc == 0 && (holder = vt_apt_lock_holder()) && vt_boottime_ns() < end_ns) {
-		poll(NULL, 0, UPDATE_LOOK_MS);
+		poll(NULL, 0, UPDATE_POLL_MS);
 		rc = observer->waits(observer->ctx, true, fail);
 	}
 	if (rc == 0)
@@ -135,10 +135,10 @@ static int make_room(const struct update_observer *observer, struct vt_fail *fai
 	static struct vt_apt_plan plan; /* large */
 	bool known = vt_apt_plan(&plan, PLAN_MS) == 0;
 	bool kernel_comes = !known || strstr(plan.installs, "linux-image-");
-	if ((known && !plan.installs[0]) || update_check_boot(kernel_comes, NULL) == 0)
+	if ((known && !plan.installs[0]) || update_check_boot_space(kernel_comes, NULL) == 0)
 		return 0;
 	int rc = remove_old_kernels(observer, fail);
-	return rc < 0 ? rc : update_check_boot(kernel_comes, fail);
+	return rc < 0 ? rc : update_check_boot_space(kernel_comes, fail);
 }
 
 int update_download(bool in_standby, const struct update_observer *observer, struct vt_fail *fail)
@@ -179,12 +179,12 @@ int update_install(const struct update_observer *observer, struct vt_fail *fail)
 	if (rc == 0)
 		rc = run_apt(APT(VT_APT_UPGRADE, apt_keeps_configuration), observer, fail);
 	/* A full /boot is the better reason, because it says what to do. */
-	if (rc == -EIO && update_check_boot(false, fail) < 0)
+	if (rc == -EIO && update_check_boot_space(false, fail) < 0)
 		return -ENOSPC;
 	return rc;
 }
 
-int update_tidy(const struct update_observer *observer, struct vt_fail *fail)
+int update_clean_up(const struct update_observer *observer, struct vt_fail *fail)
 {
 	int own = update_has_program(fail);
 	if (own != 0)
@@ -198,7 +198,8 @@ int update_tidy(const struct update_observer *observer, struct vt_fail *fail)
 
 static const char *remarks_of; /* the host's name, for nftw() */
 
-static int tell_new_version(const char *path, const struct stat *st, int kind, struct FTW *at)
+static int print_new_config_version(const char *path, const struct stat *st, int kind,
+				    struct FTW *at)
 {
 	char name[VT_PATH_MAX];
 	const char *suffix = strrchr(path + at->base, '.');
@@ -212,7 +213,7 @@ static int tell_new_version(const char *path, const struct stat *st, int kind, s
 	return 0;
 }
 
-void update_tell_remarks(const char *host)
+void update_print_remarks(const char *host)
 {
 	static struct vt_apt_plan plan; /* large */
 	if (access(VT_APT_GET, X_OK) != 0)
@@ -222,5 +223,5 @@ void update_tell_remarks(const char *host)
 		       "%s\n",
 		       host, plan.kept_back);
 	remarks_of = host;
-	nftw("/etc", tell_new_version, TREE_FDS, FTW_PHYS | FTW_MOUNT);
+	nftw("/etc", print_new_config_version, TREE_FDS, FTW_PHYS | FTW_MOUNT);
 }

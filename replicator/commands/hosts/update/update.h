@@ -18,7 +18,7 @@
 #include "commands/job/job.h"
 
 #define UPDATE_PROGRAM VT_CONF_DIR "/update"
-#define UPDATE_LOOK_MS 2000
+#define UPDATE_POLL_MS 2000
 
 /* ---- site.c; job->other is set ---- */
 
@@ -80,10 +80,10 @@ int update_install(const struct update_observer *observer, struct vt_fail *fail)
  * Removes old kernels and apt's downloads. Does nothing on a host with UPDATE_PROGRAM. Returns 0,
  * or a negative errno with `fail` set.
  */
-int update_tidy(const struct update_observer *observer, struct vt_fail *fail);
+int update_clean_up(const struct update_observer *observer, struct vt_fail *fail);
 /* Prints the packages that were kept back, and the configuration files whose new version was not
  * installed. */
-void update_tell_remarks(const char *host);
+void update_print_remarks(const char *host);
 
 /* ---- reboot.c ---- */
 
@@ -91,7 +91,7 @@ void update_tell_remarks(const char *host);
  * Checks that /boot has room for another initial RAM disk, and for a kernel if kernel_comes.
  * Returns 0, or -ENOSPC with `fail` set.
  */
-int update_check_boot(bool kernel_comes, struct vt_fail *fail);
+int update_check_boot_space(bool kernel_comes, struct vt_fail *fail);
 /* Returns true if that line of /proc/PID/maps is code whose file a package has replaced. */
 bool update_is_replaced_code(const char *mapping);
 /*
@@ -100,6 +100,6 @@ bool update_is_replaced_code(const char *mapping);
  */
 bool update_needs_reboot(void);
 /* Returns an id of the current boot. It differs from boot to boot, and is never 0. */
-uint64_t update_boot(void);
+uint64_t update_boot_id(void);
 
 #endif

@@ -25,10 +25,10 @@
 #define PORTS 1024 /* more than a host has units */
 
 /* The two nodes of the cluster, if it has two. */
-static int find_hosts(struct adopt_wish *a, struct vt_fail *fail)
+static int find_hosts(struct adopt_options *a, struct vt_fail *fail)
 {
 	struct pacemaker_state *crm =
-	    a->hosts[0] ? NULL : pacemaker_ask(PACEMAKER_PATIENT_MS, NULL);
+	    a->hosts[0] ? NULL : pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, NULL);
 	if (crm && crm->nodes == 2)
 		snprintf(a->hosts, sizeof a->hosts, "%.255s %.255s", crm->node[0].name,
 			 crm->node[1].name);
@@ -61,8 +61,8 @@ static unsigned free_port(const char *unit_dir)
 	return PORT_FIRST + first;
 }
 
-int adopt_settings(struct vt_unitconf *conf, const struct adopt_wish *wish, const char *directory,
-		   struct vt_fail *fail)
+int adopt_settings(struct vt_unitconf *conf, const struct adopt_options *options,
+		   const char *directory, struct vt_fail *fail)
 {
 	char port[16];
 	struct vt_unitconf_value values[5];
@@ -74,20 +74,20 @@ int adopt_settings(struct vt_unitconf *conf, const struct adopt_wish *wish, cons
 	if (rc == 0 && site.fast)
 		values[n++] = (struct vt_unitconf_value){"timing", "fast"};
 	values[n++] = (struct vt_unitconf_value){"directory", directory};
-	values[n++] = (struct vt_unitconf_value){"hosts", wish->hosts};
-	if (strcmp(wish->domain, wish->unit) != 0)
-		values[n++] = (struct vt_unitconf_value){"domain", wish->domain};
-	snprintf(port, sizeof port, "%u", free_port(wish->unit_dir));
-	values[n++] = (struct vt_unitconf_value){"port", wish->port ? wish->port : port};
-	return vt_unitconf_build(conf, wish->unit, values, n, "options", fail);
+	values[n++] = (struct vt_unitconf_value){"hosts", options->hosts};
+	if (strcmp(options->domain, options->unit) != 0)
+		values[n++] = (struct vt_unitconf_value){"domain", options->domain};
+	snprintf(port, sizeof port, "%u", free_port(options->unit_dir));
+	values[n++] = (struct vt_unitconf_value){"port", options->port ? options->port : port};
+	return vt_unitconf_build(conf, options->unit, values, n, "options", fail);
 }
 
-static int fill_conf(struct adopt *a, const struct adopt_wish *wish, struct vt_fail *fail)
+static int fill_conf(struct adopt *a, const struct adopt_options *options, struct vt_fail *fail)
 {
 	char directory[VT_PATH_MAX];
-	int rc = ad_plan_directory(a, wish->directory, wish->unit, directory, fail);
+	int rc = ad_plan_directory(a, options->directory, options->unit, directory, fail);
 	if (rc == 0)
-		rc = adopt_settings(&a->job.conf, wish, directory, fail);
+		rc = adopt_settings(&a->job.conf, options, directory, fail);
 	return rc == 0 ? create_check_others(&a->job, fail) : rc;
 }
 
@@ -126,16 +126,16 @@ static void print_next(const struct adopt *a, bool recovered)
 }
 
 /* The unit is there: was its adoption interrupted? */
-static int go_on(struct adopt *a, const struct adopt_wish *wish, struct vt_fail *fail)
+static int go_on(struct adopt *a, const struct adopt_options *options, struct vt_fail *fail)
 {
-	int rc = vt_unitconf_load(&a->job.conf, a->job.unit_dir, wish->unit, fail);
+	int rc = vt_unitconf_load(&a->job.conf, a->job.unit_dir, options->unit, fail);
 	if (rc < 0)
 		return rc;
 	if (ad_plan_paths(a) < 0 || access(a->list, F_OK) != 0)
 		return vt_fail(fail, -EEXIST,
 			       "unit '%s' already exists on this host; to see it: vmtwin status %s",
-			       wish->unit, wish->unit);
-	if (wish->dry_run)
+			       options->unit, options->unit);
+	if (options->dry_run)
 		return vt_fail(fail, -EINPROGRESS,
 			       "the adoption was interrupted; to finish it, run the same command "
 			       "without --dry-run");
@@ -143,7 +143,7 @@ static int go_on(struct adopt *a, const struct adopt_wish *wish, struct vt_fail 
 	struct metafile lock = {.fd = {-1, -1}, .lock_fd = -1};
 	struct vc_durable standing;
 	int damaged;
-	rc = fill_host(a, wish->host, fail);
+	rc = fill_host(a, options->host, fail);
 	if (rc == 0)
 		rc = metafile_open(&lock, a->job.meta, &standing, &damaged, fail);
 	if (rc == 0)
@@ -165,22 +165,22 @@ static int take_back(struct adopt *a, struct vt_fail *fail)
 	return rc;
 }
 
-static int begin(struct adopt *a, struct adopt_wish *wish, struct vt_fail *fail)
+static int begin(struct adopt *a, struct adopt_options *options, struct vt_fail *fail)
 {
-	int rc = find_hosts(wish, fail);
+	int rc = find_hosts(options, fail);
 	if (rc == 0)
-		rc = fill_conf(a, wish, fail);
+		rc = fill_conf(a, options, fail);
 	if (rc == 0)
-		rc = fill_host(a, wish->host, fail);
+		rc = fill_host(a, options->host, fail);
 	if (rc == 0 && ad_plan_paths(a) < 0)
 		rc = vt_fail(fail, -ENAMETOOLONG, "the path %s is too long", a->job.conf.directory);
-	if (rc == 0 && wish->dry_run && !a->vm.only_planned && access(a->list, F_OK) == 0)
+	if (rc == 0 && options->dry_run && !a->vm.only_planned && access(a->list, F_OK) == 0)
 		rc = vt_fail(fail, -EINPROGRESS,
 			     "an earlier run was interrupted; the same command without --dry-run "
 			     "undoes it and starts again");
-	if (rc == 0 && !wish->dry_run)
+	if (rc == 0 && !options->dry_run)
 		rc = ad_recover(a, fail);
-	else if (rc == 0 && wish->takes_back)
+	else if (rc == 0 && options->takes_back)
 		rc = take_back(a, fail);
 	return rc == 0 ? ad_plan(a, fail) : rc;
 }
@@ -198,45 +198,45 @@ static int save_plan(const struct adopt *a, const char *directory, struct vt_fai
 }
 
 /* 0: adopted, or the plan is printed. */
-static int adopt(struct adopt *a, struct adopt_wish *wish, struct vt_fail *fail)
+static int adopt(struct adopt *a, struct adopt_options *options, struct vt_fail *fail)
 {
-	int lock = wish->dry_run ? -1 : create_lock(&a->job, fail);
-	if (lock < 0 && !wish->dry_run)
+	int lock = options->dry_run ? -1 : create_lock(&a->job, fail);
+	if (lock < 0 && !options->dry_run)
 		return lock;
-	int rc = ad_vm_open(&a->vm, URI, wish->domain, fail);
-	bool exists = access(VT_UNIT_FILE(wish->unit_dir, wish->unit), F_OK) == 0;
+	int rc = ad_vm_open(&a->vm, URI, options->domain, fail);
+	bool exists = access(VT_UNIT_FILE(options->unit_dir, options->unit), F_OK) == 0;
 	if (rc == 0)
-		rc = exists ? go_on(a, wish, fail) : begin(a, wish, fail);
+		rc = exists ? go_on(a, options, fail) : begin(a, options, fail);
 	if (rc == 0)
 		ad_plan_print(a);
-	if (rc == 0 && wish->outline)
-		ad_plan_outline(a, wish->outline);
-	if (rc == 0 && wish->plan_into)
-		rc = save_plan(a, wish->plan_into, fail);
-	else if (rc == 0 && wish->ahead)
+	if (rc == 0 && options->outline)
+		ad_plan_outline(a, options->outline);
+	if (rc == 0 && options->plan_into)
+		rc = save_plan(a, options->plan_into, fail);
+	else if (rc == 0 && options->ahead)
 		rc = ad_copy_ahead(a, fail);
-	else if (rc == 0 && wish->dry_run)
+	else if (rc == 0 && options->dry_run)
 		printf("nothing was changed (--dry-run)\n");
 	else if (rc == 0)
 		rc = ad_make(a, fail);
-	if (rc >= 0 && !wish->dry_run)
+	if (rc >= 0 && !options->dry_run)
 		print_next(a, exists);
 	if (lock >= 0)
 		close(lock);
 	return rc;
 }
 
-int adopt_vm(struct adopt_wish *wish, struct vt_fail *fail)
+int adopt_vm(struct adopt_options *options, struct vt_fail *fail)
 {
 	struct adopt *a = calloc(1, sizeof *a);
 	if (!a)
 		return vt_fail(fail, -ENOMEM, "out of memory");
-	a->job = (struct create_job){.unit_dir = wish->unit_dir, .good = true, .adopting = true};
-	a->vm.only_planned = wish->plan_into || wish->ahead;
-	a->copy_bases = wish->copy_bases;
-	wish->dry_run |= a->vm.only_planned;
+	a->job = (struct create_job){.unit_dir = options->unit_dir, .good = true, .adopting = true};
+	a->vm.only_planned = options->plan_into || options->ahead;
+	a->copy_bases = options->copy_bases;
+	options->dry_run |= a->vm.only_planned;
 	umask(0022);
-	int rc = adopt(a, wish, fail);
+	int rc = adopt(a, options, fail);
 	ad_plan_free(a);
 	free(a);
 	return rc;
@@ -249,24 +249,26 @@ int adopt_command(const struct vt_call *call)
 	uname(&names);
 	const char *unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
 	const struct vt_unit_name unit = vt_unit_name_for(unit_dir, call->argument[0], NULL, NULL);
-	struct adopt_wish wish = {.domain = call->argument[0],
-				  .unit = vt_value(call, "unit", unit.text),
-				  .directory = vt_value(call, "directory", NULL),
-				  .port = vt_value(call, "port", NULL),
-				  .host = vt_value(call, "host", names.nodename),
-				  .unit_dir = unit_dir,
-				  .plan_into = vt_value(call, "plan-into", NULL),
-				  .dry_run = vt_given(call, "dry-run"),
-				  .copy_bases = vt_given(call, "copy-bases"),
-				  .ahead = vt_given(call, "ahead") && !vt_given(call, "dry-run")};
-	snprintf(wish.hosts, sizeof wish.hosts, "%s", vt_value(call, "hosts", ""));
-	if (!vt_unit_name_ok(wish.unit))
+	struct adopt_options options = {.domain = call->argument[0],
+					.unit = vt_value(call, "unit", unit.text),
+					.directory = vt_value(call, "directory", NULL),
+					.port = vt_value(call, "port", NULL),
+					.host = vt_value(call, "host", names.nodename),
+					.unit_dir = unit_dir,
+					.plan_into = vt_value(call, "plan-into", NULL),
+					.dry_run = vt_given(call, "dry-run"),
+					.copy_bases = vt_given(call, "copy-bases"),
+					.ahead =
+					    vt_given(call, "ahead") && !vt_given(call, "dry-run")};
+	snprintf(options.hosts, sizeof options.hosts, "%s", vt_value(call, "hosts", ""));
+	if (!vt_unit_name_ok(options.unit))
 		return vt_error(EX_BAD_USAGE,
 				"'%s' can't be a unit's name (small letters, digits, '.', '_', "
 				"'-'); give another with --unit; nothing was changed",
-				wish.unit);
-	return adopt_vm(&wish, &fail) < 0 ? vt_error(EX_FAILED, "%s: %s", wish.domain, fail.text)
-					  : EX_DONE;
+				options.unit);
+	return adopt_vm(&options, &fail) < 0
+		   ? vt_error(EX_FAILED, "%s: %s", options.domain, fail.text)
+		   : EX_DONE;
 }
 
 const char adopt_help[] =

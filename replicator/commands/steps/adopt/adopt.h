@@ -60,7 +60,7 @@ struct ad_files {
  */
 int ad_files_add(struct ad_files *all, const char *from, const char *to);
 /* Returns true if any of the files is outside `directory` now. It moves nothing. */
-bool ad_files_move(const struct ad_files *all, const char *directory);
+bool ad_files_any_outside(const struct ad_files *all, const char *directory);
 /* Returns the entry whose `from` is the path `name`, with symbolic links resolved, or NULL. */
 struct ad_file *ad_files_find(const struct ad_files *all, const char *name);
 
@@ -84,14 +84,15 @@ void ad_vm_close(struct ad_vm *vm);
  * Checks that no other domain uses one of the files, as an image or as a backing file. Bases may be
  * shared. Returns 0, or a negative errno with `fail` set.
  */
-int ad_vm_alone(const struct ad_vm *vm, const struct ad_files *files, struct vt_fail *fail);
+int ad_vm_check_files_unshared(const struct ad_vm *vm, const struct ad_files *files,
+			       struct vt_fail *fail);
 /*
  * Returns 0 if the VM is off. Otherwise it sets `fail`, and returns -EBUSY if the VM runs, or -EIO
  * if libvirt does not report its state.
  */
-int ad_vm_is_off(const struct ad_vm *vm, struct vt_fail *fail);
+int ad_vm_check_off(const struct ad_vm *vm, struct vt_fail *fail);
 /* Switches libvirt's autostart of the VM on or off. Returns 0, or -EIO with `fail` set. */
-int ad_vm_autostart(const struct ad_vm *vm, bool on, struct vt_fail *fail);
+int ad_vm_set_autostart(const struct ad_vm *vm, bool on, struct vt_fail *fail);
 /* Makes libvirt rescan its active directory and file system pools. Errors are ignored. */
 void ad_vm_refresh_pools(const struct ad_vm *vm);
 /* Replaces the domain's definition in libvirt by `xml`. Returns 0, or -EIO with `fail` set. */
@@ -187,7 +188,7 @@ struct ad_stamp ad_stamp_of(const struct ad_file *f);
  * Returns 0 if the file or device still has the stamp `before`, or -EBUSY with `fail` set if it was
  * written to since.
  */
-int ad_unchanged(const struct ad_file *f, struct ad_stamp before, struct vt_fail *fail);
+int ad_check_unchanged(const struct ad_file *f, struct ad_stamp before, struct vt_fail *fail);
 /*
  * Copies the bases that are files into the store while the VM may still run, so that step 1 only
  * has to rename them. Returns 0, or a negative errno with `fail` set.
@@ -248,7 +249,7 @@ struct adopt_outline {
 };
 
 /* The options of vmtwin adopt. Only directory, port, plan_into and outline may be NULL. */
-struct adopt_wish {
+struct adopt_options {
 	const char *domain, *unit, *directory, *port, *host, *unit_dir, *plan_into;
 	char hosts[2 * VT_HOST_NAME_MAX + 8];
 	bool dry_run, copy_bases, ahead;
@@ -259,12 +260,12 @@ struct adopt_wish {
  * Prints the plan for adopting the VM, and carries it out unless this is a dry run. Returns 0, or 1
  * if it has finished an interrupted adoption, or a negative errno with `fail` set.
  */
-int adopt_vm(struct adopt_wish *wish, struct vt_fail *fail);
+int adopt_vm(struct adopt_options *options, struct vt_fail *fail);
 /*
  * Fills conf with the settings that the unit would get in `directory`, including a free port unless
  * one is given. Returns 0, or a negative errno with `fail` set.
  */
-int adopt_settings(struct vt_unitconf *conf, const struct adopt_wish *wish, const char *directory,
-		   struct vt_fail *fail);
+int adopt_settings(struct vt_unitconf *conf, const struct adopt_options *options,
+		   const char *directory, struct vt_fail *fail);
 
 #endif

@@ -54,7 +54,7 @@ struct ad_stamp ad_stamp_of(const struct ad_file *f)
 					       (uint64_t)st.st_mtim.tv_nsec};
 }
 
-int ad_unchanged(const struct ad_file *f, struct ad_stamp before, struct vt_fail *fail)
+int ad_check_unchanged(const struct ad_file *f, struct ad_stamp before, struct vt_fail *fail)
 {
 	const struct ad_stamp now = ad_stamp_of(f);
 	if (now.bytes == before.bytes && now.changed_ns == before.changed_ns &&
@@ -79,7 +79,7 @@ static int copy(const struct ad_file *f, const char *to, struct vt_fail *fail)
 	if (rc != 0)
 		return vt_fail(fail, -EIO, "cannot copy %s to %s%s%s", f->from, to,
 			       rc < 0 ? ": " : "", rc < 0 ? strerror(-rc) : "");
-	return ad_unchanged(f, before, fail);
+	return ad_check_unchanged(f, before, fail);
 }
 
 /* The name stands for the original as it is now, so the copy of an older state is never taken. A
@@ -178,9 +178,8 @@ static int check_copy(struct adopt *a, const struct ad_file *f, struct vt_fail *
 	return differs == 0
 		   ? 0
 		   : vt_fail(fail, -EIO,
-			     "the adoption was interrupted, and %s cannot be compared with "
-			     "its copy %s; make the device available, then run the same "
-			     "command again",
+			     "the adoption was interrupted, and %s cannot be compared with its "
+			     "copy %s; make the device available, then run the same command again",
 			     from, in_unit);
 }
 

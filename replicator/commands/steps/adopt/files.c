@@ -39,7 +39,7 @@ struct ad_file *ad_files_find(const struct ad_files *all, const char *name)
 	return NULL;
 }
 
-bool ad_files_move(const struct ad_files *all, const char *directory)
+bool ad_files_any_outside(const struct ad_files *all, const char *directory)
 {
 	for (unsigned i = 0; i < all->count; i++)
 		if (!vt_path_inside(all->file[i].from, directory))

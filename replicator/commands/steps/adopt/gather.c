@@ -29,7 +29,7 @@ static struct ad_file *last(const struct gathering *p)
 
 static int add(struct gathering *p, const char *from, const char *to)
 {
-	if (vt_text_look(from, NULL) != VT_TEXT_OK)
+	if (vt_text_find_invalid(from, NULL) != VT_TEXT_OK)
 		return vt_fail(p->fail, -EINVAL,
 			       "a file's name contains a control character or is not UTF-8; rename "
 			       "the file: %s",
@@ -238,7 +238,7 @@ static int note_base(struct gathering *p, const struct vt_layer *l, struct ad_fi
 			       above->from, l->name, directory,
 			       VT_SHELL("qemu-img", "rebase", "-f", "qcow2", "-b", "",
 					above->from));
-	if (vt_path_beside(top, name, meant) && strcmp(meant, wanted) == 0)
+	if (vt_path_resolve_backing(top, name, meant) && strcmp(meant, wanted) == 0)
 		return 0;
 	if (l->disk->encrypted)
 		return vt_fail(p->fail, -ENOTSUP,
@@ -261,8 +261,7 @@ static int check_layer(const struct gathering *p, const struct vt_layer *l)
 	if (l->data_file)
 		return vt_fail(p->fail, -ENOTSUP,
 			       "disk %s: %s keeps its data in another file; while the VM is off, "
-			       "convert both into one: "
-			       "%s, then enter FILE with %s",
+			       "convert both into one: %s, then enter FILE with %s",
 			       l->target, above,
 			       VT_SHELL("qemu-img", "convert", "-O", "qcow2", above, "FILE"),
 			       VT_SHELL("virsh", "edit", p->a->job.conf.domain));
@@ -307,7 +306,7 @@ static void visit_definition(const struct def_vm *def, void *ctx)
 	struct gathering *p = ctx;
 	const char *directory = p->a->job.conf.directory;
 	struct vt_walk walk =
-	    vt_layers_of(def, vt_volume_walk(p->a->vm.conn, directory, directory));
+	    vt_layers_of(def, vt_disks_with_volumes(p->a->vm.conn, directory, directory));
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		visit_layer(p, l);
 	if (!def->memory_file[0])

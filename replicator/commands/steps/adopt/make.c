@@ -209,7 +209,7 @@ static int check_originals(const struct adopt *a, struct vt_fail *fail)
 static int take_back(struct adopt *a, struct vt_fail *fail)
 {
 	int rc = dir_kind(a->job.data) == DIR_ABSENT ? 0 : check_originals(a, fail);
-	if (rc == 0 && a->vm.autostart && ad_vm_autostart(&a->vm, true, fail) < 0)
+	if (rc == 0 && a->vm.autostart && ad_vm_set_autostart(&a->vm, true, fail) < 0)
 		rc = fail->code;
 	if (rc == 0 && dir_kind(a->job.data) != DIR_ABSENT) {
 		rc = drop_scratch(a, fail);
@@ -223,7 +223,7 @@ static int take_back(struct adopt *a, struct vt_fail *fail)
 	if (rc < 0)
 		return rc;
 	unlink(a->list);
-	create_take_back(&a->job);
+	create_undo(&a->job);
 	return 0;
 }
 
@@ -241,8 +241,8 @@ static int find_unused(const struct adopt *a, const char *xml, struct vm_saved *
 		      : vt_fail(fail, -ENOMEM, "out of memory");
 	if (rc == 0) {
 		DEF_AUTO struct def_vm def = def_read(xml);
-		vm_disks_sources(&def, used);
-		vm_disks_unused(used, used + 1, images, &before, saved);
+		vm_disks_add_sources(&def, used);
+		vm_disks_record_unused(used, used + 1, images, &before, saved);
 	}
 	vm_images_free(images);
 	free(used);
@@ -260,7 +260,7 @@ static int save_definition(struct adopt *a, struct vt_fail *fail)
 	vm_saved_host(saved.host);
 	int rc = xml ? find_unused(a, xml, &saved, fail)
 		     : vt_fail(fail, -EIO, "libvirt does not return the new definition");
-	char *text = rc == 0 ? vm_saved_print(xml, &saved) : NULL;
+	char *text = rc == 0 ? vm_saved_format(xml, &saved) : NULL;
 	if (rc == 0)
 		rc = text ? write_file(path, text, fail) : vt_fail(fail, -ENOMEM, "out of memory");
 	vm_saved_free(&saved);
@@ -305,7 +305,7 @@ static int finish(struct adopt *a, struct vt_fail *fail)
 				       .files = &a->files,
 				       .directory = a->job.conf.directory};
 	int rc = ad_name_bases(a, fail);
-	if (rc == 0 && ad_files_move(&a->files, how.directory))
+	if (rc == 0 && ad_files_any_outside(&a->files, how.directory))
 		rc = ad_snapshots_rewrite(&a->vm, &how, fail);
 	if (rc == 0)
 		rc = save_definition(a, fail);
@@ -333,15 +333,15 @@ static int finish(struct adopt *a, struct vt_fail *fail)
 static int check_unused(struct adopt *a, struct vt_fail *fail)
 {
 	struct tree tree = {0};
-	int rc = ad_vm_is_off(&a->vm, fail);
+	int rc = ad_vm_check_off(&a->vm, fail);
 	if (rc == 0)
 		rc = tree_scan_linked(&tree, a->job.data, fail);
 	if (rc == 0)
-		rc = tree_in_use(&tree, a->job.conf.directory, fail);
+		rc = tree_check_unused(&tree, a->job.conf.directory, fail);
 	tree_free(&tree);
 	for (unsigned i = 0; i < a->files.count && rc == 0; i++)
 		if (a->files.file[i].copy)
-			rc = ad_unchanged(&a->files.file[i], a->files.file[i].stamp, fail);
+			rc = ad_check_unchanged(&a->files.file[i], a->files.file[i].stamp, fail);
 	return rc;
 }
 
@@ -361,7 +361,7 @@ static int prepare(struct adopt *a, struct vt_fail *fail)
 		vt_fail(fail, rc, "cannot rename %s to %s: %s", a->scratch, a->job.data,
 			strerror(-rc));
 	if (rc == 0)
-		rc = ad_vm_autostart(&a->vm, false, fail);
+		rc = ad_vm_set_autostart(&a->vm, false, fail);
 	return rc == 0 ? check_unused(a, fail) : rc;
 }
 

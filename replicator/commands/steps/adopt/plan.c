@@ -81,7 +81,7 @@ int ad_plan_paths(struct adopt *a)
 static int check_checkpoints(const struct adopt *a, struct vt_fail *fail)
 {
 	const char *domain = a->job.conf.domain;
-	if (!ad_files_move(&a->files, a->job.conf.directory) ||
+	if (!ad_files_any_outside(&a->files, a->job.conf.directory) ||
 	    virDomainSnapshotNum(a->vm.dom, 0) <= 0 ||
 	    virDomainListAllCheckpoints(a->vm.dom, NULL, 0) <= 0)
 		return 0;
@@ -134,12 +134,12 @@ static int check_in_use(const struct adopt *a, struct vt_fail *fail)
 					 .count = 1,
 					 .dev_major = major(st.st_dev),
 					 .dev_minor = minor(st.st_dev)};
-		rc = inode ? tree_in_use(&one, path, fail)
+		rc = inode ? tree_check_unused(&one, path, fail)
 			   : vt_fail(fail, -errno, "%s: %s", path, strerror(errno));
 	}
 	return rc < 0 || a->job.directory_kind != DIR_FILLED
 		   ? rc
-		   : tree_in_use(&a->job.tree, a->job.conf.directory, fail);
+		   : tree_check_unused(&a->job.tree, a->job.conf.directory, fail);
 }
 
 int ad_plan(struct adopt *a, struct vt_fail *fail)
@@ -149,7 +149,7 @@ int ad_plan(struct adopt *a, struct vt_fail *fail)
 	if (rc == 0)
 		rc = ad_gather(a, fail);
 	if (rc == 0)
-		rc = ad_vm_alone(&a->vm, &a->files, fail);
+		rc = ad_vm_check_files_unshared(&a->vm, &a->files, fail);
 	if (rc == 0)
 		rc = check_checkpoints(a, fail);
 	if (rc == 0 && !a->vm.only_planned)

@@ -48,7 +48,7 @@ static int check_cluster(const struct destroy_job *j, struct vt_fail *fail)
 	const char *unit = j->conf.name;
 	char mirror[VT_UNIT_NAME_MAX + 16];
 	struct vt_fail why = {0};
-	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_PATIENT_MS, &why);
+	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, &why);
 	if (why.code == PACEMAKER_LATE && !j->force)
 		return vt_fail(fail, why.code, "%s; run this command again; nothing was changed",
 			       why.text);
@@ -78,8 +78,8 @@ static bool is_changed(const struct destroy_job *j, const char *files, const str
 	vm_saved_parse(text, &saved);
 	bool older = vm_saved_is_older(&saved, text, host, vm->xml);
 	vm_saved_free(&saved);
-	return older &&
-	       vm_disks_in_unit(vm->xml, vt_volume_walk(vm->conn, j->conf.directory, files)) > 0;
+	return older && vm_disks_in_unit(vm->xml, vt_disks_with_volumes(vm->conn, j->conf.directory,
+									files)) > 0;
 }
 
 /* libvirt learns the VM as the unit has it; one without a saved definition, or with an older one,

@@ -26,7 +26,7 @@ static int libvirt_fail(struct vt_fail *fail, const char *doing)
 	return vt_fail(fail, -EIO, "%s: %s", doing, virGetLastErrorMessage());
 }
 
-int ad_vm_is_off(const struct ad_vm *vm, struct vt_fail *fail)
+int ad_vm_check_off(const struct ad_vm *vm, struct vt_fail *fail)
 {
 	const char *name = virDomainGetName(vm->dom);
 	int active = virDomainIsActive(vm->dom);
@@ -58,7 +58,7 @@ int ad_vm_open(struct ad_vm *vm, const char *uri, const char *domain, struct vt_
 		return vt_fail(fail, -EINVAL,
 			       "the VM is transient, which means that libvirt forgets it when it "
 			       "stops; define it first: virsh define FILE.xml");
-	int rc = vm->only_planned ? 0 : ad_vm_is_off(vm, fail);
+	int rc = vm->only_planned ? 0 : ad_vm_check_off(vm, fail);
 	if (rc != 0)
 		return rc;
 	if (virDomainHasManagedSaveImage(vm->dom, 0) == 1)
@@ -84,7 +84,7 @@ void ad_vm_close(struct ad_vm *vm)
 	*vm = (struct ad_vm){.conn = NULL};
 }
 
-int ad_vm_autostart(const struct ad_vm *vm, bool on, struct vt_fail *fail)
+int ad_vm_set_autostart(const struct ad_vm *vm, bool on, struct vt_fail *fail)
 {
 	return virDomainSetAutostart(vm->dom, on) == 0
 		   ? 0
@@ -147,7 +147,7 @@ static const struct ad_file *find_file(const struct ad_files *files, const char 
 }
 
 /* The advice copies the top image: a copy of the base would lack what a clone has written. */
-static void look_at_layer(struct other *o, const struct vt_layer *l)
+static void inspect_layer(struct other *o, const struct vt_layer *l)
 {
 	const char *name = virDomainGetName(o->dom);
 	if (o->rc != 0)
@@ -169,14 +169,14 @@ static void look_at_layer(struct other *o, const struct vt_layer *l)
 				name);
 }
 
-static void look_at_xml(struct other *o, unsigned flags)
+static void inspect_xml(struct other *o, unsigned flags)
 {
-	DEF_AUTO struct def_vm def = def_ask(o->dom, flags);
+	DEF_AUTO struct def_vm def = def_query(o->dom, flags);
 	const char *name = virDomainGetName(o->dom);
 	struct vt_walk walk =
-	    vt_layers_of(&def, vt_volume_walk(virDomainGetConnect(o->dom), "", ""));
+	    vt_layers_of(&def, vt_disks_with_volumes(virDomainGetConnect(o->dom), "", ""));
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
-		look_at_layer(o, l);
+		inspect_layer(o, l);
 	if (!def.valid && virGetLastErrorCode() != VIR_ERR_NO_DOMAIN)
 		o->rc = vt_fail(o->fail, -EIO,
 				"it is unknown which images the VM '%s' uses, because its "
@@ -185,16 +185,17 @@ static void look_at_xml(struct other *o, unsigned flags)
 }
 
 /* What it would start with, and what it runs with. */
-static int look_at_domain(const struct ad_files *files, virDomainPtr dom, struct vt_fail *fail)
+static int inspect_domain(const struct ad_files *files, virDomainPtr dom, struct vt_fail *fail)
 {
 	struct other o = {.dom = dom, .files = files, .fail = fail};
-	look_at_xml(&o, VIR_DOMAIN_XML_INACTIVE);
+	inspect_xml(&o, VIR_DOMAIN_XML_INACTIVE);
 	if (o.rc == 0 && virDomainIsActive(dom) != 0)
-		look_at_xml(&o, 0);
+		inspect_xml(&o, 0);
 	return o.rc;
 }
 
-int ad_vm_alone(const struct ad_vm *vm, const struct ad_files *files, struct vt_fail *fail)
+int ad_vm_check_files_unshared(const struct ad_vm *vm, const struct ad_files *files,
+			       struct vt_fail *fail)
 {
 	virDomainPtr *all = NULL;
 	int n = virConnectListAllDomains(vm->conn, &all, 0), rc = 0;
@@ -202,7 +203,7 @@ int ad_vm_alone(const struct ad_vm *vm, const struct ad_files *files, struct vt_
 		return libvirt_fail(fail, "libvirt does not list its VMs");
 	for (int i = 0; i < n; i++) {
 		if (rc == 0 && strcmp(virDomainGetName(all[i]), virDomainGetName(vm->dom)) != 0)
-			rc = look_at_domain(files, all[i], fail);
+			rc = inspect_domain(files, all[i], fail);
 		virDomainFree(all[i]);
 	}
 	free(all);

@@ -14,9 +14,9 @@
 #include "commands/steps/adopt/adopt.h"
 #include "vm/domain/tuning.h"
 
-static void say(ad_note note, void *ctx, const char *fmt, ...)
+static void report_note(ad_note note, void *ctx, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
-static void say(ad_note note, void *ctx, const char *fmt, ...)
+static void report_note(ad_note note, void *ctx, const char *fmt, ...)
 {
 	char text[3 * VT_PATH_MAX];
 	va_list ap;
@@ -83,9 +83,9 @@ static int take_disk(const struct taker *t, const struct vt_layer *l)
 		return 0;
 	if (l->disk->lun)
 		return vt_fail(t->fail, -ENOTSUP,
-			       "disk %s passes SCSI commands on to %.200s, which a file cannot "
-			       "do; with %s, set device='disk' to have it copied, or add "
-			       "<shareable/> if both hosts reach that device",
+			       "disk %s passes SCSI commands on to %.200s, which a file cannot do; "
+			       "with %s, set device='disk' to have it copied, or add <shareable/> "
+			       "if both hosts reach that device",
 			       l->target, l->name, VT_SHELL("virsh", "edit", t->name));
 	if (!l->path[0] && l->pool[0])
 		return vt_fail(t->fail, -ENOENT,
@@ -122,7 +122,7 @@ int ad_xml_sources(virConnectPtr conn, const char *xml, const char *name, struct
 	out->count = 0;
 	if (!def.valid)
 		return vt_fail(fail, -EINVAL, "the VM's definition is not the XML of a domain");
-	struct vt_walk walk = vt_layers_of(&def, vt_volume_walk(conn, "", ""));
+	struct vt_walk walk = vt_layers_of(&def, vt_disks_with_volumes(conn, "", ""));
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		if (rc == 0 && vt_layer_is_top(l))
 			rc = take_disk(&t, l);
@@ -139,17 +139,17 @@ void ad_xml_left_behind(virConnectPtr conn, const char *xml, const char *directo
 			void *ctx)
 {
 	DEF_AUTO struct def_vm def = def_read(xml);
-	struct vt_walk walk = vt_layers_of(&def, vt_volume_walk(conn, directory, directory));
+	struct vt_walk walk = vt_layers_of(&def, vt_disks_with_volumes(conn, directory, directory));
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));) {
 		if (l->place == VT_IN_UNIT)
 			continue;
 		if (l->disk->shareable || (!l->path[0] && l->place == VT_SHARED))
-			say(note, ctx, "%s (disk %s), which both hosts must reach", l->name,
-			    l->target);
+			report_note(note, ctx, "%s (disk %s), which both hosts must reach", l->name,
+				    l->target);
 		else if (!l->disk->own && l->path[0])
-			say(note, ctx, "%s; put it on the other host too, or %s",
-			    l->pool[0] ? l->path : l->name,
-			    l->disk->drive ? "eject it" : "take the disk out of the VM");
+			report_note(note, ctx, "%s; put it on the other host too, or %s",
+				    l->pool[0] ? l->path : l->name,
+				    l->disk->drive ? "eject it" : "take the disk out of the VM");
 	}
 }
 
@@ -163,7 +163,7 @@ static bool find_new(const struct ad_rewrite *how, const char *what, const char 
 	if (!f || dir_join(out, how->directory, f->to) < 0)
 		return false;
 	if (what[0] && strcmp(out, path) != 0)
-		say(how->note, how->ctx, "%s: %s instead of %s", what, out, path);
+		report_note(how->note, how->ctx, "%s: %s instead of %s", what, out, path);
 	return true;
 }
 
@@ -193,13 +193,14 @@ static void rewrite_driver(const struct ad_rewrite *how, const struct def_vm *de
 		if (d->image.node != n || !d->own)
 			continue;
 		if (vm_cache_of(d->cache) != VM_CACHE_DIRECT)
-			say(how->note, how->ctx, "%s: cache='none' instead of %s%s%s", d->target,
-			    d->cache[0] ? "'" : "libvirt's default", d->cache,
-			    d->cache[0] ? "'" : "");
+			report_note(how->note, how->ctx, "%s: cache='none' instead of %s%s%s",
+				    d->target, d->cache[0] ? "'" : "libvirt's default", d->cache,
+				    d->cache[0] ? "'" : "");
 		vm_disks_bypass_cache(n);
 		if (vm_disk_tune(def, d, vm_common_qemu_major(how->conn)))
-			say(how->note, how->ctx,
-			    "%s: io='native' and an I/O thread, for parallel writes", d->target);
+			report_note(how->note, how->ctx,
+				    "%s: io='native' and an I/O thread, for parallel writes",
+				    d->target);
 	}
 }
 
@@ -245,7 +246,7 @@ char *ad_xml_rewrite(const char *xml, const struct ad_rewrite *how)
 	if (!doc)
 		return NULL;
 	rewrite_node(how, NULL, xmlDocGetRootElement(doc));
-	char *text = vm_disks_print(doc);
+	char *text = vm_disks_format_xml(doc);
 	xmlFreeDoc(doc);
 	return text;
 }

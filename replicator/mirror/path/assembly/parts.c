@@ -11,7 +11,7 @@
 
 static bool alters(struct path_op *op, const struct vs_inode *file)
 {
-	return path_awaits_disk(op) || views_save_tail(op, file);
+	return path_defer_for_disk_probe(op) || views_save_tail(op, file);
 }
 
 static bool starts(struct path_op *op)

@@ -55,7 +55,7 @@ static void go_on(struct activity_log *l)
 	l->waiting = (struct path_queue){.tail = &l->waiting.head};
 	for (struct path_op *next, *op = q.head; op; op = next) {
 		next = op->queue_next;
-		path_wait_none(op);
+		path_queue_ready(op);
 	}
 	l->due = false; /* what was marked too late for this round says so again */
 	if (due)

@@ -54,6 +54,6 @@ void changes_rebase(struct data_path *path, uint64_t was, uint64_t since, bool s
  * Prepares for this host to continue alone: marks the operations in flight as dirty and writes the
  * map. Calls done(ctx), possibly before returning, when it is on the disk.
  */
-void changes_fold(struct data_path *path, void (*done)(void *ctx), void *ctx);
+void changes_persist_in_flight(struct data_path *path, void (*done)(void *ctx), void *ctx);
 
 #endif

@@ -53,7 +53,7 @@ static void go_on(struct data_path *path)
 	c->waiting = (struct path_queue){.tail = &c->waiting.head};
 	for (struct path_op *next, *op = q.head; op; op = next) {
 		next = op->queue_next;
-		path_wait_none(op);
+		path_queue_ready(op);
 	}
 	void (*done)(void *ctx) = c->done;
 	if (done && changes_stored(path, c->done_ticket)) {
@@ -292,7 +292,7 @@ void changes_rebase(struct data_path *path, uint64_t was, uint64_t since, bool s
 	when_stored(path, source ? ticket : 0, done, ctx);
 }
 
-void changes_fold(struct data_path *path, void (*done)(void *ctx), void *ctx)
+void changes_persist_in_flight(struct data_path *path, void (*done)(void *ctx), void *ctx)
 {
 	changes_running(path);
 	activity_log_rest(path);

@@ -15,7 +15,7 @@
 #include "mirror/store/placed.h"
 
 #define REGION (4u << 20) /* that one record stands for */
-#define RECORDS_LEAST 4096u
+#define RECORDS_MIN 4096u
 
 /* Enough for all that the disk can hold, within the map's own limit. */
 static uint32_t records_for(const char *data_dir)
@@ -23,7 +23,7 @@ static uint32_t records_for(const char *data_dir)
 	struct statvfs fs;
 	if (statvfs(data_dir, &fs) < 0)
 		return VS_MAP_RECORDS;
-	uint64_t n = fs.f_blocks * fs.f_frsize / REGION + RECORDS_LEAST;
+	uint64_t n = fs.f_blocks * fs.f_frsize / REGION + RECORDS_MIN;
 	return n < VS_MAP_RECORDS ? (uint32_t)n : VS_MAP_RECORDS;
 }
 
@@ -44,7 +44,7 @@ static bool take_activity_log(struct changes *c, const struct vc_durable *durabl
 	vs_activity_each(c->activity_log->regions, mark_logged, c->map);
 	vs_map_take_log(c->map);
 	if (!vc_ran_ahead(durable))
-		c->since_crash = vs_map_new(0, 0, RECORDS_LEAST);
+		c->since_crash = vs_map_new(0, 0, RECORDS_MIN);
 	return true;
 }
 
@@ -64,8 +64,7 @@ static int read_file(struct changes *c, const struct vc_durable *durable, struct
 		return 0;
 	return vt_fail(fail, -ESTALE,
 		       "this host did not stop in order while the two were in sync, or its disk "
-		       "was "
-		       "replaced by an older copy");
+		       "was replaced by an older copy");
 }
 
 int changes_open(struct changes **out, const char *meta_dir, const char *data_dir,

@@ -17,7 +17,7 @@ static struct stages *stages_of(const struct data_path *path)
 }
 
 /* What a worker would have to assume that found the map's file as it is written next. */
-static void say_crashed(struct data_path *path, bool crashed)
+static void set_crashed(struct data_path *path, bool crashed)
 {
 	struct vc_stage_note stage = vs_map_stage(changes_map(path));
 	stage.crashed = crashed;
@@ -30,7 +30,7 @@ void stages_begin(struct data_path *path, bool source)
 	if (!s)
 		return;
 	s->receives = !source;
-	say_crashed(path, true);
+	set_crashed(path, true);
 }
 
 void stages_rest(struct data_path *path)
@@ -38,7 +38,7 @@ void stages_rest(struct data_path *path)
 	const struct stages *s = stages_of(path);
 	if (!s || s->receives || s->forgets || !vs_map_stage(changes_map(path)).crashed)
 		return;
-	say_crashed(path, false);
+	set_crashed(path, false);
 	changes_write(path);
 }
 
@@ -92,7 +92,7 @@ void stages_close(struct data_path *path)
 	if (!s || !s->receives)
 		return;
 	mark_received(path, s);
-	say_crashed(path, s->forgets);
+	set_crashed(path, s->forgets);
 }
 
 static bool has_room(const struct data_path *path)

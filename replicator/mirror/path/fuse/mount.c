@@ -248,7 +248,7 @@ static int mount_session(struct data_path *path, struct vt_fail *fail)
 	front_read_ops(&ops);
 	front_change_ops(&ops);
 	front_name_ops(&ops);
-	vt_keep_children(); /* libfuse starts processes to mount, and waits for them */
+	vt_reset_sigchld(); /* libfuse starts processes to mount, and waits for them */
 	front->se = fuse_session_new(&args, &ops, sizeof ops, path);
 	fuse_opt_free_args(&args);
 	if (!front->se)
@@ -259,8 +259,7 @@ static int mount_session(struct data_path *path, struct vt_fail *fail)
 		int err = errno ? errno : EIO;
 		return vt_fail(fail, -err,
 			       "unit %s: can't mount at %s: %s; is the fuse module loaded "
-			       "(modprobe "
-			       "fuse) and are we root?",
+			       "(modprobe fuse) and are we root?",
 			       path->unit, path->front->mount_dir, strerror(err));
 	}
 	front->fd = fuse_session_fd(front->se);

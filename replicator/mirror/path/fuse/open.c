@@ -96,7 +96,7 @@ void front_set_move(struct data_path *path, struct path_move move)
 		front_forget_owners(front);
 }
 
-static void tell_if_closed(struct data_path *path, bool had_writers)
+static void notify_if_closed(struct data_path *path, bool had_writers)
 {
 	if (had_writers && !front_has_writers(path) && path->move.under_way)
 		path->events.closed(path->events.ctx);
@@ -106,7 +106,7 @@ void front_park(struct data_path *path)
 {
 	bool had_writers = front_has_writers(path);
 	path->front->parked = true;
-	tell_if_closed(path, had_writers);
+	notify_if_closed(path, had_writers);
 }
 
 /* swtpm keeps its lock file open until it ends, which is after the move. It is idle from the moment
@@ -164,7 +164,7 @@ static void ll_release(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi
 		vs_release_data(inode);
 	}
 	fuse_reply_err(req, 0);
-	tell_if_closed(path, had_writers);
+	notify_if_closed(path, had_writers);
 }
 
 /* ---- waiting for the role -------------------------------------------------------------------- */

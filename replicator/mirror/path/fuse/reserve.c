@@ -147,7 +147,7 @@ static struct front_reserve *new_reserve(const struct path_op *first, const stru
  * page cache raises that size without the file's lock. This comes before the file is that long: so
  * no reader can have locked the page, and be waiting for this thread.
  */
-static void tell_kernel(const struct front *front, const struct front_reserve *reserve)
+static void notify_kernel(const struct front *front, const struct front_reserve *reserve)
 {
 	char zero = 0;
 	struct fuse_bufvec last_byte = FUSE_BUFVEC_INIT(1);
@@ -168,7 +168,7 @@ static bool make_reserve_before(struct path_op *first)
 		path_op_free(op);
 		return false;
 	}
-	tell_kernel(first->path->front, reserve);
+	notify_kernel(first->path->front, reserve);
 	front_request_of(op)->reply = REPLY_RESERVE;
 	front_zero_for(op, first, reserve->end - BLOCK, BLOCK);
 	path_guest_submit(op);

@@ -288,7 +288,7 @@ static void fsync_done(struct path_op *op, int res)
 		res = path_flush_result(op->path, res);
 	if (res < 0)
 		path_disk_failed(op->path, -res, "a flush");
-	path_local_done(op, res < 0 && !path_short(res) ? -EIO : res);
+	path_local_done(op, res < 0 && !path_is_shortage(res) ? -EIO : res);
 }
 
 static void fsync_start(struct path_op *op)

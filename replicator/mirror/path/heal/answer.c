@@ -39,7 +39,7 @@ void heal_hold(struct path_op *op, void (*start)(struct path_op *op))
 void heal_op_end(struct path_op *op)
 {
 	struct data_path *path = op->path;
-	path_unrange(op);
+	path_release_range(op);
 	path_op_free(op);
 	path_pump(path);
 }

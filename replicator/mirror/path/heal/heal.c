@@ -12,7 +12,7 @@
 #include "mirror/path/heal/internal.h"
 
 #define AGAIN_NS 100000000u
-#define PATIENCE_NS 30000000000u /* for one block (S7) */
+#define BLOCK_TIMEOUT_NS 30000000000u /* for one block (S7) */
 
 struct heal {
 	struct vr_timer timer; /* first */
@@ -180,7 +180,7 @@ static bool is_hopeless(struct heal *h)
 {
 	const struct data_path *path = h->path;
 	if (path->policy == PATH_FROZEN) {
-		h->until_ns = vt_boottime_ns() + PATIENCE_NS;
+		h->until_ns = vt_boottime_ns() + BLOCK_TIMEOUT_NS;
 		return false;
 	}
 	if (vt_boottime_ns() >= h->until_ns || path->disk_error || path->policy == PATH_FAILED)
@@ -222,7 +222,7 @@ static void block_read(struct path_op *op, int res)
 		end_read(h, res);
 		return;
 	}
-	h->until_ns = vt_boottime_ns() + PATIENCE_NS;
+	h->until_ns = vt_boottime_ns() + BLOCK_TIMEOUT_NS;
 	go_on_in(h, 0);
 }
 

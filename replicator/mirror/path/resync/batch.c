@@ -78,7 +78,7 @@ static bool untrack(struct path_op *op)
 static void batch_end(struct path_op *op)
 {
 	untrack(op);
-	path_unrange(op);
+	path_release_range(op);
 	vp_put(op->buf);
 	op->buf = NULL;
 	batch_of(op)->batch_done(op);
@@ -97,8 +97,8 @@ static void hole_acked(struct path_op *op)
 		if (path_no_space(op->peer_res))
 			repair_range(op->path, op->inode, op->offset, op->length);
 		else
-			path_broken(op->path, "the peer failed to punch a hole: %s",
-				    strerror(-op->peer_res));
+			path_break_stream(op->path, "the peer failed to punch a hole: %s",
+					  strerror(-op->peer_res));
 	}
 	batch_end(op);
 }
@@ -118,7 +118,7 @@ static void hole_start(struct path_op *op)
 	op->on_ack = hole_acked;
 	op->inode->timed = true; /* it changes the file's time there */
 	stream_emit(op);
-	path_unrange(op);
+	path_release_range(op);
 	if (!op->seq)
 		batch_end(op);
 }
@@ -149,8 +149,8 @@ static void piece_acked(struct path_op *piece)
 	if (space || (path_is_lost(piece) && piece->gen == path->gen))
 		repair_range(path, piece->inode, piece->offset, piece->length);
 	else if (piece->peer_res < 0)
-		path_broken(path, "the peer failed to write a copy: %s",
-			    strerror(-piece->peer_res));
+		path_break_stream(path, "the peer failed to write a copy: %s",
+				  strerror(-piece->peer_res));
 	path_op_free(piece);
 	if (--batch->pending == 0)
 		batch_end(batch);
@@ -265,7 +265,7 @@ static void copy_read(struct path_op *op, int res)
 		}
 		send_run(op, &unsent);
 	}
-	path_unrange(op);
+	path_release_range(op);
 	vp_put(op->buf);
 	op->buf = NULL;
 	if (--op->pending == 0)
@@ -345,8 +345,8 @@ void batch_copy_grain(struct path_op *op, uint64_t offset, void (*done)(struct p
 static void hash_acked(struct path_op *op)
 {
 	if (op->peer_res < 0 && !path_is_lost(op))
-		path_broken(op->path, "the peer failed to compare a range: %s",
-			    strerror(-op->peer_res));
+		path_break_stream(op->path, "the peer failed to compare a range: %s",
+				  strerror(-op->peer_res));
 	op->frame = 0;
 	op->seq = 0;
 	op->on_ack = NULL;
@@ -413,7 +413,7 @@ void resync_on_need(struct data_path *path, const struct vf_header *h, const voi
 		return;
 	struct path_op *op = stream_sent_op(path, seq);
 	if (!vt_rbuf_done(&r) || !op || op->frame != VF_HASH) {
-		path_broken(path, "the peer asked for a range it wasn't told of");
+		path_break_stream(path, "the peer asked for a range it wasn't told of");
 		return;
 	}
 	batch_of(op)->need = need & ((1ull << PATH_BATCH_GRAINS) - 1);

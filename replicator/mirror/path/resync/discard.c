@@ -93,7 +93,7 @@ static int open_folder(struct data_path *path)
 
 static char *as_one_line(char *text)
 {
-	vt_plain(text);
+	vt_replace_control_chars(text);
 	for (char *at = text; (at = strchr(at, '\n'));)
 		*at = '?';
 	return text;

@@ -66,7 +66,7 @@ struct resync_file {
 };
 
 /* The most batches in progress at a time. A target with an undo file flushes twice for so many. */
-#define BATCHES_MOST 256u
+#define BATCHES_MAX 256u
 
 /* Where a batch began; done: it is the same on both hosts. */
 struct resync_place {
@@ -114,7 +114,7 @@ struct resync_source {
 	bool far;	  /* the last batch took long */
 	struct heads heads;
 	/* All that lies before the oldest of them is done. */
-	struct resync_place begun[BATCHES_MOST];
+	struct resync_place begun[BATCHES_MAX];
 	uint64_t begun_first, begun_next;
 	bool waiting; /* for a buffer */
 	bool stepping;

@@ -206,7 +206,8 @@ void older_copy_begin(struct data_path *path, const char *store)
 	int rc = k ? vs_undo_open(&k->old, store) : -ENOMEM;
 	if (rc < 0) {
 		free(k);
-		path_broken(path, "the older copy in %s cannot be kept: %s", store, strerror(-rc));
+		path_break_stream(path, "the older copy in %s cannot be kept: %s", store,
+				  strerror(-rc));
 		return;
 	}
 	k->path = path;

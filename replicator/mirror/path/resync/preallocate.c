@@ -26,7 +26,7 @@ static void kept(struct path_op *op)
 void resync_preallocate(struct data_path *path, struct vs_inode *inode)
 {
 	/* An older release would fill its disk before it finds that there is too little space. */
-	uint64_t size = vl_peer_compares(path->link) ? space_all(inode) : 0;
+	uint64_t size = vl_peer_compares(path->link) ? space_size_if_allocated(inode) : 0;
 	struct path_op *op = size ? batch_new(path, inode, 0, size, NULL) : NULL;
 	if (!op)
 		return;

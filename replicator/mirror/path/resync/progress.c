@@ -5,14 +5,14 @@
 
 #include "mirror/path/resync/internal.h"
 
-#define TELL_NS 60000000000u /* between two lines in the log */
+#define LOG_INTERVAL_NS 60000000000u /* between two lines in the log */
 
 #define MIB(bytes) ((double)(bytes) / (1 << 20))
 
 void speed_begin(struct data_path *path, struct speed *speed)
 {
 	*speed = (struct speed){.began_ns = vt_boottime_ns()};
-	speed->told_ns = speed->began_ns;
+	speed->logged_ns = speed->began_ns;
 	vt_rate_note(&speed->rate, speed->began_ns, 0);
 	vt_log(VT_INFO, path->unit, "resynchronisation: %.1f MiB are to be compared",
 	       MIB(path->resync->total_bytes));
@@ -25,9 +25,9 @@ void speed_add(struct data_path *path, struct speed *speed, uint64_t bytes)
 	uint64_t now = vt_boottime_ns();
 	path->resync->done_bytes += bytes;
 	vt_rate_note(&speed->rate, now, path->resync->done_bytes);
-	if (now - speed->told_ns < TELL_NS)
+	if (now - speed->logged_ns < LOG_INTERVAL_NS)
 		return;
-	speed->told_ns = now;
+	speed->logged_ns = now;
 	resync_progress(path, &p);
 	if (p.left_s >= 0)
 		snprintf(eta, sizeof eta, ", ETA %ld s", p.left_s);
@@ -44,7 +44,7 @@ void speed_end(const struct data_path *path, const struct speed *speed)
 	       MIB(path->resync->sent_bytes));
 }
 
-void speed_tell(const struct speed *speed, struct path_progress *out)
+void speed_estimate(const struct speed *speed, struct path_progress *out)
 {
 	uint64_t now = vt_boottime_ns(), done = out->done_bytes;
 	out->left_s = -1;
@@ -65,5 +65,5 @@ void resync_progress(const struct data_path *path, struct path_progress *out)
 	out->sent_bytes = resync->sent_bytes;
 	out->no_space = stream_lacks_space(path);
 	out->unread = resync->repairs.unread_text;
-	speed_tell(resync->source ? &resync->source->speed : NULL, out);
+	speed_estimate(resync->source ? &resync->source->speed : NULL, out);
 }

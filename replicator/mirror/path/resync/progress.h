@@ -8,7 +8,7 @@
 
 struct speed {
 	struct vt_rate rate;
-	uint64_t began_ns, told_ns;
+	uint64_t began_ns, logged_ns;
 };
 
 /* Starts measuring when the copying begins, and logs path->resync->total_bytes. */
@@ -23,6 +23,6 @@ void speed_end(const struct data_path *path, const struct speed *speed);
  * Computes out->bytes_per_s and out->left_s (-1 if unknown); the byte counts and no_space must
  * already be set in *out. speed is NULL if no resync runs.
  */
-void speed_tell(const struct speed *speed, struct path_progress *out);
+void speed_estimate(const struct speed *speed, struct path_progress *out);
 
 #endif

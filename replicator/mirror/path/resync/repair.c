@@ -14,9 +14,9 @@
 
 /* A drive may try for seconds to read a bad sector, and everybody waits for it meanwhile. */
 #define UNREAD_AGAIN_NS 600000000000u
-#define RETRY_NS 1000000000u  /* between tries of what failed for lack of space */
-#define FAILED_RECORDS 65536u /* regions of 4 MiB; with more, everything counts as failed */
-#define RANGES_MOST 65536u    /* separate ranges of a stage: the guest waits meanwhile */
+#define RETRY_NS 1000000000u	/* between tries of what failed for lack of space */
+#define FAILED_RECORDS 65536u	/* regions of 4 MiB; with more, everything counts as failed */
+#define STAGE_RANGES_MAX 65536u /* separate ranges of a stage: the guest waits meanwhile */
 
 static void arm(struct data_path *path);
 
@@ -108,10 +108,10 @@ void repair_unread(struct data_path *path, struct vs_inode *inode, uint64_t offs
 		   int res)
 {
 	bool alone = path->policy == PATH_SOLO || path_resyncing(path);
-	bool later = alone && !path_short(res);
+	bool later = alone && !path_is_shortage(res);
 	path_read_failed(path, inode, offset, length, res, UNREAD_PEER_LACKS);
 	if (!alone && path_unreadable(res))
-		path_broken(path, "this host cannot read what the peer lacks");
+		path_break_stream(path, "this host cannot read what the peer lacks");
 	add(path, inode, offset, length, later ? vt_boottime_ns() + UNREAD_AGAIN_NS : 0);
 	if (later)
 		path_describe_unread(path, inode, offset, length, res,
@@ -136,7 +136,7 @@ static void mark_all(struct data_path *path, const struct vs_inode *list)
 		for (uint64_t start = list->repair_start, end; start < list->repair_end;
 		     start = end) {
 			end = list->repair_end;
-			if (ranges++ >= RANGES_MOST || first_failed(path, list, &start, &end))
+			if (ranges++ >= STAGE_RANGES_MAX || first_failed(path, list, &start, &end))
 				changes_differ(path, list, start, end - start);
 		}
 	}
@@ -216,7 +216,7 @@ static void next_piece(struct path_op *job)
 	bool more = live && first_failed(path, job->inode, &job->offset, &end);
 	int plan = more ? batch_plan_next(job->inode, job->offset, end, &length) : PLAN_END;
 	struct path_op *batch = NULL;
-	if (plan < 0 && !path_short(plan)) {
+	if (plan < 0 && !path_is_shortage(plan)) {
 		repair_unread(path, job->inode, job->offset, job->length - job->offset, plan);
 		plan = PLAN_END;
 	}
@@ -262,8 +262,8 @@ static void size_acked(struct path_op *job)
 	if (path_no_space(job->peer_res))
 		put_off(job);
 	else if (job->peer_res < 0 && !path_is_lost(job))
-		path_broken(job->path, "the peer failed to set a size: %s",
-			    strerror(-job->peer_res));
+		path_break_stream(job->path, "the peer failed to set a size: %s",
+				  strerror(-job->peer_res));
 	job->seq = 0;
 	job->on_ack = NULL;
 	if (path_is_lost(job) || job->peer_res < 0)
@@ -289,7 +289,7 @@ static void size_start(struct path_op *job)
 		job->inode->timed = true; /* it changes the file's time there */
 		stream_emit(job);
 	}
-	path_unrange(job);
+	path_release_range(job);
 	if (!job->seq)
 		job_end(job);
 }

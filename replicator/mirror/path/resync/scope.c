@@ -203,7 +203,7 @@ bool scope_mark_rest(struct data_path *path)
 	uint32_t at = source->at, ranges = 0;
 	if (source->begun_first < source->begun_next) {
 		const struct resync_place *oldest =
-		    &source->begun[source->begun_first % BATCHES_MOST];
+		    &source->begun[source->begun_first % BATCHES_MAX];
 		at = oldest->file;
 		pos = oldest->pos;
 	}

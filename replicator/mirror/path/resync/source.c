@@ -102,9 +102,9 @@ static void note_done(struct data_path *path, struct path_op *batch)
 	struct resync_source *source = path->resync->source;
 	if (!path->connected || path->broken)
 		return;
-	source->begun[batch_of(batch)->number % BATCHES_MOST].done = true;
+	source->begun[batch_of(batch)->number % BATCHES_MAX].done = true;
 	while (source->begun_first < source->begun_next &&
-	       source->begun[source->begun_first % BATCHES_MOST].done)
+	       source->begun[source->begun_first % BATCHES_MAX].done)
 		source->begun_first++;
 }
 
@@ -182,7 +182,7 @@ static void was_read(struct path_op *batch)
 static void touch(struct resync_file *file)
 {
 	if (!file->touched)
-		file->spacious = space_all(file->inode) > 0;
+		file->spacious = space_size_if_allocated(file->inode) > 0;
 	file->touched = true;
 }
 
@@ -221,7 +221,7 @@ static bool start_batch(struct data_path *path)
 		return false;
 	}
 	batch_of(batch)->number = source->begun_next++;
-	source->begun[batch_of(batch)->number % BATCHES_MOST] =
+	source->begun[batch_of(batch)->number % BATCHES_MAX] =
 	    (struct resync_place){.file = source->at, .pos = source->pos};
 	/* A file that grows meanwhile does so in the stream: what was its end is done with. */
 	source->pos = (source->pos + length + PATH_GRAIN - 1) & ~(uint64_t)(PATH_GRAIN - 1);
@@ -247,7 +247,7 @@ static void carried_over(struct data_path *path)
 {
 	for (struct path_op *op = path->oldest_op; op; op = op->list_next)
 		if (op->life.peer == PEER_LOST)
-			path_take(op, WRITE_RESYNCED);
+			path_transition(op, WRITE_RESYNCED);
 }
 
 static void flush_acked(struct path_op *op)
@@ -255,8 +255,8 @@ static void flush_acked(struct path_op *op)
 	struct data_path *path = op->path;
 	bool good = op->gen == path->gen && !path_is_lost(op);
 	if (good && op->peer_res < 0)
-		path_broken(path, "the peer can't make its copy durable: %s",
-			    strerror(-op->peer_res));
+		path_break_stream(path, "the peer can't make its copy durable: %s",
+				  strerror(-op->peer_res));
 	path_op_free(op);
 	if (!good || path->broken || !path->resync->source)
 		return;
@@ -300,10 +300,10 @@ static bool may_go_on(const struct data_path *path)
 	const struct resync_source *source = path->resync->source;
 	if (!source || source->waiting || path->broken || !path->connected)
 		return false;
-	uint32_t most = !is_busy(path) ? BATCHES_MOST : source->far ? BATCHES_BUSY : 1;
-	return source->batches < most && (source->reads == 0 || most == BATCHES_MOST) &&
-	       source->bytes < BYTES_MAX &&
-	       source->begun_next - source->begun_first < BATCHES_MOST &&
+	uint32_t max_batches = !is_busy(path) ? BATCHES_MAX : source->far ? BATCHES_BUSY : 1;
+	return source->batches < max_batches &&
+	       (source->reads == 0 || max_batches == BATCHES_MAX) && source->bytes < BYTES_MAX &&
+	       source->begun_next - source->begun_first < BATCHES_MAX &&
 	       source->at < source->files_len && path->next_seq - path->oldest_seq < WINDOW_MAX &&
 	       (source->batches < BATCHES_BUSY || vl_backlog(path->link) < BACKLOG_MAX);
 }

@@ -94,7 +94,7 @@ static void answered(struct path_op *op)
 	if (ours && res == -ESTALE)
 		end(&path->resync->source->stage);
 	else if (ours && res < 0)
-		path_broken(path, "the peer can't make its copy durable: %s", strerror(-res));
+		path_break_stream(path, "the peer can't make its copy durable: %s", strerror(-res));
 	if (!ours || res < 0 || path->broken)
 		return;
 	path->resync->source->stage.theirs = path->resync->source->stage.id;

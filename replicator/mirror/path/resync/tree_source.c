@@ -35,8 +35,8 @@ static void plain_acked(struct path_op *op)
 {
 	struct data_path *path = op->path;
 	if (op->peer_res < 0 && !path_is_lost(op))
-		path_broken(path, "the peer can't take over the tree of files: %s",
-			    strerror(-op->peer_res));
+		path_break_stream(path, "the peer can't take over the tree of files: %s",
+				  strerror(-op->peer_res));
 	path_op_free(op);
 }
 
@@ -214,18 +214,19 @@ static int send_tree(struct data_path *path)
 /* The stream begins; guests go on. rc: what became of reading the tree. */
 static void tree_read(struct data_path *path, int rc)
 {
-	stream_flows(path);
+	stream_become_source(path);
 	if (rc >= 0)
 		rc = send_tree(path);
 	if (rc == -E2BIG) {
 		path->resync->too_large_ns =
 		    path->resync->too_large_ns ? path->resync->too_large_ns : vt_boottime_ns();
-		path_broken(path, "too many files: their names and attributes take more than 1 GB. "
+		path_break_stream(path,
+				  "too many files: their names and attributes take more than 1 GB. "
 				  "Pack or delete some; they are counted every 10 minutes");
 		return;
 	}
 	if (rc < 0) {
-		path_broken(path, "can't read the tree of the store: %s", strerror(-rc));
+		path_break_stream(path, "can't read the tree of the store: %s", strerror(-rc));
 		return;
 	}
 	tree_read_free(&path->resync->source->tree);

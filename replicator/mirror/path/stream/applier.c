@@ -46,7 +46,7 @@ static bool disk_error(uint8_t frame, int res)
 {
 	/* What a flush had no space for was acknowledged before, and no later flush tells of it. */
 	if (frame == VF_FLUSH)
-		return res < 0 && res != -ESTALE && !path_short(res);
+		return res < 0 && res != -ESTALE && !path_is_shortage(res);
 	if (is_data(frame))
 		return res < 0 && res != -ESTALE && !path_refused(res);
 	return res == -EIO || res == -EUCLEAN || res == -EROFS || res == -ENODEV;
@@ -88,14 +88,14 @@ static void owed(struct path_op *op)
 {
 	struct data_path *path = op->path;
 	if (op->life.ahead == AHEAD_ALLOWED) {
-		path_take(op, WRITE_OWED_HERE);
+		path_transition(op, WRITE_OWED_HERE);
 		path->owed++;
 		return;
 	}
 	if (!path->stream->in_memory || op->frame != VF_WRITE || !S_ISREG(op->inode->mode) ||
 	    path->stream->lacks || path->disk_error || path->broken || !sure_to_fit(op))
 		return;
-	path_take(op, WRITE_OWED_HERE);
+	path_transition(op, WRITE_OWED_HERE);
 	path->owed++;
 	ack(path, op->seq, STREAM_IN_MEMORY);
 }
@@ -117,10 +117,8 @@ static void owed_ends(struct path_op *op, int res)
 		if (path->stream->halted != op->gen && !made_again)
 			vt_log(VT_ERR, path->unit,
 			       "a write of the other host failed in the store %s: %s. What came "
-			       "after it "
-			       "is not written here either, until everything has been compared "
-			       "again. "
-			       "Check the disk",
+			       "after it is not written here either, until everything has been "
+			       "compared again. Check the disk",
 			       path->data_dir, strerror(-res));
 		stream_apply_halt(op);
 	} else if (res < 0 && !path->stream->lacks && !made_again) {
@@ -145,7 +143,7 @@ void stream_apply_done(struct path_op *op, int res)
 		changes_differ(path, op->inode, op->offset, op->length);
 	if (op->life.owed == OWED_YES)
 		owed_ends(op, res);
-	path_unrange(op);
+	path_release_range(op);
 	if (op->gen == path->gen) {
 		int32_t result = res < 0 ? res : 0;
 		applied_record(&path->stream->applied, op->seq, result);
@@ -338,7 +336,7 @@ static int parse(struct path_op *op, const struct vf_header *h)
 	if (h->type == VF_ZERO) {
 		vt_rbuf_init(&r, op->payload, h->length);
 		op->length = vt_get_u64(&r);
-		op->zero_mode = h->flags & ~(uint32_t)VF_TOLD;
+		op->zero_mode = h->flags & ~(uint32_t)VF_ACKED_EARLY;
 		bool only_space = h->flags == (VF_IF_ROOM | FALLOC_FL_KEEP_SIZE);
 		if (!vt_rbuf_done(&r) || ((op->zero_mode & ~modes) && !only_space))
 			return -EBADMSG;
@@ -375,20 +373,20 @@ static void apply_new(struct data_path *path, const struct vf_header *h, struct 
 	struct path_op *op = path_op_get(path);
 	if (!op) {
 		vp_put(payload);
-		path_broken(path, "too many operations of the peer at once");
+		path_break_stream(path, "too many operations of the peer at once");
 		return;
 	}
 	op->frame = h->type;
 	op->seq = h->seq;
 	op->file = h->file;
 	op->offset = h->offset;
-	if ((h->type == VF_WRITE || h->type == VF_ZERO) && (h->flags & VF_TOLD))
-		path_take(op, WRITE_AHEAD_HEARD);
+	if ((h->type == VF_WRITE || h->type == VF_ZERO) && (h->flags & VF_ACKED_EARLY))
+		path_transition(op, WRITE_AHEAD_HEARD);
 	op->buf = payload;
 	op->payload = payload ? payload->data : NULL;
 	if (parse(op, h) < 0) {
 		path_op_free(op);
-		path_broken(path, "a frame of the peer is malformed (type %u)", h->type);
+		path_break_stream(path, "a frame of the peer is malformed (type %u)", h->type);
 		return;
 	}
 	queue(op);
@@ -412,8 +410,8 @@ void stream_apply_frame(struct data_path *path, const struct vf_header *h, struc
 	case APPLIED_PENDING:
 		break;
 	case APPLIED_BROKEN:
-		path_broken(path, "frame %llu of the peer came out of order",
-			    (unsigned long long)h->seq);
+		path_break_stream(path, "frame %llu of the peer came out of order",
+				  (unsigned long long)h->seq);
 		break;
 	}
 	vp_put(payload);

@@ -13,7 +13,7 @@
 static void acked(struct path_op *op)
 {
 	if (op->peer_res < 0)
-		path_broken(op->path, "the peer failed a flush: %s", strerror(-op->peer_res));
+		path_break_stream(op->path, "the peer failed a flush: %s", strerror(-op->peer_res));
 	path_op_free(op);
 }
 
@@ -21,8 +21,9 @@ void early_flush_follow(const struct path_op *op)
 {
 	struct data_path *path = op->path;
 	struct early_flush *early = &path->stream->early;
-	bool lone = path->guest_count == 1 && path->policy == PATH_PAIR && !lag_delays(op);
-	if (guess_write(&early->guess, lone) &&
+	bool only_write_in_flight =
+	    path->guest_count == 1 && path->policy == PATH_PAIR && !lag_delays(op);
+	if (predictor_on_write(&early->predictor, only_write_in_flight) &&
 	    stream_emit_plain(path, VF_FLUSH, 0, NULL, 0, acked) == 0)
 		early->seq = path->next_seq - 1;
 }
@@ -32,7 +33,7 @@ bool early_flush_join(struct path_op *op)
 	struct data_path *path = op->path;
 	struct early_flush *early = &path->stream->early;
 	uint64_t seq = early->seq;
-	guess_flush(&early->guess);
+	predictor_on_flush(&early->predictor);
 	early->seq = 0;
 	/* A flush covers all frames before it. So only the last frame is as good as a new one. */
 	if (seq == 0 || seq != path->next_seq - 1)
@@ -41,13 +42,13 @@ bool early_flush_join(struct path_op *op)
 	struct path_op *under_way = stream_sent_op(path, seq);
 	op->seq = seq;
 	op->gen = path->gen;
-	path_take(op, WRITE_SENT);
+	path_transition(op, WRITE_SENT);
 	if (under_way) {
 		op->sent_ns = under_way->sent_ns;
 		path->stream->window[seq % PATH_WINDOW] = op;
 		path_op_free(under_way);
 	} else {
-		path_take(op, WRITE_CONFIRMED);
+		path_transition(op, WRITE_CONFIRMED);
 	}
 	path->sums.early_flushes++;
 	return true;
@@ -55,9 +56,9 @@ bool early_flush_join(struct path_op *op)
 
 void early_flush_time(const struct path_op *op)
 {
-	struct guess *guess = &op->path->stream->early.guess;
+	struct flush_predictor *predictor = &op->path->stream->early.predictor;
 	if (op->frame == VF_WRITE)
-		guess_write_took(guess, vt_boottime_ns() - op->sent_ns);
+		predictor_record_write_time(predictor, vt_boottime_ns() - op->sent_ns);
 	else if (op->frame == VF_FLUSH && (path_is_guest(op) || op->on_ack == acked))
-		guess_flush_took(guess, vt_boottime_ns() - op->sent_ns);
+		predictor_record_flush_time(predictor, vt_boottime_ns() - op->sent_ns);
 }

@@ -22,7 +22,7 @@ void stream_reset(struct data_path *path);
  */
 void stream_begin(struct data_path *path, enum stream_role role);
 /* Turns a STREAM_STARTING stream into a connected, resumable STREAM_SOURCE. */
-void stream_flows(struct data_path *path);
+void stream_become_source(struct data_path *path);
 /* Cancels a STREAM_STARTING stream: the role becomes STREAM_NONE until the next start. */
 void stream_call_off(struct data_path *path);
 /*

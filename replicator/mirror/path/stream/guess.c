@@ -4,37 +4,39 @@
 #include <sys/param.h>
 
 /* An account, in wrong guesses that it would pay for. */
-#define ENOUGH 4
-#define MOST 8
+#define MIN_BALANCE_TO_PREDICT 4
+#define MAX_BALANCE 8
 
-static uint64_t *account(struct guess *g)
+static uint64_t *balance_ns(struct flush_predictor *p)
 {
-	return &g->gain_ns[MIN(g->before, GUESS_WRITES)][g->writes - 1];
+	return &p->balances_ns[MIN(p->writes_before_flush, MAX_TRACKED_WRITES)]
+			      [p->writes_since_flush - 1];
 }
 
-bool guess_write(struct guess *g, bool lone)
+bool predictor_on_write(struct flush_predictor *p, bool only_write_in_flight)
 {
-	if (g->open)
-		*account(g) -= MIN(*account(g), g->flush_ns);
-	g->open = ++g->writes <= GUESS_WRITES && lone;
-	return g->open && *account(g) > ENOUGH * g->flush_ns;
+	if (p->flush_expected)
+		*balance_ns(p) -= MIN(*balance_ns(p), p->flush_ns);
+	p->flush_expected = ++p->writes_since_flush <= MAX_TRACKED_WRITES && only_write_in_flight;
+	return p->flush_expected && *balance_ns(p) > MIN_BALANCE_TO_PREDICT * p->flush_ns;
 }
 
-void guess_flush(struct guess *g)
+void predictor_on_flush(struct flush_predictor *p)
 {
-	if (g->open)
-		*account(g) = MIN(*account(g) + MIN(g->trip_ns, g->flush_ns), MOST * g->flush_ns);
-	g->open = false;
-	g->before = g->writes;
-	g->writes = 0;
+	if (p->flush_expected)
+		*balance_ns(p) = MIN(*balance_ns(p) + MIN(p->round_trip_ns, p->flush_ns),
+				     MAX_BALANCE * p->flush_ns);
+	p->flush_expected = false;
+	p->writes_before_flush = p->writes_since_flush;
+	p->writes_since_flush = 0;
 }
 
-void guess_write_took(struct guess *g, uint64_t ns)
+void predictor_record_write_time(struct flush_predictor *p, uint64_t ns)
 {
-	g->trip_ns = g->trip_ns ? MIN(ns, 2 * g->trip_ns) : ns;
+	p->round_trip_ns = p->round_trip_ns ? MIN(ns, 2 * p->round_trip_ns) : ns;
 }
 
-void guess_flush_took(struct guess *g, uint64_t ns)
+void predictor_record_flush_time(struct flush_predictor *p, uint64_t ns)
 {
-	g->flush_ns = g->flush_ns ? (7 * g->flush_ns + ns) / 8 : ns;
+	p->flush_ns = p->flush_ns ? (7 * p->flush_ns + ns) / 8 : ns;
 }

@@ -13,30 +13,31 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define GUESS_WRITES 4 /* a commit of more writes gains little */
+#define MAX_TRACKED_WRITES 4 /* a commit of more writes gains little */
 
-struct guess {
-	uint64_t trip_ns;  /* the time in which the peer confirms a write, without outliers */
-	uint64_t flush_ns; /* about the mean time for a flush */
+struct flush_predictor {
+	uint64_t round_trip_ns; /* the time in which the peer confirms a write, without outliers */
+	uint64_t flush_ns;	/* about the mean time for a flush */
 	/*
-	 * The balances, indexed by `before` and `writes`, because a journal alternates between two
-	 * lengths of a commit.
+	 * The balances, indexed by `writes_before_flush` and `writes_since_flush`, because a
+	 * journal alternates between two lengths of a commit.
 	 */
-	uint64_t gain_ns[GUESS_WRITES + 1][GUESS_WRITES];
-	uint64_t before, writes; /* writes before the last flush, and since */
-	bool open;		 /* the last write's balance is not updated yet */
+	uint64_t balances_ns[MAX_TRACKED_WRITES + 1][MAX_TRACKED_WRITES];
+	uint64_t writes_before_flush,
+	    writes_since_flush; /* writes before the last flush, and since */
+	bool flush_expected;	/* the last write's balance is not updated yet */
 };
 
 /*
  * Records a write of the guest; lone says that it is the guest's only operation in flight. Returns
  * true if a flush should be sent right behind it.
  */
-bool guess_write(struct guess *g, bool lone);
+bool predictor_on_write(struct flush_predictor *p, bool only_write_in_flight);
 /* Records a flush of the guest, and credits the preceding write's position with the saved time. */
-void guess_flush(struct guess *g);
+void predictor_on_flush(struct flush_predictor *p);
 /* Records that the peer took ns nanoseconds to acknowledge a write. */
-void guess_write_took(struct guess *g, uint64_t ns);
+void predictor_record_write_time(struct flush_predictor *p, uint64_t ns);
 /* Records that the peer took ns nanoseconds to acknowledge a flush. */
-void guess_flush_took(struct guess *g, uint64_t ns);
+void predictor_record_flush_time(struct flush_predictor *p, uint64_t ns);
 
 #endif

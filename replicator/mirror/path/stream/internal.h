@@ -23,7 +23,7 @@ struct checkpoint_steps {
 };
 
 struct early_flush {
-	struct guess guess;
+	struct flush_predictor predictor;
 	uint64_t seq; /* of the last one, until the guest flushes; else 0 */
 };
 

@@ -23,7 +23,7 @@ static void send_frame(struct path_op *op, uint8_t type, const void *payload, si
 	if (type == VF_ZERO)
 		h.flags = (uint8_t)op->zero_mode;
 	if (op->life.ahead == AHEAD_ALLOWED && (type == VF_WRITE || type == VF_ZERO))
-		h.flags |= VF_TOLD;
+		h.flags |= VF_ACKED_EARLY;
 	vl_send(op->path->link, &h, payload);
 }
 
@@ -83,9 +83,9 @@ void stream_emit(struct path_op *op)
 		return;
 	op->seq = path->next_seq++;
 	op->gen = path->gen;
-	path_take(op, path_is_guest(op) ? WRITE_SENT : WRITE_OWN_SENT);
-	if (lag_tells(op))
-		path_take(op, WRITE_AHEAD_ALLOWED);
+	path_transition(op, path_is_guest(op) ? WRITE_SENT : WRITE_OWN_SENT);
+	if (lag_may_ack_early(op))
+		path_transition(op, WRITE_AHEAD_ALLOWED);
 	assert(!path->stream->window[op->seq % PATH_WINDOW]);
 	path->stream->window[op->seq % PATH_WINDOW] = op;
 	stream_send(op);
@@ -148,14 +148,14 @@ void stream_forget_window(struct data_path *path)
 		if (!op)
 			continue;
 		op->seq = 0;
-		path_take(op, WRITE_STREAM_ENDED);
+		path_transition(op, WRITE_STREAM_ENDED);
 		if (op->on_ack)
 			op->on_ack(op);
 	}
 	/* These have left the window, and must not wait for the next stream's acknowledgements. */
 	for (struct path_op *op = path->oldest_op; op; op = op->list_next)
 		if (op->life.peer == PEER_FAILED)
-			path_take(op, WRITE_STREAM_ENDED);
+			path_transition(op, WRITE_STREAM_ENDED);
 	path->next_seq = 1;
 	path->oldest_seq = 1;
 	path->stream->early = (struct early_flush){0};
@@ -167,8 +167,9 @@ static void guest_acked(struct path_op *op)
 	struct data_path *path = op->path;
 	bool data = op->frame == VF_WRITE || op->frame == VF_ZERO;
 	if (op->peer_res < 0 && !(path_refused(op->peer_res) && data)) {
-		path_take(op, WRITE_PEER_FAILS);
-		path_broken(path, "the peer failed an operation: %s", strerror(-op->peer_res));
+		path_transition(op, WRITE_PEER_FAILS);
+		path_break_stream(path, "the peer failed an operation: %s",
+				  strerror(-op->peer_res));
 		return;
 	}
 	path_try_finish(op);
@@ -179,19 +180,21 @@ static void on_ack(struct data_path *path, uint64_t seq, int32_t res)
 	struct path_op *op = stream_sent_op(path, seq);
 	if (!op) {
 		if (res < 0) /* the guest was answered with an error, and it is done here */
-			path_broken(path, "the peer failed an operation that nobody waits for: %s",
-				    strerror(-res));
+			path_break_stream(path,
+					  "the peer failed an operation that nobody waits for: %s",
+					  strerror(-res));
 		return;
 	}
 	if (res == STREAM_IN_MEMORY) {
 		if (path_is_guest(op) && op->frame == VF_WRITE) {
-			path_take(op, WRITE_OWED_HEARD);
+			path_transition(op, WRITE_OWED_HEARD);
 			path_try_finish(op);
 		}
 		return; /* it stays in the window: after a broken link it is sent again */
 	}
 	path->stream->window[seq % PATH_WINDOW] = NULL;
-	path_take(op, op->life.peer == PEER_DROPPED ? WRITE_DROPPED_CONFIRMED : WRITE_CONFIRMED);
+	path_transition(op,
+			op->life.peer == PEER_DROPPED ? WRITE_DROPPED_CONFIRMED : WRITE_CONFIRMED);
 	op->peer_res = res > 0 ? 0 : res;
 	stream_note_space(op, res);
 	early_flush_time(op);
@@ -211,7 +214,7 @@ bool stream_on_acks(struct data_path *path, const void *payload, uint32_t length
 		uint64_t seq = vt_get_u64(&r);
 		int32_t res = (int32_t)vt_get_u32(&r);
 		if (r.failed) {
-			path_broken(path, "the peer sent a malformed acknowledgement");
+			path_break_stream(path, "the peer sent a malformed acknowledgement");
 			return false;
 		}
 		on_ack(path, seq, res);
@@ -241,15 +244,17 @@ void stream_check_peer(struct data_path *path, uint64_t now_ns, uint64_t limit_n
 	if (op && op->frame == VF_TREE_END) /* the target looks at each of its files for it */
 		limit_ns += path->next_id * TREE_FILE_NS;
 	if (op && now_ns > op->sent_ns && now_ns - op->sent_ns > limit_ns)
-		path_broken(path,
-			    "the peer did not do an operation within %llu s; is its disk well?",
-			    (unsigned long long)(limit_ns / 1000000000u));
+		path_break_stream(path,
+				  "the peer did not do an operation within %llu s; is its disk "
+				  "well?",
+				  (unsigned long long)(limit_ns / 1000000000u));
 }
 
 static void note_acked(struct path_op *op)
 {
 	if (op->peer_res < 0 && !path_is_lost(op))
-		path_broken(op->path, "the peer failed an operation: %s", strerror(-op->peer_res));
+		path_break_stream(op->path, "the peer failed an operation: %s",
+				  strerror(-op->peer_res));
 	path_op_free(op);
 }
 

@@ -4,8 +4,8 @@
 
 #include "mirror/path/stream/internal.h"
 
-#define FULL_SHOWN_NS 5000000000u /* what lacks space is tried again each second */
-#define FULL_ANEW_NS 60000000000u /* after so long without a lack, the next one is logged */
+#define FULL_SHOWN_NS 5000000000u      /* what lacks space is tried again each second */
+#define FULL_LOG_AGAIN_NS 60000000000u /* after so long without a lack, the next one is logged */
 
 int stream_open(struct data_path *path, void (*resync_frame)(struct path_op *op))
 {
@@ -55,7 +55,7 @@ void stream_begin(struct data_path *path, enum stream_role role)
 	path->connected = true;
 }
 
-void stream_flows(struct data_path *path)
+void stream_become_source(struct data_path *path)
 {
 	path->role = STREAM_SOURCE;
 	path->connected = true;
@@ -89,7 +89,7 @@ void stream_disconnect(struct data_path *path)
 	for (uint64_t seq = path->oldest_seq; seq < path->next_seq; seq++) {
 		struct path_op *op = path->stream->window[seq % PATH_WINDOW];
 		if (op && op->on_ack)
-			path_take(op, WRITE_LINK_DOWN);
+			path_transition(op, WRITE_LINK_DOWN);
 	}
 }
 
@@ -102,7 +102,7 @@ void stream_resume(struct data_path *path)
 		return;
 	}
 	if (path->role != STREAM_SOURCE || path->broken || !path->resumable) {
-		path_broken(path, "frames of the broken connection are no longer in memory");
+		path_break_stream(path, "frames of the broken connection are no longer in memory");
 		/* if it was broken before, the core has passed that over */
 		path_defer(path, PATH_EVENT_BROKEN);
 		return;
@@ -123,11 +123,10 @@ void stream_note_space(const struct path_op *op, int res)
 	if (!path_no_space(res) || op->zero_mode & VF_IF_ROOM) /* that leaves some of it */
 		return;
 	uint64_t now = vt_boottime_ns();
-	if (path->stream->full_ns == 0 || now - path->stream->full_ns > FULL_ANEW_NS)
+	if (path->stream->full_ns == 0 || now - path->stream->full_ns > FULL_LOG_AGAIN_NS)
 		vt_log(VT_WARN, path->unit,
 		       "%s has no space for the copy, which is incomplete until there is. Free "
-		       "some "
-		       "on the disk of its store",
+		       "some on the disk of its store",
 		       path->role == STREAM_TARGET ? "this host" : "the other host");
 	path->stream->full_ns = now;
 }

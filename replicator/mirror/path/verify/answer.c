@@ -105,7 +105,7 @@ static void end(struct path_op *op)
 {
 	free(op->ctx);
 	op->ctx = NULL;
-	path_unrange(op);
+	path_release_range(op);
 	path_op_free(op);
 }
 
@@ -248,7 +248,7 @@ static void set_aside(struct path_op *op)
 	if (rc < 0)
 		answer_error(op, rc);
 	else
-		path_unrange(op); /* the guest's writes need not wait for its flushes */
+		path_release_range(op); /* the guest's writes need not wait for its flushes */
 }
 
 /* It needs no place in the stream: a repair is flushed before the source says so. */
@@ -301,13 +301,13 @@ static int parse(struct path_op *op, struct asked *a, const struct vf_header *h,
 	op->offset = h->offset;
 	op->payload = m.rest;
 	a->rest_len = m.rest_len;
-	uint32_t grains = m.rest_len / PATH_HASH_SIZE, most = PATH_BATCH_GRAINS;
+	uint32_t grains = m.rest_len / PATH_HASH_SIZE, max_grains = PATH_BATCH_GRAINS;
 	switch (h->flags) {
 	case VY_BYTES:
-		most = 1;
+		max_grains = 1;
 		/* fall through */
 	case VY_GRAINS:
-		if (m.rest_len % PATH_HASH_SIZE || grains == 0 || grains > most ||
+		if (m.rest_len % PATH_HASH_SIZE || grains == 0 || grains > max_grains ||
 		    h->offset % PATH_GRAIN)
 			return -EBADMSG;
 		memcpy(a->hashes, m.rest, m.rest_len); /* the buffer is read into */
@@ -353,7 +353,7 @@ void verify_asked(struct data_path *path, const struct vf_header *h, struct vp_b
 	op->ctx = a;
 	if (parse(op, a, h, payload) < 0) {
 		end(op);
-		path_broken(path, "a question of the peer is malformed (kind %u)", h->flags);
+		path_break_stream(path, "a question of the peer is malformed (kind %u)", h->flags);
 		return;
 	}
 	if (a->kind == VY_STATE) {

@@ -16,9 +16,9 @@
 
 #include <xxhash.h>
 
-static bool look(struct verify_job *job);
-static bool look_again(struct verify_job *job);
-static bool look_at_hole(struct verify_job *job);
+static bool compare_batch(struct verify_job *job);
+static bool recheck_grain(struct verify_job *job);
+static bool compare_hole(struct verify_job *job);
 
 static uint64_t all_grains(const struct verify_data *d)
 {
@@ -38,7 +38,7 @@ bool verify_data_take(struct verify_job *job)
 	}
 	struct vs_inode *inode = v->files[v->at];
 	int plan = batch_plan_next(inode, v->pos, UINT64_MAX, &length);
-	if (path_short(plan))
+	if (path_is_shortage(plan))
 		return false;
 	if (plan <= PLAN_END) {
 		struct verify_finding *f =
@@ -54,7 +54,7 @@ bool verify_data_take(struct verify_job *job)
 	d->length = length;
 	d->end = v->pos + length;
 	v->pos = (d->end + PATH_GRAIN - 1) & ~(uint64_t)(PATH_GRAIN - 1);
-	job->next = plan == PLAN_HOLE ? look_at_hole : look;
+	job->next = plan == PLAN_HOLE ? compare_hole : compare_batch;
 	return true;
 }
 
@@ -63,7 +63,7 @@ static void advance(struct verify_data *d, uint64_t to)
 {
 	d->job.v->done += to - d->offset;
 	d->offset = to;
-	verify_go_on(&d->job, d->offset < d->end ? look_at_hole : verify_data_take);
+	verify_go_on(&d->job, d->offset < d->end ? compare_hole : verify_data_take);
 }
 
 static void hole_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
@@ -80,10 +80,10 @@ static void hole_answered(struct verify_job *job, const struct vy_msg *m, struct
 		d->offset = data;
 	}
 	d->length = d->end - d->offset < PATH_BATCH ? d->end - d->offset : PATH_BATCH;
-	verify_go_on(job, look);
+	verify_go_on(job, compare_batch);
 }
 
-static bool look_at_hole(struct verify_job *job)
+static bool compare_hole(struct verify_job *job)
 {
 	struct verify_data *d = (struct verify_data *)job;
 	struct vy_msg question = {.value = d->end - d->offset};
@@ -93,16 +93,17 @@ static bool look_at_hole(struct verify_job *job)
 
 /* ---- the first look ---- */
 
-static void look_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
+static void on_batch_answered(struct verify_job *job, const struct vy_msg *m,
+			      struct vp_buf *payload)
 {
 	struct verify_data *d = (struct verify_data *)job;
 	(void)payload;
 	verify_rest(job->v, d->began_ns);
 	d->need = m->error ? all_grains(d) : m->value & all_grains(d);
-	verify_go_on(job, look_again);
+	verify_go_on(job, recheck_grain);
 }
 
-static void look_read(struct path_op *op, int res)
+static void on_batch_read(struct path_op *op, int res)
 {
 	struct verify_data *d = (struct verify_data *)verify_job_of(op);
 	uint8_t hashes[PATH_BATCH_GRAINS * PATH_HASH_SIZE];
@@ -117,11 +118,11 @@ static void look_read(struct path_op *op, int res)
 		return;
 	if (res < 0) { /* which of them? */
 		d->need = all_grains(d);
-		verify_go_on(&d->job, look_again);
+		verify_go_on(&d->job, recheck_grain);
 		return;
 	}
 	struct vy_msg question = {.rest = hashes, .rest_len = len};
-	verify_ask(&d->job, d->inode, d->offset, &question, VY_GRAINS, look_answered);
+	verify_ask(&d->job, d->inode, d->offset, &question, VY_GRAINS, on_batch_answered);
 }
 
 static struct path_op *op_with_buffer(struct verify_data *d, uint64_t offset, uint64_t length)
@@ -138,13 +139,13 @@ static struct path_op *op_with_buffer(struct verify_data *d, uint64_t offset, ui
 	return op;
 }
 
-static bool look(struct verify_job *job)
+static bool compare_batch(struct verify_job *job)
 {
 	struct verify_data *d = (struct verify_data *)job;
 	struct path_op *op = verify_rests(job->v) ? NULL : op_with_buffer(d, d->offset, d->length);
 	d->began_ns = vt_boottime_ns();
 	if (op)
-		local_read(op, look_read);
+		local_read(op, on_batch_read);
 	return op != NULL;
 }
 
@@ -168,7 +169,7 @@ static void next_grain(struct verify_data *d)
 		verify_repair_done(d->job.v);
 	d->finding = d->unread = NULL;
 	forget_mine(d);
-	verify_go_on(&d->job, look_again);
+	verify_go_on(&d->job, recheck_grain);
 }
 
 static bool copy(struct verify_job *job);
@@ -182,7 +183,7 @@ static void copied(struct path_op *batch)
 	stream_note_times(batch->path, batch->inode);
 	verify_op_end(batch);
 	if (verify_runs(job)) /* only if it is equal now, it is repaired */
-		verify_go_on(job, sent ? look_again : copy);
+		verify_go_on(job, sent ? recheck_grain : copy);
 }
 
 static bool copy(struct verify_job *job)
@@ -337,7 +338,7 @@ static void again_answered(struct verify_job *job, const struct vy_msg *m, struc
 	bool equal = m->error == 0 && m->value == 0;
 	(void)payload;
 	if (path_repairing(job->v->path)) { /* a difference that is known: after that */
-		verify_go_on(job, look_again);
+		verify_go_on(job, recheck_grain);
 		return;
 	}
 	if (equal) {
@@ -360,7 +361,7 @@ static void healed(struct path_op *op, int res)
 		return;
 	d->unread->repaired = res >= 0;
 	if (res >= 0)
-		verify_go_on(&d->job, look_again);
+		verify_go_on(&d->job, recheck_grain);
 	else
 		next_grain(d);
 }
@@ -410,7 +411,7 @@ static void again_read(struct path_op *op, int res)
 	verify_op_end(op);
 	if (!verify_runs(&d->job) || res >= 0)
 		return;
-	if (path_short(res)) { /* again at the next tick */
+	if (path_is_shortage(res)) { /* again at the next tick */
 		d->job.busy = false;
 		return;
 	}
@@ -430,7 +431,7 @@ static void again_start(struct path_op *op)
 		next_grain(d);
 }
 
-static bool look_again(struct verify_job *job)
+static bool recheck_grain(struct verify_job *job)
 {
 	struct verify_data *d = (struct verify_data *)job;
 	if (!d->need) {

@@ -92,7 +92,7 @@ struct verify {
 	struct verify_config config;
 	char keep_dir[PATH_MAX], peer[128], text[512];
 	uint32_t ops; /* operations that refer to this; while there are any, no other run begins */
-	uint64_t looked_ns, last_token;
+	uint64_t polled_ns, last_token;
 	bool stepping;
 	struct vr_timer timer;
 	uint64_t guests, guests_ns; /* what they had done, and when that changed last */
@@ -112,7 +112,7 @@ struct verify {
 
 	bool peer_records; /* its release knows VY_STATE and VY_ASIDE */
 	/* flawed: the target may have recorded a flaw. told: it is known to have. */
-	bool flawed, told;
+	bool flawed, flaw_recorded;
 	uint32_t repairing; /* repairs in place, and their flush, that are under way */
 	/* Something was repaired, and no flush has begun since. */
 	bool repaired;

@@ -121,7 +121,7 @@ static bool open_dir(struct verify_job *job)
 		job->next = read_dir;
 		return true;
 	}
-	if (path_short(fd))
+	if (path_is_shortage(fd))
 		return false;
 	if (!is_gone(fd))
 		unread(job->v, dir, "", fd);
@@ -166,9 +166,9 @@ static int add_entry(struct verify_names *n, const char *name)
 		}
 		vs_unref(inode);
 	}
-	if (rc < 0 && !path_short(rc) && !is_gone(rc))
+	if (rc < 0 && !path_is_shortage(rc) && !is_gone(rc))
 		unread(v, dir, name, rc);
-	return path_short(rc) ? rc : 0;
+	return path_is_shortage(rc) ? rc : 0;
 }
 
 static void names_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)

@@ -23,14 +23,14 @@ static void ask_state(struct verify_job *job, enum vy_state state, verify_answer
 static void flaw_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
 {
 	(void)m, (void)payload;
-	job->v->told = true;
+	job->v->flaw_recorded = true;
 	verify_go_on(job, job->then);
 }
 
-static bool tell_flaw(struct verify_job *job)
+static bool report_flaw(struct verify_job *job)
 {
 	struct verify *v = job->v;
-	if (v->told || !v->peer_records) {
+	if (v->flaw_recorded || !v->peer_records) {
 		job->next = job->then;
 		return true;
 	}
@@ -42,7 +42,7 @@ static bool tell_flaw(struct verify_job *job)
 void verify_record_flaw(struct verify_job *job, verify_next then)
 {
 	job->then = then;
-	verify_go_on(job, tell_flaw);
+	verify_go_on(job, report_flaw);
 }
 
 /* ---- left to a resync ---- */
@@ -92,9 +92,9 @@ void verify_repair_end(struct verify *v)
 	/* If the stream has ended, a resync follows in any case. */
 	v->resyncs = !whole && (!v->unkept || v->gen != v->path->gen);
 	if (v->resyncs && v->gen == v->path->gen)
-		path_broken(v->path,
-			    "the copy on %s differs, and a resynchronisation is to repair it",
-			    v->peer);
+		path_break_stream(v->path,
+				  "the copy on %s differs, and a resynchronisation is to repair it",
+				  v->peer);
 }
 
 /* ---- repaired in place ---- */
@@ -156,7 +156,7 @@ static bool settle(struct verify_job *job)
 		return false;
 	if (v->repaired)
 		return flush_there(job);
-	v->told = false;
+	v->flaw_recorded = false;
 	ask_state(job, VY_REPAIRED, whole_answered);
 	return job->busy;
 }

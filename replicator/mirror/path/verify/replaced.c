@@ -70,7 +70,7 @@ static void next(struct keeping *k)
 /* All that is written or flushed, from FD_LIST on. 0 or negative errno. */
 static int open_all(struct keeping *k, const char *dir)
 {
-	const int look = O_RDONLY | O_DIRECTORY | O_CLOEXEC;
+	const int dir_flags = O_RDONLY | O_DIRECTORY | O_CLOEXEC;
 	char path[PATH_MAX];
 	snprintf(path, sizeof path, "%s", dir);
 	char *slash = strrchr(path, '/');
@@ -79,10 +79,10 @@ static int open_all(struct keeping *k, const char *dir)
 	*slash = 0;
 	if ((mkdir(path, 0700) < 0 && errno != EEXIST) || (mkdir(dir, 0700) < 0 && errno != EEXIST))
 		return -errno;
-	k->fd[FD_DIR] = open(dir, look);
-	k->fd[FD_PARENT] = open(path, look);
+	k->fd[FD_DIR] = open(dir, dir_flags);
+	k->fd[FD_PARENT] = open(path, dir_flags);
 	if (k->fd[FD_DIR] >= 0 && k->fd[FD_PARENT] >= 0)
-		k->fd[FD_STORE] = openat(k->fd[FD_PARENT], "..", look);
+		k->fd[FD_STORE] = openat(k->fd[FD_PARENT], "..", dir_flags);
 	if (k->fd[FD_STORE] >= 0)
 		k->fd[FD_LIST] = openat(k->fd[FD_DIR], "list", MAKE | O_APPEND, 0600);
 	return k->fd[FD_LIST] < 0 ? -errno : 0;
@@ -118,7 +118,7 @@ static int make_entry(struct keeping *k, const struct verify_replaced *what)
 
 static void end_line(struct keeping *k)
 {
-	vt_plain(k->line);
+	vt_replace_control_chars(k->line);
 	for (char *at = strchr(k->line, '\n'); at; at = strchr(at, '\n'))
 		*at = '?'; /* of the file's name */
 	size_t n = strlen(k->line);

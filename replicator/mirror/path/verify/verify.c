@@ -34,7 +34,7 @@ struct path_op *verify_op(struct verify_job *job, struct vs_inode *inode)
 void verify_op_end(struct path_op *op)
 {
 	verify_job_of(op)->v->ops--;
-	path_unrange(op);
+	path_release_range(op);
 	path_op_free(op);
 }
 
@@ -92,7 +92,7 @@ static bool is_answer(const struct verify_job *job, const struct vf_header *h,
 static bool is_short(struct verify_job *job, int error)
 {
 	uint64_t now = vt_boottime_ns();
-	if (!path_short(error) && error != -EAGAIN) {
+	if (!path_is_shortage(error) && error != -EAGAIN) {
 		job->short_ns = 0;
 		return false;
 	}
@@ -137,7 +137,7 @@ void verify_frame(struct verify *v, struct data_path *path, const struct vf_head
 	vp_put(payload);
 }
 
-void verify_cut(struct verify *v)
+void verify_on_link_down(struct verify *v)
 {
 	for (unsigned i = 0; v && i <= VERIFY_JOBS; i++) {
 		struct verify_job *job = job_at(v, i);
@@ -176,9 +176,9 @@ void verify_rest(struct verify *v, uint64_t began_ns)
 {
 	uint64_t now = vt_boottime_ns(),
 		 rest_ns = (now - began_ns) * (v->config.gentle ? GENTLE_REST : REST);
-	uint64_t most_ns = REST_MAX_NS * (v->config.gentle ? GENTLE_REST : 1);
+	uint64_t max_rest_ns = REST_MAX_NS * (v->config.gentle ? GENTLE_REST : 1);
 	if (is_active(v, now))
-		v->rest_ns = now + (rest_ns < most_ns ? rest_ns : most_ns);
+		v->rest_ns = now + (rest_ns < max_rest_ns ? rest_ns : max_rest_ns);
 }
 
 bool verify_rests(const struct verify *v)
@@ -262,7 +262,7 @@ static void tick(struct vr_timer *t)
 				   v->peer, 2 * ANSWER_S);
 			return;
 		}
-	if (v->config.silence_ns && now - v->looked_ns > v->config.silence_ns)
+	if (v->config.silence_ns && now - v->polled_ns > v->config.silence_ns)
 		verify_end(v, VERIFY_ENDED, "%s", "the command that started it is gone");
 	else
 		step(v);
@@ -373,11 +373,11 @@ int verify_start(struct verify **out, struct data_path *path, const struct verif
 	snprintf(v->peer, sizeof v->peer, "%s", config->peer);
 	v->state = VERIFY_RUNS;
 	v->timer.fire = tick;
-	v->looked_ns = v->last_token = vt_boottime_ns(); /* above those of earlier runs */
+	v->polled_ns = v->last_token = vt_boottime_ns(); /* above those of earlier runs */
 	for (unsigned i = 0; i <= VERIFY_JOBS; i++)
 		job_at(v, i)->v = v;
 	v->names.job.next = verify_names_begin;
-	vr_timer_arm(path->ring, &v->timer, v->looked_ns);
+	vr_timer_arm(path->ring, &v->timer, v->polled_ns);
 	return 0;
 }
 
@@ -397,24 +397,24 @@ void verify_free(struct verify *v)
 	free(v);
 }
 
-void verify_look(struct verify *v, struct verify_look *out)
+void verify_poll(struct verify *v, struct verify_status *out)
 {
-	*out = (struct verify_look){.text = "", .keep_dir = "", .aside_dir = ""};
+	*out = (struct verify_status){.text = "", .keep_dir = "", .aside_dir = ""};
 	if (!v)
 		return;
-	v->looked_ns = vt_boottime_ns();
-	*out = (struct verify_look){.state = v->state,
-				    .text = v->text,
-				    .keep_dir = v->kept ? v->keep_dir : "",
-				    .aside_dir = v->set_aside ? v->keep_dir : "",
-				    .kept_on_both = v->kept && v->kept_there == v->kept,
-				    .flawed = v->flawed,
-				    .resyncs = v->resyncs,
-				    .total_bytes = v->total,
-				    .done_bytes = v->done,
-				    .names = v->names_seen,
-				    .findings = v->findings_len,
-				    .more = v->more};
+	v->polled_ns = vt_boottime_ns();
+	*out = (struct verify_status){.state = v->state,
+				      .text = v->text,
+				      .keep_dir = v->kept ? v->keep_dir : "",
+				      .aside_dir = v->set_aside ? v->keep_dir : "",
+				      .kept_on_both = v->kept && v->kept_there == v->kept,
+				      .flawed = v->flawed,
+				      .resyncs = v->resyncs,
+				      .total_bytes = v->total,
+				      .done_bytes = v->done,
+				      .names = v->names_seen,
+				      .findings = v->findings_len,
+				      .more = v->more};
 }
 
 bool verify_flawed(const struct verify *v)

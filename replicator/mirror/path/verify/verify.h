@@ -52,7 +52,7 @@ struct verify_finding {
 	uint32_t aside; /* number under which the other host keeps what it had; 0: none */
 };
 
-struct verify_look {
+struct verify_status {
 	enum verify_state state;
 	const char *text;     /* why it ended */
 	const char *keep_dir; /* where replaced bytes are; "": there are none */
@@ -80,7 +80,7 @@ int verify_start(struct verify **v, struct data_path *path, const struct verify_
  */
 void verify_stop(struct verify *v, const char *why);
 /* Reports that the link is down. Unanswered questions are asked again when the stream resumes. */
-void verify_cut(struct verify *v);
+void verify_on_link_down(struct verify *v);
 /*
  * Handles a received VF_CHECK (a question; v is not used) or VF_FOUND (an answer). Takes ownership
  * of payload.
@@ -91,7 +91,7 @@ void verify_frame(struct verify *v, struct data_path *path, const struct vf_head
  * Fills *out with the state and progress of v, and restarts the timeout silence_ns. The strings
  * belong to v. If v is NULL, the state is VERIFY_NONE.
  */
-void verify_look(struct verify *v, struct verify_look *out);
+void verify_poll(struct verify *v, struct verify_status *out);
 /* Returns true if v has reported the peer's copy as flawed, and the stream has not ended since. */
 bool verify_flawed(const struct verify *v);
 /* Returns true if v has found a difference in the current stream that is not repaired yet. */

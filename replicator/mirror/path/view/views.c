@@ -34,7 +34,7 @@ struct path_view {
 	} known[KNOWN];
 };
 
-static bool tell(int fd, const struct view_msg *msg)
+static bool send_view_msg(int fd, const struct view_msg *msg)
 {
 	uint8_t packet[VIEW_MSG_SIZE];
 	view_msg_encode(msg, packet);
@@ -45,7 +45,7 @@ static bool tell(int fd, const struct view_msg *msg)
 static void end(struct path_view *v, enum view_kind why)
 {
 	if (!v->over)
-		tell(v->fd, &(struct view_msg){.kind = why});
+		send_view_msg(v->fd, &(struct view_msg){.kind = why});
 	v->over = true;
 	shutdown(v->fd, SHUT_RDWR);
 }
@@ -61,7 +61,7 @@ static void forget(struct path_view *v)
 {
 	vr_timer_cancel(v->path->ring, &v->limit);
 	v->path->view[v->place] = NULL;
-	path_unrange(v->op);
+	path_release_range(v->op);
 	path_op_free(v->op);
 	close(v->fd);
 	path_pump(v->path);
@@ -95,7 +95,7 @@ static void note_saved(struct path_view *v, const struct view_msg *r)
 static void ask(struct path_view *v)
 {
 	for (; v->unasked && v->asked < ASKED_MAX; v->unasked = v->unasked->queue_next, v->asked++)
-		if (!tell(v->fd, &v->unasked->view.request))
+		if (!send_view_msg(v->fd, &v->unasked->view.request))
 			end(v, VIEW_SLOW);
 }
 
@@ -168,7 +168,7 @@ static void let_go(struct path_view *v)
 	note_saved(v, &op->view.request);
 	count_wait(v, op->view.since_ns);
 	if (!op->view.again) {
-		path_wait_none(op);
+		path_queue_ready(op);
 		return;
 	}
 	op->path->running--;
@@ -184,7 +184,7 @@ static void take_answer(struct path_view *v)
 {
 	if (v->stage == AT_MOMENT) {
 		v->stage = AFTER_MOMENT;
-		path_unrange(v->op);
+		path_release_range(v->op);
 	} else if (v->asked > 0) {
 		v->asked--;
 		let_go(v);
@@ -244,7 +244,7 @@ static void at_moment(struct path_op *op)
 		end(v, VIEW_RESYNC);
 	else if (path->disk_error || stream_has_gap(path) || !v->fit(v->ctx))
 		end(v, VIEW_UNFIT);
-	else if (!tell(v->fd, &(struct view_msg){.kind = VIEW_MOMENT}))
+	else if (!send_view_msg(v->fd, &(struct view_msg){.kind = VIEW_MOMENT}))
 		end(v, VIEW_STOPS);
 	listen_to(v);
 }
@@ -257,7 +257,8 @@ void views_add(struct data_path *path, int fd, bool (*fit)(void *ctx), void *ctx
 	struct path_view *v = place < VIEWS_MAX && !path->closing ? calloc(1, sizeof *v) : NULL;
 	struct path_op *op = v ? path_op_get(path) : NULL;
 	if (!op) {
-		tell(fd, &(struct view_msg){.kind = place < VIEWS_MAX ? VIEW_BUSY : VIEW_CROWDED});
+		send_view_msg(fd, &(struct view_msg){.kind = place < VIEWS_MAX ? VIEW_BUSY
+									       : VIEW_CROWDED});
 		close(fd);
 		free(v);
 		return;

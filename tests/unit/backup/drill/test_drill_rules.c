@@ -48,7 +48,7 @@ static void each_layer_has_its_use(void **state)
 static int result(bool has_channel, bool answers, bool runs, long waited_s)
 {
 	struct vt_outcome o = {.time = 0};
-	if (!drill_judge(&(struct drill_sight){has_channel, answers, runs, waited_s, 60}, &o))
+	if (!drill_judge(&(struct drill_observation){has_channel, answers, runs, waited_s, 60}, &o))
 		return -1;
 	assert_int_equal(o.text[0] == '\0', o.result == VT_DRILL_BOOTED);
 	return (int)o.result;

@@ -226,9 +226,9 @@ static void a_damaged_point_is_better_than_none(void **state)
 	struct backup_points p = ARCHIVES(ARCHIVE("vm1-20260101", "") ARCHIVE("vm1-20260102", "")
 					      ARCHIVE("db-20260103", ""));
 	(void)state;
-	assert_false(backup_is_last_hope(&p, &p.point[0]));
+	assert_false(backup_has_no_good_successor(&p, &p.point[0]));
 	p.point[1].damaged = true;
-	assert_true(backup_is_last_hope(&p, &p.point[0]));
+	assert_true(backup_has_no_good_successor(&p, &p.point[0]));
 	free(p.point);
 }
 

@@ -51,7 +51,8 @@ static void failures_name_a_remedy(void **state)
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		assert_int_equal(backup_conf_parse(&conf, cases[i].conf, "f", &why), 0);
-		if (said_failure(&conf, "host2", "it", cases[i].said, &why) != cases[i].code ||
+		if (output_explain_failure(&conf, "host2", "it", cases[i].said, &why) !=
+			cases[i].code ||
 		    !strstr(why.text, cases[i].advice) || strstr(why.text, "Platform"))
 			fail_msg("%s: %s", cases[i].said, why.text);
 	}
@@ -65,58 +66,59 @@ static void damage_has_names(void **state)
 				   {.id = ID("0")}};
 	struct backup_points points = {p, 4};
 	(void)state;
-	assert_false(
-	    said_damaged_archives("Analyzing archive private (1/2)\nprivate: f: New missing file "
-				  "chunk\n"
-				  "Analyzing archive vmtwin-a (2/2)\n3 orphaned objects found!\n",
-				  &points));
-	assert_true(said_damaged_archives("Analyzing archive vmtwin-a (1/3)\n"
-					  "vmtwin-a: f: New missing file chunk detected\n"
-					  "Analyzing archive vmtwin-b (2/3)\n"
-					  "Analyzing archive vmtwin-c (3/3)\n"
-					  "Archive metadata block 12 is missing!\n",
-					  &points));
+	assert_false(output_mark_damaged_archives(
+	    "Analyzing archive private (1/2)\nprivate: f: New missing file "
+	    "chunk\n"
+	    "Analyzing archive vmtwin-a (2/2)\n3 orphaned objects found!\n",
+	    &points));
+	assert_true(output_mark_damaged_archives("Analyzing archive vmtwin-a (1/3)\n"
+						 "vmtwin-a: f: New missing file chunk detected\n"
+						 "Analyzing archive vmtwin-b (2/3)\n"
+						 "Analyzing archive vmtwin-c (3/3)\n"
+						 "Archive metadata block 12 is missing!\n",
+						 &points));
 	assert_true(p[0].damaged && !p[1].damaged && p[2].damaged && !p[3].damaged);
-	said_found_snapshots(" ... in snapshot 01234567 (2026-12-31 17:12:50)\n", &points);
+	output_mark_found_snapshots(" ... in snapshot 01234567 (2026-12-31 17:12:50)\n", &points);
 	assert_true(p[3].damaged && !p[1].damaged);
 }
 
 static void damage_of_other_machines_is_counted(void **state)
 {
-	struct backup_strangers strangers;
+	struct backup_foreign_archives strangers;
 	(void)state;
-	said_damaged_strangers("Analyzing archive laptop (1/3)\n"
-			       "laptop: a: New missing file chunk detected\n"
-			       "laptop: b: New missing file chunk detected\n"
-			       "Analyzing archive vmtwin-a (2/3)\n"
-			       "vmtwin-a: f: New missing file chunk detected\n"
-			       "Analyzing archive desk (3/3)\n",
-			       &strangers);
+	output_parse_damaged_foreign("Analyzing archive laptop (1/3)\n"
+				     "laptop: a: New missing file chunk detected\n"
+				     "laptop: b: New missing file chunk detected\n"
+				     "Analyzing archive vmtwin-a (2/3)\n"
+				     "vmtwin-a: f: New missing file chunk detected\n"
+				     "Analyzing archive desk (3/3)\n",
+				     &strangers);
 	assert_int_equal(strangers.count, 1);
 	assert_string_equal(strangers.first, "laptop");
 }
 
 static void bad_entries_have_a_place(void **state)
 {
-	static struct said_ids ids;
+	static struct object_ids ids;
 	(void)state;
-	said_bad_entries("Data integrity error: Segment entry checksum mismatch [segment 5, offset "
-			 "8]\nInvalid segment magic [segment 5, offset 80]\n[segment ../x, offset "
-			 "1]\nSegment entry checksum mismatch [segment 5, offset 8]\n",
-			 &ids);
+	output_parse_bad_entries(
+	    "Data integrity error: Segment entry checksum mismatch [segment 5, offset "
+	    "8]\nInvalid segment magic [segment 5, offset 80]\n[segment ../x, offset "
+	    "1]\nSegment entry checksum mismatch [segment 5, offset 8]\n",
+	    &ids);
 	assert_int_equal(ids.count, 2);
-	assert_true(said_has_id(&ids, "5@8") && said_has_id(&ids, "5@80"));
+	assert_true(object_ids_contain(&ids, "5@8") && object_ids_contain(&ids, "5@80"));
 }
 
 static void only_bad_packs_are_taken_out(void **state)
 {
-	static struct said_ids ids;
+	static struct object_ids ids;
 	(void)state;
-	said_ids("Pack ID does not match, want " ID("a") ", got " ID("b") "\n", SAID_BAD_PACK,
-		 &ids);
-	said_ids("pack " ID("a") " contains 2 errors\npack ../../x contains 1 errors\n",
-		 SAID_BAD_PACK, &ids);
-	said_ids("pack " ID("c") " failed to download\n", SAID_BAD_PACK, &ids);
+	output_parse_ids("Pack ID does not match, want " ID("a") ", got " ID("b") "\n",
+			 OUTPUT_BAD_PACK, &ids);
+	output_parse_ids("pack " ID("a") " contains 2 errors\npack ../../x contains 1 errors\n",
+			 OUTPUT_BAD_PACK, &ids);
+	output_parse_ids("pack " ID("c") " failed to download\n", OUTPUT_BAD_PACK, &ids);
 	assert_int_equal(ids.count, 1);
 	assert_string_equal(ids.id[0], ID("a"));
 }

@@ -21,63 +21,63 @@ static void gives(void (*blank)(const char *, size_t, FILE *), const char *text,
 static void conf(void **state)
 {
 	(void)state;
-	gives(vt_blank_conf,
+	gives(vt_redact_corosync_conf,
 	      "totem {\n\ttoken: 1000\n\tkeyfile: /etc/corosync/authkey\n\tkey: abc\n}\n",
 	      "totem {\n\ttoken: 1000\n\tkeyfile: /etc/corosync/authkey\n\tkey: (left out)\n}\n");
-	gives(vt_blank_conf, "# password: x\n  Key : a:b", "  Key: (left out)\n");
-	gives(vt_blank_conf, "tls_password: x\n", "tls_password: (left out)\n");
-	gives(vt_blank_conf, "", "");
-	gives(vt_blank_conf, ":\n\n key\n", ":\n\n key\n");
+	gives(vt_redact_corosync_conf, "# password: x\n  Key : a:b", "  Key: (left out)\n");
+	gives(vt_redact_corosync_conf, "tls_password: x\n", "tls_password: (left out)\n");
+	gives(vt_redact_corosync_conf, "", "");
+	gives(vt_redact_corosync_conf, ":\n\n key\n", ":\n\n key\n");
 }
 
 static void unit(void **state)
 {
 	(void)state;
-	gives(vt_blank_unit, "# password=x\ndirectory = /srv/vm 1\nhosts = a, b",
+	gives(vt_redact_unit, "# password=x\ndirectory = /srv/vm 1\nhosts = a, b",
 	      "directory = /srv/vm 1\nhosts = a, b\n");
-	gives(vt_blank_unit, "fence.a = fence_ipmilan ip=10.0.0.1 password=s3 lanplus=1\n",
+	gives(vt_redact_unit, "fence.a = fence_ipmilan ip=10.0.0.1 password=s3 lanplus=1\n",
 	      "fence.a = fence_ipmilan ip=10.0.0.1 password=(left out) lanplus=1\n");
-	gives(vt_blank_unit, " fence2.a=fence_x passwd=\"s 3\" password_script=/etc/x\n",
+	gives(vt_redact_unit, " fence2.a=fence_x passwd=\"s 3\" password_script=/etc/x\n",
 	      " fence2.a=fence_x passwd=(left out) password_script=/etc/x\n");
 	/* quotes forgotten */
-	gives(vt_blank_unit, "fence.a = fence_x password=s 3 plug=1\n",
+	gives(vt_redact_unit, "fence.a = fence_x password=s 3 plug=1\n",
 	      "fence.a = fence_x password=(left out) (left out) plug=1\n");
-	gives(vt_blank_unit, "fence.a = fence_x password=\"s 3 plug=1\n",
+	gives(vt_redact_unit, "fence.a = fence_x password=\"s 3 plug=1\n",
 	      "fence.a = fence_x password=(left out)\n");
-	gives(vt_blank_unit, "fence.a = fence_x url=https://u:s3@h/\nfence = none\nfence.b =",
+	gives(vt_redact_unit, "fence.a = fence_x url=https://u:s3@h/\nfence = none\nfence.b =",
 	      "fence.a = fence_x url=(left out)\nfence = none\nfence.b =\n");
 }
 
 static void cib(void **state)
 {
 	(void)state;
-	gives(vt_blank_cib, "<a><nvpair id=\"p\" name=\"ip\" value=\"10.0.0.1\"/></a>",
+	gives(vt_redact_cib, "<a><nvpair id=\"p\" name=\"ip\" value=\"10.0.0.1\"/></a>",
 	      "<a><nvpair id=\"p\" name=\"ip\" value=\"10.0.0.1\"/></a>");
-	gives(vt_blank_cib, "<nvpair id=\"p\" name=\"passwd\" value=\"s3\"/>",
+	gives(vt_redact_cib, "<nvpair id=\"p\" name=\"passwd\" value=\"s3\"/>",
 	      "<nvpair id=\"p\" name=\"passwd\" value=\"(left out)\"/>");
 	/* order and quotes of the writer's choice; '>' in a value */
-	gives(vt_blank_cib, "<nvpair value='a>\"b' name='ipmi_Password' id='p'/>x",
+	gives(vt_redact_cib, "<nvpair value='a>\"b' name='ipmi_Password' id='p'/>x",
 	      "<nvpair value='(left out)' name='ipmi_Password' id='p'/>x");
-	gives(vt_blank_cib, "<nvpair\n  name=\"snmp_community\"\n  value=\"public\"/>",
+	gives(vt_redact_cib, "<nvpair\n  name=\"snmp_community\"\n  value=\"public\"/>",
 	      "<nvpair\n  name=\"snmp_community\"\n  value=\"(left out)\"/>");
-	gives(vt_blank_cib, "<nvpair name = \"x\" value = \"https://u:p@h/\"/>",
+	gives(vt_redact_cib, "<nvpair name = \"x\" value = \"https://u:p@h/\"/>",
 	      "<nvpair name = \"x\" value = \"(left out)\"/>");
-	gives(vt_blank_cib, "<nvpair id-ref=\"r\" value=\"s\"/>",
+	gives(vt_redact_cib, "<nvpair id-ref=\"r\" value=\"s\"/>",
 	      "<nvpair id-ref=\"r\" value=\"(left out)\"/>");
 	/* an attribute that only ends in the word is another one */
-	gives(vt_blank_cib, "<nvpair fname=\"ip\" name=\"secret\" xvalue=\"1\" value=\"2\"/>",
+	gives(vt_redact_cib, "<nvpair fname=\"ip\" name=\"secret\" xvalue=\"1\" value=\"2\"/>",
 	      "<nvpair fname=\"ip\" name=\"secret\" xvalue=\"1\" value=\"(left out)\"/>");
-	gives(vt_blank_cib, "<a><!-- password <x> --></a>", "<a></a>");
+	gives(vt_redact_cib, "<a><!-- password <x> --></a>", "<a></a>");
 }
 
 static void broken(void **state)
 {
 	(void)state;
-	gives(vt_blank_cib, "", "");
-	gives(vt_blank_cib, "<", "<");
-	gives(vt_blank_cib, "<!-- never ends", "");
-	gives(vt_blank_cib, "<nvpair name=\"passwd\" value=\"s", "<nvpair/>");
-	gives(vt_blank_cib, "<nvpair name=passwd value=s/>", "<nvpair/>");
+	gives(vt_redact_cib, "", "");
+	gives(vt_redact_cib, "<", "<");
+	gives(vt_redact_cib, "<!-- never ends", "");
+	gives(vt_redact_cib, "<nvpair name=\"passwd\" value=\"s", "<nvpair/>");
+	gives(vt_redact_cib, "<nvpair name=passwd value=s/>", "<nvpair/>");
 }
 
 static void names(void **state)

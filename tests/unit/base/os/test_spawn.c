@@ -39,20 +39,22 @@ static void errors_are_kept_as_wished(void **state)
 		int output, errors;
 		const char *code, *said;
 	} cases[] = {
-	    {VT_KEEP, VT_KEEP, "0", "outerr"},	  {VT_KEEP, VT_DROP, "1", "out"},
-	    {VT_DROP, VT_KEEP, "0", "err"},	  {VT_KEEP, VT_KEEP_APART, "0", "out"},
-	    {VT_KEEP, VT_KEEP_APART, "1", "err"},
+	    {VT_CAPTURE, VT_CAPTURE, "0", "outerr"},
+	    {VT_CAPTURE, VT_DROP, "1", "out"},
+	    {VT_DROP, VT_CAPTURE, "0", "err"},
+	    {VT_CAPTURE, VT_CAPTURE_SEPARATELY, "0", "out"},
+	    {VT_CAPTURE, VT_CAPTURE_SEPARATELY, "1", "err"},
 	};
 	char said[16];
-	struct vt_words whole;
+	struct vt_captured_output whole;
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		const struct vt_run how = {cases[i].output, cases[i].errors, .said = said,
+		const struct vt_run how = {cases[i].output, cases[i].errors, .captured = said,
 					   .cap = sizeof said, .input = cases[i].code};
 		assert_int_equal(vt_run_with(argv, 10000, &how), atoi(cases[i].code));
 		assert_string_equal(said, cases[i].said);
 	}
-	const struct vt_run how = {VT_KEEP, VT_KEEP_APART, .whole = &whole, .cap = 4};
+	const struct vt_run how = {VT_CAPTURE, VT_CAPTURE_SEPARATELY, .whole = &whole, .cap = 4};
 	assert_int_equal(vt_run_with(ARGV("/bin/sh", "-c", "printf out; printf long >&2"), 10000,
 				     &how),
 			 0);
@@ -215,7 +217,7 @@ static void a_handler_of_sigchld_stays(void **state)
 	sigemptyset(&mask);
 	sigaddset(&mask, SIGCHLD);
 	sigprocmask(SIG_BLOCK, &mask, NULL);
-	vt_keep_children();
+	vt_reset_sigchld();
 	sigprocmask(SIG_BLOCK, NULL, &mask);
 	assert_false(sigismember(&mask, SIGCHLD));
 	sigaction(SIGCHLD, NULL, &act);

@@ -45,8 +45,8 @@ static void small_changes_are_no_news(void **state)
 	struct vt_progress stands = running;
 	(void)state;
 	stands.eta_s = -1;
-	assert_false(vt_progress_is_news(&p, &running, 4 * MINUTE));
-	assert_false(vt_progress_is_news(&stands, &running, 4 * MINUTE));
+	assert_false(vt_progress_is_worth_publishing(&p, &running, 4 * MINUTE));
+	assert_false(vt_progress_is_worth_publishing(&stands, &running, 4 * MINUTE));
 }
 
 static void these_are(void **state)
@@ -55,9 +55,9 @@ static void these_are(void **state)
 	(void)state;
 	next_step.percent = 50;
 	no_estimate.eta_s = -1;
-	assert_true(vt_progress_is_news(&next_step, &running, 0));
-	assert_true(vt_progress_is_news(&running, &no_estimate, 0));
-	assert_true(vt_progress_is_news(&running, &running, 5 * MINUTE));
+	assert_true(vt_progress_is_worth_publishing(&next_step, &running, 0));
+	assert_true(vt_progress_is_worth_publishing(&running, &no_estimate, 0));
+	assert_true(vt_progress_is_worth_publishing(&running, &running, 5 * MINUTE));
 }
 
 int main(void)

@@ -24,7 +24,7 @@ static void pass(int64_t seconds)
 		}
 		vt_rings_follow(rings, samples, 2, now_s);
 		changes += rings[1].state != before;
-		assert_int_equal(rings[0].state, VT_RING_WELL);
+		assert_int_equal(rings[0].state, VT_RING_HEALTHY);
 	}
 }
 
@@ -54,7 +54,7 @@ static void one_outage_ends_with_its_cause(void **state)
 	assert_int_equal(rings[1].state, VT_RING_DOWN);
 	plug(1, true);
 	pass(STEP_S);
-	assert_int_equal(rings[1].state, VT_RING_WELL);
+	assert_int_equal(rings[1].state, VT_RING_HEALTHY);
 	pass(VT_RING_FLAP_S);
 	assert_int_equal(changes, 2);
 }
@@ -75,14 +75,14 @@ static void a_loose_cable_is_one_fault(void **state)
 	assert_int_equal(rings[1].state, VT_RING_DOWN);
 	plug(1, true);
 	pass(VT_RING_FLAP_S);
-	assert_int_equal(rings[1].state, VT_RING_WELL);
+	assert_int_equal(rings[1].state, VT_RING_HEALTHY);
 }
 
 static void lost_pings_make_it_lossy_until_it_is_calm(void **state)
 {
 	(void)state;
 	for (int i = 0; i < VT_RING_LOSSES; i++) {
-		assert_int_equal(rings[1].state, VT_RING_WELL);
+		assert_int_equal(rings[1].state, VT_RING_HEALTHY);
 		samples[1].pongs--;
 		pass(60);
 	}
@@ -92,7 +92,7 @@ static void lost_pings_make_it_lossy_until_it_is_calm(void **state)
 		pass(VT_RING_LOSS_S - 20);
 	}
 	pass(40);
-	assert_int_equal(rings[1].state, VT_RING_WELL);
+	assert_int_equal(rings[1].state, VT_RING_HEALTHY);
 	assert_int_equal(changes, 2);
 }
 

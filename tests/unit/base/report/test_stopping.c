@@ -62,23 +62,23 @@ static void killed_agent_stops_nothing(void **state)
 
 static void only_an_agent_that_waits_is_hurried(void **state)
 {
-	char why[VT_HURRY_TEXT];
+	char why[VT_EXPEDITE_TEXT];
 	(void)state;
 	for (int stops = 0; stops < 2; stops++)
 		for (int round = 0; round < 2;
 		     round++) { /* the second finds the first one's file */
 			assert_false(vt_agent_waits(dir, "vm1"));
-			vt_agent_hurry(dir, "vm1", "too early");
-			int handle =
-			    stops ? vt_stop_begin_in(dir, "vm1", 1000) : vt_start_waits(dir, "vm1");
+			vt_agent_expedite(dir, "vm1", "too early");
+			int handle = stops ? vt_stop_begin_in(dir, "vm1", 1000)
+					   : vt_start_announce_wait(dir, "vm1");
 			assert_true(vt_agent_waits(dir, "vm1"));
 			assert_int_equal(vt_stop_left_s_in(dir, "vm1") >= 0, stops);
-			assert_false(vt_agent_hurried(handle, why));
-			vt_agent_hurry(dir, "vm1", "a long reason");
-			vt_agent_hurry(dir, "vm1", "");
-			assert_false(vt_agent_hurried(handle, why));
-			vt_agent_hurry(dir, "vm1", "short");
-			assert_true(vt_agent_hurried(handle, why));
+			assert_false(vt_agent_is_expedited(handle, why));
+			vt_agent_expedite(dir, "vm1", "a long reason");
+			vt_agent_expedite(dir, "vm1", "");
+			assert_false(vt_agent_is_expedited(handle, why));
+			vt_agent_expedite(dir, "vm1", "short");
+			assert_true(vt_agent_is_expedited(handle, why));
 			assert_string_equal(why, "short");
 			close(handle);
 		}

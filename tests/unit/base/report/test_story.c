@@ -37,7 +37,7 @@ static bool is_added(const char *text)
 {
 	struct stat before, after;
 	assert_int_equal(stat(path, &before), 0);
-	vt_story_add_new(path, text);
+	vt_unit_log_add_unless_repeated(path, text);
 	assert_int_equal(stat(path, &after), 0);
 	return after.st_size > before.st_size;
 }

@@ -44,9 +44,10 @@ static void test_text(void **state)
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		size_t at = 0;
-		if (vt_text_look(cases[i].text, &at) != cases[i].is ||
+		if (vt_text_find_invalid(cases[i].text, &at) != cases[i].is ||
 		    (cases[i].is != VT_TEXT_OK && at != cases[i].at))
-			fail_msg("case %zu: %d at %zu", i, vt_text_look(cases[i].text, NULL), at);
+			fail_msg("case %zu: %d at %zu", i,
+				 vt_text_find_invalid(cases[i].text, NULL), at);
 		assert_int_equal(vt_text_bytes(cases[i].text + at) == 0,
 				 cases[i].is == VT_TEXT_NOT_UTF8);
 	}
@@ -79,8 +80,8 @@ static void test_blanks(void **state)
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
 		assert_int_equal(vt_text_blank(cases[i].text), cases[i].bytes);
-	assert_true(vt_text_odd_blank("My\xc2\xa0VM"));
-	assert_false(vt_text_odd_blank("My B\xc3\xbcro\tVM"));
+	assert_true(vt_text_has_non_ascii_blank("My\xc2\xa0VM"));
+	assert_false(vt_text_has_non_ascii_blank("My B\xc3\xbcro\tVM"));
 }
 
 static void test_lookalikes(void **state)

@@ -29,8 +29,8 @@ static void late_is_not_refused(void **state)
 {
 	(void)state;
 	assert_int_equal(run("exec sleep 600", 1), PACEMAKER_LATE);
-	assert_int_equal(run("exit 124", PACEMAKER_PATIENT_MS), PACEMAKER_LATE);
-	assert_int_equal(run("echo no such object >&2; exit 105", PACEMAKER_PATIENT_MS),
+	assert_int_equal(run("exit 124", PACEMAKER_JOB_TIMEOUT_MS), PACEMAKER_LATE);
+	assert_int_equal(run("echo no such object >&2; exit 105", PACEMAKER_JOB_TIMEOUT_MS),
 			 PACEMAKER_REFUSED);
 	assert_string_equal(why.text, "sh has ended with exit code 105: no such object");
 }

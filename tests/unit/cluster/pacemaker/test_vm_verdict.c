@@ -130,11 +130,11 @@ static void test_tied(void **state)
 	(void)state;
 	judge(OFF(.devices = "<resource id='power' resource_agent='stonith:x'/><resource id='vip' "
 			     "managed='true' active='true'><node name='host2'/></resource>"));
-	pacemaker_parse_ties(crm, "<cib><configuration><resources><primitive id='vm1'/>"
-				  "<primitive id='vip'/></resources>"
-				  "<constraints><rsc_colocation rsc='vm1' "
-				  "with-rsc='vip' "
-				  "score='INFINITY'/></constraints></configuration></cib>");
+	pacemaker_parse_dependencies(crm, "<cib><configuration><resources><primitive id='vm1'/>"
+					  "<primitive id='vip'/></resources>"
+					  "<constraints><rsc_colocation rsc='vm1' "
+					  "with-rsc='vip' "
+					  "score='INFINITY'/></constraints></configuration></cib>");
 	vm_judge(crm, "vm1", "vm1", &verdict);
 	assert_non_null(
 	    strstr(verdict.cause.text,

@@ -32,12 +32,12 @@ static void a_ticket_counts_once(void **state)
 {
 	struct errand_tickets tickets = {.next = 0};
 	(void)state;
-	uint64_t first = errand_ticket_give(&tickets), second = errand_ticket_give(&tickets);
-	assert_false(errand_ticket_take(&tickets, 0));
-	assert_false(errand_ticket_take(&tickets, first + 1));
-	assert_true(errand_ticket_take(&tickets, first));
-	assert_false(errand_ticket_take(&tickets, first));
-	assert_true(errand_ticket_take(&tickets, second));
+	uint64_t first = errand_ticket_issue(&tickets), second = errand_ticket_issue(&tickets);
+	assert_false(errand_ticket_redeem(&tickets, 0));
+	assert_false(errand_ticket_redeem(&tickets, first + 1));
+	assert_true(errand_ticket_redeem(&tickets, first));
+	assert_false(errand_ticket_redeem(&tickets, first));
+	assert_true(errand_ticket_redeem(&tickets, second));
 }
 
 static char unit_dir[] = "/tmp/vmtwin-errands-XXXXXX";

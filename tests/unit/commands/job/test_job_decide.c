@@ -10,7 +10,7 @@ static struct pacemaker_state crm;
 static struct sv_unit unit;
 static struct sv_host *const from = &unit.host[0], *const to = &unit.host[1];
 static struct pacemaker_resource *const vm = &crm.resource[0], *const copy = &crm.resource[2];
-static struct job_trip trip;
+static struct job_route trip;
 static struct job_aim aim;
 static char why[VT_ADVICE_MAX];
 
@@ -49,14 +49,14 @@ static int all_is_well(void **state)
 				 .text = "",
 				 .command = "",
 				 .colour = VT_GREEN};
-	trip = (struct job_trip){.to = "h2"};
-	aim = (struct job_aim){.goal = JOB_THERE, .host = "h2"};
+	trip = (struct job_route){.to = "h2"};
+	aim = (struct job_aim){.goal = JOB_VM_ON_HOST, .host = "h2"};
 	return 0;
 }
 
-#define assert_goes() assert_true(job_may_go(&unit, &crm, &trip, why))
-#define assert_stays(text) assert_true(!job_may_go(&unit, &crm, &trip, why) && strstr(why, text))
-#define assert_outcome(outcome) assert_int_equal(job_judge(&aim, &unit, &crm), outcome)
+#define assert_goes() assert_true(job_may_move(&unit, &crm, &trip, why))
+#define assert_stays(text) assert_true(!job_may_move(&unit, &crm, &trip, why) && strstr(why, text))
+#define assert_outcome(outcome) assert_int_equal(job_evaluate_goal(&aim, &unit, &crm), outcome)
 
 static void give_role(int host)
 {
@@ -111,7 +111,7 @@ static void test_a_paused_vm_moves_only_by_a_restart(void **state)
 	unit.vm.conditions = 1;
 	assert_stays("paused; run `virsh resume vm1` on h1");
 	unit.vm.state = VT_VM_RUNNING;
-	unit.vm.untold = true;
+	unit.vm.cause_unreported = true;
 	assert_stays("paused");
 	trip.restart = true;
 	assert_goes();
@@ -141,8 +141,8 @@ static void test_one_host_makes_the_views(void **state)
 
 static void test_a_warning_is_no_answer(void **state)
 {
-	static char said[JOB_SAID_MAX];
-	struct job job = {.said = said};
+	static char said[JOB_OUTPUT_MAX];
+	struct job job = {.output = said};
 	(void)state;
 	assert_int_equal(job_read(&job, JOB_CALL_MS,
 				  ARGV("/bin/sh", "-c", "echo no polkit >&2; echo -")),
@@ -204,14 +204,14 @@ static void test_other_goals(void **state)
 	(void)state;
 	aim.goal = JOB_GREEN;
 	assert_outcome(JOB_REACHED);
-	assert_int_equal(job_judge(&aim, NULL, &crm), JOB_PENDING);
+	assert_int_equal(job_evaluate_goal(&aim, NULL, &crm), JOB_PENDING);
 	to->colour = VT_ORANGE;
 	assert_outcome(JOB_PENDING);
 	aim.goal = JOB_OFF;
 	assert_outcome(JOB_PENDING);
 	unit.vm.wait = SV_WAIT_FAILED;
 	assert_outcome(JOB_MISSED);
-	aim.goal = JOB_EMPTY;
+	aim.goal = JOB_HOST_EMPTY;
 	assert_outcome(JOB_PENDING);
 	crm.resources = 2;
 	assert_outcome(JOB_REACHED);
@@ -220,11 +220,12 @@ static void test_other_goals(void **state)
 static void test_company(void **state)
 {
 	(void)state;
-	crm.tie[crm.ties++] = (struct pacemaker_tie){"vm1", "clone", true};
-	crm.tie[crm.ties++] = (struct pacemaker_tie){"vm1", "database", false};
-	assert_false(job_has_company(&crm, "vm1", "clone"));
-	crm.tie[crm.ties++] = (struct pacemaker_tie){"address", "vm1", true};
-	assert_true(job_has_company(&crm, "vm1", "clone"));
+	crm.dependency[crm.dependencies++] = (struct pacemaker_dependency){"vm1", "clone", true};
+	crm.dependency[crm.dependencies++] =
+	    (struct pacemaker_dependency){"vm1", "database", false};
+	assert_false(job_is_colocated(&crm, "vm1", "clone"));
+	crm.dependency[crm.dependencies++] = (struct pacemaker_dependency){"address", "vm1", true};
+	assert_true(job_is_colocated(&crm, "vm1", "clone"));
 }
 
 static void test_claims(void **state)
@@ -233,23 +234,23 @@ static void test_claims(void **state)
 	(void)state;
 	claim_name(one, CLAIM_OF_COMMAND, "vm1", 1, "move vm1");
 	claim_name(all, CLAIM_OF_COMMAND, "", 2, "standby h1");
-	assert_string_equal(claim_rival(one, CLAIM_OF_COMMAND, "vm1"), "move vm1");
-	assert_non_null(claim_rival(one, CLAIM_OF_COMMAND, ""));
-	assert_non_null(claim_rival(all, CLAIM_OF_COMMAND, "vm1"));
-	assert_non_null(claim_rival(all, CLAIM_OF_COMMAND, ""));
-	assert_null(claim_rival(one, CLAIM_OF_COMMAND, "vm10"));
-	assert_null(claim_rival(one, CLAIM_OF_COMMAND, "vm"));
-	assert_null(claim_rival("a group of another program", CLAIM_OF_COMMAND, ""));
-	assert_null(claim_rival("vmtwin-hold/", CLAIM_OF_COMMAND, ""));
-	assert_null(claim_rival(one, CLAIM_OF_COMMAND, CLAIM_NO_UNIT));
-	assert_non_null(claim_rival(all, CLAIM_OF_COMMAND, CLAIM_NO_UNIT));
-	assert_null(claim_rival(one, CLAIM_OF_STEP, "vm1"));
+	assert_string_equal(claim_conflicting_holder(one, CLAIM_OF_COMMAND, "vm1"), "move vm1");
+	assert_non_null(claim_conflicting_holder(one, CLAIM_OF_COMMAND, ""));
+	assert_non_null(claim_conflicting_holder(all, CLAIM_OF_COMMAND, "vm1"));
+	assert_non_null(claim_conflicting_holder(all, CLAIM_OF_COMMAND, ""));
+	assert_null(claim_conflicting_holder(one, CLAIM_OF_COMMAND, "vm10"));
+	assert_null(claim_conflicting_holder(one, CLAIM_OF_COMMAND, "vm"));
+	assert_null(claim_conflicting_holder("a group of another program", CLAIM_OF_COMMAND, ""));
+	assert_null(claim_conflicting_holder("vmtwin-hold/", CLAIM_OF_COMMAND, ""));
+	assert_null(claim_conflicting_holder(one, CLAIM_OF_COMMAND, CLAIM_NO_UNIT));
+	assert_non_null(claim_conflicting_holder(all, CLAIM_OF_COMMAND, CLAIM_NO_UNIT));
+	assert_null(claim_conflicting_holder(one, CLAIM_OF_STEP, "vm1"));
 	claim_name(one, CLAIM_OF_STEP, "vm1", 4, "the move of vm1");
-	assert_null(claim_rival(one, CLAIM_OF_COMMAND, ""));
-	assert_string_equal(claim_rival(one, CLAIM_OF_STEP, ""), "the move of vm1");
+	assert_null(claim_conflicting_holder(one, CLAIM_OF_COMMAND, ""));
+	assert_string_equal(claim_conflicting_holder(one, CLAIM_OF_STEP, ""), "the move of vm1");
 	claim_name(one, CLAIM_OF_COMMAND, CLAIM_NO_UNIT, 3, "unstandby h1");
-	assert_null(claim_rival(one, CLAIM_OF_COMMAND, CLAIM_NO_UNIT));
-	assert_non_null(claim_rival(one, CLAIM_OF_COMMAND, ""));
+	assert_null(claim_conflicting_holder(one, CLAIM_OF_COMMAND, CLAIM_NO_UNIT));
+	assert_non_null(claim_conflicting_holder(one, CLAIM_OF_COMMAND, ""));
 }
 
 int main(void)

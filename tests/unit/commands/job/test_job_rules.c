@@ -66,22 +66,22 @@ static void set_finds_what_takes_a_vm_down(void **state)
 	const enum forecast_verb down[] = {FORECAST_STOP, FORECAST_RESTART, FORECAST_MOVE,
 					   FORECAST_MIGRATE};
 	(void)state;
-	assert_null(set_interruption(NULL, only_vm1));
+	assert_null(set_find_interruption(NULL, only_vm1));
 	plan.action[0] = (struct forecast_action){.verb = FORECAST_START, .subject = "vm1-ping:0"};
 	plan.action[1] = (struct forecast_action){.verb = FORECAST_MIGRATE, .subject = "vm1"};
 	plan.actions = 2;
-	assert_null(set_interruption(&plan, only_vm1));
+	assert_null(set_find_interruption(&plan, only_vm1));
 	plan.actions = 3;
 	for (size_t i = 0; i < sizeof down / sizeof down[0]; i++) {
 		plan.action[2] = (struct forecast_action){.verb = down[i], .subject = "vm2"};
-		assert_ptr_equal(set_interruption(&plan, only_vm1), &plan.action[2]);
+		assert_ptr_equal(set_find_interruption(&plan, only_vm1), &plan.action[2]);
 	}
 	plan.then.resource[0] = (struct pacemaker_resource){.id = "bmc", .kind = PACEMAKER_DEVICE};
 	plan.then.resources = 1;
 	plan.action[2] = (struct forecast_action){.verb = FORECAST_MOVE, .subject = "bmc"};
-	assert_null(set_interruption(&plan, only_vm1));
+	assert_null(set_find_interruption(&plan, only_vm1));
 	plan.action[2].verb = FORECAST_STOP;
-	assert_ptr_equal(set_interruption(&plan, only_vm1), &plan.action[2]);
+	assert_ptr_equal(set_find_interruption(&plan, only_vm1), &plan.action[2]);
 }
 
 static void add_disk_knows_its_empty_image(void **state)

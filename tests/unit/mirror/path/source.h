@@ -109,7 +109,7 @@ static inline int alone(void **state)
 	data_path_end_stream(&path);
 	path_set_policy(&path, PATH_SOLO);
 	run_until(&path.guest_count, 0);
-	path_look_ahead(&path, &ahead);
+	path_get_lag(&path, &ahead);
 	return ahead.writes + (unsigned)path.pipeline->lag.ring.size + path.pipeline->early;
 }
 

@@ -156,7 +156,7 @@ static void names_and_sizes_name_whole_files(void **state)
 	path_guest_submit(op);
 	assert_int_equal(started, 2);
 	op->made = make("new", S_IFREG | 0600);
-	path_unrange(op);
+	path_release_range(op);
 	changes_made(op);
 	assert_true(changes_due(op));
 	until_written();

@@ -18,7 +18,7 @@ static void told_when_done_here(void **state)
 	settle();
 	assert_int_equal(answers, 2);
 	assert_int_equal(vp_free_count(path.pool), before); /* no large buffer is held */
-	path_look_ahead(&path, &ahead);
+	path_get_lag(&path, &ahead);
 	assert_int_equal(ahead.writes, 2);
 	assert_int_equal(ahead.bytes, 2 * (SIZE + 16));
 	for (uint64_t seq = 1; seq <= 2; seq++) { /* as it is sent again after a broken link */
@@ -28,7 +28,7 @@ static void told_when_done_here(void **state)
 	}
 	confirm(1);
 	confirm(2);
-	path_look_ahead(&path, &ahead);
+	path_get_lag(&path, &ahead);
 	assert_int_equal(ahead.writes + ahead.bytes, 0);
 }
 
@@ -156,7 +156,7 @@ static void flush_is_durable_here(void **state)
 	assert_int_equal(path.stream->window[2]->frame,
 			 VF_FLUSH); /* in its place among the writes */
 	confirm(1);
-	path_look_ahead(&path, &ahead);
+	path_get_lag(&path, &ahead);
 	assert_int_equal(ahead.writes, 1); /* it is not durable there */
 	confirm(2);
 }
@@ -202,10 +202,10 @@ static void ends_in_order(void **state)
 	guest_write(1, 'j');
 	settle();
 	assert_int_equal(answers, 1);
-	path_look_ahead(&path, &ahead);
+	path_get_lag(&path, &ahead);
 	assert_int_equal(ahead.writes, 1);
 	confirm(1);
-	path_look_ahead(&path, &ahead);
+	path_get_lag(&path, &ahead);
 	assert_int_equal(ahead.writes, 0);
 	assert_int_equal(path.pipeline->lag.ring.size, 0);
 	confirm(2);
@@ -337,7 +337,7 @@ static int target(void **state)
 static void receive(uint64_t seq, unsigned block, uint8_t fill)
 {
 	struct vf_header h = {.type = VF_WRITE,
-			      .flags = VF_TOLD,
+			      .flags = VF_ACKED_EARLY,
 			      .seq = seq,
 			      .file = 7,
 			      .offset = (uint64_t)block * SIZE,
@@ -412,8 +412,8 @@ static struct path_op *failing(void)
 	int32_t ignored;
 	op->frame = VF_WRITE;
 	op->seq = 1;
-	path_take(op, WRITE_AHEAD_HEARD);
-	path_take(op, WRITE_OWED_HERE);
+	path_transition(op, WRITE_AHEAD_HEARD);
+	path_transition(op, WRITE_OWED_HERE);
 	path.owed++;
 	path.apply_count++;
 	assert_int_equal(applied_receive(&path.stream->applied, 1, &ignored), APPLIED_NEW);

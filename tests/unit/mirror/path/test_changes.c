@@ -86,7 +86,7 @@ static struct path_op *create(const char *name)
 	    new_meta((struct mo_op){.kind = MO_CREATE, .name = name, .mode = S_IFREG}, NULL);
 	path_guest_submit(op);
 	op->made = make(name, S_IFREG | 0600);
-	path_unrange(op);
+	path_release_range(op);
 	changes_made(op);
 	op->life.guest = GUEST_GIVEN_UP;
 	return op;
@@ -208,7 +208,7 @@ static void going_alone_names_what_is_under_way(void **state)
 	struct path_op *op = new_op(VF_WRITE, file, 0, 4096);
 	path_guest_submit(op);
 	assert_int_equal(started, 1);
-	changes_fold(&path, is_done, &done);
+	changes_persist_in_flight(&path, is_done, &done);
 	assert_false(done);
 	until_written();
 	assert_true(done && on_disk(0, 4096));
@@ -261,7 +261,7 @@ static void a_file_put_there_meanwhile_is_named(void **state)
 	struct changes *changes;
 	bool done = false;
 	(void)state;
-	changes_fold(&path, is_done, &done);
+	changes_persist_in_flight(&path, is_done, &done);
 	until_written();
 	changes_close(&path, true);
 	assert_int_equal(changes_open(&changes, meta, data, &since, &fail), 0);

@@ -6,7 +6,7 @@ enum { WRITE_SEQ = 1, EARLY_SEQ, NEXT_SEQ };
 
 static void write_with_a_sure_guess(void)
 {
-	path.stream->early.guess = (struct guess){.gain_ns = {{HOUR_NS}}};
+	path.stream->early.predictor = (struct flush_predictor){.balances_ns = {{HOUR_NS}}};
 	write_to(true, 0, 'a');
 	settle();
 }

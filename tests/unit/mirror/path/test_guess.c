@@ -10,7 +10,7 @@
 #define HARD_DISK (TRIP + 10000000u)
 
 struct score {
-	struct guess guess;
+	struct flush_predictor guess;
 	uint64_t right, wrong, plain_ns; /* the last: the time that it takes without guessing */
 };
 
@@ -18,11 +18,11 @@ static void commit(struct score *s, unsigned writes, uint64_t flush_ns)
 {
 	s->plain_ns += writes * TRIP + flush_ns;
 	while (writes-- > 0) {
-		*(writes ? &s->wrong : &s->right) += guess_write(&s->guess, true);
-		guess_write_took(&s->guess, TRIP);
+		*(writes ? &s->wrong : &s->right) += predictor_on_write(&s->guess, true);
+		predictor_record_write_time(&s->guess, TRIP);
 	}
-	guess_flush(&s->guess);
-	guess_flush_took(&s->guess, flush_ns);
+	predictor_on_flush(&s->guess);
+	predictor_record_flush_time(&s->guess, flush_ns);
 }
 
 static struct score after_turns(unsigned first, unsigned second, uint64_t flush_ns)
@@ -36,7 +36,7 @@ static struct score after_turns(unsigned first, unsigned second, uint64_t flush_
 static void a_rhythm_is_learnt(void **state)
 {
 	(void)state;
-	for (unsigned writes = 1; writes <= GUESS_WRITES; writes++) {
+	for (unsigned writes = 1; writes <= MAX_TRACKED_WRITES; writes++) {
 		struct score s = after_turns(writes, 1, SSD);
 		assert_in_range(s.right, 980, 999);
 		assert_int_equal(s.wrong, 0);
@@ -54,7 +54,7 @@ static void a_guest_that_stops_flushing_gets_one_more(void **state)
 
 static void a_slower_link_is_soon_learnt(void **state)
 {
-	struct score s = {.guess = {.trip_ns = TRIP / 100, .flush_ns = SSD}};
+	struct score s = {.guess = {.round_trip_ns = TRIP / 100, .flush_ns = SSD}};
 	(void)state;
 	for (int i = 0; i < 20; i++)
 		commit(&s, 1, SSD);
@@ -65,7 +65,7 @@ static void only_lone_writes_count(void **state)
 {
 	struct score s = after_turns(1, 1, SSD);
 	(void)state;
-	assert_false(guess_write(&s.guess, false));
+	assert_false(predictor_on_write(&s.guess, false));
 }
 
 static void a_rhythm_is_forgotten(void **state)

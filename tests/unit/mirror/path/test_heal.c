@@ -54,7 +54,7 @@ static void was_read(struct path_op *op, int res)
 static void write_at_once(struct path_op *op)
 {
 	fill(op->path == &a.path ? &a : &b, "disk", 0, 1, 'n');
-	path_unrange(op);
+	path_release_range(op);
 	path_op_free(op);
 }
 

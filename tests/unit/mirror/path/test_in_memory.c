@@ -170,7 +170,7 @@ static struct path_op *owed(void)
 {
 	struct path_op *op = path_op_get(&path);
 	op->frame = VF_WRITE;
-	path_take(op, WRITE_OWED_HERE);
+	path_transition(op, WRITE_OWED_HERE);
 	path.owed++;
 	path.apply_count++;
 	return op;

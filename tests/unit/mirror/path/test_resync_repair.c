@@ -178,10 +178,10 @@ static void no_eta_without_space(void **state)
 	(void)state;
 	vt_rate_note(&speed.rate, speed.began_ns, 0);
 	vt_rate_note(&speed.rate, vt_boottime_ns(), p.done_bytes);
-	speed_tell(&speed, &p);
+	speed_estimate(&speed, &p);
 	assert_true(p.left_s > 0);
 	p.no_space = true;
-	speed_tell(&speed, &p);
+	speed_estimate(&speed, &p);
 	assert_int_equal(p.left_s, -1);
 }
 

@@ -233,25 +233,25 @@ static void round_of(bool later)
 	stream_send_acks(&there);
 }
 
-static struct verify_look run_to_end(void)
+static struct verify_status run_to_end(void)
 {
 	char dir[64];
 	struct vt_fail fail = {0};
-	struct verify_look look;
+	struct verify_status look;
 	snprintf(dir, sizeof dir, "%s.replaced/%u", home[0], ++runs);
 	const struct verify_config config = {.keep_dir = dir, .peer = "h2"};
 	assert_int_equal(verify_start(&verify, &here, &config, &fail), 0);
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
 	do {
 		round_of(false);
-		verify_look(verify, &look);
+		verify_poll(verify, &look);
 	} while (look.state == VERIFY_RUNS && vt_boottime_ns() < until);
 	return look;
 }
 
-static struct verify_look compare_both(void)
+static struct verify_status compare_both(void)
 {
-	struct verify_look look = run_to_end();
+	struct verify_status look = run_to_end();
 	assert_int_equal(look.state, VERIFY_DONE);
 	return look;
 }
@@ -259,7 +259,7 @@ static struct verify_look compare_both(void)
 static void equal(void **state)
 {
 	(void)state;
-	struct verify_look look = compare_both();
+	struct verify_status look = compare_both();
 	assert_int_equal(look.findings, 0);
 	assert_true(look.done_bytes == SIZE && look.total_bytes == SIZE);
 	assert_int_equal(look.names, 2); /* the top and the disk */
@@ -299,7 +299,7 @@ static void written(struct path_op *op, int res)
 {
 	struct data_path *path = op->path;
 	assert_true(res > 0);
-	path_unrange(op);
+	path_release_range(op);
 	half_done(op);
 	path_pump(path);
 }
@@ -340,7 +340,7 @@ static void writes_in_flight(void **state)
 {
 	struct vs_inode *inode = disk(&here);
 	struct vt_fail fail = {0};
-	struct verify_look look;
+	struct verify_status look;
 	const struct verify_config config = {.keep_dir = "", .peer = "h2"};
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
 	(void)state;
@@ -351,7 +351,7 @@ static void writes_in_flight(void **state)
 			if (here.next_seq - here.oldest_seq < 16 && here.pipeline->ops_used < 40)
 				write_byte(inode, (uint8_t)i);
 			round_of(i++ % 3 != 0);
-			verify_look(verify, &look);
+			verify_poll(verify, &look);
 		} while (look.state == VERIFY_RUNS && vt_boottime_ns() < until);
 		assert_int_equal(look.state, VERIFY_DONE);
 		assert_int_equal(look.findings, 0);
@@ -365,7 +365,7 @@ static void writes_in_flight(void **state)
 static void broken_link(void **state)
 {
 	struct vt_fail fail = {0};
-	struct verify_look look;
+	struct verify_status look;
 	const struct verify_config config = {.keep_dir = "", .peer = "h2"};
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
 	(void)state;
@@ -378,10 +378,10 @@ static void broken_link(void **state)
 		free(l);
 	}
 	ends[1].last = &ends[1].first;
-	verify_cut(verify);
+	verify_on_link_down(verify);
 	do {
 		round_of(false);
-		verify_look(verify, &look);
+		verify_poll(verify, &look);
 	} while (look.state == VERIFY_RUNS && vt_boottime_ns() < until);
 	assert_int_equal(look.state, VERIFY_DONE);
 	assert_true(look.done_bytes == SIZE);
@@ -392,7 +392,7 @@ static void unreadable_copy(void **state)
 {
 	(void)state;
 	loses_names = true;
-	struct verify_look look = run_to_end();
+	struct verify_status look = run_to_end();
 	loses_names = false;
 	assert_int_equal(look.state, VERIFY_ENDED);
 	assert_string_equal(look.text, "h2 cannot read its copy; check its disk");
@@ -434,13 +434,13 @@ static void start_run(void)
 	assert_int_equal(rc, 0);
 }
 
-static struct verify_look wait_for_end(void)
+static struct verify_status wait_for_end(void)
 {
-	struct verify_look look;
+	struct verify_status look;
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
 	do {
 		round_of(false);
-		verify_look(verify, &look);
+		verify_poll(verify, &look);
 	} while (look.state == VERIFY_RUNS && vt_boottime_ns() < until);
 	return look;
 }
@@ -519,7 +519,7 @@ static void slow_write(void **state)
 	       vt_boottime_ns() < until)
 		round_of(false); /* until the second look waits for it */
 	byte_at(0, 5, &written);
-	path_unrange(op);
+	path_release_range(op);
 	path_op_free(op);
 	path_pump(&here);
 	assert_int_equal(wait_for_end().findings, 0);
@@ -543,8 +543,8 @@ static void link_breaks_in_repair(void **state)
 	while (!verify->repaired && vt_boottime_ns() < until)
 		round_of(false);
 	here.connected = false;
-	verify_cut(verify);
-	path_unrange(op);
+	verify_on_link_down(verify);
+	path_release_range(op);
 	path_op_free(op);
 	path_pump(&here);
 	round_of(false);
@@ -634,11 +634,11 @@ static void refusals(void **state)
 	assert_int_equal(verify_start(&verify, &here, &config, &fail), 0);
 	assert_int_equal(verify_start(&verify, &here, &config, &fail), -EALREADY);
 	here.gen++; /* the stream has ended */
-	struct verify_look look;
+	struct verify_status look;
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
 	do {
 		round_of(true);
-		verify_look(verify, &look);
+		verify_poll(verify, &look);
 	} while (look.state == VERIFY_RUNS && vt_boottime_ns() < until);
 	assert_int_equal(look.state, VERIFY_ENDED);
 	assert_string_equal(look.text, "the connection to h2 ended, or the VM was moved");

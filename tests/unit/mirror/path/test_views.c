@@ -101,7 +101,7 @@ static void changed(struct path_op *op, int res)
 {
 	assert_true(res >= 0);
 	under_way--;
-	path_unrange(op);
+	path_release_range(op);
 	path_op_free(op);
 	path_pump(&path);
 }

@@ -115,9 +115,9 @@ static void overwrite(void)
 static void keep_and_return(void)
 {
 	struct vs_older older;
-	assert_int_equal(vs_older_look(store, &older, NULL), VS_OLDER_NONE);
+	assert_int_equal(vs_older_find(store, &older, NULL), VS_OLDER_NONE);
 	assert_int_equal(vs_older_keep(store, ERA, false, NULL), 0);
-	assert_int_equal(vs_older_look(store, &older, NULL), VS_OLDER_KEPT);
+	assert_int_equal(vs_older_find(store, &older, NULL), VS_OLDER_KEPT);
 	assert_int_equal(older.era, ERA);
 	assert_int_equal(older.last_write_s, 1580601602);
 	assert_true(same("fs/was", "fs/data"));
@@ -128,11 +128,11 @@ static void keep_and_return(void)
 	overwrite();
 	assert_true(same("fs/was", "fs/before/data"));
 	assert_int_equal(vs_older_exchange(store, NULL), 0);
-	assert_int_equal(vs_older_look(store, &older, NULL), VS_OLDER_IN_USE);
+	assert_int_equal(vs_older_find(store, &older, NULL), VS_OLDER_IN_USE);
 	assert_true(same("fs/was", "fs/data"));
 	assert_int_equal(run("chattr +i fs/before/data/disk; chattr +a fs/before/data/new"), 0);
 	assert_int_equal(vs_older_drop(store, true, NULL), 0);
-	assert_int_equal(vs_older_look(store, &older, NULL), VS_OLDER_NONE);
+	assert_int_equal(vs_older_find(store, &older, NULL), VS_OLDER_NONE);
 	assert_int_equal(run("[ \"$(ls fs | xargs)\" = 'data was' ]"), 0);
 	assert_true(same("fs/was", "fs/data"));
 }
@@ -168,12 +168,12 @@ static void copied_store_is_not_used(void **state)
 	fill();
 	assert_int_equal(vs_older_keep(store, ERA, false, NULL), 0);
 	assert_int_equal(run("cp -a fs/before fs/copy; rm -r fs/before; mv fs/copy fs/before"), 0);
-	assert_int_equal(vs_older_look(store, &older, &fail), -ESTALE);
+	assert_int_equal(vs_older_find(store, &older, &fail), -ESTALE);
 	assert_non_null(strstr(fail.text, "belongs to another store"));
 	assert_int_equal(run("echo >fs/before/about"), 0);
-	assert_int_equal(vs_older_look(store, &older, &fail), -EBADMSG);
+	assert_int_equal(vs_older_find(store, &older, &fail), -EBADMSG);
 	assert_int_equal(vs_older_keep(store, ERA, false, NULL), 0);
-	assert_int_equal(vs_older_look(store, &older, NULL), VS_OLDER_KEPT);
+	assert_int_equal(vs_older_find(store, &older, NULL), VS_OLDER_KEPT);
 }
 
 static int keep(void)
@@ -246,7 +246,7 @@ static void ends_anywhere(int (*step)(void), unsigned stride, void (*before)(voi
 static void judge_kept(void)
 {
 	struct vs_older older;
-	int place = vs_older_look(store, &older, NULL);
+	int place = vs_older_find(store, &older, NULL);
 	assert_true(place == VS_OLDER_NONE || place == VS_OLDER_KEPT);
 	assert_true(same("fs/was", "fs/data"));
 	if (place == VS_OLDER_KEPT)
@@ -283,7 +283,7 @@ static void half_overwritten(void)
 static void judge_exchanged(void)
 {
 	struct vs_older older;
-	int place = vs_older_look(store, &older, NULL);
+	int place = vs_older_find(store, &older, NULL);
 	assert_true(place == VS_OLDER_KEPT || place == VS_OLDER_IN_USE);
 	assert_true(same(place == VS_OLDER_KEPT ? "fs/half" : "fs/was", "fs/data"));
 	assert_true(same(place == VS_OLDER_KEPT ? "fs/was" : "fs/half", "fs/before/data"));
@@ -299,7 +299,7 @@ static void exchange_ends_anywhere(void **state)
 static void judge_dropped(void)
 {
 	struct vs_older older;
-	int place = vs_older_look(store, &older, NULL);
+	int place = vs_older_find(store, &older, NULL);
 	assert_true(place == VS_OLDER_NONE || place == VS_OLDER_KEPT);
 	assert_true(same("fs/half", "fs/data"));
 	if (place == VS_OLDER_KEPT) /* whole, or not there */
@@ -431,7 +431,7 @@ static int restore(void)
 static void judge_restored(void)
 {
 	struct vs_older older;
-	assert_int_equal(vs_older_look(store, &older, NULL), VS_OLDER_KEPT);
+	assert_int_equal(vs_older_find(store, &older, NULL), VS_OLDER_KEPT);
 	assert_true(older.linked);
 	assert_int_equal(restore(), 0);
 	assert_int_equal(exchange(), 0);
@@ -617,7 +617,7 @@ static void lost_links_are_noticed(void **state)
 	need_xfs();
 	eight_grains_overwritten();
 	assert_int_equal(run("rm -r fs/before/files"), 0);
-	assert_int_equal(vs_older_look(store, &older, NULL), VS_OLDER_KEPT);
+	assert_int_equal(vs_older_find(store, &older, NULL), VS_OLDER_KEPT);
 	assert_true(older.linked);
 	is_refused(-ENOENT, "files");
 }

@@ -36,7 +36,7 @@ void path_trust_ahead(struct data_path *path, uint64_t until)
 	until_ns = until;
 }
 
-void path_look_ahead(const struct data_path *path, struct path_ahead *out)
+void path_get_lag(const struct data_path *path, struct path_ahead *out)
 {
 	(void)path;
 	*out = lag;
@@ -71,14 +71,14 @@ static void pair(unsigned slot)
 static void expect_status(enum vt_mode used, const char *text)
 {
 	char words[400];
-	wk_mode_words(&w, used, words, sizeof words);
+	wk_describe_mode(&w, used, words, sizeof words);
 	assert_string_equal(words, text);
 }
 
 static void expect_explained(const char *text)
 {
 	char words[400];
-	wk_lag_words(&w, words, sizeof words);
+	wk_describe_lag(&w, words, sizeof words);
 	if (!(text ? strstr(words, text) != NULL : !words[0]))
 		fail_msg("it says: %s", words);
 }

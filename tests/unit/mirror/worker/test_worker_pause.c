@@ -27,17 +27,17 @@ static bool go_is_held(void)
 {
 	const struct vc_msg go = {.type = VC_M_GO, .pairing = ++w.core.pairing};
 	w.core.phase = VC_SRC_WAIT;
-	return wk_pause_holds(&w, &go, now);
+	return wk_backoff_intercept_go(&w, &go, now);
 }
 
 static unsigned seconds_until_sent(void)
 {
 	const struct vc_msg *go;
 	unsigned s = 0;
-	for (; !(go = wk_pause_ends(&w, now)); s++, now += S)
+	for (; !(go = wk_backoff_poll(&w, now)); s++, now += S)
 		assert_true(s < 1000);
 	assert_true(go->type == VC_M_GO && go->pairing == w.core.pairing);
-	assert_null(wk_pause_ends(&w, now));
+	assert_null(wk_backoff_poll(&w, now));
 	return s;
 }
 
@@ -78,7 +78,7 @@ static void slow_ones_count_if_their_stream_broke(void **state)
 	(void)state;
 	attempts(9);
 	now += 500 * S;
-	wk_pause_broken(&w, "no space");
+	wk_backoff_on_failure(&w, "no space");
 	assert_int_equal(attempt(), 60);
 }
 
@@ -86,7 +86,7 @@ static void none_after_one_that_succeeded(void **state)
 {
 	(void)state;
 	attempts(9);
-	assert_false(wk_pause_holds(&w, &(struct vc_msg){.type = VC_M_PAIR}, now));
+	assert_false(wk_backoff_intercept_go(&w, &(struct vc_msg){.type = VC_M_PAIR}, now));
 	assert_int_equal(attempt(), 0);
 }
 
@@ -117,12 +117,12 @@ static void a_pause_outlasts_its_pairing(void **state)
 	now += 20 * S;
 	w.core.phase = VC_APART;
 	w.shown_valid = true;
-	assert_null(wk_pause_ends(&w, now));
+	assert_null(wk_backoff_poll(&w, now));
 	assert_false(w.shown_valid); /* nothing is tried any more, if the other host has left */
 	assert_true(go_is_held());
 	w.core.phase = VC_SRC_WAIT; /* of the next one, whose flush comes before its GO */
 	w.core.pairing++;
-	assert_null(wk_pause_ends(&w, now + 100 * S));
+	assert_null(wk_backoff_poll(&w, now + 100 * S));
 	assert_int_equal(attempt(), 40);
 }
 
@@ -131,17 +131,17 @@ static void says_why(void **state)
 	char words[400];
 	(void)state;
 	attempts(3);
-	wk_pause_broken(&w, "no space");
+	wk_backoff_on_failure(&w, "no space");
 	assert_true(go_is_held());
-	wk_pause_words(&w, words, sizeof words);
+	wk_backoff_describe(&w, words, sizeof words);
 	assert_string_equal(words,
 			    "the resynchronisation of b has failed 3 times: no space. Correct the "
 			    "cause; it is tried again by itself, after a pause of 2 s");
 	seconds_until_sent();
-	wk_pause_words(&w, words, sizeof words);
+	wk_backoff_describe(&w, words, sizeof words);
 	assert_string_equal(words, "");
 	assert_true(go_is_held());
-	wk_pause_words(&w, words, sizeof words);
+	wk_backoff_describe(&w, words, sizeof words);
 	assert_non_null(strstr(words, "4 times: its data link was closed"));
 }
 

@@ -24,8 +24,8 @@ static char mail[64][16384];
 
 static void deliver(void)
 {
-	if (server_down || al_unsettled(&judge, &site) ||
-	    !al_message_due(&outbox, &history, TARGET, (struct al_moment){.now = site.now}))
+	if (server_down || al_takeover_in_progress(&judge, &site) ||
+	    !al_message_select_next(&outbox, &history, TARGET, (struct al_moment){.now = site.now}))
 		return;
 	struct json_object *json =
 	    al_message_json(&outbox.message, &history, site.host, "", site.now);

@@ -13,7 +13,7 @@ enum { HERE, THERE };
 static struct al_site site;
 static struct al_judge judge;
 static struct al_history history;
-static struct al_news news[2];
+static struct al_host_report news[2];
 static struct sv_list list;
 static struct pacemaker_state crm;
 static char names[VT_UNITS_MAX][16];
@@ -32,7 +32,7 @@ static void set_mirror(struct sv_host *h, const char *state, int uptodate)
 			      .network = "",
 			      .mode = VT_SYNC,
 			      .colour = well ? VT_GREEN : VT_ORANGE,
-			      .ready.state = well ? VT_READY_YES : VT_READY_UNTOLD,
+			      .ready.state = well ? VT_READY_YES : VT_READY_UNREPORTED,
 			      .resync = VT_PROGRESS_NONE,
 			      .held = -1,
 			      .vm_since = 1,
@@ -77,7 +77,7 @@ static void play_begins(unsigned units)
 				.clock_s = 1000,
 				.patience_s = VT_PATIENCE_S,
 				.host = {"host2", "host1"},
-				.news = {&news[HERE], &news[THERE]},
+				.report = {&news[HERE], &news[THERE]},
 				.list = &list,
 				.crm = &crm,
 				.joined = true,
@@ -119,7 +119,7 @@ static void host1_is_gone(struct sv_unit *u)
 /* Until it is fenced. */
 static inline void host1_dies(void)
 {
-	site.news[THERE] = NULL;
+	site.report[THERE] = NULL;
 	for (struct sv_unit *u = list.unit; u < list.unit + list.count; u++) {
 		if (sv_is_primary(&u->host[THERE]))
 			set_vm(u, "?", THERE, VT_RED);

@@ -71,10 +71,10 @@ static void one_vm_never_gets_a_backup(void **state)
 	backups[1].since = site.now; /* its file was away for a moment */
 	pass(HOUR);
 	backups[1].since = 0;
-	site.news[THERE] = NULL;
+	site.report[THERE] = NULL;
 	pass(HOUR);
 	nothing_told();
-	site.news[THERE] = &news[THERE];
+	site.report[THERE] = &news[THERE];
 	pass(MINUTE);
 	told_only("Backups of vm2 have been switched off.");
 }

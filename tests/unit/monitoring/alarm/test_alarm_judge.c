@@ -28,7 +28,7 @@ static void a_failed_fencing_is_told_early(void **state)
 		begin(1);
 		runs_on(u, host);
 		pass(10);
-		site.news[THERE] = NULL;
+		site.report[THERE] = NULL;
 		host1_is_gone(u);
 		if (host == THERE)
 			set_vm(u, "?", THERE, VT_RED);
@@ -249,7 +249,7 @@ static void an_older_host_may_have_paused_it(void **state)
 	(void)state;
 	begin(1);
 	set_vm(list.unit, "running", THERE, VT_ORANGE);
-	list.unit->vm.untold = true;
+	list.unit->vm.cause_unreported = true;
 	list.unit->vm.text = "its own words";
 	pass(HOUR);
 	told_only("vm1 has been degraded on host1 since");
@@ -372,7 +372,7 @@ static void services_are_away(void **state)
 	pass(HOUR);
 	told_only("Pacemaker on host2 has not answered");
 	site.met = true;
-	site.news[THERE] = NULL;
+	site.report[THERE] = NULL;
 	pass(HOUR);
 	told_only("vmtwin-watch on host1 has not answered");
 }

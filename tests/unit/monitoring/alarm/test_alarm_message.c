@@ -43,7 +43,8 @@ static struct al_event *add(enum al_cause cause, const char *unit, const char *w
 static bool is_due(int64_t seconds_later)
 {
 	now += seconds_later;
-	return al_message_due(&outbox, &history, TARGET, (struct al_moment){now, now, true});
+	return al_message_select_next(&outbox, &history, TARGET,
+				      (struct al_moment){now, now, true});
 }
 
 /* The number of its events. */
@@ -135,7 +136,7 @@ static void a_failed_message_blocks_nothing(void **state)
 	assert_int_equal(outbox.message.id[0], later);
 	al_message_failed(&outbox, &history, false, now);
 	assert_false(
-	    al_message_due(&outbox, &history, TARGET, (struct al_moment){now, now, false}));
+	    al_message_select_next(&outbox, &history, TARGET, (struct al_moment){now, now, false}));
 	write_next("a");
 	assert_int_equal(times_said("always"), 1);
 	al_message_failed(&outbox, &history, false, now);
@@ -155,7 +156,7 @@ static void a_failed_message_blocks_nothing(void **state)
 static void a_refusal_is_not_tried_for_ever(void **state)
 {
 	unsigned tries = 0;
-	enum al_fate fate = AL_REPEATED;
+	enum al_disposition fate = AL_REPEATED;
 	(void)state;
 	add(AL_DOWN, "a", "It is refused.");
 	for (int minute = 0; minute < 2 * DAY / 60; minute++)
@@ -178,7 +179,7 @@ static void an_answer_keeps_no_secret(void **state)
 {
 	char answer[] = "user me, p@ss: no topic 'S3CRET' in the meantime; token=xyz";
 	(void)state;
-	alert_blank(answer, "ntfy://me:p%40ss@example.org/s3cret?token=xyz");
+	alert_redact_url(answer, "ntfy://me:p%40ss@example.org/s3cret?token=xyz");
 	assert_string_equal(answer, "user **, ****: no topic '******' in the meantime; token=***");
 }
 

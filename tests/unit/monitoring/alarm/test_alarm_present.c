@@ -67,7 +67,8 @@ static void a_return_during_the_delivery_is_told(void **state)
 	switch_is_away();
 	host1_answers();
 	pass(2);
-	assert_true(al_message_due(&outbox, &history, TARGET, (struct al_moment){.now = site.now}));
+	assert_true(
+	    al_message_select_next(&outbox, &history, TARGET, (struct al_moment){.now = site.now}));
 	host1_is_missed();
 	pass(2);
 	al_message_delivered(&outbox, &history);
@@ -98,10 +99,10 @@ static void a_repeated_message_names_no_host_at_first(void **state)
 	(void)state;
 	switch_is_away();
 	const struct al_moment at = {.now = site.now, .repeats = true};
-	assert_true(al_message_due(&outbox, &history, TARGET, at));
+	assert_true(al_message_select_next(&outbox, &history, TARGET, at));
 	assert_true(outbox.message.perishable);
 	al_message_failed(&outbox, &history, false, 0);
-	assert_true(al_message_due(&outbox, &history, TARGET, at));
+	assert_true(al_message_select_next(&outbox, &history, TARGET, at));
 	struct json_object *json =
 	    al_message_json(&outbox.message, &history, site.host, "", at.now);
 	assert_null(strstr(vt_json_line(json), "vmtwin lost"));
@@ -264,7 +265,7 @@ static void a_subject_has_whole_words_and_each_name_once(void **state)
 {
 	(void)state;
 	begin(1);
-	outbox.message = (struct al_message){.tells = AL_TOLD_END};
+	outbox.message = (struct al_message){.notice = AL_NOTICE_ALL_CLEAR};
 	for (int i = 0; i < 3; i++) {
 		add_event(AL_INTERRUPTED, "vm1", true);
 		add_event(AL_INTERRUPTED, "vm2", false);

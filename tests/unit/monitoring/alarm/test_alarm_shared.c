@@ -9,7 +9,7 @@
 #include "base/text/json_read.h"
 
 static struct al_history one, two;
-static struct al_news a, b;
+static struct al_host_report a, b;
 
 /* As it goes over the network. */
 static void tell(const struct al_history *from, struct al_history *to)
@@ -40,10 +40,10 @@ static void histories_converge(void **state)
 	one.count = two.count = 0;
 	add(&one, 1, AL_DOWN, false);
 	tell(&one, &two);
-	al_mark(&one, one.event, 9, AL_TOLD_ALARM);
+	al_mark(&one, one.event, 9, AL_NOTICE_ALARM);
 	al_end(&one, one.event, 20, "later");
-	al_mark(&two, two.event, 9, AL_UNTOLD);
-	al_mark(&two, two.event, 5, AL_TOLD_END);
+	al_mark(&two, two.event, 9, AL_NOTICE_NONE);
+	al_mark(&two, two.event, 5, AL_NOTICE_ALL_CLEAR);
 	al_end(&two, two.event, 10, "earlier");
 	add(&two, 2, AL_FORK, false);
 	assert_int_not_equal(al_digest(&one, AL_EDITION), al_digest(&two, AL_EDITION));
@@ -51,7 +51,7 @@ static void histories_converge(void **state)
 	tell(&one, &two);
 	assert_int_equal(al_digest(&one, AL_EDITION), al_digest(&two, AL_EDITION));
 	assert_int_equal(one.count, 2);
-	assert_int_equal(al_mark_of(one.event, 9)->told, AL_TOLD_ALARM);
+	assert_int_equal(al_mark_of(one.event, 9)->told, AL_NOTICE_ALARM);
 	assert_string_equal(one.event[0].end_text, "earlier");
 	assert_string_equal(two.event[0].text, "<b>\"x\"</b>");
 	one.changed = false;
@@ -67,7 +67,7 @@ static void what_is_needed_stays(void **state)
 	add(&one, 2, AL_FAILOVER, true);
 	add(&one, 3, AL_FORK, false);
 	add(&one, 4, AL_DOWN, true);
-	al_mark(&one, al_find(&one, 4), 9, AL_TOLD_ALARM);
+	al_mark(&one, al_find(&one, 4), 9, AL_NOTICE_ALARM);
 	for (uint64_t id = 5; id < 1000; id++)
 		add(&one, id, AL_MOVE, true);
 	al_trim(&one);
@@ -81,7 +81,7 @@ static void what_is_needed_stays(void **state)
 
 static void meet(void)
 {
-	a = (struct al_news){.host = "a", .started = 5, .vmtwind = true, .pacemaker = true};
+	a = (struct al_host_report){.host = "a", .started = 5, .vmtwind = true, .pacemaker = true};
 	a.target[a.targets++].target = 9;
 	b = a;
 	b.host[0] = 'b';
@@ -97,10 +97,10 @@ static void one_judges(void **state)
 		a.pacemaker = i & 4;
 		b.pacemaker = i & 8;
 		b.started = 4 + i / 16;
-		assert_int_not_equal(al_judges(&a, &b), al_judges(&b, &a));
-		assert_true(a.vmtwind == b.vmtwind || al_judges(&a, &b) == a.vmtwind);
+		assert_int_not_equal(al_should_judge(&a, &b), al_should_judge(&b, &a));
+		assert_true(a.vmtwind == b.vmtwind || al_should_judge(&a, &b) == a.vmtwind);
 	}
-	assert_true(al_judges(&b, NULL));
+	assert_true(al_should_judge(&b, NULL));
 }
 
 static void a_failure_passes_the_turn(void **state)
@@ -108,17 +108,17 @@ static void a_failure_passes_the_turn(void **state)
 	(void)state;
 	meet();
 	for (int i = 0; i < 50; i++)
-		al_sent(a.target, NULL, false);
+		al_record_delivery(a.target, NULL, false);
 	for (int i = 0; i < 6; i++) {
-		struct al_news *sender = i % 2 ? &a : &b, *other = i % 2 ? &b : &a;
-		assert_true(al_sends(sender, other, 9) && !al_sends(other, sender, 9));
-		al_sent(sender->target, other, false);
+		struct al_host_report *sender = i % 2 ? &a : &b, *other = i % 2 ? &b : &a;
+		assert_true(al_should_send(sender, other, 9) && !al_should_send(other, sender, 9));
+		al_record_delivery(sender->target, other, false);
 	}
 	a.busy = true;
-	assert_false(al_sends(&b, &a, 9));
+	assert_false(al_should_send(&b, &a, 9));
 	a.busy = false;
 	b.targets = 0;
-	assert_true(al_sends(&a, &b, 9) && !al_sends(&b, &a, 9));
+	assert_true(al_should_send(&a, &b, 9) && !al_should_send(&b, &a, 9));
 }
 
 int main(void)

@@ -66,12 +66,12 @@ static void an_older_host_tells_of_none(void **state)
 	begin(1);
 	*boot = (struct al_mount){1, 2, 3};
 	struct json_object *json = vt_json_begin();
-	al_news_put(&news[THERE], json);
+	al_host_report_put(&news[THERE], json);
 	*boot = (struct al_mount){.size_bytes = 0};
-	al_news_take(&news[THERE], json);
+	al_host_report_take(&news[THERE], json);
 	assert_memory_equal(boot, (&(struct al_mount){1, 2, 3}), sizeof *boot);
 	json_object_object_del(json, "mounts");
-	al_news_take(&news[THERE], json);
+	al_host_report_take(&news[THERE], json);
 	json_object_put(json);
 	pass(HOUR);
 	nothing_told();

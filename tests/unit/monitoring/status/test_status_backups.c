@@ -36,7 +36,7 @@ static void one_host_that_wants_backups_is_enough(void **state)
 
 static void news_carries_them_and_tells_an_older_release(void **state)
 {
-	static struct al_news sent, got;
+	static struct al_host_report sent, got;
 	struct json_object *json = vt_json_begin();
 	(void)state;
 	sent.backup[sent.backups++] =
@@ -49,8 +49,8 @@ static void news_carries_them_and_tells_an_older_release(void **state)
 				.task = {{"h", {43, -1, 3, 2, 1}},
 					 {"", VT_PROGRESS_NONE},
 					 {"h", VT_PROGRESS_NONE}}};
-	al_news_put(&sent, json);
-	al_news_take(&got, json);
+	al_host_report_put(&sent, json);
+	al_host_report_take(&got, json);
 	const struct sv_backups *b = al_backups_of(&got, "vm1");
 	const struct vt_outcome *drill = &got.backup[0].last[VT_LAST_DRILL];
 	assert_true(b && b->since == 5 && b->max_age_s == 6 && b->drills &&
@@ -61,10 +61,10 @@ static void news_carries_them_and_tells_an_older_release(void **state)
 		assert_memory_equal(&got.backup[0].task[t].progress,
 				    &sent.backup[0].task[t].progress, sizeof(struct vt_progress));
 	json_object_object_del(json, "edition");
-	al_news_take(&got, json);
+	al_host_report_take(&got, json);
 	assert_int_equal(got.edition, 2);
 	json_object_object_del(json, "backups");
-	al_news_take(&got, json);
+	al_host_report_take(&got, json);
 	assert_true(got.edition == 1 && got.backups == 0);
 	json_object_put(json);
 }

@@ -8,7 +8,7 @@
 #include "monitoring/status/look.h"
 #include "monitoring/status/outlook.h"
 
-static struct sv_look look;
+static struct sv_sample look;
 static struct pacemaker_state crm;
 static const struct sv_unit *const unit = look.list.unit;
 static struct pacemaker_node *const host2 = &crm.node[1];
@@ -56,7 +56,7 @@ static void see(const char *of_host2)
 	add("unit0.peer.", "host=host2;state=PRIM;colour=green;uptodate=1;");
 	look.list.count = 0;
 	assert_int_equal(sv_add_page(&look.list, look.page, 0, ""), 1);
-	sv_look_at_vms(&look, &crm);
+	sv_inspect_vms(&look, &crm);
 }
 
 static bool is_shown(const char *words)
@@ -66,7 +66,7 @@ static bool is_shown(const char *words)
 	sv_print_table(out, &look.list, false);
 	sv_print_unprotected(out, &look.list);
 	sv_print_json(out, &look.list);
-	co_print(out, unit, 1);
+	co_print_failure_outlook(out, unit, 1);
 	fclose(out);
 	return strstr(text, words) != NULL;
 }
@@ -153,11 +153,11 @@ static void an_older_host_has_only_the_reason(void **state)
 	(void)state;
 	degrade("domain vm1 is paused by a user");
 	see("");
-	assert_true(unit->vm.untold);
+	assert_true(unit->vm.cause_unreported);
 	assert_int_equal(unit->vm.colour, VT_ORANGE);
 	assert_true(is_shown("VM: degraded: domain vm1 is paused by a user"));
 	see("vm-unmirrored=vdc;");
-	assert_false(unit->vm.untold);
+	assert_false(unit->vm.cause_unreported);
 }
 
 static void host2_is(const char *facts, const char *word)

@@ -15,7 +15,7 @@ static struct world w;
 
 static inline struct vc_summary look(unsigned h)
 {
-	return vc_look(&w.host[h].core, w.now);
+	return vc_summarize(&w.host[h].core, w.now);
 }
 
 static inline void settle(unsigned ms)

@@ -12,7 +12,7 @@ static struct world w;
 static void look_at(unsigned h)
 {
 	const struct vc_state *s = &w.host[h].core;
-	struct vc_summary v = vc_look(s, w.now);
+	struct vc_summary v = vc_summarize(s, w.now);
 	struct vc_advice a = vc_advise(s, w.now);
 	/* the promotion score and the answer must never contradict each other */
 	if (v.score >= 0)
@@ -165,24 +165,24 @@ static void waits_for_its_operator(void **state)
 	world_power_off(&w, 0);
 	world_pass(&w, 500);
 	world_settle(&w);
-	assert_int_equal(vc_look(s, w.now).reason, VC_R_NO_EVIDENCE);
+	assert_int_equal(vc_summarize(s, w.now).reason, VC_R_NO_EVIDENCE);
 	world_fence(&w, 1);
 	world_pass(&w, 100);
 	world_settle(&w);
-	struct vc_summary v = vc_look(s, w.now);
+	struct vc_summary v = vc_summarize(s, w.now);
 	struct vc_advice a = vc_advise(s, w.now);
 	assert_true(v.score < 0);
 	assert_int_equal(v.reason, VC_R_MANUAL);
 	assert_int_equal(a.rule, VC_RULE_GATE_3);
 	assert_string_equal(a.changes, vc_reason_text(VC_R_MANUAL));
 	s->config.manual_failover = false;
-	assert_int_equal(vc_look(s, w.now).reason, VC_R_NO_EVIDENCE);
+	assert_int_equal(vc_summarize(s, w.now).reason, VC_R_NO_EVIDENCE);
 	s->config.manual_failover = true;
 	/* What it says to run makes Pacemaker promote it. */
 	world_event_type(&w, 1, VC_E_FORCE);
 	world_pass(&w, 100);
 	world_settle(&w);
-	assert_true(vc_look(s, w.now).score > 0);
+	assert_true(vc_summarize(s, w.now).score > 0);
 }
 
 static void names_are_put_in(void **state)

@@ -76,11 +76,11 @@ static void not_green_before_it_compares(void **state)
 	settle(100);
 	struct vc_state back = w.host[0].core;
 	assert_true(back.phase == VC_INSYNC && !back.certain);
-	assert_int_equal(vc_look(&back, w.now).colour, VT_GREEN); /* maintenance */
+	assert_int_equal(vc_summarize(&back, w.now).colour, VT_GREEN); /* maintenance */
 	back.attached = true;
 	back.peer_master = 1;
-	assert_int_equal(vc_look(&back, w.now).colour, VT_ORANGE);
-	assert_int_equal(vc_look(&back, w.now).reason, VC_R_NEEDS_PEER);
+	assert_int_equal(vc_summarize(&back, w.now).colour, VT_ORANGE);
+	assert_int_equal(vc_summarize(&back, w.now).reason, VC_R_NEEDS_PEER);
 }
 
 static void short_break_of_the_link(void **state)

@@ -209,7 +209,7 @@ static struct vc_vote with_vote(void)
 {
 	struct vc_vote v = {0};
 	vc_vote_read(&v, true, S(9));
-	vc_vote_told(&v, true, S(10));
+	vc_vote_on_quorum(&v, true, S(10));
 	for (uint64_t t = 12; t <= 60; t++)
 		vc_vote_proof(&v, S(t));
 	vc_vote_read(&v, false, S(60));
@@ -230,9 +230,9 @@ static void the_vote_without_a_break(void **state)
 	vc_vote_proof(&v, S(63));
 	vc_vote_read(&v, false, S(63));
 	assert_true(vc_vote_since(&v, S(64)) == S(63)); /* proved again: from then on */
-	vc_vote_told(&v, false, S(64));
+	vc_vote_on_quorum(&v, false, S(64));
 	assert_true(vc_vote_since(&v, S(64)) == 0);
-	vc_vote_told(&v, true, S(65));
+	vc_vote_on_quorum(&v, true, S(65));
 	assert_true(vc_vote_since(&v, S(65)) == S(65));
 }
 
@@ -307,15 +307,15 @@ static void a_lease_is_the_longest_unless_it_is_known(void **state)
 static void a_shorter_lease_counts_when_the_longer_one_is_over(void **state)
 {
 	const uint64_t second = 1000000000u;
-	struct vc_told_lease l = {0};
+	struct vc_reported_lease l = {0};
 	(void)state;
-	vc_lease_told(&l, 30000, 100 * second);
-	vc_lease_told(&l, 30000, 200 * second);
-	vc_lease_told(&l, 8000, 260 * second);
+	vc_lease_on_report(&l, 30000, 100 * second);
+	vc_lease_on_report(&l, 30000, 200 * second);
+	vc_lease_on_report(&l, 8000, 260 * second);
 	assert_int_equal(l.ms, 30000);
-	vc_lease_told(&l, 8000, 261 * second);
+	vc_lease_on_report(&l, 8000, 261 * second);
 	assert_int_equal(l.ms, 8000);
-	vc_lease_told(&l, UINT32_MAX, 262 * second);
+	vc_lease_on_report(&l, UINT32_MAX, 262 * second);
 	assert_int_equal(l.ms, 600000);
 }
 
@@ -333,14 +333,14 @@ static void a_hiccup_switches_nobody_off(void **state)
 	assert_int_equal(vc_power_verdict(&f, S(500)).why, VC_WHY_CAME_BACK);
 	f = healthy();
 	assert_int_equal(vc_power_verdict(&f, S(19)).state, VC_FENCE_REFUSED);
-	assert_int_equal(vc_power_verdict(&f, S(20)).why, VC_WHY_NO_HICCUP);
+	assert_int_equal(vc_power_verdict(&f, S(20)).why, VC_WHY_NO_GRACE_NEEDED);
 	f = cut_off();
 	f.lease_known = false;
-	assert_int_equal(vc_power_verdict(&f, S(101)).why, VC_WHY_NO_HICCUP);
+	assert_int_equal(vc_power_verdict(&f, S(101)).why, VC_WHY_NO_GRACE_NEEDED);
 	f = cut_off();
 	f.third_vote = false;
 	f.witness = true;
-	assert_int_equal(vc_power_verdict(&f, S(101)).why, VC_WHY_NO_HICCUP);
+	assert_int_equal(vc_power_verdict(&f, S(101)).why, VC_WHY_NO_GRACE_NEEDED);
 }
 
 static void patience_after_an_outage_only(void **state)
@@ -354,7 +354,7 @@ static void patience_after_an_outage_only(void **state)
 	assert_int_equal(vc_outage_of(&outage, &seen), 0);
 	vc_outage_proof(&outage, S(120), 7200);
 	f.outage_ns = vc_outage_of(&outage, &seen);
-	expect(&f, S(179), VC_FENCE_WAITING, VC_WHY_PATIENCE);
+	expect(&f, S(179), VC_FENCE_WAITING, VC_WHY_GRACE_PERIOD);
 	expect(&f, S(180), VC_FENCE_DONE, VC_WHY_SILENT);
 	assert_int_equal(vc_power_verdict(&f, S(179)).state, VC_FENCE_WAITING);
 	assert_int_equal(vc_power_verdict(&f, S(180)).state, VC_FENCE_DONE);

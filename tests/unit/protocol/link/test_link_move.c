@@ -26,7 +26,7 @@ static void on_second_ring(struct pair *p)
 	pair_open(p);
 	moves = 0;
 	p->c.link->events.moved = p->l.link->events.moved = on_moved;
-	p->c.link->look_ns = 50 * 1000000ull;
+	p->c.link->ring_probe_ns = 50 * 1000000ull;
 	p->c.link->good_ns = p->c.link->good_first_ns = GOOD_MS * 1000000ull;
 	pair_enable(p);
 	UNTIL(p, p->c.ups == 1 && p->l.ups == 1, 5000);

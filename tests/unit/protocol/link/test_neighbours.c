@@ -17,15 +17,15 @@ static void only_recent_flushes_of_others_count(void **state)
 	struct neighbours busy = {.file = file, .self = 1}, quiet = {.file = file, .self = 2};
 	(void)state;
 	close(mkstemp(file));
-	assert_false(neighbours_commit(&busy, SECOND));
-	neighbours_tell(&busy, SECOND);
-	assert_false(neighbours_commit(&busy, SECOND));
-	neighbours_tell(&quiet, 2 * SECOND);
-	neighbours_tell(&busy, 2 * SECOND);
-	assert_true(neighbours_commit(&busy, 2 * SECOND));
-	assert_false(neighbours_commit(&busy, 3 * SECOND));
-	neighbours_tell(&quiet, 99 * SECOND);
-	assert_false(neighbours_commit(&busy, 3 * SECOND));
+	assert_false(neighbours_are_committing(&busy, SECOND));
+	neighbours_announce_flush(&busy, SECOND);
+	assert_false(neighbours_are_committing(&busy, SECOND));
+	neighbours_announce_flush(&quiet, 2 * SECOND);
+	neighbours_announce_flush(&busy, 2 * SECOND);
+	assert_true(neighbours_are_committing(&busy, 2 * SECOND));
+	assert_false(neighbours_are_committing(&busy, 3 * SECOND));
+	neighbours_announce_flush(&quiet, 99 * SECOND);
+	assert_false(neighbours_are_committing(&busy, 3 * SECOND));
 	assert_int_equal(unlink(file), 0);
 }
 

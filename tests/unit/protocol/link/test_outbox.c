@@ -26,9 +26,9 @@ static void opened(struct pair *p)
 /* The loopback device never is slow by itself. */
 static void send_on_slow_network(struct pair *p, uint8_t type, uint64_t seq, uint32_t length)
 {
-	p->c.link->up->squeeze = (struct squeeze){.codec = PACK_ZSTD,
-						  .suited = PACK_ZSTD,
-						  .waited_ns = vt_boottime_ns()};
+	p->c.link->up->compression = (struct compression){.codec = PACK_ZSTD,
+							  .suited = PACK_ZSTD,
+							  .waited_ns = vt_boottime_ns()};
 	send_pattern(&p->c, type, seq, length);
 }
 

@@ -11,15 +11,16 @@
 
 static enum pack_codec after(unsigned mbit, unsigned peer_full_percent, bool waits)
 {
-	struct squeeze s = {0};
+	struct compression s = {0};
 	for (uint64_t n = 1; n <= 3; n++) {
-		const struct squeeze_sample seconds = {n * mbit * 125000, n * 1000000,
-						       n * peer_full_percent * 10000, waits};
-		assert_int_equal(squeeze_choose(&s, NOW), PACK_NONE); /* before two measurements */
-		squeeze_note(&s, &seconds, NOW);
+		const struct compression_sample seconds = {n * mbit * 125000, n * 1000000,
+							   n * peer_full_percent * 10000, waits};
+		assert_int_equal(compression_choose_codec(&s, NOW),
+				 PACK_NONE); /* before two measurements */
+		compression_on_sample(&s, &seconds, NOW);
 	}
-	assert_int_equal(squeeze_choose(&s, NOW + 1001 * VT_NS_PER_MS), PACK_NONE);
-	return squeeze_choose(&s, NOW);
+	assert_int_equal(compression_choose_codec(&s, NOW + 1001 * VT_NS_PER_MS), PACK_NONE);
+	return compression_choose_codec(&s, NOW);
 }
 
 static void only_while_the_network_is_the_limit(void **state)
@@ -34,17 +35,17 @@ static void only_while_the_network_is_the_limit(void **state)
 
 static void gives_up_on_what_does_not_shrink(void **state)
 {
-	struct squeeze s = {.waited_ns = NOW, .codec = PACK_LZ4};
+	struct compression s = {.waited_ns = NOW, .codec = PACK_LZ4};
 	unsigned tries = 0;
 	(void)state;
 	for (int i = 0; i < 1000; i++)
-		if (squeeze_choose(&s, NOW) != PACK_NONE) {
-			squeeze_tried(&s, false);
+		if (compression_choose_codec(&s, NOW) != PACK_NONE) {
+			compression_record_result(&s, false);
 			tries++;
 		}
 	assert_in_range(tries, 30, 60);
-	squeeze_tried(&s, true);
-	assert_int_equal(squeeze_choose(&s, NOW), PACK_LZ4);
+	compression_record_result(&s, true);
+	assert_int_equal(compression_choose_codec(&s, NOW), PACK_LZ4);
 }
 
 static void only_the_exact_length_comes_back(void **state)

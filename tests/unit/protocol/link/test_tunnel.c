@@ -59,7 +59,7 @@ static int carried(struct vl_tunnel *t)
 		abort();
 	if (fork() == 0) {
 		close(fd[0]);
-		_exit(vl_tunnel_carry(t, fd[1], always, NULL, 0, &fail) != 0);
+		_exit(vl_tunnel_relay(t, fd[1], always, NULL, 0, &fail) != 0);
 	}
 	close(fd[1]);
 	vl_tunnel_close(t);
@@ -76,8 +76,9 @@ static pid_t echo(void)
 	pid_t pid = fork();
 	if (pid != 0)
 		return pid;
-	if (open_end(&t, true, ID, LIMIT_MS) < 0 || vl_tunnel_hear(&t, &kv, LIMIT_MS, &fail) < 0 ||
-	    vl_tunnel_say(&t, &kv, LIMIT_MS, &fail) < 0)
+	if (open_end(&t, true, ID, LIMIT_MS) < 0 ||
+	    vl_tunnel_receive(&t, &kv, LIMIT_MS, &fail) < 0 ||
+	    vl_tunnel_send(&t, &kv, LIMIT_MS, &fail) < 0)
 		_exit(1);
 	int fd = carried(&t);
 	for (ssize_t n; (n = read(fd, bytes, sizeof bytes)) > 0;)
@@ -101,9 +102,9 @@ static void only_its_own_move_gets_through_and_all_of_it(void **state)
 	assert_int_equal(open_end(&t, false, ID, LIMIT_MS), 0);
 	vt_kv_init(&kv);
 	vt_kv_add(&kv, "domain", "vm1");
-	assert_int_equal(vl_tunnel_say(&t, &kv, LIMIT_MS, &fail), 0);
+	assert_int_equal(vl_tunnel_send(&t, &kv, LIMIT_MS, &fail), 0);
 	vt_kv_init(&kv);
-	assert_int_equal(vl_tunnel_hear(&t, &kv, LIMIT_MS, &fail), 0);
+	assert_int_equal(vl_tunnel_receive(&t, &kv, LIMIT_MS, &fail), 0);
 	assert_string_equal(vt_kv_get(&kv, "domain"), "vm1");
 	int fd = carried(&t);
 	for (unsigned i = 0; i < BYTES; i++)

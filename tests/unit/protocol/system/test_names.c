@@ -44,13 +44,13 @@ static void nodes_without_names(void **state)
 	(void)state;
 	fill(&nodes, 2);
 	assert_null(vt_nodes_by_name(&nodes, ""));
-	const struct vt_node *peer = vt_nodes_call(&nodes, 2, "host2", "host1");
+	const struct vt_node *peer = vt_nodes_assign_names(&nodes, 2, "host2", "host1");
 	assert_non_null(peer);
 	assert_int_equal(peer->id, 1);
 	assert_int_equal(vt_nodes_by_name(&nodes, "host2")->id, 2);
-	assert_null(vt_nodes_call(&nodes, 2, "host2", "host3")); /* all have names now */
+	assert_null(vt_nodes_assign_names(&nodes, 2, "host2", "host3")); /* all have names now */
 	fill(&nodes, 3); /* two others without: nobody can tell which is meant */
-	assert_null(vt_nodes_call(&nodes, 2, "host2", "host1"));
+	assert_null(vt_nodes_assign_names(&nodes, 2, "host2", "host1"));
 	assert_string_equal(nodes.node[0].name, "");
 }
 
@@ -62,7 +62,7 @@ static void told_by_packet(void **state)
 	fill(&nodes, 3);
 	strcpy(nodes.node[1].name, "host2");
 	strcpy(nodes.node[1].ip[0], "10.0.0.2");
-	strcpy(nodes.trouble, "none");
+	strcpy(nodes.error, "none");
 	int len = vt_nodes_encode(&nodes, packet);
 	assert_true(len > 0);
 	assert_int_equal(vt_nodes_decode(&back, packet, (size_t)len), 0);

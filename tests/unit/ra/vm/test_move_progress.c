@@ -93,7 +93,7 @@ static void one_that_never_converges_is_given_up(void **state)
 		assert_in_range(took_s, 800, 2000);
 		s = (struct scene){256 * MIB, 8 * MIB, 10 * MIB, 20 * GIB, UINT64_MAX, timer};
 		assert_int_equal(move(&s, &took_s), VM_DIVERGES);
-		assert_in_range(took_s, 25 + VM_PATIENCE_S, 100);
+		assert_in_range(took_s, 25 + VM_PROGRESS_TIMEOUT_S, 100);
 	}
 }
 

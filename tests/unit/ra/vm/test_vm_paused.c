@@ -101,7 +101,7 @@ static enum vm_seen look(void)
 	virDomainPtr d;
 	const char *what;
 	struct vt_fail fail = {.code = 0};
-	return vm_look(&vm, &d, &what, &fail);
+	return vm_query_state(&vm, &d, &what, &fail);
 }
 
 static enum vm_seen wake(void)

@@ -10,7 +10,7 @@
 #include <sys/mount.h>
 #include <sys/wait.h>
 
-#define TELL_MS 1000
+#define LOG_END_AFTER_MS 1000
 #include "ra/vm/definition/settle.h"
 #include "ra/vm/monitor/saver.c" /* NOLINT(bugprone-suspicious-include): its limits are static */
 #include "tests/unit/unit.h"
@@ -39,21 +39,21 @@ static pid_t qemu;
 void vm_follow(struct vm *v, virDomainPtr dom, int limit_ms)
 {
 	(void)dom;
-	int turn = vm_saver_turn(v, limit_ms);
+	int turn = vm_saver_lock(v, limit_ms);
 	fprintf(stderr, "followed\n");
 	followed->by = getpid();
 	followed->count++;
-	vm_saver_done(turn);
+	vm_saver_unlock(turn);
 	vm_saver_start(v);
 }
 
-bool vm_is_unsettled(const struct vm *v)
+bool vm_has_unfinished_move(const struct vm *v)
 {
 	(void)v;
 	return false;
 }
 
-void vm_story(const struct vm *v, const char *fmt, ...)
+void vm_unit_log(const struct vm *v, const char *fmt, ...)
 {
 	followed->told += v == &vm && strstr(fmt, "the VM has ended");
 }
@@ -229,7 +229,7 @@ static void an_end_that_was_told_is_not_told_again(void **state)
 		skip();
 	followed->story = time(NULL);
 	followed->told = 0;
-	tell_end(&vm);
+	log_end(&vm);
 	assert_int_equal(followed->told, 0);
 }
 
@@ -242,7 +242,7 @@ static void a_replaced_process_is_no_end(void **state)
 	qemu = getpid();
 	followed->story = 0;
 	followed->told = 0;
-	tell_end(&vm);
+	log_end(&vm);
 	qemu = before;
 	assert_int_equal(followed->told, 0);
 }
@@ -256,10 +256,10 @@ static void what_it_said_is_passed_on_once(void **state)
 	int old = dup(STDERR_FILENO);
 	assert_non_null(out);
 	dup2(fileno(out), STDERR_FILENO);
-	vm_saver_done(vm_saver_turn(&vm, LIMIT_MS));
+	vm_saver_unlock(vm_saver_lock(&vm, LIMIT_MS));
 	fflush(stderr);
 	off_t end = lseek(fileno(out), 0, SEEK_END);
-	vm_saver_done(vm_saver_turn(&vm, LIMIT_MS));
+	vm_saver_unlock(vm_saver_lock(&vm, LIMIT_MS));
 	fflush(stderr);
 	off_t again = lseek(fileno(out), 0, SEEK_END);
 	dup2(old, STDERR_FILENO);

@@ -16,14 +16,15 @@ static void test_paths(void **state)
 	(void)state;
 	assert_true(vt_path_inside("/a/b", "/a") && !vt_path_inside("/ab", "/a") &&
 		    !vt_path_inside("/a", "/a") && !vt_path_inside("/a/../b", "/a"));
-	assert_true(vt_path_beside("/a/b/c", "d", out));
+	assert_true(vt_path_resolve_backing("/a/b/c", "d", out));
 	assert_string_equal(out, "/a/b/d");
-	assert_true(vt_path_beside("/a/b/c", "./../../../../d//e", out));
+	assert_true(vt_path_resolve_backing("/a/b/c", "./../../../../d//e", out));
 	assert_string_equal(out, "/d/e");
-	assert_true(vt_path_beside("/a/b/c", "/x/./y", out));
+	assert_true(vt_path_resolve_backing("/a/b/c", "/x/./y", out));
 	assert_string_equal(out, "/x/y");
-	assert_false(vt_path_beside("/a/b", "nbd://host/x", out) ||
-		     vt_path_beside("/a/b", "", out) || vt_path_beside("/a", "..", out));
+	assert_false(vt_path_resolve_backing("/a/b", "nbd://host/x", out) ||
+		     vt_path_resolve_backing("/a/b", "", out) ||
+		     vt_path_resolve_backing("/a", "..", out));
 }
 
 static void test_json(void **state)
@@ -33,13 +34,14 @@ static void test_json(void **state)
 					   "json:{\"filename\":\"/x", "json:{\"filename\""};
 	char out[VT_PATH_MAX];
 	(void)state;
-	assert_true(vt_path_beside("/a/b",
-				   "json:{\"driver\":\"qcow2\",\"file\":{\"driver\":\"file\","
-				   "\"filename\": \"/c/d\"}}",
-				   out));
+	assert_true(
+	    vt_path_resolve_backing("/a/b",
+				    "json:{\"driver\":\"qcow2\",\"file\":{\"driver\":\"file\","
+				    "\"filename\": \"/c/d\"}}",
+				    out));
 	assert_string_equal(out, "/c/d");
 	for (size_t i = 0; i < sizeof none / sizeof none[0]; i++)
-		assert_false(vt_path_beside("/a/b", none[i], out));
+		assert_false(vt_path_resolve_backing("/a/b", none[i], out));
 }
 
 static const uint8_t good[VT_IMAGE_HEAD] = {'Q', 'F', 'I', 0xfb, [7] = 3, [15] = 104, [19] = 4};

@@ -202,7 +202,7 @@ static void expect_in_copy(const char *example, const struct def_kind *kind, con
 	xmlDoc *doc = vt_xml_read(xml);
 	assert_non_null(doc);
 	trial_make_copy(xmlDocGetRootElement(doc), &how);
-	char *copy = vm_disks_print(doc);
+	char *copy = vm_disks_format_xml(doc);
 	/* A model is only that of <rng>, of which the examples have one. */
 	unsigned wanted =
 	    kind->attribute && strcmp(kind->attribute, "model") == 0 ? 1 : count_of(xml, part);

@@ -27,7 +27,8 @@ static void lacks(const char *xml, const char *expected)
 	const struct vt_disks where = {.directory = VT_WORD("%s/unit", top),
 				       .at = VT_WORD("%s/point", top)};
 	DEF_AUTO struct def_vm def = def_read(VT_WORD("<domain>%s</domain>", expand(xml)));
-	for (const struct vm_lack *l = vm_lacks(&def, where, &saved); l; l = l->next)
+	for (const struct vm_missing_file *l = vm_find_missing_files(&def, where, &saved); l;
+	     l = l->next)
 		snprintf(all + strlen(all), sizeof all - strlen(all), "%s: %s;", l->of, l->name);
 	assert_string_equal(all, expand(expected));
 }

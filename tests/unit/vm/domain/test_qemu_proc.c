@@ -4,8 +4,10 @@
 
 #include "vm/domain/qemu_proc.h"
 
-#define IS(domain, cmdline) assert_true(qemu_proc_names(cmdline, sizeof(cmdline) - 1, domain))
-#define IS_NOT(domain, cmdline) assert_false(qemu_proc_names(cmdline, sizeof(cmdline) - 1, domain))
+#define IS(domain, cmdline) \
+	assert_true(qemu_proc_cmdline_matches(cmdline, sizeof(cmdline) - 1, domain))
+#define IS_NOT(domain, cmdline) \
+	assert_false(qemu_proc_cmdline_matches(cmdline, sizeof(cmdline) - 1, domain))
 
 static void as_libvirt_writes_it(void **state)
 {

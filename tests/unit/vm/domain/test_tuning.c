@@ -26,7 +26,7 @@ static unsigned tune(const char *threads, const char *devices)
 		count += vm_disk_tune(&def, disk, 10);
 		assert_false(vm_disk_is_untuned(&def, disk));
 	}
-	char *xml = vm_disks_print(def.doc);
+	char *xml = vm_disks_format_xml(def.doc);
 	snprintf(tuned, sizeof tuned, "%s", xml);
 	free(xml);
 	return count;

@@ -84,7 +84,7 @@ static void fit(const char *devices)
 	char xml[8192];
 	snprintf(xml, sizeof xml, "<domain><name>vm1</name>%s</domain>", devices);
 	free(fitted);
-	fitted = vm_disks_fit(xml, home, home, &saved, &changes, &refusal);
+	fitted = vm_disks_choose_images(xml, home, home, &saved, &changes, &refusal);
 	assert_true(fitted ? refusal.why.code == 0 : refusal.why.code < 0 && refusal.why.text[0]);
 	if (fitted && !changes.count)
 		assert_string_equal(fitted, xml);
@@ -315,7 +315,7 @@ static void test_no_disk(void **state)
 	fits();
 	free(fitted);
 	/* libvirt says what is wrong with it */
-	fitted = vm_disks_fit("<domain", home, home, &saved, &changes, &refusal);
+	fitted = vm_disks_choose_images("<domain", home, home, &saved, &changes, &refusal);
 	assert_string_equal(fitted, "<domain");
 }
 
@@ -489,7 +489,7 @@ static void test_undefined_is_recorded(void **state)
 	DEF_AUTO struct def_vm defined = def_read(xml);
 	vm_disks_mark_undefined(&defined, &saved);
 	strcpy(saved.host, "host1");
-	char *text = vm_saved_print(xml, &saved);
+	char *text = vm_saved_format(xml, &saved);
 	vm_saved_parse(text, &read);
 	free(text);
 	assert_true(read.intact && !read.disk[0].undefined && read.disk[1].undefined);
@@ -601,7 +601,7 @@ static void files_are_elsewhere(void **state)
 		 "<domain><devices><disk><source file='%s'/><target dev='vda'/></disk></devices>"
 		 "</domain>",
 		 at("unit/disk"));
-	fitted = vm_disks_fit(xml, directory, files, &saved, &changes, &refusal);
+	fitted = vm_disks_choose_images(xml, directory, files, &saved, &changes, &refusal);
 	assert_non_null(fitted);
 	assert_int_equal(changes.count, 1);
 	assert_string_equal(changes.change[0].to, at("unit/disk.s1"));

@@ -62,7 +62,7 @@ static void both_forms_are_the_same_definition(void **state)
 	snprintf(as_before, sizeof as_before,
 		 NEWER "<!-- Saved by vmtwin on host1 (%016" PRIx64 ").\n-->\n",
 		 vm_saved_sum(NEWER));
-	char *now = vm_saved_print(NEWER, &saved);
+	char *now = vm_saved_format(NEWER, &saved);
 	assert_memory_equal(now, OLDER, strlen(OLDER));
 	const char *const texts[] = {as_before, now};
 	for (size_t i = 0; i < 2; i++) {

@@ -46,7 +46,7 @@ static char *print(void)
 						   .size = UINT64_MAX,
 						   .writer = VM_WRITER_UNKNOWN};
 	*vm_saved_add(&saved) = (struct vm_unused){.path = "/a/backup", .writer = VM_WRITER_OTHER};
-	char *text = vm_saved_print(XML, &saved);
+	char *text = vm_saved_format(XML, &saved);
 	assert_non_null(text);
 	return text;
 }
@@ -113,7 +113,7 @@ static void test_edited(void **state)
 static void test_saved_twice(void **state)
 {
 	(void)state;
-	char *inner = print(), *text = vm_saved_print(inner, &saved);
+	char *inner = print(), *text = vm_saved_format(inner, &saved);
 	parse(text);
 	assert_true(found.intact);
 	assert_int_equal(found.xml_len, strlen(inner));
@@ -129,7 +129,7 @@ static void test_many(void **state)
 	vm_saved_free(&saved);
 	for (int i = 0; i < 5000; i++)
 		snprintf(vm_saved_add(&saved)->path, VT_PATH_MAX, "/a/vm1.s%d", i);
-	char *text = vm_saved_print(XML, &saved);
+	char *text = vm_saved_format(XML, &saved);
 	parse(text);
 	assert_true(found.intact);
 	for (int i = 0; i < 5000; i += 499) {
@@ -158,7 +158,7 @@ static void look(void)
 	vm_saved_free(&before);
 	before = saved;
 	saved = (struct vm_saved){.unused_count = 0};
-	vm_disks_unused(&used, &backup, &all, &before, &saved);
+	vm_disks_record_unused(&used, &backup, &all, &before, &saved);
 }
 
 static int look_first(void **state)
@@ -170,7 +170,7 @@ static int look_first(void **state)
 	    def_read("<domain><devices><disk><source file='/n/base'/><mirror type='file' "
 		     "job='copy'><source file='/n/copy'/></mirror></disk><disk "
 		     "device='cdrom'><source file='/n/cd'/></disk></devices></domain>");
-	vm_disks_sources(&def, &used);
+	vm_disks_add_sources(&def, &used);
 	overlay(&all, "/n/s2", "/n/s1", 3);
 	overlay(&all, "/n/s1", "/n/base", 2);
 	overlay(&all, "/n/copy", "/n/base", 2);
@@ -233,16 +233,18 @@ static void test_written_by_others(void **state)
 static void test_backup(void **state)
 {
 	(void)state;
-	vm_disks_backup("<domainbackup mode='pull'><disks><disk name='vda' type='file'><scratch "
-			"file='/n/a'/></disk><disk name='vdb' type='file'><scratch "
-			"file='/n/new'/></disk><disk name='vdc' backup='no'/></disks>"
-			"</domainbackup>",
-			"/n", &backup);
-	vm_disks_backup("<domainbackup mode='push'><disks><disk name='vda' type='file'><target "
-			"file='/n/s1'/></disk><disk name='vdb' type='file'><target "
-			"file='/elsewhere'/></disk></disks></domainbackup>",
-			"/n", &backup);
-	vm_disks_backup("", "/n", &backup);
+	vm_disks_add_backup_targets("<domainbackup mode='pull'><disks><disk name='vda' "
+				    "type='file'><scratch "
+				    "file='/n/a'/></disk><disk name='vdb' type='file'><scratch "
+				    "file='/n/new'/></disk><disk name='vdc' backup='no'/></disks>"
+				    "</domainbackup>",
+				    "/n", &backup);
+	vm_disks_add_backup_targets("<domainbackup mode='push'><disks><disk name='vda' "
+				    "type='file'><target "
+				    "file='/n/s1'/></disk><disk name='vdb' type='file'><target "
+				    "file='/elsewhere'/></disk></disks></domainbackup>",
+				    "/n", &backup);
+	vm_disks_add_backup_targets("", "/n", &backup);
 	assert_int_equal(backup.count, 3);
 	look();
 	assert_int_equal(saved.unused_count, 3); /* also the one that has no head yet */

@@ -67,16 +67,16 @@ static void only_a_whole_one_has_a_time(void **state)
 {
 	char text[VT_SNAPSHOT_TEXT];
 	(void)state;
-	struct vt_snapshot seen = snapshot_look(top);
+	struct vt_snapshot seen = snapshot_inspect(top);
 	assert_false(vt_snapshot_exists(&seen));
 	assert_true(holds("mkdir " SNAPSHOT_UNFINISHED_DIR "; echo 1000 >" SNAPSHOT_UNFINISHED_DIR
 			  "/time"));
-	seen = snapshot_look(top);
+	seen = snapshot_inspect(top);
 	assert_true(seen.unfinished && seen.time == 0 && seen.bytes > 0);
 	assert_non_null(
 	    strstr(vt_snapshot_text(&seen, "vm1", 0, text), "`vmtwin snapshot vm1 --delete`"));
 	assert_true(holds("mv " SNAPSHOT_UNFINISHED_DIR " " SNAPSHOT_DIR));
-	seen = snapshot_look(top);
+	seen = snapshot_inspect(top);
 	assert_true(!seen.unfinished && seen.time == 1000);
 	assert_false(vt_snapshot_is_old(&seen, 1000 + 3 * DAY_S - 1));
 	assert_non_null(

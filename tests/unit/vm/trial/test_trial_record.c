@@ -116,7 +116,7 @@ static void a_long_reason_keeps_both_ends(void **state)
 		trial_reason(out, said);
 		assert_true(strstr(out, "first") && strstr(out, " ... ") && strstr(out, "last"));
 		assert_int_equal(out[strlen(out) - 1], '.');
-		assert_int_equal(vt_text_look(out, NULL), VT_TEXT_OK);
+		assert_int_equal(vt_text_find_invalid(out, NULL), VT_TEXT_OK);
 	}
 }
 

@@ -39,14 +39,14 @@ static void each_step(void **state)
 	for (;; steps++) {
 		assert_true(holds("rm -r vm; cp -a old vm; mkdir -p vm/" VM_RESTORE_WORK
 				  "; cp -a new vm/" RESTORE_READY));
-		assert_false(restore_can_go_on(directory));
+		assert_false(restore_can_resume(directory));
 		assert_int_equal(restore_mark_write(&wrote, directory, VM_RESTORING, &why), 0);
 		renames_left = steps;
 		if (restore_swap(&wrote, directory, &why) == 0)
 			break;
 		/* This is all that an older agent goes by. */
 		assert_true(holds("test ! -e vm/m.xml || " IS("old") " || " IS("new")));
-		assert_true(vm_is_half_restored(directory) && restore_can_go_on(directory));
+		assert_true(vm_is_half_restored(directory) && restore_can_resume(directory));
 		assert_true(restore_mark_read(&mark, directory, VM_RESTORING));
 		assert_true(mark.starts && !mark.new_vm && strcmp(mark.source, "a point") == 0);
 		renames_left = 100;

@@ -18,9 +18,9 @@ static bool look_at_story(struct job *job)
 	return looks > 1;
 }
 
-#define job_look look_at_story
-#undef UPDATE_LOOK_MS
-#define UPDATE_LOOK_MS 0
+#define job_refresh look_at_story
+#undef UPDATE_POLL_MS
+#define UPDATE_POLL_MS 0
 #include "commands/hosts/update/command.c" /* NOLINT(bugprone-suspicious-include): for follow() */
 
 static void no_answer_is_no_cancellation(void **state)

@@ -65,7 +65,7 @@ static void define(const char *xml)
 static int alone_beside(const char *xml)
 {
 	define(xml);
-	return ad_vm_alone(&template, &files, &why);
+	return ad_vm_check_files_unshared(&template, &files, &why);
 }
 
 static void a_template_is_in_use(void **state)
@@ -119,7 +119,7 @@ static void a_namesake_is_known_by_its_images(void **state)
 
 static void volumes_are_images_of_the_unit(void **state)
 {
-	const struct vt_disks walk = vt_volume_walk(template.conn, unit, unit);
+	const struct vt_disks walk = vt_disks_with_volumes(template.conn, unit, unit);
 	(void)state;
 	assert_int_equal(vm_disks_in_unit(expand(ON_VOLUME("unit", "own")), walk), 1);
 	assert_int_equal(vm_disks_in_unit(expand(ON_VOLUME("unit", "gone")), walk), -1);

@@ -94,7 +94,7 @@ static int merge(const char *is, const char *shall_be)
 	size_t size = 0;
 	FILE *out = open_memstream(&told, &size);
 	assert_non_null(out);
-	cf_tell_ruled(out, current, wanted);
+	cf_print_rule_conflicts(out, current, wanted);
 	fclose(out);
 	return rc;
 }
@@ -724,11 +724,11 @@ static void test_taken_out(void **state)
 			      "score='1'/><rsc_order id='e' first='vm1' "
 			      "then='web'/><rsc_colocation "
 			      "id='f' rsc='vm1' with-rsc='web' score='1'/>"));
-	assert_true(cf_take_out(current, unit_ids));
+	assert_true(cf_remove_resources(current, unit_ids));
 	dump();
 	assert_false(has("vm1"));
 	assert_true(has("<primitive id=\"web\"") && has("id=\"d\""));
-	assert_false(cf_take_out(current, unit_ids));
+	assert_false(cf_remove_resources(current, unit_ids));
 }
 
 /* ---- sets ------------------------------------------------------------------------------------ */

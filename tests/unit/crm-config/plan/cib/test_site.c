@@ -55,7 +55,7 @@ static void it_needs_no_unit_and_agrees_with_each(void **state)
 	assert_int_equal(load(FAST), 0);
 	assert_int_equal(model.site.token_ms, VT_FAST_TOKEN_MS);
 	assert_int_equal(load(HOSTS), 0);
-	assert_int_equal(cf_model_can_fence(&model, NULL), -EPERM);
+	assert_int_equal(cf_model_check_fencing(&model, NULL), -EPERM);
 	refused(NULL, "no unit");
 	refused("timing = fast\n", "'hosts' is missing");
 	refused(HOSTS "mode = async\n", "site.conf:2: 'mode' is a setting of one unit");
@@ -94,8 +94,8 @@ static int fall_back(const char *site, const char *levels)
 	doc = cf_tree_parse(text, "test", NULL);
 	assert_int_equal(load(site), 0);
 	/* The second call must add nothing. */
-	int rc = cf_fall_back(doc, &model, &why);
-	return rc < 0 ? rc : cf_fall_back(doc, &model, &why);
+	int rc = cf_configure_fallback_fencing(doc, &model, &why);
+	return rc < 0 ? rc : cf_configure_fallback_fencing(doc, &model, &why);
 }
 
 static void has_levels(const char *wanted)

@@ -761,11 +761,11 @@ static void test_full(void **state)
 	(void)state;
 	judge();
 	for (unsigned i = 0; i < CF_FINDINGS_MAX; i++)
-		cf_say(&found, CF_OK, "fine");
-	cf_say(&found, CF_WARNING, "the last one");
+		cf_report(&found, CF_OK, "fine");
+	cf_report(&found, CF_WARNING, "the last one");
 	assert_string_equal(found.list[found.count - 1].text, "the last one");
 	for (unsigned i = 0; i < 2 * CF_FINDINGS_MAX; i++)
-		cf_say(&found, CF_ERROR, "%02000u", i);
+		cf_report(&found, CF_ERROR, "%02000u", i);
 	assert_int_equal(found.count, CF_FINDINGS_MAX);
 	assert_int_equal(found.errors, 2 * CF_FINDINGS_MAX);
 }

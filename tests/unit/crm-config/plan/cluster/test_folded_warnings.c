@@ -14,11 +14,11 @@ static void only_the_same_warning_is_folded(void **state)
 	bool folded[CF_FINDINGS_MAX] = {false};
 	char names[CF_TEXT_MAX];
 	(void)state;
-	cf_say(&found, CF_WARNING, "vm1: network a of vm1 is NAT");
-	cf_say(&found, CF_WARNING, "vm2: network b of vm2 is NAT");
-	cf_say(&found, CF_ERROR, "vm2: network a of vm2 is NAT");
-	cf_say(&found, CF_WARNING, "vm10: network a of Web is NAT");
-	cf_say(&found, CF_WARNING, "vm2: network a of vm2 is NAT");
+	cf_report(&found, CF_WARNING, "vm1: network a of vm1 is NAT");
+	cf_report(&found, CF_WARNING, "vm2: network b of vm2 is NAT");
+	cf_report(&found, CF_ERROR, "vm2: network a of vm2 is NAT");
+	cf_report(&found, CF_WARNING, "vm10: network a of Web is NAT");
+	cf_report(&found, CF_WARNING, "vm2: network a of vm2 is NAT");
 	cf_fold_warnings(&facts, &found, 0, folded, names);
 	assert_string_equal(names, "vm10, vm2");
 	assert_memory_equal(folded, ((bool[]){false, false, false, true, true}), 5 * sizeof(bool));

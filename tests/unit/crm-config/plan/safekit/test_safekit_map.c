@@ -15,7 +15,7 @@ static struct vt_fail fail;
 /* Imports <safe>BODY</safe> with host1,host2. */
 static int import(const char *body)
 {
-	static const struct sk_want want = {.hosts = "host1,host2"};
+	static const struct sk_options want = {.hosts = "host1,host2"};
 	char text[8192];
 	int len = snprintf(text, sizeof text, "<safe>%s</safe>", body);
 	assert_in_range(len, 1, sizeof text - 1);

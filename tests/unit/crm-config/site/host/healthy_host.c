@@ -11,7 +11,7 @@ struct hc_host host;
 struct hc_facts other;
 struct hc_peer peer;
 const struct cf_model *model;
-const char *model_trouble;
+const char *model_error;
 struct cf_findings found;
 
 void text(char *out, const char *value)
@@ -45,7 +45,7 @@ void good_facts(struct hc_facts *f, const char *name)
 
 void good_path(struct hc_path *p)
 {
-	*p = (struct hc_path){.told = HC_TOLD,
+	*p = (struct hc_path){.progress = HC_FINISHED,
 			      .peer = "host2",
 			      .own = "10.0.0.1",
 			      .other = "10.0.0.2",
@@ -63,7 +63,7 @@ void good_path(struct hc_path *p)
 
 static void good_system(struct hc_system *s)
 {
-	*s = (struct hc_system){.told = HC_TOLD,
+	*s = (struct hc_system){.progress = HC_FINISHED,
 				.root = true,
 				.fuse_known = HC_YES,
 				.synchronised = HC_YES,
@@ -107,23 +107,23 @@ int well(void **state)
 			 0);
 	units = 1;
 	model = NULL;
-	model_trouble = NULL;
+	model_error = NULL;
 	memset(&host, 0, sizeof host);
 	good_facts(&host.own, "host1");
 	good_facts(&other, "host2");
 	peer = (struct hc_peer){.facts = &other, .here_ms = other.clock_ms};
 	good_system(&host.system);
-	host.cluster = (struct hc_cluster){.told = HC_TOLD,
+	host.cluster = (struct hc_cluster){.progress = HC_FINISHED,
 					   .corosync = HC_YES,
 					   .vmtwind = HC_YES,
 					   .node = "host1"};
 	host.cluster.link_up[0] = HC_YES;
-	host.names = (struct hc_names){.told = HC_TOLD, .count = 2};
+	host.names = (struct hc_names){.progress = HC_FINISHED, .count = 2};
 	host.names.name[0] = (struct hc_name){.host = "host1", .listed = true, .addr = "10.0.0.1"};
 	host.names.name[1] = (struct hc_name){.host = "host2", .listed = true, .addr = "10.0.0.2"};
 	host.paths = 1;
 	good_path(&host.path[0]);
-	host.disk[0] = (struct hc_disk){.told = HC_TOLD,
+	host.disk[0] = (struct hc_disk){.progress = HC_FINISHED,
 					.path = "/var/lib/libvirt/images",
 					.type = "ext4",
 					.total = 100ull << 30,
@@ -133,7 +133,7 @@ int well(void **state)
 					.entry_types = HC_YES,
 					.flush_us = 400,
 					.cache = HC_CACHE_VOLATILE};
-	host.vms.told = HC_TOLD;
+	host.vms.progress = HC_FINISHED;
 	good_domain(&host.vms.domain[0]);
 	return 0;
 }
@@ -146,7 +146,7 @@ void judge(void)
 			     .units = units,
 			     .named = units,
 			     .model = model,
-			     .model_trouble = model_trouble};
+			     .model_error = model_error};
 	memset(&found, 0, sizeof found);
 	hc_check(&f, &host, &peer, &found);
 }

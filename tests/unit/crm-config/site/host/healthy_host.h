@@ -16,7 +16,7 @@ extern struct hc_host host;
 extern struct hc_facts other;
 extern struct hc_peer peer;
 extern const struct cf_model *model; /* NULL */
-extern const char *model_trouble;
+extern const char *model_error;
 extern struct cf_findings found; /* of the last judge() */
 
 void text(char *out, const char *value);

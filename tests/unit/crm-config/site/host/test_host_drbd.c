@@ -75,18 +75,20 @@ static int well_drbd(void **state)
 	host.system.fuse_error = ENOENT;
 	host.system.uring_error = EPERM;
 	host.system.selinux = HC_YES;
-	host.disk[0] = (struct hc_disk){.told = HC_UNTOLD};
+	host.disk[0] = (struct hc_disk){.progress = HC_NOT_STARTED};
 	host.own.unit[0].has_data = other.unit[0].has_data = false;
 	host.own.unit[0].has_disk = other.unit[0].has_disk = true;
 	host.own.unit[0].disk_bytes = other.unit[0].disk_bytes = 10ull << 30;
 	text(host.own.unit[0].definition, "01234567");
 	text(other.unit[0].definition, "01234567");
 	versions("8.4.11");
-	host.drbd =
-	    (struct hc_drbd){.told = HC_TOLD, .agent = HC_YES, .uname = "host1", .resources = 1};
+	host.drbd = (struct hc_drbd){.progress = HC_FINISHED,
+				     .agent = HC_YES,
+				     .uname = "host1",
+				     .resources = 1};
 	host.drbd.scripts[CF_DRBD_8_4] = host.drbd.scripts[CF_DRBD_9] = HC_YES;
 	host.system.boot[HC_S_DRBD] = HC_BOOT_OFF;
-	*volume = (struct hc_volume){.told = HC_TOLD,
+	*volume = (struct hc_volume){.progress = HC_FINISHED,
 				     .boot = HC_NO,
 				     .bytes = 10ull << 30,
 				     .meta = HC_META_8};
@@ -134,7 +136,7 @@ static void test_well(void **state)
 	assert_int_equal(found.errors + found.warnings, 0);
 	/* and nothing of it where no unit is on it */
 	well(state);
-	host.drbd.told = host.volume[0].told = HC_TOLD;
+	host.drbd.progress = host.volume[0].progress = HC_FINISHED;
 	judge();
 	for (unsigned i = 0; i < found.count; i++)
 		assert_null(strstr(found.list[i].text, "DRBD"));
@@ -181,14 +183,14 @@ static void test_host(void **state)
 	text(volume->refused, "vm1 is not of this host");
 	only(CF_ERROR, "`uname -n` = host1.example.org, but the cluster calls this host host1");
 	well_drbd(state);
-	host.drbd.told = HC_LATE;
+	host.drbd.progress = HC_TIMED_OUT;
 	only(CF_ERROR, "its programs or its module do not answer in time");
 	well_drbd(state);
-	volume->told = HC_LATE;
+	volume->progress = HC_TIMED_OUT;
 	only(CF_ERROR, "its files and volume could not be checked in time");
 	well_drbd(state);
 	model = NULL;
-	model_trouble = "b.conf:3: ring0 contradicts a.conf:3";
+	model_error = "b.conf:3: ring0 contradicts a.conf:3";
 	only(CF_ERROR, "can't be used together: b.conf:3: ring0 contradicts");
 }
 
@@ -477,11 +479,12 @@ static void test_versions(void **state)
 		      "bfd2450739e3e27cfd0a2eece2cde3d94ad993ae build by root@host1\n",
 		      version);
 	assert_string_equal(version, "9.1.7");
-	hc_complaint("modinfo: ERROR: Module drbd not found.\na.res:2: conflicting use of "
-		     "device-minor 0\nmore\n",
-		     said, sizeof said);
+	hc_first_drbdadm_error("modinfo: ERROR: Module drbd not found.\na.res:2: conflicting use "
+			       "of "
+			       "device-minor 0\nmore\n",
+			       said, sizeof said);
 	assert_string_equal(said, "a.res:2: conflicting use of dev");
-	hc_complaint("modinfo: ERROR: Module drbd not found.\n", said, sizeof said);
+	hc_first_drbdadm_error("modinfo: ERROR: Module drbd not found.\n", said, sizeof said);
 	assert_string_equal(said, "");
 }
 

@@ -234,7 +234,7 @@ static void test_look(void **state)
 	static const struct {
 		enum def_need_kind kind;
 		const char *name;
-		enum hc_truth here;
+		enum hc_tristate here;
 	} cases[] = {
 	    {DEF_KERNEL, "/dev/null", HC_YES},
 	    {DEF_KERNEL, "/dev/null/x", HC_NO},
@@ -253,7 +253,7 @@ static void test_look(void **state)
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		memset(&parsed, 0, sizeof parsed);
 		hc_need_add(&parsed, cases[i].kind, "", cases[i].name);
-		hc_look_at_needs(&unit[0], &parsed);
+		hc_inspect_needs(&unit[0], &parsed);
 		assert_int_equal(parsed.need[0].here, cases[i].here);
 	}
 	memset(&parsed, 0, sizeof parsed);
@@ -263,7 +263,7 @@ static void test_look(void **state)
 			"type='mdev'><source><address "
 			"uuid='0'/></source></hostdev></devices></domain>",
 			NULL);
-	hc_look_at_needs(&unit[0], &parsed);
+	hc_inspect_needs(&unit[0], &parsed);
 	assert_true(parsed.needs == 2 && parsed.need[0].here == HC_NO &&
 		    parsed.need[1].here == HC_NO);
 }
@@ -282,7 +282,7 @@ static void test_names(void **state)
 
 /* ---- judged ---------------------------------------------------------------------------------- */
 
-static struct hc_need *need(enum def_need_kind kind, const char *name, enum hc_truth here)
+static struct hc_need *need(enum def_need_kind kind, const char *name, enum hc_tristate here)
 {
 	struct hc_domain *d = &host.vms.domain[0];
 	good_domain(d);
@@ -407,7 +407,7 @@ static void test_missing(void **state)
 	d->disk[0].place = VT_LOCAL;
 	d->disk[0].here = HC_YES;
 	only(CF_WARNING, "not mirrored");
-	host.vms.told = HC_LATE;
+	host.vms.progress = HC_TIMED_OUT;
 	host.vms.asked = true;
 	only(CF_ERROR, "could not be checked in time");
 }

@@ -19,7 +19,7 @@ static void test_names(void **state)
 	text(n->addr, "192.0.2.9");
 	only(CF_WARNING, "name host1 resolves to 192.0.2.9, which is not one of its addresses");
 	well(state);
-	host.names.told = HC_LATE;
+	host.names.progress = HC_TIMED_OUT;
 	only(CF_ERROR, "names can't be resolved in time");
 	well(state);
 	host.own.host[0] = '\0';
@@ -45,7 +45,7 @@ static void test_line(void **state)
 	p->route_error = ENETUNREACH;
 	only(CF_ERROR, "no route to that address: Network is unreachable");
 	good_path(p);
-	p->told = HC_LATE;
+	p->progress = HC_TIMED_OUT;
 	only(CF_ERROR, "could not be checked in time");
 	good_path(p);
 	p->ping_error = EPERM;

@@ -45,7 +45,7 @@ static void look(const char *devices, bool live)
 	else
 		hc_domain_add_live(d, xml);
 	DEF_AUTO struct def_vm def = def_read(xml);
-	hc_look_at_disks(&unit[0], NULL, &def, live, d);
+	hc_inspect_disks(&unit[0], NULL, &def, live, d);
 }
 
 /* live NULL: the VM does not run here. */
@@ -57,7 +57,7 @@ static void define(const char *devices, const char *live)
 	look(devices, false);
 	if (live)
 		look(live, true);
-	hc_look_at_needs(&unit[0], d);
+	hc_inspect_needs(&unit[0], d);
 }
 
 static void expect(enum vt_ready_state state, enum vt_ready_cause cause, const char *words,
@@ -243,7 +243,7 @@ static void the_machine_and_the_definition(void **state)
 	text(d->refused, "only on host2");
 	expect(VT_READY_NO, VT_READY_DATA, "only on host2", "");
 	d->refused[0] = '\0';
-	text(d->trouble, "No such file");
+	text(d->problem, "No such file");
 	expect(VT_READY_NO, VT_READY_HOST, "vm1.xml can't be read", "");
 }
 

@@ -61,16 +61,16 @@ static void test_releases(void **state)
 static void test_daemons(void **state)
 {
 	host.cluster.vmtwind = HC_NO;
-	text(host.cluster.vmtwind_trouble, "vmtwind does not run");
+	text(host.cluster.vmtwind_error, "vmtwind does not run");
 	only(CF_ERROR, "vmtwind on this host: vmtwind does not run");
 	well(state);
 	host.cluster.corosync = HC_NO;
 	only(CF_ERROR, "corosync on this host does not run");
 	well(state);
-	host.cluster.told = HC_LATE;
+	host.cluster.progress = HC_TIMED_OUT;
 	only(CF_ERROR, "corosync or vmtwind on this host does not answer in time");
 	well(state);
-	host.system.told = HC_LATE;
+	host.system.progress = HC_TIMED_OUT;
 	only(CF_ERROR, "could not be checked in time");
 	well(state);
 	host.system.root = false;

@@ -36,7 +36,7 @@ static void test_file_systems(void **state)
 static void test_files(void **state)
 {
 	struct hc_disk *d = &host.disk[0];
-	d->told = HC_LATE;
+	d->progress = HC_TIMED_OUT;
 	only(CF_ERROR, "its disk does not answer in time");
 	well(state);
 	d->error = EIO;
@@ -100,24 +100,24 @@ static void test_domains(void **state)
 	d->more_disks = true;
 	only(CF_WARNING, "more than 64 disks");
 	d->source = HC_S_NONE;
-	text(d->trouble, "No such file or directory");
+	text(d->problem, "No such file or directory");
 	only(CF_WARNING,
 	     "domain vm1: /var/lib/libvirt/images/vm1/vm1.xml can't be read (No such file");
 	well(state);
 	d->spoilt = true;
-	text(d->trouble, "it is not the XML of a domain: line 4: Input is not proper UTF-8");
+	text(d->problem, "it is not the XML of a domain: line 4: Input is not proper UTF-8");
 	only(CF_ERROR, "/var/lib/libvirt/images/vm1/vm1.xml can't be read (it is not the XML of a "
 		       "domain: line 4: Input");
 	d->source = HC_S_NONE;
 	only(CF_ERROR, "the VM can't be started from it");
 	well(state);
-	text(host.vms.trouble, "Failed to connect");
+	text(host.vms.problem, "Failed to connect");
 	host.vms.domain[0].source = HC_S_NONE;
 	only(CF_ERROR, "libvirt: Failed to connect");
 	host.vms.domain[0].spoilt = true;
 	judge();
 	assert_int_equal(found.errors, 2);
-	host.vms.told = HC_LATE;
+	host.vms.progress = HC_TIMED_OUT;
 	only(CF_ERROR, "libvirt does not answer in time");
 	only(CF_ERROR, "not while `vmtwin status` shows a VM as paused");
 }

@@ -68,8 +68,8 @@ static int well(void **state)
 				      .then = &then,
 				      .votes_left = 2,
 				      .quorum = 2,
-				      .witness_trouble = "",
-				      .twin_trouble = ""};
+				      .witness_problem = "",
+				      .twin_problem = ""};
 	runs(WELL, "", ON("host2"));
 	return cf_corosync_parse(&corosync,
 				 "nodelist {\nnode {\nname: host1\nring0_addr: 10.0.0.1\n}\nnode "
@@ -118,7 +118,7 @@ static void fencing_has_to_work(void **state)
 	expect(VT_READY_YES, "", "");
 	assert_int_equal(ready.takeover_s, 76);
 	assert_string_equal(ready.failed_device, "power");
-	cluster.twin_trouble = "no lease";
+	cluster.twin_problem = "no lease";
 	expect(VT_READY_NO, "could not fence host1", "pcs stonith cleanup power");
 }
 
@@ -147,7 +147,7 @@ static void a_bmc_hides_no_trouble(void **state)
 	expect(VT_READY_NO, "the device power has not answered yet", "");
 	runs(WELL, "", ON("host2"));
 	add_twin();
-	cluster.twin_trouble = "a lease is not known";
+	cluster.twin_problem = "a lease is not known";
 	expect(VT_READY_NO, "could not fence host1: a lease is not known", "");
 }
 
@@ -185,7 +185,7 @@ static void quorum_after_the_loss(void **state)
 	expect(VT_READY_NO, "the quorum device gives no vote",
 	       "systemctl restart corosync-qdevice");
 	cluster.votes_left = 2;
-	cluster.witness_trouble = "not reached";
+	cluster.witness_problem = "not reached";
 	expect(VT_READY_NO, "its witness is not reached", "");
 	now.node[0].online = false; /* it has happened */
 	expect(VT_READY_YES, "", "");
@@ -206,12 +206,12 @@ static void the_scheduler_decides_and_the_cause_is_found(void **state)
 	runs(WELL VIP "managed='true' target_role='Stopped'/>", "", "/>");
 	expect(VT_READY_NO, "keeps vm1 off host2", "pcs constraint config --full");
 	assert_false(rd_check_place(&cluster, &unit, &ready));
-	pacemaker_parse_ties(&now, "<cib><configuration><resources><primitive id='vm1'/>"
-				   "<primitive id='vip'/></resources>"
-				   "<constraints><rsc_order><resource_set><resource_ref "
-				   "id='vip'/><resource_ref "
-				   "id='vm1'/></resource_set></rsc_order></constraints></"
-				   "configuration></cib>");
+	pacemaker_parse_dependencies(&now, "<cib><configuration><resources><primitive id='vm1'/>"
+					   "<primitive id='vip'/></resources>"
+					   "<constraints><rsc_order><resource_set><resource_ref "
+					   "id='vip'/><resource_ref "
+					   "id='vm1'/></resource_set></rsc_order></constraints></"
+					   "configuration></cib>");
 	expect(VT_READY_NO, "it needs vip, but vip is disabled", "pcs resource enable vip");
 	assert_true(rd_check_place(&cluster, &unit, &ready));
 	runs(MIRROR, "", "/>");

@@ -16,7 +16,7 @@ static unsigned judgements(enum rd_outcome outcome, unsigned change_s)
 			rd_pace_changed(&p, AT(s));
 		if (!rd_pace_is_due(&p, AT(s)))
 			continue;
-		rd_pace_judged(&p, outcome, AT(s), AT(s + 1));
+		rd_pace_record_check(&p, outcome, AT(s), AT(s + 1));
 		count++;
 	}
 	return count;
@@ -25,25 +25,25 @@ static unsigned judgements(enum rd_outcome outcome, unsigned change_s)
 static void an_idle_site_is_judged_seldom(void **state)
 {
 	(void)state;
-	assert_int_equal(judgements(RD_WELL, 0), 5);
-	assert_int_equal(judgements(RD_WRONG, 0), 19);
+	assert_int_equal(judgements(RD_ALL_READY, 0), 5);
+	assert_int_equal(judgements(RD_NOT_READY, 0), 19);
 }
 
 static void a_row_of_changes_postpones_but_not_for_ever(void **state)
 {
 	(void)state;
-	assert_int_equal(judgements(RD_WELL, 3), 17);
+	assert_int_equal(judgements(RD_ALL_READY, 3), 17);
 }
 
 static void a_single_change_is_judged_at_once_and_again(void **state)
 {
 	struct rd_pace p = {0};
 	(void)state;
-	rd_pace_judged(&p, RD_WELL, AT(0), AT(1));
+	rd_pace_record_check(&p, RD_ALL_READY, AT(0), AT(1));
 	assert_false(rd_pace_is_due(&p, AT(20)));
 	rd_pace_changed(&p, AT(20));
 	assert_true(rd_pace_is_due(&p, AT(20)));
-	rd_pace_judged(&p, RD_WELL, AT(20), AT(21));
+	rd_pace_record_check(&p, RD_ALL_READY, AT(20), AT(21));
 	assert_true(rd_pace_is_due(&p, AT(36)));
 }
 
@@ -51,8 +51,8 @@ static void a_command_does_not_wait_for_the_rest(void **state)
 {
 	struct rd_pace p = {0};
 	(void)state;
-	rd_pace_judged(&p, RD_WELL, AT(0), AT(1));
-	rd_pace_hurry(&p);
+	rd_pace_record_check(&p, RD_ALL_READY, AT(0), AT(1));
+	rd_pace_expedite(&p);
 	rd_pace_changed(&p, AT(2));
 	assert_true(rd_pace_is_due(&p, AT(2)));
 }
@@ -61,12 +61,12 @@ static void a_verdict_outlives_a_late_answer_longer_than_a_failure(void **state)
 {
 	struct rd_pace p = {0};
 	(void)state;
-	assert_true(rd_pace_judged(&p, RD_LATE, AT(0), AT(25)));
+	assert_true(rd_pace_record_check(&p, RD_LATE, AT(0), AT(25)));
 	assert_false(rd_pace_is_due(&p, AT(29)));
-	assert_false(rd_pace_judged(&p, RD_LATE, AT(30), AT(55)));
-	assert_false(rd_pace_judged(&p, RD_WELL, AT(60), AT(61)));
-	assert_true(rd_pace_judged(&p, RD_FAILED, AT(70), AT(71)));
-	assert_false(rd_pace_judged(&p, RD_FAILED, AT(75), AT(76)));
+	assert_false(rd_pace_record_check(&p, RD_LATE, AT(30), AT(55)));
+	assert_false(rd_pace_record_check(&p, RD_ALL_READY, AT(60), AT(61)));
+	assert_true(rd_pace_record_check(&p, RD_FAILED, AT(70), AT(71)));
+	assert_false(rd_pace_record_check(&p, RD_FAILED, AT(75), AT(76)));
 }
 
 int main(void)
