@@ -213,7 +213,7 @@ check-packages: $(BUILD)/vmtwin $(BUILD)/vmtwin-config
 check-unit: $(UNIT_TESTS)
 	@tests/unit/run $(UNIT_TESTS)
 .PHONY: check-schemas
-check-schemas: $(BUILD)/tests/unit/vm/domain/test_kinds
+check-schemas: $(BUILD)/tests/unit/vm/definition/test_kinds
 	@tests/unit/schemas $(BUILD)
 OCF_NEEDS := $(BUILD)/vmtwin $(BUILD)/ra/mirror $(BUILD)/ra/vm $(BUILD)/fence_vmtwin $(BUILD)/tests/ctl-standin $(BUILD)/tests/slow-shutdown.so
 .PHONY: ocf-needs

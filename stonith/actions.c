@@ -7,7 +7,7 @@
 
 #include "base/log.h"
 #include "stonith/ask.h"
-#include "stonith/say.h"
+#include "stonith/log.h"
 
 #define ASK_TIMEOUT_MS 5000
 /* A device that can't be started once is not tried again by Pacemaker, and at boot or after a crash

@@ -19,7 +19,7 @@
 #include "cluster/pacemaker/tools.h"
 #include "stonith/actions.h"
 #include "stonith/ask.h"
-#include "stonith/say.h"
+#include "stonith/log.h"
 
 #define ASK_EVERY_MS 250
 #define ANSWER_MS 5000 /* of vmtwind, of the CIB, and at least of the device */

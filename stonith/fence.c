@@ -9,7 +9,7 @@
 #include "base/log.h"
 #include "stonith/actions.h"
 #include "stonith/ask.h"
-#include "stonith/say.h"
+#include "stonith/log.h"
 
 #define ASK_EVERY_MS 500
 #define ASK_TIMEOUT_MS 2000

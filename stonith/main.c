@@ -12,7 +12,7 @@
 #include "base/version.h"
 #include "stonith/actions.h"
 #include "stonith/metadata.h"
-#include "stonith/say.h"
+#include "stonith/log.h"
 
 static int read_stdin(struct fa_options *o, struct vt_fail *fail)
 {

@@ -14,7 +14,7 @@
 #include "base/report/site_down.h"
 #include "base/paths.h"
 #include "base/os/spawn.h"
-#include "vm/domain/qemu_proc.h"
+#include "vm/running/qemu_proc.h"
 #include "protocol/ipc/ask_daemon.h"
 #include "ra/mirror/mirror.h"
 #include "ra/mirror/score.h"

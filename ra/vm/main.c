@@ -9,8 +9,8 @@
 
 #include "base/report/move_time.h"
 #include "base/report/moving.h"
-#include "vm/domain/file.h"
-#include "vm/domain/qemu_proc.h"
+#include "vm/files/file.h"
+#include "vm/running/qemu_proc.h"
 #include "ra/vm/move/moves.h"
 #include "ra/vm/start/order.h"
 #include "ra/vm/params.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/paths.h"
-#include "vm/domain/qemu_proc.h"
+#include "vm/running/qemu_proc.h"
 #include "ra/vm/monitor/guest_check.h"
 #include "ra/vm/unit.h"
 

@@ -11,8 +11,8 @@
 #include "base/report/conditions.h"
 #include "ra/ocf/guard.h"
 #include "ra/ocf/ocf.h"
-#include "vm/domain/live.h"
-#include "vm/domain/saved.h"
+#include "vm/running/live.h"
+#include "vm/disks/saved.h"
 
 /* the persistent definition, with its passwords */
 #define VM_INACTIVE (VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE)

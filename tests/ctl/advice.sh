@@ -313,7 +313,7 @@ complete_conf() {
 advice_of_explain() {
 	printf 'rc=-2\ntext=not started\n' >"$replay_dir/explain"
 	says "$vmtwin" explain vm9
-	advised commands/look/explain.c 'vmtwin status' "$any_state"
+	advised commands/inspect/explain.c 'vmtwin status' "$any_state"
 	says env -u CIB_file "$vmtwin" explain vm1
 	advised cluster/pacemaker/tools.c 'pcs cluster start'
 	printf 'rc=-5\n' >"$replay_dir/explain"
@@ -321,7 +321,7 @@ advice_of_explain() {
 	advised protocol/ipc/ask_daemon.h 'journalctl -u vmtwind'
 	facts
 	says env -u CIB_file "$vmtwin" status vm1
-	advised monitoring/status/look.c 'pcs cluster start'
+	advised monitoring/status/sample.c 'pcs cluster start'
 	cluster promote start
 	operation vm1_last_failure_0 vm1 monitor 190 10 | sed 's/:190:0/:0:0/g' >"$work/degraded"
 	sed -i "$(grep -n -m 1 '<lrm_resource id="vm1" ' "$CIB_file" | cut -d: -f1)r $work/degraded" "$CIB_file"
@@ -336,10 +336,10 @@ advice_of_explain() {
 	advised monitoring/status/conditions.c 'vmtwin move %s --restart' 1 # nothing moves in a file; the lab's topic full does it
 	advised monitoring/status/table.c 'vmtwin protect --help'
 	says "$vmtwin" status vm9
-	advised commands/look/status.c 'vmtwin status' "$any_state"
+	advised commands/inspect/status.c 'vmtwin status' "$any_state"
 	printf 'rc=0\n' >"$replay_dir/status"
 	says "$vmtwin" status
-	advised commands/look/status.c 'vmtwin protect --help'
+	advised commands/inspect/status.c 'vmtwin protect --help'
 	status_of PRIM SECOND
 	printf '%s\n' 'unit0.file=mode:1 undo:2' 'unit0.peer.file=mode:1 undo:3' >>"$replay_dir/status"
 	says "$vmtwin" status
@@ -471,16 +471,16 @@ advice_of_move() {
 	status_of PRIM SECOND
 	facts
 	says "$vmtwin" explain vm1
-	advised commands/look/explain.c 'vmtwin move %s' 1 # refused as well
+	advised commands/inspect/explain.c 'vmtwin move %s' 1 # refused as well
 	crm_resource --resource vm1 --move --node h2 >/dev/null
 	echo unit0.move_percent=30 >>"$replay_dir/status"
 	says "$vmtwin" explain vm1
 	check "explain leaves the constraint of a running move alone" not has_said "ties it to h2"
-	advised commands/look/explain.c 'vmtwin status %s' "$any_state"
+	advised commands/inspect/explain.c 'vmtwin status %s' "$any_state"
 	status_of PRIM SECOND
 	says "$vmtwin" explain vm1
 	check "explain names what an earlier move left" has_said "ties it to h2"
-	advised commands/look/explain.c 'pcs resource clear %s'
+	advised commands/inspect/explain.c 'pcs resource clear %s'
 	says_no_more "ties it to" "$vmtwin" explain vm1
 	says_source commands/job/mover.c 'vmtwin log %s'
 	mount -t tmpfs none /var/log && mkdir /var/log/vmtwin && echo "the start failed" >/var/log/vmtwin/vm1.log
@@ -562,11 +562,11 @@ advice_of_undo() {
 	local file form code
 	status_of PRIM SECOND
 	says "$vmtwin" verify vm1 --due
-	advised commands/look/verify.c 'vmtwin verify --help'
+	advised commands/inspect/verify.c 'vmtwin verify --help'
 	rm "$CIB_file"
 	while IFS=: read -r -u 4 file form code; do
-		says_source "commands/look/$file" "$form"
-		advised "commands/look/$file" "$form" "$code"
+		says_source "commands/inspect/$file" "$form"
+		advised "commands/inspect/$file" "$form" "$code"
 	done 4<<-END
 		verify.c:vmtwin move %s:1
 		verify_report.c:vmtwin stop %s:1
@@ -583,17 +583,17 @@ advice_of_verify() {
 	printf '%s\n' rc=0 host=h1 peer=h2 next=1 f0.kind=content f0.file=disk.raw f0.from=4096 f0.to=4097 f0.repaired=1 f0.kept=1 >"$replay_dir/verify-look.0"
 	mkdir -p "$fs/images/.vmtwin/vm1/replaced/20260131-030000"
 	says "$vmtwin" verify vm1 --repair
-	advised commands/look/verify_report.c 'vmtwin verify %s --delete %s'
+	advised commands/inspect/verify_report.c 'vmtwin verify %s --delete %s'
 	says "$vmtwin" verify vm1 --delete nonsense
-	advised commands/look/verify_kept.c 'vmtwin verify %s --list'
+	advised commands/inspect/verify_kept.c 'vmtwin verify %s --list'
 	compared found=1 listed=1
 	sed -i 's/repaired=1/repaired=0/' "$replay_dir/verify-look.0"
 	says "$vmtwin" verify vm1
-	advised commands/look/verify_report.c 'vmtwin verify %s --repair' 2 # there are differences
+	advised commands/inspect/verify_report.c 'vmtwin verify %s --repair' 2 # there are differences
 	sed -i 's/kind=content/kind=missing/' "$replay_dir/verify-look.0"
 	says "$vmtwin" verify vm1
 	printf 'rc=-2\ntext=unit vm1 is not started on this host\n' >"$replay_dir/explain"
-	advised commands/look/verify_report.c 'vmtwin discard-fork %s --even-so' # on the other host
+	advised commands/inspect/verify_report.c 'vmtwin discard-fork %s --even-so' # on the other host
 	says "$vmtwin" discard-fork vm1 --export nonsense/disk.qcow2 --output "$work/out"
 	advised commands/failure/fork_export.c 'vmtwin discard-fork %s --list'
 }

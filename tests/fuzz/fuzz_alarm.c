@@ -4,7 +4,7 @@
 #include "tests/fuzz/fuzz.h"
 
 #include "monitoring/alarm/message.h"
-#include "monitoring/alarm/news.h"
+#include "monitoring/alarm/host_report.h"
 #include "monitoring/alert/alert.h"
 #include "base/text/json_read.h"
 

@@ -4,10 +4,10 @@
 
 #include "commands/steps/adopt/adopt.h"
 #include "crm-config/site/host/parts.h"
-#include "vm/domain/arrival.h"
-#include "vm/domain/features.h"
-#include "vm/domain/lacks.h"
-#include "vm/domain/live.h"
+#include "vm/running/arrival.h"
+#include "vm/running/features.h"
+#include "vm/disks/lacks.h"
+#include "vm/running/live.h"
 #include "vm/trial/copy.h"
 
 static void check_values(struct def_vm def)

@@ -5,7 +5,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "vm/domain/image.h"
+#include "vm/files/image.h"
 
 static void read_name(const char *text)
 {

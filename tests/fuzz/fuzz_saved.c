@@ -2,8 +2,8 @@
 /* The saved definition of a domain: any bytes as the file, and any bytes as what is saved in it. */
 #include "tests/fuzz/fuzz.h"
 
-#include "vm/domain/disks.h"
-#include "vm/domain/portable.h"
+#include "vm/disks/disks.h"
+#include "vm/definition/portable.h"
 
 #define NOWHERE "/nonexistent/vm"
 

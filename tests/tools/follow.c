@@ -19,7 +19,7 @@
 
 #include "base/unit_paths.h"
 #include "protocol/ipc/ask_daemon.h"
-#include "monitoring/status/look.h"
+#include "monitoring/status/sample.h"
 
 #define UNIT "vm1"
 #define PACE_MS 250

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The colocations that make an administrator's groups and constraints work with a VM: snags.h
+/* The colocations that make an administrator's groups and constraints work with a VM: obstacles.h
  * finds which are needed. */
 #include <errno.h>
 #include <stdio.h>

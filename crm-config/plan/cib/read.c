@@ -7,7 +7,7 @@
 #include <strings.h>
 
 #include "crm-config/plan/cib/bind.h"
-#include "crm-config/plan/cib/snags.h"
+#include "crm-config/plan/cib/obstacles.h"
 #include "crm-config/plan/cib/tree.h"
 #include "crm-config/plan/cib/nvset.h"
 #include "crm-config/plan/cib/outage.h"

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "vm/domain/tpm.h"
+#include "vm/files/tpm.h"
 #include "crm-config/site/host/parts.h"
 
 #define GONE "it is missing or different on the other host"
@@ -208,7 +208,7 @@ struct subject {
 	const char *edit; /* "`virsh edit vm1`, and in ..." */
 };
 
-/* Or bound there, while the VM runs: domain/tpm.h. */
+/* Or bound there, while the VM runs: files/tpm.h. */
 static bool in_directory(const struct subject *s, const struct hc_need *n)
 {
 	bool bound = n->kind == DEF_TPM_STATE && strcmp(n->name, VT_TPM_LIBVIRT) == 0;

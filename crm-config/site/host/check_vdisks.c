@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "crm-config/site/host/parts.h"
-#include "vm/domain/cache.h"
-#include "vm/domain/tuning.h"
+#include "vm/definition/cache.h"
+#include "vm/definition/tuning.h"
 
 /* What is written past the page cache of one host alone, is on the other one. */
 static bool check_cache(const struct hc_judge *j, const struct vt_unitconf *u,

@@ -6,7 +6,7 @@
 #include "backup/repository/repository.h"
 #include "base/paths.h"
 #include "crm-config/site/host/parts.h"
-#include "vm/domain/live.h"
+#include "vm/running/live.h"
 
 static void check_machine(const struct hc_judge *j, const struct vt_unitconf *u,
 			  const struct hc_domain *d)

@@ -5,7 +5,7 @@
 
 #include "base/os/answer.h"
 #include "crm-config/site/host/parts.h"
-#include "vm/domain/kinds.h"
+#include "vm/definition/kinds.h"
 
 void hc_check_working(const struct hc_judge *j, const struct vt_unitconf *u,
 		      const struct hc_need *n, const char *subject)

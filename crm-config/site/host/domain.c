@@ -7,8 +7,8 @@
 
 #include "base/text/xml.h"
 #include "crm-config/site/host/parts.h"
-#include "vm/domain/kinds.h"
-#include "vm/domain/tuning.h"
+#include "vm/definition/kinds.h"
+#include "vm/definition/tuning.h"
 
 static void take_disk(struct hc_domain *d, const struct def_vm *def, const struct def_disk *disk)
 {

@@ -10,8 +10,8 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-#include "vm/domain/same_vm.h"
-#include "vm/domain/volume.h"
+#include "vm/disks/same_vm.h"
+#include "vm/disks/volume.h"
 #include "base/text/xml.h"
 #include "crm-config/site/host/parts.h"
 

@@ -6,7 +6,7 @@
 
 #include "base/os/dir.h"
 #include "crm-config/site/host/parts.h"
-#include "vm/domain/memory.h"
+#include "vm/files/memory.h"
 #include "backup/drill/end.h"
 
 #define PAGES_DIR "/sys/kernel/mm/hugepages"

@@ -15,8 +15,8 @@
 #include "base/os/dir.h"
 #include "base/os/space.h"
 #include "base/conf/conffile.h"
-#include "vm/domain/lacks.h"
-#include "vm/domain/volume.h"
+#include "vm/disks/lacks.h"
+#include "vm/disks/volume.h"
 #include "crm-config/site/host/parts.h"
 
 #define NET_DIR "/sys/class/net"

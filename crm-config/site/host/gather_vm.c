@@ -9,8 +9,8 @@
 #include "base/text/shell.h"
 #include "base/text/xml.h"
 #include "crm-config/site/host/parts.h"
-#include "vm/domain/lacks.h"
-#include "vm/domain/restoring.h"
+#include "vm/disks/lacks.h"
+#include "vm/disks/restoring.h"
 #include "vm/snapshot/files.h"
 
 /* Of a mirrored unit in the store itself, since the mounted directory may not be there now. */

@@ -8,8 +8,8 @@
 #ifndef VMTWIN_CRM_CONFIG_SITE_HOST_HOST_H
 #define VMTWIN_CRM_CONFIG_SITE_HOST_HOST_H
 
-#include "vm/domain/layers.h"
-#include "vm/domain/only_copy.h"
+#include "vm/disks/layers.h"
+#include "vm/running/only_copy.h"
 #include "base/report/ready.h"
 #include "base/report/versions.h"
 #include "crm-config/plan/cluster/check.h"
@@ -159,7 +159,7 @@ struct hc_vdisk {
 	char bus[HC_TYPE_MAX], io[HC_TYPE_MAX];	      /* "sata", "native"; "": the default */
 	bool file, writable, shareable;
 	bool lasting;		    /* as in struct def_disk, or a shareable file */
-	bool untuned, has_iothread; /* as in vm/domain/tuning.h */
+	bool untuned, has_iothread; /* as in vm/definition/tuning.h */
 	bool in_use;		    /* the VM runs here, with this source */
 	bool only_live; /* the definition has neither its image nor a disk of that target */
 	bool redefined; /* the definition has another image for that target */

@@ -8,7 +8,7 @@
 
 #include "base/text/advice.h"
 #include "base/os/distribution.h"
-#include "vm/domain/image.h"
+#include "vm/files/image.h"
 #include "crm-config/plan/cluster/parts.h"
 #include "crm-config/plan/model/model.h"
 #include "crm-config/site/host/host.h"
@@ -343,7 +343,7 @@ const char *hc_doubt_text(const struct hc_domain *d, const struct hc_need *doubt
  */
 enum hc_uplink hc_uplink_of(const char *net_dir, const char *name);
 
-/* Adds a need of kind DEF_DOUBT (vm/domain/kinds.h) to d. reason is not copied. See domain.c. */
+/* Adds a need of kind DEF_DOUBT (vm/definition/kinds.h) to d. reason is not copied. See domain.c. */
 void hc_doubt_add(struct hc_domain *d, const struct def_vm *def, const char *name,
 		  const char *reason);
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "crm-config/site/host/parts.h"
-#include "vm/domain/cache.h"
+#include "vm/definition/cache.h"
 
 static bool writes_to(const struct hc_domain *d, const struct hc_need *place)
 {

@@ -8,7 +8,7 @@
 #include "crm-config/site/host/parts.h"
 #include "crm-config/site/ready/judge.h"
 #include "crm-config/site/ready/moves.h"
-#include "vm/domain/restoring.h"
+#include "vm/disks/restoring.h"
 #include "cluster/errand/claim.h"
 
 /* Large, and mostly never touched. */

@@ -16,8 +16,8 @@
 #include "cluster/errand/lack.h"
 #include "crm-config/site/host/parts.h"
 #include "crm-config/site/ready/lacks.h"
-#include "vm/domain/lacks.h"
-#include "vm/domain/volume.h"
+#include "vm/disks/lacks.h"
+#include "vm/disks/volume.h"
 #include "vm/trial/start.h"
 #include "vm/trial/unit.h"
 

@@ -7,7 +7,7 @@
 #include "crm-config/site/setup/setup.h"
 #include "cluster/pacemaker/ask.h"
 #include "monitoring/status/live.h"
-#include "monitoring/status/look.h"
+#include "monitoring/status/sample.h"
 
 #define MOVES_MS (24 * 3600 * 1000)
 #define GREEN_MS 120000

@@ -6,14 +6,21 @@
  * host whose name sorts first then does what concerns both. Nothing is changed before all is
  * checked, and a step is due only while its result is missing, so a killed run can be repeated.
  *
- *   wish.c    options                     look.c     what this host and the other one have
- *   choose.c  questions; the site's file  steps.c    the plan, and this host's own steps
- *   bmc.c     BMCs and their passwords    cluster.c  the steps for both hosts, by pcs
- *   device.c  the quorum device           join.c     a blank host beside a living one
- *   test.c    a real fencing              rules.c    the decisions, as pure functions
- *   tell.c    the summary and the risks   timing.c   another timing for a running site
- *   renew.c   new workers, by live moves  switch_on.c  a host that a fencing has left off
- *   talk.c, run.c, net.c, pcsd.c          the terminal, programs and files, addresses, pcsd
+ *   options.c    the options
+ *   inspect.c    what this host and the other one have
+ *   choose.c     the questions, and the site's file
+ *   rules.c      the decisions, as pure functions
+ *   summary.c    the summary and the risks
+ *   steps.c      the plan, and this host's own steps
+ *   cluster.c    the steps for both hosts, by pcs
+ *   bmc.c        BMCs and their passwords
+ *   device.c     the quorum device
+ *   join.c       a blank host beside a living one
+ *   test.c       a real fencing
+ *   timing.c     another timing for a running site
+ *   renew.c      new workers, by live moves
+ *   switch_on.c  a host that a fencing has left off
+ *   talk.c, run.c, net.c, pcsd.c   the terminal, programs and files, addresses, pcsd
  *
  * Unless stated otherwise, a function that returns a negative errno puts the reason in setup.fail.
  */
@@ -95,7 +102,7 @@ struct setup {
 	char output[VT_CONF_FILE_MAX];
 };
 
-/* ---- wish.c ---- */
+/* ---- options.c ---- */
 
 /* Parses the command line into wish. Returns EX_DONE, or EX_BAD_USAGE after printing the error. */
 int setup_read_options(struct setup_cli_options *options, const struct vt_call *call);
@@ -197,7 +204,7 @@ int setup_need_port(struct setup *s, const char *address, unsigned port, const c
  */
 int setup_inspect_peer(struct setup *s);
 
-/* ---- look.c, choose.c, tell.c, steps.c ---- */
+/* ---- inspect.c, choose.c, summary.c, steps.c ---- */
 
 /*
  * Reads corosync.conf into s->corosync. Returns 0, -ENOENT with s->corosync empty if there is no

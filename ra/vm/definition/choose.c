@@ -11,10 +11,10 @@
 #include "base/conf/trust.h"
 #include "base/text/shell.h"
 #include "ra/vm/definition/definition.h"
-#include "vm/domain/disks.h"
-#include "vm/domain/file.h"
-#include "vm/domain/portable.h"
-#include "vm/domain/volume.h"
+#include "vm/disks/disks.h"
+#include "vm/files/file.h"
+#include "vm/definition/portable.h"
+#include "vm/disks/volume.h"
 #include "ra/vm/start/refuse.h"
 
 #define LIBVIRTS ".libvirt" /* after the file's name: a change in libvirt that was not used */

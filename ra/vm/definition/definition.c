@@ -11,11 +11,11 @@
 
 #include "base/os/replace.h"
 #include "base/conf/trust.h"
-#include "vm/domain/disks.h"
-#include "vm/domain/file.h"
-#include "vm/domain/outside.h"
-#include "vm/domain/portable.h"
-#include "vm/domain/spare.h"
+#include "vm/disks/disks.h"
+#include "vm/files/file.h"
+#include "vm/disks/outside.h"
+#include "vm/definition/portable.h"
+#include "vm/disks/spare.h"
 
 struct vm_kept {
 	const struct vm *vm;

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The domain's definition in the unit: libvirt's persistent one on the host that runs the VM is the
- * source of truth, the file is its mirrored copy (domain/saved.h).
+ * source of truth, the file is its mirrored copy (disks/saved.h).
  */
 #ifndef VMTWIN_RA_VM_DEFINITION_DEFINITION_H
 #define VMTWIN_RA_VM_DEFINITION_DEFINITION_H
 
 #include "ra/vm/definition/follow.h"
-#include "vm/domain/saved.h"
+#include "vm/disks/saved.h"
 
 /* The suffix of the file that keeps the last definition that a person wrote. */
 #define VM_REPLACED ".replaced"

@@ -20,10 +20,10 @@
 
 #include "base/os/child.h"
 #include "ra/vm/definition/definition.h"
-#include "vm/domain/disks.h"
-#include "vm/domain/file.h"
+#include "vm/disks/disks.h"
+#include "vm/files/file.h"
 #include "ra/vm/history/history.h"
-#include "vm/domain/spare.h"
+#include "vm/disks/spare.h"
 #include "ra/vm/definition/settle.h"
 #include "ra/vm/storage/states.h"
 #include "ra/vm/storage/tpm.h"

@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "base/text/shell.h"
-#include "vm/domain/file.h"
-#include "vm/domain/same_vm.h"
+#include "vm/files/file.h"
+#include "vm/disks/same_vm.h"
 
 /* An older libvirt refuses this flag, so the namesake stays. Without it the TPM state would go. */
 #if !LIBVIR_CHECK_VERSION(8, 9, 0)

@@ -9,7 +9,7 @@
 
 #include "base/report/moving.h"
 #include "base/os/replace.h"
-#include "vm/domain/file.h"
+#include "vm/files/file.h"
 #include "ra/vm/history/history.h"
 #include "ra/vm/monitor/saver.h"
 

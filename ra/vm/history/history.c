@@ -12,9 +12,9 @@
 
 #include "base/os/replace.h"
 #include "base/conf/trust.h"
-#include "vm/domain/file.h"
-#include "vm/domain/portable.h"
-#include "vm/domain/saved.h"
+#include "vm/files/file.h"
+#include "vm/definition/portable.h"
+#include "vm/disks/saved.h"
 
 #define SUFFIX ".xml"
 #define FORGOTTEN ".forgotten"

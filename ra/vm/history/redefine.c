@@ -10,7 +10,7 @@
 
 #include "base/os/replace.h"
 #include "base/text/xml.h"
-#include "vm/domain/file.h"
+#include "vm/files/file.h"
 #include "ra/vm/history/history.h"
 
 /* percent of the time limit of start, before the VM runs and after: what libvirt has not learned

@@ -3,7 +3,7 @@
 
 #include "ra/vm/domain_states.h"
 #include "ra/vm/monitor/lasting.h"
-#include "vm/domain/definition.h"
+#include "vm/definition/definition.h"
 
 static bool is_being_dumped(virDomainPtr dom)
 {

@@ -11,8 +11,8 @@
 
 #include "base/paths.h"
 #include "base/text/xml.h"
-#include "vm/domain/disks.h"
-#include "monitoring/status/look.h"
+#include "vm/disks/disks.h"
+#include "monitoring/status/sample.h"
 #include "ra/vm/monitor/lasting.h"
 
 #define PING_S 5

@@ -16,11 +16,11 @@
 
 #include "base/paths.h"
 #include "base/os/pidfd.h"
-#include "vm/domain/file.h"
+#include "vm/files/file.h"
 #include "ra/vm/definition/follow.h"
 #include "ra/vm/definition/settle.h"
 #include "ra/vm/storage/states.h"
-#include "vm/domain/qemu_proc.h"
+#include "vm/running/qemu_proc.h"
 
 #define TURN_MS 20	       /* asked again after this */
 #define SETTLE_MS 500	       /* libvirt needs no longer to finish a change */

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "base/os/dir.h"
-#include "vm/domain/qemu_proc.h"
+#include "vm/running/qemu_proc.h"
 
 #define WRITE_BYTE 101 /* QEMU's protocol between its processes: 100 and the permission's bit */
 

@@ -18,7 +18,7 @@
 #include "cluster/pacemaker/ask.h"
 #include "ra/vm/move/live.h"
 #include "ra/vm/params.h"
-#include "monitoring/status/look.h"
+#include "monitoring/status/sample.h"
 
 #define CANCEL_SHARE \
 	20 /* percent of the time limit until which a move that is under way has to give way */

@@ -8,7 +8,7 @@
 #include "base/report/moving.h"
 #include "base/paths.h"
 #include "base/report/stopping.h"
-#include "vm/domain/qemu_proc.h"
+#include "vm/running/qemu_proc.h"
 #include "protocol/ipc/ask_worker.h"
 #include "protocol/ipc/client.h"
 

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "base/conf/conffile.h"
-#include "vm/domain/qemu_proc.h"
+#include "vm/running/qemu_proc.h"
 
 /* libvirt's profiles for AppArmor let a QEMU make /run/libvirt/ANY/ANY.tunnelmigrate.dest.DOMAIN,
  * and no other file whose name is known before it runs. */

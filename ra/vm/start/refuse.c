@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/text/shell.h"
-#include "vm/domain/restoring.h"
+#include "vm/disks/restoring.h"
 
 /* The images and the definition are the same on both hosts; a file that can't be read may be this
  * host's trouble alone. */

@@ -4,7 +4,7 @@
 #define VMTWIN_RA_VM_START_REFUSE_H
 
 #include "ra/vm/vm.h"
-#include "vm/domain/disks.h"
+#include "vm/disks/disks.h"
 
 /*
  * Prints as the exit reason why the VM is not started from its images, and what to do on the host

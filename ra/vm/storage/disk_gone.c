@@ -16,7 +16,7 @@
 #include "base/os/mountinfo.h"
 #include "protocol/ipc/ask_worker.h"
 #include "protocol/ipc/client.h"
-#include "vm/domain/qemu_proc.h"
+#include "vm/running/qemu_proc.h"
 
 #define FILES_MAX 64 /* of QEMU in units' directories; further ones are not looked at */
 #define PROC_PATH 64

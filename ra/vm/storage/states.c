@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "vm/domain/layers.h"
-#include "vm/domain/tpm.h"
-#include "vm/domain/spare.h"
+#include "vm/disks/layers.h"
+#include "vm/files/tpm.h"
+#include "vm/disks/spare.h"
 
 void vm_states_keep(const struct vm *vm, const struct vm_states *states)
 {

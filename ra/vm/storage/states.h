@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The VM is started with its own TPM and NVRAM, or not at all (domain/spare.h). */
+/* The VM is started with its own TPM and NVRAM, or not at all (disks/spare.h). */
 #ifndef VMTWIN_RA_VM_STORAGE_STATES_H
 #define VMTWIN_RA_VM_STORAGE_STATES_H
 

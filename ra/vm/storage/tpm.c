@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/os/mount.h"
-#include "vm/domain/tpm.h"
-#include "vm/domain/definition.h"
+#include "vm/files/tpm.h"
+#include "vm/definition/definition.h"
 
 bool vm_tpm_is_libvirts(const char *xml)
 {

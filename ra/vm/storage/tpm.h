@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The state of the VM's emulated TPM is in the unit while the VM runs (domain/tpm.h). */
+/* The state of the VM's emulated TPM is in the unit while the VM runs (files/tpm.h). */
 #ifndef VMTWIN_RA_VM_STORAGE_TPM_H
 #define VMTWIN_RA_VM_STORAGE_TPM_H
 

@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "vm/domain/outside.h"
+#include "vm/disks/outside.h"
 
 void vm_unmirrored_report(const struct vm *vm, const char *live, const struct vm_saved *saved,
 			  char disk[VM_DISK_NAME])

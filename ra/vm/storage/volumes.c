@@ -4,9 +4,9 @@
 #include <libvirt/virterror.h>
 #include <stdlib.h>
 
-#include "vm/domain/volume.h"
+#include "vm/disks/volume.h"
 #include "base/text/xml.h"
-#include "vm/domain/disks.h"
+#include "vm/disks/disks.h"
 
 /* False: it is no volume, or libvirt can't tell where that is. */
 static bool find_path(const struct vm *vm, const struct def_image *image, char path[VT_PATH_MAX])

@@ -11,8 +11,8 @@
 
 #include "base/os/stamp.h"
 #include "base/report/task.h"
-#include "vm/domain/memory.h"
-#include "vm/domain/qemu_proc.h"
+#include "vm/files/memory.h"
+#include "vm/running/qemu_proc.h"
 
 #define ALL_ENDED VT_RUN_DIR "/drills-ended"
 

@@ -10,7 +10,7 @@
 #include "base/os/dir.h"
 #include "base/os/mount.h"
 #include "base/report/task.h"
-#include "vm/domain/tpm.h"
+#include "vm/files/tpm.h"
 #include "backup/drill/end.h"
 #include "vm/trial/copy.h"
 

@@ -9,14 +9,14 @@
 #include <unistd.h>
 
 #include "base/os/spawn.h"
-#include "vm/domain/file.h"
-#include "vm/domain/lacks.h"
-#include "vm/domain/memory.h"
-#include "vm/domain/next_start.h"
-#include "vm/domain/restoring.h"
-#include "vm/domain/spare.h"
-#include "vm/domain/tpm.h"
-#include "vm/domain/volume.h"
+#include "vm/files/file.h"
+#include "vm/disks/lacks.h"
+#include "vm/files/memory.h"
+#include "vm/disks/next_start.h"
+#include "vm/disks/restoring.h"
+#include "vm/disks/spare.h"
+#include "vm/files/tpm.h"
+#include "vm/disks/volume.h"
 #include "backup/drill/internal.h"
 #include "backup/drill/rules.h"
 

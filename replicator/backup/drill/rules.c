@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "backup/drill/rules.h"
 
-#include "vm/domain/lacks.h"
+#include "vm/disks/lacks.h"
 
 #define SPARE_KIB (512u << 10) /* for QEMU itself, and for the host */
 #define SPARES 3	       /* with the one that each copy leaves, 4 % of the disk or 2 GiB */

@@ -5,7 +5,7 @@
 
 #include "base/os/space.h"
 #include "base/report/outcome.h"
-#include "vm/domain/layers.h"
+#include "vm/disks/layers.h"
 
 enum drill_use {
 	DRILL_LEAVE_OUT, /* the whole disk is left out of the drill */

@@ -39,7 +39,7 @@ int backup_points_decode(struct backup_points *points, enum backup_engine engine
  */
 long backup_archives_count(enum backup_engine engine, const char *json);
 
-/* ---- said.c: what an engine's messages mean. Pure ---- */
+/* ---- output.c: what an engine's messages mean. Pure ---- */
 
 /*
  * Writes to `fail` why the step `what` has failed on `host`, and what helps, judging by the

@@ -9,7 +9,7 @@
 #include "backup/repository/internal.h"
 #include "base/text/json_read.h"
 #include "base/text/shell.h"
-#include "vm/domain/definition.h"
+#include "vm/definition/definition.h"
 
 #define PREFIX "vmtwin-"
 #define TIME_FORM "%Y%m%dT%H%M%SZ"

@@ -13,8 +13,8 @@
 #include "base/os/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
-#include "vm/domain/definition.h"
-#include "vm/domain/file.h"
+#include "vm/definition/definition.h"
+#include "vm/files/file.h"
 
 static int list(struct backup_repository *r, bool notes, struct vt_fail *fail)
 {

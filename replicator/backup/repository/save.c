@@ -20,7 +20,7 @@
 #include "base/os/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
-#include "vm/domain/restoring.h"
+#include "vm/disks/restoring.h"
 
 /* A guest changes blocks in place. Smaller chunks would save little more, and cost memory. */
 #define CHUNKS "fixed,262144"

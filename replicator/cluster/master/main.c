@@ -151,7 +151,7 @@ static int parse(struct ma_master *m, int argc, char **argv)
 	    {"version", no_argument, NULL, 'V'},
 	    {"sysrq", required_argument, NULL, 's'},
 	    {"fd", required_argument, NULL, 'F'},
-	    {"tell-nodes", no_argument, NULL, 't'},  /* tell_nodes.c */
+	    {"tell-nodes", no_argument, NULL, 't'},  /* nodes_helper.c */
 	    {"tell-newest", no_argument, NULL, 'N'}, /* survivor.c */
 	    {0},
 	};

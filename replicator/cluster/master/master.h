@@ -28,7 +28,7 @@
  *   self_fence.c   when this host has to end itself, and the watchdog
  *   end.c      ending this host: ordered to, or its proofs are over
  *   jobs.c     children with a time limit
- *   nodes.c    the cluster's nodes and their changes; tell_nodes.c is the helper that reads them
+ *   nodes.c    the cluster's nodes and their changes; nodes_helper.c is the helper that reads them
  */
 #ifndef VMTWIN_CLUSTER_MASTER_MASTER_H
 #define VMTWIN_CLUSTER_MASTER_MASTER_H
@@ -282,7 +282,7 @@ struct ma_networks {
 	qb_loop_timer_handle timer;
 };
 
-/* The helper that reports the cluster's nodes (tell_nodes.c). */
+/* The helper that reports the cluster's nodes (nodes_helper.c). */
 struct ma_nodes_helper {
 	struct ma_helper helper;
 	struct vt_nodes reported;   /* as it last reported them */
@@ -402,7 +402,7 @@ struct ma_master {
 	qb_loop_t *loop;
 	const char *run_dir, *unit_dir, *host_conf, *worker_path, *watcher_path, *witness_path,
 	    *vmdown_path, *sysrq_path;
-	bool is_nodes_helper;  /* this process is the helper: tell_nodes.c */
+	bool is_nodes_helper;  /* this process is the helper: nodes_helper.c */
 	bool is_newest_helper; /* this process is the helper of survivor.c */
 	int helper_fd;
 	int lock_fd;
@@ -812,7 +812,7 @@ void ma_fence_stop(struct ma_master *m);
 /* Fills in fence with the fencing state of the unit's hosts, from the watcher's last snapshot. */
 void ma_fence_fill(const struct ma_unit *unit, struct vw_fence *fence);
 
-/* nodes.c, tell_nodes.c */
+/* nodes.c, nodes_helper.c */
 
 /* Starts the helper that reports corosync's node list. */
 void ma_nodes_start(struct ma_master *m);

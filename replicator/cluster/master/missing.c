@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/report/story.h"
+#include "base/report/unit_log.h"
 #include "base/unit_paths.h"
 
 void ma_log_to_units(struct ma_master *m, const char *node, const char *fmt, ...)

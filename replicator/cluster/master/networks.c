@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/report/run_file.h"
-#include "base/report/story.h"
+#include "base/report/unit_log.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The cluster's nodes as the helper tells them (tell_nodes.c), and their changes while units run: a
+ * The cluster's nodes as the helper tells them (nodes_helper.c), and their changes while units run: a
  * new address, a new name. Nothing is restarted for them.
  */
 #include "cluster/master/master.h"

@@ -12,7 +12,7 @@
 #include "base/report/moving.h"
 #include "base/report/ready.h"
 #include "base/report/stopping.h"
-#include "base/report/story.h"
+#include "base/report/unit_log.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
 

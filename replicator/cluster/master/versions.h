@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The hosts' versions (base/report/versions.h). The helper of tell_nodes.c finds this host's, and
+ * The hosts' versions (base/report/versions.h). The helper of nodes_helper.c finds this host's, and
  * leaves them in a file. vmtwind sends them with each unit's status. It keeps the other host's in a
  * file too, because they explain why a host stays away.
  */

@@ -11,7 +11,7 @@
 #include "base/conf/unitconf.h"
 #include "base/text/advice.h"
 #include "base/text/xml.h"
-#include "crm-config/plan/cib/ties.h"
+#include "crm-config/plan/cib/dependencies.h"
 
 #define NOT_CONFIGURED 6
 #define DEGRADED 190 /* OCF_DEGRADED; the next one is that of a promoted resource */

@@ -7,9 +7,9 @@
 
 #include "base/os/replace.h"
 #include "base/unit_paths.h"
-#include "vm/domain/file.h"
-#include "vm/domain/lacks.h"
-#include "vm/domain/restoring.h"
+#include "vm/files/file.h"
+#include "vm/disks/lacks.h"
+#include "vm/disks/restoring.h"
 #include "commands/backups/backup.h"
 
 /* One serves all units, since they take turns. */

@@ -11,7 +11,7 @@
 
 #include "base/paths.h"
 #include "base/report/moving.h"
-#include "vm/domain/quiesce.h"
+#include "vm/running/quiesce.h"
 #include "protocol/ipc/ask_worker.h"
 #include "commands/job/job.h"
 

@@ -19,8 +19,8 @@
 #include "base/os/dir.h"
 #include "base/paths.h"
 #include "commands/job/copy_disk.h"
-#include "vm/domain/layers.h"
-#include "vm/domain/next_start.h"
+#include "vm/disks/layers.h"
+#include "vm/disks/next_start.h"
 
 #define PLACE VT_RUN_DIR "/backup-view"
 #define POINT_AT PLACE "/point"

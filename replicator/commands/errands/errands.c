@@ -15,7 +15,7 @@
 #include "base/os/spawn.h"
 #include "base/report/outcome.h"
 #include "base/report/ready.h"
-#include "base/report/story_read.h"
+#include "base/report/unit_log_read.h"
 #include "base/text/base64.h"
 #include "base/conf/unitfile.h"
 #include "base/report/update.h"

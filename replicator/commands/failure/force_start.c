@@ -2,7 +2,7 @@
 /*
  * vmtwin force-start: the operator's word that the VM is to start with what the unit has. It
  * changes the saved definition as a person would, and takes out of it the record that makes the
- * agent refuse (domain/outside.h, domain/spare.h).
+ * agent refuse (disks/outside.h, disks/spare.h).
  */
 #include <errno.h>
 #include <limits.h>
@@ -11,16 +11,16 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#include "vm/domain/layers.h"
+#include "vm/disks/layers.h"
 #include "base/paths.h"
 #include "base/os/replace.h"
-#include "base/report/story.h"
+#include "base/report/unit_log.h"
 #include "base/text/xml.h"
 #include "commands/job/ask.h"
-#include "vm/domain/file.h"
-#include "vm/domain/outside.h"
-#include "vm/domain/spare.h"
-#include "vm/domain/qemu_proc.h"
+#include "vm/files/file.h"
+#include "vm/disks/outside.h"
+#include "vm/disks/spare.h"
+#include "vm/running/qemu_proc.h"
 #include "cluster/pacemaker/change.h"
 
 #define ANSWER_MS 10000

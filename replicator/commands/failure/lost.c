@@ -8,7 +8,7 @@
 
 #include "base/os/clock.h"
 #include "base/paths.h"
-#include "base/report/story.h"
+#include "base/report/unit_log.h"
 #include "cluster/pacemaker/ask.h"
 
 #define STARTING_POLLS 60

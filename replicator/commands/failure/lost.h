@@ -11,7 +11,7 @@
 #define VMTWIN_COMMANDS_FAILURE_LOST_H
 
 #include "commands/job/ask.h"
-#include "monitoring/status/look.h"
+#include "monitoring/status/sample.h"
 
 #define LOST_ANSWER_MS 10000
 #define LOST_POLL_MS 1000

@@ -21,7 +21,7 @@
 #include "base/unit_paths.h"
 #include "base/report/site_down.h"
 #include "base/os/spawn.h"
-#include "base/report/story.h"
+#include "base/report/unit_log.h"
 #include "protocol/ipc/ask_daemon.h"
 #include "backup/drill/end.h"
 #include "commands/job/job.h"

@@ -12,7 +12,7 @@
 #include "base/os/space.h"
 #include "base/text/shell.h"
 #include "base/text/xml.h"
-#include "vm/domain/definition.h"
+#include "vm/definition/definition.h"
 #include "vm/unit/dirs.h"
 
 #define POLL_MS 500

@@ -16,7 +16,7 @@
 #include "commands/job/decide.h"
 #include "cluster/pacemaker/ask.h"
 #include "monitoring/status/live.h"
-#include "monitoring/status/look.h"
+#include "monitoring/status/sample.h"
 #include "commands/command.h"
 
 #define LIBVIRT_URI "qemu:///system"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/paths.h"
-#include "vm/domain/only_copy.h"
+#include "vm/running/only_copy.h"
 #include "commands/job/libvirt.h"
 #include "commands/job/mover.h"
 #include "commands/job/rules.h"

@@ -10,8 +10,8 @@
 
 #include "base/paths.h"
 #include "base/text/shell.h"
-#include "vm/domain/disks.h"
-#include "vm/domain/volume.h"
+#include "vm/disks/disks.h"
+#include "vm/disks/volume.h"
 #include "commands/job/copy_disk.h"
 #include "commands/job/room.h"
 #include "commands/job/rules.h"

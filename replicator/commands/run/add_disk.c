@@ -9,7 +9,7 @@
 #include "commands/run/disks.h"
 #include "commands/job/room.h"
 #include "commands/job/rules.h"
-#include "vm/domain/tuning.h"
+#include "vm/definition/tuning.h"
 
 #define EMPTY_BYTES (2u << 20) /* an empty image of the largest size takes less */
 #define NOW_AND_LATER (VIR_DOMAIN_AFFECT_LIVE | VIR_DOMAIN_AFFECT_CONFIG)

@@ -8,9 +8,9 @@
 
 #include "base/version.h"
 #include "commands/job/libvirt.h"
-#include "vm/domain/disks.h"
-#include "vm/domain/restoring.h"
-#include "vm/domain/volume.h"
+#include "vm/disks/disks.h"
+#include "vm/disks/restoring.h"
+#include "vm/disks/volume.h"
 
 #define SIZE_MAX_MIB (64ull << 20)
 

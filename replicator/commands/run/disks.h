@@ -8,7 +8,7 @@
 #define VMTWIN_COMMANDS_RUN_DISKS_H
 
 #include "base/conf/quantity.h"
-#include "vm/domain/layers.h"
+#include "vm/disks/layers.h"
 #include "commands/job/copy_disk.h"
 
 #define DISKS_EXIT_CODES                                                                    \

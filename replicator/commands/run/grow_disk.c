@@ -6,7 +6,7 @@
 #include "base/report/progress.h"
 #include "commands/job/room.h"
 #include "commands/run/disks.h"
-#include "vm/domain/next_start.h"
+#include "vm/disks/next_start.h"
 
 #define TABLES_BYTES (2u << 20) /* the new space itself is a hole */
 

@@ -6,10 +6,10 @@
 #include <stdlib.h>
 
 #include "base/text/shell.h"
-#include "vm/domain/cache.h"
-#include "vm/domain/layers.h"
-#include "vm/domain/disks.h"
-#include "vm/domain/tuning.h"
+#include "vm/definition/cache.h"
+#include "vm/disks/layers.h"
+#include "vm/disks/disks.h"
+#include "vm/definition/tuning.h"
 #include "commands/run/disks.h"
 #include "commands/job/room.h"
 #include "commands/job/rules.h"

@@ -2,7 +2,7 @@
 /* vmtwin start, stop and restart: what `pcs resource enable` and `disable` do, to the end. */
 #include <stdio.h>
 
-#include "vm/domain/restoring.h"
+#include "vm/disks/restoring.h"
 #include "commands/job/may_stop.h"
 #include "cluster/pacemaker/change.h"
 

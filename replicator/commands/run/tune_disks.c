@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwin tune-disks: gives the disks of an existing unit the settings that `protect` chooses. */
 #include "commands/run/disks.h"
-#include "vm/domain/disks.h"
-#include "vm/domain/tuning.h"
+#include "vm/disks/disks.h"
+#include "vm/definition/tuning.h"
 
 /* Returns true if it has changed the definition's XML. */
 static bool tune_one(struct disks *d, const struct def_disk *disk)

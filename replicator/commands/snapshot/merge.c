@@ -11,13 +11,13 @@
 #include <unistd.h>
 
 #include "base/os/dir.h"
-#include "base/report/story.h"
+#include "base/report/unit_log.h"
 #include "base/unit_paths.h"
 #include "commands/job/room.h"
 #include "commands/snapshot/snapshot.h"
-#include "vm/domain/dependents.h"
-#include "vm/domain/disks.h"
-#include "vm/domain/quiesce.h"
+#include "vm/disks/dependents.h"
+#include "vm/disks/disks.h"
+#include "vm/running/quiesce.h"
 #include "vm/unit/apparmor.h"
 #include "vm/unit/dirs.h"
 

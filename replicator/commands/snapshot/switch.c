@@ -8,9 +8,9 @@
 #include <unistd.h>
 
 #include "commands/snapshot/snapshot.h"
-#include "vm/domain/file.h"
-#include "vm/domain/quiesce.h"
-#include "vm/domain/saved.h"
+#include "vm/files/file.h"
+#include "vm/running/quiesce.h"
+#include "vm/disks/saved.h"
 #include "vm/unit/dirs.h"
 
 #define SAVE_S 30 /* the agent saves at once, and at the latest in its next monitor */

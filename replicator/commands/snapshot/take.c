@@ -7,13 +7,13 @@
 
 #include "base/os/replace.h"
 #include "base/report/moving.h"
-#include "base/report/story.h"
+#include "base/report/unit_log.h"
 #include "base/unit_paths.h"
 #include "commands/job/room.h"
 #include "commands/snapshot/snapshot.h"
-#include "vm/domain/portable.h"
-#include "vm/domain/quiesce.h"
-#include "vm/domain/tpm.h"
+#include "vm/definition/portable.h"
+#include "vm/running/quiesce.h"
+#include "vm/files/tpm.h"
 #include "vm/unit/dirs.h"
 
 #define FIRST_BYTES (64u << 20) /* for the overlays' tables, and the guest's first writes */

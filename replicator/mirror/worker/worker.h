@@ -11,7 +11,7 @@
 #include "mirror/worker/disk.h"
 #include "mirror/worker/figures.h"
 #include "mirror/worker/move.h"
-#include "mirror/worker/pause.h"
+#include "mirror/worker/backoff.h"
 #include "mirror/worker/undo.h"
 #include "mirror/worker/vmguard.h"
 #include "mirror/worker/vmpause.h"

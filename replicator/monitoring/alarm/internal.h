@@ -92,7 +92,7 @@ enum al_likeness al_alike(const struct al_event *a, const struct al_event *b,
 			  enum al_notice notice);
 
 /*
- * Records in j when the other host was last fenced, and when this one last lacked quorum (trip.c).
+ * Records in j when the other host was last fenced, and when this one last lacked quorum (vm_tracker.c).
  */
 void al_follow_fencing(struct al_judge *j, const struct al_site *site);
 /*

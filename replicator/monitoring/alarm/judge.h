@@ -4,7 +4,7 @@
  * be an alarm, and which has been over for long enough. docs/reference/ALARMS.md has the rules.
  * Pure.
  *
- *   causes.c  does a cause hold now, and in which words     trip.c  a VM's way to the other host
+ *   causes.c  does a cause hold now, and in which words     vm_tracker.c  a VM's way to the other host
  *   judge.c   for how long; raising and ending events       disk.c  the signs of a sick disk
  *   backups.c  the causes of backups and drills             space.c  file systems that run full
  *   present.c  what has become of an open alarm
@@ -13,7 +13,7 @@
 #define VMTWIN_MONITORING_ALARM_JUDGE_H
 
 #include "monitoring/alarm/history.h"
-#include "monitoring/alarm/news.h"
+#include "monitoring/alarm/host_report.h"
 #include "cluster/pacemaker/state.h"
 #include "monitoring/status/site.h"
 

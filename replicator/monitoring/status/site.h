@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The data model of status: the site's hosts, units and VMs. status/look.h fills it. */
+/* The data model of status: the site's hosts, units and VMs. status/sample.h fills it. */
 #ifndef VMTWIN_MONITORING_STATUS_SITE_H
 #define VMTWIN_MONITORING_STATUS_SITE_H
 

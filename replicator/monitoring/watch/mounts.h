@@ -3,7 +3,7 @@
 #ifndef VMTWIN_MONITORING_WATCH_MOUNTS_H
 #define VMTWIN_MONITORING_WATCH_MOUNTS_H
 
-#include "monitoring/alarm/news.h"
+#include "monitoring/alarm/host_report.h"
 
 /*
  * Fills mount with the sizes of the file systems in al_mount_path. An entry is all zero if that

@@ -16,7 +16,7 @@
 #include "monitoring/alarm/judge.h"
 #include "monitoring/alarm/message.h"
 #include "crm-config/plan/model/corosync_conf.h"
-#include "monitoring/status/look.h"
+#include "monitoring/status/sample.h"
 #include "protocol/system/cpg.h"
 
 #define WA_FIGURES_S 5 /* how often figures are fetched; state and news are never older */

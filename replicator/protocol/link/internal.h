@@ -2,7 +2,7 @@
 /*
  * Private to the link: link.c (the interface, up and down), conn.c (one connection: TLS, frames,
  * time), connect.c (making connections: listen, connect, hello), move.c (to a better ring),
- * outbox.c (frames before the connection has them), gauge.c (how fast the network is), squeeze.c
+ * outbox.c (frames before the connection has them), gauge.c (how fast the network is), compression.c
  * (when to compress), window.c (how much may be on its way), neighbours.c (for whom).
  *
  * A connection that fails turns CONN_DEAD at once, wherever that is noticed, and is freed by the
@@ -21,7 +21,7 @@
 #include "protocol/system/pool.h"
 #include "protocol/system/thread.h"
 #include "protocol/link/neighbours.h"
-#include "protocol/link/squeeze.h"
+#include "protocol/link/compression.h"
 #include "protocol/link/policy.h"
 #include "protocol/link/tls.h"
 #include "protocol/link/window.h"

@@ -12,9 +12,9 @@
 #include "base/os/dir.h"
 #include "base/os/spawn.h"
 #include "base/text/shell.h"
-#include "vm/domain/file.h"
-#include "vm/domain/spare.h"
-#include "vm/domain/tpm.h"
+#include "vm/files/file.h"
+#include "vm/disks/spare.h"
+#include "vm/files/tpm.h"
 #include "vm/unit/dirs.h"
 
 #define QEMU_IMG_MS 120000
@@ -93,7 +93,7 @@ static int create_image(const char *path, const char *directory, const struct vt
 }
 
 /*
- * The agent starts no VM whose image was written to after an overlay on it (vm/domain/overlays.h).
+ * The agent starts no VM whose image was written to after an overlay on it (vm/disks/overlays.h).
  * An empty overlay is right whatever its base gets. So it is made where the agent does not look,
  * and appears with a time in the future, which its first write corrects.
  */

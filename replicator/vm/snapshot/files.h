@@ -11,7 +11,7 @@
 #define VMTWIN_VM_SNAPSHOT_FILES_H
 
 #include "base/report/snapshot.h"
-#include "vm/domain/layers.h"
+#include "vm/disks/layers.h"
 
 #define SNAPSHOT_DIR "vmtwin-snapshot"
 #define SNAPSHOT_UNFINISHED_DIR SNAPSHOT_DIR ".unfinished"

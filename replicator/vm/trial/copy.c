@@ -4,8 +4,8 @@
 #include <inttypes.h>
 
 #include "base/os/stamp.h"
-#include "vm/domain/image.h"
-#include "vm/domain/kinds.h"
+#include "vm/files/image.h"
+#include "vm/definition/kinds.h"
 
 #define X(text) ((const xmlChar *)(text))
 /* 64 MiB. The real guest waits for the same disk. */

@@ -6,7 +6,7 @@
 #ifndef VMTWIN_VM_TRIAL_COPY_H
 #define VMTWIN_VM_TRIAL_COPY_H
 
-#include "vm/domain/definition.h"
+#include "vm/definition/definition.h"
 
 #define TRIAL_UUID 40
 

@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "base/os/spawn.h"
-#include "vm/domain/disks.h"
+#include "vm/disks/disks.h"
 
 #define FILE_BYTES_MAX (1 << 30)
 #define GONE_MS 5000

@@ -14,9 +14,9 @@
 
 #include "base/os/child.h"
 #include "base/os/space.h"
-#include "vm/domain/lacks.h"
-#include "vm/domain/qemu_proc.h"
-#include "vm/domain/volume.h"
+#include "vm/disks/lacks.h"
+#include "vm/running/qemu_proc.h"
+#include "vm/disks/volume.h"
 #include "vm/trial/launch.h"
 
 #define NAME_BYTES (sizeof VT_TRIAL_PREFIX + VT_UNIT_NAME_MAX)

@@ -13,7 +13,7 @@
 #include "base/conf/conffile.h"
 #include "base/os/spawn.h"
 #include "base/text/shell.h"
-#include "vm/domain/file.h"
+#include "vm/files/file.h"
 #include "vm/unit/dirs.h"
 
 #define PROFILE "usr.lib.libvirt.virt-aa-helper"

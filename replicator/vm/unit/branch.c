@@ -5,7 +5,7 @@
 #include <unistd.h>
 
 #include "base/unit_paths.h"
-#include "vm/domain/file.h"
+#include "vm/files/file.h"
 
 /* ".fork-20260131-030000", perhaps "-7", perhaps ".deleting", and nothing else. */
 static bool suffix_ok(const char *s)

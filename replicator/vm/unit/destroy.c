@@ -10,9 +10,9 @@
 #include "base/paths.h"
 #include "base/report/outcome.h"
 #include "base/os/mount.h"
-#include "vm/domain/tpm.h"
+#include "vm/files/tpm.h"
 #include "base/conf/unitconf.h"
-#include "vm/domain/spare.h"
+#include "vm/disks/spare.h"
 #include "mirror/store/metafile.h"
 
 #define XML_MAX (1u << 20)

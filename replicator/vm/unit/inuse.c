@@ -14,7 +14,7 @@
 
 #include "base/os/dir.h"
 #include "vm/unit/tree.h"
-#include "vm/domain/qemu_proc.h"
+#include "vm/running/qemu_proc.h"
 
 #define INSPECTED_FILES_MAX \
 	4000000 /* open files of all processes looked at; more: refuse, don't guess */

@@ -18,7 +18,7 @@
 #include "base/log.h"
 #include "base/os/child.h"
 #include "base/conf/unitconf.h"
-#include "vm/domain/qemu_proc.h"
+#include "vm/running/qemu_proc.h"
 
 enum { LIMIT_MAX_MS = 60000, KILL_LIMIT_MS = 5000, NOT_RUNNING = 3 };
 

@@ -18,7 +18,7 @@
 #include "base/report/pause.h"
 #include "base/report/vmguard.h"
 #include "protocol/core/permit.h"
-#include "vm/domain/qemu_proc.h"
+#include "vm/running/qemu_proc.h"
 
 /* Others may send SIGCONT, so the signal that pauses the guest is repeated. */
 #define HOLD_AGAIN_MS 100

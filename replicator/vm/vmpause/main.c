@@ -27,9 +27,9 @@
 #include "base/os/clock.h"
 #include "base/report/pause.h"
 #include "vm/vmpause/suspend.h"
-#include "vm/domain/live.h"
-#include "vm/domain/pause.h"
-#include "vm/domain/qemu_proc.h"
+#include "vm/running/live.h"
+#include "vm/running/pause.h"
+#include "vm/running/qemu_proc.h"
 
 enum { POLL_MS = 100, FAST_POLL_MS = 10, KILL_MS = 5000 };
 

@@ -6,11 +6,11 @@
 #include <unistd.h>
 
 #include "base/os/replace.h"
-#include "base/report/story.h"
+#include "base/report/unit_log.h"
 #include "base/report/task.h"
 #include "base/unit_paths.h"
-#include "vm/domain/file.h"
-#include "vm/domain/qemu_proc.h"
+#include "vm/files/file.h"
+#include "vm/running/qemu_proc.h"
 #include "commands/job/may_stop.h"
 #include "commands/backups/restore/restore.h"
 

@@ -9,10 +9,10 @@
 
 #include "base/report/task.h"
 #include "base/unit_paths.h"
-#include "vm/domain/disks.h"
-#include "vm/domain/file.h"
-#include "vm/domain/tpm.h"
-#include "vm/domain/volume.h"
+#include "vm/disks/disks.h"
+#include "vm/files/file.h"
+#include "vm/files/tpm.h"
+#include "vm/disks/volume.h"
 #include "commands/backups/restore/restore.h"
 
 #define IMAGES_DIR "/var/lib/libvirt/images"

@@ -13,16 +13,16 @@
 #include "base/os/dir.h"
 #include "base/os/replace.h"
 #include "base/text/shell.h"
-#include "vm/domain/disks.h"
-#include "vm/domain/file.h"
-#include "vm/domain/lacks.h"
-#include "vm/domain/restoring.h"
-#include "vm/domain/spare.h"
-#include "vm/domain/tpm.h"
+#include "vm/disks/disks.h"
+#include "vm/files/file.h"
+#include "vm/disks/lacks.h"
+#include "vm/disks/restoring.h"
+#include "vm/disks/spare.h"
+#include "vm/files/tpm.h"
 #include "commands/backups/restore/rewrite.h"
 #include "vm/snapshot/files.h"
 #include "vm/unit/dirs.h"
-#include "vm/domain/tuning.h"
+#include "vm/definition/tuning.h"
 
 #define QCOW2_NAME_LEN_AT 16
 

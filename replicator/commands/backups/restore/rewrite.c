@@ -5,7 +5,7 @@
 
 #include "base/os/stamp.h"
 #include "base/text/xml.h"
-#include "vm/domain/file.h"
+#include "vm/files/file.h"
 
 bool restore_move_path(const struct restore_change *c, char path[VT_PATH_MAX])
 {

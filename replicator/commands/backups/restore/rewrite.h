@@ -3,7 +3,7 @@
 #ifndef VMTWIN_COMMANDS_BACKUPS_RESTORE_REWRITE_H
 #define VMTWIN_COMMANDS_BACKUPS_RESTORE_REWRITE_H
 
-#include "vm/domain/saved.h"
+#include "vm/disks/saved.h"
 
 struct restore_change {
 	char from[VT_PATH_MAX];	 /* the VM's directory when it was backed up */

@@ -14,7 +14,7 @@
 #include "commands/job/room.h"
 #include "commands/backups/restore/restore.h"
 #include "commands/job/libvirt.h"
-#include "vm/domain/tuning.h"
+#include "vm/definition/tuning.h"
 
 #define COPY_MS (7 * 24 * 3600 * 1000)
 

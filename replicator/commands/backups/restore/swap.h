@@ -16,7 +16,7 @@
 #ifndef VMTWIN_COMMANDS_BACKUPS_RESTORE_SWAP_H
 #define VMTWIN_COMMANDS_BACKUPS_RESTORE_SWAP_H
 
-#include "vm/domain/restoring.h"
+#include "vm/disks/restoring.h"
 #include "vm/unit/dirs.h"
 
 #define RESTORE_READY VM_RESTORE_WORK "/ready"

@@ -22,7 +22,7 @@
 
 #include <libvirt/libvirt.h>
 
-#include "vm/domain/layers.h"
+#include "vm/disks/layers.h"
 #include "vm/unit/create.h"
 
 #define AD_FILES_MAX 4096 /* for one VM; a directory with more is not that of a single VM */

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "commands/steps/adopt/adopt.h"
-#include "vm/domain/overlays.h"
+#include "vm/disks/overlays.h"
 
 int ad_files_add(struct ad_files *all, const char *from, const char *to)
 {

@@ -10,8 +10,8 @@
 #include "commands/steps/adopt/adopt.h"
 #include "base/text/shell.h"
 #include "base/text/xml.h"
-#include "vm/domain/overlays.h"
-#include "vm/domain/volume.h"
+#include "vm/disks/overlays.h"
+#include "vm/disks/volume.h"
 
 struct gathering {
 	struct adopt *a;

@@ -11,10 +11,10 @@
 #include "base/os/replace.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
-#include "vm/domain/tpm.h"
+#include "vm/files/tpm.h"
 #include "commands/steps/adopt/adopt.h"
-#include "vm/domain/disks.h"
-#include "vm/domain/file.h"
+#include "vm/disks/disks.h"
+#include "vm/files/file.h"
 
 /* Complete or not at all, durable, for root alone. */
 static int write_file(const char *path, const char *text, struct vt_fail *fail)

@@ -11,8 +11,8 @@
 
 #include "base/os/space.h"
 #include "base/text/shell.h"
-#include "vm/domain/overlays.h"
-#include "vm/domain/tpm.h"
+#include "vm/disks/overlays.h"
+#include "vm/files/tpm.h"
 
 #define IMAGES_DIR "/var/lib/libvirt/images"
 

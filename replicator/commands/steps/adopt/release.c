@@ -13,9 +13,9 @@
 #include "commands/command.h"
 #include "vm/unit/destroy.h"
 #include "cluster/pacemaker/ask.h"
-#include "vm/domain/disks.h"
-#include "vm/domain/file.h"
-#include "vm/domain/volume.h"
+#include "vm/disks/disks.h"
+#include "vm/files/file.h"
+#include "vm/disks/volume.h"
 
 #define URI "qemu:///system"
 #define DRY_RUN 1

@@ -9,7 +9,7 @@
 
 #include "base/paths.h"
 #include "base/text/shell.h"
-#include "vm/domain/volume.h"
+#include "vm/disks/volume.h"
 #include "base/text/xml.h"
 #include "commands/steps/adopt/adopt.h"
 

@@ -7,12 +7,12 @@
 #include <sys/stat.h>
 
 #include "base/text/advice.h"
-#include "vm/domain/cache.h"
-#include "vm/domain/disks.h"
-#include "vm/domain/volume.h"
+#include "vm/definition/cache.h"
+#include "vm/disks/disks.h"
+#include "vm/disks/volume.h"
 #include "base/text/xml.h"
 #include "commands/steps/adopt/adopt.h"
-#include "vm/domain/tuning.h"
+#include "vm/definition/tuning.h"
 
 static void report_note(ad_note note, void *ctx, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));

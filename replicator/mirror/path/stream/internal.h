@@ -7,7 +7,7 @@
 
 #include "mirror/path/stream/applied.h"
 #include "mirror/path/stream/frames.h"
-#include "mirror/path/stream/guess.h"
+#include "mirror/path/stream/flush_predictor.h"
 
 static_assert(APPLIED_SIZE == PATH_WINDOW, "the target remembers all that may be sent again");
 

@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #include "monitoring/alarm/history.h"
-#include "monitoring/alarm/news.h"
+#include "monitoring/alarm/host_report.h"
 #include "base/text/json_read.h"
 
 static struct al_history one, two;

@@ -2,7 +2,7 @@
 /* What two hosts know of backups, taken together. */
 #include "tests/unit/unit.h"
 
-#include "monitoring/alarm/news.h"
+#include "monitoring/alarm/host_report.h"
 #include "base/text/json_read.h"
 
 static void the_later_outcome_counts_whatever_its_clock_said(void **state)

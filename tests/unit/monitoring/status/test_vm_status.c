@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "base/text/json_read.h"
-#include "monitoring/status/look.h"
+#include "monitoring/status/sample.h"
 #include "monitoring/status/outlook.h"
 
 static struct sv_sample look;

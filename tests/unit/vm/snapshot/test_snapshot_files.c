@@ -4,7 +4,7 @@
 
 #include <time.h>
 
-#include "vm/domain/overlays.h"
+#include "vm/disks/overlays.h"
 #include "vm/snapshot/files.h"
 
 #define DAY_S 86400

@@ -4,8 +4,8 @@
 
 #include <unistd.h>
 
-#include "vm/domain/file.h"
-#include "vm/domain/saved.h"
+#include "vm/files/file.h"
+#include "vm/disks/saved.h"
 #include "commands/backups/restore/prepare.h"
 
 #define UUID "11111111-2222-4333-8444-555555555555"

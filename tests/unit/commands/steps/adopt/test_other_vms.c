@@ -8,9 +8,9 @@
 
 #include "commands/steps/adopt/adopt.h"
 #include "base/text/xml.h"
-#include "vm/domain/disks.h"
-#include "vm/domain/same_vm.h"
-#include "vm/domain/volume.h"
+#include "vm/disks/disks.h"
+#include "vm/disks/same_vm.h"
+#include "vm/disks/volume.h"
 #include "tests/unit/scratch.h"
 
 #define VM(type, source, more)                                                                  \

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vmtwin status: both hosts' state of each unit, in the words operators of mirror clusters know. */
+#include <errno.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "commands/inspect/nagios.h"
+#include "cluster/pacemaker/ask.h"
+#include "monitoring/status/sample.h"
+#include "commands/command.h"
+#include "monitoring/status/spares.h"
+#include "monitoring/status/versions.h"
+
+#define WATCH_S 2
+
+/* Nobody else to ask: the workers know at least this host's part. */
+static void show_without(struct sv_sample *site, const char *unit, bool json)
+{
+	sv_inspect_workers(site, unit);
+	if (site->list.count == 0)
+		return;
+	sv_inspect_watch(site);
+	if (json) {
+		sv_print_json(stdout, &site->list);
+		return;
+	}
+	puts("vmtwind does not answer. This is what the units' workers on this host report:");
+	sv_print_table(stdout, &site->list, isatty(STDOUT_FILENO));
+}
+
+static int show(const char *unit, const struct sv_list *list, bool json)
+{
+	if (unit[0] && list->count == 0)
+		return vt_error(EX_NO_ANSWER,
+				"no unit '%s' on this host; to list its units, run `vmtwin status`",
+				unit);
+	if (json)
+		sv_print_json(stdout, list);
+	else if (list->count > 0)
+		sv_print_table(stdout, list, isatty(STDOUT_FILENO));
+	else
+		puts("no units on this host; to make one, see `vmtwin protect --help`");
+	if (!json)
+		sv_print_versions(stdout, list);
+	if (!json && !unit[0]) {
+		sv_print_tiebreakers(stdout, list);
+		sv_print_unprotected(stdout, list);
+	}
+	int code = sv_exit_code(list);
+	return code == EX_DONE && !unit[0] && sv_lacks_spare(list) ? EX_ORANGE : code;
+}
+
+static int show_status(const char *unit, bool json)
+{
+	static struct sv_sample seen;
+	struct vt_fail fail = {0};
+	int rc = sv_inspect_mirrors(&seen, unit, &fail);
+	if (rc < 0) {
+		vt_error(0, "%s", fail.text);
+		if (rc != -EREMOTEIO && rc != -EACCES)
+			show_without(&seen, unit, json);
+		return rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER;
+	}
+	struct pacemaker_state *crm =
+	    seen.list.count > 0 ? pacemaker_ask(PACEMAKER_STATUS_TIMEOUT_MS, NULL) : NULL;
+	sv_inspect_vms(&seen, crm);
+	free(crm);
+	sv_inspect_watch(&seen);
+	return show(unit, &seen.list, json);
+}
+
+/* Until Ctrl-C, or until nobody reads it any more. */
+static int watch(const char *unit, bool json)
+{
+	bool terminal = isatty(STDOUT_FILENO) == 1;
+	for (;;) {
+		if (terminal) /* from the top, and nothing of before below */
+			fputs("\033[H\033[J", stdout);
+		int rc = show_status(unit, json);
+		if (fflush(stdout) != 0)
+			return rc;
+		sleep(WATCH_S);
+	}
+}
+
+int status_command(const struct vt_call *call)
+{
+	bool json = vt_given(call, "json"), again = vt_given(call, "watch");
+	const char *unit = call->unit ? call->unit : "";
+	if (vt_given(call, "nagios"))
+		return call->wrong || json || again ? nagios_bad_usage() : nagios_check(unit);
+	if (call->wrong)
+		return EX_BAD_USAGE;
+	return again ? watch(unit, json) : show_status(unit, json);
+}
+
+const char status_help[] =
+    "Usage: vmtwin status [UNIT] [--json] [--watch]\n"
+    "       vmtwin status [UNIT] --nagios\n\n"
+    "  -j, --json   for programs\n"
+    "  -w, --watch  show it every 2 s, until Ctrl-C\n"
+    "  --nagios     as a monitoring plug-in, for any account: one line, and exit code\n"
+    "               0 OK, 1 WARNING, 2 CRITICAL or 3 UNKNOWN\n\n"
+    "States: PRIM    has the VM and mirrors it     ALONE  has the VM, without a mirror\n"
+    "        SECOND  receives the mirror           WAIT   has no VM and receives no mirror\n"
+    "        STOP    the unit does not run here\n"
+    "Colours: green on both hosts: if one fails now, the VM runs on with all its data\n"
+    "(in mode async without its last writes, in mode flush without those not yet flushed);\n"
+    "orange: in transition, for example while it copies data, or not ready to run the VM,\n"
+    "with the cause and the command that helps; red: out of service.\n"
+    "VM: running, starting, stopping, paused or off, with the reason and the command that\n"
+    "helps. If a VM should run but does not, its host is red.\n"
+    "To see why, run 'vmtwin explain UNIT'.\n"
+    "Below the table are each unit's last backup and drill, which change no colour, the\n"
+    "running VMs that belong to no unit, and what it costs if the hosts' versions differ.\n"
+    "If vmtwind does not answer within 5 s, the units' workers on this host are asked "
+    "instead.\n\n"
+    "Exit codes: 0 all hosts green and all VMs running, 1 a host is orange or unknown, or a\n"
+    "VM is switched off or paused, or (without UNIT) a spare network or fence device has\n"
+    "failed, 2 a host is red, 3 vmtwind does not run, 4 no such unit or no answer, 64 wrong\n"
+    "usage.\n";

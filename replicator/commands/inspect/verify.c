@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * vmtwin verify: the worker on the host that has the VM compares both copies; this command begins
+ * it, shows how far it is, and ends it if it is ended itself. Differences are read at the end, when
+ * it is known what became of them.
+ */
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/paths.h"
+#include "base/report/state.h"
+#include "base/report/states.h"
+#include "commands/job/ask.h"
+#include "commands/inspect/verify.h"
+#include "commands/job/work.h"
+
+#define ANSWER_MS 10000
+#define POLL_MS 500
+#define DUE_S (30 * 86400)
+#define AWAY_S 50	   /* vmtwind may be restarted meanwhile; the worker waits for a minute */
+#define NO_LIST 1000000000 /* more than there can be differences */
+
+/* ---- while it runs ---- */
+
+static void show_progress(struct cw_work *work, const struct vt_kv *r)
+{
+	uint64_t done = strtoull(daemon_word(r, "done"), NULL, 10);
+	work->total = strtoull(daemon_word(r, "bytes"), NULL, 10);
+	if (done > work->done)
+		cw_add(work, done - work->done);
+}
+
+static void pause_ms(long ms)
+{
+	const struct timespec wait = {.tv_sec = ms / 1000, .tv_nsec = ms % 1000 * 1000000};
+	nanosleep(&wait, NULL);
+}
+
+static bool is_away(int rc)
+{
+	return rc == -ECONNREFUSED || rc == -ETIMEDOUT || rc == -EPIPE;
+}
+
+/* Until it has ended, here or there. 0: reply says how. */
+static int wait_for_end(const char *unit, struct vt_kv *reply, struct vt_fail *fail)
+{
+	time_t heard = time(NULL);
+	struct cw_work work;
+	bool stopped = false;
+	cw_begin(&work, "comparing", 0);
+	for (;;) {
+		int rc = daemon_ask("verify-look", unit, "from", NO_LIST, ANSWER_MS, reply, fail);
+		if (rc == 0)
+			heard = time(NULL);
+		else if (!is_away(rc) || time(NULL) - heard > AWAY_S) {
+			cw_clear(&work);
+			return rc;
+		}
+		if (rc == 0 && strcmp(daemon_word(reply, "state"), "running") != 0)
+			break;
+		if (rc == 0)
+			show_progress(&work, reply);
+		if (cw_stopped() && !stopped) {
+			struct vt_kv ignored;
+			stopped = daemon_ask("verify-stop", unit, NULL, 0, ANSWER_MS, &ignored,
+					     fail) == 0;
+			continue;
+		}
+		pause_ms(POLL_MS);
+	}
+	cw_clear(&work);
+	return 0;
+}
+
+/* ---- the report ---- */
+
+static int report(const char *unit, const struct vt_kv *end, bool json)
+{
+	struct vt_fail fail = {0};
+	struct cv_report out;
+	struct vt_kv *page = malloc(sizeof *page);
+	long from = 0, listed = vt_kv_long(end, "listed", 0);
+	int rc = page ? 0 : -ENOMEM;
+	cv_begin(&out, unit, end, json);
+	while (rc == 0 && from < listed) {
+		rc = daemon_ask("verify-look", unit, "from", from, ANSWER_MS, page, &fail);
+		long next = vt_kv_long(page, "next", 0);
+		for (long i = from; rc == 0 && i < next; i++)
+			cv_difference(&out, page, i);
+		if (rc == 0 && next <= from)
+			rc = -EBADMSG;
+		from = next;
+	}
+	cv_end(&out, unit, end);
+	fflush(stdout); /* what is wrong comes last */
+	free(page);
+	if (rc != 0)
+		return vt_error(EX_FAILED, "%s: the list is incomplete: %s", unit,
+				fail.text[0] ? fail.text : strerror(-rc));
+	if (strcmp(daemon_word(end, "state"), "done") != 0)
+		return vt_error(EX_FAILED, "%s: not all was compared: %s; run the command again",
+				unit,
+				daemon_word(end, "why")[0] ? daemon_word(end, "why")
+							   : "the worker was restarted");
+	return strcmp(daemon_word(end, "found"), "0") == 0 ? EX_DONE : EX_DIFFERENT;
+}
+
+static int verify(const char *unit, const char *key, bool value, bool json)
+{
+	struct vt_kv reply;
+	struct vt_fail fail = {0};
+	int rc = daemon_ask("verify", unit, key, value, ANSWER_MS, &reply, &fail);
+	if (rc == -ENOSYS)
+		return vt_error(EX_FAILED,
+				"%s: the unit's worker on this host was started by an older "
+				"release and cannot compare; nothing was changed. Restart the unit "
+				"to replace it; this restarts the VM",
+				unit);
+	if (rc != 0)
+		return vt_error(rc == -EREMOTE ? EX_ELSEWHERE : ask_exit_code(rc),
+				"%s; nothing was changed", fail.text);
+	rc = wait_for_end(unit, &reply, &fail);
+	if (rc != 0)
+		return vt_error(ask_exit_code(rc),
+				"%s: not all was compared: %s; run the command again", unit,
+				fail.text);
+	return report(unit, &reply, json);
+}
+
+/* ---- for the timer ---- */
+
+/* The history has the comparisons of both hosts. One from the future was made by a wrong clock. */
+static bool is_due(const struct json_object *unit)
+{
+	const char *state = vt_json_get_text(vt_json_at(vt_json_get(unit, "hosts"), 0), "state");
+	return vt_mirror_of(state) == VT_MIRROR_PRIM && vt_json_get_number(unit, "copies") == 2 &&
+	       llabs(time(NULL) - vt_json_get_number(unit, "last_verify")) >= DUE_S;
+}
+
+/* If both are sick, a move does not help, and their bad sectors have to be found all the more. */
+static bool is_the_sick_one(const struct json_object *hosts)
+{
+	return vt_json_get(vt_json_at(hosts, 0), "disk") &&
+	       !vt_json_get(vt_json_at(hosts, 1), "disk");
+}
+
+/* A comparison takes hours, so the state is read again for each unit. False: none is left. */
+static bool verify_if_due(size_t index, int *code)
+{
+	struct vt_fail fail = {0};
+	struct json_object *state = vt_state_load(&fail);
+	bool known = state && vt_state_is_fresh(state, &fail);
+	const struct json_object *unit =
+	    known ? vt_json_at(vt_json_get(state, "units"), index) : NULL;
+	const char *name = vt_json_get_text(unit, "unit");
+	int own = EX_DONE;
+	if (!known)
+		own = vt_error(EX_FAILED, "what is due is not known: %s", fail.text);
+	else if (is_due(unit) && is_the_sick_one(vt_json_get(state, "hosts")))
+		own = vt_error(EX_FAILED,
+			       "%s: it is not compared, because this host's disk is sick and its "
+			       "bytes would win; run `vmtwin move %s`",
+			       name, name);
+	else if (is_due(unit))
+		own = verify(name, "gentle", true, false);
+	*code = own == EX_DONE || own == EX_ELSEWHERE ? *code : own;
+	bool more = unit && !cw_stopped();
+	json_object_put(state);
+	return more;
+}
+
+static int verify_due(void)
+{
+	int code = EX_DONE;
+	for (size_t index = 0; verify_if_due(index, &code); index++)
+		;
+	return code;
+}
+
+int verify_command(const struct vt_call *call)
+{
+	bool repair = vt_given(call, "repair"), json = vt_given(call, "json"),
+	     list = vt_given(call, "list"), due = vt_given(call, "due"),
+	     yes = vt_given(call, "yes");
+	const char *drop = vt_value(call, "delete", NULL), *undo = vt_value(call, "undo", NULL);
+	const struct cv_kept kept = {.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR),
+				     .name = undo ? undo : drop};
+	int others = due + list + (drop != NULL) + (undo != NULL);
+	if (others + (repair || json) > 1)
+		return vt_error(EX_BAD_USAGE,
+				"--repair, --due, --list, --delete and --undo exclude each other, "
+				"and --json goes with a comparison only");
+	if (due == (call->unit != NULL))
+		return vt_error(EX_BAD_USAGE, "%s See `vmtwin verify --help`",
+				due ? "--due takes no unit." : "which unit?");
+	if (due)
+		return verify_due();
+	if (list)
+		return cv_list(call->unit, &kept);
+	if (kept.name)
+		return undo ? cv_undo(call, &kept, yes) : cv_delete(call->unit, &kept, yes);
+	return verify(call->unit, "repair", repair, json);
+}
+
+const char verify_help[] =
+    "Usage: vmtwin verify UNIT [--repair] [--json]\n"
+    "       vmtwin verify UNIT --list | --undo NAME | --delete NAME\n"
+    "       vmtwin verify --due\n\n"
+    "Run it on the host that has the VM. It compares names, attributes and content, and\n"
+    "names each file and range that differs. The other copy is repaired from this host's,\n"
+    "which is what the VM reads, and cannot take over until then. What is replaced is kept.\n"
+    "What one disk cannot read is taken from the other.\n"
+    "The VM's own reads and writes come first. To stop it, press Ctrl-C.\n\n"
+    "  --repair         needed only while a worker older than 0.2.0 runs\n"
+    "  --json           for programs\n"
+    "  --due            gently compare this host's units that were not compared for 30 days\n"
+    "  --list           show the replaced bytes that are kept\n"
+    "  --undo NAME      put those of one repair back, on both hosts; the VM must be stopped\n"
+    "  --delete NAME    delete those of one repair permanently\n"
+    "  --yes            do not ask; for scripts\n"
+    "  --unit-dir DIR   directory of the unit files (default: " VT_UNIT_DIR ")\n\n"
+    "Exit codes: 0 both copies are the same, 1 refused, or not all was compared, 2 there are\n"
+    "or were differences, 3 vmtwind does not run, 4 unit not started or no answer, 5 this\n"
+    "host does not have the VM, 64 wrong usage.\n";

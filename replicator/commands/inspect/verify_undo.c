@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * vmtwin verify --undo: writes the bytes that a repair has replaced through the unit's directory,
+ * so both hosts get them. It overwrites only what that repair has left, and so it can be repeated.
+ */
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <unistd.h>
+
+#include <xxhash.h>
+
+#include "commands/job/ask.h"
+#include "commands/job/beneath.h"
+#include "commands/inspect/verify.h"
+#include "vm/running/qemu_proc.h"
+#include "commands/job/job.h"
+#include "vm/unit/dirs.h"
+#include "protocol/wire/compare.h"
+
+struct undo {
+	struct job job;
+	struct vt_unitconf conf;
+	int kept, unit; /* directories */
+	struct vy_repair repair;
+	uint8_t old[VY_REPAIR_LENGTH_MAX], now[VY_REPAIR_LENGTH_MAX + VY_REPAIR_BLOCK];
+};
+
+static size_t read_file(int dir, const char *name, void *out, size_t cap)
+{
+	int fd = openat(dir, name, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
+	if (fd < 0)
+		return 0;
+	ssize_t n = read(fd, out, cap);
+	close(fd);
+	return n > 0 ? (size_t)n : 0;
+}
+
+/* They lie on the disk that is suspected. */
+static int load(struct undo *u, const char *record)
+{
+	uint8_t bytes[VY_REPAIR_MAX];
+	const char *number = VT_WORD("%.*s", (int)strcspn(record, "."), record);
+	struct vt_rbuf r;
+	vt_rbuf_init(&r, bytes, read_file(u->kept, record, bytes, sizeof bytes));
+	if (vy_get_repair(&u->repair, &r) == 0 &&
+	    read_file(u->kept, number, u->old, sizeof u->old) == u->repair.length &&
+	    XXH3_64bits(u->old, u->repair.length) == u->repair.old_sum)
+		return EX_DONE;
+	return job_fail(&u->job,
+			"the kept bytes with number %s are damaged; copy the files %s and %s from "
+			"the same directory of the other host",
+			number, number, record);
+}
+
+/* 1: it is as before the repair; 0: it was changed since; or negative errno. */
+static int write_back(struct undo *u, int fd)
+{
+	const struct vy_repair *r = &u->repair;
+	size_t before = r->offset % VY_REPAIR_BLOCK,
+	       blocks = roundup(before + r->length, VY_REPAIR_BLOCK);
+	ssize_t n = pread(fd, memset(u->now, 0, blocks), blocks, (off_t)(r->offset - before));
+	if (n < 0)
+		return -errno;
+	if ((size_t)n < before + r->length || (XXH3_64bits(u->now, blocks) != r->new_sum &&
+					       memcmp(u->now + before, u->old, r->length) != 0))
+		return 0;
+	job_begin_change(&u->job);
+	n = pwrite(fd, u->old, r->length, (off_t)r->offset);
+	return n < 0 || fdatasync(fd) < 0 ? -errno : n == r->length ? 1 : -ENOSPC;
+}
+
+static int put_back(struct undo *u)
+{
+	struct vy_repair *r = &u->repair;
+	int fd = cb_open_writable(u->unit, r->file), rc = fd < 0 ? fd : write_back(u, fd);
+	if (fd >= 0)
+		close(fd);
+	vt_replace_control_chars(r->file);
+	if (rc < 0 && rc != -ENOENT)
+		return job_fail(&u->job, "%s cannot be written: %s", r->file, strerror(-rc));
+	job_print(&u->job, "%s, offset %llu, length %u: %s", r->file, (unsigned long long)r->offset,
+		  r->length,
+		  rc > 0    ? "put back"
+		  : rc == 0 ? "left as it is, because it was written since"
+			    : "left out, because the file is gone");
+	return EX_DONE;
+}
+
+static int need_stopped_here(struct undo *u)
+{
+	struct sv_overview overview;
+	const char *name = u->conf.name;
+	const struct sv_unit *unit = job_overview(&overview, name);
+	if (unit && sv_is_primary(&unit->host[1])) {
+		job_fail(&u->job, "%s has the VM's files; run this command there",
+			 unit->host[1].name);
+		return EX_ELSEWHERE;
+	}
+	if (!unit || !sv_is_primary(&unit->host[0]))
+		return job_fail(&u->job, "no host can write its files now; see `vmtwin status %s`",
+				name);
+	if (qemu_proc_find(u->conf.domain) != 0)
+		return job_fail(&u->job,
+				"its disks must not change under the running VM; run `vmtwin stop "
+				"%s` first",
+				name);
+	return EX_DONE;
+}
+
+static int is_record(const struct dirent *e)
+{
+	return fnmatch("*" VY_REPAIR_SUFFIX, e->d_name, 0) == 0;
+}
+
+static int undo_all(struct undo *u, struct dirent **records, int count, bool yes)
+{
+	int code = need_stopped_here(u);
+	for (int i = 0; i < count && code == EX_DONE; i++)
+		code = load(u, records[i]->d_name);
+	if (code != EX_DONE)
+		return code;
+	puts("These ranges will get those bytes again on both hosts, unless they were written "
+	     "since.");
+	if ((code = ask_confirmation(u->conf.name, yes)) != EX_DONE ||
+	    (code = job_claim(&u->job, u->conf.name)) != EX_DONE ||
+	    (code = need_stopped_here(u)) != EX_DONE)
+		return code;
+	u->unit = open(u->conf.directory, O_PATH | O_CLOEXEC);
+	for (int i = 0; i < count && code == EX_DONE; i++)
+		code = load(u, records[i]->d_name) == EX_DONE ? put_back(u) : EX_FAILED;
+	close(u->unit);
+	if (code == EX_DONE)
+		job_print(&u->job, "to start the VM, run `vmtwin start %s`", u->conf.name);
+	return code;
+}
+
+int cv_undo(const struct vt_call *call, const struct cv_kept *kept, bool yes)
+{
+	static struct undo u; /* large */
+	char path[DIR_PATH_MAX];
+	struct dirent **records = NULL;
+	int code = cv_show(call->unit, kept, path);
+	if (code != EX_DONE)
+		return code;
+	vt_unitconf_load(&u.conf, kept->unit_dir, call->unit, NULL);
+	u.job = (struct job){.cmd = call->cmd, .subject = call->unit};
+	u.kept = open(path, O_PATH | O_CLOEXEC);
+	int count = scandir(path, &records, is_record, versionsort);
+	code = job_begin_without_cluster(&u.job);
+	if (code == EX_DONE)
+		code = count > 0 ? undo_all(&u, records, count, yes)
+				 : job_fail(&u.job,
+					    "%s has only whole files, or ranges that an older "
+					    "release has kept; copy what you need by hand",
+					    path);
+	while (count > 0)
+		free(records[--count]);
+	free(records);
+	close(u.kept);
+	return job_end(&u.job, code);
+}

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mirror/path/stream/flush_predictor.h"
+
+#include <sys/param.h>
+
+/* An account, in wrong guesses that it would pay for. */
+#define MIN_BALANCE_TO_PREDICT 4
+#define MAX_BALANCE 8
+
+static uint64_t *balance_ns(struct flush_predictor *p)
+{
+	return &p->balances_ns[MIN(p->writes_before_flush, MAX_TRACKED_WRITES)]
+			      [p->writes_since_flush - 1];
+}
+
+bool predictor_on_write(struct flush_predictor *p, bool only_write_in_flight)
+{
+	if (p->flush_expected)
+		*balance_ns(p) -= MIN(*balance_ns(p), p->flush_ns);
+	p->flush_expected = ++p->writes_since_flush <= MAX_TRACKED_WRITES && only_write_in_flight;
+	return p->flush_expected && *balance_ns(p) > MIN_BALANCE_TO_PREDICT * p->flush_ns;
+}
+
+void predictor_on_flush(struct flush_predictor *p)
+{
+	if (p->flush_expected)
+		*balance_ns(p) = MIN(*balance_ns(p) + MIN(p->round_trip_ns, p->flush_ns),
+				     MAX_BALANCE * p->flush_ns);
+	p->flush_expected = false;
+	p->writes_before_flush = p->writes_since_flush;
+	p->writes_since_flush = 0;
+}
+
+void predictor_record_write_time(struct flush_predictor *p, uint64_t ns)
+{
+	p->round_trip_ns = p->round_trip_ns ? MIN(ns, 2 * p->round_trip_ns) : ns;
+}
+
+void predictor_record_flush_time(struct flush_predictor *p, uint64_t ns)
+{
+	p->flush_ns = p->flush_ns ? (7 * p->flush_ns + ns) / 8 : ns;
+}

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Predicts whether the guest will flush after a write, so that a flush can be sent early.
+ *
+ * A right prediction saves a round trip; after a wrong one the next write waits for a needless
+ * flush. So each position in the guest's rhythm of writes has a balance of the time that predicting
+ * would have saved there recently, and a flush is predicted only if that balance is high enough.
+ * The slower the peer's disk, the more regular the guest has to be.
+ */
+#ifndef VMTWIN_MIRROR_PATH_STREAM_FLUSH_PREDICTOR_H
+#define VMTWIN_MIRROR_PATH_STREAM_FLUSH_PREDICTOR_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#define MAX_TRACKED_WRITES 4 /* a commit of more writes gains little */
+
+struct flush_predictor {
+	uint64_t round_trip_ns; /* the time in which the peer confirms a write, without outliers */
+	uint64_t flush_ns;	/* about the mean time for a flush */
+	/*
+	 * The balances, indexed by `writes_before_flush` and `writes_since_flush`, because a
+	 * journal alternates between two lengths of a commit.
+	 */
+	uint64_t balances_ns[MAX_TRACKED_WRITES + 1][MAX_TRACKED_WRITES];
+	uint64_t writes_before_flush,
+	    writes_since_flush; /* writes before the last flush, and since */
+	bool flush_expected;	/* the last write's balance is not updated yet */
+};
+
+/*
+ * Records a write of the guest; lone says that it is the guest's only operation in flight. Returns
+ * true if a flush should be sent right behind it.
+ */
+bool predictor_on_write(struct flush_predictor *p, bool only_write_in_flight);
+/* Records a flush of the guest, and credits the preceding write's position with the saved time. */
+void predictor_on_flush(struct flush_predictor *p);
+/* Records that the peer took ns nanoseconds to acknowledge a write. */
+void predictor_record_write_time(struct flush_predictor *p, uint64_t ns);
+/* Records that the peer took ns nanoseconds to acknowledge a flush. */
+void predictor_record_flush_time(struct flush_predictor *p, uint64_t ns);
+
+#endif

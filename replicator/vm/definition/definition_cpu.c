@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "vm/definition/definition_cpu.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+const char *def_cpu_mode(const xmlNode *cpu)
+{
+	return vt_xml_attr(cpu, "mode");
+}
+
+static bool is_off(const xmlNode *feature)
+{
+	const char *policy = vt_xml_attr(feature, "policy");
+	return strcmp(policy, "disable") == 0 || strcmp(policy, "forbid") == 0;
+}
+
+bool def_cpu_leaves_on(const char *name, const void *cpu)
+{
+	for (const xmlNode *n = ((const xmlNode *)cpu)->children; n; n = n->next)
+		if (vt_xml_is(n, "feature") && strcmp(vt_xml_attr(n, "name"), name) == 0)
+			return !is_off(n);
+	return true;
+}
+
+char *def_cpu_features(const char *cpu_xml)
+{
+	xmlDoc *doc = vt_xml_read(cpu_xml);
+	char *list = doc ? calloc(1, strlen(cpu_xml)) : NULL, *end = list;
+	for (const xmlNode *n = list ? xmlDocGetRootElement(doc)->children : NULL; n; n = n->next)
+		if (vt_xml_is(n, "feature") && !is_off(n))
+			end = stpcpy(stpcpy(end, end > list ? " " : ""), vt_xml_attr(n, "name"));
+	xmlFreeDoc(doc);
+	return list;
+}
+
+char *def_cpu_model(const xmlNode *cpu)
+{
+	xmlBuffer *xml = vt_xml_child(cpu, "model") ? xmlBufferCreate() : NULL;
+	if (!xml)
+		return NULL;
+	xmlBufferCCat(xml, "<cpu>");
+	for (xmlNode *n = cpu->children; n; n = n->next)
+		if (vt_xml_is(n, "model") || vt_xml_is(n, "feature"))
+			xmlNodeDump(xml, n->doc, n, 0, 0);
+	xmlBufferCCat(xml, "</cpu>");
+	char *text = strdup((const char *)xmlBufferContent(xml));
+	xmlBufferFree(xml);
+	return text;
+}

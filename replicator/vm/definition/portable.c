@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* By lines, not by a parser: each other byte must stay as libvirt printed it. */
+#include "vm/definition/portable.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* Each q35 machine has it. libvirt names it since 9.1, and refuses the model before. */
+#define BUILT_IN_WATCHDOG "<watchdog model='itco' action='reset'/>\n"
+#define OS "<os"
+
+static bool begins(const char *text, const char *with)
+{
+	return strncmp(text, with, strlen(with)) == 0;
+}
+
+/* What follows the first end in text; its own end if there is none. */
+static const char *after(const char *text, const char *end)
+{
+	const char *at = strstr(text, end);
+	return at ? at + strlen(end) : text + strlen(text);
+}
+
+/*
+ * Since 9.2 libvirt writes the firmware that it has selected beside the request to select one.
+ * Before, it refuses to have both. The selected file is the one that fits the VM's NVRAM.
+ */
+static bool has_selected_firmware(const char *element)
+{
+	if (!begins(element, OS " firmware='"))
+		return false;
+	const char *end = strstr(element, "</os>"), *loader = strstr(element, "</loader>");
+	return end && loader && loader < end;
+}
+
+static void shorten(char *xml)
+{
+	char *out = xml;
+	bool selected = false;
+	const char *next;
+	for (const char *line = xml; *line; line = next) {
+		const char *element = line + strspn(line, " ");
+		/* Other programs keep what they like in the metadata. */
+		next = after(element, begins(element, "<metadata>") ? "</metadata>" : "\n");
+		if (begins(element, BUILT_IN_WATCHDOG))
+			continue;
+		if (selected && begins(element, "<firmware>\n")) {
+			next = after(element, "</firmware>\n");
+			continue;
+		}
+		size_t len = (size_t)(next - line);
+		if (has_selected_firmware(element)) {
+			selected = true;
+			len = (size_t)(element - line) + strlen(OS);
+			next = strchr(element, '>');
+		} else if (begins(element, "</os>")) {
+			selected = false;
+		}
+		memmove(out, line, len);
+		out += len;
+	}
+	*out = '\0';
+}
+
+static char *portable_part(const char *xml, size_t len)
+{
+	char *copy = strndup(xml, len);
+	if (copy)
+		shorten(copy);
+	return copy;
+}
+
+char *vm_portable(const char *xml)
+{
+	return portable_part(xml, strlen(xml));
+}
+
+bool vm_portable_same(const char *text, size_t len, const char *xml)
+{
+	char *a = portable_part(text, len), *b = vm_portable(xml);
+	bool same = a && b && strcmp(a, b) == 0;
+	free(a);
+	free(b);
+	return same;
+}

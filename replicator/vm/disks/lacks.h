@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Finds the files that a VM needs and that are missing. S14: whatever vmtwin saves, restores or
+ * calls ready has every file that the VM needs.
+ */
+#ifndef VMTWIN_VM_DISKS_LACKS_H
+#define VMTWIN_VM_DISKS_LACKS_H
+
+#include "vm/disks/layers.h"
+#include "vm/disks/saved.h"
+
+struct vm_missing_file {
+	const struct vm_missing_file *next;
+	const struct def_disk *disk; /* whose layer it is; NULL: it is another file */
+	bool state;		     /* it is the NVRAM or the TPM's state */
+	const char *of;		     /* for people: "disk vda", "the VM" */
+	const char *name;	     /* its path, as the VM knows it */
+	enum vt_place place;
+	int error; /* errno */
+};
+
+/*
+ * Returns the files that the VM needs to start and that are missing or unreadable, or NULL if
+ * there are none. The list is freed with def. It covers:
+ *  - each layer and data file of each disk, in the unit or not, named by the XML or an image;
+ *  - a firmware, kernel, ROM or persistent memory in the unit;
+ *  - an NVRAM or TPM state that the VM has had, unless the unit has its spare copy.
+ * A file that exists outside of the unit is no lack; vt_layers_of() tells which those are.
+ *
+ * where: the unit's directory, and where its files are now: a view, a fetched point, the store.
+ * saved: the record of the saved definition, or NULL. It tells which states the VM has had, and
+ * which file a volume is if libvirt cannot be asked.
+ */
+const struct vm_missing_file *vm_find_missing_files(struct def_vm *def, struct vt_disks where,
+						    const struct vm_saved *saved);
+/*
+ * Returns true if this layer is missing or unreadable, and the VM needs it to start. This is the
+ * rule of vm_find_missing_files, for callers that walk the layers anyway.
+ */
+bool vm_needed_layer_is_missing(const struct vt_layer *layer);
+
+#endif

@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The saved definition as a text: libvirt's XML in its portable form (portable.h), then a comment
+ * that tells which host saved it, its checksum, where the VM's data was, and which overlays it had
+ * done with at that time. A file that a person wrote or changed has no such comment, or another
+ * checksum.
+ */
+#ifndef VMTWIN_VM_DISKS_SAVED_H
+#define VMTWIN_VM_DISKS_SAVED_H
+
+#include "vm/disks/overlays.h"
+
+/* No host has this name. So each takes such a file for newer than what its own libvirt has. */
+#define VM_SAVED_BY_NO_HOST "(restore)"
+
+enum vm_writer {
+	VM_WRITER_NONE,	   /* nobody has written to it since it was seen first */
+	VM_WRITER_UNKNOWN, /* somebody has: the VM, if it began to use it at that moment */
+	VM_WRITER_OTHER,   /* a backup job, or another VM */
+};
+
+/*
+ * An overlay that was not in use. Whoever writes to it afterwards changes its time, or its size;
+ * then it may be a snapshot that was taken a moment before the VM ended. What others write to is
+ * never the VM's, whatever its time and size (which are 0).
+ */
+struct vm_unused {
+	char path[VT_PATH_MAX];
+	struct timespec written;
+	uint64_t size;
+	enum vm_writer writer;
+};
+
+/* A disk that the VM wrote to. */
+struct vm_disk {
+	char target[64];		     /* vda */
+	char image[VT_PATH_MAX], format[32]; /* the newest one that the unit has; "": none */
+	char outside[VT_PATH_MAX]; /* has newer data, on the saving host alone; "": nothing has */
+	/* The definition was changed while the VM wrote to the image, and does not name it. It is
+	 * given up only by an orderly stop. */
+	bool undefined;
+};
+
+#define VM_STATES_MAX 4
+
+/* Files with the state of the VM's TPM, and its NVRAM. */
+struct vm_states {
+	unsigned count;
+	char path[VM_STATES_MAX][VT_PATH_MAX];
+};
+
+struct vm_saved {
+	size_t xml_len;			 /* how much of the text is libvirt's */
+	bool intact;			 /* exactly as vmtwin saved it */
+	char host[VT_HOST_NAME_MAX + 1]; /* that saved it; "": nobody, it was written by hand */
+	uint64_t sum;			 /* of libvirt's XML on that host */
+	/* the host that saved it before that one, and the sum of what libvirt had there */
+	char former[VT_HOST_NAME_MAX + 1];
+	uint64_t former_sum;
+	bool off;		 /* the cluster had just stopped the VM */
+	struct vm_states states; /* that the VM has had */
+	unsigned disk_count, unused_count, unused_room;
+	struct vm_disk *disk;
+	struct vm_unused *unused;
+	/* Not in the text: when a person wrote the XML that is to be started; 0: nobody did. */
+	struct timespec entered;
+};
+
+/* Appends a zeroed entry to the unused overlays and returns it, or NULL if out of memory. */
+struct vm_unused *vm_saved_add(struct vm_saved *saved);
+/* Returns the entry of the unused overlay with this path, or NULL. */
+const struct vm_unused *vm_saved_find(const struct vm_saved *saved, const char *path);
+/*
+ * Returns the entry of the disk with this target, adding an empty one if needed. Returns NULL if
+ * out of memory, or if there are too many disks.
+ */
+struct vm_disk *vm_saved_add_disk(struct vm_saved *saved, const char *target);
+/* Returns the entry of the disk with this target, or NULL. */
+const struct vm_disk *vm_saved_disk(const struct vm_saved *saved, const char *target);
+/* Returns the first disk whose newest data is outside the unit, or NULL. */
+const struct vm_disk *vm_saved_outside(const struct vm_saved *saved);
+bool vm_states_have(const struct vm_states *states, const char *path);
+/* Adds path to the set, unless it is there already, relative or too long, or the set is full. */
+void vm_states_add(struct vm_states *states, const char *path);
+/* Frees the lists that saved points to, but not saved itself. */
+void vm_saved_free(struct vm_saved *saved);
+
+/* Writes this host's name, as saved definitions record it, to out. */
+void vm_saved_host(char out[VT_HOST_NAME_MAX + 1]);
+/* Returns the checksum of xml, as saved definitions record it. */
+uint64_t vm_saved_sum(const char *xml);
+/*
+ * Returns true if sum is the checksum of xml's portable form, or of xml itself, as an older release
+ * saved it.
+ */
+bool vm_saved_had_sum(const char *xml, uint64_t sum);
+/*
+ * Parses the trailing comment of a saved definition into *out. Accepts any text, and ignores what
+ * it cannot read. The caller frees *out with vm_saved_free.
+ */
+void vm_saved_parse(const char *text, struct vm_saved *out);
+/*
+ * Returns the text to save: xml in its portable form, then a comment with the record `saved`. The
+ * caller frees it. Returns NULL if out of memory.
+ */
+char *vm_saved_format(const char *xml, const struct vm_saved *saved);
+/*
+ * Returns true if libvirt's definition on `host` (xml) is newer than the saved text: that host
+ * saved the text, it is intact, and xml differs from it now. saved is the parsed text.
+ */
+bool vm_saved_is_older(const struct vm_saved *saved, const char *text, const char *host,
+		       const char *xml);
+/*
+ * Returns true if saved lists this overlay as unused, and nobody but others (VM_WRITER_OTHER) has
+ * written to it since.
+ */
+bool vm_saved_unused(const struct vm_saved *saved, const struct vm_overlay *overlay);
+
+#endif

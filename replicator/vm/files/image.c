@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "vm/files/image.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <fcntl.h>
+#include <unistd.h>
+
+#define QCOW2_MAGIC 0x514649fbu /* "QFI", 0xfb */
+#define DATA_FILE 4u		/* incompatible feature of version 3: the data is in another file */
+#define EXTENDED_L2 16u		/* another one: entries have 16 bytes, not 8 */
+#define VERSION_2_HEAD 72
+#define EXTENSION_FORMAT 0xe2792acau
+#define EXTENSION_DATA_FILE 0x44415441u
+#define EXTENSIONS_MAX 64 /* the format knows five kinds */
+
+bool vt_path_inside(const char *path, const char *dir)
+{
+	size_t n = strlen(dir);
+	return strncmp(path, dir, n) == 0 && path[n] == '/' && !strstr(path + n, "/../");
+}
+
+/* One step of a path: "..", "." and "" are no names. False: no room. */
+static bool step(char out[VT_PATH_MAX], const char *name, size_t n)
+{
+	size_t len = strlen(out);
+	if (n == 0 || (n == 1 && name[0] == '.'))
+		return true;
+	if (n == 2 && name[0] == '.' && name[1] == '.') {
+		char *slash = strrchr(out, '/');
+		if (slash)
+			*slash = '\0';
+		return true;
+	}
+	if (len + 1 + n >= VT_PATH_MAX)
+		return false;
+	snprintf(out + len, VT_PATH_MAX - len, "/%.*s", (int)n, name);
+	return true;
+}
+
+static bool walk(char out[VT_PATH_MAX], const char *path)
+{
+	while (*path) {
+		size_t n = strcspn(path, "/");
+		if (!step(out, path, n))
+			return false;
+		path += n + (path[n] == '/');
+	}
+	return true;
+}
+
+/* Of json:{..."filename": "/PATH"...} the path, in out; a name with quotes or backslashes is
+ * none. */
+static const char *json_file(const char *name, char out[VT_PATH_MAX])
+{
+	static const char key[] = "\"filename\"";
+	const char *at = strstr(name, key);
+	if (!at)
+		return "";
+	at += sizeof key - 1;
+	at += strspn(at, " :");
+	size_t n = at[0] == '"' ? strcspn(at + 1, "\"\\") : 0;
+	if (n == 0 || n >= VT_PATH_MAX || at[1] != '/' || at[n + 1] != '"')
+		return "";
+	memcpy(out, at + 1, n);
+	out[n] = '\0';
+	return out;
+}
+
+bool vt_path_resolve_backing(const char *path, const char *name, char out[VT_PATH_MAX])
+{
+	char file[VT_PATH_MAX];
+	if (strncmp(name, "json:", 5) == 0)
+		name = json_file(name, file);
+	size_t first = strcspn(name, "/:");
+	out[0] = '\0';
+	if (!name[0] || name[first] == ':')
+		return false;
+	return (name[0] == '/' || (walk(out, path) && step(out, "..", 2))) && walk(out, name) &&
+	       out[0];
+}
+
+static uint64_t big_endian(const uint8_t *p, unsigned bytes)
+{
+	uint64_t value = 0;
+	for (unsigned i = 0; i < bytes; i++)
+		value = value << 8 | p[i];
+	return value;
+}
+
+bool vt_image_parse(const uint8_t head[VT_IMAGE_HEAD], struct vt_image *out)
+{
+	uint64_t version = big_endian(head + 4, 4);
+	*out = (struct vt_image){.offset = big_endian(head + 8, 8),
+				 .len = (uint32_t)big_endian(head + 16, 4)};
+	if (big_endian(head, 4) != QCOW2_MAGIC || version < 2)
+		return false;
+	uint64_t features = version > 2 ? big_endian(head + 72, 8) : 0;
+	uint64_t bits = big_endian(head + 20, 4), size = big_endian(head + 24, 8);
+	out->disk_bytes = size;
+	out->data_file = features & DATA_FILE;
+	if (bits >= 9 && bits <= 21 && size <= INT64_MAX) {
+		out->cluster = 1ull << bits;
+		uint64_t covered = out->cluster * out->cluster / (features & EXTENDED_L2 ? 16 : 8);
+		out->map = (size + covered - 1) / covered * out->cluster;
+	}
+	if (out->offset < 20 || out->len >= VT_PATH_MAX)
+		out->len = 0;
+	return true;
+}
+
+int vt_image_read(int fd, struct vt_image *out, char name[VT_PATH_MAX])
+{
+	uint8_t head[VT_IMAGE_HEAD] = {0};
+	struct stat st;
+	name[0] = '\0';
+	if (fstat(fd, &st) != 0)
+		return -errno;
+	if (!S_ISREG(st.st_mode) && !S_ISBLK(st.st_mode))
+		return 0;
+	if (pread(fd, head, sizeof head, 0) < 0)
+		return -errno;
+	if (!vt_image_parse(head, out))
+		return 0;
+	if (out->offset > INT64_MAX ||
+	    pread(fd, name, out->len, (off_t)out->offset) != (ssize_t)out->len)
+		out->len = 0;
+	name[out->len] = '\0';
+	return 1;
+}
+
+/* One that is too long is cut, and so names no file that exists. */
+static int read_text(int fd, uint64_t offset, uint64_t len, char *out, size_t cap)
+{
+	ssize_t n = pread(fd, out, len < cap ? len : cap - 1, (off_t)offset);
+	out[n > 0 ? n : 0] = '\0';
+	return n < 0 ? -errno : 0;
+}
+
+int vt_image_names(int fd, struct vt_image_names *out)
+{
+	uint8_t head[VT_IMAGE_HEAD + 24] = {0}, word[8];
+	struct vt_image image = {.len = 0};
+	*out = (struct vt_image_names){.backing = ""};
+	int rc = vt_image_read(fd, &image, out->backing);
+	if (rc <= 0)
+		return rc;
+	if (pread(fd, head, sizeof head, 0) < 0)
+		return -errno;
+	uint64_t at = big_endian(head + 4, 4) > 2 ? big_endian(head + 100, 4) : VERSION_2_HEAD;
+	rc = 0;
+	for (unsigned i = 0; i < EXTENSIONS_MAX && rc == 0; i++) {
+		ssize_t n = pread(fd, word, sizeof word, (off_t)at);
+		if (n != sizeof word || big_endian(word, 4) == 0)
+			return n < 0 ? -errno : 0;
+		uint64_t type = big_endian(word, 4), len = big_endian(word + 4, 4);
+		at += sizeof word;
+		if (type == EXTENSION_FORMAT)
+			rc =
+			    read_text(fd, at, len, out->backing_format, sizeof out->backing_format);
+		else if (type == EXTENSION_DATA_FILE && image.data_file)
+			rc = read_text(fd, at, len, out->data_file, sizeof out->data_file);
+		at += (len + 7) / 8 * 8;
+	}
+	return rc;
+}
+
+int vt_image_disk_bytes(const char *path, const char *format, uint64_t *bytes)
+{
+	char backing[VT_PATH_MAX];
+	struct vt_image head = {.disk_bytes = 0};
+	struct stat st;
+	int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+	if (fd < 0)
+		return -errno;
+	int rc = 0;
+	if (strcmp(format, "qcow2") == 0 && vt_image_read(fd, &head, backing) == 1)
+		*bytes = head.disk_bytes;
+	else if ((!format[0] || strcmp(format, "raw") == 0) && fstat(fd, &st) == 0)
+		*bytes = (uint64_t)st.st_size;
+	else
+		rc = -EINVAL;
+	close(fd);
+	return rc;
+}

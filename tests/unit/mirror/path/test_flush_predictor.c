@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "tests/unit/unit.h"
+
+#include <stdlib.h>
+
+#include "mirror/path/stream/flush_predictor.h"
+
+#define TRIP 200000u
+#define SSD (TRIP + 100000u)
+#define HARD_DISK (TRIP + 10000000u)
+
+struct score {
+	struct flush_predictor guess;
+	uint64_t right, wrong, plain_ns; /* the last: the time that it takes without guessing */
+};
+
+static void commit(struct score *s, unsigned writes, uint64_t flush_ns)
+{
+	s->plain_ns += writes * TRIP + flush_ns;
+	while (writes-- > 0) {
+		*(writes ? &s->wrong : &s->right) += predictor_on_write(&s->guess, true);
+		predictor_record_write_time(&s->guess, TRIP);
+	}
+	predictor_on_flush(&s->guess);
+	predictor_record_flush_time(&s->guess, flush_ns);
+}
+
+static struct score after_turns(unsigned first, unsigned second, uint64_t flush_ns)
+{
+	struct score s = {0};
+	for (int i = 0; i < 1000; i++)
+		commit(&s, i % 2 ? second : first, flush_ns);
+	return s;
+}
+
+static void a_rhythm_is_learnt(void **state)
+{
+	(void)state;
+	for (unsigned writes = 1; writes <= MAX_TRACKED_WRITES; writes++) {
+		struct score s = after_turns(writes, 1, SSD);
+		assert_in_range(s.right, 980, 999);
+		assert_int_equal(s.wrong, 0);
+	}
+	assert_in_range(after_turns(1, 1, HARD_DISK).right, 750, 850);
+}
+
+static void a_guest_that_stops_flushing_gets_one_more(void **state)
+{
+	struct score s = after_turns(1, 1, SSD);
+	(void)state;
+	commit(&s, 10000, SSD);
+	assert_int_equal(s.wrong, 1);
+}
+
+static void a_slower_link_is_soon_learnt(void **state)
+{
+	struct score s = {.guess = {.round_trip_ns = TRIP / 100, .flush_ns = SSD}};
+	(void)state;
+	for (int i = 0; i < 20; i++)
+		commit(&s, 1, SSD);
+	assert_in_range(s.right, 5, 19);
+}
+
+static void only_lone_writes_count(void **state)
+{
+	struct score s = after_turns(1, 1, SSD);
+	(void)state;
+	assert_false(predictor_on_write(&s.guess, false));
+}
+
+static void a_rhythm_is_forgotten(void **state)
+{
+	struct score s = after_turns(2, 2, SSD);
+	(void)state;
+	for (int i = 0; i < 100; i++)
+		commit(&s, i % 2 ? 2 : 9, SSD);
+	assert_in_range(s.wrong, 1, 5);
+}
+
+/* Whatever share of the commits has a second write, and however slow the disk is. */
+static void wrong_guesses_cost_little(void **state)
+{
+	unsigned seed = 1;
+	(void)state;
+	for (uint64_t flush_ns = SSD; flush_ns < 2 * HARD_DISK; flush_ns *= 2)
+		for (int percent = 0; percent <= 100; percent += 2) {
+			struct score s = {0};
+			for (int i = 0; i < 5000; i++)
+				commit(&s, rand_r(&seed) % 100 < percent ? 2 : 1, flush_ns);
+			assert_true(s.wrong * flush_ns < s.right * TRIP + s.plain_ns / 50);
+		}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(a_rhythm_is_learnt),
+	    cmocka_unit_test(a_guest_that_stops_flushing_gets_one_more),
+	    cmocka_unit_test(a_slower_link_is_soon_learnt),
+	    cmocka_unit_test(only_lone_writes_count),
+	    cmocka_unit_test(a_rhythm_is_forgotten),
+	    cmocka_unit_test(wrong_guesses_cost_little),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

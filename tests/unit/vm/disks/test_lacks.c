@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* S14. The files are in @/point. The unit's own directory has "gone", which must not count. */
+#include "tests/unit/scratch.h"
+
+#include "base/text/shell.h"
+#include "vm/disks/lacks.h"
+
+#define DISK(kind, source, more)                                                  \
+	"<devices><disk " kind "><driver type='qcow2'/><source " source "/>" more \
+	"<target dev='vda'/></disk></devices>"
+#define GONE "disk vda: @/unit/gone;"
+
+static struct vm_saved saved;
+
+static int make(void **state)
+{
+	(void)state;
+	scratch_make("mkdir -p unit point/spare; $c unit/gone 1M; cd point; $c whole 1M;"
+		     "$c -F qcow2 -b @/unit/gone middle; $c -F qcow2 -b middle top;"
+		     "$c -o data_file=@/unit/data split 1M; echo a >spare/spared; : >empty");
+	return 0;
+}
+
+static void lacks(const char *xml, const char *expected)
+{
+	char all[1024] = "";
+	const struct vt_disks where = {.directory = VT_WORD("%s/unit", top),
+				       .at = VT_WORD("%s/point", top)};
+	DEF_AUTO struct def_vm def = def_read(VT_WORD("<domain>%s</domain>", expand(xml)));
+	for (const struct vm_missing_file *l = vm_find_missing_files(&def, where, &saved); l;
+	     l = l->next)
+		snprintf(all + strlen(all), sizeof all - strlen(all), "%s: %s;", l->of, l->name);
+	assert_string_equal(all, expand(expected));
+}
+
+static void each_layer_counts(void **state)
+{
+	(void)state;
+	lacks(DISK("", "file='@/unit/whole'", ""), "");
+	lacks(DISK("", "file='@/unit/gone'", "<readonly/>"), GONE);
+	lacks(DISK("", "file='@/unit/gone' startupPolicy='optional'", ""), GONE);
+	lacks(DISK("", "file='@/unit/top'", ""), GONE);
+	lacks(DISK("", "file='@/unit/split'", ""), "disk vda: @/unit/data;");
+	lacks(DISK("", "file='@/unit/whole'",
+		   "<backingStore><source file='@/out'/></backingStore>"),
+	      "disk vda: @/out;");
+	lacks("<devices", "the VM: a readable definition;");
+}
+
+static void the_vm_starts_without_some(void **state)
+{
+	(void)state;
+	lacks(DISK("", "file='@/unit/whole'", "<mirror><source file='@/unit/gone'/></mirror>"), "");
+	lacks(DISK("device='floppy'", "file='@/out' startupPolicy='optional'", ""), "");
+	lacks(DISK("device='cdrom'", "file='@/unit/gone'", ""), "");
+	lacks(DISK("device='cdrom'", "file='@/unit/gone' startupPolicy='mandatory'", ""), GONE);
+	lacks(DISK("device='cdrom'", "file='@/unit/top'", ""), GONE);
+}
+
+static void a_volume_is_found_by_the_record(void **state)
+{
+	struct vm_disk *used = vm_saved_add_disk(&saved, "vda");
+	(void)state;
+	vt_xml_copy(used->image, sizeof used->image, expand("@/unit/top"));
+	strcpy(used->format, "qcow2");
+	lacks(DISK("type='volume'", "pool='p' volume='top'", ""), GONE);
+	vt_xml_copy(used->image, sizeof used->image, expand("@/unit/gone"));
+	lacks(DISK("type='volume' device='cdrom'", "pool='p' volume='gone'", ""), GONE);
+	vm_saved_free(&saved);
+}
+
+static void other_files(void **state)
+{
+	(void)state;
+	lacks("<os><kernel>@/unit/gone</kernel><loader>@/out</loader></os>",
+	      "the VM: @/unit/gone;");
+	lacks("<os><nvram>@/unit/empty</nvram></os>", "");
+	vm_states_add(&saved.states, expand("@/unit/empty"));
+	vm_states_add(&saved.states, expand("@/unit/spared"));
+	vm_states_add(&saved.states, expand("@/unit/tpm/tpm2/tpm2-00.permall"));
+	lacks("<os><nvram>@/unit/empty</nvram></os>", "the VM: @/unit/empty;");
+	lacks("<os><nvram>@/unit/spared</nvram></os>", "");
+	lacks("<devices><tpm><backend type='emulator'/></tpm></devices>",
+	      "the VM: @/unit/tpm/tpm2/tpm2-00.permall;");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+	    cmocka_unit_test(each_layer_counts),
+	    cmocka_unit_test(the_vm_starts_without_some),
+	    cmocka_unit_test(a_volume_is_found_by_the_record),
+	    cmocka_unit_test(other_files),
+	};
+	return cmocka_run_group_tests(tests, make, scratch_remove);
+}
