@@ -326,9 +326,9 @@ $(LAB_TOOLS)/$(3)/%.o: %.c $(BUILD)/flags/COMPILE_FLAGS
 $(LAB_TOOLS)/$(1): $(patsubst %.c,$(LAB_TOOLS)/$(3)/%.o,$(shell grep -lw $(3) $(PRODUCT_SRC))) $(call objects_in,$(2)) $(LINKED)
 	$$(Q)$$(LINK)
 endef
-$(eval $(call other_version,worker-core,replicator/mirror/worker,VX_VERSION))
-$(eval $(call other_version,worker-link,replicator/mirror/worker,VF_VERSION))
-$(eval $(call other_version,vmtwind-group,replicator/cluster/master,VG_VERSION))
+$(eval $(call other_version,worker-core,replicator/mirror/worker,COREMSG_VERSION))
+$(eval $(call other_version,worker-link,replicator/mirror/worker,FRAME_VERSION))
+$(eval $(call other_version,vmtwind-group,replicator/cluster/master,GROUP_VERSION))
 $(LAB_TOOLS)/%.so: tests/lab/%.c
 	@mkdir -p $(@D)
 	$(Q)$(CC) -std=gnu11 -O2 $(WARN) -D_GNU_SOURCE -shared -fPIC -o $@ $< -ldl

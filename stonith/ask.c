@@ -41,36 +41,36 @@ static const char *text_of(const struct vt_kv *reply, const char *fallback)
 	return text && text[0] ? text : fallback;
 }
 
-static void set(struct fa_answer *a, enum fa_state state, const char *text)
+static void set(struct fence_answer *a, enum fence_state state, const char *text)
 {
 	a->state = state;
 	snprintf(a->text, sizeof a->text, "%s", text);
 }
 
-static void read_state(const struct vt_kv *reply, struct fa_answer *a)
+static void read_state(const struct vt_kv *reply, struct fence_answer *a)
 {
 	const char *state = vt_kv_get(reply, "state");
 	long left_ms = vt_kv_long(reply, "left_ms", 0);
 	if (state && strcmp(state, "done") == 0) {
-		set(a, FA_DONE, text_of(reply, "the host has stopped its VMs"));
+		set(a, FENCE_DONE, text_of(reply, "the host has stopped its VMs"));
 		a->stays_away = vt_kv_long(reply, "stays-away", 0) == 1;
 	} else if (state && strcmp(state, "refused") == 0) {
-		set(a, FA_REFUSED, text_of(reply, "vmtwind refuses and gives no reason"));
+		set(a, FENCE_REFUSED, text_of(reply, "vmtwind refuses and gives no reason"));
 	} else if (state && strcmp(state, "waiting") == 0) {
-		set(a, FA_WAITING, text_of(reply, "vmtwind is not sure yet"));
+		set(a, FENCE_WAITING, text_of(reply, "vmtwind is not sure yet"));
 		a->left_ms = left_ms > 0 ? (uint64_t)left_ms : 0;
 	} else {
-		set(a, FA_BROKEN, makes_no_sense);
+		set(a, FENCE_BROKEN, makes_no_sense);
 	}
 }
 
-void fa_ask_fence(const char *node, const char *action, uint64_t id, int timeout_ms,
-		  struct fa_answer *a)
+void fence_ask_fence(const char *node, const char *action, uint64_t id, int timeout_ms,
+		     struct fence_answer *a)
 {
 	struct vt_kv request, reply;
 	struct vt_fail fail = {0};
 	long rc = 0;
-	*a = (struct fa_answer){.state = FA_BROKEN};
+	*a = (struct fence_answer){.state = FENCE_BROKEN};
 	vt_kv_init(&request);
 	vt_kv_add(&request, "cmd", "fence");
 	vt_kv_add(&request, "node", "%s", node);
@@ -78,11 +78,11 @@ void fa_ask_fence(const char *node, const char *action, uint64_t id, int timeout
 	vt_kv_add(&request, "id", "%llu", (unsigned long long)id);
 	int called = ask(&request, &reply, timeout_ms, &rc, &fail);
 	if (called != 0)
-		set(a, may_come(called) ? FA_ABSENT : FA_BROKEN, fail.text);
+		set(a, may_come(called) ? FENCE_ABSENT : FENCE_BROKEN, fail.text);
 	else if (not_yet(rc))
-		set(a, FA_ABSENT, text_of(&reply, "vmtwind is not ready yet"));
+		set(a, FENCE_ABSENT, text_of(&reply, "vmtwind is not ready yet"));
 	else if (rc != 0)
-		set(a, FA_REFUSED, text_of(&reply, "vmtwind refuses and gives no reason"));
+		set(a, FENCE_REFUSED, text_of(&reply, "vmtwind refuses and gives no reason"));
 	else
 		read_state(&reply, a);
 }
@@ -93,12 +93,12 @@ static void copy(char *out, size_t cap, const struct vt_kv *reply, const char *k
 	snprintf(out, cap, "%s", value ? value : "");
 }
 
-void fa_ask_ready(int timeout_ms, struct fa_ready *r)
+void fence_ask_ready(int timeout_ms, struct fence_ready *r)
 {
 	struct vt_kv request, reply;
 	struct vt_fail fail = {0};
 	long rc = 0;
-	*r = (struct fa_ready){.answered = false};
+	*r = (struct fence_ready){.answered = false};
 	vt_kv_init(&request);
 	vt_kv_add(&request, "cmd", "fence-ready");
 	int called = ask(&request, &reply, timeout_ms, &rc, &fail);
@@ -120,7 +120,7 @@ void fa_ask_ready(int timeout_ms, struct fa_ready *r)
 					 "and gives no reason"));
 }
 
-enum fa_power fa_ask_status(const char *node, int timeout_ms, char *text, size_t cap)
+enum fence_power fence_ask_status(const char *node, int timeout_ms, char *text, size_t cap)
 {
 	struct vt_kv request, reply;
 	struct vt_fail fail = {0};
@@ -131,15 +131,15 @@ enum fa_power fa_ask_status(const char *node, int timeout_ms, char *text, size_t
 	int called = ask(&request, &reply, timeout_ms, &rc, &fail);
 	if (called != 0) {
 		snprintf(text, cap, "%s", fail.text);
-		return FA_POWER_UNKNOWN;
+		return FENCE_POWER_UNKNOWN;
 	}
 	const char *state = rc == 0 ? vt_kv_get(&reply, "state") : "unknown";
 	snprintf(text, cap, "%s", text_of(&reply, "vmtwind does not know"));
 	if (state && strcmp(state, "on") == 0)
-		return FA_POWER_ON;
+		return FENCE_POWER_ON;
 	if (state && strcmp(state, "off") == 0)
-		return FA_POWER_OFF;
+		return FENCE_POWER_OFF;
 	if (!state || strcmp(state, "unknown") != 0)
 		snprintf(text, cap, "%s", makes_no_sense);
-	return FA_POWER_UNKNOWN;
+	return FENCE_POWER_UNKNOWN;
 }

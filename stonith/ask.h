@@ -11,24 +11,24 @@
 #include "base/data/kv.h"
 #include "base/log.h"
 
-enum fa_state {
-	FA_DONE,    /* surely ended */
-	FA_WAITING, /* may come: ask again */
-	FA_ABSENT,  /* vmtwind does not run, does not answer, or is not ready: ask again */
-	FA_REFUSED, /* by vmtwind, for good */
-	FA_BROKEN   /* asking again is of no use: not allowed, or an answer that makes no sense */
+enum fence_state {
+	FENCE_DONE,    /* surely ended */
+	FENCE_WAITING, /* may come: ask again */
+	FENCE_ABSENT,  /* vmtwind does not run, does not answer, or is not ready: ask again */
+	FENCE_REFUSED, /* by vmtwind, for good */
+	FENCE_BROKEN /* asking again is of no use: not allowed, or an answer that makes no sense */
 };
 
-struct fa_answer {
-	enum fa_state state;
-	uint64_t left_ms; /* FA_WAITING: the least time still to wait; 0: unknown */
+struct fence_answer {
+	enum fence_state state;
+	uint64_t left_ms; /* FENCE_WAITING: the least time still to wait; 0: unknown */
 	bool stays_away;  /* of the action "power": its leases will end, whatever the device does */
 	char text[768];
 };
 
-enum fa_power { FA_POWER_ON, FA_POWER_OFF, FA_POWER_UNKNOWN };
+enum fence_power { FENCE_POWER_ON, FENCE_POWER_OFF, FENCE_POWER_UNKNOWN };
 
-struct fa_ready {
+struct fence_ready {
 	bool answered;	  /* vmtwind has answered; else text says why not */
 	bool again;	  /* not ready yet, may be soon */
 	bool ready;	  /* fence_vmtwin can work here; else text says why not */
@@ -42,14 +42,14 @@ struct fa_ready {
  * Sends vmtwind one request to fence node, and stores the outcome in a. All requests for one
  * fencing have the same id. timeout_ms, from 1 to 600000, limits this request.
  */
-void fa_ask_fence(const char *node, const char *action, uint64_t id, int timeout_ms,
-		  struct fa_answer *a);
+void fence_ask_fence(const char *node, const char *action, uint64_t id, int timeout_ms,
+		     struct fence_answer *a);
 /* Asks vmtwind whether fencing can work on this host, and stores the outcome in r. */
-void fa_ask_ready(int timeout_ms, struct fa_ready *r);
+void fence_ask_ready(int timeout_ms, struct fence_ready *r);
 /*
- * Asks vmtwind for the power state of node and returns it, or FA_POWER_UNKNOWN on any error. text,
- * of cap bytes, receives vmtwind's explanation or the error.
+ * Asks vmtwind for the power state of node and returns it, or FENCE_POWER_UNKNOWN on any error.
+ * text, of cap bytes, receives vmtwind's explanation or the error.
  */
-enum fa_power fa_ask_status(const char *node, int timeout_ms, char *text, size_t cap);
+enum fence_power fence_ask_status(const char *node, int timeout_ms, char *text, size_t cap);
 
 #endif

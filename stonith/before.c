@@ -33,13 +33,13 @@ struct probe {
 };
 
 /* Anywhere else, Pacemaker would take its success for a fencing. */
-static bool stands_before_device(const struct fa_options *o)
+static bool stands_before_device(const struct fence_options *o)
 {
-	char level[4 * FA_NODE_MAX], output[1024];
+	char level[4 * FENCE_NODE_MAX], output[1024];
 	snprintf(level, sizeof level,
 		 "//fencing-level[@target='%s'][starts-with(concat(@devices,','),'" VT_WAIT_DEVICE
 		 "%s,%s,')]",
-		 fa_options_node(o), o->before, o->before);
+		 fence_options_node(o), o->before, o->before);
 	return vt_run(ARGV(CIBADMIN, "--query", "--xpath", level), ANSWER_MS, output,
 		      sizeof output) == 0;
 }
@@ -48,7 +48,7 @@ static bool stands_before_device(const struct fa_options *o)
 static int answer_ms_of(const char *device)
 {
 	enum { CALLS = 5, MAX_S = 150 };
-	char pair[4 * FA_NODE_MAX], output[1024] = "";
+	char pair[4 * FENCE_NODE_MAX], output[1024] = "";
 	snprintf(pair, sizeof pair, "//primitive[@id='%s']//nvpair[@name='pcmk_off_timeout']",
 		 device);
 	vt_run(ARGV(CIBADMIN, "--query", "--xpath", pair), ANSWER_MS, output, sizeof output);
@@ -72,32 +72,32 @@ static void probe_device(struct probe *p, const char *device, int answer_ms)
 				  -1, VT_SPAWN_SILENT);
 }
 
-static int decide(const struct fa_options *o, bool used, const char *why)
+static int decide(const struct fence_options *o, bool used, const char *why)
 {
-	fa_log(used ? FA_INFO : FA_ERROR, "%s is %s against %s: %s", o->before,
-	       used ? "used" : "not used", fa_options_node(o), why);
-	return used ? FA_EXIT_OK : FA_EXIT_FAILED;
+	fence_log(used ? FENCE_INFO : FENCE_ERROR, "%s is %s against %s: %s", o->before,
+		  used ? "used" : "not used", fence_options_node(o), why);
+	return used ? FENCE_EXIT_OK : FENCE_EXIT_FAILED;
 }
 
-static int await_host(const struct fa_options *o)
+static int await_host(const struct fence_options *o)
 {
 	uint64_t id = vt_random_u64() >> 1 | 1,
-		 end_ns = vt_boottime_in_ms(FA_WAIT_TIMEOUT_S * 1000);
+		 end_ns = vt_boottime_in_ms(FENCE_WAIT_TIMEOUT_S * 1000);
 	int answer_ms = answer_ms_of(o->before);
 	uint64_t device_ns = vt_boottime_in_ms(answer_ms), daemon_ns = vt_boottime_in_ms(ANSWER_MS);
 	struct probe probe = {0};
-	struct fa_answer a;
+	struct fence_answer a;
 	do {
-		fa_ask_fence(fa_options_node(o), "power", id, ANSWER_MS, &a);
-		if (a.state == FA_REFUSED)
+		fence_ask_fence(fence_options_node(o), "power", id, ANSWER_MS, &a);
+		if (a.state == FENCE_REFUSED)
 			break;
-		if (a.state == FA_WAITING || a.state == FA_DONE)
+		if (a.state == FENCE_WAITING || a.state == FENCE_DONE)
 			daemon_ns = vt_boottime_in_ms(ANSWER_MS);
 		/* Without vmtwind the device is all that is left. */
 		if (vt_ms_until(daemon_ns) == 0 ||
-		    (a.state == FA_DONE && (!a.stays_away || probe.answered)))
+		    (a.state == FENCE_DONE && (!a.stays_away || probe.answered)))
 			return decide(o, true, a.text);
-		if (a.state == FA_DONE && vt_ms_until(device_ns) == 0)
+		if (a.state == FENCE_DONE && vt_ms_until(device_ns) == 0)
 			return decide(o, false, "it does not answer");
 		probe_device(&probe, o->before, answer_ms);
 		poll(NULL, 0, ASK_EVERY_MS);
@@ -105,7 +105,7 @@ static int await_host(const struct fa_options *o)
 	return decide(o, false, a.text);
 }
 
-int fa_delay_power_device(const struct fa_options *o)
+int fence_delay_power_device(const struct fence_options *o)
 {
 	if (!stands_before_device(o))
 		return decide(o, false,

@@ -25,7 +25,7 @@ struct fencing {
 	uint64_t heard_ns; /* vmtwind answered last */
 	bool self_known;
 	char logged_text[768]; /* what people were told last; "": nothing yet */
-	enum fa_state logged_state;
+	enum fence_state logged_state;
 };
 
 static uint64_t ms_since(uint64_t then_ns)
@@ -61,7 +61,7 @@ static bool same_but_numbers(const char *a, const char *b)
 	}
 }
 
-static void log_answer(struct fencing *f, const struct fa_answer *a)
+static void log_answer(struct fencing *f, const struct fence_answer *a)
 {
 	bool first = !f->logged_text[0];
 	bool changed =
@@ -71,17 +71,18 @@ static void log_answer(struct fencing *f, const struct fa_answer *a)
 		snprintf(about, sizeof about, "; about %llu s left",
 			 (unsigned long long)(a->left_ms + 999) / 1000);
 	if (first)
-		fa_log(FA_INFO, "%s of %s has started: %s%s", f->action, f->node, a->text, about);
+		fence_log(FENCE_INFO, "%s of %s has started: %s%s", f->action, f->node, a->text,
+			  about);
 	else if (changed || strcmp(a->text, f->logged_text) != 0)
-		fa_log(changed ? FA_INFO : FA_DEBUG, "%s of %s: %s%s", f->action, f->node, a->text,
-		       about);
+		fence_log(changed ? FENCE_INFO : FENCE_DEBUG, "%s of %s: %s%s", f->action, f->node,
+			  a->text, about);
 	snprintf(f->logged_text, sizeof f->logged_text, "%s", a->text);
 	f->logged_state = a->state;
-	if (first && f->end_ns && a->left_ms > (uint64_t)ms_left(f, FA_SECONDS_MAX * 1000))
-		fa_log(FA_ERROR,
-		       "wait_timeout is too short for this, so fencing can't succeed; set it to "
-		       "more than %llu s",
-		       (unsigned long long)(a->left_ms + 999) / 1000);
+	if (first && f->end_ns && a->left_ms > (uint64_t)ms_left(f, FENCE_SECONDS_MAX * 1000))
+		fence_log(FENCE_ERROR,
+			  "wait_timeout is too short for this, so fencing can't succeed; set it to "
+			  "more than %llu s",
+			  (unsigned long long)(a->left_ms + 999) / 1000);
 }
 
 /* vmtwind tells who this host is. Before it does (it hangs, or is down) the kernel's name counts:
@@ -89,65 +90,65 @@ static void log_answer(struct fencing *f, const struct fa_answer *a)
  * fail. */
 static bool is_this_host(struct fencing *f)
 {
-	struct fa_ready ready;
+	struct fence_ready ready;
 	struct utsname kernel;
 	int timeout_ms = ms_left(f, ASK_TIMEOUT_MS);
 	if (f->self_known || timeout_ms < ASK_MIN_MS)
 		return false;
-	fa_ask_ready(timeout_ms, &ready);
+	fence_ask_ready(timeout_ms, &ready);
 	f->self_known = ready.answered && ready.self[0];
 	if (f->self_known)
 		return strcmp(ready.self, f->node) == 0;
 	return uname(&kernel) == 0 && strcmp(kernel.nodename, f->node) == 0;
 }
 
-static int end(const struct fencing *f, const struct fa_answer *a)
+static int end(const struct fencing *f, const struct fence_answer *a)
 {
 	double s = (double)ms_since(f->begun_ns) / 1000;
-	if (a->state == FA_DONE)
-		fa_log(FA_INFO, "%s of %s is confirmed after %.1f s: %s", f->action, f->node, s,
-		       a->text);
+	if (a->state == FENCE_DONE)
+		fence_log(FENCE_INFO, "%s of %s is confirmed after %.1f s: %s", f->action, f->node,
+			  s, a->text);
 	else
-		fa_log(FA_ERROR, "%s of %s failed after %.1f s: %s", f->action, f->node, s,
-		       a->text);
-	return a->state == FA_DONE ? FA_EXIT_OK : FA_EXIT_FAILED;
+		fence_log(FENCE_ERROR, "%s of %s failed after %.1f s: %s", f->action, f->node, s,
+			  a->text);
+	return a->state == FENCE_DONE ? FENCE_EXIT_OK : FENCE_EXIT_FAILED;
 }
 
 static int gave_up(const struct fencing *f, unsigned wait_timeout_s)
 {
-	fa_log(FA_ERROR, "%s of %s is not confirmed within %u s (wait_timeout): %s", f->action,
-	       f->node, wait_timeout_s,
-	       f->logged_text[0] ? f->logged_text : "vmtwind did not answer");
-	return FA_EXIT_FAILED;
+	fence_log(FENCE_ERROR, "%s of %s is not confirmed within %u s (wait_timeout): %s",
+		  f->action, f->node, wait_timeout_s,
+		  f->logged_text[0] ? f->logged_text : "vmtwind did not answer");
+	return FENCE_EXIT_FAILED;
 }
 
 static int nobody_answers(const struct fencing *f)
 {
-	fa_log(FA_ERROR, "%s of %s failed: no answer from vmtwind on this host for %u s: %s",
-	       f->action, f->node, ABSENT_MS / 1000, f->logged_text);
-	return FA_EXIT_FAILED;
+	fence_log(FENCE_ERROR, "%s of %s failed: no answer from vmtwind on this host for %u s: %s",
+		  f->action, f->node, ABSENT_MS / 1000, f->logged_text);
+	return FENCE_EXIT_FAILED;
 }
 
 static int ask_until(struct fencing *f, unsigned wait_timeout_s)
 {
-	struct fa_answer a;
+	struct fence_answer a;
 	for (;;) {
 		uint64_t round_ns = vt_boottime_ns();
 		if (is_this_host(f)) {
-			fa_log(FA_ERROR,
-			       "%s of %s is refused: that is this host, and no host can confirm "
-			       "its own fencing; run this on the other host",
-			       f->action, f->node);
-			return FA_EXIT_FAILED;
+			fence_log(FENCE_ERROR,
+				  "%s of %s is refused: that is this host, and no host can confirm "
+				  "its own fencing; run this on the other host",
+				  f->action, f->node);
+			return FENCE_EXIT_FAILED;
 		}
 		int timeout_ms = ms_left(f, ASK_TIMEOUT_MS);
 		if (timeout_ms < ASK_MIN_MS)
 			return gave_up(f, wait_timeout_s);
-		fa_ask_fence(f->node, f->action, f->id, timeout_ms, &a);
-		if (a.state != FA_WAITING && a.state != FA_ABSENT)
+		fence_ask_fence(f->node, f->action, f->id, timeout_ms, &a);
+		if (a.state != FENCE_WAITING && a.state != FENCE_ABSENT)
 			return end(f, &a);
 		log_answer(f, &a);
-		if (a.state == FA_WAITING)
+		if (a.state == FENCE_WAITING)
 			f->heard_ns = vt_boottime_ns();
 		else if (ms_since(f->heard_ns) >= ABSENT_MS)
 			return nobody_answers(f);
@@ -157,13 +158,14 @@ static int ask_until(struct fencing *f, unsigned wait_timeout_s)
 	}
 }
 
-int fa_fence(const struct fa_options *o)
+int fence_node(const struct fence_options *o)
 {
-	struct fencing f = {.node = fa_options_node(o), .action = fa_action_name(o->action)};
+	struct fencing f = {.node = fence_options_node(o), .action = fence_action_name(o->action)};
 	if (is_this_host(&f) || o->delay_s == 0) {
 		f.self_known = false; /* told below */
 	} else {
-		fa_log(FA_INFO, "%s of %s starts in %u s (delay)", f.action, f.node, o->delay_s);
+		fence_log(FENCE_INFO, "%s of %s starts in %u s (delay)", f.action, f.node,
+			  o->delay_s);
 		sleep_ms((uint64_t)o->delay_s * 1000);
 	}
 	f.id = vt_random_u64() >> 1 | 1;

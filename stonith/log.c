@@ -15,7 +15,7 @@ static struct {
 	int debug_fd; /* 0: none */
 } how;
 
-void fa_log_setup(bool quiet, bool verbose, const char *debug_file)
+void fence_log_setup(bool quiet, bool verbose, const char *debug_file)
 {
 	how.quiet = quiet;
 	how.verbose = verbose;
@@ -26,18 +26,18 @@ void fa_log_setup(bool quiet, bool verbose, const char *debug_file)
 	if (fd > 0)
 		how.debug_fd = fd;
 	else
-		fa_log(FA_ERROR, "can't write the debug file %s: %s; continuing without it",
-		       debug_file, strerror(errno));
+		fence_log(FENCE_ERROR, "can't write the debug file %s: %s; continuing without it",
+			  debug_file, strerror(errno));
 }
 
-void fa_log(enum fa_level level, const char *fmt, ...)
+void fence_log(enum fence_level level, const char *fmt, ...)
 {
 	char text[1280], when[32];
 	va_list ap;
 	va_start(ap, fmt);
 	vt_vline(text, sizeof text, fmt, ap);
 	va_end(ap);
-	if (!how.quiet && (level < FA_DEBUG || how.verbose))
+	if (!how.quiet && (level < FENCE_DEBUG || how.verbose))
 		fprintf(stderr, "fence_vmtwin: %s\n", text);
 	if (how.debug_fd > 0) {
 		vt_wall_text(when, sizeof when);

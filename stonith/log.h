@@ -8,17 +8,17 @@
 
 #include <stdbool.h>
 
-enum fa_level { FA_ERROR, FA_INFO, FA_DEBUG };
+enum fence_level { FENCE_ERROR, FENCE_INFO, FENCE_DEBUG };
 
 /*
  * Configures the log. debug_file is a path to append to, or "" for none. If it cannot be opened,
  * that is logged and the agent continues without it.
  */
-void fa_log_setup(bool quiet, bool verbose, const char *debug_file);
+void fence_log_setup(bool quiet, bool verbose, const char *debug_file);
 /*
- * Logs the message as a single line. Standard error gets FA_DEBUG only with verbose, and nothing
+ * Logs the message as a single line. Standard error gets FENCE_DEBUG only with verbose, and nothing
  * with quiet. The debug file gets everything.
  */
-void fa_log(enum fa_level level, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+void fence_log(enum fence_level level, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 
 #endif

@@ -14,9 +14,9 @@
 #include "stonith/metadata.h"
 #include "stonith/log.h"
 
-static int read_stdin(struct fa_options *o, struct vt_fail *fail)
+static int read_stdin(struct fence_options *o, struct vt_fail *fail)
 {
-	static char input[FA_INPUT_MAX + 1]; /* one more: too much is seen */
+	static char input[FENCE_INPUT_MAX + 1]; /* one more: too much is seen */
 	size_t size = 0;
 	while (size < sizeof input) {
 		ssize_t n = read(STDIN_FILENO, input + size, sizeof input - size);
@@ -30,73 +30,73 @@ static int read_stdin(struct fa_options *o, struct vt_fail *fail)
 			break;
 		size += (size_t)n;
 	}
-	return fa_options_stdin(o, input, size, fail);
+	return fence_options_stdin(o, input, size, fail);
 }
 
 /* A slow BMC in the level before may have come only as far as "off". The takeover does not wait. */
-static int fence(const struct fa_options *o)
+static int fence(const struct fence_options *o)
 {
 	const char *const setup = VT_SETUP_PATH;
-	int code = fa_fence(o);
-	if (code == FA_EXIT_OK && o->action == FA_REBOOT && access(VT_SITE_CONF, F_OK) == 0)
-		vt_spawn(ARGV(setup, "--switch-on", fa_options_node(o)), -1,
+	int code = fence_node(o);
+	if (code == FENCE_EXIT_OK && o->action == FENCE_REBOOT && access(VT_SITE_CONF, F_OK) == 0)
+		vt_spawn(ARGV(setup, "--switch-on", fence_options_node(o)), -1,
 			 VT_SPAWN_DETACHED | VT_SPAWN_SILENT);
 	return code;
 }
 
-static int act(const struct fa_options *o)
+static int act(const struct fence_options *o)
 {
-	if (o->before[0] && (o->action == FA_ON || o->action == FA_MONITOR))
-		return FA_EXIT_OK; /* neither may keep the power device from its work */
+	if (o->before[0] && (o->action == FENCE_ON || o->action == FENCE_MONITOR))
+		return FENCE_EXIT_OK; /* neither may keep the power device from its work */
 	switch (o->action) {
-	case FA_OFF:
-	case FA_REBOOT:
-		return o->before[0] ? fa_delay_power_device(o) : fence(o);
-	case FA_ON:
-		return fa_on(o);
-	case FA_STATUS:
-		return fa_status(o);
-	case FA_MONITOR:
-		return fa_monitor(o);
-	case FA_LIST:
-		return fa_list(o, false);
-	case FA_LIST_STATUS:
-		return fa_list(o, true);
-	case FA_VALIDATE:
-		return fa_validate(o);
-	case FA_METADATA:
-		fa_print_metadata();
-		return FA_EXIT_OK;
-	case FA_ACTIONS:
+	case FENCE_OFF:
+	case FENCE_REBOOT:
+		return o->before[0] ? fence_delay_power_device(o) : fence(o);
+	case FENCE_ON:
+		return fence_on(o);
+	case FENCE_STATUS:
+		return fence_status(o);
+	case FENCE_MONITOR:
+		return fence_monitor(o);
+	case FENCE_LIST:
+		return fence_list(o, false);
+	case FENCE_LIST_STATUS:
+		return fence_list(o, true);
+	case FENCE_VALIDATE:
+		return fence_validate(o);
+	case FENCE_METADATA:
+		fence_print_metadata();
+		return FENCE_EXIT_OK;
+	case FENCE_ACTIONS:
 		break;
 	}
-	return FA_EXIT_FAILED;
+	return FENCE_EXIT_FAILED;
 }
 
 static int run(int argc, char **argv)
 {
-	struct fa_options o;
+	struct fence_options o;
 	struct vt_fail fail = {0};
-	fa_options_init(&o);
-	int rc = argc > 1 ? fa_options_argv(&o, argc - 1, (const char *const *)argv + 1, &fail)
+	fence_options_init(&o);
+	int rc = argc > 1 ? fence_options_argv(&o, argc - 1, (const char *const *)argv + 1, &fail)
 			  : read_stdin(&o, &fail);
-	fa_log_setup(o.quiet, o.verbose, o.debug_file);
+	fence_log_setup(o.quiet, o.verbose, o.debug_file);
 	if (rc == 0 && o.help) {
-		fa_print_help();
-		return FA_EXIT_OK;
+		fence_print_help();
+		return FENCE_EXIT_OK;
 	}
 	if (rc == 0 && o.version) {
 		printf("fence_vmtwin %s\n", VT_VERSION);
-		return FA_EXIT_OK;
+		return FENCE_EXIT_OK;
 	}
 	if (rc == 0)
-		rc = fa_options_check(&o, &fail);
+		rc = fence_options_check(&o, &fail);
 	if (rc != 0) {
-		fa_log(FA_ERROR, "%s", fail.text);
-		return FA_EXIT_FAILED;
+		fence_log(FENCE_ERROR, "%s", fail.text);
+		return FENCE_EXIT_FAILED;
 	}
 	if (o.ignored[0])
-		fa_log(FA_INFO, "unknown options are ignored: %s", o.ignored);
+		fence_log(FENCE_INFO, "unknown options are ignored: %s", o.ignored);
 	return act(&o);
 }
 
@@ -104,7 +104,7 @@ int main(int argc, char **argv)
 {
 	signal(SIGPIPE, SIG_IGN); /* whoever listened may be gone; the fencing is not */
 	int code = run(argc, argv);
-	if (fflush(stdout) != 0 && code == FA_EXIT_OK)
-		code = FA_EXIT_FAILED;
+	if (fflush(stdout) != 0 && code == FENCE_EXIT_OK)
+		code = FENCE_EXIT_FAILED;
 	return code;
 }

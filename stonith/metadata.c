@@ -35,7 +35,7 @@ static const struct param {
      "Fence nothing, but keep this power device from being used against a host that returns at "
      "once. vmtwin setup configures that",
      ""},
-    {"wait_timeout", "--wait-timeout=[seconds]", "second", STRING(FA_WAIT_TIMEOUT_S),
+    {"wait_timeout", "--wait-timeout=[seconds]", "second", STRING(FENCE_WAIT_TIMEOUT_S),
      "Give up off and reboot after this many seconds; 0: only when vmtwind refuses. "
      "pcmk_reboot_timeout and pcmk_off_timeout also limit the time, and are shorter by default",
      ""},
@@ -70,7 +70,7 @@ static void put_param(const struct param *p)
 	       p->text);
 }
 
-void fa_print_metadata(void)
+void fence_print_metadata(void)
 {
 	printf("<?xml version=\"1.0\"?>\n"
 	       "<resource-agent name=\"fence_vmtwin\" shortdesc=\"Fencing of vmtwin: confirms that "
@@ -82,14 +82,14 @@ void fa_print_metadata(void)
 	for (size_t i = 0; i < PARAMS; i++)
 		put_param(&params[i]);
 	printf("</parameters>\n<actions>\n");
-	for (int i = 0; i < FA_ACTIONS;
+	for (int i = 0; i < FENCE_ACTIONS;
 	     i++) /* "on" is never sent by itself: nothing is to be switched on when a host joins */
-		printf("<action name=\"%s\"%s/>\n", fa_action_name((enum fa_action)i),
-		       i == FA_ON ? " automatic=\"0\"" : "");
+		printf("<action name=\"%s\"%s/>\n", fence_action_name((enum fence_action)i),
+		       i == FENCE_ON ? " automatic=\"0\"" : "");
 	printf("</actions>\n</resource-agent>\n");
 }
 
-void fa_print_help(void)
+void fence_print_help(void)
 {
 	printf("fence_vmtwin: confirms that a host of vmtwin has stopped its virtual machines\n\n"
 	       "usage: fence_vmtwin -o ACTION [-n HOST] [OPTION...]\n"

@@ -3,7 +3,7 @@
 #ifndef VMTWIN_STONITH_METADATA_H
 #define VMTWIN_STONITH_METADATA_H
 
-void fa_print_metadata(void);
-void fa_print_help(void);
+void fence_print_metadata(void);
+void fence_print_help(void);
 
 #endif

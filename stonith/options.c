@@ -43,43 +43,43 @@ static const struct name {
 };
 #define NAMES (sizeof names / sizeof names[0])
 
-static const char *const action_names[FA_ACTIONS] = {
-    [FA_OFF] = "off",
-    [FA_REBOOT] = "reboot",
-    [FA_ON] = "on",
-    [FA_STATUS] = "status",
-    [FA_MONITOR] = "monitor",
-    [FA_LIST] = "list",
-    [FA_VALIDATE] = "validate-all",
-    [FA_LIST_STATUS] = "list-status",
-    [FA_METADATA] = "metadata",
+static const char *const action_names[FENCE_ACTIONS] = {
+    [FENCE_OFF] = "off",
+    [FENCE_REBOOT] = "reboot",
+    [FENCE_ON] = "on",
+    [FENCE_STATUS] = "status",
+    [FENCE_MONITOR] = "monitor",
+    [FENCE_LIST] = "list",
+    [FENCE_VALIDATE] = "validate-all",
+    [FENCE_LIST_STATUS] = "list-status",
+    [FENCE_METADATA] = "metadata",
 };
 
-const char *fa_action_name(enum fa_action action)
+const char *fence_action_name(enum fence_action action)
 {
-	return action < FA_ACTIONS ? action_names[action] : "?";
+	return action < FENCE_ACTIONS ? action_names[action] : "?";
 }
 
-void fa_options_init(struct fa_options *o)
+void fence_options_init(struct fence_options *o)
 {
-	*o = (struct fa_options){.action = FA_REBOOT, .wait_timeout_s = FA_WAIT_TIMEOUT_S};
+	*o = (struct fence_options){.action = FENCE_REBOOT, .wait_timeout_s = FENCE_WAIT_TIMEOUT_S};
 }
 
-const char *fa_options_node(const struct fa_options *o)
+const char *fence_options_node(const struct fence_options *o)
 {
 	return o->plug[0] ? o->plug : o->nodename;
 }
 
 /* ---- values ---------------------------------------------------------------------------------- */
 
-static int set_action(struct fa_options *o, const char *value, struct vt_fail *fail)
+static int set_action(struct fence_options *o, const char *value, struct vt_fail *fail)
 {
-	o->action = FA_REBOOT;
+	o->action = FENCE_REBOOT;
 	if (!value[0])
 		return 0;
-	for (int i = 0; i < FA_ACTIONS; i++) {
+	for (int i = 0; i < FENCE_ACTIONS; i++) {
 		if (strcasecmp(value, action_names[i]) == 0) {
-			o->action = (enum fa_action)i;
+			o->action = (enum fence_action)i;
 			return 0;
 		}
 	}
@@ -88,17 +88,17 @@ static int set_action(struct fa_options *o, const char *value, struct vt_fail *f
 			       "unknown action '%.64s'; known actions: off, reboot, on, status, "
 			       "monitor, list, list-status, validate-all and metadata",
 			       value);
-	o->action = FA_METADATA;
+	o->action = FENCE_METADATA;
 	return 0;
 }
 
 static int set_node(char *out, const char *name, const char *value, struct vt_fail *fail)
 {
 	size_t len = strlen(value);
-	if (len > FA_NODE_MAX)
+	if (len > FENCE_NODE_MAX)
 		return vt_fail(fail, -EINVAL,
 			       "option '%s': a host's name has at most %d bytes, this one has %zu",
-			       name, FA_NODE_MAX, len);
+			       name, FENCE_NODE_MAX, len);
 	for (const char *c = value; *c; c++)
 		if ((unsigned char)*c <= ' ' || *c == 0x7f || strchr(",;=", *c))
 			return vt_fail(fail, -EINVAL,
@@ -108,7 +108,7 @@ static int set_node(char *out, const char *name, const char *value, struct vt_fa
 	return 0;
 }
 
-static int set_device(struct fa_options *o, const char *value, struct vt_fail *fail)
+static int set_device(struct fence_options *o, const char *value, struct vt_fail *fail)
 {
 	if (strlen(value) >= sizeof o->before || strpbrk(value, ", '\""))
 		return vt_fail(fail, -EINVAL,
@@ -125,11 +125,11 @@ static int set_seconds(unsigned *out, unsigned fallback, const char *name, const
 	if (!value[0])
 		return 0;
 	for (const char *c = value; *c; c++) {
-		if (*c < '0' || *c > '9' || (n = n * 10 + (unsigned)(*c - '0')) > FA_SECONDS_MAX)
+		if (*c < '0' || *c > '9' || (n = n * 10 + (unsigned)(*c - '0')) > FENCE_SECONDS_MAX)
 			return vt_fail(fail, -EINVAL,
 				       "option '%s': '%.64s' is not a number of seconds from 0 to "
 				       "%d",
-				       name, value, FA_SECONDS_MAX);
+				       name, value, FENCE_SECONDS_MAX);
 	}
 	*out = n;
 	return 0;
@@ -150,18 +150,20 @@ static int set_flag(bool *out, const char *name, const char *value, struct vt_fa
 	return vt_fail(fail, -EINVAL, "option '%s': '%.64s' is neither yes nor no", name, value);
 }
 
-static int set_path(struct fa_options *o, const char *name, const char *value, struct vt_fail *fail)
+static int set_path(struct fence_options *o, const char *name, const char *value,
+		    struct vt_fail *fail)
 {
 	size_t len = strlen(value);
-	if (len > FA_PATH_MAX)
+	if (len > FENCE_PATH_MAX)
 		return vt_fail(fail, -EINVAL,
 			       "option '%s': a path of %zu bytes is too long, at most %d", name,
-			       len, FA_PATH_MAX);
+			       len, FENCE_PATH_MAX);
 	memcpy(o->debug_file, value, len + 1);
 	return 0;
 }
 
-static int set(struct fa_options *o, const struct name *n, const char *value, struct vt_fail *fail)
+static int set(struct fence_options *o, const struct name *n, const char *value,
+	       struct vt_fail *fail)
 {
 	switch (n->key) {
 	case K_ACTION:
@@ -175,7 +177,7 @@ static int set(struct fa_options *o, const struct name *n, const char *value, st
 	case K_DELAY:
 		return set_seconds(&o->delay_s, 0, n->name, value, fail);
 	case K_WAIT:
-		return set_seconds(&o->wait_timeout_s, FA_WAIT_TIMEOUT_S, n->name, value, fail);
+		return set_seconds(&o->wait_timeout_s, FENCE_WAIT_TIMEOUT_S, n->name, value, fail);
 	case K_VERBOSE:
 		return set_flag(&o->verbose, n->name, value, fail);
 	case K_QUIET:
@@ -219,7 +221,7 @@ static bool is_clusters(const char *name)
 	       strncmp(name, "CRM_meta_", 9) == 0;
 }
 
-static void note_ignored(struct fa_options *o, const char *name, size_t len)
+static void note_ignored(struct fence_options *o, const char *name, size_t len)
 {
 	static const char more[] = "...";
 	size_t at = strlen(o->ignored), cap = sizeof o->ignored;
@@ -237,7 +239,7 @@ static void note_ignored(struct fa_options *o, const char *name, size_t len)
 }
 
 /* One line, terminated, without blanks around it. */
-static int take_line(struct fa_options *o, char *line, struct vt_fail *fail)
+static int take_line(struct fence_options *o, char *line, struct vt_fail *fail)
 {
 	if (line[0] == '\0' || line[0] == '#')
 		return 0;
@@ -261,7 +263,7 @@ static int take_line(struct fa_options *o, char *line, struct vt_fail *fail)
 	int rc = set(o, n, value, fail);
 	if (rc == 0 || !n->flag)
 		return rc;
-	char text[FA_LINE_MAX + 1]; /* no host stays unfenced for one of these */
+	char text[FENCE_LINE_MAX + 1]; /* no host stays unfenced for one of these */
 	note_ignored(o, text, (size_t)snprintf(text, sizeof text, "%s=%s", name, value));
 	return 0;
 }
@@ -271,12 +273,13 @@ static bool is_blank(char c)
 	return c == ' ' || c == '\t' || c == '\r';
 }
 
-int fa_options_stdin(struct fa_options *o, const char *input, size_t size, struct vt_fail *fail)
+int fence_options_stdin(struct fence_options *o, const char *input, size_t size,
+			struct vt_fail *fail)
 {
-	char line[FA_LINE_MAX + 1];
-	if (size > FA_INPUT_MAX)
+	char line[FENCE_LINE_MAX + 1];
+	if (size > FENCE_INPUT_MAX)
 		return vt_fail(fail, -EINVAL, "standard input has more than %d bytes",
-			       FA_INPUT_MAX);
+			       FENCE_INPUT_MAX);
 	if (size > 0 && memchr(input, '\0', size))
 		return vt_fail(fail, -EINVAL, "standard input has a NUL byte in it");
 	unsigned number = 1;
@@ -286,13 +289,13 @@ int fa_options_stdin(struct fa_options *o, const char *input, size_t size, struc
 	for (const char *p = input; p < end; number++) {
 		const char *newline = memchr(p, '\n', (size_t)(end - p));
 		const char *stop = newline ? newline : end, *next = newline ? newline + 1 : end;
-		if (number > FA_LINES_MAX)
+		if (number > FENCE_LINES_MAX)
 			return vt_fail(fail, -EINVAL, "standard input has more than %d lines",
-				       FA_LINES_MAX);
-		if (stop - p > FA_LINE_MAX)
+				       FENCE_LINES_MAX);
+		if (stop - p > FENCE_LINE_MAX)
 			return vt_fail(fail, -EINVAL,
 				       "line %u of standard input has more than %d bytes", number,
-				       FA_LINE_MAX);
+				       FENCE_LINE_MAX);
 		while (p < stop && is_blank(*p))
 			p++;
 		while (p < stop && is_blank(stop[-1]))
@@ -332,7 +335,7 @@ static int need_value(const char *word, struct vt_fail *fail)
 }
 
 /* --name, --name=value, --name value: *at is moved to the last word used. */
-static int take_long(struct fa_options *o, int argc, const char *const *argv, int *at,
+static int take_long(struct fence_options *o, int argc, const char *const *argv, int *at,
 		     struct vt_fail *fail)
 {
 	const char *word = argv[*at], *equals = strchr(word, '=');
@@ -359,7 +362,7 @@ static const struct name *find_letter(char letter)
 }
 
 /* -o value, -ovalue, -vq: the same for letters. */
-static int take_short(struct fa_options *o, int argc, const char *const *argv, int *at,
+static int take_short(struct fence_options *o, int argc, const char *const *argv, int *at,
 		      struct vt_fail *fail)
 {
 	for (const char *c = argv[*at] + 1; *c; c++) {
@@ -382,7 +385,8 @@ static int take_short(struct fa_options *o, int argc, const char *const *argv, i
 	return 0;
 }
 
-int fa_options_argv(struct fa_options *o, int argc, const char *const *argv, struct vt_fail *fail)
+int fence_options_argv(struct fence_options *o, int argc, const char *const *argv,
+		       struct vt_fail *fail)
 {
 	for (int i = 0; i < argc; i++) {
 		const char *word = argv[i];
@@ -400,14 +404,14 @@ int fa_options_argv(struct fa_options *o, int argc, const char *const *argv, str
 	return 0;
 }
 
-int fa_options_check(const struct fa_options *o, struct vt_fail *fail)
+int fence_options_check(const struct fence_options *o, struct vt_fail *fail)
 {
-	bool of_a_host = o->action == FA_OFF || o->action == FA_REBOOT || o->action == FA_ON ||
-			 o->action == FA_STATUS;
-	if (of_a_host && !fa_options_node(o)[0])
+	bool of_a_host = o->action == FENCE_OFF || o->action == FENCE_REBOOT ||
+			 o->action == FENCE_ON || o->action == FENCE_STATUS;
+	if (of_a_host && !fence_options_node(o)[0])
 		return vt_fail(fail, -EINVAL,
 			       "the action %s needs a host: plug=HOST on standard input, or -n "
 			       "HOST on the command line",
-			       fa_action_name(o->action));
+			       fence_action_name(o->action));
 	return 0;
 }

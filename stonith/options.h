@@ -11,62 +11,64 @@
 
 #include "base/log.h"
 
-#define FA_INPUT_MAX 65536 /* bytes of standard input */
-#define FA_LINES_MAX 512
-#define FA_LINE_MAX 4096 /* bytes of one line, without its end */
-#define FA_NODE_MAX 255	 /* bytes of a host's name */
-#define FA_PATH_MAX 1023
-#define FA_SECONDS_MAX 86400
+#define FENCE_INPUT_MAX 65536 /* bytes of standard input */
+#define FENCE_LINES_MAX 512
+#define FENCE_LINE_MAX 4096 /* bytes of one line, without its end */
+#define FENCE_NODE_MAX 255  /* bytes of a host's name */
+#define FENCE_PATH_MAX 1023
+#define FENCE_SECONDS_MAX 86400
 /* longer than any configuration needs: for an agent that was forgotten */
-#define FA_WAIT_TIMEOUT_S 900
+#define FENCE_WAIT_TIMEOUT_S 900
 
-enum fa_action {
-	FA_OFF,
-	FA_REBOOT,
-	FA_ON,
-	FA_STATUS,
-	FA_MONITOR,
-	FA_LIST,
-	FA_LIST_STATUS,
-	FA_VALIDATE,
-	FA_METADATA,
-	FA_ACTIONS
+enum fence_action {
+	FENCE_OFF,
+	FENCE_REBOOT,
+	FENCE_ON,
+	FENCE_STATUS,
+	FENCE_MONITOR,
+	FENCE_LIST,
+	FENCE_LIST_STATUS,
+	FENCE_VALIDATE,
+	FENCE_METADATA,
+	FENCE_ACTIONS
 };
 
-struct fa_options {
-	enum fa_action action;
-	char plug[FA_NODE_MAX + 1]; /* the host to act on; "": none given */
+struct fence_options {
+	enum fence_action action;
+	char plug[FENCE_NODE_MAX + 1]; /* the host to act on; "": none given */
 	/* the host as a fencer names it; it is used when no plug is given */
-	char nodename[FA_NODE_MAX + 1];
+	char nodename[FENCE_NODE_MAX + 1];
 	/* the power device that it only delays (before.c); "": none */
-	char before[FA_NODE_MAX + 1];
+	char before[FENCE_NODE_MAX + 1];
 	unsigned delay_s;
 	unsigned wait_timeout_s; /* 0: no limit */
 	bool verbose, quiet, help, version;
-	char debug_file[FA_PATH_MAX + 1];
+	char debug_file[FENCE_PATH_MAX + 1];
 	/* what was not understood on standard input, for a warning; "": nothing */
 	char ignored[256];
 };
 
 /* Sets o to the agent's defaults. */
-void fa_options_init(struct fa_options *o);
+void fence_options_init(struct fence_options *o);
 /*
  * Parses size bytes of standard input into o. Blank lines and lines starting with '#' are ignored,
  * and unknown names are listed in o->ignored. The last value of an option counts, and an empty one
  * means the default. Returns 0, or -EINVAL with fail filled for an invalid value, a NUL byte or too
  * much input.
  */
-int fa_options_stdin(struct fa_options *o, const char *input, size_t size, struct vt_fail *fail);
+int fence_options_stdin(struct fence_options *o, const char *input, size_t size,
+			struct vt_fail *fail);
 /*
  * Parses the arguments after the program's name into o. Returns 0, or -EINVAL with fail filled for
  * an invalid value or an unknown option.
  */
-int fa_options_argv(struct fa_options *o, int argc, const char *const *argv, struct vt_fail *fail);
+int fence_options_argv(struct fence_options *o, int argc, const char *const *argv,
+		       struct vt_fail *fail);
 /* Returns the host to act on: plug, else nodename, else "". */
-const char *fa_options_node(const struct fa_options *o);
+const char *fence_options_node(const struct fence_options *o);
 /* Checks that a host is given if the action needs one. Returns 0, or -EINVAL with fail filled. */
-int fa_options_check(const struct fa_options *o, struct vt_fail *fail);
+int fence_options_check(const struct fence_options *o, struct vt_fail *fail);
 /* Returns the action's name, such as "reboot". */
-const char *fa_action_name(enum fa_action action);
+const char *fence_action_name(enum fence_action action);
 
 #endif

@@ -22,32 +22,33 @@ static void as_conf(const char *text)
 
 static void as_message(const char *text, size_t size)
 {
-	static struct al_history history, again;
-	static struct al_host_report news;
-	static struct al_outbox due;
+	static struct alarm_history history, again;
+	static struct alarm_host_report news;
+	static struct alarm_outbox due;
 	struct json_object *message = vt_json_parse(text, size), *out = vt_json_begin(),
 			   *events = vt_json_array(out, "events");
 	history.count = again.count = 0;
-	al_host_report_take(&news, vt_json_get(message, "news"));
-	al_host_report_put(&news, out);
+	alarm_host_report_take(&news, vt_json_get(message, "news"));
+	alarm_host_report_put(&news, out);
 	FILE *lines = fmemopen(NULL, 4096, "w");
 	for (unsigned i = 0; lines && i < news.backups; i++)
-		sv_backups_print(lines, &news.backup[i], 1800000000);
+		status_backups_print(lines, &news.backup[i], 1800000000);
 	if (lines)
 		fclose(lines);
-	al_events_take(&history, vt_json_get(message, "events"));
-	al_trim(&history);
+	alarm_events_take(&history, vt_json_get(message, "events"));
+	alarm_trim(&history);
 	for (unsigned i = 0; i < history.count; i++)
-		al_event_put(&history.event[i], vt_json_element(events));
-	al_events_take(&again, events);
-	require(al_digest(&again, AL_EDITION) == al_digest(&history, AL_EDITION));
-	if (al_message_select_next(&due, &history, 1, (struct al_moment){.now = 1800000000})) {
+		alarm_event_put(&history.event[i], vt_json_element(events));
+	alarm_events_take(&again, events);
+	require(alarm_digest(&again, ALARM_EDITION) == alarm_digest(&history, ALARM_EDITION));
+	if (alarm_message_select_next(&due, &history, 1,
+				      (struct alarm_moment){.now = 1800000000})) {
 		struct json_object *told =
-		    al_message_json(&due.message, &history, (const char *const[]){"a", "b"}, "c",
-				    1800000000);
+		    alarm_message_json(&due.message, &history, (const char *const[]){"a", "b"}, "c",
+				       1800000000);
 		require(!strpbrk(vt_json_get_text(told, "subject"), "\r\n"));
-		require(strlen(vt_json_get_text(told, "text")) <= AL_TEXT_MAX);
-		require(strlen(vt_json_line(told)) <= AL_JSON_MAX);
+		require(strlen(vt_json_get_text(told, "text")) <= ALARM_TEXT_MAX);
+		require(strlen(vt_json_line(told)) <= ALARM_JSON_MAX);
 		json_object_put(told);
 	}
 	json_object_put(out);

@@ -24,29 +24,29 @@ static const char unit_file[] =
 static const xmlDoc *wanted(void)
 {
 	static xmlDoc *doc;
-	static struct cf_model model;
-	struct cf_wanted all = {.site = true, .unit = {true}};
+	static struct config_model model;
+	struct config_wanted all = {.site = true, .unit = {true}};
 	struct vt_fail fail = {.code = 0};
 	if (doc)
 		return doc;
-	struct cf_model_reader *reader = cf_model_begin(&model);
-	int rc = reader ? cf_model_add(reader, "vm1", unit_file, "vm1.conf", &fail) : -ENOMEM;
+	struct config_model_reader *reader = config_model_begin(&model);
+	int rc = reader ? config_model_add(reader, "vm1", unit_file, "vm1.conf", &fail) : -ENOMEM;
 	if (rc == 0)
-		rc = cf_model_end(reader, &fail);
+		rc = config_model_end(reader, &fail);
 	if (rc < 0)
 		fprintf(stderr, "%s\n", fail.text);
 	require(rc == 0);
-	doc = cf_cib_build(&model, &all);
+	doc = config_cib_build(&model, &all);
 	require(doc != NULL);
 	return doc;
 }
 
 static bool same(const xmlDoc *a, const xmlDoc *b)
 {
-	struct cf_lines x = cf_normal(a), y = cf_normal(b);
-	bool equal = cf_lines_same(&x, &y);
-	cf_lines_free(&x);
-	cf_lines_free(&y);
+	struct config_lines x = config_normal(a), y = config_normal(b);
+	bool equal = config_lines_same(&x, &y);
+	config_lines_free(&x);
+	config_lines_free(&y);
 	return equal;
 }
 
@@ -69,17 +69,17 @@ static bool ids_are_unique(const xmlDoc *doc)
 {
 	xmlHashTable *ids = xmlHashCreate(64);
 	require(ids != NULL);
-	bool unique = add_ids(cf_configuration(doc), ids);
+	bool unique = add_ids(config_configuration(doc), ids);
 	xmlHashFree(ids, NULL);
 	return unique;
 }
 
-static void put_in_again(xmlDoc *doc, const struct cf_owned *owned)
+static void put_in_again(xmlDoc *doc, const struct config_owned *owned)
 {
 	struct vt_fail fail = {.code = 0};
 	xmlDoc *once = xmlCopyDoc(doc, 1);
 	require(once && ids_are_unique(doc));
-	require(cf_merge(doc, wanted(), owned->id, &fail) == 0 && same(doc, once));
+	require(config_merge(doc, wanted(), owned->id, &fail) == 0 && same(doc, once));
 	xmlFreeDoc(once);
 }
 
@@ -89,64 +89,65 @@ static void tell(const xmlDoc *doc, const xmlDoc *before)
 	size_t size = 0;
 	FILE *out = open_memstream(&text, &size);
 	require(out != NULL);
-	struct cf_lines x = cf_normal(before), y = cf_normal(doc);
-	cf_lines_diff(out, &x, &y);
-	cf_lines_free(&x);
-	cf_lines_free(&y);
-	cf_print_rule_conflicts(out, doc, wanted());
+	struct config_lines x = config_normal(before), y = config_normal(doc);
+	config_lines_diff(out, &x, &y);
+	config_lines_free(&x);
+	config_lines_free(&y);
+	config_print_rule_conflicts(out, doc, wanted());
 	fclose(out);
 	free(text);
 }
 
 static void put_in(const xmlDoc *before)
 {
-	struct cf_owned owned;
+	struct config_owned owned;
 	struct vt_fail fail = {.code = 0};
 	bool unique = ids_are_unique(before);
-	require(cf_owned_init(&owned, 1));
-	int rc = cf_owned_add(&owned, before, "vm1", false, &fail);
+	require(config_owned_init(&owned, 1));
+	int rc = config_owned_add(&owned, before, "vm1", false, &fail);
 	xmlDoc *doc = xmlCopyDoc((xmlDoc *)before, 1);
 	require(doc && (rc == 0 || (rc == -EEXIST && fail.text[0])));
 	if (rc == 0) {
-		rc = cf_merge(doc, wanted(), owned.id, &fail);
+		rc = config_merge(doc, wanted(), owned.id, &fail);
 		require(rc == 0 || (rc == -EEXIST && fail.text[0] && same(doc, before)));
 	}
 	if (rc == 0) {
 		tell(doc, before);
 		if (unique)
 			put_in_again(doc, &owned);
-		rc = cf_colocate_with_copies(doc, (const char *const[]){"vm1-mirror-clone", NULL},
-					     &fail);
+		rc = config_colocate_with_copies(doc,
+						 (const char *const[]){"vm1-mirror-clone", NULL},
+						 &fail);
 		require(rc == 0 || (rc == -EINVAL && fail.text[0]));
 		require(!unique || ids_are_unique(doc));
 	}
 	xmlFreeDoc(doc);
-	cf_owned_free(&owned);
+	config_owned_free(&owned);
 }
 
 static void take_out(xmlDoc *doc)
 {
-	struct cf_owned owned;
+	struct config_owned owned;
 	struct vt_fail fail = {.code = 0};
-	require(cf_owned_init(&owned, 1));
-	if (cf_owned_add(&owned, doc, "vm1", false, &fail) == 0) {
-		require(cf_remove_resources(doc, owned.id) == (owned.count > 0));
+	require(config_owned_init(&owned, 1));
+	if (config_owned_add(&owned, doc, "vm1", false, &fail) == 0) {
+		require(config_remove_resources(doc, owned.id) == (owned.count > 0));
 		for (unsigned i = 0; i < owned.count; i++)
-			require(!cf_child_of_id(cf_section(doc, "resources"), "primitive",
-						owned.id[i]));
+			require(!config_child_of_id(config_section(doc, "resources"), "primitive",
+						    owned.id[i]));
 	}
-	cf_owned_free(&owned);
+	config_owned_free(&owned);
 }
 
 static void check_read(const char *text)
 {
-	static struct cf_cib cib;
+	static struct config_cib cib;
 	struct vt_fail fail = {.code = 0};
-	int rc = cf_cib_parse(&cib, text, "fuzz", &fail);
+	int rc = config_cib_parse(&cib, text, "fuzz", &fail);
 	require(rc == 0 || (rc == -EINVAL && fail.code == rc && fail.text[0]));
-	require(rc != 0 || (cib.devices <= CF_DEVICES_MAX && cib.levels <= CF_LEVELS_MAX &&
-			    cib.locations <= CF_LOCATIONS_MAX &&
-			    cib.resources <= CF_RESOURCES_MAX && cib.aways <= CF_AWAY_MAX));
+	require(rc != 0 || (cib.devices <= CONFIG_DEVICES_MAX && cib.levels <= CONFIG_LEVELS_MAX &&
+			    cib.locations <= CONFIG_LOCATIONS_MAX &&
+			    cib.resources <= CONFIG_RESOURCES_MAX && cib.aways <= CONFIG_AWAY_MAX));
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -154,7 +155,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	struct vt_fail fail = {.code = 0};
 	char *text = text_of(data, size);
 	check_read(text);
-	xmlDoc *doc = cf_tree_parse(text, "fuzz", &fail);
+	xmlDoc *doc = config_tree_parse(text, "fuzz", &fail);
 	require(doc || (fail.code == -EINVAL && fail.text[0]));
 	if (doc) {
 		put_in(doc);

@@ -6,38 +6,38 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	uint8_t head[VY_HEAD], bytes[VY_ENTRY_MAX];
-	struct vy_msg m;
-	struct vy_entry e, again;
+	uint8_t head[COMPARE_HEAD], bytes[COMPARE_ENTRY_MAX];
+	struct compare_msg m;
+	struct compare_entry e, again;
 	struct vt_wbuf w;
 	struct vt_rbuf r;
-	int rc = vy_get(&m, data, size);
+	int rc = compare_get(&m, data, size);
 	require(rc == 0 || rc == -EBADMSG);
 	if (rc < 0)
 		return 0;
-	require(m.rest_len == size - VY_HEAD);
+	require(m.rest_len == size - COMPARE_HEAD);
 	vt_wbuf_init(&w, head, sizeof head);
-	vy_put_head(&w, &m);
-	require(!w.failed && memcmp(head, data, VY_HEAD) == 0);
-	char run[MO_NAME_MAX + 1], name[MO_NAME_MAX + 1];
-	if (vy_get_aside(&m, run, name) == 0) /* neither leads out of its directory */
+	compare_put_head(&w, &m);
+	require(!w.failed && memcmp(head, data, COMPARE_HEAD) == 0);
+	char run[METAOP_NAME_MAX + 1], name[METAOP_NAME_MAX + 1];
+	if (compare_get_aside(&m, run, name) == 0) /* neither leads out of its directory */
 		require(run[0] && !strchr(run, '/') && strcmp(run, "..") != 0 &&
 			!strchr(name, '/') && strcmp(name, "..") != 0);
-	struct vy_repair repair;
-	const uint8_t *kept = vy_get_keep(&m, run, &repair);
+	struct compare_repair repair;
+	const uint8_t *kept = compare_get_keep(&m, run, &repair);
 	if (kept)
 		require(!strchr(run, '/') && strcmp(run, "..") != 0 &&
 			kept + repair.length == data + size);
 	vt_rbuf_init(&r, m.rest, m.rest_len);
-	while (vt_rbuf_left(&r) > 0 && vy_get_entry(&e, &r) == 0) {
+	while (vt_rbuf_left(&r) > 0 && compare_get_entry(&e, &r) == 0) {
 		vt_wbuf_init(&w, bytes, sizeof bytes);
-		vy_put_entry(&w, &e);
+		compare_put_entry(&w, &e);
 		require(!w.failed);
 		struct vt_rbuf back;
 		vt_rbuf_init(&back, bytes, w.len);
-		require(vy_get_entry(&again, &back) == 0 && vt_rbuf_done(&back));
+		require(compare_get_entry(&again, &back) == 0 && vt_rbuf_done(&back));
 		require(again.absent == e.absent && strcmp(again.name, e.name) == 0);
-		require(vy_differs(&e, &again) == 0);
+		require(compare_differs(&e, &again) == 0);
 	}
 	return 0;
 }

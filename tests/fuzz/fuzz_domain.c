@@ -28,23 +28,23 @@ static void check_values(struct def_vm def)
 
 static void read_domain(const char *text)
 {
-	static struct hc_domain d;
+	static struct host_domain d;
 	struct vt_fail fail = {.code = 0};
-	d = (struct hc_domain){.disks = 0};
-	int rc = hc_domain_parse(&d, text, &fail);
+	d = (struct host_domain){.disks = 0};
+	int rc = host_domain_parse(&d, text, &fail);
 	require(rc == 0 || (rc == -EINVAL && fail.code == rc && fail.text[0]));
-	require(d.disks <= HC_DISKS_MAX && memchr(d.machine, '\0', sizeof d.machine) &&
+	require(d.disks <= HOST_DISKS_MAX && memchr(d.machine, '\0', sizeof d.machine) &&
 		memchr(d.cpu_mode, '\0', sizeof d.cpu_mode));
 	for (unsigned i = 0; i < d.disks; i++) {
-		const struct hc_vdisk *v = &d.disk[i];
+		const struct host_vdisk *v = &d.disk[i];
 		require(memchr(v->target, '\0', sizeof v->target) &&
 			memchr(v->cache, '\0', sizeof v->cache) &&
 			memchr(v->format, '\0', sizeof v->format) &&
 			memchr(v->source, '\0', sizeof v->source));
 	}
-	require(d.needs <= HC_NEEDS_MAX);
+	require(d.needs <= HOST_NEEDS_MAX);
 	for (unsigned i = 0; i < d.needs; i++) {
-		const struct hc_need *n = &d.need[i];
+		const struct host_need *n = &d.need[i];
 		require(n->kind < DEF_NEED_KINDS && n->name[0] &&
 			memchr(n->name, '\0', sizeof n->name) && memchr(n->of, '\0', sizeof n->of));
 	}
@@ -52,9 +52,9 @@ static void read_domain(const char *text)
 
 static void read_capabilities(const char *text)
 {
-	static struct hc_facts facts;
-	facts = (struct hc_facts){.cpu = ""};
-	int rc = hc_capabilities_parse(&facts, text, "x86_64");
+	static struct host_facts facts;
+	facts = (struct host_facts){.cpu = ""};
+	int rc = host_capabilities_parse(&facts, text, "x86_64");
 	require(rc == 0 || rc == -EINVAL);
 	require(memchr(facts.cpu, '\0', sizeof facts.cpu) &&
 		memchr(facts.machines, '\0', sizeof facts.machines));
@@ -85,13 +85,13 @@ static void make_copy(const char *text)
 
 static void adopt(const char *text)
 {
-	static struct ad_sources all;
-	struct ad_files files = {.count = 0};
+	static struct adopt_sources all;
+	struct adopt_files files = {.count = 0};
 	struct vt_fail fail = {.code = 0};
-	require(ad_xml_sources(NULL, text, "vm", &all, &fail) == 0 || fail.text[0]);
+	require(adopt_xml_sources(NULL, text, "vm", &all, &fail) == 0 || fail.text[0]);
 	for (unsigned i = 0; i < all.count; i++)
-		require(ad_files_add(&files, all.source[i].path, "image") == 0);
-	free(ad_xml_rewrite(text, &(struct ad_rewrite){.files = &files, .directory = "/u"}));
+		require(adopt_files_add(&files, all.source[i].path, "image") == 0);
+	free(adopt_xml_rewrite(text, &(struct adopt_rewrite){.files = &files, .directory = "/u"}));
 	free(files.file);
 }
 

@@ -5,43 +5,43 @@
 
 #include "crm-config/site/host/parts.h"
 
-static void print(const struct hc_facts *facts, char **text)
+static void print(const struct host_facts *facts, char **text)
 {
 	size_t size = 0;
 	FILE *out = open_memstream(text, &size);
-	require(out && hc_facts_print(facts, out) == 0);
+	require(out && host_facts_print(facts, out) == 0);
 	fclose(out);
 }
 
-static void check_texts(const struct hc_facts *f)
+static void check_texts(const struct host_facts *f)
 {
 	require(memchr(f->host, '\0', sizeof f->host) && memchr(f->cpu, '\0', sizeof f->cpu) &&
 		memchr(f->machines, '\0', sizeof f->machines));
-	require(memchr(f->version[HC_DRBD], '\0', HC_VERSION_MAX) &&
-		memchr(f->version[HC_DRBD_UTILS], '\0', HC_VERSION_MAX));
+	require(memchr(f->version[HOST_DRBD], '\0', HOST_VERSION_MAX) &&
+		memchr(f->version[HOST_DRBD_UTILS], '\0', HOST_VERSION_MAX));
 	require(memchr(f->vmtwind_conf, '\0', VT_DIGEST_MAX) &&
 		memchr(f->corosync_conf, '\0', VT_HASH_MAX) && f->units <= VT_UNITS_MAX);
 	for (unsigned i = 0; i < f->units; i++) {
 		require(vt_unit_name_ok(f->unit[i].name) &&
 			memchr(f->unit[i].digest, '\0', VT_DIGEST_MAX));
-		require(memchr(f->unit[i].machine, '\0', HC_MACHINE_MAX) &&
+		require(memchr(f->unit[i].machine, '\0', HOST_MACHINE_MAX) &&
 			memchr(f->unit[i].definition, '\0', VT_HASH_MAX));
 	}
 }
 
 static void read_facts(const char *text)
 {
-	static struct hc_facts facts, again;
+	static struct host_facts facts, again;
 	struct vt_fail fail = {.code = 0};
 	char *first = NULL, *second = NULL;
-	int rc = hc_facts_parse(&facts, text, "fuzz", &fail);
+	int rc = host_facts_parse(&facts, text, "fuzz", &fail);
 	if (rc != 0) {
 		require(rc == -EINVAL && fail.code == rc && fail.text[0] != '\0');
 		return;
 	}
 	check_texts(&facts);
 	print(&facts, &first);
-	require(hc_facts_parse(&again, first, "fuzz", &fail) == 0);
+	require(host_facts_parse(&again, first, "fuzz", &fail) == 0);
 	print(&again, &second);
 	require(strcmp(first, second) == 0);
 	free(first);
@@ -66,36 +66,36 @@ static void read_digest(const char *text)
 
 static void read_drbd(const char *text)
 {
-	static struct hc_drbd d;
+	static struct host_drbd d;
 	char said[32];
-	hc_status_parse(&d, text);
-	require(d.resources <= HC_RESOURCES_MAX);
+	host_status_parse(&d, text);
+	require(d.resources <= HOST_RESOURCES_MAX);
 	for (unsigned i = 0; i < d.resources; i++) {
-		const struct hc_resource *r = &d.resource[i];
+		const struct host_resource *r = &d.resource[i];
 		require(memchr(r->name, '\0', sizeof r->name) &&
-			memchr(r->suspended, '\0', HC_STATE_MAX) &&
-			memchr(r->disk, '\0', HC_STATE_MAX));
-		require(memchr(r->connection, '\0', HC_STATE_MAX) &&
-			memchr(r->replication, '\0', HC_STATE_MAX) &&
-			memchr(r->peer_disk, '\0', HC_STATE_MAX));
+			memchr(r->suspended, '\0', HOST_STATE_MAX) &&
+			memchr(r->disk, '\0', HOST_STATE_MAX));
+		require(memchr(r->connection, '\0', HOST_STATE_MAX) &&
+			memchr(r->replication, '\0', HOST_STATE_MAX) &&
+			memchr(r->peer_disk, '\0', HOST_STATE_MAX));
 	}
-	hc_first_drbdadm_error(text, said, sizeof said);
+	host_first_drbdadm_error(text, said, sizeof said);
 	require(memchr(said, '\0', sizeof said) != NULL);
-	(void)hc_is_swap(text, "/dev/dm-1");
+	(void)host_is_swap(text, "/dev/dm-1");
 	said[0] = '\0';
-	(void)hc_mounted_at(text, 8, 1, said, sizeof said);
+	(void)host_mounted_at(text, 8, 1, said, sizeof said);
 	require(memchr(said, '\0', sizeof said) != NULL);
 }
 
 static void read_others(const char *text)
 {
-	char type[HC_TYPE_MAX] = "", version[HC_VERSION_MAX];
+	char type[HOST_TYPE_MAX] = "", version[HOST_VERSION_MAX];
 	bool no_barrier = false;
-	hc_version_of(text, version);
+	host_version_of(text, version);
 	require(memchr(version, '\0', sizeof version) != NULL);
-	(void)hc_version_at_least(text, 1, 0);
-	(void)hc_nft_filters(text);
-	if (hc_mount_of(text, "/srv/vm1", type, &no_barrier))
+	(void)host_version_at_least(text, 1, 0);
+	(void)host_nft_filters(text);
+	if (host_mount_of(text, "/srv/vm1", type, &no_barrier))
 		require(memchr(type, '\0', sizeof type) != NULL);
 }
 

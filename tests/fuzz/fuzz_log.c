@@ -6,67 +6,67 @@
 #include "mirror/store/activity.h"
 #include "protocol/wire/activity_block.h"
 
-#define SIZE ((1 + VS_ACTIVITY_BLOCKS) * SC_SIZE)
+#define SIZE ((1 + STORE_ACTIVITY_BLOCKS) * SECTOR_SIZE)
 #define ID 4u
 
 static void name(void *next, uint64_t file, uint64_t start, uint64_t end)
 {
 	require(start < end && start % ACTIVITY_REGION == 0);
-	require(file != 0 || (start == 0 && end == VS_MAP_TO_END));
-	vs_activity_touch(next, file, start, end);
+	require(file != 0 || (start == 0 && end == STORE_MAP_TO_END));
+	store_activity_touch(next, file, start, end);
 }
 
 static void is_there(void *log, uint64_t file, uint64_t start, uint64_t end)
 {
-	require(vs_activity_touch(log, file, start, end));
+	require(store_activity_touch(log, file, start, end));
 }
 
 /* Of a file that was read. */
-static void write_again(struct vs_activity *log)
+static void write_again(struct store_activity *log)
 {
-	struct vs_activity *next = vs_activity_new(), *again = vs_activity_new();
+	struct store_activity *next = store_activity_new(), *again = store_activity_new();
 	uint64_t offset;
 	size_t len;
 	if (next && again) {
-		vs_activity_each(log, name, next);
-		vs_activity_renew(next, 0, vs_activity_base(log), vs_activity_id(log));
-		const uint8_t *file = vs_activity_gather(next, &len, &offset);
+		store_activity_each(log, name, next);
+		store_activity_renew(next, 0, store_activity_base(log), store_activity_id(log));
+		const uint8_t *file = store_activity_gather(next, &len, &offset);
 		require(offset == 0 && len == SIZE);
-		require(vs_activity_load(again, file, len, 0, NULL) == 0);
-		vs_activity_each(log, is_there, again);
+		require(store_activity_load(again, file, len, 0, NULL) == 0);
+		store_activity_each(log, is_there, again);
 	}
-	vs_activity_free(next);
-	vs_activity_free(again);
+	store_activity_free(next);
+	store_activity_free(again);
 }
 
 static void check(const uint8_t *bytes, size_t size)
 {
-	static struct vs_activity *log; /* it is large, and empty after an error */
+	static struct store_activity *log; /* it is large, and empty after an error */
 	if (!log)
-		log = vs_activity_new();
-	if (!log || vs_activity_load(log, bytes, size, 0, NULL) < 0)
+		log = store_activity_new();
+	if (!log || store_activity_load(log, bytes, size, 0, NULL) < 0)
 		return;
 	write_again(log);
-	vs_activity_free(log);
+	store_activity_free(log);
 	log = NULL;
 }
 
 /* What can be read is written as the same bytes. */
 static void check_blocks(const uint8_t *data, size_t size)
 {
-	uint8_t in[SC_SIZE] = {0}, out[SC_SIZE];
+	uint8_t in[SECTOR_SIZE] = {0}, out[SECTOR_SIZE];
 	struct activity_block block;
 	struct activity_head head;
-	memcpy(in, data, size < SC_ROOM ? size : SC_ROOM);
-	sc_seal(in);
+	memcpy(in, data, size < SECTOR_ROOM ? size : SECTOR_ROOM);
+	sector_seal(in);
 	if (activity_get_block(&block, in) == 0) {
 		activity_put_block(&block, out);
-		require(memcmp(in, out, SC_SIZE) == 0);
+		require(memcmp(in, out, SECTOR_SIZE) == 0);
 	}
 	if (activity_get_head(&head, in) == 0) {
 		require(activity_id_ok(head.id) && head.blocks > 0);
 		activity_put_head(&head, out);
-		require(memcmp(in, out, SC_SIZE) == 0);
+		require(memcmp(in, out, SECTOR_SIZE) == 0);
 	}
 }
 
@@ -74,7 +74,7 @@ static void check_blocks(const uint8_t *data, size_t size)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static uint8_t file[SIZE];
-	const struct activity_head head = {.id = ID, .blocks = VS_ACTIVITY_BLOCKS};
+	const struct activity_head head = {.id = ID, .blocks = STORE_ACTIVITY_BLOCKS};
 	struct activity_block block = {.id = ID, .number = 1};
 	struct vt_rbuf r;
 	check_blocks(data, size);
@@ -83,8 +83,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		return 0;
 	if (file[0] == 0) {
 		activity_put_head(&head, file);
-		for (block.number = 2; block.number <= VS_ACTIVITY_BLOCKS; block.number++)
-			activity_put_block(&block, file + (size_t)block.number * SC_SIZE);
+		for (block.number = 2; block.number <= STORE_ACTIVITY_BLOCKS; block.number++)
+			activity_put_block(&block, file + (size_t)block.number * SECTOR_SIZE);
 		block.number = 1;
 	}
 	vt_rbuf_init(&r, data, size);
@@ -94,7 +94,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		if (block.record[i].number == UINT16_MAX)
 			block.record[i].number = ACTIVITY_WHOLE;
 	}
-	activity_put_block(&block, file + SC_SIZE);
+	activity_put_block(&block, file + SECTOR_SIZE);
 	check(file, sizeof file);
 	return 0;
 }

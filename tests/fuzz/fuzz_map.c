@@ -20,7 +20,7 @@ struct found {
 static void visit(void *ctx, uint64_t file, uint64_t start, uint64_t end)
 {
 	struct found *f = ctx;
-	require(start < end && start % MB_GRAIN == 0);
+	require(start < end && start % MAPBLOCK_GRAIN == 0);
 	f->ranges++;
 	if (f->file == 0 && f->ranges % 7 == 1) {
 		f->file = file;
@@ -31,32 +31,32 @@ static void visit(void *ctx, uint64_t file, uint64_t start, uint64_t end)
 
 static void check(const uint8_t *bytes, size_t size)
 {
-	static uint8_t again[(BLOCKS + 1) * MB_SIZE];
-	struct vs_map *map, *copy;
+	static uint8_t again[(BLOCKS + 1) * MAPBLOCK_SIZE];
+	struct store_map *map, *copy;
 	struct found found = {0};
-	uint8_t block[MB_SIZE];
+	uint8_t block[MAPBLOCK_SIZE];
 	uint64_t offset;
-	if (size > sizeof again || vs_map_load(&map, bytes, size, 0, NULL) < 0)
+	if (size > sizeof again || store_map_load(&map, bytes, size, 0, NULL) < 0)
 		return;
-	require(size == vs_map_size(map));
-	vs_map_each(map, visit, &found);
+	require(size == store_map_size(map));
+	store_map_each(map, visit, &found);
 	uint64_t file = found.file ? found.file : 5, start, end;
 	if (found.ranges > 0)
-		require(vs_map_next(map, file, found.at, &start, &end) && start == found.at &&
+		require(store_map_next(map, file, found.at, &start, &end) && start == found.at &&
 			end > start);
-	uint64_t ticket = vs_map_add(map, 5, found.at, found.at + 1);
-	vs_map_trim(map);
+	uint64_t ticket = store_map_add(map, 5, found.at, found.at + 1);
+	store_map_trim(map);
 	memcpy(again, bytes, size);
-	for (size_t n; (n = vs_map_gather(map, block, sizeof block, &offset)) > 0;)
+	for (size_t n; (n = store_map_gather(map, block, sizeof block, &offset)) > 0;)
 		memcpy(again + offset, block, n);
-	vs_map_stored(map);
-	require(vs_map_stored_to(map) >= ticket);
-	vs_map_free(map);
-	require(vs_map_load(&copy, again, size, 0, NULL) == 0);
+	store_map_stored(map);
+	require(store_map_stored_to(map) >= ticket);
+	store_map_free(map);
+	require(store_map_load(&copy, again, size, 0, NULL) == 0);
 	struct found later = {.file = found.file, .at = found.at};
-	vs_map_each(copy, visit, &later);
+	store_map_each(copy, visit, &later);
 	require(later.named || !found.named);
-	vs_map_free(copy);
+	store_map_free(copy);
 }
 
 static void put_u64(uint8_t *at, uint64_t value)
@@ -68,20 +68,20 @@ static void put_u64(uint8_t *at, uint64_t value)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	static uint8_t file[(BLOCKS + 1) * MB_SIZE];
-	const struct mb_head head = {.blocks = BLOCKS};
+	static uint8_t file[(BLOCKS + 1) * MAPBLOCK_SIZE];
+	const struct mapblock_head head = {.blocks = BLOCKS};
 	check(data, size);
 	memset(file, 0, sizeof file);
 	if (size > 0)
-		memcpy(file + MB_SIZE, data,
-		       size < sizeof file - MB_SIZE ? size : sizeof file - MB_SIZE);
-	mb_put_head(&head, file);
+		memcpy(file + MAPBLOCK_SIZE, data,
+		       size < sizeof file - MAPBLOCK_SIZE ? size : sizeof file - MAPBLOCK_SIZE);
+	mapblock_put_head(&head, file);
 	for (unsigned n = 1; n <= BLOCKS; n++) {
-		uint8_t *block = file + (size_t)n * MB_SIZE;
+		uint8_t *block = file + (size_t)n * MAPBLOCK_SIZE;
 		put_u64(block, 0);
 		put_u64(block + 8, n);
-		put_u64(block + MB_SIZE - 16, 0);
-		put_u64(block + MB_SIZE - 8, XXH3_64bits(block, MB_SIZE - 8));
+		put_u64(block + MAPBLOCK_SIZE - 16, 0);
+		put_u64(block + MAPBLOCK_SIZE - 8, XXH3_64bits(block, MAPBLOCK_SIZE - 8));
 	}
 	check(file, sizeof file);
 	return 0;

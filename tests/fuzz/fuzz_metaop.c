@@ -8,42 +8,43 @@ static uint8_t out[1u << 20];
 
 static void one_op(const uint8_t *data, size_t size)
 {
-	struct mo_op op;
+	struct metaop_op op;
 	struct vt_wbuf w;
-	int rc = mo_get_op(&op, data, size);
+	int rc = metaop_get_op(&op, data, size);
 	require(rc == 0 || rc == -EBADMSG);
 	if (rc < 0)
 		return;
-	require(op.kind > 0 && op.kind < MO_KINDS && op.name && op.name2 && op.target);
-	require(!strchr(op.name, '/') || op.kind == MO_SETXATTR || op.kind == MO_REMOVEXATTR ||
-		op.kind == MO_SETATTR || op.kind == MO_FORGET);
+	require(op.kind > 0 && op.kind < METAOP_KINDS && op.name && op.name2 && op.target);
+	require(!strchr(op.name, '/') || op.kind == METAOP_SETXATTR ||
+		op.kind == METAOP_REMOVEXATTR || op.kind == METAOP_SETATTR ||
+		op.kind == METAOP_FORGET);
 	vt_wbuf_init(&w, out, sizeof out);
-	mo_put_op(&w, &op);
+	metaop_put_op(&w, &op);
 	require(!w.failed && w.len == size && memcmp(out, data, size) == 0);
 }
 
-static void put_again(struct vt_wbuf *w, const struct mo_entry *e)
+static void put_again(struct vt_wbuf *w, const struct metaop_entry *e)
 {
-	struct mo_xattr x;
+	struct metaop_xattr x;
 	struct vt_rbuf r;
-	mo_put_entry(w, e);
+	metaop_put_entry(w, e);
 	vt_rbuf_init(&r, e->xattrs, e->xattrs_len);
 	for (uint32_t i = 0; i < e->xattr_count; i++) {
-		require(mo_next_xattr(&x, &r) == 0);
-		mo_put_xattr(w, &x);
+		require(metaop_next_xattr(&x, &r) == 0);
+		metaop_put_xattr(w, &x);
 	}
 	require(vt_rbuf_done(&r));
 }
 
 static void tree(const uint8_t *data, size_t size)
 {
-	struct mo_entry e;
+	struct metaop_entry e;
 	struct vt_rbuf r;
 	struct vt_wbuf w;
 	vt_rbuf_init(&r, data, size);
 	vt_wbuf_init(&w, out, sizeof out);
-	while (vt_rbuf_left(&r) > 0 && mo_get_entry(&e, &r) == 0) {
-		require(e.file != 0 && (e.parent == 0 || mo_name_ok(e.name)));
+	while (vt_rbuf_left(&r) > 0 && metaop_get_entry(&e, &r) == 0) {
+		require(e.file != 0 && (e.parent == 0 || metaop_name_ok(e.name)));
 		put_again(&w, &e);
 		require(!w.failed && w.len == r.pos && memcmp(out, data, w.len) == 0);
 	}

@@ -7,18 +7,18 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	struct ma_next_fencing f, any;
-	char id[MA_NEXT_ID], *text = strndup((const char *)data, size);
+	struct master_next_fencing f, any;
+	char id[MASTER_NEXT_ID], *text = strndup((const char *)data, size);
 	require(text != NULL);
-	if (ma_next_fences(text, 2, &f)) {
-		require(ma_next_fences(text, 0, &any));
+	if (master_next_fences(text, 2, &f)) {
+		require(master_next_fences(text, 0, &any));
 		require(f.node[0] && f.delay_s <= VT_TIME_MAX_S && f.timeout_s <= VT_TIME_MAX_S);
 	}
-	if (ma_next_starts_vm(text, "vm1", id))
+	if (master_next_starts_vm(text, "vm1", id))
 		require(strstr(text, id) != NULL);
-	(void)ma_next_node_joins(text);
-	(void)ma_next_has_failed(text, "vm1");
-	(void)ma_next_is_stopping(text, "vm1");
+	(void)master_next_node_joins(text);
+	(void)master_next_has_failed(text, "vm1");
+	(void)master_next_is_stopping(text, "vm1");
 	free(text);
 	return 0;
 }

@@ -14,7 +14,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		return 0;
 	require(nodes.count <= VT_NODES_MAX);
 	for (unsigned i = 0; i < nodes.count; i++)
-		require(nodes.node[i].id != 0 && nodes.node[i].rings <= VW_RINGS);
+		require(nodes.node[i].id != 0 && nodes.node[i].rings <= WMSG_RINGS);
 	require(size > sizeof out ||
 		(vt_nodes_encode(&nodes, out) == (int)size && memcmp(out, data, size) == 0));
 	return 0;

@@ -32,7 +32,7 @@ static int read_to_end(const uint8_t *bytes, size_t size, bool *whole)
 	r.at = 0;
 	r.marked = false;
 	while ((rc = undo_next(&r)) == UNDO_GRAIN)
-		require(r.at <= size && r.head.stored <= VS_UNDO_GRAIN);
+		require(r.at <= size && r.head.stored <= STORE_UNDO_GRAIN);
 	require(rc == UNDO_END || rc == UNDO_DAMAGED);
 	*whole = r.at == size;
 	return rc;

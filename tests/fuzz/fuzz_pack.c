@@ -11,7 +11,7 @@
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static struct packer packer;
-	if (size <= 3 || size > VF_PAYLOAD_MAX)
+	if (size <= 3 || size > FRAME_PAYLOAD_MAX)
 		return 0;
 	size_t length = data[1] | (size_t)data[2] << 8;
 	uint8_t *out = malloc(length + 1), *back = malloc(size);

@@ -8,12 +8,12 @@
 
 #include "protocol/link/record.c" // NOLINT(bugprone-suspicious-include): GnuTLS is stood in for
 
-static struct tl_session *session;
+static struct tls_session *session;
 
 int gnutls_record_get_state(gnutls_session_t s, unsigned read, gnutls_datum_t *mac,
 			    gnutls_datum_t *iv, gnutls_datum_t *key, unsigned char seq[8])
 {
-	static unsigned char zeroes[TL_NONCE];
+	static unsigned char zeroes[TLS_NONCE];
 	(void)s, (void)read, (void)mac;
 	*iv = *key = (gnutls_datum_t){.data = zeroes, .size = sizeof zeroes};
 	memset(seq, 0, 8);
@@ -29,34 +29,35 @@ gnutls_cipher_algorithm_t gnutls_cipher_get(gnutls_session_t s)
 	(void)s;
 	return GNUTLS_CIPHER_AES_128_GCM;
 }
-int tl_cipher_begin(struct tl_cipher *c, gnutls_cipher_algorithm_t algorithm,
-		    const gnutls_datum_t *key)
+int tls_cipher_begin(struct tls_cipher *c, gnutls_cipher_algorithm_t algorithm,
+		     const gnutls_datum_t *key)
 {
 	(void)c, (void)algorithm, (void)key;
 	return 0;
 }
-void tl_cipher_end(struct tl_cipher *c)
+void tls_cipher_end(struct tls_cipher *c)
 {
 	(void)c;
 }
-bool tl_cipher_has_key(const struct tl_cipher *c)
+bool tls_cipher_has_key(const struct tls_cipher *c)
 {
 	(void)c;
 	return true;
 }
-int tl_cipher_seal(const struct tl_cipher *c, const uint8_t nonce[TL_NONCE], uint8_t *record,
-		   const uint8_t *plain, size_t length, uint8_t last)
+int tls_cipher_seal(const struct tls_cipher *c, const uint8_t nonce[TLS_NONCE], uint8_t *record,
+		    const uint8_t *plain, size_t length, uint8_t last)
 {
 	(void)c, (void)nonce, (void)record, (void)plain, (void)length, (void)last;
 	return GNUTLS_E_ENCRYPTION_FAILED; /* nothing is sent here */
 }
-bool tl_cipher_open(const struct tl_cipher *c, const uint8_t nonce[TL_NONCE], const uint8_t *record,
-		    size_t length, uint8_t *to)
+bool tls_cipher_open(const struct tls_cipher *c, const uint8_t nonce[TLS_NONCE],
+		     const uint8_t *record, size_t length, uint8_t *to)
 {
 	(void)c, (void)nonce;
-	require(length > 0 && record + TL_HEAD + length + TL_TAG <= session->in + session->in_len);
-	memcpy(to, record + TL_HEAD, length);
-	return record[TL_HEAD] & 1;
+	require(length > 0 &&
+		record + TLS_HEAD + length + TLS_TAG <= session->in + session->in_len);
+	memcpy(to, record + TLS_HEAD, length);
+	return record[TLS_HEAD] & 1;
 }
 int gnutls_session_key_update(gnutls_session_t s, unsigned flags)
 {
@@ -81,34 +82,34 @@ ssize_t gnutls_record_recv(gnutls_session_t s, void *data, size_t size)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	static uint8_t in[TL_IN_SIZE];
-	struct tl_session s = {.in = in};
+	static uint8_t in[TLS_IN_SIZE];
+	struct tls_session s = {.in = in};
 	session = &s;
-	require(tl_records_begin(&s) == 0);
+	require(tls_records_begin(&s) == 0);
 	while (size > 1) {
 		/* The first byte has how much comes at once, and how much is read at once. */
 		size_t part = (size_t)data[0] * 8 + 1,
-		       want = data[0] & 3 ? (size_t)data[0] * 16 + 1 : TL_RECORD;
+		       want = data[0] & 3 ? (size_t)data[0] * 16 + 1 : TLS_RECORD;
 		uint8_t *to, *read = malloc(want);
-		size_t room = tl_room(&s, &to);
+		size_t room = tls_room(&s, &to);
 		if (part > size - 1)
 			part = size - 1;
 		if (part > room)
 			part = room;
 		memcpy(to, data + 1, part);
-		tl_received(&s, part);
+		tls_received(&s, part);
 		data += part + 1;
 		size -= part + 1;
 		ssize_t got;
-		while ((got = tl_read(&s, read, want)) > 0)
+		while ((got = tls_read(&s, read, want)) > 0)
 			require((size_t)got <= want && s.in_pos <= s.in_len);
 		free(read);
-		require(s.in_pos <= s.in_len && s.in_len <= TL_IN_SIZE);
+		require(s.in_pos <= s.in_len && s.in_len <= TLS_IN_SIZE);
 		if (got != -EAGAIN)
 			break;
 		require(room > 0);
 	}
-	tl_records_end(&s);
+	tls_records_end(&s);
 	session = NULL;
 	return 0;
 }

@@ -8,30 +8,30 @@
 #include "crm-config/plan/model/model.h"
 #include "crm-config/plan/safekit/map.h"
 
-static struct sk_doc module, cluster;
+static struct safekit_doc module, cluster;
 
-static int load(struct sk_doc *doc, const char *text, size_t len, const char *root,
+static int load(struct safekit_doc *doc, const char *text, size_t len, const char *root,
 		struct vt_fail *fail)
 {
-	int rc = sk_read(doc, text, len, root, root, fail);
+	int rc = safekit_read(doc, text, len, root, root, fail);
 	if (rc == 0)
-		rc = sk_macros(doc, fail);
+		rc = safekit_macros(doc, fail);
 	require(rc == 0 || rc == -EINVAL);
 	require(rc == 0 || (fail->code == rc && fail->text[0] != '\0'));
 	return rc;
 }
 
 /* As vmtwin-config generate reads it. */
-static void check_model(const struct sk_result *r)
+static void check_model(const struct safekit_result *r)
 {
-	static struct cf_model model;
+	static struct config_model model;
 	struct vt_fail fail = {.code = 0};
-	struct cf_model_reader *reader = cf_model_begin(&model);
-	require(reader && cf_model_add(reader, r->name, r->conf, "fuzz", &fail) == 0 &&
-		cf_model_end(reader, &fail) == 0);
+	struct config_model_reader *reader = config_model_begin(&model);
+	require(reader && config_model_add(reader, r->name, r->conf, "fuzz", &fail) == 0 &&
+		config_model_end(reader, &fail) == 0);
 }
 
-static void check_result(const struct sk_result *r, bool hosts)
+static void check_result(const struct safekit_result *r, bool hosts)
 {
 	struct vt_unitconf c;
 	struct vt_fail fail = {.code = 0};
@@ -47,22 +47,22 @@ static void check_result(const struct sk_result *r, bool hosts)
 	require(!hosts || !c.allow_unfenced);
 }
 
-static void map(const struct sk_doc *other, const struct sk_options *want)
+static void map(const struct safekit_doc *other, const struct safekit_options *want)
 {
-	struct sk_result r;
+	struct safekit_result r;
 	struct vt_fail fail = {.code = 0};
-	int rc = sk_map(&module, other, want, &r, &fail);
+	int rc = safekit_map(&module, other, want, &r, &fail);
 	require(rc == 0 || (rc == -EINVAL && fail.text[0] != '\0' && !r.conf && !r.report));
 	if (rc == 0)
 		check_result(&r, other || want->hosts);
-	sk_result_free(&r);
+	safekit_result_free(&r);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	static const struct sk_options none = {.port = NULL}, all = {.unit = "vm1",
-								     .hosts = "host1,host2",
-								     .port = "7791"};
+	static const struct safekit_options none = {.port = NULL}, all = {.unit = "vm1",
+									  .hosts = "host1,host2",
+									  .port = "7791"};
 	struct vt_fail fail = {.code = 0};
 	char *text = text_of(data, size);
 	size_t first = strlen(text);
@@ -75,9 +75,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		if (load(&cluster, text + first + 1, strlen(text + first + 1), "cluster", &fail) ==
 		    0)
 			map(&cluster, &none);
-		sk_free(&cluster);
+		safekit_free(&cluster);
 	}
-	sk_free(&module);
+	safekit_free(&module);
 	free(text);
 	return 0;
 }

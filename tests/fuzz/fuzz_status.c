@@ -12,17 +12,17 @@
 #include "monitoring/status/site.h"
 #include "protocol/wire/ctl.h"
 
-static char *shown(const struct sv_list *list, bool json)
+static char *shown(const struct status_list *list, bool json)
 {
 	char *text = NULL;
 	size_t size = 0;
 	FILE *out = open_memstream(&text, &size);
 	require(out != NULL);
 	if (json) {
-		sv_print_json(out, list);
+		status_print_json(out, list);
 	} else {
-		sv_print_table(out, list, false);
-		sv_print_unprotected(out, list);
+		status_print_table(out, list, false);
+		status_print_unprotected(out, list);
 	}
 	fclose(out);
 	require(text && strlen(text) == size);
@@ -48,10 +48,10 @@ static void check_json(const char *text)
 
 static void show(const struct vt_kv *reply)
 {
-	static struct sv_list list;
-	list = (struct sv_list){.host = {{.name = "host1"}, {.name = ""}}};
-	require(sv_add_page(&list, reply, 0, "") == list.count && list.count <= VT_UNITS_MAX);
-	int code = sv_exit_code(&list);
+	static struct status_list list;
+	list = (struct status_list){.host = {{.name = "host1"}, {.name = ""}}};
+	require(status_add_page(&list, reply, 0, "") == list.count && list.count <= VT_UNITS_MAX);
+	int code = status_exit_code(&list);
 	require(code == EX_DONE || code == EX_ORANGE || code == EX_RED);
 	free(shown(&list, false));
 	char *json = shown(&list, true);

@@ -6,7 +6,7 @@
 # fence_vmtwin's own bad days: asked for itself, for nobody, for a healthy member; killed midway, called twice; for a host whose
 # vmtwind is dead while its VM runs.
 
-# Whoever came back lately is not ordered to end (VC_RETURN_GRACE_MS).
+# Whoever came back lately is not ordered to end (CORE_RETURN_GRACE_MS).
 readonly return_grace_ms=20000
 outlast_return_grace() { outlast $((return_grace_ms + 1000)); }
 

@@ -20,7 +20,7 @@ pending_until() { # CORRECTOR
 	check "$1: standby ends" on host1 pcs node unstandby "$secondary"
 	wait_for 5 shows_pending && note "Pacemaker shows $secondary as pending"
 	if [ "$1" = pacemaker ]; then
-		outlast 12000 # MA_PENDING_INTERVAL_MS: vmtwind has looked once
+		outlast 12000 # MASTER_PENDING_INTERVAL_MS: vmtwind has looked once
 		check "$1: the record is written anew" expected_as member
 	fi
 	check "$1: the unit starts there by itself: PRIM and SECOND green" becomes_green 90

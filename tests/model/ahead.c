@@ -16,14 +16,14 @@ void m_set_mode(struct m_world *w, unsigned h, enum vt_mode mode)
 {
 	struct m_shell *me = &w->host[h].s;
 	me->semi = mode == VT_SEMI;
-	me->ahead = vc_lags(mode) && me->stream == M_SOURCE;
+	me->ahead = core_lags(mode) && me->stream == M_SOURCE;
 	m_settle_pending(w, h, false);
 }
 
-static bool says_ahead(const struct vc_durable *d)
+static bool says_ahead(const struct core_durable *d)
 {
 	for (unsigned i = 8; i < sizeof d->boot_id; i++)
-		if (d->boot_id[i] != VC_BOOT_AHEAD)
+		if (d->boot_id[i] != CORE_BOOT_AHEAD)
 			return false;
 	return true;
 }
@@ -37,8 +37,8 @@ bool m_disk_ahead(const struct m_host *me)
 
 bool m_may_tell_ahead(const struct m_host *me)
 {
-	return me->s.worker && me->s.ahead && me->s.policy == VC_POLICY_PAIR &&
-	       M_NOW < vc_ahead_until(&me->core);
+	return me->s.worker && me->s.ahead && me->s.policy == CORE_POLICY_PAIR &&
+	       M_NOW < core_ahead_until(&me->core);
 }
 
 /* The other may have it already, and only its word was lost with the link. */
@@ -78,10 +78,10 @@ bool m_may_commit(const struct m_world *w, unsigned h)
 	const struct m_host *me = &w->host[h];
 	if (m_mode != VT_FLUSH || !me->s.worker || !(w->env.hold[h] & ~w->env.committed))
 		return false;
-	if (me->s.policy == VC_POLICY_SOLO && me->s.stream == M_NONE)
+	if (me->s.policy == CORE_POLICY_SOLO && me->s.stream == M_NONE)
 		return true;
-	return (me->s.policy == VC_POLICY_PAIR && peer_flushes(w, h)) ||
-	       (m_may_tell_ahead(me) && vc_goes_ahead(m_mode, VC_FLUSH));
+	return (me->s.policy == CORE_POLICY_PAIR && peer_flushes(w, h)) ||
+	       (m_may_tell_ahead(me) && core_goes_ahead(m_mode, CORE_FLUSH));
 }
 
 void m_commit(struct m_world *w, unsigned h)
@@ -142,23 +142,23 @@ void m_ahead_overwritten(struct m_world *w, unsigned target)
 	w->host[target].s.loose = 0;
 }
 
-void m_ahead_record(struct m_world *w, unsigned h, const struct vc_durable *d)
+void m_ahead_record(struct m_world *w, unsigned h, const struct core_durable *d)
 {
 	struct m_host *me = &w->host[h];
-	if (me->disk.standing == VC_SYNCING && d->standing == VC_PAIRED)
+	if (me->disk.standing == CORE_SYNCING && d->standing == CORE_PAIRED)
 		w->host[1 - h].s.lead = 0; /* the resync has brought it */
-	bool marked = m_mode == VT_ASYNC && me->disk.standing == VC_PAIRED;
-	if (marked && d->standing == VC_PAIRED && !says_ahead(d) &&
+	bool marked = m_mode == VT_ASYNC && me->disk.standing == CORE_PAIRED;
+	if (marked && d->standing == CORE_PAIRED && !says_ahead(d) &&
 	    (missing_at(w, 0) || missing_at(w, 1)))
 		m_violate(w, "async: writes are missing, and the disk does not say any more that "
 			     "this may be");
-	if (marked && d->standing == VC_SYNCING && w->host[1 - h].disk.standing != VC_SOLO &&
+	if (marked && d->standing == CORE_SYNCING && w->host[1 - h].disk.standing != CORE_SOLO &&
 	    missing_at(w, 1 - h))
 		m_violate(w, "async: the last writer gives up its copy, and nobody went on alone");
-	if (me->disk.standing == VC_SOLO || d->standing != VC_SOLO)
+	if (me->disk.standing == CORE_SOLO || d->standing != CORE_SOLO)
 		return;
 	goes_on(w, h);
-	if (me->s.tail_due && !(vc_eralog_last(&d->log)->flags & VC_ERA_TAIL))
+	if (me->s.tail_due && !(core_eralog_last(&d->log)->flags & CORE_ERA_TAIL))
 		m_violate(w, "async: writes are missing, and the era does not say so");
 	me->s.tail_due = false;
 	me->s.lead = 0; /* the other can't go on without it any more */

@@ -13,44 +13,45 @@
 
 #include "tests/model/world.h"
 
-#define ERA_AT offsetof(struct vc_eralog, era)
+#define ERA_AT offsetof(struct core_eralog, era)
 
 /* A new log in one of these needs its place in copy_state and walk_state. */
-static_assert(sizeof(struct vc_state) < 4 * sizeof(struct vc_eralog), "logs of a state");
-static_assert(offsetof(struct vc_durable, log) + sizeof(struct vc_eralog) ==
-		  sizeof(struct vc_durable),
+static_assert(sizeof(struct core_state) < 4 * sizeof(struct core_eralog), "logs of a state");
+static_assert(offsetof(struct core_durable, log) + sizeof(struct core_eralog) ==
+		  sizeof(struct core_durable),
 	      "the log is the last member");
-static_assert(offsetof(struct vc_hello, log) + sizeof(struct vc_eralog) == sizeof(struct vc_hello),
+static_assert(offsetof(struct core_hello, log) + sizeof(struct core_eralog) ==
+		  sizeof(struct core_hello),
 	      "the log is the last member");
 static_assert(sizeof(struct m_shell) % 8 == 0 && sizeof(struct m_env) % 8 == 0, "whole words");
 
-static uint32_t eras(const struct vc_eralog *log)
+static uint32_t eras(const struct core_eralog *log)
 {
-	return log->count <= VC_ERAS ? log->count : VC_ERAS;
+	return log->count <= CORE_ERAS ? log->count : CORE_ERAS;
 }
 
 /* The bytes of a structure that ends with this log. */
-static size_t used(const void *start, const struct vc_eralog *log)
+static size_t used(const void *start, const struct core_eralog *log)
 {
 	return (size_t)((const char *)log - (const char *)start) + ERA_AT +
-	       eras(log) * sizeof(struct vc_era);
+	       eras(log) * sizeof(struct core_era);
 }
 
-static void copy_log(struct vc_eralog *to, const struct vc_eralog *from)
+static void copy_log(struct core_eralog *to, const struct core_eralog *from)
 {
 	/* what is beyond is zero in both */
 	uint32_t n = eras(to) > eras(from) ? eras(to) : eras(from);
-	memcpy(to, from, ERA_AT + n * sizeof(struct vc_era));
+	memcpy(to, from, ERA_AT + n * sizeof(struct core_era));
 }
 
-#define LOG_END(member) (offsetof(struct vc_state, member) + sizeof(struct vc_eralog))
+#define LOG_END(member) (offsetof(struct core_state, member) + sizeof(struct core_eralog))
 
-static void copy_state(struct vc_state *to, const struct vc_state *from)
+static void copy_state(struct core_state *to, const struct core_state *from)
 {
 	const char *src = (const char *)from;
 	char *dst = (char *)to;
-	size_t d = offsetof(struct vc_state, d.log), mine = offsetof(struct vc_state, mine.log);
-	size_t theirs = offsetof(struct vc_state, theirs.log);
+	size_t d = offsetof(struct core_state, d.log), mine = offsetof(struct core_state, mine.log);
+	size_t theirs = offsetof(struct core_state, theirs.log);
 	memcpy(dst, src, d);
 	copy_log(&to->d.log, &from->d.log);
 	memcpy(dst + LOG_END(d.log), src + LOG_END(d.log), mine - LOG_END(d.log));
@@ -61,53 +62,53 @@ static void copy_state(struct vc_state *to, const struct vc_state *from)
 	       sizeof *to - LOG_END(theirs.log));
 }
 
-static size_t msg_size(const struct vc_msg *m)
+static size_t msg_size(const struct core_msg *m)
 {
 	switch (m->type) {
-	case VC_M_HELLO:
+	case CORE_MSG_HELLO:
 		return used(m, &m->u.hello.log);
-	case VC_M_PAIR:
-	case VC_M_ERA:
+	case CORE_MSG_PAIR:
+	case CORE_MSG_ERA:
 		return used(m, &m->u.log);
-	case VC_M_OUTDATE:
-	case VC_M_OUTDATED:
-	case VC_M_REFUSED:
-	case VC_M_LEAVE:
-	case VC_M_PING:
-	case VC_M_GO:
-	case VC_M_READY:
-	case VC_M_PAIRED:
-	case VC_M_ERA_OK:
-	case VC_M_ERA_NO:
-	case VC_M_RESUME:
-	case VC_M_ASK:
-	case VC_M_PROMISE:
-	case VC_M_MOVE:
-	case VC_M_WANT:
-	case VC_M_GIVE:
-	case VC_M_REFUSE:
-		return offsetof(struct vc_msg, u);
+	case CORE_MSG_OUTDATE:
+	case CORE_MSG_OUTDATED:
+	case CORE_MSG_REFUSED:
+	case CORE_MSG_LEAVE:
+	case CORE_MSG_PING:
+	case CORE_MSG_GO:
+	case CORE_MSG_READY:
+	case CORE_MSG_PAIRED:
+	case CORE_MSG_ERA_OK:
+	case CORE_MSG_ERA_NO:
+	case CORE_MSG_RESUME:
+	case CORE_MSG_ASK:
+	case CORE_MSG_PROMISE:
+	case CORE_MSG_MOVE:
+	case CORE_MSG_WANT:
+	case CORE_MSG_GIVE:
+	case CORE_MSG_REFUSE:
+		return offsetof(struct core_msg, u);
 	}
 	return sizeof *m;
 }
 
-static size_t event_size(const struct vc_event *e)
+static size_t event_size(const struct core_event *e)
 {
-	if (e->type == VC_E_MSG || e->type == VC_E_LINK_MSG)
-		return offsetof(struct vc_event, u.msg.msg) + msg_size(&e->u.msg.msg);
-	return offsetof(struct vc_event, u) + 32;
+	if (e->type == CORE_EVENT_MSG || e->type == CORE_EVENT_LINK_MSG)
+		return offsetof(struct core_event, u.msg.msg) + msg_size(&e->u.msg.msg);
+	return offsetof(struct core_event, u) + 32;
 }
 
-static size_t action_size(const struct vc_action *a)
+static size_t action_size(const struct core_action *a)
 {
 	switch (a->type) {
-	case VC_A_PERSIST:
-		return offsetof(struct vc_action, u) + used(&a->u.durable, &a->u.durable.log);
-	case VC_A_CPG_SEND:
-	case VC_A_LINK_SEND:
-		return offsetof(struct vc_action, u) + msg_size(&a->u.msg);
+	case CORE_ACTION_PERSIST:
+		return offsetof(struct core_action, u) + used(&a->u.durable, &a->u.durable.log);
+	case CORE_ACTION_CPG_SEND:
+	case CORE_ACTION_LINK_SEND:
+		return offsetof(struct core_action, u) + msg_size(&a->u.msg);
 	default:
-		return offsetof(struct vc_action, u) + 32;
+		return offsetof(struct core_action, u) + 32;
 	}
 }
 
@@ -118,27 +119,27 @@ static size_t item_size(const struct m_item *i)
 }
 
 /* These leave what is beyond zero: the core compares and copies whole structures. */
-void m_copy_event(struct vc_event *to, const struct vc_event *from)
+void m_copy_event(struct core_event *to, const struct core_event *from)
 {
 	memset(to, 0, sizeof *to);
 	memcpy(to, from, event_size(from));
 }
 
-void m_copy_msg(struct vc_msg *to, const struct vc_msg *from)
+void m_copy_msg(struct core_msg *to, const struct core_msg *from)
 {
 	memset(to, 0, sizeof *to);
 	memcpy(to, from, msg_size(from));
 }
 
-void m_copy_action(struct vc_action *to, const struct vc_action *from)
+void m_copy_action(struct core_action *to, const struct core_action *from)
 {
 	memset(to, 0, sizeof *to);
 	memcpy(to, from, action_size(from));
 }
 
-void m_copy_durable(struct vc_durable *to, const struct vc_durable *from)
+void m_copy_durable(struct core_durable *to, const struct core_durable *from)
 {
-	memcpy(to, from, offsetof(struct vc_durable, log));
+	memcpy(to, from, offsetof(struct core_durable, log));
 	copy_log(&to->log, &from->log);
 }
 
@@ -250,7 +251,7 @@ static void words(struct walk *k, const void *start, size_t bytes)
 			*v = renamed(k, *v);
 }
 
-static void walk_state(struct walk *k, const struct vc_state *s)
+static void walk_state(struct walk *k, const struct core_state *s)
 {
 	const char *p = (const char *)s;
 	words(k, p, used(s, &s->d.log));

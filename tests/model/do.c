@@ -190,23 +190,23 @@ static void do_fault(struct m_world *w, m_move move, const struct m_scope *scope
 static void end_timer(struct m_world *w, unsigned h, enum m_timer t)
 {
 	m_timer_end(&w->host[h].core, t);
-	m_step_type(w, h, VC_E_TICK);
+	m_step_type(w, h, CORE_EVENT_TICK);
 }
 
 static void do_one(struct m_world *w, m_move move, const struct m_scope *scope)
 {
 	unsigned h = m_host(move);
 	struct m_host *me = &w->host[h];
-	static const enum vc_event_type plain[M_MOVE_TYPES] = {
-	    [M_TICK] = VC_E_TICK,
-	    [M_DRAINED] = VC_E_DRAINED,
-	    [M_BROKEN] = VC_E_STREAM_BROKEN,
-	    [M_DEMOTE] = VC_E_DEMOTE,
-	    [M_STOP] = VC_E_STOP,
-	    [M_FAIL_HELD] = VC_E_FAIL_HELD,
-	    [M_DISK_FAILS] = VC_E_DISK_FAILED,
-	    [M_CARRIED] = VC_E_CARRIED,
-	    [M_VM_DONE] = VC_E_MOVE_END,
+	static const enum core_event_type plain[M_MOVE_TYPES] = {
+	    [M_TICK] = CORE_EVENT_TICK,
+	    [M_DRAINED] = CORE_EVENT_DRAINED,
+	    [M_BROKEN] = CORE_EVENT_STREAM_BROKEN,
+	    [M_DEMOTE] = CORE_EVENT_DEMOTE,
+	    [M_STOP] = CORE_EVENT_STOP,
+	    [M_FAIL_HELD] = CORE_EVENT_FAIL_HELD,
+	    [M_DISK_FAILS] = CORE_EVENT_DISK_FAILED,
+	    [M_CARRIED] = CORE_EVENT_CARRIED,
+	    [M_VM_DONE] = CORE_EVENT_MOVE_END,
 	};
 	switch (m_type(move)) {
 	case M_HEAR:
@@ -289,7 +289,7 @@ static void do_one(struct m_world *w, m_move move, const struct m_scope *scope)
 	case M_VM_DONE:
 		if (m_type(move) == M_DISK_FAILS && me->s.memory) {
 			m_memory_lose(w, h);
-			m_step_type(w, h, VC_E_LACKS);
+			m_step_type(w, h, CORE_EVENT_LACKS);
 		}
 		me->s.draining &= m_type(move) != M_DRAINED;
 		me->s.broken &= m_type(move) != M_BROKEN;

@@ -155,7 +155,7 @@ static void add_cuts(const struct search *x, struct frame *f, m_move move,
 		     const struct m_world *next)
 {
 	const struct m_budget *left = &f->w.env.left;
-	for (unsigned i = 0; i < VC_ACTIONS_MAX && f->n + 3 <= M_MOVES; i++) {
+	for (unsigned i = 0; i < CORE_ACTIONS_MAX && f->n + 3 <= M_MOVES; i++) {
 		if (x->scope->cuts && left->faults && next->cuts >> i & 1) {
 			f->move[f->n++] = m_with_cut(move, M_CUT_KILL, i);
 			f->move[f->n++] = m_with_cut(move, M_CUT_POWER, i);

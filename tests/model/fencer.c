@@ -48,7 +48,7 @@ static void put(struct vt_fence_snapshot *snap, unsigned target, const char *act
 
 /* The worker's news: as watcher and master make them. */
 void m_read_fencer(struct m_world *w, unsigned h, bool pending_peer, bool pending_self,
-		   struct vc_event *e)
+		   struct core_event *e)
 {
 	static struct vt_fence_snapshot snap; /* large; nothing of them outlives the call */
 	static struct vt_fence_memory memory;

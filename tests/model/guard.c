@@ -8,9 +8,9 @@
 
 bool m_vm_guarded;
 
-static struct vc_permit permit_of(const struct m_guard *g)
+static struct core_permit permit_of(const struct m_guard *g)
 {
-	return (struct vc_permit){
+	return (struct core_permit){
 	    .kind = g->kind,
 	    .lease_ms = M_LEASE_MS,
 	    .lease_end_ns = m_part_end(g->lease),
@@ -19,30 +19,30 @@ static struct vc_permit permit_of(const struct m_guard *g)
 }
 
 /* Keeps the permit in parts of the lease, and carries out its order. */
-static void enforce(struct m_guard *g, const struct vc_permit *permit)
+static void enforce(struct m_guard *g, const struct core_permit *permit)
 {
 	g->kind = (uint8_t)permit->kind;
 	g->lease = (uint8_t)m_parts_left(permit->lease_end_ns);
 	g->promise = (uint8_t)m_parts_left(permit->promise_end_ns);
 	if (!g->has_guest)
 		return;
-	enum vc_guest_order order = vc_permit_order(permit, g->holds, M_NOW);
-	g->holds = order == VC_GUEST_PAUSES;
-	g->has_guest = order != VC_GUEST_ENDS;
+	enum core_guest_order order = core_permit_order(permit, g->holds, M_NOW);
+	g->holds = order == CORE_GUEST_PAUSES;
+	g->has_guest = order != CORE_GUEST_ENDS;
 }
 
 void m_guard_tell(struct m_host *me)
 {
 	struct m_guard *g = &me->s.guard;
-	if (!m_vm_guarded || (g->orphaned && me->core.role != VC_PRIMARY))
+	if (!m_vm_guarded || (g->orphaned && me->core.role != CORE_PRIMARY))
 		return;
 	if (g->orphaned) /* the agent has ended the old guest before the promotion */
 		*g = (struct m_guard){0};
-	struct vc_permit permit = permit_of(g), next = vc_permit_of(&me->core);
-	vc_permit_replace(&permit, &next);
-	if (me->core.role == VC_SECONDARY)
+	struct core_permit permit = permit_of(g), next = core_permit_of(&me->core);
+	core_permit_replace(&permit, &next);
+	if (me->core.role == CORE_SECONDARY)
 		g->has_guest = g->holds = false;
-	else if (me->core.role == VC_PRIMARY && !me->core.failed)
+	else if (me->core.role == CORE_PRIMARY && !me->core.failed)
 		g->has_guest = true;
 	enforce(g, &permit);
 }
@@ -50,9 +50,9 @@ void m_guard_tell(struct m_host *me)
 void m_guard_orphan(struct m_host *me)
 {
 	struct m_guard *g = &me->s.guard;
-	struct vc_permit permit = permit_of(g);
+	struct core_permit permit = permit_of(g);
 	if (!g->orphaned)
-		vc_permit_orphan(&permit, M_NOW);
+		core_permit_orphan(&permit, M_NOW);
 	enforce(g, &permit);
 	g->orphaned = true;
 	if (!g->has_guest)
@@ -61,8 +61,8 @@ void m_guard_orphan(struct m_host *me)
 
 void m_guard_prove(struct m_host *me)
 {
-	struct vc_permit permit = permit_of(&me->s.guard);
-	vc_permit_prove(&permit, M_NOW);
+	struct core_permit permit = permit_of(&me->s.guard);
+	core_permit_prove(&permit, M_NOW);
 	enforce(&me->s.guard, &permit);
 }
 
@@ -71,24 +71,24 @@ void m_guard_lease_passes(struct m_host *me)
 	struct m_guard *g = &me->s.guard;
 	g->lease -= g->lease > 0;
 	g->promise -= g->promise > 0;
-	struct vc_permit permit = permit_of(g);
+	struct core_permit permit = permit_of(g);
 	enforce(g, &permit);
 }
 
 /* What the core would decide now, if it had read all proofs. */
 static bool core_lets_guest_run(const struct m_host *me)
 {
-	const struct vc_state *s = &me->core;
+	const struct core_state *s = &me->core;
 	bool leased = s->lease_end_ns > M_NOW || s->promise_end_ns > M_NOW;
-	return me->s.worker && s->role == VC_PRIMARY && !s->failed && !s->paused &&
-	       (s->d.standing == VC_SOLO || leased);
+	return me->s.worker && s->role == CORE_PRIMARY && !s->failed && !s->paused &&
+	       (s->d.standing == CORE_SOLO || leased);
 }
 
 void m_guard_check(struct m_world *w, unsigned h)
 {
 	const struct m_host *me = &w->host[h];
 	bool runs = me->s.guard.has_guest && !me->s.guard.holds;
-	bool taken_over = w->env.by_wait[h] && w->host[1 - h].s.policy == VC_POLICY_SOLO;
+	bool taken_over = w->env.by_wait[h] && w->host[1 - h].s.policy == CORE_POLICY_SOLO;
 	if (!m_vm_guarded)
 		return;
 	if (runs && !me->s.halted && taken_over && !w->env.split.apart)

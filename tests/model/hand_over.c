@@ -3,10 +3,11 @@
  * outcome. */
 #include "tests/model/world.h"
 
-static bool says(const struct vc_out *out, enum vc_msg_type type)
+static bool says(const struct core_out *out, enum core_msg_type type)
 {
 	for (unsigned i = 0; i < out->count; i++)
-		if (out->action[i].type == VC_A_LINK_SEND && out->action[i].u.msg.type == type)
+		if (out->action[i].type == CORE_ACTION_LINK_SEND &&
+		    out->action[i].u.msg.type == type)
 			return true;
 	return false;
 }
@@ -17,37 +18,38 @@ static bool is_over(uint64_t until_ns)
 }
 
 static void check_giver(struct m_world *w, unsigned h, const struct m_before *b,
-			const struct vc_event *e, const struct vc_out *out)
+			const struct core_event *e, const struct core_out *out)
 {
 	const struct m_host *me = &w->host[h];
-	bool unbidden = b->role == VC_PRIMARY && me->core.role != VC_PRIMARY &&
-			e->type != VC_E_DEMOTE && !me->core.want_stop;
+	bool unbidden = b->role == CORE_PRIMARY && me->core.role != CORE_PRIMARY &&
+			e->type != CORE_EVENT_DEMOTE && !me->core.want_stop;
 	if (unbidden && e->use.writers)
 		m_violate(w, "a primary steps down under its VM");
 	if (unbidden && e->use.ahead)
 		m_violate(w, "a primary steps down before the other host has every write");
 	if (unbidden && me->s.managed)
 		m_violate(w, "a primary gives up the role that it has from the cluster manager");
-	if (says(out, VC_M_GIVE) && b->move.from_here && b->move.open_until_ns)
+	if (says(out, CORE_MSG_GIVE) && b->move.from_here && b->move.open_until_ns)
 		m_violate(w, "both QEMUs wait, and the source does not win");
 }
 
 static void check_taker(struct m_world *w, unsigned h, const struct m_before *b,
-			const struct vc_event *e, const struct vc_out *out)
+			const struct core_event *e, const struct core_out *out)
 {
-	const struct vc_state *s = &w->host[h].core;
-	if (b->role != VC_SECONDARY)
+	const struct core_state *s = &w->host[h].core;
+	if (b->role != CORE_SECONDARY)
 		return;
-	if (e->type == VC_E_LINK_MSG && e->u.msg.msg.type == VC_M_GIVE && says(out, VC_M_ERA) &&
-	    !b->move.open_until_ns)
+	if (e->type == CORE_EVENT_LINK_MSG && e->u.msg.msg.type == CORE_MSG_GIVE &&
+	    says(out, CORE_MSG_ERA) && !b->move.open_until_ns)
 		m_violate(w, "the role is taken, and no open waits for it");
-	if (!b->move.open_until_ns && s->move.open_until_ns && !says(out, VC_M_WANT))
+	if (!b->move.open_until_ns && s->move.open_until_ns && !says(out, CORE_MSG_WANT))
 		m_violate(w, "an open waits for the role, and nobody asks for it");
-	if (e->type == VC_E_PROMOTE && s->move.stage != VC_MOVE_NONE)
+	if (e->type == CORE_EVENT_PROMOTE && s->move.stage != CORE_MOVE_NONE)
 		m_violate(w, "a move goes on beside a promotion");
 }
 
-static void check_deadlines(struct m_world *w, const struct vc_move *was, const struct vc_move *m)
+static void check_deadlines(struct m_world *w, const struct core_move *was,
+			    const struct core_move *m)
 {
 	if (is_over(m->open_until_ns))
 		m_violate(w, "S7: an open waits beyond its deadline");
@@ -57,16 +59,16 @@ static void check_deadlines(struct m_world *w, const struct vc_move *was, const 
 }
 
 void m_check_hand_over(struct m_world *w, unsigned h, const struct m_before *b,
-		       const struct vc_event *e, const struct vc_out *out)
+		       const struct core_event *e, const struct core_out *out)
 {
-	const struct vc_state *s = &w->host[h].core, *peer = &w->host[1 - h].core;
+	const struct core_state *s = &w->host[h].core, *peer = &w->host[1 - h].core;
 	check_giver(w, h, b, e, out);
 	check_taker(w, h, b, e, out);
-	if (e->type == VC_E_TICK)
+	if (e->type == CORE_EVENT_TICK)
 		check_deadlines(w, &b->move, &s->move);
 	if (s->move.id && s->move.id == peer->move.id && s->move.from_here &&
-	    vc_summarize(s, M_NOW).score <= vc_summarize(peer, M_NOW).score)
+	    core_summarize(s, M_NOW).score <= core_summarize(peer, M_NOW).score)
 		m_violate(w, "the scores change sides before the move is over");
-	if (m_older_peer && (says(out, VC_M_MOVE) || says(out, VC_M_WANT)))
+	if (m_older_peer && (says(out, CORE_MSG_MOVE) || says(out, CORE_MSG_WANT)))
 		m_violate(w, "a message of a move goes to a release that does not know it");
 }

@@ -32,14 +32,14 @@ static bool go_on(struct m_world *w, unsigned h)
 	} else if (me->s.draining && m_drained(&me->s)) {
 		say(w, (m_move)M_DRAINED | h << 8);
 		me->s.draining = false;
-		m_step_type(w, h, VC_E_DRAINED);
+		m_step_type(w, h, CORE_EVENT_DRAINED);
 	} else if (me->s.broken) {
 		say(w, (m_move)M_BROKEN | h << 8);
 		me->s.broken = false;
-		m_step_type(w, h, VC_E_STREAM_BROKEN);
+		m_step_type(w, h, CORE_EVENT_STREAM_BROKEN);
 	} else if (m_carried(me)) {
 		say(w, (m_move)M_CARRIED | h << 8);
-		m_step_type(w, h, VC_E_CARRIED);
+		m_step_type(w, h, CORE_EVENT_CARRIED);
 	} else if (me->s.ev_n || me->s.in_n) {
 		say(w, (m_move)M_TAKE | h << 8);
 		m_take_link(w, h);
@@ -74,7 +74,7 @@ void m_settle(struct m_world *w)
 static void tick(struct m_world *w, unsigned h)
 {
 	if (w->host[h].s.worker)
-		m_step_type(w, h, VC_E_TICK);
+		m_step_type(w, h, CORE_EVENT_TICK);
 	m_settle(w);
 }
 
@@ -117,33 +117,33 @@ static void repair(struct m_world *w, unsigned h)
 
 static bool healthy(const struct m_world *w)
 {
-	const struct vc_state *a = &w->host[0].core, *b = &w->host[1].core;
-	return w->host[0].s.worker && w->host[1].s.worker && a->phase == VC_INSYNC &&
-	       b->phase == VC_INSYNC && (a->role == VC_PRIMARY) != (b->role == VC_PRIMARY) &&
+	const struct core_state *a = &w->host[0].core, *b = &w->host[1].core;
+	return w->host[0].s.worker && w->host[1].s.worker && a->phase == CORE_INSYNC &&
+	       b->phase == CORE_INSYNC && (a->role == CORE_PRIMARY) != (b->role == CORE_PRIMARY) &&
 	       !a->failed && !b->failed && !a->disk_failed && !b->disk_failed;
 }
 
 static void manage(struct m_world *w, unsigned h)
 {
 	struct m_host *me = &w->host[h], *peer = &w->host[1 - h];
-	struct vc_state *s = &me->core;
+	struct core_state *s = &me->core;
 	if (!me->s.worker)
 		return;
 	if (s->disk_failed && !s->want_stop) /* its agent restarts it */
-		m_step_type(w, h, VC_E_STOP);
-	else if (s->failed && s->role == VC_PRIMARY)
-		m_step_type(w, h, VC_E_DEMOTE);
-	else if (s->role == VC_SECONDARY && !s->want_promote && !s->want_stop &&
-		 vc_summarize(s, M_NOW).score >= 0 &&
-		 !(peer->s.worker && peer->core.role != VC_SECONDARY) &&
+		m_step_type(w, h, CORE_EVENT_STOP);
+	else if (s->failed && s->role == CORE_PRIMARY)
+		m_step_type(w, h, CORE_EVENT_DEMOTE);
+	else if (s->role == CORE_SECONDARY && !s->want_promote && !s->want_stop &&
+		 core_summarize(s, M_NOW).score >= 0 &&
+		 !(peer->s.worker && peer->core.role != CORE_SECONDARY) &&
 		 !(peer->s.worker &&
-		   vc_summarize(&peer->core, M_NOW).score > vc_summarize(s, M_NOW).score))
+		   core_summarize(&peer->core, M_NOW).score > core_summarize(s, M_NOW).score))
 		m_vm_start(w, h, false);
 }
 
 /* The eras of a after the last one that b has too; all of a if none. Written anew: the core's may
  * be wrong. */
-static uint32_t own_eras(const struct vc_eralog *a, const struct vc_eralog *b)
+static uint32_t own_eras(const struct core_eralog *a, const struct core_eralog *b)
 {
 	for (uint32_t i = a->count; i > 0; i--)
 		for (uint32_t j = 0; j < b->count; j++)
@@ -152,7 +152,7 @@ static uint32_t own_eras(const struct vc_eralog *a, const struct vc_eralog *b)
 	return UINT32_MAX;
 }
 
-static bool went_on(const struct vc_eralog *log, uint32_t from)
+static bool went_on(const struct core_eralog *log, uint32_t from)
 {
 	for (uint32_t i = from; i < log->count; i++)
 		if (log->era[i].members != 3)
@@ -163,15 +163,15 @@ static bool went_on(const struct vc_eralog *log, uint32_t from)
 /* The cases in which the manual leaves the decision to the operator, from what both disks say. */
 static const char *documented(const struct m_world *w)
 {
-	const struct vc_durable *a = &w->host[0].disk, *b = &w->host[1].disk;
-	if (a->standing == VC_SOLO && b->standing == VC_SOLO)
+	const struct core_durable *a = &w->host[0].disk, *b = &w->host[1].disk;
+	if (a->standing == CORE_SOLO && b->standing == CORE_SOLO)
 		return "fork: both went on alone";
 	for (unsigned h = 0; h < 2; h++) {
 		if (!(w->env.split.rolled >> h & 1))
 			continue;
-		if (w->host[h].disk.standing == VC_SOLO)
+		if (w->host[h].disk.standing == CORE_SOLO)
 			return "old disk that stands alone";
-		if (w->host[1 - h].disk.standing == VC_SYNCING)
+		if (w->host[1 - h].disk.standing == CORE_SYNCING)
 			return "no complete copy";
 	}
 	if (a->log.count == 0 || b->log.count == 0)
@@ -182,7 +182,7 @@ static const char *documented(const struct m_world *w)
 	bool a_on = went_on(&a->log, a_from), b_on = went_on(&b->log, b_from);
 	if (a_on && b_on)
 		return "fork: the logs part";
-	bool a_useless = a->standing == VC_SYNCING, b_useless = b->standing == VC_SYNCING;
+	bool a_useless = a->standing == CORE_SYNCING, b_useless = b->standing == CORE_SYNCING;
 	if ((a_useless && b_useless) || (a_on && a_useless) || (b_on && b_useless))
 		return "no complete copy";
 	return NULL;
@@ -228,5 +228,5 @@ bool m_promote(struct m_world *w, unsigned h)
 {
 	m_vm_start(w, h, false);
 	m_settle(w);
-	return w->host[h].core.role == VC_PRIMARY && !w->broken;
+	return w->host[h].core.role == CORE_PRIMARY && !w->broken;
 }

@@ -18,21 +18,22 @@ static bool has_map(const struct m_world *w, unsigned h)
 }
 
 /* The logs of a pair have one id, as long as both have theirs. */
-static struct vc_log_note note(const struct m_shell *s)
+static struct core_log_note note(const struct m_shell *s)
 {
-	return (struct vc_log_note){.id = s->logged != M_LOG_NONE, .from_log = s->from_log};
+	return (struct core_log_note){.id = s->logged != M_LOG_NONE, .from_log = s->from_log};
 }
 
-static uint8_t compare(const struct m_world *w, enum vc_scope scope)
+static uint8_t compare(const struct m_world *w, enum core_scope scope)
 {
 	const struct m_shell *a = &w->host[0].s, *b = &w->host[1].s;
-	const struct vc_log_note mine = note(a), theirs = note(b);
-	enum vc_logs logs = vc_logs_of(&mine, &theirs);
-	const struct vc_stage_note here = {.crashed = a->forgets}, there = {.crashed = b->forgets};
-	if (!m_maps_kept || scope == VC_SCOPE_ALL || logs == VC_LOGS_DIFFER ||
-	    !vc_stages_fit(&here, &there))
+	const struct core_log_note mine = note(a), theirs = note(b);
+	enum core_logs logs = core_logs_of(&mine, &theirs);
+	const struct core_stage_note here = {.crashed = a->forgets},
+				     there = {.crashed = b->forgets};
+	if (!m_maps_kept || scope == CORE_SCOPE_ALL || logs == CORE_LOGS_DIFFER ||
+	    !core_stages_fit(&here, &there))
 		return M_ALL_CELLS;
-	return a->dirty | b->dirty | (logs == VC_LOGS_BOTH ? a->log | b->log : 0);
+	return a->dirty | b->dirty | (logs == CORE_LOGS_BOTH ? a->log | b->log : 0);
 }
 
 /* ---- the worker's life ---------------------------------------------------------------------- */
@@ -43,18 +44,18 @@ bool m_maps_open(struct m_world *w, unsigned h)
 	uint64_t base = me->s.logged == M_LOG_ON_DISK ? me->disk.map_base : 0;
 	if (me->s.filed || !m_maps_kept)
 		return me->s.filed;
-	me->s.from_log = vc_log_becomes_map(base, &me->disk);
+	me->s.from_log = core_log_becomes_map(base, &me->disk);
 	me->s.dirty = me->s.from_log ? me->s.log : 0;
 	return me->s.from_log;
 }
 
-void m_maps_record(struct m_world *w, unsigned h, const struct vc_durable *next)
+void m_maps_record(struct m_world *w, unsigned h, const struct core_durable *next)
 {
 	struct m_host *me = &w->host[h];
 	if (next->map_base == me->disk.map_base)
 		return;
-	me->s.filed = next->map_base != 0 && next->standing == VC_SOLO;
-	if (next->map_base != 0 && next->standing != VC_PAIRED) {
+	me->s.filed = next->map_base != 0 && next->standing == CORE_SOLO;
+	if (next->map_base != 0 && next->standing != CORE_PAIRED) {
 		if (me->s.logged) /* it counts for the old map_base */
 			me->s.logged = M_LOG_IN_MEMORY;
 		if (me->disk.map_base == 0)
@@ -71,8 +72,8 @@ void m_maps_record(struct m_world *w, unsigned h, const struct vc_durable *next)
 void m_maps_end(struct m_world *w, unsigned h, bool clean)
 {
 	struct m_shell *me = &w->host[h].s;
-	bool in_resync = me->stream == M_SOURCE ? w->host[h].disk.standing == VC_SOLO
-						: w->host[h].disk.standing == VC_SYNCING;
+	bool in_resync = me->stream == M_SOURCE ? w->host[h].disk.standing == CORE_SOLO
+						: w->host[h].disk.standing == CORE_SYNCING;
 	me->filed |= clean && has_map(w, h);
 	me->forgets = me->filed && (me->forgets || (in_resync && !clean));
 	if (!me->filed) {
@@ -88,7 +89,8 @@ void m_maps_end(struct m_world *w, unsigned h, bool clean)
 void m_maps_touch(struct m_world *w, unsigned h, unsigned cell)
 {
 	struct m_host *me = &w->host[h];
-	if (me->s.logged && (me->disk.standing == VC_PAIRED || me->disk.standing == VC_OUTDATED))
+	if (me->s.logged &&
+	    (me->disk.standing == CORE_PAIRED || me->disk.standing == CORE_OUTDATED))
 		me->s.log |= (uint8_t)(1u << cell);
 }
 
@@ -96,7 +98,7 @@ void m_maps_write(struct m_world *w, unsigned h, unsigned cell)
 {
 	struct m_host *me = &w->host[h];
 	m_maps_touch(w, h, cell);
-	if (has_map(w, h) && (me->s.policy != VC_POLICY_PAIR || me->disk.standing == VC_SOLO))
+	if (has_map(w, h) && (me->s.policy != CORE_POLICY_PAIR || me->disk.standing == CORE_SOLO))
 		me->s.dirty |= (uint8_t)(1u << cell);
 }
 
@@ -128,7 +130,7 @@ uint8_t m_maps_target(const struct m_world *w, unsigned h)
 }
 
 /* The source takes over what else is named. */
-void m_maps_source(struct m_world *w, unsigned h, enum vc_scope scope)
+void m_maps_source(struct m_world *w, unsigned h, enum core_scope scope)
 {
 	struct m_shell *me = &w->host[h].s;
 	me->named = compare(w, scope);

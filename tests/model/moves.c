@@ -30,7 +30,7 @@ static bool fault(const struct list *l, enum m_move_type type)
 
 static bool primary(const struct m_host *me)
 {
-	return me->s.worker && me->core.role != VC_SECONDARY;
+	return me->s.worker && me->core.role != CORE_SECONDARY;
 }
 
 bool m_renews(const struct m_world *w, unsigned h)
@@ -41,7 +41,7 @@ bool m_renews(const struct m_world *w, unsigned h)
 static bool proof_unread(const struct m_host *me)
 {
 	for (unsigned i = 0; i < me->s.heard_n; i++)
-		if (me->heard[i].type == VC_E_PROOF)
+		if (me->heard[i].type == CORE_EVENT_PROOF)
 			return true;
 	return false;
 }
@@ -211,8 +211,8 @@ static void list_guest(struct list *l, unsigned h)
 {
 	const struct m_shell *me = &l->w->host[h].s;
 	const struct m_budget *b = &l->w->env.left;
-	bool open = me->policy == VC_POLICY_SOLO ||
-		    (me->policy == VC_POLICY_PAIR && me->stream == M_SOURCE);
+	bool open = me->policy == CORE_POLICY_SOLO ||
+		    (me->policy == CORE_POLICY_PAIR && me->stream == M_SOURCE);
 	if (me->worker && open && me->vm == M_VM_RUNS && me->pending == 0xff &&
 	    left(l, b->writes) && l->w->env.next_write < M_WRITES)
 		add(l, M_WRITE_IT, h, 0);
@@ -235,13 +235,14 @@ static void list_vm(struct list *l, unsigned h)
 		add(l, M_VM_PAUSE, h, 0);
 	if (me->s.vm == M_VM_PAUSED)
 		add(l, M_VM_OPEN, h, 0);
-	if (me->s.vm == M_VM_REFUSED && me->core.move.stage != VC_MOVE_NONE && fault(l, M_VM_AGAIN))
+	if (me->s.vm == M_VM_REFUSED && me->core.move.stage != CORE_MOVE_NONE &&
+	    fault(l, M_VM_AGAIN))
 		add(l, M_VM_AGAIN, h, 0);
 	if ((runs || me->s.vm == M_VM_PAUSED) && fault(l, M_VM_KILL))
 		add(l, M_VM_KILL, h, 0);
 	if (m_may_overtake(me))
 		add(l, M_OVERTAKE, h, 0);
-	if (me->core.move.from_here && me->core.move.stage != VC_MOVE_NONE)
+	if (me->core.move.from_here && me->core.move.stage != CORE_MOVE_NONE)
 		add(l, M_VM_DONE, h, 0);
 }
 
@@ -260,7 +261,7 @@ static bool may_promote(const struct list *l, unsigned h)
 	if (w->env.ring_up && primary(peer))
 		return false;
 	bool fenced = w->env.by_wait[1 - h] || !peer->s.powered;
-	return (w->env.ring_up || fenced) && vc_summarize(&me->core, M_NOW).score >= 0;
+	return (w->env.ring_up || fenced) && core_summarize(&me->core, M_NOW).score >= 0;
 }
 
 static void list_manager(struct list *l, unsigned h)
@@ -271,7 +272,7 @@ static void list_manager(struct list *l, unsigned h)
 		return;
 	if (may_promote(l, h) && left(l, b->promotes))
 		add(l, M_PROMOTE, h, 0);
-	if (me->core.role == VC_PRIMARY && (me->core.failed || left(l, b->demotes)))
+	if (me->core.role == CORE_PRIMARY && (me->core.failed || left(l, b->demotes)))
 		add(l, M_DEMOTE, h, 0);
 	if (!me->core.want_stop && left(l, b->stops))
 		add(l, M_STOP, h, 0);

@@ -36,16 +36,16 @@ struct m_before m_before_step(const struct m_world *w, unsigned h)
 }
 
 /* docs/internals/PROTOCOL.md: by which evidence a host goes alone, and who may. */
-static void check_alone(struct m_world *w, unsigned h, enum vc_transition by, bool certain)
+static void check_alone(struct m_world *w, unsigned h, enum core_transition by, bool certain)
 {
-	bool token =
-	    by == VC_T_SOLO_BY_PROCDOWN || by == VC_T_SOLO_BY_FENCE || by == VC_T_SOLO_BY_LEAVE;
-	bool said =
-	    by == VC_T_SOLO_BY_PROCDOWN || by == VC_T_SOLO_BY_LEAVE || by == VC_T_SOLO_BY_CONSENT;
+	bool token = by == CORE_TRANSITION_SOLO_BY_PROCDOWN ||
+		     by == CORE_TRANSITION_SOLO_BY_FENCE || by == CORE_TRANSITION_SOLO_BY_LEAVE;
+	bool said = by == CORE_TRANSITION_SOLO_BY_PROCDOWN || by == CORE_TRANSITION_SOLO_BY_LEAVE ||
+		    by == CORE_TRANSITION_SOLO_BY_CONSENT;
 	if (token && !certain)
 		m_violate(w, "S6: a host that is not certain goes alone without consent");
 	/* A false word of the fencer is an exception; what the other said, or its end, never is. */
-	if (said && w->host[1 - h].disk.standing == VC_SOLO && !w->env.split.apart)
+	if (said && w->host[1 - h].disk.standing == CORE_SOLO && !w->env.split.apart)
 		m_violate(w, "S6: goes alone by what it heard of a host that is alone");
 }
 
@@ -53,35 +53,35 @@ static void check_alone(struct m_world *w, unsigned h, enum vc_transition by, bo
  * same step, after its record. */
 static bool is_forced(const struct m_host *me)
 {
-	const struct vc_era *last = vc_eralog_last(&me->disk.log);
-	return me->s.forcing || (last && (last->flags & VC_ERA_FORCED));
+	const struct core_era *last = core_eralog_last(&me->disk.log);
+	return me->s.forcing || (last && (last->flags & CORE_ERA_FORCED));
 }
 
 static void check_taken(struct m_world *w, unsigned h, const struct m_before *b,
-			enum vc_transition t)
+			enum core_transition t)
 {
 	struct m_host *me = &w->host[h];
 	switch (t) {
-	case VC_T_RESUMED:
+	case CORE_TRANSITION_RESUMED:
 		if (b->forgot)
 			m_violate(w, "TRAPS 11: a pairing is resumed in which something was "
 				     "forgotten");
 		break;
-	case VC_T_OUTDATED_BY_ROLLBACK:
+	case CORE_TRANSITION_OUTDATED_BY_ROLLBACK:
 		if (!(w->env.split.rolled & bit(h)))
 			m_violate(w, "takes its disk for an old one, which it is not");
 		break;
-	case VC_T_OUTDATED_BY_LEAVING:
+	case CORE_TRANSITION_OUTDATED_BY_LEAVING:
 		if (me->s.unheard)
 			m_violate(w, "TRAPS 2: gives up its copy by leaving, and nobody heard it "
 				     "leave");
 		break;
-	case VC_T_SOLO_BY_FORCE:
+	case CORE_TRANSITION_SOLO_BY_FORCE:
 		if (b->mirrors)
 			m_violate(w, "S8: forced while the other is connected");
 		me->s.forcing = true;
 		break;
-	case VC_T_PROMOTED_ALONE:
+	case CORE_TRANSITION_PROMOTED_ALONE:
 		if (me->disk.fork && !is_forced(me))
 			m_violate(w, "S9: a branch of a fork starts by itself");
 		break;
@@ -90,15 +90,16 @@ static void check_taken(struct m_world *w, unsigned h, const struct m_before *b,
 	}
 }
 
-void m_check_step(struct m_world *w, unsigned h, struct m_before b, const struct vc_out *out)
+void m_check_step(struct m_world *w, unsigned h, struct m_before b, const struct core_out *out)
 {
 	bool certain = b.certain;
 	for (unsigned i = 0; i < out->taken_count; i++) {
-		enum vc_transition t = (enum vc_transition)out->taken[i].row;
-		if (vc_transitions[t].machine == VC_OF_STANDING && vc_transitions[t].to == VC_SOLO)
+		enum core_transition t = (enum core_transition)out->taken[i].row;
+		if (core_transitions[t].machine == CORE_OF_STANDING &&
+		    core_transitions[t].to == CORE_SOLO)
 			check_alone(w, h, t, certain);
-		if (vc_transitions[t].machine == VC_OF_CERTAINTY)
-			certain = vc_transitions[t].to == VC_CERTAIN;
+		if (core_transitions[t].machine == CORE_OF_CERTAINTY)
+			certain = core_transitions[t].to == CORE_CERTAIN;
 		check_taken(w, h, &b, t);
 	}
 }
@@ -107,13 +108,14 @@ void m_check_step(struct m_world *w, unsigned h, struct m_before b, const struct
 void m_check_fork(struct m_world *w, unsigned h)
 {
 	const struct m_host *me = &w->host[h];
-	enum vc_reason v = me->core.verdict;
+	enum core_reason v = me->core.verdict;
 	if (me->s.worker && !me->s.waiting && !me->disk.fork &&
-	    (v == VC_R_DIVERGED || v == VC_R_UNRELATED || v == VC_R_ROLLED_BACK))
+	    (v == CORE_REASON_DIVERGED || v == CORE_REASON_UNRELATED ||
+	     v == CORE_REASON_ROLLED_BACK))
 		m_violate(w, "S9: a fork is seen and not recorded");
 }
 
-static bool has(const struct vc_eralog *log, const struct vc_era *era)
+static bool has(const struct core_eralog *log, const struct core_era *era)
 {
 	for (uint32_t i = 0; i < log->count; i++)
 		if (log->era[i].id == era->id)
@@ -122,13 +124,14 @@ static bool has(const struct vc_eralog *log, const struct vc_era *era)
 }
 
 /* An old disk is told by this: what a host began is durable there before anybody hears of it. */
-void m_check_told(struct m_world *w, unsigned h, const struct vc_msg *msg)
+void m_check_told(struct m_world *w, unsigned h, const struct core_msg *msg)
 {
-	const struct vc_eralog *log = msg->type == VC_M_HELLO ? &msg->u.hello.log : &msg->u.log;
+	const struct core_eralog *log =
+	    msg->type == CORE_MSG_HELLO ? &msg->u.hello.log : &msg->u.log;
 	const struct m_host *me = &w->host[h];
-	if (msg->type == VC_M_OUTDATED && me->core.role != VC_SECONDARY)
+	if (msg->type == CORE_MSG_OUTDATED && me->core.role != CORE_SECONDARY)
 		m_violate(w, "S6: a primary consents to the other's going alone");
-	if (msg->type != VC_M_HELLO && msg->type != VC_M_PAIR && msg->type != VC_M_ERA)
+	if (msg->type != CORE_MSG_HELLO && msg->type != CORE_MSG_PAIR && msg->type != CORE_MSG_ERA)
 		return;
 	for (uint32_t i = 0; i < log->count; i++)
 		if (log->era[i].writer == h && !has(&me->disk.log, &log->era[i]))
@@ -141,11 +144,11 @@ void m_check_told(struct m_world *w, unsigned h, const struct vc_msg *msg)
  * From here on each host owes what it acknowledges itself. The forced copy owes what it holds: the
  * operator has given up the rest, as far as the other does not go on with it.
  */
-static void forced(struct m_world *w, unsigned h, const struct vc_durable *d)
+static void forced(struct m_world *w, unsigned h, const struct core_durable *d)
 {
 	struct m_host *me = &w->host[h];
-	const struct vc_era *last = vc_eralog_last(&d->log);
-	if (!last || !(last->flags & VC_ERA_FORCED))
+	const struct core_era *last = core_eralog_last(&d->log);
+	if (!last || !(last->flags & CORE_ERA_FORCED))
 		m_violate(w, "S8: the era that the operator forced is not marked so");
 	me->s.forcing = false;
 	w->env.hold[h] = m_acked(w) & me->s.cache;
@@ -155,7 +158,7 @@ static void forced(struct m_world *w, unsigned h, const struct vc_durable *d)
 
 /* Are there eras after the last common one in which not both took part? Written anew: the core's
  * may be wrong. */
-static bool went_on(const struct vc_eralog *log, const struct vc_eralog *other)
+static bool went_on(const struct core_eralog *log, const struct core_eralog *other)
 {
 	for (uint32_t i = log->count; i > 0 && !has(other, &log->era[i - 1]); i--)
 		if (log->era[i - 1].members != 3)
@@ -163,10 +166,10 @@ static bool went_on(const struct vc_eralog *log, const struct vc_eralog *other)
 	return false;
 }
 
-bool m_check_record(struct m_world *w, unsigned h, const struct vc_durable *d)
+bool m_check_record(struct m_world *w, unsigned h, const struct core_durable *d)
 {
 	const struct m_host *me = &w->host[h], *peer = &w->host[1 - h];
-	if (me->s.forcing && d->standing == VC_SOLO) {
+	if (me->s.forcing && d->standing == CORE_SOLO) {
 		forced(w, h, d);
 		return false;
 	}
@@ -175,12 +178,12 @@ bool m_check_record(struct m_world *w, unsigned h, const struct vc_durable *d)
 	if (memcmp(d->boot_id, &me->s.boot, sizeof me->s.boot) == 0 ||
 	    memcmp(d->boot_id, &me->core.config.incarnation, 8) == 0)
 		w->host[h].s.lost = false;
-	if (me->disk.standing != VC_SYNCING && d->standing == VC_SYNCING && me->disk.log.count &&
-	    went_on(&me->disk.log, &peer->disk.log))
+	if (me->disk.standing != CORE_SYNCING && d->standing == CORE_SYNCING &&
+	    me->disk.log.count && went_on(&me->disk.log, &peer->disk.log))
 		m_violate(w, "S9: a branch of its own is given up");
 	/* One copy again, if the source has not been put back or forced in the meantime. */
-	if (me->disk.standing == VC_SYNCING && d->standing == VC_PAIRED &&
-	    has(&peer->disk.log, vc_eralog_last(&d->log)) && !is_forced(peer))
+	if (me->disk.standing == CORE_SYNCING && d->standing == CORE_PAIRED &&
+	    has(&peer->disk.log, core_eralog_last(&d->log)) && !is_forced(peer))
 		memset(&w->env.split, 0, sizeof w->env.split);
 	return true;
 }
@@ -189,7 +192,7 @@ bool m_force(struct m_world *w, unsigned h)
 {
 	const struct m_host *me = &w->host[h];
 	uint32_t eras = me->disk.log.count;
-	m_step_type(w, h, VC_E_FORCE);
+	m_step_type(w, h, CORE_EVENT_FORCE);
 	return me->s.forcing || me->disk.log.count != eras;
 }
 
@@ -209,13 +212,13 @@ void m_overwritten(struct m_world *w, unsigned target)
  */
 static bool not_told_apart(const struct m_world *w, unsigned old)
 {
-	const struct vc_eralog *theirs = &w->host[1 - old].disk.log;
-	const struct vc_era *last = vc_eralog_last(&w->host[old].disk.log);
+	const struct core_eralog *theirs = &w->host[1 - old].disk.log;
+	const struct core_era *last = core_eralog_last(&w->host[old].disk.log);
 	if (!last || last->writer != old)
 		return false;
 	for (uint32_t i = theirs->count; i > 0 && theirs->era[i - 1].id != last->id; i--)
 		if (theirs->era[i - 1].writer == old || theirs->era[i - 1].members != 3 ||
-		    (theirs->era[i - 1].flags & VC_ERA_CONFIRMED))
+		    (theirs->era[i - 1].flags & CORE_ERA_CONFIRMED))
 			return false;
 	return true;
 }
@@ -227,11 +230,11 @@ static bool not_told_apart(const struct m_world *w, unsigned old)
 void m_both_lost(struct m_world *w, unsigned h)
 {
 	struct m_host *me = &w->host[h], *peer = &w->host[1 - h];
-	bool whole = me->disk.standing != VC_SYNCING && peer->disk.standing != VC_SYNCING;
+	bool whole = me->disk.standing != CORE_SYNCING && peer->disk.standing != CORE_SYNCING;
 	me->s.lost |= !me->s.rested;
 	if (m_disk_ahead(me) && m_disk_ahead(peer)) /* the last writer's copy counts: ahead.c */
 		return;
-	if (me->disk.standing == VC_SOLO || !whole || w->env.split.apart || !me->s.lost ||
+	if (me->disk.standing == CORE_SOLO || !whole || w->env.split.apart || !me->s.lost ||
 	    !peer->s.lost)
 		return;
 	for (unsigned old = 0; old < 2; old++)
@@ -256,13 +259,13 @@ void m_put_by(struct m_world *w, unsigned h)
  * way. */
 static bool given_up(const struct m_host *to)
 {
-	if (to->disk.standing == VC_SYNCING)
+	if (to->disk.standing == CORE_SYNCING)
 		return true;
 	for (unsigned i = 0; i < to->s.in_n; i++)
-		if (to->in[i].what == M_MESSAGE && to->in[i].msg.type == VC_M_GO)
+		if (to->in[i].what == M_MESSAGE && to->in[i].msg.type == CORE_MSG_GO)
 			return true;
 	for (unsigned i = 0; i < to->s.ev_n; i++)
-		if (to->ev[i].what == M_MESSAGE && to->ev[i].msg.type == VC_M_GO)
+		if (to->ev[i].what == M_MESSAGE && to->ev[i].msg.type == CORE_MSG_GO)
 			return true;
 	return false;
 }
@@ -283,7 +286,7 @@ void m_put_back(struct m_world *w, unsigned h)
 		w->env.hold[1 - h] &= me->s.durable;
 	w->env.split.rolled |= bit(h);
 	w->env.split.forced &= (uint8_t)~bit(h);
-	w->env.split.apart |= me->disk.standing == VC_SOLO;
+	w->env.split.apart |= me->disk.standing == CORE_SOLO;
 	m_both_lost(w, h);
 }
 
@@ -291,7 +294,7 @@ void m_put_back(struct m_world *w, unsigned h)
 void m_stopped(struct m_world *w, unsigned h)
 {
 	struct m_host *me = &w->host[h];
-	bool whole = me->disk.standing == VC_PAIRED || me->disk.standing == VC_OUTDATED;
+	bool whole = me->disk.standing == CORE_PAIRED || me->disk.standing == CORE_OUTDATED;
 	me->s.rested |=
 	    whole && !me->s.lost && !me->core.disk_failed && me->s.cache == me->s.durable;
 }

@@ -18,7 +18,7 @@ static bool stream_runs(const struct m_world *w, unsigned h)
 
 /* ---- acknowledgements ------------------------------------------------------------------------ */
 
-static bool has_era(const struct vc_eralog *log, const struct vc_era *era)
+static bool has_era(const struct core_eralog *log, const struct core_era *era)
 {
 	for (uint32_t i = 0; i < log->count; i++)
 		if (log->era[i].id == era->id)
@@ -29,19 +29,19 @@ static bool has_era(const struct vc_eralog *log, const struct vc_era *era)
 /* S5: the era of an acknowledged write is durable on each of its members. */
 static const char *era_not_durable(const struct m_world *w, unsigned h, bool pair)
 {
-	const struct vc_durable *me = &w->host[h].disk, *peer = &w->host[1 - h].disk;
+	const struct core_durable *me = &w->host[h].disk, *peer = &w->host[1 - h].disk;
 	/* the one it writes in */
-	const struct vc_era *mine = vc_eralog_last(&w->host[h].core.d.log);
+	const struct core_era *mine = core_eralog_last(&w->host[h].core.d.log);
 	if (!pair)
-		return me->standing == VC_SOLO && mine && mine->members == 1u << h &&
+		return me->standing == CORE_SOLO && mine && mine->members == 1u << h &&
 			       has_era(&me->log, mine)
 			   ? NULL
 			   : "S5: acknowledged alone, but no solo era is durable";
-	if (me->standing != VC_PAIRED || !mine || mine->members != 3 || !has_era(&me->log, mine))
+	if (me->standing != CORE_PAIRED || !mine || mine->members != 3 || !has_era(&me->log, mine))
 		return "S5: acknowledged as a pair, but no pair era is durable here";
 	/* Async: the peer may have stepped back, which is not known here yet. */
-	bool usable =
-	    peer->standing == VC_PAIRED || (w->host[h].s.early && peer->standing == VC_OUTDATED);
+	bool usable = peer->standing == CORE_PAIRED ||
+		      (w->host[h].s.early && peer->standing == CORE_OUTDATED);
 	if (!usable || !has_era(&peer->log, mine))
 		return "S5: acknowledged as a pair, but the era is not durable on the peer";
 	return NULL;
@@ -50,14 +50,14 @@ static const char *era_not_durable(const struct m_world *w, unsigned h, bool pai
 static void acknowledge(struct m_world *w, unsigned h, unsigned write)
 {
 	struct m_host *me = &w->host[h];
-	const char *rule = era_not_durable(w, h, me->s.policy == VC_POLICY_PAIR);
+	const char *rule = era_not_durable(w, h, me->s.policy == CORE_POLICY_PAIR);
 	if (rule)
 		m_violate(w, rule);
 	if ((m_promised(w, h) & ~me->s.cache) && !w->env.excepted)
 		m_violate(w, "S1: acknowledges on a copy that lacks an acknowledged write");
 	uint8_t cell = (uint8_t)(1u << write);
 	w->env.hold[h] |= cell;
-	if (me->s.policy == VC_POLICY_PAIR && !(me->s.lead & cell))
+	if (me->s.policy == CORE_POLICY_PAIR && !(me->s.lead & cell))
 		w->env.hold[1 - h] |= cell;
 	if (m_disk_ahead(me))
 		me->s.loose |= cell;
@@ -68,9 +68,10 @@ void m_settle_pending(struct m_world *w, unsigned h, bool peer_has_it)
 	struct m_shell *me = &w->host[h].s;
 	if (me->pending == NO_WRITE)
 		return;
-	bool alone = me->policy == VC_POLICY_SOLO && !stream_runs(w, h);
+	bool alone = me->policy == CORE_POLICY_SOLO && !stream_runs(w, h);
 	me->acked |= peer_has_it;
-	bool together = me->acked && (me->policy == VC_POLICY_PAIR || me->policy == VC_POLICY_SOLO);
+	bool together =
+	    me->acked && (me->policy == CORE_POLICY_PAIR || me->policy == CORE_POLICY_SOLO);
 	bool ahead =
 	    !alone && !together && !me->early && me->pending_seq && m_may_tell_ahead(&w->host[h]);
 	if (!alone && !together && !ahead)
@@ -83,7 +84,7 @@ void m_settle_pending(struct m_world *w, unsigned h, bool peer_has_it)
 	acknowledge(w, h, write);
 }
 
-static void push(struct m_world *w, unsigned to, uint8_t what, const struct vc_msg *msg)
+static void push(struct m_world *w, unsigned to, uint8_t what, const struct core_msg *msg)
 {
 	struct m_host *peer = &w->host[to];
 	if (peer->s.in_n == M_LINK) {
@@ -125,14 +126,14 @@ void m_guest_write(struct m_world *w, unsigned h)
 	m_settle_pending(w, h, false);
 }
 
-void m_set_policy(struct m_world *w, unsigned h, enum vc_policy policy)
+void m_set_policy(struct m_world *w, unsigned h, enum core_policy policy)
 {
 	struct m_host *me = &w->host[h];
 	me->s.policy = (uint8_t)policy;
-	if (policy == VC_POLICY_READONLY && me->s.vm_opened && !w->env.disturbed)
+	if (policy == CORE_POLICY_READONLY && me->s.vm_opened && !w->env.disturbed)
 		m_violate(w, "the role is given away under a running guest");
-	me->s.vm_opened &= policy != VC_POLICY_READONLY;
-	if (policy == VC_POLICY_FAILED || policy == VC_POLICY_READONLY) {
+	me->s.vm_opened &= policy != CORE_POLICY_READONLY;
+	if (policy == CORE_POLICY_FAILED || policy == CORE_POLICY_READONLY) {
 		m_maps_under_way(w, h);
 		me->s.resumable &= me->s.pending == NO_WRITE || !me->s.pending_seq;
 		me->s.resumable &= !me->s.early;
@@ -141,13 +142,13 @@ void m_set_policy(struct m_world *w, unsigned h, enum vc_policy policy)
 		me->s.pending = NO_WRITE; /* answered with an error, though it may be on the disk */
 	}
 	m_settle_pending(w, h, false);
-	if (policy != VC_POLICY_SOLO && policy != VC_POLICY_PAIR)
+	if (policy != CORE_POLICY_SOLO && policy != CORE_POLICY_PAIR)
 		return;
-	if (me->disk.standing != VC_SOLO && me->disk.standing != VC_PAIRED)
+	if (me->disk.standing != CORE_SOLO && me->disk.standing != CORE_PAIRED)
 		m_violate(w, "S8: writes are let through on an outdated or incomplete copy");
-	if (policy == VC_POLICY_SOLO && me->disk.standing != VC_SOLO)
+	if (policy == CORE_POLICY_SOLO && me->disk.standing != CORE_SOLO)
 		m_violate(w, "S5: goes alone before its solo era is durable");
-	if (policy == VC_POLICY_SOLO && (m_promised(w, h) & ~me->s.cache) && !w->env.excepted)
+	if (policy == CORE_POLICY_SOLO && (m_promised(w, h) & ~me->s.cache) && !w->env.excepted)
 		m_violate(w, "S1: goes alone on a copy that lacks an acknowledged write");
 }
 
@@ -180,7 +181,7 @@ void m_memory_lose(struct m_world *w, unsigned h)
 	bool named = memcmp(me->disk.boot_id, &me->core.config.incarnation, 8) == 0;
 	me->s.memory = 0;
 	me->s.semi = false;
-	if (!named || me->disk.standing == VC_SOLO)
+	if (!named || me->disk.standing == CORE_SOLO)
 		return;
 	w->env.hold[h] &= me->s.cache;
 	m_both_lost(w, h);
@@ -236,7 +237,7 @@ void m_resume(struct m_world *w, unsigned h)
 
 bool m_carried(const struct m_host *me)
 {
-	return me->core.unproven && me->core.phase == VC_INSYNC && me->s.flowing &&
+	return me->core.unproven && me->core.phase == CORE_INSYNC && me->s.flowing &&
 	       m_drained(&me->s);
 }
 
@@ -245,19 +246,19 @@ bool m_may_resync(const struct m_world *w, unsigned source)
 	const struct m_host *from = &w->host[source], *to = &w->host[1 - source];
 	return from->s.worker && to->s.worker && from->s.stream == M_SOURCE &&
 	       to->s.stream == M_TARGET && from->s.flowing && to->s.flowing && w->env.connected &&
-	       from->core.phase == VC_SOURCE && !from->core.sync_done && to->s.in_n == 0 &&
+	       from->core.phase == CORE_SOURCE && !from->core.sync_done && to->s.in_n == 0 &&
 	       to->s.ev_n == 0 && !from->s.waiting;
 }
 
 void m_resync_done(struct m_world *w, unsigned source)
 {
 	m_copy_all(w, source);
-	m_step_type(w, source, VC_E_SYNC_DONE);
+	m_step_type(w, source, CORE_EVENT_SYNC_DONE);
 }
 
 /* ---- link ------------------------------------------------------------------------------------ */
 
-void m_link_send(struct m_world *w, unsigned h, const struct vc_msg *msg)
+void m_link_send(struct m_world *w, unsigned h, const struct core_msg *msg)
 {
 	if (w->env.connected)
 		push(w, 1 - h, M_MESSAGE, msg);
@@ -342,7 +343,7 @@ void m_lose(struct m_world *w, unsigned h)
 bool m_may_overtake(const struct m_host *me)
 {
 	return me->s.in_n >= 2 && me->in[0].what == M_WRITE && me->in[1].what == M_MESSAGE &&
-	       me->in[1].msg.type == VC_M_MOVE;
+	       me->in[1].msg.type == CORE_MSG_MOVE;
 }
 
 void m_overtake(struct m_host *me)
@@ -377,13 +378,13 @@ static void take_write(struct m_world *w, unsigned h, const struct m_item *item)
 
 static void decide(struct m_world *w, unsigned h, const struct m_item *item)
 {
-	struct vc_event e;
+	struct core_event e;
 	memset(&e, 0, sizeof e);
 	if (item->what == M_MESSAGE) {
-		e.type = VC_E_LINK_MSG;
+		e.type = CORE_EVENT_LINK_MSG;
 		e.u.msg.msg = item->msg;
 	} else {
-		e.type = item->what == M_UP ? VC_E_LINK_UP : VC_E_LINK_DOWN;
+		e.type = item->what == M_UP ? CORE_EVENT_LINK_UP : CORE_EVENT_LINK_DOWN;
 		e.u.peer_promises = e.u.peer_modes = item->what == M_UP;
 		e.u.peer_hands_over = item->what == M_UP && !m_older_peer;
 	}
@@ -424,9 +425,9 @@ static bool acknowledges(const struct m_world *w, unsigned h)
 	const struct m_shell *me = &w->host[h].s, *peer = &w->host[1 - h].s;
 	if (!me->worker)
 		return false;
-	if (me->policy == VC_POLICY_SOLO || m_may_tell_ahead(&w->host[h]))
+	if (me->policy == CORE_POLICY_SOLO || m_may_tell_ahead(&w->host[h]))
 		return true;
-	return me->policy == VC_POLICY_PAIR && me->stream == M_SOURCE && me->flowing &&
+	return me->policy == CORE_POLICY_PAIR && me->stream == M_SOURCE && me->flowing &&
 	       peer->worker && peer->flowing && peer->stream == M_TARGET && w->env.connected;
 }
 
@@ -441,9 +442,10 @@ static void check_ends(struct m_world *w)
 	const struct m_host *a = &w->host[0], *b = &w->host[1];
 	if (!w->env.connected || !idle(a) || !idle(b))
 		return;
-	enum vc_phase p = a->core.phase, q = b->core.phase;
-	bool insync = p == VC_INSYNC && q == VC_INSYNC;
-	if (!insync && !(p == VC_SOURCE && q == VC_TARGET) && !(p == VC_TARGET && q == VC_SOURCE))
+	enum core_phase p = a->core.phase, q = b->core.phase;
+	bool insync = p == CORE_INSYNC && q == CORE_INSYNC;
+	if (!insync && !(p == CORE_SOURCE && q == CORE_TARGET) &&
+	    !(p == CORE_TARGET && q == CORE_SOURCE))
 		m_violate(w, "the two ends of the link take it for different things");
 	if (insync && m_drained(&a->s) && m_drained(&b->s) &&
 	    (a->s.cache | a->s.memory) != (b->s.cache | b->s.memory))
@@ -457,7 +459,7 @@ void m_check(struct m_world *w)
 	check_ends(w);
 	m_vm_check(w);
 	for (unsigned h = 0; h < 2; h++) {
-		const struct vc_state *s = &w->host[h].core;
+		const struct core_state *s = &w->host[h].core;
 		m_guard_check(w, h);
 		if (!w->host[h].s.worker)
 			continue;

@@ -12,7 +12,7 @@ static void pass(struct m_world *w)
 		if (w->host[h].s.worker) {
 			m_prove(w, h);
 			m_settle(w);
-			m_step_type(w, h, VC_E_TICK);
+			m_step_type(w, h, CORE_EVENT_TICK);
 			m_settle(w);
 		}
 }
@@ -34,7 +34,7 @@ bool m_at_pair(struct m_world *w)
 		return false;
 	m_guest_write(w, 0);
 	m_settle(w);
-	return w->host[1].core.phase == VC_INSYNC && m_acked(w) == 1;
+	return w->host[1].core.phase == CORE_INSYNC && m_acked(w) == 1;
 }
 
 bool m_at_fresh(struct m_world *w)
@@ -71,7 +71,7 @@ bool m_at_alone(struct m_world *w)
 	m_fenced(w, 0);
 	m_tell_fence(w, 0);
 	m_settle(w);
-	if (w->host[0].core.policy != VC_POLICY_SOLO)
+	if (w->host[0].core.policy != CORE_POLICY_SOLO)
 		return false;
 	m_guest_write(w, 0);
 	m_settle(w);
@@ -82,9 +82,9 @@ bool m_at_left(struct m_world *w)
 {
 	if (!m_at_pair(w))
 		return false;
-	m_step_type(w, 1, VC_E_STOP);
+	m_step_type(w, 1, CORE_EVENT_STOP);
 	m_settle(w);
-	if (w->host[1].s.worker || w->host[0].core.policy != VC_POLICY_SOLO)
+	if (w->host[1].s.worker || w->host[0].core.policy != CORE_POLICY_SOLO)
 		return false;
 	m_guest_write(w, 0);
 	m_settle(w);
@@ -125,28 +125,28 @@ bool m_at_maintenance(struct m_world *w)
 	m_kill_master(w, 0);
 	m_kill_master(w, 1);
 	m_settle(w);
-	return w->host[0].core.policy == VC_POLICY_PAIR && w->host[1].core.phase == VC_INSYNC;
+	return w->host[0].core.policy == CORE_POLICY_PAIR && w->host[1].core.phase == CORE_INSYNC;
 }
 
 bool m_at_pair_of_secondaries(struct m_world *w)
 {
 	if (!m_at_pair(w))
 		return false;
-	m_step_type(w, 0, VC_E_DEMOTE);
+	m_step_type(w, 0, CORE_EVENT_DEMOTE);
 	m_settle(w);
 	w->host[0].s.draining = false;
-	m_step_type(w, 0, VC_E_DRAINED);
+	m_step_type(w, 0, CORE_EVENT_DRAINED);
 	m_settle(w);
-	return w->host[0].core.role == VC_SECONDARY && w->host[1].core.phase == VC_INSYNC;
+	return w->host[0].core.role == CORE_SECONDARY && w->host[1].core.phase == CORE_INSYNC;
 }
 
 bool m_at_strangers(struct m_world *w)
 {
-	struct vc_durable *d = &w->host[1].disk;
+	struct core_durable *d = &w->host[1].disk;
 	memcpy(d->unit_id, w->host[0].disk.unit_id, sizeof d->unit_id);
-	d->standing = VC_PAIRED;
+	d->standing = CORE_PAIRED;
 	d->lease_ms = M_LEASE_MS;
-	vc_eralog_append(&d->log, m_id(w), 1, 3, 0);
+	core_eralog_append(&d->log, m_id(w), 1, 3, 0);
 	w->host[1].s.cache = w->host[1].s.durable = 0x80;
 	w->env.hold[1] = 0x80;
 	w->env.excepted = true;
@@ -172,5 +172,5 @@ bool m_at_about_to_sync(struct m_world *w)
 	m_settle(w);
 	pass(w);
 	w->env.net_up = true;
-	return w->host[0].core.phase == VC_LINKING && w->host[1].core.phase == VC_LINKING;
+	return w->host[0].core.phase == CORE_LINKING && w->host[1].core.phase == CORE_LINKING;
 }

@@ -37,9 +37,9 @@ static uint64_t one_less(uint64_t end_ns)
 	return left ? m_part_end(left - 1) : 0;
 }
 
-static uint64_t outdate_wait_ns(const struct vc_state *s)
+static uint64_t outdate_wait_ns(const struct core_state *s)
 {
-	return (VC_RECONNECT_MS + s->config.outdate_timeout_ms) * MS;
+	return (CORE_RECONNECT_MS + s->config.outdate_timeout_ms) * MS;
 }
 
 /* Of a wait for which 0 means that there is none. */
@@ -48,7 +48,7 @@ static uint64_t deadline(uint64_t until_ns)
 	return until_ns > M_NOW ? RUNNING : until_ns != 0;
 }
 
-void m_normalise(struct vc_state *s)
+void m_normalise(struct core_state *s)
 {
 	s->lease_end_ns = m_part_end(m_parts_left(s->lease_end_ns));
 	s->promise_end_ns = m_part_end(m_parts_left(s->promise_end_ns));
@@ -63,19 +63,19 @@ void m_normalise(struct vc_state *s)
 			s->lost_since_ns = M_NOW - outdate_wait_ns(s);
 		else
 			s->lost_since_ns =
-			    age >= VC_RECONNECT_MS * MS ? M_NOW - VC_RECONNECT_MS * MS : M_NOW;
+			    age >= CORE_RECONNECT_MS * MS ? M_NOW - CORE_RECONNECT_MS * MS : M_NOW;
 	}
 	s->outdate_sent_ns = s->outdate_sent_ns ? 1 : 0; /* only whether it was sent is asked */
 	s->fence_asked_ns = s->fence_asked_ns ? M_NOW : 0;
 	bool fence_new = s->fence.read_ns >= s->peer_since_ns;
 	/* That a solo host hears its peer first is not waited for here: no safety may rest on
 	 * it. */
-	const uint64_t heard = M_NOW - VC_HEAR_MS * MS;
+	const uint64_t heard = M_NOW - CORE_HEAR_MS * MS;
 	s->attached_ns = s->attached_ns ? heard : 0;
 	s->peer_since_ns = s->peer_since_ns ? heard - 10 * MS : 0;
 	s->fence.read_ns = fence_new ? heard - 5 * MS : heard - 20 * MS;
 	s->promote_until_ns = s->want_promote && s->promote_until_ns > M_NOW ? RUNNING : 0;
-	s->drain_until_ns = s->role == VC_DEMOTING && s->drain_until_ns > M_NOW ? RUNNING : 0;
+	s->drain_until_ns = s->role == CORE_DEMOTING && s->drain_until_ns > M_NOW ? RUNNING : 0;
 	s->leave_until_ns = s->leave_sent && s->leave_until_ns > M_NOW ? RUNNING : 0;
 	s->fail_until_ns = s->fail_until_ns > M_NOW ? RUNNING : 0;
 	s->move.until_ns = deadline(s->move.until_ns);
@@ -83,7 +83,7 @@ void m_normalise(struct vc_state *s)
 	s->move.wanted_until_ns = deadline(s->move.wanted_until_ns);
 }
 
-bool m_timer_runs(const struct vc_state *s, enum m_timer t)
+bool m_timer_runs(const struct core_state *s, enum m_timer t)
 {
 	switch (t) {
 	case M_T_GATE: /* the core looks at its age under these conditions only */
@@ -111,12 +111,12 @@ bool m_timer_runs(const struct vc_state *s, enum m_timer t)
 	return false;
 }
 
-void m_timer_end(struct vc_state *s, enum m_timer t)
+void m_timer_end(struct core_state *s, enum m_timer t)
 {
 	switch (t) {
 	case M_T_GATE:
-		s->lost_since_ns = M_NOW - s->lost_since_ns < VC_RECONNECT_MS * MS
-				       ? M_NOW - VC_RECONNECT_MS * MS
+		s->lost_since_ns = M_NOW - s->lost_since_ns < CORE_RECONNECT_MS * MS
+				       ? M_NOW - CORE_RECONNECT_MS * MS
 				       : M_NOW - outdate_wait_ns(s);
 		break;
 	case M_T_PROMOTE:
@@ -157,23 +157,23 @@ bool m_lease_left(const struct m_world *w, unsigned h)
 	       (w->host[1 - h].s.worker && w->host[1 - h].core.promised_until_ns > M_NOW);
 }
 
-static void age(struct vc_msg *msg)
+static void age(struct core_msg *msg)
 {
 	if (msg->request > M_NOW - m_lease_parts * part_ns())
 		msg->request -= part_ns();
 }
 
-static void age_items(struct m_item *item, unsigned n, enum vc_msg_type type)
+static void age_items(struct m_item *item, unsigned n, enum core_msg_type type)
 {
 	for (unsigned i = 0; i < n; i++)
 		if (item[i].what == M_MESSAGE && item[i].msg.type == type)
 			age(&item[i].msg);
 }
 
-static void age_actions(struct m_host *me, enum vc_msg_type type)
+static void age_actions(struct m_host *me, enum core_msg_type type)
 {
 	for (unsigned i = 0; i < me->s.acts_n; i++)
-		if (me->acts[i].type == VC_A_LINK_SEND && me->acts[i].u.msg.type == type)
+		if (me->acts[i].type == CORE_ACTION_LINK_SEND && me->acts[i].u.msg.type == type)
 			age(&me->acts[i].u.msg);
 }
 
@@ -182,12 +182,12 @@ static void age_actions(struct m_host *me, enum vc_msg_type type)
 static void asking_passes(struct m_world *w, unsigned h)
 {
 	struct m_host *me = &w->host[h], *peer = &w->host[1 - h];
-	age_items(peer->in, peer->s.in_n, VC_M_ASK);
-	age_items(peer->ev, peer->s.ev_n, VC_M_ASK);
-	age_items(me->in, me->s.in_n, VC_M_PROMISE);
-	age_items(me->ev, me->s.ev_n, VC_M_PROMISE);
-	age_actions(me, VC_M_ASK);
-	age_actions(peer, VC_M_PROMISE);
+	age_items(peer->in, peer->s.in_n, CORE_MSG_ASK);
+	age_items(peer->ev, peer->s.ev_n, CORE_MSG_ASK);
+	age_items(me->in, me->s.in_n, CORE_MSG_PROMISE);
+	age_items(me->ev, me->s.ev_n, CORE_MSG_PROMISE);
+	age_actions(me, CORE_MSG_ASK);
+	age_actions(peer, CORE_MSG_PROMISE);
 	if (peer->s.worker)
 		peer->core.promised_until_ns = one_less(peer->core.promised_until_ns);
 }
@@ -205,15 +205,15 @@ void m_lease_passes(struct m_world *w, unsigned h)
 	me->core.promise_end_ns = one_less(me->core.promise_end_ns);
 	me->core.asked_ns = 0;
 	for (unsigned i = 0; i < me->s.heard_n; i++) {
-		struct vc_event *e = &me->heard[i];
-		if (e->type == VC_E_PROOF && e->u.sent_ns > M_NOW - m_lease_parts * part_ns())
+		struct core_event *e = &me->heard[i];
+		if (e->type == CORE_EVENT_PROOF && e->u.sent_ns > M_NOW - m_lease_parts * part_ns())
 			e->u.sent_ns -= part_ns();
 	}
 }
 
 void m_prove(struct m_world *w, unsigned h)
 {
-	struct vc_event e = {.type = VC_E_PROOF};
+	struct core_event e = {.type = CORE_EVENT_PROOF};
 	e.u.sent_ns = M_NOW;
 	if (w->host[h].s.quorate) { /* without quorum it counts for nothing, but CPG delivers it */
 		w->host[h].s.lease = (uint8_t)m_lease_parts;

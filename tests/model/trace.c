@@ -112,12 +112,13 @@ static const char *const move_names[M_MOVE_TYPES] = {
 };
 
 static const char *const event_names[] = {
-    [VC_E_ATTACHED] = "attached", [VC_E_MASTER_LOST] = "master lost", [VC_E_QUORUM] = "quorum",
-    [VC_E_GROUP] = "group",	  [VC_E_UNIT_DOWN] = "unit down",     [VC_E_PROOF] = "proof",
-    [VC_E_FENCE] = "fence",
+    [CORE_EVENT_ATTACHED] = "attached",	  [CORE_EVENT_MASTER_LOST] = "master lost",
+    [CORE_EVENT_QUORUM] = "quorum",	  [CORE_EVENT_GROUP] = "group",
+    [CORE_EVENT_UNIT_DOWN] = "unit down", [CORE_EVENT_PROOF] = "proof",
+    [CORE_EVENT_FENCE] = "fence",
 };
 
-static const char *msg_name(enum vc_msg_type t)
+static const char *msg_name(enum core_msg_type t)
 {
 	static const char *const group[] = {"?",       "HELLO", "OUTDATE", "OUTDATED",
 					    "REFUSED", "LEAVE", "PING"};
@@ -126,23 +127,23 @@ static const char *msg_name(enum vc_msg_type t)
 					   "MOVE",   "WANT",   "GIVE",	 "REFUSE"};
 	if (t < 7)
 		return group[t];
-	return t >= VC_M_GO && t <= VC_M_REFUSE ? link[t - VC_M_GO] : "?";
+	return t >= CORE_MSG_GO && t <= CORE_MSG_REFUSE ? link[t - CORE_MSG_GO] : "?";
 }
 
-static void name_heard(const struct vc_event *e, char *out, size_t cap)
+static void name_heard(const struct core_event *e, char *out, size_t cap)
 {
-	if (e->type == VC_E_MSG)
+	if (e->type == CORE_EVENT_MSG)
 		snprintf(out, cap, "%s of %s", msg_name(e->u.msg.msg.type),
 			 e->u.msg.own ? "itself" : "the other");
-	else if (e->type == VC_E_QUORUM)
+	else if (e->type == CORE_EVENT_QUORUM)
 		snprintf(out, cap, "%squorate, the other is %sa member",
 			 e->u.quorum.quorate ? "" : "not ", e->u.quorum.peer_member ? "" : "not ");
-	else if (e->type == VC_E_GROUP)
+	else if (e->type == CORE_EVENT_GROUP)
 		snprintf(out, cap, "the other's master %s",
-			 e->u.group.how == VC_JOINED	      ? "joined"
-			 : e->u.group.how == VC_LEFT_NODEDOWN ? "left with its node"
-							      : "ended");
-	else if (e->type == VC_E_FENCE)
+			 e->u.group.how == CORE_JOINED		? "joined"
+			 : e->u.group.how == CORE_LEFT_NODEDOWN ? "left with its node"
+								: "ended");
+	else if (e->type == CORE_EVENT_FENCE)
 		snprintf(out, cap, "fencer: %s%s",
 			 e->u.fence.record ? "fenced once" : "never fenced",
 			 e->u.fence.pending ? ", one under way" : "");
@@ -206,7 +207,7 @@ void m_print_host(const struct m_world *w, unsigned h, FILE *out)
 					    "opens",	   "refused",  "gone"};
 	static const char *const standings[] = {"?", "syncing", "outdated", "paired", "solo"};
 	const struct m_host *me = &w->host[h];
-	const struct vc_state *s = &me->core;
+	const struct core_state *s = &me->core;
 	fprintf(out, "        host%u ", h + 1);
 	if (!me->s.powered)
 		fprintf(out, "off");
@@ -214,7 +215,7 @@ void m_print_host(const struct m_world *w, unsigned h, FILE *out)
 		fprintf(out, "no worker");
 	else
 		fprintf(out, "%s %s policy %s%s%s%s%s%s%s%s",
-			vc_machine_state_name(VC_OF_PHASE, s->phase), roles[s->role],
+			core_machine_state_name(CORE_OF_PHASE, s->phase), roles[s->role],
 			policies[me->s.policy], s->failed ? " failed" : "",
 			s->certain ? " certain" : "", s->lease_end_ns > M_NOW ? "" : " no-lease",
 			me->s.waiting ? " waits" : "", s->quorate ? "" : " no-quorum",
@@ -225,25 +226,25 @@ void m_print_host(const struct m_world *w, unsigned h, FILE *out)
 		me->s.in_group ? "" : ", no master");
 	if (m_maps_kept)
 		fprintf(out, ", log %x dirty %x", me->s.log, me->s.dirty);
-	if (vc_lags(m_mode))
+	if (core_lags(m_mode))
 		fprintf(out, ", ahead %x early %x", me->s.lead, me->s.early);
 	if (m_vm_moves && me->s.worker)
-		fprintf(out, ", move %s, QEMU %s", vc_machine_state_name(VC_OF_MOVE, s->move.stage),
-			qemus[me->s.vm]);
+		fprintf(out, ", move %s, QEMU %s",
+			core_machine_state_name(CORE_OF_MOVE, s->move.stage), qemus[me->s.vm]);
 	fprintf(out, "\n");
 }
 
 /* What keeps a host from pairing or being promoted. */
 static void print_why(const struct m_world *w, unsigned h, FILE *out)
 {
-	const struct vc_state *s = &w->host[h].core;
-	struct vc_summary v = vc_summarize(s, M_NOW);
+	const struct core_state *s = &w->host[h].core;
+	struct core_summary v = core_summarize(s, M_NOW);
 	fprintf(out,
 		"        host%u: score %d, %s; attached %d, quorate %d, the other: member %d, "
 		"master %d; fencer known %d, pending %d, %s; said %d, heard %d (%s the other's), "
 		"wants promote %d, stop %d, left %d, forgot %d, resuming %d, sender %d, link up "
 		"%d\n",
-		h + 1, v.score, vc_reason_name(v.reason), s->attached, s->quorate, s->peer_member,
+		h + 1, v.score, core_reason_name(v.reason), s->attached, s->quorate, s->peer_member,
 		s->peer_master != 0, s->fence.known, s->fence.pending,
 		s->fence.read_ns >= s->peer_since_ns ? "new" : "old", s->mine.nonce != 0,
 		s->theirs.nonce != 0, s->theirs.echo == s->mine.nonce ? "echoing" : "not echoing",

@@ -14,11 +14,11 @@ static bool is_paused(const struct m_shell *me)
 	return me->vm == M_VM_PAUSED || me->vm == M_VM_OPENING || me->vm == M_VM_REFUSED;
 }
 
-struct vc_use m_vm_use(const struct m_host *me)
+struct core_use m_vm_use(const struct m_host *me)
 {
-	return (struct vc_use){
+	return (struct core_use){
 	    .changes = me->s.changes,
-	    .writers = m_vm_moves && me->s.vm == M_VM_RUNS && me->s.policy != VC_POLICY_READONLY,
+	    .writers = m_vm_moves && me->s.vm == M_VM_RUNS && me->s.policy != CORE_POLICY_READONLY,
 	    .ahead = me->s.early != 0,
 	    .may_pause = m_vm_pauses,
 	};
@@ -35,10 +35,10 @@ void m_vm_writes(struct m_world *w, unsigned h)
 void m_vm_resumed(struct m_world *w, unsigned h)
 {
 	struct m_host *me = &w->host[h];
-	bool overtaken = me->s.halted == M_OVERTAKEN || w->host[1 - h].disk.standing == VC_SOLO;
+	bool overtaken = me->s.halted == M_OVERTAKEN || w->host[1 - h].disk.standing == CORE_SOLO;
 	if (overtaken && !w->env.split.apart)
 		m_violate(w, "S12: a paused guest goes on, although the other host has taken over");
-	if (!me->s.halted || me->disk.standing != VC_SOLO || me->s.policy != VC_POLICY_SOLO)
+	if (!me->s.halted || me->disk.standing != CORE_SOLO || me->s.policy != CORE_POLICY_SOLO)
 		m_violate(w, "S12: a guest is resumed before it is decided, or after its end");
 	me->s.halted = M_NOT_HALTED;
 }
@@ -56,7 +56,7 @@ void m_vm_begin_move(struct m_world *w, unsigned h)
 	if (peer->vm != M_VM_OPENING)
 		become(peer, M_VM_RUNS);
 	w->host[h].s.managed = false;
-	m_step_type(w, h, VC_E_MOVE);
+	m_step_type(w, h, CORE_EVENT_MOVE);
 }
 
 void m_vm_receive(struct m_world *w, unsigned h)
@@ -67,9 +67,9 @@ void m_vm_receive(struct m_world *w, unsigned h)
 
 static void closed(struct m_world *w, unsigned h)
 {
-	struct vc_event e;
+	struct core_event e;
 	memset(&e, 0, sizeof e);
-	e.type = VC_E_CLOSED;
+	e.type = CORE_EVENT_CLOSED;
 	e.u.changes = w->host[h].s.changes;
 	if (w->host[h].s.worker && !w->host[h].s.waiting)
 		m_step(w, h, &e);
@@ -92,9 +92,9 @@ void m_vm_end(struct m_world *w, unsigned h)
 
 void m_vm_start(struct m_world *w, unsigned h, bool take)
 {
-	struct vc_event e;
+	struct core_event e;
 	memset(&e, 0, sizeof e);
-	e.type = VC_E_PROMOTE;
+	e.type = CORE_EVENT_PROMOTE;
 	e.u.take = take;
 	become(&w->host[h].s, M_VM_RUNS);
 	w->host[h].s.managed = m_vm_moves && !take;
@@ -109,7 +109,7 @@ void m_vm_opened(struct m_world *w, unsigned h, bool granted)
 		return;
 	if (granted && me->s.vm_stale)
 		m_violate(w, "S12: a QEMU goes on whose memory is older than the disk");
-	if (granted && me->s.policy == VC_POLICY_READONLY)
+	if (granted && me->s.policy == CORE_POLICY_READONLY)
 		m_violate(w, "an open for writing is granted without the role");
 	if (granted && peer->s.worker && peer->s.vm == M_VM_RUNS && peer->s.vm_opened)
 		m_violate(w, "S6: both QEMUs of a move go on");
@@ -126,12 +126,12 @@ void m_vm_opened(struct m_world *w, unsigned h, bool granted)
 void m_vm_open(struct m_world *w, unsigned h)
 {
 	struct m_host *me = &w->host[h];
-	bool writable = me->s.policy != VC_POLICY_READONLY && !vc_shuts_out_writers(&me->core);
+	bool writable = me->s.policy != CORE_POLICY_READONLY && !core_shuts_out_writers(&me->core);
 	me->s.vm = M_VM_OPENING;
 	if (writable)
 		m_vm_opened(w, h, true);
 	else
-		m_step_type(w, h, VC_E_OPEN);
+		m_step_type(w, h, CORE_EVENT_OPEN);
 }
 
 /* Without a fault, and with time enough, one of the two goes on. */

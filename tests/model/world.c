@@ -30,7 +30,7 @@ bool m_in_group(const struct m_world *w, unsigned h)
 	return w->host[h].s.powered && w->host[h].s.in_group;
 }
 
-void m_tell(struct m_world *w, unsigned h, const struct vc_event *e)
+void m_tell(struct m_world *w, unsigned h, const struct core_event *e)
 {
 	struct m_host *me = &w->host[h];
 	if (!me->s.worker)
@@ -42,11 +42,11 @@ void m_tell(struct m_world *w, unsigned h, const struct vc_event *e)
 	m_copy_event(&me->heard[me->s.heard_n++], e);
 }
 
-static void tell_group(struct m_world *w, unsigned h, uint64_t member, enum vc_departure how)
+static void tell_group(struct m_world *w, unsigned h, uint64_t member, enum core_departure how)
 {
-	struct vc_event e;
+	struct core_event e;
 	memset(&e, 0, sizeof e);
-	e.type = VC_E_GROUP;
+	e.type = CORE_EVENT_GROUP;
 	e.u.group.member = member;
 	e.u.group.how = how;
 	if (m_in_group(w, h))
@@ -55,9 +55,9 @@ static void tell_group(struct m_world *w, unsigned h, uint64_t member, enum vc_d
 
 void m_tell_quorum(struct m_world *w, unsigned h)
 {
-	struct vc_event e;
+	struct core_event e;
 	memset(&e, 0, sizeof e);
-	e.type = VC_E_QUORUM;
+	e.type = CORE_EVENT_QUORUM;
 	e.u.quorum.quorate = w->host[h].s.quorate;
 	e.u.quorum.peer_member = w->env.ring_up && w->host[1 - h].s.powered;
 	if (m_in_group(w, h))
@@ -68,16 +68,16 @@ void m_tell_quorum(struct m_world *w, unsigned h)
 void m_tell_fence(struct m_world *w, unsigned h)
 {
 	struct m_host *me = &w->host[h];
-	struct vc_event e;
+	struct core_event e;
 	memset(&e, 0, sizeof e);
-	e.type = VC_E_FENCE;
+	e.type = CORE_EVENT_FENCE;
 	e.u.fence.read_ns = M_NOW;
 	if (!m_in_group(w, h))
 		return;
 	m_read_fencer(w, h, w->env.wanted[1 - h] || w->env.due[1 - h],
 		      w->env.ring_up && (w->env.wanted[h] || w->env.due[h]), &e);
 	/* Of two words without anything between them the later one is enough. */
-	if (me->s.heard_n && me->heard[me->s.heard_n - 1].type == VC_E_FENCE)
+	if (me->s.heard_n && me->heard[me->s.heard_n - 1].type == CORE_EVENT_FENCE)
 		me->s.heard_n--;
 	m_tell(w, h, &e);
 }
@@ -85,31 +85,31 @@ void m_tell_fence(struct m_world *w, unsigned h)
 bool m_fence_unread(const struct m_host *me)
 {
 	for (unsigned i = 0; i < me->s.heard_n; i++)
-		if (me->heard[i].type == VC_E_FENCE)
+		if (me->heard[i].type == CORE_EVENT_FENCE)
 			return true;
 	return false;
 }
 
 static void attach(struct m_world *w, unsigned h)
 {
-	struct vc_event e;
+	struct core_event e;
 	memset(&e, 0, sizeof e);
-	e.type = VC_E_ATTACHED;
+	e.type = CORE_EVENT_ATTACHED;
 	if (!m_in_group(w, h) || !w->host[h].s.worker)
 		return;
 	m_tell(w, h, &e);
 	m_tell_quorum(w, h);
 	if (w->env.ring_up && m_in_group(w, 1 - h))
-		tell_group(w, h, w->host[1 - h].s.master, VC_JOINED);
+		tell_group(w, h, w->host[1 - h].s.master, CORE_JOINED);
 	m_tell_fence(w, h);
 }
 
-void m_multicast(struct m_world *w, unsigned h, const struct vc_msg *msg)
+void m_multicast(struct m_world *w, unsigned h, const struct core_msg *msg)
 {
-	static struct vc_event e;
+	static struct core_event e;
 	if (!m_in_group(w, h))
 		return;
-	e.type = VC_E_MSG;
+	e.type = CORE_EVENT_MSG;
 	e.u.msg.sender = w->host[h].s.master;
 	m_copy_msg(&e.u.msg.msg, msg);
 	e.u.msg.own = false;
@@ -124,7 +124,7 @@ void m_multicast(struct m_world *w, unsigned h, const struct vc_msg *msg)
 void m_start_worker(struct m_world *w, unsigned h)
 {
 	struct m_host *me = &w->host[h];
-	struct vc_config config = {
+	struct core_config config = {
 	    .slot = h,
 	    .incarnation = m_id(w),
 	    .lease_ms = M_LEASE_MS,
@@ -134,7 +134,7 @@ void m_start_worker(struct m_world *w, unsigned h)
 	    .has_map = m_maps_open(w, h),
 	    .mode = m_mode,
 	};
-	static struct vc_durable disk;
+	static struct core_durable disk;
 	m_copy_durable(&disk, &me->disk);
 	memcpy(config.boot_id, &me->s.boot, sizeof me->s.boot);
 	struct m_shell fresh = {
@@ -156,7 +156,7 @@ void m_start_worker(struct m_world *w, unsigned h)
 	    .fenced_at = me->s.fenced_at,
 	    .unfenced_at = me->s.unfenced_at,
 	    .failed_at = me->s.failed_at,
-	    .policy = VC_POLICY_READONLY,
+	    .policy = CORE_POLICY_READONLY,
 	    .lease = me->s.lease,
 	    .pending = 0xff,
 	    .lost = me->s.lost,
@@ -169,7 +169,7 @@ void m_start_worker(struct m_world *w, unsigned h)
 	    .guard = me->s.guard,
 	};
 	me->s = fresh;
-	vc_init(&me->core, &config, &disk);
+	core_init(&me->core, &config, &disk);
 	m_normalise(&me->core);
 	attach(w, h);
 }
@@ -184,7 +184,7 @@ void m_end_worker(struct m_world *w, unsigned h, bool clean)
 	m_guard_orphan(me);
 	me->s.worker = false;
 	me->s.pending = 0xff;
-	me->s.policy = VC_POLICY_READONLY;
+	me->s.policy = CORE_POLICY_READONLY;
 	me->s.stream = M_NONE;
 	m_link_disable(w, h);
 	me->s.waiting = me->s.broken = me->s.draining = me->s.vm_down = me->s.acked = false;
@@ -202,9 +202,9 @@ void m_end_worker(struct m_world *w, unsigned h, bool clean)
 
 void m_kill_worker(struct m_world *w, unsigned h)
 {
-	struct vc_event e;
+	struct core_event e;
 	memset(&e, 0, sizeof e);
-	e.type = VC_E_UNIT_DOWN;
+	e.type = CORE_EVENT_UNIT_DOWN;
 	e.u.incarnation = w->host[h].core.config.incarnation;
 	if (!w->host[h].s.worker)
 		return;
@@ -217,13 +217,13 @@ void m_kill_worker(struct m_world *w, unsigned h)
 void m_kill_master(struct m_world *w, unsigned h)
 {
 	struct m_host *me = &w->host[h];
-	struct vc_event e;
+	struct core_event e;
 	memset(&e, 0, sizeof e);
-	e.type = VC_E_MASTER_LOST;
+	e.type = CORE_EVENT_MASTER_LOST;
 	m_tell(w, h, &e); /* what it said before is read first */
 	me->s.in_group = false;
 	if (w->env.ring_up)
-		tell_group(w, 1 - h, me->s.master, VC_LEFT_PROCDOWN);
+		tell_group(w, 1 - h, me->s.master, CORE_LEFT_PROCDOWN);
 	me->s.master = 0;
 }
 
@@ -234,7 +234,7 @@ void m_start_master(struct m_world *w, unsigned h)
 	me->s.master = m_id(w);
 	attach(w, h);
 	if (w->env.ring_up)
-		tell_group(w, 1 - h, me->s.master, VC_JOINED);
+		tell_group(w, 1 - h, me->s.master, CORE_JOINED);
 }
 
 void m_power_off(struct m_world *w, unsigned h, bool keep)
@@ -249,7 +249,7 @@ void m_power_off(struct m_world *w, unsigned h, bool keep)
 	me->s.guard = (struct m_guard){0};
 	m_lose_cache(w, h, keep);
 	if (w->env.ring_up && was_in_group)
-		tell_group(w, 1 - h, master, VC_LEFT_NODEDOWN);
+		tell_group(w, 1 - h, master, CORE_LEFT_NODEDOWN);
 	if (w->env.ring_up)
 		m_tell_quorum(w, 1 - h);
 }
@@ -273,7 +273,7 @@ void m_cut_ring(struct m_world *w, unsigned quorate)
 		w->host[h].s.quorate = quorate >> h & 1;
 		m_tell_quorum(w, h);
 		if (m_in_group(w, 1 - h))
-			tell_group(w, h, w->host[1 - h].s.master, VC_LEFT_NODEDOWN);
+			tell_group(w, h, w->host[1 - h].s.master, CORE_LEFT_NODEDOWN);
 	}
 }
 
@@ -286,7 +286,7 @@ void m_mend_ring(struct m_world *w)
 	for (unsigned h = 0; h < 2; h++) {
 		m_tell_quorum(w, h);
 		if (m_in_group(w, 1 - h))
-			tell_group(w, h, w->host[1 - h].s.master, VC_JOINED);
+			tell_group(w, h, w->host[1 - h].s.master, CORE_JOINED);
 		m_tell_fence(w, h);
 	}
 }
@@ -300,9 +300,9 @@ void m_world_init(struct m_world *w)
 		me->quorate = true;
 		me->pending = 0xff;
 		me->lost = true;
-		w->host[h].disk.standing = VC_SYNCING;
+		w->host[h].disk.standing = CORE_SYNCING;
 	}
 	memcpy(w->host[0].disk.unit_id, unit_id, sizeof unit_id);
-	w->host[0].disk.standing = VC_SOLO;
-	vc_eralog_append(&w->host[0].disk.log, m_id(w), 0, 1, 0);
+	w->host[0].disk.standing = CORE_SOLO;
+	core_eralog_append(&w->host[0].disk.log, m_id(w), 0, 1, 0);
 }

@@ -33,7 +33,7 @@ struct m_item {
 	uint8_t what;
 	uint8_t write, seq; /* of a write: its cell and its place in the stream */
 	bool live;	    /* came on the connection that is there now */
-	struct vc_msg msg;
+	struct core_msg msg;
 };
 
 /* The activity log counts since the map_base on disk; since an older one, so while the worker
@@ -107,13 +107,13 @@ struct m_shell {
 };
 
 struct m_host {
-	struct vc_state core;
-	struct vc_durable disk, copy;
+	struct core_state core;
+	struct core_durable disk, copy;
 	struct m_shell s;
 	struct m_item in[M_LINK];
 	struct m_item ev[M_LINK]; /* link events read while the disk keeps the core waiting */
-	struct vc_event heard[M_HEARD];
-	struct vc_action acts[M_PENDING]; /* what waits for the disk, the slow one first */
+	struct core_event heard[M_HEARD];
+	struct core_action acts[M_PENDING]; /* what waits for the disk, the slow one first */
 };
 
 /* What may still happen; part of the state, so that the search ends. */
@@ -191,11 +191,11 @@ static inline uint8_t m_acked(const struct m_world *w)
 
 /* ---- world.c: hosts, group, what masters tell */
 void m_world_init(struct m_world *w);
-void m_tell(struct m_world *w, unsigned h, const struct vc_event *e);
+void m_tell(struct m_world *w, unsigned h, const struct core_event *e);
 void m_tell_quorum(struct m_world *w, unsigned h);
 void m_tell_fence(struct m_world *w, unsigned h);
 bool m_fence_unread(const struct m_host *me);
-void m_multicast(struct m_world *w, unsigned h, const struct vc_msg *msg);
+void m_multicast(struct m_world *w, unsigned h, const struct core_msg *msg);
 void m_end_worker(struct m_world *w, unsigned h, bool clean);
 void m_kill_worker(struct m_world *w, unsigned h);
 void m_start_worker(struct m_world *w, unsigned h);
@@ -212,8 +212,8 @@ uint64_t m_id(struct m_world *w);
 
 /* ---- shell.c: the core's events and actions */
 /* One event to the core of host h, and its actions. */
-void m_step(struct m_world *w, unsigned h, struct vc_event *e);
-void m_step_type(struct m_world *w, unsigned h, enum vc_event_type type);
+void m_step(struct m_world *w, unsigned h, struct core_event *e);
+void m_step_type(struct m_world *w, unsigned h, enum core_event_type type);
 void m_disk_done(struct m_world *w, unsigned h);
 void m_hear(struct m_world *w, unsigned h); /* the next of what the master told */
 /* Place of what m_hear takes: the first, or, while the disk is waited for, a proof that counts. Not
@@ -223,11 +223,11 @@ unsigned m_heard_next(const struct m_host *me);
 /* ---- path.c: data path, link, acknowledgements and what they promise */
 void m_guest_write(struct m_world *w, unsigned h);
 void m_settle_pending(struct m_world *w, unsigned h, bool peer_has_it);
-void m_set_policy(struct m_world *w, unsigned h, enum vc_policy policy);
+void m_set_policy(struct m_world *w, unsigned h, enum core_policy policy);
 void m_begin_stream(struct m_world *w, unsigned h, enum m_stream stream);
 void m_resume(struct m_world *w, unsigned h);
 void m_begin_target(struct m_world *w, unsigned h);
-void m_link_send(struct m_world *w, unsigned h, const struct vc_msg *msg);
+void m_link_send(struct m_world *w, unsigned h, const struct core_msg *msg);
 void m_link_disable(struct m_world *w, unsigned h);
 void m_drop_connection(struct m_world *w);
 bool m_may_connect(const struct m_world *w);
@@ -263,7 +263,7 @@ bool m_confirm_early(struct m_shell *me, const struct m_item *item); /* false: a
 void m_caught_up(struct m_world *w, unsigned h, unsigned write);
 void m_ahead_overwritten(struct m_world *w, unsigned target);
 /* Before it is recorded. */
-void m_ahead_record(struct m_world *w, unsigned h, const struct vc_durable *d);
+void m_ahead_record(struct m_world *w, unsigned h, const struct core_durable *d);
 
 /* ---- maps.c: what a resync compares */
 extern bool m_maps_kept; /* by the workers; else a resync compares everything */
@@ -274,12 +274,12 @@ void m_maps_write(struct m_world *w, unsigned h, unsigned cell);
 void m_maps_touch(struct m_world *w, unsigned h, unsigned cell);
 /* What the guest is not answered may be on one host only. */
 void m_maps_under_way(struct m_world *w, unsigned h);
-void m_maps_record(struct m_world *w, unsigned h, const struct vc_durable *next); /* before it */
+void m_maps_record(struct m_world *w, unsigned h, const struct core_durable *next); /* before it */
 void m_maps_end(struct m_world *w, unsigned h, bool clean); /* of the worker */
 void m_maps_fold(struct m_world *w, unsigned h);
 /* cells that a resync to here overwrites */
 uint8_t m_maps_target(const struct m_world *w, unsigned h);
-void m_maps_source(struct m_world *w, unsigned h, enum vc_scope scope);
+void m_maps_source(struct m_world *w, unsigned h, enum core_scope scope);
 /* All named cells are on the target, but nothing of it is known to be durable: it may end here. */
 bool m_may_copy_part(const struct m_world *w, unsigned source);
 void m_copy_part(struct m_world *w, unsigned source);
@@ -288,7 +288,7 @@ void m_check_fold(struct m_world *w, unsigned h);
 
 /* ---- vm.c */
 extern bool m_vm_moves, m_older_peer, m_vm_pauses; /* in this scope */
-struct vc_use m_vm_use(const struct m_host *me);
+struct core_use m_vm_use(const struct m_host *me);
 void m_vm_writes(struct m_world *w, unsigned h);
 void m_vm_begin_move(struct m_world *w, unsigned h);
 void m_vm_receive(struct m_world *w, unsigned h);
@@ -315,7 +315,7 @@ void m_fenced(struct m_world *w, unsigned by); /* the other, or so it is told */
 void m_unfenced(struct m_world *w, unsigned by);
 void m_fence_failed(struct m_world *w, unsigned by);
 void m_read_fencer(struct m_world *w, unsigned h, bool pending_peer, bool pending_self,
-		   struct vc_event *e);
+		   struct core_event *e);
 
 /* ---- path.c */
 /* Rules that hold in every state. */
@@ -325,20 +325,20 @@ void m_check(struct m_world *w);
  * step */
 struct m_before {
 	bool certain, forgot, mirrors;
-	enum vc_role role;
-	struct vc_move move;
+	enum core_role role;
+	struct core_move move;
 };
 /* What host h has to hold to acknowledge, or to go alone. */
 uint8_t m_promised(const struct m_world *w, unsigned h);
 /* Before and after the core's step, whose actions are not carried out yet. */
 struct m_before m_before_step(const struct m_world *w, unsigned h);
-void m_check_step(struct m_world *w, unsigned h, struct m_before b, const struct vc_out *out);
+void m_check_step(struct m_world *w, unsigned h, struct m_before b, const struct core_out *out);
 /* After the step, all of whose actions are carried out. */
 void m_check_fork(struct m_world *w, unsigned h);
 /* Of a message with a log. */
-void m_check_told(struct m_world *w, unsigned h, const struct vc_msg *msg);
+void m_check_told(struct m_world *w, unsigned h, const struct core_msg *msg);
 /* Of what is about to be recorded; false: the operator's force excuses what the rules forbid. */
-bool m_check_record(struct m_world *w, unsigned h, const struct vc_durable *d);
+bool m_check_record(struct m_world *w, unsigned h, const struct core_durable *d);
 bool m_force(struct m_world *w, unsigned h); /* false: refused */
 void m_overwritten(struct m_world *w, unsigned target);
 void m_both_lost(struct m_world *w, unsigned h); /* h has lost power, or what was on its disk */
@@ -348,14 +348,14 @@ void m_stopped(struct m_world *w, unsigned h);
 
 /* ---- hand_over.c: as m_check_step */
 void m_check_hand_over(struct m_world *w, unsigned h, const struct m_before *b,
-		       const struct vc_event *e, const struct vc_out *out);
+		       const struct core_event *e, const struct core_out *out);
 
 /* ---- time.c */
 extern unsigned m_lease_parts; /* 1, or 2 where late proofs matter */
 unsigned m_parts_left(uint64_t end_ns);
 /* The moment so many parts from now; 0 if there are none. */
 uint64_t m_part_end(unsigned left);
-void m_normalise(struct vc_state *s);
+void m_normalise(struct core_state *s);
 enum m_timer {
 	M_T_GATE,
 	M_T_PROMOTE,
@@ -368,8 +368,8 @@ enum m_timer {
 	M_T_FENCE,
 	M_TIMERS
 };
-bool m_timer_runs(const struct vc_state *s, enum m_timer t);
-void m_timer_end(struct vc_state *s, enum m_timer t);
+bool m_timer_runs(const struct core_state *s, enum m_timer t);
+void m_timer_end(struct core_state *s, enum m_timer t);
 /* A part of the lease passes on host h; its core has not noticed yet. */
 void m_lease_passes(struct m_world *w, unsigned h);
 bool m_lease_left(const struct m_world *w, unsigned h);
@@ -380,10 +380,10 @@ struct m_key {
 	uint64_t a, b;
 };
 void m_copy(struct m_world *to, const struct m_world *from);
-void m_copy_event(struct vc_event *to, const struct vc_event *from);
-void m_copy_msg(struct vc_msg *to, const struct vc_msg *from);
-void m_copy_action(struct vc_action *to, const struct vc_action *from);
-void m_copy_durable(struct vc_durable *to, const struct vc_durable *from);
+void m_copy_event(struct core_event *to, const struct core_event *from);
+void m_copy_msg(struct core_msg *to, const struct core_msg *from);
+void m_copy_action(struct core_action *to, const struct core_action *from);
+void m_copy_durable(struct core_durable *to, const struct core_durable *from);
 /* Equal for worlds that differ only in the names of their random ids. */
 struct m_key m_hash(const struct m_world *w);
 

@@ -20,7 +20,7 @@ static bool empty(const struct cells *c)
 bool sim_disk_ahead(const struct host *me)
 {
 	for (unsigned i = 8; i < sizeof me->disk.boot_id; i++)
-		if (me->disk.boot_id[i] != VC_BOOT_AHEAD)
+		if (me->disk.boot_id[i] != CORE_BOOT_AHEAD)
 			return false;
 	return true;
 }
@@ -34,12 +34,12 @@ static bool is_of_disk(unsigned write)
 bool sim_tells_ahead(const struct world *w, unsigned h, const struct request *r)
 {
 	const struct host *me = &w->host[h];
-	enum vc_operation kind = r->flush		? VC_FLUSH
-				 : is_of_disk(r->write) ? VC_DISK_WRITE
-							: VC_OTHER_WRITE;
-	return vc_goes_ahead(me->ahead, kind) && me->policy == VC_POLICY_PAIR && r->seq &&
+	enum core_operation kind = r->flush		  ? CORE_FLUSH
+				   : is_of_disk(r->write) ? CORE_DISK_WRITE
+							  : CORE_OTHER_WRITE;
+	return core_goes_ahead(me->ahead, kind) && me->policy == CORE_POLICY_PAIR && r->seq &&
 	       !r->peer_has_it && me->early_count < SIM_AHEAD &&
-	       sim_clock(w, h) < vc_ahead_until(&me->core);
+	       sim_clock(w, h) < core_ahead_until(&me->core);
 }
 
 void sim_told(struct world *w, unsigned h, const struct request *r)
@@ -107,10 +107,10 @@ static void give_up(struct world *w, const struct cells *gone)
 		}
 }
 
-static void check_mark(struct world *w, unsigned h, const struct vc_durable *durable)
+static void check_mark(struct world *w, unsigned h, const struct core_durable *durable)
 {
-	const struct vc_era *last = vc_eralog_last(&durable->log);
-	if (!(last->flags & VC_ERA_TAIL) && !w->branched)
+	const struct core_era *last = core_eralog_last(&durable->log);
+	if (!(last->flags & CORE_ERA_TAIL) && !w->branched)
 		sim_violation(w, h, "async: writes are missing, and the era doesn't say so");
 }
 
@@ -155,24 +155,24 @@ void sim_tail_left(struct world *w, unsigned h)
 	w->n.tails++;
 	if (!loss)
 		return;
-	if (me->disk.standing == VC_SOLO)
+	if (me->disk.standing == CORE_SOLO)
 		check_mark(w, h, &me->disk);
 	else
 		me->tail_due =
 		    true; /* source of a resync: its era begins when the target is ready */
 }
 
-void sim_tail_marked(struct world *w, unsigned h, const struct vc_durable *durable)
+void sim_tail_marked(struct world *w, unsigned h, const struct core_durable *durable)
 {
 	struct cells missing = missing_at(w, h);
 	for (unsigned i = 0; i < WORDS; i++)
 		missing.bit[i] &= ~w->host[1 - h].cached.bit[i];
-	if (durable->standing == VC_PAIRED && durable->boot_id[15] != VC_BOOT_AHEAD &&
-	    w->host[h].disk.standing == VC_PAIRED && !empty(&missing) && !w->branched)
+	if (durable->standing == CORE_PAIRED && durable->boot_id[15] != CORE_BOOT_AHEAD &&
+	    w->host[h].disk.standing == CORE_PAIRED && !empty(&missing) && !w->branched)
 		sim_violation(w, h,
 			      "async: writes are missing, and the disk does not say any more that "
 			      "this may be");
-	if (!w->host[h].tail_due || durable->standing != VC_SOLO)
+	if (!w->host[h].tail_due || durable->standing != CORE_SOLO)
 		return;
 	w->host[h].tail_due = false;
 	check_mark(w, h, durable);

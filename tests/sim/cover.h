@@ -7,7 +7,7 @@
 
 #include "protocol/core/core.h"
 
-void sim_cover(const struct vc_out *out);
+void sim_cover(const struct core_out *out);
 /* Prints what was and what was not gone through (all: each count); returns how many were not. */
 unsigned sim_cover_report(FILE *to, bool all);
 

@@ -37,13 +37,13 @@ bool sim_includes(const struct cells *all, const struct cells *some)
 
 /* ---- metadata ------------------------------------------------------------------------------- */
 
-static void encode_next(struct host *me, const struct vc_durable *durable)
+static void encode_next(struct host *me, const struct core_durable *durable)
 {
 	struct meta_record rec = {.generation = me->generation + 1, .durable = *durable};
 	meta_encode(&rec, me->slot[1 - me->slot_current]);
 }
 
-static void took_turn(struct host *me, const struct vc_durable *durable)
+static void took_turn(struct host *me, const struct core_durable *durable)
 {
 	me->slot_current = 1 - me->slot_current;
 	me->generation++;
@@ -51,16 +51,16 @@ static void took_turn(struct host *me, const struct vc_durable *durable)
 }
 
 /* An era that the operator's force began is on disk for the first time. */
-static void note_forced(struct world *w, unsigned h, const struct vc_durable *durable)
+static void note_forced(struct world *w, unsigned h, const struct core_durable *durable)
 {
-	const struct vc_era *last = vc_eralog_last(&durable->log);
-	const struct vc_era *before = vc_eralog_last(&w->host[h].disk.log);
-	if (last && (last->flags & VC_ERA_FORCED) && (!before || before->id != last->id) &&
+	const struct core_era *last = core_eralog_last(&durable->log);
+	const struct core_era *before = core_eralog_last(&w->host[h].disk.log);
+	if (last && (last->flags & CORE_ERA_FORCED) && (!before || before->id != last->id) &&
 	    last->writer == h)
 		sim_forced(w, h);
 }
 
-void sim_persist(struct world *w, unsigned h, const struct vc_durable *durable)
+void sim_persist(struct world *w, unsigned h, const struct core_durable *durable)
 {
 	struct host *me = &w->host[h];
 	struct meta_record back;
@@ -70,7 +70,7 @@ void sim_persist(struct world *w, unsigned h, const struct vc_durable *durable)
 	    !sim_same(&back.durable, durable, sizeof *durable))
 		sim_violation(w, h, "a metadata record decodes to something else");
 	memcpy(me->slot_durable[next], me->slot[next], META_SLOT_SIZE);
-	if (me->disk.standing == VC_SYNCING && durable->standing == VC_PAIRED)
+	if (me->disk.standing == CORE_SYNCING && durable->standing == CORE_PAIRED)
 		for (unsigned i = 0; i < SIM_WRITES / 64; i++) /* it answers for all from here on */
 			me->must.bit[i] |= w->acked_by[h].bit[i] & me->cache.bit[i];
 	note_forced(w, h, durable);
@@ -78,7 +78,7 @@ void sim_persist(struct world *w, unsigned h, const struct vc_durable *durable)
 	took_turn(me, durable);
 }
 
-void sim_persist_cut(struct world *w, unsigned h, const struct vc_durable *durable)
+void sim_persist_cut(struct world *w, unsigned h, const struct core_durable *durable)
 {
 	sim_maps_record(w, h, durable);
 	if (world_random(w, 4) == 0)
@@ -87,7 +87,7 @@ void sim_persist_cut(struct world *w, unsigned h, const struct vc_durable *durab
 	encode_next(&w->host[h], durable);
 }
 
-void sim_disk_format(struct world *w, unsigned h, const struct vc_durable *first)
+void sim_disk_format(struct world *w, unsigned h, const struct core_durable *first)
 {
 	struct host *me = &w->host[h];
 	sim_persist(w, h, first);
@@ -95,7 +95,7 @@ void sim_disk_format(struct world *w, unsigned h, const struct vc_durable *first
 	me->generation = 2;
 }
 
-bool sim_disk_open(struct world *w, unsigned h, struct vc_durable *out)
+bool sim_disk_open(struct world *w, unsigned h, struct core_durable *out)
 {
 	struct host *me = &w->host[h];
 	struct meta_record rec[2];
@@ -142,7 +142,7 @@ void sim_excuse(struct world *w, unsigned h)
 {
 	const struct host *a = &w->host[0], *b = &w->host[1];
 	/* Then what the other branch holds is no help. */
-	bool fork = a->disk.standing == VC_SOLO && b->disk.standing == VC_SOLO;
+	bool fork = a->disk.standing == CORE_SOLO && b->disk.standing == CORE_SOLO;
 	for (unsigned i = 0; i < SIM_WRITES / 64; i++) {
 		uint64_t both =
 		    (~a->must.bit[i] | a->at_risk.bit[i]) & (~b->must.bit[i] | b->at_risk.bit[i]);
@@ -213,13 +213,13 @@ void sim_disk_restore(struct world *w, unsigned h)
  * be told from the disk as it was, nor can a host that is alone notice anything
  * (docs/internals/PROTOCOL.md).
  */
-static bool shows_its_age(const struct vc_durable *copied, const struct vc_durable *theirs,
+static bool shows_its_age(const struct core_durable *copied, const struct core_durable *theirs,
 			  unsigned h)
 {
-	const struct vc_era *last = vc_eralog_last(&theirs->log);
-	if (theirs->standing == VC_SYNCING)
+	const struct core_era *last = core_eralog_last(&theirs->log);
+	if (theirs->standing == CORE_SYNCING)
 		return true;
-	bool known = last->members != 3 || last->writer == h || (last->flags & VC_ERA_CONFIRMED);
+	bool known = last->members != 3 || last->writer == h || (last->flags & CORE_ERA_CONFIRMED);
 	for (unsigned i = 0; i < copied->log.count; i++)
 		known &= copied->log.era[i].id != last->id;
 	return known;
@@ -247,8 +247,8 @@ bool sim_disk_put_back(struct world *w, unsigned h)
 	if (me->powered || !me->has_copy || w->n.rolled_back || slot < 0 ||
 	    peer->disk.log.count == 0)
 		return false;
-	const struct vc_durable *copied = &rec[slot].durable;
-	bool within = copied->standing == VC_PAIRED && copied->map_base &&
+	const struct core_durable *copied = &rec[slot].durable;
+	bool within = copied->standing == CORE_PAIRED && copied->map_base &&
 		      copied->map_base == peer->disk.map_base;
 	bool known = shows_its_age(copied, &peer->disk, h);
 	if (!known && !within)
@@ -256,7 +256,7 @@ bool sim_disk_put_back(struct world *w, unsigned h)
 	w->branched = true;
 	if (!known)
 		give_up(w, h);
-	if (peer->disk.standing == VC_SYNCING) /* it had the only complete copy */
+	if (peer->disk.standing == CORE_SYNCING) /* it had the only complete copy */
 		for (unsigned i = 0; i < SIM_WRITES / 64; i++) {
 			w->acked_by[1 - h].bit[i] &= me->copy_store.bit[i];
 			w->flushed_by[1 - h].bit[i] &= me->copy_store.bit[i];

@@ -172,7 +172,7 @@ static struct fence_news learn(struct world *w, unsigned h)
 void world_tell_fence(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
-	struct vc_event e = {.type = VC_E_FENCE};
+	struct core_event e = {.type = CORE_EVENT_FENCE};
 	if (!w->life) { /* a story: read and told at once */
 		me->told.read_ns = w->now;
 		me->told.known = true;
@@ -268,7 +268,7 @@ static bool waited_out(const struct world *w, unsigned by)
 				      .device = true,
 				      .device_sync_ms = SIM_QUORUM_LATE_MS};
 	uint32_t wild_ms = w->class == SIM_WILD_CLOCKS ? SIM_CLASS_DRIFT_MS : 0;
-	struct vc_fence_facts f = {
+	struct core_fence_facts f = {
 	    .third_vote = !w->two_node,
 	    .lease_known = true,
 	    .wait_ms = vt_timing_fence_ms(&t, SIM_LEASE_LONG_MS) + wild_ms,
@@ -280,7 +280,8 @@ static bool waited_out(const struct world *w, unsigned by)
 	    .silent_ns = me->seen.silent_ns,
 	    .away = true, /* orders are the lab's matter */
 	};
-	return sim_in_group(w, by) && vc_fence_verdict(&f, sim_clock(w, by)).state == VC_FENCE_DONE;
+	return sim_in_group(w, by) &&
+	       core_fence_verdict(&f, sim_clock(w, by)).state == CORE_FENCE_DONE;
 }
 
 /* A false yes: harmless while the victim is not quorate, or a member; else only in lives of their

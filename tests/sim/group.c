@@ -10,14 +10,14 @@
 #include "tests/sim/world.h"
 #include "protocol/wire/coremsg.h"
 
-void sim_tell(struct world *w, unsigned h, const struct vc_event *e)
+void sim_tell(struct world *w, unsigned h, const struct core_event *e)
 {
 	struct host *me = &w->host[h];
 	if (!me->worker || !sim_in_group(w, h))
 		return;
-	struct vc_event *last =
+	struct core_event *last =
 	    &me->heard[(me->heard_head + me->heard_count + SIM_QUEUE - 1) % SIM_QUEUE];
-	if (me->heard_count > 0 && e->type == VC_E_PROOF && last->type == VC_E_PROOF)
+	if (me->heard_count > 0 && e->type == CORE_EVENT_PROOF && last->type == CORE_EVENT_PROOF)
 		*last = *e; /* one is as good as many */
 	else if (me->heard_count < SIM_QUEUE)
 		me->heard[(me->heard_head + me->heard_count++) % SIM_QUEUE] = *e;
@@ -30,7 +30,7 @@ bool world_deliver_group(struct world *w, unsigned h)
 	struct host *me = &w->host[h];
 	if (me->heard_count == 0 || !me->worker || sim_stopped(w, h))
 		return false;
-	struct vc_event e = me->heard[me->heard_head];
+	struct core_event e = me->heard[me->heard_head];
 	me->heard_head = (me->heard_head + 1) % SIM_QUEUE;
 	me->heard_count--;
 	world_event(w, h, &e);
@@ -39,12 +39,12 @@ bool world_deliver_group(struct world *w, unsigned h)
 
 /* ---- messages ------------------------------------------------------------------------------- */
 
-static void deliver_msg(struct world *w, unsigned to, unsigned from, const struct vc_msg *msg)
+static void deliver_msg(struct world *w, unsigned to, unsigned from, const struct core_msg *msg)
 {
-	struct vc_event e = {.type = VC_E_MSG};
-	uint8_t bytes[VX_MAX];
-	int len = vx_encode(msg, bytes);
-	if (len < 0 || vx_decode(&e.u.msg.msg, bytes, (size_t)len) < 0 ||
+	struct core_event e = {.type = CORE_EVENT_MSG};
+	uint8_t bytes[COREMSG_MAX];
+	int len = coremsg_encode(msg, bytes);
+	if (len < 0 || coremsg_decode(&e.u.msg.msg, bytes, (size_t)len) < 0 ||
 	    !sim_same(&e.u.msg.msg, msg, sizeof *msg))
 		sim_violation(w, from, "a message of the group decodes to something else");
 	e.u.msg.sender = w->host[from].master_id;
@@ -52,7 +52,7 @@ static void deliver_msg(struct world *w, unsigned to, unsigned from, const struc
 	sim_tell(w, to, &e);
 }
 
-void sim_multicast(struct world *w, unsigned h, const struct vc_msg *msg)
+void sim_multicast(struct world *w, unsigned h, const struct core_msg *msg)
 {
 	struct host *me = &w->host[h];
 	if (!sim_in_group(w, h))
@@ -72,9 +72,9 @@ void sim_multicast(struct world *w, unsigned h, const struct vc_msg *msg)
 
 /* ---- who is there --------------------------------------------------------------------------- */
 
-static void tell_group(struct world *w, unsigned h, uint64_t member, enum vc_departure how)
+static void tell_group(struct world *w, unsigned h, uint64_t member, enum core_departure how)
 {
-	struct vc_event e = {.type = VC_E_GROUP};
+	struct core_event e = {.type = CORE_EVENT_GROUP};
 	e.u.group.member = member;
 	e.u.group.how = how;
 	sim_tell(w, h, &e);
@@ -83,9 +83,9 @@ static void tell_group(struct world *w, unsigned h, uint64_t member, enum vc_dep
 static void tell_quorum(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
-	vc_seen_since(&me->quorate_ns, me->quorate, sim_clock(w, h));
-	vc_seen_member(&me->seen, me->view_member, sim_clock(w, h));
-	struct vc_event e = {.type = VC_E_QUORUM};
+	core_seen_since(&me->quorate_ns, me->quorate, sim_clock(w, h));
+	core_seen_member(&me->seen, me->view_member, sim_clock(w, h));
+	struct core_event e = {.type = CORE_EVENT_QUORUM};
 	e.u.quorum.quorate = w->host[h].quorate;
 	e.u.quorum.peer_member = w->host[h].view_member;
 	sim_tell(w, h, &e);
@@ -95,12 +95,12 @@ static void tell_quorum(struct world *w, unsigned h)
 static void look_again(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
-	vc_seen_since(&me->quorate_ns, me->quorate, sim_clock(w, h));
-	vc_seen_member(&me->seen, me->view_member, sim_clock(w, h));
-	vc_seen_daemon(&me->seen, me->view_master != 0, sim_clock(w, h));
+	core_seen_since(&me->quorate_ns, me->quorate, sim_clock(w, h));
+	core_seen_member(&me->seen, me->view_member, sim_clock(w, h));
+	core_seen_daemon(&me->seen, me->view_master != 0, sim_clock(w, h));
 }
 
-static void view_group(struct world *w, unsigned h, uint64_t master, enum vc_departure how)
+static void view_group(struct world *w, unsigned h, uint64_t master, enum core_departure how)
 {
 	struct host *me = &w->host[h];
 	if (me->view_master == master)
@@ -108,12 +108,12 @@ static void view_group(struct world *w, unsigned h, uint64_t master, enum vc_dep
 	if (me->view_master)
 		tell_group(w, h, me->view_master, how);
 	me->view_master = master;
-	vc_seen_daemon(&me->seen, master != 0, sim_clock(w, h));
+	core_seen_daemon(&me->seen, master != 0, sim_clock(w, h));
 	if (master)
-		tell_group(w, h, master, VC_JOINED);
+		tell_group(w, h, master, CORE_JOINED);
 }
 
-void sim_view(struct world *w, unsigned h, enum vc_departure how)
+void sim_view(struct world *w, unsigned h, enum core_departure how)
 {
 	struct host *me = &w->host[h];
 	const struct host *peer = &w->host[1 - h];
@@ -135,13 +135,13 @@ void sim_view(struct world *w, unsigned h, enum vc_departure how)
 void sim_attach(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
-	struct vc_event attached = {.type = VC_E_ATTACHED};
+	struct core_event attached = {.type = CORE_EVENT_ATTACHED};
 	if (!sim_in_group(w, h) || !me->worker)
 		return;
 	sim_tell(w, h, &attached);
 	tell_quorum(w, h);
 	if (me->view_master)
-		tell_group(w, h, me->view_master, VC_JOINED);
+		tell_group(w, h, me->view_master, CORE_JOINED);
 	world_tell_fence(w, h);
 }
 
@@ -151,12 +151,12 @@ void world_kill_master(struct world *w, unsigned h)
 	if (!sim_in_group(w, h))
 		return;
 	sim_say(w, h, "master killed", "");
-	struct vc_event lost = {.type = VC_E_MASTER_LOST};
+	struct core_event lost = {.type = CORE_EVENT_MASTER_LOST};
 	sim_tell(w, h, &lost); /* what it said before is read first */
 	me->master = false;
 	me->held_count = 0;
 	sim_fencer_forget(w, h);
-	sim_view(w, 1 - h, VC_LEFT_PROCDOWN);
+	sim_view(w, 1 - h, CORE_LEFT_PROCDOWN);
 }
 
 void world_start_master(struct world *w, unsigned h)
@@ -169,11 +169,11 @@ void world_start_master(struct world *w, unsigned h)
 	sim_say(w, h, "master starts", "");
 	me->master = true;
 	me->master_id = (uint64_t)(h + 1) << 32 | ++w->serial;
-	me->seen = (struct vc_seen){0}; /* it begins to look now */
+	me->seen = (struct core_seen){0}; /* it begins to look now */
 	me->quorate_ns = 0;
 	look_again(w, h);
 	sim_attach(w, h);
-	sim_view(w, 1 - h, VC_LEFT_PROCDOWN);
+	sim_view(w, 1 - h, CORE_LEFT_PROCDOWN);
 }
 
 /* ---- the ring ------------------------------------------------------------------------------- */
@@ -194,7 +194,7 @@ void sim_ring_notice(struct world *w, unsigned h)
 		return;
 	me->stale = false;
 	sim_say(w, h, "notices what became of the ring", "");
-	sim_view(w, h, VC_LEFT_NODEDOWN);
+	sim_view(w, h, CORE_LEFT_NODEDOWN);
 	for (unsigned i = 0; i < me->held_count && me->master; i++)
 		deliver_msg(w, h, h, &me->held[i]);
 	me->held_count = 0;
@@ -210,7 +210,7 @@ void world_cut_ring(struct world *w)
 	for (unsigned h = 0; h < 2; h++)
 		sim_lie_found(w, h);
 	for (unsigned h = 0; h < 2; h++)
-		sim_view(w, h, VC_LEFT_NODEDOWN);
+		sim_view(w, h, CORE_LEFT_NODEDOWN);
 }
 
 void sim_cut_ring_late(struct world *w)
@@ -256,7 +256,7 @@ void world_mend_ring(struct world *w)
 	}
 	sim_fencers_meet(w);
 	for (unsigned h = 0; h < 2; h++) {
-		sim_view(w, h, VC_LEFT_NODEDOWN);
+		sim_view(w, h, CORE_LEFT_NODEDOWN);
 		if (!w->life)
 			world_tell_fence(w, h);
 	}

@@ -8,10 +8,11 @@ static bool healthy(const struct world *w)
 	const struct host *a = &w->host[0], *b = &w->host[1];
 	if (a->early_count + b->early_count > 0) /* on its way, though the guest was told */
 		return false;
-	if (!a->worker || !b->worker || a->core.phase != VC_INSYNC || b->core.phase != VC_INSYNC)
+	if (!a->worker || !b->worker || a->core.phase != CORE_INSYNC ||
+	    b->core.phase != CORE_INSYNC)
 		return false;
-	return (a->core.role == VC_PRIMARY) != (b->core.role == VC_PRIMARY) && !a->core.failed &&
-	       !b->core.failed;
+	return (a->core.role == CORE_PRIMARY) != (b->core.role == CORE_PRIMARY) &&
+	       !a->core.failed && !b->core.failed;
 }
 
 static void mend(struct world *w)
@@ -48,14 +49,14 @@ static void restart(struct world *w, unsigned h)
 static void manage(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
-	struct vc_summary v = vc_summarize(&me->core, sim_clock(w, h));
+	struct core_summary v = core_summarize(&me->core, sim_clock(w, h));
 	if (me->core.disk_failed && me->worker) { /* its agent restarts it */
-		world_event_type(w, h, VC_E_STOP);
+		world_event_type(w, h, CORE_EVENT_STOP);
 	} else if (me->core.failed && sim_is_primary(w, h)) {
-		world_event_type(w, h, VC_E_DEMOTE);
+		world_event_type(w, h, CORE_EVENT_DEMOTE);
 	} else if (sim_may_promote(w, h) && v.score >= 0 && !me->asked_promote) {
 		me->asked_promote = true;
-		world_event_type(w, h, VC_E_PROMOTE);
+		world_event_type(w, h, CORE_EVENT_PROMOTE);
 	}
 }
 
@@ -64,10 +65,10 @@ static bool fork_kept(const struct world *w)
 {
 	for (unsigned h = 0; h < 2; h++) {
 		const struct host *me = &w->host[h];
-		bool known =
-		    me->core.verdict == VC_R_DIVERGED || me->core.verdict == VC_R_ROLLED_BACK;
+		bool known = me->core.verdict == CORE_REASON_DIVERGED ||
+			     me->core.verdict == CORE_REASON_ROLLED_BACK;
 		/* half of a copy is no branch */
-		bool whole = me->disk.standing != VC_SYNCING;
+		bool whole = me->disk.standing != CORE_SYNCING;
 		if (!known || (whole && !sim_includes(&me->cache, &w->acked_by[h])))
 			return false;
 	}
@@ -89,7 +90,7 @@ static enum sim_end end_of(struct world *w)
 		return SIM_FORK;
 	}
 	for (unsigned h = 0; h < 2 && w->branched; h++)
-		if (w->host[h].core.verdict == VC_R_NO_COMPLETE_COPY)
+		if (w->host[h].core.verdict == CORE_REASON_NO_COMPLETE_COPY)
 			return SIM_NO_COPY;
 	return SIM_STUCK;
 }

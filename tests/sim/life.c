@@ -66,8 +66,8 @@ static struct sim_op op_of(struct world *w, enum sim_op_kind kind, unsigned h, u
 static struct sim_op manage(struct world *w, unsigned h)
 {
 	const struct host *me = &w->host[h], *peer = &w->host[1 - h];
-	struct vc_summary v = vc_summarize(&me->core, sim_clock(w, h));
-	struct vc_summary other = vc_summarize(&peer->core, sim_clock(w, 1 - h));
+	struct core_summary v = core_summarize(&me->core, sim_clock(w, h));
+	struct core_summary other = core_summarize(&peer->core, sim_clock(w, 1 - h));
 	bool primary = sim_is_primary(w, h);
 	bool failed = me->core.failed || me->core.disk_failed;
 	if (!me->worker || !me->master)
@@ -239,7 +239,7 @@ static bool forking(struct world *w, struct sim_op *op)
 	};
 	const unsigned length = sizeof script / sizeof script[0];
 	bool begin = w->script_at == 0 && w->steps > 1500 && !w->branched &&
-		     w->host[0].core.phase == VC_INSYNC && w->host[1].core.phase == VC_INSYNC;
+		     w->host[0].core.phase == CORE_INSYNC && w->host[1].core.phase == CORE_INSYNC;
 	if (w->class != SIM_FORKING || (w->script_at == 0 && !begin) || w->script_at == length)
 		return false;
 	*op = op_of(w, script[w->script_at].kind, script[w->script_at].host,

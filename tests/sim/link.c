@@ -52,12 +52,12 @@ void sim_link_push(struct world *w, unsigned from, const struct link_item *item)
 }
 
 /* A message crosses as bytes. */
-void sim_link_send(struct world *w, unsigned h, const struct vc_msg *msg)
+void sim_link_send(struct world *w, unsigned h, const struct core_msg *msg)
 {
 	struct link_item item = {.what = SIM_MESSAGE};
-	uint8_t bytes[VX_MAX];
-	int len = vx_encode(msg, bytes);
-	if (len < 0 || vx_decode(&item.msg, bytes, (size_t)len) < 0 ||
+	uint8_t bytes[COREMSG_MAX];
+	int len = coremsg_encode(msg, bytes);
+	if (len < 0 || coremsg_decode(&item.msg, bytes, (size_t)len) < 0 ||
 	    !sim_same(&item.msg, msg, sizeof *msg))
 		sim_violation(w, h, "a message of the link decodes to something else");
 	sim_link_push(w, h, &item);
@@ -131,7 +131,7 @@ static void went_down(struct world *w, unsigned h)
 	me->conn = 0;
 	me->flowing = false;
 	sim_settle_requests(w, h);
-	world_event_type(w, h, VC_E_LINK_DOWN);
+	world_event_type(w, h, CORE_EVENT_LINK_DOWN);
 }
 
 void sim_link_timeout(struct world *w, unsigned h)
@@ -166,10 +166,10 @@ void sim_link_disable(struct world *w, unsigned h)
 	me->overrun = false;
 	me->flowing = false;
 	for (unsigned i = 0; i < me->event_count; i++) { /* as the worker's shell does */
-		struct vc_event *e = &me->events[(me->event_head + i) % SIM_QUEUE];
-		if (e->type == VC_E_LINK_UP || e->type == VC_E_LINK_DOWN ||
-		    e->type == VC_E_LINK_MSG)
-			e->type = VC_E_TICK;
+		struct core_event *e = &me->events[(me->event_head + i) % SIM_QUEUE];
+		if (e->type == CORE_EVENT_LINK_UP || e->type == CORE_EVENT_LINK_DOWN ||
+		    e->type == CORE_EVENT_LINK_MSG)
+			e->type = CORE_EVENT_TICK;
 	}
 	sim_settle_requests(w, h);
 	if (conn)
@@ -249,10 +249,10 @@ static void came_up(struct world *w, unsigned h, const struct link_item *up)
 	me->conn = up->conn;
 	me->link_silent_ms = 0;
 	world_event(w, h,
-		    &(struct vc_event){.type = VC_E_LINK_UP,
-				       .u = {.peer_promises = true,
-					     .peer_modes = true,
-					     .peer_hands_over = true}});
+		    &(struct core_event){.type = CORE_EVENT_LINK_UP,
+					 .u = {.peer_promises = true,
+					       .peer_modes = true,
+					       .peer_hands_over = true}});
 }
 
 /* ---- delivery ------------------------------------------------------------------------------- */
@@ -288,7 +288,7 @@ static int choose_item(struct world *w, unsigned h)
 static void take_item(struct world *w, unsigned h, const struct link_item *it)
 {
 	struct host *me = &w->host[h];
-	struct vc_event e = {.type = VC_E_LINK_MSG};
+	struct core_event e = {.type = CORE_EVENT_LINK_MSG};
 	if (it->what == SIM_UP) {
 		came_up(w, h, it);
 	} else if (it->conn != me->conn) {

@@ -12,7 +12,7 @@
 #define CELL (ACTIVITY_REGION / 8)
 #define FILE_INO 1
 
-static struct vs_activity *table[2]; /* of the one world that there is */
+static struct store_activity *table[2]; /* of the one world that there is */
 
 /* In some lives regions lie side by side, so that the next ones are named ahead. */
 static uint64_t place_of(const struct world *w, unsigned n)
@@ -23,7 +23,7 @@ static uint64_t place_of(const struct world *w, unsigned n)
 static bool touch(const struct world *w, unsigned h, unsigned n)
 {
 	uint64_t at = place_of(w, n);
-	return vs_activity_touch(table[h], FILE_INO, at, at + CELL);
+	return store_activity_touch(table[h], FILE_INO, at, at + CELL);
 }
 
 static void touch_all(const struct world *w, unsigned h, const struct cells *cells)
@@ -55,10 +55,10 @@ static void write_table(struct world *w, unsigned h)
 	struct naming to = {w, &me->log_next.named};
 	uint64_t offset;
 	size_t len;
-	vs_activity_gather(table[h], &len, &offset);
-	me->log_next =
-	    (struct sim_log){.base = vs_activity_base(table[h]), .id = vs_activity_id(table[h])};
-	vs_activity_each(table[h], name, &to);
+	store_activity_gather(table[h], &len, &offset);
+	me->log_next = (struct sim_log){.base = store_activity_base(table[h]),
+					.id = store_activity_id(table[h])};
+	store_activity_each(table[h], name, &to);
 	me->log_writing = true;
 }
 
@@ -67,7 +67,7 @@ void sim_log_land(struct world *w, unsigned h)
 	struct host *me = &w->host[h];
 	if (!me->log_writing)
 		return;
-	vs_activity_stored(table[h]);
+	store_activity_stored(table[h]);
 	me->log_file = me->log_next;
 	me->log_id = me->log_file.id;
 	me->log_writing = false;
@@ -77,21 +77,21 @@ void sim_log_land(struct world *w, unsigned h)
 static void renew(struct world *w, unsigned h, uint64_t base, uint64_t id)
 {
 	sim_log_land(w, h);
-	vs_activity_renew(table[h], 0, base, id);
+	store_activity_renew(table[h], 0, base, id);
 	touch_all(w, h, &w->host[h].map);
 	write_table(w, h);
 }
 
-void sim_log_open(struct world *w, unsigned h, const struct vc_durable *disk)
+void sim_log_open(struct world *w, unsigned h, const struct core_durable *disk)
 {
 	struct host *me = &w->host[h];
-	bool counts = vc_log_counts(me->log_file.base, disk->map_base);
+	bool counts = core_log_counts(me->log_file.base, disk->map_base);
 	me->keeps_log = w->keeps_logs && !(w->maps_come_and_go && world_random(w, 4) == 0);
 	me->log_id = me->keeps_log && counts ? me->log_file.id : 0;
 	me->log_writing = me->checkpoint = false;
 	memset(&me->landed, 0, sizeof me->landed);
-	vs_activity_free(table[h]);
-	table[h] = vs_activity_new();
+	store_activity_free(table[h]);
+	table[h] = store_activity_new();
 }
 
 /* ---- what is touched ---- */
@@ -100,14 +100,14 @@ void sim_log_open(struct world *w, unsigned h, const struct vc_durable *disk)
  * the pair has ended. */
 static bool is_open(const struct host *me)
 {
-	return me->log_id && (sim_stands_paired(me) || me->disk.standing == VC_OUTDATED);
+	return me->log_id && (sim_stands_paired(me) || me->disk.standing == CORE_OUTDATED);
 }
 
 void sim_log_touch(struct world *w, unsigned h, unsigned n)
 {
 	while (!touch(w, h, n) && is_open(&w->host[h])) {
 		sim_log_land(w, h);
-		if (vs_activity_is_behind(table[h]))
+		if (store_activity_is_behind(table[h]))
 			write_table(w, h);
 	}
 }
@@ -115,7 +115,7 @@ void sim_log_touch(struct world *w, unsigned h, unsigned n)
 static void new_epoch(struct world *w, unsigned h)
 {
 	struct cells open = sim_under_way(&w->host[h]);
-	vs_activity_mark(table[h]);
+	store_activity_mark(table[h]);
 	touch_all(w, h, &open);
 	touch_all(w, h, &w->host[h].landed);
 }
@@ -142,7 +142,7 @@ void sim_log_begin(struct world *w, unsigned h, uint64_t base)
 bool sim_log_due(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
-	if (!me->log_id || !sim_stream_runs(w, h) || me->policy != VC_POLICY_PAIR ||
+	if (!me->log_id || !sim_stream_runs(w, h) || me->policy != CORE_POLICY_PAIR ||
 	    me->checkpoint || me->log_writing || world_random(w, 2))
 		return false;
 	new_epoch(w, h);
@@ -178,7 +178,7 @@ void sim_log_frame(struct world *w, unsigned h, uint64_t log)
 	}
 }
 
-struct vc_log_note sim_log_note(const struct host *me)
+struct core_log_note sim_log_note(const struct host *me)
 {
-	return (struct vc_log_note){.id = me->log_id, .from_log = me->from_log};
+	return (struct core_log_note){.id = me->log_id, .from_log = me->from_log};
 }

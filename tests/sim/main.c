@@ -24,7 +24,7 @@ struct total {
 static void print_host(FILE *to, const struct world *w, unsigned h)
 {
 	const struct host *me = &w->host[h];
-	const struct vc_state *s = &me->core;
+	const struct core_state *s = &me->core;
 	fprintf(to,
 		"host%u: power %d worker %d master %d, standing %d phase %s role %d policy %d "
 		"certain %d "
@@ -33,10 +33,10 @@ static void print_host(FILE *to, const struct world *w, unsigned h)
 		"%d "
 		"link_up %d\n",
 		h + 1, me->powered, me->worker, me->master, s->d.standing,
-		vc_machine_state_name(VC_OF_PHASE, s->phase), s->role, s->policy, s->certain,
+		core_machine_state_name(CORE_OF_PHASE, s->phase), s->role, s->policy, s->certain,
 		s->quorate, s->peer_member, s->peer_master != 0, s->mine.nonce != 0,
-		s->theirs.nonce != 0, vc_reason_name(s->verdict), s->fence.known, s->fence.pending,
-		s->d.log.count, me->link_enabled, (unsigned long long)me->conn,
+		s->theirs.nonce != 0, core_reason_name(s->verdict), s->fence.known,
+		s->fence.pending, s->d.log.count, me->link_enabled, (unsigned long long)me->conn,
 		(unsigned long long)s->pairing, (unsigned long long)me->link_pairing, s->sender,
 		s->resuming, s->link_up);
 }

@@ -32,14 +32,14 @@ static void name(struct host *me, const struct cells *cells)
 
 /* ---- the worker's life ---------------------------------------------------------------------- */
 
-bool sim_maps_open(struct world *w, unsigned h, const struct vc_durable *disk)
+bool sim_maps_open(struct world *w, unsigned h, const struct core_durable *disk)
 {
 	struct host *me = &w->host[h];
 	sim_log_open(w, h, disk);
 	if (w->maps_come_and_go && world_random(w, 8) == 0)
 		memset(me->map_file.of, 0, sizeof me->map_file.of); /* damaged */
 	bool file = !me->map_lost && file_is_of(me, disk->map_base);
-	bool log = !file && me->log_id && vc_log_becomes_map(me->log_file.base, disk);
+	bool log = !file && me->log_id && core_log_becomes_map(me->log_file.base, disk);
 	me->from_log = log || (file && me->map_file.from_log);
 	me->map = log ? me->log_file.named : me->map_file.map;
 	me->has_map = file || log;
@@ -59,19 +59,19 @@ void sim_maps_exit(struct world *w, unsigned h)
 		sim_maps_write_file(me, me->disk.map_base, me->disk.map_base);
 }
 
-void sim_maps_record(struct world *w, unsigned h, const struct vc_durable *next)
+void sim_maps_record(struct world *w, unsigned h, const struct core_durable *next)
 {
 	struct host *me = &w->host[h];
 	if (next->map_base == me->disk.map_base)
 		return;
-	if (next->map_base == 0 || next->standing == VC_PAIRED || !me->has_map)
+	if (next->map_base == 0 || next->standing == CORE_PAIRED || !me->has_map)
 		me->stages = (struct sim_stages){0};
 	if (next->map_base == 0) {
 		me->has_map = false;
 		me->log_id = 0;
 		return;
 	}
-	if (next->standing == VC_PAIRED) {
+	if (next->standing == CORE_PAIRED) {
 		me->has_map = true;
 		me->map = me->named = (struct cells){0};
 		sim_log_begin(w, h, next->map_base);
@@ -80,9 +80,9 @@ void sim_maps_record(struct world *w, unsigned h, const struct vc_durable *next)
 	if (!me->has_map)
 		memset(&me->map, 0xff, sizeof me->map);
 	me->has_map = true;
-	me->stages.receives = next->standing == VC_SYNCING;
+	me->stages.receives = next->standing == CORE_SYNCING;
 	me->stages.head.crashed = true;
-	if (next->standing == VC_SOLO)
+	if (next->standing == CORE_SOLO)
 		sim_maps_write_file(me, me->disk.map_base, next->map_base);
 }
 
@@ -93,7 +93,7 @@ void sim_maps_write(struct world *w, unsigned h, unsigned n)
 	struct host *me = &w->host[h];
 	struct cells one = {0};
 	sim_add(&one, n);
-	if (me->policy != VC_POLICY_PAIR || me->disk.standing == VC_SOLO)
+	if (me->policy != CORE_POLICY_PAIR || me->disk.standing == CORE_SOLO)
 		name(me, &one);
 	sim_log_touch(w, h, n);
 }
@@ -130,8 +130,8 @@ bool sim_maps_half(struct world *w, unsigned h)
 {
 	unsigned from = w->host[0].stream == SIM_SOURCE ? 0 : 1;
 	struct host *me = &w->host[h];
-	if (w->host[0].core.phase != VC_INSYNC || w->host[1].core.phase != VC_INSYNC ||
-	    !sim_stream_runs(w, from) || w->host[from].policy != VC_POLICY_PAIR ||
+	if (w->host[0].core.phase != CORE_INSYNC || w->host[1].core.phase != CORE_INSYNC ||
+	    !sim_stream_runs(w, from) || w->host[from].policy != CORE_POLICY_PAIR ||
 	    w->next_write == SIM_WRITES)
 		return false;
 	unsigned n = w->next_write++;
@@ -155,45 +155,46 @@ void sim_maps_fold(struct world *w, unsigned h)
 
 /* ---- resync --------------------------------------------------------------------------------- */
 
-static struct cells compare(const struct world *w, unsigned source, enum vc_scope scope)
+static struct cells compare(const struct world *w, unsigned source, enum core_scope scope)
 {
 	const struct host *from = &w->host[source], *to = &w->host[1 - source];
-	const struct vc_log_note from_log = sim_log_note(from), to_log = sim_log_note(to);
-	const struct vc_stage_note from_stage = sim_stage_note(from), to_stage = sim_stage_note(to);
-	enum vc_logs logs = vc_logs_of(&from_log, &to_log);
+	const struct core_log_note from_log = sim_log_note(from), to_log = sim_log_note(to);
+	const struct core_stage_note from_stage = sim_stage_note(from),
+				     to_stage = sim_stage_note(to);
+	enum core_logs logs = core_logs_of(&from_log, &to_log);
 	struct cells named = sim_stage_named(to);
 	sim_add_all(&named, &from->map);
-	if (logs == VC_LOGS_BOTH) {
+	if (logs == CORE_LOGS_BOTH) {
 		sim_add_all(&named, &from->log_file.named);
 		sim_add_all(&named, &to->log_file.named);
 	}
-	if (scope == VC_SCOPE_ALL || logs == VC_LOGS_DIFFER ||
-	    !vc_stages_fit(&from_stage, &to_stage))
+	if (scope == CORE_SCOPE_ALL || logs == CORE_LOGS_DIFFER ||
+	    !core_stages_fit(&from_stage, &to_stage))
 		memset(&named, 0xff, sizeof named);
 	return named;
 }
 
 /* The source takes over what the target's map names, in memory. */
-void sim_maps_source(struct world *w, unsigned h, enum vc_scope scope)
+void sim_maps_source(struct world *w, unsigned h, enum core_scope scope)
 {
 	struct host *me = &w->host[h];
 	const struct host *to = &w->host[1 - h];
-	w->n.by_maps += scope == VC_SCOPE_MAPS;
-	w->n.by_logs += scope == VC_SCOPE_MAPS && (me->from_log || to->from_log);
-	if (scope == VC_SCOPE_MAPS && !me->has_map)
+	w->n.by_maps += scope == CORE_SCOPE_MAPS;
+	w->n.by_logs += scope == CORE_SCOPE_MAPS && (me->from_log || to->from_log);
+	if (scope == CORE_SCOPE_MAPS && !me->has_map)
 		sim_violation(w, h, "maps: a resync goes by a map that is not there");
 	me->named = compare(w, h, scope);
 	sim_add_all(&me->named, &to->named); /* a log that was being written may count only now */
 	sim_add_all(&me->map, &me->named);
 	me->stages.left = me->named;
-	me->stages.theirs = scope == VC_SCOPE_MAPS ? to->stages.head.id : 0;
+	me->stages.theirs = scope == CORE_SCOPE_MAPS ? to->stages.head.id : 0;
 	me->stages.step = SIM_STAGE_NAMES;
 }
 
 void sim_maps_target(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
-	if (me->core.scope == VC_SCOPE_MAPS && !me->has_map)
+	if (me->core.scope == CORE_SCOPE_MAPS && !me->has_map)
 		sim_violation(w, h, "maps: a resync goes by a map that is not there");
 	me->named = compare(w, 1 - h, me->core.scope);
 	me->map = sim_stage_named(me);

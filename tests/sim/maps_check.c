@@ -13,10 +13,10 @@ enum state { LIVES, ENDS, OLDER, STATES };
 
 /* What a resync would find. */
 struct view {
-	const struct vc_durable *disk;
+	const struct core_durable *disk;
 	struct cells has, or_has, named, log;
-	struct vc_log_note note;
-	struct vc_stage_note stage;
+	struct core_log_note note;
+	struct core_stage_note stage;
 };
 
 static bool file_is_of(const struct sim_map_file *file, uint64_t base)
@@ -44,13 +44,13 @@ static bool look_alive(const struct host *me, struct view *v)
 /* The same for a worker that would start on this disk. */
 static bool look_at_disk(const struct world *w, const struct sim_old_disk *d, struct view *v)
 {
-	bool counts = w->keeps_logs && vc_log_counts(d->log.base, d->disk.map_base);
+	bool counts = w->keeps_logs && core_log_counts(d->log.base, d->disk.map_base);
 	bool file = file_is_of(&d->map, d->disk.map_base);
-	bool log = !file && counts && vc_log_becomes_map(d->log.base, &d->disk);
+	bool log = !file && counts && core_log_becomes_map(d->log.base, &d->disk);
 	v->disk = &d->disk;
 	v->note.id = counts ? d->log.id : 0;
 	v->note.from_log = log || d->map.from_log;
-	v->stage = file ? d->map.stage : (struct vc_stage_note){0};
+	v->stage = file ? d->map.stage : (struct core_stage_note){0};
 	v->log = d->log.named;
 	v->named = log ? d->log.named : d->map.map;
 	v->has = v->or_has = d->store;
@@ -76,24 +76,24 @@ static bool look(const struct world *w, unsigned h, enum state s, struct view *v
 
 static bool by_maps(const struct view v[2])
 {
-	const struct vc_eralog *a = &v[0].disk->log, *b = &v[1].disk->log;
+	const struct core_eralog *a = &v[0].disk->log, *b = &v[1].disk->log;
 	for (unsigned h = 0; h < 2; h++)
-		if (v[h].disk->standing == VC_SYNCING &&
-		    !vc_stages_fit(&v[1 - h].stage, &v[h].stage))
+		if (v[h].disk->standing == CORE_SYNCING &&
+		    !core_stages_fit(&v[1 - h].stage, &v[h].stage))
 			return false;
 	return v[0].disk->map_base && v[0].disk->map_base == v[1].disk->map_base &&
-	       !vc_eralog_rolled_back(a, b, 0) && !vc_eralog_rolled_back(b, a, 1);
+	       !core_eralog_rolled_back(a, b, 0) && !core_eralog_rolled_back(b, a, 1);
 }
 
 static bool differ_unnamed(const struct view *a, const struct view *b)
 {
-	enum vc_logs logs = vc_logs_of(&a->note, &b->note);
+	enum core_logs logs = core_logs_of(&a->note, &b->note);
 	uint64_t all = 0;
-	for (unsigned i = 0; i < WORDS && logs != VC_LOGS_DIFFER; i++) {
+	for (unsigned i = 0; i < WORDS && logs != CORE_LOGS_DIFFER; i++) {
 		uint64_t differ = (a->has.bit[i] ^ b->has.bit[i]) |
 				  (a->has.bit[i] ^ b->or_has.bit[i]) |
 				  (a->or_has.bit[i] ^ b->has.bit[i]);
-		uint64_t logged = logs == VC_LOGS_BOTH ? a->log.bit[i] | b->log.bit[i] : 0;
+		uint64_t logged = logs == CORE_LOGS_BOTH ? a->log.bit[i] | b->log.bit[i] : 0;
 		all |= differ & ~(a->named.bit[i] | b->named.bit[i] | logged);
 	}
 	return all != 0;

@@ -31,7 +31,7 @@ void sim_op_words(FILE *to, const struct sim_op *op)
 bool sim_is_primary(const struct world *w, unsigned h)
 {
 	const struct host *me = &w->host[h];
-	return me->worker && me->core.role != VC_SECONDARY;
+	return me->worker && me->core.role != CORE_SECONDARY;
 }
 
 bool sim_may_promote(const struct world *w, unsigned h)
@@ -81,14 +81,14 @@ static bool quiet(struct world *w, uint32_t n)
 	return true;
 }
 
-static bool request(struct world *w, unsigned h, enum vc_event_type type)
+static bool request(struct world *w, unsigned h, enum core_event_type type)
 {
 	struct host *me = &w->host[h];
 	if (!me->worker || !me->powered)
 		return false;
-	me->asked_promote |= type == VC_E_PROMOTE;
-	me->asked_demote |= type == VC_E_DEMOTE;
-	me->asked_stop |= type == VC_E_STOP;
+	me->asked_promote |= type == CORE_EVENT_PROMOTE;
+	me->asked_demote |= type == CORE_EVENT_DEMOTE;
+	me->asked_stop |= type == CORE_EVENT_STOP;
 	world_event_type(w, h, type);
 	return true;
 }
@@ -96,7 +96,7 @@ static bool request(struct world *w, unsigned h, enum vc_event_type type)
 /* The agent stops what it has demoted. */
 static bool stop(struct world *w, unsigned h)
 {
-	return !sim_is_primary(w, h) && request(w, h, VC_E_STOP);
+	return !sim_is_primary(w, h) && request(w, h, CORE_EVENT_STOP);
 }
 
 static bool power_off(struct world *w, unsigned h, bool late)
@@ -157,13 +157,13 @@ static bool disk_failed(struct world *w, unsigned h)
 {
 	if (!w->host[h].worker)
 		return false;
-	world_event_type(w, h, VC_E_DISK_FAILED);
+	world_event_type(w, h, CORE_EVENT_DISK_FAILED);
 	return true;
 }
 
 static bool edit_mode(struct world *w, unsigned h, uint32_t mode)
 {
-	struct vc_event e = {.type = VC_E_MODE, .u.mode = (enum vt_mode)mode};
+	struct core_event e = {.type = CORE_EVENT_MODE, .u.mode = (enum vt_mode)mode};
 	w->host[h].mode = e.u.mode;
 	world_event(w, h, &e);
 	return true;
@@ -400,19 +400,19 @@ static bool do_any(struct world *w, const struct sim_op *op)
 	case SIM_OP_QUIET:
 		return quiet(w, op->arg);
 	case SIM_OP_PROMOTE:
-		return !sim_is_primary(w, h) && request(w, h, VC_E_PROMOTE);
+		return !sim_is_primary(w, h) && request(w, h, CORE_EVENT_PROMOTE);
 	case SIM_OP_DEMOTE:
-		return sim_is_primary(w, h) && request(w, h, VC_E_DEMOTE);
+		return sim_is_primary(w, h) && request(w, h, CORE_EVENT_DEMOTE);
 	case SIM_OP_STOP:
 		return stop(w, h);
 	case SIM_OP_MOVE:
 		return sim_vm_step(w, h);
 	case SIM_OP_FORCE:
-		return w->class == SIM_FORCING && request(w, h, VC_E_FORCE);
+		return w->class == SIM_FORCING && request(w, h, CORE_EVENT_FORCE);
 	case SIM_OP_UNDO:
-		return request(w, h, VC_E_UNDO);
+		return request(w, h, CORE_EVENT_UNDO);
 	case SIM_OP_FAIL_HELD:
-		return request(w, h, VC_E_FAIL_HELD);
+		return request(w, h, CORE_EVENT_FAIL_HELD);
 	default:
 		return do_repair(w, op);
 	}

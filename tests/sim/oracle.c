@@ -15,19 +15,19 @@ void sim_violation(struct world *w, unsigned h, const char *what)
 }
 
 /* S6: eras in which writes were acknowledged form one line. */
-static void check_line(struct world *w, unsigned h, const struct vc_era *era, bool late)
+static void check_line(struct world *w, unsigned h, const struct core_era *era, bool late)
 {
 	if (w->branched || late)
 		return;
 	if (era->number < w->ack_number)
 		sim_violation(w, h, "S6: a write is acknowledged in an era that is over");
-	if (era->number == w->ack_number && w->ack_id[era->number % VC_ERAS] != era->id)
+	if (era->number == w->ack_number && w->ack_id[era->number % CORE_ERAS] != era->id)
 		sim_violation(w, h, "S6: writes are acknowledged in two eras of one number");
 	w->ack_number = era->number;
-	w->ack_id[era->number % VC_ERAS] = era->id;
+	w->ack_id[era->number % CORE_ERAS] = era->id;
 }
 
-static bool holds_era(const struct vc_eralog *log, const struct vc_era *era)
+static bool holds_era(const struct core_eralog *log, const struct core_era *era)
 {
 	for (unsigned i = 0; i < log->count; i++)
 		if (log->era[i].id == era->id && log->era[i].number == era->number)
@@ -39,21 +39,21 @@ static bool holds_era(const struct vc_eralog *log, const struct vc_era *era)
 static void check_era(struct world *w, unsigned h, const struct request *r, bool late)
 {
 	const struct host *me = &w->host[h], *peer = &w->host[1 - h];
-	const struct vc_era *last = vc_eralog_last(&me->disk.log);
-	if (!last || (me->disk.standing != VC_SOLO && me->disk.standing != VC_PAIRED)) {
+	const struct core_era *last = core_eralog_last(&me->disk.log);
+	if (!last || (me->disk.standing != CORE_SOLO && me->disk.standing != CORE_PAIRED)) {
 		sim_violation(w, h,
 			      "S8: a write is acknowledged by a host whose disk calls it unusable");
 		return;
 	}
-	if (me->disk.standing == VC_SOLO && (last->members != 1u << h || last->writer != h))
+	if (me->disk.standing == CORE_SOLO && (last->members != 1u << h || last->writer != h))
 		sim_violation(w, h, "S5: no solo era of this host is on its disk");
 	/* At the end of a resync the source is the only one that started the era; the target's word
 	 * is under way, and its copy is not usable before (docs/internals/PROTOCOL.md). */
-	bool one_sided = peer->disk.standing == VC_SYNCING && me->core.phase == VC_SRC_END;
-	if (me->disk.standing == VC_PAIRED && !one_sided && !w->branched &&
+	bool one_sided = peer->disk.standing == CORE_SYNCING && me->core.phase == CORE_SRC_END;
+	if (me->disk.standing == CORE_PAIRED && !one_sided && !w->branched &&
 	    !holds_era(&peer->disk.log, last))
 		sim_violation(w, h, "S5: a pair era is not on the other host's disk");
-	if (me->disk.standing == VC_PAIRED && !r->peer_has_it && !r->ahead)
+	if (me->disk.standing == CORE_PAIRED && !r->peer_has_it && !r->ahead)
 		sim_violation(w, h, "S1: acknowledged alone in a pair era");
 	check_line(w, h, last, late);
 }
@@ -61,7 +61,7 @@ static void check_era(struct world *w, unsigned h, const struct request *r, bool
 static void acknowledge_flush(struct world *w, unsigned h, const struct request *r)
 {
 	for (unsigned k = 0; k < 2; k++) {
-		if (k != h && w->branched && w->host[h].policy == VC_POLICY_SOLO)
+		if (k != h && w->branched && w->host[h].policy == CORE_POLICY_SOLO)
 			continue;
 		for (unsigned i = 0; i < SIM_WRITES / 64; i++)
 			w->flushed_by[k].bit[i] |= r->covers.bit[i];
@@ -78,14 +78,14 @@ static void acknowledge_flush(struct world *w, unsigned h, const struct request 
 void sim_acknowledge(struct world *w, unsigned h, const struct request *r)
 {
 	struct host *me = &w->host[h];
-	bool alone = me->disk.standing == VC_SOLO;
+	bool alone = me->disk.standing == CORE_SOLO;
 	/* What the other confirmed before it went alone is in its copy, though the confirmation
 	 * came late. */
-	bool late = r->peer_has_it && !alone && w->host[1 - h].disk.standing == VC_SOLO;
+	bool late = r->peer_has_it && !alone && w->host[1 - h].disk.standing == CORE_SOLO;
 	if (!late && !sim_includes(&me->cache, &w->acked_by[h]))
 		sim_violation(w, h,
 			      "S1: a host acknowledges on a copy that lacks an acknowledged write");
-	if (!late && w->host[1 - h].policy == VC_POLICY_SOLO && !w->branched)
+	if (!late && w->host[1 - h].policy == CORE_POLICY_SOLO && !w->branched)
 		sim_violation(w, h, "S6: acknowledged while the other host goes alone");
 	check_era(w, h, r, late);
 	if (r->flush) {
@@ -115,52 +115,52 @@ void sim_acknowledge(struct world *w, unsigned h, const struct request *r)
  * (S9). */
 static bool starts_a_fork(const struct host *me)
 {
-	const struct vc_era *last = vc_eralog_last(&me->disk.log);
-	return me->policy == VC_POLICY_READONLY && me->disk.fork &&
-	       !(last && (last->flags & VC_ERA_FORCED));
+	const struct core_era *last = core_eralog_last(&me->disk.log);
+	return me->policy == CORE_POLICY_READONLY && me->disk.fork &&
+	       !(last && (last->flags & CORE_ERA_FORCED));
 }
 
-void sim_check_policy(struct world *w, unsigned h, enum vc_policy policy)
+void sim_check_policy(struct world *w, unsigned h, enum core_policy policy)
 {
 	const struct host *me = &w->host[h], *peer = &w->host[1 - h];
-	if (policy != VC_POLICY_SOLO && policy != VC_POLICY_PAIR)
+	if (policy != CORE_POLICY_SOLO && policy != CORE_POLICY_PAIR)
 		return;
-	if (policy == VC_POLICY_SOLO) {
+	if (policy == CORE_POLICY_SOLO) {
 		sim_tail_left(w, h);
 		sim_unflushed_left(w, h);
 	}
 	/* Under the policy PAIR nothing is acknowledged without the other: it may have gone on
 	 * unheard. */
-	bool late = policy == VC_POLICY_PAIR && peer->disk.standing == VC_SOLO;
+	bool late = policy == CORE_POLICY_PAIR && peer->disk.standing == CORE_SOLO;
 	if (!late && !sim_includes(&me->cache, &w->acked_by[h]))
 		sim_violation(w, h,
 			      "S1: a host opens for writes on a copy that lacks an acknowledged "
 			      "one");
-	if (me->disk.standing == VC_OUTDATED || me->disk.standing == VC_SYNCING)
+	if (me->disk.standing == CORE_OUTDATED || me->disk.standing == CORE_SYNCING)
 		sim_violation(w, h, "S8: a host opens for writes on a stale or incomplete copy");
-	if (policy == VC_POLICY_SOLO)
+	if (policy == CORE_POLICY_SOLO)
 		sim_maps_check_fold(w, h);
 	if (starts_a_fork(me))
 		sim_violation(w, h, "S9: a branch of a fork that was seen starts by itself");
-	if (policy == VC_POLICY_SOLO && peer->policy == VC_POLICY_SOLO && !w->branched)
+	if (policy == CORE_POLICY_SOLO && peer->policy == CORE_POLICY_SOLO && !w->branched)
 		sim_violation(w, h, "S6: both hosts go alone");
 }
 
 /* Its VM runs by the other's word not to go alone, by its own clock. */
 static bool counts_on_word(const struct world *w, unsigned h)
 {
-	const struct vc_state *s = &w->host[h].core;
-	return w->host[h].worker && s->role != VC_SECONDARY && !s->failed &&
-	       s->d.standing == VC_PAIRED && sim_clock(w, h) < s->promise_end_ns;
+	const struct core_state *s = &w->host[h].core;
+	return w->host[h].worker && s->role != CORE_SECONDARY && !s->failed &&
+	       s->d.standing == CORE_PAIRED && sim_clock(w, h) < s->promise_end_ns;
 }
 
 void sim_check_alone(struct world *w, unsigned h)
 {
-	const struct vc_out *out = &w->host[h].acts;
+	const struct core_out *out = &w->host[h].acts;
 	for (unsigned i = 0; i < out->taken_count; i++) {
-		enum vc_transition t = (enum vc_transition)out->taken[i].row;
-		if ((t == VC_T_SOLO_BY_PROCDOWN || t == VC_T_SOLO_BY_FENCE ||
-		     t == VC_T_SOLO_BY_LEAVE) &&
+		enum core_transition t = (enum core_transition)out->taken[i].row;
+		if ((t == CORE_TRANSITION_SOLO_BY_PROCDOWN || t == CORE_TRANSITION_SOLO_BY_FENCE ||
+		     t == CORE_TRANSITION_SOLO_BY_LEAVE) &&
 		    counts_on_word(w, 1 - h) && !w->branched)
 			sim_violation(w, h,
 				      "S6: goes alone though the other goes on by its word not to");
@@ -173,7 +173,7 @@ void sim_lie_found(struct world *w, unsigned victim)
 	bool was = w->lied_on[victim];
 	w->lied_on[victim] = false;
 	/* a target may be about to become certain: the word is on its way */
-	bool token = v->core.certain || v->core.phase == VC_TARGET;
+	bool token = v->core.certain || v->core.phase == CORE_TARGET;
 	if (!was || !v->worker || !token || w->branched)
 		return;
 	w->branched = true;
@@ -187,8 +187,8 @@ void sim_lie_found(struct world *w, unsigned victim)
 /* A host with a damaged slot does not call itself solo any more, but its log has the era. */
 static bool went_alone(const struct host *me, const struct host *peer)
 {
-	enum vc_compare logs = vc_eralog_compare(&me->disk.log, &peer->disk.log);
-	return peer->disk.standing == VC_SOLO || logs == VC_B_AHEAD || logs == VC_FORK;
+	enum core_compare logs = core_eralog_compare(&me->disk.log, &peer->disk.log);
+	return peer->disk.standing == CORE_SOLO || logs == CORE_B_AHEAD || logs == CORE_FORK;
 }
 
 void sim_forced(struct world *w, unsigned h)
@@ -214,7 +214,7 @@ void sim_check_target(struct world *w, unsigned h)
 	for (unsigned i = 0; i < SIM_WRITES / 64; i++)
 		if (w->acked_by[h].bit[i] & had->bit[i] & ~has->bit[i])
 			sim_violation(w, h, "S9: an acknowledged write is about to be overwritten");
-	if (w->host[h].disk.standing != VC_SYNCING)
+	if (w->host[h].disk.standing != CORE_SYNCING)
 		sim_violation(w, h, "S8: a copy is overwritten that is not recorded as incomplete");
 	/* its branch ends here, having held nothing of its own */
 	memset(&w->host[0].alone, 0, sizeof w->host[0].alone);
@@ -241,8 +241,8 @@ void world_check_equal(struct world *w)
 		    decided(b);
 	bool connected = w->conn_alive && a->conn == w->conn && b->conn == w->conn &&
 			 w->stuck[0] != w->conn && w->stuck[1] != w->conn;
-	if (a->worker && b->worker && a->core.phase == VC_INSYNC && b->core.phase == VC_INSYNC &&
-	    connected && idle && !a->lacks && !b->lacks &&
+	if (a->worker && b->worker && a->core.phase == CORE_INSYNC &&
+	    b->core.phase == CORE_INSYNC && connected && idle && !a->lacks && !b->lacks &&
 	    memcmp(&has[0], &has[1], sizeof has[0]) != 0)
 		sim_violation(w, 0, "two hosts in sync hold different data");
 }

@@ -10,9 +10,9 @@ static void write_map(struct host *me)
 	sim_maps_write_file(me, me->map_file.of[0], me->disk.map_base);
 }
 
-struct vc_stage_note sim_stage_note(const struct host *me)
+struct core_stage_note sim_stage_note(const struct host *me)
 {
-	struct vc_stage_note note = me->stages.head;
+	struct core_stage_note note = me->stages.head;
 	note.crashed = me->stages.forgets;
 	return note;
 }
@@ -65,7 +65,7 @@ void sim_stage_step(struct world *w, unsigned h)
 		sim_disk_flush(w, h);
 		break;
 	case SIM_STAGE_OFFERS:
-		s->head = (struct vc_stage_note){s->theirs, ++w->serial, true};
+		s->head = (struct core_stage_note){s->theirs, ++w->serial, true};
 		break;
 	case SIM_STAGE_ASKS:
 		if (!sim_resync_drained(w, h))
@@ -74,7 +74,7 @@ void sim_stage_step(struct world *w, unsigned h)
 		break;
 	case SIM_STAGE_RECORDS:
 		s->theirs = s->head.next;
-		s->head = (struct vc_stage_note){s->theirs, 0, true};
+		s->head = (struct core_stage_note){s->theirs, 0, true};
 		break;
 	case SIM_STAGE_FORGETS:
 		me->map = s->recent;

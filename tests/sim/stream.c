@@ -35,9 +35,9 @@ void sim_settle_requests(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
 	for (unsigned i = 0; i < me->req_count;) {
-		bool alone = me->policy == VC_POLICY_SOLO && !sim_stream_runs(w, h);
+		bool alone = me->policy == CORE_POLICY_SOLO && !sim_stream_runs(w, h);
 		bool together = me->req[i].peer_has_it &&
-				(me->policy == VC_POLICY_PAIR || me->policy == VC_POLICY_SOLO);
+				(me->policy == CORE_POLICY_PAIR || me->policy == CORE_POLICY_SOLO);
 		me->req[i].ahead = sim_tells_ahead(w, h, &me->req[i]);
 		if (alone || together || me->req[i].ahead)
 			answer(w, h, i);
@@ -51,11 +51,11 @@ void sim_fail_requests(struct world *w, unsigned h)
 	struct host *me = &w->host[h];
 	sim_maps_under_way(w, h);
 	me->resumable &= me->early_count == 0;
-	me->failed_by_core |= me->early_count && me->policy == VC_POLICY_FAILED;
+	me->failed_by_core |= me->early_count && me->policy == CORE_POLICY_FAILED;
 	me->early_count = 0;
 	for (unsigned i = 0; i < me->req_count; i++) {
 		me->resumable &= me->req[i].seq == 0;
-		me->failed_by_core |= me->req[i].seq && me->policy == VC_POLICY_FAILED;
+		me->failed_by_core |= me->req[i].seq && me->policy == CORE_POLICY_FAILED;
 	}
 	me->req_count = 0; /* answered with an error, though it may be on the disk */
 }
@@ -73,8 +73,8 @@ static void send_request(struct world *w, unsigned h, const struct request *r)
 static bool open_for_requests(const struct world *w, unsigned h)
 {
 	const struct host *me = &w->host[h];
-	bool open = me->policy == VC_POLICY_SOLO ||
-		    (me->policy == VC_POLICY_PAIR && me->stream == SIM_SOURCE);
+	bool open = me->policy == CORE_POLICY_SOLO ||
+		    (me->policy == CORE_POLICY_PAIR && me->stream == SIM_SOURCE);
 	return me->worker && open && me->req_count < SIM_INFLIGHT && !sim_stopped(w, h);
 }
 
@@ -172,7 +172,7 @@ void sim_stream_resume(struct world *w, unsigned h)
 			sim_violation(w, h,
 				      "TRAPS 11: a stream is resumed of which frames were given "
 				      "up");
-		world_event_type(w, h, VC_E_STREAM_BROKEN);
+		world_event_type(w, h, CORE_EVENT_STREAM_BROKEN);
 		return;
 	}
 	me->flowing = me->conn != 0;
@@ -185,7 +185,7 @@ void sim_stream_resume(struct world *w, unsigned h)
 			held = true;
 		}
 	if (!held)
-		world_event_type(w, h, VC_E_CARRIED);
+		world_event_type(w, h, CORE_EVENT_CARRIED);
 }
 
 void sim_memory_write(struct world *w, unsigned h)
@@ -220,7 +220,7 @@ bool sim_memory_fail(struct world *w, unsigned h)
 	sim_say(w, h, "a write that was acknowledged in memory fails", "");
 	no_word(w, h);
 	me->lacks = true;
-	world_event_type(w, h, VC_E_LACKS);
+	world_event_type(w, h, CORE_EVENT_LACKS);
 	return true;
 }
 
@@ -230,7 +230,7 @@ void sim_memory_lose(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
 	/* as its disk says: the worker's memory, not the page cache */
-	if (me->disk.boot_id[15] && !sim_disk_ahead(me) && me->disk.standing != VC_SOLO &&
+	if (me->disk.boot_id[15] && !sim_disk_ahead(me) && me->disk.standing != CORE_SOLO &&
 	    !me->stopped_clean)
 		no_word(w, h);
 	memset(&me->unwritten, 0, sizeof me->unwritten);
@@ -244,7 +244,7 @@ static void take_frame(struct world *w, unsigned h, const struct link_item *item
 	if (me->stream != SIM_TARGET || !me->flowing)
 		return;
 	if (item->seq > me->applied_seq) {
-		world_event_type(w, h, VC_E_STREAM_BROKEN);
+		world_event_type(w, h, CORE_EVENT_STREAM_BROKEN);
 		return;
 	}
 	if (item->seq == me->applied_seq) { /* else it was applied before */
@@ -261,7 +261,7 @@ static void take_frame(struct world *w, unsigned h, const struct link_item *item
 		} else {
 			sim_log_touch(w, h, item->write);
 			sim_add(&me->cache, item->write);
-			if (me->disk.standing == VC_SYNCING && !me->flawed_pair)
+			if (me->disk.standing == CORE_SYNCING && !me->flawed_pair)
 				sim_add(&me->landed, item->write);
 			if (me->stages.receives)
 				sim_add(&me->stages.received[0], item->write);
@@ -283,7 +283,7 @@ void sim_stream_take(struct world *w, unsigned h, const struct link_item *item)
 	for (unsigned i = 0; i < me->req_count; i++)
 		me->req[i].peer_has_it |= me->req[i].seq == item->seq;
 	if (me->core.unproven)
-		world_event_type(w, h, VC_E_CARRIED);
+		world_event_type(w, h, CORE_EVENT_CARRIED);
 	sim_settle_requests(w, h);
 }
 
@@ -295,7 +295,7 @@ bool sim_resync_runs(const struct world *w, unsigned source)
 	return from->stream == SIM_SOURCE && to->stream == SIM_TARGET && from->flowing &&
 	       to->flowing && w->conn_alive && from->conn == w->conn && to->conn == w->conn &&
 	       !w->blocked[0] && !w->blocked[1] && !w->loses_large &&
-	       from->core.phase == VC_SOURCE && !sim_stopped(w, source) &&
+	       from->core.phase == CORE_SOURCE && !sim_stopped(w, source) &&
 	       !sim_stopped(w, 1 - source);
 }
 
@@ -342,5 +342,5 @@ void world_resync_done(struct world *w, unsigned source)
 		from->lead.bit[i] &= ~to->cache.bit[i];
 	}
 	sim_stage_receives(to, &before);
-	world_event_type(w, source, VC_E_SYNC_DONE);
+	world_event_type(w, source, CORE_EVENT_SYNC_DONE);
 }

@@ -8,11 +8,11 @@ static bool is_paused(const struct host *me)
 	return me->vm == SIM_VM_PAUSED || me->vm == SIM_VM_OPENING;
 }
 
-struct vc_use sim_vm_use(const struct host *me)
+struct core_use sim_vm_use(const struct host *me)
 {
-	return (struct vc_use){
+	return (struct core_use){
 	    .changes = me->changes,
-	    .writers = me->vm == SIM_VM_RUNS && me->policy != VC_POLICY_READONLY,
+	    .writers = me->vm == SIM_VM_RUNS && me->policy != CORE_POLICY_READONLY,
 	    .ahead = me->early_count > 0,
 	    .may_pause = me->may_pause,
 	};
@@ -31,19 +31,19 @@ void sim_vm_writes(struct world *w, unsigned h)
 	w->host[1 - h].overtaken |= w->host[1 - h].halted;
 }
 
-void sim_vm_order(struct world *w, unsigned h, enum vc_action_type order)
+void sim_vm_order(struct world *w, unsigned h, enum core_action_type order)
 {
 	struct host *me = &w->host[h];
-	bool resumes = order == VC_A_VM_RESUME;
+	bool resumes = order == CORE_ACTION_VM_RESUME;
 	if (resumes && me->overtaken && !w->branched)
 		sim_violation(w, h,
 			      "S12: a paused guest goes on, although the other host has written");
-	if (resumes && (!me->halted || me->policy != VC_POLICY_SOLO))
+	if (resumes && (!me->halted || me->policy != CORE_POLICY_SOLO))
 		sim_violation(w, h,
 			      "S12: a guest is resumed before it is decided, or after its end");
 	w->n.resumed += resumes;
-	me->guard.has_guest &= order != VC_A_VM_DOWN;
-	me->halted = order == VC_A_VM_PAUSE;
+	me->guard.has_guest &= order != CORE_ACTION_VM_DOWN;
+	me->halted = order == CORE_ACTION_VM_PAUSE;
 	me->overtaken = false;
 }
 
@@ -54,7 +54,7 @@ void sim_vm_opened(struct world *w, unsigned h, bool granted)
 		return;
 	if (granted && me->vm_stale && !w->branched)
 		sim_violation(w, h, "S12: a QEMU goes on whose memory is older than the disk");
-	if (granted && me->policy == VC_POLICY_READONLY)
+	if (granted && me->policy == CORE_POLICY_READONLY)
 		sim_violation(w, h, "an open for writing is granted without the role");
 	sim_say(w, h, granted ? "its QEMU goes on" : "its QEMU's open fails", "");
 	sim_vm_becomes(me, granted ? SIM_VM_RUNS : SIM_VM_GONE);
@@ -65,28 +65,30 @@ void sim_vm_opened(struct world *w, unsigned h, bool granted)
 static void open_files(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
-	bool writable = me->policy != VC_POLICY_READONLY && !vc_shuts_out_writers(&me->core);
+	bool writable = me->policy != CORE_POLICY_READONLY && !core_shuts_out_writers(&me->core);
 	me->vm = SIM_VM_OPENING;
-	if (writable || me->core.move.stage == VC_MOVE_NONE)
+	if (writable || me->core.move.stage == CORE_MOVE_NONE)
 		sim_vm_opened(w, h, writable);
 	else
-		world_event_type(w, h, VC_E_OPEN);
+		world_event_type(w, h, CORE_EVENT_OPEN);
 }
 
 static void close_files(struct world *w, unsigned h, enum sim_vm then)
 {
 	sim_vm_becomes(&w->host[h], then);
-	world_event(w, h, &(struct vc_event){.type = VC_E_CLOSED, .u.changes = w->host[h].changes});
+	world_event(w, h,
+		    &(struct core_event){.type = CORE_EVENT_CLOSED,
+					 .u.changes = w->host[h].changes});
 }
 
 bool sim_vm_step(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h], *peer = &w->host[1 - h];
-	const struct vc_move *move = &me->core.move;
+	const struct core_move *move = &me->core.move;
 	bool runs = sim_vm_use(me).writers, seldom = world_random(w, 6) == 0;
 	if (!me->worker || sim_stopped(w, h))
 		return false;
-	if (runs && peer->vm == SIM_VM_RECEIVES && move->stage == VC_MOVE_COPYING) {
+	if (runs && peer->vm == SIM_VM_RECEIVES && move->stage == CORE_MOVE_COPYING) {
 		if (me->req_count > 0) /* QEMU waits for them */
 			return false;
 		sim_vm_becomes(peer, SIM_VM_PAUSED);
@@ -94,18 +96,19 @@ bool sim_vm_step(struct world *w, unsigned h)
 	} else if (me->vm == SIM_VM_PAUSED) {
 		if (!move->from_here || seldom || !is_paused(peer))
 			open_files(w, h);
-	} else if (move->stage == VC_MOVE_NONE && runs) {
+	} else if (move->stage == CORE_MOVE_NONE && runs) {
 		if (peer->vm != SIM_VM_OPENING) /* what an earlier move has left there ends */
 			sim_vm_becomes(peer, SIM_VM_RUNS);
-		world_event_type(w, h, VC_E_MOVE);
-	} else if (move->stage == VC_MOVE_NONE && me->vm == SIM_VM_GONE) {
+		world_event_type(w, h, CORE_EVENT_MOVE);
+	} else if (move->stage == CORE_MOVE_NONE && me->vm == SIM_VM_GONE) {
 		sim_vm_becomes(me, SIM_VM_RUNS);
 	} else if (runs && seldom) {
 		close_files(w, h, SIM_VM_GONE);
 	} else if (move->from_here && move->id) {
 		world_event(w, h,
-			    &(struct vc_event){.type = seldom ? VC_E_MOVE_END : VC_E_MOVE,
-					       .u.move = move->id});
+			    &(struct core_event){.type =
+						     seldom ? CORE_EVENT_MOVE_END : CORE_EVENT_MOVE,
+						 .u.move = move->id});
 	}
 	return true;
 }

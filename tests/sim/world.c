@@ -44,8 +44,8 @@ bool sim_stopped(const struct world *w, unsigned h)
 void world_start_worker(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
-	struct vc_durable first;
-	struct vc_config config = {
+	struct core_durable first;
+	struct core_config config = {
 	    .slot = h,
 	    .incarnation = ++w->serial << 8 | (h + 1),
 	    .lease_ms = h == 0 ? SIM_LEASE_MS : SIM_LEASE_LONG_MS,
@@ -68,10 +68,10 @@ void world_start_worker(struct world *w, unsigned h)
 	me->ahead = VT_SYNC;
 	me->flowing = me->draining = me->waiting = me->overrun = false;
 	me->in_count = me->heard_count = me->event_count = me->acts.count = me->act_at = 0;
-	me->policy = VC_POLICY_READONLY;
+	me->policy = CORE_POLICY_READONLY;
 	me->strike_in = 0;
 	me->asked_promote = me->asked_demote = me->asked_stop = false;
-	vc_init(&me->core, &config, &first);
+	core_init(&me->core, &config, &first);
 	me->has_map = me->core.d.map_base != 0;
 	sim_say(w, h, "worker starts", "");
 	sim_attach(w, h);
@@ -82,8 +82,8 @@ void sim_end_worker(struct world *w, unsigned h)
 	struct host *me = &w->host[h];
 	if (!me->worker)
 		return;
-	const struct vc_action *a = &me->acts.action[me->act_at];
-	if (me->waiting && a->type == VC_A_PERSIST)
+	const struct core_action *a = &me->acts.action[me->act_at];
+	if (me->waiting && a->type == CORE_ACTION_PERSIST)
 		sim_persist_cut(w, h, &a->u.durable);
 	sim_guard_orphan(w, h);
 	me->worker = me->flawed_pair = me->halted = false;
@@ -91,7 +91,7 @@ void sim_end_worker(struct world *w, unsigned h)
 	sim_memory_lose(w, h);
 	me->req_count = me->early_count = 0;
 	me->stream = SIM_NONE;
-	me->policy = VC_POLICY_READONLY;
+	me->policy = CORE_POLICY_READONLY;
 	me->stopped_until = me->suspended_until;
 	sim_link_disable(w, h);
 }
@@ -105,7 +105,7 @@ void world_kill_worker(struct world *w, unsigned h)
 	sim_end_worker(w, h);
 	/* The master has seen the process end and says so. */
 	if (sim_in_group(w, h) && sim_in_group(w, 1 - h) && w->ring_up && !w->host[h].stale) {
-		struct vc_event e = {.type = VC_E_UNIT_DOWN};
+		struct core_event e = {.type = CORE_EVENT_UNIT_DOWN};
 		e.u.incarnation = incarnation;
 		sim_tell(w, 1 - h, &e);
 	}
@@ -127,7 +127,7 @@ void world_power_off(struct world *w, unsigned h)
 	sim_fencer_forget(w, h);
 	sim_fencer_down(w, h);
 	sim_disk_lose(w, h);
-	sim_view(w, 1 - h, VC_LEFT_NODEDOWN);
+	sim_view(w, 1 - h, CORE_LEFT_NODEDOWN);
 }
 
 void world_power_on(struct world *w, unsigned h)
@@ -142,8 +142,8 @@ void world_power_on(struct world *w, unsigned h)
 	if (w->life)
 		me->boot_at_ns = w->now - 1000 * MS;
 	me->quorate = true;
-	sim_view(w, h, VC_LEFT_NODEDOWN);
-	sim_view(w, 1 - h, VC_LEFT_NODEDOWN);
+	sim_view(w, h, CORE_LEFT_NODEDOWN);
+	sim_view(w, 1 - h, CORE_LEFT_NODEDOWN);
 	sim_fencer_up(w, h);
 	world_start_master(w, h);
 	world_start_worker(w, h);
@@ -159,9 +159,9 @@ void world_stop_worker(struct world *w, unsigned h, uint64_t ms)
 
 /* ---- the shell ------------------------------------------------------------------------------ */
 
-static bool takes_time(const struct vc_action *a)
+static bool takes_time(const struct core_action *a)
 {
-	return a->type == VC_A_PERSIST || a->type == VC_A_FLUSH;
+	return a->type == CORE_ACTION_PERSIST || a->type == CORE_ACTION_FLUSH;
 }
 
 /* A worker or a host may end between any two actions. */
@@ -180,19 +180,19 @@ static bool struck(struct world *w, unsigned h)
 static void step(struct world *w, unsigned h)
 {
 	struct host *me = &w->host[h];
-	struct vc_event *e = &me->events[me->event_head];
+	struct core_event *e = &me->events[me->event_head];
 	me->event_head = (me->event_head + 1) % SIM_QUEUE;
 	me->event_count--;
 	e->now_ns = sim_clock(w, h);
 	e->rnd = world_random(w, 0) | 1;
 	e->use = sim_vm_use(me);
-	if (e->type == VC_E_PROMOTE) /* the agent ends what is left of a move */
+	if (e->type == CORE_EVENT_PROMOTE) /* the agent ends what is left of a move */
 		sim_vm_becomes(me, SIM_VM_RUNS);
-	if (e->type == VC_E_PROMOTE && w->moves)
+	if (e->type == CORE_EVENT_PROMOTE && w->moves)
 		e->u.take = true;
 	me->act_at = 0;
 	uint64_t pairing = me->core.pairing;
-	vc_step(&me->core, e, &me->acts);
+	core_step(&me->core, e, &me->acts);
 	sim_guard_tell(w, h);
 	/* A pairing made with the false fencing known is none of its business. */
 	if (pairing != me->core.pairing && me->told.lie && me->core.pair_fence == me->told.record)
@@ -218,7 +218,7 @@ static void run(struct world *w, unsigned h)
 	me->running = true;
 	while (me->worker && !me->waiting) {
 		if (me->act_at < me->acts.count) {
-			const struct vc_action *a = &me->acts.action[me->act_at];
+			const struct core_action *a = &me->acts.action[me->act_at];
 			if (takes_time(a) && w->fault_rate && world_random(w, 8) == 0) {
 				me->waiting = true; /* done when world_disk_done says so */
 				break;
@@ -235,7 +235,7 @@ static void run(struct world *w, unsigned h)
 			continue;
 		}
 		if (me->draining && me->req_count + me->early_count == 0) {
-			struct vc_event drained = {.type = VC_E_DRAINED};
+			struct core_event drained = {.type = CORE_EVENT_DRAINED};
 			me->draining = false;
 			me->events[(me->event_head + me->event_count++) % SIM_QUEUE] = drained;
 		}
@@ -247,20 +247,20 @@ static void run(struct world *w, unsigned h)
 }
 
 /* As the worker does it: proofs do not wait for the disk. */
-static bool proves(struct world *w, unsigned h, const struct vc_event *e)
+static bool proves(struct world *w, unsigned h, const struct core_event *e)
 {
 	struct host *me = &w->host[h];
-	if (e->type != VC_E_PROOF || !me->waiting)
+	if (e->type != CORE_EVENT_PROOF || !me->waiting)
 		return false;
 	for (unsigned i = 0; i < me->event_count; i++)
-		if (vc_holds_proofs(&me->events[(me->event_head + i) % SIM_QUEUE]))
+		if (core_holds_proofs(&me->events[(me->event_head + i) % SIM_QUEUE]))
 			return false;
-	bool counted = vc_prove(&me->core, e->u.sent_ns);
+	bool counted = core_prove(&me->core, e->u.sent_ns);
 	sim_guard_tell(w, h);
 	return counted;
 }
 
-void world_event(struct world *w, unsigned h, struct vc_event *e)
+void world_event(struct world *w, unsigned h, struct core_event *e)
 {
 	struct host *me = &w->host[h];
 	if (!me->worker || proves(w, h, e))
@@ -273,9 +273,9 @@ void world_event(struct world *w, unsigned h, struct vc_event *e)
 	run(w, h);
 }
 
-void world_event_type(struct world *w, unsigned h, enum vc_event_type type)
+void world_event_type(struct world *w, unsigned h, enum core_event_type type)
 {
-	struct vc_event e = {.type = type};
+	struct core_event e = {.type = type};
 	world_event(w, h, &e);
 }
 
@@ -312,13 +312,13 @@ static void pass_at(struct world *w, unsigned h, uint64_t ms)
 	if (!me->worker)
 		return;
 	if (proven) {
-		struct vc_event e = {.type = VC_E_PROOF};
+		struct core_event e = {.type = CORE_EVENT_PROOF};
 		e.u.sent_ns = sim_clock(w, h);
 		sim_tell(w, h, &e);
 	}
 	if (!sim_stopped(w, h) && world_random(w, 2))
 		sim_memory_write(w, h);
-	struct vc_event tick = {.type = VC_E_TICK};
+	struct core_event tick = {.type = CORE_EVENT_TICK};
 	if (!me->waiting && !sim_stopped(w, h))
 		world_event(w, h, &tick);
 	sim_link_pass(w, h, ms);
@@ -357,11 +357,11 @@ void world_init(struct world *w, uint64_t seed, FILE *trace)
 	w->now = 1000 * MS;
 	w->trace = trace;
 	w->ring_up = w->link_net_up = true;
-	struct vc_durable first = {.standing = VC_SYNCING};
+	struct core_durable first = {.standing = CORE_SYNCING};
 	sim_disk_format(w, 1, &first);
 	memcpy(first.unit_id, unit_id, sizeof unit_id);
-	first.standing = VC_SOLO;
-	vc_eralog_append(&first.log, 4711, 0, 1, 0);
+	first.standing = CORE_SOLO;
+	core_eralog_append(&first.log, 4711, 0, 1, 0);
 	sim_disk_format(w, 0, &first);
 	world_power_on(w, 0);
 	world_power_on(w, 1);

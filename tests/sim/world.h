@@ -56,7 +56,7 @@ struct link_item {
 	uint64_t seq, conn;	    /* place in the stream, and the connection it came on */
 	uint64_t pairing, from, to; /* of an UP: the hello's pairing and incarnations */
 	uint64_t log;		    /* of a flush: see struct request */
-	struct vc_msg msg;
+	struct core_msg msg;
 };
 
 enum stream { SIM_NONE, SIM_SOURCE, SIM_TARGET };
@@ -103,7 +103,7 @@ enum sim_stage_step {
 
 /* In a worker's memory, beside its map of changes (path/changes/stage.c). */
 struct sim_stages {
-	struct vc_stage_note head; /* as the map's file is written next */
+	struct core_stage_note head; /* as the map's file is written next */
 	bool forgets, receives;
 	struct cells received[2];
 	/* Of the source. */
@@ -118,7 +118,7 @@ enum sim_flaw { SIM_NO_FLAW, SIM_FLAW_FOUND, SIM_FLAW_TOLD /* the verification w
 enum sim_vm { SIM_VM_RUNS, SIM_VM_RECEIVES, SIM_VM_PAUSED, SIM_VM_OPENING, SIM_VM_GONE };
 
 struct sim_guard {
-	struct vc_permit permit;
+	struct core_permit permit;
 	bool has_guest, holds;
 	bool orphaned;	    /* its worker has ended */
 	bool awake;	    /* the host is not suspended */
@@ -127,7 +127,7 @@ struct sim_guard {
 };
 
 struct host {
-	struct vc_state core;
+	struct core_state core;
 	bool powered, worker, master;
 	bool stopped_clean; /* the worker ended by itself, and none ran since */
 	uint64_t master_id, boot;
@@ -141,18 +141,18 @@ struct host {
 	bool quorate, view_member, stale;
 	uint64_t view_master, stale_since_ns;
 	uint64_t quorum_ends_ns; /* the loss of quorum will be told then; 0: none is due */
-	struct vc_msg held[SIM_QUEUE / 8]; /* said into a broken ring */
+	struct core_msg held[SIM_QUEUE / 8]; /* said into a broken ring */
 	unsigned held_count;
-	struct vc_seen seen; /* the master: of the other */
-	uint64_t quorate_ns; /* and of its own quorum */
-	bool peer_clean;     /* the cluster manager here knows that the absent peer runs nothing */
+	struct core_seen seen; /* the master: of the other */
+	uint64_t quorate_ns;   /* and of its own quorum */
+	bool peer_clean; /* the cluster manager here knows that the absent peer runs nothing */
 
 	/* metadata: two slots, as read and as left by a power cut; disk is what a start would
 	 * read */
 	uint8_t slot[2][META_SLOT_SIZE], slot_durable[2][META_SLOT_SIZE];
 	int slot_current;
 	uint64_t generation;
-	struct vc_durable disk,
+	struct core_durable disk,
 	    disk_read; /* a story may edit disk: then it is written at the next start */
 
 	struct cells cache, durable; /* the store: as read, and as left by a power cut */
@@ -171,7 +171,7 @@ struct host {
 		struct cells map;
 		uint64_t of[2]; /* the values of map_base that it counts for */
 		bool from_log;
-		struct vc_stage_note stage;
+		struct core_stage_note stage;
 	} map_file;
 	struct sim_stages stages;
 	/* The activity log, if both hosts keep one; written at once, but for a checkpoint here. */
@@ -209,19 +209,19 @@ struct host {
 	unsigned in_head, in_count;
 
 	/* What the master tells, in its order; told late, or very late to a stopped worker. */
-	struct vc_event heard[SIM_QUEUE];
+	struct core_event heard[SIM_QUEUE];
 	unsigned heard_head, heard_count;
 	/* The shell: events wait while an action (persist, flush) is not done. */
-	struct vc_event events[SIM_QUEUE];
+	struct core_event events[SIM_QUEUE];
 	unsigned event_head, event_count;
-	struct vc_out acts;
+	struct core_out acts;
 	unsigned act_at;
 	bool waiting, running, overrun;
 	uint64_t stopped_until; /* SIGSTOP, or the whole host suspended */
 	uint64_t suspended_until;
 	unsigned strike_in; /* actions until worker or host end; 0: not due */
 	bool strike_power;
-	enum vc_policy policy; /* as carried out, which may be later than decided */
+	enum core_policy policy; /* as carried out, which may be later than decided */
 
 	struct request req[SIM_INFLIGHT];
 	unsigned req_count;
@@ -256,7 +256,7 @@ struct host {
 	/* An older state of this host's disk: would a resync find all that differs? Taken now and
 	 * then, for sim_maps_check only. */
 	struct sim_old_disk {
-		struct vc_durable disk;
+		struct core_durable disk;
 		struct cells store;
 		struct sim_map_file map;
 		struct sim_log log;
@@ -299,7 +299,8 @@ struct world {
 	};
 	struct cells flushed_by[2]; /* what a power cut of both must not take either */
 	bool branched;
-	uint64_t ack_number, ack_id[VC_ERAS]; /* the newest era in which a write was acknowledged */
+	uint64_t ack_number,
+	    ack_id[CORE_ERAS]; /* the newest era in which a write was acknowledged */
 	unsigned next_write, acked_count;
 	struct cells half; /* writes that failed, but only on one of two hosts in sync */
 	uint64_t lie_serial[2];
@@ -330,8 +331,8 @@ struct world {
 /* Two hosts that were just created, as a story has them: no drift, nothing late by itself. */
 void world_init(struct world *w, uint64_t seed, FILE *trace);
 /* Hands host h's shell an event; it is decided upon once the actions before it are done. */
-void world_event(struct world *w, unsigned h, struct vc_event *e);
-void world_event_type(struct world *w, unsigned h, enum vc_event_type type);
+void world_event(struct world *w, unsigned h, struct core_event *e);
+void world_event_type(struct world *w, unsigned h, enum core_event_type type);
 /* Time passes: ticks and lease proofs. */
 void world_pass(struct world *w, uint64_t ms);
 /* Delivers everything under way, without letting time pass, until nothing is left (bounded). */
@@ -351,7 +352,7 @@ void sim_end_worker(struct world *w, unsigned h);
 
 /* ---- action.c: the core's actions, carried out ---------------------------------------------- */
 
-void sim_perform(struct world *w, unsigned h, const struct vc_action *a);
+void sim_perform(struct world *w, unsigned h, const struct core_action *a);
 
 /* ---- group.c: corosync and the masters ------------------------------------------------------ */
 
@@ -368,11 +369,11 @@ void sim_ring_stale(struct world *w, unsigned h);
 void sim_ring_notice(struct world *w, unsigned h);
 void sim_quorum_lost(struct world *w, unsigned h);
 /* Tells what changed in what host h sees of the other. */
-void sim_view(struct world *w, unsigned h, enum vc_departure how);
+void sim_view(struct world *w, unsigned h, enum core_departure how);
 void sim_attach(struct world *w, unsigned h);
 /* Queues what the master of host h says. */
-void sim_tell(struct world *w, unsigned h, const struct vc_event *e);
-void sim_multicast(struct world *w, unsigned h, const struct vc_msg *msg);
+void sim_tell(struct world *w, unsigned h, const struct core_event *e);
+void sim_multicast(struct world *w, unsigned h, const struct core_msg *msg);
 static inline bool sim_in_group(const struct world *w, unsigned h)
 {
 	return w->host[h].powered && w->host[h].master;
@@ -404,7 +405,7 @@ void sim_fencer_forget(struct world *w, unsigned h);
 bool world_deliver_link(struct world *w, unsigned h);
 void world_try_connect(struct world *w);
 void world_cut_link(struct world *w);
-void sim_link_send(struct world *w, unsigned h, const struct vc_msg *msg);
+void sim_link_send(struct world *w, unsigned h, const struct core_msg *msg);
 void sim_link_push(struct world *w, unsigned from, const struct link_item *item);
 void sim_link_disable(struct world *w, unsigned h);
 void sim_drop_connection(struct world *w);
@@ -448,7 +449,7 @@ void sim_told(struct world *w, unsigned h, const struct request *r);
 void sim_told_confirmed(struct world *w, unsigned h, uint64_t seq);
 /* Host h is about to go on, or to be copied from, without what the other was told ahead of it. */
 void sim_tail_left(struct world *w, unsigned h);
-void sim_tail_marked(struct world *w, unsigned h, const struct vc_durable *durable);
+void sim_tail_marked(struct world *w, unsigned h, const struct core_durable *durable);
 /* The source of a resync was the last writer, and a power cut took what it had not flushed. */
 void sim_unflushed_left(struct world *w, unsigned source);
 
@@ -456,19 +457,19 @@ void sim_unflushed_left(struct world *w, unsigned source);
 
 static inline bool sim_stands_paired(const struct host *me)
 {
-	return me->disk.standing == VC_PAIRED || me->flawed_pair;
+	return me->disk.standing == CORE_PAIRED || me->flawed_pair;
 }
 bool sim_flaw_found(struct world *w, unsigned h);
 bool sim_flaw_repaired(struct world *w, unsigned h);
 void sim_flaw_check(struct world *w, unsigned h);
 /* Before it is carried out. */
-void sim_flaw_action(struct world *w, unsigned h, const struct vc_action *a);
+void sim_flaw_action(struct world *w, unsigned h, const struct core_action *a);
 
 /* ---- vm.c ----------------------------------------------------------------------------------- */
 
-/* VC_A_VM_PAUSE, VC_A_VM_RESUME and VC_A_VM_DOWN */
-void sim_vm_order(struct world *w, unsigned h, enum vc_action_type order);
-struct vc_use sim_vm_use(const struct host *me);
+/* CORE_ACTION_VM_PAUSE, CORE_ACTION_VM_RESUME and CORE_ACTION_VM_DOWN */
+void sim_vm_order(struct world *w, unsigned h, enum core_action_type order);
+struct core_use sim_vm_use(const struct host *me);
 void sim_vm_becomes(struct host *me, enum sim_vm vm);
 void sim_vm_writes(struct world *w, unsigned h);
 void sim_vm_opened(struct world *w, unsigned h, bool granted);
@@ -487,7 +488,7 @@ void sim_guard_check(struct world *w, unsigned h);
 /* ---- stage.c -------------------------------------------------------------------------------- */
 
 void sim_stage_step(struct world *w, unsigned source);
-struct vc_stage_note sim_stage_note(const struct host *me);
+struct core_stage_note sim_stage_note(const struct host *me);
 struct cells sim_stage_named(const struct host *me); /* by its map, or as received */
 void sim_stage_receives(struct host *me, const struct cells *before); /* its store has changed */
 void sim_stage_rest(struct host *me);				      /* the stream has ended */
@@ -495,16 +496,16 @@ void sim_stage_rest(struct host *me);				      /* the stream has ended */
 /* ---- maps.c --------------------------------------------------------------------------------- */
 
 /* At a worker's start, with what its disk says: whether there is a map that counts. */
-bool sim_maps_open(struct world *w, unsigned h, const struct vc_durable *disk);
+bool sim_maps_open(struct world *w, unsigned h, const struct core_durable *disk);
 void sim_maps_exit(struct world *w, unsigned h); /* a clean one, after a flush */
 /* Before this is recorded. */
-void sim_maps_record(struct world *w, unsigned h, const struct vc_durable *next);
+void sim_maps_record(struct world *w, unsigned h, const struct core_durable *next);
 /* Host h is about to write cell n. */
 void sim_maps_write(struct world *w, unsigned h, unsigned n);
 /* What the guest is not answered yet may be on one host only. */
 void sim_maps_under_way(struct world *w, unsigned h);
 void sim_maps_fold(struct world *w, unsigned h);
-void sim_maps_source(struct world *w, unsigned h, enum vc_scope scope);
+void sim_maps_source(struct world *w, unsigned h, enum core_scope scope);
 void sim_maps_target(struct world *w, unsigned h);
 void sim_maps_write_file(struct host *me, uint64_t was, uint64_t base);
 void sim_maps_check(struct world *w);
@@ -523,7 +524,7 @@ struct cells sim_under_way(const struct host *me);
 /* ---- log.c ---------------------------------------------------------------------------------- */
 
 /* At a worker's start; of: map_base, or 0. */
-void sim_log_open(struct world *w, unsigned h, const struct vc_durable *disk);
+void sim_log_open(struct world *w, unsigned h, const struct core_durable *disk);
 /* Host h's copy is about to change in cell n. */
 void sim_log_touch(struct world *w, unsigned h, unsigned n);
 /* A flush of the whole store begins. */
@@ -539,7 +540,7 @@ uint64_t sim_log_answered(struct world *w, unsigned h, const struct request *r);
 void sim_log_frame(struct world *w, unsigned h, uint64_t log);
 /* What host h was writing of its log is on the disk. */
 void sim_log_land(struct world *w, unsigned h);
-struct vc_log_note sim_log_note(const struct host *me);
+struct core_log_note sim_log_note(const struct host *me);
 
 /* ---- disk.c --------------------------------------------------------------------------------- */
 
@@ -554,12 +555,12 @@ void sim_add(struct cells *c, unsigned n);
 void sim_add_all(struct cells *to, const struct cells *more);
 bool sim_has(const struct cells *c, unsigned n);
 bool sim_includes(const struct cells *all, const struct cells *some);
-void sim_persist(struct world *w, unsigned h, const struct vc_durable *durable);
+void sim_persist(struct world *w, unsigned h, const struct core_durable *durable);
 /* The worker ends while a slot is being written. */
-void sim_persist_cut(struct world *w, unsigned h, const struct vc_durable *durable);
+void sim_persist_cut(struct world *w, unsigned h, const struct core_durable *durable);
 /* Reads the slots as the worker's start does. False: nothing to start with. */
-bool sim_disk_open(struct world *w, unsigned h, struct vc_durable *out);
-void sim_disk_format(struct world *w, unsigned h, const struct vc_durable *first);
+bool sim_disk_open(struct world *w, unsigned h, struct core_durable *out);
+void sim_disk_format(struct world *w, unsigned h, const struct core_durable *first);
 /* Makes the store durable, but for what is still on its way. */
 void sim_disk_flush(struct world *w, unsigned h);
 /* The power went. */
@@ -579,7 +580,7 @@ void sim_check(struct world *w);
 /* Host h is about to open or close for writes. */
 /* After a step: nobody breaks the word that keeps the other's VM running. */
 void sim_check_alone(struct world *w, unsigned h);
-void sim_check_policy(struct world *w, unsigned h, enum vc_policy policy);
+void sim_check_policy(struct world *w, unsigned h, enum core_policy policy);
 void sim_check_target(struct world *w, unsigned h);
 /*
  * The ring is mended or cut after a false fencing. Within its lease the victim may use a token that

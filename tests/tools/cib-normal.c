@@ -11,11 +11,11 @@ int main(int argc, char **argv)
 	xmlDoc *doc = argc == 2 ? xmlReadFile(argv[1], NULL, XML_PARSE_NONET) : NULL;
 	if (!doc)
 		return 2;
-	struct cf_lines l = cf_normal(doc);
+	struct config_lines l = config_normal(doc);
 	for (unsigned i = 0; i < l.count; i++)
 		puts(l.line[i].text);
 	int code = l.failed ? 1 : 0;
-	cf_lines_free(&l);
+	config_lines_free(&l);
 	xmlFreeDoc(doc);
 	return code;
 }

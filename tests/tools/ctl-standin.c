@@ -132,12 +132,12 @@ static void tell_state(const struct unit *u, const char *fault, struct vt_kv *re
 /* Takes one request of an agent and answers it. False: it is to end. */
 static bool serve_agent(const struct standin *s, struct unit *u, int listener)
 {
-	static struct vw_msg msg;
-	static uint8_t packet[VW_PACKET_MAX];
+	static struct wmsg_msg msg;
+	static uint8_t packet[WMSG_PACKET_MAX];
 	char name[40], fault[256] = "";
 	int fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC);
 	ssize_t n = fd < 0 ? -1 : recv(fd, packet, sizeof packet, 0);
-	if (n <= 0 || vw_decode(&msg, packet, (size_t)n) != 0 || msg.type != VW_REQUEST) {
+	if (n <= 0 || wmsg_decode(&msg, packet, (size_t)n) != 0 || msg.type != WMSG_REQUEST) {
 		close(fd);
 		return true;
 	}
@@ -157,8 +157,8 @@ static bool serve_agent(const struct standin *s, struct unit *u, int listener)
 	vt_kv_add(kv, "rc", "0");
 	if (strcmp(name, "worker-monitor") == 0)
 		tell_state(u, fault, kv);
-	msg.type = VW_REPLY;
-	int len = vw_encode(&msg, packet);
+	msg.type = WMSG_REPLY;
+	int len = wmsg_encode(&msg, packet);
 	if (len < 0 || send(fd, packet, (size_t)len, MSG_NOSIGNAL) != len)
 		fprintf(stderr, "ctl-standin: an agent was not answered\n");
 	close(fd);
@@ -168,7 +168,7 @@ static bool serve_agent(const struct standin *s, struct unit *u, int listener)
 static int listen_to_agents(const struct unit *u)
 {
 	struct sockaddr_un at = {.sun_family = AF_UNIX};
-	snprintf(at.sun_path, sizeof at.sun_path, "%s/%s.%s", VT_RUN_DIR, u->name, VW_ASK_SUFFIX);
+	snprintf(at.sun_path, sizeof at.sun_path, "%s/%s.%s", VT_RUN_DIR, u->name, WMSG_ASK_SUFFIX);
 	unlink(at.sun_path);
 	int fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0);
 	return fd >= 0 && bind(fd, (struct sockaddr *)&at, sizeof at) == 0 && listen(fd, 4) == 0

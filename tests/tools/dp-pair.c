@@ -54,9 +54,9 @@ struct pair;
 struct node {
 	struct pair *pair;
 	char name;
-	struct vp_pool *pool;
+	struct pool *pool;
 	struct data_path *path;
-	struct vl_link *link;
+	struct link *link;
 	bool streams; /* a stream runs and may be resumed */
 	bool freeze;  /* the policy goes to frozen when the link breaks, as the core does it */
 	bool ahead;   /* or not, in mode async */
@@ -64,22 +64,22 @@ struct node {
 	struct verify *verify;
 	uint64_t since;
 	int view_fd;
-	struct vr_op view_op;
+	struct ring_op view_op;
 };
 
 enum { W_SYNCED, W_UP, W_BROKEN, W_KINDS };
 
 struct pair {
-	struct vr_ring *ring;
+	struct ring *ring;
 	struct node node[2];
-	struct vr_op input;
+	struct ring_op input;
 	char buf[4096], line[4096];
 	size_t len;
 	bool busy; /* a line isn't answered yet */
 	int seen[W_KINDS];
 	int waiting; /* -1: not */
-	struct vr_timer timeout;
-	struct vr_timer verify_timer;
+	struct ring_timer timeout;
+	struct ring_timer verify_timer;
 	struct node *verifier; /* whose verification is waited for */
 	uint64_t pairing;
 	unsigned ups, logs; /* logs: that are not begun yet */
@@ -105,12 +105,12 @@ static void happened(struct pair *p, int what)
 		return;
 	p->waiting = -1;
 	p->seen[what] = 0;
-	vr_timer_cancel(p->ring, &p->timeout);
+	ring_timer_cancel(p->ring, &p->timeout);
 	answer(p, NULL);
 	next_line(p);
 }
 
-static void timed_out(struct vr_timer *t)
+static void timed_out(struct ring_timer *t)
 {
 	struct pair *p = (struct pair *)((char *)t - offsetof(struct pair, timeout));
 	p->waiting = -1;
@@ -209,10 +209,10 @@ static void on_down(void *ctx, const char *text)
 	went_down(ctx);
 }
 
-static void on_frame(void *ctx, const struct vf_header *h, struct vp_buf *payload)
+static void on_frame(void *ctx, const struct frame_header *h, struct pool_buf *payload)
 {
 	struct node *n = ctx;
-	if (h->type == VF_CHECK || h->type == VF_FOUND)
+	if (h->type == FRAME_CHECK || h->type == FRAME_FOUND)
 		verify_frame(n->verify, n->path, h, payload);
 	else
 		data_path_frame(n->path, h, payload);
@@ -229,15 +229,15 @@ static void on_note(void *ctx, enum vt_level level, const char *text)
 static void link_up(struct pair *p)
 {
 	p->ups = 0;
-	vl_enable(p->node[0].link, p->pairing, 101, 102);
-	vl_enable(p->node[1].link, p->pairing, 102, 101);
+	link_enable(p->node[0].link, p->pairing, 101, 102);
+	link_enable(p->node[1].link, p->pairing, 102, 101);
 }
 
 static void link_down(struct pair *p)
 {
 	for (int i = 0; i < 2; i++) {
-		bool up = vl_is_up(p->node[i].link);
-		vl_disable(p->node[i].link);
+		bool up = link_is_up(p->node[i].link);
+		link_disable(p->node[i].link);
 		if (up)
 			went_down(&p->node[i]);
 	}
@@ -334,7 +334,7 @@ static void do_stat(struct node *n)
 	       (unsigned long long)g.sent_bytes, (unsigned long long)g.held,
 	       (unsigned long long)g.writes, (unsigned long long)g.reads,
 	       (unsigned long long)g.flushes, ahead.writes, ahead.bytes);
-	vp_free_count(n->pool);
+	pool_free_count(n->pool);
 }
 
 static void do_wait(struct pair *p, const char *what, const char *seconds)
@@ -350,8 +350,8 @@ static void do_wait(struct pair *p, const char *what, const char *seconds)
 		}
 		p->waiting = i;
 		p->timeout.fire = timed_out;
-		vr_timer_arm(p->ring, &p->timeout,
-			     vt_boottime_ns() + strtoull(seconds, NULL, 10) * 1000000000u);
+		ring_timer_arm(p->ring, &p->timeout,
+			       vt_boottime_ns() + strtoull(seconds, NULL, 10) * 1000000000u);
 		return;
 	}
 	answer(p, "wait for what?");
@@ -393,13 +393,13 @@ static void tell_findings(const struct node *n, const struct verify_status *look
 	       (unsigned long long)look->names, look->findings, (unsigned long long)look->more);
 }
 
-static void look_at_verify(struct vr_timer *t)
+static void look_at_verify(struct ring_timer *t)
 {
 	struct pair *p = (struct pair *)((char *)t - offsetof(struct pair, verify_timer));
 	struct verify_status look;
 	verify_poll(p->verifier->verify, &look);
 	if (look.state == VERIFY_RUNS) {
-		vr_timer_arm(p->ring, t, vt_boottime_ns() + 10000000u);
+		ring_timer_arm(p->ring, t, vt_boottime_ns() + 10000000u);
 		return;
 	}
 	tell_findings(p->verifier, &look);
@@ -425,7 +425,7 @@ static bool do_verify(struct node *n, const char *how, const char *dir, const ch
 		return false;
 	p->verifier = n;
 	p->verify_timer.fire = look_at_verify;
-	vr_timer_arm(p->ring, &p->verify_timer, vt_boottime_ns());
+	ring_timer_arm(p->ring, &p->verify_timer, vt_boottime_ns());
 	return true;
 }
 
@@ -435,16 +435,16 @@ static bool is_fit(void *ctx)
 	return true;
 }
 
-static void take_view(struct vr_op *op, int fd, bool more)
+static void take_view(struct ring_op *op, int fd, bool more)
 {
 	struct node *n = (struct node *)((char *)op - offsetof(struct node, view_op));
 	(void)more;
 	if (fd >= 0)
 		views_add(n->path, fd, is_fit, NULL);
-	struct io_uring_sqe *sqe = vr_sqe(n->pair->ring);
+	struct io_uring_sqe *sqe = ring_sqe(n->pair->ring);
 	io_uring_prep_accept(sqe, n->view_fd, NULL, NULL, 0);
 	op->done = take_view;
-	vr_attach(sqe, op);
+	ring_attach(sqe, op);
 }
 
 static const char *do_views(struct node *n, const char *dir)
@@ -513,10 +513,10 @@ static void command(struct pair *p)
 		do_stat(n);
 	} else if (strcmp(words[0], "die") == 0) {
 		p->dies = n;
-		vr_stop(p->ring); /* a callback may not run it */
+		ring_stop(p->ring); /* a callback may not run it */
 		return;
 	} else if (strcmp(words[0], "quit") == 0) {
-		vr_stop(p->ring);
+		ring_stop(p->ring);
 		return;
 	} else {
 		why = "no such command";
@@ -539,12 +539,12 @@ static void next_line(struct pair *p)
 	}
 }
 
-static void input_done(struct vr_op *op, int res, bool more)
+static void input_done(struct ring_op *op, int res, bool more)
 {
 	struct pair *p = (struct pair *)((char *)op - offsetof(struct pair, input));
 	(void)more;
 	if (res <= 0) {
-		vr_stop(p->ring);
+		ring_stop(p->ring);
 		return;
 	}
 	p->len += (size_t)res;
@@ -552,15 +552,15 @@ static void input_done(struct vr_op *op, int res, bool more)
 	if (p->len < sizeof p->buf)
 		read_more(p);
 	else
-		vr_stop(p->ring);
+		ring_stop(p->ring);
 }
 
 static void read_more(struct pair *p)
 {
-	struct io_uring_sqe *sqe = vr_sqe(p->ring);
+	struct io_uring_sqe *sqe = ring_sqe(p->ring);
 	io_uring_prep_read(sqe, 0, p->buf + p->len, (unsigned)(sizeof p->buf - p->len), (__u64)-1);
 	p->input.done = input_done;
-	vr_attach(sqe, &p->input);
+	ring_attach(sqe, &p->input);
 }
 
 static struct changes *open_changes(struct node *n, const char *data, const char *meta,
@@ -569,7 +569,7 @@ static struct changes *open_changes(struct node *n, const char *data, const char
 	struct changes *changes;
 	struct vt_fail fail = {0};
 	n->since = strtoull(since, NULL, 10);
-	const struct vc_durable durable = {.standing = VC_PAIRED, .map_base = n->since};
+	const struct core_durable durable = {.standing = CORE_PAIRED, .map_base = n->since};
 	if (changes_open(&changes, meta, data, &durable, &fail) < 0)
 		fprintf(stderr, "note %c %s\n", n->name, fail.text);
 	return changes;
@@ -582,7 +582,7 @@ static void open_node(struct pair *p, int i, char **dirs, uint16_t port, char **
 	char name[] = {'d', 'p', '-', (char)('a' + i), 0};
 	n->pair = p;
 	n->name = (char)('a' + i);
-	n->pool = vp_create(BUFFERS);
+	n->pool = pool_create(BUFFERS);
 	struct data_path_config dc = {.unit = name, .data_dir = dirs[0], .mount_dir = dirs[1]};
 	if (metas)
 		dc.changes = open_changes(n, dirs[0], metas[i], metas[2]);
@@ -592,23 +592,23 @@ static void open_node(struct pair *p, int i, char **dirs, uint16_t port, char **
 				 .disk_failed = on_disk,
 				 .mount_gone = on_gone,
 				 .carried = on_carried};
-	struct vl_config lc = {.unit = "dp-pair",
-			       .port = (uint16_t)(port + i),
-			       .peer_port = (uint16_t)(port + 1 - i),
-			       .rings = 1,
-			       .self_addr = {"127.0.0.1"},
-			       .peer_addr = {"127.0.0.1"},
-			       .connector = i == 0,
-			       .timeout_ms = 5000,
-			       .compares = !getenv("DP_OLDER")}; /* as an older release */
-	struct vl_events le = {.ctx = n,
-			       .up = on_up,
-			       .down = on_down,
-			       .frame = on_frame,
-			       .note = on_note};
+	struct link_config lc = {.unit = "dp-pair",
+				 .port = (uint16_t)(port + i),
+				 .peer_port = (uint16_t)(port + 1 - i),
+				 .rings = 1,
+				 .self_addr = {"127.0.0.1"},
+				 .peer_addr = {"127.0.0.1"},
+				 .connector = i == 0,
+				 .timeout_ms = 5000,
+				 .compares = !getenv("DP_OLDER")}; /* as an older release */
+	struct link_events le = {.ctx = n,
+				 .up = on_up,
+				 .down = on_down,
+				 .frame = on_frame,
+				 .note = on_note};
 	memset(lc.key, 7, sizeof lc.key);
 	if (!n->pool || data_path_open(&n->path, p->ring, n->pool, &dc, &de, &fail) < 0 ||
-	    vl_open(&n->link, p->ring, n->pool, &lc, &le, &fail) < 0) {
+	    link_open(&n->link, p->ring, n->pool, &lc, &le, &fail) < 0) {
 		fprintf(stderr, "%s\n", fail.text);
 		if (p->node[0].path)
 			data_path_close(p->node[0].path);
@@ -631,7 +631,7 @@ int main(int argc, char **argv)
 	setrlimit(RLIMIT_NOFILE, &files);
 	p->waiting = -1;
 	p->pairing = 77;
-	if (vr_open(&p->ring, 1024) < 0)
+	if (ring_open(&p->ring, 1024) < 0)
 		return 1;
 	for (int i = 0; i < 2; i++)
 		open_node(p, i, argv + 1 + 2 * i, (uint16_t)strtoul(argv[5], NULL, 10),
@@ -639,16 +639,16 @@ int main(int argc, char **argv)
 	printf("ready\n");
 	fflush(stdout);
 	read_more(p);
-	int rc = vr_run(p->ring);
+	int rc = ring_run(p->ring);
 	if (p->dies)
 		do_die(p->dies);
 	for (int i = 0; i < 2; i++)
 		verify_stop(p->node[i].verify, "dp-pair ends");
 	for (int i = 0; i < 2; i++) {
-		vl_close(p->node[i].link);
+		link_close(p->node[i].link);
 		data_path_close(p->node[i].path);
 		verify_free(p->node[i].verify);
-		vp_destroy(p->node[i].pool);
+		pool_destroy(p->node[i].pool);
 	}
 	printf("bye\n");
 	return rc < 0;

@@ -27,10 +27,10 @@ int main(int argc, char **argv)
 		pass(START_S);
 	}
 	struct json_object *document = vt_json_begin();
-	vt_json_number(document, "format", AL_FORMAT);
+	vt_json_number(document, "format", ALARM_FORMAT);
 	struct json_object *events = vt_json_array(document, "events");
 	for (unsigned i = 0; i < history.count; i++)
-		al_event_put(&history.event[i], vt_json_element(events));
+		alarm_event_put(&history.event[i], vt_json_element(events));
 	vt_json_end(document, stdout);
 	return 0;
 }

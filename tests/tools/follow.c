@@ -60,15 +60,15 @@ static void follow_writer(int writers)
 
 static void follow_state(void)
 {
-	static struct sv_overview glance;
+	static struct status_overview glance;
 	static char before[1024];
 	char seen[sizeof before], draft[sizeof host + 8];
-	const struct sv_unit *unit = sv_overview(&glance, UNIT, ANSWER_MS, NULL);
+	const struct status_unit *unit = status_overview(&glance, UNIT, ANSWER_MS, NULL);
 	bool green = unit != NULL;
 	int len = sprintf(seen, "%lld %lld", size_of("/var/log/pacemaker/pacemaker.log"),
 			  size_of(VT_UNIT_LOG(UNIT)));
 	for (int i = 0; unit && i < 2; i++) {
-		const struct sv_host *h = &unit->host[i];
+		const struct status_host *h = &unit->host[i];
 		green &= h->colour == VT_GREEN && h->ready.state <= VT_READY_YES &&
 			 (h->state == VT_MIRROR_PRIM || h->state == VT_MIRROR_SECOND);
 		len += sprintf(seen + len, " %d %d %d %.200s %.200s", h->state, h->colour,

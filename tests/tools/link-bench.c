@@ -24,34 +24,36 @@
 #define BACKLOG_MAX (4u << 20)
 
 struct bench {
-	struct vr_ring *ring;
-	struct vp_pool *pool;
-	struct vl_link *link;
+	struct ring *ring;
+	struct pool *pool;
+	struct link *link;
 	bool connector, up, failed;
 	/* sender */
 	uint32_t length;
 	unsigned depth;		      /* frames in flight */
 	uint64_t sent, acked, frames; /* frames: stops after so many; 0: after a time */
 	bool running;
-	struct vr_timer timer;
+	struct ring_timer timer;
 	/* receiver: acknowledgements of one batch go in one frame */
 	uint8_t acks[64 << 10];
 	struct vt_wbuf ack_buf;
 };
 
-static uint8_t payload[VF_PAYLOAD_MAX];
+static uint8_t payload[FRAME_PAYLOAD_MAX];
 
 static void send_more(struct bench *b)
 {
-	while (b->running && b->sent - b->acked < b->depth && vl_backlog(b->link) < BACKLOG_MAX) {
+	while (b->running && b->sent - b->acked < b->depth && link_backlog(b->link) < BACKLOG_MAX) {
 		if (b->frames && b->sent == b->frames) {
 			b->running = false;
 			if (b->acked == b->sent)
-				vr_stop(b->ring);
+				ring_stop(b->ring);
 			return;
 		}
-		struct vf_header h = {.type = VF_WRITE, .length = b->length, .seq = ++b->sent};
-		vl_send(b->link, &h, payload);
+		struct frame_header h = {.type = FRAME_WRITE,
+					 .length = b->length,
+					 .seq = ++b->sent};
+		link_send(b->link, &h, payload);
 	}
 }
 
@@ -59,27 +61,27 @@ static void on_idle(void *ctx)
 {
 	struct bench *b = ctx;
 	if (b->ack_buf.len > 0) {
-		struct vf_header h = {.type = VF_ACK, .length = (uint32_t)b->ack_buf.len};
-		vl_send(b->link, &h, b->acks);
+		struct frame_header h = {.type = FRAME_ACK, .length = (uint32_t)b->ack_buf.len};
+		link_send(b->link, &h, b->acks);
 		vt_wbuf_init(&b->ack_buf, b->acks, sizeof b->acks);
 	}
 	send_more(b);
 }
 
-static void on_frame(void *ctx, const struct vf_header *h, struct vp_buf *buf)
+static void on_frame(void *ctx, const struct frame_header *h, struct pool_buf *buf)
 {
 	struct bench *b = ctx;
-	if (h->type == VF_ACK) {
+	if (h->type == FRAME_ACK) {
 		b->acked += h->length / 12;
 		if (!b->running && b->acked == b->sent)
-			vr_stop(b->ring);
-	} else if (h->type == VF_CORE) {
-		vr_stop(b->ring);
+			ring_stop(b->ring);
+	} else if (h->type == FRAME_CORE) {
+		ring_stop(b->ring);
 	} else {
 		vt_put_u64(&b->ack_buf, h->seq);
 		vt_put_u32(&b->ack_buf, 0);
 	}
-	vp_put(buf);
+	pool_put(buf);
 }
 
 static void on_up(void *ctx)
@@ -87,7 +89,7 @@ static void on_up(void *ctx)
 	struct bench *b = ctx;
 	b->up = true;
 	if (b->connector)
-		vr_stop(b->ring);
+		ring_stop(b->ring);
 }
 
 static void on_down(void *ctx, const char *text)
@@ -96,7 +98,7 @@ static void on_down(void *ctx, const char *text)
 	if (b->connector)
 		fprintf(stderr, "link-bench: down: %s\n", text);
 	b->failed = true;
-	vr_stop(b->ring);
+	ring_stop(b->ring);
 }
 
 static void on_note(void *ctx, enum vt_level level, const char *text)
@@ -106,12 +108,12 @@ static void on_note(void *ctx, enum vt_level level, const char *text)
 	fprintf(stderr, "link-bench: %s\n", text);
 }
 
-static void on_time(struct vr_timer *t)
+static void on_time(struct ring_timer *t)
 {
 	struct bench *b = (struct bench *)((char *)t - offsetof(struct bench, timer));
 	b->running = false;
 	if (b->acked == b->sent)
-		vr_stop(b->ring);
+		ring_stop(b->ring);
 }
 
 static double cpu_seconds(int who)
@@ -130,8 +132,8 @@ static void measure(struct bench *b, uint32_t length, unsigned depth, unsigned s
 	b->running = true;
 	double cpu = cpu_seconds(RUSAGE_SELF);
 	uint64_t start = vt_boottime_ns();
-	vr_timer_arm(b->ring, &b->timer, start + seconds * 1000000000ull);
-	if (vr_run(b->ring) < 0 || b->failed)
+	ring_timer_arm(b->ring, &b->timer, start + seconds * 1000000000ull);
+	if (ring_run(b->ring) < 0 || b->failed)
 		exit(1);
 	double s = (double)(vt_boottime_ns() - start) / 1e9;
 	printf("%8u bytes  depth %3u  %9.0f frames/s  %8.1f MB/s  %8.1f us each  sender's CPU "
@@ -145,74 +147,74 @@ static struct bench *open_end(const char *addr, uint16_t port, bool connector)
 {
 	struct vt_fail fail = {0};
 	struct bench *b = calloc(1, sizeof *b);
-	struct vl_config config = {.unit = "bench",
-				   .unit_id = {7},
-				   .key = {42},
-				   .port = port,
-				   .peer_port = port,
-				   .rings = 1,
-				   .connector = connector,
-				   .timeout_ms = 5000};
-	const struct vl_events events = {.ctx = b,
-					 .up = on_up,
-					 .down = on_down,
-					 .frame = on_frame,
-					 .note = on_note};
-	if (!b || vr_open(&b->ring, 256) < 0 || !(b->pool = vp_create(64)))
+	struct link_config config = {.unit = "bench",
+				     .unit_id = {7},
+				     .key = {42},
+				     .port = port,
+				     .peer_port = port,
+				     .rings = 1,
+				     .connector = connector,
+				     .timeout_ms = 5000};
+	const struct link_events events = {.ctx = b,
+					   .up = on_up,
+					   .down = on_down,
+					   .frame = on_frame,
+					   .note = on_note};
+	if (!b || ring_open(&b->ring, 256) < 0 || !(b->pool = pool_create(64)))
 		exit(1);
-	snprintf(config.self_addr[0], VW_ADDR_MAX, "%s", addr);
-	snprintf(config.peer_addr[0], VW_ADDR_MAX, "%s", addr);
+	snprintf(config.self_addr[0], WMSG_ADDR_MAX, "%s", addr);
+	snprintf(config.peer_addr[0], WMSG_ADDR_MAX, "%s", addr);
 	b->connector = connector;
 	b->timer.fire = on_time;
 	vt_wbuf_init(&b->ack_buf, b->acks, sizeof b->acks);
-	if (vl_open(&b->link, b->ring, b->pool, &config, &events, &fail) < 0) {
+	if (link_open(&b->link, b->ring, b->pool, &config, &events, &fail) < 0) {
 		fprintf(stderr, "link-bench: %s\n", fail.text);
 		exit(1);
 	}
-	vr_on_idle(b->ring, on_idle, b);
-	vl_enable(b->link, 1, connector ? 1 : 2, connector ? 2 : 1);
+	ring_on_idle(b->ring, on_idle, b);
+	link_enable(b->link, 1, connector ? 1 : 2, connector ? 2 : 1);
 	return b;
 }
 
 static void close_end(struct bench *b)
 {
-	vl_close(b->link);
-	vr_close(b->ring);
-	vp_destroy(b->pool);
+	link_close(b->link);
+	ring_close(b->ring);
+	pool_destroy(b->pool);
 	free(b);
 }
 
 static int run_listener(const char *addr, uint16_t port)
 {
 	struct bench *b = open_end(addr, port, false);
-	int rc = vr_run(b->ring);
+	int rc = ring_run(b->ring);
 	close_end(b);
 	return rc < 0;
 }
 
 static void say_bye(struct bench *b)
 {
-	struct vf_header bye = {.type = VF_CORE};
-	vl_send(b->link, &bye, NULL);
-	while (vl_backlog(b->link) > 0)
-		vr_step(b->ring, vt_boottime_ns() + 10000000);
+	struct frame_header bye = {.type = FRAME_CORE};
+	link_send(b->link, &bye, NULL);
+	while (link_backlog(b->link) > 0)
+		ring_step(b->ring, vt_boottime_ns() + 10000000);
 	close_end(b);
 }
 
 static int run_cpu(const char *addr, uint16_t port, pid_t listener, char **args)
 {
 	struct bench *b = open_end(addr, port, true);
-	if (vr_run(b->ring) < 0 || !b->up)
+	if (ring_run(b->ring) < 0 || !b->up)
 		return 1;
 	b->length = (uint32_t)strtoul(args[0], NULL, 10);
 	b->depth = (unsigned)strtoul(args[1], NULL, 10);
 	b->frames = strtoull(args[2], NULL, 10);
-	if (b->length > VF_PAYLOAD_MAX || b->depth == 0 || b->frames == 0)
+	if (b->length > FRAME_PAYLOAD_MAX || b->depth == 0 || b->frames == 0)
 		return 2;
 	b->running = true;
 	double cpu = cpu_seconds(RUSAGE_SELF);
 	uint64_t start = vt_boottime_ns();
-	if (vr_run(b->ring) < 0 || b->failed)
+	if (ring_run(b->ring) < 0 || b->failed)
 		return 1;
 	double us = (double)(vt_boottime_ns() - start) / 1e3 / (double)b->frames;
 	cpu = cpu_seconds(RUSAGE_SELF) - cpu;
@@ -227,15 +229,15 @@ static int run_cpu(const char *addr, uint16_t port, pid_t listener, char **args)
 static int run_connector(const char *addr, uint16_t port, unsigned seconds)
 {
 	struct bench *b = open_end(addr, port, true);
-	if (vr_run(b->ring) < 0 || !b->up)
+	if (ring_run(b->ring) < 0 || !b->up)
 		return 1;
 	measure(b, 0, 1, seconds);
 	measure(b, 4096, 1, seconds);
 	measure(b, 4096, 32, seconds);
 	measure(b, 4096, 256, seconds);
 	measure(b, 65536, 32, seconds);
-	measure(b, VF_PAYLOAD_MAX, 1, seconds);
-	measure(b, VF_PAYLOAD_MAX, 4, seconds);
+	measure(b, FRAME_PAYLOAD_MAX, 1, seconds);
+	measure(b, FRAME_PAYLOAD_MAX, 4, seconds);
 	say_bye(b);
 	return 0;
 }

@@ -38,7 +38,7 @@ static int describe(const char *store)
 int main(int argc, char **argv)
 {
 	struct vt_fail fail = {0};
-	struct vc_durable d;
+	struct core_durable d;
 	struct metafile meta;
 	char path[4096];
 	int damaged;
@@ -46,12 +46,12 @@ int main(int argc, char **argv)
 		return 2;
 	if (strcmp(argv[2], "links") != 0 && describe(argv[1]) != 0)
 		return 1;
-	if (strcmp(argv[2], "links") == 0 && vs_older_keep(argv[1], ERA, true, &fail) < 0)
+	if (strcmp(argv[2], "links") == 0 && store_older_keep(argv[1], ERA, true, &fail) < 0)
 		return told(&fail);
 	snprintf(path, sizeof path, "%s/meta", argv[1]);
 	if (metafile_open(&meta, path, &d, &damaged, &fail) < 0)
 		return told(&fail);
-	d.standing = VC_SYNCING;
+	d.standing = CORE_SYNCING;
 	d.undo = ERA;
 	int rc = metafile_store(&meta, &d);
 	metafile_close(&meta);

@@ -37,7 +37,7 @@ struct node {
 
 static struct node nodes[2] = {{.name = 'a', .fd = -1}, {.name = 'b', .fd = -1}};
 static const char *unit;
-static struct vw_msg msg, in;
+static struct wmsg_msg msg, in;
 
 static struct node *other(const struct node *n)
 {
@@ -49,54 +49,54 @@ static uint64_t master_of(const struct node *n)
 	return (uint64_t)(n - nodes + 1) << 32 | 1;
 }
 
-static void tell(const struct node *n, const struct vw_msg *m)
+static void tell(const struct node *n, const struct wmsg_msg *m)
 {
-	uint8_t packet[VW_PACKET_MAX];
-	int len = vw_encode(m, packet);
+	uint8_t packet[WMSG_PACKET_MAX];
+	int len = wmsg_encode(m, packet);
 	if (n->fd >= 0 && len > 0 && send(n->fd, packet, (size_t)len, MSG_NOSIGNAL) != len)
 		printf("note %c does not take messages\n", n->name);
 }
 
 static void tell_quorum(const struct node *n)
 {
-	msg = (struct vw_msg){.type = VW_QUORUM};
-	msg.u.quorum = (struct vw_quorum){.quorate = true, .peer_member = !other(n)->lost};
+	msg = (struct wmsg_msg){.type = WMSG_QUORUM};
+	msg.u.quorum = (struct wmsg_quorum){.quorate = true, .peer_member = !other(n)->lost};
 	tell(n, &msg);
 }
 
-static void tell_group(const struct node *n, enum vw_left how)
+static void tell_group(const struct node *n, enum wmsg_left how)
 {
-	msg = (struct vw_msg){.type = VW_GROUP};
-	msg.u.group = (struct vw_group){.member = master_of(other(n)), .how = how};
+	msg = (struct wmsg_msg){.type = WMSG_GROUP};
+	msg.u.group = (struct wmsg_group){.member = master_of(other(n)), .how = how};
 	tell(n, &msg);
 }
 
 static void tell_fence(const struct node *n)
 {
-	msg = (struct vw_msg){.type = VW_FENCE};
-	msg.u.fence = (struct vw_fence){.read_ns = vt_boottime_ns(),
-					.peer_record = other(n)->lost ? FENCED : 0,
-					.known = true};
+	msg = (struct wmsg_msg){.type = WMSG_FENCE};
+	msg.u.fence = (struct wmsg_fence){.read_ns = vt_boottime_ns(),
+					  .peer_record = other(n)->lost ? FENCED : 0,
+					  .known = true};
 	tell(n, &msg);
 }
 
 static void attach(struct node *n)
 {
 	unsigned self = (unsigned)(n - nodes), peer = 1 - self;
-	msg = (struct vw_msg){.type = VW_ATTACH};
-	struct vw_attach *a = &msg.u.attach;
+	msg = (struct wmsg_msg){.type = WMSG_ATTACH};
+	struct wmsg_attach *a = &msg.u.attach;
 	a->self_node = self + 1;
 	a->peer_node = peer + 1;
 	a->master = master_of(n);
 	a->self_name[0] = n->name;
 	a->peer_name[0] = other(n)->name;
 	a->at.rings = 1;
-	snprintf(a->at.self[0], VW_ADDR_MAX, "127.0.0.%u", self + 1);
-	snprintf(a->at.peer[0], VW_ADDR_MAX, "127.0.0.%u", peer + 1);
+	snprintf(a->at.self[0], WMSG_ADDR_MAX, "127.0.0.%u", self + 1);
+	snprintf(a->at.peer[0], WMSG_ADDR_MAX, "127.0.0.%u", peer + 1);
 	tell(n, &msg);
 	tell_quorum(n);
 	if (!other(n)->lost)
-		tell_group(n, VW_JOINED);
+		tell_group(n, WMSG_JOINED);
 	tell_fence(n);
 	n->attached = true;
 }
@@ -122,25 +122,25 @@ static const char *word(const char *key)
 static void hear(struct node *n)
 {
 	switch (in.type) {
-	case VW_HELLO:
+	case WMSG_HELLO:
 		n->incarnation = in.u.hello.incarnation;
 		attach(n);
 		break;
-	case VW_SEND:
-		in.type = VW_CPG;
+	case WMSG_SEND:
+		in.type = WMSG_CPG;
 		in.u.cpg.sender = master_of(n);
 		for (int i = 0; i < 2; i++)
 			if (!nodes[i].lost && nodes[i].attached)
 				tell(&nodes[i], &in);
 		break;
-	case VW_REPLY:
+	case WMSG_REPLY:
 		print_reply(n);
 		break;
-	case VW_STATUS:
+	case WMSG_STATUS:
 		printf("status %c %s %s older=%s %s\n", n->name, word("state"), word("colour"),
 		       word("older_copy"), word("text"));
 		break;
-	case VW_ASK_FENCE_STATE:
+	case WMSG_ASK_FENCE_STATE:
 		tell_fence(n);
 		break;
 	default:
@@ -154,7 +154,7 @@ static void ended(struct node *n)
 	n->fd = -1;
 	n->attached = false;
 	printf("ended %c\n", n->name);
-	msg = (struct vw_msg){.type = VW_UNIT_DOWN};
+	msg = (struct wmsg_msg){.type = WMSG_UNIT_DOWN};
 	msg.u.unit_down.incarnation = n->incarnation;
 	if (!n->lost)
 		tell(other(n), &msg);
@@ -162,11 +162,11 @@ static void ended(struct node *n)
 
 static void receive(struct node *n)
 {
-	uint8_t packet[VW_PACKET_MAX];
+	uint8_t packet[WMSG_PACKET_MAX];
 	ssize_t len = recv(n->fd, packet, sizeof packet, 0);
 	if (len <= 0)
 		ended(n);
-	else if (vw_decode(&in, packet, (size_t)len) == 0)
+	else if (wmsg_decode(&in, packet, (size_t)len) == 0)
 		hear(n);
 }
 
@@ -185,7 +185,7 @@ static void seek(struct node *n)
 
 static void prove(const struct node *n)
 {
-	msg = (struct vw_msg){.type = VW_PROOF, .u.proof.sent_ns = vt_boottime_ns()};
+	msg = (struct wmsg_msg){.type = WMSG_PROOF, .u.proof.sent_ns = vt_boottime_ns()};
 	if (n->attached)
 		tell(n, &msg);
 }
@@ -193,7 +193,7 @@ static void prove(const struct node *n)
 static void lose(struct node *n)
 {
 	n->lost = true;
-	tell_group(other(n), VW_LEFT_NODEDOWN);
+	tell_group(other(n), WMSG_LEFT_NODEDOWN);
 	tell_quorum(other(n));
 	tell_fence(other(n));
 }
@@ -209,7 +209,7 @@ static void obey(char *line)
 		lose(n);
 		return;
 	}
-	msg = (struct vw_msg){.type = VW_REQUEST, .u.request.id = ++id};
+	msg = (struct wmsg_msg){.type = WMSG_REQUEST, .u.request.id = ++id};
 	vt_kv_init(&msg.u.request.kv);
 	vt_kv_add(&msg.u.request.kv, "cmd", "%s", cmd);
 	snprintf(n->cmd, sizeof n->cmd, "%s", cmd);

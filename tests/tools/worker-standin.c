@@ -48,17 +48,17 @@ static void hear(struct standin *s, const char *fmt, ...)
 	fflush(s->heard);
 }
 
-static void send_msg(struct standin *s, const struct vw_msg *msg)
+static void send_msg(struct standin *s, const struct wmsg_msg *msg)
 {
-	uint8_t packet[VW_PACKET_MAX];
-	int len = vw_encode(msg, packet);
+	uint8_t packet[WMSG_PACKET_MAX];
+	int len = wmsg_encode(msg, packet);
 	if (len > 0 && send(s->fd, packet, (size_t)len, MSG_NOSIGNAL) != len)
 		hear(s, "SEND FAILED %s", strerror(errno));
 }
 
 static void send_status(struct standin *s)
 {
-	struct vw_msg msg = {.type = VW_STATUS, .u.status.score = s->primary ? 100 : 10};
+	struct wmsg_msg msg = {.type = WMSG_STATUS, .u.status.score = s->primary ? 100 : 10};
 	struct vt_kv *kv = &msg.u.status.kv;
 	vt_kv_init(kv);
 	vt_kv_add(kv, "state", "%s", s->primary ? "PRIM" : "SECOND");
@@ -69,15 +69,15 @@ static void send_status(struct standin *s)
 
 static void say(struct standin *s, const char *text)
 {
-	struct vw_msg msg = {.type = VW_SEND};
+	struct wmsg_msg msg = {.type = WMSG_SEND};
 	msg.u.cpg.len = (uint32_t)strlen(text);
 	memcpy(msg.u.cpg.payload, text, msg.u.cpg.len);
 	send_msg(s, &msg);
 }
 
-static void send_text(struct standin *s, enum vw_type type)
+static void send_text(struct standin *s, enum wmsg_type type)
 {
-	struct vw_msg msg = {.type = type, .u.text.text = "the test wants it"};
+	struct wmsg_msg msg = {.type = type, .u.text.text = "the test wants it"};
 	send_msg(s, &msg);
 }
 
@@ -91,9 +91,9 @@ static void obey(struct standin *s, const char *cmd, const struct vt_kv *kv)
 	else if (strcmp(cmd, "say") == 0)
 		say(s, text ? text : "");
 	else if (strcmp(cmd, "ask-fence") == 0)
-		send_text(s, VW_ASK_FENCE_STATE);
+		send_text(s, WMSG_ASK_FENCE_STATE);
 	else if (strcmp(cmd, "fence-peer") == 0)
-		send_text(s, VW_FENCE_PEER);
+		send_text(s, WMSG_FENCE_PEER);
 	else if (strcmp(cmd, "die") == 0)
 		raise(SIGKILL);
 	else if (strcmp(cmd, "hang") == 0)
@@ -102,15 +102,15 @@ static void obey(struct standin *s, const char *cmd, const struct vt_kv *kv)
 		s->quit = true;
 }
 
-static void serve(struct standin *s, const struct vw_request *request)
+static void serve(struct standin *s, const struct wmsg_request *request)
 {
-	static struct vw_msg msg;
+	static struct wmsg_msg msg;
 	const char *cmd = vt_kv_get(&request->kv, "cmd");
 	hear(s, "REQUEST %s", cmd ? cmd : "(none)");
 	if (!cmd)
 		return;
 	obey(s, cmd, &request->kv);
-	msg.type = VW_REPLY;
+	msg.type = WMSG_REPLY;
 	msg.u.request.id = request->id;
 	vt_kv_init(&msg.u.request.kv);
 	vt_kv_add(&msg.u.request.kv, "rc", "0");
@@ -125,33 +125,33 @@ static void serve(struct standin *s, const struct vw_request *request)
 	send_msg(s, &msg);
 }
 
-static void note(struct standin *s, const struct vw_msg *msg)
+static void note(struct standin *s, const struct wmsg_msg *msg)
 {
 	static const char *const how[] = {"JOINED", "LEFT", "PROCDOWN", "NODEDOWN"};
-	const struct vw_attach *a = &msg->u.attach;
+	const struct wmsg_attach *a = &msg->u.attach;
 	switch (msg->type) {
-	case VW_ATTACH:
+	case WMSG_ATTACH:
 		hear(s, "ATTACH self %u %s peer %u %s rings %u %s %s", a->self_node, a->self_name,
 		     a->peer_node, a->peer_name, a->at.rings, a->at.self[0], a->at.peer[0]);
 		break;
-	case VW_QUORUM:
+	case WMSG_QUORUM:
 		hear(s, "QUORUM %d peer %d", msg->u.quorum.quorate, msg->u.quorum.peer_member);
 		break;
-	case VW_GROUP:
+	case WMSG_GROUP:
 		hear(s, "GROUP %llx %s", (unsigned long long)msg->u.group.member,
 		     how[msg->u.group.how]);
 		break;
-	case VW_CPG:
+	case WMSG_CPG:
 		hear(s, "CPG from %llx: %.*s", (unsigned long long)msg->u.cpg.sender,
 		     (int)msg->u.cpg.len, (const char *)msg->u.cpg.payload);
 		break;
-	case VW_UNIT_DOWN:
+	case WMSG_UNIT_DOWN:
 		hear(s, "UNIT_DOWN %016llx", (unsigned long long)msg->u.unit_down.incarnation);
 		break;
-	case VW_PROOF:
+	case WMSG_PROOF:
 		hear(s, "PROOF sent %llu", (unsigned long long)msg->u.proof.sent_ns);
 		break;
-	case VW_FENCE:
+	case WMSG_FENCE:
 		hear(s, "FENCE read %llu known %d record %llx pending %d",
 		     (unsigned long long)msg->u.fence.read_ns, msg->u.fence.known,
 		     (unsigned long long)msg->u.fence.peer_record, msg->u.fence.pending);
@@ -192,21 +192,21 @@ static int prepare(struct standin *s)
 
 static void session(struct standin *s)
 {
-	static struct vw_msg msg;
-	uint8_t packet[VW_PACKET_MAX];
-	msg.type = VW_HELLO;
+	static struct wmsg_msg msg;
+	uint8_t packet[WMSG_PACKET_MAX];
+	msg.type = WMSG_HELLO;
 	msg.u.hello.incarnation = s->incarnation;
 	msg.u.hello.pid = (uint32_t)getpid();
 	snprintf(msg.u.hello.unit, sizeof msg.u.hello.unit, "%s", s->unit);
 	send_msg(s, &msg);
 	for (ssize_t n; !s->quit && (n = recv(s->fd, packet, sizeof packet, 0)) > 0;) {
-		if (vw_decode(&msg, packet, (size_t)n) < 0)
+		if (wmsg_decode(&msg, packet, (size_t)n) < 0)
 			hear(s, "BAD PACKET of %zd bytes", n);
-		else if (msg.type == VW_REQUEST)
+		else if (msg.type == WMSG_REQUEST)
 			serve(s, &msg.u.request);
 		else
 			note(s, &msg);
-		if (msg.type == VW_ATTACH)
+		if (msg.type == WMSG_ATTACH)
 			send_status(s);
 	}
 	hear(s, "DETACHED");

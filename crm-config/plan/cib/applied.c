@@ -15,13 +15,13 @@ static xmlNode *clone_of(const xmlDoc *doc, const char *unit)
 	char id[VT_UNIT_NAME_MAX + 32];
 	for (size_t i = 0; i < sizeof kinds / sizeof kinds[0] && !found; i++) {
 		snprintf(id, sizeof id, "%s-%s-clone", unit, kinds[i]);
-		found = cf_child_of_id(cf_section(doc, "resources"), "clone", id);
+		found = config_child_of_id(config_section(doc, "resources"), "clone", id);
 	}
 	return found;
 }
 
 /* False: it is no such note. */
-static bool parse(const char *text, struct cf_applied *out)
+static bool parse(const char *text, struct config_applied *out)
 {
 	char when[32];
 	struct tm tm = {0};
@@ -34,10 +34,10 @@ static bool parse(const char *text, struct cf_applied *out)
 	return end && !*end;
 }
 
-int cf_applied_check(const xmlDoc *doc, const char *unit, const struct cf_applied *file,
-		     struct vt_fail *fail)
+int config_applied_check(const xmlDoc *doc, const char *unit, const struct config_applied *file,
+			 struct vt_fail *fail)
 {
-	struct cf_applied last;
+	struct config_applied last;
 	char when[32];
 	const xmlNode *clone = clone_of(doc, unit);
 	if (!clone || !parse(vt_xml_attr(clone, "description"), &last) ||
@@ -52,7 +52,7 @@ int cf_applied_check(const xmlDoc *doc, const char *unit, const struct cf_applie
 		       unit, last.host, when, unit, last.host);
 }
 
-void cf_applied_record(const xmlDoc *doc, const char *unit, const struct cf_applied *file)
+void config_applied_record(const xmlDoc *doc, const char *unit, const struct config_applied *file)
 {
 	char when[32], text[VT_HOST_NAME_MAX + 128];
 	xmlNode *clone = clone_of(doc, unit);

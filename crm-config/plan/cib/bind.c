@@ -7,32 +7,32 @@
 
 #include "crm-config/plan/cib/nvset.h"
 
-static bool in_sets(const xmlNode *constraint, const struct cf_resource *r)
+static bool in_sets(const xmlNode *constraint, const struct config_resource *r)
 {
 	for (const xmlNode *set = constraint->children; set; set = set->next)
 		for (const xmlNode *ref = vt_xml_is(set, "resource_set") ? set->children : NULL;
 		     ref; ref = ref->next)
 			if (vt_xml_is(ref, "resource_ref") &&
-			    cf_resource_is(r, vt_xml_attr(ref, "id")))
+			    config_resource_is(r, vt_xml_attr(ref, "id")))
 				return true;
 	return false;
 }
 
 /* A constraint of sets that names both: what it means for them isn't looked at. */
-static bool binds_in_sets(const xmlNode *n, const struct cf_resource *vm,
-			  const struct cf_resource *copy)
+static bool binds_in_sets(const xmlNode *n, const struct config_resource *vm,
+			  const struct config_resource *copy)
 {
 	return in_sets(n, vm) && in_sets(n, copy);
 }
 
-static bool keeps_together(const xmlNode *n, const struct cf_resource *vm,
-			   const struct cf_resource *copy)
+static bool keeps_together(const xmlNode *n, const struct config_resource *vm,
+			   const struct config_resource *copy)
 {
 	const char *role = vt_xml_attr(n, "with-rsc-role");
-	return cf_resource_is(vm, vt_xml_attr(n, "rsc")) &&
-	       cf_resource_is(copy, vt_xml_attr(n, "with-rsc")) &&
+	return config_resource_is(vm, vt_xml_attr(n, "rsc")) &&
+	       config_resource_is(copy, vt_xml_attr(n, "with-rsc")) &&
 	       (strcasecmp(role, "Promoted") == 0 || strcasecmp(role, "Master") == 0) &&
-	       cf_score_parse(vt_xml_attr(n, "score")) >= CF_SCORE_INFINITY;
+	       config_score_parse(vt_xml_attr(n, "score")) >= CONFIG_SCORE_INFINITY;
 }
 
 /* By kind; old ones have a score for it. */
@@ -40,39 +40,41 @@ static bool is_mandatory(const xmlNode *order)
 {
 	const char *kind = vt_xml_attr(order, "kind"), *score = vt_xml_attr(order, "score");
 	return kind[0] ? strcasecmp(kind, "Mandatory") == 0
-		       : !score[0] || cf_score_parse(score) != 0;
+		       : !score[0] || config_score_parse(score) != 0;
 }
 
-static bool starts_after(const xmlNode *n, const struct cf_resource *vm,
-			 const struct cf_resource *copy)
+static bool starts_after(const xmlNode *n, const struct config_resource *vm,
+			 const struct config_resource *copy)
 {
-	return cf_resource_is(copy, vt_xml_attr(n, "first")) &&
+	return config_resource_is(copy, vt_xml_attr(n, "first")) &&
 	       strcmp(vt_xml_attr(n, "first-action"), "promote") == 0 &&
-	       cf_resource_is(vm, vt_xml_attr(n, "then")) &&
+	       config_resource_is(vm, vt_xml_attr(n, "then")) &&
 	       strcmp(vt_xml_attr(n, "then-action"), "start") == 0 && is_mandatory(n);
 }
 
-static bool stops_before(const xmlNode *n, const struct cf_resource *vm,
-			 const struct cf_resource *copy)
+static bool stops_before(const xmlNode *n, const struct config_resource *vm,
+			 const struct config_resource *copy)
 {
 	if (starts_after(n, vm, copy))
-		return cf_bool_parse(vt_xml_attr(n, "symmetrical"), true);
-	return cf_resource_is(vm, vt_xml_attr(n, "first")) &&
+		return config_bool_parse(vt_xml_attr(n, "symmetrical"), true);
+	return config_resource_is(vm, vt_xml_attr(n, "first")) &&
 	       strcmp(vt_xml_attr(n, "first-action"), "stop") == 0 &&
-	       cf_resource_is(copy, vt_xml_attr(n, "then")) &&
+	       config_resource_is(copy, vt_xml_attr(n, "then")) &&
 	       strcmp(vt_xml_attr(n, "then-action"), "demote") == 0;
 }
 
-bool cf_may_migrate(const xmlNode *primitive)
+bool config_may_migrate(const xmlNode *primitive)
 {
-	return cf_bool_parse(cf_pair_value(primitive, "meta_attributes", "allow-migrate"), false);
+	return config_bool_parse(config_pair_value(primitive, "meta_attributes", "allow-migrate"),
+				 false);
 }
 
 /* A VM on DRBD doesn't name its unit to the agent, but has its name. */
-static const struct cf_resource *copy_of(const struct cf_cib *cib, const struct cf_resource *vm)
+static const struct config_resource *copy_of(const struct config_cib *cib,
+					     const struct config_resource *vm)
 {
 	for (unsigned i = 0; i < cib->resources; i++) {
-		const struct cf_resource *r = &cib->resource[i];
+		const struct config_resource *r = &cib->resource[i];
 		if (r->mirror && r->drbd == !vm->unit[0] &&
 		    strcmp(r->unit, vm->unit[0] ? vm->unit : vm->id) == 0)
 			return r;
@@ -80,11 +82,11 @@ static const struct cf_resource *copy_of(const struct cf_cib *cib, const struct 
 	return NULL;
 }
 
-void cf_cib_bind(struct cf_cib *cib, const xmlNode *constraints)
+void config_cib_bind(struct config_cib *cib, const xmlNode *constraints)
 {
 	for (unsigned i = 0; i < cib->resources; i++) {
-		struct cf_resource *vm = &cib->resource[i];
-		const struct cf_resource *copy = vm->mirror ? NULL : copy_of(cib, vm);
+		struct config_resource *vm = &cib->resource[i];
+		const struct config_resource *copy = vm->mirror ? NULL : copy_of(cib, vm);
 		if (!copy)
 			continue;
 		snprintf(vm->copy, sizeof vm->copy, "%s", copy->in[0] ? copy->in : copy->id);

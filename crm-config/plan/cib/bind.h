@@ -9,8 +9,8 @@
  * Fills in the fields copy, together, after and before of each VM in cib whose mirror or DRBD
  * resource is in cib too. constraints is the CIB's <constraints> element, and may be NULL.
  */
-void cf_cib_bind(struct cf_cib *cib, const xmlNode *constraints);
+void config_cib_bind(struct config_cib *cib, const xmlNode *constraints);
 /* Returns true if the primitive's own meta attributes enable allow-migrate; false for NULL. */
-bool cf_may_migrate(const xmlNode *primitive);
+bool config_may_migrate(const xmlNode *primitive);
 
 #endif

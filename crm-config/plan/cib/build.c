@@ -26,21 +26,21 @@
 
 static xmlNode *clone_of(xmlNode *resources, const char *id)
 {
-	xmlNode *n = el_add(resources, "clone");
-	el_set(n, "id", CF_CLONE, id);
+	xmlNode *n = element_add(resources, "clone");
+	element_set(n, "id", CONFIG_CLONE, id);
 	return n;
 }
 
 static xmlNode *promotable(xmlNode *n, bool notified)
 {
-	el_meta(n, "clone-max", "2");
-	el_meta(n, "clone-node-max", "1");
-	el_meta(n, "interleave", "true");
+	element_meta(n, "clone-max", "2");
+	element_meta(n, "clone-node-max", "1");
+	element_meta(n, "interleave", "true");
 	if (notified)
-		el_meta(n, "notify", "true");
-	el_meta(n, "promotable", "true");
-	el_meta(n, "promoted-max", "1");
-	el_meta(n, "promoted-node-max", "1");
+		element_meta(n, "notify", "true");
+	element_meta(n, "promotable", "true");
+	element_meta(n, "promoted-max", "1");
+	element_meta(n, "promoted-node-max", "1");
 	return n;
 }
 
@@ -91,14 +91,14 @@ static void seconds(char *out, size_t cap, uint32_t s)
 
 /* A promotion may have to outdate the other copy, and to wait until that one's host is fenced: the
  * sum of `vmtwin-config check`. */
-static uint32_t promote_s(const struct cf_model *m, const struct cf_wanted *wanted,
-			  const struct cf_unit *u)
+static uint32_t promote_s(const struct config_model *m, const struct config_wanted *wanted,
+			  const struct config_unit *u)
 {
-	uint64_t ms = (uint64_t)VC_RECONNECT_MS + u->conf.outdate_timeout_ms;
-	if (cf_model_uses_fence_vmtwin(m) || wanted->twin)
-		ms += cf_twin_ms(m, wanted);
-	ms = ms * 100 / CF_PROMOTE_SHARE;
-	return ms < PROMOTE_MS ? PROMOTE_MS / 1000 : cf_step_s((uint32_t)ms);
+	uint64_t ms = (uint64_t)CORE_RECONNECT_MS + u->conf.outdate_timeout_ms;
+	if (config_model_uses_fence_vmtwin(m) || wanted->twin)
+		ms += config_twin_ms(m, wanted);
+	ms = ms * 100 / CONFIG_PROMOTE_SHARE;
+	return ms < PROMOTE_MS ? PROMOTE_MS / 1000 : config_step_s((uint32_t)ms);
 }
 
 static xmlNode *copies(xmlNode *resources, const struct copier *c, const char *unit, const char *id,
@@ -106,30 +106,30 @@ static xmlNode *copies(xmlNode *resources, const struct copier *c, const char *u
 {
 	/* The mirror needs no notifications, and they would double the actions of a takeover. */
 	xmlNode *clone = promotable(clone_of(resources, id), c == &drbd);
-	xmlNode *n = first_in(clone, el_primitive(clone, id, "ocf", c->provider, c->type));
-	el_param(n, c->unit, "%s", unit);
-	el_meta(n, "failure-timeout", "10min");
+	xmlNode *n = first_in(clone, element_primitive(clone, id, "ocf", c->provider, c->type));
+	element_param(n, c->unit, "%s", unit);
+	element_meta(n, "failure-timeout", "10min");
 	/* When two partitions meet, Pacemaker may count one failure three times: as it happens, as
 	 * the histories are merged, and as the new DC cancels the monitor that has failed. */
-	el_meta(n, "migration-threshold", "5");
+	element_meta(n, "migration-threshold", "5");
 	for (const struct op *op = c->op; op < c->op + sizeof c->op / sizeof c->op[0] && op->name;
 	     op++)
-		el_operation(n, op->name, op->interval, op->timeout ? op->timeout : promote,
-			     op->role);
+		element_operation(n, op->name, op->interval, op->timeout ? op->timeout : promote,
+				  op->role);
 	return clone;
 }
 
 /* Tries that are given need so long; a guest that installs updates gets what a cluster's shutdown
  * can wait for. */
-static uint32_t stop_timeout_s(const struct cf_unit *u)
+static uint32_t stop_timeout_s(const struct config_unit *u)
 {
 	uint32_t asked_s = u->stop_tries * u->stop_interval_s;
 	if (asked_s == 0)
-		return CF_VM_STOP_MS / 1000;
+		return CONFIG_VM_STOP_MS / 1000;
 	return asked_s > 25 ? asked_s + 95 : 120;
 }
 
-static void vm(xmlNode *resources, const struct cf_unit *u, bool live)
+static void vm(xmlNode *resources, const struct config_unit *u, bool live)
 {
 	char start[24], stop[24], leave[24], arrive[24];
 	/* What the tries take at least, and what libvirt and QEMU need beside them (ocf:vmtwin:vm's
@@ -141,76 +141,76 @@ static void vm(xmlNode *resources, const struct cf_unit *u, bool live)
 	/* A VM that can't move live is shut down by the one, and started by the other. */
 	seconds(leave, sizeof leave, stop_timeout_s(u) + VT_MOVE_CLUSTER_S);
 	seconds(arrive, sizeof arrive, start_s + PROMOTE_MS / 1000);
-	xmlNode *n = el_primitive(resources, u->conf.name, "ocf", "vmtwin", "vm");
+	xmlNode *n = element_primitive(resources, u->conf.name, "ocf", "vmtwin", "vm");
 	if (u->conf.drbd) {
-		el_param(n, "config", VT_DOMAIN_DIR "/%s.xml", u->conf.name);
-		el_param(n, "domain", "%s", u->conf.domain);
+		element_param(n, "config", VT_DOMAIN_DIR "/%s.xml", u->conf.name);
+		element_param(n, "domain", "%s", u->conf.domain);
 	}
-	if (u->guest_check != CF_GUEST_OFF)
-		el_param(n, "guest_check", "%s",
-			 u->guest_check == CF_GUEST_AGENT ? "agent" : "watchdog");
+	if (u->guest_check != CONFIG_GUEST_OFF)
+		element_param(n, "guest_check", "%s",
+			      u->guest_check == CONFIG_GUEST_AGENT ? "agent" : "watchdog");
 	if (u->guest_timeout_s != 120)
-		el_param(n, "guest_timeout", "%u", u->guest_timeout_s);
+		element_param(n, "guest_timeout", "%u", u->guest_timeout_s);
 	if (u->stay_off)
-		el_param(n, "on_guest_shutdown", "stay_off");
+		element_param(n, "on_guest_shutdown", "stay_off");
 	if (u->start_delay_s) {
-		el_param(n, "start_after", "%s", u->conf.start_after);
-		el_param(n, "start_delay", "%u", u->start_delay_s);
+		element_param(n, "start_after", "%s", u->conf.start_after);
+		element_param(n, "start_delay", "%u", u->start_delay_s);
 	}
 	if (u->start_interval_s != 5)
-		el_param(n, "start_interval", "%u", u->start_interval_s);
+		element_param(n, "start_interval", "%u", u->start_interval_s);
 	if (u->start_tries != 5)
-		el_param(n, "start_tries", "%u", u->start_tries);
+		element_param(n, "start_tries", "%u", u->start_tries);
 	if (u->stop_interval_s != 5)
-		el_param(n, "stop_interval", "%u", u->stop_interval_s);
+		element_param(n, "stop_interval", "%u", u->stop_interval_s);
 	if (u->stop_tries)
-		el_param(n, "stop_tries", "%u", u->stop_tries);
+		element_param(n, "stop_tries", "%u", u->stop_tries);
 	if (!u->conf.drbd)
-		el_param(n, "unit", "%s", u->conf.name);
+		element_param(n, "unit", "%s", u->conf.name);
 	if (live)
-		el_meta(n, "allow-migrate", "true");
-	el_meta(n, "failure-timeout", "%s", u->restart_window);
+		element_meta(n, "allow-migrate", "true");
+	element_meta(n, "failure-timeout", "%s", u->restart_window);
 	/* the failure that moves it is one more */
-	el_meta(n, "migration-threshold", "%u", u->restarts + 1);
-	el_meta(n, "priority", "10");
-	el_meta(n, "resource-stickiness", "%s", live ? STICKINESS_LIVE : STICKINESS);
+	element_meta(n, "migration-threshold", "%u", u->restarts + 1);
+	element_meta(n, "priority", "10");
+	element_meta(n, "resource-stickiness", "%s", live ? STICKINESS_LIVE : STICKINESS);
 	if (live) {
-		el_operation(n, "migrate_from", "0s", arrive, NULL);
-		el_operation(n, "migrate_to", "0s", leave, NULL);
+		element_operation(n, "migrate_from", "0s", arrive, NULL);
+		element_operation(n, "migrate_to", "0s", leave, NULL);
 	}
-	el_operation(n, "monitor", "10s", "30s", NULL);
-	el_operation(n, "reload-agent", "0s", "20s", NULL);
-	el_operation(n, "start", "0s", start, NULL);
-	el_operation(n, "stop", "0s", stop, NULL);
+	element_operation(n, "monitor", "10s", "30s", NULL);
+	element_operation(n, "reload-agent", "0s", "20s", NULL);
+	element_operation(n, "start", "0s", start, NULL);
+	element_operation(n, "stop", "0s", stop, NULL);
 }
 
 static void together(xmlNode *constraints, const char *vm_id, const char *clone)
 {
-	xmlNode *n = el_add(constraints, "rsc_colocation");
-	el_set(n, "id", "colocation-%s-%s-INFINITY", vm_id, clone);
-	el_set(n, "rsc", "%s", vm_id);
-	el_set(n, "rsc-role", "Started");
-	el_set(n, "with-rsc", "%s", clone);
-	el_set(n, "with-rsc-role", "Promoted");
-	el_set(n, "score", "INFINITY");
+	xmlNode *n = element_add(constraints, "rsc_colocation");
+	element_set(n, "id", "colocation-%s-%s-INFINITY", vm_id, clone);
+	element_set(n, "rsc", "%s", vm_id);
+	element_set(n, "rsc-role", "Started");
+	element_set(n, "with-rsc", "%s", clone);
+	element_set(n, "with-rsc-role", "Promoted");
+	element_set(n, "score", "INFINITY");
 }
 
 static xmlNode *order(xmlNode *constraints, const char *id, const char *first_action,
 		      const char *first, const char *then_action, const char *then)
 {
-	xmlNode *n = el_add(constraints, "rsc_order");
-	el_set(n, "id", "order-%s-%s-%s", first, then, id);
-	el_set(n, "first", "%s", first);
-	el_set(n, "first-action", "%s", first_action);
-	el_set(n, "then", "%s", then);
-	el_set(n, "then-action", "%s", then_action);
+	xmlNode *n = element_add(constraints, "rsc_order");
+	element_set(n, "id", "order-%s-%s-%s", first, then, id);
+	element_set(n, "first", "%s", first);
+	element_set(n, "first-action", "%s", first_action);
+	element_set(n, "then", "%s", then);
+	element_set(n, "then-action", "%s", then_action);
 	return n;
 }
 
 static void one_way(xmlNode *order_, const char *kind)
 {
-	el_set(order_, "kind", "%s", kind);
-	el_set(order_, "symmetrical", "false");
+	element_set(order_, "kind", "%s", kind);
+	element_set(order_, "symmetrical", "false");
 }
 
 /*
@@ -228,25 +228,25 @@ static void in_order(xmlNode *constraints, const char *vm_id, const char *clone,
 
 static xmlNode *rule(xmlNode *constraints, const char *clone, const char *what, const char *score)
 {
-	xmlNode *n = el_add(constraints, "rsc_location"), *r;
-	el_set(n, "id", "location-%s-%s", clone, what);
-	el_set(n, "rsc", "%s", clone);
-	r = el_add(n, "rule");
-	el_set(r, "id", "location-%s-%s-rule", clone, what);
-	el_set(r, "role", "Promoted");
-	el_set(r, "score", "%s", score);
+	xmlNode *n = element_add(constraints, "rsc_location"), *r;
+	element_set(n, "id", "location-%s-%s", clone, what);
+	element_set(n, "rsc", "%s", clone);
+	r = element_add(n, "rule");
+	element_set(r, "id", "location-%s-%s-rule", clone, what);
+	element_set(r, "role", "Promoted");
+	element_set(r, "score", "%s", score);
 	return r;
 }
 
-static void prefers(xmlNode *constraints, const struct cf_site *site, const struct cf_unit *u,
-		    const char *rsc, const char *clone, bool live)
+static void prefers(xmlNode *constraints, const struct config_site *site,
+		    const struct config_unit *u, const char *rsc, const char *clone, bool live)
 {
 	char score[VT_UNIT_NAME_MAX + 32];
 	xmlNode *r = rule(constraints, clone, "prefer", live ? PREFER_SCORE_LIVE : PREFER_SCORE);
 	snprintf(score, sizeof score, "master-%s", rsc);
-	el_set(r, "boolean-op", "and");
-	el_expression(r, 0, "#uname", "eq", NULL, site->host[u->prefer]);
-	el_expression(r, 1, score, "gte", "number", PREFER_MIN_COPY_SCORE);
+	element_set(r, "boolean-op", "and");
+	element_expression(r, 0, "#uname", "eq", NULL, site->host[u->prefer]);
+	element_expression(r, 1, score, "gte", "number", PREFER_MIN_COPY_SCORE);
 }
 
 /* Addresses of both kinds: the agent refuses to ask fping for them. */
@@ -261,59 +261,60 @@ static bool is_mixed(const char *addresses)
 	return six && other;
 }
 
-static void pings(xmlNode *resources, xmlNode *constraints, const struct cf_unit *u,
+static void pings(xmlNode *resources, xmlNode *constraints, const struct config_unit *u,
 		  const char *clone)
 {
-	char id[EL_ID_MAX];
-	snprintf(id, sizeof id, CF_PING, u->conf.name);
+	char id[ELEMENT_ID_MAX];
+	snprintf(id, sizeof id, CONFIG_PING, u->conf.name);
 	xmlNode *c = clone_of(resources, id);
-	xmlNode *n = el_primitive(c, id, "ocf", "pacemaker", "ping");
-	el_param(n, "dampen", "5s");
-	el_param(n, "host_list", "%s", u->ping);
-	el_param(n, "name", "%s", id);
+	xmlNode *n = element_primitive(c, id, "ocf", "pacemaker", "ping");
+	element_param(n, "dampen", "5s");
+	element_param(n, "host_list", "%s", u->ping);
+	element_param(n, "name", "%s", id);
 	if (is_mixed(u->ping))
-		el_param(n, "use_fping", "0");
-	el_operation(n, "monitor", "10s", "60s", NULL);
-	el_operation(n, "start", "0s", "60s", NULL);
-	el_operation(n, "stop", "0s", "20s", NULL);
-	el_expression(rule(constraints, clone, "ping", "-INFINITY"), 0, id, "lt", "number", "1");
+		element_param(n, "use_fping", "0");
+	element_operation(n, "monitor", "10s", "60s", NULL);
+	element_operation(n, "start", "0s", "60s", NULL);
+	element_operation(n, "stop", "0s", "20s", NULL);
+	element_expression(rule(constraints, clone, "ping", "-INFINITY"), 0, id, "lt", "number",
+			   "1");
 }
 
-static void keep_off_others(xmlNode *constraints, const struct cf_site *site,
-			    const struct cf_unit *u, const char *clone)
+static void keep_off_others(xmlNode *constraints, const struct config_site *site,
+			    const struct config_unit *u, const char *clone)
 {
 	char id[VT_UNIT_NAME_MAX + 32];
-	el_only_on(constraints, site, clone);
-	el_only_on(constraints, site, u->conf.name);
+	element_only_on(constraints, site, clone);
+	element_only_on(constraints, site, u->conf.name);
 	if (!u->ping[0])
 		return;
-	snprintf(id, sizeof id, CF_PING "-clone", u->conf.name);
-	el_only_on(constraints, site, id);
+	snprintf(id, sizeof id, CONFIG_PING "-clone", u->conf.name);
+	element_only_on(constraints, site, id);
 }
 
-static bool moves_live(const struct cf_model *m, const struct cf_wanted *wanted,
-		       const struct cf_unit *u)
+static bool moves_live(const struct config_model *m, const struct config_wanted *wanted,
+		       const struct config_unit *u)
 {
 	return !u->conf.drbd && !wanted->restarts[u - m->unit];
 }
 
-static void build_unit(xmlNode *resources, xmlNode *constraints, const struct cf_model *m,
-		       const struct cf_wanted *wanted, const struct cf_unit *u)
+static void build_unit(xmlNode *resources, xmlNode *constraints, const struct config_model *m,
+		       const struct config_wanted *wanted, const struct config_unit *u)
 {
 	char id[VT_UNIT_NAME_MAX + 16], clone[VT_UNIT_NAME_MAX + 32], promote[24];
-	const struct cf_site *site = &m->site;
+	const struct config_site *site = &m->site;
 	seconds(promote, sizeof promote, promote_s(m, wanted, u));
 	if (u->conf.drbd)
-		snprintf(id, sizeof id, CF_DRBD, u->conf.name);
+		snprintf(id, sizeof id, CONFIG_DRBD, u->conf.name);
 	else
-		snprintf(id, sizeof id, CF_MIRROR, u->conf.name);
-	snprintf(clone, sizeof clone, CF_CLONE, id);
+		snprintf(id, sizeof id, CONFIG_MIRROR, u->conf.name);
+	snprintf(clone, sizeof clone, CONFIG_CLONE, id);
 	xmlNode *both =
 	    copies(resources, u->conf.drbd ? &drbd : &mirror, u->conf.name, id, promote);
 	bool live = moves_live(m, wanted, u);
 	/* Else the orders hold for migrate_to too, which would then wait for its own end. */
 	if (live)
-		el_meta(both, "clone-min", "1");
+		element_meta(both, "clone-min", "1");
 	vm(resources, u, live);
 	together(constraints, u->conf.name, clone);
 	in_order(constraints, u->conf.name, clone, live);
@@ -327,8 +328,8 @@ static void build_unit(xmlNode *resources, xmlNode *constraints, const struct cf
 
 /* VMs that are started at the same time are started in that order; otherwise neither depends on the
  * other. */
-static void start_in_order(xmlNode *constraints, const struct cf_model *m,
-			   const struct cf_wanted *wanted)
+static void start_in_order(xmlNode *constraints, const struct config_model *m,
+			   const struct config_wanted *wanted)
 {
 	for (unsigned i = 0; i < m->units; i++)
 		for (unsigned k = 0; k < m->units; k++) {
@@ -336,7 +337,7 @@ static void start_in_order(xmlNode *constraints, const struct cf_model *m,
 			bool both = (wanted->unit[i] || wanted->there[i]) &&
 				    (wanted->unit[k] || wanted->there[k]);
 			if (!both || (!wanted->unit[i] && !wanted->unit[k]) ||
-			    !cf_unit_starts_after(&m->unit[i], first))
+			    !config_unit_starts_after(&m->unit[i], first))
 				continue;
 			one_way(order(constraints, "start_after", "start", first, "start", then),
 				"Optional");
@@ -347,19 +348,19 @@ static void delay_only(xmlNode *config, uint32_t delay_s)
 {
 	char text[24];
 	snprintf(text, sizeof text, "%us", delay_s);
-	el_property(config, "priority-fencing-delay", text);
+	element_property(config, "priority-fencing-delay", text);
 }
 
-static void build_nodes(xmlNode *nodes, const struct cf_site *site)
+static void build_nodes(xmlNode *nodes, const struct config_site *site)
 {
-	for (int host = 0; host < CF_HOSTS; host++) {
-		xmlNode *n = el_add(nodes, "node");
-		el_set(n, "id", "%d", host + 1);
-		el_set(n, "uname", "%s", site->host[host]);
+	for (int host = 0; host < CONFIG_HOSTS; host++) {
+		xmlNode *n = element_add(nodes, "node");
+		element_set(n, "id", "%d", host + 1);
+		element_set(n, "uname", "%s", site->host[host]);
 	}
 }
 
-xmlDoc *cf_cib_build(const struct cf_model *m, const struct cf_wanted *wanted)
+xmlDoc *config_cib_build(const struct config_model *m, const struct config_wanted *wanted)
 {
 	xmlDoc *doc = xmlNewDoc((const xmlChar *)"1.0");
 	xmlNode *root = doc ? xmlNewNode(NULL, (const xmlChar *)"cib") : NULL;
@@ -368,19 +369,19 @@ xmlDoc *cf_cib_build(const struct cf_model *m, const struct cf_wanted *wanted)
 		return NULL;
 	}
 	xmlDocSetRootElement(doc, root);
-	el_set(root, "validate-with", "pacemaker-3.9");
-	el_set(root, "admin_epoch", "0");
-	el_set(root, "epoch", "1");
-	el_set(root, "num_updates", "0");
-	xmlNode *configuration = el_add(root, "configuration"),
-		*config = el_add(configuration, "crm_config");
-	build_nodes(el_add(configuration, "nodes"), &m->site);
-	xmlNode *resources = el_add(configuration, "resources"),
-		*constraints = el_add(configuration, "constraints");
-	xmlNode *topology = el_add(configuration, "fencing-topology");
-	el_add(root, "status");
+	element_set(root, "validate-with", "pacemaker-3.9");
+	element_set(root, "admin_epoch", "0");
+	element_set(root, "epoch", "1");
+	element_set(root, "num_updates", "0");
+	xmlNode *configuration = element_add(root, "configuration"),
+		*config = element_add(configuration, "crm_config");
+	build_nodes(element_add(configuration, "nodes"), &m->site);
+	xmlNode *resources = element_add(configuration, "resources"),
+		*constraints = element_add(configuration, "constraints");
+	xmlNode *topology = element_add(configuration, "fencing-topology");
+	element_add(root, "status");
 	if (wanted->site)
-		cf_build_site(config, resources, constraints, topology, m, wanted);
+		config_build_site(config, resources, constraints, topology, m, wanted);
 	else if (wanted->delay_s)
 		delay_only(config, wanted->delay_s);
 	bool live = false;
@@ -390,14 +391,14 @@ xmlDoc *cf_cib_build(const struct cf_model *m, const struct cf_wanted *wanted)
 			live |= moves_live(m, wanted, &m->unit[i]);
 		}
 	if (live && wanted->one_move)
-		el_property(config, "migration-limit", "1");
+		element_property(config, "migration-limit", "1");
 	start_in_order(constraints, m, wanted);
 	if (!topology->children) {
 		xmlUnlinkNode(topology);
 		xmlFreeNode(topology);
 	}
 	/* Of a wrong value the caller hears when it checks the result. */
-	if (wanted->site && cf_configure_fallback_fencing(doc, m, NULL) == -ENOMEM) {
+	if (wanted->site && config_configure_fallback_fencing(doc, m, NULL) == -ENOMEM) {
 		xmlFreeDoc(doc);
 		return NULL;
 	}

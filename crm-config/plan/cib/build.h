@@ -14,17 +14,17 @@
  * Formats of a unit's resource ids: UNIT-mirror (or UNIT-drbd), its clone, and UNIT-ping. The VM's
  * id is the unit's name.
  */
-#define CF_MIRROR "%s-mirror"
-#define CF_DRBD "%s-drbd"
-#define CF_CLONE "%s-clone"
-#define CF_PING "%s-ping"
-#define CF_START_AFTER "order-%s-%s-start_after" /* the constraint: first, then */
-#define CF_TWIN "twin"				 /* the device of fence_vmtwin */
+#define CONFIG_MIRROR "%s-mirror"
+#define CONFIG_DRBD "%s-drbd"
+#define CONFIG_CLONE "%s-clone"
+#define CONFIG_PING "%s-ping"
+#define CONFIG_START_AFTER "order-%s-%s-start_after" /* the constraint: first, then */
+#define CONFIG_TWIN "twin"			     /* the device of fence_vmtwin */
 
 /* Selects the parts of the configuration to build. */
-struct cf_wanted {
+struct config_wanted {
 	bool site; /* fence devices, levels, properties */
-	/* The units to build, indexed like cf_model.unit. */
+	/* The units to build, indexed like config_model.unit. */
 	bool unit[VT_UNITS_MAX];
 	/* The units that the cluster already has. */
 	bool there[VT_UNITS_MAX];
@@ -46,6 +46,6 @@ struct cf_wanted {
  * Builds a complete CIB with the parts of the model that wanted selects. Returns the document,
  * which the caller frees with xmlFreeDoc(), or NULL if memory runs out.
  */
-xmlDoc *cf_cib_build(const struct cf_model *m, const struct cf_wanted *wanted);
+xmlDoc *config_cib_build(const struct config_model *m, const struct config_wanted *wanted);
 
 #endif

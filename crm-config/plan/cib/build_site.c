@@ -16,127 +16,128 @@
 
 static void avoids(xmlNode *constraints, const char *rsc, const char *host)
 {
-	xmlNode *n = el_add(constraints, "rsc_location");
-	el_set(n, "id", "location-%s-%s--INFINITY", rsc, host);
-	el_set(n, "rsc", "%s", rsc);
-	el_set(n, "node", "%s", host);
-	el_set(n, "score", "-INFINITY");
+	xmlNode *n = element_add(constraints, "rsc_location");
+	element_set(n, "id", "location-%s-%s--INFINITY", rsc, host);
+	element_set(n, "rsc", "%s", rsc);
+	element_set(n, "node", "%s", host);
+	element_set(n, "score", "-INFINITY");
 }
 
-static void power_id(const struct cf_site *site, int level, int host, char *out, size_t cap)
+static void power_id(const struct config_site *site, int level, int host, char *out, size_t cap)
 {
 	snprintf(out, cap, "power%s-%s", level ? "2" : "", site->host[host]);
 }
 
 /* Somebody has decided which host is shot later: there must be no second delay against that one. */
-static bool delay_is_given(const struct cf_site *site)
+static bool delay_is_given(const struct config_site *site)
 {
-	for (int l = 0; l < CF_FENCE_LEVELS; l++)
-		for (int h = 0; h < CF_HOSTS; h++)
-			if (cf_power_option(&site->power[l][h], "pcmk_delay_base") ||
-			    cf_power_option(&site->power[l][h], "pcmk_delay_max"))
+	for (int l = 0; l < CONFIG_FENCE_LEVELS; l++)
+		for (int h = 0; h < CONFIG_HOSTS; h++)
+			if (config_power_option(&site->power[l][h], "pcmk_delay_base") ||
+			    config_power_option(&site->power[l][h], "pcmk_delay_max"))
 				return true;
 	return false;
 }
 
 /* Both hosts may have VMs, and weigh the same then: priority-fencing-delay decides nothing. One of
  * the two is shot later in any case. A site's file is applied before its units are known. */
-static bool may_weigh_the_same(const struct cf_model *m)
+static bool may_weigh_the_same(const struct config_model *m)
 {
 	return (m->units > 1 || m->site.has_file) && !m->site.device_host[0];
 }
 
-static void power(xmlNode *resources, xmlNode *constraints, const struct cf_model *m, int level,
+static void power(xmlNode *resources, xmlNode *constraints, const struct config_model *m, int level,
 		  int host)
 {
-	const struct cf_site *site = &m->site;
-	const struct cf_power *p = &site->power[level][host];
-	char id[EL_ID_MAX];
+	const struct config_site *site = &m->site;
+	const struct config_power *p = &site->power[level][host];
+	char id[ELEMENT_ID_MAX];
 	power_id(site, level, host, id, sizeof id);
-	xmlNode *n = el_primitive(resources, id, "stonith", NULL, p->agent);
+	xmlNode *n = element_primitive(resources, id, "stonith", NULL, p->agent);
 	for (unsigned i = 0; i < p->options; i++)
-		el_param(n, p->option[i].name, "%s", p->option[i].value);
-	if (!cf_power_option(p, "pcmk_host_list") && !cf_power_option(p, "pcmk_host_map"))
-		el_param(n, "pcmk_host_list", "%s", site->host[host]);
+		element_param(n, p->option[i].name, "%s", p->option[i].value);
+	if (!config_power_option(p, "pcmk_host_list") && !config_power_option(p, "pcmk_host_map"))
+		element_param(n, "pcmk_host_list", "%s", site->host[host]);
 	if (host == 0 && may_weigh_the_same(m) && !delay_is_given(site))
-		el_param(n, "pcmk_delay_base", DELAY_BASE);
-	el_operation(n, "monitor", "60s", NULL, NULL);
+		element_param(n, "pcmk_delay_base", DELAY_BASE);
+	element_operation(n, "monitor", "60s", NULL, NULL);
 	avoids(constraints, id, site->host[host]);
 }
 
-uint32_t cf_twin_ms(const struct cf_model *m, const struct cf_wanted *wanted)
+uint32_t config_twin_ms(const struct config_model *m, const struct config_wanted *wanted)
 {
-	struct vt_cluster_timing t = cf_model_timing(m);
+	struct vt_cluster_timing t = config_model_timing(m);
 	uint32_t lease_ms = m->site.longest_lease_ms;
 	/* Units that were started before timing = fast still have their lease. */
-	if (m->site.fast && lease_ms < VC_LEASE_DEFAULT_MS)
-		lease_ms = VC_LEASE_DEFAULT_MS;
+	if (m->site.fast && lease_ms < CORE_LEASE_DEFAULT_MS)
+		lease_ms = CORE_LEASE_DEFAULT_MS;
 	uint32_t ms = vt_timing_fence_ms(&t, lease_ms);
 	uint32_t real_ms = wanted->timing ? vt_timing_fence_ms(wanted->timing, lease_ms) : 0;
 	return real_ms > ms ? real_ms : ms;
 }
 
-uint32_t cf_step_s(uint32_t ms)
+uint32_t config_step_s(uint32_t ms)
 {
 	return (ms / 1000 / STEP_S + 1) * STEP_S;
 }
 
-static void twin(xmlNode *resources, const struct cf_model *m, const struct cf_wanted *wanted)
+static void twin(xmlNode *resources, const struct config_model *m,
+		 const struct config_wanted *wanted)
 {
-	xmlNode *n = el_primitive(resources, CF_TWIN, "stonith", NULL, "fence_vmtwin");
-	uint32_t wait_ms = cf_twin_ms(m, wanted);
-	if (wanted->pauses && wait_ms < VC_OUTAGE_GRACE_MS)
-		wait_ms = VC_OUTAGE_GRACE_MS;
-	uint32_t timeout_s = cf_step_s(wait_ms + CF_FENCE_RESERVE_MS);
-	el_param(n, "pcmk_action_limit", "-1"); /* a monitor does not wait behind a fencing */
-	el_param(n, "pcmk_host_list", "%s %s", m->site.host[0], m->site.host[1]);
-	el_param(n, "pcmk_off_timeout", "%us", timeout_s);
-	el_param(n, "pcmk_reboot_timeout", "%us", timeout_s);
-	el_operation(n, "monitor", "60s", NULL, NULL);
+	xmlNode *n = element_primitive(resources, CONFIG_TWIN, "stonith", NULL, "fence_vmtwin");
+	uint32_t wait_ms = config_twin_ms(m, wanted);
+	if (wanted->pauses && wait_ms < CORE_OUTAGE_GRACE_MS)
+		wait_ms = CORE_OUTAGE_GRACE_MS;
+	uint32_t timeout_s = config_step_s(wait_ms + CONFIG_FENCE_RESERVE_MS);
+	element_param(n, "pcmk_action_limit", "-1"); /* a monitor does not wait behind a fencing */
+	element_param(n, "pcmk_host_list", "%s %s", m->site.host[0], m->site.host[1]);
+	element_param(n, "pcmk_off_timeout", "%us", timeout_s);
+	element_param(n, "pcmk_reboot_timeout", "%us", timeout_s);
+	element_operation(n, "monitor", "60s", NULL, NULL);
 }
 
 /* In their order; where there is one device only, the order needs no saying. */
-static void levels(xmlNode *topology, const struct cf_model *m, int host)
+static void levels(xmlNode *topology, const struct config_model *m, int host)
 {
-	const struct cf_site *site = &m->site;
-	char id[EL_ID_MAX];
+	const struct config_site *site = &m->site;
+	char id[ELEMENT_ID_MAX];
 	unsigned index = 1;
-	bool last = cf_model_uses_fence_vmtwin(m);
+	bool last = config_model_uses_fence_vmtwin(m);
 	if (!site->power[0][host].agent[0] || (!site->power[1][host].agent[0] && !last))
 		return;
-	for (int l = 0; l < CF_FENCE_LEVELS; l++) {
+	for (int l = 0; l < CONFIG_FENCE_LEVELS; l++) {
 		if (!site->power[l][host].agent[0])
 			continue;
 		power_id(site, l, host, id, sizeof id);
-		el_level(topology, site->host[host], index++, id);
+		element_level(topology, site->host[host], index++, id);
 	}
 	if (last)
-		el_level(topology, site->host[host], index, CF_TWIN);
+		element_level(topology, site->host[host], index, CONFIG_TWIN);
 }
 
 /* That fencing is on needs no saying: it is Pacemaker's default, and newer ones warn of the name
  * that older ones know. */
-void cf_build_site(xmlNode *config, xmlNode *resources, xmlNode *constraints, xmlNode *topology,
-		   const struct cf_model *m, const struct cf_wanted *wanted)
+void config_build_site(xmlNode *config, xmlNode *resources, xmlNode *constraints, xmlNode *topology,
+		       const struct config_model *m, const struct config_wanted *wanted)
 {
-	const struct cf_site *site = &m->site;
+	const struct config_site *site = &m->site;
 	bool shoot = false;
-	for (int host = 0; host < CF_HOSTS; host++) {
-		for (int l = 0; l < CF_FENCE_LEVELS; l++)
+	for (int host = 0; host < CONFIG_HOSTS; host++) {
+		for (int l = 0; l < CONFIG_FENCE_LEVELS; l++)
 			if (site->power[l][host].agent[0]) {
 				power(resources, constraints, m, l, host);
 				shoot = true;
 			}
 		levels(topology, m, host);
 	}
-	if (cf_model_uses_fence_vmtwin(m)) {
+	if (config_model_uses_fence_vmtwin(m)) {
 		twin(resources, m, wanted);
 		if (wanted->others)
-			el_only_on(constraints, site, CF_TWIN);
+			element_only_on(constraints, site, CONFIG_TWIN);
 	}
-	el_property(config, "no-quorum-policy", wanted->pauses ? "freeze" : "stop");
+	element_property(config, "no-quorum-policy", wanted->pauses ? "freeze" : "stop");
 	if (shoot && !site->device_host[0]) /* both would shoot at the same moment: the one with the
 					       VM first */
-		el_property(config, "priority-fencing-delay",
-			    may_weigh_the_same(m) ? PRIORITY_DELAY_LONG : PRIORITY_DELAY);
+		element_property(config, "priority-fencing-delay",
+				 may_weigh_the_same(m) ? PRIORITY_DELAY_LONG : PRIORITY_DELAY);
 }

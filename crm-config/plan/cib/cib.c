@@ -8,30 +8,30 @@
 
 #define BLANKS " \t\n,;"
 
-const struct cf_names cf_renamed[CF_RENAMED] = {
-    [CF_FENCING_ENABLED] = {"fencing-enabled", "stonith-enabled"},
-    [CF_FENCING_TIMEOUT] = {"fencing-timeout", "stonith-timeout"},
-    [CF_FENCING_WATCHDOG_TIMEOUT] = {"fencing-watchdog-timeout", "stonith-watchdog-timeout"},
-    [CF_FENCING_REACTION] = {"fencing-reaction", "fence-reaction"},
-    [CF_FENCING_ACTION] = {"fencing-action", "stonith-action"},
-    [CF_FENCING_MAX_ATTEMPTS] = {"fencing-max-attempts", "stonith-max-attempts"},
+const struct config_names config_renamed[CONFIG_RENAMED] = {
+    [CONFIG_FENCING_ENABLED] = {"fencing-enabled", "stonith-enabled"},
+    [CONFIG_FENCING_TIMEOUT] = {"fencing-timeout", "stonith-timeout"},
+    [CONFIG_FENCING_WATCHDOG_TIMEOUT] = {"fencing-watchdog-timeout", "stonith-watchdog-timeout"},
+    [CONFIG_FENCING_REACTION] = {"fencing-reaction", "fence-reaction"},
+    [CONFIG_FENCING_ACTION] = {"fencing-action", "stonith-action"},
+    [CONFIG_FENCING_MAX_ATTEMPTS] = {"fencing-max-attempts", "stonith-max-attempts"},
 };
 
-void cf_cib_init(struct cf_cib *cib)
+void config_cib_init(struct config_cib *cib)
 {
 	memset(cib, 0, sizeof *cib);
-	for (int i = 0; i < CF_RENAMED; i++)
-		cib->called[i] = cf_renamed[i].before;
+	for (int i = 0; i < CONFIG_RENAMED; i++)
+		cib->called[i] = config_renamed[i].before;
 	cib->stonith_enabled = true;
 	cib->startup_fencing = true;
 	cib->symmetric = true;
-	cib->stonith_timeout_ms = CF_STONITH_TIMEOUT_DEFAULT_MS;
-	cib->op_default_ms = CF_OP_TIMEOUT_DEFAULT_MS;
+	cib->stonith_timeout_ms = CONFIG_STONITH_TIMEOUT_DEFAULT_MS;
+	cib->op_default_ms = CONFIG_OP_TIMEOUT_DEFAULT_MS;
 	snprintf(cib->no_quorum, sizeof cib->no_quorum, "stop");
 	snprintf(cib->fence_reaction, sizeof cib->fence_reaction, "stop");
 }
 
-bool cf_bool_parse(const char *text, bool fallback)
+bool config_bool_parse(const char *text, bool fallback)
 {
 	if (!text || !text[0])
 		return fallback;
@@ -39,24 +39,24 @@ bool cf_bool_parse(const char *text, bool fallback)
 	       strcasecmp(text, "on") == 0 || strcasecmp(text, "y") == 0 || strcmp(text, "1") == 0;
 }
 
-int cf_score_parse(const char *text)
+int config_score_parse(const char *text)
 {
 	if (strcasecmp(text, "INFINITY") == 0 || strcasecmp(text, "+INFINITY") == 0)
-		return CF_SCORE_INFINITY;
+		return CONFIG_SCORE_INFINITY;
 	if (strcasecmp(text, "-INFINITY") == 0)
-		return -CF_SCORE_INFINITY;
+		return -CONFIG_SCORE_INFINITY;
 	long v = strtol(text, NULL, 10);
-	if (v > CF_SCORE_INFINITY)
-		return CF_SCORE_INFINITY;
-	return v < -CF_SCORE_INFINITY ? -CF_SCORE_INFINITY : (int)v;
+	if (v > CONFIG_SCORE_INFINITY)
+		return CONFIG_SCORE_INFINITY;
+	return v < -CONFIG_SCORE_INFINITY ? -CONFIG_SCORE_INFINITY : (int)v;
 }
 
-bool cf_resource_is(const struct cf_resource *r, const char *id)
+bool config_resource_is(const struct config_resource *r, const char *id)
 {
 	return strcmp(r->id, id) == 0 || (r->in[0] && strcmp(r->in, id) == 0);
 }
 
-bool cf_list_has(const char *list, const char *word)
+bool config_list_has(const char *list, const char *word)
 {
 	size_t n = strlen(word);
 	while (*list) {
@@ -85,15 +85,15 @@ static const char *map_value(const char *map, const char *host, size_t *len)
 	return NULL;
 }
 
-bool cf_device_covers(const struct cf_device *d, const char *host)
+bool config_device_covers(const struct config_device *d, const char *host)
 {
 	size_t len = 0;
 	if (!d->hosts[0] && !d->map[0])
 		return true;
-	return cf_list_has(d->hosts, host) || map_value(d->map, host, &len);
+	return config_list_has(d->hosts, host) || map_value(d->map, host, &len);
 }
 
-uint32_t cf_device_base_ms(const struct cf_device *d, const char *host)
+uint32_t config_device_base_ms(const struct config_device *d, const char *host)
 {
 	uint32_t ms = 0;
 	size_t len = 0;
@@ -103,7 +103,7 @@ uint32_t cf_device_base_ms(const struct cf_device *d, const char *host)
 	return value && vt_time_parse_part(value, len, &ms) ? ms : 0;
 }
 
-bool cf_delay_base_ok(const char *text)
+bool config_delay_base_ok(const char *text)
 {
 	uint32_t ms = 0;
 	if (!strpbrk(text, ":="))
@@ -119,14 +119,15 @@ bool cf_delay_base_ok(const char *text)
 	return true;
 }
 
-bool cf_device_allowed(const struct cf_cib *cib, const struct cf_device *d, const char *host)
+bool config_device_allowed(const struct config_cib *cib, const struct config_device *d,
+			   const char *host)
 {
 	long long score = cib->symmetric ? 0 : -1;
 	for (unsigned i = 0; i < cib->locations; i++) {
-		const struct cf_location *l = &cib->location[i];
+		const struct config_location *l = &cib->location[i];
 		if (l->rule || strcmp(l->rsc, d->id) != 0 || strcasecmp(l->node, host) != 0)
 			continue;
-		if (l->score <= -CF_SCORE_INFINITY)
+		if (l->score <= -CONFIG_SCORE_INFINITY)
 			return false;
 		score += l->score;
 	}

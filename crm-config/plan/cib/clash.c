@@ -13,21 +13,21 @@ static const char *const subject[] = {"class", "rsc", "with-rsc", "first", "then
 static bool is_version_of(const xmlNode *n, const xmlNode *wanted)
 {
 	if (!xmlStrEqual(n->name, wanted->name) || !n->parent ||
-	    !xmlStrEqual(cf_section_of(n)->name, wanted->parent->name))
+	    !xmlStrEqual(config_section_of(n)->name, wanted->parent->name))
 		return false;
 	for (size_t i = 0; i < sizeof subject / sizeof subject[0]; i++)
 		if (strcmp(vt_xml_attr(n, subject[i]), vt_xml_attr(wanted, subject[i])) != 0)
 			return false;
 	const xmlNode *prim = vt_xml_is(wanted, "clone") ? vt_xml_child(wanted, "primitive") : NULL;
-	return !prim || cf_child_of_id(n, "primitive", vt_xml_attr(prim, "id"));
+	return !prim || config_child_of_id(n, "primitive", vt_xml_attr(prim, "id"));
 }
 
-xmlNode *cf_counterpart(const xmlNode *section, const xmlNode *wanted)
+xmlNode *config_counterpart(const xmlNode *section, const xmlNode *wanted)
 {
 	const char *id = vt_xml_attr(wanted, "id");
 	xmlNode *n = vt_xml_is(wanted, "primitive")
-			 ? cf_resource_of_id(section, id)
-			 : cf_child_of_id(section, (const char *)wanted->name, id);
+			 ? config_resource_of_id(section, id)
+			 : config_child_of_id(section, (const char *)wanted->name, id);
 	return n && is_version_of(n, wanted) ? n : NULL;
 }
 
@@ -52,7 +52,7 @@ static int check_id(const xmlDoc *current, const xmlNode *wanted, struct vt_fail
 {
 	char has[384], want[384];
 	const char *id = vt_xml_attr(wanted, "id");
-	const xmlNode *n = cf_find_id(cf_configuration(current), id);
+	const xmlNode *n = config_find_id(config_configuration(current), id);
 	if (!n || is_version_of(n, wanted))
 		return 0;
 	return vt_fail(fail, -EEXIST,
@@ -65,16 +65,16 @@ static int check_id(const xmlDoc *current, const xmlNode *wanted, struct vt_fail
 /* One that is there already, under whatever id, needs none. */
 static bool is_there(const xmlNode *in, const xmlNode *wanted)
 {
-	return in && cf_find_same(in, wanted);
+	return in && config_find_same(in, wanted);
 }
 
-int cf_check_id_conflicts(const xmlDoc *current, const xmlDoc *wanted, struct vt_fail *fail)
+int config_check_id_conflicts(const xmlDoc *current, const xmlDoc *wanted, struct vt_fail *fail)
 {
 	static const char *const sections[] = {"resources", "constraints", "fencing-topology"};
 	int rc = 0;
 	for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++) {
-		const xmlNode *want = cf_section(wanted, sections[i]),
-			      *in = cf_section(current, sections[i]);
+		const xmlNode *want = config_section(wanted, sections[i]),
+			      *in = config_section(current, sections[i]);
 		for (const xmlNode *n = want ? want->children : NULL; n && rc == 0; n = n->next) {
 			if (n->type != XML_ELEMENT_NODE || is_there(in, n))
 				continue;
@@ -82,7 +82,7 @@ int cf_check_id_conflicts(const xmlDoc *current, const xmlDoc *wanted, struct vt
 			const xmlNode *prim =
 			    vt_xml_is(n, "clone") ? vt_xml_child(n, "primitive") : NULL;
 			if (prim && rc == 0 &&
-			    !cf_find_id(cf_configuration(current), vt_xml_attr(n, "id")))
+			    !config_find_id(config_configuration(current), vt_xml_attr(n, "id")))
 				rc = check_id(current, prim, fail);
 		}
 	}

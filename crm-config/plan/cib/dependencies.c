@@ -11,40 +11,43 @@
 /* All that one side of a constraint stands for, in order. */
 struct ends {
 	unsigned count;
-	struct cf_end end[ENDS_MAX];
+	struct config_end end[ENDS_MAX];
 };
 
-bool cf_end_same(struct cf_end a, struct cf_end b)
+bool config_end_same(struct config_end a, struct config_end b)
 {
 	return a.rsc == b.rsc && a.promoted == b.promoted;
 }
 
-void cf_dependencies_add(struct cf_dependencies *t, struct cf_dependency edge)
+void config_dependencies_add(struct config_dependencies *t, struct config_dependency edge)
 {
-	t->full |= t->count == CF_DEPENDENCIES_MAX;
-	if (!t->full && !cf_end_same(edge.from, edge.to))
+	t->full |= t->count == CONFIG_DEPENDENCIES_MAX;
+	if (!t->full && !config_end_same(edge.from, edge.to))
 		t->edge[t->count++] = edge;
 }
 
-static void add_all_pairs(struct cf_dependencies *t, enum cf_dependency_kind kind,
+static void add_all_pairs(struct config_dependencies *t, enum config_dependency_kind kind,
 			  const struct ends *from, const struct ends *to, const xmlNode *by)
 {
 	for (unsigned i = 0; i < from->count && !t->full; i++)
 		for (unsigned k = 0; k < to->count; k++)
-			cf_dependencies_add(t, (struct cf_dependency){kind, from->end[i],
-								      to->end[k], by});
+			config_dependencies_add(t, (struct config_dependency){kind, from->end[i],
+									      to->end[k], by});
 }
 
 /* Each to the one before it; apart: from all before it. */
-static void add_sequence(struct cf_dependencies *t, enum cf_dependency_kind kind,
+static void add_sequence(struct config_dependencies *t, enum config_dependency_kind kind,
 			 const struct ends *all, bool backwards, const xmlNode *by)
 {
 	for (unsigned i = 1; i < all->count && !t->full; i++)
-		for (unsigned k = kind == CF_APART ? 0 : i - 1; k < i; k++)
-			cf_dependencies_add(t, (struct cf_dependency){kind,
-								      all->end[backwards ? k : i],
-								      all->end[backwards ? i : k],
-								      by});
+		for (unsigned k = kind == CONFIG_APART ? 0 : i - 1; k < i; k++)
+			config_dependencies_add(t,
+						(struct config_dependency){kind,
+									   all->end[backwards ? k
+											      : i],
+									   all->end[backwards ? i
+											      : k],
+									   by});
 }
 
 /* ---- what an id stands for ------------------------------------------------------------------- */
@@ -60,14 +63,15 @@ static void add_end(struct ends *out, const xmlNode *n, bool promoted)
 	for (const xmlNode *up = n; !vt_xml_is(up, "resources"); up = up->parent)
 		n = vt_xml_is(up, "group") ? n : up;
 	if (out->count < ENDS_MAX)
-		out->end[out->count++] = (struct cf_end){n, promoted && !vt_xml_is(n, "primitive")};
+		out->end[out->count++] =
+		    (struct config_end){n, promoted && !vt_xml_is(n, "primitive")};
 }
 
 /* The resource of that id, or all that are made from that template. */
 static void add_resources(struct ends *out, const xmlNode *in, const char *id, bool promoted)
 {
 	for (const xmlNode *n = in && id[0] ? in->children : NULL; n; n = n->next) {
-		if (!cf_is_resource(n))
+		if (!config_is_resource(n))
 			continue;
 		if (strcmp(vt_xml_attr(n, "id"), id) == 0 ||
 		    strcmp(vt_xml_attr(n, "template"), id) == 0)
@@ -81,8 +85,8 @@ static void add_resources(struct ends *out, const xmlNode *in, const char *id, b
  * are on every host. */
 static void add_named(struct ends *out, const xmlDoc *doc, const char *id, const char *how)
 {
-	const xmlNode *resources = cf_section(doc, "resources"),
-		      *tag = cf_child_of_id(cf_section(doc, "tags"), "tag", id);
+	const xmlNode *resources = config_section(doc, "resources"),
+		      *tag = config_child_of_id(config_section(doc, "tags"), "tag", id);
 	bool promoted = strcasecmp(how, "Promoted") == 0 || strcasecmp(how, "Master") == 0 ||
 			strcmp(how, "promote") == 0;
 	if (!promoted && how[0] && strcasecmp(how, "Started") != 0 && strcmp(how, "start") != 0)
@@ -105,25 +109,27 @@ static void members(struct ends *out, const xmlNode *set, const char *how)
 
 /* 0: it is not mandatory. set: one of its sets, which may have a score or a kind of its own; or the
  * constraint again. */
-static enum cf_dependency_kind kind_of(const xmlNode *constraint, const xmlNode *set)
+static enum config_dependency_kind kind_of(const xmlNode *constraint, const xmlNode *set)
 {
 	bool order = vt_xml_is(constraint, "rsc_order");
 	const char *score = vt_xml_attr(vt_xml_attr(set, "score")[0] ? set : constraint, "score"),
 		   *kind = vt_xml_attr(vt_xml_attr(set, "kind")[0] ? set : constraint, "kind");
-	int value = cf_score_parse(score);
+	int value = config_score_parse(score);
 	if (order)
 		return (kind[0] ? strcasecmp(kind, "Mandatory") == 0 : !score[0] || value != 0)
-			   ? CF_AFTER
+			   ? CONFIG_AFTER
 			   : 0;
 	if (vt_xml_attr(constraint, "node-attribute")[0] &&
 	    strcmp(vt_xml_attr(constraint, "node-attribute"), "#uname") != 0)
 		return 0;
-	return value >= CF_SCORE_INFINITY ? CF_WITH : value <= -CF_SCORE_INFINITY ? CF_APART : 0;
+	return value >= CONFIG_SCORE_INFINITY	 ? CONFIG_WITH
+	       : value <= -CONFIG_SCORE_INFINITY ? CONFIG_APART
+						 : 0;
 }
 
 /* A sequential set is like a group. Of two sets, an order starts the first one first, but a
  * colocation places the first one with the second. */
-static void read_sets(struct cf_dependencies *t, const xmlNode *n)
+static void read_sets(struct config_dependencies *t, const xmlNode *n)
 {
 	struct ends before = {0}, now;
 	bool order = vt_xml_is(n, "rsc_order");
@@ -131,22 +137,22 @@ static void read_sets(struct cf_dependencies *t, const xmlNode *n)
 		if (!vt_xml_is(set, "resource_set"))
 			continue;
 		members(&now, set, order ? "action" : "role");
-		if (kind_of(n, set) && cf_bool_parse(vt_xml_attr(set, "sequential"), true))
+		if (kind_of(n, set) && config_bool_parse(vt_xml_attr(set, "sequential"), true))
 			add_sequence(t, kind_of(n, set), &now,
 				     strcmp(vt_xml_attr(set, "ordering"), "listed") == 0, n);
 		if (kind_of(n, n))
 			add_all_pairs(t, kind_of(n, n), order ? &now : &before,
 				      order ? &before : &now, n);
 		before = now;
-		if (order && !cf_bool_parse(vt_xml_attr(set, "require-all"), true))
+		if (order && !config_bool_parse(vt_xml_attr(set, "require-all"), true))
 			before.count = 0; /* any one of them will do */
 	}
 }
 
-static void read_pair(struct cf_dependencies *t, const xmlNode *n)
+static void read_pair(struct config_dependencies *t, const xmlNode *n)
 {
 	const xmlDoc *doc = n->doc;
-	enum cf_dependency_kind kind = kind_of(n, n);
+	enum config_dependency_kind kind = kind_of(n, n);
 	struct ends from = {0}, to = {0};
 	if (!kind)
 		return;
@@ -158,34 +164,34 @@ static void read_pair(struct cf_dependencies *t, const xmlNode *n)
 	add_all_pairs(t, kind, &from, &to, n);
 }
 
-static void read_ban(struct cf_dependencies *t, const xmlNode *n)
+static void read_ban(struct config_dependencies *t, const xmlNode *n)
 {
 	static const struct ends nothing = {.count = 1};
 	const xmlDoc *doc = n->doc;
 	struct ends banned = {0};
 	if (!vt_xml_attr(n, "node")[0] ||
-	    cf_score_parse(vt_xml_attr(n, "score")) > -CF_SCORE_INFINITY)
+	    config_score_parse(vt_xml_attr(n, "score")) > -CONFIG_SCORE_INFINITY)
 		return;
 	add_named(&banned, doc, vt_xml_attr(n, "rsc"), vt_xml_attr(n, "role"));
-	add_all_pairs(t, CF_BANNED, &banned, &nothing, n);
+	add_all_pairs(t, CONFIG_BANNED, &banned, &nothing, n);
 	for (const xmlNode *set = n->children; set; set = set->next)
 		if (vt_xml_is(set, "resource_set")) {
 			members(&banned, set, "role");
-			add_all_pairs(t, CF_BANNED, &banned, &nothing, n);
+			add_all_pairs(t, CONFIG_BANNED, &banned, &nothing, n);
 		}
 }
 
-static void read_group(struct cf_dependencies *t, const xmlNode *n)
+static void read_group(struct config_dependencies *t, const xmlNode *n)
 {
 	struct ends all = {0};
 	add_end(&all, n, false);
-	if (cf_bool_parse(cf_pair_find(n, "meta_attributes", "collocated"), true))
-		add_sequence(t, CF_WITH, &all, false, n);
-	if (cf_bool_parse(cf_pair_find(n, "meta_attributes", "ordered"), true))
-		add_sequence(t, CF_AFTER, &all, false, n);
+	if (config_bool_parse(config_pair_find(n, "meta_attributes", "collocated"), true))
+		add_sequence(t, CONFIG_WITH, &all, false, n);
+	if (config_bool_parse(config_pair_find(n, "meta_attributes", "ordered"), true))
+		add_sequence(t, CONFIG_AFTER, &all, false, n);
 }
 
-void cf_dependencies_read(struct cf_dependencies *t, const xmlNode *configuration)
+void config_dependencies_read(struct config_dependencies *t, const xmlNode *configuration)
 {
 	const xmlNode *resources = vt_xml_child(configuration, "resources"),
 		      *constraints = vt_xml_child(configuration, "constraints");
@@ -195,10 +201,10 @@ void cf_dependencies_read(struct cf_dependencies *t, const xmlNode *configuratio
 		if (vt_xml_is(n, "group"))
 			read_group(t, n);
 		else if (vt_xml_is(n, "clone"))
-			cf_dependencies_add(t, (struct cf_dependency){CF_AFTER,
-								      {n, true},
-								      {n, false},
-								      n});
+			config_dependencies_add(t, (struct config_dependency){CONFIG_AFTER,
+									      {n, true},
+									      {n, false},
+									      n});
 	for (const xmlNode *n = constraints ? constraints->children : NULL; n; n = n->next)
 		if (vt_xml_is(n, "rsc_location"))
 			read_ban(t, n);
@@ -212,36 +218,36 @@ void cf_dependencies_read(struct cf_dependencies *t, const xmlNode *configuratio
 
 /* ---- following them -------------------------------------------------------------------------- */
 
-static void follow(const struct cf_dependencies *t, struct cf_end from, unsigned kinds,
+static void follow(const struct config_dependencies *t, struct config_end from, unsigned kinds,
 		   bool *reached)
 {
 	for (unsigned i = 0; i < t->count; i++) {
-		const struct cf_dependency *edge = &t->edge[i];
+		const struct config_dependency *edge = &t->edge[i];
 		if (reached[i] || !(edge->kind & kinds) || edge->from.rsc != from.rsc)
 			continue;
 		/* What holds for all instances of a clone holds for the promoted one. */
 		if (edge->from.promoted && !from.promoted)
 			continue;
 		reached[i] = true;
-		if (edge->kind & (CF_WITH | CF_AFTER))
+		if (edge->kind & (CONFIG_WITH | CONFIG_AFTER))
 			follow(t, edge->to, kinds, reached);
 	}
 }
 
-void cf_dependencies_mark_reachable(const struct cf_dependencies *t, struct cf_end from,
-				    unsigned kinds, bool reached[CF_DEPENDENCIES_MAX])
+void config_dependencies_mark_reachable(const struct config_dependencies *t, struct config_end from,
+					unsigned kinds, bool reached[CONFIG_DEPENDENCIES_MAX])
 {
-	memset(reached, 0, CF_DEPENDENCIES_MAX * sizeof *reached);
+	memset(reached, 0, CONFIG_DEPENDENCIES_MAX * sizeof *reached);
 	follow(t, from, kinds, reached);
 }
 
-bool cf_dependencies_have_path(const struct cf_dependencies *t, struct cf_end from,
-			       struct cf_end to, unsigned kinds)
+bool config_dependencies_have_path(const struct config_dependencies *t, struct config_end from,
+				   struct config_end to, unsigned kinds)
 {
-	bool reached[CF_DEPENDENCIES_MAX];
-	cf_dependencies_mark_reachable(t, from, kinds, reached);
+	bool reached[CONFIG_DEPENDENCIES_MAX];
+	config_dependencies_mark_reachable(t, from, kinds, reached);
 	for (unsigned i = 0; i < t->count; i++)
-		if (reached[i] && cf_end_same(t->edge[i].to, to))
+		if (reached[i] && config_end_same(t->edge[i].to, to))
 			return true;
 	return false;
 }

@@ -10,41 +10,41 @@
 
 #include "crm-config/plan/model/model.h"
 
-#define EL_ID_MAX 384
+#define ELEMENT_ID_MAX 384
 
 /* Appends an empty element called name to parent. Returns it, or NULL if memory runs out. */
-xmlNode *el_add(xmlNode *parent, const char *name);
+xmlNode *element_add(xmlNode *parent, const char *name);
 /* Adds the attribute name to n, with a printf-formatted value. */
-void el_set(xmlNode *n, const char *name, const char *fmt, ...)
+void element_set(xmlNode *n, const char *name, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 /*
  * Adds an nvpair with a printf-formatted value to the resource's set of the given kind, such as
  * "meta_attributes". Creates the set if it is missing.
  */
-void el_pair(xmlNode *rsc, const char *kind, const char *name, const char *fmt, ...)
+void element_pair(xmlNode *rsc, const char *kind, const char *name, const char *fmt, ...)
     __attribute__((format(printf, 4, 5)));
-#define el_param(rsc, ...) el_pair(rsc, "instance_attributes", __VA_ARGS__)
-#define el_meta(rsc, ...) el_pair(rsc, "meta_attributes", __VA_ARGS__)
+#define element_param(rsc, ...) element_pair(rsc, "instance_attributes", __VA_ARGS__)
+#define element_meta(rsc, ...) element_pair(rsc, "meta_attributes", __VA_ARGS__)
 /* Adds a cluster property to the <crm_config> element config, creating the set if necessary. */
-void el_property(xmlNode *config, const char *name, const char *value);
+void element_property(xmlNode *config, const char *name, const char *value);
 /* Appends a <primitive> to parent and returns it. provider may be NULL. */
-xmlNode *el_primitive(xmlNode *parent, const char *id, const char *class, const char *provider,
-		      const char *type);
+xmlNode *element_primitive(xmlNode *parent, const char *id, const char *class, const char *provider,
+			   const char *type);
 /* Adds an <op> to the resource's operations. timeout and role may be NULL. */
-void el_operation(xmlNode *rsc, const char *name, const char *interval, const char *timeout,
-		  const char *role);
+void element_operation(xmlNode *rsc, const char *name, const char *interval, const char *timeout,
+		       const char *role);
 /*
  * Appends an <expression> to the rule `in`. number makes its id unique within the rule; 0 adds no
  * suffix. type may be NULL.
  */
-void el_expression(xmlNode *in, unsigned number, const char *attribute, const char *operation_name,
-		   const char *type, const char *value);
+void element_expression(xmlNode *in, unsigned number, const char *attribute,
+			const char *operation_name, const char *type, const char *value);
 /*
  * Adds a location constraint that keeps rsc on the site's two hosts. Other hosts are not even
  * probed for it, so they need no vmtwin.
  */
-void el_only_on(xmlNode *constraints, const struct cf_site *site, const char *rsc);
+void element_only_on(xmlNode *constraints, const struct config_site *site, const char *rsc);
 /* Appends the fencing level number index for host, with the given device, to topology. */
-void el_level(xmlNode *topology, const char *host, unsigned index, const char *device);
+void element_level(xmlNode *topology, const char *host, unsigned index, const char *device);
 
 #endif

@@ -14,11 +14,12 @@
  * get one short try. Existing values and levels are kept. Does nothing without a site file. Returns
  * 0, or a negative errno with the reason in fail.
  */
-int cf_configure_fallback_fencing(xmlDoc *doc, const struct cf_model *m, struct vt_fail *fail);
+int config_configure_fallback_fencing(xmlDoc *doc, const struct config_model *m,
+				      struct vt_fail *fail);
 /*
- * Keeps disarmed fence devices disarmed: a device whose pcmk_host_list is CF_WRONG_BMC in `before`
- * gets that value in `after` too, unless its address has changed.
+ * Keeps disarmed fence devices disarmed: a device whose pcmk_host_list is CONFIG_WRONG_BMC in
+ * `before` gets that value in `after` too, unless its address has changed.
  */
-void cf_keep_disarmed(const xmlDoc *before, xmlDoc *after);
+void config_keep_disarmed(const xmlDoc *before, xmlDoc *after);
 
 #endif

@@ -18,7 +18,7 @@ static bool is_ours(const xmlNode *n, const char *const *copies)
 	bool copy_follows = strcmp(vt_xml_attr(n, "rsc-role"), "Promoted") == 0;
 	return vt_xml_is(n, "rsc_colocation") &&
 	       strncmp(vt_xml_attr(n, "id"), PREFIX, strlen(PREFIX)) == 0 &&
-	       cf_is_among(copies, vt_xml_attr(n, copy_follows ? "rsc" : "with-rsc"));
+	       config_is_among(copies, vt_xml_attr(n, copy_follows ? "rsc" : "with-rsc"));
 }
 
 /* But for those that keep has too; keep may be NULL. */
@@ -27,22 +27,22 @@ static bool drop_ours(xmlNode *constraints, const char *const *copies, const xml
 	bool any = false;
 	for (xmlNode *n = constraints ? constraints->children : NULL, *next; n; n = next) {
 		next = n->next;
-		if (is_ours(n, copies) && !(keep && cf_find_same(keep, n))) {
-			cf_merge_drop(n);
+		if (is_ours(n, copies) && !(keep && config_find_same(keep, n))) {
+			config_merge_drop(n);
 			any = true;
 		}
 	}
 	return any;
 }
 
-bool cf_remove_copy_colocations(xmlDoc *current, const char *const *copies)
+bool config_remove_copy_colocations(xmlDoc *current, const char *const *copies)
 {
-	return drop_ours(cf_section(current, "constraints"), copies, NULL);
+	return drop_ours(config_section(current, "constraints"), copies, NULL);
 }
 
 static bool add(xmlNode *constraints, const char *rsc, const char *role, const char *with)
 {
-	char id[sizeof PREFIX + 2 * CF_ID_MAX];
+	char id[sizeof PREFIX + 2 * CONFIG_ID_MAX];
 	snprintf(id, sizeof id, PREFIX "%s-%s", rsc, with);
 	const char *const pair[][2] = {{"id", id},
 				       {"rsc", rsc},
@@ -60,38 +60,39 @@ static bool add(xmlNode *constraints, const char *rsc, const char *role, const c
 /* Makes the constraints of bare, which has none of ours, into those that it needs. */
 static int find_needed(xmlDoc *bare, const char *const *copies, struct vt_fail *fail)
 {
-	struct cf_cib *cib = malloc(sizeof *cib);
-	xmlNode *in = cf_section(bare, "constraints");
-	int rc = cib ? cf_cib_read(cib, bare, "the cluster's configuration", fail) : -ENOMEM;
+	struct config_cib *cib = malloc(sizeof *cib);
+	xmlNode *in = config_section(bare, "constraints");
+	int rc = cib ? config_cib_read(cib, bare, "the cluster's configuration", fail) : -ENOMEM;
 	while (in->children)
-		cf_merge_drop(in->children);
+		config_merge_drop(in->children);
 	for (unsigned i = 0; rc == 0 && i < cib->obstacles; i++) {
-		const struct cf_obstacle *s = &cib->obstacle[i];
+		const struct config_obstacle *s = &cib->obstacle[i];
 		const char *copy = cib->resource[s->vm].copy;
-		if (!cf_is_among(copies, copy))
+		if (!config_is_among(copies, copy))
 			continue;
-		if ((s->kind == CF_OBSTACLE_NOT_COLOCATED && !add(in, s->rsc, "Started", copy)) ||
-		    (s->kind == CF_OBSTACLE_OTHER_COPY && !add(in, copy, "Promoted", s->rsc)))
+		if ((s->kind == CONFIG_OBSTACLE_NOT_COLOCATED &&
+		     !add(in, s->rsc, "Started", copy)) ||
+		    (s->kind == CONFIG_OBSTACLE_OTHER_COPY && !add(in, copy, "Promoted", s->rsc)))
 			rc = -ENOMEM;
 	}
 	free(cib);
 	return rc;
 }
 
-int cf_colocate_with_copies(xmlDoc *current, const char *const *copies, struct vt_fail *fail)
+int config_colocate_with_copies(xmlDoc *current, const char *const *copies, struct vt_fail *fail)
 {
-	xmlNode *in = cf_section(current, "constraints");
+	xmlNode *in = config_section(current, "constraints");
 	if (!in)
 		return 0;
 	xmlDoc *bare = xmlCopyDoc(current, 1);
 	if (bare)
-		cf_remove_copy_colocations(bare, copies);
+		config_remove_copy_colocations(bare, copies);
 	int rc = bare ? find_needed(bare, copies, fail) : -ENOMEM;
-	const xmlNode *needed = rc == 0 ? cf_section(bare, "constraints") : NULL;
+	const xmlNode *needed = rc == 0 ? config_section(bare, "constraints") : NULL;
 	if (needed)
 		drop_ours(in, copies, needed);
 	for (const xmlNode *n = needed ? needed->children : NULL; n && rc == 0; n = n->next)
-		if (!cf_find_same(in, n) && !cf_merge_append(in, n))
+		if (!config_find_same(in, n) && !config_merge_append(in, n))
 			rc = -ENOMEM;
 	xmlFreeDoc(bare);
 	return rc == -ENOMEM ? vt_fail(fail, rc, "out of memory") : rc;

@@ -13,8 +13,8 @@
 /* cib/configuration/NAME, made if it is not there. */
 static xmlNode *section(xmlDoc *doc, const char *name)
 {
-	xmlNode *in = cf_section(doc, name);
-	return in ? in : xmlNewChild(cf_configuration(doc), NULL, (const xmlChar *)name, NULL);
+	xmlNode *in = config_section(doc, name);
+	return in ? in : xmlNewChild(config_configuration(doc), NULL, (const xmlChar *)name, NULL);
 }
 
 /* ---- constraints, levels, properties --------------------------------------------------------- */
@@ -35,17 +35,18 @@ static bool is_ours(const xmlNode *n, const char *const *owned)
 	const char *rsc = vt_xml_attr(n, "rsc");
 	char id[512];
 	if (vt_xml_is(n, "rsc_colocation"))
-		return cf_is_among(owned, rsc) && cf_is_among(owned, vt_xml_attr(n, "with-rsc")) &&
+		return config_is_among(owned, rsc) &&
+		       config_is_among(owned, vt_xml_attr(n, "with-rsc")) &&
 		       is_copier_of(vt_xml_attr(n, "with-rsc"), rsc);
 	if (vt_xml_is(n, "rsc_order")) {
 		const char *first = vt_xml_attr(n, "first"), *then = vt_xml_attr(n, "then");
-		snprintf(id, sizeof id, CF_START_AFTER, first, then);
-		return cf_is_among(owned, then) &&
-		       ((cf_is_among(owned, first) &&
+		snprintf(id, sizeof id, CONFIG_START_AFTER, first, then);
+		return config_is_among(owned, then) &&
+		       ((config_is_among(owned, first) &&
 			 (is_copier_of(first, then) || is_copier_of(then, first))) ||
 			strcmp(id, vt_xml_attr(n, "id")) == 0);
 	}
-	if (!vt_xml_is(n, "rsc_location") || !cf_is_among(owned, rsc))
+	if (!vt_xml_is(n, "rsc_location") || !config_is_among(owned, rsc))
 		return false;
 	for (size_t i = 0; i < sizeof rules / sizeof rules[0]; i++) {
 		snprintf(id, sizeof id, "location-%s-%s", rsc, rules[i]);
@@ -57,14 +58,14 @@ static bool is_ours(const xmlNode *n, const char *const *owned)
 
 static bool is_wanted(const xmlNode *n, const xmlNode *wanted_section)
 {
-	return wanted_section && cf_find_same(wanted_section, n);
+	return wanted_section && config_find_same(wanted_section, n);
 }
 
 /* A wanted one, of which somebody has changed the rest. */
 static bool is_version_of_one(const xmlNode *n, const xmlNode *wanted_section)
 {
 	for (const xmlNode *w = wanted_section ? wanted_section->children : NULL; w; w = w->next)
-		if (w->type == XML_ELEMENT_NODE && cf_counterpart(n->parent, w) == n)
+		if (w->type == XML_ELEMENT_NODE && config_counterpart(n->parent, w) == n)
 			return true;
 	return false;
 }
@@ -74,24 +75,25 @@ static bool is_version_of_one(const xmlNode *n, const xmlNode *wanted_section)
 static bool is_of_twin(const xmlNode *n, const xmlDoc *wanted)
 {
 	return vt_xml_is(n, "rsc_location") &&
-	       strcmp(vt_xml_attr(n, "id"), "location-" CF_TWIN "-hosts") == 0 &&
-	       strcmp(vt_xml_attr(n, "rsc"), CF_TWIN) == 0 &&
-	       cf_child_of_id(cf_section(wanted, "resources"), "primitive", CF_TWIN);
+	       strcmp(vt_xml_attr(n, "id"), "location-" CONFIG_TWIN "-hosts") == 0 &&
+	       strcmp(vt_xml_attr(n, "rsc"), CONFIG_TWIN) == 0 &&
+	       config_child_of_id(config_section(wanted, "resources"), "primitive", CONFIG_TWIN);
 }
 
 static bool merge_constraints(xmlNode *in, const xmlDoc *wanted_doc, const char *const *owned)
 {
-	const xmlNode *wanted = cf_section(wanted_doc, "constraints");
+	const xmlNode *wanted = config_section(wanted_doc, "constraints");
 	for (xmlNode *n = in->children, *next; n; n = next) {
 		next = n->next;
 		if (n->type == XML_ELEMENT_NODE &&
 		    (is_ours(n, owned) || is_version_of_one(n, wanted) ||
 		     is_of_twin(n, wanted_doc)) &&
 		    !is_wanted(n, wanted))
-			cf_merge_drop(n);
+			config_merge_drop(n);
 	}
 	for (const xmlNode *n = wanted ? wanted->children : NULL; n; n = n->next)
-		if (n->type == XML_ELEMENT_NODE && !cf_find_same(in, n) && !cf_merge_append(in, n))
+		if (n->type == XML_ELEMENT_NODE && !config_find_same(in, n) &&
+		    !config_merge_append(in, n))
 			return false;
 	return true;
 }
@@ -111,11 +113,11 @@ static bool merge_levels(xmlDoc *current, const xmlNode *wanted)
 			    vt_xml_is(w, "fencing-level") &&
 			    strcmp(vt_xml_attr(w, "target"), vt_xml_attr(n, "target")) == 0;
 		if (host_is_ours && !is_wanted(n, wanted))
-			cf_merge_drop(n);
+			config_merge_drop(n);
 	}
 	for (const xmlNode *n = wanted->children; n; n = n->next)
-		if (vt_xml_is(n, "fencing-level") && !cf_find_same(in, n) &&
-		    !cf_merge_append(in, n))
+		if (vt_xml_is(n, "fencing-level") && !config_find_same(in, n) &&
+		    !config_merge_append(in, n))
 			return false;
 	return true;
 }
@@ -137,8 +139,8 @@ static bool set_property(xmlNode *config, const xmlNode *wanted)
 {
 	bool has = false;
 	for (xmlNode *set = config->children; set; set = set->next) {
-		xmlNode *in = cf_set_is_plain(set, PROPERTIES)
-				  ? cf_pair(set, vt_xml_attr(wanted, "name"))
+		xmlNode *in = config_set_is_plain(set, PROPERTIES)
+				  ? config_nvpair(set, vt_xml_attr(wanted, "name"))
 				  : NULL;
 		if (in && !is_longer_delay(in, wanted))
 			xmlSetProp(in, (const xmlChar *)"value",
@@ -152,13 +154,14 @@ static bool set_property(xmlNode *config, const xmlNode *wanted)
  * name. */
 static void switch_fencing_on(xmlNode *config)
 {
-	const struct cf_names *names = &cf_renamed[CF_FENCING_ENABLED];
+	const struct config_names *names = &config_renamed[CONFIG_FENCING_ENABLED];
 	for (xmlNode *set = config->children; set; set = set->next) {
-		if (!cf_set_is_plain(set, PROPERTIES))
+		if (!config_set_is_plain(set, PROPERTIES))
 			continue;
-		xmlNode *pair[] = {cf_pair(set, names->now), cf_pair(set, names->before)};
+		xmlNode *pair[] = {config_nvpair(set, names->now),
+				   config_nvpair(set, names->before)};
 		for (size_t i = 0; i < sizeof pair / sizeof pair[0]; i++)
-			if (pair[i] && !cf_bool_parse(vt_xml_attr(pair[i], "value"), true))
+			if (pair[i] && !config_bool_parse(vt_xml_attr(pair[i], "value"), true))
 				xmlSetProp(pair[i], (const xmlChar *)"value",
 					   (const xmlChar *)"true");
 	}
@@ -167,7 +170,7 @@ static void switch_fencing_on(xmlNode *config)
 static xmlNode *plain_properties(xmlNode *config)
 {
 	for (xmlNode *set = config->children; set; set = set->next)
-		if (cf_set_is_plain(set, PROPERTIES))
+		if (config_set_is_plain(set, PROPERTIES))
 			return set;
 	return NULL;
 }
@@ -178,39 +181,41 @@ static bool merge_properties(xmlDoc *current, const xmlNode *wanted)
 	xmlNode *config = section(current, "crm_config");
 	if (!want)
 		return true;
-	if (cf_pair(want, "no-quorum-policy") || cf_pair(want, "priority-fencing-delay"))
+	if (config_nvpair(want, "no-quorum-policy") ||
+	    config_nvpair(want, "priority-fencing-delay"))
 		switch_fencing_on(config);
-	if (!plain_properties(config) && !cf_merge_append(config, want))
+	if (!plain_properties(config) && !config_merge_append(config, want))
 		return false;
 	for (const xmlNode *n = want->children; n; n = n->next)
 		if (vt_xml_is(n, "nvpair") && !set_property(config, n) &&
-		    !cf_merge_append(plain_properties(config), n))
+		    !config_merge_append(plain_properties(config), n))
 			return false;
 	return true;
 }
 
-int cf_merge(xmlDoc *current, const xmlDoc *wanted, const char *const *owned, struct vt_fail *fail)
+int config_merge(xmlDoc *current, const xmlDoc *wanted, const char *const *owned,
+		 struct vt_fail *fail)
 {
-	int rc = cf_check_id_conflicts(current, wanted, fail);
+	int rc = config_check_id_conflicts(current, wanted, fail);
 	if (rc < 0)
 		return rc;
 	xmlNode *resources = section(current, "resources");
-	const xmlNode *want = cf_section(wanted, "resources");
+	const xmlNode *want = config_section(wanted, "resources");
 	for (const xmlNode *n = want ? want->children : NULL; n && rc == 0; n = n->next)
 		if (n->type == XML_ELEMENT_NODE)
-			rc = cf_merge_resource(resources, n, fail);
+			rc = config_merge_resource(resources, n, fail);
 	if (rc < 0)
 		return rc;
 	for (xmlNode *n = resources->children, *next; n;
 	     n = next) { /* a unit's ping that is no longer asked for */
 		next = n->next;
-		if (n->type == XML_ELEMENT_NODE && cf_is_among(owned, vt_xml_attr(n, "id")) &&
-		    !cf_child_of_id(want, (const char *)n->name, vt_xml_attr(n, "id")))
-			cf_merge_drop(n);
+		if (n->type == XML_ELEMENT_NODE && config_is_among(owned, vt_xml_attr(n, "id")) &&
+		    !config_child_of_id(want, (const char *)n->name, vt_xml_attr(n, "id")))
+			config_merge_drop(n);
 	}
 	if (merge_constraints(section(current, "constraints"), wanted, owned) &&
-	    merge_levels(current, cf_section(wanted, "fencing-topology")) &&
-	    merge_properties(current, cf_section(wanted, "crm_config")))
+	    merge_levels(current, config_section(wanted, "fencing-topology")) &&
+	    merge_properties(current, config_section(wanted, "crm_config")))
 		return 0;
 	return vt_fail(fail, -ENOMEM, "out of memory");
 }

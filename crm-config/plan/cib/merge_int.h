@@ -7,34 +7,34 @@
 #include "crm-config/plan/cib/tree.h"
 
 /* Returns true if the two elements have the same normal form (normal.h). */
-bool cf_merge_same(const xmlNode *a, const xmlNode *b);
+bool config_merge_same(const xmlNode *a, const xmlNode *b);
 /* Returns the child of section that has the same normal form as wanted, or NULL. */
-xmlNode *cf_find_same(const xmlNode *section, const xmlNode *wanted);
+xmlNode *config_find_same(const xmlNode *section, const xmlNode *wanted);
 /* Returns true if id is in the NULL-terminated list ids. */
-bool cf_is_among(const char *const *ids, const char *id);
+bool config_is_among(const char *const *ids, const char *id);
 /*
  * Appends a deep copy of n to `to`. Ids in the copy that are already in use get a numeric suffix.
  * That suits ids that are mere labels; for resources, constraints and levels, call
- * cf_check_id_conflicts() first. Returns false if memory runs out.
+ * config_check_id_conflicts() first. Returns false if memory runs out.
  */
-bool cf_merge_append(xmlNode *to, const xmlNode *n);
+bool config_merge_append(xmlNode *to, const xmlNode *n);
 /* Unlinks n from its document and frees it. */
-void cf_merge_drop(xmlNode *n);
+void config_merge_drop(xmlNode *n);
 /*
  * Updates the counterpart of the wanted resource in place, or appends a copy to resources if there
  * is none. Returns 0, or -ENOMEM with the reason in fail.
  */
-int cf_merge_resource(xmlNode *resources, const xmlNode *wanted, struct vt_fail *fail);
+int config_merge_resource(xmlNode *resources, const xmlNode *wanted, struct vt_fail *fail);
 
 /*
  * Returns the element in section that a wanted resource, constraint or level replaces: the one with
  * the same id, kind and subject. Returns NULL if there is none.
  */
-xmlNode *cf_counterpart(const xmlNode *section, const xmlNode *wanted);
+xmlNode *config_counterpart(const xmlNode *section, const xmlNode *wanted);
 /*
  * Checks that no id of a wanted resource, constraint or level belongs to something else in current.
  * Returns 0, or -EEXIST with a description of that element in fail.
  */
-int cf_check_id_conflicts(const xmlDoc *current, const xmlDoc *wanted, struct vt_fail *fail);
+int config_check_id_conflicts(const xmlDoc *current, const xmlDoc *wanted, struct vt_fail *fail);
 
 #endif

@@ -11,29 +11,29 @@
 
 #define ID_MAX 512
 
-static bool same_lines(struct cf_lines a, struct cf_lines b)
+static bool same_lines(struct config_lines a, struct config_lines b)
 {
-	bool equal = cf_lines_same(&a, &b);
-	cf_lines_free(&a);
-	cf_lines_free(&b);
+	bool equal = config_lines_same(&a, &b);
+	config_lines_free(&a);
+	config_lines_free(&b);
 	return equal;
 }
 
-bool cf_merge_same(const xmlNode *a, const xmlNode *b)
+bool config_merge_same(const xmlNode *a, const xmlNode *b)
 {
-	return same_lines(cf_normal_of(a), cf_normal_of(b));
+	return same_lines(config_normal_of(a), config_normal_of(b));
 }
 
-xmlNode *cf_find_same(const xmlNode *section, const xmlNode *wanted)
+xmlNode *config_find_same(const xmlNode *section, const xmlNode *wanted)
 {
 	for (xmlNode *n = section->children; n; n = n->next)
 		if (n->type == XML_ELEMENT_NODE && xmlStrEqual(n->name, wanted->name) &&
-		    cf_merge_same(n, wanted))
+		    config_merge_same(n, wanted))
 			return n;
 	return NULL;
 }
 
-bool cf_is_among(const char *const *ids, const char *id)
+bool config_is_among(const char *const *ids, const char *id)
 {
 	for (; *ids; ids++)
 		if (strcmp(*ids, id) == 0)
@@ -41,7 +41,7 @@ bool cf_is_among(const char *const *ids, const char *id)
 	return false;
 }
 
-void cf_merge_drop(xmlNode *n)
+void config_merge_drop(xmlNode *n)
 {
 	xmlUnlinkNode(n);
 	xmlFreeNode(n);
@@ -55,7 +55,7 @@ static void make_ids_unique(const xmlNode *configuration, xmlNode *n)
 	char id[ID_MAX];
 	const char *own = vt_xml_attr(n, "id");
 	snprintf(id, sizeof id, "%s", own);
-	for (unsigned i = 1; own[0] && cf_find_id(configuration, id); i++)
+	for (unsigned i = 1; own[0] && config_find_id(configuration, id); i++)
 		snprintf(id, sizeof id, "%s-%u", own, i);
 	if (strcmp(id, own) != 0)
 		xmlSetProp(n, (const xmlChar *)"id", (const xmlChar *)id);
@@ -64,12 +64,12 @@ static void make_ids_unique(const xmlNode *configuration, xmlNode *n)
 			make_ids_unique(configuration, c);
 }
 
-bool cf_merge_append(xmlNode *to, const xmlNode *n)
+bool config_merge_append(xmlNode *to, const xmlNode *n)
 {
 	xmlNode *copy = xmlDocCopyNode((xmlNode *)n, to->doc, 1);
 	if (!copy)
 		return false;
-	make_ids_unique(cf_configuration(to->doc), copy);
+	make_ids_unique(config_configuration(to->doc), copy);
 	return xmlAddChild(to, copy);
 }
 
@@ -88,7 +88,7 @@ static bool is_operators(const xmlNode *pair)
 /* The first plain one from n on among its siblings. */
 static xmlNode *plain_from(xmlNode *n, const char *kind)
 {
-	while (n && !cf_set_is_plain(n, kind))
+	while (n && !config_set_is_plain(n, kind))
 		n = n->next;
 	return n;
 }
@@ -112,7 +112,7 @@ static xmlNode *make_in(xmlNode *rsc, const char *kind, const xmlNode *wanted)
 	xmlNode *in = xmlDocCopyNode((xmlNode *)wanted, rsc->doc, 2); /* its attributes only */
 	if (!in)
 		return NULL;
-	make_ids_unique(cf_configuration(rsc->doc), in);
+	make_ids_unique(config_configuration(rsc->doc), in);
 	return put_in_order(rsc, kind, in);
 }
 
@@ -123,19 +123,19 @@ static void clean_set(xmlNode *set, const xmlNode *want)
 	for (xmlNode *n = set->children, *next; n; n = next) {
 		next = n->next;
 		const xmlNode *wanted =
-		    vt_xml_is(n, "nvpair") ? cf_pair(want, vt_xml_attr(n, "name")) : NULL;
+		    vt_xml_is(n, "nvpair") ? config_nvpair(want, vt_xml_attr(n, "name")) : NULL;
 		if (wanted && !vt_xml_attr(n, "id-ref")[0])
 			xmlSetProp(n, (const xmlChar *)"value",
 				   (const xmlChar *)vt_xml_attr(wanted, "value"));
 		else if (vt_xml_is(n, "nvpair") && !is_operators(n))
-			cf_merge_drop(n);
+			config_merge_drop(n);
 	}
 }
 
 static bool is_given(xmlNode *rsc, const char *kind, const char *name)
 {
 	for (xmlNode *set = plain_from(rsc->children, kind); set; set = plain_from(set->next, kind))
-		if (cf_pair(set, name))
+		if (config_nvpair(set, name))
 			return true;
 	return false;
 }
@@ -151,7 +151,7 @@ static bool merge_pairs(xmlNode *rsc, const xmlNode *wanted, const char *kind)
 		xmlNode *in = plain_from(rsc->children, kind);
 		if (!in)
 			in = make_in(rsc, kind, want);
-		if (!in || !cf_merge_append(in, n))
+		if (!in || !config_merge_append(in, n))
 			return false;
 	}
 	return true;
@@ -193,14 +193,14 @@ static void merge_op(xmlNode *op, const xmlNode *wanted)
 	for (xmlNode *n = op->children, *next; n; n = next) {
 		next = n->next;
 		if (n->type == XML_ELEMENT_NODE && !vt_xml_child(n, "rule"))
-			cf_merge_drop(n);
+			config_merge_drop(n);
 	}
 }
 
 /* Other ids, or other words for the same, are no difference. */
 static bool merge_operations(xmlNode *rsc, const xmlNode *wanted)
 {
-	if (same_lines(cf_normal_operations(rsc), cf_normal_operations(wanted)))
+	if (same_lines(config_normal_operations(rsc), config_normal_operations(wanted)))
 		return true;
 	const xmlNode *want = vt_xml_child(wanted, "operations");
 	xmlNode *in = vt_xml_child(rsc, "operations");
@@ -214,10 +214,10 @@ static bool merge_operations(xmlNode *rsc, const xmlNode *wanted)
 		if (meant && find_op(in, meant) == n)
 			merge_op(n, meant);
 		else
-			cf_merge_drop(n);
+			config_merge_drop(n);
 	}
 	for (const xmlNode *n = want ? want->children : NULL; n; n = n->next)
-		if (vt_xml_is(n, "op") && !find_op(in, n) && (!in || !cf_merge_append(in, n)))
+		if (vt_xml_is(n, "op") && !find_op(in, n) && (!in || !config_merge_append(in, n)))
 			return false;
 	return true;
 }
@@ -237,7 +237,7 @@ static bool merge_primitive(xmlNode *rsc, const xmlNode *wanted)
 
 static bool merge_into(xmlNode *has, const xmlNode *wanted)
 {
-	if (cf_merge_same(has, wanted))
+	if (config_merge_same(has, wanted))
 		return true;
 	if (vt_xml_is(wanted, "primitive"))
 		return merge_primitive(has, wanted);
@@ -246,10 +246,10 @@ static bool merge_into(xmlNode *has, const xmlNode *wanted)
 	       merge_pairs(has, wanted, "meta_attributes");
 }
 
-int cf_merge_resource(xmlNode *resources, const xmlNode *wanted, struct vt_fail *fail)
+int config_merge_resource(xmlNode *resources, const xmlNode *wanted, struct vt_fail *fail)
 {
-	xmlNode *has = cf_counterpart(resources, wanted);
-	if (has ? merge_into(has, wanted) : cf_merge_append(resources, wanted))
+	xmlNode *has = config_counterpart(resources, wanted);
+	if (has ? merge_into(has, wanted) : config_merge_append(resources, wanted))
 		return 0;
 	return vt_fail(fail, -ENOMEM, "out of memory");
 }

@@ -10,9 +10,9 @@
 
 #define LINE_MAX_BYTES 2048
 
-static void add_line(struct cf_lines *l, const char *fmt, ...)
+static void add_line(struct config_lines *l, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
-static void add_line(struct cf_lines *l, const char *fmt, ...)
+static void add_line(struct config_lines *l, const char *fmt, ...)
 {
 	char text[LINE_MAX_BYTES];
 	va_list ap;
@@ -21,7 +21,7 @@ static void add_line(struct cf_lines *l, const char *fmt, ...)
 	va_end(ap);
 	if (l->count == l->room) {
 		unsigned room = l->room ? l->room * 2 : 64;
-		struct cf_line *more = reallocarray(l->line, room, sizeof *more);
+		struct config_line *more = reallocarray(l->line, room, sizeof *more);
 		if (!more) {
 			l->failed = true;
 			return;
@@ -29,7 +29,7 @@ static void add_line(struct cf_lines *l, const char *fmt, ...)
 		l->line = more;
 		l->room = room;
 	}
-	l->line[l->count] = (struct cf_line){.text = strdup(text)};
+	l->line[l->count] = (struct config_line){.text = strdup(text)};
 	if (l->line[l->count].text)
 		l->count++;
 	else
@@ -38,25 +38,25 @@ static void add_line(struct cf_lines *l, const char *fmt, ...)
 
 static int by_text(const void *a, const void *b)
 {
-	return strcmp(((const struct cf_line *)a)->text, ((const struct cf_line *)b)->text);
+	return strcmp(((const struct config_line *)a)->text, ((const struct config_line *)b)->text);
 }
 
-static struct cf_lines sorted(struct cf_lines l)
+static struct config_lines sorted(struct config_lines l)
 {
 	if (l.count > 0)
 		qsort(l.line, l.count, sizeof *l.line, by_text);
 	return l;
 }
 
-void cf_lines_free(struct cf_lines *l)
+void config_lines_free(struct config_lines *l)
 {
 	for (unsigned i = 0; i < l->count; i++)
 		free(l->line[i].text);
 	free(l->line);
-	*l = (struct cf_lines){0};
+	*l = (struct config_lines){0};
 }
 
-bool cf_lines_same(const struct cf_lines *a, const struct cf_lines *b)
+bool config_lines_same(const struct config_lines *a, const struct config_lines *b)
 {
 	if (a->count != b->count || a->failed || b->failed)
 		return false;
@@ -66,7 +66,7 @@ bool cf_lines_same(const struct cf_lines *a, const struct cf_lines *b)
 	return true;
 }
 
-static void show(FILE *out, char sign, struct cf_line line)
+static void show(FILE *out, char sign, struct config_line line)
 {
 	if (line.secret_at)
 		fprintf(out, "%c %.*s(not shown)\n", sign, line.secret_at, line.text);
@@ -74,7 +74,8 @@ static void show(FILE *out, char sign, struct cf_line line)
 		fprintf(out, "%c %s\n", sign, line.text);
 }
 
-unsigned cf_lines_diff(FILE *out, const struct cf_lines *before, const struct cf_lines *after)
+unsigned config_lines_diff(FILE *out, const struct config_lines *before,
+			   const struct config_lines *after)
 {
 	unsigned i = 0, k = 0, found = 0;
 	while (i < before->count || k < after->count) {
@@ -147,7 +148,7 @@ static void rule_of(char *out, size_t cap, const xmlNode *set)
 	snprintf(out, cap, " where %s (set %s)", text, vt_xml_attr(set, "id"));
 }
 
-static void describe_pair(struct cf_lines *l, const xmlNode *owner, const char *word,
+static void describe_pair(struct config_lines *l, const xmlNode *owner, const char *word,
 			  const xmlNode *pair, const char *rule)
 {
 	char head[LINE_MAX_BYTES];
@@ -160,7 +161,8 @@ static void describe_pair(struct cf_lines *l, const xmlNode *owner, const char *
 		l->line[at].secret_at = len;
 }
 
-static void describe_pairs(struct cf_lines *l, const xmlNode *n, const char *kind, const char *word)
+static void describe_pairs(struct config_lines *l, const xmlNode *n, const char *kind,
+			   const char *word)
 {
 	for (const xmlNode *in = n->children; in; in = in->next) {
 		char rule[1280] = "";
@@ -173,7 +175,7 @@ static void describe_pairs(struct cf_lines *l, const xmlNode *n, const char *kin
 	}
 }
 
-static void describe_operation(struct cf_lines *l, const char *rsc, const xmlNode *op)
+static void describe_operation(struct config_lines *l, const char *rsc, const xmlNode *op)
 {
 	char more[512] = "";
 	size_t at = 0;
@@ -204,7 +206,7 @@ static void describe_operation(struct cf_lines *l, const char *rsc, const xmlNod
 		 role[0] ? " as " : "", role[0] ? role_of(role) : "", limit, more);
 }
 
-static void describe_operations(struct cf_lines *l, const xmlNode *prim)
+static void describe_operations(struct config_lines *l, const xmlNode *prim)
 {
 	const xmlNode *ops = vt_xml_child(prim, "operations");
 	for (const xmlNode *op = ops ? ops->children : NULL; op; op = op->next)
@@ -212,7 +214,7 @@ static void describe_operations(struct cf_lines *l, const xmlNode *prim)
 			describe_operation(l, vt_xml_attr(prim, "id"), op);
 }
 
-static void describe_resource(struct cf_lines *l, const xmlNode *n)
+static void describe_resource(struct config_lines *l, const xmlNode *n)
 {
 	const char *id = vt_xml_attr(n, "id");
 	describe_pairs(l, n, "meta_attributes", "meta");
@@ -233,7 +235,7 @@ static void describe_resource(struct cf_lines *l, const xmlNode *n)
 
 /* ---- constraints ----------------------------------------------------------------------------- */
 
-static void describe_location(struct cf_lines *l, const xmlNode *n, const char *rest)
+static void describe_location(struct config_lines *l, const xmlNode *n, const char *rest)
 {
 	char text[1024];
 	bool rules = false;
@@ -294,7 +296,7 @@ static void rest_of(char *out, size_t cap, const xmlNode *n)
 	}
 }
 
-static void describe_constraint(struct cf_lines *l, const xmlNode *n)
+static void describe_constraint(struct config_lines *l, const xmlNode *n)
 {
 	char rest[LINE_MAX_BYTES / 2];
 	rest_of(rest, sizeof rest, n);
@@ -322,21 +324,21 @@ static void describe_constraint(struct cf_lines *l, const xmlNode *n)
 		add_line(l, "%s %s", n->name, vt_xml_attr(n, "id"));
 }
 
-static void describe_property(struct cf_lines *l, const xmlNode *n)
+static void describe_property(struct config_lines *l, const xmlNode *n)
 {
 	char rule[1280];
 	rule_of(rule, sizeof rule, n->parent);
 	add_line(l, "property %s=%s%s", vt_xml_attr(n, "name"), vt_xml_attr(n, "value"), rule);
 }
 
-static void describe_tag(struct cf_lines *l, const xmlNode *tag)
+static void describe_tag(struct config_lines *l, const xmlNode *tag)
 {
 	for (const xmlNode *n = tag->children; n; n = n->next)
 		if (vt_xml_is(n, "obj_ref"))
 			add_line(l, "tag %s: of %s", vt_xml_attr(tag, "id"), vt_xml_attr(n, "id"));
 }
 
-static void describe_element(struct cf_lines *l, const xmlNode *n)
+static void describe_element(struct config_lines *l, const xmlNode *n)
 {
 	const char *parent = n->parent ? (const char *)n->parent->name : "";
 	if (n->type != XML_ELEMENT_NODE)
@@ -355,31 +357,31 @@ static void describe_element(struct cf_lines *l, const xmlNode *n)
 		describe_resource(l, n);
 }
 
-struct cf_lines cf_normal_of(const xmlNode *n)
+struct config_lines config_normal_of(const xmlNode *n)
 {
-	struct cf_lines l = {0};
+	struct config_lines l = {0};
 	describe_element(&l, n);
 	return sorted(l);
 }
 
-struct cf_lines cf_normal_operations(const xmlNode *prim)
+struct config_lines config_normal_operations(const xmlNode *prim)
 {
-	struct cf_lines l = {0};
+	struct config_lines l = {0};
 	describe_operations(&l, prim);
 	return sorted(l);
 }
 
-struct cf_lines cf_normal(const xmlDoc *doc)
+struct config_lines config_normal(const xmlDoc *doc)
 {
 	static const char *const sections[] = {"resources", "constraints", "fencing-topology",
 					       "tags"};
-	struct cf_lines l = {0};
+	struct config_lines l = {0};
 	for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++) {
-		const xmlNode *in = cf_section(doc, sections[i]);
+		const xmlNode *in = config_section(doc, sections[i]);
 		for (const xmlNode *n = in ? in->children : NULL; n; n = n->next)
 			describe_element(&l, n);
 	}
-	const xmlNode *config = cf_section(doc, "crm_config");
+	const xmlNode *config = config_section(doc, "crm_config");
 	for (const xmlNode *in = config ? config->children : NULL; in; in = in->next)
 		for (const xmlNode *n = vt_xml_is(in, "cluster_property_set") ? in->children : NULL;
 		     n; n = n->next)

@@ -12,33 +12,34 @@
 
 #include "crm-config/plan/cib/tree.h"
 
-struct cf_line {
+struct config_line {
 	char *text;
 	/* The offset in text from which it is hidden when printed; 0 if it has no secret. */
 	int secret_at;
 };
-struct cf_lines {
+struct config_lines {
 	unsigned count, room;
-	struct cf_line *line; /* sorted */
-	bool failed;	      /* out of memory: lines are missing */
+	struct config_line *line; /* sorted */
+	bool failed;		  /* out of memory: lines are missing */
 };
 
-/* Returns the normal form of the whole configuration. Free it with cf_lines_free(). */
-struct cf_lines cf_normal(const xmlDoc *doc);
+/* Returns the normal form of the whole configuration. Free it with config_lines_free(). */
+struct config_lines config_normal(const xmlDoc *doc);
 /*
  * Returns the normal form of one resource, constraint, fencing level or property nvpair. Free it
- * with cf_lines_free().
+ * with config_lines_free().
  */
-struct cf_lines cf_normal_of(const xmlNode *n);
-/* Returns the normal form of a primitive's operations. Free it with cf_lines_free(). */
-struct cf_lines cf_normal_operations(const xmlNode *prim);
-void cf_lines_free(struct cf_lines *l);
+struct config_lines config_normal_of(const xmlNode *n);
+/* Returns the normal form of a primitive's operations. Free it with config_lines_free(). */
+struct config_lines config_normal_operations(const xmlNode *prim);
+void config_lines_free(struct config_lines *l);
 /* Returns true if a and b have the same lines, and neither is incomplete for lack of memory. */
-bool cf_lines_same(const struct cf_lines *a, const struct cf_lines *b);
+bool config_lines_same(const struct config_lines *a, const struct config_lines *b);
 /*
  * Prints "- line" for each line that only before has, and "+ line" for each that only after has.
  * Secrets are hidden. Returns the number of lines printed.
  */
-unsigned cf_lines_diff(FILE *out, const struct cf_lines *before, const struct cf_lines *after);
+unsigned config_lines_diff(FILE *out, const struct config_lines *before,
+			   const struct config_lines *after);
 
 #endif

@@ -9,18 +9,18 @@
 /* comes before all others, whatever their scores */
 #define FIRST_PROPERTIES "cib-bootstrap-options"
 
-bool cf_set_is_plain(const xmlNode *n, const char *kind)
+bool config_set_is_plain(const xmlNode *n, const char *kind)
 {
 	return vt_xml_is(n, kind) && !vt_xml_child(n, "rule") && !vt_xml_attr(n, "id-ref")[0];
 }
 
-const xmlNode *cf_set_resolve_ref(const xmlNode *set)
+const xmlNode *config_set_resolve_ref(const xmlNode *set)
 {
 	const char *other = vt_xml_attr(set, "id-ref");
-	return other[0] ? cf_find_id(cf_configuration(set->doc), other) : set;
+	return other[0] ? config_find_id(config_configuration(set->doc), other) : set;
 }
 
-xmlNode *cf_pair(const xmlNode *set, const char *name)
+xmlNode *config_nvpair(const xmlNode *set, const char *name)
 {
 	for (xmlNode *n = set ? set->children : NULL; n; n = n->next)
 		if (vt_xml_is(n, "nvpair") && strcmp(vt_xml_attr(n, "name"), name) == 0)
@@ -28,15 +28,16 @@ xmlNode *cf_pair(const xmlNode *set, const char *name)
 	return NULL;
 }
 
-const char *cf_pair_find(const xmlNode *n, const char *kind, const char *name)
+const char *config_pair_find(const xmlNode *n, const char *kind, const char *name)
 {
 	const char *value = NULL;
 	int best = INT_MIN;
 	for (const xmlNode *s = n ? n->children : NULL; s; s = s->next) {
-		const xmlNode *set = vt_xml_is(s, kind) ? cf_set_resolve_ref(s) : NULL;
-		const xmlNode *pair = set && !vt_xml_child(set, "rule") ? cf_pair(set, name) : NULL;
+		const xmlNode *set = vt_xml_is(s, kind) ? config_set_resolve_ref(s) : NULL;
+		const xmlNode *pair =
+		    set && !vt_xml_child(set, "rule") ? config_nvpair(set, name) : NULL;
 		int score = pair && strcmp(vt_xml_attr(set, "id"), FIRST_PROPERTIES) == 0 ? INT_MAX
-			    : pair ? cf_score_parse(vt_xml_attr(set, "score"))
+			    : pair ? config_score_parse(vt_xml_attr(set, "score"))
 				   : INT_MIN;
 		if (score <= best)
 			continue;
@@ -46,8 +47,8 @@ const char *cf_pair_find(const xmlNode *n, const char *kind, const char *name)
 	return value;
 }
 
-const char *cf_pair_value(const xmlNode *n, const char *kind, const char *name)
+const char *config_pair_value(const xmlNode *n, const char *kind, const char *name)
 {
-	const char *value = cf_pair_find(n, kind, name);
+	const char *value = config_pair_find(n, kind, name);
 	return value ? value : "";
 }

@@ -14,19 +14,19 @@
  * Returns true if n is a set of that kind with neither a rule nor an id-ref. vmtwin changes only
  * such sets.
  */
-bool cf_set_is_plain(const xmlNode *n, const char *kind);
+bool config_set_is_plain(const xmlNode *n, const char *kind);
 /*
  * Returns the set that set's id-ref names (NULL if it is missing), or set itself without an id-ref.
  */
-const xmlNode *cf_set_resolve_ref(const xmlNode *set);
+const xmlNode *config_set_resolve_ref(const xmlNode *set);
 /* Returns the nvpair called name in set, or NULL. set may be NULL. */
-xmlNode *cf_pair(const xmlNode *set, const char *name);
+xmlNode *config_nvpair(const xmlNode *set, const char *name);
 /*
  * Returns the effective value of name in n's sets of that kind, ignoring sets with a rule. The
  * string belongs to the document. Returns NULL if no set has the name, or if n is NULL.
  */
-const char *cf_pair_find(const xmlNode *n, const char *kind, const char *name);
-/* Returns the effective value of name like cf_pair_find(), but "" if it is not set. */
-const char *cf_pair_value(const xmlNode *n, const char *kind, const char *name);
+const char *config_pair_find(const xmlNode *n, const char *kind, const char *name);
+/* Returns the effective value of name like config_pair_find(), but "" if it is not set. */
+const char *config_pair_value(const xmlNode *n, const char *kind, const char *name);
 
 #endif

@@ -10,11 +10,11 @@
 
 /* One VM. */
 struct vm_analysis {
-	struct cf_cib *cib;
-	struct cf_dependencies *graph;
+	struct config_cib *cib;
+	struct config_dependencies *graph;
 	unsigned number; /* among the CIB's resources */
-	struct cf_end vm, copy;
-	bool reached[CF_DEPENDENCIES_MAX];
+	struct config_end vm, copy;
+	bool reached[CONFIG_DEPENDENCIES_MAX];
 };
 
 static const char *id_of(const xmlNode *n)
@@ -23,38 +23,39 @@ static const char *id_of(const xmlNode *n)
 }
 
 /* Once for each constraint, or without one for each resource. */
-static void note(const struct vm_analysis *l, enum cf_obstacle_kind kind, const xmlNode *by,
+static void note(const struct vm_analysis *l, enum config_obstacle_kind kind, const xmlNode *by,
 		 const char *rsc, const char *other)
 {
-	struct cf_cib *cib = l->cib;
-	struct cf_obstacle obstacle = {.kind = kind, .vm = l->number};
+	struct config_cib *cib = l->cib;
+	struct config_obstacle obstacle = {.kind = kind, .vm = l->number};
 	vt_xml_copy(obstacle.by, sizeof obstacle.by, id_of(by));
 	vt_xml_copy(obstacle.rsc, sizeof obstacle.rsc, rsc);
 	vt_xml_copy(obstacle.other, sizeof obstacle.other, other);
-	for (const struct cf_obstacle *s = cib->obstacle; s < cib->obstacle + cib->obstacles; s++)
+	for (const struct config_obstacle *s = cib->obstacle; s < cib->obstacle + cib->obstacles;
+	     s++)
 		if (s->kind == kind && s->vm == obstacle.vm &&
 		    strcmp(by ? s->by : s->rsc, by ? obstacle.by : obstacle.rsc) == 0)
 			return;
-	cib->more_obstacles |= cib->obstacles == CF_OBSTACLES_MAX;
-	if (cib->obstacles < CF_OBSTACLES_MAX)
+	cib->more_obstacles |= cib->obstacles == CONFIG_OBSTACLES_MAX;
+	if (cib->obstacles < CONFIG_OBSTACLES_MAX)
 		cib->obstacle[cib->obstacles++] = obstacle;
 }
 
 /* ---- placed without regard to the copy ------------------------------------------------------- */
 
 /* Else it is on both hosts. */
-static bool is_on_one_host(struct cf_end e)
+static bool is_on_one_host(struct config_end e)
 {
 	return e.promoted || vt_xml_is(e.rsc, "primitive");
 }
 
 /* Pacemaker chooses its host first, and the VM has to follow. */
-static bool chooses_freely(const struct vm_analysis *l, struct cf_end e)
+static bool chooses_freely(const struct vm_analysis *l, struct config_end e)
 {
-	for (const struct cf_dependency *t = l->graph->edge; t < l->graph->edge + l->graph->count;
-	     t++)
-		if (t->kind == CF_WITH && cf_end_same(t->from, e) && is_on_one_host(t->to) &&
-		    !cf_end_same(t->to, l->vm))
+	for (const struct config_dependency *t = l->graph->edge;
+	     t < l->graph->edge + l->graph->count; t++)
+		if (t->kind == CONFIG_WITH && config_end_same(t->from, e) &&
+		    is_on_one_host(t->to) && !config_end_same(t->to, l->vm))
 			return false;
 	return is_on_one_host(e);
 }
@@ -76,18 +77,19 @@ static const xmlNode *as_named(const xmlNode *rsc)
 static void find_not_colocated(struct vm_analysis *l)
 {
 	unsigned count = l->graph->count;
-	cf_dependencies_mark_reachable(l->graph, l->vm, CF_WITH, l->reached);
+	config_dependencies_mark_reachable(l->graph, l->vm, CONFIG_WITH, l->reached);
 	for (unsigned i = 0; i < count; i++) {
-		struct cf_end e = l->graph->edge[i].to;
+		struct config_end e = l->graph->edge[i].to;
 		if (!l->reached[i] || e.rsc == l->copy.rsc || e.rsc == l->vm.rsc ||
 		    !chooses_freely(l, e) ||
-		    cf_dependencies_have_path(l->graph, l->copy, e, CF_WITH))
+		    config_dependencies_have_path(l->graph, l->copy, e, CONFIG_WITH))
 			continue;
-		note(l, e.promoted ? CF_OBSTACLE_OTHER_COPY : CF_OBSTACLE_NOT_COLOCATED, NULL,
-		     id_of(as_named(e.rsc)), id_of(e.rsc));
-		cf_dependencies_add(l->graph,
-				    (struct cf_dependency){CF_WITH, e.promoted ? l->copy : e,
-							   e.promoted ? e : l->copy, NULL});
+		note(l, e.promoted ? CONFIG_OBSTACLE_OTHER_COPY : CONFIG_OBSTACLE_NOT_COLOCATED,
+		     NULL, id_of(as_named(e.rsc)), id_of(e.rsc));
+		config_dependencies_add(l->graph,
+					(struct config_dependency){CONFIG_WITH,
+								   e.promoted ? l->copy : e,
+								   e.promoted ? e : l->copy, NULL});
 	}
 }
 
@@ -97,19 +99,20 @@ static void find_not_colocated(struct vm_analysis *l)
 static bool names_the_unit(const struct vm_analysis *l, const xmlNode *location)
 {
 	const char *rsc = vt_xml_attr(location, "rsc");
-	return cf_resource_is(&l->cib->resource[l->number], rsc) ||
+	return config_resource_is(&l->cib->resource[l->number], rsc) ||
 	       strcmp(rsc, id_of(l->copy.rsc)) == 0;
 }
 
 static void find_bans(struct vm_analysis *l)
 {
-	cf_dependencies_mark_reachable(l->graph, l->vm, CF_WITH | CF_APART | CF_BANNED, l->reached);
+	config_dependencies_mark_reachable(l->graph, l->vm,
+					   CONFIG_WITH | CONFIG_APART | CONFIG_BANNED, l->reached);
 	for (unsigned i = 0; i < l->graph->count; i++) {
-		const struct cf_dependency *t = &l->graph->edge[i];
-		if (l->reached[i] && t->kind == CF_APART)
-			note(l, CF_OBSTACLE_APART, t->by, id_of(t->from.rsc), id_of(t->to.rsc));
-		else if (l->reached[i] && t->kind == CF_BANNED && !names_the_unit(l, t->by))
-			note(l, CF_OBSTACLE_BANNED, t->by, id_of(t->from.rsc),
+		const struct config_dependency *t = &l->graph->edge[i];
+		if (l->reached[i] && t->kind == CONFIG_APART)
+			note(l, CONFIG_OBSTACLE_APART, t->by, id_of(t->from.rsc), id_of(t->to.rsc));
+		else if (l->reached[i] && t->kind == CONFIG_BANNED && !names_the_unit(l, t->by))
+			note(l, CONFIG_OBSTACLE_BANNED, t->by, id_of(t->from.rsc),
 			     vt_xml_attr(t->by, "node"));
 	}
 }
@@ -117,8 +120,8 @@ static void find_bans(struct vm_analysis *l)
 /* It or its group has target-role=Stopped: which of them. NULL: neither. */
 static const xmlNode *disabled(const xmlNode *rsc)
 {
-	for (; cf_is_resource(rsc); rsc = rsc->parent) {
-		const char *role = cf_pair_find(rsc, "meta_attributes", "target-role");
+	for (; config_is_resource(rsc); rsc = rsc->parent) {
+		const char *role = config_pair_find(rsc, "meta_attributes", "target-role");
 		if (role)
 			return strcasecmp(role, "Stopped") == 0 ? rsc : NULL;
 	}
@@ -129,25 +132,25 @@ static void find_disabled(struct vm_analysis *l)
 {
 	if (disabled(l->vm.rsc) || disabled(l->copy.rsc))
 		return; /* it is meant to be off */
-	cf_dependencies_mark_reachable(l->graph, l->vm, CF_WITH | CF_AFTER, l->reached);
+	config_dependencies_mark_reachable(l->graph, l->vm, CONFIG_WITH | CONFIG_AFTER, l->reached);
 	for (unsigned i = 0; i < l->graph->count; i++) {
 		const xmlNode *off = l->reached[i] ? disabled(l->graph->edge[i].to.rsc) : NULL;
 		if (off)
-			note(l, CF_OBSTACLE_DISABLED, NULL, id_of(off), "");
+			note(l, CONFIG_OBSTACLE_DISABLED, NULL, id_of(off), "");
 	}
 }
 
 /* One constraint of the circle is named, and never the one that the VM's copy needs. */
 static void find_order_cycle(struct vm_analysis *l)
 {
-	if (!cf_dependencies_have_path(l->graph, l->vm, l->vm, CF_AFTER))
+	if (!config_dependencies_have_path(l->graph, l->vm, l->vm, CONFIG_AFTER))
 		return;
-	cf_dependencies_mark_reachable(l->graph, l->vm, CF_AFTER, l->reached);
+	config_dependencies_mark_reachable(l->graph, l->vm, CONFIG_AFTER, l->reached);
 	for (unsigned i = l->graph->count; i-- > 0;) {
-		const struct cf_dependency *t = &l->graph->edge[i];
+		const struct config_dependency *t = &l->graph->edge[i];
 		if (l->reached[i] && vt_xml_is(t->by, "rsc_order") && t->to.rsc != l->copy.rsc &&
-		    cf_dependencies_have_path(l->graph, t->to, l->vm, CF_AFTER)) {
-			note(l, CF_OBSTACLE_ORDER_CYCLE, t->by, id_of(t->from.rsc),
+		    config_dependencies_have_path(l->graph, t->to, l->vm, CONFIG_AFTER)) {
+			note(l, CONFIG_OBSTACLE_ORDER_CYCLE, t->by, id_of(t->from.rsc),
 			     id_of(t->to.rsc));
 			return;
 		}
@@ -157,21 +160,21 @@ static void find_order_cycle(struct vm_analysis *l)
 /* False: it is no VM with a copy. */
 static bool begin(struct vm_analysis *l, const xmlNode *resources, unsigned number)
 {
-	const struct cf_resource *r = &l->cib->resource[number];
-	const xmlNode *group = r->in[0] ? cf_child_of_id(resources, "group", r->in) : resources;
+	const struct config_resource *r = &l->cib->resource[number];
+	const xmlNode *group = r->in[0] ? config_child_of_id(resources, "group", r->in) : resources;
 	l->number = number;
-	l->vm = (struct cf_end){cf_child_of_id(group, "primitive", r->id), false};
-	l->copy = (struct cf_end){cf_child_of_id(resources, "clone", r->copy), true};
+	l->vm = (struct config_end){config_child_of_id(group, "primitive", r->id), false};
+	l->copy = (struct config_end){config_child_of_id(resources, "clone", r->copy), true};
 	return r->copy[0] && l->vm.rsc && l->copy.rsc;
 }
 
-bool cf_cib_find_obstacles(struct cf_cib *cib, const xmlNode *configuration)
+bool config_cib_find_obstacles(struct config_cib *cib, const xmlNode *configuration)
 {
 	const xmlNode *resources = vt_xml_child(configuration, "resources");
 	struct vm_analysis l = {.cib = cib, .graph = malloc(sizeof *l.graph)};
 	if (!l.graph)
 		return false;
-	cf_dependencies_read(l.graph, configuration);
+	config_dependencies_read(l.graph, configuration);
 	for (unsigned i = 0; i < cib->resources && !l.graph->full; i++)
 		if (begin(&l, resources, i)) {
 			find_bans(&l);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Finds groups and constraints of the administrator that would keep a VM off (struct cf_obstacle).
+/* Finds groups and constraints of the administrator that would keep a VM off (struct
+ * config_obstacle).
  */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CIB_OBSTACLES_H
 #define VMTWIN_CRM_CONFIG_PLAN_CIB_OBSTACLES_H
@@ -7,9 +8,9 @@
 #include "crm-config/plan/cib/tree.h"
 
 /*
- * Analyzes the <configuration> element and fills in cib->snag. cf_cib_bind() must have run. Returns
- * false if memory runs out.
+ * Analyzes the <configuration> element and fills in cib->snag. config_cib_bind() must have run.
+ * Returns false if memory runs out.
  */
-bool cf_cib_find_obstacles(struct cf_cib *cib, const xmlNode *configuration);
+bool config_cib_find_obstacles(struct config_cib *cib, const xmlNode *configuration);
 
 #endif

@@ -10,7 +10,7 @@
 #include "crm-config/plan/cib/element.h"
 #include "crm-config/plan/cib/nvset.h"
 
-const char *cf_outage_obstacle(const struct cf_cib *cib, const struct vt_hostconf *host)
+const char *config_outage_obstacle(const struct config_cib *cib, const struct vt_hostconf *host)
 {
 	if (cib->others > 0)
 		return "the cluster has other resources or DRBD, which must be stopped without "
@@ -20,19 +20,20 @@ const char *cf_outage_obstacle(const struct cf_cib *cib, const struct vt_hostcon
 	return NULL;
 }
 
-bool cf_freezes(const struct cf_cib *cib)
+bool config_freezes(const struct config_cib *cib)
 {
 	return strcmp(cib->no_quorum, "freeze") == 0;
 }
 
-const char *cf_pause_obstacle(const struct cf_cib *cib, const struct vt_hostconf *host,
-			      const char *unit)
+const char *config_pause_obstacle(const struct config_cib *cib, const struct vt_hostconf *host,
+				  const char *unit)
 {
-	const char *obstacle = cf_outage_obstacle(cib, host);
+	const char *obstacle = config_outage_obstacle(cib, host);
 	if (obstacle)
 		return obstacle;
-	for (const struct cf_resource *r = cib->resource; r < cib->resource + cib->resources; r++)
-		if (cf_freezes(cib) && !r->mirror && r->keeps_one && strcmp(r->unit, unit) == 0)
+	for (const struct config_resource *r = cib->resource; r < cib->resource + cib->resources;
+	     r++)
+		if (config_freezes(cib) && !r->mirror && r->keeps_one && strcmp(r->unit, unit) == 0)
 			return NULL;
 	return "the cluster is not configured for a pause. `vmtwin setup` does that, if the site "
 	       "has a third vote, both hosts are upgraded, and you have not set multiple-active";
@@ -40,31 +41,32 @@ const char *cf_pause_obstacle(const struct cf_cib *cib, const struct vt_hostconf
 
 /* A host that returns still reports its paused guest. By default the successor would be stopped
  * too. */
-static void keep_successors(xmlNode *resources, const struct cf_model *m)
+static void keep_successors(xmlNode *resources, const struct config_model *m)
 {
-	for (const struct cf_unit *u = m->unit; u < m->unit + m->units; u++) {
-		xmlNode *vm = cf_resource_of_id(resources, u->conf.name);
-		if (vm && !cf_pair_find(vm, "meta_attributes", "multiple-active"))
-			el_meta(vm, "multiple-active", CF_KEEP_ONE);
+	for (const struct config_unit *u = m->unit; u < m->unit + m->units; u++) {
+		xmlNode *vm = config_resource_of_id(resources, u->conf.name);
+		if (vm && !config_pair_find(vm, "meta_attributes", "multiple-active"))
+			element_meta(vm, "multiple-active", CONFIG_KEEP_ONE);
 	}
 }
 
-bool cf_is_delay(const xmlNode *n)
+bool config_is_delay(const xmlNode *n)
 {
 	return n && vt_xml_is(n, "primitive") &&
 	       strcmp(vt_xml_attr(n, "type"), "fence_vmtwin") == 0 &&
-	       cf_pair_find(n, "instance_attributes", "before");
+	       config_pair_find(n, "instance_attributes", "before");
 }
 
-static void add_delay(xmlNode *resources, const struct cf_site *site, const char *id)
+static void add_delay(xmlNode *resources, const struct config_site *site, const char *id)
 {
-	xmlNode *n = el_primitive(resources, id, "stonith", NULL, "fence_vmtwin");
-	el_param(n, "before", "%s", id + strlen(VT_WAIT_DEVICE));
-	el_param(n, "pcmk_action_limit", "-1");
-	el_param(n, "pcmk_host_list", "%s %s", site->host[0], site->host[1]);
-	el_param(n, "pcmk_off_retries", "1");
-	el_param(n, "pcmk_off_timeout", "%us", cf_step_s(VC_OUTAGE_GRACE_MS + VC_BRIEF_ABSENCE_MS));
-	el_operation(n, "monitor", "60s", NULL, NULL);
+	xmlNode *n = element_primitive(resources, id, "stonith", NULL, "fence_vmtwin");
+	element_param(n, "before", "%s", id + strlen(VT_WAIT_DEVICE));
+	element_param(n, "pcmk_action_limit", "-1");
+	element_param(n, "pcmk_host_list", "%s %s", site->host[0], site->host[1]);
+	element_param(n, "pcmk_off_retries", "1");
+	element_param(n, "pcmk_off_timeout", "%us",
+		      config_step_s(CORE_OUTAGE_GRACE_MS + CORE_BRIEF_ABSENCE_MS));
+	element_operation(n, "monitor", "60s", NULL, NULL);
 }
 
 /* The delay asks the device whether it answers. If Pacemaker's own monitor runs at the same time,
@@ -72,31 +74,31 @@ static void add_delay(xmlNode *resources, const struct cf_site *site, const char
 static void one_action_at_a_time(const xmlNode *device)
 {
 	for (const xmlNode *set = device->children; set; set = set->next) {
-		xmlNode *limit = cf_pair(set, "pcmk_action_limit");
-		if (limit && cf_set_is_plain(set, "instance_attributes"))
+		xmlNode *limit = config_nvpair(set, "pcmk_action_limit");
+		if (limit && config_set_is_plain(set, "instance_attributes"))
 			vt_xml_set(limit, "value", "1");
 	}
 }
 
 static const xmlNode *first_device(xmlNode *resources, const char *devices)
 {
-	char id[CF_ID_MAX];
+	char id[CONFIG_ID_MAX];
 	snprintf(id, sizeof id, "%.*s", (int)strcspn(devices, ","), devices);
-	return cf_resource_of_id(resources, id);
+	return config_resource_of_id(resources, id);
 }
 
-static void configure_level(xmlNode *resources, xmlNode *level, const struct cf_site *site,
+static void configure_level(xmlNode *resources, xmlNode *level, const struct config_site *site,
 			    bool delayed)
 {
-	char id[EL_ID_MAX] = "", devices[EL_ID_MAX + CF_LIST_MAX];
+	char id[ELEMENT_ID_MAX] = "", devices[ELEMENT_ID_MAX + CONFIG_LIST_MAX];
 	const char *rest = vt_xml_attr(level, "devices");
-	if (cf_is_delay(first_device(resources, rest)))
+	if (config_is_delay(first_device(resources, rest)))
 		rest = strchr(rest, ',') ? strchr(rest, ',') + 1 : "";
 	const xmlNode *power = first_device(resources, rest);
 	if (delayed && power && vt_xml_attr(level, "target")[0] &&
 	    strcmp(vt_xml_attr(power, "type"), "fence_vmtwin") != 0) {
 		snprintf(id, sizeof id, VT_WAIT_DEVICE "%s", vt_xml_attr(power, "id"));
-		if (!cf_is_delay(cf_resource_of_id(resources, id)))
+		if (!config_is_delay(config_resource_of_id(resources, id)))
 			add_delay(resources, site, id);
 		one_action_at_a_time(power);
 	}
@@ -110,28 +112,29 @@ static void configure_level(xmlNode *resources, xmlNode *level, const struct cf_
 static bool is_in_a_level(const xmlNode *topology, const char *id)
 {
 	for (const xmlNode *n = topology ? topology->children : NULL; n; n = n->next)
-		if (vt_xml_is(n, "fencing-level") && cf_list_has(vt_xml_attr(n, "devices"), id))
+		if (vt_xml_is(n, "fencing-level") && config_list_has(vt_xml_attr(n, "devices"), id))
 			return true;
 	return false;
 }
 
-void cf_outage_configure(xmlDoc *doc, const struct cf_model *m, const struct cf_wanted *wanted)
+void config_outage_configure(xmlDoc *doc, const struct config_model *m,
+			     const struct config_wanted *wanted)
 {
-	xmlNode *resources = cf_section(doc, "resources"),
-		*topology = cf_section(doc, "fencing-topology");
+	xmlNode *resources = config_section(doc, "resources"),
+		*topology = config_section(doc, "fencing-topology");
 	if (wanted->pauses)
 		keep_successors(resources, m);
 	if (!wanted->site)
 		return;
-	/* Not with a witness: vc_power_verdict(). */
-	bool delayed = wanted->pauses && cf_model_timing(m).device;
+	/* Not with a witness: core_power_verdict(). */
+	bool delayed = wanted->pauses && config_model_timing(m).device;
 	for (xmlNode *n = xmlFirstElementChild(topology), *next; n; n = next) {
 		next = xmlNextElementSibling(n);
 		configure_level(resources, n, &m->site, delayed);
 	}
 	for (xmlNode *n = xmlFirstElementChild(resources), *next; n; n = next) {
 		next = xmlNextElementSibling(n);
-		if (cf_is_delay(n) && !is_in_a_level(topology, vt_xml_attr(n, "id")))
+		if (config_is_delay(n) && !is_in_a_level(topology, vt_xml_attr(n, "id")))
 			vt_xml_drop(n);
 	}
 }

@@ -19,15 +19,15 @@ static const struct kind {
     {"-ping", "pacemaker", "ping", NULL},
 };
 
-bool cf_owned_init(struct cf_owned *o, unsigned units)
+bool config_owned_init(struct config_owned *o, unsigned units)
 {
-	*o = (struct cf_owned){0};
-	o->text = calloc((size_t)units * CF_OWNED_PER_UNIT + 1, sizeof *o->text);
-	o->id = calloc((size_t)units * CF_OWNED_PER_UNIT + 1, sizeof *o->id);
+	*o = (struct config_owned){0};
+	o->text = calloc((size_t)units * CONFIG_OWNED_PER_UNIT + 1, sizeof *o->text);
+	o->id = calloc((size_t)units * CONFIG_OWNED_PER_UNIT + 1, sizeof *o->id);
 	return o->text && o->id;
 }
 
-static void add(struct cf_owned *o, const char *id)
+static void add(struct config_owned *o, const char *id)
 {
 	snprintf(o->text[o->count], sizeof *o->text, "%s", id);
 	o->id[o->count] = o->text[o->count];
@@ -42,13 +42,13 @@ static bool is_of_unit(const xmlNode *prim, const struct kind *k, const char *un
 		return false;
 	if (!k->names_unit && !k->suffix[0]) /* the VM: of a mirror it names the unit, of DRBD it
 						has a file of its own */
-		return strcmp(cf_pair_value(prim, "instance_attributes", "unit"), unit) == 0 ||
-		       (!cf_pair_value(prim, "instance_attributes", "unit")[0] &&
-			cf_pair_value(prim, "instance_attributes", "config")[0]);
+		return strcmp(config_pair_value(prim, "instance_attributes", "unit"), unit) == 0 ||
+		       (!config_pair_value(prim, "instance_attributes", "unit")[0] &&
+			config_pair_value(prim, "instance_attributes", "config")[0]);
 	if (!k->names_unit) /* a ping: its attribute has the name that the unit's rule asks for */
-		return strcmp(cf_pair_value(prim, "instance_attributes", "name"),
+		return strcmp(config_pair_value(prim, "instance_attributes", "name"),
 			      vt_xml_attr(prim, "id")) == 0;
-	return strcmp(cf_pair_value(prim, "instance_attributes", k->names_unit), unit) == 0;
+	return strcmp(config_pair_value(prim, "instance_attributes", k->names_unit), unit) == 0;
 }
 
 static int foreign(const xmlNode *n, const char *id, const char *unit, struct vt_fail *fail)
@@ -61,19 +61,19 @@ static int foreign(const xmlNode *n, const char *id, const char *unit, struct vt
 		       unit, id, (const char *)n->name, parent[0] ? ", in " : "", parent);
 }
 
-static int add_kind(struct cf_owned *o, const xmlNode *resources, const struct kind *k,
+static int add_kind(struct config_owned *o, const xmlNode *resources, const struct kind *k,
 		    const char *unit, bool wants_ping, struct vt_fail *fail)
 {
 	char id[VT_UNIT_NAME_MAX + 16], clone_id[VT_UNIT_NAME_MAX + 32];
 	snprintf(id, sizeof id, "%s%s", unit, k->suffix);
 	snprintf(clone_id, sizeof clone_id, "%s-clone", id);
-	const xmlNode *n = cf_find_id(resources, id),
-		      *clone = k->suffix[0] ? cf_find_id(resources, clone_id) : NULL;
+	const xmlNode *n = config_find_id(resources, id),
+		      *clone = k->suffix[0] ? config_find_id(resources, clone_id) : NULL;
 	if (n && !is_of_unit(n, k, unit) && strcmp(k->type, "ping") == 0 && !wants_ping)
 		return 0; /* an administrator's, and nothing is in its way */
 	if (n && !is_of_unit(n, k, unit))
 		return foreign(n, id, unit, fail);
-	if (n && (k->suffix[0] ? n->parent : cf_section_of(n)) != (clone ? clone : resources))
+	if (n && (k->suffix[0] ? n->parent : config_section_of(n)) != (clone ? clone : resources))
 		return foreign(n, id, unit, fail);
 	if (clone && (!n || !vt_xml_is(clone, "clone") || clone->parent != resources))
 		return foreign(clone, clone_id, unit, fail);
@@ -84,18 +84,19 @@ static int add_kind(struct cf_owned *o, const xmlNode *resources, const struct k
 	return 0;
 }
 
-int cf_owned_add(struct cf_owned *o, const xmlDoc *doc, const char *unit, bool wants_ping,
-		 struct vt_fail *fail)
+int config_owned_add(struct config_owned *o, const xmlDoc *doc, const char *unit, bool wants_ping,
+		     struct vt_fail *fail)
 {
 	int rc = 0;
 	for (size_t i = 0; i < sizeof kinds / sizeof kinds[0] && rc == 0; i++)
-		rc = add_kind(o, cf_section(doc, "resources"), &kinds[i], unit, wants_ping, fail);
+		rc = add_kind(o, config_section(doc, "resources"), &kinds[i], unit, wants_ping,
+			      fail);
 	return rc;
 }
 
-void cf_owned_free(struct cf_owned *o)
+void config_owned_free(struct config_owned *o)
 {
 	free(o->text);
 	free(o->id);
-	*o = (struct cf_owned){0};
+	*o = (struct config_owned){0};
 }

@@ -9,10 +9,10 @@
 #include "base/conf/unitconf.h"
 #include "crm-config/plan/cib/tree.h"
 
-#define CF_OWNED_PER_UNIT 7
+#define CONFIG_OWNED_PER_UNIT 7
 
 /* Ids of units' resources, with a NULL behind the last one. */
-struct cf_owned {
+struct config_owned {
 	unsigned count;
 	char (*text)[VT_UNIT_NAME_MAX + 32];
 	const char **id;
@@ -20,17 +20,17 @@ struct cf_owned {
 
 /*
  * Initializes o as an empty list with room for that many units. Returns false if memory runs out.
- * Free it with cf_owned_free() in either case.
+ * Free it with config_owned_free() in either case.
  */
-bool cf_owned_init(struct cf_owned *o, unsigned units);
+bool config_owned_init(struct config_owned *o, unsigned units);
 /*
  * Adds the ids of the unit's resources in doc to o. Returns 0, or -EEXIST with the reason in fail
  * if a resource with one of these ids is something else, or is not where vmtwin-config puts it (it
  * is in another clone, or in a group, which only the VM may be). Unless wants_ping (require_ping)
  * is set, an administrator's own resource may have the id of the unit's ping.
  */
-int cf_owned_add(struct cf_owned *o, const xmlDoc *doc, const char *unit, bool wants_ping,
-		 struct vt_fail *fail);
-void cf_owned_free(struct cf_owned *o);
+int config_owned_add(struct config_owned *o, const xmlDoc *doc, const char *unit, bool wants_ping,
+		     struct vt_fail *fail);
+void config_owned_free(struct config_owned *o);
 
 #endif

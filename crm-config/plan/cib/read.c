@@ -15,7 +15,7 @@
 #define DEPTH_MAX 16 /* groups in clones and the like */
 
 struct reader {
-	struct cf_cib *cib;
+	struct config_cib *cib;
 	xmlNode *resources; /* where templates are */
 	const char *source;
 	struct vt_fail *fail;
@@ -68,9 +68,9 @@ static const xmlNode *template_of(const struct reader *r, const xmlNode *prim)
 static const char *value_of(const struct reader *r, const xmlNode *prim, const char *set,
 			    const char *name)
 {
-	const char *value = cf_pair_find(prim, set, name);
+	const char *value = config_pair_find(prim, set, name);
 	if (!value)
-		value = cf_pair_find(template_of(r, prim), set, name);
+		value = config_pair_find(template_of(r, prim), set, name);
 	return value ? value : "";
 }
 
@@ -86,16 +86,18 @@ static uint32_t time_or(struct reader *r, const char *text, uint32_t fallback, c
 }
 
 /* A property with two names: the newer one first. NULL: not set. */
-static const char *renamed(struct reader *r, const xmlNode *crm_config, enum cf_renamed which)
+static const char *renamed(struct reader *r, const xmlNode *crm_config, enum config_renamed which)
 {
-	const char *value = cf_pair_find(crm_config, "cluster_property_set", cf_renamed[which].now);
+	const char *value =
+	    config_pair_find(crm_config, "cluster_property_set", config_renamed[which].now);
 	if (value)
-		r->cib->called[which] = cf_renamed[which].now;
+		r->cib->called[which] = config_renamed[which].now;
 	return value ? value
-		     : cf_pair_find(crm_config, "cluster_property_set", cf_renamed[which].before);
+		     : config_pair_find(crm_config, "cluster_property_set",
+					config_renamed[which].before);
 }
 
-static uint32_t renamed_time(struct reader *r, const xmlNode *crm_config, enum cf_renamed which,
+static uint32_t renamed_time(struct reader *r, const xmlNode *crm_config, enum config_renamed which,
 			     uint32_t fallback)
 {
 	const char *text = renamed(r, crm_config, which);
@@ -105,47 +107,53 @@ static uint32_t renamed_time(struct reader *r, const xmlNode *crm_config, enum c
 /* Off at times is off. */
 static void read_fencing_enabled(struct reader *r, const xmlNode *crm_config)
 {
-	const char *const names[] = {cf_renamed[CF_FENCING_ENABLED].now,
-				     cf_renamed[CF_FENCING_ENABLED].before};
-	r->cib->stonith_enabled = cf_bool_parse(renamed(r, crm_config, CF_FENCING_ENABLED), true);
+	const char *const names[] = {config_renamed[CONFIG_FENCING_ENABLED].now,
+				     config_renamed[CONFIG_FENCING_ENABLED].before};
+	r->cib->stonith_enabled =
+	    config_bool_parse(renamed(r, crm_config, CONFIG_FENCING_ENABLED), true);
 	for (const xmlNode *in = crm_config ? crm_config->children : NULL; in; in = in->next) {
 		if (!vt_xml_is(in, "cluster_property_set") || !vt_xml_child(in, "rule"))
 			continue;
 		for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
-			if (r->cib->stonith_enabled && cf_pair(in, names[i]) &&
-			    !cf_bool_parse(vt_xml_attr(cf_pair(in, names[i]), "value"), true)) {
+			if (r->cib->stonith_enabled && config_nvpair(in, names[i]) &&
+			    !config_bool_parse(vt_xml_attr(config_nvpair(in, names[i]), "value"),
+					       true)) {
 				r->cib->stonith_enabled = false;
-				r->cib->called[CF_FENCING_ENABLED] = names[i];
+				r->cib->called[CONFIG_FENCING_ENABLED] = names[i];
 			}
 	}
 }
 
 static void read_properties(struct reader *r, const xmlNode *crm_config)
 {
-	struct cf_cib *c = r->cib;
+	struct config_cib *c = r->cib;
 	const char *set = "cluster_property_set";
 	read_fencing_enabled(r, crm_config);
 	note_rules(r, crm_config);
-	c->halt[CF_HALT_MAINTENANCE] =
-	    cf_bool_parse(cf_pair_find(crm_config, set, "maintenance-mode"), false);
-	c->halt[CF_HALT_STOP_ALL] =
-	    cf_bool_parse(cf_pair_find(crm_config, set, "stop-all-resources"), false);
-	c->startup_fencing = cf_bool_parse(cf_pair_find(crm_config, set, "startup-fencing"), true);
-	c->symmetric = cf_bool_parse(cf_pair_find(crm_config, set, "symmetric-cluster"), true);
-	c->have_watchdog = cf_bool_parse(cf_pair_find(crm_config, set, "have-watchdog"), false);
+	c->halt[CONFIG_HALT_MAINTENANCE] =
+	    config_bool_parse(config_pair_find(crm_config, set, "maintenance-mode"), false);
+	c->halt[CONFIG_HALT_STOP_ALL] =
+	    config_bool_parse(config_pair_find(crm_config, set, "stop-all-resources"), false);
+	c->startup_fencing =
+	    config_bool_parse(config_pair_find(crm_config, set, "startup-fencing"), true);
+	c->symmetric =
+	    config_bool_parse(config_pair_find(crm_config, set, "symmetric-cluster"), true);
+	c->have_watchdog =
+	    config_bool_parse(config_pair_find(crm_config, set, "have-watchdog"), false);
 	c->stonith_timeout_ms =
-	    renamed_time(r, crm_config, CF_FENCING_TIMEOUT, CF_STONITH_TIMEOUT_DEFAULT_MS);
-	c->priority_delay_ms = time_or(r, cf_pair_find(crm_config, set, "priority-fencing-delay"),
-				       0, "priority-fencing-delay");
-	const char *text = renamed(r, crm_config, CF_FENCING_WATCHDOG_TIMEOUT);
+	    renamed_time(r, crm_config, CONFIG_FENCING_TIMEOUT, CONFIG_STONITH_TIMEOUT_DEFAULT_MS);
+	c->priority_delay_ms =
+	    time_or(r, config_pair_find(crm_config, set, "priority-fencing-delay"), 0,
+		    "priority-fencing-delay");
+	const char *text = renamed(r, crm_config, CONFIG_FENCING_WATCHDOG_TIMEOUT);
 	c->watchdog_timeout_ms =
 	    text && text[0] == '-'
 		? -1
-		: (int64_t)time_or(r, text, 0, c->called[CF_FENCING_WATCHDOG_TIMEOUT]);
-	text = cf_pair_find(crm_config, set, "no-quorum-policy");
+		: (int64_t)time_or(r, text, 0, c->called[CONFIG_FENCING_WATCHDOG_TIMEOUT]);
+	text = config_pair_find(crm_config, set, "no-quorum-policy");
 	if (text)
 		copy(r, c->no_quorum, sizeof c->no_quorum, text, "no-quorum-policy");
-	text = renamed(r, crm_config, CF_FENCING_REACTION);
+	text = renamed(r, crm_config, CONFIG_FENCING_REACTION);
 	if (text)
 		copy(r, c->fence_reaction, sizeof c->fence_reaction, text, "fence-reaction");
 }
@@ -158,7 +166,7 @@ static uint32_t op_ms_in(struct reader *r, const xmlNode *owner, const char *nam
 			continue;
 		const char *text = vt_xml_attr(o, "timeout");
 		if (!text[0])
-			text = cf_pair_find(o, "meta_attributes", "timeout");
+			text = config_pair_find(o, "meta_attributes", "timeout");
 		return time_or(r, text, 0, name);
 	}
 	return 0;
@@ -170,7 +178,7 @@ static const char *on_fail_in(const xmlNode *owner, const char *name)
 	for (const xmlNode *o = ops ? ops->children : NULL; o; o = o->next) {
 		if (!vt_xml_is(o, "op") || strcmp(vt_xml_attr(o, "name"), name) != 0)
 			continue;
-		const char *in = cf_pair_find(o, "meta_attributes", "on-fail");
+		const char *in = config_pair_find(o, "meta_attributes", "on-fail");
 		return in ? in : vt_xml_attr(o, "on-fail");
 	}
 	return "";
@@ -218,13 +226,13 @@ static bool is_disabled(struct reader *r, const xmlNode *device)
 static void read_device(struct reader *r, const xmlNode *prim, const char *type)
 {
 	const char *set = "instance_attributes";
-	if (cf_is_delay(prim))
+	if (config_is_delay(prim))
 		return;
-	if (r->cib->devices == CF_DEVICES_MAX) {
+	if (r->cib->devices == CONFIG_DEVICES_MAX) {
 		refuse(r, "too many fence devices for this check, at", vt_xml_attr(prim, "id"));
 		return;
 	}
-	struct cf_device *d = &r->cib->device[r->cib->devices++];
+	struct config_device *d = &r->cib->device[r->cib->devices++];
 	copy(r, d->id, sizeof d->id, vt_xml_attr(prim, "id"), "a device's id");
 	copy(r, d->agent, sizeof d->agent, type, d->id);
 	d->vmtwin = strcmp(type, "fence_vmtwin") == 0;
@@ -240,7 +248,7 @@ static void read_device(struct reader *r, const xmlNode *prim, const char *type)
 	copy(r, d->off_action, sizeof d->off_action, value_of(r, prim, set, "pcmk_off_action"),
 	     "pcmk_off_action");
 	const char *base = value_of(r, prim, set, "pcmk_delay_base");
-	if (base[0] && !cf_delay_base_ok(base))
+	if (base[0] && !config_delay_base_ok(base))
 		refuse(r, "not a time, nor one for each host (pcmk_delay_base):", base);
 	copy(r, d->delay_base, sizeof d->delay_base, base, "pcmk_delay_base");
 	d->delay_max_ms = time_or(r, value_of(r, prim, set, "pcmk_delay_max"), 0, "pcmk_delay_max");
@@ -251,12 +259,12 @@ static void read_device(struct reader *r, const xmlNode *prim, const char *type)
 static int priority_of(const struct reader *r, const xmlNode *prim, const struct outer *outer)
 {
 	const char *own = value_of(r, prim, "meta_attributes", "priority");
-	return own[0] ? cf_score_parse(own) : outer->priority;
+	return own[0] ? config_score_parse(own) : outer->priority;
 }
 
 static void read_other(struct reader *r, const xmlNode *prim, const struct outer *outer)
 {
-	struct cf_cib *c = r->cib;
+	struct config_cib *c = r->cib;
 	int priority = priority_of(r, prim, outer);
 	if (c->others++ == 0)
 		copy(r, c->other, sizeof c->other, vt_xml_attr(prim, "id"), "a resource's id");
@@ -302,11 +310,11 @@ static uint32_t guest_ms(const struct reader *r, const xmlNode *prim)
 static void read_own(struct reader *r, const xmlNode *prim, const struct agent *agent,
 		     const struct outer *outer)
 {
-	if (r->cib->resources == CF_RESOURCES_MAX) {
+	if (r->cib->resources == CONFIG_RESOURCES_MAX) {
 		refuse(r, "too many resources for this check, at", vt_xml_attr(prim, "id"));
 		return;
 	}
-	struct cf_resource *o = &r->cib->resource[r->cib->resources++];
+	struct config_resource *o = &r->cib->resource[r->cib->resources++];
 	copy(r, o->in, sizeof o->in, outer->in, "a clone's id");
 	o->mirror = agent->mirror;
 	o->drbd = agent->drbd;
@@ -318,7 +326,7 @@ static void read_own(struct reader *r, const xmlNode *prim, const struct agent *
 	o->promote_ms = op_ms(r, prim, "promote");
 	o->demote_ms = op_ms(r, prim, "demote");
 	o->keeps_one =
-	    strcmp(value_of(r, prim, "meta_attributes", "multiple-active"), CF_KEEP_ONE) == 0;
+	    strcmp(value_of(r, prim, "meta_attributes", "multiple-active"), CONFIG_KEEP_ONE) == 0;
 	o->priority = priority_of(r, prim, outer);
 	const char *text = value_of(r, prim, "meta_attributes", "requires");
 	copy(r, o->requires, sizeof o->requires, text[0] ? text : outer->requires, "requires");
@@ -356,16 +364,16 @@ static void read_resources(struct reader *r, const xmlNode *in, const struct out
 	for (const xmlNode *n = in->children; n; n = n->next) {
 		struct outer here = *outer;
 		const char *own = n->type == XML_ELEMENT_NODE
-				      ? cf_pair_find(n, "meta_attributes", "priority")
+				      ? config_pair_find(n, "meta_attributes", "priority")
 				      : NULL;
 		const char *requires = n->type == XML_ELEMENT_NODE
-					   ? cf_pair_find(n, "meta_attributes", "requires")
+					   ? config_pair_find(n, "meta_attributes", "requires")
 					   : NULL;
-		here.priority = own ? cf_score_parse(own) : here.priority;
+		here.priority = own ? config_score_parse(own) : here.priority;
 		here.requires = requires ? requires : here.requires;
 		if (vt_xml_is(n, "primitive")) {
 			read_primitive(r, n, &here);
-		} else if (cf_is_resource(n)) {
+		} else if (config_is_resource(n)) {
 			here.in = depth ? here.in : vt_xml_attr(n, "id");
 			read_resources(r, n, &here, depth + 1);
 		}
@@ -373,10 +381,10 @@ static void read_resources(struct reader *r, const xmlNode *in, const struct out
 }
 
 /* vmtwin-config's own: "#uname ne HOST and #uname ne HOST" keeps it off all hosts but these two. */
-static void read_only_hosts(struct reader *r, struct cf_location *l, const xmlNode *rule)
+static void read_only_hosts(struct reader *r, struct config_location *l, const xmlNode *rule)
 {
 	unsigned hosts = 0;
-	if (!rule || cf_score_parse(vt_xml_attr(rule, "score")) >= 0 ||
+	if (!rule || config_score_parse(vt_xml_attr(rule, "score")) >= 0 ||
 	    strcmp(vt_xml_attr(rule, "boolean-op"), "or") == 0)
 		return;
 	for (const xmlNode *e = rule->children; e; e = e->next) {
@@ -385,7 +393,7 @@ static void read_only_hosts(struct reader *r, struct cf_location *l, const xmlNo
 		bool names_host = vt_xml_is(e, "expression") &&
 				  strcmp(vt_xml_attr(e, "attribute"), "#uname") == 0 &&
 				  strcmp(vt_xml_attr(e, "operation"), "ne") == 0;
-		if (!names_host || hosts == CF_ONLY_HOSTS) {
+		if (!names_host || hosts == CONFIG_ONLY_HOSTS) {
 			memset(l->only, 0, sizeof l->only);
 			return;
 		}
@@ -397,27 +405,27 @@ static void read_only_hosts(struct reader *r, struct cf_location *l, const xmlNo
 
 static void read_location(struct reader *r, const xmlNode *n)
 {
-	if (r->cib->locations == CF_LOCATIONS_MAX) {
+	if (r->cib->locations == CONFIG_LOCATIONS_MAX) {
 		refuse(r, "too many location constraints for this check, at", vt_xml_attr(n, "id"));
 		return;
 	}
-	struct cf_location *l = &r->cib->location[r->cib->locations++];
+	struct config_location *l = &r->cib->location[r->cib->locations++];
 	copy(r, l->id, sizeof l->id, vt_xml_attr(n, "id"), "a constraint's id");
 	copy(r, l->rsc, sizeof l->rsc, vt_xml_attr(n, "rsc"), "a constraint's resource");
 	copy(r, l->node, sizeof l->node, vt_xml_attr(n, "node"), "a constraint's node");
-	l->score = cf_score_parse(vt_xml_attr(n, "score"));
+	l->score = config_score_parse(vt_xml_attr(n, "score"));
 	l->rule = vt_xml_child(n, "rule") != NULL || !l->node[0] || !l->rsc[0];
 	read_only_hosts(r, l, vt_xml_child(n, "rule"));
 }
 
-static void split_devices(struct reader *r, struct cf_level *l, const char *list)
+static void split_devices(struct reader *r, struct config_level *l, const char *list)
 {
 	while (*list) {
 		list += strspn(list, " ,");
 		size_t n = strcspn(list, " ,");
 		if (n == 0)
 			break;
-		if (l->count == CF_LEVEL_DEVICES_MAX || n >= CF_ID_MAX) {
+		if (l->count == CONFIG_LEVEL_DEVICES_MAX || n >= CONFIG_ID_MAX) {
 			refuse(r, "too many devices in a fencing level:", list);
 			return;
 		}
@@ -429,67 +437,71 @@ static void split_devices(struct reader *r, struct cf_level *l, const char *list
 
 static void read_level(struct reader *r, const xmlNode *n)
 {
-	if (r->cib->levels == CF_LEVELS_MAX) {
+	if (r->cib->levels == CONFIG_LEVELS_MAX) {
 		refuse(r, "too many fencing levels for this check, at", vt_xml_attr(n, "id"));
 		return;
 	}
-	struct cf_level *l = &r->cib->level[r->cib->levels++];
+	struct config_level *l = &r->cib->level[r->cib->levels++];
 	l->index = (unsigned)strtoul(vt_xml_attr(n, "index"), NULL, 10);
 	copy(r, l->target, sizeof l->target, vt_xml_attr(n, "target"), "a level's target");
 	split_devices(r, l, vt_xml_attr(n, "devices"));
-	const xmlNode *first = l->count ? cf_resource_of_id(r->resources, l->device[0]) : NULL;
-	if (!cf_is_delay(first))
+	const xmlNode *first = l->count ? config_resource_of_id(r->resources, l->device[0]) : NULL;
+	if (!config_is_delay(first))
 		return;
 	/* Such a level always fails. pcs leaves one when the power device is deleted. */
 	if (l->count == 1 || is_disabled(r, first)) {
-		*l = (struct cf_level){0};
+		*l = (struct config_level){0};
 		r->cib->levels--;
 		return;
 	}
 	memmove(l->device, l->device + 1, --l->count * sizeof *l->device);
-	for (struct cf_device *d = r->cib->device; d < r->cib->device + r->cib->devices; d++)
+	for (struct config_device *d = r->cib->device; d < r->cib->device + r->cib->devices; d++)
 		d->delayed |= strcmp(d->id, l->device[0]) == 0;
 }
 
 static void read_op_defaults(struct reader *r, const xmlNode *defaults)
 {
-	const char *text = cf_pair_find(defaults, "meta_attributes", "timeout");
+	const char *text = config_pair_find(defaults, "meta_attributes", "timeout");
 	note_rules(r, defaults);
 	r->cib->op_default_set = text != NULL;
-	r->cib->op_default_ms = time_or(r, text, CF_OP_TIMEOUT_DEFAULT_MS, "op_defaults timeout");
+	r->cib->op_default_ms =
+	    time_or(r, text, CONFIG_OP_TIMEOUT_DEFAULT_MS, "op_defaults timeout");
 	copy(r, r->cib->op_default_on_fail, sizeof r->cib->op_default_on_fail,
-	     cf_pair_value(defaults, "meta_attributes", "on-fail"), "on-fail");
+	     config_pair_value(defaults, "meta_attributes", "on-fail"), "on-fail");
 }
 
 static struct outer read_rsc_defaults(struct reader *r, const xmlNode *defaults)
 {
-	const char *set = "meta_attributes", *role = cf_pair_value(defaults, set, "target-role");
+	const char *set = "meta_attributes",
+		   *role = config_pair_value(defaults, set, "target-role");
 	bool *halt = r->cib->halt;
 	note_rules(r, defaults);
-	halt[CF_HALT_STOPPED] = strcasecmp(role, "Stopped") == 0;
-	halt[CF_HALT_UNPROMOTED] =
+	halt[CONFIG_HALT_STOPPED] = strcasecmp(role, "Stopped") == 0;
+	halt[CONFIG_HALT_UNPROMOTED] =
 	    strcasecmp(role, "Unpromoted") == 0 || strcasecmp(role, "Slave") == 0;
-	halt[CF_HALT_UNMANAGED] = !cf_bool_parse(cf_pair_find(defaults, set, "is-managed"), true);
-	halt[CF_HALT_DEFAULT_MAINTENANCE] =
-	    cf_bool_parse(cf_pair_find(defaults, set, "maintenance"), false);
-	return (struct outer){.priority = cf_score_parse(cf_pair_value(defaults, set, "priority")),
-			      .requires = cf_pair_value(defaults, set, "requires"),
+	halt[CONFIG_HALT_UNMANAGED] =
+	    !config_bool_parse(config_pair_find(defaults, set, "is-managed"), true);
+	halt[CONFIG_HALT_DEFAULT_MAINTENANCE] =
+	    config_bool_parse(config_pair_find(defaults, set, "maintenance"), false);
+	return (struct outer){.priority =
+				  config_score_parse(config_pair_value(defaults, set, "priority")),
+			      .requires = config_pair_value(defaults, set, "requires"),
 			      .in = ""};
 }
 
 static void read_node(struct reader *r, const xmlNode *n)
 {
 	const char *set = "instance_attributes";
-	bool standby = cf_bool_parse(cf_pair_find(n, set, "standby"), false),
-	     maintenance = cf_bool_parse(cf_pair_find(n, set, "maintenance"), false);
+	bool standby = config_bool_parse(config_pair_find(n, set, "standby"), false),
+	     maintenance = config_bool_parse(config_pair_find(n, set, "maintenance"), false);
 	if (!standby && !maintenance)
 		return;
-	if (r->cib->aways == CF_AWAY_MAX) {
+	if (r->cib->aways == CONFIG_AWAY_MAX) {
 		refuse(r, "too many hosts in standby or maintenance for this check, at",
 		       vt_xml_attr(n, "uname"));
 		return;
 	}
-	struct cf_away *o = &r->cib->away[r->cib->aways++];
+	struct config_away *o = &r->cib->away[r->cib->aways++];
 	copy(r, o->name, sizeof o->name, vt_xml_attr(n, "uname"), "a host's name");
 	o->standby = standby;
 	o->maintenance = maintenance;
@@ -511,27 +523,29 @@ static void read_configuration(struct reader *r, const xmlNode *conf)
 	r->resources = vt_xml_child(conf, "resources");
 	if (r->resources)
 		read_resources(r, r->resources, &outer, 0);
-	cf_cib_bind(r->cib, vt_xml_child(conf, "constraints"));
-	if (r->rc == 0 && !cf_cib_find_obstacles(r->cib, conf))
+	config_cib_bind(r->cib, vt_xml_child(conf, "constraints"));
+	if (r->rc == 0 && !config_cib_find_obstacles(r->cib, conf))
 		r->rc = vt_fail(r->fail, -ENOMEM, "%s: out of memory", r->source);
 	read_each(r, vt_xml_child(conf, "nodes"), "node", read_node);
 	read_each(r, vt_xml_child(conf, "constraints"), "rsc_location", read_location);
 	read_each(r, vt_xml_child(conf, "fencing-topology"), "fencing-level", read_level);
 }
 
-int cf_cib_read(struct cf_cib *cib, const xmlDoc *doc, const char *source, struct vt_fail *fail)
+int config_cib_read(struct config_cib *cib, const xmlDoc *doc, const char *source,
+		    struct vt_fail *fail)
 {
 	struct reader r = {.cib = cib, .source = source, .fail = fail};
-	cf_cib_init(cib);
-	read_configuration(&r, cf_configuration(doc));
+	config_cib_init(cib);
+	read_configuration(&r, config_configuration(doc));
 	return r.rc;
 }
 
-int cf_cib_parse(struct cf_cib *cib, const char *text, const char *source, struct vt_fail *fail)
+int config_cib_parse(struct config_cib *cib, const char *text, const char *source,
+		     struct vt_fail *fail)
 {
-	cf_cib_init(cib);
-	xmlDoc *doc = cf_tree_parse(text, source, fail);
-	int rc = doc ? cf_cib_read(cib, doc, source, fail) : -EINVAL;
+	config_cib_init(cib);
+	xmlDoc *doc = config_tree_parse(text, source, fail);
+	int rc = doc ? config_cib_read(cib, doc, source, fail) : -EINVAL;
 	xmlFreeDoc(doc);
 	return rc;
 }

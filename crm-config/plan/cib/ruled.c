@@ -11,13 +11,13 @@
 static unsigned print_set_conflicts(FILE *out, const char *owner, const xmlNode *set,
 				    const xmlNode *want)
 {
-	const xmlNode *meant = cf_set_resolve_ref(set);
+	const xmlNode *meant = config_set_resolve_ref(set);
 	const char *id =
 	    vt_xml_attr(set, "id")[0] ? vt_xml_attr(set, "id") : vt_xml_attr(set, "id-ref");
 	unsigned printed = 0;
 	for (const xmlNode *n = want->children; n; n = n->next) {
 		const char *name = vt_xml_is(n, "nvpair") ? vt_xml_attr(n, "name") : "";
-		const xmlNode *other = name[0] ? cf_pair(meant, name) : NULL;
+		const xmlNode *other = name[0] ? config_nvpair(meant, name) : NULL;
 		if (!other || strcmp(vt_xml_attr(other, "value"), vt_xml_attr(n, "value")) == 0)
 			continue;
 		fprintf(out,
@@ -37,7 +37,7 @@ static unsigned print_conflicts_of_sets(FILE *out, const char *owner, const xmlN
 	const xmlNode *want = vt_xml_child(wanted, kind);
 	unsigned printed = 0;
 	for (const xmlNode *set = has && want ? has->children : NULL; set; set = set->next)
-		if (vt_xml_is(set, kind) && !cf_set_is_plain(set, kind))
+		if (vt_xml_is(set, kind) && !config_set_is_plain(set, kind))
 			printed += print_set_conflicts(out, owner, set, want);
 	return printed;
 }
@@ -45,7 +45,7 @@ static unsigned print_conflicts_of_sets(FILE *out, const char *owner, const xmlN
 static unsigned print_resource_conflicts(FILE *out, const xmlNode *resources, const xmlNode *wanted)
 {
 	const char *id = vt_xml_attr(wanted, "id");
-	const xmlNode *has = cf_find_id(resources, id);
+	const xmlNode *has = config_find_id(resources, id);
 	unsigned printed = print_conflicts_of_sets(out, id, has, wanted, "instance_attributes") +
 			   print_conflicts_of_sets(out, id, has, wanted, "meta_attributes");
 	const xmlNode *prim = vt_xml_is(wanted, "clone") ? vt_xml_child(wanted, "primitive") : NULL;
@@ -55,16 +55,17 @@ static unsigned print_resource_conflicts(FILE *out, const xmlNode *resources, co
 /* On is the default, which no wanted property says. */
 static unsigned print_fencing_conflicts(FILE *out, const xmlNode *config)
 {
-	const struct cf_names *names = &cf_renamed[CF_FENCING_ENABLED];
+	const struct config_names *names = &config_renamed[CONFIG_FENCING_ENABLED];
 	unsigned printed = 0;
 	for (const xmlNode *set = config ? config->children : NULL; set; set = set->next) {
 		const xmlNode *meant = vt_xml_is(set, "cluster_property_set") &&
-					       !cf_set_is_plain(set, "cluster_property_set")
-					   ? cf_set_resolve_ref(set)
+					       !config_set_is_plain(set, "cluster_property_set")
+					   ? config_set_resolve_ref(set)
 					   : NULL;
-		const xmlNode *pair = cf_pair(meant, names->now) ? cf_pair(meant, names->now)
-								 : cf_pair(meant, names->before);
-		if (!pair || cf_bool_parse(vt_xml_attr(pair, "value"), true))
+		const xmlNode *pair = config_nvpair(meant, names->now)
+					  ? config_nvpair(meant, names->now)
+					  : config_nvpair(meant, names->before);
+		if (!pair || config_bool_parse(vt_xml_attr(pair, "value"), true))
 			continue;
 		fprintf(out,
 			"warning  properties: fencing should be on, but set %s gives them %s=%s%s; "
@@ -78,15 +79,15 @@ static unsigned print_fencing_conflicts(FILE *out, const xmlNode *config)
 	return printed;
 }
 
-unsigned cf_print_rule_conflicts(FILE *out, const xmlDoc *current, const xmlDoc *wanted)
+unsigned config_print_rule_conflicts(FILE *out, const xmlDoc *current, const xmlDoc *wanted)
 {
-	const xmlNode *resources = cf_section(current, "resources"),
-		      *want = cf_section(wanted, "resources");
+	const xmlNode *resources = config_section(current, "resources"),
+		      *want = config_section(wanted, "resources");
 	unsigned printed =
-	    print_conflicts_of_sets(out, "properties", cf_section(current, "crm_config"),
-				    cf_section(wanted, "crm_config"), "cluster_property_set");
-	if (vt_xml_child(cf_section(wanted, "crm_config"), "cluster_property_set"))
-		printed += print_fencing_conflicts(out, cf_section(current, "crm_config"));
+	    print_conflicts_of_sets(out, "properties", config_section(current, "crm_config"),
+				    config_section(wanted, "crm_config"), "cluster_property_set");
+	if (vt_xml_child(config_section(wanted, "crm_config"), "cluster_property_set"))
+		printed += print_fencing_conflicts(out, config_section(current, "crm_config"));
 	for (const xmlNode *n = want ? want->children : NULL; n; n = n->next)
 		if (n->type == XML_ELEMENT_NODE)
 			printed += print_resource_conflicts(out, resources, n);

@@ -4,7 +4,7 @@
 #include <errno.h>
 #include <string.h>
 
-static int mark(const struct cf_model *m, struct cf_wanted *wanted, const char *dir,
+static int mark(const struct config_model *m, struct config_wanted *wanted, const char *dir,
 		const char *name, struct vt_fail *fail)
 {
 	for (unsigned i = 0; i < m->units; i++) {
@@ -18,11 +18,11 @@ static int mark(const struct cf_model *m, struct cf_wanted *wanted, const char *
 		       dir, name);
 }
 
-int cf_select(struct cf_model *m, struct cf_wanted *wanted, const char *site_path, const char *dir,
-	      int count, char *const *names, struct vt_fail *fail)
+int config_select(struct config_model *m, struct config_wanted *wanted, const char *site_path,
+		  const char *dir, int count, char *const *names, struct vt_fail *fail)
 {
-	*wanted = (struct cf_wanted){.site = count == 0, .one_move = count == 0};
-	int rc = cf_model_load(m, cf_site_path(site_path, dir), dir, fail);
+	*wanted = (struct config_wanted){.site = count == 0, .one_move = count == 0};
+	int rc = config_model_load(m, config_site_path(site_path, dir), dir, fail);
 	for (int i = 0; i < count && rc == 0; i++)
 		rc = mark(m, wanted, dir, names[i], fail);
 	for (unsigned i = 0; i < m->units && count == 0 && rc == 0; i++)

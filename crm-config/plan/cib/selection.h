@@ -6,11 +6,12 @@
 #include "crm-config/plan/cib/build.h"
 
 /*
- * Loads the site file (see cf_site_path()) and all unit files of dir into m, since fencing depends
- * on all of them, and marks the count named units in wanted. A count of 0 selects all units and the
- * site. Returns 0, or a negative errno (-ENOENT for an unknown unit) with the reason in fail.
+ * Loads the site file (see config_site_path()) and all unit files of dir into m, since fencing
+ * depends on all of them, and marks the count named units in wanted. A count of 0 selects all units
+ * and the site. Returns 0, or a negative errno (-ENOENT for an unknown unit) with the reason in
+ * fail.
  */
-int cf_select(struct cf_model *m, struct cf_wanted *wanted, const char *site_path, const char *dir,
-	      int count, char *const *names, struct vt_fail *fail);
+int config_select(struct config_model *m, struct config_wanted *wanted, const char *site_path,
+		  const char *dir, int count, char *const *names, struct vt_fail *fail);
 
 #endif

@@ -31,12 +31,13 @@ static xmlNode *find_reference(const xmlNode *in, const char *id)
 /* A tag may stand for several. */
 static unsigned count_in_sets(const xmlNode *constraint)
 {
-	const xmlNode *tags = cf_section(constraint->doc, "tags");
+	const xmlNode *tags = config_section(constraint->doc, "tags");
 	unsigned count = 0;
 	for (const xmlNode *set = constraint->children; set; set = set->next)
 		for (const xmlNode *n = set->children; n; n = n->next)
 			if (vt_xml_is(n, "resource_ref"))
-				count += cf_child_of_id(tags, "tag", vt_xml_attr(n, "id")) ? 2 : 1;
+				count +=
+				    config_child_of_id(tags, "tag", vt_xml_attr(n, "id")) ? 2 : 1;
 	return count;
 }
 
@@ -72,21 +73,22 @@ static void forget(xmlDoc *doc, const xmlNode *gone)
 {
 	static const char *const sections[] = {"constraints", "tags", "acls"};
 	const char *id = vt_xml_attr(gone, "id");
-	if (!id[0] || (!cf_is_resource(gone) && !vt_xml_is(gone, "tag")))
+	if (!id[0] || (!config_is_resource(gone) && !vt_xml_is(gone, "tag")))
 		return;
 	for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++)
-		for (xmlNode *n; (n = find_reference(cf_section(doc, sections[i]), id)) != NULL;)
+		for (xmlNode *n;
+		     (n = find_reference(config_section(doc, sections[i]), id)) != NULL;)
 			take(n);
 	for (const xmlNode *n = gone->children; n; n = n->next)
-		if (cf_is_resource(n))
+		if (config_is_resource(n))
 			forget(doc, n);
 }
 
-bool cf_remove_resources(xmlDoc *current, const char *const *owned)
+bool config_remove_resources(xmlDoc *current, const char *const *owned)
 {
 	bool found = false;
 	for (; *owned; owned++) {
-		xmlNode *n = cf_resource_of_id(cf_section(current, "resources"), *owned);
+		xmlNode *n = config_resource_of_id(config_section(current, "resources"), *owned);
 		found |= n != NULL;
 		if (n)
 			take(n);

@@ -10,17 +10,17 @@ static void silent(void *ctx, const char *fmt, ...)
 	(void)fmt;
 }
 
-xmlDoc *cf_tree_parse(const char *text, const char *source, struct vt_fail *fail)
+xmlDoc *config_tree_parse(const char *text, const char *source, struct vt_fail *fail)
 {
 	static const int options = XML_PARSE_NONET | XML_PARSE_NOBLANKS | XML_PARSE_NOERROR |
 				   XML_PARSE_NOWARNING | XML_PARSE_NOCDATA;
-	size_t len = strnlen(text, CF_CIB_BYTES_MAX + 1);
+	size_t len = strnlen(text, CONFIG_CIB_BYTES_MAX + 1);
 	const char *wrong = NULL;
 	char why[300] = "";
 	xmlDoc *doc = NULL;
-	if (len > CF_CIB_BYTES_MAX) {
+	if (len > CONFIG_CIB_BYTES_MAX) {
 		vt_fail(fail, -EINVAL, "%s: longer than %u bytes: not a CIB", source,
-			CF_CIB_BYTES_MAX);
+			CONFIG_CIB_BYTES_MAX);
 		return NULL;
 	}
 	if (strstr(text, "<!DOCTYPE") || strstr(text, "<!ENTITY")) {
@@ -43,7 +43,7 @@ xmlDoc *cf_tree_parse(const char *text, const char *source, struct vt_fail *fail
 	return NULL;
 }
 
-xmlNode *cf_child_of_id(const xmlNode *n, const char *name, const char *id)
+xmlNode *config_child_of_id(const xmlNode *n, const char *name, const char *id)
 {
 	for (xmlNode *c = n ? n->children : NULL; c; c = c->next)
 		if (vt_xml_is(c, name) && (!id || strcmp(vt_xml_attr(c, "id"), id) == 0))
@@ -51,49 +51,50 @@ xmlNode *cf_child_of_id(const xmlNode *n, const char *name, const char *id)
 	return NULL;
 }
 
-xmlNode *cf_configuration(const xmlDoc *doc)
+xmlNode *config_configuration(const xmlDoc *doc)
 {
 	xmlNode *root = xmlDocGetRootElement((xmlDoc *)doc);
 	return root && vt_xml_is(root, "configuration") ? root
 							: vt_xml_child(root, "configuration");
 }
 
-xmlNode *cf_section(const xmlDoc *doc, const char *name)
+xmlNode *config_section(const xmlDoc *doc, const char *name)
 {
-	return vt_xml_child(cf_configuration(doc), name);
+	return vt_xml_child(config_configuration(doc), name);
 }
 
-xmlNode *cf_find_id(const xmlNode *in, const char *id)
+xmlNode *config_find_id(const xmlNode *in, const char *id)
 {
 	for (xmlNode *c = in ? in->children : NULL; c; c = c->next) {
 		xmlNode *found = c->type != XML_ELEMENT_NODE		 ? NULL
 				 : strcmp(vt_xml_attr(c, "id"), id) == 0 ? c
-									 : cf_find_id(c, id);
+									 : config_find_id(c, id);
 		if (found)
 			return found;
 	}
 	return NULL;
 }
 
-bool cf_is_resource(const xmlNode *n)
+bool config_is_resource(const xmlNode *n)
 {
 	return vt_xml_is(n, "primitive") || vt_xml_is(n, "group") || vt_xml_is(n, "clone") ||
 	       vt_xml_is(n, "master") || vt_xml_is(n, "bundle");
 }
 
-xmlNode *cf_resource_of_id(const xmlNode *in, const char *id)
+xmlNode *config_resource_of_id(const xmlNode *in, const char *id)
 {
 	for (xmlNode *c = in ? in->children : NULL; c; c = c->next) {
-		xmlNode *found = !cf_is_resource(c)			 ? NULL
-				 : strcmp(vt_xml_attr(c, "id"), id) == 0 ? c
-									 : cf_resource_of_id(c, id);
+		xmlNode *found = !config_is_resource(c) ? NULL
+				 : strcmp(vt_xml_attr(c, "id"), id) == 0
+				     ? c
+				     : config_resource_of_id(c, id);
 		if (found)
 			return found;
 	}
 	return NULL;
 }
 
-xmlNode *cf_section_of(const xmlNode *n)
+xmlNode *config_section_of(const xmlNode *n)
 {
 	bool member = vt_xml_is(n, "primitive") && vt_xml_is(n->parent, "group");
 	return member ? n->parent->parent : n->parent;

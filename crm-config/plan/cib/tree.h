@@ -8,26 +8,26 @@
 #include "crm-config/plan/cib/cib.h"
 
 /*
- * Parses a CIB of at most CF_CIB_BYTES_MAX bytes, without network access, DTDs or entities, and
+ * Parses a CIB of at most CONFIG_CIB_BYTES_MAX bytes, without network access, DTDs or entities, and
  * drops the blanks between elements. source names the input in messages. Returns the document,
  * which the caller frees with xmlFreeDoc(), or NULL with -EINVAL and the reason in fail if the text
  * is not a <cib> with a <configuration>.
  */
-xmlDoc *cf_tree_parse(const char *text, const char *source, struct vt_fail *fail);
+xmlDoc *config_tree_parse(const char *text, const char *source, struct vt_fail *fail);
 
 /* Returns n's first child with that element name and id (NULL: any id), or NULL. n may be NULL. */
-xmlNode *cf_child_of_id(const xmlNode *n, const char *name, const char *id);
+xmlNode *config_child_of_id(const xmlNode *n, const char *name, const char *id);
 /* Returns the first descendant of `in` that has the id, or NULL. `in` may be NULL. */
-xmlNode *cf_find_id(const xmlNode *in, const char *id);
+xmlNode *config_find_id(const xmlNode *in, const char *id);
 /* Returns true if n is a primitive, group, clone, master or bundle. */
-bool cf_is_resource(const xmlNode *n);
+bool config_is_resource(const xmlNode *n);
 /* Returns the resource with that id below `in`, even a nested one, or NULL. `in` may be NULL. */
-xmlNode *cf_resource_of_id(const xmlNode *in, const char *id);
+xmlNode *config_resource_of_id(const xmlNode *in, const char *id);
 /* Returns the parent of a resource, constraint or level, skipping a group around a primitive. */
-xmlNode *cf_section_of(const xmlNode *n);
+xmlNode *config_section_of(const xmlNode *n);
 /* Returns the document's <configuration> element, or NULL if it has none. */
-xmlNode *cf_configuration(const xmlDoc *doc);
+xmlNode *config_configuration(const xmlDoc *doc);
 /* Returns the element cib/configuration/NAME, or NULL if it is missing. */
-xmlNode *cf_section(const xmlDoc *doc, const char *name);
+xmlNode *config_section(const xmlDoc *doc, const char *name);
 
 #endif

@@ -5,7 +5,7 @@
 #include "base/conf/timing.h"
 #include "crm-config/plan/cluster/parts.h"
 
-static uint32_t longest_lease_ms(const struct cf_facts *f, bool drbd)
+static uint32_t longest_lease_ms(const struct config_facts *f, bool drbd)
 {
 	uint32_t longest = 0;
 	for (unsigned i = 0; i < f->units; i++)
@@ -14,13 +14,13 @@ static uint32_t longest_lease_ms(const struct cf_facts *f, bool drbd)
 	return longest;
 }
 
-uint32_t cf_longest_lease_ms(const struct cf_facts *f)
+uint32_t config_longest_lease_ms(const struct config_facts *f)
 {
 	uint32_t longest = longest_lease_ms(f, false);
 	return longest ? longest : longest_lease_ms(f, true);
 }
 
-bool cf_all_unfenced(const struct cf_facts *f)
+bool config_all_unfenced(const struct config_facts *f)
 {
 	for (unsigned i = 0; i < f->units; i++)
 		if (!f->unit[i].allow_unfenced)
@@ -29,40 +29,40 @@ bool cf_all_unfenced(const struct cf_facts *f)
 }
 
 /* The notice's terms, base/conf/timing.h. */
-static void add_notice(const struct vt_cluster_timing *t, struct cf_sum *s)
+static void add_notice(const struct vt_cluster_timing *t, struct config_sum *s)
 {
-	cf_sum_add(s, "token", t->token_ms);
-	cf_sum_add(s, "consensus", t->consensus_ms);
+	config_sum_add(s, "token", t->token_ms);
+	config_sum_add(s, "consensus", t->consensus_ms);
 	if (t->device && t->device_timeout_ms > t->device_sync_ms)
-		cf_sum_add(s, "quorum.device.timeout", t->device_timeout_ms);
+		config_sum_add(s, "quorum.device.timeout", t->device_timeout_ms);
 	else if (t->device)
-		cf_sum_add(s, "quorum.device.sync_timeout", t->device_sync_ms);
+		config_sum_add(s, "quorum.device.sync_timeout", t->device_sync_ms);
 }
 
-void cf_fence_sum(const struct cf_facts *f, struct cf_sum *s)
+void config_fence_sum(const struct config_facts *f, struct config_sum *s)
 {
-	struct vt_cluster_timing t = cf_corosync_timing(f->corosync);
-	uint32_t lease = cf_longest_lease_ms(f);
-	*s = (struct cf_sum){.ms = 0};
-	cf_sum_add(s, "lease_ms", lease);
+	struct vt_cluster_timing t = config_corosync_timing(f->corosync);
+	uint32_t lease = config_longest_lease_ms(f);
+	*s = (struct config_sum){.ms = 0};
+	config_sum_add(s, "lease_ms", lease);
 	add_notice(&t, s);
 	/* what is left is one number to people: drift and reserve */
-	cf_sum_add(s, "drift and reserve",
-		   vt_timing_margin_ms(&t, lease) - vt_timing_notice_ms(&t));
+	config_sum_add(s, "drift and reserve",
+		       vt_timing_margin_ms(&t, lease) - vt_timing_notice_ms(&t));
 }
 
-void cf_check(const struct cf_facts *f, struct cf_findings *out)
+void config_check(const struct config_facts *f, struct findings *out)
 {
 	out->count = out->errors = out->warnings = 0;
-	cf_check_quorum(f, out);
-	cf_check_witness(f, out);
-	cf_check_names(f, out);
-	cf_check_leases(f, out);
-	cf_check_fencing(f, out);
-	cf_check_devices(f, out);
-	cf_check_host(f, out);
-	cf_check_operations(f, out);
-	cf_check_failover(f, out);
-	cf_check_outage(f, out);
-	cf_check_obstacles(f, out);
+	config_check_quorum(f, out);
+	config_check_witness(f, out);
+	config_check_names(f, out);
+	config_check_leases(f, out);
+	config_check_fencing(f, out);
+	config_check_devices(f, out);
+	config_check_host(f, out);
+	config_check_operations(f, out);
+	config_check_failover(f, out);
+	config_check_outage(f, out);
+	config_check_obstacles(f, out);
 }

@@ -8,32 +8,34 @@
 
 static const struct {
 	const char *what, *undo;
-} halts[CF_HALTS] = {
-    [CF_HALT_MAINTENANCE] = {"maintenance-mode = true: Pacemaker does not start, stop or monitor "
-			     "anything, even when a host is lost",
-			     "pcs property set maintenance-mode=false"},
-    [CF_HALT_STOP_ALL] = {"stop-all-resources = true: no VM runs on any host",
-			  "pcs property set stop-all-resources=false"},
-    [CF_HALT_STOPPED] = {"target-role = Stopped in rsc_defaults: resources and fence devices start "
-			 "only if they have a target-role of their own",
-			 "pcs resource defaults update target-role="},
-    [CF_HALT_UNPROMOTED] =
+} halts[CONFIG_HALTS] = {
+    [CONFIG_HALT_MAINTENANCE] = {"maintenance-mode = true: Pacemaker does not start, stop or "
+				 "monitor anything, even when a host is lost",
+				 "pcs property set maintenance-mode=false"},
+    [CONFIG_HALT_STOP_ALL] = {"stop-all-resources = true: no VM runs on any host",
+			      "pcs property set stop-all-resources=false"},
+    [CONFIG_HALT_STOPPED] = {"target-role = Stopped in rsc_defaults: resources and fence devices "
+			     "start only if they have a target-role of their own",
+			     "pcs resource defaults update target-role="},
+    [CONFIG_HALT_UNPROMOTED] =
 	{"target-role = Unpromoted in rsc_defaults: no copy is promoted, so no VM starts",
 	 "pcs resource defaults update target-role="},
-    [CF_HALT_UNMANAGED] =
+    [CONFIG_HALT_UNMANAGED] =
 	{"is-managed = false in rsc_defaults: Pacemaker starts and stops only resources that have "
 	 "an is-managed of their own, even when a host is lost",
 	 "pcs resource defaults update is-managed="},
-    [CF_HALT_DEFAULT_MAINTENANCE] = {"maintenance = true in rsc_defaults: Pacemaker does not "
-				     "start, stop or monitor anything, even when a host is lost",
-				     "pcs resource defaults update maintenance="},
+    [CONFIG_HALT_DEFAULT_MAINTENANCE] =
+	{"maintenance = true in rsc_defaults: Pacemaker does not start, stop or monitor anything, "
+	 "even when a host is lost",
+	 "pcs resource defaults update maintenance="},
 };
 
-static void check_halts(const struct cf_facts *f, struct cf_findings *out)
+static void check_halts(const struct config_facts *f, struct findings *out)
 {
-	for (int i = 0; i < CF_HALTS; i++)
+	for (int i = 0; i < CONFIG_HALTS; i++)
 		if (f->cib->halt[i])
-			cf_report(out, CF_WARNING, "%s; `%s`", halts[i].what, halts[i].undo);
+			report_finding(out, FINDING_WARNING, "%s; `%s`", halts[i].what,
+				       halts[i].undo);
 }
 
 static bool has_host(const struct vt_unitconf *u, const char *host)
@@ -41,7 +43,7 @@ static bool has_host(const struct vt_unitconf *u, const char *host)
 	return strcasecmp(u->hosts[0], host) == 0 || strcasecmp(u->hosts[1], host) == 0;
 }
 
-static bool is_host(const struct cf_facts *f, const char *host)
+static bool is_host(const struct config_facts *f, const char *host)
 {
 	for (unsigned i = 0; i < f->units; i++)
 		if (has_host(&f->unit[i], host))
@@ -49,58 +51,59 @@ static bool is_host(const struct cf_facts *f, const char *host)
 	return false;
 }
 
-static void check_nodes(const struct cf_facts *f, struct cf_findings *out)
+static void check_nodes(const struct config_facts *f, struct findings *out)
 {
 	for (unsigned i = 0; i < f->cib->aways; i++) {
-		const struct cf_away *n = &f->cib->away[i];
+		const struct config_away *n = &f->cib->away[i];
 		if (n->standby && is_host(f, n->name))
-			cf_report(out, CF_WARNING,
-				  "standby = on for %s: no VM starts there when the other host is "
-				  "lost; `vmtwin unstandby %s`",
-				  n->name, n->name);
+			report_finding(out, FINDING_WARNING,
+				       "standby = on for %s: no VM starts there when the other "
+				       "host is lost; `vmtwin unstandby %s`",
+				       n->name, n->name);
 		if (n->maintenance && is_host(f, n->name))
-			cf_report(out, CF_WARNING,
-				  "maintenance = true for %s: Pacemaker does not start or stop "
-				  "anything there, even when the other host is lost; `pcs node "
-				  "unmaintenance %s`",
-				  n->name, n->name);
+			report_finding(out, FINDING_WARNING,
+				       "maintenance = true for %s: Pacemaker does not start or "
+				       "stop anything there, even when the other host is lost; "
+				       "`pcs node unmaintenance %s`",
+				       n->name, n->name);
 	}
 }
 
 /* ---- one unit -------------------------------------------------------------------------------- */
 
 /* The unit of a resource to which the constraint is, if it is one whose findings are asked for. */
-static const struct vt_unitconf *named_unit(const struct cf_facts *f, const char *rsc)
+static const struct vt_unitconf *named_unit(const struct config_facts *f, const char *rsc)
 {
 	for (unsigned i = 0; i < f->cib->resources; i++) {
-		const struct cf_resource *r = &f->cib->resource[i];
-		const struct vt_unitconf *u = cf_resource_is(r, rsc) ? cf_unit_of(f, r) : NULL;
+		const struct config_resource *r = &f->cib->resource[i];
+		const struct vt_unitconf *u =
+		    config_resource_is(r, rsc) ? config_unit_of(f, r) : NULL;
 		if (u && u < f->unit + f->named)
 			return u;
 	}
 	return NULL;
 }
 
-static void check_bans(const struct cf_facts *f, struct cf_findings *out)
+static void check_bans(const struct config_facts *f, struct findings *out)
 {
 	for (unsigned i = 0; i < f->cib->locations; i++) {
-		const struct cf_location *l = &f->cib->location[i];
+		const struct config_location *l = &f->cib->location[i];
 		const struct vt_unitconf *u =
-		    l->rule || l->score > -CF_SCORE_INFINITY ? NULL : named_unit(f, l->rsc);
+		    l->rule || l->score > -CONFIG_SCORE_INFINITY ? NULL : named_unit(f, l->rsc);
 		/* by pcs resource move or ban, crm_resource */
 		bool moved = strncmp(l->id, "cli-", 4) == 0;
 		if (u && has_host(u, l->node))
-			cf_report(out, CF_WARNING,
-				  "constraint %s keeps %s off %s: the VM of unit %s can't start "
-				  "there when the other host is lost; `pcs %s %s`",
-				  l->id, l->rsc, l->node, u->name,
-				  moved ? "resource clear" : "constraint delete",
-				  moved ? l->rsc : l->id);
+			report_finding(out, FINDING_WARNING,
+				       "constraint %s keeps %s off %s: the VM of unit %s can't "
+				       "start there when the other host is lost; `pcs %s %s`",
+				       l->id, l->rsc, l->node, u->name,
+				       moved ? "resource clear" : "constraint delete",
+				       moved ? l->rsc : l->id);
 	}
 }
 
 /* By what the agents are told, or by the VM's name. */
-static bool is_applied(const struct cf_cib *cib, const char *unit)
+static bool is_applied(const struct config_cib *cib, const char *unit)
 {
 	for (unsigned i = 0; i < cib->resources; i++)
 		if (strcmp(cib->resource[i].unit, unit) == 0 ||
@@ -109,17 +112,17 @@ static bool is_applied(const struct cf_cib *cib, const char *unit)
 	return false;
 }
 
-static void check_applied(const struct cf_facts *f, struct cf_findings *out)
+static void check_applied(const struct config_facts *f, struct findings *out)
 {
 	for (unsigned i = 0; i < f->named; i++)
 		if (!is_applied(f->cib, f->unit[i].name))
-			cf_report(out, CF_WARNING,
-				  "unit %s is not applied yet: the cluster has no resources for it "
-				  "and does not start its VM; `vmtwin protect %s`",
-				  f->unit[i].name, f->unit[i].name);
+			report_finding(out, FINDING_WARNING,
+				       "unit %s is not applied yet: the cluster has no resources "
+				       "for it and does not start its VM; `vmtwin protect %s`",
+				       f->unit[i].name, f->unit[i].name);
 }
 
-void cf_check_failover(const struct cf_facts *f, struct cf_findings *out)
+void config_check_failover(const struct config_facts *f, struct findings *out)
 {
 	check_halts(f, out);
 	check_nodes(f, out);

@@ -7,7 +7,7 @@
 #include "base/version.h"
 #include "crm-config/plan/cluster/parts.h"
 
-static bool level_has(const struct cf_level *l, const char *device)
+static bool level_has(const struct config_level *l, const char *device)
 {
 	for (unsigned i = 0; i < l->count; i++)
 		if (strcmp(l->device[i], device) == 0)
@@ -15,7 +15,7 @@ static bool level_has(const struct cf_level *l, const char *device)
 	return false;
 }
 
-bool cf_has_levels(const struct cf_cib *cib, const char *host)
+bool config_has_levels(const struct config_cib *cib, const char *host)
 {
 	for (unsigned i = 0; i < cib->levels; i++)
 		if (strcasecmp(cib->level[i].target, host) == 0)
@@ -23,33 +23,34 @@ bool cf_has_levels(const struct cf_cib *cib, const char *host)
 	return false;
 }
 
-bool cf_used_against(const struct cf_facts *f, const struct cf_device *d, const char *host)
+bool config_used_against(const struct config_facts *f, const struct config_device *d,
+			 const char *host)
 {
-	if (d->disabled || !cf_device_covers(d, host))
+	if (d->disabled || !config_device_covers(d, host))
 		return false;
-	if (!cf_has_levels(f->cib, host))
+	if (!config_has_levels(f->cib, host))
 		return true;
 	for (unsigned i = 0; i < f->cib->levels; i++) {
-		const struct cf_level *l = &f->cib->level[i];
+		const struct config_level *l = &f->cib->level[i];
 		if ((!l->target[0] || strcasecmp(l->target, host) == 0) && level_has(l, d->id))
 			return true;
 	}
 	return false;
 }
 
-bool cf_device_used(const struct cf_facts *f, const struct cf_device *d)
+bool config_device_used(const struct config_facts *f, const struct config_device *d)
 {
 	for (unsigned i = 0; i < f->units; i++)
-		if (cf_used_against(f, d, f->unit[i].hosts[0]) ||
-		    cf_used_against(f, d, f->unit[i].hosts[1]))
+		if (config_used_against(f, d, f->unit[i].hosts[0]) ||
+		    config_used_against(f, d, f->unit[i].hosts[1]))
 			return true;
 	return false;
 }
 
-bool cf_uses_vmtwin(const struct cf_facts *f)
+bool config_uses_vmtwin(const struct config_facts *f)
 {
 	for (unsigned i = 0; i < f->cib->devices; i++)
-		if (f->cib->device[i].vmtwin && cf_device_used(f, &f->cib->device[i]))
+		if (f->cib->device[i].vmtwin && config_device_used(f, &f->cib->device[i]))
 			return true;
 	return false;
 }
@@ -66,18 +67,18 @@ static bool pretends(const char *agent)
 }
 
 /* Some device can be used against victim by the other host. */
-static bool can_fence(const struct cf_facts *f, const char *victim, const char *by)
+static bool can_fence(const struct config_facts *f, const char *victim, const char *by)
 {
 	for (unsigned i = 0; i < f->cib->devices; i++) {
-		const struct cf_device *d = &f->cib->device[i];
-		if (cf_used_against(f, d, victim) && cf_device_allowed(f->cib, d, by))
+		const struct config_device *d = &f->cib->device[i];
+		if (config_used_against(f, d, victim) && config_device_allowed(f->cib, d, by))
 			return true;
 	}
 	return false;
 }
 
 /* The same pair of hosts as an earlier unit's: told once. */
-static bool seen_before(const struct cf_facts *f, unsigned at)
+static bool seen_before(const struct config_facts *f, unsigned at)
 {
 	const struct vt_unitconf *u = &f->unit[at];
 	for (unsigned i = 0; i < at; i++)
@@ -87,7 +88,7 @@ static bool seen_before(const struct cf_facts *f, unsigned at)
 	return false;
 }
 
-static void check_each_host(const struct cf_facts *f, struct cf_findings *out)
+static void check_each_host(const struct config_facts *f, struct findings *out)
 {
 	for (unsigned i = 0; i < f->units; i++) {
 		if (seen_before(f, i))
@@ -95,147 +96,150 @@ static void check_each_host(const struct cf_facts *f, struct cf_findings *out)
 		for (int k = 0; k < 2; k++) {
 			const char *victim = f->unit[i].hosts[k], *by = f->unit[i].hosts[!k];
 			if (!can_fence(f, victim, by))
-				cf_report(out, CF_ERROR,
-					  "%s has no fence device that it can use against %s%s: "
-					  "when %s is lost, its VMs stay down; add the host to "
-					  "pcmk_host_list, and see `pcs constraint location` and "
-					  "`pcs stonith level`",
-					  by, victim,
-					  cf_has_levels(f->cib, victim) ? " in its fencing levels"
-									: "",
-					  victim);
+				report_finding(out, FINDING_ERROR,
+					       "%s has no fence device that it can use against "
+					       "%s%s: when %s is lost, its VMs stay down; add the "
+					       "host to pcmk_host_list, and see `pcs constraint "
+					       "location` and `pcs stonith level`",
+					       by, victim,
+					       config_has_levels(f->cib, victim)
+						   ? " in its fencing levels"
+						   : "",
+					       victim);
 		}
 	}
 }
 
 /* Is there any device, and is fencing on? False: nothing more to be said of devices. */
-static bool check_present(const struct cf_facts *f, struct cf_findings *out)
+static bool check_present(const struct config_facts *f, struct findings *out)
 {
-	const char *unfenced = cf_all_unfenced(f)
+	const char *unfenced = config_all_unfenced(f)
 				   ? "; the units need fence_vmtwin even with allow_unfenced = yes"
 				   : "";
-	const char *enabled = f->cib->called[CF_FENCING_ENABLED];
+	const char *enabled = f->cib->called[CONFIG_FENCING_ENABLED];
 	unsigned used = 0;
 	for (unsigned i = 0; i < f->cib->devices; i++)
 		used += !f->cib->device[i].disabled;
 	if (!f->cib->stonith_enabled)
-		cf_advise(out, CF_ERROR,
-			  VT_SHELL("pcs", "property", "set", VT_WORD("%s=true", enabled)),
-			  "%s = false: Pacemaker starts a lost host's VMs at once, 0 s after it is "
-			  "lost, while they may still run there for the lease of %u s%s",
-			  enabled, cf_longest_lease_ms(f) / 1000, unfenced);
+		config_advise(out, FINDING_ERROR,
+			      VT_SHELL("pcs", "property", "set", VT_WORD("%s=true", enabled)),
+			      "%s = false: Pacemaker starts a lost host's VMs at once, 0 s after "
+			      "it is lost, while they may still run there for the lease of %u s%s",
+			      enabled, config_longest_lease_ms(f) / 1000, unfenced);
 	if (used == 0)
-		cf_report(out, CF_ERROR,
-			  "fence devices: %u configured, 0 in use: when a host is lost, its VMs "
-			  "are not started on the other one%s; see " VT_GUIDE "FENCING.md",
-			  f->cib->devices, unfenced);
+		report_finding(out, FINDING_ERROR,
+			       "fence devices: %u configured, 0 in use: when a host is lost, its "
+			       "VMs are not started on the other one%s; see " VT_GUIDE "FENCING.md",
+			       f->cib->devices, unfenced);
 	return used > 0;
 }
 
 /* Of what runs on DRBD no lease ends: fence_vmtwin would say that a host is down while its VM runs
  * there. */
-static void check_drbd(const struct cf_facts *f, struct cf_findings *out)
+static void check_drbd(const struct config_facts *f, struct findings *out)
 {
-	for (unsigned i = 0; cf_uses_vmtwin(f) && i < f->units; i++)
+	for (unsigned i = 0; config_uses_vmtwin(f) && i < f->units; i++)
 		if (f->unit[i].drbd)
-			cf_report(out, CF_ERROR,
-				  "storage of unit %s = drbd, but fence_vmtwin is used: it relies "
-				  "on leases, which DRBD does not have, and would report a host as "
-				  "down whose VM is still running; use power fencing only (`pcs "
-				  "stonith delete`, and fence.HOST in the units' files)",
-				  f->unit[i].name);
+			report_finding(out, FINDING_ERROR,
+				       "storage of unit %s = drbd, but fence_vmtwin is used: it "
+				       "relies on leases, which DRBD does not have, and would "
+				       "report a host as down whose VM is still running; use power "
+				       "fencing only (`pcs stonith delete`, and fence.HOST in the "
+				       "units' files)",
+				       f->unit[i].name);
 }
 
 /* fence_vmtwin has nothing but quorum and witnesses to tell the sides of a split apart. */
-static void check_sides(const struct cf_facts *f, struct cf_findings *out)
+static void check_sides(const struct config_facts *f, struct findings *out)
 {
-	bool both = cf_corosync_both_quorate(f->corosync);
-	if (both && f->host->witness.count == 0 && cf_uses_vmtwin(f)) {
-		if (cf_all_unfenced(f)) {
-			cf_report(out, CF_WARNING,
-				  "allow_unfenced = yes in all units: votes that a host needs = 1, "
-				  "votes it has alone = 1, witnesses = 0: when the network is "
-				  "split, both hosts write (a fork), and one copy of each VM must "
-				  "be discarded; a quorum device or a witness prevents this");
+	bool both = config_corosync_both_quorate(f->corosync);
+	if (both && f->host->witness.count == 0 && config_uses_vmtwin(f)) {
+		if (config_all_unfenced(f)) {
+			report_finding(out, FINDING_WARNING,
+				       "allow_unfenced = yes in all units: votes that a host needs "
+				       "= 1, votes it has alone = 1, witnesses = 0: when the "
+				       "network is split, both hosts write (a fork), and one copy "
+				       "of each VM must be discarded; a quorum device or a witness "
+				       "prevents this");
 			return;
 		}
 		for (unsigned i = 0; i < f->units; i++)
 			if (!f->unit[i].allow_unfenced)
-				cf_report(out, CF_ERROR,
-					  "fence_vmtwin: votes that a host needs = 1 (two_node), "
-					  "votes it has alone = 1, witnesses = 0: neither side of "
-					  "a split knows that it is cut off, so fence_vmtwin "
-					  "refuses (unit %s does not have allow_unfenced); add a "
-					  "quorum device or a witness: `vmtwin setup` on both "
-					  "hosts",
-					  f->unit[i].name);
+				report_finding(out, FINDING_ERROR,
+					       "fence_vmtwin: votes that a host needs = 1 "
+					       "(two_node), votes it has alone = 1, witnesses = 0: "
+					       "neither side of a split knows that it is cut off, "
+					       "so fence_vmtwin refuses (unit %s does not have "
+					       "allow_unfenced); add a quorum device or a witness: "
+					       "`vmtwin setup` on both hosts",
+					       f->unit[i].name);
 		return;
 	}
 	for (unsigned i = 0; i < f->units; i++)
 		if (f->unit[i].allow_unfenced)
-			cf_report(out, CF_WARNING,
-				  "allow_unfenced = yes in unit %s: it is not needed here, and "
-				  "would allow a fork if the %s were removed one day; run `vmtwin "
-				  "set %s allow_unfenced=no`",
-				  f->unit[i].name,
-				  both && !f->host->witness.count ? "fencing"
-				  : both			  ? "witness"
-								  : "third vote",
-				  f->unit[i].name);
+			report_finding(out, FINDING_WARNING,
+				       "allow_unfenced = yes in unit %s: it is not needed here, "
+				       "and would allow a fork if the %s were removed one day; run "
+				       "`vmtwin set %s allow_unfenced=no`",
+				       f->unit[i].name,
+				       both && !f->host->witness.count ? "fencing"
+				       : both			       ? "witness"
+								       : "third vote",
+				       f->unit[i].name);
 }
 
-static void check_policy(const struct cf_facts *f, struct cf_findings *out)
+static void check_policy(const struct config_facts *f, struct findings *out)
 {
-	const struct cf_cib *c = f->cib;
-	bool vmtwin = cf_uses_vmtwin(f);
+	const struct config_cib *c = f->cib;
+	bool vmtwin = config_uses_vmtwin(f);
 	if (strcmp(c->no_quorum, "ignore") == 0)
-		cf_advise(out, CF_ERROR, "pcs property set no-quorum-policy=stop",
-			  "no-quorum-policy = ignore: a host that has lost quorum continues, and "
-			  "fences the other one, as if it had quorum");
+		config_advise(out, FINDING_ERROR, "pcs property set no-quorum-policy=stop",
+			      "no-quorum-policy = ignore: a host that has lost quorum continues, "
+			      "and fences the other one, as if it had quorum");
 	else if (strcmp(c->no_quorum, "freeze") == 0 && c->others > 0)
-		cf_advise(out, CF_WARNING, "pcs property set no-quorum-policy=stop",
-			  "no-quorum-policy = freeze: a host that is cut off keeps its %u other "
-			  "resources (%s) running",
-			  c->others, c->other);
+		config_advise(out, FINDING_WARNING, "pcs property set no-quorum-policy=stop",
+			      "no-quorum-policy = freeze: a host that is cut off keeps its %u "
+			      "other resources (%s) running",
+			      c->others, c->other);
 	if (!c->startup_fencing)
-		cf_advise(out, CF_ERROR, "pcs property set startup-fencing=true",
-			  "startup-fencing = false: when the cluster starts, it assumes that hosts "
-			  "it does not see are off, and does not fence them");
+		config_advise(out, FINDING_ERROR, "pcs property set startup-fencing=true",
+			      "startup-fencing = false: when the cluster starts, it assumes that "
+			      "hosts it does not see are off, and does not fence them");
 	if (vmtwin && c->others > 0 && strcmp(c->fence_reaction, "panic") != 0)
-		cf_report(out, CF_WARNING,
-			  "%s = %s: a host that learns that it was fenced, but was not switched "
-			  "off, leaves the cluster with its %u other resources (%s) running; `pcs "
-			  "property set %s=panic`",
-			  c->called[CF_FENCING_REACTION], c->fence_reaction, c->others, c->other,
-			  c->called[CF_FENCING_REACTION]);
+		report_finding(out, FINDING_WARNING,
+			       "%s = %s: a host that learns that it was fenced, but was not "
+			       "switched off, leaves the cluster with its %u other resources (%s) "
+			       "running; `pcs property set %s=panic`",
+			       c->called[CONFIG_FENCING_REACTION], c->fence_reaction, c->others,
+			       c->other, c->called[CONFIG_FENCING_REACTION]);
 }
 
-static void check_sbd(const struct cf_facts *f, struct cf_findings *out)
+static void check_sbd(const struct config_facts *f, struct findings *out)
 {
-	const char *timeout = f->cib->called[CF_FENCING_WATCHDOG_TIMEOUT];
+	const char *timeout = f->cib->called[CONFIG_FENCING_WATCHDOG_TIMEOUT];
 	if (f->host->watchdog[0] && (f->cib->have_watchdog || f->cib->watchdog_timeout_ms != 0))
-		cf_report(out, CF_ERROR,
-			  "watchdog = %s in vmtwind.conf, but sbd runs here (have-watchdog, %s) "
-			  "and also uses one: only one program can use a watchdog; remove one of "
-			  "the two",
-			  f->host->watchdog, timeout);
+		report_finding(out, FINDING_ERROR,
+			       "watchdog = %s in vmtwind.conf, but sbd runs here (have-watchdog, "
+			       "%s) and also uses one: only one program can use a watchdog; remove "
+			       "one of the two",
+			       f->host->watchdog, timeout);
 	if (f->cib->watchdog_timeout_ms == 0)
 		return;
-	if (cf_corosync_both_quorate(f->corosync))
-		cf_report(out, CF_ERROR,
-			  "%s is set, but a host alone is quorate (votes 1 >= quorum 1): sbd "
-			  "without a disk never resets a host that is cut off; add a quorum "
-			  "device, or set %s=0",
-			  timeout, timeout);
+	if (config_corosync_both_quorate(f->corosync))
+		report_finding(out, FINDING_ERROR,
+			       "%s is set, but a host alone is quorate (votes 1 >= quorum 1): sbd "
+			       "without a disk never resets a host that is cut off; add a quorum "
+			       "device, or set %s=0",
+			       timeout, timeout);
 	else
-		cf_report(out, CF_WARNING,
-			  "%s is set: Pacemaker assumes after this time that a lost host is off; "
-			  "it must be longer than SBD_WATCHDOG_TIMEOUT of both hosts "
-			  "(/etc/default/sbd), which this check does not read",
-			  timeout);
+		report_finding(out, FINDING_WARNING,
+			       "%s is set: Pacemaker assumes after this time that a lost host is "
+			       "off; it must be longer than SBD_WATCHDOG_TIMEOUT of both hosts "
+			       "(/etc/default/sbd), which this check does not read",
+			       timeout);
 }
 
-const struct cf_device *cf_device_named(const struct cf_cib *c, const char *id)
+const struct config_device *config_device_named(const struct config_cib *c, const char *id)
 {
 	for (unsigned i = 0; i < c->devices; i++)
 		if (strcmp(c->device[i].id, id) == 0)
@@ -243,48 +247,48 @@ const struct cf_device *cf_device_named(const struct cf_cib *c, const char *id)
 	return NULL;
 }
 
-static void check_levels(const struct cf_facts *f, struct cf_findings *out)
+static void check_levels(const struct config_facts *f, struct findings *out)
 {
 	for (unsigned i = 0; i < f->cib->levels; i++) {
-		const struct cf_level *l = &f->cib->level[i];
+		const struct config_level *l = &f->cib->level[i];
 		bool twin = false, other = false;
 		for (unsigned k = 0; k < l->count; k++) {
-			const struct cf_device *d = cf_device_named(f->cib, l->device[k]);
+			const struct config_device *d = config_device_named(f->cib, l->device[k]);
 			if (!d || d->disabled)
-				cf_report(out, CF_ERROR,
-					  "fencing level %u of %s contains %s, which %s: the level "
-					  "always fails; see `pcs stonith level config`, and "
-					  "correct it",
-					  l->index, l->target, l->device[k],
-					  d ? "is disabled"
-					    : "is not a fence device of this cluster");
+				report_finding(out, FINDING_ERROR,
+					       "fencing level %u of %s contains %s, which %s: the "
+					       "level always fails; see `pcs stonith level "
+					       "config`, and correct it",
+					       l->index, l->target, l->device[k],
+					       d ? "is disabled"
+						 : "is not a fence device of this cluster");
 			twin |= d && d->vmtwin;
 			other |= d && !d->vmtwin;
 		}
 		if (twin && other)
-			cf_report(out, CF_WARNING,
-				  "fencing level %u of %s has fence_vmtwin and %u more: all "
-				  "devices of a level must succeed, so the level fails if the "
-				  "power device fails; put fence_vmtwin into a later level of its "
-				  "own",
-				  l->index, l->target, l->count - 1);
+			report_finding(out, FINDING_WARNING,
+				       "fencing level %u of %s has fence_vmtwin and %u more: all "
+				       "devices of a level must succeed, so the level fails if the "
+				       "power device fails; put fence_vmtwin into a later level of "
+				       "its own",
+				       l->index, l->target, l->count - 1);
 	}
 }
 
 /* The first device in use against the host: fence_vmtwin, or a power device. NULL: there is
  * none. */
-static const struct cf_device *first_against(const struct cf_facts *f, const char *host,
-					     bool vmtwin)
+static const struct config_device *first_against(const struct config_facts *f, const char *host,
+						 bool vmtwin)
 {
 	for (unsigned i = 0; i < f->cib->devices; i++)
 		if (f->cib->device[i].vmtwin == vmtwin &&
-		    cf_used_against(f, &f->cib->device[i], host))
+		    config_used_against(f, &f->cib->device[i], host))
 			return &f->cib->device[i];
 	return NULL;
 }
 
 /* Some level is for hosts by a pattern or an attribute, which this check doesn't evaluate. */
-static bool has_pattern_levels(const struct cf_cib *cib)
+static bool has_pattern_levels(const struct config_cib *cib)
 {
 	for (unsigned i = 0; i < cib->levels; i++)
 		if (!cib->level[i].target[0])
@@ -292,19 +296,20 @@ static bool has_pattern_levels(const struct cf_cib *cib)
 	return false;
 }
 
-static void check_order(const struct cf_facts *f, const char *host, struct cf_findings *out)
+static void check_order(const struct config_facts *f, const char *host, struct findings *out)
 {
-	const struct cf_device *power = first_against(f, host, false),
-			       *twin = first_against(f, host, true);
-	if (power && twin && !cf_has_levels(f->cib, host) && !has_pattern_levels(f->cib))
-		cf_report(out, CF_WARNING,
-			  "fence devices of %s: %s and %s (fence_vmtwin), but no fencing levels: "
-			  "either may be used first, and fence_vmtwin takes longer; `pcs stonith "
-			  "level add 1 %s %s` and `pcs stonith level add 2 %s %s`",
-			  host, power->id, twin->id, host, power->id, host, twin->id);
+	const struct config_device *power = first_against(f, host, false),
+				   *twin = first_against(f, host, true);
+	if (power && twin && !config_has_levels(f->cib, host) && !has_pattern_levels(f->cib))
+		report_finding(out, FINDING_WARNING,
+			       "fence devices of %s: %s and %s (fence_vmtwin), but no fencing "
+			       "levels: either may be used first, and fence_vmtwin takes longer; "
+			       "`pcs stonith level add 1 %s %s` and `pcs stonith level add 2 %s "
+			       "%s`",
+			       host, power->id, twin->id, host, power->id, host, twin->id);
 }
 
-static void check_orders(const struct cf_facts *f, struct cf_findings *out)
+static void check_orders(const struct config_facts *f, struct findings *out)
 {
 	for (unsigned i = 0; i < f->units; i++)
 		for (int k = 0; k < 2 && !seen_before(f, i); k++)
@@ -314,16 +319,16 @@ static void check_orders(const struct cf_facts *f, struct cf_findings *out)
 /* ---- both shoot each other ------------------------------------------------------------------- */
 
 /* The longest fixed delay, and the longest random part, of power devices against a host. */
-static void power_delay(const struct cf_facts *f, const char *victim, uint32_t *base,
+static void power_delay(const struct config_facts *f, const char *victim, uint32_t *base,
 			uint32_t *span, bool *any)
 {
 	*base = *span = 0;
 	*any = false;
 	for (unsigned i = 0; i < f->cib->devices; i++) {
-		const struct cf_device *d = &f->cib->device[i];
-		if (d->vmtwin || !cf_used_against(f, d, victim))
+		const struct config_device *d = &f->cib->device[i];
+		if (d->vmtwin || !config_used_against(f, d, victim))
 			continue;
-		uint32_t b = cf_device_base_ms(d, victim);
+		uint32_t b = config_device_base_ms(d, victim);
 		if (d->delay_max_ms && b > d->delay_max_ms)
 			b = d->delay_max_ms;
 		uint32_t fixed = b + d->delay_ms;
@@ -334,7 +339,7 @@ static void power_delay(const struct cf_facts *f, const char *victim, uint32_t *
 	}
 }
 
-static bool some_priority(const struct cf_cib *c)
+static bool some_priority(const struct config_cib *c)
 {
 	for (unsigned i = 0; i < c->resources; i++)
 		if (!c->resource[i].drbd && c->resource[i].priority > 0)
@@ -342,7 +347,7 @@ static bool some_priority(const struct cf_cib *c)
 	return false;
 }
 
-static unsigned vms(const struct cf_cib *cib)
+static unsigned vms(const struct config_cib *cib)
 {
 	unsigned count = 0;
 	for (unsigned i = 0; i < cib->resources; i++)
@@ -351,88 +356,90 @@ static unsigned vms(const struct cf_cib *cib)
 }
 
 /* differ: the devices' own delays. */
-static void check_priority_delay(const struct cf_facts *f, uint32_t longest_ms, bool differ,
-				 struct cf_findings *out)
+static void check_priority_delay(const struct config_facts *f, uint32_t longest_ms, bool differ,
+				 struct findings *out)
 {
-	char delay[CF_SECONDS_TEXT], twice[CF_SECONDS_TEXT];
+	char delay[CONFIG_SECONDS_TEXT], twice[CONFIG_SECONDS_TEXT];
 	uint32_t ms = f->cib->priority_delay_ms;
-	cf_seconds(ms, delay);
+	config_seconds(ms, delay);
 	if (!some_priority(f->cib))
-		cf_advise(out, CF_ERROR, "pcs resource meta VM priority=10",
-			  "priority-fencing-delay = %s s, but none of vmtwin's resources has a "
-			  "priority: neither host is delayed, and both fence each other",
-			  delay);
+		config_advise(out, FINDING_ERROR, "pcs resource meta VM priority=10",
+			      "priority-fencing-delay = %s s, but none of vmtwin's resources has a "
+			      "priority: neither host is delayed, and both fence each other",
+			      delay);
 	else if (longest_ms > 0 && ms < 2 * longest_ms)
-		cf_report(out, CF_WARNING,
-			  "priority-fencing-delay = %s s < 2 x the devices' own delay = %s s: it "
-			  "may be too short to decide which host fences first; set a longer delay",
-			  delay, cf_seconds(2ull * longest_ms, twice));
+		report_finding(out, FINDING_WARNING,
+			       "priority-fencing-delay = %s s < 2 x the devices' own delay = %s s: "
+			       "it may be too short to decide which host fences first; set a "
+			       "longer delay",
+			       delay, config_seconds(2ull * longest_ms, twice));
 	else if (vms(f->cib) > 1 && !differ)
-		cf_report(out, CF_WARNING,
-			  "priority-fencing-delay = %s s has no effect while both hosts have VMs "
-			  "of the same priority: they then fence each other; set "
-			  "pcmk_delay_base=2s on one host's device, and priority-fencing-delay=4s",
-			  delay);
+		report_finding(out, FINDING_WARNING,
+			       "priority-fencing-delay = %s s has no effect while both hosts have "
+			       "VMs of the same priority: they then fence each other; set "
+			       "pcmk_delay_base=2s on one host's device, and "
+			       "priority-fencing-delay=4s",
+			       delay);
 	else if (f->cib->other_priority > 0)
-		cf_report(out, CF_WARNING,
-			  "priority-fencing-delay = %s s: %s has priority %d and counts for its "
-			  "host like a VM: the hosts may have the same priority and fence each "
-			  "other, or the host with the VM is fenced; `pcs resource meta %s "
-			  "priority=0`",
-			  delay, f->cib->other_weighty, f->cib->other_priority,
-			  f->cib->other_weighty);
+		report_finding(out, FINDING_WARNING,
+			       "priority-fencing-delay = %s s: %s has priority %d and counts for "
+			       "its host like a VM: the hosts may have the same priority and fence "
+			       "each other, or the host with the VM is fenced; `pcs resource meta "
+			       "%s priority=0`",
+			       delay, f->cib->other_weighty, f->cib->other_priority,
+			       f->cib->other_weighty);
 	else
-		cf_report(out, CF_OK,
-			  "priority-fencing-delay = %s s: the host with the VM fences first (this "
-			  "delay is not part of the devices' timeouts)",
-			  delay);
+		report_finding(out, FINDING_OK,
+			       "priority-fencing-delay = %s s: the host with the VM fences first "
+			       "(this delay is not part of the devices' timeouts)",
+			       delay);
 }
 
-static void check_duel(const struct cf_facts *f, const struct vt_unitconf *u,
-		       struct cf_findings *out)
+static void check_duel(const struct config_facts *f, const struct vt_unitconf *u,
+		       struct findings *out)
 {
 	uint32_t base[2], span[2];
 	bool any[2];
-	char a[CF_SECONDS_TEXT], b[CF_SECONDS_TEXT];
+	char a[CONFIG_SECONDS_TEXT], b[CONFIG_SECONDS_TEXT];
 	for (int i = 0; i < 2; i++)
 		power_delay(f, u->hosts[i], &base[i], &span[i], &any[i]);
 	if (!any[0] || !any[1])
 		return;
 	uint32_t longest =
 	    base[0] + span[0] > base[1] + span[1] ? base[0] + span[0] : base[1] + span[1];
-	cf_seconds(base[0], a);
-	cf_seconds(base[1], b);
+	config_seconds(base[0], a);
+	config_seconds(base[1], b);
 	if (f->cib->priority_delay_ms > 0)
 		check_priority_delay(f, longest, base[0] != base[1] || span[0] != span[1], out);
 	else if (base[0] != base[1])
-		cf_report(out, CF_OK,
-			  "delay of fencing: against %s %s s, against %s %s s: one host fences "
-			  "first",
-			  u->hosts[0], a, u->hosts[1], b);
+		report_finding(out, FINDING_OK,
+			       "delay of fencing: against %s %s s, against %s %s s: one host "
+			       "fences first",
+			       u->hosts[0], a, u->hosts[1], b);
 	else if (span[0] > 0 || span[1] > 0)
-		cf_report(out, CF_WARNING,
-			  "delay of fencing: against %s %s s, against %s %s s, and a random part "
-			  "up to %u s: both hosts fence each other if the random parts are "
-			  "similar; `pcs property set priority-fencing-delay=2s`, or "
-			  "pcmk_delay_base on one",
-			  u->hosts[0], a, u->hosts[1], b,
-			  (span[0] > span[1] ? span[0] : span[1]) / 1000);
+		report_finding(out, FINDING_WARNING,
+			       "delay of fencing: against %s %s s, against %s %s s, and a random "
+			       "part up to %u s: both hosts fence each other if the random parts "
+			       "are similar; `pcs property set priority-fencing-delay=2s`, or "
+			       "pcmk_delay_base on one",
+			       u->hosts[0], a, u->hosts[1], b,
+			       (span[0] > span[1] ? span[0] : span[1]) / 1000);
 	else
-		cf_report(out, CF_ERROR,
-			  "delay of fencing: against %s %s s, against %s %s s, "
-			  "priority-fencing-delay 0 s: when the network fails, both hosts have "
-			  "quorum and fence each other; `pcs property set "
-			  "priority-fencing-delay=2s` (and a priority for the VM), or "
-			  "pcmk_delay_base on one",
-			  u->hosts[0], a, u->hosts[1], b);
+		report_finding(out, FINDING_ERROR,
+			       "delay of fencing: against %s %s s, against %s %s s, "
+			       "priority-fencing-delay 0 s: when the network fails, both hosts "
+			       "have quorum and fence each other; `pcs property set "
+			       "priority-fencing-delay=2s` (and a priority for the VM), or "
+			       "pcmk_delay_base on one",
+			       u->hosts[0], a, u->hosts[1], b);
 }
 
-uint32_t cf_missing_delay_s(const struct cf_facts *f)
+uint32_t config_missing_delay_s(const struct config_facts *f)
 {
 	uint32_t base[2], span[2];
 	bool any[2];
 	if (!f->cib->stonith_enabled || f->cib->priority_delay_ms > 0 ||
-	    !cf_corosync_both_quorate(f->corosync))
+	    !config_corosync_both_quorate(f->corosync))
 		return 0;
 	for (int i = 0; i < 2; i++)
 		power_delay(f, f->unit[0].hosts[i], &base[i], &span[i], &any[i]);
@@ -441,7 +448,7 @@ uint32_t cf_missing_delay_s(const struct cf_facts *f)
 	return base[0] > 1000 ? (2 * base[0] + 999) / 1000 : 2;
 }
 
-void cf_check_fencing(const struct cf_facts *f, struct cf_findings *out)
+void config_check_fencing(const struct config_facts *f, struct findings *out)
 {
 	check_policy(f, out);
 	check_sbd(f, out);
@@ -452,14 +459,15 @@ void cf_check_fencing(const struct cf_facts *f, struct cf_findings *out)
 	check_sides(f, out);
 	check_levels(f, out);
 	check_orders(f, out);
-	cf_check_power_loss(f, out);
+	config_check_power_loss(f, out);
 	for (unsigned i = 0; i < f->cib->devices; i++)
 		if (!f->cib->device[i].disabled && pretends(f->cib->device[i].agent))
-			cf_report(out, CF_ERROR,
-				  "fence device %s (%s) reports success without switching anything "
-				  "off: the VM would run on both hosts; remove the device",
-				  f->cib->device[i].id, f->cib->device[i].agent);
+			report_finding(out, FINDING_ERROR,
+				       "fence device %s (%s) reports success without switching "
+				       "anything off: the VM would run on both hosts; remove the "
+				       "device",
+				       f->cib->device[i].id, f->cib->device[i].agent);
 	for (unsigned i = 0; i < f->units; i++)
-		if (cf_corosync_both_quorate(f->corosync) && !seen_before(f, i))
+		if (config_corosync_both_quorate(f->corosync) && !seen_before(f, i))
 			check_duel(f, &f->unit[i], out);
 }

@@ -6,9 +6,9 @@
 
 #include "crm-config/plan/cluster/parts.h"
 
-const char *cf_seconds(uint64_t ms, char out[CF_SECONDS_TEXT])
+const char *config_seconds(uint64_t ms, char out[CONFIG_SECONDS_TEXT])
 {
-	int n = snprintf(out, CF_SECONDS_TEXT, "%llu.%03llu", (unsigned long long)(ms / 1000),
+	int n = snprintf(out, CONFIG_SECONDS_TEXT, "%llu.%03llu", (unsigned long long)(ms / 1000),
 			 (unsigned long long)(ms % 1000));
 	while (n > 1 && out[n - 1] == '0')
 		out[--n] = '\0';
@@ -17,8 +17,9 @@ const char *cf_seconds(uint64_t ms, char out[CF_SECONDS_TEXT])
 	return out;
 }
 
-static void append(struct cf_sum *s, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
-static void append(struct cf_sum *s, const char *fmt, ...)
+static void append(struct config_sum *s, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
+static void append(struct config_sum *s, const char *fmt, ...)
 {
 	size_t at = strlen(s->text);
 	va_list ap;
@@ -27,24 +28,24 @@ static void append(struct cf_sum *s, const char *fmt, ...)
 	va_end(ap);
 }
 
-void cf_sum_add(struct cf_sum *s, const char *name, uint64_t ms)
+void config_sum_add(struct config_sum *s, const char *name, uint64_t ms)
 {
-	char seconds[CF_SECONDS_TEXT];
-	append(s, "%s%s %s", s->text[0] ? " + " : "", name, cf_seconds(ms, seconds));
+	char seconds[CONFIG_SECONDS_TEXT];
+	append(s, "%s%s %s", s->text[0] ? " + " : "", name, config_seconds(ms, seconds));
 	s->ms += ms;
 }
 
-void cf_sum_end(struct cf_sum *s)
+void config_sum_end(struct config_sum *s)
 {
-	char seconds[CF_SECONDS_TEXT];
-	append(s, " = %s s", cf_seconds(s->ms, seconds));
+	char seconds[CONFIG_SECONDS_TEXT];
+	append(s, " = %s s", config_seconds(s->ms, seconds));
 }
 
 /* With many units, the sums that are fine would fill the table and hide what is wrong. */
-static bool make_room(struct cf_findings *out, enum cf_severity severity)
+static bool make_room(struct findings *out, enum finding_severity severity)
 {
-	struct cf_finding *mildest = out->list, *end = out->list + out->count;
-	for (struct cf_finding *f = out->list; f < end; f++)
+	struct finding *mildest = out->list, *end = out->list + out->count;
+	for (struct finding *f = out->list; f < end; f++)
 		if (f->severity <= mildest->severity)
 			mildest = f;
 	if (mildest->severity >= severity)
@@ -54,16 +55,16 @@ static bool make_room(struct cf_findings *out, enum cf_severity severity)
 	return true;
 }
 
-__attribute__((format(printf, 4, 0))) static void add(struct cf_findings *out,
-						      enum cf_severity severity,
+__attribute__((format(printf, 4, 0))) static void add(struct findings *out,
+						      enum finding_severity severity,
 						      const char *command, const char *fmt,
 						      va_list ap)
 {
-	out->errors += severity == CF_ERROR;
-	out->warnings += severity == CF_WARNING;
-	if (out->count == CF_FINDINGS_MAX && !make_room(out, severity))
+	out->errors += severity == FINDING_ERROR;
+	out->warnings += severity == FINDING_WARNING;
+	if (out->count == CONFIG_FINDINGS_MAX && !make_room(out, severity))
 		return;
-	struct cf_finding *f = &out->list[out->count++];
+	struct finding *f = &out->list[out->count++];
 	f->severity = severity;
 	vt_vmessage(f->text, sizeof f->text, fmt, ap);
 	vt_advice_keep(f->command, sizeof f->command, command);
@@ -73,7 +74,7 @@ __attribute__((format(printf, 4, 0))) static void add(struct cf_findings *out,
 			   command);
 }
 
-void cf_report(struct cf_findings *out, enum cf_severity severity, const char *fmt, ...)
+void report_finding(struct findings *out, enum finding_severity severity, const char *fmt, ...)
 {
 	va_list ap;
 	va_start(ap, fmt);
@@ -81,8 +82,8 @@ void cf_report(struct cf_findings *out, enum cf_severity severity, const char *f
 	va_end(ap);
 }
 
-void cf_advise(struct cf_findings *out, enum cf_severity severity, const char *command,
-	       const char *fmt, ...)
+void config_advise(struct findings *out, enum finding_severity severity, const char *command,
+		   const char *fmt, ...)
 {
 	va_list ap;
 	va_start(ap, fmt);
@@ -91,12 +92,12 @@ void cf_advise(struct cf_findings *out, enum cf_severity severity, const char *c
 }
 
 /* Copies a warning without the names of the first VM that it mentions. NULL: it mentions none. */
-static const struct vt_unitconf *hide_vm(const struct cf_facts *f, const struct cf_finding *finding,
-					 char out[CF_TEXT_MAX])
+static const struct vt_unitconf *hide_vm(const struct config_facts *f,
+					 const struct finding *finding, char out[CONFIG_TEXT_MAX])
 {
-	if (finding->severity != CF_WARNING)
+	if (finding->severity != FINDING_WARNING)
 		return NULL;
-	memcpy(out, finding->text, CF_TEXT_MAX);
+	memcpy(out, finding->text, CONFIG_TEXT_MAX);
 	for (const struct vt_unitconf *u = f->unit; u < f->unit + f->units; u++) {
 		bool has_domain = vt_advice_hide_name(out, u->domain);
 		bool has_unit = vt_advice_hide_name(out, u->name);
@@ -106,10 +107,11 @@ static const struct vt_unitconf *hide_vm(const struct cf_facts *f, const struct 
 	return NULL;
 }
 
-void cf_fold_warnings(const struct cf_facts *f, const struct cf_findings *found, unsigned first,
-		      bool folded[CF_FINDINGS_MAX], char names[CF_TEXT_MAX])
+void config_fold_warnings(const struct config_facts *f, const struct findings *found,
+			  unsigned first, bool folded[CONFIG_FINDINGS_MAX],
+			  char names[CONFIG_TEXT_MAX])
 {
-	char pattern[CF_TEXT_MAX], other[CF_TEXT_MAX];
+	char pattern[CONFIG_TEXT_MAX], other[CONFIG_TEXT_MAX];
 	names[0] = '\0';
 	if (!hide_vm(f, &found->list[first], pattern))
 		return;
@@ -118,9 +120,9 @@ void cf_fold_warnings(const struct cf_facts *f, const struct cf_findings *found,
 		if (!u || strcmp(pattern, other) != 0)
 			continue;
 		size_t len = strlen(names);
-		if (len + strlen(", ") + strlen(u->name) >= CF_TEXT_MAX)
+		if (len + strlen(", ") + strlen(u->name) >= CONFIG_TEXT_MAX)
 			return;
-		snprintf(names + len, CF_TEXT_MAX - len, "%s%s", len ? ", " : "", u->name);
+		snprintf(names + len, CONFIG_TEXT_MAX - len, "%s%s", len ? ", " : "", u->name);
 		folded[i] = true;
 	}
 }

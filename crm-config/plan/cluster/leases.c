@@ -18,33 +18,33 @@
  * has a new membership, and, with a quorum device, until qnetd has given up the other host. Both
  * run from the moment of the loss, so the longer counts.
  */
-static void pause_sum(const struct vt_cluster_timing *t, struct cf_sum *s)
+static void pause_sum(const struct vt_cluster_timing *t, struct config_sum *s)
 {
 	uint64_t device = t->device ? (uint64_t)t->device_timeout_ms * QNETD_NOTICE_TENTHS / 10 : 0;
 	if (device > (uint64_t)t->token_ms + t->consensus_ms) {
-		cf_sum_add(s, "1.2 x quorum.device.timeout", device);
+		config_sum_add(s, "1.2 x quorum.device.timeout", device);
 	} else {
-		cf_sum_add(s, "token", t->token_ms);
-		cf_sum_add(s, "consensus", t->consensus_ms);
+		config_sum_add(s, "token", t->token_ms);
+		config_sum_add(s, "consensus", t->consensus_ms);
 	}
-	cf_sum_add(s, "proof interval", VT_PROOF_INTERVAL_MS);
-	cf_sum_add(s, "reserve", CF_LEASE_RESERVE_MS);
-	cf_sum_end(s);
+	config_sum_add(s, "proof interval", VT_PROOF_INTERVAL_MS);
+	config_sum_add(s, "reserve", CONFIG_LEASE_RESERVE_MS);
+	config_sum_end(s);
 }
 
 /* The same at worst: the other host hangs instead, and its qdevice lives on for a while after its
  * corosync; heuristics first have to end. */
-static void hang_sum(const struct cf_corosync *c, const struct vt_cluster_timing *t,
-		     struct cf_sum *s)
+static void hang_sum(const struct config_corosync *c, const struct vt_cluster_timing *t,
+		     struct config_sum *s)
 {
-	cf_sum_add(s, "token", t->token_ms);
-	cf_sum_add(s, "consensus", t->consensus_ms);
-	cf_sum_add(s, "quorum.device.timeout", t->device_timeout_ms);
+	config_sum_add(s, "token", t->token_ms);
+	config_sum_add(s, "consensus", t->consensus_ms);
+	config_sum_add(s, "quorum.device.timeout", t->device_timeout_ms);
 	if (strcmp(c->heuristics, "on") == 0 || strcmp(c->heuristics, "sync") == 0)
-		cf_sum_add(s, "heuristics.sync_timeout", c->heuristics_sync_ms);
-	cf_sum_add(s, "proof interval", VT_PROOF_INTERVAL_MS);
-	cf_sum_add(s, "reserve", CF_LEASE_RESERVE_MS);
-	cf_sum_end(s);
+		config_sum_add(s, "heuristics.sync_timeout", c->heuristics_sync_ms);
+	config_sum_add(s, "proof interval", VT_PROOF_INTERVAL_MS);
+	config_sum_add(s, "reserve", CONFIG_LEASE_RESERVE_MS);
+	config_sum_end(s);
 }
 
 /* The lease, in whole seconds, whose own part (nine tenths) is at least that. */
@@ -54,99 +54,101 @@ static uint64_t lease_for_s(uint64_t own_ms)
 }
 
 /* corosync's share of `timing = fast`. */
-static bool lacks_fast_times(const struct cf_facts *f, const struct vt_unitconf *u,
-			     enum cf_severity severity, struct cf_findings *out)
+static bool lacks_fast_times(const struct config_facts *f, const struct vt_unitconf *u,
+			     enum finding_severity severity, struct findings *out)
 {
-	const struct cf_corosync *c = f->corosync;
+	const struct config_corosync *c = f->corosync;
 	uint32_t token_ms = f->model ? f->model->site.token_ms : VT_FAST_TOKEN_MS;
 	bool token = c->token_ms > token_ms;
 	bool device = c->device && (c->device_timeout_ms > VT_FAST_DEVICE_MS ||
 				    c->device_sync_ms > VT_FAST_DEVICE_MS);
 	if (token)
-		cf_report(out, severity,
-			  "timing of unit %s = fast, but corosync's token is %u ms; run `pcs "
-			  "cluster config update totem token=%u`",
-			  u->name, c->token_ms, token_ms);
+		report_finding(out, severity,
+			       "timing of unit %s = fast, but corosync's token is %u ms; run `pcs "
+			       "cluster config update totem token=%u`",
+			       u->name, c->token_ms, token_ms);
 	if (device)
-		cf_report(out, severity,
-			  "timing of unit %s = fast, but the quorum device has timeout %u ms and "
-			  "sync_timeout %u ms; run `vmtwin setup --timing fast`",
-			  u->name, c->device_timeout_ms, c->device_sync_ms);
+		report_finding(out, severity,
+			       "timing of unit %s = fast, but the quorum device has timeout %u ms "
+			       "and sync_timeout %u ms; run `vmtwin setup --timing fast`",
+			       u->name, c->device_timeout_ms, c->device_sync_ms);
 	return token || device;
 }
 
-static void check_lease(const struct cf_facts *f, const struct vt_unitconf *u,
-			struct cf_findings *out)
+static void check_lease(const struct config_facts *f, const struct vt_unitconf *u,
+			struct findings *out)
 {
-	struct vt_cluster_timing t = cf_corosync_timing(f->corosync);
-	struct cf_sum s = {.ms = 0}, hang = {.ms = 0};
-	char own_text[CF_SECONDS_TEXT], lease_text[CF_SECONDS_TEXT];
+	struct vt_cluster_timing t = config_corosync_timing(f->corosync);
+	struct config_sum s = {.ms = 0}, hang = {.ms = 0};
+	char own_text[CONFIG_SECONDS_TEXT], lease_text[CONFIG_SECONDS_TEXT];
 	uint32_t own = vt_timing_own_ms(u->lease_ms);
-	cf_seconds(own, own_text);
-	cf_seconds(u->lease_ms, lease_text);
+	config_seconds(own, own_text);
+	config_seconds(u->lease_ms, lease_text);
 	pause_sum(&t, &s);
 	if (t.device)
 		hang_sum(f->corosync, &t, &hang);
-	if (u->fast && lacks_fast_times(f, u, own < s.ms ? CF_ERROR : CF_WARNING, out))
+	if (u->fast && lacks_fast_times(f, u, own < s.ms ? FINDING_ERROR : FINDING_WARNING, out))
 		return;
 	if (own < s.ms)
-		cf_report(out, CF_ERROR,
-			  "lease_ms of unit %s = %s s, of which the host uses nine tenths, %s s, "
-			  "but when the other host is lost, it may be without proof for %s: any "
-			  "change of the membership would stop the VM; set lease_ms = %llu",
-			  u->name, lease_text, own_text, s.text,
-			  (unsigned long long)lease_for_s(s.ms) * 1000);
+		report_finding(out, FINDING_ERROR,
+			       "lease_ms of unit %s = %s s, of which the host uses nine tenths, %s "
+			       "s, but when the other host is lost, it may be without proof for "
+			       "%s: any change of the membership would stop the VM; set lease_ms = "
+			       "%llu",
+			       u->name, lease_text, own_text, s.text,
+			       (unsigned long long)lease_for_s(s.ms) * 1000);
 	else if (own < hang.ms)
-		cf_report(out, CF_WARNING,
-			  "lease_ms of unit %s: 0.9 x %s = %s s >= %s; but in the worst case (the "
-			  "other host hangs instead of being cut off, slow heuristics) it takes "
-			  "%s, and the VM here is stopped too; set lease_ms = %llu if that matters",
-			  u->name, lease_text, own_text, s.text, hang.text,
-			  (unsigned long long)lease_for_s(hang.ms) * 1000);
+		report_finding(out, FINDING_WARNING,
+			       "lease_ms of unit %s: 0.9 x %s = %s s >= %s; but in the worst case "
+			       "(the other host hangs instead of being cut off, slow heuristics) "
+			       "it takes %s, and the VM here is stopped too; set lease_ms = %llu "
+			       "if that matters",
+			       u->name, lease_text, own_text, s.text, hang.text,
+			       (unsigned long long)lease_for_s(hang.ms) * 1000);
 	else
-		cf_report(out, CF_OK, "lease_ms of unit %s: 0.9 x %s = %s s >= %s", u->name,
-			  lease_text, own_text, s.text);
+		report_finding(out, FINDING_OK, "lease_ms of unit %s: 0.9 x %s = %s s >= %s",
+			       u->name, lease_text, own_text, s.text);
 }
 
-static void check_outdate(const struct vt_unitconf *u, struct cf_findings *out)
+static void check_outdate(const struct vt_unitconf *u, struct findings *out)
 {
-	struct cf_sum s = {.ms = 0};
-	char own_text[CF_SECONDS_TEXT];
+	struct config_sum s = {.ms = 0};
+	char own_text[CONFIG_SECONDS_TEXT];
 	uint32_t own = vt_timing_own_ms(u->lease_ms);
-	cf_sum_add(&s, "link_timeout_ms", u->link_timeout_ms);
-	cf_sum_add(&s, "reconnect", VC_RECONNECT_MS);
-	cf_sum_add(&s, "outdate_timeout_ms", u->outdate_timeout_ms);
-	cf_sum_end(&s);
-	cf_seconds(own, own_text);
+	config_sum_add(&s, "link_timeout_ms", u->link_timeout_ms);
+	config_sum_add(&s, "reconnect", CORE_RECONNECT_MS);
+	config_sum_add(&s, "outdate_timeout_ms", u->outdate_timeout_ms);
+	config_sum_end(&s);
+	config_seconds(own, own_text);
 	if (s.ms >= own)
-		cf_report(out, CF_ERROR,
-			  "outdate_timeout_ms of unit %s: a broken data link is dealt with after "
-			  "%s, but nine tenths of the lease are only %s s: writes would be held "
-			  "until the lease ends, and then fail; set link_timeout_ms and "
-			  "outdate_timeout_ms lower, or lease_ms = %llu",
-			  u->name, s.text, own_text,
-			  (unsigned long long)lease_for_s(s.ms + 1) * 1000);
+		report_finding(out, FINDING_ERROR,
+			       "outdate_timeout_ms of unit %s: a broken data link is dealt with "
+			       "after %s, but nine tenths of the lease are only %s s: writes would "
+			       "be held until the lease ends, and then fail; set link_timeout_ms "
+			       "and outdate_timeout_ms lower, or lease_ms = %llu",
+			       u->name, s.text, own_text,
+			       (unsigned long long)lease_for_s(s.ms + 1) * 1000);
 	else
-		cf_report(out, CF_OK,
-			  "outdate_timeout_ms of unit %s: %s < nine tenths of the lease, %s s",
-			  u->name, s.text, own_text);
+		report_finding(out, FINDING_OK,
+			       "outdate_timeout_ms of unit %s: %s < nine tenths of the lease, %s s",
+			       u->name, s.text, own_text);
 }
 
-static void check_hosts(const struct cf_facts *f, const struct vt_unitconf *u,
-			struct cf_findings *out)
+static void check_hosts(const struct config_facts *f, const struct vt_unitconf *u,
+			struct findings *out)
 {
 	for (int i = 0; i < 2; i++)
-		if (!cf_corosync_node(f->corosync, u->hosts[i]))
-			cf_report(out, CF_ERROR,
-				  "hosts of unit %s: '%s' is not in the nodelist of corosync.conf; "
-				  "write the name as `crm_node -l` shows it",
-				  u->name, u->hosts[i]);
+		if (!config_corosync_node(f->corosync, u->hosts[i]))
+			report_finding(out, FINDING_ERROR,
+				       "hosts of unit %s: '%s' is not in the nodelist of "
+				       "corosync.conf; write the name as `crm_node -l` shows it",
+				       u->name, u->hosts[i]);
 }
 
-void cf_check_leases(const struct cf_facts *f, struct cf_findings *out)
+void config_check_leases(const struct config_facts *f, struct findings *out)
 {
-	uint32_t longest = cf_longest_lease_ms(f);
-	char a[CF_SECONDS_TEXT], b[CF_SECONDS_TEXT];
+	uint32_t longest = config_longest_lease_ms(f);
+	char a[CONFIG_SECONDS_TEXT], b[CONFIG_SECONDS_TEXT];
 	for (unsigned i = 0; i < f->named; i++) {
 		const struct vt_unitconf *u = &f->unit[i];
 		check_hosts(f, u, out);
@@ -155,11 +157,12 @@ void cf_check_leases(const struct cf_facts *f, struct cf_findings *out)
 		check_lease(f, u, out);
 		check_outdate(u, out);
 		if (u->lease_ms != longest)
-			cf_report(out, CF_WARNING,
-				  "lease_ms of unit %s = %s s, but the longest of all units is %s "
-				  "s, and fencing waits for that one; set the same value in all "
-				  "units%s",
-				  u->name, cf_seconds(u->lease_ms, a), cf_seconds(longest, b),
-				  u->fast ? ", by timing = fast" : "");
+			report_finding(out, FINDING_WARNING,
+				       "lease_ms of unit %s = %s s, but the longest of all units "
+				       "is %s s, and fencing waits for that one; set the same "
+				       "value in all units%s",
+				       u->name, config_seconds(u->lease_ms, a),
+				       config_seconds(longest, b),
+				       u->fast ? ", by timing = fast" : "");
 	}
 }

@@ -3,7 +3,7 @@
 #include "base/text/text.h"
 #include "crm-config/plan/cluster/parts.h"
 
-void cf_check_names(const struct cf_facts *f, struct cf_findings *out)
+void config_check_names(const struct config_facts *f, struct findings *out)
 {
 	for (unsigned i = 0; i < f->named; i++) {
 		const struct vt_unitconf *u = &f->unit[i];
@@ -14,12 +14,12 @@ void cf_check_names(const struct cf_facts *f, struct cf_findings *out)
 			    {"domain", u->domain}};
 		for (size_t k = 0; k < sizeof name / sizeof name[0]; k++)
 			if (vt_text_has_non_ascii_blank(name[k].value))
-				cf_report(out, CF_WARNING,
-					  "%s of unit %s = '%s': it contains a no-break space or "
-					  "the like, as text copied from a web page may; libvirt "
-					  "and the file system distinguish it from a space; type "
-					  "the name again in the unit's file, unless it really is "
-					  "so",
-					  name[k].key, u->name, name[k].value);
+				report_finding(out, FINDING_WARNING,
+					       "%s of unit %s = '%s': it contains a no-break space "
+					       "or the like, as text copied from a web page may; "
+					       "libvirt and the file system distinguish it from a "
+					       "space; type the name again in the unit's file, "
+					       "unless it really is so",
+					       name[k].key, u->name, name[k].value);
 	}
 }

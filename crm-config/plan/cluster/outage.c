@@ -4,28 +4,29 @@
 
 #include "crm-config/plan/cluster/parts.h"
 
-static unsigned count_rings(const struct cf_corosync *c)
+static unsigned count_rings(const struct config_corosync *c)
 {
 	unsigned rings = 0;
-	for (int i = 0; c->node_count > 0 && i < CF_LINKS_MAX; i++)
+	for (int i = 0; c->node_count > 0 && i < CONFIG_LINKS_MAX; i++)
 		rings += c->node[0].addr[i][0] != '\0';
 	return rings;
 }
 
-void cf_check_outage(const struct cf_facts *f, struct cf_findings *out)
+void config_check_outage(const struct config_facts *f, struct findings *out)
 {
 	const char *obstacle = NULL;
 	if (f->named == 0 || count_rings(f->corosync) != 1)
 		return;
 	for (unsigned i = 0; i < f->named && !obstacle; i++)
-		obstacle = cf_pause_obstacle(f->cib, f->host, f->unit[i].name);
+		obstacle = config_pause_obstacle(f->cib, f->host, f->unit[i].name);
 	/* Only what `vmtwin setup` would change is worth a warning. */
-	bool due = obstacle && f->model && f->model->site.has_file && cf_uses_vmtwin(f) &&
-		   f->corosync->node_count == CF_HOSTS && !cf_outage_obstacle(f->cib, f->host);
-	cf_report(out, due ? CF_WARNING : CF_OK,
-		  "the hosts have one ring: when its switch is away, %s%s. A direct cable keeps "
-		  "them running: `pcs cluster link add %s=ADDRESS %s=ADDRESS`",
-		  obstacle ? "VMs may be restarted, because "
-			   : "all VMs stand still until it is back",
-		  obstacle ? obstacle : "", f->unit[0].hosts[0], f->unit[0].hosts[1]);
+	bool due = obstacle && f->model && f->model->site.has_file && config_uses_vmtwin(f) &&
+		   f->corosync->node_count == CONFIG_HOSTS &&
+		   !config_outage_obstacle(f->cib, f->host);
+	report_finding(out, due ? FINDING_WARNING : FINDING_OK,
+		       "the hosts have one ring: when its switch is away, %s%s. A direct cable "
+		       "keeps them running: `pcs cluster link add %s=ADDRESS %s=ADDRESS`",
+		       obstacle ? "VMs may be restarted, because "
+				: "all VMs stand still until it is back",
+		       obstacle ? obstacle : "", f->unit[0].hosts[0], f->unit[0].hosts[1]);
 }

@@ -5,7 +5,7 @@
 #include <errno.h>
 #include <string.h>
 
-void cf_emit_cib(FILE *out, const xmlDoc *doc)
+void config_emit_cib(FILE *out, const xmlDoc *doc)
 {
 	xmlChar *text = NULL;
 	int size = 0;
@@ -15,10 +15,10 @@ void cf_emit_cib(FILE *out, const xmlDoc *doc)
 	xmlFree(text);
 }
 
-static void put_nodes(FILE *out, const struct cf_site *site)
+static void put_nodes(FILE *out, const struct config_site *site)
 {
 	fputs("\nnodelist {\n", out);
-	for (int host = 0; host < CF_HOSTS; host++) {
+	for (int host = 0; host < CONFIG_HOSTS; host++) {
 		fprintf(out, "\tnode {\n\t\tname: %s\n\t\tnodeid: %d\n", site->host[host],
 			host + 1);
 		for (unsigned ring = 0; ring < site->rings; ring++)
@@ -28,7 +28,7 @@ static void put_nodes(FILE *out, const struct cf_site *site)
 	fputs("}\n", out);
 }
 
-static void put_quorum(FILE *out, const struct cf_site *site)
+static void put_quorum(FILE *out, const struct config_site *site)
 {
 	char times[64] = "";
 	fputs("\nquorum {\n\tprovider: corosync_votequorum\n", out);
@@ -47,9 +47,9 @@ static void put_quorum(FILE *out, const struct cf_site *site)
 	fputs("}\n", out);
 }
 
-int cf_emit_corosync(FILE *out, const struct cf_model *m, struct vt_fail *fail)
+int config_emit_corosync(FILE *out, const struct config_model *m, struct vt_fail *fail)
 {
-	const struct cf_site *site = &m->site;
+	const struct config_site *site = &m->site;
 	if (site->rings == 0)
 		return vt_fail(fail, -EINVAL,
 			       "no unit file has ring0: the hosts' addresses are needed, as in: "
@@ -68,7 +68,7 @@ int cf_emit_corosync(FILE *out, const struct cf_model *m, struct vt_fail *fail)
 	return 0;
 }
 
-void cf_emit_vmtwind(FILE *out, const struct cf_model *m)
+void config_emit_vmtwind(FILE *out, const struct config_model *m)
 {
 	fputs("# /etc/vmtwin/vmtwind.conf, the same on both hosts; more keys: vmtwind.conf(5)\n",
 	      out);

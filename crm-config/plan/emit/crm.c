@@ -165,9 +165,9 @@ static const xmlNode *damaged(const xmlNode *n)
 	return NULL;
 }
 
-int cf_crm_check_values(const xmlDoc *doc, struct vt_fail *fail)
+int config_crm_check_values(const xmlDoc *doc, struct vt_fail *fail)
 {
-	const xmlNode *n = damaged(cf_configuration(doc));
+	const xmlNode *n = damaged(config_configuration(doc));
 	if (!n)
 		return 0;
 	return vt_fail(fail, -ENOTSUP,
@@ -177,17 +177,17 @@ int cf_crm_check_values(const xmlDoc *doc, struct vt_fail *fail)
 		       vt_xml_attr(n->parent->parent, "id"), damage_to(vt_xml_attr(n, "value")));
 }
 
-void cf_emit_crm(FILE *out, const xmlDoc *doc)
+void config_emit_crm(FILE *out, const xmlDoc *doc)
 {
 	fputs("# crm configure load update FILE\n", out);
-	for (const xmlNode *n = cf_section(doc, "resources")->children; n; n = n->next) {
+	for (const xmlNode *n = config_section(doc, "resources")->children; n; n = n->next) {
 		if (vt_xml_is(n, "clone"))
 			put_clone(out, n);
 		else
 			put_primitive(out, n);
 	}
-	for (const xmlNode *n = cf_section(doc, "constraints")->children; n; n = n->next)
+	for (const xmlNode *n = config_section(doc, "constraints")->children; n; n = n->next)
 		put_constraint(out, n);
-	put_topology(out, cf_section(doc, "fencing-topology"));
-	put_properties(out, cf_section(doc, "crm_config"));
+	put_topology(out, config_section(doc, "fencing-topology"));
+	put_properties(out, config_section(doc, "crm_config"));
 }

@@ -20,19 +20,19 @@ static void put_address(FILE *out, const char *address, unsigned port)
 
 /* The place in the site of the host of that slot: the same whatever file is read first, as node ids
  * are in DRBD's metadata. */
-static int host_of_slot(const struct cf_site *site, const struct cf_unit *u, int slot)
+static int host_of_slot(const struct config_site *site, const struct config_unit *u, int slot)
 {
 	return vt_unitconf_slot(&u->conf, site->host[0]) == slot ? 0 : 1;
 }
 
-static void put_head(FILE *out, const struct cf_site *site, const struct cf_unit *u,
-		     enum cf_drbd module)
+static void put_head(FILE *out, const struct config_site *site, const struct config_unit *u,
+		     enum config_drbd module)
 {
 	fprintf(out,
 		"# /etc/drbd.d/%s.res, the same on both hosts. Each host's name is what `uname -n` "
 		"prints there.\n",
 		u->conf.name);
-	if (module == CF_DRBD_9)
+	if (module == CONFIG_DRBD_9)
 		fputs("# For DRBD's module 9; the kernel's own is 8.4 and is refused: then "
 		      "vmtwin-config generate drbd --drbd 8.4\n",
 		      out);
@@ -40,7 +40,7 @@ static void put_head(FILE *out, const struct cf_site *site, const struct cf_unit
 		fputs("# For DRBD's module 8.4, the kernel's own; module 9 needs another file: "
 		      "vmtwin-config generate drbd --drbd 9\n",
 		      out);
-	if (module == CF_DRBD_8_4 && site->rings > 1)
+	if (module == CONFIG_DRBD_8_4 && site->rings > 1)
 		fputs("# It knows one address a host: that of ring0. The other rings don't carry "
 		      "data.\n",
 		      out);
@@ -72,11 +72,11 @@ static void put_fencing(FILE *out)
 	      out);
 }
 
-static void put_net(FILE *out, const struct cf_unit *u, enum cf_drbd module)
+static void put_net(FILE *out, const struct config_unit *u, enum config_drbd module)
 {
 	uint32_t ms = u->conf.link_timeout_ms, interval_s = ms / 1000 < 10 ? 10 : ms / 1000 + 1;
 	fprintf(out, "\n\tnet {\n\t\tprotocol %c;\n", protocol[u->conf.mode]);
-	if (module == CF_DRBD_9)
+	if (module == CONFIG_DRBD_9)
 		put_fencing(out);
 	fputs("\t\t# After a split nothing is discarded but by the operator.\n"
 	      "\t\tafter-sb-0pri disconnect;\n\t\tafter-sb-1pri disconnect;\n\t\tafter-sb-2pri "
@@ -97,10 +97,10 @@ static void put_net(FILE *out, const struct cf_unit *u, enum cf_drbd module)
 	      out);
 }
 
-static void put_disk(FILE *out, enum cf_drbd module)
+static void put_disk(FILE *out, enum config_drbd module)
 {
 	fputs("\n\tdisk {\n", out);
-	if (module == CF_DRBD_8_4)
+	if (module == CONFIG_DRBD_8_4)
 		put_fencing(out);
 	fputs("\t\t# A host whose disk fails goes on with the other one's.\n"
 	      "\t\ton-io-error detach;\n"
@@ -112,28 +112,28 @@ static void put_disk(FILE *out, enum cf_drbd module)
 	      out);
 }
 
-const char *cf_drbd_script(enum cf_drbd module, bool unfence)
+const char *config_drbd_script(enum config_drbd module, bool unfence)
 {
-	if (module == CF_DRBD_9)
+	if (module == CONFIG_DRBD_9)
 		return unfence ? SCRIPTS "unfence-peer.9.sh" : SCRIPTS "fence-peer.9.sh";
 	return unfence ? SCRIPTS "unfence-peer.sh" : SCRIPTS "fence-peer.sh";
 }
 
-static void put_handlers(FILE *out, enum cf_drbd module)
+static void put_handlers(FILE *out, enum config_drbd module)
 {
 	fprintf(out, "\n\thandlers {\n\t\tfence-peer \"%s\";\n\t\tunfence-peer \"%s\";\n\t}\n",
-		cf_drbd_script(module, false), cf_drbd_script(module, true));
+		config_drbd_script(module, false), config_drbd_script(module, true));
 }
 
-static void put_hosts(FILE *out, const struct cf_site *site, const struct cf_unit *u,
-		      enum cf_drbd module)
+static void put_hosts(FILE *out, const struct config_site *site, const struct config_unit *u,
+		      enum config_drbd module)
 {
-	for (int slot = 0; slot < CF_HOSTS; slot++) {
+	for (int slot = 0; slot < CONFIG_HOSTS; slot++) {
 		int host = host_of_slot(site, u, slot);
 		fprintf(out, "\n\ton \"%s\" {\n", site->host[host]);
-		if (module == CF_DRBD_9)
+		if (module == CONFIG_DRBD_9)
 			fprintf(out, "\t\tnode-id %d;\n", slot);
-		if (module == CF_DRBD_8_4 || site->rings == 1) {
+		if (module == CONFIG_DRBD_8_4 || site->rings == 1) {
 			fputs("\t\t", out);
 			put_address(out, site->ring[0][host], u->conf.port);
 			fputc('\n', out);
@@ -142,10 +142,11 @@ static void put_hosts(FILE *out, const struct cf_site *site, const struct cf_uni
 	}
 }
 
-static void put_path(FILE *out, const struct cf_site *site, const struct cf_unit *u, unsigned ring)
+static void put_path(FILE *out, const struct config_site *site, const struct config_unit *u,
+		     unsigned ring)
 {
 	fputs("\t\tpath {\n", out);
-	for (int slot = 0; slot < CF_HOSTS; slot++) {
+	for (int slot = 0; slot < CONFIG_HOSTS; slot++) {
 		int host = host_of_slot(site, u, slot);
 		fprintf(out, "\t\t\thost \"%s\" ", site->host[host]);
 		put_address(out, site->ring[ring][host], u->conf.port);
@@ -155,7 +156,7 @@ static void put_path(FILE *out, const struct cf_site *site, const struct cf_unit
 }
 
 /* One goes unused until the one before it fails. */
-static void put_paths(FILE *out, const struct cf_site *site, const struct cf_unit *u)
+static void put_paths(FILE *out, const struct config_site *site, const struct config_unit *u)
 {
 	fputs("\n\tconnection {\n", out);
 	for (unsigned ring = 0; ring < site->rings; ring++)
@@ -163,7 +164,8 @@ static void put_paths(FILE *out, const struct cf_site *site, const struct cf_uni
 	fputs("\t}\n", out);
 }
 
-int cf_drbd_check_unit(const struct cf_site *site, const struct cf_unit *u, struct vt_fail *fail)
+int config_drbd_check_unit(const struct config_site *site, const struct config_unit *u,
+			   struct vt_fail *fail)
 {
 	if (!u->conf.drbd)
 		return vt_fail(fail, -EINVAL,
@@ -182,23 +184,25 @@ int cf_drbd_check_unit(const struct cf_site *site, const struct cf_unit *u, stru
 	return 0;
 }
 
-enum cf_drbd cf_drbd_module(const struct cf_site *site, enum cf_drbd module)
+enum config_drbd config_drbd_module(const struct config_site *site, enum config_drbd module)
 {
-	return module != CF_DRBD_BY_RINGS ? module : site->rings > 1 ? CF_DRBD_9 : CF_DRBD_8_4;
+	return module != CONFIG_DRBD_BY_RINGS ? module
+	       : site->rings > 1	      ? CONFIG_DRBD_9
+					      : CONFIG_DRBD_8_4;
 }
 
-void cf_emit_drbd(FILE *out, const struct cf_site *site, const struct cf_unit *u,
-		  enum cf_drbd module)
+void config_emit_drbd(FILE *out, const struct config_site *site, const struct config_unit *u,
+		      enum config_drbd module)
 {
-	module = cf_drbd_module(site, module);
+	module = config_drbd_module(site, module);
 	put_head(out, site, u, module);
-	if (module == CF_DRBD_9)
+	if (module == CONFIG_DRBD_9)
 		put_options(out);
 	put_net(out, u, module);
 	put_disk(out, module);
 	put_handlers(out, module);
 	put_hosts(out, site, u, module);
-	if (module == CF_DRBD_9 && site->rings > 1)
+	if (module == CONFIG_DRBD_9 && site->rings > 1)
 		put_paths(out, site, u);
 	fputs("}\n", out);
 }

@@ -111,18 +111,18 @@ static void put_constraint(FILE *out, const xmlNode *n)
 
 static void put_properties(FILE *out, const xmlDoc *doc)
 {
-	const xmlNode *in = vt_xml_child(cf_section(doc, "crm_config"), "cluster_property_set");
+	const xmlNode *in = vt_xml_child(config_section(doc, "crm_config"), "cluster_property_set");
 	if (!in)
 		return;
 	fputs("pcs property set", out);
-	put_pairs(out, cf_section(doc, "crm_config"), "cluster_property_set", NULL);
+	put_pairs(out, config_section(doc, "crm_config"), "cluster_property_set", NULL);
 	fputc('\n', out);
 }
 
-void cf_emit_pcs(FILE *out, const xmlDoc *doc)
+void config_emit_pcs(FILE *out, const xmlDoc *doc)
 {
-	const xmlNode *resources = cf_section(doc, "resources"),
-		      *topology = cf_section(doc, "fencing-topology");
+	const xmlNode *resources = config_section(doc, "resources"),
+		      *topology = config_section(doc, "fencing-topology");
 	fputs("# Type these on one host; pcs tells the other. All at once: pcs cluster cib FILE, "
 	      "then each with -f FILE, then pcs cluster cib-push FILE.\n",
 	      out);
@@ -134,7 +134,7 @@ void cf_emit_pcs(FILE *out, const xmlDoc *doc)
 		else
 			put_resource(out, n, NULL);
 	}
-	for (const xmlNode *n = cf_section(doc, "constraints")->children; n; n = n->next)
+	for (const xmlNode *n = config_section(doc, "constraints")->children; n; n = n->next)
 		put_constraint(out, n);
 	for (const xmlNode *n = topology ? topology->children : NULL; n; n = n->next)
 		fprintf(out, "pcs stonith level add %s %s %s\n", vt_xml_attr(n, "index"),

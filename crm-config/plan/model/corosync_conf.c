@@ -18,7 +18,7 @@
 #define NUMBER_DIGITS 9
 
 struct parser {
-	struct cf_corosync *conf;
+	struct config_corosync *conf;
 	const char *path;
 	unsigned line, depth;
 	char section[SECTION_MAX];
@@ -32,7 +32,7 @@ struct number_key {
 	ptrdiff_t set; /* offset of the bool that says it was given, -1: none */
 };
 
-#define AT(member) offsetof(struct cf_corosync, member)
+#define AT(member) offsetof(struct config_corosync, member)
 static const struct number_key numbers[] = {
     {"totem", "token", AT(token_ms), -1},
     {"totem", "token_coefficient", AT(token_coefficient_ms), -1},
@@ -52,15 +52,15 @@ static const struct {
 	const char *section, *key;
 	size_t value, cap;
 } words[] = {
-    {"totem", "cluster_name", AT(name), CF_NAME_MAX},
-    {"totem", "crypto_cipher", AT(cipher), CF_WORD_MAX},
-    {"totem", "crypto_hash", AT(hash), CF_WORD_MAX},
-    {"totem", "secauth", AT(secauth), CF_WORD_MAX},
-    {"quorum", "provider", AT(provider), CF_WORD_MAX},
-    {"quorum.device", "model", AT(device_model), CF_WORD_MAX},
-    {"quorum.device.heuristics", "mode", AT(heuristics), CF_WORD_MAX},
-    {"quorum.device.net", "algorithm", AT(algorithm), CF_WORD_MAX},
-    {"quorum.device.net", "host", AT(device_host), CF_NAME_MAX},
+    {"totem", "cluster_name", AT(name), CONFIG_NAME_MAX},
+    {"totem", "crypto_cipher", AT(cipher), CONFIG_WORD_MAX},
+    {"totem", "crypto_hash", AT(hash), CONFIG_WORD_MAX},
+    {"totem", "secauth", AT(secauth), CONFIG_WORD_MAX},
+    {"quorum", "provider", AT(provider), CONFIG_WORD_MAX},
+    {"quorum.device", "model", AT(device_model), CONFIG_WORD_MAX},
+    {"quorum.device.heuristics", "mode", AT(heuristics), CONFIG_WORD_MAX},
+    {"quorum.device.net", "algorithm", AT(algorithm), CONFIG_WORD_MAX},
+    {"quorum.device.net", "host", AT(device_host), CONFIG_NAME_MAX},
 };
 
 static int bad(struct parser *p, const char *what, const char *text)
@@ -103,12 +103,12 @@ static int take_word(struct parser *p, const char *value, char *out, size_t cap)
 
 static int take_node(struct parser *p, const char *key, const char *value)
 {
-	struct cf_node *node = &p->conf->node[p->conf->node_count - 1];
+	struct config_node *node = &p->conf->node[p->conf->node_count - 1];
 	if (strcmp(key, "name") == 0)
 		return take_word(p, value, node->name, sizeof node->name);
 	if (strcmp(key, "quorum_votes") == 0)
 		return take_number(p, value, &node->votes);
-	if (strncmp(key, "ring", 4) == 0 && key[4] >= '0' && key[4] < '0' + CF_LINKS_MAX &&
+	if (strncmp(key, "ring", 4) == 0 && key[4] >= '0' && key[4] < '0' + CONFIG_LINKS_MAX &&
 	    strcmp(key + 5, "_addr") == 0)
 		return take_word(p, value, node->addr[key[4] - '0'], sizeof node->addr[0]);
 	return 0;
@@ -170,10 +170,10 @@ static int open_section(struct parser *p, char *name)
 		p->conf->device = true;
 	if (strcmp(p->section, "nodelist.node") != 0)
 		return 0;
-	if (p->conf->node_count == CF_NODES_MAX)
+	if (p->conf->node_count == CONFIG_NODES_MAX)
 		return vt_fail(p->fail, -EINVAL,
 			       "%s:%u: more than %d nodes; vmtwin is for clusters of a few hosts",
-			       p->path, p->line, CF_NODES_MAX);
+			       p->path, p->line, CONFIG_NODES_MAX);
 	p->conf->node[p->conf->node_count++].votes = 1;
 	return 0;
 }
@@ -213,7 +213,7 @@ static int take_line(struct parser *p, char *text)
 	return 0;
 }
 
-static void finish(struct cf_corosync *c)
+static void finish(struct config_corosync *c)
 {
 	uint32_t votes = 0;
 	c->real_token_ms = c->token_ms;
@@ -233,8 +233,8 @@ static void finish(struct cf_corosync *c)
 		c->wait_for_all = c->two_node;
 }
 
-int cf_corosync_parse(struct cf_corosync *conf, const char *text, const char *path,
-		      struct vt_fail *fail)
+int config_corosync_parse(struct config_corosync *conf, const char *text, const char *path,
+			  struct vt_fail *fail)
 {
 	struct parser p = {.conf = conf, .path = path, .fail = fail};
 	char line[LINE_MAX_BYTES];
@@ -270,7 +270,7 @@ int cf_corosync_parse(struct cf_corosync *conf, const char *text, const char *pa
 	return 0;
 }
 
-bool cf_corosync_alone(const struct cf_corosync *conf, const struct cf_node *node)
+bool config_corosync_alone(const struct config_corosync *conf, const struct config_node *node)
 {
 	uint64_t expected =
 	    (uint64_t)conf->expected_votes + (conf->device ? conf->device_votes : 0);
@@ -279,34 +279,34 @@ bool cf_corosync_alone(const struct cf_corosync *conf, const struct cf_node *nod
 	return node->votes >= expected / 2 + 1;
 }
 
-bool cf_corosync_both_quorate(const struct cf_corosync *conf)
+bool config_corosync_both_quorate(const struct config_corosync *conf)
 {
 	if (strcmp(conf->provider, "corosync_votequorum") != 0)
 		return true;
 	if (conf->node_count < 2)
 		return conf->two_node;
 	for (unsigned i = 0; i < conf->node_count; i++)
-		if (!cf_corosync_alone(conf, &conf->node[i]))
+		if (!config_corosync_alone(conf, &conf->node[i]))
 			return false;
 	return true;
 }
 
-struct vt_cluster_timing cf_corosync_timing(const struct cf_corosync *conf)
+struct vt_cluster_timing config_corosync_timing(const struct config_corosync *conf)
 {
 	return (struct vt_cluster_timing){
 	    .token_ms = conf->real_token_ms,
 	    .consensus_ms = conf->consensus_ms,
-	    .two_node = cf_corosync_both_quorate(conf),
+	    .two_node = config_corosync_both_quorate(conf),
 	    .device = conf->device,
 	    .device_timeout_ms = conf->device_timeout_ms,
 	    .device_sync_ms = conf->device_sync_ms,
 	};
 }
 
-const struct cf_node *cf_corosync_node(const struct cf_corosync *conf, const char *name)
+const struct config_node *config_corosync_node(const struct config_corosync *conf, const char *name)
 {
 	for (unsigned i = 0; i < conf->node_count; i++) {
-		const struct cf_node *n = &conf->node[i];
+		const struct config_node *n = &conf->node[i];
 		if (strcasecmp(n->name[0] ? n->name : n->addr[0], name) == 0)
 			return n;
 	}

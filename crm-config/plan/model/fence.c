@@ -65,7 +65,7 @@ static const char *option_behind_comma(const char *value)
 	return NULL;
 }
 
-static int check_value(const struct cf_option *o, bool quoted, struct vt_fail *fail)
+static int check_value(const struct config_option *o, bool quoted, struct vt_fail *fail)
 {
 	const char *other = quoted ? NULL : option_behind_comma(o->value);
 	if (!o->value[0])
@@ -84,7 +84,7 @@ static int check_value(const struct cf_option *o, bool quoted, struct vt_fail *f
 	return 0;
 }
 
-static int add_option(struct cf_power *p, const char *text, bool quoted, struct vt_fail *fail)
+static int add_option(struct config_power *p, const char *text, bool quoted, struct vt_fail *fail)
 {
 	const char *sign = strchr(text, '=');
 	size_t n = sign ? (size_t)(sign - text) : 0;
@@ -93,11 +93,11 @@ static int add_option(struct cf_power *p, const char *text, bool quoted, struct 
 		return vt_fail(fail, -EINVAL,
 			       "must be an agent and its options as NAME=VALUE, separated by "
 			       "spaces; put values with spaces in quotes");
-	if (p->options == CF_OPTIONS_MAX)
+	if (p->options == CONFIG_OPTIONS_MAX)
 		return vt_fail(fail, -EINVAL, "too many options");
 	if (strlen(sign + 1) >= sizeof p->option[0].value)
 		return vt_fail(fail, -EINVAL, "an option is too long");
-	struct cf_option *o = &p->option[p->options++];
+	struct config_option *o = &p->option[p->options++];
 	snprintf(o->name, sizeof o->name, "%.*s", (int)n, text);
 	snprintf(o->value, sizeof o->value, "%s", sign + 1);
 	if (vt_is_secret(o->name))
@@ -123,11 +123,11 @@ static bool is_listed(const char *list, const char *host)
 }
 
 /* Which hosts it is for is either left to us, or said so that this one is among them. */
-static int is_for_its_host(const struct cf_power *p, const char *host, struct vt_fail *fail)
+static int is_for_its_host(const struct config_power *p, const char *host, struct vt_fail *fail)
 {
 	static const char *const names[] = {"pcmk_host_list", "pcmk_host_map"};
 	for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-		const char *list = cf_power_option(p, names[i]);
+		const char *list = config_power_option(p, names[i]);
 		if (list && !is_listed(list, host))
 			return vt_fail(fail, -EINVAL,
 				       "%s=%.100s does not contain %s, so this host could not be "
@@ -137,7 +137,8 @@ static int is_for_its_host(const struct cf_power *p, const char *host, struct vt
 	return 0;
 }
 
-int cf_power_parse(struct cf_power *p, const char *value, const char *host, struct vt_fail *fail)
+int config_power_parse(struct config_power *p, const char *value, const char *host,
+		       struct vt_fail *fail)
 {
 	char text[sizeof p->option[0].name + sizeof p->option[0].value];
 	const char *at = value;
@@ -161,7 +162,7 @@ int cf_power_parse(struct cf_power *p, const char *value, const char *host, stru
 	}
 }
 
-const char *cf_power_option(const struct cf_power *p, const char *name)
+const char *config_power_option(const struct config_power *p, const char *name)
 {
 	for (unsigned i = 0; i < p->options; i++)
 		if (strcmp(p->option[i].name, name) == 0)
@@ -169,29 +170,30 @@ const char *cf_power_option(const struct cf_power *p, const char *name)
 	return NULL;
 }
 
-enum cf_bmc cf_bmc_kind(const char *agent)
+enum config_bmc config_bmc_kind(const char *agent)
 {
 	static const char *const agents[] = {
-	    [CF_BMC] = "?(fence_|external/)"
-		       "@(ipmi|redfish|ilo|riloe|idrac|drac|imm|irmc|amt|alom|rsa|rsb|kdump)*",
-	    [CF_BMC_BY_ADDRESS] = "fence_@(ilo|ilo2|redfish)",
-	    [CF_BMC_BY_IPMITOOL] = "fence_@(ipmilan|ipmilanplus|idrac|ilo[345]|imm)",
+	    [CONFIG_BMC] = "?(fence_|external/)"
+			   "@(ipmi|redfish|ilo|riloe|idrac|drac|imm|irmc|amt|alom|rsa|rsb|kdump)*",
+	    [CONFIG_BMC_BY_ADDRESS] = "fence_@(ilo|ilo2|redfish)",
+	    [CONFIG_BMC_BY_IPMITOOL] = "fence_@(ipmilan|ipmilanplus|idrac|ilo[345]|imm)",
 	};
-	enum cf_bmc kind = CF_BMC_BY_IPMITOOL;
-	while (kind != CF_NO_BMC && fnmatch(agents[kind], agent, FNM_EXTMATCH) != 0)
+	enum config_bmc kind = CONFIG_BMC_BY_IPMITOOL;
+	while (kind != CONFIG_NO_BMC && fnmatch(agents[kind], agent, FNM_EXTMATCH) != 0)
 		kind--;
 	return kind;
 }
 
-static bool switches_one(const struct cf_power *p)
+static bool switches_one(const struct config_power *p)
 {
-	return cf_bmc_kind(p->agent) >= CF_BMC_BY_ADDRESS && !cf_power_option(p, "port_as_ip");
+	return config_bmc_kind(p->agent) >= CONFIG_BMC_BY_ADDRESS &&
+	       !config_power_option(p, "port_as_ip");
 }
 
-static const char *address_of(const struct cf_power *p)
+static const char *address_of(const struct config_power *p)
 {
-	const char *ip = cf_power_option(p, "ip");
-	return ip ? ip : cf_power_option(p, "ipaddr");
+	const char *ip = config_power_option(p, "ip");
+	return ip ? ip : config_power_option(p, "ipaddr");
 }
 
 static const char *or_nothing(const char *text)
@@ -199,26 +201,26 @@ static const char *or_nothing(const char *text)
 	return text ? text : "";
 }
 
-static bool same_machine(const struct cf_power *a, const struct cf_power *b)
+static bool same_machine(const struct config_power *a, const struct config_power *b)
 {
 	return switches_one(a) && switches_one(b) &&
 	       vt_address_same(address_of(a), address_of(b)) &&
-	       strcmp(or_nothing(cf_power_option(a, "ipport")),
-		      or_nothing(cf_power_option(b, "ipport"))) == 0;
+	       strcmp(or_nothing(config_power_option(a, "ipport")),
+		      or_nothing(config_power_option(b, "ipport"))) == 0;
 }
 
-int cf_model_check_power_devices(const struct cf_site *site, struct vt_fail *fail)
+int config_model_check_power_devices(const struct config_site *site, struct vt_fail *fail)
 {
-	for (int l = 0; l < CF_FENCE_LEVELS; l++)
-		for (int h = 0; h < CF_HOSTS; h++)
+	for (int l = 0; l < CONFIG_FENCE_LEVELS; l++)
+		for (int h = 0; h < CONFIG_HOSTS; h++)
 			if (switches_one(&site->power[l][h]) && !address_of(&site->power[l][h]))
 				return vt_fail(fail, -EINVAL,
 					       "fence%s.%s: %s needs the address of the host's "
 					       "management board: ip=ADDRESS",
 					       l ? "2" : "", site->host[h],
 					       site->power[l][h].agent);
-	for (int l = 0; l < CF_FENCE_LEVELS; l++)
-		for (int k = 0; k < CF_FENCE_LEVELS; k++)
+	for (int l = 0; l < CONFIG_FENCE_LEVELS; l++)
+		for (int k = 0; k < CONFIG_FENCE_LEVELS; k++)
 			if (same_machine(&site->power[l][0], &site->power[k][1]))
 				return vt_fail(fail, -EINVAL,
 					       "fence%s.%s and fence%s.%s both switch the machine "
@@ -230,7 +232,7 @@ int cf_model_check_power_devices(const struct cf_site *site, struct vt_fail *fai
 }
 
 /* It waits for the end of leases; DRBD has none. */
-static const struct cf_unit *a_drbd_unit(const struct cf_model *m)
+static const struct config_unit *a_drbd_unit(const struct config_model *m)
 {
 	for (unsigned i = 0; i < m->units; i++)
 		if (m->unit[i].conf.drbd)
@@ -238,29 +240,29 @@ static const struct cf_unit *a_drbd_unit(const struct cf_model *m)
 	return NULL;
 }
 
-bool cf_model_uses_fence_vmtwin(const struct cf_model *m)
+bool config_model_uses_fence_vmtwin(const struct config_model *m)
 {
 	if (a_drbd_unit(m))
 		return false;
 	return m->site.device_host[0] || m->site.witness[0] || m->site.allow_unfenced;
 }
 
-int cf_model_check_fencing(const struct cf_model *m, struct vt_fail *fail)
+int config_model_check_fencing(const struct config_model *m, struct vt_fail *fail)
 {
-	const struct cf_site *site = &m->site;
-	for (int i = 0; i < CF_HOSTS; i++) {
+	const struct config_site *site = &m->site;
+	for (int i = 0; i < CONFIG_HOSTS; i++) {
 		if (site->power[1][i].agent[0] && !site->power[0][i].agent[0])
 			return vt_fail(fail, -EPERM,
 				       "fence2.%s is set without fence.%s; set the first level too",
 				       site->host[i], site->host[i]);
-		const struct cf_unit *drbd = a_drbd_unit(m);
+		const struct config_unit *drbd = a_drbd_unit(m);
 		if (!site->power[0][i].agent[0] && drbd)
 			return vt_fail(fail, -EPERM,
 				       "%s can't be fenced: unit %s has storage = drbd, and "
 				       "fence_vmtwin relies on leases, which DRBD does not have; "
 				       "power fencing is needed: fence.%s = AGENT OPTIONS",
 				       site->host[i], drbd->conf.name, site->host[i]);
-		if (!site->power[0][i].agent[0] && !cf_model_uses_fence_vmtwin(m))
+		if (!site->power[0][i].agent[0] && !config_model_uses_fence_vmtwin(m))
 			return vt_fail(fail, -EPERM,
 				       "%s can't be fenced: if it stops answering, nobody can find "
 				       "out whether its VMs are still running. Add to a unit file: "

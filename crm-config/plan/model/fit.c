@@ -12,7 +12,7 @@
 
 #define BLANKS " \t"
 
-static int rings_fit(const struct cf_site *site, struct vt_fail *fail)
+static int rings_fit(const struct config_site *site, struct vt_fail *fail)
 {
 	for (unsigned i = 0; i < site->rings; i++) {
 		if (!site->ring[i][0][0])
@@ -21,7 +21,7 @@ static int rings_fit(const struct cf_site *site, struct vt_fail *fail)
 				       "gaps",
 				       i);
 		for (unsigned k = 0; k < i; k++)
-			for (int h = 0; h < CF_HOSTS; h++)
+			for (int h = 0; h < CONFIG_HOSTS; h++)
 				if (vt_address_same(site->ring[i][h], site->ring[k][0]) ||
 				    vt_address_same(site->ring[i][h], site->ring[k][1]))
 					return vt_fail(fail, -EINVAL,
@@ -33,7 +33,7 @@ static int rings_fit(const struct cf_site *site, struct vt_fail *fail)
 }
 
 /* NULL, or how a witness is called that is one of the hosts. */
-static const char *witness_at(const struct cf_site *site, const struct vt_witness_conf *w,
+static const char *witness_at(const struct config_site *site, const struct vt_witness_conf *w,
 			      const char *address)
 {
 	if (vt_address_same(site->device_host, address))
@@ -45,19 +45,19 @@ static const char *witness_at(const struct cf_site *site, const struct vt_witnes
 }
 
 /* It answers its own host whatever is cut. */
-static int witness_fits(const struct cf_site *site, struct vt_fail *fail)
+static int witness_fits(const struct config_site *site, struct vt_fail *fail)
 {
 	struct vt_witness_conf w = {0};
 	if (site->witness[0] && vt_witness_list_parse(&w, site->witness, fail) < 0)
 		return -EINVAL;
-	for (int h = 0; h < CF_HOSTS; h++)
+	for (int h = 0; h < CONFIG_HOSTS; h++)
 		if (witness_at(site, &w, site->host[h]))
 			return vt_fail(fail, -EINVAL,
 				       "witness %s is a host of the cluster: it always reaches "
 				       "itself; use a third machine",
 				       site->host[h]);
 	for (unsigned i = 0; i < site->rings; i++)
-		for (int h = 0; h < CF_HOSTS; h++) {
+		for (int h = 0; h < CONFIG_HOSTS; h++) {
 			const char *at = witness_at(site, &w, site->ring[i][h]);
 			if (at)
 				return vt_fail(fail, -EINVAL,
@@ -69,7 +69,7 @@ static int witness_fits(const struct cf_site *site, struct vt_fail *fail)
 }
 
 /* The VM is a resource of that id, and ids don't begin with a digit. */
-int cf_unit_check_name(const char *name, struct vt_fail *fail)
+int config_unit_check_name(const char *name, struct vt_fail *fail)
 {
 	if (isdigit((unsigned char)name[0]))
 		return vt_fail(fail, -EINVAL,
@@ -85,11 +85,11 @@ int cf_unit_check_name(const char *name, struct vt_fail *fail)
 }
 
 /* A unit's resources are called UNIT and UNIT-mirror and so on. */
-static int ids_fit(const struct cf_model *m, struct vt_fail *fail)
+static int ids_fit(const struct config_model *m, struct vt_fail *fail)
 {
 	for (unsigned i = 0; i < m->units; i++) {
 		const char *name = m->unit[i].conf.name;
-		if (cf_unit_check_name(name, fail) < 0)
+		if (config_unit_check_name(name, fail) < 0)
 			return -EINVAL;
 		for (unsigned k = 0; k < m->units; k++)
 			if (vt_unit_has_resource(m->unit[k].conf.name, name))
@@ -101,7 +101,7 @@ static int ids_fit(const struct cf_model *m, struct vt_fail *fail)
 	return 0;
 }
 
-bool cf_unit_starts_after(const struct cf_unit *u, const char *name)
+bool config_unit_starts_after(const struct config_unit *u, const char *name)
 {
 	size_t n = strlen(name);
 	for (const char *at = u->conf.start_after; *at;
@@ -111,9 +111,10 @@ bool cf_unit_starts_after(const struct cf_unit *u, const char *name)
 	return false;
 }
 
-static int start_after_fits(const struct cf_model *m, const struct cf_unit *u, struct vt_fail *fail)
+static int start_after_fits(const struct config_model *m, const struct config_unit *u,
+			    struct vt_fail *fail)
 {
-	char name[CF_VALUE_MAX];
+	char name[CONFIG_VALUE_MAX];
 	for (const char *at = u->conf.start_after; *at;
 	     at += strcspn(at, BLANKS), at += strspn(at, BLANKS)) {
 		bool found = false;
@@ -136,10 +137,10 @@ static int start_after_fits(const struct cf_model *m, const struct cf_unit *u, s
 
 /* Again and again, whoever waits for nobody that is left may start. Who never may is in a circle,
  * or behind one. */
-static int starts_fit(const struct cf_model *m, struct vt_fail *fail)
+static int starts_fit(const struct config_model *m, struct vt_fail *fail)
 {
 	bool started[VT_UNITS_MAX] = {false};
-	const struct cf_unit *waits = NULL;
+	const struct config_unit *waits = NULL;
 	for (unsigned i = 0; i < m->units; i++)
 		if (start_after_fits(m, &m->unit[i], fail) < 0)
 			return -EINVAL;
@@ -149,7 +150,7 @@ static int starts_fit(const struct cf_model *m, struct vt_fail *fail)
 			bool may = true;
 			for (unsigned k = 0; k < m->units; k++)
 				may &= started[k] ||
-				       !cf_unit_starts_after(&m->unit[i], m->unit[k].conf.name);
+				       !config_unit_starts_after(&m->unit[i], m->unit[k].conf.name);
 			started[i] |= may;
 			if (!may)
 				waits = &m->unit[i];
@@ -162,7 +163,7 @@ static int starts_fit(const struct cf_model *m, struct vt_fail *fail)
 		     : 0;
 }
 
-int cf_model_validate(const struct cf_model *m, struct vt_fail *fail)
+int config_model_validate(const struct config_model *m, struct vt_fail *fail)
 {
 	int rc = ids_fit(m, fail);
 	if (rc == 0)
@@ -171,5 +172,5 @@ int cf_model_validate(const struct cf_model *m, struct vt_fail *fail)
 		rc = rings_fit(&m->site, fail);
 	if (rc == 0)
 		rc = witness_fits(&m->site, fail);
-	return rc < 0 ? rc : cf_model_check_power_devices(&m->site, fail);
+	return rc < 0 ? rc : config_model_check_power_devices(&m->site, fail);
 }

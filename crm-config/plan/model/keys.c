@@ -19,13 +19,14 @@
 #define MINOR_PREFIX "/dev/drbd"
 #define MINOR_MAX 1048575 /* 20 bits in Linux */
 
-static int bad(struct cf_model_reader *r, const char *key, const char *value, const char *what)
+static int bad(struct config_model_reader *r, const char *key, const char *value, const char *what)
 {
 	return vt_fail(r->fail, -EINVAL, "%s: %s = '%.80s': %s", VT_PLACE(r->path, r->line), key,
 		       value, what);
 }
 
-static int put(struct cf_model_reader *r, char *out, size_t cap, const char *key, const char *value)
+static int put(struct config_model_reader *r, char *out, size_t cap, const char *key,
+	       const char *value)
 {
 	size_t n = strlen(value);
 	if (n >= cap)
@@ -58,7 +59,7 @@ static bool is_host(const char *text)
 /* ---- keys of the hosts ----------------------------------------------------------------------- */
 
 /* One of a ring: a number, at which the other host can reach this one. */
-static int check_address(struct cf_model_reader *r, const char *key, const char *text)
+static int check_address(struct config_model_reader *r, const char *key, const char *text)
 {
 	struct in6_addr number;
 	const char *fault = vt_address_fault(text);
@@ -81,13 +82,13 @@ static bool same_family(const char *a, const char *b)
 
 static int read_ring(void *reader, const char *key, const char *value)
 {
-	struct cf_model_reader *r = reader;
-	struct cf_site *site = &r->m->site;
+	struct config_model_reader *r = reader;
+	struct config_site *site = &r->m->site;
 	unsigned ring = (unsigned)(key[4] - '0');
-	char address[CF_HOSTS][CF_ADDRESS_MAX];
+	char address[CONFIG_HOSTS][CONFIG_ADDRESS_MAX];
 	const char *at = value;
-	for (int i = 0; i < CF_HOSTS; i++) {
-		if (!word(&at, address[i], CF_ADDRESS_MAX))
+	for (int i = 0; i < CONFIG_HOSTS; i++) {
+		if (!word(&at, address[i], CONFIG_ADDRESS_MAX))
 			return bad(r, key, value, "too long for an address");
 		int rc = check_address(r, key, address[i]);
 		if (rc < 0)
@@ -99,8 +100,8 @@ static int read_ring(void *reader, const char *key, const char *value)
 		return bad(r, key, value, "the two hosts have different addresses");
 	if (!same_family(address[0], address[1]))
 		return bad(r, key, value, "in one ring both addresses are IPv4, or both IPv6");
-	for (int i = 0; i < CF_HOSTS; i++)
-		snprintf(site->ring[ring][i], CF_ADDRESS_MAX, "%s",
+	for (int i = 0; i < CONFIG_HOSTS; i++)
+		snprintf(site->ring[ring][i], CONFIG_ADDRESS_MAX, "%s",
 			 address[r->swapped ? 1 - i : i]);
 	if (ring >= site->rings)
 		site->rings = ring + 1;
@@ -109,8 +110,8 @@ static int read_ring(void *reader, const char *key, const char *value)
 
 static int read_witness(void *reader, const char *key, const char *value)
 {
-	struct cf_model_reader *r = reader;
-	struct cf_site *site = &r->m->site;
+	struct config_model_reader *r = reader;
+	struct config_site *site = &r->m->site;
 	struct vt_witness_conf conf = {0};
 	struct vt_fail why = {0};
 	if (strcmp(value, "none") == 0)
@@ -138,15 +139,15 @@ static int read_witness(void *reader, const char *key, const char *value)
 
 static int read_power(void *reader, const char *key, const char *value)
 {
-	struct cf_model_reader *r = reader;
-	struct cf_site *site = &r->m->site;
+	struct config_model_reader *r = reader;
+	struct config_site *site = &r->m->site;
 	const char *host = strchr(key, '.') + 1;
 	unsigned level = key[5] == '2' ? 1 : 0;
 	struct vt_fail why = {0};
-	for (int i = 0; i < CF_HOSTS; i++) {
+	for (int i = 0; i < CONFIG_HOSTS; i++) {
 		if (strcmp(host, site->host[i]) != 0)
 			continue;
-		int rc = cf_power_parse(&site->power[level][i], value, host, &why);
+		int rc = config_power_parse(&site->power[level][i], value, host, &why);
 		return rc < 0 ? vt_fail(r->fail, rc, "%s: %s: %s", VT_PLACE(r->path, r->line), key,
 					why.text)
 			      : 0;
@@ -168,9 +169,9 @@ static const char *cluster_fault(const char *text)
 
 static int read_prefer(void *reader, const char *key, const char *value)
 {
-	struct cf_model_reader *r = reader;
+	struct config_model_reader *r = reader;
 	r->unit->prefer = -1;
-	for (int i = 0; i < CF_HOSTS; i++)
+	for (int i = 0; i < CONFIG_HOSTS; i++)
 		if (strcmp(value, r->m->site.host[i]) == 0)
 			r->unit->prefer = i;
 	return r->unit->prefer >= 0 || strcmp(value, "none") == 0
@@ -180,7 +181,7 @@ static int read_prefer(void *reader, const char *key, const char *value)
 
 static int read_window(void *reader, const char *key, const char *value)
 {
-	struct cf_model_reader *r = reader;
+	struct config_model_reader *r = reader;
 	const uint64_t hour_ms = 3600000;
 	uint64_t ms = 0;
 	if (!vt_duration_parse(value, 1000, &ms) || ms < 60000 ||
@@ -196,8 +197,8 @@ static int read_window(void *reader, const char *key, const char *value)
 
 static int read_ping(void *reader, const char *key, const char *value)
 {
-	struct cf_model_reader *r = reader;
-	char address[CF_ADDRESS_MAX];
+	struct config_model_reader *r = reader;
+	char address[CONFIG_ADDRESS_MAX];
 	struct vt_fail why = {0};
 	if (strcmp(value, "none") == 0)
 		return 0;
@@ -205,7 +206,7 @@ static int read_ping(void *reader, const char *key, const char *value)
 		if (!word(&at, address, sizeof address) || !is_host(address))
 			return bad(r, key, value,
 				   "must be addresses or names, separated by spaces, or none");
-	if (cf_ping_check_list(value, &why) < 0)
+	if (config_ping_check_list(value, &why) < 0)
 		return vt_fail(r->fail, -EINVAL, "%s: %s", VT_PLACE(r->path, r->line), why.text);
 	return put(r, r->unit->ping, sizeof r->unit->ping, key, value);
 }
@@ -248,14 +249,14 @@ static const char *drbd_disk_fault(const char *text)
 /* base/conf/unitconf.c has stored it, cut short if need be. */
 static int check_start_after(void *reader, const char *key, const char *value)
 {
-	struct cf_model_reader *r = reader;
+	struct config_model_reader *r = reader;
 	return strlen(value) < sizeof r->unit->conf.start_after ? 0
 								: bad(r, key, value, "too long");
 }
 
 /* ---- the table ------------------------------------------------------------------------------- */
 
-_Static_assert(CF_GUEST_OFF == 0 && CF_GUEST_AGENT == 1 && CF_GUEST_WATCHDOG == 2,
+_Static_assert(CONFIG_GUEST_OFF == 0 && CONFIG_GUEST_AGENT == 1 && CONFIG_GUEST_WATCHDOG == 2,
 	       "as the words of guest_check");
 
 static const struct row {
@@ -265,14 +266,14 @@ static const struct row {
 #define MODEL(function) function
 #define UNIT_KEY(...)
 #define VM_KEY(key, field, form, when, ...) \
-	{false, {.name = (key), VT_KEY_FIELD(struct cf_unit, field), __VA_ARGS__}},
+	{false, {.name = (key), VT_KEY_FIELD(struct config_unit, field), __VA_ARGS__}},
 #define SITE_KEY(key, field, form, when, ...) \
-	{true, {.name = (key), VT_KEY_FIELD(struct cf_site, field), __VA_ARGS__}},
+	{true, {.name = (key), VT_KEY_FIELD(struct config_site, field), __VA_ARGS__}},
 #include "base/conf/unitkeys.h"
 };
 #define ROWS (sizeof rows / sizeof rows[0])
 
-static int set_value(struct cf_model_reader *r, const struct row *row, const char *key,
+static int set_value(struct config_model_reader *r, const struct row *row, const char *key,
 		     const char *value)
 {
 	if (row->key.read)
@@ -283,7 +284,7 @@ static int set_value(struct cf_model_reader *r, const struct row *row, const cha
 	return refusal ? bad(r, key, value, refusal) : 0;
 }
 
-static void preset(struct cf_model_reader *r, bool of_site)
+static void preset(struct config_model_reader *r, bool of_site)
 {
 	for (const struct row *row = rows; row < rows + ROWS; row++) {
 		if (row->of_site != of_site || !row->key.preset)
@@ -293,17 +294,17 @@ static void preset(struct cf_model_reader *r, bool of_site)
 	}
 }
 
-void cf_keys_preset_site(struct cf_model_reader *r)
+void config_keys_preset_site(struct config_model_reader *r)
 {
 	preset(r, true);
 }
 
-void cf_keys_preset_unit(struct cf_model_reader *r)
+void config_keys_preset_unit(struct config_model_reader *r)
 {
 	preset(r, false);
 }
 
-void cf_keys_preset_fast_timing(struct cf_site *site)
+void config_keys_preset_fast_timing(struct config_site *site)
 {
 	for (const struct row *row = rows; row < rows + ROWS; row++)
 		if (row->of_site)
@@ -311,10 +312,10 @@ void cf_keys_preset_fast_timing(struct cf_site *site)
 }
 
 /* The value as it would be with the hosts in the first unit's order. */
-static void in_order(const struct cf_model_reader *r, const char *key, const char *value, char *out,
-		     size_t cap)
+static void in_order(const struct config_model_reader *r, const char *key, const char *value,
+		     char *out, size_t cap)
 {
-	char first[CF_VALUE_MAX] = "", second[CF_VALUE_MAX] = "";
+	char first[CONFIG_VALUE_MAX] = "", second[CONFIG_VALUE_MAX] = "";
 	const char *at = value;
 	bool two = strncmp(key, "ring", 4) == 0 && word(&at, first, sizeof first) &&
 		   word(&at, second, sizeof second);
@@ -325,13 +326,13 @@ static void in_order(const struct cf_model_reader *r, const char *key, const cha
 		snprintf(out, cap, "%s", value);
 }
 
-static int site_pair(struct cf_model_reader *r, const struct row *row, const char *key,
+static int site_pair(struct config_model_reader *r, const struct row *row, const char *key,
 		     const char *value)
 {
-	char text[CF_VALUE_MAX * 2];
+	char text[CONFIG_VALUE_MAX * 2];
 	in_order(r, key, value, text, sizeof text);
 	for (unsigned i = 0; i < r->site_keys; i++) {
-		const struct cf_site_key *s = &r->site_key[i];
+		const struct config_site_key *s = &r->site_key[i];
 		if (strcmp(s->key, key) != 0)
 			continue;
 		if (strcmp(s->value, text) == 0)
@@ -341,9 +342,9 @@ static int site_pair(struct cf_model_reader *r, const struct row *row, const cha
 			       "in one file only, or to the same value in all files",
 			       VT_PLACE(r->path, r->line), key, VT_PLACE(s->path, s->line));
 	}
-	if (r->site_keys == CF_SITE_KEYS_MAX)
+	if (r->site_keys == CONFIG_SITE_KEYS_MAX)
 		return bad(r, key, value, "too many keys");
-	struct cf_site_key *s = &r->site_key[r->site_keys++];
+	struct config_site_key *s = &r->site_key[r->site_keys++];
 	s->line = r->line;
 	int rc = put(r, s->key, sizeof s->key, key, key);
 	if (rc == 0)
@@ -356,7 +357,7 @@ static int site_pair(struct cf_model_reader *r, const struct row *row, const cha
 static int take_pair(void *ctx, unsigned line, const char *key, const char *value,
 		     struct vt_fail *fail)
 {
-	struct cf_model_reader *r = ctx;
+	struct config_model_reader *r = ctx;
 	(void)fail; /* r has the same */
 	r->line = line;
 	for (const struct row *row = rows; row < rows + ROWS; row++)
@@ -366,7 +367,7 @@ static int take_pair(void *ctx, unsigned line, const char *key, const char *valu
 	return 0; /* a UNIT_KEY, checked already */
 }
 
-int cf_keys_read(struct cf_model_reader *r, const char *text)
+int config_keys_read(struct config_model_reader *r, const char *text)
 {
 	return vt_unitconf_pairs(text, r->path, take_pair, r, r->fail);
 }

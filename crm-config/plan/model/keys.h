@@ -7,36 +7,36 @@
 
 #include "crm-config/plan/model/model.h"
 
-#define CF_SITE_KEYS_MAX 64
+#define CONFIG_SITE_KEYS_MAX 64
 
 /* A site-wide key, and where it was first set. Other files must give it the same value. */
-struct cf_site_key {
-	char key[VT_HOST_NAME_MAX + 16], value[CF_VALUE_MAX];
+struct config_site_key {
+	char key[VT_HOST_NAME_MAX + 16], value[CONFIG_VALUE_MAX];
 	char path[VT_PATH_MAX];
 	unsigned line;
 };
 
-struct cf_model_reader {
-	struct cf_model *m;
-	struct cf_unit *unit; /* the one whose file is read */
-	bool swapped;	      /* it names the hosts in the other order than the first unit */
+struct config_model_reader {
+	struct config_model *m;
+	struct config_unit *unit; /* the one whose file is read */
+	bool swapped;		  /* it names the hosts in the other order than the first unit */
 	const char *path;
 	unsigned line;
 	struct vt_fail *fail;
 	unsigned site_keys;
-	struct cf_site_key site_key[CF_SITE_KEYS_MAX];
+	struct config_site_key site_key[CONFIG_SITE_KEYS_MAX];
 };
 
 /* Sets the site's keys in r->m to their defaults. Call it once, before any file is read. */
-void cf_keys_preset_site(struct cf_model_reader *r);
+void config_keys_preset_site(struct config_model_reader *r);
 /* Applies the defaults of `timing = fast` to the site's keys. */
-void cf_keys_preset_fast_timing(struct cf_site *site);
+void config_keys_preset_fast_timing(struct config_site *site);
 /* Sets the keys of r->unit to their defaults. Call it before the unit's file is read. */
-void cf_keys_preset_unit(struct cf_model_reader *r);
+void config_keys_preset_unit(struct config_model_reader *r);
 /*
  * Parses the keys that only vmtwin-config checks from a file's text, into r->unit and the site.
  * Returns 0, or -EINVAL with the reason in r->fail.
  */
-int cf_keys_read(struct cf_model_reader *r, const char *text);
+int config_keys_read(struct config_model_reader *r, const char *text);
 
 #endif

@@ -14,9 +14,9 @@
 
 #define VM_MONITOR_S 10 /* of cib/build.c */
 
-static int same_hosts(struct cf_model_reader *r)
+static int same_hosts(struct config_model_reader *r)
 {
-	struct cf_site *site = &r->m->site;
+	struct config_site *site = &r->m->site;
 	char(*host)[VT_HOST_NAME_MAX + 1] = r->unit->conf.hosts;
 	if (!site->host[0][0]) {
 		memcpy(site->host, host, sizeof site->host);
@@ -33,10 +33,10 @@ static int same_hosts(struct cf_model_reader *r)
 		       site->has_file ? "" : r->m->unit[0].conf.name, site->host[0], site->host[1]);
 }
 
-static int differs_from_others(struct cf_model_reader *r)
+static int differs_from_others(struct config_model_reader *r)
 {
-	const struct cf_unit *u = r->unit;
-	for (const struct cf_unit *o = r->m->unit; o < u; o++) {
+	const struct config_unit *u = r->unit;
+	for (const struct config_unit *o = r->m->unit; o < u; o++) {
 		const char *what = NULL;
 		if (strcmp(o->conf.name, u->conf.name) == 0)
 			what = "name";
@@ -59,9 +59,9 @@ static int differs_from_others(struct cf_model_reader *r)
 	return 0;
 }
 
-static int storage_fits(struct cf_model_reader *r)
+static int storage_fits(struct config_model_reader *r)
 {
-	const struct cf_unit *u = r->unit;
+	const struct config_unit *u = r->unit;
 	if (u->conf.drbd && (!u->drbd_device[0] || !u->drbd_disk[0]))
 		return vt_fail(r->fail, -EINVAL,
 			       "%s: storage = drbd needs drbd_device, as in /dev/drbd0, and "
@@ -80,9 +80,9 @@ static int storage_fits(struct cf_model_reader *r)
 
 /* Failures that are forgotten while the VM is being restarted are never counted: it would be
  * restarted here for ever. */
-static int window_fits(struct cf_model_reader *r)
+static int window_fits(struct config_model_reader *r)
 {
-	const struct cf_unit *u = r->unit;
+	const struct config_unit *u = r->unit;
 	uint32_t restart_s = u->start_tries * u->start_interval_s + VM_MONITOR_S;
 	if (restart_s < u->restart_window_s)
 		return 0;
@@ -95,34 +95,34 @@ static int window_fits(struct cf_model_reader *r)
 		       u->start_interval_s, VM_MONITOR_S, restart_s);
 }
 
-struct cf_model_reader *cf_model_begin(struct cf_model *m)
+struct config_model_reader *config_model_begin(struct config_model *m)
 {
-	struct cf_model_reader *r = calloc(1, sizeof *r);
+	struct config_model_reader *r = calloc(1, sizeof *r);
 	if (!r)
 		return NULL;
 	memset(m, 0, sizeof *m);
 	m->site.allow_unfenced = true;
 	r->m = m;
-	cf_keys_preset_site(r);
+	config_keys_preset_site(r);
 	return r;
 }
 
-int cf_model_add(struct cf_model_reader *r, const char *name, const char *text, const char *path,
-		 struct vt_fail *fail)
+int config_model_add(struct config_model_reader *r, const char *name, const char *text,
+		     const char *path, struct vt_fail *fail)
 {
-	struct cf_model *m = r->m;
+	struct config_model *m = r->m;
 	if (m->units == VT_UNITS_MAX)
 		return vt_fail(fail, -EINVAL, "more than %d units", VT_UNITS_MAX);
 	r->unit = &m->unit[m->units];
-	*r->unit = (struct cf_unit){.prefer = -1};
-	cf_keys_preset_unit(r);
+	*r->unit = (struct config_unit){.prefer = -1};
+	config_keys_preset_unit(r);
 	r->path = path;
 	r->fail = fail;
 	int rc = vt_unitconf_parse(&r->unit->conf, name, text, path, fail);
 	if (rc == 0)
 		rc = same_hosts(r);
 	if (rc == 0)
-		rc = cf_keys_read(r, text);
+		rc = config_keys_read(r, text);
 	if (rc == 0)
 		rc = differs_from_others(r);
 	if (rc == 0)
@@ -139,23 +139,23 @@ int cf_model_add(struct cf_model_reader *r, const char *name, const char *text, 
 	return 0;
 }
 
-int cf_model_end(struct cf_model_reader *r, struct vt_fail *fail)
+int config_model_end(struct config_model_reader *r, struct vt_fail *fail)
 {
-	struct cf_model *m = r->m;
+	struct config_model *m = r->m;
 	free(r);
 	if (m->units == 0 && !m->site.has_file)
 		return vt_fail(fail, -ENOENT, "there is no unit");
 	m->site.allow_unfenced &= m->units > 0;
 	if (m->site.fast)
-		cf_keys_preset_fast_timing(&m->site);
+		config_keys_preset_fast_timing(&m->site);
 	if (m->site.witness_all && !m->site.witness[0])
 		return vt_fail(fail, -EINVAL,
 			       "witness_need = all, but no witness that answers a ping or a "
 			       "connection is configured");
-	return cf_model_validate(m, fail);
+	return config_model_validate(m, fail);
 }
 
-static int add_file(struct cf_model_reader *r, const char *dir, const char *name, char *text,
+static int add_file(struct config_model_reader *r, const char *dir, const char *name, char *text,
 		    struct vt_fail *fail)
 {
 	char path[VT_PATH_MAX];
@@ -169,10 +169,10 @@ static int add_file(struct cf_model_reader *r, const char *dir, const char *name
 			       "no unit '%s' in %s: create %s (vmtwin-unit(5)), or give another "
 			       "directory with --unit-dir DIR",
 			       name, dir, path);
-	return rc < 0 ? rc : cf_model_add(r, name, text, VT_SOURCE(path), fail);
+	return rc < 0 ? rc : config_model_add(r, name, text, VT_SOURCE(path), fail);
 }
 
-static int add_all(struct cf_model_reader *r, const char *dir, char *text, struct vt_fail *fail)
+static int add_all(struct config_model_reader *r, const char *dir, char *text, struct vt_fail *fail)
 {
 	char **names;
 	int n = vt_unit_files(dir, &names);
@@ -187,10 +187,10 @@ static int add_all(struct cf_model_reader *r, const char *dir, char *text, struc
 	return rc;
 }
 
-static int add_site(struct cf_model_reader *r, const char *text, const char *path,
+static int add_site(struct config_model_reader *r, const char *text, const char *path,
 		    struct vt_fail *fail)
 {
-	struct cf_site *site = &r->m->site;
+	struct config_site *site = &r->m->site;
 	struct vt_unitconf conf;
 	int rc = vt_unitconf_parse_site(&conf, text, path, fail);
 	if (rc < 0)
@@ -201,13 +201,13 @@ static int add_site(struct cf_model_reader *r, const char *text, const char *pat
 	site->longest_lease_ms = conf.lease_ms;
 	r->path = path;
 	r->fail = fail;
-	return cf_keys_read(r, text);
+	return config_keys_read(r, text);
 }
 
-int cf_model_load_with(struct cf_model *m, const char *site_text, const char *site_path,
-		       const char *dir, struct vt_fail *fail)
+int config_model_load_with(struct config_model *m, const char *site_text, const char *site_path,
+			   const char *dir, struct vt_fail *fail)
 {
-	struct cf_model_reader *r = cf_model_begin(m);
+	struct config_model_reader *r = config_model_begin(m);
 	char *text = malloc(VT_CONF_FILE_MAX);
 	int rc = r && text ? 0 : vt_fail(fail, -ENOMEM, "out of memory");
 	if (rc == 0 && site_text)
@@ -216,26 +216,27 @@ int cf_model_load_with(struct cf_model *m, const char *site_text, const char *si
 		rc = add_all(r, dir, text, fail);
 	free(text);
 	if (rc == 0)
-		return cf_model_end(r, fail);
+		return config_model_end(r, fail);
 	free(r);
 	return rc;
 }
 
-int cf_model_load(struct cf_model *m, const char *site_path, const char *dir, struct vt_fail *fail)
+int config_model_load(struct config_model *m, const char *site_path, const char *dir,
+		      struct vt_fail *fail)
 {
 	char text[VT_CONF_FILE_MAX];
 	int rc = site_path ? vt_conf_read(site_path, text, sizeof text, fail) : -ENOENT;
 	if (rc < 0 && rc != -ENOENT)
 		return rc;
-	return cf_model_load_with(m, rc == 0 ? text : NULL, site_path, dir, fail);
+	return config_model_load_with(m, rc == 0 ? text : NULL, site_path, dir, fail);
 }
 
-const char *cf_site_path(const char *given, const char *dir)
+const char *config_site_path(const char *given, const char *dir)
 {
 	return given ? given : strcmp(dir, VT_UNIT_DIR) == 0 ? VT_SITE_CONF : NULL;
 }
 
-struct vt_cluster_timing cf_model_timing(const struct cf_model *m)
+struct vt_cluster_timing config_model_timing(const struct config_model *m)
 {
 	bool device = m->site.device_host[0] != '\0';
 	return (struct vt_cluster_timing){

@@ -13,46 +13,46 @@
 #include "base/conf/timing.h"
 #include "base/conf/unitconf.h"
 
-#define CF_HOSTS 2
-#define CF_RINGS_MAX 8
-#define CF_ADDRESS_MAX 64
+#define CONFIG_HOSTS 2
+#define CONFIG_RINGS_MAX 8
+#define CONFIG_ADDRESS_MAX 64
 /* A host's power device, and a second one in case that fails. fence_vmtwin comes after them. */
-#define CF_FENCE_LEVELS 2
-#define CF_OPTIONS_MAX 24
-#define CF_VALUE_MAX 512
+#define CONFIG_FENCE_LEVELS 2
+#define CONFIG_OPTIONS_MAX 24
+#define CONFIG_VALUE_MAX 512
 
-struct cf_option {
+struct config_option {
 	char name[64], value[256];
 };
 
 /* How a host is switched off. */
-struct cf_power {
+struct config_power {
 	char agent[64]; /* "": not configured */
 	unsigned options;
-	struct cf_option option[CF_OPTIONS_MAX];
+	struct config_option option[CONFIG_OPTIONS_MAX];
 };
 
-struct cf_site {
+struct config_site {
 	bool has_file; /* vmtwin-site.conf(5) */
 	char cluster[64];
-	char host[CF_HOSTS][VT_HOST_NAME_MAX + 1];
+	char host[CONFIG_HOSTS][VT_HOST_NAME_MAX + 1];
 	unsigned rings;
-	char ring[CF_RINGS_MAX][CF_HOSTS][CF_ADDRESS_MAX];
+	char ring[CONFIG_RINGS_MAX][CONFIG_HOSTS][CONFIG_ADDRESS_MAX];
 	bool fast; /* a file has timing = fast, so corosync's times must be short */
 	uint32_t token_ms;
 	char device_host[VT_HOST_NAME_MAX + 1]; /* the quorum device; "": none */
-	char witness[CF_VALUE_MAX];		/* as in vmtwind.conf(5); "": none */
+	char witness[CONFIG_VALUE_MAX];		/* as in vmtwind.conf(5); "": none */
 	bool witness_all;
-	struct cf_power power[CF_FENCE_LEVELS][CF_HOSTS];
+	struct config_power power[CONFIG_FENCE_LEVELS][CONFIG_HOSTS];
 
 	/* Of all units. */
 	uint32_t longest_lease_ms;
 	bool allow_unfenced;
 };
 
-enum cf_guest_check { CF_GUEST_OFF, CF_GUEST_AGENT, CF_GUEST_WATCHDOG };
+enum config_guest_check { CONFIG_GUEST_OFF, CONFIG_GUEST_AGENT, CONFIG_GUEST_WATCHDOG };
 
-struct cf_unit {
+struct config_unit {
 	struct vt_unitconf conf;
 	int prefer; /* 0, 1: that host of the site; -1: none */
 	uint32_t restarts;
@@ -62,120 +62,123 @@ struct cf_unit {
 	uint32_t start_tries, start_interval_s, stop_interval_s;
 	uint32_t stop_tries; /* 0: as many as the operation's timeout allows */
 	bool stay_off;	     /* once its guest has shut down */
-	enum cf_guest_check guest_check;
+	enum config_guest_check guest_check;
 	uint32_t guest_timeout_s;
-	char ping[CF_VALUE_MAX];	      /* addresses, separated by spaces; "": none */
+	char ping[CONFIG_VALUE_MAX];	      /* addresses, separated by spaces; "": none */
 	char drbd_device[32], drbd_disk[128]; /* DRBD takes 127 bytes */
 };
 
-struct cf_model {
-	struct cf_site site;
+struct config_model {
+	struct config_site site;
 	unsigned units;
-	struct cf_unit unit[VT_UNITS_MAX];
+	struct config_unit unit[VT_UNITS_MAX];
 };
 
 /*
  * Loads the site file and all unit files of dir into m, which is large and belongs on the heap.
  * site_path may be NULL or name a missing file; then there must be at least one unit. Units must
  * differ in directory, domain and port. Whether the hosts can be fenced is left to
- * cf_model_check_fencing().
+ * config_model_check_fencing().
  *
  * Returns 0, or a negative errno if a file is unreadable, wrong, or contradicts another; fail then
  * names the file, the line and the remedy.
  */
-int cf_model_load(struct cf_model *m, const char *site_path, const char *dir, struct vt_fail *fail);
+int config_model_load(struct config_model *m, const char *site_path, const char *dir,
+		      struct vt_fail *fail);
 /*
- * Loads the model like cf_model_load(), but takes the site file's content from site_text (NULL: no
- * site file). Returns 0, or a negative errno with the reason in fail.
+ * Loads the model like config_model_load(), but takes the site file's content from site_text (NULL:
+ * no site file). Returns 0, or a negative errno with the reason in fail.
  */
-int cf_model_load_with(struct cf_model *m, const char *site_text, const char *site_path,
-		       const char *dir, struct vt_fail *fail);
+int config_model_load_with(struct config_model *m, const char *site_text, const char *site_path,
+			   const char *dir, struct vt_fail *fail);
 /*
  * Returns the site file that goes with the unit directory dir: `given` unless that is NULL, else
  * VT_SITE_CONF if dir is VT_UNIT_DIR, else NULL.
  */
-const char *cf_site_path(const char *given, const char *dir);
+const char *config_site_path(const char *given, const char *dir);
 /*
  * Checks that each host can be fenced, or that every unit accepts a fork. Returns 0, or -EPERM, and
  * fail says what to add.
  */
-int cf_model_check_fencing(const struct cf_model *m, struct vt_fail *fail);
+int config_model_check_fencing(const struct config_model *m, struct vt_fail *fail);
 /*
  * Returns true if the cluster gets a fence_vmtwin device: no unit uses DRBD, and the site has a
  * quorum device, a witness, or allow_unfenced in all units.
  */
-bool cf_model_uses_fence_vmtwin(const struct cf_model *m);
+bool config_model_uses_fence_vmtwin(const struct config_model *m);
 /*
  * Checks a fully read model for contradictions among names, start order, rings, witnesses and power
  * devices. Returns 0, or -EINVAL with the reason in fail.
  */
-int cf_model_validate(const struct cf_model *m, struct vt_fail *fail);
+int config_model_validate(const struct config_model *m, struct vt_fail *fail);
 /*
  * Parses host's fence device into p, which must be zeroed. value is "AGENT NAME=VALUE ...", as
  * after `pcs stonith create NAME`. Returns 0, or -EINVAL with the reason in fail.
  */
-int cf_power_parse(struct cf_power *p, const char *value, const char *host, struct vt_fail *fail);
+int config_power_parse(struct config_power *p, const char *value, const char *host,
+		       struct vt_fail *fail);
 /*
  * Checks that each BMC that is selected by address has one, and that the two hosts do not share it.
  * Returns 0, or -EINVAL with the device in fail.
  */
-int cf_model_check_power_devices(const struct cf_site *site, struct vt_fail *fail);
+int config_model_check_power_devices(const struct config_site *site, struct vt_fail *fail);
 /* What is known of a fence agent's device. A later kind of BMC is also the earlier ones. */
-enum cf_bmc {
-	CF_NO_BMC,	   /* or an unknown agent, which gets the benefit of the doubt */
-	CF_BMC,		   /* it has no power when its host has none */
-	CF_BMC_BY_ADDRESS, /* it switches one machine, the one at its address */
-	CF_BMC_BY_IPMITOOL,
+enum config_bmc {
+	CONFIG_NO_BMC,	       /* or an unknown agent, which gets the benefit of the doubt */
+	CONFIG_BMC,	       /* it has no power when its host has none */
+	CONFIG_BMC_BY_ADDRESS, /* it switches one machine, the one at its address */
+	CONFIG_BMC_BY_IPMITOOL,
 };
-/* Returns the most specific kind of BMC that the fence agent's name implies, or CF_NO_BMC. */
-enum cf_bmc cf_bmc_kind(const char *agent);
+/* Returns the most specific kind of BMC that the fence agent's name implies, or CONFIG_NO_BMC. */
+enum config_bmc config_bmc_kind(const char *agent);
 /* Returns the value of the device's option name, or NULL if it is not set. */
-const char *cf_power_option(const struct cf_power *p, const char *name);
+const char *config_power_option(const struct config_power *p, const char *name);
 /*
  * Copies the next word of a require_ping list to word, and advances *at. Returns false at the end.
  */
-bool cf_ping_next(const char **at, char word[CF_ADDRESS_MAX]);
+bool config_ping_next(const char **at, char word[CONFIG_ADDRESS_MAX]);
 /*
  * Returns NULL if ping can use word as an address or name, else a static reason such as "is ...".
  */
-const char *cf_ping_fault(const char *word);
+const char *config_ping_fault(const char *word);
 /*
  * Finds the first word in list that ping cannot use, and copies it to word. Returns the reason from
- * cf_ping_fault(), or NULL if all words are usable.
+ * config_ping_fault(), or NULL if all words are usable.
  */
-const char *cf_ping_mistake(const char *list, char word[CF_ADDRESS_MAX]);
+const char *config_ping_mistake(const char *list, char word[CONFIG_ADDRESS_MAX]);
 /*
  * Checks that a require_ping list can work. One usable word is enough, so that a typing mistake
  * beside it does not make the file unreadable. Returns 0, or -EINVAL with the reason in fail.
  */
-int cf_ping_check_list(const char *list, struct vt_fail *fail);
+int config_ping_check_list(const char *list, struct vt_fail *fail);
 /* Returns true if u's start_after lists the unit called name. */
-bool cf_unit_starts_after(const struct cf_unit *u, const char *name);
+bool config_unit_starts_after(const struct config_unit *u, const char *name);
 /*
  * Checks that a unit's name can be a resource id: it has no leading digit and is not reserved for
  * fence devices. Returns 0, or -EINVAL with the reason in fail.
  */
-int cf_unit_check_name(const char *name, struct vt_fail *fail);
+int config_unit_check_name(const char *name, struct vt_fail *fail);
 /* Returns the times that corosync will use with a configuration generated from m. */
-struct vt_cluster_timing cf_model_timing(const struct cf_model *m);
+struct vt_cluster_timing config_model_timing(const struct config_model *m);
 
 /*
- * Builds a model from texts instead of files, for tests and importers. Call cf_model_begin(),
- * cf_model_add() for each unit, and then cf_model_end().
+ * Builds a model from texts instead of files, for tests and importers. Call config_model_begin(),
+ * config_model_add() for each unit, and then config_model_end().
  */
-struct cf_model_reader;
-/* Clears m and returns a reader for it, which cf_model_end() frees, or NULL if memory runs out. */
-struct cf_model_reader *cf_model_begin(struct cf_model *m);
+struct config_model_reader;
+/* Clears m and returns a reader for it, which config_model_end() frees, or NULL if memory runs out.
+ */
+struct config_model_reader *config_model_begin(struct config_model *m);
 /*
  * Parses text as the file of the unit called name, and adds the unit to the model. path names it in
  * messages. Returns 0, or a negative errno with the reason in fail.
  */
-int cf_model_add(struct cf_model_reader *r, const char *name, const char *text, const char *path,
-		 struct vt_fail *fail);
+int config_model_add(struct config_model_reader *r, const char *name, const char *text,
+		     const char *path, struct vt_fail *fail);
 /*
  * Completes the model and checks it as a whole. Always frees r. Returns 0, or a negative errno with
  * the reason in fail.
  */
-int cf_model_end(struct cf_model_reader *r, struct vt_fail *fail);
+int config_model_end(struct config_model_reader *r, struct vt_fail *fail);
 
 #endif

@@ -18,11 +18,11 @@
 #define PING_MIN_MS 1100
 #define PING_LIMIT_MS 60000
 
-bool cf_ping_next(const char **at, char word[CF_ADDRESS_MAX])
+bool config_ping_next(const char **at, char word[CONFIG_ADDRESS_MAX])
 {
 	*at += strspn(*at, BLANKS);
 	size_t n = strcspn(*at, BLANKS);
-	snprintf(word, CF_ADDRESS_MAX, "%.*s", (int)n, *at);
+	snprintf(word, CONFIG_ADDRESS_MAX, "%.*s", (int)n, *at);
 	*at += n;
 	return n > 0;
 }
@@ -66,7 +66,7 @@ static const char *fault_of_number(const char *word)
 /* Behind a '%' stands the interface. */
 static const char *fault_of_six(const char *word)
 {
-	char address[CF_ADDRESS_MAX];
+	char address[CONFIG_ADDRESS_MAX];
 	struct in6_addr number;
 	size_t n = strcspn(word, "%");
 	snprintf(address, sizeof address, "%.*s", (int)n, word);
@@ -75,7 +75,7 @@ static const char *fault_of_six(const char *word)
 	return "is no address: write it without a port, and without ping: or tcp: before it";
 }
 
-const char *cf_ping_fault(const char *word)
+const char *config_ping_fault(const char *word)
 {
 	if (is_switch(word))
 		return "is no address; to do without a ping, write: require_ping = none";
@@ -88,11 +88,11 @@ const char *cf_ping_fault(const char *word)
 	return NULL;
 }
 
-const char *cf_ping_mistake(const char *list, char word[CF_ADDRESS_MAX])
+const char *config_ping_mistake(const char *list, char word[CONFIG_ADDRESS_MAX])
 {
-	while (cf_ping_next(&list, word))
-		if (cf_ping_fault(word))
-			return cf_ping_fault(word);
+	while (config_ping_next(&list, word))
+		if (config_ping_fault(word))
+			return config_ping_fault(word);
 	return NULL;
 }
 
@@ -109,18 +109,18 @@ static int time_fits(const char *list, unsigned count, struct vt_fail *fail)
 		       PING_LIMIT_MS / 1000, PING_LIMIT_MS / PING_TRIES / PING_MIN_MS);
 }
 
-int cf_ping_check_list(const char *list, struct vt_fail *fail)
+int config_ping_check_list(const char *list, struct vt_fail *fail)
 {
-	char word[CF_ADDRESS_MAX];
+	char word[CONFIG_ADDRESS_MAX];
 	unsigned count = 0, usable = 0;
-	for (const char *at = list; cf_ping_next(&at, word); count++) {
+	for (const char *at = list; config_ping_next(&at, word); count++) {
 		if (vt_address_fault(word))
 			return vt_fail(fail, -EINVAL,
 				       "require_ping: '%s' %s: it says nothing about the network",
 				       word, vt_address_fault(word));
-		usable += !cf_ping_fault(word);
+		usable += !config_ping_fault(word);
 	}
-	const char *mistake = usable ? NULL : cf_ping_mistake(list, word);
+	const char *mistake = usable ? NULL : config_ping_mistake(list, word);
 	if (mistake)
 		return vt_fail(fail, -EINVAL, "require_ping: '%s' %s", word, mistake);
 	return time_fits(list, count, fail);

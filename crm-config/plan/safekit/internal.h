@@ -9,24 +9,24 @@
 #include "crm-config/plan/model/model.h"
 #include "crm-config/plan/safekit/map.h"
 
-#define SK_LANS_MAX 16
-#define SK_NODES_MAX 16
-#define SK_TODO_MAX 16
+#define SAFEKIT_LANS_MAX 16
+#define SAFEKIT_NODES_MAX 16
+#define SAFEKIT_TODO_MAX 16
 
 /*
  * Limits for imported values. Those for times are tighter than in vmtwin-unit(5), so that the
  * default lease fits and a silent host or link is not waited for longer than is useful.
  */
-#define SK_TOKEN_LOW_MS 1000
-#define SK_TOKEN_HIGH_MS 10000
-#define SK_LINK_LOW_MS 1000
-#define SK_LINK_HIGH_MS 10000
-#define SK_RESTARTS_HIGH 1000
-#define SK_WINDOW_LOW_MS 60000u
-#define SK_WINDOW_HIGH_H 720u
+#define SAFEKIT_TOKEN_LOW_MS 1000
+#define SAFEKIT_TOKEN_HIGH_MS 10000
+#define SAFEKIT_LINK_LOW_MS 1000
+#define SAFEKIT_LINK_HIGH_MS 10000
+#define SAFEKIT_RESTARTS_HIGH 1000
+#define SAFEKIT_WINDOW_LOW_MS 60000u
+#define SAFEKIT_WINDOW_HIGH_H 720u
 
-struct sk_lan {
-	const struct sk_elem *elem;
+struct safekit_lan {
+	const struct safekit_elem *elem;
 	const char *name;
 	const char *addr[2]; /* in the order of the hosts, NULL: none */
 	/* the address on the host's own interface, where that is another one; NULL: it is addr */
@@ -36,27 +36,27 @@ struct sk_lan {
 };
 
 /* cluster.xml */
-struct sk_cluster {
+struct safekit_cluster {
 	unsigned lans, nodes;
-	struct sk_lan lan[SK_LANS_MAX];
-	const char *node[SK_NODES_MAX];
+	struct safekit_lan lan[SAFEKIT_LANS_MAX];
+	const char *node[SAFEKIT_NODES_MAX];
 };
 
 /* A line of the unit's file that the administrator has to complete. */
-struct sk_todo {
+struct safekit_todo {
 	char why[320];
 	char line[128]; /* an example, "key = value" */
 };
 
-struct sk_plan {
-	char unit[VT_UNIT_NAME_MAX + 1], domain[SK_VALUE_MAX], directory[SK_VALUE_MAX];
-	const struct sk_elem *main_dir; /* the <replicated> that is the directory */
+struct safekit_plan {
+	char unit[VT_UNIT_NAME_MAX + 1], domain[SAFEKIT_VALUE_MAX], directory[SAFEKIT_VALUE_MAX];
+	const struct safekit_elem *main_dir; /* the <replicated> that is the directory */
 	unsigned domain_line, dir_line;
 	bool name_of_macro; /* the domain is the macro VM_NAME, no variable says it */
 	bool hosts_known;
 	char host[2][VT_HOST_NAME_MAX + 1];
 	unsigned rings, rings_asked; /* asked: left to complete, behind the others */
-	const struct sk_lan *ring[CF_RINGS_MAX];
+	const struct safekit_lan *ring[CONFIG_RINGS_MAX];
 	char prefer[VT_HOST_NAME_MAX + 1]; /* "": not given */
 	unsigned restarts;		   /* 0: not given */
 	uint64_t window_ms;		   /* 0: not given */
@@ -65,44 +65,46 @@ struct sk_plan {
 	unsigned witnesses, pings;
 	char witness[512], require_ping[512]; /* words, each with a space before it */
 	unsigned todos;
-	struct sk_todo todo[SK_TODO_MAX];
+	struct safekit_todo todo[SAFEKIT_TODO_MAX];
 };
 
-struct sk_import {
-	const struct sk_doc *module, *cluster_doc;
-	const struct sk_doc *doc; /* the one whose lines are reported now */
-	const struct sk_options *want;
-	struct sk_cluster cluster;
-	struct sk_plan plan;
-	struct sk_result *out;
+struct safekit_import {
+	const struct safekit_doc *module, *cluster_doc;
+	const struct safekit_doc *doc; /* the one whose lines are reported now */
+	const struct safekit_options *want;
+	struct safekit_cluster cluster;
+	struct safekit_plan plan;
+	struct safekit_result *out;
 	FILE *report;
 	struct vt_fail *fail;
 };
 
-enum sk_verdict { SK_TAKEN, SK_CHANGED, SK_LEFT };
+enum safekit_verdict { SAFEKIT_TAKEN, SAFEKIT_CHANGED, SAFEKIT_LEFT };
 
 /*
  * Adds a line about the given line of m->doc to the report, and counts the verdict. fmt says what
  * was found and what becomes of it; the verdict's word is put in front.
  */
-void sk_report(struct sk_import *m, enum sk_verdict verdict, unsigned line, const char *fmt, ...)
-    __attribute__((format(printf, 4, 5)));
-/* Adds a report line like sk_report() that begins with the attribute: `rfs async="second" TEXT`. */
-void sk_report_attr(struct sk_import *m, enum sk_verdict verdict, const struct sk_elem *e,
-		    const struct sk_attr *a, const char *fmt, ...)
-    __attribute__((format(printf, 5, 6)));
+void safekit_report(struct safekit_import *m, enum safekit_verdict verdict, unsigned line,
+		    const char *fmt, ...) __attribute__((format(printf, 4, 5)));
+/* Adds a report line like safekit_report() that begins with the attribute: `rfs async="second"
+ * TEXT`. */
+void safekit_report_attr(struct safekit_import *m, enum safekit_verdict verdict,
+			 const struct safekit_elem *e, const struct safekit_attr *a,
+			 const char *fmt, ...) __attribute__((format(printf, 5, 6)));
 /* Returns value for display, or "(not shown)" if name denotes a secret or value contains one. */
-const char *sk_shown(const struct sk_doc *doc, const char *name, const char *value);
+const char *safekit_shown(const struct safekit_doc *doc, const char *name, const char *value);
 /* Formats e's start tag into out, such as `<rfs a="b">`, truncated to cap bytes. Returns out. */
-const char *sk_tag(const struct sk_doc *doc, const struct sk_elem *e, char *out, size_t cap);
+const char *safekit_tag(const struct safekit_doc *doc, const struct safekit_elem *e, char *out,
+			size_t cap);
 /*
  * Records an item that the administrator must complete in the unit file. line is an example "key =
  * value", or ""; why is a printf format for the explanation.
  */
-void sk_todo(struct sk_import *m, const char *line, const char *why, ...)
+void safekit_todo(struct safekit_import *m, const char *line, const char *why, ...)
     __attribute__((format(printf, 3, 4)));
 /* Sets m->fail to "FILE:LINE: text" for that line of m->doc. Returns -EINVAL. */
-int sk_bad(struct sk_import *m, unsigned line, const char *fmt, ...)
+int safekit_bad(struct safekit_import *m, unsigned line, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 
 /*
@@ -110,55 +112,58 @@ int sk_bad(struct sk_import *m, unsigned line, const char *fmt, ...)
  * own), or numbers with units: 500ms, 30s, 5min (m, mn), 24h, 2d, 1h30min. Returns false if the
  * text is invalid, has a fraction, or exceeds ten years.
  */
-bool sk_time_parse(const char *text, uint64_t unit_ms, uint64_t *ms);
+bool safekit_time_parse(const char *text, uint64_t unit_ms, uint64_t *ms);
 /* Returns true if text has the length and characters of a numeric address or a host name. */
-bool sk_address_ok(const char *text);
+bool safekit_address_ok(const char *text);
 
 /*
  * Reads cluster.xml into m->cluster, and the two hosts into the plan. Without cluster.xml, the
  * hosts come from the options or stay unknown. Returns 0, or -EINVAL with m->fail.
  */
-int sk_cluster_take(struct sk_import *m);
+int safekit_cluster_take(struct safekit_import *m);
 /*
  * Assigns ring numbers to the networks that the module's heartbeats name, the data network first.
  * Returns 0, or -EINVAL with m->fail if a network is unknown.
  */
-int sk_cluster_rings(struct sk_import *m);
+int safekit_cluster_rings(struct safekit_import *m);
 /*
  * Returns the network that a <heartbeat> or <flow> names, or NULL if there is no cluster.xml or no
  * such network.
  */
-struct sk_lan *sk_cluster_lan(struct sk_import *m, const struct sk_elem *e);
+struct safekit_lan *safekit_cluster_lan(struct safekit_import *m, const struct safekit_elem *e);
 /* Returns why lan cannot be another ring of the cluster (a static string), or NULL if it can. */
-const char *sk_not_a_ring(const struct sk_import *m, const struct sk_lan *lan);
+const char *safekit_not_a_ring(const struct safekit_import *m, const struct safekit_lan *lan);
 /* Adds the lines about cluster.xml to the report, if that file was given. */
-void sk_cluster_report(struct sk_import *m);
+void safekit_cluster_report(struct safekit_import *m);
 
 /* Reports how e, the macro or variable VM_NAME, became the domain and the unit's name. */
-void sk_report_name(struct sk_import *m, const struct sk_elem *e);
+void safekit_report_name(struct safekit_import *m, const struct safekit_elem *e);
 
 /*
  * A handler that imports attribute a of element e into the plan, and reports it. a is NULL if e
  * lacks its main attribute. Returns 0, or -EINVAL with m->fail.
  */
-typedef int sk_take(struct sk_import *m, const struct sk_elem *e, const struct sk_attr *a);
-sk_take sk_take_mode, sk_take_defaultprim, sk_take_maxloop, sk_take_loop_interval, sk_take_failover,
-    sk_take_boot;
-sk_take sk_take_timeout, sk_take_heartbeat, sk_take_ident;
-sk_take sk_take_async, sk_take_locktimeout, sk_take_sendtimeout, sk_take_replicated;
-sk_take sk_take_macro, sk_take_var, sk_take_witness, sk_take_ping, sk_take_ping_action;
+typedef int safekit_take(struct safekit_import *m, const struct safekit_elem *e,
+			 const struct safekit_attr *a);
+safekit_take safekit_take_mode, safekit_take_defaultprim, safekit_take_maxloop,
+    safekit_take_loop_interval, safekit_take_failover, safekit_take_boot;
+safekit_take safekit_take_timeout, safekit_take_heartbeat, safekit_take_ident;
+safekit_take safekit_take_async, safekit_take_locktimeout, safekit_take_sendtimeout,
+    safekit_take_replicated;
+safekit_take safekit_take_macro, safekit_take_var, safekit_take_witness, safekit_take_ping,
+    safekit_take_ping_action;
 /* Imports each element of userconfig.xml by its rule. Returns 0, or a negative errno. */
-int sk_rules_apply(struct sk_import *m);
+int safekit_rules_apply(struct safekit_import *m);
 
 /*
  * Checks that vmtwind accepts the planned directory and domain unchanged. Returns 0, or a negative
  * errno, and m->fail names the line.
  */
-int sk_plan_prove_names(struct sk_import *m);
+int safekit_plan_prove_names(struct safekit_import *m);
 /*
  * Writes the plan as a unit file to m->out->conf, and verifies that the unit file parser accepts it
  * and reads the intended values. Returns 0, or a negative errno with m->fail.
  */
-int sk_plan_text(struct sk_import *m);
+int safekit_plan_text(struct safekit_import *m);
 
 #endif

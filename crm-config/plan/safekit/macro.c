@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Macros. Each macro's value is worked out once, so the work is bounded by the file's length times
- * SK_VALUE_MAX, however they refer to each other.
+ * SAFEKIT_VALUE_MAX, however they refer to each other.
  */
 #include <errno.h>
 #include <stdio.h>
@@ -16,7 +16,7 @@ enum { NOT_YET, UNDER_WAY, DONE };
 
 /* A value as it grows. */
 struct piece {
-	char text[SK_VALUE_MAX];
+	char text[SAFEKIT_VALUE_MAX];
 	size_t len;
 	bool full;
 };
@@ -32,7 +32,7 @@ static void add(struct piece *p, const char *text, size_t len)
 	p->text[p->len] = '\0';
 }
 
-static struct sk_macro *find(struct sk_doc *doc, const char *name, size_t len)
+static struct safekit_macro *find(struct safekit_doc *doc, const char *name, size_t len)
 {
 	for (unsigned i = 0; i < doc->macros; i++) {
 		const char *known = doc->attr[doc->macro[i].name].value;
@@ -42,9 +42,9 @@ static struct sk_macro *find(struct sk_doc *doc, const char *name, size_t len)
 	return NULL;
 }
 
-static int expand(struct sk_doc *doc, struct sk_attr *a, struct vt_fail *fail);
+static int expand(struct safekit_doc *doc, struct safekit_attr *a, struct vt_fail *fail);
 
-static int settle(struct sk_doc *doc, struct sk_macro *m, const struct sk_attr *user,
+static int settle(struct safekit_doc *doc, struct safekit_macro *m, const struct safekit_attr *user,
 		  struct vt_fail *fail)
 {
 	if (m->state == UNDER_WAY)
@@ -59,10 +59,10 @@ static int settle(struct sk_doc *doc, struct sk_macro *m, const struct sk_attr *
 }
 
 /* What stands between two '%'. */
-static int put_macro(struct sk_doc *doc, const struct sk_attr *user, const char *name, size_t len,
-		     struct piece *out, struct vt_fail *fail)
+static int put_macro(struct safekit_doc *doc, const struct safekit_attr *user, const char *name,
+		     size_t len, struct piece *out, struct vt_fail *fail)
 {
-	struct sk_macro *m = find(doc, name, len);
+	struct safekit_macro *m = find(doc, name, len);
 	if (!m)
 		return vt_fail(fail, -EINVAL,
 			       "%s:%u: %s: the macro '%%%.*s%%' is not defined; add <macro "
@@ -75,12 +75,12 @@ static int put_macro(struct sk_doc *doc, const struct sk_attr *user, const char 
 	return rc;
 }
 
-static int expand_into(struct sk_doc *doc, const struct sk_attr *a, struct piece *out,
+static int expand_into(struct safekit_doc *doc, const struct safekit_attr *a, struct piece *out,
 		       struct vt_fail *fail)
 {
 	for (const char *at = a->value; *at;) {
 		size_t name = *at == '%' ? strspn(at + 1, NAME_CHARS) : 0;
-		if (name == 0 || name >= SK_NAME_MAX || at[1 + name] != '%') {
+		if (name == 0 || name >= SAFEKIT_NAME_MAX || at[1 + name] != '%') {
 			add(out, at++, 1);
 			continue;
 		}
@@ -93,7 +93,7 @@ static int expand_into(struct sk_doc *doc, const struct sk_attr *a, struct piece
 }
 
 /* Replaces the value of a by what it becomes. */
-static int expand(struct sk_doc *doc, struct sk_attr *a, struct vt_fail *fail)
+static int expand(struct safekit_doc *doc, struct safekit_attr *a, struct vt_fail *fail)
 {
 	if (!strchr(a->value, '%'))
 		return 0;
@@ -104,7 +104,7 @@ static int expand(struct sk_doc *doc, struct sk_attr *a, struct vt_fail *fail)
 	if (rc == 0 && out->full)
 		rc = vt_fail(fail, -EINVAL,
 			     "%s:%u: %s: with its macros put in, the value is longer than %d bytes",
-			     doc->path, a->line, a->name, SK_VALUE_MAX - 1);
+			     doc->path, a->line, a->name, SAFEKIT_VALUE_MAX - 1);
 	char *text = rc == 0 ? strdup(out->text) : NULL;
 	free(out);
 	if (rc < 0)
@@ -116,32 +116,33 @@ static int expand(struct sk_doc *doc, struct sk_attr *a, struct vt_fail *fail)
 	return 0;
 }
 
-static int define(struct sk_doc *doc, const struct sk_elem *e, struct vt_fail *fail)
+static int define(struct safekit_doc *doc, const struct safekit_elem *e, struct vt_fail *fail)
 {
-	const struct sk_attr *name = sk_attr(doc, e, "name"), *value = sk_attr(doc, e, "value");
+	const struct safekit_attr *name = safekit_attr(doc, e, "name"),
+				  *value = safekit_attr(doc, e, "value");
 	if (!name || !value)
 		return vt_fail(fail, -EINVAL, "%s:%u: a macro needs name=\"...\" and value=\"...\"",
 			       doc->path, e->line);
 	size_t len = strspn(name->value, NAME_CHARS);
-	if (len == 0 || len >= SK_NAME_MAX || name->value[len])
+	if (len == 0 || len >= SAFEKIT_NAME_MAX || name->value[len])
 		return vt_fail(fail, -EINVAL,
 			       "%s:%u: '%.60s' can't be a macro's name: 1 to %d letters, digits, "
 			       "'_', '-' and '.'",
-			       doc->path, name->line, name->value, SK_NAME_MAX - 1);
-	const struct sk_macro *other = find(doc, name->value, len);
+			       doc->path, name->line, name->value, SAFEKIT_NAME_MAX - 1);
+	const struct safekit_macro *other = find(doc, name->value, len);
 	if (other)
 		return vt_fail(fail, -EINVAL, "%s:%u: the macro '%s' is already defined in line %u",
 			       doc->path, name->line, name->value, doc->attr[other->name].line);
-	if (doc->macros == SK_MACROS_MAX)
+	if (doc->macros == SAFEKIT_MACROS_MAX)
 		return vt_fail(fail, -EINVAL, "%s:%u: more than %d macros", doc->path, e->line,
-			       SK_MACROS_MAX);
-	doc->macro[doc->macros++] = (struct sk_macro){.name = (unsigned)(name - doc->attr),
-						      .value = (unsigned)(value - doc->attr)};
+			       SAFEKIT_MACROS_MAX);
+	doc->macro[doc->macros++] = (struct safekit_macro){.name = (unsigned)(name - doc->attr),
+							   .value = (unsigned)(value - doc->attr)};
 	return 0;
 }
 
 /* An IPv6 address stands in brackets there. */
-static void take_brackets(struct sk_attr *a)
+static void take_brackets(struct safekit_attr *a)
 {
 	size_t len = strlen(a->value);
 	if ((strcmp(a->name, "addr") != 0 && strcmp(a->name, "laddr") != 0) || len < 3 ||
@@ -151,7 +152,7 @@ static void take_brackets(struct sk_attr *a)
 	a->value[len - 2] = '\0';
 }
 
-int sk_macros(struct sk_doc *doc, struct vt_fail *fail)
+int safekit_macros(struct safekit_doc *doc, struct vt_fail *fail)
 {
 	int rc = 0;
 	for (unsigned i = 0; i < doc->elems && rc == 0; i++)
@@ -171,7 +172,7 @@ int sk_macros(struct sk_doc *doc, struct vt_fail *fail)
 	return rc;
 }
 
-const struct sk_attr *sk_macro(const struct sk_doc *doc, const char *name)
+const struct safekit_attr *safekit_macro(const struct safekit_doc *doc, const char *name)
 {
 	for (unsigned i = 0; i < doc->macros; i++)
 		if (strcmp(doc->attr[doc->macro[i].name].value, name) == 0)
@@ -179,7 +180,7 @@ const struct sk_attr *sk_macro(const struct sk_doc *doc, const char *name)
 	return NULL;
 }
 
-bool sk_macro_used(const struct sk_doc *doc, const char *name)
+bool safekit_macro_used(const struct safekit_doc *doc, const char *name)
 {
 	for (unsigned i = 0; i < doc->macros; i++)
 		if (doc->macro[i].used && strcmp(doc->attr[doc->macro[i].name].value, name) == 0)

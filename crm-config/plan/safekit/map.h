@@ -11,13 +11,13 @@
 #include "crm-config/plan/safekit/safekit.h"
 
 /* The administrator's options for the import. */
-struct sk_options {
+struct safekit_options {
 	const char *unit;  /* the unit's name, NULL: from VM_NAME */
 	const char *hosts; /* "A,B", NULL: from cluster.xml */
 	const char *port;  /* of the data link, NULL: 7790 */
 };
 
-struct sk_result {
+struct safekit_result {
 	char name[VT_UNIT_NAME_MAX + 1];
 	char *conf; /* the unit's file */
 	/* "FILE:LINE: taken over: ... as ...", "... changed: ... because ...", "... not taken over:
@@ -30,14 +30,16 @@ struct sk_result {
 
 /*
  * Converts module into a unit file and a report in out. module and cluster, which may be NULL, come
- * from sk_read() and sk_macros(). vt_unitconf_parse() and cf_model_add() accept out->conf, apart
- * from the lines that are left to complete.
+ * from safekit_read() and safekit_macros(). vt_unitconf_parse() and config_model_add() accept
+ * out->conf, apart from the lines that are left to complete.
  *
  * Returns 0, -ENOMEM, or -EINVAL if the module cannot become a unit or has an invalid value. On
- * error, fail has the reason, and conf and report are NULL. Call sk_result_free() in either case.
+ * error, fail has the reason, and conf and report are NULL. Call safekit_result_free() in either
+ * case.
  */
-int sk_map(const struct sk_doc *module, const struct sk_doc *cluster, const struct sk_options *want,
-	   struct sk_result *out, struct vt_fail *fail);
-void sk_result_free(struct sk_result *r);
+int safekit_map(const struct safekit_doc *module, const struct safekit_doc *cluster,
+		const struct safekit_options *want, struct safekit_result *out,
+		struct vt_fail *fail);
+void safekit_result_free(struct safekit_result *r);
 
 #endif

@@ -10,7 +10,7 @@
 #define PORT_DEFAULT "7790"
 
 /* all: how many there would be, had each of them room. */
-static void put_todos(const struct sk_plan *p, unsigned all, FILE *f)
+static void put_todos(const struct safekit_plan *p, unsigned all, FILE *f)
 {
 	for (unsigned i = 0; i < p->todos; i++) {
 		fprintf(f, "# TO COMPLETE: %s\n", p->todo[i].why);
@@ -24,7 +24,7 @@ static void put_todos(const struct sk_plan *p, unsigned all, FILE *f)
 			all - p->todos);
 }
 
-static void put_rings(const struct sk_plan *p, FILE *f)
+static void put_rings(const struct safekit_plan *p, FILE *f)
 {
 	for (unsigned i = 0; i < p->rings; i++)
 		fprintf(f, "ring%u = %s %s\n", i, p->ring[i]->addr[0], p->ring[i]->addr[1]);
@@ -35,7 +35,7 @@ static void put_rings(const struct sk_plan *p, FILE *f)
 		      f);
 }
 
-static void put_cluster_keys(const struct sk_plan *p, FILE *f)
+static void put_cluster_keys(const struct safekit_plan *p, FILE *f)
 {
 	char window[VT_QUANTITY_TEXT];
 	put_rings(p, f);
@@ -53,15 +53,15 @@ static void put_cluster_keys(const struct sk_plan *p, FILE *f)
 		fprintf(f, "require_ping =%s\n", p->require_ping);
 }
 
-static void put_plan(const struct sk_import *m, FILE *f)
+static void put_plan(const struct safekit_import *m, FILE *f)
 {
-	const struct sk_plan *p = &m->plan;
+	const struct safekit_plan *p = &m->plan;
 	fprintf(f,
 		"# vmtwin unit %s, made by vmtwin-config import of a SafeKit module; the same on "
 		"both hosts; the keys: vmtwin-unit(5)\n",
 		p->unit);
 	put_todos(p, m->out->to_complete, f);
-	/* sk_plan_prove_names saw that they can be written */
+	/* safekit_plan_prove_names saw that they can be written */
 	const char *dir = vt_conf_quotes(p->directory), *domain = vt_conf_quotes(p->domain);
 	fprintf(f, "directory = %s%s%s\n", dir, p->directory, dir);
 	if (p->hosts_known)
@@ -77,7 +77,7 @@ static void put_plan(const struct sk_import *m, FILE *f)
 
 /* A key's value is one that vmtwind takes, and it comes through as it is: the file's parser cuts
  * blanks off. */
-static int prove_value(struct sk_import *m, unsigned line, const char *key, const char *value)
+static int prove_value(struct safekit_import *m, unsigned line, const char *key, const char *value)
 {
 	const struct vt_unitconf_value values[] = {{"directory", "/srv/vm"},
 						   {"hosts", "host1 host2"},
@@ -87,19 +87,19 @@ static int prove_value(struct sk_import *m, unsigned line, const char *key, cons
 	size_t len = strlen(value);
 	snprintf(source, sizeof source, "%s:%u", m->doc->path, line);
 	if (value[0] == ' ' || (len > 0 && value[len - 1] == ' '))
-		return sk_bad(m, line,
-			      "'%.100s': blanks around %s can't be written in a unit's file", value,
-			      key);
+		return safekit_bad(m, line,
+				   "'%.100s': blanks around %s can't be written in a unit's file",
+				   value, key);
 	if (!vt_conf_quotes(value))
-		return sk_bad(m, line,
-			      "'%.100s': %s with quotes of both kinds can't be written in a unit's "
-			      "file",
-			      value, key);
+		return safekit_bad(m, line,
+				   "'%.100s': %s with quotes of both kinds can't be written in a "
+				   "unit's file",
+				   value, key);
 	return vt_unitconf_build(&c, m->plan.unit, values, sizeof values / sizeof values[0], source,
 				 m->fail);
 }
 
-int sk_plan_prove_names(struct sk_import *m)
+int safekit_plan_prove_names(struct safekit_import *m)
 {
 	int rc = prove_value(m, m->plan.dir_line, "directory", m->plan.directory);
 	return rc == 0 ? prove_value(m, m->plan.domain_line, "domain", m->plan.domain) : rc;
@@ -109,16 +109,16 @@ int sk_plan_prove_names(struct sk_import *m)
 static int read_as_unit(const char *name, const char *text, struct vt_unitconf *out,
 			struct vt_fail *why)
 {
-	struct cf_model *model = malloc(sizeof *model);
-	struct cf_model_reader *r = model ? cf_model_begin(model) : NULL;
+	struct config_model *model = malloc(sizeof *model);
+	struct config_model_reader *r = model ? config_model_begin(model) : NULL;
 	if (!r) {
 		free(model);
 		return vt_fail(why, -ENOMEM, "out of memory");
 	}
-	int rc = cf_model_add(r, name, text, "the unit's file", why);
+	int rc = config_model_add(r, name, text, "the unit's file", why);
 	if (rc == 0) {
 		*out = model->unit[0].conf;
-		rc = cf_model_end(r, why);
+		rc = config_model_end(r, why);
 	} else {
 		free(r);
 	}
@@ -128,11 +128,11 @@ static int read_as_unit(const char *name, const char *text, struct vt_unitconf *
 
 /* What reads the file finds in it what was meant. Without hosts, which are left to complete, it is
  * shown two. */
-static int prove(struct sk_import *m, const char *text)
+static int prove(struct safekit_import *m, const char *text)
 {
 	struct vt_unitconf c;
 	struct vt_fail why = {.code = 0};
-	const struct sk_plan *p = &m->plan;
+	const struct safekit_plan *p = &m->plan;
 	const char *first = p->prefer[0] && strcmp(p->prefer, "none") != 0 ? p->prefer : "host1";
 	char *whole = NULL;
 	int size = p->hosts_known
@@ -157,7 +157,7 @@ static int prove(struct sk_import *m, const char *text)
 	return 0;
 }
 
-int sk_plan_text(struct sk_import *m)
+int safekit_plan_text(struct safekit_import *m)
 {
 	size_t len = 0;
 	FILE *f = open_memstream(&m->out->conf, &len);

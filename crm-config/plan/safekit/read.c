@@ -14,11 +14,11 @@
 #define SAX_ATTR_WORDS 5
 
 struct reader {
-	struct sk_doc *doc;
+	struct safekit_doc *doc;
 	const char *root;
 	const char *text; /* all of it, as it is in the file */
 	xmlParserCtxt *xml;
-	int open[SK_DEPTH_MAX]; /* the elements that we are in */
+	int open[SAFEKIT_DEPTH_MAX]; /* the elements that we are in */
 	unsigned depth;
 	struct vt_fail *fail;
 	int rc; /* the first error; all that comes after it is passed over */
@@ -66,30 +66,31 @@ static bool plain(const char *text)
 }
 
 /* "prefix:name" */
-static void set_name(struct reader *r, char out[SK_NAME_MAX], const xmlChar *prefix,
+static void set_name(struct reader *r, char out[SAFEKIT_NAME_MAX], const xmlChar *prefix,
 		     const char *between, const xmlChar *name)
 {
-	int n = snprintf(out, SK_NAME_MAX, "%s%s%s", prefix ? (const char *)prefix : "",
+	int n = snprintf(out, SAFEKIT_NAME_MAX, "%s%s%s", prefix ? (const char *)prefix : "",
 			 prefix ? between : "", (const char *)name);
-	if (n < 0 || n >= SK_NAME_MAX)
+	if (n < 0 || n >= SAFEKIT_NAME_MAX)
 		refuse(r, line_now(r), "a name is longer than %d bytes: '%.40s...'",
-		       SK_NAME_MAX - 1, (const char *)name);
+		       SAFEKIT_NAME_MAX - 1, (const char *)name);
 }
 
 static void add_attr(struct reader *r, const xmlChar **word)
 {
-	struct sk_doc *d = r->doc;
+	struct safekit_doc *d = r->doc;
 	unsigned line = line_of(r, word[3]);
 	size_t len = (size_t)(word[4] - word[3]);
-	if (d->attrs == SK_ATTRS_MAX) {
-		refuse(r, line, "more than %d attributes", SK_ATTRS_MAX);
+	if (d->attrs == SAFEKIT_ATTRS_MAX) {
+		refuse(r, line, "more than %d attributes", SAFEKIT_ATTRS_MAX);
 		return;
 	}
-	struct sk_attr *a = &d->attr[d->attrs];
+	struct safekit_attr *a = &d->attr[d->attrs];
 	a->line = line;
 	set_name(r, a->name, word[1], ":", word[0]);
-	if (len >= SK_VALUE_MAX)
-		refuse(r, line, "%s: the value is longer than %d bytes", a->name, SK_VALUE_MAX - 1);
+	if (len >= SAFEKIT_VALUE_MAX)
+		refuse(r, line, "%s: the value is longer than %d bytes", a->name,
+		       SAFEKIT_VALUE_MAX - 1);
 	if (r->rc != 0)
 		return;
 	a->value = strndup((const char *)word[3], len);
@@ -103,18 +104,18 @@ static void add_attr(struct reader *r, const xmlChar **word)
 }
 
 /* A new element in the one that is open; NULL: refused. */
-static struct sk_elem *add_elem(struct reader *r, const xmlChar *prefix, const char *between,
-				const xmlChar *name, unsigned line)
+static struct safekit_elem *add_elem(struct reader *r, const xmlChar *prefix, const char *between,
+				     const xmlChar *name, unsigned line)
 {
-	struct sk_doc *d = r->doc;
-	if (d->elems == SK_ELEMS_MAX) {
-		refuse(r, line, "more than %d elements", SK_ELEMS_MAX);
+	struct safekit_doc *d = r->doc;
+	if (d->elems == SAFEKIT_ELEMS_MAX) {
+		refuse(r, line, "more than %d elements", SAFEKIT_ELEMS_MAX);
 		return NULL;
 	}
-	struct sk_elem *e = &d->elem[d->elems];
-	*e = (struct sk_elem){.line = line,
-			      .parent = r->depth > 0 ? r->open[r->depth - 1] : -1,
-			      .first = d->attrs};
+	struct safekit_elem *e = &d->elem[d->elems];
+	*e = (struct safekit_elem){.line = line,
+				   .parent = r->depth > 0 ? r->open[r->depth - 1] : -1,
+				   .first = d->attrs};
 	set_name(r, e->name, prefix, between, name);
 	if (r->rc != 0)
 		return NULL;
@@ -137,8 +138,8 @@ static void on_start(void *ctx, const xmlChar *name, const xmlChar *prefix, cons
 		refuse(r, line, "XInclude is refused: put everything into one file");
 		return;
 	}
-	if (r->depth == SK_DEPTH_MAX) {
-		refuse(r, line, "elements are nested more than %d deep", SK_DEPTH_MAX);
+	if (r->depth == SAFEKIT_DEPTH_MAX) {
+		refuse(r, line, "elements are nested more than %d deep", SAFEKIT_DEPTH_MAX);
 		return;
 	}
 	if (r->depth == 0 && strcmp((const char *)name, r->root) != 0) {
@@ -146,7 +147,7 @@ static void on_start(void *ctx, const xmlChar *name, const xmlChar *prefix, cons
 		       r->root);
 		return;
 	}
-	struct sk_elem *e = add_elem(r, prefix, ":", name, line);
+	struct safekit_elem *e = add_elem(r, prefix, ":", name, line);
 	if (!e)
 		return;
 	r->open[r->depth++] = (int)(e - r->doc->elem);
@@ -336,15 +337,15 @@ static int parse(struct reader *r, const char *text, size_t len)
 	return r->rc;
 }
 
-int sk_read(struct sk_doc *doc, const char *text, size_t len, const char *path, const char *root,
-	    struct vt_fail *fail)
+int safekit_read(struct safekit_doc *doc, const char *text, size_t len, const char *path,
+		 const char *root, struct vt_fail *fail)
 {
 	struct reader r = {.doc = doc, .root = root, .text = text, .fail = fail};
 	memset(doc, 0, sizeof *doc);
 	snprintf(doc->path, sizeof doc->path, "%s", path);
-	if (len > SK_BYTES_MAX)
+	if (len > SAFEKIT_BYTES_MAX)
 		return vt_fail(fail, -EINVAL, "%s: longer than %d bytes: not %s", doc->path,
-			       SK_BYTES_MAX, "a configuration of SafeKit");
+			       SAFEKIT_BYTES_MAX, "a configuration of SafeKit");
 	if (strnlen(text, len) < len)
 		return vt_fail(fail, -EINVAL, "%s: a NUL byte in the file: not XML in UTF-8",
 			       doc->path);
@@ -353,7 +354,8 @@ int sk_read(struct sk_doc *doc, const char *text, size_t len, const char *path, 
 	return parse(&r, text, len);
 }
 
-const struct sk_attr *sk_attr(const struct sk_doc *doc, const struct sk_elem *e, const char *name)
+const struct safekit_attr *safekit_attr(const struct safekit_doc *doc, const struct safekit_elem *e,
+					const char *name)
 {
 	for (unsigned i = 0; i < e->attrs; i++)
 		if (strcmp(doc->attr[e->first + i].name, name) == 0)
@@ -361,18 +363,20 @@ const struct sk_attr *sk_attr(const struct sk_doc *doc, const struct sk_elem *e,
 	return NULL;
 }
 
-const char *sk_value(const struct sk_doc *doc, const struct sk_elem *e, const char *name)
+const char *safekit_value(const struct safekit_doc *doc, const struct safekit_elem *e,
+			  const char *name)
 {
-	const struct sk_attr *a = sk_attr(doc, e, name);
+	const struct safekit_attr *a = safekit_attr(doc, e, name);
 	return a ? a->value : "";
 }
 
-const struct sk_elem *sk_parent(const struct sk_doc *doc, const struct sk_elem *e)
+const struct safekit_elem *safekit_parent(const struct safekit_doc *doc,
+					  const struct safekit_elem *e)
 {
 	return e->parent < 0 ? NULL : &doc->elem[e->parent];
 }
 
-void sk_free(struct sk_doc *doc)
+void safekit_free(struct safekit_doc *doc)
 {
 	for (unsigned i = 0; i < doc->attrs; i++)
 		free(doc->attr[i].value);

@@ -85,7 +85,7 @@ static const struct elem_rule elem_rules[] = {
  * element's main one). */
 struct attr_rule {
 	const char *elem, *name;
-	sk_take *take;
+	safekit_take *take;
 	const char *instead;
 	const char *with;
 };
@@ -99,19 +99,19 @@ struct attr_rule {
 #define NFS "no action needed: the files are intercepted in another way, without NFS"
 
 static const struct attr_rule attr_rules[] = {
-    {"macro", "name", sk_take_macro, NULL, NULL},
+    {"macro", "name", safekit_take_macro, NULL, NULL},
     {"macro", "value", NULL, NULL, "name"},
-    {"service", "mode", sk_take_mode, NULL, NULL},
-    {"service", "defaultprim", sk_take_defaultprim, NULL, NULL},
-    {"service", "maxloop", sk_take_maxloop, NULL, NULL},
-    {"service", "loop_interval", sk_take_loop_interval, NULL, NULL},
-    {"service", "failover", sk_take_failover, NULL, NULL},
-    {"service", "boot", sk_take_boot, NULL, NULL},
+    {"service", "mode", safekit_take_mode, NULL, NULL},
+    {"service", "defaultprim", safekit_take_defaultprim, NULL, NULL},
+    {"service", "maxloop", safekit_take_maxloop, NULL, NULL},
+    {"service", "loop_interval", safekit_take_loop_interval, NULL, NULL},
+    {"service", "failover", safekit_take_failover, NULL, NULL},
+    {"service", "boot", safekit_take_boot, NULL, NULL},
     {"service", "automatic_reboot", NULL,
      "configure fencing instead (fence.HOST or witness in the unit's file): it resets a failed "
      "host",
      NULL},
-    {"heart", "timeout", sk_take_timeout, NULL, NULL},
+    {"heart", "timeout", safekit_take_timeout, NULL, NULL},
     {"heart", "pulse", NULL, "no action needed: corosync derives how often it sends from token_ms",
      NULL},
     {"heart", "port", NULL,
@@ -119,9 +119,9 @@ static const struct attr_rule attr_rules[] = {
      NULL},
     {"heart", "permanent_arp", NULL, "no action needed: corosync needs no entries in the ARP table",
      NULL},
-    {"heartbeat", "name", sk_take_heartbeat, NULL, NULL},
-    {"heartbeat", "ident", sk_take_ident, NULL, NULL},
-    {"heartbeat", "timeout", sk_take_timeout, NULL, NULL},
+    {"heartbeat", "name", safekit_take_heartbeat, NULL, NULL},
+    {"heartbeat", "ident", safekit_take_ident, NULL, NULL},
+    {"heartbeat", "timeout", safekit_take_timeout, NULL, NULL},
     {"heartbeat", "pulse", NULL,
      "no action needed: corosync derives how often it sends from token_ms", NULL},
     {"heartbeat", "port", NULL,
@@ -129,10 +129,10 @@ static const struct attr_rule attr_rules[] = {
      NULL},
     {"heartbeat", "permanent_arp", NULL,
      "no action needed: corosync needs no entries in the ARP table", NULL},
-    {"flow", "name", sk_take_heartbeat, NULL, NULL},
-    {"rfs", "async", sk_take_async, NULL, NULL},
-    {"rfs", "locktimeout", sk_take_locktimeout, NULL, NULL},
-    {"rfs", "sendtimeout", sk_take_sendtimeout, NULL, NULL},
+    {"flow", "name", safekit_take_heartbeat, NULL, NULL},
+    {"rfs", "async", safekit_take_async, NULL, NULL},
+    {"rfs", "locktimeout", safekit_take_locktimeout, NULL, NULL},
+    {"rfs", "sendtimeout", safekit_take_sendtimeout, NULL, NULL},
     {"rfs", "mountover", NULL,
      "no action needed: the real files are in the unit's store, and the directory is mounted over "
      "an empty one",
@@ -169,7 +169,7 @@ static const struct attr_rule attr_rules[] = {
     {"rfs", "checktime", NULL, NFS, NULL},
     {"rfs", "checkintv", NULL, NFS, NULL},
     {"rfs", "scripts", NULL, NO_SCRIPTS, NULL},
-    {"replicated", "dir", sk_take_replicated, NULL, NULL},
+    {"replicated", "dir", safekit_take_replicated, NULL, NULL},
     {"replicated", "mode", NULL, NULL, "dir"},
     {"user", "nicestoptimeout", NULL,
      "set stop_tries and stop_interval in the unit's file instead, and the stop timeout of the "
@@ -178,9 +178,9 @@ static const struct attr_rule attr_rules[] = {
     {"user", "forcestoptimeout", NULL, "set the stop timeout of the VM's resource instead", NULL},
     {"user", "logging", NULL, NO_SCRIPTS, NULL},
     {"user", "userlogsize", NULL, NO_SCRIPTS, NULL},
-    {"var", "name", sk_take_var, NULL, NULL},
+    {"var", "name", safekit_take_var, NULL, NULL},
     {"var", "value", NULL, NULL, "name"},
-    {"splitbrain", "arg", sk_take_witness, NULL, NULL},
+    {"splitbrain", "arg", safekit_take_witness, NULL, NULL},
     {"splitbrain", "exec", NULL, NULL, "arg"},
     {"splitbrain", "ident", NULL, CONSOLE, NULL},
     {"splitbrain", "when", NULL,
@@ -189,17 +189,17 @@ static const struct attr_rule attr_rules[] = {
      NULL},
     {"ping", "ident", NULL, CONSOLE, NULL},
     {"ping", "when", NULL, "no action needed: the cluster asks all the time on both hosts", NULL},
-    {"ping", "action", sk_take_ping_action, NULL, NULL},
-    {"to", "addr", sk_take_ping, NULL, NULL},
+    {"ping", "action", safekit_take_ping_action, NULL, NULL},
+    {"to", "addr", safekit_take_ping, NULL, NULL},
     {"to", "interval", NULL, "set the monitor interval of the ocf:pacemaker:ping resource instead",
      NULL},
     {"to", "timeout", NULL, "set timeout and dampen of the ocf:pacemaker:ping resource instead",
      NULL},
 };
 
-static const struct elem_rule *rule_of(const struct sk_import *m, const struct sk_elem *e)
+static const struct elem_rule *rule_of(const struct safekit_import *m, const struct safekit_elem *e)
 {
-	const struct sk_elem *in = sk_parent(m->doc, e);
+	const struct safekit_elem *in = safekit_parent(m->doc, e);
 	for (size_t i = 0; i < sizeof elem_rules / sizeof elem_rules[0]; i++)
 		if (strcmp(elem_rules[i].name, e->name) == 0 &&
 		    strcmp(elem_rules[i].parent, in ? in->name : "") == 0)
@@ -207,7 +207,7 @@ static const struct elem_rule *rule_of(const struct sk_import *m, const struct s
 	return NULL;
 }
 
-static const struct attr_rule *rule_for(const struct sk_elem *e, const char *name)
+static const struct attr_rule *rule_for(const struct safekit_elem *e, const char *name)
 {
 	for (size_t i = 0; i < sizeof attr_rules / sizeof attr_rules[0]; i++)
 		if (strcmp(attr_rules[i].elem, e->name) == 0 &&
@@ -217,10 +217,12 @@ static const struct attr_rule *rule_for(const struct sk_elem *e, const char *nam
 }
 
 /* The outermost element around e that is told as a whole, NULL: none. */
-static const struct sk_elem *reported_with(const struct sk_import *m, const struct sk_elem *e)
+static const struct safekit_elem *reported_with(const struct safekit_import *m,
+						const struct safekit_elem *e)
 {
-	const struct sk_elem *found = NULL;
-	for (const struct sk_elem *in = sk_parent(m->doc, e); in; in = sk_parent(m->doc, in)) {
+	const struct safekit_elem *found = NULL;
+	for (const struct safekit_elem *in = safekit_parent(m->doc, e); in;
+	     in = safekit_parent(m->doc, in)) {
 		const struct elem_rule *rule = rule_of(m, in);
 		if (!rule || rule->instead)
 			found = in;
@@ -228,77 +230,80 @@ static const struct sk_elem *reported_with(const struct sk_import *m, const stru
 	return found;
 }
 
-static int apply_attr(struct sk_import *m, const struct sk_elem *e, const struct sk_attr *a)
+static int apply_attr(struct safekit_import *m, const struct safekit_elem *e,
+		      const struct safekit_attr *a)
 {
 	const struct attr_rule *rule = rule_for(e, a->name);
 	if (!rule) {
-		sk_report_attr(m, SK_LEFT, e, a,
-			       ": find out what it is for: this program does not know the "
-			       "attribute");
+		safekit_report_attr(m, SAFEKIT_LEFT, e, a,
+				    ": find out what it is for: this program does not know the "
+				    "attribute");
 		return 0;
 	}
 	if (rule->take)
 		return rule->take(m, e, a);
 	if (rule->instead)
-		sk_report_attr(m, SK_LEFT, e, a, ": %s", rule->instead);
+		safekit_report_attr(m, SAFEKIT_LEFT, e, a, ": %s", rule->instead);
 	return 0;
 }
 
-static int apply_known(struct sk_import *m, const struct sk_elem *e, const struct elem_rule *rule)
+static int apply_known(struct safekit_import *m, const struct safekit_elem *e,
+		       const struct elem_rule *rule)
 {
 	int rc = 0;
-	if (rule->main && !sk_attr(m->doc, e, rule->main))
+	if (rule->main && !safekit_attr(m->doc, e, rule->main))
 		rc = rule_for(e, rule->main)->take(m, e, NULL);
 	else if (e->attrs == 0)
-		sk_report(m, SK_TAKEN, e->line, "<%s> with its contents", e->name);
+		safekit_report(m, SAFEKIT_TAKEN, e->line, "<%s> with its contents", e->name);
 	for (unsigned i = 0; i < e->attrs && rc == 0; i++)
 		rc = apply_attr(m, e, &m->doc->attr[e->first + i]);
 	if (rc == 0 && e->text)
-		sk_report(m, SK_LEFT, e->line,
-			  "the text in <%s>: no action needed: there should be no text", e->name);
+		safekit_report(m, SAFEKIT_LEFT, e->line,
+			       "the text in <%s>: no action needed: there should be no text",
+			       e->name);
 	return rc;
 }
 
 /* These keep a VM from running on both hosts, or where nobody reaches it: that one got lost must
  * not go unnoticed. */
-static void ask_for_checker(struct sk_import *m, const struct sk_elem *e, const char *tag)
+static void ask_for_checker(struct safekit_import *m, const struct safekit_elem *e, const char *tag)
 {
 	if (strcmp(e->name, "splitbrain") == 0)
-		sk_todo(m, "witness = ping:192.0.2.1",
-			"line %u of userconfig.xml has a split-brain checker in the wrong place: "
-			"%.160s; if it is needed, enter its address",
-			e->line, tag);
+		safekit_todo(m, "witness = ping:192.0.2.1",
+			     "line %u of userconfig.xml has a split-brain checker in the wrong "
+			     "place: %.160s; if it is needed, enter its address",
+			     e->line, tag);
 	else if (strcmp(e->name, "ping") == 0)
-		sk_todo(m, "require_ping = 192.0.2.1",
-			"line %u of userconfig.xml has a ping checker in the wrong place: %.160s; "
-			"if it is needed, enter its addresses",
-			e->line, tag);
+		safekit_todo(m, "require_ping = 192.0.2.1",
+			     "line %u of userconfig.xml has a ping checker in the wrong place: "
+			     "%.160s; if it is needed, enter its addresses",
+			     e->line, tag);
 }
 
-static int apply(struct sk_import *m, const struct sk_elem *e)
+static int apply(struct safekit_import *m, const struct safekit_elem *e)
 {
-	const struct sk_elem *whole = reported_with(m, e);
+	const struct safekit_elem *whole = reported_with(m, e);
 	const struct elem_rule *rule = rule_of(m, e);
 	char tag[240];
 	if (!whole && rule && !rule->instead)
 		return apply_known(m, e, rule);
-	sk_tag(m->doc, e, tag, sizeof tag);
+	safekit_tag(m->doc, e, tag, sizeof tag);
 	ask_for_checker(m, e, tag);
 	if (whole)
-		sk_report(m, SK_LEFT, e->line,
-			  "%s: see line %u, <%s>, which covers this element too", tag, whole->line,
-			  whole->name);
+		safekit_report(m, SAFEKIT_LEFT, e->line,
+			       "%s: see line %u, <%s>, which covers this element too", tag,
+			       whole->line, whole->name);
 	else if (rule)
-		sk_report(m, SK_LEFT, e->line, "%s: %s", tag, rule->instead);
+		safekit_report(m, SAFEKIT_LEFT, e->line, "%s: %s", tag, rule->instead);
 	else
-		sk_report(m, SK_LEFT, e->line,
-			  "%s: find out what it is for: this program does not know the element "
-			  "here",
-			  tag);
+		safekit_report(m, SAFEKIT_LEFT, e->line,
+			       "%s: find out what it is for: this program does not know the "
+			       "element here",
+			       tag);
 	return 0;
 }
 
-int sk_rules_apply(struct sk_import *m)
+int safekit_rules_apply(struct safekit_import *m)
 {
 	int rc = 0;
 	m->doc = m->module;

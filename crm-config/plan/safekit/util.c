@@ -10,19 +10,20 @@
 
 #define TIME_MAX_MS (3650ull * 24 * 3600 * 1000)
 
-static const char *const verdict_word[] =
-    {[SK_TAKEN] = "taken over", [SK_CHANGED] = "changed", [SK_LEFT] = "not taken over"};
+static const char *const verdict_word[] = {[SAFEKIT_TAKEN] = "taken over",
+					   [SAFEKIT_CHANGED] = "changed",
+					   [SAFEKIT_LEFT] = "not taken over"};
 
-static void begin_line(struct sk_import *m, enum sk_verdict verdict, unsigned line)
+static void begin_line(struct safekit_import *m, enum safekit_verdict verdict, unsigned line)
 {
-	m->out->taken += verdict == SK_TAKEN;
-	m->out->changed += verdict == SK_CHANGED;
-	m->out->left += verdict == SK_LEFT;
+	m->out->taken += verdict == SAFEKIT_TAKEN;
+	m->out->changed += verdict == SAFEKIT_CHANGED;
+	m->out->left += verdict == SAFEKIT_LEFT;
 	fprintf(m->report, "%s:%u: %s: ", m->doc->path, line, verdict_word[verdict]);
 }
 
 /* The value has that of a macro in it that is a secret. */
-static bool has_secret(const struct sk_doc *doc, const char *value)
+static bool has_secret(const struct safekit_doc *doc, const char *value)
 {
 	for (unsigned i = 0; i < doc->macros; i++) {
 		const char *secret = doc->attr[doc->macro[i].value].value;
@@ -33,12 +34,13 @@ static bool has_secret(const struct sk_doc *doc, const char *value)
 	return false;
 }
 
-const char *sk_shown(const struct sk_doc *doc, const char *name, const char *value)
+const char *safekit_shown(const struct safekit_doc *doc, const char *name, const char *value)
 {
 	return vt_is_secret(name) || has_secret(doc, value) ? "(not shown)" : value;
 }
 
-void sk_report(struct sk_import *m, enum sk_verdict verdict, unsigned line, const char *fmt, ...)
+void safekit_report(struct safekit_import *m, enum safekit_verdict verdict, unsigned line,
+		    const char *fmt, ...)
 {
 	va_list ap;
 	begin_line(m, verdict, line);
@@ -48,26 +50,28 @@ void sk_report(struct sk_import *m, enum sk_verdict verdict, unsigned line, cons
 	fputc('\n', m->report);
 }
 
-void sk_report_attr(struct sk_import *m, enum sk_verdict verdict, const struct sk_elem *e,
-		    const struct sk_attr *a, const char *fmt, ...)
+void safekit_report_attr(struct safekit_import *m, enum safekit_verdict verdict,
+			 const struct safekit_elem *e, const struct safekit_attr *a,
+			 const char *fmt, ...)
 {
 	va_list ap;
 	begin_line(m, verdict, a->line);
 	fprintf(m->report, "%s %s=\"%.200s\"", e->name, a->name,
-		sk_shown(m->doc, a->name, a->value));
+		safekit_shown(m->doc, a->name, a->value));
 	va_start(ap, fmt);
 	vfprintf(m->report, fmt, ap);
 	va_end(ap);
 	fputc('\n', m->report);
 }
 
-const char *sk_tag(const struct sk_doc *doc, const struct sk_elem *e, char *out, size_t cap)
+const char *safekit_tag(const struct safekit_doc *doc, const struct safekit_elem *e, char *out,
+			size_t cap)
 {
 	size_t len = (size_t)snprintf(out, cap, "<%s", e->name);
 	for (unsigned i = 0; i < e->attrs && len < cap; i++) {
-		const struct sk_attr *a = &doc->attr[e->first + i];
+		const struct safekit_attr *a = &doc->attr[e->first + i];
 		len += (size_t)snprintf(out + len, cap - len, " %s=\"%s\"", a->name,
-					sk_shown(doc, a->name, a->value));
+					safekit_shown(doc, a->name, a->value));
 	}
 	if (len + 1 < cap)
 		snprintf(out + len, cap - len, ">");
@@ -76,20 +80,20 @@ const char *sk_tag(const struct sk_doc *doc, const struct sk_elem *e, char *out,
 	return out;
 }
 
-void sk_todo(struct sk_import *m, const char *line, const char *why, ...)
+void safekit_todo(struct safekit_import *m, const char *line, const char *why, ...)
 {
 	va_list ap;
 	m->out->to_complete++;
-	if (m->plan.todos == SK_TODO_MAX)
+	if (m->plan.todos == SAFEKIT_TODO_MAX)
 		return;
-	struct sk_todo *t = &m->plan.todo[m->plan.todos++];
+	struct safekit_todo *t = &m->plan.todo[m->plan.todos++];
 	snprintf(t->line, sizeof t->line, "%s", line);
 	va_start(ap, why);
 	vsnprintf(t->why, sizeof t->why, why, ap);
 	va_end(ap);
 }
 
-int sk_bad(struct sk_import *m, unsigned line, const char *fmt, ...)
+int safekit_bad(struct safekit_import *m, unsigned line, const char *fmt, ...)
 {
 	char text[400];
 	va_list ap;
@@ -99,7 +103,7 @@ int sk_bad(struct sk_import *m, unsigned line, const char *fmt, ...)
 	return vt_fail(m->fail, -EINVAL, "%s:%u: %s", m->doc->path, line, text);
 }
 
-bool sk_time_parse(const char *text, uint64_t unit_ms, uint64_t *ms)
+bool safekit_time_parse(const char *text, uint64_t unit_ms, uint64_t *ms)
 {
 	/* It is not known what SafeKit makes of a fraction. */
 	return !strchr(text, '.') && vt_duration_parse(text, unit_ms, ms) && *ms <= TIME_MAX_MS;
@@ -107,7 +111,7 @@ bool sk_time_parse(const char *text, uint64_t unit_ms, uint64_t *ms)
 
 #define ALNUM "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 
-bool sk_address_ok(const char *text)
+bool safekit_address_ok(const char *text)
 {
 	size_t len = strlen(text);
 	return len >= 1 && len <= VT_HOST_NAME_MAX && text[0] != '-' &&

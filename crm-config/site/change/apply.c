@@ -32,21 +32,21 @@
 #define OLDER "vmtwind on %s is of an older release, or does not run"
 
 struct apply {
-	struct cf_apply *job;
-	struct cf_files files;
+	struct config_apply *job;
+	struct config_files files;
 	struct vt_fail unread; /* why they can't be read */
-	struct cf_model m;
-	struct cf_wanted wanted;
+	struct config_model m;
+	struct config_wanted wanted;
 	struct vt_cluster_timing timing; /* of corosync */
 	xmlDoc *before, *after;
-	struct cf_cib cib, cib_after;
-	struct cf_findings findings;
+	struct config_cib cib, cib_after;
+	struct findings findings;
 	char text[VT_CONF_FILE_MAX];
 };
 
 /* ---- what is wanted -------------------------------------------------------------------------- */
 
-static bool uses_twin(const struct cf_cib *cib)
+static bool uses_twin(const struct config_cib *cib)
 {
 	for (unsigned i = 0; i < cib->devices; i++)
 		if (cib->device[i].vmtwin)
@@ -67,13 +67,14 @@ static int check_fencing(struct apply *a, struct vt_fail *fail)
 			       "fence_vmtwin relies on leases, which DRBD does not have. Configure "
 			       "power fencing for both hosts, and first delete the device of "
 			       "fence_vmtwin with pcs stonith delete");
-	if ((!a->wanted.site && !drbd) || cf_model_check_fencing(&a->m, fail) == 0)
+	if ((!a->wanted.site && !drbd) || config_model_check_fencing(&a->m, fail) == 0)
 		return 0;
 	bool has_power_device = false;
-	for (int l = 0; l < CF_FENCE_LEVELS; l++)
-		for (int h = 0; h < CF_HOSTS; h++)
+	for (int l = 0; l < CONFIG_FENCE_LEVELS; l++)
+		for (int h = 0; h < CONFIG_HOSTS; h++)
 			has_power_device |= a->m.site.power[l][h].agent[0] != '\0';
-	if (drbd || has_power_device || cf_model_uses_fence_vmtwin(&a->m) || a->cib.devices == 0)
+	if (drbd || has_power_device || config_model_uses_fence_vmtwin(&a->m) ||
+	    a->cib.devices == 0)
 		return -EPERM;
 	fprintf(a->job->out,
 		"The unit files do not contain any fencing: the configured fence devices stay "
@@ -87,11 +88,11 @@ static int check_storage(const struct apply *a, struct vt_fail *fail)
 {
 	char id[VT_UNIT_NAME_MAX + 32];
 	for (unsigned i = 0; i < a->m.units; i++) {
-		const struct cf_unit *u = &a->m.unit[i];
+		const struct config_unit *u = &a->m.unit[i];
 		snprintf(id, sizeof id, "%s-%s-clone", u->conf.name,
 			 u->conf.drbd ? "mirror" : "drbd");
 		if (a->wanted.unit[i] &&
-		    cf_child_of_id(cf_section(a->before, "resources"), "clone", id))
+		    config_child_of_id(config_section(a->before, "resources"), "clone", id))
 			return vt_fail(fail, -EEXIST,
 				       "unit %s is in the cluster with another storage (%s); "
 				       "remove it first: vmtwin-config remove %s",
@@ -105,15 +106,15 @@ static void take_corosync_timing(struct apply *a)
 {
 	if (a->unread.code)
 		return;
-	a->timing = cf_corosync_timing(&a->files.corosync);
+	a->timing = config_corosync_timing(&a->files.corosync);
 	a->wanted.timing = &a->timing;
 	struct vt_unitconf pair = {0};
 	memcpy(pair.hosts, a->m.site.host, sizeof pair.hosts);
-	const struct cf_facts facts = {.corosync = &a->files.corosync,
-				       .cib = &a->cib,
-				       .unit = &pair,
-				       .units = 1};
-	a->wanted.delay_s = cf_missing_delay_s(&facts);
+	const struct config_facts facts = {.corosync = &a->files.corosync,
+					   .cib = &a->cib,
+					   .unit = &pair,
+					   .units = 1};
+	a->wanted.delay_s = config_missing_delay_s(&facts);
 }
 
 static int follow(struct apply *a, struct vt_fail *fail)
@@ -126,7 +127,7 @@ static int follow(struct apply *a, struct vt_fail *fail)
 		if (a->wanted.unit[i])
 			copies[count++] = id[i];
 	}
-	return cf_colocate_with_copies(a->after, copies, fail);
+	return config_colocate_with_copies(a->after, copies, fail);
 }
 
 /* The cluster has that host now. */
@@ -163,13 +164,13 @@ static const char *find_older_host(const struct apply *a)
 /* A VM stays as it is configured, unless --live is given. */
 static int choose_live_moves(struct apply *a, struct vt_fail *fail)
 {
-	const xmlNode *resources = cf_section(a->before, "resources");
+	const xmlNode *resources = config_section(a->before, "resources");
 	const char *older = NULL;
 	bool asked = false;
 	for (unsigned i = 0; i < a->m.units; i++) {
 		const struct vt_unitconf *u = &a->m.unit[i].conf;
-		const xmlNode *vm = cf_resource_of_id(resources, u->name);
-		if (!a->wanted.unit[i] || u->drbd || cf_may_migrate(vm))
+		const xmlNode *vm = config_resource_of_id(resources, u->name);
+		if (!a->wanted.unit[i] || u->drbd || config_may_migrate(vm))
 			continue;
 		if (!asked && (!vm || a->job->live)) {
 			older = find_older_host(a);
@@ -186,8 +187,8 @@ static int choose_live_moves(struct apply *a, struct vt_fail *fail)
 				u->name, older,
 				VT_SHELL("vmtwin-config", "apply", "--live", u->name));
 	}
-	a->wanted.one_move = !cf_pair_find(cf_section(a->before, "crm_config"),
-					   "cluster_property_set", "migration-limit");
+	a->wanted.one_move = !config_pair_find(config_section(a->before, "crm_config"),
+					       "cluster_property_set", "migration-limit");
 	return 0;
 }
 
@@ -199,7 +200,7 @@ static bool has_remotes(const xmlNode *in)
 		    ((vt_xml_is(n, "primitive") &&
 		      strcmp(vt_xml_attr(n, "provider"), "pacemaker") == 0 &&
 		      strcmp(vt_xml_attr(n, "type"), "remote") == 0) ||
-		     cf_pair_find(n, "meta_attributes", "remote-node") || has_remotes(n)))
+		     config_pair_find(n, "meta_attributes", "remote-node") || has_remotes(n)))
 			return true;
 	return false;
 }
@@ -207,8 +208,8 @@ static bool has_remotes(const xmlNode *in)
 /* A host of the cluster that has no part in the units: a third one, or one of pacemaker_remote. */
 static bool has_other_nodes(const struct apply *a)
 {
-	const xmlNode *in = cf_section(a->before, "nodes");
-	bool other = has_remotes(cf_section(a->before, "resources"));
+	const xmlNode *in = config_section(a->before, "nodes");
+	bool other = has_remotes(config_section(a->before, "resources"));
 	for (const xmlNode *n = in ? in->children : NULL; n; n = n->next)
 		if (vt_xml_is(n, "node") && vt_xml_attr(n, "uname")[0] &&
 		    strcmp(vt_xml_attr(n, "uname"), a->m.site.host[0]) != 0 &&
@@ -220,13 +221,13 @@ static bool has_other_nodes(const struct apply *a)
 /* A site that has it keeps it while a host is away. One of an older release is safe with it too. */
 static bool pauses(const struct apply *a)
 {
-	const struct cf_site *site = &a->m.site;
-	if (!site->has_file || !cf_model_uses_fence_vmtwin(&a->m) || a->wanted.others ||
-	    cf_outage_obstacle(&a->cib, &a->files.host))
+	const struct config_site *site = &a->m.site;
+	if (!site->has_file || !config_model_uses_fence_vmtwin(&a->m) || a->wanted.others ||
+	    config_outage_obstacle(&a->cib, &a->files.host))
 		return false;
-	if (cf_freezes(&a->cib) || !a->wanted.site)
-		return cf_freezes(&a->cib);
-	for (int i = 0; i < CF_HOSTS; i++)
+	if (config_freezes(&a->cib) || !a->wanted.site)
+		return config_freezes(&a->cib);
+	for (int i = 0; i < CONFIG_HOSTS; i++)
 		if (!is_online(a, site->host[i]) || !knows(site->host[i], "can-pause"))
 			return false;
 	return true;
@@ -234,37 +235,37 @@ static bool pauses(const struct apply *a)
 
 static int merge(struct apply *a, struct vt_fail *fail)
 {
-	struct cf_owned owned;
+	struct config_owned owned;
 	for (unsigned i = 0; i < a->m.units; i++)
-		a->wanted.there[i] =
-		    cf_resource_of_id(cf_section(a->before, "resources"), a->m.unit[i].conf.name);
-	xmlDoc *wanted = cf_cib_build(&a->m, &a->wanted);
+		a->wanted.there[i] = config_resource_of_id(config_section(a->before, "resources"),
+							   a->m.unit[i].conf.name);
+	xmlDoc *wanted = config_cib_build(&a->m, &a->wanted);
 	for (unsigned i = 0; wanted && a->job->stays_off && i < a->m.units; i++)
 		if (a->wanted.unit[i] && !a->wanted.there[i])
-			el_pair(cf_resource_of_id(cf_section(wanted, "resources"),
-						  a->m.unit[i].conf.name),
-				"meta_attributes", "target-role", "Stopped");
-	int rc = cf_owned_init(&owned, a->m.units) && wanted
+			element_pair(config_resource_of_id(config_section(wanted, "resources"),
+							   a->m.unit[i].conf.name),
+				     "meta_attributes", "target-role", "Stopped");
+	int rc = config_owned_init(&owned, a->m.units) && wanted
 		     ? 0
 		     : vt_fail(fail, -ENOMEM, "out of memory");
 	for (unsigned i = 0; i < a->m.units && rc == 0; i++)
 		if (a->wanted.unit[i])
-			rc = cf_owned_add(&owned, a->before, a->m.unit[i].conf.name,
-					  a->m.unit[i].ping[0] != '\0', fail);
+			rc = config_owned_add(&owned, a->before, a->m.unit[i].conf.name,
+					      a->m.unit[i].ping[0] != '\0', fail);
 	if (rc == 0 && !(a->after = xmlCopyDoc(a->before, 1)))
 		rc = vt_fail(fail, -ENOMEM, "out of memory");
 	if (rc == 0)
-		rc = cf_merge(a->after, wanted, owned.id, fail);
+		rc = config_merge(a->after, wanted, owned.id, fail);
 	if (rc == 0 && a->wanted.site)
-		rc = cf_configure_fallback_fencing(a->after, &a->m, fail);
+		rc = config_configure_fallback_fencing(a->after, &a->m, fail);
 	if (rc == 0)
 		rc = follow(a, fail);
 	if (rc == 0) {
-		cf_outage_configure(a->after, &a->m, &a->wanted);
-		cf_keep_disarmed(a->before, a->after);
-		cf_print_rule_conflicts(a->job->errors, a->after, wanted);
+		config_outage_configure(a->after, &a->m, &a->wanted);
+		config_keep_disarmed(a->before, a->after);
+		config_print_rule_conflicts(a->job->errors, a->after, wanted);
 	}
-	cf_owned_free(&owned);
+	config_owned_free(&owned);
 	xmlFreeDoc(wanted);
 	return rc;
 }
@@ -272,22 +273,23 @@ static int merge(struct apply *a, struct vt_fail *fail)
 /* ---- whether it is safe ---------------------------------------------------------------------- */
 
 /* The sums of `vmtwin check`, for the configuration as it would be. */
-static enum cf_exit check_new_cib(struct apply *a, const char *verdict, struct vt_fail *fail)
+static enum config_exit check_new_cib(struct apply *a, const char *verdict, struct vt_fail *fail)
 {
-	struct cf_findings *found = &a->findings;
-	if (a->unread.code || cf_cib_read(&a->cib_after, a->after, "the new CIB", &a->unread) < 0) {
+	struct findings *found = &a->findings;
+	if (a->unread.code ||
+	    config_cib_read(&a->cib_after, a->after, "the new CIB", &a->unread) < 0) {
 		vt_fail(fail, a->unread.code, "the times can't be checked: %s", a->unread.text);
-		return CF_EXIT_BAD;
+		return CONFIG_EXIT_BAD;
 	}
-	cf_files_check(&a->files, &a->cib_after, found);
+	config_files_check(&a->files, &a->cib_after, found);
 	for (unsigned i = 0; i < found->count; i++)
-		if (found->list[i].severity == (found->errors ? CF_ERROR : CF_WARNING))
+		if (found->list[i].severity == (found->errors ? FINDING_ERROR : FINDING_WARNING))
 			fprintf(a->job->errors, "%-8s %s\n", found->errors ? "error" : "warning",
 				found->list[i].text);
 	if (found->errors == 0)
-		return CF_EXIT_OK;
+		return CONFIG_EXIT_OK;
 	vt_fail(fail, -EPERM, "%s (see the errors above)", verdict);
-	return CF_EXIT_REFUSED;
+	return CONFIG_EXIT_REFUSED;
 }
 
 /* The hosts may have different stores. */
@@ -302,14 +304,14 @@ static int write_pair(void *ctx, unsigned line, const char *key, const char *val
 }
 
 /* The unit's file on this host. 0 or negative errno with fail. */
-static int inspect_unit_file(struct apply *a, const char *unit, struct cf_applied *file,
+static int inspect_unit_file(struct apply *a, const char *unit, struct config_applied *file,
 			     struct vt_fail *fail)
 {
 	char hash[VT_HASH_MAX];
 	char *pairs = NULL;
 	size_t size;
 	struct stat st;
-	*file = (struct cf_applied){0};
+	*file = (struct config_applied){0};
 	gethostname(file->host, sizeof file->host - 1);
 	const char *path = VT_UNIT_FILE(a->files.unit_dir, unit);
 	if (stat(path, &st) != 0)
@@ -336,25 +338,25 @@ static int check_and_record_files(struct apply *a, struct vt_fail *fail)
 	int rc = 0;
 	for (unsigned i = 0; i < a->m.units && rc == 0; i++) {
 		const char *unit = a->m.unit[i].conf.name;
-		struct cf_applied file;
+		struct config_applied file;
 		if (!a->wanted.unit[i])
 			continue;
 		rc = inspect_unit_file(a, unit, &file, fail);
 		if (rc == 0 && !a->job->force)
-			rc = cf_applied_check(a->before, unit, &file, fail);
+			rc = config_applied_check(a->before, unit, &file, fail);
 		file.at = time(NULL);
 		if (rc == 0)
-			cf_applied_record(a->after, unit, &file);
+			config_applied_record(a->after, unit, &file);
 	}
 	return rc;
 }
 
-static bool ping_is_in_force(const struct apply *a, const struct cf_unit *u)
+static bool ping_is_in_force(const struct apply *a, const struct config_unit *u)
 {
 	char id[VT_UNIT_NAME_MAX + 16];
-	snprintf(id, sizeof id, CF_PING, u->conf.name);
-	const xmlNode *ping = cf_find_id(cf_section(a->before, "resources"), id);
-	return strcmp(cf_pair_value(ping, "instance_attributes", "host_list"), u->ping) == 0;
+	snprintf(id, sizeof id, CONFIG_PING, u->conf.name);
+	const xmlNode *ping = config_find_id(config_section(a->before, "resources"), id);
+	return strcmp(config_pair_value(ping, "instance_attributes", "host_list"), u->ping) == 0;
 }
 
 /* That vmtwind.conf can't be read is said by the check. */
@@ -363,12 +365,13 @@ static int try_values(const struct apply *a, struct vt_fail *fail)
 	int rc = 0;
 	for (unsigned i = 0; i < a->m.units && rc == 0; i++)
 		if (a->wanted.unit[i])
-			rc = cf_try_ping(&a->m.site, &a->files.corosync, &a->m.unit[i],
-					 ping_is_in_force(a, &a->m.unit[i]), a->job->errors, fail);
-	bool twin = a->wanted.twin || (a->wanted.site && cf_model_uses_fence_vmtwin(&a->m));
+			rc = config_try_ping(&a->m.site, &a->files.corosync, &a->m.unit[i],
+					     ping_is_in_force(a, &a->m.unit[i]), a->job->errors,
+					     fail);
+	bool twin = a->wanted.twin || (a->wanted.site && config_model_uses_fence_vmtwin(&a->m));
 	if (rc == 0 && twin && !a->unread.code)
-		rc = cf_try_witnesses(&a->files.host.witness, a->files.host_path, a->wanted.twin,
-				      a->job->errors, fail);
+		rc = config_try_witnesses(&a->files.host.witness, a->files.host_path,
+					  a->wanted.twin, a->job->errors, fail);
 	return rc;
 }
 
@@ -425,34 +428,35 @@ static int try_plan(const struct apply *a, struct vt_fail *fail)
 
 /* ---- all of it ------------------------------------------------------------------------------- */
 
-static enum cf_exit put_into_force(struct apply *a, struct vt_fail *fail)
+static enum config_exit put_into_force(struct apply *a, struct vt_fail *fail)
 {
-	struct cf_apply *job = a->job;
-	if (check_and_record_files(a, fail) < 0 || cf_live_verify(a->after, job->errors, fail) < 0)
-		return CF_EXIT_REFUSED;
-	enum cf_exit code = check_new_cib(a, "this configuration would be unsafe", fail);
-	if (code != CF_EXIT_OK)
+	struct config_apply *job = a->job;
+	if (check_and_record_files(a, fail) < 0 ||
+	    config_live_verify(a->after, job->errors, fail) < 0)
+		return CONFIG_EXIT_REFUSED;
+	enum config_exit code = check_new_cib(a, "this configuration would be unsafe", fail);
+	if (code != CONFIG_EXIT_OK)
 		return code;
 	if (try_plan(a, fail) < 0 ||
-	    (!job->dry_run && cf_live_change(a->before, a->after, &job->changed, fail) < 0))
-		return CF_EXIT_REFUSED;
+	    (!job->dry_run && config_live_change(a->before, a->after, &job->changed, fail) < 0))
+		return CONFIG_EXIT_REFUSED;
 	fputs(job->dry_run ? "Nothing was changed (--dry-run).\n" : "Done.\n", job->out);
-	return CF_EXIT_OK;
+	return CONFIG_EXIT_OK;
 }
 
-static enum cf_exit change(struct apply *a, struct vt_fail *fail)
+static enum config_exit change(struct apply *a, struct vt_fail *fail)
 {
-	if (cf_live_check_schema(a->before, fail) < 0 || check_fencing(a, fail) < 0 ||
+	if (config_live_check_schema(a->before, fail) < 0 || check_fencing(a, fail) < 0 ||
 	    check_storage(a, fail) < 0)
-		return CF_EXIT_REFUSED;
+		return CONFIG_EXIT_REFUSED;
 	a->wanted.others = has_other_nodes(a);
 	a->wanted.twin = uses_twin(&a->cib);
 	a->wanted.pauses = pauses(a);
 	take_corosync_timing(a);
 	fflush(a->job->out);
 	if (choose_live_moves(a, fail) < 0 || merge(a, fail) < 0 || try_values(a, fail) < 0)
-		return CF_EXIT_REFUSED;
-	if (cf_live_show(a->job->out, a->before, a->after) > 0)
+		return CONFIG_EXIT_REFUSED;
+	if (config_live_show(a->job->out, a->before, a->after) > 0)
 		return put_into_force(a, fail);
 	fputs("Nothing to change.\n", a->job->out);
 	fflush(a->job->out);
@@ -462,37 +466,37 @@ static enum cf_exit change(struct apply *a, struct vt_fail *fail)
 
 static int read_all(struct apply *a, struct vt_fail *fail)
 {
-	const struct cf_apply *job = a->job;
-	struct cf_files *files = &a->files;
+	const struct config_apply *job = a->job;
+	struct config_files *files = &a->files;
 	int count = 0;
 	while (job->units && job->units[count])
 		count++;
 	files->unit_dir = job->unit_dir ? job->unit_dir : VT_UNIT_DIR;
-	files->site_path = cf_site_path(job->site_conf, files->unit_dir);
+	files->site_path = config_site_path(job->site_conf, files->unit_dir);
 	files->corosync_path = job->corosync_conf ? job->corosync_conf : VT_COROSYNC_CONF;
 	files->host_path = job->host_conf ? job->host_conf : VT_HOST_CONF;
-	int rc = cf_select(&a->m, &a->wanted, files->site_path, files->unit_dir, count,
-			   (char *const *)job->units, fail);
+	int rc = config_select(&a->m, &a->wanted, files->site_path, files->unit_dir, count,
+			       (char *const *)job->units, fail);
 	if (rc < 0)
 		return rc;
 	if (job->site_only)
 		memset(a->wanted.unit, 0, sizeof a->wanted.unit);
-	a->unread.code = cf_files_read(files, 0, NULL, &a->unread);
-	a->before = cf_live_read(fail);
-	return a->before ? cf_cib_read(&a->cib, a->before, "the live CIB", fail) : -EIO;
+	a->unread.code = config_files_read(files, 0, NULL, &a->unread);
+	a->before = config_live_read(fail);
+	return a->before ? config_cib_read(&a->cib, a->before, "the live CIB", fail) : -EIO;
 }
 
-enum cf_exit cf_apply(struct cf_apply *job, struct vt_fail *fail)
+enum config_exit config_apply(struct config_apply *job, struct vt_fail *fail)
 {
 	struct apply *a = calloc(1, sizeof *a);
 	job->changed = false;
 	job->plan = NULL;
 	if (!a) {
 		vt_fail(fail, -ENOMEM, "out of memory");
-		return CF_EXIT_BAD;
+		return CONFIG_EXIT_BAD;
 	}
 	a->job = job;
-	enum cf_exit code = read_all(a, fail) < 0 ? CF_EXIT_BAD : change(a, fail);
+	enum config_exit code = read_all(a, fail) < 0 ? CONFIG_EXIT_BAD : change(a, fail);
 	fflush(job->out);
 	xmlFreeDoc(a->after);
 	xmlFreeDoc(a->before);

@@ -8,7 +8,7 @@
 #include "crm-config/site/change/exit.h"
 #include "cluster/pacemaker/forecast.h"
 
-struct cf_apply {
+struct config_apply {
 	/* The options of vmtwin-config apply. NULL: the default. */
 	const char *unit_dir, *site_conf, *corosync_conf, *host_conf;
 	const char *const *units; /* ends with NULL; none: all units, and the site */
@@ -26,10 +26,10 @@ struct cf_apply {
 
 /*
  * Merges the units' configuration into the live CIB, after printing the differences and checking
- * that the result is safe. Sets job's results. Returns CF_EXIT_OK, also for a dry run or if nothing
- * differs; CF_EXIT_REFUSED if the change is unsafe or fails; or CF_EXIT_BAD if an input cannot be
- * read. fail has the reason.
+ * that the result is safe. Sets job's results. Returns CONFIG_EXIT_OK, also for a dry run or if
+ * nothing differs; CONFIG_EXIT_REFUSED if the change is unsafe or fails; or CONFIG_EXIT_BAD if an
+ * input cannot be read. fail has the reason.
  */
-enum cf_exit cf_apply(struct cf_apply *job, struct vt_fail *fail);
+enum config_exit config_apply(struct config_apply *job, struct vt_fail *fail);
 
 #endif

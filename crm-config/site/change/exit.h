@@ -3,10 +3,10 @@
 #ifndef VMTWIN_CRM_CONFIG_SITE_CHANGE_EXIT_H
 #define VMTWIN_CRM_CONFIG_SITE_CHANGE_EXIT_H
 
-enum cf_exit {
-	CF_EXIT_OK = 0,
-	CF_EXIT_REFUSED = 1, /* something is unsafe; each finding says what to do */
-	CF_EXIT_BAD = 2,     /* unknown option or subcommand, input missing or not understood */
+enum config_exit {
+	CONFIG_EXIT_OK = 0,
+	CONFIG_EXIT_REFUSED = 1, /* something is unsafe; each finding says what to do */
+	CONFIG_EXIT_BAD = 2,	 /* unknown option or subcommand, input missing or not understood */
 };
 
 #endif

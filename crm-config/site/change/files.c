@@ -9,24 +9,24 @@
 #include "base/conf/conffile.h"
 #include "base/os/dir.h"
 
-static int read_corosync(struct cf_files *in, struct vt_fail *fail)
+static int read_corosync(struct config_files *in, struct vt_fail *fail)
 {
-	char *text = malloc(CF_CIB_BYTES_MAX);
-	int rc = text ? vt_conf_read(in->corosync_path, text, CF_CIB_BYTES_MAX, fail)
+	char *text = malloc(CONFIG_CIB_BYTES_MAX);
+	int rc = text ? vt_conf_read(in->corosync_path, text, CONFIG_CIB_BYTES_MAX, fail)
 		      : vt_fail(fail, -ENOMEM, "out of memory");
 	if (rc == -ENOENT)
 		vt_fail(fail, rc,
 			"%s does not exist; give corosync's file with --corosync-conf FILE",
 			in->corosync_path);
 	if (rc == 0)
-		rc = cf_corosync_parse(&in->corosync, text, in->corosync_path, fail);
+		rc = config_corosync_parse(&in->corosync, text, in->corosync_path, fail);
 	if (rc < 0)
 		memset(&in->corosync, 0, sizeof in->corosync);
 	free(text);
 	return rc;
 }
 
-static bool have_unit(const struct cf_files *in, const char *name)
+static bool have_unit(const struct config_files *in, const char *name)
 {
 	for (unsigned i = 0; i < in->units; i++)
 		if (strcmp(in->unit[i].name, name) == 0)
@@ -34,7 +34,7 @@ static bool have_unit(const struct cf_files *in, const char *name)
 	return false;
 }
 
-static int add_unit(struct cf_files *in, const char *name, struct vt_fail *fail)
+static int add_unit(struct config_files *in, const char *name, struct vt_fail *fail)
 {
 	if (in->units == VT_UNITS_MAX)
 		return vt_fail(fail, -EINVAL, "more than %d units", VT_UNITS_MAX);
@@ -46,7 +46,7 @@ static int add_unit(struct cf_files *in, const char *name, struct vt_fail *fail)
 	return rc;
 }
 
-static int add_all_units(struct cf_files *in, struct vt_fail *fail)
+static int add_all_units(struct config_files *in, struct vt_fail *fail)
 {
 	char **names;
 	int n = vt_unit_files(in->unit_dir, &names);
@@ -72,19 +72,20 @@ static int add_all_units(struct cf_files *in, struct vt_fail *fail)
 
 /* What the files mean together, which only DRBD asks for. That they contradict each other is said
  * where that is missed. */
-static void read_model(struct cf_files *in)
+static void read_model(struct config_files *in)
 {
 	struct vt_fail fail = {.code = 0};
 	bool drbd = false;
 	for (unsigned i = 0; i < in->units; i++)
 		drbd |= in->unit[i].drbd;
-	in->has_model = drbd && cf_model_load(&in->model, in->site_path, in->unit_dir, &fail) == 0;
+	in->has_model =
+	    drbd && config_model_load(&in->model, in->site_path, in->unit_dir, &fail) == 0;
 	if (drbd && !in->has_model)
 		snprintf(in->model_error, sizeof in->model_error, "%s", fail.text);
 }
 
 /* Those named first, then all others: fencing waits for the longest lease of all. */
-static int read_units(struct cf_files *in, int count, char **names, struct vt_fail *fail)
+static int read_units(struct config_files *in, int count, char **names, struct vt_fail *fail)
 {
 	int rc = 0;
 	for (int i = 0; i < count && rc == 0; i++)
@@ -99,7 +100,7 @@ static int read_units(struct cf_files *in, int count, char **names, struct vt_fa
 	return rc;
 }
 
-int cf_files_read(struct cf_files *in, int count, char **names, struct vt_fail *fail)
+int config_files_read(struct config_files *in, int count, char **names, struct vt_fail *fail)
 {
 	int rc = read_corosync(in, fail);
 	if (rc == 0)
@@ -107,7 +108,7 @@ int cf_files_read(struct cf_files *in, int count, char **names, struct vt_fail *
 	return rc == 0 ? read_units(in, count, names, fail) : rc;
 }
 
-int cf_files_read_present(struct cf_files *in, struct vt_fail *fail)
+int config_files_read_present(struct config_files *in, struct vt_fail *fail)
 {
 	int rc = read_corosync(in, fail);
 	if (rc == 0 || rc == -ENOENT)
@@ -117,24 +118,25 @@ int cf_files_read_present(struct cf_files *in, struct vt_fail *fail)
 	return rc == -ENOENT ? 0 : rc;
 }
 
-struct cf_facts cf_files_facts(const struct cf_files *in, const struct cf_cib *cib)
+struct config_facts config_files_facts(const struct config_files *in, const struct config_cib *cib)
 {
-	return (struct cf_facts){.corosync = &in->corosync,
-				 .cib = cib,
-				 .host = &in->host,
-				 .unit = in->unit,
-				 .units = in->units,
-				 .named = in->named,
-				 .model = in->has_model ? &in->model : NULL,
-				 .model_error = in->model_error[0] ? in->model_error : NULL};
+	return (struct config_facts){.corosync = &in->corosync,
+				     .cib = cib,
+				     .host = &in->host,
+				     .unit = in->unit,
+				     .units = in->units,
+				     .named = in->named,
+				     .model = in->has_model ? &in->model : NULL,
+				     .model_error = in->model_error[0] ? in->model_error : NULL};
 }
 
-void cf_files_check(const struct cf_files *in, const struct cf_cib *cib, struct cf_findings *out)
+void config_files_check(const struct config_files *in, const struct config_cib *cib,
+			struct findings *out)
 {
-	struct cf_facts facts = cf_files_facts(in, cib);
+	struct config_facts facts = config_files_facts(in, cib);
 	if (in->units == 0) {
 		facts.unit = &in->site;
 		facts.units = 1;
 	}
-	cf_check(&facts, out);
+	config_check(&facts, out);
 }

@@ -13,18 +13,18 @@
 #define SCHEMA_MAJOR 3 /* the first that has Promoted as a role */
 #define SCHEMA_MINOR 7
 
-xmlDoc *cf_live_read(struct vt_fail *fail)
+xmlDoc *config_live_read(struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
 	char *text = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &why);
-	xmlDoc *doc = text ? cf_tree_parse(text, "the output of cibadmin", fail) : NULL;
+	xmlDoc *doc = text ? config_tree_parse(text, "the output of cibadmin", fail) : NULL;
 	if (!text)
 		vt_fail(fail, why.code, "the cluster's configuration can't be read: %s", why.text);
 	free(text);
 	return doc;
 }
 
-int cf_live_check_schema(const xmlDoc *doc, struct vt_fail *fail)
+int config_live_check_schema(const xmlDoc *doc, struct vt_fail *fail)
 {
 	const xmlNode *root = xmlDocGetRootElement((xmlDoc *)doc);
 	const char *schema = vt_xml_attr(root, "validate-with");
@@ -43,12 +43,12 @@ int cf_live_check_schema(const xmlDoc *doc, struct vt_fail *fail)
 		       schema, SCHEMA_MAJOR, SCHEMA_MINOR);
 }
 
-unsigned cf_live_show(FILE *out, const xmlDoc *before, const xmlDoc *after)
+unsigned config_live_show(FILE *out, const xmlDoc *before, const xmlDoc *after)
 {
-	struct cf_lines from = cf_normal(before), to = cf_normal(after);
-	unsigned changes = cf_lines_diff(out, &from, &to);
-	cf_lines_free(&from);
-	cf_lines_free(&to);
+	struct config_lines from = config_normal(before), to = config_normal(after);
+	unsigned changes = config_lines_diff(out, &from, &to);
+	config_lines_free(&from);
+	config_lines_free(&to);
 	fflush(out);
 	return changes;
 }
@@ -63,7 +63,7 @@ static bool assume_healthy_hosts(xmlDoc *doc)
 					       {"join", "member"},
 					       {"expected", "member"}};
 	xmlNode *root = xmlDocGetRootElement(doc), *status = vt_xml_child(root, "status");
-	const xmlNode *nodes = cf_section(doc, "nodes");
+	const xmlNode *nodes = config_section(doc, "nodes");
 	if (status) {
 		xmlUnlinkNode(status);
 		xmlFreeNode(status);
@@ -88,19 +88,20 @@ static bool assume_healthy_hosts(xmlDoc *doc)
 static bool is_set_anywhere(const xmlNode *config, const char *name)
 {
 	for (const xmlNode *set = config ? config->children : NULL; set; set = set->next)
-		if (vt_xml_is(set, "cluster_property_set") && cf_pair(set, name))
+		if (vt_xml_is(set, "cluster_property_set") && config_nvpair(set, name))
 			return true;
 	return false;
 }
 
 /* Beside the older name, in each set that has it, the same value by the newer one. */
-static bool add_newer_name(xmlNode *config, const struct cf_names *names)
+static bool add_newer_name(xmlNode *config, const struct config_names *names)
 {
 	bool ok = true;
 	unsigned number = 0;
 	for (xmlNode *set = config->children; set; set = set->next) {
-		const xmlNode *old =
-		    vt_xml_is(set, "cluster_property_set") ? cf_pair(set, names->before) : NULL;
+		const xmlNode *old = vt_xml_is(set, "cluster_property_set")
+					 ? config_nvpair(set, names->before)
+					 : NULL;
 		xmlNode *again =
 		    old ? xmlNewChild(set, NULL, (const xmlChar *)"nvpair", NULL) : NULL;
 		char id[96];
@@ -119,15 +120,15 @@ static bool add_newer_name(xmlNode *config, const struct cf_names *names)
  * gets both names, and takes the newer. */
 static bool add_newer_names(xmlDoc *doc)
 {
-	xmlNode *config = cf_section(doc, "crm_config");
+	xmlNode *config = config_section(doc, "crm_config");
 	bool ok = true;
-	for (int i = 0; i < CF_RENAMED && config; i++)
-		if (!is_set_anywhere(config, cf_renamed[i].now))
-			ok = ok && add_newer_name(config, &cf_renamed[i]);
+	for (int i = 0; i < CONFIG_RENAMED && config; i++)
+		if (!is_set_anywhere(config, config_renamed[i].now))
+			ok = ok && add_newer_name(config, &config_renamed[i]);
 	return ok;
 }
 
-int cf_live_verify(const xmlDoc *doc, FILE *remarks, struct vt_fail *fail)
+int config_live_verify(const xmlDoc *doc, FILE *remarks, struct vt_fail *fail)
 {
 	xmlDoc *alone = xmlCopyDoc((xmlDoc *)doc, 1);
 	int rc = alone && assume_healthy_hosts(alone) && add_newer_names(alone)
@@ -159,7 +160,7 @@ static bool same_configuration(const xmlDoc *a, const xmlDoc *b)
 /* The live one is what was looked at. */
 static int still(const xmlDoc *before, struct vt_fail *fail)
 {
-	xmlDoc *now = cf_live_read(fail);
+	xmlDoc *now = config_live_read(fail);
 	if (!now)
 		return -EIO;
 	bool same = same_configuration(before, now);
@@ -173,13 +174,13 @@ static int still(const xmlDoc *before, struct vt_fail *fail)
 /* And now it is what was meant. */
 static int is_in_force(const xmlDoc *after, struct vt_fail *fail)
 {
-	xmlDoc *now = cf_live_read(fail);
+	xmlDoc *now = config_live_read(fail);
 	if (!now)
 		return -EIO;
-	struct cf_lines want = cf_normal(after), has = cf_normal(now);
-	bool same = cf_lines_same(&want, &has);
-	cf_lines_free(&want);
-	cf_lines_free(&has);
+	struct config_lines want = config_normal(after), has = config_normal(now);
+	bool same = config_lines_same(&want, &has);
+	config_lines_free(&want);
+	config_lines_free(&has);
 	xmlFreeDoc(now);
 	return same ? 0
 		    : vt_fail(fail, -EIO,
@@ -202,7 +203,8 @@ static int send_patch(const xmlDoc *patch, bool *changed, struct vt_fail *fail)
 		       : vt_fail(fail, rc, "the cluster does not accept the change: %s", why.text);
 }
 
-int cf_live_change(const xmlDoc *before, const xmlDoc *after, bool *changed, struct vt_fail *fail)
+int config_live_change(const xmlDoc *before, const xmlDoc *after, bool *changed,
+		       struct vt_fail *fail)
 {
 	xmlDoc *patch = pacemaker_make_patch(before, after, fail);
 	int rc = patch ? still(before, fail) : -EIO;

@@ -69,16 +69,16 @@ static bool is_in_a_network_here(const char *address)
 	return found;
 }
 
-static bool is_of_a_host(const struct cf_site *site, const struct cf_corosync *corosync,
+static bool is_of_a_host(const struct config_site *site, const struct config_corosync *corosync,
 			 const char *address)
 {
 	bool found = is_in_a_network_here(address) || leads_to("localhost", address);
-	for (int h = 0; h < CF_HOSTS && !found; h++) {
-		const struct cf_node *node = cf_corosync_node(corosync, site->host[h]);
+	for (int h = 0; h < CONFIG_HOSTS && !found; h++) {
+		const struct config_node *node = config_corosync_node(corosync, site->host[h]);
 		found = leads_to(site->host[h], address);
 		for (unsigned i = 0; i < site->rings; i++)
 			found |= vt_address_same(site->ring[i][h], address);
-		for (unsigned i = 0; node && i < CF_LINKS_MAX; i++)
+		for (unsigned i = 0; node && i < CONFIG_LINKS_MAX; i++)
 			found |= leads_to(node->addr[i], address);
 	}
 	return found;
@@ -88,23 +88,23 @@ static bool is_of_a_host(const struct cf_site *site, const struct cf_corosync *c
 
 /* By the program that Pacemaker's agent runs, so that a name means the same. It begins with "PING
  * NAME (ADDRESS)". */
-static bool answers(const char *word, char address[CF_ADDRESS_MAX])
+static bool answers(const char *word, char address[CONFIG_ADDRESS_MAX])
 {
 	const char *const argv[] = {PING, "-n", "-q", "-c", "1", "-w", PING_WAIT_S, word, NULL};
 	char output[512] = "";
 	int rc = vt_run(argv, PING_LIMIT_MS, output, sizeof output);
 	if (sscanf(output, "PING %*[^(](%63[^)%]", address) != 1)
-		snprintf(address, CF_ADDRESS_MAX, "%s", word);
+		snprintf(address, CONFIG_ADDRESS_MAX, "%s", word);
 	return rc == 0;
 }
 
 /* NULL: its answer shows that the network works. */
-static const char *try_word(const struct cf_site *site, const struct cf_corosync *corosync,
+static const char *try_word(const struct config_site *site, const struct config_corosync *corosync,
 			    const char *word)
 {
-	char address[CF_ADDRESS_MAX];
-	if (cf_ping_fault(word))
-		return cf_ping_fault(word);
+	char address[CONFIG_ADDRESS_MAX];
+	if (config_ping_fault(word))
+		return config_ping_fault(word);
 	if (!answers(word, address))
 		return "does not answer a ping from this host";
 	return is_of_a_host(site, corosync, address)
@@ -113,17 +113,17 @@ static const char *try_word(const struct cf_site *site, const struct cf_corosync
 		   : NULL;
 }
 
-static int try_list(const struct cf_site *site, const struct cf_corosync *corosync,
-		    const struct cf_unit *u, FILE *warnings, struct vt_fail *why)
+static int try_list(const struct config_site *site, const struct config_corosync *corosync,
+		    const struct config_unit *u, FILE *warnings, struct vt_fail *why)
 {
-	char word[CF_ADDRESS_MAX];
+	char word[CONFIG_ADDRESS_MAX];
 	unsigned good = 0;
 	if (access(PING, X_OK) != 0)
 		return vt_fail(why, -ENOENT,
 			       "unit %s: require_ping needs " PING
 			       ", without which the VM would be stopped; on both hosts: %s",
 			       u->conf.name, VT_INSTALL("iputils-ping"));
-	for (const char *at = u->ping; cf_ping_next(&at, word);) {
+	for (const char *at = u->ping; config_ping_next(&at, word);) {
 		const char *fault = try_word(site, corosync, word);
 		good += !fault;
 		if (fault)
@@ -139,12 +139,13 @@ static int try_list(const struct cf_site *site, const struct cf_corosync *corosy
 		       u->conf.name, u->ping, u->conf.name);
 }
 
-int cf_try_ping(const struct cf_site *site, const struct cf_corosync *corosync,
-		const struct cf_unit *u, bool in_force, FILE *warnings, struct vt_fail *fail)
+int config_try_ping(const struct config_site *site, const struct config_corosync *corosync,
+		    const struct config_unit *u, bool in_force, FILE *warnings,
+		    struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
-	char word[CF_ADDRESS_MAX];
-	const char *mistake = in_force ? NULL : cf_ping_mistake(u->ping, word);
+	char word[CONFIG_ADDRESS_MAX];
+	const char *mistake = in_force ? NULL : config_ping_mistake(u->ping, word);
 	if (mistake)
 		vt_fail(&why, -EINVAL, "unit %s: require_ping: '%s' %s; correct %s.conf",
 			u->conf.name, word, mistake, u->conf.name);
@@ -155,8 +156,8 @@ int cf_try_ping(const struct cf_site *site, const struct cf_corosync *corosync,
 
 /* ---- witnesses ------------------------------------------------------------------------------- */
 
-int cf_try_witnesses(const struct vt_witness_conf *conf, const char *path, bool in_force,
-		     FILE *warnings, struct vt_fail *fail)
+int config_try_witnesses(const struct vt_witness_conf *conf, const char *path, bool in_force,
+			 FILE *warnings, struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
 	uint32_t answered = 0;

@@ -18,14 +18,15 @@
  * an invalid word, returns -EPERM with the reason in fail; with in_force it prints that to warnings
  * and returns 0 instead.
  */
-int cf_try_ping(const struct cf_site *site, const struct cf_corosync *corosync,
-		const struct cf_unit *u, bool in_force, FILE *warnings, struct vt_fail *fail);
+int config_try_ping(const struct config_site *site, const struct config_corosync *corosync,
+		    const struct config_unit *u, bool in_force, FILE *warnings,
+		    struct vt_fail *fail);
 /*
  * Probes the witnesses on which fence_vmtwin would rely; path names their file in messages. Returns
  * 0 if there are none or enough answer. Otherwise returns -EPERM with the reason in fail; with
  * in_force it prints that to warnings and returns 0 instead.
  */
-int cf_try_witnesses(const struct vt_witness_conf *conf, const char *path, bool in_force,
-		     FILE *warnings, struct vt_fail *fail);
+int config_try_witnesses(const struct vt_witness_conf *conf, const char *path, bool in_force,
+			 FILE *warnings, struct vt_fail *fail);
 
 #endif

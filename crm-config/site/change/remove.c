@@ -14,9 +14,9 @@
 #define STOP_LIMIT_S 600 /* a guest may take its time */
 
 struct removal {
-	struct cf_remove *job;
+	struct config_remove *job;
 	const char *unit;
-	struct cf_owned owned;
+	struct config_owned owned;
 	xmlDoc *before, *after;
 	struct pacemaker_state *crm;
 };
@@ -26,7 +26,7 @@ static int read_cib(struct removal *r, struct vt_fail *fail)
 {
 	xmlFreeDoc(r->before);
 	xmlFreeDoc(r->after);
-	r->before = cf_live_read(fail);
+	r->before = config_live_read(fail);
 	r->after = r->before ? xmlCopyDoc(r->before, 1) : NULL;
 	return r->after ? 0 : r->before ? vt_fail(fail, -ENOMEM, "out of memory") : -EIO;
 }
@@ -61,7 +61,7 @@ static void note_results(const struct removal *r)
 {
 	char drbd[VT_UNIT_NAME_MAX + 16];
 	const char *last = host_of(r->crm, r->unit, false);
-	snprintf(drbd, sizeof drbd, CF_DRBD, r->unit);
+	snprintf(drbd, sizeof drbd, CONFIG_DRBD, r->unit);
 	for (const char *const *id = r->owned.id; *id; id++) {
 		last = last ? last : host_of(r->crm, *id, true);
 		r->job->drbd |= strcmp(*id, drbd) == 0;
@@ -100,7 +100,7 @@ static int need_stopped(const struct removal *r, const char *id, struct vt_fail 
 
 static int stop_vm(struct removal *r, struct vt_fail *fail)
 {
-	if (!cf_resource_of_id(cf_section(r->before, "resources"), r->unit))
+	if (!config_resource_of_id(config_section(r->before, "resources"), r->unit))
 		return 0;
 	if (disable(r, r->unit, fail) < 0 || settle(r, fail) < 0)
 		return -EIO;
@@ -112,8 +112,8 @@ static int stop_vm(struct removal *r, struct vt_fail *fail)
 static int let_followers_go(struct removal *r, struct vt_fail *fail)
 {
 	int rc = read_cib(r, fail);
-	if (rc == 0 && cf_remove_copy_colocations(r->after, r->owned.id))
-		cf_live_change(r->before, r->after, &r->job->changed, NULL);
+	if (rc == 0 && config_remove_copy_colocations(r->after, r->owned.id))
+		config_live_change(r->before, r->after, &r->job->changed, NULL);
 	return rc;
 }
 
@@ -134,7 +134,7 @@ static int stop_secondaries(struct removal *r, struct vt_fail *fail)
 static int stop_clones(struct removal *r, struct vt_fail *fail)
 {
 	for (const char *const *id = r->owned.id; *id; id++)
-		if (cf_child_of_id(cf_section(r->before, "resources"), "clone", *id) &&
+		if (config_child_of_id(config_section(r->before, "resources"), "clone", *id) &&
 		    disable(r, *id, fail) < 0)
 			return -EIO;
 	int rc = settle(r, fail);
@@ -158,7 +158,7 @@ static bool stop_all(struct removal *r, struct vt_fail *fail)
 
 static int take_out(const struct removal *r, struct vt_fail *fail)
 {
-	if (r->owned.count > 0 && cf_remove_resources(r->after, r->owned.id))
+	if (r->owned.count > 0 && config_remove_resources(r->after, r->owned.id))
 		return 0;
 	return vt_fail(fail, -ENOENT,
 		       "the cluster has no resource of unit '%s'; to list the resources, run `pcs "
@@ -169,8 +169,8 @@ static int take_out(const struct removal *r, struct vt_fail *fail)
 /* Before anything is stopped: would the cluster take what is left? */
 static int try_without(const struct removal *r, struct vt_fail *why)
 {
-	int rc = cf_live_verify(r->after, r->job->errors, why);
-	if (rc == -EINVAL && cf_live_verify(r->before, r->job->errors, NULL) < 0)
+	int rc = config_live_verify(r->after, r->job->errors, why);
+	if (rc == -EINVAL && config_live_verify(r->before, r->job->errors, NULL) < 0)
 		return vt_fail(why, rc,
 			       "Pacemaker finds errors in the present configuration (see "
 			       "crm_verify's output above): correct these first");
@@ -189,55 +189,55 @@ static int try_without(const struct removal *r, struct vt_fail *why)
 	return rc;
 }
 
-static enum cf_exit prepare(struct removal *r, struct vt_fail *fail)
+static enum config_exit prepare(struct removal *r, struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
 	if (read_cib(r, fail) < 0)
-		return CF_EXIT_BAD;
-	if (cf_live_check_schema(r->before, fail) < 0 ||
-	    cf_owned_add(&r->owned, r->before, r->unit, false, fail) < 0)
-		return CF_EXIT_REFUSED;
+		return CONFIG_EXIT_BAD;
+	if (config_live_check_schema(r->before, fail) < 0 ||
+	    config_owned_add(&r->owned, r->before, r->unit, false, fail) < 0)
+		return CONFIG_EXIT_REFUSED;
 	if (take_out(r, fail) < 0)
-		return CF_EXIT_BAD;
+		return CONFIG_EXIT_BAD;
 	if (try_without(r, &why) < 0 || refresh_state(r, &why) < 0) {
 		vt_fail(fail, why.code, "unit %s can't be removed: %s", r->unit, why.text);
-		return CF_EXIT_REFUSED;
+		return CONFIG_EXIT_REFUSED;
 	}
 	note_results(r);
-	return CF_EXIT_OK;
+	return CONFIG_EXIT_OK;
 }
 
-static enum cf_exit carry_out(struct removal *r, struct vt_fail *fail)
+static enum config_exit carry_out(struct removal *r, struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
 	if (!stop_all(r, fail))
-		return CF_EXIT_REFUSED;
+		return CONFIG_EXIT_REFUSED;
 	if (read_cib(r, fail) < 0 || take_out(r, fail) < 0)
-		return CF_EXIT_BAD;
+		return CONFIG_EXIT_BAD;
 	/* Somebody else's constraints of these resources go too, and may be wanted again. */
-	cf_live_show(r->job->out, r->before, r->after);
-	if (cf_live_change(r->before, r->after, &r->job->changed, &why) == 0)
-		return CF_EXIT_OK;
+	config_live_show(r->job->out, r->before, r->after);
+	if (config_live_change(r->before, r->after, &r->job->changed, &why) == 0)
+		return CONFIG_EXIT_OK;
 	vt_fail(fail, why.code,
 		"unit %s is stopped, but may still be in the cluster's configuration: %s", r->unit,
 		why.text);
-	return CF_EXIT_REFUSED;
+	return CONFIG_EXIT_REFUSED;
 }
 
-enum cf_exit cf_remove(struct cf_remove *job, struct vt_fail *fail)
+enum config_exit config_remove(struct config_remove *job, struct vt_fail *fail)
 {
 	struct removal r = {.job = job, .unit = job->unit};
 	job->changed = job->drbd = false;
-	if (!cf_owned_init(&r.owned, 1)) {
+	if (!config_owned_init(&r.owned, 1)) {
 		vt_fail(fail, -ENOMEM, "out of memory");
-		return CF_EXIT_BAD;
+		return CONFIG_EXIT_BAD;
 	}
-	enum cf_exit code = prepare(&r, fail);
-	if (code == CF_EXIT_OK && job->dry_run)
-		cf_live_show(job->out, r.before, r.after);
-	else if (code == CF_EXIT_OK)
+	enum config_exit code = prepare(&r, fail);
+	if (code == CONFIG_EXIT_OK && job->dry_run)
+		config_live_show(job->out, r.before, r.after);
+	else if (code == CONFIG_EXIT_OK)
 		code = carry_out(&r, fail);
-	cf_owned_free(&r.owned);
+	config_owned_free(&r.owned);
 	xmlFreeDoc(r.before);
 	xmlFreeDoc(r.after);
 	free(r.crm);

@@ -9,7 +9,7 @@
 #include "crm-config/site/change/exit.h"
 #include "cluster/pacemaker/state.h"
 
-struct cf_remove {
+struct config_remove {
 	const char *unit;
 	bool dry_run;
 	FILE *out, *errors; /* as in apply.h */
@@ -22,10 +22,10 @@ struct cf_remove {
 
 /*
  * Stops the unit's VM and mirror, deletes their resources from the live CIB, and sets job's
- * results. A dry run only prints the difference. Returns CF_EXIT_OK; CF_EXIT_REFUSED if the unit
- * cannot be stopped or removed; or CF_EXIT_BAD if the CIB is unreadable or lacks the unit. fail has
- * the reason.
+ * results. A dry run only prints the difference. Returns CONFIG_EXIT_OK; CONFIG_EXIT_REFUSED if the
+ * unit cannot be stopped or removed; or CONFIG_EXIT_BAD if the CIB is unreadable or lacks the unit.
+ * fail has the reason.
  */
-enum cf_exit cf_remove(struct cf_remove *job, struct vt_fail *fail);
+enum config_exit config_remove(struct config_remove *job, struct vt_fail *fail);
 
 #endif

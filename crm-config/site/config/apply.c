@@ -35,7 +35,7 @@ static const char help[] =
 
 static int run_apply(const struct vt_call *call)
 {
-	struct cf_apply job = {.out = stdout, .errors = stderr};
+	struct config_apply job = {.out = stdout, .errors = stderr};
 	struct vt_fail fail = {0};
 	job.dry_run = vt_given(call, "dry-run");
 	job.force = vt_given(call, "force");
@@ -46,16 +46,16 @@ static int run_apply(const struct vt_call *call)
 	job.site_conf = vt_value(call, "site-conf", NULL);
 	job.host_conf = vt_value(call, "host-conf", NULL);
 	if (job.site_only && call->arguments > 0)
-		return vt_error(CF_EXIT_BAD, "give --site or units, not both");
+		return vt_error(CONFIG_EXIT_BAD, "give --site or units, not both");
 	job.units = call->argument;
-	int code = cf_apply(&job, &fail);
+	int code = config_apply(&job, &fail);
 	free(job.plan);
-	if (code == CF_EXIT_OK)
+	if (code == CONFIG_EXIT_OK)
 		return code;
 	return vt_error(code, "%s%s", fail.text, job.changed ? "" : "; nothing was changed");
 }
 
-const struct vt_command cf_cmd_apply = {
+const struct vt_command config_cmd_apply = {
     .name = "apply",
     .summary = "changes the running cluster to match the unit files",
     .arguments = "[ANY_UNIT...]",

@@ -49,20 +49,20 @@ static char *probe_on(const char *peer, int timeout_ms)
 	return NULL;
 }
 
-static void report_probe(const char *host, const char *problem, struct cf_findings *out)
+static void report_probe(const char *host, const char *problem, struct findings *out)
 {
 	if (problem[0])
-		cf_report(out, CF_WARNING, "backups on %s: %s", host, problem);
+		report_finding(out, FINDING_WARNING, "backups on %s: %s", host, problem);
 	else
-		cf_report(out, CF_OK, "backups on %s: it has all that they need", host);
+		report_finding(out, FINDING_OK, "backups on %s: it has all that they need", host);
 }
 
-void cf_check_backups(const struct cf_facts *f, const struct hc_host *host, bool compares,
-		      struct cf_findings *out)
+void config_check_backups(const struct config_facts *f, const struct host_inventory *host,
+			  bool compares, struct findings *out)
 {
 	static struct backup_repository r; /* large */
 	struct vt_fail fail = {0};
-	const struct hc_facts *own = &host->own;
+	const struct host_facts *own = &host->own;
 	if (geteuid() != 0)
 		return;
 	bool configured = backup_conf_load(&r.conf, VT_BACKUP_CONF, &fail) == 0;
@@ -80,8 +80,8 @@ void cf_check_backups(const struct cf_facts *f, const struct hc_host *host, bool
 			     "`vmtwin backup --list` there",
 			     out);
 	if (output && compares)
-		hc_compare_backups(own->backup_conf, digest, peer, out);
-	if (output && strcmp(digest, HC_NO_BACKUP) != 0)
+		host_compare_backups(own->backup_conf, digest, peer, out);
+	if (output && strcmp(digest, HOST_NO_BACKUP) != 0)
 		report_probe(peer, problem, out);
 	free(output);
 }

@@ -9,7 +9,7 @@
  * Has both hosts probe the backup repository, and adds the findings to out. If compares is set, it
  * also compares their backup settings. Does nothing unless run as root.
  */
-void cf_check_backups(const struct cf_facts *f, const struct hc_host *host, bool compares,
-		      struct cf_findings *out);
+void config_check_backups(const struct config_facts *f, const struct host_inventory *host,
+			  bool compares, struct findings *out);
 
 #endif

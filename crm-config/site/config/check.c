@@ -23,17 +23,17 @@
 
 /* All that is read. Large: on the heap. */
 struct input {
-	struct cf_files files;
+	struct config_files files;
 	const char *cib_path;	       /* NULL: the live one */
 	const char *peer, *peer_facts; /* NULL: not given */
 	/* described: a file takes the place of the running cluster */
 	bool facts_only, want_host, no_host, described, json;
 	bool brief; /* without the findings that are fine, and without repetitions */
-	struct cf_cib cib;
-	struct hc_facts peer_report;
+	struct config_cib cib;
+	struct host_facts peer_report;
 	int64_t peer_report_ms; /* this host's clock then */
-	struct cf_findings findings;
-	char text[CF_CIB_BYTES_MAX + 2];
+	struct findings findings;
+	char text[CONFIG_CIB_BYTES_MAX + 2];
 };
 
 /* clang-format off */
@@ -75,7 +75,7 @@ static int read_live_cib(struct input *in, struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
 	char *text = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &why);
-	int rc = text ? cf_cib_parse(&in->cib, text, "the live CIB", fail)
+	int rc = text ? config_cib_parse(&in->cib, text, "the live CIB", fail)
 		      : vt_fail(fail, why.code,
 				"the live CIB can't be read: %s; or use a CIB that was saved to "
 				"a file: --cib FILE",
@@ -92,13 +92,13 @@ static int read_cib(struct input *in, struct vt_fail *fail)
 	if (rc == -ENOENT)
 		return vt_fail(fail, rc, "%s does not exist; create it with `cibadmin -Q >FILE`",
 			       in->cib_path);
-	return rc < 0 ? rc : cf_cib_parse(&in->cib, in->text, in->cib_path, fail);
+	return rc < 0 ? rc : config_cib_parse(&in->cib, in->text, in->cib_path, fail);
 }
 
 static const char *const severity[] =
-    {[CF_OK] = "ok", [CF_WARNING] = "warning", [CF_ERROR] = "error"};
+    {[FINDING_OK] = "ok", [FINDING_WARNING] = "warning", [FINDING_ERROR] = "error"};
 
-static void print_json(const struct cf_findings *found)
+static void print_json(const struct findings *found)
 {
 	struct json_object *document = vt_json_begin(), *list = vt_json_array(document, "findings");
 	for (unsigned i = 0; i < found->count; i++) {
@@ -113,13 +113,13 @@ static void print_json(const struct cf_findings *found)
 
 static void print_text(const struct input *in)
 {
-	const struct cf_findings *found = &in->findings;
-	const struct cf_facts facts = cf_files_facts(&in->files, &in->cib);
-	bool hidden = false, folded[CF_FINDINGS_MAX] = {false};
+	const struct findings *found = &in->findings;
+	const struct config_facts facts = config_files_facts(&in->files, &in->cib);
+	bool hidden = false, folded[CONFIG_FINDINGS_MAX] = {false};
 	for (unsigned i = 0; i < found->count; i++) {
-		const struct cf_finding *f = &found->list[i];
-		char others[CF_TEXT_MAX] = "";
-		if (in->brief && f->severity == CF_OK) {
+		const struct finding *f = &found->list[i];
+		char others[CONFIG_TEXT_MAX] = "";
+		if (in->brief && f->severity == FINDING_OK) {
 			hidden = true;
 			continue;
 		}
@@ -127,12 +127,12 @@ static void print_text(const struct input *in)
 			continue;
 		printf("%-8s %s\n", severity[f->severity], f->text);
 		if (in->brief)
-			cf_fold_warnings(&facts, found, i, folded, others);
+			config_fold_warnings(&facts, found, i, folded, others);
 		if (others[0])
 			printf("%-8s the same is true of %s\n", "", others);
 	}
 	/* A full table drops what is fine first: while it has any of that, no fault is missing. */
-	if (found->count == CF_FINDINGS_MAX && !hidden)
+	if (found->count == CONFIG_FINDINGS_MAX && !hidden)
 		printf("%-8s more findings than can be shown; correct these first, or check single "
 		       "units\n",
 		       "warning");
@@ -146,7 +146,7 @@ static int print(const struct input *in)
 		print_json(&in->findings);
 	else
 		print_text(in);
-	return in->findings.errors ? CF_EXIT_REFUSED : CF_EXIT_OK;
+	return in->findings.errors ? CONFIG_EXIT_REFUSED : CONFIG_EXIT_OK;
 }
 
 /* ---- this host ------------------------------------------------------------------------------- */
@@ -156,9 +156,9 @@ static int read_peer_facts(struct input *in, struct vt_fail *fail)
 {
 	bool piped = strcmp(in->peer_facts, "-") == 0;
 	struct stat st;
-	int rc =
-	    vt_conf_read(piped ? "/dev/stdin" : in->peer_facts, in->text, HC_FACTS_BYTES_MAX, fail);
-	in->peer_report_ms = hc_wall_ms();
+	int rc = vt_conf_read(piped ? "/dev/stdin" : in->peer_facts, in->text, HOST_FACTS_BYTES_MAX,
+			      fail);
+	in->peer_report_ms = host_wall_ms();
 	/* a file was written when it was told, by this host's clock */
 	if (!piped && stat(in->peer_facts, &st) == 0)
 		in->peer_report_ms =
@@ -169,67 +169,67 @@ static int read_peer_facts(struct input *in, struct vt_fail *fail)
 			       "--facts >FILE`",
 			       in->peer_facts);
 	return rc < 0 ? rc
-		      : hc_facts_parse(&in->peer_report, in->text,
-				       piped ? "standard input" : in->peer_facts, fail);
+		      : host_facts_parse(&in->peer_report, in->text,
+					 piped ? "standard input" : in->peer_facts, fail);
 }
 
-static struct hc_host *gather(const struct input *in, struct vt_fail *fail)
+static struct host_inventory *gather(const struct input *in, struct vt_fail *fail)
 {
-	struct cf_facts facts = cf_files_facts(&in->files, &in->cib);
-	struct hc_gather_options options = {.unit_dir = in->files.unit_dir,
-					    .corosync_path = in->files.corosync_path,
-					    .host_path = in->files.host_path,
-					    .peer = in->peer,
-					    .facts_only = in->facts_only};
-	return hc_gather(&facts, &options, fail);
+	struct config_facts facts = config_files_facts(&in->files, &in->cib);
+	struct host_gather_options options = {.unit_dir = in->files.unit_dir,
+					      .corosync_path = in->files.corosync_path,
+					      .host_path = in->files.host_path,
+					      .peer = in->peer,
+					      .facts_only = in->facts_only};
+	return host_gather(&facts, &options, fail);
 }
 
 /* Only the other host's BMC: one that shares a network port cannot be reached by its own host. */
-static void check_mains(const struct cf_files *files, const char *self, struct cf_findings *out)
+static void check_mains(const struct config_files *files, const char *self, struct findings *out)
 {
-	static struct cf_model model; /* large */
+	static struct config_model model; /* large */
 	char text[VT_ADVICE_MAX];
-	if (cf_model_load(&model, files->site_path, files->unit_dir, NULL) < 0)
+	if (config_model_load(&model, files->site_path, files->unit_dir, NULL) < 0)
 		return;
 	int peer = strcmp(model.site.host[0], self) == 0;
-	if (hc_mains_warning(&model.site.power[0][peer], model.site.host[peer], text))
-		cf_report(out, CF_WARNING, "%s", text);
+	if (host_mains_warning(&model.site.power[0][peer], model.site.host[peer], text))
+		report_finding(out, FINDING_WARNING, "%s", text);
 }
 
 /* Adds what there is to say of this host. 0 or negative errno. */
 static int check_host(struct input *in, struct vt_fail *fail)
 {
-	struct cf_facts facts = cf_files_facts(&in->files, &in->cib);
-	struct hc_peer peer = {.facts = in->peer_facts ? &in->peer_report : NULL,
-			       .here_ms = in->peer_report_ms};
-	struct hc_host *host = gather(in, fail);
+	struct config_facts facts = config_files_facts(&in->files, &in->cib);
+	struct host_peer peer = {.facts = in->peer_facts ? &in->peer_report : NULL,
+				 .here_ms = in->peer_report_ms};
+	struct host_inventory *host = gather(in, fail);
 	if (!host)
 		return fail->code;
-	hc_check(&facts, host, &peer, &in->findings);
-	if (!in->described && host->vms.progress == HC_FINISHED && !host->vms.problem[0])
-		cf_check_by_trials(&facts, in->files.host_path, &in->findings);
+	host_check(&facts, host, &peer, &in->findings);
+	if (!in->described && host->vms.progress == HOST_FINISHED && !host->vms.problem[0])
+		config_check_by_trials(&facts, in->files.host_path, &in->findings);
 	if (!in->described)
-		cf_check_backups(&facts, host, !in->peer_facts, &in->findings);
+		config_check_backups(&facts, host, !in->peer_facts, &in->findings);
 	if (!in->described)
 		check_mains(&in->files, host->own.host, &in->findings);
-	hc_gather_free(host);
+	host_gather_free(host);
 	return 0;
 }
 
 static int print_facts(struct input *in)
 {
 	struct vt_fail fail = {.code = 0};
-	int rc = cf_files_read_present(&in->files, &fail);
-	struct hc_host *host = rc == 0 ? gather(in, &fail) : NULL;
+	int rc = config_files_read_present(&in->files, &fail);
+	struct host_inventory *host = rc == 0 ? gather(in, &fail) : NULL;
 	if (!host)
-		return vt_error(CF_EXIT_BAD, "%s", fail.text);
+		return vt_error(CONFIG_EXIT_BAD, "%s", fail.text);
 	if (!host->own
 		 .host[0]) /* no node of the cluster: the other host has to call it something */
 		gethostname(host->own.host, sizeof host->own.host - 1);
-	rc = hc_facts_print(&host->own, stdout);
-	hc_gather_free(host);
-	return rc == 0 ? CF_EXIT_OK
-		       : vt_error(CF_EXIT_BAD, "cannot write the facts: %s", strerror(-rc));
+	rc = host_facts_print(&host->own, stdout);
+	host_gather_free(host);
+	return rc == 0 ? CONFIG_EXIT_OK
+		       : vt_error(CONFIG_EXIT_BAD, "cannot write the facts: %s", strerror(-rc));
 }
 
 /* ---- all of it ------------------------------------------------------------------------------- */
@@ -238,30 +238,30 @@ static int check(struct input *in, int count, char **names)
 {
 	struct vt_fail fail = {.code = 0}, host_fail = {.code = 0};
 	if (in->peer_facts && read_peer_facts(in, &fail) < 0)
-		return vt_error(CF_EXIT_BAD, "%s", fail.text);
-	int rc = cf_files_read(&in->files, count, names, &fail);
+		return vt_error(CONFIG_EXIT_BAD, "%s", fail.text);
+	int rc = config_files_read(&in->files, count, names, &fail);
 	if (rc == 0)
 		rc = read_cib(in, &fail);
 	if (rc == 0)
-		cf_files_check(&in->files, &in->cib, &in->findings);
+		config_files_check(&in->files, &in->cib, &in->findings);
 	/* without a cluster that runs the host is looked at all the same: it may tell why */
 	bool host = !in->no_host && (in->want_host || !in->described);
 	if (host && check_host(in, &host_fail) < 0)
-		return vt_error(CF_EXIT_BAD, "%s", host_fail.text);
+		return vt_error(CONFIG_EXIT_BAD, "%s", host_fail.text);
 	if (rc == 0)
 		return print(in);
 	if (in->findings.count > 0)
 		print(in);
-	return vt_error(CF_EXIT_BAD, "%s", fail.text);
+	return vt_error(CONFIG_EXIT_BAD, "%s", fail.text);
 }
 
 static int run_options(const struct vt_call *call, struct input *in)
 {
 	if (in->no_host && (in->want_host || in->peer || in->facts_only))
-		return vt_error(CF_EXIT_BAD,
+		return vt_error(CONFIG_EXIT_BAD,
 				"--no-host contradicts --host, --peer, --peer-facts and --facts");
 	if (in->facts_only && (in->peer_facts || in->json || call->arguments > 0))
-		return vt_error(CF_EXIT_BAD,
+		return vt_error(CONFIG_EXIT_BAD,
 				"--facts prints the facts of the whole host: it can't be "
 				"combined with UNIT or --peer-facts, and has no --json");
 	return in->facts_only ? print_facts(in)
@@ -272,7 +272,7 @@ static int run_check(const struct vt_call *call)
 {
 	struct input *in = calloc(1, sizeof *in);
 	if (!in)
-		return vt_error(CF_EXIT_BAD, "out of memory");
+		return vt_error(CONFIG_EXIT_BAD, "out of memory");
 	in->files.corosync_path = vt_value(call, "corosync-conf", VT_COROSYNC_CONF);
 	in->cib_path = vt_value(call, "cib", NULL);
 	in->files.host_path = vt_value(call, "host-conf", VT_HOST_CONF);
@@ -285,13 +285,14 @@ static int run_check(const struct vt_call *call)
 	in->brief = isatty(STDOUT_FILENO) && !vt_given(call, "verbose");
 	in->no_host = vt_given(call, "no-host");
 	in->described = in->cib_path || vt_given(call, "corosync-conf");
-	in->files.site_path = cf_site_path(vt_value(call, "site-conf", NULL), in->files.unit_dir);
+	in->files.site_path =
+	    config_site_path(vt_value(call, "site-conf", NULL), in->files.unit_dir);
 	int code = run_options(call, in);
 	free(in);
 	return code;
 }
 
-const struct vt_command cf_cmd_check = {
+const struct vt_command config_cmd_check = {
     .name = "check",
     .summary = "checks times, fencing, quorum and this host, and reports what is unsafe",
     .arguments = "[ANY_UNIT...]",

@@ -6,7 +6,7 @@
 #include "base/command.h"
 #include "crm-config/site/change/exit.h"
 
-extern const struct vt_command cf_cmd_check, cf_cmd_generate, cf_cmd_apply, cf_cmd_remove,
-    cf_cmd_import;
+extern const struct vt_command config_cmd_check, config_cmd_generate, config_cmd_apply,
+    config_cmd_remove, config_cmd_import;
 
 #endif

@@ -38,96 +38,97 @@ static const char help[] =
 
 struct request {
 	const char *format, *unit_dir, *site_conf;
-	enum cf_drbd module;
+	enum config_drbd module;
 };
 
 /* To these two it does not matter whether the hosts can be fenced. */
-static int print_file(const struct request *q, const struct cf_model *m)
+static int print_file(const struct request *q, const struct config_model *m)
 {
 	struct vt_fail fail = {0};
 	if (strcmp(q->format, "corosync") == 0)
-		return cf_emit_corosync(stdout, m, &fail) < 0
-			   ? vt_error(CF_EXIT_BAD, "%s", fail.text)
-			   : CF_EXIT_OK;
-	cf_emit_vmtwind(stdout, m);
-	return CF_EXIT_OK;
+		return config_emit_corosync(stdout, m, &fail) < 0
+			   ? vt_error(CONFIG_EXIT_BAD, "%s", fail.text)
+			   : CONFIG_EXIT_OK;
+	config_emit_vmtwind(stdout, m);
+	return CONFIG_EXIT_OK;
 }
 
 /* Without names those that have DRBD; one that is named has to. A DRBD whose hosts can't be fenced
  * stops its I/O at the first failure, for good: its file is refused as the cluster is. */
-static int print_drbd(const struct request *q, const struct cf_model *m,
-		      const struct cf_wanted *wanted)
+static int print_drbd(const struct request *q, const struct config_model *m,
+		      const struct config_wanted *wanted)
 {
 	struct vt_fail fail = {0};
-	const struct cf_unit *unit[VT_UNITS_MAX];
+	const struct config_unit *unit[VT_UNITS_MAX];
 	unsigned units = 0;
 	for (unsigned i = 0; i < m->units; i++) {
 		if (!wanted->unit[i] || (wanted->site && !m->unit[i].conf.drbd))
 			continue;
 		unit[units++] = &m->unit[i];
-		if (cf_drbd_check_unit(&m->site, &m->unit[i], &fail) < 0)
-			return vt_error(CF_EXIT_BAD, "%s", fail.text);
+		if (config_drbd_check_unit(&m->site, &m->unit[i], &fail) < 0)
+			return vt_error(CONFIG_EXIT_BAD, "%s", fail.text);
 	}
 	if (units == 0)
-		return vt_error(CF_EXIT_BAD, "no unit has storage = drbd (vmtwin-unit(5))");
-	if (cf_model_check_fencing(m, &fail) < 0)
-		return vt_error(CF_EXIT_REFUSED, "%s", fail.text);
+		return vt_error(CONFIG_EXIT_BAD, "no unit has storage = drbd (vmtwin-unit(5))");
+	if (config_model_check_fencing(m, &fail) < 0)
+		return vt_error(CONFIG_EXIT_REFUSED, "%s", fail.text);
 	for (unsigned i = 0; i < units; i++)
-		cf_emit_drbd(stdout, &m->site, unit[i], q->module);
-	return CF_EXIT_OK;
+		config_emit_drbd(stdout, &m->site, unit[i], q->module);
+	return CONFIG_EXIT_OK;
 }
 
-static void print_ping_mistakes(const struct cf_model *m, const struct cf_wanted *wanted)
+static void print_ping_mistakes(const struct config_model *m, const struct config_wanted *wanted)
 {
-	char word[CF_ADDRESS_MAX];
+	char word[CONFIG_ADDRESS_MAX];
 	for (unsigned i = 0; i < m->units; i++) {
-		const char *mistake = cf_ping_mistake(m->unit[i].ping, word);
+		const char *mistake = config_ping_mistake(m->unit[i].ping, word);
 		if (wanted->unit[i] && mistake)
 			fprintf(stderr, "warning  unit %s: require_ping: '%s' %s\n",
 				m->unit[i].conf.name, word, mistake);
 	}
 }
 
-static int print_cluster(const struct request *q, const struct cf_model *m,
-			 const struct cf_wanted *wanted)
+static int print_cluster(const struct request *q, const struct config_model *m,
+			 const struct config_wanted *wanted)
 {
 	struct vt_fail fail = {0};
-	if (wanted->site && cf_model_check_fencing(m, &fail) < 0)
-		return vt_error(CF_EXIT_REFUSED, "%s", fail.text);
-	xmlDoc *doc = cf_cib_build(m, wanted);
+	if (wanted->site && config_model_check_fencing(m, &fail) < 0)
+		return vt_error(CONFIG_EXIT_REFUSED, "%s", fail.text);
+	xmlDoc *doc = config_cib_build(m, wanted);
 	if (!doc)
-		return vt_error(CF_EXIT_BAD, "out of memory");
-	if (strcmp(q->format, "crm") == 0 && cf_crm_check_values(doc, &fail) < 0) {
+		return vt_error(CONFIG_EXIT_BAD, "out of memory");
+	if (strcmp(q->format, "crm") == 0 && config_crm_check_values(doc, &fail) < 0) {
 		xmlFreeDoc(doc);
-		return vt_error(CF_EXIT_REFUSED, "%s", fail.text);
+		return vt_error(CONFIG_EXIT_REFUSED, "%s", fail.text);
 	}
 	print_ping_mistakes(m, wanted);
 	if (strcmp(q->format, "pcs") == 0)
-		cf_emit_pcs(stdout, doc);
+		config_emit_pcs(stdout, doc);
 	else if (strcmp(q->format, "crm") == 0)
-		cf_emit_crm(stdout, doc);
+		config_emit_crm(stdout, doc);
 	else
-		cf_emit_cib(stdout, doc);
+		config_emit_cib(stdout, doc);
 	xmlFreeDoc(doc);
-	return CF_EXIT_OK;
+	return CONFIG_EXIT_OK;
 }
 
 /* Those asked for; a DRBD has no lease. */
-static int check_times(const struct cf_model *m, const struct cf_wanted *wanted,
+static int check_times(const struct config_model *m, const struct config_wanted *wanted,
 		       struct vt_fail *fail)
 {
 	int rc = 0;
 	for (unsigned i = 0; i < m->units && rc == 0; i++)
 		if (wanted->unit[i] && !m->unit[i].conf.drbd)
-			rc = cf_model_check_times(m, &m->unit[i], fail);
+			rc = config_model_check_times(m, &m->unit[i], fail);
 	return rc;
 }
 
-static int print(const struct request *q, const struct cf_model *m, const struct cf_wanted *wanted)
+static int print(const struct request *q, const struct config_model *m,
+		 const struct config_wanted *wanted)
 {
 	struct vt_fail fail = {0};
 	if (check_times(m, wanted, &fail) < 0)
-		return vt_error(CF_EXIT_REFUSED, "%s", fail.text);
+		return vt_error(CONFIG_EXIT_REFUSED, "%s", fail.text);
 	if (strcmp(q->format, "corosync") == 0 || strcmp(q->format, "vmtwind") == 0)
 		return print_file(q, m);
 	return strcmp(q->format, "drbd") == 0 ? print_drbd(q, m, wanted)
@@ -139,14 +140,14 @@ static int check_format(const char *format)
 	static const char *const formats[] = {"pcs", "crm", "cib", "corosync", "vmtwind", "drbd"};
 	size_t known = sizeof formats / sizeof formats[0];
 	if (!format)
-		return vt_error(CF_EXIT_BAD,
+		return vt_error(CONFIG_EXIT_BAD,
 				"no format was given: use pcs, crm, cib, corosync, vmtwind "
 				"or drbd; see vmtwin-config generate --help");
 	for (size_t i = 0; i < known; i++)
 		if (strcmp(format, formats[i]) == 0)
-			return CF_EXIT_OK;
+			return CONFIG_EXIT_OK;
 	const char *near = vt_nearest(format, formats, known);
-	return vt_error(CF_EXIT_BAD, "unknown format '%s'%s%s%s", format,
+	return vt_error(CONFIG_EXIT_BAD, "unknown format '%s'%s%s%s", format,
 			near ? ": did you mean '" : "", near ? near : "",
 			near ? "'?" : "; see vmtwin-config generate --help");
 }
@@ -154,44 +155,45 @@ static int check_format(const char *format)
 static int generate(const struct request *q, int count, char **names)
 {
 	struct vt_fail fail = {0};
-	struct cf_wanted wanted;
-	struct cf_model *m = malloc(sizeof *m);
-	int code = CF_EXIT_BAD;
+	struct config_wanted wanted;
+	struct config_model *m = malloc(sizeof *m);
+	int code = CONFIG_EXIT_BAD;
 	if (!m)
-		return vt_error(CF_EXIT_BAD, "out of memory");
-	if (cf_select(m, &wanted, q->site_conf, q->unit_dir, count, names, &fail) < 0)
-		vt_error(CF_EXIT_BAD, "%s", fail.text);
+		return vt_error(CONFIG_EXIT_BAD, "out of memory");
+	if (config_select(m, &wanted, q->site_conf, q->unit_dir, count, names, &fail) < 0)
+		vt_error(CONFIG_EXIT_BAD, "%s", fail.text);
 	else
 		code = print(q, m, &wanted);
 	free(m);
 	if (fflush(stdout) != 0 || ferror(stdout))
-		return vt_error(CF_EXIT_BAD, "the output can't be written: %s", strerror(errno));
+		return vt_error(CONFIG_EXIT_BAD, "the output can't be written: %s",
+				strerror(errno));
 	return code;
 }
 
-static bool set_module(enum cf_drbd *module, const char *text)
+static bool set_module(enum config_drbd *module, const char *text)
 {
-	*module = strcmp(text, "9") == 0 ? CF_DRBD_9 : CF_DRBD_8_4;
-	return *module == CF_DRBD_9 || strcmp(text, "8.4") == 0;
+	*module = strcmp(text, "9") == 0 ? CONFIG_DRBD_9 : CONFIG_DRBD_8_4;
+	return *module == CONFIG_DRBD_9 || strcmp(text, "8.4") == 0;
 }
 
 static int run_generate(const struct vt_call *call)
 {
-	struct request q = {.module = CF_DRBD_BY_RINGS};
+	struct request q = {.module = CONFIG_DRBD_BY_RINGS};
 	q.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
 	q.site_conf = vt_value(call, "site-conf", NULL);
 	const char *module = vt_value(call, "drbd", NULL);
 	if (module && !set_module(&q.module, module))
-		return vt_error(CF_EXIT_BAD, "--drbd %s: must be 8.4 or 9", module);
+		return vt_error(CONFIG_EXIT_BAD, "--drbd %s: must be 8.4 or 9", module);
 	q.format = call->argument[0];
-	if (check_format(q.format) != CF_EXIT_OK)
-		return CF_EXIT_BAD;
-	if (q.module != CF_DRBD_BY_RINGS && strcmp(q.format, "drbd") != 0)
-		return vt_error(CF_EXIT_BAD, "--drbd can be used only with the format drbd");
+	if (check_format(q.format) != CONFIG_EXIT_OK)
+		return CONFIG_EXIT_BAD;
+	if (q.module != CONFIG_DRBD_BY_RINGS && strcmp(q.format, "drbd") != 0)
+		return vt_error(CONFIG_EXIT_BAD, "--drbd can be used only with the format drbd");
 	return generate(&q, call->arguments - 1, (char **)call->argument + 1);
 }
 
-const struct vt_command cf_cmd_generate = {
+const struct vt_command config_cmd_generate = {
     .name = "generate",
     .summary =
 	"prints pcs commands, crm text, a CIB, corosync.conf or DRBD resources from the unit files",

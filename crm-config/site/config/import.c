@@ -15,10 +15,10 @@
 
 struct job {
 	const char *module_path, *cluster_path, *output; /* the last two may be NULL */
-	struct sk_options want;
-	struct sk_doc module, cluster;
-	char text[SK_BYTES_MAX + 1];
-	struct sk_result result;
+	struct safekit_options want;
+	struct safekit_doc module, cluster;
+	char text[SAFEKIT_BYTES_MAX + 1];
+	struct safekit_result result;
 };
 
 /* clang-format off */
@@ -44,15 +44,15 @@ static const char help[] =
     "mirror module: nothing is written.\n";
 /* clang-format on */
 
-static int read_doc(struct job *j, struct sk_doc *doc, const char *path, const char *root,
+static int read_doc(struct job *j, struct safekit_doc *doc, const char *path, const char *root,
 		    struct vt_fail *fail)
 {
 	int rc = vt_conf_read(path, j->text, sizeof j->text, fail);
 	if (rc == -ENOENT)
 		return vt_fail(fail, rc, "%s is not there", path);
 	if (rc == 0)
-		rc = sk_read(doc, j->text, strlen(j->text), path, root, fail);
-	return rc == 0 ? sk_macros(doc, fail) : rc;
+		rc = safekit_read(doc, j->text, strlen(j->text), path, root, fail);
+	return rc == 0 ? safekit_macros(doc, fail) : rc;
 }
 
 static int write_all(int fd, const char *text)
@@ -135,16 +135,16 @@ static int import(struct job *j)
 	struct vt_fail fail = {.code = 0};
 	int rc = read_all(j, &fail);
 	if (rc == 0)
-		rc = sk_map(&j->module, j->cluster_path ? &j->cluster : NULL, &j->want, &j->result,
-			    &fail);
+		rc = safekit_map(&j->module, j->cluster_path ? &j->cluster : NULL, &j->want,
+				 &j->result, &fail);
 	if (rc == 0)
 		rc = write_out(j, &fail);
 	if (rc < 0)
-		return vt_error(CF_EXIT_BAD, "%s", fail.text);
-	const struct sk_result *r = &j->result;
+		return vt_error(CONFIG_EXIT_BAD, "%s", fail.text);
+	const struct safekit_result *r = &j->result;
 	fprintf(stderr, "%sunit %s: %u taken over, %u changed, %u not taken over, %u to complete\n",
 		r->report, r->name, r->taken, r->changed, r->left, r->to_complete);
-	return r->to_complete ? CF_EXIT_REFUSED : CF_EXIT_OK;
+	return r->to_complete ? CONFIG_EXIT_REFUSED : CONFIG_EXIT_OK;
 }
 
 static int parse_port(struct job *j)
@@ -154,15 +154,15 @@ static int parse_port(struct job *j)
 	unsigned long v =
 	    n >= 1 && n <= 5 && strspn(port, "0123456789") == n ? strtoul(port, NULL, 10) : 0;
 	if (port && (v < 1 || v > 65535))
-		return vt_error(CF_EXIT_BAD,
+		return vt_error(CONFIG_EXIT_BAD,
 				"--port '%.40s' must be a whole number from 1 to 65535", port);
-	return CF_EXIT_OK;
+	return CONFIG_EXIT_OK;
 }
 
 static int parse_files(struct job *j, int count, char **names)
 {
 	if (count < 1 || count > 2)
-		return vt_error(CF_EXIT_BAD, "%s; see vmtwin-config import --help",
+		return vt_error(CONFIG_EXIT_BAD, "%s; see vmtwin-config import --help",
 				count < 1 ? "no userconfig.xml was given"
 					  : "at most two files: userconfig.xml and cluster.xml");
 	j->module_path = names[0];
@@ -172,9 +172,9 @@ static int parse_files(struct job *j, int count, char **names)
 
 static void free_job(struct job *j)
 {
-	sk_free(&j->module);
-	sk_free(&j->cluster);
-	sk_result_free(&j->result);
+	safekit_free(&j->module);
+	safekit_free(&j->cluster);
+	safekit_result_free(&j->result);
 	free(j);
 }
 
@@ -182,19 +182,19 @@ static int run_import(const struct vt_call *call)
 {
 	struct job *j = calloc(1, sizeof *j);
 	if (!j)
-		return vt_error(CF_EXIT_BAD, "out of memory");
+		return vt_error(CONFIG_EXIT_BAD, "out of memory");
 	j->want.hosts = vt_value(call, "hosts", NULL);
 	j->want.unit = vt_value(call, "unit", NULL);
 	j->want.port = vt_value(call, "port", NULL);
 	j->output = vt_value(call, "output", NULL);
 	int code = parse_files(j, call->arguments, (char **)call->argument);
-	if (code == CF_EXIT_OK)
+	if (code == CONFIG_EXIT_OK)
 		code = import(j);
 	free_job(j);
 	return code;
 }
 
-const struct vt_command cf_cmd_import = {
+const struct vt_command config_cmd_import = {
     .name = "import",
     .summary = "creates a unit's file from the configuration of a SafeKit module",
     .arguments = "[FILE...]",

@@ -4,8 +4,9 @@
 
 #include "crm-config/site/config/cmd.h"
 
-static const struct vt_command *const commands[] = {&cf_cmd_import, &cf_cmd_generate, &cf_cmd_apply,
-						    &cf_cmd_remove, &cf_cmd_check};
+static const struct vt_command *const commands[] = {&config_cmd_import, &config_cmd_generate,
+						    &config_cmd_apply, &config_cmd_remove,
+						    &config_cmd_check};
 
 int main(int argc, char **argv)
 {
@@ -15,7 +16,7 @@ int main(int argc, char **argv)
 	    .name = passed_on ? "vmtwin" : "vmtwin-config",
 	    .purpose = "Creates and checks the configuration of a cluster that mirrors virtual "
 		       "machines.\n",
-	    .bad_usage = CF_EXIT_BAD,
+	    .bad_usage = CONFIG_EXIT_BAD,
 	    .commands = commands,
 	    .count = sizeof commands / sizeof commands[0],
 	};

@@ -19,7 +19,7 @@ static const char help[] =
     "accept the change; 2 wrong usage, no such unit.\n";
 /* clang-format on */
 
-static void print_way_back(const struct cf_remove *r)
+static void print_way_back(const struct config_remove *r)
 {
 	const char *unit = r->unit, *last = r->last[0] ? r->last : "the host that stopped last";
 	if (r->drbd)
@@ -36,14 +36,14 @@ static void print_way_back(const struct cf_remove *r)
 
 static int run_remove(const struct vt_call *call)
 {
-	struct cf_remove r = {.out = stdout, .errors = stderr};
+	struct config_remove r = {.out = stdout, .errors = stderr};
 	struct vt_fail fail = {0};
 	r.dry_run = vt_given(call, "dry-run");
 	r.unit = call->argument[0];
 	if (!vt_unit_name_ok(r.unit))
-		return vt_error(CF_EXIT_BAD, "'%.80s' can't be a unit's name", r.unit);
-	int code = cf_remove(&r, &fail);
-	if (code != CF_EXIT_OK)
+		return vt_error(CONFIG_EXIT_BAD, "'%.80s' can't be a unit's name", r.unit);
+	int code = config_remove(&r, &fail);
+	if (code != CONFIG_EXIT_OK)
 		return vt_error(code, "%s%s", fail.text, r.changed ? "" : "; nothing was changed");
 	if (r.dry_run)
 		puts("Nothing was changed (--dry-run).");
@@ -52,7 +52,7 @@ static int run_remove(const struct vt_call *call)
 	return code;
 }
 
-const struct vt_command cf_cmd_remove = {
+const struct vt_command config_cmd_remove = {
     .name = "remove",
     .summary = "removes a unit from the running cluster; its data stays",
     .arguments = "ANY_UNIT",

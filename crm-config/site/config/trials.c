@@ -9,7 +9,7 @@
 #include "vm/trial/unit.h"
 
 /* False: libvirt is in no state for more of them. */
-static bool try_unit(const struct vt_unitconf *u, struct cf_findings *out)
+static bool try_unit(const struct vt_unitconf *u, struct findings *out)
 {
 	char path[TRIAL_PATH];
 	struct trial_result result = {.outcome = TRIAL_UNSURE,
@@ -22,28 +22,31 @@ static bool try_unit(const struct vt_unitconf *u, struct cf_findings *out)
 	if (!tried)
 		return true;
 	if (result.outcome == TRIAL_FAILED)
-		cf_report(out, CF_ERROR,
-			  "trial start of domain %s: it does not start on this host: %s", u->domain,
-			  result.reason);
+		report_finding(out, FINDING_ERROR,
+			       "trial start of domain %s: it does not start on this host: %s",
+			       u->domain, result.reason);
 	else if (result.outcome == TRIAL_UNSURE)
-		cf_report(out, CF_WARNING, "trial start of domain %s: no result, because %s",
-			  u->domain, result.reason);
+		report_finding(out, FINDING_WARNING,
+			       "trial start of domain %s: no result, because %s", u->domain,
+			       result.reason);
 	else
-		cf_report(out, CF_OK,
-			  "trial start of domain %s: a paused copy has started in %ld ms%s",
-			  u->domain, result.took_ms,
-			  result.outcome == TRIAL_PARTLY
-			      ? ", without the images that QEMU's user cannot read at present"
-			      : "");
+		report_finding(out, FINDING_OK,
+			       "trial start of domain %s: a paused copy has started in %ld ms%s",
+			       u->domain, result.took_ms,
+			       result.outcome == TRIAL_PARTLY
+				   ? ", without the images that QEMU's user cannot read at present"
+				   : "");
 	return result.outcome != TRIAL_UNSURE && result.took_ms < TRIAL_LIMIT_S * 1000L;
 }
 
-void cf_check_by_trials(const struct cf_facts *f, const char *host_conf, struct cf_findings *out)
+void config_check_by_trials(const struct config_facts *f, const char *host_conf,
+			    struct findings *out)
 {
 	bool allowed = trial_is_allowed(host_conf), goes_on = allowed && geteuid() == 0;
 	if (!allowed && f->named > 0)
-		cf_report(out, CF_OK, "trial starts: none are made on this host, because of %s",
-			  host_conf);
+		report_finding(out, FINDING_OK,
+			       "trial starts: none are made on this host, because of %s",
+			       host_conf);
 	for (unsigned i = 0; goes_on && i < f->named; i++)
 		if (trial_place_of(&f->unit[i]) != TRIAL_NOWHERE)
 			goes_on = try_unit(&f->unit[i], out);

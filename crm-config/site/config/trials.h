@@ -7,6 +7,7 @@
 
 /* Makes a trial start for each named unit whose VM could come to this host, and adds the results.
  * They also decide the host's readiness. */
-void cf_check_by_trials(const struct cf_facts *f, const char *host_conf, struct cf_findings *out);
+void config_check_by_trials(const struct config_facts *f, const char *host_conf,
+			    struct findings *out);
 
 #endif

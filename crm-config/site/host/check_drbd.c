@@ -11,23 +11,23 @@
 
 #define MIB (1024 * 1024)
 
-bool hc_has_mirror(const struct cf_facts *f)
+bool host_has_mirror(const struct config_facts *f)
 {
-	for (unsigned i = 0; i < hc_units(f); i++)
+	for (unsigned i = 0; i < host_units(f); i++)
 		if (!f->unit[i].drbd)
 			return true;
 	return f->named == 0;
 }
 
-bool hc_has_drbd(const struct cf_facts *f)
+bool host_has_drbd(const struct config_facts *f)
 {
-	for (unsigned i = 0; i < hc_units(f); i++)
+	for (unsigned i = 0; i < host_units(f); i++)
 		if (f->unit[i].drbd)
 			return true;
 	return false;
 }
 
-const struct cf_unit *hc_model_unit(const struct cf_facts *f, unsigned number)
+const struct config_unit *host_model_unit(const struct config_facts *f, unsigned number)
 {
 	for (unsigned i = 0; f->model && i < f->model->units; i++)
 		if (strcmp(f->model->unit[i].conf.name, f->unit[number].name) == 0)
@@ -35,89 +35,90 @@ const struct cf_unit *hc_model_unit(const struct cf_facts *f, unsigned number)
 	return NULL;
 }
 
-const char *hc_definition(const struct vt_unitconf *u, char out[HC_DEFINITION_MAX])
+const char *host_definition(const struct vt_unitconf *u, char out[HOST_DEFINITION_MAX])
 {
 	if (u->drbd)
-		snprintf(out, HC_DEFINITION_MAX, VT_DOMAIN_DIR "/%s.xml", u->name);
+		snprintf(out, HOST_DEFINITION_MAX, VT_DOMAIN_DIR "/%s.xml", u->name);
 	else
-		snprintf(out, HC_DEFINITION_MAX, "%s/%s.xml", u->directory, u->domain);
+		snprintf(out, HOST_DEFINITION_MAX, "%s/%s.xml", u->directory, u->domain);
 	return out;
 }
 
 /* ---- the host's ------------------------------------------------------------------------------ */
 
 /* BY_RINGS: there is none that is known. */
-static enum cf_drbd module_here(const struct hc_judge *j)
+static enum config_drbd module_here(const struct host_audit *j)
 {
-	const char *version = j->host->own.version[HC_DRBD];
-	if (!version[0] || strcmp(version, "none") == 0 || !hc_version_at_least(version, 8, 4))
-		return CF_DRBD_BY_RINGS;
-	return hc_version_at_least(version, 9, 0) ? CF_DRBD_9 : CF_DRBD_8_4;
+	const char *version = j->host->own.version[HOST_DRBD];
+	if (!version[0] || strcmp(version, "none") == 0 || !host_version_at_least(version, 8, 4))
+		return CONFIG_DRBD_BY_RINGS;
+	return host_version_at_least(version, 9, 0) ? CONFIG_DRBD_9 : CONFIG_DRBD_8_4;
 }
 
-static const char *module_name(enum cf_drbd module)
+static const char *module_name(enum config_drbd module)
 {
-	return module == CF_DRBD_9 ? "9" : "8.4";
+	return module == CONFIG_DRBD_9 ? "9" : "8.4";
 }
 
-static void check_module(const struct hc_judge *j)
+static void check_module(const struct host_audit *j)
 {
-	const char *version = j->host->own.version[HC_DRBD];
-	const struct cf_model *m = j->f->model;
-	enum cf_drbd here = module_here(j);
+	const char *version = j->host->own.version[HOST_DRBD];
+	const struct config_model *m = j->f->model;
+	enum config_drbd here = module_here(j);
 	if (strcmp(version, "none") == 0)
-		cf_report(j->out, CF_ERROR,
-			  "DRBD's module: the running kernel does not have it; boot a kernel that "
-			  "does (Debian's has 8.4), or install LINBIT's 9");
-	else if (version[0] && here == CF_DRBD_BY_RINGS)
-		cf_report(j->out, CF_ERROR,
-			  "DRBD's module = %s, at least 8.4 is needed; boot a newer kernel",
-			  version);
-	else if (here == CF_DRBD_8_4 && m && m->site.rings > 1)
-		cf_report(j->out, CF_WARNING,
-			  "DRBD's module = %s supports one address per host: if ring0 fails, the "
-			  "units on it are not replicated, although there are %u rings; LINBIT's "
-			  "module 9 uses all of them",
-			  version, m->site.rings);
+		report_finding(j->out, FINDING_ERROR,
+			       "DRBD's module: the running kernel does not have it; boot a kernel "
+			       "that does (Debian's has 8.4), or install LINBIT's 9");
+	else if (version[0] && here == CONFIG_DRBD_BY_RINGS)
+		report_finding(j->out, FINDING_ERROR,
+			       "DRBD's module = %s, at least 8.4 is needed; boot a newer kernel",
+			       version);
+	else if (here == CONFIG_DRBD_8_4 && m && m->site.rings > 1)
+		report_finding(j->out, FINDING_WARNING,
+			       "DRBD's module = %s supports one address per host: if ring0 fails, "
+			       "the units on it are not replicated, although there are %u rings; "
+			       "LINBIT's module 9 uses all of them",
+			       version, m->site.rings);
 	else if (version[0])
-		cf_report(j->out, CF_OK, "DRBD's module = %s", version);
+		report_finding(j->out, FINDING_OK, "DRBD's module = %s", version);
 }
 
 /* False: nothing of DRBD is here. */
-static bool check_utils(const struct hc_judge *j)
+static bool check_utils(const struct host_audit *j)
 {
-	const char *version = j->host->own.version[HC_DRBD_UTILS];
+	const char *version = j->host->own.version[HOST_DRBD_UTILS];
 	if (!version[0])
-		cf_report(j->out, CF_ERROR,
-			  "drbd-utils are not installed on this host (drbdadm does not answer); "
-			  "`%s`",
-			  VT_INSTALL("drbd-utils"));
-	else if (j->host->drbd.agent == HC_NO)
-		cf_report(j->out, CF_ERROR,
-			  "drbd-utils %s: their agent ocf:linbit:drbd is not in "
-			  "/usr/lib/ocf/resource.d; `%s`",
-			  version, VT_REINSTALL("drbd-utils"));
+		report_finding(j->out, FINDING_ERROR,
+			       "drbd-utils are not installed on this host (drbdadm does not "
+			       "answer); `%s`",
+			       VT_INSTALL("drbd-utils"));
+	else if (j->host->drbd.agent == TRISTATE_NO)
+		report_finding(j->out, FINDING_ERROR,
+			       "drbd-utils %s: their agent ocf:linbit:drbd is not in "
+			       "/usr/lib/ocf/resource.d; `%s`",
+			       version, VT_REINSTALL("drbd-utils"));
 	else
-		cf_report(j->out, CF_OK, "drbd-utils %s, with the agent ocf:linbit:drbd", version);
+		report_finding(j->out, FINDING_OK, "drbd-utils %s, with the agent ocf:linbit:drbd",
+			       version);
 	return version[0] != '\0';
 }
 
-static bool check_uname(const struct hc_judge *j)
+static bool check_uname(const struct host_audit *j)
 {
 	const char *own = j->host->own.host, *name = j->host->drbd.uname;
 	if (!own[0] || !name[0] || strcmp(own, name) == 0)
 		return true;
-	cf_report(j->out, CF_ERROR,
-		  "`uname -n` = %s, but the cluster calls this host %s: drbdadm does not find this "
-		  "name in its files; `hostnamectl set-hostname %s`",
-		  name, own, own);
+	report_finding(j->out, FINDING_ERROR,
+		       "`uname -n` = %s, but the cluster calls this host %s: drbdadm does not find "
+		       "this name in its files; `hostnamectl set-hostname %s`",
+		       name, own, own);
 	return false;
 }
 
 /* ---- a unit's file --------------------------------------------------------------------------- */
 
-static void hash_of(const struct hc_judge *j, const struct cf_unit *u, enum cf_drbd module,
-		    char out[VT_HASH_MAX])
+static void hash_of(const struct host_audit *j, const struct config_unit *u,
+		    enum config_drbd module, char out[VT_HASH_MAX])
 {
 	char *text = NULL;
 	size_t size = 0;
@@ -125,77 +126,79 @@ static void hash_of(const struct hc_judge *j, const struct cf_unit *u, enum cf_d
 	out[0] = '\0';
 	if (!to)
 		return;
-	cf_emit_drbd(to, &j->f->model->site, u, module);
+	config_emit_drbd(to, &j->f->model->site, u, module);
 	if (fclose(to) == 0)
 		vt_digest_text(text, out);
 	free(text);
 }
 
 /* For which module the file is as it should be; BY_RINGS: for none. */
-static enum cf_drbd file_is_for(const struct hc_judge *j, const struct cf_unit *u,
-				const struct hc_volume *v)
+static enum config_drbd file_is_for(const struct host_audit *j, const struct config_unit *u,
+				    const struct host_volume *v)
 {
 	char hash[VT_HASH_MAX];
-	for (int m = CF_DRBD_8_4; m <= CF_DRBD_9; m++) {
+	for (int m = CONFIG_DRBD_8_4; m <= CONFIG_DRBD_9; m++) {
 		hash_of(j, u, m, hash);
 		if (hash[0] && strcmp(hash, v->res) == 0)
 			return m;
 	}
-	return CF_DRBD_BY_RINGS;
+	return CONFIG_DRBD_BY_RINGS;
 }
 
-static void check_file(const struct hc_judge *j, const struct cf_unit *u, const struct hc_volume *v,
-		       bool named)
+static void check_file(const struct host_audit *j, const struct config_unit *u,
+		       const struct host_volume *v, bool named)
 {
 	const char *name = u->conf.name;
-	enum cf_drbd here = module_here(j), is = file_is_for(j, u, v),
-		     wanted = cf_drbd_module(&j->f->model->site, here);
+	enum config_drbd here = module_here(j), is = file_is_for(j, u, v),
+			 wanted = config_drbd_module(&j->f->model->site, here);
 	char make[2 * VT_UNIT_NAME_MAX + 100], what[VT_UNIT_NAME_MAX + 32];
 	snprintf(what, sizeof what, "/etc/drbd.d/%s.res", name);
 	snprintf(make, sizeof make, "`vmtwin-config generate drbd --drbd %s %s >%s`",
 		 module_name(wanted), name, what);
 	if (v->res_error)
-		cf_report(j->out, CF_ERROR, "%s: %s; %s", what, strerror(v->res_error), make);
-	else if (is == CF_DRBD_BY_RINGS)
-		cf_report(j->out, CF_ERROR,
-			  "%s does not match the units' files, neither for module 8.4 nor for 9: "
-			  "fencing or addresses may be missing; %s, and if it is running, `drbdadm "
-			  "adjust %s`, on both hosts",
-			  what, make, name);
-	else if (here != CF_DRBD_BY_RINGS && is != here)
-		cf_report(j->out, CF_ERROR,
-			  "%s is for DRBD's module %s, but the module here is %s, which refuses "
-			  "it; %s",
-			  what, module_name(is), j->host->own.version[HC_DRBD], make);
-	else if (v->refused[0] && named && here != CF_DRBD_BY_RINGS)
-		cf_report(j->out, CF_ERROR,
-			  "%s: drbdadm refuses it, or a file beside it: %s; correct that, then "
-			  "`drbdadm dump %s`",
-			  what, v->refused, name);
+		report_finding(j->out, FINDING_ERROR, "%s: %s; %s", what, strerror(v->res_error),
+			       make);
+	else if (is == CONFIG_DRBD_BY_RINGS)
+		report_finding(j->out, FINDING_ERROR,
+			       "%s does not match the units' files, neither for module 8.4 nor for "
+			       "9: fencing or addresses may be missing; %s, and if it is running, "
+			       "`drbdadm adjust %s`, on both hosts",
+			       what, make, name);
+	else if (here != CONFIG_DRBD_BY_RINGS && is != here)
+		report_finding(j->out, FINDING_ERROR,
+			       "%s is for DRBD's module %s, but the module here is %s, which "
+			       "refuses it; %s",
+			       what, module_name(is), j->host->own.version[HOST_DRBD], make);
+	else if (v->refused[0] && named && here != CONFIG_DRBD_BY_RINGS)
+		report_finding(j->out, FINDING_ERROR,
+			       "%s: drbdadm refuses it, or a file beside it: %s; correct that, "
+			       "then `drbdadm dump %s`",
+			       what, v->refused, name);
 	else
-		cf_report(j->out, CF_OK, "%s matches the units' files, for DRBD's module %s", what,
-			  module_name(is));
-	if (is != CF_DRBD_BY_RINGS && j->host->drbd.scripts[is] == HC_NO)
-		cf_report(j->out, CF_ERROR,
-			  "%s: its handlers %s and %s are not both there and executable: I/O would "
-			  "wait for ever when the other host is lost; `%s`",
-			  what, cf_drbd_script(is, false), cf_drbd_script(is, true),
-			  VT_REINSTALL("drbd-utils"));
+		report_finding(j->out, FINDING_OK,
+			       "%s matches the units' files, for DRBD's module %s", what,
+			       module_name(is));
+	if (is != CONFIG_DRBD_BY_RINGS && j->host->drbd.scripts[is] == TRISTATE_NO)
+		report_finding(j->out, FINDING_ERROR,
+			       "%s: its handlers %s and %s are not both there and executable: I/O "
+			       "would wait for ever when the other host is lost; `%s`",
+			       what, config_drbd_script(is, false), config_drbd_script(is, true),
+			       VT_REINSTALL("drbd-utils"));
 }
 
-static void check_boot(const struct hc_judge *j, const struct vt_unitconf *u,
-		       const struct hc_volume *v)
+static void check_boot(const struct host_audit *j, const struct vt_unitconf *u,
+		       const struct host_volume *v)
 {
-	if (v->boot == HC_YES)
-		cf_report(j->out, CF_WARNING,
-			  "service drbd@%s is started at boot, but Pacemaker starts DRBD; "
-			  "`systemctl disable drbd@%s.service drbd@%s.target`",
-			  u->name, u->name, u->name);
+	if (v->boot == TRISTATE_YES)
+		report_finding(j->out, FINDING_WARNING,
+			       "service drbd@%s is started at boot, but Pacemaker starts DRBD; "
+			       "`systemctl disable drbd@%s.service drbd@%s.target`",
+			       u->name, u->name, u->name);
 }
 
 /* ---- its volume ------------------------------------------------------------------------------ */
 
-static const struct hc_resource *resource_of(const struct hc_judge *j, const char *name)
+static const struct host_resource *resource_of(const struct host_audit *j, const char *name)
 {
 	for (unsigned i = 0; i < j->host->drbd.resources; i++)
 		if (strcmp(j->host->drbd.resource[i].name, name) == 0)
@@ -204,86 +207,89 @@ static const struct hc_resource *resource_of(const struct hc_judge *j, const cha
 }
 
 /* Its metadata, while it doesn't run. True: nothing is wrong with it. */
-static bool check_meta(const struct hc_judge *j, const struct cf_unit *u, const struct hc_volume *v)
+static bool check_meta(const struct host_audit *j, const struct config_unit *u,
+		       const struct host_volume *v)
 {
-	enum cf_drbd here = module_here(j);
+	enum config_drbd here = module_here(j);
 	const char *name = u->conf.name;
-	if (v->meta == HC_META_NONE)
-		cf_report(j->out, CF_ERROR,
-			  "drbd_disk of unit %s = %s has no metadata of DRBD at its end; `drbdadm "
-			  "create-md %s` (it overwrites the volume's end)",
-			  name, u->drbd_disk, name);
-	else if ((v->meta == HC_META_9 && here == CF_DRBD_8_4) ||
-		 (v->meta == HC_META_8 && here == CF_DRBD_9))
-		cf_report(j->out, CF_ERROR,
-			  "drbd_disk of unit %s = %s has metadata of DRBD %s, but the module here "
-			  "is %s; `drbdadm create-md %s` offers to convert them",
-			  name, u->drbd_disk, v->meta == HC_META_9 ? "9" : "8.4",
-			  j->host->own.version[HC_DRBD], name);
+	if (v->meta == HOST_META_NONE)
+		report_finding(j->out, FINDING_ERROR,
+			       "drbd_disk of unit %s = %s has no metadata of DRBD at its end; "
+			       "`drbdadm create-md %s` (it overwrites the volume's end)",
+			       name, u->drbd_disk, name);
+	else if ((v->meta == HOST_META_9 && here == CONFIG_DRBD_8_4) ||
+		 (v->meta == HOST_META_8 && here == CONFIG_DRBD_9))
+		report_finding(j->out, FINDING_ERROR,
+			       "drbd_disk of unit %s = %s has metadata of DRBD %s, but the module "
+			       "here is %s; `drbdadm create-md %s` offers to convert them",
+			       name, u->drbd_disk, v->meta == HOST_META_9 ? "9" : "8.4",
+			       j->host->own.version[HOST_DRBD], name);
 	else
 		return true;
 	return false;
 }
 
-static void check_size(const struct hc_judge *j, const struct cf_unit *u, const struct hc_volume *v)
+static void check_size(const struct host_audit *j, const struct config_unit *u,
+		       const struct host_volume *v)
 {
-	const struct hc_unit_facts *other =
-	    j->peer->facts ? hc_facts_unit((struct hc_facts *)j->peer->facts, u->conf.name) : NULL;
+	const struct host_unit_facts *other =
+	    j->peer->facts ? host_facts_unit((struct host_facts *)j->peer->facts, u->conf.name)
+			   : NULL;
 	if (!other || !other->has_disk || v->bytes == 0)
 		return;
 	if (other->disk_bytes != v->bytes)
-		cf_report(j->out, CF_WARNING,
-			  "drbd_disk of unit %s has %llu bytes here and %llu on %s: DRBD uses only "
-			  "the size of the smaller one; make both the same size (`lvextend`, then "
-			  "`drbdadm resize %s`)",
-			  u->conf.name, (unsigned long long)v->bytes,
-			  (unsigned long long)other->disk_bytes, j->peer->facts->host,
-			  u->conf.name);
+		report_finding(j->out, FINDING_WARNING,
+			       "drbd_disk of unit %s has %llu bytes here and %llu on %s: DRBD uses "
+			       "only the size of the smaller one; make both the same size "
+			       "(`lvextend`, then `drbdadm resize %s`)",
+			       u->conf.name, (unsigned long long)v->bytes,
+			       (unsigned long long)other->disk_bytes, j->peer->facts->host,
+			       u->conf.name);
 	else
-		cf_report(j->out, CF_OK, "drbd_disk of unit %s: the same size on %s", u->conf.name,
-			  j->peer->facts->host);
+		report_finding(j->out, FINDING_OK, "drbd_disk of unit %s: the same size on %s",
+			       u->conf.name, j->peer->facts->host);
 }
 
-static void check_volume(const struct hc_judge *j, const struct cf_unit *u,
-			 const struct hc_volume *v)
+static void check_volume(const struct host_audit *j, const struct config_unit *u,
+			 const struct host_volume *v)
 {
 	const char *name = u->conf.name;
 	if (v->disk_error == ENOTBLK)
-		cf_report(j->out, CF_ERROR,
-			  "drbd_disk of unit %s = %s is not a block device; give one, as in "
-			  "/dev/vg0/%s",
-			  name, u->drbd_disk, name);
+		report_finding(j->out, FINDING_ERROR,
+			       "drbd_disk of unit %s = %s is not a block device; give one, as in "
+			       "/dev/vg0/%s",
+			       name, u->drbd_disk, name);
 	else if (v->disk_error)
-		cf_report(j->out, CF_ERROR,
-			  "drbd_disk of unit %s = %s: %s; create it, with the same size as on the "
-			  "other host (`lvcreate -L SIZE -n NAME VG`)",
-			  name, u->drbd_disk, strerror(v->disk_error));
+		report_finding(j->out, FINDING_ERROR,
+			       "drbd_disk of unit %s = %s: %s; create it, with the same size as on "
+			       "the other host (`lvcreate -L SIZE -n NAME VG`)",
+			       name, u->drbd_disk, strerror(v->disk_error));
 	if (v->disk_error)
 		return;
 	if (v->used[0])
-		cf_report(j->out, CF_ERROR,
-			  "drbd_disk of unit %s = %s is %s: DRBD must be its only user; free it, "
-			  "or use another volume",
-			  name, u->drbd_disk, v->used);
+		report_finding(j->out, FINDING_ERROR,
+			       "drbd_disk of unit %s = %s is %s: DRBD must be its only user; free "
+			       "it, or use another volume",
+			       name, u->drbd_disk, v->used);
 	else if (resource_of(j, name) || check_meta(j, u, v))
-		cf_report(j->out, CF_OK, "drbd_disk of unit %s = %s: %llu MiB", name, u->drbd_disk,
-			  (unsigned long long)(v->bytes / MIB));
+		report_finding(j->out, FINDING_OK, "drbd_disk of unit %s = %s: %llu MiB", name,
+			       u->drbd_disk, (unsigned long long)(v->bytes / MIB));
 	check_size(j, u, v);
 }
 
 /* ---- what runs ------------------------------------------------------------------------------- */
 
-static void check_minor(const struct hc_judge *j, const struct cf_unit *u)
+static void check_minor(const struct host_audit *j, const struct config_unit *u)
 {
 	unsigned minor = (unsigned)strtoul(u->drbd_device + sizeof "/dev/drbd" - 1, NULL, 10);
 	for (unsigned i = 0; i < j->host->drbd.resources; i++) {
-		const struct hc_resource *r = &j->host->drbd.resource[i];
+		const struct host_resource *r = &j->host->drbd.resource[i];
 		if (r->has_minor && r->minor == minor && strcmp(r->name, u->conf.name) != 0)
-			cf_report(j->out, CF_ERROR,
-				  "drbd_device of unit %s = %s is used by DRBD's resource %s, "
-				  "which is running; set another device for the unit, in the files "
-				  "of both hosts",
-				  u->conf.name, u->drbd_device, r->name);
+			report_finding(j->out, FINDING_ERROR,
+				       "drbd_device of unit %s = %s is used by DRBD's resource %s, "
+				       "which is running; set another device for the unit, in the "
+				       "files of both hosts",
+				       u->conf.name, u->drbd_device, r->name);
 	}
 }
 
@@ -299,114 +305,120 @@ static bool resynchronises(const char *replication)
 }
 
 /* Both know each other's disk. */
-static void check_disks(const struct hc_judge *j, const char *name, const struct hc_resource *r)
+static void check_disks(const struct host_audit *j, const char *name, const struct host_resource *r)
 {
 	if (is(r->disk, "UpToDate") && is(r->peer_disk, "UpToDate"))
-		cf_report(j->out, CF_OK, "DRBD of unit %s: Connected, UpToDate on both hosts",
-			  name);
+		report_finding(j->out, FINDING_OK,
+			       "DRBD of unit %s: Connected, UpToDate on both hosts", name);
 	else if (resynchronises(r->replication))
-		cf_report(j->out, CF_WARNING,
-			  "DRBD of unit %s: %s, %s here and %s on the other host: only one copy "
-			  "can take over now; `drbdadm status %s` shows the progress",
-			  name, r->replication, r->disk, r->peer_disk, name);
+		report_finding(j->out, FINDING_WARNING,
+			       "DRBD of unit %s: %s, %s here and %s on the other host: only one "
+			       "copy can take over now; `drbdadm status %s` shows the progress",
+			       name, r->replication, r->disk, r->peer_disk, name);
 	else if (is(r->disk, "Inconsistent") && is(r->peer_disk, "Inconsistent"))
-		cf_report(j->out, CF_WARNING,
-			  "DRBD of unit %s: Inconsistent on both hosts, as after create-md: "
-			  "neither copy is valid; run once, on the host whose content you want to "
-			  "keep: `drbdadm primary --force %s`, then `drbdadm secondary %s`",
-			  name, name, name);
+		report_finding(j->out, FINDING_WARNING,
+			       "DRBD of unit %s: Inconsistent on both hosts, as after create-md: "
+			       "neither copy is valid; run once, on the host whose content you "
+			       "want to keep: `drbdadm primary --force %s`, then `drbdadm "
+			       "secondary %s`",
+			       name, name, name);
 	else
-		cf_report(j->out, CF_WARNING,
-			  "DRBD of unit %s: %s here and %s on the other host: one copy can't take "
-			  "over; see `dmesg` and `drbdadm status %s`, on both hosts",
-			  name, r->disk, r->peer_disk[0] ? r->peer_disk : "unknown", name);
+		report_finding(j->out, FINDING_WARNING,
+			       "DRBD of unit %s: %s here and %s on the other host: one copy can't "
+			       "take over; see `dmesg` and `drbdadm status %s`, on both hosts",
+			       name, r->disk, r->peer_disk[0] ? r->peer_disk : "unknown", name);
 }
 
-static void check_connection(const struct hc_judge *j, const char *name,
-			     const struct hc_resource *r)
+static void check_connection(const struct host_audit *j, const char *name,
+			     const struct host_resource *r)
 {
 	if (is(r->connection, "StandAlone"))
-		cf_report(j->out, CF_ERROR,
-			  "DRBD of unit %s: StandAlone: it no longer connects, as after a split in "
-			  "which both copies were written to. Choose which copy to discard; on "
-			  "that host, with the VM stopped: `drbdadm disconnect %s`, `drbdadm "
-			  "secondary %s`, `drbdadm connect --discard-my-data %s`; on the other "
-			  "host `drbdadm connect %s`",
-			  name, name, name, name, name);
+		report_finding(j->out, FINDING_ERROR,
+			       "DRBD of unit %s: StandAlone: it no longer connects, as after a "
+			       "split in which both copies were written to. Choose which copy to "
+			       "discard; on that host, with the VM stopped: `drbdadm disconnect "
+			       "%s`, `drbdadm secondary %s`, `drbdadm connect --discard-my-data "
+			       "%s`; on the other host `drbdadm connect %s`",
+			       name, name, name, name, name);
 	else if (r->connection[0] && !is(r->connection, "Connected"))
-		cf_report(j->out, CF_WARNING,
-			  "DRBD of unit %s: %s: the other host can't be reached and receives no "
-			  "writes; if DRBD is running there, check the rings and the port above",
-			  name, r->connection);
+		report_finding(j->out, FINDING_WARNING,
+			       "DRBD of unit %s: %s: the other host can't be reached and receives "
+			       "no writes; if DRBD is running there, check the rings and the port "
+			       "above",
+			       name, r->connection);
 	else if (!is(r->disk, "Diskless") && !is(r->disk, "Failed"))
 		check_disks(j, name, r);
 }
 
-static void check_state(const struct hc_judge *j, const struct cf_unit *u)
+static void check_state(const struct host_audit *j, const struct config_unit *u)
 {
 	const char *name = u->conf.name;
-	const struct hc_resource *r = resource_of(j, name);
+	const struct host_resource *r = resource_of(j, name);
 	check_minor(j, u);
 	if (!r) {
-		cf_report(j->out, CF_OK,
-			  "DRBD of unit %s is not running on this host: Pacemaker starts it", name);
+		report_finding(j->out, FINDING_OK,
+			       "DRBD of unit %s is not running on this host: Pacemaker starts it",
+			       name);
 		return;
 	}
 	if (is(r->disk, "Diskless") || is(r->disk, "Failed"))
-		cf_report(j->out, CF_ERROR,
-			  "DRBD of unit %s: %s: it continues without %s; check `dmesg`, repair or "
-			  "replace the disk, then `drbdadm attach %s` (a new one: `drbdadm "
-			  "create-md %s` before)",
-			  name, r->disk, u->drbd_disk, name, name);
+		report_finding(j->out, FINDING_ERROR,
+			       "DRBD of unit %s: %s: it continues without %s; check `dmesg`, "
+			       "repair or replace the disk, then `drbdadm attach %s` (a new one: "
+			       "`drbdadm create-md %s` before)",
+			       name, r->disk, u->drbd_disk, name, name);
 	if (r->suspended[0] && !is(r->suspended, "no"))
-		cf_report(j->out, CF_ERROR,
-			  "DRBD of unit %s: its I/O is suspended (%s), until the other host is "
-			  "fenced; see `crm_mon -1` and `stonith_admin --history '*'`",
-			  name, r->suspended);
+		report_finding(j->out, FINDING_ERROR,
+			       "DRBD of unit %s: its I/O is suspended (%s), until the other host "
+			       "is fenced; see `crm_mon -1` and `stonith_admin --history '*'`",
+			       name, r->suspended);
 	check_connection(j, name, r);
 }
 
 /* ---- all of it ------------------------------------------------------------------------------- */
 
 /* It isn't mirrored: each host has its own. */
-static void check_definition(const struct hc_judge *j, const struct vt_unitconf *u,
-			     const struct hc_volume *v)
+static void check_definition(const struct host_audit *j, const struct vt_unitconf *u,
+			     const struct host_volume *v)
 {
-	char path[HC_DEFINITION_MAX];
-	const struct hc_unit_facts *own = hc_facts_unit((struct hc_facts *)&j->host->own, u->name);
-	const struct hc_unit_facts *other =
-	    j->peer->facts ? hc_facts_unit((struct hc_facts *)j->peer->facts, u->name) : NULL;
-	hc_definition(u, path);
+	char path[HOST_DEFINITION_MAX];
+	const struct host_unit_facts *own =
+	    host_facts_unit((struct host_facts *)&j->host->own, u->name);
+	const struct host_unit_facts *other =
+	    j->peer->facts ? host_facts_unit((struct host_facts *)j->peer->facts, u->name) : NULL;
+	host_definition(u, path);
 	if (v->definition_error)
-		cf_report(j->out, CF_ERROR,
-			  "%s, the definition of unit %s's domain: %s: the VM can't start here; "
-			  "copy it from the other host, or `%s`",
-			  path, u->name, strerror(v->definition_error),
-			  VT_SHELL("virsh", "dumpxml", u->domain, "--inactive", "--security-info",
-				   VT_INTO, path));
+		report_finding(j->out, FINDING_ERROR,
+			       "%s, the definition of unit %s's domain: %s: the VM can't start "
+			       "here; copy it from the other host, or `%s`",
+			       path, u->name, strerror(v->definition_error),
+			       VT_SHELL("virsh", "dumpxml", u->domain, "--inactive",
+					"--security-info", VT_INTO, path));
 	else if (own && other && own->definition[0] &&
 		 strcmp(own->definition, other->definition) != 0)
-		cf_report(j->out, CF_ERROR, "%s is %s %s; copy the right one to the other host",
-			  path, other->definition[0] ? "not the same on" : "not there on",
-			  j->peer->facts->host);
+		report_finding(j->out, FINDING_ERROR,
+			       "%s is %s %s; copy the right one to the other host", path,
+			       other->definition[0] ? "not the same on" : "not there on",
+			       j->peer->facts->host);
 	else if (own && other && own->definition[0])
-		cf_report(j->out, CF_OK, "%s: the same on %s", path, j->peer->facts->host);
+		report_finding(j->out, FINDING_OK, "%s: the same on %s", path,
+			       j->peer->facts->host);
 }
 
-static void check_unit(const struct hc_judge *j, unsigned i, bool named)
+static void check_unit(const struct host_audit *j, unsigned i, bool named)
 {
-	const struct cf_unit *u = hc_model_unit(j->f, i);
-	const struct hc_volume *v = &j->host->volume[i];
+	const struct config_unit *u = host_model_unit(j->f, i);
+	const struct host_volume *v = &j->host->volume[i];
 	struct vt_fail fail = {.code = 0};
-	if (v->progress == HC_TIMED_OUT)
-		cf_report(j->out, CF_ERROR,
-			  "DRBD of unit %s: its files and volume could not be checked in time; "
-			  "check `dmesg` and the disk",
-			  j->f->unit[i].name);
-	if (v->progress != HC_FINISHED || !u)
+	if (v->progress == HOST_TIMED_OUT)
+		report_finding(j->out, FINDING_ERROR,
+			       "DRBD of unit %s: its files and volume could not be checked in "
+			       "time; check `dmesg` and the disk",
+			       j->f->unit[i].name);
+	if (v->progress != HOST_FINISHED || !u)
 		return;
-	if (cf_drbd_check_unit(&j->f->model->site, u, &fail) < 0)
-		cf_report(j->out, CF_ERROR, "%s", fail.text);
+	if (config_drbd_check_unit(&j->f->model->site, u, &fail) < 0)
+		report_finding(j->out, FINDING_ERROR, "%s", fail.text);
 	else
 		check_file(j, u, v, named);
 	check_boot(j, &u->conf, v);
@@ -415,29 +427,31 @@ static void check_unit(const struct hc_judge *j, unsigned i, bool named)
 	check_state(j, u);
 }
 
-void hc_check_drbd(const struct hc_judge *j)
+void host_check_drbd(const struct host_audit *j)
 {
-	const struct hc_drbd *d = &j->host->drbd;
+	const struct host_drbd *d = &j->host->drbd;
 	bool named = true;
-	if (!hc_has_drbd(j->f))
+	if (!host_has_drbd(j->f))
 		return;
-	if (d->progress == HC_TIMED_OUT)
-		cf_report(j->out, CF_ERROR,
-			  "DRBD: its programs or its module do not answer in time; see `dmesg`");
-	if (d->progress != HC_FINISHED)
+	if (d->progress == HOST_TIMED_OUT)
+		report_finding(j->out, FINDING_ERROR,
+			       "DRBD: its programs or its module do not answer in time; see "
+			       "`dmesg`");
+	if (d->progress != HOST_FINISHED)
 		return;
 	if (!j->f->model && j->f->model_error)
-		cf_report(j->out, CF_ERROR, "DRBD: the units' files can't be used together: %s",
-			  j->f->model_error);
-	if (j->host->system.boot[HC_S_DRBD] == HC_BOOT_ON)
-		cf_report(j->out, CF_WARNING,
-			  "service drbd is started at boot, but Pacemaker starts DRBD; `systemctl "
-			  "disable drbd.service`");
+		report_finding(j->out, FINDING_ERROR,
+			       "DRBD: the units' files can't be used together: %s",
+			       j->f->model_error);
+	if (j->host->system.boot[HOST_S_DRBD] == HOST_BOOT_ON)
+		report_finding(j->out, FINDING_WARNING,
+			       "service drbd is started at boot, but Pacemaker starts DRBD; "
+			       "`systemctl disable drbd.service`");
 	check_module(j);
 	if (!check_utils(j))
 		return;
 	named = check_uname(j);
-	for (unsigned i = 0; i < hc_units(j->f); i++)
+	for (unsigned i = 0; i < host_units(j->f); i++)
 		if (j->f->unit[i].drbd)
 			check_unit(j, i, named);
 }

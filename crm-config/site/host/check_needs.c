@@ -95,16 +95,16 @@ static const struct kind_row {
 	 .missing = "the command creates it, but the guest has no network until you add the same "
 		    "ports as on the other host; make it permanent too. Or choose another bridge",
 	 .by_edit = true,
-	 .list = offsetof(struct hc_facts, interfaces)},
+	 .list = offsetof(struct host_facts, interfaces)},
     [DEF_LINK] = {.noun = "network interface",
 		  .missing =
 		      "create it, and make sure that it is created at boot, or choose another one",
 		  .by_edit = true,
-		  .list = offsetof(struct hc_facts, interfaces)},
+		  .list = offsetof(struct host_facts, interfaces)},
     [DEF_NETWORK] = {.noun = "libvirt's network",
 		     .missing = "define it as on the other host",
 		     .tool = "net",
-		     .list = offsetof(struct hc_facts, networks)},
+		     .list = offsetof(struct host_facts, networks)},
     [DEF_PCI] = {.noun = "PCI device",
 		 .why = "exists on this host: the VM starts on the other host only if that has "
 			"such a device at the same address",
@@ -126,7 +126,7 @@ static const struct kind_row {
 		       .data = true},
     [DEF_TPM_TOOL] = {.noun = "program for the emulated TPM",
 		      .missing = "install the package swtpm-tools",
-		      .list = offsetof(struct hc_facts, programs)},
+		      .list = offsetof(struct host_facts, programs)},
     [DEF_TPM_CHIP] = {.noun = "TPM",
 		      .why = "belongs to this host: after a failover the guest finds another one, "
 			     "or does not start, and can't use what was sealed with this one",
@@ -196,27 +196,27 @@ static const struct kind_row {
     [DEF_DOUBT] = {.noun = "what you have tried"},
 };
 
-bool hc_need_has_data(enum def_need_kind kind)
+bool host_need_has_data(enum def_need_kind kind)
 {
 	return rows[kind].data;
 }
 
 struct subject {
-	const struct hc_judge *j;
+	const struct host_audit *j;
 	const struct vt_unitconf *u;
-	const struct hc_domain *d;
+	const struct host_domain *d;
 	const char *edit; /* "`virsh edit vm1`, and in ..." */
 };
 
 /* Or bound there, while the VM runs: files/tpm.h. */
-static bool in_directory(const struct subject *s, const struct hc_need *n)
+static bool in_directory(const struct subject *s, const struct host_need *n)
 {
 	bool bound = n->kind == DEF_TPM_STATE && strcmp(n->name, VT_TPM_LIBVIRT) == 0;
 	return !s->u->drbd && rows[n->kind].by_hand && (bound || n->place == VT_IN_UNIT);
 }
 
 /* "backing file of disk vda of domain vm1" */
-static const char *subject_text(const struct subject *s, const struct hc_need *n, char *out,
+static const char *subject_text(const struct subject *s, const struct host_need *n, char *out,
 				size_t cap)
 {
 	snprintf(out, cap, "%s%s%s of domain %s", rows[n->kind].noun, n->of[0] ? " of disk " : "",
@@ -225,95 +225,96 @@ static const char *subject_text(const struct subject *s, const struct hc_need *n
 }
 
 /* A template is used only where there is no NVRAM yet. */
-static bool of_use(const struct subject *s, const struct hc_need *n)
+static bool of_use(const struct subject *s, const struct host_need *n)
 {
 	if (n->kind != DEF_TEMPLATE)
 		return true;
 	for (unsigned i = 0; i < s->d->needs; i++)
 		if (s->d->need[i].kind == DEF_NVRAM)
-			return !in_directory(s, &s->d->need[i]) && s->d->need[i].here == HC_NO;
+			return !in_directory(s, &s->d->need[i]) &&
+			       s->d->need[i].here == TRISTATE_NO;
 	return false;
 }
 
 /* What brings the layer of a disk into the unit while the VM runs here. */
-static const char *bring_in(const struct subject *s, const struct hc_need *n,
+static const char *bring_in(const struct subject *s, const struct host_need *n,
 			    char out[VT_READY_TEXT])
 {
-	for (const struct hc_vdisk *v = s->d->disk; v < s->d->disk + s->d->disks; v++)
+	for (const struct host_vdisk *v = s->d->disk; v < s->d->disk + s->d->disks; v++)
 		if (v->in_use && strcmp(v->target, n->of) == 0)
 			return n->kind == DEF_BACKING
 				   ? VT_SHELL_TO(out, VT_READY_TEXT, "virsh", "blockpull",
 						 s->u->domain, n->of, "--wait")
-				   : hc_block_copy_command(s->u, v, out);
+				   : host_block_copy_command(s->u, v, out);
 	return "";
 }
 
-static bool is_lost_data(const struct subject *s, const struct hc_need *n)
+static bool is_lost_data(const struct subject *s, const struct host_need *n)
 {
 	return rows[n->kind].data && !s->u->drbd && n->place == VT_LOCAL && !n->passing &&
 	       !in_directory(s, n);
 }
 
 /* libvirt refuses it for virtiofs before 11.0, and virtiofsd has to be recent too. */
-static bool may_be_read_only(const struct hc_need *n)
+static bool may_be_read_only(const struct host_need *n)
 {
 	return n->kind == DEF_SHARED && !n->virtiofs;
 }
 
-static void report_lost(const struct subject *s, const struct hc_need *n)
+static void report_lost(const struct subject *s, const struct host_need *n)
 {
 	const struct kind_row *row = &rows[n->kind];
 	char what[400], command[VT_READY_TEXT];
 	const char *help = bring_in(s, n, command);
-	if (n->here == HC_NO && row->missing)
-		hc_record_start_obstacle(s->j, "",
-					 VT_WORD("%s %s is missing; %s", row->noun, n->name,
-						 row->missing));
-	hc_report_unready(s->j, VT_READY_NO, VT_READY_DATA, help,
-			  "%s is not mirrored: %.200s %s%.200s; %s%s",
-			  subject_text(s, n, what, sizeof what), n->name,
-			  row->by_hand ? "is not in " : "",
-			  row->by_hand ? s->u->directory : row->why,
-			  help[0] ? "it can be brought in while the VM runs" : row->todo,
-			  may_be_read_only(n) ? ", or add <readonly/>" : "");
+	if (n->here == TRISTATE_NO && row->missing)
+		host_record_start_obstacle(s->j, "",
+					   VT_WORD("%s %s is missing; %s", row->noun, n->name,
+						   row->missing));
+	host_report_unready(s->j, VT_READY_NO, VT_READY_DATA, help,
+			    "%s is not mirrored: %.200s %s%.200s; %s%s",
+			    subject_text(s, n, what, sizeof what), n->name,
+			    row->by_hand ? "is not in " : "",
+			    row->by_hand ? s->u->directory : row->why,
+			    help[0] ? "it can be brought in while the VM runs" : row->todo,
+			    may_be_read_only(n) ? ", or add <readonly/>" : "");
 }
 
 /* There is no command: only a person knows which of the data is to be kept. */
-static void check_live_need(const struct subject *s, const struct hc_need *n)
+static void check_live_need(const struct subject *s, const struct host_need *n)
 {
 	char what[400];
 	if (is_lost_data(s, n))
-		hc_report_unready(s->j, VT_READY_NO, VT_READY_DATA, "",
-				  "%s is not mirrored: unlike its definition, the running VM "
-				  "writes to %.200s; save what the guest needs of it, then run "
-				  "`vmtwin restart %s`",
-				  subject_text(s, n, what, sizeof what), n->name, s->u->name);
+		host_report_unready(s->j, VT_READY_NO, VT_READY_DATA, "",
+				    "%s is not mirrored: unlike its definition, the running VM "
+				    "writes to %.200s; save what the guest needs of it, then run "
+				    "`vmtwin restart %s`",
+				    subject_text(s, n, what, sizeof what), n->name, s->u->name);
 }
 
-static void check_alone(const struct subject *s, const struct hc_need *n)
+static void check_alone(const struct subject *s, const struct host_need *n)
 {
 	const struct kind_row *row = &rows[n->kind];
 	char what[400];
 	subject_text(s, n, what, sizeof what);
 	if (!row->by_hand)
-		cf_report(s->j->out, CF_WARNING, "%s: %.512s %s; %s (%s)", what, n->name, row->why,
-			  row->todo, s->edit);
+		report_finding(s->j->out, FINDING_WARNING, "%s: %.512s %s; %s (%s)", what, n->name,
+			       row->why, row->todo, s->edit);
 	else if (s->u->drbd)
-		cf_report(s->j->out, CF_WARNING, "%s: %.512s is not on DRBD: %s; %s", what, n->name,
-			  row->why, row->by_hand);
+		report_finding(s->j->out, FINDING_WARNING, "%s: %.512s is not on DRBD: %s; %s",
+			       what, n->name, row->why, row->by_hand);
 	else
-		cf_report(s->j->out, CF_WARNING,
-			  "%s: %.300s is not in %.200s and not mirrored: %s; %s (%s)", what,
-			  n->name, s->u->directory, row->why, row->todo, s->edit);
+		report_finding(s->j->out, FINDING_WARNING,
+			       "%s: %.300s is not in %.200s and not mirrored: %s; %s (%s)", what,
+			       n->name, s->u->directory, row->why, row->todo, s->edit);
 }
 
 /* libvirt does not hand out the value of a private secret, but root can read its file, unless
  * libvirt 12.1 or later has encrypted it. */
-static const char *copy_value(const struct subject *s, const struct hc_need *n,
+static const char *copy_value(const struct subject *s, const struct host_need *n,
 			      char out[VT_READY_TEXT])
 {
-	const char *host = hc_other_host(s->j, s->u), *uuid = n->uuid[0] ? n->uuid : n->name;
-	if (s->d->sealed_secrets && n->here == HC_NO)
+	const char *host = host_other_host(s->j, s->u), *uuid = n->uuid[0] ? n->uuid : n->name;
+	if (s->d->sealed_secrets && n->here == TRISTATE_NO)
 		return ""; /* whether it is private is known when it is defined */
 	if (s->d->sealed_secrets && n->is_private)
 		return VT_SHELL_TO(out, VT_READY_TEXT, "virsh", "secret-set-value", uuid,
@@ -327,7 +328,7 @@ static const char *copy_value(const struct subject *s, const struct hc_need *n,
 			   "secret-set-value", uuid, "--file", "/dev/stdin");
 }
 
-static const char *activate(const struct subject *s, const struct hc_need *n,
+static const char *activate(const struct subject *s, const struct host_need *n,
 			    char out[VT_READY_TEXT])
 {
 	const char *tool = rows[n->kind].tool;
@@ -337,20 +338,20 @@ static const char *activate(const struct subject *s, const struct hc_need *n,
 		return VT_SHELL_TO(out, VT_READY_TEXT, "virsh", "pool-start", n->name, "--build",
 				   VT_AND, "virsh", "pool-autostart", n->name);
 	/* how to start a pool is known when it is defined */
-	if (n->kind == DEF_FILTER || (n->kind == DEF_POOL && n->here == HC_NO))
+	if (n->kind == DEF_FILTER || (n->kind == DEF_POOL && n->here == TRISTATE_NO))
 		return "";
 	return VT_SHELL_TO(out, VT_READY_TEXT, "virsh", VT_WORD("%s-start", tool), n->name, VT_AND,
 			   "virsh", VT_WORD("%s-autostart", tool), n->name);
 }
 
 /* What gives this host the thing that it lacks; "": no command can. */
-static const char *provide(const struct subject *s, const struct hc_need *n,
+static const char *provide(const struct subject *s, const struct host_need *n,
 			   char out[VT_READY_TEXT])
 {
 	const struct kind_row *row = &rows[n->kind];
 	char second[VT_READY_TEXT];
 	if (row->fetch)
-		return hc_fetch_command(s->j, s->u, n->name, out);
+		return host_fetch_command(s->j, s->u, n->name, out);
 	if (n->kind == DEF_BRIDGE)
 		return VT_SHELL_TO(out, VT_READY_TEXT, "ip", "link", "add", "name", n->name, "up",
 				   "type", "bridge");
@@ -362,7 +363,7 @@ static const char *provide(const struct subject *s, const struct hc_need *n,
 	if (!row->tool || (n->kind == DEF_SECRET && n->name[strspn(n->name, "0123456789abcdef-")]))
 		return "";
 	/* The name passes two shells. */
-	const char *define = VT_SHELL("ssh", hc_other_host(s->j, s->u), "virsh",
+	const char *define = VT_SHELL("ssh", host_other_host(s->j, s->u), "virsh",
 				      VT_WORD("%s-dumpxml", row->tool), VT_SHELL(n->name), VT_PIPE,
 				      "virsh", VT_WORD("%s-define", row->tool), "/dev/stdin");
 	const char *then = activate(s, n, second);
@@ -370,24 +371,26 @@ static const char *provide(const struct subject *s, const struct hc_need *n,
 	return define[0] && len < VT_READY_TEXT ? out : "";
 }
 
-static void check_active(const struct subject *s, const struct hc_need *n)
+static void check_active(const struct subject *s, const struct host_need *n)
 {
 	char what[400], command[VT_READY_TEXT];
 	subject_text(s, n, what, sizeof what);
-	if (n->active == HC_NO)
-		hc_report_unready(s->j, VT_READY_NO, VT_READY_HOST, activate(s, n, command),
-				  "%s: %.200s %s on %s: the VM can't start", what, n->name,
-				  n->kind == DEF_SECRET ? "has no value" : "is not active",
-				  hc_here(s->j));
-	else if (n->at_boot == HC_NO)
-		cf_report(s->j->out, CF_WARNING,
-			  "%s: %.200s is not started at boot: after a reboot the VM can't start "
-			  "here; `%s`",
-			  what, n->name,
-			  VT_SHELL("virsh", VT_WORD("%s-autostart", rows[n->kind].tool), n->name));
+	if (n->active == TRISTATE_NO)
+		host_report_unready(s->j, VT_READY_NO, VT_READY_HOST, activate(s, n, command),
+				    "%s: %.200s %s on %s: the VM can't start", what, n->name,
+				    n->kind == DEF_SECRET ? "has no value" : "is not active",
+				    host_here(s->j));
+	else if (n->at_boot == TRISTATE_NO)
+		report_finding(s->j->out, FINDING_WARNING,
+			       "%s: %.200s is not started at boot: after a reboot the VM can't "
+			       "start here; `%s`",
+			       what, n->name,
+			       VT_SHELL("virsh", VT_WORD("%s-autostart", rows[n->kind].tool),
+					n->name));
 }
 
-const char *hc_network_caveat(const struct hc_need *n, const char *domain, char out[VT_ADVICE_MAX])
+const char *host_network_caveat(const struct host_need *n, const char *domain,
+				char out[VT_ADVICE_MAX])
 {
 	if (n->own_network)
 		vt_message(out, VT_ADVICE_MAX,
@@ -407,62 +410,62 @@ const char *hc_network_caveat(const struct hc_need *n, const char *domain, char 
 }
 
 /* A converted VM may name a network of its old hypervisor, such as "VM Network". */
-static bool is_impossible(const struct hc_need *n)
+static bool is_impossible(const struct host_need *n)
 {
-	return (n->kind == DEF_BRIDGE || n->kind == DEF_LINK) && n->here == HC_NO &&
+	return (n->kind == DEF_BRIDGE || n->kind == DEF_LINK) && n->here == TRISTATE_NO &&
 	       (strlen(n->name) >= IF_NAMESIZE || strpbrk(n->name, " \t/:%"));
 }
 
-static void check_other(const struct subject *s, const struct hc_need *n)
+static void check_other(const struct subject *s, const struct host_need *n)
 {
 	const struct kind_row *row = &rows[n->kind];
-	const struct hc_facts *other = s->j->peer->facts;
+	const struct host_facts *other = s->j->peer->facts;
 	const char *list = other && row->list ? (const char *)other + row->list : "";
 	char what[400];
-	if (list[0] && !is_impossible(n) && !hc_word_in(list, n->name))
-		cf_report(s->j->out, CF_ERROR,
-			  "%s: %s has no %s%.512s: the VM can't start there; there: %s",
-			  subject_text(s, n, what, sizeof what), other->host,
-			  n->kind == DEF_NETWORK ? "active " : "", n->name, row->missing);
+	if (list[0] && !is_impossible(n) && !host_word_in(list, n->name))
+		report_finding(s->j->out, FINDING_ERROR,
+			       "%s: %s has no %s%.512s: the VM can't start there; there: %s",
+			       subject_text(s, n, what, sizeof what), other->host,
+			       n->kind == DEF_NETWORK ? "active " : "", n->name, row->missing);
 }
 
-static void check_need(const struct subject *s, const struct hc_need *n)
+static void check_need(const struct subject *s, const struct host_need *n)
 {
 	const struct kind_row *row = &rows[n->kind];
 	const char *open = row->by_edit ? " (" : "", *edit = row->by_edit ? s->edit : "",
 		   *close = row->by_edit ? ")" : "";
 	char what[400], command[VT_READY_TEXT], caveat[VT_ADVICE_MAX];
 	bool ours = in_directory(s, n);
-	if (!of_use(s, n) || (ours && (n->here != HC_NO || !row->missing)))
+	if (!of_use(s, n) || (ours && (n->here != TRISTATE_NO || !row->missing)))
 		return;
 	if (ours)
-		hc_report_unready(s->j, VT_READY_NO, VT_READY_HOST, "",
-				  "%s: %.300s is not in the unit's store on %s: the VM can't "
-				  "start; if it was deleted, put it back on the host that has the "
-				  "VM; if that host has it, wait for the first copy, or repair "
-				  "this one (`vmtwin verify %s`)",
-				  subject_text(s, n, what, sizeof what), n->name, hc_here(s->j),
-				  s->u->name);
+		host_report_unready(s->j, VT_READY_NO, VT_READY_HOST, "",
+				    "%s: %.300s is not in the unit's store on %s: the VM can't "
+				    "start; if it was deleted, put it back on the host that has "
+				    "the VM; if that host has it, wait for the first copy, or "
+				    "repair this one (`vmtwin verify %s`)",
+				    subject_text(s, n, what, sizeof what), n->name, host_here(s->j),
+				    s->u->name);
 	else if (is_lost_data(s, n))
 		report_lost(s, n);
 	else if (is_impossible(n))
-		hc_report_unready(s->j, VT_READY_NO, VT_READY_HOST, "",
-				  "%s: '%.300s' is not on %s, and Linux allows no such name: the "
-				  "VM can't start; choose one that both hosts have (%s)",
-				  subject_text(s, n, what, sizeof what), n->name, hc_here(s->j),
-				  s->edit);
-	else if (n->here == HC_NO && row->missing)
-		hc_report_unready(s->j, VT_READY_NO, VT_READY_HOST, provide(s, n, command),
-				  "%s: %.300s is not on %s: the VM can't start; %s%s%s%s",
-				  subject_text(s, n, what, sizeof what), n->name, hc_here(s->j),
-				  row->missing, open, edit, close);
+		host_report_unready(s->j, VT_READY_NO, VT_READY_HOST, "",
+				    "%s: '%.300s' is not on %s, and Linux allows no such name: the "
+				    "VM can't start; choose one that both hosts have (%s)",
+				    subject_text(s, n, what, sizeof what), n->name, host_here(s->j),
+				    s->edit);
+	else if (n->here == TRISTATE_NO && row->missing)
+		host_report_unready(s->j, VT_READY_NO, VT_READY_HOST, provide(s, n, command),
+				    "%s: %.300s is not on %s: the VM can't start; %s%s%s%s",
+				    subject_text(s, n, what, sizeof what), n->name, host_here(s->j),
+				    row->missing, open, edit, close);
 	else if (row->why && n->place != VT_SHARED)
 		check_alone(s, n);
-	hc_check_working(s->j, s->u, n, subject_text(s, n, what, sizeof what));
+	host_check_working(s->j, s->u, n, subject_text(s, n, what, sizeof what));
 	check_active(s, n);
 	check_other(s, n);
-	if (hc_network_caveat(n, s->u->domain, caveat))
-		cf_report(s->j->out, CF_WARNING, "%s", caveat);
+	if (host_network_caveat(n, s->u->domain, caveat))
+		report_finding(s->j->out, FINDING_WARNING, "%s", caveat);
 }
 
 /* What is well, by short names: "NVRAM, firmware, bridge br0". */
@@ -470,42 +473,43 @@ static void report_ok(const struct subject *s)
 {
 	char fine[400] = "";
 	for (unsigned i = 0; i < s->d->needs; i++) {
-		const struct hc_need *n = &s->d->need[i];
+		const struct host_need *n = &s->d->need[i];
 		const char *noun = rows[n->kind].noun;
 		size_t len = strlen(fine);
 		bool named = rows[n->kind].list;
-		if (n->kind == DEF_TEMPLATE || (n->here == HC_UNKNOWN && !in_directory(s, n)))
+		if (n->kind == DEF_TEMPLATE || (n->here == TRISTATE_UNKNOWN && !in_directory(s, n)))
 			continue;
 		if (named || !strstr(fine, noun))
 			snprintf(fine + len, sizeof fine - len, "%s%s%s%.40s", len ? ", " : "",
 				 noun, named ? " " : "", named ? n->name : "");
 	}
 	if (fine[0])
-		cf_report(s->j->out, CF_OK, "domain %s has everything else that it needs: %s",
-			  s->u->domain, fine);
+		report_finding(s->j->out, FINDING_OK,
+			       "domain %s has everything else that it needs: %s", s->u->domain,
+			       fine);
 }
 
-void hc_check_needs(const struct hc_judge *j, const struct vt_unitconf *u,
-		    const struct hc_domain *d)
+void host_check_needs(const struct host_audit *j, const struct vt_unitconf *u,
+		      const struct host_domain *d)
 {
-	char definition[HC_DEFINITION_MAX], edit[VT_READY_TEXT];
+	char definition[HOST_DEFINITION_MAX], edit[VT_READY_TEXT];
 	unsigned before = j->out->errors + j->out->warnings;
 	struct subject s = {.j = j, .u = u, .d = d, .edit = edit};
 	vt_message(edit, sizeof edit, "`%s`%s%.150s", VT_SHELL("virsh", "edit", u->domain),
 		   u->drbd ? ", and in " : " on the host that has the VM",
-		   u->drbd ? hc_definition(u, definition) : "");
+		   u->drbd ? host_definition(u, definition) : "");
 	for (unsigned i = 0; i < d->needs; i++)
 		if (d->need[i].only_live)
 			check_live_need(&s, &d->need[i]);
 		else
 			check_need(&s, &d->need[i]);
-	hc_check_answers(j, u, d);
-	hc_check_doubts(j, u, d);
+	host_check_answers(j, u, d);
+	host_check_doubts(j, u, d);
 	if (d->more_needs)
-		hc_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
-				  "domain %s needs more than %d things of the host: the rest was "
-				  "not checked",
-				  u->domain, HC_NEEDS_MAX);
+		host_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
+				    "domain %s needs more than %d things of the host: the rest was "
+				    "not checked",
+				    u->domain, HOST_NEEDS_MAX);
 	if (j->out->errors + j->out->warnings == before)
 		report_ok(&s);
 }

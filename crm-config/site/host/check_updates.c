@@ -39,7 +39,8 @@ static bool is_held(const char *configuration, const char *package)
 	return held;
 }
 
-void hc_updates_take(struct hc_updates *updates, const char *configuration, const char *upgradable)
+void host_updates_take(struct host_updates *updates, const char *configuration,
+		       const char *upgradable)
 {
 	static const char *const cluster[] = {"corosync", "corosync-qdevice", "pacemaker",
 					      "vmtwin"};
@@ -54,39 +55,40 @@ void hc_updates_take(struct hc_updates *updates, const char *configuration, cons
 		size_t len = strcspn(at, " ");
 		snprintf(word, sizeof word, "%.*s", (int)len, at);
 		if (is_held(configuration, word))
-			hc_word_add(updates->waiting, sizeof updates->waiting, word);
+			host_word_add(updates->waiting, sizeof updates->waiting, word);
 		at += len;
 	}
 }
 
-void hc_check_updates(const struct hc_updates *updates, struct cf_findings *out)
+void host_check_updates(const struct host_updates *updates, struct findings *out)
 {
 	if (updates->needrestart_unaware)
-		cf_report(out, CF_WARNING,
-			  "automatic updates: needrestart may restart the cluster under running "
-			  "VMs, because /etc/needrestart/conf.d/vmtwin.conf is missing or old; "
-			  "take it from vmtwin's package");
+		report_finding(out, FINDING_WARNING,
+			       "automatic updates: needrestart may restart the cluster under "
+			       "running VMs, because /etc/needrestart/conf.d/vmtwin.conf is "
+			       "missing or old; take it from vmtwin's package");
 	if (!updates->unattended)
 		return;
 	if (updates->reboots)
-		cf_report(out, CF_WARNING,
-			  "automatic updates: unattended-upgrades reboots this host, perhaps "
-			  "together with the other one; set Unattended-Upgrade::Automatic-Reboot "
-			  "to \"false\" in /etc/apt/apt.conf.d, and reboot by `vmtwin update`");
+		report_finding(out, FINDING_WARNING,
+			       "automatic updates: unattended-upgrades reboots this host, perhaps "
+			       "together with the other one; set "
+			       "Unattended-Upgrade::Automatic-Reboot to \"false\" in "
+			       "/etc/apt/apt.conf.d, and reboot by `vmtwin update`");
 	if (updates->unheld[0])
-		cf_report(out, CF_WARNING,
-			  "automatic updates: unattended-upgrades may upgrade %s, which restarts "
-			  "the cluster under running VMs; make sure that "
-			  "/etc/apt/apt.conf.d/51vmtwin is there, and that no later file clears "
-			  "its list",
-			  updates->unheld);
+		report_finding(out, FINDING_WARNING,
+			       "automatic updates: unattended-upgrades may upgrade %s, which "
+			       "restarts the cluster under running VMs; make sure that "
+			       "/etc/apt/apt.conf.d/51vmtwin is there, and that no later file "
+			       "clears its list",
+			       updates->unheld);
 	else
-		cf_report(out, CF_OK,
-			  "automatic updates: corosync, Pacemaker and vmtwin are held for `vmtwin "
-			  "update`");
+		report_finding(out, FINDING_OK,
+			       "automatic updates: corosync, Pacemaker and vmtwin are held for "
+			       "`vmtwin update`");
 	if (updates->waiting[0])
-		cf_report(out, CF_WARNING,
-			  "automatic updates leave these packages alone, which have newer "
-			  "versions: %s; run `vmtwin update`",
-			  updates->waiting);
+		report_finding(out, FINDING_WARNING,
+			       "automatic updates leave these packages alone, which have newer "
+			       "versions: %s; run `vmtwin update`",
+			       updates->waiting);
 }

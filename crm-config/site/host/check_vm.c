@@ -8,40 +8,43 @@
 #include "crm-config/site/host/parts.h"
 #include "vm/running/live.h"
 
-static void check_machine(const struct hc_judge *j, const struct vt_unitconf *u,
-			  const struct hc_domain *d)
+static void check_machine(const struct host_audit *j, const struct vt_unitconf *u,
+			  const struct host_domain *d)
 {
-	const struct hc_facts *own = &j->host->own, *other = j->peer->facts;
+	const struct host_facts *own = &j->host->own, *other = j->peer->facts;
 	bool passthrough = vm_cpu_is_hosts(d->cpu_mode);
 	if (passthrough && other && own->cpu[0] && other->cpu[0] &&
 	    strcmp(own->cpu, other->cpu) != 0)
-		cf_report(j->out, CF_WARNING,
-			  "CPU of domain %s is the host's own (%s), which is %s here but %s on %s: "
-			  "after a failover the guest finds another CPU; choose a model that both "
-			  "hosts have (<cpu mode='custom'>), or accept this",
-			  u->domain, d->cpu_mode, own->cpu, other->cpu, other->host);
+		report_finding(j->out, FINDING_WARNING,
+			       "CPU of domain %s is the host's own (%s), which is %s here but %s "
+			       "on %s: after a failover the guest finds another CPU; choose a "
+			       "model that both hosts have (<cpu mode='custom'>), or accept this",
+			       u->domain, d->cpu_mode, own->cpu, other->cpu, other->host);
 	else if (passthrough && !other)
-		cf_report(j->out, CF_WARNING,
-			  "CPU of domain %s is the host's own (%s): both hosts should have the "
-			  "same; compare them by --peer-facts",
-			  u->domain, d->cpu_mode);
+		report_finding(j->out, FINDING_WARNING,
+			       "CPU of domain %s is the host's own (%s): both hosts should have "
+			       "the same; compare them by --peer-facts",
+			       u->domain, d->cpu_mode);
 	if (!d->machine[0] || !other || !other->machines[0])
 		return;
-	if (!hc_word_in(other->machines, d->machine))
-		cf_report(j->out, CF_ERROR,
-			  "machine type of domain %s = %s, which QEMU on %s (%s) does not have: "
-			  "the VM can't start there; install the same QEMU, or set an older type",
-			  u->domain, d->machine, other->host,
-			  other->version[HC_QEMU][0] ? other->version[HC_QEMU] : "unknown version");
+	if (!host_word_in(other->machines, d->machine))
+		report_finding(j->out, FINDING_ERROR,
+			       "machine type of domain %s = %s, which QEMU on %s (%s) does not "
+			       "have: the VM can't start there; install the same QEMU, or set an "
+			       "older type",
+			       u->domain, d->machine, other->host,
+			       other->version[HOST_QEMU][0] ? other->version[HOST_QEMU]
+							    : "unknown version");
 	else
-		cf_report(j->out, CF_OK, "machine type of domain %s = %s, which %s has too",
-			  u->domain, d->machine, other->host);
+		report_finding(j->out, FINDING_OK,
+			       "machine type of domain %s = %s, which %s has too", u->domain,
+			       d->machine, other->host);
 }
 
-static void check_pages(const struct hc_judge *j, const struct vt_unitconf *u,
-			const struct hc_domain *d)
+static void check_pages(const struct host_audit *j, const struct vt_unitconf *u,
+			const struct host_domain *d)
 {
-	const struct hc_pages *p = hc_pages_of(&j->host->vms.memory, d);
+	const struct host_pages *p = host_pages_of(&j->host->vms.memory, d);
 	char command[VT_READY_TEXT] = "";
 	if (p && p->coming <= p->free)
 		return;
@@ -51,221 +54,226 @@ static void check_pages(const struct hc_judge *j, const struct vt_unitconf *u,
 			    VT_WORD("%llu",
 				    (unsigned long long)(p->count +
 							 (p->coming - p->free - 1) / p->size + 1)));
-	hc_report_unready(j, p && d->memory_kib <= p->free ? VT_READY_DOUBT : VT_READY_NO,
-			  VT_READY_HOST, command,
-			  "huge pages of domain %s: %s has too few free ones for the VMs that "
-			  "would come (%llu MiB); reserve them, also at boot",
-			  u->domain, hc_here(j),
-			  (unsigned long long)((p ? p->coming : d->memory_kib) >> 10));
+	host_report_unready(j, p && d->memory_kib <= p->free ? VT_READY_DOUBT : VT_READY_NO,
+			    VT_READY_HOST, command,
+			    "huge pages of domain %s: %s has too few free ones for the VMs that "
+			    "would come (%llu MiB); reserve them, also at boot",
+			    u->domain, host_here(j),
+			    (unsigned long long)((p ? p->coming : d->memory_kib) >> 10));
 }
 
 /* Guests seldom use all their memory at once, so only the kernel's own refusal is certain. No text
  * has a number that changes all the time: each change is logged. */
-static void check_memory(const struct hc_judge *j, const struct vt_unitconf *u,
-			 const struct hc_domain *d)
+static void check_memory(const struct host_audit *j, const struct vt_unitconf *u,
+			 const struct host_domain *d)
 {
-	const struct hc_memory *m = &j->host->vms.memory;
+	const struct host_memory *m = &j->host->vms.memory;
 	if (m->total == 0 || (d->running && (!j->start || d->page_kib)))
 		return;
 	if (d->page_kib)
 		check_pages(j, u, d);
 	else if (d->memory_kib > m->total)
-		hc_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
-				  "memory of domain %s: it has %llu MiB, and %s only %llu MiB: the "
-				  "VM can't start; give it less (`%s`)",
-				  u->domain, (unsigned long long)(d->memory_kib >> 10), hc_here(j),
-				  (unsigned long long)(m->total >> 10),
-				  VT_SHELL("virsh", "setmaxmem", u->domain, "SIZE", "--config"));
+		host_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
+				    "memory of domain %s: it has %llu MiB, and %s only %llu MiB: "
+				    "the VM can't start; give it less (`%s`)",
+				    u->domain, (unsigned long long)(d->memory_kib >> 10),
+				    host_here(j), (unsigned long long)(m->total >> 10),
+				    VT_SHELL("virsh", "setmaxmem", u->domain, "SIZE", "--config"));
 	else if (m->coming > m->available)
-		hc_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
-				  "memory of domain %s: the VMs that would come to %s have %llu "
-				  "MiB, more than is available there (`free -m`); free some, or "
-				  "give them less",
-				  u->domain, hc_here(j), (unsigned long long)(m->coming >> 10));
+		host_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
+				    "memory of domain %s: the VMs that would come to %s have %llu "
+				    "MiB, more than is available there (`free -m`); free some, or "
+				    "give them less",
+				    u->domain, host_here(j), (unsigned long long)(m->coming >> 10));
 }
 
 /* False: there is none to judge. */
-static bool check_definition(const struct hc_judge *j, const struct vt_unitconf *u,
-			     const struct hc_domain *d)
+static bool check_definition(const struct host_audit *j, const struct vt_unitconf *u,
+			     const struct host_domain *d)
 {
-	char definition[HC_DEFINITION_MAX];
+	char definition[HOST_DEFINITION_MAX];
 	const char *directory = u->drbd ? VT_DOMAIN_DIR : u->directory;
-	hc_definition(u, definition);
+	host_definition(u, definition);
 	if (d->doubted)
-		hc_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
-				  "users other than root can change %s or its directory, so the VM "
-				  "is not started from it; on the host that has the VM: `%s`",
-				  definition,
-				  VT_SHELL("chown", "root:root", directory, definition, VT_AND,
-					   "chmod", "go-w", directory, definition, VT_AND, "chmod",
-					   "a+x", directory));
+		host_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
+				    "users other than root can change %s or its directory, so the "
+				    "VM is not started from it; on the host that has the VM: `%s`",
+				    definition,
+				    VT_SHELL("chown", "root:root", directory, definition, VT_AND,
+					     "chmod", "go-w", directory, definition, VT_AND,
+					     "chmod", "a+x", directory));
 	if (d->spoilt)
-		hc_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
-				  "definition of domain %s: %s can't be read (%s): the VM can't be "
-				  "started from it; correct it on the host that has the unit's "
-				  "files, or save libvirt's there: `%s`",
-				  u->domain, definition, d->problem,
-				  VT_SHELL("virsh", "dumpxml", u->domain, "--inactive",
-					   "--security-info"));
+		host_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
+				    "definition of domain %s: %s can't be read (%s): the VM can't "
+				    "be started from it; correct it on the host that has the "
+				    "unit's files, or save libvirt's there: `%s`",
+				    u->domain, definition, d->problem,
+				    VT_SHELL("virsh", "dumpxml", u->domain, "--inactive",
+					     "--security-info"));
 	else if (d->unfilled && !j->ready)
-		cf_report(j->out, CF_WARNING,
-			  "domain %s cannot be checked yet: the first copy from %s brings its "
-			  "definition; see `vmtwin status %s`",
-			  u->domain, hc_other_host(j, u), u->name);
+		report_finding(j->out, FINDING_WARNING,
+			       "domain %s cannot be checked yet: the first copy from %s brings its "
+			       "definition; see `vmtwin status %s`",
+			       u->domain, host_other_host(j, u), u->name);
 	else if (d->problem[0] && !u->drbd) /* on DRBD that is reported with the volume */
-		hc_report_unready(j, j->ready ? VT_READY_NO : VT_READY_DOUBT, VT_READY_HOST, "",
-				  "domain %s: %s can't be read (%s), and the VM is started from "
-				  "that file; save its definition there on the host that has the "
-				  "VM: `%s`",
-				  u->domain, definition, d->problem,
-				  VT_SHELL("virsh", "dumpxml", u->domain, "--inactive",
-					   "--security-info"));
-	return d->source != HC_S_NONE;
+		host_report_unready(j, j->ready ? VT_READY_NO : VT_READY_DOUBT, VT_READY_HOST, "",
+				    "domain %s: %s can't be read (%s), and the VM is started from "
+				    "that file; save its definition there on the host that has the "
+				    "VM: `%s`",
+				    u->domain, definition, d->problem,
+				    VT_SHELL("virsh", "dumpxml", u->domain, "--inactive",
+					     "--security-info"));
+	return d->source != HOST_S_NONE;
 }
 
 /* To undefine a VM is nothing to recommend without a look at it. */
-static void check_namesake(const struct hc_judge *j, const struct vt_unitconf *u, const char *other)
+static void check_namesake(const struct host_audit *j, const struct vt_unitconf *u,
+			   const char *other)
 {
 	if (strcmp(other, u->domain) == 0)
-		hc_report_unready(j, VT_READY_NO, VT_READY_HOST,
-				  VT_SHELL("virsh", "domrename", other, VT_WORD("%s-old", other)),
-				  "domain %s can't be defined on %s: libvirt there has another VM "
-				  "of that name",
-				  u->domain, hc_here(j));
+		host_report_unready(j, VT_READY_NO, VT_READY_HOST,
+				    VT_SHELL("virsh", "domrename", other, VT_WORD("%s-old", other)),
+				    "domain %s can't be defined on %s: libvirt there has another "
+				    "VM of that name",
+				    u->domain, host_here(j));
 	else
-		hc_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
-				  "domain %s can't be defined on %s: its uuid is that of %s there, "
-				  "which has other disks; give that a new uuid, or if nobody needs "
-				  "it: `%s`",
-				  u->domain, hc_here(j), other,
-				  VT_SHELL("virsh", "undefine", other, "--keep-nvram",
-					   "--keep-tpm"));
+		host_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
+				    "domain %s can't be defined on %s: its uuid is that of %s "
+				    "there, which has other disks; give that a new uuid, or if "
+				    "nobody needs it: `%s`",
+				    u->domain, host_here(j), other,
+				    VT_SHELL("virsh", "undefine", other, "--keep-nvram",
+					     "--keep-tpm"));
 }
 
-static void check_secrets(const struct hc_judge *j, const struct vt_unitconf *u,
-			  const struct hc_domain *d)
+static void check_secrets(const struct host_audit *j, const struct vt_unitconf *u,
+			  const struct host_domain *d)
 {
 	const char *backups = j->host->own.backup_conf;
-	if (j->ready || u->drbd || !backups[0] || strcmp(backups, HC_NO_BACKUP) == 0)
+	if (j->ready || u->drbd || !backups[0] || strcmp(backups, HOST_NO_BACKUP) == 0)
 		return;
 	char text[BACKUP_TEXT];
-	for (const struct hc_need *n = d->need; n < d->need + d->needs; n++)
+	for (const struct host_need *n = d->need; n < d->need + d->needs; n++)
 		if (n->kind == DEF_SECRET)
-			cf_report(j->out, CF_WARNING, "%s",
-				  backup_secret_warning(u->domain, n->name, n->uuid, text));
+			report_finding(j->out, FINDING_WARNING, "%s",
+				       backup_secret_warning(u->domain, n->name, n->uuid, text));
 }
 
-static void check_unfinished(const struct hc_judge *j, const struct vt_unitconf *u,
-			     const struct hc_domain *d)
+static void check_unfinished(const struct host_audit *j, const struct vt_unitconf *u,
+			     const struct host_domain *d)
 {
 	const char *command = VT_SHELL("vmtwin", d->unfinished, u->name);
 	if (j->ready)
 		j->ready->restoring = true;
 	if (d->being_restored)
-		hc_report_unready(j, VT_READY_NO, VT_READY_DATA, "",
-				  "a %s of domain %s is under way", d->unfinished, u->domain);
+		host_report_unready(j, VT_READY_NO, VT_READY_DATA, "",
+				    "a %s of domain %s is under way", d->unfinished, u->domain);
 	else
-		hc_report_unready(j, VT_READY_NO, VT_READY_DATA, command,
-				  "a %s of domain %s is under way or was interrupted, and the VM "
-				  "is not started until it is finished",
-				  d->unfinished, u->domain);
-	hc_record_start_obstacle(j, command, VT_WORD("its %s is half done", d->unfinished));
+		host_report_unready(j, VT_READY_NO, VT_READY_DATA, command,
+				    "a %s of domain %s is under way or was interrupted, and the VM "
+				    "is not started until it is finished",
+				    d->unfinished, u->domain);
+	host_record_start_obstacle(j, command, VT_WORD("its %s is half done", d->unfinished));
 }
 
-static void check_snapshot(const struct hc_judge *j, const struct vt_unitconf *u,
+static void check_snapshot(const struct host_audit *j, const struct vt_unitconf *u,
 			   const struct vt_snapshot *snapshot)
 {
 	char text[VT_SNAPSHOT_TEXT];
 	if (j->ready)
 		j->ready->snapshot = *snapshot;
 	if (snapshot->unfinished || vt_snapshot_is_old(snapshot, time(NULL)))
-		cf_report(j->out, CF_WARNING, "snapshot of domain %s: %s", u->domain,
-			  vt_snapshot_text(snapshot, u->name, time(NULL), text));
+		report_finding(j->out, FINDING_WARNING, "snapshot of domain %s: %s", u->domain,
+			       vt_snapshot_text(snapshot, u->name, time(NULL), text));
 }
 
-void hc_check_domain(const struct hc_judge *j, unsigned number, const struct hc_domain *d)
+void host_check_domain(const struct host_audit *j, unsigned number, const struct host_domain *d)
 {
 	const struct vt_unitconf *u = &j->f->unit[number];
-	if (d->autostart == HC_YES)
-		cf_advise(j->out, CF_ERROR, VT_SHELL("virsh", "autostart", u->domain, "--disable"),
-			  "autostart of domain %s is on: libvirt would start it without asking the "
-			  "cluster",
-			  u->domain);
-	else if (d->autostart == HC_NO)
-		cf_report(j->out, CF_OK, "autostart of domain %s is off", u->domain);
+	if (d->autostart == TRISTATE_YES)
+		config_advise(j->out, FINDING_ERROR,
+			      VT_SHELL("virsh", "autostart", u->domain, "--disable"),
+			      "autostart of domain %s is on: libvirt would start it without asking "
+			      "the cluster",
+			      u->domain);
+	else if (d->autostart == TRISTATE_NO)
+		report_finding(j->out, FINDING_OK, "autostart of domain %s is off", u->domain);
 	/* The check says that once for all units. */
 	if (d->fuse_forbidden && j->ready)
-		hc_report_unready(j, VT_READY_NO, VT_READY_HOST, HC_ALLOW_FUSE,
-				  "SELinux on %s does not let VMs use files on FUSE: domain %s "
-				  "can't open its disks there",
-				  hc_here(j), u->domain);
+		host_report_unready(j, VT_READY_NO, VT_READY_HOST, HOST_ALLOW_FUSE,
+				    "SELinux on %s does not let VMs use files on FUSE: domain %s "
+				    "can't open its disks there",
+				    host_here(j), u->domain);
 	if (d->run_full)
-		hc_report_unready(j, VT_READY_NO, VT_READY_HOST, "du -xh -d 2 /run",
-				  "/run on %s is nearly full, so libvirt cannot start domain %s "
-				  "there; delete what fills it",
-				  hc_here(j), u->domain);
+		host_report_unready(j, VT_READY_NO, VT_READY_HOST, "du -xh -d 2 /run",
+				    "/run on %s is nearly full, so libvirt cannot start domain %s "
+				    "there; delete what fills it",
+				    host_here(j), u->domain);
 	if (d->unfinished)
 		check_unfinished(j, u, d);
 	check_snapshot(j, u, &d->snapshot);
 	if (d->refused[0])
-		hc_record_start_obstacle(j, "", d->refused);
+		host_record_start_obstacle(j, "", d->refused);
 	if (d->only_copy.text[0])
-		hc_report_unready(j, VT_READY_NO, VT_READY_DATA, d->only_copy.command, "%s",
-				  d->only_copy.text);
+		host_report_unready(j, VT_READY_NO, VT_READY_DATA, d->only_copy.command, "%s",
+				    d->only_copy.text);
 	if (d->unfinished || !check_definition(j, u, d))
 		return;
-	hc_check_vdisks(j, number, d);
-	hc_check_needs(j, u, d);
+	host_check_vdisks(j, number, d);
+	host_check_needs(j, u, d);
 	check_secrets(j, u, d);
 	if (d->unsaved)
-		hc_report_unready(j, VT_READY_NO, VT_READY_DATA, "",
-				  "domain %s was changed in libvirt on %s while it is off, and the "
-				  "other host would start it without that change; start it there, "
-				  "which saves the change",
-				  u->domain, hc_here(j));
+		host_report_unready(j, VT_READY_NO, VT_READY_DATA, "",
+				    "domain %s was changed in libvirt on %s while it is off, and "
+				    "the other host would start it without that change; start it "
+				    "there, which saves the change",
+				    u->domain, host_here(j));
 	if (d->refused[0])
-		hc_report_unready(j, VT_READY_NO, VT_READY_DATA, "", "%s", d->refused);
+		host_report_unready(j, VT_READY_NO, VT_READY_DATA, "", "%s", d->refused);
 	if (d->namesake[0])
 		check_namesake(j, u, d->namesake);
 	if (d->unfit[0])
-		hc_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
-				  "domain %s can't start on %s: %s; install the same QEMU and "
-				  "firmware on both hosts, or choose what both have (`%s`)",
-				  u->domain, hc_here(j), d->unfit,
-				  VT_SHELL("virsh", "edit", u->domain));
+		host_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
+				    "domain %s can't start on %s: %s; install the same QEMU and "
+				    "firmware on both hosts, or choose what both have (`%s`)",
+				    u->domain, host_here(j), d->unfit,
+				    VT_SHELL("virsh", "edit", u->domain));
 	if (d->live_unknown)
-		hc_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
-				  "domain %s: it is unknown which disks it runs with on %s; see "
-				  "`%s`",
-				  u->domain, hc_here(j), VT_SHELL("virsh", "dumpxml", u->domain));
+		host_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
+				    "domain %s: it is unknown which disks it runs with on %s; see "
+				    "`%s`",
+				    u->domain, host_here(j),
+				    VT_SHELL("virsh", "dumpxml", u->domain));
 	if (d->unanswered)
-		hc_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
-				  "domain %s: libvirt on %s does not list its networks, secrets, "
-				  "filters or pools; see `journalctl -u %s`",
-				  u->domain, hc_here(j), vt_libvirt_daemon());
+		host_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
+				    "domain %s: libvirt on %s does not list its networks, secrets, "
+				    "filters or pools; see `journalctl -u %s`",
+				    u->domain, host_here(j), vt_libvirt_daemon());
 	check_machine(j, u, d);
-	hc_check_zone(j, u, d);
+	host_check_zone(j, u, d);
 	check_memory(j, u, d);
 }
 
-void hc_check_domains(const struct hc_judge *j)
+void host_check_domains(const struct host_audit *j)
 {
-	const struct hc_vms *v = &j->host->vms;
-	if (v->progress == HC_TIMED_OUT && v->asked)
-		cf_report(j->out, CF_ERROR,
-			  "files that the VMs need (images, kernels, shared directories) could not "
-			  "be checked in time: a disk or a network file system hangs; see `dmesg`");
-	else if (v->progress == HC_TIMED_OUT)
-		cf_report(j->out, CF_ERROR,
-			  "libvirt does not answer in time: its daemon hangs; `systemctl restart "
-			  "%s` (VMs continue), but not while `vmtwin status` shows a VM as paused",
-			  vt_libvirt_daemon());
-	else if (v->progress == HC_FINISHED && v->problem[0])
-		cf_report(j->out, CF_ERROR, "libvirt: %s; `systemctl enable --now %s`", v->problem,
-			  vt_libvirt_daemon());
-	else if (v->progress == HC_FINISHED)
-		cf_report(j->out, CF_OK, "libvirt answers");
-	for (unsigned i = 0; v->progress == HC_FINISHED && i < hc_units(j->f); i++)
-		if (!v->problem[0] || v->domain[i].source != HC_S_NONE || v->domain[i].spoilt)
-			hc_check_domain(j, i, &v->domain[i]);
+	const struct host_vms *v = &j->host->vms;
+	if (v->progress == HOST_TIMED_OUT && v->asked)
+		report_finding(j->out, FINDING_ERROR,
+			       "files that the VMs need (images, kernels, shared directories) "
+			       "could not be checked in time: a disk or a network file system "
+			       "hangs; see `dmesg`");
+	else if (v->progress == HOST_TIMED_OUT)
+		report_finding(j->out, FINDING_ERROR,
+			       "libvirt does not answer in time: its daemon hangs; `systemctl "
+			       "restart %s` (VMs continue), but not while `vmtwin status` shows a "
+			       "VM as paused",
+			       vt_libvirt_daemon());
+	else if (v->progress == HOST_FINISHED && v->problem[0])
+		report_finding(j->out, FINDING_ERROR, "libvirt: %s; `systemctl enable --now %s`",
+			       v->problem, vt_libvirt_daemon());
+	else if (v->progress == HOST_FINISHED)
+		report_finding(j->out, FINDING_OK, "libvirt answers");
+	for (unsigned i = 0; v->progress == HOST_FINISHED && i < host_units(j->f); i++)
+		if (!v->problem[0] || v->domain[i].source != HOST_S_NONE || v->domain[i].spoilt)
+			host_check_domain(j, i, &v->domain[i]);
 }

@@ -7,71 +7,73 @@
 #include "crm-config/site/host/parts.h"
 #include "vm/definition/kinds.h"
 
-void hc_check_working(const struct hc_judge *j, const struct vt_unitconf *u,
-		      const struct hc_need *n, const char *subject)
+void host_check_working(const struct host_audit *j, const struct vt_unitconf *u,
+			const struct host_need *n, const char *subject)
 {
 	struct vt_surroundings *around = j->ready ? &j->ready->around : NULL;
-	if (around && n->uplink == HC_UPLINK_WIRED)
-		hc_word_add(around->wired, sizeof around->wired, n->name);
-	if (around && n->uplink == HC_UPLINK_NONE)
-		hc_word_add(around->isolated, sizeof around->isolated, n->name);
-	if (n->uplink == HC_UPLINK_DEAD)
-		hc_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
-				  "%s: %.100s has no uplink with a carrier on %s, or is switched "
-				  "off, so the guest reaches no other machine there; check `ip "
-				  "link`, the cable and the switch",
-				  subject, n->name, hc_here(j));
+	if (around && n->uplink == HOST_UPLINK_WIRED)
+		host_word_add(around->wired, sizeof around->wired, n->name);
+	if (around && n->uplink == HOST_UPLINK_NONE)
+		host_word_add(around->isolated, sizeof around->isolated, n->name);
+	if (n->uplink == HOST_UPLINK_DEAD)
+		host_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
+				    "%s: %.100s has no uplink with a carrier on %s, or is switched "
+				    "off, so the guest reaches no other machine there; check `ip "
+				    "link`, the cable and the switch",
+				    subject, n->name, host_here(j));
 	if (n->no_iommu)
-		hc_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
-				  "%s: %.100s has no IOMMU on %s: the VM can't start; switch that "
-				  "on in the firmware and on the kernel's command line",
-				  subject, n->name, hc_here(j));
-	if (n->kind == DEF_SERVER && n->here == HC_NO)
-		hc_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
-				  "%s: %s gets no connection to %.300s, and the VM does not start "
-				  "without it; check that server, its name and the firewalls",
-				  subject, hc_here(j), n->name);
-	if (n->kind == DEF_ZONE && n->here == HC_NO)
-		hc_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
-				  "%s: %.300s is not on %s, so the guest's clock would show UTC "
-				  "there; install tzdata or tzdata-legacy, or correct <clock> "
-				  "(`%s`)",
-				  subject, n->name, hc_here(j),
-				  VT_SHELL("virsh", "edit", u->domain));
+		host_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
+				    "%s: %.100s has no IOMMU on %s: the VM can't start; switch "
+				    "that on in the firmware and on the kernel's command line",
+				    subject, n->name, host_here(j));
+	if (n->kind == DEF_SERVER && n->here == TRISTATE_NO)
+		host_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
+				    "%s: %s gets no connection to %.300s, and the VM does not "
+				    "start without it; check that server, its name and the "
+				    "firewalls",
+				    subject, host_here(j), n->name);
+	if (n->kind == DEF_ZONE && n->here == TRISTATE_NO)
+		host_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "",
+				    "%s: %.300s is not on %s, so the guest's clock would show UTC "
+				    "there; install tzdata or tzdata-legacy, or correct <clock> "
+				    "(`%s`)",
+				    subject, n->name, host_here(j),
+				    VT_SHELL("virsh", "edit", u->domain));
 }
 
-void hc_check_answers(const struct hc_judge *j, const struct vt_unitconf *u,
-		      const struct hc_domain *d)
+void host_check_answers(const struct host_audit *j, const struct vt_unitconf *u,
+			const struct host_domain *d)
 {
-	const struct hc_hanging *medium = &d->hanging_medium;
+	const struct host_hanging *medium = &d->hanging_medium;
 	if (d->hanging_file.path[0])
-		hc_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
-				  "domain %s needs %.300s, whose share does not answer on %s "
-				  "within %d s: the VM can't start; check the server of that share "
-				  "(`findmnt` names it)",
-				  u->domain, d->hanging_file.path, hc_here(j), VT_ANSWER_S);
+		host_report_unready(j, VT_READY_NO, VT_READY_HOST, "",
+				    "domain %s needs %.300s, whose share does not answer on %s "
+				    "within %d s: the VM can't start; check the server of that "
+				    "share (`findmnt` names it)",
+				    u->domain, d->hanging_file.path, host_here(j), VT_ANSWER_S);
 	if (!medium->path[0])
 		return;
 	const char *eject =
 	    VT_SHELL("virsh", "change-media", u->domain, medium->drive, "--eject", "--config");
-	hc_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, d->running ? eject : "",
-			  "drive %s of domain %s has %.300s, whose share does not answer on %s: "
-			  "the VM would start with an empty drive; check the server of that share, "
-			  "or eject the medium%s",
-			  medium->drive, u->domain, medium->path, hc_here(j),
-			  d->running ? "" : VT_WORD(" on the host that has the VM (`%s`)", eject));
+	host_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, d->running ? eject : "",
+			    "drive %s of domain %s has %.300s, whose share does not answer on %s: "
+			    "the VM would start with an empty drive; check the server of that "
+			    "share, or eject the medium%s",
+			    medium->drive, u->domain, medium->path, host_here(j),
+			    d->running ? ""
+				       : VT_WORD(" on the host that has the VM (`%s`)", eject));
 }
 
-const char *hc_doubt_text(const struct hc_domain *d, const struct hc_need *doubt,
-			  const char *domain, char out[VT_READY_TEXT])
+const char *host_doubt_text(const struct host_domain *d, const struct host_need *doubt,
+			    const char *domain, char out[VT_READY_TEXT])
 {
 	char record[VT_READY_TEXT] = "";
 	if (doubt->kind != DEF_DOUBT || doubt->tried)
 		return NULL;
 	/* The command replaces the whole record. */
-	for (const struct hc_need *n = d->need; n < d->need + d->needs; n++)
+	for (const struct host_need *n = d->need; n < d->need + d->needs; n++)
 		if (n->tried || n == doubt)
-			hc_word_add(record, sizeof record, n->name);
+			host_word_add(record, sizeof record, n->name);
 	vt_message(out, VT_READY_TEXT,
 		   "domain %s has %s, which %s. vmtwin cannot tell whether the VM would work on "
 		   "both hosts. Change it (`%s`), or try a restart on the other host, and record "
@@ -83,21 +85,22 @@ const char *hc_doubt_text(const struct hc_domain *d, const struct hc_need *doubt
 }
 
 /* The host on which the VM runs has shown that it can. */
-void hc_check_doubts(const struct hc_judge *j, const struct vt_unitconf *u,
-		     const struct hc_domain *d)
+void host_check_doubts(const struct host_audit *j, const struct vt_unitconf *u,
+		       const struct host_domain *d)
 {
 	char text[VT_READY_TEXT];
-	for (const struct hc_need *n = d->need; n < d->need + d->needs; n++) {
-		if (!hc_doubt_text(d, n, u->domain, text))
+	for (const struct host_need *n = d->need; n < d->need + d->needs; n++) {
+		if (!host_doubt_text(d, n, u->domain, text))
 			continue;
 		if (d->running)
-			cf_report(j->out, CF_WARNING, "%s", text);
+			report_finding(j->out, FINDING_WARNING, "%s", text);
 		else
-			hc_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "", "%s", text);
+			host_report_unready(j, VT_READY_DOUBT, VT_READY_HOST, "", "%s", text);
 	}
 }
 
-void hc_check_zone(const struct hc_judge *j, const struct vt_unitconf *u, const struct hc_domain *d)
+void host_check_zone(const struct host_audit *j, const struct vt_unitconf *u,
+		     const struct host_domain *d)
 {
 	const struct vt_zone *own = &j->host->own.zone;
 	const struct vt_zone *other =
@@ -108,8 +111,8 @@ void hc_check_zone(const struct hc_judge *j, const struct vt_unitconf *u, const 
 	if (j->ready)
 		j->ready->around.zone = *own;
 	if (vt_zones_differ(own, other))
-		cf_report(j->out, CF_WARNING,
-			  "%s; give both hosts the same with `timedatectl set-timezone`",
-			  vt_zones_text(u->domain, "this host", own, hc_other_host(j, u), other,
-					text, sizeof text));
+		report_finding(j->out, FINDING_WARNING,
+			       "%s; give both hosts the same with `timedatectl set-timezone`",
+			       vt_zones_text(u->domain, "this host", own, host_other_host(j, u),
+					     other, text, sizeof text));
 }

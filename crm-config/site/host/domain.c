@@ -10,12 +10,12 @@
 #include "vm/definition/kinds.h"
 #include "vm/definition/tuning.h"
 
-static void take_disk(struct hc_domain *d, const struct def_vm *def, const struct def_disk *disk)
+static void take_disk(struct host_domain *d, const struct def_vm *def, const struct def_disk *disk)
 {
-	d->more_disks = d->more_disks || d->disks == HC_DISKS_MAX;
-	if (d->disks == HC_DISKS_MAX)
+	d->more_disks = d->more_disks || d->disks == HOST_DISKS_MAX;
+	if (d->disks == HOST_DISKS_MAX)
 		return;
-	struct hc_vdisk *v = &d->disk[d->disks++];
+	struct host_vdisk *v = &d->disk[d->disks++];
 	v->file = strcmp(disk->image.type, "file") == 0 || !disk->image.type[0];
 	v->writable = disk->written;
 	v->untuned = vm_disk_is_untuned(def, disk);
@@ -28,8 +28,8 @@ static void take_disk(struct hc_domain *d, const struct def_vm *def, const struc
 	vt_xml_copy(v->source, sizeof v->source, v->file ? disk->image.file : disk->image.device);
 }
 
-struct hc_need *hc_need_add(struct hc_domain *d, enum def_need_kind kind, const char *of,
-			    const char *name)
+struct host_need *host_need_add(struct host_domain *d, enum def_need_kind kind, const char *of,
+				const char *name)
 {
 	if (!name[0] || strlen(name) >= VT_PATH_MAX)
 		return NULL;
@@ -37,33 +37,33 @@ struct hc_need *hc_need_add(struct hc_domain *d, enum def_need_kind kind, const 
 		if (d->need[i].kind == kind && strcmp(d->need[i].name, name) == 0 &&
 		    strcmp(d->need[i].of, of) == 0)
 			return NULL;
-	d->more_needs = d->more_needs || d->needs == HC_NEEDS_MAX;
-	if (d->needs == HC_NEEDS_MAX)
+	d->more_needs = d->more_needs || d->needs == HOST_NEEDS_MAX;
+	if (d->needs == HOST_NEEDS_MAX)
 		return NULL;
-	struct hc_need *n = &d->need[d->needs++];
-	*n = (struct hc_need){.kind = kind, .place = VT_LOCAL};
+	struct host_need *n = &d->need[d->needs++];
+	*n = (struct host_need){.kind = kind, .place = VT_LOCAL};
 	vt_xml_copy(n->of, sizeof n->of, of);
 	vt_xml_copy(n->name, sizeof n->name, name);
 	return n;
 }
 
-void hc_doubt_add(struct hc_domain *d, const struct def_vm *def, const char *name,
-		  const char *reason)
+void host_doubt_add(struct host_domain *d, const struct def_vm *def, const char *name,
+		    const char *reason)
 {
-	struct hc_need *n = hc_need_add(d, DEF_DOUBT, "", name);
+	struct host_need *n = host_need_add(d, DEF_DOUBT, "", name);
 	if (!n)
 		return;
 	n->reason = reason;
 	n->tried = def_is_tried(def, name);
 }
 
-static void take_need(struct hc_domain *d, const struct def_vm *def, const struct def_need *need)
+static void take_need(struct host_domain *d, const struct def_vm *def, const struct def_need *need)
 {
 	if (need->kind == DEF_DOUBT) {
-		hc_doubt_add(d, def, need->name, need->reason);
+		host_doubt_add(d, def, need->name, need->reason);
 		return;
 	}
-	struct hc_need *n = hc_need_add(d, need->kind, "", need->name);
+	struct host_need *n = host_need_add(d, need->kind, "", need->name);
 	if (!n)
 		return;
 	n->passing = need->readonly;
@@ -72,7 +72,7 @@ static void take_need(struct hc_domain *d, const struct def_vm *def, const struc
 	vt_xml_copy(n->uuid, sizeof n->uuid, need->uuid);
 }
 
-int hc_domain_parse(struct hc_domain *d, const char *xml, struct vt_fail *fail)
+int host_domain_parse(struct host_domain *d, const char *xml, struct vt_fail *fail)
 {
 	char why[300];
 	xmlResetLastError();
@@ -103,15 +103,15 @@ int hc_domain_parse(struct hc_domain *d, const char *xml, struct vt_fail *fail)
 
 /* Machine types of one <guest>; several guests of the same architecture (32 bits, another OS type)
  * repeat them. */
-static void take_machines(struct hc_facts *facts, const xmlNode *arch)
+static void take_machines(struct host_facts *facts, const xmlNode *arch)
 {
 	for (const xmlNode *n = arch->children; n; n = n->next)
 		if (vt_xml_is(n, "machine") &&
-		    !hc_word_add(facts->machines, sizeof facts->machines, vt_xml_text(n)))
+		    !host_word_add(facts->machines, sizeof facts->machines, vt_xml_text(n)))
 			return;
 }
 
-int hc_capabilities_parse(struct hc_facts *facts, const char *xml, const char *arch)
+int host_capabilities_parse(struct host_facts *facts, const char *xml, const char *arch)
 {
 	xmlDoc *doc = vt_xml_read(xml);
 	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;

@@ -27,9 +27,9 @@ static void next_line(const char **at, char *line, size_t cap)
 /* ---- drbdsetup status ------------------------------------------------------------------------ */
 
 struct status {
-	struct hc_drbd *d;
+	struct host_drbd *d;
 	/* NULL: before the first, or behind the last that there is room for */
-	struct hc_resource *r;
+	struct host_resource *r;
 	bool peer; /* the words are of a connection */
 };
 
@@ -37,8 +37,8 @@ static void begin_resource(struct status *s, const char *name)
 {
 	s->peer = false;
 	s->r = NULL;
-	s->d->more_resources = s->d->more_resources || s->d->resources == HC_RESOURCES_MAX;
-	if (s->d->resources == HC_RESOURCES_MAX)
+	s->d->more_resources = s->d->more_resources || s->d->resources == HOST_RESOURCES_MAX;
+	if (s->d->resources == HOST_RESOURCES_MAX)
 		return;
 	s->r = &s->d->resource[s->d->resources++];
 	memset(s->r, 0, sizeof *s->r);
@@ -46,13 +46,13 @@ static void begin_resource(struct status *s, const char *name)
 }
 
 /* The first volume's, the first connection's: a unit has one of each. */
-static void keep(char out[HC_STATE_MAX], const char *value)
+static void keep(char out[HOST_STATE_MAX], const char *value)
 {
 	if (!out[0])
-		snprintf(out, HC_STATE_MAX, "%.*s", HC_STATE_MAX - 1, value);
+		snprintf(out, HOST_STATE_MAX, "%.*s", HOST_STATE_MAX - 1, value);
 }
 
-static void take_minor(struct hc_resource *r, const char *value)
+static void take_minor(struct host_resource *r, const char *value)
 {
 	size_t n = strlen(value);
 	if (r->has_minor || n == 0 || n > 8 || strspn(value, "0123456789") != n)
@@ -63,7 +63,7 @@ static void take_minor(struct hc_resource *r, const char *value)
 
 static void take_word(struct status *s, const char *key, const char *value)
 {
-	struct hc_resource *r = s->r;
+	struct host_resource *r = s->r;
 	if (strcmp(key, "connection") == 0)
 		keep(r->connection, value);
 	else if (strcmp(key, "replication") == 0)
@@ -100,7 +100,7 @@ static void take_status_line(struct status *s, char *line)
 	}
 }
 
-void hc_status_parse(struct hc_drbd *d, const char *text)
+void host_status_parse(struct host_drbd *d, const char *text)
 {
 	struct status s = {.d = d};
 	char line[LINE_BYTES];
@@ -113,7 +113,7 @@ void hc_status_parse(struct hc_drbd *d, const char *text)
 	}
 }
 
-void hc_first_drbdadm_error(const char *text, char *out, size_t cap)
+void host_first_drbdadm_error(const char *text, char *out, size_t cap)
 {
 	out[0] = '\0';
 	while (*text && !out[0]) {
@@ -125,21 +125,21 @@ void hc_first_drbdadm_error(const char *text, char *out, size_t cap)
 
 /* ---- block devices --------------------------------------------------------------------------- */
 
-enum hc_meta hc_meta_of(const uint8_t block[HC_META_BYTES])
+enum host_meta host_meta_of(const uint8_t block[HOST_META_BYTES])
 {
 	const uint8_t *m = block + MAGIC_OFFSET;
 	switch ((uint32_t)m[0] << 24 | (uint32_t)m[1] << 16 | (uint32_t)m[2] << 8 | m[3]) {
 	case MAGIC_8:
 	case MAGIC_8_UNCLEAN:
-		return HC_META_8;
+		return HOST_META_8;
 	case MAGIC_9:
-		return HC_META_9;
+		return HOST_META_9;
 	default:
-		return HC_META_NONE;
+		return HOST_META_NONE;
 	}
 }
 
-bool hc_is_swap(const char *swaps, const char *device)
+bool host_is_swap(const char *swaps, const char *device)
 {
 	char line[LINE_BYTES];
 	size_t n = strlen(device);
@@ -152,7 +152,7 @@ bool hc_is_swap(const char *swaps, const char *device)
 	return false;
 }
 
-bool hc_mounted_at(const char *mountinfo, unsigned major, unsigned minor, char *out, size_t cap)
+bool host_mounted_at(const char *mountinfo, unsigned major, unsigned minor, char *out, size_t cap)
 {
 	char line[MOUNT_LINE_BYTES];
 	struct vt_mountinfo mi;

@@ -11,21 +11,21 @@
 #define FORMAT "1"
 #define NUMBER_DIGITS 18
 
-#define AT(member) offsetof(struct hc_facts, member), sizeof(((struct hc_facts *)0)->member)
+#define AT(member) offsetof(struct host_facts, member), sizeof(((struct host_facts *)0)->member)
 static const struct text_key {
 	const char *key;
 	size_t offset, cap;
 } texts[] = {
     {"host", AT(host)},
-    {"version.vmtwin", AT(version[HC_VMTWIN])},
-    {"version.vmtwind", AT(version[HC_VMTWIND])},
-    {"version.pacemaker", AT(version[HC_PACEMAKER])},
-    {"version.corosync", AT(version[HC_COROSYNC])},
-    {"version.libvirt", AT(version[HC_LIBVIRT])},
-    {"version.qemu", AT(version[HC_QEMU])},
-    {"version.kernel", AT(version[HC_KERNEL])},
-    {"version.drbd-utils", AT(version[HC_DRBD_UTILS])},
-    {"version.drbd", AT(version[HC_DRBD])},
+    {"version.vmtwin", AT(version[HOST_VMTWIN])},
+    {"version.vmtwind", AT(version[HOST_VMTWIND])},
+    {"version.pacemaker", AT(version[HOST_PACEMAKER])},
+    {"version.corosync", AT(version[HOST_COROSYNC])},
+    {"version.libvirt", AT(version[HOST_LIBVIRT])},
+    {"version.qemu", AT(version[HOST_QEMU])},
+    {"version.kernel", AT(version[HOST_KERNEL])},
+    {"version.drbd-utils", AT(version[HOST_DRBD_UTILS])},
+    {"version.drbd", AT(version[HOST_DRBD])},
     {"cpu", AT(cpu)},
     {"machines", AT(machines)},
     {"interfaces", AT(interfaces)},
@@ -39,19 +39,19 @@ static const struct text_key {
 };
 #define TEXTS (sizeof texts / sizeof texts[0])
 
-const char *hc_program_name(enum hc_program p)
+const char *host_program_name(enum host_program p)
 {
-	static const char *const names[HC_PROGRAMS] = {
-	    [HC_VMTWIN] = "vmtwin",	  [HC_VMTWIND] = "vmtwind",
-	    [HC_PACEMAKER] = "Pacemaker", [HC_COROSYNC] = "corosync",
-	    [HC_LIBVIRT] = "libvirt",	  [HC_QEMU] = "QEMU",
-	    [HC_KERNEL] = "the kernel",	  [HC_DRBD_UTILS] = "drbd-utils",
-	    [HC_DRBD] = "DRBD's module",
+	static const char *const names[HOST_PROGRAMS] = {
+	    [HOST_VMTWIN] = "vmtwin",	    [HOST_VMTWIND] = "vmtwind",
+	    [HOST_PACEMAKER] = "Pacemaker", [HOST_COROSYNC] = "corosync",
+	    [HOST_LIBVIRT] = "libvirt",	    [HOST_QEMU] = "QEMU",
+	    [HOST_KERNEL] = "the kernel",   [HOST_DRBD_UTILS] = "drbd-utils",
+	    [HOST_DRBD] = "DRBD's module",
 	};
 	return names[p];
 }
 
-struct hc_unit_facts *hc_facts_unit(struct hc_facts *facts, const char *name)
+struct host_unit_facts *host_facts_unit(struct host_facts *facts, const char *name)
 {
 	for (unsigned i = 0; i < facts->units; i++)
 		if (strcmp(facts->unit[i].name, name) == 0)
@@ -59,9 +59,9 @@ struct hc_unit_facts *hc_facts_unit(struct hc_facts *facts, const char *name)
 	return NULL;
 }
 
-struct hc_unit_facts *hc_facts_add_unit(struct hc_facts *facts, const char *name)
+struct host_unit_facts *host_facts_add_unit(struct host_facts *facts, const char *name)
 {
-	struct hc_unit_facts *u = hc_facts_unit(facts, name);
+	struct host_unit_facts *u = host_facts_unit(facts, name);
 	if (u || facts->units == VT_UNITS_MAX || !vt_unit_name_ok(name))
 		return u;
 	u = &facts->unit[facts->units++];
@@ -71,7 +71,7 @@ struct hc_unit_facts *hc_facts_add_unit(struct hc_facts *facts, const char *name
 }
 
 struct reader {
-	struct hc_facts *facts;
+	struct host_facts *facts;
 	const char *source;
 	unsigned line;
 	bool has_format, has_synchronised;
@@ -144,7 +144,7 @@ static int take_unit(const struct reader *r, const char *key, const char *value)
 		kind++;
 	if (kind == count)
 		return 1;
-	struct hc_unit_facts *u = hc_facts_add_unit(r->facts, key + strlen(kinds[kind]));
+	struct host_unit_facts *u = host_facts_add_unit(r->facts, key + strlen(kinds[kind]));
 	if (!u)
 		return bad(r, "too many units, or not a valid unit name", key);
 	switch (kind) {
@@ -169,8 +169,8 @@ static int take(void *ctx, unsigned line, const char *key, const char *value, st
 	if (!r->has_format) {
 		if (strcmp(key, "facts") != 0)
 			return bad(r,
-				   "this is not the output of `vmtwin check --facts`, which "
-				   "begins with 'facts = " FORMAT "'",
+				   "this is not the output of `vmtwin check --facts`, which begins "
+				   "with 'facts = " FORMAT "'",
 				   key);
 		r->has_format = true;
 		if (strcmp(value, FORMAT) != 0)
@@ -192,8 +192,8 @@ static int take(void *ctx, unsigned line, const char *key, const char *value, st
 	return rc == 1 ? 0 : rc;
 }
 
-int hc_facts_parse(struct hc_facts *facts, const char *text, const char *source,
-		   struct vt_fail *fail)
+int host_facts_parse(struct host_facts *facts, const char *text, const char *source,
+		     struct vt_fail *fail)
 {
 	struct reader r = {.facts = facts, .source = source};
 	memset(facts, 0, sizeof *facts);
@@ -208,7 +208,7 @@ int hc_facts_parse(struct hc_facts *facts, const char *text, const char *source,
 	return rc;
 }
 
-int hc_facts_print(const struct hc_facts *facts, FILE *out)
+int host_facts_print(const struct host_facts *facts, FILE *out)
 {
 	fprintf(out, "facts = " FORMAT "\n");
 	for (size_t i = 0; i < TEXTS; i++) {
@@ -217,7 +217,7 @@ int hc_facts_print(const struct hc_facts *facts, FILE *out)
 			fprintf(out, "%s = %s\n", texts[i].key, text);
 	}
 	for (unsigned i = 0; i < facts->units; i++) {
-		const struct hc_unit_facts *u = &facts->unit[i];
+		const struct host_unit_facts *u = &facts->unit[i];
 		if (u->digest[0])
 			fprintf(out, "unit.%s = %s\n", u->name, u->digest);
 		if (u->machine[0])

@@ -26,31 +26,31 @@
 #include "base/conf/unitconf.h"
 #include "base/report/surroundings.h"
 
-#define HC_VERSION_MAX 64
-#define HC_CPU_MAX 128
-#define HC_MACHINE_MAX 64
-#define HC_MACHINES_MAX 3584 /* bytes: a line of the facts is shorter than 4096 */
-#define HC_NO_BACKUP "none"
-#define HC_LIST_MAX 2048
-#define HC_FACTS_BYTES_MAX (256u << 10)
+#define HOST_VERSION_MAX 64
+#define HOST_CPU_MAX 128
+#define HOST_MACHINE_MAX 64
+#define HOST_MACHINES_MAX 3584 /* bytes: a line of the facts is shorter than 4096 */
+#define HOST_NO_BACKUP "none"
+#define HOST_LIST_MAX 2048
+#define HOST_FACTS_BYTES_MAX (256u << 10)
 
-enum hc_program {
-	HC_VMTWIN,
-	HC_VMTWIND,
-	HC_PACEMAKER,
-	HC_COROSYNC,
-	HC_LIBVIRT,
-	HC_QEMU,
-	HC_KERNEL,
-	HC_DRBD_UTILS,
-	HC_DRBD,
-	HC_PROGRAMS
+enum host_program {
+	HOST_VMTWIN,
+	HOST_VMTWIND,
+	HOST_PACEMAKER,
+	HOST_COROSYNC,
+	HOST_LIBVIRT,
+	HOST_QEMU,
+	HOST_KERNEL,
+	HOST_DRBD_UTILS,
+	HOST_DRBD,
+	HOST_PROGRAMS
 };
 
-struct hc_unit_facts {
+struct host_unit_facts {
 	char name[VT_UNIT_NAME_MAX + 1];
-	char digest[VT_DIGEST_MAX];   /* of its file */
-	char machine[HC_MACHINE_MAX]; /* machine type of its domain; "": not known */
+	char digest[VT_DIGEST_MAX];	/* of its file */
+	char machine[HOST_MACHINE_MAX]; /* machine type of its domain; "": not known */
 	bool has_data;
 	uint64_t data_bytes; /* that its files take up here */
 	bool has_disk;
@@ -58,59 +58,59 @@ struct hc_unit_facts {
 	char definition[VT_HASH_MAX];
 };
 
-struct hc_facts {
+struct host_facts {
 	/* The cluster node name; parsed facts always have one. In all strings, "" means unknown. */
 	char host[VT_HOST_NAME_MAX + 1];
-	char version[HC_PROGRAMS][HC_VERSION_MAX];
+	char version[HOST_PROGRAMS][HOST_VERSION_MAX];
 	/* vendor and model of the host's CPU, as libvirt names them */
-	char cpu[HC_CPU_MAX];
+	char cpu[HOST_CPU_MAX];
 	/* machine types of its QEMU, separated by blanks; ends with "..." if there are more */
-	char machines[HC_MACHINES_MAX];
+	char machines[HOST_MACHINES_MAX];
 	/*
 	 * Lists like machines: network interfaces, libvirt's active networks, and programs that VMs
 	 * may need. An empty list is "none".
 	 */
-	char interfaces[HC_LIST_MAX], networks[HC_LIST_MAX], programs[HC_LIST_MAX];
+	char interfaces[HOST_LIST_MAX], networks[HOST_LIST_MAX], programs[HOST_LIST_MAX];
 	char corosync_conf[VT_HASH_MAX];
 	char vmtwind_conf[VT_DIGEST_MAX];
-	char backup_conf[VT_HASH_MAX]; /* of what is no secret in it; HC_NO_BACKUP: no file */
+	char backup_conf[VT_HASH_MAX]; /* of what is no secret in it; HOST_NO_BACKUP: no file */
 	struct vt_zone zone;
 	bool has_clock, synchronised;
 	/* The wall clock when the facts were gathered, in milliseconds since 1970. */
 	int64_t clock_ms;
 	unsigned units;
-	struct hc_unit_facts unit[VT_UNITS_MAX];
+	struct host_unit_facts unit[VT_UNITS_MAX];
 };
 
 /* Returns the program's name for messages, as a static string such as "Pacemaker". */
-const char *hc_program_name(enum hc_program p);
+const char *host_program_name(enum host_program p);
 /* Returns the entry of the unit called name, or NULL if there is none. */
-struct hc_unit_facts *hc_facts_unit(struct hc_facts *facts, const char *name);
+struct host_unit_facts *host_facts_unit(struct host_facts *facts, const char *name);
 /*
  * Returns the entry of the unit called name, adding an empty one if necessary. Returns NULL if the
  * table is full or the name is invalid.
  */
-struct hc_unit_facts *hc_facts_add_unit(struct hc_facts *facts, const char *name);
+struct host_unit_facts *host_facts_add_unit(struct host_facts *facts, const char *name);
 /*
  * Parses text into facts; source names it in messages. Returns 0, or -EINVAL if the text is not
  * facts, has another format, a repeated key, too long a value, an invalid number or too many units;
  * fail names the line. facts is valid only on success.
  */
-int hc_facts_parse(struct hc_facts *facts, const char *text, const char *source,
-		   struct vt_fail *fail);
+int host_facts_parse(struct host_facts *facts, const char *text, const char *source,
+		     struct vt_fail *fail);
 /*
- * Prints the facts for hc_facts_parse(), omitting unknown ones. Returns 0, or -EIO on a write
+ * Prints the facts for host_facts_parse(), omitting unknown ones. Returns 0, or -EIO on a write
  * error.
  */
-int hc_facts_print(const struct hc_facts *facts, FILE *out);
+int host_facts_print(const struct host_facts *facts, FILE *out);
 
 /* Defined in crm-config/plan/cluster/check.h. */
-struct cf_findings;
+struct findings;
 /*
  * Adds a warning to out if the backup settings of this host and of peer differ. own and other are
- * values of hc_facts.backup_conf; if either is "", nothing is compared.
+ * values of host_facts.backup_conf; if either is "", nothing is compared.
  */
-void hc_compare_backups(const char *own, const char *other, const char *peer,
-			struct cf_findings *out);
+void host_compare_backups(const char *own, const char *other, const char *peer,
+			  struct findings *out);
 
 #endif

@@ -24,12 +24,12 @@
 #define ASK_LIMIT_MS 2000   /* names, the cluster's daemons */
 #define PATHS_LIMIT_MS 5500 /* alone, so that nothing disturbs what they measure */
 #define REST_LIMIT_MS 7000
-#define PARTS_MAX (HC_PATHS_MAX + VT_UNITS_MAX + 10)
+#define PARTS_MAX (HOST_PATHS_MAX + VT_UNITS_MAX + 10)
 
 struct part {
-	void (*run)(const struct hc_ask *a, unsigned number);
+	void (*run)(const struct host_ask *a, unsigned number);
 	unsigned number;
-	enum hc_progress *progress; /* in shared memory */
+	enum host_progress *progress; /* in shared memory */
 	pid_t pid;
 };
 
@@ -38,29 +38,29 @@ struct parts {
 	struct part part[PARTS_MAX];
 };
 
-int64_t hc_wall_ms(void)
+int64_t host_wall_ms(void)
 {
 	struct timespec t;
 	clock_gettime(CLOCK_REALTIME, &t);
 	return (int64_t)t.tv_sec * 1000 + t.tv_nsec / (long)VT_NS_PER_MS;
 }
 
-static void add(struct parts *all, void (*run)(const struct hc_ask *, unsigned), unsigned number,
-		enum hc_progress *progress)
+static void add(struct parts *all, void (*run)(const struct host_ask *, unsigned), unsigned number,
+		enum host_progress *progress)
 {
 	if (all->count < PARTS_MAX)
 		all->part[all->count++] =
 		    (struct part){.run = run, .number = number, .progress = progress};
 }
 
-static void begin(const struct hc_ask *a, struct part *p)
+static void begin(const struct host_ask *a, struct part *p)
 {
-	*p->progress = HC_TIMED_OUT;
+	*p->progress = HOST_TIMED_OUT;
 	p->pid = vt_child_fork();
 	if (p->pid == 0) {
 		setpgid(0, 0); /* its own programs are killed with it */
 		p->run(a, p->number);
-		__atomic_store_n(p->progress, HC_FINISHED, __ATOMIC_RELEASE);
+		__atomic_store_n(p->progress, HOST_FINISHED, __ATOMIC_RELEASE);
 		_exit(0);
 	}
 	if (p->pid > 0)
@@ -75,7 +75,7 @@ static void end(const struct part *p, uint64_t end_ns)
 	vt_child_kill(p->pid, VT_CHILD_DEATH_MS);
 }
 
-static void run(const struct hc_ask *a, struct parts *all, int limit_ms)
+static void run(const struct host_ask *a, struct parts *all, int limit_ms)
 {
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	for (unsigned i = 0; i < all->count; i++)
@@ -84,10 +84,10 @@ static void run(const struct hc_ask *a, struct parts *all, int limit_ms)
 		end(&all->part[i], end_ns);
 }
 
-static void ask_updates(const struct hc_ask *a, unsigned number)
+static void ask_updates(const struct host_ask *a, unsigned number)
 {
 	(void)number;
-	hc_inspect_updates(&a->host->updates);
+	host_inspect_updates(&a->host->updates);
 }
 
 /* ---- who is who ------------------------------------------------------------------------------ */
@@ -95,45 +95,46 @@ static void ask_updates(const struct hc_ask *a, unsigned number)
 static bool is_here(const struct ifaddrs *all, const char *address)
 {
 	struct in6_addr number;
-	struct hc_address a;
+	struct host_address a;
 	/* names are resolved later, where that may take its time */
 	if (inet_pton(AF_INET, address, &number) != 1 && inet_pton(AF_INET6, address, &number) != 1)
 		return false;
-	if (hc_resolve(address, &a) != 0)
+	if (host_resolve(address, &a) != 0)
 		return false;
 	for (const struct ifaddrs *at = all; at; at = at->ifa_next)
-		if (at->ifa_addr && hc_same_address(at->ifa_addr, (const struct sockaddr *)&a.addr))
+		if (at->ifa_addr &&
+		    host_same_address(at->ifa_addr, (const struct sockaddr *)&a.addr))
 			return true;
 	return false;
 }
 
 /* The node whose addresses are this host's, else the one that has its name. */
-static const struct cf_node *own_node(const struct cf_corosync *c)
+static const struct config_node *own_node(const struct config_corosync *c)
 {
 	struct ifaddrs *all = NULL;
-	const struct cf_node *found = NULL;
+	const struct config_node *found = NULL;
 	char name[VT_HOST_NAME_MAX + 1] = "";
 	if (getifaddrs(&all) != 0)
 		return NULL;
 	for (unsigned i = 0; i < c->node_count && !found; i++)
-		for (unsigned k = 0; k < CF_LINKS_MAX; k++)
+		for (unsigned k = 0; k < CONFIG_LINKS_MAX; k++)
 			if (c->node[i].addr[k][0] && is_here(all, c->node[i].addr[k]))
 				found = &c->node[i];
 	freeifaddrs(all);
 	if (!found && gethostname(name, sizeof name - 1) == 0)
-		found = cf_corosync_node(c, name);
+		found = config_corosync_node(c, name);
 	return found;
 }
 
-static const char *node_name(const struct cf_node *n)
+static const char *node_name(const struct config_node *n)
 {
 	return n->name[0] ? n->name : n->addr[0];
 }
 
 /* --peer's, or the other host of some unit, or of a cluster of two. */
-static bool is_peer(const struct hc_ask *a, const char *name)
+static bool is_peer(const struct host_ask *a, const char *name)
 {
-	const struct cf_facts *f = a->f;
+	const struct config_facts *f = a->f;
 	const char *own = a->host->own.host;
 	if (a->host->peer[0])
 		return strcasecmp(a->host->peer, name) == 0;
@@ -147,33 +148,33 @@ static bool is_peer(const struct hc_ask *a, const char *name)
 	return false;
 }
 
-static void add_path(struct hc_host *h, const struct cf_node *own, const struct cf_node *other,
-		     unsigned ring)
+static void add_path(struct host_inventory *h, const struct config_node *own,
+		     const struct config_node *other, unsigned ring)
 {
-	h->more_paths = h->more_paths || h->paths == HC_PATHS_MAX;
-	if (h->paths == HC_PATHS_MAX)
+	h->more_paths = h->more_paths || h->paths == HOST_PATHS_MAX;
+	if (h->paths == HOST_PATHS_MAX)
 		return;
-	struct hc_path *p = &h->path[h->paths++];
+	struct host_path_facts *p = &h->path[h->paths++];
 	p->ring = ring;
 	snprintf(p->peer, sizeof p->peer, "%s", node_name(other));
-	snprintf(p->own, sizeof p->own, "%.*s", HC_ADDR_MAX - 1, own->addr[ring]);
-	snprintf(p->other, sizeof p->other, "%.*s", HC_ADDR_MAX - 1, other->addr[ring]);
+	snprintf(p->own, sizeof p->own, "%.*s", HOST_ADDR_MAX - 1, own->addr[ring]);
+	snprintf(p->other, sizeof p->other, "%.*s", HOST_ADDR_MAX - 1, other->addr[ring]);
 }
 
-static void add_name(struct hc_host *h, const char *name)
+static void add_name(struct host_inventory *h, const char *name)
 {
 	for (unsigned i = 0; i < h->names.count; i++)
 		if (strcmp(h->names.name[i].host, name) == 0)
 			return;
-	if (h->names.count < HC_NAMES_MAX)
+	if (h->names.count < HOST_NAMES_MAX)
 		snprintf(h->names.name[h->names.count++].host, sizeof h->names.name[0].host, "%s",
 			 name);
 }
 
-static void plan(const struct hc_ask *a, const struct cf_node *own)
+static void plan(const struct host_ask *a, const struct config_node *own)
 {
-	struct hc_host *h = a->host;
-	const struct cf_corosync *c = a->f->corosync;
+	struct host_inventory *h = a->host;
+	const struct config_corosync *c = a->f->corosync;
 	char name[VT_HOST_NAME_MAX + 1] = "";
 	if (!own && gethostname(name, sizeof name - 1) == 0 && c->node_count == 0)
 		add_name(h, name);
@@ -181,11 +182,11 @@ static void plan(const struct hc_ask *a, const struct cf_node *own)
 		return;
 	add_name(h, node_name(own));
 	for (unsigned i = 0; i < c->node_count; i++) {
-		const struct cf_node *n = &c->node[i];
+		const struct config_node *n = &c->node[i];
 		if (n == own || !is_peer(a, node_name(n)))
 			continue;
 		add_name(h, node_name(n));
-		for (unsigned k = 0; k < CF_LINKS_MAX; k++)
+		for (unsigned k = 0; k < CONFIG_LINKS_MAX; k++)
 			if (own->addr[k][0] && n->addr[k][0])
 				add_path(h, own, n, k);
 	}
@@ -195,83 +196,83 @@ static void plan(const struct hc_ask *a, const struct cf_node *own)
 
 /* The cluster's daemons, and DRBD where a unit is on it: what is known to be connected needs no
  * trying of its port. */
-static void add_cluster(const struct hc_ask *a, struct parts *to)
+static void add_cluster(const struct host_ask *a, struct parts *to)
 {
-	add(to, hc_ask_cluster, 0, &a->host->cluster.progress);
-	if (hc_has_drbd(a->f))
-		add(to, hc_ask_drbd, 0, &a->host->drbd.progress);
+	add(to, host_ask_cluster, 0, &a->host->cluster.progress);
+	if (host_has_drbd(a->f))
+		add(to, host_ask_drbd, 0, &a->host->drbd.progress);
 }
 
-static void find_out(const struct hc_ask *a, const struct hc_gather_options *options)
+static void find_out(const struct host_ask *a, const struct host_gather_options *options)
 {
-	struct hc_host *h = a->host;
+	struct host_inventory *h = a->host;
 	struct parts lines = {.count = 0}, rest = {.count = 0};
 	if (!options->facts_only) {
-		add(&lines, hc_ask_names, 0, &h->names.progress);
+		add(&lines, host_ask_names, 0, &h->names.progress);
 		add_cluster(a, &lines);
 		run(a, &lines, ASK_LIMIT_MS);
 		lines.count = 0;
 		for (unsigned i = 0; i < h->paths; i++)
-			add(&lines, hc_ask_path, i, &h->path[i].progress);
+			add(&lines, host_ask_path, i, &h->path[i].progress);
 		run(a, &lines, PATHS_LIMIT_MS);
 	} else {
 		add_cluster(a, &rest);
 	}
-	add(&rest, hc_ask_system, 0, &h->system.progress);
+	add(&rest, host_ask_system, 0, &h->system.progress);
 	add(&rest, ask_updates, 0, &h->updates_progress);
-	add(&rest, hc_ask_vms, 0, &h->vms.progress);
-	for (unsigned i = 0; i < hc_units(a->f); i++)
+	add(&rest, host_ask_vms, 0, &h->vms.progress);
+	for (unsigned i = 0; i < host_units(a->f); i++)
 		if (a->f->unit[i].drbd)
-			add(&rest, hc_ask_volume, i, &h->volume[i].progress);
+			add(&rest, host_ask_volume, i, &h->volume[i].progress);
 		else
-			add(&rest, hc_ask_disk, i, &h->disk[i].progress);
-	hc_ask_digests(a);
+			add(&rest, host_ask_disk, i, &h->disk[i].progress);
+	host_ask_digests(a);
 	run(a, &rest, REST_LIMIT_MS);
 }
 
 /* What the parts found out of what the other host compares. */
-static void finish_facts(const struct hc_ask *a)
+static void finish_facts(const struct host_ask *a)
 {
-	struct hc_host *h = a->host;
-	for (unsigned i = 0; i < hc_units(a->f); i++) {
-		struct hc_unit_facts *u = hc_facts_add_unit(&h->own, a->f->unit[i].name);
+	struct host_inventory *h = a->host;
+	for (unsigned i = 0; i < host_units(a->f); i++) {
+		struct host_unit_facts *u = host_facts_add_unit(&h->own, a->f->unit[i].name);
 		if (!u)
 			continue;
 		snprintf(u->machine, sizeof u->machine, "%s", h->vms.domain[i].machine);
-		u->has_data = h->disk[i].progress == HC_FINISHED && h->disk[i].has_data;
+		u->has_data = h->disk[i].progress == HOST_FINISHED && h->disk[i].has_data;
 		u->data_bytes = h->disk[i].data_bytes;
-		u->has_disk = h->volume[i].progress == HC_FINISHED && h->volume[i].bytes > 0;
+		u->has_disk = h->volume[i].progress == HOST_FINISHED && h->volume[i].bytes > 0;
 		u->disk_bytes = u->has_disk ? h->volume[i].bytes : 0;
 	}
 	if (!h->own.host[0])
 		snprintf(h->own.host, sizeof h->own.host, "%s", h->cluster.node);
-	h->own.synchronised = h->system.synchronised == HC_YES;
+	h->own.synchronised = h->system.synchronised == TRISTATE_YES;
 	h->own.zone = vt_zone_here();
 	h->own.has_clock = true;
-	h->own.clock_ms = hc_wall_ms();
+	h->own.clock_ms = host_wall_ms();
 }
 
-struct hc_host *hc_gather(const struct cf_facts *f, const struct hc_gather_options *options,
-			  struct vt_fail *fail)
+struct host_inventory *host_gather(const struct config_facts *f,
+				   const struct host_gather_options *options, struct vt_fail *fail)
 {
-	struct hc_host *h = vt_child_memory(sizeof *h);
+	struct host_inventory *h = vt_child_memory(sizeof *h);
 	if (!h) {
 		vt_fail(fail, -errno, "no memory for the host's facts: %s", strerror(errno));
 		return NULL;
 	}
-	struct hc_ask a = {.f = f,
-			   .unit_dir = options->unit_dir,
-			   .corosync_path = options->corosync_path,
-			   .host_path = options->host_path,
-			   .host = h};
-	const struct cf_node *own = own_node(f->corosync);
+	struct host_ask a = {.f = f,
+			     .unit_dir = options->unit_dir,
+			     .corosync_path = options->corosync_path,
+			     .host_path = options->host_path,
+			     .host = h};
+	const struct config_node *own = own_node(f->corosync);
 	if (own)
 		snprintf(h->own.host, sizeof h->own.host, "%s", node_name(own));
 	else if (f->corosync->node_count == 0)
 		gethostname(h->own.host, sizeof h->own.host - 1);
 	snprintf(h->peer, sizeof h->peer, "%s", options->peer ? options->peer : "");
 	h->more_units = f->named > VT_UNITS_MAX;
-	snprintf(h->own.version[HC_VMTWIN], HC_VERSION_MAX, "%s", VT_VERSION);
+	snprintf(h->own.version[HOST_VMTWIN], HOST_VERSION_MAX, "%s", VT_VERSION);
 	plan(&a, own);
 	fflush(stdout);
 	find_out(&a, options);
@@ -279,7 +280,7 @@ struct hc_host *hc_gather(const struct cf_facts *f, const struct hc_gather_optio
 	return h;
 }
 
-void hc_gather_free(struct hc_host *host)
+void host_gather_free(struct host_inventory *host)
 {
 	if (host)
 		munmap(host, sizeof *host);

@@ -9,24 +9,24 @@
 
 #include "crm-config/site/host/host.h"
 
-/* The options of hc_gather(). */
-struct hc_gather_options {
+/* The options of host_gather(). */
+struct host_gather_options {
 	const char *unit_dir, *corosync_path, *host_path; /* for digests */
 	/* Test the network paths to this host only; NULL: to each unit's other host. */
 	const char *peer;
-	bool facts_only; /* what hc_facts_print prints, no more */
+	bool facts_only; /* what host_facts_print prints, no more */
 };
 
 /*
  * Gathers the facts about this host in less than 15 s; a part that does not finish is marked
- * HC_TIMED_OUT. It uses f->corosync (without nodes if there is no cluster yet), f->host and
- * f->unit, but not f->cib. Returns the result, which the caller frees with hc_gather_free(), or
+ * HOST_TIMED_OUT. It uses f->corosync (without nodes if there is no cluster yet), f->host and
+ * f->unit, but not f->cib. Returns the result, which the caller frees with host_gather_free(), or
  * NULL with the reason in fail if memory runs out.
  */
-struct hc_host *hc_gather(const struct cf_facts *f, const struct hc_gather_options *options,
-			  struct vt_fail *fail);
-void hc_gather_free(struct hc_host *host);
+struct host_inventory *host_gather(const struct config_facts *f,
+				   const struct host_gather_options *options, struct vt_fail *fail);
+void host_gather_free(struct host_inventory *host);
 /* Returns the wall clock in milliseconds since 1970. */
-int64_t hc_wall_ms(void);
+int64_t host_wall_ms(void);
 
 #endif

@@ -45,7 +45,7 @@ static enum rank rank_of(const char *interface_dir)
 	return RANK_VIRTUAL;
 }
 
-static enum hc_uplink uplink_of_bridge(const char *net_dir, const char *ports_dir)
+static enum host_uplink uplink_of_bridge(const char *net_dir, const char *ports_dir)
 {
 	bool has_port[RANK_CABLE + 1] = {false}, has_carrier[RANK_CABLE + 1] = {false};
 	VT_DIR_EACH (port, ports_dir) {
@@ -56,21 +56,21 @@ static enum hc_uplink uplink_of_bridge(const char *net_dir, const char *ports_di
 	}
 	enum rank uplinks = has_port[RANK_CABLE] ? RANK_CABLE : RANK_VIRTUAL;
 	if (!has_port[uplinks])
-		return HC_UPLINK_NONE;
+		return HOST_UPLINK_NONE;
 	if (!has_carrier[uplinks])
-		return HC_UPLINK_DEAD;
-	return uplinks == RANK_CABLE ? HC_UPLINK_WIRED : HC_UPLINK_OTHER;
+		return HOST_UPLINK_DEAD;
+	return uplinks == RANK_CABLE ? HOST_UPLINK_WIRED : HOST_UPLINK_OTHER;
 }
 
-enum hc_uplink hc_uplink_of(const char *net_dir, const char *name)
+enum host_uplink host_uplink_of(const char *net_dir, const char *name)
 {
 	const char *dir = VT_WORD("%s/%s", net_dir, name);
 	if (has_file(dir, "brif")) {
-		enum hc_uplink uplink = uplink_of_bridge(net_dir, VT_WORD("%s/brif", dir));
+		enum host_uplink uplink = uplink_of_bridge(net_dir, VT_WORD("%s/brif", dir));
 		bool is_off = !(number_of(dir, "flags") & IFF_UP);
-		return is_off && uplink != HC_UPLINK_NONE ? HC_UPLINK_DEAD : uplink;
+		return is_off && uplink != HOST_UPLINK_NONE ? HOST_UPLINK_DEAD : uplink;
 	}
 	/* libvirt switches the card of a macvtap on itself. Until then its carrier is not known. */
-	return rank_of(dir) != RANK_GUEST && number_of(dir, "carrier") == 0 ? HC_UPLINK_DEAD
-									    : HC_UPLINK_OTHER;
+	return rank_of(dir) != RANK_GUEST && number_of(dir, "carrier") == 0 ? HOST_UPLINK_DEAD
+									    : HOST_UPLINK_OTHER;
 }

@@ -18,24 +18,24 @@
 #define ROUNDS_MAX 64 /* a reply holds some of the units */
 
 /* Only a worker tells whether its copy is up to date, and whether it knows promises. */
-static enum hc_tristate promises(const struct sv_host *h)
+static enum tristate promises(const struct status_host *h)
 {
-	return h->promises ? HC_YES : h->uptodate >= 0 ? HC_NO : HC_UNKNOWN;
+	return h->promises ? TRISTATE_YES : h->uptodate >= 0 ? TRISTATE_NO : TRISTATE_UNKNOWN;
 }
 
-static void take_unit(const struct hc_ask *a, const struct sv_unit *unit)
+static void take_unit(const struct host_ask *a, const struct status_unit *unit)
 {
-	struct hc_cluster *c = &a->host->cluster;
-	const struct sv_host *own = &unit->host[0];
+	struct host_cluster *c = &a->host->cluster;
+	const struct status_host *own = &unit->host[0];
 	bool pair = (own->state == VT_MIRROR_PRIM || own->state == VT_MIRROR_SECOND) &&
 		    own->colour == VT_GREEN;
 	if (unit->host[1].name[0])
 		snprintf(c->peer, sizeof c->peer, "%s", unit->host[1].name);
-	for (unsigned i = 0; i < hc_units(a->f); i++) {
+	for (unsigned i = 0; i < host_units(a->f); i++) {
 		if (strcmp(a->f->unit[i].name, unit->name) != 0)
 			continue;
 		c->lease_ms[i] = own->lease_ms > 0 ? (uint32_t)own->lease_ms : 0;
-		c->link_up[i] = pair ? HC_YES : HC_NO;
+		c->link_up[i] = pair ? TRISTATE_YES : TRISTATE_NO;
 		if (unit->host[1].ready.around.zone.offsets[0])
 			c->peer_zone = unit->host[1].ready.around.zone;
 		c->promises[i] = promises(own);
@@ -44,39 +44,40 @@ static void take_unit(const struct hc_ask *a, const struct sv_unit *unit)
 }
 
 /* Units from a number on. The number to go on with, -1: that was all. */
-static long take_status(const struct hc_ask *a, long from, struct vt_kv *reply)
+static long take_status(const struct host_ask *a, long from, struct vt_kv *reply)
 {
-	struct hc_cluster *c = &a->host->cluster;
+	struct host_cluster *c = &a->host->cluster;
 	struct vt_kv request;
 	struct vt_fail fail = {.code = 0};
 	vt_kv_init(&request);
 	vt_kv_add(&request, "cmd", "status");
 	vt_kv_add(&request, "from", "%ld", from);
 	if (vt_ctl_call(&request, reply, ANSWER_MS, &fail) < 0) {
-		c->vmtwind = HC_NO;
+		c->vmtwind = TRISTATE_NO;
 		snprintf(c->vmtwind_error, sizeof c->vmtwind_error, "%.*s",
 			 (int)sizeof c->vmtwind_error - 1, fail.text);
 		return -1;
 	}
-	c->vmtwind = HC_YES;
+	c->vmtwind = TRISTATE_YES;
 	const char *node = vt_kv_get(reply, "node"), *version = vt_kv_get(reply, "version");
 	snprintf(c->node, sizeof c->node, "%s", node ? node : "");
-	snprintf(a->host->own.version[HC_VMTWIND], HC_VERSION_MAX, "%s", version ? version : "");
+	snprintf(a->host->own.version[HOST_VMTWIND], HOST_VERSION_MAX, "%s",
+		 version ? version : "");
 	c->host_delay_ms = vt_kv_long(reply, "delay-host-ms", 0);
 	c->ring_delay_ms = vt_kv_long(reply, "delay-ring-ms", 0);
 	c->nodes_lost = vt_kv_long(reply, "nodes-lost", 0);
 	c->delays_within_s = vt_kv_long(reply, "delay-within-s", 0);
 	c->versions = vt_versions_take(reply, "");
 	c->peer_versions = vt_versions_take(reply, "peer-");
-	struct sv_unit unit;
-	for (unsigned i = (unsigned)from; sv_read_unit(&unit, reply, i); i++)
+	struct status_unit unit;
+	for (unsigned i = (unsigned)from; status_read_unit(&unit, reply, i); i++)
 		take_unit(a, &unit);
 	return vt_kv_long(reply, "next", -1);
 }
 
-static void inspect_package(struct hc_cluster *c)
+static void inspect_package(struct host_cluster *c)
 {
-	char os_release[4096], output[128] = "", version[HC_VERSION_MAX];
+	char os_release[4096], output[128] = "", version[HOST_VERSION_MAX];
 	const struct vt_run how = {.output = VT_CAPTURE,
 				   .errors = VT_DROP,
 				   .captured = output,
@@ -91,13 +92,13 @@ static void inspect_package(struct hc_cluster *c)
 		memcpy(c->foreign_package, version, sizeof version);
 }
 
-void hc_ask_cluster(const struct hc_ask *a, unsigned number)
+void host_ask_cluster(const struct host_ask *a, unsigned number)
 {
 	cmap_handle_t map;
 	struct vt_kv *reply = calloc(1, sizeof *reply);
 	(void)number;
 	bool runs = cmap_initialize(&map) == CS_OK;
-	a->host->cluster.corosync = runs ? HC_YES : HC_NO;
+	a->host->cluster.corosync = runs ? TRISTATE_YES : TRISTATE_NO;
 	if (runs)
 		cmap_finalize(map);
 	long from = 0;

@@ -24,7 +24,7 @@
 #define MEASURE_MS 2000 /* a slow disk is known to be slow after fewer writes */
 
 /* The deepest directory of the store's path that exists, links resolved. */
-static void find_directory(struct hc_disk *d, const char *store)
+static void find_directory(struct host_disk *d, const char *store)
 {
 	char path[VT_PATH_MAX], real[4096];
 	snprintf(path, sizeof path, "%s", store);
@@ -42,12 +42,12 @@ static void find_directory(struct hc_disk *d, const char *store)
 	snprintf(d->path, sizeof d->path, "%.*s", VT_PATH_MAX - 1, real);
 }
 
-static void inspect_mount(struct hc_disk *d)
+static void inspect_mount(struct host_disk *d)
 {
 	struct statvfs v;
 	char *text = malloc(MOUNTS_MAX);
 	if (text && vt_conf_read("/proc/self/mountinfo", text, MOUNTS_MAX, NULL) == 0)
-		hc_mount_of(text, d->path, d->type, &d->no_barrier);
+		host_mount_of(text, d->path, d->type, &d->no_barrier);
 	free(text);
 	if (statvfs(d->path, &v) != 0) {
 		d->error = errno;
@@ -58,27 +58,29 @@ static void inspect_mount(struct hc_disk *d)
 }
 
 /* queue/write_cache of the device, or of the disk that a partition is on. */
-static void inspect_cache(struct hc_disk *d)
+static void inspect_cache(struct host_disk *d)
 {
 	static const char *const places[] = {"queue", "../queue"};
 	struct stat st;
 	char path[128], text[64];
 	if (stat(d->path, &st) != 0)
 		return;
-	for (int i = 0; i < 2 && d->cache == HC_CACHE_UNKNOWN; i++) {
+	for (int i = 0; i < 2 && d->cache == HOST_CACHE_UNKNOWN; i++) {
 		snprintf(path, sizeof path, "/sys/dev/block/%u:%u/%s/write_cache", major(st.st_dev),
 			 minor(st.st_dev), places[i]);
 		if (vt_conf_read(path, text, sizeof text, NULL) == 0)
-			d->cache = strncmp(text, "write back", 10) == 0 ? HC_CACHE_VOLATILE
-									: HC_CACHE_NONE;
+			d->cache = strncmp(text, "write back", 10) == 0 ? HOST_CACHE_VOLATILE
+									: HOST_CACHE_NONE;
 	}
 }
 
-static void inspect_entries(struct hc_disk *d)
+static void inspect_entries(struct host_disk *d)
 {
 	DIR *dir = opendir(d->path);
-	for (const struct dirent *e; dir && d->entry_types == HC_UNKNOWN && (e = readdir(dir));)
-		d->entry_types = e->d_type == DT_UNKNOWN ? HC_NO : HC_YES; /* "." is one */
+	for (const struct dirent *e;
+	     dir && d->entry_types == TRISTATE_UNKNOWN && (e = readdir(dir));)
+		d->entry_types =
+		    e->d_type == DT_UNKNOWN ? TRISTATE_NO : TRISTATE_YES; /* "." is one */
 	if (dir)
 		closedir(dir);
 }
@@ -99,12 +101,12 @@ static int make_file(const char *dir)
 	return fd;
 }
 
-static void measure(struct hc_disk *d, int fd, const void *block)
+static void measure(struct host_disk *d, int fd, const void *block)
 {
-	uint32_t took_us[HC_FLUSHES];
+	uint32_t took_us[HOST_FLUSHES];
 	unsigned count = 0;
 	uint64_t end_ns = vt_boottime_in_ms(MEASURE_MS);
-	for (; count < HC_FLUSHES && (count == 0 || vt_boottime_ns() < end_ns); count++) {
+	for (; count < HOST_FLUSHES && (count == 0 || vt_boottime_ns() < end_ns); count++) {
 		uint64_t began = vt_boottime_ns();
 		if (pwrite(fd, block, BLOCK, (off_t)count * BLOCK) != BLOCK || fdatasync(fd) != 0) {
 			d->direct_error = errno;
@@ -112,11 +114,11 @@ static void measure(struct hc_disk *d, int fd, const void *block)
 		}
 		took_us[count] = (uint32_t)((vt_boottime_ns() - began) / 1000);
 	}
-	d->flush_us = hc_median(took_us, count);
+	d->flush_us = host_median(took_us, count);
 	d->flush_us += d->flush_us == 0;
 }
 
-static void try_file(struct hc_disk *d)
+static void try_file(struct host_disk *d)
 {
 	void *block = NULL;
 	int fd = make_file(d->path);
@@ -131,7 +133,7 @@ static void try_file(struct hc_disk *d)
 	else if (posix_memalign(&block, BLOCK, BLOCK) == 0) {
 		memset(block, 0, BLOCK);
 		/* its blocks are there before it is measured, as a disk image's mostly are */
-		if (posix_fallocate(fd, 0, HC_FLUSHES * BLOCK) == 0 && fsync(fd) == 0)
+		if (posix_fallocate(fd, 0, HOST_FLUSHES * BLOCK) == 0 && fsync(fd) == 0)
 			measure(d, fd, block);
 	}
 	free(block);
@@ -151,7 +153,7 @@ static int add_file(const char *path, const struct stat *st, int kind, struct FT
 	return 0;
 }
 
-static void inspect_data(struct hc_disk *d, const char *store)
+static void inspect_data(struct host_disk *d, const char *store)
 {
 	char path[VT_PATH_MAX + 8];
 	snprintf(path, sizeof path, "%s/data", store);
@@ -161,9 +163,9 @@ static void inspect_data(struct hc_disk *d, const char *store)
 	d->data_bytes = d->has_data ? sum : 0;
 }
 
-void hc_ask_disk(const struct hc_ask *a, unsigned number)
+void host_ask_disk(const struct host_ask *a, unsigned number)
 {
-	struct hc_disk *d = &a->host->disk[number];
+	struct host_disk *d = &a->host->disk[number];
 	const char *store = a->f->unit[number].store;
 	if (!a->f->unit[number].drbd)
 		vt_mount_check_path(a->f->unit[number].directory, &d->link);

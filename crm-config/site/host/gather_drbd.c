@@ -28,82 +28,82 @@
 #define XML_BYTES_MAX (1u << 20)
 #define FILE_MAX (VT_UNIT_NAME_MAX + 64)
 
-static enum hc_tristate is_program(const char *path)
+static enum tristate is_program(const char *path)
 {
-	return access(path, X_OK) == 0 ? HC_YES : HC_NO;
+	return access(path, X_OK) == 0 ? TRISTATE_YES : TRISTATE_NO;
 }
 
 /* ---- the host's ------------------------------------------------------------------------------ */
 
 /* The module's version: of the one that is loaded, else of the one that would be. */
-static void inspect_module(char version[HC_VERSION_MAX])
+static void inspect_module(char version[HOST_VERSION_MAX])
 {
 	static const char *const modinfo[] = {"/usr/sbin/modinfo", "/sbin/modinfo"};
 	char text[TEXT_BYTES];
 	if (vt_conf_read("/proc/drbd", text, sizeof text, NULL) == 0) {
-		hc_version_of(text, version);
+		host_version_of(text, version);
 		return;
 	}
 	for (int i = 0; i < 2 && !version[0]; i++) {
-		int rc = hc_run(modinfo[i], "--field=version", "drbd", text, sizeof text);
+		int rc = host_run(modinfo[i], "--field=version", "drbd", text, sizeof text);
 		if (rc == 0)
-			hc_version_of(text, version);
+			host_version_of(text, version);
 		else if (rc > 0)
-			snprintf(version, HC_VERSION_MAX, "none");
+			snprintf(version, HOST_VERSION_MAX, "none");
 	}
 }
 
-static void inspect_programs(struct hc_host *h)
+static void inspect_programs(struct host_inventory *h)
 {
-	struct hc_drbd *d = &h->drbd;
+	struct host_drbd *d = &h->drbd;
 	char text[4096];
-	if (hc_run(DRBDADM, "--version", NULL, text, sizeof text) == 0) {
+	if (host_run(DRBDADM, "--version", NULL, text, sizeof text) == 0) {
 		const char *at = strstr(text, "DRBDADM_VERSION=");
-		hc_version_of(at ? at : text, h->own.version[HC_DRBD_UTILS]);
+		host_version_of(at ? at : text, h->own.version[HOST_DRBD_UTILS]);
 	}
 	d->agent = is_program(AGENT);
-	for (int m = CF_DRBD_8_4; m <= CF_DRBD_9; m++)
-		d->scripts[m] = is_program(cf_drbd_script(m, false)) == HC_YES
-				    ? is_program(cf_drbd_script(m, true))
-				    : HC_NO;
+	for (int m = CONFIG_DRBD_8_4; m <= CONFIG_DRBD_9; m++)
+		d->scripts[m] = is_program(config_drbd_script(m, false)) == TRISTATE_YES
+				    ? is_program(config_drbd_script(m, true))
+				    : TRISTATE_NO;
 }
 
-static void mark_links(const struct hc_ask *a)
+static void mark_links(const struct host_ask *a)
 {
-	struct hc_host *h = a->host;
-	for (unsigned i = 0; i < hc_units(a->f); i++)
+	struct host_inventory *h = a->host;
+	for (unsigned i = 0; i < host_units(a->f); i++)
 		for (unsigned k = 0; a->f->unit[i].drbd && k < h->drbd.resources; k++)
 			if (strcmp(h->drbd.resource[k].name, a->f->unit[i].name) == 0 &&
 			    strcmp(h->drbd.resource[k].connection, "Connected") == 0)
-				h->cluster.link_up[i] = HC_YES;
+				h->cluster.link_up[i] = TRISTATE_YES;
 }
 
-void hc_ask_drbd(const struct hc_ask *a, unsigned number)
+void host_ask_drbd(const struct host_ask *a, unsigned number)
 {
-	struct hc_drbd *d = &a->host->drbd;
+	struct host_drbd *d = &a->host->drbd;
 	struct utsname u;
 	char text[TEXT_BYTES];
 	(void)number;
 	if (uname(&u) == 0)
 		snprintf(d->uname, sizeof d->uname, "%.*s", VT_HOST_NAME_MAX, u.nodename);
-	inspect_module(a->host->own.version[HC_DRBD]);
+	inspect_module(a->host->own.version[HOST_DRBD]);
 	inspect_programs(a->host);
 	/* without a module loaded drbdsetup would load one */
 	if (access("/proc/drbd", F_OK) == 0 &&
-	    hc_run(DRBDSETUP, "status", "--verbose", text, sizeof text) == 0)
-		hc_status_parse(d, text);
+	    host_run(DRBDSETUP, "status", "--verbose", text, sizeof text) == 0)
+		host_status_parse(d, text);
 	mark_links(a);
 }
 
 /* ---- a unit's file --------------------------------------------------------------------------- */
 
 /* Whether drbdadm takes the file, and all others beside it. */
-static void ask_drbdadm(struct hc_volume *v, const char *unit)
+static void ask_drbdadm(struct host_volume *v, const char *unit)
 {
 	char text[4096];
 	const struct vt_run how = {VT_DROP, VT_CAPTURE, .captured = text, .cap = sizeof text};
 	if (vt_run_with(ARGV(DRBDADM, "dump", unit), RUN_MS, &how) > 0)
-		hc_first_drbdadm_error(text, v->refused, sizeof v->refused);
+		host_first_drbdadm_error(text, v->refused, sizeof v->refused);
 }
 
 /* errno of reading it; 0, and its hash. */
@@ -118,22 +118,23 @@ static int hash_file(const char *path, size_t cap, char out[VT_HASH_MAX])
 	return -rc;
 }
 
-static void inspect_files(const struct hc_ask *a, struct hc_volume *v, const struct vt_unitconf *u)
+static void inspect_files(const struct host_ask *a, struct host_volume *v,
+			  const struct vt_unitconf *u)
 {
-	char path[HC_DEFINITION_MAX];
-	struct hc_unit_facts *unit_facts = hc_facts_unit(&a->host->own, u->name);
+	char path[HOST_DEFINITION_MAX];
+	struct host_unit_facts *unit_facts = host_facts_unit(&a->host->own, u->name);
 	char hash[VT_HASH_MAX];
-	v->definition_error = hash_file(hc_definition(u, path), XML_BYTES_MAX,
+	v->definition_error = hash_file(host_definition(u, path), XML_BYTES_MAX,
 					unit_facts ? unit_facts->definition : hash);
 	snprintf(path, FILE_MAX, RES_DIR "/%s.res", u->name);
 	v->res_error = hash_file(path, TEXT_BYTES, v->res);
 	if (v->res_error == 0)
 		ask_drbdadm(v, u->name);
 	snprintf(path, FILE_MAX, "drbd@%s.service", u->name);
-	v->boot = hc_wanted_at_boot(path) ? HC_YES : HC_NO;
+	v->boot = host_wanted_at_boot(path) ? TRISTATE_YES : TRISTATE_NO;
 	snprintf(path, FILE_MAX, "drbd@%s.target", u->name);
-	if (hc_wanted_at_boot(path))
-		v->boot = HC_YES;
+	if (host_wanted_at_boot(path))
+		v->boot = TRISTATE_YES;
 }
 
 /* ---- its volume ------------------------------------------------------------------------------ */
@@ -151,35 +152,36 @@ static bool find_holder(dev_t device, char *out, size_t cap)
 	return false;
 }
 
-static void inspect_use(struct hc_volume *v, const char *path, dev_t device)
+static void inspect_use(struct host_volume *v, const char *path, dev_t device)
 {
 	char *text = malloc(XML_BYTES_MAX), real[4096], dir[128];
 	if (!text)
 		return;
 	if (vt_conf_read("/proc/self/mountinfo", text, XML_BYTES_MAX, NULL) == 0 &&
-	    hc_mounted_at(text, major(device), minor(device), dir, sizeof dir))
+	    host_mounted_at(text, major(device), minor(device), dir, sizeof dir))
 		snprintf(v->used, sizeof v->used, "mounted at %s", dir);
 	else if (realpath(path, real) &&
 		 vt_conf_read("/proc/swaps", text, XML_BYTES_MAX, NULL) == 0 &&
-		 hc_is_swap(text, real))
+		 host_is_swap(text, real))
 		snprintf(v->used, sizeof v->used, "swap");
 	else
 		find_holder(device, v->used, sizeof v->used);
 	free(text);
 }
 
-static void inspect_meta(struct hc_volume *v, int fd)
+static void inspect_meta(struct host_volume *v, int fd)
 {
 	void *block = NULL;
-	if (v->bytes < HC_META_BYTES || posix_memalign(&block, HC_META_BYTES, HC_META_BYTES) != 0)
+	if (v->bytes < HOST_META_BYTES ||
+	    posix_memalign(&block, HOST_META_BYTES, HOST_META_BYTES) != 0)
 		return;
-	off_t at = (off_t)(v->bytes / HC_META_BYTES * HC_META_BYTES - HC_META_BYTES);
-	if (pread(fd, block, HC_META_BYTES, at) == HC_META_BYTES)
-		v->meta = hc_meta_of(block);
+	off_t at = (off_t)(v->bytes / HOST_META_BYTES * HOST_META_BYTES - HOST_META_BYTES);
+	if (pread(fd, block, HOST_META_BYTES, at) == HOST_META_BYTES)
+		v->meta = host_meta_of(block);
 	free(block);
 }
 
-static void inspect_disk(struct hc_volume *v, const char *path)
+static void inspect_disk(struct host_volume *v, const char *path)
 {
 	struct stat st;
 	/* O_DIRECT: what DRBD writes passes by the page cache, which must not keep an old head */
@@ -199,10 +201,10 @@ static void inspect_disk(struct hc_volume *v, const char *path)
 	close(fd);
 }
 
-void hc_ask_volume(const struct hc_ask *a, unsigned number)
+void host_ask_volume(const struct host_ask *a, unsigned number)
 {
-	struct hc_volume *v = &a->host->volume[number];
-	const struct cf_unit *u = hc_model_unit(a->f, number);
+	struct host_volume *v = &a->host->volume[number];
+	const struct config_unit *u = host_model_unit(a->f, number);
 	inspect_files(a, v, &a->f->unit[number]);
 	if (u)
 		inspect_disk(v, u->drbd_disk);

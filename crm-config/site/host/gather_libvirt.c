@@ -27,7 +27,7 @@ struct machine {
 	bool efi;
 };
 
-struct hc_libvirt {
+struct host_libvirt {
 	virConnectPtr conn;
 	bool may_ask_qemu; /* that takes a connection that may write */
 	int domains, networks, secrets, filters;
@@ -45,9 +45,9 @@ static void quiet(void *data, virErrorPtr err)
 	(void)err;
 }
 
-struct hc_libvirt *hc_libvirt_open(char *problem, size_t cap)
+struct host_libvirt *host_libvirt_open(char *problem, size_t cap)
 {
-	struct hc_libvirt *l = calloc(1, sizeof *l);
+	struct host_libvirt *l = calloc(1, sizeof *l);
 	if (!l)
 		return NULL;
 	virSetErrorFunc(NULL, quiet);
@@ -59,7 +59,7 @@ struct hc_libvirt *hc_libvirt_open(char *problem, size_t cap)
 	return l;
 }
 
-void hc_libvirt_close(struct hc_libvirt *l)
+void host_libvirt_close(struct host_libvirt *l)
 {
 	for (int i = 0; i < l->domains; i++)
 		virDomainFree(l->domain[i]);
@@ -78,23 +78,23 @@ void hc_libvirt_close(struct hc_libvirt *l)
 	free(l);
 }
 
-bool hc_libvirt_lives(const struct hc_libvirt *l)
+bool host_libvirt_lives(const struct host_libvirt *l)
 {
 	return l->conn && virConnectNumOfDomains(l->conn) >= 0;
 }
 
-void *hc_libvirt_connection(const struct hc_libvirt *l)
+void *host_libvirt_connection(const struct host_libvirt *l)
 {
 	return l->conn;
 }
 
-static enum hc_tristate tristate_of(int answer)
+static enum tristate tristate_of(int answer)
 {
-	return answer < 0 ? HC_UNKNOWN : answer ? HC_YES : HC_NO;
+	return answer < 0 ? TRISTATE_UNKNOWN : answer ? TRISTATE_YES : TRISTATE_NO;
 }
 
-void hc_libvirt_domain(struct hc_libvirt *l, const char *name, struct hc_domain *d,
-		       char **persistent, char **live)
+void host_libvirt_domain(struct host_libvirt *l, const char *name, struct host_domain *d,
+			 char **persistent, char **live)
 {
 	int autostart = 0;
 	*persistent = *live = NULL;
@@ -119,41 +119,42 @@ void hc_libvirt_domain(struct hc_libvirt *l, const char *name, struct hc_domain 
 /* ---- objects that a domain names ------------------------------------------------------------- */
 
 /* Such a network is active also while the host lacks what it leads to. */
-static void take_forwarding(virNetworkPtr net, const struct def_vm *def, struct hc_domain *d,
-			    struct hc_need *n)
+static void take_forwarding(virNetworkPtr net, const struct def_vm *def, struct host_domain *d,
+			    struct host_need *n)
 {
 	char *xml = virNetworkGetXMLDesc(net, 0);
 	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
 	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL,
 		      *forward = vt_xml_child(root, "forward");
 	const char *mode = vt_xml_attr(forward, "mode");
-	n->own_network = root && (!mode[0] || hc_word_in("nat route open", mode));
+	n->own_network = root && (!mode[0] || host_word_in("nat route open", mode));
 	if (strcmp(mode, "bridge") == 0)
-		hc_need_add(d, vt_xml_child(root, "virtualport") ? DEF_LINK : DEF_BRIDGE, "",
-			    vt_xml_attr(vt_xml_child(root, "bridge"), "name"));
+		host_need_add(d, vt_xml_child(root, "virtualport") ? DEF_LINK : DEF_BRIDGE, "",
+			      vt_xml_attr(vt_xml_child(root, "bridge"), "name"));
 	const xmlNode *physical = vt_xml_child(forward, "pf");
 	if (!n->own_network)
-		hc_need_add(d, DEF_LINK, "",
-			    vt_xml_attr(physical ? physical : vt_xml_child(forward, "interface"),
-					"dev"));
+		host_need_add(d, DEF_LINK, "",
+			      vt_xml_attr(physical ? physical : vt_xml_child(forward, "interface"),
+					  "dev"));
 	if (vt_xml_child(forward, "address") && !physical)
-		hc_doubt_add(d, def, "network/forward/address", "hands out the host's PCI devices");
+		host_doubt_add(d, def, "network/forward/address",
+			       "hands out the host's PCI devices");
 	xmlFreeDoc(doc);
 	free(xml);
 }
 
-static void ask_network(struct hc_libvirt *l, const struct def_vm *def, struct hc_domain *d,
-			struct hc_need *n)
+static void ask_network(struct host_libvirt *l, const struct def_vm *def, struct host_domain *d,
+			struct host_need *n)
 {
 	int at_boot = 0;
 	if (l->networks == UNASKED)
 		l->networks = virConnectListAllNetworks(l->conn, &l->network, 0);
-	n->here = l->networks < 0 ? HC_UNKNOWN : HC_NO;
+	n->here = l->networks < 0 ? TRISTATE_UNKNOWN : TRISTATE_NO;
 	for (int i = 0; i < l->networks; i++) {
 		virNetworkPtr net = l->network[i];
 		if (strcmp(virNetworkGetName(net), n->name) != 0)
 			continue;
-		n->here = HC_YES;
+		n->here = TRISTATE_YES;
 		n->active = tristate_of(virNetworkIsActive(net));
 		if (virNetworkIsPersistent(net) == 1 && virNetworkGetAutostart(net, &at_boot) == 0)
 			n->at_boot = tristate_of(at_boot);
@@ -162,9 +163,9 @@ static void ask_network(struct hc_libvirt *l, const struct def_vm *def, struct h
 }
 
 /* libvirt has no call for it. A secret without files is ephemeral, or root is not asking. */
-static enum hc_tristate has_value(const char *uuid)
+static enum tristate has_value(const char *uuid)
 {
-	char pattern[sizeof DEF_SECRET_DIR + HC_UUID_MAX + 4];
+	char pattern[sizeof DEF_SECRET_DIR + HOST_UUID_MAX + 4];
 	struct stat st;
 	glob_t files = {.gl_pathc = 0};
 	snprintf(pattern, sizeof pattern, DEF_SECRET_DIR "/%s.*", uuid);
@@ -173,61 +174,61 @@ static enum hc_tristate has_value(const char *uuid)
 	for (size_t i = 0; i < count; i++)
 		filled += stat(files.gl_pathv[i], &st) == 0 && st.st_size > 0;
 	globfree(&files);
-	return count == 0 ? HC_UNKNOWN : tristate_of(filled > 1); /* beside its XML */
+	return count == 0 ? TRISTATE_UNKNOWN : tristate_of(filled > 1); /* beside its XML */
 }
 
-static void ask_secret(struct hc_libvirt *l, struct hc_need *n)
+static void ask_secret(struct host_libvirt *l, struct host_need *n)
 {
 	char uuid[VIR_UUID_STRING_BUFLEN];
 	if (l->secrets == UNASKED)
 		l->secrets = virConnectListAllSecrets(l->conn, &l->secret, 0);
-	n->here = l->secrets < 0 ? HC_UNKNOWN : HC_NO;
+	n->here = l->secrets < 0 ? TRISTATE_UNKNOWN : TRISTATE_NO;
 	for (int i = 0; i < l->secrets; i++) {
 		const char *usage = virSecretGetUsageID(l->secret[i]);
 		if (virSecretGetUUIDString(l->secret[i], uuid) != 0 ||
 		    (strcasecmp(uuid, n->name) != 0 && (!usage || strcmp(usage, n->name) != 0)))
 			continue;
 		vt_xml_copy(n->uuid, sizeof n->uuid, uuid);
-		n->here = HC_YES;
+		n->here = TRISTATE_YES;
 		n->active = has_value(uuid);
-		char *xml = n->active == HC_NO ? virSecretGetXMLDesc(l->secret[i], 0) : NULL;
+		char *xml = n->active == TRISTATE_NO ? virSecretGetXMLDesc(l->secret[i], 0) : NULL;
 		n->is_private = xml && strstr(xml, "private='yes'");
 		free(xml);
 	}
 }
 
 /* A filter may be made of others. */
-static void take_filters(virNWFilterPtr filter, struct hc_domain *d)
+static void take_filters(virNWFilterPtr filter, struct host_domain *d)
 {
 	char *xml = virNWFilterGetXMLDesc(filter, 0);
 	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
 	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
 	for (const xmlNode *n = root ? root->children : NULL; n; n = n->next)
 		if (vt_xml_is(n, "filterref"))
-			hc_need_add(d, DEF_FILTER, "", vt_xml_attr(n, "filter"));
+			host_need_add(d, DEF_FILTER, "", vt_xml_attr(n, "filter"));
 	xmlFreeDoc(doc);
 	free(xml);
 }
 
-static void ask_filter(struct hc_libvirt *l, struct hc_domain *d, struct hc_need *n)
+static void ask_filter(struct host_libvirt *l, struct host_domain *d, struct host_need *n)
 {
 	if (l->filters == UNASKED)
 		l->filters = virConnectListAllNWFilters(l->conn, &l->filter, 0);
-	n->here = l->filters < 0 ? HC_UNKNOWN : HC_NO;
+	n->here = l->filters < 0 ? TRISTATE_UNKNOWN : TRISTATE_NO;
 	for (int i = 0; i < l->filters; i++) {
 		if (strcmp(virNWFilterGetName(l->filter[i]), n->name) != 0)
 			continue;
-		n->here = HC_YES;
+		n->here = TRISTATE_YES;
 		take_filters(l->filter[i], d);
 	}
 }
 
-static void ask_pool(const struct hc_libvirt *l, struct hc_need *n)
+static void ask_pool(const struct host_libvirt *l, struct host_need *n)
 {
 	bool known;
 	int at_boot = 0;
 	virStoragePoolPtr pool = vt_pool_find(l->conn, n->name, &known);
-	n->here = known ? tristate_of(pool != NULL) : HC_UNKNOWN;
+	n->here = known ? tristate_of(pool != NULL) : TRISTATE_UNKNOWN;
 	if (!pool)
 		return;
 	n->active = tristate_of(virStoragePoolIsActive(pool));
@@ -266,7 +267,7 @@ static const char *refusal(void)
 		   : "";
 }
 
-static const struct machine *ask_machine(struct hc_libvirt *l, const struct def_vm *m)
+static const struct machine *ask_machine(struct host_libvirt *l, const struct def_vm *m)
 {
 	struct machine new = {.efi = true};
 	snprintf(new.key, sizeof new.key, "%s %s %s %s", m->emulator, m->arch, m->machine, m->type);
@@ -287,7 +288,7 @@ static const struct machine *ask_machine(struct hc_libvirt *l, const struct def_
 }
 
 /* As libvirt does at a start, unless the definition tells it not to. */
-static void ask_cpu(const struct hc_libvirt *l, const struct def_vm *m, struct hc_domain *d)
+static void ask_cpu(const struct host_libvirt *l, const struct def_vm *m, struct host_domain *d)
 {
 	if (!m->cpu.checked)
 		return;
@@ -301,7 +302,7 @@ static void ask_cpu(const struct hc_libvirt *l, const struct def_vm *m, struct h
 	xmlBufferFree(xml);
 }
 
-static void ask_qemu(struct hc_libvirt *l, const struct def_vm *def, struct hc_domain *d)
+static void ask_qemu(struct host_libvirt *l, const struct def_vm *def, struct host_domain *d)
 {
 	if (def->emulator[0] && access(def->emulator, F_OK) != 0)
 		return; /* that is reported as a need */
@@ -316,8 +317,8 @@ static void ask_qemu(struct hc_libvirt *l, const struct def_vm *def, struct hc_d
 }
 
 /* The agent replaces an older definition of the VM, but never another VM's. */
-static void find_namesake(const struct hc_libvirt *l, const struct vt_unitconf *u,
-			  const struct def_vm *def, struct hc_domain *d)
+static void find_namesake(const struct host_libvirt *l, const struct vt_unitconf *u,
+			  const struct def_vm *def, struct host_domain *d)
 {
 	char at[VT_PATH_MAX + 8];
 	snprintf(at, sizeof at, "%s/data", u->store);
@@ -332,8 +333,8 @@ static void find_namesake(const struct hc_libvirt *l, const struct vt_unitconf *
 	}
 }
 
-void hc_libvirt_needs(struct hc_libvirt *l, const struct vt_unitconf *u, const struct def_vm *def,
-		      struct hc_domain *d)
+void host_libvirt_needs(struct host_libvirt *l, const struct vt_unitconf *u,
+			const struct def_vm *def, struct host_domain *d)
 {
 	if (!l->conn)
 		return;
@@ -341,7 +342,7 @@ void hc_libvirt_needs(struct hc_libvirt *l, const struct vt_unitconf *u, const s
 	if (def->secrets && virConnectGetLibVersion(l->conn, &version) == 0)
 		d->sealed_secrets = version >= SEALS_SECRETS;
 	find_namesake(l, u, def, d);
-	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
+	for (struct host_need *n = d->need; n < d->need + d->needs; n++) {
 		if (n->kind == DEF_NETWORK)
 			ask_network(l, def, d, n);
 		else if (n->kind == DEF_SECRET)
@@ -352,7 +353,7 @@ void hc_libvirt_needs(struct hc_libvirt *l, const struct vt_unitconf *u, const s
 			ask_pool(l, n);
 		else
 			continue;
-		d->unanswered = d->unanswered || n->here == HC_UNKNOWN;
+		d->unanswered = d->unanswered || n->here == TRISTATE_UNKNOWN;
 	}
 	if (l->may_ask_qemu)
 		ask_qemu(l, def, d);
@@ -360,9 +361,9 @@ void hc_libvirt_needs(struct hc_libvirt *l, const struct vt_unitconf *u, const s
 
 /* ---- what the other host compares ------------------------------------------------------------ */
 
-static void version_text(unsigned long version, char out[HC_VERSION_MAX])
+static void version_text(unsigned long version, char out[HOST_VERSION_MAX])
 {
-	snprintf(out, HC_VERSION_MAX, "%lu.%lu.%lu", version / 1000000, version / 1000 % 1000,
+	snprintf(out, HOST_VERSION_MAX, "%lu.%lu.%lu", version / 1000000, version / 1000 % 1000,
 		 version % 1000);
 }
 
@@ -372,7 +373,7 @@ static void list_networks(virConnectPtr conn, char *out, size_t cap)
 	virNetworkPtr *all = NULL;
 	int count = virConnectListAllNetworks(conn, &all, VIR_CONNECT_LIST_NETWORKS_ACTIVE);
 	for (int i = 0; i < count; i++) {
-		hc_word_add(out, cap, virNetworkGetName(all[i]));
+		host_word_add(out, cap, virNetworkGetName(all[i]));
 		virNetworkFree(all[i]);
 	}
 	free(all);
@@ -380,7 +381,7 @@ static void list_networks(virConnectPtr conn, char *out, size_t cap)
 		snprintf(out, cap, "none");
 }
 
-void hc_libvirt_facts(struct hc_libvirt *l, struct hc_facts *own)
+void host_libvirt_facts(struct host_libvirt *l, struct host_facts *own)
 {
 	virConnectPtr conn = l->conn;
 	unsigned long version = 0;
@@ -388,13 +389,13 @@ void hc_libvirt_facts(struct hc_libvirt *l, struct hc_facts *own)
 	if (!conn)
 		return;
 	if (virConnectGetLibVersion(conn, &version) == 0)
-		version_text(version, own->version[HC_LIBVIRT]);
+		version_text(version, own->version[HOST_LIBVIRT]);
 	version = 0;
 	if (virConnectGetVersion(conn, &version) == 0 && version > 0)
-		version_text(version, own->version[HC_QEMU]);
+		version_text(version, own->version[HOST_QEMU]);
 	char *xml = virConnectGetCapabilities(conn);
 	if (xml && uname(&u) == 0)
-		hc_capabilities_parse(own, xml, u.machine);
+		host_capabilities_parse(own, xml, u.machine);
 	free(xml);
 	list_networks(conn, own->networks, sizeof own->networks);
 }

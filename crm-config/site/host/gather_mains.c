@@ -11,19 +11,20 @@
 #define POLICY "Power Restore Policy : "
 
 /* "previous" is not enough: a host that its UPS has shut down was off before the power went. */
-const char *hc_mains_warning(const struct cf_power *bmc, const char *host, char out[VT_ADVICE_MAX])
+const char *host_mains_warning(const struct config_power *bmc, const char *host,
+			       char out[VT_ADVICE_MAX])
 {
 	static const char *const flags[][2] = {{"ip", "-H"},
 					       {"ipport", "-p"},
 					       {"username", "-U"},
 					       {"cipher", "-C"},
 					       {"privlvl", "-L"}};
-	const char *argv[16] = {cf_power_option(bmc, "ipmitool_path"), "-Ilanplus", "chassis",
+	const char *argv[16] = {config_power_option(bmc, "ipmitool_path"), "-Ilanplus", "chassis",
 				"status"},
 		   **word = argv + 4;
 	char output[2048] = "";
 	for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++)
-		if ((word[1] = cf_power_option(bmc, flags[i][0]))) {
+		if ((word[1] = config_power_option(bmc, flags[i][0]))) {
 			word[0] = flags[i][1];
 			word += 2;
 		}

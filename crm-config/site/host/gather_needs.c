@@ -25,25 +25,25 @@
 #define USB_DIR "/sys/bus/usb/devices"
 #define REAL_MAX (2 * VT_PATH_MAX)
 
-static enum hc_tristate exists(const char *path)
+static enum tristate exists(const char *path)
 {
 	if (access(path, F_OK) == 0)
-		return HC_YES;
-	return errno == ENOENT || errno == ENOTDIR ? HC_NO : HC_UNKNOWN;
+		return TRISTATE_YES;
+	return errno == ENOENT || errno == ENOTDIR ? TRISTATE_NO : TRISTATE_UNKNOWN;
 }
 
 /* A name below a directory, and what is below that. */
-static enum hc_tristate in_sys(const char *dir, const char *name, const char *below)
+static enum tristate in_sys(const char *dir, const char *name, const char *below)
 {
 	char path[VT_PATH_MAX + 64];
 	if (strchr(name, '/') || name[0] == '.')
-		return HC_NO;
+		return TRISTATE_NO;
 	snprintf(path, sizeof path, "%s/%s%s", dir, name, below);
 	return exists(path);
 }
 
 /* Where libvirt looks for programs, as a service. */
-static enum hc_tristate is_installed(const char *program)
+static enum tristate is_installed(const char *program)
 {
 	static const char *const places[] = {"/usr/local/sbin", "/usr/local/bin", "/usr/sbin",
 					     "/usr/bin",	"/usr/libexec",	  "/usr/lib/qemu"};
@@ -51,19 +51,19 @@ static enum hc_tristate is_installed(const char *program)
 	for (size_t i = 0; i < sizeof places / sizeof places[0]; i++) {
 		snprintf(path, sizeof path, "%s/%s", places[i], program);
 		if (access(path, X_OK) == 0)
-			return HC_YES;
+			return TRISTATE_YES;
 	}
-	return HC_NO;
+	return TRISTATE_NO;
 }
 
 /* A QEMU without a directory of modules has them built in. */
-static enum hc_tristate has_module(const char *module)
+static enum tristate has_module(const char *module)
 {
 	glob_t found = {.gl_pathc = 0};
-	enum hc_tristate here = HC_UNKNOWN;
+	enum tristate here = TRISTATE_UNKNOWN;
 	glob("{/usr/lib/*/qemu,/usr/lib64/qemu,/usr/lib64/qemu-kvm}", GLOB_BRACE | GLOB_ONLYDIR,
 	     NULL, &found);
-	for (size_t i = 0; i < found.gl_pathc && here != HC_YES; i++)
+	for (size_t i = 0; i < found.gl_pathc && here != TRISTATE_YES; i++)
 		here = in_sys(found.gl_pathv[i], module, ".so");
 	globfree(&found);
 	return here;
@@ -81,67 +81,67 @@ static long number_in(const char *dir, const char *device, const char *file, int
 	return was_read ? strtol(text, NULL, base) : -1;
 }
 
-static enum hc_tristate has_usb(const char *file_a, long a, const char *file_b, long b, int base)
+static enum tristate has_usb(const char *file_a, long a, const char *file_b, long b, int base)
 {
 	VT_DIR_EACH (e, USB_DIR)
 		if (number_in(USB_DIR, e.name, file_a, base) == a &&
 		    number_in(USB_DIR, e.name, file_b, base) == b)
-			return HC_YES;
-	return HC_NO;
+			return TRISTATE_YES;
+	return TRISTATE_NO;
 }
 
-static enum hc_tristate has_device(const struct hc_need *n)
+static enum tristate has_device(const struct host_need *n)
 {
 	if (n->usb.by == DEF_USB_BY_PLACE)
 		return has_usb("busnum", n->usb.number[0], "devnum", n->usb.number[1], 10);
 	if (n->usb.by == DEF_USB_BY_ID)
 		return has_usb("idVendor", n->usb.number[0], "idProduct", n->usb.number[1], 16);
-	return n->uuid[0] ? in_sys("/sys/bus/mdev/devices", n->uuid, "") : HC_UNKNOWN;
+	return n->uuid[0] ? in_sys("/sys/bus/mdev/devices", n->uuid, "") : TRISTATE_UNKNOWN;
 }
 
-enum hc_tristate hc_can_listen(const char *address, const char *port)
+enum tristate host_can_listen(const char *address, const char *port)
 {
 	struct addrinfo *a,
 	    hints = {.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV, .ai_socktype = SOCK_STREAM};
 	if (getaddrinfo(address, port, &hints, &a) != 0)
-		return HC_UNKNOWN;
+		return TRISTATE_UNKNOWN;
 	int fd = socket(a->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
 	if (fd >= 0)
 		setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &(int){1}, sizeof(int));
-	enum hc_tristate here = fd >= 0 && bind(fd, a->ai_addr, a->ai_addrlen) == 0 ? HC_YES
-				: errno == EADDRNOTAVAIL || errno == EADDRINUSE	    ? HC_NO
-										    : HC_UNKNOWN;
+	enum tristate here = fd >= 0 && bind(fd, a->ai_addr, a->ai_addrlen) == 0 ? TRISTATE_YES
+			     : errno == EADDRNOTAVAIL || errno == EADDRINUSE	 ? TRISTATE_NO
+										 : TRISTATE_UNKNOWN;
 	if (fd >= 0)
 		close(fd);
 	freeaddrinfo(a);
 	return here;
 }
 
-static void inspect_need(const struct hc_domain *d, struct hc_need *n)
+static void inspect_need(const struct host_domain *d, struct host_need *n)
 {
 	switch (n->kind) {
 	case DEF_BRIDGE:
 		n->here = in_sys(NET_DIR, n->name, "/bridge");
-		n->spanning_tree =
-		    n->here == HC_YES && number_in(NET_DIR, n->name, "bridge/stp_state", 10) > 0;
-		if (n->here == HC_YES)
-			n->uplink = hc_uplink_of(NET_DIR, n->name);
+		n->spanning_tree = n->here == TRISTATE_YES &&
+				   number_in(NET_DIR, n->name, "bridge/stp_state", 10) > 0;
+		if (n->here == TRISTATE_YES)
+			n->uplink = host_uplink_of(NET_DIR, n->name);
 		break;
 	case DEF_LINK:
 		n->here = in_sys(NET_DIR, n->name, "");
-		if (n->here == HC_YES)
-			n->uplink = hc_uplink_of(NET_DIR, n->name);
+		if (n->here == TRISTATE_YES)
+			n->uplink = host_uplink_of(NET_DIR, n->name);
 		break;
 	case DEF_PCI:
 		n->here = in_sys(PCI_DIR, n->name, "");
-		n->no_iommu =
-		    n->here == HC_YES && in_sys(PCI_DIR, n->name, "/iommu_group") == HC_NO;
+		n->no_iommu = n->here == TRISTATE_YES &&
+			      in_sys(PCI_DIR, n->name, "/iommu_group") == TRISTATE_NO;
 		break;
 	case DEF_MODULE:
 		n->here = has_module(n->name);
 		break;
 	case DEF_SERVER:
-		n->here = d->running || vt_server_answers(n->name) ? HC_YES : HC_NO;
+		n->here = d->running || vt_server_answers(n->name) ? TRISTATE_YES : TRISTATE_NO;
 		break;
 	case DEF_PROGRAM:
 	case DEF_TPM_TOOL:
@@ -152,15 +152,16 @@ static void inspect_need(const struct hc_domain *d, struct hc_need *n)
 		break;
 	case DEF_ADDRESS:
 	case DEF_LISTEN_ADDRESS:
-		n->here = hc_can_listen(n->name, NULL);
+		n->here = host_can_listen(n->name, NULL);
 		break;
 	case DEF_PORT:
 	case DEF_LISTEN_PORT:
-		n->here = d->running ? HC_YES : hc_can_listen("0.0.0.0", n->name);
+		n->here = d->running ? TRISTATE_YES : host_can_listen("0.0.0.0", n->name);
 		break;
 	case DEF_PROCESSOR:
-		n->here =
-		    strtoul(n->name, NULL, 10) < (unsigned long)get_nprocs_conf() ? HC_YES : HC_NO;
+		n->here = strtoul(n->name, NULL, 10) < (unsigned long)get_nprocs_conf()
+			      ? TRISTATE_YES
+			      : TRISTATE_NO;
 		break;
 	default: /* libvirt is asked for it, or it can't be looked up */
 		break;
@@ -174,7 +175,7 @@ struct places {
 	struct vt_disks walk;
 	char at[REAL_MAX];
 	bool has_store; /* that it is missing is reported of the store */
-	struct hc_domain *d;
+	struct host_domain *d;
 	bool live;
 };
 
@@ -183,7 +184,7 @@ static void find_places(const struct vt_unitconf *u, struct places *p)
 	snprintf(p->at, sizeof p->at, "%s/data", u->store);
 	p->walk.directory = u->drbd ? "" : u->directory;
 	p->walk.at = p->at;
-	p->has_store = exists(p->at) == HC_YES;
+	p->has_store = exists(p->at) == TRISTATE_YES;
 }
 
 /* What only the running VM still uses does not matter for the next start. */
@@ -193,18 +194,19 @@ static void note_hanging(const struct places *p, const struct vt_layer *l)
 		return;
 	bool left_out = l->disk && l->disk->drive && vt_layer_is_top(l) &&
 			strcmp(l->disk->policy, "mandatory") != 0;
-	struct hc_hanging *first = left_out ? &p->d->hanging_medium : &p->d->hanging_file;
+	struct host_hanging *first = left_out ? &p->d->hanging_medium : &p->d->hanging_file;
 	if (first->path[0])
 		return;
 	vt_xml_copy(first->path, sizeof first->path, l->path);
 	vt_xml_copy(first->drive, sizeof first->drive, l->target);
 }
 
-static enum hc_tristate is_here(const struct places *p, const struct vt_layer *l)
+static enum tristate is_here(const struct places *p, const struct vt_layer *l)
 {
 	if (!l->path[0] || l->error == ETIMEDOUT || (l->place == VT_IN_UNIT && !p->has_store))
-		return HC_UNKNOWN;
-	return (l->disk ? vm_needed_layer_is_missing(l) : l->error != 0) ? HC_NO : HC_YES;
+		return TRISTATE_UNKNOWN;
+	return (l->disk ? vm_needed_layer_is_missing(l) : l->error != 0) ? TRISTATE_NO
+									 : TRISTATE_YES;
 }
 
 static const char *source_of(const struct vt_layer *l)
@@ -212,9 +214,9 @@ static const char *source_of(const struct vt_layer *l)
 	return l->pool[0] && l->path[0] ? l->path : l->name;
 }
 
-static struct hc_vdisk *with_target(struct hc_domain *d, const char *target)
+static struct host_vdisk *with_target(struct host_domain *d, const char *target)
 {
-	for (struct hc_vdisk *v = d->disk; v < d->disk + d->disks; v++)
+	for (struct host_vdisk *v = d->disk; v < d->disk + d->disks; v++)
 		if (strcmp(v->target, target) == 0)
 			return v;
 	return NULL;
@@ -222,10 +224,10 @@ static struct hc_vdisk *with_target(struct hc_domain *d, const char *target)
 
 /* The definition may give a running disk another target, as a change of its bus does. Commands need
  * the present one. */
-static struct hc_vdisk *defined_as(struct hc_domain *d, const struct vt_layer *l)
+static struct host_vdisk *defined_as(struct host_domain *d, const struct vt_layer *l)
 {
-	struct hc_vdisk *found = NULL;
-	for (struct hc_vdisk *v = d->disk; v < d->disk + d->disks; v++) {
+	struct host_vdisk *found = NULL;
+	for (struct host_vdisk *v = d->disk; v < d->disk + d->disks; v++) {
 		if (v->in_use || strcmp(v->source, source_of(l)) != 0)
 			continue;
 		if (strcmp(v->target, l->target) == 0)
@@ -239,37 +241,37 @@ static struct hc_vdisk *defined_as(struct hc_domain *d, const struct vt_layer *l
 }
 
 /* A disk that only the running VM has, or has with another source, gets an entry of its own. */
-static struct hc_vdisk *disk_of(const struct places *p, const struct vt_layer *l)
+static struct host_vdisk *disk_of(const struct places *p, const struct vt_layer *l)
 {
-	struct hc_domain *d = p->d;
-	struct hc_vdisk *v = p->live ? defined_as(d, l) : with_target(d, l->target);
+	struct host_domain *d = p->d;
+	struct host_vdisk *v = p->live ? defined_as(d, l) : with_target(d, l->target);
 	if (v || !p->live || !l->disk->lasting)
 		return v;
 	bool defined = with_target(d, l->target) != NULL;
 	if (defined && l->place == VT_SHARED)
 		return NULL;
-	d->more_disks = d->more_disks || d->disks == HC_DISKS_MAX;
+	d->more_disks = d->more_disks || d->disks == HOST_DISKS_MAX;
 	if (d->more_disks)
 		return NULL;
 	/* first, because it is the one to bring in */
 	memmove(d->disk + 1, d->disk, d->disks++ * sizeof *d->disk);
-	*d->disk = (struct hc_vdisk){.file = true,
-				     .cache = "none",
-				     .writable = true,
-				     .only_live = !defined,
-				     .redefined = defined};
+	*d->disk = (struct host_vdisk){.file = true,
+				       .cache = "none",
+				       .writable = true,
+				       .only_live = !defined,
+				       .redefined = defined};
 	vt_xml_copy(d->disk->target, sizeof d->disk->target, l->target);
 	vt_xml_copy(d->disk->format, sizeof d->disk->format, l->format);
 	return d->disk;
 }
 
-static void choose_spare(const struct places *p, struct hc_vdisk *v)
+static void choose_spare(const struct places *p, struct host_vdisk *v)
 {
 	const char *slash = strrchr(v->source, '/'), *name = slash ? slash + 1 : v->target;
 	char file[REAL_MAX + NAME_MAX + 16], number[16] = "";
 	for (unsigned i = 2;; i++) {
 		snprintf(file, sizeof file, "%s/%.200s%s", p->at, name, number);
-		if (exists(file) != HC_YES)
+		if (exists(file) != TRISTATE_YES)
 			break;
 		snprintf(number, sizeof number, "-%u", i);
 	}
@@ -278,7 +280,7 @@ static void choose_spare(const struct places *p, struct hc_vdisk *v)
 
 static void take_top(struct places *p, const struct vt_layer *l)
 {
-	struct hc_vdisk *v = disk_of(p, l);
+	struct host_vdisk *v = disk_of(p, l);
 	if (!v)
 		return;
 	vt_xml_copy(v->source, sizeof v->source, source_of(l));
@@ -297,10 +299,10 @@ static void take_top(struct places *p, const struct vt_layer *l)
 static void take_lower(struct places *p, const struct vt_layer *l)
 {
 	bool in_unit = l->place == VT_IN_UNIT;
-	if (in_unit && (p->live || is_here(p, l) != HC_NO))
+	if (in_unit && (p->live || is_here(p, l) != TRISTATE_NO))
 		return;
-	struct hc_need *n =
-	    hc_need_add(p->d, l->data_file ? DEF_DATA_FILE : DEF_BACKING, l->target, l->name);
+	struct host_need *n =
+	    host_need_add(p->d, l->data_file ? DEF_DATA_FILE : DEF_BACKING, l->target, l->name);
 	if (!n)
 		return;
 	n->place = l->place;
@@ -308,8 +310,8 @@ static void take_lower(struct places *p, const struct vt_layer *l)
 	n->here = is_here(p, l);
 }
 
-void hc_inspect_disks(const struct vt_unitconf *u, void *libvirt, const struct def_vm *def,
-		      bool live, struct hc_domain *d)
+void host_inspect_disks(const struct vt_unitconf *u, void *libvirt, const struct def_vm *def,
+			bool live, struct host_domain *d)
 {
 	struct places p = {.d = d, .live = live};
 	p.walk = vt_disks_with_volumes(libvirt, "", "");
@@ -335,13 +337,13 @@ static bool selinux_forbids_fuse(void)
 	       allowed[0] == '0';
 }
 
-void hc_inspect_needs(const struct vt_unitconf *u, struct hc_domain *d)
+void host_inspect_needs(const struct vt_unitconf *u, struct host_domain *d)
 {
 	struct places p = {.d = d};
 	find_places(u, &p);
 	d->run_full = vt_run_dir_is_full();
 	d->fuse_forbidden = !u->drbd && selinux_forbids_fuse();
-	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
+	for (struct host_need *n = d->need; n < d->need + d->needs; n++) {
 		/* found with its disk; libvirt's, though its name may be a path */
 		if (n->of[0] || n->kind == DEF_SECRET)
 			continue;
@@ -358,7 +360,7 @@ void hc_inspect_needs(const struct vt_unitconf *u, struct hc_domain *d)
 
 /* ---- what the other host compares ------------------------------------------------------------ */
 
-void hc_list_interfaces(char *out, size_t cap)
+void host_list_interfaces(char *out, size_t cap)
 {
 	/* those that come and go with VMs */
 	static const char *const passing[] = {"lo", "vnet", "macvtap"};
@@ -368,14 +370,14 @@ void hc_list_interfaces(char *out, size_t cap)
 		for (size_t i = 1; i < sizeof passing / sizeof passing[0]; i++)
 			pass = pass || strncmp(e.name, passing[i], strlen(passing[i])) == 0;
 		if (!pass)
-			hc_word_add(out, cap, e.name);
+			host_word_add(out, cap, e.name);
 	}
 	if (!error && !out[0])
 		snprintf(out, cap, "none");
 }
 
-void hc_list_programs(char *out, size_t cap)
+void host_list_programs(char *out, size_t cap)
 {
 	snprintf(out, cap, "%s",
-		 is_installed(DEF_TPM_PROGRAM) == HC_YES ? DEF_TPM_PROGRAM : "none");
+		 is_installed(DEF_TPM_PROGRAM) == TRISTATE_YES ? DEF_TPM_PROGRAM : "none");
 }

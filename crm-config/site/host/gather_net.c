@@ -19,7 +19,7 @@
 #define PORT_LIMIT_MS 500
 #define PORTS_LIMIT_MS 1000 /* of all units: the rest is not asked */
 
-int hc_resolve(const char *text, struct hc_address *out)
+int host_resolve(const char *text, struct host_address *out)
 {
 	struct addrinfo hints = {.ai_family = AF_UNSPEC, .ai_socktype = SOCK_STREAM}, *found = NULL;
 	int rc = getaddrinfo(text, NULL, &hints, &found);
@@ -32,7 +32,7 @@ int hc_resolve(const char *text, struct hc_address *out)
 	return 0;
 }
 
-bool hc_same_address(const struct sockaddr *a, const struct sockaddr *b)
+bool host_same_address(const struct sockaddr *a, const struct sockaddr *b)
 {
 	if (a->sa_family != b->sa_family)
 		return false;
@@ -44,7 +44,7 @@ bool hc_same_address(const struct sockaddr *a, const struct sockaddr *b)
 		      &((const struct sockaddr_in6 *)b)->sin6_addr, sizeof(struct in6_addr)) == 0;
 }
 
-bool hc_loopback(const struct sockaddr *a)
+bool host_loopback(const struct sockaddr *a)
 {
 	if (a->sa_family == AF_INET)
 		return ntohl(((const struct sockaddr_in *)a)->sin_addr.s_addr) >> 24 == 127;
@@ -52,37 +52,38 @@ bool hc_loopback(const struct sockaddr *a)
 	       IN6_IS_ADDR_LOOPBACK(&((const struct sockaddr_in6 *)a)->sin6_addr);
 }
 
-void hc_address_text(const struct sockaddr *a, char out[HC_ADDR_MAX])
+void host_address_text(const struct sockaddr *a, char out[HOST_ADDR_MAX])
 {
 	out[0] = '\0';
 	if (a->sa_family == AF_INET)
-		inet_ntop(AF_INET, &((const struct sockaddr_in *)a)->sin_addr, out, HC_ADDR_MAX);
+		inet_ntop(AF_INET, &((const struct sockaddr_in *)a)->sin_addr, out, HOST_ADDR_MAX);
 	else if (a->sa_family == AF_INET6)
-		inet_ntop(AF_INET6, &((const struct sockaddr_in6 *)a)->sin6_addr, out, HC_ADDR_MAX);
+		inet_ntop(AF_INET6, &((const struct sockaddr_in6 *)a)->sin6_addr, out,
+			  HOST_ADDR_MAX);
 }
 
 /* ---- names ----------------------------------------------------------------------------------- */
 
 /* The nodelist has this address. What it has as a name counts by its name. */
-static bool listed(const struct cf_corosync *c, const char *address)
+static bool listed(const struct config_corosync *c, const char *address)
 {
 	for (unsigned i = 0; i < c->node_count; i++)
-		for (unsigned k = 0; k < CF_LINKS_MAX; k++)
+		for (unsigned k = 0; k < CONFIG_LINKS_MAX; k++)
 			if (strcmp(c->node[i].addr[k], address) == 0)
 				return true;
 	return false;
 }
 
-static void look_up(const struct cf_corosync *c, struct hc_name *n)
+static void look_up(const struct config_corosync *c, struct host_name *n)
 {
 	struct addrinfo hints = {.ai_family = AF_UNSPEC, .ai_socktype = SOCK_STREAM}, *found = NULL;
 	n->error = getaddrinfo(n->host, NULL, &hints, &found);
 	n->listed = listed(c, n->host);
 	for (const struct addrinfo *at = n->error ? NULL : found; at && !n->loopback;
 	     at = at->ai_next) {
-		char text[HC_ADDR_MAX];
-		hc_address_text(at->ai_addr, text);
-		n->loopback = hc_loopback(at->ai_addr);
+		char text[HOST_ADDR_MAX];
+		host_address_text(at->ai_addr, text);
+		n->loopback = host_loopback(at->ai_addr);
 		n->listed = n->listed || listed(c, text);
 		if (n->loopback || !n->addr[0])
 			memcpy(n->addr, text, sizeof text);
@@ -91,9 +92,9 @@ static void look_up(const struct cf_corosync *c, struct hc_name *n)
 		freeaddrinfo(found);
 }
 
-void hc_ask_names(const struct hc_ask *a, unsigned number)
+void host_ask_names(const struct host_ask *a, unsigned number)
 {
-	struct hc_names *names = &a->host->names;
+	struct host_names *names = &a->host->names;
 	(void)number;
 	for (unsigned i = 0; i < names->count; i++)
 		look_up(a->f->corosync, &names->name[i]);
@@ -101,17 +102,17 @@ void hc_ask_names(const struct hc_ask *a, unsigned number)
 
 /* ---- the device ------------------------------------------------------------------------------ */
 
-static void find_device(struct hc_path *p, const struct hc_address *own)
+static void find_device(struct host_path_facts *p, const struct host_address *own)
 {
 	struct ifaddrs *all = NULL;
 	if (getifaddrs(&all) != 0)
 		return;
 	for (const struct ifaddrs *at = all; at && !p->own_here; at = at->ifa_next) {
 		if (!at->ifa_addr ||
-		    !hc_same_address(at->ifa_addr, (const struct sockaddr *)&own->addr))
+		    !host_same_address(at->ifa_addr, (const struct sockaddr *)&own->addr))
 			continue;
 		p->own_here = true;
-		snprintf(p->device, sizeof p->device, "%.*s", HC_DEVICE_MAX - 1, at->ifa_name);
+		snprintf(p->device, sizeof p->device, "%.*s", HOST_DEVICE_MAX - 1, at->ifa_name);
 	}
 	freeifaddrs(all);
 }
@@ -124,7 +125,7 @@ static bool ask_device(int fd, unsigned long what, const char *name, struct ifre
 	return ioctl(fd, what, r) == 0;
 }
 
-static void inspect_device(struct hc_path *p)
+static void inspect_device(struct host_path_facts *p)
 {
 	struct ifreq r;
 	char path[64], text[32];
@@ -134,18 +135,19 @@ static void inspect_device(struct hc_path *p)
 	if (ask_device(fd, SIOCGIFMTU, p->device, &r))
 		p->mtu = r.ifr_mtu;
 	if (ask_device(fd, SIOCGIFFLAGS, p->device, &r))
-		p->carrier = (r.ifr_flags & IFF_UP) && (r.ifr_flags & IFF_RUNNING) ? HC_YES : HC_NO;
+		p->carrier = (r.ifr_flags & IFF_UP) && (r.ifr_flags & IFF_RUNNING) ? TRISTATE_YES
+										   : TRISTATE_NO;
 	close(fd);
 	snprintf(path, sizeof path, "/sys/class/net/%s/speed", p->device);
 	if (vt_conf_read(path, text, sizeof text, NULL) == 0 && strtol(text, NULL, 10) > 0)
 		p->speed_mbit = strtol(text, NULL, 10);
 }
 
-long hc_speed_mbit(const char *own_address)
+long host_speed_mbit(const char *own_address)
 {
-	struct hc_address own;
-	struct hc_path p = {.speed_mbit = 0};
-	if (hc_resolve(own_address, &own) == 0)
+	struct host_address own;
+	struct host_path_facts p = {.speed_mbit = 0};
+	if (host_resolve(own_address, &own) == 0)
 		find_device(&p, &own);
 	if (p.own_here)
 		inspect_device(&p);
@@ -153,8 +155,8 @@ long hc_speed_mbit(const char *own_address)
 }
 
 /* Which way packets would go; nothing is sent. */
-static void find_route(struct hc_path *p, const struct hc_address *own,
-		       const struct hc_address *other)
+static void find_route(struct host_path_facts *p, const struct host_address *own,
+		       const struct host_address *other)
 {
 	struct sockaddr_storage to = other->addr, from = {0};
 	socklen_t len = sizeof from;
@@ -168,18 +170,18 @@ static void find_route(struct hc_path *p, const struct hc_address *own,
 	if (connect(fd, (const struct sockaddr *)&to, other->len) != 0)
 		p->route_error = errno;
 	else if (getsockname(fd, (struct sockaddr *)&from, &len) == 0 &&
-		 !hc_same_address((const struct sockaddr *)&from,
-				  (const struct sockaddr *)&own->addr))
-		hc_address_text((const struct sockaddr *)&from, p->via);
+		 !host_same_address((const struct sockaddr *)&from,
+				    (const struct sockaddr *)&own->addr))
+		host_address_text((const struct sockaddr *)&from, p->via);
 	close(fd);
 }
 
 /* ---- corosync's own word --------------------------------------------------------------------- */
 
-static enum hc_tristate ask_corosync(const char *peer, unsigned ring)
+static enum tristate ask_corosync(const char *peer, unsigned ring)
 {
 	struct vt_nodes *nodes = calloc(1, sizeof *nodes);
-	enum hc_tristate up = HC_UNKNOWN;
+	enum tristate up = TRISTATE_UNKNOWN;
 	char key[CMAP_KEYNAME_MAXLEN + 1];
 	uint8_t connected = 0;
 	cmap_handle_t map;
@@ -188,7 +190,7 @@ static enum hc_tristate ask_corosync(const char *peer, unsigned ring)
 	if (node && cmap_initialize_map(&map, CMAP_MAP_STATS) == CS_OK) {
 		snprintf(key, sizeof key, "stats.knet.node%u.link%u.connected", node->id, ring);
 		if (cmap_get_uint8(map, key, &connected) == CS_OK)
-			up = connected ? HC_YES : HC_NO;
+			up = connected ? TRISTATE_YES : TRISTATE_NO;
 		cmap_finalize(map);
 	}
 	free(nodes);
@@ -196,22 +198,22 @@ static enum hc_tristate ask_corosync(const char *peer, unsigned ring)
 }
 
 /* Not of units whose link is up: the connection would be one more for the other host to refuse. */
-static void try_ports(const struct hc_ask *a, struct hc_path *p, const struct hc_address *own,
-		      const struct hc_address *other)
+static void try_ports(const struct host_ask *a, struct host_path_facts *p,
+		      const struct host_address *own, const struct host_address *other)
 {
 	uint64_t end_ns = vt_boottime_in_ms(PORTS_LIMIT_MS);
-	for (unsigned i = 0; i < hc_units(a->f) && vt_boottime_ns() < end_ns; i++)
-		if (a->host->cluster.link_up[i] != HC_YES &&
+	for (unsigned i = 0; i < host_units(a->f) && vt_boottime_ns() < end_ns; i++)
+		if (a->host->cluster.link_up[i] != TRISTATE_YES &&
 		    vt_unitconf_slot(&a->f->unit[i], p->peer) >= 0)
 			p->port[i] =
-			    (uint8_t)hc_try_port(own, other, a->f->unit[i].port, PORT_LIMIT_MS);
+			    (uint8_t)host_try_port(own, other, a->f->unit[i].port, PORT_LIMIT_MS);
 }
 
-void hc_ask_path(const struct hc_ask *a, unsigned number)
+void host_ask_path(const struct host_ask *a, unsigned number)
 {
-	struct hc_path *p = &a->host->path[number];
-	struct hc_address own, other;
-	p->unresolved = hc_resolve(p->own, &own) != 0 || hc_resolve(p->other, &other) != 0 ||
+	struct host_path_facts *p = &a->host->path[number];
+	struct host_address own, other;
+	p->unresolved = host_resolve(p->own, &own) != 0 || host_resolve(p->other, &other) != 0 ||
 			own.addr.ss_family != other.addr.ss_family;
 	if (p->unresolved)
 		return;
@@ -220,11 +222,11 @@ void hc_ask_path(const struct hc_ask *a, unsigned number)
 		return;
 	inspect_device(p);
 	find_route(p, &own, &other);
-	if (p->carrier == HC_NO || p->route_error)
+	if (p->carrier == TRISTATE_NO || p->route_error)
 		return;
-	hc_ping(p, &own, &other);
+	host_ping(p, &own, &other);
 	if (p->answered > 0)
 		try_ports(a, p, &own, &other);
-	if (a->host->cluster.corosync == HC_YES)
+	if (a->host->cluster.corosync == TRISTATE_YES)
 		p->link = ask_corosync(p->peer, p->ring);
 }

@@ -27,7 +27,8 @@ struct echo {
 };
 
 /* 0 or negative errno. */
-static int open_echo(struct echo *e, const struct hc_address *own, const struct hc_address *other)
+static int open_echo(struct echo *e, const struct host_address *own,
+		     const struct host_address *other)
 {
 	int family = other->addr.ss_family, big = 4 * PACKET_MAX;
 	e->six = family == AF_INET6;
@@ -88,11 +89,11 @@ static bool answered(struct echo *e, int limit_ms)
 	return false;
 }
 
-static void measure(struct hc_path *p, struct echo *e)
+static void measure(struct host_path_facts *p, struct echo *e)
 {
-	uint32_t took_us[HC_PINGS];
+	uint32_t took_us[HOST_PINGS];
 	int wait_ms = ANSWER_MS;
-	while (p->sent < HC_PINGS) {
+	while (p->sent < HOST_PINGS) {
 		uint64_t began = vt_boottime_ns();
 		int rc = send_echo(e, ip_bytes(e) + VT_ECHO_HEADER + 56);
 		if (rc < 0) {
@@ -105,10 +106,10 @@ static void measure(struct hc_path *p, struct echo *e)
 			poll(NULL, 0, INTERVAL_MS);
 		} else {
 			/* 2 s in all if nobody answers, 3 if few do */
-			wait_ms = p->answered ? ANSWER_MS / 10 : ANSWER_MS / HC_PINGS;
+			wait_ms = p->answered ? ANSWER_MS / 10 : ANSWER_MS / HOST_PINGS;
 		}
 	}
-	p->median_us = hc_median(took_us, p->answered);
+	p->median_us = host_median(took_us, p->answered);
 }
 
 static bool gets_through(struct echo *e, int size)
@@ -120,7 +121,7 @@ static bool gets_through(struct echo *e, int size)
 }
 
 /* The device's own size, else the largest of the usual ones. */
-static void measure_size(struct hc_path *p, struct echo *e)
+static void measure_size(struct host_path_facts *p, struct echo *e)
 {
 	static const int usual[] = {9000, 4000, 1500, 1492, 1450, 1400, 1280, 576};
 	if (p->mtu <= 128 || p->mtu >= PACKET_MAX)
@@ -134,7 +135,8 @@ static void measure_size(struct hc_path *p, struct echo *e)
 			p->mtu_passed = usual[i];
 }
 
-void hc_ping(struct hc_path *p, const struct hc_address *own, const struct hc_address *other)
+void host_ping(struct host_path_facts *p, const struct host_address *own,
+	       const struct host_address *other)
 {
 	struct echo e = {.packet = malloc(PACKET_MAX), .fd = -1};
 	if (!e.packet)
@@ -151,11 +153,11 @@ void hc_ping(struct hc_path *p, const struct hc_address *own, const struct hc_ad
 	free(e.packet);
 }
 
-enum hc_port hc_try_port(const struct hc_address *own, const struct hc_address *other,
-			 uint16_t port, int limit_ms)
+enum host_port host_try_port(const struct host_address *own, const struct host_address *other,
+			     uint16_t port, int limit_ms)
 {
 	struct sockaddr_storage to = other->addr;
-	enum hc_port got = HC_PORT_UNASKED;
+	enum host_port got = HOST_PORT_UNASKED;
 	int fd = socket(to.ss_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0), error = 0;
 	socklen_t size = sizeof error;
 	if (fd < 0)
@@ -172,9 +174,9 @@ enum hc_port hc_try_port(const struct hc_address *own, const struct hc_address *
 					getsockopt(fd, SOL_SOCKET, SO_ERROR, &error, &size) == 0
 				    ? error
 				    : ETIMEDOUT;
-		got = error == 0	      ? HC_PORT_OPEN
-		      : error == ECONNREFUSED ? HC_PORT_REFUSED
-					      : HC_PORT_SILENT;
+		got = error == 0	      ? HOST_PORT_OPEN
+		      : error == ECONNREFUSED ? HOST_PORT_REFUSED
+					      : HOST_PORT_SILENT;
 	}
 	close(fd);
 	return got;

@@ -32,16 +32,17 @@ static bool read_text(const char *path, char *out, size_t cap)
 
 /* ---- kernel ---------------------------------------------------------------------------------- */
 
-static void inspect_clock(struct hc_system *s)
+static void inspect_clock(struct host_system *s)
 {
 	struct timex t = {.modes = 0}; /* reads only */
 	int state = adjtimex(&t);
 	if (state >= 0)
-		s->synchronised = state == TIME_ERROR || (t.status & STA_UNSYNC) ? HC_NO : HC_YES;
+		s->synchronised =
+		    state == TIME_ERROR || (t.status & STA_UNSYNC) ? TRISTATE_NO : TRISTATE_YES;
 }
 
 /* Not opened: that would arm it. */
-static void inspect_watchdog(const struct hc_ask *a)
+static void inspect_watchdog(const struct host_ask *a)
 {
 	struct stat st;
 	const char *path = a->f->host->watchdog;
@@ -53,37 +54,37 @@ static void inspect_watchdog(const struct hc_ask *a)
 		a->host->system.watchdog_error = ENODEV;
 }
 
-static void inspect_alerts(struct hc_system *s)
+static void inspect_alerts(struct host_system *s)
 {
 	struct vt_alertconf conf;
 	struct vt_fail fail = {0};
-	s->watched = vt_state_is_kept() ? HC_YES : HC_NO;
+	s->watched = vt_state_is_kept() ? TRISTATE_YES : TRISTATE_NO;
 	if (vt_alertconf_load(&conf, VT_ALERT_CONF, &fail) < 0) {
 		if (fail.code != -EACCES)
 			snprintf(s->alert_error, sizeof s->alert_error, "%s", fail.text);
 		return;
 	}
-	s->alerts = conf.targets > 0 ? HC_YES : HC_NO;
+	s->alerts = conf.targets > 0 ? TRISTATE_YES : TRISTATE_NO;
 	uint64_t end_ns = vt_boottime_in_ms(3 * PROGRAM_LIMIT_MS);
 	for (const struct vt_target *t = conf.target;
 	     t < conf.target + conf.targets && vt_ms_until(end_ns) > 0; t++) {
 		int rc = vt_sender_check(t->kind, t->text, vt_ms_until(end_ns), &fail);
 		if (rc == -ENOENT && t->kind == VT_TARGET_MAIL)
-			s->sendmail = HC_NO;
+			s->sendmail = TRISTATE_NO;
 		else if (rc < 0)
 			snprintf(s->alert_error, sizeof s->alert_error, "cannot send to %s: %.300s",
 				 t->shown, fail.text);
 	}
 }
 
-static void inspect_backups(struct hc_system *s, char digest[VT_HASH_MAX])
+static void inspect_backups(struct host_system *s, char digest[VT_HASH_MAX])
 {
 	struct backup_conf c;
 	struct vt_fail fail = {0};
 	char program[VT_PATH_MAX];
 	int rc = backup_conf_load(&c, VT_BACKUP_CONF, &fail);
 	if (rc == -ENOENT)
-		strcpy(digest, HC_NO_BACKUP);
+		strcpy(digest, HOST_NO_BACKUP);
 	if (rc == 0) {
 		backup_conf_digest(&c, digest);
 		rc = backup_conf_check_host(&c, program, &fail);
@@ -114,7 +115,7 @@ static bool ends_with(const char *s, const char *end)
 	return n > m && strcmp(s + n - m, end) == 0;
 }
 
-bool hc_wanted_at_boot(const char *name)
+bool host_wanted_at_boot(const char *name)
 {
 	char path[512];
 	bool found = false;
@@ -139,20 +140,20 @@ static bool guests_have(const char *variable, const char *value)
 	bool has = false;
 	for (size_t i = 0; i < sizeof files / sizeof files[0]; i++)
 		if (read_text(files[i], text, sizeof text))
-			has = hc_script_sets(text, variable, value, has);
+			has = host_script_sets(text, variable, value, has);
 	return has;
 }
 
-static void inspect_services(struct hc_system *s)
+static void inspect_services(struct host_system *s)
 {
-	static const char *const names[HC_SERVICES] = {"corosync", "pacemaker", "vmtwind",
-						       "libvirt-guests", "drbd"};
+	static const char *const names[HOST_SERVICES] = {"corosync", "pacemaker", "vmtwind",
+							 "libvirt-guests", "drbd"};
 	char name[32];
-	for (int i = 0; i < HC_SERVICES; i++) {
+	for (int i = 0; i < HOST_SERVICES; i++) {
 		snprintf(name, sizeof name, "%s.service", names[i]);
-		s->boot[i] = !installed(names[i])      ? HC_BOOT_ABSENT
-			     : hc_wanted_at_boot(name) ? HC_BOOT_ON
-						       : HC_BOOT_OFF;
+		s->boot[i] = !installed(names[i])	 ? HOST_BOOT_ABSENT
+			     : host_wanted_at_boot(name) ? HOST_BOOT_ON
+							 : HOST_BOOT_OFF;
 	}
 	s->guests_only_stop =
 	    guests_have("ON_BOOT", "ignore") && guests_have("ON_SHUTDOWN", "shutdown");
@@ -160,25 +161,25 @@ static void inspect_services(struct hc_system *s)
 
 /* ---- security modules, packet filters -------------------------------------------------------- */
 
-static void inspect_security(struct hc_system *s)
+static void inspect_security(struct host_system *s)
 {
 	char text[64];
 	s->selinux = read_text("/sys/fs/selinux/enforce", text, sizeof text) && text[0] == '1'
-			 ? HC_YES
-			 : HC_NO;
-	if (s->selinux == HC_YES &&
+			 ? TRISTATE_YES
+			 : TRISTATE_NO;
+	if (s->selinux == TRISTATE_YES &&
 	    read_text("/sys/fs/selinux/booleans/virt_use_fusefs", text, sizeof text))
-		s->selinux_fuse = text[0] == '1' ? HC_YES : HC_NO;
+		s->selinux_fuse = text[0] == '1' ? TRISTATE_YES : TRISTATE_NO;
 	s->apparmor = read_text("/sys/module/apparmor/parameters/enabled", text, sizeof text) &&
 			      text[0] == 'Y'
-			  ? HC_YES
-			  : HC_NO;
+			  ? TRISTATE_YES
+			  : TRISTATE_NO;
 	if (!read_text("/etc/apparmor.d/local/usr.lib.libvirt.virt-aa-helper", s->apparmor_local,
 		       sizeof s->apparmor_local))
 		s->apparmor_local[0] = '\0';
 }
 
-int hc_run(const char *program, const char *word1, const char *word2, char *out, size_t cap)
+int host_run(const char *program, const char *word1, const char *word2, char *out, size_t cap)
 {
 	const char *const argv[] = {program, word1, word2, NULL};
 	if (access(program, X_OK) != 0)
@@ -186,40 +187,40 @@ int hc_run(const char *program, const char *word1, const char *word2, char *out,
 	return vt_run(argv, PROGRAM_LIMIT_MS, out, cap);
 }
 
-static void inspect_filters(struct hc_system *s)
+static void inspect_filters(struct host_system *s)
 {
 	char state[64] = "";
 	char *rules = malloc(RULES_MAX);
 	if (access("/usr/sbin/firewalld", X_OK) == 0)
-		s->firewalld =
-		    hc_run("/usr/bin/systemctl", "is-active", "firewalld", state, sizeof state) == 0
-			? HC_YES
-			: HC_NO;
-	if (rules && hc_run("/usr/sbin/nft", "list", "ruleset", rules, RULES_MAX) == 0)
-		s->nft_filters = hc_nft_filters(rules) ? HC_YES : HC_NO;
+		s->firewalld = host_run("/usr/bin/systemctl", "is-active", "firewalld", state,
+					sizeof state) == 0
+				   ? TRISTATE_YES
+				   : TRISTATE_NO;
+	if (rules && host_run("/usr/sbin/nft", "list", "ruleset", rules, RULES_MAX) == 0)
+		s->nft_filters = host_nft_filters(rules) ? TRISTATE_YES : TRISTATE_NO;
 	free(rules);
 }
 
 /* ---- versions and digests -------------------------------------------------------------------- */
 
-static void inspect_versions(struct hc_facts *own)
+static void inspect_versions(struct host_facts *own)
 {
 	char text[1024];
 	struct utsname u;
 	if (uname(&u) == 0)
-		snprintf(own->version[HC_KERNEL], HC_VERSION_MAX, "%.*s", HC_VERSION_MAX - 1,
+		snprintf(own->version[HOST_KERNEL], HOST_VERSION_MAX, "%.*s", HOST_VERSION_MAX - 1,
 			 u.release);
-	if (hc_run(PACEMAKERD, "--version", NULL, text, sizeof text) == 0)
-		hc_version_of(text, own->version[HC_PACEMAKER]);
-	if (hc_run("/usr/sbin/corosync", "-v", NULL, text, sizeof text) == 0)
-		hc_version_of(text, own->version[HC_COROSYNC]);
+	if (host_run(PACEMAKERD, "--version", NULL, text, sizeof text) == 0)
+		host_version_of(text, own->version[HOST_PACEMAKER]);
+	if (host_run("/usr/sbin/corosync", "-v", NULL, text, sizeof text) == 0)
+		host_version_of(text, own->version[HOST_COROSYNC]);
 }
 
-void hc_ask_system(const struct hc_ask *a, unsigned number)
+void host_ask_system(const struct host_ask *a, unsigned number)
 {
-	struct hc_system *s = &a->host->system;
+	struct host_system *s = &a->host->system;
 	(void)number;
-	hc_inspect_worker_needs(s);
+	host_inspect_worker_needs(s);
 	inspect_clock(s);
 	inspect_watchdog(a);
 	inspect_alerts(&a->host->system);
@@ -236,9 +237,9 @@ static void digest_of(const char *path, char *text, size_t cap, char out[VT_DIGE
 		out[0] = '\0';
 }
 
-void hc_ask_digests(const struct hc_ask *a)
+void host_ask_digests(const struct host_ask *a)
 {
-	struct hc_facts *own = &a->host->own;
+	struct host_facts *own = &a->host->own;
 	char path[VT_PATH_MAX + VT_UNIT_NAME_MAX + 8];
 	char *text = malloc(VT_CONF_FILE_MAX);
 	if (!text)
@@ -246,8 +247,8 @@ void hc_ask_digests(const struct hc_ask *a)
 	if (read_text(a->corosync_path, text, VT_CONF_FILE_MAX))
 		vt_digest_text(text, own->corosync_conf);
 	digest_of(a->host_path, text, VT_CONF_FILE_MAX, own->vmtwind_conf);
-	for (unsigned i = 0; i < hc_units(a->f); i++) {
-		struct hc_unit_facts *u = hc_facts_add_unit(own, a->f->unit[i].name);
+	for (unsigned i = 0; i < host_units(a->f); i++) {
+		struct host_unit_facts *u = host_facts_add_unit(own, a->f->unit[i].name);
 		snprintf(path, sizeof path, "%s/%s.conf", a->unit_dir, a->f->unit[i].name);
 		if (u)
 			digest_of(path, text, VT_CONF_FILE_MAX, u->digest);

@@ -12,7 +12,7 @@
 #define CONFIG_MS 1500
 #define PLAN_MS 5000
 
-void hc_inspect_updates(struct hc_updates *updates)
+void host_inspect_updates(struct host_updates *updates)
 {
 	static struct vt_apt_plan plan; /* large */
 	char text[16384] = "";
@@ -24,7 +24,7 @@ void hc_inspect_updates(struct hc_updates *updates)
 	    vt_run(ARGV(VT_APT_CONFIG, "dump", "Unattended-Upgrade"), CONFIG_MS, text,
 		   sizeof text) != 0)
 		return;
-	hc_updates_take(updates, text, ""); /* in case the rest takes too long */
+	host_updates_take(updates, text, ""); /* in case the rest takes too long */
 	if (vt_apt_plan(&plan, PLAN_MS) == 0)
-		hc_updates_take(updates, text, plan.installs);
+		host_updates_take(updates, text, plan.installs);
 }

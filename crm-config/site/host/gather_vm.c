@@ -14,21 +14,21 @@
 #include "vm/snapshot/files.h"
 
 /* Of a mirrored unit in the store itself, since the mounted directory may not be there now. */
-static void path_of(const struct vt_unitconf *u, const char *config, char path[HC_DEFINITION_MAX])
+static void path_of(const struct vt_unitconf *u, const char *config, char path[HOST_DEFINITION_MAX])
 {
 	if (!u->drbd && vt_path_inside(config, u->directory))
-		snprintf(path, HC_DEFINITION_MAX, "%s/data%.150s", u->store,
+		snprintf(path, HOST_DEFINITION_MAX, "%s/data%.150s", u->store,
 			 config + strlen(u->directory));
 	else if (config[0])
-		snprintf(path, HC_DEFINITION_MAX, "%s", config);
+		snprintf(path, HOST_DEFINITION_MAX, "%s", config);
 	else if (u->drbd)
-		hc_definition(u, path);
+		host_definition(u, path);
 	else
-		snprintf(path, HC_DEFINITION_MAX, "%s/data/%s.xml", u->store, u->domain);
+		snprintf(path, HOST_DEFINITION_MAX, "%s/data/%s.xml", u->store, u->domain);
 }
 
 /* The file's text, to be freed. NULL: d says why. */
-static char *read_file(const char *path, struct hc_domain *d)
+static char *read_file(const char *path, struct host_domain *d)
 {
 	struct vt_fail doubt = {.code = 0}, fail = {.code = 0};
 	int fd = vt_trust_open(path, &doubt, NULL);
@@ -38,7 +38,7 @@ static char *read_file(const char *path, struct hc_domain *d)
 	char *text = malloc(VT_XML_MAX);
 	int rc = text ? vt_conf_read(path, text, VT_XML_MAX, &fail) : -ENOMEM;
 	if (rc == 0)
-		rc = hc_domain_parse(d, text, &fail);
+		rc = host_domain_parse(d, text, &fail);
 	if (rc == 0)
 		return text;
 	vt_xml_copy(d->problem, sizeof d->problem,
@@ -66,7 +66,7 @@ static const char *lost_state(const struct vt_unitconf *u, struct def_vm *def,
  * saved the file. Then the agent takes libvirt's own definition, which may be newer.
  */
 static bool take_record(const struct vt_unitconf *u, const char *text, const char *persistent,
-			struct hc_domain *d)
+			struct host_domain *d)
 {
 	struct vm_saved saved;
 	char host[VT_HOST_NAME_MAX + 1];
@@ -93,65 +93,66 @@ static bool take_record(const struct vt_unitconf *u, const char *text, const cha
 	return here && intact;
 }
 
-static void inspect_definition(struct hc_libvirt *l, const struct vt_unitconf *u, const char *xml,
-			       bool live, struct hc_domain *d)
+static void inspect_definition(struct host_libvirt *l, const struct vt_unitconf *u, const char *xml,
+			       bool live, struct host_domain *d)
 {
 	DEF_AUTO struct def_vm def = def_read_wrapped(xml);
-	hc_inspect_disks(u, hc_libvirt_connection(l), &def, live, d);
+	host_inspect_disks(u, host_libvirt_connection(l), &def, live, d);
 	if (def.valid && !live)
-		hc_libvirt_needs(l, u, &def, d);
+		host_libvirt_needs(l, u, &def, d);
 }
 
-void hc_inspect_domain(struct hc_libvirt *l, const struct vt_unitconf *u, const char *config,
-		       struct hc_domain *d)
+void host_inspect_domain(struct host_libvirt *l, const struct vt_unitconf *u, const char *config,
+			 struct host_domain *d)
 {
-	char path[HC_DEFINITION_MAX], *persistent, *live;
+	char path[HOST_DEFINITION_MAX], *persistent, *live;
 	struct vt_fail fail;
 	path_of(u, config, path);
-	hc_libvirt_domain(l, u->domain, d, &persistent, &live);
+	host_libvirt_domain(l, u->domain, d, &persistent, &live);
 	char *file = read_file(path, d);
 	if (!u->drbd) {
 		d->unfinished = vm_unfinished_job(VT_WORD("%s/data", u->store));
 		d->snapshot = snapshot_inspect(VT_WORD("%s/data", u->store));
 	}
-	d->source = file ? HC_S_FILE : HC_S_NONE;
+	d->source = file ? HOST_S_FILE : HOST_S_NONE;
 	d->unfilled = !u->drbd && !persistent && access(path, F_OK) != 0 && errno == ENOENT;
 	bool saved_here = file && take_record(u, file, persistent, d);
 	const char *xml = file;
 	if (persistent && (!file || saved_here)) {
 		xml = persistent;
 		d->disks = d->needs = 0;
-		d->source = hc_domain_parse(d, persistent, &fail) == 0 ? HC_S_LIBVIRT : HC_S_NONE;
+		d->source =
+		    host_domain_parse(d, persistent, &fail) == 0 ? HOST_S_LIBVIRT : HOST_S_NONE;
 	}
-	if (xml && d->source != HC_S_NONE)
+	if (xml && d->source != HOST_S_NONE)
 		inspect_definition(l, u, xml, false, d);
 	if (d->running)
-		hc_domain_add_live(d, live);
+		host_domain_add_live(d, live);
 	if (live && !u->drbd)
 		inspect_definition(l, u, live, true, d);
 	if (live)
-		vm_only_copy_query(hc_libvirt_connection(l), u, &d->only_copy);
+		vm_only_copy_query(host_libvirt_connection(l), u, &d->only_copy);
 	free(file);
 	free(persistent);
 	free(live);
-	hc_inspect_needs(u, d);
+	host_inspect_needs(u, d);
 }
 
-void hc_ask_vms(const struct hc_ask *a, unsigned number)
+void host_ask_vms(const struct host_ask *a, unsigned number)
 {
-	struct hc_vms *v = &a->host->vms;
+	struct host_vms *v = &a->host->vms;
 	(void)number;
-	struct hc_libvirt *l = hc_libvirt_open(v->problem, sizeof v->problem);
+	struct host_libvirt *l = host_libvirt_open(v->problem, sizeof v->problem);
 	if (!l)
 		return;
-	hc_libvirt_facts(l, &a->host->own);
+	host_libvirt_facts(l, &a->host->own);
 	v->asked = true;
-	hc_list_interfaces(a->host->own.interfaces, sizeof a->host->own.interfaces);
-	hc_list_programs(a->host->own.programs, sizeof a->host->own.programs);
-	hc_inspect_memory(&v->memory);
-	for (unsigned i = 0; i < hc_units(a->f); i++) {
-		hc_inspect_domain(l, &a->f->unit[i], "", &v->domain[i]);
-		hc_memory_add(&v->memory, &v->domain[i]);
+	host_list_interfaces(a->host->own.interfaces, sizeof a->host->own.interfaces);
+	host_list_programs(a->host->own.programs, sizeof a->host->own.programs);
+	host_inspect_memory(&v->memory);
+	for (unsigned i = 0; i < host_units(a->f); i++) {
+		host_inspect_domain(l, &a->f->unit[i], "", &v->domain[i]);
+		host_memory_add(&v->memory, &v->domain[i]);
 	}
-	hc_libvirt_close(l);
+	host_libvirt_close(l);
 }

@@ -16,65 +16,65 @@
 #include "crm-config/site/host/facts.h"
 #include "crm-config/site/host/updates.h"
 
-#define HC_PATHS_MAX 16
-#define HC_NAMES_MAX 8
-#define HC_DISKS_MAX 64
-#define HC_NEEDS_MAX 64
-#define HC_PAGE_SIZES 4 /* of huge pages */
-#define HC_ADDR_MAX 64
-#define HC_DEVICE_MAX 16
-#define HC_TYPE_MAX 32
-#define HC_UUID_MAX 40
-#define HC_PINGS 20
-#define HC_FLUSHES 20
-#define HC_RESOURCES_MAX 64
-#define HC_STATE_MAX 32
-#define HC_META_BYTES 4096
+#define HOST_PATHS_MAX 16
+#define HOST_NAMES_MAX 8
+#define HOST_DISKS_MAX 64
+#define HOST_NEEDS_MAX 64
+#define HOST_PAGE_SIZES 4 /* of huge pages */
+#define HOST_ADDR_MAX 64
+#define HOST_DEVICE_MAX 16
+#define HOST_TYPE_MAX 32
+#define HOST_UUID_MAX 40
+#define HOST_PINGS 20
+#define HOST_FLUSHES 20
+#define HOST_RESOURCES_MAX 64
+#define HOST_STATE_MAX 32
+#define HOST_META_BYTES 4096
 
 /* The state of one part of the gathering: not started, timed out, or finished. */
-enum hc_progress { HC_NOT_STARTED, HC_TIMED_OUT, HC_FINISHED };
-enum hc_tristate { HC_UNKNOWN, HC_NO, HC_YES };
+enum host_progress { HOST_NOT_STARTED, HOST_TIMED_OUT, HOST_FINISHED };
+enum tristate { TRISTATE_UNKNOWN, TRISTATE_NO, TRISTATE_YES };
 
 /* A systemd unit at boot. */
-enum hc_boot { HC_BOOT_UNKNOWN, HC_BOOT_ABSENT, HC_BOOT_OFF, HC_BOOT_ON };
-enum hc_service {
-	HC_S_COROSYNC,
-	HC_S_PACEMAKER,
-	HC_S_VMTWIND,
-	HC_S_GUESTS,
-	HC_S_DRBD,
-	HC_SERVICES
+enum host_boot { HOST_BOOT_UNKNOWN, HOST_BOOT_ABSENT, HOST_BOOT_OFF, HOST_BOOT_ON };
+enum host_service {
+	HOST_S_COROSYNC,
+	HOST_S_PACEMAKER,
+	HOST_S_VMTWIND,
+	HOST_S_GUESTS,
+	HOST_S_DRBD,
+	HOST_SERVICES
 };
 
-struct hc_system {
-	enum hc_progress progress;
-	bool root;		       /* else little can be found out */
-	enum hc_tristate fuse_known;   /* the kernel lists the file system */
-	int fuse_error;		       /* errno of opening /dev/fuse; 0: it opens */
-	int uring_error;	       /* errno of io_uring_setup; 0: it works */
-	enum hc_tristate synchronised; /* the clock, by the kernel's word */
-	enum hc_boot boot[HC_SERVICES];
+struct host_system {
+	enum host_progress progress;
+	bool root;		    /* else little can be found out */
+	enum tristate fuse_known;   /* the kernel lists the file system */
+	int fuse_error;		    /* errno of opening /dev/fuse; 0: it opens */
+	int uring_error;	    /* errno of io_uring_setup; 0: it works */
+	enum tristate synchronised; /* the clock, by the kernel's word */
+	enum host_boot boot[HOST_SERVICES];
 	bool guests_only_stop; /* libvirt-guests neither saves nor starts VMs, as on Debian */
 	/* errno of looking at the configured watchdog; ENODEV: no character device */
 	int watchdog_error;
-	enum hc_tristate selinux, selinux_fuse; /* it enforces; it lets VMs use FUSE */
-	enum hc_tristate apparmor;		/* it confines */
-	char apparmor_local[4096]; /* what the site added to virt-aa-helper's profile */
+	enum tristate selinux, selinux_fuse; /* it enforces; it lets VMs use FUSE */
+	enum tristate apparmor;		     /* it confines */
+	char apparmor_local[4096];	     /* what the site added to virt-aa-helper's profile */
 	/* Whether alert.conf has a target, sendmail exists if needed, and vmtwin-watch runs. */
-	enum hc_tristate alerts, sendmail, watched;
+	enum tristate alerts, sendmail, watched;
 	char alert_error[512];
-	char backup_error[512];	    /* why no backup could be made */
-	enum hc_tristate firewalld; /* it runs */
+	char backup_error[512];	 /* why no backup could be made */
+	enum tristate firewalld; /* it runs */
 	/* nftables' rules for incoming packets drop or reject something */
-	enum hc_tristate nft_filters;
+	enum tristate nft_filters;
 };
 
 /* The running cluster, asked through its sockets. */
-struct hc_cluster {
-	enum hc_progress progress;
-	enum hc_tristate corosync, vmtwind; /* they answer */
-	char vmtwind_error[256];	    /* why vmtwind doesn't */
-	char node[VT_HOST_NAME_MAX + 1];    /* own name by vmtwind; "": unknown */
+struct host_cluster {
+	enum host_progress progress;
+	enum tristate corosync, vmtwind; /* they answer */
+	char vmtwind_error[256];	 /* why vmtwind doesn't */
+	char node[VT_HOST_NAME_MAX + 1]; /* own name by vmtwind; "": unknown */
 	/* The longest delays that vmtwind saw in the last delays_within_s seconds (0: unknown). */
 	long host_delay_ms, ring_delay_ms, delays_within_s;
 	/* The other host's time zone, as its readiness reports it. */
@@ -82,81 +82,81 @@ struct hc_cluster {
 	/* How often vmtwind has lost a node since it started. */
 	long nodes_lost;
 	uint32_t lease_ms[VT_UNITS_MAX]; /* in force; 0: the unit does not run here */
-	uint8_t link_up[VT_UNITS_MAX];	 /* enum hc_tristate: the unit's data link is up */
-	/* enum hc_tristate: the unit's worker here supports promises (docs/internals/PROTOCOL.md).
+	uint8_t link_up[VT_UNITS_MAX];	 /* enum tristate: the unit's data link is up */
+	/* enum tristate: the unit's worker here supports promises (docs/internals/PROTOCOL.md).
 	 */
 	uint8_t promises[VT_UNITS_MAX];
-	/* enum hc_tristate: the unit's worker on the other host supports promises. */
+	/* enum tristate: the unit's worker on the other host supports promises. */
 	uint8_t peer_promises[VT_UNITS_MAX];
 	/* What vmtwind knows of both hosts' versions. */
 	char peer[VT_HOST_NAME_MAX + 1];
 	struct vt_versions versions, peer_versions;
 	/* The version of vmtwin's package if that was built for another release, else "". */
-	char foreign_package[HC_VERSION_MAX];
+	char foreign_package[HOST_VERSION_MAX];
 };
 
-struct hc_name {
+struct host_name {
 	char host[VT_HOST_NAME_MAX + 1];
 	int error; /* of getaddrinfo; 0: it resolves */
 	/* Whether the name resolves to a loopback address, and to one in corosync's nodelist. */
 	bool loopback, listed;
-	char addr[HC_ADDR_MAX]; /* the first address, or the loopback one */
+	char addr[HOST_ADDR_MAX]; /* the first address, or the loopback one */
 };
 
-enum hc_port { HC_PORT_UNASKED, HC_PORT_OPEN, HC_PORT_REFUSED, HC_PORT_SILENT };
+enum host_port { HOST_PORT_UNASKED, HOST_PORT_OPEN, HOST_PORT_REFUSED, HOST_PORT_SILENT };
 
 /* The network path from one of this host's ring addresses to the other host's in that ring. */
-struct hc_path {
-	enum hc_progress progress;
+struct host_path_facts {
+	enum host_progress progress;
 	char peer[VT_HOST_NAME_MAX + 1];
 	unsigned ring;
-	char own[HC_ADDR_MAX], other[HC_ADDR_MAX]; /* as corosync.conf has them */
-	bool unresolved;			   /* one of them is a name that does not resolve */
-	bool own_here;				   /* own is configured on device */
-	char device[HC_DEVICE_MAX];
-	enum hc_tristate carrier;
+	char own[HOST_ADDR_MAX], other[HOST_ADDR_MAX]; /* as corosync.conf has them */
+	bool unresolved; /* one of them is a name that does not resolve */
+	bool own_here;	 /* own is configured on device */
+	char device[HOST_DEVICE_MAX];
+	enum tristate carrier;
 	int mtu;
-	long speed_mbit;       /* 0: the device doesn't say */
-	int route_error;       /* errno; 0: there is a route */
-	char via[HC_ADDR_MAX]; /* the address that packets leave with, if it isn't own; else "" */
-	int ping_error;	       /* errno: could not be asked */
+	long speed_mbit;	 /* 0: the device doesn't say */
+	int route_error;	 /* errno; 0: there is a route */
+	char via[HOST_ADDR_MAX]; /* the address that packets leave with, if it isn't own; else "" */
+	int ping_error;		 /* errno: could not be asked */
 	unsigned sent, answered;
 	uint32_t median_us;
 	/*
 	 * The largest packet size, in bytes, that got through unfragmented; 0: none, or not tried.
 	 */
 	int mtu_passed;
-	enum hc_tristate link;	    /* corosync's own word: connected */
-	uint8_t port[VT_UNITS_MAX]; /* enum hc_port, of the unit's data port there */
+	enum tristate link;	    /* corosync's own word: connected */
+	uint8_t port[VT_UNITS_MAX]; /* enum host_port, of the unit's data port there */
 };
 
-enum hc_cache { HC_CACHE_UNKNOWN, HC_CACHE_NONE, HC_CACHE_VOLATILE };
+enum host_cache { HOST_CACHE_UNKNOWN, HOST_CACHE_NONE, HOST_CACHE_VOLATILE };
 
 /* The file system that holds a unit's store, or will hold it. */
-struct hc_disk {
-	enum hc_progress progress;
-	int error;		/* errno: it could not be looked at */
-	char path[VT_PATH_MAX]; /* the deepest directory that is there already */
-	char type[HC_TYPE_MAX]; /* of the file system: "ext4" */
-	bool no_barrier;	/* a mount option says that flushes may be lost */
+struct host_disk {
+	enum host_progress progress;
+	int error;		  /* errno: it could not be looked at */
+	char path[VT_PATH_MAX];	  /* the deepest directory that is there already */
+	char type[HOST_TYPE_MAX]; /* of the file system: "ext4" */
+	bool no_barrier;	  /* a mount option says that flushes may be lost */
 	uint64_t total, free_bytes;
 	bool has_data;
-	uint64_t data_bytes;	      /* of the unit's files in the store */
-	int write_error;	      /* errno of making a file there */
-	int direct_error;	      /* errno of opening it with O_DIRECT, or of writing so */
-	int xattr_error;	      /* errno of setting an extended attribute */
-	enum hc_tristate entry_types; /* readdir tells what is a directory */
-	uint32_t flush_us;	      /* median of a 4 KiB write and its flush; 0: not measured */
-	struct vt_fail link;	      /* vt_mount_check_path() of the unit's directory */
-	enum hc_cache cache;	      /* of the device, by the kernel's word */
+	uint64_t data_bytes;	   /* of the unit's files in the store */
+	int write_error;	   /* errno of making a file there */
+	int direct_error;	   /* errno of opening it with O_DIRECT, or of writing so */
+	int xattr_error;	   /* errno of setting an extended attribute */
+	enum tristate entry_types; /* readdir tells what is a directory */
+	uint32_t flush_us;	   /* median of a 4 KiB write and its flush; 0: not measured */
+	struct vt_fail link;	   /* vt_mount_check_path() of the unit's directory */
+	enum host_cache cache;	   /* of the device, by the kernel's word */
 };
 
 /* A virtual disk of a domain. */
-struct hc_vdisk {
-	char target[HC_TYPE_MAX], cache[HC_TYPE_MAX]; /* "vda"; "": the default */
-	char source[VT_PATH_MAX];		      /* the file, device or volume; "": none */
-	char format[HC_TYPE_MAX];		      /* the driver's type; "": the default, raw */
-	char bus[HC_TYPE_MAX], io[HC_TYPE_MAX];	      /* "sata", "native"; "": the default */
+struct host_vdisk {
+	char target[HOST_TYPE_MAX], cache[HOST_TYPE_MAX]; /* "vda"; "": the default */
+	char source[VT_PATH_MAX];			  /* the file, device or volume; "": none */
+	char format[HOST_TYPE_MAX];		    /* the driver's type; "": the default, raw */
+	char bus[HOST_TYPE_MAX], io[HOST_TYPE_MAX]; /* "sata", "native"; "": the default */
 	bool file, writable, shareable;
 	bool lasting;		    /* as in struct def_disk, or a shareable file */
 	bool untuned, has_iothread; /* as in vm/definition/tuning.h */
@@ -164,51 +164,51 @@ struct hc_vdisk {
 	bool only_live; /* the definition has neither its image nor a disk of that target */
 	bool redefined; /* the definition has another image for that target */
 	enum vt_place place;
-	enum hc_tristate here;	 /* this host has the source, or the VM starts without it */
+	enum tristate here;	 /* this host has the source, or the VM starts without it */
 	char spare[VT_PATH_MAX]; /* a name in the unit that no file has, for a copy */
 };
 
-enum hc_uplink {
-	HC_UPLINK_OTHER, /* it is not known, or it is no network card and works */
-	HC_UPLINK_WIRED, /* a network card with a carrier */
-	HC_UPLINK_DEAD,
-	HC_UPLINK_NONE,
+enum host_uplink {
+	HOST_UPLINK_OTHER, /* it is not known, or it is no network card and works */
+	HOST_UPLINK_WIRED, /* a network card with a carrier */
+	HOST_UPLINK_DEAD,
+	HOST_UPLINK_NONE,
 };
 
 /* Something that a domain needs from its host, such as a file, a device or a network. */
-struct hc_need {
+struct host_need {
 	enum def_need_kind kind;
-	enum hc_tristate here; /* this host has it */
+	enum tristate here; /* this host has it */
 	/* of a network or a pool; a secret is active if it has a value */
-	enum hc_tristate active, at_boot;
-	enum vt_place place;	/* of a file */
-	bool passing;		/* nothing that the guest writes is kept there */
-	bool only_live;		/* the running VM writes there; by its definition it would not */
-	bool directory;		/* a pool that is only that: building it formats nothing */
-	bool own_network;	/* libvirt routes or isolates it, so each host has another one */
-	bool spanning_tree;	/* of a bridge */
-	enum hc_uplink uplink;	/* of a bridge or an interface */
-	bool no_iommu;		/* a PCI device that cannot be passed through for that reason */
-	bool is_private;	/* of a secret */
-	bool virtiofs;		/* of a shared directory */
-	bool tried;		/* a doubt that an administrator has settled */
-	const char *reason;	/* of a doubt */
-	char of[HC_TYPE_MAX];	/* the disk that it is of */
-	char uuid[HC_UUID_MAX]; /* of a secret that this host has, or of a mediated device */
+	enum tristate active, at_boot;
+	enum vt_place place;	  /* of a file */
+	bool passing;		  /* nothing that the guest writes is kept there */
+	bool only_live;		  /* the running VM writes there; by its definition it would not */
+	bool directory;		  /* a pool that is only that: building it formats nothing */
+	bool own_network;	  /* libvirt routes or isolates it, so each host has another one */
+	bool spanning_tree;	  /* of a bridge */
+	enum host_uplink uplink;  /* of a bridge or an interface */
+	bool no_iommu;		  /* a PCI device that cannot be passed through for that reason */
+	bool is_private;	  /* of a secret */
+	bool virtiofs;		  /* of a shared directory */
+	bool tried;		  /* a doubt that an administrator has settled */
+	const char *reason;	  /* of a doubt */
+	char of[HOST_TYPE_MAX];	  /* the disk that it is of */
+	char uuid[HOST_UUID_MAX]; /* of a secret that this host has, or of a mediated device */
 	struct def_usb usb;
 	char name[VT_PATH_MAX];
 };
 
-enum hc_source { HC_S_NONE, HC_S_LIBVIRT, HC_S_FILE }; /* where the domain's XML is from */
+enum host_source { HOST_S_NONE, HOST_S_LIBVIRT, HOST_S_FILE }; /* where the domain's XML is from */
 
-struct hc_domain {
-	enum hc_source source;
-	enum hc_tristate autostart;
+struct host_domain {
+	enum host_source source;
+	enum tristate autostart;
 	char problem[256]; /* why the file that the VM is started from can't be read */
 	bool unfilled;	   /* it is missing, and libvirt does not know the VM: it never was here */
 	bool spoilt;	   /* it is there, but it is no definition */
 	bool doubted;	   /* others than root can change the file that the VM is started from */
-	char machine[HC_MACHINE_MAX], cpu_mode[HC_TYPE_MAX];
+	char machine[HOST_MACHINE_MAX], cpu_mode[HOST_TYPE_MAX];
 	bool running;		/* on this host */
 	bool live_unknown;	/* what it runs with could not be read */
 	bool unanswered;	/* libvirt could not tell whether it has all that is needed */
@@ -221,9 +221,9 @@ struct hc_domain {
 	struct vm_only_copy only_copy;
 	char refused[500]; /* data is missing, by the record in the saved definition; "": none is */
 	/* The first file that it needs, and the first medium, on a share that does not answer. */
-	struct hc_hanging {
+	struct host_hanging {
 		char path[VT_PATH_MAX]; /* "": there is none */
-		char drive[HC_TYPE_MAX];
+		char drive[HOST_TYPE_MAX];
 	} hanging_file, hanging_medium;
 	bool sealed_secrets; /* libvirt encrypts their files with a key of its host */
 	bool local_time;     /* as in struct def_vm */
@@ -234,29 +234,29 @@ struct hc_domain {
 	uint64_t page_kib;
 	unsigned disks;
 	bool more_disks; /* than the table holds */
-	struct hc_vdisk disk[HC_DISKS_MAX];
+	struct host_vdisk disk[HOST_DISKS_MAX];
 	/* The running VM's disk with the worst cache mode; not writable: all bypass the cache. */
-	struct hc_vdisk cached;
+	struct host_vdisk cached;
 	unsigned needs;
 	bool more_needs;
-	struct hc_need need[HC_NEEDS_MAX];
+	struct host_need need[HOST_NEEDS_MAX];
 };
 
 /* The host's memory in KiB. "coming" is the need of the VMs that do not run here now. */
-struct hc_memory {
+struct host_memory {
 	uint64_t total, available, coming; /* total counts swap space too; 0: not found out */
-	struct hc_pages {
+	struct host_pages {
 		uint64_t size, count, free, coming; /* count is a number of pages */
-	} pages[HC_PAGE_SIZES];			    /* the default size first */
+	} pages[HOST_PAGE_SIZES];		    /* the default size first */
 };
 
-struct hc_vms {
-	enum hc_progress progress;
-	struct hc_memory memory;
+struct host_vms {
+	enum host_progress progress;
+	struct host_memory memory;
 	char problem[256]; /* why libvirt can't be asked; "": it can */
 	/* libvirt has answered, so a timeout was caused by the files that domains need. */
 	bool asked;
-	struct hc_domain domain[VT_UNITS_MAX];
+	struct host_domain domain[VT_UNITS_MAX];
 };
 
 /* ---- DRBD: looked at only where a unit is on it ---- */
@@ -265,67 +265,67 @@ struct hc_vms {
  * A running DRBD resource, with the state of its first volume and connection from `drbdsetup status
  * --verbose`. A string is "" if it was not reported.
  */
-struct hc_resource {
+struct host_resource {
 	char name[VT_UNIT_NAME_MAX + 1]; /* cut */
 	bool has_minor;
 	unsigned minor;
-	char suspended[HC_STATE_MAX], disk[HC_STATE_MAX];
-	char connection[HC_STATE_MAX], replication[HC_STATE_MAX], peer_disk[HC_STATE_MAX];
+	char suspended[HOST_STATE_MAX], disk[HOST_STATE_MAX];
+	char connection[HOST_STATE_MAX], replication[HOST_STATE_MAX], peer_disk[HOST_STATE_MAX];
 };
 
-struct hc_drbd {
-	enum hc_progress progress;
-	enum hc_tristate agent;	     /* ocf:linbit:drbd is installed */
-	enum hc_tristate scripts[3]; /* by enum cf_drbd: both of that module's scripts are */
+struct host_drbd {
+	enum host_progress progress;
+	enum tristate agent;	  /* ocf:linbit:drbd is installed */
+	enum tristate scripts[3]; /* by enum config_drbd: both of that module's scripts are */
 	char uname[VT_HOST_NAME_MAX + 1];
 	bool more_resources; /* than the table holds */
 	unsigned resources;
-	struct hc_resource resource[HC_RESOURCES_MAX];
+	struct host_resource resource[HOST_RESOURCES_MAX];
 };
 
-enum hc_meta { HC_META_UNKNOWN, HC_META_NONE, HC_META_8, HC_META_9 };
+enum host_meta { HOST_META_UNKNOWN, HOST_META_NONE, HOST_META_8, HOST_META_9 };
 
 /* A unit's volume. */
-struct hc_volume {
-	enum hc_progress progress;
+struct host_volume {
+	enum host_progress progress;
 	int res_error;	       /* errno of reading /etc/drbd.d/UNIT.res */
 	char res[VT_HASH_MAX]; /* vt_digest_text of it */
 	char refused[200];     /* what drbdadm says to it; "": it takes it, or was not asked */
-	enum hc_tristate boot; /* drbd@UNIT is started at boot */
+	enum tristate boot;    /* drbd@UNIT is started at boot */
 	int definition_error;  /* errno of reading its domain's XML */
 	int disk_error;	       /* errno of opening drbd_disk; ENOTBLK: no block device */
 	uint64_t bytes;
 	char used[200]; /* "mounted at /srv"; "": not, as far as is seen */
-	enum hc_meta meta;
+	enum host_meta meta;
 };
 
-struct hc_names {
-	enum hc_progress progress;
+struct host_names {
+	enum host_progress progress;
 	unsigned count;
-	struct hc_name name[HC_NAMES_MAX];
+	struct host_name name[HOST_NAMES_MAX];
 };
 
-struct hc_host {
+struct host_inventory {
 	bool more_units, more_paths;	 /* than the tables hold */
 	char peer[VT_HOST_NAME_MAX + 1]; /* what --peer names; "": the other host of each unit */
-	struct hc_facts own;
-	struct hc_system system;
-	struct hc_cluster cluster;
-	struct hc_names names;
-	enum hc_progress updates_progress;
-	struct hc_updates updates;
+	struct host_facts own;
+	struct host_system system;
+	struct host_cluster cluster;
+	struct host_names names;
+	enum host_progress updates_progress;
+	struct host_updates updates;
 	unsigned paths;
-	struct hc_path path[HC_PATHS_MAX];
-	/* each by the unit's number in cf_facts, as the arrays above */
-	struct hc_disk disk[VT_UNITS_MAX];
-	struct hc_vms vms;
-	struct hc_drbd drbd;
-	struct hc_volume volume[VT_UNITS_MAX];
+	struct host_path_facts path[HOST_PATHS_MAX];
+	/* each by the unit's number in config_facts, as the arrays above */
+	struct host_disk disk[VT_UNITS_MAX];
+	struct host_vms vms;
+	struct host_drbd drbd;
+	struct host_volume volume[VT_UNITS_MAX];
 };
 
 /* The other host's facts, and when they were gathered, by this host's wall clock. */
-struct hc_peer {
-	const struct hc_facts *facts; /* NULL: none given */
+struct host_peer {
+	const struct host_facts *facts; /* NULL: none given */
 	int64_t here_ms;
 };
 
@@ -333,7 +333,7 @@ struct hc_peer {
  * Evaluates the facts gathered in host, compares them with peer's if those are given, and adds the
  * findings to out. f->cib is not used.
  */
-void hc_check(const struct cf_facts *f, const struct hc_host *host, const struct hc_peer *peer,
-	      struct cf_findings *out);
+void host_check(const struct config_facts *f, const struct host_inventory *host,
+		const struct host_peer *peer, struct findings *out);
 
 #endif

@@ -11,6 +11,7 @@
  * stay off, writes a warning to out and returns out. Returns NULL otherwise, or if the BMC does not
  * answer.
  */
-const char *hc_mains_warning(const struct cf_power *bmc, const char *host, char out[VT_ADVICE_MAX]);
+const char *host_mains_warning(const struct config_power *bmc, const char *host,
+			       char out[VT_ADVICE_MAX]);
 
 #endif

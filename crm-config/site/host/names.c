@@ -12,7 +12,7 @@ static bool cut_off(const char *list)
 	return len >= 3 && strcmp(list + len - 3, "...") == 0;
 }
 
-bool hc_word_add(char *list, size_t cap, const char *word)
+bool host_word_add(char *list, size_t cap, const char *word)
 {
 	static const char more[] = " ...";
 	size_t len = strlen(list);
@@ -28,7 +28,7 @@ bool hc_word_add(char *list, size_t cap, const char *word)
 	return true;
 }
 
-bool hc_word_in(const char *list, const char *word)
+bool host_word_in(const char *list, const char *word)
 {
 	return vt_word_in(list, word) || cut_off(list);
 }

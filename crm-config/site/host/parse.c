@@ -19,7 +19,7 @@ static int by_value(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-uint32_t hc_median(uint32_t *values, unsigned count)
+uint32_t host_median(uint32_t *values, unsigned count)
 {
 	if (count == 0)
 		return 0;
@@ -27,19 +27,19 @@ uint32_t hc_median(uint32_t *values, unsigned count)
 	return values[count / 2];
 }
 
-void hc_version_of(const char *text, char out[HC_VERSION_MAX])
+void host_version_of(const char *text, char out[HOST_VERSION_MAX])
 {
 	size_t n = 0;
 	while (*text &&
 	       !(isdigit((unsigned char)*text) && text[1 + strspn(text, "0123456789") - 1] == '.'))
 		text++;
-	while (n + 1 < HC_VERSION_MAX &&
+	while (n + 1 < HOST_VERSION_MAX &&
 	       (isalnum((unsigned char)*text) || (*text && strchr(".-+~", *text))))
 		out[n++] = *text++;
 	out[n] = '\0';
 }
 
-bool hc_version_at_least(const char *text, unsigned major, unsigned minor)
+bool host_version_at_least(const char *text, unsigned major, unsigned minor)
 {
 	unsigned a = 0, b = 0;
 	if (sscanf(text, "%5u.%5u", &a, &b) < 1)
@@ -64,7 +64,8 @@ static bool has_option(const char *line, const char *word)
 	return false;
 }
 
-bool hc_mount_of(const char *mountinfo, const char *path, char type[HC_TYPE_MAX], bool *no_barrier)
+bool host_mount_of(const char *mountinfo, const char *path, char type[HOST_TYPE_MAX],
+		   bool *no_barrier)
 {
 	size_t best = 0;
 	char line[LINE_BYTES * 8];
@@ -79,7 +80,7 @@ bool hc_mount_of(const char *mountinfo, const char *path, char type[HC_TYPE_MAX]
 		    strlen(mi.dir) < best)
 			continue;
 		best = strlen(mi.dir);
-		snprintf(type, HC_TYPE_MAX, "%.*s", HC_TYPE_MAX - 1, mi.type);
+		snprintf(type, HOST_TYPE_MAX, "%.*s", HOST_TYPE_MAX - 1, mi.type);
 		*no_barrier = has_option(line, "nobarrier") || has_option(line, "barrier=0");
 	}
 	return best > 0;
@@ -157,7 +158,7 @@ static bool take_line(struct ruleset *r, const char *line, char table[CHAIN_NAME
 	return false;
 }
 
-bool hc_nft_filters(const char *ruleset)
+bool host_nft_filters(const char *ruleset)
 {
 	struct ruleset r = {.count = 0};
 	bool changed = true;
@@ -178,7 +179,7 @@ bool hc_nft_filters(const char *ruleset)
 	return false;
 }
 
-bool hc_script_sets(const char *text, const char *variable, const char *value, bool before)
+bool host_script_sets(const char *text, const char *variable, const char *value, bool before)
 {
 	size_t len = strlen(variable);
 	for (const char *at = text; *at; at += strcspn(at, "\n")) {

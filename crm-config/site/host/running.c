@@ -7,20 +7,20 @@
 #include "crm-config/site/host/parts.h"
 #include "vm/definition/cache.h"
 
-static bool writes_to(const struct hc_domain *d, const struct hc_need *place)
+static bool writes_to(const struct host_domain *d, const struct host_need *place)
 {
-	for (const struct hc_need *n = d->need; n < d->need + d->needs; n++)
+	for (const struct host_need *n = d->need; n < d->need + d->needs; n++)
 		if (n->kind == place->kind && !n->passing && strcmp(n->name, place->name) == 0)
 			return true;
 	return false;
 }
 
-static void add_live_needs(struct hc_domain *d, const struct hc_domain *live)
+static void add_live_needs(struct host_domain *d, const struct host_domain *live)
 {
-	for (const struct hc_need *n = live->need; n < live->need + live->needs; n++) {
-		if (!hc_need_has_data(n->kind) || n->passing || writes_to(d, n))
+	for (const struct host_need *n = live->need; n < live->need + live->needs; n++) {
+		if (!host_need_has_data(n->kind) || n->passing || writes_to(d, n))
 			continue;
-		if (d->needs == HC_NEEDS_MAX) {
+		if (d->needs == HOST_NEEDS_MAX) {
 			d->more_needs = true;
 			return;
 		}
@@ -29,20 +29,20 @@ static void add_live_needs(struct hc_domain *d, const struct hc_domain *live)
 	}
 }
 
-static void add_live_cache(struct hc_domain *d, const struct hc_domain *live)
+static void add_live_cache(struct host_domain *d, const struct host_domain *live)
 {
 	enum vm_cache worst = VM_CACHE_DIRECT;
-	for (const struct hc_vdisk *v = live->disk; v < live->disk + live->disks; v++)
+	for (const struct host_vdisk *v = live->disk; v < live->disk + live->disks; v++)
 		if (v->writable && vm_cache_of(v->cache) > worst) {
 			worst = vm_cache_of(v->cache);
 			d->cached = *v;
 		}
 }
 
-void hc_domain_add_live(struct hc_domain *d, const char *xml)
+void host_domain_add_live(struct host_domain *d, const char *xml)
 {
-	struct hc_domain *live = calloc(1, sizeof *live);
-	if (live && xml && hc_domain_parse(live, xml, NULL) == 0) {
+	struct host_domain *live = calloc(1, sizeof *live);
+	if (live && xml && host_domain_parse(live, xml, NULL) == 0) {
 		add_live_cache(d, live);
 		add_live_needs(d, live);
 	} else {

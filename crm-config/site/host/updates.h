@@ -5,10 +5,10 @@
 
 #include <stdbool.h>
 
-struct cf_findings;
+struct findings;
 
 /* All zeros: neither program is installed. */
-struct hc_updates {
+struct host_updates {
 	bool unattended;   /* unattended-upgrades is installed */
 	bool reboots;	   /* by itself */
 	char unheld[64];   /* a package of the cluster that it would upgrade; "": there is none */
@@ -20,10 +20,11 @@ struct hc_updates {
  * Fills in updates from the output of `apt-config dump`, and from the space-separated list of
  * packages that have a newer version. Does no I/O.
  */
-void hc_updates_take(struct hc_updates *updates, const char *configuration, const char *upgradable);
+void host_updates_take(struct host_updates *updates, const char *configuration,
+		       const char *upgradable);
 /* Fills in updates from this host's apt and needrestart settings. May take several seconds. */
-void hc_inspect_updates(struct hc_updates *updates);
+void host_inspect_updates(struct host_updates *updates);
 /* Adds findings to out on whether automatic updates could restart the cluster or the host. */
-void hc_check_updates(const struct hc_updates *updates, struct cf_findings *out);
+void host_check_updates(const struct host_updates *updates, struct findings *out);
 
 #endif

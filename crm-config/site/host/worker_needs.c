@@ -15,7 +15,7 @@
 /* Advice must outlast a boot. */
 #define SYSCTL_FILE "/etc/sysctl.d/99-vmtwin.conf"
 
-static void inspect_fuse(struct hc_system *s)
+static void inspect_fuse(struct host_system *s)
 {
 	static char text[16384];
 	struct stat st;
@@ -27,34 +27,34 @@ static void inspect_fuse(struct hc_system *s)
 	if (fd >= 0)
 		close(fd);
 	if (vt_conf_read("/proc/filesystems", text, sizeof text, NULL) == 0)
-		s->fuse_known = strstr(text, "\tfuse\n") ? HC_YES : HC_NO;
+		s->fuse_known = strstr(text, "\tfuse\n") ? TRISTATE_YES : TRISTATE_NO;
 }
 
-void hc_inspect_worker_needs(struct hc_system *s)
+void host_inspect_worker_needs(struct host_system *s)
 {
-	struct vr_ring *ring = NULL;
+	struct ring *ring = NULL;
 	s->root = geteuid() == 0;
 	inspect_fuse(s);
-	s->uring_error = -vr_open(&ring, 1);
-	vr_close(ring);
+	s->uring_error = -ring_open(&ring, 1);
+	ring_close(ring);
 }
 
-static void check_fuse(const struct hc_system *s, struct cf_findings *out)
+static void check_fuse(const struct host_system *s, struct findings *out)
 {
-	if (s->fuse_known == HC_NO)
-		cf_report(out, CF_ERROR,
-			  "FUSE: the kernel does not support it; " HC_LOAD_MODULE("fuse"));
+	if (s->fuse_known == TRISTATE_NO)
+		report_finding(out, FINDING_ERROR,
+			       "FUSE: the kernel does not support it; " HOST_LOAD_MODULE("fuse"));
 	else if (s->fuse_error)
-		cf_report(out, CF_ERROR, "FUSE: /dev/fuse can't be opened: %s; %s",
-			  strerror(s->fuse_error),
-			  s->fuse_error == ENOENT
-			      ? HC_LOAD_MODULE("fuse") ", or mknod -m 666 /dev/fuse c 10 229"
-			      : "it must be a device that root may read and write");
+		report_finding(out, FINDING_ERROR, "FUSE: /dev/fuse can't be opened: %s; %s",
+			       strerror(s->fuse_error),
+			       s->fuse_error == ENOENT
+				   ? HOST_LOAD_MODULE("fuse") ", or mknod -m 666 /dev/fuse c 10 229"
+				   : "it must be a device that root may read and write");
 	else
-		cf_report(out, CF_OK, "FUSE: /dev/fuse opens");
+		report_finding(out, FINDING_OK, "FUSE: /dev/fuse opens");
 }
 
-static void check_uring(const struct hc_system *s, struct cf_findings *out)
+static void check_uring(const struct host_system *s, struct findings *out)
 {
 	/* kernel.io_uring_disabled=1, which the RPM sets, forbids it to all but root. */
 	if (!s->uring_error || (!s->root && s->uring_error == EPERM))
@@ -63,12 +63,13 @@ static void check_uring(const struct hc_system *s, struct cf_findings *out)
 	    "`echo kernel.io_uring_disabled=0 >" SYSCTL_FILE " && sysctl -p " SYSCTL_FILE "`";
 	if (s->uring_error == ENOSYS || s->uring_error == EINVAL)
 		advice = "boot a kernel that has CONFIG_IO_URING, Linux 5.19 or newer";
-	cf_report(out, CF_ERROR,
-		  "io_uring: %s; vmtwin writes through it: %s, and no seccomp filter may forbid it",
-		  strerror(s->uring_error), advice);
+	report_finding(out, FINDING_ERROR,
+		       "io_uring: %s; vmtwin writes through it: %s, and no seccomp filter may "
+		       "forbid it",
+		       strerror(s->uring_error), advice);
 }
 
-void hc_check_worker_needs(const struct hc_system *s, struct cf_findings *out)
+void host_check_worker_needs(const struct host_system *s, struct findings *out)
 {
 	check_fuse(s, out);
 	check_uring(s, out);

@@ -19,16 +19,16 @@ static bool is_online(const struct pacemaker_state *v, const char *host)
 }
 
 /* The check's own errors. */
-static void check_configuration(const struct rd_cluster *c, struct vt_ready *out)
+static void check_configuration(const struct ready_cluster *c, struct vt_ready *out)
 {
-	struct cf_findings *found = calloc(1, sizeof *found);
+	struct findings *found = calloc(1, sizeof *found);
 	if (!found)
 		return;
-	cf_check_fencing(c->facts, found);
-	cf_check_devices(c->facts, found);
-	cf_check_quorum(c->facts, found);
-	for (const struct cf_finding *f = found->list; f < found->list + found->count; f++)
-		if (f->severity == CF_ERROR)
+	config_check_fencing(c->facts, found);
+	config_check_devices(c->facts, found);
+	config_check_quorum(c->facts, found);
+	for (const struct finding *f = found->list; f < found->list + found->count; f++)
+		if (f->severity == FINDING_ERROR)
 			vt_ready_note(out, VT_READY_NO, VT_READY_CLUSTER,
 				      f->command[0] ? f->command : "vmtwin check", "%.*s",
 				      f->fault_len, f->text);
@@ -50,30 +50,31 @@ static const struct pacemaker_failure *failure_of(const struct pacemaker_state *
 }
 
 /* Pacemaker forgets a failure before it tries a device again, and a dead BMC takes long to fail. */
-static bool is_being_tried(const struct pacemaker_state *v, const struct cf_device *d)
+static bool is_being_tried(const struct pacemaker_state *v, const struct config_device *d)
 {
 	for (const struct pacemaker_resource *r = v->resource; r < v->resource + v->resources; r++)
 		if (strcmp(r->id, d->id) == 0 && strcmp(r->pending, "Starting") == 0)
-			return cf_dies_with_host(d);
+			return config_dies_with_host(d);
 	return false;
 }
 
-static int rank(const struct cf_device *d)
+static int rank(const struct config_device *d)
 {
-	return cf_dies_with_host(d) ? 0 : d->vmtwin ? 1 : 2;
+	return config_dies_with_host(d) ? 0 : d->vmtwin ? 1 : 2;
 }
 
 /* The device that would fence the peer. A power strip comes first, and a BMC last, because it may
  * have no power then. NULL: none works. */
-static const struct cf_device *check_devices(const struct rd_cluster *c, struct vt_ready *out)
+static const struct config_device *check_devices(const struct ready_cluster *c,
+						 struct vt_ready *out)
 {
-	const struct cf_cib *cib = c->facts->cib;
-	const struct cf_device *best = NULL, *failed = NULL;
+	const struct config_cib *cib = c->facts->cib;
+	const struct config_device *best = NULL, *failed = NULL;
 	struct vt_ready broken = {.state = VT_READY_YES};
-	char command[CF_ID_MAX + 32];
-	for (const struct cf_device *d = cib->device; d < cib->device + cib->devices; d++) {
-		if ((!d->disabled && !cf_device_used(c->facts, d)) ||
-		    !cf_device_covers(d, c->peer) || !cf_device_allowed(cib, d, c->self))
+	char command[CONFIG_ID_MAX + 32];
+	for (const struct config_device *d = cib->device; d < cib->device + cib->devices; d++) {
+		if ((!d->disabled && !config_device_used(c->facts, d)) ||
+		    !config_device_covers(d, c->peer) || !config_device_allowed(cib, d, c->self))
 			continue;
 		const struct pacemaker_failure *f = failure_of(c->now, d->id);
 		VT_SHELL_TO(command, sizeof command, "pcs", "stonith",
@@ -102,16 +103,16 @@ static const struct cf_device *check_devices(const struct rd_cluster *c, struct 
 			best = d;
 	}
 	/* A site that has more than BMCs promises to survive a pulled plug. */
-	if (!best || (cf_dies_with_host(best) && !cf_bmc_only(c->facts, c->peer)))
+	if (!best || (config_dies_with_host(best) && !config_bmc_only(c->facts, c->peer)))
 		vt_ready_merge(out, &broken);
 	else if (failed)
 		snprintf(out->failed_device, sizeof out->failed_device, "%.63s", failed->id);
 	return best;
 }
 
-static void check_votes(const struct rd_cluster *c, struct vt_ready *out)
+static void check_votes(const struct ready_cluster *c, struct vt_ready *out)
 {
-	const struct cf_corosync *conf = c->facts->corosync;
+	const struct config_corosync *conf = c->facts->corosync;
 	if (c->witness_problem[0])
 		vt_ready_note(out, VT_READY_NO, VT_READY_CLUSTER, "",
 			      "without %s, %s would stop its VMs: its witness is %s", c->peer,
@@ -131,48 +132,51 @@ static void check_votes(const struct rd_cluster *c, struct vt_ready *out)
 			      c->peer, c->self, c->votes_left, c->quorum);
 }
 
-static uint64_t delay_ms(const struct cf_device *d, const char *host)
+static uint64_t delay_ms(const struct config_device *d, const char *host)
 {
-	uint64_t base_ms = cf_device_base_ms(d, host);
+	uint64_t base_ms = config_device_base_ms(d, host);
 	return d->delay_max_ms > base_ms ? (base_ms + d->delay_max_ms) / 2 : base_ms;
 }
 
 /* For how long Pacemaker tries BMCs that have no power. */
-static uint64_t in_vain_ms(const struct rd_cluster *c)
+static uint64_t in_vain_ms(const struct ready_cluster *c)
 {
-	const struct cf_cib *cib = c->facts->cib;
+	const struct config_cib *cib = c->facts->cib;
 	uint64_t ms = 0;
-	for (const struct cf_device *d = cib->device; d < cib->device + cib->devices; d++)
-		if (cf_dies_with_host(d) && !d->delayed && cf_used_against(c->facts, d, c->peer))
+	for (const struct config_device *d = cib->device; d < cib->device + cib->devices; d++)
+		if (config_dies_with_host(d) && !d->delayed &&
+		    config_used_against(c->facts, d, c->peer))
 			ms += delay_ms(d, c->peer) +
 			      (d->reboot_ms ? d->reboot_ms : cib->stonith_timeout_ms);
 	return ms;
 }
 
 /* The dead host has the VM, and so the higher priority: its fencing is delayed. */
-static long takeover_s(const struct rd_cluster *c, const struct cf_device *d)
+static long takeover_s(const struct ready_cluster *c, const struct config_device *d)
 {
-	const struct cf_facts *f = c->facts;
-	struct vt_cluster_timing t = cf_corosync_timing(f->corosync);
-	uint64_t asked_ms = f->cib->priority_delay_ms + (cf_dies_with_host(d) ? 0 : in_vain_ms(c)) +
-			    delay_ms(d, c->peer) + d->delay_ms;
+	const struct config_facts *f = c->facts;
+	struct vt_cluster_timing t = config_corosync_timing(f->corosync);
+	uint64_t asked_ms = f->cib->priority_delay_ms +
+			    (config_dies_with_host(d) ? 0 : in_vain_ms(c)) + delay_ms(d, c->peer) +
+			    d->delay_ms;
 	uint64_t fence_ms = asked_ms + SWITCH_MS;
 	if (d->vmtwin) { /* its wait begins with the loss, and runs while a BMC is tried */
-		fence_ms = c->twin_ms ? c->twin_ms : vt_timing_fence_ms(&t, cf_longest_lease_ms(f));
+		fence_ms =
+		    c->twin_ms ? c->twin_ms : vt_timing_fence_ms(&t, config_longest_lease_ms(f));
 		fence_ms = asked_ms > fence_ms ? asked_ms : fence_ms;
 	}
 	return (long)((t.token_ms + t.consensus_ms + fence_ms + START_MS + 500) / 1000);
 }
 
-void rd_check_survival(const struct rd_cluster *c, struct vt_ready *out)
+void ready_check_survival(const struct ready_cluster *c, struct vt_ready *out)
 {
 	const struct pacemaker_node *peer = pacemaker_node(c->now, c->peer);
 	struct vt_ready found = {.state = VT_READY_UNREPORTED};
-	out->bmc_only = cf_bmc_only(c->facts, c->peer);
+	out->bmc_only = config_bmc_only(c->facts, c->peer);
 	if (!peer || (!peer->online && !peer->unclean))
 		return; /* it has happened */
 	check_votes(c, &found);
-	const struct cf_device *device = check_devices(c, &found);
+	const struct config_device *device = check_devices(c, &found);
 	check_configuration(c, &found);
 	if (peer->online) /* else it is happening, and only the time is of use */
 		vt_ready_merge(out, &found);
@@ -181,13 +185,14 @@ void rd_check_survival(const struct rd_cluster *c, struct vt_ready *out)
 }
 
 /* Status says why a VM is off; one that runs here need not come. */
-bool rd_would_start_here(const struct rd_cluster *c, const struct vt_unitconf *u)
+bool ready_would_start_here(const struct ready_cluster *c, const struct vt_unitconf *u)
 {
 	const struct pacemaker_resource *vm = vm_find(c->now, u->name, u->domain);
 	return vm && !vm->disabled && strcmp(vm->node, c->self) != 0 && is_online(c->now, c->peer);
 }
 
-bool rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, struct vt_ready *out)
+bool ready_check_place(const struct ready_cluster *c, const struct vt_unitconf *u,
+		       struct vt_ready *out)
 {
 	char command[VT_UNIT_NAME_MAX + 32];
 	struct vm_cause cause;
@@ -199,7 +204,7 @@ bool rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, str
 			      "the cluster has no resource for the VM, and does not start it");
 		return true;
 	}
-	if (!rd_would_start_here(c, u))
+	if (!ready_would_start_here(c, u))
 		return true;
 	/* The forecast is made from a CIB that was read a moment before the state. */
 	const struct pacemaker_resource *earlier =

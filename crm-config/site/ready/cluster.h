@@ -7,9 +7,9 @@
 #include "crm-config/plan/cluster/check.h"
 #include "cluster/pacemaker/state.h"
 
-struct rd_cluster {
+struct ready_cluster {
 	const char *self, *peer;
-	const struct cf_facts *facts;
+	const struct config_facts *facts;
 	const struct pacemaker_state *now;
 	/* The forecast of the state after the peer's death; NULL if it is unknown. */
 	const struct pacemaker_state *then;
@@ -24,16 +24,17 @@ struct rd_cluster {
  * Checks whether this host could keep quorum and fence the peer if that died. Records obstacles and
  * the expected takeover time in out. The result holds for all units of these two hosts.
  */
-void rd_check_survival(const struct rd_cluster *c, struct vt_ready *out);
+void ready_check_survival(const struct ready_cluster *c, struct vt_ready *out);
 /*
  * Returns true if the unit's VM would have to start here after the peer's death. If no VM would,
  * c->then is not needed.
  */
-bool rd_would_start_here(const struct rd_cluster *c, const struct vt_unitconf *u);
+bool ready_would_start_here(const struct ready_cluster *c, const struct vt_unitconf *u);
 /*
  * Records in out if Pacemaker would not start the unit's VM here after the peer's death. Returns
  * false only if the forecast refuses the start and the present state shows no cause.
  */
-bool rd_check_place(const struct rd_cluster *c, const struct vt_unitconf *u, struct vt_ready *out);
+bool ready_check_place(const struct ready_cluster *c, const struct vt_unitconf *u,
+		       struct vt_ready *out);
 
 #endif

@@ -26,10 +26,10 @@
 #define CONF_MAX (256u << 10)
 
 struct work {
-	struct cf_corosync corosync;
-	struct cf_cib cib;
+	struct config_corosync corosync;
+	struct config_cib cib;
 	struct vt_hostconf host;
-	struct cf_facts facts;
+	struct config_facts facts;
 	struct pacemaker_state *now;
 	char *cib_text;
 	struct vt_kv status;
@@ -50,17 +50,17 @@ static const char *parameter(const xmlNode *primitive, const char *name)
 	return "";
 }
 
-static void take_moves(const xmlNode *primitive, struct rd_resource *r)
+static void take_moves(const xmlNode *primitive, struct ready_resource *r)
 {
 	const struct pacemaker_allowance a =
 	    pacemaker_allowance_of(primitive->doc, vt_xml_attr(primitive, "id"), "");
-	r->migrates = cf_may_migrate(primitive);
+	r->migrates = config_may_migrate(primitive);
 	r->move_s = pacemaker_share_out(&a, 0).live_s;
 	r->shutdown_s = pacemaker_live_in_shutdown_s(&a);
 }
 
 /* libxml2 limits how deep elements lie. */
-static void take_configs(const xmlNode *parent, struct rd_site *site)
+static void take_configs(const xmlNode *parent, struct ready_site *site)
 {
 	for (const xmlNode *n = parent ? parent->children : NULL; n; n = n->next) {
 		if (!vt_xml_is(n, "primitive")) {
@@ -78,7 +78,7 @@ static void take_configs(const xmlNode *parent, struct rd_site *site)
 	}
 }
 
-static void find_resources(const struct work *w, struct rd_site *site)
+static void find_resources(const struct work *w, struct ready_site *site)
 {
 	xmlDoc *doc = vt_xml_read(w->cib_text);
 	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
@@ -89,16 +89,16 @@ static void find_resources(const struct work *w, struct rd_site *site)
 		    vm_find(w->now, site->unit[i].name, site->unit[i].domain);
 		site->resource[i].disabled = vm && vm->disabled;
 		vt_pause_note(site->unit[i].name,
-			      cf_pause_obstacle(&w->cib, &w->host, site->unit[i].name));
+			      config_pause_obstacle(&w->cib, &w->host, site->unit[i].name));
 	}
 }
 
 /* ---- the cluster ----------------------------------------------------------------------------- */
 
 /* Under auto_tie_breaker one of the halves goes on; which one is not worked out. */
-static void count_votes(const struct cf_corosync *conf, struct rd_cluster *c)
+static void count_votes(const struct config_corosync *conf, struct ready_cluster *c)
 {
-	const struct cf_node *peer = cf_corosync_node(conf, c->peer);
+	const struct config_node *peer = config_corosync_node(conf, c->peer);
 	struct votequorum_info info;
 	votequorum_handle_t handle;
 	if (!peer || conf->auto_tie_breaker || votequorum_initialize(&handle, NULL) != CS_OK)
@@ -111,10 +111,10 @@ static void count_votes(const struct cf_corosync *conf, struct rd_cluster *c)
 }
 
 /* It gives up before it would be killed, so that no tool is left waiting. */
-static int ask_pacemaker(const struct rd_site *site, struct work *w, struct vt_fail *fail)
+static int ask_pacemaker(const struct ready_site *site, struct work *w, struct vt_fail *fail)
 {
 	struct vt_fail why = {.code = 0};
-	uint64_t end_ns = vt_boottime_in_ms(RD_LIMIT_MS - ANSWER_MS);
+	uint64_t end_ns = vt_boottime_in_ms(READY_LIMIT_MS - ANSWER_MS);
 	w->cib_text = pacemaker_ask_cib(vt_ms_until(end_ns), &why);
 	w->now = w->cib_text ? pacemaker_ask(vt_ms_until(end_ns) + 1, &why) : NULL;
 	if (!w->now && why.code == PACEMAKER_LATE)
@@ -124,28 +124,28 @@ static int ask_pacemaker(const struct rd_site *site, struct work *w, struct vt_f
 		return vt_fail(fail, -EHOSTDOWN, "Pacemaker on %s does not answer, or is starting",
 			       site->self);
 	pacemaker_parse_dependencies(w->now, w->cib_text);
-	return cf_cib_parse(&w->cib, w->cib_text, "the live CIB", fail);
+	return config_cib_parse(&w->cib, w->cib_text, "the live CIB", fail);
 }
 
-static int find_out(const struct rd_site *site, struct work *w, struct vt_fail *fail)
+static int find_out(const struct ready_site *site, struct work *w, struct vt_fail *fail)
 {
 	struct vt_kv reply;
-	w->facts = (struct cf_facts){.corosync = &w->corosync,
-				     .cib = &w->cib,
-				     .host = &w->host,
-				     .unit = site->unit,
-				     .units = site->units,
-				     .named = site->units};
+	w->facts = (struct config_facts){.corosync = &w->corosync,
+					 .cib = &w->cib,
+					 .host = &w->host,
+					 .unit = site->unit,
+					 .units = site->units,
+					 .named = site->units};
 	int rc = ask_pacemaker(site, w, fail);
 	if (rc == 0)
 		rc = vt_conf_read(VT_COROSYNC_CONF, w->conf, sizeof w->conf, fail);
 	if (rc == 0)
-		rc = cf_corosync_parse(&w->corosync, w->conf, VT_COROSYNC_CONF, fail);
+		rc = config_corosync_parse(&w->corosync, w->conf, VT_COROSYNC_CONF, fail);
 	if (rc == 0)
 		rc = vt_hostconf_load(&w->host, site->host_conf, fail);
 	if (rc == 0)
 		rc = daemon_ask("status", site->unit[0].name, NULL, 0, ANSWER_MS, &w->status, fail);
-	if (rc == 0 && cf_uses_vmtwin(&w->facts) &&
+	if (rc == 0 && config_uses_vmtwin(&w->facts) &&
 	    daemon_ask("fence-ready", "", NULL, 0, ANSWER_MS, &reply, &w->twin) == 0) {
 		w->twin.text[0] = '\0';
 		w->twin_ms = (uint32_t)vt_kv_long(&reply, "need_ms", 0);
@@ -153,14 +153,14 @@ static int find_out(const struct rd_site *site, struct work *w, struct vt_fail *
 	return rc;
 }
 
-static const char *peer_of(const struct rd_site *site, unsigned unit)
+static const char *peer_of(const struct ready_site *site, unsigned unit)
 {
 	return vt_unitconf_peer(&site->unit[unit], site->self);
 }
 
 /* The same CIB has the same forecast, unless a rule in it asks for the time. NULL: it is unknown.
  */
-static const struct pacemaker_state *without_peer(struct rd_site *site, const struct work *w,
+static const struct pacemaker_state *without_peer(struct ready_site *site, const struct work *w,
 						  const char *peer)
 {
 	uint64_t signature =
@@ -179,13 +179,13 @@ static const struct pacemaker_state *without_peer(struct rd_site *site, const st
 	return &site->then;
 }
 
-/* All units that have this peer, from the first of them on. False: as rd_check_place. */
-static bool judge_pair(struct rd_site *site, const struct work *w, unsigned first,
+/* All units that have this peer, from the first of them on. False: as ready_check_place. */
+static bool judge_pair(struct ready_site *site, const struct work *w, unsigned first,
 		       struct vt_ready *out)
 {
 	const char *witness = daemon_word(&w->status, "witness");
 	struct vt_ready survival = {.state = VT_READY_YES};
-	struct rd_cluster c = {
+	struct ready_cluster c = {
 	    .self = site->self,
 	    .peer = peer_of(site, first),
 	    .facts = &w->facts,
@@ -199,20 +199,21 @@ static bool judge_pair(struct rd_site *site, const struct work *w, unsigned firs
 	};
 	bool needed = false, explained = true;
 	for (unsigned i = first; i < site->units; i++)
-		needed = needed || rd_would_start_here(&c, &site->unit[i]);
+		needed = needed || ready_would_start_here(&c, &site->unit[i]);
 	c.then = needed ? without_peer(site, w, c.peer) : NULL;
 	count_votes(&w->corosync, &c);
-	rd_check_survival(&c, &survival);
+	ready_check_survival(&c, &survival);
 	for (unsigned i = first; i < site->units; i++) {
 		if (strcmp(peer_of(site, i), c.peer) != 0)
 			continue;
 		out[i] = survival;
-		explained &= rd_check_place(&c, &site->unit[i], &out[i]);
+		explained &= ready_check_place(&c, &site->unit[i], &out[i]);
 	}
 	return explained;
 }
 
-static bool judge(struct rd_site *site, struct vt_ready *out, bool *explained, struct vt_fail *fail)
+static bool judge(struct ready_site *site, struct vt_ready *out, bool *explained,
+		  struct vt_fail *fail)
 {
 	struct work *w = calloc(1, sizeof *w);
 	int rc = w ? find_out(site, w, fail) : vt_fail(fail, -ENOMEM, "there is no memory");
@@ -231,7 +232,7 @@ static bool judge(struct rd_site *site, struct vt_ready *out, bool *explained, s
 
 /* The CIB is read a moment before the state. If a standby or a ban ends in between, the forecast
  * has a refusal whose cause is gone. So such a one counts only after a second look. */
-bool rd_judge_cluster(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail)
+bool ready_judge_cluster(struct ready_site *site, struct vt_ready *out, struct vt_fail *fail)
 {
 	uint64_t late_ns = vt_boottime_in_ms(ANSWER_MS);
 	bool explained = true, judged = judge(site, out, &explained, fail);

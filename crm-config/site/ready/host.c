@@ -13,9 +13,9 @@
 
 /* Large, and mostly never touched. */
 struct work {
-	struct hc_host host;
-	struct cf_findings findings;
-	struct hc_domain domain[VT_UNITS_MAX];
+	struct host_inventory host;
+	struct findings findings;
+	struct host_domain domain[VT_UNITS_MAX];
 };
 
 /* On either host. A command that has ended since the first look has taken its mark away. */
@@ -25,50 +25,51 @@ static bool is_being_restored(const struct vt_unitconf *unit, const char *job)
 	       !vm_is_half_restored(VT_WORD("%s/data", unit->store));
 }
 
-static void judge(struct rd_site *site, struct work *w, struct hc_libvirt *libvirt,
+static void judge(struct ready_site *site, struct work *w, struct host_libvirt *libvirt,
 		  struct vt_ready *out)
 {
-	const struct cf_facts facts = {.unit = site->unit,
-				       .units = site->units,
-				       .named = site->units};
-	const struct hc_peer peer = {.facts = NULL};
+	const struct config_facts facts = {.unit = site->unit,
+					   .units = site->units,
+					   .named = site->units};
+	const struct host_peer peer = {.facts = NULL};
 	memcpy(w->host.own.host, site->self, sizeof site->self);
 	w->host.own.zone = vt_zone_here();
-	hc_inspect_memory(&w->host.vms.memory);
+	host_inspect_memory(&w->host.vms.memory);
 	for (unsigned i = 0; i < site->units; i++) {
-		hc_inspect_domain(libvirt, &site->unit[i], site->resource[i].config, &w->domain[i]);
+		host_inspect_domain(libvirt, &site->unit[i], site->resource[i].config,
+				    &w->domain[i]);
 		w->domain[i].being_restored =
 		    w->domain[i].unfinished &&
 		    is_being_restored(&site->unit[i], w->domain[i].unfinished);
 		if (!site->resource[i].disabled)
-			hc_memory_add(&w->host.vms.memory, &w->domain[i]);
+			host_memory_add(&w->host.vms.memory, &w->domain[i]);
 	}
 	for (unsigned i = 0; i < site->units; i++) {
-		const struct hc_judge j = {.f = &facts,
-					   .host = &w->host,
-					   .peer = &peer,
-					   .out = &w->findings,
-					   .ready = &out[i]};
+		const struct host_audit j = {.f = &facts,
+					     .host = &w->host,
+					     .peer = &peer,
+					     .out = &w->findings,
+					     .ready = &out[i]};
 		w->findings.count = 0;
-		hc_check_domain(&j, i, &w->domain[i]);
+		host_check_domain(&j, i, &w->domain[i]);
 	}
-	rd_judge_moves(site, hc_libvirt_connection(libvirt), out);
+	ready_judge_moves(site, host_libvirt_connection(libvirt), out);
 }
 
-bool rd_judge_host(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail)
+bool ready_judge_host(struct ready_site *site, struct vt_ready *out, struct vt_fail *fail)
 {
 	char problem[200] = "there is no memory";
 	struct work *w = calloc(1, sizeof *w);
-	struct hc_libvirt *libvirt = w ? hc_libvirt_open(problem, sizeof problem) : NULL;
+	struct host_libvirt *libvirt = w ? host_libvirt_open(problem, sizeof problem) : NULL;
 	if (libvirt && !problem[0])
 		judge(site, w, libvirt, out);
 	/* What a connection that broke meanwhile has said is worth nothing. */
-	bool done = libvirt && !problem[0] && hc_libvirt_lives(libvirt);
+	bool done = libvirt && !problem[0] && host_libvirt_lives(libvirt);
 	if (!done)
 		vt_fail(fail, -EHOSTDOWN, "libvirt on %s does not answer: %s", site->self,
 			problem[0] ? problem : "it has ended");
 	if (libvirt)
-		hc_libvirt_close(libvirt);
+		host_libvirt_close(libvirt);
 	free(w);
 	return done;
 }

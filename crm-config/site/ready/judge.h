@@ -20,23 +20,23 @@
 #include "base/conf/unitconf.h"
 #include "cluster/pacemaker/state.h"
 
-#define RD_LIMIT_MS 30000 /* of one part; then it is killed */
+#define READY_LIMIT_MS 30000 /* of one part; then it is killed */
 
 /* What the parts judge, and what they find out beside their verdicts. Shared with the children. */
-struct rd_site {
+struct ready_site {
 	char self[VT_HOST_NAME_MAX + 1];
 	const char *host_conf;
 	unsigned units;
 	struct vt_unitconf unit[VT_UNITS_MAX];
 	/* What the cluster's part finds out about each VM's resource, for the host's part. */
-	struct rd_resource {
+	struct ready_resource {
 		char config[VT_PATH_MAX]; /* the definition that it names; "": the default */
 		bool disabled;		  /* it will not come, and needs no memory */
 		bool migrates;		  /* Pacemaker may move it live, */
 		long move_s, shutdown_s;  /* for so long: see struct vt_move_time */
 	} resource[VT_UNITS_MAX];
 	/* The other host's last answer on each running VM's needs, with their hash. */
-	struct rd_answer {
+	struct ready_answer {
 		uint64_t needs;
 		char obstacle[sizeof((struct vt_ready_live *)0)->obstacle];
 	} answer[VT_UNITS_MAX];
@@ -50,12 +50,12 @@ struct rd_site {
  * Checks whether this host could run each unit's VM, and fills in out, which has an entry for each
  * unit. Returns true, or false with the reason in fail (-EHOSTDOWN) if libvirt does not answer.
  */
-bool rd_judge_host(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail);
+bool ready_judge_host(struct ready_site *site, struct vt_ready *out, struct vt_fail *fail);
 /*
  * Checks fencing, quorum and placement for each unit, and fills in out, which has an entry for each
  * unit, and site->resource. Returns true, or false with the reason in fail if it could not find
  * out: -EHOSTDOWN if Pacemaker does not run, -ETIMEDOUT if it answers too late.
  */
-bool rd_judge_cluster(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail);
+bool ready_judge_cluster(struct ready_site *site, struct vt_ready *out, struct vt_fail *fail);
 
 #endif

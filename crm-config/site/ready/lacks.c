@@ -23,23 +23,23 @@
 
 struct work {
 	struct vt_unitconf unit;
-	struct hc_host host;
-	struct hc_domain domain;
-	struct cf_findings findings;
+	struct host_inventory host;
+	struct host_domain domain;
+	struct findings findings;
 	bool untried; /* the VM runs here, or a network of its is not active yet */
 	bool lacks_disk;
 	char text[VT_XML_MAX];
 };
 
 /* On the VM's host that is as it should be. On the other one it may be the newer of the two. */
-static void print_twin(struct hc_libvirt *libvirt, struct work *w)
+static void print_twin(struct host_libvirt *libvirt, struct work *w)
 {
 	char *persistent, *live;
-	hc_libvirt_domain(libvirt, w->unit.domain, &w->domain, &persistent, &live);
+	host_libvirt_domain(libvirt, w->unit.domain, &w->domain, &persistent, &live);
 	DEF_AUTO struct def_vm twin = def_read(persistent);
 	char image[VT_PATH_MAX] = "";
 	struct vt_walk walk =
-	    vt_layers_of(&twin, vt_disks_with_volumes(hc_libvirt_connection(libvirt), "", ""));
+	    vt_layers_of(&twin, vt_disks_with_volumes(host_libvirt_connection(libvirt), "", ""));
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		if (!image[0] && vt_layer_is_top(l) && l->disk->written && l->error == 0)
 			memcpy(image, l->path, sizeof l->path);
@@ -53,7 +53,7 @@ static void print_twin(struct hc_libvirt *libvirt, struct work *w)
 		lack_print(LACK_TWIN,
 			   VT_WORD("a VM of this name is off there; %s was last written %s", image,
 				   when));
-	w->domain.autostart = HC_UNKNOWN; /* adopt switches it off */
+	w->domain.autostart = TRISTATE_UNKNOWN; /* adopt switches it off */
 	w->untried = w->domain.running;
 	w->domain.running = false;
 	free(persistent);
@@ -74,26 +74,26 @@ static void print_missing_disk(struct work *w, const struct vm_missing_file *l)
 static int gather(struct work *w, struct vt_fail *fail)
 {
 	char problem[200] = "there is no memory";
-	struct hc_libvirt *libvirt = hc_libvirt_open(problem, sizeof problem);
+	struct host_libvirt *libvirt = host_libvirt_open(problem, sizeof problem);
 	DEF_AUTO struct def_vm def = def_read_wrapped(w->text);
-	int rc = libvirt && !problem[0] ? hc_domain_parse(&w->domain, w->text, fail)
+	int rc = libvirt && !problem[0] ? host_domain_parse(&w->domain, w->text, fail)
 					: vt_fail(fail, -1, "libvirt does not answer: %s", problem);
 	if (rc == 0) {
-		w->domain.source = HC_S_FILE;
-		hc_libvirt_needs(libvirt, &w->unit, &def, &w->domain);
+		w->domain.source = HOST_S_FILE;
+		host_libvirt_needs(libvirt, &w->unit, &def, &w->domain);
 		print_twin(libvirt, w);
-		hc_inspect_needs(&w->unit, &w->domain);
-		hc_inspect_memory(&w->host.vms.memory);
+		host_inspect_needs(&w->unit, &w->domain);
+		host_inspect_memory(&w->host.vms.memory);
 		w->domain.disks = 0;
 		const struct vt_disks where =
-		    vt_disks_with_volumes(hc_libvirt_connection(libvirt), w->unit.directory,
+		    vt_disks_with_volumes(host_libvirt_connection(libvirt), w->unit.directory,
 					  w->unit.directory);
 		for (const struct vm_missing_file *l = vm_find_missing_files(&def, where, NULL); l;
 		     l = l->next)
 			print_missing_disk(w, l);
 	}
 	if (libvirt)
-		hc_libvirt_close(libvirt);
+		host_libvirt_close(libvirt);
 	return rc;
 }
 
@@ -101,19 +101,19 @@ static int gather(struct work *w, struct vt_fail *fail)
  * of. */
 static void pass_networks(struct work *w)
 {
-	struct hc_domain *d = &w->domain;
-	for (struct hc_need *n = d->need; n < d->need + d->needs; n++) {
+	struct host_domain *d = &w->domain;
+	for (struct host_need *n = d->need; n < d->need + d->needs; n++) {
 		char caveat[VT_ADVICE_MAX];
-		if (hc_network_caveat(n, w->unit.domain, caveat))
+		if (host_network_caveat(n, w->unit.domain, caveat))
 			lack_print(LACK_WARNING, caveat);
-		if (n->kind != DEF_NETWORK || n->here != HC_YES)
+		if (n->kind != DEF_NETWORK || n->here != TRISTATE_YES)
 			continue;
-		w->untried |= n->active == HC_NO;
-		if (n->active == HC_NO)
+		w->untried |= n->active == TRISTATE_NO;
+		if (n->active == TRISTATE_NO)
 			lack_print(LACK_NET_START, n->name);
-		if (n->at_boot == HC_NO)
+		if (n->at_boot == TRISTATE_NO)
 			lack_print(LACK_NET_AUTOSTART, n->name);
-		n->active = n->at_boot = HC_YES;
+		n->active = n->at_boot = TRISTATE_YES;
 	}
 }
 
@@ -138,39 +138,40 @@ static void check_port(struct work *w)
 	if (access(VT_UNIT_FILE(VT_UNIT_DIR, w->unit.name), F_OK) == 0)
 		return;
 	const char *port = VT_WORD("%u", w->unit.port);
-	if (hc_can_listen("0.0.0.0", port) == HC_NO || hc_can_listen("::", port) == HC_NO)
-		cf_report(&w->findings, CF_ERROR,
-			  "port %u, which the mirror needs, is in use (`ss -ltnp` shows by what); "
-			  "give the unit another one with --port",
-			  w->unit.port);
+	if (host_can_listen("0.0.0.0", port) == TRISTATE_NO ||
+	    host_can_listen("::", port) == TRISTATE_NO)
+		report_finding(&w->findings, FINDING_ERROR,
+			       "port %u, which the mirror needs, is in use (`ss -ltnp` shows by "
+			       "what); give the unit another one with --port",
+			       w->unit.port);
 }
 
 static int judge(struct work *w)
 {
 	struct vt_ready ready = {.state = VT_READY_UNREPORTED}; /* then findings name the host */
-	const struct cf_facts facts = {.unit = &w->unit, .units = 1, .named = 1};
-	const struct hc_peer peer = {.facts = NULL};
-	const struct hc_judge j = {.f = &facts,
-				   .host = &w->host,
-				   .peer = &peer,
-				   .out = &w->findings,
-				   .ready = &ready};
+	const struct config_facts facts = {.unit = &w->unit, .units = 1, .named = 1};
+	const struct host_peer peer = {.facts = NULL};
+	const struct host_audit j = {.f = &facts,
+				     .host = &w->host,
+				     .peer = &peer,
+				     .out = &w->findings,
+				     .ready = &ready};
 	char doubt[VT_READY_TEXT];
 	pass_networks(w);
 	for (unsigned i = 0; i < w->domain.needs; i++)
-		if (hc_doubt_text(&w->domain, &w->domain.need[i], w->unit.domain, doubt))
+		if (host_doubt_text(&w->domain, &w->domain.need[i], w->unit.domain, doubt))
 			lack_print(LACK_WARNING, doubt);
-	hc_inspect_worker_needs(&w->host.system);
-	hc_check_worker_needs(&w->host.system, &w->findings);
+	host_inspect_worker_needs(&w->host.system);
+	host_check_worker_needs(&w->host.system, &w->findings);
 	check_port(w);
-	hc_check_domain(&j, 0, &w->domain);
+	host_check_domain(&j, 0, &w->domain);
 	for (unsigned i = 0; i < w->findings.count; i++)
-		if (w->findings.list[i].severity == CF_ERROR)
+		if (w->findings.list[i].severity == FINDING_ERROR)
 			puts(w->findings.list[i].text);
 	return w->findings.errors > 0 || w->lacks_disk || trial_fails(w);
 }
 
-int rd_print_lacks(const char *host, const char *unit, const char *file, const char *definition)
+int ready_print_lacks(const char *host, const char *unit, const char *file, const char *definition)
 {
 	struct vt_fail fail = {.text = "a file is missing, or there is no memory"};
 	struct work *w = calloc(1, sizeof *w);

@@ -9,6 +9,6 @@
  * file and definition are the paths of the unit file and the domain's XML. Returns the exit code: 1
  * if there is such a reason or the check fails, else 0.
  */
-int rd_print_lacks(const char *host, const char *unit, const char *file, const char *definition);
+int ready_print_lacks(const char *host, const char *unit, const char *file, const char *definition);
 
 #endif

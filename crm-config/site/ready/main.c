@@ -43,7 +43,7 @@
 
 #define POLL_MS 1000
 
-enum { CLUSTER, HOST, PARTS }; /* in this order: the host needs rd_site.resource */
+enum { CLUSTER, HOST, PARTS }; /* in this order: the host needs ready_site.resource */
 
 struct answer {
 	bool done;
@@ -52,13 +52,14 @@ struct answer {
 };
 
 struct part {
-	bool (*judge)(struct rd_site *site, struct vt_ready *out, struct vt_fail *fail);
-	uint64_t (*sign)(const struct rd_site *site); /* changes when it has to be judged again */
+	bool (*judge)(struct ready_site *site, struct vt_ready *out, struct vt_fail *fail);
+	uint64_t (*sign)(
+	    const struct ready_site *site); /* changes when it has to be judged again */
 	const char *who;
 	const char *if_down, *if_late; /* commands */
 	enum vt_ready_cause cause;
 	uint64_t signature;
-	struct rd_pace pace;
+	struct ready_pace pace;
 	long round; /* that the verdicts are from */
 	struct vt_ready verdict[VT_UNITS_MAX];
 };
@@ -69,9 +70,9 @@ struct judge {
 	uint64_t units_signature;
 	long round;
 	bool users;
-	struct rd_site *site;
+	struct ready_site *site;
 	struct part part[PARTS];
-	struct rd_trials trials;
+	struct ready_trials trials;
 };
 
 static void add_digest(const struct judge *j, const char *unit, struct vt_kv *kv)
@@ -110,7 +111,7 @@ static uint64_t sign_file(uint64_t seed, const char *directory, const char *name
 }
 
 /* Pacemaker writes its configuration, with bans and standby, at each change. */
-static uint64_t sign_cluster(const struct rd_site *site)
+static uint64_t sign_cluster(const struct ready_site *site)
 {
 	uint64_t sum = vt_stamp_file(0, "/var/lib/pacemaker/cib/cib.xml");
 	return vt_stamp_file(vt_stamp_file(sum, VT_COROSYNC_CONF), site->host_conf);
@@ -132,7 +133,7 @@ static uint64_t sign_interfaces(uint64_t sum)
 }
 
 /* libvirt replaces a file in one of these at each change, also of a running domain. */
-static uint64_t sign_host(const struct rd_site *site)
+static uint64_t sign_host(const struct ready_site *site)
 {
 	static const char *const places[] = {"/etc/libvirt/qemu",    "/etc/libvirt/qemu/networks",
 					     "/etc/libvirt/secrets", "/etc/libvirt/nwfilter",
@@ -160,14 +161,14 @@ static uint64_t now_ms(void)
 static void note_change(struct judge *j, bool expedite)
 {
 	for (struct part *p = j->part; p < j->part + PARTS; p++) {
-		rd_pace_changed(&p->pace, now_ms());
+		ready_pace_changed(&p->pace, now_ms());
 		if (expedite)
-			rd_pace_expedite(&p->pace);
+			ready_pace_expedite(&p->pace);
 	}
 }
 
 /* Its number, or -1. */
-static int find_unit(const struct rd_site *site, const char *name)
+static int find_unit(const struct ready_site *site, const char *name)
 {
 	for (unsigned i = 0; i < site->units; i++)
 		if (strcmp(site->unit[i].name, name) == 0)
@@ -186,10 +187,10 @@ static void report_missing_file(const struct judge *j, const char *unit)
 }
 
 /* What is known of a unit follows it to its new number. */
-static void renumber(struct judge *j, const struct rd_site *old)
+static void renumber(struct judge *j, const struct ready_site *old)
 {
 	static struct part before[PARTS]; /* large */
-	static const struct rd_resource unknown;
+	static const struct ready_resource unknown;
 	static const struct vt_ready unreported = {.state = VT_READY_UNREPORTED};
 	memcpy(before, j->part, sizeof before);
 	for (unsigned i = 0; i < j->site->units; i++) {
@@ -203,7 +204,7 @@ static void renumber(struct judge *j, const struct rd_site *old)
 /* A unit runs on while its file has a typing error: then the last good one counts. */
 static void read_units(struct judge *j, char **names, int count)
 {
-	struct rd_site *site = j->site, *old = malloc(sizeof *old);
+	struct ready_site *site = j->site, *old = malloc(sizeof *old);
 	if (!old)
 		exit(1);
 	memcpy(old->unit, site->unit, site->units * sizeof *site->unit);
@@ -256,21 +257,21 @@ static void ask_child(const struct judge *j, const struct part *p, struct answer
 		a->done = p->judge(j->site, a->verdict, &a->fail);
 		_exit(0);
 	}
-	if (vt_child_finish(pid, RD_LIMIT_MS) == -ETIMEDOUT)
+	if (vt_child_finish(pid, READY_LIMIT_MS) == -ETIMEDOUT)
 		vt_fail(&a->fail, -ETIMEDOUT, "%s on %s does not answer in time", p->who,
 			j->site->self);
 	while (waitpid(-1, NULL, WNOHANG) > 0)
 		;
 }
 
-static enum rd_outcome outcome_of(const struct answer *a, unsigned units)
+static enum ready_outcome outcome_of(const struct answer *a, unsigned units)
 {
 	if (!a->done)
-		return a->fail.code == -ETIMEDOUT ? RD_LATE : RD_FAILED;
+		return a->fail.code == -ETIMEDOUT ? READY_LATE : READY_FAILED;
 	for (unsigned i = 0; i < units; i++)
 		if (a->verdict[i].state > VT_READY_YES)
-			return RD_NOT_READY;
-	return RD_ALL_READY;
+			return READY_NOT_READY;
+	return READY_ALL_READY;
 }
 
 static void take_answer(struct part *p, unsigned unit, const struct answer *a)
@@ -289,16 +290,16 @@ static bool run_part(struct judge *j, struct part *p)
 {
 	uint64_t signature = p->sign(j->site), begun_ms = now_ms();
 	if (signature != p->signature)
-		rd_pace_changed(&p->pace, begun_ms);
+		ready_pace_changed(&p->pace, begun_ms);
 	p->signature = signature;
-	if (!rd_pace_is_due(&p->pace, begun_ms))
+	if (!ready_pace_is_due(&p->pace, begun_ms))
 		return false;
 	struct answer *a = vt_child_memory(sizeof *a);
 	if (!a)
 		exit(1);
 	ask_child(j, p, a);
 	bool kept =
-	    rd_pace_record_check(&p->pace, outcome_of(a, j->site->units), begun_ms, now_ms());
+	    ready_pace_record_check(&p->pace, outcome_of(a, j->site->units), begun_ms, now_ms());
 	for (unsigned i = 0; i < j->site->units; i++)
 		if (!kept || p->verdict[i].state == VT_READY_UNREPORTED)
 			take_answer(p, i, a);
@@ -334,7 +335,7 @@ static void judge_what_is_due(struct judge *j)
 	for (unsigned i = 0; judged && i < j->site->units; i++)
 		report_unit(j, i, trials);
 	j->users = false;
-	rd_trials_start_due(&j->trials, j->site, j->round, j->part[HOST].verdict, j->fd);
+	ready_trials_start_due(&j->trials, j->site, j->round, j->part[HOST].verdict, j->fd);
 }
 
 /* ---- vmtwind --------------------------------------------------------------------------------- */
@@ -360,20 +361,20 @@ int main(int argc, char **argv)
 {
 	const char *restart = VT_SHELL("systemctl", "restart", vt_libvirt_daemon());
 	struct judge j = {
-	    .part = {[CLUSTER] = {rd_judge_cluster, sign_cluster, "the cluster",
+	    .part = {[CLUSTER] = {ready_judge_cluster, sign_cluster, "the cluster",
 				  "pcs cluster start", "pcs status", VT_READY_CLUSTER},
-		     [HOST] = {rd_judge_host, sign_host, "libvirt or a disk", restart, restart,
+		     [HOST] = {ready_judge_host, sign_host, "libvirt or a disk", restart, restart,
 			       VT_READY_HOST}}};
 	if (argc == 6 && strcmp(argv[1], "--lacks") == 0)
-		return rd_print_lacks(argv[2], argv[3], argv[4], argv[5]);
+		return ready_print_lacks(argv[2], argv[3], argv[4], argv[5]);
 	if (argc == 4 && strcmp(argv[1], "--arrival") == 0)
-		return rd_print_obstacle(argv[2], argv[3]);
+		return ready_print_obstacle(argv[2], argv[3]);
 	if (argc == 4 && strcmp(argv[1], "--may-stop") == 0)
-		return rd_may_stop(argv[2], argv[3]);
+		return ready_may_stop(argv[2], argv[3]);
 	if (argc == 5 && strcmp(argv[1], "--may-start") == 0)
-		return rd_may_start(argv[2], argv[3], argv[4]);
+		return ready_may_start(argv[2], argv[3], argv[4]);
 	if (argc == 3 && strcmp(argv[1], "--try") == 0)
-		return rd_try_unit(argv[2]);
+		return ready_try_unit(argv[2]);
 	if (argc != 5 || strcmp(argv[1], "--fd") != 0) {
 		fputs("vmtwin-ready is started by vmtwind; `vmtwin status` shows what it finds\n",
 		      stderr);

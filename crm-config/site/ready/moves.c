@@ -28,7 +28,7 @@
 #define KIB_PER_MBIT 110 /* of memory in a second, without the headers */
 
 struct round {
-	struct rd_site *site;
+	struct ready_site *site;
 	virConnectPtr conn;
 	struct errand_group group;
 	uint64_t end_ns;
@@ -41,7 +41,7 @@ struct round {
 /* Most VMs need the same, so one answer serves them all. */
 static bool find_answer(struct round *r, unsigned unit, const struct errand *errand, uint64_t needs)
 {
-	struct rd_answer *answer = &r->site->answer[unit];
+	struct ready_answer *answer = &r->site->answer[unit];
 	struct vt_fail ignored;
 	char *output = NULL;
 	for (unsigned i = 0; i < r->site->units; i++)
@@ -63,7 +63,7 @@ static bool find_answer(struct round *r, unsigned unit, const struct errand *err
 static void ask_peer(struct round *r, unsigned unit, const char *status)
 {
 	const struct vt_unitconf *u = &r->site->unit[unit];
-	const struct rd_answer *answer = &r->site->answer[unit];
+	const struct ready_answer *answer = &r->site->answer[unit];
 	char *needs = vm_arrival_needs(r->conn, status, u->directory);
 	const struct errand errand = {.host = vt_unitconf_peer(u, r->site->self),
 				      .what = "arrival",
@@ -81,7 +81,7 @@ static void ask_peer(struct round *r, unsigned unit, const char *status)
 	free(needs);
 }
 
-static const char *own_obstacle(const struct rd_resource *r, const struct vm_live *live)
+static const char *own_obstacle(const struct ready_resource *r, const struct vm_live *live)
 {
 	if (r->config[0]) /* the agents that Pacemaker does not start would not know it */
 		return "its resource has the parameter config; " VT_GUIDE
@@ -89,17 +89,17 @@ static const char *own_obstacle(const struct rd_resource *r, const struct vm_liv
 	return live->obstacle;
 }
 
-int rd_print_obstacle(const char *host, const char *file)
+int ready_print_obstacle(const char *host, const char *file)
 {
 	char needs[VM_NEEDS_MAX + 1], problem[200];
 	struct vt_fail fail;
-	struct hc_libvirt *libvirt = hc_libvirt_open(problem, sizeof problem);
+	struct host_libvirt *libvirt = host_libvirt_open(problem, sizeof problem);
 	if (!libvirt)
 		return 1;
 	bool known = !problem[0] && vt_conf_read(file, needs, sizeof needs, NULL) == 0;
-	if (known && vm_arrival_check(hc_libvirt_connection(libvirt), needs, host, &fail) != 0)
+	if (known && vm_arrival_check(host_libvirt_connection(libvirt), needs, host, &fail) != 0)
 		fputs(fail.text, stdout);
-	hc_libvirt_close(libvirt);
+	host_libvirt_close(libvirt);
 	return known ? 0 : 1;
 }
 
@@ -130,7 +130,7 @@ static long used_mib(virDomainPtr dom)
 static long expected_rate(virDomainPtr dom, const char *own_address)
 {
 	unsigned long limit_mib = 0;
-	long mbit = own_address ? hc_speed_mbit(own_address) : 0, last = vt_move_rate_load();
+	long mbit = own_address ? host_speed_mbit(own_address) : 0, last = vt_move_rate_load();
 	long rate = mbit ? mbit * KIB_PER_MBIT : last ? last : USUAL_MBIT * KIB_PER_MBIT;
 	if (last)
 		rate = MIN(rate, last);
@@ -188,7 +188,7 @@ static void judge(struct round *r, unsigned unit)
 	free(status);
 }
 
-void rd_judge_moves(struct rd_site *site, virConnectPtr conn, struct vt_ready *out)
+void ready_judge_moves(struct ready_site *site, virConnectPtr conn, struct vt_ready *out)
 {
 	struct round r = {.site = site,
 			  .conn = conn,

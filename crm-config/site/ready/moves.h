@@ -8,11 +8,11 @@
 #include "crm-config/site/ready/judge.h"
 
 /* Fills in `live` of each unit's entry in out. Asks the other host about the VMs that run here. */
-void rd_judge_moves(struct rd_site *site, virConnectPtr conn, struct vt_ready *out);
+void ready_judge_moves(struct ready_site *site, virConnectPtr conn, struct vt_ready *out);
 /*
  * Implements vmtwin-ready --arrival. Prints what this host, called host, lacks of the VM's needs in
  * file, if anything. Returns the exit code: 0 if it could check, whatever the result, else 1.
  */
-int rd_print_obstacle(const char *host, const char *file);
+int ready_print_obstacle(const char *host, const char *file);
 
 #endif

@@ -17,7 +17,7 @@ enum {
 };
 
 /* A change during the rest begins it anew: a row of moves is judged at its end. */
-void rd_pace_changed(struct rd_pace *p, uint64_t now_ms)
+void ready_pace_changed(struct ready_pace *p, uint64_t now_ms)
 {
 	p->changed_ms = now_ms;
 	if (!p->unjudged_ms)
@@ -26,35 +26,35 @@ void rd_pace_changed(struct rd_pace *p, uint64_t now_ms)
 		p->rest_end_ms = MIN(now_ms + p->rest_ms, p->unjudged_ms + POSTPONE_MAX_MS);
 }
 
-void rd_pace_expedite(struct rd_pace *p)
+void ready_pace_expedite(struct ready_pace *p)
 {
 	p->due_ms = p->rest_end_ms = 0;
 }
 
-bool rd_pace_is_due(const struct rd_pace *p, uint64_t now_ms)
+bool ready_pace_is_due(const struct ready_pace *p, uint64_t now_ms)
 {
 	return now_ms >= p->rest_end_ms && (p->unjudged_ms || now_ms >= p->due_ms);
 }
 
-static uint64_t pause_ms(enum rd_outcome outcome, bool recent)
+static uint64_t pause_ms(enum ready_outcome outcome, bool recent)
 {
-	if (outcome == RD_ALL_READY)
+	if (outcome == READY_ALL_READY)
 		return recent ? SOMETIMES_MS : SELDOM_MS;
-	return outcome == RD_NOT_READY && !recent ? SOMETIMES_MS : OFTEN_MS;
+	return outcome == READY_NOT_READY && !recent ? SOMETIMES_MS : OFTEN_MS;
 }
 
-bool rd_pace_record_check(struct rd_pace *p, enum rd_outcome outcome, uint64_t begun_ms,
-			  uint64_t now_ms)
+bool ready_pace_record_check(struct ready_pace *p, enum ready_outcome outcome, uint64_t begun_ms,
+			     uint64_t now_ms)
 {
 	p->unjudged_ms = 0;
 	p->rest_ms = MIN((now_ms - begun_ms) * REST_FACTOR, REST_MAX_MS);
 	p->rest_end_ms = now_ms + p->rest_ms;
 	p->due_ms = now_ms + pause_ms(outcome, now_ms - p->changed_ms < RECENT_MS);
-	if (outcome == RD_ALL_READY || outcome == RD_NOT_READY) {
+	if (outcome == READY_ALL_READY || outcome == READY_NOT_READY) {
 		p->failing_ms = 0;
 		return false;
 	}
 	if (!p->failing_ms)
 		p->failing_ms = begun_ms;
-	return now_ms - p->failing_ms < (outcome == RD_LATE ? KEEP_LATE_MS : KEEP_FAILED_MS);
+	return now_ms - p->failing_ms < (outcome == READY_LATE ? KEEP_LATE_MS : KEEP_FAILED_MS);
 }

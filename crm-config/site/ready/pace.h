@@ -13,17 +13,17 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-enum rd_outcome {
-	RD_ALL_READY,
-	RD_NOT_READY, /* a unit is not ready */
+enum ready_outcome {
+	READY_ALL_READY,
+	READY_NOT_READY, /* a unit is not ready */
 	/* The check could not find out. */
-	RD_FAILED,
+	READY_FAILED,
 	/* The check could not find out, because an answer took too long. */
-	RD_LATE,
+	READY_LATE,
 };
 
 /* A zeroed schedule is due at once. All times come from one clock, which is never 0. */
-struct rd_pace {
+struct ready_pace {
 	uint64_t due_ms;
 	uint64_t rest_ms; /* how long the last judgement makes it rest */
 	uint64_t rest_end_ms;
@@ -33,15 +33,15 @@ struct rd_pace {
 };
 
 /* Records that an input of the check has changed, which makes it due after the current rest. */
-void rd_pace_changed(struct rd_pace *p, uint64_t now_ms);
+void ready_pace_changed(struct ready_pace *p, uint64_t now_ms);
 /* Makes the check due at once, because a command or an orange unit waits for its result. */
-void rd_pace_expedite(struct rd_pace *p);
-bool rd_pace_is_due(const struct rd_pace *p, uint64_t now_ms);
+void ready_pace_expedite(struct ready_pace *p);
+bool ready_pace_is_due(const struct ready_pace *p, uint64_t now_ms);
 /*
  * Records a check that ran from begun_ms to now_ms, and schedules the next one. Returns true if the
  * previous result should be kept, because checks have been failing for only a short time.
  */
-bool rd_pace_record_check(struct rd_pace *p, enum rd_outcome outcome, uint64_t begun_ms,
-			  uint64_t now_ms);
+bool ready_pace_record_check(struct ready_pace *p, enum ready_outcome outcome, uint64_t begun_ms,
+			     uint64_t now_ms);
 
 #endif

@@ -15,19 +15,19 @@
 #define NO_STORE "/dev/null" /* then the unit's files are neither judged nor opened */
 
 struct work {
-	struct hc_libvirt *libvirt;
+	struct host_libvirt *libvirt;
 	struct vt_unitconf unit;
-	struct hc_host host;
-	struct hc_domain domain;
-	struct cf_findings findings;
+	struct host_inventory host;
+	struct host_domain domain;
+	struct findings findings;
 	char backup[VT_XML_MAX];
 };
 
 /* For as long as this process lives. NULL: the reason is printed. */
-static struct hc_libvirt *open_libvirt(void)
+static struct host_libvirt *open_libvirt(void)
 {
 	char problem[200] = "there is no memory";
-	struct hc_libvirt *libvirt = hc_libvirt_open(problem, sizeof problem);
+	struct host_libvirt *libvirt = host_libvirt_open(problem, sizeof problem);
 	if (libvirt && !problem[0])
 		return libvirt;
 	printf("libvirt does not answer: %s\n", problem);
@@ -40,16 +40,16 @@ static int refuse(const char *text, const char *command, const char *host)
 	return VT_READY_EXIT_NO;
 }
 
-int rd_may_stop(const char *host, const char *unit)
+int ready_may_stop(const char *host, const char *unit)
 {
 	struct vt_unitconf conf;
 	struct vm_only_copy only;
 	char **names = NULL;
-	struct hc_libvirt *libvirt = open_libvirt();
+	struct host_libvirt *libvirt = open_libvirt();
 	int code = 0, count = libvirt ? vt_unit_files(VT_UNIT_DIR, &names) : -1;
 	if (count < 0)
 		return VT_READY_EXIT_UNKNOWN;
-	virConnectPtr conn = hc_libvirt_connection(libvirt);
+	virConnectPtr conn = host_libvirt_connection(libvirt);
 	for (int i = 0; i < count; i++) {
 		bool is_meant = !unit[0] || strcmp(unit, names[i]) == 0;
 		if (!is_meant || vt_unitconf_load(&conf, VT_UNIT_DIR, names[i], NULL) != 0)
@@ -65,16 +65,16 @@ int rd_may_stop(const char *host, const char *unit)
 static void inspect_backup(struct work *w)
 {
 	struct vt_fail ignored;
-	struct hc_domain *d = &w->domain;
+	struct host_domain *d = &w->domain;
 	DEF_AUTO struct def_vm def = def_read(w->backup);
 	strcpy(w->unit.store, NO_STORE);
-	if (hc_domain_parse(d, w->backup, &ignored) != 0)
+	if (host_domain_parse(d, w->backup, &ignored) != 0)
 		return;
-	d->source = HC_S_FILE;
+	d->source = HOST_S_FILE;
 	d->running = true; /* so its ports and its memory will be free */
-	hc_inspect_disks(&w->unit, hc_libvirt_connection(w->libvirt), &def, false, d);
-	hc_libvirt_needs(w->libvirt, &w->unit, &def, d);
-	hc_inspect_needs(&w->unit, d);
+	host_inspect_disks(&w->unit, host_libvirt_connection(w->libvirt), &def, false, d);
+	host_libvirt_needs(w->libvirt, &w->unit, &def, d);
+	host_inspect_needs(&w->unit, d);
 	d->namesake[0] = '\0'; /* that is the VM which it replaces */
 }
 
@@ -83,7 +83,7 @@ static int try_beside(struct work *w)
 {
 	struct trial_result result = {.outcome = TRIAL_UNSURE};
 	char *next, *live;
-	hc_libvirt_domain(w->libvirt, w->unit.domain, &w->domain, &next, &live);
+	host_libvirt_domain(w->libvirt, w->unit.domain, &w->domain, &next, &live);
 	strcpy(w->unit.store, NO_STORE);
 	if (next && live && !w->unit.drbd && trial_is_allowed(VT_HOST_CONF) &&
 	    trial_lock(TURN_MS) >= 0)
@@ -98,32 +98,32 @@ static int try_beside(struct work *w)
 			    NULL, NULL);
 }
 
-int rd_may_start(const char *host, const char *unit, const char *file)
+int ready_may_start(const char *host, const char *unit, const char *file)
 {
 	static struct work w; /* large */
 	struct vt_ready ready = {.state = VT_READY_UNREPORTED}, start = ready;
-	const struct cf_facts facts = {.unit = &w.unit, .units = 1, .named = 1};
-	const struct hc_peer peer = {.facts = NULL};
-	const struct hc_judge j = {.f = &facts,
-				   .host = &w.host,
-				   .peer = &peer,
-				   .out = &w.findings,
-				   .ready = &ready,
-				   .start = &start};
+	const struct config_facts facts = {.unit = &w.unit, .units = 1, .named = 1};
+	const struct host_peer peer = {.facts = NULL};
+	const struct host_audit j = {.f = &facts,
+				     .host = &w.host,
+				     .peer = &peer,
+				     .out = &w.findings,
+				     .ready = &ready,
+				     .start = &start};
 	if (vt_unitconf_load(&w.unit, VT_UNIT_DIR, unit, NULL) < 0 ||
 	    vt_conf_read(file, w.backup, sizeof w.backup, NULL) < 0 ||
 	    !(w.libvirt = open_libvirt()))
 		return VT_READY_EXIT_UNKNOWN;
 	snprintf(w.host.own.host, sizeof w.host.own.host, "%s", host);
-	hc_inspect_memory(&w.host.vms.memory);
+	host_inspect_memory(&w.host.vms.memory);
 	if (w.backup[0])
 		inspect_backup(&w);
 	else
-		hc_inspect_domain(w.libvirt, &w.unit, "", &w.domain);
+		host_inspect_domain(w.libvirt, &w.unit, "", &w.domain);
 	/* The agent saves the definition of a running VM, perhaps under another name. */
 	if (w.domain.running && !w.domain.spoilt)
 		w.domain.problem[0] = '\0';
-	hc_check_domain(&j, 0, &w.domain);
+	host_check_domain(&j, 0, &w.domain);
 	if (start.state == VT_READY_NO)
 		return refuse(start.text, start.command, host);
 	return w.backup[0] ? 0 : try_beside(&w);

@@ -8,12 +8,12 @@
  * name. Returns 0, VT_READY_EXIT_NO after printing the reason, or VT_READY_EXIT_UNKNOWN if it
  * cannot check.
  */
-int rd_may_stop(const char *host, const char *unit);
+int ready_may_stop(const char *host, const char *unit);
 /*
  * Checks that the unit's VM could start on this host, called host. file is a path; unless that file
  * is empty, it holds the definition from a backup whose files are not in the unit yet. Returns 0,
  * VT_READY_EXIT_NO after printing the reason, or VT_READY_EXIT_UNKNOWN if it cannot check.
  */
-int rd_may_start(const char *host, const char *unit, const char *file);
+int ready_may_start(const char *host, const char *unit, const char *file);
 
 #endif

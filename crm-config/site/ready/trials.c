@@ -16,7 +16,7 @@
 #define QUIET_MS 5000	  /* docs/reference/READINESS.md states it */
 #define SCAN_LIMIT_MS 500 /* for all units, whose workers may hang */
 
-static bool is_quiet(struct rd_trials *t, const struct rd_site *site, long round, long host)
+static bool is_quiet(struct ready_trials *t, const struct ready_site *site, long round, long host)
 {
 	char path[TRIAL_PATH];
 	uint64_t stamp = vt_stamp((uint64_t)round, &host, sizeof host);
@@ -29,7 +29,7 @@ static bool is_quiet(struct rd_trials *t, const struct rd_site *site, long round
 	return trial_now_ms() - t->changed_ms >= QUIET_MS;
 }
 
-static bool any_moves(const struct rd_site *site)
+static bool any_moves(const struct ready_site *site)
 {
 	for (unsigned i = 0; i < site->units; i++)
 		if (vt_moving_is_locked(site->unit[i].name, NULL))
@@ -43,7 +43,7 @@ static bool is_refused(const struct vt_ready *host)
 }
 
 /* A rule names a cause, which may be the trial's too. When that is corrected, a new trial tells. */
-static void forget_explained(const struct rd_site *site, const struct vt_ready *host)
+static void forget_explained(const struct ready_site *site, const struct vt_ready *host)
 {
 	for (unsigned i = 0; i < site->units; i++) {
 		struct trial_record record = {.failure = TRIAL_NO_FAILURE};
@@ -74,8 +74,8 @@ static void begin(const struct vt_unitconf *unit, const char *definition, int ma
 	_exit(0);
 }
 
-void rd_trials_start_due(struct rd_trials *t, const struct rd_site *site, long round,
-			 const struct vt_ready *host, int master_fd)
+void ready_trials_start_due(struct ready_trials *t, const struct ready_site *site, long round,
+			    const struct vt_ready *host, int master_fd)
 {
 	long basis = trial_host_basis(), end_ms = trial_now_ms() + SCAN_LIMIT_MS;
 	while (waitpid(-1, NULL, WNOHANG) > 0)
@@ -102,7 +102,7 @@ void rd_trials_start_due(struct rd_trials *t, const struct rd_site *site, long r
 		close(turn);
 }
 
-int rd_try_unit(const char *name)
+int ready_try_unit(const char *name)
 {
 	char path[TRIAL_PATH];
 	struct vt_unitconf unit;

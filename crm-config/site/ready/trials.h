@@ -7,7 +7,7 @@
 
 #include "crm-config/site/ready/judge.h"
 
-struct rd_trials {
+struct ready_trials {
 	uint64_t stamp; /* of all that the trials depend on */
 	long changed_ms;
 	unsigned next; /* the unit that is looked at first */
@@ -15,17 +15,17 @@ struct rd_trials {
 
 /*
  * Begins at most one trial start that is due, in a child that closes master_fd. Call it each
- * second. round changes with the units' states. host has the results of rd_judge_host(); a unit
+ * second. round changes with the units' states. host has the results of ready_judge_host(); a unit
  * that they refuse gets no trial, because the rules give the better advice.
  */
-void rd_trials_start_due(struct rd_trials *t, const struct rd_site *site, long round,
-			 const struct vt_ready *host, int master_fd);
+void ready_trials_start_due(struct ready_trials *t, const struct ready_site *site, long round,
+			    const struct vt_ready *host, int master_fd);
 
 /*
  * Implements vmtwin-ready --try, for `vmtwin protect`: runs the unit's trial start if it is due.
  * Returns the exit code: 0, or TRIAL_EXIT_FAILED or TRIAL_EXIT_UNSURE (trial/record.h) after
  * printing the reason.
  */
-int rd_try_unit(const char *name);
+int ready_try_unit(const char *name);
 
 #endif

@@ -14,12 +14,12 @@
 #define SLOW_MS 4500 /* two calls must fit into the time of level 1, or "off" is never sent */
 #define IPMITOOL "/usr/bin/ipmitool"
 
-static bool uses_ipmitool(const struct cf_power *p)
+static bool uses_ipmitool(const struct config_power *p)
 {
-	return cf_bmc_kind(p->agent) == CF_BMC_BY_IPMITOOL;
+	return config_bmc_kind(p->agent) == CONFIG_BMC_BY_IPMITOOL;
 }
 
-static const char *script_option(const struct cf_power *p)
+static const char *script_option(const struct config_power *p)
 {
 	return uses_ipmitool(p) ? "ipmitool_path" : "password_script";
 }
@@ -29,7 +29,7 @@ static int place_of(const struct setup *s, const char *host)
 	return strcmp(s->model.site.host[0], host) != 0;
 }
 
-const struct cf_power *setup_bmc_of(const struct setup *s, const char *host)
+const struct config_power *setup_bmc_of(const struct setup *s, const char *host)
 {
 	return &s->model.site.power[0][place_of(s, host)];
 }
@@ -59,27 +59,27 @@ static struct files files_of(const struct setup *s, const char *dir, const char 
 /* Else somebody has configured the device by hand. */
 static bool is_ours(const struct setup *s, const char *host)
 {
-	const struct cf_power *p = setup_bmc_of(s, host);
-	const char *script = cf_power_option(p, script_option(p));
+	const struct config_power *p = setup_bmc_of(s, host);
+	const char *script = config_power_option(p, script_option(p));
 	return script && strcmp(script, files_of(s, VT_BMC_DIR, host).script) == 0;
 }
 
 /* ---- the device's line ----------------------------------------------------------------------- */
 
 /* An empty value takes the option out. */
-static void set(struct cf_power *p, const char *name, const char *value)
+static void set(struct config_power *p, const char *name, const char *value)
 {
 	unsigned i = 0;
 	while (i < p->options && strcmp(p->option[i].name, name) != 0)
 		i++;
-	if (!value || i == CF_OPTIONS_MAX)
+	if (!value || i == CONFIG_OPTIONS_MAX)
 		return;
 	p->options += i == p->options;
 	snprintf(p->option[i].name, sizeof p->option[i].name, "%.63s", name);
 	snprintf(p->option[i].value, sizeof p->option[i].value, "%.255s", value);
 }
 
-static int set_given(struct setup *s, struct cf_power *p)
+static int set_given(struct setup *s, struct config_power *p)
 {
 	for (unsigned i = 0; i < s->options.bmc_option.count; i++) {
 		char text[SETUP_LINE_MAX], *value = text;
@@ -95,11 +95,11 @@ static int set_given(struct setup *s, struct cf_power *p)
 	return 0;
 }
 
-static int put_line(struct setup *s, const char *host, const struct cf_power *p)
+static int put_line(struct setup *s, const char *host, const struct config_power *p)
 {
 	char key[VT_UNITFILE_KEY_MAX], line[2 * sizeof *p];
 	size_t len = (size_t)snprintf(line, sizeof line, "%s", p->agent);
-	for (const struct cf_option *o = p->option; o < p->option + p->options; o++) {
+	for (const struct config_option *o = p->option; o < p->option + p->options; o++) {
 		const char *quote = strchr(o->value, '"')	   ? "'"
 				    : strpbrk(o->value, " \t#,;'") ? "\""
 								   : "";
@@ -115,7 +115,7 @@ static int put_line(struct setup *s, const char *host, const struct cf_power *p)
 static int choose(struct setup *s, const char *host)
 {
 	struct setup_cli_options *w = &s->options;
-	struct cf_power p = *setup_bmc_of(s, host);
+	struct config_power p = *setup_bmc_of(s, host);
 	if (!is_ours(s, host) || (w->bmc_agent && strcmp(w->bmc_agent, p.agent) != 0)) {
 		p.options = 0;
 		snprintf(p.agent, sizeof p.agent, "%s",
@@ -126,11 +126,11 @@ static int choose(struct setup *s, const char *host)
 		 * a wait device, plan/cib/outage.c lowers this again. */
 		set(&p, "pcmk_action_limit", "2");
 	}
-	if (!w->bmc_user && !cf_power_option(&p, "username") && setup_may_ask(s))
+	if (!w->bmc_user && !config_power_option(&p, "username") && setup_may_ask(s))
 		w->bmc_user = setup_ask("Account in the BMCs:");
 	set(&p, "ip", setup_for_host(&w->bmc, host));
 	set(&p, "username", w->bmc_user);
-	if (!cf_power_option(&p, "username"))
+	if (!config_power_option(&p, "username"))
 		return setup_fail(s, "name the account in the BMCs with --bmc-user NAME");
 	return set_given(s, &p) < 0 ? -EINVAL : put_line(s, host, &p);
 }
@@ -146,7 +146,7 @@ int setup_bmc_choose(struct setup *s)
 	    (details && w->bmc.count == 0 && !is_ours(s, s->self) && !is_ours(s, s->peer)))
 		return setup_fail(s, "give each host's BMC once: --bmc %s=ADDRESS --bmc %s=ADDRESS",
 				  s->host[0], s->host[1]);
-	for (int i = 0; i < CF_HOSTS; i++)
+	for (int i = 0; i < CONFIG_HOSTS; i++)
 		if ((address[i] || (w->bmc.count == 0 && is_ours(s, s->host[i]))) &&
 		    choose(s, s->host[i]) < 0)
 			return -EINVAL;
@@ -185,7 +185,7 @@ static int get_password(struct setup *s, const char *host)
 
 static int store_in(struct setup *s, const char *dir)
 {
-	for (int i = 0; i < CF_HOSTS; i++) {
+	for (int i = 0; i < CONFIG_HOSTS; i++) {
 		const struct files f = files_of(s, dir, s->host[i]);
 		if (is_ours(s, s->host[i]) &&
 		    (setup_write(s, f.password, f.password_text, 0600) < 0 ||
@@ -202,7 +202,7 @@ int setup_bmc_store(struct setup *s)
 
 bool setup_bmc_is_due(struct setup *s)
 {
-	for (int i = 0; i < CF_HOSTS; i++) {
+	for (int i = 0; i < CONFIG_HOSTS; i++) {
 		const struct files f = files_of(s, VT_BMC_DIR, s->host[i]);
 		if (is_ours(s, s->host[i]) && !(setup_file_is(f.password, f.password_text) &&
 						setup_file_is(f.script, f.script_text)))
@@ -213,14 +213,14 @@ bool setup_bmc_is_due(struct setup *s)
 
 /* ---- asking it ------------------------------------------------------------------------------- */
 
-static enum setup_power run_agent(struct setup *s, const struct cf_power *p, const char *action)
+static enum setup_power run_agent(struct setup *s, const struct config_power *p, const char *action)
 {
 	enum { AGENT_EXIT_OFF = 2 };
 	char path[SETUP_LINE_MAX], input[2 * sizeof *p];
 	/* Under Pacemaker an agent has no limit of its own, but here it would give up after 20 s.
 	 */
 	size_t len = (size_t)snprintf(input, sizeof input, "action=%s\npower_timeout=60\n", action);
-	for (const struct cf_option *o = p->option; o < p->option + p->options; o++)
+	for (const struct config_option *o = p->option; o < p->option + p->options; o++)
 		if (strncmp(o->name, "pcmk_", 5) != 0 && strcmp(o->name, "action") != 0)
 			len += (size_t)snprintf(input + len, sizeof input - len, "%s=%s\n", o->name,
 						o->value);
@@ -235,14 +235,14 @@ enum setup_power setup_bmc_do(struct setup *s, const char *host, const char *act
 }
 
 /* An agent ignores an option that it does not know. */
-static int knows_options(struct setup *s, const char *agent, const struct cf_power *p)
+static int knows_options(struct setup *s, const char *agent, const struct config_power *p)
 {
 	xmlDoc *doc = setup_try(s, NULL, ARGV(agent, "-o", "metadata")) == 0
 			  ? vt_xml_read(strchrnul(s->output, '<'))
 			  : NULL;
 	const xmlNode *known = doc ? vt_xml_child(xmlDocGetRootElement(doc), "parameters") : NULL;
 	int rc = 0;
-	for (const struct cf_option *o = p->option; known && o < p->option + p->options; o++) {
+	for (const struct config_option *o = p->option; known && o < p->option + p->options; o++) {
 		const xmlNode *n = known->children;
 		while (n && strcmp(vt_xml_attr(n, "name"), o->name) != 0)
 			n = n->next;
@@ -258,7 +258,7 @@ static int knows_options(struct setup *s, const char *agent, const struct cf_pow
 
 /* With files of its own, so that a wrong password replaces no right one. They cannot be in /run,
  * where Debian lets no script run. took_ms is set if the machine is on. */
-static enum setup_power time_status(struct setup *s, const struct cf_power *p, long *took_ms)
+static enum setup_power time_status(struct setup *s, const struct config_power *p, long *took_ms)
 {
 	if (store_in(s, TRY_DIR) < 0)
 		return SETUP_SILENT;
@@ -271,7 +271,7 @@ static enum setup_power time_status(struct setup *s, const struct cf_power *p, l
 
 /* Some BMCs ignore ipmitool's question for their ciphers, which costs 10 s in each call. The choice
  * goes into this host's script, because the site's file must be the same on both hosts. */
-static void choose_cipher(struct setup *s, const struct cf_power *p, long *took_ms)
+static void choose_cipher(struct setup *s, const struct config_power *p, long *took_ms)
 {
 	for (const char *const *cipher = ARGV(" -C 17", " -C 3"); *cipher; cipher++) {
 		s->bmc_cipher = *cipher;
@@ -281,22 +281,22 @@ static void choose_cipher(struct setup *s, const struct cf_power *p, long *took_
 	s->bmc_cipher = NULL;
 }
 
-static void print_risks(struct setup *s, const struct cf_power *p, long took_ms)
+static void print_risks(struct setup *s, const struct config_power *p, long took_ms)
 {
 	char text[VT_ADVICE_MAX];
 	long limit_s = 20 + 10 * (took_ms / 1000); /* five calls, with time to spare */
-	if (took_ms > SLOW_MS && !cf_power_option(p, "pcmk_off_timeout"))
+	if (took_ms > SLOW_MS && !config_power_option(p, "pcmk_off_timeout"))
 		printf("RISK: %s's BMC needs %ld s for an answer, so a fencing may give it up too "
 		       "early. Add on both hosts: --bmc-option pcmk_off_timeout=%lds --bmc-option "
 		       "pcmk_reboot_timeout=%lds\n",
 		       s->peer, took_ms / 1000, limit_s, limit_s);
-	if (hc_mains_warning(p, s->peer, text))
+	if (host_mains_warning(p, s->peer, text))
 		printf("RISK: %s.\n", text);
 }
 
 static int try_peers_bmc(struct setup *s)
 {
-	struct cf_power p = *setup_bmc_of(s, s->peer);
+	struct config_power p = *setup_bmc_of(s, s->peer);
 	char path[SETUP_LINE_MAX];
 	long took_ms = 0;
 	snprintf(path, sizeof path, "/usr/sbin/%s", p.agent);
@@ -306,7 +306,7 @@ static int try_peers_bmc(struct setup *s)
 		return -EINVAL;
 	set(&p, script_option(&p), files_of(s, TRY_DIR, s->peer).script);
 	enum setup_power power = time_status(s, &p, &took_ms);
-	if (took_ms > SLOW_MS && uses_ipmitool(&p) && !cf_power_option(&p, "cipher"))
+	if (took_ms > SLOW_MS && uses_ipmitool(&p) && !config_power_option(&p, "cipher"))
 		choose_cipher(s, &p, &took_ms);
 	if (power == SETUP_ON)
 		print_risks(s, &p, took_ms);
@@ -314,7 +314,7 @@ static int try_peers_bmc(struct setup *s)
 		return -EIO;
 	if (power == SETUP_ON)
 		return 0;
-	const char *address = cf_power_option(&p, "ip");
+	const char *address = config_power_option(&p, "ip");
 	if (power == SETUP_OFF)
 		return setup_fail(s,
 				  "the BMC at %s says that its machine is off, so it is not that "
@@ -334,7 +334,7 @@ static int try_peers_bmc(struct setup *s)
 
 int setup_bmc_check(struct setup *s)
 {
-	for (int i = 0; i < CF_HOSTS; i++)
+	for (int i = 0; i < CONFIG_HOSTS; i++)
 		if (is_ours(s, s->host[i]) && get_password(s, s->host[i]) < 0)
 			return -EINVAL;
 	return is_ours(s, s->peer) ? try_peers_bmc(s) : 0;

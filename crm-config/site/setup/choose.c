@@ -15,10 +15,10 @@ static int put(struct setup *s, const char *key, const char *value)
 
 static int load(struct setup *s)
 {
-	return cf_model_load_with(&s->model, s->site, VT_SITE_CONF, VT_UNIT_DIR, &s->fail);
+	return config_model_load_with(&s->model, s->site, VT_SITE_CONF, VT_UNIT_DIR, &s->fail);
 }
 
-static bool device_is_slow(const struct cf_corosync *c)
+static bool device_is_slow(const struct config_corosync *c)
 {
 	return c->device &&
 	       (c->device_timeout_ms > VT_FAST_DEVICE_MS || c->device_sync_ms > VT_FAST_DEVICE_MS);
@@ -40,7 +40,7 @@ static int begin_file(struct setup *s)
 			 hosts, fast ? "fast" : "normal");
 	if ((s->options.timing && put(s, "timing", s->options.timing) < 0) || load(s) < 0)
 		return -EINVAL;
-	const struct cf_site *site = &s->model.site;
+	const struct config_site *site = &s->model.site;
 	int first = strcmp(site->host[0], s->host[0]) != 0;
 	if (strcmp(site->host[first], s->host[0]) != 0 ||
 	    strcmp(site->host[!first], s->host[1]) != 0)
@@ -53,8 +53,8 @@ static int begin_file(struct setup *s)
 
 static bool has_power(const struct setup *s, const char *host)
 {
-	for (const struct cf_device *d = s->cib.device; d < s->cib.device + s->cib.devices; d++)
-		if (!d->vmtwin && !d->disabled && cf_device_covers(d, host))
+	for (const struct config_device *d = s->cib.device; d < s->cib.device + s->cib.devices; d++)
+		if (!d->vmtwin && !d->disabled && config_device_covers(d, host))
 			return true;
 	return setup_bmc_of(s, host)->agent[0] || setup_for_host(&s->options.bmc, host);
 }
@@ -63,9 +63,9 @@ static bool has_power(const struct setup *s, const char *host)
 
 static void ask_for_bmcs(struct setup *s)
 {
-	static char given[CF_HOSTS][VT_HOST_NAME_MAX + 1 + SETUP_LINE_MAX];
+	static char given[CONFIG_HOSTS][VT_HOST_NAME_MAX + 1 + SETUP_LINE_MAX];
 	puts("\nA BMC (IPMI, iDRAC, iLO) lets one host switch the other off when that hangs.");
-	for (int i = 0; i < CF_HOSTS; i++) {
+	for (int i = 0; i < CONFIG_HOSTS; i++) {
 		const char *address = setup_ask("Address of %s's BMC (Enter: none):", s->host[i]);
 		if (!address)
 			continue;
@@ -106,7 +106,7 @@ static int ask_for_cable(struct setup *s)
 static int ask(struct setup *s)
 {
 	const struct setup_cli_options *w = &s->options;
-	const struct cf_site *site = &s->model.site;
+	const struct config_site *site = &s->model.site;
 	if (!setup_may_ask(s) || w->device || w->witness || w->bmc_alone || site->device_host[0] ||
 	    site->witness[0])
 		return 0;
@@ -122,7 +122,7 @@ static int ask(struct setup *s)
 
 static int put_device(struct setup *s, const char *address)
 {
-	char value[CF_VALUE_MAX];
+	char value[CONFIG_VALUE_MAX];
 	snprintf(value, sizeof value, "qdevice:%s", address);
 	return put(s, "witness", value);
 }
@@ -130,7 +130,7 @@ static int put_device(struct setup *s, const char *address)
 /* That of a cluster which was made by hand. */
 static int take_present_vote(struct setup *s)
 {
-	char witness[CF_VALUE_MAX];
+	char witness[CONFIG_VALUE_MAX];
 	if (s->model.site.device_host[0] || s->model.site.witness[0])
 		return 0;
 	vt_unitfile_value(VT_CONF_DIR, "vmtwind", "witness", witness, sizeof witness);
@@ -142,7 +142,7 @@ static int take_present_vote(struct setup *s)
 /* By its address: the name server may be one of the VMs. */
 static int choose_device(struct setup *s)
 {
-	char address[HC_ADDR_MAX], present[HC_ADDR_MAX];
+	char address[HOST_ADDR_MAX], present[HOST_ADDR_MAX];
 	if (strchr(s->options.device, '@'))
 		return setup_fail(s, "give the quorum device's machine alone, and its account with "
 				     "--ssh-user");
@@ -166,7 +166,7 @@ static int choose_device(struct setup *s)
 
 static int choose_witness(struct setup *s)
 {
-	char value[CF_VALUE_MAX];
+	char value[CONFIG_VALUE_MAX];
 	struct vt_witness w;
 	bool bare = vt_address_parse(&(struct in6_addr){0}, NULL, s->options.witness);
 	snprintf(value, sizeof value, "%s%s", bare ? "ping:" : "", s->options.witness);
@@ -205,11 +205,11 @@ static int choose_vote(struct setup *s)
 
 static int check_fencing(struct setup *s)
 {
-	const struct cf_site *site = &s->model.site;
+	const struct config_site *site = &s->model.site;
 	bool power = has_power(s, s->self) && has_power(s, s->peer);
 	if (vt_hostconf_load(&s->host_conf, VT_HOST_CONF, &s->fail) < 0)
 		return -EINVAL;
-	if (cf_model_uses_fence_vmtwin(&s->model) && s->cib.others > 0 &&
+	if (config_model_uses_fence_vmtwin(&s->model) && s->cib.others > 0 &&
 	    !s->host_conf.self_fence && !s->host_conf.watchdog[0])
 		return setup_fail(s,
 				  "the cluster also runs %s, which a host that is cut off would "

@@ -9,7 +9,7 @@
 
 #define PERSON_MS (15 * 60 * 1000) /* until somebody has typed the command on the other host */
 #define START_MS (5 * 60 * 1000)
-#define ADDR_WORD_MAX (HC_ADDR_MAX + 8)
+#define ADDR_WORD_MAX (HOST_ADDR_MAX + 8)
 
 static int wait_for_person(struct setup *s, int (*done)(struct setup *s))
 {
@@ -46,11 +46,11 @@ int setup_authorise(struct setup *s)
 /* Never with --force, so pcs too refuses a host that has a cluster. */
 static int run_cluster_setup(struct setup *s)
 {
-	char addr[CF_HOSTS][CF_RINGS_MAX][ADDR_WORD_MAX], token[32];
-	const char *argv[CF_HOSTS * (CF_RINGS_MAX + 1) + 8] = {PCS_PATH, "cluster", "setup",
-							       s->cluster};
+	char addr[CONFIG_HOSTS][CONFIG_RINGS_MAX][ADDR_WORD_MAX], token[32];
+	const char *argv[CONFIG_HOSTS * (CONFIG_RINGS_MAX + 1) + 8] = {PCS_PATH, "cluster", "setup",
+								       s->cluster};
 	const char **word = argv + 4;
-	for (int i = 0; i < CF_HOSTS; i++) {
+	for (int i = 0; i < CONFIG_HOSTS; i++) {
 		*word++ = s->host[i];
 		for (unsigned ring = 0; ring < s->rings; ring++) {
 			snprintf(addr[i][ring], ADDR_WORD_MAX, "addr=%s", s->ring[ring][i]);
@@ -110,7 +110,7 @@ int setup_both_are_online(struct setup *s)
 		    n->online && (strcmp(n->name, s->self) == 0 || strcmp(n->name, s->peer) == 0);
 	}
 	free(crm);
-	return online == CF_HOSTS
+	return online == CONFIG_HOSTS
 		   ? 0
 		   : vt_fail(&s->fail, -EAGAIN, "Pacemaker does not have both hosts yet");
 }
@@ -137,7 +137,7 @@ int setup_answer_meeting(struct setup *s)
 {
 	s->here = SETUP_PAIR;
 	if (vt_conf_read(VT_SITE_CONF, s->site, sizeof s->site, &s->fail) < 0 ||
-	    cf_model_load_with(&s->model, s->site, VT_SITE_CONF, VT_UNIT_DIR, &s->fail) < 0 ||
+	    config_model_load_with(&s->model, s->site, VT_SITE_CONF, VT_UNIT_DIR, &s->fail) < 0 ||
 	    setup_read_corosync(s) < 0)
 		return -EINVAL;
 	vt_unitconf_make_plain(s->site, s->site);
@@ -149,18 +149,18 @@ int setup_answer_meeting(struct setup *s)
 }
 
 /* Fencing and properties. What there is to say of them goes to s->said. */
-static int apply_site(struct setup *s, struct cf_apply job)
+static int apply_site(struct setup *s, struct config_apply job)
 {
 	job.site_only = true;
 	job.out = job.errors = fmemopen(s->output, sizeof s->output, "w+");
 	if (!job.out)
 		return setup_fail(s, "out of memory");
-	enum cf_exit code = cf_apply(&job, &s->fail);
+	enum config_exit code = config_apply(&job, &s->fail);
 	fclose(job.out);
 	free(job.plan);
 	s->output[sizeof s->output - 1] = '\0';
 	vt_replace_control_chars(s->output);
-	if (code == CF_EXIT_OK)
+	if (code == CONFIG_EXIT_OK)
 		return 0;
 	fputs(s->output, stderr);
 	return -EIO;
@@ -170,10 +170,10 @@ int setup_preview(struct setup *s)
 {
 	static const char corosync[] = SETUP_DRAFT, site[] = SETUP_SCRATCH "/site.conf",
 			  host[] = SETUP_SCRATCH "/vmtwind.conf";
-	const struct cf_apply dry_run = {.dry_run = true,
-					 .site_conf = site,
-					 .host_conf = host,
-					 .corosync_conf = corosync};
+	const struct config_apply dry_run = {.dry_run = true,
+					     .site_conf = site,
+					     .host_conf = host,
+					     .corosync_conf = corosync};
 	if (!s->running || s->cib.devices + s->cib.resources + s->cib.others == 0)
 		return 0;
 	if (setup_write(s, site, s->site, 0600) < 0 || setup_write_host_conf(s, host) < 0 ||
@@ -205,7 +205,7 @@ static int devices_run(struct setup *s)
 
 int setup_apply(struct setup *s)
 {
-	if (apply_site(s, (struct cf_apply){0}) < 0)
+	if (apply_site(s, (struct config_apply){0}) < 0)
 		return -EIO;
 	return setup_wait(s, START_MS, devices_run);
 }

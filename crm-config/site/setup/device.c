@@ -20,7 +20,7 @@
 /* pcs deletes DB when it makes a cluster, so the certificate waits here. */
 #define WAITING_DB DB ".vmtwin"
 #define LABEL "/vmtwin-setup" /* in both: for which cluster and device it is */
-#define LABEL_MAX (CF_NAME_MAX + VT_HOST_NAME_MAX + 2)
+#define LABEL_MAX (CONFIG_NAME_MAX + VT_HOST_NAME_MAX + 2)
 
 static const char authority[] = SETUP_SCRATCH "/authority",
 		  certificate[] = SETUP_SCRATCH "/certificate";
@@ -57,7 +57,7 @@ bool setup_certificate_is_due(struct setup *s)
 static int check_name(struct setup *s)
 {
 	static const char clients[] = SETUP_SCRATCH "/clients";
-	char line[CF_NAME_MAX + 64];
+	char line[CONFIG_NAME_MAX + 64];
 	snprintf(line, sizeof line, "corosync-qnetd-tool -l -c %s", s->cluster);
 	if (setup_ssh(s, machine(s), line, NULL, clients) < 0)
 		return -EIO;
@@ -74,7 +74,7 @@ static int check_name(struct setup *s)
 
 int setup_device_check(struct setup *s)
 {
-	if (s->corosync.node_count > CF_HOSTS)
+	if (s->corosync.node_count > CONFIG_HOSTS)
 		return setup_fail(s,
 				  "the cluster has %u hosts, and a quorum device is for two; add "
 				  "fence_vmtwin by hand, as " VT_GUIDE "FENCING.md says",
@@ -147,7 +147,7 @@ int setup_device_draft(struct setup *s)
 {
 	static const char draft[] = SETUP_DRAFT;
 	char text[VT_CONF_FILE_MAX], host[VT_HOST_NAME_MAX + 8], timeout[32], sync_timeout[32];
-	struct vt_cluster_timing t = cf_model_timing(&s->model);
+	struct vt_cluster_timing t = config_model_timing(&s->model);
 	snprintf(host, sizeof host, "host=%s", s->model.site.device_host);
 	snprintf(timeout, sizeof timeout, "timeout=%u", t.device_timeout_ms);
 	snprintf(sync_timeout, sizeof sync_timeout, "sync_timeout=%u", t.device_sync_ms);

@@ -21,7 +21,7 @@ int setup_read_corosync(struct setup *s)
 	int rc = vt_conf_read(VT_COROSYNC_CONF, text, sizeof text, &s->fail);
 	if (rc == -ENOENT)
 		return vt_fail(&s->fail, rc, VT_COROSYNC_CONF " does not exist");
-	return rc < 0 ? rc : cf_corosync_parse(&s->corosync, text, VT_COROSYNC_CONF, &s->fail);
+	return rc < 0 ? rc : config_corosync_parse(&s->corosync, text, VT_COROSYNC_CONF, &s->fail);
 }
 
 /* A cluster that is stopped has its resources on the disk. */
@@ -32,11 +32,11 @@ static int read_cib(struct setup *s)
 	if (why.code == PACEMAKER_LATE)
 		return setup_fail(s, "%s", why.text);
 	s->running = text;
-	if (!text && !(text = malloc(CF_CIB_BYTES_MAX)))
+	if (!text && !(text = malloc(CONFIG_CIB_BYTES_MAX)))
 		return setup_fail(s, "out of memory");
-	int rc = s->running ? 0 : vt_conf_read(CIB_FILE, text, CF_CIB_BYTES_MAX, &s->fail);
+	int rc = s->running ? 0 : vt_conf_read(CIB_FILE, text, CONFIG_CIB_BYTES_MAX, &s->fail);
 	if (rc == 0)
-		rc = cf_cib_parse(&s->cib, text, CIB_FILE, &s->fail);
+		rc = config_cib_parse(&s->cib, text, CIB_FILE, &s->fail);
 	free(text);
 	return rc == -ENOENT ? 0 : rc;
 }
@@ -44,12 +44,12 @@ static int read_cib(struct setup *s)
 static int name_hosts(struct setup *s)
 {
 	const char **host = s->options.host;
-	bool known = cf_model_load(&s->model, VT_SITE_CONF, VT_UNIT_DIR, NULL) == 0;
-	for (int i = 0; i < CF_HOSTS; i++) {
-		const struct cf_node *node = &s->corosync.node[i];
+	bool known = config_model_load(&s->model, VT_SITE_CONF, VT_UNIT_DIR, NULL) == 0;
+	for (int i = 0; i < CONFIG_HOSTS; i++) {
+		const struct config_node *node = &s->corosync.node[i];
 		if (!host[i] && known)
 			host[i] = s->model.site.host[i];
-		if (!host[i] && s->corosync.node_count == CF_HOSTS)
+		if (!host[i] && s->corosync.node_count == CONFIG_HOSTS)
 			host[i] = node->name[0] ? node->name : node->addr[0];
 		if (!host[i] && setup_may_ask(s))
 			host[i] = setup_ask("Name of %s host:", i ? "the other" : "this");
@@ -59,7 +59,7 @@ static int name_hosts(struct setup *s)
 					     "host1 host2");
 	}
 	int first = strcasecmp(host[0], host[1]) > 0;
-	for (int i = 0; i < CF_HOSTS; i++)
+	for (int i = 0; i < CONFIG_HOSTS; i++)
 		snprintf(s->host[i], sizeof s->host[i], "%s", host[i ^ first]);
 	s->me = !setup_is_local(s->host[0]);
 	if (!setup_is_local(s->host[s->me]))
@@ -78,18 +78,18 @@ static int add_ring(struct setup *s, const char *given)
 	snprintf(text, sizeof text, "%s", given);
 	const char *first = strsep(&second, ",");
 	struct in6_addr number;
-	bool four[CF_HOSTS];
+	bool four[CONFIG_HOSTS];
 	if (!second || !vt_address_parse(&number, &four[0], first) ||
 	    !vt_address_parse(&number, &four[1], second) || four[0] != four[1] ||
 	    vt_address_fault(first) || vt_address_fault(second) ||
-	    setup_is_local(first) == setup_is_local(second) || s->rings == CF_RINGS_MAX)
+	    setup_is_local(first) == setup_is_local(second) || s->rings == CONFIG_RINGS_MAX)
 		return setup_fail(s,
 				  "--ring %s: give an address of this host and one of %s in the "
 				  "same network, as in 10.1.0.1,10.1.0.2, for up to %d networks",
-				  given, s->peer, CF_RINGS_MAX);
+				  given, s->peer, CONFIG_RINGS_MAX);
 	int owner = setup_is_local(first) ? s->me : !s->me;
-	snprintf(s->ring[s->rings][owner], HC_ADDR_MAX, "%.*s", HC_ADDR_MAX - 1, first);
-	snprintf(s->ring[s->rings++][!owner], HC_ADDR_MAX, "%s", second);
+	snprintf(s->ring[s->rings][owner], HOST_ADDR_MAX, "%.*s", HOST_ADDR_MAX - 1, first);
+	snprintf(s->ring[s->rings++][!owner], HOST_ADDR_MAX, "%s", second);
 	return 0;
 }
 
@@ -103,7 +103,7 @@ int setup_find_rings(struct setup *s)
 		rc = add_ring(s, s->options.ring.item[i]);
 		given |= rc == 0 && vt_address_same(s->ring[i][!s->me], s->address[!s->me]);
 	}
-	if (!given && s->rings < CF_RINGS_MAX)
+	if (!given && s->rings < CONFIG_RINGS_MAX)
 		memcpy(s->ring[s->rings++], s->address, sizeof s->address);
 	for (unsigned i = 0; i < s->rings && rc == 0; i++)
 		rc = setup_need_port(s, s->ring[i][!s->me], FIRST_MIRROR_PORT, NULL);
@@ -126,8 +126,8 @@ static void name_cluster(struct setup *s)
 
 static bool has_ring(const struct setup *s, unsigned ring)
 {
-	const struct cf_node *node = cf_corosync_node(&s->corosync, s->self);
-	for (int i = 0; node && i < CF_LINKS_MAX; i++)
+	const struct config_node *node = config_corosync_node(&s->corosync, s->self);
+	for (int i = 0; node && i < CONFIG_LINKS_MAX; i++)
 		if (vt_address_same(node->addr[i], s->ring[ring][s->me]))
 			return true;
 	return false;
@@ -183,7 +183,8 @@ static int find_addresses(struct setup *s)
 	if (setup_resolve(s, s->peer, other) < 0)
 		return -EINVAL;
 	enum vt_family family = strchr(other, ':') ? VT_SIX : VT_FOUR;
-	if (vt_names_getaddrinfo(s->self, family, own, HC_ADDR_MAX) == 0 && !vt_address_fault(own))
+	if (vt_names_getaddrinfo(s->self, family, own, HOST_ADDR_MAX) == 0 &&
+	    !vt_address_fault(own))
 		return 0;
 	return setup_own_address(s, other, own);
 }
@@ -229,7 +230,7 @@ static int find_files(struct setup *s)
 
 static int both_have_pcsd(struct setup *s)
 {
-	for (int i = 0; i < CF_HOSTS; i++)
+	for (int i = 0; i < CONFIG_HOSTS; i++)
 		if (setup_need_port(s, s->address[i], PCSD_PORT,
 				    "pcs must be installed there, and its service must run: "
 				    "`systemctl enable --now pcsd`") < 0)
@@ -240,12 +241,12 @@ static int both_have_pcsd(struct setup *s)
 /* It refuses nothing, because units on DRBD need no worker. */
 static void warn_of_kernel(void)
 {
-	static struct cf_findings findings; /* large */
-	struct hc_system system = {.progress = HC_FINISHED};
-	hc_inspect_worker_needs(&system);
-	hc_check_worker_needs(&system, &findings);
+	static struct findings findings; /* large */
+	struct host_system system = {.progress = HOST_FINISHED};
+	host_inspect_worker_needs(&system);
+	host_check_worker_needs(&system, &findings);
 	for (unsigned i = 0; i < findings.count; i++)
-		if (findings.list[i].severity == CF_ERROR)
+		if (findings.list[i].severity == FINDING_ERROR)
 			printf("RISK: no VM can be mirrored on this host yet. %s.\n",
 			       findings.list[i].text);
 }

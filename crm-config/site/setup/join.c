@@ -38,17 +38,17 @@ static int has_no_units(struct setup *s)
 
 static int fits_place(struct setup *s)
 {
-	static struct cf_corosync conf; /* large */
+	static struct config_corosync conf; /* large */
 	const char *path = SETUP_SCRATCH VT_COROSYNC_CONF;
 	if (vt_conf_read(path, s->peer_corosync, sizeof s->peer_corosync, NULL) < 0)
 		return setup_fail(s,
 				  "%s has no cluster any more; remove " SETUP_JOINING
 				  " to make a new one",
 				  s->peer);
-	if (cf_corosync_parse(&conf, s->peer_corosync, path, &s->fail) < 0)
+	if (config_corosync_parse(&conf, s->peer_corosync, path, &s->fail) < 0)
 		return -EINVAL;
-	const struct cf_node *node = cf_corosync_node(&conf, s->self);
-	for (int i = 0; node && i < CF_LINKS_MAX; i++)
+	const struct config_node *node = config_corosync_node(&conf, s->self);
+	for (int i = 0; node && i < CONFIG_LINKS_MAX; i++)
 		if (node->addr[i][0] && !setup_is_local(node->addr[i]))
 			return setup_fail(s,
 					  "the cluster knows %s at %s; give this host that address",
@@ -60,7 +60,7 @@ static int fits_place(struct setup *s)
 static int create_units(struct setup *s, const char *option)
 {
 	char here[VT_PATH_MAX], from[2 * VT_PATH_MAX];
-	for (const struct cf_unit *u = s->model.unit; u < s->model.unit + s->model.units; u++) {
+	for (const struct config_unit *u = s->model.unit; u < s->model.unit + s->model.units; u++) {
 		if (u->conf.drbd)
 			return setup_fail(s,
 					  "the unit %s is on DRBD, whose disk this command cannot "
@@ -94,8 +94,8 @@ int setup_join_check(struct setup *s)
 	    setup_run(s, NULL, ARGV(TAR, "-x", "-f", archive, "-C", fetched)) < 0 ||
 	    fits_place(s) < 0)
 		return -EINVAL;
-	int rc = cf_model_load(&s->model, SETUP_SCRATCH VT_SITE_CONF, SETUP_SCRATCH VT_UNIT_DIR,
-			       &s->fail);
+	int rc = config_model_load(&s->model, SETUP_SCRATCH VT_SITE_CONF, SETUP_SCRATCH VT_UNIT_DIR,
+				   &s->fail);
 	return rc < 0 && rc != -ENOENT ? rc : create_units(s, "--dry-run");
 }
 

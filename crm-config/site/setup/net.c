@@ -11,7 +11,7 @@
 #define PORT_MS 5000
 
 /* The address from which this host would send there. Nothing is sent. */
-static bool find_source(const struct hc_address *to, struct hc_address *from)
+static bool find_source(const struct host_address *to, struct host_address *from)
 {
 	int fd = socket(to->addr.ss_family, SOCK_DGRAM | SOCK_CLOEXEC, 0);
 	if (fd < 0)
@@ -25,25 +25,25 @@ static bool find_source(const struct hc_address *to, struct hc_address *from)
 
 bool setup_is_local(const char *name)
 {
-	struct hc_address address;
+	struct host_address address;
 	struct vt_witness w = {0};
-	if (hc_resolve(name, &address) != 0)
+	if (host_resolve(name, &address) != 0)
 		return false;
 	w.addr = address.addr;
 	w.addr_len = address.len;
-	return hc_loopback((struct sockaddr *)&w.addr) || vt_probe_own(&w, 1);
+	return host_loopback((struct sockaddr *)&w.addr) || vt_probe_own(&w, 1);
 }
 
-int setup_resolve(struct setup *s, const char *name, char out[HC_ADDR_MAX])
+int setup_resolve(struct setup *s, const char *name, char out[HOST_ADDR_MAX])
 {
-	struct hc_address address;
-	int error = hc_resolve(name, &address);
+	struct host_address address;
+	int error = host_resolve(name, &address);
 	if (error)
 		return setup_fail(s,
 				  "the name '%s' does not resolve (%s); correct it, or put it into "
 				  "/etc/hosts on both hosts",
 				  name, gai_strerror(error));
-	hc_address_text((struct sockaddr *)&address.addr, out);
+	host_address_text((struct sockaddr *)&address.addr, out);
 	if (setup_is_local(out))
 		return setup_fail(s,
 				  "%s (%s) is this host itself, and must be another machine; "
@@ -52,26 +52,27 @@ int setup_resolve(struct setup *s, const char *name, char out[HC_ADDR_MAX])
 	return 0;
 }
 
-int setup_own_address(struct setup *s, const char *towards, char out[HC_ADDR_MAX])
+int setup_own_address(struct setup *s, const char *towards, char out[HOST_ADDR_MAX])
 {
-	struct hc_address to, from;
-	if (hc_resolve(towards, &to) != 0 || !find_source(&to, &from))
+	struct host_address to, from;
+	if (host_resolve(towards, &to) != 0 || !find_source(&to, &from))
 		return setup_fail(s, "this host has no route to %s; see `ip route`", towards);
-	hc_address_text((struct sockaddr *)&from.addr, out);
+	host_address_text((struct sockaddr *)&from.addr, out);
 	return 0;
 }
 
 int setup_need_port(struct setup *s, const char *address, unsigned port, const char *advice)
 {
-	struct hc_address to;
-	enum hc_port got = HC_PORT_SILENT;
-	if (hc_resolve(address, &to) == 0) {
-		const struct hc_address any = {.addr.ss_family = to.addr.ss_family, .len = to.len};
-		got = hc_try_port(&any, &to, (uint16_t)port, PORT_MS);
+	struct host_address to;
+	enum host_port got = HOST_PORT_SILENT;
+	if (host_resolve(address, &to) == 0) {
+		const struct host_address any = {.addr.ss_family = to.addr.ss_family,
+						 .len = to.len};
+		got = host_try_port(&any, &to, (uint16_t)port, PORT_MS);
 	}
-	if (got == HC_PORT_OPEN || (got == HC_PORT_REFUSED && !advice))
+	if (got == HOST_PORT_OPEN || (got == HOST_PORT_REFUSED && !advice))
 		return 0;
-	if (got == HC_PORT_REFUSED)
+	if (got == HOST_PORT_REFUSED)
 		return setup_fail(s, "nothing listens on TCP port %u of %s; %s", port, address,
 				  advice);
 	return setup_fail(s,

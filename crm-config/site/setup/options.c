@@ -60,7 +60,7 @@ static bool is_name(const char *text)
 
 static const char *mistake(const struct setup_cli_options *w, int hosts)
 {
-	if (hosts != 0 && hosts != CF_HOSTS)
+	if (hosts != 0 && hosts != CONFIG_HOSTS)
 		return "name the two hosts, as in: vmtwin setup host1 host2";
 	if (!!w->device + !!w->witness + w->bmc_alone > 1)
 		return "give only one of --quorum-device, --witness and --bmc-alone";

@@ -13,7 +13,7 @@ enum { HTTP_OK = 200, HTTP_NO_FILE = 400 };
 /* HTTP's status, or 0. The answer is in s->peer_corosync. */
 static long call(struct setup *s, CURL *curl, const char *what)
 {
-	char url[HC_ADDR_MAX + 64];
+	char url[HOST_ADDR_MAX + 64];
 	const char *address = s->address[!s->me];
 	bool six = strchr(address, ':');
 	long status = 0;
@@ -32,7 +32,7 @@ static long call(struct setup *s, CURL *curl, const char *what)
 
 static int ask(struct setup *s, CURL *curl)
 {
-	static struct cf_corosync conf; /* large */
+	static struct config_corosync conf; /* large */
 	char text[4 * SETUP_LINE_MAX], *password = curl_easy_escape(curl, s->password, 0);
 	snprintf(text, sizeof text, "username=hacluster&password=%s", password ? password : "");
 	curl_free(password);
@@ -46,8 +46,8 @@ static int ask(struct setup *s, CURL *curl)
 	if (status != HTTP_OK && status != HTTP_NO_FILE)
 		return 0;
 	bool has = status == HTTP_OK && s->peer_corosync[0];
-	if (has && cf_corosync_parse(&conf, s->peer_corosync, "the other host's corosync.conf",
-				     &s->fail) < 0)
+	if (has && config_corosync_parse(&conf, s->peer_corosync, "the other host's corosync.conf",
+					 &s->fail) < 0)
 		return -EINVAL;
 	s->there = setup_judge_cluster(has ? &conf : NULL, 0, s->self, s->peer);
 	if (s->there == SETUP_FOREIGN)

@@ -12,15 +12,15 @@
 #define MOVES_MS (24 * 3600 * 1000)
 #define GREEN_MS 120000
 
-static struct sv_sample site_state; /* large */
+static struct status_sample site_state; /* large */
 
 static bool has_stale_worker(const struct setup *s, bool release_counts)
 {
-	sv_inspect_mirrors(&site_state, "", NULL);
-	for (const struct cf_unit *u = s->model.unit; u < s->model.unit + s->model.units; u++) {
-		const struct sv_unit *seen = sv_find(&site_state.list, u->conf.name);
-		for (int i = 0; seen && i < CF_HOSTS; i++) {
-			const struct sv_host *h = &seen->host[i];
+	status_inspect_mirrors(&site_state, "", NULL);
+	for (const struct config_unit *u = s->model.unit; u < s->model.unit + s->model.units; u++) {
+		const struct status_unit *seen = status_find(&site_state.list, u->conf.name);
+		for (int i = 0; seen && i < CONFIG_HOSTS; i++) {
+			const struct status_host *h = &seen->host[i];
 			if (h->lease_ms > 0 &&
 			    (release_counts ? h->paused < 0 : h->lease_ms != u->conf.lease_ms))
 				return true;
@@ -36,8 +36,8 @@ bool setup_leases_differ(const struct setup *s)
 
 static bool lacks_pauses(struct setup *s)
 {
-	return s->running && cf_model_uses_fence_vmtwin(&s->model) &&
-	       !cf_outage_obstacle(&s->cib, &s->host_conf) && has_stale_worker(s, true) &&
+	return s->running && config_model_uses_fence_vmtwin(&s->model) &&
+	       !config_outage_obstacle(&s->cib, &s->host_conf) && has_stale_worker(s, true) &&
 	       setup_errand(s, "can-pause") == 0;
 }
 
@@ -48,24 +48,24 @@ bool setup_worker_restart_is_due(struct setup *s)
 
 static int all_move_live(struct setup *s)
 {
-	char why[SV_LIVE_TEXT];
-	if (sv_inspect_mirrors(&site_state, "", &s->fail) < 0)
+	char why[STATUS_LIVE_TEXT];
+	if (status_inspect_mirrors(&site_state, "", &s->fail) < 0)
 		return -EAGAIN;
 	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, NULL);
-	sv_inspect_vms(&site_state, crm);
+	status_inspect_vms(&site_state, crm);
 	free(crm);
-	for (int i = 0; i < CF_HOSTS; i++)
-		if (site_state.list.host[i].state != SV_HOST_IN_SERVICE)
+	for (int i = 0; i < CONFIG_HOSTS; i++)
+		if (site_state.list.host[i].state != STATUS_HOST_IN_SERVICE)
 			return setup_fail(s, "%s is not in service", site_state.list.host[i].name);
 	if (s->cib.others > 0)
 		return setup_fail(s, "%s would be restarted", s->cib.other);
-	for (const struct sv_unit *u = site_state.list.unit;
+	for (const struct status_unit *u = site_state.list.unit;
 	     u < site_state.list.unit + site_state.list.count; u++) {
 		if (u->vm.state == VT_VM_OFF)
 			continue;
-		if (sv_health_of(u).colour != VT_GREEN)
+		if (status_health_of(u).colour != VT_GREEN)
 			return vt_fail(&s->fail, -EAGAIN, "%s is not green", u->name);
-		if (sv_live(u, why) != SV_LIVE_YES)
+		if (status_live(u, why) != STATUS_LIVE_YES)
 			return setup_fail(s, "%s cannot move live", u->name);
 	}
 	return 0;
@@ -88,11 +88,11 @@ int setup_restart_workers(struct setup *s)
 		       s->fail.text);
 		return 0;
 	}
-	for (int i = 0; i < CF_HOSTS; i++)
+	for (int i = 0; i < CONFIG_HOSTS; i++)
 		if (command(s, "standby", s->host[i], NULL) < 0 ||
 		    command(s, "unstandby", s->host[i], NULL) < 0)
 			return -EIO;
-	for (const struct sv_unit *u = site_state.list.unit;
+	for (const struct status_unit *u = site_state.list.unit;
 	     u < site_state.list.unit + site_state.list.count; u++)
 		if (u->vm.state == VT_VM_RUNNING && strcmp(u->vm.host, s->host[1]) == 0 &&
 		    command(s, "move", u->name, s->host[1]) < 0)

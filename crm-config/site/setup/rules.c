@@ -6,10 +6,10 @@
 
 #define INSTALLERS_ADDRESS "127.0.1.1"
 
-enum setup_found setup_judge_cluster(const struct cf_corosync *conf, unsigned resources,
+enum setup_found setup_judge_cluster(const struct config_corosync *conf, unsigned resources,
 				     const char *host, const char *other)
 {
-	if (conf && cf_corosync_node(conf, host) && cf_corosync_node(conf, other))
+	if (conf && config_corosync_node(conf, host) && config_corosync_node(conf, other))
 		return SETUP_PAIR;
 	if (resources > 0)
 		return SETUP_FOREIGN;

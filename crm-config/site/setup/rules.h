@@ -19,7 +19,7 @@ enum setup_found {
  * resources is the number in its CIB, including fence devices. Returns SETUP_PAIR if conf has both
  * host and other, and never SETUP_UNKNOWN.
  */
-enum setup_found setup_judge_cluster(const struct cf_corosync *conf, unsigned resources,
+enum setup_found setup_judge_cluster(const struct config_corosync *conf, unsigned resources,
 				     const char *host, const char *other);
 
 enum setup_power { SETUP_SILENT, SETUP_ON, SETUP_OFF };

@@ -62,7 +62,7 @@ struct setup_list {
 
 /* The command-line options, or the answers given in their place. NULL means not given. */
 struct setup_cli_options {
-	const char *host[CF_HOSTS];
+	const char *host[CONFIG_HOSTS];
 	const char *device, *witness, *timing, *cluster, *ssh_user, *password_file;
 	const char *bmc_user, *bmc_agent;
 	struct setup_list ring, bmc, bmc_option, bmc_password_file;
@@ -76,17 +76,17 @@ struct setup {
 	bool changed, finished;
 	int lock;
 
-	char host[CF_HOSTS][VT_HOST_NAME_MAX + 1]; /* sorted */
+	char host[CONFIG_HOSTS][VT_HOST_NAME_MAX + 1]; /* sorted */
 	int me;
 	const char *self, *peer;
-	char address[CF_HOSTS][HC_ADDR_MAX]; /* of these names */
+	char address[CONFIG_HOSTS][HOST_ADDR_MAX]; /* of these names */
 	unsigned rings;
-	char ring[CF_RINGS_MAX][CF_HOSTS][HC_ADDR_MAX];
-	char cluster[CF_NAME_MAX];
+	char ring[CONFIG_RINGS_MAX][CONFIG_HOSTS][HOST_ADDR_MAX];
+	char cluster[CONFIG_NAME_MAX];
 
 	enum setup_found here, there;
-	struct cf_corosync corosync; /* empty unless here is SETUP_PAIR */
-	struct cf_cib cib;
+	struct config_corosync corosync; /* empty unless here is SETUP_PAIR */
+	struct config_cib cib;
 	struct vt_hostconf host_conf;
 	bool running;	 /* Pacemaker answers */
 	bool authorised; /* pcs may use both hosts */
@@ -94,10 +94,10 @@ struct setup {
 	char peer_boot[SETUP_LINE_MAX]; /* its id, before a fencing */
 
 	char site[VT_CONF_FILE_MAX]; /* the site's file as it shall be */
-	struct cf_model model;	     /* with that file */
+	struct config_model model;   /* with that file */
 	char password[SETUP_LINE_MAX], sudo_password[SETUP_LINE_MAX];
-	char bmc_password[CF_HOSTS][SETUP_LINE_MAX]; /* by the model's hosts; "": not setup's */
-	const char *bmc_cipher;			     /* words for ipmitool; NULL: it asks the BMC */
+	char bmc_password[CONFIG_HOSTS][SETUP_LINE_MAX]; /* by the model's hosts; "": not setup's */
+	const char *bmc_cipher; /* words for ipmitool; NULL: it asks the BMC */
 	/* The output of the last program or errand. */
 	char output[VT_CONF_FILE_MAX];
 };
@@ -186,9 +186,9 @@ bool setup_is_local(const char *name);
  * Resolves the name of another machine to a numeric address in out. Returns 0, or -EINVAL if it
  * does not resolve or is this host.
  */
-int setup_resolve(struct setup *s, const char *name, char out[HC_ADDR_MAX]);
+int setup_resolve(struct setup *s, const char *name, char out[HOST_ADDR_MAX]);
 /* Writes this host's source address for packets to `towards` to out. Returns 0 or -EINVAL. */
-int setup_own_address(struct setup *s, const char *towards, char out[HC_ADDR_MAX]);
+int setup_own_address(struct setup *s, const char *towards, char out[HOST_ADDR_MAX]);
 /*
  * Checks that no firewall blocks that TCP port. Unless advice is NULL, something must also listen
  * there, and advice says what to do otherwise. Returns 0 or -EINVAL.
@@ -259,7 +259,7 @@ bool setup_bmc_is_due(struct setup *s);
 /* Writes the BMCs' password files and scripts, for root only. Returns 0 or -EIO. */
 int setup_bmc_store(struct setup *s);
 /* Returns host's first-level power device. Its agent is "" if the files name none. */
-const struct cf_power *setup_bmc_of(const struct setup *s, const char *host);
+const struct config_power *setup_bmc_of(const struct setup *s, const char *host);
 /*
  * Runs host's fence agent with an action such as "status" or "on". Returns SETUP_ON if the agent
  * succeeds, SETUP_OFF if it reports "off", and SETUP_SILENT otherwise.

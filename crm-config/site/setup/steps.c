@@ -42,7 +42,7 @@ static int correct_name(struct setup *s)
 
 static bool witness_is_due(struct setup *s)
 {
-	char has[CF_VALUE_MAX];
+	char has[CONFIG_VALUE_MAX];
 	vt_unitfile_value(VT_CONF_DIR, "vmtwind", "witness", has, sizeof has);
 	/* The site's file is written later, so it also shows that vmtwind was restarted. */
 	return s->model.site.witness[0] &&

@@ -4,7 +4,7 @@
 
 static void print_risk(const struct setup *s)
 {
-	if (!cf_model_uses_fence_vmtwin(&s->model))
+	if (!config_model_uses_fence_vmtwin(&s->model))
 		puts("\nRISK: a BMC loses power together with its host. When either host loses "
 		     "power, all VMs\n"
 		     "stand still until a person runs `vmtwin lost HOST`. A quorum device prevents "
@@ -20,10 +20,10 @@ static void print_risk(const struct setup *s)
 
 void setup_print_site(const struct setup *s)
 {
-	const struct cf_site *site = &s->model.site;
+	const struct config_site *site = &s->model.site;
 	printf("\nThe cluster %s:\n", s->cluster);
-	for (int i = 0; i < CF_HOSTS; i++) {
-		const char *bmc = cf_power_option(setup_bmc_of(s, s->host[i]), "ip");
+	for (int i = 0; i < CONFIG_HOSTS; i++) {
+		const char *bmc = config_power_option(setup_bmc_of(s, s->host[i]), "ip");
 		printf("  %-14s", s->host[i]);
 		for (unsigned ring = 0; ring < s->rings; ring++)
 			printf(" %s", s->ring[ring][i]);
@@ -42,14 +42,14 @@ void setup_print_site(const struct setup *s)
 
 void setup_print_next_steps(const struct setup *s)
 {
-	const struct cf_model *m = &s->model;
+	const struct config_model *m = &s->model;
 	printf("\nCluster and fencing are set up.%s\n",
 	       m->units ? "" : " `vmtwin protect VM` gives it a VM.");
 	/* Not before both hosts have the device's vote, so no step of this host can do it. */
 	if (m->site.device_host[0] && s->host_conf.witness.count > 0)
 		puts("A takeover still needs the witness too. Remove its line from " VT_HOST_CONF
 		     ",\nand run `systemctl restart vmtwind`, on one host after the other.");
-	for (const struct cf_unit *u = m->unit; m->site.fast && u < m->unit + m->units; u++)
+	for (const struct config_unit *u = m->unit; m->site.fast && u < m->unit + m->units; u++)
 		if (!u->conf.fast && !u->conf.drbd)
 			printf("%s still has the long times: `vmtwin setup --timing fast`\n",
 			       u->conf.name);

@@ -15,10 +15,10 @@
 /* Whoever has disabled the device, or replaced its reboot, does not want the host switched on. */
 static bool is_in_use(const struct setup *s, const char *host)
 {
-	if (cf_power_option(setup_bmc_of(s, host), "pcmk_reboot_action"))
+	if (config_power_option(setup_bmc_of(s, host), "pcmk_reboot_action"))
 		return false;
-	for (const struct cf_device *d = s->cib.device; d < s->cib.device + s->cib.devices; d++)
-		if (!d->disabled && cf_device_covers(d, host) &&
+	for (const struct config_device *d = s->cib.device; d < s->cib.device + s->cib.devices; d++)
+		if (!d->disabled && config_device_covers(d, host) &&
 		    strcmp(d->agent, setup_bmc_of(s, host)->agent) == 0)
 			return true;
 	return false;

@@ -59,9 +59,9 @@ int setup_answer_off(struct setup *s)
 /* An outlet of a power strip stays on when its host shuts down. */
 static bool has_bmc(const struct setup *s)
 {
-	const struct cf_power *p = setup_bmc_of(s, s->peer);
-	return cf_power_option(p, "ip") && !cf_power_option(p, "plug") &&
-	       !cf_power_option(p, "port") && !cf_power_option(p, "pcmk_host_map");
+	const struct config_power *p = setup_bmc_of(s, s->peer);
+	return config_power_option(p, "ip") && !config_power_option(p, "plug") &&
+	       !config_power_option(p, "port") && !config_power_option(p, "pcmk_host_map");
 }
 
 static bool has_power_device(const struct setup *s)
@@ -83,14 +83,14 @@ static int use_device(struct setup *s, const char *of, const char *against)
 static void disarm(struct setup *s, const char *host)
 {
 	printf("%s: the fence device of %s %s\n", s->self, host,
-	       use_device(s, host, CF_WRONG_BMC) == 0 ? "is not used until it is corrected"
-						      : "is STILL in use");
+	       use_device(s, host, CONFIG_WRONG_BMC) == 0 ? "is not used until it is corrected"
+							  : "is STILL in use");
 }
 
 static int handle_swapped_bmcs(struct setup *s)
 {
-	const char *own = cf_power_option(setup_bmc_of(s, s->self), "ip");
-	const char *other = cf_power_option(setup_bmc_of(s, s->peer), "ip");
+	const char *own = config_power_option(setup_bmc_of(s, s->self), "ip");
+	const char *other = config_power_option(setup_bmc_of(s, s->peer), "ip");
 	disarm(s, s->self);
 	disarm(s, s->peer);
 	bool on = setup_bmc_do(s, s->self, "on") == SETUP_ON;
@@ -129,7 +129,7 @@ static int prove_bmc(struct setup *s)
 			  "%s was shut down, but the BMC at %s has not shown that it is its own. "
 			  "If the host is off, that address is wrong: switch it on, and run on "
 			  "both hosts `vmtwin setup --bmc %s=ADDRESS`",
-			  s->peer, cf_power_option(setup_bmc_of(s, s->peer), "ip"), s->peer);
+			  s->peer, config_power_option(setup_bmc_of(s, s->peer), "ip"), s->peer);
 }
 
 static int has_booted(struct setup *s)
@@ -164,7 +164,7 @@ static int test(struct setup *s)
 		return -EINVAL;
 	printf("%s: fence %s, which boots it\n", s->self, s->peer);
 	if (!has_power_device(s)) /* fence_vmtwin spares a host that has just joined */
-		poll(NULL, 0, VC_RETURN_GRACE_MS);
+		poll(NULL, 0, CORE_RETURN_GRACE_MS);
 	if (!has_bmc(s) && setup_errand(s, "setup-idle") != 0)
 		return setup_fail(s, "%s was not fenced: %s", s->peer, s->output);
 	/* A BMC only switches on at first. It shows that it switches off while the host tests

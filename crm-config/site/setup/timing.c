@@ -32,7 +32,7 @@ bool setup_wants_new_timing(struct setup *s)
 /* A unit that is fast already is refused until corosync is too. setup_time_units applies then. */
 bool setup_applies_first(struct setup *s)
 {
-	for (const struct cf_unit *u = s->model.unit; u < s->model.unit + s->model.units; u++)
+	for (const struct config_unit *u = s->model.unit; u < s->model.unit + s->model.units; u++)
 		if (u->conf.fast && setup_wants_fast_timing(s))
 			return false;
 	return true;
@@ -69,19 +69,20 @@ int setup_time_units(struct setup *s)
 {
 	const char *setting = setup_wants_fast_timing(s) ? "timing=fast" : "timing=normal";
 	for (int all = 0; all < 2; all++)
-		for (const struct cf_unit *u = s->model.unit; u < s->model.unit + s->model.units;
-		     u++)
+		for (const struct config_unit *u = s->model.unit;
+		     u < s->model.unit + s->model.units; u++)
 			if (!u->conf.drbd && (all || u->conf.fast != setup_wants_fast_timing(s)) &&
 			    setup_run(s, NULL, ARGV(VMTWIN, "set", u->conf.name, setting)) < 0)
 				return -EIO;
-	return cf_model_load(&s->model, VT_SITE_CONF, VT_UNIT_DIR, &s->fail) < 0 ? -EINVAL
-										 : setup_apply(s);
+	return config_model_load(&s->model, VT_SITE_CONF, VT_UNIT_DIR, &s->fail) < 0
+		   ? -EINVAL
+		   : setup_apply(s);
 }
 
 int setup_draft_times(struct setup *s)
 {
 	static const char draft[] = SETUP_DRAFT;
-	const struct vt_cluster_timing t = cf_model_timing(&s->model);
+	const struct vt_cluster_timing t = config_model_timing(&s->model);
 	/* A token that somebody has made longer or shorter still is left alone. */
 	bool token = setup_wants_fast_timing(s) ? s->corosync.token_ms > t.token_ms
 						: s->corosync.token_ms < t.token_ms;

@@ -122,9 +122,9 @@ static bool is_silent(virDomainPtr dom)
 /* Then it is not the guest's fault. */
 static bool writes_are_held(const struct vm *vm)
 {
-	struct sv_overview overview;
-	const struct sv_unit *unit =
-	    vm->unit ? sv_overview(&overview, vm->unit, DAEMON_MS, NULL) : NULL;
+	struct status_overview overview;
+	const struct status_unit *unit =
+	    vm->unit ? status_overview(&overview, vm->unit, DAEMON_MS, NULL) : NULL;
 	return unit && unit->host[0].held > 0;
 }
 

@@ -62,7 +62,7 @@ static bool goes_on(void *ctx)
 }
 
 /* libvirt notices its end, and says so. of_qemu: the other end waits for a word. */
-static void carry(const struct vm *vm, struct vl_tunnel *tunnel, int listener, bool of_qemu)
+static void carry(const struct vm *vm, struct link_tunnel *tunnel, int listener, bool of_qemu)
 {
 	struct vt_fail fail;
 	struct vt_kv begun;
@@ -72,14 +72,14 @@ static void carry(const struct vm *vm, struct vl_tunnel *tunnel, int listener, b
 	close(listener);
 	vt_kv_init(&begun);
 	vt_kv_add(&begun, "stream", "1");
-	if (fd >= 0 && (!of_qemu || vl_tunnel_send(tunnel, &begun, SEND_MS, &fail) == 0))
-		vl_tunnel_relay(tunnel, fd, goes_on, &c, 0, &fail);
+	if (fd >= 0 && (!of_qemu || link_tunnel_send(tunnel, &begun, SEND_MS, &fail) == 0))
+		link_tunnel_relay(tunnel, fd, goes_on, &c, 0, &fail);
 	_exit(0);
 }
 
 /* other: a tunnel that is not this process's, or NULL for that of QEMU's stream. */
 static int begin(pid_t *pid, const struct vm *vm, const struct sockaddr_un *at,
-		 struct vl_tunnel *tunnel, struct vl_tunnel *other, struct vt_fail *fail)
+		 struct link_tunnel *tunnel, struct link_tunnel *other, struct vt_fail *fail)
 {
 	int rc = 0, listener = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
 	unlink(at->sun_path);
@@ -88,17 +88,17 @@ static int begin(pid_t *pid, const struct vm *vm, const struct sockaddr_un *at,
 		rc = vt_fail(fail, -EIO, "can't listen at %s: %s", at->sun_path, strerror(errno));
 	} else if ((*pid = vt_child_fork()) == 0) {
 		if (other)
-			vl_tunnel_close(other);
+			link_tunnel_close(other);
 		carry(vm, tunnel, listener, !other);
 	} else if (*pid < 0) {
 		rc = vt_fail(fail, -EIO, "can't start a process: %s", strerror(errno));
 	}
 	close(listener);
-	vl_tunnel_close(tunnel);
+	link_tunnel_close(tunnel);
 	return rc;
 }
 
-int vm_carriers_begin(struct vm_carriers *c, const struct vm *vm, struct vl_tunnel *libvirt,
+int vm_carriers_begin(struct vm_carriers *c, const struct vm *vm, struct link_tunnel *libvirt,
 		      struct vm_stream *stream, struct vt_fail *fail)
 {
 	*c = (struct vm_carriers){.libvirt_at.sun_family = AF_UNIX};

@@ -25,7 +25,7 @@ struct vm_carriers {
  * Starts the carriers. They take over the tunnels, which are closed in this process. Returns 0, or
  * -EIO with fail filled. Call vm_carriers_end() afterwards in either case.
  */
-int vm_carriers_begin(struct vm_carriers *c, const struct vm *vm, struct vl_tunnel *libvirt,
+int vm_carriers_begin(struct vm_carriers *c, const struct vm *vm, struct link_tunnel *libvirt,
 		      struct vm_stream *stream, struct vt_fail *fail);
 /* Kills the carriers and removes libvirt's socket. libvirt then aborts a running migration. */
 void vm_carriers_end(struct vm_carriers *c);

@@ -92,12 +92,12 @@ static void build_hello(const struct vm *vm, const struct vm_live *live, struct 
 
 /* The other host defines the domain, and says in kv whether it can have it. After its boot, its
  * libvirt may have to start first, and to ask QEMU what it can do. */
-static int greet(const struct vm *vm, struct vl_tunnel *tunnel, struct vt_kv *kv,
+static int greet(const struct vm *vm, struct link_tunnel *tunnel, struct vt_kv *kv,
 		 struct vt_fail *fail)
 {
-	int rc = vl_tunnel_send(tunnel, kv, VM_ALIVE_MS, fail);
+	int rc = link_tunnel_send(tunnel, kv, VM_ALIVE_MS, fail);
 	for (int waited_ms = VM_ALIVE_MS; rc == 0; waited_ms += VM_ALIVE_MS) {
-		rc = vl_tunnel_receive(tunnel, kv, VM_ALIVE_MS, fail);
+		rc = link_tunnel_receive(tunnel, kv, VM_ALIVE_MS, fail);
 		if (rc != -ETIMEDOUT || waited_ms >= PREPARE_MS)
 			break;
 		rc = vm_role_keep_alive(vm->unit, fail);
@@ -110,7 +110,8 @@ static int greet(const struct vm *vm, struct vl_tunnel *tunnel, struct vt_kv *kv
 
 /* seen: what the worker says of the move. Each step is shorter than the worker's patience. */
 static int connect_hosts(const struct vm *vm, const struct vt_kv *seen, struct vt_kv *hello,
-			 struct vl_tunnel *libvirt, struct vm_stream *stream, struct vt_fail *fail)
+			 struct link_tunnel *libvirt, struct vm_stream *stream,
+			 struct vt_fail *fail)
 {
 	const char *id = vt_kv_get(seen, "move-id");
 	if (id && vm_stream_prepare(stream, vm->domain, id, false))
@@ -158,7 +159,7 @@ static int send_vm(struct vm_departure *d, const struct vm_live *live, struct vt
 {
 	struct vm *vm = d->vm;
 	struct vt_kv seen, hello;
-	struct vl_tunnel libvirt;
+	struct link_tunnel libvirt;
 	struct vm_stream stream = VM_NO_STREAM;
 	struct vt_fail ignored;
 	build_hello(vm, live, &hello);
@@ -169,7 +170,7 @@ static int send_vm(struct vm_departure *d, const struct vm_live *live, struct vt
 	int rc = connect_hosts(vm, &seen, &hello, &libvirt, &stream, fail);
 	if (rc == 0)
 		rc = vm_migrate(vm, &libvirt, &stream, &d->migration, fail);
-	vl_tunnel_close(&libvirt);
+	link_tunnel_close(&libvirt);
 	vm_stream_end(&stream);
 	rc = wait_for_role(vm, rc, fail);
 	worker_ask(vm->unit, "move-end", VM_WORKER_MS, &seen, &ignored);

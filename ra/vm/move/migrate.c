@@ -127,7 +127,7 @@ static void call(struct migration *m, const struct vm_stream *stream)
 	_exit(0);
 }
 
-static int begin(struct migration *m, struct vl_tunnel *libvirt, struct vm_stream *stream,
+static int begin(struct migration *m, struct link_tunnel *libvirt, struct vm_stream *stream,
 		 struct vt_fail *fail)
 {
 	vm_progress_begin(&m->progress, (uint64_t)virDomainGetMaxMemory(m->dom) << 10, now_ms());
@@ -282,7 +282,7 @@ static void supervise(struct migration *m, struct vt_fail *why)
 	close(call.fd);
 }
 
-int vm_migrate(struct vm *vm, struct vl_tunnel *libvirt, struct vm_stream *stream,
+int vm_migrate(struct vm *vm, struct link_tunnel *libvirt, struct vm_stream *stream,
 	       struct vm_migration *asked, struct vt_fail *fail)
 {
 	struct migration m = {.vm = vm, .dom = vm->dom, .asked = asked};

@@ -27,7 +27,7 @@ struct vm_migration {
  * if libvirt reports that the VM runs on the other host. Else it fills fail, and returns -ENOTSUP
  * if libvirt refuses this VM, -ECANCELED if the move was cancelled, or another negative errno.
  */
-int vm_migrate(struct vm *vm, struct vl_tunnel *libvirt, struct vm_stream *stream,
+int vm_migrate(struct vm *vm, struct link_tunnel *libvirt, struct vm_stream *stream,
 	       struct vm_migration *m, struct vt_fail *fail);
 
 #endif

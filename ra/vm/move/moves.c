@@ -28,8 +28,9 @@
 #define POLL_MS 500
 #define DEMOTE_MS 20000
 #define ASK_MS 5000
-#define PEER_UPDATE_MS 10000 /* for the other host's word that the VM has stopped, or runs there \
-			      */
+#define PEER_UPDATE_MS                                                            \
+	10000 /* for the other host's word that the VM has stopped, or runs there \
+	       */
 #define SCORE_MS 20000
 #define SCORE_POLL_MS 100
 #define LIVE_MIN_S 10
@@ -43,8 +44,8 @@ void vm_end_move(const struct vm *vm)
 
 static bool runs_over_there(const struct vm *vm)
 {
-	struct sv_overview overview;
-	const struct sv_unit *unit = sv_overview(&overview, vm->unit, ASK_MS, NULL);
+	struct status_overview overview;
+	const struct status_unit *unit = status_overview(&overview, vm->unit, ASK_MS, NULL);
 	return unit && unit->host[1].vm_runs == 1 && !unit->host[1].gone;
 }
 
@@ -198,7 +199,7 @@ static void await_score(const struct vm *vm)
 	uint64_t end_ns = vt_boottime_in_ms(MIN(SCORE_MS, ocf_ms_left(vm->run, 90)));
 	for (; vt_kv_get(&seen, "peer") && vt_boottime_ns() < end_ns; poll(NULL, 0, SCORE_POLL_MS))
 		if (vt_run(argv, vt_ms_until(end_ns), text, sizeof text) == 0 &&
-		    strtol(text, NULL, 10) >= VC_SCORE_ARRIVED)
+		    strtol(text, NULL, 10) >= CORE_SCORE_ARRIVED)
 			return;
 	vm_unit_log(vm, "the other host has not told the cluster of the VM's arrival in time");
 }

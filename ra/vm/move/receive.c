@@ -114,7 +114,7 @@ static int connect_libvirt(struct vt_fail *fail)
 }
 
 /* A connection to libvirt, or negative errno. The source learns which. */
-static int prepare(struct arrival *a, struct vl_tunnel *tunnel, struct vt_fail *fail)
+static int prepare(struct arrival *a, struct link_tunnel *tunnel, struct vt_fail *fail)
 {
 	char host[VT_HOST_NAME_MAX + 1];
 	struct vt_kv answer;
@@ -135,12 +135,12 @@ static int prepare(struct arrival *a, struct vl_tunnel *tunnel, struct vt_fail *
 	else if (vm_role_reply_has(&a->hello, "stream", "1") &&
 		 vm_stream_prepare(&a->stream, a->vm->domain, vt_kv_get(&a->move, "move-id"), true))
 		vt_kv_add(&answer, "stream", "1");
-	vl_tunnel_send(tunnel, &answer, BEGIN_MS, &unsaid);
+	link_tunnel_send(tunnel, &answer, BEGIN_MS, &unsaid);
 	return fd;
 }
 
 /* QEMU's stream has a process of its own, which ends with libvirt's connection. */
-static void carry(struct arrival *a, struct vl_tunnel *tunnel, int libvirt, struct vt_fail *fail)
+static void carry(struct arrival *a, struct link_tunnel *tunnel, int libvirt, struct vt_fail *fail)
 {
 	pid_t child = 0;
 	bool direct = vm_stream_is_used(&a->stream);
@@ -150,23 +150,23 @@ static void carry(struct arrival *a, struct vl_tunnel *tunnel, int libvirt, stru
 		vm_stream_receive(&a->stream, a->vm->domain);
 		_exit(0);
 	}
-	vl_tunnel_close(&a->stream.tunnel);
-	vl_tunnel_relay(tunnel, libvirt, goes_on, a, ASK_MS, fail);
+	link_tunnel_close(&a->stream.tunnel);
+	link_tunnel_relay(tunnel, libvirt, goes_on, a, ASK_MS, fail);
 	vm_end_child(&child);
 }
 
 static void serve(struct arrival *a, struct vt_fail *fail)
 {
-	struct vl_tunnel tunnel;
+	struct link_tunnel tunnel;
 	int fd = vm_role_tunnel(&a->move, is_under_way, a, &tunnel, fail);
-	if (fd == 0 && (fd = vl_tunnel_receive(&tunnel, &a->hello, BEGIN_MS, fail)) == 0)
+	if (fd == 0 && (fd = link_tunnel_receive(&tunnel, &a->hello, BEGIN_MS, fail)) == 0)
 		fd = prepare(a, &tunnel, fail);
 	if (fd >= 0) {
 		carry(a, &tunnel, fd, fail);
 		close(fd);
 	}
 	vm_stream_end(&a->stream);
-	vl_tunnel_close(&tunnel);
+	link_tunnel_close(&tunnel);
 }
 
 /* ---- after ----------------------------------------------------------------------------------- */

@@ -48,9 +48,9 @@ bool vm_role_has_left(const struct vm *vm)
 }
 
 int vm_role_tunnel(const struct vt_kv *seen, bool (*is_wanted)(const void *ctx), const void *ctx,
-		   struct vl_tunnel *tunnel, struct vt_fail *fail)
+		   struct link_tunnel *tunnel, struct vt_fail *fail)
 {
-	const struct vl_tunnel_config config = {
+	const struct link_tunnel_config config = {
 	    .authkey = VT_AUTHKEY,
 	    .id = word(seen, "move-id"),
 	    .self = word(seen, "move-self"),
@@ -61,7 +61,7 @@ int vm_role_tunnel(const struct vt_kv *seen, bool (*is_wanted)(const void *ctx),
 	    .is_wanted = is_wanted,
 	    .ctx = ctx,
 	};
-	return vl_tunnel_open(tunnel, &config, TUNNEL_MS, fail);
+	return link_tunnel_open(tunnel, &config, TUNNEL_MS, fail);
 }
 
 static int ask_vmtwind(const struct vm *vm, const char *cmd, bool take, int limit_ms,

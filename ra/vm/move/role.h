@@ -32,10 +32,10 @@ int vm_role_keep_alive(const char *unit, struct vt_fail *fail);
 /*
  * Opens a tunnel to the other host for the move that the worker's reply `seen` describes.
  * is_wanted, which may be NULL, can end the wait early. Returns 0, or the error of
- * vl_tunnel_open().
+ * link_tunnel_open().
  */
 int vm_role_tunnel(const struct vt_kv *seen, bool (*is_wanted)(const void *ctx), const void *ctx,
-		   struct vl_tunnel *tunnel, struct vt_fail *fail);
+		   struct link_tunnel *tunnel, struct vt_fail *fail);
 
 /*
  * Asks vmtwind to make this host the primary, and retries for at most limit_ms. Set expected if

@@ -62,17 +62,17 @@ void vm_stream_receive(struct vm_stream *s, const char *domain)
 	struct vt_kv begun;
 	struct ucred peer;
 	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-	if (vl_tunnel_receive(&s->tunnel, &begun, INT_MAX, &ignored) == 0 &&
+	if (link_tunnel_receive(&s->tunnel, &begun, INT_MAX, &ignored) == 0 &&
 	    connect(fd, (struct sockaddr *)&s->at, sizeof s->at) == 0 &&
 	    getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &(socklen_t){sizeof peer}) == 0 &&
 	    peer.pid == qemu_proc_find(domain))
-		vl_tunnel_relay(&s->tunnel, fd, always, NULL, INT_MAX, &ignored);
+		link_tunnel_relay(&s->tunnel, fd, always, NULL, INT_MAX, &ignored);
 	close(fd);
 }
 
 void vm_stream_end(struct vm_stream *s)
 {
-	vl_tunnel_close(&s->tunnel);
+	link_tunnel_close(&s->tunnel);
 	if (!vm_stream_is_used(s))
 		return;
 	unlink(s->at.sun_path);

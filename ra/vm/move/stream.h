@@ -12,7 +12,7 @@
 
 struct vm_stream {
 	struct sockaddr_un at; /* its path is "" if there is no such stream */
-	struct vl_tunnel tunnel;
+	struct link_tunnel tunnel;
 };
 
 #define VM_NO_STREAM ((struct vm_stream){.tunnel.fd = -1})

@@ -99,11 +99,11 @@ static char *fit_disks(const struct vm *vm, char *xml, const struct vm_saved *sa
 /* For the last era that began without writes which the guest may have flushed. Takes xml. */
 static char *renew_genid(const struct vm *vm, char *xml)
 {
-	struct vc_durable d;
+	struct core_durable d;
 	time_t when;
 	uint32_t eras =
-	    vm->store[0] && cr_read_as_worker(vm->store, &d, &when) == 0 ? d.log.count : 0;
-	while (eras > 0 && !(d.log.era[eras - 1].flags & (VC_ERA_FORCED | VC_ERA_TAIL)))
+	    vm->store[0] && record_read_as_worker(vm->store, &d, &when) == 0 ? d.log.count : 0;
+	while (eras > 0 && !(d.log.era[eras - 1].flags & (CORE_ERA_FORCED | CORE_ERA_TAIL)))
 		eras--;
 	char *renewed = eras ? vm_genid_renew(xml, d.log.era[eras - 1].id, vt_random_u64()) : NULL;
 	if (!renewed)

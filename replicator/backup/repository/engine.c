@@ -36,7 +36,7 @@ void engine_site(char site[BACKUP_SITE_TEXT])
 {
 	uint8_t key[32];
 	site[0] = '\0';
-	if (vl_derive_key(key, VT_AUTHKEY, (const uint8_t *)"vmtwin-backup-id", NULL) == 0)
+	if (link_derive_key(key, VT_AUTHKEY, (const uint8_t *)"vmtwin-backup-id", NULL) == 0)
 		snprintf(site, BACKUP_SITE_TEXT, "%02x%02x%02x%02x", key[0], key[1], key[2],
 			 key[3]);
 }

@@ -65,7 +65,7 @@ bool view_has_room(int dir, uint64_t bytes)
 	struct statvfs fs;
 	return fstatvfs(dir, &fs) == 0 &&
 	       (fs.f_blocks == 0 ||
-		(uint64_t)fs.f_bavail * fs.f_frsize >= bytes + vs_room_kept(&fs));
+		(uint64_t)fs.f_bavail * fs.f_frsize >= bytes + store_room_kept(&fs));
 }
 
 void view_set_priority(int nice, int disk)

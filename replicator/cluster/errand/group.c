@@ -31,7 +31,7 @@ static void on_alarm(int signal_number)
  */
 static int read_key(uint8_t key[ERRAND_KEY_BYTES], struct vt_fail *fail)
 {
-	return vl_derive_key(key, VT_AUTHKEY, (const uint8_t *)"vmtwin errands 1", fail);
+	return link_derive_key(key, VT_AUTHKEY, (const uint8_t *)"vmtwin errands 1", fail);
 }
 
 static void on_message(void *ctx, uint64_t sender, const void *data, size_t len)

@@ -13,11 +13,11 @@
 
 /* Both hosts of the unit as the cluster knows them. 0, or -EINVAL with the reason in
  * unit->trouble. */
-static int find_hosts(struct ma_unit *unit, const struct vt_node **self,
+static int find_hosts(struct master_unit *unit, const struct vt_node **self,
 		      const struct vt_node **peer)
 {
-	struct ma_master *m = unit->m;
-	ma_unit_load_conf(unit);
+	struct master *m = unit->m;
+	master_unit_load_conf(unit);
 	if (!unit->has_conf)
 		return -EINVAL;
 	int own = strcmp(unit->conf.hosts[0], m->self_name) == 0   ? 0
@@ -32,7 +32,7 @@ static int find_hosts(struct ma_unit *unit, const struct vt_node **self,
 		return -EINVAL;
 	}
 	*self = vt_nodes_by_id(&m->nodes, m->self_node);
-	*peer = ma_nodes_peer(m, unit->conf.hosts[1 - own]);
+	*peer = master_nodes_peer(m, unit->conf.hosts[1 - own]);
 	if (!*self || !*peer) {
 		snprintf(unit->problem, sizeof unit->problem,
 			 "corosync's nodelist has no node named %.100s: correct 'hosts' in "
@@ -44,19 +44,19 @@ static int find_hosts(struct ma_unit *unit, const struct vt_node **self,
 	return 0;
 }
 
-int ma_check_hosts(struct ma_unit *unit)
+int master_check_hosts(struct master_unit *unit)
 {
 	const struct vt_node *self, *peer;
 	return unit->m->ready ? find_hosts(unit, &self, &peer) : 0;
 }
 
-static void copy_address(char out[VW_ADDR_MAX], const struct vt_node *node, unsigned ring)
+static void copy_address(char out[WMSG_ADDR_MAX], const struct vt_node *node, unsigned ring)
 {
 	const char *at = node->ip[ring][0] ? node->ip[ring] : node->addr[ring];
-	snprintf(out, VW_ADDR_MAX, "%.*s", VW_ADDR_MAX - 1, at);
+	snprintf(out, WMSG_ADDR_MAX, "%.*s", WMSG_ADDR_MAX - 1, at);
 }
 
-static void fill_addresses(struct vw_addresses *a, const struct vt_node *self,
+static void fill_addresses(struct wmsg_addresses *a, const struct vt_node *self,
 			   const struct vt_node *peer)
 {
 	memset(a, 0, sizeof *a);
@@ -67,11 +67,11 @@ static void fill_addresses(struct vw_addresses *a, const struct vt_node *self,
 	}
 }
 
-static void send_attach(struct ma_unit *unit, const struct vt_node *self,
+static void send_attach(struct master_unit *unit, const struct vt_node *self,
 			const struct vt_node *peer)
 {
-	struct vw_msg msg = {.type = VW_ATTACH};
-	struct vw_attach *a = &msg.u.attach;
+	struct wmsg_msg msg = {.type = WMSG_ATTACH};
+	struct wmsg_attach *a = &msg.u.attach;
 	a->self_node = self->id;
 	a->peer_node = peer->id;
 	a->master = unit->m->self;
@@ -80,71 +80,72 @@ static void send_attach(struct ma_unit *unit, const struct vt_node *self,
 	fill_addresses(&a->at, self, peer);
 	unit->at = a->at;
 	unit->avoided_rings = 0;
-	ma_worker_send(unit, &msg);
+	master_worker_send(unit, &msg);
 }
 
-static void send_quorum(struct ma_unit *unit)
+static void send_quorum(struct master_unit *unit)
 {
-	struct ma_master *m = unit->m;
-	struct vw_msg msg = {
-	    .type = VW_QUORUM,
-	    .u.quorum = {.quorate = m->quorate, .peer_member = ma_is_member(m, unit->peer_node)},
+	struct master *m = unit->m;
+	struct wmsg_msg msg = {
+	    .type = WMSG_QUORUM,
+	    .u.quorum = {.quorate = m->quorate,
+			 .peer_member = master_is_member(m, unit->peer_node)},
 	};
-	ma_worker_send(unit, &msg);
+	master_worker_send(unit, &msg);
 }
 
-static void send_group(struct ma_unit *unit, uint64_t member, enum vw_left how)
+static void send_group(struct master_unit *unit, uint64_t member, enum wmsg_left how)
 {
-	struct vw_msg msg = {.type = VW_GROUP, .u.group = {.member = member, .how = how}};
+	struct wmsg_msg msg = {.type = WMSG_GROUP, .u.group = {.member = member, .how = how}};
 	if ((uint32_t)(member >> 32) == unit->peer_node)
-		ma_worker_send(unit, &msg);
+		master_worker_send(unit, &msg);
 }
 
-static void send_fence(struct ma_unit *unit)
+static void send_fence(struct master_unit *unit)
 {
-	struct vw_msg msg = {.type = VW_FENCE};
-	ma_fence_fill(unit, &msg.u.fence);
-	ma_worker_send(unit, &msg);
+	struct wmsg_msg msg = {.type = WMSG_FENCE};
+	master_fence_fill(unit, &msg.u.fence);
+	master_worker_send(unit, &msg);
 }
 
-void ma_attach(struct ma_unit *unit)
+void master_attach(struct master_unit *unit)
 {
-	struct ma_master *m = unit->m;
+	struct master *m = unit->m;
 	const struct vt_node *self, *peer;
-	if (unit->state != MA_GREETED || !m->ready)
+	if (unit->state != MASTER_GREETED || !m->ready)
 		return;
 	if (find_hosts(unit, &self, &peer) < 0) {
 		vt_log(VT_ERR, unit->name, "the worker is not attached: %s", unit->problem);
-		ma_control_refuse(unit, -EINVAL, unit->problem);
+		master_control_refuse(unit, -EINVAL, unit->problem);
 		return;
 	}
-	unit->state = MA_ATTACHED;
+	unit->state = MASTER_ATTACHED;
 	unit->problem[0] = '\0';
 	unit->peer_node = peer->id;
 	memcpy(unit->peer_name, peer->name, sizeof unit->peer_name);
 	send_attach(unit, self, peer);
 	send_quorum(unit);
 	for (unsigned i = 0; i < m->group_size; i++)
-		send_group(unit, m->group[i], VW_JOINED);
+		send_group(unit, m->group[i], WMSG_JOINED);
 	send_fence(unit);
 	vt_log(VT_INFO, unit->name, "worker attached; the peer is %s (node %u)", peer->name,
 	       peer->id);
-	ma_control_send_waiting(unit);
+	master_control_send_waiting(unit);
 }
 
-void ma_attach_all(struct ma_master *m)
+void master_attach_all(struct master *m)
 {
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
-		ma_attach(unit);
+	for (struct master_unit *unit = m->units; unit; unit = unit->next)
+		master_attach(unit);
 }
 
-void ma_notify_addresses(struct ma_master *m)
+void master_notify_addresses(struct master *m)
 {
 	const struct vt_node *self = vt_nodes_by_id(&m->nodes, m->self_node);
-	for (struct ma_unit *unit = m->units; self && unit; unit = unit->next) {
-		struct vw_msg msg = {.type = VW_ADDRESSES};
+	for (struct master_unit *unit = m->units; self && unit; unit = unit->next) {
+		struct wmsg_msg msg = {.type = WMSG_ADDRESSES};
 		const struct vt_node *peer = vt_nodes_by_id(&m->nodes, unit->peer_node);
-		if (unit->state != MA_ATTACHED || !peer)
+		if (unit->state != MASTER_ATTACHED || !peer)
 			continue;
 		fill_addresses(&msg.u.addresses, self, peer);
 		if (memcmp(&msg.u.addresses, &unit->at, sizeof unit->at) == 0)
@@ -152,32 +153,32 @@ void ma_notify_addresses(struct ma_master *m)
 		unit->at = msg.u.addresses;
 		vt_log(VT_NOTICE, unit->name, "addresses have changed: this host %s, %s %s",
 		       unit->at.self[0], peer->name, unit->at.peer[0]);
-		ma_worker_send(unit, &msg);
+		master_worker_send(unit, &msg);
 	}
 }
 
-void ma_notify_quorum(struct ma_master *m)
+void master_notify_quorum(struct master *m)
 {
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
-		if (unit->state == MA_ATTACHED)
+	for (struct master_unit *unit = m->units; unit; unit = unit->next)
+		if (unit->state == MASTER_ATTACHED)
 			send_quorum(unit);
 }
 
-void ma_notify_group(struct ma_master *m, uint64_t member, enum vw_left how)
+void master_notify_group(struct master *m, uint64_t member, enum wmsg_left how)
 {
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
-		if (unit->state == MA_ATTACHED)
+	for (struct master_unit *unit = m->units; unit; unit = unit->next)
+		if (unit->state == MASTER_ATTACHED)
 			send_group(unit, member, how);
 }
 
-void ma_notify_fence(struct ma_master *m)
+void master_notify_fence(struct master *m)
 {
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
-		if (unit->state == MA_ATTACHED)
+	for (struct master_unit *unit = m->units; unit; unit = unit->next)
+		if (unit->state == MASTER_ATTACHED)
 			send_fence(unit);
 }
 
-void ma_share_proofs(struct ma_master *m)
+void master_share_proofs(struct master *m)
 {
 	m->last_proof_ns = vt_proof_map(m->run_dir);
 	if (!m->last_proof_ns)
@@ -187,24 +188,24 @@ void ma_share_proofs(struct ma_master *m)
 		       m->run_dir, strerror(errno));
 }
 
-void ma_notify_proof(struct ma_master *m, uint64_t sent_ns)
+void master_notify_proof(struct master *m, uint64_t sent_ns)
 {
 	if (m->last_proof_ns)
-		atomic_store(m->last_proof_ns, ma_witness_host_proof(m, sent_ns));
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
-		struct vw_msg msg = {.type = VW_PROOF};
-		if (unit->state != MA_ATTACHED)
+		atomic_store(m->last_proof_ns, master_witness_host_proof(m, sent_ns));
+	for (struct master_unit *unit = m->units; unit; unit = unit->next) {
+		struct wmsg_msg msg = {.type = WMSG_PROOF};
+		if (unit->state != MASTER_ATTACHED)
 			continue;
-		msg.u.proof.sent_ns = ma_witness_proof(m, unit, sent_ns);
+		msg.u.proof.sent_ns = master_witness_proof(m, unit, sent_ns);
 		if (msg.u.proof.sent_ns)
-			ma_worker_send(unit, &msg);
+			master_worker_send(unit, &msg);
 	}
 }
 
 /* For people at the other host: what this host knows of the unit. */
-void ma_send_status(struct ma_unit *unit)
+void master_send_status(struct master_unit *unit)
 {
-	struct vg_msg msg = {.kind = VG_STATUS};
+	struct group_msg msg = {.kind = GROUP_STATUS};
 	struct vt_kv *kv = &msg.u.status;
 	if (!unit->m->ready)
 		return;
@@ -214,18 +215,18 @@ void ma_send_status(struct ma_unit *unit)
 		vt_kv_add(kv, "colour", "%s", vt_colour_names[VT_RED]);
 		vt_kv_add(kv, "text", "%.200s", unit->problem);
 	}
-	ma_disk_put(unit, kv);
-	ma_ready_put(unit, kv);
+	master_disk_put(unit, kv);
+	master_ready_put(unit, kv);
 	vt_unprotected_put(&unit->m->unprotected, kv);
-	ma_networks_put(unit->m, kv);
+	master_networks_put(unit->m, kv);
 	const char *key, *value;
 	for (size_t pos = 0; unit->has_status && vt_kv_next(&unit->status.kv, &pos, &key, &value);)
-		if (kv->len + strlen(key) + strlen(value) + 2 <= VG_STATUS_MAX)
+		if (kv->len + strlen(key) + strlen(value) + 2 <= GROUP_STATUS_MAX)
 			vt_kv_add(kv, key, "%s", value);
 	if (!unit->has_status) {
 		vt_kv_add(kv, "state", "%s", vt_mirror_names[VT_MIRROR_STOP]);
 		vt_kv_add(kv, "colour", "%s", vt_colour_names[VT_RED]);
 	}
-	ma_versions_put_for_peer(unit->m, kv);
-	ma_group_send(unit->m, &msg);
+	master_versions_put_for_peer(unit->m, kv);
+	master_group_send(unit->m, &msg);
 }

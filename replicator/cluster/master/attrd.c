@@ -24,33 +24,33 @@ enum {
 	RETRY_MS = 2000, /* doubled with each failure, up to SCORE_REFRESH_MS */
 };
 
-const char *ma_attrd_name(const struct ma_published *p, char out[MA_ATTRIBUTE_MAX])
+const char *master_attrd_name(const struct master_published *p, char out[MASTER_ATTRIBUTE_MAX])
 {
-	static const char *const prefix[MA_KINDS] = {[MA_SCORE] = "master",
-						     [MA_STATE] = "vmtwin",
-						     [MA_PROGRESS] = "vmtwin.resync",
-						     [MA_LAG] = "vmtwin.lag"};
-	snprintf(out, MA_ATTRIBUTE_MAX, "%.16s-%.127s", prefix[p->kind],
-		 p->kind == MA_SCORE ? p->unit->rsc : p->unit->name);
+	static const char *const prefix[MASTER_KINDS] = {[MASTER_SCORE] = "master",
+							 [MASTER_STATE] = "vmtwin",
+							 [MASTER_PROGRESS] = "vmtwin.resync",
+							 [MASTER_LAG] = "vmtwin.lag"};
+	snprintf(out, MASTER_ATTRIBUTE_MAX, "%.16s-%.127s", prefix[p->kind],
+		 p->kind == MASTER_SCORE ? p->unit->rsc : p->unit->name);
 	return out;
 }
 
 static void on_due(void *data);
 
 /* Not at once: an event may change the values of all units. */
-static void schedule_poll(struct ma_master *m, unsigned ms)
+static void schedule_poll(struct master *m, unsigned ms)
 {
-	ma_timer(m, &m->attrd.timer, ms, m, on_due);
+	master_timer(m, &m->attrd.timer, ms, m, on_due);
 }
 
-static void failed(struct ma_master *m, struct ma_published *p, int result)
+static void failed(struct master *m, struct master_published *p, int result)
 {
-	char name[MA_ATTRIBUTE_MAX];
+	char name[MASTER_ATTRIBUTE_MAX];
 	if (!m->attrd.failing)
 		vt_log(VT_WARN, p->unit->name,
 		       "the node attribute %s='%s' can't be given to Pacemaker (%s, result %d): "
 		       "trying again",
-		       ma_attrd_name(p, name), p->sent, ATTRD_UPDATER, result);
+		       master_attrd_name(p, name), p->sent, ATTRD_UPDATER, result);
 	p->retry_ms = p->retry_ms ? 2 * p->retry_ms : RETRY_MS;
 	if (p->retry_ms > SCORE_REFRESH_MS)
 		p->retry_ms = SCORE_REFRESH_MS;
@@ -58,26 +58,26 @@ static void failed(struct ma_master *m, struct ma_published *p, int result)
 		p->due_ns = vt_boottime_in_ms(p->retry_ms);
 }
 
-static void taken(struct ma_master *m, struct ma_published *p)
+static void taken(struct master *m, struct master_published *p)
 {
-	char name[MA_ATTRIBUTE_MAX];
+	char name[MASTER_ATTRIBUTE_MAX];
 	if (m->attrd.failing)
 		vt_log(VT_INFO, p->unit->name, "Pacemaker takes values again");
-	vt_log(VT_DEBUG, p->unit->name, "%s is now '%s'", ma_attrd_name(p, name), p->sent);
+	vt_log(VT_DEBUG, p->unit->name, "%s is now '%s'", master_attrd_name(p, name), p->sent);
 	p->retry_ms = 0;
 	if (p->is_new)
-		ma_display_follow(p);
+		master_display_follow(p);
 	if (p->due_ns)
 		return; /* it has changed meanwhile */
 	p->is_new = false;
-	if (p->unit->state != MA_DOWN && (p->kind == MA_SCORE || p->want[0]))
-		p->due_ns =
-		    vt_boottime_in_ms(p->kind == MA_SCORE ? SCORE_REFRESH_MS : DISPLAY_REFRESH_MS);
+	if (p->unit->state != MASTER_DOWN && (p->kind == MASTER_SCORE || p->want[0]))
+		p->due_ns = vt_boottime_in_ms(p->kind == MASTER_SCORE ? SCORE_REFRESH_MS
+								      : DISPLAY_REFRESH_MS);
 }
 
-static void on_done(struct ma_master *m, void *arg, int result)
+static void on_done(struct master *m, void *arg, int result)
 {
-	struct ma_published *p = arg;
+	struct master_published *p = arg;
 	p->running = false;
 	m->attrd.commands--;
 	if (result == 0)
@@ -88,15 +88,15 @@ static void on_done(struct ma_master *m, void *arg, int result)
 	schedule_poll(m, 0);
 }
 
-static void send_update(struct ma_master *m, struct ma_published *p)
+static void send_update(struct master *m, struct master_published *p)
 {
-	char name[MA_ATTRIBUTE_MAX], update[sizeof p->sent + 16];
-	bool delayed = p->kind != MA_SCORE && p->want[0];
+	char name[MASTER_ATTRIBUTE_MAX], update[sizeof p->sent + 16];
+	bool delayed = p->kind != MASTER_SCORE && p->want[0];
 	memcpy(p->sent, p->want, sizeof p->sent);
 	snprintf(update, sizeof update, "--update%s=%s", delayed ? "-both" : "", p->sent);
 	const char *argv[] = {ATTRD_UPDATER,
 			      "--name",
-			      ma_attrd_name(p, name),
+			      master_attrd_name(p, name),
 			      "--node",
 			      m->self_name,
 			      p->sent[0] ? update : "--delete",
@@ -105,19 +105,19 @@ static void send_update(struct ma_master *m, struct ma_published *p)
 	p->due_ns = 0;
 	p->running = true;
 	m->attrd.commands++;
-	int rc = ma_job_start(m, argv, MA_PUBLISH_TIMEOUT_MS, on_done, p);
+	int rc = master_job_start(m, argv, MASTER_PUBLISH_TIMEOUT_MS, on_done, p);
 	if (rc < 0)
 		on_done(m, p, rc);
 }
 
 /* The value that is due first; NULL: none is. A resource's name comes with its next start. */
-static struct ma_published *earliest(const struct ma_master *m, bool only_new_scores)
+static struct master_published *earliest(const struct master *m, bool only_new_scores)
 {
-	struct ma_published *first = NULL;
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
-		for (struct ma_published *p = unit->published; p < unit->published + MA_KINDS;
-		     p++) {
-			bool score = p->kind == MA_SCORE;
+	struct master_published *first = NULL;
+	for (struct master_unit *unit = m->units; unit; unit = unit->next)
+		for (struct master_published *p = unit->published;
+		     p < unit->published + MASTER_KINDS; p++) {
+			bool score = p->kind == MASTER_SCORE;
 			if (!p->due_ns || p->running || (score && !unit->rsc[0]) ||
 			    (only_new_scores && !(score && p->is_new)))
 				continue;
@@ -129,10 +129,10 @@ static struct ma_published *earliest(const struct ma_master *m, bool only_new_sc
 
 static void on_due(void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	m->attrd.timer = 0;
 	while (m->self_name[0] && m->attrd.commands < COMMANDS_MAX) {
-		struct ma_published *p = earliest(m, true);
+		struct master_published *p = earliest(m, true);
 		if (m->attrd.commands == 0 && (!p || p->due_ns > vt_boottime_ns()))
 			p = earliest(m, false);
 		if (!p)
@@ -145,7 +145,7 @@ static void on_due(void *data)
 	}
 }
 
-void ma_attrd_repeat(struct ma_published *p)
+void master_attrd_repeat(struct master_published *p)
 {
 	uint64_t now_ns = vt_boottime_ns();
 	if (!p->unit)
@@ -157,13 +157,13 @@ void ma_attrd_repeat(struct ma_published *p)
 	schedule_poll(p->unit->m, 0);
 }
 
-void ma_attrd_set(struct ma_unit *unit, enum ma_kind kind, const char *value)
+void master_attrd_set(struct master_unit *unit, enum master_kind kind, const char *value)
 {
-	struct ma_published *p = &unit->published[kind];
+	struct master_published *p = &unit->published[kind];
 	if (p->unit && strcmp(p->want, value) == 0)
 		return;
 	p->unit = unit;
 	p->kind = kind;
 	snprintf(p->want, sizeof p->want, "%s", value);
-	ma_attrd_repeat(p);
+	master_attrd_repeat(p);
 }

@@ -15,7 +15,7 @@
 
 #include "protocol/system/totem.h"
 
-bool ma_is_member(const struct ma_master *m, uint32_t node)
+bool master_is_member(const struct master *m, uint32_t node)
 {
 	for (unsigned i = 0; i < m->member_nodes; i++)
 		if (m->member_node[i] == node)
@@ -23,7 +23,7 @@ bool ma_is_member(const struct ma_master *m, uint32_t node)
 	return false;
 }
 
-void ma_cluster_close(struct ma_master *m)
+void master_cluster_close(struct master *m)
 {
 	if (m->cpg) {
 		qb_loop_poll_del(m->loop, vt_cpg_fd(m->cpg));
@@ -33,18 +33,18 @@ void ma_cluster_close(struct ma_master *m)
 		qb_loop_poll_del(m->loop, vt_quorum_fd(m->quorum));
 		vt_quorum_close(m->quorum);
 	}
-	ma_guard_unwatch(m);
+	master_guard_unwatch(m);
 	m->cpg = NULL;
 	m->quorum = NULL;
 	m->ready = m->quorum_known = m->quorate = false;
-	vc_vote_on_quorum(&m->vote, false, 0);
+	core_vote_on_quorum(&m->vote, false, 0);
 	m->member_nodes = m->group_size = 0;
-	ma_queue_clear(&m->group_out);
-	ma_timer_stop(m, &m->group_timer);
-	ma_timer_stop(m, &m->proof_timer);
+	master_queue_clear(&m->group_out);
+	master_timer_stop(m, &m->group_timer);
+	master_timer_stop(m, &m->proof_timer);
 }
 
-void ma_cluster_lost(struct ma_master *m, const char *why)
+void master_cluster_lost(struct master *m, const char *why)
 {
 	if (m->closing)
 		return;
@@ -55,22 +55,22 @@ void ma_cluster_lost(struct ma_master *m, const char *why)
 	m->breaks++;
 	m->quorate = false;
 	m->member_nodes = 0;
-	ma_notify_quorum(m);
-	ma_guard_corosync_lost(m);
-	ma_exit(m, 1);
+	master_notify_quorum(m);
+	master_guard_corosync_lost(m);
+	master_exit(m, 1);
 }
 
 /* Quorum is looked at before anything of the group is acted upon: what a worker hears from the
  * group never comes before the loss of quorum that preceded it. */
-bool ma_refresh_quorum(struct ma_master *m)
+bool master_refresh_quorum(struct master *m)
 {
 	if (m->closing || vt_quorum_dispatch(m->quorum) == 0)
 		return !m->closing;
-	ma_cluster_lost(m, "quorum service");
+	master_cluster_lost(m, "quorum service");
 	return false;
 }
 
-static void check_ready(struct ma_master *m)
+static void check_ready(struct master *m)
 {
 	bool in_group = false;
 	for (unsigned i = 0; i < m->group_size; i++)
@@ -78,19 +78,19 @@ static void check_ready(struct ma_master *m)
 	if (m->ready || !in_group || !m->quorum_known)
 		return;
 	m->ready = true;
-	ma_fencing_ready(m);
+	master_fencing_ready(m);
 	m->waiting[0] = '\0';
 	vt_log(VT_NOTICE, NULL, "in the cluster as %s (node %u), %s", m->self_name, m->self_node,
 	       m->quorate ? "quorate" : "without quorum");
-	ma_attach_all(m);
-	ma_publish_all(m);
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
-		ma_send_status(unit);
+	master_attach_all(m);
+	master_publish_all(m);
+	for (struct master_unit *unit = m->units; unit; unit = unit->next)
+		master_send_status(unit);
 }
 
 static void on_quorum(void *ctx, bool quorate, const uint32_t *node, unsigned nodes)
 {
-	struct ma_master *m = ctx;
+	struct master *m = ctx;
 	if (m->quorate && !quorate)
 		m->breaks++; /* proofs under way are void (S6) */
 	if (m->quorum_known && m->quorate != quorate)
@@ -101,16 +101,16 @@ static void on_quorum(void *ctx, bool quorate, const uint32_t *node, unsigned no
 	m->member_nodes = 0;
 	for (unsigned i = 0; i < nodes && i < VT_NODES_MAX; i++)
 		m->member_node[m->member_nodes++] = node[i];
-	ma_fencing_quorum(m);
-	ma_stall_quorum(m);
-	ma_publish_deferred(m);
-	ma_notify_quorum(m);
-	ma_missing_follow(m);
+	master_fencing_quorum(m);
+	master_stall_quorum(m);
+	master_publish_deferred(m);
+	master_notify_quorum(m);
+	master_missing_follow(m);
 }
 
-static void peer_status(struct ma_master *m, uint64_t sender, const struct vg_msg *msg)
+static void peer_status(struct master *m, uint64_t sender, const struct group_msg *msg)
 {
-	struct ma_unit *unit = ma_unit_find(m, msg->unit);
+	struct master_unit *unit = master_unit_find(m, msg->unit);
 	if (!unit || sender == m->self)
 		return;
 	const struct vt_node *node = vt_nodes_by_id(&m->nodes, (uint32_t)(sender >> 32));
@@ -118,34 +118,35 @@ static void peer_status(struct ma_master *m, uint64_t sender, const struct vg_ms
 		return;
 	unit->peer_status = msg->u.status;
 	unit->has_peer_status = true;
-	ma_versions_take_from_peer(m, (uint32_t)(sender >> 32), &unit->peer_status);
+	master_versions_take_from_peer(m, (uint32_t)(sender >> 32), &unit->peer_status);
 }
 
-static void to_worker(struct ma_master *m, uint64_t sender, const struct vg_msg *msg)
+static void to_worker(struct master *m, uint64_t sender, const struct group_msg *msg)
 {
-	struct ma_unit *unit = ma_unit_find(m, msg->unit);
+	struct master_unit *unit = master_unit_find(m, msg->unit);
 	uint32_t node = (uint32_t)(sender >> 32);
-	struct vw_msg out;
-	if (!unit || unit->state != MA_ATTACHED || (node != unit->peer_node && sender != m->self))
+	struct wmsg_msg out;
+	if (!unit || unit->state != MASTER_ATTACHED ||
+	    (node != unit->peer_node && sender != m->self))
 		return;
-	if (msg->kind == VG_UNIT_DOWN) {
+	if (msg->kind == GROUP_UNIT_DOWN) {
 		if (sender == m->self)
 			return;
 		vt_log(VT_NOTICE, unit->name, "the worker at %s has ended", unit->peer_name);
-		out.type = VW_UNIT_DOWN;
+		out.type = WMSG_UNIT_DOWN;
 		out.u.unit_down.incarnation = msg->u.incarnation;
 	} else {
-		out.type = VW_CPG;
+		out.type = WMSG_CPG;
 		out.u.cpg.sender = sender;
 		out.u.cpg.len = msg->u.message.len;
 		memcpy(out.u.cpg.payload, msg->u.message.payload, msg->u.message.len);
 		if (sender != m->self)
-			ma_disk_inspect_message(unit, &out.u.cpg, false);
+			master_disk_inspect_message(unit, &out.u.cpg, false);
 	}
-	ma_worker_send(unit, &out);
+	master_worker_send(unit, &out);
 }
 
-static void note_heard(struct ma_master *m, uint64_t sender)
+static void note_heard(struct master *m, uint64_t sender)
 {
 	const struct vt_node *node = vt_nodes_by_id(&m->nodes, (uint32_t)(sender >> 32));
 	if (node)
@@ -161,13 +162,14 @@ static const char *name_of(const struct vt_node *node)
 }
 
 /* A master of another version says something every second. */
-static void log_bad_message(struct ma_master *m, uint64_t sender, int rc)
+static void log_bad_message(struct master *m, uint64_t sender, int rc)
 {
 	const struct vt_node *node = vt_nodes_by_id(&m->nodes, (uint32_t)(sender >> 32));
 	uint64_t now = vt_boottime_ns();
 	if (node) {
 		uint64_t *logged_ns = &m->bad_message_ns[node - m->nodes.node];
-		if (*logged_ns && now - *logged_ns < MA_BAD_MESSAGE_LOG_INTERVAL_MS * VT_NS_PER_MS)
+		if (*logged_ns &&
+		    now - *logged_ns < MASTER_BAD_MESSAGE_LOG_INTERVAL_MS * VT_NS_PER_MS)
 			return;
 		*logged_ns = now;
 	}
@@ -178,14 +180,14 @@ static void log_bad_message(struct ma_master *m, uint64_t sender, int rc)
 }
 
 /* Every message waits for a new membership. That says nothing about the network's speed. */
-static void note_ring_delay(struct ma_master *m, uint64_t sent_ns)
+static void note_ring_delay(struct master *m, uint64_t sent_ns)
 {
 	uint64_t now = vt_boottime_ns();
 	if (sent_ns > m->membership_ns)
 		vt_delays_note(&m->ring_delays, now, now - sent_ns);
 }
 
-static void note_host_delay(struct ma_master *m)
+static void note_host_delay(struct master *m)
 {
 	uint64_t now = vt_boottime_ns();
 	if (m->proof_due_ns)
@@ -196,44 +198,44 @@ static void note_host_delay(struct ma_master *m)
 
 static void on_message(void *ctx, uint64_t sender, const void *data, size_t len)
 {
-	struct ma_master *m = ctx;
-	struct vg_msg msg;
-	if (!ma_refresh_quorum(m))
+	struct master *m = ctx;
+	struct group_msg msg;
+	if (!master_refresh_quorum(m))
 		return;
 	note_heard(m, sender);
-	int rc = vg_decode(&msg, data, len);
+	int rc = group_decode(&msg, data, len);
 	if (rc < 0) {
 		log_bad_message(m, sender, rc);
 		return;
 	}
 	switch (msg.kind) {
-	case VG_UNIT_MESSAGE:
-	case VG_UNIT_DOWN:
+	case GROUP_UNIT_MESSAGE:
+	case GROUP_UNIT_DOWN:
 		to_worker(m, sender, &msg);
 		break;
-	case VG_STATUS:
+	case GROUP_STATUS:
 		peer_status(m, sender, &msg);
 		break;
-	case VG_PROOF:
-		ma_fencing_lease(m, (uint32_t)(sender >> 32), msg.u.proof.lease_ms);
+	case GROUP_PROOF:
+		master_fencing_lease(m, (uint32_t)(sender >> 32), msg.u.proof.lease_ms);
 		if (sender == m->self && msg.u.proof.nonce == m->nonce && m->quorate &&
 		    msg.u.proof.breaks == m->breaks) {
 			note_ring_delay(m, msg.u.proof.sent_ns);
-			ma_notify_proof(m, msg.u.proof.sent_ns);
-			ma_guard_proof(m, msg.u.proof.sent_ns);
-			ma_fencing_proof(m, msg.u.proof.sent_ns);
+			master_notify_proof(m, msg.u.proof.sent_ns);
+			master_guard_proof(m, msg.u.proof.sent_ns);
+			master_fencing_proof(m, msg.u.proof.sent_ns);
 		}
 		break;
-	case VG_END_NODE:
-		ma_end_ordered(m, (uint32_t)(sender >> 32), &msg);
+	case GROUP_END_NODE:
+		master_end_ordered(m, (uint32_t)(sender >> 32), &msg);
 		break;
-	case VG_ENDING:
-		ma_fencing_ending(m, (uint32_t)(sender >> 32), &msg);
+	case GROUP_ENDING:
+		master_fencing_ending(m, (uint32_t)(sender >> 32), &msg);
 		break;
 	}
 }
 
-static void note_member(struct ma_master *m, uint64_t member, bool there)
+static void note_member(struct master *m, uint64_t member, bool there)
 {
 	for (unsigned i = 0; i < m->group_size; i++)
 		if (m->group[i] == member) {
@@ -245,55 +247,55 @@ static void note_member(struct ma_master *m, uint64_t member, bool there)
 		m->group[m->group_size++] = member;
 }
 
-static void forget_peer_status(struct ma_master *m, uint32_t node)
+static void forget_peer_status(struct master *m, uint32_t node)
 {
 	const struct vt_node *left = vt_nodes_by_id(&m->nodes, node);
-	for (struct ma_unit *unit = m->units; left && unit; unit = unit->next)
+	for (struct master_unit *unit = m->units; left && unit; unit = unit->next)
 		if (strcmp(unit->peer_name, left->name) == 0)
 			unit->has_peer_status = false;
 }
 
 static void on_change(void *ctx, uint64_t member, enum vt_cpg_change how)
 {
-	static const enum vw_left wire_change[] = {
-	    [VT_CPG_JOINED] = VW_JOINED,
-	    [VT_CPG_LEFT] = VW_LEFT_CLEAN,
-	    [VT_CPG_PROCDOWN] = VW_LEFT_PROCDOWN,
-	    [VT_CPG_NODEDOWN] = VW_LEFT_NODEDOWN,
+	static const enum wmsg_left wire_change[] = {
+	    [VT_CPG_JOINED] = WMSG_JOINED,
+	    [VT_CPG_LEFT] = WMSG_LEFT_CLEAN,
+	    [VT_CPG_PROCDOWN] = WMSG_LEFT_PROCDOWN,
+	    [VT_CPG_NODEDOWN] = WMSG_LEFT_NODEDOWN,
 	};
 	static const char *const text[] = {"joined", "left", "ended", "is gone with its node"};
-	struct ma_master *m = ctx;
-	if (!ma_refresh_quorum(m))
+	struct master *m = ctx;
+	if (!master_refresh_quorum(m))
 		return;
 	m->membership_ns = vt_boottime_ns();
 	note_member(m, member, how == VT_CPG_JOINED);
 	if (member == m->self) {
 		if (how != VT_CPG_JOINED)
-			ma_cluster_lost(m, "corosync dropped us from the group");
+			master_cluster_lost(m, "corosync dropped us from the group");
 		return;
 	}
 	const struct vt_node *node = vt_nodes_by_id(&m->nodes, (uint32_t)(member >> 32));
 	vt_log(VT_NOTICE, NULL, "vmtwind at %s (pid %u) %s", name_of(node),
 	       (unsigned)(member & UINT32_MAX), text[how]);
 	m->losses += how == VT_CPG_NODEDOWN;
-	ma_fencing_group(m, (uint32_t)(member >> 32), how);
-	ma_notify_group(m, member, wire_change[how]);
+	master_fencing_group(m, (uint32_t)(member >> 32), how);
+	master_notify_group(m, member, wire_change[how]);
 	if (how != VT_CPG_JOINED)
 		forget_peer_status(m, (uint32_t)(member >> 32));
-	for (struct ma_unit *unit = m->units; how == VT_CPG_JOINED && unit; unit = unit->next)
-		ma_send_status(unit); /* the newcomer knows nothing yet */
+	for (struct master_unit *unit = m->units; how == VT_CPG_JOINED && unit; unit = unit->next)
+		master_send_status(unit); /* the newcomer knows nothing yet */
 }
 
 static int32_t on_event(int32_t fd, int32_t events, void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	(void)fd;
 	(void)events; /* a hang-up shows in the dispatch */
-	if (m->closing || !ma_refresh_quorum(m))
+	if (m->closing || !master_refresh_quorum(m))
 		return 0;
 	if (vt_cpg_dispatch(m->cpg) < 0)
-		ma_cluster_lost(m, "group service");
-	if (!m->closing && ma_refresh_quorum(m))
+		master_cluster_lost(m, "group service");
+	if (!m->closing && master_refresh_quorum(m))
 		check_ready(m);
 	return 0;
 }
@@ -302,58 +304,58 @@ static int32_t on_event(int32_t fd, int32_t events, void *data)
 
 static void on_group_retry(void *data);
 
-static void flush_group(struct ma_master *m)
+static void flush_group(struct master *m)
 {
 	while (m->group_out.first) {
-		const struct ma_packet *p = m->group_out.first;
+		const struct master_packet *p = m->group_out.first;
 		int rc = vt_cpg_send(m->cpg, p->data, p->len);
 		if (rc == -EAGAIN) {
-			ma_timer(m, &m->group_timer, MA_GROUP_RETRY_MS, m, on_group_retry);
+			master_timer(m, &m->group_timer, MASTER_GROUP_RETRY_MS, m, on_group_retry);
 			return;
 		}
 		if (rc < 0) {
-			ma_cluster_lost(m, "sending to the group");
+			master_cluster_lost(m, "sending to the group");
 			return;
 		}
-		ma_queue_pop(&m->group_out);
+		master_queue_pop(&m->group_out);
 	}
 }
 
 static void on_group_retry(void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	m->group_timer = 0;
 	if (!m->closing && m->cpg)
 		flush_group(m);
 }
 
-bool ma_group_send_now(struct ma_master *m, const struct vg_msg *msg)
+bool master_group_send_now(struct master *m, const struct group_msg *msg)
 {
-	uint8_t packet[VG_PACKET_MAX];
+	uint8_t packet[GROUP_PACKET_MAX];
 	if (!m->ready || m->closing || m->group_out.count > 0)
 		return false;
-	int len = vg_encode(msg, packet);
+	int len = group_encode(msg, packet);
 	int rc = len < 0 ? len : vt_cpg_send(m->cpg, packet, (size_t)len);
 	if (rc < 0 && rc != -EAGAIN)
-		ma_cluster_lost(m, "sending to the group");
+		master_cluster_lost(m, "sending to the group");
 	return rc == 0;
 }
 
-void ma_group_send(struct ma_master *m, const struct vg_msg *msg)
+void master_group_send(struct master *m, const struct group_msg *msg)
 {
-	uint8_t packet[VG_PACKET_MAX];
+	uint8_t packet[GROUP_PACKET_MAX];
 	if (!m->ready || m->closing)
 		return; /* not in the group: nobody hears us, and all know it (PROCDOWN) */
-	int len = vg_encode(msg, packet);
+	int len = group_encode(msg, packet);
 	if (len < 0) {
 		vt_log(VT_ERR, msg->unit, "a message to the group is too large; dropped");
 		return;
 	}
-	if (m->group_out.count >= MA_GROUP_QUEUE_MAX ||
-	    ma_queue_add(&m->group_out, packet, (size_t)len) < 0) {
+	if (m->group_out.count >= MASTER_GROUP_QUEUE_MAX ||
+	    master_queue_add(&m->group_out, packet, (size_t)len) < 0) {
 		vt_log(VT_ERR, msg->unit, "corosync takes no messages: %u are waiting",
 		       m->group_out.count);
-		ma_cluster_lost(m, "its queue is full");
+		master_cluster_lost(m, "its queue is full");
 		return;
 	}
 	if (m->group_out.count == 1)
@@ -362,26 +364,26 @@ void ma_group_send(struct ma_master *m, const struct vg_msg *msg)
 
 static void on_proof_due(void *data)
 {
-	struct ma_master *m = data;
-	struct vg_msg msg = {.kind = VG_PROOF};
-	uint8_t packet[VG_PACKET_MAX];
+	struct master *m = data;
+	struct group_msg msg = {.kind = GROUP_PROOF};
+	uint8_t packet[GROUP_PACKET_MAX];
 	m->proof_timer = 0;
 	if (m->closing || !m->cpg)
 		return;
 	note_host_delay(m);
-	ma_timer(m, &m->proof_timer, VT_PROOF_INTERVAL_MS, m, on_proof_due);
-	if (!m->ready || !ma_refresh_quorum(m) || !m->quorate)
+	master_timer(m, &m->proof_timer, VT_PROOF_INTERVAL_MS, m, on_proof_due);
+	if (!m->ready || !master_refresh_quorum(m) || !m->quorate)
 		return;
 	msg.u.proof.nonce = m->nonce;
 	msg.u.proof.breaks = m->breaks;
 	msg.u.proof.lease_ms =
-	    vc_guard_lease_ms(m->leases.longest_ms, m->guard.fd >= 0 ? m->guard.watchdog_ms : 0);
+	    core_guard_lease_ms(m->leases.longest_ms, m->guard.fd >= 0 ? m->guard.watchdog_ms : 0);
 	msg.u.proof.sent_ns = vt_boottime_ns(); /* before sending: the lease is timed from here */
-	int len = vg_encode(&msg, packet);
+	int len = group_encode(&msg, packet);
 	int rc = vt_cpg_send(m->cpg, packet, (size_t)len);
 	if (rc < 0 &&
 	    rc != -EAGAIN) /* -EAGAIN: no proof this time; a late one would be worth less */
-		ma_cluster_lost(m, "sending to the group");
+		master_cluster_lost(m, "sending to the group");
 }
 
 /* ---- joining ---- */
@@ -397,11 +399,11 @@ static void on_alarm(int signal_number)
 	_exit(1);
 }
 
-static int open_all(struct ma_master *m, struct vt_fail *fail)
+static int open_all(struct master *m, struct vt_fail *fail)
 {
 	static const struct vt_cpg_ops ops = {.message = on_message, .change = on_change};
 	m->proof_due_ns = 0; /* none was due while corosync was away */
-	int rc = ma_nodes_take(m, fail);
+	int rc = master_nodes_take(m, fail);
 	if (rc == 0)
 		rc = vt_totem_load(&m->timing, fail);
 	if (rc == 0)
@@ -409,23 +411,23 @@ static int open_all(struct ma_master *m, struct vt_fail *fail)
 	if (rc == 0)
 		rc = vt_cpg_open(&m->cpg, VT_CPG_GROUP, &ops, m, fail);
 	if (rc == 0)
-		rc = ma_guard_watch(m, fail);
+		rc = master_guard_watch(m, fail);
 	if (rc < 0)
 		return rc;
 	m->self_node = vt_cpg_self_node(m->cpg);
 	m->self = (uint64_t)m->self_node << 32 | (uint32_t)getpid();
-	return ma_nodes_set_self_name(m, fail);
+	return master_nodes_set_self_name(m, fail);
 }
 
 static void on_cluster_due(void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	struct vt_fail fail = {0};
 	m->cluster_timer = 0;
-	alarm(MA_CLUSTER_CALL_S);
+	alarm(MASTER_CLUSTER_CALL_S);
 	int rc = open_all(m, &fail);
 	if (rc < 0)
-		ma_cluster_close(m);
+		master_cluster_close(m);
 	alarm(0);
 	if (rc == 0)
 		rc = qb_loop_poll_add(m->loop, QB_LOOP_HIGH, vt_quorum_fd(m->quorum), POLLIN, m,
@@ -434,7 +436,7 @@ static void on_cluster_due(void *data)
 		rc =
 		    qb_loop_poll_add(m->loop, QB_LOOP_HIGH, vt_cpg_fd(m->cpg), POLLIN, m, on_event);
 	if (rc == 0) {
-		ma_witness_check(m);
+		master_witness_check(m);
 		snprintf(m->waiting, sizeof m->waiting, "joining the group");
 		on_event(-1, 0, m);
 		on_proof_due(m);
@@ -443,21 +445,21 @@ static void on_cluster_due(void *data)
 	if (strcmp(m->waiting, fail.text) != 0) /* once, not every second */
 		vt_log(VT_WARN, NULL, "waiting for corosync: %s", fail.text);
 	snprintf(m->waiting, sizeof m->waiting, "%s", fail.text);
-	ma_cluster_close(m);
-	ma_timer(m, &m->cluster_timer, MA_CLUSTER_RETRY_MS, m, on_cluster_due);
+	master_cluster_close(m);
+	master_timer(m, &m->cluster_timer, MASTER_CLUSTER_RETRY_MS, m, on_cluster_due);
 }
 
-void ma_cluster_start(struct ma_master *m)
+void master_cluster_start(struct master *m)
 {
 	struct sigaction sa = {.sa_handler = on_alarm};
 	sigaction(SIGALRM, &sa, NULL);
 	m->nonce = vt_random_u64();
-	ma_nodes_start(m);
-	ma_timer(m, &m->cluster_timer, MA_CLUSTER_RETRY_MS, m, on_cluster_due);
+	master_nodes_start(m);
+	master_timer(m, &m->cluster_timer, MASTER_CLUSTER_RETRY_MS, m, on_cluster_due);
 }
 
-void ma_cluster_try(struct ma_master *m)
+void master_cluster_try(struct master *m)
 {
 	if (m->cluster_timer)
-		ma_timer(m, &m->cluster_timer, 0, m, on_cluster_due);
+		master_timer(m, &m->cluster_timer, 0, m, on_cluster_due);
 }

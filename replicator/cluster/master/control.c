@@ -25,19 +25,19 @@ static void reply_to(struct vt_ipcs_conn *conn, int rc, const char *text)
 	vt_ipcs_reply(conn, &kv);
 }
 
-static void remove_request(struct ma_request *request)
+static void remove_request(struct master_request *request)
 {
-	struct ma_master *m = request->m;
-	struct ma_request **at = &m->requests;
+	struct master *m = request->m;
+	struct master_request **at = &m->requests;
 	while (*at != request)
 		at = &(*at)->next;
 	*at = request->next;
 	m->request_count--;
-	ma_timer_stop(m, &request->timer);
+	master_timer_stop(m, &request->timer);
 	free(request);
 }
 
-static void finish(struct ma_request *request, int rc, const char *text)
+static void finish(struct master_request *request, int rc, const char *text)
 {
 	if (rc != 0)
 		vt_log(VT_WARN, request->unit->name, "%s failed: %s", request->cmd, text);
@@ -61,14 +61,14 @@ static void reply_role(struct vt_ipcs_conn *conn, const char *role, bool restart
 }
 
 /* What keeps a request of this unit from being answered, for people. */
-static void explain(const struct ma_unit *unit, char *out, size_t cap)
+static void explain(const struct master_unit *unit, char *out, size_t cap)
 {
-	const struct ma_master *m = unit->m;
+	const struct master *m = unit->m;
 	if (unit->problem[0])
 		snprintf(out, cap, "%s", unit->problem);
 	else if (!m->ready)
 		snprintf(out, cap, "vmtwind is not in the cluster yet: %.300s", m->waiting);
-	else if (unit->state == MA_ATTACHED)
+	else if (unit->state == MASTER_ATTACHED)
 		snprintf(out, cap, "the worker (pid %d) does not answer; see %s/%s.log",
 			 (int)unit->pid, VT_LOG_DIR, unit->name);
 	else
@@ -78,41 +78,42 @@ static void explain(const struct ma_unit *unit, char *out, size_t cap)
 
 static void on_overdue(void *data)
 {
-	struct ma_request *request = data;
+	struct master_request *request = data;
 	char why[512], text[768];
 	request->timer = 0;
-	if (strcmp(request->cmd, "monitor") == 0 && request->state == MA_REQ_SENT)
-		ma_unit_mark_silent(request->unit);
+	if (strcmp(request->cmd, "monitor") == 0 && request->state == MASTER_REQ_SENT)
+		master_unit_mark_silent(request->unit);
 	explain(request->unit, why, sizeof why);
 	snprintf(text, sizeof text, "unit %s: %s took too long: %s", request->unit->name,
 		 request->cmd, why);
 	finish(request, -ETIMEDOUT, text);
 }
 
-static void send_request(struct ma_request *request)
+static void send_request(struct master_request *request)
 {
-	struct vw_msg msg = {.type = VW_REQUEST};
+	struct wmsg_msg msg = {.type = WMSG_REQUEST};
 	msg.u.request.id = request->id;
 	msg.u.request.kv = request->kv;
-	request->state = MA_REQ_SENT;
-	ma_worker_send(request->unit, &msg);
+	request->state = MASTER_REQ_SENT;
+	master_worker_send(request->unit, &msg);
 }
 
 static unsigned limit_ms(const char *cmd, const struct vt_kv *kv)
 {
-	long ms = vt_kv_long(kv, "timeout_ms", MA_REQUEST_TIMEOUT_MS);
+	long ms = vt_kv_long(kv, "timeout_ms", MASTER_REQUEST_TIMEOUT_MS);
 	if (ms < 1 || ms > 600000)
-		ms = MA_REQUEST_TIMEOUT_MS;
-	if (strcmp(cmd, "monitor") == 0 && ms > MA_MONITOR_TIMEOUT_MS)
-		ms = MA_MONITOR_TIMEOUT_MS;
+		ms = MASTER_REQUEST_TIMEOUT_MS;
+	if (strcmp(cmd, "monitor") == 0 && ms > MASTER_MONITOR_TIMEOUT_MS)
+		ms = MASTER_MONITOR_TIMEOUT_MS;
 	return (unsigned)(ms > 2 * REPLY_RESERVE_MS ? ms - REPLY_RESERVE_MS : ms);
 }
 
-static void add_request(struct ma_unit *unit, struct vt_ipcs_conn *conn, const char *cmd,
+static void add_request(struct master_unit *unit, struct vt_ipcs_conn *conn, const char *cmd,
 			const struct vt_kv *kv)
 {
-	struct ma_master *m = unit->m;
-	struct ma_request *r = m->request_count < MA_REQUESTS_MAX ? calloc(1, sizeof *r) : NULL;
+	struct master *m = unit->m;
+	struct master_request *r =
+	    m->request_count < MASTER_REQUESTS_MAX ? calloc(1, sizeof *r) : NULL;
 	if (!r) {
 		reply_to(conn, -EBUSY, "vmtwind has too many unanswered requests; try again later");
 		return;
@@ -123,16 +124,16 @@ static void add_request(struct ma_unit *unit, struct vt_ipcs_conn *conn, const c
 	r->id = ++m->next_request_id;
 	snprintf(r->cmd, sizeof r->cmd, "%s", cmd);
 	r->kv = *kv;
-	struct ma_request **at = &m->requests;
+	struct master_request **at = &m->requests;
 	while (*at)
 		at = &(*at)->next;
 	*at = r; /* in the order of their coming */
 	m->request_count++;
-	ma_timer(m, &r->timer, limit_ms(cmd, kv), r, on_overdue);
-	if (unit->state == MA_GREETED)
-		ma_attach(unit); /* refused before? perhaps its file was corrected */
+	master_timer(m, &r->timer, limit_ms(cmd, kv), r, on_overdue);
+	if (unit->state == MASTER_GREETED)
+		master_attach(unit); /* refused before? perhaps its file was corrected */
 	else
-		ma_control_send_waiting(unit);
+		master_control_send_waiting(unit);
 }
 
 /*
@@ -141,33 +142,33 @@ static void add_request(struct ma_unit *unit, struct vt_ipcs_conn *conn, const c
  * whose time may be shorter than that moment, is answered here. A stop of Pacemaker's own ends
  * this, and if the command is gone the worker is started when its time is over.
  */
-static bool is_restarting(const struct ma_unit *unit)
+static bool is_restarting(const struct master_unit *unit)
 {
-	for (const struct ma_request *r = unit->m->requests; r; r = r->next)
+	for (const struct master_request *r = unit->m->requests; r; r = r->next)
 		if (r->unit == unit &&
 		    (vt_kv_get(&r->kv, "restart_ms") || vt_kv_get(&r->kv, "restart")))
 			return true; /* the old worker is ending, or the new one starting */
-	return unit->restarting || unit->disk.worker != MA_KEPT;
+	return unit->restarting || unit->disk.worker != MASTER_KEPT;
 }
 
-static void end_restart(struct ma_unit *unit)
+static void end_restart(struct master_unit *unit)
 {
 	unit->restarting = false;
-	unit->disk.worker = MA_KEPT;
-	ma_timer_stop(unit->m, &unit->restart_timer);
+	unit->disk.worker = MASTER_KEPT;
+	master_timer_stop(unit->m, &unit->restart_timer);
 }
 
 static void on_restart_overdue(void *data)
 {
-	struct ma_unit *unit = data;
+	struct master_unit *unit = data;
 	struct vt_fail fail = {0};
 	struct vt_kv start;
 	unit->restart_timer = 0;
 	unit->restarting = false;
 	vt_log(VT_WARN, unit->name,
 	       "the command that stopped the unit has not started it again; starting it");
-	if (ma_unit_start(unit, NULL, &fail) < 0) {
-		ma_control_refuse(unit, -EIO, fail.text);
+	if (master_unit_start(unit, NULL, &fail) < 0) {
+		master_control_refuse(unit, -EIO, fail.text);
 		return;
 	}
 	vt_kv_init(&start);
@@ -176,29 +177,29 @@ static void on_restart_overdue(void *data)
 	add_request(unit, NULL, "start", &start);
 }
 
-static void begin_restart(struct ma_unit *unit, const struct vt_kv *stop)
+static void begin_restart(struct master_unit *unit, const struct vt_kv *stop)
 {
 	long ms = vt_kv_long(stop, "restart_ms", 0);
 	end_restart(unit);
-	if (ms < 1 || ms > MA_RESTART_MAX_MS)
+	if (ms < 1 || ms > MASTER_RESTART_MAX_MS)
 		return;
 	unit->restarting = true;
-	ma_timer(unit->m, &unit->restart_timer, (unsigned)ms, unit, on_restart_overdue);
+	master_timer(unit->m, &unit->restart_timer, (unsigned)ms, unit, on_restart_overdue);
 }
 
-void ma_control_send_waiting(struct ma_unit *unit)
+void master_control_send_waiting(struct master_unit *unit)
 {
-	if (unit->state != MA_ATTACHED)
+	if (unit->state != MASTER_ATTACHED)
 		return;
-	for (struct ma_request *r = unit->m->requests; r; r = r->next)
-		if (r->unit == unit && r->state == MA_REQ_WAITING)
+	for (struct master_request *r = unit->m->requests; r; r = r->next)
+		if (r->unit == unit && r->state == MASTER_REQ_WAITING)
 			send_request(r);
 }
 
-void ma_control_answer_monitors(struct ma_unit *unit, bool primary)
+void master_control_answer_monitors(struct master_unit *unit, bool primary)
 {
-	struct ma_request *next;
-	for (struct ma_request *r = unit->m->requests; r; r = next) {
+	struct master_request *next;
+	for (struct master_request *r = unit->m->requests; r; r = next) {
 		next = r->next;
 		if (r->unit != unit || strcmp(r->cmd, "monitor") != 0)
 			continue;
@@ -207,17 +208,17 @@ void ma_control_answer_monitors(struct ma_unit *unit, bool primary)
 	}
 }
 
-void ma_control_reply(struct ma_unit *unit, const struct vw_request *reply)
+void master_control_reply(struct master_unit *unit, const struct wmsg_request *reply)
 {
-	struct ma_request *r = unit->m->requests;
-	while (r && (r->unit != unit || r->id != reply->id || r->state != MA_REQ_SENT))
+	struct master_request *r = unit->m->requests;
+	while (r && (r->unit != unit || r->id != reply->id || r->state != MASTER_REQ_SENT))
 		r = r->next;
 	if (!r)
 		return; /* answered already: its time was over */
 	if (strcmp(r->cmd, "stop") == 0 && vt_kv_long(&reply->kv, "rc", -EBADMSG) == 0) {
 		unit->stopping = true;
 		begin_restart(unit, &r->kv);
-		r->state = MA_REQ_ENDING; /* stopped means that the process is gone */
+		r->state = MASTER_REQ_ENDING; /* stopped means that the process is gone */
 		return;
 	}
 	if (r->conn)
@@ -225,18 +226,18 @@ void ma_control_reply(struct ma_unit *unit, const struct vw_request *reply)
 	remove_request(r);
 }
 
-static void finish_gone(struct ma_request *r, const char *text)
+static void finish_gone(struct master_request *r, const char *text)
 {
 	char full[768];
-	if (r->state == MA_REQ_ENDING && r->unit->state == MA_DOWN) {
+	if (r->state == MASTER_REQ_ENDING && r->unit->state == MASTER_DOWN) {
 		finish(r, 0, "");
 		return;
 	}
 	if (r->unit->restarting) {
-		r->state = MA_REQ_WAITING;
+		r->state = MASTER_REQ_WAITING;
 		return;
 	}
-	if (strcmp(r->cmd, "monitor") == 0 && r->unit->state == MA_DOWN) {
+	if (strcmp(r->cmd, "monitor") == 0 && r->unit->state == MASTER_DOWN) {
 		reply_role(r->conn, "stopped", false);
 		remove_request(r);
 		return;
@@ -246,23 +247,23 @@ static void finish_gone(struct ma_request *r, const char *text)
 	finish(r, -EPIPE, full);
 }
 
-void ma_control_gone(struct ma_unit *unit, const char *text)
+void master_control_gone(struct master_unit *unit, const char *text)
 {
-	struct ma_request *next;
-	for (struct ma_request *r = unit->m->requests; r; r = next) {
+	struct master_request *next;
+	for (struct master_request *r = unit->m->requests; r; r = next) {
 		next = r->next;
 		if (r->unit == unit)
 			finish_gone(r, text);
 	}
 }
 
-void ma_control_refuse(struct ma_unit *unit, int rc, const char *text)
+void master_control_refuse(struct master_unit *unit, int rc, const char *text)
 {
-	struct ma_request *next;
+	struct master_request *next;
 	char full[768];
-	for (struct ma_request *r = unit->m->requests; r; r = next) {
+	for (struct master_request *r = unit->m->requests; r; r = next) {
 		next = r->next;
-		if (r->unit != unit || r->state != MA_REQ_WAITING)
+		if (r->unit != unit || r->state != MASTER_REQ_WAITING)
 			continue;
 		snprintf(full, sizeof full, "unit %s: %s", unit->name, text);
 		finish(r, rc, full);
@@ -277,16 +278,16 @@ static bool command_ok(const char *cmd)
 }
 
 /* A unit without a worker. True: the request is answered. */
-static bool answer_down(struct ma_unit *unit, struct vt_ipcs_conn *conn, const char *cmd)
+static bool answer_down(struct master_unit *unit, struct vt_ipcs_conn *conn, const char *cmd)
 {
 	char text[256];
 	if (strcmp(cmd, "stop") == 0)
 		end_restart(unit);
-	if (unit->state != MA_DOWN)
+	if (unit->state != MASTER_DOWN)
 		return false;
-	if (ma_unit_alive(unit)) { /* started by somebody else, or an old one: find out */
+	if (master_unit_alive(unit)) { /* started by somebody else, or an old one: find out */
 		struct vt_fail fail = {0};
-		if (ma_unit_start(unit, NULL, &fail) == 0)
+		if (master_unit_start(unit, NULL, &fail) == 0)
 			return false;
 		reply_to(conn, -EIO, fail.text);
 		return true;
@@ -302,22 +303,22 @@ static bool answer_down(struct ma_unit *unit, struct vt_ipcs_conn *conn, const c
 
 /* The other host's own word, which comes even where the two workers may not say hello (no fencer, a
  * fence pending): what runs there is not overruled by mistake. */
-static bool peer_has_vm(const struct ma_unit *unit)
+static bool peer_has_vm(const struct master_unit *unit)
 {
 	const char *role = unit->has_peer_status ? vt_kv_get(&unit->peer_status, "role") : NULL;
 	return role && strcmp(role, "primary") == 0;
 }
 
 /* The requests that need no worker. False: it is none of them. */
-static bool answer_own(struct ma_master *m, struct vt_ipcs_conn *conn, const char *cmd,
+static bool answer_own(struct master *m, struct vt_ipcs_conn *conn, const char *cmd,
 		       const struct vt_kv *kv)
 {
 	struct vt_kv reply;
 	if (strcmp(cmd, "status") == 0)
-		ma_status_reply(m, kv, &reply);
+		master_status_reply(m, kv, &reply);
 	else if (strcmp(cmd, "node") == 0)
-		ma_node_reply(m, kv, &reply);
-	else if (!ma_fencing_request(m, cmd, kv, &reply))
+		master_node_reply(m, kv, &reply);
+	else if (!master_fencing_request(m, cmd, kv, &reply))
 		return false;
 	vt_ipcs_reply(conn, &reply);
 	return true;
@@ -325,7 +326,7 @@ static bool answer_own(struct ma_master *m, struct vt_ipcs_conn *conn, const cha
 
 static void on_request(void *ctx, struct vt_ipcs_conn *conn, const struct vt_kv *kv)
 {
-	struct ma_master *m = ctx;
+	struct master *m = ctx;
 	struct vt_fail fail = {0};
 	const char *cmd = vt_kv_get(kv, "cmd");
 	const char *name = vt_kv_get(kv, "unit");
@@ -343,7 +344,7 @@ static void on_request(void *ctx, struct vt_ipcs_conn *conn, const struct vt_kv 
 			 "of a-z, 0-9, '.', '_' and '-'");
 		return;
 	}
-	struct ma_unit *unit = ma_unit_get(m, name);
+	struct master_unit *unit = master_unit_get(m, name);
 	if (!unit) {
 		reply_to(conn, -ENOSPC, "vmtwind has too many units");
 		return;
@@ -366,7 +367,7 @@ static void on_request(void *ctx, struct vt_ipcs_conn *conn, const struct vt_kv 
 		end_restart(unit);
 	}
 	if (strcmp(cmd, "start") == 0 && !unit->restarting) {
-		int rc = ma_unit_start(unit, vt_kv_get(kv, "rsc"), &fail);
+		int rc = master_unit_start(unit, vt_kv_get(kv, "rsc"), &fail);
 		if (rc < 0) {
 			reply_to(conn, rc, fail.text);
 			return;
@@ -385,13 +386,13 @@ static void on_request(void *ctx, struct vt_ipcs_conn *conn, const struct vt_kv 
 
 static void on_closed(void *ctx, struct vt_ipcs_conn *conn)
 {
-	struct ma_master *m = ctx;
-	for (struct ma_request *r = m->requests; r; r = r->next)
+	struct master *m = ctx;
+	for (struct master_request *r = m->requests; r; r = r->next)
 		if (r->conn == conn)
 			r->conn = NULL;
 }
 
-int ma_control_open(struct ma_master *m, struct vt_fail *fail)
+int master_control_open(struct master *m, struct vt_fail *fail)
 {
 	static const struct vt_ipcs_ops ops = {.request = on_request, .closed = on_closed};
 	return vt_ipcs_open(&m->ipcs, m->run_dir, &ops, m, fail);

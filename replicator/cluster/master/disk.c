@@ -26,12 +26,12 @@ static long seconds_since(uint64_t ns)
 	return ns ? (long)((vt_boottime_ns() - ns) / (1000 * VT_NS_PER_MS)) : 0;
 }
 
-static long status_number(const struct ma_unit *unit, const char *key)
+static long status_number(const struct master_unit *unit, const char *key)
 {
 	return unit->has_status ? vt_kv_long(&unit->status.kv, key, 0) : 0;
 }
 
-static bool has_role(const struct ma_unit *unit, const char *role)
+static bool has_role(const struct master_unit *unit, const char *role)
 {
 	const char *its = unit->has_status ? vt_kv_get(&unit->status.kv, "role") : NULL;
 	return its && strcmp(its, role) == 0;
@@ -51,42 +51,42 @@ static char process_state(pid_t pid)
 
 /* It takes no messages, and waits in the kernel. After minutes of that it is detached. A worker of
  * an older release does not tell how long it would wait. */
-static bool is_blocked(const struct ma_unit *unit)
+static bool is_blocked(const struct master_unit *unit)
 {
 	int unread = 1;
-	if (unit->state == MA_ATTACHED)
+	if (unit->state == MASTER_ATTACHED)
 		ioctl(unit->fd, SIOCOUTQ, &unread);
 	return unread > 0 && unit->has_status && vt_kv_get(&unit->status.kv, "disk-limit_s") &&
 	       process_state(unit->pid) == 'D';
 }
 
-static long limit_s(const struct ma_unit *unit)
+static long limit_s(const struct master_unit *unit)
 {
-	return ma_is_member(unit->m, unit->peer_node) ? status_number(unit, "disk-limit_s") : 0;
+	return master_is_member(unit->m, unit->peer_node) ? status_number(unit, "disk-limit_s") : 0;
 }
 
 /* If the other host has taken over, Pacemaker must keep that VM when the hosts meet again. */
-static void follow_guard(struct ma_unit *unit)
+static void follow_guard(struct master_unit *unit)
 {
-	struct ma_disk *d = &unit->disk;
+	struct master_disk *d = &unit->disk;
 	bool paused =
 	    !status_number(unit, "paused") && vt_vmguard_holds(unit->m->run_dir, unit->name);
 	if (paused == d->guest_paused)
 		return;
 	d->guest_paused = paused;
-	ma_publish(unit);
-	ma_send_status(unit);
+	master_publish(unit);
+	master_send_status(unit);
 }
 
-static void follow_wait(struct ma_unit *unit)
+static void follow_wait(struct master_unit *unit)
 {
-	struct ma_disk *d = &unit->disk;
+	struct master_disk *d = &unit->disk;
 	d->blocked_ns = !is_blocked(unit) ? 0 : d->blocked_ns ? d->blocked_ns : vt_boottime_ns();
-	long wait_s = d->worker == MA_KEPT
+	long wait_s = d->worker == MASTER_KEPT
 			  ? status_number(unit, "disk-silent_s") + seconds_since(d->blocked_ns)
 			  : seconds_since(d->silent_ns);
 	if (seconds_since(d->blocked_ns) > 0 && (!limit_s(unit) || wait_s < limit_s(unit)))
-		ma_control_answer_monitors(unit, has_role(unit, "primary"));
+		master_control_answer_monitors(unit, has_role(unit, "primary"));
 	wait_s -= wait_s % VT_DISK_STALL_S;
 	if (wait_s == d->wait_s)
 		return;
@@ -94,7 +94,7 @@ static void follow_wait(struct ma_unit *unit)
 		vt_log(VT_WARN, unit->name, "the disk with %s %s", unit->conf.store,
 		       wait_s ? "does not answer" : "is no longer waited for");
 	d->wait_s = wait_s;
-	ma_send_status(unit);
+	master_send_status(unit);
 }
 
 /* ---- a secondary that cannot step back ---- */
@@ -102,10 +102,10 @@ static void follow_wait(struct ma_unit *unit)
 /* With SIGKILL pending it runs no further instruction, although its end waits for the disk. */
 static void on_consent_overdue(void *data)
 {
-	struct ma_unit *unit = data;
+	struct master_unit *unit = data;
 	char state = process_state(unit->pid);
 	unit->disk.consent_timer = 0;
-	if (unit->state != MA_ATTACHED || !has_role(unit, "secondary") || unit->vm_since ||
+	if (unit->state != MASTER_ATTACHED || !has_role(unit, "secondary") || unit->vm_since ||
 	    unit->stopping || (state != 'D' && state != 'S' && state != 'R') ||
 	    vt_pidfd_signal(unit->pidfd, SIGKILL) != 0)
 		return;
@@ -113,43 +113,44 @@ static void on_consent_overdue(void *data)
 	       "the disk does not record in time that this copy is left behind. The worker is "
 	       "ended instead, so that %s can go on, and is started again when the disk answers",
 	       unit->peer_name);
-	unit->disk.worker = MA_DISMISSED;
+	unit->disk.worker = MASTER_DISMISSED;
 	unit->disk.silent_ns = vt_boottime_ns() - (uint64_t)unit->disk.wait_s * 1000 * VT_NS_PER_MS;
-	ma_control_answer_monitors(unit, false);
-	ma_unit_killed(unit);
+	master_control_answer_monitors(unit, false);
+	master_unit_killed(unit);
 }
 
-void ma_disk_inspect_message(struct ma_unit *unit, const struct vw_cpg *cpg, bool own)
+void master_disk_inspect_message(struct master_unit *unit, const struct wmsg_cpg *cpg, bool own)
 {
-	struct vc_msg msg;
-	if (vx_decode(&msg, cpg->payload, cpg->len) < 0)
+	struct core_msg msg;
+	if (coremsg_decode(&msg, cpg->payload, cpg->len) < 0)
 		return;
-	if (own && (msg.type == VC_M_OUTDATED || msg.type == VC_M_REFUSED))
-		ma_timer_stop(unit->m, &unit->disk.consent_timer);
-	else if (!own && msg.type == VC_M_OUTDATE && !unit->disk.consent_timer)
-		ma_timer(unit->m, &unit->disk.consent_timer, unit->conf.outdate_timeout_ms * 2 / 3,
-			 unit, on_consent_overdue);
+	if (own && (msg.type == CORE_MSG_OUTDATED || msg.type == CORE_MSG_REFUSED))
+		master_timer_stop(unit->m, &unit->disk.consent_timer);
+	else if (!own && msg.type == CORE_MSG_OUTDATE && !unit->disk.consent_timer)
+		master_timer(unit->m, &unit->disk.consent_timer,
+			     unit->conf.outdate_timeout_ms * 2 / 3, unit, on_consent_overdue);
 }
 
 /* If the new worker fails, Pacemaker hears of it. */
-static void recall(struct ma_unit *unit)
+static void recall(struct master_unit *unit)
 {
-	struct ma_disk *d = &unit->disk;
-	if (d->worker == MA_DISMISSED && unit->state == MA_DOWN && !unit->m->end.under_way) {
-		d->worker = MA_RECALLED;
-		ma_unit_start(unit, NULL, &(struct vt_fail){0});
-	} else if (unit->has_status || unit->state == MA_DOWN) {
-		d->worker = MA_KEPT;
+	struct master_disk *d = &unit->disk;
+	if (d->worker == MASTER_DISMISSED && unit->state == MASTER_DOWN &&
+	    !unit->m->end.under_way) {
+		d->worker = MASTER_RECALLED;
+		master_unit_start(unit, NULL, &(struct vt_fail){0});
+	} else if (unit->has_status || unit->state == MASTER_DOWN) {
+		d->worker = MASTER_KEPT;
 	}
 }
 
 /* ---- bad sectors ---- */
 
-static void count_sectors(struct ma_master *m)
+static void count_sectors(struct master *m)
 {
-	struct ma_disks *all = &m->disks;
+	struct master_disks *all = &m->disks;
 	long count = seconds_since(all->bad_ns) > VT_DISK_MEMORY_S ? 0 : all->bad_sectors;
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
+	for (struct master_unit *unit = m->units; unit; unit = unit->next) {
 		long errors = status_number(unit, "disk-errors");
 		if (errors > unit->disk.errors) {
 			count += errors - unit->disk.errors;
@@ -160,16 +161,16 @@ static void count_sectors(struct ma_master *m)
 	if (count == all->bad_sectors)
 		return;
 	all->bad_sectors = count;
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
+	for (struct master_unit *unit = m->units; unit; unit = unit->next)
 		if (unit->has_status) {
-			ma_publish(unit);
-			ma_send_status(unit);
+			master_publish(unit);
+			master_send_status(unit);
 		}
 }
 
-static void on_moved(struct ma_master *m, void *arg, int result)
+static void on_moved(struct master *m, void *arg, int result)
 {
-	struct ma_unit *unit = arg;
+	struct master_unit *unit = arg;
 	m->disks.moving = false;
 	unit->disk.move_ns = vt_boottime_in_ms(MOVE_AGAIN_MS);
 	if (result != 0)
@@ -178,9 +179,9 @@ static void on_moved(struct ma_master *m, void *arg, int result)
 }
 
 /* The command refuses if the guest would be restarted, or the other host is no better. */
-static void leave_if_failing(struct ma_unit *unit)
+static void leave_if_failing(struct master_unit *unit)
 {
-	struct ma_master *m = unit->m;
+	struct master *m = unit->m;
 	if (m->disks.bad_sectors < VT_DISK_FAILING || m->disks.moving || !unit->vm_since ||
 	    !limit_s(unit) || vt_boottime_ns() < unit->disk.move_ns)
 		return;
@@ -188,12 +189,12 @@ static void leave_if_failing(struct ma_unit *unit)
 	       unit->peer_name);
 	const char *const *argv = ARGV(VMTWIN, "move", unit->name, unit->peer_name, "--live");
 	m->disks.moving = true;
-	int rc = ma_job_start(m, argv, MOVE_MS, on_moved, unit);
+	int rc = master_job_start(m, argv, MOVE_MS, on_moved, unit);
 	if (rc < 0)
 		on_moved(m, unit, rc);
 }
 
-void ma_disk_judge(const struct ma_master *m, struct vt_ready *ready)
+void master_disk_judge(const struct master *m, struct vt_ready *ready)
 {
 	if (m->disks.bad_sectors >= VT_DISK_FAILING)
 		vt_ready_note(ready, VT_READY_NO, VT_READY_HOST,
@@ -204,7 +205,7 @@ void ma_disk_judge(const struct ma_master *m, struct vt_ready *ready)
 
 /* ---- all of it ---- */
 
-void ma_disk_put(const struct ma_unit *unit, struct vt_kv *kv)
+void master_disk_put(const struct master_unit *unit, struct vt_kv *kv)
 {
 	char so[80] = "the VM waits for it, because no other host could take over";
 	vt_kv_add(kv, "bad_sectors", "%ld", unit->m->disks.bad_sectors);
@@ -229,21 +230,21 @@ void ma_disk_put(const struct ma_unit *unit, struct vt_kv *kv)
 
 static void on_tick(void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	m->disks.timer = 0;
 	m->disks.stall = false;
 	count_sectors(m);
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
+	for (struct master_unit *unit = m->units; unit; unit = unit->next) {
 		recall(unit);
 		follow_wait(unit);
 		follow_guard(unit);
 		leave_if_failing(unit);
 		m->disks.stall |= unit->disk.wait_s || unit->disk.blocked_ns;
 	}
-	ma_disk_start(m);
+	master_disk_start(m);
 }
 
-void ma_disk_start(struct ma_master *m)
+void master_disk_start(struct master *m)
 {
-	ma_timer(m, &m->disks.timer, TICK_MS, m, on_tick);
+	master_timer(m, &m->disks.timer, TICK_MS, m, on_tick);
 }

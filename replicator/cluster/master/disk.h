@@ -19,23 +19,23 @@
 #include "base/report/ready.h"
 #include "protocol/wire/wmsg.h"
 
-struct ma_master;
-struct ma_unit;
+struct master;
+struct master_unit;
 
 /* The disk's state for one unit. */
-struct ma_disk {
+struct master_disk {
 	uint64_t blocked_ns; /* since when its worker hangs in the kernel; 0: it does not */
 	long wait_s;	     /* how long the disk has not answered, as shown in the status */
 	bool guest_paused;   /* by its guard, while the worker hangs */
 	qb_loop_timer_handle consent_timer;
-	enum { MA_KEPT, MA_DISMISSED, MA_RECALLED } worker;
-	uint64_t silent_ns; /* after MA_DISMISSED: since when the disk has not answered */
+	enum { MASTER_KEPT, MASTER_DISMISSED, MASTER_RECALLED } worker;
+	uint64_t silent_ns; /* after MASTER_DISMISSED: since when the disk has not answered */
 	long errors;	    /* the count of disk errors that the worker last reported */
 	uint64_t move_ns;   /* no move of the VM is tried before this time */
 };
 
 /* The disks' state for the whole host. */
-struct ma_disks {
+struct master_disks {
 	qb_loop_timer_handle timer;
 	long bad_sectors;
 	uint64_t bad_ns; /* when the last bad sector was found */
@@ -44,19 +44,19 @@ struct ma_disks {
 };
 
 /* Starts the timer that checks the disks of all units twice a second. */
-void ma_disk_start(struct ma_master *m);
+void master_disk_start(struct master *m);
 /*
  * Inspects a message from the peer's worker to this host's, or the other way if own is true. A
  * request for consent starts a timer, and this worker's answer stops it. If it expires, a
  * secondary's worker is killed.
  */
-void ma_disk_inspect_message(struct ma_unit *unit, const struct vw_cpg *cpg, bool own);
+void master_disk_inspect_message(struct master_unit *unit, const struct wmsg_cpg *cpg, bool own);
 /*
  * Adds the status keys about the unit's disk to kv. Call it before adding the worker's own keys,
  * which these override.
  */
-void ma_disk_put(const struct ma_unit *unit, struct vt_kv *kv);
+void master_disk_put(const struct master_unit *unit, struct vt_kv *kv);
 /* Marks the host as not ready in `ready` if its disk keeps losing sectors. */
-void ma_disk_judge(const struct ma_master *m, struct vt_ready *ready);
+void master_disk_judge(const struct master *m, struct vt_ready *ready);
 
 #endif

@@ -22,23 +22,23 @@ enum {
 
 static void on_due(void *data);
 
-static void schedule_poll(struct ma_master *m, unsigned ms)
+static void schedule_poll(struct master *m, unsigned ms)
 {
-	ma_timer(m, &m->display.timer, ms, m, on_due);
+	master_timer(m, &m->display.timer, ms, m, on_due);
 }
 
 /* Prints the unwritten values as elements, or the deleted ones as conditions. False: it has none.
  */
-static bool take_unwritten(struct ma_master *m, bool deleted, FILE *out)
+static bool take_unwritten(struct master *m, bool deleted, FILE *out)
 {
-	char name[MA_ATTRIBUTE_MAX];
+	char name[MASTER_ATTRIBUTE_MAX];
 	bool any = false;
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
-		for (struct ma_published *p = unit->published; p < unit->published + MA_KINDS;
-		     p++) {
+	for (struct master_unit *unit = m->units; unit; unit = unit->next)
+		for (struct master_published *p = unit->published;
+		     p < unit->published + MASTER_KINDS; p++) {
 			if (!p->unwritten || deleted != !p->sent[0])
 				continue;
-			ma_attrd_name(p, name);
+			master_attrd_name(p, name);
 			if (deleted)
 				fprintf(out, "%s@name='%s'", any ? " or " : "", name);
 			else
@@ -51,14 +51,14 @@ static bool take_unwritten(struct ma_master *m, bool deleted, FILE *out)
 	return any;
 }
 
-static void on_written(struct ma_master *m, void *arg, int result)
+static void on_written(struct master *m, void *arg, int result)
 {
 	(void)m;
 	(void)arg;
 	vt_log(VT_DEBUG, NULL, "%s has written node attributes, with result %d", CIBADMIN, result);
 }
 
-static void write_together(struct ma_master *m, bool deleted)
+static void write_together(struct master *m, bool deleted)
 {
 	char *text = NULL;
 	size_t size;
@@ -78,27 +78,28 @@ static void write_together(struct ma_master *m, bool deleted)
 		const char *modify[] = {CIBADMIN,     "--modify", "--scope=status",
 					"--xml-text", text,	  NULL};
 		const char *erase[] = {CIBADMIN, "--delete-all", "--force", "--xpath", text, NULL};
-		ma_job_ask(m, (deleted ? erase : modify), MA_PUBLISH_TIMEOUT_MS, on_written, NULL);
+		master_job_ask(m, (deleted ? erase : modify), MASTER_PUBLISH_TIMEOUT_MS, on_written,
+			       NULL);
 	}
 	free(text);
 }
 
-static void write_all(struct ma_master *m)
+static void write_all(struct master *m)
 {
 	m->display.latest_ns = 0;
 	write_together(m, false);
 	write_together(m, true);
-	ma_publish_deferred(m);
+	master_publish_deferred(m);
 }
 
 /* Only the DC knows. It is found by asking the nodes in turn. */
-static void on_controller(struct ma_master *m, void *arg, int result)
+static void on_controller(struct master *m, void *arg, int result)
 {
 	char state[1024] = "";
 	(void)arg;
 	if (result == 0)
-		ma_run_read(m, "rest", state, sizeof state);
-	ma_run_remove(m, "rest");
+		master_run_read(m, "rest", state, sizeof state);
+	master_run_remove(m, "rest");
 	bool other = strstr(state, "S_NOT_DC");
 	m->display.turn += other || result != 0;
 	if (strstr(state, "S_IDLE"))
@@ -108,22 +109,22 @@ static void on_controller(struct ma_master *m, void *arg, int result)
 }
 
 /* False: it can't be asked now. */
-static bool ask_controller(struct ma_master *m)
+static bool ask_controller(struct master *m)
 {
 	char output[VT_PATH_MAX];
 	snprintf(output, sizeof output, "--output-to=%s/vmtwind.rest", m->run_dir);
 	for (unsigned i = 0; i < m->nodes.count; i++, m->display.turn++) {
 		const struct vt_node *node = &m->nodes.node[m->display.turn % m->nodes.count];
 		const char *argv[] = {CRMADMIN, "--status", node->name, output, NULL};
-		if (ma_is_member(m, node->id))
-			return ma_job_ask(m, argv, BUSY_MS, on_controller, NULL) == 0;
+		if (master_is_member(m, node->id))
+			return master_job_ask(m, argv, BUSY_MS, on_controller, NULL) == 0;
 	}
 	return false;
 }
 
 static void on_due(void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	bool busy = m->attrd.commands > 0 || vt_boottime_ns() < m->display.busy_ns;
 	m->display.timer = 0;
 	if (vt_boottime_ns() >= m->display.latest_ns)
@@ -132,7 +133,7 @@ static void on_due(void *data)
 		schedule_poll(m, POLL_MS);
 }
 
-void ma_display_await_idle(struct ma_master *m)
+void master_display_await_idle(struct master *m)
 {
 	if (m->display.latest_ns)
 		return;
@@ -140,12 +141,12 @@ void ma_display_await_idle(struct ma_master *m)
 	schedule_poll(m, POLL_MS);
 }
 
-void ma_display_follow(struct ma_published *p)
+void master_display_follow(struct master_published *p)
 {
-	if (p->kind == MA_SCORE) {
+	if (p->kind == MASTER_SCORE) {
 		p->unit->m->display.busy_ns = vt_boottime_in_ms(BUSY_MS);
 		return;
 	}
 	p->unwritten = true;
-	ma_display_await_idle(p->unit->m);
+	master_display_await_idle(p->unit->m);
 }

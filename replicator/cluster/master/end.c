@@ -23,7 +23,7 @@
 
 /* ---- the end --------------------------------------------------------------------------------- */
 
-static void kill_worker(const struct ma_unit *unit)
+static void kill_worker(const struct master_unit *unit)
 {
 	if (unit->pidfd >= 0)
 		vt_pidfd_signal(unit->pidfd, SIGKILL);
@@ -31,7 +31,7 @@ static void kill_worker(const struct ma_unit *unit)
 		kill(unit->child, SIGKILL);
 }
 
-static void on_vm_gone(struct ma_master *m, void *arg, int result)
+static void on_vm_gone(struct master *m, void *arg, int result)
 {
 	(void)arg;
 	(void)result; /* it has told itself */
@@ -39,31 +39,31 @@ static void on_vm_gone(struct ma_master *m, void *arg, int result)
 }
 
 /* The worker first: what it held is answered with an error by its end, and QEMU can die. */
-static void kill_units(struct ma_master *m)
+static void kill_units(struct master *m)
 {
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
+	for (struct master_unit *unit = m->units; unit; unit = unit->next) {
 		kill_worker(unit);
 		if (!unit->has_conf)
-			ma_unit_load_conf(unit);
+			master_unit_load_conf(unit);
 		if (!unit->has_conf)
 			continue;
 		const char *argv[] = {m->vmdown_path, unit->name, unit->conf.domain, "0", NULL};
-		if (ma_job_start(m, argv, MA_END_UNITS_MS, on_vm_gone, unit) == 0)
+		if (master_job_start(m, argv, MASTER_END_UNITS_MS, on_vm_gone, unit) == 0)
 			m->end.vms++;
 	}
 }
 
-static void send_ending(struct ma_master *m, bool able)
+static void send_ending(struct master *m, bool able)
 {
-	struct vg_msg msg = {.kind = VG_ENDING,
-			     .u.ending = {.request = m->end.request, .able = able}};
+	struct group_msg msg = {.kind = GROUP_ENDING,
+				.u.ending = {.request = m->end.request, .able = able}};
 	if (m->end.request)
-		ma_group_send(m, &msg);
+		master_group_send(m, &msg);
 }
 
 static void on_still_alive(void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	m->end.timer = 0;
 	vt_log(VT_ERR, NULL, "%s did not %s this host: asking the kernel otherwise", m->sysrq_path,
 	       m->end.off ? "switch off" : "reset");
@@ -84,11 +84,11 @@ static void press(int fd, bool off)
 
 /* Whatever hangs here, a disk or corosync: the host is reset. Nothing is executed or read for
  * that. */
-static void reset_at_the_latest(const struct ma_master *m)
+static void reset_at_the_latest(const struct master *m)
 {
 	if (fork() != 0)
 		return;
-	uint64_t due_ns = vt_boottime_ns() + MA_END_LATEST_MS * VT_NS_PER_MS;
+	uint64_t due_ns = vt_boottime_ns() + MASTER_END_LATEST_MS * VT_NS_PER_MS;
 	int fd = dup2(m->end.sysrq_fd, 3);
 	close_range(4, ~0U, 0); /* locks and connections are not held on to */
 	while (vt_boottime_ns() < due_ns)
@@ -99,32 +99,32 @@ static void reset_at_the_latest(const struct ma_master *m)
 
 static void on_reset_due(void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	m->end.timer = 0;
 	m->end.pressed = true;
 	press(m->end.sysrq_fd, m->end.off);
-	ma_timer(m, &m->end.timer, MA_END_ALIVE_MS, m, on_still_alive);
+	master_timer(m, &m->end.timer, MASTER_END_ALIVE_MS, m, on_still_alive);
 }
 
 /* Whoever asked is told before: afterwards nobody is there who could. */
 static void on_units_due(void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	bool alive = false;
 	m->end.timer = 0;
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
-		alive |= ma_unit_alive(unit);
+	for (struct master_unit *unit = m->units; unit; unit = unit->next)
+		alive |= master_unit_alive(unit);
 	if ((alive || m->end.vms > 0) &&
-	    vt_boottime_ns() - m->end.begun_ns < MA_END_UNITS_MS * VT_NS_PER_MS) {
-		ma_timer(m, &m->end.timer, MA_END_POLL_MS, m, on_units_due);
+	    vt_boottime_ns() - m->end.begun_ns < MASTER_END_UNITS_MS * VT_NS_PER_MS) {
+		master_timer(m, &m->end.timer, MASTER_END_POLL_MS, m, on_units_due);
 		return;
 	}
 	m->end.answer_sent = true;
 	send_ending(m, m->end.sysrq_fd >= 0);
-	ma_timer(m, &m->end.timer, MA_END_SEND_MS, m, on_reset_due);
+	master_timer(m, &m->end.timer, MASTER_END_SEND_MS, m, on_reset_due);
 }
 
-void ma_end_host(struct ma_master *m, bool off, uint64_t request)
+void master_end_host(struct master *m, bool off, uint64_t request)
 {
 	m->end.under_way = true;
 	m->end.pressed = m->end.answer_sent = false;
@@ -133,30 +133,30 @@ void ma_end_host(struct ma_master *m, bool off, uint64_t request)
 	m->end.begun_ns = vt_boottime_ns();
 	reset_at_the_latest(m);
 	kill_units(m);
-	ma_timer(m, &m->end.timer, MA_END_POLL_MS, m, on_units_due);
+	master_timer(m, &m->end.timer, MASTER_END_POLL_MS, m, on_units_due);
 }
 
 /* ---- ordered to ------------------------------------------------------------------------------ */
 
 /* CPG's order decides between two hosts that order each other: whoever is ordered first has no say
  * any more. */
-static bool is_doomed(const struct ma_master *m, const struct vt_node *node, uint64_t now)
+static bool is_doomed(const struct master *m, const struct vt_node *node, uint64_t now)
 {
 	uint64_t at = m->seen[node - m->nodes.node].doomed_ns;
-	return at && now - at < VC_ORDER_LIMIT_MS * VT_NS_PER_MS;
+	return at && now - at < CORE_ORDER_LIMIT_MS * VT_NS_PER_MS;
 }
 
 /* It concerns this host and the other one, or two others. */
-static bool is_late(const struct ma_master *m, const struct vt_node *sender,
+static bool is_late(const struct master *m, const struct vt_node *sender,
 		    const struct vt_node *target, uint64_t now)
 {
 	return (sender->id != m->self_node &&
-		vc_order_is_late(&m->seen[sender - m->nodes.node].s, now)) ||
+		core_order_is_late(&m->seen[sender - m->nodes.node].s, now)) ||
 	       (target->id != m->self_node &&
-		vc_order_is_late(&m->seen[target - m->nodes.node].s, now));
+		core_order_is_late(&m->seen[target - m->nodes.node].s, now));
 }
 
-void ma_end_ordered(struct ma_master *m, uint32_t from, const struct vg_msg *msg)
+void master_end_ordered(struct master *m, uint32_t from, const struct group_msg *msg)
 {
 	const struct vt_node *sender = vt_nodes_by_id(&m->nodes, from);
 	const struct vt_node *target = vt_nodes_by_id(&m->nodes, msg->u.end.node);
@@ -187,22 +187,22 @@ void ma_end_ordered(struct ma_master *m, uint32_t from, const struct vg_msg *msg
 	vt_log(VT_ERR, NULL,
 	       "%s orders this host to end its VMs and to %s (fencing, fence_vmtwin): doing so",
 	       sender->name, msg->u.end.off ? "switch itself off" : "reset itself");
-	ma_end_host(m, msg->u.end.off, msg->u.end.request);
+	master_end_host(m, msg->u.end.off, msg->u.end.request);
 }
 
 /* ---- the master's life ----------------------------------------------------------------------- */
 
 /* The master's end would be that of the end of the host. */
-bool ma_end_reset_if_under_way(struct ma_master *m)
+bool master_end_reset_if_under_way(struct master *m)
 {
 	if (m->end.under_way && !m->end.pressed) {
-		ma_timer_stop(m, &m->end.timer);
+		master_timer_stop(m, &m->end.timer);
 		on_reset_due(m);
 	}
 	return m->end.under_way;
 }
 
-void ma_end_start(struct ma_master *m)
+void master_end_start(struct master *m)
 {
 	m->end.sysrq_fd = open(m->sysrq_path, O_WRONLY | O_CLOEXEC | O_NONBLOCK);
 	if (m->end.sysrq_fd < 0)

@@ -4,7 +4,7 @@
 
 #define POLL_MS 1000
 
-static struct ma_helper helper = {.fd = -1};
+static struct master_helper helper = {.fd = -1};
 static qb_loop_timer_handle timer;
 
 /* It says nothing; its socket only ends. */
@@ -13,29 +13,29 @@ static int32_t on_packet(int32_t fd, int32_t revents, void *data)
 	char nothing;
 	(void)fd;
 	(void)revents;
-	ma_helper_receive(data, &helper, &nothing, sizeof nothing);
+	master_helper_receive(data, &helper, &nothing, sizeof nothing);
 	return 0;
 }
 
 static void on_due(void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	timer = 0;
 	if (m->ready && !helper.pid)
-		ma_helper_start(m, &helper, VT_LIBEXEC_DIR "/vmtwin-errands",
-				(const char *const[]){m->self_name, NULL}, on_packet);
-	ma_timer(m, &timer, POLL_MS, m, on_due);
+		master_helper_start(m, &helper, VT_LIBEXEC_DIR "/vmtwin-errands",
+				    (const char *const[]){m->self_name, NULL}, on_packet);
+	master_timer(m, &timer, POLL_MS, m, on_due);
 }
 
-void ma_errands_start(struct ma_master *m)
+void master_errands_start(struct master *m)
 {
 	on_due(m);
 }
 
-bool ma_errands_child_ended(struct ma_master *m, pid_t pid)
+bool master_errands_child_ended(struct master *m, pid_t pid)
 {
 	if (pid != helper.pid)
 		return false;
-	ma_helper_ended(m, &helper);
+	master_helper_ended(m, &helper);
 	return true;
 }

@@ -9,8 +9,8 @@
 #include "cluster/master/master.h"
 
 /* Starts the timer that starts and restarts the helper while this host is in the cluster. */
-void ma_errands_start(struct ma_master *m);
+void master_errands_start(struct master *m);
 /* Handles the exit of a child. Returns true if pid was the helper, which is restarted later. */
-bool ma_errands_child_ended(struct ma_master *m, pid_t pid);
+bool master_errands_child_ended(struct master *m, pid_t pid);
 
 #endif

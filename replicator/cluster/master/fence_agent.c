@@ -14,14 +14,14 @@
 
 #include "protocol/system/totem.h"
 
-static struct ma_seen *seen_of(struct ma_master *m, const struct vt_node *node)
+static struct master_seen *seen_of(struct master *m, const struct vt_node *node)
 {
 	return &m->seen[node - m->nodes.node];
 }
 
 /* ---- what is seen ---------------------------------------------------------------------------- */
 
-static bool has_daemon(const struct ma_master *m, uint32_t node)
+static bool has_daemon(const struct master *m, uint32_t node)
 {
 	for (unsigned i = 0; i < m->group_size; i++)
 		if ((uint32_t)(m->group[i] >> 32) == node)
@@ -29,58 +29,58 @@ static bool has_daemon(const struct ma_master *m, uint32_t node)
 	return false;
 }
 
-void ma_fencing_ready(struct ma_master *m)
+void master_fencing_ready(struct master *m)
 {
 	uint64_t now = vt_boottime_ns();
 	for (unsigned i = 0; i < m->nodes.count; i++)
 		if (!has_daemon(m, m->nodes.node[i].id))
-			vc_seen_daemon(&m->seen[i].s, false, now);
+			core_seen_daemon(&m->seen[i].s, false, now);
 }
 
 /* It left after it had obeyed: the order is fulfilled, whatever becomes of the host afterwards. */
-static void note_ended(struct ma_seen *seen, uint64_t now)
+static void note_ended(struct master_seen *seen, uint64_t now)
 {
-	if (seen->order == VC_ORDER_OBEYED && seen->ended_ns == 0)
+	if (seen->order == CORE_ORDER_OBEYED && seen->ended_ns == 0)
 		seen->ended_ns = now;
 }
 
-void ma_fencing_quorum(struct ma_master *m)
+void master_fencing_quorum(struct master *m)
 {
 	uint64_t now = vt_boottime_ns();
-	vc_vote_on_quorum(&m->vote, m->quorate, now);
+	core_vote_on_quorum(&m->vote, m->quorate, now);
 	for (unsigned i = 0; i < m->nodes.count; i++) {
-		vc_seen_member(&m->seen[i].s, ma_is_member(m, m->nodes.node[i].id), now);
+		core_seen_member(&m->seen[i].s, master_is_member(m, m->nodes.node[i].id), now);
 		if (m->seen[i].s.member_ns == 0)
 			note_ended(&m->seen[i], now);
 	}
 }
 
-void ma_fencing_group(struct ma_master *m, uint32_t id, enum vt_cpg_change how)
+void master_fencing_group(struct master *m, uint32_t id, enum vt_cpg_change how)
 {
 	const struct vt_node *node = vt_nodes_by_id(&m->nodes, id);
 	if (!node)
 		return;
-	struct ma_seen *seen = seen_of(m, node);
+	struct master_seen *seen = seen_of(m, node);
 	uint64_t now = vt_boottime_ns();
 	if (how == VT_CPG_JOINED) {
-		vc_seen_daemon(&seen->s, true, now);
+		core_seen_daemon(&seen->s, true, now);
 		m->heard_ns[node - m->nodes.node] = now;
-		if (seen->order != VC_ORDER_OBEYED)
-			seen->order = VC_ORDER_NONE; /* it was for the one before */
+		if (seen->order != CORE_ORDER_OBEYED)
+			seen->order = CORE_ORDER_NONE; /* it was for the one before */
 	} else if (how == VT_CPG_NODEDOWN) {
-		vc_seen_left(&seen->s, now);
+		core_seen_left(&seen->s, now);
 		note_ended(seen, now);
 	} else if (!has_daemon(m, id)) {
-		vc_seen_daemon(&seen->s, false, now);
+		core_seen_daemon(&seen->s, false, now);
 	}
 }
 
-void ma_fencing_proof(struct ma_master *m, uint64_t sent_ns)
+void master_fencing_proof(struct master *m, uint64_t sent_ns)
 {
-	vc_vote_proof(&m->vote, sent_ns);
-	vc_outage_proof(&m->outage, ma_witness_host_proof(m, sent_ns),
-			vt_timing_outage_ms(&m->timing));
-	ma_leases(m);
+	core_vote_proof(&m->vote, sent_ns);
+	core_outage_proof(&m->outage, master_witness_host_proof(m, sent_ns),
+			  vt_timing_outage_ms(&m->timing));
+	master_leases(m);
 }
 
 /* ---- the longest lease ----------------------------------------------------------------------- */
@@ -90,24 +90,24 @@ static uint32_t longer(uint32_t a, uint32_t b)
 	return a > b ? a : b;
 }
 
-void ma_fencing_lease(struct ma_master *m, uint32_t id, uint32_t lease_ms)
+void master_fencing_lease(struct master *m, uint32_t id, uint32_t lease_ms)
 {
 	const struct vt_node *node = vt_nodes_by_id(&m->nodes, id);
 	if (node)
-		vc_lease_on_report(&seen_of(m, node)->lease, lease_ms, vt_boottime_ns());
+		core_lease_on_report(&seen_of(m, node)->lease, lease_ms, vt_boottime_ns());
 }
 
-static void add_unit(struct ma_leases *l, struct ma_unit *unit)
+static void add_unit(struct master_leases *l, struct master_unit *unit)
 {
 	static struct vt_unitconf conf; /* large; the unit's own is not touched */
 	struct vt_fail fail = {0};
-	bool runs = unit->state != MA_DOWN;
+	bool runs = unit->state != MASTER_DOWN;
 	long agreed = unit->has_status ? vt_kv_long(&unit->status.kv, "lease_ms", 0) : 0;
 	int rc = vt_unitconf_load(&conf, unit->m->unit_dir, unit->name, &fail);
 	if (rc == -ENOENT && !runs)
 		return; /* somebody only asked for it */
 	l->units++;
-	if (agreed > 0 && agreed <= VC_LEASE_MAX_MS)
+	if (agreed > 0 && agreed <= CORE_LEASE_MAX_MS)
 		l->longest_ms = longer(l->longest_ms, (uint32_t)agreed);
 	if (rc == 0) {
 		l->longest_ms = longer(l->longest_ms, conf.lease_ms);
@@ -122,11 +122,11 @@ static void add_unit(struct ma_leases *l, struct ma_unit *unit)
 	l->known = false;
 }
 
-static void read_leases(struct ma_master *m)
+static void read_leases(struct master *m)
 {
-	struct ma_leases l = {.known = true, .allow_unfenced = true};
-	ma_units_add_configured(m);
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
+	struct master_leases l = {.known = true, .allow_unfenced = true};
+	master_units_add_configured(m);
+	for (struct master_unit *unit = m->units; unit; unit = unit->next)
 		add_unit(&l, unit);
 	l.allow_unfenced &= l.units > 0;
 	m->leases = l;
@@ -134,11 +134,11 @@ static void read_leases(struct ma_master *m)
 
 /* Files are read only while all is well: a disk that hangs must not keep a host from ending
  * itself. */
-const struct ma_leases *ma_leases(struct ma_master *m)
+const struct master_leases *master_leases(struct master *m)
 {
 	uint64_t now = vt_boottime_ns();
-	bool due = m->leases_ns == 0 || now - m->leases_ns >= MA_LEASES_MS * VT_NS_PER_MS;
-	bool proved = vc_vote_proved(&m->vote, now);
+	bool due = m->leases_ns == 0 || now - m->leases_ns >= MASTER_LEASES_MS * VT_NS_PER_MS;
+	bool proved = core_vote_proved(&m->vote, now);
 	if (due && (proved || m->leases_ns == 0)) {
 		read_leases(m);
 		m->leases_ns = now;
@@ -150,15 +150,15 @@ const struct ma_leases *ma_leases(struct ma_master *m)
 
 /* Votes and times may have been changed while the cluster runs: what was waited with others counts
  * for nothing. */
-static void refresh_timing(struct ma_master *m, uint64_t now)
+static void refresh_timing(struct master *m, uint64_t now)
 {
 	struct vt_cluster_timing t = {0};
 	struct vt_fail fail = {0};
-	if (m->vote.votes_ns && now - m->vote.votes_ns < MA_LEASES_MS * VT_NS_PER_MS)
+	if (m->vote.votes_ns && now - m->vote.votes_ns < MASTER_LEASES_MS * VT_NS_PER_MS)
 		return;
-	if (!ma_corosync_answers(m))
+	if (!master_corosync_answers(m))
 		return;
-	alarm(MA_TIMING_CALL_S);
+	alarm(MASTER_TIMING_CALL_S);
 	int rc = vt_totem_load(&t, &fail);
 	alarm(0);
 	if (rc < 0)
@@ -168,45 +168,45 @@ static void refresh_timing(struct ma_master *m, uint64_t now)
 		    t.two_node == m->timing.two_node && t.device == m->timing.device &&
 		    t.device_timeout_ms == m->timing.device_timeout_ms &&
 		    t.device_sync_ms == m->timing.device_sync_ms;
-	vc_vote_read(&m->vote, !same, now);
+	core_vote_read(&m->vote, !same, now);
 	m->timing = t;
 }
 
-static uint32_t lease_of(struct ma_master *m, const struct ma_leases *own,
+static uint32_t lease_of(struct master *m, const struct master_leases *own,
 			 const struct vt_node *node)
 {
 	uint32_t longest_ms = own->longest_ms;
 	for (unsigned i = 0; i < m->nodes.count; i++)
 		if (m->nodes.node[i].id != m->self_node)
 			longest_ms = longer(longest_ms, m->seen[i].lease.ms);
-	return vc_fence_lease_ms(longest_ms, !node || seen_of(m, node)->lease.reported_ns);
+	return core_fence_lease_ms(longest_ms, !node || seen_of(m, node)->lease.reported_ns);
 }
 
 /* Where the set-up is the question, and the node does not matter: node NULL. */
-static void gather(struct ma_master *m, const struct vt_node *node, struct vc_fence_facts *f)
+static void gather(struct master *m, const struct vt_node *node, struct core_fence_facts *f)
 {
 	uint64_t now = vt_boottime_ns();
-	const struct ma_leases *leases = ma_leases(m);
+	const struct master_leases *leases = master_leases(m);
 	refresh_timing(m, now);
-	*f = (struct vc_fence_facts){
+	*f = (struct core_fence_facts){
 	    .third_vote = !m->timing.two_node,
 	    .witness = m->witness.conf.count > 0 || m->witness.problem[0],
 	    .allow_unfenced = leases->allow_unfenced,
 	    .lease_known = leases->known,
 	    .wait_ms = vt_timing_fence_ms(&m->timing, lease_of(m, leases, node)),
-	    .quorate_ns = vc_vote_since(&m->vote, now),
-	    .witness_ns = ma_witness_since(m),
+	    .quorate_ns = core_vote_since(&m->vote, now),
+	    .witness_ns = master_witness_since(m),
 	};
 	if (!node)
 		return;
-	const struct ma_seen *seen = seen_of(m, node);
+	const struct master_seen *seen = seen_of(m, node);
 	f->is_node = true;
 	f->is_self = node->id == m->self_node;
-	f->member = ma_is_member(m, node->id) && seen->s.member_ns;
+	f->member = master_is_member(m, node->id) && seen->s.member_ns;
 	f->daemon = has_daemon(m, node->id);
 	f->member_ns = seen->s.member_ns;
-	f->silent_ns = vc_silent_since(&seen->s, m->heard_ns[node - m->nodes.node], now);
-	f->outage_ns = vc_outage_of(&m->outage, &seen->s);
+	f->silent_ns = core_silent_since(&seen->s, m->heard_ns[node - m->nodes.node], now);
+	f->outage_ns = core_outage_of(&m->outage, &seen->s);
 	f->ended_ns = seen->ended_ns;
 	f->order = seen->order;
 	f->order_ns = seen->order_ns;
@@ -220,9 +220,9 @@ static void refuse(struct vt_kv *reply, int rc, const char *text)
 	vt_kv_add(reply, "text", "%s", text);
 }
 
-static struct ma_fence_request *find(struct ma_master *m, uint64_t id)
+static struct master_fence_request *find(struct master *m, uint64_t id)
 {
-	for (unsigned i = 0; i < MA_FENCE_REQUESTS_MAX; i++)
+	for (unsigned i = 0; i < MASTER_FENCE_REQUESTS_MAX; i++)
 		if (m->fence_request[i].id == id)
 			return &m->fence_request[i];
 	return NULL;
@@ -230,54 +230,55 @@ static struct ma_fence_request *find(struct ma_master *m, uint64_t id)
 
 /* The request of this id; a new one takes the place of one that nobody asks for any more. NULL:
  * there are too many. */
-static struct ma_fence_request *find_or_begin(struct ma_master *m, uint64_t id,
-					      const struct vt_node *node, uint64_t now)
+static struct master_fence_request *find_or_begin(struct master *m, uint64_t id,
+						  const struct vt_node *node, uint64_t now)
 {
-	struct ma_fence_request *r = find(m, id);
-	if (r && now - r->asked_ns < MA_FENCE_FORGET_MS * VT_NS_PER_MS)
+	struct master_fence_request *r = find(m, id);
+	if (r && now - r->asked_ns < MASTER_FENCE_FORGET_MS * VT_NS_PER_MS)
 		return r;
-	for (unsigned i = 0; !r && i < MA_FENCE_REQUESTS_MAX; i++)
-		if (now - m->fence_request[i].asked_ns >= MA_FENCE_FORGET_MS * VT_NS_PER_MS)
+	for (unsigned i = 0; !r && i < MASTER_FENCE_REQUESTS_MAX; i++)
+		if (now - m->fence_request[i].asked_ns >= MASTER_FENCE_FORGET_MS * VT_NS_PER_MS)
 			r = &m->fence_request[i];
 	if (!r)
 		return NULL;
-	struct ma_seen *seen = seen_of(m, node);
-	*r = (struct ma_fence_request){.id = id,
-				       .begun_ns = now,
-				       .away = !ma_is_member(m, node->id) || !seen->s.member_ns};
+	struct master_seen *seen = seen_of(m, node);
+	*r = (struct master_fence_request){.id = id,
+					   .begun_ns = now,
+					   .away = !master_is_member(m, node->id) ||
+						   !seen->s.member_ns};
 	/* An order that came to nothing was of another request. */
-	if (seen->order == VC_ORDER_FAILED ||
-	    now - seen->order_ns > VC_ORDER_LIMIT_MS * VT_NS_PER_MS) {
-		seen->order = VC_ORDER_NONE;
+	if (seen->order == CORE_ORDER_FAILED ||
+	    now - seen->order_ns > CORE_ORDER_LIMIT_MS * VT_NS_PER_MS) {
+		seen->order = CORE_ORDER_NONE;
 		seen->ended_ns = 0;
 	}
 	vt_log(VT_WARN, NULL, "fencing of %s is asked for (fence_vmtwin)", node->name);
 	return r;
 }
 
-static void send_order(struct ma_master *m, const struct vt_node *node, uint64_t id, bool off)
+static void send_order(struct master *m, const struct vt_node *node, uint64_t id, bool off)
 {
-	struct vg_msg msg = {.kind = VG_END_NODE,
-			     .u.end = {.node = node->id, .request = id, .off = off}};
-	struct ma_seen *seen = seen_of(m, node);
-	if (!ma_group_send_now(m, &msg))
+	struct group_msg msg = {.kind = GROUP_END_NODE,
+				.u.end = {.node = node->id, .request = id, .off = off}};
+	struct master_seen *seen = seen_of(m, node);
+	if (!master_group_send_now(m, &msg))
 		return; /* asked again in a moment; never sent late */
 	vt_log(VT_WARN, NULL, "%s is a member of the cluster: ordering it to end its VMs and to %s",
 	       node->name, off ? "switch itself off" : "reset itself");
-	seen->order = VC_ORDER_SENT;
+	seen->order = CORE_ORDER_SENT;
 	seen->order_ns = vt_boottime_ns();
 	seen->order_id = id;
 	seen->ended_ns = 0;
 }
 
-void ma_fencing_ending(struct ma_master *m, uint32_t id, const struct vg_msg *msg)
+void master_fencing_ending(struct master *m, uint32_t id, const struct group_msg *msg)
 {
 	const struct vt_node *node = vt_nodes_by_id(&m->nodes, id);
-	struct ma_seen *seen = node ? seen_of(m, node) : NULL;
-	if (!seen || (seen->order != VC_ORDER_SENT && seen->order != VC_ORDER_OBEYED) ||
+	struct master_seen *seen = node ? seen_of(m, node) : NULL;
+	if (!seen || (seen->order != CORE_ORDER_SENT && seen->order != CORE_ORDER_OBEYED) ||
 	    seen->order_id != msg->u.ending.request)
 		return;
-	seen->order = msg->u.ending.able ? VC_ORDER_OBEYED : VC_ORDER_FAILED;
+	seen->order = msg->u.ending.able ? CORE_ORDER_OBEYED : CORE_ORDER_FAILED;
 	seen->order_ns = vt_boottime_ns();
 	vt_log(VT_NOTICE, NULL, "%s has ended its VMs and %s", node->name,
 	       msg->u.ending.able ? "resets itself" : "says that it can't reset itself");
@@ -292,33 +293,33 @@ static uint64_t id_of(const struct vt_kv *request)
 }
 
 static const char *const state_name[] = {
-    [VC_FENCE_WAITING] = "waiting",
-    [VC_FENCE_ORDER] = "waiting",
-    [VC_FENCE_DONE] = "done",
-    [VC_FENCE_REFUSED] = "refused",
+    [CORE_FENCE_WAITING] = "waiting",
+    [CORE_FENCE_ORDER] = "waiting",
+    [CORE_FENCE_DONE] = "done",
+    [CORE_FENCE_REFUSED] = "refused",
 };
 
-static void answer(struct ma_master *m, const char *name, const struct vc_fence_facts *f,
-		   const struct vc_fence_verdict *v, struct vt_kv *reply)
+static void answer(struct master *m, const char *name, const struct core_fence_facts *f,
+		   const struct core_fence_verdict *v, struct vt_kv *reply)
 {
 	char text[768];
-	ma_fence_describe_verdict(m, name, f, v, text, sizeof text);
+	master_fence_describe_verdict(m, name, f, v, text, sizeof text);
 	vt_kv_add(reply, "rc", "0");
 	vt_kv_add(reply, "state", "%s", state_name[v->state]);
 	vt_kv_add(reply, "text", "%s", text);
 	vt_kv_add(reply, "left_ms", "%llu", (unsigned long long)(v->left_ns / VT_NS_PER_MS));
 	vt_kv_add(reply, "need_ms", "%u", f->wait_ms);
-	if (v->why == VC_WHY_STAYS_AWAY)
+	if (v->why == CORE_WHY_STAYS_AWAY)
 		vt_kv_add(reply, "stays-away", "1");
 }
 
-static void on_fence(struct ma_master *m, const struct vt_kv *request, struct vt_kv *reply)
+static void on_fence(struct master *m, const struct vt_kv *request, struct vt_kv *reply)
 {
 	const char *name = vt_kv_get(request, "node"), *action = vt_kv_get(request, "action");
 	uint64_t id = id_of(request), now = vt_boottime_ns();
 	bool off = action && strcmp(action, "off") == 0;
 	bool power = action && strcmp(action, "power") == 0;
-	struct vc_fence_facts f;
+	struct core_fence_facts f;
 	if (!name || id == 0 || !(off || power || (action && strcmp(action, "reboot") == 0))) {
 		refuse(reply, -EINVAL,
 		       "a request to fence needs a node, an action (off or reboot) and an id; is "
@@ -327,7 +328,7 @@ static void on_fence(struct ma_master *m, const struct vt_kv *request, struct vt
 	}
 	const struct vt_node *node = vt_nodes_by_name(&m->nodes, name);
 	gather(m, node, &f);
-	struct ma_fence_request *r = node ? find_or_begin(m, id, node, now) : NULL;
+	struct master_fence_request *r = node ? find_or_begin(m, id, node, now) : NULL;
 	if (node && !r) {
 		refuse(reply, -EBUSY, "too many fencings are asked for at once");
 		return;
@@ -339,31 +340,31 @@ static void on_fence(struct ma_master *m, const struct vt_kv *request, struct vt
 		/* one that came to nothing was forgotten just now */
 		f.order = seen_of(m, node)->order;
 		f.ended_ns = seen_of(m, node)->ended_ns;
-		if (f.order == VC_ORDER_OBEYED && f.ended_ns && f.ended_ns < r->begun_ns)
-			f.order = VC_ORDER_NONE; /* what it obeyed was another request */
+		if (f.order == CORE_ORDER_OBEYED && f.ended_ns && f.ended_ns < r->begun_ns)
+			f.order = CORE_ORDER_NONE; /* what it obeyed was another request */
 	}
-	struct vc_fence_verdict by_lease = vc_fence_verdict(&f, now);
-	struct vc_fence_verdict v = power ? vc_power_verdict(&f, now) : by_lease;
-	if (v.state == VC_FENCE_ORDER)
+	struct core_fence_verdict by_lease = core_fence_verdict(&f, now);
+	struct core_fence_verdict v = power ? core_power_verdict(&f, now) : by_lease;
+	if (v.state == CORE_FENCE_ORDER)
 		send_order(m, node, id, off);
 	answer(m, name, &f, &v, reply);
 	if (node)
-		ma_missing_set_wait(m, node, by_lease.left_ns);
-	if (r && (v.state == VC_FENCE_DONE || v.state == VC_FENCE_REFUSED) && !r->logged) {
+		master_missing_set_wait(m, node, by_lease.left_ns);
+	if (r && (v.state == CORE_FENCE_DONE || v.state == CORE_FENCE_REFUSED) && !r->logged) {
 		vt_log(VT_WARN, NULL, "fencing of %s %s: %s", name,
-		       v.state != VC_FENCE_DONE ? "is refused"
-		       : power			? "goes on"
-						: "is confirmed",
+		       v.state != CORE_FENCE_DONE ? "is refused"
+		       : power			  ? "goes on"
+						  : "is confirmed",
 		       vt_kv_get(reply, "text"));
 		r->logged = true;
 	}
 }
 
-static void on_status(struct ma_master *m, const struct vt_kv *request, struct vt_kv *reply)
+static void on_status(struct master *m, const struct vt_kv *request, struct vt_kv *reply)
 {
 	const char *name = vt_kv_get(request, "node");
 	const struct vt_node *node = name ? vt_nodes_by_name(&m->nodes, name) : NULL;
-	struct vc_fence_facts f;
+	struct core_fence_facts f;
 	char text[768];
 	if (!node) {
 		refuse(reply, -ENOENT, "the cluster has no such node");
@@ -371,31 +372,31 @@ static void on_status(struct ma_master *m, const struct vt_kv *request, struct v
 	}
 	gather(m, node, &f);
 	f.away = true; /* nothing is ordered by a question */
-	const struct ma_seen *seen = seen_of(m, node);
-	f.order = vc_seen_stays_ended(&seen->s, seen->order, seen->ended_ns) ? VC_ORDER_OBEYED
-									     : VC_ORDER_NONE;
-	struct vc_fence_verdict v = vc_fence_verdict(&f, vt_boottime_ns());
-	ma_fence_describe_verdict(m, name, &f, &v, text, sizeof text);
+	const struct master_seen *seen = seen_of(m, node);
+	f.order = core_seen_stays_ended(&seen->s, seen->order, seen->ended_ns) ? CORE_ORDER_OBEYED
+									       : CORE_ORDER_NONE;
+	struct core_fence_verdict v = core_fence_verdict(&f, vt_boottime_ns());
+	master_fence_describe_verdict(m, name, &f, &v, text, sizeof text);
 	vt_kv_add(reply, "rc", "0");
 	if (f.member || f.is_self) {
 		vt_kv_add(reply, "state", "on");
 		vt_kv_add(reply, "text", "%s is a member of the cluster", name);
 		return;
 	}
-	vt_kv_add(reply, "state", "%s", v.state == VC_FENCE_DONE ? "off" : "unknown");
+	vt_kv_add(reply, "state", "%s", v.state == CORE_FENCE_DONE ? "off" : "unknown");
 	vt_kv_add(reply, "text", "%s", text);
 }
 
-static void on_ready(struct ma_master *m, struct vt_kv *reply)
+static void on_ready(struct master *m, struct vt_kv *reply)
 {
-	struct vc_fence_facts f;
+	struct core_fence_facts f;
 	char text[768], names[VT_KV_MAX / 4] = "";
 	gather(m, NULL, &f);
-	struct vc_fence_verdict v = {.why = vc_fence_setup(&f)};
-	if (v.why == VC_WHYS && m->witness.problem[0]) {
+	struct core_fence_verdict v = {.why = core_fence_setup(&f)};
+	if (v.why == CORE_WHYS && m->witness.problem[0]) {
 		refuse(reply, -EINVAL, m->witness.problem);
-	} else if (v.why != VC_WHYS) {
-		ma_fence_describe_verdict(m, "", &f, &v, text, sizeof text);
+	} else if (v.why != CORE_WHYS) {
+		master_fence_describe_verdict(m, "", &f, &v, text, sizeof text);
 		refuse(reply, -EPERM, text);
 	} else {
 		vt_kv_add(reply, "rc", "0");
@@ -408,14 +409,14 @@ static void on_ready(struct ma_master *m, struct vt_kv *reply)
 	vt_kv_add(reply, "need_ms", "%u", f.wait_ms);
 }
 
-bool ma_fencing_request(struct ma_master *m, const char *cmd, const struct vt_kv *request,
-			struct vt_kv *reply)
+bool master_fencing_request(struct master *m, const char *cmd, const struct vt_kv *request,
+			    struct vt_kv *reply)
 {
 	if (strcmp(cmd, "fence") != 0 && strcmp(cmd, "fence-status") != 0 &&
 	    strcmp(cmd, "fence-ready") != 0)
 		return false;
 	vt_kv_init(reply);
-	if (m->ready && !ma_refresh_quorum(m))
+	if (m->ready && !master_refresh_quorum(m))
 		refuse(reply, -EAGAIN, "corosync is gone");
 	else if (!m->ready) {
 		char text[640];

@@ -11,7 +11,7 @@
 #include <string.h>
 #include <sys/socket.h>
 
-void ma_fence_fill(const struct ma_unit *unit, struct vw_fence *fence)
+void master_fence_fill(const struct master_unit *unit, struct wmsg_fence *fence)
 {
 	const struct vt_fence_snapshot *snap = &unit->m->watcher.snap;
 	const struct vt_fence_node *peer = vt_fence_find(snap, unit->peer_name);
@@ -25,36 +25,37 @@ void ma_fence_fill(const struct ma_unit *unit, struct vw_fence *fence)
 	fence->pending = (peer && peer->pending) || (self && self->pending);
 }
 
-static void notify_unknown(struct ma_master *m)
+static void notify_unknown(struct master *m)
 {
 	memset(&m->watcher.snap, 0, sizeof m->watcher.snap);
 	m->watcher.snap.read_ns = vt_boottime_ns();
-	ma_notify_fence(m);
+	master_notify_fence(m);
 }
 
 static void on_overdue(void *data)
 {
-	struct ma_master *m = data;
-	struct ma_watcher *w = &m->watcher;
+	struct master *m = data;
+	struct master_watcher *w = &m->watcher;
 	w->timer = 0;
 	if (w->helper.pid == 0)
 		return;
 	vt_log(VT_WARN, NULL,
 	       "Pacemaker's fencer does not say in time what it has fenced; starting the watcher "
 	       "afresh");
-	ma_helper_kill(&w->helper); /* goes on in ma_fence_child_ended */
+	master_helper_kill(&w->helper); /* goes on in master_fence_child_ended */
 }
 
 /* It says something every few seconds, asked or not: silence means that it hangs. */
-static void expect_line(struct ma_master *m)
+static void expect_line(struct master *m)
 {
-	ma_timer(m, &m->watcher.timer, m->watcher.asked ? MA_FENCE_ANSWER_MS : MA_FENCE_SILENCE_MS,
-		 m, on_overdue);
+	master_timer(m, &m->watcher.timer,
+		     m->watcher.asked ? MASTER_FENCE_ANSWER_MS : MASTER_FENCE_SILENCE_MS, m,
+		     on_overdue);
 }
 
-static void take_line(struct ma_master *m, const char *line, size_t len)
+static void take_line(struct master *m, const char *line, size_t len)
 {
-	struct ma_watcher *w = &m->watcher;
+	struct master_watcher *w = &m->watcher;
 	struct vt_fence_snapshot *snap = &w->snap;
 	bool was_known = snap->known;
 	if (vt_fence_parse(snap, line, len) < 0) { /* leaves it unknown */
@@ -67,24 +68,24 @@ static void take_line(struct ma_master *m, const char *line, size_t len)
 	if (snap->read_ns >= w->asked_ns)
 		w->asked = false;
 	expect_line(m);
-	ma_stall_fenced(m); /* before a worker can become primary by it */
-	ma_notify_fence(m);
-	ma_missing_follow(m);
+	master_stall_fenced(m); /* before a worker can become primary by it */
+	master_notify_fence(m);
+	master_missing_follow(m);
 	if (!was_known && snap->known)
-		ma_publish_all(m); /* Pacemaker came back */
+		master_publish_all(m); /* Pacemaker came back */
 }
 
 static int32_t on_watcher(int32_t fd, int32_t events, void *data)
 {
 	char line[VT_FENCE_LINE_MAX];
-	struct ma_master *m = data;
+	struct master *m = data;
 	(void)fd;
 	(void)events;
-	ssize_t n = ma_helper_receive(m, &m->watcher.helper, line, sizeof line);
+	ssize_t n = master_helper_receive(m, &m->watcher.helper, line, sizeof line);
 	size_t word = strlen(VT_FENCE_FAILED);
 	if (n > (ssize_t)word && memcmp(line, VT_FENCE_FAILED, word) == 0) {
 		line[n - 1] = '\0';
-		ma_missing_failed(m, line + word);
+		master_missing_failed(m, line + word);
 	} else if (n > 0) {
 		take_line(m, line, (size_t)n);
 	}
@@ -93,29 +94,29 @@ static int32_t on_watcher(int32_t fd, int32_t events, void *data)
 
 static void on_restart(void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	m->watcher.timer = 0;
 	if (!m->closing)
-		ma_fence_start(m);
+		master_fence_start(m);
 }
 
-void ma_fence_start(struct ma_master *m)
+void master_fence_start(struct master *m)
 {
 	static const char *const no_args[] = {NULL};
-	int rc = ma_helper_start(m, &m->watcher.helper, m->watcher_path, no_args, on_watcher);
+	int rc = master_helper_start(m, &m->watcher.helper, m->watcher_path, no_args, on_watcher);
 	if (rc < 0) {
 		vt_log(VT_ERR, NULL, "%s can't be started (%s): no fencing is known, trying again",
 		       m->watcher_path, strerror(-rc));
-		ma_timer(m, &m->watcher.timer, MA_RECONNECT_INTERVAL_MS, m, on_restart);
+		master_timer(m, &m->watcher.timer, MASTER_RECONNECT_INTERVAL_MS, m, on_restart);
 		return;
 	}
 	m->watcher.asked = false;
-	ma_fence_ask(m); /* a watcher that says nothing at all is found out too */
+	master_fence_ask(m); /* a watcher that says nothing at all is found out too */
 }
 
-void ma_fence_ask(struct ma_master *m)
+void master_fence_ask(struct master *m)
 {
-	struct ma_watcher *w = &m->watcher;
+	struct master_watcher *w = &m->watcher;
 	uint64_t now = vt_boottime_ns();
 	if (w->helper.fd < 0 || send(w->helper.fd, "r", 1, MSG_DONTWAIT | MSG_NOSIGNAL) != 1)
 		return; /* being started again: its first line is the answer */
@@ -126,26 +127,26 @@ void ma_fence_ask(struct ma_master *m)
 	}
 }
 
-void ma_fence_child_ended(struct ma_master *m, int status)
+void master_fence_child_ended(struct master *m, int status)
 {
-	struct ma_watcher *w = &m->watcher;
-	ma_helper_ended(m, &w->helper);
+	struct master_watcher *w = &m->watcher;
+	master_helper_ended(m, &w->helper);
 	w->asked = false;
 	if (m->closing)
 		return;
 	vt_log(VT_WARN, NULL, "the fencing watcher ended (wait status %d); starting it again",
 	       status);
 	notify_unknown(m);
-	ma_timer(m, &w->timer, MA_FENCE_RESTART_MS, m, on_restart);
+	master_timer(m, &w->timer, MASTER_FENCE_RESTART_MS, m, on_restart);
 }
 
-void ma_fence_stop(struct ma_master *m)
+void master_fence_stop(struct master *m)
 {
-	ma_helper_kill(&m->watcher.helper);
+	master_helper_kill(&m->watcher.helper);
 }
 
-int ma_fence_run(struct ma_master *m, const struct ma_fence_order *order, ma_job_done done,
-		 void *arg)
+int master_fence_run(struct master *m, const struct master_fence_order *order, master_job_done done,
+		     void *arg)
 {
 	char timeout[32], tolerance[32];
 	snprintf(timeout, sizeof timeout, "--timeout=%u", order->timeout_s);
@@ -153,15 +154,16 @@ int ma_fence_run(struct ma_master *m, const struct ma_fence_order *order, ma_job
 	const char *argv[] = {STONITH_ADMIN, order->off ? "--fence" : "--reboot",
 			      order->node,   timeout,
 			      tolerance,     NULL};
-	int rc = ma_job_start(m, argv, order->timeout_s * 1000 + MA_FENCE_EXTRA_MS, done, arg);
+	int rc =
+	    master_job_start(m, argv, order->timeout_s * 1000 + MASTER_FENCE_EXTRA_MS, done, arg);
 	if (rc < 0)
 		vt_log(VT_ERR, NULL, "%s can't be started: %s", STONITH_ADMIN, strerror(-rc));
 	return rc;
 }
 
-static void on_fenced(struct ma_master *m, void *arg, int result)
+static void on_fenced(struct master *m, void *arg, int result)
 {
-	struct ma_unit *unit = arg;
+	struct master_unit *unit = arg;
 	if (result == 0)
 		vt_log(VT_NOTICE, unit->name, "fencing of %s succeeded", m->fence_asked_node);
 	else
@@ -169,29 +171,29 @@ static void on_fenced(struct ma_master *m, void *arg, int result)
 		       "fencing of %s failed (result %d): see 'stonith_admin --history %s "
 		       "--verbose' and the log of pacemaker-fenced",
 		       m->fence_asked_node, result, m->fence_asked_node);
-	ma_fence_ask(m);
+	master_fence_ask(m);
 }
 
-/* At most once in MA_FENCE_PEER_INTERVAL_MS a node: a second unit of the same peer needs no
+/* At most once in MASTER_FENCE_PEER_INTERVAL_MS a node: a second unit of the same peer needs no
  * second. */
-void ma_fence_peer(struct ma_unit *unit, const char *reason)
+void master_fence_peer(struct master_unit *unit, const char *reason)
 {
-	struct ma_master *m = unit->m;
+	struct master *m = unit->m;
 	uint64_t now = vt_boottime_ns();
 	bool recent = m->fence_asked_ns != 0 &&
-		      now - m->fence_asked_ns < MA_FENCE_PEER_INTERVAL_MS * VT_NS_PER_MS;
+		      now - m->fence_asked_ns < MASTER_FENCE_PEER_INTERVAL_MS * VT_NS_PER_MS;
 	if (unit->peer_node == 0)
 		return;
 	if (recent && strcmp(m->fence_asked_node, unit->peer_name) == 0) {
 		vt_log(VT_INFO, unit->name, "fencing of %s was asked for less than %d s ago: %s",
-		       unit->peer_name, MA_FENCE_PEER_INTERVAL_MS / 1000, reason);
+		       unit->peer_name, MASTER_FENCE_PEER_INTERVAL_MS / 1000, reason);
 		return;
 	}
 	vt_log(VT_WARN, unit->name, "asking Pacemaker to fence %s: %s", unit->peer_name, reason);
 	memcpy(m->fence_asked_node, unit->peer_name, sizeof m->fence_asked_node);
 	m->fence_asked_ns = now;
-	const struct ma_fence_order order = {.node = unit->peer_name,
-					     .timeout_s = MA_FENCE_PEER_TIMEOUT_S};
-	if (ma_fence_run(m, &order, on_fenced, unit) < 0)
+	const struct master_fence_order order = {.node = unit->peer_name,
+						 .timeout_s = MASTER_FENCE_PEER_TIMEOUT_S};
+	if (master_fence_run(m, &order, on_fenced, unit) < 0)
 		m->fence_asked_ns = 0;
 }

@@ -14,7 +14,7 @@
 
 #include "base/os/spawn.h"
 
-static void unhear(struct ma_master *m, struct ma_helper *h)
+static void unhear(struct master *m, struct master_helper *h)
 {
 	if (h->fd < 0)
 		return;
@@ -23,17 +23,17 @@ static void unhear(struct ma_master *m, struct ma_helper *h)
 	h->fd = -1;
 }
 
-int ma_helper_start(struct ma_master *m, struct ma_helper *h, const char *path,
-		    const char *const *args, qb_loop_poll_dispatch_fn on_packet)
+int master_helper_start(struct master *m, struct master_helper *h, const char *path,
+			const char *const *args, qb_loop_poll_dispatch_fn on_packet)
 {
-	const char *argv[3 + MA_HELPER_ARGS_MAX + 1] = {path, "--fd"};
+	const char *argv[3 + MASTER_HELPER_ARGS_MAX + 1] = {path, "--fd"};
 	char number[16];
 	int pair[2];
 	if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, pair) != 0)
 		return -errno;
 	snprintf(number, sizeof number, "%d", pair[1]);
 	argv[2] = number;
-	for (unsigned i = 0; i < MA_HELPER_ARGS_MAX && args[i]; i++)
+	for (unsigned i = 0; i < MASTER_HELPER_ARGS_MAX && args[i]; i++)
 		argv[3 + i] = args[i];
 	pid_t pid = vt_spawn(argv, pair[1], 0);
 	close(pair[1]);
@@ -44,29 +44,29 @@ int ma_helper_start(struct ma_master *m, struct ma_helper *h, const char *path,
 	h->pid = pid;
 	h->fd = pair[0];
 	if (qb_loop_poll_add(m->loop, QB_LOOP_MED, h->fd, POLLIN, m, on_packet) < 0)
-		ma_helper_kill(h); /* unheard it is of no use */
+		master_helper_kill(h); /* unheard it is of no use */
 	return 0;
 }
 
-ssize_t ma_helper_receive(struct ma_master *m, struct ma_helper *h, char *line, size_t cap)
+ssize_t master_helper_receive(struct master *m, struct master_helper *h, char *line, size_t cap)
 {
 	ssize_t n = h->fd < 0 ? 0 : recv(h->fd, line, cap, MSG_DONTWAIT);
 	if (n > 0)
 		return n;
 	if (n == 0 || (errno != EAGAIN && errno != EINTR)) {
 		unhear(m, h); /* it is ending */
-		ma_helper_kill(h);
+		master_helper_kill(h);
 	}
 	return 0;
 }
 
-void ma_helper_kill(const struct ma_helper *h)
+void master_helper_kill(const struct master_helper *h)
 {
 	if (h->pid > 0)
 		kill(h->pid, SIGKILL);
 }
 
-void ma_helper_ended(struct ma_master *m, struct ma_helper *h)
+void master_helper_ended(struct master *m, struct master_helper *h)
 {
 	h->pid = 0;
 	unhear(m, h);

@@ -10,31 +10,31 @@
 
 #include "base/os/spawn.h"
 
-struct ma_job {
-	struct ma_job *next;
-	struct ma_master *m;
+struct master_job {
+	struct master_job *next;
+	struct master *m;
 	pid_t pid;
 	bool timed_out;
 	qb_loop_timer_handle timer;
-	ma_job_done done;
+	master_job_done done;
 	void *arg;
 };
 
 static void on_overdue(void *data)
 {
-	struct ma_job *job = data;
+	struct master_job *job = data;
 	job->timer = 0;
 	job->timed_out = true;
 	/* its whole session; not reaped yet, so the pid is still its own */
 	kill(-job->pid, SIGKILL);
 }
 
-static int start(struct ma_master *m, const char *const argv[], unsigned flags, unsigned timeout_ms,
-		 ma_job_done done, void *arg)
+static int start(struct master *m, const char *const argv[], unsigned flags, unsigned timeout_ms,
+		 master_job_done done, void *arg)
 {
-	if (m->job_count == MA_JOBS_MAX)
+	if (m->job_count == MASTER_JOBS_MAX)
 		return -EBUSY;
-	struct ma_job *job = calloc(1, sizeof *job);
+	struct master_job *job = calloc(1, sizeof *job);
 	if (!job)
 		return -ENOMEM;
 	pid_t pid = vt_spawn(argv, -1, VT_SPAWN_DETACHED | flags);
@@ -49,38 +49,38 @@ static int start(struct ma_master *m, const char *const argv[], unsigned flags, 
 	job->next = m->jobs;
 	m->jobs = job;
 	m->job_count++;
-	ma_timer(m, &job->timer, timeout_ms, job, on_overdue);
+	master_timer(m, &job->timer, timeout_ms, job, on_overdue);
 	return 0;
 }
 
-int ma_job_start(struct ma_master *m, const char *const argv[], unsigned timeout_ms,
-		 ma_job_done done, void *arg)
+int master_job_start(struct master *m, const char *const argv[], unsigned timeout_ms,
+		     master_job_done done, void *arg)
 {
 	return start(m, argv, 0, timeout_ms, done, arg);
 }
 
-int ma_job_ask(struct ma_master *m, const char *const argv[], unsigned timeout_ms, ma_job_done done,
-	       void *arg)
+int master_job_ask(struct master *m, const char *const argv[], unsigned timeout_ms,
+		   master_job_done done, void *arg)
 {
 	return start(m, argv, VT_SPAWN_SILENT, timeout_ms, done, arg);
 }
 
-static int result_of(const struct ma_job *job, int status)
+static int result_of(const struct master_job *job, int status)
 {
 	if (job->timed_out)
 		return -ETIMEDOUT;
 	return WIFEXITED(status) ? WEXITSTATUS(status) : -ECHILD;
 }
 
-static bool end_job(struct ma_master *m, pid_t pid, int status)
+static bool end_job(struct master *m, pid_t pid, int status)
 {
-	for (struct ma_job **at = &m->jobs; *at; at = &(*at)->next) {
-		struct ma_job *job = *at;
+	for (struct master_job **at = &m->jobs; *at; at = &(*at)->next) {
+		struct master_job *job = *at;
 		if (job->pid != pid)
 			continue;
 		*at = job->next;
 		m->job_count--;
-		ma_timer_stop(m, &job->timer);
+		master_timer_stop(m, &job->timer);
 		job->done(m, job->arg, result_of(job, status));
 		free(job);
 		return true;
@@ -88,27 +88,27 @@ static bool end_job(struct ma_master *m, pid_t pid, int status)
 	return false;
 }
 
-void ma_reap(struct ma_master *m)
+void master_reap(struct master *m)
 {
 	int status;
 	for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
-		if (end_job(m, pid, status) || ma_ready_child_ended(m, pid) ||
-		    ma_errands_child_ended(m, pid))
+		if (end_job(m, pid, status) || master_ready_child_ended(m, pid) ||
+		    master_errands_child_ended(m, pid))
 			continue;
 		if (pid == m->watcher.helper.pid) {
-			ma_fence_child_ended(m, status);
+			master_fence_child_ended(m, status);
 			continue;
 		}
 		if (pid == m->nodes_helper.helper.pid) {
-			ma_nodes_child_ended(m);
+			master_nodes_child_ended(m);
 			continue;
 		}
 		if (pid == m->witness.prober.pid) {
-			ma_witness_child_ended(m, status);
+			master_witness_child_ended(m, status);
 			continue;
 		}
-		for (struct ma_unit *unit = m->units; unit; unit = unit->next)
+		for (struct master_unit *unit = m->units; unit; unit = unit->next)
 			if (unit->child == pid)
-				ma_unit_child_ended(unit, status);
+				master_unit_child_ended(unit, status);
 	}
 }

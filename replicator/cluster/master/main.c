@@ -19,23 +19,23 @@
 #include "base/os/spawn.h"
 #include "base/version.h"
 
-void ma_timer(struct ma_master *m, qb_loop_timer_handle *timer, unsigned ms, void *data,
-	      qb_loop_timer_dispatch_fn fn)
+void master_timer(struct master *m, qb_loop_timer_handle *timer, unsigned ms, void *data,
+		  qb_loop_timer_dispatch_fn fn)
 {
-	ma_timer_stop(m, timer);
+	master_timer_stop(m, timer);
 	qb_loop_timer_add(m->loop, QB_LOOP_MED, (uint64_t)ms * VT_NS_PER_MS, data, fn, timer);
 }
 
-void ma_timer_stop(struct ma_master *m, qb_loop_timer_handle *timer)
+void master_timer_stop(struct master *m, qb_loop_timer_handle *timer)
 {
 	if (*timer)
 		qb_loop_timer_del(m->loop, *timer);
 	*timer = 0;
 }
 
-void ma_exit(struct ma_master *m, int code)
+void master_exit(struct master *m, int code)
 {
-	if (ma_end_reset_if_under_way(m))
+	if (master_end_reset_if_under_way(m))
 		return;
 	if (!m->closing)
 		m->exit_code = code;
@@ -43,16 +43,16 @@ void ma_exit(struct ma_master *m, int code)
 	qb_loop_stop(m->loop);
 }
 
-void ma_queue_init(struct ma_queue *q)
+void master_queue_init(struct master_queue *q)
 {
 	q->first = NULL;
 	q->last = &q->first;
 	q->count = 0;
 }
 
-int ma_queue_add(struct ma_queue *q, const void *data, size_t len)
+int master_queue_add(struct master_queue *q, const void *data, size_t len)
 {
-	struct ma_packet *p = malloc(sizeof *p + len);
+	struct master_packet *p = malloc(sizeof *p + len);
 	if (!p)
 		return -ENOMEM;
 	p->next = NULL;
@@ -64,9 +64,9 @@ int ma_queue_add(struct ma_queue *q, const void *data, size_t len)
 	return 0;
 }
 
-void ma_queue_pop(struct ma_queue *q)
+void master_queue_pop(struct master_queue *q)
 {
-	struct ma_packet *p = q->first;
+	struct master_packet *p = q->first;
 	q->first = p->next;
 	if (!q->first)
 		q->last = &q->first;
@@ -74,16 +74,16 @@ void ma_queue_pop(struct ma_queue *q)
 	free(p);
 }
 
-void ma_queue_clear(struct ma_queue *q)
+void master_queue_clear(struct master_queue *q)
 {
 	while (q->first)
-		ma_queue_pop(q);
+		master_queue_pop(q);
 }
 
 static int32_t on_child_signal(int32_t signal_number, void *data)
 {
 	(void)signal_number;
-	ma_reap(data);
+	master_reap(data);
 	return 0;
 }
 
@@ -94,11 +94,11 @@ static int32_t on_child_signal(int32_t signal_number, void *data)
 static int32_t on_end_signal(int32_t signal_number, void *data)
 {
 	vt_log(VT_NOTICE, NULL, "ending on signal %d; workers go on", signal_number);
-	ma_exit(data, 0);
+	master_exit(data, 0);
 	return 0;
 }
 
-static int take_lock(struct ma_master *m)
+static int take_lock(struct master *m)
 {
 	char path[512], pid[32];
 	if (mkdir(m->run_dir, 0700) != 0 && errno != EEXIST) {
@@ -135,7 +135,7 @@ static int usage(FILE *out)
 	return 2;
 }
 
-static int parse(struct ma_master *m, int argc, char **argv)
+static int parse(struct master *m, int argc, char **argv)
 {
 	static const struct option options[] = {
 	    {"foreground", no_argument, NULL, 'f'},
@@ -210,7 +210,7 @@ static int parse(struct ma_master *m, int argc, char **argv)
 	return optind < argc ? usage(stderr) : 0;
 }
 
-static int run(struct ma_master *m)
+static int run(struct master *m)
 {
 	struct vt_fail fail = {0};
 	signal(SIGPIPE, SIG_IGN);
@@ -223,43 +223,43 @@ static int run(struct ma_master *m)
 	qb_loop_signal_add(m->loop, QB_LOOP_HIGH, SIGCHLD, m, on_child_signal, NULL);
 	qb_loop_signal_add(m->loop, QB_LOOP_HIGH, SIGTERM, m, on_end_signal, NULL);
 	qb_loop_signal_add(m->loop, QB_LOOP_HIGH, SIGINT, m, on_end_signal, NULL);
-	if (ma_control_open(m, &fail) < 0) {
+	if (master_control_open(m, &fail) < 0) {
 		vt_log(VT_ERR, NULL, "%s", fail.text);
 		return 1;
 	}
 	vt_log(VT_NOTICE, NULL, "started");
-	ma_ready_start(m);
-	ma_disk_start(m);
-	ma_networks_start(m);
-	ma_versions_start(m);
-	ma_units_scan(m);
-	ma_fence_start(m);
-	ma_witness_start(m);
-	ma_end_start(m);
-	ma_guard_start(m);
-	ma_share_proofs(m);
-	ma_cluster_start(m);
-	ma_pending_start(m);
-	ma_survivor_start(m);
-	ma_errands_start(m);
+	master_ready_start(m);
+	master_disk_start(m);
+	master_networks_start(m);
+	master_versions_start(m);
+	master_units_scan(m);
+	master_fence_start(m);
+	master_witness_start(m);
+	master_end_start(m);
+	master_guard_start(m);
+	master_share_proofs(m);
+	master_cluster_start(m);
+	master_pending_start(m);
+	master_survivor_start(m);
+	master_errands_start(m);
 	if (!m->closing)
 		qb_loop_run(m->loop);
 	/* Corosync's connections end with the process: taking leave would wait until there is a
 	 * ring. */
-	ma_fence_stop(m);
-	ma_guard_stop(m);
-	ma_survivor_stop(m);
-	ma_witness_stop(m);
-	ma_ready_stop(m);
-	ma_versions_forget_newer(m);
-	ma_nodes_stop(m);
+	master_fence_stop(m);
+	master_guard_stop(m);
+	master_survivor_stop(m);
+	master_witness_stop(m);
+	master_ready_stop(m);
+	master_versions_forget_newer(m);
+	master_nodes_stop(m);
 	vt_ipcs_close(m->ipcs);
 	return m->exit_code;
 }
 
 int main(int argc, char **argv)
 {
-	static struct ma_master m = {
+	static struct master m = {
 	    /* large */
 	    .run_dir = VT_RUN_DIR,
 	    .unit_dir = VT_UNIT_DIR,
@@ -274,14 +274,14 @@ int main(int argc, char **argv)
 	    .nodes_helper.helper.fd = -1,
 	    .helper_fd = -1,
 	};
-	ma_queue_init(&m.group_out);
+	master_queue_init(&m.group_out);
 	int rc = parse(&m, argc, argv);
 	if (rc != 0)
 		return rc;
 	if (m.is_nodes_helper)
-		return ma_nodes_helper_main(m.helper_fd);
+		return master_nodes_helper_main(m.helper_fd);
 	if (m.is_newest_helper)
-		return ma_newest_helper_main(m.unit_dir);
+		return master_newest_helper_main(m.unit_dir);
 	if (geteuid() != 0) {
 		vt_log(VT_ERR, NULL, "must run as root");
 		return 1;

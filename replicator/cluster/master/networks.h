@@ -11,17 +11,17 @@
 
 /* The helper's file has the key "network" with the faults in words, which is "" if there are none
  * and absent while no other host is reached, and "avoid.NODEID" with a bit for each faulty ring. */
-#define MA_NETWORKS_FILE "network", ".faults"
+#define MASTER_NETWORKS_FILE "network", ".faults"
 
 /*
  * Samples the rings and cards if a sample is due, and updates the file. Runs in the helper
  * (networks_sample.c).
  */
-void ma_networks_sample(const struct vt_nodes *nodes);
+void master_networks_sample(const struct vt_nodes *nodes);
 
 /* Starts vmtwind's timer that reads the file every second and passes changes on (networks.c). */
-void ma_networks_start(struct ma_master *m);
+void master_networks_start(struct master *m);
 /* Adds the key "network" (docs/internals/CONTROL.md) to kv, if the networks' state is known. */
-void ma_networks_put(const struct ma_master *m, struct vt_kv *kv);
+void master_networks_put(const struct master *m, struct vt_kv *kv);
 
 #endif

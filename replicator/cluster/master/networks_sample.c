@@ -32,14 +32,14 @@ static void add_fault(struct findings *found, const char *fault)
 			   fault);
 }
 
-static void sample_node(const struct vt_node *node, struct vt_ring rings[VW_RINGS], int64_t now_s,
+static void sample_node(const struct vt_node *node, struct vt_ring rings[WMSG_RINGS], int64_t now_s,
 			struct findings *found)
 {
-	struct vt_ring_sample samples[VW_RINGS] = {{.exists = false}};
+	struct vt_ring_sample samples[WMSG_RINGS] = {{.exists = false}};
 	unsigned avoid = 0;
 	vt_totem_rings(node->id, samples, node->rings);
-	found->reached |= vt_rings_follow(rings, samples, VW_RINGS, now_s);
-	for (unsigned ring = 0; ring < VW_RINGS; ring++) {
+	found->reached |= vt_rings_follow(rings, samples, WMSG_RINGS, now_s);
+	for (unsigned ring = 0; ring < WMSG_RINGS; ring++) {
 		if (rings[ring].state == VT_RING_HEALTHY)
 			continue;
 		avoid |= 1u << ring;
@@ -102,11 +102,11 @@ static void sample_card(const char *card, int64_t now_s, struct findings *found)
 					 vt_ring_words(VT_RING_FLAPS)));
 }
 
-void ma_networks_sample(const struct vt_nodes *nodes)
+void master_networks_sample(const struct vt_nodes *nodes)
 {
 	static struct {
 		uint32_t id;
-		struct vt_ring rings[VW_RINGS];
+		struct vt_ring rings[WMSG_RINGS];
 	} past[VT_NODES_MAX];
 	static uint64_t due_ns;
 	static uint32_t self;
@@ -132,7 +132,7 @@ void ma_networks_sample(const struct vt_nodes *nodes)
 			sample_card(card.name, now_s, &found);
 	if (found.reached)
 		vt_kv_add(&found.kv, "network", "%s", found.text);
-	vt_run_file_load(&noted, MA_NETWORKS_FILE);
+	vt_run_file_load(&noted, MASTER_NETWORKS_FILE);
 	if (found.kv.len != noted.len || memcmp(found.kv.bytes, noted.bytes, noted.len) != 0)
-		vt_run_file_save(&found.kv, MA_NETWORKS_FILE);
+		vt_run_file_save(&found.kv, MASTER_NETWORKS_FILE);
 }

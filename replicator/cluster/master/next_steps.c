@@ -51,7 +51,7 @@ static const char *next_action(const char *at)
 	return next_tag(strstr(at, "<action_set>"));
 }
 
-bool ma_next_fences(const char *graph, uint32_t node, struct ma_next_fencing *out)
+bool master_next_fences(const char *graph, uint32_t node, struct master_next_fencing *out)
 {
 	char id[16];
 	const char *root = strstr(graph, "<transition_graph ");
@@ -74,18 +74,18 @@ bool ma_next_fences(const char *graph, uint32_t node, struct ma_next_fencing *ou
 	return false;
 }
 
-bool ma_next_starts_vm(const char *graph, const char *unit, char id[MA_NEXT_ID])
+bool master_next_starts_vm(const char *graph, const char *unit, char id[MASTER_NEXT_ID])
 {
 	for (const char *at = graph; (at = next_action(at));) {
 		const char *primitive = next_tag(at);
 		if (has(at, "operation", "start") && has(primitive, "provider", "vmtwin") &&
 		    has(primitive, "type", "vm") && has(next_tag(primitive), "unit", unit))
-			return attribute(primitive, "id", id, MA_NEXT_ID);
+			return attribute(primitive, "id", id, MASTER_NEXT_ID);
 	}
 	return false;
 }
 
-bool ma_next_node_joins(const char *report)
+bool master_next_node_joins(const char *report)
 {
 	for (const char *at = report; (at = strstr(at, "<node ")); at++)
 		if (has(at, "pending", "true"))
@@ -101,12 +101,12 @@ static bool resource_has(const char *report, const char *id, const char *name, c
 	return false;
 }
 
-bool ma_next_has_failed(const char *report, const char *id)
+bool master_next_has_failed(const char *report, const char *id)
 {
 	return resource_has(report, id, "failed", "true");
 }
 
-bool ma_next_is_stopping(const char *report, const char *id)
+bool master_next_is_stopping(const char *report, const char *id)
 {
 	return resource_has(report, id, "role", "Stopping");
 }

@@ -13,9 +13,9 @@
 
 #include "base/conf/unitconf.h"
 
-#define MA_NEXT_ID 128
+#define MASTER_NEXT_ID 128
 
-struct ma_next_fencing {
+struct master_next_fencing {
 	char node[VT_HOST_NAME_MAX + 1];
 	bool off;	    /* stonith-action; else reboot */
 	unsigned delay_s;   /* priority-fencing-delay, if it applies to this side */
@@ -26,17 +26,17 @@ struct ma_next_fencing {
  * Returns true, with the details in out, if the graph fences the node with this id, or any node if
  * the id is 0.
  */
-bool ma_next_fences(const char *graph, uint32_t node, struct ma_next_fencing *out);
+bool master_next_fences(const char *graph, uint32_t node, struct master_next_fencing *out);
 /* Returns true if the graph starts the unit's VM on any host, and copies its resource id to id. */
-bool ma_next_starts_vm(const char *graph, const char *unit, char id[MA_NEXT_ID]);
+bool master_next_starts_vm(const char *graph, const char *unit, char id[MASTER_NEXT_ID]);
 /*
  * Returns true if the report shows a node that is joining. Until it is known what runs there, the
  * graph starts nothing.
  */
-bool ma_next_node_joins(const char *report);
+bool master_next_node_joins(const char *report);
 /* Returns true if the resource, or an instance of it, has failed and is not recovered yet. */
-bool ma_next_has_failed(const char *report, const char *id);
+bool master_next_has_failed(const char *report, const char *id);
 /* Returns true if the report shows that an agent is stopping the resource now. */
-bool ma_next_is_stopping(const char *report, const char *id);
+bool master_next_is_stopping(const char *report, const char *id);
 
 #endif

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The cluster's nodes as the helper tells them (nodes_helper.c), and their changes while units run: a
- * new address, a new name. Nothing is restarted for them.
+ * The cluster's nodes as the helper tells them (nodes_helper.c), and their changes while units run:
+ * a new address, a new name. Nothing is restarted for them.
  */
 #include "cluster/master/master.h"
 
@@ -19,9 +19,9 @@ static void own_name(char *out, size_t cap)
 }
 
 /* What is known of a node goes with it when its place in the list changes. */
-static void keep_places(struct ma_master *m, const struct vt_nodes *now)
+static void keep_places(struct master *m, const struct vt_nodes *now)
 {
-	static struct ma_seen seen[VT_NODES_MAX];
+	static struct master_seen seen[VT_NODES_MAX];
 	uint64_t heard_ns[VT_NODES_MAX] = {0}, bad_message_ns[VT_NODES_MAX] = {0};
 	memset(seen, 0, sizeof seen);
 	for (unsigned i = 0; i < now->count; i++) {
@@ -47,13 +47,13 @@ static void keep_names(const struct vt_nodes *before, struct vt_nodes *now)
 	}
 }
 
-bool ma_corosync_answers(const struct ma_master *m)
+bool master_corosync_answers(const struct master *m)
 {
 	return m->nodes_helper.answered_ns && vt_boottime_ns() - m->nodes_helper.answered_ns <
-						  MA_COROSYNC_SILENCE_MS * VT_NS_PER_MS;
+						  MASTER_COROSYNC_SILENCE_MS * VT_NS_PER_MS;
 }
 
-int ma_nodes_take(struct ma_master *m, struct vt_fail *fail)
+int master_nodes_take(struct master *m, struct vt_fail *fail)
 {
 	if (m->nodes_helper.reported.count == 0)
 		return vt_fail(fail, -EAGAIN, "%s",
@@ -61,7 +61,7 @@ int ma_nodes_take(struct ma_master *m, struct vt_fail *fail)
 				   ? m->nodes_helper.reported.error
 				   : "corosync does not answer yet: has it formed a ring? See "
 				     "corosync-cfgtool -s");
-	if (!ma_corosync_answers(m))
+	if (!master_corosync_answers(m))
 		return vt_fail(fail, -EAGAIN,
 			       "corosync does not answer: has it formed a ring? See "
 			       "corosync-cfgtool -s");
@@ -69,7 +69,7 @@ int ma_nodes_take(struct ma_master *m, struct vt_fail *fail)
 	return 0;
 }
 
-int ma_nodes_set_self_name(struct ma_master *m, struct vt_fail *fail)
+int master_nodes_set_self_name(struct master *m, struct vt_fail *fail)
 {
 	char own[VT_HOST_NAME_MAX + 1];
 	own_name(own, sizeof own);
@@ -83,12 +83,12 @@ int ma_nodes_set_self_name(struct ma_master *m, struct vt_fail *fail)
 	return 0;
 }
 
-const struct vt_node *ma_nodes_peer(struct ma_master *m, const char *name)
+const struct vt_node *master_nodes_peer(struct master *m, const char *name)
 {
 	return vt_nodes_assign_names(&m->nodes, m->self_node, m->self_name, name);
 }
 
-static void follow(struct ma_master *m)
+static void follow(struct master *m)
 {
 	static struct vt_nodes now; /* large */
 	struct vt_fail fail = {0};
@@ -103,38 +103,38 @@ static void follow(struct ma_master *m)
 	keep_names(&m->nodes, &now);
 	keep_places(m, &now);
 	m->nodes = now;
-	ma_nodes_set_self_name(m, &fail);
-	ma_fencing_quorum(m);
-	ma_witness_check(m);
-	ma_notify_addresses(m);
-	ma_attach_all(m); /* refused before? perhaps its hosts have names now */
+	master_nodes_set_self_name(m, &fail);
+	master_fencing_quorum(m);
+	master_witness_check(m);
+	master_notify_addresses(m);
+	master_attach_all(m); /* refused before? perhaps its hosts have names now */
 }
 
 static void on_overdue(void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	m->nodes_helper.timer = 0;
 	if (!m->nodes_helper.silent)
 		vt_log(VT_WARN, NULL,
 		       "corosync has not answered for %d s: it answers nobody while it has no ring "
 		       "(corosync-cfgtool -s; is the MTU the same on the whole way?). Asking again "
 		       "all the time",
-		       MA_NODES_HELPER_SILENCE_MS / 1000);
+		       MASTER_NODES_HELPER_SILENCE_MS / 1000);
 	m->nodes_helper.silent = true;
-	ma_helper_kill(&m->nodes_helper.helper); /* goes on in ma_nodes_child_ended */
+	master_helper_kill(&m->nodes_helper.helper); /* goes on in master_nodes_child_ended */
 }
 
 static int32_t on_packet(int32_t fd, int32_t events, void *data)
 {
 	static char packet[VT_NODES_PACKET_MAX];
 	static struct vt_nodes reported;
-	struct ma_master *m = data;
+	struct master *m = data;
 	(void)fd;
 	(void)events;
-	ssize_t n = ma_helper_receive(m, &m->nodes_helper.helper, packet, sizeof packet);
+	ssize_t n = master_helper_receive(m, &m->nodes_helper.helper, packet, sizeof packet);
 	if (n <= 0 || vt_nodes_decode(&reported, packet, (size_t)n) < 0)
 		return 0;
-	ma_timer(m, &m->nodes_helper.timer, MA_NODES_HELPER_SILENCE_MS, m, on_overdue);
+	master_timer(m, &m->nodes_helper.timer, MASTER_NODES_HELPER_SILENCE_MS, m, on_overdue);
 	if (reported.count > 0) {
 		if (m->nodes_helper.silent)
 			vt_log(VT_NOTICE, NULL, "corosync answers again");
@@ -150,39 +150,39 @@ static int32_t on_packet(int32_t fd, int32_t events, void *data)
 	if (m->cpg)
 		follow(m);
 	else
-		ma_cluster_try(m);
+		master_cluster_try(m);
 	return 0;
 }
 
 static void on_start_due(void *data)
 {
 	static const char *const args[] = {"--tell-nodes", NULL};
-	struct ma_master *m = data;
+	struct master *m = data;
 	m->nodes_helper.timer = 0;
 	if (m->closing)
 		return;
-	int rc = ma_helper_start(m, &m->nodes_helper.helper, "/proc/self/exe", args, on_packet);
+	int rc = master_helper_start(m, &m->nodes_helper.helper, "/proc/self/exe", args, on_packet);
 	if (rc < 0)
 		vt_log(VT_ERR, NULL, "vmtwind can't start its helper (%s): trying again",
 		       strerror(-rc));
-	ma_timer(m, &m->nodes_helper.timer,
-		 rc < 0 ? MA_RECONNECT_INTERVAL_MS : MA_NODES_HELPER_SILENCE_MS, m,
-		 rc < 0 ? on_start_due : on_overdue);
+	master_timer(m, &m->nodes_helper.timer,
+		     rc < 0 ? MASTER_RECONNECT_INTERVAL_MS : MASTER_NODES_HELPER_SILENCE_MS, m,
+		     rc < 0 ? on_start_due : on_overdue);
 }
 
-void ma_nodes_start(struct ma_master *m)
+void master_nodes_start(struct master *m)
 {
 	on_start_due(m);
 }
 
-void ma_nodes_child_ended(struct ma_master *m)
+void master_nodes_child_ended(struct master *m)
 {
-	ma_helper_ended(m, &m->nodes_helper.helper);
+	master_helper_ended(m, &m->nodes_helper.helper);
 	if (!m->closing)
-		ma_timer(m, &m->nodes_helper.timer, MA_CLUSTER_RETRY_MS, m, on_start_due);
+		master_timer(m, &m->nodes_helper.timer, MASTER_CLUSTER_RETRY_MS, m, on_start_due);
 }
 
-void ma_nodes_stop(struct ma_master *m)
+void master_nodes_stop(struct master *m)
 {
-	ma_helper_kill(&m->nodes_helper.helper);
+	master_helper_kill(&m->nodes_helper.helper);
 }

@@ -38,9 +38,9 @@ struct nodes_reporter {
 	struct vt_nodes nodes, sent;
 	enum vt_family family;
 	uint64_t asked_ns, sent_ns;
-	bool asking;			   /* for the first address of a name */
-	uint64_t since_ns;		   /* when that began; 0: it is not so */
-	int error[VT_NODES_MAX][VW_RINGS]; /* as logged */
+	bool asking;			     /* for the first address of a name */
+	uint64_t since_ns;		     /* when that began; 0: it is not so */
+	int error[VT_NODES_MAX][WMSG_RINGS]; /* as logged */
 };
 
 /* Once for each change. */
@@ -177,7 +177,7 @@ static bool wait_for_change(const struct nodes_reporter *t)
 	return !p[0].revents;
 }
 
-void ma_device_facts(struct vt_kv *facts)
+void master_device_facts(struct vt_kv *facts)
 {
 	vt_run_file_load(facts, "quorum", ".device");
 }
@@ -186,13 +186,13 @@ void ma_device_facts(struct vt_kv *facts)
 static void note_device(void)
 {
 	struct vt_kv noted, now;
-	ma_device_facts(&noted);
+	master_device_facts(&noted);
 	vt_totem_device(&now);
 	if (now.len != noted.len || memcmp(now.bytes, noted.bytes, now.len) != 0)
 		vt_run_file_save(&now, "quorum", ".device");
 }
 
-int ma_nodes_helper_main(int fd)
+int master_nodes_helper_main(int fd)
 {
 	static struct nodes_reporter t; /* large */
 	t.fd = fd;
@@ -206,8 +206,8 @@ int ma_nodes_helper_main(int fd)
 		if (!worth_waiting(&t) && !send_nodes(&t))
 			return 0;
 		note_device();
-		ma_networks_sample(&t.nodes);
-		ma_versions_sample();
+		master_networks_sample(&t.nodes);
+		master_versions_sample();
 	} while (wait_for_change(&t));
 	return 0;
 }

@@ -15,7 +15,7 @@
 #define BLANKS " \t"
 
 /* Its copy may be promoted here, or has been on the other host. */
-static bool is_ready(const struct ma_unit *unit)
+static bool is_ready(const struct master_unit *unit)
 {
 	const char *state = unit->has_peer_status ? vt_kv_get(&unit->peer_status, "state") : NULL;
 	return (unit->has_status && unit->status.score >= 0) ||
@@ -23,23 +23,24 @@ static bool is_ready(const struct ma_unit *unit)
 }
 
 /* One that does not run is waited for only as long as Pacemaker needs to start it. */
-static bool waits_for(const struct ma_unit *unit, const char *name, uint64_t held_ms)
+static bool waits_for(const struct master_unit *unit, const char *name, uint64_t held_ms)
 {
-	const struct ma_unit *first = ma_unit_find(unit->m, name);
+	const struct master_unit *first = master_unit_find(unit->m, name);
 	if (!first || is_ready(first))
 		return false;
-	return held_ms < (first->state == MA_DOWN ? MA_ORDER_START_MS : MA_ORDER_READY_MS);
+	return held_ms <
+	       (first->state == MASTER_DOWN ? MASTER_ORDER_START_MS : MASTER_ORDER_READY_MS);
 }
 
 static void on_poll(void *data)
 {
-	struct ma_unit *unit = data;
+	struct master_unit *unit = data;
 	unit->order_timer = 0;
 	if (unit->has_status)
-		ma_publish(unit);
+		master_publish(unit);
 }
 
-bool ma_order_defers(struct ma_unit *unit)
+bool master_order_defers(struct master_unit *unit)
 {
 	char name[VT_UNIT_NAME_MAX + 1];
 	uint64_t now_ns = vt_boottime_ns(),
@@ -55,9 +56,9 @@ bool ma_order_defers(struct ma_unit *unit)
 			vt_log(VT_INFO, unit->name,
 			       "its copy may be promoted, but start_after names %s: waiting for "
 			       "that one, at most %d s",
-			       name, MA_ORDER_READY_MS / 1000);
+			       name, MASTER_ORDER_READY_MS / 1000);
 		unit->deferred_ns = unit->deferred_ns ? unit->deferred_ns : now_ns;
-		ma_timer(unit->m, &unit->order_timer, POLL_MS, unit, on_poll);
+		master_timer(unit->m, &unit->order_timer, POLL_MS, unit, on_poll);
 		return true;
 	}
 	unit->fresh = false; /* only once: nobody waits again because another one fails later */

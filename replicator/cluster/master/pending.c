@@ -14,11 +14,11 @@
 
 #include "cluster/pacemaker/tools.h"
 
-static void schedule_next_poll(struct ma_master *m);
+static void schedule_next_poll(struct master *m);
 
 /* The record of a host that has joined, although it is expected to be down: not because it is being
  * shut down, which Pacemaker notes beside it. */
-static int run(struct ma_master *m, bool correct, ma_job_done done)
+static int run(struct master *m, bool correct, master_job_done done)
 {
 	char record[320], text[80];
 	snprintf(record, sizeof record,
@@ -29,35 +29,35 @@ static int run(struct ma_master *m, bool correct, ma_job_done done)
 	const char *query[] = {CIBADMIN, "--query", "--xpath", record, NULL};
 	const char *modify[] = {CIBADMIN, "--modify", "--xpath", record, "--xml-text", text, NULL};
 	if (correct)
-		return ma_job_start(m, modify, MA_PUBLISH_TIMEOUT_MS, done, NULL);
-	return ma_job_ask(m, query, MA_PUBLISH_TIMEOUT_MS, done, NULL);
+		return master_job_start(m, modify, MASTER_PUBLISH_TIMEOUT_MS, done, NULL);
+	return master_job_ask(m, query, MASTER_PUBLISH_TIMEOUT_MS, done, NULL);
 }
 
-static void on_touched(struct ma_master *m, void *arg, int result)
+static void on_touched(struct master *m, void *arg, int result)
 {
 	(void)arg;
 	if (result == 0) /* it has been made, or deleted again */
 		m->pending_touch =
-		    m->pending_touch == MA_TOUCH_MAKE ? MA_TOUCH_DELETE : MA_TOUCH_NONE;
+		    m->pending_touch == MASTER_TOUCH_MAKE ? MASTER_TOUCH_DELETE : MASTER_TOUCH_NONE;
 	schedule_next_poll(m);
 }
 
 /* Pacemaker decides anew what runs where when an attribute of a node changes, not when its record
  * does. So one is made for a moment. False: there is nothing to do, or it can't be done now. */
-static bool touch(struct ma_master *m)
+static bool touch(struct master *m)
 {
-	bool make = m->pending_touch == MA_TOUCH_MAKE;
+	bool make = m->pending_touch == MASTER_TOUCH_MAKE;
 	const char *argv[] = {ATTRD_UPDATER,
 			      "--name=vmtwin-pending",
 			      make ? "--update=corrected" : "--delete",
 			      "--node",
 			      m->self_name,
 			      NULL};
-	return m->pending_touch != MA_TOUCH_NONE &&
-	       ma_job_start(m, argv, MA_PUBLISH_TIMEOUT_MS, on_touched, NULL) == 0;
+	return m->pending_touch != MASTER_TOUCH_NONE &&
+	       master_job_start(m, argv, MASTER_PUBLISH_TIMEOUT_MS, on_touched, NULL) == 0;
 }
 
-static void on_corrected(struct ma_master *m, void *arg, int result)
+static void on_corrected(struct master *m, void *arg, int result)
 {
 	(void)arg;
 	m->pending_polls = result == 0 ? 0 : 1; /* if it is gone by now, the next look tells */
@@ -66,10 +66,10 @@ static void on_corrected(struct ma_master *m, void *arg, int result)
 		       "Pacemaker kept this host in the state 'pending' after the network was "
 		       "repaired, and would start nothing here. Its record is corrected; what is "
 		       "due starts by itself");
-		m->pending_touch = MA_TOUCH_MAKE;
+		m->pending_touch = MASTER_TOUCH_MAKE;
 		if (touch(m))
 			return;
-	} else if (++m->pending_failures % MA_PENDING_FAILURES == 0) {
+	} else if (++m->pending_failures % MASTER_PENDING_FAILURES == 0) {
 		/* not at once: Pacemaker may have corrected it in the meantime */
 		vt_log(VT_ERR, NULL,
 		       "Pacemaker keeps this host in the state 'pending' and starts nothing here. "
@@ -80,40 +80,40 @@ static void on_corrected(struct ma_master *m, void *arg, int result)
 	schedule_next_poll(m);
 }
 
-static void on_polled(struct ma_master *m, void *arg, int result)
+static void on_polled(struct master *m, void *arg, int result)
 {
 	(void)arg;
 	if (result != 0 && m->pending_polls > 0) {
 		vt_log(VT_NOTICE, NULL,
 		       "Pacemaker had this host in the state 'pending' for a while; it is asked to "
 		       "start what is due here");
-		m->pending_touch = MA_TOUCH_MAKE;
+		m->pending_touch = MASTER_TOUCH_MAKE;
 	}
 	m->pending_polls = result == 0 ? m->pending_polls + 1 : 0;
 	if (result != 0)
 		m->pending_failures = 0;
-	if (m->pending_polls < MA_PENDING_POLLS || run(m, true, on_corrected) < 0)
+	if (m->pending_polls < MASTER_PENDING_POLLS || run(m, true, on_corrected) < 0)
 		schedule_next_poll(m);
 }
 
-static bool a_unit_is_down(const struct ma_master *m)
+static bool a_unit_is_down(const struct master *m)
 {
-	for (const struct ma_unit *unit = m->units; unit; unit = unit->next)
-		if (unit->state == MA_DOWN)
+	for (const struct master_unit *unit = m->units; unit; unit = unit->next)
+		if (unit->state == MASTER_DOWN)
 			return true;
 	return false;
 }
 
 /* Mirrors that outlived the fencing by lease give no sign of it. */
-static bool poll_is_due(struct ma_master *m)
+static bool poll_is_due(struct master *m)
 {
 	return m->units && (a_unit_is_down(m) || m->pending_polls > 0 ||
-			    ++m->pending_intervals % MA_PENDING_SELDOM == 0);
+			    ++m->pending_intervals % MASTER_PENDING_SELDOM == 0);
 }
 
 static void on_due(void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	m->pending_timer = 0;
 	if (touch(m))
 		return;
@@ -126,12 +126,12 @@ static void on_due(void *data)
 	}
 }
 
-static void schedule_next_poll(struct ma_master *m)
+static void schedule_next_poll(struct master *m)
 {
-	ma_timer(m, &m->pending_timer, MA_PENDING_INTERVAL_MS, m, on_due);
+	master_timer(m, &m->pending_timer, MASTER_PENDING_INTERVAL_MS, m, on_due);
 }
 
-void ma_pending_start(struct ma_master *m)
+void master_pending_start(struct master *m)
 {
 	schedule_next_poll(m);
 }

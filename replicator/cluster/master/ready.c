@@ -29,7 +29,7 @@ struct request {
 };
 
 struct entry {
-	const struct ma_unit *unit;
+	const struct master_unit *unit;
 	char state[16];	 /* of the mirror while that is green, else "" */
 	long round;	 /* that the verdict is from */
 	long valid_from; /* a verdict of an earlier round is of another state */
@@ -45,8 +45,8 @@ struct entry {
 	struct vt_ready logged[2]; /* of this host, of the other one */
 };
 
-struct ma_readiness {
-	struct ma_helper judge;
+struct master_readiness {
+	struct master_helper judge;
 	long round, sent_round;
 	bool expedite, users; /* of the round that is to be sent */
 	uint64_t heard_ns, start_ns;
@@ -56,9 +56,9 @@ struct ma_readiness {
 };
 
 /* Units are never removed, so there is room for each. */
-static struct entry *entry_of(const struct ma_unit *unit)
+static struct entry *entry_of(const struct master_unit *unit)
 {
-	struct ma_readiness *r = unit->m->readiness;
+	struct master_readiness *r = unit->m->readiness;
 	for (unsigned i = 0; i < r->entries; i++)
 		if (r->entry[i].unit == unit)
 			return &r->entry[i];
@@ -77,7 +77,7 @@ static bool is_judged(const struct entry *e)
 /* The guest is used to the zone of the host that has it, so the other one is to follow. */
 static void judge_zone(const struct entry *e, struct vt_ready *r)
 {
-	const struct ma_unit *unit = e->unit;
+	const struct master_unit *unit = e->unit;
 	const struct vt_zone *wanted = &e->peer_around.zone;
 	char text[VT_READY_TEXT];
 	if (vt_mirror_of(e->state) != VT_MIRROR_SECOND || !vt_zones_differ(&r->around.zone, wanted))
@@ -116,7 +116,7 @@ static struct vt_ready shown(const struct entry *e)
 		return r;
 	if (is_judged(e)) {
 		r = e->verdict;
-		ma_disk_judge(e->unit->m, &r);
+		master_disk_judge(e->unit->m, &r);
 		judge_zone(e, &r);
 		judge_bridges(e, &r);
 		return r;
@@ -129,12 +129,12 @@ static struct vt_ready shown(const struct entry *e)
 	return r;
 }
 
-bool ma_ready_lacks(const struct ma_unit *unit)
+bool master_ready_lacks(const struct master_unit *unit)
 {
 	return shown(entry_of(unit)).state > VT_READY_YES;
 }
 
-void ma_ready_put(const struct ma_unit *unit, struct vt_kv *kv)
+void master_ready_put(const struct master_unit *unit, struct vt_kv *kv)
 {
 	const struct entry *e = entry_of(unit);
 	const struct vt_ready r = shown(e);
@@ -155,12 +155,12 @@ void ma_ready_put(const struct ma_unit *unit, struct vt_kv *kv)
 	if (e->users[0])
 		vt_kv_add(kv, "ready-users", "%s", e->users);
 	/* It must leave room for what matters more. */
-	if (e->file[0] && kv->len + strlen(e->file) < VG_STATUS_MAX / 2)
+	if (e->file[0] && kv->len + strlen(e->file) < GROUP_STATUS_MAX / 2)
 		vt_kv_add(kv, "file", "%s", e->file);
 }
 
 /* That a host is ready is news only after it was not. */
-static void log_change(const struct ma_unit *unit, const char *host, const struct vt_ready *now,
+static void log_change(const struct master_unit *unit, const char *host, const struct vt_ready *now,
 		       struct vt_ready *logged)
 {
 	char why[VT_READY_LINE], line[sizeof why + VT_HOST_NAME_MAX + 2];
@@ -176,18 +176,18 @@ static void log_change(const struct ma_unit *unit, const char *host, const struc
 		vt_unit_log_add(VT_UNIT_LOG(unit->name), line);
 }
 
-static void announce(struct ma_unit *unit)
+static void announce(struct master_unit *unit)
 {
 	if (unit->has_status)
-		ma_publish(unit);
-	ma_send_status(unit);
+		master_publish(unit);
+	master_send_status(unit);
 }
 
 /* ---- the judge ------------------------------------------------------------------------------- */
 
-static void send_round(struct ma_master *m)
+static void send_round(struct master *m)
 {
-	struct ma_readiness *r = m->readiness;
+	struct master_readiness *r = m->readiness;
 	struct vt_kv kv;
 	if (r->judge.fd < 0 || r->sent_round == r->round || !m->self_name[0])
 		return;
@@ -202,7 +202,7 @@ static void send_round(struct ma_master *m)
 	r->expedite = r->users = false;
 }
 
-static void take_verdict(struct ma_unit *unit, const struct vt_kv *kv)
+static void take_verdict(struct master_unit *unit, const struct vt_kv *kv)
 {
 	struct entry *e = entry_of(unit);
 	const char *users = vt_kv_get(kv, "users"), *file = vt_kv_get(kv, "file");
@@ -221,26 +221,26 @@ static void take_verdict(struct ma_unit *unit, const struct vt_kv *kv)
 
 static int32_t on_packet(int32_t fd, int32_t revents, void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	char packet[VT_KV_MAX];
 	struct vt_kv kv;
 	(void)fd;
 	(void)revents;
-	ssize_t n = ma_helper_receive(m, &m->readiness->judge, packet, sizeof packet);
+	ssize_t n = master_helper_receive(m, &m->readiness->judge, packet, sizeof packet);
 	if (n <= 0 || vt_kv_decode(&kv, packet, (size_t)n) != 0 || !vt_kv_get(&kv, "unit"))
 		return 0;
 	m->readiness->heard_ns = vt_boottime_ns();
-	struct ma_unit *unit = ma_unit_find(m, vt_kv_get(&kv, "unit"));
+	struct master_unit *unit = master_unit_find(m, vt_kv_get(&kv, "unit"));
 	if (unit)
 		take_verdict(unit, &kv);
 	return 0;
 }
 
 /* Without a judge the last verdicts would stay, whatever happens. */
-static void forget_verdicts(struct ma_master *m)
+static void forget_verdicts(struct master *m)
 {
 	m->readiness->round++;
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
+	for (struct master_unit *unit = m->units; unit; unit = unit->next) {
 		struct entry *e = entry_of(unit);
 		if (!is_judged(e))
 			continue;
@@ -250,23 +250,23 @@ static void forget_verdicts(struct ma_master *m)
 	}
 }
 
-bool ma_ready_child_ended(struct ma_master *m, pid_t pid)
+bool master_ready_child_ended(struct master *m, pid_t pid)
 {
 	if (pid != m->readiness->judge.pid)
 		return false;
-	ma_helper_ended(m, &m->readiness->judge);
+	master_helper_ended(m, &m->readiness->judge);
 	forget_verdicts(m);
 	return true;
 }
 
-static void keep_judge(struct ma_master *m, bool needed)
+static void keep_judge(struct master *m, bool needed)
 {
-	struct ma_readiness *r = m->readiness;
+	struct master_readiness *r = m->readiness;
 	uint64_t now = vt_boottime_ns();
 	if (!needed)
 		r->heard_ns = now;
 	if (r->judge.pid && now - r->heard_ns > SILENCE_MS * VT_NS_PER_MS) {
-		ma_helper_kill(&r->judge);
+		master_helper_kill(&r->judge);
 		forget_verdicts(m); /* it may hang in the kernel */
 		r->heard_ns = now;
 	}
@@ -275,13 +275,13 @@ static void keep_judge(struct ma_master *m, bool needed)
 	r->start_ns = vt_boottime_in_ms(RESTART_MS);
 	r->heard_ns = now;
 	r->round++;
-	ma_helper_start(m, &r->judge, VT_READY_PATH,
-			(const char *const[]){m->unit_dir, m->host_conf, NULL}, on_packet);
+	master_helper_start(m, &r->judge, VT_READY_PATH,
+			    (const char *const[]){m->unit_dir, m->host_conf, NULL}, on_packet);
 }
 
 /* ---- when to judge --------------------------------------------------------------------------- */
 
-static long ask_judge(struct ma_master *m, bool users)
+static long ask_judge(struct master *m, bool users)
 {
 	m->readiness->users = m->readiness->users || users;
 	m->readiness->round++;
@@ -290,7 +290,7 @@ static long ask_judge(struct ma_master *m, bool users)
 }
 
 /* A yes stays until the judge has looked again: that takes a moment, and is no news. */
-void ma_ready_refresh(struct ma_unit *unit)
+void master_ready_refresh(struct master_unit *unit)
 {
 	struct entry *e = entry_of(unit);
 	const char *colour = unit->has_status ? vt_kv_get(&unit->status.kv, "colour") : NULL;
@@ -308,16 +308,16 @@ void ma_ready_refresh(struct ma_unit *unit)
 		e->valid_from = round;
 }
 
-void ma_ready_ask(struct ma_unit *unit)
+void master_ready_ask(struct master_unit *unit)
 {
 	struct entry *e = entry_of(unit);
 	/* By the clock, so that a restarted master does not repeat a number. */
 	long number = (long)(vt_boottime_ns() / VT_NS_PER_MS);
 	e->own = (struct request){.number = number, .round = ask_judge(unit->m, true)};
-	ma_send_status(unit);
+	master_send_status(unit);
 }
 
-static void follow_peer(struct ma_unit *unit, struct entry *e)
+static void follow_peer(struct master_unit *unit, struct entry *e)
 {
 	struct vt_ready peer;
 	long asked = vt_kv_long(&unit->peer_status, "ready-asked", 0);
@@ -331,7 +331,7 @@ static void follow_peer(struct ma_unit *unit, struct entry *e)
 	announce(unit);
 }
 
-static void follow_unit(struct ma_unit *unit)
+static void follow_unit(struct master_unit *unit)
 {
 	struct entry *e = entry_of(unit);
 	long stop_s = vt_stop_left_s(unit->name);
@@ -347,34 +347,34 @@ static void follow_unit(struct ma_unit *unit)
 	changed |= vt_progress_runs(&e->memory);
 	log_change(unit, unit->m->self_name, &now, &e->logged[0]);
 	if (changed)
-		ma_send_status(unit);
+		master_send_status(unit);
 	if (unit->has_peer_status && unit->peer_name[0])
 		follow_peer(unit, e);
 }
 
 static void on_tick(void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	bool needed = false;
 	m->readiness->timer = 0;
-	ma_running_follow(m);
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
+	master_running_follow(m);
+	for (struct master_unit *unit = m->units; unit; unit = unit->next) {
 		needed = needed || unit->has_status;
 		follow_unit(unit);
 	}
 	keep_judge(m, needed);
 	send_round(m);
-	ma_timer(m, &m->readiness->timer, TICK_MS, m, on_tick);
+	master_timer(m, &m->readiness->timer, TICK_MS, m, on_tick);
 }
 
-void ma_ready_start(struct ma_master *m)
+void master_ready_start(struct master *m)
 {
-	static struct ma_readiness readiness = {.judge.fd = -1}; /* large */
+	static struct master_readiness readiness = {.judge.fd = -1}; /* large */
 	m->readiness = &readiness;
-	ma_timer(m, &readiness.timer, 0, m, on_tick);
+	master_timer(m, &readiness.timer, 0, m, on_tick);
 }
 
-void ma_ready_stop(struct ma_master *m)
+void master_ready_stop(struct master *m)
 {
-	ma_helper_kill(&m->readiness->judge);
+	master_helper_kill(&m->readiness->judge);
 }

@@ -10,18 +10,18 @@
 #include "cluster/master/master.h"
 
 /* Sets up m->readiness, and starts the timer that keeps the judge running while units need it. */
-void ma_ready_start(struct ma_master *m);
+void master_ready_start(struct master *m);
 /* Kills the judge, if it runs. */
-void ma_ready_stop(struct ma_master *m);
+void master_ready_stop(struct master *m);
 /* Handles the exit of a child. Returns true if pid was the judge; its verdicts are discarded. */
-bool ma_ready_child_ended(struct ma_master *m, pid_t pid);
+bool master_ready_child_ended(struct master *m, pid_t pid);
 /* Checks whether the unit's state has changed, and asks for a new verdict if it is a green one. */
-void ma_ready_refresh(struct ma_unit *unit);
+void master_ready_refresh(struct master_unit *unit);
 /* Asks both hosts to check their readiness now (docs/internals/CONTROL.md, status with fresh). */
-void ma_ready_ask(struct ma_unit *unit);
+void master_ready_ask(struct master_unit *unit);
 /* Returns true if the unit's mirror is green, but this host is not known to be ready for the VM. */
-bool ma_ready_lacks(const struct ma_unit *unit);
+bool master_ready_lacks(const struct master_unit *unit);
 /* Adds the status keys about the unit's readiness and its VM to kv. */
-void ma_ready_put(const struct ma_unit *unit, struct vt_kv *kv);
+void master_ready_put(const struct master_unit *unit, struct vt_kv *kv);
 
 #endif

@@ -9,13 +9,13 @@
 #include <string.h>
 #include <unistd.h>
 
-static void path_of(const struct ma_master *m, const char *name, char *out, size_t cap)
+static void path_of(const struct master *m, const char *name, char *out, size_t cap)
 {
 	snprintf(out, cap, "%s/vmtwind.%s", m->run_dir, name);
 }
 
 /* Written over, not renamed: a tmpfs, and whoever reads it half gets no good line. */
-void ma_run_write(const struct ma_master *m, const char *name, const char *text)
+void master_run_write(const struct master *m, const char *name, const char *text)
 {
 	char path[512];
 	size_t size = strlen(text);
@@ -27,7 +27,7 @@ void ma_run_write(const struct ma_master *m, const char *name, const char *text)
 		close(fd);
 }
 
-bool ma_run_read(const struct ma_master *m, const char *name, char *text, size_t cap)
+bool master_run_read(const struct master *m, const char *name, char *text, size_t cap)
 {
 	char path[512];
 	path_of(m, name, path, sizeof path);
@@ -40,7 +40,7 @@ bool ma_run_read(const struct ma_master *m, const char *name, char *text, size_t
 	return n > 0;
 }
 
-bool ma_run_create_exclusive(const struct ma_master *m, const char *name)
+bool master_run_create_exclusive(const struct master *m, const char *name)
 {
 	char path[512];
 	path_of(m, name, path, sizeof path);
@@ -50,7 +50,7 @@ bool ma_run_create_exclusive(const struct ma_master *m, const char *name)
 	return fd >= 0;
 }
 
-void ma_run_remove(const struct ma_master *m, const char *name)
+void master_run_remove(const struct master *m, const char *name)
 {
 	char path[512];
 	path_of(m, name, path, sizeof path);

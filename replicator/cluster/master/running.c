@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 
 struct scan {
-	const struct ma_master *m;
+	const struct master *m;
 	struct vt_unprotected unprotected;
 	time_t since[VT_UNITS_MAX]; /* in the order of m->units */
 };
@@ -16,7 +16,7 @@ static void take_domain(const char *domain, time_t since, void *ctx)
 	struct scan *scan = ctx;
 	bool has_unit = false;
 	unsigned i = 0;
-	for (const struct ma_unit *unit = scan->m->units; unit && i < VT_UNITS_MAX;
+	for (const struct master_unit *unit = scan->m->units; unit && i < VT_UNITS_MAX;
 	     unit = unit->next, i++)
 		if (unit->has_conf && strcmp(unit->conf.domain, domain) == 0) {
 			scan->since[i] = since;
@@ -27,20 +27,20 @@ static void take_domain(const char *domain, time_t since, void *ctx)
 }
 
 /* A unit that does not run is made and removed without a word to vmtwind. */
-static void follow_unit_files(struct ma_master *m)
+static void follow_unit_files(struct master *m)
 {
 	struct stat st;
 	if (stat(m->unit_dir, &st) < 0 || (st.st_mtim.tv_sec == m->units_read.tv_sec &&
 					   st.st_mtim.tv_nsec == m->units_read.tv_nsec))
 		return;
 	m->units_read = st.st_mtim;
-	ma_units_add_configured(m);
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
-		if (unit->state == MA_DOWN)
-			ma_unit_load_conf(unit);
+	master_units_add_configured(m);
+	for (struct master_unit *unit = m->units; unit; unit = unit->next)
+		if (unit->state == MASTER_DOWN)
+			master_unit_load_conf(unit);
 }
 
-void ma_running_follow(struct ma_master *m)
+void master_running_follow(struct master *m)
 {
 	struct scan scan = {.m = m};
 	follow_unit_files(m);
@@ -49,11 +49,12 @@ void ma_running_follow(struct ma_master *m)
 	    memcmp(&m->unprotected, &scan.unprotected, sizeof m->unprotected) != 0;
 	m->unprotected = scan.unprotected;
 	unsigned i = 0;
-	for (struct ma_unit *unit = m->units; unit && i < VT_UNITS_MAX; unit = unit->next, i++) {
+	for (struct master_unit *unit = m->units; unit && i < VT_UNITS_MAX;
+	     unit = unit->next, i++) {
 		bool changed = unprotected_changed || unit->vm_since != scan.since[i];
 		unit->vm_since = scan.since[i];
 		/* A worker that is being attached is not to be reported as stopped. */
-		if (changed && unit->has_conf && (unit->has_status || unit->state == MA_DOWN))
-			ma_send_status(unit);
+		if (changed && unit->has_conf && (unit->has_status || unit->state == MASTER_DOWN))
+			master_send_status(unit);
 	}
 }

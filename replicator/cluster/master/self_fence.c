@@ -22,21 +22,21 @@
 #define WATCHDOG "watchdog"
 #define GRACE "grace" /* a life of ours has had its moment without a proof */
 
-static bool is_armed(const struct ma_master *m)
+static bool is_armed(const struct master *m)
 {
 	return (m->host.self_fence || m->guard.path[0]) && !m->guard.disarmed &&
 	       !m->witness.problem[0];
 }
 
-static uint64_t own_ns(struct ma_master *m)
+static uint64_t own_ns(struct master *m)
 {
-	uint32_t lease_ms = ma_leases(m)->longest_ms;
-	return vt_timing_own_ms(lease_ms ? lease_ms : VC_LEASE_DEFAULT_MS) * VT_NS_PER_MS;
+	uint32_t lease_ms = master_leases(m)->longest_ms;
+	return vt_timing_own_ms(lease_ms ? lease_ms : CORE_LEASE_DEFAULT_MS) * VT_NS_PER_MS;
 }
 
-static struct vc_guard facts(struct ma_master *m)
+static struct core_guard facts(struct master *m)
 {
-	return (struct vc_guard){
+	return (struct core_guard){
 	    .armed = is_armed(m),
 	    .self_fence = m->host.self_fence,
 	    .ending = m->end.under_way,
@@ -49,35 +49,35 @@ static struct vc_guard facts(struct ma_master *m)
 
 /* ---- the watchdog ---------------------------------------------------------------------------- */
 
-static void keep_watchdog(const struct ma_master *m)
+static void keep_watchdog(const struct master *m)
 {
 	char text[VT_WATCHDOG_PATH_MAX + 32];
 	snprintf(text, sizeof text, "%u %s\n", m->guard.watchdog_ms, m->guard.path);
-	ma_run_write(m, WATCHDOG, text);
+	master_run_write(m, WATCHDOG, text);
 }
 
-static bool kept_watchdog(const struct ma_master *m, char *device, uint32_t *ms)
+static bool kept_watchdog(const struct master *m, char *device, uint32_t *ms)
 {
 	char text[VT_WATCHDOG_PATH_MAX + 32];
 	unsigned kept_ms = 0;
-	bool ok = ma_run_read(m, WATCHDOG, text, sizeof text) &&
+	bool ok = master_run_read(m, WATCHDOG, text, sizeof text) &&
 		  sscanf(text, "%u %127s", &kept_ms, device) == 2 && kept_ms >= 1000;
 	*ms = kept_ms;
 	return ok;
 }
 
-static void close_watchdog(struct ma_master *m, bool disarm)
+static void close_watchdog(struct master *m, bool disarm)
 {
 	if (m->guard.fd >= 0)
 		vt_watchdog_close(m->guard.fd, disarm);
 	m->guard.fd = -1;
 	if (disarm)
-		ma_run_remove(m, WATCHDOG);
+		master_run_remove(m, WATCHDOG);
 }
 
-static bool watchdog_fits(struct ma_master *m)
+static bool watchdog_fits(struct master *m)
 {
-	if (vc_guard_watchdog_fits(m->guard.watchdog_ms * VT_NS_PER_MS, own_ns(m)))
+	if (core_guard_watchdog_fits(m->guard.watchdog_ms * VT_NS_PER_MS, own_ns(m)))
 		return true;
 	if (!m->guard.watchdog_logged)
 		vt_log(VT_ERR, NULL,
@@ -90,7 +90,7 @@ static bool watchdog_fits(struct ma_master *m)
 	return false;
 }
 
-static void open_watchdog(struct ma_master *m)
+static void open_watchdog(struct master *m)
 {
 	struct vt_fail fail = {0};
 	if (!m->guard.path[0] || m->guard.fd >= 0 || !watchdog_fits(m))
@@ -110,7 +110,7 @@ static void open_watchdog(struct ma_master *m)
 }
 
 /* One that the master before us armed goes on ticking. */
-static void adopt_watchdog(struct ma_master *m)
+static void adopt_watchdog(struct master *m)
 {
 	char device[VT_WATCHDOG_PATH_MAX] = "";
 	uint32_t ms = 0;
@@ -138,7 +138,7 @@ static void adopt_watchdog(struct ma_master *m)
 	close_watchdog(m, true);
 }
 
-static void feed(struct ma_master *m)
+static void feed(struct master *m)
 {
 	bool fed = m->guard.fd < 0 || vt_watchdog_feed(m->guard.fd);
 	if (!fed && !m->guard.feed_logged)
@@ -149,23 +149,23 @@ static void feed(struct ma_master *m)
 
 /* ---- proofs ---------------------------------------------------------------------------------- */
 
-static void keep_proof(const struct ma_master *m)
+static void keep_proof(const struct master *m)
 {
 	char text[32];
 	snprintf(text, sizeof text, "%020llu\n", (unsigned long long)m->guard.proof_ns);
-	ma_run_write(m, PROOF, text);
+	master_run_write(m, PROOF, text);
 }
 
-static uint64_t kept_proof(const struct ma_master *m)
+static uint64_t kept_proof(const struct master *m)
 {
 	char text[32];
-	uint64_t ns = ma_run_read(m, PROOF, text, sizeof text) ? strtoull(text, NULL, 10) : 0;
+	uint64_t ns = master_run_read(m, PROOF, text, sizeof text) ? strtoull(text, NULL, 10) : 0;
 	return ns <= vt_boottime_ns() ? ns : 0;
 }
 
-void ma_guard_proof(struct ma_master *m, uint64_t sent_ns)
+void master_guard_proof(struct master *m, uint64_t sent_ns)
 {
-	uint64_t proof_ns = ma_witness_host_proof(m, sent_ns);
+	uint64_t proof_ns = master_witness_host_proof(m, sent_ns);
 	if (!is_armed(m) || proof_ns <= m->guard.proof_ns)
 		return;
 	if (m->guard.proof_ns == 0)
@@ -174,35 +174,35 @@ void ma_guard_proof(struct ma_master *m, uint64_t sent_ns)
 		       "the longest lease");
 	m->guard.proof_ns = proof_ns;
 	m->guard.stale_logged = false;
-	ma_run_remove(m, GRACE);
+	master_run_remove(m, GRACE);
 	keep_proof(m);
 	open_watchdog(m);
 }
 
 static void on_tick(void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	m->guard.tick = 0;
 	if (m->closing)
 		return;
-	ma_timer(m, &m->guard.tick, MA_GUARD_TICK_MS, m, on_tick);
-	struct vc_guard g = facts(m);
+	master_timer(m, &m->guard.tick, MASTER_GUARD_TICK_MS, m, on_tick);
+	struct core_guard g = facts(m);
 	uint64_t now = vt_boottime_ns();
-	unsigned acts = vc_guard(&g, now);
+	unsigned acts = core_guard(&g, now);
 	unsigned long long silent_s = (now - g.proof_ns) / (1000 * VT_NS_PER_MS);
-	if (acts & VC_GUARD_FEED)
+	if (acts & CORE_GUARD_FEED)
 		feed(m);
-	if ((acts & VC_GUARD_STARVE) && m->guard.fd >= 0 && !m->guard.stale_logged) {
+	if ((acts & CORE_GUARD_STARVE) && m->guard.fd >= 0 && !m->guard.stale_logged) {
 		vt_log(VT_ERR, NULL,
 		       "no proof of quorum for %llu s: the watchdog is not fed any more", silent_s);
 		m->guard.stale_logged = true;
 	}
-	if (acts & VC_GUARD_END) {
+	if (acts & CORE_GUARD_END) {
 		vt_log(VT_ERR, NULL,
 		       "no proof of quorum for %llu s: others may be told that nothing runs here; "
 		       "this host resets itself (self_fence, vmtwind.conf(5))",
 		       silent_s);
-		ma_end_host(m, false, 0);
+		master_end_host(m, false, 0);
 	}
 }
 
@@ -212,7 +212,7 @@ static void on_tick(void *data)
  * then. */
 static void on_shutdown(void *ctx)
 {
-	struct ma_master *m = ctx;
+	struct master *m = ctx;
 	m->guard.shutdown_ns = vt_boottime_ns();
 }
 
@@ -234,19 +234,19 @@ static bool pacemaker_runs(void)
 	return error != 0;
 }
 
-static void disarm(struct ma_master *m)
+static void disarm(struct master *m)
 {
 	m->guard.disarmed = true;
-	ma_run_remove(m, PROOF);
+	master_run_remove(m, PROOF);
 	close_watchdog(m, true);
 }
 
 /* Shut down by somebody who means it, Pacemaker before: nobody fences a host for that, and it does
  * not end itself. */
-void ma_guard_corosync_lost(struct ma_master *m)
+void master_guard_corosync_lost(struct master *m)
 {
-	bool meant = m->guard.shutdown_ns &&
-		     vt_boottime_ns() - m->guard.shutdown_ns < MA_GUARD_SHUTDOWN_MS * VT_NS_PER_MS;
+	bool meant = m->guard.shutdown_ns && vt_boottime_ns() - m->guard.shutdown_ns <
+						 MASTER_GUARD_SHUTDOWN_MS * VT_NS_PER_MS;
 	if ((!is_armed(m) && m->guard.fd < 0) || !meant || pacemaker_runs())
 		return;
 	vt_log(VT_NOTICE, NULL,
@@ -256,14 +256,14 @@ void ma_guard_corosync_lost(struct ma_master *m)
 
 static int32_t on_shutdown_event(int32_t fd, int32_t events, void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	(void)events;
 	if (vt_shutdown_dispatch(m->guard.shutdown) < 0)
 		qb_loop_poll_del(m->loop, fd); /* corosync is gone: the group says so too */
 	return 0;
 }
 
-int ma_guard_watch(struct ma_master *m, struct vt_fail *fail)
+int master_guard_watch(struct master *m, struct vt_fail *fail)
 {
 	if (!m->host.self_fence && !m->guard.path[0])
 		return 0;
@@ -274,7 +274,7 @@ int ma_guard_watch(struct ma_master *m, struct vt_fail *fail)
 	return rc;
 }
 
-void ma_guard_unwatch(struct ma_master *m)
+void master_guard_unwatch(struct master *m)
 {
 	if (m->guard.shutdown) {
 		qb_loop_poll_del(m->loop, vt_shutdown_fd(m->guard.shutdown));
@@ -283,19 +283,19 @@ void ma_guard_unwatch(struct ma_master *m)
 	m->guard.shutdown = NULL;
 }
 
-void ma_guard_start(struct ma_master *m)
+void master_guard_start(struct master *m)
 {
 	m->guard.fd = -1;
 	memcpy(m->guard.path, m->host.watchdog, sizeof m->guard.path);
 	m->guard.watchdog_ms = m->host.watchdog_ms;
 	m->guard.proof_ns = kept_proof(m);
 	uint64_t now = vt_boottime_ns();
-	struct vc_guard g = facts(m);
+	struct core_guard g = facts(m);
 	/* another life of ours is no reason for more time, but for a moment */
-	bool overdue = vc_guard_overdue(&g, now);
-	bool grace = overdue && ma_run_create_exclusive(m, GRACE);
+	bool overdue = core_guard_overdue(&g, now);
+	bool grace = overdue && master_run_create_exclusive(m, GRACE);
 	if (grace)
-		m->guard.grace_ns = now + MA_GUARD_GRACE_MS * VT_NS_PER_MS;
+		m->guard.grace_ns = now + MASTER_GUARD_GRACE_MS * VT_NS_PER_MS;
 	if (!overdue || grace)
 		adopt_watchdog(m);
 	if (!is_armed(m) && m->guard.fd < 0)
@@ -306,11 +306,11 @@ void ma_guard_start(struct ma_master *m)
 		on_tick(m);
 }
 
-void ma_guard_stop(struct ma_master *m)
+void master_guard_stop(struct master *m)
 {
 	bool alive = m->exit_code != 0;
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
-		alive |= ma_unit_alive(unit);
+	for (struct master_unit *unit = m->units; unit; unit = unit->next)
+		alive |= master_unit_alive(unit);
 	if (!alive && (is_armed(m) || m->guard.fd >= 0))
 		disarm(m);
 	if (m->guard.fd >= 0)

@@ -40,10 +40,10 @@ enum {
 
 static void on_due(void *data);
 
-static void schedule_poll(struct ma_master *m, unsigned ms)
+static void schedule_poll(struct master *m, unsigned ms)
 {
 	m->stall.polling = false;
-	ma_timer(m, &m->stall.timer, ms, m, on_due);
+	master_timer(m, &m->stall.timer, ms, m, on_due);
 }
 
 static uint64_t age_ms(uint64_t since_ns)
@@ -52,28 +52,28 @@ static uint64_t age_ms(uint64_t since_ns)
 }
 
 /* What a program has written to vmtwind.NAME; "" if nothing. NULL: no memory. To be freed. */
-static char *take_output(const struct ma_master *m, const char *name)
+static char *take_output(const struct master *m, const char *name)
 {
 	char *text = malloc(OUTPUT_MAX); /* only what is read gets memory */
-	if (text && !ma_run_read(m, name, text, OUTPUT_MAX))
+	if (text && !master_run_read(m, name, text, OUTPUT_MAX))
 		text[0] = '\0';
-	ma_run_remove(m, name);
+	master_run_remove(m, name);
 	return text;
 }
 
-static const char *output_option(const struct ma_master *m, const char *option, const char *name,
+static const char *output_option(const struct master *m, const char *option, const char *name,
 				 char out[OPTION_MAX])
 {
-	ma_run_remove(m, name);
+	master_run_remove(m, name);
 	snprintf(out, OPTION_MAX, "%s=%s/vmtwind.%s", option, m->run_dir, name);
 	return out;
 }
 
 /* ---- a lost host ----------------------------------------------------------------------------- */
 
-static bool needs_poll(const struct ma_master *m, unsigned place)
+static bool needs_poll(const struct master *m, unsigned place)
 {
-	const struct ma_absence *a = &m->stall.absence[place];
+	const struct master_absence *a = &m->stall.absence[place];
 	const struct vt_fence_node *fencing =
 	    vt_fence_find(&m->watcher.snap, m->nodes.node[place].name);
 	return m->ready && m->quorate && a->since_ns && !a->settled && !m->stall.asking &&
@@ -81,9 +81,9 @@ static bool needs_poll(const struct ma_master *m, unsigned place)
 	       vt_boottime_ns() >= a->next_ns;
 }
 
-static void on_fenced(struct ma_master *m, void *arg, int result)
+static void on_fenced(struct master *m, void *arg, int result)
 {
-	struct ma_absence *a = arg;
+	struct master_absence *a = arg;
 	m->stall.asking = false;
 	a->next_ns = vt_boottime_in_ms(a->since_ns ? AGAIN_MS : 0);
 	if (result != 0)
@@ -91,38 +91,39 @@ static void on_fenced(struct ma_master *m, void *arg, int result)
 		       "the fencing of the lost host failed (result %d): see 'stonith_admin "
 		       "--history \"*\" --verbose' and the log of pacemaker-fenced",
 		       result);
-	ma_fence_ask(m);
+	master_fence_ask(m);
 }
 
 /* The tolerance: a fencing since the host left, by whomever, is not repeated. */
-static void ask_fencing(struct ma_master *m, struct ma_absence *a, const struct ma_next_fencing *f)
+static void ask_fencing(struct master *m, struct master_absence *a,
+			const struct master_next_fencing *f)
 {
-	const struct ma_fence_order order = {
+	const struct master_fence_order order = {
 	    .node = f->node,
 	    .off = f->off,
 	    .timeout_s = f->timeout_s,
 	    .tolerance_s = (unsigned)(age_ms(a->since_ns) / 1000) + 1,
 	};
 	a->next_ns = vt_boottime_in_ms(AGAIN_MS);
-	m->stall.asking = ma_fence_run(m, &order, on_fenced, a) == 0;
-	ma_log_to_units(m, f->node,
-			"%s has left the cluster, and Pacemaker still waits for another action: "
-			"vmtwind asks for the fencing",
-			f->node);
+	m->stall.asking = master_fence_run(m, &order, on_fenced, a) == 0;
+	master_log_to_units(m, f->node,
+			    "%s has left the cluster, and Pacemaker still waits for another "
+			    "action: vmtwind asks for the fencing",
+			    f->node);
 }
 
 /*
  * The delay is waited here, not by the fencer: a request can't be taken back, and the host may
  * return. It counts from the loss, so that the other side has the head start that it would have.
  */
-static void judge_absence(struct ma_master *m, unsigned place, const char *graph)
+static void judge_absence(struct master *m, unsigned place, const char *graph)
 {
-	struct ma_absence *a = &m->stall.absence[place];
-	struct ma_next_fencing f;
-	if (!m->ready || !ma_refresh_quorum(m) || !needs_poll(m, place) ||
+	struct master_absence *a = &m->stall.absence[place];
+	struct master_next_fencing f;
+	if (!m->ready || !master_refresh_quorum(m) || !needs_poll(m, place) ||
 	    a->since_ns > m->stall.begun_ns)
 		return; /* the answer is about another state */
-	if (ma_next_fences(graph, m->nodes.node[place].id, &f)) {
+	if (master_next_fences(graph, m->nodes.node[place].id, &f)) {
 		a->unclean = true;
 		a->next_ns = a->since_ns + f.delay_s * 1000ull * VT_NS_PER_MS;
 		if (vt_boottime_ns() >= a->next_ns)
@@ -140,31 +141,31 @@ static void judge_absence(struct ma_master *m, unsigned place, const char *graph
 
 /* ---- a VM that waits ------------------------------------------------------------------------- */
 
-static bool is_orphan(const struct ma_unit *unit)
+static bool is_orphan(const struct master_unit *unit)
 {
 	return unit->orphaned_ns && age_ms(unit->orphaned_ns) < TAKEOVER_MS;
 }
 
 /* An agent that waits as part of a takeover (start_delay) is not in its way. */
-static bool may_be_in_the_way(const struct ma_unit *unit)
+static bool may_be_in_the_way(const struct master_unit *unit)
 {
 	return !is_orphan(unit) && vt_agent_waits(unit->m->run_dir, unit->name);
 }
 
 /* Its VM is down against everybody's will, and only a new transition would start it. */
-static bool vm_waits(const struct ma_unit *unit, const char *graph, const char *report)
+static bool vm_waits(const struct master_unit *unit, const char *graph, const char *report)
 {
-	char id[MA_NEXT_ID];
-	if (!ma_next_starts_vm(graph, unit->name, id) || ma_next_is_stopping(report, id))
+	char id[MASTER_NEXT_ID];
+	if (!master_next_starts_vm(graph, unit->name, id) || master_next_is_stopping(report, id))
 		return false;
-	return is_orphan(unit) || ma_next_has_failed(report, id) ||
-	       ma_next_has_failed(report, unit->rsc);
+	return is_orphan(unit) || master_next_has_failed(report, id) ||
+	       master_next_has_failed(report, unit->rsc);
 }
 
-static void expedite(const struct ma_unit *slow)
+static void expedite(const struct master_unit *slow)
 {
 	char why[VT_EXPEDITE_TEXT] = "";
-	for (const struct ma_unit *unit = slow->m->units; unit && !why[0]; unit = unit->next) {
+	for (const struct master_unit *unit = slow->m->units; unit && !why[0]; unit = unit->next) {
 		if (unit == slow || !unit->waits_ns || age_ms(unit->waits_ns) < CERTAIN_MS)
 			continue;
 		snprintf(why, sizeof why,
@@ -178,12 +179,12 @@ static void expedite(const struct ma_unit *slow)
 
 /* As long as a fencing is outstanding, no VM would be started a moment earlier. A host that is back
  * joins slowly while the transition lasts: what was seen before it came still holds. */
-static void judge_waits(struct ma_master *m, const char *graph, const char *report)
+static void judge_waits(struct master *m, const char *graph, const char *report)
 {
-	struct ma_next_fencing f;
-	bool unfenced = ma_next_fences(graph, 0, &f), soon = false;
-	bool joins = ma_next_node_joins(report);
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
+	struct master_next_fencing f;
+	bool unfenced = master_next_fences(graph, 0, &f), soon = false;
+	bool joins = master_next_node_joins(report);
+	for (struct master_unit *unit = m->units; unit; unit = unit->next) {
 		bool waits = !unfenced && vm_waits(unit, graph, report);
 		if (waits && !unit->waits_ns)
 			unit->waits_ns = vt_boottime_ns();
@@ -192,26 +193,27 @@ static void judge_waits(struct ma_master *m, const char *graph, const char *repo
 		soon |= unit->waits_ns && age_ms(unit->waits_ns) < CERTAIN_MS;
 		soon |= unit->orphaned_ns && age_ms(unit->orphaned_ns) < NEW_MS;
 	}
-	for (const struct ma_unit *unit = m->units; unit; unit = unit->next)
+	for (const struct master_unit *unit = m->units; unit; unit = unit->next)
 		if (may_be_in_the_way(unit))
 			expedite(unit);
 	m->stall.waits_next_ns = vt_boottime_in_ms(soon ? QUICK_MS : SLOW_MS);
 }
 
 /* False: no agent waits here, or it is too early to look again. */
-static bool waits_need_poll(struct ma_master *m)
+static bool waits_need_poll(struct master *m)
 {
-	for (const struct ma_unit *unit = m->units; unit && m->unit_count > 1; unit = unit->next)
+	for (const struct master_unit *unit = m->units; unit && m->unit_count > 1;
+	     unit = unit->next)
 		if (may_be_in_the_way(unit))
 			return vt_boottime_ns() >= m->stall.waits_next_ns;
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
+	for (struct master_unit *unit = m->units; unit; unit = unit->next)
 		unit->waits_ns = 0;
 	return false;
 }
 
 /* ---- asking Pacemaker ------------------------------------------------------------------------ */
 
-static void schedule_next_poll(struct ma_master *m)
+static void schedule_next_poll(struct master *m)
 {
 	bool absent = false;
 	for (unsigned i = 0; i < m->nodes.count; i++)
@@ -219,7 +221,7 @@ static void schedule_next_poll(struct ma_master *m)
 	schedule_poll(m, absent ? FIRST_MS : TICK_MS);
 }
 
-static void on_simulated(struct ma_master *m, void *arg, int result)
+static void on_simulated(struct master *m, void *arg, int result)
 {
 	char *graph = take_output(m, "graph"), *report = take_output(m, "report");
 	bool usable = result == 0 && graph && report;
@@ -242,7 +244,7 @@ static void on_simulated(struct ma_master *m, void *arg, int result)
 	free(report);
 }
 
-static void simulate(struct ma_master *m, bool stuck)
+static void simulate(struct master *m, bool stuck)
 {
 	char graph[OPTION_MAX], report[OPTION_MAX];
 	m->stall.stuck = stuck;
@@ -257,7 +259,7 @@ static void simulate(struct ma_master *m, bool stuck)
 			      output_option(m, "--output-to", "report", report),
 			      output_option(m, "--save-graph", "graph", graph),
 			      NULL};
-	int rc = ma_job_start(m, argv, PROGRAM_MS, on_simulated, NULL);
+	int rc = master_job_start(m, argv, PROGRAM_MS, on_simulated, NULL);
 	if (rc < 0)
 		on_simulated(m, NULL, rc);
 }
@@ -273,16 +275,16 @@ static bool may_be_stuck(const char *state, bool elected)
 	       (elected && (strstr(state, "S_INTEGRATION") || strstr(state, "S_FINALIZE_JOIN")));
 }
 
-static void on_controller(struct ma_master *m, void *arg, int result)
+static void on_controller(struct master *m, void *arg, int result)
 {
 	char state[1024] = "";
 	bool stuck = false;
 	(void)arg;
 	if (result == 0)
-		ma_run_read(m, "controller", state, sizeof state);
-	ma_run_remove(m, "controller");
+		master_run_read(m, "controller", state, sizeof state);
+	master_run_remove(m, "controller");
 	for (unsigned i = 0; i < m->nodes.count; i++) {
-		struct ma_absence *a = &m->stall.absence[i];
+		struct master_absence *a = &m->stall.absence[i];
 		if (!needs_poll(m, i))
 			continue;
 		bool old = age_ms(a->since_ns) >= NEW_MS;
@@ -298,7 +300,7 @@ static void on_controller(struct ma_master *m, void *arg, int result)
 
 static void on_due(void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	char output[OPTION_MAX];
 	bool absent = false;
 	m->stall.timer = 0;
@@ -312,23 +314,23 @@ static void on_due(void *data)
 	}
 	const char *argv[] = {CRMADMIN, "--status", m->self_name,
 			      output_option(m, "--output-to", "controller", output), NULL};
-	int rc = ma_job_start(m, argv, PROGRAM_MS, on_controller, NULL);
+	int rc = master_job_start(m, argv, PROGRAM_MS, on_controller, NULL);
 	if (rc < 0)
 		on_controller(m, NULL, rc);
 }
 
 /* ---- news ------------------------------------------------------------------------------------ */
 
-static void poll_soon(struct ma_master *m)
+static void poll_soon(struct master *m)
 {
 	if (!m->stall.polling)
 		schedule_poll(m, FIRST_MS);
 }
 
 /* The VMs that this host does not have may have gone down with that node. */
-static void note_orphans(struct ma_master *m, const char *node)
+static void note_orphans(struct master *m, const char *node)
 {
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
+	for (struct master_unit *unit = m->units; unit; unit = unit->next) {
 		const char *role = unit->has_status ? vt_kv_get(&unit->status.kv, "role") : NULL;
 		bool primary = role && strcmp(role, "primary") == 0;
 		if (strcmp(unit->peer_name, node) == 0)
@@ -337,28 +339,28 @@ static void note_orphans(struct ma_master *m, const char *node)
 	m->stall.waits_next_ns = 0;
 }
 
-void ma_stall_quorum(struct ma_master *m)
+void master_stall_quorum(struct master *m)
 {
 	for (unsigned i = 0; i < m->nodes.count; i++) {
-		struct ma_absence *a = &m->stall.absence[i];
-		bool member = ma_is_member(m, m->nodes.node[i].id);
+		struct master_absence *a = &m->stall.absence[i];
+		bool member = master_is_member(m, m->nodes.node[i].id);
 		if (member && a->unclean && !a->settled) /* it is back before it was fenced */
 			note_orphans(m, m->nodes.node[i].name);
 		/* Without quorum nobody is fenced: the absence counts from its return. */
 		if (member || !m->quorate)
-			*a = (struct ma_absence){.record = a->record};
+			*a = (struct master_absence){.record = a->record};
 		else if (!a->since_ns)
 			a->since_ns = vt_boottime_ns();
 	}
 	poll_soon(m);
 }
 
-void ma_stall_fenced(struct ma_master *m)
+void master_stall_fenced(struct master *m)
 {
 	for (unsigned i = 0; m->watcher.snap.known && i < m->nodes.count; i++) {
 		const char *name = m->nodes.node[i].name;
 		const struct vt_fence_node *fenced = vt_fence_find(&m->watcher.snap, name);
-		struct ma_absence *a = &m->stall.absence[i];
+		struct master_absence *a = &m->stall.absence[i];
 		if (!fenced || fenced->record == 0 || fenced->record == a->record)
 			continue;
 		a->record = fenced->record;

@@ -16,7 +16,7 @@
 #define NEXT_RESERVE 64 /* bytes kept for the keys after the last unit */
 
 /* Makes entries for the units that are configured but were never started here. */
-void ma_units_add_configured(struct ma_master *m)
+void master_units_add_configured(struct master *m)
 {
 	char **names;
 	int count = vt_unit_files(m->unit_dir, &names);
@@ -24,16 +24,17 @@ void ma_units_add_configured(struct ma_master *m)
 		return;
 	for (int i = 0; i < count; i++)
 		if (vt_unit_name_ok(names[i]))
-			ma_unit_get(m, names[i]);
+			master_unit_get(m, names[i]);
 	vt_unit_files_free(names, count);
 }
 
-static const char *worker_word(const struct ma_unit *unit)
+static const char *worker_word(const struct master_unit *unit)
 {
 	static const char *const words[] = {
-	    [MA_DOWN] = "none",	       [MA_STARTING] = "starting", [MA_SEEKING] = "unreachable",
-	    [MA_CONNECTED] = "silent", [MA_GREETED] = "waiting",   [MA_ATTACHED] = "attached",
-	    [MA_DYING] = "ending",
+	    [MASTER_DOWN] = "none",	      [MASTER_STARTING] = "starting",
+	    [MASTER_SEEKING] = "unreachable", [MASTER_CONNECTED] = "silent",
+	    [MASTER_GREETED] = "waiting",     [MASTER_ATTACHED] = "attached",
+	    [MASTER_DYING] = "ending",
 	};
 	return words[unit->state];
 }
@@ -56,14 +57,14 @@ static void add_all(struct vt_kv *kv, unsigned n, const char *sub, const struct 
 
 /* The other host's words, while its master is heard: a silent one may have ended with a state that
  * is no more. */
-static void add_peer_words(struct vt_kv *kv, unsigned n, const struct ma_unit *unit,
+static void add_peer_words(struct vt_kv *kv, unsigned n, const struct master_unit *unit,
 			   const struct vt_node *node)
 {
-	const struct ma_master *m = unit->m;
+	const struct master *m = unit->m;
 	uint64_t heard_ns = node ? m->heard_ns[node - m->nodes.node] : 0, now = vt_boottime_ns();
 	char text[160];
 	if (unit->has_peer_status &&
-	    (!m->quorate || now - heard_ns < MA_PEER_SILENCE_MS * VT_NS_PER_MS)) {
+	    (!m->quorate || now - heard_ns < MASTER_PEER_SILENCE_MS * VT_NS_PER_MS)) {
 		add_all(kv, n, "peer.", &unit->peer_status);
 		return;
 	}
@@ -72,19 +73,19 @@ static void add_peer_words(struct vt_kv *kv, unsigned n, const struct ma_unit *u
 		return;
 	snprintf(text, sizeof text, "silent for %llu s: %s",
 		 (unsigned long long)((now - heard_ns) / 1000000000u),
-		 node && ma_is_member(m, node->id)
+		 node && master_is_member(m, node->id)
 		     ? "it has lost its power or its network; or else see there: systemctl status "
 		       "vmtwind"
 		     : "it is off or cut off, or the cluster does not run there");
 	add(kv, n, "peer.", "text", text);
 }
 
-static void add_peer(struct vt_kv *kv, unsigned n, const struct ma_unit *unit, const char *peer)
+static void add_peer(struct vt_kv *kv, unsigned n, const struct master_unit *unit, const char *peer)
 {
-	const struct ma_master *m = unit->m;
+	const struct master *m = unit->m;
 	const struct vt_node *node = vt_nodes_by_name(&m->nodes, peer);
 	const struct vt_fence_node *fence = vt_fence_find(&m->watcher.snap, peer);
-	bool member = m->ready && node && ma_is_member(m, node->id);
+	bool member = m->ready && node && master_is_member(m, node->id);
 	uint64_t heard_ns = node ? m->heard_ns[node - m->nodes.node] : 0;
 	char number[24];
 	add(kv, n, "peer.", "host", peer);
@@ -103,15 +104,15 @@ static void add_peer(struct vt_kv *kv, unsigned n, const struct ma_unit *unit, c
 	if (node && !member) {
 		struct vt_kv missing;
 		vt_kv_init(&missing);
-		ma_missing_put(m, node, &missing);
+		master_missing_put(m, node, &missing);
 		add_all(kv, n, "peer.", &missing);
 	}
 	add_peer_words(kv, n, unit, node);
 }
 
-static void add_unit(struct vt_kv *kv, unsigned n, struct ma_unit *unit)
+static void add_unit(struct vt_kv *kv, unsigned n, struct master_unit *unit)
 {
-	const struct ma_master *m = unit->m;
+	const struct master *m = unit->m;
 	struct vt_kv own;
 	char number[32];
 	add(kv, n, "", "name", unit->name);
@@ -130,8 +131,8 @@ static void add_unit(struct vt_kv *kv, unsigned n, struct ma_unit *unit)
 		add(kv, n, "", "text", unit->problem);
 	}
 	vt_kv_init(&own);
-	ma_disk_put(unit, &own);
-	ma_ready_put(unit, &own);
+	master_disk_put(unit, &own);
+	master_ready_put(unit, &own);
 	add_all(kv, n, "", &own);
 	if (unit->has_status) {
 		snprintf(number, sizeof number, "%d", unit->status.score);
@@ -139,7 +140,7 @@ static void add_unit(struct vt_kv *kv, unsigned n, struct ma_unit *unit)
 		add_all(kv, n, "", &unit->status.kv);
 	} else {
 		add(kv, n, "", "state",
-		    vt_mirror_names[unit->state == MA_DOWN ? VT_MIRROR_STOP : VT_MIRROR_WAIT]);
+		    vt_mirror_names[unit->state == MASTER_DOWN ? VT_MIRROR_STOP : VT_MIRROR_WAIT]);
 		add(kv, n, "", "colour", vt_colour_names[VT_RED]);
 	}
 	if (unit->has_conf) {
@@ -150,7 +151,7 @@ static void add_unit(struct vt_kv *kv, unsigned n, struct ma_unit *unit)
 	}
 }
 
-static void add_master(const struct ma_master *m, struct vt_kv *reply)
+static void add_master(const struct master *m, struct vt_kv *reply)
 {
 	vt_kv_add(reply, "rc", "0");
 	vt_kv_add(reply, "version", "%s", VT_VERSION);
@@ -167,9 +168,9 @@ static void add_master(const struct ma_master *m, struct vt_kv *reply)
 		vt_kv_add(reply, "delay-within-s", "%llu",
 			  (unsigned long long)((vt_boottime_ns() - m->ring_delays.since_ns) /
 					       1000000000u));
-	ma_witness_status(m, reply);
-	ma_networks_put(m, reply);
-	ma_versions_put(m, reply);
+	master_witness_status(m, reply);
+	master_networks_put(m, reply);
+	master_versions_put(m, reply);
 	vt_unprotected_put(&m->unprotected, reply);
 	vt_kv_add(reply, "fencing", "%s", m->watcher.snap.known ? "known" : "unknown");
 }
@@ -185,30 +186,31 @@ static void append(struct vt_kv *reply, const struct vt_kv *one)
  * Units are numbered from 0 in the order of their names. `units` is how many this reply holds; if
  * not all fit, `next` is the number to give as `from` in the next request.
  */
-void ma_status_reply(struct ma_master *m, const struct vt_kv *request, struct vt_kv *reply)
+void master_status_reply(struct master *m, const struct vt_kv *request, struct vt_kv *reply)
 {
 	const char *only = vt_kv_get(request, "unit");
 	long from = vt_kv_long(request, "from", 0);
 	unsigned n = 0, held = 0;
 	struct vt_kv device;
-	ma_running_follow(m);
+	master_running_follow(m);
 	vt_kv_init(reply);
 	add_master(m, reply);
-	ma_device_facts(&device);
+	master_device_facts(&device);
 	append(reply, &device);
-	ma_units_add_configured(m);
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next) {
+	master_units_add_configured(m);
+	for (struct master_unit *unit = m->units; unit; unit = unit->next) {
 		struct vt_kv one;
 		if (only && strcmp(only, unit->name) != 0)
 			continue;
-		if (unit->state == MA_DOWN)
-			ma_unit_load_conf(unit); /* says what is wrong with the file, if anything */
-		if (unit->state == MA_DOWN && unit->conf_error == -ENOENT)
+		if (unit->state == MASTER_DOWN)
+			master_unit_load_conf(
+			    unit); /* says what is wrong with the file, if anything */
+		if (unit->state == MASTER_DOWN && unit->conf_error == -ENOENT)
 			continue; /* somebody only asked for it */
 		if ((long)n++ < from)
 			continue;
 		if (only && vt_kv_long(request, "fresh", 0) == 1)
-			ma_ready_ask(unit);
+			master_ready_ask(unit);
 		vt_kv_init(&one);
 		add_unit(&one, n - 1, unit);
 		if (reply->len + one.len + NEXT_RESERVE > VT_KV_MAX) {

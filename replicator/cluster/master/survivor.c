@@ -26,17 +26,17 @@ enum {
 	MARK_S = 2 * VT_START_ALONE_MAX_S, /* the other host has booted and waited by then */
 };
 
-int ma_newest_helper_main(const char *unit_dir)
+int master_newest_helper_main(const char *unit_dir)
 {
 	struct vt_unitconf conf;
-	struct vc_durable d;
+	struct core_durable d;
 	time_t when;
 	char **names;
 	int count = vt_unit_files(unit_dir, &names);
 	bool newest = count > 0;
 	for (int i = 0; i < count && newest; i++)
 		newest = vt_unitconf_load(&conf, unit_dir, names[i], NULL) == 0 && !conf.drbd &&
-			 cr_read_as_worker(conf.store, &d, &when) == 0 && vc_is_newest(&d);
+			 record_read_as_worker(conf.store, &d, &when) == 0 && core_is_newest(&d);
 	if (count >= 0)
 		vt_unit_files_free(names, count);
 	return !newest;
@@ -48,43 +48,43 @@ static uint64_t age_s(uint64_t since_ns)
 }
 
 /* Under two_node, only wait_for_all keeps a host from having quorum. */
-static bool waits(const struct ma_master *m)
+static bool waits(const struct master *m)
 {
 	return m->ready && !m->quorate && m->timing.two_node && m->nodes.count == 2 &&
 	       m->member_nodes == 1;
 }
 
-static const char *peer_name(const struct ma_master *m)
+static const char *peer_name(const struct master *m)
 {
 	return m->nodes.node[m->nodes.node[0].id == m->self_node].name;
 }
 
-long ma_survivor_left_s(const struct ma_master *m)
+long master_survivor_left_s(const struct master *m)
 {
-	const struct ma_survivor *s = &m->survivor;
+	const struct master_survivor *s = &m->survivor;
 	bool witnesses = m->witness.conf.count > 0 || m->witness.problem[0];
 	if (!waits(m) || !s->inspected)
 		return -1;
-	return vc_survivor_left_s(
-	    &(struct vc_survivor){.after_s = m->host.start_alone_s,
-				  .waited_s = age_s(s->waits_ns),
-				  .newest = s->newest,
-				  .cut_off = witnesses && !ma_witness_since(m),
-				  .struck = s->struck});
+	return core_survivor_left_s(
+	    &(struct core_survivor){.after_s = m->host.start_alone_s,
+				    .waited_s = age_s(s->waits_ns),
+				    .newest = s->newest,
+				    .cut_off = witnesses && !master_witness_since(m),
+				    .struck = s->struck});
 }
 
-static void on_unblocked(struct ma_master *m, void *arg, int result)
+static void on_unblocked(struct master *m, void *arg, int result)
 {
 	(void)arg;
 	if (result != 0) {
 		m->survivor.newest = false;
-		ma_log_to_units(m, peer_name(m),
-				"this host cannot start alone: writing " MARK_PATH
-				" or running " VT_CMAPCTL
-				" failed (result %d). If %s is off, run `vmtwin lost %s`",
-				result, peer_name(m), peer_name(m));
+		master_log_to_units(m, peer_name(m),
+				    "this host cannot start alone: writing " MARK_PATH
+				    " or running " VT_CMAPCTL
+				    " failed (result %d). If %s is off, run `vmtwin lost %s`",
+				    result, peer_name(m), peer_name(m));
 	}
-	ma_survivor_start(m);
+	master_survivor_start(m);
 }
 
 static int make_durable(const char *path, int flags)
@@ -96,7 +96,7 @@ static int make_durable(const char *path, int flags)
 	return rc;
 }
 
-static int mark(struct ma_survivor *s)
+static int mark(struct master_survivor *s)
 {
 	s->unmarked = false;
 	mkdir(VT_EVENTS_DIR, 0755);
@@ -104,66 +104,68 @@ static int mark(struct ma_survivor *s)
 	return rc < 0 ? rc : make_durable(VT_EVENTS_DIR, O_RDONLY);
 }
 
-static void unblock(struct ma_master *m)
+static void unblock(struct master *m)
 {
 	const char *argv[] = {VT_CMAPCTL, "-s", "quorum.cancel_wait_for_all", "u8", "1", NULL};
-	ma_log_to_units(m, peer_name(m),
-			"%s has not come; this host has the newest data, and starts alone once %s "
-			"is fenced",
-			peer_name(m), peer_name(m));
+	master_log_to_units(m, peer_name(m),
+			    "%s has not come; this host has the newest data, and starts alone once "
+			    "%s is fenced",
+			    peer_name(m), peer_name(m));
 	int rc = mark(&m->survivor);
 	if (rc == 0)
-		rc = ma_job_start(m, argv, PROGRAM_MS, on_unblocked, NULL);
+		rc = master_job_start(m, argv, PROGRAM_MS, on_unblocked, NULL);
 	if (rc < 0)
 		on_unblocked(m, NULL, rc);
 }
 
-static void log_wait(struct ma_master *m)
+static void log_wait(struct master *m)
 {
-	const struct ma_survivor *s = &m->survivor;
-	ma_units_load_unstarted(m);
+	const struct master_survivor *s = &m->survivor;
+	master_units_load_unstarted(m);
 	const char *peer = peer_name(m);
-	long left_s = ma_survivor_left_s(m);
+	long left_s = master_survivor_left_s(m);
 	if (left_s >= 0)
-		ma_log_to_units(m, peer, "waiting %ld s more for %s, before this host starts alone",
-				left_s, peer);
+		master_log_to_units(m, peer,
+				    "waiting %ld s more for %s, before this host starts alone",
+				    left_s, peer);
 	else
-		ma_log_to_units(m, peer,
-				"waiting for %s, because %s. If %s is lost, make sure that it is "
-				"off, then run `vmtwin lost %s`",
-				peer,
-				!s->newest  ? "this host may not have the newest data of every unit"
-				: s->struck ? "this host was switched off soon after it last "
-					      "started alone, perhaps by the other one"
-				: m->host.start_alone_s ? "no witness answers"
-							: "start_alone_after_s = never",
-				peer, peer);
+		master_log_to_units(m, peer,
+				    "waiting for %s, because %s. If %s is lost, make sure that it "
+				    "is off, then run `vmtwin lost %s`",
+				    peer,
+				    !s->newest
+					? "this host may not have the newest data of every unit"
+				    : s->struck ? "this host was switched off soon after it last "
+						  "started alone, perhaps by the other one"
+				    : m->host.start_alone_s ? "no witness answers"
+							    : "start_alone_after_s = never",
+				    peer, peer);
 }
 
-static void on_inspected(struct ma_master *m, void *arg, int result)
+static void on_inspected(struct master *m, void *arg, int result)
 {
-	struct ma_survivor *s = &m->survivor;
+	struct master_survivor *s = &m->survivor;
 	(void)arg;
 	s->inspected = true;
 	s->newest = result == 0;
 	s->struck = access(MARK_PATH, F_OK) == 0;
-	if (ma_survivor_left_s(m) == 0) {
+	if (master_survivor_left_s(m) == 0) {
 		unblock(m);
 		return;
 	}
 	if (waits(m))
 		log_wait(m);
-	ma_survivor_start(m);
+	master_survivor_start(m);
 }
 
-static void unmark(struct ma_survivor *s)
+static void unmark(struct master_survivor *s)
 {
 	if (!s->unmarked)
 		unlink(MARK_PATH);
 	s->unmarked = true;
 }
 
-static void on_vote_back(struct ma_master *m, void *arg, int result)
+static void on_vote_back(struct master *m, void *arg, int result)
 {
 	(void)arg;
 	if (result == 0 && unlink(VT_VOTE_ASIDE) == 0)
@@ -171,48 +173,48 @@ static void on_vote_back(struct ma_master *m, void *arg, int result)
 		       peer_name(m));
 }
 
-static void on_vote_set(struct ma_master *m, void *arg, int result)
+static void on_vote_set(struct master *m, void *arg, int result)
 {
 	const char *argv[] = {VT_SYSTEMCTL, "start", "--no-block", "corosync-qdevice", NULL};
 	if (result == 0 && access(VT_SYSTEMD_RUNS, F_OK) == 0)
-		ma_job_start(m, argv, PROGRAM_MS, on_vote_back, NULL);
+		master_job_start(m, argv, PROGRAM_MS, on_vote_back, NULL);
 	else
 		on_vote_back(m, arg, result);
 }
 
 /* Both hosts together have quorum with or without it. */
-static void put_vote_back(struct ma_master *m)
+static void put_vote_back(struct master *m)
 {
 	const char *argv[] = {VT_CMAPCTL, "-s", "quorum.device.votes", "u32", "1", NULL};
 	if (m->member_nodes > 1 && access(VT_VOTE_ASIDE, F_OK) == 0)
-		ma_job_start(m, argv, PROGRAM_MS, on_vote_set, NULL);
+		master_job_start(m, argv, PROGRAM_MS, on_vote_set, NULL);
 }
 
 /* A helper reads the stores, whose disks may hang: early, for people, and again to decide. */
 static void on_tick(void *data)
 {
-	struct ma_master *m = data;
-	struct ma_survivor *s = &m->survivor;
+	struct master *m = data;
+	struct master_survivor *s = &m->survivor;
 	const char *argv[] = {"/proc/self/exe", "--tell-newest", "--unit-dir", m->unit_dir, NULL};
 	bool lasts = s->waits_ns && waits(m);
 	s->timer = 0;
 	s->inspected &= lasts;
-	vc_seen_since(&s->waits_ns, waits(m), vt_boottime_ns());
-	vc_seen_since(&s->quorate_ns, m->quorate, vt_boottime_ns());
+	core_seen_since(&s->waits_ns, waits(m), vt_boottime_ns());
+	core_seen_since(&s->quorate_ns, m->quorate, vt_boottime_ns());
 	if (m->member_nodes > 1 || (s->quorate_ns && age_s(s->quorate_ns) >= MARK_S))
 		unmark(s);
 	put_vote_back(m);
-	bool due = lasts && (!s->inspected || ma_survivor_left_s(m) == 0);
-	if (!due || ma_job_ask(m, argv, PROGRAM_MS, on_inspected, NULL) < 0)
-		ma_survivor_start(m);
+	bool due = lasts && (!s->inspected || master_survivor_left_s(m) == 0);
+	if (!due || master_job_ask(m, argv, PROGRAM_MS, on_inspected, NULL) < 0)
+		master_survivor_start(m);
 }
 
-void ma_survivor_start(struct ma_master *m)
+void master_survivor_start(struct master *m)
 {
-	ma_timer(m, &m->survivor.timer, TICK_MS, m, on_tick);
+	master_timer(m, &m->survivor.timer, TICK_MS, m, on_tick);
 }
 
-void ma_survivor_stop(struct ma_master *m)
+void master_survivor_stop(struct master *m)
 {
 	if (m->survivor.quorate_ns)
 		unmark(&m->survivor);

@@ -21,12 +21,12 @@
 
 #define RUN_PATH_MAX 512
 
-static void run_path(const struct ma_unit *unit, const char *suffix, char *out)
+static void run_path(const struct master_unit *unit, const char *suffix, char *out)
 {
 	snprintf(out, RUN_PATH_MAX, "%s/%s.%s", unit->m->run_dir, unit->name, suffix);
 }
 
-static void remove_run_file(const struct ma_unit *unit, const char *suffix)
+static void remove_run_file(const struct master_unit *unit, const char *suffix)
 {
 	char path[RUN_PATH_MAX];
 	run_path(unit, suffix, path);
@@ -35,7 +35,7 @@ static void remove_run_file(const struct ma_unit *unit, const char *suffix)
 
 /* Reads a small file's text without trailing white space; empty if there is none. A leading "unit
  * NAME: " is left out: whoever shows the text says it. */
-static void read_run_file(const struct ma_unit *unit, const char *suffix, char *out, size_t cap)
+static void read_run_file(const struct master_unit *unit, const char *suffix, char *out, size_t cap)
 {
 	char path[RUN_PATH_MAX];
 	run_path(unit, suffix, path);
@@ -56,7 +56,7 @@ static void read_run_file(const struct ma_unit *unit, const char *suffix, char *
 }
 
 /* A master started later must know the resource's name to go on publishing scores. */
-static void keep_rsc(const struct ma_unit *unit)
+static void keep_rsc(const struct master_unit *unit)
 {
 	char path[RUN_PATH_MAX], temp[RUN_PATH_MAX];
 	run_path(unit, "rsc", path);
@@ -72,30 +72,31 @@ static void keep_rsc(const struct ma_unit *unit)
 		       path, strerror(errno));
 }
 
-struct ma_unit *ma_unit_find(struct ma_master *m, const char *name)
+struct master_unit *master_unit_find(struct master *m, const char *name)
 {
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
+	for (struct master_unit *unit = m->units; unit; unit = unit->next)
 		if (strcmp(unit->name, name) == 0)
 			return unit;
 	return NULL;
 }
 
-struct ma_unit *ma_unit_get(struct ma_master *m, const char *name)
+struct master_unit *master_unit_get(struct master *m, const char *name)
 {
-	struct ma_unit **at = &m->units; /* kept in the order of names: status is read by people */
+	struct master_unit **at =
+	    &m->units; /* kept in the order of names: status is read by people */
 	while (*at && strcmp((*at)->name, name) < 0)
 		at = &(*at)->next;
 	if (*at && strcmp((*at)->name, name) == 0)
 		return *at;
 	if (m->unit_count == VT_UNITS_MAX)
 		return NULL;
-	struct ma_unit *unit = calloc(1, sizeof *unit);
+	struct master_unit *unit = calloc(1, sizeof *unit);
 	if (!unit)
 		return NULL;
 	unit->m = m;
 	unit->fd = unit->pidfd = -1;
 	snprintf(unit->name, sizeof unit->name, "%s", name);
-	ma_queue_init(&unit->out);
+	master_queue_init(&unit->out);
 	read_run_file(unit, "rsc", unit->rsc, sizeof unit->rsc);
 	unit->next = *at;
 	*at = unit;
@@ -103,7 +104,7 @@ struct ma_unit *ma_unit_get(struct ma_master *m, const char *name)
 	return unit;
 }
 
-bool ma_unit_alive(struct ma_unit *unit)
+bool master_unit_alive(struct master_unit *unit)
 {
 	char path[RUN_PATH_MAX];
 	run_path(unit, "pid", path);
@@ -115,7 +116,7 @@ bool ma_unit_alive(struct ma_unit *unit)
 	return held;
 }
 
-void ma_unit_load_conf(struct ma_unit *unit)
+void master_unit_load_conf(struct master_unit *unit)
 {
 	struct vt_fail fail = {0};
 	int rc = vt_unitconf_load(&unit->conf, unit->m->unit_dir, unit->name, &fail);
@@ -128,17 +129,17 @@ void ma_unit_load_conf(struct ma_unit *unit)
 			 fail.text[0] ? fail.text : strerror(-rc));
 }
 
-static void announce_end(struct ma_unit *unit)
+static void announce_end(struct master_unit *unit)
 {
-	struct vg_msg msg = {.kind = VG_UNIT_DOWN, .u.incarnation = unit->incarnation};
+	struct group_msg msg = {.kind = GROUP_UNIT_DOWN, .u.incarnation = unit->incarnation};
 	memcpy(msg.unit, unit->name, sizeof msg.unit);
 	if (unit->incarnation != 0)
-		ma_group_send(unit->m, &msg);
+		master_group_send(unit->m, &msg);
 	unit->incarnation = 0;
-	ma_timer_stop(unit->m, &unit->disk.consent_timer);
+	master_timer_stop(unit->m, &unit->disk.consent_timer);
 }
 
-static void gone(struct ma_unit *unit)
+static void gone(struct master_unit *unit)
 {
 	char last_words[256];
 	read_run_file(unit, "error", last_words, sizeof last_words);
@@ -156,17 +157,17 @@ static void gone(struct ma_unit *unit)
 	unit->pid = 0;
 	unit->peer_node = 0;
 	unit->has_status = unit->silent = false;
-	unit->state = MA_DOWN;
+	unit->state = MASTER_DOWN;
 	if (!unit->stopping)
 		snprintf(unit->problem, sizeof unit->problem, "the worker died%s%s",
 			 last_words[0] ? ": " : "", last_words);
-	ma_control_gone(unit, unit->problem);
+	master_control_gone(unit, unit->problem);
 	unit->stopping = false;
-	ma_publish(unit);
-	ma_send_status(unit);
+	master_publish(unit);
+	master_send_status(unit);
 }
 
-static bool process_ended(const struct ma_unit *unit)
+static bool process_ended(const struct master_unit *unit)
 {
 	struct pollfd p = {.fd = unit->pidfd, .events = POLLIN};
 	return unit->pidfd < 0 || (poll(&p, 1, 0) == 1 && p.revents);
@@ -175,38 +176,39 @@ static bool process_ended(const struct ma_unit *unit)
 /* Dead or only disconnected? Its lock may outlive the process by a moment (closing of files). */
 static void on_poll(void *data)
 {
-	struct ma_unit *unit = data;
+	struct master_unit *unit = data;
 	unit->timer = 0;
 	/* A pid file that somebody removed is no lock that was released. */
-	if (!ma_unit_alive(unit) && process_ended(unit)) {
+	if (!master_unit_alive(unit) && process_ended(unit)) {
 		gone(unit);
 		return;
 	}
-	if (unit->disk.worker == MA_DISMISSED) {
-		ma_timer(unit->m, &unit->timer, MA_DEATH_INTERVAL_MS, unit, on_poll);
+	if (unit->disk.worker == MASTER_DISMISSED) {
+		master_timer(unit->m, &unit->timer, MASTER_DEATH_INTERVAL_MS, unit, on_poll);
 		return;
 	}
 	if (!process_ended(unit)) {
-		unit->state = MA_SEEKING;
-		ma_worker_seek(unit, MA_CONNECT_INTERVAL_MS);
+		unit->state = MASTER_SEEKING;
+		master_worker_seek(unit, MASTER_CONNECT_INTERVAL_MS);
 		return;
 	}
-	if (++unit->tries == MA_DEATH_TRIES) {
+	if (++unit->tries == MASTER_DEATH_TRIES) {
 		snprintf(unit->problem, sizeof unit->problem,
 			 "the worker's process %d ended but something still holds the lock on "
 			 "%s/%s.pid: find it with fuser and end it",
 			 (int)unit->pid, unit->m->run_dir, unit->name);
 		vt_log(VT_ERR, unit->name, "%s", unit->problem);
-		ma_control_gone(unit, unit->problem);
+		master_control_gone(unit, unit->problem);
 	}
-	ma_timer(unit->m, &unit->timer,
-		 unit->tries < MA_DEATH_TRIES ? MA_DEATH_INTERVAL_MS : MA_RECONNECT_INTERVAL_MS,
-		 unit, on_poll);
+	master_timer(unit->m, &unit->timer,
+		     unit->tries < MASTER_DEATH_TRIES ? MASTER_DEATH_INTERVAL_MS
+						      : MASTER_RECONNECT_INTERVAL_MS,
+		     unit, on_poll);
 }
 
-void ma_unit_mark_silent(struct ma_unit *unit)
+void master_unit_mark_silent(struct master_unit *unit)
 {
-	if (unit->silent || unit->state != MA_ATTACHED)
+	if (unit->silent || unit->state != MASTER_ATTACHED)
 		return;
 	unit->silent = true;
 	snprintf(unit->problem, sizeof unit->problem,
@@ -214,50 +216,50 @@ void ma_unit_mark_silent(struct ma_unit *unit)
 		 "the unit here, or end it by hand: kill -9 %d",
 		 (int)unit->pid, (int)unit->pid);
 	vt_log(VT_ERR, unit->name, "%s", unit->problem);
-	ma_publish(unit);
-	ma_send_status(unit);
+	master_publish(unit);
+	master_send_status(unit);
 }
 
-static void no_longer_silent(struct ma_unit *unit)
+static void no_longer_silent(struct master_unit *unit)
 {
 	unit->silent = false;
 	unit->problem[0] = '\0';
 	vt_log(VT_NOTICE, unit->name, "the worker (pid %d) answers again", (int)unit->pid);
-	ma_publish(unit);
-	ma_send_status(unit);
+	master_publish(unit);
+	master_send_status(unit);
 }
 
-void ma_unit_disconnected(struct ma_unit *unit)
+void master_unit_disconnected(struct master_unit *unit)
 {
-	ma_worker_close(unit);
-	unit->state = MA_DYING;
+	master_worker_close(unit);
+	unit->state = MASTER_DYING;
 	unit->tries = 0;
 	on_poll(unit);
 }
 
-void ma_unit_killed(struct ma_unit *unit)
+void master_unit_killed(struct master_unit *unit)
 {
 	announce_end(unit);
 	unit->stopping = true;
 	unit->has_status = unit->silent = false;
-	ma_publish(unit);
-	ma_send_status(unit);
-	ma_unit_disconnected(unit);
+	master_publish(unit);
+	master_send_status(unit);
+	master_unit_disconnected(unit);
 }
 
-void ma_unit_child_ended(struct ma_unit *unit, int status)
+void master_unit_child_ended(struct master_unit *unit, int status)
 {
 	char text[256];
 	pid_t pid = unit->child;
 	unit->child = 0;
-	if (unit->state != MA_STARTING) {
+	if (unit->state != MASTER_STARTING) {
 		/* Connected: the socket's end says it, after its last words. Seeking: look. */
-		if (unit->state == MA_SEEKING)
-			ma_unit_disconnected(unit);
+		if (unit->state == MASTER_SEEKING)
+			master_unit_disconnected(unit);
 		return;
 	}
-	ma_worker_close(unit);
-	unit->state = MA_DOWN;
+	master_worker_close(unit);
+	unit->state = MASTER_DOWN;
 	remove_run_file(unit, "sock");
 	read_run_file(unit, "error", text, sizeof text);
 	if (text[0])
@@ -269,14 +271,14 @@ void ma_unit_child_ended(struct ma_unit *unit, int status)
 			 WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status), VT_LOG_DIR,
 			 unit->name);
 	vt_log(VT_ERR, unit->name, "the worker did not start: %s", unit->problem);
-	ma_control_refuse(unit, -EIO, unit->problem);
-	ma_control_gone(unit, unit->problem);
-	ma_publish(unit);
+	master_control_refuse(unit, -EIO, unit->problem);
+	master_control_gone(unit, unit->problem);
+	master_publish(unit);
 }
 
-static int spawn_worker(struct ma_unit *unit, struct vt_fail *fail)
+static int spawn_worker(struct master_unit *unit, struct vt_fail *fail)
 {
-	struct ma_master *m = unit->m;
+	struct master *m = unit->m;
 	const char *argv[10];
 	int n = 0;
 	argv[n++] = m->worker_path;
@@ -305,37 +307,38 @@ static int spawn_worker(struct ma_unit *unit, struct vt_fail *fail)
 	unit->pid = pid;
 	unit->stopping = false;
 	unit->incarnation = 0;
-	unit->state = MA_STARTING;
+	unit->state = MASTER_STARTING;
 	vt_log(VT_INFO, unit->name, "worker started (pid %d)", (int)pid);
-	ma_worker_seek(unit, MA_CONNECT_INTERVAL_MS);
+	master_worker_seek(unit, MASTER_CONNECT_INTERVAL_MS);
 	return 0;
 }
 
-int ma_unit_start(struct ma_unit *unit, const char *rsc, struct vt_fail *fail)
+int master_unit_start(struct master_unit *unit, const char *rsc, struct vt_fail *fail)
 {
 	if (rsc && *rsc && strlen(rsc) < sizeof unit->rsc && strcmp(rsc, unit->rsc) != 0) {
 		snprintf(unit->rsc, sizeof unit->rsc, "%s", rsc);
-		ma_attrd_repeat(&unit->published[MA_SCORE]);
+		master_attrd_repeat(&unit->published[MASTER_SCORE]);
 		keep_rsc(unit);
 	}
-	if (unit->state != MA_DOWN)
+	if (unit->state != MASTER_DOWN)
 		return 0;
-	ma_attrd_repeat(&unit->published[MA_SCORE]); /* somebody else may have set it meanwhile */
+	master_attrd_repeat(
+	    &unit->published[MASTER_SCORE]); /* somebody else may have set it meanwhile */
 	unit->problem[0] = '\0';
-	ma_unit_load_conf(unit);
-	if (!unit->has_conf || ma_check_hosts(unit) < 0)
+	master_unit_load_conf(unit);
+	if (!unit->has_conf || master_check_hosts(unit) < 0)
 		return vt_fail(fail, -EINVAL, "unit %s: %s", unit->name, unit->problem);
-	if (ma_unit_alive(unit)) {
-		unit->state = MA_SEEKING;
-		ma_worker_seek(unit, 0);
+	if (master_unit_alive(unit)) {
+		unit->state = MASTER_SEEKING;
+		master_worker_seek(unit, 0);
 		return 0;
 	}
 	return spawn_worker(unit, fail);
 }
 
-static void greet(struct ma_unit *unit, const struct vw_hello *hello)
+static void greet(struct master_unit *unit, const struct wmsg_hello *hello)
 {
-	if (unit->state != MA_CONNECTED)
+	if (unit->state != MASTER_CONNECTED)
 		return; /* a second greeting says nothing new */
 	if (strcmp(hello->unit, unit->name) != 0) {
 		vt_log(VT_ERR, unit->name, "the worker at this unit's socket serves unit %s",
@@ -345,49 +348,49 @@ static void greet(struct ma_unit *unit, const struct vw_hello *hello)
 	if (unit->pid != (pid_t)hello->pid)
 		vt_log(VT_WARN, unit->name, "the worker calls itself pid %u, the kernel says %d",
 		       hello->pid, (int)unit->pid);
-	ma_timer_stop(unit->m, &unit->timer);
+	master_timer_stop(unit->m, &unit->timer);
 	unit->incarnation = hello->incarnation;
-	unit->state = MA_GREETED;
+	unit->state = MASTER_GREETED;
 	vt_log(VT_INFO, unit->name, "connected to the worker (pid %d, incarnation %016llx)",
 	       (int)unit->pid, (unsigned long long)unit->incarnation);
-	ma_attach(unit);
+	master_attach(unit);
 }
 
-static void multicast(struct ma_unit *unit, const struct vw_cpg *send)
+static void multicast(struct master_unit *unit, const struct wmsg_cpg *send)
 {
-	struct vg_msg msg = {.kind = VG_UNIT_MESSAGE};
+	struct group_msg msg = {.kind = GROUP_UNIT_MESSAGE};
 	memcpy(msg.unit, unit->name, sizeof msg.unit);
 	msg.u.message.len = send->len;
 	memcpy(msg.u.message.payload, send->payload, send->len);
-	ma_group_send(unit->m, &msg);
+	master_group_send(unit->m, &msg);
 }
 
-void ma_unit_message(struct ma_unit *unit, struct vw_msg *msg)
+void master_unit_message(struct master_unit *unit, struct wmsg_msg *msg)
 {
 	if (unit->silent)
 		no_longer_silent(unit);
 	switch (msg->type) {
-	case VW_HELLO:
+	case WMSG_HELLO:
 		greet(unit, &msg->u.hello);
 		break;
-	case VW_SEND:
-		ma_disk_inspect_message(unit, &msg->u.cpg, true);
+	case WMSG_SEND:
+		master_disk_inspect_message(unit, &msg->u.cpg, true);
 		multicast(unit, &msg->u.cpg);
 		break;
-	case VW_REPLY:
-		ma_control_reply(unit, &msg->u.request);
+	case WMSG_REPLY:
+		master_control_reply(unit, &msg->u.request);
 		break;
-	case VW_STATUS:
+	case WMSG_STATUS:
 		unit->status = msg->u.status;
 		unit->has_status = true;
-		ma_publish(unit);
-		ma_send_status(unit);
+		master_publish(unit);
+		master_send_status(unit);
 		break;
-	case VW_ASK_FENCE_STATE:
-		ma_fence_ask(unit->m);
+	case WMSG_ASK_FENCE_STATE:
+		master_fence_ask(unit->m);
 		break;
-	case VW_FENCE_PEER:
-		ma_fence_peer(unit, msg->u.text.text);
+	case WMSG_FENCE_PEER:
+		master_fence_peer(unit, msg->u.text.text);
 		break;
 	default:
 		vt_log(VT_WARN, unit->name, "the worker sent message %d, which is for workers",
@@ -396,7 +399,7 @@ void ma_unit_message(struct ma_unit *unit, struct vw_msg *msg)
 }
 
 /* The unit named by a file NAME.suffix of the run directory, or NULL. */
-static struct ma_unit *unit_of_file(struct ma_master *m, const char *file)
+static struct master_unit *unit_of_file(struct master *m, const char *file)
 {
 	static const char *const suffixes[] = {".sock", ".pid", ".rsc"};
 	char name[VT_UNIT_NAME_MAX + 1];
@@ -408,24 +411,25 @@ static struct ma_unit *unit_of_file(struct ma_master *m, const char *file)
 			continue;
 		snprintf(name, sizeof name, "%.*s", (int)(dot - file), file);
 		return vt_unit_name_ok(name) && strcmp(file, "vmtwind.pid") != 0
-			   ? ma_unit_get(m, name)
+			   ? master_unit_get(m, name)
 			   : NULL;
 	}
 	return NULL;
 }
 
-void ma_units_scan(struct ma_master *m)
+void master_units_scan(struct master *m)
 {
 	VT_DIR_EACH (e, m->run_dir) {
-		struct ma_unit *unit = unit_of_file(m, e.name);
-		if (!unit || unit->state != MA_DOWN)
+		struct master_unit *unit = unit_of_file(m, e.name);
+		if (!unit || unit->state != MASTER_DOWN)
 			continue;
-		if (ma_unit_alive(unit)) {
-			unit->state = MA_SEEKING;
-			ma_worker_seek(unit, 0);
+		if (master_unit_alive(unit)) {
+			unit->state = MASTER_SEEKING;
+			master_worker_seek(unit, 0);
 		} else {
 			remove_run_file(unit, "sock");
-			ma_publish(unit); /* what an earlier master published is no longer true */
+			master_publish(
+			    unit); /* what an earlier master published is no longer true */
 		}
 	}
 }

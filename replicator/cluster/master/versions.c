@@ -50,7 +50,7 @@ static bool find_versions(void)
 }
 
 /* vmtwind takes a silent helper for a corosync that hangs, so a child does the waiting. */
-void ma_versions_sample(void)
+void master_versions_sample(void)
 {
 	static pid_t child;
 	static uint64_t sampled_stamp;
@@ -80,13 +80,13 @@ void ma_versions_sample(void)
 
 /* ---- in vmtwind ------------------------------------------------------------------------------ */
 
-void ma_versions_put_for_peer(const struct ma_master *m, struct vt_kv *status)
+void master_versions_put_for_peer(const struct master *m, struct vt_kv *status)
 {
-	if (status->len + sizeof m->versions.own + KEYS_BYTES <= VG_STATUS_MAX)
+	if (status->len + sizeof m->versions.own + KEYS_BYTES <= GROUP_STATUS_MAX)
 		vt_versions_put(&m->versions.own, status, "");
 }
 
-static void set_peer(struct ma_master *m, const struct vt_versions *versions)
+static void set_peer(struct master *m, const struct vt_versions *versions)
 {
 	if (memcmp(versions, &m->versions.peer, sizeof *versions) == 0)
 		return;
@@ -94,20 +94,20 @@ static void set_peer(struct ma_master *m, const struct vt_versions *versions)
 	save(versions, VT_PEER_VERSIONS_FILE);
 }
 
-void ma_versions_take_from_peer(struct ma_master *m, uint32_t node, const struct vt_kv *status)
+void master_versions_take_from_peer(struct master *m, uint32_t node, const struct vt_kv *status)
 {
 	const struct vt_versions reported = vt_versions_take(status, "");
 	m->versions.peer_node = node;
 	set_peer(m, &reported);
 }
 
-void ma_versions_forget_newer(struct ma_master *m)
+void master_versions_forget_newer(struct master *m)
 {
 	if (vt_versions_refused(&m->versions.own, &m->versions.peer))
 		set_peer(m, &(struct vt_versions){.system = ""});
 }
 
-void ma_versions_put(const struct ma_master *m, struct vt_kv *reply)
+void master_versions_put(const struct master *m, struct vt_kv *reply)
 {
 	vt_versions_put(&m->versions.own, reply, "");
 	vt_versions_put(&m->versions.peer, reply, "peer-");
@@ -115,24 +115,24 @@ void ma_versions_put(const struct ma_master *m, struct vt_kv *reply)
 
 static void on_tick(void *data)
 {
-	struct ma_master *m = data;
+	struct master *m = data;
 	const struct vt_versions own = load(VT_OWN_VERSIONS_FILE);
 	m->versions.timer = 0;
-	ma_timer(m, &m->versions.timer, TICK_MS, m, on_tick);
-	if (!ma_is_member(m, m->versions.peer_node))
-		ma_versions_forget_newer(m);
+	master_timer(m, &m->versions.timer, TICK_MS, m, on_tick);
+	if (!master_is_member(m, m->versions.peer_node))
+		master_versions_forget_newer(m);
 	if (memcmp(&own, &m->versions.own, sizeof own) == 0)
 		return;
 	m->versions.own = own;
 	/* A worker that is being attached is not to be reported as stopped. */
-	for (struct ma_unit *unit = m->units; unit; unit = unit->next)
-		if (unit->has_conf && (unit->has_status || unit->state == MA_DOWN))
-			ma_send_status(unit);
+	for (struct master_unit *unit = m->units; unit; unit = unit->next)
+		if (unit->has_conf && (unit->has_status || unit->state == MASTER_DOWN))
+			master_send_status(unit);
 }
 
-void ma_versions_start(struct ma_master *m)
+void master_versions_start(struct master *m)
 {
 	m->versions.own = load(VT_OWN_VERSIONS_FILE);
 	m->versions.peer = load(VT_PEER_VERSIONS_FILE);
-	ma_timer(m, &m->versions.timer, TICK_MS, m, on_tick);
+	master_timer(m, &m->versions.timer, TICK_MS, m, on_tick);
 }

@@ -13,20 +13,20 @@
  * Forks a child that finds this host's versions if packages have changed, and does not wait for it.
  * Runs in the helper.
  */
-void ma_versions_sample(void);
+void master_versions_sample(void);
 
 /* In vmtwind: */
 
 /* Loads both hosts' versions from their files, and starts the timer that follows changes. */
-void ma_versions_start(struct ma_master *m);
+void master_versions_start(struct master *m);
 /* Adds this host's versions to a status for the other host, if there is room. */
-void ma_versions_put_for_peer(const struct ma_master *m, struct vt_kv *status);
+void master_versions_put_for_peer(const struct master *m, struct vt_kv *status);
 /* Stores the other host's versions from a status that it has sent; node is its id. */
-void ma_versions_take_from_peer(struct ma_master *m, uint32_t node, const struct vt_kv *status);
+void master_versions_take_from_peer(struct master *m, uint32_t node, const struct vt_kv *status);
 /* Forgets the other host's versions if its Pacemaker would refuse this one's. A newer host that is
  * out of sight may be dead, and then starting the cluster here is what helps. */
-void ma_versions_forget_newer(struct ma_master *m);
+void master_versions_forget_newer(struct master *m);
 /* Adds both hosts' versions to the reply to `status`. */
-void ma_versions_put(const struct ma_master *m, struct vt_kv *reply);
+void master_versions_put(const struct master *m, struct vt_kv *reply);
 
 #endif

@@ -19,15 +19,15 @@ static void names(const struct vt_witness_conf *conf, char *out, size_t cap)
 				       conf->witness[i].text);
 }
 
-static bool reached_lately(const struct ma_witness *w, uint64_t now)
+static bool reached_lately(const struct master_witness *w, uint64_t now)
 {
-	return w->proof_ns && now - w->proof_ns < MA_WITNESS_STALE_MS * VT_NS_PER_MS;
+	return w->proof_ns && now - w->proof_ns < MASTER_WITNESS_STALE_MS * VT_NS_PER_MS;
 }
 
 /* In the log once for each change. */
-static void note_change(struct ma_master *m)
+static void note_change(struct master *m)
 {
-	struct ma_witness *w = &m->witness;
+	struct master_witness *w = &m->witness;
 	char text[VT_WITNESSES_MAX * VT_WITNESS_TEXT];
 	bool reached = reached_lately(w, vt_boottime_ns());
 	if (w->logged && reached == w->logged_reached)
@@ -44,19 +44,20 @@ static void note_change(struct ma_master *m)
 		       w->conf.all ? "all" : "any", text);
 }
 
-uint64_t ma_witness_proof(const struct ma_master *m, const struct ma_unit *unit, uint64_t sent_ns)
+uint64_t master_witness_proof(const struct master *m, const struct master_unit *unit,
+			      uint64_t sent_ns)
 {
-	const struct ma_witness *w = &m->witness;
-	if ((w->conf.count == 0 && !w->problem[0]) || ma_is_member(m, unit->peer_node))
+	const struct master_witness *w = &m->witness;
+	if ((w->conf.count == 0 && !w->problem[0]) || master_is_member(m, unit->peer_node))
 		return sent_ns;
 	if (w->problem[0])
 		return 0;
 	return w->proof_ns < sent_ns ? w->proof_ns : sent_ns;
 }
 
-uint64_t ma_witness_host_proof(const struct ma_master *m, uint64_t sent_ns)
+uint64_t master_witness_host_proof(const struct master *m, uint64_t sent_ns)
 {
-	const struct ma_witness *w = &m->witness;
+	const struct master_witness *w = &m->witness;
 	if ((w->conf.count == 0 && !w->problem[0]) || m->member_nodes >= m->nodes.count)
 		return sent_ns;
 	if (w->problem[0])
@@ -64,15 +65,15 @@ uint64_t ma_witness_host_proof(const struct ma_master *m, uint64_t sent_ns)
 	return w->proof_ns < sent_ns ? w->proof_ns : sent_ns;
 }
 
-uint64_t ma_witness_since(const struct ma_master *m)
+uint64_t master_witness_since(const struct master *m)
 {
-	const struct ma_witness *w = &m->witness;
+	const struct master_witness *w = &m->witness;
 	return !w->problem[0] && reached_lately(w, vt_boottime_ns()) ? w->since_ns : 0;
 }
 
-void ma_witness_status(const struct ma_master *m, struct vt_kv *reply)
+void master_witness_status(const struct master *m, struct vt_kv *reply)
 {
-	const struct ma_witness *w = &m->witness;
+	const struct master_witness *w = &m->witness;
 	char text[VT_WITNESSES_MAX * VT_WITNESS_TEXT];
 	uint64_t now = vt_boottime_ns();
 	if (w->problem[0]) {
@@ -102,52 +103,52 @@ static int32_t on_prober(int32_t fd, int32_t events, void *data);
 
 static void on_overdue(void *data)
 {
-	struct ma_master *m = data;
-	struct ma_witness *w = &m->witness;
+	struct master *m = data;
+	struct master_witness *w = &m->witness;
 	w->timer = 0;
 	if (w->prober.fd >= 0)
 		on_prober(w->prober.fd, 0, m); /* what waits there was not silence */
 	note_change(m);
 	if (w->timer == 0)
-		ma_helper_kill(&w->prober); /* goes on in ma_witness_child_ended */
+		master_helper_kill(&w->prober); /* goes on in master_witness_child_ended */
 }
 
 static int32_t on_prober(int32_t fd, int32_t events, void *data)
 {
 	char line[VT_WITNESS_LINE_MAX];
-	struct ma_master *m = data;
-	struct ma_witness *w = &m->witness;
+	struct master *m = data;
+	struct master_witness *w = &m->witness;
 	struct vt_witness_report report;
 	(void)fd;
 	(void)events;
-	ssize_t n = ma_helper_receive(m, &w->prober, line, sizeof line);
+	ssize_t n = master_helper_receive(m, &w->prober, line, sizeof line);
 	if (n > 0 && vt_witness_report_parse(&report, line, (size_t)n) == 0) {
 		if (vt_witness_reached(&w->conf, report.answered) && report.sent_ns > w->proof_ns &&
 		    report.sent_ns <= vt_boottime_ns()) {
 			if (w->proof_ns == 0 ||
-			    report.sent_ns - w->proof_ns >= MA_WITNESS_STALE_MS * VT_NS_PER_MS)
+			    report.sent_ns - w->proof_ns >= MASTER_WITNESS_STALE_MS * VT_NS_PER_MS)
 				w->since_ns = report.sent_ns;
 			w->proof_ns = report.sent_ns;
 		}
 		note_change(m);
-		ma_timer(m, &w->timer, MA_WITNESS_SILENCE_MS, m, on_overdue);
+		master_timer(m, &w->timer, MASTER_WITNESS_SILENCE_MS, m, on_overdue);
 	}
 	return 0;
 }
 
-static int start_prober(struct ma_master *m)
+static int start_prober(struct master *m)
 {
-	struct ma_witness *w = &m->witness;
+	struct master_witness *w = &m->witness;
 	const char *args[VT_WITNESSES_MAX + 1] = {NULL};
 	for (unsigned i = 0; i < w->conf.count; i++)
 		args[i] = w->conf.witness[i].text;
-	return ma_helper_start(m, &w->prober, m->witness_path, args, on_prober);
+	return master_helper_start(m, &w->prober, m->witness_path, args, on_prober);
 }
 
 static void on_start_due(void *data)
 {
-	struct ma_master *m = data;
-	struct ma_witness *w = &m->witness;
+	struct master *m = data;
+	struct master_witness *w = &m->witness;
 	w->timer = 0;
 	if (m->closing)
 		return;
@@ -155,11 +156,12 @@ static void on_start_due(void *data)
 	if (rc < 0)
 		vt_log(VT_ERR, NULL, "%s can't be started (%s): no witness is asked, trying again",
 		       m->witness_path, strerror(-rc));
-	ma_timer(m, &w->timer, rc < 0 ? MA_RECONNECT_INTERVAL_MS : MA_WITNESS_SILENCE_MS, m,
-		 rc < 0 ? on_start_due : on_overdue);
+	master_timer(m, &w->timer,
+		     rc < 0 ? MASTER_RECONNECT_INTERVAL_MS : MASTER_WITNESS_SILENCE_MS, m,
+		     rc < 0 ? on_start_due : on_overdue);
 }
 
-void ma_witness_start(struct ma_master *m)
+void master_witness_start(struct master *m)
 {
 	struct vt_fail fail = {0};
 	int rc = vt_hostconf_load(&m->host, m->host_conf, &fail);
@@ -181,9 +183,9 @@ void ma_witness_start(struct ma_master *m)
 	on_start_due(m);
 }
 
-void ma_witness_check(struct ma_master *m)
+void master_witness_check(struct master *m)
 {
-	struct ma_witness *w = &m->witness;
+	struct master_witness *w = &m->witness;
 	for (unsigned n = 0; n < m->nodes.count; n++)
 		for (unsigned r = 0; r < m->nodes.node[n].rings; r++)
 			for (unsigned i = 0; i < w->conf.count && !w->problem[0]; i++)
@@ -198,19 +200,19 @@ void ma_witness_check(struct ma_master *m)
 		vt_log(VT_ERR, NULL, "%s", w->problem);
 }
 
-void ma_witness_child_ended(struct ma_master *m, int status)
+void master_witness_child_ended(struct master *m, int status)
 {
-	struct ma_witness *w = &m->witness;
-	ma_helper_ended(m, &w->prober);
+	struct master_witness *w = &m->witness;
+	master_helper_ended(m, &w->prober);
 	if (m->closing)
 		return;
 	vt_log(VT_WARN, NULL,
 	       "the prober of the witnesses ended (wait status %d); starting it again", status);
 	note_change(m);
-	ma_timer(m, &w->timer, MA_FENCE_RESTART_MS, m, on_start_due);
+	master_timer(m, &w->timer, MASTER_FENCE_RESTART_MS, m, on_start_due);
 }
 
-void ma_witness_stop(struct ma_master *m)
+void master_witness_stop(struct master *m)
 {
-	ma_helper_kill(&m->witness.prober);
+	master_helper_kill(&m->witness.prober);
 }

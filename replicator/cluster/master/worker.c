@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * The socket to one worker. Sending never blocks: what the worker does not take at once is queued,
- * up to MA_WORKER_QUEUE_MAX; past that it is detached, and attached afresh with present facts.
+ * up to MASTER_WORKER_QUEUE_MAX; past that it is detached, and attached afresh with present facts.
  * Closing is never done in the middle of telling all units something: `detach` marks it for the
  * next turn.
  */
@@ -21,13 +21,13 @@ static void on_seek(void *data);
 
 static void on_detach(void *data)
 {
-	struct ma_unit *unit = data;
+	struct master_unit *unit = data;
 	if (unit->detach && unit->fd >= 0)
-		ma_unit_disconnected(unit);
+		master_unit_disconnected(unit);
 }
 
 /* Gives the connection up at the loop's next turn. */
-static void give_up(struct ma_unit *unit, const char *why)
+static void give_up(struct master_unit *unit, const char *why)
 {
 	if (unit->detach)
 		return;
@@ -37,45 +37,45 @@ static void give_up(struct ma_unit *unit, const char *why)
 }
 
 /* Sends what the socket takes. */
-static void flush(struct ma_unit *unit)
+static void flush(struct master_unit *unit)
 {
 	while (unit->out.first) {
-		const struct ma_packet *p = unit->out.first;
+		const struct master_packet *p = unit->out.first;
 		ssize_t n = send(unit->fd, p->data, p->len, MSG_NOSIGNAL | MSG_DONTWAIT);
 		if (n < 0 && (errno == EAGAIN || errno == EINTR || errno == ENOBUFS))
 			break;
 		if (n < 0 && (errno == EPIPE || errno == ECONNRESET)) {
 			/* It closed. Its last words (the answer to a stop) may lie unread in the
 			 * socket: reading meets its end after them. */
-			ma_queue_clear(&unit->out);
+			master_queue_clear(&unit->out);
 			break;
 		}
 		if (n < 0) {
 			give_up(unit, strerror(errno));
 			return;
 		}
-		ma_queue_pop(&unit->out);
+		master_queue_pop(&unit->out);
 	}
 	int events = unit->out.first ? POLLIN | POLLOUT : POLLIN;
 	qb_loop_poll_mod(unit->m->loop, QB_LOOP_MED, unit->fd, events, unit, on_socket);
 }
 
-void ma_worker_send(struct ma_unit *unit, const struct vw_msg *msg)
+void master_worker_send(struct master_unit *unit, const struct wmsg_msg *msg)
 {
-	uint8_t packet[VW_PACKET_MAX];
+	uint8_t packet[WMSG_PACKET_MAX];
 	if (unit->fd < 0 || unit->detach)
 		return;
-	int len = vw_encode(msg, packet);
+	int len = wmsg_encode(msg, packet);
 	if (len < 0) {
 		give_up(unit, "a message for it does not fit into a packet");
 		return;
 	}
-	if (unit->out.count >= MA_WORKER_QUEUE_MAX) {
+	if (unit->out.count >= MASTER_WORKER_QUEUE_MAX) {
 		give_up(unit, "it does not take its messages (it hangs?)");
 		return;
 	}
 	bool idle = !unit->out.first;
-	if (ma_queue_add(&unit->out, packet, (size_t)len) < 0) {
+	if (master_queue_add(&unit->out, packet, (size_t)len) < 0) {
 		give_up(unit, "out of memory");
 		return;
 	}
@@ -84,35 +84,35 @@ void ma_worker_send(struct ma_unit *unit, const struct vw_msg *msg)
 }
 
 /* False: the connection is over. */
-static bool receive(struct ma_unit *unit)
+static bool receive(struct master_unit *unit)
 {
-	uint8_t packet[VW_PACKET_MAX];
-	struct vw_msg msg;
+	uint8_t packet[WMSG_PACKET_MAX];
+	struct wmsg_msg msg;
 	ssize_t n = recv(unit->fd, packet, sizeof packet, MSG_DONTWAIT | MSG_TRUNC);
 	if (n < 0)
 		return errno == EAGAIN || errno == EINTR ||
 		       errno == ECONNRESET; /* told once, ahead of what is still unread */
 	if (n == 0)
 		return false;
-	if ((size_t)n > sizeof packet || vw_decode(&msg, packet, (size_t)n) < 0) {
+	if ((size_t)n > sizeof packet || wmsg_decode(&msg, packet, (size_t)n) < 0) {
 		vt_log(VT_ERR, unit->name,
 		       "the worker (pid %d) sent a packet of %zd bytes that is no message; is it "
 		       "of another version than vmtwind?",
 		       (int)unit->pid, n);
 		return false;
 	}
-	if (unit->state == MA_CONNECTED && msg.type != VW_HELLO) {
+	if (unit->state == MASTER_CONNECTED && msg.type != WMSG_HELLO) {
 		vt_log(VT_ERR, unit->name, "the worker's first message is %d, not a greeting",
 		       (int)msg.type);
 		return false;
 	}
-	ma_unit_message(unit, &msg);
+	master_unit_message(unit, &msg);
 	return true;
 }
 
 static int32_t on_socket(int32_t fd, int32_t events, void *data)
 {
-	struct ma_unit *unit = data;
+	struct master_unit *unit = data;
 	(void)fd;
 	if (unit->detach)
 		return 0;
@@ -125,22 +125,22 @@ static int32_t on_socket(int32_t fd, int32_t events, void *data)
 	if (!(events & POLLIN) && (events & (POLLHUP | POLLERR | POLLNVAL)))
 		alive = false;
 	if (!alive && unit->fd >= 0 && !unit->detach)
-		ma_unit_disconnected(unit);
+		master_unit_disconnected(unit);
 	return 0;
 }
 
 static void on_hello_overdue(void *data)
 {
-	struct ma_unit *unit = data;
+	struct master_unit *unit = data;
 	unit->timer = 0;
-	if (unit->state != MA_CONNECTED)
+	if (unit->state != MASTER_CONNECTED)
 		return;
 	give_up(unit, "it does not greet (it hangs?)");
 }
 
-static void seek_failed(struct ma_unit *unit, int err);
+static void seek_failed(struct master_unit *unit, int err);
 
-static int connect_socket(struct ma_unit *unit)
+static int connect_socket(struct master_unit *unit)
 {
 	struct sockaddr_un addr = {.sun_family = AF_UNIX};
 	int n = snprintf(addr.sun_path, sizeof addr.sun_path, "%s/%s.sock", unit->m->run_dir,
@@ -168,7 +168,7 @@ static pid_t listener_pid(int fd)
 
 static void on_seek(void *data)
 {
-	struct ma_unit *unit = data;
+	struct master_unit *unit = data;
 	unit->timer = 0;
 	int fd = connect_socket(unit);
 	if (fd < 0) {
@@ -179,50 +179,51 @@ static void on_seek(void *data)
 	unit->detach = false;
 	unit->pid = listener_pid(fd);
 	unit->pidfd = unit->pid > 0 ? vt_pidfd_open(unit->pid) : -1;
-	unit->state = MA_CONNECTED;
+	unit->state = MASTER_CONNECTED;
 	unit->tries = 0;
-	ma_queue_clear(&unit->out);
+	master_queue_clear(&unit->out);
 	if (qb_loop_poll_add(unit->m->loop, QB_LOOP_MED, fd, POLLIN, unit, on_socket) != 0) {
 		give_up(unit, "the loop does not take its socket");
 		return;
 	}
-	ma_timer(unit->m, &unit->timer, MA_HELLO_TIMEOUT_MS, unit, on_hello_overdue);
+	master_timer(unit->m, &unit->timer, MASTER_HELLO_TIMEOUT_MS, unit, on_hello_overdue);
 }
 
-static void seek_failed(struct ma_unit *unit, int err)
+static void seek_failed(struct master_unit *unit, int err)
 {
 	unit->tries++;
-	bool fast = unit->tries < MA_CONNECT_TRIES;
-	if (unit->tries == MA_CONNECT_TRIES) {
+	bool fast = unit->tries < MASTER_CONNECT_TRIES;
+	if (unit->tries == MASTER_CONNECT_TRIES) {
 		snprintf(unit->problem, sizeof unit->problem,
 			 "the worker runs but can't be reached at %s/%s.sock: %s; see %s/%s.log",
 			 unit->m->run_dir, unit->name, strerror(-err), VT_LOG_DIR, unit->name);
 		vt_log(VT_ERR, unit->name, "%s", unit->problem);
-		ma_control_refuse(unit, -ETIMEDOUT, unit->problem);
+		master_control_refuse(unit, -ETIMEDOUT, unit->problem);
 	}
 	/* One that we started tells its end by SIGCHLD; of others only the lock tells. */
-	if (unit->child == 0 && !ma_unit_alive(unit)) {
-		ma_unit_disconnected(unit);
+	if (unit->child == 0 && !master_unit_alive(unit)) {
+		master_unit_disconnected(unit);
 		return;
 	}
-	ma_timer(unit->m, &unit->timer, fast ? MA_CONNECT_INTERVAL_MS : MA_RECONNECT_INTERVAL_MS,
-		 unit, on_seek);
+	master_timer(unit->m, &unit->timer,
+		     fast ? MASTER_CONNECT_INTERVAL_MS : MASTER_RECONNECT_INTERVAL_MS, unit,
+		     on_seek);
 }
 
-void ma_worker_seek(struct ma_unit *unit, unsigned first_ms)
+void master_worker_seek(struct master_unit *unit, unsigned first_ms)
 {
 	unit->tries = 0;
-	ma_timer(unit->m, &unit->timer, first_ms, unit, on_seek);
+	master_timer(unit->m, &unit->timer, first_ms, unit, on_seek);
 }
 
-void ma_worker_close(struct ma_unit *unit)
+void master_worker_close(struct master_unit *unit)
 {
-	ma_timer_stop(unit->m, &unit->timer);
+	master_timer_stop(unit->m, &unit->timer);
 	if (unit->fd >= 0) {
 		qb_loop_poll_del(unit->m->loop, unit->fd);
 		close(unit->fd);
 	}
 	unit->fd = -1;
 	unit->detach = false;
-	ma_queue_clear(&unit->out);
+	master_queue_clear(&unit->out);
 }

@@ -292,14 +292,15 @@ int pacemaker_parse(struct pacemaker_state *v, const char *xml)
 void pacemaker_parse_dependencies(struct pacemaker_state *v, const char *cib)
 {
 	xmlDoc *doc = vt_xml_read(cib);
-	struct cf_dependencies *all = doc ? malloc(sizeof *all) : NULL;
+	struct config_dependencies *all = doc ? malloc(sizeof *all) : NULL;
 	if (all)
-		cf_dependencies_read(all, cf_configuration(doc));
+		config_dependencies_read(all, config_configuration(doc));
 	for (unsigned i = 0; all && i < all->count; i++) {
-		const struct cf_dependency *t = &all->edge[i];
-		if ((t->kind == CF_WITH || t->kind == CF_AFTER) && !cf_is_resource(t->by))
+		const struct config_dependency *t = &all->edge[i];
+		if ((t->kind == CONFIG_WITH || t->kind == CONFIG_AFTER) &&
+		    !config_is_resource(t->by))
 			add_dependency(v, vt_xml_attr(t->from.rsc, "id"),
-				       vt_xml_attr(t->to.rsc, "id"), t->kind == CF_WITH);
+				       vt_xml_attr(t->to.rsc, "id"), t->kind == CONFIG_WITH);
 	}
 	free(all);
 	xmlFreeDoc(doc);

@@ -125,7 +125,7 @@ static int back_up(struct backup *b, const char *name, bool named)
 {
 	struct vt_unitconf conf;
 	struct vt_fail fail = {0};
-	struct sv_overview overview;
+	struct status_overview overview;
 	b->job.subject = name;
 	b->job.changed = false;
 	if (!named &&
@@ -139,7 +139,7 @@ static int back_up(struct backup *b, const char *name, bool named)
 		return failed(b, fail.text);
 	if (conf.drbd)
 		return named ? failed(b, "it is on DRBD, of which vmtwin has no view") : EX_DONE;
-	const struct sv_unit *unit = job_overview(&overview, name);
+	const struct status_unit *unit = job_overview(&overview, name);
 	const char *host = unit ? job_view_host(unit) : NULL;
 	if (!host || (job_is_relayed() && strcmp(host, b->job.self) != 0))
 		return failed(b, VT_ADVICE(.text = "no copy can be read now, as during a resync or "

@@ -41,7 +41,7 @@ static void show_progress(struct backup *b)
 
 /* When corosync ends or splits, the other host can get a turn too. The repository's lock does not
  * keep it out. */
-static bool has_turn(struct backup *b, const struct sv_unit *unit)
+static bool has_turn(struct backup *b, const struct status_unit *unit)
 {
 	b->paired |= unit && !unit->host[1].gone;
 	return !(unit && b->paired && unit->host[1].gone) && claim_has_backup(b->holder);
@@ -49,8 +49,8 @@ static bool has_turn(struct backup *b, const struct sv_unit *unit)
 
 int backup_check_may_continue(struct backup *b, bool saves, struct vt_fail *fail)
 {
-	struct sv_overview overview;
-	const struct sv_unit *unit = job_overview(&overview, b->unit);
+	struct status_overview overview;
+	const struct status_unit *unit = job_overview(&overview, b->unit);
 	const char *host = unit ? job_view_host(unit) : NULL;
 	b->unreported_polls = unit ? 0 : b->unreported_polls + 1;
 	if (interrupted)
@@ -86,7 +86,7 @@ static void on_signals(void (*handler)(int))
 int backup_take_turn(struct backup *b, const char *name, struct vt_fail *fail)
 {
 	char other[CLAIM_NAME_MAX];
-	struct sv_overview overview;
+	struct status_overview overview;
 	bool waited = false;
 	int rc;
 	on_signals(SIG_DFL);
@@ -103,7 +103,7 @@ int backup_take_turn(struct backup *b, const char *name, struct vt_fail *fail)
 		if (!waited && claim_find(CLAIM_OF_BACKUP, "", other) == 1)
 			job_print(&b->job, "waiting for %s", other);
 	/* The other host may have lost its turn, and not given it up. */
-	const struct sv_unit *unit = job_overview(&overview, b->unit);
+	const struct status_unit *unit = job_overview(&overview, b->unit);
 	b->paired = unit && !unit->host[1].gone;
 	if (rc == 0 && (waited || !b->paired))
 		poll(NULL, 0, LOST_TURN_MS);

@@ -113,16 +113,16 @@ static int relay(struct job *job, const char *host, const struct vt_call *call)
 static bool keeps_branch(const char *unit, const char *branch)
 {
 	char path[DIR_PATH_MAX];
-	struct fk_job fork = {.unit_dir = VT_UNIT_DIR};
+	struct fork_job fork = {.unit_dir = VT_UNIT_DIR};
 	return vt_unitconf_load(&fork.conf, VT_UNIT_DIR, unit, NULL) == 0 &&
-	       fk_find_kept(&fork, branch, path, NULL) == 0;
+	       fork_find_kept(&fork, branch, path, NULL) == 0;
 }
 
 /* NULL: none can boot the unit's copy now. A backup goes where the memory is free, if it can. */
 static const char *choose_host(struct job *job, const struct drill_options *w,
-			       struct sv_overview *overview)
+			       struct status_overview *overview)
 {
-	const struct sv_unit *unit = w->from ? NULL : job_overview(overview, job->subject);
+	const struct status_unit *unit = w->from ? NULL : job_overview(overview, job->subject);
 	if (!unit)
 		return job->self;
 	if (w->side)
@@ -135,7 +135,7 @@ static const char *choose_host(struct job *job, const struct drill_options *w,
 
 static int drill_unit(struct job *job, const struct vt_call *call, const struct drill_options *w)
 {
-	struct sv_overview overview;
+	struct status_overview overview;
 	bool here = vt_given(call, "here");
 	const char *host = here && call->unit ? job->self : choose_host(job, w, &overview);
 	if (!host)
@@ -180,7 +180,7 @@ static int drill_all(struct job *job, const struct vt_call *call, const struct d
 /* It may have one on each host. */
 static int end_drill(struct job *job, const struct vt_call *call)
 {
-	struct sv_overview overview;
+	struct status_overview overview;
 	bool ran = drill_end(job->subject, "it was ended by a command");
 	for (uint64_t end_ns = vt_boottime_in_ms(END_MS);
 	     vt_task_runs(job->subject, VT_TASK_DRILL, NULL); poll(NULL, 0, FOLLOW_MS))
@@ -191,7 +191,7 @@ static int end_drill(struct job *job, const struct vt_call *call)
 					job->subject);
 	job_print(job, "%s on %s", ran ? "the drill is ended" : "there is no drill",
 		  job->self[0] ? job->self : "this host");
-	const struct sv_unit *unit =
+	const struct status_unit *unit =
 	    vt_given(call, "here") ? NULL : job_overview(&overview, job->subject);
 	return unit && !unit->host[1].gone ? relay(job, unit->host[1].name, call) : EX_DONE;
 }

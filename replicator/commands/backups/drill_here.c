@@ -118,15 +118,15 @@ static int open_branch(struct source *s, const char *name, struct vt_fail *fail)
 	char path[DIR_PATH_MAX];
 	if (load_unit(s, fail) < 0)
 		return fail->code;
-	const struct fk_job fork = {.conf = s->conf, .unit_dir = VT_UNIT_DIR};
-	if (fk_find_kept(&fork, name, path, NULL) < 0)
+	const struct fork_job fork = {.conf = s->conf, .unit_dir = VT_UNIT_DIR};
+	if (fork_find_kept(&fork, name, path, NULL) < 0)
 		return vt_fail(fail, -ENOENT,
 			       "neither host keeps a branch '%.100s'; `%s` lists those of a host",
 			       name, VT_SHELL("vmtwin", "discard-fork", s->conf.name, "--list"));
-	s->lock = fk_lock_kept(path, LOCK_SH, NULL);
+	s->lock = fork_lock_kept(path, LOCK_SH, NULL);
 	if (s->lock == -EBUSY)
 		return vt_fail(fail, -EBUSY, "%s is in use by a worker or another command", path);
-	fk_print_incomplete_note(&fork, path);
+	fork_print_incomplete_note(&fork, path);
 	snprintf(s->files, sizeof s->files, "%s/data", path);
 	snprintf(s->name, sizeof s->name, "the branch %.100s", strrchr(path, '/') + 1);
 	return 0;

@@ -65,8 +65,8 @@ static void restore_output(int output)
 /* The command and its output belong to this host, so it is not passed on to the other one. */
 static int need_host(struct job *job)
 {
-	struct sv_overview overview;
-	const struct sv_unit *unit = job_overview(&overview, job->subject);
+	struct status_overview overview;
+	const struct status_unit *unit = job_overview(&overview, job->subject);
 	const char *host = unit ? job_view_host(unit) : NULL;
 	if (!host)
 		return job_fail(job, "no host has a copy that is up to date and at rest; see `%s`",

@@ -11,15 +11,15 @@
 #define FREEZE_MS 120000 /* Windows may take a minute */
 #define FOLLOW_MS 50
 
-const char *job_view_host(const struct sv_unit *unit)
+const char *job_view_host(const struct status_unit *unit)
 {
-	const struct sv_host *primary = NULL, *secondary = NULL;
-	for (const struct sv_host *h = unit->host; h < unit->host + 2; h++) {
+	const struct status_host *primary = NULL, *secondary = NULL;
+	for (const struct status_host *h = unit->host; h < unit->host + 2; h++) {
 		if (h->gone)
 			continue;
 		if (vt_progress_runs(&h->resync))
 			return NULL;
-		if (sv_is_primary(h))
+		if (status_is_primary(h))
 			primary = h;
 		/* Of two, both hosts choose the same. */
 		else if (h->state == VT_MIRROR_SECOND && h->uptodate == 1 &&
@@ -64,19 +64,19 @@ static int open_quiesced(struct job *job, struct view *v, const struct view_opti
 int job_open_view(struct job *job, struct view *v, const struct view_options *options, bool freeze,
 		  struct vt_fail *fail)
 {
-	struct sv_overview overview;
-	const struct sv_unit *unit = job_overview(&overview, options->unit->name);
+	struct status_overview overview;
+	const struct status_unit *unit = job_overview(&overview, options->unit->name);
 	const char *runs_on = NULL;
 	if (!unit)
 		return vt_fail(fail, -ECONNREFUSED, "vmtwind does not tell its state; run `%s`",
 			       VT_SHELL("vmtwin", "status", options->unit->name));
-	for (const struct sv_host *h = unit->host; h < unit->host + 2; h++) {
+	for (const struct status_host *h = unit->host; h < unit->host + 2; h++) {
 		if (h->ready.state == VT_READY_NO && h->ready.cause == VT_READY_DATA)
 			return vt_fail(fail, -ENODATA,
 				       "some of the VM's data is not in the unit: %s",
 				       VT_ADVICE(.text = h->ready.text, .command = h->ready.command,
 						 .host = h->name));
-		if (sv_is_primary(h) && h->vm_runs != 0 && !h->gone)
+		if (status_is_primary(h) && h->vm_runs != 0 && !h->gone)
 			runs_on = h->name;
 	}
 	return freeze && runs_on ? open_quiesced(job, v, options, runs_on, fail)

@@ -10,7 +10,7 @@
  * Returns the name of the host that makes the unit's views now: a secondary that is up to date, or
  * else the primary. Returns NULL if there is neither, or a resync runs. It does no input or output.
  */
-const char *job_view_host(const struct sv_unit *unit);
+const char *job_view_host(const struct status_unit *unit);
 /*
  * Opens a view with view_open(), unless some of the VM's data is not in the unit. With `freeze`,
  * which needs job_begin(), a running guest's file systems are frozen meanwhile. Returns 0, or a

@@ -218,7 +218,7 @@ static int show_copy(struct task *t)
 {
 	char data[DIR_PATH_MAX], meta[DIR_PATH_MAX];
 	struct metafile lock = {.fd = {-1, -1}, .lock_fd = -1};
-	struct vc_durable d;
+	struct core_durable d;
 	struct vt_fail fail = {.text = "the store's path is too long"};
 	int damaged;
 	if (dir_join(data, t->conf.store, "data") < 0 || dir_join(meta, t->conf.store, "meta") < 0)
@@ -230,7 +230,7 @@ static int show_copy(struct task *t)
 	if (rc < 0)
 		return answer(t, EX_FAILED, fail.text);
 	return answer(t, EX_DONE,
-		      d.standing == VC_SOLO || d.standing == VC_PAIRED ? "newest" : "old");
+		      d.standing == CORE_SOLO || d.standing == CORE_PAIRED ? "newest" : "old");
 }
 
 /* As `release` leaves them. */

@@ -38,15 +38,15 @@ static void find_data_extent(struct side *s, uint64_t pos)
 	s->end = end <= data ? UINT64_MAX : (uint64_t)end;
 }
 
-static int fill(struct side *s, uint64_t pos, size_t length, struct cw_work *work)
+static int fill(struct side *s, uint64_t pos, size_t length, struct work *work)
 {
 	if (s->data >= pos + length || pos >= s->size) {
 		memset(s->mem, 0, length);
 		return 0;
 	}
-	ssize_t n = cb_read(s->fd, s->mem, length, pos);
+	ssize_t n = beneath_read(s->fd, s->mem, length, pos);
 	if (n > 0)
-		cw_add(work, (uint64_t)n);
+		work_add(work, (uint64_t)n);
 	return n < 0 ? (int)n : 0;
 }
 
@@ -71,11 +71,11 @@ static void compare_piece(struct found *f, const struct side side[2], uint64_t p
 	}
 }
 
-static int compare(struct side side[2], struct cw_work *work, struct found *f, int *at)
+static int compare(struct side side[2], struct work *work, struct found *f, int *at)
 {
 	uint64_t size = side[0].size > side[1].size ? side[0].size : side[1].size;
 	for (uint64_t pos = 0; pos < size;) {
-		if (cw_stopped())
+		if (work_stopped())
 			return -ECANCELED;
 		find_data_extent(&side[0], pos);
 		find_data_extent(&side[1], pos);
@@ -87,7 +87,7 @@ static int compare(struct side side[2], struct cw_work *work, struct found *f, i
 		size_t length = size - pos < PIECE ? (size_t)(size - pos) : PIECE;
 		for (*at = 0; *at < 2; ++*at) {
 			/* whole blocks, as reading past the page cache needs them */
-			size_t blocks = (length + CB_ALIGN - 1) & ~(size_t)(CB_ALIGN - 1);
+			size_t blocks = (length + BENEATH_ALIGN - 1) & ~(size_t)(BENEATH_ALIGN - 1);
 			int rc = fill(&side[*at], pos, blocks, work);
 			if (rc < 0)
 				return rc;
@@ -98,7 +98,7 @@ static int compare(struct side side[2], struct cw_work *work, struct found *f, i
 	return 0;
 }
 
-int differ_files(const int fd[2], struct cw_work *work, differ_range_fn range, void *ctx, int *at)
+int differ_files(const int fd[2], struct work *work, differ_range_fn range, void *ctx, int *at)
 {
 	struct side side[2] = {{.fd = fd[0]}, {.fd = fd[1]}};
 	struct found f = {.range = range, .ctx = ctx};
@@ -107,7 +107,7 @@ int differ_files(const int fd[2], struct cw_work *work, differ_range_fn range, v
 	*at = 0;
 	for (int i = 0; i < 2 && rc == 0; i++) {
 		*at = i;
-		side[i].mem = aligned_alloc(CB_ALIGN, PIECE);
+		side[i].mem = aligned_alloc(BENEATH_ALIGN, PIECE);
 		if (!side[i].mem)
 			rc = -ENOMEM;
 		else if (fstat(fd[i], &st) < 0)

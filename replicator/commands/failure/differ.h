@@ -14,11 +14,11 @@
 typedef void (*differ_range_fn)(void *ctx, uint64_t offset, uint64_t length);
 
 /*
- * Compares two files that cb_open() has opened, and calls `range` for each range that differs. The
- * shorter file counts as padded with zeroes. Returns 0 whether or not they differ, -ECANCELED if
- * the work was stopped, or another negative errno; *at is then the index (0 or 1) of the file that
- * could not be read.
+ * Compares two files that beneath_open() has opened, and calls `range` for each range that differs.
+ * The shorter file counts as padded with zeroes. Returns 0 whether or not they differ, -ECANCELED
+ * if the work was stopped, or another negative errno; *at is then the index (0 or 1) of the file
+ * that could not be read.
  */
-int differ_files(const int fd[2], struct cw_work *work, differ_range_fn range, void *ctx, int *at);
+int differ_files(const int fd[2], struct work *work, differ_range_fn range, void *ctx, int *at);
 
 #endif

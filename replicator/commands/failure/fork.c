@@ -34,7 +34,7 @@ static const char *last_part(const char *path)
 }
 
 /* Keeps a second run out, and create. The descriptor or negative errno. */
-static int lock_units(const struct fk_job *j, struct vt_fail *fail)
+static int lock_units(const struct fork_job *j, struct vt_fail *fail)
 {
 	assert(j->unit_dir);
 	int fd = open(j->unit_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -49,7 +49,7 @@ static int lock_units(const struct fk_job *j, struct vt_fail *fail)
 }
 
 /* Is there a fork at all, and may this host give up its branch now? */
-static int check_fork(struct fk_job *j, enum fk_leftover left, struct vt_kv *facts,
+static int check_fork(struct fork_job *j, enum fork_leftover left, struct vt_kv *facts,
 		      struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
@@ -66,7 +66,7 @@ static int check_fork(struct fk_job *j, enum fk_leftover left, struct vt_kv *fac
 			       "was changed",
 			       j->conf.name, daemon_word(facts, "peer"), j->conf.name,
 			       j->conf.name);
-	if (left == FK_BRANCH || j->even_so)
+	if (left == FORK_BRANCH || j->even_so)
 		return 0;
 	if (rc == 0 && vt_kv_long(facts, "fork", 0) != 0)
 		return 0;
@@ -76,7 +76,7 @@ static int check_fork(struct fk_job *j, enum fk_leftover left, struct vt_kv *fac
 			       "one until all data has been copied again; to proceed all the same, "
 			       "add --even-so; nothing was changed",
 			       daemon_word(facts, "peer"), daemon_word(facts, "rule"));
-	if (fk_fork_recorded(j) || left == FK_SCRATCH)
+	if (fork_recorded(j) || left == FORK_SCRATCH)
 		return 0; /* an earlier run saw it and was told to go on */
 	return vt_fail(fail, -EPERM,
 		       "%s, and no fork is recorded; start the unit, or add --even-so; nothing was "
@@ -85,11 +85,11 @@ static int check_fork(struct fk_job *j, enum fk_leftover left, struct vt_kv *fac
 }
 
 /* The other host's data has to fit beside the branch; how big it is, this host's own is a guess. */
-static int check_space(struct fk_job *j, struct vt_fail *fail)
+static int check_space(struct fork_job *j, struct vt_fail *fail)
 {
 	struct statvfs fs = {0};
 	char needed[32], there[32];
-	int rc = fk_tree_bytes(j->conf.store, &j->bytes);
+	int rc = fork_tree_bytes(j->conf.store, &j->bytes);
 	if (rc == 0 && statvfs(j->conf.store, &fs) < 0)
 		rc = -errno;
 	if (rc < 0)
@@ -98,8 +98,8 @@ static int check_space(struct fk_job *j, struct vt_fail *fail)
 	uint64_t free_bytes = (uint64_t)fs.f_bavail * fs.f_frsize;
 	if (free_bytes >= j->bytes || j->even_so)
 		return 0;
-	fk_size_text(needed, sizeof needed, j->bytes);
-	fk_size_text(there, sizeof there, free_bytes);
+	fork_size_text(needed, sizeof needed, j->bytes);
+	fork_size_text(there, sizeof there, free_bytes);
 	return vt_fail(fail, -ENOSPC,
 		       "%s has %s free, but this branch, which is kept, needs %s, and the other "
 		       "host's data will need about the same; free some space, or add --even-so; "
@@ -108,7 +108,7 @@ static int check_space(struct fk_job *j, struct vt_fail *fail)
 }
 
 /* Step 4, also when step 3 failed. False: the unit doesn't start, and that is told. */
-static bool start_again(const struct fk_job *j)
+static bool start_again(const struct fork_job *j)
 {
 	struct vt_kv reply;
 	struct vt_fail why = {0};
@@ -126,7 +126,7 @@ static bool start_again(const struct fk_job *j)
 }
 
 /* Steps 2 to 4. A unit that didn't run here is left to Pacemaker. */
-static int replace_store(struct fk_job *j, struct vt_fail *fail)
+static int replace_store(struct fork_job *j, struct vt_fail *fail)
 {
 	struct vt_kv reply;
 	struct vt_fail why = {0};
@@ -137,17 +137,17 @@ static int replace_store(struct fk_job *j, struct vt_fail *fail)
 		return vt_fail(fail, rc,
 			       "the unit cannot be stopped on this host: %s; nothing was changed",
 			       why.text);
-	rc = fk_exchange(j, fail);
+	rc = fork_exchange(j, fail);
 	if (j->started || j->resumed)
 		j->failed = !start_again(j);
 	return rc;
 }
 
-static void print_plan(const struct fk_job *j, const struct vt_kv *facts)
+static void print_plan(const struct fork_job *j, const struct vt_kv *facts)
 {
 	char size[32];
 	const char *peer = daemon_word(facts, "peer");
-	fk_size_text(size, sizeof size, j->bytes);
+	fork_size_text(size, sizeof size, j->bytes);
 	printf("unit %s: discard this host's branch (%s in %s)\n"
 	       "The branch is kept under another name. Then all data is copied from %s. Until that "
 	       "is done, only\n"
@@ -156,16 +156,16 @@ static void print_plan(const struct fk_job *j, const struct vt_kv *facts)
 	       *peer ? peer : "the other host");
 	if (*peer && vt_kv_long(facts, "peer-member", 1) == 0)
 		printf("%s is not in the cluster: nothing is copied until it returns.\n", peer);
-	fk_print_incomplete_note(j, j->conf.store);
+	fork_print_incomplete_note(j, j->conf.store);
 	putchar('\n');
 }
 
-static void print_result(const struct fk_job *j)
+static void print_result(const struct fork_job *j)
 {
 	char size[32] = "?";
 	uint64_t bytes;
-	if (fk_tree_bytes(j->kept, &bytes) == 0)
-		fk_size_text(size, sizeof size, bytes);
+	if (fork_tree_bytes(j->kept, &bytes) == 0)
+		fork_size_text(size, sizeof size, bytes);
 	printf("unit %s: this host's branch is given up%s, and kept: %s (%s)\n"
 	       "  all data is now copied from the other host; to see the progress, run `vmtwin "
 	       "status %s`\n"
@@ -177,52 +177,52 @@ static void print_result(const struct fk_job *j)
 }
 
 /* Steps 1 to 5, asked for and confirmed. */
-static int carry_out(struct fk_job *j, struct vt_fail *fail)
+static int carry_out(struct fork_job *j, struct vt_fail *fail)
 {
-	int rc = fk_prepare(j, fail);
+	int rc = fork_prepare(j, fail);
 	if (rc == 0)
 		rc = replace_store(j, fail);
 	if (rc < 0) {
-		fk_unprepare(j); /* the branch itself is never touched by that */
+		fork_unprepare(j); /* the branch itself is never touched by that */
 		return rc;
 	}
-	return fk_name_branch(j, fail);
+	return fork_name_branch(j, fail);
 }
 
 /* An earlier run was killed after step 3. */
-static int go_on(struct fk_job *j, struct vt_fail *fail)
+static int go_on(struct fork_job *j, struct vt_fail *fail)
 {
 	j->resumed = true;
 	(void)start_again(j);
-	return fk_name_branch(j, fail);
+	return fork_name_branch(j, fail);
 }
 
-static int do_discard(struct fk_job *j, bool yes, struct vt_fail *fail)
+static int do_discard(struct fork_job *j, bool yes, struct vt_fail *fail)
 {
 	struct vt_kv facts;
 	vt_kv_init(&facts);
-	int left = fk_inspect_store(j, fail);
-	int rc = left < 0 ? left : check_fork(j, (enum fk_leftover)left, &facts, fail);
-	if (rc == 0 && left != FK_BRANCH)
+	int left = fork_inspect_store(j, fail);
+	int rc = left < 0 ? left : check_fork(j, (enum fork_leftover)left, &facts, fail);
+	if (rc == 0 && left != FORK_BRANCH)
 		rc = check_space(j, fail);
 	if (rc < 0)
 		return vt_error(ask_exit_code(rc == -ENOENT ? -EIO : rc), "%s: %s", j->conf.name,
 				fail->text);
-	j->resumed = left == FK_SCRATCH && !j->started; /* killed after it had stopped the unit */
-	if (left != FK_BRANCH) {
+	j->resumed = left == FORK_SCRATCH && !j->started; /* killed after it had stopped the unit */
+	if (left != FORK_BRANCH) {
 		print_plan(j, &facts);
 		int code = ask_confirmation(j->conf.name, yes);
 		if (code != EX_DONE)
 			return code;
 	}
-	rc = left == FK_BRANCH ? go_on(j, fail) : carry_out(j, fail);
+	rc = left == FORK_BRANCH ? go_on(j, fail) : carry_out(j, fail);
 	if (rc < 0)
 		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail->text);
 	print_result(j);
 	return j->failed ? EX_FAILED : EX_DONE;
 }
 
-static int discard(struct fk_job *j, bool yes)
+static int discard(struct fork_job *j, bool yes)
 {
 	struct vt_fail fail = {0};
 	int lock = lock_units(j, &fail);
@@ -233,38 +233,38 @@ static int discard(struct fk_job *j, bool yes)
 	return code;
 }
 
-static int delete_branch(const struct fk_job *j, const char *name, bool yes)
+static int delete_branch(const struct fork_job *j, const char *name, bool yes)
 {
 	char path[DIR_PATH_MAX], size[32];
 	uint64_t bytes = 0;
 	struct vt_fail fail = {0};
-	if (fk_check_delete(j, name, path, &bytes, &fail) < 0)
+	if (fork_check_delete(j, name, path, &bytes, &fail) < 0)
 		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail.text);
-	fk_size_text(size, sizeof size, bytes);
+	fork_size_text(size, sizeof size, bytes);
 	printf("unit %s: delete the kept branch %s (%s) permanently\n", j->conf.name, path, size);
-	fk_print_incomplete_note(j, path);
+	fork_print_incomplete_note(j, path);
 	putchar('\n');
 	int code = ask_confirmation(j->conf.name, yes);
 	if (code != EX_DONE)
 		return code;
-	if (fk_delete(path, &fail) < 0)
+	if (fork_delete(path, &fail) < 0)
 		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail.text);
 	printf("unit %s: %s is deleted\n", j->conf.name, path);
 	return EX_DONE;
 }
 
-static int list(struct fk_job *j, const struct args *a)
+static int list(struct fork_job *j, const struct args *a)
 {
 	struct vt_fail fail = {0};
 	int found = dir_join(j->data, j->conf.store, "data");
 	if (found < 0)
 		vt_fail(&fail, found, "the path of the store %s is too long", j->conf.store);
 	else
-		found = fk_list(j,
-				a->brief    ? FK_BRIEF
-				: a->ranges ? FK_ALL_RANGES
-					    : FK_RANGES,
-				&fail);
+		found = fork_list(j,
+				  a->brief    ? FORK_BRIEF
+				  : a->ranges ? FORK_ALL_RANGES
+					      : FORK_RANGES,
+				  &fail);
 	if (found < 0)
 		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail.text);
 	if (found == 0)
@@ -272,10 +272,10 @@ static int list(struct fk_job *j, const struct args *a)
 	return EX_DONE;
 }
 
-static int export_file(const struct fk_job *j, const struct args *a)
+static int export_file(const struct fork_job *j, const struct args *a)
 {
 	struct vt_fail fail = {0};
-	if (fk_export(j, a->export, a->output, &fail) < 0)
+	if (fork_export(j, a->export, a->output, &fail) < 0)
 		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail.text);
 	return EX_DONE;
 }
@@ -299,7 +299,7 @@ static const char *wrong_options(const struct args *a)
 int discard_fork_command(const struct vt_call *call)
 {
 	struct args a = {0};
-	struct fk_job j = {0};
+	struct fork_job j = {0};
 	struct vt_fail fail = {0};
 	a.even_so = vt_given(call, "even-so");
 	a.yes = vt_given(call, "yes");

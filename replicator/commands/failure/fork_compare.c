@@ -16,7 +16,7 @@
 #define RANGES_SHOWN 8 /* of a file, unless all are asked for */
 
 struct compare {
-	struct cw_work work;
+	struct work work;
 	int branch, live; /* the directories */
 	bool all;
 	const char *name; /* of the file that is compared; printed before its first range */
@@ -24,7 +24,7 @@ struct compare {
 	uint64_t ranges, bytes; /* of this file */
 };
 
-void fk_put_name(const char *name)
+void fork_put_name(const char *name)
 {
 	for (; *name; name++)
 		if ((unsigned char)*name < 32 || *name == 127 || *name == '\\')
@@ -35,9 +35,9 @@ void fk_put_name(const char *name)
 
 static void begin_line(struct compare *c, const char *name)
 {
-	cw_clear(&c->work);
+	work_clear(&c->work);
 	fputs("    ", stdout);
-	fk_put_name(name);
+	fork_put_name(name);
 }
 
 static void on_range(void *ctx, uint64_t offset, uint64_t length)
@@ -50,7 +50,7 @@ static void on_range(void *ctx, uint64_t offset, uint64_t length)
 	c->bytes += length;
 	if (!c->all && c->ranges > RANGES_SHOWN)
 		return;
-	cw_clear(&c->work);
+	work_clear(&c->work);
 	printf("      %llu+%llu\n", (unsigned long long)offset, (unsigned long long)length);
 	fflush(stdout);
 }
@@ -58,8 +58,8 @@ static void on_range(void *ctx, uint64_t offset, uint64_t length)
 static void end_ranges(struct compare *c)
 {
 	char size[32];
-	fk_size_text(size, sizeof size, c->bytes);
-	cw_clear(&c->work);
+	fork_size_text(size, sizeof size, c->bytes);
+	work_clear(&c->work);
 	if (!c->all && c->ranges > RANGES_SHOWN)
 		printf("      and %llu more; all %llu ranges have %s\n",
 		       (unsigned long long)(c->ranges - RANGES_SHOWN),
@@ -80,8 +80,8 @@ static void not_read(struct compare *c, const char *name, int which, int rc)
 static int compare_files(struct compare *c, const char *name, const struct stat st[2])
 {
 	int fd[2], at = 0;
-	fd[0] = cb_open(c->branch, name);
-	fd[1] = fd[0] < 0 ? -1 : cb_open(c->live, name);
+	fd[0] = beneath_open(c->branch, name);
+	fd[1] = fd[0] < 0 ? -1 : beneath_open(c->live, name);
 	int rc = fd[0] < 0 ? fd[0] : fd[1] < 0 ? fd[1] : 0;
 	c->name = name;
 	c->ranges = c->bytes = 0;
@@ -127,7 +127,7 @@ static void differs(struct compare *c, const char *name, const char *how)
 static int compare_one(struct compare *c, const char *name, const struct stat *branch)
 {
 	struct stat st[2] = {*branch};
-	int rc = cb_stat(c->live, name, &st[1]);
+	int rc = beneath_stat(c->live, name, &st[1]);
 	if (rc == -ENOENT || rc == -ENOTDIR || rc == -ELOOP) {
 		c->only_branch++;
 		differs(c, name, ": only in the branch");
@@ -150,7 +150,7 @@ static int compare_one(struct compare *c, const char *name, const struct stat *b
 static int find_live_in_branch(struct compare *c, const char *name, const struct stat *live)
 {
 	struct stat st;
-	int rc = cb_stat(c->branch, name, &st);
+	int rc = beneath_stat(c->branch, name, &st);
 	(void)live;
 	if (rc == -ENOENT || rc == -ENOTDIR || rc == -ELOOP) {
 		c->only_live++;
@@ -172,7 +172,7 @@ static int each_file(struct compare *c, const char *dir,
 	if (!fts)
 		return -errno;
 	while (rc == 0 && (e = dir_walk(fts)) != NULL) {
-		if (cw_stopped())
+		if (work_stopped())
 			rc = -ECANCELED;
 		else if (e->fts_info == FTS_D || e->fts_info == FTS_DP ||
 			 ((e->fts_info == FTS_NS || e->fts_info == FTS_DNR) &&
@@ -189,21 +189,21 @@ static int each_file(struct compare *c, const char *dir,
 	return rc;
 }
 
-static void print_heading(const struct fk_job *j)
+static void print_heading(const struct fork_job *j)
 {
 	struct meta_record rec;
 	time_t when;
 	printf("  compared with the live copy, %s. If its VM runs, its files change meanwhile.\n"
 	       "  Ranges are given as OFFSET+LENGTH in bytes:\n",
 	       j->data);
-	if (cr_read(j->conf.store, &rec, &when) == 0 && rec.durable.standing == VC_SYNCING)
+	if (record_read(j->conf.store, &rec, &when) == 0 && rec.durable.standing == CORE_SYNCING)
 		puts("  (this host's live copy is incomplete: what has not yet been copied from "
 		     "the other host is listed too)");
 }
 
 static void print_summary(struct compare *c, int rc)
 {
-	cw_clear(&c->work);
+	work_clear(&c->work);
 	if (rc == -ECANCELED)
 		puts("  interrupted: the rest was not compared");
 	else if (rc < 0)
@@ -217,7 +217,7 @@ static void print_summary(struct compare *c, int rc)
 	putchar('\n');
 }
 
-int fk_compare(const struct fk_job *j, const char *branch, bool all)
+int fork_compare(const struct fork_job *j, const char *branch, bool all)
 {
 	char data[DIR_PATH_MAX];
 	struct compare c = {.all = all};
@@ -234,9 +234,9 @@ int fk_compare(const struct fk_job *j, const char *branch, bool all)
 	} else {
 		print_heading(j);
 		fflush(stdout);
-		(void)fk_tree_bytes(data, &bytes[0]); /* for progress only */
-		(void)fk_tree_bytes(j->data, &bytes[1]);
-		cw_begin(&c.work, "comparing", bytes[0] + bytes[1]);
+		(void)fork_tree_bytes(data, &bytes[0]); /* for progress only */
+		(void)fork_tree_bytes(j->data, &bytes[1]);
+		work_begin(&c.work, "comparing", bytes[0] + bytes[1]);
 		rc = each_file(&c, data, compare_one);
 		if (rc == 0)
 			rc = each_file(&c, j->data, find_live_in_branch);

@@ -79,8 +79,8 @@ static int check_room(const struct export *x)
 	uint64_t bytes = (uint64_t)x->st.st_blocks * 512;
 	if (!vt_space_at(x->parent, &space) || vt_space_fits(&space, bytes))
 		return 0; /* if the room is not known, the copying will tell */
-	fk_size_text(needed, sizeof needed, bytes + space.spare_bytes);
-	fk_size_text(there, sizeof there, space.free_bytes);
+	fork_size_text(needed, sizeof needed, bytes + space.spare_bytes);
+	fork_size_text(there, sizeof there, space.free_bytes);
 	return vt_fail(x->fail, -ENOSPC, "%s has %s free, but the file needs %s", x->parent, there,
 		       needed);
 }
@@ -108,7 +108,7 @@ static void write_out(int fd, uint64_t offset, size_t length)
 	(void)posix_fadvise(fd, (off_t)offset, (off_t)length, POSIX_FADV_DONTNEED);
 }
 
-static int copy_data(const struct export *x, struct cw_work *work, uint8_t *mem)
+static int copy_data(const struct export *x, struct work *work, uint8_t *mem)
 {
 	uint64_t size = (uint64_t)x->st.st_size;
 	for (uint64_t pos = 0; pos < size;) {
@@ -119,10 +119,10 @@ static int copy_data(const struct export *x, struct cw_work *work, uint8_t *mem)
 		/* [pos, stop) is copied; what is read begins and ends with whole blocks */
 		uint64_t stop = end > data ? (uint64_t)end : size;
 		pos = data > (off_t)pos ? (uint64_t)data : pos;
-		uint64_t begin = pos & ~(uint64_t)(CB_ALIGN - 1);
+		uint64_t begin = pos & ~(uint64_t)(BENEATH_ALIGN - 1);
 		stop = stop > begin + PIECE ? begin + PIECE : stop;
-		size_t blocks = (stop - begin + CB_ALIGN - 1) & ~(size_t)(CB_ALIGN - 1);
-		ssize_t n = cb_read(x->from, mem, blocks, begin);
+		size_t blocks = (stop - begin + BENEATH_ALIGN - 1) & ~(size_t)(BENEATH_ALIGN - 1);
+		ssize_t n = beneath_read(x->from, mem, blocks, begin);
 		if (n >= 0 && begin + (uint64_t)n < stop)
 			n = -EIO; /* it is a file that nobody writes to */
 		if (n < 0)
@@ -133,9 +133,9 @@ static int copy_data(const struct export *x, struct cw_work *work, uint8_t *mem)
 			return vt_fail(x->fail, rc, "cannot write to %s: %s", x->parent,
 				       strerror(-rc));
 		write_out(x->to, pos, stop - pos);
-		cw_add(work, stop - pos);
+		work_add(work, stop - pos);
 		pos = stop;
-		if (cw_stopped())
+		if (work_stopped())
 			return vt_fail(x->fail, -ECANCELED, "interrupted");
 	}
 	return 0;
@@ -143,15 +143,15 @@ static int copy_data(const struct export *x, struct cw_work *work, uint8_t *mem)
 
 static int copy(struct export *x)
 {
-	struct cw_work work;
+	struct work work;
 	const struct timespec times[2] = {x->st.st_atim, x->st.st_mtim};
 	int rc = 0;
-	cw_begin(&work, "exporting", (uint64_t)x->st.st_blocks * 512);
+	work_begin(&work, "exporting", (uint64_t)x->st.st_blocks * 512);
 	if (ioctl(x->to, FICLONE, x->from) < 0) { /* on one xfs or btrfs nothing is copied */
-		uint8_t *mem = aligned_alloc(CB_ALIGN, PIECE);
+		uint8_t *mem = aligned_alloc(BENEATH_ALIGN, PIECE);
 		rc = mem ? copy_data(x, &work, mem) : vt_fail(x->fail, -ENOMEM, "out of memory");
 		free(mem);
-		cw_clear(&work);
+		work_clear(&work);
 	}
 	if (rc == 0 &&
 	    (ftruncate(x->to, x->st.st_size) < 0 || futimens(x->to, times) < 0 || fsync(x->to) < 0))
@@ -233,7 +233,7 @@ static int open_file(const char *branch, const char *file, struct vt_fail *fail)
 	int dir = rc < 0 ? -1 : open(data, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 	if (dir < 0)
 		return vt_fail(fail, rc < 0 ? rc : -errno, "cannot open %s", data);
-	int fd = cb_open(dir, file);
+	int fd = beneath_open(dir, file);
 	close(dir);
 	if (fd >= 0)
 		return fd;
@@ -245,7 +245,8 @@ static int open_file(const char *branch, const char *file, struct vt_fail *fail)
 		       other ? "only regular files can be exported, one at a time" : strerror(-fd));
 }
 
-int fk_export(const struct fk_job *j, const char *what, const char *output, struct vt_fail *fail)
+int fork_export(const struct fork_job *j, const char *what, const char *output,
+		struct vt_fail *fail)
 {
 	char name[DIR_PATH_MAX], branch[DIR_PATH_MAX];
 	const char *slash = strchr(what, '/');
@@ -256,10 +257,10 @@ int fk_export(const struct fk_job *j, const char *what, const char *output, stru
 			       "discard-fork %s --list`",
 			       j->conf.name, j->conf.name);
 	snprintf(name, sizeof name, "%.*s", (int)(slash - what), what);
-	int rc = fk_find_kept(j, name, branch, fail);
+	int rc = fork_find_kept(j, name, branch, fail);
 	if (rc < 0)
 		return rc;
-	int lock = fk_lock_kept(branch, LOCK_SH, fail); /* it is not deleted meanwhile */
+	int lock = fork_lock_kept(branch, LOCK_SH, fail); /* it is not deleted meanwhile */
 	if (lock == -EBUSY)
 		return lock;
 	struct vt_fail why = {0};
@@ -273,6 +274,6 @@ int fk_export(const struct fk_job *j, const char *what, const char *output, stru
 	if (rc < 0)
 		return vt_fail(fail, rc, "%s; nothing was exported", why.text);
 	printf("unit %s: %s was exported to %s\n", j->conf.name, what, output);
-	fk_print_incomplete_note(j, branch);
+	fork_print_incomplete_note(j, branch);
 	return 0;
 }

@@ -51,12 +51,12 @@ static int measure_tree(const char *dir, uint64_t *out, time_t *changed)
 	return rc;
 }
 
-int fk_tree_bytes(const char *dir, uint64_t *out)
+int fork_tree_bytes(const char *dir, uint64_t *out)
 {
 	return measure_tree(dir, out, NULL);
 }
 
-void fk_size_text(char *out, size_t cap, uint64_t bytes)
+void fork_size_text(char *out, size_t cap, uint64_t bytes)
 {
 	if (bytes < 10ull << 20)
 		snprintf(out, cap, "%llu KiB", (unsigned long long)(bytes + 1023) / 1024);
@@ -82,7 +82,7 @@ static void put_time(const char *what, time_t when)
 }
 
 /* How old the branch is: since when nothing was added to it, and what its data is of. */
-static void print_age(const struct fk_job *j, const char *path, const char *name)
+static void print_age(const struct fork_job *j, const char *path, const char *name)
 {
 	char data[DIR_PATH_MAX];
 	uint64_t bytes;
@@ -99,22 +99,22 @@ static void print_age(const struct fk_job *j, const char *path, const char *name
 
 enum copy { COMPLETE, INCOMPLETE, HAS_OLDER, UNKNOWN };
 
-static enum copy copy_in(const char *store, struct vs_older *older)
+static enum copy copy_in(const char *store, struct store_older *older)
 {
 	struct meta_record rec;
 	time_t when;
-	if (cr_read(store, &rec, &when) != 0)
+	if (record_read(store, &rec, &when) != 0)
 		return UNKNOWN;
-	if (rec.durable.standing != VC_SYNCING)
+	if (rec.durable.standing != CORE_SYNCING)
 		return COMPLETE;
-	bool has =
-	    vs_older_find(store, older, NULL) > VS_OLDER_NONE && rec.durable.undo == older->era;
+	bool has = store_older_find(store, older, NULL) > STORE_OLDER_NONE &&
+		   rec.durable.undo == older->era;
 	return has ? HAS_OLDER : INCOMPLETE;
 }
 
-void fk_print_incomplete_note(const struct fk_job *j, const char *store)
+void fork_print_incomplete_note(const struct fork_job *j, const char *store)
 {
-	struct vs_older older;
+	struct store_older older;
 	enum copy copy = copy_in(store, &older);
 	if (copy == UNKNOWN)
 		puts("  note: this branch may be incomplete: without its metadata nobody can tell");
@@ -133,26 +133,26 @@ void fk_print_incomplete_note(const struct fk_job *j, const char *store)
 	putchar('\n');
 }
 
-static void print_kept(const struct fk_job *j, const char *path, const char *name)
+static void print_kept(const struct fork_job *j, const char *path, const char *name)
 {
 	char size[32] = "?";
 	uint64_t bytes;
 	struct meta_record rec;
 	time_t when;
-	if (fk_tree_bytes(path, &bytes) == 0)
-		fk_size_text(size, sizeof size, bytes);
+	if (fork_tree_bytes(path, &bytes) == 0)
+		fork_size_text(size, sizeof size, bytes);
 	printf("%s  %s  ", name, size);
 	if (strstr(name, deleting))
 		puts("its deletion was interrupted; run it again");
-	else if (cr_read(path, &rec, &when) == 0)
-		cr_print_line(stdout, &rec, when);
+	else if (record_read(path, &rec, &when) == 0)
+		record_print_line(stdout, &rec, when);
 	else
 		puts("its metadata cannot be read");
 	print_age(j, path, name);
-	fk_print_incomplete_note(j, path);
+	fork_print_incomplete_note(j, path);
 }
 
-int fk_list(const struct fk_job *j, enum fk_detail detail, struct vt_fail *fail)
+int fork_list(const struct fork_job *j, enum fork_detail detail, struct vt_fail *fail)
 {
 	char parent[DIR_PATH_MAX], path[DIR_PATH_MAX];
 	int found = 0, rc = 0, error = 0;
@@ -164,8 +164,8 @@ int fk_list(const struct fk_job *j, enum fk_detail detail, struct vt_fail *fail)
 		if (found++ == 0)
 			printf("kept branches of %s, in %s:\n", j->conf.name, parent);
 		print_kept(j, path, e.name);
-		if (rc != -ECANCELED && detail != FK_BRIEF && !strstr(e.name, deleting)) {
-			int now = fk_compare(j, path, detail == FK_ALL_RANGES);
+		if (rc != -ECANCELED && detail != FORK_BRIEF && !strstr(e.name, deleting)) {
+			int now = fork_compare(j, path, detail == FORK_ALL_RANGES);
 			rc = now < 0 ? now : rc;
 		}
 	}
@@ -178,7 +178,7 @@ int fk_list(const struct fk_job *j, enum fk_detail detail, struct vt_fail *fail)
 	return found;
 }
 
-int fk_find_kept(const struct fk_job *j, const char *name, char *path, struct vt_fail *fail)
+int fork_find_kept(const struct fork_job *j, const char *name, char *path, struct vt_fail *fail)
 {
 	char parent[DIR_PATH_MAX], given[DIR_PATH_MAX];
 	int n = snprintf(given, sizeof given, "%s", name);
@@ -205,11 +205,11 @@ int fk_find_kept(const struct fk_job *j, const char *name, char *path, struct vt
 	return 0;
 }
 
-int fk_check_delete(const struct fk_job *j, const char *name, char *path, uint64_t *bytes,
-		    struct vt_fail *fail)
+int fork_check_delete(const struct fork_job *j, const char *name, char *path, uint64_t *bytes,
+		      struct vt_fail *fail)
 {
 	char found[DIR_PATH_MAX];
-	int rc = fk_find_kept(j, name, path, fail);
+	int rc = fork_find_kept(j, name, path, fail);
 	if (rc < 0)
 		return rc;
 	rc = dir_mount_below(path, found, sizeof found);
@@ -217,13 +217,13 @@ int fk_check_delete(const struct fk_job *j, const char *name, char *path, uint64
 		return vt_fail(fail, rc < 0 ? rc : -EBUSY,
 			       "%s is mounted; unmount it first; nothing was changed",
 			       rc < 0 ? path : found);
-	rc = fk_tree_bytes(path, bytes);
+	rc = fork_tree_bytes(path, bytes);
 	return rc < 0 ? vt_fail(fail, rc, "cannot read %s: %s; nothing was changed", path,
 				strerror(-rc))
 		      : 0;
 }
 
-int fk_lock_kept(const char *path, int how, struct vt_fail *fail)
+int fork_lock_kept(const char *path, int how, struct vt_fail *fail)
 {
 	char meta[DIR_PATH_MAX];
 	if (dir_join(meta, path, "meta") < 0)
@@ -238,11 +238,11 @@ int fk_lock_kept(const char *path, int how, struct vt_fail *fail)
 		       "%s is in use by a worker or another command; nothing was changed", path);
 }
 
-int fk_delete(const char *path, struct vt_fail *fail)
+int fork_delete(const char *path, struct vt_fail *fail)
 {
 	char doomed[DIR_PATH_MAX], parent[DIR_PATH_MAX];
 	size_t n = strlen(path), tail = sizeof deleting - 1;
-	int lock = fk_lock_kept(path, LOCK_EX, fail);
+	int lock = fork_lock_kept(path, LOCK_EX, fail);
 	if (lock == -EBUSY)
 		return lock;
 	int rc = 0;

@@ -15,7 +15,7 @@
 
 #define SAME_SECOND 100 /* branches given up within one second, at most */
 
-static int fill_paths(struct fk_job *j, struct vt_fail *fail)
+static int fill_paths(struct fork_job *j, struct vt_fail *fail)
 {
 	int n = snprintf(j->fresh, sizeof j->fresh, "%s.discard-new", j->conf.store);
 	int rc = n < 0 || (size_t)n >= sizeof j->fresh ? -ENAMETOOLONG : 0;
@@ -31,20 +31,20 @@ static int fill_paths(struct fk_job *j, struct vt_fail *fail)
 static bool is_blank(const char *meta)
 {
 	struct metafile file;
-	struct vc_durable d;
+	struct core_durable d;
 	int damaged;
 	if (dir_kind(meta) == DIR_ABSENT)
 		return true;
 	if (metafile_open(&file, meta, &d, &damaged, NULL) < 0)
 		return false; /* not readable: never take it for nothing */
 	metafile_close(&file);
-	return d.log.count == 0 && d.standing == VC_SYNCING;
+	return d.log.count == 0 && d.standing == CORE_SYNCING;
 }
 
-bool fk_fork_recorded(const struct fk_job *j)
+bool fork_recorded(const struct fork_job *j)
 {
 	struct metafile file;
-	struct vc_durable d;
+	struct core_durable d;
 	int damaged;
 	if (metafile_open(&file, j->meta, &d, &damaged, NULL) < 0)
 		return false;
@@ -52,22 +52,23 @@ bool fk_fork_recorded(const struct fk_job *j)
 	return d.fork;
 }
 
-static int inspect_fresh_store(const struct fk_job *j, struct vt_fail *fail)
+static int inspect_fresh_store(const struct fork_job *j, struct vt_fail *fail)
 {
 	char meta[DIR_PATH_MAX], data[DIR_PATH_MAX];
 	int kind = dir_kind(j->fresh);
 	if (kind == DIR_ABSENT)
-		return FK_NONE;
+		return FORK_NONE;
 	if (kind < 0 || kind == DIR_OTHER)
 		return vt_fail(fail, kind < 0 ? kind : -ENOTDIR, "cannot use %s: %s", j->fresh,
 			       kind < 0 ? strerror(-kind) : "it is not a directory; move it away");
 	if (dir_join(meta, j->fresh, "meta") < 0 || dir_join(data, j->fresh, "data") < 0)
 		return vt_fail(fail, -ENAMETOOLONG, "the path %s is too long", j->fresh);
 	kind = dir_kind(data);
-	return (kind == DIR_ABSENT || kind == DIR_EMPTY) && is_blank(meta) ? FK_SCRATCH : FK_BRANCH;
+	return (kind == DIR_ABSENT || kind == DIR_EMPTY) && is_blank(meta) ? FORK_SCRATCH
+									   : FORK_BRANCH;
 }
 
-int fk_inspect_store(struct fk_job *j, struct vt_fail *fail)
+int fork_inspect_store(struct fork_job *j, struct vt_fail *fail)
 {
 	int rc = fill_paths(j, fail);
 	if (rc < 0)
@@ -86,10 +87,10 @@ int fk_inspect_store(struct fk_job *j, struct vt_fail *fail)
 	return inspect_fresh_store(j, fail);
 }
 
-static int make_fresh_meta(const struct fk_job *j, struct vt_fail *fail)
+static int make_fresh_meta(const struct fork_job *j, struct vt_fail *fail)
 {
-	struct vc_durable first = {.standing =
-				       VC_SYNCING}; /* a second host's, as create makes it */
+	struct core_durable first = {.standing =
+					 CORE_SYNCING}; /* a second host's, as create makes it */
 	char meta[DIR_PATH_MAX], meta_new[DIR_PATH_MAX];
 	int rc = dir_join(meta, j->fresh, "meta");
 	if (rc == 0)
@@ -109,7 +110,7 @@ static int make_fresh_meta(const struct fk_job *j, struct vt_fail *fail)
 	return rc < 0 ? vt_fail(fail, rc, "cannot rename %s: %s", meta_new, strerror(-rc)) : 0;
 }
 
-int fk_prepare(struct fk_job *j, struct vt_fail *fail)
+int fork_prepare(struct fork_job *j, struct vt_fail *fail)
 {
 	char data[DIR_PATH_MAX];
 	int rc = dir_join(data, j->fresh, "data");
@@ -130,10 +131,10 @@ int fk_prepare(struct fk_job *j, struct vt_fail *fail)
 	return make_fresh_meta(j, fail);
 }
 
-void fk_unprepare(struct fk_job *j)
+void fork_unprepare(struct fork_job *j)
 {
 	char path[DIR_PATH_MAX];
-	if (inspect_fresh_store(j, NULL) != FK_SCRATCH)
+	if (inspect_fresh_store(j, NULL) != FORK_SCRATCH)
 		return; /* it is the branch: never touched */
 	if (dir_join(path, j->fresh, "meta.new") == 0)
 		(void)dir_drop_meta(path);
@@ -145,7 +146,7 @@ void fk_unprepare(struct fk_job *j)
 }
 
 /* Under the lock: nothing mounted, and the branch is one that is worth a name. */
-static int check_still(const struct fk_job *j, struct vt_fail *fail)
+static int check_still(const struct fork_job *j, struct vt_fail *fail)
 {
 	int mounted = vt_mount_at(j->conf.directory, NULL, 0, NULL);
 	if (mounted != 0)
@@ -157,10 +158,10 @@ static int check_still(const struct fk_job *j, struct vt_fail *fail)
 	return 0;
 }
 
-int fk_exchange(struct fk_job *j, struct vt_fail *fail)
+int fork_exchange(struct fork_job *j, struct vt_fail *fail)
 {
 	struct metafile lock;
-	struct vc_durable d;
+	struct core_durable d;
 	char parent[DIR_PATH_MAX];
 	int damaged;
 	int rc = metafile_open(&lock, j->meta, &d, &damaged, fail);
@@ -186,7 +187,7 @@ int fk_exchange(struct fk_job *j, struct vt_fail *fail)
 	return rc;
 }
 
-int fk_name_branch(struct fk_job *j, struct vt_fail *fail)
+int fork_name_branch(struct fork_job *j, struct vt_fail *fail)
 {
 	char stamp[32];
 	time_t now = time(NULL);

@@ -17,7 +17,7 @@
 
 struct lost {
 	const char *host;
-	struct sv_sample site;
+	struct status_sample site;
 	bool answers, coordinator; /* Pacemaker, at the last look */
 	unsigned units;
 	struct lost_unit unit[VT_UNITS_MAX];
@@ -26,7 +26,7 @@ struct lost {
 static int refresh_site(struct lost *l)
 {
 	struct vt_fail fail = {0};
-	int rc = sv_inspect_mirrors(&l->site, "", &fail);
+	int rc = status_inspect_mirrors(&l->site, "", &fail);
 	if (rc < 0)
 		return vt_error(ask_exit_code(rc), "%s", fail.text);
 	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, &fail);
@@ -35,7 +35,7 @@ static int refresh_site(struct lost *l)
 	l->answers = crm != NULL;
 	l->coordinator = crm && crm->coordinator;
 	if (crm)
-		sv_inspect_vms(&l->site, crm);
+		status_inspect_vms(&l->site, crm);
 	free(crm);
 	return EX_DONE;
 }
@@ -59,9 +59,9 @@ static int check(struct lost *l)
 
 static void plan(struct lost *l)
 {
-	const struct sv_list *list = &l->site.list;
+	const struct status_list *list = &l->site.list;
 	printf("%s does not answer. Without it:\n\n", l->host);
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+	for (const struct status_unit *u = list->unit; u < list->unit + list->count; u++)
 		if (strcmp(u->host[1].name, l->host) == 0)
 			l->unit[l->units++] = lost_plan_unit(u);
 	printf("\nMake sure that %s is off. If it is only cut off, both hosts will run the same "
@@ -83,7 +83,7 @@ static void record(const struct lost *l)
 static bool follow(struct lost *l, struct lost_unit *u)
 {
 	for (unsigned i = 0; u->code < 0 && i < l->site.list.count; i++) {
-		const struct sv_unit *unit = &l->site.list.unit[i];
+		const struct status_unit *unit = &l->site.list.unit[i];
 		if (strcmp(unit->name, u->name) != 0)
 			continue;
 		if (!unit->host[1].gone)

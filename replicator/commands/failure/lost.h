@@ -21,7 +21,7 @@
  * cluster nor on any network, including the data links of the units in `list`. Returns EX_DONE if
  * so, or another exit code after printing the error.
  */
-int lost_check_silent(const char *host, const struct sv_list *list);
+int lost_check_silent(const char *host, const struct status_list *list);
 /*
  * Confirms to Pacemaker that `host` is fenced, and makes corosync give this host quorum without it.
  * Returns EX_DONE, or EX_FAILED after printing the error.
@@ -47,13 +47,13 @@ struct lost_unit {
  * Decides what the unit needs, and prints a line with that and with what it may lose. Returns the
  * plan; its code is -1, or EX_FAILED for LOST_LEAVE.
  */
-struct lost_unit lost_plan_unit(const struct sv_unit *unit);
+struct lost_unit lost_plan_unit(const struct status_unit *unit);
 /*
  * Does the step of u->plan that is due in the unit's current state, and prints it. Call it after
  * each poll until it sets u->code, which it does when the VM runs here, is meant to stay off, or
  * cannot be brought back. `cause` is the reason why the VM is off.
  */
-void lost_advance_unit(struct lost_unit *u, const struct sv_unit *unit,
+void lost_advance_unit(struct lost_unit *u, const struct status_unit *unit,
 		       const struct vm_cause *cause);
 
 #endif

@@ -63,7 +63,8 @@ static int still_answers(const char *host, const char *how, const char *where)
 			host, how, where);
 }
 
-static int check_networks(const char *host, const struct vt_kv *node, const struct sv_list *list)
+static int check_networks(const char *host, const struct vt_kv *node,
+			  const struct status_list *list)
 {
 	const char *key, *address;
 	char named[VT_WITNESS_TEXT];
@@ -73,7 +74,7 @@ static int check_networks(const char *host, const struct vt_kv *node, const stru
 	for (size_t pos = 0; vt_kv_next(node, &pos, &key, &address);)
 		if (strcmp(key, "address") == 0 && answers_at(address))
 			return still_answers(host, "it answers at ", address);
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+	for (const struct status_unit *u = list->unit; u < list->unit + list->count; u++)
 		if (strcmp(u->host[1].name, host) == 0 && u->host[0].ring >= 0)
 			return still_answers(host, "it answers on the data link of ", u->name);
 	if (vt_kv_long(node, "quorate", 0) == 0 && reaches_quorum_device())
@@ -82,7 +83,7 @@ static int check_networks(const char *host, const struct vt_kv *node, const stru
 	return EX_DONE;
 }
 
-int lost_check_silent(const char *host, const struct sv_list *list)
+int lost_check_silent(const char *host, const struct status_list *list)
 {
 	struct vt_kv node;
 	int rc = ask_node(host, &node);

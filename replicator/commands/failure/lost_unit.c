@@ -23,7 +23,7 @@ static bool is_stranded(const struct vt_kv *facts)
 	       fact_equals(facts, "standing", "paired") && fact_equals(facts, "token", "0");
 }
 
-static enum lost_plan plan_by_worker(const struct sv_unit *unit, const struct vt_kv *facts,
+static enum lost_plan plan_by_worker(const struct status_unit *unit, const struct vt_kv *facts,
 				     char loss[LOSS_TEXT])
 {
 	if (fact_equals(facts, "usable", "no")) {
@@ -49,11 +49,11 @@ static enum lost_plan plan_by_worker(const struct sv_unit *unit, const struct vt
 }
 
 /* Without quorum no worker runs. The core says what one would say. */
-static enum lost_plan plan_by_store(const struct sv_unit *unit, char loss[LOSS_TEXT])
+static enum lost_plan plan_by_store(const struct status_unit *unit, char loss[LOSS_TEXT])
 {
-	static struct vc_state core; /* large */
+	static struct core_state core; /* large */
 	struct vt_unitconf conf;
-	struct vc_durable d;
+	struct core_durable d;
 	struct tm tm = {0};
 	time_t when = 0;
 	char recorded[48];
@@ -62,21 +62,22 @@ static enum lost_plan plan_by_store(const struct sv_unit *unit, char loss[LOSS_T
 		snprintf(loss, LOSS_TEXT, "what DRBD lacks here; DRBD decides, and is not forced");
 		return LOST_GOES_ON;
 	}
-	if (rc != 0 || cr_read_as_worker(conf.store, &d, &when) != 0)
+	if (rc != 0 || record_read_as_worker(conf.store, &d, &when) != 0)
 		return LOST_LEAVE;
-	if (d.standing == VC_SYNCING) {
+	if (d.standing == CORE_SYNCING) {
 		snprintf(loss, LOSS_TEXT,
 			 "all that this host was catching up on: it returns to its older copy");
 		return d.undo ? LOST_FORCE : LOST_LEAVE;
 	}
-	vc_init(&core,
-		&(struct vc_config){.slot = vt_unitconf_slot(&conf, unit->host[0].name) == 1}, &d);
-	struct vc_advice advice = vc_advise(&core, 0);
-	if (advice.answer == VC_YES)
+	core_init(&core,
+		  &(struct core_config){.slot = vt_unitconf_slot(&conf, unit->host[0].name) == 1},
+		  &d);
+	struct core_advice advice = core_advise(&core, 0);
+	if (advice.answer == CORE_YES)
 		return LOST_GOES_ON;
 	gmtime_r(&when, &tm);
 	strftime(recorded, sizeof recorded, "at %FT%TZ", &tm);
-	vc_expand(loss, LOSS_TEXT, advice.loses, unit->host[1].name, recorded);
+	core_expand(loss, LOSS_TEXT, advice.loses, unit->host[1].name, recorded);
 	return LOST_FORCE;
 }
 
@@ -88,7 +89,7 @@ static void leave(struct lost_unit *u)
 	u->code = EX_FAILED;
 }
 
-struct lost_unit lost_plan_unit(const struct sv_unit *unit)
+struct lost_unit lost_plan_unit(const struct status_unit *unit)
 {
 	static const char *const does[] = {[LOST_GOES_ON] = "goes on with",
 					   [LOST_FORCE] = "is forced to use",
@@ -120,7 +121,7 @@ static void order(struct lost_unit *u, const char *verb, const char *done)
 }
 
 /* False: its copy needs nothing. */
-static bool free_copy(struct lost_unit *u, const struct sv_unit *unit)
+static bool free_copy(struct lost_unit *u, const struct status_unit *unit)
 {
 	struct vt_kv facts;
 	char loss[LOSS_TEXT];
@@ -145,13 +146,13 @@ static bool free_copy(struct lost_unit *u, const struct sv_unit *unit)
 	return true;
 }
 
-void lost_advance_unit(struct lost_unit *u, const struct sv_unit *unit,
+void lost_advance_unit(struct lost_unit *u, const struct status_unit *unit,
 		       const struct vm_cause *cause)
 {
-	const struct sv_host *own = &unit->host[0];
+	const struct status_host *own = &unit->host[0];
 	if (free_copy(u, unit) || unit->vm.wait)
 		return;
-	bool runs = sv_vm_is_up(unit);
+	bool runs = status_vm_is_up(unit);
 	/* The copy of a VM that is switched off is forced too, so its mirror is waited for. */
 	bool rests = unit->vm.state == VT_VM_OFF && cause->wanted;
 	if (runs && own->held < 0 && strcmp(unit->vm.host, own->name) == 0)

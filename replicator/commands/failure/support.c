@@ -28,7 +28,7 @@ struct args {
 };
 
 /* This host's name in the cluster: vmtwind's word, else the host name. */
-static void find_hosts(struct sp_job *j)
+static void find_hosts(struct support_job *j)
 {
 	struct vt_kv reply;
 	struct vt_fail fail = {0};
@@ -46,7 +46,7 @@ static void find_hosts(struct sp_job *j)
 			snprintf(j->peer, sizeof j->peer, "%s", j->conf.hosts[i]);
 }
 
-static int load(struct sp_job *j, struct vt_fail *fail)
+static int load(struct support_job *j, struct vt_fail *fail)
 {
 	char stamp[32];
 	struct vt_fail why = {0};
@@ -67,7 +67,8 @@ static int load(struct sp_job *j, struct vt_fail *fail)
 
 /* The archive's file, made first so that what is wrong with it is told before anything else is
  * done. */
-static int open_output(const struct sp_job *j, const char *given, char *path, struct vt_fail *fail)
+static int open_output(const struct support_job *j, const char *given, char *path,
+		       struct vt_fail *fail)
 {
 	int n = given ? snprintf(path, DIR_PATH_MAX, "%s", given)
 		      : snprintf(path, DIR_PATH_MAX, "%s.tar.gz", j->name);
@@ -86,7 +87,7 @@ static int open_output(const struct sp_job *j, const char *given, char *path, st
 		       errno == EEXIST ? "; choose another name with --output" : "");
 }
 
-static int make_work(struct sp_job *j, const char *output, struct vt_fail *fail)
+static int make_work(struct support_job *j, const char *output, struct vt_fail *fail)
 {
 	char base[DIR_PATH_MAX] = ".";
 	if (strcmp(output, "-") == 0)
@@ -114,10 +115,10 @@ static int make_work(struct sp_job *j, const char *output, struct vt_fail *fail)
  * ------------------------------------------------------------------------------- */
 
 /* Unpacks the other host's part of an archive made there. Nothing else of it is taken. */
-static int unpack_peer(const struct sp_job *j, const char *archive, struct vt_fail *fail)
+static int unpack_peer(const struct support_job *j, const char *archive, struct vt_fail *fail)
 {
 	char tar[DIR_PATH_MAX], to[DIR_PATH_MAX], pattern[DIR_PATH_MAX], found[DIR_PATH_MAX];
-	if (sp_find_program("tar", tar) < 0)
+	if (support_find_program("tar", tar) < 0)
 		return vt_fail(fail, -ENOENT, "the program tar is missing");
 	snprintf(to, sizeof to, "%.*s", (int)(strlen(j->dir) - strlen(j->host) - 1), j->dir);
 	snprintf(pattern, sizeof pattern, "vmtwin-support-%s-*/%s/*", j->unit, j->peer);
@@ -145,7 +146,7 @@ static int run_into_file(const char *const argv[], const char *path)
 }
 
 /* In a process of its own, which is ended if a broken cluster keeps it waiting. */
-static bool fetch_by_cluster(const struct sp_job *j, const char *archive)
+static bool fetch_by_cluster(const struct support_job *j, const char *archive)
 {
 	char text[DIR_PATH_MAX];
 	if (dir_join(text, j->work, "peer.base64") < 0)
@@ -162,10 +163,10 @@ static bool fetch_by_cluster(const struct sp_job *j, const char *archive)
 }
 
 /* If root may log in without being asked anything. It works while the cluster does not. */
-static int fetch_by_ssh(const struct sp_job *j, const char *archive, struct vt_fail *fail)
+static int fetch_by_ssh(const struct support_job *j, const char *archive, struct vt_fail *fail)
 {
 	char ssh[DIR_PATH_MAX];
-	int rc = sp_find_program("ssh", ssh);
+	int rc = support_find_program("ssh", ssh);
 	const char *const argv[] =
 	    {ssh,      "-o",	  "BatchMode=yes", "-o",      "ConnectTimeout=10", "--", j->peer,
 	     "vmtwin", "support", j->unit,	   "--local", "--output",	   "-",	 NULL};
@@ -175,7 +176,7 @@ static int fetch_by_ssh(const struct sp_job *j, const char *archive, struct vt_f
 		       : vt_fail(fail, -EIO, "it answers neither through the cluster nor by ssh");
 }
 
-static int fetch_peer(const struct sp_job *j, struct vt_fail *fail)
+static int fetch_peer(const struct support_job *j, struct vt_fail *fail)
 {
 	char archive[DIR_PATH_MAX];
 	if (dir_join(archive, j->work, "peer.tar.gz") < 0)
@@ -188,7 +189,7 @@ static int fetch_peer(const struct sp_job *j, struct vt_fail *fail)
 }
 
 /* Said on the screen and in the archive: exactly what to type, and where. */
-static int report_missing_peer_part(const struct sp_job *j, const char *why)
+static int report_missing_peer_part(const struct support_job *j, const char *why)
 {
 	char text[2048], path[DIR_PATH_MAX];
 	snprintf(text, sizeof text,
@@ -207,7 +208,7 @@ static int report_missing_peer_part(const struct sp_job *j, const char *why)
 	return fclose(f) == 0 ? 0 : -errno;
 }
 
-static int add_peer(const struct sp_job *j, const struct args *a, struct vt_fail *fail)
+static int add_peer(const struct support_job *j, const struct args *a, struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
 	int rc = 0;
@@ -239,10 +240,10 @@ static int add_peer(const struct sp_job *j, const struct args *a, struct vt_fail
 /* ---- the archive
  * ---------------------------------------------------------------------------------- */
 
-static int pack(const struct sp_job *j, int fd, struct vt_fail *fail)
+static int pack(const struct support_job *j, int fd, struct vt_fail *fail)
 {
 	char tar[DIR_PATH_MAX];
-	if (sp_find_program("tar", tar) < 0)
+	if (support_find_program("tar", tar) < 0)
 		return vt_fail(fail, -ENOENT, "the program tar is missing; install it");
 	const char *const *argv =
 	    ARGV(tar, "-cz", "-f", "-", "--owner=0", "--group=0", "-C", j->work, j->name);
@@ -252,12 +253,12 @@ static int pack(const struct sp_job *j, int fd, struct vt_fail *fail)
 	return rc == 0 ? 0 : vt_fail(fail, -EIO, "cannot write the archive: tar failed (%d)", rc);
 }
 
-static int make_archive(struct sp_job *j, const struct args *a, const char *output, int fd,
+static int make_archive(struct support_job *j, const struct args *a, const char *output, int fd,
 			struct vt_fail *fail)
 {
 	int rc = make_work(j, output, fail);
 	if (rc == 0)
-		rc = sp_collect(j, fail);
+		rc = support_collect(j, fail);
 	if (rc == 0)
 		rc = add_peer(j, a, fail);
 	if (rc == 0)
@@ -267,7 +268,7 @@ static int make_archive(struct sp_job *j, const struct args *a, const char *outp
 	return rc;
 }
 
-static int support(struct sp_job *j, const struct args *a)
+static int support(struct support_job *j, const struct args *a)
 {
 	char output[DIR_PATH_MAX];
 	struct vt_fail fail = {0};
@@ -301,7 +302,7 @@ static int support(struct sp_job *j, const struct args *a)
 int support_command(const struct vt_call *call)
 {
 	struct args a = {0};
-	struct sp_job j = {0};
+	struct support_job j = {0};
 	a.output = vt_value(call, "output", NULL);
 	a.peer_archive = vt_value(call, "peer-archive", NULL);
 	a.local = vt_given(call, "local");

@@ -14,9 +14,9 @@
 #include "base/conf/unitconf.h"
 #include "vm/unit/dirs.h"
 
-#define SP_LOG_MAX (16 << 20) /* bytes kept of the end of a log */
+#define SUPPORT_LOG_MAX (16 << 20) /* bytes kept of the end of a log */
 
-struct sp_job {
+struct support_job {
 	const char *unit, *unit_dir;
 	struct vt_unitconf conf;
 	bool have_conf;
@@ -35,16 +35,16 @@ struct sp_job {
  * there, and is no error. Returns 0, or a negative errno with `fail` set if the disk is full or
  * fails, or -EINTR if the command was interrupted.
  */
-int sp_collect(struct sp_job *job, struct vt_fail *fail);
+int support_collect(struct support_job *job, struct vt_fail *fail);
 /*
  * Returns true if a blocked SIGINT, SIGTERM or SIGHUP is pending. The caller should then clean up
  * what it has begun, before the signal ends the command.
  */
-bool sp_interrupted(void);
+bool support_interrupted(void);
 /*
  * Searches /usr/sbin, /usr/bin, /sbin and /bin for the program `name`, and stores its path in
  * out[DIR_PATH_MAX]. Returns 0, or -ENOENT.
  */
-int sp_find_program(const char *name, char *out);
+int support_find_program(const char *name, char *out);
 
 #endif

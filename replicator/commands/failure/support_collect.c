@@ -29,7 +29,7 @@
 #define PACEMAKER_LOG "/var/log/pacemaker/pacemaker.log"
 #define JOURNAL_LINES "50000"
 
-int sp_find_program(const char *name, char *out)
+int support_find_program(const char *name, char *out)
 {
 	static const char *const dirs[] = {"/usr/sbin", "/usr/bin", "/sbin", "/bin"};
 	for (size_t i = 0; i < sizeof dirs / sizeof dirs[0]; i++)
@@ -38,7 +38,7 @@ int sp_find_program(const char *name, char *out)
 	return -ENOENT;
 }
 
-bool sp_interrupted(void)
+bool support_interrupted(void)
 {
 	sigset_t waiting;
 	sigemptyset(&waiting);
@@ -47,9 +47,9 @@ bool sp_interrupted(void)
 	       sigismember(&waiting, SIGHUP);
 }
 
-static void note(struct sp_job *j, const char *name, const char *fmt, ...)
+static void note(struct support_job *j, const char *name, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
-static void note(struct sp_job *j, const char *name, const char *fmt, ...)
+static void note(struct support_job *j, const char *name, const char *fmt, ...)
 {
 	va_list ap;
 	fprintf(j->manifest, "%-18s ", name);
@@ -59,7 +59,7 @@ static void note(struct sp_job *j, const char *name, const char *fmt, ...)
 	fputc('\n', j->manifest);
 }
 
-static FILE *begin(const struct sp_job *j, const char *name)
+static FILE *begin(const struct support_job *j, const char *name)
 {
 	char path[DIR_PATH_MAX];
 	int fd = dir_join(path, j->dir, name) < 0
@@ -84,8 +84,8 @@ static int finish(FILE *f)
 /* ---- files
  * ---------------------------------------------------------------------------------------- */
 
-/* The end of the file at path, SP_LOG_MAX at most, to name. */
-static int take_file(struct sp_job *j, const char *path, const char *name)
+/* The end of the file at path, SUPPORT_LOG_MAX at most, to name. */
+static int take_file(struct support_job *j, const char *path, const char *name)
 {
 	char block[65536];
 	struct stat st;
@@ -97,7 +97,8 @@ static int take_file(struct sp_job *j, const char *path, const char *name)
 			close(fd);
 		return 0;
 	}
-	off_t at = st.st_size > SP_LOG_MAX ? st.st_size - SP_LOG_MAX : 0, end = st.st_size;
+	off_t at = st.st_size > SUPPORT_LOG_MAX ? st.st_size - SUPPORT_LOG_MAX : 0,
+	      end = st.st_size;
 	FILE *out = begin(j, name);
 	int rc = out ? 0 : -errno;
 	while (rc == 0 && at < end) {
@@ -111,7 +112,7 @@ static int take_file(struct sp_job *j, const char *path, const char *name)
 	}
 	close(fd);
 	int closed = out ? finish(out) : rc;
-	note(j, name, "%s%s", path, st.st_size > SP_LOG_MAX ? ", the last part" : "");
+	note(j, name, "%s%s", path, st.st_size > SUPPORT_LOG_MAX ? ", the last part" : "");
 	return rc < 0 ? rc : closed;
 }
 
@@ -132,7 +133,7 @@ static char *read_text(const char *path, size_t *len)
 	return text;
 }
 
-static int take_blanked(struct sp_job *j, const char *path, const char *name, const char *what,
+static int take_blanked(struct support_job *j, const char *path, const char *name, const char *what,
 			void (*copy)(const char *, size_t, FILE *))
 {
 	size_t len;
@@ -157,11 +158,11 @@ static int run_into(const char *path, const char *const *words, size_t count)
 {
 	char program[DIR_PATH_MAX];
 	const char *argv[12] = {program};
-	if (sp_interrupted())
+	if (support_interrupted())
 		return -EINTR;
 	if (words[0][0] == '/')
 		snprintf(program, sizeof program, "%s", words[0]);
-	else if (sp_find_program(words[0], program) < 0)
+	else if (support_find_program(words[0], program) < 0)
 		return -ENOENT;
 	for (size_t i = 1; i < count && i < 11; i++)
 		argv[i] = words[i];
@@ -174,7 +175,8 @@ static int run_into(const char *path, const char *const *words, size_t count)
 }
 
 /* One program's output under one name. A program that is missing or fails is told, no error. */
-static void take_output(struct sp_job *j, const char *name, const char *const *words, size_t count)
+static void take_output(struct support_job *j, const char *name, const char *const *words,
+			size_t count)
 {
 	char path[DIR_PATH_MAX], line[256] = "";
 	if (dir_join(path, j->dir, name) < 0)
@@ -194,7 +196,7 @@ static void take_output(struct sp_job *j, const char *name, const char *const *w
 	take_output(j, name, (const char *const[]){__VA_ARGS__}, \
 		    sizeof((const char *const[]){__VA_ARGS__}) / sizeof(const char *))
 
-static void take_own(struct sp_job *j)
+static void take_own(struct support_job *j)
 {
 	char self[DIR_PATH_MAX];
 	ssize_t n = readlink("/proc/self/exe", self, sizeof self - 1);
@@ -207,7 +209,7 @@ static void take_own(struct sp_job *j)
 	     j->unit_dir);
 }
 
-static void take_cluster(struct sp_job *j)
+static void take_cluster(struct support_job *j)
 {
 	char raw[DIR_PATH_MAX];
 	TAKE(j, "crm_mon.txt", "crm_mon", "-1rfA");
@@ -226,7 +228,7 @@ static void take_cluster(struct sp_job *j)
 	unlink(raw);
 }
 
-static void take_log(struct sp_job *j)
+static void take_log(struct support_job *j)
 {
 	if (access(VT_SYSTEMD_RUNS, F_OK) == 0)
 		TAKE(j, "vmtwind.journal", "journalctl", "-u", "vmtwind", "-u", "vmtwin-watch",
@@ -236,7 +238,7 @@ static void take_log(struct sp_job *j)
 }
 
 /* Of the end of a log, the lines that keeps() wants for that name. */
-static int take_lines(struct sp_job *j, const char *path, const char *name,
+static int take_lines(struct support_job *j, const char *path, const char *name,
 		      bool (*keeps)(const char *, const char *), const char *of)
 {
 	char *line = NULL;
@@ -245,7 +247,7 @@ static int take_lines(struct sp_job *j, const char *path, const char *name,
 	FILE *in = stat(path, &st) == 0 && S_ISREG(st.st_mode) ? fopen(path, "re") : NULL;
 	FILE *out = in ? begin(j, name) : NULL;
 	note(j, name, out ? "%s; only the lines about this VM" : "not taken: %s", path);
-	if (out && st.st_size > SP_LOG_MAX && fseeko(in, -SP_LOG_MAX, SEEK_END) == 0 &&
+	if (out && st.st_size > SUPPORT_LOG_MAX && fseeko(in, -SUPPORT_LOG_MAX, SEEK_END) == 0 &&
 	    !vt_torn_line(&line, &cap, in))
 		clearerr(in); /* that line has no beginning */
 	while (out && vt_torn_line(&line, &cap, in))
@@ -258,40 +260,41 @@ static int take_lines(struct sp_job *j, const char *path, const char *name,
 }
 
 /* libvirt logs to the journal, unless its configuration names a file. */
-static int take_libvirt_log(struct sp_job *j)
+static int take_libvirt_log(struct support_job *j)
 {
 	static const char *const query[] = {"journalctl",  "-u",	"libvirtd",
 					    "-u",	   "virtqemud", "-n",
 					    JOURNAL_LINES, "-o",	"short-iso-precise"};
 	char raw[DIR_PATH_MAX];
 	if (access(LIBVIRT_LOG, F_OK) == 0 || dir_join(raw, j->work, "libvirt.raw") < 0)
-		return take_lines(j, LIBVIRT_LOG, "libvirt.log", sp_keeps_libvirt, j->conf.domain);
+		return take_lines(j, LIBVIRT_LOG, "libvirt.log", support_keeps_libvirt,
+				  j->conf.domain);
 	run_into(raw, query, sizeof query / sizeof query[0]);
-	int rc = take_lines(j, raw, "libvirt.log", sp_keeps_libvirt, j->conf.domain);
+	int rc = take_lines(j, raw, "libvirt.log", support_keeps_libvirt, j->conf.domain);
 	unlink(raw);
 	return rc;
 }
 
-static int take_vm(struct sp_job *j)
+static int take_vm(struct support_job *j)
 {
 	char path[DIR_PATH_MAX + sizeof j->conf.domain + 32];
 	snprintf(path, sizeof path, "%s/data/%s.xml", j->conf.store, j->conf.domain);
-	int rc = take_blanked(j, path, "domain.xml", path, sp_redact_domain);
+	int rc = take_blanked(j, path, "domain.xml", path, support_redact_domain);
 	snprintf(path, sizeof path, "/var/log/libvirt/qemu/%s.log", j->conf.domain);
 	if (rc == 0)
-		rc = take_lines(j, path, "qemu.log", sp_keeps_qemu, j->conf.domain);
+		rc = take_lines(j, path, "qemu.log", support_keeps_qemu, j->conf.domain);
 	return rc == 0 ? take_libvirt_log(j) : rc;
 }
 
 /* ---- what is made here
  * ---------------------------------------------------------------------------- */
 
-static int take_eras(struct sp_job *j)
+static int take_eras(struct support_job *j)
 {
 	FILE *out = begin(j, "eras.txt");
 	if (!out)
 		return -errno;
-	cr_print_slots(out, j->conf.store);
+	record_print_slots(out, j->conf.store);
 	note(j, "eras.txt", "the unit's metadata in readable form");
 	return finish(out);
 }
@@ -338,7 +341,7 @@ static void print_mounts(FILE *out, const struct vt_unitconf *conf)
 		fclose(f);
 }
 
-static int take_store(struct sp_job *j)
+static int take_store(struct support_job *j)
 {
 	FILE *out = begin(j, "store.txt");
 	if (!out)
@@ -352,7 +355,7 @@ static int take_store(struct sp_job *j)
 	return rc;
 }
 
-static int take_versions(struct sp_job *j)
+static int take_versions(struct support_job *j)
 {
 	struct utsname u;
 	char path[DIR_PATH_MAX];
@@ -375,7 +378,7 @@ static int take_versions(struct sp_job *j)
 	return rc < 0 ? rc : take_file(j, "/usr/lib/os-release", "os-release");
 }
 
-static int open_manifest(struct sp_job *j)
+static int open_manifest(struct support_job *j)
 {
 	char when[32];
 	j->manifest = begin(j, "MANIFEST");
@@ -386,7 +389,7 @@ static int open_manifest(struct sp_job *j)
 	return 0;
 }
 
-int sp_collect(struct sp_job *j, struct vt_fail *fail)
+int support_collect(struct support_job *j, struct vt_fail *fail)
 {
 	int rc = open_manifest(j);
 	if (rc < 0)
@@ -416,14 +419,15 @@ int sp_collect(struct sp_job *j, struct vt_fail *fail)
 	if (rc == 0 && j->have_conf)
 		rc = take_vm(j);
 	if (rc == 0)
-		rc = take_lines(j, PACEMAKER_LOG, "pacemaker.log", sp_keeps_pacemaker, j->unit);
+		rc =
+		    take_lines(j, PACEMAKER_LOG, "pacemaker.log", support_keeps_pacemaker, j->unit);
 	if (!j->have_conf)
 		note(j, "eras.txt", "not taken: %s", j->conf_error);
 	if (rc == 0)
 		rc = take_versions(j);
 	int closed = finish(j->manifest);
 	rc = rc < 0 ? rc : closed;
-	if (rc == 0 && sp_interrupted())
+	if (rc == 0 && support_interrupted())
 		return vt_fail(fail, -EINTR, "interrupted");
 	return rc < 0 ? vt_fail(fail, rc, "cannot write in %s: %s", j->dir, strerror(-rc)) : 0;
 }

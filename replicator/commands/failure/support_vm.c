@@ -30,7 +30,7 @@ static void blank(xmlNode *parent)
 	}
 }
 
-void sp_redact_domain(const char *text, size_t len, FILE *out)
+void support_redact_domain(const char *text, size_t len, FILE *out)
 {
 	char *xml = strndup(text, len);
 	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
@@ -57,7 +57,7 @@ static bool has_any(const char *line, const char *const words[])
 }
 
 /* The lower levels, and the CIB's own daemon, have every change of the CIB, passwords too. */
-bool sp_keeps_pacemaker(const char *line, const char *name)
+bool support_keeps_pacemaker(const char *line, const char *name)
 {
 	const char *const levels[] = {"notice:", "warning:", "error:", "crit:",
 				      "NOTICE:", "WARNING:", "ERROR:", NULL};
@@ -71,7 +71,7 @@ bool sp_keeps_pacemaker(const char *line, const char *name)
 }
 
 /* Its debug lines have whole definitions, and what is said to QEMU. */
-bool sp_keeps_libvirt(const char *line, const char *name)
+bool support_keeps_libvirt(const char *line, const char *name)
 {
 	return strstr(line, name) &&
 	       has_any(line, (const char *const[]){"warning :", "error :", "libvirtd[",
@@ -81,7 +81,7 @@ bool sp_keeps_libvirt(const char *line, const char *name)
 
 /* Events and errors. Not QEMU's command line: that is the definition once more, with its secrets.
  */
-bool sp_keeps_qemu(const char *line, const char *name)
+bool support_keeps_qemu(const char *line, const char *name)
 {
 	size_t len = strcspn(line, "\n");
 	(void)name;

@@ -109,12 +109,13 @@ static void hold_cluster(struct site *s)
  * time, so its own stop on this host may come only after that wait. */
 static void leave_first(struct site *s)
 {
-	static struct sv_sample seen; /* large */
+	static struct status_sample seen; /* large */
 	struct vt_kv reply;
 	if (!s->other || strcmp(s->job.self, s->other) < 0 || s->job.crm->maintenance ||
-	    !is_idle(&s->job, s->job.self) || sv_inspect_mirrors(&seen, "", NULL) < 0)
+	    !is_idle(&s->job, s->job.self) || status_inspect_mirrors(&seen, "", NULL) < 0)
 		return;
-	for (const struct sv_unit *u = seen.list.unit; u < seen.list.unit + seen.list.count; u++)
+	for (const struct status_unit *u = seen.list.unit; u < seen.list.unit + seen.list.count;
+	     u++)
 		if (u->host[0].state == VT_MIRROR_SECOND && u->host[1].uptodate == 1 &&
 		    u->host[0].vm_runs == 0 && u->host[1].vm_runs == 0 &&
 		    daemon_ask("stop", u->name, "restart_ms", UNNOTICED_MS, CALL_MS, &reply, NULL) <

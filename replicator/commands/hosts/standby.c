@@ -54,18 +54,18 @@ static struct mover *mover_to(struct standby *s, const char *to)
 	return m;
 }
 
-static void print_live_move(struct standby *s, const struct sv_unit *unit, const char *to,
+static void print_live_move(struct standby *s, const struct status_unit *unit, const char *to,
 			    bool by_cluster)
 {
 	char text[VT_DURATION_TEXT];
-	const struct vt_move_time *t = sv_move_time(unit);
+	const struct vt_move_time *t = status_move_time(unit);
 	long takes_s = vt_move_time_s(t);
 	job_print(&s->job, "%s moves to %s, live%s%s", unit->name, to, takes_s ? ", in about " : "",
 		  takes_s ? vt_duration_text(takes_s, text) : "");
 	if (by_cluster && takes_s > t->cluster_s)
 		job_print(&s->job,
 			  "that is too long for Pacemaker, which moves "
-			  "it: " SV_TOO_LONG_FOR_CLUSTER,
+			  "it: " STATUS_TOO_LONG_FOR_CLUSTER,
 			  vt_duration_text(t->cluster_s, text));
 	s->live_s += takes_s;
 	s->shutdown_s = takes_s ? t->shutdown_s : s->shutdown_s;
@@ -74,12 +74,13 @@ static void print_live_move(struct standby *s, const struct sv_unit *unit, const
 static int choose_way(struct standby *s, struct mover *m, int i, const struct vt_unitconf *conf)
 {
 	struct job *job = &s->job;
-	char why[VT_ADVICE_MAX], obstacle[SV_LIVE_TEXT] = "it is on DRBD";
-	const struct sv_unit *unit = conf->drbd ? NULL : sv_find(&job->site->list, conf->name);
+	char why[VT_ADVICE_MAX], obstacle[STATUS_LIVE_TEXT] = "it is on DRBD";
+	const struct status_unit *unit =
+	    conf->drbd ? NULL : status_find(&job->site->list, conf->name);
 	if (!unit && !conf->drbd)
 		return job_fail(job, "the state of %s is not known; see `vmtwin status`",
 				conf->name);
-	bool can = unit && sv_live(unit, obstacle) != SV_LIVE_NO;
+	bool can = unit && status_live(unit, obstacle) != STATUS_LIVE_NO;
 	bool by_cluster = !can || mover_would_return(m, conf->name);
 	const struct job_route route = {.to = m->to,
 					.alone = true,
@@ -120,7 +121,7 @@ static int plan_unit(struct standby *s, int i, bool begun)
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, s->units[i], &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	const struct pacemaker_resource *vm = vm_find(job->crm, conf.name, conf.domain);
-	const struct sv_unit *unit = sv_find(&job->site->list, conf.name);
+	const struct status_unit *unit = status_find(&job->site->list, conf.name);
 	if (unit && unit->host[strcmp(unit->host[0].name, job->subject) != 0].disk_wait_s > 0)
 		return job_fail(job,
 				"its disk does not answer, so %s could not stop there, and the "
@@ -168,14 +169,14 @@ static int plan(struct standby *s)
 {
 	struct job *job = &s->job;
 	struct vt_fail fail = {0};
-	struct sv_overview overview;
+	struct status_overview overview;
 	const char *last = NULL;
 	if (!s->dry_run && job_claim(job, "") != EX_DONE)
 		return EX_FAILED;
 	bool begun = job_node(job, job->subject)->standby;
 	for (int i = 0; i < s->count && !begun; i++) {
-		const struct sv_unit *unit = job_overview(&overview, s->units[i]);
-		if (unit && sv_moves(unit))
+		const struct status_unit *unit = job_overview(&overview, s->units[i]);
+		if (unit && status_moves(unit))
 			return job_fail(job,
 					"%s is moving; wait for that. If a vmtwin command has "
 					"begun the move, you can run `vmtwin move %s --cancel`",
@@ -262,7 +263,8 @@ static int enter(struct standby *s)
 			  names);
 	if (s->dry_run && s->live_s > s->shutdown_s)
 		job_print(job,
-			  "its VMs need about %s, too long for a reboot: " SV_TOO_LONG_FOR_SHUTDOWN,
+			  "its VMs need about %s, too long for a "
+			  "reboot: " STATUS_TOO_LONG_FOR_SHUTDOWN,
 			  vt_duration_text(s->live_s, (char[VT_DURATION_TEXT]){""}),
 			  vt_duration_text(s->shutdown_s, (char[VT_DURATION_TEXT]){""}));
 	if (s->dry_run) {
@@ -390,7 +392,7 @@ static bool returns_from_update(const struct job *job, const char *host)
 /* A release that does not judge its readiness answers no errand either. */
 static bool judges_readiness(const struct job *job, const char *host, const char *name)
 {
-	const struct sv_unit *unit = sv_find(&job->site->list, name);
+	const struct status_unit *unit = status_find(&job->site->list, name);
 	return unit && unit->host[strcmp(host, job->self) != 0].ready.state != VT_READY_UNREPORTED;
 }
 

@@ -40,9 +40,9 @@ static void print_stored_record(FILE *out, const char *unit)
 	struct meta_record rec;
 	time_t when;
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) == 0 &&
-	    cr_read(conf.store, &rec, &when) == 0) {
+	    record_read(conf.store, &rec, &when) == 0) {
 		fputs("stored on this host: ", out);
-		cr_print_line(out, &rec, when);
+		record_print_line(out, &rec, when);
 	}
 }
 
@@ -90,20 +90,21 @@ static void print_live_move(FILE *out, const struct vt_move_time *t, bool brief)
 			"is busy\n",
 			vt_duration_text(s, text), t->mib, (double)t->kib_per_s / 1024);
 	if (s > t->cluster_s)
-		fprintf(out, "too long for a move by Pacemaker: " SV_TOO_LONG_FOR_CLUSTER "\n",
+		fprintf(out, "too long for a move by Pacemaker: " STATUS_TOO_LONG_FOR_CLUSTER "\n",
 			vt_duration_text(t->cluster_s, text));
 	if (s > t->shutdown_s)
-		fprintf(out, "too long for a reboot of its host: " SV_TOO_LONG_FOR_SHUTDOWN "\n",
+		fprintf(out,
+			"too long for a reboot of its host: " STATUS_TOO_LONG_FOR_SHUTDOWN "\n",
 			vt_duration_text(t->shutdown_s, text));
 }
 
 /* What a wish to move it would meet. */
-static void print_move(FILE *out, const struct pacemaker_state *crm, const struct sv_unit *u,
+static void print_move(FILE *out, const struct pacemaker_state *crm, const struct status_unit *u,
 		       bool brief)
 {
 	char mirror[VT_UNIT_NAME_MAX + 16], host[PACEMAKER_NAME_MAX];
 	const char *unit = u->name;
-	if (sv_moves(u)) {
+	if (status_moves(u)) {
 		fprintf(out,
 			"the VM: running, and moving live to the other host; to see the progress, "
 			"run `vmtwin status %s`\n",
@@ -129,49 +130,49 @@ static void print_move(FILE *out, const struct pacemaker_state *crm, const struc
 		fprintf(out, "the VM: running; it cannot move while %s is in standby\n", to);
 		return;
 	}
-	char why[SV_LIVE_TEXT] = "";
-	enum sv_live live = sv_live(u, why);
+	char why[STATUS_LIVE_TEXT] = "";
+	enum status_live live = status_live(u, why);
 	vt_replace_control_chars(why);
 	fprintf(out, "the VM: running; to move it to the other host, run `vmtwin move %s`\n", unit);
-	if (live == SV_LIVE_YES)
-		print_live_move(out, sv_move_time(u), brief);
-	else if (live == SV_LIVE_NO)
+	if (live == STATUS_LIVE_YES)
+		print_live_move(out, status_move_time(u), brief);
+	else if (live == STATUS_LIVE_NO)
 		fprintf(out, "a move: by a shutdown and a start, because %s\n", why);
 }
 
 /* As status sees it. crm NULL: Pacemaker does not answer. NULL: vmtwind does not tell. */
-static struct sv_sample *query_site(const struct pacemaker_state *crm, const char *unit)
+static struct status_sample *query_site(const struct pacemaker_state *crm, const char *unit)
 {
-	static struct sv_sample site; /* large */
-	if (sv_inspect_mirrors(&site, unit, NULL) != 0 || site.list.count == 0)
+	static struct status_sample site; /* large */
+	if (status_inspect_mirrors(&site, unit, NULL) != 0 || site.list.count == 0)
 		return NULL;
-	sv_inspect_vms(&site, crm);
+	status_inspect_vms(&site, crm);
 	return &site;
 }
 
-static void print_stalled_disks(FILE *out, const struct sv_sample *site)
+static void print_stalled_disks(FILE *out, const struct status_sample *site)
 {
 	for (int i = 0; site && i < 2; i++) {
-		const struct sv_host *h = &site->list.unit->host[i];
+		const struct status_host *h = &site->list.unit->host[i];
 		if (h->disk_wait_s > 0)
 			fprintf(out, "the disk of %s: no answer for %ld s\n", h->name,
 				h->disk_wait_s);
 	}
 }
 
-static void print_vm(FILE *out, const struct pacemaker_state *crm, const struct sv_sample *site,
+static void print_vm(FILE *out, const struct pacemaker_state *crm, const struct status_sample *site,
 		     bool brief)
 {
 	if (!site)
 		return;
-	const struct sv_unit *u = site->list.unit;
+	const struct status_unit *u = site->list.unit;
 	/* Then the command that helps is the one that is running. */
 	bool circular = site->verdict->cause.wait == VM_WAIT_PROMOTION && !u->vm.wait;
 	for (unsigned i = 0; i < u->vm.conditions; i++) {
-		const struct sv_condition *c = &u->vm.condition[i];
+		const struct status_condition *c = &u->vm.condition[i];
 		if (i == 0)
 			fprintf(out, "the VM: %s%s%s", u->vm.state == VT_VM_UNKNOWN ? "state " : "",
-				sv_vm_word(u),
+				status_vm_word(u),
 				u->vm.wait && u->host[0].held >= 0 ? ", but its writes wait" : "");
 		fprintf(out, "%s: %s\n", i ? "also" : "",
 			VT_ADVICE(.text = c->text, .command = circular ? "" : c->command,
@@ -195,7 +196,7 @@ static int print_not_started(FILE *out, const struct pacemaker_state *crm,
 				unit);
 	if (!crm)
 		return vt_error(EX_NO_ANSWER, "%s; %s", text, unseen->text);
-	const struct sv_sample *site = query_site(crm, unit);
+	const struct status_sample *site = query_site(crm, unit);
 	ch_find(unit, site ? site->list.host[0].name : "", &names);
 	vm_mirror_cause(crm, unit, names.own, &cause);
 	print_vm(out, crm, site, false);
@@ -204,21 +205,21 @@ static int print_not_started(FILE *out, const struct pacemaker_state *crm,
 }
 
 /* The question that matters most comes first. */
-static void print_outlook(FILE *out, const struct sv_sample *site)
+static void print_outlook(FILE *out, const struct status_sample *site)
 {
 	if (!site)
 		return;
-	int first = sv_is_primary(&site->list.unit->host[1]);
+	int first = status_is_primary(&site->list.unit->host[1]);
 	co_print_failure_outlook(out, site->list.unit, first);
 	co_print_failure_outlook(out, site->list.unit, !first);
-	sv_print_bmc_note(out, &site->list);
-	sv_print_versions(out, &site->list);
+	status_print_bmc_note(out, &site->list);
+	status_print_versions(out, &site->list);
 }
 
 /* Only the VM's host knows its devices. */
-static void print_outage(FILE *out, const struct sv_sample *site)
+static void print_outage(FILE *out, const struct status_sample *site)
 {
-	const struct sv_unit *u = site ? site->list.unit : NULL;
+	const struct status_unit *u = site ? site->list.unit : NULL;
 	struct vt_unitconf conf;
 	struct vt_kv room;
 	if (!u || u->host[0].vm_runs != 1 || u->host[0].state != VT_MIRROR_PRIM ||
@@ -250,7 +251,7 @@ static int print_answer(FILE *out, const char *unit, const struct vt_kv *reply, 
 	if (refused == -ENOENT) {
 		rc = print_not_started(out, crm, &unseen, unit, text ? text : unit);
 	} else {
-		struct sv_sample *site = query_site(crm, unit);
+		struct status_sample *site = query_site(crm, unit);
 		print_outlook(out, site);
 		print_worker_text(out, unit, reply,
 				  text && *text ? text : "vmtwind gave no explanation");

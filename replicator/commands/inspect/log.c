@@ -55,8 +55,9 @@ static int read_here(struct log *l)
 /* True: the other host is in the cluster. */
 static bool find_hosts(struct log *l)
 {
-	struct sv_overview overview;
-	const struct sv_unit *unit = sv_overview(&overview, l->unit, ANSWER_TIMEOUT_MS, NULL);
+	struct status_overview overview;
+	const struct status_unit *unit =
+	    status_overview(&overview, l->unit, ANSWER_TIMEOUT_MS, NULL);
 	if (!unit)
 		return false;
 	snprintf(l->here.host, sizeof l->here.host, "%s", unit->host[0].name);

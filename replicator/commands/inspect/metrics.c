@@ -254,7 +254,7 @@ static void put_spares(struct page *p)
 	begin_family(p, "spare_failed",
 		     "1 if a network, a fence device or a disk of this host has failed or is "
 		     "sick.");
-	for (const char *const *part = sv_part_names; *part; part++) {
+	for (const char *const *part = status_part_names; *part; part++) {
 		bool has_failed = false;
 		for (size_t i = 0; i < vt_json_count(failed); i++)
 			has_failed |=

@@ -16,47 +16,47 @@
 #define WATCH_S 2
 
 /* Nobody else to ask: the workers know at least this host's part. */
-static void show_without(struct sv_sample *site, const char *unit, bool json)
+static void show_without(struct status_sample *site, const char *unit, bool json)
 {
-	sv_inspect_workers(site, unit);
+	status_inspect_workers(site, unit);
 	if (site->list.count == 0)
 		return;
-	sv_inspect_watch(site);
+	status_inspect_watch(site);
 	if (json) {
-		sv_print_json(stdout, &site->list);
+		status_print_json(stdout, &site->list);
 		return;
 	}
 	puts("vmtwind does not answer. This is what the units' workers on this host report:");
-	sv_print_table(stdout, &site->list, isatty(STDOUT_FILENO));
+	status_print_table(stdout, &site->list, isatty(STDOUT_FILENO));
 }
 
-static int show(const char *unit, const struct sv_list *list, bool json)
+static int show(const char *unit, const struct status_list *list, bool json)
 {
 	if (unit[0] && list->count == 0)
 		return vt_error(EX_NO_ANSWER,
 				"no unit '%s' on this host; to list its units, run `vmtwin status`",
 				unit);
 	if (json)
-		sv_print_json(stdout, list);
+		status_print_json(stdout, list);
 	else if (list->count > 0)
-		sv_print_table(stdout, list, isatty(STDOUT_FILENO));
+		status_print_table(stdout, list, isatty(STDOUT_FILENO));
 	else
 		puts("no units on this host; to make one, see `vmtwin protect --help`");
 	if (!json)
-		sv_print_versions(stdout, list);
+		status_print_versions(stdout, list);
 	if (!json && !unit[0]) {
-		sv_print_tiebreakers(stdout, list);
-		sv_print_unprotected(stdout, list);
+		status_print_tiebreakers(stdout, list);
+		status_print_unprotected(stdout, list);
 	}
-	int code = sv_exit_code(list);
-	return code == EX_DONE && !unit[0] && sv_lacks_spare(list) ? EX_ORANGE : code;
+	int code = status_exit_code(list);
+	return code == EX_DONE && !unit[0] && status_lacks_spare(list) ? EX_ORANGE : code;
 }
 
 static int show_status(const char *unit, bool json)
 {
-	static struct sv_sample seen;
+	static struct status_sample seen;
 	struct vt_fail fail = {0};
-	int rc = sv_inspect_mirrors(&seen, unit, &fail);
+	int rc = status_inspect_mirrors(&seen, unit, &fail);
 	if (rc < 0) {
 		vt_error(0, "%s", fail.text);
 		if (rc != -EREMOTEIO && rc != -EACCES)
@@ -65,9 +65,9 @@ static int show_status(const char *unit, bool json)
 	}
 	struct pacemaker_state *crm =
 	    seen.list.count > 0 ? pacemaker_ask(PACEMAKER_STATUS_TIMEOUT_MS, NULL) : NULL;
-	sv_inspect_vms(&seen, crm);
+	status_inspect_vms(&seen, crm);
 	free(crm);
-	sv_inspect_watch(&seen);
+	status_inspect_watch(&seen);
 	return show(unit, &seen.list, json);
 }
 

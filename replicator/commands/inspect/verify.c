@@ -26,12 +26,12 @@
 
 /* ---- while it runs ---- */
 
-static void show_progress(struct cw_work *work, const struct vt_kv *r)
+static void show_progress(struct work *work, const struct vt_kv *r)
 {
 	uint64_t done = strtoull(daemon_word(r, "done"), NULL, 10);
 	work->total = strtoull(daemon_word(r, "bytes"), NULL, 10);
 	if (done > work->done)
-		cw_add(work, done - work->done);
+		work_add(work, done - work->done);
 }
 
 static void pause_ms(long ms)
@@ -49,22 +49,22 @@ static bool is_away(int rc)
 static int wait_for_end(const char *unit, struct vt_kv *reply, struct vt_fail *fail)
 {
 	time_t heard = time(NULL);
-	struct cw_work work;
+	struct work work;
 	bool stopped = false;
-	cw_begin(&work, "comparing", 0);
+	work_begin(&work, "comparing", 0);
 	for (;;) {
 		int rc = daemon_ask("verify-look", unit, "from", NO_LIST, ANSWER_MS, reply, fail);
 		if (rc == 0)
 			heard = time(NULL);
 		else if (!is_away(rc) || time(NULL) - heard > AWAY_S) {
-			cw_clear(&work);
+			work_clear(&work);
 			return rc;
 		}
 		if (rc == 0 && strcmp(daemon_word(reply, "state"), "running") != 0)
 			break;
 		if (rc == 0)
 			show_progress(&work, reply);
-		if (cw_stopped() && !stopped) {
+		if (work_stopped() && !stopped) {
 			struct vt_kv ignored;
 			stopped = daemon_ask("verify-stop", unit, NULL, 0, ANSWER_MS, &ignored,
 					     fail) == 0;
@@ -72,7 +72,7 @@ static int wait_for_end(const char *unit, struct vt_kv *reply, struct vt_fail *f
 		}
 		pause_ms(POLL_MS);
 	}
-	cw_clear(&work);
+	work_clear(&work);
 	return 0;
 }
 
@@ -81,21 +81,21 @@ static int wait_for_end(const char *unit, struct vt_kv *reply, struct vt_fail *f
 static int report(const char *unit, const struct vt_kv *end, bool json)
 {
 	struct vt_fail fail = {0};
-	struct cv_report out;
+	struct verification_report out;
 	struct vt_kv *page = malloc(sizeof *page);
 	long from = 0, listed = vt_kv_long(end, "listed", 0);
 	int rc = page ? 0 : -ENOMEM;
-	cv_begin(&out, unit, end, json);
+	verification_begin(&out, unit, end, json);
 	while (rc == 0 && from < listed) {
 		rc = daemon_ask("verify-look", unit, "from", from, ANSWER_MS, page, &fail);
 		long next = vt_kv_long(page, "next", 0);
 		for (long i = from; rc == 0 && i < next; i++)
-			cv_difference(&out, page, i);
+			verification_difference(&out, page, i);
 		if (rc == 0 && next <= from)
 			rc = -EBADMSG;
 		from = next;
 	}
-	cv_end(&out, unit, end);
+	verification_end(&out, unit, end);
 	fflush(stdout); /* what is wrong comes last */
 	free(page);
 	if (rc != 0)
@@ -168,7 +168,7 @@ static bool verify_if_due(size_t index, int *code)
 	else if (is_due(unit))
 		own = verify(name, "gentle", true, false);
 	*code = own == EX_DONE || own == EX_ELSEWHERE ? *code : own;
-	bool more = unit && !cw_stopped();
+	bool more = unit && !work_stopped();
 	json_object_put(state);
 	return more;
 }
@@ -187,8 +187,8 @@ int verify_command(const struct vt_call *call)
 	     list = vt_given(call, "list"), due = vt_given(call, "due"),
 	     yes = vt_given(call, "yes");
 	const char *drop = vt_value(call, "delete", NULL), *undo = vt_value(call, "undo", NULL);
-	const struct cv_kept kept = {.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR),
-				     .name = undo ? undo : drop};
+	const struct verification_kept kept = {.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR),
+					       .name = undo ? undo : drop};
 	int others = due + list + (drop != NULL) + (undo != NULL);
 	if (others + (repair || json) > 1)
 		return vt_error(EX_BAD_USAGE,
@@ -200,9 +200,10 @@ int verify_command(const struct vt_call *call)
 	if (due)
 		return verify_due();
 	if (list)
-		return cv_list(call->unit, &kept);
+		return verification_list(call->unit, &kept);
 	if (kept.name)
-		return undo ? cv_undo(call, &kept, yes) : cv_delete(call->unit, &kept, yes);
+		return undo ? verification_undo(call, &kept, yes)
+			    : verification_delete(call->unit, &kept, yes);
 	return verify(call->unit, "repair", repair, json);
 }
 

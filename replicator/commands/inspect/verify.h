@@ -11,10 +11,10 @@
 enum { EX_DIFFERENT = 2, EX_ELSEWHERE = 5 };
 
 /* ---- verify_report.c: prints to standard output. `end` is the worker's final reply. */
-struct cv_report {
+struct verification_report {
 	struct json_object *json, *differences; /* NULL if the report is plain text */
 	/* The kinds of differences that were seen. They decide the advice at the end. */
-	struct cv_seen {
+	struct verification_seen {
 		bool unread;   /* this host can't read something */
 		bool content;  /* some content differs, and was not repaired */
 		bool repaired; /* some content was repaired */
@@ -22,29 +22,31 @@ struct cv_report {
 	} seen;
 };
 /* Initialises the report, and prints its summary line or, with `json`, adds the summary to it. */
-void cv_begin(struct cv_report *report, const char *unit, const struct vt_kv *end, bool json);
+void verification_begin(struct verification_report *report, const char *unit,
+			const struct vt_kv *end, bool json);
 /* Prints difference number i, or adds it to the JSON. `page` is the worker's reply that has it. */
-void cv_difference(struct cv_report *report, const struct vt_kv *page, long i);
+void verification_difference(struct verification_report *report, const struct vt_kv *page, long i);
 /* Ends the report: prints the JSON document, or else the advice on what to do next. */
-void cv_end(struct cv_report *report, const char *unit, const struct vt_kv *end);
+void verification_end(struct verification_report *report, const char *unit,
+		      const struct vt_kv *end);
 
 /* ---- verify_kept.c: STORE/replaced/DATE-TIME, a directory for each repair */
 /* Where the unit files are, and the name (DATE-TIME) of one repair's directory. */
-struct cv_kept {
+struct verification_kept {
 	const char *unit_dir, *name;
 };
 /* Prints each repair whose replaced bytes this host keeps for the unit. Returns an exit code. */
-int cv_list(const char *unit, const struct cv_kept *kept);
+int verification_list(const char *unit, const struct verification_kept *kept);
 /*
  * Prints the replaced bytes kept->name, and deletes them on this host after confirmation, which
  * `yes` skips. Returns an exit code.
  */
-int cv_delete(const char *unit, const struct cv_kept *kept, bool yes);
+int verification_delete(const char *unit, const struct verification_kept *kept, bool yes);
 /*
  * Prints the list of what the repair kept->name has replaced, and stores its directory in
  * path[DIR_PATH_MAX]. Returns an exit code, which is EX_FAILED if there is no such repair.
  */
-int cv_show(const char *unit, const struct cv_kept *kept, char *path);
+int verification_show(const char *unit, const struct verification_kept *kept, char *path);
 
 /* ---- verify_undo.c */
 /*
@@ -52,6 +54,6 @@ int cv_show(const char *unit, const struct cv_kept *kept, char *path);
  * back on both hosts, except in ranges that were written since. The VM must be stopped. Returns an
  * exit code: EX_ELSEWHERE if the other host is the primary.
  */
-int cv_undo(const struct vt_call *call, const struct cv_kept *kept, bool yes);
+int verification_undo(const struct vt_call *call, const struct verification_kept *kept, bool yes);
 
 #endif

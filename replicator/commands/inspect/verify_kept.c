@@ -24,7 +24,7 @@ static bool name_ok(const char *name)
 }
 
 /* STORE/replaced into out[DIR_PATH_MAX]. 0, or an exit code after telling what is wrong. */
-static int find_dir(const char *unit, const struct cv_kept *kept, char *out)
+static int find_dir(const char *unit, const struct verification_kept *kept, char *out)
 {
 	struct vt_unitconf conf;
 	struct vt_fail fail = {0};
@@ -56,7 +56,7 @@ static void print_list(const char *dir)
 	fclose(f);
 }
 
-int cv_list(const char *unit, const struct cv_kept *kept)
+int verification_list(const char *unit, const struct verification_kept *kept)
 {
 	char dir[DIR_PATH_MAX], path[DIR_PATH_MAX];
 	unsigned found = 0;
@@ -79,7 +79,7 @@ int cv_list(const char *unit, const struct cv_kept *kept)
 	return EX_DONE;
 }
 
-int cv_show(const char *unit, const struct cv_kept *kept, char *path)
+int verification_show(const char *unit, const struct verification_kept *kept, char *path)
 {
 	char dir[DIR_PATH_MAX];
 	int code = find_dir(unit, kept, dir);
@@ -96,11 +96,11 @@ int cv_show(const char *unit, const struct cv_kept *kept, char *path)
 	return EX_DONE;
 }
 
-int cv_delete(const char *unit, const struct cv_kept *kept, bool yes)
+int verification_delete(const char *unit, const struct verification_kept *kept, bool yes)
 {
 	char path[DIR_PATH_MAX];
 	struct vt_fail fail = {0};
-	int code = cv_show(unit, kept, path);
+	int code = verification_show(unit, kept, path);
 	if (code != EX_DONE)
 		return code;
 	printf("These bytes will be deleted permanently.\n");

@@ -163,7 +163,8 @@ static bool print_peer_state(const struct vt_kv *end)
 	return resync || flawed;
 }
 
-static void print_next_steps(const char *unit, const struct vt_kv *end, const struct cv_seen *seen)
+static void print_next_steps(const char *unit, const struct vt_kv *end,
+			     const struct verification_seen *seen)
 {
 	const char *host = daemon_word(end, "host"), *peer = daemon_word(end, "peer");
 	long more = vt_kv_long(end, "found", 0) - vt_kv_long(end, "listed", 0);
@@ -209,7 +210,7 @@ static void print_next_steps(const char *unit, const struct vt_kv *end, const st
 	puts("Check the disks and the memory of both hosts.");
 }
 
-static void note_kind(struct cv_seen *seen, const struct vt_kv *page, long i)
+static void note_kind(struct verification_seen *seen, const struct vt_kv *page, long i)
 {
 	const char *kind = value(page, i, "kind");
 	bool repaired = value(page, i, "repaired")[0] == '1';
@@ -226,9 +227,10 @@ static void note_kind(struct cv_seen *seen, const struct vt_kv *page, long i)
 
 /* ---- both ---- */
 
-void cv_begin(struct cv_report *report, const char *unit, const struct vt_kv *end, bool json)
+void verification_begin(struct verification_report *report, const char *unit,
+			const struct vt_kv *end, bool json)
 {
-	*report = (struct cv_report){.json = json ? vt_json_begin() : NULL};
+	*report = (struct verification_report){.json = json ? vt_json_begin() : NULL};
 	if (!json) {
 		print_result(unit, end);
 		return;
@@ -237,7 +239,7 @@ void cv_begin(struct cv_report *report, const char *unit, const struct vt_kv *en
 	report->differences = vt_json_array(report->json, "differences");
 }
 
-void cv_difference(struct cv_report *report, const struct vt_kv *page, long i)
+void verification_difference(struct verification_report *report, const struct vt_kv *page, long i)
 {
 	note_kind(&report->seen, page, i);
 	if (report->json)
@@ -246,7 +248,7 @@ void cv_difference(struct cv_report *report, const struct vt_kv *page, long i)
 		print_difference(page, i);
 }
 
-void cv_end(struct cv_report *report, const char *unit, const struct vt_kv *end)
+void verification_end(struct verification_report *report, const char *unit, const struct vt_kv *end)
 {
 	if (report->json)
 		vt_json_end(report->json, stdout);

@@ -26,8 +26,9 @@ struct undo {
 	struct job job;
 	struct vt_unitconf conf;
 	int kept, unit; /* directories */
-	struct vy_repair repair;
-	uint8_t old[VY_REPAIR_LENGTH_MAX], now[VY_REPAIR_LENGTH_MAX + VY_REPAIR_BLOCK];
+	struct compare_repair repair;
+	uint8_t old[COMPARE_REPAIR_LENGTH_MAX],
+	    now[COMPARE_REPAIR_LENGTH_MAX + COMPARE_REPAIR_BLOCK];
 };
 
 static size_t read_file(int dir, const char *name, void *out, size_t cap)
@@ -43,11 +44,11 @@ static size_t read_file(int dir, const char *name, void *out, size_t cap)
 /* They lie on the disk that is suspected. */
 static int load(struct undo *u, const char *record)
 {
-	uint8_t bytes[VY_REPAIR_MAX];
+	uint8_t bytes[COMPARE_REPAIR_MAX];
 	const char *number = VT_WORD("%.*s", (int)strcspn(record, "."), record);
 	struct vt_rbuf r;
 	vt_rbuf_init(&r, bytes, read_file(u->kept, record, bytes, sizeof bytes));
-	if (vy_get_repair(&u->repair, &r) == 0 &&
+	if (compare_get_repair(&u->repair, &r) == 0 &&
 	    read_file(u->kept, number, u->old, sizeof u->old) == u->repair.length &&
 	    XXH3_64bits(u->old, u->repair.length) == u->repair.old_sum)
 		return EX_DONE;
@@ -60,9 +61,9 @@ static int load(struct undo *u, const char *record)
 /* 1: it is as before the repair; 0: it was changed since; or negative errno. */
 static int write_back(struct undo *u, int fd)
 {
-	const struct vy_repair *r = &u->repair;
-	size_t before = r->offset % VY_REPAIR_BLOCK,
-	       blocks = roundup(before + r->length, VY_REPAIR_BLOCK);
+	const struct compare_repair *r = &u->repair;
+	size_t before = r->offset % COMPARE_REPAIR_BLOCK,
+	       blocks = roundup(before + r->length, COMPARE_REPAIR_BLOCK);
 	ssize_t n = pread(fd, memset(u->now, 0, blocks), blocks, (off_t)(r->offset - before));
 	if (n < 0)
 		return -errno;
@@ -76,8 +77,8 @@ static int write_back(struct undo *u, int fd)
 
 static int put_back(struct undo *u)
 {
-	struct vy_repair *r = &u->repair;
-	int fd = cb_open_writable(u->unit, r->file), rc = fd < 0 ? fd : write_back(u, fd);
+	struct compare_repair *r = &u->repair;
+	int fd = beneath_open_writable(u->unit, r->file), rc = fd < 0 ? fd : write_back(u, fd);
 	if (fd >= 0)
 		close(fd);
 	vt_replace_control_chars(r->file);
@@ -93,15 +94,15 @@ static int put_back(struct undo *u)
 
 static int need_stopped_here(struct undo *u)
 {
-	struct sv_overview overview;
+	struct status_overview overview;
 	const char *name = u->conf.name;
-	const struct sv_unit *unit = job_overview(&overview, name);
-	if (unit && sv_is_primary(&unit->host[1])) {
+	const struct status_unit *unit = job_overview(&overview, name);
+	if (unit && status_is_primary(&unit->host[1])) {
 		job_fail(&u->job, "%s has the VM's files; run this command there",
 			 unit->host[1].name);
 		return EX_ELSEWHERE;
 	}
-	if (!unit || !sv_is_primary(&unit->host[0]))
+	if (!unit || !status_is_primary(&unit->host[0]))
 		return job_fail(&u->job, "no host can write its files now; see `vmtwin status %s`",
 				name);
 	if (qemu_proc_find(u->conf.domain) != 0)
@@ -114,7 +115,7 @@ static int need_stopped_here(struct undo *u)
 
 static int is_record(const struct dirent *e)
 {
-	return fnmatch("*" VY_REPAIR_SUFFIX, e->d_name, 0) == 0;
+	return fnmatch("*" COMPARE_REPAIR_SUFFIX, e->d_name, 0) == 0;
 }
 
 static int undo_all(struct undo *u, struct dirent **records, int count, bool yes)
@@ -139,12 +140,12 @@ static int undo_all(struct undo *u, struct dirent **records, int count, bool yes
 	return code;
 }
 
-int cv_undo(const struct vt_call *call, const struct cv_kept *kept, bool yes)
+int verification_undo(const struct vt_call *call, const struct verification_kept *kept, bool yes)
 {
 	static struct undo u; /* large */
 	char path[DIR_PATH_MAX];
 	struct dirent **records = NULL;
-	int code = cv_show(call->unit, kept, path);
+	int code = verification_show(call->unit, kept, path);
 	if (code != EX_DONE)
 		return code;
 	vt_unitconf_load(&u.conf, kept->unit_dir, call->unit, NULL);

@@ -18,7 +18,7 @@ static int open_beneath(int dir, const char *path, uint64_t flags)
 	return fd < 0 ? -errno : (int)fd;
 }
 
-int cb_stat(int dir, const char *path, struct stat *st)
+int beneath_stat(int dir, const char *path, struct stat *st)
 {
 	int fd = open_beneath(dir, path, O_PATH);
 	if (fd < 0)
@@ -28,7 +28,7 @@ int cb_stat(int dir, const char *path, struct stat *st)
 	return rc;
 }
 
-int cb_open(int dir, const char *path)
+int beneath_open(int dir, const char *path)
 {
 	/* The worker writes past the page cache as well. What we would leave there, its next write
 	 * would have to throw out first. */
@@ -46,12 +46,12 @@ int cb_open(int dir, const char *path)
 	return rc;
 }
 
-int cb_open_writable(int dir, const char *path)
+int beneath_open_writable(int dir, const char *path)
 {
 	return open_beneath(dir, path, O_RDWR | O_NONBLOCK);
 }
 
-ssize_t cb_read(int fd, uint8_t *mem, size_t length, uint64_t offset)
+ssize_t beneath_read(int fd, uint8_t *mem, size_t length, uint64_t offset)
 {
 	size_t at = 0;
 	while (at < length) {
@@ -61,9 +61,10 @@ ssize_t cb_read(int fd, uint8_t *mem, size_t length, uint64_t offset)
 		if (n < 0)
 			return -errno;
 		at += (size_t)n;
-		if (n < CB_ALIGN)
-			break;	     /* the end of the file */
-		at -= at % CB_ALIGN; /* the end, or a read that was cut short: only again tells */
+		if (n < BENEATH_ALIGN)
+			break; /* the end of the file */
+		at -= at %
+		      BENEATH_ALIGN; /* the end, or a read that was cut short: only again tells */
 	}
 	memset(mem + at, 0, length - at);
 	return (ssize_t)at;

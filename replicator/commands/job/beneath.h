@@ -11,25 +11,25 @@
 #include <sys/types.h>
 
 /* Fills st for `path` below the directory descriptor `dir`. Returns 0, or a negative errno. */
-int cb_stat(int dir, const char *path, struct stat *st);
+int beneath_stat(int dir, const char *path, struct stat *st);
 /*
  * Opens the regular file `path` below `dir` for reading, with O_DIRECT where the file system
  * supports it, and without changing its times. A worker may write the file at the same time.
  * Returns a descriptor that the caller closes, or a negative errno: -ELOOP if the path contains a
  * symbolic link, -EINVAL if it is not a regular file.
  */
-int cb_open(int dir, const char *path);
+int beneath_open(int dir, const char *path);
 /*
  * Opens `path` below `dir` for reading and writing, without O_DIRECT. Returns a descriptor that the
  * caller closes, or a negative errno: -ELOOP if the path contains a symbolic link.
  */
-int cb_open_writable(int dir, const char *path);
+int beneath_open_writable(int dir, const char *path);
 /*
  * Reads up to `length` bytes at `offset` into mem, and zeroes the part of mem that is beyond the
- * end of the file. mem and offset must be aligned to CB_ALIGN. Returns the number of bytes read, or
- * a negative errno.
+ * end of the file. mem and offset must be aligned to BENEATH_ALIGN. Returns the number of bytes
+ * read, or a negative errno.
  */
-ssize_t cb_read(int fd, uint8_t *mem, size_t length, uint64_t offset);
-#define CB_ALIGN 4096
+ssize_t beneath_read(int fd, uint8_t *mem, size_t length, uint64_t offset);
+#define BENEATH_ALIGN 4096
 
 #endif

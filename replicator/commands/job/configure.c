@@ -59,15 +59,15 @@ static int apply_units(struct job *job, struct draft *draft, const char *const u
 		       bool stays_off)
 {
 	struct vt_fail fail = {0};
-	struct cf_apply apply = {.unit_dir = draft ? draft->dir : NULL,
-				 .site_conf = VT_SITE_CONF,
-				 .units = units,
-				 .stays_off = stays_off,
-				 .dry_run = draft != NULL};
+	struct config_apply apply = {.unit_dir = draft ? draft->dir : NULL,
+				     .site_conf = VT_SITE_CONF,
+				     .units = units,
+				     .stays_off = stays_off,
+				     .dry_run = draft != NULL};
 	apply.out = apply.errors = open_output_stream(job);
 	if (!apply.out)
 		return job_fail(job, "out of memory");
-	bool done = cf_apply(&apply, &fail) == CF_EXIT_OK;
+	bool done = config_apply(&apply, &fail) == CONFIG_EXIT_OK;
 	fclose(apply.out);
 	job->changed |= apply.changed;
 	if (draft)
@@ -92,11 +92,11 @@ int job_add(struct job *job, const char *unit, bool stays_off)
 int job_remove(struct job *job, bool dry_run)
 {
 	struct vt_fail fail = {0};
-	struct cf_remove removal = {.unit = job->subject, .dry_run = dry_run};
+	struct config_remove removal = {.unit = job->subject, .dry_run = dry_run};
 	removal.out = removal.errors = open_output_stream(job);
 	if (!removal.out)
 		return job_fail(job, "out of memory");
-	bool done = cf_remove(&removal, &fail) == CF_EXIT_OK;
+	bool done = config_remove(&removal, &fail) == CONFIG_EXIT_OK;
 	fclose(removal.out);
 	return done ? EX_DONE : refuse(job, &fail);
 }

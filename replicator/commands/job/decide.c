@@ -11,21 +11,21 @@ static bool is(const char *a, const char *b)
 }
 
 /* The index of that host in the unit. */
-static int side(const struct sv_unit *unit, const char *host)
+static int side(const struct status_unit *unit, const char *host)
 {
 	return is(unit->host[1].name, host);
 }
 
-static bool is_mirror_of(const struct pacemaker_resource *r, const struct sv_unit *unit)
+static bool is_mirror_of(const struct pacemaker_resource *r, const struct status_unit *unit)
 {
 	size_t len = strlen(unit->name);
 	return strncmp(r->id, unit->name, len) == 0 && is(r->id + len, "-mirror");
 }
 
-bool job_role_is_on(const struct sv_unit *unit, const char *host)
+bool job_role_is_on(const struct status_unit *unit, const char *host)
 {
 	int there = side(unit, host);
-	return sv_is_primary(&unit->host[there]) && !sv_is_primary(&unit->host[!there]);
+	return status_is_primary(&unit->host[there]) && !status_is_primary(&unit->host[!there]);
 }
 
 bool job_is_colocated(const struct pacemaker_state *crm, const char *vm, const char *clone)
@@ -60,7 +60,7 @@ static bool no(char why[VT_ADVICE_MAX], const char *text, const char *command)
 	return false;
 }
 
-static bool is_managed(const struct sv_unit *unit, const struct pacemaker_state *crm,
+static bool is_managed(const struct status_unit *unit, const struct pacemaker_state *crm,
 		       char why[VT_ADVICE_MAX])
 {
 	static const char text[] =
@@ -76,8 +76,8 @@ static bool is_managed(const struct sv_unit *unit, const struct pacemaker_state 
 	return true;
 }
 
-static bool has_copy(const struct sv_unit *unit, const struct pacemaker_state *crm,
-		     const struct sv_host *to, char why[VT_ADVICE_MAX])
+static bool has_copy(const struct status_unit *unit, const struct pacemaker_state *crm,
+		     const struct status_host *to, char why[VT_ADVICE_MAX])
 {
 	struct vm_cause cause;
 	if (to->state == VT_MIRROR_SECOND && to->uptodate == 1 && job_is_in_service(crm, to->name))
@@ -93,12 +93,12 @@ static bool has_copy(const struct sv_unit *unit, const struct pacemaker_state *c
 
 /* A doubt refuses nothing. Fencing, quorum and placement are judged for the loss of the other host,
  * so they matter only if that host is to go. */
-static bool is_ready(const struct sv_host *from, const struct sv_host *to, bool alone,
+static bool is_ready(const struct status_host *from, const struct status_host *to, bool alone,
 		     char why[VT_ADVICE_MAX])
 {
 	char line[VT_READY_LINE];
 	bool astray = from->ready.state == VT_READY_NO && from->ready.cause == VT_READY_DATA;
-	const struct sv_host *h = astray ? from : to;
+	const struct status_host *h = astray ? from : to;
 	if (h->ready.state == VT_READY_NO && (alone || h->ready.cause >= VT_READY_HOST))
 		vt_message(why, VT_ADVICE_MAX, "it could not be started on %s: %s", to->name,
 			   vt_ready_line(&h->ready, h->name, line));
@@ -109,12 +109,12 @@ static bool is_ready(const struct sv_host *from, const struct sv_host *to, bool 
 	return false;
 }
 
-bool job_may_move(const struct sv_unit *unit, const struct pacemaker_state *crm,
+bool job_may_move(const struct status_unit *unit, const struct pacemaker_state *crm,
 		  const struct job_route *route, char why[VT_ADVICE_MAX])
 {
-	const struct sv_vm *vm = &unit->vm;
+	const struct status_vm *vm = &unit->vm;
 	int to = side(unit, route->to);
-	bool fit = route->restart ? sv_vm_is_up(unit)
+	bool fit = route->restart ? status_vm_is_up(unit)
 				  : vm->state == VT_VM_RUNNING && !vm->cause_unreported;
 	if (vm->stray || (!fit && !route->any_state)) {
 		const struct vt_advice advice =
@@ -136,7 +136,7 @@ bool job_may_move(const struct sv_unit *unit, const struct pacemaker_state *crm,
 
 /* ---- is the goal reached --------------------------------------------------------------------- */
 
-static bool is_promoted(const struct sv_unit *unit, const struct pacemaker_state *crm,
+static bool is_promoted(const struct status_unit *unit, const struct pacemaker_state *crm,
 			const char *host)
 {
 	for (unsigned i = 0; i < crm->resources; i++) {
@@ -149,12 +149,12 @@ static bool is_promoted(const struct sv_unit *unit, const struct pacemaker_state
 
 /* While Pacemaker follows a live move, it shows the VM on either host or on none. So only the role
  * tells that the VM is back. */
-static enum job_outcome judge_move(struct job_aim *aim, const struct sv_unit *unit,
+static enum job_outcome judge_move(struct job_aim *aim, const struct status_unit *unit,
 				   const struct pacemaker_state *crm)
 {
 	const struct pacemaker_resource *vm = vm_find(crm, unit->name, unit->domain);
 	const struct pacemaker_node *node = pacemaker_node(crm, aim->host);
-	bool up = sv_vm_is_up(unit) && !unit->vm.stray, off = unit->vm.state == VT_VM_OFF;
+	bool up = status_vm_is_up(unit) && !unit->vm.stray, off = unit->vm.state == VT_VM_OFF;
 	bool there = is(unit->vm.host, aim->host);
 	if (up && there && is_promoted(unit, crm, aim->host))
 		return JOB_REACHED;
@@ -164,18 +164,18 @@ static enum job_outcome judge_move(struct job_aim *aim, const struct sv_unit *un
 	return back || unwanted ? JOB_MISSED : JOB_PENDING;
 }
 
-static bool is_reached(enum job_goal goal, const struct sv_unit *unit)
+static bool is_reached(enum job_goal goal, const struct status_unit *unit)
 {
 	bool runs = unit->vm.state == VT_VM_RUNNING && !unit->vm.stray,
 	     off = unit->vm.state == VT_VM_OFF;
 	if (goal != JOB_GREEN)
 		return goal == JOB_RUNS ? runs : off;
 	/* A VM that is off although it should run makes its host red. */
-	return (runs || off) && sv_colour_shown(unit, 0) == VT_GREEN &&
-	       sv_colour_shown(unit, 1) == VT_GREEN;
+	return (runs || off) && status_colour_shown(unit, 0) == VT_GREEN &&
+	       status_colour_shown(unit, 1) == VT_GREEN;
 }
 
-enum job_outcome job_evaluate_goal(struct job_aim *aim, const struct sv_unit *unit,
+enum job_outcome job_evaluate_goal(struct job_aim *aim, const struct status_unit *unit,
 				   const struct pacemaker_state *crm)
 {
 	if (aim->goal == JOB_HOST_EMPTY)
@@ -184,7 +184,7 @@ enum job_outcome job_evaluate_goal(struct job_aim *aim, const struct sv_unit *un
 		return JOB_PENDING;
 	if (aim->goal != JOB_VM_ON_HOST && is_reached(aim->goal, unit))
 		return JOB_REACHED;
-	if (unit->vm.wait == SV_WAIT_FAILED)
+	if (unit->vm.wait == STATUS_WAIT_FAILED)
 		return JOB_MISSED;
 	return aim->goal == JOB_VM_ON_HOST ? judge_move(aim, unit, crm) : JOB_PENDING;
 }

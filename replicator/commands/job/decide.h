@@ -22,13 +22,13 @@ struct job_route {
  * Returns true if the unit's VM may move to trip->to, or false with the reason in `why`.
  * Pacemaker's constraints are not checked here, but afterwards by one forecast for the whole job.
  */
-bool job_may_move(const struct sv_unit *unit, const struct pacemaker_state *crm,
+bool job_may_move(const struct status_unit *unit, const struct pacemaker_state *crm,
 		  const struct job_route *route, char why[VT_ADVICE_MAX]);
 /*
  * Returns true if the unit's mirror is primary on `host` and not on the other host, regardless of
  * Pacemaker's view.
  */
-bool job_role_is_on(const struct sv_unit *unit, const char *host);
+bool job_role_is_on(const struct status_unit *unit, const char *host);
 /*
  * Returns true if the resource `vm`, or its mirror's `clone`, is colocated with some other
  * resource. The ties of crm must have been read (pacemaker_parse_dependencies()).
@@ -60,7 +60,7 @@ enum job_outcome { JOB_PENDING, JOB_REACHED, JOB_MISSED };
  * Compares the current state with the aim, and may set aim->left. Returns JOB_REACHED, JOB_MISSED
  * if the goal has failed, or else JOB_PENDING. `unit` is NULL if vmtwind does not know the unit.
  */
-enum job_outcome job_evaluate_goal(struct job_aim *aim, const struct sv_unit *unit,
+enum job_outcome job_evaluate_goal(struct job_aim *aim, const struct status_unit *unit,
 				   const struct pacemaker_state *crm);
 
 #endif

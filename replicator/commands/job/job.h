@@ -49,7 +49,7 @@ struct job {
 	struct vt_fail no_crm;		  /* why job_refresh() has failed */
 	/* The output of the last program or errand. It is never NULL after one has run. */
 	char *output;
-	struct sv_sample *site; /* from the last job_survey(), or NULL before the first */
+	struct status_sample *site; /* from the last job_survey(), or NULL before the first */
 	struct errand_group claim;
 	int lock; /* the descriptor of job_lock(), or 0 if no lock is held */
 };
@@ -176,7 +176,7 @@ int job_survey(struct job *job, const char *unit, struct vt_fail *fail);
  * Queries only the mirrors of one unit, which puts no load on Pacemaker. Returns the unit's state,
  * which is stored in `overview`, or NULL if vmtwind does not report it.
  */
-const struct sv_unit *job_overview(struct sv_overview *overview, const char *unit);
+const struct status_unit *job_overview(struct status_overview *overview, const char *unit);
 
 /*
  * Stores in `host` the name of the host that can write the files of the unit job->subject now.
@@ -194,9 +194,9 @@ struct job_waiting {
 	const char *shown_on; /* a host where it was already reported as running, or NULL */
 	uint64_t booting_ns;  /* until then aim.host may be away for a reboot */
 	/* Called after each poll that decides nothing; may be NULL. False ends the wait. */
-	bool (*goes_on)(void *ctx, const struct sv_unit *unit);
+	bool (*goes_on)(void *ctx, const struct status_unit *unit);
 	void *ctx;
-	const struct sv_unit *seen; /* the unit at the last poll; if NULL, `fail` says why */
+	const struct status_unit *seen; /* the unit at the last poll; if NULL, `fail` says why */
 	struct vt_fail fail;
 };
 /*
@@ -285,8 +285,8 @@ bool job_live_is_interrupted(void);
 int job_live_step(struct job *job, const char *step, const char *unit, const char *host);
 /*
  * Returns whether the unit's VM can move live according to the hosts' readiness, with the obstacle,
- * if any, in `why`. Returns SV_LIVE_UNKNOWN if vmtwind does not report the unit.
+ * if any, in `why`. Returns STATUS_LIVE_UNKNOWN if vmtwind does not report the unit.
  */
-enum sv_live job_can_move_live(const char *unit, char why[SV_LIVE_TEXT]);
+enum status_live job_can_move_live(const char *unit, char why[STATUS_LIVE_TEXT]);
 
 #endif

@@ -20,12 +20,12 @@
 #define AGENT_MUST_NOT 4 /* OCF_ERR_PERM */
 #define REASON "ocf-exit-reason:"
 
-enum sv_live job_can_move_live(const char *unit, char why[SV_LIVE_TEXT])
+enum status_live job_can_move_live(const char *unit, char why[STATUS_LIVE_TEXT])
 {
-	struct sv_overview overview;
-	const struct sv_unit *now = job_overview(&overview, unit);
+	struct status_overview overview;
+	const struct status_unit *now = job_overview(&overview, unit);
 	why[0] = '\0';
-	return now ? sv_live(now, why) : SV_LIVE_UNKNOWN;
+	return now ? status_live(now, why) : STATUS_LIVE_UNKNOWN;
 }
 
 int job_live_refuse(const struct job *job)
@@ -154,8 +154,8 @@ int job_live_step(struct job *job, const char *step, const char *unit, const cha
 
 static void show_memory(const struct job *job, const char *host, struct job_bar *bar)
 {
-	struct sv_overview overview;
-	const struct sv_unit *now = job_overview(&overview, job->subject);
+	struct status_overview overview;
+	const struct status_unit *now = job_overview(&overview, job->subject);
 	if (now)
 		job_bar_show(bar, job->subject, &now->host[strcmp(host, job->self) != 0].memory);
 }

@@ -13,8 +13,8 @@
 /* The mirror knows before Pacemaker of a live move, and of `virsh start`. False: the VM is off. */
 static bool find_host(const struct job *job, const char *name, char host[VT_HOST_NAME_MAX + 1])
 {
-	struct sv_overview overview;
-	const struct sv_unit *unit = job_overview(&overview, name);
+	struct status_overview overview;
+	const struct status_unit *unit = job_overview(&overview, name);
 	const struct pacemaker_resource *vm = vm_find(job->crm, name, unit ? unit->domain : name);
 	const char *found = vm ? vm->node : "";
 	for (int i = 0; unit && i < 2; i++)
@@ -44,10 +44,11 @@ static int ask(struct job *job, const struct errand *errand)
  * mirrored. */
 static int ask_older(struct job *job, const char *name, const char *host)
 {
-	struct sv_overview overview;
+	struct status_overview overview;
 	mover_refresh(name);
-	const struct sv_unit *unit = job_overview(&overview, name);
-	const struct sv_host *h = unit ? &unit->host[strcmp(unit->host[1].name, host) == 0] : NULL;
+	const struct status_unit *unit = job_overview(&overview, name);
+	const struct status_host *h =
+	    unit ? &unit->host[strcmp(unit->host[1].name, host) == 0] : NULL;
 	if (!h || h->ready.state != VT_READY_NO || h->ready.cause < VT_READY_HOST)
 		return EX_DONE;
 	vt_ready_line(&h->ready, host, job->output);

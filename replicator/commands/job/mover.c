@@ -28,11 +28,11 @@
 
 void mover_refresh(const char *unit)
 {
-	struct sv_overview overview;
-	const struct sv_unit *now;
-	uint64_t end_ns = vt_boottime_in_ms(sv_ask_fresh(unit, NULL) == 0 ? FRESH_MS : 0);
+	struct status_overview overview;
+	const struct status_unit *now;
+	uint64_t end_ns = vt_boottime_in_ms(status_ask_fresh(unit, NULL) == 0 ? FRESH_MS : 0);
 	while (vt_boottime_ns() < end_ns && (now = job_overview(&overview, unit)) &&
-	       !sv_is_fresh(now))
+	       !status_is_fresh(now))
 		poll(NULL, 0, FRESH_POLL_MS);
 }
 
@@ -44,7 +44,7 @@ bool mover_would_return(const struct mover *m, const char *unit)
 }
 
 /* A doubt refuses no move, since the host that has the VM may be worse off. */
-static void warn_of_doubt(const struct sv_unit *unit, const struct sv_host *to)
+static void warn_of_doubt(const struct status_unit *unit, const struct status_host *to)
 {
 	char line[VT_READY_LINE];
 	if (to->ready.state == VT_READY_DOUBT && !to->ready.checking)
@@ -52,7 +52,7 @@ static void warn_of_doubt(const struct sv_unit *unit, const struct sv_host *to)
 		       vt_ready_line(&to->ready, to->name, line));
 }
 
-void mover_add(struct mover *m, const struct sv_unit *unit)
+void mover_add(struct mover *m, const struct status_unit *unit)
 {
 	struct mover_vm *vm = &m->vm[m->count++];
 	warn_of_doubt(unit, &unit->host[strcmp(m->to, unit->host[1].name) == 0]);
@@ -61,8 +61,8 @@ void mover_add(struct mover *m, const struct sv_unit *unit)
 	snprintf(vm->clone, sizeof vm->clone, "%s-mirror-clone", unit->name);
 	memcpy(vm->rsc, vm_find(m->job->crm, unit->name, unit->domain)->id, sizeof vm->rsc);
 	vm->hands_over = unit->host[0].hands_over && unit->host[1].hands_over;
-	vm->pull =
-	    sv_live(unit, vm->obstacle) == SV_LIVE_NO || m->restart ? PULL_MIRROR : PULL_SCORE;
+	vm->pull = status_live(unit, vm->obstacle) == STATUS_LIVE_NO || m->restart ? PULL_MIRROR
+										   : PULL_SCORE;
 }
 
 static struct forecast *foresee(const struct mover *m, const char *cib, struct vt_fail *fail)
@@ -142,11 +142,11 @@ static struct job_waiting tick_of(const struct mover *m, const struct mover_vm *
 
 static int report_failure(const struct mover *m, const struct job_waiting *w)
 {
-	const struct sv_unit *unit = w->seen;
+	const struct status_unit *unit = w->seen;
 	if (!unit)
 		return vt_error(EX_FAILED, "it is not known where %s runs: %s", w->unit,
 				w->fail.text);
-	if (w->aim.left && sv_vm_is_up(unit) && job_role_is_on(unit, m->from))
+	if (w->aim.left && status_vm_is_up(unit) && job_role_is_on(unit, m->from))
 		return vt_error(EX_FAILED,
 				"%s could not be started on %s, and runs on %s again; to see why, "
 				"run `vmtwin log %s`",
@@ -195,14 +195,14 @@ static int unconstrain(const struct constraint_move *h, const char *rsc)
  * nothing. It gets one for the move. vmtwind there takes it back within a minute, so it is given
  * again until the mirror is promoted there. unit NULL: the VM may run there, and need the score.
  */
-static void lend_score(const struct constraint_move *h, const struct sv_unit *unit, bool yes)
+static void lend_score(const struct constraint_move *h, const struct status_unit *unit, bool yes)
 {
 	if (h->lends_score && unit && strcmp(unit->vm.host, h->m->to) != 0)
 		pacemaker_allow_promotion(h->vm->mirror, h->m->to, yes, NULL);
 }
 
 /* The constraint must not keep a VM off that could run where it was. */
-static bool goes_on(void *ctx, const struct sv_unit *unit)
+static bool goes_on(void *ctx, const struct status_unit *unit)
 {
 	struct constraint_move *h = ctx;
 	lend_score(h, unit, true);
@@ -325,12 +325,12 @@ static int send_off(struct mover *m, struct mover_vm *vm)
 {
 	char why[VT_ADVICE_MAX];
 	const struct job_route route = {.to = m->to, .any_state = true};
-	struct sv_overview overview;
-	const struct sv_unit *now = job_overview(&overview, vm->unit);
+	struct status_overview overview;
+	const struct status_unit *now = job_overview(&overview, vm->unit);
 	if (job_live_is_interrupted())
 		return vt_error(EX_FAILED, "%s was not moved: it was cancelled", vm->unit);
 	/* Since the plan, Pacemaker may have taken it along, or its copy may have fallen behind. */
-	vm->arrived = now && (job_role_is_on(now, m->to) || sv_moves(now));
+	vm->arrived = now && (job_role_is_on(now, m->to) || status_moves(now));
 	if (now && !vm->arrived && !job_may_move(now, m->job->crm, &route, why))
 		return job_fail(m->job, "%s", why);
 	if (!vm->arrived && !m->restart && try_live(m, vm) != EX_DONE)

@@ -18,7 +18,7 @@ enum mover_pull {
 struct mover_vm {
 	char unit[VT_UNIT_NAME_MAX + 1], rsc[PACEMAKER_NAME_MAX];
 	char mirror[VT_UNIT_NAME_MAX + 16], clone[VT_UNIT_NAME_MAX + 24];
-	char obstacle[SV_LIVE_TEXT]; /* why it cannot move live, or "" if nothing is known */
+	char obstacle[STATUS_LIVE_TEXT]; /* why it cannot move live, or "" if nothing is known */
 	enum mover_pull pull;
 	bool hands_over; /* both workers know live moves */
 	bool arrived;	 /* the VM has moved, and Pacemaker only has to follow */
@@ -44,7 +44,7 @@ bool mover_would_return(const struct mover *m, const char *unit);
  * Adds the unit's VM to the move, and prints a warning if the destination's readiness is in doubt.
  * `unit` must come from job_survey(), and job_may_move() must have agreed.
  */
-void mover_add(struct mover *m, const struct sv_unit *unit);
+void mover_add(struct mover *m, const struct status_unit *unit);
 /*
  * Checks by a forecast that Pacemaker would run all added VMs on m->to, and chooses each one's
  * `pull`. Changes nothing in the cluster. Returns EX_DONE, or EX_FAILED after printing why not.

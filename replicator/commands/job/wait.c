@@ -32,22 +32,22 @@ int job_survey(struct job *job, const char *unit, struct vt_fail *fail)
 		return fail->code;
 	free(job->crm);
 	job->crm = crm;
-	int rc = sv_inspect_mirrors(job->site, unit, fail);
+	int rc = status_inspect_mirrors(job->site, unit, fail);
 	if (rc == 0)
-		sv_inspect_vms(job->site, crm);
+		status_inspect_vms(job->site, crm);
 	return rc;
 }
 
-const struct sv_unit *job_overview(struct sv_overview *overview, const char *unit)
+const struct status_unit *job_overview(struct status_overview *overview, const char *unit)
 {
 	struct vt_fail ignored = {0};
-	return sv_overview(overview, unit, OVERVIEW_TIMEOUT_MS, &ignored);
+	return status_overview(overview, unit, OVERVIEW_TIMEOUT_MS, &ignored);
 }
 
 void job_print_bmc_only_note(const char *unit)
 {
-	struct sv_overview overview;
-	const struct sv_unit *now = job_overview(&overview, unit);
+	struct status_overview overview;
+	const struct status_unit *now = job_overview(&overview, unit);
 	if (now && (now->host[0].ready.bmc_only || now->host[1].ready.bmc_only))
 		puts(VT_BMC_NOTE);
 }
@@ -98,15 +98,15 @@ static void name_state(char *out, size_t cap, enum vt_vm_state state, const char
 }
 
 /* In a move, Pacemaker shows the VM on the destination before it has tried to start it there. */
-static bool only_seems_to_run(const struct sv_unit *unit)
+static bool only_seems_to_run(const struct status_unit *unit)
 {
-	return unit->vm.state == VT_VM_RUNNING && unit->host[sv_row_of_vm(unit)].vm_runs == 0;
+	return unit->vm.state == VT_VM_RUNNING && unit->host[status_row_of_vm(unit)].vm_runs == 0;
 }
 
-static void show_vm(struct course *c, const struct sv_unit *unit)
+static void show_vm(struct course *c, const struct status_unit *unit)
 {
 	char state[sizeof c->state];
-	const struct sv_vm *vm = &unit->vm;
+	const struct status_vm *vm = &unit->vm;
 	name_state(state, sizeof state, vm->state, vm->state == VT_VM_OFF ? "" : vm->host);
 	if (vm->state == VT_VM_UNKNOWN || vm->stray || strcmp(state, c->state) == 0)
 		return;
@@ -118,12 +118,12 @@ static void show_vm(struct course *c, const struct sv_unit *unit)
 }
 
 /* As long as a guest has time, or its memory is being sent, nothing is stuck. */
-static void show_stops(struct course *c, const struct sv_list *list)
+static void show_stops(struct course *c, const struct status_list *list)
 {
 	bool any = false, slow = ms_since(c->no_stop_ns) > SLOW_MS;
-	for (const struct sv_unit *unit = list->unit; unit < list->unit + list->count; unit++) {
+	for (const struct status_unit *unit = list->unit; unit < list->unit + list->count; unit++) {
 		any |= unit->vm.stop_s > 0;
-		if (sv_moves(unit))
+		if (status_moves(unit))
 			c->change_ns = vt_boottime_ns();
 		if (unit->vm.stop_s > 0 && slow && !c->slow)
 			printf("%s: its guest has not shut down yet; `vmtwin status` shows its "
@@ -139,7 +139,7 @@ static void show_stops(struct course *c, const struct sv_list *list)
 		c->no_stop_ns = vt_boottime_ns();
 }
 
-static void show_resync(struct course *c, const struct sv_unit *unit)
+static void show_resync(struct course *c, const struct status_unit *unit)
 {
 	const struct vt_progress now = unit->host[!vt_progress_runs(&unit->host[0].resync)].resync;
 	if (now.percent == c->resync.percent && now.done_bytes == c->resync.done_bytes)
@@ -166,7 +166,7 @@ static void show_boot(struct course *c, const struct pacemaker_node *node)
 
 static enum job_outcome judge(struct job *job, struct job_waiting *w, struct course *c)
 {
-	w->seen = sv_find(&job->site->list, w->unit);
+	w->seen = status_find(&job->site->list, w->unit);
 	enum job_outcome outcome = job_evaluate_goal(&w->aim, w->seen, job->crm);
 	show_stops(c, &job->site->list);
 	if (vt_boottime_ns() < w->booting_ns)
@@ -237,10 +237,10 @@ int job_wait_as(struct job *job, struct job_waiting *w)
 	if (!w->seen)
 		return vt_error(EX_FAILED, "the state of %s is not known: %s", w->unit,
 				w->fail.text);
-	const struct sv_vm *vm = &w->seen->vm;
-	struct sv_health why = {.host = vm->host, .text = vm->text, .command = vm->command};
-	if (w->aim.goal == JOB_GREEN || vm->wait != SV_WAIT_NONE)
-		why = sv_health_of(w->seen);
+	const struct status_vm *vm = &w->seen->vm;
+	struct status_health why = {.host = vm->host, .text = vm->text, .command = vm->command};
+	if (w->aim.goal == JOB_GREEN || vm->wait != STATUS_WAIT_NONE)
+		why = status_health_of(w->seen);
 	return vt_error(EX_FAILED, "%s %s: %s", w->unit, missed[w->aim.goal],
 			VT_ADVICE(.text = why.text[0] ? why.text : "see `vmtwin status`",
 				  .command = why.command, .host = why.host));
@@ -253,10 +253,10 @@ int job_wait(struct job *job, const char *unit, enum job_goal goal)
 
 int job_find_primary(const struct job *job, char host[VT_HOST_NAME_MAX + 1])
 {
-	struct sv_overview overview;
-	const struct sv_unit *unit = job_overview(&overview, job->subject);
+	struct status_overview overview;
+	const struct status_unit *unit = job_overview(&overview, job->subject);
 	for (int i = 0; unit && i < 2; i++)
-		if (sv_is_primary(&unit->host[i]) && !unit->host[i].gone) {
+		if (status_is_primary(&unit->host[i]) && !unit->host[i].gone) {
 			snprintf(host, VT_HOST_NAME_MAX + 1, "%s", unit->host[i].name);
 			return EX_DONE;
 		}

@@ -21,7 +21,7 @@ static void on_signal(int number)
 	stopped = 1;
 }
 
-void cw_begin(struct cw_work *work, const char *what, uint64_t total)
+void work_begin(struct work *work, const char *what, uint64_t total)
 {
 	struct sigaction end = {.sa_handler = on_signal}; /* without SA_RESTART: a wait ends too */
 	sigaction(SIGINT, &end, NULL);
@@ -30,14 +30,14 @@ void cw_begin(struct cw_work *work, const char *what, uint64_t total)
 	/* Schedulers that know no priorities ignore this. */
 	(void)syscall(SYS_ioprio_set, IOPRIO_WHO_PROCESS, 0,
 		      IOPRIO_PRIO_VALUE(IOPRIO_CLASS_IDLE, 0));
-	*work = (struct cw_work){.what = what,
-				 .total = total,
-				 .began_ns = vt_boottime_ns(),
-				 .terminal = isatty(STDERR_FILENO) == 1};
+	*work = (struct work){.what = what,
+			      .total = total,
+			      .began_ns = vt_boottime_ns(),
+			      .terminal = isatty(STDERR_FILENO) == 1};
 	work->shown_ns = work->began_ns;
 }
 
-void cw_add(struct cw_work *work, uint64_t bytes)
+void work_add(struct work *work, uint64_t bytes)
 {
 	uint64_t now = vt_boottime_ns();
 	work->done += bytes;
@@ -61,14 +61,14 @@ void cw_add(struct cw_work *work, uint64_t bytes)
 	fflush(stderr);
 }
 
-void cw_clear(struct cw_work *work)
+void work_clear(struct work *work)
 {
 	if (work->visible)
 		fputs("\r\033[K", stderr);
 	work->visible = false;
 }
 
-bool cw_stopped(void)
+bool work_stopped(void)
 {
 	return stopped != 0;
 }

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct cw_work {
+struct work {
 	const char *what; /* "comparing": begins the line of progress */
 	uint64_t total;	  /* bytes to be read, roughly */
 	uint64_t done;
@@ -19,14 +19,14 @@ struct cw_work {
 
 /*
  * Starts work on about `total` bytes, and gives the process the idle I/O priority. From now on
- * SIGINT, SIGTERM and SIGHUP do not end the process, but make cw_stopped() return true.
+ * SIGINT, SIGTERM and SIGHUP do not end the process, but make work_stopped() return true.
  */
-void cw_begin(struct cw_work *work, const char *what, uint64_t total);
+void work_begin(struct work *work, const char *what, uint64_t total);
 /* Counts `bytes` more as read, and updates the progress line if standard error is a terminal. */
-void cw_add(struct cw_work *work, uint64_t bytes);
+void work_add(struct work *work, uint64_t bytes);
 /* Erases the progress line. Call it before printing anything else, and when the work is done. */
-void cw_clear(struct cw_work *work);
-/* Returns true if SIGINT, SIGTERM or SIGHUP has arrived since the first cw_begin(). */
-bool cw_stopped(void);
+void work_clear(struct work *work);
+/* Returns true if SIGINT, SIGTERM or SIGHUP has arrived since the first work_begin(). */
+bool work_stopped(void);
 
 #endif

@@ -269,9 +269,9 @@ static bool store_has(const struct vt_unitconf *conf, const char *name, int kind
 /* They may be large, and are in a hidden directory. */
 static void print_kept_copies(struct protect *p)
 {
-	if (store_has(&p->outline.conf, AD_AHEAD, DIR_FILLED))
+	if (store_has(&p->outline.conf, ADOPT_AHEAD, DIR_FILLED))
 		job_print(&p->job,
-			  "the copies of its bases stay in %s/" AD_AHEAD
+			  "the copies of its bases stay in %s/" ADOPT_AHEAD
 			  " for the next run; delete that directory if there will be none",
 			  p->outline.conf.store);
 }

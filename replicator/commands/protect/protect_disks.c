@@ -21,7 +21,7 @@
 
 struct vm_at_hand {
 	struct job *job;
-	struct ad_vm vm;
+	struct adopted_vm vm;
 	struct def_vm defined, live; /* live is not valid if the VM is off */
 };
 
@@ -29,7 +29,7 @@ static int open_vm(struct vm_at_hand *v, struct job *job)
 {
 	struct vt_fail fail = {0};
 	*v = (struct vm_at_hand){.job = job, .vm.only_planned = true};
-	if (ad_vm_open(&v->vm, LIBVIRT_URI, job->subject, &fail) < 0)
+	if (adopt_vm_open(&v->vm, LIBVIRT_URI, job->subject, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	bool runs = virDomainIsActive(v->vm.dom) != 0;
 	v->defined = def_query(v->vm.dom, VIR_DOMAIN_XML_INACTIVE);
@@ -44,7 +44,7 @@ static int close_vm(struct vm_at_hand *v, int code)
 {
 	def_free(&v->defined);
 	def_free(&v->live);
-	ad_vm_close(&v->vm);
+	adopt_vm_close(&v->vm);
 	return code;
 }
 
@@ -70,8 +70,8 @@ static int mark_switch(const struct copy_disk *c, struct vt_fail *why)
 {
 	char from[DIR_PATH_MAX], to[DIR_PATH_MAX], dir[DIR_PATH_MAX];
 	defer_signals(SIG_BLOCK);
-	ad_mark_path(c->dom, c->target, AD_COPYING, from);
-	ad_mark_path(c->dom, c->target, AD_SWITCHING, to);
+	adopt_mark_path(c->dom, c->target, ADOPT_COPYING, from);
+	adopt_mark_path(c->dom, c->target, ADOPT_SWITCHING, to);
 	dir_parent(dir, c->to);
 	int rc = dir_flush(dir);
 	if (rc == 0)
@@ -82,8 +82,8 @@ static int mark_switch(const struct copy_disk *c, struct vt_fail *why)
 static int forget(const struct copy_disk *c)
 {
 	char mark[DIR_PATH_MAX];
-	for (enum ad_mark kind = AD_COPYING; kind <= AD_SWITCHING; kind++) {
-		ad_mark_path(c->dom, c->target, kind, mark);
+	for (enum adopt_mark kind = ADOPT_COPYING; kind <= ADOPT_SWITCHING; kind++) {
+		adopt_mark_path(c->dom, c->target, kind, mark);
 		unlink(mark);
 	}
 	dir_flush(VT_EVENTS_DIR);
@@ -138,10 +138,10 @@ static bool has_below(const struct def_disk *disk, const char *path)
 	return image;
 }
 
-static bool read_mark(const struct copy_disk *c, enum ad_mark kind, char to[VT_PATH_MAX])
+static bool read_mark(const struct copy_disk *c, enum adopt_mark kind, char to[VT_PATH_MAX])
 {
 	char mark[DIR_PATH_MAX];
-	ad_mark_path(c->dom, c->target, kind, mark);
+	adopt_mark_path(c->dom, c->target, kind, mark);
 	ssize_t len = readlink(mark, to, VT_PATH_MAX - 1);
 	to[len > 0 ? len : 0] = '\0';
 	return len > 0;
@@ -173,8 +173,8 @@ static int resume(struct vm_at_hand *v, const struct def_disk *defined)
 			      .to = to,
 			      .format = format_of(live),
 			      .begun = true};
-	bool switching = read_mark(&c, AD_SWITCHING, to);
-	if (!switching && !read_mark(&c, AD_COPYING, to))
+	bool switching = read_mark(&c, ADOPT_SWITCHING, to);
+	if (!switching && !read_mark(&c, ADOPT_COPYING, to))
 		return EX_DONE;
 	const struct protect_copy_facts facts = {
 	    .exists = access(to, F_OK) == 0,
@@ -303,7 +303,7 @@ static int begin(struct vm_at_hand *v, const struct vt_unitconf *conf,
 	c.to = to;
 	if (name_copy(v->job, conf, &c, to) != EX_DONE)
 		return EX_FAILED;
-	ad_mark_path(c.dom, c.target, AD_COPYING, mark);
+	adopt_mark_path(c.dom, c.target, ADOPT_COPYING, mark);
 	int rc = dir_make(VT_EVENTS_DIR, 0755);
 	if (rc == 0)
 		rc = symlink(to, mark) < 0 ? -errno : dir_flush(VT_EVENTS_DIR);

@@ -7,7 +7,7 @@
 
 #define STATUS_MS 5000
 
-static int move(struct mover *m, const struct sv_unit *unit, const char *requested_host)
+static int move(struct mover *m, const struct status_unit *unit, const char *requested_host)
 {
 	struct job *job = m->job;
 	char why[VT_ADVICE_MAX];
@@ -40,20 +40,20 @@ static int move(struct mover *m, const struct sv_unit *unit, const char *request
 static int run(struct mover *m, const char *requested_host, bool cancel)
 {
 	struct job *job = m->job;
-	struct sv_overview overview;
+	struct status_overview overview;
 	struct vt_fail fail = {0};
-	const struct sv_unit *unit = sv_overview(&overview, job->subject, STATUS_MS, &fail);
+	const struct status_unit *unit = status_overview(&overview, job->subject, STATUS_MS, &fail);
 	if (!unit)
 		return vt_error(ask_exit_code(fail.code), "%s: %s", job->subject, fail.text);
 	if (!cancel) {
-		if (sv_moves(unit))
+		if (status_moves(unit))
 			return job_live_refuse(job);
 		if (job_claim(job, job->subject) != EX_DONE)
 			return EX_FAILED;
 		mover_refresh(job->subject);
 	}
 	if (job_survey(job, job->subject, &fail) != 0 ||
-	    !(unit = sv_find(&job->site->list, job->subject)))
+	    !(unit = status_find(&job->site->list, job->subject)))
 		return job_fail(job, "%s",
 				fail.code ? fail.text : "the unit has just been removed");
 	if (!cancel)

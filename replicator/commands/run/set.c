@@ -74,8 +74,8 @@ static int edit_files(struct set *s)
 
 static bool moves_live(const char *unit)
 {
-	char why[SV_LIVE_TEXT];
-	return job_can_move_live(unit, why) == SV_LIVE_YES;
+	char why[STATUS_LIVE_TEXT];
+	return job_can_move_live(unit, why) == STATUS_LIVE_YES;
 }
 
 /* If a live move of Pacemaker's fails, it stops the VM too. job->said is kept. */

@@ -9,9 +9,9 @@
 static bool is_stray(struct job *job)
 {
 	struct vt_fail ignored = {0};
-	const struct sv_unit *unit = job_survey(job, job->subject, &ignored) == 0
-					 ? sv_find(&job->site->list, job->subject)
-					 : NULL;
+	const struct status_unit *unit = job_survey(job, job->subject, &ignored) == 0
+					     ? status_find(&job->site->list, job->subject)
+					     : NULL;
 	return unit && unit->vm.stray;
 }
 
@@ -36,9 +36,9 @@ int job_start_or_stop_vm(struct job *job, const struct pacemaker_resource *vm, e
 /* The agent would refuse too, but only after half a minute. An outdated copy proves nothing. */
 static int check_finished(const struct job *job, const struct vt_unitconf *conf)
 {
-	struct sv_overview overview;
+	struct status_overview overview;
 	const char *unfinished = vm_unfinished_job(VT_WORD("%s/data", conf->store));
-	const struct sv_unit *unit = unfinished ? job_overview(&overview, conf->name) : NULL;
+	const struct status_unit *unit = unfinished ? job_overview(&overview, conf->name) : NULL;
 	if (!unit || unit->host[0].uptodate != 1)
 		return EX_DONE;
 	return job_fail(job, "its %s is half done; to finish it, run `%s`", unfinished,

@@ -25,16 +25,16 @@ static int list(const struct vt_call *call)
 {
 	struct vt_fail fail = {0};
 	const char *unit = call->unit ? call->unit : "";
-	static struct sv_sample seen; /* large */
+	static struct status_sample seen; /* large */
 	if (call->unit)
 		mover_refresh(unit);
-	int rc = sv_inspect_mirrors(&seen, unit, &fail);
+	int rc = status_inspect_mirrors(&seen, unit, &fail);
 	if (rc < 0)
 		return vt_error(ask_exit_code(rc), "%s", fail.text);
 	if (call->unit && seen.list.count == 0)
 		return vt_error(EX_NO_ANSWER,
 				"no unit '%s' on this host; `vmtwin status` lists the units", unit);
-	if (sv_print_snapshots(stdout, &seen.list) == 0)
+	if (status_print_snapshots(stdout, &seen.list) == 0)
 		printf("%s has no snapshot\n", call->unit ? unit : "this site");
 	return EX_DONE;
 }

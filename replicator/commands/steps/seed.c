@@ -21,7 +21,7 @@
 #define RESTART_MS 60000
 
 /* Steps 2 to 5. A unit that does not run here is left to Pacemaker. */
-static int take_over(struct cs_job *j, struct vt_fail *fail)
+static int take_over(struct seed_job *j, struct vt_fail *fail)
 {
 	struct vt_kv reply;
 	struct vt_fail why = {0};
@@ -34,7 +34,7 @@ static int take_over(struct cs_job *j, struct vt_fail *fail)
 			       "the unit cannot be stopped on this host: %s; the copy is ready in "
 			       "%s: run the command again",
 			       why.text, j->fresh);
-	rc = cs_accept(j, fail);
+	rc = seed_accept(j, fail);
 	int started =
 	    j->started ? daemon_ask("start", unit, "restart", 1, START_MS, &reply, &why) : 0;
 	/* cancelled: Pacemaker or vmtwind has decided about it meanwhile */
@@ -49,7 +49,7 @@ static int take_over(struct cs_job *j, struct vt_fail *fail)
 }
 
 /* One command at a time changes stores. */
-static int lock_units(const struct cs_job *j, struct vt_fail *fail)
+static int lock_units(const struct seed_job *j, struct vt_fail *fail)
 {
 	int fd = open(j->unit_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) == 0)
@@ -62,7 +62,7 @@ static int lock_units(const struct cs_job *j, struct vt_fail *fail)
 					 : strerror(rc));
 }
 
-static int seed(struct cs_job *j, const char *unit, const char *from, struct vt_fail *fail)
+static int seed(struct seed_job *j, const char *unit, const char *from, struct vt_fail *fail)
 {
 	int rc = vt_unitconf_load(&j->conf, j->unit_dir, unit, fail);
 	if (rc < 0)
@@ -73,9 +73,9 @@ static int seed(struct cs_job *j, const char *unit, const char *from, struct vt_
 	int lock = lock_units(j, fail);
 	if (lock < 0)
 		return lock;
-	rc = cs_check(j, fail);
+	rc = seed_check(j, fail);
 	if (rc == 0)
-		rc = cs_stage_copy(j, fail);
+		rc = seed_stage_copy(j, fail);
 	if (rc == 0)
 		rc = take_over(j, fail);
 	tree_free(&j->tree);
@@ -83,10 +83,10 @@ static int seed(struct cs_job *j, const char *unit, const char *from, struct vt_
 	return rc;
 }
 
-static void print_result(const struct cs_job *j)
+static void print_result(const struct seed_job *j)
 {
 	const char *unit = j->conf.name;
-	struct vs_older older;
+	struct store_older older;
 	if (j->finished)
 		printf("unit %s: an earlier, interrupted run had already brought its copy to %s; "
 		       "the directory that you gave was not read",
@@ -111,14 +111,15 @@ static void print_result(const struct cs_job *j)
 		printf("  the incomplete copy that was here is kept in %s; delete it when the new "
 		       "one is up to date\n",
 		       j->old);
-	if (j->old[0] && vs_older_find(j->conf.store, &older, NULL) > VS_OLDER_NONE && older.linked)
+	if (j->old[0] && store_older_find(j->conf.store, &older, NULL) > STORE_OLDER_NONE &&
+	    older.linked)
 		puts("  change nothing in it: its files are also those of the older copy, to which "
 		     "force-primary returns if the other host is lost before then");
 }
 
 int seed_command(const struct vt_call *call)
 {
-	struct cs_job j = {0};
+	struct seed_job j = {0};
 	struct vt_fail fail = {0};
 	j.move = vt_given(call, "move");
 	j.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);

@@ -30,7 +30,7 @@
 #include "vm/unit/tree.h"
 #include "mirror/store/metafile.h"
 
-struct cs_job {
+struct seed_job {
 	struct vt_unitconf conf;
 	const char *unit_dir;
 	bool move;		 /* the operator gives the directory up */
@@ -54,17 +54,17 @@ struct cs_job {
  * Checks that this host's copy may be replaced and that job->from is usable, and fills in the rest
  * of `job`. Changes nothing on disk. Returns 0, or a negative errno with `fail` set.
  */
-int cs_check(struct cs_job *job, struct vt_fail *fail);
+int seed_check(struct seed_job *job, struct vt_fail *fail);
 /*
  * Copies or renames job->from to seed.new (step 1), unless an earlier run has done so. Returns 0,
  * or a negative errno with `fail` set.
  */
-int cs_stage_copy(struct cs_job *job, struct vt_fail *fail);
+int seed_stage_copy(struct seed_job *job, struct vt_fail *fail);
 /*
  * Puts an incomplete copy aside and makes seed.new the store's data (steps 3 and 4). It locks the
  * unit's metadata, so no worker may be running, and none can start. Returns 0, or a negative errno
  * with `fail` set.
  */
-int cs_accept(struct cs_job *job, struct vt_fail *fail);
+int seed_accept(struct seed_job *job, struct vt_fail *fail);
 
 #endif

@@ -16,7 +16,7 @@
 
 #define ANSWER_MS 10000
 
-static int fill_paths(struct cs_job *j, struct vt_fail *fail)
+static int fill_paths(struct seed_job *j, struct vt_fail *fail)
 {
 	const char *store = j->conf.store;
 	if (dir_join(j->data, store, "data") < 0 || dir_join(j->meta, store, "meta") < 0 ||
@@ -27,7 +27,7 @@ static int fill_paths(struct cs_job *j, struct vt_fail *fail)
 	return 0;
 }
 
-static int refuse_usable(const struct cs_job *j, const char *standing, struct vt_fail *fail)
+static int refuse_usable(const struct seed_job *j, const char *standing, struct vt_fail *fail)
 {
 	return vt_fail(fail, -EPERM,
 		       "this host already has a complete copy (%s), and this command never "
@@ -38,12 +38,12 @@ static int refuse_usable(const struct cs_job *j, const char *standing, struct vt
 }
 
 /* Only a copy that can't be used may be replaced: the record says so, and nobody else. */
-static int check_standing(struct cs_job *j, struct vt_fail *fail)
+static int check_standing(struct seed_job *j, struct vt_fail *fail)
 {
 	struct vt_kv facts;
 	struct vt_fail why = {0};
 	struct metafile lock;
-	struct vc_durable d;
+	struct core_durable d;
 	int damaged, rc = daemon_ask("explain", j->conf.name, NULL, 0, ANSWER_MS, &facts, &why);
 	j->started = rc == 0;
 	if (rc == 0)
@@ -56,7 +56,7 @@ static int check_standing(struct cs_job *j, struct vt_fail *fail)
 	if (rc < 0)
 		return rc;
 	metafile_close(&lock);
-	return d.standing == VC_SYNCING ? 0 : refuse_usable(j, "recorded as complete", fail);
+	return d.standing == CORE_SYNCING ? 0 : refuse_usable(j, "recorded as complete", fail);
 }
 
 static bool overlap(const char *a, const char *b)
@@ -73,7 +73,7 @@ static bool is_beside(const char *path, const char *store)
 }
 
 /* Another unit's copy is not taken, and a branch that was kept for one stays. */
-static int check_others(struct cs_job *j, struct vt_fail *fail)
+static int check_others(struct seed_job *j, struct vt_fail *fail)
 {
 	struct vt_unitconf other;
 	char **names;
@@ -97,7 +97,7 @@ static int check_others(struct cs_job *j, struct vt_fail *fail)
 }
 
 /* Neither the VM's definition nor what its agent keeps of its past (ra/vm/history/history.h). */
-static bool is_other_xml(const struct cs_job *j, const FTSENT *e)
+static bool is_other_xml(const struct seed_job *j, const FTSENT *e)
 {
 	const char *dot = strrchr(e->fts_name, '.');
 	size_t n = strlen(j->conf.domain);
@@ -110,7 +110,7 @@ static bool is_other_xml(const struct cs_job *j, const FTSENT *e)
 	       (strcmp(dir, "snapshots") != 0 && strcmp(dir, "checkpoints") != 0);
 }
 
-static int check_entry(const struct cs_job *j, bool moves, const FTSENT *e, struct vt_fail *fail)
+static int check_entry(const struct seed_job *j, bool moves, const FTSENT *e, struct vt_fail *fail)
 {
 	/* The unit would not start with one (store.h). */
 	if (e->fts_info == FTS_DEFAULT &&
@@ -128,7 +128,8 @@ static int check_entry(const struct cs_job *j, bool moves, const FTSENT *e, stru
 	return 0;
 }
 
-static int check_files(const struct cs_job *j, bool moves, struct tree *tree, struct vt_fail *fail)
+static int check_files(const struct seed_job *j, bool moves, struct tree *tree,
+		       struct vt_fail *fail)
 {
 	char path[DIR_PATH_MAX];
 	char *const roots[] = {path, NULL};
@@ -147,7 +148,7 @@ static int check_files(const struct cs_job *j, bool moves, struct tree *tree, st
 }
 
 /* Is --move worth advising? */
-static bool passes_as_moved(const struct cs_job *j)
+static bool passes_as_moved(const struct seed_job *j)
 {
 	struct tree tree;
 	struct vt_fail why = {0};
@@ -156,19 +157,19 @@ static bool passes_as_moved(const struct cs_job *j)
 	return rc == 0 && !j->undefined;
 }
 
-static int check_room(const struct cs_job *j, bool movable, struct vt_fail *fail)
+static int check_room(const struct seed_job *j, bool movable, struct vt_fail *fail)
 {
 	struct vt_space space;
 	char needed[32], there[32];
 	uint64_t begun;
 	if (!vt_space_at(j->conf.store, &space))
 		return 0; /* the copying will tell */
-	if (fk_tree_bytes(j->part, &begun) == 0)
+	if (fork_tree_bytes(j->part, &begun) == 0)
 		space.free_bytes += begun; /* of an interrupted run: it is deleted first */
 	if (vt_space_fits(&space, j->tree.bytes))
 		return 0;
-	fk_size_text(needed, sizeof needed, j->tree.bytes + space.spare_bytes);
-	fk_size_text(there, sizeof there, space.free_bytes);
+	fork_size_text(needed, sizeof needed, j->tree.bytes + space.spare_bytes);
+	fork_size_text(there, sizeof there, space.free_bytes);
 	return vt_fail(fail, -ENOSPC,
 		       "%s has %s free, but the copy in %s needs %s; free some space%s; nothing "
 		       "was changed",
@@ -179,7 +180,7 @@ static int check_room(const struct cs_job *j, bool movable, struct vt_fail *fail
 			   : "");
 }
 
-static bool has_definition(const struct cs_job *j, const char *dir)
+static bool has_definition(const struct seed_job *j, const char *dir)
 {
 	char path[DIR_PATH_MAX + sizeof j->conf.domain + 8];
 	snprintf(path, sizeof path, "%s/%s.xml", dir, j->conf.domain);
@@ -188,7 +189,7 @@ static bool has_definition(const struct cs_job *j, const char *dir)
 
 /* As rsync leaves them if the slash after its source is forgotten. How many directories have it;
  * the last one in below. */
-static int defined_below(const struct cs_job *j, char *below)
+static int defined_below(const struct seed_job *j, char *below)
 {
 	char path[DIR_PATH_MAX];
 	int found = 0;
@@ -203,7 +204,7 @@ static int defined_below(const struct cs_job *j, char *below)
 }
 
 /* The resync deletes what the other host lacks: a wrong directory that was moved would be lost. */
-static int check_definition(struct cs_job *j, struct vt_fail *fail)
+static int check_definition(struct seed_job *j, struct vt_fail *fail)
 {
 	char below[DIR_PATH_MAX];
 	j->undefined = !has_definition(j, j->from);
@@ -227,7 +228,7 @@ static int check_definition(struct cs_job *j, struct vt_fail *fail)
 }
 
 /* Is it on the store's file system? What something is mounted on can't be renamed. */
-static bool can_be_renamed(const struct cs_job *j)
+static bool can_be_renamed(const struct seed_job *j)
 {
 	char parent[DIR_PATH_MAX];
 	struct dir_place here, there, above;
@@ -237,7 +238,7 @@ static bool can_be_renamed(const struct cs_job *j)
 	       dir_same_place(&above, &there);
 }
 
-static int check_source(struct cs_job *j, struct vt_fail *fail)
+static int check_source(struct seed_job *j, struct vt_fail *fail)
 {
 	int kind = dir_kind(j->from);
 	if (kind != DIR_FILLED)
@@ -266,7 +267,7 @@ static int check_source(struct cs_job *j, struct vt_fail *fail)
 	return rc == 0 && j->copies ? check_room(j, movable, fail) : rc;
 }
 
-int cs_check(struct cs_job *j, struct vt_fail *fail)
+int seed_check(struct seed_job *j, struct vt_fail *fail)
 {
 	int rc = fill_paths(j, fail);
 	if (rc == 0)

@@ -19,7 +19,7 @@
 #define SAME_SECOND 100
 
 /* Holes stay holes. Its progress is what the copy occupies. */
-static int run_copy(const struct cs_job *j, struct vt_fail *fail)
+static int run_copy(const struct seed_job *j, struct vt_fail *fail)
 {
 	const char *argv[] = {CP,
 			      "--archive",
@@ -31,22 +31,22 @@ static int run_copy(const struct cs_job *j, struct vt_fail *fail)
 			      j->part,
 			      NULL};
 	const struct timespec wait = {.tv_nsec = POLL_MS * 1000000};
-	struct cw_work work;
+	struct work work;
 	uint64_t bytes;
 	int status = 0;
-	cw_begin(&work, "copying", j->tree.bytes); /* guests first: it inherits that */
+	work_begin(&work, "copying", j->tree.bytes); /* guests first: it inherits that */
 	pid_t pid = vt_spawn(argv, -1, VT_SPAWN_DETACHED);
 	if (pid < 0)
 		return vt_fail(fail, pid, "cannot start %s: %s", CP, strerror(-pid));
 	while (waitpid(pid, &status, WNOHANG) == 0) {
-		if (cw_stopped())
+		if (work_stopped())
 			kill(pid, SIGKILL);
 		nanosleep(&wait, NULL);
-		if (fk_tree_bytes(j->part, &bytes) == 0 && bytes > work.done)
-			cw_add(&work, bytes - work.done);
+		if (fork_tree_bytes(j->part, &bytes) == 0 && bytes > work.done)
+			work_add(&work, bytes - work.done);
 	}
-	cw_clear(&work);
-	if (cw_stopped())
+	work_clear(&work);
+	if (work_stopped())
 		return vt_fail(fail, -ECANCELED, "interrupted; to begin anew, run it again");
 	if (WIFSIGNALED(status))
 		return vt_fail(fail, -EIO,
@@ -69,7 +69,7 @@ static int sync_tree(const char *dir, struct vt_fail *fail)
 		      : 0;
 }
 
-int cs_stage_copy(struct cs_job *j, struct vt_fail *fail)
+int seed_stage_copy(struct seed_job *j, struct vt_fail *fail)
 {
 	int rc = 0;
 	if (j->resumed)
@@ -91,7 +91,7 @@ int cs_stage_copy(struct cs_job *j, struct vt_fail *fail)
 }
 
 /* Durable. */
-static int exchange(const struct cs_job *j, const char *other, struct vt_fail *fail)
+static int exchange(const struct seed_job *j, const char *other, struct vt_fail *fail)
 {
 	int rc = renameat2(AT_FDCWD, j->data, AT_FDCWD, other, RENAME_EXCHANGE) < 0 ? -errno : 0;
 	if (rc == 0)
@@ -101,7 +101,7 @@ static int exchange(const struct cs_job *j, const char *other, struct vt_fail *f
 		      : 0;
 }
 
-static int name_old(struct cs_job *j, struct vt_fail *fail)
+static int name_old(struct seed_job *j, struct vt_fail *fail)
 {
 	char stamp[48];
 	time_t now = time(NULL);
@@ -120,7 +120,7 @@ static int name_old(struct cs_job *j, struct vt_fail *fail)
 }
 
 /* Nothing is deleted, not even an incomplete copy: the other host may be lost. */
-static int put_aside(struct cs_job *j, struct vt_fail *fail)
+static int put_aside(struct seed_job *j, struct vt_fail *fail)
 {
 	int rc = 0;
 	if (dir_kind(j->empty) == DIR_FILLED) /* an earlier run was killed before it had its name */
@@ -137,7 +137,7 @@ static int put_aside(struct cs_job *j, struct vt_fail *fail)
 }
 
 /* No map of changes speaks of the brought copy. The older one stays until the resync has ended. */
-static int forget_maps(struct metafile *meta, struct vc_durable *d, struct vt_fail *fail)
+static int forget_maps(struct metafile *meta, struct core_durable *d, struct vt_fail *fail)
 {
 	if (d->map_base == 0)
 		return 0;
@@ -149,7 +149,7 @@ static int forget_maps(struct metafile *meta, struct vc_durable *d, struct vt_fa
 
 /* Files that were moved are still open in a program that had them open, and the unit's worker,
  * which might have had them, has stopped. Nobody else gets at them from here on. */
-static int check_unused(struct cs_job *j, struct vt_fail *fail)
+static int check_unused(struct seed_job *j, struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
 	tree_free(&j->tree);
@@ -161,14 +161,14 @@ static int check_unused(struct cs_job *j, struct vt_fail *fail)
 		      : 0;
 }
 
-int cs_accept(struct cs_job *j, struct vt_fail *fail)
+int seed_accept(struct seed_job *j, struct vt_fail *fail)
 {
 	struct metafile meta;
-	struct vc_durable d;
+	struct core_durable d;
 	int damaged, rc = metafile_open(&meta, j->meta, &d, &damaged, fail);
 	if (rc < 0)
 		return rc;
-	if (d.standing != VC_SYNCING)
+	if (d.standing != CORE_SYNCING)
 		rc = vt_fail(fail, -EPERM,
 			     "this host's copy has become complete in the meantime and is kept; "
 			     "the copy that you brought is not needed: delete %s",

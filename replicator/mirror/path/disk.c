@@ -30,15 +30,15 @@ void path_disk_failed(struct data_path *path, int error, const char *what)
 	path_defer(path, PATH_EVENT_DISK);
 }
 
-void path_describe_unread(const struct data_path *path, struct vs_inode *inode, uint64_t offset,
+void path_describe_unread(const struct data_path *path, struct store_inode *inode, uint64_t offset,
 			  uint64_t length, int res, char out[PATH_UNREAD_TEXT])
 {
-	char link[VS_PROC_PATH], name[PATH_MAX];
+	char link[STORE_PROC_PATH], name[PATH_MAX];
 	struct stat st;
 	size_t top = strlen(path->data_dir);
-	ssize_t n = readlink(vs_proc_path(inode, link), name, sizeof name - 1);
+	ssize_t n = readlink(store_proc_path(inode, link), name, sizeof name - 1);
 	name[n > 0 ? n : 0] = 0;
-	if (vs_stat(inode, &st) == 0 && (uint64_t)st.st_size > offset &&
+	if (store_stat(inode, &st) == 0 && (uint64_t)st.st_size > offset &&
 	    (uint64_t)st.st_size - offset < length)
 		length = (uint64_t)st.st_size - offset;
 	bool below = strncmp(name, path->data_dir, top) == 0 && name[top] == '/';
@@ -47,7 +47,7 @@ void path_describe_unread(const struct data_path *path, struct vs_inode *inode, 
 		 (unsigned long long)length, strerror(-res));
 }
 
-void path_read_failed(struct data_path *path, struct vs_inode *inode, uint64_t offset,
+void path_read_failed(struct data_path *path, struct store_inode *inode, uint64_t offset,
 		      uint64_t length, int res, enum path_unread outcome)
 {
 	static const char *const words[] = {
@@ -82,7 +82,7 @@ bool path_has_room(struct data_path *path)
 	uint64_t now = vt_boottime_ns();
 	if (now >= path->pipeline->room_ns) {
 		path->pipeline->room_ns = now + ROOM_NS;
-		path->pipeline->room = fstatvfs(vs_fd(vs_root(path->store)), &st) == 0 &&
+		path->pipeline->room = fstatvfs(store_fd(store_root(path->store)), &st) == 0 &&
 				       (uint64_t)st.f_bavail * st.f_frsize > PATH_ROOM;
 	}
 	return path->pipeline->room;
@@ -103,7 +103,7 @@ void path_disk_on_submit(struct path_op *op, struct io_uring_sqe *sqe)
 	if (TAILQ_EMPTY(&p->at_disk))
 		p->counted_ns = op->rw_ns;
 	TAILQ_INSERT_TAIL(&p->at_disk, op, at_disk);
-	vr_attach(sqe, &op->io);
+	ring_attach(sqe, &op->io);
 }
 
 void path_disk_on_complete(struct path_op *op)
@@ -120,8 +120,9 @@ bool path_defer_for_disk_probe(struct path_op *op)
 {
 	const struct data_path *path = op->path;
 	uint64_t now = vt_boottime_ns();
-	if (op->frame != VF_META || op->rw_ns || now - path->pipeline->lively_ns < TRUST_NAMES_NS ||
-	    !path->events.probe || !path->events.probe(path->events.ctx))
+	if (op->frame != FRAME_META || op->rw_ns ||
+	    now - path->pipeline->lively_ns < TRUST_NAMES_NS || !path->events.probe ||
+	    !path->events.probe(path->events.ctx))
 		return false;
 	op->rw_ns = now;
 	path_queue_push(&path->pipeline->probing, op);
@@ -169,7 +170,7 @@ uint64_t path_long_since(const struct data_path *path)
 	if (path->pipeline->asides > 0 && path->pipeline->aside_ns < since)
 		since = path->pipeline->aside_ns;
 	for (const struct path_op *op = path->oldest_op; op; op = op->list_next)
-		if ((op->frame == VF_FLUSH || op->frame == VF_ZERO) &&
+		if ((op->frame == FRAME_FLUSH || op->frame == FRAME_ZERO) &&
 		    op->life.local == LOCAL_RUNNING && op->started_ns < since)
 			since = op->started_ns;
 	return since == UINT64_MAX ? 0 : since;

@@ -18,7 +18,7 @@ static void fire_drain(struct data_path *path)
 		done(path->pipeline->drain_ctx);
 }
 
-void path_report_deferred(struct vr_timer *t)
+void path_report_deferred(struct ring_timer *t)
 {
 	struct data_path *path =
 	    ((struct pipeline *)((char *)t - offsetof(struct pipeline, defer_timer)))->path;
@@ -45,7 +45,7 @@ void path_report_deferred(struct vr_timer *t)
 void path_defer(struct data_path *path, enum path_defer what)
 {
 	if (!path->pipeline->deferred)
-		vr_timer_arm(path->ring, &path->pipeline->defer_timer, vt_boottime_ns());
+		ring_timer_arm(path->ring, &path->pipeline->defer_timer, vt_boottime_ns());
 	path->pipeline->deferred |= what;
 }
 
@@ -63,7 +63,7 @@ void path_break_stream(struct data_path *path, const char *fmt, ...)
 
 void path_defer_stop(struct data_path *path)
 {
-	vr_timer_cancel(path->ring, &path->pipeline->defer_timer);
+	ring_timer_cancel(path->ring, &path->pipeline->defer_timer);
 }
 
 void path_on_lacks(struct data_path *path, void (*lacks)(void *ctx), void *ctx)

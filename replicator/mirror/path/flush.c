@@ -19,10 +19,10 @@
 
 struct flush_todo {
 	uint32_t len, cap, at;
-	struct vs_inode *inode[]; /* kept */
+	struct store_inode *inode[]; /* kept */
 };
 
-static void flush_one(struct path_op *op, struct vs_inode *inode, bool datasync);
+static void flush_one(struct path_op *op, struct store_inode *inode, bool datasync);
 
 static void first_error(struct path_op *op, int res)
 {
@@ -35,11 +35,11 @@ static void child_done(struct path_op *op)
 {
 	struct flush_todo *todo = op->todo;
 	while (todo && todo->at < todo->len && op->pending <= AT_ONCE) {
-		struct vs_inode *inode = todo->inode[todo->at++];
+		struct store_inode *inode = todo->inode[todo->at++];
 		if (inode->in_dirty) /* else it became durable, or lost its name, meanwhile */
 			flush_one(op, inode, true);
 		op->path->hooks->releases(op->path, inode);
-		vs_unkeep(inode);
+		store_unkeep(inode);
 	}
 	if (--op->pending > 0)
 		return;
@@ -49,12 +49,12 @@ static void child_done(struct path_op *op)
 }
 
 /* Its turn comes when others are done. */
-static bool flush_later(struct path_op *op, struct vs_inode *inode)
+static bool flush_later(struct path_op *op, struct store_inode *inode)
 {
 	struct flush_todo *todo = op->todo;
 	if (!todo || todo->len == todo->cap) {
 		uint32_t cap = todo ? todo->cap * 2 : 1024;
-		todo = realloc(todo, sizeof *todo + cap * sizeof(struct vs_inode *));
+		todo = realloc(todo, sizeof *todo + cap * sizeof(struct store_inode *));
 		if (!todo)
 			return false;
 		if (!op->todo)
@@ -62,37 +62,37 @@ static bool flush_later(struct path_op *op, struct vs_inode *inode)
 		todo->cap = cap;
 		op->todo = todo;
 	}
-	vs_keep(inode);
+	store_keep(inode);
 	todo->inode[todo->len++] = inode;
 	return true;
 }
 
-static void flush_cqe(struct vr_op *io, int res, bool more)
+static void flush_cqe(struct ring_op *io, int res, bool more)
 {
 	struct path_op *child = (struct path_op *)io, *op = child->owner;
 	(void)more;
 	path_disk_on_complete(child);
-	vs_flush_end(child->inode, child->dirty_flags, res >= 0);
+	store_flush_end(child->inode, child->dirty_flags, res >= 0);
 	first_error(op,
 		    res == -ENOMEM ? -EIO : res); /* a write was lost for it, and it is told once */
 	path_op_free(child);
 	child_done(op);
 }
 
-static void flush_one(struct path_op *op, struct vs_inode *inode, bool datasync)
+static void flush_one(struct path_op *op, struct store_inode *inode, bool datasync)
 {
-	int fd = vs_data_fd(inode);
+	int fd = store_data_fd(inode);
 	struct path_op *child = fd >= 0 ? path_op_get(op->path) : NULL;
 	if (!child) {
 		first_error(op, fd < 0 ? fd : -ENOMEM);
 		return;
 	}
 	child->owner = op;
-	child->inode = vs_ref(inode);
-	child->dirty_flags = vs_flush_begin(inode);
+	child->inode = store_ref(inode);
+	child->dirty_flags = store_flush_begin(inode);
 	op->pending++;
-	struct io_uring_sqe *sqe = vr_sqe(op->path->ring);
-	bool only_data = datasync && !(child->dirty_flags & VS_META);
+	struct io_uring_sqe *sqe = ring_sqe(op->path->ring);
+	bool only_data = datasync && !(child->dirty_flags & STORE_META);
 	io_uring_prep_fsync(sqe, fd, only_data ? IORING_FSYNC_DATASYNC : 0);
 	child->io.done = flush_cqe;
 	path_disk_on_submit(child, sqe);
@@ -101,8 +101,8 @@ static void flush_one(struct path_op *op, struct vs_inode *inode, bool datasync)
 /* All directories, or all other inodes, that are dirty now. */
 static void flush_list(struct path_op *op, bool dirs)
 {
-	struct vs_inode *next;
-	for (struct vs_inode *i = vs_dirty_first(op->path->store, dirs); i; i = next) {
+	struct store_inode *next;
+	for (struct store_inode *i = store_dirty_first(op->path->store, dirs); i; i = next) {
 		next = i->dirty_next;
 		if (i == op->inode)
 			continue;
@@ -136,7 +136,7 @@ static void flush_whole(struct path_op *op)
 
 static void begin(struct path_op *op);
 
-static void begin_again(struct vr_op *io, int res, bool more)
+static void begin_again(struct ring_op *io, int res, bool more)
 {
 	(void)res, (void)more;
 	begin((struct path_op *)io);
@@ -162,10 +162,10 @@ static void settled(struct path_op *op, int res)
 		return;
 	}
 	log_shortage(path, res);
-	struct io_uring_sqe *sqe = vr_sqe(path->ring);
+	struct io_uring_sqe *sqe = ring_sqe(path->ring);
 	io_uring_prep_timeout(sqe, &soon, 0, 0);
 	op->io.done = begin_again;
-	vr_attach(sqe, &op->io);
+	ring_attach(sqe, &op->io);
 }
 
 static void begin(struct path_op *op)
@@ -175,11 +175,11 @@ static void begin(struct path_op *op)
 	op->local_res = 0;
 	op->pending = 1; /* until all are started */
 	if (!op->inode && path->undurable) {
-		int rc = vs_dirty_tree(path->store);
+		int rc = store_dirty_tree(path->store);
 		path->undurable = rc < 0;
 		first_error(op, rc);
 	}
-	if (vs_whole_due(path->store) || path->pipeline->whole_now)
+	if (store_whole_due(path->store) || path->pipeline->whole_now)
 		flush_whole(op);
 	if (op->inode)
 		flush_one(op, op->inode, op->datasync);
@@ -211,7 +211,7 @@ static void aside_done(struct path_op *op, int res)
 	path_pump(path); /* what waited because of too many open files */
 }
 
-void path_flush_aside(void *ctx, struct vs_inode *inode)
+void path_flush_aside(void *ctx, struct store_inode *inode)
 {
 	struct data_path *path = ctx;
 	struct path_op *op =

@@ -12,7 +12,7 @@
 static int work(void *arg)
 {
 	const int *store = arg;
-	return vs_flush_whole(*store);
+	return store_flush_whole(*store);
 }
 
 static void begin(struct data_path *path);
@@ -21,7 +21,7 @@ static void ended(struct data_path *path, int res)
 {
 	struct path_op *next, *op = path->pipeline->whole_now;
 	path->pipeline->whole_now = NULL;
-	vs_whole_end(path->store, res >= 0);
+	store_whole_end(path->store, res >= 0);
 	for (; op; op = next) {
 		next = op->queue_next;
 		op->rw_done(op, res);
@@ -30,7 +30,7 @@ static void ended(struct data_path *path, int res)
 		begin(path);
 }
 
-static void flushed(struct vr_thread *thread, int res, bool ran)
+static void flushed(struct ring_thread *thread, int res, bool ran)
 {
 	struct pipeline *pipeline =
 	    (struct pipeline *)((char *)thread - offsetof(struct pipeline, whole_thread));
@@ -46,14 +46,14 @@ static void begin(struct data_path *path)
 	struct path_op *op = pipeline->whole_next;
 	pipeline->whole_now = op;
 	pipeline->whole_next = NULL;
-	vs_whole_begin(path->store);
-	op->rw_fd = vs_whole_fd(path->store);
+	store_whole_begin(path->store);
+	op->rw_fd = store_whole_fd(path->store);
 	if (op->rw_fd < 0) {
 		ended(path, op->rw_fd);
 		return;
 	}
 	pipeline->whole_thread.done = flushed;
-	vr_thread_run(path->ring, &pipeline->whole_thread, work, &op->rw_fd);
+	ring_thread_run(path->ring, &pipeline->whole_thread, work, &op->rw_fd);
 }
 
 void path_flush_store(struct path_op *op)
@@ -62,7 +62,7 @@ void path_flush_store(struct path_op *op)
 	/* The one under way has begun with all that is not listed any more; what came since is
 	 * listed, and the flush that asks here sees to it. Behind the first, which has the
 	 * descriptor. */
-	bool joins = path->pipeline->whole_now && !vs_whole_due(path->store);
+	bool joins = path->pipeline->whole_now && !store_whole_due(path->store);
 	struct path_op **list =
 	    joins ? &path->pipeline->whole_now->queue_next : &path->pipeline->whole_next;
 	op->queue_next = *list;

@@ -45,7 +45,7 @@ bool hold_hands_back(const struct path_op *op)
 /* What waits in the link is in memory twice. In mode async, the lag has a bound of its own. */
 static bool link_is_full(const struct data_path *path)
 {
-	return path->connected && vl_backlog(path->link) > BACKLOG_MAX && !lag_is_on(path);
+	return path->connected && link_backlog(path->link) > BACKLOG_MAX && !lag_is_on(path);
 }
 
 /* Nothing of the guest starts when frozen, nor in a pair without a stream (S1). */
@@ -82,7 +82,7 @@ static bool needs_peer(const struct path_op *op)
 static bool peer_falls_behind(struct path_op *op)
 {
 	struct data_path *path = op->path;
-	if (path->policy == PATH_SOLO && (op->frame == VF_WRITE || op->frame == VF_ZERO))
+	if (path->policy == PATH_SOLO && (op->frame == FRAME_WRITE || op->frame == FRAME_ZERO))
 		return false; /* it is repaired when it ends */
 	if (!(path->policy == PATH_PAIR || op->life.guest == GUEST_ANSWERED_EARLY) ||
 	    op->life.peer != PEER_CONFIRMED || op->local_res < 0 || op->peer_res >= 0)
@@ -131,7 +131,7 @@ bool hold_may_answer(struct path_op *op, enum write_transition *how)
 	}
 	if (op->life.peer == PEER_LOST || is_unconfirmed(op))
 		return false; /* its stream ended; the next resync carries it over (S1) */
-	if (op->frame == VF_FLUSH && path->broken)
+	if (op->frame == FRAME_FLUSH && path->broken)
 		return false; /* the peer may have refused what was answered before it (S1F) */
 	bool both = op->life.peer == PEER_CONFIRMED || op->life.peer == PEER_RESYNCED;
 	*how = both ? WRITE_ANSWERED_BY_BOTH : WRITE_ANSWERED_UNSENT;

@@ -61,7 +61,7 @@ struct pipeline {
 	/* flush.c, flush_store.c */
 	struct path_queue held_flushes;		/* the core's, waiting for what is owed */
 	struct path_op *whole_now, *whole_next; /* flushes of the whole store: under way; to come */
-	struct vr_thread whole_thread;
+	struct ring_thread whole_thread;
 	struct path_op core_flush; /* for path_flush: it must not fail for lack of memory */
 	bool core_flushes;
 	/* When a flush last had to wait for memory or descriptors; limits the logging. */
@@ -83,7 +83,7 @@ struct pipeline {
 	struct path_queue probing; /* see path_defer_for_disk_probe */
 
 	/* events.c */
-	struct vr_timer defer_timer;
+	struct ring_timer defer_timer;
 	uint32_t deferred;
 	char broken_text[256], disk_text[512];
 	void (*on_lacks)(void *ctx);
@@ -108,7 +108,7 @@ void path_disk_on_complete(struct path_op *op);
 
 /* events.c */
 /* The timer callback that delivers the events queued by path_defer, in a fixed order. */
-void path_report_deferred(struct vr_timer *defer_timer);
+void path_report_deferred(struct ring_timer *defer_timer);
 
 /* hold.c, for operations of the guest */
 /* Returns true if op may start now, or false if the policy or the stream requires holding it. */

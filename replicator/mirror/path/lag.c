@@ -27,7 +27,7 @@ void path_set_ahead(struct data_path *path, enum vt_mode mode)
 {
 	struct lag *lag = &path->pipeline->lag;
 	lag->mode = mode;
-	lag->stream = vc_lags(mode) && path->role == STREAM_SOURCE ? path->gen : 0;
+	lag->stream = core_lags(mode) && path->role == STREAM_SOURCE ? path->gen : 0;
 	if (lag->stream && lag->ring.size == 0 && lag_ring_open(&lag->ring, lag->max_bytes) < 0) {
 		lag->stream = 0;
 		vt_log(VT_WARN, path->unit,
@@ -44,14 +44,14 @@ bool lag_may_ack_early(const struct path_op *op)
 	const struct data_path *path = op->path;
 	if (!lag_is_on(path) || !path_is_guest(op) || path->policy != PATH_PAIR)
 		return false;
-	enum vc_operation kind = op->frame == VF_FLUSH ? VC_FLUSH
-				 : op->of_disk	       ? VC_DISK_WRITE
-						       : VC_OTHER_WRITE;
-	if (!vc_goes_ahead(path->pipeline->lag.mode, kind))
+	enum core_operation kind = op->frame == FRAME_FLUSH ? CORE_FLUSH
+				   : op->of_disk	    ? CORE_DISK_WRITE
+							    : CORE_OTHER_WRITE;
+	if (!core_goes_ahead(path->pipeline->lag.mode, kind))
 		return false;
 	/* What both disks may refuse alike is no reason to copy everything again: it waits. */
-	return op->frame == VF_FLUSH || ((op->frame == VF_WRITE || op->frame == VF_ZERO) &&
-					 S_ISREG(op->inode->mode) && path_has_room(op->path));
+	return op->frame == FRAME_FLUSH || ((op->frame == FRAME_WRITE || op->frame == FRAME_ZERO) &&
+					    S_ISREG(op->inode->mode) && path_has_room(op->path));
 }
 
 /* The oldest that the guest was told of and the peer has not confirmed. */
@@ -77,7 +77,7 @@ bool lag_try_admit(struct path_op *op)
 	if (!lag_is_on(op->path) || op->life.ahead == AHEAD_NO)
 		return false;
 	bool room = in_time(op->path);
-	if (room && op->frame == VF_WRITE) {
+	if (room && op->frame == FRAME_WRITE) {
 		op->kept = lag_ring_take(&lag->ring, op->length);
 		room = op->kept;
 	}
@@ -86,7 +86,7 @@ bool lag_try_admit(struct path_op *op)
 		return room;
 	memcpy(op->kept, op->payload, op->length);
 	op->payload = op->kept;
-	vp_put(op->buf);
+	pool_put(op->buf);
 	op->buf = NULL;
 	return true;
 }

@@ -21,8 +21,8 @@ struct lag_ring {
 };
 
 /*
- * Allocates and locks size bytes, which must hold at least one piece of VF_PAYLOAD_MAX. Returns 0,
- * or -ENOMEM if the memory cannot be allocated or locked.
+ * Allocates and locks size bytes, which must hold at least one piece of FRAME_PAYLOAD_MAX. Returns
+ * 0, or -ENOMEM if the memory cannot be allocated or locked.
  */
 int lag_ring_open(struct lag_ring *ring, size_t size);
 /* Frees the ring's memory, if it has any. All pieces must have been released. */

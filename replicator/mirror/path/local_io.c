@@ -33,7 +33,7 @@ static bool try_again(struct path_op *op, int res)
 	return (res == -EINTR || res == -EAGAIN) && ++op->rw_tries < LOCAL_TRIES;
 }
 
-static void write_cqe(struct vr_op *io, int res, bool more)
+static void write_cqe(struct ring_op *io, int res, bool more)
 {
 	struct path_op *op = (struct path_op *)io;
 	(void)more;
@@ -63,15 +63,15 @@ static void write_step(struct path_op *op)
 {
 	const uint8_t *mem = op->payload + op->rw_pos;
 	uint64_t off = op->offset + op->rw_pos, len = op->rw_len - op->rw_pos;
-	int fd = vs_direct_fd(op->inode, off, len, mem);
+	int fd = store_direct_fd(op->inode, off, len, mem);
 	op->rw_align = fd >= 0 ? op->inode->align : 0;
 	if (fd < 0)
-		fd = vs_write_fd(op->inode);
+		fd = store_write_fd(op->inode);
 	if (fd < 0) {
 		finish(op, fd);
 		return;
 	}
-	struct io_uring_sqe *sqe = vr_sqe(op->path->ring);
+	struct io_uring_sqe *sqe = ring_sqe(op->path->ring);
 	io_uring_prep_write(sqe, fd, mem, (unsigned)len, off);
 	op->io.done = write_cqe;
 	path_disk_on_submit(op, sqe);
@@ -114,7 +114,7 @@ static void read_finish(struct path_op *op)
 	op->rw_done(op, (int)(got < op->length ? got : op->length));
 }
 
-static void read_cqe(struct vr_op *io, int res, bool more)
+static void read_cqe(struct ring_op *io, int res, bool more)
 {
 	struct path_op *op = (struct path_op *)io;
 	(void)more;
@@ -136,7 +136,7 @@ static void read_cqe(struct vr_op *io, int res, bool more)
 
 static void read_step(struct path_op *op)
 {
-	struct io_uring_sqe *sqe = vr_sqe(op->path->ring);
+	struct io_uring_sqe *sqe = ring_sqe(op->path->ring);
 	io_uring_prep_read(sqe, op->rw_fd, op->rw_mem + op->rw_pos,
 			   (unsigned)(op->rw_len - op->rw_pos), op->rw_off + op->rw_pos);
 	op->io.done = read_cqe;
@@ -153,8 +153,8 @@ void local_read(struct path_op *op, void (*done)(struct path_op *op, int res))
 {
 	struct stat st;
 	bool last = last_place(op);
-	int rc = last ? vs_stat(op->inode, &st) : 0;
-	uint64_t align = last ? 0 : vs_direct_align(op->inode);
+	int rc = last ? store_stat(op->inode, &st) : 0;
+	uint64_t align = last ? 0 : store_direct_align(op->inode);
 	op->rw_done = done;
 	op->rw_mem = op->buf->mem;
 	if (last && (rc < 0 || op->offset >= (uint64_t)st.st_size)) {
@@ -171,21 +171,21 @@ void local_read(struct path_op *op, void (*done)(struct path_op *op, int res))
 	op->rw_off = op->offset & ~(align - 1);
 	op->rw_skip = op->offset - op->rw_off;
 	op->rw_len = (op->rw_skip + op->length + align - 1) & ~(align - 1);
-	op->rw_fd = op->rw_align ? op->inode->direct_fd : vs_data_fd(op->inode);
-	if (op->rw_fd < 0 || op->rw_len > VP_SIZE)
+	op->rw_fd = op->rw_align ? op->inode->direct_fd : store_data_fd(op->inode);
+	if (op->rw_fd < 0 || op->rw_len > POOL_SIZE)
 		op->rw_done(op, op->rw_fd < 0 ? op->rw_fd : -EINVAL);
 	else
 		read_step(op);
 }
 
-bool local_tail_next(struct vs_inode *inode, uint64_t size, uint64_t *offset, uint64_t *length)
+bool local_tail_next(struct store_inode *inode, uint64_t size, uint64_t *offset, uint64_t *length)
 {
 	struct stat st;
 	uint64_t from = (size + PATH_GRAIN - 1) & ~(uint64_t)(PATH_GRAIN - 1);
-	if (!S_ISREG(inode->mode) || vs_stat(inode, &st) < 0 || st.st_blocks < TAIL_BLOCKS ||
+	if (!S_ISREG(inode->mode) || store_stat(inode, &st) < 0 || st.st_blocks < TAIL_BLOCKS ||
 	    (uint64_t)st.st_size <= from)
 		return false;
-	int fd = vs_write_fd(inode);
+	int fd = store_write_fd(inode);
 	off_t data = fd < 0 ? -1 : lseek(fd, (off_t)from, SEEK_DATA);
 	if (data < 0)
 		return false;
@@ -195,29 +195,29 @@ bool local_tail_next(struct vs_inode *inode, uint64_t size, uint64_t *offset, ui
 	return true;
 }
 
-static void uncached(struct vr_op *io, int res, bool more)
+static void uncached(struct ring_op *io, int res, bool more)
 {
 	(void)res; /* advice: nothing depends on it */
 	(void)more;
 	path_op_free((struct path_op *)io);
 }
 
-void local_uncache(struct data_path *path, struct vs_inode *inode)
+void local_uncache(struct data_path *path, struct store_inode *inode)
 {
-	int fd = vs_data_fd(inode);
+	int fd = store_data_fd(inode);
 	struct path_op *op = fd >= 0 ? path_op_get(path) : NULL;
 	if (!op)
 		return;
-	op->inode = vs_ref(inode);
-	struct io_uring_sqe *sqe = vr_sqe(path->ring);
+	op->inode = store_ref(inode);
+	struct io_uring_sqe *sqe = ring_sqe(path->ring);
 	io_uring_prep_fadvise(sqe, fd, 0, 0, POSIX_FADV_DONTNEED);
 	op->io.done = uncached;
-	vr_attach(sqe, &op->io);
+	ring_attach(sqe, &op->io);
 }
 
 static void zero_step(struct path_op *op);
 
-static void size_cqe(struct vr_op *io, int res, bool more)
+static void size_cqe(struct ring_op *io, int res, bool more)
 {
 	struct path_op *op = (struct path_op *)io;
 	(void)more;
@@ -229,7 +229,7 @@ static void zero_as_hole(struct path_op *op)
 {
 	struct stat st;
 	bool keep = op->zero_mode & FALLOC_FL_KEEP_SIZE;
-	if (!keep && vs_stat(op->inode, &st) == 0 &&
+	if (!keep && store_stat(op->inode, &st) == 0 &&
 	    (uint64_t)st.st_size < op->offset + op->length &&
 	    ftruncate(op->rw_fd, (off_t)(op->offset + op->length)) < 0) {
 		finish(op, -errno);
@@ -239,7 +239,7 @@ static void zero_as_hole(struct path_op *op)
 	zero_step(op);
 }
 
-static void zero_cqe(struct vr_op *io, int res, bool more)
+static void zero_cqe(struct ring_op *io, int res, bool more)
 {
 	struct path_op *op = (struct path_op *)io;
 	(void)more;
@@ -254,17 +254,17 @@ static void zero_cqe(struct vr_op *io, int res, bool more)
 
 static void zero_step(struct path_op *op)
 {
-	struct io_uring_sqe *sqe = vr_sqe(op->path->ring);
-	int mode = (int)(op->zero_mode & ~VF_IF_ROOM);
+	struct io_uring_sqe *sqe = ring_sqe(op->path->ring);
+	int mode = (int)(op->zero_mode & ~FRAME_IF_ROOM);
 	io_uring_prep_fallocate(sqe, op->rw_fd, mode, op->offset, op->length);
 	op->inode->zeroing++;
 	op->io.done = zero_cqe;
-	vr_attach(sqe, &op->io);
+	ring_attach(sqe, &op->io);
 }
 
 static void zero_begin(struct path_op *op, int res)
 {
-	op->rw_fd = res < 0 ? res : vs_write_fd(op->inode);
+	op->rw_fd = res < 0 ? res : store_write_fd(op->inode);
 	op->path->running++;
 	if (op->rw_fd < 0)
 		finish(op, op->rw_fd);
@@ -279,7 +279,7 @@ static void zero_begin(struct path_op *op, int res)
 /* Neither content nor size changes: the older copy needs nothing of it. */
 static bool only_space(const struct path_op *op)
 {
-	return (op->zero_mode & ~VF_IF_ROOM) == FALLOC_FL_KEEP_SIZE;
+	return (op->zero_mode & ~FRAME_IF_ROOM) == FALLOC_FL_KEEP_SIZE;
 }
 
 void local_zero(struct path_op *op, void (*done)(struct path_op *op, int res))

@@ -52,10 +52,10 @@ void path_op_free(struct path_op *op)
 	lag_ends(op);
 	if (op->inode)
 		path->hooks->releases(path, op->inode);
-	vs_unref(op->inode);
-	vs_unref(op->parent);
-	vs_unref(op->parent2);
-	vs_unref(op->made);
+	store_unref(op->inode);
+	store_unref(op->parent);
+	store_unref(op->parent2);
+	store_unref(op->made);
 	if (op == &path->pipeline->core_flush) {
 		path->pipeline->core_flushes = false;
 	} else {
@@ -63,7 +63,7 @@ void path_op_free(struct path_op *op)
 		path->pipeline->free_ops = op;
 	}
 	path->pipeline->ops_used--;
-	vp_put(op->buf); /* last: may wake the front, which takes the next operation */
+	pool_put(op->buf); /* last: may wake the front, which takes the next operation */
 }
 
 bool path_ops_in_use(const struct data_path *path)

@@ -109,7 +109,7 @@ static void unlink_guest(struct path_op *op)
 
 static uint64_t sent_bytes(const struct path_op *op)
 {
-	return op->frame == VF_WRITE ? op->length : 0;
+	return op->frame == FRAME_WRITE ? op->length : 0;
 }
 
 static void end_guest(struct path_op *op)
@@ -147,7 +147,7 @@ void path_pump(struct data_path *path)
 	if (path->pipeline->pumping)
 		return;
 	path->pipeline->pumping = true;
-	while (path->pipeline->asides == 0 || !vs_crowded(path->store)) {
+	while (path->pipeline->asides == 0 || !store_crowded(path->store)) {
 		struct path_op *op = path_queue_pop(&path->pipeline->ready);
 		if (!op && path->pipeline->held.head && hold_may_start(path->pipeline->held.head))
 			op = path_queue_pop(&path->pipeline->held);
@@ -179,9 +179,9 @@ void path_guest_submit(struct path_op *op)
 	path->pipeline->newest_op = op;
 	path->guest_count++;
 	hand_back_if_due(op);
-	if (op->frame == VF_META)
+	if (op->frame == FRAME_META)
 		path_wait_all(op);
-	else if (op->frame == VF_FLUSH)
+	else if (op->frame == FRAME_FLUSH)
 		path_queue_ready(op);
 	else
 		path_wait_range(op, path_key(op->inode), op->offset, op->length);

@@ -54,7 +54,7 @@
 #define PATH_BLOCK 4096u
 
 struct path_op {
-	struct vr_op io; /* first: the ring gives it back */
+	struct ring_op io; /* first: the ring gives it back */
 	struct data_path *path;
 	struct path_op *queue_next;	       /* ready queue, or free list */
 	struct path_op *list_next, *list_prev; /* guest operations by age */
@@ -74,17 +74,17 @@ struct path_op {
 	uint64_t own[5];
 
 	/* what it does */
-	struct vs_inode *inode, *parent, *parent2, *made; /* referenced */
+	struct store_inode *inode, *parent, *parent2, *made; /* referenced */
 	uint64_t offset, length;
-	uint32_t zero_mode; /* FALLOC_FL_*, VF_IF_ROOM */
-	bool of_disk;	    /* a guest will flush it: VC_DISK_WRITE */
+	uint32_t zero_mode; /* FALLOC_FL_*, FRAME_IF_ROOM */
+	bool of_disk;	    /* a guest will flush it: CORE_DISK_WRITE */
 	bool of_qemu;	/* QEMU asks for it, for a disk that it does not cache: path_hand_back */
 	bool cuts_tail; /* a hole that is a part of a truncation: see local_tail_next */
-	uint64_t space_due; /* VF_IF_ROOM: bytes that it takes from the disk */
-	struct vp_buf *buf; /* referenced; payload and names lie in it */
+	uint64_t space_due;   /* FRAME_IF_ROOM: bytes that it takes from the disk */
+	struct pool_buf *buf; /* referenced; payload and names lie in it */
 	const uint8_t *payload;
 	void *kept; /* mode async: payload lies there, and not in buf any more */
-	struct mo_op meta;
+	struct metaop_op meta;
 	int local_res, peer_res;
 
 	/* changes/ */
@@ -94,7 +94,7 @@ struct path_op {
 	uint64_t ticket;
 
 	/* stream/ */
-	uint8_t frame; /* enum vf_type, 0: not replicated */
+	uint8_t frame; /* enum frame_type, 0: not replicated */
 	uint64_t seq, file, gen;
 	uint64_t sent_ns; /* when the frame went out last */
 
@@ -144,7 +144,7 @@ struct path_hooks {
 	 * Called before op->meta changes names or attributes of file, which may be NULL. Returns
 	 * true to postpone op; it is restarted with path_queue_ready.
 	 */
-	bool (*alters)(struct path_op *op, const struct vs_inode *file);
+	bool (*alters)(struct path_op *op, const struct store_inode *file);
 	/* A guest's operation is done on this host. */
 	void (*written)(struct path_op *op);
 	/* Returns true if op must neither be answered nor end yet. path_finish_all asks again. */
@@ -156,7 +156,7 @@ struct path_hooks {
 	/* A change has ended, and the disk is busy with no other. */
 	void (*quiet)(struct data_path *path);
 	/* The pipeline is about to let go of a file, perhaps as its last user. */
-	void (*releases)(struct data_path *path, struct vs_inode *inode);
+	void (*releases)(struct data_path *path, struct store_inode *inode);
 };
 
 /* This host's role in the stream. */
@@ -179,9 +179,9 @@ enum resync_phase {
  */
 struct data_path {
 	/* assembly/ */
-	struct vr_ring *ring;
-	struct vp_pool *pool;
-	struct vs_store *store;
+	struct ring *ring;
+	struct pool *pool;
+	struct store *store;
 	struct path_events events;
 	const struct path_hooks *hooks;
 	char unit[128], data_dir[4096];
@@ -206,7 +206,7 @@ struct data_path {
 
 	/* stream/ */
 	struct stream *stream;
-	struct vl_link *link;
+	struct link *link;
 	enum stream_role role;
 	bool connected; /* frames flow */
 	bool resumable; /* every unacknowledged frame can be sent again */
@@ -307,7 +307,7 @@ static inline bool path_xattr_unread(int err)
 static inline bool path_refused(int res)
 {
 	return path_no_space(res) || res == -EFBIG || res == -EOPNOTSUPP || res == -EINVAL ||
-	       path_is_shortage(res) || vs_protected(res);
+	       path_is_shortage(res) || store_protected(res);
 }
 
 /*
@@ -383,14 +383,14 @@ enum path_unread {
  * Reports an unreadable range and its outcome through the event bad_sector. Does nothing unless res
  * is path_unreadable.
  */
-void path_read_failed(struct data_path *path, struct vs_inode *inode, uint64_t offset,
+void path_read_failed(struct data_path *path, struct store_inode *inode, uint64_t offset,
 		      uint64_t length, int res, enum path_unread outcome);
 #define PATH_UNREAD_TEXT 400
 /*
  * Writes a description of a failed read to out, such as "images/vm1.raw cannot be read at offset 0,
  * length 65536: Input/output error". res is a negative errno.
  */
-void path_describe_unread(const struct data_path *path, struct vs_inode *inode, uint64_t offset,
+void path_describe_unread(const struct data_path *path, struct store_inode *inode, uint64_t offset,
 			  uint64_t length, int res, char out[PATH_UNREAD_TEXT]);
 /*
  * Probes a disk that has been idle before op changes names, which would block the thread on a hung
@@ -465,7 +465,7 @@ void path_check_drained(struct data_path *path);
 /* Fills in out->held and out->oldest_ns. */
 void path_held_progress(const struct data_path *path, struct path_progress *out);
 /* Returns the key that identifies inode in the table of ranges. */
-static inline uint64_t path_key(const struct vs_inode *inode)
+static inline uint64_t path_key(const struct store_inode *inode)
 {
 	return (uint64_t)(uintptr_t)inode;
 }
@@ -496,12 +496,12 @@ void local_zero(struct path_op *op, void (*done)(struct path_op *op, int res));
  * Truncating a file with very many extents blocks the thread for seconds. Punching holes does not,
  * so a large tail is first freed in pieces.
  */
-bool local_tail_next(struct vs_inode *inode, uint64_t size, uint64_t *offset, uint64_t *length);
+bool local_tail_next(struct store_inode *inode, uint64_t size, uint64_t *offset, uint64_t *length);
 /*
  * Asks the kernel to drop the file's cached pages. A direct write over them would go through a
  * kernel thread, at twice the cost.
  */
-void local_uncache(struct data_path *path, struct vs_inode *inode);
+void local_uncache(struct data_path *path, struct store_inode *inode);
 
 /* ---- flush.c ---- */
 
@@ -517,8 +517,8 @@ void path_flush_inodes(struct path_op *op, void (*done)(struct path_op *op, int 
  * to the first flush of an open file, so a later success proves nothing.
  */
 int path_flush_result(const struct data_path *path, int res);
-/* Starts a background flush of an inode that the store wants to close (vs_on_crowd). */
-void path_flush_aside(void *path, struct vs_inode *inode);
+/* Starts a background flush of an inode that the store wants to close (store_on_crowd). */
+void path_flush_aside(void *path, struct store_inode *inode);
 /* Starts the path_flush calls that have waited for owed writes, if none is owed any more. */
 void path_flush_begin(struct data_path *path);
 

@@ -14,10 +14,10 @@
 
 #define FILE_BYTES_MIN (1u << 20) /* smaller files are not worth an operation each */
 
-uint64_t space_size_if_allocated(struct vs_inode *inode)
+uint64_t space_size_if_allocated(struct store_inode *inode)
 {
 	struct stat st;
-	if (vs_stat(inode, &st) < 0 || !S_ISREG(st.st_mode) || st.st_nlink == 0 ||
+	if (store_stat(inode, &st) < 0 || !S_ISREG(st.st_mode) || st.st_nlink == 0 ||
 	    st.st_size < FILE_BYTES_MIN)
 		return 0;
 	uint64_t size = (uint64_t)st.st_size;
@@ -26,12 +26,12 @@ uint64_t space_size_if_allocated(struct vs_inode *inode)
 }
 
 /* While a hole is punched, which can take minutes, ext4 lets all who ask about the file wait. */
-static int fd_to_ask(struct vs_inode *inode)
+static int fd_to_ask(struct store_inode *inode)
 {
-	return inode->zeroing > 0 ? -EBUSY : vs_data_fd(inode);
+	return inode->zeroing > 0 ? -EBUSY : store_data_fd(inode);
 }
 
-uint64_t space_next_data(struct vs_inode *inode, uint64_t offset)
+uint64_t space_next_data(struct store_inode *inode, uint64_t offset)
 {
 	int fd = fd_to_ask(inode);
 	if (fd < 0)
@@ -44,7 +44,7 @@ uint64_t space_next_data(struct vs_inode *inode, uint64_t offset)
 
 /* Each question misses what the other one finds: data that is only in the page cache, and space
  * that was never written. */
-bool space_none(struct vs_inode *inode, uint64_t offset, uint64_t length)
+bool space_none(struct store_inode *inode, uint64_t offset, uint64_t length)
 {
 	union {
 		struct fiemap map;
@@ -66,9 +66,9 @@ bool space_lacks(struct path_op *op)
 	/* At best, all that the file has is in the range. */
 	uint64_t has = (uint64_t)st.st_blocks * 512;
 	uint64_t need = op->length > has ? op->length - has : 0;
-	if (!(op->zero_mode & VF_IF_ROOM))
+	if (!(op->zero_mode & FRAME_IF_ROOM))
 		return need > (uint64_t)fs.f_bfree * fs.f_frsize;
-	if (need > 0 && need + op->path->pipeline->space_due + vs_room_kept(&fs) >
+	if (need > 0 && need + op->path->pipeline->space_due + store_room_kept(&fs) >
 			    (uint64_t)fs.f_bavail * fs.f_frsize)
 		return true;
 	op->space_due = need;

@@ -12,9 +12,9 @@ bool path_withholds(const struct data_path *path)
 static bool grows(const struct path_op *op)
 {
 	struct stat st;
-	if (op->frame == VF_ZERO && op->zero_mode & FALLOC_FL_KEEP_SIZE)
+	if (op->frame == FRAME_ZERO && op->zero_mode & FALLOC_FL_KEEP_SIZE)
 		return false;
-	return vs_stat(op->inode, &st) < 0 || op->offset + op->length > (uint64_t)st.st_size;
+	return store_stat(op->inode, &st) < 0 || op->offset + op->length > (uint64_t)st.st_size;
 }
 
 bool path_withhold(struct path_op *op)
@@ -22,7 +22,7 @@ bool path_withhold(struct path_op *op)
 	struct data_path *path = op->path;
 	if (!path_is_guest(op) || !path_is_content(op) || !path_withholds(path))
 		return false;
-	if (op->frame == VF_FLUSH)
+	if (op->frame == FRAME_FLUSH)
 		return true;
 	/* Sizes are in the tree, which may have been read before, and so are the files that will be
 	 * compared. */

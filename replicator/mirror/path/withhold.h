@@ -21,7 +21,7 @@ bool path_withholds(const struct data_path *path);
  */
 static inline bool path_is_content(const struct path_op *op)
 {
-	return op->frame != VF_META && !op->cuts_tail;
+	return op->frame != FRAME_META && !op->cuts_tail;
 }
 /*
  * Decides, when op starts, whether to withhold it from the target. Returns true if op gets no

@@ -13,7 +13,7 @@
 #define PARTS 1024u   /* who touches more regions of a file at once touches the whole file */
 #define AHEAD 8u      /* regions that are named in advance for who writes one after the other */
 
-static_assert(VS_ACTIVITY_RECORDS == VS_ACTIVITY_BLOCKS * ACTIVITY_RECORDS,
+static_assert(STORE_ACTIVITY_RECORDS == STORE_ACTIVITY_BLOCKS * ACTIVITY_RECORDS,
 	      "the file holds the whole table");
 
 struct region {
@@ -23,21 +23,21 @@ struct region {
 	uint32_t epoch; /* in which it was touched last */
 };
 
-struct vs_activity {
+struct store_activity {
 	struct activity_head head;
 	uint32_t epoch;	   /* counts the marks */
 	uint32_t len;	   /* regions; their place in the array is that in the file */
 	uint32_t stored;   /* so many of them are on the disk */
 	uint32_t gathered; /* and so many when the round is over */
 	bool renewed;	   /* all of the file has to be written */
-	struct region region[VS_ACTIVITY_RECORDS];
+	struct region region[STORE_ACTIVITY_RECORDS];
 	struct vt_hash table; /* of the regions */
-	uint8_t bytes[(1 + VS_ACTIVITY_BLOCKS) * SC_SIZE];
+	uint8_t bytes[(1 + STORE_ACTIVITY_BLOCKS) * SECTOR_SIZE];
 };
 
 /* ---- the table ---- */
 
-static struct region *find(const struct vs_activity *log, uint64_t file, uint32_t number)
+static struct region *find(const struct store_activity *log, uint64_t file, uint32_t number)
 {
 	VT_HASH_EACH (struct region, r, link, &log->table, vt_hash_with(file, number))
 		if (r->file == file && r->number == number)
@@ -45,9 +45,10 @@ static struct region *find(const struct vs_activity *log, uint64_t file, uint32_
 	return NULL;
 }
 
-static struct region *put(struct vs_activity *log, uint64_t file, uint32_t number, uint32_t epoch)
+static struct region *put(struct store_activity *log, uint64_t file, uint32_t number,
+			  uint32_t epoch)
 {
-	assert(log->len < VS_ACTIVITY_RECORDS);
+	assert(log->len < STORE_ACTIVITY_RECORDS);
 	struct region *r = &log->region[log->len++];
 	*r = (struct region){.file = file, .number = number, .epoch = epoch};
 	vt_hash_add(&log->table, &r->link, vt_hash_with(file, number));
@@ -55,33 +56,33 @@ static struct region *put(struct vs_activity *log, uint64_t file, uint32_t numbe
 }
 
 /* One place is kept for every file. */
-static struct region *add(struct vs_activity *log, uint64_t file, uint32_t number)
+static struct region *add(struct store_activity *log, uint64_t file, uint32_t number)
 {
-	if (log->len < VS_ACTIVITY_RECORDS - 1)
+	if (log->len < STORE_ACTIVITY_RECORDS - 1)
 		return put(log, file, number, log->epoch);
 	struct region *all = find(log, 0, ACTIVITY_WHOLE);
 	return all ? all : put(log, 0, ACTIVITY_WHOLE, log->epoch);
 }
 
-static bool is_stored(const struct vs_activity *log, const struct region *r)
+static bool is_stored(const struct store_activity *log, const struct region *r)
 {
 	return r && (uint32_t)(r - log->region) < log->stored;
 }
 
-static bool is_current(const struct vs_activity *log, const struct region *r)
+static bool is_current(const struct store_activity *log, const struct region *r)
 {
 	return r && r->epoch == log->epoch;
 }
 
 /* The region before was the newest one until now, so the next ones will come as well. */
-static bool is_next(const struct vs_activity *log, uint64_t file, uint32_t number)
+static bool is_next(const struct store_activity *log, uint64_t file, uint32_t number)
 {
 	const struct region *last = log->len > 0 ? &log->region[log->len - 1] : NULL;
 	return last && last->file == file && last->number != ACTIVITY_WHOLE &&
 	       last->number + 1 == number;
 }
 
-static void add_some(struct vs_activity *log, uint64_t file, uint32_t from, uint32_t count)
+static void add_some(struct store_activity *log, uint64_t file, uint32_t from, uint32_t count)
 {
 	for (uint32_t n = from; n < from + count && from < ACTIVITY_WHOLE - count; n++)
 		if (!find(log, file, n))
@@ -89,20 +90,20 @@ static void add_some(struct vs_activity *log, uint64_t file, uint32_t from, uint
 }
 
 /* With those that somebody would soon wait for. */
-static struct region *add_region(struct vs_activity *log, uint64_t file, uint32_t number)
+static struct region *add_region(struct store_activity *log, uint64_t file, uint32_t number)
 {
 	bool next = is_next(log, file, number);
-	uint32_t group = vs_named_at_once(log->len, 1024);
+	uint32_t group = store_named_at_once(log->len, 1024);
 	struct region *r = add(log, file, number);
 	/* Never so many that every file is named for want of room. */
-	if (log->len + group + AHEAD < VS_ACTIVITY_RECORDS - 1 && number != ACTIVITY_WHOLE) {
+	if (log->len + group + AHEAD < STORE_ACTIVITY_RECORDS - 1 && number != ACTIVITY_WHOLE) {
 		add_some(log, file, number - number % group, group);
 		add_some(log, file, number + 1, next ? AHEAD : 0);
 	}
 	return r;
 }
 
-bool vs_activity_touch(struct vs_activity *log, uint64_t file, uint64_t start, uint64_t end)
+bool store_activity_touch(struct store_activity *log, uint64_t file, uint64_t start, uint64_t end)
 {
 	const struct region *all = find(log, 0, ACTIVITY_WHOLE),
 			    *whole = find(log, file, ACTIVITY_WHOLE);
@@ -110,7 +111,7 @@ bool vs_activity_touch(struct vs_activity *log, uint64_t file, uint64_t start, u
 	bool current = is_current(log, all) || is_current(log, whole);
 	uint64_t first = start / ACTIVITY_REGION,
 		 last = end > start ? (end - 1) / ACTIVITY_REGION : first;
-	if (end == VS_MAP_TO_END || last - first >= PARTS || last >= ACTIVITY_WHOLE)
+	if (end == STORE_MAP_TO_END || last - first >= PARTS || last >= ACTIVITY_WHOLE)
 		first = last = ACTIVITY_WHOLE;
 	for (uint64_t n = first; n <= last; n++) {
 		struct region *r = find(log, file, (uint32_t)n);
@@ -123,31 +124,31 @@ bool vs_activity_touch(struct vs_activity *log, uint64_t file, uint64_t start, u
 	return known;
 }
 
-void vs_activity_each(const struct vs_activity *log, vs_map_visit visit, void *ctx)
+void store_activity_each(const struct store_activity *log, store_map_visit visit, void *ctx)
 {
 	for (uint32_t i = 0; i < log->len; i++) {
 		const struct region *r = &log->region[i];
 		uint64_t start = r->number * ACTIVITY_REGION;
 		if (r->number == ACTIVITY_WHOLE)
-			visit(ctx, r->file, 0, VS_MAP_TO_END);
+			visit(ctx, r->file, 0, STORE_MAP_TO_END);
 		else
 			visit(ctx, r->file, start, start + ACTIVITY_REGION);
 	}
 }
 
-bool vs_activity_is_long(const struct vs_activity *log)
+bool store_activity_is_long(const struct store_activity *log)
 {
-	return log->len >= VS_ACTIVITY_LONG || find(log, 0, ACTIVITY_WHOLE);
+	return log->len >= STORE_ACTIVITY_LONG || find(log, 0, ACTIVITY_WHOLE);
 }
 
 /* ---- checkpoints ---- */
 
-void vs_activity_mark(struct vs_activity *log)
+void store_activity_mark(struct store_activity *log)
 {
 	log->epoch++;
 }
 
-void vs_activity_renew(struct vs_activity *log, uint64_t place, uint64_t base, uint64_t id)
+void store_activity_renew(struct store_activity *log, uint64_t place, uint64_t base, uint64_t id)
 {
 	uint32_t len = log->len;
 	log->len = log->stored = log->gathered = 0;
@@ -160,28 +161,28 @@ void vs_activity_renew(struct vs_activity *log, uint64_t place, uint64_t base, u
 	log->head = (struct activity_head){.id = id,
 					   .place = place,
 					   .base = base,
-					   .blocks = VS_ACTIVITY_BLOCKS};
+					   .blocks = STORE_ACTIVITY_BLOCKS};
 	log->renewed = true;
 }
 
-uint64_t vs_activity_id(const struct vs_activity *log)
+uint64_t store_activity_id(const struct store_activity *log)
 {
 	return log->head.id;
 }
 
-uint64_t vs_activity_base(const struct vs_activity *log)
+uint64_t store_activity_base(const struct store_activity *log)
 {
 	return log->head.base;
 }
 
 /* ---- the file ---- */
 
-bool vs_activity_is_behind(const struct vs_activity *log)
+bool store_activity_is_behind(const struct store_activity *log)
 {
 	return log->renewed || log->len > log->stored;
 }
 
-static void fill_block(struct vs_activity *log, uint32_t number)
+static void fill_block(struct store_activity *log, uint32_t number)
 {
 	struct activity_block block = {.id = log->head.id, .number = number};
 	uint32_t first = (number - 1) * ACTIVITY_RECORDS;
@@ -189,13 +190,13 @@ static void fill_block(struct vs_activity *log, uint32_t number)
 		const struct region *r = &log->region[first + i];
 		block.record[i] = (struct activity_record){.file = r->file, .number = r->number};
 	}
-	activity_put_block(&block, log->bytes + (size_t)number * SC_SIZE);
+	activity_put_block(&block, log->bytes + (size_t)number * SECTOR_SIZE);
 }
 
-const uint8_t *vs_activity_gather(struct vs_activity *log, size_t *len, uint64_t *offset)
+const uint8_t *store_activity_gather(struct store_activity *log, size_t *len, uint64_t *offset)
 {
-	uint32_t from = 1 + log->stored / ACTIVITY_RECORDS, to = VS_ACTIVITY_BLOCKS;
-	assert(vs_activity_is_behind(log));
+	uint32_t from = 1 + log->stored / ACTIVITY_RECORDS, to = STORE_ACTIVITY_BLOCKS;
+	assert(store_activity_is_behind(log));
 	if (!log->renewed)
 		to = 1 + (log->len - 1) / ACTIVITY_RECORDS;
 	for (uint32_t n = from; n <= to; n++)
@@ -206,21 +207,21 @@ const uint8_t *vs_activity_gather(struct vs_activity *log, size_t *len, uint64_t
 	}
 	log->renewed = false;
 	log->gathered = log->len;
-	*len = (size_t)(to + 1 - from) * SC_SIZE;
-	*offset = (uint64_t)from * SC_SIZE;
+	*len = (size_t)(to + 1 - from) * SECTOR_SIZE;
+	*offset = (uint64_t)from * SECTOR_SIZE;
 	return log->bytes + *offset;
 }
 
-void vs_activity_stored(struct vs_activity *log)
+void store_activity_stored(struct store_activity *log)
 {
 	log->stored = log->gathered;
 }
 
 /* ---- beginning and end ---- */
 
-struct vs_activity *vs_activity_new(void)
+struct store_activity *store_activity_new(void)
 {
-	struct vs_activity *log = calloc(1, sizeof *log);
+	struct store_activity *log = calloc(1, sizeof *log);
 	if (!log || vt_hash_init(&log->table, TABLE_BITS, NULL) < 0) {
 		free(log);
 		return NULL;
@@ -229,17 +230,17 @@ struct vs_activity *vs_activity_new(void)
 	return log;
 }
 
-void vs_activity_free(struct vs_activity *log)
+void store_activity_free(struct store_activity *log)
 {
 	if (log)
 		vt_hash_free(&log->table);
 	free(log);
 }
 
-static int load_block(struct vs_activity *log, const uint8_t *bytes, uint32_t number)
+static int load_block(struct store_activity *log, const uint8_t *bytes, uint32_t number)
 {
 	struct activity_block block;
-	int rc = activity_get_block(&block, bytes + (size_t)number * SC_SIZE);
+	int rc = activity_get_block(&block, bytes + (size_t)number * SECTOR_SIZE);
 	if (rc == 0 && (block.number != number || block.id != log->head.id))
 		rc = -EBADMSG;
 	for (uint32_t i = 0; i < ACTIVITY_RECORDS && rc == 0; i++) {
@@ -251,14 +252,14 @@ static int load_block(struct vs_activity *log, const uint8_t *bytes, uint32_t nu
 	return rc;
 }
 
-int vs_activity_load(struct vs_activity *log, const uint8_t *bytes, size_t size, uint64_t place,
-		     struct vt_fail *fail)
+int store_activity_load(struct store_activity *log, const uint8_t *bytes, size_t size,
+			uint64_t place, struct vt_fail *fail)
 {
-	int rc = size < SC_SIZE ? -EBADMSG : activity_get_head(&log->head, bytes);
-	if (rc == 0 && (log->head.blocks != VS_ACTIVITY_BLOCKS || size != sizeof log->bytes))
+	int rc = size < SECTOR_SIZE ? -EBADMSG : activity_get_head(&log->head, bytes);
+	if (rc == 0 && (log->head.blocks != STORE_ACTIVITY_BLOCKS || size != sizeof log->bytes))
 		rc = -EBADMSG;
 	bool moved = rc == 0 && log->head.place != place;
-	for (uint32_t n = 1; n <= VS_ACTIVITY_BLOCKS && rc == 0 && !moved; n++)
+	for (uint32_t n = 1; n <= STORE_ACTIVITY_BLOCKS && rc == 0 && !moved; n++)
 		rc = load_block(log, bytes, n);
 	if (rc == 0 && !moved) {
 		log->stored = log->len;

@@ -7,24 +7,24 @@
 #include "mirror/store/placed.h"
 #include "protocol/wire/sector.h"
 
-static const struct vs_placed file = {
+static const struct store_placed file = {
     .name = "log",
     .new_name = "log.new",
     .what = "activity log",
-    .max_bytes = (1 + VS_ACTIVITY_BLOCKS) * SC_SIZE,
+    .max_bytes = (1 + STORE_ACTIVITY_BLOCKS) * SECTOR_SIZE,
     .again = true,
 };
 
-int vs_activity_open(struct vs_activity *log, const char *meta_dir, uint64_t place,
-		     struct vt_fail *fail)
+int store_activity_open(struct store_activity *log, const char *meta_dir, uint64_t place,
+			struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
 	uint8_t *bytes;
 	size_t size;
-	int fd = vs_placed_open(&file, meta_dir, &place, &bytes, &size, fail);
+	int fd = store_placed_open(&file, meta_dir, &place, &bytes, &size, fail);
 	if (fd < 0)
 		return fd;
-	int rc = vs_activity_load(log, bytes, size, place, &why);
+	int rc = store_activity_load(log, bytes, size, place, &why);
 	free(bytes);
 	if (rc == 0)
 		return fd;
@@ -33,17 +33,17 @@ int vs_activity_open(struct vs_activity *log, const char *meta_dir, uint64_t pla
 		       why.text);
 }
 
-int vs_activity_make(int meta_dir, uint64_t *place)
+int store_activity_make(int meta_dir, uint64_t *place)
 {
-	return vs_placed_make(&file, meta_dir, place);
+	return store_placed_make(&file, meta_dir, place);
 }
 
-int vs_activity_name(int meta_dir)
+int store_activity_name(int meta_dir)
 {
-	return vs_placed_name(&file, meta_dir);
+	return store_placed_name(&file, meta_dir);
 }
 
-int vs_activity_remove(const char *meta_dir, struct vt_fail *fail)
+int store_activity_remove(const char *meta_dir, struct vt_fail *fail)
 {
-	return vs_placed_remove(&file, meta_dir, fail);
+	return store_placed_remove(&file, meta_dir, fail);
 }

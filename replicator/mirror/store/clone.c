@@ -17,7 +17,7 @@
 
 /* Beside the copy while it is made: a name for each file that has several. */
 #define LINKS "links"
-#define PATH_CAP (VS_PROC_PATH + NAME_MAX + 2)
+#define PATH_CAP (STORE_PROC_PATH + NAME_MAX + 2)
 #define XATTRS_MAX 65536 /* the kernel's limit for a list of names, and for a value */
 
 struct cloner {
@@ -43,7 +43,7 @@ static const char *path_at(char out[PATH_CAP], int dir, const char *name)
 	return out;
 }
 
-bool vs_can_clone(int dir)
+bool store_can_clone(int dir)
 {
 	int a = openat(dir, ".", O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
 	int b = openat(dir, ".", O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
@@ -193,7 +193,7 @@ static int clone_what_is_in(struct cloner *c, int from, int to, unsigned depth);
 static int clone_dir(struct cloner *c, int from, int to, const char *name, unsigned depth)
 {
 	const int flags = O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC;
-	if (depth > VS_DEPTH_MAX)
+	if (depth > STORE_DEPTH_MAX)
 		return vt_fail(c->fail, -ELOOP, "%s lies too deep", name);
 	int in = openat(from, name, flags);
 	int out = mkdirat(to, name, 0700) < 0 ? -1 : openat(to, name, flags);
@@ -282,7 +282,7 @@ static int copy_tree(int from, int into, const char *name, int files, int twins,
 	c->fail = fail;
 	c->files = files;
 	c->twins = twins;
-	int rc = vs_delete_tree(into, LINKS, fail);
+	int rc = store_delete_tree(into, LINKS, fail);
 	if (rc == 0 && mkdirat(into, LINKS, 0700) < 0)
 		rc = failed(fail, "cannot create", LINKS);
 	c->links = openat(into, LINKS, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -293,13 +293,14 @@ static int copy_tree(int from, int into, const char *name, int files, int twins,
 	if (c->links >= 0)
 		close(c->links);
 	if (rc == 0)
-		rc = vs_delete_tree(into, LINKS, fail);
+		rc = store_delete_tree(into, LINKS, fail);
 	*last_write_s = c->last_write_s;
 	free(c);
 	return rc;
 }
 
-int vs_clone_tree(int from, int into, const char *name, int64_t *last_write_s, struct vt_fail *fail)
+int store_clone_tree(int from, int into, const char *name, int64_t *last_write_s,
+		     struct vt_fail *fail)
 {
 	return copy_tree(from, into, name, -1, -1, last_write_s, fail);
 }
@@ -312,10 +313,11 @@ static int make_dir(int into, const char *name, struct vt_fail *fail)
 	return fd < 0 ? failed(fail, "cannot create", name) : fd;
 }
 
-int vs_link_tree(int from, int into, const char *name, int64_t *last_write_s, struct vt_fail *fail)
+int store_link_tree(int from, int into, const char *name, int64_t *last_write_s,
+		    struct vt_fail *fail)
 {
-	int files = make_dir(into, VS_FILES, fail);
-	int twins = files < 0 ? files : make_dir(into, VS_TWINS, fail);
+	int files = make_dir(into, STORE_FILES, fail);
+	int twins = files < 0 ? files : make_dir(into, STORE_TWINS, fail);
 	int rc = twins < 0 ? twins : copy_tree(from, into, name, files, twins, last_write_s, fail);
 	if (files >= 0)
 		close(files);
@@ -324,7 +326,7 @@ int vs_link_tree(int from, int into, const char *name, int64_t *last_write_s, st
 	return rc;
 }
 
-int vs_copy_attributes(int from, int to, const char *name, struct vt_fail *fail)
+int store_copy_attributes(int from, int to, const char *name, struct vt_fail *fail)
 {
 	struct stat st;
 	struct cloner *c = calloc(1, sizeof *c);
@@ -338,7 +340,7 @@ int vs_copy_attributes(int from, int to, const char *name, struct vt_fail *fail)
 	return rc;
 }
 
-bool vs_is_immutable(int dir, const char *name)
+bool store_is_immutable(int dir, const char *name)
 {
 	int flags = 0, fd = openat(dir, name, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
 	bool is = fd >= 0 && ioctl(fd, FS_IOC_GETFLAGS, &flags) == 0 &&

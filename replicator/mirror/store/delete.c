@@ -85,7 +85,7 @@ static int delete_entry(int dir, const char *name, bool linked, struct vt_fail *
 			       "cannot delete %s: something is mounted on it; unmount it", name);
 	if (S_ISDIR(st.st_mode)) {
 		int fd = openat(dir, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-		linked |= strcmp(name, VS_FILES) == 0;
+		linked |= strcmp(name, STORE_FILES) == 0;
 		rc = fd < 0 ? failed(fail, name) : empty(fd, linked, fail);
 		if (fd >= 0)
 			close(fd);
@@ -108,7 +108,7 @@ static int empty(int dir, bool linked, struct vt_fail *fail)
 	return error ? failed(fail, "a directory") : 0;
 }
 
-int vs_delete_tree(int dir, const char *name, struct vt_fail *fail)
+int store_delete_tree(int dir, const char *name, struct vt_fail *fail)
 {
 	return delete_entry(dir, name, false, fail);
 }

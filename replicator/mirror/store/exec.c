@@ -11,28 +11,28 @@
 #include "mirror/store/internal.h"
 
 /* Gives the new name the attributes op asks for, whatever umask and default ACLs made of it. */
-static int dress(struct vs_inode *inode, const struct mo_op *op)
+static int dress(struct store_inode *inode, const struct metaop_op *op)
 {
-	char path[VS_PROC_PATH];
-	int fd = vs_fd(inode);
+	char path[STORE_PROC_PATH];
+	int fd = store_fd(inode);
 	if (fd < 0)
 		return fd;
 	if (fchownat(fd, "", op->uid, op->gid, AT_EMPTY_PATH | AT_SYMLINK_NOFOLLOW) < 0)
 		return -errno;
-	if (!S_ISLNK(op->mode) && chmod(vs_proc_path(inode, path), op->mode & 07777) < 0)
+	if (!S_ISLNK(op->mode) && chmod(store_proc_path(inode, path), op->mode & 07777) < 0)
 		return -errno;
 	return 0;
 }
 
-static int make(const struct mo_op *op, struct vs_inode *parent)
+static int make(const struct metaop_op *op, struct store_inode *parent)
 {
-	int fd, dir = vs_fd(parent);
+	int fd, dir = store_fd(parent);
 	if (dir < 0)
 		return dir;
 	switch (op->mode & S_IFMT) {
 	case S_IFREG:
-		fd = vs_fd_at(parent, op->name, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW,
-			      op->mode & 07777);
+		fd = store_fd_at(parent, op->name, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW,
+				 op->mode & 07777);
 		if (fd < 0)
 			return fd;
 		close(fd);
@@ -49,42 +49,42 @@ static int make(const struct mo_op *op, struct vs_inode *parent)
 	}
 }
 
-static int exec_create(struct vs_store *s, const struct mo_op *op, struct vs_inode *parent,
-		       struct vs_inode **made)
+static int exec_create(struct store *s, const struct metaop_op *op, struct store_inode *parent,
+		       struct store_inode **made)
 {
 	struct stat st;
 	int rc = make(op, parent);
 	if (rc < 0)
 		return rc;
-	rc = vs_lookup(s, parent, op->name, made, &st);
+	rc = store_lookup(s, parent, op->name, made, &st);
 	if (rc >= 0) {
 		rc = dress(*made, op);
 		if (rc < 0) {
-			vs_unref(*made);
+			store_unref(*made);
 			*made = NULL;
 		}
 	}
 	if (rc < 0) {
-		unlinkat(vs_fd(parent), op->name, S_ISDIR(op->mode) ? AT_REMOVEDIR : 0);
+		unlinkat(store_fd(parent), op->name, S_ISDIR(op->mode) ? AT_REMOVEDIR : 0);
 		return rc;
 	}
-	vs_dirty(parent, VS_META);
+	store_dirty(parent, STORE_META);
 	if (S_ISREG(op->mode) || S_ISDIR(op->mode))
-		vs_dirty(*made, VS_META);
+		store_dirty(*made, STORE_META);
 	return 0;
 }
 
-static int exec_link(const struct mo_op *op, struct vs_inode *parent, struct vs_inode *file,
-		     struct vs_inode **made)
+static int exec_link(const struct metaop_op *op, struct store_inode *parent,
+		     struct store_inode *file, struct store_inode **made)
 {
-	char path[VS_PROC_PATH];
-	int fd = vs_fd(file), dir = vs_fd(parent);
+	char path[STORE_PROC_PATH];
+	int fd = store_fd(file), dir = store_fd(parent);
 	if (fd < 0 || dir < 0)
 		return fd < 0 ? fd : dir;
-	if (linkat(AT_FDCWD, vs_proc_path(file, path), dir, op->name, AT_SYMLINK_FOLLOW) < 0)
+	if (linkat(AT_FDCWD, store_proc_path(file, path), dir, op->name, AT_SYMLINK_FOLLOW) < 0)
 		return -errno;
-	vs_dirty(parent, VS_META);
-	*made = vs_ref(file);
+	store_dirty(parent, STORE_META);
+	*made = store_ref(file);
 	return 0;
 }
 
@@ -93,85 +93,87 @@ static int exec_link(const struct mo_op *op, struct vs_inode *parent, struct vs_
  * the name. A name that isn't there is the caller's to find out. 0, or the error for which the name
  * must stay.
  */
-static int hold_name(struct vs_inode *parent, const char *name, struct vs_inode **out)
+static int hold_name(struct store_inode *parent, const char *name, struct store_inode **out)
 {
 	struct stat st;
 	*out = NULL;
-	int rc = vs_lookup(parent->store, parent, name, out, &st);
+	int rc = store_lookup(parent->store, parent, name, out, &st);
 	return rc == -EMFILE || rc == -ENFILE || rc == -ENOMEM ? rc : 0;
 }
 
-static int exec_remove(const struct mo_op *op, struct vs_inode *parent)
+static int exec_remove(const struct metaop_op *op, struct store_inode *parent)
 {
-	int flags = op->kind == MO_RMDIR ? AT_REMOVEDIR : 0;
-	struct vs_inode *victim;
+	int flags = op->kind == METAOP_RMDIR ? AT_REMOVEDIR : 0;
+	struct store_inode *victim;
 	int rc = hold_name(parent, op->name, &victim);
-	if (rc >= 0 && unlinkat(vs_fd(parent), op->name, flags) < 0)
+	if (rc >= 0 && unlinkat(store_fd(parent), op->name, flags) < 0)
 		rc = -errno;
-	vs_unref(victim);
+	store_unref(victim);
 	if (rc >= 0)
-		vs_dirty(parent, VS_META);
+		store_dirty(parent, STORE_META);
 	return rc;
 }
 
-static int exec_rename(const struct mo_op *op, struct vs_inode *parent, struct vs_inode *parent2)
+static int exec_rename(const struct metaop_op *op, struct store_inode *parent,
+		       struct store_inode *parent2)
 {
 	/* A whiteout is a device node, which a unit must not hold. */
 	if (op->flags & ~(uint32_t)(RENAME_NOREPLACE | RENAME_EXCHANGE))
 		return -EINVAL;
-	struct vs_inode *victim;
-	int rc = hold_name(parent2, op->name2, &victim), from = vs_fd(parent), to = vs_fd(parent2);
+	struct store_inode *victim;
+	int rc = hold_name(parent2, op->name2, &victim), from = store_fd(parent),
+	    to = store_fd(parent2);
 	if (rc >= 0 && (from < 0 || to < 0))
 		rc = from < 0 ? from : to;
 	if (rc >= 0 && renameat2(from, op->name, to, op->name2, op->flags) < 0)
 		rc = -errno;
-	vs_unref(victim);
+	store_unref(victim);
 	if (rc < 0)
 		return rc;
-	vs_dirty(parent, VS_META);
-	vs_dirty(parent2, VS_META);
+	store_dirty(parent, STORE_META);
+	store_dirty(parent2, STORE_META);
 	return 0;
 }
 
-static struct timespec time_or_omit(struct mo_time t, bool set)
+static struct timespec time_or_omit(struct metaop_time t, bool set)
 {
 	struct timespec ts = {.tv_sec = t.sec, .tv_nsec = set ? (long)t.nsec : UTIME_OMIT};
 	return ts;
 }
 
-void vs_set_older_owner(struct vs_store *store, void *ctx, vs_shrink shrink)
+void store_set_older_owner(struct store *store, void *ctx, store_shrink shrink)
 {
 	store->keeper = ctx;
 	store->shrink = shrink;
 }
 
-void *vs_older_owner(const struct vs_store *store)
+void *store_older_owner(const struct store *store)
 {
 	return store->keeper;
 }
 
-static int make_shorter(struct vs_inode *file, uint64_t size, uint64_t old_size)
+static int make_shorter(struct store_inode *file, uint64_t size, uint64_t old_size)
 {
-	const struct vs_store *s = file->store;
+	const struct store *s = file->store;
 	return s->shrink && size < old_size ? s->shrink(s->keeper, file, size, old_size) : 0;
 }
 
-static int exec_setattr(const struct mo_op *op, struct vs_inode *file)
+static int exec_setattr(const struct metaop_op *op, struct store_inode *file)
 {
-	char path[VS_PROC_PATH];
-	int path_fd = vs_fd(file);
+	char path[STORE_PROC_PATH];
+	int path_fd = store_fd(file);
 	if (path_fd < 0)
 		return path_fd;
-	if (op->flags & (MO_SET_UID | MO_SET_GID)) {
-		uid_t uid = op->flags & MO_SET_UID ? op->uid : (uid_t)-1;
-		gid_t gid = op->flags & MO_SET_GID ? op->gid : (gid_t)-1;
+	if (op->flags & (METAOP_SET_UID | METAOP_SET_GID)) {
+		uid_t uid = op->flags & METAOP_SET_UID ? op->uid : (uid_t)-1;
+		gid_t gid = op->flags & METAOP_SET_GID ? op->gid : (gid_t)-1;
 		if (fchownat(path_fd, "", uid, gid, AT_EMPTY_PATH | AT_SYMLINK_NOFOLLOW) < 0)
 			return -errno;
 	}
-	if (op->flags & MO_SET_MODE && chmod(vs_proc_path(file, path), op->mode & 07777) < 0)
+	if (op->flags & METAOP_SET_MODE && chmod(store_proc_path(file, path), op->mode & 07777) < 0)
 		return -errno;
-	if (op->flags & MO_SET_SIZE) {
-		int fd = S_ISREG(file->mode) ? vs_write_fd(file) : -EINVAL;
+	if (op->flags & METAOP_SET_SIZE) {
+		int fd = S_ISREG(file->mode) ? store_write_fd(file) : -EINVAL;
 		struct stat was;
 		if (fd < 0)
 			return fd;
@@ -185,74 +187,74 @@ static int exec_setattr(const struct mo_op *op, struct vs_inode *file)
 		if (ftruncate(fd, (off_t)op->size) < 0)
 			return -errno;
 		/* a new file has no bytes that could be lost */
-		vs_dirty(file, was.st_size > 0 ? VS_DATA : VS_META);
+		store_dirty(file, was.st_size > 0 ? STORE_DATA : STORE_META);
 	}
-	if (op->flags & (MO_SET_ATIME | MO_SET_MTIME)) {
-		struct timespec ts[2] = {time_or_omit(op->atime, op->flags & MO_SET_ATIME),
-					 time_or_omit(op->mtime, op->flags & MO_SET_MTIME)};
+	if (op->flags & (METAOP_SET_ATIME | METAOP_SET_MTIME)) {
+		struct timespec ts[2] = {time_or_omit(op->atime, op->flags & METAOP_SET_ATIME),
+					 time_or_omit(op->mtime, op->flags & METAOP_SET_MTIME)};
 		if (utimensat(path_fd, "", ts, AT_EMPTY_PATH) < 0)
 			return -errno;
 	}
 	if (S_ISREG(file->mode) || S_ISDIR(file->mode))
-		vs_dirty(file, VS_META);
+		store_dirty(file, STORE_META);
 	return 0;
 }
 
-static int exec_xattr(const struct mo_op *op, struct vs_inode *file)
+static int exec_xattr(const struct metaop_op *op, struct store_inode *file)
 {
-	char path[VS_PROC_PATH];
-	int rc = vs_fd(file);
+	char path[STORE_PROC_PATH];
+	int rc = store_fd(file);
 	if (rc < 0)
 		return rc;
-	vs_proc_path(file, path);
-	rc = op->kind == MO_SETXATTR
+	store_proc_path(file, path);
+	rc = op->kind == METAOP_SETXATTR
 		 ? setxattr(path, op->name, op->value, op->value_len, (int)op->flags)
 		 : removexattr(path, op->name);
 	if (rc < 0)
 		return -errno;
 	if (S_ISREG(file->mode) || S_ISDIR(file->mode))
-		vs_dirty(file, VS_META);
+		store_dirty(file, STORE_META);
 	return 0;
 }
 
 /* Whether the inodes that this kind of change is about were given. */
-static bool complete(const struct mo_op *op, const struct vs_inode *parent,
-		     const struct vs_inode *parent2, const struct vs_inode *file)
+static bool complete(const struct metaop_op *op, const struct store_inode *parent,
+		     const struct store_inode *parent2, const struct store_inode *file)
 {
 	switch (op->kind) {
-	case MO_CREATE:
-	case MO_UNLINK:
-	case MO_RMDIR:
+	case METAOP_CREATE:
+	case METAOP_UNLINK:
+	case METAOP_RMDIR:
 		return parent;
-	case MO_LINK:
+	case METAOP_LINK:
 		return parent && file;
-	case MO_RENAME:
+	case METAOP_RENAME:
 		return parent && parent2;
 	default:
 		return file;
 	}
 }
 
-int vs_exec(struct vs_store *s, const struct mo_op *op, struct vs_inode *parent,
-	    struct vs_inode *parent2, struct vs_inode *file, struct vs_inode **made)
+int store_exec(struct store *s, const struct metaop_op *op, struct store_inode *parent,
+	       struct store_inode *parent2, struct store_inode *file, struct store_inode **made)
 {
 	*made = NULL;
 	if (!complete(op, parent, parent2, file))
 		return -EINVAL;
 	switch (op->kind) {
-	case MO_CREATE:
+	case METAOP_CREATE:
 		return exec_create(s, op, parent, made);
-	case MO_LINK:
+	case METAOP_LINK:
 		return exec_link(op, parent, file, made);
-	case MO_UNLINK:
-	case MO_RMDIR:
+	case METAOP_UNLINK:
+	case METAOP_RMDIR:
 		return exec_remove(op, parent);
-	case MO_RENAME:
+	case METAOP_RENAME:
 		return exec_rename(op, parent, parent2);
-	case MO_SETATTR:
+	case METAOP_SETATTR:
 		return exec_setattr(op, file);
-	case MO_SETXATTR:
-	case MO_REMOVEXATTR:
+	case METAOP_SETXATTR:
+	case METAOP_REMOVEXATTR:
 		return exec_xattr(op, file);
 	default:
 		return -EINVAL;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Descriptors of the store's inodes. They are a cache: above VS_FDS_MAX those that were used
+ * Descriptors of the store's inodes. They are a cache: above STORE_FDS_MAX those that were used
  * longest ago are closed, and opened again by the file system's handle. Three kinds of inodes keep
  * theirs:
  * - those that an operation refers to;
@@ -30,30 +30,30 @@
 
 /* ---- by last use ---- */
 
-static void take_out(struct vs_inode *inode)
+static void take_out(struct store_inode *inode)
 {
-	struct vs_store *s = inode->store;
+	struct store *s = inode->store;
 	*(inode->hotter ? &inode->hotter->colder : &s->hot) = inode->colder;
 	*(inode->colder ? &inode->colder->hotter : &s->cold) = inode->hotter;
 	inode->hotter = inode->colder = NULL;
 }
 
-static void put_first(struct vs_inode *inode)
+static void put_first(struct store_inode *inode)
 {
-	struct vs_store *s = inode->store;
+	struct store *s = inode->store;
 	inode->colder = s->hot;
 	*(s->hot ? &s->hot->hotter : &s->cold) = inode;
 	s->hot = inode;
 }
 
-static bool listed(const struct vs_inode *inode)
+static bool listed(const struct store_inode *inode)
 {
 	return inode->hotter || inode->store->hot == inode;
 }
 
-static void used(struct vs_inode *inode)
+static void used(struct store_inode *inode)
 {
-	struct vs_store *s = inode->store;
+	struct store *s = inode->store;
 	if (!s || s->hot == inode || !listed(inode))
 		return;
 	take_out(inode);
@@ -62,9 +62,9 @@ static void used(struct vs_inode *inode)
 
 /* ---- closing ---- */
 
-static void close_data(struct vs_inode *inode)
+static void close_data(struct store_inode *inode)
 {
-	struct vs_store *s = inode->store;
+	struct store *s = inode->store;
 	if (inode->direct_fd >= 0) {
 		close(inode->direct_fd);
 		s->fds--;
@@ -78,7 +78,7 @@ static void close_data(struct vs_inode *inode)
 	inode->read_only = false;
 }
 
-void vs_release_data(struct vs_inode *inode)
+void store_release_data(struct store_inode *inode)
 {
 	if (inode->opens == 0 && inode->refs == 0 && inode->syncing == 0)
 		close_data(inode);
@@ -86,12 +86,12 @@ void vs_release_data(struct vs_inode *inode)
 
 union handle {
 	struct file_handle h;
-	uint8_t bytes[sizeof(struct file_handle) + VS_HANDLE_MAX];
+	uint8_t bytes[sizeof(struct file_handle) + STORE_HANDLE_MAX];
 };
 
-static bool remember_handle(struct vs_inode *inode)
+static bool remember_handle(struct store_inode *inode)
 {
-	union handle u = {.h.handle_bytes = VS_HANDLE_MAX};
+	union handle u = {.h.handle_bytes = STORE_HANDLE_MAX};
 	int mount_id;
 	if (name_to_handle_at(inode->fd, "", &u.h, &mount_id, AT_EMPTY_PATH) < 0)
 		return false;
@@ -101,7 +101,7 @@ static bool remember_handle(struct vs_inode *inode)
 	return true;
 }
 
-static int open_handle(const struct vs_inode *inode)
+static int open_handle(const struct store_inode *inode)
 {
 	union handle u = {.h.handle_bytes = inode->handle_len, .h.handle_type = inode->handle_type};
 	memcpy(u.h.f_handle, inode->handle, inode->handle_len);
@@ -109,13 +109,13 @@ static int open_handle(const struct vs_inode *inode)
 	return fd < 0 ? -errno : fd;
 }
 
-static void close_inode(struct vs_inode *inode)
+static void close_inode(struct store_inode *inode)
 {
-	struct vs_store *s = inode->store;
+	struct store *s = inode->store;
 	struct stat st;
 	if (inode->refs > 0 || inode->opens > 0 || inode->syncing > 0)
 		return;
-	if (inode->dirty_flags & VS_DATA) {
+	if (inode->dirty_flags & STORE_DATA) {
 		if (s->flush_file)
 			s->flush_file(s->flush_ctx, inode);
 		return;
@@ -132,26 +132,26 @@ static void close_inode(struct vs_inode *inode)
 	take_out(inode);
 }
 
-static void make_room(struct vs_store *s)
+static void make_room(struct store *s)
 {
 	if (s->making_room) /* a flush opens its file */
 		return;
 	s->making_room = true;
 	for (unsigned n = s->open_inodes / 2 < EVICT_SCAN_MAX ? s->open_inodes / 2 : EVICT_SCAN_MAX;
 	     n > 0; n--) {
-		struct vs_inode *inode = s->cold;
+		struct store_inode *inode = s->cold;
 		take_out(inode);
 		put_first(inode);
 		close_inode(inode);
 	}
 	/* If all of these are in use, a few more are opened before the next ones are looked at. */
 	unsigned next = s->fds + EVICT_SCAN_MAX / 4;
-	s->fds_limit = next > VS_FDS_MAX ? next : VS_FDS_MAX;
+	s->fds_limit = next > STORE_FDS_MAX ? next : STORE_FDS_MAX;
 	s->making_room = false;
 }
 
 /* True if the caller shall try once more: the process, or the host, had no descriptor left. */
-static bool made_room(struct vs_store *s, int err, bool *tried)
+static bool made_room(struct store *s, int err, bool *tried)
 {
 	if ((err != EMFILE && err != ENFILE) || *tried)
 		return false;
@@ -162,9 +162,9 @@ static bool made_room(struct vs_store *s, int err, bool *tried)
 
 /* ---- O_PATH ---- */
 
-void vs_fd_take(struct vs_inode *inode, int fd)
+void store_fd_take(struct store_inode *inode, int fd)
 {
-	struct vs_store *s = inode->store;
+	struct store *s = inode->store;
 	inode->fd = fd;
 	s->fds++;
 	if (s->root) { /* the first one is the root itself, which stays */
@@ -175,9 +175,9 @@ void vs_fd_take(struct vs_inode *inode, int fd)
 		make_room(s);
 }
 
-int vs_fd_leave(struct vs_inode *inode)
+int store_fd_leave(struct store_inode *inode)
 {
-	struct vs_store *s = inode->store;
+	struct store *s = inode->store;
 	int fd = inode->fd;
 	close_data(inode);
 	if (fd < 0)
@@ -190,7 +190,7 @@ int vs_fd_leave(struct vs_inode *inode)
 	return fd;
 }
 
-void vs_fd_probe(struct vs_store *s)
+void store_fd_probe(struct store *s)
 {
 	int fd = s->mount_fd >= 0 && remember_handle(s->root) ? open_handle(s->root) : -1;
 	if (fd >= 0) {
@@ -201,7 +201,7 @@ void vs_fd_probe(struct vs_store *s)
 	}
 }
 
-int vs_fd(struct vs_inode *inode)
+int store_fd(struct store_inode *inode)
 {
 	bool tried = false;
 	if (inode->fd >= 0) {
@@ -213,14 +213,14 @@ int vs_fd(struct vs_inode *inode)
 		fd = open_handle(inode);
 	while (fd < 0 && made_room(inode->store, -fd, &tried));
 	if (fd >= 0)
-		vs_fd_take(inode, fd);
+		store_fd_take(inode, fd);
 	return fd;
 }
 
-int vs_fd_at(struct vs_inode *dir, const char *name, int flags, mode_t mode)
+int store_fd_at(struct store_inode *dir, const char *name, int flags, mode_t mode)
 {
 	bool tried = false;
-	int at = vs_fd(dir), fd;
+	int at = store_fd(dir), fd;
 	if (at < 0)
 		return at;
 	dir->refs++; /* making room must not close it */
@@ -232,27 +232,27 @@ int vs_fd_at(struct vs_inode *dir, const char *name, int flags, mode_t mode)
 	return fd < 0 ? -err : fd;
 }
 
-const char *vs_proc_path(struct vs_inode *inode, char *out)
+const char *store_proc_path(struct store_inode *inode, char *out)
 {
-	snprintf(out, VS_PROC_PATH, "/proc/self/fd/%d", vs_fd(inode));
+	snprintf(out, STORE_PROC_PATH, "/proc/self/fd/%d", store_fd(inode));
 	return out;
 }
 
 /* ---- data ---- */
 
-static int open_for(struct vs_inode *inode, int access, int extra)
+static int open_for(struct store_inode *inode, int access, int extra)
 {
-	char path[VS_PROC_PATH];
-	struct vs_store *s = inode->store;
+	char path[STORE_PROC_PATH];
+	struct store *s = inode->store;
 	int flags = S_ISDIR(inode->mode) ? O_RDONLY | O_DIRECTORY : access;
 	bool tried = false;
-	int fd = vs_fd(inode);
+	int fd = store_fd(inode);
 	if (fd < 0)
 		return fd;
 	inode->refs++; /* making room must not close it */
 	if (s->fds >= s->fds_limit)
 		make_room(s);
-	vs_proc_path(inode, path);
+	store_proc_path(inode, path);
 	do
 		fd = open(path, flags | extra | O_CLOEXEC);
 	while (fd < 0 && made_room(s, errno, &tried));
@@ -265,10 +265,10 @@ static int open_for(struct vs_inode *inode, int access, int extra)
 }
 
 /* What nobody may write can still be read, and flushed. */
-static int open_data(struct vs_inode *inode, int extra)
+static int open_data(struct store_inode *inode, int extra)
 {
 	int fd = open_for(inode, O_RDWR, extra);
-	if (!vs_protected(fd) && fd != -EROFS)
+	if (!store_protected(fd) && fd != -EROFS)
 		return fd;
 	fd = open_for(inode, O_RDONLY, extra);
 	if (fd >= 0)
@@ -276,7 +276,7 @@ static int open_data(struct vs_inode *inode, int extra)
 	return fd;
 }
 
-int vs_data_fd(struct vs_inode *inode)
+int store_data_fd(struct store_inode *inode)
 {
 	if (inode->buffered_fd < 0) {
 		if (!S_ISREG(inode->mode) && !S_ISDIR(inode->mode))
@@ -291,7 +291,7 @@ int vs_data_fd(struct vs_inode *inode)
 }
 
 /* The descriptor keeps its number: reads may be using it. */
-static int open_again(struct vs_inode *inode, int old, int extra)
+static int open_again(struct store_inode *inode, int old, int extra)
 {
 	int fd = open_for(inode, O_RDWR, extra);
 	if (fd < 0)
@@ -302,9 +302,9 @@ static int open_again(struct vs_inode *inode, int old, int extra)
 	return rc;
 }
 
-int vs_write_fd(struct vs_inode *inode)
+int store_write_fd(struct store_inode *inode)
 {
-	int fd = vs_data_fd(inode);
+	int fd = store_data_fd(inode);
 	if (fd < 0 || !inode->read_only)
 		return fd;
 	int rc = open_again(inode, fd, 0); /* the protection may have been taken away */
@@ -316,21 +316,21 @@ int vs_write_fd(struct vs_inode *inode)
 	return fd;
 }
 
-bool vs_is_protected(struct vs_inode *inode)
+bool store_is_protected(struct store_inode *inode)
 {
 	struct statx stx;
-	int fd = vs_fd(inode);
+	int fd = store_fd(inode);
 	return fd >= 0 && statx(fd, "", AT_EMPTY_PATH, 0, &stx) == 0 &&
 	       (stx.stx_attributes & (STATX_ATTR_IMMUTABLE | STATX_ATTR_APPEND)) != 0;
 }
 
-bool vs_unprotect(struct vs_inode *inode)
+bool store_unprotect(struct store_inode *inode)
 {
-	char path[VS_PROC_PATH];
+	char path[STORE_PROC_PATH];
 	int flags = 0;
-	if ((!S_ISREG(inode->mode) && !S_ISDIR(inode->mode)) || !vs_is_protected(inode))
+	if ((!S_ISREG(inode->mode) && !S_ISDIR(inode->mode)) || !store_is_protected(inode))
 		return false;
-	int fd = open(vs_proc_path(inode, path), O_RDONLY | O_CLOEXEC);
+	int fd = open(store_proc_path(inode, path), O_RDONLY | O_CLOEXEC);
 	if (fd < 0)
 		return false;
 	bool done = ioctl(fd, FS_IOC_GETFLAGS, &flags) == 0;
@@ -340,7 +340,7 @@ bool vs_unprotect(struct vs_inode *inode)
 	return done;
 }
 
-static void probe_align(struct vs_inode *inode)
+static void probe_align(struct store_inode *inode)
 {
 	struct statx stx = {0};
 	inode->align = ALIGN_SAFE;
@@ -359,7 +359,7 @@ static void probe_align(struct vs_inode *inode)
 	inode->mem_align = stx.stx_dio_mem_align;
 }
 
-uint32_t vs_direct_align(struct vs_inode *inode)
+uint32_t store_direct_align(struct store_inode *inode)
 {
 	if (inode->direct_fd == -1) {
 		int fd = S_ISREG(inode->mode) ? open_data(inode, O_DIRECT) : -EINVAL;
@@ -373,27 +373,27 @@ uint32_t vs_direct_align(struct vs_inode *inode)
 	return inode->direct_fd >= 0 ? inode->align : 0;
 }
 
-int vs_direct_fd(struct vs_inode *inode, uint64_t offset, uint64_t length, const void *mem)
+int store_direct_fd(struct store_inode *inode, uint64_t offset, uint64_t length, const void *mem)
 {
-	uint32_t align = vs_direct_align(inode);
+	uint32_t align = store_direct_align(inode);
 	if (align == 0 || ((offset | length) & (align - 1)) != 0)
 		return -1;
-	if (inode->read_only && vs_write_fd(inode) < 0)
+	if (inode->read_only && store_write_fd(inode) < 0)
 		return -1;
 	if (((uintptr_t)mem & (inode->mem_align - 1)) != 0)
 		return -1;
 	return inode->direct_fd;
 }
 
-static ssize_t read_place(struct vs_inode *inode, char out[PATH_MAX])
+static ssize_t read_place(struct store_inode *inode, char out[PATH_MAX])
 {
-	char link[VS_PROC_PATH];
-	return readlink(vs_proc_path(inode, link), out, PATH_MAX);
+	char link[STORE_PROC_PATH];
+	return readlink(store_proc_path(inode, link), out, PATH_MAX);
 }
 
-char *vs_path_in_unit(struct vs_inode *inode, const char *name, char *room)
+char *store_path_in_unit(struct store_inode *inode, const char *name, char *room)
 {
-	ssize_t root = read_place(vs_root(inode->store), room), length = read_place(inode, room);
+	ssize_t root = read_place(store_root(inode->store), room), length = read_place(inode, room);
 	if (root <= 0 || length < root || (size_t)length + strlen(name) + 2 > PATH_MAX)
 		return NULL;
 	snprintf(room + length, PATH_MAX - (size_t)length, "%s%s", name[0] ? "/" : "", name);

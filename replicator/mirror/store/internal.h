@@ -5,40 +5,40 @@
 
 #include "mirror/store/store.h"
 
-#define VS_TABLE_BITS 16 /* of each table of inodes, at first */
+#define STORE_TABLE_BITS 16 /* of each table of inodes, at first */
 
 /* Inodes that are listed to be flushed one by one. If there are more, the next flush is one of the
  * whole store. */
-#define VS_LISTED_MAX 4096u
+#define STORE_LISTED_MAX 4096u
 
 /* Descriptors open at a time; above it those used longest ago are closed. */
-#define VS_FDS_MAX 2048
+#define STORE_FDS_MAX 2048
 /* Those that can't be closed yet may be so many more. */
-#define VS_FDS_CROWD 6144
+#define STORE_FDS_CROWD 6144
 
 /* Closing the last descriptor of a file without a name frees its blocks: of one this large it may
  * take long. */
-#define VS_LARGE_BLOCKS 2048 /* of 512 bytes */
+#define STORE_LARGE_BLOCKS 2048 /* of 512 bytes */
 
-struct vs_store {
+struct store {
 	void (*end_file)(void *ctx, int fd);
 	void *end_ctx;
-	void (*flush_file)(void *ctx, struct vs_inode *inode);
+	void (*flush_file)(void *ctx, struct store_inode *inode);
 	void *flush_ctx;
-	vs_shrink shrink;
+	store_shrink shrink;
 	void *keeper;
 	bool making_room;
 	unsigned fds, fds_limit, open_inodes; /* inodes: that have any of them */
-	struct vs_inode *hot, *cold;	      /* of those, by last use; the root isn't among them */
+	struct store_inode *hot, *cold;	      /* of those, by last use; the root isn't among them */
 	/*
 	 * A descriptor on the store's file system, for opening by handle; -1 if that is impossible.
 	 */
 	int mount_fd;
-	struct vs_inode *root;
+	struct store_inode *root;
 	dev_t dev;
-	/* Reports the write errors since it was opened: see vs_flush_whole. */
+	/* Reports the write errors since it was opened: see store_flush_whole. */
 	int whole_fd;
-	struct vs_inode *dirty_files, *dirty_dirs;
+	struct store_inode *dirty_files, *dirty_dirs;
 	uint32_t listed; /* in these two */
 	/* The number of names in the store when it was opened. */
 	uint64_t names;
@@ -47,8 +47,8 @@ struct vs_store {
 	struct vt_hash by_ino, by_id;
 };
 
-struct vs_check {
-	char bad[MO_NAME_MAX + 1];
+struct store_check {
+	char bad[METAOP_NAME_MAX + 1];
 };
 
 /*
@@ -56,12 +56,12 @@ struct vs_check {
  * *out to a new reference and fills *st. Returns 0, or a negative errno (-EXDEV: another file
  * system).
  */
-int vs_adopt(struct vs_store *s, int fd, struct vs_inode **out, struct stat *st);
+int store_adopt(struct store *s, int fd, struct store_inode **out, struct stat *st);
 
 /* Of an entry that readdir gave: DT_REG, DT_DIR, ... */
 struct dirent;
 /* Returns the type (DT_REG, DT_DIR, ...) of an entry that readdir has read from dir. */
-unsigned char vs_entry_type(int dir, const struct dirent *e);
+unsigned char store_entry_type(int dir, const struct dirent *e);
 
 /* ---- fd.c ---- */
 
@@ -69,13 +69,13 @@ unsigned char vs_entry_type(int dir, const struct dirent *e);
  * Tests whether inodes can be opened by handle. If not, it sets mount_fd to -1, and the descriptors
  * of known files stay open.
  */
-void vs_fd_probe(struct vs_store *s);
+void store_fd_probe(struct store *s);
 /* Makes the O_PATH descriptor fd the inode's own. It may close others to stay within the limit. */
-void vs_fd_take(struct vs_inode *inode, int fd);
+void store_fd_take(struct store_inode *inode, int fd);
 /*
  * Closes the data descriptors of an inode that is being freed. Returns its O_PATH descriptor, which
  * the caller closes, or -1 if it has none.
  */
-int vs_fd_leave(struct vs_inode *inode);
+int store_fd_leave(struct store_inode *inode);
 
 #endif

@@ -13,54 +13,55 @@ static uint64_t hash_of(uint64_t file, uint64_t region, unsigned level)
 	return vt_hash_with(vt_hash_with(file, level), region);
 }
 
-static struct vs_change *find(struct vs_map *m, uint64_t file, uint64_t region, unsigned level)
+static struct store_change *find(struct store_map *m, uint64_t file, uint64_t region,
+				 unsigned level)
 {
-	VT_HASH_EACH (struct vs_change, r, link, &m->table, hash_of(file, region, level))
+	VT_HASH_EACH (struct store_change, r, link, &m->table, hash_of(file, region, level))
 		if (r->file == file && r->region == region && r->level == level)
 			return r;
 	return NULL;
 }
 
-void vs_map_touch_block(struct vs_map *m, uint32_t block)
+void store_map_touch_block(struct store_map *m, uint32_t block)
 {
 	m->changed[block / 64] |= 1ull << block % 64;
 }
 
 /* Returns the round that brings r to the disk, which begins after this change. */
-static uint64_t touch(struct vs_map *m, const struct vs_change *r)
+static uint64_t touch(struct store_map *m, const struct store_change *r)
 {
-	vs_map_touch_block(m, 1 + (uint32_t)(r - m->records) / MB_RECORDS);
+	store_map_touch_block(m, 1 + (uint32_t)(r - m->records) / MAPBLOCK_RECORDS);
 	return m->rounds + 1;
 }
 
-struct vs_change *vs_map_put(struct vs_map *m, struct vs_change *r, uint64_t file, uint64_t region,
-			     unsigned level)
+struct store_change *store_map_put(struct store_map *m, struct store_change *r, uint64_t file,
+				   uint64_t region, unsigned level)
 {
-	*r = (struct vs_change){.file = file,
-				.region = region,
-				.level = (uint8_t)level,
-				.taken = true};
+	*r = (struct store_change){.file = file,
+				   .region = region,
+				   .level = (uint8_t)level,
+				   .taken = true};
 	vt_hash_add(&m->table, &r->link, hash_of(file, region, level));
-	vs_map_order_add(m, r);
+	store_map_order_add(m, r);
 	return r;
 }
 
 /* Every file, for want of room: the first record, which is kept for this. */
-static struct vs_change *everything(struct vs_map *m)
+static struct store_change *everything(struct store_map *m)
 {
 	return &m->records[0];
 }
 
 /* While everything is named nothing else is added. */
-static struct vs_change *find_or_add(struct vs_map *m, uint64_t file, uint64_t region,
-				     unsigned level)
+static struct store_change *find_or_add(struct store_map *m, uint64_t file, uint64_t region,
+					unsigned level)
 {
-	struct vs_change *r = find(m, file, region, level), *all = everything(m);
+	struct store_change *r = find(m, file, region, level), *all = everything(m);
 	if (r || all->recent)
 		return r ? r : all;
 	if (m->used < m->count)
-		return vs_map_put(m, &m->records[m->used++], file, region, level);
-	return all->taken ? all : vs_map_put(m, all, 0, 0, MB_LEVELS - 1);
+		return store_map_put(m, &m->records[m->used++], file, region, level);
+	return all->taken ? all : store_map_put(m, all, 0, 0, MAPBLOCK_LEVELS - 1);
 }
 
 /* ---- ranges ---- */
@@ -72,7 +73,7 @@ struct part {
 
 static uint64_t grains_up(uint64_t end)
 {
-	return end / MB_GRAIN + (end % MB_GRAIN > 0);
+	return end / MAPBLOCK_GRAIN + (end % MAPBLOCK_GRAIN > 0);
 }
 
 /* The next part of [*at, end), in grains. False: none. Long ranges have few parts, of high
@@ -82,38 +83,38 @@ static bool next_part(uint64_t *at, uint64_t end, struct part *part)
 	unsigned level = 0, shift = 0;
 	if (*at >= end)
 		return false;
-	while (level + 1 < MB_LEVELS) {
-		uint64_t above = 1ull << (shift + MB_LEVEL_BITS);
+	while (level + 1 < MAPBLOCK_LEVELS) {
+		uint64_t above = 1ull << (shift + MAPBLOCK_LEVEL_BITS);
 		if (*at % above != 0 || end - *at < above)
 			break;
 		level++;
-		shift += MB_LEVEL_BITS;
+		shift += MAPBLOCK_LEVEL_BITS;
 	}
 	unsigned first = (unsigned)(*at >> shift) % 64;
 	uint64_t pieces = (end - *at) >> shift;
 	unsigned n = pieces < 64 - first ? (unsigned)pieces : 64 - first;
 	part->level = level;
-	part->region = *at >> (shift + MB_LEVEL_BITS);
+	part->region = *at >> (shift + MAPBLOCK_LEVEL_BITS);
 	part->bits = (n == 64 ? UINT64_MAX : (1ull << n) - 1) << first;
 	*at += (uint64_t)n << shift;
 	return true;
 }
 
-static void name_around(struct vs_map *m, struct vs_change *r)
+static void name_around(struct store_map *m, struct store_change *r)
 {
 	r->around = r->level == 0 ? UINT64_MAX : r->around | r->dirty;
 	r->ticket = touch(m, r);
 }
 
 /* On the disk only, so that no change there waits. */
-static void name_beside(struct vs_map *m, uint64_t file, uint64_t region, bool hot)
+static void name_beside(struct store_map *m, uint64_t file, uint64_t region, bool hot)
 {
-	uint32_t group = vs_named_at_once(m->used, 256);
+	uint32_t group = store_named_at_once(m->used, 256);
 	uint64_t first = region - region % group;
 	for (uint64_t n = first; n < first + group && m->used < m->count / 2; n++) {
-		struct vs_change *r = find(m, file, n, 0);
+		struct store_change *r = find(m, file, n, 0);
 		if (!r)
-			r = vs_map_put(m, &m->records[m->used++], file, n, 0);
+			r = store_map_put(m, &m->records[m->used++], file, n, 0);
 		if (!r->around)
 			name_around(m, r);
 		r->hot |= hot;
@@ -122,8 +123,8 @@ static void name_beside(struct vs_map *m, uint64_t file, uint64_t region, bool h
 
 enum how { SURE, UNSURE, EXACT };
 
-/* What the disk names already stays as it is there until vs_map_trim or vs_map_forget. */
-static uint64_t name(struct vs_map *m, struct vs_change *r, uint64_t bits, enum how how)
+/* What the disk names already stays as it is there until store_map_trim or store_map_forget. */
+static uint64_t name(struct store_map *m, struct store_change *r, uint64_t bits, enum how how)
 {
 	bool is_new = !r->around;
 	if (r == everything(m))
@@ -144,46 +145,46 @@ static uint64_t name(struct vs_map *m, struct vs_change *r, uint64_t bits, enum 
 	return r->ticket;
 }
 
-static uint64_t add(struct vs_map *m, uint64_t file, uint64_t start, uint64_t end, enum how how)
+static uint64_t add(struct store_map *m, uint64_t file, uint64_t start, uint64_t end, enum how how)
 {
-	uint64_t ticket = 0, at = start / MB_GRAIN;
+	uint64_t ticket = 0, at = start / MAPBLOCK_GRAIN;
 	struct part part;
 	if (file == 0)
-		return vs_map_all(m);
+		return store_map_all(m);
 	while (next_part(&at, grains_up(end), &part)) {
-		struct vs_change *r = find_or_add(m, file, part.region, part.level);
+		struct store_change *r = find_or_add(m, file, part.region, part.level);
 		uint64_t now = name(m, r, part.bits, how);
 		ticket = now > ticket ? now : ticket;
 	}
 	return ticket;
 }
 
-uint64_t vs_map_add(struct vs_map *m, uint64_t file, uint64_t start, uint64_t end)
+uint64_t store_map_add(struct store_map *m, uint64_t file, uint64_t start, uint64_t end)
 {
 	return add(m, file, start, end, SURE);
 }
 
-uint64_t vs_map_add_unsure(struct vs_map *m, uint64_t file, uint64_t start, uint64_t end)
+uint64_t store_map_add_unsure(struct store_map *m, uint64_t file, uint64_t start, uint64_t end)
 {
 	return add(m, file, start, end, UNSURE);
 }
 
-void vs_map_add_exact(struct vs_map *m, uint64_t file, uint64_t start, uint64_t end)
+void store_map_add_exact(struct store_map *m, uint64_t file, uint64_t start, uint64_t end)
 {
 	add(m, file, start, end, EXACT);
 }
 
-uint64_t vs_map_all(struct vs_map *m)
+uint64_t store_map_all(struct store_map *m)
 {
-	struct vs_change *all = everything(m);
+	struct store_change *all = everything(m);
 	if (!all->taken)
-		vs_map_put(m, all, 0, 0, MB_LEVELS - 1);
+		store_map_put(m, all, 0, 0, MAPBLOCK_LEVELS - 1);
 	return name(m, all, UINT64_MAX, UNSURE);
 }
 
 /* ---- stages of a resync ---- */
 
-void vs_map_doubt(struct vs_map *m)
+void store_map_doubt(struct store_map *m)
 {
 	for (uint32_t i = 0; i < m->used; i++) {
 		m->records[i].unsure = true;
@@ -191,16 +192,16 @@ void vs_map_doubt(struct vs_map *m)
 	}
 }
 
-void vs_map_mark(struct vs_map *m)
+void store_map_mark(struct store_map *m)
 {
 	for (uint32_t i = 0; i < m->used; i++)
 		m->records[i].recent = 0;
 }
 
-void vs_map_forget(struct vs_map *m)
+void store_map_forget(struct store_map *m)
 {
 	for (uint32_t i = 0; i < m->used; i++) {
-		struct vs_change *r = &m->records[i];
+		struct store_change *r = &m->records[i];
 		uint64_t around = r->hot ? r->around : r->recent;
 		if (r->around != around)
 			touch(m, r);
@@ -208,20 +209,20 @@ void vs_map_forget(struct vs_map *m)
 		r->around = around;
 	}
 	m->head.from_log = false;
-	vs_map_touch_block(m, 0);
+	store_map_touch_block(m, 0);
 }
 
 /* ---- eras ---- */
 
-uint64_t vs_map_next_round(const struct vs_map *m)
+uint64_t store_map_next_round(const struct store_map *m)
 {
 	return m->rounds + 1;
 }
 
-void vs_map_trim(struct vs_map *m)
+void store_map_trim(struct store_map *m)
 {
 	for (uint32_t i = 0; i < m->used; i++) {
-		struct vs_change *r = &m->records[i];
+		struct store_change *r = &m->records[i];
 		if (!r->taken || r->around == r->dirty)
 			continue;
 		r->around = r->dirty;
@@ -229,33 +230,34 @@ void vs_map_trim(struct vs_map *m)
 	}
 }
 
-bool vs_map_covers(const struct vs_map *m, uint64_t since)
+bool store_map_covers(const struct store_map *m, uint64_t since)
 {
 	return since && (m->head.since[0] == since || m->head.since[1] == since);
 }
 
-uint64_t vs_map_rebase(struct vs_map *m, uint64_t was, uint64_t since)
+uint64_t store_map_rebase(struct store_map *m, uint64_t was, uint64_t since)
 {
 	m->head.since[0] = was;
 	m->head.since[1] = since;
-	vs_map_touch_block(m, 0);
+	store_map_touch_block(m, 0);
 	return m->rounds + 1;
 }
 
-static void visit_dirty_ranges(const struct vs_change *r, vs_map_visit visit, void *ctx)
+static void visit_dirty_ranges(const struct store_change *r, store_map_visit visit, void *ctx)
 {
 	uint64_t bits = r->dirty;
-	uint64_t piece = (uint64_t)MB_GRAIN << (r->level * MB_LEVEL_BITS), at = r->region * 64;
+	uint64_t piece = (uint64_t)MAPBLOCK_GRAIN << (r->level * MAPBLOCK_LEVEL_BITS),
+		 at = r->region * 64;
 	for (unsigned b = 0, first; b < 64; b++) {
 		for (first = b; b < 64 && bits >> b & 1;)
 			b++;
 		uint64_t end = (at + b) * piece; /* 0: two to the 64th */
 		if (b > first)
-			visit(ctx, r->file, (at + first) * piece, end ? end : VS_MAP_TO_END);
+			visit(ctx, r->file, (at + first) * piece, end ? end : STORE_MAP_TO_END);
 	}
 }
 
-void vs_map_each(const struct vs_map *m, vs_map_visit visit, void *ctx)
+void store_map_each(const struct store_map *m, store_map_visit visit, void *ctx)
 {
 	for (uint32_t i = 0; i < m->used; i++)
 		if (m->records[i].taken)

@@ -18,10 +18,11 @@
 #include "base/log.h"
 #include "protocol/core/stage.h"
 
-#define VS_MAP_RECORDS 262140u /* 1 TiB touched, 4 MiB each; 8.5 MiB on disk, 17 MiB in memory */
-#define VS_MAP_TO_END UINT64_MAX
+/* For 1 TiB touched, 4 MiB each. They take 8.5 MiB on disk and 17 MiB in memory. */
+#define STORE_MAP_RECORDS 262140u
+#define STORE_MAP_TO_END UINT64_MAX
 
-struct vs_map;
+struct store_map;
 
 /*
  * Returns how many neighbouring regions of 4 MiB (1 to 64) the map or the activity log marks on
@@ -29,7 +30,7 @@ struct vs_map;
  * new one makes a writer wait. The price is that more is compared after a crash. So the first `few`
  * are marked singly, and so are all beyond 64 GiB.
  */
-static inline uint32_t vs_named_at_once(uint32_t named, uint32_t few)
+static inline uint32_t store_named_at_once(uint32_t named, uint32_t few)
 {
 	uint32_t count = 1;
 	while (count < 64 && named >= count * few)
@@ -39,56 +40,57 @@ static inline uint32_t vs_named_at_once(uint32_t named, uint32_t few)
 
 /*
  * Creates an empty map that covers the changes since the era with the id `since`, and has room for
- * at least `records` records. place is vs_place_of() of the store. Returns the map, to be freed
- * with vs_map_free, or NULL if out of memory.
+ * at least `records` records. place is store_place_of() of the store. Returns the map, to be freed
+ * with store_map_free, or NULL if out of memory.
  */
-struct vs_map *vs_map_new(uint64_t place, uint64_t since, uint32_t records);
+struct store_map *store_map_new(uint64_t place, uint64_t since, uint32_t records);
 /*
  * Creates *map, which the caller frees, from the whole content of its file. Returns 0, or a
  * negative errno with the reason in fail. After an error everything has to be compared.
  */
-int vs_map_load(struct vs_map **map, const uint8_t *bytes, size_t size, uint64_t place,
-		struct vt_fail *fail);
-void vs_map_free(struct vs_map *map); /* NULL is fine */
+int store_map_load(struct store_map **map, const uint8_t *bytes, size_t size, uint64_t place,
+		   struct vt_fail *fail);
+void store_map_free(struct store_map *map); /* NULL is fine */
 
 /*
- * Marks the bytes [start, end) of a file as changed. end may be VS_MAP_TO_END; file 0 means all
- * files, as in vs_map_all. Returns a round number: a host that is alone may write there once
- * vs_map_stored_to() has reached it.
+ * Marks the bytes [start, end) of a file as changed. end may be STORE_MAP_TO_END; file 0 means all
+ * files, as in store_map_all. Returns a round number: a host that is alone may write there once
+ * store_map_stored_to() has reached it.
  */
-uint64_t vs_map_add(struct vs_map *map, uint64_t file, uint64_t start, uint64_t end);
-/* Marks all files as possibly changed. Returns the round number to wait for, like vs_map_add. */
-uint64_t vs_map_all(struct vs_map *map);
+uint64_t store_map_add(struct store_map *map, uint64_t file, uint64_t start, uint64_t end);
+/* Marks all files as possibly changed. Returns the round number to wait for, like store_map_add. */
+uint64_t store_map_all(struct store_map *map);
 /*
  * Marks a range as possibly changed, so that a resync compares it before copying. Returns the round
- * number to wait for, like vs_map_add.
+ * number to wait for, like store_map_add.
  */
-uint64_t vs_map_add_unsure(struct vs_map *map, uint64_t file, uint64_t start, uint64_t end);
+uint64_t store_map_add_unsure(struct store_map *map, uint64_t file, uint64_t start, uint64_t end);
 
 /*
  * Marks a range as possibly changed, without marking its surroundings on disk. It is for places
  * where nobody is about to write.
  */
-void vs_map_add_exact(struct vs_map *map, uint64_t file, uint64_t start, uint64_t end);
+void store_map_add_exact(struct store_map *map, uint64_t file, uint64_t start, uint64_t end);
 
 /* Turns all marked ranges into only possibly changed ones. Call it when a resync begins to copy. */
-void vs_map_doubt(struct vs_map *map);
-/* Begins a stage: ranges marked from now on, again or for the first time, survive vs_map_forget. */
-void vs_map_mark(struct vs_map *map);
-/*
- * Unmarks all ranges that were not marked since vs_map_mark. The map's file must already have all
- * ranges that stay, because the blocks of the next round reach the disk in any order.
+void store_map_doubt(struct store_map *map);
+/* Begins a stage: ranges marked from now on, again or for the first time, survive store_map_forget.
  */
-void vs_map_forget(struct vs_map *map);
-/* Returns a read-only copy, to be freed with vs_map_free, or NULL if out of memory. */
-struct vs_map *vs_map_copy(const struct vs_map *map);
+void store_map_mark(struct store_map *map);
+/*
+ * Unmarks all ranges that were not marked since store_map_mark. The map's file must already have
+ * all ranges that stay, because the blocks of the next round reach the disk in any order.
+ */
+void store_map_forget(struct store_map *map);
+/* Returns a read-only copy, to be freed with store_map_free, or NULL if out of memory. */
+struct store_map *store_map_copy(const struct store_map *map);
 
 /* Returns the number of the next round of writing, after which all current marks are on disk. */
-uint64_t vs_map_next_round(const struct vs_map *map);
+uint64_t store_map_next_round(const struct store_map *map);
 /* Makes the next round store only the changed ranges, not their surroundings. For a clean stop. */
-void vs_map_trim(struct vs_map *map);
+void store_map_trim(struct store_map *map);
 /* Returns true if the map has every difference since the id `since` (the metadata's map_base). */
-bool vs_map_covers(const struct vs_map *map, uint64_t since);
+bool store_map_covers(const struct store_map *map, uint64_t since);
 /*
  * Makes the map valid under the new id `since` as well as under `was`. Returns the round that must
  * be durable before the metadata has `since` instead of `was`.
@@ -97,53 +99,53 @@ bool vs_map_covers(const struct vs_map *map, uint64_t since);
  * older copy of itself, even of the same era; then the two have different ids, or the older one's
  * map has what has changed.
  */
-uint64_t vs_map_rebase(struct vs_map *map, uint64_t was, uint64_t since);
+uint64_t store_map_rebase(struct store_map *map, uint64_t was, uint64_t since);
 
 /* Receives one marked byte range [start, end) of a file. file 0 means all files. */
-typedef void (*vs_map_visit)(void *ctx, uint64_t file, uint64_t start, uint64_t end);
+typedef void (*store_map_visit)(void *ctx, uint64_t file, uint64_t start, uint64_t end);
 /* Calls visit for each marked range. The ranges may overlap, and come in no order. */
-void vs_map_each(const struct vs_map *map, vs_map_visit visit, void *ctx);
+void store_map_each(const struct store_map *map, store_map_visit visit, void *ctx);
 /*
  * Finds the first range at or after the byte pos that is marked for this file or for all files, and
  * stores it in [*start, *end), without any part before pos. The next range may begin where this one
  * ends. Returns false if there is none.
  */
-bool vs_map_next(const struct vs_map *map, uint64_t file, uint64_t pos, uint64_t *start,
-		 uint64_t *end);
+bool store_map_next(const struct store_map *map, uint64_t file, uint64_t pos, uint64_t *start,
+		    uint64_t *end);
 
 /*
  * Returns true if the byte pos of the file is known to have been changed. Returns false if it is
  * unmarked, only possibly changed, or marked only as part of a long range.
  */
-bool vs_map_is_sure(const struct vs_map *map, uint64_t file, uint64_t pos);
+bool store_map_is_sure(const struct store_map *map, uint64_t file, uint64_t pos);
 
 /*
- * Fills bytes (cap is at least MB_SIZE) with the next changed piece of the map's file, and sets
- * *offset to its position. The first call begins a round. Returns the piece's length, or 0 if the
- * round has no more. The pieces may reach the disk in any order. After a write error the map must
- * not be used any more.
+ * Fills bytes (cap is at least MAPBLOCK_SIZE) with the next changed piece of the map's file, and
+ * sets *offset to its position. The first call begins a round. Returns the piece's length, or 0 if
+ * the round has no more. The pieces may reach the disk in any order. After a write error the map
+ * must not be used any more.
  */
-size_t vs_map_gather(struct vs_map *map, uint8_t *bytes, size_t cap, uint64_t *offset);
-/* Ends the round. Call it when all pieces from vs_map_gather are durable. */
-void vs_map_stored(struct vs_map *map);
+size_t store_map_gather(struct store_map *map, uint8_t *bytes, size_t cap, uint64_t *offset);
+/* Ends the round. Call it when all pieces from store_map_gather are durable. */
+void store_map_stored(struct store_map *map);
 /* Returns the number of the last round that is durable. */
-uint64_t vs_map_stored_to(const struct vs_map *map);
+uint64_t store_map_stored_to(const struct store_map *map);
 /* Returns the size of the map's file in bytes. */
-size_t vs_map_size(const struct vs_map *map);
+size_t store_map_size(const struct store_map *map);
 /*
  * Notes that the map was built from the activity log. It may then mark too little, unless the
  * peer's log is added (core/activity.h).
  */
-void vs_map_take_log(struct vs_map *map);
-/* Returns true if the note of vs_map_take_log is set. vs_map_forget clears it. */
-bool vs_map_is_from_log(const struct vs_map *map);
+void store_map_take_log(struct store_map *map);
+/* Returns true if the note of store_map_take_log is set. store_map_forget clears it. */
+bool store_map_is_from_log(const struct store_map *map);
 /* Returns the note on the last resync's stage, from the map's header. */
-struct vc_stage_note vs_map_stage(const struct vs_map *map);
+struct core_stage_note store_map_stage(const struct store_map *map);
 /* Puts the note on a resync's stage into the header. The next round writes it. */
-void vs_map_set_stage(struct vs_map *map, struct vc_stage_note stage);
+void store_map_set_stage(struct store_map *map, struct core_stage_note stage);
 /* Returns the map's place: the identity of the store or file that it belongs to (placed.h). */
-uint64_t vs_map_at(const struct vs_map *map);
+uint64_t store_map_at(const struct store_map *map);
 /* Sets the map's place to that of a new file. The next round writes the whole map. */
-void vs_map_move(struct vs_map *map, uint64_t place);
+void store_map_move(struct store_map *map, uint64_t place);
 
 #endif

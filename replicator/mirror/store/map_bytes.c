@@ -9,17 +9,17 @@
 
 /* ---- the file ---- */
 
-static void fill_block(const struct vs_map *m, uint32_t number, uint8_t *out)
+static void fill_block(const struct store_map *m, uint32_t number, uint8_t *out)
 {
-	struct mb_block block = {.map = m->head.map, .number = number};
+	struct mapblock_block block = {.map = m->head.map, .number = number};
 	if (number == 0) {
-		mb_put_head(&m->head, out);
+		mapblock_put_head(&m->head, out);
 		return;
 	}
-	for (uint32_t i = 0; i < MB_RECORDS; i++) {
-		const struct vs_change *r = &m->records[(number - 1) * MB_RECORDS + i];
+	for (uint32_t i = 0; i < MAPBLOCK_RECORDS; i++) {
+		const struct store_change *r = &m->records[(number - 1) * MAPBLOCK_RECORDS + i];
 		if (r->around)
-			block.record[i] = (struct mb_record){
+			block.record[i] = (struct mapblock_record){
 			    .file = r->file,
 			    .region = r->region,
 			    .level = r->level,
@@ -27,18 +27,18 @@ static void fill_block(const struct vs_map *m, uint32_t number, uint8_t *out)
 			    .around = r->around,
 			};
 	}
-	mb_put_block(&block, out);
+	mapblock_put_block(&block, out);
 }
 
-static bool is_changed(const struct vs_map *m, uint32_t block)
+static bool is_changed(const struct store_map *m, uint32_t block)
 {
 	return block <= m->head.blocks && m->changed[block / 64] >> block % 64 & 1;
 }
 
-size_t vs_map_gather(struct vs_map *m, uint8_t *bytes, size_t cap, uint64_t *offset)
+size_t store_map_gather(struct store_map *m, uint8_t *bytes, size_t cap, uint64_t *offset)
 {
 	size_t len = 0;
-	assert(cap >= MB_SIZE);
+	assert(cap >= MAPBLOCK_SIZE);
 	if (!m->running) {
 		m->running = true;
 		m->rounds++;
@@ -46,68 +46,68 @@ size_t vs_map_gather(struct vs_map *m, uint8_t *bytes, size_t cap, uint64_t *off
 	}
 	while (m->at <= m->head.blocks && !is_changed(m, m->at))
 		m->at += m->changed[m->at / 64] ? 1 : 64 - m->at % 64;
-	*offset = (uint64_t)m->at * MB_SIZE;
-	for (; is_changed(m, m->at) && len + MB_SIZE <= cap; m->at++, len += MB_SIZE) {
+	*offset = (uint64_t)m->at * MAPBLOCK_SIZE;
+	for (; is_changed(m, m->at) && len + MAPBLOCK_SIZE <= cap; m->at++, len += MAPBLOCK_SIZE) {
 		fill_block(m, m->at, bytes + len);
 		m->changed[m->at / 64] &= ~(1ull << m->at % 64);
 	}
 	return len;
 }
 
-void vs_map_stored(struct vs_map *m)
+void store_map_stored(struct store_map *m)
 {
 	assert(m->running);
 	m->running = false;
 	m->stored = m->rounds;
 }
 
-uint64_t vs_map_stored_to(const struct vs_map *m)
+uint64_t store_map_stored_to(const struct store_map *m)
 {
 	return m->stored;
 }
 
-size_t vs_map_size(const struct vs_map *m)
+size_t store_map_size(const struct store_map *m)
 {
-	return (size_t)(m->head.blocks + 1) * MB_SIZE;
+	return (size_t)(m->head.blocks + 1) * MAPBLOCK_SIZE;
 }
 
-void vs_map_take_log(struct vs_map *m)
+void store_map_take_log(struct store_map *m)
 {
 	m->head.from_log = true;
-	vs_map_touch_block(m, 0);
+	store_map_touch_block(m, 0);
 }
 
-bool vs_map_is_from_log(const struct vs_map *m)
+bool store_map_is_from_log(const struct store_map *m)
 {
 	return m->head.from_log;
 }
 
-struct vc_stage_note vs_map_stage(const struct vs_map *m)
+struct core_stage_note store_map_stage(const struct store_map *m)
 {
 	return m->head.stage;
 }
 
-void vs_map_set_stage(struct vs_map *m, struct vc_stage_note stage)
+void store_map_set_stage(struct store_map *m, struct core_stage_note stage)
 {
 	m->head.stage = stage;
-	vs_map_touch_block(m, 0);
+	store_map_touch_block(m, 0);
 }
 
-uint64_t vs_map_at(const struct vs_map *m)
+uint64_t store_map_at(const struct store_map *m)
 {
 	return m->head.place;
 }
 
-void vs_map_move(struct vs_map *m, uint64_t place)
+void store_map_move(struct store_map *m, uint64_t place)
 {
 	m->head.place = place;
 	for (uint32_t i = 0; i <= m->head.blocks; i++)
-		vs_map_touch_block(m, i);
+		store_map_touch_block(m, i);
 }
 
 /* ---- beginning and end ---- */
 
-void vs_map_free(struct vs_map *m)
+void store_map_free(struct store_map *m)
 {
 	if (!m)
 		return;
@@ -117,30 +117,30 @@ void vs_map_free(struct vs_map *m)
 	free(m);
 }
 
-static struct vs_map *new_map(const struct mb_head *head)
+static struct store_map *new_map(const struct mapblock_head *head)
 {
-	struct vs_map *m = calloc(1, sizeof *m);
+	struct store_map *m = calloc(1, sizeof *m);
 	if (!m)
 		return NULL;
 	unsigned bits = 5;
 	m->head = *head;
-	m->count = head->blocks * MB_RECORDS;
+	m->count = head->blocks * MAPBLOCK_RECORDS;
 	while (2u << bits < m->count) /* two records in a chain when it is full */
 		bits++;
 	m->records = calloc(m->count, sizeof *m->records);
 	m->changed = calloc(head->blocks / 64 + 1, sizeof *m->changed);
 	if (!m->records || !m->changed || vt_hash_init(&m->table, bits, NULL) < 0) {
-		vs_map_free(m);
+		store_map_free(m);
 		return NULL;
 	}
-	m->root = VS_MAP_NONE;
+	m->root = STORE_MAP_NONE;
 	m->used = 1; /* everything() */
 	return m;
 }
 
-struct vs_map *vs_map_copy(const struct vs_map *m)
+struct store_map *store_map_copy(const struct store_map *m)
 {
-	struct vs_map *copy = malloc(sizeof *copy);
+	struct store_map *copy = malloc(sizeof *copy);
 	if (!copy)
 		return NULL;
 	*copy = *m;
@@ -155,16 +155,16 @@ struct vs_map *vs_map_copy(const struct vs_map *m)
 	return copy;
 }
 
-struct vs_map *vs_map_new(uint64_t place, uint64_t since, uint32_t records)
+struct store_map *store_map_new(uint64_t place, uint64_t since, uint32_t records)
 {
-	struct mb_head head = {.map = vt_random_u64(),
-			       .place = place,
-			       .since = {since, since},
-			       .blocks = records / MB_RECORDS + 1};
-	assert(head.blocks <= MB_BLOCKS_MAX);
-	struct vs_map *m = new_map(&head);
+	struct mapblock_head head = {.map = vt_random_u64(),
+				     .place = place,
+				     .since = {since, since},
+				     .blocks = records / MAPBLOCK_RECORDS + 1};
+	assert(head.blocks <= MAPBLOCK_BLOCKS_MAX);
+	struct store_map *m = new_map(&head);
 	if (m)
-		vs_map_move(m, place);
+		store_map_move(m, place);
 	return m;
 }
 
@@ -172,21 +172,21 @@ struct vs_map *vs_map_new(uint64_t place, uint64_t since, uint32_t records)
  * Of what surrounds a change nobody knows any more whether it was changed too. A power cut while
  * the file was being written may have left a region twice: then both count.
  */
-static void load_record(struct vs_map *m, uint32_t index, const struct mb_record *in)
+static void load_record(struct store_map *m, uint32_t index, const struct mapblock_record *in)
 {
-	struct vs_change *r = &m->records[index];
+	struct store_change *r = &m->records[index];
 	if (index >= m->used)
 		m->used = index + 1;
-	vs_map_put(m, r, in->file, in->region, in->level);
+	store_map_put(m, r, in->file, in->region, in->level);
 	r->dirty = r->recent = r->around = in->around | in->dirty;
 	r->unsure = true;
 }
 
-static int load_block(struct vs_map *m, const struct mb_block *block)
+static int load_block(struct store_map *m, const struct mapblock_block *block)
 {
-	uint32_t first = (block->number - 1) * MB_RECORDS;
-	for (uint32_t i = MB_RECORDS; i-- > 0;) {
-		const struct mb_record *in = &block->record[i];
+	uint32_t first = (block->number - 1) * MAPBLOCK_RECORDS;
+	for (uint32_t i = MAPBLOCK_RECORDS; i-- > 0;) {
+		const struct mapblock_record *in = &block->record[i];
 		bool taken = in->around | in->dirty;
 		if (taken && (in->file == 0) != (first + i == 0))
 			return -EBADMSG;
@@ -197,12 +197,12 @@ static int load_block(struct vs_map *m, const struct mb_block *block)
 }
 
 /* From the end, so that what was never taken stays so. */
-static int load(struct vs_map *m, const uint8_t *bytes)
+static int load(struct store_map *m, const uint8_t *bytes)
 {
-	struct mb_block block;
+	struct mapblock_block block;
 	int rc = 0;
 	for (uint32_t n = m->head.blocks; n > 0 && rc == 0; n--) {
-		rc = mb_get_block(&block, bytes + (size_t)n * MB_SIZE);
+		rc = mapblock_get_block(&block, bytes + (size_t)n * MAPBLOCK_SIZE);
 		if (rc == 0 && (block.number != n || block.map != m->head.map))
 			rc = -EBADMSG;
 		if (rc == 0)
@@ -211,23 +211,23 @@ static int load(struct vs_map *m, const uint8_t *bytes)
 	return rc;
 }
 
-int vs_map_load(struct vs_map **out, const uint8_t *bytes, size_t size, uint64_t place,
-		struct vt_fail *fail)
+int store_map_load(struct store_map **out, const uint8_t *bytes, size_t size, uint64_t place,
+		   struct vt_fail *fail)
 {
-	struct mb_head head;
-	int rc = size < MB_SIZE ? -EBADMSG : mb_get_head(&head, bytes);
+	struct mapblock_head head;
+	int rc = size < MAPBLOCK_SIZE ? -EBADMSG : mapblock_get_head(&head, bytes);
 	if (rc == -EPROTONOSUPPORT)
 		return vt_fail(fail, rc, "it was written by another version of vmtwin");
-	if (rc < 0 || size != (size_t)(head.blocks + 1) * MB_SIZE)
+	if (rc < 0 || size != (size_t)(head.blocks + 1) * MAPBLOCK_SIZE)
 		return vt_fail(fail, -EBADMSG, "it is damaged or incomplete");
 	if (head.place != place)
 		return vt_fail(fail, -ESTALE, "it is about other files: the store was copied");
-	struct vs_map *m = new_map(&head);
+	struct store_map *m = new_map(&head);
 	if (!m)
 		return vt_fail(fail, -ENOMEM, "there is no memory for it");
 	rc = load(m, bytes);
 	if (rc < 0) {
-		vs_map_free(m);
+		store_map_free(m);
 		return vt_fail(fail, rc, "it is damaged");
 	}
 	*out = m;

@@ -9,14 +9,14 @@
 #include "mirror/store/map.h"
 #include "protocol/wire/mapblock.h"
 
-#define VS_MAP_NONE UINT32_MAX
+#define STORE_MAP_NONE UINT32_MAX
 
 /* The record of one region. Its index in the array is also its position in the file. */
-struct vs_change {
+struct store_change {
 	struct vt_hash_link link;
 	uint64_t file, region; /* file and level 0: free */
 	uint64_t dirty;	       /* pieces where the other host may have something else */
-	uint64_t recent;       /* those of them that were named since vs_map_mark */
+	uint64_t recent;       /* those of them that were named since store_map_mark */
 	uint64_t around; /* pieces that the disk names: all of the above, and what surrounds it */
 	uint32_t before, behind; /* its children in the tree: see map_order.c */
 	uint64_t ticket : 48;	 /* the round that brings it to the disk */
@@ -25,11 +25,11 @@ struct vs_change {
 	bool unsure : 1; /* perhaps some of it was not changed */
 	bool hot : 1; /* the guest writes there: what surrounds it stays on the disk at a stage */
 };
-static_assert(sizeof(struct vs_change) <= 64, "the memory that VS_MAP_RECORDS states");
+static_assert(sizeof(struct store_change) <= 64, "the memory that STORE_MAP_RECORDS states");
 
-struct vs_map {
-	struct mb_head head;
-	struct vs_change *records;
+struct store_map {
+	struct mapblock_head head;
+	struct store_change *records;
 	uint32_t count, used; /* capacity; records from `used` on were never taken */
 	struct vt_hash table; /* of the records that are taken */
 	uint32_t root;	      /* index of the search tree's root */
@@ -40,11 +40,11 @@ struct vs_map {
 };
 
 /* Initialises the free record r for a region, and adds it to table and tree. Returns r. */
-struct vs_change *vs_map_put(struct vs_map *m, struct vs_change *r, uint64_t file, uint64_t region,
-			     unsigned level);
+struct store_change *store_map_put(struct store_map *m, struct store_change *r, uint64_t file,
+				   uint64_t region, unsigned level);
 /* Notes that this block of the map's file must be written. Block 0 is the header. */
-void vs_map_touch_block(struct vs_map *m, uint32_t block);
+void store_map_touch_block(struct store_map *m, uint32_t block);
 /* Inserts r into the search tree, which is ordered by file and offset. */
-void vs_map_order_add(struct vs_map *m, struct vs_change *r);
+void store_map_order_add(struct store_map *m, struct store_change *r);
 
 #endif

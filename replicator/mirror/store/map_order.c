@@ -6,28 +6,28 @@
  */
 #include "mirror/store/map_internal.h"
 
-static uint64_t piece_of(const struct vs_change *r)
+static uint64_t piece_of(const struct store_change *r)
 {
-	return (uint64_t)MB_GRAIN << (r->level * MB_LEVEL_BITS);
+	return (uint64_t)MAPBLOCK_GRAIN << (r->level * MAPBLOCK_LEVEL_BITS);
 }
 
 /* Where it begins in its file. */
-static uint64_t place(const struct vs_change *r)
+static uint64_t place(const struct store_change *r)
 {
 	return r->region * 64 * piece_of(r);
 }
 
 /* Does r come before what is at this place of a file, or there, but not behind last? A power cut
  * may have left a region in the map's file twice. */
-static bool is_before(const struct vs_change *r, uint64_t file, uint64_t at,
-		      const struct vs_change *last)
+static bool is_before(const struct store_change *r, uint64_t file, uint64_t at,
+		      const struct store_change *last)
 {
 	if (r->file != file)
 		return r->file < file;
 	return place(r) != at ? place(r) < at : last && r <= last;
 }
 
-static bool precedes(const struct vs_change *a, const struct vs_change *b)
+static bool precedes(const struct store_change *a, const struct store_change *b)
 {
 	return is_before(a, b->file, place(b), b);
 }
@@ -40,20 +40,20 @@ static uint32_t rank(uint32_t index)
 	return index ^ index >> 16;
 }
 
-static uint32_t *way_to(struct vs_change *from, const struct vs_change *r)
+static uint32_t *way_to(struct store_change *from, const struct store_change *r)
 {
 	return precedes(r, from) ? &from->before : &from->behind;
 }
 
-void vs_map_order_add(struct vs_map *m, struct vs_change *r)
+void store_map_order_add(struct store_map *m, struct store_change *r)
 {
 	uint32_t index = (uint32_t)(r - m->records), *link = &m->root;
-	while (*link != VS_MAP_NONE && rank(*link) > rank(index))
+	while (*link != STORE_MAP_NONE && rank(*link) > rank(index))
 		link = way_to(&m->records[*link], r);
 	uint32_t below = *link, *before = &r->before, *behind = &r->behind;
 	*link = index;
-	while (below != VS_MAP_NONE) {
-		struct vs_change *b = &m->records[below];
+	while (below != STORE_MAP_NONE) {
+		struct store_change *b = &m->records[below];
 		if (precedes(b, r)) {
 			*before = below;
 			before = &b->behind;
@@ -63,16 +63,16 @@ void vs_map_order_add(struct vs_map *m, struct vs_change *r)
 		}
 		below = precedes(b, r) ? b->behind : b->before;
 	}
-	*before = *behind = VS_MAP_NONE;
+	*before = *behind = STORE_MAP_NONE;
 }
 
 /* The first record at this place of a file or behind it; last: the first behind that one. */
-static const struct vs_change *first(const struct vs_map *m, uint64_t file, uint64_t at,
-				     const struct vs_change *last)
+static const struct store_change *first(const struct store_map *m, uint64_t file, uint64_t at,
+					const struct store_change *last)
 {
-	const struct vs_change *found = NULL;
-	for (uint32_t i = m->root; i != VS_MAP_NONE;) {
-		const struct vs_change *r = &m->records[i];
+	const struct store_change *found = NULL;
+	for (uint32_t i = m->root; i != STORE_MAP_NONE;) {
+		const struct store_change *r = &m->records[i];
 		bool before = is_before(r, file, at, last);
 		found = before ? found : r;
 		i = before ? r->behind : r->before;
@@ -81,7 +81,8 @@ static const struct vs_change *first(const struct vs_map *m, uint64_t file, uint
 }
 
 /* Makes [*start, *end) what r names behind pos, if that begins before *start. */
-static void take_if_earlier(const struct vs_change *r, uint64_t pos, uint64_t *start, uint64_t *end)
+static void take_if_earlier(const struct store_change *r, uint64_t pos, uint64_t *start,
+			    uint64_t *end)
 {
 	uint64_t bits = r->dirty, piece = piece_of(r), base = place(r);
 	uint64_t skip = pos > base ? (pos - base) / piece : 0;
@@ -96,35 +97,35 @@ static void take_if_earlier(const struct vs_change *r, uint64_t pos, uint64_t *s
 	if (begins >= *start)
 		return;
 	*start = begins;
-	*end = ends ? ends : VS_MAP_TO_END;
+	*end = ends ? ends : STORE_MAP_TO_END;
 }
 
-bool vs_map_next(const struct vs_map *m, uint64_t file, uint64_t pos, uint64_t *start,
-		 uint64_t *end)
+bool store_map_next(const struct store_map *m, uint64_t file, uint64_t pos, uint64_t *start,
+		    uint64_t *end)
 {
-	uint64_t found = VS_MAP_TO_END, scanned_at = VS_MAP_TO_END;
+	uint64_t found = STORE_MAP_TO_END, scanned_at = STORE_MAP_TO_END;
 	if (m->records[0].taken) /* names every file */
 		take_if_earlier(&m->records[0], pos, &found, end);
 	/* What begins before pos may reach behind it: a region of each level. */
-	for (unsigned level = 0; level < MB_LEVELS; level++) {
-		uint64_t piece = (uint64_t)MB_GRAIN << (level * MB_LEVEL_BITS);
+	for (unsigned level = 0; level < MAPBLOCK_LEVELS; level++) {
+		uint64_t piece = (uint64_t)MAPBLOCK_GRAIN << (level * MAPBLOCK_LEVEL_BITS);
 		uint64_t at = pos / piece / 64 * 64 * piece;
-		const struct vs_change *r = at != scanned_at ? first(m, file, at, NULL) : NULL;
+		const struct store_change *r = at != scanned_at ? first(m, file, at, NULL) : NULL;
 		for (; r && place(r) == at; r = first(m, file, at, r))
 			take_if_earlier(r, pos, &found, end);
 		scanned_at = at;
 	}
-	for (const struct vs_change *r = first(m, file, pos, NULL); r && place(r) < found;
+	for (const struct store_change *r = first(m, file, pos, NULL); r && place(r) < found;
 	     r = first(m, file, place(r), r))
 		take_if_earlier(r, pos, &found, end);
 	*start = found;
-	return found != VS_MAP_TO_END;
+	return found != STORE_MAP_TO_END;
 }
 
-bool vs_map_is_sure(const struct vs_map *m, uint64_t file, uint64_t pos)
+bool store_map_is_sure(const struct store_map *m, uint64_t file, uint64_t pos)
 {
-	uint64_t grain = pos / MB_GRAIN, at = grain / 64 * 64 * MB_GRAIN;
-	for (const struct vs_change *r = first(m, file, at, NULL); r && place(r) == at;
+	uint64_t grain = pos / MAPBLOCK_GRAIN, at = grain / 64 * 64 * MAPBLOCK_GRAIN;
+	for (const struct store_change *r = first(m, file, at, NULL); r && place(r) == at;
 	     r = first(m, file, at, r))
 		if (r->level == 0)
 			return r->dirty >> grain % 64 & 1 && !r->unsure;

@@ -12,11 +12,11 @@
 
 #define PIECE 65536u
 
-static const struct vs_placed maps = {
+static const struct store_placed maps = {
     .name = "maps",
     .new_name = "maps.new",
     .what = "map of changes",
-    .max_bytes = (MB_BLOCKS_MAX + 1) * MB_SIZE,
+    .max_bytes = (MAPBLOCK_BLOCKS_MAX + 1) * MAPBLOCK_SIZE,
 };
 
 static int write_all(int fd, const uint8_t *bytes, size_t len, uint64_t offset)
@@ -32,30 +32,30 @@ static int write_all(int fd, const uint8_t *bytes, size_t len, uint64_t offset)
 	return 0;
 }
 
-int vs_map_store(struct vs_map *map, int fd)
+int store_map_store(struct store_map *map, int fd)
 {
 	uint8_t bytes[PIECE];
 	uint64_t offset;
 	int rc = 0;
-	for (size_t n; rc == 0 && (n = vs_map_gather(map, bytes, sizeof bytes, &offset)) > 0;)
+	for (size_t n; rc == 0 && (n = store_map_gather(map, bytes, sizeof bytes, &offset)) > 0;)
 		rc = write_all(fd, bytes, n, offset);
 	if (rc == 0 && fdatasync(fd) < 0)
 		rc = -errno;
 	if (rc == 0)
-		vs_map_stored(map);
+		store_map_stored(map);
 	return rc;
 }
 
-int vs_map_open(struct vs_map **map, int *out, const char *meta_dir, uint64_t place,
-		struct vt_fail *fail)
+int store_map_open(struct store_map **map, int *out, const char *meta_dir, uint64_t place,
+		   struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
 	uint8_t *bytes;
 	size_t size;
-	int fd = vs_placed_open(&maps, meta_dir, &place, &bytes, &size, fail);
+	int fd = store_placed_open(&maps, meta_dir, &place, &bytes, &size, fail);
 	if (fd < 0)
 		return fd;
-	int rc = vs_map_load(map, bytes, size, place, &why);
+	int rc = store_map_load(map, bytes, size, place, &why);
 	free(bytes);
 	if (rc < 0) {
 		close(fd);
@@ -66,27 +66,27 @@ int vs_map_open(struct vs_map **map, int *out, const char *meta_dir, uint64_t pl
 	return 0;
 }
 
-int vs_map_make(struct vs_map *map, int dir)
+int store_map_make(struct store_map *map, int dir)
 {
-	uint64_t place = vs_map_at(map);
-	int fd = vs_placed_make(&maps, dir, &place);
+	uint64_t place = store_map_at(map);
+	int fd = store_placed_make(&maps, dir, &place);
 	if (fd >= 0)
-		vs_map_move(map, place);
+		store_map_move(map, place);
 	return fd;
 }
 
-int vs_map_name(int dir)
+int store_map_name(int dir)
 {
-	return vs_placed_name(&maps, dir);
+	return store_placed_name(&maps, dir);
 }
 
-int vs_map_create(struct vs_map *map, int *out, const char *meta_dir, struct vt_fail *fail)
+int store_map_create(struct store_map *map, int *out, const char *meta_dir, struct vt_fail *fail)
 {
 	int dir = open(meta_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	int fd = dir < 0 ? -errno : vs_map_make(map, dir);
-	int rc = fd < 0 ? fd : vs_map_store(map, fd);
+	int fd = dir < 0 ? -errno : store_map_make(map, dir);
+	int rc = fd < 0 ? fd : store_map_store(map, fd);
 	if (rc == 0)
-		rc = vs_map_name(dir);
+		rc = store_map_name(dir);
 	if (rc == 0 && fsync(dir) < 0)
 		rc = -errno;
 	if (dir >= 0)
@@ -101,7 +101,7 @@ int vs_map_create(struct vs_map *map, int *out, const char *meta_dir, struct vt_
 	return 0;
 }
 
-int vs_map_remove(const char *meta_dir, struct vt_fail *fail)
+int store_map_remove(const char *meta_dir, struct vt_fail *fail)
 {
-	return vs_placed_remove(&maps, meta_dir, fail);
+	return store_placed_remove(&maps, meta_dir, fail);
 }

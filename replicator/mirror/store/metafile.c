@@ -34,7 +34,7 @@ static int create_slot(int dir, const char *name, const struct meta_record *rec)
 	return res;
 }
 
-int metafile_create(const char *meta_dir, const struct vc_durable *first, struct vt_fail *fail)
+int metafile_create(const char *meta_dir, const struct core_durable *first, struct vt_fail *fail)
 {
 	int dir = open(meta_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (dir < 0)
@@ -89,7 +89,7 @@ static int open_slots(struct metafile *file, const char *meta_dir, struct vt_fai
 	return 0;
 }
 
-static int choose_slot(struct metafile *file, const char *meta_dir, struct vc_durable *out,
+static int choose_slot(struct metafile *file, const char *meta_dir, struct core_durable *out,
 		       int *damaged, struct vt_fail *fail)
 {
 	struct meta_record rec[2] = {0};
@@ -122,8 +122,8 @@ static int choose_slot(struct metafile *file, const char *meta_dir, struct vc_du
 	return 0;
 }
 
-int metafile_open(struct metafile *file, const char *meta_dir, struct vc_durable *out, int *damaged,
-		  struct vt_fail *fail)
+int metafile_open(struct metafile *file, const char *meta_dir, struct core_durable *out,
+		  int *damaged, struct vt_fail *fail)
 {
 	*file = (struct metafile){.fd = {-1, -1}, .lock_fd = -1};
 	int res = open_slots(file, meta_dir, fail);
@@ -134,7 +134,8 @@ int metafile_open(struct metafile *file, const char *meta_dir, struct vc_durable
 	return res;
 }
 
-void metafile_prepare(const struct metafile *file, const struct vc_durable *durable, uint8_t *bytes)
+void metafile_prepare(const struct metafile *file, const struct core_durable *durable,
+		      uint8_t *bytes)
 {
 	struct meta_record rec = {.generation = file->generation + 1, .durable = *durable};
 	meta_encode(&rec, bytes);
@@ -151,7 +152,7 @@ void metafile_stored(struct metafile *file)
 	file->generation++;
 }
 
-int metafile_store(struct metafile *file, const struct vc_durable *durable)
+int metafile_store(struct metafile *file, const struct core_durable *durable)
 {
 	struct meta_record rec = {.generation = file->generation + 1, .durable = *durable};
 	int res = write_slot(metafile_next_fd(file), &rec);

@@ -18,7 +18,7 @@ struct metafile {
  * metadata. Files and directory are durable on return. Returns 0, or a negative errno with the
  * reason in fail. -EEXIST means that slots exist.
  */
-int metafile_create(const char *meta_dir, const struct vc_durable *first, struct vt_fail *fail);
+int metafile_create(const char *meta_dir, const struct core_durable *first, struct vt_fail *fail);
 /*
  * Takes the lock, opens both slots, and reads the newer valid one into *out. If one slot is
  * damaged, it sets *damaged to 1; the next store rewrites that slot.
@@ -27,15 +27,15 @@ int metafile_create(const char *meta_dir, const struct vc_durable *first, struct
  * created, -EBADMSG if no slot is valid, -EIO if a slot cannot be read. Then nothing is changed,
  * and fail names the file and the remedy.
  */
-int metafile_open(struct metafile *file, const char *meta_dir, struct vc_durable *out, int *damaged,
-		  struct vt_fail *fail);
+int metafile_open(struct metafile *file, const char *meta_dir, struct core_durable *out,
+		  int *damaged, struct vt_fail *fail);
 /* Writes the next generation durably into the other slot. Returns 0, or a negative errno. */
-int metafile_store(struct metafile *file, const struct vc_durable *durable);
+int metafile_store(struct metafile *file, const struct core_durable *durable);
 /*
  * Encodes the next generation into bytes[META_SLOT_SIZE], for a caller that writes by io_uring. The
  * caller writes them at offset 0 of metafile_next_fd, syncs it, and calls metafile_stored.
  */
-void metafile_prepare(const struct metafile *file, const struct vc_durable *durable,
+void metafile_prepare(const struct metafile *file, const struct core_durable *durable,
 		      uint8_t *bytes);
 /* Returns the descriptor of the slot for the next generation. The caller must not close it. */
 int metafile_next_fd(const struct metafile *file);

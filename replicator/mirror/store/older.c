@@ -60,7 +60,7 @@ static int write_about(int kept, uint64_t era, int64_t last_write_s, struct vt_f
 	return rc;
 }
 
-static int read_about(int kept, uint64_t *inode, struct vs_older *out, struct vt_fail *fail)
+static int read_about(int kept, uint64_t *inode, struct store_older *out, struct vt_fail *fail)
 {
 	char text[ABOUT_MAX] = "";
 	unsigned long long number = 0, era = 0;
@@ -74,7 +74,7 @@ static int read_about(int kept, uint64_t *inode, struct vs_older *out, struct vt
 			      &era, &last_write_s) != 3)
 		rc = vt_fail(fail, -EBADMSG, "%s is damaged", KEPT "/" ABOUT);
 	*inode = number;
-	*out = (struct vs_older){.era = era, .last_write_s = last_write_s};
+	*out = (struct store_older){.era = era, .last_write_s = last_write_s};
 	return rc;
 }
 
@@ -101,10 +101,10 @@ static int place_of(int dir, int kept, uint64_t inode, struct vt_fail *fail)
 {
 	int rc = is_inode(kept, DATA, inode, fail);
 	if (rc != 0)
-		return rc < 0 ? rc : VS_OLDER_KEPT;
+		return rc < 0 ? rc : STORE_OLDER_KEPT;
 	rc = is_inode(dir, DATA, inode, fail);
 	if (rc != 0)
-		return rc < 0 ? rc : VS_OLDER_IN_USE;
+		return rc < 0 ? rc : STORE_OLDER_IN_USE;
 	return vt_fail(fail, -ESTALE, "%s belongs to another store", KEPT);
 }
 
@@ -113,27 +113,27 @@ static bool is_given_up(int dir)
 	return is_there(dir, KEPT) && is_absent(dir, KEPT "/" ABOUT);
 }
 
-static int find_in_dir(int dir, struct vs_older *out, struct vt_fail *fail)
+static int find_in_dir(int dir, struct store_older *out, struct vt_fail *fail)
 {
 	uint64_t inode;
 	if (is_given_up(dir))
-		return VS_OLDER_NONE;
+		return STORE_OLDER_NONE;
 	int kept = open_dir(dir, KEPT);
 	if (kept < 0)
-		return errno == ENOENT ? VS_OLDER_NONE : failed(fail, KEPT);
+		return errno == ENOENT ? STORE_OLDER_NONE : failed(fail, KEPT);
 	int rc = read_about(kept, &inode, out, fail);
 	if (rc == 0)
 		rc = place_of(dir, kept, inode, fail);
 	/* In doubt it is: links must never be used as they are. */
-	out->linked = !is_absent(kept, VS_FILES) || !is_absent(kept, VS_TWINS);
+	out->linked = !is_absent(kept, STORE_FILES) || !is_absent(kept, STORE_TWINS);
 	close(kept);
 	return rc;
 }
 
-int vs_older_find(const char *store, struct vs_older *out, struct vt_fail *fail)
+int store_older_find(const char *store, struct store_older *out, struct vt_fail *fail)
 {
 	int dir = open_store(store, false, fail);
-	*out = (struct vs_older){0};
+	*out = (struct store_older){0};
 	if (dir < 0)
 		return dir;
 	int rc = find_in_dir(dir, out, fail);
@@ -141,7 +141,7 @@ int vs_older_find(const char *store, struct vs_older *out, struct vt_fail *fail)
 	return rc;
 }
 
-bool vs_older_leftovers(const char *store)
+bool store_older_leftovers(const char *store)
 {
 	int dir = open_store(store, false, NULL);
 	bool any = dir >= 0 && (is_there(dir, MADE) || is_there(dir, OLD) || is_given_up(dir));
@@ -176,8 +176,8 @@ static int make(int dir, uint64_t era, bool links, struct vt_fail *fail)
 	int data = open_dir(dir, DATA);
 	int rc = made < 0 || data < 0 ? failed(fail, made < 0 ? MADE : DATA) : 0;
 	if (rc == 0)
-		rc = links ? vs_link_tree(data, made, DATA, &last_write_s, fail)
-			   : vs_clone_tree(data, made, DATA, &last_write_s, fail);
+		rc = links ? store_link_tree(data, made, DATA, &last_write_s, fail)
+			   : store_clone_tree(data, made, DATA, &last_write_s, fail);
 	if (rc == 0)
 		rc = write_about(made, era, last_write_s, fail);
 	if (rc == 0 && syncfs(dir) < 0)
@@ -189,7 +189,7 @@ static int make(int dir, uint64_t era, bool links, struct vt_fail *fail)
 	return rc;
 }
 
-int vs_older_keep(const char *store, uint64_t era, bool links, struct vt_fail *fail)
+int store_older_keep(const char *store, uint64_t era, bool links, struct vt_fail *fail)
 {
 	int dir = open_store(store, true, fail);
 	if (dir < 0)
@@ -216,7 +216,7 @@ static int give_up(int dir, struct vt_fail *fail)
 	return rc;
 }
 
-int vs_older_give_up(const char *store, struct vt_fail *fail)
+int store_older_give_up(const char *store, struct vt_fail *fail)
 {
 	int dir = open_store(store, false, fail);
 	if (dir < 0)
@@ -227,23 +227,23 @@ int vs_older_give_up(const char *store, struct vt_fail *fail)
 }
 
 /* It needs no space: that is what a full disk gets from it. */
-int vs_older_drop(const char *store, bool all, struct vt_fail *fail)
+int store_older_drop(const char *store, bool all, struct vt_fail *fail)
 {
 	int dir = open_store(store, true, fail);
 	if (dir < 0)
 		return dir;
 	int rc = all ? give_up(dir, fail) : 0;
 	if (rc == 0 && is_given_up(dir))
-		rc = vs_delete_tree(dir, KEPT, fail);
+		rc = store_delete_tree(dir, KEPT, fail);
 	if (rc == 0)
-		rc = vs_delete_tree(dir, MADE, fail);
+		rc = store_delete_tree(dir, MADE, fail);
 	if (rc == 0)
-		rc = vs_delete_tree(dir, OLD, fail);
+		rc = store_delete_tree(dir, OLD, fail);
 	close(dir);
 	return rc;
 }
 
-int vs_older_exchange(const char *store, struct vt_fail *fail)
+int store_older_exchange(const char *store, struct vt_fail *fail)
 {
 	int dir = open_store(store, false, fail);
 	if (dir < 0)

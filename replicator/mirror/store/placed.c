@@ -34,7 +34,7 @@ static int place_of(int dir, const char *name, uint64_t within, uint64_t *place)
 	return 0;
 }
 
-int vs_place_of(const char *data_dir, uint64_t *place)
+int store_place_of(const char *data_dir, uint64_t *place)
 {
 	return place_of(AT_FDCWD, data_dir, 0, place);
 }
@@ -51,7 +51,7 @@ static int read_all(int fd, uint8_t *bytes, size_t size)
 	return 0;
 }
 
-static int read_file(const struct vs_placed *file, int fd, uint64_t *place, uint8_t **bytes,
+static int read_file(const struct store_placed *file, int fd, uint64_t *place, uint8_t **bytes,
 		     size_t *size, struct vt_fail *fail)
 {
 	struct stat st;
@@ -83,8 +83,8 @@ static int open_dir(const char *meta_dir, struct vt_fail *fail)
 	return dir;
 }
 
-int vs_placed_open(const struct vs_placed *file, const char *meta_dir, uint64_t *place,
-		   uint8_t **bytes, size_t *size, struct vt_fail *fail)
+int store_placed_open(const struct store_placed *file, const char *meta_dir, uint64_t *place,
+		      uint8_t **bytes, size_t *size, struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
 	int dir = open_dir(meta_dir, fail);
@@ -102,7 +102,7 @@ int vs_placed_open(const struct vs_placed *file, const char *meta_dir, uint64_t 
 		       file->name, why.text);
 }
 
-int vs_placed_make(const struct vs_placed *file, int dir, uint64_t *place)
+int store_placed_make(const struct store_placed *file, int dir, uint64_t *place)
 {
 	int how = O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC | (file->again ? 0 : O_TRUNC);
 	int fd = openat(dir, file->new_name, how, 0600);
@@ -114,14 +114,14 @@ int vs_placed_make(const struct vs_placed *file, int dir, uint64_t *place)
 	return rc;
 }
 
-int vs_placed_name(const struct vs_placed *file, int dir)
+int store_placed_name(const struct store_placed *file, int dir)
 {
 	if (file->again && renameat2(dir, file->new_name, dir, file->name, RENAME_EXCHANGE) == 0)
 		return 0;
 	return renameat(dir, file->new_name, dir, file->name) < 0 ? -errno : 0;
 }
 
-int vs_placed_remove(const struct vs_placed *file, const char *meta_dir, struct vt_fail *fail)
+int store_placed_remove(const struct store_placed *file, const char *meta_dir, struct vt_fail *fail)
 {
 	int dir = open_dir(meta_dir, fail);
 	if (dir < 0)

@@ -14,7 +14,7 @@
 
 #include "base/log.h"
 
-struct vs_placed {
+struct store_placed {
 	const char *name, *new_name; /* new_name: until it is complete */
 	const char *what;	     /* for messages */
 	size_t max_bytes;	     /* its maximum size in bytes */
@@ -27,28 +27,29 @@ struct vs_placed {
  * numbers; a copy has another one. Returns 0, or a negative errno (-EOPNOTSUPP: the file system
  * does not report birth time and inode number).
  */
-int vs_place_of(const char *data_dir, uint64_t *place);
+int store_place_of(const char *data_dir, uint64_t *place);
 /*
  * Opens the file for reading and writing, and reads all of it into *bytes, which the caller frees.
  * *place is that of `data` on entry, and the file's own on return. Returns the descriptor, or a
  * negative errno with the reason in fail (-ENOENT: there is no such file).
  */
-int vs_placed_open(const struct vs_placed *file, const char *meta_dir, uint64_t *place,
-		   uint8_t **bytes, size_t *size, struct vt_fail *fail);
+int store_placed_open(const struct store_placed *file, const char *meta_dir, uint64_t *place,
+		      uint8_t **bytes, size_t *size, struct vt_fail *fail);
 /*
  * Opens or creates the file's next version as new_name in the open meta directory. *place is that
  * of `data` on entry, and the file's own on return. Returns the descriptor, or a negative errno.
  */
-int vs_placed_make(const struct vs_placed *file, int meta_dir, uint64_t *place);
+int store_placed_make(const struct store_placed *file, int meta_dir, uint64_t *place);
 /*
  * Renames new_name to name, replacing the older file. The caller then syncs the directory. Returns
  * 0, or a negative errno.
  */
-int vs_placed_name(const struct vs_placed *file, int meta_dir);
+int store_placed_name(const struct store_placed *file, int meta_dir);
 /*
  * Deletes the file durably; a missing file is no error. Returns 0, or a negative errno with the
  * reason in fail.
  */
-int vs_placed_remove(const struct vs_placed *file, const char *meta_dir, struct vt_fail *fail);
+int store_placed_remove(const struct store_placed *file, const char *meta_dir,
+			struct vt_fail *fail);
 
 #endif

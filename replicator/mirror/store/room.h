@@ -11,7 +11,7 @@
  * Returns the reserve in bytes: 2 GiB, or a twentieth of the file system if that is less. Mode semi
  * needs some of it (PATH_ROOM).
  */
-static inline uint64_t vs_room_kept(const struct statvfs *fs)
+static inline uint64_t store_room_kept(const struct statvfs *fs)
 {
 	const uint64_t max_bytes = 2ull << 30;
 	uint64_t part = (uint64_t)fs->f_blocks * fs->f_frsize / 20;
@@ -19,9 +19,9 @@ static inline uint64_t vs_room_kept(const struct statvfs *fs)
 }
 
 /* Returns true if less than the reserve is free; false for a file system without a size. */
-static inline bool vs_room_lacks(const struct statvfs *fs)
+static inline bool store_room_lacks(const struct statvfs *fs)
 {
-	return fs->f_blocks > 0 && (uint64_t)fs->f_bavail * fs->f_frsize < vs_room_kept(fs);
+	return fs->f_blocks > 0 && (uint64_t)fs->f_bavail * fs->f_frsize < store_room_kept(fs);
 }
 
 #endif

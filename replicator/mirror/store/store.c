@@ -13,18 +13,18 @@
 
 static uint64_t ino_of(const struct vt_hash_link *link)
 {
-	return VT_HASH_ENTRY(link, struct vs_inode, by_ino)->ino;
+	return VT_HASH_ENTRY(link, struct store_inode, by_ino)->ino;
 }
 
 static uint64_t id_of(const struct vt_hash_link *link)
 {
-	return VT_HASH_ENTRY(link, struct vs_inode, by_id)->id;
+	return VT_HASH_ENTRY(link, struct store_inode, by_id)->id;
 }
 
 /* Takes over fd. */
-static struct vs_inode *inode_new(struct vs_store *s, int fd, const struct stat *st)
+static struct store_inode *inode_new(struct store *s, int fd, const struct stat *st)
 {
-	struct vs_inode *inode = calloc(1, sizeof *inode);
+	struct store_inode *inode = calloc(1, sizeof *inode);
 	if (!inode)
 		return NULL;
 	inode->store = s;
@@ -32,23 +32,23 @@ static struct vs_inode *inode_new(struct vs_store *s, int fd, const struct stat 
 	inode->mode = st->st_mode;
 	inode->direct_fd = -1;
 	inode->buffered_fd = -1;
-	vs_fd_take(inode, fd);
+	store_fd_take(inode, fd);
 	vt_hash_add(&s->by_ino, &inode->by_ino, inode->ino);
 	return inode;
 }
 
-static bool takes_long(const struct vs_inode *inode)
+static bool takes_long(const struct store_inode *inode)
 {
 	struct stat st;
 	return inode->fd >= 0 && S_ISREG(inode->mode) && fstat(inode->fd, &st) == 0 &&
-	       st.st_nlink == 0 && st.st_blocks >= VS_LARGE_BLOCKS;
+	       st.st_nlink == 0 && st.st_blocks >= STORE_LARGE_BLOCKS;
 }
 
-static void inode_end(struct vs_inode *inode)
+static void inode_end(struct store_inode *inode)
 {
-	const struct vs_store *s = inode->store;
+	const struct store *s = inode->store;
 	bool later = s->end_file && takes_long(inode);
-	int fd = vs_fd_leave(inode);
+	int fd = store_fd_leave(inode);
 	if (later)
 		s->end_file(s->end_ctx, fd);
 	else if (fd >= 0)
@@ -56,26 +56,26 @@ static void inode_end(struct vs_inode *inode)
 	free(inode);
 }
 
-static void inode_free(struct vs_inode *inode)
+static void inode_free(struct store_inode *inode)
 {
 	vt_hash_remove(&inode->store->by_ino, &inode->by_ino, inode->ino);
 	inode_end(inode);
 }
 
-static void maybe_free(struct vs_inode *inode)
+static void maybe_free(struct store_inode *inode)
 {
 	if (inode->refs == 0 && inode->kept == 0 && inode->lookups == 0 && inode->id == 0 &&
 	    !inode->in_dirty)
 		inode_free(inode);
 }
 
-struct vs_inode *vs_ref(struct vs_inode *inode)
+struct store_inode *store_ref(struct store_inode *inode)
 {
 	inode->refs++;
 	return inode;
 }
 
-void vs_unref(struct vs_inode *inode)
+void store_unref(struct store_inode *inode)
 {
 	if (!inode)
 		return;
@@ -84,39 +84,39 @@ void vs_unref(struct vs_inode *inode)
 	maybe_free(inode);
 }
 
-void vs_keep(struct vs_inode *inode)
+void store_keep(struct store_inode *inode)
 {
 	inode->kept++;
 }
 
-void vs_unkeep(struct vs_inode *inode)
+void store_unkeep(struct store_inode *inode)
 {
 	assert(inode->kept > 0);
 	inode->kept--;
 	maybe_free(inode);
 }
 
-void vs_forget(struct vs_inode *inode, uint64_t n)
+void store_forget(struct store_inode *inode, uint64_t n)
 {
 	inode->lookups -= n < inode->lookups ? n : inode->lookups;
 	maybe_free(inode);
 }
 
-struct vs_inode *vs_root(struct vs_store *s)
+struct store_inode *store_root(struct store *s)
 {
 	return s->root;
 }
 
-struct vs_inode *vs_by_ino(const struct vs_store *s, uint64_t ino)
+struct store_inode *store_by_ino(const struct store *s, uint64_t ino)
 {
-	VT_HASH_EACH (struct vs_inode, inode, by_ino, &s->by_ino, ino)
+	VT_HASH_EACH (struct store_inode, inode, by_ino, &s->by_ino, ino)
 		if (inode->ino == ino)
 			return inode;
 	return NULL;
 }
 
 /* Finds or makes the inode of an O_PATH descriptor, which is taken over. */
-int vs_adopt(struct vs_store *s, int fd, struct vs_inode **out, struct stat *st)
+int store_adopt(struct store *s, int fd, struct store_inode **out, struct stat *st)
 {
 	if (fstatat(fd, "", st, AT_EMPTY_PATH | AT_SYMLINK_NOFOLLOW) < 0) {
 		int rc = -errno;
@@ -127,11 +127,11 @@ int vs_adopt(struct vs_store *s, int fd, struct vs_inode **out, struct stat *st)
 		close(fd);
 		return -EXDEV;
 	}
-	struct vs_inode *inode = vs_by_ino(s, st->st_ino);
+	struct store_inode *inode = store_by_ino(s, st->st_ino);
 	if (inode && inode->fd >= 0)
 		close(fd);
 	else if (inode)
-		vs_fd_take(inode, fd);
+		store_fd_take(inode, fd);
 	else
 		inode = inode_new(s, fd, st);
 	if (!inode) {
@@ -139,36 +139,36 @@ int vs_adopt(struct vs_store *s, int fd, struct vs_inode **out, struct stat *st)
 		return -ENOMEM;
 	}
 	inode->mode = st->st_mode;
-	*out = vs_ref(inode);
+	*out = store_ref(inode);
 	return 0;
 }
 
-int vs_lookup(struct vs_store *s, struct vs_inode *parent, const char *name, struct vs_inode **out,
-	      struct stat *st)
+int store_lookup(struct store *s, struct store_inode *parent, const char *name,
+		 struct store_inode **out, struct stat *st)
 {
-	if (!mo_name_ok(name))
-		return strlen(name) > MO_NAME_MAX ? -ENAMETOOLONG : -EINVAL;
-	int fd = vs_fd_at(parent, name, O_PATH | O_NOFOLLOW, 0);
-	return fd < 0 ? fd : vs_adopt(s, fd, out, st);
+	if (!metaop_name_ok(name))
+		return strlen(name) > METAOP_NAME_MAX ? -ENAMETOOLONG : -EINVAL;
+	int fd = store_fd_at(parent, name, O_PATH | O_NOFOLLOW, 0);
+	return fd < 0 ? fd : store_adopt(s, fd, out, st);
 }
 
-int vs_stat(struct vs_inode *inode, struct stat *st)
+int store_stat(struct store_inode *inode, struct stat *st)
 {
-	int fd = vs_fd(inode);
+	int fd = store_fd(inode);
 	if (fd < 0)
 		return fd;
 	return fstatat(fd, "", st, AT_EMPTY_PATH | AT_SYMLINK_NOFOLLOW) < 0 ? -errno : 0;
 }
 
-struct vs_inode *vs_by_id(struct vs_store *s, uint64_t id)
+struct store_inode *store_by_id(struct store *s, uint64_t id)
 {
-	VT_HASH_EACH (struct vs_inode, inode, by_id, &s->by_id, id)
+	VT_HASH_EACH (struct store_inode, inode, by_id, &s->by_id, id)
 		if (inode->id == id)
 			return inode;
 	return NULL;
 }
 
-void vs_set_id(struct vs_inode *inode, uint64_t id)
+void store_set_id(struct store_inode *inode, uint64_t id)
 {
 	struct vt_hash *table = &inode->store->by_id;
 	if (inode->id)
@@ -182,23 +182,23 @@ void vs_set_id(struct vs_inode *inode, uint64_t id)
 
 static void clear_id(struct vt_hash_link *link)
 {
-	vs_set_id(VT_HASH_ENTRY(link, struct vs_inode, by_id), 0);
+	store_set_id(VT_HASH_ENTRY(link, struct store_inode, by_id), 0);
 }
 
-void vs_clear_ids(struct vs_store *s)
+void store_clear_ids(struct store *s)
 {
 	vt_hash_drain(&s->by_id, clear_id);
 }
 
-static struct vs_inode **dirty_list(struct vs_store *s, bool dirs)
+static struct store_inode **dirty_list(struct store *s, bool dirs)
 {
 	return dirs ? &s->dirty_dirs : &s->dirty_files;
 }
 
-void vs_dirty(struct vs_inode *inode, uint8_t dirty_flags)
+void store_dirty(struct store_inode *inode, uint8_t dirty_flags)
 {
-	struct vs_store *s = inode->store;
-	if (!inode->in_dirty && !(dirty_flags & VS_DATA) && s->listed >= VS_LISTED_MAX) {
+	struct store *s = inode->store;
+	if (!inode->in_dirty && !(dirty_flags & STORE_DATA) && s->listed >= STORE_LISTED_MAX) {
 		s->unlisted = true;
 		return;
 	}
@@ -208,19 +208,19 @@ void vs_dirty(struct vs_inode *inode, uint8_t dirty_flags)
 	inode->in_dirty = true;
 	s->listed++;
 	inode->dirty_prev = NULL;
-	struct vs_inode **list = dirty_list(s, S_ISDIR(inode->mode));
+	struct store_inode **list = dirty_list(s, S_ISDIR(inode->mode));
 	inode->dirty_next = *list;
 	if (*list)
 		(*list)->dirty_prev = inode;
 	*list = inode;
 }
 
-struct vs_inode *vs_dirty_first(struct vs_store *s, bool dirs)
+struct store_inode *store_dirty_first(struct store *s, bool dirs)
 {
 	return *dirty_list(s, dirs);
 }
 
-uint8_t vs_flush_begin(struct vs_inode *inode)
+uint8_t store_flush_begin(struct store_inode *inode)
 {
 	uint8_t dirty_flags = inode->dirty_flags;
 	inode->dirty_flags = 0;
@@ -228,7 +228,7 @@ uint8_t vs_flush_begin(struct vs_inode *inode)
 	return dirty_flags;
 }
 
-static void leave_dirty(struct vs_inode *inode)
+static void leave_dirty(struct store_inode *inode)
 {
 	if (inode->dirty_flags || inode->syncing || !inode->in_dirty)
 		return;
@@ -243,42 +243,42 @@ static void leave_dirty(struct vs_inode *inode)
 	maybe_free(inode);
 }
 
-bool vs_whole_due(const struct vs_store *s)
+bool store_whole_due(const struct store *s)
 {
 	return s->unlisted;
 }
 
-static void clean_listed(struct vs_inode *list)
+static void clean_listed(struct store_inode *list)
 {
-	for (struct vs_inode *next; list; list = next) {
+	for (struct store_inode *next; list; list = next) {
 		next = list->dirty_next;
 		/* One that is kept waits in another flush, which ends only after it. */
-		if (!(list->dirty_flags & VS_DATA) && list->syncing == 0 && list->kept == 0)
-			vs_clean(list);
+		if (!(list->dirty_flags & STORE_DATA) && list->syncing == 0 && list->kept == 0)
+			store_clean(list);
 	}
 }
 
 /* Those with data keep their descriptors, and have flushes of their own: see fd.c. */
-void vs_whole_begin(struct vs_store *s)
+void store_whole_begin(struct store *s)
 {
 	s->unlisted = false;
 	clean_listed(s->dirty_files);
 	clean_listed(s->dirty_dirs);
 }
 
-void vs_whole_end(struct vs_store *s, bool ok)
+void store_whole_end(struct store *s, bool ok)
 {
 	if (!ok)
 		s->unlisted = true;
 }
 
-int vs_whole_fd(const struct vs_store *s)
+int store_whole_fd(const struct store *s)
 {
 	int fd = fcntl(s->whole_fd, F_DUPFD_CLOEXEC, 0);
 	return fd < 0 ? -errno : fd;
 }
 
-void vs_flush_end(struct vs_inode *inode, uint8_t dirty_flags, bool ok)
+void store_flush_end(struct store_inode *inode, uint8_t dirty_flags, bool ok)
 {
 	assert(inode->syncing > 0);
 	inode->syncing--;
@@ -287,16 +287,16 @@ void vs_flush_end(struct vs_inode *inode, uint8_t dirty_flags, bool ok)
 	leave_dirty(inode);
 }
 
-void vs_clean(struct vs_inode *inode)
+void store_clean(struct store_inode *inode)
 {
 	inode->dirty_flags = 0;
 	leave_dirty(inode);
 }
 
-static int check_entry(void *ctx, struct vs_inode *parent, const char *name, struct vs_inode *inode,
-		       const struct stat *st)
+static int check_entry(void *ctx, struct store_inode *parent, const char *name,
+		       struct store_inode *inode, const struct stat *st)
 {
-	struct vs_check *check = ctx;
+	struct store_check *check = ctx;
 	(void)parent;
 	inode->store->names++;
 	if (!S_ISBLK(st->st_mode) && !S_ISCHR(st->st_mode))
@@ -305,10 +305,10 @@ static int check_entry(void *ctx, struct vs_inode *parent, const char *name, str
 	return -ENOTBLK;
 }
 
-static int check_tree(struct vs_store *s, const char *unit, const char *dir, struct vt_fail *fail)
+static int check_tree(struct store *s, const char *unit, const char *dir, struct vt_fail *fail)
 {
-	struct vs_check check = {0};
-	int rc = vs_walk(s, check_entry, &check);
+	struct store_check check = {0};
+	int rc = store_walk(s, check_entry, &check);
 	if (rc == -ENOTBLK)
 		return vt_fail(fail, -EINVAL,
 			       "unit %s: the store %s holds a device node '%s', which can't be "
@@ -323,14 +323,14 @@ static int check_tree(struct vs_store *s, const char *unit, const char *dir, str
 		return vt_fail(fail, -EINVAL,
 			       "unit %s: the store %s holds more than %d directories inside each "
 			       "other; move the innermost out",
-			       unit, dir, VS_DEPTH_MAX);
+			       unit, dir, STORE_DEPTH_MAX);
 	if (rc < 0)
 		return vt_fail(fail, rc, "unit %s: can't read the store %s: %s; check the disk",
 			       unit, dir, strerror(-rc));
 	return 0;
 }
 
-static void store_free(struct vs_store *s)
+static void store_free(struct store *s)
 {
 	if (s->mount_fd >= 0)
 		close(s->mount_fd);
@@ -342,17 +342,17 @@ static void store_free(struct vs_store *s)
 }
 
 /* Takes over fd unless it returns NULL. */
-static struct vs_store *store_new(int fd, const struct stat *st)
+static struct store *store_new(int fd, const struct stat *st)
 {
-	struct vs_store *s = calloc(1, sizeof *s);
+	struct store *s = calloc(1, sizeof *s);
 	if (!s)
 		return NULL;
 	s->dev = st->st_dev;
-	s->fds_limit = VS_FDS_MAX;
+	s->fds_limit = STORE_FDS_MAX;
 	s->mount_fd = openat(fd, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	s->whole_fd = openat(fd, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (s->whole_fd >= 0 && vt_hash_init(&s->by_ino, VS_TABLE_BITS, ino_of) == 0 &&
-	    vt_hash_init(&s->by_id, VS_TABLE_BITS, id_of) == 0)
+	if (s->whole_fd >= 0 && vt_hash_init(&s->by_ino, STORE_TABLE_BITS, ino_of) == 0 &&
+	    vt_hash_init(&s->by_id, STORE_TABLE_BITS, id_of) == 0)
 		s->root = inode_new(s, fd, st);
 	if (s->root)
 		return s;
@@ -360,7 +360,7 @@ static struct vs_store *store_new(int fd, const struct stat *st)
 	return NULL;
 }
 
-int vs_open(struct vs_store **out, const char *unit, const char *data_dir, struct vt_fail *fail)
+int store_open(struct store **out, const char *unit, const char *data_dir, struct vt_fail *fail)
 {
 	int fd = open(data_dir, O_PATH | O_DIRECTORY | O_CLOEXEC);
 	if (fd < 0) {
@@ -371,45 +371,45 @@ int vs_open(struct vs_store **out, const char *unit, const char *data_dir, struc
 			       unit, data_dir, strerror(err));
 	}
 	struct stat st;
-	struct vs_store *s = fstat(fd, &st) < 0 ? NULL : store_new(fd, &st);
+	struct store *s = fstat(fd, &st) < 0 ? NULL : store_new(fd, &st);
 	if (!s) {
 		close(fd);
 		return vt_fail(fail, -ENOMEM, "unit %s: no memory for the store's table", unit);
 	}
-	vs_ref(s->root);
-	vs_fd_probe(s);
+	store_ref(s->root);
+	store_fd_probe(s);
 	int rc = check_tree(s, unit, data_dir, fail);
 	if (rc < 0) {
-		vs_close(s);
+		store_close(s);
 		return rc;
 	}
 	*out = s;
 	return 0;
 }
 
-void vs_on_end(struct vs_store *s, void (*end)(void *ctx, int fd), void *ctx)
+void store_on_end(struct store *s, void (*end)(void *ctx, int fd), void *ctx)
 {
 	s->end_file = end;
 	s->end_ctx = ctx;
 }
 
-void vs_on_crowd(struct vs_store *s, void (*flush)(void *ctx, struct vs_inode *inode), void *ctx)
+void store_on_crowd(struct store *s, void (*flush)(void *ctx, struct store_inode *inode), void *ctx)
 {
 	s->flush_file = flush;
 	s->flush_ctx = ctx;
 }
 
-bool vs_crowded(const struct vs_store *s)
+bool store_crowded(const struct store *s)
 {
-	return s->fds >= VS_FDS_CROWD;
+	return s->fds >= STORE_FDS_CROWD;
 }
 
 static void close_inode(struct vt_hash_link *link)
 {
-	inode_free(VT_HASH_ENTRY(link, struct vs_inode, by_ino));
+	inode_free(VT_HASH_ENTRY(link, struct store_inode, by_ino));
 }
 
-void vs_close(struct vs_store *s)
+void store_close(struct store *s)
 {
 	if (!s)
 		return;

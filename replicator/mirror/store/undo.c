@@ -15,22 +15,22 @@
 #include "mirror/store/undo_record.h"
 #include "mirror/store/room.h"
 
-#define BLOCK 4096u		  /* that a disk loses at once */
-#define SPARE 64		  /* grains between two looks at the free space */
-#define SHORT (4 * VS_UNDO_GRAIN) /* the longest range that is read ahead */
+#define BLOCK 4096u		     /* that a disk loses at once */
+#define SPARE 64		     /* grains between two looks at the free space */
+#define SHORT (4 * STORE_UNDO_GRAIN) /* the longest range that is read ahead */
 
-struct vs_undo {
+struct store_undo {
 	pthread_mutex_t lock; /* held from the first byte until all are durable */
 	int fd;
 	uint64_t end;
 	unsigned room_check_counter;
 	int failed; /* what is kept may not be durable: nothing may be overwritten any more */
 	struct undo_table kept;
-	uint8_t buf[UNDO_HEAD + VS_UNDO_GRAIN];
+	uint8_t buf[UNDO_HEAD + STORE_UNDO_GRAIN];
 };
 
 /* All before it is durable. 0 or negative errno. */
-static int mark(struct vs_undo *old)
+static int mark(struct store_undo *old)
 {
 	undo_encode_mark(old->buf, old->end);
 	ssize_t n = pwrite(old->fd, old->buf, UNDO_HEAD, (off_t)old->end);
@@ -40,10 +40,10 @@ static int mark(struct vs_undo *old)
 	return 0;
 }
 
-int vs_undo_open(struct vs_undo **out, const char *store)
+int store_undo_open(struct store_undo **out, const char *store)
 {
 	char path[4096];
-	struct vs_undo *old = calloc(1, sizeof *old);
+	struct store_undo *old = calloc(1, sizeof *old);
 	if (!old)
 		return -ENOMEM;
 	pthread_mutex_init(&old->lock, NULL);
@@ -66,14 +66,14 @@ int vs_undo_open(struct vs_undo **out, const char *store)
 			close(dir);
 	}
 	if (rc < 0) {
-		vs_undo_close(old);
+		store_undo_close(old);
 		return rc;
 	}
 	*out = old;
 	return 0;
 }
 
-void vs_undo_close(struct vs_undo *old)
+void store_undo_close(struct store_undo *old)
 {
 	if (!old)
 		return;
@@ -84,9 +84,9 @@ void vs_undo_close(struct vs_undo *old)
 	free(old);
 }
 
-bool vs_undo_has(struct vs_undo *old, uint64_t inode, uint64_t offset, uint64_t length)
+bool store_undo_has(struct store_undo *old, uint64_t inode, uint64_t offset, uint64_t length)
 {
-	uint64_t grain = offset / VS_UNDO_GRAIN, end = (offset + length - 1) / VS_UNDO_GRAIN;
+	uint64_t grain = offset / STORE_UNDO_GRAIN, end = (offset + length - 1) / STORE_UNDO_GRAIN;
 	if (pthread_mutex_trylock(&old->lock) != 0)
 		return false;
 	bool all = old->failed == 0;
@@ -96,11 +96,11 @@ bool vs_undo_has(struct vs_undo *old, uint64_t inode, uint64_t offset, uint64_t 
 	return all;
 }
 
-static int append(struct vs_undo *old, uint64_t inode, uint64_t offset, uint32_t length)
+static int append(struct store_undo *old, uint64_t inode, uint64_t offset, uint32_t length)
 {
 	struct statvfs fs;
 	if (old->room_check_counter++ % SPARE == 0 && fstatvfs(old->fd, &fs) == 0 &&
-	    vs_room_lacks(&fs)) {
+	    store_room_lacks(&fs)) {
 		old->room_check_counter = 0;
 		return -ENOSPC;
 	}
@@ -113,7 +113,7 @@ static int append(struct vs_undo *old, uint64_t inode, uint64_t offset, uint32_t
 }
 
 /* Zeroes stand for bad sectors. Directly, since the page cache fails their neighbours with them. */
-static ssize_t salvage(struct vs_undo_range *r, uint8_t *out, uint64_t offset)
+static ssize_t salvage(struct store_undo_range *r, uint8_t *out, uint64_t offset)
 {
 	_Alignas(BLOCK) uint8_t block[BLOCK];
 	char link[32];
@@ -123,7 +123,7 @@ static ssize_t salvage(struct vs_undo_range *r, uint8_t *out, uint64_t offset)
 	int fd = fstat(r->fd, &st) < 0 ? -1 : open(link, O_RDONLY | O_DIRECT | O_CLOEXEC);
 	if (fd < 0)
 		return -1;
-	while (got < VS_UNDO_GRAIN && offset + got < (uint64_t)st.st_size) {
+	while (got < STORE_UNDO_GRAIN && offset + got < (uint64_t)st.st_size) {
 		size_t length = MIN(BLOCK, (uint64_t)st.st_size - offset - got);
 		if (pread(fd, block, BLOCK, (off_t)(offset + got)) < (ssize_t)length) {
 			memset(block, 0, BLOCK);
@@ -139,28 +139,28 @@ static ssize_t salvage(struct vs_undo_range *r, uint8_t *out, uint64_t offset)
 
 /* Behind the end of the file there is nothing. That is kept, too: the file may have been longer,
  * and had a hole there. */
-static int keep_grain(struct vs_undo *old, struct vs_undo_range *r, uint64_t offset)
+static int keep_grain(struct store_undo *old, struct store_undo_range *r, uint64_t offset)
 {
-	ssize_t n = pread(r->fd, old->buf + UNDO_HEAD, VS_UNDO_GRAIN, (off_t)offset);
+	ssize_t n = pread(r->fd, old->buf + UNDO_HEAD, STORE_UNDO_GRAIN, (off_t)offset);
 	if (n < 0 && errno == EIO)
 		n = salvage(r, old->buf + UNDO_HEAD, offset);
 	if (n < 0)
 		return -errno;
 	int rc = append(old, r->inode, offset, (uint32_t)n);
-	return rc < 0 ? rc : undo_table_add(&old->kept, r->inode, offset / VS_UNDO_GRAIN);
+	return rc < 0 ? rc : undo_table_add(&old->kept, r->inode, offset / STORE_UNDO_GRAIN);
 }
 
-static int keep_range(struct vs_undo *old, struct vs_undo_range *r)
+static int keep_range(struct store_undo *old, struct store_undo_range *r)
 {
 	uint64_t end = r->offset + r->length;
 	int rc = 0;
-	for (uint64_t at = r->offset - r->offset % VS_UNDO_GRAIN; rc == 0 && at < end;
-	     at += VS_UNDO_GRAIN) {
+	for (uint64_t at = r->offset - r->offset % STORE_UNDO_GRAIN; rc == 0 && at < end;
+	     at += STORE_UNDO_GRAIN) {
 		off_t data = r->zeroes ? lseek(r->fd, (off_t)at, SEEK_DATA) : (off_t)at;
 		if (data < 0)
 			return errno == ENXIO ? 0 : -errno; /* holes to the end */
-		at = (uint64_t)data - (uint64_t)data % VS_UNDO_GRAIN;
-		if (at < end && !undo_table_has(&old->kept, r->inode, at / VS_UNDO_GRAIN))
+		at = (uint64_t)data - (uint64_t)data % STORE_UNDO_GRAIN;
+		if (at < end && !undo_table_has(&old->kept, r->inode, at / STORE_UNDO_GRAIN))
 			rc = keep_grain(old, r, at);
 	}
 	return rc;
@@ -168,24 +168,26 @@ static int keep_range(struct vs_undo *old, struct vs_undo_range *r)
 
 /* In a long range the kernel reads ahead by itself, and more cheaply. Not for zeroes: preallocated
  * space counts as data once it is in the cache. */
-uint32_t vs_undo_ahead(const struct vs_undo_range *r, uint64_t *offset)
+uint32_t store_undo_ahead(const struct store_undo_range *r, uint64_t *offset)
 {
-	uint64_t end = (r->offset + r->length + VS_UNDO_GRAIN - 1) / VS_UNDO_GRAIN * VS_UNDO_GRAIN;
-	*offset = r->offset - r->offset % VS_UNDO_GRAIN;
+	uint64_t end =
+	    (r->offset + r->length + STORE_UNDO_GRAIN - 1) / STORE_UNDO_GRAIN * STORE_UNDO_GRAIN;
+	*offset = r->offset - r->offset % STORE_UNDO_GRAIN;
 	return r->length > SHORT || r->zeroes ? 0 : (uint32_t)(end - *offset);
 }
 
 /* The disk gets all scattered reads at once, not each after the answer to the one before. */
-static void read_ahead(const struct vs_undo *old, const struct vs_undo_range *r)
+static void read_ahead(const struct store_undo *old, const struct store_undo_range *r)
 {
 	uint64_t first;
-	uint32_t length = vs_undo_ahead(r, &first);
-	for (uint64_t at = first; at < first + length; at += VS_UNDO_GRAIN)
-		if (!undo_table_has(&old->kept, r->inode, at / VS_UNDO_GRAIN))
-			(void)posix_fadvise(r->fd, (off_t)at, VS_UNDO_GRAIN, POSIX_FADV_WILLNEED);
+	uint32_t length = store_undo_ahead(r, &first);
+	for (uint64_t at = first; at < first + length; at += STORE_UNDO_GRAIN)
+		if (!undo_table_has(&old->kept, r->inode, at / STORE_UNDO_GRAIN))
+			(void)posix_fadvise(r->fd, (off_t)at, STORE_UNDO_GRAIN,
+					    POSIX_FADV_WILLNEED);
 }
 
-void vs_undo_keep(struct vs_undo *old, struct vs_undo_range *ranges, uint32_t count)
+void store_undo_keep(struct store_undo *old, struct store_undo_range *ranges, uint32_t count)
 {
 	pthread_mutex_lock(&old->lock);
 	uint64_t end = old->end;

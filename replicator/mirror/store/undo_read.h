@@ -15,8 +15,8 @@ struct undo_reader {
 	uint64_t at; /* where the next record begins; 0 at first */
 	bool marked; /* the file has marks; false at first */
 	struct undo_head head;
-	uint8_t record[UNDO_HEAD + VS_UNDO_GRAIN];
-	uint8_t window[VS_UNDO_GRAIN];
+	uint8_t record[UNDO_HEAD + STORE_UNDO_GRAIN];
+	uint8_t window[STORE_UNDO_GRAIN];
 };
 
 enum undo_found {

@@ -52,8 +52,8 @@ bool undo_decode(struct undo_head *out, const uint8_t *head)
 	out->length = vt_get_u32(&r);
 	out->stored = vt_get_u32(&r);
 	out->checksum = vt_get_u64(&r);
-	return ours && out->length <= VS_UNDO_GRAIN && out->offset % VS_UNDO_GRAIN == 0 &&
-	       out->offset <= INT64_MAX - VS_UNDO_GRAIN &&
+	return ours && out->length <= STORE_UNDO_GRAIN && out->offset % STORE_UNDO_GRAIN == 0 &&
+	       out->offset <= INT64_MAX - STORE_UNDO_GRAIN &&
 	       (out->stored == 0 || out->stored == out->length);
 }
 

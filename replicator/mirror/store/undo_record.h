@@ -48,7 +48,7 @@ struct undo_table {
 	struct undo_block *newest; /* the memory of the groups */
 };
 bool undo_table_has(const struct undo_table *t, uint64_t inode, uint64_t grain);
-/* Adds a grain, given as offset / VS_UNDO_GRAIN, to the set. Returns 0 or -ENOMEM. */
+/* Adds a grain, given as offset / STORE_UNDO_GRAIN, to the set. Returns 0 or -ENOMEM. */
 int undo_table_add(struct undo_table *t, uint64_t inode, uint64_t grain);
 void undo_table_free(struct undo_table *t);
 

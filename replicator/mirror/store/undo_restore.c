@@ -51,12 +51,12 @@ static int is_in(struct restorer *r, int dir, const char *dir_name, const char *
 
 static int has_file(struct restorer *r, const char *number)
 {
-	return is_in(r, r->files, VS_FILES, number);
+	return is_in(r, r->files, STORE_FILES, number);
 }
 
 static int has_twin(struct restorer *r, const char *number)
 {
-	return is_in(r, r->twins, VS_TWINS, number);
+	return is_in(r, r->twins, STORE_TWINS, number);
 }
 
 /* Their numbers have no gaps, unless one was lost. */
@@ -84,9 +84,9 @@ static int set_size(struct restorer *r, const char *number)
 
 static int set_attributes(struct restorer *r, const char *number)
 {
-	return vs_is_immutable(r->files, number)
+	return store_is_immutable(r->files, number)
 		   ? 0 /* nobody has changed it */
-		   : vs_copy_attributes(r->twins, r->files, number, r->fail);
+		   : store_copy_attributes(r->twins, r->files, number, r->fail);
 }
 
 static int open_file(struct restorer *r, uint64_t inode)
@@ -106,7 +106,7 @@ static int open_file(struct restorer *r, uint64_t inode)
 static int put_back(struct restorer *r, const struct undo_head *h)
 {
 	const int hole = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
-	if (undo_table_has(&r->done, h->inode, h->offset / VS_UNDO_GRAIN))
+	if (undo_table_has(&r->done, h->inode, h->offset / STORE_UNDO_GRAIN))
 		return 0;
 	int rc = open_file(r, h->inode);
 	if (rc == -ENOENT) /* made during the resync */
@@ -116,10 +116,11 @@ static int put_back(struct restorer *r, const struct undo_head *h)
 		(ssize_t)h->stored)
 		rc = errno ? -errno : -ENOSPC;
 	/* the rest was a hole, or behind the end */
-	if (rc == 0 && h->stored < VS_UNDO_GRAIN &&
-	    fallocate(r->fd, hole, (off_t)(h->offset + h->stored), VS_UNDO_GRAIN - h->stored) < 0)
+	if (rc == 0 && h->stored < STORE_UNDO_GRAIN &&
+	    fallocate(r->fd, hole, (off_t)(h->offset + h->stored), STORE_UNDO_GRAIN - h->stored) <
+		0)
 		rc = -errno;
-	return rc < 0 ? rc : undo_table_add(&r->done, h->inode, h->offset / VS_UNDO_GRAIN);
+	return rc < 0 ? rc : undo_table_add(&r->done, h->inode, h->offset / STORE_UNDO_GRAIN);
 }
 
 static ssize_t read_at(void *ctx, uint8_t *out, size_t length, uint64_t at)
@@ -193,7 +194,7 @@ static int open_dir(const char *store, const char *name, struct vt_fail *fail)
 	return fd < 0 ? failed(fail, path) : fd;
 }
 
-int vs_undo_restore(const char *store, struct vt_fail *fail)
+int store_undo_restore(const char *store, struct vt_fail *fail)
 {
 	struct restorer *r = calloc(1, sizeof *r);
 	if (!r)
@@ -201,8 +202,8 @@ int vs_undo_restore(const char *store, struct vt_fail *fail)
 	r->fail = fail;
 	r->fd = -1;
 	r->before = open_dir(store, ".", fail);
-	r->files = r->before < 0 ? r->before : open_dir(store, VS_FILES, fail);
-	r->twins = r->files < 0 ? r->files : open_dir(store, VS_TWINS, fail);
+	r->files = r->before < 0 ? r->before : open_dir(store, STORE_FILES, fail);
+	r->twins = r->files < 0 ? r->files : open_dir(store, STORE_TWINS, fail);
 	int rc = r->twins < 0 ? r->twins : check(r, store);
 	if (rc == 0)
 		rc = read_olds(r, store, true);

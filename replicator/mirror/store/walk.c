@@ -10,20 +10,20 @@
 #include "mirror/store/internal.h"
 
 /* Where a walk is: the directories it is in, from the outermost. */
-struct vs_walker {
-	struct vs_store *store;
-	vs_visit visit;
+struct store_walker {
+	struct store *store;
+	store_visit visit;
 	void *ctx;
 	unsigned open;
 	struct {
 		DIR *dir;
-		struct vs_inode *inode; /* referenced */
-	} at[VS_DEPTH_MAX + 1];
+		struct store_inode *inode; /* referenced */
+	} at[STORE_DEPTH_MAX + 1];
 };
 
-static DIR *open_dir(struct vs_inode *dir)
+static DIR *open_dir(struct store_inode *dir)
 {
-	int fd = vs_fd_at(dir, ".", O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0);
+	int fd = store_fd_at(dir, ".", O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0);
 	if (fd < 0) {
 		errno = -fd;
 		return NULL;
@@ -34,29 +34,29 @@ static DIR *open_dir(struct vs_inode *dir)
 	return d;
 }
 
-static int enter(struct vs_walker *w, struct vs_inode *dir)
+static int enter(struct store_walker *w, struct store_inode *dir)
 {
-	if (w->open > VS_DEPTH_MAX)
+	if (w->open > STORE_DEPTH_MAX)
 		return -ELOOP;
 	DIR *d = open_dir(dir);
 	if (!d)
 		return -errno;
 	w->at[w->open].dir = d;
-	w->at[w->open++].inode = vs_ref(dir);
+	w->at[w->open++].inode = store_ref(dir);
 	return 0;
 }
 
-static void leave(struct vs_walker *w)
+static void leave(struct store_walker *w)
 {
 	w->open--;
 	closedir(w->at[w->open].dir);
-	vs_unref(w->at[w->open].inode);
+	store_unref(w->at[w->open].inode);
 }
 
 /* Takes one name. */
-static int walk_next(struct vs_walker *w)
+static int walk_next(struct store_walker *w)
 {
-	struct vs_inode *dir = w->at[w->open - 1].inode, *inode;
+	struct store_inode *dir = w->at[w->open - 1].inode, *inode;
 	struct stat st;
 	errno = 0;
 	const struct dirent *e = readdir(w->at[w->open - 1].dir);
@@ -67,17 +67,17 @@ static int walk_next(struct vs_walker *w)
 	}
 	if (strcmp(e->d_name, ".") == 0 || strcmp(e->d_name, "..") == 0)
 		return 0;
-	int rc = vs_lookup(w->store, dir, e->d_name, &inode, &st);
+	int rc = store_lookup(w->store, dir, e->d_name, &inode, &st);
 	if (rc < 0)
 		return rc;
 	rc = w->visit(w->ctx, dir, e->d_name, inode, &st);
 	if (rc >= 0 && S_ISDIR(st.st_mode))
 		rc = enter(w, inode);
-	vs_unref(inode);
+	store_unref(inode);
 	return rc < 0 ? rc : 0;
 }
 
-int vs_walk_on(struct vs_walker *w, uint64_t until_ns)
+int store_walk_on(struct store_walker *w, uint64_t until_ns)
 {
 	while (w->open > 0) {
 		int rc = walk_next(w);
@@ -89,20 +89,20 @@ int vs_walk_on(struct vs_walker *w, uint64_t until_ns)
 	return 0;
 }
 
-int vs_walk(struct vs_store *s, vs_visit visit, void *ctx)
+int store_walk(struct store *s, store_visit visit, void *ctx)
 {
-	struct vs_walker w = {.store = s, .visit = visit, .ctx = ctx};
+	struct store_walker w = {.store = s, .visit = visit, .ctx = ctx};
 	int rc = enter(&w, s->root);
 	if (rc >= 0)
-		rc = vs_walk_on(&w, UINT64_MAX);
+		rc = store_walk_on(&w, UINT64_MAX);
 	while (w.open > 0)
 		leave(&w);
 	return rc;
 }
 
-int vs_walk_begin(struct vs_walker **out, struct vs_store *s, vs_visit visit, void *ctx)
+int store_walk_begin(struct store_walker **out, struct store *s, store_visit visit, void *ctx)
 {
-	struct vs_walker *w = calloc(1, sizeof *w);
+	struct store_walker *w = calloc(1, sizeof *w);
 	if (!w)
 		return -ENOMEM;
 	w->store = s;
@@ -116,20 +116,20 @@ int vs_walk_begin(struct vs_walker **out, struct vs_store *s, vs_visit visit, vo
 	return rc;
 }
 
-void vs_walk_end(struct vs_walker *w)
+void store_walk_end(struct store_walker *w)
 {
 	while (w && w->open > 0)
 		leave(w);
 	free(w);
 }
 
-/* How many directories dir is in, counted to VS_DEPTH_MAX + 1. */
-static unsigned level_of(struct vs_inode *dir)
+/* How many directories dir is in, counted to STORE_DEPTH_MAX + 1. */
+static unsigned level_of(struct store_inode *dir)
 {
 	struct stat st;
 	unsigned level = 0;
-	int fd = vs_fd_at(dir, ".", O_PATH | O_DIRECTORY, 0);
-	while (fd >= 0 && level <= VS_DEPTH_MAX && fstat(fd, &st) == 0 &&
+	int fd = store_fd_at(dir, ".", O_PATH | O_DIRECTORY, 0);
+	while (fd >= 0 && level <= STORE_DEPTH_MAX && fstat(fd, &st) == 0 &&
 	       st.st_ino != dir->store->root->ino) {
 		int up = openat(fd, "..", O_PATH | O_DIRECTORY | O_CLOEXEC);
 		close(fd);
@@ -160,7 +160,7 @@ static bool holds_levels(int at, const char *name, unsigned levels)
 	}
 	for (struct dirent *e = readdir(d); e && dirs > 0 && !found; e = readdir(d)) {
 		if (strcmp(e->d_name, ".") == 0 || strcmp(e->d_name, "..") == 0 ||
-		    vs_entry_type(fd, e) != DT_DIR)
+		    store_entry_type(fd, e) != DT_DIR)
 			continue;
 		found = holds_levels(fd, e->d_name, levels - 1);
 		dirs--;
@@ -169,51 +169,51 @@ static bool holds_levels(int at, const char *name, unsigned levels)
 	return found;
 }
 
-bool vs_fits(struct vs_inode *from, const char *name, struct vs_inode *parent)
+bool store_fits(struct store_inode *from, const char *name, struct store_inode *parent)
 {
-	struct vs_inode *inode;
+	struct store_inode *inode;
 	struct stat st;
 	if (from == parent)
 		return true;
 	unsigned level = level_of(parent) + 1;
 	if (!from)
-		return level <= VS_DEPTH_MAX;
+		return level <= STORE_DEPTH_MAX;
 	/* No deeper than it is: fits, however much is below it. */
-	if (level <= level_of(from) + 1 || vs_lookup(from->store, from, name, &inode, &st) < 0)
+	if (level <= level_of(from) + 1 || store_lookup(from->store, from, name, &inode, &st) < 0)
 		return true;
-	bool fits =
-	    !S_ISDIR(st.st_mode) ||
-	    (level <= VS_DEPTH_MAX && !holds_levels(vs_fd(from), name, VS_DEPTH_MAX + 1 - level));
-	vs_unref(inode);
+	bool fits = !S_ISDIR(st.st_mode) ||
+		    (level <= STORE_DEPTH_MAX &&
+		     !holds_levels(store_fd(from), name, STORE_DEPTH_MAX + 1 - level));
+	store_unref(inode);
 	return fits;
 }
 
-static int mark(void *ctx, struct vs_inode *parent, const char *name, struct vs_inode *inode,
+static int mark(void *ctx, struct store_inode *parent, const char *name, struct store_inode *inode,
 		const struct stat *st)
 {
 	(void)ctx;
 	(void)parent;
 	(void)name;
 	if (S_ISREG(st->st_mode) || S_ISDIR(st->st_mode))
-		vs_dirty(inode, VS_META); /* its flush takes the data as well. What we have not
-					     written need not stay open */
-	return vs_whole_due(inode->store) ? -E2BIG : 0;
+		store_dirty(inode, STORE_META); /* its flush takes the data as well. What we have
+					     not written need not stay open */
+	return store_whole_due(inode->store) ? -E2BIG : 0;
 }
 
-int vs_dirty_tree(struct vs_store *s)
+int store_dirty_tree(struct store *s)
 {
-	if (s->names > VS_LISTED_MAX)
+	if (s->names > STORE_LISTED_MAX)
 		s->unlisted = true;
-	vs_dirty(s->root, VS_META);
-	int rc = vs_whole_due(s) ? 0 : vs_walk(s, mark, NULL);
-	return vs_whole_due(s) ? 0 : rc;
+	store_dirty(s->root, STORE_META);
+	int rc = store_whole_due(s) ? 0 : store_walk(s, mark, NULL);
+	return store_whole_due(s) ? 0 : rc;
 }
 
-static int remove_name(struct vs_inode *parent, const char *name, unsigned depth);
+static int remove_name(struct store_inode *parent, const char *name, unsigned depth);
 
-static int remove_below(struct vs_inode *dir, unsigned depth)
+static int remove_below(struct store_inode *dir, unsigned depth)
 {
-	if (depth > VS_DEPTH_MAX)
+	if (depth > STORE_DEPTH_MAX)
 		return -ELOOP;
 	DIR *d = open_dir(dir);
 	if (!d)
@@ -226,33 +226,33 @@ static int remove_below(struct vs_inode *dir, unsigned depth)
 	return rc;
 }
 
-static int remove_name(struct vs_inode *parent, const char *name, unsigned depth)
+static int remove_name(struct store_inode *parent, const char *name, unsigned depth)
 {
-	struct vs_inode *inode;
+	struct store_inode *inode;
 	struct stat st;
-	int rc = vs_lookup(parent->store, parent, name, &inode, &st);
+	int rc = store_lookup(parent->store, parent, name, &inode, &st);
 	if (rc < 0)
 		return rc;
 	bool is_dir = S_ISDIR(st.st_mode);
 	if (is_dir)
 		rc = remove_below(inode, depth + 1);
 	int flags = is_dir ? AT_REMOVEDIR : 0;
-	if (rc >= 0 && unlinkat(vs_fd(parent), name, flags) < 0)
+	if (rc >= 0 && unlinkat(store_fd(parent), name, flags) < 0)
 		rc = -errno;
 	if (rc == -EPERM) { /* chattr +i: of either */
-		bool free = vs_unprotect(inode);
-		free = vs_unprotect(parent) || free;
-		rc = free && unlinkat(vs_fd(parent), name, flags) == 0 ? 0 : -EPERM;
+		bool free = store_unprotect(inode);
+		free = store_unprotect(parent) || free;
+		rc = free && unlinkat(store_fd(parent), name, flags) == 0 ? 0 : -EPERM;
 	}
-	vs_dirty(parent, VS_META);
+	store_dirty(parent, STORE_META);
 	/* If it waited for a flush, it would keep its space until then. */
-	if (rc >= 0 && vs_stat(inode, &st) == 0 && (is_dir || st.st_nlink == 0))
-		vs_clean(inode);
-	vs_unref(inode);
+	if (rc >= 0 && store_stat(inode, &st) == 0 && (is_dir || st.st_nlink == 0))
+		store_clean(inode);
+	store_unref(inode);
 	return rc;
 }
 
-int vs_remove_tree(struct vs_store *s, struct vs_inode *parent, const char *name)
+int store_remove_tree(struct store *s, struct store_inode *parent, const char *name)
 {
 	(void)s;
 	return remove_name(parent, name, 0);

@@ -14,7 +14,7 @@
 
 static int sync_below(int at, const char *name, bool one);
 
-unsigned char vs_entry_type(int dir, const struct dirent *e)
+unsigned char store_entry_type(int dir, const struct dirent *e)
 {
 	struct stat st;
 	if (e->d_type != DT_UNKNOWN || fstatat(dir, e->d_name, &st, AT_SYMLINK_NOFOLLOW) < 0)
@@ -39,7 +39,7 @@ static int sync_entry(int dir, const struct dirent *e, bool one)
 {
 	if (strcmp(e->d_name, ".") == 0 || strcmp(e->d_name, "..") == 0)
 		return 0;
-	unsigned char type = vs_entry_type(dir, e);
+	unsigned char type = store_entry_type(dir, e);
 	if (type == DT_DIR)
 		return sync_below(dir, e->d_name, one);
 	if (type != DT_REG)
@@ -83,7 +83,7 @@ static int sync_below(int at, const char *name, bool one)
  * start: then each of ours is asked. XFS does not empty the disk's cache if it has nothing to write
  * itself, but it does for the fsync of a file.
  */
-int vs_flush_whole(int fd)
+int store_flush_whole(int fd)
 {
 	bool whole = syncfs(fd) == 0;
 	int rc = sync_below(fd, ".", whole);

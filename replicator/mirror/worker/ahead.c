@@ -16,19 +16,19 @@ static unsigned limit_s(const struct worker *w)
 	return w->conf.lag_max_s < max_s ? w->conf.lag_max_s : max_s;
 }
 
-void wk_set_ahead(struct worker *w, enum vt_mode mode)
+void worker_set_ahead(struct worker *w, enum vt_mode mode)
 {
 	path_limit_ahead(w->path, (size_t)w->conf.lag_max_mib << 20,
 			 limit_s(w) * 1000u * VT_NS_PER_MS);
 	path_set_ahead(w->path, mode);
 }
 
-void wk_trust_ahead(struct worker *w)
+void worker_trust_ahead(struct worker *w)
 {
-	path_trust_ahead(w->path, vc_ahead_until(&w->core));
+	path_trust_ahead(w->path, core_ahead_until(&w->core));
 }
 
-bool wk_is_ahead(const struct worker *w)
+bool worker_is_ahead(const struct worker *w)
 {
 	struct path_ahead ahead;
 	path_get_lag(w->path, &ahead);
@@ -36,14 +36,14 @@ bool wk_is_ahead(const struct worker *w)
 }
 
 /* The time that frames and acknowledgements take on the way is no lag worth a report each time. */
-void wk_lag(const struct worker *w, struct wk_lag *out)
+void worker_lag(const struct worker *w, struct worker_lag *out)
 {
 	struct path_ahead ahead;
-	*out = (struct wk_lag){0};
-	if (w->core.role == VC_SECONDARY)
+	*out = (struct worker_lag){0};
+	if (w->core.role == CORE_SECONDARY)
 		return;
 	path_get_lag(w->path, &ahead);
-	if (ahead.ns < VT_NS_PER_MS * WK_REPORT_MS)
+	if (ahead.ns < VT_NS_PER_MS * WORKER_REPORT_MS)
 		return;
 	out->s = (uint32_t)(ahead.ns / 1000000000u);
 	out->bytes = ahead.bytes;
@@ -51,11 +51,11 @@ void wk_lag(const struct worker *w, struct wk_lag *out)
 
 static bool lacks_tail(const struct worker *w)
 {
-	const struct vc_era *last = vc_eralog_last(&w->core.d.log);
-	return w->core.d.standing == VC_SOLO && last && (last->flags & VC_ERA_TAIL);
+	const struct core_era *last = core_eralog_last(&w->core.d.log);
+	return w->core.d.standing == CORE_SOLO && last && (last->flags & CORE_ERA_TAIL);
 }
 
-void wk_describe_mode(const struct worker *w, enum vt_mode used, char *out, size_t cap)
+void worker_describe_mode(const struct worker *w, enum vt_mode used, char *out, size_t cap)
 {
 	out[0] = '\0';
 	if (lacks_tail(w))
@@ -64,39 +64,39 @@ void wk_describe_mode(const struct worker *w, enum vt_mode used, char *out, size
 			 "from %u s",
 			 w->who.peer_name, w->conf.lag_max_mib, limit_s(w));
 	else if (used < w->conf.mode && used != VT_ASYNC) /* a laxer one is about to end */
-		wk_reason_text(w, vc_stricter_reason(w->conf.mode), out, cap);
+		worker_reason_text(w, core_stricter_reason(w->conf.mode), out, cap);
 }
 
-void wk_describe_loss(const struct worker *w, char *out, size_t cap)
+void worker_describe_loss(const struct worker *w, char *out, size_t cap)
 {
-	const struct vc_era *last = vc_eralog_last(&w->core.d.log);
-	if (last && (last->flags & VC_ERA_FORCED))
+	const struct core_era *last = core_eralog_last(&w->core.d.log);
+	if (last && (last->flags & CORE_ERA_FORCED))
 		snprintf(out, cap, "this copy is used by force: what only %s has is missing here",
 			 w->who.peer_name);
 	else if (lacks_tail(w))
-		wk_describe_mode(w, VT_ASYNC, out, cap);
+		worker_describe_mode(w, VT_ASYNC, out, cap);
 	else
 		/* No more, in any mode: QEMU keeps qcow2's tables in memory until a flush. */
 		snprintf(out, cap,
 			 "nothing is lost: this copy has every write that the guest had flushed");
 }
 
-void wk_describe_lag(const struct worker *w, char *out, size_t cap)
+void worker_describe_lag(const struct worker *w, char *out, size_t cap)
 {
 	struct path_ahead ahead;
 	const char *peer = w->who.peer_name;
 	out[0] = '\0';
 	if (lacks_tail(w)) {
 		char text[400];
-		wk_describe_mode(w, VT_ASYNC, text, sizeof text);
+		worker_describe_mode(w, VT_ASYNC, text, sizeof text);
 		snprintf(out, cap, "%s\n", text);
-	} else if (vc_may_lack(&w->core)) {
+	} else if (core_may_lack(&w->core)) {
 		snprintf(out, cap,
 			 "mode async: if this host continues without %s, the last writes of %s may "
 			 "be missing here: at most %u MiB, from %u s\n",
 			 peer, peer, w->conf.lag_max_mib, limit_s(w));
-	} else if (w->core.role != VC_SECONDARY && w->core.d.standing == VC_PAIRED &&
-		   vc_lags(w->core.pair_mode)) {
+	} else if (w->core.role != CORE_SECONDARY && w->core.d.standing == CORE_PAIRED &&
+		   core_lags(w->core.pair_mode)) {
 		path_get_lag(w->path, &ahead);
 		snprintf(out, cap,
 			 "mode %s: %u operations, %.1f MiB, are acknowledged and not "

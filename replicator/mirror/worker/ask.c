@@ -12,7 +12,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-/* An asker's id: WK_ASKED_HERE, who of those that had this place, the place. */
+/* An asker's id: WORKER_ASKED_HERE, who of those that had this place, the place. */
 enum { SLOT_BITS = 4, TURN_MASK = 0x7ffffff };
 
 /* What is asked here changes nothing that only a master can decide: promotion and force need the
@@ -21,30 +21,31 @@ static const char *const allowed[] = {"monitor",   "explain",	"demote",    "stop
 				      "fail-held", "mode",	"figures",   "move-begin",
 				      "move-on",   "move-park", "move-take", "move-end"};
 
-static uint32_t id_of(const struct worker *w, const struct wk_asker *a)
+static uint32_t id_of(const struct worker *w, const struct worker_asker *a)
 {
-	return WK_ASKED_HERE | (a->turn & TURN_MASK) << SLOT_BITS | (uint32_t)(a - w->ask.asker);
+	return WORKER_ASKED_HERE | (a->turn & TURN_MASK) << SLOT_BITS |
+	       (uint32_t)(a - w->ask.asker);
 }
 
-static void hang_up(struct wk_asker *a)
+static void hang_up(struct worker_asker *a)
 {
 	close(a->fd);
 	a->fd = -1;
 	a->turn++; /* an answer that comes later is nobody's */
 }
 
-void wk_send_reply(struct worker *w)
+void worker_send_reply(struct worker *w)
 {
-	uint8_t packet[VW_PACKET_MAX];
+	uint8_t packet[WMSG_PACKET_MAX];
 	uint32_t id = w->master.out.u.request.id;
-	if (!(id & WK_ASKED_HERE)) {
-		wk_master_send(w);
+	if (!(id & WORKER_ASKED_HERE)) {
+		worker_master_send(w);
 		return;
 	}
-	struct wk_asker *a = &w->ask.asker[id & ((1u << SLOT_BITS) - 1)];
+	struct worker_asker *a = &w->ask.asker[id & ((1u << SLOT_BITS) - 1)];
 	if (a->fd < 0 || id != id_of(w, a))
 		return;
-	int len = vw_encode(&w->master.out, packet);
+	int len = wmsg_encode(&w->master.out, packet);
 	if (len < 0 || send(a->fd, packet, (size_t)len, MSG_DONTWAIT | MSG_NOSIGNAL) != len)
 		vt_log(VT_WARN, w->conf.name, "the answer to an agent could not be sent: %s",
 		       strerror(len < 0 ? -len : errno));
@@ -60,31 +61,32 @@ static bool is_allowed(const struct vt_kv *request)
 	return false;
 }
 
-static void on_asked(struct vr_op *op, int res, bool more)
+static void on_asked(struct ring_op *op, int res, bool more)
 {
-	struct wk_asker *a = (struct wk_asker *)((char *)op - offsetof(struct wk_asker, recv_op));
+	struct worker_asker *a =
+	    (struct worker_asker *)((char *)op - offsetof(struct worker_asker, recv_op));
 	struct worker *w = a->worker;
-	struct vw_msg *in = &w->ask.in;
+	struct wmsg_msg *in = &w->ask.in;
 	(void)more;
 	if (res <= 0) { /* it left, or was sent away for its silence */
 		hang_up(a);
 		return;
 	}
-	if (vw_decode(in, a->packet, (size_t)res) < 0 || in->type != VW_REQUEST) {
+	if (wmsg_decode(in, a->packet, (size_t)res) < 0 || in->type != WMSG_REQUEST) {
 		vt_log(VT_WARN, w->conf.name, "an agent's request is not understood; ignored");
 		hang_up(a);
 		return;
 	}
 	a->asked = true;
 	if (is_allowed(&in->u.request.kv))
-		wk_request(w, id_of(w, a), &in->u.request.kv);
+		worker_request(w, id_of(w, a), &in->u.request.kv);
 	else
-		wk_reply(w, id_of(w, a), -ENOSYS, "only vmtwind may ask a worker for this");
+		worker_reply(w, id_of(w, a), -ENOSYS, "only vmtwind may ask a worker for this");
 }
 
-static struct wk_asker *free_slot(struct worker *w)
+static struct worker_asker *free_slot(struct worker *w)
 {
-	for (unsigned i = 0; i < WK_ASKERS; i++)
+	for (unsigned i = 0; i < WORKER_ASKERS; i++)
 		if (w->ask.asker[i].fd < 0)
 			return &w->ask.asker[i];
 	return NULL;
@@ -93,9 +95,9 @@ static struct wk_asker *free_slot(struct worker *w)
 /* All places are taken: who has said nothing for long makes room for who comes next. */
 static void send_silent_away(struct worker *w, uint64_t now)
 {
-	for (unsigned i = 0; i < WK_ASKERS; i++) {
-		const struct wk_asker *a = &w->ask.asker[i];
-		if (!a->asked && now - a->since_ns > WK_ASK_MS * VT_NS_PER_MS)
+	for (unsigned i = 0; i < WORKER_ASKERS; i++) {
+		const struct worker_asker *a = &w->ask.asker[i];
+		if (!a->asked && now - a->since_ns > WORKER_ASK_MS * VT_NS_PER_MS)
 			shutdown(a->fd,
 				 SHUT_RDWR); /* ends the receive in flight, which closes it */
 	}
@@ -103,14 +105,14 @@ static void send_silent_away(struct worker *w, uint64_t now)
 
 static void accept_next(struct worker *w);
 
-static void on_accepted(struct vr_op *op, int res, bool more)
+static void on_accepted(struct ring_op *op, int res, bool more)
 {
 	struct worker *w = (struct worker *)((char *)op - offsetof(struct worker, ask.accept_op));
 	(void)more;
 	accept_next(w);
 	if (res < 0)
 		return;
-	struct wk_asker *a = free_slot(w);
+	struct worker_asker *a = free_slot(w);
 	if (!a) {
 		send_silent_away(w, vt_boottime_ns());
 		close(res); /* it asks again */
@@ -119,24 +121,24 @@ static void on_accepted(struct vr_op *op, int res, bool more)
 	a->fd = res;
 	a->asked = false;
 	a->since_ns = vt_boottime_ns();
-	struct io_uring_sqe *sqe = vr_sqe(w->ring);
+	struct io_uring_sqe *sqe = ring_sqe(w->ring);
 	io_uring_prep_recv(sqe, a->fd, a->packet, sizeof a->packet, 0);
 	a->recv_op.done = on_asked;
-	vr_attach(sqe, &a->recv_op);
+	ring_attach(sqe, &a->recv_op);
 }
 
 static void accept_next(struct worker *w)
 {
-	struct io_uring_sqe *sqe = vr_sqe(w->ring);
+	struct io_uring_sqe *sqe = ring_sqe(w->ring);
 	io_uring_prep_accept(sqe, w->ask.listen_fd, NULL, NULL, SOCK_CLOEXEC);
 	w->ask.accept_op.done = on_accepted;
-	vr_attach(sqe, &w->ask.accept_op);
+	ring_attach(sqe, &w->ask.accept_op);
 }
 
-void wk_ask_listen(struct worker *w)
+void worker_ask_listen(struct worker *w)
 {
-	for (unsigned i = 0; i < WK_ASKERS; i++)
-		w->ask.asker[i] = (struct wk_asker){.worker = w, .fd = -1};
-	w->ask.listen_fd = wk_listen(w, w->paths.ask);
+	for (unsigned i = 0; i < WORKER_ASKERS; i++)
+		w->ask.asker[i] = (struct worker_asker){.worker = w, .fd = -1};
+	w->ask.listen_fd = worker_listen(w, w->paths.ask);
 	accept_next(w);
 }

@@ -19,7 +19,7 @@ static unsigned pause_s(unsigned failures)
 }
 
 /* If it only lost its link, and not at once, it has probably copied something. */
-static void count_last_attempt(struct wk_backoff *p, uint64_t now)
+static void count_last_attempt(struct worker_backoff *p, uint64_t now)
 {
 	bool failed = p->why[0] || now - p->began_ns < AT_ONCE_NS;
 	p->failures = failed ? p->failures + 1 : 0;
@@ -27,30 +27,30 @@ static void count_last_attempt(struct wk_backoff *p, uint64_t now)
 	p->began_ns = 0;
 }
 
-static void attempt_begins(struct wk_backoff *p, uint64_t now)
+static void attempt_begins(struct worker_backoff *p, uint64_t now)
 {
 	p->began_ns = now;
 	p->why[0] = '\0';
 }
 
-bool wk_backoff_intercept_go(struct worker *w, const struct vc_msg *msg, uint64_t now)
+bool worker_backoff_intercept_go(struct worker *w, const struct core_msg *msg, uint64_t now)
 {
-	struct wk_backoff *p = &w->backoff;
+	struct worker_backoff *p = &w->backoff;
 	char words[400];
-	if (msg->type == VC_M_PAIR || p->peer != w->core.pair_incarnation)
-		*p = (struct wk_backoff){.peer = w->core.pair_incarnation};
-	if (msg->type != VC_M_GO)
+	if (msg->type == CORE_MSG_PAIR || p->peer != w->core.pair_incarnation)
+		*p = (struct worker_backoff){.peer = w->core.pair_incarnation};
+	if (msg->type != CORE_MSG_GO)
 		return false;
 	if (p->began_ns)
 		count_last_attempt(p, now);
-	p->holds = now < p->until_ns && w->core.d.standing == VC_SOLO;
+	p->holds = now < p->until_ns && w->core.d.standing == CORE_SOLO;
 	if (!p->holds) {
 		attempt_begins(p, now);
 		return false;
 	}
 	p->go = *msg;
 	w->shown_valid = false;
-	wk_backoff_describe(w, words, sizeof words);
+	worker_backoff_describe(w, words, sizeof words);
 	vt_log(VT_WARN, w->conf.name, "%s", words);
 	return true;
 }
@@ -58,13 +58,13 @@ bool wk_backoff_intercept_go(struct worker *w, const struct vc_msg *msg, uint64_
 /* Else the pairing has ended meanwhile, and the next one has its own GO. */
 static bool is_awaited(const struct worker *w)
 {
-	return w->backoff.holds && w->core.phase == VC_SRC_WAIT &&
+	return w->backoff.holds && w->core.phase == CORE_SRC_WAIT &&
 	       w->core.pairing == w->backoff.go.pairing;
 }
 
-const struct vc_msg *wk_backoff_poll(struct worker *w, uint64_t now)
+const struct core_msg *worker_backoff_poll(struct worker *w, uint64_t now)
 {
-	struct wk_backoff *p = &w->backoff;
+	struct worker_backoff *p = &w->backoff;
 	bool awaited = is_awaited(w);
 	if (!p->holds || (awaited && now < p->until_ns))
 		return NULL;
@@ -76,14 +76,14 @@ const struct vc_msg *wk_backoff_poll(struct worker *w, uint64_t now)
 	return &p->go;
 }
 
-void wk_backoff_on_failure(struct worker *w, const char *why)
+void worker_backoff_on_failure(struct worker *w, const char *why)
 {
 	snprintf(w->backoff.why, sizeof w->backoff.why, "%s", why);
 }
 
-void wk_backoff_describe(const struct worker *w, char *out, size_t cap)
+void worker_backoff_describe(const struct worker *w, char *out, size_t cap)
 {
-	const struct wk_backoff *p = &w->backoff;
+	const struct worker_backoff *p = &w->backoff;
 	out[0] = '\0';
 	if (is_awaited(w))
 		snprintf(out, cap,

@@ -14,29 +14,29 @@
 
 struct worker;
 
-struct wk_backoff {
+struct worker_backoff {
 	uint64_t peer;	   /* incarnation of the worker with which it was tried */
 	uint64_t began_ns; /* the last attempt; 0: it has succeeded, or was counted */
 	unsigned failures; /* in a row */
 	uint64_t until_ns;
 	bool holds;
-	struct vc_msg go;
+	struct core_msg go;
 	char why[200]; /* why the last attempt failed; "": its stream did not break here */
 };
 
 /*
  * Checks a message that the core wants to send on the link; call it for each one. Returns true if
- * it is a GO that must not be sent yet. wk_backoff_poll then returns it later.
+ * it is a GO that must not be sent yet. worker_backoff_poll then returns it later.
  */
-bool wk_backoff_intercept_go(struct worker *w, const struct vc_msg *msg, uint64_t now);
+bool worker_backoff_intercept_go(struct worker *w, const struct core_msg *msg, uint64_t now);
 /*
  * Ends the pause if its time is over or its pairing has ended. Returns the held GO, which belongs
  * to w, if the caller must send it now; else NULL. Call it at each tick.
  */
-const struct vc_msg *wk_backoff_poll(struct worker *w, uint64_t now);
+const struct core_msg *worker_backoff_poll(struct worker *w, uint64_t now);
 /* Records why the stream has broken, so that the current attempt counts as failed. */
-void wk_backoff_on_failure(struct worker *w, const char *why);
+void worker_backoff_on_failure(struct worker *w, const char *why);
 /* Writes the reason and length of the pause into out, for `status` and `explain`; "" if none. */
-void wk_backoff_describe(const struct worker *w, char *out, size_t cap);
+void worker_backoff_describe(const struct worker *w, char *out, size_t cap);
 
 #endif

@@ -22,7 +22,7 @@
 #define SAMPLE_NS (20 * NS_PER_S)
 #define SLOW_AGAIN_NS (3600 * NS_PER_S)
 
-static void on_probed(struct vr_op *op, int res, bool more)
+static void on_probed(struct ring_op *op, int res, bool more)
 {
 	struct worker *w = (struct worker *)((char *)op - offsetof(struct worker, disk.probe));
 	(void)more;
@@ -32,10 +32,10 @@ static void on_probed(struct vr_op *op, int res, bool more)
 		path_disk_probed(w->path, res > 0, vt_boottime_ns());
 }
 
-bool wk_disk_probe(void *worker)
+bool worker_disk_probe(void *worker)
 {
 	struct worker *w = worker;
-	struct wk_disk *d = &w->disk;
+	struct worker_disk *d = &w->disk;
 	char path[40];
 	if (d->asked)
 		return true;
@@ -47,11 +47,11 @@ bool wk_disk_probe(void *worker)
 	d->fd = d->block ? open(path, O_RDONLY | O_DIRECT | O_NOATIME | O_CLOEXEC) : -1;
 	if (d->fd < 0)
 		return false;
-	struct io_uring_sqe *sqe = vr_sqe(w->ring);
+	struct io_uring_sqe *sqe = ring_sqe(w->ring);
 	io_uring_prep_read(sqe, d->fd, d->block, META_SLOT_SIZE, 0);
 	d->probe.done = on_probed;
 	d->asked = true;
-	vr_attach(sqe, &d->probe);
+	ring_attach(sqe, &d->probe);
 	return true;
 }
 
@@ -63,15 +63,15 @@ static void probe_if_due(struct worker *w, uint64_t now)
 	if (!since || now <= MAX(since, w->disk.asked_ns) + PROBE_NS)
 		return;
 	w->disk.asked_ns = now;
-	wk_disk_probe(w);
+	worker_disk_probe(w);
 }
 
 /* Without another host that would take the VM, nothing is gained by giving the disk up. */
-long wk_disk_limit_s(const struct worker *w)
+long worker_disk_limit_s(const struct worker *w)
 {
-	bool spare = w->core.d.standing == VC_PAIRED && w->core.peer_member &&
-		     !w->conf.manual_failover && !wk_verify_flawed(w);
-	return w->core.role != VC_SECONDARY && spare ? (long)w->conf.disk_timeout_s : 0;
+	bool spare = w->core.d.standing == CORE_PAIRED && w->core.peer_member &&
+		     !w->conf.manual_failover && !worker_verify_flawed(w);
+	return w->core.role != CORE_SECONDARY && spare ? (long)w->conf.disk_timeout_s : 0;
 }
 
 /* The unit's log may be on that disk, so the wait is logged when it is over. */
@@ -81,19 +81,19 @@ static void follow_wait(struct worker *w, long wait_s)
 	long before_s = w->disk.wait_s;
 	w->disk.wait_s = wait_s < VT_DISK_STALL_S ? 0 : wait_s;
 	if (w->disk.wait_s != before_s && w->actions.waiting)
-		wk_report_again(w);
+		worker_report_again(w);
 	if (w->disk.wait_s || !before_s)
 		return;
 	snprintf(text, sizeof text, "this host's disk did not answer for %ld s. Check it",
 		 before_s);
-	wk_log(w, text);
+	worker_log(w, text);
 }
 
 /* Only for the log. Whether that is the disk's fault, alarm/disk.c judges with both hosts in view.
  */
 static void follow_speed(struct worker *w, uint64_t now)
 {
-	struct wk_disk *d = &w->disk;
+	struct worker_disk *d = &w->disk;
 	struct path_progress p;
 	char text[80];
 	if (now < d->sample_ns || d->wait_s)
@@ -110,30 +110,30 @@ static void follow_speed(struct worker *w, uint64_t now)
 	snprintf(text, sizeof text,
 		 "this host's disk is slow: it has taken %llu ms for each request",
 		 (unsigned long long)(ns / requests / VT_NS_PER_MS));
-	wk_log(w, text);
+	worker_log(w, text);
 }
 
-void wk_disk_watch(struct worker *w, uint64_t now)
+void worker_disk_watch(struct worker *w, uint64_t now)
 {
 	uint64_t action_ns =
 	    path_disk_silence_ns(w->path, w->actions.waiting ? w->actions.since_ns : 0, now);
 	long wait_s = (long)(MAX(action_ns, path_disk_wait_ns(w->path, now)) / NS_PER_S);
-	bool overdue = wk_disk_limit_s(w) && wait_s >= wk_disk_limit_s(w);
+	bool overdue = worker_disk_limit_s(w) && wait_s >= worker_disk_limit_s(w);
 	probe_if_due(w, now);
 	follow_wait(w, wait_s);
 	follow_speed(w, now);
 	if (now - w->disk.bad_ns > VT_DISK_MEMORY_S * NS_PER_S)
 		w->disk.bad_sectors = 0;
 	if (overdue && w->actions.waiting)
-		wk_die(w,
-		       "unit %s: the disk did not answer for %ld s (disk_timeout_s); ending, so "
-		       "that the other host can go on. Check the disk with %s",
-		       w->conf.name, wait_s, w->conf.store);
-	if (overdue || (w->core.role == VC_SECONDARY && wait_s >= SECONDARY_S))
+		worker_die(w,
+			   "unit %s: the disk did not answer for %ld s (disk_timeout_s); ending, "
+			   "so that the other host can go on. Check the disk with %s",
+			   w->conf.name, wait_s, w->conf.store);
+	if (overdue || (w->core.role == CORE_SECONDARY && wait_s >= SECONDARY_S))
 		path_disk_overdue(w->path);
 }
 
-void wk_disk_bad_sector(void *worker, const char *text, bool replaced)
+void worker_disk_bad_sector(void *worker, const char *text, bool replaced)
 {
 	struct worker *w = worker;
 	char line[1024];
@@ -143,12 +143,12 @@ void wk_disk_bad_sector(void *worker, const char *text, bool replaced)
 	if (!text)
 		return;
 	vt_text_line(line, sizeof line, text); /* it has a file's name */
-	wk_log(w, line);
+	worker_log(w, line);
 }
 
-void wk_disk_put(const struct worker *w, struct vt_kv *status)
+void worker_disk_put(const struct worker *w, struct vt_kv *status)
 {
 	vt_kv_add(status, "disk-silent_s", "%ld", w->disk.wait_s);
-	vt_kv_add(status, "disk-limit_s", "%ld", wk_disk_limit_s(w));
+	vt_kv_add(status, "disk-limit_s", "%ld", worker_disk_limit_s(w));
 	vt_kv_add(status, "disk-errors", "%ld", w->disk.bad_sectors);
 }

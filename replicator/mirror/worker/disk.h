@@ -8,8 +8,8 @@
 
 struct worker;
 
-struct wk_disk {
-	struct vr_op probe; /* a read that tests whether the disk answers */
+struct worker_disk {
+	struct ring_op probe; /* a read that tests whether the disk answers */
 	int fd;
 	bool asked;
 	uint64_t asked_ns;
@@ -26,23 +26,23 @@ struct wk_disk {
  * limit is reached it gives the disk up, which may end the process. Call it at each tick; now is
  * CLOCK_BOOTTIME in ns.
  */
-void wk_disk_watch(struct worker *w, uint64_t now);
+void worker_disk_watch(struct worker *w, uint64_t now);
 /*
  * Returns after how many seconds a silent disk is given up (disk_timeout_s), or 0 for no such
  * limit: on a secondary, or if no peer would take the VM over.
  */
-long wk_disk_limit_s(const struct worker *w);
+long worker_disk_limit_s(const struct worker *w);
 /* Adds the keys disk-silent_s, disk-limit_s and disk-errors to status. */
-void wk_disk_put(const struct worker *w, struct vt_kv *status);
+void worker_disk_put(const struct worker *w, struct vt_kv *status);
 /*
  * Starts a direct read of a metadata block, whose result goes to path_disk_probed. Returns true if
  * such a read is in flight, false if none can be started. For struct path_events.
  */
-bool wk_disk_probe(void *worker);
+bool worker_disk_probe(void *worker);
 /*
  * Counts a bad sector, and logs text unless it is NULL. One that was not replaced counts only if it
  * is the first, because it is met repeatedly. For struct path_events.
  */
-void wk_disk_bad_sector(void *worker, const char *text, bool replaced);
+void worker_disk_bad_sector(void *worker, const char *text, bool replaced);
 
 #endif

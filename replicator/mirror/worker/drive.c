@@ -21,41 +21,43 @@ static void run(struct worker *w);
 
 /* ---- persist and flush ----------------------------------------------------------------------- */
 
-void wk_action_done(struct worker *w)
+void worker_action_done(struct worker *w)
 {
-	wk_move_disk_took(w, w->actions.since_ns);
+	worker_move_disk_took(w, w->actions.since_ns);
 	w->actions.waiting = false;
 	run(w);
 }
 
-static void on_synced(struct vr_op *op, int res, bool more)
+static void on_synced(struct ring_op *op, int res, bool more)
 {
 	struct worker *w = (struct worker *)((char *)op - offsetof(struct worker, sync_op));
 	(void)more;
 	if (res < 0)
-		wk_die(w, "unit %s: its metadata in %s cannot be made durable: %s. Check the disk",
-		       w->conf.name, w->paths.meta, strerror(-res));
+		worker_die(w,
+			   "unit %s: its metadata in %s cannot be made durable: %s. Check the disk",
+			   w->conf.name, w->paths.meta, strerror(-res));
 	metafile_stored(&w->meta);
 	if (w->gives_up)
-		wk_die(w,
-		       "unit %s: a write that this host had acknowledged could not be written, so "
-		       "its copy is incomplete. The worker ends, and everything is copied again "
-		       "from %s. The error is in an earlier line of this log; check the disk",
-		       w->conf.name, w->who.peer_name);
-	wk_action_done(w);
+		worker_die(w,
+			   "unit %s: a write that this host had acknowledged could not be written, "
+			   "so its copy is incomplete. The worker ends, and everything is copied "
+			   "again from %s. The error is in an earlier line of this log; check the "
+			   "disk",
+			   w->conf.name, w->who.peer_name);
+	worker_action_done(w);
 }
 
-static void on_written(struct vr_op *op, int res, bool more)
+static void on_written(struct ring_op *op, int res, bool more)
 {
 	struct worker *w = (struct worker *)((char *)op - offsetof(struct worker, write_op));
 	(void)more;
 	if (res != META_SLOT_SIZE)
-		wk_die(w, "unit %s: its metadata in %s cannot be written: %s. Check the disk",
-		       w->conf.name, w->paths.meta, res < 0 ? strerror(-res) : "short write");
-	struct io_uring_sqe *sqe = vr_sqe(w->ring);
+		worker_die(w, "unit %s: its metadata in %s cannot be written: %s. Check the disk",
+			   w->conf.name, w->paths.meta, res < 0 ? strerror(-res) : "short write");
+	struct io_uring_sqe *sqe = ring_sqe(w->ring);
 	io_uring_prep_fsync(sqe, metafile_next_fd(&w->meta), IORING_FSYNC_DATASYNC);
 	w->sync_op.done = on_synced;
-	vr_attach(sqe, &w->sync_op);
+	ring_attach(sqe, &w->sync_op);
 }
 
 static void write_slot(void *ctx)
@@ -64,26 +66,26 @@ static void write_slot(void *ctx)
 	if (!changes_kept(w->path))
 		w->last.map_base = 0;
 	metafile_prepare(&w->meta, &w->last, w->slot_bytes);
-	struct io_uring_sqe *sqe = vr_sqe(w->ring);
+	struct io_uring_sqe *sqe = ring_sqe(w->ring);
 	io_uring_prep_write(sqe, metafile_next_fd(&w->meta), w->slot_bytes, META_SLOT_SIZE, 0);
 	w->write_op.done = on_written;
-	vr_attach(sqe, &w->write_op);
+	ring_attach(sqe, &w->write_op);
 }
 
 /* What map_base says of the map of changes is true before it is on the disk. */
-static void persist(struct worker *w, const struct vc_durable *durable)
+static void persist(struct worker *w, const struct core_durable *durable)
 {
 	uint64_t was = w->map_base;
 	w->last = *durable;
 	w->map_base = durable->map_base;
-	w->incomplete |= durable->standing == VC_SYNCING;
-	w->incomplete &= durable->standing != VC_PAIRED; /* a flaw was repaired */
-	if (w->map_base != was && w->map_base != 0 && durable->standing != VC_PAIRED) {
-		bool source = durable->standing != VC_SYNCING;
+	w->incomplete |= durable->standing == CORE_SYNCING;
+	w->incomplete &= durable->standing != CORE_PAIRED; /* a flaw was repaired */
+	if (w->map_base != was && w->map_base != 0 && durable->standing != CORE_PAIRED) {
+		bool source = durable->standing != CORE_SYNCING;
 		changes_rebase(w->path, was, w->map_base, source, write_slot, w);
 		return;
 	}
-	if (w->map_base != was && w->map_base != 0 && vl_peer_logs(w->link)) {
+	if (w->map_base != was && w->map_base != 0 && link_peer_logs(w->link)) {
 		changes_begin_with_activity_log(w->path, w->map_base, write_slot, w);
 		return;
 	}
@@ -96,82 +98,82 @@ static void on_flushed(void *ctx, int res)
 {
 	struct worker *w = ctx;
 	if (res < 0)
-		wk_die(w, "unit %s: its data in %s cannot be made durable: %s. Check the disk",
-		       w->conf.name, w->paths.data, strerror(-res));
+		worker_die(w, "unit %s: its data in %s cannot be made durable: %s. Check the disk",
+			   w->conf.name, w->paths.data, strerror(-res));
 	/* Mode semi: the core may be about to go alone, and does not know yet. */
 	if (stream_lacks(w->path) && !w->incomplete) {
-		struct vc_durable incomplete = w->last;
-		incomplete.standing = VC_SYNCING;
+		struct core_durable incomplete = w->last;
+		incomplete.standing = CORE_SYNCING;
 		incomplete.map_base = 0; /* no map has that write */
 		w->gives_up = true;
 		persist(w, &incomplete);
 		return;
 	}
-	wk_action_done(w);
+	worker_action_done(w);
 }
 
 static void on_folded(void *ctx)
 {
-	wk_action_done(ctx);
+	worker_action_done(ctx);
 }
 
 static void on_lacks(void *ctx)
 {
-	wk_event_type(ctx, VC_E_LACKS);
+	worker_event_type(ctx, CORE_EVENT_LACKS);
 }
 
 static void on_drained(void *ctx)
 {
-	wk_event_type(ctx, VC_E_DRAINED);
+	worker_event_type(ctx, CORE_EVENT_DRAINED);
 }
 
 /* ---- the other actions ----------------------------------------------------------------------- */
 
-static enum path_policy policy_of(enum vc_policy policy)
+static enum path_policy policy_of(enum core_policy policy)
 {
 	switch (policy) {
-	case VC_POLICY_READONLY:
+	case CORE_POLICY_READONLY:
 		return PATH_READONLY;
-	case VC_POLICY_PAIR:
+	case CORE_POLICY_PAIR:
 		return PATH_PAIR;
-	case VC_POLICY_SOLO:
+	case CORE_POLICY_SOLO:
 		return PATH_SOLO;
-	case VC_POLICY_FROZEN:
+	case CORE_POLICY_FROZEN:
 		return PATH_FROZEN;
-	case VC_POLICY_FAILED:
+	case CORE_POLICY_FAILED:
 		break;
 	}
 	return PATH_FAILED;
 }
 
-static void send_cpg(struct worker *w, const struct vc_msg *msg)
+static void send_cpg(struct worker *w, const struct core_msg *msg)
 {
-	w->master.out.type = VW_SEND;
+	w->master.out.type = WMSG_SEND;
 	w->master.out.u.cpg.sender = 0;
-	int len = vx_encode(msg, w->master.out.u.cpg.payload);
+	int len = coremsg_encode(msg, w->master.out.u.cpg.payload);
 	assert(len > 0);
 	w->master.out.u.cpg.len = (uint32_t)len;
-	wk_master_send(w);
+	worker_master_send(w);
 }
 
-static void send_link(struct worker *w, const struct vc_msg *msg)
+static void send_link(struct worker *w, const struct core_msg *msg)
 {
-	uint8_t bytes[VX_MAX];
-	int len = vx_encode(msg, bytes);
+	uint8_t bytes[COREMSG_MAX];
+	int len = coremsg_encode(msg, bytes);
 	assert(len > 0);
-	struct vf_header h = {.type = VF_CORE, .length = (uint32_t)len};
-	vl_send(w->link, &h, bytes);
+	struct frame_header h = {.type = FRAME_CORE, .length = (uint32_t)len};
+	link_send(w->link, &h, bytes);
 }
 
 /* After a resync the core may have waited for its lease, and the target had no space for what was
  * acknowledged meanwhile. Then it is not told that its copy is whole: a resync begins anew. */
-static bool still_whole(struct worker *w, const struct vc_msg *msg)
+static bool still_whole(struct worker *w, const struct core_msg *msg)
 {
-	if (msg->type != VC_M_PAIR || !resync_target_lacks(w->path))
+	if (msg->type != CORE_MSG_PAIR || !resync_target_lacks(w->path))
 		return true;
 	vt_log(VT_WARN, w->conf.name, "%s lacks a write since the resync: comparing again",
 	       w->who.peer_name);
-	wk_event_type(w, VC_E_STREAM_BROKEN);
+	worker_event_type(w, CORE_EVENT_STREAM_BROKEN);
 	return false;
 }
 
@@ -183,149 +185,149 @@ static void renew_key(struct worker *w)
 	uint8_t key[32];
 	bool learnt = memcmp(w->link_unit, w->core.d.unit_id, sizeof w->link_unit) != 0;
 	memcpy(w->link_unit, w->core.d.unit_id, sizeof w->link_unit);
-	int rc = vl_derive_key(key, VT_AUTHKEY, w->link_unit, &fail);
+	int rc = link_derive_key(key, VT_AUTHKEY, w->link_unit, &fail);
 	if (rc < 0 && learnt)
-		wk_die(w, "unit %s: %s", w->conf.name, fail.text);
+		worker_die(w, "unit %s: %s", w->conf.name, fail.text);
 	if (rc < 0) {
 		vt_log(VT_WARN, w->conf.name, "the data link keeps its key: %s", fail.text);
 		return;
 	}
-	vl_disable(w->link);
-	if (vl_set_unit(w->link, w->link_unit, key) < 0)
-		wk_die(w, "unit %s: out of memory for the data link's key", w->conf.name);
+	link_disable(w->link);
+	if (link_set_unit(w->link, w->link_unit, key) < 0)
+		worker_die(w, "unit %s: out of memory for the data link's key", w->conf.name);
 	explicit_bzero(key, sizeof key);
 }
 
-static void enable_link(struct worker *w, const struct vc_action *a)
+static void enable_link(struct worker *w, const struct core_action *a)
 {
 	if (a->u.link.pairing != w->link_pairing ||
 	    memcmp(w->link_unit, w->core.d.unit_id, sizeof w->link_unit) != 0)
 		renew_key(w);
 	w->link_pairing = a->u.link.pairing;
-	vl_set_peer(w->link, w->who.at.rings, w->who.at.peer, a->u.link.peer_port);
-	vl_enable(w->link, a->u.link.pairing, w->core.config.incarnation,
-		  a->u.link.peer_incarnation);
+	link_set_peer(w->link, w->who.at.rings, w->who.at.peer, a->u.link.peer_port);
+	link_enable(w->link, a->u.link.pairing, w->core.config.incarnation,
+		    a->u.link.peer_incarnation);
 }
 
 /* What the link said before it was disabled must not be taken for what it says when enabled
  * anew. */
 static void disable_link(struct worker *w)
 {
-	vl_disable(w->link);
+	link_disable(w->link);
 	data_path_link_down(w->path);
 	verify_on_link_down(w->verify);
 	for (unsigned i = 0; i < w->event_count; i++) {
-		struct vc_event *e = &w->events[(w->event_head + i) % WK_EVENTS];
-		if (e->type == VC_E_LINK_UP || e->type == VC_E_LINK_DOWN ||
-		    e->type == VC_E_LINK_MSG)
-			e->type = VC_E_TICK;
+		struct core_event *e = &w->events[(w->event_head + i) % WORKER_EVENTS];
+		if (e->type == CORE_EVENT_LINK_UP || e->type == CORE_EVENT_LINK_DOWN ||
+		    e->type == CORE_EVENT_LINK_MSG)
+			e->type = CORE_EVENT_TICK;
 	}
 }
 
-static void notify_master(struct worker *w, enum vw_type type, const char *text)
+static void notify_master(struct worker *w, enum wmsg_type type, const char *text)
 {
 	w->master.out.type = type;
 	snprintf(w->master.out.u.text.text, sizeof w->master.out.u.text.text, "%s", text);
-	wk_master_send(w);
+	worker_master_send(w);
 }
 
 static void do_exit(struct worker *w)
 {
-	wk_report(w);
+	worker_report(w);
 	verify_stop(w->verify, "the unit was stopped");
 	w->ending = true;
-	vr_stop(w->ring); /* main closes: it may run the ring, a callback may not */
+	ring_stop(w->ring); /* main closes: it may run the ring, a callback may not */
 }
 
 /* Carries out one action. False if its end must be waited for. */
-static bool perform(struct worker *w, const struct vc_action *a)
+static bool perform(struct worker *w, const struct core_action *a)
 {
 	switch (a->type) {
-	case VC_A_PERSIST:
+	case CORE_ACTION_PERSIST:
 		persist(w, &a->u.durable);
 		return false;
-	case VC_A_FLUSH:
+	case CORE_ACTION_FLUSH:
 		path_flush(w->path, on_flushed, w);
 		return false;
-	case VC_A_CPG_SEND:
+	case CORE_ACTION_CPG_SEND:
 		send_cpg(w, &a->u.msg);
 		break;
-	case VC_A_LINK_ENABLE:
+	case CORE_ACTION_LINK_ENABLE:
 		enable_link(w, a);
 		break;
-	case VC_A_LINK_DISABLE:
+	case CORE_ACTION_LINK_DISABLE:
 		disable_link(w);
 		break;
-	case VC_A_LINK_SEND:
+	case CORE_ACTION_LINK_SEND:
 		if (still_whole(w, &a->u.msg) &&
-		    !wk_backoff_intercept_go(w, &a->u.msg, vt_boottime_ns()))
+		    !worker_backoff_intercept_go(w, &a->u.msg, vt_boottime_ns()))
 			send_link(w, &a->u.msg);
 		break;
-	case VC_A_POLICY:
+	case CORE_ACTION_POLICY:
 		path_set_policy(w->path, policy_of(a->u.policy));
 		break;
-	case VC_A_DRAIN:
+	case CORE_ACTION_DRAIN:
 		path_drain(w->path, on_drained, w);
 		break;
-	case VC_A_SOURCE_START:
-		data_path_start_source(w->path, a->u.scope == VC_SCOPE_MAPS);
+	case CORE_ACTION_SOURCE_START:
+		data_path_start_source(w->path, a->u.scope == CORE_SCOPE_MAPS);
 		w->incomplete = false; /* as below */
 		break;
-	case VC_A_TARGET_START:
+	case CORE_ACTION_TARGET_START:
 		data_path_start_target(w->path);
 		w->incomplete = false; /* from now on it may lack something anew */
-		wk_undo_target(w);
+		worker_undo_target(w);
 		break;
-	case VC_A_FOLD:
+	case CORE_ACTION_FOLD:
 		changes_persist_in_flight(w->path, on_folded, w);
 		return false;
-	case VC_A_UNDO_BACK:
-		wk_undo_back(w);
+	case CORE_ACTION_UNDO_BACK:
+		worker_undo_back(w);
 		return false;
-	case VC_A_UNDO_DROP:
+	case CORE_ACTION_UNDO_DROP:
 		break; /* undo.c deletes it when nothing leads back to it */
-	case VC_A_RESUME:
+	case CORE_ACTION_RESUME:
 		stream_resume(w->path);
 		break;
-	case VC_A_STREAM_END:
+	case CORE_ACTION_STREAM_END:
 		data_path_end_stream(w->path);
 		break;
-	case VC_A_STREAM_TURN:
+	case CORE_ACTION_STREAM_TURN:
 		data_path_turn_stream(w->path);
 		break;
-	case VC_A_MODE:
+	case CORE_ACTION_MODE:
 		stream_set_memory(w->path, a->u.mode == VT_SEMI ? on_lacks : NULL, w);
-		wk_set_ahead(w, a->u.mode);
+		worker_set_ahead(w, a->u.mode);
 		break;
-	case VC_A_ASK_FENCE:
-		w->master.out.type = VW_ASK_FENCE_STATE;
-		wk_master_send(w);
+	case CORE_ACTION_ASK_FENCE:
+		w->master.out.type = WMSG_ASK_FENCE_STATE;
+		worker_master_send(w);
 		break;
-	case VC_A_FENCE_PEER:
-		notify_master(w, VW_FENCE_PEER, "a member, but its vmtwind does not answer");
+	case CORE_ACTION_FENCE_PEER:
+		notify_master(w, WMSG_FENCE_PEER, "a member, but its vmtwind does not answer");
 		break;
-	case VC_A_VM_DOWN:
-		wk_vm_down(w);
+	case CORE_ACTION_VM_DOWN:
+		worker_vm_down(w);
 		break;
-	case VC_A_VM_PAUSE:
-		wk_vm_pause(w);
+	case CORE_ACTION_VM_PAUSE:
+		worker_vm_pause(w);
 		break;
-	case VC_A_VM_RESUME:
-		wk_vm_resume(w);
+	case CORE_ACTION_VM_RESUME:
+		worker_vm_resume(w);
 		break;
-	case VC_A_RECEIVE:
-		wk_move_receive(w);
+	case CORE_ACTION_RECEIVE:
+		worker_move_receive(w);
 		break;
-	case VC_A_OPEN:
+	case CORE_ACTION_OPEN:
 		front_answer_opens(w->path, a->u.granted);
 		break;
-	case VC_A_REPLY:
-		wk_reply_core(w, a->u.reply.request, a->u.reply.rc, a->u.reply.reason);
+	case CORE_ACTION_REPLY:
+		worker_reply_core(w, a->u.reply.request, a->u.reply.rc, a->u.reply.reason);
 		break;
-	case VC_A_LOG:
-		wk_log_reason(w, a->u.log_reason);
+	case CORE_ACTION_LOG:
+		worker_log_reason(w, a->u.log_reason);
 		break;
-	case VC_A_EXIT:
+	case CORE_ACTION_EXIT:
 		do_exit(w);
 		break;
 	}
@@ -335,105 +337,107 @@ static bool perform(struct worker *w, const struct vc_action *a)
 /* Then events wait as they do for a persist, until the proofs that came in time have been read. */
 static bool is_behind(const struct worker *w)
 {
-	return w->awake_ns && vt_boottime_ns() - w->awake_ns > WK_BLOCKED_MS * VT_NS_PER_MS;
+	return w->awake_ns && vt_boottime_ns() - w->awake_ns > WORKER_BLOCKED_MS * VT_NS_PER_MS;
 }
 
 /* Goes on with actions, then with events, until one must be waited for or nothing is left. */
 static void run(struct worker *w)
 {
-	struct wk_actions *acts = &w->actions;
+	struct worker_actions *acts = &w->actions;
 	if (w->stepping)
 		return; /* called from within an action: the loop below goes on */
 	w->stepping = true;
 	while (!acts->waiting && !w->ending) {
 		if (acts->at < acts->out.count) {
-			const struct vc_action *a = &acts->out.action[acts->at++];
+			const struct core_action *a = &acts->out.action[acts->at++];
 			acts->since_ns = vt_boottime_ns();
 			acts->waiting = true;
 			if (perform(w, a))
 				acts->waiting = false;
 			continue;
 		}
-		wk_trust_ahead(w);
+		worker_trust_ahead(w);
 		if (is_behind(w))
 			break;
-		wk_report(w);
+		worker_report(w);
 		if (w->event_count == 0)
 			break;
-		struct vc_event *e = &w->events[w->event_head];
-		w->event_head = (w->event_head + 1) % WK_EVENTS;
+		struct core_event *e = &w->events[w->event_head];
+		w->event_head = (w->event_head + 1) % WORKER_EVENTS;
 		w->event_count--;
 		acts->at = 0;
 		e->now_ns = vt_boottime_ns();
-		e->use = wk_use(w);
-		vc_step(&w->core, e, &acts->out);
-		wk_vmguard_update(w);
-		wk_move_follow(w);
+		e->use = worker_use(w);
+		core_step(&w->core, e, &acts->out);
+		worker_vmguard_update(w);
+		worker_move_follow(w);
 	}
 	w->stepping = false;
 }
 
 /* The lease does not end because the disk is slow. */
-static bool proves(struct worker *w, const struct vc_event *e)
+static bool proves(struct worker *w, const struct core_event *e)
 {
-	if (e->type != VC_E_PROOF || !(w->actions.waiting || is_behind(w)))
+	if (e->type != CORE_EVENT_PROOF || !(w->actions.waiting || is_behind(w)))
 		return false;
 	for (unsigned i = 0; i < w->event_count; i++)
-		if (vc_holds_proofs(&w->events[(w->event_head + i) % WK_EVENTS]))
+		if (core_holds_proofs(&w->events[(w->event_head + i) % WORKER_EVENTS]))
 			return false;
-	bool counted = vc_prove(&w->core, e->u.sent_ns);
-	wk_vmguard_update(w);
-	wk_trust_ahead(w);
+	bool counted = core_prove(&w->core, e->u.sent_ns);
+	worker_vmguard_update(w);
+	worker_trust_ahead(w);
 	return counted;
 }
 
 /* These come all the time, however long the disk is waited for. The newer one says more. */
-static bool replaces(const struct vc_event *e, const struct vc_event *last)
+static bool replaces(const struct core_event *e, const struct core_event *last)
 {
-	if (e->type != last->type || e->type != VC_E_FENCE)
-		return e->type == last->type && e->type == VC_E_PROOF;
+	if (e->type != last->type || e->type != CORE_EVENT_FENCE)
+		return e->type == last->type && e->type == CORE_EVENT_PROOF;
 	return e->u.fence.record == last->u.fence.record &&
 	       e->u.fence.known == last->u.fence.known &&
 	       e->u.fence.pending == last->u.fence.pending;
 }
 
-void wk_event(struct worker *w, struct vc_event *e)
+void worker_event(struct worker *w, struct core_event *e)
 {
 	if (!w->opened || proves(w, e))
 		return;
-	unsigned last = (w->event_head + w->event_count + WK_EVENTS - 1) % WK_EVENTS;
+	unsigned last = (w->event_head + w->event_count + WORKER_EVENTS - 1) % WORKER_EVENTS;
 	if (w->event_count > 0 && replaces(e, &w->events[last]))
 		w->event_count--;
-	if (w->event_count == WK_EVENTS)
-		wk_die(w,
-		       "unit %s: %d events wait for a decision; the disk with %s does not answer",
-		       w->conf.name, WK_EVENTS, w->paths.meta);
+	if (w->event_count == WORKER_EVENTS)
+		worker_die(w,
+			   "unit %s: %d events wait for a decision; the disk with %s does not "
+			   "answer",
+			   w->conf.name, WORKER_EVENTS, w->paths.meta);
 	e->rnd = vt_random_u64() | 1;
-	w->events[(w->event_head + w->event_count) % WK_EVENTS] = *e;
+	w->events[(w->event_head + w->event_count) % WORKER_EVENTS] = *e;
 	w->event_count++;
 	run(w);
 }
 
-void wk_event_type(struct worker *w, enum vc_event_type type)
+void worker_event_type(struct worker *w, enum core_event_type type)
 {
-	struct vc_event e = {.type = type};
-	wk_event(w, &e);
+	struct core_event e = {.type = type};
+	worker_event(w, &e);
 }
 
 /* ---- time ------------------------------------------------------------------------------------ */
 
 static uint64_t next_tick(const struct worker *w, uint64_t now)
 {
-	bool idle = w->core.phase == VC_INSYNC && w->core.link_up && !w->core.failed &&
-		    w->core.move.stage == VC_MOVE_NONE && w->conf.lease_ms >= 100 * WK_IDLE_TICK_MS;
-	return now + (idle ? WK_IDLE_TICK_MS : WK_TICK_MS) * VT_NS_PER_MS;
+	bool idle = w->core.phase == CORE_INSYNC && w->core.link_up && !w->core.failed &&
+		    w->core.move.stage == CORE_MOVE_NONE &&
+		    w->conf.lease_ms >= 100 * WORKER_IDLE_TICK_MS;
+	return now + (idle ? WORKER_IDLE_TICK_MS : WORKER_TICK_MS) * VT_NS_PER_MS;
 }
 
 /* A packet may be on its way from the socket, so it takes two rounds at least. */
 static bool catches_up(struct worker *w, uint64_t now)
 {
 	if (is_behind(w) && !w->read_all) {
-		w->read_all = !wk_master_unread(w);
+		w->read_all = !worker_master_unread(w);
 		return false;
 	}
 	w->read_all = false;
@@ -443,35 +447,35 @@ static bool catches_up(struct worker *w, uint64_t now)
 	return true;
 }
 
-static void on_tick(struct vr_timer *t)
+static void on_tick(struct ring_timer *t)
 {
 	struct worker *w = (struct worker *)((char *)t - offsetof(struct worker, tick));
 	uint64_t now = vt_boottime_ns();
 	if (!catches_up(w, now)) {
-		vr_timer_arm(w->ring, t, now + VT_NS_PER_MS);
+		ring_timer_arm(w->ring, t, now + VT_NS_PER_MS);
 		return;
 	}
-	wk_disk_watch(w, now);
-	vr_timer_arm(w->ring, t, next_tick(w, now));
-	uint64_t peer_ms = w->core.phase == VC_SOURCE ? WK_PEER_SYNC_MS : WK_PEER_MS;
+	worker_disk_watch(w, now);
+	ring_timer_arm(w->ring, t, next_tick(w, now));
+	uint64_t peer_ms = w->core.phase == CORE_SOURCE ? WORKER_PEER_SYNC_MS : WORKER_PEER_MS;
 	stream_check_peer(w->path, now, peer_ms * VT_NS_PER_MS);
 	stream_checkpoint(w->path, now);
-	const struct vc_msg *go = wk_backoff_poll(w, now);
+	const struct core_msg *go = worker_backoff_poll(w, now);
 	if (go)
 		send_link(w, go);
 	if (!w->actions.waiting && w->event_count == 0)
-		wk_event_type(w, VC_E_TICK);
-	wk_vmguard_supervise(w);
-	wk_vm_down_reap(w);
-	wk_vm_pause_follow(w);
-	wk_move_reap(w);
+		worker_event_type(w, CORE_EVENT_TICK);
+	worker_vmguard_supervise(w);
+	worker_vm_down_reap(w);
+	worker_vm_pause_follow(w);
+	worker_move_reap(w);
 	if (w->core.vm_down_due)
 		/* until it is demoted: libvirt may have been starting it just then */
-		wk_vm_down(w);
+		worker_vm_down(w);
 }
 
-void wk_tick_start(struct worker *w)
+void worker_tick_start(struct worker *w)
 {
 	w->tick.fire = on_tick;
-	vr_timer_arm(w->ring, &w->tick, next_tick(w, vt_boottime_ns()));
+	ring_timer_arm(w->ring, &w->tick, next_tick(w, vt_boottime_ns()));
 }

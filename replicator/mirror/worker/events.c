@@ -13,22 +13,22 @@
 static void on_link_up(void *ctx)
 {
 	struct worker *w = ctx;
-	struct vc_event e = {.type = VC_E_LINK_UP};
-	e.u.peer_promises = vl_peer_promises(w->link);
-	e.u.peer_modes = vl_peer_compares(w->link); /* no release has only one of them */
-	e.u.peer_hands_over = vl_peer_hands_over(w->link);
+	struct core_event e = {.type = CORE_EVENT_LINK_UP};
+	e.u.peer_promises = link_peer_promises(w->link);
+	e.u.peer_modes = link_peer_compares(w->link); /* no release has only one of them */
+	e.u.peer_hands_over = link_peer_hands_over(w->link);
 	w->link_note[0] = '\0';
-	wk_event(w, &e);
+	worker_event(w, &e);
 }
 
 static void on_link_moved(void *ctx)
 {
 	struct worker *w = ctx;
-	int ring = vl_ring(w->link);
+	int ring = link_ring(w->link);
 	vt_log(VT_NOTICE, w->conf.name,
 	       "the data link to %s has moved to ring %d (%s), without a break", w->who.peer_name,
 	       ring, w->who.at.peer[ring]);
-	wk_report(w);
+	worker_report(w);
 }
 
 static void on_link_down(void *ctx, const char *text)
@@ -38,34 +38,35 @@ static void on_link_down(void *ctx, const char *text)
 	snprintf(w->link_note, sizeof w->link_note, "lost: %s", text);
 	data_path_link_down(w->path);
 	verify_on_link_down(w->verify);
-	wk_event_type(w, VC_E_LINK_DOWN);
+	worker_event_type(w, CORE_EVENT_LINK_DOWN);
 }
 
-static void on_core_frame(struct worker *w, const struct vf_header *h, const struct vp_buf *payload)
+static void on_core_frame(struct worker *w, const struct frame_header *h,
+			  const struct pool_buf *payload)
 {
-	struct vc_event e = {.type = VC_E_LINK_MSG};
-	if (payload && vx_decode(&e.u.msg.msg, payload->data, h->length) == 0) {
-		if (!wk_undo_intercept_go(w, &e))
-			wk_event(w, &e);
+	struct core_event e = {.type = CORE_EVENT_LINK_MSG};
+	if (payload && coremsg_decode(&e.u.msg.msg, payload->data, h->length) == 0) {
+		if (!worker_undo_intercept_go(w, &e))
+			worker_event(w, &e);
 	} else
 		vt_log(VT_WARN, w->conf.name, "a message of %s on the data link is not understood",
 		       w->who.peer_name);
 }
 
-static void on_frame(void *ctx, const struct vf_header *h, struct vp_buf *payload)
+static void on_frame(void *ctx, const struct frame_header *h, struct pool_buf *payload)
 {
 	struct worker *w = ctx;
-	if (h->type == VF_CHECK || h->type == VF_FOUND) {
+	if (h->type == FRAME_CHECK || h->type == FRAME_FOUND) {
 		verify_frame(w->verify, w->path, h, payload);
 		return;
 	}
-	if (h->type != VF_CORE) {
+	if (h->type != FRAME_CORE) {
 		data_path_frame(w->path, h, payload);
 		return;
 	}
 	on_core_frame(w, h, payload);
 	if (payload)
-		vp_put(payload);
+		pool_put(payload);
 }
 
 static void on_link_note(void *ctx, enum vt_level level, const char *text)
@@ -76,10 +77,10 @@ static void on_link_note(void *ctx, enum vt_level level, const char *text)
 		snprintf(w->link_note, sizeof w->link_note, "%s", text);
 }
 
-void wk_link_open(struct worker *w)
+void worker_link_open(struct worker *w)
 {
 	struct vt_fail fail = {0};
-	struct vl_config config = {
+	struct link_config config = {
 	    .unit = w->conf.name,
 	    .port = w->conf.port,
 	    .peer_port = w->conf.port,
@@ -91,7 +92,7 @@ void wk_link_open(struct worker *w)
 	    .packs = w->conf.compress,
 	    .commits_file = w->paths.commits,
 	};
-	struct vl_events events = {
+	struct link_events events = {
 	    .ctx = w,
 	    .up = on_link_up,
 	    .down = on_link_down,
@@ -103,20 +104,20 @@ void wk_link_open(struct worker *w)
 	memcpy(config.self_addr, w->who.at.self, sizeof config.self_addr);
 	memcpy(config.peer_addr, w->who.at.peer, sizeof config.peer_addr);
 	memcpy(w->link_unit, w->core.d.unit_id, sizeof w->link_unit);
-	if (vl_derive_key(config.key, VT_AUTHKEY, config.unit_id, &fail) < 0 ||
-	    vl_open(&w->link, w->ring, w->pool, &config, &events, &fail) < 0)
-		wk_die(w, "unit %s: %s", w->conf.name, fail.text);
+	if (link_derive_key(config.key, VT_AUTHKEY, config.unit_id, &fail) < 0 ||
+	    link_open(&w->link, w->ring, w->pool, &config, &events, &fail) < 0)
+		worker_die(w, "unit %s: %s", w->conf.name, fail.text);
 	explicit_bzero(config.key, sizeof config.key);
 }
 
 static void on_sync_done(void *ctx)
 {
-	wk_event_type(ctx, VC_E_SYNC_DONE);
+	worker_event_type(ctx, CORE_EVENT_SYNC_DONE);
 }
 
 static void on_carried(void *ctx)
 {
-	wk_event_type(ctx, VC_E_CARRIED);
+	worker_event_type(ctx, CORE_EVENT_CARRIED);
 }
 
 static bool is_deciding(const struct worker *w)
@@ -131,7 +132,7 @@ static bool on_flawed(void *ctx, bool flawed)
 		views_end(w->path, VIEW_UNFIT);
 	if (is_deciding(w))
 		return false;
-	wk_event_type(w, flawed ? VC_E_FLAWED : VC_E_REPAIRED);
+	worker_event_type(w, flawed ? CORE_EVENT_FLAWED : CORE_EVENT_REPAIRED);
 	return !is_deciding(w);
 }
 
@@ -144,8 +145,8 @@ static void on_stream_broken(void *ctx, const char *text)
 {
 	struct worker *w = ctx;
 	vt_log(VT_WARN, w->conf.name, "stream with %s broken: %s", w->who.peer_name, text);
-	wk_backoff_on_failure(w, text);
-	wk_event_type(w, VC_E_STREAM_BROKEN);
+	worker_backoff_on_failure(w, text);
+	worker_event_type(w, CORE_EVENT_STREAM_BROKEN);
 }
 
 static void on_disk_failed(void *ctx, int error, const char *text)
@@ -153,12 +154,12 @@ static void on_disk_failed(void *ctx, int error, const char *text)
 	struct worker *w = ctx;
 	vt_log(VT_ERR, w->conf.name, "disk error: %s: %s. Check the disk with %s", text,
 	       strerror(error < 0 ? -error : error), w->conf.store);
-	wk_event_type(w, VC_E_DISK_FAILED);
+	worker_event_type(w, CORE_EVENT_DISK_FAILED);
 }
 
 static void on_set_aside(void *ctx, const char *text)
 {
-	wk_log(ctx, text);
+	worker_log(ctx, text);
 }
 
 static void on_mount_gone(void *ctx)
@@ -168,12 +169,12 @@ static void on_mount_gone(void *ctx)
 	       "the mount %s was taken away from outside; stopping the unit on this host",
 	       w->conf.directory);
 	/* A guest has lost its disks, and no lease would halt it once this worker has stopped. */
-	if (w->core.role != VC_SECONDARY)
-		wk_vm_down(w);
-	wk_event_type(w, VC_E_STOP);
+	if (w->core.role != CORE_SECONDARY)
+		worker_vm_down(w);
+	worker_event_type(w, CORE_EVENT_STOP);
 }
 
-struct path_events wk_path_events(struct worker *w)
+struct path_events worker_path_events(struct worker *w)
 {
 	return (struct path_events){
 	    .ctx = w,
@@ -182,12 +183,12 @@ struct path_events wk_path_events(struct worker *w)
 	    .flawed = on_flawed,
 	    .stream_broken = on_stream_broken,
 	    .disk_failed = on_disk_failed,
-	    .bad_sector = wk_disk_bad_sector,
-	    .probe = wk_disk_probe,
+	    .bad_sector = worker_disk_bad_sector,
+	    .probe = worker_disk_probe,
 	    .differs = differs,
 	    .set_aside = on_set_aside,
 	    .mount_gone = on_mount_gone,
-	    .closed = wk_move_closed,
-	    .open_waits = wk_move_open_waits,
+	    .closed = worker_move_closed,
+	    .open_waits = worker_move_open_waits,
 	};
 }

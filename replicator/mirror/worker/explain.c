@@ -16,22 +16,22 @@
 #define SENTENCE 640
 
 static const char *const answer_names[] =
-    {[VC_NO] = "no", [VC_YES] = "yes", [VC_LATER] = "not yet"};
+    {[CORE_NO] = "no", [CORE_YES] = "yes", [CORE_LATER] = "not yet"};
 
 /* What is known of the unit's last eras, the newest last. */
 static void era_words(const struct worker *w, char *out, size_t cap)
 {
-	const struct vc_eralog *log = &w->core.d.log;
+	const struct core_eralog *log = &w->core.d.log;
 	size_t n = 0;
 	for (uint32_t i = log->count > 5 ? log->count - 5 : 0; i < log->count && n < cap; i++) {
-		const struct vc_era *e = &log->era[i];
+		const struct core_era *e = &log->era[i];
 		n += (size_t)snprintf(out + n, cap - n, "%s#%llu %s%s%s", n ? ", " : "",
 				      (unsigned long long)e->number,
 				      e->members == 3				? "pair"
 				      : e->members == 1u << w->core.config.slot ? "this host alone"
 										: "peer alone",
-				      e->flags & VC_ERA_FORCED ? " (forced)" : "",
-				      e->flags & VC_ERA_TAIL
+				      e->flags & CORE_ERA_FORCED ? " (forced)" : "",
+				      e->flags & CORE_ERA_TAIL
 					  ? " (the last writes before it may be missing)"
 					  : "");
 	}
@@ -52,14 +52,14 @@ static void recorded_text(const struct worker *w, char *out, size_t cap)
 
 /* What the core would answer to a force now, found by asking a copy of it: it is a pure
  * function. */
-int wk_dry_run_force(struct worker *w, uint64_t now, enum vc_reason *why)
+int worker_dry_run_force(struct worker *w, uint64_t now, enum core_reason *why)
 {
-	struct vc_state copy = w->core;
-	struct vc_event e = {.type = VC_E_FORCE, .now_ns = now, .rnd = 1};
-	vc_step(&copy, &e, &w->dry_run);
+	struct core_state copy = w->core;
+	struct core_event e = {.type = CORE_EVENT_FORCE, .now_ns = now, .rnd = 1};
+	core_step(&copy, &e, &w->dry_run);
 	for (unsigned i = 0; i < w->dry_run.count; i++) {
-		const struct vc_action *a = &w->dry_run.action[i];
-		if (a->type != VC_A_REPLY || a->u.reply.request != VC_E_FORCE)
+		const struct core_action *a = &w->dry_run.action[i];
+		if (a->type != CORE_ACTION_REPLY || a->u.reply.request != CORE_EVENT_FORCE)
 			continue;
 		*why = a->u.reply.reason;
 		return a->u.reply.rc;
@@ -69,7 +69,7 @@ int wk_dry_run_force(struct worker *w, uint64_t now, enum vc_reason *why)
 
 static void link_words(const struct worker *w, char *out, size_t cap)
 {
-	int ring = vl_ring(w->link);
+	int ring = link_ring(w->link);
 	if (!w->core.link_up)
 		snprintf(out, cap, "down");
 	else if (ring < 0)
@@ -84,13 +84,13 @@ static long seconds_left(uint64_t end_ns, uint64_t now)
 }
 
 /* The facts, as they have always been told. */
-static void fact_words(struct worker *w, const struct vc_summary *v, uint64_t now, char *out,
+static void fact_words(struct worker *w, const struct core_summary *v, uint64_t now, char *out,
 		       size_t cap)
 {
-	char text[400], eras[512], link[VW_ADDR_MAX + 64];
-	const struct vc_state *s = &w->core;
+	char text[400], eras[512], link[WMSG_ADDR_MAX + 64];
+	const struct core_state *s = &w->core;
 	struct path_progress p;
-	wk_reason_text(w, v->reason, text, sizeof text);
+	worker_reason_text(w, v->reason, text, sizeof text);
 	era_words(w, eras, sizeof eras);
 	link_words(w, link, sizeof link);
 	data_path_progress(w->path, &p);
@@ -106,12 +106,12 @@ static void fact_words(struct worker *w, const struct vc_summary *v, uint64_t no
 		 "quorum: %s, %s: %s, %s\nfencing: %s%s\n"
 		 "guest's changes under way: %llu, the oldest for %llu ms; answered so far: %llu",
 		 v->score >= 0 ? "yes" : "no", text[0] ? "; " : "", text,
-		 vc_machine_state_name(VC_OF_STANDING, s->d.standing), eras,
-		 vc_machine_state_name(VC_OF_PHASE, s->phase), link,
+		 core_machine_state_name(CORE_OF_STANDING, s->d.standing), eras,
+		 core_machine_state_name(CORE_OF_PHASE, s->phase), link,
 		 !s->link_up && w->link_note[0] ? ": " : "", s->link_up ? "" : w->link_note,
-		 s->certain		    ? "held"
-		 : s->d.standing == VC_SOLO ? "not needed"
-					    : "none",
+		 s->certain		      ? "held"
+		 : s->d.standing == CORE_SOLO ? "not needed"
+					      : "none",
 		 seconds_left(s->lease_end_ns, now), promise, s->quorate ? "yes" : "no",
 		 w->who.peer_name, s->peer_member ? "member" : "not a member",
 		 s->peer_master ? "vmtwind there" : "no vmtwind",
@@ -120,34 +120,34 @@ static void fact_words(struct worker *w, const struct vc_summary *v, uint64_t no
 		 (unsigned long long)answered);
 }
 
-bool wk_knows_fork(const struct worker *w)
+bool worker_knows_fork(const struct worker *w)
 {
-	const struct vc_state *s = &w->core;
-	return s->d.fork || s->verdict == VC_R_DIVERGED || s->verdict == VC_R_UNRELATED ||
-	       s->verdict == VC_R_ROLLED_BACK;
+	const struct core_state *s = &w->core;
+	return s->d.fork || s->verdict == CORE_REASON_DIVERGED ||
+	       s->verdict == CORE_REASON_UNRELATED || s->verdict == CORE_REASON_ROLLED_BACK;
 }
 
 /* For programs: short words, no sentences but the three that are shown again. */
-static void add_keys(struct worker *w, struct vt_kv *kv, const struct vc_summary *v,
-		     const struct vc_advice *a, uint64_t now)
+static void add_keys(struct worker *w, struct vt_kv *kv, const struct core_summary *v,
+		     const struct core_advice *a, uint64_t now)
 {
-	const struct vc_state *s = &w->core;
-	enum vc_reason why = VC_R_NONE;
+	const struct core_state *s = &w->core;
+	enum core_reason why = CORE_REASON_NONE;
 	char text[400];
-	int rc = wk_dry_run_force(w, now, &why);
-	wk_reason_text(w, why, text, sizeof text);
+	int rc = worker_dry_run_force(w, now, &why);
+	worker_reason_text(w, why, text, sizeof text);
 	vt_kv_add(kv, "host", "%s", w->who.self_name);
 	vt_kv_add(kv, "peer", "%s", w->who.peer_name);
 	vt_kv_add(kv, "peer-member", "%d", s->peer_member);
-	vt_kv_add(kv, "role", "%s", wk_role_name(w));
+	vt_kv_add(kv, "role", "%s", worker_role_name(w));
 	vt_kv_add(kv, "state", "%s", vt_mirror_names[v->show]);
 	vt_kv_add(kv, "usable", "%s", answer_names[a->answer]);
 	vt_kv_add(kv, "rule", "%s", a->name);
-	vt_kv_add(kv, "reason", "%s", vc_reason_name(v->reason));
-	vt_kv_add(kv, "standing", "%s", vc_machine_state_name(VC_OF_STANDING, s->d.standing));
+	vt_kv_add(kv, "reason", "%s", core_reason_name(v->reason));
+	vt_kv_add(kv, "standing", "%s", core_machine_state_name(CORE_OF_STANDING, s->d.standing));
 	vt_kv_add(kv, "since", "%s", w->since_text);
 	vt_kv_add(kv, "token", "%d", s->certain);
-	vt_kv_add(kv, "fork", "%d", wk_knows_fork(w));
+	vt_kv_add(kv, "fork", "%d", worker_knows_fork(w));
 	vt_kv_add(kv, "force-rc", "%d", rc);
 	if (rc != 0)
 		vt_kv_add(kv, "force-text", "%s", text);
@@ -159,9 +159,9 @@ static void hindrance_words(const struct worker *w, char *out, size_t cap)
 	struct path_progress p;
 	char pause[400];
 	data_path_progress(w->path, &p);
-	wk_backoff_describe(w, pause, sizeof pause);
+	worker_backoff_describe(w, pause, sizeof pause);
 	snprintf(out, cap, "%s%s", pause, pause[0] ? "\n" : "");
-	if (w->core.phase == VC_SOURCE && p.unread[0])
+	if (w->core.phase == CORE_SOURCE && p.unread[0])
 		snprintf(out, cap,
 			 "the copy on %s cannot become complete: %s. The VM goes on. Check the "
 			 "disk of %s. What the VM writes there anew can be read again: restore the "
@@ -171,12 +171,12 @@ static void hindrance_words(const struct worker *w, char *out, size_t cap)
 }
 
 /* Those of the facts that point to a fault. Each begins with a line break. */
-static void fault_words(struct worker *w, const struct vc_summary *v, char *out, size_t cap)
+static void fault_words(struct worker *w, const struct core_summary *v, char *out, size_t cap)
 {
-	const struct vc_state *s = &w->core;
+	const struct core_state *s = &w->core;
 	const char *note = s->link_up ? "" : w->link_note;
 	char reason[400];
-	wk_reason_text(w, v->reason, reason, sizeof reason);
+	worker_reason_text(w, v->reason, reason, sizeof reason);
 	snprintf(out, cap, "%s%s%s%s%s%s%s%s", reason[0] ? "\nnow: " : "", reason,
 		 s->link_up ? "" : "\nthe data link is down", note[0] ? ": " : "", note,
 		 s->quorate ? "" : "\nthis host has no quorum",
@@ -193,12 +193,12 @@ struct sentences {
 };
 
 /* For a terminal: the verdict, and what needs doing. */
-static void add_brief(struct worker *w, struct vt_kv *kv, const struct vc_summary *v,
-		      const struct vc_advice *a, const struct sentences *sentences)
+static void add_brief(struct worker *w, struct vt_kv *kv, const struct core_summary *v,
+		      const struct core_advice *a, const struct sentences *sentences)
 {
 	char faults[1024];
-	bool settled = a->rule == VC_RULE_USED || a->rule == VC_RULE_PAIR;
-	bool loses = a->loss != VC_LOSS_NONE;
+	bool settled = a->rule == CORE_RULE_USED || a->rule == CORE_RULE_PAIR;
+	bool loses = a->loss != CORE_LOSS_NONE;
 	fault_words(w, v, faults, sizeof faults);
 	vt_kv_add(kv, "brief",
 		  "state: %s %s, %s, since %s%s\n"
@@ -210,24 +210,24 @@ static void add_brief(struct worker *w, struct vt_kv *kv, const struct vc_summar
 		  loses ? "\nforce-primary here would lose: " : "", loses ? sentences->loses : "");
 }
 
-void wk_answer_explain(struct worker *w, uint32_t id)
+void worker_answer_explain(struct worker *w, uint32_t id)
 {
 	uint64_t now = vt_boottime_ns();
-	struct vc_summary v = vc_summarize(&w->core, now);
-	struct vc_advice a = vc_advise(&w->core, now);
+	struct core_summary v = core_summarize(&w->core, now);
+	struct core_advice a = core_advise(&w->core, now);
 	struct sentences sentences;
 	char recorded[48], facts[2048];
 	const char *peer = w->who.peer_name;
 	recorded_text(w, recorded, sizeof recorded);
-	vc_expand(sentences.because, sizeof sentences.because, a.because, peer, recorded);
-	vc_expand(sentences.changes, sizeof sentences.changes, a.changes, peer, recorded);
-	vc_expand(sentences.loses, sizeof sentences.loses, a.loses, peer, recorded);
-	wk_undo_refresh(w);
-	wk_undo_describe(w, sentences.changes, sentences.loses, SENTENCE);
+	core_expand(sentences.because, sizeof sentences.because, a.because, peer, recorded);
+	core_expand(sentences.changes, sizeof sentences.changes, a.changes, peer, recorded);
+	core_expand(sentences.loses, sizeof sentences.loses, a.loses, peer, recorded);
+	worker_undo_refresh(w);
+	worker_undo_describe(w, sentences.changes, sentences.loses, SENTENCE);
 	fact_words(w, &v, now, facts, sizeof facts);
 	hindrance_words(w, sentences.hindrance, sizeof sentences.hindrance);
-	wk_describe_lag(w, sentences.lag, sizeof sentences.lag);
-	struct vt_kv *kv = wk_begin_reply(w, id, 0);
+	worker_describe_lag(w, sentences.lag, sizeof sentences.lag);
+	struct vt_kv *kv = worker_begin_reply(w, id, 0);
 	vt_kv_add(kv, "text",
 		  "state: %s %s, %s\n"
 		  "May this host's data be used: %s, because %s (rule: %s)\n"
@@ -242,5 +242,5 @@ void wk_answer_explain(struct worker *w, uint32_t id)
 	vt_kv_add(kv, "loses", "%s", sentences.loses);
 	add_keys(w, kv, &v, &a, now);
 	add_brief(w, kv, &v, &a, &sentences);
-	wk_send_reply(w);
+	worker_send_reply(w);
 }

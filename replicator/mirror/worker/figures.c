@@ -22,17 +22,17 @@ static void follow_verify(struct worker *w)
 	w->figures.verify_found = found;
 }
 
-void wk_figures_follow(struct worker *w, uint64_t now)
+void worker_figures_follow(struct worker *w, uint64_t now)
 {
-	struct wk_figures *f = &w->figures;
+	struct worker_figures *f = &w->figures;
 	if (f->frozen_since_ns)
 		f->frozen_ns += now - f->frozen_since_ns;
-	f->frozen_since_ns = wk_is_frozen(w) ? now : 0;
+	f->frozen_since_ns = worker_is_frozen(w) ? now : 0;
 	if (f->verifying)
 		follow_verify(w);
 }
 
-void wk_answer_figures(struct worker *w, uint32_t id)
+void worker_answer_figures(struct worker *w, uint32_t id)
 {
 	struct path_progress p;
 	struct statvfs fs = {0};
@@ -50,7 +50,7 @@ void wk_answer_figures(struct worker *w, uint32_t id)
 	    [VT_FROZEN_MS] = w->figures.frozen_ns / VT_NS_PER_MS,
 	    [VT_FREE_BYTES] = (uint64_t)fs.f_bavail * fs.f_frsize,
 	    [VT_SIZE_BYTES] = (uint64_t)fs.f_blocks * fs.f_frsize,
-	    [VT_FORK] = wk_knows_fork(w),
+	    [VT_FORK] = worker_knows_fork(w),
 	    [VT_VERIFY_TIME] = w->figures.verify_time,
 	    [VT_VERIFY_FOUND] = w->figures.verify_found,
 	    [VT_PAUSE_TIME] = w->figures.pause_time,
@@ -59,9 +59,9 @@ void wk_answer_figures(struct worker *w, uint32_t id)
 	    [VT_DISK_BUSY_US] = p.sums.disk_busy_ns / NS_PER_US,
 	    [VT_EARLY_FLUSHES] = p.sums.early_flushes,
 	};
-	struct vt_kv *kv = wk_begin_reply(w, id, 0);
+	struct vt_kv *kv = worker_begin_reply(w, id, 0);
 	for (unsigned i = 0; i < VT_FIGURES; i++)
 		vt_kv_add(kv, vt_figure_name[i], "%llu", (unsigned long long)value[i]);
 	vt_kv_add(kv, "loss", "%s", w->figures.loss);
-	wk_send_reply(w);
+	worker_send_reply(w);
 }

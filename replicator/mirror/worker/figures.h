@@ -8,7 +8,7 @@
 
 struct worker;
 
-struct wk_figures {
+struct worker_figures {
 	uint64_t frozen_ns, frozen_since_ns; /* the latter 0: it is not frozen */
 	bool verifying;
 	uint64_t verify_time, verify_found, pause_time, pause_ms;
@@ -19,8 +19,8 @@ struct wk_figures {
  * Updates the time spent frozen and the last verification's result. Call it after each step of the
  * core.
  */
-void wk_figures_follow(struct worker *w, uint64_t now);
+void worker_figures_follow(struct worker *w, uint64_t now);
 /* Sends the unit's counters as the reply to the `figures` request with this id. */
-void wk_answer_figures(struct worker *w, uint32_t id);
+void worker_answer_figures(struct worker *w, uint32_t id);
 
 #endif

@@ -40,7 +40,7 @@ static void leave_error(const char *path, const char *text)
 	close(fd);
 }
 
-void wk_die(struct worker *w, const char *fmt, ...)
+void worker_die(struct worker *w, const char *fmt, ...)
 {
 	char text[512];
 	va_list ap;
@@ -61,10 +61,10 @@ void wk_die(struct worker *w, const char *fmt, ...)
 
 static void set_paths(struct worker *w, const char *run_dir, const char *log_dir)
 {
-	struct wk_paths *p = &w->paths;
+	struct worker_paths *p = &w->paths;
 	const char *name = w->conf.name;
 	snprintf(p->sock, sizeof p->sock, "%s/%s.sock", run_dir, name);
-	snprintf(p->ask, sizeof p->ask, "%s/%s.%s", run_dir, name, VW_ASK_SUFFIX);
+	snprintf(p->ask, sizeof p->ask, "%s/%s.%s", run_dir, name, WMSG_ASK_SUFFIX);
 	snprintf(p->view, sizeof p->view, "%s/%s.%s", run_dir, name, VIEW_SUFFIX);
 	snprintf(p->commits, sizeof p->commits, "%s/commits", run_dir);
 	snprintf(p->pid, sizeof p->pid, "%s/%s.pid", run_dir, name);
@@ -80,21 +80,21 @@ static void take_pid_file(struct worker *w)
 	char text[16];
 	int fd = open(w->paths.pid, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (fd < 0)
-		wk_die(w, "unit %s: cannot open %s: %s", w->conf.name, w->paths.pid,
-		       strerror(errno));
+		worker_die(w, "unit %s: cannot open %s: %s", w->conf.name, w->paths.pid,
+			   strerror(errno));
 	/* An agent that asks whether a worker lives holds the lock for an instant. */
 	int tries = 20;
 	while (flock(fd, LOCK_EX | LOCK_NB) < 0 && --tries > 0)
 		usleep(50000);
 	if (tries == 0)
-		wk_die(w,
-		       "unit %s: another worker of this unit is running on this host (%s is "
-		       "locked); stop the unit before starting it again",
-		       w->conf.name, w->paths.pid);
+		worker_die(w,
+			   "unit %s: another worker of this unit is running on this host (%s is "
+			   "locked); stop the unit before starting it again",
+			   w->conf.name, w->paths.pid);
 	int n = snprintf(text, sizeof text, "%d\n", (int)getpid());
 	if (ftruncate(fd, 0) < 0 || pwrite(fd, text, (size_t)n, 0) != n)
-		wk_die(w, "unit %s: cannot write %s: %s", w->conf.name, w->paths.pid,
-		       strerror(errno));
+		worker_die(w, "unit %s: cannot write %s: %s", w->conf.name, w->paths.pid,
+			   strerror(errno));
 }
 
 /* A disk that hangs may still have writes of a worker that was killed, and would put them over
@@ -105,9 +105,10 @@ static void await_earlier_writes(struct worker *w)
 	int fd = open(w->paths.pid, O_RDWR | O_CLOEXEC | O_NOFOLLOW);
 	int rc = fd < 0 || fcntl(fd, F_OFD_SETLKW, &(struct flock){.l_type = F_WRLCK}) < 0
 		     ? -errno
-		     : vr_keep_open(w->ring, fd);
+		     : ring_keep_open(w->ring, fd);
 	if (rc < 0)
-		wk_die(w, "unit %s: cannot lock %s: %s", w->conf.name, w->paths.pid, strerror(-rc));
+		worker_die(w, "unit %s: cannot lock %s: %s", w->conf.name, w->paths.pid,
+			   strerror(-rc));
 	close(fd);
 }
 
@@ -117,7 +118,7 @@ static bool open_metadata(struct worker *w)
 	struct vt_fail fail = {0};
 	int damaged = 0;
 	if (metafile_open(&w->meta, w->paths.meta, &w->first, &damaged, &fail) < 0)
-		wk_die(w, "unit %s: %s", w->conf.name, fail.text);
+		worker_die(w, "unit %s: %s", w->conf.name, fail.text);
 	if (!damaged)
 		return false;
 	meta_distrust(&w->first);
@@ -130,7 +131,7 @@ static bool open_metadata(struct worker *w)
 }
 
 /* The map of changes. Without one that counts, the next resync compares everything. */
-static bool open_changes(struct worker *w, const struct vc_durable *durable)
+static bool open_changes(struct worker *w, const struct core_durable *durable)
 {
 	struct vt_fail fail = {0};
 	int rc = changes_open(&w->changes, w->paths.meta, w->paths.data, durable, &fail);
@@ -157,26 +158,26 @@ static void read_boot_id(struct worker *w, uint8_t boot_id[16])
 		digits++;
 	}
 	if (digits != 32)
-		wk_die(w, "unit %s: cannot read this boot's id from /proc", w->conf.name);
+		worker_die(w, "unit %s: cannot read this boot's id from /proc", w->conf.name);
 }
 
 /* A promotion waits until fencing could have been asked for: that clock starts anew with each. */
 static uint32_t promote_wait_ms(uint32_t outdate_timeout_ms)
 {
-	uint32_t asked_ms = VC_RECONNECT_MS + outdate_timeout_ms + 1500;
-	return asked_ms > WK_PROMOTE_WAIT_MS ? asked_ms : WK_PROMOTE_WAIT_MS;
+	uint32_t asked_ms = CORE_RECONNECT_MS + outdate_timeout_ms + 1500;
+	return asked_ms > WORKER_PROMOTE_WAIT_MS ? asked_ms : WORKER_PROMOTE_WAIT_MS;
 }
 
 static void begin_core(struct worker *w)
 {
 	int slot = vt_unitconf_slot(&w->conf, w->who.self_name);
 	if (slot < 0)
-		wk_die(w,
-		       "unit %s: this host is %s in the cluster, but the unit's file names %s and "
-		       "%s; correct `hosts` there",
-		       w->conf.name, w->who.self_name, w->conf.hosts[0], w->conf.hosts[1]);
+		worker_die(w,
+			   "unit %s: this host is %s in the cluster, but the unit's file names %s "
+			   "and %s; correct `hosts` there",
+			   w->conf.name, w->who.self_name, w->conf.hosts[0], w->conf.hosts[1]);
 	bool has_map = open_changes(w, &w->first);
-	struct vc_config config = {
+	struct core_config config = {
 	    .slot = (unsigned)slot,
 	    .incarnation = w->core.config.incarnation,
 	    .port = w->conf.port,
@@ -190,11 +191,11 @@ static void begin_core(struct worker *w)
 	};
 	read_boot_id(w, config.boot_id);
 	w->last = w->first;
-	vc_init(&w->core, &config, &w->first);
+	core_init(&w->core, &config, &w->first);
 	w->map_base = w->core.d.map_base;
 }
 
-void wk_open_path(struct worker *w)
+void worker_open_path(struct worker *w)
 {
 	struct vt_fail fail = {0};
 	if (!w->changes) /* an older copy of the data is used again: no map has followed it */
@@ -206,21 +207,22 @@ void wk_open_path(struct worker *w)
 	    .changes = w->changes,
 	};
 	w->changes = NULL; /* the data path's now */
-	struct path_events events = wk_path_events(w);
+	struct path_events events = worker_path_events(w);
 	if (data_path_open(&w->path, w->ring, w->pool, &config, &events, &fail) < 0)
-		wk_die(w, "%s", fail.text);
+		worker_die(w, "%s", fail.text);
 	stream_set_link(w->path, w->link);
 }
 
-void wk_open(struct worker *w)
+void worker_open(struct worker *w)
 {
 	begin_core(w);
-	wk_link_open(w);
-	wk_open_path(w);
+	worker_link_open(w);
+	worker_open_path(w);
 	w->opened = true;
-	wk_views_listen(w);
-	wk_log_reason(w, w->first.standing == VC_SOLO ? VC_R_STARTED_SOLO : VC_R_STARTED);
-	wk_tick_start(w);
+	worker_views_listen(w);
+	worker_log_reason(w, w->first.standing == CORE_SOLO ? CORE_REASON_STARTED_SOLO
+							    : CORE_REASON_STARTED);
+	worker_tick_start(w);
 }
 
 static void usage(void)
@@ -239,29 +241,30 @@ static void start(struct worker *w, const char *conf_dir, const char *run_dir, c
 	snprintf(w->conf.name, sizeof w->conf.name, "%s", unit);
 	set_paths(w, run_dir, log_dir);
 	if (vt_unitconf_load(&w->conf, conf_dir, unit, &fail) < 0)
-		wk_die(w, "unit %s: %s", unit, fail.text);
+		worker_die(w, "unit %s: %s", unit, fail.text);
 	set_paths(w, run_dir, log_dir);
 	mkdir(log_dir, 0750);
 	take_pid_file(w);
 	unlink(w->paths.error);
-	wk_vmguard_start(w, run_dir);
-	int res = vr_open(&w->ring, RING_ENTRIES);
+	worker_vmguard_start(w, run_dir);
+	int res = ring_open(&w->ring, RING_ENTRIES);
 	if (res < 0)
-		wk_die(w,
-		       "unit %s: io_uring is not available: %s. It needs Linux 5.19 or newer. If "
-		       "it is disabled, run `echo kernel.io_uring_disabled=0 "
-		       ">/etc/sysctl.d/99-vmtwin.conf && sysctl -p /etc/sysctl.d/99-vmtwin.conf`",
-		       unit, strerror(-res));
+		worker_die(w,
+			   "unit %s: io_uring is not available: %s. It needs Linux 5.19 or newer. "
+			   "If it is disabled, run `echo kernel.io_uring_disabled=0 "
+			   ">/etc/sysctl.d/99-vmtwin.conf && sysctl -p "
+			   "/etc/sysctl.d/99-vmtwin.conf`",
+			   unit, strerror(-res));
 	await_earlier_writes(w);
 	bool damaged = open_metadata(w);
-	w->pool = vp_create(POOL_BUFFERS);
+	w->pool = pool_create(POOL_BUFFERS);
 	if (!w->pool)
-		wk_die(w, "unit %s: out of memory", unit);
+		worker_die(w, "unit %s: out of memory", unit);
 	w->core.config.incarnation = vt_random_u64() | 1;
 	w->started_ns = vt_boottime_ns();
-	wk_undo_start(w, damaged);
-	wk_master_listen(w);
-	wk_ask_listen(w);
+	worker_undo_start(w, damaged);
+	worker_master_listen(w);
+	worker_ask_listen(w);
 }
 
 /* The store keeps descriptors of files that are in use, or not durable yet. */
@@ -296,8 +299,8 @@ int main(int argc, char **argv)
 	};
 	const char *conf_dir = VT_UNIT_DIR, *run_dir = VT_RUN_DIR, *log_dir = VT_LOG_DIR;
 	int c;
-	if (argc > 1 && strcmp(argv[1], WK_JOB_OPTION) == 0)
-		return wk_undo_job(argc - 2, argv + 2);
+	if (argc > 1 && strcmp(argv[1], WORKER_JOB_OPTION) == 0)
+		return worker_undo_job(argc - 2, argv + 2);
 	w.vmdown_path = VT_VMDOWN_PATH;
 	while ((c = getopt_long(argc, argv, "+", options, NULL)) != -1) {
 		if (c == 'c')
@@ -324,11 +327,11 @@ int main(int argc, char **argv)
 	lock_memory(&w);
 	int res;
 	do {
-		res = vr_run(w.ring);
-	} while (res >= 0 && wk_undo_exchange(&w));
+		res = ring_run(w.ring);
+	} while (res >= 0 && worker_undo_exchange(&w));
 	if (res < 0)
-		wk_die(&w, "unit %s: the I/O ring failed: %s", w.conf.name, strerror(-res));
-	vl_close(w.link);
+		worker_die(&w, "unit %s: the I/O ring failed: %s", w.conf.name, strerror(-res));
+	link_close(w.link);
 	older_copy_end(w.path);
 	data_path_close(w.path);
 	metafile_close(&w.meta);

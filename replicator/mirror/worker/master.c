@@ -12,12 +12,12 @@
 
 static void receive(struct worker *w);
 
-bool wk_master_there(const struct worker *w)
+bool worker_master_there(const struct worker *w)
 {
 	return w->master.fd >= 0;
 }
 
-bool wk_master_unread(const struct worker *w)
+bool worker_master_unread(const struct worker *w)
 {
 	return recv(w->master.fd, &(char){0}, 1, MSG_PEEK | MSG_DONTWAIT) > 0;
 }
@@ -26,11 +26,11 @@ static void master_lost(struct worker *w)
 {
 	if (!w->opened)
 		return;
-	wk_forget_master(w);
-	wk_event_type(w, VC_E_MASTER_LOST);
+	worker_forget_master(w);
+	worker_event_type(w, CORE_EVENT_MASTER_LOST);
 }
 
-void wk_master_close(struct worker *w)
+void worker_master_close(struct worker *w)
 {
 	if (w->master.fd < 0)
 		return;
@@ -40,12 +40,12 @@ void wk_master_close(struct worker *w)
 	master_lost(w);
 }
 
-void wk_master_send(struct worker *w)
+void worker_master_send(struct worker *w)
 {
-	uint8_t packet[VW_PACKET_MAX];
+	uint8_t packet[WMSG_PACKET_MAX];
 	if (w->master.fd < 0)
 		return;
-	int len = vw_encode(&w->master.out, packet);
+	int len = wmsg_encode(&w->master.out, packet);
 	if (len < 0) {
 		vt_log(VT_ERR, w->conf.name, "message %d to vmtwind is too long; left out",
 		       (int)w->master.out.type);
@@ -54,33 +54,33 @@ void wk_master_send(struct worker *w)
 	if (send(w->master.fd, packet, (size_t)len, MSG_DONTWAIT | MSG_NOSIGNAL) != len) {
 		vt_log(VT_WARN, w->conf.name, "vmtwind does not take messages (%s); dropping it",
 		       strerror(errno));
-		wk_master_close(w);
+		worker_master_close(w);
 	}
 }
 
-static void on_attach(struct worker *w, const struct vw_attach *a)
+static void on_attach(struct worker *w, const struct wmsg_attach *a)
 {
 	w->who = *a;
 	if (w->opened) {
-		vl_avoid(w->link, 0);
-		vl_set_addresses(w->link, &a->at);
+		link_avoid(w->link, 0);
+		link_set_addresses(w->link, &a->at);
 	} else {
-		wk_open(w);
+		worker_open(w);
 	}
-	wk_event_type(w, VC_E_ATTACHED);
+	worker_event_type(w, CORE_EVENT_ATTACHED);
 }
 
-static void on_addresses(struct worker *w, const struct vw_addresses *at)
+static void on_addresses(struct worker *w, const struct wmsg_addresses *at)
 {
 	w->who.at = *at;
-	vl_set_addresses(w->link, at);
+	link_set_addresses(w->link, at);
 }
 
-static void on_cpg(struct worker *w, const struct vw_cpg *cpg)
+static void on_cpg(struct worker *w, const struct wmsg_cpg *cpg)
 {
-	struct vc_event e = {.type = VC_E_MSG};
-	struct vc_msg msg;
-	int res = vx_decode(&msg, cpg->payload, cpg->len);
+	struct core_event e = {.type = CORE_EVENT_MSG};
+	struct core_msg msg;
+	int res = coremsg_decode(&msg, cpg->payload, cpg->len);
 	if (res < 0) {
 		vt_log(VT_WARN, w->conf.name, "message of %s is not understood: %s",
 		       w->who.peer_name,
@@ -92,71 +92,71 @@ static void on_cpg(struct worker *w, const struct vw_cpg *cpg)
 	e.u.msg.own = cpg->sender == w->who.master;
 	e.u.msg.sender = cpg->sender;
 	e.u.msg.msg = msg;
-	wk_event(w, &e);
+	worker_event(w, &e);
 }
 
-static enum vc_departure departure(enum vw_left how)
+static enum core_departure departure(enum wmsg_left how)
 {
 	switch (how) {
-	case VW_JOINED:
-		return VC_JOINED;
-	case VW_LEFT_CLEAN:
-		return VC_LEFT_CLEAN;
-	case VW_LEFT_PROCDOWN:
-		return VC_LEFT_PROCDOWN;
-	case VW_LEFT_NODEDOWN:
+	case WMSG_JOINED:
+		return CORE_JOINED;
+	case WMSG_LEFT_CLEAN:
+		return CORE_LEFT_CLEAN;
+	case WMSG_LEFT_PROCDOWN:
+		return CORE_LEFT_PROCDOWN;
+	case WMSG_LEFT_NODEDOWN:
 		break;
 	}
-	return VC_LEFT_NODEDOWN;
+	return CORE_LEFT_NODEDOWN;
 }
 
-static void on_packet(struct worker *w, const struct vw_msg *m)
+static void on_packet(struct worker *w, const struct wmsg_msg *m)
 {
-	struct vc_event e = {0};
-	if (m->type == VW_ATTACH) {
+	struct core_event e = {0};
+	if (m->type == WMSG_ATTACH) {
 		w->master.attached = true;
 		on_attach(w, &m->u.attach);
 	}
 	if (w->master.attached)
 		w->master.heard_ns = vt_boottime_ns();
-	if (m->type == VW_ATTACH)
+	if (m->type == WMSG_ATTACH)
 		return;
-	if (m->type == VW_REQUEST) {
-		wk_request(w, m->u.request.id, &m->u.request.kv);
+	if (m->type == WMSG_REQUEST) {
+		worker_request(w, m->u.request.id, &m->u.request.kv);
 		return;
 	}
 	if (!w->opened)
 		return;
 	switch (m->type) {
-	case VW_QUORUM:
-		e.type = VC_E_QUORUM;
+	case WMSG_QUORUM:
+		e.type = CORE_EVENT_QUORUM;
 		e.u.quorum.quorate = m->u.quorum.quorate;
 		e.u.quorum.peer_member = m->u.quorum.peer_member;
 		break;
-	case VW_GROUP:
-		e.type = VC_E_GROUP;
+	case WMSG_GROUP:
+		e.type = CORE_EVENT_GROUP;
 		e.u.group.member = m->u.group.member;
 		e.u.group.how = departure(m->u.group.how);
 		break;
-	case VW_ADDRESSES:
+	case WMSG_ADDRESSES:
 		on_addresses(w, &m->u.addresses);
 		return;
-	case VW_AVOID:
-		vl_avoid(w->link, m->u.avoided_rings);
+	case WMSG_AVOID:
+		link_avoid(w->link, m->u.avoided_rings);
 		return;
-	case VW_CPG:
+	case WMSG_CPG:
 		on_cpg(w, &m->u.cpg);
 		return;
-	case VW_UNIT_DOWN:
-		e.type = VC_E_UNIT_DOWN;
+	case WMSG_UNIT_DOWN:
+		e.type = CORE_EVENT_UNIT_DOWN;
 		e.u.incarnation = m->u.unit_down.incarnation;
 		break;
-	case VW_PROOF:
-		e.type = VC_E_PROOF;
+	case WMSG_PROOF:
+		e.type = CORE_EVENT_PROOF;
 		e.u.sent_ns = m->u.proof.sent_ns;
 		break;
-	case VW_FENCE:
-		e.type = VC_E_FENCE;
+	case WMSG_FENCE:
+		e.type = CORE_EVENT_FENCE;
 		e.u.fence.read_ns = m->u.fence.read_ns;
 		e.u.fence.record = m->u.fence.peer_record;
 		e.u.fence.known = m->u.fence.known;
@@ -165,10 +165,10 @@ static void on_packet(struct worker *w, const struct vw_msg *m)
 	default:
 		return;
 	}
-	wk_event(w, &e);
+	worker_event(w, &e);
 }
 
-static void on_received(struct vr_op *op, int res, bool more)
+static void on_received(struct ring_op *op, int res, bool more)
 {
 	struct worker *w = (struct worker *)((char *)op - offsetof(struct worker, master.recv_op));
 	(void)more;
@@ -187,7 +187,7 @@ static void on_received(struct vr_op *op, int res, bool more)
 		master_lost(w);
 		return;
 	}
-	if (vw_decode(&w->master.in, w->master.packet, (size_t)res) == 0)
+	if (wmsg_decode(&w->master.in, w->master.packet, (size_t)res) == 0)
 		on_packet(w, &w->master.in);
 	else
 		vt_log(VT_WARN, w->conf.name, "a message of vmtwind is not understood; ignored");
@@ -203,16 +203,16 @@ static void receive(struct worker *w)
 {
 	if (w->master.receiving)
 		return;
-	struct io_uring_sqe *sqe = vr_sqe(w->ring);
+	struct io_uring_sqe *sqe = ring_sqe(w->ring);
 	io_uring_prep_recv(sqe, w->master.fd, w->master.packet, sizeof w->master.packet, 0);
 	w->master.recv_op.done = on_received;
 	w->master.receiving = true;
-	vr_attach(sqe, &w->master.recv_op);
+	ring_attach(sqe, &w->master.recv_op);
 }
 
 static void accept_next(struct worker *w);
 
-static void on_accepted(struct vr_op *op, int res, bool more)
+static void on_accepted(struct ring_op *op, int res, bool more)
 {
 	struct worker *w =
 	    (struct worker *)((char *)op - offsetof(struct worker, master.accept_op));
@@ -220,14 +220,14 @@ static void on_accepted(struct vr_op *op, int res, bool more)
 	accept_next(w);
 	if (res < 0)
 		return;
-	wk_master_close(w); /* a new master replaces the old one */
+	worker_master_close(w); /* a new master replaces the old one */
 	w->master.fd = res;
 	w->master.attached = false;
-	w->master.out = (struct vw_msg){.type = VW_HELLO};
+	w->master.out = (struct wmsg_msg){.type = WMSG_HELLO};
 	w->master.out.u.hello.incarnation = w->core.config.incarnation;
 	w->master.out.u.hello.pid = (uint32_t)getpid();
 	snprintf(w->master.out.u.hello.unit, sizeof w->master.out.u.hello.unit, "%s", w->conf.name);
-	wk_master_send(w);
+	worker_master_send(w);
 	w->shown_valid = false; /* it is to be told what we show */
 	if (w->master.dying_fd < 0 && w->master.fd >= 0)
 		receive(w);
@@ -235,28 +235,29 @@ static void on_accepted(struct vr_op *op, int res, bool more)
 
 static void accept_next(struct worker *w)
 {
-	struct io_uring_sqe *sqe = vr_sqe(w->ring);
+	struct io_uring_sqe *sqe = ring_sqe(w->ring);
 	io_uring_prep_accept(sqe, w->master.listen_fd, NULL, NULL, SOCK_CLOEXEC);
 	w->master.accept_op.done = on_accepted;
-	vr_attach(sqe, &w->master.accept_op);
+	ring_attach(sqe, &w->master.accept_op);
 }
 
-int wk_listen(struct worker *w, const char *path)
+int worker_listen(struct worker *w, const char *path)
 {
 	struct sockaddr_un at = {.sun_family = AF_UNIX};
 	if (strlen(path) >= sizeof at.sun_path)
-		wk_die(w, "unit %s: the path %s is too long for a socket", w->conf.name, path);
+		worker_die(w, "unit %s: the path %s is too long for a socket", w->conf.name, path);
 	memcpy(at.sun_path, path, strlen(path) + 1);
 	unlink(at.sun_path); /* ours: the pid file's lock is held */
 	int fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0);
 	if (fd < 0 || bind(fd, (struct sockaddr *)&at, sizeof at) < 0 || listen(fd, 4) < 0)
-		wk_die(w, "unit %s: cannot listen on %s: %s", w->conf.name, path, strerror(errno));
+		worker_die(w, "unit %s: cannot listen on %s: %s", w->conf.name, path,
+			   strerror(errno));
 	return fd;
 }
 
-void wk_master_listen(struct worker *w)
+void worker_master_listen(struct worker *w)
 {
 	w->master.fd = w->master.dying_fd = -1;
-	w->master.listen_fd = wk_listen(w, w->paths.sock);
+	w->master.listen_fd = worker_listen(w, w->paths.sock);
 	accept_next(w);
 }

@@ -15,20 +15,21 @@
 
 /* ---- the mount ------------------------------------------------------------------------------- */
 
-struct vc_use wk_use(const struct worker *w)
+struct core_use worker_use(const struct worker *w)
 {
-	return (struct vc_use){
+	return (struct core_use){
 	    .changes = front_changes(w->path),
 	    .writers = front_has_writers(w->path),
-	    .ahead = wk_is_ahead(w),
-	    .may_pause = wk_may_pause(w),
+	    .ahead = worker_is_ahead(w),
+	    .may_pause = worker_may_pause(w),
 	};
 }
 
-void wk_move_follow(struct worker *w)
+void worker_move_follow(struct worker *w)
 {
-	front_set_move(w->path, (struct path_move){.under_way = w->core.move.stage != VC_MOVE_NONE,
-						   .shut = vc_shuts_out_writers(&w->core)});
+	front_set_move(w->path,
+		       (struct path_move){.under_way = w->core.move.stage != CORE_MOVE_NONE,
+					  .shut = core_shuts_out_writers(&w->core)});
 	if (!w->hand_over.since_ns || w->core.move.open_until_ns)
 		return;
 	w->hand_over.took_ms =
@@ -37,37 +38,38 @@ void wk_move_follow(struct worker *w)
 }
 
 /* The role changes by three flushes in a row, and the guest is paused meanwhile. */
-void wk_move_disk_took(const struct worker *w, uint64_t since_ns)
+void worker_move_disk_took(const struct worker *w, uint64_t since_ns)
 {
 	uint64_t ms = (vt_boottime_ns() - since_ns) / VT_NS_PER_MS;
-	if (w->core.move.stage != VC_MOVE_NONE && ms >= SLOW_DISK_MS)
+	if (w->core.move.stage != CORE_MOVE_NONE && ms >= SLOW_DISK_MS)
 		vt_log(VT_NOTICE, w->conf.name,
 		       "the move has waited %" PRIu64 " ms for a flush of this host's disk", ms);
 }
 
-void wk_move_closed(void *ctx)
+void worker_move_closed(void *ctx)
 {
 	struct worker *w = ctx;
-	wk_event(w, &(struct vc_event){.type = VC_E_CLOSED, .u.changes = front_changes(w->path)});
+	worker_event(w, &(struct core_event){.type = CORE_EVENT_CLOSED,
+					     .u.changes = front_changes(w->path)});
 }
 
-void wk_move_open_waits(void *ctx)
+void worker_move_open_waits(void *ctx)
 {
 	struct worker *w = ctx;
-	if (!w->hand_over.since_ns && w->core.role != VC_PRIMARY)
+	if (!w->hand_over.since_ns && w->core.role != CORE_PRIMARY)
 		w->hand_over.since_ns = vt_boottime_ns();
-	wk_event_type(w, VC_E_OPEN);
+	worker_event_type(w, CORE_EVENT_OPEN);
 }
 
 /* ---- the agents ------------------------------------------------------------------------------ */
 
-void wk_move_reap(struct worker *w)
+void worker_move_reap(struct worker *w)
 {
 	if (w->receiver_pid && waitpid(w->receiver_pid, NULL, WNOHANG) != 0)
 		w->receiver_pid = 0;
 }
 
-void wk_move_receive(struct worker *w)
+void worker_move_receive(struct worker *w)
 {
 	char unit[VT_UNIT_NAME_MAX + 32];
 	/* The agents know no other workers. */
@@ -75,7 +77,7 @@ void wk_move_receive(struct worker *w)
 		return;
 	snprintf(unit, sizeof unit, "OCF_RESKEY_unit=%s", w->conf.name);
 	const char *argv[] = {"/usr/bin/env", unit, VT_VM_AGENT_PATH, "receive", NULL};
-	wk_move_reap(w);
+	worker_move_reap(w);
 	pid_t pid = vt_spawn(argv, -1, VT_SPAWN_DETACHED);
 	w->receiver_pid = pid > 0 ? pid : 0;
 	if (pid < 0)
@@ -83,26 +85,26 @@ void wk_move_receive(struct worker *w)
 		       VT_VM_AGENT_PATH, strerror(-pid));
 }
 
-bool wk_answer_move(struct worker *w, uint32_t id, const char *cmd)
+bool worker_answer_move(struct worker *w, uint32_t id, const char *cmd)
 {
-	const struct vc_move *m = &w->core.move;
-	struct vc_event e = {.type = VC_E_MOVE};
+	const struct core_move *m = &w->core.move;
+	struct core_event e = {.type = CORE_EVENT_MOVE};
 	bool leaves = m->id && m->from_here;
 	if (strcmp(cmd, "move-begin") == 0 || strcmp(cmd, "move-on") == 0) {
 		if (strcmp(cmd, "move-on") == 0)
 			e.u.move = leaves ? m->id : ~m->id;
-		wk_ask_core(w, id, &e);
+		worker_ask_core(w, id, &e);
 		return true;
 	}
 	if (strcmp(cmd, "move-take") == 0)
-		wk_move_open_waits(w);
+		worker_move_open_waits(w);
 	else if (strcmp(cmd, "move-park") != 0 && strcmp(cmd, "move-end") != 0)
 		return false;
 	else if (leaves && strcmp(cmd, "move-end") == 0)
-		wk_event_type(w, VC_E_MOVE_END);
-	else if (leaves && m->stage == VC_MOVE_COPYING)
+		worker_event_type(w, CORE_EVENT_MOVE_END);
+	else if (leaves && m->stage == CORE_MOVE_COPYING)
 		front_park(w->path);
-	wk_reply(w, id, 0, NULL);
+	worker_reply(w, id, 0, NULL);
 	return true;
 }
 
@@ -110,7 +112,7 @@ bool wk_answer_move(struct worker *w, uint32_t id, const char *cmd)
 static void put_tunnel(const struct worker *w, struct vt_kv *kv, int ring)
 {
 	bool listens = w->core.config.slot == 0;
-	char others[VW_RINGS * VW_ADDR_MAX] = "";
+	char others[WMSG_RINGS * WMSG_ADDR_MAX] = "";
 	size_t n = 0;
 	for (int i = 0; i < w->who.at.rings && n < sizeof others; i++)
 		if (i != ring)
@@ -123,17 +125,19 @@ static void put_tunnel(const struct worker *w, struct vt_kv *kv, int ring)
 	vt_kv_add(kv, "move-port", "%u", w->conf.port);
 }
 
-void wk_move_put(const struct worker *w, struct vt_kv *kv)
+void worker_move_put(const struct worker *w, struct vt_kv *kv)
 {
-	const struct vc_move *m = &w->core.move;
-	int ring = vl_ring(w->link);
-	const char *stage = m->stage == VC_MOVE_NONE ? "none" : m->from_here ? "leaves" : "arrives";
+	const struct core_move *m = &w->core.move;
+	int ring = link_ring(w->link);
+	const char *stage = m->stage == CORE_MOVE_NONE ? "none"
+			    : m->from_here	       ? "leaves"
+						       : "arrives";
 	vt_kv_add(kv, "move", "%s", stage);
-	vt_kv_add(kv, "move-left", "%d", vc_has_left(&w->core));
+	vt_kv_add(kv, "move-left", "%d", core_has_left(&w->core));
 	vt_kv_add(kv, "move-old-peer", "%d", w->core.link_up && !w->core.peer_hands_over);
 	vt_kv_add(kv, "move-took-ms", "%u", w->hand_over.took_ms);
 	if (ring >= 0)
 		vt_kv_add(kv, "move-self", "%s", w->who.at.self[ring]);
-	if (m->stage != VC_MOVE_NONE && ring >= 0)
+	if (m->stage != CORE_MOVE_NONE && ring >= 0)
 		put_tunnel(w, kv, ring);
 }

@@ -5,11 +5,11 @@
 
 #define READ_NS 5000000000u
 
-void wk_resync_limit(struct worker *w, uint64_t now)
+void worker_resync_limit(struct worker *w, uint64_t now)
 {
 	struct vt_unitconf conf;
 	struct vt_fail why;
-	bool source = w->core.phase == VC_SOURCE;
+	bool source = w->core.phase == CORE_SOURCE;
 	if (!source || (w->limit_ns && now - w->limit_ns < READ_NS)) {
 		w->limit_ns = source ? w->limit_ns : 0;
 		return;

@@ -29,45 +29,45 @@
 #define AGAIN_NS 60000000000u	      /* undo = required */
 #define DELETE_AGAIN_NS 600000000000u /* what could not be deleted */
 
-static struct worker *worker_of(struct vr_timer *t)
+static struct worker *worker_of(struct ring_timer *t)
 {
 	return (struct worker *)((char *)t - offsetof(struct worker, undo.timer));
 }
 
-bool wk_undo_usable(const struct worker *w)
+bool worker_undo_usable(const struct worker *w)
 {
-	return w->undo.there && w->core.d.standing == VC_SYNCING && w->core.d.undo != 0 &&
+	return w->undo.there && w->core.d.standing == CORE_SYNCING && w->core.d.undo != 0 &&
 	       w->core.d.undo == w->undo.older.era;
 }
 
 /* Most of the time there is nothing to look after. */
 static void schedule_poll(struct worker *w)
 {
-	struct wk_undo *u = &w->undo;
+	struct worker_undo *u = &w->undo;
 	uint64_t now = vt_boottime_ns(),
 		 soon = POLL_MIN_NS + (now - u->begun_ns) / POLL_ELAPSED_DIVISOR;
 	if (u->busy)
-		vr_timer_arm(w->ring, &u->timer, now + (soon < POLL_MAX_NS ? soon : POLL_MAX_NS));
+		ring_timer_arm(w->ring, &u->timer, now + (soon < POLL_MAX_NS ? soon : POLL_MAX_NS));
 	else if (u->go_waits || u->there || u->rest)
-		vr_timer_arm(w->ring, &u->timer, now + SECOND_NS);
+		ring_timer_arm(w->ring, &u->timer, now + SECOND_NS);
 }
 
 /* ---- the process that does it ---------------------------------------------------------------- */
 
 static int start_job(struct worker *w, const char *what)
 {
-	struct wk_undo *u = &w->undo;
-	const struct vc_era *last = vc_eralog_last(&w->core.d.log);
+	struct worker_undo *u = &w->undo;
+	const struct core_era *last = core_eralog_last(&w->core.d.log);
 	char self[16], era[24];
 	snprintf(self, sizeof self, "%d", (int)getpid());
 	snprintf(era, sizeof era, "%llu", last ? (unsigned long long)last->number : 0ull);
 	const char *argv[] = {"/proc/self/exe",
-			      WK_JOB_OPTION,
+			      WORKER_JOB_OPTION,
 			      self,
 			      w->conf.name,
 			      what,
 			      w->conf.store,
-			      u->job == WK_KEEPS ? era : NULL,
+			      u->job == WORKER_KEEPS ? era : NULL,
 			      NULL};
 	pid_t pid = vt_spawn(argv, -1, VT_SPAWN_DETACHED);
 	u->pid = pid > 0 ? pid : 0;
@@ -80,9 +80,9 @@ static int start_job(struct worker *w, const char *what)
 }
 
 /* What it deletes can wait. */
-static void stop_deleting(const struct wk_undo *u)
+static void stop_deleting(const struct worker_undo *u)
 {
-	if (u->pid && u->job == WK_DELETES)
+	if (u->pid && u->job == WORKER_DELETES)
 		kill(u->pid, SIGKILL);
 }
 
@@ -95,19 +95,19 @@ static bool needs_the_space(const struct worker *w)
 	struct statvfs fs;
 	data_path_progress(w->path, &p);
 	return w->conf.undo != VT_UNDO_REQUIRED &&
-	       (p.no_space || (statvfs(w->conf.store, &fs) == 0 && vs_room_lacks(&fs)));
+	       (p.no_space || (statvfs(w->conf.store, &fs) == 0 && store_room_lacks(&fs)));
 }
 
 /* What is overwritten is kept until the disk says that the older copy does not count any more. */
 static void make_room(struct worker *w)
 {
-	struct wk_undo *u = &w->undo;
+	struct worker_undo *u = &w->undo;
 	struct vt_fail fail = {0};
-	if (!wk_undo_usable(w) || !needs_the_space(w))
+	if (!worker_undo_usable(w) || !needs_the_space(w))
 		return;
-	if (vs_older_give_up(w->conf.store, &fail) < 0)
-		wk_die(w, "unit %s: the older copy in %s cannot be deleted: %s. Check the disk",
-		       w->conf.name, w->conf.store, fail.text);
+	if (store_older_give_up(w->conf.store, &fail) < 0)
+		worker_die(w, "unit %s: the older copy in %s cannot be deleted: %s. Check the disk",
+			   w->conf.name, w->conf.store, fail.text);
 	older_copy_end(w->path);
 	u->there = false;
 	u->rest = true;
@@ -124,15 +124,15 @@ static void make_room(struct worker *w)
 /* Nothing was written to the copy since it was begun: an era would tell. */
 static bool is_as_it_was(const struct worker *w)
 {
-	const struct vc_era *last = vc_eralog_last(&w->core.d.log);
-	return last && last->id == w->undo.era_id && w->core.d.standing != VC_SYNCING &&
-	       w->core.role == VC_SECONDARY;
+	const struct core_era *last = core_eralog_last(&w->core.d.log);
+	return last && last->id == w->undo.era_id && w->core.d.standing != CORE_SYNCING &&
+	       w->core.role == CORE_SECONDARY;
 }
 
 /* The source goes on, unless the unit's file insists. */
 static void go_on(struct worker *w)
 {
-	struct wk_undo *u = &w->undo;
+	struct worker_undo *u = &w->undo;
 	if (!u->go_waits)
 		return;
 	if (!u->there && w->conf.undo == VT_UNDO_REQUIRED) {
@@ -141,12 +141,12 @@ static void go_on(struct worker *w)
 	}
 	u->go_waits = false;
 	w->core.config.keeps_undo = u->there;
-	wk_event(w, &u->go);
+	worker_event(w, &u->go);
 }
 
 static void none_kept(struct worker *w, const char *why)
 {
-	struct wk_undo *u = &w->undo;
+	struct worker_undo *u = &w->undo;
 	bool required = w->conf.undo == VT_UNDO_REQUIRED;
 	snprintf(u->why, sizeof u->why, "%s%s",
 		 required ? "the unit's file says undo = required, but no older copy can be kept: "
@@ -159,7 +159,7 @@ static void none_kept(struct worker *w, const char *why)
 
 static bool had_no_space(int status)
 {
-	return WIFEXITED(status) && WEXITSTATUS(status) == WK_JOB_NO_SPACE;
+	return WIFEXITED(status) && WEXITSTATUS(status) == WORKER_JOB_NO_SPACE;
 }
 
 static bool took_too_long(int status)
@@ -177,7 +177,7 @@ static const char *reason_of(int status)
 	return had_no_space(status) ? "the disk is full" : "the log has the reason";
 }
 
-static bool shares(const struct wk_undo *u)
+static bool shares(const struct worker_undo *u)
 {
 	return u->can && !u->use_links;
 }
@@ -202,9 +202,9 @@ static bool turns_to_links(struct worker *w, int status)
 
 static void copied(struct worker *w, int status)
 {
-	struct wk_undo *u = &w->undo;
+	struct worker_undo *u = &w->undo;
 	u->there = status == 0 && is_as_it_was(w) &&
-		   vs_older_find(w->conf.store, &u->older, NULL) == VS_OLDER_KEPT;
+		   store_older_find(w->conf.store, &u->older, NULL) == STORE_OLDER_KEPT;
 	u->rest = true; /* an earlier one, or this */
 	u->foreign = false;
 	u->cleanup_ns = 0;
@@ -236,29 +236,29 @@ static void on_flushed(void *ctx, int res)
 
 static void begin(struct worker *w)
 {
-	struct wk_undo *u = &w->undo;
-	const struct vc_era *last = vc_eralog_last(&w->core.d.log);
+	struct worker_undo *u = &w->undo;
+	const struct core_era *last = core_eralog_last(&w->core.d.log);
 	older_copy_end(w->path); /* of the last resync, if that copy could not be deleted yet */
 	u->there = false;
-	u->job = WK_KEEPS;
+	u->job = WORKER_KEEPS;
 	u->busy = true;
 	u->begun_ns = vt_boottime_ns();
 	u->era_id = last ? last->id : 0;
 	path_flush(w->path, on_flushed, w);
 }
 
-bool wk_undo_intercept_go(struct worker *w, const struct vc_event *e)
+bool worker_undo_intercept_go(struct worker *w, const struct core_event *e)
 {
-	struct wk_undo *u = &w->undo;
-	const struct vc_state *s = &w->core;
-	if (e->u.msg.msg.type != VC_M_GO)
+	struct worker_undo *u = &w->undo;
+	const struct core_state *s = &w->core;
+	if (e->u.msg.msg.type != CORE_MSG_GO)
 		return false;
 	w->core.config.keeps_undo = false;
 	u->why[0] = '\0';
 	make_room(w);
 	/* A VM that runs on this copy is ended at once. A copy that is incomplete already is not
 	 * worth it; the older one stays. */
-	if (s->role != VC_SECONDARY || s->d.standing == VC_SYNCING || s->d.log.count == 0 ||
+	if (s->role != CORE_SECONDARY || s->d.standing == CORE_SYNCING || s->d.log.count == 0 ||
 	    w->conf.undo == VT_UNDO_OFF)
 		return false;
 	u->go = *e;
@@ -277,8 +277,8 @@ bool wk_undo_intercept_go(struct worker *w, const struct vc_event *e)
 /* all: the older copy too. */
 static void discard(struct worker *w, bool all)
 {
-	struct wk_undo *u = &w->undo;
-	u->job = WK_DELETES;
+	struct worker_undo *u = &w->undo;
+	u->job = WORKER_DELETES;
 	u->there &= !all;
 	u->rest = start_job(w, all ? "drop" : "tidy") < 0;
 	u->cleanup_ns = vt_boottime_ns() + DELETE_AGAIN_NS;
@@ -289,7 +289,7 @@ static void exchange_soon(struct worker *w)
 {
 	w->undo.returns = false;
 	w->undo.back = true;
-	vr_stop(w->ring);
+	ring_stop(w->ring);
 }
 
 /* The core is in the middle of its step, so the worker ends. The operator learns why before. */
@@ -297,7 +297,7 @@ static void not_restored(struct worker *w, int status)
 {
 	char text[512 + 3 * VT_PATH_MAX];
 	const char *store = w->conf.store;
-	bool damaged = WIFEXITED(status) && WEXITSTATUS(status) == WK_JOB_DAMAGED;
+	bool damaged = WIFEXITED(status) && WEXITSTATUS(status) == WORKER_JOB_DAMAGED;
 	vt_message(text, sizeof text,
 		   "unit %s: the older copy %s; the unit's log has the details. This host was not "
 		   "forced. %s To give the older copy up and use the incomplete one, run `%s`, "
@@ -309,23 +309,23 @@ static void not_restored(struct worker *w, int status)
 		   VT_SHELL("mv", VT_WORD("%s/before", store),
 			    VT_WORD("%s/before.damaged", store)));
 	if (w->force_id)
-		wk_reply(w, w->force_id, -EIO, text);
-	wk_die(w, "%s", text);
+		worker_reply(w, w->force_id, -EIO, text);
+	worker_die(w, "%s", text);
 }
 
 static void job_ended(struct worker *w, int status)
 {
-	struct wk_undo *u = &w->undo;
+	struct worker_undo *u = &w->undo;
 	u->pid = 0;
 	u->busy = false;
 	/* It could not say why. Not after its alarm, nor after stop_deleting. */
-	if (WIFSIGNALED(status) && !took_too_long(status) && u->job != WK_DELETES)
+	if (WIFSIGNALED(status) && !took_too_long(status) && u->job != WORKER_DELETES)
 		vt_log(VT_WARN, w->conf.name,
 		       "the process for the older copy in %s was ended by signal %d (%s)",
 		       w->conf.store, WTERMSIG(status), strsignal(WTERMSIG(status)));
-	if (u->job == WK_KEEPS)
+	if (u->job == WORKER_KEEPS)
 		copied(w, status);
-	else if (u->job == WK_DELETES)
+	else if (u->job == WORKER_DELETES)
 		u->rest |= status != 0;
 	else if (status == 0)
 		exchange_soon(w);
@@ -336,35 +336,35 @@ static void job_ended(struct worker *w, int status)
 /* What was overwritten is put back first, which may take as long as the disk needs. */
 static void restore(struct worker *w)
 {
-	struct wk_undo *u = &w->undo;
+	struct worker_undo *u = &w->undo;
 	w->actions.since_ns = vt_boottime_ns();
 	stop_deleting(u);
 	if (u->busy)
 		return;
 	vt_log(VT_NOTICE, w->conf.name, "putting back what the resynchronisation has overwritten");
-	u->job = WK_RESTORES;
+	u->job = WORKER_RESTORES;
 	if (start_job(w, "restore") < 0)
 		job_ended(w, -1);
 }
 
 static void maintain_older_copy(struct worker *w, uint64_t now)
 {
-	const struct wk_undo *u = &w->undo;
+	const struct worker_undo *u = &w->undo;
 	/* In the middle of a decision it may be about to count. */
 	if (!w->opened || w->ending || w->actions.waiting || w->event_count > 0)
 		return;
-	if (w->core.phase == VC_TARGET)
+	if (w->core.phase == CORE_TARGET)
 		make_room(w); /* also while something else is deleted, which may take long */
-	if (!wk_undo_usable(w))
+	if (!worker_undo_usable(w))
 		older_copy_end(w->path); /* the same: no write is to wait or fail for it any more */
 	if (u->busy)
 		return;
-	if (u->go_waits && w->core.phase != VC_LINKING) {
+	if (u->go_waits && w->core.phase != CORE_LINKING) {
 		w->undo.go_waits = false; /* the source is gone, or this host is to have the VM */
 	} else if (u->go_waits) {
 		if (now >= u->again_ns)
 			begin(w);
-	} else if (u->there && !wk_undo_usable(w)) {
+	} else if (u->there && !worker_undo_usable(w)) {
 		vt_log(VT_NOTICE, w->conf.name,
 		       "the older copy of the data is not needed any more, and is deleted");
 		discard(w, true);
@@ -373,7 +373,7 @@ static void maintain_older_copy(struct worker *w, uint64_t now)
 	}
 }
 
-static void on_timer(struct vr_timer *t)
+static void on_timer(struct ring_timer *t)
 {
 	struct worker *w = worker_of(t);
 	int status;
@@ -391,75 +391,76 @@ static void on_timer(struct vr_timer *t)
 static void exchange(struct worker *w)
 {
 	struct vt_fail fail = {0};
-	if (vs_older_exchange(w->conf.store, &fail) < 0)
-		wk_die(w, "unit %s: the older copy in %s: %s. Check the disk", w->conf.name,
-		       w->conf.store, fail.text);
+	if (store_older_exchange(w->conf.store, &fail) < 0)
+		worker_die(w, "unit %s: the older copy in %s: %s. Check the disk", w->conf.name,
+			   w->conf.store, fail.text);
 }
 
-void wk_undo_start(struct worker *w, bool damaged)
+void worker_undo_start(struct worker *w, bool damaged)
 {
-	struct wk_undo *u = &w->undo;
+	struct worker_undo *u = &w->undo;
 	struct vt_fail fail = {0};
-	bool leads_back = w->first.standing == VC_SYNCING && w->first.undo != 0;
+	bool leads_back = w->first.standing == CORE_SYNCING && w->first.undo != 0;
 	int dir = open(w->conf.store, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	u->can = dir >= 0 && w->conf.undo != VT_UNDO_OFF && vs_can_clone(dir);
+	u->can = dir >= 0 && w->conf.undo != VT_UNDO_OFF && store_can_clone(dir);
 	if (dir >= 0)
 		close(dir);
-	int place = vs_older_find(w->conf.store, &u->older, &fail);
+	int place = store_older_find(w->conf.store, &u->older, &fail);
 	/* The resync would overwrite its files and keep nothing. A later worker that can read it
 	 * would return to that. */
 	if (leads_back && place < 0 && place != -ESTALE && place != -EBADMSG)
-		wk_die(w,
-		       "unit %s: the older copy in %s cannot be read: %s. Check the disk. To give "
-		       "it up, run `%s`",
-		       w->conf.name, w->conf.store, fail.text,
-		       VT_SHELL("mv", VT_WORD("%s/before", w->conf.store),
-				VT_WORD("%s/before.damaged", w->conf.store)));
+		worker_die(w,
+			   "unit %s: the older copy in %s cannot be read: %s. Check the disk. To "
+			   "give it up, run `%s`",
+			   w->conf.name, w->conf.store, fail.text,
+			   VT_SHELL("mv", VT_WORD("%s/before", w->conf.store),
+				    VT_WORD("%s/before.damaged", w->conf.store)));
 	if (place < 0)
 		vt_log(VT_WARN, w->conf.name, "the older copy in %s is not used: %s", w->conf.store,
 		       fail.text);
 	/* The exchange was not recorded, and the operator got no answer: as if it had not been. */
-	if (place == VS_OLDER_IN_USE && leads_back)
+	if (place == STORE_OLDER_IN_USE && leads_back)
 		exchange(w);
 	/* The lost record may have said that `data` is being overwritten. A later era would say
 	 * that this has ended. */
-	const struct vc_era *last = vc_eralog_last(&w->first.log);
-	if (damaged && place == VS_OLDER_KEPT && last && last->number == u->older.era) {
-		w->first.standing = VC_SYNCING;
+	const struct core_era *last = core_eralog_last(&w->first.log);
+	if (damaged && place == STORE_OLDER_KEPT && last && last->number == u->older.era) {
+		w->first.standing = CORE_SYNCING;
 		w->first.undo = u->older.era;
 	}
-	u->there = place > VS_OLDER_NONE;
+	u->there = place > STORE_OLDER_NONE;
 	u->foreign = place < 0;
-	u->rest = vs_older_leftovers(w->conf.store);
+	u->rest = store_older_leftovers(w->conf.store);
 	u->timer.fire = on_timer;
 	schedule_poll(w);
 }
 
-void wk_undo_refresh(struct worker *w)
+void worker_undo_refresh(struct worker *w)
 {
-	struct vs_older older;
-	if (wk_undo_usable(w) && vs_older_find(w->conf.store, &older, NULL) == VS_OLDER_NONE) {
+	struct store_older older;
+	if (worker_undo_usable(w) &&
+	    store_older_find(w->conf.store, &older, NULL) == STORE_OLDER_NONE) {
 		w->undo.there = false;
 		w->shown_valid = false;
 	}
 }
 
-enum vc_event_type wk_undo_request(struct worker *w)
+enum core_event_type worker_undo_request(struct worker *w)
 {
-	enum vc_reason why;
-	bool back = wk_undo_usable(w) && wk_dry_run_force(w, vt_boottime_ns(), &why) == 0;
-	return back ? VC_E_UNDO : VC_E_FORCE;
+	enum core_reason why;
+	bool back = worker_undo_usable(w) && worker_dry_run_force(w, vt_boottime_ns(), &why) == 0;
+	return back ? CORE_EVENT_UNDO : CORE_EVENT_FORCE;
 }
 
-void wk_undo_target(struct worker *w)
+void worker_undo_target(struct worker *w)
 {
-	if (!wk_undo_usable(w))
+	if (!worker_undo_usable(w))
 		older_copy_end(w->path);
 	else if (w->undo.older.linked)
 		older_copy_begin(w->path, w->conf.store);
 }
 
-void wk_undo_back(struct worker *w)
+void worker_undo_back(struct worker *w)
 {
 	w->undo.returns = w->undo.older.linked;
 	if (w->undo.returns)
@@ -468,9 +469,9 @@ void wk_undo_back(struct worker *w)
 		exchange_soon(w);
 }
 
-bool wk_undo_exchange(struct worker *w)
+bool worker_undo_exchange(struct worker *w)
 {
-	struct wk_undo *u = &w->undo;
+	struct worker_undo *u = &w->undo;
 	if (!u->back)
 		return false;
 	u->back = false;
@@ -481,26 +482,26 @@ bool wk_undo_exchange(struct worker *w)
 	w->verify = NULL;
 	w->path = NULL;
 	exchange(w);
-	wk_open_path(w);
+	worker_open_path(w);
 	w->incomplete = false;
-	wk_action_done(w);
+	worker_action_done(w);
 	return true;
 }
 
 /* ---- what is said of it ---------------------------------------------------------------------- */
 
-const char *wk_undo_why(const struct worker *w)
+const char *worker_undo_why(const struct worker *w)
 {
-	bool waits = w->undo.go_waits && w->core.phase == VC_LINKING;
-	return waits || w->core.phase == VC_TARGET ? w->undo.why : "";
+	bool waits = w->undo.go_waits && w->core.phase == CORE_LINKING;
+	return waits || w->core.phase == CORE_TARGET ? w->undo.why : "";
 }
 
-void wk_undo_describe(const struct worker *w, char *changes, char *loses, size_t cap)
+void worker_undo_describe(const struct worker *w, char *changes, char *loses, size_t cap)
 {
 	char when[32] = "a time not known";
 	struct tm tm;
 	time_t at = w->undo.older.last_write_s;
-	if (!wk_undo_usable(w))
+	if (!worker_undo_usable(w))
 		return;
 	if (gmtime_r(&at, &tm))
 		strftime(when, sizeof when, "%Y-%m-%dT%H:%M:%SZ", &tm);

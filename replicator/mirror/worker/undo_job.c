@@ -21,14 +21,14 @@ static int code_of(int rc)
 {
 	switch (rc) {
 	case 0:
-		return WK_JOB_DONE;
+		return WORKER_JOB_DONE;
 	case -ENOSPC:
 	case -EDQUOT:
-		return WK_JOB_NO_SPACE;
+		return WORKER_JOB_NO_SPACE;
 	case -EBADMSG:
-		return WK_JOB_DAMAGED;
+		return WORKER_JOB_DAMAGED;
 	default:
-		return WK_JOB_FAILED;
+		return WORKER_JOB_FAILED;
 	}
 }
 
@@ -38,26 +38,26 @@ static void others_first(void)
 	(void)syscall(SYS_ioprio_set, IO_OF_PROCESS, 0, IO_IDLE);
 }
 
-int wk_undo_job(int argc, char **argv)
+int worker_undo_job(int argc, char **argv)
 {
 	struct vt_fail fail = {0};
 	int rc;
 	if (argc < 4)
-		return WK_JOB_FAILED;
+		return WORKER_JOB_FAILED;
 	const char *unit = argv[1], *what = argv[2], *store = argv[3];
 	prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0);
 	if (getppid() != (pid_t)strtol(argv[0], NULL, 10))
-		return WK_JOB_FAILED; /* the worker is dead already, and the next may run */
+		return WORKER_JOB_FAILED; /* the worker is dead already, and the next may run */
 	prctl(PR_SET_NAME, "vmtwin-copy", 0, 0, 0); /* the agents look for workers by their name */
 	if (argc == 5) {
-		alarm(WK_JOB_KEEP_S);
-		rc = vs_older_keep(store, strtoull(argv[4], NULL, 10), strcmp(what, "link") == 0,
-				   &fail);
+		alarm(WORKER_JOB_KEEP_S);
+		rc = store_older_keep(store, strtoull(argv[4], NULL, 10), strcmp(what, "link") == 0,
+				      &fail);
 	} else if (strcmp(what, "restore") == 0) {
-		rc = vs_undo_restore(store, &fail);
+		rc = store_undo_restore(store, &fail);
 	} else {
 		others_first();
-		rc = vs_older_drop(store, strcmp(what, "drop") == 0, &fail);
+		rc = store_older_drop(store, strcmp(what, "drop") == 0, &fail);
 	}
 	if (rc < 0)
 		vt_log(VT_WARN, unit, "the older copy in %s: %s", store, fail.text);

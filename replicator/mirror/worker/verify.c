@@ -28,7 +28,7 @@ static void replaced_dir(struct worker *w, char *out, size_t cap)
 	w->verify_s = now;
 	gmtime_r(&now, &tm);
 	strftime(stamp, sizeof stamp, "%Y%m%d-%H%M%S", &tm);
-	snprintf(out, cap, "%s/" VS_REPLACED "/%s", w->conf.store, stamp);
+	snprintf(out, cap, "%s/" STORE_REPLACED "/%s", w->conf.store, stamp);
 }
 
 static void start(struct worker *w, struct verify **v, uint32_t id, bool gentle)
@@ -39,12 +39,12 @@ static void start(struct worker *w, struct verify **v, uint32_t id, bool gentle)
 					     .peer = w->who.peer_name,
 					     .silence_ns = SILENCE_S * 1000000000ull,
 					     .gentle = gentle};
-	if (w->core.role != VC_PRIMARY) {
+	if (w->core.role != CORE_PRIMARY) {
 		snprintf(text, sizeof text,
 			 "unit %s: %s does not have the VM; to compare from the other host, run "
 			 "`vmtwin on %s verify %s`",
 			 w->conf.name, w->who.self_name, w->who.peer_name, w->conf.name);
-		wk_reply(w, id, -EREMOTE, text);
+		worker_reply(w, id, -EREMOTE, text);
 		return;
 	}
 	replaced_dir(w, dir, sizeof dir);
@@ -52,11 +52,11 @@ static void start(struct worker *w, struct verify **v, uint32_t id, bool gentle)
 	if (rc == 0) {
 		w->figures.verifying = true;
 		vt_log(VT_NOTICE, w->conf.name, "comparing with the copy on %s", w->who.peer_name);
-		wk_reply(w, id, 0, NULL);
+		worker_reply(w, id, 0, NULL);
 		return;
 	}
 	snprintf(text, sizeof text, "unit %s: %s", w->conf.name, fail.text);
-	wk_reply(w, id, rc, text);
+	worker_reply(w, id, rc, text);
 }
 
 static const char *attributes(uint8_t differs, char *out, size_t cap)
@@ -64,8 +64,9 @@ static const char *attributes(uint8_t differs, char *out, size_t cap)
 	static const struct {
 		uint8_t bit;
 		const char *name;
-	} names[] = {{VY_OTHER, "another file"}, {VY_MODE, "mode"},	{VY_OWNER, "owner"},
-		     {VY_SIZE, "size"},		 {VY_XATTRS, "xattrs"}, {VY_TARGET, "target"}};
+	} names[] = {{COMPARE_OTHER, "another file"}, {COMPARE_MODE, "mode"},
+		     {COMPARE_OWNER, "owner"},	      {COMPARE_SIZE, "size"},
+		     {COMPARE_XATTRS, "xattrs"},      {COMPARE_TARGET, "target"}};
 	size_t len = 0;
 	out[0] = 0;
 	for (size_t i = 0; i < sizeof names / sizeof names[0] && len < cap; i++)
@@ -101,7 +102,7 @@ static void reply_with_status(struct worker *w, struct verify *v, uint32_t id, l
 {
 	struct verify_status l;
 	verify_poll(v, &l);
-	struct vt_kv *kv = wk_begin_reply(w, id, 0);
+	struct vt_kv *kv = worker_begin_reply(w, id, 0);
 	vt_kv_add(kv, "state", "%s", states[l.state]);
 	vt_kv_add(kv, "host", "%s", w->who.self_name);
 	vt_kv_add(kv, "peer", "%s", w->who.peer_name);
@@ -124,16 +125,16 @@ static void reply_with_status(struct worker *w, struct verify *v, uint32_t id, l
 	for (; i < l.findings && kv->len < VT_KV_MAX - REPLY_ROOM; i++)
 		add_finding(kv, i, verify_finding(v, i));
 	vt_kv_add(kv, "next", "%u", i);
-	wk_send_reply(w);
+	worker_send_reply(w);
 }
 
-bool wk_verify_flawed(const struct worker *w)
+bool worker_verify_flawed(const struct worker *w)
 {
 	return w->core.flawed || verify_flawed(w->verify);
 }
 
-bool wk_answer_verify(struct worker *w, struct verify **v, uint32_t id, const char *cmd,
-		      const struct vt_kv *request)
+bool worker_answer_verify(struct worker *w, struct verify **v, uint32_t id, const char *cmd,
+			  const struct vt_kv *request)
 {
 	if (strcmp(cmd, "verify") == 0) {
 		start(w, v, id, vt_kv_long(request, "gentle", 0) == 1);
@@ -141,7 +142,7 @@ bool wk_answer_verify(struct worker *w, struct verify **v, uint32_t id, const ch
 		reply_with_status(w, *v, id, vt_kv_long(request, "from", 0));
 	} else if (strcmp(cmd, "verify-stop") == 0) {
 		verify_stop(*v, "it was stopped");
-		wk_reply(w, id, 0, NULL);
+		worker_reply(w, id, 0, NULL);
 	} else {
 		return false;
 	}

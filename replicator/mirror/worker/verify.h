@@ -10,10 +10,10 @@
  * Answers the requests verify, verify-look and verify-stop (docs/internals/CONTROL.md). *v is the
  * worker's last verification, NULL until one was begun. Returns false if cmd is none of them.
  */
-bool wk_answer_verify(struct worker *w, struct verify **v, uint32_t id, const char *cmd,
-		      const struct vt_kv *request);
+bool worker_answer_verify(struct worker *w, struct verify **v, uint32_t id, const char *cmd,
+			  const struct vt_kv *request);
 
 /* Returns true if the secondary's copy is known to be unfit to take over, even when in sync. */
-bool wk_verify_flawed(const struct worker *w);
+bool worker_verify_flawed(const struct worker *w);
 
 #endif

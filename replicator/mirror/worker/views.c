@@ -9,13 +9,13 @@ static bool is_fit(void *ctx)
 {
 	const struct worker *w = ctx;
 	return !w->core.failed && !w->core.disk_failed &&
-	       (w->core.role == VC_PRIMARY ||
-		(w->core.phase == VC_INSYNC && w->core.link_up && !wk_verify_flawed(w)));
+	       (w->core.role == CORE_PRIMARY ||
+		(w->core.phase == CORE_INSYNC && w->core.link_up && !worker_verify_flawed(w)));
 }
 
 static void accept_next(struct worker *w);
 
-static void on_accepted(struct vr_op *op, int res, bool more)
+static void on_accepted(struct ring_op *op, int res, bool more)
 {
 	struct worker *w = (struct worker *)((char *)op - offsetof(struct worker, views.accept_op));
 	(void)more;
@@ -26,14 +26,14 @@ static void on_accepted(struct vr_op *op, int res, bool more)
 
 static void accept_next(struct worker *w)
 {
-	struct io_uring_sqe *sqe = vr_sqe(w->ring);
+	struct io_uring_sqe *sqe = ring_sqe(w->ring);
 	io_uring_prep_accept(sqe, w->views.listen_fd, NULL, NULL, SOCK_CLOEXEC);
 	w->views.accept_op.done = on_accepted;
-	vr_attach(sqe, &w->views.accept_op);
+	ring_attach(sqe, &w->views.accept_op);
 }
 
-void wk_views_listen(struct worker *w)
+void worker_views_listen(struct worker *w)
 {
-	w->views.listen_fd = wk_listen(w, w->paths.view);
+	w->views.listen_fd = worker_listen(w, w->paths.view);
 	accept_next(w);
 }

@@ -13,7 +13,7 @@
 
 enum { LIBVIRT_MS = 2000, LEASE_PART = 15 };
 
-unsigned wk_libvirt_ms(const struct worker *w)
+unsigned worker_libvirt_ms(const struct worker *w)
 {
 	uint32_t lease_ms = w->conf.lease_ms;
 	if (w->core.d.lease_ms && w->core.d.lease_ms < lease_ms)
@@ -22,22 +22,23 @@ unsigned wk_libvirt_ms(const struct worker *w)
 	return share_ms < LIBVIRT_MS ? share_ms : LIBVIRT_MS;
 }
 
-void wk_vm_down_reap(struct worker *w)
+void worker_vm_down_reap(struct worker *w)
 {
 	if (w->vm_down_pid && waitpid(w->vm_down_pid, NULL, WNOHANG) != 0)
 		w->vm_down_pid = 0;
 }
 
-void wk_vm_down(struct worker *w)
+void worker_vm_down(struct worker *w)
 {
 	char limit[16];
 	uint64_t now = vt_boottime_ns();
-	bool paused = wk_vm_pause_end(w);
+	bool paused = worker_vm_pause_end(w);
 	/* Said again to each master that comes: not while the last one may still be at it. */
-	if (!paused && w->vm_down_ns && now - w->vm_down_ns < WK_VM_DOWN_AGAIN_MS * VT_NS_PER_MS)
+	if (!paused && w->vm_down_ns &&
+	    now - w->vm_down_ns < WORKER_VM_DOWN_AGAIN_MS * VT_NS_PER_MS)
 		return;
 	w->vm_down_ns = now;
-	snprintf(limit, sizeof limit, "%u", paused ? 0 : wk_libvirt_ms(w));
+	snprintf(limit, sizeof limit, "%u", paused ? 0 : worker_libvirt_ms(w));
 	const char *argv[] = {w->vmdown_path, w->conf.name, w->conf.domain, limit, NULL};
 	vt_log(VT_WARN, w->conf.name, "ending domain %s: this host may not go on with its copy",
 	       w->conf.domain);

@@ -16,7 +16,7 @@
 
 static int spawn_guard(struct worker *w)
 {
-	struct wk_vmguard *guard = &w->vmguard;
+	struct worker_vmguard *guard = &w->vmguard;
 	guard->retry_ns = vt_boottime_in_ms(RETRY_MS);
 	pid_t pid = vt_spawn_with_socket(guard->program,
 					 ARGV(guard->run_dir, w->conf.name, w->conf.domain,
@@ -25,7 +25,7 @@ static int spawn_guard(struct worker *w)
 	if (pid < 0)
 		return pid;
 	guard->pid = pid;
-	guard->sent = (struct vc_permit){.kind = VC_PERMIT_NO_GUEST};
+	guard->sent = (struct core_permit){.kind = CORE_PERMIT_NO_GUEST};
 	return 0;
 }
 
@@ -42,21 +42,21 @@ static int find_program(char path[PATH_MAX])
 	return 0;
 }
 
-void wk_vmguard_start(struct worker *w, const char *run_dir)
+void worker_vmguard_start(struct worker *w, const char *run_dir)
 {
 	w->vmguard.run_dir = run_dir;
 	int rc = find_program(w->vmguard.program);
 	if (rc == 0)
 		rc = spawn_guard(w);
 	if (rc < 0)
-		wk_die(w, "unit %s: " PROGRAM " cannot be started: %s. Install vmtwin again",
-		       w->conf.name, strerror(-rc));
+		worker_die(w, "unit %s: " PROGRAM " cannot be started: %s. Install vmtwin again",
+			   w->conf.name, strerror(-rc));
 }
 
-void wk_vmguard_update(struct worker *w)
+void worker_vmguard_update(struct worker *w)
 {
-	struct wk_vmguard *guard = &w->vmguard;
-	struct vc_permit permit = vc_permit_of(&w->core);
+	struct worker_vmguard *guard = &w->vmguard;
+	struct core_permit permit = core_permit_of(&w->core);
 	if (!guard->pid || memcmp(&permit, &guard->sent, sizeof permit) == 0)
 		return;
 	/* If its queue is full, this is tried again after the next event. */
@@ -66,7 +66,7 @@ void wk_vmguard_update(struct worker *w)
 
 static void collect_guard(struct worker *w)
 {
-	struct wk_vmguard *guard = &w->vmguard;
+	struct worker_vmguard *guard = &w->vmguard;
 	int status = 0;
 	pid_t changed = waitpid(guard->pid, &status, WNOHANG | WUNTRACED);
 	if (changed == 0)
@@ -79,21 +79,21 @@ static void collect_guard(struct worker *w)
 	guard->pid = 0;
 }
 
-void wk_vmguard_supervise(struct worker *w)
+void worker_vmguard_supervise(struct worker *w)
 {
-	struct wk_vmguard *guard = &w->vmguard;
+	struct worker_vmguard *guard = &w->vmguard;
 	if (guard->pid)
 		collect_guard(w);
 	if (guard->pid || vt_boottime_ns() < guard->retry_ns)
 		return;
 	int rc = spawn_guard(w);
-	wk_vmguard_update(w);
+	worker_vmguard_update(w);
 	if (rc == 0)
 		vt_log(VT_WARN, w->conf.name, "the VM's guard had ended, and is started again");
 	else if (!guard->missing)
 		vt_log(VT_ERR, w->conf.name,
-		       PROGRAM " cannot be started: %s. If the disk hangs while this host is "
-			       "cut off, the VM may run on both hosts. Install vmtwin again",
+		       PROGRAM " cannot be started: %s. If the disk hangs while this host is cut "
+			       "off, the VM may run on both hosts. Install vmtwin again",
 		       strerror(-rc));
 	guard->missing = rc < 0;
 }

@@ -16,10 +16,10 @@
 
 #define RESUME_MS 60000
 
-bool wk_may_pause(const struct worker *w)
+bool worker_may_pause(const struct worker *w)
 {
 	struct vt_kv room;
-	bool matters = w->core.role == VC_PRIMARY && w->core.d.standing == VC_PAIRED &&
+	bool matters = w->core.role == CORE_PRIMARY && w->core.d.standing == CORE_PAIRED &&
 		       !w->core.paused && vt_boottime_ns() >= w->core.lease_end_ns;
 	return matters && !vt_pause_obstacle(w->conf.name, &room);
 }
@@ -40,51 +40,51 @@ static int order(const struct worker *w, uint64_t by_ns)
 											  : 0;
 }
 
-static void hang_up(struct wk_vmpause *p)
+static void hang_up(struct worker_vmpause *p)
 {
 	if (p->fd)
 		close(p->fd);
 	p->fd = 0;
 }
 
-void wk_vm_pause(struct worker *w)
+void worker_vm_pause(struct worker *w)
 {
 	w->vmpause.since_ns = vt_boottime_ns();
 	int rc = w->vmpause.fd ? 0 : start_helper(w);
 	if (rc == 0)
-		rc = order(w, w->vmpause.since_ns + wk_libvirt_ms(w) * VT_NS_PER_MS);
+		rc = order(w, w->vmpause.since_ns + worker_libvirt_ms(w) * VT_NS_PER_MS);
 	if (rc == 0)
 		return;
 	vt_log(VT_ERR, w->conf.name, VT_VMPAUSE_PATH " cannot pause domain %s: %s", w->conf.domain,
 	       strerror(-rc));
-	wk_event_type(w, VC_E_PAUSE_FAILED);
+	worker_event_type(w, CORE_EVENT_PAUSE_FAILED);
 }
 
-void wk_vm_resume(struct worker *w)
+void worker_vm_resume(struct worker *w)
 {
 	char text[80];
 	if (!w->vmpause.fd || order(w, 0) < 0) {
-		wk_vm_down(w); /* it would stand still for ever; Pacemaker starts it again */
+		worker_vm_down(w); /* it would stand still for ever; Pacemaker starts it again */
 		return;
 	}
 	w->vmpause.resumed_ns = vt_boottime_ns();
 	uint64_t ms = (w->vmpause.resumed_ns - w->vmpause.since_ns) / VT_NS_PER_MS;
 	w->vmpause.since_ns = 0;
-	if (!wk_use(w).writers)
+	if (!worker_use(w).writers)
 		return; /* the VM is off */
 	w->figures.pause_ms = ms;
 	w->figures.pause_time = (uint64_t)time(NULL) - ms / 1000;
 	snprintf(text, sizeof text, "the VM goes on after a pause of %.1f s", (double)ms / 1000);
-	wk_log(w, text);
+	worker_log(w, text);
 }
 
-bool wk_vm_is_resuming(const struct worker *w)
+bool worker_vm_is_resuming(const struct worker *w)
 {
 	return !w->core.paused && w->vmpause.fd &&
 	       vt_boottime_ns() < w->vmpause.resumed_ns + RESUME_MS * VT_NS_PER_MS;
 }
 
-bool wk_vm_pause_end(struct worker *w)
+bool worker_vm_pause_end(struct worker *w)
 {
 	bool paused = w->vmpause.since_ns != 0;
 	w->vmpause.since_ns = 0;
@@ -92,9 +92,9 @@ bool wk_vm_pause_end(struct worker *w)
 	return paused;
 }
 
-void wk_vm_pause_follow(struct worker *w)
+void worker_vm_pause_follow(struct worker *w)
 {
-	struct wk_vmpause *p = &w->vmpause;
+	struct worker_vmpause *p = &w->vmpause;
 	char byte;
 	if (p->pid && waitpid(p->pid, NULL, WNOHANG) != 0)
 		p->pid = 0;
@@ -109,5 +109,5 @@ void wk_vm_pause_follow(struct worker *w)
 		return;
 	hang_up(p);
 	if (p->since_ns)
-		wk_event_type(w, VC_E_PAUSE_FAILED);
+		worker_event_type(w, CORE_EVENT_PAUSE_FAILED);
 }

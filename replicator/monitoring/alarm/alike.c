@@ -48,39 +48,41 @@ static bool pass(struct reader *a, struct reader *b, size_t (*bytes)(const struc
 	return true;
 }
 
-static enum al_likeness compare(struct reader a, struct reader b)
+static enum alarm_likeness compare(struct reader a, struct reader b)
 {
-	enum al_likeness likeness = AL_SAME;
+	enum alarm_likeness likeness = ALARM_SAME;
 	for (bool in_word = false; *a.at || *b.at; in_word = isalnum((unsigned char)a.at[-1])) {
 		if (!in_word && (pass(&a, &b, name_bytes) || pass(&a, &b, time_bytes)))
 			continue;
 		size_t len = figure_bytes(&a);
 		bool equal = len == figure_bytes(&b) && strncmp(a.at, b.at, len) == 0;
 		if (!in_word && pass(&a, &b, figure_bytes))
-			likeness = equal ? likeness : AL_OTHER_FIGURES;
+			likeness = equal ? likeness : ALARM_OTHER_FIGURES;
 		else if (*a.at++ != *b.at++)
-			return AL_UNLIKE;
+			return ALARM_UNLIKE;
 	}
 	return likeness;
 }
 
-static enum al_likeness compare_texts(const struct al_event *a, const char *of_a,
-				      const struct al_event *b, const char *of_b)
+static enum alarm_likeness compare_texts(const struct alarm_event *a, const char *of_a,
+					 const struct alarm_event *b, const char *of_b)
 {
 	return compare((struct reader){of_a, a->unit}, (struct reader){of_b, b->unit});
 }
 
-enum al_likeness al_alike(const struct al_event *a, const struct al_event *b, enum al_notice notice)
+enum alarm_likeness alarm_alike(const struct alarm_event *a, const struct alarm_event *b,
+				enum alarm_notice notice)
 {
-	if (a->cause != b->cause || !a->unit[0] || !b->unit[0] || al_text_equals(a->unit, b->unit))
-		return AL_UNLIKE;
-	const struct al_words of_a = al_words_of(a), of_b = al_words_of(b);
-	if (notice == AL_NOTICE_ALL_CLEAR)
+	if (a->cause != b->cause || !a->unit[0] || !b->unit[0] ||
+	    alarm_text_equals(a->unit, b->unit))
+		return ALARM_UNLIKE;
+	const struct alarm_words of_a = alarm_words_of(a), of_b = alarm_words_of(b);
+	if (notice == ALARM_NOTICE_ALL_CLEAR)
 		return compare_texts(a, of_a.end_text, b, of_b.end_text);
-	if (!al_text_equals(of_a.host, of_b.host) || !of_a.over != !of_b.over)
-		return AL_UNLIKE;
-	if (compare_texts(a, of_a.command, b, of_b.command) != AL_SAME ||
-	    compare_texts(a, of_a.end_text, b, of_b.end_text) == AL_UNLIKE)
-		return AL_UNLIKE;
+	if (!alarm_text_equals(of_a.host, of_b.host) || !of_a.over != !of_b.over)
+		return ALARM_UNLIKE;
+	if (compare_texts(a, of_a.command, b, of_b.command) != ALARM_SAME ||
+	    compare_texts(a, of_a.end_text, b, of_b.end_text) == ALARM_UNLIKE)
+		return ALARM_UNLIKE;
 	return compare_texts(a, of_a.text, b, of_b.text);
 }

@@ -10,82 +10,82 @@
 #define ROUND_PARTS 3
 #define DRILL_WAIT_S 3600
 
-static const struct sv_backups *backups_of(const struct sv_unit *unit)
+static const struct status_backups *backups_of(const struct status_unit *unit)
 {
-	static const struct sv_backups none;
+	static const struct status_backups none;
 	return unit->backups ? unit->backups : &none;
 }
 
 /* The other host may be the one that has it configured. */
-static enum al_answer not_wanted(struct al_case *c, const char *what)
+static enum alarm_answer not_wanted(struct alarm_case *c, const char *what)
 {
 	if (!c->site->report[1] || !c->site->report[1]->vmtwind)
-		return AL_UNKNOWN;
-	al_append_text(&c->event, "%s of %s have been switched off.", what,
-		       c->unit ? c->unit->name : "all VMs");
-	return AL_NO;
+		return ALARM_UNKNOWN;
+	alarm_append_text(&c->event, "%s of %s have been switched off.", what,
+			  c->unit ? c->unit->name : "all VMs");
+	return ALARM_NO;
 }
 
-static bool round_is_overdue(const struct al_site *site, const struct sv_backups *b)
+static bool round_is_overdue(const struct alarm_site *site, const struct status_backups *b)
 {
-	for (const struct sv_unit *u = site->list->unit; u < site->list->unit + site->list->count;
-	     u++)
-		if (sv_backup_is_overdue(backups_of(u), site->now) &&
-		    llabs(sv_backup_awaited_since(b) - sv_backup_awaited_since(backups_of(u))) <=
-			b->max_age_s / ROUND_PARTS)
+	for (const struct status_unit *u = site->list->unit;
+	     u < site->list->unit + site->list->count; u++)
+		if (status_backup_is_overdue(backups_of(u), site->now) &&
+		    llabs(status_backup_awaited_since(b) -
+			  status_backup_awaited_since(backups_of(u))) <= b->max_age_s / ROUND_PARTS)
 			return true;
 	return false;
 }
 
-enum al_answer al_backup_missing(struct al_case *c)
+enum alarm_answer alarm_backup_missing(struct alarm_case *c)
 {
-	char time[AL_TIME_TEXT];
-	const struct sv_backups *b = backups_of(c->unit);
+	char time[ALARM_TIME_TEXT];
+	const struct status_backups *b = backups_of(c->unit);
 	const struct vt_outcome *good = &b->last[VT_GOOD_BACKUP],
-				*failed = sv_outcome(b, VT_FAILED_BACKUP);
+				*failed = status_outcome(b, VT_FAILED_BACKUP);
 	int64_t now = c->site->now, fresh_s = b->max_age_s - b->max_age_s / ROUND_PARTS;
 	if (!b->since)
 		return not_wanted(c, "Backups");
 	if (good->time && llabs(now - good->time) < fresh_s) {
-		al_append_text(&c->event, "%s has a good backup again, of %s.", b->unit,
-			       al_time_text(good->time, 0, time));
-		return AL_NO;
+		alarm_append_text(&c->event, "%s has a good backup again, of %s.", b->unit,
+				  alarm_time_text(good->time, 0, time));
+		return ALARM_NO;
 	}
 	if (!round_is_overdue(c->site, b))
-		return AL_UNKNOWN;
-	c->delay = AL_SLOW;
+		return ALARM_UNKNOWN;
+	c->delay = ALARM_SLOW;
 	VT_SHELL_TO(c->event.command, sizeof c->event.command, "vmtwin", "backup", b->unit);
-	al_append_text(&c->event,
-		       good->time ? "%s has had no good backup since %s."
-				  : "%s has no good backup, although backups have been configured "
-				    "since %s.",
-		       b->unit, al_time_text(good->time ? good->time : b->since, 0, time));
+	alarm_append_text(&c->event,
+			  good->time ? "%s has had no good backup since %s."
+				     : "%s has no good backup, although backups have been "
+				       "configured since %s.",
+			  b->unit, alarm_time_text(good->time ? good->time : b->since, 0, time));
 	if (b->task[VT_TASK_BACKUP].host[0])
-		al_append_text(&c->event, " One is still running on %s.",
-			       b->task[VT_TASK_BACKUP].host);
+		alarm_append_text(&c->event, " One is still running on %s.",
+				  b->task[VT_TASK_BACKUP].host);
 	else if (failed)
-		al_append_text(&c->event, " The last attempt, on %s, has failed: %s.", failed->host,
-			       failed->text);
+		alarm_append_text(&c->event, " The last attempt, on %s, has failed: %s.",
+				  failed->host, failed->text);
 	else
-		al_append_text(&c->event, " No later attempt has ended. Check vmtwin-backup.timer "
-					  "and backup.conf on both hosts.");
-	return AL_YES;
+		alarm_append_text(&c->event, " No later attempt has ended. Check "
+					     "vmtwin-backup.timer and backup.conf on both hosts.");
+	return ALARM_YES;
 }
 
-enum al_answer al_repository_problem(struct al_case *c)
+enum alarm_answer alarm_repository_problem(struct alarm_case *c)
 {
-	struct sv_backups all = {.since = 0};
+	struct status_backups all = {.since = 0};
 	for (unsigned i = 0; i < c->site->list->count; i++)
-		sv_backups_add(&all, backups_of(&c->site->list->unit[i]));
-	const struct vt_outcome *problem = sv_repository_problem(&all);
+		status_backups_add(&all, backups_of(&c->site->list->unit[i]));
+	const struct vt_outcome *problem = status_repository_problem(&all);
 	if (!all.since)
 		return not_wanted(c, "Backups");
 	if (!problem) {
-		al_append_text(&c->event, "The backup repository has been read back, and no damage "
-					  "was found.");
-		return all.last[VT_READ_BACK].time ? AL_NO : AL_UNKNOWN;
+		alarm_append_text(&c->event, "The backup repository has been read back, and no "
+					     "damage was found.");
+		return all.last[VT_READ_BACK].time ? ALARM_NO : ALARM_UNKNOWN;
 	}
-	c->delay = AL_QUICK;
+	c->delay = ALARM_QUICK;
 	snprintf(c->event.host, sizeof c->event.host, "%s", problem->host);
 	static const char *const way_out[] = {[VT_DAMAGE_NONE] = "--check",
 					      [VT_DAMAGE_HEALED] = "--check",
@@ -93,47 +93,47 @@ enum al_answer al_repository_problem(struct al_case *c)
 					      [VT_DAMAGE_INSIDE] = "--repair"};
 	VT_SHELL_TO(c->event.command, sizeof c->event.command, "vmtwin", "backup",
 		    way_out[problem->damage]);
-	al_append_text(&c->event,
-		       problem->damage ? "Reading the backups has shown that %s."
-				       : "The backups could not be read back for days: %s.",
-		       problem->text);
-	return AL_YES;
+	alarm_append_text(&c->event,
+			  problem->damage ? "Reading the backups has shown that %s."
+					  : "The backups could not be read back for days: %s.",
+			  problem->text);
+	return ALARM_YES;
 }
 
 /* A drill that a person keeps may run all day, and is no round. */
-static bool drills_go_on(const struct al_site *site)
+static bool drills_go_on(const struct alarm_site *site)
 {
 	bool runs = false, recent = false;
 	for (unsigned i = 0; i < site->list->count; i++) {
-		const struct sv_backups *b = backups_of(&site->list->unit[i]);
+		const struct status_backups *b = backups_of(&site->list->unit[i]);
 		runs = runs || b->task[VT_TASK_DRILL].host[0];
 		recent = recent || llabs(site->now - b->last[VT_LAST_DRILL].time) < DRILL_WAIT_S;
 	}
 	return runs && recent;
 }
 
-enum al_answer al_drill_failed(struct al_case *c)
+enum alarm_answer alarm_drill_failed(struct alarm_case *c)
 {
-	char time[AL_TIME_TEXT];
-	const struct sv_backups *b = backups_of(c->unit);
+	char time[ALARM_TIME_TEXT];
+	const struct status_backups *b = backups_of(c->unit);
 	const struct vt_outcome *drill = &b->last[VT_LAST_DRILL];
 	if (!b->drills)
 		return not_wanted(c, "Scheduled drills");
 	if (!drill->time)
-		return AL_UNKNOWN;
+		return ALARM_UNKNOWN;
 	if (drill->result != VT_DRILL_FAILED) {
-		al_append_text(&c->event,
-			       drill->result == VT_DRILL_BOOTED
-				   ? "%s has booted in a drill again."
-				   : "The last drill of %s has not failed, but only its picture "
-				     "shows whether the guest boots.",
-			       b->unit);
-		return AL_NO;
+		alarm_append_text(&c->event,
+				  drill->result == VT_DRILL_BOOTED
+				      ? "%s has booted in a drill again."
+				      : "The last drill of %s has not failed, but only its picture "
+					"shows whether the guest boots.",
+				  b->unit);
+		return ALARM_NO;
 	}
-	c->delay = AL_QUICK;
+	c->delay = ALARM_QUICK;
 	c->excused = drills_go_on(c->site);
 	VT_SHELL_TO(c->event.command, sizeof c->event.command, "vmtwin", "drill", b->unit);
-	al_append_text(&c->event, "%s has not booted in its drill of %s, from %s: %s.", b->unit,
-		       al_time_text(drill->time, 0, time), drill->source, drill->text);
-	return AL_YES;
+	alarm_append_text(&c->event, "%s has not booted in its drill of %s, from %s: %s.", b->unit,
+			  alarm_time_text(drill->time, 0, time), drill->source, drill->text);
+	return ALARM_YES;
 }

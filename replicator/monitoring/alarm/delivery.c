@@ -16,9 +16,9 @@
 
 #define HELPER VT_LIBEXEC_DIR "/vmtwin-alert"
 
-int al_delivery_start(struct al_delivery *d, const struct vt_alertconf *conf,
-		      const struct vt_target *target, struct json_object *message,
-		      struct vt_fail *fail)
+int alarm_delivery_start(struct alarm_delivery *d, const struct vt_alertconf *conf,
+			 const struct vt_target *target, struct json_object *message,
+			 struct vt_fail *fail)
 {
 	char number[16];
 	const char *const argv[] = {HELPER, "--fd", number, NULL};
@@ -35,23 +35,23 @@ int al_delivery_start(struct al_delivery *d, const struct vt_alertconf *conf,
 			? -errno
 			: vt_spawn(argv, fd, VT_SPAWN_DETACHED);
 	json_object_put(order);
-	*d = (struct al_delivery){.pid = 0};
+	*d = (struct alarm_delivery){.pid = 0};
 	if (pid < 0 && fd >= 0)
 		close(fd);
 	if (pid < 0)
 		return vt_fail(fail, pid, HELPER " cannot be started: %s", strerror(-pid));
-	*d = (struct al_delivery){.pid = pid, .fd = fd};
-	al_delivery_limit(d, AL_DELIVERY_S);
+	*d = (struct alarm_delivery){.pid = pid, .fd = fd};
+	alarm_delivery_limit(d, ALARM_DELIVERY_S);
 	return 0;
 }
 
-void al_delivery_limit(struct al_delivery *d, int limit_s)
+void alarm_delivery_limit(struct alarm_delivery *d, int limit_s)
 {
 	d->limit_s = limit_s;
 	d->end_ns = vt_boottime_in_ms(limit_s * 1000L);
 }
 
-void al_receipt_print(const struct al_receipt *receipt, FILE *out)
+void alarm_receipt_print(const struct alarm_receipt *receipt, FILE *out)
 {
 	struct json_object *json = vt_json_begin(), *to = vt_json_object(json, "receipt");
 	vt_json_text(to, "answer", receipt->answer);
@@ -62,7 +62,7 @@ void al_receipt_print(const struct al_receipt *receipt, FILE *out)
 }
 
 /* If the helper died before it had taken its order, that is still there. */
-static void take_receipt(struct al_receipt *r, int fd)
+static void take_receipt(struct alarm_receipt *r, int fd)
 {
 	char output[4 * sizeof *r] = "";
 	ssize_t len = pread(fd, output, sizeof output - 1, 0);
@@ -76,11 +76,11 @@ static void take_receipt(struct al_receipt *r, int fd)
 							     : output);
 	vt_text_line(r->shortened, sizeof r->shortened, vt_json_get_text(from, "shortened"));
 	r->refused = vt_json_get_bool(from, "refused");
-	r->retry_after_s = MIN(vt_json_get_number(from, "retry_after_s"), AL_RETRY_AFTER_MAX_S);
+	r->retry_after_s = MIN(vt_json_get_number(from, "retry_after_s"), ALARM_RETRY_AFTER_MAX_S);
 	json_object_put(json);
 }
 
-static int describe_failure(const struct al_delivery *d, int status, struct vt_fail *fail)
+static int describe_failure(const struct alarm_delivery *d, int status, struct vt_fail *fail)
 {
 	if (vt_ms_until(d->end_ns) == 0)
 		return vt_fail(fail, -ETIMEDOUT, "no answer within %d s", d->limit_s);
@@ -90,7 +90,7 @@ static int describe_failure(const struct al_delivery *d, int status, struct vt_f
 				 : vt_fail(fail, -EIO, "killed by signal %d", WTERMSIG(status));
 }
 
-int al_delivery_poll(struct al_delivery *d, struct vt_fail *fail)
+int alarm_delivery_poll(struct alarm_delivery *d, struct vt_fail *fail)
 {
 	int status = -1;
 	if (waitpid(d->pid, &status, WNOHANG) == 0) {

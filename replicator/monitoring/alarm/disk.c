@@ -19,7 +19,7 @@
 #define SAMPLE_REQUESTS 3
 #define SAMPLE_MAX_S 600
 
-static uint64_t sum(const struct al_host_report *report, enum vt_figure figure)
+static uint64_t sum(const struct alarm_host_report *report, enum vt_figure figure)
 {
 	uint64_t all = 0;
 	for (unsigned i = 0; report && i < report->units; i++)
@@ -28,29 +28,29 @@ static uint64_t sum(const struct al_host_report *report, enum vt_figure figure)
 }
 
 /* A backup, a drill and a resync load one disk more than the other. */
-static bool is_comparable(const struct al_site *site)
+static bool is_comparable(const struct alarm_site *site)
 {
 	bool mirrors = false;
 	if (!site->report[0]->vmtwind || !site->report[1])
 		return false;
-	for (const struct sv_unit *u = site->list->unit; u < site->list->unit + site->list->count;
-	     u++) {
+	for (const struct status_unit *u = site->list->unit;
+	     u < site->list->unit + site->list->count; u++) {
 		for (unsigned t = 0; u->backups && t < VT_TASKS; t++)
 			if (u->backups->task[t].host[0])
 				return false;
 		if (vt_progress_runs(&u->host[0].resync) || vt_progress_runs(&u->host[1].resync))
 			return false;
-		mirrors |= al_copies(u) == 2;
+		mirrors |= alarm_copies(u) == 2;
 	}
 	return mirrors;
 }
 
-void al_follow_disk_speed(struct al_judge *j, const struct al_site *site)
+void alarm_follow_disk_speed(struct alarm_judge *j, const struct alarm_site *site)
 {
 	uint64_t requests[2], busy_us[2], us[2];
 	bool valid = is_comparable(site), has_min_requests = true;
 	for (int i = 0; i < 2; i++) {
-		const struct al_speed *s = &j->host[i].speed;
+		const struct alarm_speed *s = &j->host[i].speed;
 		requests[i] = sum(site->report[i], VT_DISK_REQUESTS);
 		busy_us[i] = sum(site->report[i], VT_DISK_BUSY_US);
 		valid &=
@@ -62,7 +62,7 @@ void al_follow_disk_speed(struct al_judge *j, const struct al_site *site)
 		return;
 	j->sample_s = site->clock_s;
 	for (int i = 0; i < 2; i++) {
-		struct al_speed *s = &j->host[i].speed;
+		struct alarm_speed *s = &j->host[i].speed;
 		bool slow =
 		    has_min_requests && us[i] >= VT_DISK_SLOW_US && us[i] / SLOW_FACTOR >= us[!i];
 		s->requests = requests[i];
@@ -82,54 +82,55 @@ struct signs {
 	bool spare; /* the other host has all data */
 };
 
-static struct signs signs_of(const struct sv_list *list, int host)
+static struct signs signs_of(const struct status_list *list, int host)
 {
 	struct signs s = {.bad_sectors = list->count ? -1 : 0, .spare = list->count > 0};
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++) {
+	for (const struct status_unit *u = list->unit; u < list->unit + list->count; u++) {
 		s.bad_sectors = MAX(s.bad_sectors, u->host[host].bad_sectors);
 		s.wait_s = MAX(s.wait_s, u->host[host].disk_wait_s);
-		s.spare &= al_copies(u) == 2;
+		s.spare &= alarm_copies(u) == 2;
 	}
 	return s;
 }
 
-enum al_answer al_disk_is_failing(struct al_case *c)
+enum alarm_answer alarm_disk_is_failing(struct alarm_case *c)
 {
-	const struct al_host_report *report = c->site->report[c->host];
-	const struct al_speed *speed = &c->memory->speed;
+	const struct alarm_host_report *report = c->site->report[c->host];
+	const struct alarm_speed *speed = &c->memory->speed;
 	const struct signs s = signs_of(c->site->list, c->host);
 	const char *host = c->site->host[c->host];
-	struct sv_disk *disk = &c->memory->disk;
-	struct al_event found = {.id = 0};
+	struct status_disk *disk = &c->memory->disk;
+	struct alarm_event found = {.id = 0};
 	bool slow = speed->slow >= SLOW_SAMPLES;
-	*disk = (struct sv_disk){.text = ""};
+	*disk = (struct status_disk){.text = ""};
 	if (s.wait_s > 0)
-		al_append_text(&found, "it does not answer; ");
+		alarm_append_text(&found, "it does not answer; ");
 	if (s.bad_sectors > 0)
-		al_append_text(&found,
-			       "it has had %ld bad sector%s lately, which `vmtwin log` names; ",
-			       s.bad_sectors, s.bad_sectors == 1 ? "" : "s");
+		alarm_append_text(&found,
+				  "it has had %ld bad sector%s lately, which `vmtwin log` names; ",
+				  s.bad_sectors, s.bad_sectors == 1 ? "" : "s");
 	if (report && report->drives[0])
-		al_append_text(&found, "%s; ", report->drives);
-	c->delay = found.text[0] ? AL_QUICK : AL_SLOW;
+		alarm_append_text(&found, "%s; ", report->drives);
+	c->delay = found.text[0] ? ALARM_QUICK : ALARM_SLOW;
 	if (slow && !speed->unknown)
-		al_append_text(&found,
-			       "it is slow: the guests wait %llu ms for each request, and %.1f ms "
-			       "on %s; ",
-			       (unsigned long long)speed->us / 1000, (double)speed->other_us / 1000,
-			       c->site->host[!c->host]);
+		alarm_append_text(&found,
+				  "it is slow: the guests wait %llu ms for each request, and %.1f "
+				  "ms on %s; ",
+				  (unsigned long long)speed->us / 1000,
+				  (double)speed->other_us / 1000, c->site->host[!c->host]);
 	if (!found.text[0]) {
-		al_append_text(&c->event, "The disks of %s show no further sign of trouble.", host);
-		return report && s.bad_sectors == 0 && !slow ? AL_NO : AL_UNKNOWN;
+		alarm_append_text(&c->event, "The disks of %s show no further sign of trouble.",
+				  host);
+		return report && s.bad_sectors == 0 && !slow ? ALARM_NO : ALARM_UNKNOWN;
 	}
-	al_append_text(&found, "check it, and replace it if need be");
+	alarm_append_text(&found, "check it, and replace it if need be");
 	vt_text_line(disk->text, sizeof disk->text, found.text);
 	/* A host whose disk hangs cannot stop its units, and would be fenced. */
-	if (s.spare && s.wait_s <= 0 && !al_planned(c->site))
+	if (s.spare && s.wait_s <= 0 && !alarm_planned(c->site))
 		VT_SHELL_TO(disk->command, sizeof disk->command, "vmtwin", "standby", host);
 	vt_text_line(c->event.host, sizeof c->event.host, host);
 	vt_text_line(c->event.command, sizeof c->event.command, disk->command);
-	al_append_text(&c->event, "A disk of %s has been sick since %s: %s.", host, c->since,
-		       disk->text);
-	return AL_YES;
+	alarm_append_text(&c->event, "A disk of %s has been sick since %s: %s.", host, c->since,
+			  disk->text);
+	return ALARM_YES;
 }

@@ -6,18 +6,19 @@
 #include "base/text/json_read.h"
 #include "base/text/text.h"
 
-const char *const al_mount_path[AL_MOUNTS] =
-    {[AL_ROOT] = "/", [AL_VAR] = "/var", [AL_BOOT] = "/boot"};
+const char *const alarm_mount_path[ALARM_MOUNTS] =
+    {[ALARM_ROOT] = "/", [ALARM_VAR] = "/var", [ALARM_BOOT] = "/boot"};
 
-const struct al_mount *al_mount_of(const struct al_host_report *report, const char *path)
+const struct alarm_mount *alarm_mount_of(const struct alarm_host_report *report, const char *path)
 {
 	unsigned i = 0;
-	while (i < AL_MOUNTS - 1 && strcmp(al_mount_path[i], path) != 0)
+	while (i < ALARM_MOUNTS - 1 && strcmp(alarm_mount_path[i], path) != 0)
 		i++;
 	return &report->mount[i];
 }
 
-const struct al_figures *al_figures_of(const struct al_host_report *report, const char *unit)
+const struct alarm_figures *alarm_figures_of(const struct alarm_host_report *report,
+					     const char *unit)
 {
 	for (unsigned i = 0; report && i < report->units; i++)
 		if (strcmp(report->unit[i].unit, unit) == 0)
@@ -25,7 +26,8 @@ const struct al_figures *al_figures_of(const struct al_host_report *report, cons
 	return NULL;
 }
 
-const struct sv_backups *al_backups_of(const struct al_host_report *report, const char *unit)
+const struct status_backups *alarm_backups_of(const struct alarm_host_report *report,
+					      const char *unit)
 {
 	for (unsigned i = 0; report && i < report->backups; i++)
 		if (strcmp(report->backup[i].unit, unit) == 0)
@@ -33,7 +35,7 @@ const struct sv_backups *al_backups_of(const struct al_host_report *report, cons
 	return NULL;
 }
 
-const struct al_turn *al_turn_of(const struct al_host_report *report, uint32_t target)
+const struct alarm_turn *alarm_turn_of(const struct alarm_host_report *report, uint32_t target)
 {
 	for (unsigned i = 0; report && i < report->targets; i++)
 		if (report->target[i].target == target)
@@ -41,14 +43,14 @@ const struct al_turn *al_turn_of(const struct al_host_report *report, uint32_t t
 	return NULL;
 }
 
-static bool is_older(const struct al_host_report *own, const struct al_host_report *other)
+static bool is_older(const struct alarm_host_report *own, const struct alarm_host_report *other)
 {
 	return own->started != other->started ? own->started < other->started
 					      : strcmp(own->host, other->host) < 0;
 }
 
 /* The one that sees more; else the one that has seen more. */
-bool al_should_judge(const struct al_host_report *own, const struct al_host_report *other)
+bool alarm_should_judge(const struct alarm_host_report *own, const struct alarm_host_report *other)
 {
 	if (!other)
 		return true;
@@ -57,52 +59,54 @@ bool al_should_judge(const struct al_host_report *own, const struct al_host_repo
 	return own->pacemaker != other->pacemaker ? own->pacemaker : is_older(own, other);
 }
 
-bool al_should_send(const struct al_host_report *own, const struct al_host_report *other,
-		    uint32_t target)
+bool alarm_should_send(const struct alarm_host_report *own, const struct alarm_host_report *other,
+		       uint32_t target)
 {
-	const struct al_turn *ours = al_turn_of(own, target), *theirs = al_turn_of(other, target);
+	const struct alarm_turn *ours = alarm_turn_of(own, target),
+				*theirs = alarm_turn_of(other, target);
 	if (!ours || (other && other->busy))
 		return false;
 	return !other || !theirs ||
 	       (ours->turn != theirs->turn ? ours->turn < theirs->turn : is_older(own, other));
 }
 
-void al_record_delivery(struct al_turn *own, const struct al_host_report *other, bool delivered)
+void alarm_record_delivery(struct alarm_turn *own, const struct alarm_host_report *other,
+			   bool delivered)
 {
-	const struct al_turn *theirs = al_turn_of(other, own->target);
+	const struct alarm_turn *theirs = alarm_turn_of(other, own->target);
 	own->failing = !delivered;
 	if (!delivered)
 		own->turn = (theirs && theirs->turn > own->turn ? theirs->turn : own->turn) + 1;
 }
 
-void al_figures_put(const struct al_figures *figures, struct json_object *to)
+void alarm_figures_put(const struct alarm_figures *figures, struct json_object *to)
 {
 	for (unsigned i = 0; i < VT_FIGURES; i++)
 		vt_json_number(to, vt_figure_name[i], figures->value[i]);
 	vt_json_number(to, "write_bytes_per_s", figures->write_bytes_per_s);
 }
 
-static void put_mounts(const struct al_host_report *report, struct json_object *to)
+static void put_mounts(const struct alarm_host_report *report, struct json_object *to)
 {
-	for (unsigned i = 0; i < AL_MOUNTS; i++) {
-		struct json_object *mount = vt_json_object(to, al_mount_path[i]);
+	for (unsigned i = 0; i < ALARM_MOUNTS; i++) {
+		struct json_object *mount = vt_json_object(to, alarm_mount_path[i]);
 		vt_json_number(mount, "free_bytes", report->mount[i].free_bytes);
 		vt_json_number(mount, "size_bytes", report->mount[i].size_bytes);
 		vt_json_number(mount, "kernel_bytes", report->mount[i].kernel_bytes);
 	}
 }
 
-static void take_mounts(struct al_host_report *report, const struct json_object *from)
+static void take_mounts(struct alarm_host_report *report, const struct json_object *from)
 {
-	for (unsigned i = 0; i < AL_MOUNTS; i++) {
-		const struct json_object *mount = vt_json_get(from, al_mount_path[i]);
+	for (unsigned i = 0; i < ALARM_MOUNTS; i++) {
+		const struct json_object *mount = vt_json_get(from, alarm_mount_path[i]);
 		report->mount[i].free_bytes = (uint64_t)vt_json_get_number(mount, "free_bytes");
 		report->mount[i].size_bytes = (uint64_t)vt_json_get_number(mount, "size_bytes");
 		report->mount[i].kernel_bytes = (uint64_t)vt_json_get_number(mount, "kernel_bytes");
 	}
 }
 
-void al_host_report_put(const struct al_host_report *report, struct json_object *to)
+void alarm_host_report_put(const struct alarm_host_report *report, struct json_object *to)
 {
 	vt_json_text(to, "host", report->host);
 	vt_json_number(to, "started", (uint64_t)report->started);
@@ -116,26 +120,27 @@ void al_host_report_put(const struct al_host_report *report, struct json_object 
 	vt_json_id(to, "stir", report->stir);
 	struct json_object *targets = vt_json_array(to, "targets"),
 			   *units = vt_json_array(to, "units"), *vms = vt_json_array(to, "vms");
-	for (const struct al_turn *t = report->target; t < report->target + report->targets; t++) {
+	for (const struct alarm_turn *t = report->target; t < report->target + report->targets;
+	     t++) {
 		struct json_object *target = vt_json_element(targets);
 		vt_json_id(target, "id", t->target);
 		vt_json_number(target, "turn", (uint64_t)t->turn);
 		vt_json_bool(target, "failing", t->failing);
 	}
-	for (const struct al_figures *f = report->unit; f < report->unit + report->units; f++) {
+	for (const struct alarm_figures *f = report->unit; f < report->unit + report->units; f++) {
 		struct json_object *unit = vt_json_element(units);
 		vt_json_text(unit, "unit", f->unit);
-		al_figures_put(f, unit);
+		alarm_figures_put(f, unit);
 	}
 	for (unsigned i = 0; i < report->vms; i++)
 		vt_json_append_text(vms, report->vm[i]);
-	vt_json_number(to, "edition", AL_EDITION);
+	vt_json_number(to, "edition", ALARM_EDITION);
 	struct json_object *backups = vt_json_array(to, "backups");
-	for (const struct sv_backups *b = report->backup; b < report->backup + report->backups;
+	for (const struct status_backups *b = report->backup; b < report->backup + report->backups;
 	     b++) {
 		struct json_object *unit = vt_json_element(backups);
 		vt_json_text(unit, "unit", b->unit);
-		sv_backups_put(b, 0, unit);
+		status_backups_put(b, 0, unit);
 	}
 }
 
@@ -144,7 +149,7 @@ static unsigned count_of(const struct json_object *array, unsigned max)
 	return vt_json_count(array) < max ? (unsigned)vt_json_count(array) : max;
 }
 
-static void take_figures(struct al_figures *figures, const struct json_object *from)
+static void take_figures(struct alarm_figures *figures, const struct json_object *from)
 {
 	vt_text_line(figures->unit, sizeof figures->unit, vt_json_get_text(from, "unit"));
 	for (unsigned i = 0; i < VT_FIGURES; i++)
@@ -152,7 +157,7 @@ static void take_figures(struct al_figures *figures, const struct json_object *f
 	figures->write_bytes_per_s = (uint64_t)vt_json_get_number(from, "write_bytes_per_s");
 }
 
-void al_host_report_take(struct al_host_report *report, const struct json_object *from)
+void alarm_host_report_take(struct alarm_host_report *report, const struct json_object *from)
 {
 	const struct json_object *targets = vt_json_get(from, "targets"),
 				 *units = vt_json_get(from, "units"),
@@ -170,12 +175,12 @@ void al_host_report_take(struct al_host_report *report, const struct json_object
 	report->stir = vt_json_get_id(from, "stir");
 	report->targets = count_of(targets, VT_TARGETS_MAX);
 	report->units = count_of(units, VT_UNITS_MAX);
-	report->vms = count_of(vms, AL_VMS_MAX);
+	report->vms = count_of(vms, ALARM_VMS_MAX);
 	for (unsigned i = 0; i < report->targets; i++) {
 		const struct json_object *t = vt_json_at(targets, i);
-		report->target[i] =
-		    (struct al_turn){(uint32_t)vt_json_get_id(t, "id"),
-				     vt_json_get_number(t, "turn"), vt_json_get_bool(t, "failing")};
+		report->target[i] = (struct alarm_turn){(uint32_t)vt_json_get_id(t, "id"),
+							vt_json_get_number(t, "turn"),
+							vt_json_get_bool(t, "failing")};
 	}
 	for (unsigned i = 0; i < report->units; i++)
 		take_figures(&report->unit[i], vt_json_at(units, i));
@@ -187,7 +192,7 @@ void al_host_report_take(struct al_host_report *report, const struct json_object
 		report->edition = backups ? 2 : 1;
 	report->backups = count_of(backups, VT_UNITS_MAX);
 	for (unsigned i = 0; i < report->backups; i++)
-		sv_backups_take(&report->backup[i],
-				vt_json_get_text(vt_json_at(backups, i), "unit"),
-				vt_json_at(backups, i));
+		status_backups_take(&report->backup[i],
+				    vt_json_get_text(vt_json_at(backups, i), "unit"),
+				    vt_json_at(backups, i));
 }

@@ -13,11 +13,11 @@
 #include "base/conf/unitconf.h"
 #include "monitoring/status/backups.h"
 
-#define AL_VMS_MAX 256 /* further ones are not listed */
-#define AL_VM_TEXT 256
-#define AL_DRIVES_TEXT 300
+#define ALARM_VMS_MAX 256 /* further ones are not listed */
+#define ALARM_VM_TEXT 256
+#define ALARM_DRIVES_TEXT 300
 
-struct al_figures {
+struct alarm_figures {
 	char unit[VT_UNIT_NAME_MAX + 1];
 	uint64_t value[VT_FIGURES];
 	uint64_t write_bytes_per_s; /* in the last few seconds */
@@ -25,72 +25,75 @@ struct al_figures {
 };
 
 /* The file systems of a host's own system. */
-enum { AL_ROOT, AL_VAR, AL_BOOT, AL_MOUNTS };
-extern const char *const al_mount_path[AL_MOUNTS];
+enum { ALARM_ROOT, ALARM_VAR, ALARM_BOOT, ALARM_MOUNTS };
+extern const char *const alarm_mount_path[ALARM_MOUNTS];
 
 /* All zero: it is no file system of its own, cannot be written, or an older release hides it. */
-struct al_mount {
+struct alarm_mount {
 	uint64_t free_bytes, size_bytes;
 	uint64_t kernel_bytes; /* what one more kernel would take there; 0: it holds none */
 };
 
-struct al_turn {
+struct alarm_turn {
 	uint32_t target;
 	int64_t turn; /* grows with each failure: the lower one tries next */
 	bool failing;
 };
 
 /* One host's report. This struct is large. */
-struct al_host_report {
+struct alarm_host_report {
 	char host[VT_HOST_NAME_MAX + 1];
 	int64_t started;
 	bool vmtwind, pacemaker; /* they answer */
 	bool busy; /* it sends a message, or knows that more belongs in the next one */
 	bool misconfigured;
-	char drives[AL_DRIVES_TEXT]; /* what mdraid and SMART find wrong */
-	unsigned edition;	     /* of the other host: AL_EDITION of its release */
-	uint64_t digest;	     /* of its history */
-	uint64_t stir;		     /* changes when libvirt starts, stops or pauses a VM there */
+	char drives[ALARM_DRIVES_TEXT]; /* what mdraid and SMART find wrong */
+	unsigned edition;		/* of the other host: ALARM_EDITION of its release */
+	uint64_t digest;		/* of its history */
+	uint64_t stir; /* changes when libvirt starts, stops or pauses a VM there */
 	unsigned targets, units, vms, backups;
-	struct al_mount mount[AL_MOUNTS];
-	struct al_turn target[VT_TARGETS_MAX];
-	struct al_figures unit[VT_UNITS_MAX];
-	struct sv_backups backup[VT_UNITS_MAX]; /* as that host knows them without the other */
-	char vm[AL_VMS_MAX][AL_VM_TEXT];	/* libvirt's VMs that are in no unit */
+	struct alarm_mount mount[ALARM_MOUNTS];
+	struct alarm_turn target[VT_TARGETS_MAX];
+	struct alarm_figures unit[VT_UNITS_MAX];
+	struct status_backups backup[VT_UNITS_MAX]; /* as that host knows them without the other */
+	char vm[ALARM_VMS_MAX][ALARM_VM_TEXT];	    /* libvirt's VMs that are in no unit */
 };
 
 /* Returns the unit's figures in news, or NULL if there are none or news is NULL. */
-const struct al_figures *al_figures_of(const struct al_host_report *report, const char *unit);
+const struct alarm_figures *alarm_figures_of(const struct alarm_host_report *report,
+					     const char *unit);
 /* Returns the unit's backups in news, or NULL if there are none or news is NULL. */
-const struct sv_backups *al_backups_of(const struct al_host_report *report, const char *unit);
+const struct status_backups *alarm_backups_of(const struct alarm_host_report *report,
+					      const char *unit);
 /* Returns the target's entry in news, or NULL if there is none or news is NULL. */
-const struct al_turn *al_turn_of(const struct al_host_report *report, uint32_t target);
-/* Returns the entry in news for path, which must be one of al_mount_path. */
-const struct al_mount *al_mount_of(const struct al_host_report *report, const char *path);
+const struct alarm_turn *alarm_turn_of(const struct alarm_host_report *report, uint32_t target);
+/* Returns the entry in news for path, which must be one of alarm_mount_path. */
+const struct alarm_mount *alarm_mount_of(const struct alarm_host_report *report, const char *path);
 
 /*
  * Returns true if this host is the one to raise and end alarms: the one where vmtwind answers, else
  * where Pacemaker does, else the one that started first. other is NULL while the other host is not
  * heard.
  */
-bool al_should_judge(const struct al_host_report *own, const struct al_host_report *other);
+bool alarm_should_judge(const struct alarm_host_report *own, const struct alarm_host_report *other);
 /*
  * Returns true if it is this host's turn to send to the target, and the other host is not busy.
  * other is NULL while the other host is not heard.
  */
-bool al_should_send(const struct al_host_report *own, const struct al_host_report *other,
-		    uint32_t target);
+bool alarm_should_send(const struct alarm_host_report *own, const struct alarm_host_report *other,
+		       uint32_t target);
 /*
  * Records the result of a delivery in own. After a failure it is the other host's turn. other is
  * NULL while the other host is not heard.
  */
-void al_record_delivery(struct al_turn *own, const struct al_host_report *other, bool delivered);
+void alarm_record_delivery(struct alarm_turn *own, const struct alarm_host_report *other,
+			   bool delivered);
 
 /* Adds the figures to the JSON object `to`. */
-void al_figures_put(const struct al_figures *figures, struct json_object *to);
+void alarm_figures_put(const struct alarm_figures *figures, struct json_object *to);
 /* Adds the news to the JSON object `to`, for the other host. */
-void al_host_report_put(const struct al_host_report *report, struct json_object *to);
-/* Fills news from the JSON that al_host_report_put() has made. */
-void al_host_report_take(struct al_host_report *report, const struct json_object *from);
+void alarm_host_report_put(const struct alarm_host_report *report, struct json_object *to);
+/* Fills news from the JSON that alarm_host_report_put() has made. */
+void alarm_host_report_take(struct alarm_host_report *report, const struct json_object *from);
 
 #endif

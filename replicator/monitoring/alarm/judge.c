@@ -13,73 +13,75 @@
 #define PLANNED_MAX_S 86400 /* a standby that was forgotten is no planned work */
 #define FLAP_WINDOW_S 3600
 #define FLAP_FACTOR 4
-#define TAKEOVER_MAX_S (VT_PATIENCE_S * AL_TAKEOVER / AL_SLOW)
+#define TAKEOVER_MAX_S (VT_PATIENCE_S * ALARM_TAKEOVER / ALARM_SLOW)
 #define POLL_GAP_MAX_S 10 /* a longer gap between two looks proves nothing */
 
 struct round {
-	struct al_judge *j;
-	const struct al_site *site;
-	struct al_history *history;
+	struct alarm_judge *j;
+	const struct alarm_site *site;
+	struct alarm_history *history;
 	int64_t elapsed_s;
 };
 
-static struct al_case case_of(const struct round *r, struct al_memory *memory,
-			      const struct sv_unit *unit)
+static struct alarm_case case_of(const struct round *r, struct alarm_memory *memory,
+				 const struct status_unit *unit)
 {
-	return (struct al_case){.site = r->site,
-				.history = r->history,
-				.memory = memory,
-				.unit = unit,
-				.host = memory == &r->j->host[1]};
+	return (struct alarm_case){.site = r->site,
+				   .history = r->history,
+				   .memory = memory,
+				   .unit = unit,
+				   .host = memory == &r->j->host[1]};
 }
 
-static bool judges(const struct round *r, enum al_cause cause)
+static bool judges(const struct round *r, enum alarm_cause cause)
 {
 	return r->site->judges ||
-	       (r->site->judges_after && al_cause[cause].edition > r->site->judges_after);
+	       (r->site->judges_after && alarm_cause[cause].edition > r->site->judges_after);
 }
 
-static void record(struct round *r, struct al_case *c)
+static void record(struct round *r, struct alarm_case *c)
 {
-	struct al_event *e = &c->event;
+	struct alarm_event *e = &c->event;
 	e->id = XXH3_64bits_withSeed(&r->j->made, sizeof r->j->made, r->site->random) | 1;
 	r->j->made++;
 	e->raised = r->site->now;
-	e->ended = e->cause < AL_ALARMS ? 0 : e->raised;
+	e->ended = e->cause < ALARM_ALARMS ? 0 : e->raised;
 	snprintf(e->unit, sizeof e->unit, "%s", c->memory->unit);
-	al_merge(r->history, e);
+	alarm_merge(r->history, e);
 }
 
-static bool is_about(const struct al_event *e, enum al_cause cause, const struct al_case *c)
+static bool is_about(const struct alarm_event *e, enum alarm_cause cause,
+		     const struct alarm_case *c)
 {
-	if (cause == AL_SPACE && !al_space_is_about(e, c))
+	if (cause == ALARM_SPACE && !alarm_space_is_about(e, c))
 		return false;
-	return e->cause == cause && al_text_equals(e->unit, c->memory->unit) &&
-	       (c->unit || al_is_of_site(cause) || al_text_equals(e->host, c->site->host[c->host]));
+	return e->cause == cause && alarm_text_equals(e->unit, c->memory->unit) &&
+	       (c->unit || alarm_is_of_site(cause) ||
+		alarm_text_equals(e->host, c->site->host[c->host]));
 }
 
 /* A cause that keeps returning needs a longer calm each time, so it stays one alarm. Failovers,
  * interruptions, differences and updates are reported each time, so waiting would only delay their
  * all-clear. */
-static int64_t quiet_needed_s(const struct round *r, const struct al_event *open,
-			      const struct al_case *c)
+static int64_t quiet_needed_s(const struct round *r, const struct alarm_event *open,
+			      const struct alarm_case *c)
 {
-	int64_t quiet_s = al_delay_s(r->site, AL_QUIET_PERIOD);
+	int64_t quiet_s = alarm_delay_s(r->site, ALARM_QUIET_PERIOD);
 	/* Whoever has read that it is over, or lacks its command, must hear of its return. */
 	if (open->present.sent_reworded)
 		return 0;
-	if (al_is_occurrence(open->cause) || open->cause == AL_UPDATE)
+	if (alarm_is_occurrence(open->cause) || open->cause == ALARM_UPDATE)
 		return quiet_s;
-	for (const struct al_event *e = r->history->event; e < open; e++)
+	for (const struct alarm_event *e = r->history->event; e < open; e++)
 		if (is_about(e, open->cause, c) && open->raised - e->raised < FLAP_WINDOW_S &&
 		    quiet_s * FLAP_FACTOR <= FLAP_WINDOW_S)
 			quiet_s *= FLAP_FACTOR;
 	return quiet_s;
 }
 
-static bool is_open(const struct round *r, enum al_cause cause, const struct al_case *c)
+static bool is_open(const struct round *r, enum alarm_cause cause, const struct alarm_case *c)
 {
-	for (const struct al_event *e = r->history->event;
+	for (const struct alarm_event *e = r->history->event;
 	     e < r->history->event + r->history->count; e++)
 		if (!e->ended && is_about(e, cause, c))
 			return true;
@@ -87,13 +89,13 @@ static bool is_open(const struct round *r, enum al_cause cause, const struct al_
 }
 
 /* Little patience does not make a takeover that keeps to its forecast a series of alarms. */
-static int64_t takeover_time_s(const struct al_site *site, const struct al_memory *m)
+static int64_t takeover_time_s(const struct alarm_site *site, const struct alarm_memory *m)
 {
-	return MAX(al_delay_s(site, AL_TAKEOVER), MIN(m->takeover_s * 3 / 2, TAKEOVER_MAX_S));
+	return MAX(alarm_delay_s(site, ALARM_TAKEOVER), MIN(m->takeover_s * 3 / 2, TAKEOVER_MAX_S));
 }
 
 /* The forecasts end with the loss of a host, so they are remembered. */
-static void follow_forecast(struct al_memory *m, const struct sv_unit *u)
+static void follow_forecast(struct alarm_memory *m, const struct status_unit *u)
 {
 	int64_t longer_s = MAX(u->host[0].ready.takeover_s, u->host[1].ready.takeover_s);
 	if (longer_s > 0 && !u->host[1].gone)
@@ -101,32 +103,33 @@ static void follow_forecast(struct al_memory *m, const struct sv_unit *u)
 }
 
 /* Then the words of the other host are better than any that this one could find. */
-static bool sees_less(const struct al_site *site)
+static bool sees_less(const struct alarm_site *site)
 {
-	const struct al_host_report *own = site->report[0], *other = site->report[1];
+	const struct alarm_host_report *own = site->report[0], *other = site->report[1];
 	return other && other->vmtwind && other->pacemaker && !(own->vmtwind && own->pacemaker);
 }
 
-static void holds(struct round *r, enum al_cause cause, struct al_case *c)
+static void holds(struct round *r, enum alarm_cause cause, struct alarm_case *c)
 {
-	struct al_timer *t = &c->memory->timer[cause];
+	struct alarm_timer *t = &c->memory->timer[cause];
 	int64_t elapsed_s = t->began ? r->elapsed_s : 0;
-	*t = (struct al_timer){.began = t->began ? t->began : r->site->now,
-			       .held = r->site->now,
-			       .held_s = t->held_s + elapsed_s,
-			       .counted_s = c->excused ? 0 : t->counted_s + elapsed_s};
-	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count;
+	*t = (struct alarm_timer){.began = t->began ? t->began : r->site->now,
+				  .held = r->site->now,
+				  .held_s = t->held_s + elapsed_s,
+				  .counted_s = c->excused ? 0 : t->counted_s + elapsed_s};
+	for (struct alarm_event *e = r->history->event; e < r->history->event + r->history->count;
 	     e++) {
 		if (e->ended || !is_about(e, cause, c) || sees_less(r->site))
 			continue;
-		al_present_holds(e, &c->event, t->began);
+		alarm_present_holds(e, &c->event, t->began);
 		/* Its readers think that it is over, so a new alarm has to tell them. */
 		if (e->present.sent_as_over && judges(r, cause))
-			al_end(r->history, e, r->site->now, "A later alarm has taken its place.");
+			alarm_end(r->history, e, r->site->now,
+				  "A later alarm has taken its place.");
 	}
-	int64_t delay_s = c->delay == AL_TAKEOVER && cause != AL_STALL
+	int64_t delay_s = c->delay == ALARM_TAKEOVER && cause != ALARM_STALL
 			      ? takeover_time_s(r->site, c->memory)
-			      : al_delay_s(r->site, c->delay);
+			      : alarm_delay_s(r->site, c->delay);
 	bool due = (!c->excused && t->counted_s >= delay_s) || t->held_s >= PLANNED_MAX_S;
 	if (!due || c->covered || !judges(r, cause) || is_open(r, cause, c))
 		return;
@@ -137,40 +140,41 @@ static void holds(struct round *r, enum al_cause cause, struct al_case *c)
 
 /* The hosts have one view of the VMs, but each measures other things by itself. Then only a host
  * that judges, or that has seen the trouble too, can tell that it is over. */
-static bool sees_end(const struct round *r, const struct al_event *e, const struct al_timer *t)
+static bool sees_end(const struct round *r, const struct alarm_event *e,
+		     const struct alarm_timer *t)
 {
 	if (judges(r, e->cause))
 		return true;
-	return !sees_less(r->site) && (al_is_advised_by_status(e->cause) || t->held >= e->began);
+	return !sees_less(r->site) && (alarm_is_advised_by_status(e->cause) || t->held >= e->began);
 }
 
 /* The alarm ends when its cause did, although more may have happened while the all-clear waited. */
-static void end_alarm(struct round *r, struct al_event *e, const char *all_clear_now)
+static void end_alarm(struct round *r, struct alarm_event *e, const char *all_clear_now)
 {
-	struct al_event end = {.id = 0};
-	char now[AL_TIME_TEXT];
-	al_append_text(&end, "%s", e->present.text);
-	if (!al_text_equals(e->present.text, all_clear_now))
-		al_append_text(&end, " Later, as of %s: %s",
-			       al_time_text(r->site->now, r->site->now, now), all_clear_now);
-	al_end(r->history, e, e->present.ended, end.text);
+	struct alarm_event end = {.id = 0};
+	char now[ALARM_TIME_TEXT];
+	alarm_append_text(&end, "%s", e->present.text);
+	if (!alarm_text_equals(e->present.text, all_clear_now))
+		alarm_append_text(&end, " Later, as of %s: %s",
+				  alarm_time_text(r->site->now, r->site->now, now), all_clear_now);
+	alarm_end(r->history, e, e->present.ended, end.text);
 }
 
-static void is_over(struct round *r, enum al_cause cause, struct al_case *c)
+static void is_over(struct round *r, enum alarm_cause cause, struct alarm_case *c)
 {
-	struct al_timer *t = &c->memory->timer[cause];
+	struct alarm_timer *t = &c->memory->timer[cause];
 	t->began = 0;
 	t->quiet_s += r->elapsed_s;
 	int64_t quiet_since = r->site->now - t->quiet_s;
 	/* The delay is counted across short calms, but short outages do not make a VM down. */
-	if (cause == AL_DOWN || t->quiet_s >= al_delay_s(r->site, AL_QUIET_PERIOD))
+	if (cause == ALARM_DOWN || t->quiet_s >= alarm_delay_s(r->site, ALARM_QUIET_PERIOD))
 		t->held_s = t->counted_s = 0;
-	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count;
+	for (struct alarm_event *e = r->history->event; e < r->history->event + r->history->count;
 	     e++) {
 		if (e->ended || !is_about(e, cause, c) || !sees_end(r, e, t))
 			continue;
 		/* A failover may leave two copies, so that it has been calm since before. */
-		al_present_ends(e, MAX(quiet_since, e->raised), c->event.text);
+		alarm_present_ends(e, MAX(quiet_since, e->raised), c->event.text);
 		int64_t needed_s = quiet_needed_s(r, e, c);
 		bool stayed_quiet =
 		    t->quiet_s >= needed_s && llabs(r->site->now - e->raised) >= needed_s;
@@ -179,155 +183,159 @@ static void is_over(struct round *r, enum al_cause cause, struct al_case *c)
 	}
 }
 
-static void judge_case(struct round *r, enum al_cause cause, struct al_case *c)
+static void judge_case(struct round *r, enum alarm_cause cause, struct alarm_case *c)
 {
-	struct al_timer *t = &c->memory->timer[cause];
-	al_time_text(t->began ? t->began : r->site->now, r->site->now, c->since);
-	enum al_answer answer = al_evaluate_cause(cause, c);
-	if (answer == AL_YES)
+	struct alarm_timer *t = &c->memory->timer[cause];
+	alarm_time_text(t->began ? t->began : r->site->now, r->site->now, c->since);
+	enum alarm_answer answer = alarm_evaluate_cause(cause, c);
+	if (answer == ALARM_YES)
 		holds(r, cause, c);
-	else if (answer == AL_NO)
+	else if (answer == ALARM_NO)
 		is_over(r, cause, c);
 	else
 		t->quiet_s = 0;
 }
 
-static void judge_cause(struct round *r, enum al_cause cause, struct al_memory *memory,
-			const struct sv_unit *unit)
+static void judge_cause(struct round *r, enum alarm_cause cause, struct alarm_memory *memory,
+			const struct status_unit *unit)
 {
-	struct al_case c = case_of(r, memory, unit);
+	struct alarm_case c = case_of(r, memory, unit);
 	judge_case(r, cause, &c);
 }
 
 static void judge_mounts(struct round *r, int host)
 {
-	for (unsigned i = 0; i < AL_MOUNTS; i++) {
-		struct al_case c = case_of(r, &r->j->mount[host][i], NULL);
+	for (unsigned i = 0; i < ALARM_MOUNTS; i++) {
+		struct alarm_case c = case_of(r, &r->j->mount[host][i], NULL);
 		c.host = host;
-		c.mount = al_mount_path[i];
-		judge_case(r, AL_SPACE, &c);
+		c.mount = alarm_mount_path[i];
+		judge_case(r, ALARM_SPACE, &c);
 	}
 }
 
 /* The worker tells its last one for as long as it runs. */
-static void follow_verify(struct round *r, struct al_memory *memory, const struct sv_unit *unit)
+static void follow_verify(struct round *r, struct alarm_memory *memory,
+			  const struct status_unit *unit)
 {
-	const struct al_figures *f = al_figures_of(r->site->report[0], unit->name);
+	const struct alarm_figures *f = alarm_figures_of(r->site->report[0], unit->name);
 	if (!f || !f->value[VT_VERIFY_TIME])
 		return;
-	struct al_case c = case_of(r, memory, unit);
-	struct al_event *e = &c.event;
+	struct alarm_case c = case_of(r, memory, unit);
+	struct alarm_event *e = &c.event;
 	unsigned long long found = f->value[VT_VERIFY_FOUND];
-	e->cause = found ? AL_DIFFERENCES : AL_VERIFIED;
+	e->cause = found ? ALARM_DIFFERENCES : ALARM_VERIFIED;
 	e->began = (int64_t)f->value[VT_VERIFY_TIME];
-	const struct al_event *last = al_last(r->history, e->cause, unit->name, NULL);
+	const struct alarm_event *last = alarm_last(r->history, e->cause, unit->name, NULL);
 	if (last && last->began >= e->began)
 		return;
 	snprintf(e->host, sizeof e->host, "%s", unit->host[1].name);
-	al_append_text(e, "The comparison of %s that ended at %s found ", unit->name,
-		       al_time_text(e->began, r->site->now, c.since));
+	alarm_append_text(e, "The comparison of %s that ended at %s found ", unit->name,
+			  alarm_time_text(e->began, r->site->now, c.since));
 	if (found)
-		al_append_text(e,
-			       "%llu difference%s between the copies on %s and %s. vmtwin repairs "
-			       "the copy on %s, and what either disk cannot read. Check the disks "
-			       "and the memory of both hosts.",
-			       found, found == 1 ? "" : "s", unit->host[0].name, e->host, e->host);
+		alarm_append_text(e,
+				  "%llu difference%s between the copies on %s and %s. vmtwin "
+				  "repairs the copy on %s, and what either disk cannot read. Check "
+				  "the disks and the memory of both hosts.",
+				  found, found == 1 ? "" : "s", unit->host[0].name, e->host,
+				  e->host);
 	else
-		al_append_text(e, "both copies equal.");
+		alarm_append_text(e, "both copies equal.");
 	record(r, &c);
 }
 
 /* The same for a pause, which may be shorter than the time between two looks. */
-static void follow_pause(struct round *r, struct al_memory *memory, const struct sv_unit *unit)
+static void follow_pause(struct round *r, struct alarm_memory *memory,
+			 const struct status_unit *unit)
 {
 	char length[VT_DURATION_TEXT];
-	const struct al_figures *f = al_figures_of(r->site->report[0], unit->name);
-	const struct al_event *last = al_last(r->history, AL_INTERRUPTED, unit->name, NULL);
+	const struct alarm_figures *f = alarm_figures_of(r->site->report[0], unit->name);
+	const struct alarm_event *last =
+	    alarm_last(r->history, ALARM_INTERRUPTED, unit->name, NULL);
 	int64_t began = f ? (int64_t)f->value[VT_PAUSE_TIME] : 0;
 	if (!began || (last && last->began >= began))
 		return;
-	struct al_case c = case_of(r, memory, unit);
-	c.event.cause = AL_INTERRUPTED;
+	struct alarm_case c = case_of(r, memory, unit);
+	c.event.cause = ALARM_INTERRUPTED;
 	c.event.began = began;
 	snprintf(c.event.host, sizeof c.event.host, "%s", unit->host[0].name);
-	al_append_text(&c.event,
-		       "%s was paused on %s at %s for %s, because that host was cut off from the "
-		       "cluster, or stood still. It was not restarted. Check the network.",
-		       unit->name, c.event.host, al_time_text(began, r->site->now, c.since),
-		       vt_duration_text((long)(f->value[VT_PAUSE_MS] + 999) / 1000, length));
+	alarm_append_text(&c.event,
+			  "%s was paused on %s at %s for %s, because that host was cut off from "
+			  "the cluster, or stood still. It was not restarted. Check the network.",
+			  unit->name, c.event.host, alarm_time_text(began, r->site->now, c.since),
+			  vt_duration_text((long)(f->value[VT_PAUSE_MS] + 999) / 1000, length));
 	record(r, &c);
 }
 
 /* Beside its record, which is all that older releases know. A long outage has its alarm already. */
-static void raise_restart(struct round *r, struct al_case *c)
+static void raise_restart(struct round *r, struct alarm_case *c)
 {
-	const struct al_event *down = al_last(r->history, AL_DOWN, c->unit->name, NULL);
-	c->event.cause = AL_INTERRUPTED;
+	const struct alarm_event *down = alarm_last(r->history, ALARM_DOWN, c->unit->name, NULL);
+	c->event.cause = ALARM_INTERRUPTED;
 	if (!down || down->raised < c->event.began)
 		record(r, c);
 }
 
 static void forget_removed(struct round *r)
 {
-	struct al_judge *j = r->j;
+	struct alarm_judge *j = r->j;
 	char text[VT_UNIT_NAME_MAX + 32];
 	for (unsigned i = j->units; i > 0; i--)
-		if (!sv_find(r->site->list, j->unit[i - 1].unit))
+		if (!status_find(r->site->list, j->unit[i - 1].unit))
 			j->unit[i - 1] = j->unit[--j->units];
-	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count;
+	for (struct alarm_event *e = r->history->event; e < r->history->event + r->history->count;
 	     e++) {
 		if (e->ended || !e->unit[0] || !judges(r, e->cause) ||
-		    sv_find(r->site->list, e->unit))
+		    status_find(r->site->list, e->unit))
 			continue;
 		snprintf(text, sizeof text, "%s is no longer protected.", e->unit);
-		al_end(r->history, e, r->site->now, text);
+		alarm_end(r->history, e, r->site->now, text);
 	}
 }
 
 /* There is room: those of removed units are gone. */
-static struct al_memory *memory_of(struct al_judge *j, const char *unit)
+static struct alarm_memory *memory_of(struct alarm_judge *j, const char *unit)
 {
-	for (struct al_memory *m = j->unit; m < j->unit + j->units; m++)
-		if (al_text_equals(m->unit, unit))
+	for (struct alarm_memory *m = j->unit; m < j->unit + j->units; m++)
+		if (alarm_text_equals(m->unit, unit))
 			return m;
-	struct al_memory *m = &j->unit[j->units++];
-	*m = (struct al_memory){.excused = true};
+	struct alarm_memory *m = &j->unit[j->units++];
+	*m = (struct alarm_memory){.excused = true};
 	snprintf(m->unit, sizeof m->unit, "%s", unit);
 	return m;
 }
 
 static void judge_units(struct round *r)
 {
-	const struct sv_list *list = r->site->list;
+	const struct status_list *list = r->site->list;
 	forget_removed(r);
-	al_follow_fencing(r->j, r->site);
+	alarm_follow_fencing(r->j, r->site);
 	r->j->polled = true;
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++) {
-		struct al_case c = case_of(r, memory_of(r->j, u->name), u);
+	for (const struct status_unit *u = list->unit; u < list->unit + list->count; u++) {
+		struct alarm_case c = case_of(r, memory_of(r->j, u->name), u);
 		follow_forecast(c.memory, u);
-		if (al_track_vm(r->j, &c))
+		if (alarm_track_vm(r->j, &c))
 			record(r, &c);
-		if (c.event.cause == AL_RESTART)
+		if (c.event.cause == ALARM_RESTART)
 			raise_restart(r, &c);
 		follow_pause(r, c.memory, u);
 		follow_verify(r, c.memory, u);
-		for (enum al_cause cause = 0; cause < AL_FENCING; cause++)
+		for (enum alarm_cause cause = 0; cause < ALARM_FENCING; cause++)
 			judge_cause(r, cause, c.memory, u);
 	}
-	judge_cause(r, AL_FENCING, &r->j->host[0], NULL);
-	judge_cause(r, AL_REPOSITORY, &r->j->host[0], NULL);
-	judge_cause(r, AL_UPDATE, &r->j->host[0], NULL);
-	judge_cause(r, AL_NETWORK, &r->j->host[0], NULL);
-	judge_cause(r, AL_FENCE_DEVICE, &r->j->host[0], NULL);
+	judge_cause(r, ALARM_FENCING, &r->j->host[0], NULL);
+	judge_cause(r, ALARM_REPOSITORY, &r->j->host[0], NULL);
+	judge_cause(r, ALARM_UPDATE, &r->j->host[0], NULL);
+	judge_cause(r, ALARM_NETWORK, &r->j->host[0], NULL);
+	judge_cause(r, ALARM_FENCE_DEVICE, &r->j->host[0], NULL);
 }
 
 /* It waits only for targets that have been replaced, perhaps because they were wrong. */
-static bool is_stranded(const struct al_site *site, const struct al_event *e)
+static bool is_stranded(const struct alarm_site *site, const struct alarm_event *e)
 {
 	bool waits = false;
-	for (const struct al_mark *m = e->mark; m < e->mark + e->marks; m++) {
-		if (m->told != AL_NOTICE_NONE || al_turn_of(site->report[0], m->target) ||
-		    al_turn_of(site->report[1], m->target))
+	for (const struct alarm_mark *m = e->mark; m < e->mark + e->marks; m++) {
+		if (m->told != ALARM_NOTICE_NONE || alarm_turn_of(site->report[0], m->target) ||
+		    alarm_turn_of(site->report[1], m->target))
 			return false;
 		waits = true;
 	}
@@ -337,17 +345,17 @@ static bool is_stranded(const struct al_site *site, const struct al_event *e)
 /* A target that is new hears of what is open, and not of the past. */
 static void address(struct round *r)
 {
-	for (struct al_event *e = r->history->event; e < r->history->event + r->history->count;
+	for (struct alarm_event *e = r->history->event; e < r->history->event + r->history->count;
 	     e++) {
 		bool wanted = !e->ended || is_stranded(r->site, e);
 		for (int i = 0; i < 2 && wanted && r->site->report[i]; i++)
 			for (unsigned t = 0; t < r->site->report[i]->targets; t++)
-				al_mark(r->history, e, r->site->report[i]->target[t].target,
-					AL_NOTICE_NONE);
+				alarm_mark(r->history, e, r->site->report[i]->target[t].target,
+					   ALARM_NOTICE_NONE);
 	}
 }
 
-void al_judge(struct al_judge *j, const struct al_site *site, struct al_history *h)
+void alarm_judge(struct alarm_judge *j, const struct alarm_site *site, struct alarm_history *h)
 {
 	struct round r = {.j = j,
 			  .site = site,
@@ -356,38 +364,38 @@ void al_judge(struct al_judge *j, const struct al_site *site, struct al_history 
 	if (r.elapsed_s > POLL_GAP_MAX_S)
 		r.elapsed_s = POLL_GAP_MAX_S;
 	j->clock_s = site->clock_s;
-	for (struct al_event *e = h->event; e < h->event + h->count; e++)
+	for (struct alarm_event *e = h->event; e < h->event + h->count; e++)
 		if (!e->ended)
-			al_present_reset(e);
+			alarm_present_reset(e);
 	if (site->report[0]->vmtwind && site->joined)
 		judge_units(&r);
-	al_follow_disk_speed(j, site);
+	alarm_follow_disk_speed(j, site);
 	for (int i = 0; i < 2; i++) {
-		judge_cause(&r, AL_DISK, &j->host[i], NULL);
-		judge_cause(&r, AL_SPACE, &j->host[i], NULL);
+		judge_cause(&r, ALARM_DISK, &j->host[i], NULL);
+		judge_cause(&r, ALARM_SPACE, &j->host[i], NULL);
 		judge_mounts(&r, i);
-		judge_cause(&r, AL_AWAY, &j->host[i], NULL);
+		judge_cause(&r, ALARM_AWAY, &j->host[i], NULL);
 	}
 	address(&r);
-	al_trim(h);
+	alarm_trim(h);
 }
 
-bool al_takeover_in_progress(const struct al_judge *j, const struct al_site *site)
+bool alarm_takeover_in_progress(const struct alarm_judge *j, const struct alarm_site *site)
 {
 	for (unsigned i = 0; i < site->list->count; i++)
-		if (site->list->unit[i].vm.wait == SV_WAIT_FAILED)
+		if (site->list->unit[i].vm.wait == STATUS_WAIT_FAILED)
 			return false;
-	for (const struct al_memory *m = j->unit; m < j->unit + j->units; m++)
-		if (al_vm_host_is_lost(&m->tracker) &&
+	for (const struct alarm_memory *m = j->unit; m < j->unit + j->units; m++)
+		if (alarm_vm_host_is_lost(&m->tracker) &&
 		    site->clock_s - m->tracker.began_s < takeover_time_s(site, m))
 			return true;
 	return false;
 }
 
-bool al_is_planned(const struct al_judge *j, const struct al_site *site, const char *unit)
+bool alarm_is_planned(const struct alarm_judge *j, const struct alarm_site *site, const char *unit)
 {
-	for (const struct al_memory *m = j->unit; m < j->unit + j->units; m++)
-		if (al_text_equals(m->unit, unit) && m->planned)
+	for (const struct alarm_memory *m = j->unit; m < j->unit + j->units; m++)
+		if (alarm_text_equals(m->unit, unit) && m->planned)
 			return true;
-	return al_planned(site);
+	return alarm_planned(site);
 }

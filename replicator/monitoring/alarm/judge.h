@@ -4,8 +4,8 @@
  * be an alarm, and which has been over for long enough. docs/reference/ALARMS.md has the rules.
  * Pure.
  *
- *   causes.c  does a cause hold now, and in which words     vm_tracker.c  a VM's way to the other host
- *   judge.c   for how long; raising and ending events       disk.c  the signs of a sick disk
+ *   causes.c  does a cause hold now, and in which words     vm_tracker.c  a VM's way to the other
+ * host judge.c   for how long; raising and ending events       disk.c  the signs of a sick disk
  *   backups.c  the causes of backups and drills             space.c  file systems that run full
  *   present.c  what has become of an open alarm
  */
@@ -18,15 +18,15 @@
 #include "monitoring/status/site.h"
 
 /* The result of one poll of the site. In each array of two, this host comes first. */
-struct al_site {
+struct alarm_site {
 	int64_t now;	 /* since 1970 */
 	int64_t clock_s; /* by a monotonic clock */
 	long patience_s;
 	const char *host[2];
-	const struct al_host_report *report[2]; /* the second NULL: that host is not heard */
-	const struct sv_list *list;		/* means nothing unless news[0]->vmtwind */
-	const struct pacemaker_state *crm;	/* NULL: Pacemaker does not answer */
-	bool joined, quorate;			/* vmtwind is in the cluster; that has quorum */
+	const struct alarm_host_report *report[2]; /* the second NULL: that host is not heard */
+	const struct status_list *list;		   /* means nothing unless news[0]->vmtwind */
+	const struct pacemaker_state *crm;	   /* NULL: Pacemaker does not answer */
+	bool joined, quorate;			   /* vmtwind is in the cluster; that has quorum */
 	bool met; /* the other host has been heard at some time: its release has vmtwin-watch */
 	bool standby[2], maintenance; /* as Pacemaker said last */
 	bool judges;		      /* else only what happens on this host is recorded */
@@ -35,7 +35,7 @@ struct al_site {
 };
 
 /* How long one cause has held, or has not. */
-struct al_timer {
+struct alarm_timer {
 	int64_t began;	   /* its last beginning; 0: the cause does not hold */
 	int64_t held;	   /* when it was seen to hold last; 0: never */
 	int64_t held_s;	   /* how long it has held, not counting short breaks */
@@ -44,20 +44,20 @@ struct al_timer {
 };
 
 /* Where the VM ran last, and what has happened since. */
-struct al_vm_tracker {
+struct alarm_vm_tracker {
 	bool known; /* it has run, and was not stopped on purpose since */
 	int from;
 	bool stepped_down; /* that host was seen without the VM's mirror, in the cluster */
 	int64_t began_s;   /* by clock_s; 0: it still runs there */
-	int64_t step[AL_STEPS];
-	long boot; /* its sv_host.vm_since there */
+	int64_t step[ALARM_STEPS];
+	long boot; /* its status_host.vm_since there */
 	/* When that boot was last seen, and (by clock_s) when another one appeared. */
 	int64_t seen, back_s;
 	bool cut_off; /* this host has been without quorum */
 };
 
 /* The measured speed of a host's disks. */
-struct al_speed {
+struct alarm_speed {
 	uint64_t requests, busy_us; /* its workers' sums when the present sample began */
 	uint64_t us, other_us;	    /* for a request in the last sample, and on the other host */
 	unsigned slow;		    /* samples in a row */
@@ -65,15 +65,15 @@ struct al_speed {
 };
 
 /* What the judge remembers of one unit, host or file system between polls. */
-struct al_memory {
+struct alarm_memory {
 	char unit[VT_UNIT_NAME_MAX + 1];
-	struct al_timer timer[AL_ALARMS];
-	struct al_vm_tracker tracker;
+	struct alarm_timer timer[ALARM_ALARMS];
+	struct alarm_vm_tracker tracker;
 	bool excused; /* the second copy is missing because of planned work, or was never seen */
 	bool planned; /* planned work explains the missing copy now */
 	char fullest[VT_UNIT_NAME_MAX + 1]; /* of a host: the unit whose space ran out */
-	struct al_speed speed;
-	struct sv_disk disk;
+	struct alarm_speed speed;
+	struct status_disk disk;
 	uint64_t done_bytes;
 	int64_t takeover_s;	  /* the longer one of the last forecasts */
 	uint64_t failure[8];	  /* hashes of Pacemaker's last failures of the unit */
@@ -81,7 +81,7 @@ struct al_memory {
 };
 
 /* The judge's state. It is large, and must be all zero at first. */
-struct al_judge {
+struct alarm_judge {
 	int64_t clock_s; /* of the last poll */
 	uint64_t made;	 /* the number of events created */
 	char record[24]; /* of the other host's last fencing */
@@ -89,22 +89,22 @@ struct al_judge {
 	int64_t cut_off_s; /* when this host was without quorum last */
 	int64_t sample_s;  /* when the present sample of the disks' speed began */
 	bool polled;	   /* the units have been judged at least once */
-	struct al_memory host[2];
-	struct al_memory mount[2][AL_MOUNTS]; /* each has an alarm of its own */
+	struct alarm_memory host[2];
+	struct alarm_memory mount[2][ALARM_MOUNTS]; /* each has an alarm of its own */
 	unsigned units;
-	struct al_memory unit[VT_UNITS_MAX];
+	struct alarm_memory unit[VT_UNITS_MAX];
 };
 
 /* Evaluates one poll of the site, and raises and ends events in h. Call it about once a second. */
-void al_judge(struct al_judge *j, const struct al_site *site, struct al_history *h);
+void alarm_judge(struct alarm_judge *j, const struct alarm_site *site, struct alarm_history *h);
 /*
  * Returns true while a VM is being taken over from a lost host, unless that is overdue or fencing
  * has failed. Messages should wait then, or another one would follow for that VM.
  */
-bool al_takeover_in_progress(const struct al_judge *j, const struct al_site *site);
+bool alarm_takeover_in_progress(const struct alarm_judge *j, const struct alarm_site *site);
 /* Returns how many of the unit's copies are known to be up to date: 0, 1 or 2. */
-unsigned al_copies(const struct sv_unit *unit);
+unsigned alarm_copies(const struct status_unit *unit);
 /* Returns true if planned work would explain that the unit lacks a copy, or a host is not ready. */
-bool al_is_planned(const struct al_judge *j, const struct al_site *site, const char *unit);
+bool alarm_is_planned(const struct alarm_judge *j, const struct alarm_site *site, const char *unit);
 
 #endif

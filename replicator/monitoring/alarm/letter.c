@@ -14,7 +14,7 @@
 #define NAMES_MAX 600 /* bytes of the names of VMs that are alike */
 #define HOST_SHOWN 64
 #define SUMMARY_MIN 24 /* bytes of a subject that the names leave for its causes */
-#define BODY_MAX (AL_TEXT_MAX - AL_SUBJECT_MAX - 2)
+#define BODY_MAX (ALARM_TEXT_MAX - ALARM_SUBJECT_MAX - 2)
 #define OPEN_MAX 64	 /* bytes of the summary of open alarms, in the subject of an all-clear */
 #define LEFT_OUT_MAX 160 /* bytes of the summary of what has no room */
 #define LEFT_OUT "Without room for the details: %s.\n\n"
@@ -22,18 +22,18 @@
 /* Has room for more than a message may have, so that its length tells whether something fits. */
 struct words {
 	size_t len;
-	char text[2 * AL_TEXT_MAX];
+	char text[2 * ALARM_TEXT_MAX];
 };
 
 /* By cause: the worst first. */
 struct events {
 	unsigned count;
-	const struct al_event *event[AL_EVENTS_MAX];
+	const struct alarm_event *event[ALARM_EVENTS_MAX];
 };
 
 struct letter {
-	const struct al_message *message;
-	enum al_notice notice;
+	const struct alarm_message *message;
+	enum alarm_notice notice;
 	struct events all;
 	struct events open; /* of an all-clear: the alarms that go on */
 	const char *const *host;
@@ -50,21 +50,21 @@ static __attribute__((format(printf, 2, 3))) void add(struct words *w, const cha
 	w->len += strlen(w->text + w->len);
 }
 
-static const char *name_of(const struct al_event *e)
+static const char *name_of(const struct alarm_event *e)
 {
 	return e->unit[0] ? e->unit : e->host;
 }
 
 /* A trouble that comes and goes, or that both hosts have seen apart, has several events. */
-static bool repeats_name(const struct al_event *const *event, unsigned at)
+static bool repeats_name(const struct alarm_event *const *event, unsigned at)
 {
 	for (unsigned i = 0; i < at; i++)
-		if (al_text_equals(name_of(event[i]), name_of(event[at])))
+		if (alarm_text_equals(name_of(event[i]), name_of(event[at])))
 			return true;
 	return false;
 }
 
-static unsigned count_names(const struct al_event *const *event, unsigned count)
+static unsigned count_names(const struct alarm_event *const *event, unsigned count)
 {
 	unsigned names = 0;
 	for (unsigned i = 0; i < count; i++)
@@ -73,7 +73,7 @@ static unsigned count_names(const struct al_event *const *event, unsigned count)
 }
 
 /* "vm1, vm2, vm3 and 7 more", or only "10". */
-static void add_names(struct words *w, const struct al_event *const *event, unsigned count,
+static void add_names(struct words *w, const struct alarm_event *const *event, unsigned count,
 		      unsigned shown)
 {
 	unsigned names = count_names(event, count), added = 0;
@@ -101,7 +101,7 @@ static void list_causes(struct words *w, const struct events *s, unsigned causes
 		causes++;
 		if (causes > causes_shown)
 			continue;
-		add(w, "%s%s (", first ? ", " : "", al_cause[s->event[first]->cause].headline);
+		add(w, "%s%s (", first ? ", " : "", alarm_cause[s->event[first]->cause].headline);
 		add_names(w, s->event + first, end - first, names_shown);
 		add(w, ")");
 	}
@@ -120,8 +120,8 @@ static void summarise(char *out, size_t cap, const struct events *s)
 {
 	struct words w = {.len = cap};
 	for (int names = NAMES_SHOWN; names >= 0 && w.len >= cap; names--)
-		list_causes(&w, s, AL_CAUSES, (unsigned)names);
-	for (int causes = AL_CAUSES - 1; causes >= 0 && w.len >= cap; causes--)
+		list_causes(&w, s, ALARM_CAUSES, (unsigned)names);
+	for (int causes = ALARM_CAUSES - 1; causes >= 0 && w.len >= cap; causes--)
 		list_causes(&w, s, (unsigned)causes, 0);
 	vt_text_line(out, cap, w.text);
 }
@@ -129,67 +129,70 @@ static void summarise(char *out, size_t cap, const struct events *s)
 static bool are_all_over(const struct events *s)
 {
 	for (unsigned i = 0; i < s->count; i++)
-		if (!al_words_of(s->event[i]).over)
+		if (!alarm_words_of(s->event[i]).over)
 			return false;
 	return s->count > 0;
 }
 
-static void write_subject(char out[AL_SUBJECT_MAX + 1], const struct letter *l)
+static void write_subject(char out[ALARM_SUBJECT_MAX + 1], const struct letter *l)
 {
 	int first = l->host[1][0] && strcmp(l->host[1], l->host[0]) < 0;
-	int len = snprintf(out, AL_SUBJECT_MAX + 1, "vmtwin %s on %.*s%s%.*s: ",
-			   l->notice == AL_NOTICE_ALARM ? "ALARM" : "all clear", HOST_SHOWN,
+	int len = snprintf(out, ALARM_SUBJECT_MAX + 1, "vmtwin %s on %.*s%s%.*s: ",
+			   l->notice == ALARM_NOTICE_ALARM ? "ALARM" : "all clear", HOST_SHOWN,
 			   l->host[first], l->host[1][0] ? "/" : "", HOST_SHOWN, l->host[!first]);
 	char open[OPEN_MAX], cluster[HOST_SHOWN + 1];
 	struct words end = {.len = 0};
 	summarise(open, sizeof open, &l->open);
-	if (l->notice == AL_NOTICE_ALARM && are_all_over(&l->all))
+	if (l->notice == ALARM_NOTICE_ALARM && are_all_over(&l->all))
 		add(&end, "; already over");
 	if (open[0])
 		add(&end, "; still open: %s", open);
 	vt_text_line(cluster, sizeof cluster, l->cluster);
-	if (cluster[0] && (size_t)len + end.len + strlen(cluster) + SUMMARY_MIN <= AL_SUBJECT_MAX)
+	if (cluster[0] &&
+	    (size_t)len + end.len + strlen(cluster) + SUMMARY_MIN <= ALARM_SUBJECT_MAX)
 		add(&end, " [%s]", cluster);
-	summarise(out + len, AL_SUBJECT_MAX + 1 - (size_t)len - end.len, &l->all);
+	summarise(out + len, ALARM_SUBJECT_MAX + 1 - (size_t)len - end.len, &l->all);
 	memcpy(out + strlen(out), end.text, end.len + 1);
 }
 
 /* Advice to switch a host off must not be read when that host may be well again. */
-static void add_former_words(struct words *w, const struct letter *l, const struct al_event *e)
+static void add_former_words(struct words *w, const struct letter *l, const struct alarm_event *e)
 {
-	char time[AL_TIME_TEXT];
-	if (al_may_give_up_host(e))
+	char time[ALARM_TIME_TEXT];
+	if (alarm_may_give_up_host(e))
 		add(w, "The alarm was \"%s\", for %s from %s on. The history has its cause.\n",
-		    al_cause[e->cause].headline, name_of(e), al_time_text(e->began, l->now, time));
+		    alarm_cause[e->cause].headline, name_of(e),
+		    alarm_time_text(e->began, l->now, time));
 	else
-		add(w, "At %s the alarm was: %s\n", al_time_text(e->raised, l->now, time), e->text);
+		add(w, "At %s the alarm was: %s\n", alarm_time_text(e->raised, l->now, time),
+		    e->text);
 }
 
-static void add_late_alarm(struct words *w, const struct letter *l, const struct al_event *e)
+static void add_late_alarm(struct words *w, const struct letter *l, const struct alarm_event *e)
 {
-	const struct al_words words = al_words_of(e);
-	char time[AL_TIME_TEXT];
+	const struct alarm_words words = alarm_words_of(e);
+	char time[ALARM_TIME_TEXT];
 	add(w, "This message is late: the trouble ended at %s. %s Its all-clear follows.\n",
-	    al_time_text(words.over, l->now, time), words.end_text);
+	    alarm_time_text(words.over, l->now, time), words.end_text);
 	add_former_words(w, l, e);
 }
 
-static void add_alarm(struct words *w, const struct letter *l, const struct al_event *e,
+static void add_alarm(struct words *w, const struct letter *l, const struct alarm_event *e,
 		      bool with_command)
 {
-	const struct al_words words = al_words_of(e);
+	const struct alarm_words words = alarm_words_of(e);
 	if (words.over) {
 		add_late_alarm(w, l, e);
 		return;
 	}
-	if (al_message_withholds(l->message, e->id)) {
+	if (alarm_message_withholds(l->message, e->id)) {
 		add(w,
 		    "This message could not leave at first, so the network may just have returned. "
 		    "Another one follows shortly, and says what to do.\n");
 		add_former_words(w, l, e);
 		return;
 	}
-	if (e->present.validity == AL_UNCONFIRMED) {
+	if (e->present.validity == ALARM_UNCONFIRMED) {
 		add(w, "Things have changed since this alarm was raised, and it may be over.\n");
 		add_former_words(w, l, e);
 		return;
@@ -200,42 +203,42 @@ static void add_alarm(struct words *w, const struct letter *l, const struct al_e
 	bool anywhere = !words.host[0] || vt_advice_is_for_either_host(words.command);
 	add(w, "Run on %s:\n    %s\n", anywhere ? "either host" : words.host, words.command);
 	/* A mail server's queue may keep the message until the outage is over. */
-	if (al_gives_up_host_now(e))
+	if (alarm_gives_up_host_now(e))
 		add(w, "This message may be late. Run that only if `vmtwin status` still advises "
 		       "it.\n");
 }
 
-static void add_event(struct words *w, const struct letter *l, const struct al_event *e,
+static void add_event(struct words *w, const struct letter *l, const struct alarm_event *e,
 		      bool with_command)
 {
-	char began[AL_TIME_TEXT], ended[AL_TIME_TEXT];
-	if (l->notice == AL_NOTICE_ALARM) {
+	char began[ALARM_TIME_TEXT], ended[ALARM_TIME_TEXT];
+	if (l->notice == ALARM_NOTICE_ALARM) {
 		add_alarm(w, l, e, with_command);
 		return;
 	}
 	add(w, "%s This ends the alarm \"%s\", which lasted from %s to %s.\n", e->end_text,
-	    al_cause[e->cause].headline, al_time_text(e->began, l->now, began),
-	    al_time_text(e->ended, l->now, ended));
+	    alarm_cause[e->cause].headline, alarm_time_text(e->began, l->now, began),
+	    alarm_time_text(e->ended, l->now, ended));
 }
 
 /* The first event in full, and of the others their names. */
 static void add_paragraph(struct words *w, const struct letter *l, const struct events *alike,
 			  bool in_full)
 {
-	const struct al_event *first = alike->event[0];
-	enum al_likeness min_likeness = AL_SAME;
+	const struct alarm_event *first = alike->event[0];
+	enum alarm_likeness min_likeness = ALARM_SAME;
 	unsigned shown = 0;
 	size_t bytes = 0;
 	add_event(w, l, first, in_full);
 	for (unsigned i = 1; i < alike->count; i++) {
-		if (al_alike(first, alike->event[i], l->notice) != AL_SAME)
-			min_likeness = AL_OTHER_FIGURES;
+		if (alarm_alike(first, alike->event[i], l->notice) != ALARM_SAME)
+			min_likeness = ALARM_OTHER_FIGURES;
 		bytes += strlen(alike->event[i]->unit) + strlen(", ");
 		shown += i == 1 || (in_full && bytes <= NAMES_MAX);
 	}
 	if (alike->count > 1) {
 		add(w, "Apart from the times%s, the same is true of %u more VMs: ",
-		    min_likeness == AL_SAME ? "" : " and figures",
+		    min_likeness == ALARM_SAME ? "" : " and figures",
 		    count_names(alike->event + 1, alike->count - 1));
 		add_names(w, alike->event + 1, alike->count - 1, shown);
 		add(w, ".\n");
@@ -265,9 +268,10 @@ static void place_event(struct words *body, size_t max_len, const struct letter 
 			enum place place[])
 {
 	struct events alike = {.count = 1, .event[0] = l->all.event[first]};
-	unsigned at[AL_EVENTS_MAX] = {first};
+	unsigned at[ALARM_EVENTS_MAX] = {first};
 	for (unsigned i = first + 1; i < l->all.count; i++)
-		if (place[i] == UNPLACED && al_alike(alike.event[0], l->all.event[i], l->notice)) {
+		if (place[i] == UNPLACED &&
+		    alarm_alike(alike.event[0], l->all.event[i], l->notice)) {
 			at[alike.count] = i;
 			alike.event[alike.count++] = l->all.event[i];
 		}
@@ -282,7 +286,7 @@ static void place_event(struct words *body, size_t max_len, const struct letter 
 static void write_paragraphs(struct words *body, size_t max_len, const struct letter *l,
 			     struct events *rest)
 {
-	enum place place[AL_EVENTS_MAX] = {UNPLACED};
+	enum place place[ALARM_EVENTS_MAX] = {UNPLACED};
 	*body = (struct words){.len = 0};
 	rest->count = 0;
 	for (unsigned i = 0; i < l->all.count; i++) {
@@ -295,11 +299,11 @@ static void write_paragraphs(struct words *body, size_t max_len, const struct le
 
 static void write_body(struct words *body, const struct letter *l)
 {
-	char now[AL_TIME_TEXT], summary[LEFT_OUT_MAX];
+	char now[ALARM_TIME_TEXT], summary[LEFT_OUT_MAX];
 	struct words sender = {.len = 0};
 	struct events rest;
 	add(&sender, "Sent by %.*s at %s. `vmtwin status` shows how things are now.\n", HOST_SHOWN,
-	    l->host[0], al_time_text(l->now, 0, now));
+	    l->host[0], alarm_time_text(l->now, 0, now));
 	write_paragraphs(body, BODY_MAX - sender.len, l, &rest);
 	if (rest.count > 0)
 		write_paragraphs(body, BODY_MAX - sender.len - sizeof LEFT_OUT - sizeof summary, l,
@@ -311,29 +315,29 @@ static void write_body(struct words *body, const struct letter *l)
 	add(body, "%s", sender.text);
 }
 
-static void find_open(struct events *open, const struct al_history *h)
+static void find_open(struct events *open, const struct alarm_history *h)
 {
-	for (enum al_cause cause = 0; cause < AL_ALARMS; cause++)
-		for (const struct al_event *e = h->event; e < h->event + h->count; e++)
-			if (e->cause == cause && !al_words_of(e).over)
+	for (enum alarm_cause cause = 0; cause < ALARM_ALARMS; cause++)
+		for (const struct alarm_event *e = h->event; e < h->event + h->count; e++)
+			if (e->cause == cause && !alarm_words_of(e).over)
 				open->event[open->count++] = e;
 }
 
-struct json_object *al_message_json(const struct al_message *m, struct al_history *h,
-				    const char *const host[2], const char *cluster, int64_t now)
+struct json_object *alarm_message_json(const struct alarm_message *m, struct alarm_history *h,
+				       const char *const host[2], const char *cluster, int64_t now)
 {
 	struct letter l = {.message = m,
 			   .notice = m->notice,
 			   .host = host,
 			   .cluster = cluster,
 			   .now = now};
-	char subject[AL_SUBJECT_MAX + 1];
+	char subject[ALARM_SUBJECT_MAX + 1];
 	struct words body, text = {.len = 0};
 	struct json_object *to = vt_json_begin();
 	uint64_t id = (uint64_t)m->target << 2 | m->notice;
-	for (enum al_cause cause = 0; cause < AL_CAUSES; cause++)
+	for (enum alarm_cause cause = 0; cause < ALARM_CAUSES; cause++)
 		for (unsigned i = 0; i < m->count; i++) {
-			const struct al_event *e = al_find(h, m->id[i]);
+			const struct alarm_event *e = alarm_find(h, m->id[i]);
 			if (e && e->cause == cause)
 				l.all.event[l.all.count++] = e;
 		}
@@ -341,13 +345,13 @@ struct json_object *al_message_json(const struct al_message *m, struct al_histor
 		id += m->id[i];
 	if (m->withholds) /* or else the next one would be taken for a duplicate */
 		id = ~id;
-	if (m->notice == AL_NOTICE_ALL_CLEAR)
+	if (m->notice == ALARM_NOTICE_ALL_CLEAR)
 		find_open(&l.open, h);
 	write_subject(subject, &l);
 	write_body(&body, &l);
 	add(&text, "%s\n\n%s", subject, body.text);
 	vt_json_id(to, "id", id);
-	vt_json_text(to, "kind", m->notice == AL_NOTICE_ALARM ? "alarm" : "all-clear");
+	vt_json_text(to, "kind", m->notice == ALARM_NOTICE_ALARM ? "alarm" : "all-clear");
 	vt_json_text(to, "host", host[0]);
 	vt_json_text(to, "subject", subject);
 	vt_json_text(to, "body", body.text);
@@ -355,8 +359,8 @@ struct json_object *al_message_json(const struct al_message *m, struct al_histor
 	struct json_object *events = vt_json_array(to, "events");
 	for (unsigned i = 0; i < l.all.count; i++) {
 		struct json_object *event = vt_json_element(events);
-		al_event_put_present(l.all.event[i], event);
-		if (al_message_withholds(m, l.all.event[i]->id))
+		alarm_event_put_present(l.all.event[i], event);
+		if (alarm_message_withholds(m, l.all.event[i]->id))
 			vt_json_null(event, "command");
 	}
 	return to;

@@ -12,40 +12,41 @@
 #define SIBLING_WAIT_S 3600
 #define ROUND_WAIT_S (3 * 3600) /* for the next backup or drill of a round */
 /* The rest is for the words, which are there twice, and may double in JSON. */
-#define EVENTS_BYTES (AL_JSON_MAX - 5 * AL_TEXT_MAX)
+#define EVENTS_BYTES (ALARM_JSON_MAX - 5 * ALARM_TEXT_MAX)
 
-static bool is_due(const struct al_event *e, uint32_t target, enum al_notice notice)
+static bool is_due(const struct alarm_event *e, uint32_t target, enum alarm_notice notice)
 {
-	const struct al_mark *m = al_mark_of(e, target);
-	return m && m->told + 1 == notice && (notice == AL_NOTICE_ALARM || e->ended);
+	const struct alarm_mark *m = alarm_mark_of(e, target);
+	return m && m->told + 1 == notice && (notice == ALARM_NOTICE_ALARM || e->ended);
 }
 
-unsigned al_waiting(const struct al_history *h, uint32_t target)
+unsigned alarm_waiting(const struct alarm_history *h, uint32_t target)
 {
 	unsigned count = 0;
-	for (const struct al_event *e = h->event; e < h->event + h->count; e++)
-		count +=
-		    is_due(e, target, AL_NOTICE_ALARM) || is_due(e, target, AL_NOTICE_ALL_CLEAR);
+	for (const struct alarm_event *e = h->event; e < h->event + h->count; e++)
+		count += is_due(e, target, ALARM_NOTICE_ALARM) ||
+			 is_due(e, target, ALARM_NOTICE_ALL_CLEAR);
 	return count;
 }
 
-static enum al_cause family_of(const struct al_event *e)
+static enum alarm_cause family_of(const struct alarm_event *e)
 {
-	return e->cause == AL_ONE_COPY ? AL_FAILOVER : e->cause;
+	return e->cause == ALARM_ONE_COPY ? ALARM_FAILOVER : e->cause;
 }
 
-static bool is_sibling(const struct al_event *a, const struct al_event *b)
+static bool is_sibling(const struct alarm_event *a, const struct alarm_event *b)
 {
-	return family_of(a) == family_of(b) && al_text_equals(a->host, b->host) &&
+	return family_of(a) == family_of(b) && alarm_text_equals(a->host, b->host) &&
 	       llabs(a->raised - b->raised) <= SIBLING_S;
 }
 
 /* A round of backups or drills may take all night, so the wait lasts while siblings end. */
-static bool waits_for_siblings(const struct al_history *h, const struct al_event *e, int64_t now)
+static bool waits_for_siblings(const struct alarm_history *h, const struct alarm_event *e,
+			       int64_t now)
 {
-	if (e->cause != AL_BACKUP && e->cause != AL_DRILL)
+	if (e->cause != ALARM_BACKUP && e->cause != ALARM_DRILL)
 		return llabs(now - e->ended) < SIBLING_WAIT_S;
-	for (const struct al_event *o = h->event; o < h->event + h->count; o++)
+	for (const struct alarm_event *o = h->event; o < h->event + h->count; o++)
 		if (o->ended && is_sibling(o, e) && llabs(now - o->ended) < ROUND_WAIT_S)
 			return true;
 	return false;
@@ -53,14 +54,14 @@ static bool waits_for_siblings(const struct al_history *h, const struct al_event
 
 /* Ten VMs of a returning host catch up one after the other, and get one all-clear. And the last
  * word must not be an all-clear while the same trouble is back. */
-static bool must_wait(const struct al_history *h, const struct al_event *e, int64_t now)
+static bool must_wait(const struct alarm_history *h, const struct alarm_event *e, int64_t now)
 {
-	for (const struct al_event *o = h->event; o < h->event + h->count; o++) {
+	for (const struct alarm_event *o = h->event; o < h->event + h->count; o++) {
 		if (o->ended || family_of(o) != family_of(e))
 			continue;
-		bool same_host = al_text_equals(o->host, e->host);
-		if (al_text_equals(o->unit, e->unit) &&
-		    (e->unit[0] || same_host || al_is_of_site(e->cause)))
+		bool same_host = alarm_text_equals(o->host, e->host);
+		if (alarm_text_equals(o->unit, e->unit) &&
+		    (e->unit[0] || same_host || alarm_is_of_site(e->cause)))
 			return true;
 		if (is_sibling(o, e) && waits_for_siblings(h, e, now))
 			return true;
@@ -68,29 +69,30 @@ static bool must_wait(const struct al_history *h, const struct al_event *e, int6
 	return false;
 }
 
-static struct al_failure *failure_of(struct al_outbox *o, uint64_t id, enum al_notice notice)
+static struct alarm_failure *failure_of(struct alarm_outbox *o, uint64_t id,
+					enum alarm_notice notice)
 {
-	for (struct al_failure *f = o->failure; f < o->failure + o->failures; f++)
+	for (struct alarm_failure *f = o->failure; f < o->failure + o->failures; f++)
 		if (f->id == id && f->notice == notice)
 			return f;
 	return NULL;
 }
 
-static size_t json_bytes(const struct al_event *e)
+static size_t json_bytes(const struct alarm_event *e)
 {
 	struct json_object *json = vt_json_begin();
-	al_event_put_present(e, json);
+	alarm_event_put_present(e, json);
 	size_t bytes = strlen(vt_json_line(json)) + strlen(", ");
 	json_object_put(json);
 	return bytes;
 }
 
 /* What does not fit is left for the next message. */
-static void keep_within_bounds(struct al_message *m, const struct al_history *h)
+static void keep_within_bounds(struct alarm_message *m, const struct alarm_history *h)
 {
 	size_t bytes = 0;
 	unsigned kept = 0;
-	for (const struct al_event *e = h->event; kept < m->count; e++) {
+	for (const struct alarm_event *e = h->event; kept < m->count; e++) {
 		if (e->id != m->id[kept])
 			continue;
 		bytes += json_bytes(e);
@@ -101,38 +103,40 @@ static void keep_within_bounds(struct al_message *m, const struct al_history *h)
 	m->count = kept;
 }
 
-static bool may_go(const struct al_history *h, const struct al_event *e, const struct al_outbox *o,
-		   enum al_notice notice, int64_t now)
+static bool may_go(const struct alarm_history *h, const struct alarm_event *e,
+		   const struct alarm_outbox *o, enum alarm_notice notice, int64_t now)
 {
-	return is_due(e, o->message.target, notice) && al_cause[e->cause].edition > o->only_after &&
-	       !(notice == AL_NOTICE_ALL_CLEAR && must_wait(h, e, now));
+	return is_due(e, o->message.target, notice) &&
+	       alarm_cause[e->cause].edition > o->only_after &&
+	       !(notice == ALARM_NOTICE_ALL_CLEAR && must_wait(h, e, now));
 }
 
 /*
  * The events of that attempt; 0: those that have had none. False: there are none, or more may come.
  * A time in the future is of a clock that has been set back since: nothing waits for it.
  */
-static bool gather(struct al_outbox *o, const struct al_history *h, enum al_notice notice,
+static bool gather(struct alarm_outbox *o, const struct alarm_history *h, enum alarm_notice notice,
 		   uint64_t attempt, int64_t now)
 {
-	struct al_message *m = &o->message;
+	struct alarm_message *m = &o->message;
 	bool fresh = false, overdue = false;
 	m->notice = notice;
 	m->count = 0;
 	m->withholds = m->perishable = false;
-	for (const struct al_event *e = h->event; e < h->event + h->count; e++) {
+	for (const struct alarm_event *e = h->event; e < h->event + h->count; e++) {
 		if (!may_go(h, e, o, notice, now))
 			continue;
-		const struct al_failure *f = failure_of(o, e->id, notice);
+		const struct alarm_failure *f = failure_of(o, e->id, notice);
 		if ((f ? f->attempt : 0) != attempt)
 			continue;
-		int64_t age_s = llabs(now - (notice == AL_NOTICE_ALL_CLEAR ? e->ended : e->raised));
+		int64_t age_s =
+		    llabs(now - (notice == ALARM_NOTICE_ALL_CLEAR ? e->ended : e->raised));
 		fresh = fresh || age_s < GATHER_S;
 		overdue = overdue || (age_s >= GATHER_MAX_S && m->count == 0);
-		m->withheld[m->count] = attempt != 0 && al_gives_up_host_now(e);
-		m->seemed_over[m->count] = al_seems_over(e);
+		m->withheld[m->count] = attempt != 0 && alarm_gives_up_host_now(e);
+		m->seemed_over[m->count] = alarm_seems_over(e);
 		m->withholds = m->withholds || m->withheld[m->count];
-		if (attempt == 0 && !o->way_is_open && al_gives_up_host_now(e))
+		if (attempt == 0 && !o->way_is_open && alarm_gives_up_host_now(e))
 			m->perishable = true;
 		m->id[m->count++] = e->id;
 	}
@@ -142,14 +146,14 @@ static bool gather(struct al_outbox *o, const struct al_history *h, enum al_noti
 	return true;
 }
 
-static const struct al_failure *longest_waiting(struct al_outbox *o, const struct al_history *h,
-						struct al_moment at)
+static const struct alarm_failure *
+longest_waiting(struct alarm_outbox *o, const struct alarm_history *h, struct alarm_moment at)
 {
-	const struct al_failure *first = NULL;
-	for (const struct al_event *e = h->event; e < h->event + h->count; e++)
-		for (enum al_notice notice = AL_NOTICE_ALARM; notice <= AL_NOTICE_ALL_CLEAR;
-		     notice++) {
-			const struct al_failure *f =
+	const struct alarm_failure *first = NULL;
+	for (const struct alarm_event *e = h->event; e < h->event + h->count; e++)
+		for (enum alarm_notice notice = ALARM_NOTICE_ALARM;
+		     notice <= ALARM_NOTICE_ALL_CLEAR; notice++) {
+			const struct alarm_failure *f =
 			    may_go(h, e, o, notice, at.now) ? failure_of(o, e->id, notice) : NULL;
 			if (f && f->next_s <= at.clock_s && (!first || f->attempt < first->attempt))
 				first = f;
@@ -157,21 +161,22 @@ static const struct al_failure *longest_waiting(struct al_outbox *o, const struc
 	return first;
 }
 
-bool al_message_select_next(struct al_outbox *o, const struct al_history *h, uint32_t target,
-			    struct al_moment at)
+bool alarm_message_select_next(struct alarm_outbox *o, const struct alarm_history *h,
+			       uint32_t target, struct alarm_moment at)
 {
 	o->message.target = target;
-	for (enum al_notice notice = AL_NOTICE_ALARM; notice <= AL_NOTICE_ALL_CLEAR; notice++) {
+	for (enum alarm_notice notice = ALARM_NOTICE_ALARM; notice <= ALARM_NOTICE_ALL_CLEAR;
+	     notice++) {
 		if (gather(o, h, notice, 0, at.now))
 			return true;
 		if (o->message.count > 0)
 			return false;
 	}
-	const struct al_failure *f = at.repeats ? longest_waiting(o, h, at) : NULL;
+	const struct alarm_failure *f = at.repeats ? longest_waiting(o, h, at) : NULL;
 	return f && gather(o, h, f->notice, f->attempt, at.now);
 }
 
-bool al_message_withholds(const struct al_message *m, uint64_t id)
+bool alarm_message_withholds(const struct alarm_message *m, uint64_t id)
 {
 	for (unsigned i = 0; i < m->count; i++)
 		if (m->id[i] == id)
@@ -179,75 +184,75 @@ bool al_message_withholds(const struct al_message *m, uint64_t id)
 	return false;
 }
 
-static void mark_sent(const struct al_message *m, struct al_history *h)
+static void mark_sent(const struct alarm_message *m, struct alarm_history *h)
 {
 	for (unsigned i = 0; i < m->count; i++) {
-		struct al_event *e = al_find(h, m->id[i]);
+		struct alarm_event *e = alarm_find(h, m->id[i]);
 		if (!e || m->withheld[i])
 			continue;
-		al_mark(h, e, m->target, m->notice);
+		alarm_mark(h, e, m->target, m->notice);
 		if (m->seemed_over[i])
 			e->present.sent_as_over = true;
 	}
 }
 
 /* The other host may have delivered them. Afterwards an event has at most one failure. */
-static void forget_sent(struct al_outbox *o, struct al_history *h)
+static void forget_sent(struct alarm_outbox *o, struct alarm_history *h)
 {
 	for (unsigned i = o->failures; i > 0; i--) {
-		struct al_failure *f = &o->failure[i - 1];
-		const struct al_event *e = al_find(h, f->id);
+		struct alarm_failure *f = &o->failure[i - 1];
+		const struct alarm_event *e = alarm_find(h, f->id);
 		if (!e || !is_due(e, o->message.target, f->notice))
 			*f = o->failure[--o->failures];
 	}
 }
 
-void al_message_delivered(struct al_outbox *o, struct al_history *h)
+void alarm_message_delivered(struct alarm_outbox *o, struct alarm_history *h)
 {
 	o->way_is_open = o->message.withholds;
 	mark_sent(&o->message, h);
 	forget_sent(o, h);
 	/* The way is open, so what was withheld goes next as if it had never failed. */
 	for (unsigned i = o->failures; i > 0; i--)
-		if (al_message_withholds(&o->message, o->failure[i - 1].id))
+		if (alarm_message_withholds(&o->message, o->failure[i - 1].id))
 			o->failure[i - 1] = o->failure[--o->failures];
-	for (struct al_failure *f = o->failure; f < o->failure + o->failures; f++) {
+	for (struct alarm_failure *f = o->failure; f < o->failure + o->failures; f++) {
 		f->next_s = 0;
 		f->overtaken = f->refusals > 0;
 	}
 }
 
-static enum al_disposition note_refusal(struct al_failure *f, int64_t clock_s)
+static enum alarm_disposition note_refusal(struct alarm_failure *f, int64_t clock_s)
 {
 	if (f->overtaken)
-		return AL_DROPPED;
-	if (++f->refusals >= AL_REFUSALS_MAX) {
+		return ALARM_DROPPED;
+	if (++f->refusals >= ALARM_REFUSALS_MAX) {
 		f->next_s = INT64_MAX;
-		return AL_SHELVED;
+		return ALARM_SHELVED;
 	}
-	f->next_s = clock_s + ((int64_t)AL_RETRY_S << (f->refusals - 1));
-	return AL_REPEATED;
+	f->next_s = clock_s + ((int64_t)ALARM_RETRY_S << (f->refusals - 1));
+	return ALARM_REPEATED;
 }
 
-enum al_disposition al_message_failed(struct al_outbox *o, struct al_history *h, bool refused,
-				      int64_t clock_s)
+enum alarm_disposition alarm_message_failed(struct alarm_outbox *o, struct alarm_history *h,
+					    bool refused, int64_t clock_s)
 {
-	const struct al_message *m = &o->message;
-	enum al_disposition disposition = AL_REPEATED;
+	const struct alarm_message *m = &o->message;
+	enum alarm_disposition disposition = ALARM_REPEATED;
 	forget_sent(o, h);
 	o->way_is_open = false;
 	o->attempts++;
-	for (unsigned i = 0; i < m->count && o->failures < AL_EVENTS_MAX; i++) {
-		struct al_failure *f = failure_of(o, m->id[i], m->notice);
+	for (unsigned i = 0; i < m->count && o->failures < ALARM_EVENTS_MAX; i++) {
+		struct alarm_failure *f = failure_of(o, m->id[i], m->notice);
 		if (!f) {
 			f = &o->failure[o->failures++];
-			*f = (struct al_failure){.id = m->id[i], .notice = m->notice};
+			*f = (struct alarm_failure){.id = m->id[i], .notice = m->notice};
 		}
 		f->attempt = o->attempts;
 		if (refused)
 			disposition = note_refusal(f, clock_s);
 	}
-	if (disposition == AL_DROPPED) {
+	if (disposition == ALARM_DROPPED) {
 		memset(o->message.withheld, 0, sizeof o->message.withheld);
 		mark_sent(m, h);
 	}

@@ -10,35 +10,35 @@
 #include "monitoring/alarm/history.h"
 
 /* Bytes of a message. The subject and the text fit into a chat's message; Discord takes 2000. */
-#define AL_SUBJECT_MAX 250
-#define AL_TEXT_MAX 1900
-#define AL_JSON_MAX 65536
+#define ALARM_SUBJECT_MAX 250
+#define ALARM_TEXT_MAX 1900
+#define ALARM_JSON_MAX 65536
 
-#define AL_RETRY_S 5	   /* the pause after a first failure; it doubles */
-#define AL_SETTLE_S 15	   /* after the return of the network, the hosts meet within this time */
-#define AL_FRESH_S 5	   /* how long a first attempt may take that names a host as lost */
-#define AL_REFUSALS_MAX 15 /* with those pauses, about a day */
+#define ALARM_RETRY_S 5	      /* the pause after a first failure; it doubles */
+#define ALARM_SETTLE_S 15     /* after the return of the network, the hosts meet within this time */
+#define ALARM_FRESH_S 5	      /* how long a first attempt may take that names a host as lost */
+#define ALARM_REFUSALS_MAX 15 /* with those pauses, about a day */
 
 /* One message. It has either alarms or all-clears, and alarms are sent first. */
-struct al_message {
+struct alarm_message {
 	uint32_t target;
-	enum al_notice notice;
+	enum alarm_notice notice;
 	/* A message that has failed may get through just as the network returns, before this host
-	 * knows that. So it names no host as lost, and such alarms follow after AL_SETTLE_S. */
+	 * knows that. So it names no host as lost, and such alarms follow after ALARM_SETTLE_S. */
 	bool withholds;
 	/* It names a host as lost, and the way is untried. An attempt that waited for the network
-	 * would bring those words just when they turn false, so it gets only AL_FRESH_S. */
+	 * would bring those words just when they turn false, so it gets only ALARM_FRESH_S. */
 	bool perishable;
 	unsigned count;
-	uint64_t id[AL_EVENTS_MAX];
-	bool withheld[AL_EVENTS_MAX];	 /* for each id */
-	bool seemed_over[AL_EVENTS_MAX]; /* for each id, as it was before the delivery */
+	uint64_t id[ALARM_EVENTS_MAX];
+	bool withheld[ALARM_EVENTS_MAX];    /* for each id */
+	bool seemed_over[ALARM_EVENTS_MAX]; /* for each id, as it was before the delivery */
 };
 
 /* An event whose message has failed. */
-struct al_failure {
+struct alarm_failure {
 	uint64_t id;
-	enum al_notice notice;
+	enum alarm_notice notice;
 	uint64_t attempt; /* the last one; the same for all events of that message */
 	unsigned refusals;
 	int64_t next_s;
@@ -46,54 +46,54 @@ struct al_failure {
 };
 
 /* What this host has tried with one target. Large. All zero at first. */
-struct al_outbox {
-	struct al_message message; /* the one that was due last */
-	unsigned only_after;	   /* the other host sends the causes up to this edition */
-	bool way_is_open;	   /* the last attempt has delivered a message that withholds */
+struct alarm_outbox {
+	struct alarm_message message; /* the one that was due last */
+	unsigned only_after;	      /* the other host sends the causes up to this edition */
+	bool way_is_open;	      /* the last attempt has delivered a message that withholds */
 	uint64_t attempts;
 	unsigned failures;
-	struct al_failure failure[AL_EVENTS_MAX];
+	struct alarm_failure failure[ALARM_EVENTS_MAX];
 };
 
-struct al_moment {
+struct alarm_moment {
 	int64_t now;	 /* since 1970 */
 	int64_t clock_s; /* by a monotonic clock */
 	bool repeats;	 /* a message that has failed may be tried again */
 };
 
 /* What becomes of a message that was not delivered. */
-enum al_disposition {
-	AL_REPEATED,
-	AL_SHELVED, /* until the target accepts another one */
-	AL_DROPPED, /* the target accepts others, so the message itself is the reason */
+enum alarm_disposition {
+	ALARM_REPEATED,
+	ALARM_SHELVED, /* until the target accepts another one */
+	ALARM_DROPPED, /* the target accepts others, so the message itself is the reason */
 };
 
 /*
  * Returns true if the message leaves out the advice of that event, which is therefore sent again.
  */
-bool al_message_withholds(const struct al_message *m, uint64_t id);
+bool alarm_message_withholds(const struct alarm_message *m, uint64_t id);
 /* Fills o->message with the next message for the target. Returns false if none is due now. */
-bool al_message_select_next(struct al_outbox *o, const struct al_history *h, uint32_t target,
-			    struct al_moment at);
+bool alarm_message_select_next(struct alarm_outbox *o, const struct alarm_history *h,
+			       uint32_t target, struct alarm_moment at);
 /*
  * Records that o->message was delivered: marks its events in h, except those whose advice it
  * withheld, and makes failed messages due again.
  */
-void al_message_delivered(struct al_outbox *o, struct al_history *h);
+void alarm_message_delivered(struct alarm_outbox *o, struct alarm_history *h);
 /*
  * Records that o->message was not delivered, and returns what becomes of it. Set refused if the
  * target has answered that the same request would fail again.
  */
-enum al_disposition al_message_failed(struct al_outbox *o, struct al_history *h, bool refused,
-				      int64_t clock_s);
+enum alarm_disposition alarm_message_failed(struct alarm_outbox *o, struct alarm_history *h,
+					    bool refused, int64_t clock_s);
 /* Returns the number of events whose alarm or all-clear is due to be sent to the target. */
-unsigned al_waiting(const struct al_history *h, uint32_t target);
+unsigned alarm_waiting(const struct alarm_history *h, uint32_t target);
 
 /*
  * Returns the message as JSON, which is also what a webhook gets (docs/reference/STATE.md). host[0]
  * is the sender. The caller frees the result with json_object_put(). It is in letter.c.
  */
-struct json_object *al_message_json(const struct al_message *m, struct al_history *h,
-				    const char *const host[2], const char *cluster, int64_t now);
+struct json_object *alarm_message_json(const struct alarm_message *m, struct alarm_history *h,
+				       const char *const host[2], const char *cluster, int64_t now);
 
 #endif

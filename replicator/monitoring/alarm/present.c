@@ -4,15 +4,15 @@
 #include "base/text/text.h"
 #include "monitoring/alarm/internal.h"
 
-bool al_is_occurrence(enum al_cause cause)
+bool alarm_is_occurrence(enum alarm_cause cause)
 {
-	return cause == AL_FAILOVER || cause == AL_INTERRUPTED || cause == AL_DIFFERENCES;
+	return cause == ALARM_FAILOVER || cause == ALARM_INTERRUPTED || cause == ALARM_DIFFERENCES;
 }
 
-bool al_is_advised_by_status(enum al_cause cause)
+bool alarm_is_advised_by_status(enum alarm_cause cause)
 {
-	return cause == AL_DOWN || cause == AL_PAUSED || cause == AL_ONE_COPY ||
-	       cause == AL_NOT_READY;
+	return cause == ALARM_DOWN || cause == ALARM_PAUSED || cause == ALARM_ONE_COPY ||
+	       cause == ALARM_NOT_READY;
 }
 
 static bool has_command(const char *text)
@@ -21,111 +21,112 @@ static bool has_command(const char *text)
 }
 
 /* A text is not searched for words, so each command in that of a VM's outage counts. */
-static bool may_give_up_host(enum al_cause cause, const char *text, const char *command)
+static bool may_give_up_host(enum alarm_cause cause, const char *text, const char *command)
 {
 	static const char lost[] = "vmtwin lost ";
 	if (strncmp(command, lost, strlen(lost)) == 0)
 		return true;
-	return (cause == AL_DOWN || cause == AL_PAUSED) && has_command(text);
+	return (cause == ALARM_DOWN || cause == ALARM_PAUSED) && has_command(text);
 }
 
-bool al_may_give_up_host(const struct al_event *e)
+bool alarm_may_give_up_host(const struct alarm_event *e)
 {
 	return may_give_up_host(e->cause, e->text, e->command);
 }
 
-bool al_gives_up_host_now(const struct al_event *e)
+bool alarm_gives_up_host_now(const struct alarm_event *e)
 {
-	const struct al_words words = al_words_of(e);
-	if (words.over || e->present.validity == AL_UNCONFIRMED)
+	const struct alarm_words words = alarm_words_of(e);
+	if (words.over || e->present.validity == ALARM_UNCONFIRMED)
 		return false;
 	return may_give_up_host(e->cause, words.text, words.command);
 }
 
-bool al_seems_over(const struct al_event *e)
+bool alarm_seems_over(const struct alarm_event *e)
 {
-	return e->present.validity == AL_OVER || e->present.validity == AL_UNCONFIRMED;
+	return e->present.validity == ALARM_OVER || e->present.validity == ALARM_UNCONFIRMED;
 }
 
 /* The standing is still that of the last look, from which a message was made. */
-static void follow_targets(struct al_event *e)
+static void follow_targets(struct alarm_event *e)
 {
 	unsigned notified_targets = 0;
-	for (const struct al_mark *m = e->mark; m < e->mark + e->marks; m++)
-		notified_targets += m->told != AL_NOTICE_NONE;
-	if (notified_targets > e->present.notified_targets && e->present.validity != AL_AS_RAISED)
+	for (const struct alarm_mark *m = e->mark; m < e->mark + e->marks; m++)
+		notified_targets += m->told != ALARM_NOTICE_NONE;
+	if (notified_targets > e->present.notified_targets &&
+	    e->present.validity != ALARM_AS_RAISED)
 		e->present.sent_reworded = true;
-	if (notified_targets > e->present.notified_targets && al_seems_over(e))
+	if (notified_targets > e->present.notified_targets && alarm_seems_over(e))
 		e->present.sent_as_over = true;
 	e->present.notified_targets = notified_targets;
 }
 
-void al_present_reset(struct al_event *e)
+void alarm_present_reset(struct alarm_event *e)
 {
-	struct al_present *present = &e->present;
+	struct alarm_present *present = &e->present;
 	follow_targets(e);
-	if (present->validity == AL_OVER)
+	if (present->validity == ALARM_OVER)
 		return;
-	present->validity = al_may_give_up_host(e) ? AL_UNCONFIRMED : AL_AS_RAISED;
+	present->validity = alarm_may_give_up_host(e) ? ALARM_UNCONFIRMED : ALARM_AS_RAISED;
 }
 
-void al_present_holds(struct al_event *e, const struct al_event *seen, int64_t began)
+void alarm_present_holds(struct alarm_event *e, const struct alarm_event *seen, int64_t began)
 {
-	struct al_present *present = &e->present;
+	struct alarm_present *present = &e->present;
 	if (present->ended)
 		present->returned = true;
 	present->ended = 0;
-	present->validity = AL_AS_RAISED;
-	bool same_advice = al_text_equals(seen->command, e->command);
-	if (al_may_give_up_host(e) && has_command(e->text))
-		same_advice = same_advice && al_text_equals(seen->text, e->text);
+	present->validity = ALARM_AS_RAISED;
+	bool same_advice = alarm_text_equals(seen->command, e->command);
+	if (alarm_may_give_up_host(e) && has_command(e->text))
+		same_advice = same_advice && alarm_text_equals(seen->text, e->text);
 	if (same_advice && !present->returned)
 		return;
-	present->validity = AL_REWORDED;
+	present->validity = ALARM_REWORDED;
 	present->began = began;
 	vt_text_line(present->host, sizeof present->host, seen->host);
 	vt_text_line(present->text, sizeof present->text, seen->text);
 	vt_text_line(present->command, sizeof present->command, seen->command);
 }
 
-void al_present_ends(struct al_event *e, int64_t ended, const char *all_clear)
+void alarm_present_ends(struct alarm_event *e, int64_t ended, const char *all_clear)
 {
-	struct al_present *present = &e->present;
+	struct alarm_present *present = &e->present;
 	/* The copies look equal for a moment before the repair of their differences begins. */
-	if (present->ended && e->cause != AL_DIFFERENCES)
+	if (present->ended && e->cause != ALARM_DIFFERENCES)
 		return;
 	present->ended = ended;
 	vt_text_line(present->text, sizeof present->text, all_clear);
-	if (!al_is_occurrence(e->cause))
-		present->validity = AL_OVER;
+	if (!alarm_is_occurrence(e->cause))
+		present->validity = ALARM_OVER;
 }
 
-struct al_words al_words_of(const struct al_event *e)
+struct alarm_words alarm_words_of(const struct alarm_event *e)
 {
-	const struct al_present *present = &e->present;
-	struct al_words words = {.host = e->host,
-				 .text = e->text,
-				 .command = "",
-				 .began = e->began,
-				 .end_text = ""};
+	const struct alarm_present *present = &e->present;
+	struct alarm_words words = {.host = e->host,
+				    .text = e->text,
+				    .command = "",
+				    .began = e->began,
+				    .end_text = ""};
 	if (e->ended) {
 		words.over = e->ended;
 		words.end_text = e->end_text;
 		return words;
 	}
 	switch (present->validity) {
-	case AL_AS_RAISED:
+	case ALARM_AS_RAISED:
 		words.command = e->command;
 		break;
-	case AL_UNCONFIRMED:
+	case ALARM_UNCONFIRMED:
 		break;
-	case AL_REWORDED:
+	case ALARM_REWORDED:
 		words.host = present->host;
 		words.text = present->text;
 		words.command = present->command;
 		words.began = present->began;
 		break;
-	case AL_OVER:
+	case ALARM_OVER:
 		words.over = present->ended;
 		words.end_text = present->text;
 		break;
@@ -133,10 +134,10 @@ struct al_words al_words_of(const struct al_event *e)
 	return words;
 }
 
-void al_event_put_present(const struct al_event *e, struct json_object *to)
+void alarm_event_put_present(const struct alarm_event *e, struct json_object *to)
 {
-	const struct al_words words = al_words_of(e);
-	al_event_put(e, to);
+	const struct alarm_words words = alarm_words_of(e);
+	alarm_event_put(e, to);
 	vt_json_text_or_null(to, "host", words.host);
 	vt_json_number(to, "began", (uint64_t)words.began);
 	vt_json_text(to, "text", words.text);

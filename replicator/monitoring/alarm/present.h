@@ -11,7 +11,7 @@
 #include "monitoring/alarm/history.h"
 
 /* What is to be said of an event now. The texts point into it. */
-struct al_words {
+struct alarm_words {
 	const char *host, *text, *command; /* the command is "" unless it helps now */
 	int64_t began;
 	int64_t over;	      /* when the cause has ended; 0: it has not */
@@ -19,44 +19,44 @@ struct al_words {
 };
 
 /* Returns the event's current wording, whose strings point into e. */
-struct al_words al_words_of(const struct al_event *e);
+struct alarm_words alarm_words_of(const struct alarm_event *e);
 /*
- * Adds the event to the JSON object `to` as al_event_put() does, but in its current wording and
+ * Adds the event to the JSON object `to` as alarm_event_put() does, but in its current wording and
  * with the key "over".
  */
-void al_event_put_present(const struct al_event *e, struct json_object *to);
+void alarm_event_put_present(const struct alarm_event *e, struct json_object *to);
 
 /*
  * Returns true if the cause is something that has happened, which stays true however late it is
  * read.
  */
-bool al_is_occurrence(enum al_cause cause);
+bool alarm_is_occurrence(enum alarm_cause cause);
 /*
  * Returns true if the cause's command is the advice of status, which changes as hosts come and go.
  */
-bool al_is_advised_by_status(enum al_cause cause);
+bool alarm_is_advised_by_status(enum alarm_cause cause);
 /*
  * Returns true if the event, as it was raised, may advise giving up a host. That can lose data if
  * the host is well again.
  */
-bool al_may_give_up_host(const struct al_event *e);
+bool alarm_may_give_up_host(const struct alarm_event *e);
 /* Returns true if a message made now about the event may advise giving up a host. */
-bool al_gives_up_host_now(const struct al_event *e);
+bool alarm_gives_up_host_now(const struct alarm_event *e);
 
 /* Returns true if a message would now say that the open alarm is over, or may be. */
-bool al_seems_over(const struct al_event *e);
+bool alarm_seems_over(const struct alarm_event *e);
 
 /*
  * Resets an open alarm's standing before a poll, unless it is over. One that may advise giving up a
  * host counts as unconfirmed until the poll confirms it.
  */
-void al_present_reset(struct al_event *e);
+void alarm_present_reset(struct alarm_event *e);
 /*
  * Records that the alarm's cause holds, since began. seen has the host, text and command that the
  * alarm would get now. They become its wording if the advice differs, or the cause has returned.
  */
-void al_present_holds(struct al_event *e, const struct al_event *seen, int64_t began);
+void alarm_present_holds(struct alarm_event *e, const struct alarm_event *seen, int64_t began);
 /* Records that the alarm's cause ended at that time, with the text of its all-clear. */
-void al_present_ends(struct al_event *e, int64_t ended, const char *all_clear);
+void alarm_present_ends(struct alarm_event *e, int64_t ended, const char *all_clear);
 
 #endif

@@ -14,101 +14,101 @@
 /* This is enough for logs and an update, however large the file system is. */
 #define SYSTEM_RESERVE_MAX_BYTES (UINT64_C(2) << 30)
 
-static void write_command(const struct al_case *c, char out[AL_EVENT_COMMAND])
+static void write_command(const struct alarm_case *c, char out[ALARM_EVENT_COMMAND])
 {
 	if (c->mount)
-		VT_SHELL_TO(out, AL_EVENT_COMMAND, "df", "-h", c->mount);
+		VT_SHELL_TO(out, ALARM_EVENT_COMMAND, "df", "-h", c->mount);
 	else
-		VT_SHELL_TO(out, AL_EVENT_COMMAND, "df", "-h");
+		VT_SHELL_TO(out, ALARM_EVENT_COMMAND, "df", "-h");
 }
 
 /* Format 1 of the history has no other place for the file system than the command. */
-bool al_space_is_about(const struct al_event *e, const struct al_case *c)
+bool alarm_space_is_about(const struct alarm_event *e, const struct alarm_case *c)
 {
-	char command[AL_EVENT_COMMAND];
-	if (e->cause != AL_SPACE)
+	char command[ALARM_EVENT_COMMAND];
+	if (e->cause != ALARM_SPACE)
 		return false;
 	write_command(c, command);
-	return al_text_equals(e->command, command);
+	return alarm_text_equals(e->command, command);
 }
 
-static void advise(struct al_case *c, const char *host)
+static void advise(struct alarm_case *c, const char *host)
 {
 	vt_text_line(c->event.host, sizeof c->event.host, host);
 	write_command(c, c->event.command);
-	c->delay = AL_QUICK;
+	c->delay = ALARM_QUICK;
 }
 
-static double free_percent(const struct al_figures *f)
+static double free_percent(const struct alarm_figures *f)
 {
 	return f->value[VT_SIZE_BYTES]
 		   ? 100.0 * (double)f->value[VT_FREE_BYTES] / (double)f->value[VT_SIZE_BYTES]
 		   : 100;
 }
 
-static enum al_answer space_of_units(struct al_case *c)
+static enum alarm_answer space_of_units(struct alarm_case *c)
 {
-	const struct al_host_report *report = c->site->report[c->host];
+	const struct alarm_host_report *report = c->site->report[c->host];
 	if (!report || report->units == 0)
-		return AL_UNKNOWN;
-	const struct al_figures *fullest = report->unit;
-	for (const struct al_figures *f = report->unit; f < report->unit + report->units; f++)
+		return ALARM_UNKNOWN;
+	const struct alarm_figures *fullest = report->unit;
+	for (const struct alarm_figures *f = report->unit; f < report->unit + report->units; f++)
 		if (free_percent(f) < free_percent(fullest))
 			fullest = f;
 	if (free_percent(fullest) >= SPACE_ALL_CLEAR_PERCENT) {
-		if (!al_figures_of(report, c->memory->fullest) &&
-		    sv_find(c->site->list, c->memory->fullest))
-			return AL_UNKNOWN; /* its worker has stopped, perhaps for that reason */
-		al_append_text(&c->event, "%s has enough space again.", report->host);
-		return AL_NO;
+		if (!alarm_figures_of(report, c->memory->fullest) &&
+		    status_find(c->site->list, c->memory->fullest))
+			return ALARM_UNKNOWN; /* its worker has stopped, perhaps for that reason */
+		alarm_append_text(&c->event, "%s has enough space again.", report->host);
+		return ALARM_NO;
 	}
 	memcpy(c->memory->fullest, fullest->unit, sizeof fullest->unit);
 	advise(c, report->host);
-	al_append_text(&c->event,
-		       "Space runs out on %s: %.1f of %.1f GiB (%.0f%%) are free on the file "
-		       "system that has %s.",
-		       report->host, (double)fullest->value[VT_FREE_BYTES] / GIB,
-		       (double)fullest->value[VT_SIZE_BYTES] / GIB, free_percent(fullest),
-		       fullest->unit);
-	return free_percent(fullest) < SPACE_LOW_PERCENT ? AL_YES : AL_UNKNOWN;
+	alarm_append_text(&c->event,
+			  "Space runs out on %s: %.1f of %.1f GiB (%.0f%%) are free on the file "
+			  "system that has %s.",
+			  report->host, (double)fullest->value[VT_FREE_BYTES] / GIB,
+			  (double)fullest->value[VT_SIZE_BYTES] / GIB, free_percent(fullest),
+			  fullest->unit);
+	return free_percent(fullest) < SPACE_LOW_PERCENT ? ALARM_YES : ALARM_UNKNOWN;
 }
 
 /* A tenth of a small /boot holds no kernel, and a fixed amount might be more than all of it. */
-static uint64_t needed_bytes(const struct al_mount *mount)
+static uint64_t needed_bytes(const struct alarm_mount *mount)
 {
 	if (mount->kernel_bytes)
 		return mount->kernel_bytes;
 	return MIN(mount->size_bytes / 100 * SPACE_LOW_PERCENT, SYSTEM_RESERVE_MAX_BYTES);
 }
 
-static enum al_answer space_of_system(struct al_case *c)
+static enum alarm_answer space_of_system(struct alarm_case *c)
 {
-	const struct al_host_report *report = c->site->report[c->host];
+	const struct alarm_host_report *report = c->site->report[c->host];
 	if (!report)
-		return AL_UNKNOWN;
-	const struct al_mount *mount = al_mount_of(report, c->mount);
+		return ALARM_UNKNOWN;
+	const struct alarm_mount *mount = alarm_mount_of(report, c->mount);
 	uint64_t needed = needed_bytes(mount);
 	if (mount->free_bytes >= needed / SPACE_LOW_PERCENT * SPACE_ALL_CLEAR_PERCENT) {
-		al_append_text(&c->event, "%s has enough space in %s again.", report->host,
-			       c->mount);
-		return AL_NO;
+		alarm_append_text(&c->event, "%s has enough space in %s again.", report->host,
+				  c->mount);
+		return ALARM_NO;
 	}
 	advise(c, report->host);
-	al_append_text(&c->event, "Space runs out on %s: %.0f of %.0f MiB are free in %s.",
-		       report->host, (double)mount->free_bytes / MIB,
-		       (double)mount->size_bytes / MIB, c->mount);
+	alarm_append_text(&c->event, "Space runs out on %s: %.0f of %.0f MiB are free in %s.",
+			  report->host, (double)mount->free_bytes / MIB,
+			  (double)mount->size_bytes / MIB, c->mount);
 	if (mount->kernel_bytes)
-		al_append_text(&c->event,
-			       " The next kernel needs about %.0f MiB, so remove an old one.",
-			       (double)needed / MIB);
+		alarm_append_text(&c->event,
+				  " The next kernel needs about %.0f MiB, so remove an old one.",
+				  (double)needed / MIB);
 	else
-		al_append_text(&c->event, " The cluster and updates need space there.");
+		alarm_append_text(&c->event, " The cluster and updates need space there.");
 	/* During an update, the new kernel is there before the oldest one goes. */
 	c->excused = mount->kernel_bytes && c->site->standby[c->host];
-	return mount->free_bytes < needed ? AL_YES : AL_UNKNOWN;
+	return mount->free_bytes < needed ? ALARM_YES : ALARM_UNKNOWN;
 }
 
-enum al_answer al_space_runs_out(struct al_case *c)
+enum alarm_answer alarm_space_runs_out(struct alarm_case *c)
 {
 	return c->mount ? space_of_system(c) : space_of_units(c);
 }

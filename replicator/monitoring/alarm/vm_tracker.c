@@ -14,25 +14,25 @@
 /* After a restart, so long is waited for word of its cause, and for the other host to tell it. */
 #define SETTLE_S 20
 
-void al_follow_fencing(struct al_judge *j, const struct al_site *site)
+void alarm_follow_fencing(struct alarm_judge *j, const struct alarm_site *site)
 {
 	const char *record = site->list->count > 0 ? site->list->unit[0].host[1].fenced : "";
 	if (!site->quorate)
 		j->cut_off_s = site->clock_s;
-	if (!record[0] || al_text_equals(record, j->record))
+	if (!record[0] || alarm_text_equals(record, j->record))
 		return;
 	snprintf(j->record, sizeof j->record, "%s", record);
 	j->fenced = j->polled ? site->now : 0;
 	j->fenced_s = site->clock_s;
 }
 
-bool al_vm_host_is_lost(const struct al_vm_tracker *tracker)
+bool alarm_vm_host_is_lost(const struct alarm_vm_tracker *tracker)
 {
-	return tracker->known && tracker->step[AL_LEFT];
+	return tracker->known && tracker->step[ALARM_LEFT];
 }
 
 /* Of its VM or its mirror, on the host that had the VM, with so many later ones left out. */
-static const struct pacemaker_failure *last_failure(const struct al_case *c, unsigned later)
+static const struct pacemaker_failure *last_failure(const struct alarm_case *c, unsigned later)
 {
 	const struct pacemaker_state *crm = c->site->crm;
 	const struct pacemaker_resource *vm =
@@ -42,8 +42,8 @@ static const struct pacemaker_failure *last_failure(const struct al_case *c, uns
 	for (unsigned i = vm ? crm->failures : 0; i > 0; i--) {
 		const struct pacemaker_failure *f = &crm->failure[i - 1];
 		if (!f->degraded &&
-		    al_text_equals(f->node, c->unit->host[c->memory->tracker.from].name) &&
-		    (al_text_equals(f->rsc, vm->id) || al_text_equals(f->rsc, mirror)) &&
+		    alarm_text_equals(f->node, c->unit->host[c->memory->tracker.from].name) &&
+		    (alarm_text_equals(f->rsc, vm->id) || alarm_text_equals(f->rsc, mirror)) &&
 		    later-- == 0)
 			return f;
 	}
@@ -52,9 +52,9 @@ static const struct pacemaker_failure *last_failure(const struct al_case *c, uns
 
 /* Pacemaker lists failures until somebody cleans them up, one by one: only a new one is a reason.
  */
-static void follow_failures(struct al_case *c, bool note_new)
+static void follow_failures(struct alarm_case *c, bool note_new)
 {
-	struct al_memory *m = c->memory;
+	struct alarm_memory *m = c->memory;
 	enum { KEPT = sizeof m->failure / sizeof *m->failure };
 	uint64_t listed[KEPT] = {0};
 	const struct pacemaker_failure *f;
@@ -70,126 +70,129 @@ static void follow_failures(struct al_case *c, bool note_new)
 		memcpy(m->failure, listed, sizeof listed);
 }
 
-static void note_step(struct al_vm_tracker *tracker, enum al_step step, int64_t time)
+static void note_step(struct alarm_vm_tracker *tracker, enum alarm_step step, int64_t time)
 {
 	if (!tracker->step[step])
 		tracker->step[step] = time;
 }
 
-static void note_steps(const struct al_judge *j, struct al_case *c)
+static void note_steps(const struct alarm_judge *j, struct alarm_case *c)
 {
-	struct al_vm_tracker *tracker = &c->memory->tracker;
-	const struct sv_host *from = &c->unit->host[tracker->from];
+	struct alarm_vm_tracker *tracker = &c->memory->tracker;
+	const struct status_host *from = &c->unit->host[tracker->from];
 	int64_t now = c->site->now;
 	if (!tracker->began_s)
 		tracker->began_s = c->site->clock_s;
-	if (!from->gone && !sv_is_primary(from) && from->state != VT_MIRROR_UNKNOWN)
+	if (!from->gone && !status_is_primary(from) && from->state != VT_MIRROR_UNKNOWN)
 		tracker->stepped_down = true;
 	if (from->gone && !tracker->stepped_down) {
-		note_step(tracker, AL_LEFT, now);
+		note_step(tracker, ALARM_LEFT, now);
 		if (from->silent_s >= 0)
-			note_step(tracker, AL_SILENT, now - from->silent_s);
+			note_step(tracker, ALARM_SILENT, now - from->silent_s);
 	}
 	if (tracker->from == 1 && j->fenced && j->fenced_s + AHEAD_S >= tracker->began_s)
-		note_step(tracker, AL_FENCED, j->fenced);
+		note_step(tracker, ALARM_FENCED, j->fenced);
 	if (c->memory->failed && c->memory->failed_s + AHEAD_S >= tracker->began_s)
-		note_step(tracker, AL_FAILED, c->memory->failed);
+		note_step(tracker, ALARM_FAILED, c->memory->failed);
 	tracker->cut_off |=
 	    tracker->from == 0 && j->cut_off_s && j->cut_off_s + AHEAD_S >= tracker->began_s;
-	if (sv_is_primary(&c->unit->host[!tracker->from]))
-		note_step(tracker, AL_PROMOTED, now);
+	if (status_is_primary(&c->unit->host[!tracker->from]))
+		note_step(tracker, ALARM_PROMOTED, now);
 }
 
-static void describe_cause(struct al_case *c)
+static void describe_cause(struct alarm_case *c)
 {
 	const int64_t *step = c->memory->tracker.step;
 	const struct pacemaker_failure *f = last_failure(c, 0);
 	const char *from = c->event.host;
-	if (step[AL_LEFT])
-		al_append_text(&c->event, "%s stopped answering%s.", from,
-			       step[AL_FENCED] ? " and was fenced" : "");
-	else if (step[AL_FENCED])
-		al_append_text(&c->event, "%s was fenced.", from);
+	if (step[ALARM_LEFT])
+		alarm_append_text(&c->event, "%s stopped answering%s.", from,
+				  step[ALARM_FENCED] ? " and was fenced" : "");
+	else if (step[ALARM_FENCED])
+		alarm_append_text(&c->event, "%s was fenced.", from);
 	else if (c->memory->tracker.cut_off)
-		al_append_text(&c->event, "%s had no quorum.", from);
+		alarm_append_text(&c->event, "%s had no quorum.", from);
 	else if (f)
-		al_append_text(&c->event, "the %s of %s failed on %s: %s.", f->task, f->rsc, from,
-			       f->reason);
+		alarm_append_text(&c->event, "the %s of %s failed on %s: %s.", f->task, f->rsc,
+				  from, f->reason);
 	else
-		al_append_text(&c->event, "it failed on %s.", from);
+		alarm_append_text(&c->event, "it failed on %s.", from);
 }
 
-static void describe_arrival(struct al_case *c)
+static void describe_arrival(struct alarm_case *c)
 {
-	struct al_event *e = &c->event;
-	const struct sv_unit *u = c->unit;
-	const struct al_figures *figures = al_figures_of(c->site->report[0], u->name);
-	char when[AL_TIME_TEXT];
+	struct alarm_event *e = &c->event;
+	const struct status_unit *u = c->unit;
+	const struct alarm_figures *figures = alarm_figures_of(c->site->report[0], u->name);
+	char when[ALARM_TIME_TEXT];
 	memcpy(e->step, c->memory->tracker.step, sizeof e->step);
-	e->began = e->step[AL_RUNNING] = c->site->now;
-	for (unsigned i = 0; i < AL_STEPS; i++)
+	e->began = e->step[ALARM_RUNNING] = c->site->now;
+	for (unsigned i = 0; i < ALARM_STEPS; i++)
 		if (e->step[i] && e->step[i] < e->began)
 			e->began = e->step[i];
 	snprintf(e->host, sizeof e->host, "%s", u->host[1].name);
-	al_time_text(c->site->now, c->site->now, when);
-	if (!e->step[AL_LEFT] && !e->step[AL_FENCED] && !e->step[AL_FAILED]) {
-		e->cause = AL_MOVE;
-		al_append_text(e, "%s was moved from %s to %s.", u->name, e->host, u->host[0].name);
+	alarm_time_text(c->site->now, c->site->now, when);
+	if (!e->step[ALARM_LEFT] && !e->step[ALARM_FENCED] && !e->step[ALARM_FAILED]) {
+		e->cause = ALARM_MOVE;
+		alarm_append_text(e, "%s was moved from %s to %s.", u->name, e->host,
+				  u->host[0].name);
 		return;
 	}
-	e->cause = AL_FAILOVER;
-	al_append_text(e, "%s has been running on %s since %s, because ", u->name, u->host[0].name,
-		       when);
+	e->cause = ALARM_FAILOVER;
+	alarm_append_text(e, "%s has been running on %s since %s, because ", u->name,
+			  u->host[0].name, when);
 	describe_cause(c);
 	if (figures && figures->loss[0])
-		al_append_text(e, " %c%s.", toupper((unsigned char)figures->loss[0]),
-			       figures->loss + 1);
+		alarm_append_text(e, " %c%s.", toupper((unsigned char)figures->loss[0]),
+				  figures->loss + 1);
 	else
-		al_append_text(e,
-			       " To see whether its last writes are missing, run `vmtwin log %s`.",
-			       u->name);
-	if (al_copies(u) < 2)
-		al_append_text(e, " Until %s %s there is one copy.", e->host,
-			       u->host[1].gone ? "is back" : "has caught up");
+		alarm_append_text(e,
+				  " To see whether its last writes are missing, run `vmtwin log "
+				  "%s`.",
+				  u->name);
+	if (alarm_copies(u) < 2)
+		alarm_append_text(e, " Until %s %s there is one copy.", e->host,
+				  u->host[1].gone ? "is back" : "has caught up");
 }
 
 /* False: it was planned, or the other host has told it. */
-static bool describe_restart(struct al_case *c)
+static bool describe_restart(struct alarm_case *c)
 {
-	const struct al_vm_tracker *tracker = &c->memory->tracker;
-	const struct al_event *last_restart = al_last(c->history, AL_RESTART, c->unit->name, NULL);
-	struct al_event *e = &c->event;
+	const struct alarm_vm_tracker *tracker = &c->memory->tracker;
+	const struct alarm_event *last_restart =
+	    alarm_last(c->history, ALARM_RESTART, c->unit->name, NULL);
+	struct alarm_event *e = &c->event;
 	char length[VT_DURATION_TEXT];
 	/* A host that was reset remembers nothing. */
 	bool unplanned = tracker->from == 0
-			     ? tracker->step[AL_FAILED] || tracker->cut_off
-			     : (tracker->step[AL_LEFT] || tracker->step[AL_FENCED]) &&
+			     ? tracker->step[ALARM_FAILED] || tracker->cut_off
+			     : (tracker->step[ALARM_LEFT] || tracker->step[ALARM_FENCED]) &&
 				   !(last_restart && last_restart->raised > tracker->seen);
 	if (!unplanned)
 		return false;
-	e->cause = AL_RESTART;
-	e->began = tracker->step[AL_SILENT] ? tracker->step[AL_SILENT] : tracker->seen;
+	e->cause = ALARM_RESTART;
+	e->began = tracker->step[ALARM_SILENT] ? tracker->step[ALARM_SILENT] : tracker->seen;
 	snprintf(e->host, sizeof e->host, "%s", c->unit->host[tracker->from].name);
-	al_append_text(e, "%s runs on %s again, after ", c->unit->name, e->host);
+	alarm_append_text(e, "%s runs on %s again, after ", c->unit->name, e->host);
 	describe_cause(c);
-	al_append_text(e, " It was restarted after %s.",
-		       vt_duration_text(tracker->step[AL_RUNNING] - e->began, length));
+	alarm_append_text(e, " It was restarted after %s.",
+			  vt_duration_text(tracker->step[ALARM_RUNNING] - e->began, length));
 	return true;
 }
 
 /* Pacemaker's word may be some seconds old: the mirror must agree. -1: nowhere for certain. */
-static int host_of_vm(const struct sv_unit *u)
+static int host_of_vm(const struct status_unit *u)
 {
 	for (int i = 0; i < 2; i++)
-		if (sv_vm_is_up(u) && al_text_equals(u->vm.host, u->host[i].name) &&
-		    sv_is_primary(&u->host[i]) && !u->host[i].gone && u->host[i].vm_since != 0)
+		if (status_vm_is_up(u) && alarm_text_equals(u->vm.host, u->host[i].name) &&
+		    status_is_primary(&u->host[i]) && !u->host[i].gone && u->host[i].vm_since != 0)
 			return i;
 	return -1;
 }
 
-bool al_track_vm(const struct al_judge *j, struct al_case *c)
+bool alarm_track_vm(const struct alarm_judge *j, struct alarm_case *c)
 {
-	struct al_vm_tracker *tracker = &c->memory->tracker;
+	struct alarm_vm_tracker *tracker = &c->memory->tracker;
 	int host = host_of_vm(c->unit);
 	bool arrived = tracker->known && tracker->from == 1 && host == 0;
 	long boot = host < 0 ? -1 : c->unit->host[host].vm_since;
@@ -200,11 +203,11 @@ bool al_track_vm(const struct al_judge *j, struct al_case *c)
 		note_steps(j, c);
 	if (booted_again && !tracker->back_s) {
 		tracker->back_s = c->site->clock_s;
-		tracker->step[AL_RUNNING] = c->site->now;
+		tracker->step[ALARM_RUNNING] = c->site->now;
 	}
 	/* Its own host tells that. To wait would make a failover of a move that follows. */
-	bool only_failed =
-	    tracker->step[AL_FAILED] && !tracker->step[AL_LEFT] && !tracker->step[AL_FENCED];
+	bool only_failed = tracker->step[ALARM_FAILED] && !tracker->step[ALARM_LEFT] &&
+			   !tracker->step[ALARM_FENCED];
 	bool settled =
 	    booted_again && (only_failed || c->site->clock_s - tracker->back_s >= SETTLE_S);
 	bool restarted = booted_again && (host == 0 || settled) && describe_restart(c);
@@ -214,16 +217,16 @@ bool al_track_vm(const struct al_judge *j, struct al_case *c)
 		describe_arrival(c);
 	if (host >= 0) {
 		bool elsewhere = !tracker->known || host != tracker->from;
-		*tracker = (struct al_vm_tracker){.known = true,
-						  .from = host,
-						  .boot = boot,
-						  .seen = c->site->now};
+		*tracker = (struct alarm_vm_tracker){.known = true,
+						     .from = host,
+						     .boot = boot,
+						     .seen = c->site->now};
 		if (elsewhere || booted_again || (c->site->crm && !last_failure(c, 0))) {
 			c->memory->failed = 0;
 			follow_failures(c, false);
 		}
-	} else if (al_disabled(c->site, c->unit)) {
-		*tracker = (struct al_vm_tracker){.known = false};
+	} else if (alarm_disabled(c->site, c->unit)) {
+		*tracker = (struct alarm_vm_tracker){.known = false};
 	}
 	return arrived || restarted;
 }

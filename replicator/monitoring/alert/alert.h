@@ -27,7 +27,7 @@ enum alert_result {
 
 /* Makes one attempt to send the message, fills the receipt's answer, and returns the result. */
 typedef enum alert_result alert_sender(const struct alert_order *order, struct json_object *message,
-				       struct al_receipt *receipt);
+				       struct alarm_receipt *receipt);
 alert_sender alert_by_web;     /* web.c: a POST of the message, or without one a GET */
 alert_sender alert_by_apprise; /* apprise.c */
 

@@ -66,7 +66,7 @@ static int run(const struct alert_order *order, const struct json_object *messag
 }
 
 enum alert_result alert_by_apprise(const struct alert_order *order, struct json_object *message,
-				   struct al_receipt *receipt)
+				   struct alarm_receipt *receipt)
 {
 	char log[LOG_READ] = "", text[ALERT_ANSWER_READ];
 	int config = memfd_create("apprise", MFD_CLOEXEC), rc = run(order, message, config, log);

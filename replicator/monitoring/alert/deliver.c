@@ -16,7 +16,7 @@
 
 #define ACCOUNT "vmtwin"
 #define ROUTE_MS 10000 /* a host is busy after a takeover */
-#define ATTEMPTS_MS ((AL_DELIVERY_S - 5L) * 1000)
+#define ATTEMPTS_MS ((ALARM_DELIVERY_S - 5L) * 1000)
 #define SHORT_BODY "`vmtwin status` shows the details.\n"
 
 static int refuse(const char *what, const char *why)
@@ -105,7 +105,7 @@ static bool shorten(struct json_object *message)
 static int by_sender(alert_sender *send, const struct alert_order *order,
 		     struct json_object *message)
 {
-	struct al_receipt receipt = {.refused = false};
+	struct alarm_receipt receipt = {.refused = false};
 	enum alert_result result = send(order, message, &receipt);
 	while (result == ALERT_UNFIT && shorten(message)) {
 		if (!receipt.shortened[0])
@@ -113,7 +113,7 @@ static int by_sender(alert_sender *send, const struct alert_order *order,
 		result = send(order, message, &receipt);
 	}
 	receipt.refused = result == ALERT_REFUSED || result == ALERT_UNFIT;
-	al_receipt_print(&receipt, stdout);
+	alarm_receipt_print(&receipt, stdout);
 	return result == ALERT_DELIVERED ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 

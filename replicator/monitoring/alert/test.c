@@ -20,9 +20,9 @@
 
 static void pad(struct json_object *message)
 {
-	static char padding[AL_JSON_MAX];
+	static char padding[ALARM_JSON_MAX];
 	vt_json_text(message, "padding", "");
-	size_t len = AL_JSON_MAX - strlen(vt_json_line(message));
+	size_t len = ALARM_JSON_MAX - strlen(vt_json_line(message));
 	memset(padding, '.', len);
 	padding[len] = '\0';
 	vt_json_text(message, "padding", padding);
@@ -31,7 +31,7 @@ static void pad(struct json_object *message)
 /* Of the largest size, since a target that takes a short one may refuse a real alarm. */
 static struct json_object *test_message(void)
 {
-	char host[HOST_NAME_MAX + 1] = "", subject[sizeof host + 32], text[AL_TEXT_MAX + 1];
+	char host[HOST_NAME_MAX + 1] = "", subject[sizeof host + 32], text[ALARM_TEXT_MAX + 1];
 	struct json_object *message = vt_json_begin();
 	gethostname(host, sizeof host - 1);
 	snprintf(subject, sizeof subject, "vmtwin test from %s", host);
@@ -39,7 +39,7 @@ static struct json_object *test_message(void)
 	    text + snprintf(text, sizeof text,
 			    "%s\n\nThis is a test. Alarms from %s will reach you in this way.\n\n",
 			    subject, host);
-	char *end = text + AL_TEXT_MAX - strlen("\n" END);
+	char *end = text + ALARM_TEXT_MAX - strlen("\n" END);
 	while (at + strlen(FILLER) <= end)
 		at = stpcpy(at, FILLER);
 	memset(at, '.', (size_t)(end - at));
@@ -58,11 +58,11 @@ static struct json_object *test_message(void)
 static bool try_target(const struct vt_command *cmd, const struct vt_alertconf *conf,
 		       const struct vt_target *target, struct json_object *message)
 {
-	struct al_delivery delivery;
+	struct alarm_delivery delivery;
 	struct vt_fail fail = {0};
 	const char *what = message ? "the test" : "the heartbeat";
-	if (al_delivery_start(&delivery, conf, target, message, &fail) == 0)
-		while (al_delivery_poll(&delivery, &fail) == -EINPROGRESS)
+	if (alarm_delivery_start(&delivery, conf, target, message, &fail) == 0)
+		while (alarm_delivery_poll(&delivery, &fail) == -EINPROGRESS)
 			poll(NULL, 0, POLL_MS);
 	if (fail.code) {
 		vt_command_error(cmd, EX_FAILED, "cannot send %s to %s: %s", what, target->shown,

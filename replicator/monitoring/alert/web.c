@@ -19,7 +19,7 @@ static size_t keep_answer(char *bytes, size_t size, size_t count, void *ctx)
 }
 
 static enum alert_result read_answer(CURL *curl, const struct alert_order *order, char *body,
-				     struct al_receipt *receipt)
+				     struct alarm_receipt *receipt)
 {
 	char text[ALERT_ANSWER_READ + 64];
 	long status = 0;
@@ -41,7 +41,7 @@ static enum alert_result read_answer(CURL *curl, const struct alert_order *order
 }
 
 enum alert_result alert_by_web(const struct alert_order *order, struct json_object *message,
-			       struct al_receipt *receipt)
+			       struct alarm_receipt *receipt)
 {
 	char error[CURL_ERROR_SIZE] = "", body[ALERT_ANSWER_READ] = "";
 	CURL *curl = curl_easy_init();

@@ -45,7 +45,7 @@ static void add_unit(struct vt_kv *reply, unsigned n, const char *unit, int limi
 	add(reply, n, "peer.state", vt_mirror_names[VT_MIRROR_UNKNOWN]);
 }
 
-unsigned sa_ask_workers(struct vt_kv *reply, const char *only)
+unsigned status_ask_workers(struct vt_kv *reply, const char *only)
 {
 	uint64_t end_ns = vt_boottime_in_ms(ALL_MS);
 	unsigned n = 0;

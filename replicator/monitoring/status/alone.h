@@ -10,6 +10,6 @@
  * `status`. only names one unit, or is "" for all. It takes a few seconds at most. Returns the
  * number of units.
  */
-unsigned sa_ask_workers(struct vt_kv *reply, const char *only);
+unsigned status_ask_workers(struct vt_kv *reply, const char *only);
 
 #endif

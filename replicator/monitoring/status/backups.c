@@ -13,9 +13,9 @@
 #define DAY_S 86400
 #define UNREAD_MAX_S (3 * DAY_S)
 
-void sv_backups_load(struct sv_backups *b, const char *unit, const char *host)
+void status_backups_load(struct status_backups *b, const char *unit, const char *host)
 {
-	*b = (struct sv_backups){.since = 0};
+	*b = (struct status_backups){.since = 0};
 	snprintf(b->unit, sizeof b->unit, "%s", unit);
 	/* The tasks first: one that has ended by then has recorded its outcome. */
 	for (enum vt_task t = 0; t < VT_TASKS; t++)
@@ -25,7 +25,7 @@ void sv_backups_load(struct sv_backups *b, const char *unit, const char *host)
 		vt_outcome_load(unit, k, &b->last[k]);
 }
 
-void sv_backups_add(struct sv_backups *b, const struct sv_backups *other)
+void status_backups_add(struct status_backups *b, const struct status_backups *other)
 {
 	if (other->since) {
 		b->max_age_s = b->since ? MIN(b->max_age_s, other->max_age_s) : other->max_age_s;
@@ -40,7 +40,7 @@ void sv_backups_add(struct sv_backups *b, const struct sv_backups *other)
 			b->task[t] = other->task[t];
 }
 
-bool sv_backups_exist(const struct sv_backups *b)
+bool status_backups_exist(const struct status_backups *b)
 {
 	bool any = b->since || b->drills;
 	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
@@ -50,28 +50,28 @@ bool sv_backups_exist(const struct sv_backups *b)
 	return any;
 }
 
-int64_t sv_backup_awaited_since(const struct sv_backups *b)
+int64_t status_backup_awaited_since(const struct status_backups *b)
 {
 	return b->since ? MAX(b->since, b->last[VT_GOOD_BACKUP].time) : 0;
 }
 
 /* A time far in the future is that of a wrong clock, and must not silence the alarm. */
-bool sv_backup_is_overdue(const struct sv_backups *b, int64_t now)
+bool status_backup_is_overdue(const struct status_backups *b, int64_t now)
 {
-	return b->since && llabs(now - sv_backup_awaited_since(b)) > b->max_age_s;
+	return b->since && llabs(now - status_backup_awaited_since(b)) > b->max_age_s;
 }
 
-const struct vt_outcome *sv_outcome(const struct sv_backups *b, enum vt_outcome_kind kind)
+const struct vt_outcome *status_outcome(const struct status_backups *b, enum vt_outcome_kind kind)
 {
 	enum vt_outcome_kind ended_by = vt_outcome_table[kind].ended_by;
 	int64_t success = ended_by < VT_OUTCOMES ? b->last[ended_by].order : -1;
 	return b->last[kind].time && b->last[kind].order > success ? &b->last[kind] : NULL;
 }
 
-const struct vt_outcome *sv_repository_problem(const struct sv_backups *b)
+const struct vt_outcome *status_repository_problem(const struct status_backups *b)
 {
 	const struct vt_outcome *read = &b->last[VT_READ_BACK],
-				*failed = sv_outcome(b, VT_FAILED_READ_BACK);
+				*failed = status_outcome(b, VT_FAILED_READ_BACK);
 	if (read->damage)
 		return read;
 	return failed && failed->time - MAX(read->time, b->since) > UNREAD_MAX_S ? failed : NULL;
@@ -79,17 +79,17 @@ const struct vt_outcome *sv_repository_problem(const struct sv_backups *b)
 
 /* ---- JSON ------------------------------------------------------------------------------------ */
 
-void sv_backups_put(const struct sv_backups *b, int64_t now, struct json_object *to)
+void status_backups_put(const struct status_backups *b, int64_t now, struct json_object *to)
 {
 	if (b->since) {
 		vt_json_number(to, "configured_since", (uint64_t)b->since);
 		vt_json_number(to, "max_age_s", (uint64_t)b->max_age_s);
-		vt_json_bool(to, "overdue", sv_backup_is_overdue(b, now));
-		vt_json_bool(to, "repository_alarm", sv_repository_problem(b) != NULL);
+		vt_json_bool(to, "overdue", status_backup_is_overdue(b, now));
+		vt_json_bool(to, "repository_alarm", status_repository_problem(b) != NULL);
 	}
 	vt_json_bool(to, "drills_scheduled", b->drills);
 	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
-		if (sv_outcome(b, k))
+		if (status_outcome(b, k))
 			vt_outcome_put(&b->last[k], k, vt_json_object(to, vt_outcome_table[k].key));
 	struct json_object *running = vt_json_object(to, "running");
 	for (enum vt_task t = 0; t < VT_TASKS; t++) {
@@ -97,7 +97,7 @@ void sv_backups_put(const struct sv_backups *b, int64_t now, struct json_object 
 			continue;
 		struct json_object *task = vt_json_object(running, vt_task_names[t]);
 		vt_json_text(task, "host", b->task[t].host);
-		sv_json_progress(task, &b->task[t].progress);
+		status_json_progress(task, &b->task[t].progress);
 	}
 }
 
@@ -115,11 +115,11 @@ static struct vt_progress take_progress(const struct json_object *from)
 				.bytes_per_s = (uint64_t)vt_json_get_number(from, "bytes_per_s")};
 }
 
-void sv_backups_take(struct sv_backups *b, const char *unit, const struct json_object *from)
+void status_backups_take(struct status_backups *b, const char *unit, const struct json_object *from)
 {
-	*b = (struct sv_backups){.since = vt_json_get_number(from, "configured_since"),
-				 .max_age_s = vt_json_get_number(from, "max_age_s"),
-				 .drills = vt_json_get_bool(from, "drills_scheduled")};
+	*b = (struct status_backups){.since = vt_json_get_number(from, "configured_since"),
+				     .max_age_s = vt_json_get_number(from, "max_age_s"),
+				     .drills = vt_json_get_bool(from, "drills_scheduled")};
 	vt_text_line(b->unit, sizeof b->unit, unit);
 	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
 		vt_outcome_take(&b->last[k], vt_json_get(from, vt_outcome_table[k].key));
@@ -149,23 +149,24 @@ static void end_line(FILE *out, const struct vt_outcome *failed, int64_t now)
 	fputc('\n', out);
 }
 
-static void print_backup(FILE *out, const struct sv_backups *b, int64_t now)
+static void print_backup(FILE *out, const struct status_backups *b, int64_t now)
 {
 	const struct vt_outcome *good = &b->last[VT_GOOD_BACKUP],
-				*failed = sv_outcome(b, VT_FAILED_BACKUP);
+				*failed = status_outcome(b, VT_FAILED_BACKUP);
 	if (!b->since && !good->time && !failed)
 		return;
-	fprintf(out, "backup of %s: %s%s", b->unit, sv_backup_is_overdue(b, now) ? "OVERDUE, " : "",
+	fprintf(out, "backup of %s: %s%s", b->unit,
+		status_backup_is_overdue(b, now) ? "OVERDUE, " : "",
 		good->time ? "last good one " : "no good one yet");
 	if (good->time)
 		print_time(out, good->time, now);
 	end_line(out, failed, now);
 }
 
-void sv_repository_print(FILE *out, const struct sv_backups *b, int64_t now)
+void status_repository_print(FILE *out, const struct status_backups *b, int64_t now)
 {
 	const struct vt_outcome *read = &b->last[VT_READ_BACK],
-				*failed = sv_outcome(b, VT_FAILED_READ_BACK);
+				*failed = status_outcome(b, VT_FAILED_READ_BACK);
 	if (!read->time && !failed)
 		return;
 	fprintf(out, "backup repository: %s%s", read->damage > VT_DAMAGE_HEALED ? "DAMAGED, " : "",
@@ -183,7 +184,7 @@ void sv_repository_print(FILE *out, const struct sv_backups *b, int64_t now)
 	end_line(out, failed, now);
 }
 
-static void print_drill(FILE *out, const struct sv_backups *b, int64_t now)
+static void print_drill(FILE *out, const struct status_backups *b, int64_t now)
 {
 	char took[VT_DURATION_TEXT];
 	const struct vt_outcome *drill = &b->last[VT_LAST_DRILL];
@@ -198,13 +199,13 @@ static void print_drill(FILE *out, const struct sv_backups *b, int64_t now)
 	fprintf(out, ", from %s%s%s\n", drill->source, drill->text[0] ? ": " : "", drill->text);
 }
 
-void sv_backups_print(FILE *out, const struct sv_backups *b, int64_t now)
+void status_backups_print(FILE *out, const struct status_backups *b, int64_t now)
 {
 	char words[VT_PROGRESS_TEXT];
 	print_backup(out, b, now);
 	print_drill(out, b, now);
 	for (enum vt_task t = 0; t < VT_TASKS; t++) {
-		const struct sv_task *task = &b->task[t];
+		const struct status_task *task = &b->task[t];
 		bool has_percent = task->progress.percent >= 0;
 		if (task->host[0])
 			fprintf(out, "%s of %s: running on %s%s%s\n", vt_task_names[t], b->unit,

@@ -6,13 +6,13 @@
 #include "base/report/outcome.h"
 #include "base/report/task.h"
 
-struct sv_backups {
+struct status_backups {
 	char unit[VT_UNIT_NAME_MAX + 1];
 	int64_t since;	   /* when backups were configured; 0: they are not */
 	int64_t max_age_s; /* a good backup is expected this often */
 	bool drills;	   /* a timer runs them */
 	struct vt_outcome last[VT_OUTCOMES];
-	struct sv_task {
+	struct status_task {
 		char host[VT_HOST_NAME_MAX + 1]; /* "": it does not run */
 		struct vt_progress progress;
 	} task[VT_TASKS];
@@ -22,41 +22,42 @@ struct sv_backups {
  * Initialises b with the unit's outcomes that are stored on this host, and the tasks that run here.
  * host is this host's name.
  */
-void sv_backups_load(struct sv_backups *b, const char *unit, const char *host);
+void status_backups_load(struct status_backups *b, const char *unit, const char *host);
 /* Merges other into b: the newer outcomes, the running tasks and the stricter expectation. */
-void sv_backups_add(struct sv_backups *b, const struct sv_backups *other);
+void status_backups_add(struct status_backups *b, const struct status_backups *other);
 /* Returns true if a backup or drill is configured, has been done, or is running. */
-bool sv_backups_exist(const struct sv_backups *b);
+bool status_backups_exist(const struct status_backups *b);
 /*
  * Returns since when the next good backup has been awaited: the later of the last one and the time
  * of configuration. Returns 0 if backups are not configured.
  */
-int64_t sv_backup_awaited_since(const struct sv_backups *b);
+int64_t status_backup_awaited_since(const struct status_backups *b);
 /*
  * Returns true if backups are configured, and a good one has been awaited for more than max_age_s.
  */
-bool sv_backup_is_overdue(const struct sv_backups *b, int64_t now);
+bool status_backup_is_overdue(const struct status_backups *b, int64_t now);
 /*
  * Returns the last outcome of that kind, or NULL if there is none, or it is a failure that a
  * success has followed.
  */
-const struct vt_outcome *sv_outcome(const struct sv_backups *b, enum vt_outcome_kind kind);
+const struct vt_outcome *status_outcome(const struct status_backups *b, enum vt_outcome_kind kind);
 /*
  * Returns the outcome that shows damage in the repository, or that reading it has failed for days.
  * Returns NULL if there is neither.
  */
-const struct vt_outcome *sv_repository_problem(const struct sv_backups *b);
+const struct vt_outcome *status_repository_problem(const struct status_backups *b);
 
 /*
  * Adds b to the JSON object `to`, as docs/reference/JSON.md describes it. The other host gets the
  * same format.
  */
-void sv_backups_put(const struct sv_backups *b, int64_t now, struct json_object *to);
-/* Fills b, for that unit, from the JSON that sv_backups_put() has made. */
-void sv_backups_take(struct sv_backups *b, const char *unit, const struct json_object *from);
+void status_backups_put(const struct status_backups *b, int64_t now, struct json_object *to);
+/* Fills b, for that unit, from the JSON that status_backups_put() has made. */
+void status_backups_take(struct status_backups *b, const char *unit,
+			 const struct json_object *from);
 /* Prints a line about backups, one about the drill and one for each task, if there are any. */
-void sv_backups_print(FILE *out, const struct sv_backups *b, int64_t now);
+void status_backups_print(FILE *out, const struct status_backups *b, int64_t now);
 /* Prints a line about the repository, if reading it back has been attempted. */
-void sv_repository_print(FILE *out, const struct sv_backups *b, int64_t now);
+void status_repository_print(FILE *out, const struct status_backups *b, int64_t now);
 
 #endif

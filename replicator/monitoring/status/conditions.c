@@ -6,10 +6,10 @@
 #include "base/text/advice.h"
 #include "monitoring/status/missing.h"
 
-static struct sv_condition *add(struct sv_conditions *all, const char *name, const char *text,
-				const char *command)
+static struct status_condition *add(struct status_conditions *all, const char *name,
+				    const char *text, const char *command)
 {
-	struct sv_condition *c = &all->item[all->count++];
+	struct status_condition *c = &all->item[all->count++];
 	c->name = name;
 	c->host = "";
 	vt_message(c->text, sizeof c->text, "%s", text);
@@ -17,7 +17,7 @@ static struct sv_condition *add(struct sv_conditions *all, const char *name, con
 	return c;
 }
 
-static void describe(struct sv_condition *c, enum vt_condition which, const char *detail,
+static void describe(struct status_condition *c, enum vt_condition which, const char *detail,
 		     const char *domain)
 {
 	switch (which) {
@@ -61,10 +61,10 @@ static void describe(struct sv_condition *c, enum vt_condition which, const char
 }
 
 /* The other host has what the guest has written, and may have space. */
-static void offer_restart(struct sv_condition *c, const struct sv_unit *unit,
-			  const struct sv_host *full)
+static void offer_restart(struct status_condition *c, const struct status_unit *unit,
+			  const struct status_host *full)
 {
-	const struct sv_host *other = &unit->host[full == unit->host];
+	const struct status_host *other = &unit->host[full == unit->host];
 	size_t len = strlen(c->text);
 	if (other->state != VT_MIRROR_SECOND || other->uptodate != 1 || other->gone ||
 	    other->ready.state == VT_READY_NO || full->ready.state == VT_READY_NO)
@@ -75,15 +75,15 @@ static void offer_restart(struct sv_condition *c, const struct sv_unit *unit,
 }
 
 /* True: the guest stands still. */
-static bool add_degraded(struct sv_conditions *all, const struct sv_unit *unit,
+static bool add_degraded(struct status_conditions *all, const struct status_unit *unit,
 			 const struct vm_verdict *v)
 {
-	const struct sv_host *h = &unit->host[strcmp(v->host, unit->host[1].name) == 0];
+	const struct status_host *h = &unit->host[strcmp(v->host, unit->host[1].name) == 0];
 	bool paused = false;
 	for (unsigned i = 0; i < VT_CONDITIONS; i++) {
 		if (!h->conditions.detail[i][0])
 			continue;
-		struct sv_condition *c = add(all, vt_condition_names[i], "", "");
+		struct status_condition *c = add(all, vt_condition_names[i], "", "");
 		c->host = h->name;
 		describe(c, i, h->conditions.detail[i], unit->domain);
 		if (i == VT_NO_SPACE)
@@ -96,10 +96,11 @@ static bool add_degraded(struct sv_conditions *all, const struct sv_unit *unit,
 }
 
 /* A missing host is worse than all that the agent finds, and a forgotten ban is not. */
-static void add_cluster(struct sv_conditions *all, const struct vm_cause *cause, bool waits,
+static void add_cluster(struct status_conditions *all, const struct vm_cause *cause, bool waits,
 			const char *here)
 {
-	struct sv_condition c = *add(all, waits ? "waits" : "cluster", cause->text, cause->command);
+	struct status_condition c =
+	    *add(all, waits ? "waits" : "cluster", cause->text, cause->command);
 	if (!waits)
 		return;
 	c.host = here;
@@ -109,13 +110,13 @@ static void add_cluster(struct sv_conditions *all, const struct vm_cause *cause,
 
 /* Pacemaker does not watch a VM that it keeps off, so it misses `virsh start`. What lets the
  * cluster start the VM makes it take the running one over. */
-static bool add_stray(struct sv_conditions *all, struct sv_unit *unit, struct vm_verdict *v)
+static bool add_stray(struct status_conditions *all, struct status_unit *unit, struct vm_verdict *v)
 {
 	int host = unit->host[0].vm_runs != 1;
-	const struct sv_host *h = &unit->host[host];
+	const struct status_host *h = &unit->host[host];
 	if (!v->kept_off || h->vm_runs != 1 || h->gone)
 		return false;
-	struct sv_condition *c = add(all, "stray", "", v->cause.command);
+	struct status_condition *c = add(all, "stray", "", v->cause.command);
 	vt_message(c->text, sizeof c->text,
 		   "domain %s was started on %s past the cluster, which does not watch it and "
 		   "would not restart it, because %s",
@@ -130,9 +131,10 @@ static bool add_stray(struct sv_conditions *all, struct sv_unit *unit, struct vm
 }
 
 /* Its monitor reports nothing, so that Pacemaker leaves it alone. */
-static void add_cut_off(struct sv_conditions *all, const struct sv_unit *unit, struct vm_verdict *v)
+static void add_cut_off(struct status_conditions *all, const struct status_unit *unit,
+			struct vm_verdict *v)
 {
-	const struct sv_host *h = &unit->host[unit->host[0].paused != 1];
+	const struct status_host *h = &unit->host[unit->host[0].paused != 1];
 	if (h->paused != 1 || h->vm_runs != 1 || v->state != VT_VM_RUNNING ||
 	    (v->host[0] && strcmp(v->host, h->name) != 0))
 		return;
@@ -143,9 +145,9 @@ static void add_cut_off(struct sv_conditions *all, const struct sv_unit *unit, s
 }
 
 /* Neither a start nor a cleanup helps then. */
-static void blame_restore(const struct sv_unit *unit, struct vm_cause *cause)
+static void blame_restore(const struct status_unit *unit, struct vm_cause *cause)
 {
-	const struct sv_host *h = &unit->host[!sv_is_primary(&unit->host[0])];
+	const struct status_host *h = &unit->host[!status_is_primary(&unit->host[0])];
 	if (!h->ready.restoring || h->gone)
 		return;
 	const char *job =
@@ -155,8 +157,8 @@ static void blame_restore(const struct sv_unit *unit, struct vm_cause *cause)
 	vt_advice_keep(cause->command, sizeof cause->command, h->ready.command);
 }
 
-void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_state *crm, struct vm_verdict *v,
-		 struct sv_conditions *all)
+void status_judge_vm(struct status_unit *unit, const struct pacemaker_state *crm,
+		     struct vm_verdict *v, struct status_conditions *all)
 {
 	all->count = 0;
 	if (v->degraded && add_degraded(all, unit, v))
@@ -165,23 +167,24 @@ void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_state *crm, struct
 	bool cause_unreported = v->degraded && all->count == 0;
 	if (cause_unreported)
 		add(all, "degraded", v->degraded, "");
-	enum sv_wait wait = crm ? sv_judge_missing(unit, crm, v) : SV_WAIT_NONE;
-	if (v->cause.text[0] && wait == SV_WAIT_NONE)
+	enum status_wait wait = crm ? status_judge_missing(unit, crm, v) : STATUS_WAIT_NONE;
+	if (v->cause.text[0] && wait == STATUS_WAIT_NONE)
 		blame_restore(unit, &v->cause);
 	bool stray = add_stray(all, unit, v);
 	if (v->cause.text[0] && !stray)
-		add_cluster(all, &v->cause, wait != SV_WAIT_NONE, unit->host[0].name);
+		add_cluster(all, &v->cause, wait != STATUS_WAIT_NONE, unit->host[0].name);
 	add_cut_off(all, unit, v);
-	sv_take_vm(unit, &(struct sv_vm){.state = v->state,
-					 .host = v->host,
-					 .text = all->count ? all->item->text : "",
-					 .command = all->count ? all->item->command : "",
-					 .conditions = all->count,
-					 .condition = all->item,
-					 .colour = v->colour,
-					 .full = all->count &&
-						 all->item->name == vt_condition_names[VT_NO_SPACE],
-					 .stray = stray,
-					 .cause_unreported = cause_unreported,
-					 .wait = wait});
+	status_take_vm(unit, &(struct status_vm){.state = v->state,
+						 .host = v->host,
+						 .text = all->count ? all->item->text : "",
+						 .command = all->count ? all->item->command : "",
+						 .conditions = all->count,
+						 .condition = all->item,
+						 .colour = v->colour,
+						 .full = all->count &&
+							 all->item->name ==
+							     vt_condition_names[VT_NO_SPACE],
+						 .stray = stray,
+						 .cause_unreported = cause_unreported,
+						 .wait = wait});
 }

@@ -10,7 +10,7 @@
  * Fills unit->vm and all from Pacemaker's verdict v, which it may change, and from the hosts'
  * reports. unit->vm then points into v and all. crm is NULL if Pacemaker does not answer.
  */
-void sv_judge_vm(struct sv_unit *unit, const struct pacemaker_state *crm, struct vm_verdict *v,
-		 struct sv_conditions *all);
+void status_judge_vm(struct status_unit *unit, const struct pacemaker_state *crm,
+		     struct vm_verdict *v, struct status_conditions *all);
 
 #endif

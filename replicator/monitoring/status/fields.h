@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The plain fields of what a host says of a unit. A row makes a member of struct sv_host, and fills
- * it from that key of the control socket (docs/internals/CONTROL.md). Whoever includes this file
- * defines the rows that it needs.
+ * The plain fields of what a host says of a unit. A row makes a member of struct status_host, and
+ * fills it from that key of the control socket (docs/internals/CONTROL.md). Whoever includes this
+ * file defines the rows that it needs.
  *
  *   TEXT(member, key)          "" if it is not reported
  *   FLAG(member, key, word)    the key has that word

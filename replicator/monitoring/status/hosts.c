@@ -35,35 +35,35 @@ void ch_find(const char *unit, const char *node, struct ch_names *out)
 }
 
 /* vmtwind misses a host sooner than Pacemaker does, and knows how its fencing goes. */
-static enum sv_host_state state_of(const struct sv_host *h, bool joined,
-				   const struct pacemaker_state *crm)
+static enum status_host_state state_of(const struct status_host *h, bool joined,
+				       const struct pacemaker_state *crm)
 {
 	const struct pacemaker_node *node = crm ? pacemaker_node(crm, h->name) : NULL;
 	if (node && !node->online && !node->unclean)
-		return h->gone ? SV_HOST_OFFLINE : SV_HOST_STOPPED;
+		return h->gone ? STATUS_HOST_OFFLINE : STATUS_HOST_STOPPED;
 	if (h->fence_failed && h->fence_left_s <= 0)
-		return SV_HOST_FENCING_FAILED;
+		return STATUS_HOST_FENCING_FAILED;
 	if (h->fencing)
-		return SV_HOST_FENCING;
+		return STATUS_HOST_FENCING;
 	if (!node)
-		return SV_HOST_UNKNOWN;
+		return STATUS_HOST_UNKNOWN;
 	if ((h->gone && joined) || node->unclean)
-		return SV_HOST_LOST;
+		return STATUS_HOST_LOST;
 	if (node->maintenance || crm->maintenance)
-		return SV_HOST_MAINTENANCE;
-	return node->standby ? SV_HOST_STANDBY : SV_HOST_IN_SERVICE;
+		return STATUS_HOST_MAINTENANCE;
+	return node->standby ? STATUS_HOST_STANDBY : STATUS_HOST_IN_SERVICE;
 }
 
-void sv_judge_hosts(struct sv_list *list, const struct pacemaker_state *crm)
+void status_judge_hosts(struct status_list *list, const struct pacemaker_state *crm)
 {
 	list->update = crm ? crm->update : (struct vt_update){.step = VT_UPDATE_NONE};
 	for (int i = 0; i < 2; i++) {
 		/* vmtwind repeats these facts for each unit whose file it can read. */
-		const struct sv_unit *u = list->unit, *end = u + list->count;
+		const struct status_unit *u = list->unit, *end = u + list->count;
 		while (u < end && !u->host[i].name[0])
 			u++;
 		list->host[i].name = u < end ? u->host[i].name : "";
 		list->host[i].state =
-		    u < end ? state_of(&u->host[i], list->joined, crm) : SV_HOST_UNKNOWN;
+		    u < end ? state_of(&u->host[i], list->joined, crm) : STATUS_HOST_UNKNOWN;
 	}
 }

@@ -20,6 +20,6 @@ void ch_find(const char *unit, const char *node, struct ch_names *out);
  * Sets the names and states in list->host, and list->update. crm is NULL if Pacemaker does not
  * answer.
  */
-void sv_judge_hosts(struct sv_list *list, const struct pacemaker_state *crm);
+void status_judge_hosts(struct status_list *list, const struct pacemaker_state *crm);
 
 #endif

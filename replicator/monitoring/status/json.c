@@ -17,7 +17,7 @@ static void add_known(struct json_object *to, const char *key, long number)
 		vt_json_number(to, key, (uint64_t)number);
 }
 
-void sv_json_progress(struct json_object *to, const struct vt_progress *p)
+void status_json_progress(struct json_object *to, const struct vt_progress *p)
 {
 	add_known(to, "progress", p->percent);
 	add_known(to, "eta_s", p->eta_s);
@@ -28,7 +28,8 @@ void sv_json_progress(struct json_object *to, const struct vt_progress *p)
 	}
 }
 
-static void add_ready(struct json_object *host, const struct sv_unit *unit, const struct sv_host *h)
+static void add_ready(struct json_object *host, const struct status_unit *unit,
+		      const struct status_host *h)
 {
 	const struct vt_ready *r = &h->ready;
 	if (r->state == VT_READY_UNREPORTED)
@@ -40,26 +41,26 @@ static void add_ready(struct json_object *host, const struct sv_unit *unit, cons
 	if (r->bmc_only)
 		vt_json_bool(to, "bmc_only", true);
 	add_known(to, "takeover_s", r->takeover_s > 0 ? r->takeover_s : -1);
-	if (r->takeover_s > 0 && unit->neighbours > 0 && !sv_is_primary(h))
-		add_known(to, "takeover_all_s", sv_takeover_all_s(unit, h));
+	if (r->takeover_s > 0 && unit->neighbours > 0 && !status_is_primary(h))
+		add_known(to, "takeover_all_s", status_takeover_all_s(unit, h));
 	if (r->manual)
 		vt_json_bool(to, "manual", true);
 }
 
-static void add_host(struct json_object *hosts, const struct sv_unit *unit, int host)
+static void add_host(struct json_object *hosts, const struct status_unit *unit, int host)
 {
-	const struct sv_host *h = &unit->host[host];
+	const struct status_host *h = &unit->host[host];
 	struct json_object *to = vt_json_element(hosts);
 	char *text = vt_with_names(h->text, unit->name, h->name);
 	vt_json_text(to, "host", h->name);
 	vt_json_bool(to, "local", host == 0);
 	vt_json_text_or_null(to, "state", vt_mirror_names[h->state]);
-	vt_json_text(to, "colour", vt_colour_names[sv_colour_shown(unit, host)]);
+	vt_json_text(to, "colour", vt_colour_names[status_colour_shown(unit, host)]);
 	if (h->uptodate < 0)
 		vt_json_null(to, "uptodate");
 	else
 		vt_json_bool(to, "uptodate", h->uptodate > 0);
-	sv_json_progress(to, &h->resync);
+	status_json_progress(to, &h->resync);
 
 #define SHOWN(name) add_known(to, #name, h->name);
 #include "monitoring/status/fields.h"
@@ -69,13 +70,13 @@ static void add_host(struct json_object *hosts, const struct sv_unit *unit, int 
 	add_ready(to, unit, h);
 }
 
-static void add_move(struct json_object *vm, const struct sv_unit *unit)
+static void add_move(struct json_object *vm, const struct status_unit *unit)
 {
-	char why[SV_LIVE_TEXT];
-	enum sv_live live = sv_live_shown(unit, why);
-	if (live != SV_LIVE_UNKNOWN)
-		vt_json_bool(vm, "live", live == SV_LIVE_YES);
-	if (live == SV_LIVE_NO)
+	char why[STATUS_LIVE_TEXT];
+	enum status_live live = status_live_shown(unit, why);
+	if (live != STATUS_LIVE_UNKNOWN)
+		vt_json_bool(vm, "live", live == STATUS_LIVE_YES);
+	if (live == STATUS_LIVE_NO)
 		vt_json_text(vm, "live_text", why);
 	const struct vt_progress *memory =
 	    &unit->host[!vt_progress_runs(&unit->host[0].memory)].memory;
@@ -89,7 +90,7 @@ static void add_move(struct json_object *vm, const struct sv_unit *unit)
 	vt_json_number(to, "bytes_per_s", memory->bytes_per_s);
 }
 
-static void add_conditions(struct json_object *all, const struct sv_vm *vm)
+static void add_conditions(struct json_object *all, const struct status_vm *vm)
 {
 	for (unsigned i = 0; i < vm->conditions; i++) {
 		struct json_object *to = vt_json_element(all);
@@ -100,13 +101,13 @@ static void add_conditions(struct json_object *all, const struct sv_vm *vm)
 	}
 }
 
-static void add_vm(struct json_object *json, const struct sv_unit *unit)
+static void add_vm(struct json_object *json, const struct status_unit *unit)
 {
-	static const char *const waits[] = {[SV_WAIT_BOOT] = "boot",
-					    [SV_WAIT_FENCING] = "fencing",
-					    [SV_WAIT_FAILED] = "fencing-failed",
-					    [SV_WAIT_PERSON] = "person"};
-	const struct sv_vm *vm = &unit->vm;
+	static const char *const waits[] = {[STATUS_WAIT_BOOT] = "boot",
+					    [STATUS_WAIT_FENCING] = "fencing",
+					    [STATUS_WAIT_FAILED] = "fencing-failed",
+					    [STATUS_WAIT_PERSON] = "person"};
+	const struct status_vm *vm = &unit->vm;
 	struct json_object *to = vt_json_object(json, "vm");
 	vt_json_text_or_null(to, "state", vt_vm_names[vm->state]);
 	vt_json_text_or_null(to, "host", vm->host);
@@ -120,9 +121,9 @@ static void add_vm(struct json_object *json, const struct sv_unit *unit)
 	add_conditions(vt_json_array(to, "conditions"), vm);
 }
 
-static void add_health(struct json_object *json, const struct sv_unit *unit)
+static void add_health(struct json_object *json, const struct status_unit *unit)
 {
-	const struct sv_health h = sv_health_of(unit);
+	const struct status_health h = status_health_of(unit);
 	struct json_object *to = vt_json_object(json, "health");
 	char *text = vt_with_names(h.text, unit->name, h.host);
 	vt_json_text_or_null(to, "colour", vt_colour_names[h.colour]);
@@ -132,7 +133,7 @@ static void add_health(struct json_object *json, const struct sv_unit *unit)
 	free(text);
 }
 
-static void add_unit(struct json_object *units, const struct sv_unit *unit)
+static void add_unit(struct json_object *units, const struct status_unit *unit)
 {
 	struct json_object *to = vt_json_element(units);
 	vt_json_text(to, "unit", unit->name);
@@ -143,9 +144,9 @@ static void add_unit(struct json_object *units, const struct sv_unit *unit)
 	add_health(to, unit);
 	if (unit->differ[0])
 		vt_json_text(to, "files_differ", unit->differ);
-	sv_json_snapshot(to, unit);
+	status_json_snapshot(to, unit);
 	if (unit->backups)
-		sv_backups_put(unit->backups, time(NULL), vt_json_object(to, "backups"));
+		status_backups_put(unit->backups, time(NULL), vt_json_object(to, "backups"));
 }
 
 static void add_facts(struct json_object *document, const struct vt_kv *reply)
@@ -161,7 +162,7 @@ static void add_facts(struct json_object *document, const struct vt_kv *reply)
 	}
 }
 
-void sv_json_unprotected(struct json_object *host, const struct vt_unprotected *vms)
+void status_json_unprotected(struct json_object *host, const struct vt_unprotected *vms)
 {
 	char name[VT_UNPROTECTED_NAMES];
 	if (vms->count == 0)
@@ -173,7 +174,7 @@ void sv_json_unprotected(struct json_object *host, const struct vt_unprotected *
 		vt_json_append_text(names, name);
 }
 
-void sv_json_disk(struct json_object *host, const struct sv_disk *disk)
+void status_json_disk(struct json_object *host, const struct status_disk *disk)
 {
 	if (!disk->text[0])
 		return;
@@ -194,7 +195,7 @@ static void add_update(struct json_object *document, const struct vt_update *upd
 	vt_json_text(to, "text", vt_update_text(update, time(NULL), text));
 }
 
-struct json_object *sv_json(const struct sv_list *list)
+struct json_object *status_json(const struct status_list *list)
 {
 	struct json_object *document = vt_json_begin();
 	struct json_object *units = vt_json_array(document, "units");
@@ -205,17 +206,17 @@ struct json_object *sv_json(const struct sv_list *list)
 		struct json_object *to = vt_json_element(hosts);
 		vt_json_text(to, "host", list->host[i].name);
 		vt_json_bool(to, "local", i == 0);
-		vt_json_text(to, "state", sv_host_state_names[list->host[i].state]);
-		sv_json_unprotected(to, &list->host[i].unprotected);
-		sv_json_disk(to, &list->host[i].disk);
+		vt_json_text(to, "state", status_host_state_names[list->host[i].state]);
+		status_json_unprotected(to, &list->host[i].unprotected);
+		status_json_disk(to, &list->host[i].disk);
 	}
 	add_update(document, &list->update);
-	sv_json_spares(document, list);
+	status_json_spares(document, list);
 	add_facts(document, list->facts);
 	return document;
 }
 
-void sv_print_json(FILE *out, const struct sv_list *list)
+void status_print_json(FILE *out, const struct status_list *list)
 {
-	vt_json_end(sv_json(list), out);
+	vt_json_end(status_json(list), out);
 }

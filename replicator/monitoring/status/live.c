@@ -3,40 +3,40 @@
 
 #include <string.h>
 
-enum sv_live sv_live(const struct sv_unit *unit, char why[SV_LIVE_TEXT])
+enum status_live status_live(const struct status_unit *unit, char why[STATUS_LIVE_TEXT])
 {
-	bool here = sv_is_primary(&unit->host[0]);
-	const struct sv_host *from = &unit->host[!here], *to = &unit->host[here];
+	bool here = status_is_primary(&unit->host[0]);
+	const struct status_host *from = &unit->host[!here], *to = &unit->host[here];
 	const struct vt_ready_live *vm = &from->ready.live;
 	why[0] = '\0';
 	if (from->uptodate != 1 || to->uptodate != 1)
-		return SV_LIVE_UNKNOWN;
+		return STATUS_LIVE_UNKNOWN;
 	if (!from->hands_over || !to->hands_over)
-		snprintf(why, SV_LIVE_TEXT, "the unit's worker on %s is of an older release",
+		snprintf(why, STATUS_LIVE_TEXT, "the unit's worker on %s is of an older release",
 			 (from->hands_over ? to : from)->name);
 	else if (vm->obstacle[0])
-		snprintf(why, SV_LIVE_TEXT, "%s", vm->obstacle);
-	else if (!sv_is_primary(from) || !vm->cpu[0] || !to->ready.live.cpu[0])
-		return SV_LIVE_UNKNOWN;
+		snprintf(why, STATUS_LIVE_TEXT, "%s", vm->obstacle);
+	else if (!status_is_primary(from) || !vm->cpu[0] || !to->ready.live.cpu[0])
+		return STATUS_LIVE_UNKNOWN;
 	else if (vm->own_cpu && strcmp(vm->cpu, to->ready.live.cpu) != 0)
-		snprintf(why, SV_LIVE_TEXT,
+		snprintf(why, STATUS_LIVE_TEXT,
 			 "it uses its host's own kind of processor (%s), and %s has another (%s)",
 			 vm->cpu, to->name, to->ready.live.cpu);
-	return why[0] ? SV_LIVE_NO : SV_LIVE_YES;
+	return why[0] ? STATUS_LIVE_NO : STATUS_LIVE_YES;
 }
 
-enum sv_live sv_live_shown(const struct sv_unit *unit, char why[SV_LIVE_TEXT])
+enum status_live status_live_shown(const struct status_unit *unit, char why[STATUS_LIVE_TEXT])
 {
 	why[0] = '\0';
-	return unit->host[0].ready.live.cpu[0] ? sv_live(unit, why) : SV_LIVE_UNKNOWN;
+	return unit->host[0].ready.live.cpu[0] ? status_live(unit, why) : STATUS_LIVE_UNKNOWN;
 }
 
-const struct vt_move_time *sv_move_time(const struct sv_unit *unit)
+const struct vt_move_time *status_move_time(const struct status_unit *unit)
 {
-	return &unit->host[!sv_is_primary(&unit->host[0])].ready.live.time;
+	return &unit->host[!status_is_primary(&unit->host[0])].ready.live.time;
 }
 
-bool sv_moves(const struct sv_unit *unit)
+bool status_moves(const struct status_unit *unit)
 {
 	return vt_progress_runs(&unit->host[0].memory) || vt_progress_runs(&unit->host[1].memory);
 }

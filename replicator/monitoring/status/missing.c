@@ -8,21 +8,21 @@
 
 #define YOUNG_S 30
 
-bool sv_is_just_missed(const struct sv_host *peer)
+bool status_is_just_missed(const struct status_host *peer)
 {
 	return peer->gone && peer->silent_s >= 0 && peer->silent_s < YOUNG_S;
 }
 
 /* The wait of fence_vmtwin is known once it is asked. Until then the prediction counts. */
-static long fence_left_s(const struct sv_host *own, const struct sv_host *peer)
+static long fence_left_s(const struct status_host *own, const struct status_host *peer)
 {
 	if (peer->fence_left_s >= 0)
 		return peer->fence_left_s;
 	return peer->silent_s >= 0 ? own->ready.takeover_s - peer->silent_s : 0;
 }
 
-static enum sv_wait for_fencing(const struct sv_host *own, const struct sv_host *peer,
-				struct vm_cause *c)
+static enum status_wait for_fencing(const struct status_host *own, const struct status_host *peer,
+				    struct vm_cause *c)
 {
 	char left[48] = "";
 	if (peer->fence_failed && peer->fence_left_s <= 0) {
@@ -30,27 +30,27 @@ static enum sv_wait for_fencing(const struct sv_host *own, const struct sv_host 
 			 "the fencing of %s has failed. To go on without that host, make sure that "
 			 "it is off",
 			 peer->name);
-		return SV_WAIT_FAILED;
+		return STATUS_WAIT_FAILED;
 	}
-	if (!peer->fencing && !sv_is_just_missed(peer))
-		return SV_WAIT_FENCING;
+	if (!peer->fencing && !status_is_just_missed(peer))
+		return STATUS_WAIT_FENCING;
 	if (fence_left_s(own, peer) > 0)
 		snprintf(left, sizeof left, ", about %ld s left", fence_left_s(own, peer));
 	snprintf(c->text, sizeof c->text, "%s does not answer and is being fenced%s. %s",
 		 peer->name, left,
-		 sv_is_just_missed(peer)
+		 status_is_just_missed(peer)
 		     ? "It may still return"
 		     : VT_WORD("Only if that fails is `vmtwin lost %s` needed", peer->name));
 	c->command[0] = '\0';
-	return SV_WAIT_FENCING;
+	return STATUS_WAIT_FENCING;
 }
 
-static enum sv_wait for_quorum(const struct sv_host *own, const struct sv_host *peer,
-			       struct vm_cause *c)
+static enum status_wait for_quorum(const struct status_host *own, const struct status_host *peer,
+				   struct vm_cause *c)
 {
 	/* A guest on the only copy needs no decision while it runs. */
 	bool runs_on = own->state == VT_MIRROR_ALONE && own->vm_runs == 1;
-	bool can_wait = runs_on || sv_is_just_missed(peer);
+	bool can_wait = runs_on || status_is_just_missed(peer);
 	if (peer->awaited_s < 0 && (can_wait || peer->no_vote[0])) {
 		vt_message(c->text, sizeof c->text, "no quorum without %s%s%s%s", peer->name,
 			   peer->no_vote[0] ? " and the quorum device " : "", peer->no_vote,
@@ -63,29 +63,29 @@ static enum sv_wait for_quorum(const struct sv_host *own, const struct sv_host *
 			c->command[0] = '\0';
 	}
 	if (peer->awaited_s < 0)
-		return SV_WAIT_PERSON;
+		return STATUS_WAIT_PERSON;
 	snprintf(c->text, sizeof c->text,
 		 "no quorum without %s. %s has the newest data, and stops waiting in %ld s. To go "
 		 "on at once, make sure that %s is off",
 		 peer->name, own->name, peer->awaited_s, peer->name);
-	return SV_WAIT_BOOT;
+	return STATUS_WAIT_BOOT;
 }
 
-static enum sv_wait for_data(const struct sv_host *own, const struct sv_host *peer,
-			     struct vm_cause *c)
+static enum status_wait for_data(const struct status_host *own, const struct status_host *peer,
+				 struct vm_cause *c)
 {
 	if (own->paused != 1 && (own->state != VT_MIRROR_WAIT || own->uptodate != 0))
-		return SV_WAIT_NONE;
+		return STATUS_WAIT_NONE;
 	snprintf(c->text, sizeof c->text,
 		 "%s may have newer data: switch it on, and start the cluster there. Only if it is "
 		 "lost, make sure that it is off",
 		 peer->name);
 	VT_SHELL_TO(c->command, sizeof c->command, "vmtwin", "lost", peer->name);
-	return SV_WAIT_PERSON;
+	return STATUS_WAIT_PERSON;
 }
 
 /* Pacemaker takes a host back some seconds later than vmtwind does, and its word may be old. */
-static void spare_answering_host(const struct sv_host *peer, struct vm_cause *c)
+static void spare_answering_host(const struct status_host *peer, struct vm_cause *c)
 {
 	bool answers = peer->state > VT_MIRROR_UNKNOWN;
 	if (!answers || strcmp(c->command, VT_SHELL("vmtwin", "lost", peer->name)) != 0)
@@ -95,13 +95,13 @@ static void spare_answering_host(const struct sv_host *peer, struct vm_cause *c)
 	c->command[0] = '\0';
 }
 
-enum sv_wait sv_judge_missing(const struct sv_unit *unit, const struct pacemaker_state *crm,
-			      struct vm_verdict *v)
+enum status_wait status_judge_missing(const struct status_unit *unit,
+				      const struct pacemaker_state *crm, struct vm_verdict *v)
 {
-	const struct sv_host *own = &unit->host[0], *peer = &unit->host[1];
+	const struct status_host *own = &unit->host[0], *peer = &unit->host[1];
 	if (!peer->gone) {
 		spare_answering_host(peer, &v->cause);
-		return SV_WAIT_NONE;
+		return STATUS_WAIT_NONE;
 	}
 	if (v->state == VT_VM_RUNNING && crm->coordinator)
 		vm_cluster_waits(crm,
@@ -116,5 +116,5 @@ enum sv_wait sv_judge_missing(const struct sv_unit *unit, const struct pacemaker
 	case VM_WAIT_OTHER:
 		break;
 	}
-	return own->paused == 1 ? for_data(own, peer, &v->cause) : SV_WAIT_NONE;
+	return own->paused == 1 ? for_data(own, peer, &v->cause) : STATUS_WAIT_NONE;
 }

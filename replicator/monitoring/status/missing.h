@@ -11,14 +11,14 @@
 
 /*
  * Adds what vmtwind knows of the other host to the cause in Pacemaker's verdict v. Returns what the
- * VM waits for, or SV_WAIT_NONE. crm must not be NULL.
+ * VM waits for, or STATUS_WAIT_NONE. crm must not be NULL.
  */
-enum sv_wait sv_judge_missing(const struct sv_unit *unit, const struct pacemaker_state *crm,
-			      struct vm_verdict *v);
+enum status_wait status_judge_missing(const struct status_unit *unit,
+				      const struct pacemaker_state *crm, struct vm_verdict *v);
 /*
  * Returns true if the peer has been gone for less than 30 s, which is too early to advise giving it
  * up.
  */
-bool sv_is_just_missed(const struct sv_host *peer);
+bool status_is_just_missed(const struct status_host *peer);
 
 #endif

@@ -3,22 +3,22 @@
 
 #include "base/text/advice.h"
 
-static void put_cause(FILE *out, const struct sv_host *h)
+static void put_cause(FILE *out, const struct status_host *h)
 {
 	fprintf(out, ": %s",
 		VT_ADVICE(.text = h->ready.text, .command = h->ready.command, .host = h->name));
 }
 
 /* The host that fails does not have the VM. */
-static void put_stay(FILE *out, const struct sv_unit *unit, const struct sv_host *gone,
-		     const struct sv_host *left)
+static void put_stay(FILE *out, const struct status_unit *unit, const struct status_host *gone,
+		     const struct status_host *left)
 {
-	if (!sv_is_primary(left) && unit->vm.state != VT_VM_OFF &&
+	if (!status_is_primary(left) && unit->vm.state != VT_VM_OFF &&
 	    gone->state == VT_MIRROR_UNKNOWN) {
 		fprintf(out,
 			"it is not known what becomes of %s, because %s does not tell its state",
 			unit->name, gone->name);
-	} else if (!sv_is_primary(left) || !sv_vm_is_up(unit)) {
+	} else if (!status_is_primary(left) || !status_vm_is_up(unit)) {
 		fprintf(out, "that changes nothing for %s, which does not run there", unit->name);
 	} else if (left->state == VT_MIRROR_ALONE) {
 		fprintf(out, "%s keeps running on %s alone", unit->name, left->name);
@@ -32,8 +32,8 @@ static void put_stay(FILE *out, const struct sv_unit *unit, const struct sv_host
 	}
 }
 
-static void put_start(FILE *out, const struct sv_unit *unit, const struct sv_host *gone,
-		      const struct sv_host *left)
+static void put_start(FILE *out, const struct status_unit *unit, const struct status_host *gone,
+		      const struct status_host *left)
 {
 	if (left->ready.manual)
 		fprintf(out,
@@ -44,7 +44,7 @@ static void put_start(FILE *out, const struct sv_unit *unit, const struct sv_hos
 		fprintf(out,
 			"%s starts on %s after about %ld s, or %ld s if it is the last of %u VMs",
 			unit->name, left->name, left->ready.takeover_s,
-			sv_takeover_all_s(unit, left), unit->neighbours + 1);
+			status_takeover_all_s(unit, left), unit->neighbours + 1);
 	else if (left->ready.takeover_s > 0)
 		fprintf(out, "%s starts on %s after about %ld s", unit->name, left->name,
 			left->ready.takeover_s);
@@ -59,8 +59,8 @@ static void put_start(FILE *out, const struct sv_unit *unit, const struct sv_hos
 			gone->name, unit->name);
 }
 
-static void put_takeover(FILE *out, const struct sv_unit *unit, const struct sv_host *gone,
-			 const struct sv_host *left)
+static void put_takeover(FILE *out, const struct status_unit *unit, const struct status_host *gone,
+			 const struct status_host *left)
 {
 	bool astray = gone->ready.state == VT_READY_NO && gone->ready.cause == VT_READY_DATA;
 	if (left->state != VT_MIRROR_SECOND || left->uptodate != 1) {
@@ -86,13 +86,13 @@ static void put_takeover(FILE *out, const struct sv_unit *unit, const struct sv_
 	}
 }
 
-void co_print_failure_outlook(FILE *out, const struct sv_unit *unit, int failing)
+void co_print_failure_outlook(FILE *out, const struct status_unit *unit, int failing)
 {
-	const struct sv_host *gone = &unit->host[failing], *left = &unit->host[!failing];
+	const struct status_host *gone = &unit->host[failing], *left = &unit->host[!failing];
 	if (!gone->name[0] || !left->name[0] || gone->gone || unit->vm.wait)
 		return;
 	fprintf(out, "If %s fails now, ", gone->name);
-	if (sv_is_primary(gone))
+	if (status_is_primary(gone))
 		put_takeover(out, unit, gone, left);
 	else
 		put_stay(out, unit, gone, left);

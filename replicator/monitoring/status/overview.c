@@ -5,12 +5,12 @@
 #include "protocol/ipc/ask_daemon.h"
 #include "monitoring/status/sample.h"
 
-const struct sv_unit *sv_overview(struct sv_overview *overview, const char *unit, int limit_ms,
-				  struct vt_fail *fail)
+const struct status_unit *status_overview(struct status_overview *overview, const char *unit,
+					  int limit_ms, struct vt_fail *fail)
 {
 	if (daemon_ask("status", unit, NULL, 0, limit_ms, &overview->page, fail) != 0)
 		return NULL;
-	if (sv_read_unit(&overview->unit, &overview->page, 0))
+	if (status_read_unit(&overview->unit, &overview->page, 0))
 		return &overview->unit;
 	vt_fail(fail, -ENOENT, "vmtwind says nothing of unit %s", unit);
 	return NULL;

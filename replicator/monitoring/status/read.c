@@ -40,7 +40,7 @@ static struct vt_progress read_resync(const struct part *p)
 				    .bytes_per_s = (uint64_t)number(p, "bytes_per_s", 0)};
 }
 
-static void read_host(const struct part *p, struct sv_host *h)
+static void read_host(const struct part *p, struct status_host *h)
 {
 	static const char *const modes[VT_MODES + 1] = {VT_MODE_NAMES};
 	h->state = vt_mirror_of(text(p, "state"));
@@ -67,7 +67,7 @@ static void read_host(const struct part *p, struct sv_host *h)
 }
 
 /* How far a resync is, its source knows; it is shown with the host that is not up to date. */
-static void give_progress(struct sv_host *source, struct sv_host *target)
+static void give_progress(struct status_host *source, struct status_host *target)
 {
 	if (source->resync.percent < 0 || source->uptodate != 1 || target->resync.percent >= 0 ||
 	    target->uptodate == 1)
@@ -77,53 +77,55 @@ static void give_progress(struct sv_host *source, struct sv_host *target)
 }
 
 /* A copy that holds everything has no resync any more, whatever was said last of one. */
-static void end_progress(struct sv_host *h)
+static void end_progress(struct status_host *h)
 {
 	if (h->uptodate == 1)
 		h->resync = VT_PROGRESS_NONE;
 }
 
-void sv_take_vm(struct sv_unit *unit, const struct sv_vm *vm)
+void status_take_vm(struct status_unit *unit, const struct status_vm *vm)
 {
 	unit->vm = *vm;
 	unit->vm.stop_s = -1;
-	for (const struct sv_host *h = unit->host; h < unit->host + 2; h++) {
+	for (const struct status_host *h = unit->host; h < unit->host + 2; h++) {
 		if (h->stop_s < 0)
 			continue;
 		if (vm->state != VT_VM_STOPPING)
-			unit->vm = (struct sv_vm){.state = VT_VM_STOPPING,
-						  .text = "",
-						  .command = "",
-						  .colour = VT_ORANGE};
+			unit->vm = (struct status_vm){.state = VT_VM_STOPPING,
+						      .text = "",
+						      .command = "",
+						      .colour = VT_ORANGE};
 		unit->vm.host = h->name;
 		unit->vm.stop_s = h->stop_s;
 	}
 }
 
-bool sv_read_unit(struct sv_unit *unit, const struct vt_kv *reply, unsigned index)
+bool status_read_unit(struct status_unit *unit, const struct vt_kv *reply, unsigned index)
 {
 	struct part own = {.reply = reply}, peer = own;
 	snprintf(own.prefix, sizeof own.prefix, "unit%u.", index);
 	snprintf(peer.prefix, sizeof peer.prefix, "unit%u.peer.", index);
-	*unit = (struct sv_unit){.name = text(&own, "name"), .domain = text(&own, "domain")};
-	struct sv_host *h = unit->host;
+	*unit = (struct status_unit){.name = text(&own, "name"), .domain = text(&own, "domain")};
+	struct status_host *h = unit->host;
 	read_host(&own, &h[0]);
 	read_host(&peer, &h[1]);
 	if (h[0].file[0] && h[1].file[0])
 		vt_digest_differ(h[0].file, h[1].file, unit->differ, sizeof unit->differ);
-	if (h[0].uncertain && sv_is_just_missed(&h[1]))
+	if (h[0].uncertain && status_is_just_missed(&h[1]))
 		h[0].text = "it is not known whether the other host went on alone in the meantime";
 	give_progress(&h[0], &h[1]);
 	give_progress(&h[1], &h[0]);
 	end_progress(&h[0]);
 	end_progress(&h[1]);
-	sv_take_vm(unit,
-		   &(struct sv_vm){.host = "", .text = "", .command = "", .colour = VT_UNKNOWN});
+	status_take_vm(unit, &(struct status_vm){.host = "",
+						 .text = "",
+						 .command = "",
+						 .colour = VT_UNKNOWN});
 	return unit->name[0] != '\0';
 }
 
 /* The other host repeats them with each unit. */
-static void read_unprotected(struct sv_list *list, const struct vt_kv *reply, unsigned index)
+static void read_unprotected(struct status_list *list, const struct vt_kv *reply, unsigned index)
 {
 	char prefix[32];
 	snprintf(prefix, sizeof prefix, "unit%u.peer.", index);
@@ -131,8 +133,8 @@ static void read_unprotected(struct sv_list *list, const struct vt_kv *reply, un
 		vt_unprotected_take(&list->host[1].unprotected, reply, prefix);
 }
 
-unsigned sv_add_page(struct sv_list *list, const struct vt_kv *reply, unsigned from,
-		     const char *only)
+unsigned status_add_page(struct status_list *list, const struct vt_kv *reply, unsigned from,
+			 const char *only)
 {
 	unsigned index = from;
 	if (from == 0) {
@@ -142,7 +144,8 @@ unsigned sv_add_page(struct sv_list *list, const struct vt_kv *reply, unsigned f
 		vt_unprotected_take(&list->host[0].unprotected, reply, "");
 		list->host[1].unprotected = (struct vt_unprotected){.count = 0};
 	}
-	for (; list->count < VT_UNITS_MAX && sv_read_unit(&list->unit[list->count], reply, index);
+	for (;
+	     list->count < VT_UNITS_MAX && status_read_unit(&list->unit[list->count], reply, index);
 	     index++) {
 		read_unprotected(list, reply, index);
 		list->count += !only[0] || strcmp(only, list->unit[list->count].name) == 0;

@@ -38,10 +38,10 @@ static int ask(const char *unit, long from, struct vt_kv *reply, struct vt_fail 
 }
 
 /* Without corosync vmtwind doesn't know its own host's name, and so not which one the other is. */
-static void name_hosts(struct sv_sample *sample)
+static void name_hosts(struct status_sample *sample)
 {
 	for (unsigned i = 0; i < sample->list.count; i++) {
-		struct sv_unit *unit = &sample->list.unit[i];
+		struct status_unit *unit = &sample->list.unit[i];
 		if (unit->host[0].name[0])
 			continue;
 		ch_find(unit->name, "", &sample->names[i]);
@@ -53,7 +53,7 @@ static void name_hosts(struct sv_sample *sample)
 
 /* Taking the pages apart costs more than asking for them, and they are mostly the same as before.
  */
-int sv_inspect_mirrors(struct sv_sample *sample, const char *unit, struct vt_fail *fail)
+int status_inspect_mirrors(struct status_sample *sample, const char *unit, struct vt_fail *fail)
 {
 	long from[VT_UNITS_MAX + 1] = {0};
 	uint64_t before = sample->signature, signature = 0;
@@ -70,43 +70,44 @@ int sv_inspect_mirrors(struct sv_sample *sample, const char *unit, struct vt_fai
 	if (signature != before) {
 		sample->reported.count = 0;
 		for (unsigned i = 0; i < pages; i++)
-			sv_add_page(&sample->reported, &sample->page[i], (unsigned)from[i], unit);
+			status_add_page(&sample->reported, &sample->page[i], (unsigned)from[i],
+					unit);
 	}
 	sample->signature = signature;
 	memcpy(&sample->list, &sample->reported,
-	       offsetof(struct sv_list, unit) +
+	       offsetof(struct status_list, unit) +
 		   sample->reported.count * sizeof *sample->reported.unit);
 	name_hosts(sample);
-	sv_judge_hosts(&sample->list, NULL);
+	status_judge_hosts(&sample->list, NULL);
 	return 0;
 }
 
-int sv_ask_fresh(const char *unit, struct vt_fail *fail)
+int status_ask_fresh(const char *unit, struct vt_fail *fail)
 {
 	struct vt_kv reply;
 	return daemon_ask("status", unit, "fresh", 1, ANSWER_MS, &reply, fail);
 }
 
-void sv_inspect_workers(struct sv_sample *sample, const char *unit)
+void status_inspect_workers(struct status_sample *sample, const char *unit)
 {
 	sample->list.count = sample->signature = 0;
-	sa_ask_workers(sample->page, unit);
-	sv_add_page(&sample->list, sample->page, 0, unit);
-	sv_judge_hosts(&sample->list, NULL);
+	status_ask_workers(sample->page, unit);
+	status_add_page(&sample->list, sample->page, 0, unit);
+	status_judge_hosts(&sample->list, NULL);
 }
 
 /* A host on which the unit does not run judges nothing; Pacemaker may know why. While the VM does
  * not run, its own cause comes first. */
-static void judge_stopped(const struct sv_list *list, const struct pacemaker_state *crm,
-			  struct sv_unit *unit)
+static void judge_stopped(const struct status_list *list, const struct pacemaker_state *crm,
+			  struct status_unit *unit)
 {
 	struct vm_cause cause;
-	for (struct sv_host *h = unit->host; h < unit->host + 2; h++)
+	for (struct status_host *h = unit->host; h < unit->host + 2; h++)
 		if ((h->state == VT_MIRROR_STOP || h->state == VT_MIRROR_UNKNOWN) && h->name[0] &&
 		    !h->text[0] && !unit->vm.text[0] &&
 		    vm_mirror_cause(crm, unit->name, h->name, &cause) &&
 		    cause.wait == VM_WAIT_OTHER) {
-			sv_blame_version(list, &cause);
+			status_blame_version(list, &cause);
 			vt_ready_note(&h->ready, VT_READY_NO, VT_READY_PLACE, cause.command, "%s",
 				      cause.text);
 			if (h->gone)
@@ -114,7 +115,7 @@ static void judge_stopped(const struct sv_list *list, const struct pacemaker_sta
 		}
 }
 
-static unsigned count_neighbours(const struct pacemaker_state *crm, const struct sv_unit *unit)
+static unsigned count_neighbours(const struct pacemaker_state *crm, const struct status_unit *unit)
 {
 	const struct pacemaker_resource *vm = vm_find(crm, unit->name, unit->domain);
 	unsigned count = 0;
@@ -136,25 +137,26 @@ static bool pacemaker_is_absent(int *known)
 	return *known;
 }
 
-static void find_shut_out(struct sv_list *list, const struct pacemaker_state *crm, int *absent)
+static void find_shut_out(struct status_list *list, const struct pacemaker_state *crm, int *absent)
 {
 	list->host[0].shut_out = false;
 	list->host[1].shut_out = false;
 	if (crm) {
 		const struct pacemaker_node *peer = pacemaker_node(crm, list->host[1].name);
-		list->host[1].shut_out = peer && !peer->online && sv_is_too_old(list, 1);
+		list->host[1].shut_out = peer && !peer->online && status_is_too_old(list, 1);
 		return;
 	}
 	/* A newer host that is gone leads no cluster. */
 	bool alone = list->joined && list->count > 0 && list->unit[0].host[1].gone;
-	list->host[0].shut_out = !alone && sv_is_too_old(list, 0) && pacemaker_is_absent(absent);
+	list->host[0].shut_out =
+	    !alone && status_is_too_old(list, 0) && pacemaker_is_absent(absent);
 }
 
 /* Without Pacemaker: does the other host tell of a QEMU? False: that tells nothing. */
-static bool judge_by_peer(const struct sv_list *list, const struct sv_unit *unit,
+static bool judge_by_peer(const struct status_list *list, const struct status_unit *unit,
 			  struct vm_verdict *out)
 {
-	const struct sv_host *peer = &unit->host[1];
+	const struct status_host *peer = &unit->host[1];
 	if (peer->vm_runs == 1 && !peer->gone) {
 		*out = (struct vm_verdict){.state = VT_VM_RUNNING, .colour = VT_GREEN};
 		snprintf(out->host, sizeof out->host, "%s", peer->name);
@@ -165,10 +167,10 @@ static bool judge_by_peer(const struct sv_list *list, const struct sv_unit *unit
 }
 
 /* Without Pacemaker: is there a QEMU on this host? False: that tells nothing. */
-static bool judge_alone(const struct sv_list *list, const struct sv_unit *unit, int *absent,
+static bool judge_alone(const struct status_list *list, const struct status_unit *unit, int *absent,
 			struct vm_verdict *out)
 {
-	if (!unit->domain[0] || !sv_is_primary(&unit->host[0]))
+	if (!unit->domain[0] || !status_is_primary(&unit->host[0]))
 		return judge_by_peer(list, unit, out);
 	*out = (struct vm_verdict){.state = VT_VM_RUNNING, .colour = VT_GREEN};
 	pid_t pid = qemu_proc_find(unit->domain);
@@ -184,14 +186,14 @@ static bool judge_alone(const struct sv_list *list, const struct sv_unit *unit, 
 	return true;
 }
 
-void sv_inspect_vms(struct sv_sample *sample, const struct pacemaker_state *crm)
+void status_inspect_vms(struct status_sample *sample, const struct pacemaker_state *crm)
 {
-	struct sv_list *list = &sample->list;
+	struct status_list *list = &sample->list;
 	int absent = -1; /* Pacemaker; asked at most once for all units */
-	sv_judge_hosts(list, crm);
+	status_judge_hosts(list, crm);
 	find_shut_out(list, crm, &absent);
 	for (unsigned i = 0; i < list->count; i++) {
-		struct sv_unit *unit = &list->unit[i];
+		struct status_unit *unit = &list->unit[i];
 		struct vm_verdict *v = &sample->verdict[i];
 		if (list->host[0].shut_out)
 			vt_ready_note(&unit->host[0].ready, VT_READY_NO, VT_READY_PLACE, "",
@@ -200,8 +202,8 @@ void sv_inspect_vms(struct sv_sample *sample, const struct pacemaker_state *crm)
 			vm_judge(crm, unit->name, unit->domain, v);
 		else if (!judge_alone(list, unit, &absent, v))
 			continue;
-		sv_blame_version(list, &v->cause);
-		sv_judge_vm(unit, crm, v, &sample->conditions[i]);
+		status_blame_version(list, &v->cause);
+		status_judge_vm(unit, crm, v, &sample->conditions[i]);
 		if (!crm)
 			continue;
 		unit->neighbours = count_neighbours(crm, unit);
@@ -209,24 +211,24 @@ void sv_inspect_vms(struct sv_sample *sample, const struct pacemaker_state *crm)
 	}
 }
 
-static void add_watched(struct sv_backups *b, const struct json_object *unit, const char *self)
+static void add_watched(struct status_backups *b, const struct json_object *unit, const char *self)
 {
-	struct sv_backups watched;
-	sv_backups_take(&watched, b->unit, vt_json_get(unit, "backups"));
-	for (struct sv_task *t = watched.task; t < watched.task + VT_TASKS; t++)
+	struct status_backups watched;
+	status_backups_take(&watched, b->unit, vt_json_get(unit, "backups"));
+	for (struct status_task *t = watched.task; t < watched.task + VT_TASKS; t++)
 		if (strcmp(t->host, self) == 0)
 			t->host[0] = '\0'; /* it may have ended since */
-	sv_backups_add(b, &watched);
+	status_backups_add(b, &watched);
 }
 
-static void take_disk(struct sv_disk *disk, const struct json_object *host)
+static void take_disk(struct status_disk *disk, const struct json_object *host)
 {
 	const struct json_object *from = vt_json_get(host, "disk");
 	vt_text_line(disk->text, sizeof disk->text, vt_json_get_text(from, "text"));
 	vt_text_line(disk->command, sizeof disk->command, vt_json_get_text(from, "command"));
 }
 
-void sv_inspect_watch(struct sv_sample *sample)
+void status_inspect_watch(struct status_sample *sample)
 {
 	struct json_object *state = vt_state_load(NULL);
 	const struct json_object *units =
@@ -234,13 +236,13 @@ void sv_inspect_watch(struct sv_sample *sample)
 	for (size_t i = 0; units && i < 2; i++)
 		take_disk(&sample->list.host[i].disk, vt_json_at(vt_json_get(state, "hosts"), i));
 	for (unsigned i = 0; i < sample->list.count; i++) {
-		struct sv_unit *unit = &sample->list.unit[i];
-		struct sv_backups *b = &sample->backups[i];
-		sv_backups_load(b, unit->name, unit->host[0].name);
+		struct status_unit *unit = &sample->list.unit[i];
+		struct status_backups *b = &sample->backups[i];
+		status_backups_load(b, unit->name, unit->host[0].name);
 		for (size_t u = 0; u < vt_json_count(units); u++)
 			if (strcmp(vt_json_get_text(vt_json_at(units, u), "unit"), unit->name) == 0)
 				add_watched(b, vt_json_at(units, u), unit->host[0].name);
-		unit->backups = sv_backups_exist(b) ? b : NULL;
+		unit->backups = status_backups_exist(b) ? b : NULL;
 	}
 	json_object_put(state);
 }

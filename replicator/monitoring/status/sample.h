@@ -8,47 +8,47 @@
 #include "monitoring/status/site.h"
 
 /* The result of a poll. It is large, and must be all zero at first. list points into the rest. */
-struct sv_sample {
-	struct sv_list list;
-	struct sv_list reported; /* without the VMs' part */
-	uint64_t signature;	 /* of the pages; 0: they are not vmtwind's */
+struct status_sample {
+	struct status_list list;
+	struct status_list reported; /* without the VMs' part */
+	uint64_t signature;	     /* of the pages; 0: they are not vmtwind's */
 	struct vt_kv page[VT_UNITS_MAX];
 	struct vm_verdict verdict[VT_UNITS_MAX];
-	struct sv_conditions conditions[VT_UNITS_MAX];
+	struct status_conditions conditions[VT_UNITS_MAX];
 	struct ch_names names[VT_UNITS_MAX];
-	struct sv_backups backups[VT_UNITS_MAX];
+	struct status_backups backups[VT_UNITS_MAX];
 };
 
 /*
  * Asks vmtwind about one unit, or all if unit is "", and fills look->list without the VMs' part.
  * Returns 0, the negative errno of vt_ctl_call(), or -EREMOTEIO if vmtwind has refused.
  */
-int sv_inspect_mirrors(struct sv_sample *sample, const char *unit, struct vt_fail *fail);
+int status_inspect_mirrors(struct status_sample *sample, const char *unit, struct vt_fail *fail);
 /*
- * Asks both hosts to judge the unit's readiness now; sv_is_fresh() shows when they have. Returns 0,
- * or the error of daemon_ask().
+ * Asks both hosts to judge the unit's readiness now; status_is_fresh() shows when they have.
+ * Returns 0, or the error of daemon_ask().
  */
-int sv_ask_fresh(const char *unit, struct vt_fail *fail);
+int status_ask_fresh(const char *unit, struct vt_fail *fail);
 /*
  * Fills look->list with this host's part by asking the workers, for when vmtwind does not answer.
  * unit is "" for all.
  */
-void sv_inspect_workers(struct sv_sample *sample, const char *unit);
+void status_inspect_workers(struct status_sample *sample, const char *unit);
 /* Adds the VMs' states to look->list. crm is NULL if Pacemaker does not answer. */
-void sv_inspect_vms(struct sv_sample *sample, const struct pacemaker_state *crm);
+void status_inspect_vms(struct status_sample *sample, const struct pacemaker_state *crm);
 /* Adds backups, drills and sick disks to look->list, mostly from the state file of vmtwin-watch. */
-void sv_inspect_watch(struct sv_sample *sample);
+void status_inspect_watch(struct status_sample *sample);
 
-struct sv_overview {
+struct status_overview {
 	struct vt_kv page;
-	struct sv_unit unit;
+	struct status_unit unit;
 };
 
 /*
  * Asks vmtwind about one unit's mirrors, without its VM, waiting at most limit_ms. Returns the
  * unit, which is stored in glance, or NULL with fail filled.
  */
-const struct sv_unit *sv_overview(struct sv_overview *overview, const char *unit, int limit_ms,
-				  struct vt_fail *fail);
+const struct status_unit *status_overview(struct status_overview *overview, const char *unit,
+					  int limit_ms, struct vt_fail *fail);
 
 #endif

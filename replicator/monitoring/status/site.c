@@ -9,36 +9,36 @@
 /* What each further VM adds to a takeover, on a small host (docs/reference/PERFORMANCE.md). */
 #define NEXT_START_MS 2000
 
-const char *const sv_host_state_names[] = {"unknown",	  "in-service", "standby",
-					   "maintenance", "stopped",	"offline",
-					   "lost",	  "fencing",	"fencing-failed"};
+const char *const status_host_state_names[] = {"unknown",     "in-service", "standby",
+					       "maintenance", "stopped",    "offline",
+					       "lost",	      "fencing",    "fencing-failed"};
 
-const struct sv_unit *sv_find(const struct sv_list *list, const char *name)
+const struct status_unit *status_find(const struct status_list *list, const char *name)
 {
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+	for (const struct status_unit *u = list->unit; u < list->unit + list->count; u++)
 		if (strcmp(u->name, name) == 0)
 			return u;
 	return NULL;
 }
 
-bool sv_is_primary(const struct sv_host *h)
+bool status_is_primary(const struct status_host *h)
 {
 	return vt_mirror_is_primary(h->state);
 }
 
-bool sv_vm_is_up(const struct sv_unit *unit)
+bool status_vm_is_up(const struct status_unit *unit)
 {
 	return unit->vm.state == VT_VM_RUNNING || unit->vm.state == VT_VM_PAUSED;
 }
 
-bool sv_is_fresh(const struct sv_unit *unit)
+bool status_is_fresh(const struct status_unit *unit)
 {
-	const struct sv_host *own = &unit->host[0], *peer = &unit->host[1];
+	const struct status_host *own = &unit->host[0], *peer = &unit->host[1];
 	return !own->judging &&
 	       (peer->ready.state == VT_READY_UNREPORTED || own->asked == peer->answered);
 }
 
-const char *sv_vm_word(const struct sv_unit *unit)
+const char *status_vm_word(const struct status_unit *unit)
 {
 	if (unit->vm.cause_unreported)
 		return "degraded";
@@ -46,14 +46,15 @@ const char *sv_vm_word(const struct sv_unit *unit)
 }
 
 /* The cluster's commands work on either host. */
-const char *sv_vm_place(const struct sv_unit *unit)
+const char *status_vm_place(const struct status_unit *unit)
 {
-	const struct sv_vm *vm = &unit->vm;
-	bool lost = sv_row_of_vm(unit) == 1 && (unit->host[1].gone || vm->state == VT_VM_UNKNOWN);
+	const struct status_vm *vm = &unit->vm;
+	bool lost =
+	    status_row_of_vm(unit) == 1 && (unit->host[1].gone || vm->state == VT_VM_UNKNOWN);
 	return vm->wait || (lost && vm->command[0]) ? unit->host[0].name : vm->host;
 }
 
-long sv_takeover_all_s(const struct sv_unit *unit, const struct sv_host *h)
+long status_takeover_all_s(const struct status_unit *unit, const struct status_host *h)
 {
 	long first_s = h->ready.takeover_s;
 	return first_s > 0 && first_s < INT_MAX ? first_s + unit->neighbours * NEXT_START_MS / 1000
@@ -62,18 +63,18 @@ long sv_takeover_all_s(const struct sv_unit *unit, const struct sv_host *h)
 
 /* ---- colours --------------------------------------------------------------------------------- */
 
-int sv_row_of_vm(const struct sv_unit *unit)
+int status_row_of_vm(const struct status_unit *unit)
 {
 	return unit->vm.host[0] && strcmp(unit->vm.host, unit->host[1].name) == 0 ? 1 : 0;
 }
 
 /* A host whose VM should run and does not isn't green, however well it mirrors; nor is one that is
  * not ready, or whose VM has a disk that is not mirrored, or no space. */
-enum vt_colour sv_colour_shown(const struct sv_unit *unit, int host)
+enum vt_colour status_colour_shown(const struct status_unit *unit, int host)
 {
-	const struct sv_host *h = &unit->host[host];
-	const struct sv_vm *vm = &unit->vm;
-	bool has_vm = host == sv_row_of_vm(unit);
+	const struct status_host *h = &unit->host[host];
+	const struct status_vm *vm = &unit->vm;
+	bool has_vm = host == status_row_of_vm(unit);
 	if (has_vm && vm->colour == VT_RED)
 		return VT_RED;
 	bool lacks = h->ready.state > VT_READY_YES || (has_vm && vm->colour == VT_ORANGE &&
@@ -81,7 +82,7 @@ enum vt_colour sv_colour_shown(const struct sv_unit *unit, int host)
 	return lacks && h->colour == VT_GREEN ? VT_ORANGE : h->colour;
 }
 
-bool sv_repeats_other(const struct sv_unit *unit, int host)
+bool status_repeats_other(const struct status_unit *unit, int host)
 {
 	const struct vt_ready *own = &unit->host[host].ready, *other = &unit->host[!host].ready;
 	if (own->cause == VT_READY_DATA && other->cause == VT_READY_DATA && !own->command[0] &&
@@ -92,28 +93,28 @@ bool sv_repeats_other(const struct sv_unit *unit, int host)
 }
 
 /* Takes the cause if it is worse than what h has. */
-static void consider(struct sv_health *h, enum vt_colour colour, const char *host, const char *text,
-		     const char *command)
+static void consider(struct status_health *h, enum vt_colour colour, const char *host,
+		     const char *text, const char *command)
 {
 	if (colour == VT_UNKNOWN)
 		colour = VT_ORANGE;
 	if (colour > h->colour)
-		*h = (struct sv_health){colour, host, text, command};
+		*h = (struct status_health){colour, host, text, command};
 }
 
-struct sv_health sv_health_of(const struct sv_unit *unit)
+struct status_health status_health_of(const struct status_unit *unit)
 {
 	static const char *const silent = "its state is not known";
-	const struct sv_vm *vm = &unit->vm;
-	struct sv_health h = {VT_GREEN, "", "", ""};
+	const struct status_vm *vm = &unit->vm;
+	struct status_health h = {VT_GREEN, "", "", ""};
 	int first = unit->host[1].ready.state > unit->host[0].ready.state ||
 		    (unit->host[1].ready.state == unit->host[0].ready.state &&
 		     unit->host[1].ready.cause > unit->host[0].ready.cause);
 	bool runs = vm->state == VT_VM_RUNNING;
 	if ((!runs || vm->stray) && vm->colour != VT_UNKNOWN)
-		consider(&h, vm->colour, sv_vm_place(unit),
-			 vm->text[0] ? vm->text : sv_vm_word(unit), vm->command);
-	for (const struct sv_host *host = unit->host; host < unit->host + 2; host++) {
+		consider(&h, vm->colour, status_vm_place(unit),
+			 vm->text[0] ? vm->text : status_vm_word(unit), vm->command);
+	for (const struct status_host *host = unit->host; host < unit->host + 2; host++) {
 		const char *text =
 		    host->colour == VT_UNKNOWN ? silent : vt_mirror_names[host->state];
 		if (host->text[0] || host->ready.text[0])
@@ -121,22 +122,22 @@ struct sv_health sv_health_of(const struct sv_unit *unit)
 		consider(&h, host->colour, host->name, text, host->ready.command);
 	}
 	for (int i = 0; i < 2; i++) {
-		const struct sv_host *host = &unit->host[i ^ first];
-		if (host->ready.state > VT_READY_YES && !sv_repeats_other(unit, i ^ first))
+		const struct status_host *host = &unit->host[i ^ first];
+		if (host->ready.state > VT_READY_YES && !status_repeats_other(unit, i ^ first))
 			consider(&h, VT_ORANGE, host->name, host->ready.text, host->ready.command);
 	}
 	if (runs)
-		consider(&h, vm->colour, sv_vm_place(unit), vm->text, vm->command);
+		consider(&h, vm->colour, status_vm_place(unit), vm->text, vm->command);
 	if (vm->wait) /* it is the cause of all the rest */
-		h = (struct sv_health){h.colour, unit->host[0].name, vm->text, vm->command};
+		h = (struct status_health){h.colour, unit->host[0].name, vm->text, vm->command};
 	return h;
 }
 
-int sv_exit_code(const struct sv_list *list)
+int status_exit_code(const struct status_list *list)
 {
 	enum vt_colour worst = VT_GREEN;
 	for (unsigned i = 0; i < list->count; i++) {
-		enum vt_colour colour = sv_health_of(&list->unit[i]).colour;
+		enum vt_colour colour = status_health_of(&list->unit[i]).colour;
 		worst = colour > worst ? colour : worst;
 	}
 	return worst == VT_RED ? EX_RED : worst == VT_GREEN ? EX_DONE : EX_ORANGE;

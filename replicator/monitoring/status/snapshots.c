@@ -6,18 +6,18 @@
 #include "base/text/json.h"
 
 /* Each host looks at its own copy. The other one's size is only passed on with other news. */
-static const struct vt_snapshot *snapshot_of(const struct sv_unit *unit)
+static const struct vt_snapshot *snapshot_of(const struct status_unit *unit)
 {
-	const struct sv_host *own = &unit->host[0], *other = &unit->host[1];
+	const struct status_host *own = &unit->host[0], *other = &unit->host[1];
 	bool other_knows_better = own->uptodate != 1 && other->uptodate == 1 && !other->gone;
 	return other_knows_better ? &other->ready.snapshot : &own->ready.snapshot;
 }
 
-unsigned sv_print_snapshots(FILE *out, const struct sv_list *list)
+unsigned status_print_snapshots(FILE *out, const struct status_list *list)
 {
 	char text[VT_SNAPSHOT_TEXT];
 	unsigned count = 0;
-	for (const struct sv_unit *unit = list->unit; unit < list->unit + list->count; unit++) {
+	for (const struct status_unit *unit = list->unit; unit < list->unit + list->count; unit++) {
 		const struct vt_snapshot *snapshot = snapshot_of(unit);
 		if (!vt_snapshot_exists(snapshot))
 			continue;
@@ -28,7 +28,7 @@ unsigned sv_print_snapshots(FILE *out, const struct sv_list *list)
 	return count;
 }
 
-void sv_json_snapshot(struct json_object *to, const struct sv_unit *unit)
+void status_json_snapshot(struct json_object *to, const struct status_unit *unit)
 {
 	const struct vt_snapshot *snapshot = snapshot_of(unit);
 	if (!vt_snapshot_exists(snapshot))

@@ -6,8 +6,8 @@
 #include "monitoring/status/site.h"
 
 /* Prints a line for each unit that has a snapshot. Returns their number. */
-unsigned sv_print_snapshots(FILE *out, const struct sv_list *list);
+unsigned status_print_snapshots(FILE *out, const struct status_list *list);
 /* Adds the key "snapshot" to a unit's object, if the unit has one. */
-void sv_json_snapshot(struct json_object *to, const struct sv_unit *unit);
+void status_json_snapshot(struct json_object *to, const struct status_unit *unit);
 
 #endif

@@ -4,9 +4,9 @@
 #include "base/text/advice.h"
 #include "base/text/text.h"
 
-const char *const sv_part_names[SV_PARTS + 1] = {"network", "fence-device", NULL};
+const char *const status_part_names[STATUS_PARTS + 1] = {"network", "fence-device", NULL};
 
-static void take_network(struct sv_spare *spare, const char *host, const char *faults)
+static void take_network(struct status_spare *spare, const char *host, const char *faults)
 {
 	if (!faults[0] || spare->text[0])
 		return;
@@ -15,22 +15,22 @@ static void take_network(struct sv_spare *spare, const char *host, const char *f
 		   "network of %s: %s. Check the cables and the switches", host, faults);
 }
 
-static bool is_heard(const struct sv_host *h)
+static bool is_heard(const struct status_host *h)
 {
 	return !h->gone && h->state != VT_MIRROR_UNKNOWN && h->state != VT_MIRROR_STOP;
 }
 
 /* Both hosts see the fault of a ring, but only one that of its bond. */
-static struct sv_spare network(const struct sv_list *list)
+static struct status_spare network(const struct status_list *list)
 {
 	const char *own = list->facts ? vt_kv_get(list->facts, "network") : NULL;
-	struct sv_spare spare = {.host = "", .command = "corosync-cfgtool -s"};
+	struct status_spare spare = {.host = "", .command = "corosync-cfgtool -s"};
 	if (!own)
 		return spare;
 	const char *self = vt_kv_get(list->facts, "node");
 	spare.known = list->count == 0;
 	take_network(&spare, self ? self : "", own);
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++) {
+	for (const struct status_unit *u = list->unit; u < list->unit + list->count; u++) {
 		if (!is_heard(&u->host[1]))
 			continue;
 		spare.known = true;
@@ -39,18 +39,18 @@ static struct sv_spare network(const struct sv_list *list)
 	return spare;
 }
 
-static struct sv_spare fence_device(const struct sv_list *list)
+static struct status_spare fence_device(const struct status_list *list)
 {
-	struct sv_spare spare = {.known = list->count == 0,
-				 .host = "",
-				 .command = "pcs stonith status"};
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++) {
+	struct status_spare spare = {.known = list->count == 0,
+				     .host = "",
+				     .command = "pcs stonith status"};
+	for (const struct status_unit *u = list->unit; u < list->unit + list->count; u++) {
 		if (u->host[1].gone)
 			continue;
 		spare.known |= vt_ready_is_verdict(&u->host[0].ready) &&
 			       vt_ready_is_verdict(&u->host[1].ready);
 		int i = u->host[0].ready.failed_device[0] ? 0 : 1;
-		const struct sv_host *h = &u->host[i];
+		const struct status_host *h = &u->host[i];
 		if (!h->ready.failed_device[0])
 			continue;
 		spare.host = h->name;
@@ -62,24 +62,24 @@ static struct sv_spare fence_device(const struct sv_list *list)
 	return spare;
 }
 
-struct sv_spare sv_spare_of(const struct sv_list *list, enum sv_part part)
+struct status_spare status_spare_of(const struct status_list *list, enum status_part part)
 {
-	return part == SV_NETWORK ? network(list) : fence_device(list);
+	return part == STATUS_NETWORK ? network(list) : fence_device(list);
 }
 
-bool sv_lacks_spare(const struct sv_list *list)
+bool status_lacks_spare(const struct status_list *list)
 {
-	for (enum sv_part part = 0; part < SV_PARTS; part++)
-		if (sv_spare_of(list, part).text[0])
+	for (enum status_part part = 0; part < STATUS_PARTS; part++)
+		if (status_spare_of(list, part).text[0])
 			return true;
 	return false;
 }
 
-void sv_print_spares(FILE *out, const struct sv_list *list)
+void status_print_spares(FILE *out, const struct status_list *list)
 {
 	char line[VT_ADVICE_MAX];
-	for (enum sv_part part = 0; part < SV_PARTS; part++) {
-		const struct sv_spare spare = sv_spare_of(list, part);
+	for (enum status_part part = 0; part < STATUS_PARTS; part++) {
+		const struct status_spare spare = status_spare_of(list, part);
 		if (!spare.text[0])
 			continue;
 		vt_text_line(line, sizeof line,
@@ -89,16 +89,16 @@ void sv_print_spares(FILE *out, const struct sv_list *list)
 	}
 }
 
-void sv_json_spares(struct json_object *document, const struct sv_list *list)
+void status_json_spares(struct json_object *document, const struct status_list *list)
 {
 	struct json_object *all =
-	    sv_lacks_spare(list) ? vt_json_array(document, "failed_spares") : NULL;
-	for (enum sv_part part = 0; part < SV_PARTS; part++) {
-		const struct sv_spare spare = sv_spare_of(list, part);
+	    status_lacks_spare(list) ? vt_json_array(document, "failed_spares") : NULL;
+	for (enum status_part part = 0; part < STATUS_PARTS; part++) {
+		const struct status_spare spare = status_spare_of(list, part);
 		if (!spare.text[0])
 			continue;
 		struct json_object *to = vt_json_element(all);
-		vt_json_text(to, "part", sv_part_names[part]);
+		vt_json_text(to, "part", status_part_names[part]);
 		vt_json_text(to, "host", spare.host);
 		vt_json_text(to, "text", spare.text);
 		vt_json_text(to, "command", spare.command);

@@ -8,11 +8,12 @@
 
 #include "monitoring/status/site.h"
 
-enum sv_part { SV_NETWORK, SV_FENCE_DEVICE, SV_PARTS };
+enum status_part { STATUS_NETWORK, STATUS_FENCE_DEVICE, STATUS_PARTS };
 
-extern const char *const sv_part_names[SV_PARTS + 1]; /* in JSON and metrics; NULL ends them */
+extern const char
+    *const status_part_names[STATUS_PARTS + 1]; /* in JSON and metrics; NULL ends them */
 
-struct sv_spare {
+struct status_spare {
 	bool known;	     /* both hosts have judged it, so no text means that it works */
 	const char *host;    /* that has found the fault */
 	const char *command; /* shows more on that host */
@@ -20,12 +21,12 @@ struct sv_spare {
 };
 
 /* Returns the state of that kind of spare part. Its text is "" if no fault is known. */
-struct sv_spare sv_spare_of(const struct sv_list *list, enum sv_part part);
+struct status_spare status_spare_of(const struct status_list *list, enum status_part part);
 /* Returns true if any spare part has failed. */
-bool sv_lacks_spare(const struct sv_list *list);
+bool status_lacks_spare(const struct status_list *list);
 /* Prints a line for each kind of spare part that has failed. */
-void sv_print_spares(FILE *out, const struct sv_list *list);
+void status_print_spares(FILE *out, const struct status_list *list);
 /* Adds the key "failed_spares", if any has failed. */
-void sv_json_spares(struct json_object *document, const struct sv_list *list);
+void status_json_spares(struct json_object *document, const struct status_list *list);
 
 #endif

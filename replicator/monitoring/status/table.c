@@ -43,7 +43,7 @@ static void put_column(FILE *out, const char *s, int width)
 	fprintf(out, "%*s", larger(width, s) - larger(0, s) + 2, "");
 }
 
-static void put_details(FILE *out, const struct sv_host *h)
+static void put_details(FILE *out, const struct status_host *h)
 {
 	char words[VT_PROGRESS_TEXT];
 	if (vt_progress_runs(&h->resync))
@@ -62,7 +62,7 @@ static void put_details(FILE *out, const struct sv_host *h)
 		fprintf(out, NOTE "%ld write%s held", h->held, h->held == 1 ? "" : "s");
 }
 
-static void put_mirror_text(FILE *out, const char *unit, const struct sv_host *h)
+static void put_mirror_text(FILE *out, const char *unit, const struct status_host *h)
 {
 	if (!h->text[0])
 		return;
@@ -74,20 +74,20 @@ static void put_mirror_text(FILE *out, const char *unit, const struct sv_host *h
 
 /* In the order of their names, so that the table is the same on both hosts. One that is not heard
  * comes last. */
-static int first_row(const struct sv_unit *unit)
+static int first_row(const struct status_unit *unit)
 {
-	const struct sv_host *other = &unit->host[1];
+	const struct status_host *other = &unit->host[1];
 	return other->state > VT_MIRROR_UNKNOWN && strverscmp(other->name, unit->host[0].name) < 0;
 }
 
-static void put_ready(FILE *out, const struct sv_unit *unit, int host)
+static void put_ready(FILE *out, const struct status_unit *unit, int host)
 {
-	const struct sv_host *h = &unit->host[host];
+	const struct status_host *h = &unit->host[host];
 	char line[VT_READY_LINE];
 	if (h->ready.state <= VT_READY_YES)
 		return;
 	fputs(NOTE, out);
-	if (sv_repeats_other(unit, host))
+	if (status_repeats_other(unit, host))
 		put_plain(out, host != first_row(unit) ? "not ready: see above"
 						       : "not ready: see below");
 	else
@@ -95,45 +95,45 @@ static void put_ready(FILE *out, const struct sv_unit *unit, int host)
 }
 
 /* What is wrong with a VM that runs, readiness says better. */
-static void put_vm(FILE *out, const struct sv_unit *unit)
+static void put_vm(FILE *out, const struct status_unit *unit)
 {
-	const struct sv_vm *vm = &unit->vm;
+	const struct status_vm *vm = &unit->vm;
 	if (vm->stop_s > 0)
 		fprintf(out, NOTE "the guest has %ld s left to shut down", vm->stop_s);
 	if (!vm->text[0] || (!vm->wait && !vm->stray && vm->state == VT_VM_RUNNING &&
 			     (unit->host[0].ready.state == VT_READY_NO ||
 			      unit->host[1].ready.state == VT_READY_NO)))
 		return;
-	fprintf(out, NOTE "VM: %s: ", sv_vm_word(unit));
+	fprintf(out, NOTE "VM: %s: ", status_vm_word(unit));
 	for (unsigned i = 0; i < vm->conditions; i++) {
-		const struct sv_condition *c = &vm->condition[i];
+		const struct status_condition *c = &vm->condition[i];
 		fputs(i ? "; also: " : "", out);
 		put_plain(out, VT_ADVICE(.text = c->text, .command = c->command, .host = c->host));
 	}
 }
 
-static void put_move(FILE *out, const struct sv_unit *unit, int host)
+static void put_move(FILE *out, const struct status_unit *unit, int host)
 {
-	const struct sv_host *h = &unit->host[host];
-	char words[VT_PROGRESS_TEXT], why[SV_LIVE_TEXT];
+	const struct status_host *h = &unit->host[host];
+	char words[VT_PROGRESS_TEXT], why[STATUS_LIVE_TEXT];
 	if (vt_progress_runs(&h->memory)) {
 		fprintf(out, NOTE "moving live: %s", vt_progress_text(&h->memory, words));
-	} else if (sv_is_primary(h) && sv_live_shown(unit, why) == SV_LIVE_NO) {
+	} else if (status_is_primary(h) && status_live_shown(unit, why) == STATUS_LIVE_NO) {
 		fputs(NOTE "no live move: ", out);
 		put_plain(out, why);
 	}
 }
 
 /* While a guest stands still for a missing host, the VM's note has the cause and what helps. */
-static bool vm_shows_cause(const struct sv_unit *unit, int host)
+static bool vm_shows_cause(const struct status_unit *unit, int host)
 {
-	const struct sv_host *h = &unit->host[host];
+	const struct status_host *h = &unit->host[host];
 	bool stands_still = h->paused == 1 || h->held >= 0;
-	return host == sv_row_of_vm(unit) && unit->vm.wait && stands_still;
+	return host == status_row_of_vm(unit) && unit->vm.wait && stands_still;
 }
 
 /* All that follows the columns of a row, each note after a NOTE. To be freed; NULL: no memory. */
-static char *notes_of(const struct sv_unit *unit, int host, bool brief)
+static char *notes_of(const struct status_unit *unit, int host, bool brief)
 {
 	char *notes = NULL;
 	size_t len = 0;
@@ -143,7 +143,7 @@ static char *notes_of(const struct sv_unit *unit, int host, bool brief)
 	put_details(out, &unit->host[host]);
 	if (!brief || !vm_shows_cause(unit, host))
 		put_mirror_text(out, unit->name, &unit->host[host]);
-	if (host == sv_row_of_vm(unit))
+	if (host == status_row_of_vm(unit))
 		put_vm(out, unit);
 	put_ready(out, unit, host);
 	put_move(out, unit, host);
@@ -160,7 +160,7 @@ static size_t width_in_row(const char *notes)
 }
 
 /* Ends a row. Notes that would not fit there go below it, so that the table stays one. */
-static void print_notes(FILE *out, const struct sv_unit *unit, int host, const struct layout *l)
+static void print_notes(FILE *out, const struct status_unit *unit, int host, const struct layout *l)
 {
 	char *notes = notes_of(unit, host, l->columns > 0), *rest = notes;
 	size_t row_width = (size_t)(l->unit_width + l->host_width) + FIXED_WIDTH;
@@ -178,29 +178,29 @@ static void print_notes(FILE *out, const struct sv_unit *unit, int host, const s
 	free(notes);
 }
 
-static void print_rows(FILE *out, const struct sv_unit *unit, const struct layout *l)
+static void print_rows(FILE *out, const struct status_unit *unit, const struct layout *l)
 {
 	static const char *const escape[] = {"\033[32m", "\033[33m", "\033[31m", ""};
 	for (int row = 0; row < 2; row++) {
 		int i = row ^ first_row(unit);
-		const struct sv_host *h = &unit->host[i];
+		const struct status_host *h = &unit->host[i];
 		const char *uptodate = h->uptodate < 0 ? "-"
 				       : h->uptodate   ? "uptodate"
 						       : "not uptodate";
-		const struct sv_vm *vm = i == sv_row_of_vm(unit) ? &unit->vm : NULL;
-		enum vt_colour shown = sv_colour_shown(unit, i);
+		const struct status_vm *vm = i == status_row_of_vm(unit) ? &unit->vm : NULL;
+		enum vt_colour shown = status_colour_shown(unit, i);
 		bool colour = l->ansi && shown != VT_UNKNOWN;
 		put_column(out, row == 0 ? unit->name : "", l->unit_width);
 		put_column(out, h->name[0] ? h->name : "-", l->host_width);
 		put_column(out, vt_mirror_names[h->state ? h->state : VT_MIRROR_UNKNOWN], 7);
 		fprintf(out, "%s%-7s%s  %-12s  %-8s", colour ? escape[shown] : "",
 			vt_colour_names[shown], colour ? "\033[0m" : "", uptodate,
-			vm && vm->state ? sv_vm_word(unit) : "-");
+			vm && vm->state ? status_vm_word(unit) : "-");
 		print_notes(out, unit, i, l);
 	}
 }
 
-static void print_differ(FILE *out, const struct sv_unit *unit)
+static void print_differ(FILE *out, const struct status_unit *unit)
 {
 	char line[sizeof unit->differ * 2 + 256], change[sizeof unit->differ + 8];
 	if (!unit->differ[0])
@@ -227,7 +227,7 @@ static void print_witness(FILE *out, const struct vt_kv *facts)
 	fputc('\n', out);
 }
 
-static void print_disk(FILE *out, const char *host, const struct sv_disk *disk)
+static void print_disk(FILE *out, const char *host, const struct status_disk *disk)
 {
 	if (!disk->text[0])
 		return;
@@ -246,7 +246,7 @@ static void print_update(FILE *out, const struct vt_update *update)
 			update->why[0] ? ". To go on, run `vmtwin update`" : "");
 }
 
-void sv_print_tiebreakers(FILE *out, const struct sv_list *list)
+void status_print_tiebreakers(FILE *out, const struct status_list *list)
 {
 	const char *device = vt_kv_get(list->facts, "device"),
 		   *votes = vt_kv_get(list->facts, "device-votes"),
@@ -258,17 +258,17 @@ void sv_print_tiebreakers(FILE *out, const struct sv_list *list)
 		fputs("third machine: the witness is reached\n", out);
 }
 
-void sv_print_bmc_note(FILE *out, const struct sv_list *list)
+void status_print_bmc_note(FILE *out, const struct status_list *list)
 {
 	bool bmc_only = false;
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+	for (const struct status_unit *u = list->unit; u < list->unit + list->count; u++)
 		bmc_only |=
 		    !u->host[1].gone && (u->host[0].ready.bmc_only || u->host[1].ready.bmc_only);
 	if (bmc_only)
 		fputs(VT_BMC_NOTE "\n", out);
 }
 
-void sv_print_unprotected(FILE *out, const struct sv_list *list)
+void status_print_unprotected(FILE *out, const struct status_list *list)
 {
 	char names[VT_UNPROTECTED_TEXT];
 	for (int i = 0; i < 2; i++) {
@@ -282,11 +282,11 @@ void sv_print_unprotected(FILE *out, const struct sv_list *list)
 	}
 }
 
-void sv_print_table(FILE *out, const struct sv_list *list, bool ansi)
+void status_print_table(FILE *out, const struct status_list *list, bool ansi)
 {
 	int unit_width = 4, host_width = 4;
 	for (unsigned i = 0; i < list->count; i++) {
-		const struct sv_unit *unit = &list->unit[i];
+		const struct status_unit *unit = &list->unit[i];
 		unit_width = larger(unit_width, unit->name);
 		host_width = larger(larger(host_width, unit->host[0].name), unit->host[1].name);
 	}
@@ -297,18 +297,18 @@ void sv_print_table(FILE *out, const struct sv_list *list, bool ansi)
 		print_rows(out, &list->unit[i], &layout);
 	for (unsigned i = 0; i < list->count; i++)
 		print_differ(out, &list->unit[i]);
-	sv_print_snapshots(out, list);
-	struct sv_backups newest = {.since = 0};
+	status_print_snapshots(out, list);
+	struct status_backups newest = {.since = 0};
 	for (unsigned i = 0; i < list->count; i++)
 		if (list->unit[i].backups) {
-			sv_backups_print(out, list->unit[i].backups, time(NULL));
-			sv_backups_add(&newest, list->unit[i].backups);
+			status_backups_print(out, list->unit[i].backups, time(NULL));
+			status_backups_add(&newest, list->unit[i].backups);
 		}
-	sv_repository_print(out, &newest, time(NULL));
+	status_repository_print(out, &newest, time(NULL));
 	for (int i = 0; i < 2; i++)
 		print_disk(out, list->host[i].name, &list->host[i].disk);
-	sv_print_spares(out, list);
+	status_print_spares(out, list);
 	print_update(out, &list->update);
 	print_witness(out, list->facts);
-	sv_print_bmc_note(out, list);
+	status_print_bmc_note(out, list);
 }

@@ -33,43 +33,44 @@ static void record_restore(struct watch *w, const char *unit)
 	vt_run_file_load(&kv, unit, VT_TASK_RESTORED);
 	int64_t when = vt_kv_long(&kv, "time", 0);
 	const char *source = vt_kv_get(&kv, "source");
-	struct al_event e = {.id = XXH3_64bits_withSeed(unit, strlen(unit), (uint64_t)when) | 1,
-			     .cause = AL_RESTORED,
-			     .began = when,
-			     .raised = when,
-			     .ended = when};
-	if (!source || when < w->site.now - RECENT_S || al_find(&w->history, e.id))
+	struct alarm_event e = {.id = XXH3_64bits_withSeed(unit, strlen(unit), (uint64_t)when) | 1,
+				.cause = ALARM_RESTORED,
+				.began = when,
+				.raised = when,
+				.ended = when};
+	if (!source || when < w->site.now - RECENT_S || alarm_find(&w->history, e.id))
 		return;
 	snprintf(e.unit, sizeof e.unit, "%s", unit);
 	snprintf(e.host, sizeof e.host, "%s", w->report[0].host);
 	vt_message(e.text, sizeof e.text, "%s was restored from %s.", unit, source);
-	al_merge(&w->history, &e);
+	alarm_merge(&w->history, &e);
 }
 
 /* A file with an error makes no backups, but shows that they are wanted. */
 static void refresh_own(struct watch *w)
 {
 	static struct backup_conf conf; /* large */
-	struct al_host_report *own = &w->report[0];
+	struct alarm_host_report *own = &w->report[0];
 	struct vt_fail fail = {0};
 	int rc = backup_conf_load(&conf, VT_BACKUP_CONF, &fail);
 	bool drills = has_drill_timer();
 	own->backups = 0;
 	for (unsigned i = 0; i < w->site.list->count; i++) {
 		const char *unit = w->site.list->unit[i].name;
-		struct sv_backups *b = &own->backup[own->backups];
-		sv_backups_load(b, unit, own->host);
+		struct status_backups *b = &own->backup[own->backups];
+		status_backups_load(b, unit, own->host);
 		b->since = vt_outcome_awaited(unit, rc == 0 ? !backup_conf_skips(&conf, unit)
 							    : rc != -ENOENT);
 		b->max_age_s = rc == 0 ? conf.alarm_after_s : MAX_AGE_S;
 		b->drills = drills;
 		record_restore(w, unit);
-		own->backups += sv_backups_exist(b);
+		own->backups += status_backups_exist(b);
 	}
 	explicit_bzero(&conf, sizeof conf);
 }
 
-static void keep(struct watch *w, const struct sv_backups *own, const struct sv_backups *other)
+static void keep(struct watch *w, const struct status_backups *own,
+		 const struct status_backups *other)
 {
 	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++) {
 		if (other->last[k].order <= own->last[k].order)
@@ -82,7 +83,7 @@ static void keep(struct watch *w, const struct sv_backups *own, const struct sv_
 	}
 }
 
-static uint64_t sign(const struct sv_backups *b, uint64_t seed)
+static uint64_t sign(const struct status_backups *b, uint64_t seed)
 {
 	int64_t facts[2 + VT_OUTCOMES + VT_TASKS] = {b->since, b->drills};
 	for (enum vt_outcome_kind k = 0; k < VT_OUTCOMES; k++)
@@ -93,38 +94,38 @@ static uint64_t sign(const struct sv_backups *b, uint64_t seed)
 }
 
 /* What a host that is not heard has configured still counts, but nothing runs there. */
-static void add_other(struct watch *w, struct sv_backups *b)
+static void add_other(struct watch *w, struct status_backups *b)
 {
-	const struct sv_backups *reported = al_backups_of(&w->report[1], b->unit);
+	const struct status_backups *reported = alarm_backups_of(&w->report[1], b->unit);
 	if (!reported)
 		return;
-	struct sv_backups other = *reported;
+	struct status_backups other = *reported;
 	if (w->site.report[1])
 		keep(w, b, &other);
 	else
 		memset(other.task, 0, sizeof other.task);
-	sv_backups_add(b, &other);
+	status_backups_add(b, &other);
 }
 
-void wa_follow_backups(struct watch *w)
+void watch_follow_backups(struct watch *w)
 {
-	struct sv_sample *seen = &w->observer.sample;
-	const struct wa_backups before = w->backups;
-	w->backups.files =
-	    wa_file_signature(VT_OUTCOME_DIR, wa_file_signature(VT_RUN_DIR, seen->list.count));
+	struct status_sample *seen = &w->observer.sample;
+	const struct watch_backups before = w->backups;
+	w->backups.files = watch_file_signature(VT_OUTCOME_DIR,
+						watch_file_signature(VT_RUN_DIR, seen->list.count));
 	if (w->measured || w->backups.files != before.files)
 		refresh_own(w);
 	w->backups.own = w->backups.pair = 0;
 	for (unsigned i = 0; i < seen->list.count; i++) {
-		struct sv_unit *unit = &seen->list.unit[i];
-		struct sv_backups *b = &seen->backups[i];
-		const struct sv_backups *own = al_backups_of(&w->report[0], unit->name);
-		*b = own ? *own : (struct sv_backups){.since = 0};
+		struct status_unit *unit = &seen->list.unit[i];
+		struct status_backups *b = &seen->backups[i];
+		const struct status_backups *own = alarm_backups_of(&w->report[0], unit->name);
+		*b = own ? *own : (struct status_backups){.since = 0};
 		snprintf(b->unit, sizeof b->unit, "%s", unit->name);
 		w->backups.own = sign(b, w->backups.own);
 		add_other(w, b);
 		w->backups.pair = sign(b, w->backups.pair);
-		unit->backups = sv_backups_exist(b) ? b : NULL;
+		unit->backups = status_backups_exist(b) ? b : NULL;
 	}
 	w->changed = w->changed || w->backups.pair != before.pair;
 }

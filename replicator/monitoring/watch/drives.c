@@ -66,7 +66,7 @@ static void ask_drives(void)
 }
 
 /* In a child, since a dying drive may take minutes. */
-static void follow_smart(struct wa_drives *d, int64_t clock_s, bool troubled)
+static void follow_smart(struct watch_drives *d, int64_t clock_s, bool troubled)
 {
 	if (d->child && waitpid(d->child, NULL, WNOHANG) != 0) {
 		d->child = 0;
@@ -99,7 +99,7 @@ static void list_degraded(char *out, size_t cap)
 	globfree(&found);
 }
 
-void wa_follow_drives(struct watch *w)
+void watch_follow_drives(struct watch *w)
 {
 	char degraded[100] = "", *text = w->report[0].drives;
 	if (!w->measured)

@@ -35,18 +35,19 @@ static bool is_only_one(void)
 
 static void tick(struct watch *w)
 {
-	wa_post_configure(w);
-	wa_observe(w);
-	wa_peer_follow(w);
-	wa_follow_backups(w);
-	wa_follow_drives(w);
-	w->site.judges = w->peer.speaks && al_should_judge(w->site.report[0], w->site.report[1]) &&
+	watch_post_configure(w);
+	watch_observe(w);
+	watch_peer_follow(w);
+	watch_follow_backups(w);
+	watch_follow_drives(w);
+	w->site.judges = w->peer.speaks &&
+			 alarm_should_judge(w->site.report[0], w->site.report[1]) &&
 			 !vt_site_goes_down();
-	w->site.judges_after = w->peer.speaks ? wa_peer_edition(w) : 0;
-	al_judge(&w->judge, &w->site, &w->history);
-	wa_post(w);
-	wa_peer_send_updates(w);
-	wa_publish(w);
+	w->site.judges_after = w->peer.speaks ? watch_peer_edition(w) : 0;
+	alarm_judge(&w->judge, &w->site, &w->history);
+	watch_post(w);
+	watch_peer_send_updates(w);
+	watch_publish(w);
 }
 
 /* If this host died before the other one has heard of a delivery, that would be repeated. */
@@ -55,11 +56,11 @@ static void rest(struct watch *w)
 	uint64_t end_ns = vt_boottime_in_ms(TICK_MS);
 	w->measured = false;
 	for (bool sending = w->report[0].busy; sending && vt_ms_until(end_ns) > 0;) {
-		wa_peer_listen(w, vt_boottime_in_ms(DELIVERY_POLL_MS));
-		sending = wa_post_follow(w);
-		wa_peer_send_updates(w);
+		watch_peer_listen(w, vt_boottime_in_ms(DELIVERY_POLL_MS));
+		sending = watch_post_follow(w);
+		watch_peer_send_updates(w);
 	}
-	wa_peer_listen(w, end_ns);
+	watch_peer_listen(w, end_ns);
 }
 
 int main(int argc, char **argv)
@@ -76,12 +77,12 @@ int main(int argc, char **argv)
 		return 1;
 	signal(SIGPIPE, SIG_IGN);
 	vt_reset_sigchld();
-	w.site = (struct al_site){.report[0] = &w.report[0],
-				  .host = {w.observer.host[0], w.observer.host[1]},
-				  .list = &w.observer.sample.list,
-				  .random = vt_random_u64()};
+	w.site = (struct alarm_site){.report[0] = &w.report[0],
+				     .host = {w.observer.host[0], w.observer.host[1]},
+				     .list = &w.observer.sample.list,
+				     .random = vt_random_u64()};
 	w.report[0].started = time(NULL);
-	wa_history_load(&w);
+	watch_history_load(&w);
 	for (;;) {
 		alarm(STUCK_S);
 		tick(&w);

@@ -23,7 +23,7 @@ static uint64_t largest_bytes(const char *dir, const char *prefix)
 	return largest;
 }
 
-uint64_t wa_kernel_bytes(const char *dir)
+uint64_t watch_kernel_bytes(const char *dir)
 {
 	return largest_bytes(dir, "vmlinuz-") + largest_bytes(dir, "initrd.img-");
 }
@@ -34,19 +34,19 @@ static bool is_separate(const char *path)
 	return stat("/", &root) == 0 && stat(path, &other) == 0 && root.st_dev != other.st_dev;
 }
 
-void wa_measure_mounts(struct al_mount mount[AL_MOUNTS])
+void watch_measure_mounts(struct alarm_mount mount[ALARM_MOUNTS])
 {
-	for (unsigned i = 0; i < AL_MOUNTS; i++) {
-		const char *path = al_mount_path[i];
+	for (unsigned i = 0; i < ALARM_MOUNTS; i++) {
+		const char *path = alarm_mount_path[i];
 		struct statvfs fs;
-		mount[i] = (struct al_mount){.size_bytes = 0};
-		if (i != AL_ROOT && !is_separate(path))
+		mount[i] = (struct alarm_mount){.size_bytes = 0};
+		if (i != ALARM_ROOT && !is_separate(path))
 			continue;
 		if (statvfs(path, &fs) < 0 || (fs.f_flag & ST_RDONLY))
 			continue;
 		mount[i].free_bytes = (uint64_t)fs.f_bavail * fs.f_frsize;
 		mount[i].size_bytes = (uint64_t)fs.f_blocks * fs.f_frsize;
-		if (i == AL_BOOT)
-			mount[i].kernel_bytes = wa_kernel_bytes(path);
+		if (i == ALARM_BOOT)
+			mount[i].kernel_bytes = watch_kernel_bytes(path);
 	}
 }

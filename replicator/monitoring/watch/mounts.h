@@ -6,11 +6,11 @@
 #include "monitoring/alarm/host_report.h"
 
 /*
- * Fills mount with the sizes of the file systems in al_mount_path. An entry is all zero if that
+ * Fills mount with the sizes of the file systems in alarm_mount_path. An entry is all zero if that
  * path is not a separate file system, is read-only, or cannot be measured.
  */
-void wa_measure_mounts(struct al_mount mount[AL_MOUNTS]);
+void watch_measure_mounts(struct alarm_mount mount[ALARM_MOUNTS]);
 /* Returns the bytes of the largest kernel plus the largest initrd in dir, or 0 if it has none. */
-uint64_t wa_kernel_bytes(const char *dir);
+uint64_t watch_kernel_bytes(const char *dir);
 
 #endif

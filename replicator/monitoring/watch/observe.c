@@ -33,7 +33,7 @@
 #define WORKERS_MS 3000
 #define NS_PER_S (1000 * VT_NS_PER_MS)
 
-uint64_t wa_file_signature(const char *path, uint64_t seed)
+uint64_t watch_file_signature(const char *path, uint64_t seed)
 {
 	struct stat st = {.st_ino = 0};
 	stat(path, &st);
@@ -49,10 +49,10 @@ static uint64_t sign_text(const char *text, uint64_t seed)
 /* Without the numbers and texts that change all the time. */
 static uint64_t sign_states(const struct watch *w)
 {
-	uint64_t sum = wa_file_signature(CIB_FILE, w->report[0].stir ^ w->report[1].stir);
-	for (const struct sv_unit *u = w->site.list->unit;
+	uint64_t sum = watch_file_signature(CIB_FILE, w->report[0].stir ^ w->report[1].stir);
+	for (const struct status_unit *u = w->site.list->unit;
 	     u < w->site.list->unit + w->site.list->count; u++)
-		for (const struct sv_host *h = u->host; h < u->host + 2; h++) {
+		for (const struct status_host *h = u->host; h < u->host + 2; h++) {
 			const long facts[] = {h->state,
 					      h->colour,
 					      h->uptodate,
@@ -71,7 +71,7 @@ static uint64_t sign_states(const struct watch *w)
 /* They are remembered: the other host is still that when the last unit is gone. */
 static void learn_names(struct watch *w)
 {
-	struct wa_observer *o = &w->observer;
+	struct watch_observer *o = &w->observer;
 	for (int i = 0; i < 2; i++)
 		if (o->sample.list.host[i].name[0])
 			snprintf(o->host[i], sizeof o->host[i], "%s", o->sample.list.host[i].name);
@@ -81,24 +81,24 @@ static void learn_names(struct watch *w)
 }
 
 /* Its name tells cloned sites apart. It is needed also while corosync does not run. */
-static void learn_cluster(struct wa_observer *o)
+static void learn_cluster(struct watch_observer *o)
 {
 	char text[VT_CONF_FILE_MAX];
-	uint64_t signature = wa_file_signature(VT_COROSYNC_CONF, 0);
+	uint64_t signature = watch_file_signature(VT_COROSYNC_CONF, 0);
 	if (signature != o->corosync_signature &&
 	    (vt_conf_read(VT_COROSYNC_CONF, text, sizeof text, NULL) < 0 ||
-	     cf_corosync_parse(&o->corosync, text, VT_COROSYNC_CONF, NULL) < 0))
+	     config_corosync_parse(&o->corosync, text, VT_COROSYNC_CONF, NULL) < 0))
 		o->corosync.name[0] = '\0';
 	o->corosync_signature = signature;
 }
 
 static void ask_daemon(struct watch *w)
 {
-	struct wa_observer *o = &w->observer;
+	struct watch_observer *o = &w->observer;
 	uint64_t before = o->sample.signature;
-	bool answers = sv_inspect_mirrors(&o->sample, "", NULL) == 0;
+	bool answers = status_inspect_mirrors(&o->sample, "", NULL) == 0;
 	if (!answers)
-		sv_inspect_workers(&o->sample, "");
+		status_inspect_workers(&o->sample, "");
 	w->changed = w->changed || o->sample.signature != before;
 	w->report[0].vmtwind = answers;
 	w->site.joined = answers && o->sample.list.joined;
@@ -108,7 +108,7 @@ static void ask_daemon(struct watch *w)
 
 /* ---- Pacemaker ------------------------------------------------------------------------------- */
 
-static void note_planned(struct al_site *site, const struct pacemaker_state *crm)
+static void note_planned(struct alarm_site *site, const struct pacemaker_state *crm)
 {
 	site->maintenance = crm->maintenance;
 	for (const struct pacemaker_node *n = crm->node; n < crm->node + crm->nodes; n++)
@@ -131,7 +131,7 @@ static bool is_changing(const struct pacemaker_state *crm)
 /* The last state outlasts one missing answer, and several that are only late: the host is busy. */
 static void ask_pacemaker(struct watch *w)
 {
-	struct wa_observer *o = &w->observer;
+	struct watch_observer *o = &w->observer;
 	uint64_t begun_ns = vt_boottime_ns();
 	struct vt_fail why = {0};
 	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_STATUS_TIMEOUT_MS, &why);
@@ -155,32 +155,32 @@ static void ask_pacemaker(struct watch *w)
 
 static void follow_pacemaker(struct watch *w, bool stirred)
 {
-	struct sv_vm unseen = {.state = VT_VM_UNKNOWN,
-			       .host = "",
-			       .text = "Pacemaker does not answer on this host",
-			       .command = w->observer.crm_late ? "" : "pcs cluster start",
-			       .colour = VT_ORANGE};
-	struct wa_observer *o = &w->observer;
+	struct status_vm unseen = {.state = VT_VM_UNKNOWN,
+				   .host = "",
+				   .text = "Pacemaker does not answer on this host",
+				   .command = w->observer.crm_late ? "" : "pcs cluster start",
+				   .colour = VT_ORANGE};
+	struct watch_observer *o = &w->observer;
 	uint64_t now = vt_boottime_ns();
 	if (stirred)
 		o->crm_due_ns = o->crm_pause_s = 0;
 	if (o->sample.list.count > 0 && now >= o->crm_due_ns && now >= o->crm_rest_ns)
 		ask_pacemaker(w);
 	if (o->crm)
-		sv_inspect_vms(&o->sample, o->crm);
-	if (!o->crm && !o->crm_late && sv_is_too_old(&o->sample.list, 0)) {
+		status_inspect_vms(&o->sample, o->crm);
+	if (!o->crm && !o->crm_late && status_is_too_old(&o->sample.list, 0)) {
 		unseen.text = VT_TOO_OLD("this host");
 		unseen.command = "";
 	}
 	for (unsigned i = 0; !o->crm && i < o->sample.list.count; i++)
-		sv_take_vm(&o->sample.list.unit[i], &unseen);
+		status_take_vm(&o->sample.list.unit[i], &unseen);
 	w->site.crm = o->crm;
 	w->report[0].pacemaker = o->crm != NULL;
 }
 
 /* ---- the workers, and libvirt ---------------------------------------------------------------- */
 
-static void take_figures(struct al_figures *f, const struct al_figures *before,
+static void take_figures(struct alarm_figures *f, const struct alarm_figures *before,
 			 const struct vt_kv *reply, uint64_t elapsed_ms)
 {
 	for (unsigned i = 0; i < VT_FIGURES; i++)
@@ -193,8 +193,8 @@ static void take_figures(struct al_figures *f, const struct al_figures *before,
 
 static void ask_workers(struct watch *w)
 {
-	static struct al_figures fresh[VT_UNITS_MAX]; /* large */
-	struct al_host_report *own = &w->report[0];
+	static struct alarm_figures fresh[VT_UNITS_MAX]; /* large */
+	struct alarm_host_report *own = &w->report[0];
 	struct vt_kv reply;
 	uint64_t now = vt_boottime_ns(), end_ns = vt_boottime_in_ms(WORKERS_MS);
 	unsigned count = 0;
@@ -202,10 +202,10 @@ static void ask_workers(struct watch *w)
 		const char *unit = w->site.list->unit[i].name;
 		if (worker_ask(unit, "figures", WORKER_MS, &reply, NULL) != 0)
 			continue;
-		struct al_figures *f = &fresh[count++];
-		*f = (struct al_figures){.write_bytes_per_s = 0};
+		struct alarm_figures *f = &fresh[count++];
+		*f = (struct alarm_figures){.write_bytes_per_s = 0};
 		snprintf(f->unit, sizeof f->unit, "%s", unit);
-		take_figures(f, al_figures_of(own, unit), &reply,
+		take_figures(f, alarm_figures_of(own, unit), &reply,
 			     (now - w->observer.measured_ns) / VT_NS_PER_MS);
 	}
 	memcpy(own->unit, fresh, count * sizeof *fresh);
@@ -213,9 +213,9 @@ static void ask_workers(struct watch *w)
 	w->observer.measured_ns = now;
 }
 
-static bool is_protected(const struct sv_list *list, const char *domain)
+static bool is_protected(const struct status_list *list, const char *domain)
 {
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+	for (const struct status_unit *u = list->unit; u < list->unit + list->count; u++)
 		if (strcmp(u->domain, domain) == 0)
 			return true;
 	return false;
@@ -224,26 +224,26 @@ static bool is_protected(const struct sv_list *list, const char *domain)
 /* By their files: libvirtd may hang, or sleep until it is asked. */
 static void list_vms(struct watch *w)
 {
-	struct al_host_report *own = &w->report[0];
+	struct alarm_host_report *own = &w->report[0];
 	struct dirent **entries = NULL;
 	int count = own->vmtwind ? scandir(DEFINED_VMS, &entries, NULL, alphasort) : 0;
 	own->vms = 0;
 	for (int i = 0; i < count; i++) {
 		char *name = entries[i]->d_name, *suffix = strrchr(name, '.');
 		if (suffix && suffix > name && strcmp(suffix, ".xml") == 0 &&
-		    own->vms < AL_VMS_MAX) {
+		    own->vms < ALARM_VMS_MAX) {
 			*suffix = '\0';
 			if (!is_protected(w->site.list, name))
-				vt_text_line(own->vm[own->vms++], AL_VM_TEXT, name);
+				vt_text_line(own->vm[own->vms++], ALARM_VM_TEXT, name);
 		}
 		free(entries[i]);
 	}
 	free(entries);
 }
 
-void wa_observe(struct watch *w)
+void watch_observe(struct watch *w)
 {
-	struct wa_observer *o = &w->observer;
+	struct watch_observer *o = &w->observer;
 	ask_daemon(w);
 	learn_cluster(o);
 	w->site.now = time(NULL);
@@ -251,18 +251,18 @@ void wa_observe(struct watch *w)
 	if (w->report[0].vmtwind)
 		o->answered = w->site.now;
 	/* A file in it is replaced at each change of a VM's state. */
-	w->report[0].stir = wa_file_signature(VT_RUNNING_DIR, 0);
+	w->report[0].stir = watch_file_signature(VT_RUNNING_DIR, 0);
 	uint64_t signature = sign_states(w);
 	bool stirred = signature != o->signature;
 	o->signature = signature;
 	follow_pacemaker(w, stirred);
 	w->measured = w->site.clock_s >= o->figures_due_s;
 	if (w->measured)
-		o->figures_due_s = w->site.clock_s + WA_FIGURES_S;
+		o->figures_due_s = w->site.clock_s + WATCH_FIGURES_S;
 	if (!w->measured && !stirred)
 		return;
 	ask_workers(w);
 	list_vms(w);
-	wa_measure_mounts(w->report[0].mount);
+	watch_measure_mounts(w->report[0].mount);
 	w->changed = true;
 }

@@ -32,7 +32,7 @@ static void lose_peer(struct watch *w)
 
 static void take_report(struct watch *w, uint64_t sender, const struct json_object *report)
 {
-	struct wa_peer *p = &w->peer;
+	struct watch_peer *p = &w->peer;
 	if (p->member != sender) {
 		p->member = sender;
 		p->met_s = w->site.clock_s;
@@ -41,7 +41,7 @@ static void take_report(struct watch *w, uint64_t sender, const struct json_obje
 		w->changed = true;
 	}
 	p->heard_s = w->site.clock_s;
-	al_host_report_take(&w->report[1], report);
+	alarm_host_report_take(&w->report[1], report);
 	w->site.report[1] = &w->report[1];
 	w->site.met = true;
 }
@@ -52,9 +52,9 @@ static void on_message(void *ctx, uint64_t sender, const void *data, size_t len)
 	if (sender >> 32 == vt_cpg_self_node(w->peer.cpg) || !w->site.host[1][0])
 		return;
 	struct json_object *message = vt_json_parse(data, len);
-	if (vt_json_get_number(message, "format") == AL_FORMAT &&
+	if (vt_json_get_number(message, "format") == ALARM_FORMAT &&
 	    strcmp(vt_json_get_text(message, "host"), w->site.host[1]) == 0) {
-		al_events_take(&w->history, vt_json_get(message, "events"));
+		alarm_events_take(&w->history, vt_json_get(message, "events"));
 		if (vt_json_get(message, "news"))
 			take_report(w, sender, vt_json_get(message, "news"));
 	}
@@ -79,19 +79,19 @@ static void leave(struct watch *w)
 	w->peer.cpg = NULL;
 }
 
-unsigned wa_peer_edition(const struct watch *w)
+unsigned watch_peer_edition(const struct watch *w)
 {
-	return w->site.report[1] ? w->report[1].edition : AL_EDITION;
+	return w->site.report[1] ? w->report[1].edition : ALARM_EDITION;
 }
 
 static uint64_t common_digest(const struct watch *w)
 {
-	return al_digest(&w->history, wa_peer_edition(w));
+	return alarm_digest(&w->history, watch_peer_edition(w));
 }
 
 static void compare_histories(struct watch *w)
 {
-	struct wa_peer *p = &w->peer;
+	struct watch_peer *p = &w->peer;
 	int64_t now_s = w->site.clock_s;
 	if (w->report[1].digest == common_digest(w))
 		p->equal_s = now_s;
@@ -100,17 +100,17 @@ static void compare_histories(struct watch *w)
 	    (p->resent_s && now_s - p->resent_s < RESEND_S))
 		return;
 	p->resent_s = now_s;
-	for (struct al_event *e = w->history.event; e < w->history.event + w->history.count; e++)
+	for (struct alarm_event *e = w->history.event; e < w->history.event + w->history.count; e++)
 		e->shared = false;
 }
 
-void wa_peer_follow(struct watch *w)
+void watch_peer_follow(struct watch *w)
 {
 	static const struct vt_cpg_ops ops = {on_message, on_change};
-	struct wa_peer *p = &w->peer;
+	struct watch_peer *p = &w->peer;
 	if (!p->cpg && vt_cpg_open(&p->cpg, GROUP, &ops, w, NULL) == 0)
 		p->joined_s = w->site.clock_s;
-	wa_peer_listen(w, 0); /* the look may have taken long */
+	watch_peer_listen(w, 0); /* the look may have taken long */
 	if (p->member && w->site.clock_s - p->heard_s > SILENCE_S)
 		lose_peer(w);
 	if (p->member)
@@ -123,7 +123,7 @@ void wa_peer_follow(struct watch *w)
 static struct json_object *begin_message(const struct watch *w)
 {
 	struct json_object *message = vt_json_begin();
-	vt_json_number(message, "format", AL_FORMAT);
+	vt_json_number(message, "format", ALARM_FORMAT);
 	vt_json_text(message, "host", w->site.host[0]);
 	return message;
 }
@@ -141,14 +141,14 @@ static bool send_message(struct watch *w, struct json_object *message)
 
 static bool send_events(struct watch *w)
 {
-	struct al_event *e = w->history.event, *end = e + w->history.count;
+	struct alarm_event *e = w->history.event, *end = e + w->history.count;
 	while (e < end) {
-		struct al_event *first = e;
+		struct alarm_event *first = e;
 		struct json_object *message = begin_message(w),
 				   *events = vt_json_array(message, "events");
 		for (; e < end && vt_json_count(events) < EVENTS_AT_ONCE; e++)
 			if (!e->shared)
-				al_event_put(e, vt_json_element(events));
+				alarm_event_put(e, vt_json_element(events));
 		if (vt_json_count(events) == 0)
 			json_object_put(message);
 		else if (!send_message(w, message))
@@ -160,7 +160,7 @@ static bool send_events(struct watch *w)
 }
 
 /* All but the figures and the VMs, which can wait. */
-static uint64_t report_signature(const struct al_host_report *n)
+static uint64_t report_signature(const struct alarm_host_report *n)
 {
 	uint64_t facts[3 + VT_TARGETS_MAX] = {n->digest, n->stir,
 					      n->vmtwind | n->pacemaker << 1 | n->busy << 2};
@@ -169,9 +169,9 @@ static uint64_t report_signature(const struct al_host_report *n)
 	return XXH3_64bits(facts, sizeof facts);
 }
 
-void wa_peer_send_updates(struct watch *w)
+void watch_peer_send_updates(struct watch *w)
 {
-	struct wa_peer *p = &w->peer;
+	struct watch_peer *p = &w->peer;
 	if (!p->cpg || !w->site.host[1][0] || !send_events(w))
 		return;
 	w->report[0].digest = common_digest(w);
@@ -179,11 +179,11 @@ void wa_peer_send_updates(struct watch *w)
 	if (signature == p->sent_hash && !w->measured)
 		return;
 	struct json_object *message = begin_message(w);
-	al_host_report_put(&w->report[0], vt_json_object(message, "news"));
+	alarm_host_report_put(&w->report[0], vt_json_object(message, "news"));
 	p->sent_hash = send_message(w, message) ? signature : 0;
 }
 
-void wa_peer_listen(struct watch *w, uint64_t end_ns)
+void watch_peer_listen(struct watch *w, uint64_t end_ns)
 {
 	do {
 		struct pollfd p = {.fd = w->peer.cpg ? vt_cpg_fd(w->peer.cpg) : -1,

@@ -11,21 +11,21 @@
 
 #define HEARTBEATS 5 /* in the time of the patience */
 
-static bool is_sending(const struct wa_post *p)
+static bool is_sending(const struct watch_post *p)
 {
-	for (const struct wa_sender *c = p->sender; c < p->sender + p->conf.targets; c++)
+	for (const struct watch_sender *c = p->sender; c < p->sender + p->conf.targets; c++)
 		if (c->delivery.pid)
 			return true;
 	return false;
 }
 
 /* A file with an error changes nothing. */
-void wa_post_configure(struct watch *w)
+void watch_post_configure(struct watch *w)
 {
-	struct wa_post *p = &w->post;
-	struct al_host_report *own = &w->report[0];
+	struct watch_post *p = &w->post;
+	struct alarm_host_report *own = &w->report[0];
 	struct vt_fail fail = {0};
-	uint64_t signature = wa_file_signature(VT_ALERT_CONF, 0);
+	uint64_t signature = watch_file_signature(VT_ALERT_CONF, 0);
 	if (signature == p->conf_signature || is_sending(p))
 		return;
 	p->conf_signature = signature;
@@ -40,7 +40,7 @@ void wa_post_configure(struct watch *w)
 	}
 	own->targets = p->conf.targets;
 	for (unsigned i = 0; i < own->targets; i++) {
-		own->target[i] = (struct al_turn){.target = p->conf.target[i].id};
+		own->target[i] = (struct alarm_turn){.target = p->conf.target[i].id};
 		memset(&p->sender[i], 0, sizeof p->sender[i]);
 		vt_log(VT_INFO, NULL, "alerts go to %s", p->conf.target[i].shown);
 	}
@@ -48,10 +48,10 @@ void wa_post_configure(struct watch *w)
 }
 
 /* The pause doubles up to the heartbeat's interval, and fewer and fewer failures are logged. */
-static void note_result(struct watch *w, struct wa_sender *c, const struct vt_target *target,
+static void note_result(struct watch *w, struct watch_sender *c, const struct vt_target *target,
 			const struct vt_fail *fail)
 {
-	int64_t max_s = w->site.patience_s / HEARTBEATS, pause_s = AL_RETRY_S;
+	int64_t max_s = w->site.patience_s / HEARTBEATS, pause_s = ALARM_RETRY_S;
 	c->failures = fail->code ? c->failures + 1 : 0;
 	for (unsigned i = 1; i < c->failures && pause_s < max_s; i++)
 		pause_s *= 2;
@@ -68,34 +68,36 @@ static void note_result(struct watch *w, struct wa_sender *c, const struct vt_ta
 /* True: something has ended, and fail says how. */
 static bool start_message(struct watch *w, unsigned i, struct vt_fail *fail)
 {
-	struct wa_post *p = &w->post;
-	struct wa_sender *c = &p->sender[i];
+	struct watch_post *p = &w->post;
+	struct watch_sender *c = &p->sender[i];
 	const struct vt_target *target = &p->conf.target[i];
-	struct al_moment at = {w->site.now, w->site.clock_s,
-			       .repeats = w->site.clock_s >= c->next_s};
-	c->outbox.only_after = al_should_send(w->site.report[0], w->site.report[1], target->id)
+	struct alarm_moment at = {w->site.now, w->site.clock_s,
+				  .repeats = w->site.clock_s >= c->next_s};
+	c->outbox.only_after = alarm_should_send(w->site.report[0], w->site.report[1], target->id)
 				   ? 0
-				   : wa_peer_edition(w);
+				   : watch_peer_edition(w);
 	if (!w->peer.speaks || w->site.clock_s < c->quiet_s ||
-	    al_takeover_in_progress(&w->judge, &w->site) || c->outbox.only_after >= AL_EDITION ||
-	    !al_message_select_next(&c->outbox, &w->history, target->id, at))
+	    alarm_takeover_in_progress(&w->judge, &w->site) ||
+	    c->outbox.only_after >= ALARM_EDITION ||
+	    !alarm_message_select_next(&c->outbox, &w->history, target->id, at))
 		return false;
-	struct json_object *message = al_message_json(&c->outbox.message, &w->history, w->site.host,
-						      w->observer.corosync.name, w->site.now);
+	struct json_object *message =
+	    alarm_message_json(&c->outbox.message, &w->history, w->site.host,
+			       w->observer.corosync.name, w->site.now);
 	if (c->failures == 0)
 		vt_log(VT_INFO, NULL, "sending to %s: %s", target->shown,
 		       vt_json_get_text(message, "subject"));
-	if (al_delivery_start(&c->delivery, &p->conf, target, message, fail) < 0)
+	if (alarm_delivery_start(&c->delivery, &p->conf, target, message, fail) < 0)
 		return true;
 	if (c->outbox.message.perishable)
-		al_delivery_limit(&c->delivery, AL_FRESH_S);
+		alarm_delivery_limit(&c->delivery, ALARM_FRESH_S);
 	return false;
 }
 
-static void note_delivery(struct watch *w, struct wa_sender *c, const struct vt_target *target)
+static void note_delivery(struct watch *w, struct watch_sender *c, const struct vt_target *target)
 {
 	const char *shortened = c->delivery.receipt.shortened;
-	al_message_delivered(&c->outbox, &w->history);
+	alarm_message_delivered(&c->outbox, &w->history);
 	if (shortened[0])
 		vt_log(VT_NOTICE, NULL, "delivered to %s in a short form; to the whole message, %s",
 		       target->shown, shortened);
@@ -103,17 +105,17 @@ static void note_delivery(struct watch *w, struct wa_sender *c, const struct vt_
 		vt_log(VT_INFO, NULL, "delivered to %s", target->shown);
 }
 
-static void note_failure(struct watch *w, struct wa_sender *c, const struct vt_target *target)
+static void note_failure(struct watch *w, struct watch_sender *c, const struct vt_target *target)
 {
-	const struct al_receipt *receipt = &c->delivery.receipt;
-	enum al_disposition disposition =
-	    al_message_failed(&c->outbox, &w->history, receipt->refused, w->site.clock_s);
-	if (disposition == AL_SHELVED)
+	const struct alarm_receipt *receipt = &c->delivery.receipt;
+	enum alarm_disposition disposition =
+	    alarm_message_failed(&c->outbox, &w->history, receipt->refused, w->site.clock_s);
+	if (disposition == ALARM_SHELVED)
 		vt_log(VT_ERR, NULL,
 		       "%s has refused a message for a day: %s; it is kept, but no longer tried. "
 		       "Correct the target, then run `systemctl restart vmtwin-watch`",
 		       target->shown, receipt->answer);
-	else if (disposition == AL_DROPPED)
+	else if (disposition == ALARM_DROPPED)
 		vt_log(VT_ERR, NULL,
 		       "a message to %s is given up, because that target accepts others and "
 		       "refuses this one: %s; its events are in " VT_EVENTS_DIR "/" VT_EVENTS_FILE,
@@ -122,10 +124,10 @@ static void note_failure(struct watch *w, struct wa_sender *c, const struct vt_t
 
 static void tend_target(struct watch *w, unsigned i)
 {
-	struct wa_sender *c = &w->post.sender[i];
+	struct watch_sender *c = &w->post.sender[i];
 	const struct vt_target *target = &w->post.conf.target[i];
 	struct vt_fail fail = {0};
-	if (c->delivery.pid ? al_delivery_poll(&c->delivery, &fail) == -EINPROGRESS
+	if (c->delivery.pid ? alarm_delivery_poll(&c->delivery, &fail) == -EINPROGRESS
 			    : !start_message(w, i, &fail))
 		return;
 	if (fail.code)
@@ -136,31 +138,31 @@ static void tend_target(struct watch *w, unsigned i)
 	if (c->delivery.receipt.retry_after_s)
 		w->report[0].target[i].failing = true;
 	else
-		al_record_delivery(&w->report[0].target[i], w->site.report[1], !fail.code);
+		alarm_record_delivery(&w->report[0].target[i], w->site.report[1], !fail.code);
 	note_result(w, c, target, &fail);
 	if (!fail.code && c->outbox.message.withholds)
-		c->quiet_s = MAX(c->quiet_s, w->site.clock_s + AL_SETTLE_S);
+		c->quiet_s = MAX(c->quiet_s, w->site.clock_s + ALARM_SETTLE_S);
 	w->changed = true;
 }
 
 /* It stops when no host of the site could run a VM, or tell about it. */
 static void tend_heartbeat(struct watch *w)
 {
-	struct wa_sender *c = &w->post.heartbeat;
+	struct watch_sender *c = &w->post.heartbeat;
 	const struct vt_target *target = &w->post.conf.heartbeat;
 	struct vt_fail fail = {0};
 	bool due = target->text[0] && w->site.quorate && w->site.crm &&
 		   w->site.clock_s >= c->next_s && w->site.clock_s >= c->quiet_s;
-	if (c->delivery.pid
-		? al_delivery_poll(&c->delivery, &fail) == -EINPROGRESS
-		: !due || al_delivery_start(&c->delivery, &w->post.conf, target, NULL, &fail) == 0)
+	if (c->delivery.pid ? alarm_delivery_poll(&c->delivery, &fail) == -EINPROGRESS
+			    : !due || alarm_delivery_start(&c->delivery, &w->post.conf, target,
+							   NULL, &fail) == 0)
 		return;
 	note_result(w, c, target, &fail);
 	if (!fail.code)
 		c->next_s = w->site.clock_s + w->site.patience_s / HEARTBEATS;
 }
 
-bool wa_post_follow(struct watch *w)
+bool watch_post_follow(struct watch *w)
 {
 	for (unsigned i = 0; i < w->post.conf.targets; i++)
 		if (w->post.sender[i].delivery.pid)
@@ -168,10 +170,10 @@ bool wa_post_follow(struct watch *w)
 	return is_sending(&w->post);
 }
 
-void wa_post(struct watch *w)
+void watch_post(struct watch *w)
 {
 	for (unsigned i = 0; i < w->post.conf.targets; i++)
 		tend_target(w, i);
 	tend_heartbeat(w);
-	w->report[0].busy = is_sending(&w->post) || al_takeover_in_progress(&w->judge, &w->site);
+	w->report[0].busy = is_sending(&w->post) || alarm_takeover_in_progress(&w->judge, &w->site);
 }

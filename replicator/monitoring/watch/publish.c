@@ -29,14 +29,14 @@ static bool write_file(const char *dir, const char *name, struct json_object *do
 
 /* ---- events ---------------------------------------------------------------------------------- */
 
-void wa_history_load(struct watch *w)
+void watch_history_load(struct watch *w)
 {
 	struct json_object *document = vt_json_load(EVENTS_PATH);
 	w->history.changed = true;
 	if (!document && errno == ENOENT)
 		return;
-	if (vt_json_get_number(document, "format") == AL_FORMAT)
-		al_events_take(&w->history, vt_json_get(document, "events"));
+	if (vt_json_get_number(document, "format") == ALARM_FORMAT)
+		alarm_events_take(&w->history, vt_json_get(document, "events"));
 	else if (rename(EVENTS_PATH, EVENTS_PATH ".unread") == 0)
 		vt_log(VT_WARN, NULL,
 		       EVENTS_PATH " is damaged, or of a newer release. It is kept as " EVENTS_PATH
@@ -47,56 +47,57 @@ void wa_history_load(struct watch *w)
 static bool write_events(struct watch *w)
 {
 	struct json_object *document = vt_json_begin();
-	vt_json_number(document, "format", AL_FORMAT);
+	vt_json_number(document, "format", ALARM_FORMAT);
 	struct json_object *events = vt_json_array(document, "events");
-	for (const struct al_event *e = w->history.event; e < w->history.event + w->history.count;
-	     e++)
-		al_event_put(e, vt_json_element(events));
+	for (const struct alarm_event *e = w->history.event;
+	     e < w->history.event + w->history.count; e++)
+		alarm_event_put(e, vt_json_element(events));
 	return write_file(VT_EVENTS_DIR, VT_EVENTS_FILE, document, &w->publisher.events_error);
 }
 
 /* ---- the recent figures ---------------------------------------------------------------------- */
 
 /* There are as many as units can be. */
-static struct wa_series *series_of(struct watch *w, const char *unit)
+static struct watch_series *series_of(struct watch *w, const char *unit)
 {
-	struct wa_series *all = w->publisher.series, *s;
+	struct watch_series *all = w->publisher.series, *s;
 	for (s = all; s < all + VT_UNITS_MAX; s++)
 		if (strcmp(s->unit, unit) == 0)
 			return s;
-	for (s = all; s < all + VT_UNITS_MAX - 1 && sv_find(w->site.list, s->unit); s++)
+	for (s = all; s < all + VT_UNITS_MAX - 1 && status_find(w->site.list, s->unit); s++)
 		;
-	*s = (struct wa_series){.points = 0};
+	*s = (struct watch_series){.points = 0};
 	snprintf(s->unit, sizeof s->unit, "%s", unit);
 	return s;
 }
 
-static void add_point(struct watch *w, const struct sv_unit *unit)
+static void add_point(struct watch *w, const struct status_unit *unit)
 {
-	struct wa_series *s = series_of(w, unit->name);
-	unsigned at = s->points++ % WA_POINTS;
+	struct watch_series *s = series_of(w, unit->name);
+	unsigned at = s->points++ % WATCH_POINTS;
 	s->write_bytes_per_s[at] = s->lag_s[at] = 0;
 	for (int i = 0; i < 2; i++) {
-		const struct al_figures *f = al_figures_of(w->site.report[i], unit->name);
+		const struct alarm_figures *f = alarm_figures_of(w->site.report[i], unit->name);
 		s->write_bytes_per_s[at] += f ? f->write_bytes_per_s : 0;
 		s->lag_s[at] += unit->host[i].lag_s > 0 ? (uint64_t)unit->host[i].lag_s : 0;
 	}
 }
 
-static void put_series(const struct wa_series *s, struct json_object *to)
+static void put_series(const struct watch_series *s, struct json_object *to)
 {
-	vt_json_number(to, "step_s", WA_FIGURES_S);
+	vt_json_number(to, "step_s", WATCH_FIGURES_S);
 	struct json_object *writes = vt_json_array(to, "write_bytes_per_s"),
 			   *lag = vt_json_array(to, "lag_s");
-	for (unsigned i = s->points > WA_POINTS ? s->points - WA_POINTS : 0; i < s->points; i++) {
-		vt_json_append_number(writes, s->write_bytes_per_s[i % WA_POINTS]);
-		vt_json_append_number(lag, s->lag_s[i % WA_POINTS]);
+	for (unsigned i = s->points > WATCH_POINTS ? s->points - WATCH_POINTS : 0; i < s->points;
+	     i++) {
+		vt_json_append_number(writes, s->write_bytes_per_s[i % WATCH_POINTS]);
+		vt_json_append_number(lag, s->lag_s[i % WATCH_POINTS]);
 	}
 }
 
 /* ---- the state ------------------------------------------------------------------------------- */
 
-static void put_outlook(const struct sv_unit *unit, int failing, struct json_object *host)
+static void put_outlook(const struct status_unit *unit, int failing, struct json_object *host)
 {
 	char text[4096] = "";
 	FILE *out = fmemopen(text, sizeof text - 1, "w");
@@ -108,7 +109,7 @@ static void put_outlook(const struct sv_unit *unit, int failing, struct json_obj
 	vt_json_text_or_null(host, "outlook", text);
 }
 
-static void put_time(struct json_object *to, const char *key, const struct al_event *e)
+static void put_time(struct json_object *to, const char *key, const struct alarm_event *e)
 {
 	if (e)
 		vt_json_number(to, key, (uint64_t)e->began);
@@ -117,34 +118,36 @@ static void put_time(struct json_object *to, const char *key, const struct al_ev
 }
 
 /* To what `vmtwin status --json` has. */
-static void add_to_unit(struct watch *w, const struct sv_unit *unit, struct json_object *to)
+static void add_to_unit(struct watch *w, const struct status_unit *unit, struct json_object *to)
 {
-	const struct al_event *equal = al_last(&w->history, AL_VERIFIED, unit->name, NULL),
-			      *different = al_last(&w->history, AL_DIFFERENCES, unit->name, NULL);
+	const struct alarm_event *equal = alarm_last(&w->history, ALARM_VERIFIED, unit->name, NULL),
+				 *different =
+				     alarm_last(&w->history, ALARM_DIFFERENCES, unit->name, NULL);
 	bool differed = different && (!equal || different->began >= equal->began);
 	vt_json_text_or_null(to, "domain", unit->domain);
-	vt_json_number(to, "copies", al_copies(unit));
-	vt_json_bool(to, "planned", al_is_planned(&w->judge, &w->site, unit->name));
-	put_time(to, "last_failover", al_last(&w->history, AL_FAILOVER, unit->name, NULL));
+	vt_json_number(to, "copies", alarm_copies(unit));
+	vt_json_bool(to, "planned", alarm_is_planned(&w->judge, &w->site, unit->name));
+	put_time(to, "last_failover", alarm_last(&w->history, ALARM_FAILOVER, unit->name, NULL));
 	put_time(to, "last_verify", differed ? different : equal);
 	vt_json_bool(to, "last_verify_differed", differed);
 	for (int i = 0; i < 2; i++) {
 		struct json_object *host = vt_json_at(vt_json_get(to, "hosts"), (size_t)i);
-		const struct al_figures *f = al_figures_of(w->site.report[i], unit->name);
+		const struct alarm_figures *f = alarm_figures_of(w->site.report[i], unit->name);
 		if (w->report[0].vmtwind)
 			put_outlook(unit, i, host);
 		if (f)
-			al_figures_put(f, vt_json_object(host, "figures"));
+			alarm_figures_put(f, vt_json_object(host, "figures"));
 	}
 	put_series(series_of(w, unit->name), vt_json_object(to, "recent"));
 }
 
-static void put_alerts(const struct watch *w, const struct al_host_report *report,
+static void put_alerts(const struct watch *w, const struct alarm_host_report *report,
 		       struct json_object *to)
 {
 	unsigned waiting = 0, failing = 0;
-	for (const struct al_turn *t = report->target; t < report->target + report->targets; t++) {
-		unsigned events = al_waiting(&w->history, t->target);
+	for (const struct alarm_turn *t = report->target; t < report->target + report->targets;
+	     t++) {
+		unsigned events = alarm_waiting(&w->history, t->target);
 		waiting += events;
 		failing += t->failing && events > 0;
 	}
@@ -156,14 +159,14 @@ static void put_alerts(const struct watch *w, const struct al_host_report *repor
 
 static void put_host(const struct watch *w, int i, struct json_object *to)
 {
-	const struct al_host_report *report = w->site.report[i];
+	const struct alarm_host_report *report = w->site.report[i];
 	vt_json_text(to, "host", w->site.host[i]);
 	vt_json_bool(to, "local", i == 0);
-	vt_json_text(to, "state", sv_host_state_names[w->site.list->host[i].state]);
+	vt_json_text(to, "state", status_host_state_names[w->site.list->host[i].state]);
 	vt_json_bool(to, "standby", w->site.standby[i]);
 	vt_json_bool(to, "heard", report != NULL);
-	sv_json_unprotected(to, &w->site.list->host[i].unprotected);
-	sv_json_disk(to, &w->judge.host[i].disk);
+	status_json_unprotected(to, &w->site.list->host[i].unprotected);
+	status_json_disk(to, &w->judge.host[i].disk);
 	if (!report)
 		return;
 	vt_json_bool(to, "vmtwind", report->vmtwind);
@@ -176,11 +179,11 @@ static void put_host(const struct watch *w, int i, struct json_object *to)
 
 static void write_state(struct watch *w)
 {
-	struct json_object *document = sv_json(w->site.list);
+	struct json_object *document = status_json(w->site.list);
 	for (unsigned i = 0; i < w->site.list->count; i++)
 		add_to_unit(w, &w->site.list->unit[i],
 			    vt_json_at(vt_json_get(document, "units"), i));
-	vt_json_number(document, "format", AL_FORMAT);
+	vt_json_number(document, "format", ALARM_FORMAT);
 	vt_json_number(document, "time", (uint64_t)w->observer.answered);
 	vt_json_number(document, "written", (uint64_t)w->site.now);
 	vt_json_text(document, "cluster_name", w->observer.corosync.name);
@@ -190,14 +193,14 @@ static void write_state(struct watch *w)
 			   *alarms = vt_json_array(document, "alarms");
 	for (int i = 0; i < 2 && w->site.host[i][0]; i++)
 		put_host(w, i, vt_json_element(hosts));
-	for (const struct al_event *e = w->history.event; e < w->history.event + w->history.count;
-	     e++)
+	for (const struct alarm_event *e = w->history.event;
+	     e < w->history.event + w->history.count; e++)
 		if (!e->ended)
-			al_event_put_present(e, vt_json_element(alarms));
+			alarm_event_put_present(e, vt_json_element(alarms));
 	write_file(VT_STATE_DIR, VT_STATE_FILE, document, &w->publisher.state_error);
 }
 
-void wa_publish(struct watch *w)
+void watch_publish(struct watch *w)
 {
 	for (unsigned i = 0; w->measured && i < w->site.list->count; i++)
 		add_point(w, &w->site.list->unit[i]);

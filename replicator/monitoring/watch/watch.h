@@ -19,14 +19,14 @@
 #include "monitoring/status/sample.h"
 #include "protocol/system/cpg.h"
 
-#define WA_FIGURES_S 5 /* how often figures are fetched; state and news are never older */
-#define WA_POINTS 60   /* of the series of recent figures */
+#define WATCH_FIGURES_S 5 /* how often figures are fetched; state and news are never older */
+#define WATCH_POINTS 60	  /* of the series of recent figures */
 
-struct wa_observer {
-	struct sv_sample sample;
+struct watch_observer {
+	struct status_sample sample;
 	struct pacemaker_state *crm;
 	char host[2][VT_HOST_NAME_MAX + 1];
-	struct cf_corosync corosync;
+	struct config_corosync corosync;
 	uint64_t corosync_signature;
 	int64_t answered;    /* when vmtwind last answered */
 	uint64_t signature;  /* of what makes Pacemaker worth asking */
@@ -37,7 +37,7 @@ struct wa_observer {
 	int64_t figures_due_s;
 };
 
-struct wa_peer {
+struct watch_peer {
 	struct vt_cpg *cpg; /* NULL: corosync does not run */
 	uint64_t member;    /* 0: the other host is not heard */
 	int64_t joined_s, met_s, heard_s;
@@ -48,112 +48,112 @@ struct wa_peer {
 	uint64_t sent_hash; /* a hash of the last news; 0: it is due */
 };
 
-struct wa_sender {
-	struct al_delivery delivery;
-	struct al_outbox outbox;
+struct watch_sender {
+	struct alarm_delivery delivery;
+	struct alarm_outbox outbox;
 	int64_t next_s;	   /* until then nothing that has failed is repeated */
 	int64_t quiet_s;   /* until then the target wants nothing at all */
 	unsigned failures; /* in a row */
 };
 
-struct wa_post {
+struct watch_post {
 	struct vt_alertconf conf;
 	uint64_t conf_signature;
-	struct wa_sender sender[VT_TARGETS_MAX], heartbeat;
+	struct watch_sender sender[VT_TARGETS_MAX], heartbeat;
 };
 
-struct wa_series {
+struct watch_series {
 	char unit[VT_UNIT_NAME_MAX + 1];
 	unsigned points;
-	uint64_t write_bytes_per_s[WA_POINTS], lag_s[WA_POINTS];
+	uint64_t write_bytes_per_s[WATCH_POINTS], lag_s[WATCH_POINTS];
 };
 
-struct wa_publisher {
+struct watch_publisher {
 	int state_error, events_error; /* that was logged last */
-	struct wa_series series[VT_UNITS_MAX];
+	struct watch_series series[VT_UNITS_MAX];
 };
 
 /* Hashes by which changes of backups and drills are noticed. */
-struct wa_backups {
+struct watch_backups {
 	uint64_t files;	    /* of the directories, when they were read last */
 	uint64_t own, pair; /* of what this host knows by itself, and with the other one */
 	int error;	    /* that was logged last */
 };
 
-struct wa_drives {
+struct watch_drives {
 	pid_t child;	 /* asks smartctl; 0: none does */
 	int64_t asked_s; /* when the last one has ended; 0: none has */
 };
 
 /* The whole state of vmtwin-watch. This struct is large. */
 struct watch {
-	struct al_site site;
-	struct al_host_report report[2];
-	struct al_history history;
-	struct al_judge judge;
+	struct alarm_site site;
+	struct alarm_host_report report[2];
+	struct alarm_history history;
+	struct alarm_judge judge;
 	bool changed;  /* state.json has to be written again */
 	bool measured; /* the figures of this second are the regular ones */
-	struct wa_observer observer;
-	struct wa_peer peer;
-	struct wa_backups backups;
-	struct wa_drives drives;
-	struct wa_post post;
-	struct wa_publisher publisher;
+	struct watch_observer observer;
+	struct watch_peer peer;
+	struct watch_backups backups;
+	struct watch_drives drives;
+	struct watch_post post;
+	struct watch_publisher publisher;
 };
 
 /*
  * Polls vmtwind, and Pacemaker and the workers when they are due, and fills w->site and this host's
  * news (observe.c).
  */
-void wa_observe(struct watch *w);
+void watch_observe(struct watch *w);
 /*
  * Returns a hash of seed and the file's inode number and ctime, which changes when the file does.
  */
-uint64_t wa_file_signature(const char *path, uint64_t seed);
+uint64_t watch_file_signature(const char *path, uint64_t seed);
 
 /*
  * Joins the corosync group if necessary, receives pending messages, and sets w->peer.speaks
  * (peer.c).
  */
-void wa_peer_follow(struct watch *w);
+void watch_peer_follow(struct watch *w);
 /*
  * Sends changed events to the other host, and then this host's news if that is due. So a host that
  * has the news also has all earlier events.
  */
-void wa_peer_send_updates(struct watch *w);
+void watch_peer_send_updates(struct watch *w);
 /* Receives the other host's messages until end_ns (CLOCK_BOOTTIME); with 0 it does not wait. */
-void wa_peer_listen(struct watch *w, uint64_t end_ns);
-/* Returns the other host's edition of the causes, or AL_EDITION if that host is not heard. */
-unsigned wa_peer_edition(const struct watch *w);
+void watch_peer_listen(struct watch *w, uint64_t end_ns);
+/* Returns the other host's edition of the causes, or ALARM_EDITION if that host is not heard. */
+unsigned watch_peer_edition(const struct watch *w);
 
 /*
  * Adds the state of backups and drills to the units and to this host's news, and stores the other
  * host's newer outcomes (backups.c).
  */
-void wa_follow_backups(struct watch *w);
+void watch_follow_backups(struct watch *w);
 
 /* Adds the faults that mdraid and SMART report to this host's news (drives.c). */
-void wa_follow_drives(struct watch *w);
+void watch_follow_drives(struct watch *w);
 
 /*
  * Reloads alert.conf if it has changed and no message is under way. If it has an error, that is
  * logged and the previous settings stay (post.c).
  */
-void wa_post_configure(struct watch *w);
+void watch_post_configure(struct watch *w);
 /* Starts the messages and the heartbeat that are due, and collects finished ones. Never waits. */
-void wa_post(struct watch *w);
+void watch_post(struct watch *w);
 /*
  * Collects the results of finished messages, and starts none. Returns true if one is still under
  * way.
  */
-bool wa_post_follow(struct watch *w);
+bool watch_post_follow(struct watch *w);
 
 /*
  * Loads the history from events.json. A file that is damaged or of another format is renamed to
  * events.json.unread (publish.c).
  */
-void wa_history_load(struct watch *w);
+void watch_history_load(struct watch *w);
 /* Writes state.json and events.json, each if its content has changed. */
-void wa_publish(struct watch *w);
+void watch_publish(struct watch *w);
 
 #endif

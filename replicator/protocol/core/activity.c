@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "protocol/core/activity.h"
 
-bool vc_log_counts(uint64_t base, uint64_t map_base)
+bool core_log_counts(uint64_t base, uint64_t map_base)
 {
 	return base && base == map_base;
 }
 
-bool vc_log_becomes_map(uint64_t base, const struct vc_durable *durable)
+bool core_log_becomes_map(uint64_t base, const struct core_durable *durable)
 {
 	bool wrote_nothing_alone =
-	    durable->standing == VC_PAIRED || durable->standing == VC_OUTDATED;
-	return vc_log_counts(base, durable->map_base) && wrote_nothing_alone;
+	    durable->standing == CORE_PAIRED || durable->standing == CORE_OUTDATED;
+	return core_log_counts(base, durable->map_base) && wrote_nothing_alone;
 }
 
-enum vc_logs vc_logs_of(const struct vc_log_note *mine, const struct vc_log_note *theirs)
+enum core_logs core_logs_of(const struct core_log_note *mine, const struct core_log_note *theirs)
 {
 	if (!mine->from_log && !theirs->from_log)
-		return VC_LOGS_NOT_NEEDED;
-	return mine->id && mine->id == theirs->id ? VC_LOGS_BOTH : VC_LOGS_DIFFER;
+		return CORE_LOGS_NOT_NEEDED;
+	return mine->id && mine->id == theirs->id ? CORE_LOGS_BOTH : CORE_LOGS_DIFFER;
 }

@@ -20,30 +20,30 @@
  * Returns true if an activity log is valid for the current map of changes: `base`, from the log's
  * header, is not 0 and equals map_base.
  */
-bool vc_log_counts(uint64_t base, uint64_t map_base);
+bool core_log_counts(uint64_t base, uint64_t map_base);
 /*
  * Returns true if a worker that starts without the map's file may build the map from the activity
  * log whose header has this `base`. The log must be valid, and this host must not have written
  * alone, because such writes are in no log.
  */
-bool vc_log_becomes_map(uint64_t base, const struct vc_durable *durable);
+bool core_log_becomes_map(uint64_t base, const struct core_durable *durable);
 
 /* What a host reports about its activity log when a resync by maps begins. */
-struct vc_log_note {
+struct core_log_note {
 	uint64_t id;   /* of the last checkpoint that it has recorded; 0: there is no log */
 	bool from_log; /* its map was made from the log, and may name too little */
 };
 
-enum vc_logs {
-	VC_LOGS_NOT_NEEDED, /* the two maps name every difference */
-	VC_LOGS_BOTH,	    /* the two maps and the two logs together name every difference */
-	VC_LOGS_DIFFER,	    /* everything has to be compared */
+enum core_logs {
+	CORE_LOGS_NOT_NEEDED, /* the two maps name every difference */
+	CORE_LOGS_BOTH,	      /* the two maps and the two logs together name every difference */
+	CORE_LOGS_DIFFER,     /* everything has to be compared */
 };
 
 /*
  * Returns what a resync has to compare, given both hosts' reports: the maps alone, the maps and
  * both activity logs, or everything.
  */
-enum vc_logs vc_logs_of(const struct vc_log_note *mine, const struct vc_log_note *theirs);
+enum core_logs core_logs_of(const struct core_log_note *mine, const struct core_log_note *theirs);
 
 #endif

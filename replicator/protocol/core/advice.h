@@ -13,11 +13,11 @@
 
 #include "protocol/core/core.h"
 
-enum vc_answer { VC_NO, VC_YES, VC_LATER /* yes, once the gate is passed */ };
+enum core_answer { CORE_NO, CORE_YES, CORE_LATER /* yes, once the gate is passed */ };
 
 /* X(rule, answer, the rule as docs/internals/PROTOCOL.md names it, because, what changes it, what
  * force would lose) */
-#define VC_RULES(X)                                                                                \
+#define CORE_RULES(X)                                                                              \
 	X(USED, YES, "primary", "it is in use: this host is primary", "nothing needs to change",   \
 	  LOSS_NONE)                                                                               \
 	X(HELD, YES, "primary", "it is in use: this host is primary. But its writes wait for %P",  \
@@ -109,7 +109,7 @@ enum vc_answer { VC_NO, VC_YES, VC_LATER /* yes, once the gate is passed */ };
 	  "Pacemaker, which starts it again", LOSS_UNCERTAIN)
 
 /* X(loss, what force-primary here would lose) */
-#define VC_LOSSES(X)                                                                               \
+#define CORE_LOSSES(X)                                                                             \
 	X(LOSS_NONE, "nothing, and it is not needed: this host's data may be used")                \
 	X(LOSS_CUT_OFF, "nothing that has been acknowledged so far. But if %P still runs and is "  \
 			"only cut off, both hosts will write, and what one of them acknowledges "  \
@@ -133,49 +133,49 @@ enum vc_answer { VC_NO, VC_YES, VC_LATER /* yes, once the gate is passed */ };
 	  "this host is not in it; that data is kept on %P until you discard it there")            \
 	X(LOSS_DISK, "unknown, because this host's disk fails")
 
-enum vc_rule {
-#define VC_X(rule, answer, name, because, changes, loss) VC_RULE_##rule,
-	VC_RULES(VC_X)
-#undef VC_X
-	    VC_RULE_COUNT
+enum core_rule {
+#define CORE_X(rule, answer, name, because, changes, loss) CORE_RULE_##rule,
+	CORE_RULES(CORE_X)
+#undef CORE_X
+	    CORE_RULE_COUNT
 };
 
-enum vc_loss {
-#define VC_X(loss, text) VC_##loss,
-	VC_LOSSES(VC_X)
-#undef VC_X
-	    VC_LOSS_COUNT
+enum core_loss {
+#define CORE_X(loss, text) CORE_##loss,
+	CORE_LOSSES(CORE_X)
+#undef CORE_X
+	    CORE_LOSS_COUNT
 };
 
-struct vc_advice {
-	enum vc_rule rule;
-	enum vc_answer answer;
-	enum vc_loss loss;
+struct core_advice {
+	enum core_rule rule;
+	enum core_answer answer;
+	enum core_loss loss;
 	const char *name, *because, *changes, *loses; /* with %P and %T still in them */
 };
 
 /*
  * Returns the rule that decides whether this host's data may be used now, with its answer and its
- * static texts. It agrees with vc_summarize(): the answer is VC_NO where the score is below 0,
+ * static texts. It agrees with core_summarize(): the answer is CORE_NO where the score is below 0,
  * unless the host only waits for the operator.
  */
-struct vc_advice vc_advise(const struct vc_state *s, uint64_t now_ns);
+struct core_advice core_advise(const struct core_state *s, uint64_t now_ns);
 
 /*
  * Returns true if the gate is open: the peer has consented, has ended, or was fenced. A host that
  * has the token may then continue alone. The token itself is not checked.
  */
-bool vc_gate_is_open(const struct vc_state *s);
+bool core_gate_is_open(const struct core_state *s);
 /*
  * Returns true if only the operator may promote this host: the unit has failover = manual, and this
  * host is not the writer of its last era.
  */
-bool vc_waits_for_operator(const struct vc_state *s);
+bool core_waits_for_operator(const struct core_state *s);
 
 /*
  * Copies `text` to `out`, replacing %P by `peer` and %T by `time`. Any other %X is left unchanged.
  * The result is cut to cap - 1 bytes, and always terminated.
  */
-void vc_expand(char *out, size_t cap, const char *text, const char *peer, const char *time);
+void core_expand(char *out, size_t cap, const char *text, const char *peer, const char *time);
 
 #endif

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "protocol/core/ahead.h"
 
-bool vc_goes_ahead(enum vt_mode mode, enum vc_operation operation)
+bool core_goes_ahead(enum vt_mode mode, enum core_operation operation)
 {
-	static const bool ahead[VT_MODES][VC_OPERATIONS] = {
-	    [VT_ASYNC] = {[VC_DISK_WRITE] = true, [VC_OTHER_WRITE] = true, [VC_FLUSH] = true},
-	    [VT_FLUSH] = {[VC_DISK_WRITE] = true}, /* S1F */
+	static const bool ahead[VT_MODES][CORE_OPERATIONS] = {
+	    [VT_ASYNC] = {[CORE_DISK_WRITE] = true, [CORE_OTHER_WRITE] = true, [CORE_FLUSH] = true},
+	    [VT_FLUSH] = {[CORE_DISK_WRITE] = true}, /* S1F */
 	};
 	return ahead[mode][operation];
 }

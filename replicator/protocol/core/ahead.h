@@ -10,20 +10,20 @@
 
 #include "base/conf/mode.h"
 
-enum vc_operation {
-	VC_DISK_WRITE,	/* with O_DIRECT: its guest flushes what it relies on */
-	VC_OTHER_WRITE, /* NVRAM, the TPM's state, the definition: nobody flushes them */
-	VC_FLUSH,
-	VC_OPERATIONS
+enum core_operation {
+	CORE_DISK_WRITE,  /* with O_DIRECT: its guest flushes what it relies on */
+	CORE_OTHER_WRITE, /* NVRAM, the TPM's state, the definition: nobody flushes them */
+	CORE_FLUSH,
+	CORE_OPERATIONS
 };
 
 /* Returns true if `mode` may acknowledge this operation to the guest before the peer has it. */
-bool vc_goes_ahead(enum vt_mode mode, enum vc_operation operation);
+bool core_goes_ahead(enum vt_mode mode, enum core_operation operation);
 
 /* Returns true if `mode` acknowledges any operation before the peer has it (async and flush). */
-static inline bool vc_lags(enum vt_mode mode)
+static inline bool core_lags(enum vt_mode mode)
 {
-	return vc_goes_ahead(mode, VC_DISK_WRITE);
+	return core_goes_ahead(mode, CORE_DISK_WRITE);
 }
 
 #endif

@@ -8,7 +8,7 @@
  * The caller, known as the shell, must carry out the actions of a step in order, and finish each
  * before the next begins. That order is what guarantees "persist, then send, then acknowledge"
  * (S5). Only then may it deliver the next event. It must end the process if a persist or a flush
- * fails. Only proofs of quorum need not wait: see vc_prove().
+ * fails. Only proofs of quorum need not wait: see core_prove().
  */
 #ifndef VMTWIN_PROTOCOL_CORE_CORE_H
 #define VMTWIN_PROTOCOL_CORE_CORE_H
@@ -22,70 +22,70 @@
 #include "protocol/core/types.h"
 
 /* The phase of the pairing with the peer. transition.h lists all changes of state. */
-enum vc_phase {
-	VC_APART,    /* no agreed pairing, or it can't be used */
-	VC_LINKING,  /* pairing agreed, waiting for the data link */
-	VC_SRC_WAIT, /* linked, to be the source; the target prepares */
-	VC_SOURCE,   /* resync runs from here */
-	VC_SRC_END,  /* recorded as paired here, waiting for the target to have done so */
-	VC_TARGET,   /* resync runs to here */
-	VC_INSYNC,   /* both hold the same */
-	VC_LOST,     /* was in sync until the link broke; nothing is discarded yet */
-	VC_PHASES
+enum core_phase {
+	CORE_APART,    /* no agreed pairing, or it can't be used */
+	CORE_LINKING,  /* pairing agreed, waiting for the data link */
+	CORE_SRC_WAIT, /* linked, to be the source; the target prepares */
+	CORE_SOURCE,   /* resync runs from here */
+	CORE_SRC_END,  /* recorded as paired here, waiting for the target to have done so */
+	CORE_TARGET,   /* resync runs to here */
+	CORE_INSYNC,   /* both hold the same */
+	CORE_LOST,     /* was in sync until the link broke; nothing is discarded yet */
+	CORE_PHASES
 };
 
-enum vc_policy {
-	VC_POLICY_READONLY,
-	VC_POLICY_PAIR,
-	VC_POLICY_SOLO,
-	VC_POLICY_FROZEN,
-	VC_POLICY_FAILED
+enum core_policy {
+	CORE_POLICY_READONLY,
+	CORE_POLICY_PAIR,
+	CORE_POLICY_SOLO,
+	CORE_POLICY_FROZEN,
+	CORE_POLICY_FAILED
 };
 
 /* What a resync compares: everything, or what either host's activity log and dirty map name. */
-enum vc_scope { VC_SCOPE_ALL, VC_SCOPE_MAPS };
+enum core_scope { CORE_SCOPE_ALL, CORE_SCOPE_MAPS };
 
-enum vc_event_type {
-	VC_E_TICK,
-	VC_E_ATTACHED,	  /* a master has attached; quorum and peer are not known yet */
-	VC_E_MASTER_LOST, /* the master's connection ended: our place in CPG is gone */
-	VC_E_QUORUM,
-	VC_E_GROUP,	/* a master of the peer's host joined or left the group */
-	VC_E_UNIT_DOWN, /* the peer's worker of this incarnation is dead */
-	VC_E_MSG,	/* a CPG message, own or the peer's */
-	VC_E_PROOF,
-	VC_E_FENCE,
-	VC_E_LINK_UP,
-	VC_E_LINK_DOWN,
-	VC_E_LINK_MSG,
-	VC_E_SYNC_DONE, /* source: all is durable on the target */
+enum core_event_type {
+	CORE_EVENT_TICK,
+	CORE_EVENT_ATTACHED,	/* a master has attached; quorum and peer are not known yet */
+	CORE_EVENT_MASTER_LOST, /* the master's connection ended: our place in CPG is gone */
+	CORE_EVENT_QUORUM,
+	CORE_EVENT_GROUP,     /* a master of the peer's host joined or left the group */
+	CORE_EVENT_UNIT_DOWN, /* the peer's worker of this incarnation is dead */
+	CORE_EVENT_MSG,	      /* a CPG message, own or the peer's */
+	CORE_EVENT_PROOF,
+	CORE_EVENT_FENCE,
+	CORE_EVENT_LINK_UP,
+	CORE_EVENT_LINK_DOWN,
+	CORE_EVENT_LINK_MSG,
+	CORE_EVENT_SYNC_DONE, /* source: all is durable on the target */
 	/* source, after RESUME: the peer acknowledged something that was held, or nothing was */
-	VC_E_CARRIED,
-	VC_E_STREAM_BROKEN,
-	VC_E_DISK_FAILED,
-	VC_E_LACKS, /* semi: a write that was acknowledged in memory can't be written here */
-	VC_E_MODE,  /* the mode in the unit file has changed */
+	CORE_EVENT_CARRIED,
+	CORE_EVENT_STREAM_BROKEN,
+	CORE_EVENT_DISK_FAILED,
+	CORE_EVENT_LACKS, /* semi: a write that was acknowledged in memory can't be written here */
+	CORE_EVENT_MODE,  /* the mode in the unit file has changed */
 	/* no changing operation is in flight or held; async: nor is one that the peer has not
 	   confirmed */
-	VC_E_DRAINED,
-	VC_E_PROMOTE, /* requests; each is answered by one VC_A_REPLY */
-	VC_E_DEMOTE,
-	VC_E_STOP,
-	VC_E_FAIL_HELD,
-	VC_E_FORCE,    /* the operator's: go on with this copy, whatever the other holds */
-	VC_E_UNDO,     /* the operator's: go back to the copy from before the resync */
-	VC_E_FLAWED,   /* the peer's verification has found that this copy differs */
-	VC_E_REPAIRED, /* the verification has durably repaired all those differences */
-	VC_E_MOVE,     /* a request: a live move from here begins, or is still under way */
-	VC_E_MOVE_END, /* the live move has ended, successfully or not */
-	VC_E_CLOSED,   /* the last file that was open for writing is closed */
-	VC_E_OPEN,     /* the VM's open for writing waits for VC_A_OPEN */
-	/* it is not certain that the guest stands still since VC_A_VM_PAUSE */
-	VC_E_PAUSE_FAILED,
+	CORE_EVENT_DRAINED,
+	CORE_EVENT_PROMOTE, /* requests; each is answered by one CORE_ACTION_REPLY */
+	CORE_EVENT_DEMOTE,
+	CORE_EVENT_STOP,
+	CORE_EVENT_FAIL_HELD,
+	CORE_EVENT_FORCE,    /* the operator's: go on with this copy, whatever the other holds */
+	CORE_EVENT_UNDO,     /* the operator's: go back to the copy from before the resync */
+	CORE_EVENT_FLAWED,   /* the peer's verification has found that this copy differs */
+	CORE_EVENT_REPAIRED, /* the verification has durably repaired all those differences */
+	CORE_EVENT_MOVE,     /* a request: a live move from here begins, or is still under way */
+	CORE_EVENT_MOVE_END, /* the live move has ended, successfully or not */
+	CORE_EVENT_CLOSED,   /* the last file that was open for writing is closed */
+	CORE_EVENT_OPEN,     /* the VM's open for writing waits for CORE_ACTION_OPEN */
+	/* it is not certain that the guest stands still since CORE_ACTION_VM_PAUSE */
+	CORE_EVENT_PAUSE_FAILED,
 };
 
 /* How this host's programs use the unit. */
-struct vc_use {
+struct core_use {
 	uint32_t changes; /* counts their operations that change something */
 	bool writers;	  /* one of them has a file open for writing */
 	bool ahead;	  /* async: something was acknowledged that the peer has not confirmed */
@@ -93,32 +93,32 @@ struct vc_use {
 	bool may_pause;
 };
 
-enum vc_departure { VC_JOINED, VC_LEFT_CLEAN, VC_LEFT_PROCDOWN, VC_LEFT_NODEDOWN };
+enum core_departure { CORE_JOINED, CORE_LEFT_CLEAN, CORE_LEFT_PROCDOWN, CORE_LEFT_NODEDOWN };
 
-struct vc_event {
-	enum vc_event_type type;
+struct core_event {
+	enum core_event_type type;
 	uint64_t now_ns; /* CLOCK_BOOTTIME */
 	uint64_t rnd;	 /* fresh random bits, not 0 */
 	/* sampled like now_ns: when the core gets the event, not when it happened */
-	struct vc_use use;
+	struct core_use use;
 	union {
 		struct {
 			bool quorate, peer_member;
 		} quorum;
 		struct {
 			uint64_t member; /* the peer's master */
-			enum vc_departure how;
+			enum core_departure how;
 		} group;
 		uint64_t incarnation; /* UNIT_DOWN */
 		struct {
 			bool own;
 			uint64_t sender; /* the sending master */
-			struct vc_msg msg;
+			struct core_msg msg;
 		} msg;			      /* MSG, LINK_MSG (own and sender unused) */
 		uint64_t sent_ns;	      /* PROOF */
 		struct {		      /* LINK_UP: the peer's release knows ... */
 			bool peer_promises;   /* ASK and PROMISE */
-			bool peer_modes;      /* VC_MODE_CHANGED */
+			bool peer_modes;      /* CORE_MODE_CHANGED */
 			bool peer_hands_over; /* MOVE, WANT, GIVE and REFUSE */
 		};
 		struct {
@@ -135,8 +135,8 @@ struct vc_event {
 /*
  * The map of changes (config.keeps_maps) names each change that is not known to have succeeded on
  * both hosts since the moment that `durable.map_base` stands for. The map's file counts only if it
- * is of that id, and without it the activity log (core/activity.h): has_map. VC_A_FOLD and a clean
- * exit write the file. Within VC_A_PERSIST, if map_base has changed:
+ * is of that id, and without it the activity log (core/activity.h): has_map. CORE_ACTION_FOLD and a
+ * clean exit write the file. Within CORE_ACTION_PERSIST, if map_base has changed:
  * - to 0: there is no map any more;
  * - in standing `paired`: a new map begins, which names nothing but what is still under way. It is
  *   in memory only: the old file does not count any more. The activity log begins anew too;
@@ -145,79 +145,82 @@ struct vc_event {
  * In the last two, a map that is missing begins, and names everything. The source of a resync that
  * compares everything names everything too. Names leave the maps only at a stage.
  */
-enum vc_action_type {
-	VC_A_PERSIST,	  /* make `durable` durable (file and directory) */
-	VC_A_FLUSH,	  /* make the store durable */
-	VC_A_CPG_SEND,	  /* msg */
-	VC_A_LINK_ENABLE, /* in this pairing, with the peer's incarnation and port */
-	VC_A_LINK_DISABLE,
-	VC_A_LINK_SEND, /* msg */
-	VC_A_POLICY,	/* policy */
-	VC_A_DRAIN,	/* begin to drain writes; VC_E_DRAINED reports the end */
-	VC_A_FOLD, /* the map names what is under way too, and its file is durable: see above */
-	VC_A_SOURCE_START, /* scope: what is compared */
-	VC_A_TARGET_START, /* keep_older: before a grain is overwritten, its old content is kept */
-	VC_A_RESUME,	   /* send again what is not acknowledged */
-	VC_A_STREAM_END,   /* forget the stream */
-	VC_A_STREAM_TURN,  /* the other end sends from now on */
+enum core_action_type {
+	CORE_ACTION_PERSIST,	 /* make `durable` durable (file and directory) */
+	CORE_ACTION_FLUSH,	 /* make the store durable */
+	CORE_ACTION_CPG_SEND,	 /* msg */
+	CORE_ACTION_LINK_ENABLE, /* in this pairing, with the peer's incarnation and port */
+	CORE_ACTION_LINK_DISABLE,
+	CORE_ACTION_LINK_SEND, /* msg */
+	CORE_ACTION_POLICY,    /* policy */
+	CORE_ACTION_DRAIN,     /* begin to drain writes; CORE_EVENT_DRAINED reports the end */
+	CORE_ACTION_FOLD, /* the map names what is under way too, and its file is durable: see above
+			   */
+	CORE_ACTION_SOURCE_START, /* scope: what is compared */
+	CORE_ACTION_TARGET_START, /* keep_older: before a grain is overwritten, its old content is
+				     kept */
+	CORE_ACTION_RESUME,	  /* send again what is not acknowledged */
+	CORE_ACTION_STREAM_END,	  /* forget the stream */
+	CORE_ACTION_STREAM_TURN,  /* the other end sends from now on */
 	/*
 	 * Sets `mode` until the stream ends or turns. A receiver in mode semi acknowledges a write
 	 * when it is in memory. A sender in mode async or flush acknowledges to the guest before
-	 * the peer has the write, until vc_ahead_until() at the latest. A new stream begins in mode
-	 * sync.
+	 * the peer has the write, until core_ahead_until() at the latest. A new stream begins in
+	 * mode sync.
 	 */
-	VC_A_MODE,
-	VC_A_ASK_FENCE, /* read the fencing history anew, and deliver a VC_E_FENCE */
-	VC_A_FENCE_PEER,
-	VC_A_VM_DOWN,
+	CORE_ACTION_MODE,
+	CORE_ACTION_ASK_FENCE, /* read the fencing history anew, and deliver a CORE_EVENT_FENCE */
+	CORE_ACTION_FENCE_PEER,
+	CORE_ACTION_VM_DOWN,
 	/*
-	 * The guest must run no instruction until VC_A_VM_RESUME, whoever else tries to resume it.
+	 * The guest must run no instruction until CORE_ACTION_VM_RESUME, whoever else tries to
+	 * resume it.
 	 */
-	VC_A_VM_PAUSE,
-	VC_A_VM_RESUME,
-	VC_A_UNDO_BACK, /* put the kept grains back and make them dirty, durably */
-	VC_A_UNDO_DROP, /* discard the kept grains */
-	VC_A_RECEIVE,	/* a VM is about to move here: start what receives it */
-	VC_A_OPEN,	/* answer the waiting opens with `granted` */
-	VC_A_REPLY,	/* answer a request with `reply` */
-	VC_A_LOG,	/* write the reason in `log_reason` to the unit's log */
-	VC_A_EXIT,
+	CORE_ACTION_VM_PAUSE,
+	CORE_ACTION_VM_RESUME,
+	CORE_ACTION_UNDO_BACK, /* put the kept grains back and make them dirty, durably */
+	CORE_ACTION_UNDO_DROP, /* discard the kept grains */
+	CORE_ACTION_RECEIVE,   /* a VM is about to move here: start what receives it */
+	CORE_ACTION_OPEN,      /* answer the waiting opens with `granted` */
+	CORE_ACTION_REPLY,     /* answer a request with `reply` */
+	CORE_ACTION_LOG,       /* write the reason in `log_reason` to the unit's log */
+	CORE_ACTION_EXIT,
 };
 
-struct vc_action {
-	enum vc_action_type type;
+struct core_action {
+	enum core_action_type type;
 	union {
-		struct vc_durable durable;
-		struct vc_msg msg;
+		struct core_durable durable;
+		struct core_msg msg;
 		struct {
 			uint64_t pairing, peer_incarnation;
 			uint16_t peer_port;
 		} link;
-		enum vc_policy policy;
-		enum vc_scope scope;
+		enum core_policy policy;
+		enum core_scope scope;
 		bool keep_older, granted;
 		enum vt_mode mode;
 		struct {
-			enum vc_event_type request; /* PROMOTE and what follows it */
+			enum core_event_type request; /* PROMOTE and what follows it */
 			/* 0, -EAGAIN, -EPERM, -EIO, -EBUSY, -EALREADY */
 			int rc;
-			enum vc_reason reason;
+			enum core_reason reason;
 		} reply;
-		enum vc_reason log_reason;
+		enum core_reason log_reason;
 	} u;
 };
 
-#define VC_ACTIONS_MAX 24
-#define VC_TAKEN_MAX 16
+#define CORE_ACTIONS_MAX 24
+#define CORE_TAKEN_MAX 16
 
-struct vc_out {
+struct core_out {
 	unsigned count;
-	struct vc_action action[VC_ACTIONS_MAX];
+	struct core_action action[CORE_ACTIONS_MAX];
 	unsigned taken_count; /* transitions made in this step, in order: for tests and traces */
-	struct vc_taken taken[VC_TAKEN_MAX];
+	struct core_taken taken[CORE_TAKEN_MAX];
 };
 
-struct vc_config {
+struct core_config {
 	unsigned slot; /* this host's slot */
 	uint64_t incarnation;
 	uint8_t boot_id[16];
@@ -238,25 +241,25 @@ struct vc_config {
  * The progress through the gate (docs/internals/PROTOCOL.md): waiting for evidence, or for this
  * host's own ping to come back through CPG.
  */
-enum vc_stage { VC_S_EVIDENCE, VC_S_ROUNDTRIP };
+enum core_stage { CORE_S_EVIDENCE, CORE_S_ROUNDTRIP };
 
 /* The state of a live move (move.c). A time of 0 means that nothing is waiting. */
-struct vc_move {
+struct core_move {
 	uint64_t id;		  /* 0: none */
 	uint64_t until_ns;	  /* source: when the move ends, unless it is renewed */
 	uint64_t open_until_ns;	  /* deadline of an open for writing that waits here */
 	uint64_t wanted_until_ns; /* deadline of an open that waits on the peer */
 	uint32_t changes;	  /* use.changes when both QEMUs had the same memory */
-	enum vc_move_stage stage;
+	enum core_move_stage stage;
 	bool from_here;
 	bool asked;	  /* WANT was sent for the open that waits */
 	bool giving;	  /* this demotion is because the peer wants the role */
 	bool unannounced; /* the cluster manager has asked for no role since it began */
 };
 
-struct vc_state {
-	struct vc_config config;
-	struct vc_durable d;
+struct core_state {
+	struct core_config config;
+	struct core_durable d;
 
 	/* The cluster's state, as last reported. */
 	bool attached, quorate, peer_member;
@@ -271,10 +274,10 @@ struct vc_state {
 	} fence;
 
 	/* The last hello that each host has sent in this membership. */
-	struct vc_hello mine, theirs;
-	bool mine_delivered;	/* nonces of 0 mean: none */
-	enum vc_reason verdict; /* why hellos that met led to no link; NONE otherwise */
-	enum vc_reason fork;	/* why d.fork: DIVERGED, UNRELATED or ROLLED_BACK */
+	struct core_hello mine, theirs;
+	bool mine_delivered;	  /* nonces of 0 mean: none */
+	enum core_reason verdict; /* why hellos that met led to no link; NONE otherwise */
+	enum core_reason fork;	  /* why d.fork: DIVERGED, UNRELATED or ROLLED_BACK */
 
 	/* The pairing. It is kept after the peer is gone, because all evidence refers to it. */
 	uint64_t pairing, pair_incarnation, pair_master;
@@ -289,19 +292,19 @@ struct vc_state {
 	bool in_memory; /* receiver in mode semi: what it has acknowledged may not be written yet */
 	/* a new agreement on the mode was requested; not again until something changes */
 	bool mode_asked;
-	bool mode_open;	     /* that request has not been answered yet */
-	bool mode_closing;   /* the request waits until the peer has all acknowledged writes */
-	enum vc_scope scope; /* of the resync of this pairing */
+	bool mode_open;	       /* that request has not been answered yet */
+	bool mode_closing;     /* the request waits until the peer has all acknowledged writes */
+	enum core_scope scope; /* of the resync of this pairing */
 
-	enum vc_phase phase;
-	enum vc_role role;
-	enum vc_policy policy;
+	enum core_phase phase;
+	enum core_role role;
+	enum core_policy policy;
 	bool link_up;
 	bool era_asked;	  /* a hand-over on this connection is unanswered, even if given up since */
 	bool sender;	  /* we are the sending end of the stream */
 	bool sync_done;	  /* SOURCE: all sent, but the lease was not proven yet */
 	bool failed;	  /* primary whose writes fail (lease end, FAIL_HELD, disk) until demoted */
-	bool vm_down_due; /* VC_A_VM_DOWN was issued, and no demotion has followed */
+	bool vm_down_due; /* CORE_ACTION_VM_DOWN was issued, and no demotion has followed */
 	bool paused;	  /* the guest is paused, because the lease has ended (pause.c) */
 	bool disk_failed;
 	bool flawed; /* paired and receiving, but recorded on disk as syncing (flaw.c) */
@@ -318,14 +321,14 @@ struct vc_state {
 	uint64_t promised_until_ns;
 
 	bool peer_hands_over;
-	struct vc_move move;
+	struct core_move move;
 
 	/* Evidence about the incarnation of the pairing. */
 	bool consent, procdown;
 	bool split; /* the peer's node left and nothing was heard of its worker since: it may have
 		     * gone alone by a fencing that failed to kill us, so that its end proves
 		     * nothing */
-	enum vc_stage stage;
+	enum core_stage stage;
 	uint64_t ping_nonce;
 	uint64_t lost_since_ns; /* when we began to need the gate; 0: we don't */
 	/* primary: the link is back, but nothing held was acknowledged since; lost_since_ns counts
@@ -347,12 +350,13 @@ struct vc_state {
  * Initialises `s` from the configuration and from the state stored on disk. The host begins as a
  * read-only secondary that is not certain (docs/internals/PROTOCOL.md). No actions result.
  */
-void vc_init(struct vc_state *s, const struct vc_config *config, const struct vc_durable *durable);
+void core_init(struct core_state *s, const struct core_config *config,
+	       const struct core_durable *durable);
 /*
  * Processes one event: updates `s`, and overwrites `out` with the actions that the caller must
- * carry out in order. After VC_A_EXIT, events are ignored.
+ * carry out in order. After CORE_ACTION_EXIT, events are ignored.
  */
-void vc_step(struct vc_state *s, const struct vc_event *e, struct vc_out *out);
+void core_step(struct core_state *s, const struct core_event *e, struct core_out *out);
 /*
  * Renews the lease with a proof of quorum, sent at sent_ns, that arrives while the shell is still
  * waiting for an action; a flush may take longer than the lease. Returns true if the proof was
@@ -361,21 +365,21 @@ void vc_step(struct vc_state *s, const struct vc_event *e, struct vc_out *out);
  * Only an unbroken chain of proofs counts, each sent before the lease from the previous one had
  * ended. In a gap, the other host may have continued alone (S6).
  */
-bool vc_prove(struct vc_state *s, uint64_t sent_ns);
+bool core_prove(struct core_state *s, uint64_t sent_ns);
 /*
  * Returns true if `e` reports the loss of the master or of quorum. While such an event is queued,
- * later proofs must queue behind it, and not go to vc_prove().
+ * later proofs must queue behind it, and not go to core_prove().
  */
-bool vc_holds_proofs(const struct vc_event *e);
+bool core_holds_proofs(const struct core_event *e);
 
 /* ---- what is shown and asked, derived from the state ----------------------------------------- */
 
-struct vc_summary {
+struct core_summary {
 	enum vt_mirror_state show;
 	enum vt_colour colour;
 	bool uptodate;
-	int score;	       /* promotion score; -1: must not be promoted */
-	enum vc_reason reason; /* why it is not promotable or not green; or VC_R_NONE */
+	int score;		 /* promotion score; -1: must not be promoted */
+	enum core_reason reason; /* why it is not promotable or not green; or CORE_REASON_NONE */
 };
 
 /*
@@ -383,67 +387,67 @@ struct vc_summary {
  * them, or 0 if they may not. The shell compares it with its own clock, because a shell that was
  * stopped would get an event too late.
  */
-uint64_t vc_ahead_until(const struct vc_state *s);
+uint64_t core_ahead_until(const struct core_state *s);
 /*
  * Returns true if this paired copy may lack writes that the peer has acknowledged, because the peer
  * wrote last and in mode async.
  */
-bool vc_may_lack(const struct vc_state *s);
+bool core_may_lack(const struct core_state *s);
 /*
  * Returns the reason to report when the pair works in a stricter mode than `wanted`, the mode in
  * this host's unit file.
  */
-enum vc_reason vc_stricter_reason(enum vt_mode wanted);
+enum core_reason core_stricter_reason(enum vt_mode wanted);
 
 /*
  * Returns true if a live move forbids changing files or opening them for writing on this host,
  * whatever the policy still allows.
  */
-bool vc_shuts_out_writers(const struct vc_state *s);
+bool core_shuts_out_writers(const struct core_state *s);
 /*
  * Returns true if a live move has taken the primary role to the peer, and the cluster manager has
  * not followed yet.
  */
-bool vc_has_left(const struct vc_state *s);
+bool core_has_left(const struct core_state *s);
 
 /*
  * Returns the summary of the state at now_ns that operators see, with the promotion score
  * (docs/internals/PROTOCOL.md).
  */
-struct vc_summary vc_summarize(const struct vc_state *s, uint64_t now_ns);
+struct core_summary core_summarize(const struct core_state *s, uint64_t now_ns);
 
 /* How long a host waits for a lost link to return before it sends OUTDATE. */
-#define VC_RECONNECT_MS 1500
+#define CORE_RECONNECT_MS 1500
 /* How long a starting solo host waits for the peer's hello, if the peer's master is present. */
-#define VC_HEAR_MS 3000
+#define CORE_HEAR_MS 3000
 /* The time limits of a drain in each mode, and of a clean leave. This one is for mode sync. */
-#define VC_DRAIN_MS 3000
+#define CORE_DRAIN_MS 3000
 /* Semi: the drained writes are already acknowledged, so giving them up costs a resync. */
-#define VC_DRAIN_SEMI_MS 10000
+#define CORE_DRAIN_SEMI_MS 10000
 /* Async: giving up may lose the writes themselves. The agent's demote has 60 s. */
-#define VC_DRAIN_AHEAD_MS 40000
-#define VC_LEAVE_MS 3000
+#define CORE_DRAIN_AHEAD_MS 40000
+#define CORE_LEAVE_MS 3000
 /* A fence request is repeated at the earliest after this. */
-#define VC_FENCE_AGAIN_MS 60000
+#define CORE_FENCE_AGAIN_MS 60000
 /* The interval at which a primary without proofs asks its secondary for a promise. */
-#define VC_ASK_MS 1000
+#define CORE_ASK_MS 1000
 /* The promotion score of a host that a live move has brought the VM to: more than stickiness and
  * prefer together. */
-#define VC_SCORE_ARRIVED 10000
+#define CORE_SCORE_ARRIVED 10000
 /*
  * The promotion score of a host whose guest is paused. It is less than a successor's, so that
  * Pacemaker keeps the successor.
  */
-#define VC_SCORE_PAUSED 590
+#define CORE_SCORE_PAUSED 590
 /* A live move ends this long after its agent has last renewed it. */
-#define VC_MOVE_MS 15000
+#define CORE_MOVE_MS 15000
 /*
  * How long an open for writing waits for the primary role: at the destination, where the guest is
  * paused meanwhile, and back at the source, where it would otherwise be restarted.
  */
-#define VC_HAND_OVER_MS 5000
-#define VC_WAY_BACK_MS 20000
+#define CORE_HAND_OVER_MS 5000
+#define CORE_WAY_BACK_MS 20000
 /* How long a FAIL_HELD request covers freezes that are noticed after it. */
-#define VC_FAIL_HELD_MS 20000
+#define CORE_FAIL_HELD_MS 20000
 
 #endif

@@ -6,45 +6,45 @@
  */
 #include "protocol/core/internal.h"
 
-void flaw_give_up(struct step *x, enum vc_reason why)
+void flaw_give_up(struct step *x, enum core_reason why)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	uint64_t pairing = s->attached ? s->pairing : 0;
-	bool whole = s->d.standing == VC_PAIRED || s->d.standing == VC_SOLO;
+	bool whole = s->d.standing == CORE_PAIRED || s->d.standing == CORE_SOLO;
 	bool by_maps = s->d.map_base && !whole;
 	s->flawed = false;
-	if (s->d.standing != VC_SOLO)
+	if (s->d.standing != CORE_SOLO)
 		s->d.map_base = 0; /* no map names the write */
 	if (by_maps) {		   /* a resync was agreed on, or has begun, in the meantime */
 		act_persist(x);
 		session_apart(x);
 	}
-	if (s->d.standing == VC_OUTDATED) { /* it has consented, or left, in the meantime */
-		take(x, VC_T_INCOMPLETE);
+	if (s->d.standing == CORE_OUTDATED) { /* it has consented, or left, in the meantime */
+		take(x, CORE_TRANSITION_INCOMPLETE);
 		act_persist(x);
 		act_log_reason(x, why);
 	}
-	if (s->d.standing != VC_PAIRED)
+	if (s->d.standing != CORE_PAIRED)
 		return;
-	become_outdated(x, VC_T_INCOMPLETE, why);
+	become_outdated(x, CORE_TRANSITION_INCOMPLETE, why);
 	if (pairing)
-		act_cpg(x, VC_M_OUTDATED, pairing, 0); /* an unasked consent */
+		act_cpg(x, CORE_MSG_OUTDATED, pairing, 0); /* an unasked consent */
 }
 
-static bool only_receives(const struct vc_state *s)
+static bool only_receives(const struct core_state *s)
 {
-	return s->phase == VC_INSYNC && s->certain && s->role == VC_SECONDARY && !s->sender &&
+	return s->phase == CORE_INSYNC && s->certain && s->role == CORE_SECONDARY && !s->sender &&
 	       !s->want_promote && !s->want_stop;
 }
 
 void flaw_found(struct step *x)
 {
 	if (!only_receives(x->s)) {
-		flaw_give_up(x, VC_R_FLAW_STAYS);
+		flaw_give_up(x, CORE_REASON_FLAW_STAYS);
 	} else if (!x->s->flawed) {
 		x->s->flawed = true;
 		act_persist(x);
-		act_log_reason(x, VC_R_FLAWED);
+		act_log_reason(x, CORE_REASON_FLAWED);
 	}
 }
 
@@ -54,19 +54,19 @@ void flaw_repaired(struct step *x)
 		return;
 	x->s->flawed = false;
 	act_persist(x);
-	act_log_reason(x, VC_R_FLAW_REPAIRED);
+	act_log_reason(x, CORE_REASON_FLAW_REPAIRED);
 }
 
 /* A list of what is harmless, so that no other rule needs to know of flaws. */
-static bool decides_nothing(enum vc_event_type type)
+static bool decides_nothing(enum core_event_type type)
 {
-	return type == VC_E_TICK || type == VC_E_PROOF || type == VC_E_FENCE ||
-	       type == VC_E_FLAWED || type == VC_E_REPAIRED ||
-	       type == VC_E_FORCE; /* refused while the two are connected */
+	return type == CORE_EVENT_TICK || type == CORE_EVENT_PROOF || type == CORE_EVENT_FENCE ||
+	       type == CORE_EVENT_FLAWED || type == CORE_EVENT_REPAIRED ||
+	       type == CORE_EVENT_FORCE; /* refused while the two are connected */
 }
 
 void flaw_guard(struct step *x)
 {
 	if (x->s->flawed && !(only_receives(x->s) && decides_nothing(x->e->type)))
-		flaw_give_up(x, VC_R_FLAW_STAYS);
+		flaw_give_up(x, CORE_REASON_FLAW_STAYS);
 }

@@ -14,18 +14,18 @@ uint64_t lease_own_ns(uint32_t lease_ms)
 	return vt_timing_own_ms(lease_ms) * VT_NS_PER_MS;
 }
 
-uint32_t lease_ms_in_use(const struct vc_state *s)
+uint32_t lease_ms_in_use(const struct core_state *s)
 {
 	return s->d.lease_ms ? s->d.lease_ms : s->config.lease_ms;
 }
 
-bool has_token(const struct vc_state *s, uint64_t now)
+bool has_token(const struct core_state *s, uint64_t now)
 {
 	return s->certain && s->attached && now < s->lease_end_ns;
 }
 
 /* "Changed since the pairing", never "newer than the loss" (TRAPS 7). */
-bool fenced_since_pairing(const struct vc_state *s)
+bool fenced_since_pairing(const struct core_state *s)
 {
 	return s->fence.known && s->fence.record != 0 && s->fence.record != s->pair_fence;
 }
@@ -35,87 +35,90 @@ bool fenced_since_pairing(const struct vc_state *s)
  * does not: a host may boot before its BMC has confirmed the reboot. A worker that is heard there
  * is paired with. None can be waited for, because Pacemaker starts it only after the promotion.
  */
-bool peer_was_fenced(const struct vc_state *s)
+bool peer_was_fenced(const struct core_state *s)
 {
 	bool restarted =
 	    s->peer_master && s->peer_master != s->pair_master && !s->theirs.incarnation;
 	return s->quorate && (!s->peer_member || restarted) && fenced_since_pairing(s);
 }
 
-static bool link_hopeless(const struct vc_state *s)
+static bool link_hopeless(const struct core_state *s)
 {
-	return s->phase == VC_APART || s->phase == VC_LINKING || s->phase == VC_LOST;
+	return s->phase == CORE_APART || s->phase == CORE_LINKING || s->phase == CORE_LOST;
 }
 
-bool gate_needed(const struct vc_state *s)
+bool gate_needed(const struct core_state *s)
 {
-	if (s->d.standing != VC_PAIRED || s->failed)
+	if (s->d.standing != CORE_PAIRED || s->failed)
 		return false;
-	if (s->role == VC_PRIMARY)
-		return link_hopeless(s) || s->phase == VC_SRC_WAIT;
+	if (s->role == CORE_PRIMARY)
+		return link_hopeless(s) || s->phase == CORE_SRC_WAIT;
 	return s->want_promote && link_hopeless(s);
 }
 
-void gate_forget(struct vc_state *s)
+void gate_forget(struct core_state *s)
 {
 	s->consent = s->procdown = s->outdate_live = false;
-	s->stage = VC_S_EVIDENCE;
+	s->stage = CORE_S_EVIDENCE;
 	s->outdate_sent_ns = s->outdate_request = 0;
 }
 
 /* What allows this host to go on alone now. */
 struct evidence {
 	bool there;
-	enum vc_transition by;
-	enum vc_reason why;
+	enum core_transition by;
+	enum core_reason why;
 };
 
-static struct evidence evidence(const struct vc_state *s, uint64_t now)
+static struct evidence evidence(const struct core_state *s, uint64_t now)
 {
 	struct evidence none = {0};
 	if (!s->pairing)
 		return none;
 	if (s->consent)
-		return (struct evidence){true, VC_T_SOLO_BY_CONSENT, VC_R_ALONE_CONSENT};
+		return (struct evidence){true, CORE_TRANSITION_SOLO_BY_CONSENT,
+					 CORE_REASON_ALONE_CONSENT};
 	if (!has_token(s, now) || promise_binds(s, now))
 		return none;
 	if (s->procdown)
-		return (struct evidence){true, VC_T_SOLO_BY_PROCDOWN, VC_R_ALONE_PROCDOWN};
+		return (struct evidence){true, CORE_TRANSITION_SOLO_BY_PROCDOWN,
+					 CORE_REASON_ALONE_PROCDOWN};
 	if (peer_was_fenced(s))
-		return (struct evidence){true, VC_T_SOLO_BY_FENCE, VC_R_ALONE_FENCED};
+		return (struct evidence){true, CORE_TRANSITION_SOLO_BY_FENCE,
+					 CORE_REASON_ALONE_FENCED};
 	return none;
 }
 
-void fail_writes(struct step *x, enum vc_reason why)
+void fail_writes(struct step *x, enum core_reason why)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	if (!s->failed)
 		act_log_reason(x, why);
 	s->failed = true;
 	s->forgot = true; /* what was answered with an error is not sent again */
-	take_unless_there(x, VC_T_POLICY_FAILED);
+	take_unless_there(x, CORE_TRANSITION_POLICY_FAILED);
 }
 
 void vm_down(struct step *x)
 {
 	x->s->vm_down_due = true; /* until demoted: a master that comes later is told again */
 	x->s->paused = false;
-	act(x, VC_A_VM_DOWN);
+	act(x, CORE_ACTION_VM_DOWN);
 }
 
-void become_outdated(struct step *x, enum vc_transition by, enum vc_reason why)
+void become_outdated(struct step *x, enum core_transition by, enum core_reason why)
 {
-	struct vc_state *s = x->s;
-	take_unless_there(x, VC_T_UNCERTAIN_GIVEN);
+	struct core_state *s = x->s;
+	take_unless_there(x, CORE_TRANSITION_UNCERTAIN_GIVEN);
 	session_apart(x);
-	if (s->d.standing == VC_PAIRED) {
+	if (s->d.standing == CORE_PAIRED) {
 		take(x, by);
 		act_persist(x);
 		act_log_reason(x, why);
 	}
 	if (s->want_promote)
-		request_refuse_promote(x, -EPERM, VC_R_OUTDATED);
-	if (s->role != VC_SECONDARY) {
+		request_refuse_promote(x, -EPERM, CORE_REASON_OUTDATED);
+	if (s->role != CORE_SECONDARY) {
 		fail_writes(x, why);
 		vm_down(x);
 	}
@@ -123,104 +126,105 @@ void become_outdated(struct step *x, enum vc_transition by, enum vc_reason why)
 
 /* Async: what the peer acknowledged and had not sent yet is not here, unless it left having sent
  * all. That it steps back, asked over another path, says nothing of what the link still owes. */
-unsigned tail_flag(const struct vc_state *s, enum vc_transition by)
+unsigned tail_flag(const struct core_state *s, enum core_transition by)
 {
-	bool may_lack = vc_eralog_last_writer(&s->d.log) == peer_slot(s);
-	return mode_ahead(s) && by != VC_T_SOLO_BY_LEAVE && may_lack ? VC_ERA_TAIL : 0;
+	bool may_lack = core_eralog_last_writer(&s->d.log) == peer_slot(s);
+	return mode_ahead(s) && by != CORE_TRANSITION_SOLO_BY_LEAVE && may_lack ? CORE_ERA_TAIL : 0;
 }
 
-void go_solo(struct step *x, enum vc_transition by, enum vc_reason why)
+void go_solo(struct step *x, enum core_transition by, enum core_reason why)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	unsigned self = s->config.slot;
 	unsigned tail = tail_flag(s, by);
-	if (!vc_eralog_append(&s->d.log, draw_random(x), self, 1u << self, tail)) {
-		act_log_reason(x, VC_R_LOG_FULL);
+	if (!core_eralog_append(&s->d.log, draw_random(x), self, 1u << self, tail)) {
+		act_log_reason(x, CORE_REASON_LOG_FULL);
 		return;
 	}
 	session_apart(x);
-	act(x, VC_A_STREAM_END);
+	act(x, CORE_ACTION_STREAM_END);
 	s->forgot = true;
 	take(x, by);
-	take_unless_there(x, VC_T_UNCERTAIN_SOLO);
+	take_unless_there(x, CORE_TRANSITION_UNCERTAIN_SOLO);
 	gate_forget(s);
 	s->lost_since_ns = 0;
 	bool unproven = s->unproven;
 	s->unproven = false;
-	act(x, VC_A_FLUSH);
-	act(x, VC_A_FOLD);
+	act(x, CORE_ACTION_FLUSH);
+	act(x, CORE_ACTION_FOLD);
 	act_persist(x);
 	act_log_reason(x, why);
-	if (unproven && by == VC_T_SOLO_BY_CONSENT)
-		act_log_reason(x, VC_R_LINK_USELESS);
+	if (unproven && by == CORE_TRANSITION_SOLO_BY_CONSENT)
+		act_log_reason(x, CORE_REASON_LINK_USELESS);
 	if (tail)
-		act_log_reason(x, VC_R_TAIL_LEFT);
-	if (s->role == VC_PRIMARY && !s->failed)
-		take_unless_there(x, VC_T_POLICY_SOLO);
+		act_log_reason(x, CORE_REASON_TAIL_LEFT);
+	if (s->role == CORE_PRIMARY && !s->failed)
+		take_unless_there(x, CORE_TRANSITION_POLICY_SOLO);
 }
 
-static bool may_consent(const struct vc_state *s, uint64_t pairing)
+static bool may_consent(const struct core_state *s, uint64_t pairing)
 {
-	bool data_ok = s->d.standing != VC_SOLO;
-	return data_ok && pairing == s->pairing && s->role != VC_PRIMARY &&
-	       s->role != VC_DEMOTING && !s->outdate_live;
+	bool data_ok = s->d.standing != CORE_SOLO;
+	return data_ok && pairing == s->pairing && s->role != CORE_PRIMARY &&
+	       s->role != CORE_DEMOTING && !s->outdate_live;
 }
 
 static void on_outdate(struct step *x, uint64_t pairing, uint64_t request)
 {
 	if (!may_consent(x->s, pairing)) {
-		act_cpg(x, VC_M_REFUSED, pairing, request);
+		act_cpg(x, CORE_MSG_REFUSED, pairing, request);
 		return;
 	}
-	if (x->s->d.standing == VC_PAIRED)
-		become_outdated(x, VC_T_OUTDATED_BY_CONSENT,
-				VC_R_CONSENTED); /* durable before the answer */
+	if (x->s->d.standing == CORE_PAIRED)
+		become_outdated(x, CORE_TRANSITION_OUTDATED_BY_CONSENT,
+				CORE_REASON_CONSENTED); /* durable before the answer */
 	else
 		/* a resync whose end is under way must not end it now (TRAPS 3) */
 		session_apart(x);
-	act_cpg(x, VC_M_OUTDATED, pairing, request);
+	act_cpg(x, CORE_MSG_OUTDATED, pairing, request);
 }
 
-void gate_on_msg(struct step *x, bool own, const struct vc_msg *msg)
+void gate_on_msg(struct step *x, bool own, const struct core_msg *msg)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	bool current = s->pairing && msg->pairing == s->pairing;
-	if (msg->type == VC_M_PING) {
+	if (msg->type == CORE_MSG_PING) {
 		struct evidence e = evidence(s, x->now);
-		if (own && s->stage == VC_S_ROUNDTRIP && msg->pairing == s->ping_nonce &&
+		if (own && s->stage == CORE_S_ROUNDTRIP && msg->pairing == s->ping_nonce &&
 		    gate_needed(s) && e.there)
 			go_solo(x, e.by, e.why);
-	} else if (msg->type == VC_M_OUTDATE) {
+	} else if (msg->type == CORE_MSG_OUTDATE) {
 		if (!own)
 			on_outdate(x, msg->pairing, msg->request);
 		else if (current && s->outdate_sent_ns)
 			s->outdate_live = true; /* from here a crossed request is refused */
-	} else if (msg->type == VC_M_OUTDATED && !own && current && s->d.standing == VC_PAIRED &&
+	} else if (msg->type == CORE_MSG_OUTDATED && !own && current &&
+		   s->d.standing == CORE_PAIRED &&
 		   (msg->request == 0 ? s->certain : msg->request == s->outdate_request)) {
 		/* An answer to a request from before a resync ended says nothing now (TRAPS 10);
 		 * nor does the peer's disk error to a host that this pairing has not made whole
 		 * (S8). */
 		s->consent = true;
-		if (s->phase == VC_INSYNC || s->phase == VC_LOST)
+		if (s->phase == CORE_INSYNC || s->phase == CORE_LOST)
 			session_apart(x); /* the peer's link is closed, whether noticed or not */
-	} else if (msg->type == VC_M_REFUSED && !own && current) {
+	} else if (msg->type == CORE_MSG_REFUSED && !own && current) {
 		s->outdate_live = false;
 	}
 }
 
-void gate_on_peer_gone(struct step *x, enum vc_departure how)
+void gate_on_peer_gone(struct step *x, enum core_departure how)
 {
-	struct vc_state *s = x->s;
-	bool node = how == VC_LEFT_NODEDOWN;
-	act_log_reason(x, node ? VC_R_PEER_GONE_NODE : VC_R_PEER_GONE_DAEMON);
+	struct core_state *s = x->s;
+	bool node = how == CORE_LEFT_NODEDOWN;
+	act_log_reason(x, node ? CORE_REASON_PEER_GONE_NODE : CORE_REASON_PEER_GONE_DAEMON);
 	if (node)
 		s->split = true;
 	else
 		s->procdown = !s->split; /* with its place in the group its worker lost its token */
 	/* A worker without master still mirrors over the link: its host's corosync or vmtwind may
 	 * be stopped for long. */
-	bool mirrors =
-	    s->link_up && (s->phase == VC_INSYNC || s->phase == VC_SOURCE || s->phase == VC_TARGET);
+	bool mirrors = s->link_up && (s->phase == CORE_INSYNC || s->phase == CORE_SOURCE ||
+				      s->phase == CORE_TARGET);
 	if (node || !mirrors)
 		session_apart(x);
 }
@@ -230,9 +234,9 @@ void gate_on_peer_gone(struct step *x, enum vc_departure how)
  * both have agreed, by what each said of itself in this pairing, that its copy is the one to go on
  * with: only the link is missing.
  */
-static bool may_ask_consent(const struct vc_state *s, uint64_t now)
+static bool may_ask_consent(const struct core_state *s, uint64_t now)
 {
-	return has_token(s, now) || (s->phase == VC_LINKING && !s->resuming && s->sender &&
+	return has_token(s, now) || (s->phase == CORE_LINKING && !s->resuming && s->sender &&
 				     s->attached && now < s->lease_end_ns);
 }
 
@@ -240,7 +244,7 @@ static bool may_ask_consent(const struct vc_state *s, uint64_t now)
  * (docs/internals/PROTOCOL.md). */
 static void press(struct step *x)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	uint64_t waited = x->now - s->lost_since_ns;
 	if (!s->quorate || !s->peer_member || !may_ask_consent(s, x->now))
 		return;
@@ -248,12 +252,12 @@ static void press(struct step *x)
 	 * isolated one, and would have the side shot that goes on. */
 	if (s->peer_dropped)
 		return;
-	if (waited < VC_RECONNECT_MS * VT_NS_PER_MS)
+	if (waited < CORE_RECONNECT_MS * VT_NS_PER_MS)
 		return;
 	if (s->peer_master && s->outdate_sent_ns == 0) {
 		s->outdate_sent_ns = x->now;
 		s->outdate_request = draw_random(x);
-		act_cpg(x, VC_M_OUTDATE, s->pairing, s->outdate_request);
+		act_cpg(x, CORE_MSG_OUTDATE, s->pairing, s->outdate_request);
 		return;
 	}
 	if (!has_token(s, x->now)) /* what the fencer says would be no evidence for us */
@@ -263,24 +267,24 @@ static void press(struct step *x)
 		return;
 	/* The count may be older than the request: the peer has its time to answer in any case. */
 	uint64_t answer_ns = s->config.outdate_timeout_ms * VT_NS_PER_MS;
-	if (waited < VC_RECONNECT_MS * VT_NS_PER_MS + answer_ns ||
+	if (waited < CORE_RECONNECT_MS * VT_NS_PER_MS + answer_ns ||
 	    (s->outdate_sent_ns && x->now - s->outdate_sent_ns < answer_ns))
 		return;
-	if (s->fence_asked_ns && x->now - s->fence_asked_ns < VC_FENCE_AGAIN_MS * VT_NS_PER_MS)
+	if (s->fence_asked_ns && x->now - s->fence_asked_ns < CORE_FENCE_AGAIN_MS * VT_NS_PER_MS)
 		return;
 	s->fence_asked_ns = x->now;
-	act_log_reason(x, VC_R_FENCE_ASKED);
-	act(x, VC_A_FENCE_PEER);
+	act_log_reason(x, CORE_REASON_FENCE_ASKED);
+	act(x, CORE_ACTION_FENCE_PEER);
 }
 
 void gate_advance(struct step *x)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	if (!gate_needed(s)) {
-		s->unproven &= s->phase == VC_INSYNC && s->role == VC_PRIMARY && !s->failed;
+		s->unproven &= s->phase == CORE_INSYNC && s->role == CORE_PRIMARY && !s->failed;
 		if (!s->unproven)
 			s->lost_since_ns = 0;
-		s->stage = VC_S_EVIDENCE;
+		s->stage = CORE_S_EVIDENCE;
 		return;
 	}
 	if (s->lost_since_ns == 0) {
@@ -288,38 +292,38 @@ void gate_advance(struct step *x)
 		s->outdate_sent_ns = s->outdate_request = 0;
 		s->outdate_live = false;
 	}
-	if (s->role == VC_PRIMARY && x->now < s->fail_until_ns) {
-		fail_writes(x, VC_R_FAILED_HELD);
+	if (s->role == CORE_PRIMARY && x->now < s->fail_until_ns) {
+		fail_writes(x, CORE_REASON_FAILED_HELD);
 		return;
 	}
 	if (!s->attached)
 		return;
 	if (!evidence(s, x->now).there) {
-		s->stage = VC_S_EVIDENCE;
+		s->stage = CORE_S_EVIDENCE;
 		press(x);
-	} else if (s->stage == VC_S_EVIDENCE) {
-		s->stage = VC_S_ROUNDTRIP;
+	} else if (s->stage == CORE_S_EVIDENCE) {
+		s->stage = CORE_S_ROUNDTRIP;
 		s->ping_nonce = draw_random(x);
-		act_cpg(x, VC_M_PING, s->ping_nonce, 0);
+		act_cpg(x, CORE_MSG_PING, s->ping_nonce, 0);
 	}
 }
 
 void gate_lease(struct step *x)
 {
-	struct vc_state *s = x->s;
-	bool writes = s->role != VC_SECONDARY && !s->failed;
-	if (s->d.standing != VC_PAIRED || x->now < s->lease_end_ns || !(s->certain || writes))
+	struct core_state *s = x->s;
+	bool writes = s->role != CORE_SECONDARY && !s->failed;
+	if (s->d.standing != CORE_PAIRED || x->now < s->lease_end_ns || !(s->certain || writes))
 		return;
 	/* Not only the token goes (TRAPS 4): link closed, VM halted, pairing anew. Unless the peer
 	 * lets this host go on. */
-	take_unless_there(x, VC_T_UNCERTAIN_LEASE);
+	take_unless_there(x, CORE_TRANSITION_UNCERTAIN_LEASE);
 	if (writes && promise_counts(s, x->now))
 		return;
-	if (!writes && s->phase == VC_INSYNC && s->link_up && promise_binds(s, x->now))
+	if (!writes && s->phase == CORE_INSYNC && s->link_up && promise_binds(s, x->now))
 		return; /* the peer's VM lives by this link */
 	session_apart(x);
 	if (s->want_promote)
-		request_refuse_promote(x, -EAGAIN, VC_R_NO_QUORUM);
-	if (writes && s->role != VC_SECONDARY)
+		request_refuse_promote(x, -EAGAIN, CORE_REASON_NO_QUORUM);
+	if (writes && s->role != CORE_SECONDARY)
 		pause_at_lease_end(x);
 }

@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct vc_guard {
+struct core_guard {
 	bool armed;	 /* the guard was requested, and not withdrawn since */
 	bool self_fence; /* the host ends itself actively, not only by the watchdog */
 	bool ending;	 /* the host is being ended already */
@@ -22,36 +22,36 @@ struct vc_guard {
 	uint64_t grace_ns;
 };
 
-enum vc_guard_act {
-	VC_GUARD_FEED = 1,   /* feed the watchdog, if there is one */
-	VC_GUARD_STARVE = 2, /* stop feeding it, so that it fires before the lease is over */
-	VC_GUARD_END = 4     /* the host ends itself now */
+enum core_guard_act {
+	CORE_GUARD_FEED = 1,   /* feed the watchdog, if there is one */
+	CORE_GUARD_STARVE = 2, /* stop feeding it, so that it fires before the lease is over */
+	CORE_GUARD_END = 4     /* the host ends itself now */
 };
 
 /* Proofs come every second. While the last is younger than this, the watchdog is always fed. */
-#define VC_GUARD_FRESH_MS 2000
+#define CORE_GUARD_FRESH_MS 2000
 
 /*
- * Returns what the host must do now, as a bit mask of enum vc_guard_act, or 0 while the host is
+ * Returns what the host must do now, as a bit mask of enum core_guard_act, or 0 while the host is
  * already being ended. It is called twice a second.
  */
-unsigned vc_guard(const struct vc_guard *g, uint64_t now_ns);
+unsigned core_guard(const struct core_guard *g, uint64_t now_ns);
 /*
  * Returns true if a watchdog with this timeout can be starved early enough, that is, if the timeout
  * is at most half of own_ns, the usable part of the lease.
  */
-bool vc_guard_watchdog_fits(uint64_t watchdog_ns, uint64_t own_ns);
+bool core_guard_watchdog_fits(uint64_t watchdog_ns, uint64_t own_ns);
 /*
  * Returns true if the lease from the last proof, which an earlier run may have received, has
  * expired, or would expire before a watchdog armed now fires. Returns false if there is no proof.
  */
-bool vc_guard_overdue(const struct vc_guard *g, uint64_t now_ns);
+bool core_guard_overdue(const struct core_guard *g, uint64_t now_ns);
 
 /*
  * Returns the lease that other hosts must wait for: lease_ms, raised if necessary to the shortest
  * lease that fits watchdog_ms, because a watchdog keeps its timeout when the lease gets shorter.
  * Returns 0 if lease_ms is 0.
  */
-uint32_t vc_guard_lease_ms(uint32_t lease_ms, uint32_t watchdog_ms);
+uint32_t core_guard_lease_ms(uint32_t lease_ms, uint32_t watchdog_ms);
 
 #endif

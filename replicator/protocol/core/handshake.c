@@ -14,21 +14,21 @@ enum verdict { V_RESUME, V_SELF, V_PEER, V_NONE };
 
 /* Either in the memory that the disk names, or flushed by a clean stop. Async: the last writer
  * knows best (docs/internals/PROTOCOL.md). */
-bool cache_survived(const struct vc_state *s)
+bool cache_survived(const struct core_state *s)
 {
 	uint8_t flushed[sizeof s->d.boot_id];
-	memset(flushed, VC_BOOT_FLUSHED, sizeof flushed);
+	memset(flushed, CORE_BOOT_FLUSHED, sizeof flushed);
 	if (memcmp(s->d.boot_id, flushed, sizeof flushed) == 0)
 		return true;
 	return mode_memory_survived(s);
 }
 
-static bool resumable(const struct vc_state *s)
+static bool resumable(const struct core_state *s)
 {
 	/* While it is being resumed too: what was said under one nonce stays so until the peer has
 	 * heard it. */
-	bool apart = s->phase == VC_APART || (s->phase == VC_LINKING && s->resuming);
-	return s->certain && s->d.standing == VC_PAIRED && s->pairing && !s->consent &&
+	bool apart = s->phase == CORE_APART || (s->phase == CORE_LINKING && s->resuming);
+	return s->certain && s->d.standing == CORE_PAIRED && s->pairing && !s->consent &&
 	       !s->procdown && apart && !s->failed && !s->forgot;
 }
 
@@ -39,7 +39,7 @@ static uint64_t mix(uint64_t a, uint64_t b)
 	return z ? z : 1;
 }
 
-static void fill_hello(const struct vc_state *s, struct vc_hello *h)
+static void fill_hello(const struct core_state *s, struct core_hello *h)
 {
 	memcpy(h->unit_id, s->d.unit_id, sizeof h->unit_id);
 	h->incarnation = s->config.incarnation;
@@ -60,95 +60,96 @@ static void fill_hello(const struct vc_state *s, struct vc_hello *h)
  * the peer came is seen to before anything is said (handshake_advance()), and without a word of
  * ours nothing is agreed.
  */
-static bool may_pair(const struct vc_state *s, uint64_t now)
+static bool may_pair(const struct core_state *s, uint64_t now)
 {
 	return s->attached && s->quorate && s->peer_member && s->peer_master && s->fence.known &&
 	       !s->fence.pending && !s->disk_failed && !s->leave_sent && now < s->lease_end_ns;
 }
 
-static bool wants_pair(const struct vc_state *s)
+static bool wants_pair(const struct core_state *s)
 {
-	return s->phase == VC_APART || s->phase == VC_LINKING ||
-	       (s->phase == VC_INSYNC && !s->certain);
+	return s->phase == CORE_APART || s->phase == CORE_LINKING ||
+	       (s->phase == CORE_INSYNC && !s->certain);
 }
 
 static void send_hello(struct step *x)
 {
-	struct vc_state *s = x->s;
-	struct vc_hello now = {0};
+	struct core_state *s = x->s;
+	struct core_hello now = {0};
 	fill_hello(s, &now);
 	now.nonce = s->mine.nonce ? s->mine.nonce : draw_random(x);
 	now.echo = s->theirs.nonce;
 	s->mine = now;
-	struct vc_msg *m = &act(x, VC_A_CPG_SEND)->u.msg;
-	m->type = VC_M_HELLO;
+	struct core_msg *m = &act(x, CORE_ACTION_CPG_SEND)->u.msg;
+	m->type = CORE_MSG_HELLO;
 	m->u.hello = now;
 }
 
 void handshake_changed(struct step *x)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	memset(&s->mine, 0, sizeof s->mine);
 	s->mine_delivered = false;
-	s->verdict = VC_R_NONE;
-	if (s->phase == VC_LINKING)
+	s->verdict = CORE_REASON_NONE;
+	if (s->phase == CORE_LINKING)
 		session_apart(x);
 }
 
 /* Among hosts whose logs do not tell: neither solo nor syncing (docs/internals/PROTOCOL.md, TRAPS
  * 13). */
-static enum verdict by_cache(unsigned self, const struct vc_hello *me, const struct vc_hello *peer)
+static enum verdict by_cache(unsigned self, const struct core_hello *me,
+			     const struct core_hello *peer)
 {
 	if (me->survived != peer->survived)
 		return me->survived ? V_SELF : V_PEER;
 	if (me->standing != peer->standing) /* paired knows more than outdated */
 		return me->standing > peer->standing ? V_SELF : V_PEER;
 	/* Later eras of one side only were never written in. */
-	const struct vc_era *last = vc_eralog_common(&me->log, &peer->log);
+	const struct core_era *last = core_eralog_common(&me->log, &peer->log);
 	return last && last->writer == self ? V_SELF : V_PEER;
 }
 
-static enum verdict only_if_complete(bool self, const struct vc_hello *source,
-				     const struct vc_hello *target, enum vc_reason *why)
+static enum verdict only_if_complete(bool self, const struct core_hello *source,
+				     const struct core_hello *target, enum core_reason *why)
 {
-	if (source->standing == VC_SYNCING)
-		*why = VC_R_NO_COMPLETE_COPY;
-	else if (target->standing == VC_SOLO)
-		*why = VC_R_DIVERGED;
+	if (source->standing == CORE_SYNCING)
+		*why = CORE_REASON_NO_COMPLETE_COPY;
+	else if (target->standing == CORE_SOLO)
+		*why = CORE_REASON_DIVERGED;
 	else
 		return self ? V_SELF : V_PEER;
 	return V_NONE;
 }
 
-static enum verdict equal_logs(unsigned self, const struct vc_hello *me,
-			       const struct vc_hello *peer, enum vc_reason *why)
+static enum verdict equal_logs(unsigned self, const struct core_hello *me,
+			       const struct core_hello *peer, enum core_reason *why)
 {
-	if (me->standing == VC_SOLO || peer->standing == VC_SOLO)
-		return me->standing == VC_SOLO ? V_SELF : V_PEER;
-	if (me->standing == VC_SYNCING && peer->standing == VC_SYNCING) {
-		*why = VC_R_NO_COMPLETE_COPY;
+	if (me->standing == CORE_SOLO || peer->standing == CORE_SOLO)
+		return me->standing == CORE_SOLO ? V_SELF : V_PEER;
+	if (me->standing == CORE_SYNCING && peer->standing == CORE_SYNCING) {
+		*why = CORE_REASON_NO_COMPLETE_COPY;
 		return V_NONE;
 	}
-	if (me->standing == VC_SYNCING || peer->standing == VC_SYNCING)
-		return me->standing == VC_SYNCING ? V_PEER : V_SELF;
+	if (me->standing == CORE_SYNCING || peer->standing == CORE_SYNCING)
+		return me->standing == CORE_SYNCING ? V_PEER : V_SELF;
 	return by_cache(self, me, peer);
 }
 
 /* A disk that was put back to an older state is nobody's source; if it may have been written to
  * since, the operator decides. */
-static enum verdict rolled_back(bool mine, const struct vc_hello *me, const struct vc_hello *peer,
-				enum vc_reason *why)
+static enum verdict rolled_back(bool mine, const struct core_hello *me,
+				const struct core_hello *peer, enum core_reason *why)
 {
-	const struct vc_hello *old = mine ? me : peer;
-	if (old->standing == VC_SOLO) {
-		*why = VC_R_ROLLED_BACK;
+	const struct core_hello *old = mine ? me : peer;
+	if (old->standing == CORE_SOLO) {
+		*why = CORE_REASON_ROLLED_BACK;
 		return V_NONE;
 	}
 	return mine ? only_if_complete(false, peer, me, why)
 		    : only_if_complete(true, me, peer, why);
 }
 
-static bool same_unit(const struct vc_hello *a, const struct vc_hello *b)
+static bool same_unit(const struct core_hello *a, const struct core_hello *b)
 {
 	static const uint8_t none[16];
 	return memcmp(a->unit_id, b->unit_id, 16) == 0 || memcmp(a->unit_id, none, 16) == 0 ||
@@ -156,48 +157,48 @@ static bool same_unit(const struct vc_hello *a, const struct vc_hello *b)
 }
 
 /* Whose data both go on with. Symmetric: the peer derives the mirror image. */
-static enum verdict judge(unsigned self, const struct vc_hello *me, const struct vc_hello *peer,
-			  enum vc_reason *why)
+static enum verdict judge(unsigned self, const struct core_hello *me, const struct core_hello *peer,
+			  enum core_reason *why)
 {
-	*why = VC_R_NONE;
+	*why = CORE_REASON_NONE;
 	if (!same_unit(me, peer)) {
-		*why = VC_R_UNRELATED;
+		*why = CORE_REASON_UNRELATED;
 		return V_NONE;
 	}
 	if (me->pairing && me->pairing == peer->pairing)
 		return V_RESUME;
-	bool old_here = vc_eralog_rolled_back(&me->log, &peer->log, self);
-	bool old_there = vc_eralog_rolled_back(&peer->log, &me->log, 1 - self);
+	bool old_here = core_eralog_rolled_back(&me->log, &peer->log, self);
+	bool old_there = core_eralog_rolled_back(&peer->log, &me->log, 1 - self);
 	if (old_here != old_there)
 		return rolled_back(old_here, me, peer, why);
-	if (me->standing == VC_SOLO && peer->standing == VC_SOLO) {
-		*why = VC_R_DIVERGED;
+	if (me->standing == CORE_SOLO && peer->standing == CORE_SOLO) {
+		*why = CORE_REASON_DIVERGED;
 		return V_NONE;
 	}
-	switch (vc_eralog_compare(&me->log, &peer->log)) {
-	case VC_A_AHEAD:
-	case VC_B_BLANK:
+	switch (core_eralog_compare(&me->log, &peer->log)) {
+	case CORE_ACTION_AHEAD:
+	case CORE_B_BLANK:
 		return only_if_complete(true, me, peer, why);
-	case VC_B_AHEAD:
-	case VC_A_BLANK:
+	case CORE_B_AHEAD:
+	case CORE_ACTION_BLANK:
 		return only_if_complete(false, peer, me, why);
-	case VC_SAME:
+	case CORE_SAME:
 		return equal_logs(self, me, peer, why);
-	case VC_BOTH_BLANK:
-		*why = VC_R_BOTH_BLANK;
+	case CORE_BOTH_BLANK:
+		*why = CORE_REASON_BOTH_BLANK;
 		return V_NONE;
-	case VC_UNRELATED:
-		*why = VC_R_UNRELATED;
+	case CORE_UNRELATED:
+		*why = CORE_REASON_UNRELATED;
 		return V_NONE;
-	case VC_FORK:
+	case CORE_FORK:
 		break;
 	}
-	*why = VC_R_DIVERGED;
+	*why = CORE_REASON_DIVERGED;
 	return V_NONE;
 }
 
 /* A new, empty second host learns which unit it belongs to from the first peer it meets. */
-static void adopt_unit(struct vc_state *s)
+static void adopt_unit(struct core_state *s)
 {
 	static const uint8_t none[16];
 	if (!s->sender && memcmp(s->d.unit_id, none, sizeof none) == 0)
@@ -206,11 +207,12 @@ static void adopt_unit(struct vc_state *s)
 
 /* That the peer is gone, or this host was restarted, mends no fork: its branch may hold what was
  * acknowledged last (S8, S9). */
-static void note_fork(struct step *x, enum vc_reason why)
+static void note_fork(struct step *x, enum core_reason why)
 {
-	struct vc_state *s = x->s;
-	bool fork = why == VC_R_DIVERGED || why == VC_R_UNRELATED || why == VC_R_ROLLED_BACK;
-	s->fork = fork ? why : VC_R_NONE;
+	struct core_state *s = x->s;
+	bool fork = why == CORE_REASON_DIVERGED || why == CORE_REASON_UNRELATED ||
+		    why == CORE_REASON_ROLLED_BACK;
+	s->fork = fork ? why : CORE_REASON_NONE;
 	if (s->d.fork == fork)
 		return;
 	s->d.fork = fork;
@@ -219,13 +221,13 @@ static void note_fork(struct step *x, enum vc_reason why)
 
 /* Only what both hosts' maps cover since the same moment may be skipped; equal eras alone say
  * nothing of it (TRAPS 12, 21). */
-static enum vc_scope scope_of(const struct vc_state *s)
+static enum core_scope scope_of(const struct core_state *s)
 {
-	bool old = vc_eralog_rolled_back(&s->mine.log, &s->theirs.log, s->config.slot) ||
-		   vc_eralog_rolled_back(&s->theirs.log, &s->mine.log, peer_slot(s));
+	bool old = core_eralog_rolled_back(&s->mine.log, &s->theirs.log, s->config.slot) ||
+		   core_eralog_rolled_back(&s->theirs.log, &s->mine.log, peer_slot(s));
 	bool covered =
 	    s->config.keeps_maps && s->mine.map_base && s->mine.map_base == s->theirs.map_base;
-	return covered && !old ? VC_SCOPE_MAPS : VC_SCOPE_ALL;
+	return covered && !old ? CORE_SCOPE_MAPS : CORE_SCOPE_ALL;
 }
 
 /*
@@ -234,15 +236,15 @@ static enum vc_scope scope_of(const struct vc_state *s)
  */
 static bool target_runs(struct step *x, enum verdict v)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	if (v == V_SELF)
-		return s->theirs.role != VC_SECONDARY;
-	if (v != V_PEER || s->mine.role == VC_SECONDARY)
+		return s->theirs.role != CORE_SECONDARY;
+	if (v != V_PEER || s->mine.role == CORE_SECONDARY)
 		return false;
-	if (s->role == VC_PROMOTING) {
-		take(x, VC_T_PROMOTION_GIVEN_UP); /* nothing was written yet */
-	} else if (s->role != VC_SECONDARY && !s->failed) {
-		fail_writes(x, VC_R_OUTDATED);
+	if (s->role == CORE_PROMOTING) {
+		take(x, CORE_TRANSITION_PROMOTION_GIVEN_UP); /* nothing was written yet */
+	} else if (s->role != CORE_SECONDARY && !s->failed) {
+		fail_writes(x, CORE_REASON_OUTDATED);
 		vm_down(x);
 	}
 	return true;
@@ -251,13 +253,13 @@ static bool target_runs(struct step *x, enum verdict v)
 /* Both have heard each other: the pairing exists from here. */
 static void agree(struct step *x)
 {
-	struct vc_state *s = x->s;
-	enum vc_reason why;
+	struct core_state *s = x->s;
+	enum core_reason why;
 	enum verdict v = judge(s->config.slot, &s->mine, &s->theirs, &why);
 	note_fork(x, why);
 	if (target_runs(x, v)) {
 		v = V_NONE;
-		why = VC_R_TARGET_RUNS;
+		why = CORE_REASON_TARGET_RUNS;
 	}
 	if (v == V_NONE) {
 		if (s->verdict != why)
@@ -265,16 +267,16 @@ static void agree(struct step *x)
 		s->verdict = why;
 		return;
 	}
-	if (s->phase == VC_INSYNC) {
+	if (s->phase == CORE_INSYNC) {
 		/* Our certainty is gone: this pairing replaces the old one. Its id is made of what
 		 * we said, which is forgotten with the old one. */
-		struct vc_hello mine = s->mine;
+		struct core_hello mine = s->mine;
 		session_apart(x);
 		s->mine = mine;
 		s->mine_delivered = true;
 	}
-	const struct vc_hello *low = s->config.slot == 0 ? &s->mine : &s->theirs;
-	const struct vc_hello *high = s->config.slot == 0 ? &s->theirs : &s->mine;
+	const struct core_hello *low = s->config.slot == 0 ? &s->mine : &s->theirs;
+	const struct core_hello *high = s->config.slot == 0 ? &s->theirs : &s->mine;
 	s->resuming = v == V_RESUME;
 	if (!s->resuming) {
 		s->pairing = mix(low->nonce, high->nonce);
@@ -296,50 +298,50 @@ static void agree(struct step *x)
 	s->pair_port = s->theirs.port;
 	s->pair_lease_ms =
 	    s->theirs.lease_ms > s->config.lease_ms ? s->theirs.lease_ms : s->config.lease_ms;
-	act_log_reason(x, VC_R_PEER_SEEN);
-	take(x, VC_T_AGREED);
-	struct vc_action *a = act(x, VC_A_LINK_ENABLE);
+	act_log_reason(x, CORE_REASON_PEER_SEEN);
+	take(x, CORE_TRANSITION_AGREED);
+	struct core_action *a = act(x, CORE_ACTION_LINK_ENABLE);
 	a->u.link.pairing = s->pairing;
 	a->u.link.peer_incarnation = s->pair_incarnation;
 	a->u.link.peer_port = s->pair_port;
 }
 
-static bool heard_each_other(const struct vc_state *s)
+static bool heard_each_other(const struct core_state *s)
 {
 	return s->mine.nonce && s->mine_delivered && s->theirs.echo == s->mine.nonce;
 }
 
-bool peer_sent_new_hello(const struct vc_state *s)
+bool peer_sent_new_hello(const struct core_state *s)
 {
 	return s->theirs.nonce && s->theirs.nonce != s->pair_nonce;
 }
 
-static bool in_use(const struct vc_state *s)
+static bool in_use(const struct core_state *s)
 {
 	/* A pairing that serves is not disturbed by a late hello of the same peer. But a peer that
 	 * says hello does not wait for the lost link any more. */
-	return s->phase != VC_APART && s->theirs.incarnation == s->pair_incarnation &&
-	       s->phase != VC_LINKING && !(s->phase == VC_LOST && peer_sent_new_hello(s)) &&
-	       !(s->phase == VC_INSYNC && !s->certain) && s->theirs.certain;
+	return s->phase != CORE_APART && s->theirs.incarnation == s->pair_incarnation &&
+	       s->phase != CORE_LINKING && !(s->phase == CORE_LOST && peer_sent_new_hello(s)) &&
+	       !(s->phase == CORE_INSYNC && !s->certain) && s->theirs.certain;
 }
 
 /* At once, whether or not a pairing follows: the peer went on without us, or our disk is an old
  * one. */
-static void see_log(struct step *x, const struct vc_eralog *log)
+static void see_log(struct step *x, const struct core_eralog *log)
 {
-	struct vc_state *s = x->s;
-	bool tail_here = mode_ahead(s) && vc_eralog_tail_of(&s->d.log, log) == s->config.slot;
-	if (vc_eralog_rolled_back(&s->d.log, log, s->config.slot))
-		become_outdated(x, VC_T_OUTDATED_BY_ROLLBACK, VC_R_ROLLED_BACK);
-	else if (vc_eralog_compare(&s->d.log, log) == VC_B_AHEAD)
-		become_outdated(x, VC_T_OUTDATED_BY_SIGHT, VC_R_SAW_SOLO);
+	struct core_state *s = x->s;
+	bool tail_here = mode_ahead(s) && core_eralog_tail_of(&s->d.log, log) == s->config.slot;
+	if (core_eralog_rolled_back(&s->d.log, log, s->config.slot))
+		become_outdated(x, CORE_TRANSITION_OUTDATED_BY_ROLLBACK, CORE_REASON_ROLLED_BACK);
+	else if (core_eralog_compare(&s->d.log, log) == CORE_B_AHEAD)
+		become_outdated(x, CORE_TRANSITION_OUTDATED_BY_SIGHT, CORE_REASON_SAW_SOLO);
 	if (tail_here)
-		act_log_reason(x, VC_R_TAIL_HERE);
+		act_log_reason(x, CORE_REASON_TAIL_HERE);
 }
 
-void handshake_on_hello(struct step *x, bool own, uint64_t sender, const struct vc_hello *hello)
+void handshake_on_hello(struct step *x, bool own, uint64_t sender, const struct core_hello *hello)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	(void)sender;
 	if (own) {
 		if (hello->nonce == s->mine.nonce)
@@ -348,15 +350,15 @@ void handshake_on_hello(struct step *x, bool own, uint64_t sender, const struct 
 	}
 	bool is_new_hello = hello->nonce != s->theirs.nonce;
 	s->theirs = *hello;
-	if (s->d.standing == VC_PAIRED &&
+	if (s->d.standing == CORE_PAIRED &&
 	    memcmp(hello->unit_id, s->d.unit_id, sizeof hello->unit_id) == 0)
 		see_log(x, &hello->log);
 	if (in_use(s) && hello->incarnation == s->pair_incarnation)
 		return;
-	if (s->phase == VC_LINKING && !is_new_hello)
+	if (s->phase == CORE_LINKING && !is_new_hello)
 		return;
-	if (s->phase == VC_LINKING || (s->phase != VC_APART && s->phase != VC_INSYNC) ||
-	    (s->phase == VC_INSYNC && !hello->certain && s->certain))
+	if (s->phase == CORE_LINKING || (s->phase != CORE_APART && s->phase != CORE_INSYNC) ||
+	    (s->phase == CORE_INSYNC && !hello->certain && s->certain))
 		session_apart(x); /* the peer starts anew: what we agreed on is void */
 	if (heard_each_other(s) && may_pair(s, x->now) && wants_pair(s))
 		agree(x);
@@ -364,31 +366,31 @@ void handshake_on_hello(struct step *x, bool own, uint64_t sender, const struct 
 
 void handshake_advance(struct step *x)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	if (!s->attached || !s->peer_master)
 		return;
-	if (s->phase == VC_LOST && !s->certain)
+	if (s->phase == CORE_LOST && !s->certain)
 		session_apart(x); /* the link alone can't make it certain again */
 	if (!wants_pair(s))
 		return;
 	if (!s->fence.known || s->fence.read_ns < s->peer_since_ns) {
-		if (x->e->type == VC_E_TICK || x->e->type == VC_E_GROUP)
-			act(x, VC_A_ASK_FENCE);
+		if (x->e->type == CORE_EVENT_TICK || x->e->type == CORE_EVENT_GROUP)
+			act(x, CORE_ACTION_ASK_FENCE);
 		return;
 	}
 	if (!may_pair(s, x->now))
 		return;
 	/* What we said must still be so; otherwise it is said anew under another nonce. */
-	struct vc_hello now = {0};
+	struct core_hello now = {0};
 	fill_hello(s, &now);
 	now.nonce = s->mine.nonce;
 	now.echo = s->mine.echo;
 	/* NOLINTNEXTLINE(bugprone-suspicious-memory-comparison): both are zeroed */
-	if (s->mine.nonce && s->phase != VC_LINKING && memcmp(&now, &s->mine, sizeof now) != 0)
+	if (s->mine.nonce && s->phase != CORE_LINKING && memcmp(&now, &s->mine, sizeof now) != 0)
 		handshake_changed(x);
 	if (!s->mine.nonce || (s->theirs.nonce && s->mine.echo != s->theirs.nonce))
 		send_hello(x);
 	/* The peer's answer may have come while we were not allowed to pair. */
-	else if (s->phase != VC_LINKING && heard_each_other(s))
+	else if (s->phase != CORE_LINKING && heard_each_other(s))
 		agree(x);
 }

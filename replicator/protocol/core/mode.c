@@ -19,7 +19,7 @@ static enum vt_mode known(uint64_t mode)
 	return mode < VT_MODES ? (enum vt_mode)mode : VT_SYNC;
 }
 
-static enum vt_mode stricter(const struct vc_state *s, uint64_t theirs)
+static enum vt_mode stricter(const struct core_state *s, uint64_t theirs)
 {
 	/* An older release never says flush, and would take it for sync as an answer. */
 	if ((known(theirs) == VT_FLUSH) != (s->config.mode == VT_FLUSH))
@@ -28,7 +28,7 @@ static enum vt_mode stricter(const struct vc_state *s, uint64_t theirs)
 }
 
 /* The page cache, which lasts as long as the boot; or this very process. */
-static void memory_id(const struct vc_state *s, bool process, uint8_t id[16])
+static void memory_id(const struct core_state *s, bool process, uint8_t id[16])
 {
 	memcpy(id, s->config.boot_id, 16);
 	if (!process)
@@ -37,57 +37,57 @@ static void memory_id(const struct vc_state *s, bool process, uint8_t id[16])
 	memset(id + 8, 0x5e, 8);
 }
 
-bool vc_may_lack(const struct vc_state *s)
+bool core_may_lack(const struct core_state *s)
 {
-	return s->d.standing == VC_PAIRED && tail_flag(s, VC_T_SOLO_BY_FENCE) != 0;
+	return s->d.standing == CORE_PAIRED && tail_flag(s, CORE_TRANSITION_SOLO_BY_FENCE) != 0;
 }
 
 /* The other host goes alone only once this one's lease is over, or its own promise. */
-uint64_t vc_ahead_until(const struct vc_state *s)
+uint64_t core_ahead_until(const struct core_state *s)
 {
 	uint64_t lease_ns = s->certain ? s->lease_end_ns : 0;
-	if (!vc_lags(s->pair_mode))
+	if (!core_lags(s->pair_mode))
 		return 0;
 	return lease_ns > s->promise_end_ns ? lease_ns : s->promise_end_ns;
 }
 
-enum vc_reason vc_stricter_reason(enum vt_mode wanted)
+enum core_reason core_stricter_reason(enum vt_mode wanted)
 {
 	if (wanted == VT_FLUSH)
-		return VC_R_MODE_NOT_FLUSH;
-	return wanted == VT_ASYNC ? VC_R_MODE_NOT_ASYNC : VC_R_MODE_STRICTER;
+		return CORE_REASON_MODE_NOT_FLUSH;
+	return wanted == VT_ASYNC ? CORE_REASON_MODE_NOT_ASYNC : CORE_REASON_MODE_STRICTER;
 }
 
-void mode_note_memory(struct vc_state *s)
+void mode_note_memory(struct core_state *s)
 {
 	memory_id(s, s->in_memory, s->d.boot_id);
 	if (s->pair_mode == VT_ASYNC)
-		memset(s->d.boot_id + 8, VC_BOOT_AHEAD, 8);
+		memset(s->d.boot_id + 8, CORE_BOOT_AHEAD, 8);
 }
 
-bool vc_ran_ahead(const struct vc_durable *d)
+bool core_ran_ahead(const struct core_durable *d)
 {
 	uint8_t ahead[8];
-	memset(ahead, VC_BOOT_AHEAD, sizeof ahead);
+	memset(ahead, CORE_BOOT_AHEAD, sizeof ahead);
 	return memcmp(d->boot_id + 8, ahead, sizeof ahead) == 0;
 }
 
-bool mode_ahead(const struct vc_state *s)
+bool mode_ahead(const struct core_state *s)
 {
-	return vc_ran_ahead(&s->d);
+	return core_ran_ahead(&s->d);
 }
 
-bool mode_has_tail(const struct vc_state *s)
+bool mode_has_tail(const struct core_state *s)
 {
 	return mode_ahead(s) || s->pair_mode == VT_FLUSH;
 }
 
-bool mode_memory_survived(const struct vc_state *s)
+bool mode_memory_survived(const struct core_state *s)
 {
 	uint8_t boot[16], process[16];
 	/* Async: what the last writer has flushed is the newest, whatever became of its cache. */
 	if (mode_ahead(s))
-		return vc_eralog_last_writer(&s->d.log) == s->config.slot ||
+		return core_eralog_last_writer(&s->d.log) == s->config.slot ||
 		       memcmp(s->d.boot_id, s->config.boot_id, 8) == 0;
 	memory_id(s, false, boot);
 	memory_id(s, true, process);
@@ -112,17 +112,17 @@ void mode_put_in_msg(struct step *x)
 static void log_if_stricter(struct step *x)
 {
 	if (x->s->pair_mode < x->s->config.mode)
-		act_log_reason(x, vc_stricter_reason(x->s->config.mode));
+		act_log_reason(x, core_stricter_reason(x->s->config.mode));
 }
 
 /* Sender: acknowledges writes before the peer has them. */
 static void go_ahead(struct step *x)
 {
-	if (vc_lags(x->s->pair_mode) && x->s->sender && x->s->move.stage == VC_MOVE_NONE)
-		act(x, VC_A_MODE)->u.mode = x->s->pair_mode;
+	if (core_lags(x->s->pair_mode) && x->s->sender && x->s->move.stage == CORE_MOVE_NONE)
+		act(x, CORE_ACTION_MODE)->u.mode = x->s->pair_mode;
 }
 
-void mode_use_configured(struct vc_state *s)
+void mode_use_configured(struct core_state *s)
 {
 	s->pair_mode = s->config.mode;
 	s->in_memory = false;
@@ -131,7 +131,7 @@ void mode_use_configured(struct vc_state *s)
 
 void mode_receive(struct step *x, uint64_t theirs)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	bool was = s->in_memory;
 	s->pair_mode = stricter(s, theirs);
 	s->mode_asked = true; /* both files are known */
@@ -141,15 +141,15 @@ void mode_receive(struct step *x, uint64_t theirs)
 		return;
 	/* What was acknowledged in memory gets to the disk before a record says that the page cache
 	 * has it. */
-	act(x, VC_A_MODE)->u.mode = VT_SYNC;
-	act(x, VC_A_FLUSH);
+	act(x, CORE_ACTION_MODE)->u.mode = VT_SYNC;
+	act(x, CORE_ACTION_FLUSH);
 }
 
-void mode_received(struct step *x, enum vc_msg_type answer)
+void mode_received(struct step *x, enum core_msg_type answer)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	if (s->pair_mode == VT_SEMI)
-		act(x, VC_A_MODE)->u.mode = VT_SEMI;
+		act(x, CORE_ACTION_MODE)->u.mode = VT_SEMI;
 	act_link_msg(x, answer);
 	x->out->action[x->out->count - 1].u.msg.request = s->pair_mode;
 	log_if_stricter(x);
@@ -162,21 +162,21 @@ void mode_received(struct step *x, enum vc_msg_type answer)
  */
 static void record_mode(struct step *x)
 {
-	struct vc_state *s = x->s;
-	bool begins = s->pair_mode == VT_ASYNC, open = s->policy == VC_POLICY_PAIR;
+	struct core_state *s = x->s;
+	bool begins = s->pair_mode == VT_ASYNC, open = s->policy == CORE_POLICY_PAIR;
 	if (begins && open)
-		take(x, VC_T_POLICY_FROZEN);
+		take(x, CORE_TRANSITION_POLICY_FROZEN);
 	if (begins)
-		act(x, VC_A_FLUSH);
+		act(x, CORE_ACTION_FLUSH);
 	mode_note_memory(s);
 	act_persist(x);
 	if (begins && open)
-		take(x, VC_T_POLICY_PAIR);
+		take(x, CORE_TRANSITION_POLICY_PAIR);
 }
 
 void mode_agreed(struct step *x, uint64_t agreed)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	s->pair_mode = known(agreed);
 	s->mode_open = s->mode_closing = false;
 	if (mode_ahead(s) != (s->pair_mode == VT_ASYNC))
@@ -188,21 +188,21 @@ void mode_agreed(struct step *x, uint64_t agreed)
 void mode_resumed(struct step *x)
 {
 	/* An answer may have been lost, and the peer's disk already says that it has all. */
-	if (x->s->mode_open && vc_lags(x->s->pair_mode))
+	if (x->s->mode_open && core_lags(x->s->pair_mode))
 		x->s->pair_mode = VT_SYNC;
 	x->s->mode_asked = x->s->mode_open = x->s->mode_closing = false;
 	go_ahead(x);
 }
 
-static bool in_use(const struct vc_state *s)
+static bool in_use(const struct core_state *s)
 {
-	return s->phase == VC_INSYNC && s->link_up;
+	return s->phase == CORE_INSYNC && s->link_up;
 }
 
 void mode_go_on(struct step *x)
 {
-	const struct vc_state *s = x->s;
-	if (in_use(s) && s->role == VC_PRIMARY && !s->failed && !s->mode_open && !s->mode_closing)
+	const struct core_state *s = x->s;
+	if (in_use(s) && s->role == CORE_PRIMARY && !s->failed && !s->mode_open && !s->mode_closing)
 		go_ahead(x);
 }
 
@@ -212,38 +212,38 @@ void mode_go_on(struct step *x)
  */
 static void ask(struct step *x)
 {
-	struct vc_state *s = x->s;
-	s->mode_closing = vc_lags(s->pair_mode) && !s->mode_closing;
+	struct core_state *s = x->s;
+	s->mode_closing = core_lags(s->pair_mode) && !s->mode_closing;
 	if (s->mode_closing) {
-		act(x, VC_A_MODE)->u.mode = VT_SYNC;
+		act(x, CORE_ACTION_MODE)->u.mode = VT_SYNC;
 		return;
 	}
 	s->mode_open = true;
-	act_link_log(x, VC_M_ERA);
+	act_link_log(x, CORE_MSG_ERA);
 	mode_put_in_msg(x);
 }
 
 /* A question that is open reaches the peer after it said this, and is answered by its new file. */
 static void on_peer_mode_changed(struct step *x)
 {
-	if (in_use(x->s) && x->s->role == VC_PRIMARY && !x->s->mode_open && !x->s->mode_closing)
+	if (in_use(x->s) && x->s->role == CORE_PRIMARY && !x->s->mode_open && !x->s->mode_closing)
 		ask(x);
 }
 
-bool mode_on_msg(struct step *x, const struct vc_msg *msg)
+bool mode_on_msg(struct step *x, const struct core_msg *msg)
 {
-	struct vc_state *s = x->s;
-	bool answer = msg->type == VC_M_ERA_OK || msg->type == VC_M_ERA_NO;
+	struct core_state *s = x->s;
+	bool answer = msg->type == CORE_MSG_ERA_OK || msg->type == CORE_MSG_ERA_NO;
 	if (!answer || !s->link_up || msg->pairing != s->pairing)
 		return false;
-	if (msg->type == VC_M_ERA_NO && msg->request == VC_MODE_CHANGED) {
+	if (msg->type == CORE_MSG_ERA_NO && msg->request == CORE_MODE_CHANGED) {
 		on_peer_mode_changed(x);
 		return true;
 	}
-	if (!s->mode_open || s->phase != VC_INSYNC)
+	if (!s->mode_open || s->phase != CORE_INSYNC)
 		return false;
 	/* The link keeps the order: this belongs to the question, not to a later hand-over. */
-	if (msg->type == VC_M_ERA_OK)
+	if (msg->type == CORE_MSG_ERA_OK)
 		mode_agreed(x, msg->request);
 	else
 		mode_resumed(x); /* it was busy: asked again */
@@ -258,9 +258,9 @@ void mode_on_file(struct step *x)
 
 void mode_advance(struct step *x)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	if (s->mode_closing) {
-		if (in_use(s) && s->role == VC_PRIMARY && x->e->type == VC_E_TICK &&
+		if (in_use(s) && s->role == CORE_PRIMARY && x->e->type == CORE_EVENT_TICK &&
 		    !x->e->use.ahead)
 			ask(x);
 		return;
@@ -269,12 +269,12 @@ void mode_advance(struct step *x)
 	    s->config.mode == s->pair_mode && mode_ahead(s) == (s->pair_mode == VT_ASYNC);
 	if (!in_use(s) || s->mode_asked || s->mode_open || settled)
 		return;
-	if (s->role == VC_PRIMARY) {
+	if (s->role == CORE_PRIMARY) {
 		ask(x);
-	} else if (s->role == VC_SECONDARY && s->peer_modes) {
+	} else if (s->role == CORE_SECONDARY && s->peer_modes) {
 		/* An older release would take it for a refusal, and knows only sync anyway. */
 		s->mode_asked = true;
-		act_link_msg(x, VC_M_ERA_NO);
-		x->out->action[x->out->count - 1].u.msg.request = VC_MODE_CHANGED;
+		act_link_msg(x, CORE_MSG_ERA_NO);
+		x->out->action[x->out->count - 1].u.msg.request = CORE_MODE_CHANGED;
 	}
 }

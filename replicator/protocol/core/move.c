@@ -10,17 +10,17 @@
 #include "protocol/core/eralog.h"
 #include "protocol/core/internal.h"
 
-static bool connected(const struct vc_state *s)
+static bool connected(const struct core_state *s)
 {
-	return s->phase == VC_INSYNC && s->link_up;
+	return s->phase == CORE_INSYNC && s->link_up;
 }
 
-static bool is_healthy(const struct vc_state *s)
+static bool is_healthy(const struct core_state *s)
 {
 	return connected(s) && !s->failed && !s->disk_failed && !s->flawed && !s->want_stop;
 }
 
-static void send_move_msg(struct step *x, enum vc_msg_type type, uint64_t id)
+static void send_move_msg(struct step *x, enum core_msg_type type, uint64_t id)
 {
 	act_link_msg(x, type);
 	x->out->action[x->out->count - 1].u.msg.request = id;
@@ -30,17 +30,17 @@ static void answer_opens(struct step *x, bool granted)
 {
 	x->s->move.open_until_ns = 0;
 	x->s->move.asked = false;
-	act(x, VC_A_OPEN)->u.granted = granted;
+	act(x, CORE_ACTION_OPEN)->u.granted = granted;
 }
 
 /* ---- beginning and end ----------------------------------------------------------------------- */
 
-static void begin(struct step *x, enum vc_transition by, uint64_t id)
+static void begin(struct step *x, enum core_transition by, uint64_t id)
 {
-	x->s->move = (struct vc_move){
+	x->s->move = (struct core_move){
 	    .id = id,
 	    .changes = x->e->use.changes,
-	    .from_here = by == VC_T_MOVE_BEGUN,
+	    .from_here = by == CORE_TRANSITION_MOVE_BEGUN,
 	    .unannounced = true,
 	};
 	take(x, by);
@@ -48,72 +48,74 @@ static void begin(struct step *x, enum vc_transition by, uint64_t id)
 
 static void forget(struct step *x)
 {
-	struct vc_move *m = &x->s->move;
+	struct core_move *m = &x->s->move;
 	if (m->open_until_ns)
 		answer_opens(x, false);
 	m->id = m->until_ns = m->wanted_until_ns = 0;
 	m->changes = 0;
-	take(x, VC_T_MOVE_ENDED);
+	take(x, CORE_TRANSITION_MOVE_ENDED);
 	mode_go_on(x);
 }
 
 void move_end(struct step *x)
 {
-	if (x->s->move.stage == VC_MOVE_NONE)
+	if (x->s->move.stage == CORE_MOVE_NONE)
 		return;
 	if (connected(x->s))
-		send_move_msg(x, VC_M_REFUSE, x->s->move.id);
+		send_move_msg(x, CORE_MSG_REFUSE, x->s->move.id);
 	forget(x);
 }
 
-static enum vc_reason obstacle(const struct step *x)
+static enum core_reason obstacle(const struct step *x)
 {
-	const struct vc_state *s = x->s;
-	if (s->role != VC_PRIMARY || !x->e->use.writers)
-		return VC_R_MOVE_NO_WRITER;
+	const struct core_state *s = x->s;
+	if (s->role != CORE_PRIMARY || !x->e->use.writers)
+		return CORE_REASON_MOVE_NO_WRITER;
 	if (!is_healthy(s))
-		return VC_R_MOVE_APART;
-	return s->peer_hands_over ? VC_R_NONE : VC_R_MOVE_OLD_PEER;
+		return CORE_REASON_MOVE_APART;
+	return s->peer_hands_over ? CORE_REASON_NONE : CORE_REASON_MOVE_OLD_PEER;
 }
 
 void move_on_request(struct step *x)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	uint64_t id = x->e->u.move;
-	enum vc_reason why = id == 0 ? obstacle(x) : id == s->move.id ? VC_R_NONE : VC_R_MOVE_OVER;
-	if (why == VC_R_NONE && id == 0) {
+	enum core_reason why = id == 0		  ? obstacle(x)
+			       : id == s->move.id ? CORE_REASON_NONE
+						  : CORE_REASON_MOVE_OVER;
+	if (why == CORE_REASON_NONE && id == 0) {
 		move_end(x); /* one whose agent was killed */
-		begin(x, VC_T_MOVE_BEGUN, draw_random(x));
-		send_move_msg(x, VC_M_MOVE, s->move.id);
+		begin(x, CORE_TRANSITION_MOVE_BEGUN, draw_random(x));
+		send_move_msg(x, CORE_MSG_MOVE, s->move.id);
 		/* The peer catches up during the copy, not during the guest's pause. */
-		if (vc_lags(s->pair_mode))
-			act(x, VC_A_MODE)->u.mode = VT_SYNC;
+		if (core_lags(s->pair_mode))
+			act(x, CORE_ACTION_MODE)->u.mode = VT_SYNC;
 	}
-	if (why == VC_R_NONE)
-		s->move.until_ns = x->now + VC_MOVE_MS * VT_NS_PER_MS;
-	act_reply(x, VC_E_MOVE, why == VC_R_NONE ? 0 : -EAGAIN, why);
+	if (why == CORE_REASON_NONE)
+		s->move.until_ns = x->now + CORE_MOVE_MS * VT_NS_PER_MS;
+	act_reply(x, CORE_EVENT_MOVE, why == CORE_REASON_NONE ? 0 : -EAGAIN, why);
 }
 
 static void on_move(struct step *x, uint64_t id)
 {
-	struct vc_state *s = x->s;
-	if (s->role != VC_SECONDARY || s->want_promote || !is_healthy(s) || id == 0) {
-		send_move_msg(x, VC_M_REFUSE, id);
+	struct core_state *s = x->s;
+	if (s->role != CORE_SECONDARY || s->want_promote || !is_healthy(s) || id == 0) {
+		send_move_msg(x, CORE_MSG_REFUSE, id);
 		return;
 	}
 	move_end(x);
-	begin(x, VC_T_MOVE_ANNOUNCED, id);
-	act(x, VC_A_RECEIVE);
+	begin(x, CORE_TRANSITION_MOVE_ANNOUNCED, id);
+	act(x, CORE_ACTION_RECEIVE);
 }
 
 /* ---- the host that has the role -------------------------------------------------------------- */
 
 void move_on_closed(struct step *x)
 {
-	if (x->s->move.stage != VC_MOVE_COPYING)
+	if (x->s->move.stage != CORE_MOVE_COPYING)
 		return;
 	x->s->move.changes = x->e->u.changes;
-	take(x, VC_T_MOVE_CLOSED);
+	take(x, CORE_TRANSITION_MOVE_CLOSED);
 }
 
 static void step_down(struct step *x)
@@ -124,36 +126,36 @@ static void step_down(struct step *x)
 
 static void on_want(struct step *x, uint64_t id)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	if (id == 0) {
 		/* The cluster manager knows nothing of our role, so it will not demote us. */
-		if (s->role == VC_PRIMARY && s->move.unannounced && !x->e->use.writers &&
-		    s->move.stage == VC_MOVE_NONE)
+		if (s->role == CORE_PRIMARY && s->move.unannounced && !x->e->use.writers &&
+		    s->move.stage == CORE_MOVE_NONE)
 			step_down(x);
 	} else if (id != s->move.id) {
-		send_move_msg(x, VC_M_REFUSE, id);
+		send_move_msg(x, CORE_MSG_REFUSE, id);
 	} else if (!s->move.from_here || !s->move.open_until_ns) {
 		/* If both want it, the VM stays: the source has given the move up. */
-		if (s->move.open_until_ns && s->role == VC_SECONDARY)
+		if (s->move.open_until_ns && s->role == CORE_SECONDARY)
 			answer_opens(x, false);
-		s->move.wanted_until_ns = x->now + VC_HAND_OVER_MS * VT_NS_PER_MS;
+		s->move.wanted_until_ns = x->now + CORE_HAND_OVER_MS * VT_NS_PER_MS;
 	}
 }
 
 static void advance_give(struct step *x)
 {
-	struct vc_state *s = x->s;
-	struct vc_move *m = &s->move;
-	bool unused = m->stage == VC_MOVE_PAUSED && !x->e->use.writers && !x->e->use.ahead;
-	if (m->stage == VC_MOVE_DECIDED) {
+	struct core_state *s = x->s;
+	struct core_move *m = &s->move;
+	bool unused = m->stage == CORE_MOVE_PAUSED && !x->e->use.writers && !x->e->use.ahead;
+	if (m->stage == CORE_MOVE_DECIDED) {
 		move_end(x);
 	} else if (x->now >= m->wanted_until_ns) {
 		m->wanted_until_ns = 0;
-	} else if (unused && s->role == VC_PRIMARY) {
+	} else if (unused && s->role == CORE_PRIMARY) {
 		step_down(x);
-	} else if (unused && s->role == VC_SECONDARY) {
+	} else if (unused && s->role == CORE_SECONDARY) {
 		m->wanted_until_ns = 0;
-		send_move_msg(x, VC_M_GIVE, m->id);
+		send_move_msg(x, CORE_MSG_GIVE, m->id);
 	}
 }
 
@@ -161,11 +163,11 @@ static void advance_give(struct step *x)
 
 void move_on_open(struct step *x)
 {
-	struct vc_move *m = &x->s->move;
-	if (m->stage == VC_MOVE_NONE) {
-		answer_opens(x, x->s->role == VC_PRIMARY);
+	struct core_move *m = &x->s->move;
+	if (m->stage == CORE_MOVE_NONE) {
+		answer_opens(x, x->s->role == CORE_PRIMARY);
 	} else if (!m->open_until_ns) {
-		uint64_t limit_ms = m->from_here ? VC_WAY_BACK_MS : VC_HAND_OVER_MS;
+		uint64_t limit_ms = m->from_here ? CORE_WAY_BACK_MS : CORE_HAND_OVER_MS;
 		m->open_until_ns = x->now + limit_ms * VT_NS_PER_MS;
 		if (m->from_here)
 			m->wanted_until_ns = 0;
@@ -174,33 +176,33 @@ void move_on_open(struct step *x)
 
 static void on_give(struct step *x, uint64_t id)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	/* At once or never: it says that nothing was written until now. */
-	if (id == s->move.id && s->move.asked && s->role == VC_SECONDARY &&
+	if (id == s->move.id && s->move.asked && s->role == CORE_SECONDARY &&
 	    x->now < s->lease_end_ns)
 		request_ask_era(x);
 }
 
 static void advance_open(struct step *x)
 {
-	struct vc_state *s = x->s;
-	struct vc_move *m = &s->move;
-	if (s->role == VC_PRIMARY) {
+	struct core_state *s = x->s;
+	struct core_move *m = &s->move;
+	if (s->role == CORE_PRIMARY) {
 		answer_opens(x, true);
 	} else if (x->now >= m->open_until_ns) {
 		answer_opens(x, false);
-	} else if (s->role == VC_SECONDARY && !m->asked) {
+	} else if (s->role == CORE_SECONDARY && !m->asked) {
 		m->asked = true;
-		send_move_msg(x, VC_M_WANT, m->id);
+		send_move_msg(x, CORE_MSG_WANT, m->id);
 	}
 }
 
 void move_on_role_request(struct step *x)
 {
-	struct vc_state *s = x->s;
-	bool promote = x->e->type == VC_E_PROMOTE;
+	struct core_state *s = x->s;
+	bool promote = x->e->type == CORE_EVENT_PROMOTE;
 	bool own = promote && x->e->u.take;
-	if (promote && s->role == VC_PRIMARY) {
+	if (promote && s->role == CORE_PRIMARY) {
 		s->move.unannounced &= own;
 		return;
 	}
@@ -208,48 +210,48 @@ void move_on_role_request(struct step *x)
 	s->move.unannounced = own;
 	s->move.from_here = false;
 	if (promote && connected(s) && s->peer_hands_over)
-		send_move_msg(x, VC_M_WANT, 0);
+		send_move_msg(x, CORE_MSG_WANT, 0);
 }
 
 /* ---- for the rest of the core ---------------------------------------------------------------- */
 
-void move_on_msg(struct step *x, const struct vc_msg *msg)
+void move_on_msg(struct step *x, const struct core_msg *msg)
 {
-	if (msg->type == VC_M_MOVE)
+	if (msg->type == CORE_MSG_MOVE)
 		on_move(x, msg->request);
-	else if (msg->type == VC_M_WANT)
+	else if (msg->type == CORE_MSG_WANT)
 		on_want(x, msg->request);
-	else if (msg->type == VC_M_GIVE)
+	else if (msg->type == CORE_MSG_GIVE)
 		on_give(x, msg->request);
-	else if (x->s->move.stage != VC_MOVE_NONE && msg->request == x->s->move.id)
+	else if (x->s->move.stage != CORE_MOVE_NONE && msg->request == x->s->move.id)
 		forget(x);
 }
 
 void move_advance(struct step *x)
 {
-	struct vc_state *s = x->s;
-	struct vc_move *m = &s->move;
-	m->giving &= s->role == VC_DEMOTING;
+	struct core_state *s = x->s;
+	struct core_move *m = &s->move;
+	m->giving &= s->role == CORE_DEMOTING;
 	if (!is_healthy(s) || (m->from_here && !m->open_until_ns && x->now >= m->until_ns))
 		move_end(x);
-	if (m->stage == VC_MOVE_PAUSED && x->e->use.changes != m->changes)
-		take(x, VC_T_MOVE_WRITTEN);
+	if (m->stage == CORE_MOVE_PAUSED && x->e->use.changes != m->changes)
+		take(x, CORE_TRANSITION_MOVE_WRITTEN);
 	if (m->open_until_ns) {
 		advance_open(x);
-		if (s->role == VC_PRIMARY)
+		if (s->role == CORE_PRIMARY)
 			return; /* it has a writer now, which this event does not show */
 	}
 	if (m->wanted_until_ns)
 		advance_give(x);
 }
 
-bool vc_shuts_out_writers(const struct vc_state *s)
+bool core_shuts_out_writers(const struct core_state *s)
 {
-	return s->move.giving || (s->move.stage != VC_MOVE_NONE && s->role != VC_PRIMARY);
+	return s->move.giving || (s->move.stage != CORE_MOVE_NONE && s->role != CORE_PRIMARY);
 }
 
-bool vc_has_left(const struct vc_state *s)
+bool core_has_left(const struct core_state *s)
 {
-	return s->move.unannounced && s->move.from_here && s->role == VC_SECONDARY &&
-	       connected(s) && vc_eralog_last_writer(&s->d.log) == peer_slot(s);
+	return s->move.unannounced && s->move.from_here && s->role == CORE_SECONDARY &&
+	       connected(s) && core_eralog_last_writer(&s->d.log) == peer_slot(s);
 }

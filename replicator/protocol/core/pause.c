@@ -9,22 +9,22 @@
 
 static void end_guest(struct step *x)
 {
-	fail_writes(x, VC_R_LEASE_END);
+	fail_writes(x, CORE_REASON_LEASE_END);
 	vm_down(x);
 }
 
 void pause_at_lease_end(struct step *x)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	if (s->paused)
 		return;
-	if (s->role != VC_PRIMARY || !x->e->use.may_pause) {
+	if (s->role != CORE_PRIMARY || !x->e->use.may_pause) {
 		end_guest(x);
 		return;
 	}
 	s->paused = true;
-	act(x, VC_A_VM_PAUSE);
-	act_log_reason(x, VC_R_PAUSED);
+	act(x, CORE_ACTION_VM_PAUSE);
+	act_log_reason(x, CORE_REASON_PAUSED);
 }
 
 void pause_on_failed(struct step *x)
@@ -35,13 +35,13 @@ void pause_on_failed(struct step *x)
 
 void pause_advance(struct step *x)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	if (!s->paused)
 		return;
 	if (s->failed) {
 		vm_down(x);
-	} else if (s->policy == VC_POLICY_SOLO) {
+	} else if (s->policy == CORE_POLICY_SOLO) {
 		s->paused = false;
-		act(x, VC_A_VM_RESUME);
+		act(x, CORE_ACTION_VM_RESUME);
 	}
 }

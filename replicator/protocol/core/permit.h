@@ -15,46 +15,47 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct vc_state;
+struct core_state;
 
 /* After an upgrade, a worker may start a guard of the next release. So these numbers stay, and so
  * does the layout of the permit. */
-enum vc_permit_kind {
-	VC_PERMIT_NO_GUEST, /* the VM does not run on this host */
-	VC_PERMIT_ALONE,    /* it needs no lease, because the other host cannot take it over */
-	VC_PERMIT_LEASED,   /* it is paused when the lease ends */
-	VC_PERMIT_FAILED,   /* it has lost its disk, so it is ended when the lease ends */
-	VC_PERMIT_PAUSED,   /* the core has ordered its pause, and no proof renews the lease */
-	VC_PERMIT_REVOKED,  /* the core has ordered its end, and no proof renews the lease */
-	VC_PERMIT_KINDS
+enum core_permit_kind {
+	CORE_PERMIT_NO_GUEST, /* the VM does not run on this host */
+	CORE_PERMIT_ALONE,    /* it needs no lease, because the other host cannot take it over */
+	CORE_PERMIT_LEASED,   /* it is paused when the lease ends */
+	CORE_PERMIT_FAILED,   /* it has lost its disk, so it is ended when the lease ends */
+	CORE_PERMIT_PAUSED,   /* the core has ordered its pause, and no proof renews the lease */
+	CORE_PERMIT_REVOKED,  /* the core has ordered its end, and no proof renews the lease */
+	CORE_PERMIT_KINDS
 };
 
-struct vc_permit {
-	uint32_t kind; /* enum vc_permit_kind */
+struct core_permit {
+	uint32_t kind; /* enum core_permit_kind */
 	uint32_t lease_ms;
 	uint64_t lease_end_ns, promise_end_ns; /* as in the core: without the last tenth */
 };
 
-enum vc_guest_order { VC_GUEST_RUNS, VC_GUEST_PAUSES, VC_GUEST_ENDS };
+enum core_guest_order { CORE_GUEST_RUNS, CORE_GUEST_PAUSES, CORE_GUEST_ENDS };
 
-#define VC_PERMIT_FOR_EVER UINT64_MAX
+#define CORE_PERMIT_FOR_EVER UINT64_MAX
 
 /* Returns the permit that follows from the core's state. */
-struct vc_permit vc_permit_of(const struct vc_state *s);
+struct core_permit core_permit_of(const struct core_state *s);
 
 /* Replaces the guard's permit by the worker's next one. The proofs that the guard has counted stay
  * counted, because a worker that was blocked has yet to read them. */
-void vc_permit_replace(struct vc_permit *permit, const struct vc_permit *next);
+void core_permit_replace(struct core_permit *permit, const struct core_permit *next);
 /* Counts a proof of quorum, if it was sent before the lease had ended. In a gap between two proofs,
  * the other host may have taken over. */
-void vc_permit_prove(struct vc_permit *permit, uint64_t sent_ns);
+void core_permit_prove(struct core_permit *permit, uint64_t sent_ns);
 /* Records the end of the worker. Its guest can never write again, and the next worker does not know
  * of it. So it needs a lease from now on, even if this host was alone. */
-void vc_permit_orphan(struct vc_permit *permit, uint64_t now_ns);
+void core_permit_orphan(struct core_permit *permit, uint64_t now_ns);
 
-/* Returns the moment at which the guest must stand still, or VC_PERMIT_FOR_EVER. */
-uint64_t vc_permit_deadline_ns(const struct vc_permit *permit);
+/* Returns the moment at which the guest must stand still, or CORE_PERMIT_FOR_EVER. */
+uint64_t core_permit_deadline_ns(const struct core_permit *permit);
 /* Returns what the guard must do with the guest now. is_held: the guard has paused it. */
-enum vc_guest_order vc_permit_order(const struct vc_permit *permit, bool is_held, uint64_t now_ns);
+enum core_guest_order core_permit_order(const struct core_permit *permit, bool is_held,
+					uint64_t now_ns);
 
 #endif

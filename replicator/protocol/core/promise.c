@@ -14,27 +14,27 @@ static uint64_t bound_ns(uint32_t lease_ms)
 }
 
 /* The cluster ends the peer, or has: it is not kept alive here. */
-static bool doomed(const struct vc_state *s)
+static bool doomed(const struct core_state *s)
 {
 	return (s->fence.known && s->fence.pending) || fenced_since_pairing(s);
 }
 
 static void on_ask(struct step *x, uint64_t asked_ns)
 {
-	struct vc_state *s = x->s;
-	if (s->role != VC_SECONDARY || doomed(s))
+	struct core_state *s = x->s;
+	if (s->role != CORE_SECONDARY || doomed(s))
 		return; /* it asks again */
 	if (!promise_binds(s, x->now))
-		act_log_reason(x, VC_R_GAVE_PROMISE);
+		act_log_reason(x, CORE_REASON_GAVE_PROMISE);
 	s->promised_until_ns = x->now + bound_ns(s->d.lease_ms);
-	act_link_msg(x, VC_M_PROMISE);
+	act_link_msg(x, CORE_MSG_PROMISE);
 	x->out->action[x->out->count - 1].u.msg.request = asked_ns;
 }
 
-void promise_on_msg(struct step *x, const struct vc_msg *msg)
+void promise_on_msg(struct step *x, const struct core_msg *msg)
 {
-	struct vc_state *s = x->s;
-	if (msg->type == VC_M_ASK) {
+	struct core_state *s = x->s;
+	if (msg->type == CORE_MSG_ASK) {
 		on_ask(x, msg->request);
 		return;
 	}
@@ -43,31 +43,31 @@ void promise_on_msg(struct step *x, const struct vc_msg *msg)
 	if (msg->request > x->now || end <= s->promise_end_ns)
 		return;
 	if (!promise_counts(s, x->now))
-		act_log_reason(x, VC_R_HAS_PROMISE);
+		act_log_reason(x, CORE_REASON_HAS_PROMISE);
 	s->promise_end_ns = end;
 }
 
-bool promise_counts(const struct vc_state *s, uint64_t now)
+bool promise_counts(const struct core_state *s, uint64_t now)
 {
 	return now < s->promise_end_ns;
 }
 
-bool promise_binds(const struct vc_state *s, uint64_t now)
+bool promise_binds(const struct core_state *s, uint64_t now)
 {
 	return now < s->promised_until_ns;
 }
 
 void promise_advance(struct step *x)
 {
-	struct vc_state *s = x->s;
-	bool writes = (s->role == VC_PRIMARY || s->role == VC_DEMOTING) && !s->failed;
+	struct core_state *s = x->s;
+	bool writes = (s->role == CORE_PRIMARY || s->role == CORE_DEMOTING) && !s->failed;
 	uint64_t half_ns = s->d.lease_ms / 2 * VT_NS_PER_MS;
-	if (!writes || s->phase != VC_INSYNC || !s->link_up || !s->peer_promises ||
+	if (!writes || s->phase != CORE_INSYNC || !s->link_up || !s->peer_promises ||
 	    x->now + half_ns < s->lease_end_ns)
 		return;
-	if (s->asked_ns && x->now - s->asked_ns < VC_ASK_MS * VT_NS_PER_MS)
+	if (s->asked_ns && x->now - s->asked_ns < CORE_ASK_MS * VT_NS_PER_MS)
 		return;
 	s->asked_ns = x->now;
-	act_link_msg(x, VC_M_ASK);
+	act_link_msg(x, CORE_MSG_ASK);
 	x->out->action[x->out->count - 1].u.msg.request = x->now;
 }

@@ -1,25 +1,25 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "protocol/core/reason.h"
 
-static const char *const texts[VC_R_COUNT] = {
+static const char *const texts[CORE_REASON_COUNT] = {
 /* NOLINTNEXTLINE(bugprone-macro-parentheses): an initialiser */
-#define VC_X(name, text) [VC_R_##name] = text,
-    VC_REASONS(VC_X)
-#undef VC_X
+#define CORE_X(name, text) [CORE_REASON_##name] = text,
+    CORE_REASONS(CORE_X)
+#undef CORE_X
 };
 
-static const char *const names[VC_R_COUNT] = {
-#define VC_X(name, text) [VC_R_##name] = #name,
-    VC_REASONS(VC_X)
-#undef VC_X
+static const char *const names[CORE_REASON_COUNT] = {
+#define CORE_X(name, text) [CORE_REASON_##name] = #name,
+    CORE_REASONS(CORE_X)
+#undef CORE_X
 };
 
-const char *vc_reason_text(enum vc_reason reason)
+const char *core_reason_text(enum core_reason reason)
 {
-	return reason < VC_R_COUNT ? texts[reason] : "";
+	return reason < CORE_REASON_COUNT ? texts[reason] : "";
 }
 
-const char *vc_reason_name(enum vc_reason reason)
+const char *core_reason_name(enum core_reason reason)
 {
-	return reason < VC_R_COUNT ? names[reason] : "?";
+	return reason < CORE_REASON_COUNT ? names[reason] : "?";
 }

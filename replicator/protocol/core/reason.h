@@ -8,7 +8,7 @@
 #ifndef VMTWIN_PROTOCOL_CORE_REASON_H
 #define VMTWIN_PROTOCOL_CORE_REASON_H
 
-#define VC_REASONS(X)                                                                              \
+#define CORE_REASONS(X)                                                                            \
 	X(NONE, "")                                                                                \
 	X(STARTED, "started; waiting for %P to compare data")                                      \
 	X(STARTED_SOLO, "started; this host has the newest data and can run without %P")           \
@@ -150,16 +150,16 @@
 	X(MOVE_OLD_PEER, "the unit's worker on %P is of an older release")                         \
 	X(MOVE_OVER, "the data link was lost meanwhile, or %P has given the move up")
 
-enum vc_reason {
-#define VC_X(name, text) VC_R_##name,
-	VC_REASONS(VC_X)
-#undef VC_X
-	    VC_R_COUNT
+enum core_reason {
+#define CORE_X(name, text) CORE_REASON_##name,
+	CORE_REASONS(CORE_X)
+#undef CORE_X
+	    CORE_REASON_COUNT
 };
 
 /* Returns the reason's static text, with placeholders such as %P unexpanded, or "" if unknown. */
-const char *vc_reason_text(enum vc_reason reason);
-/* Returns the reason's name in VC_REASONS, for traces, or "?" if it is unknown. */
-const char *vc_reason_name(enum vc_reason reason);
+const char *core_reason_text(enum core_reason reason);
+/* Returns the reason's name in CORE_REASONS, for traces, or "?" if it is unknown. */
+const char *core_reason_name(enum core_reason reason);
 
 #endif

@@ -14,7 +14,7 @@
 #include <stdint.h>
 
 /* What a host's map says of the last resync. */
-struct vc_stage_note {
+struct core_stage_note {
 	uint64_t id;   /* of the last stage; 0: none was reached */
 	uint64_t next; /* source: a later stage that the target may already have; 0: none */
 	/*
@@ -29,6 +29,6 @@ struct vc_stage_note {
  * Returns true if the two maps together name every difference, so that the resync can continue from
  * them: both are of the same stage, and at most one of the hosts has crashed.
  */
-bool vc_stages_fit(const struct vc_stage_note *source, const struct vc_stage_note *target);
+bool core_stages_fit(const struct core_stage_note *source, const struct core_stage_note *target);
 
 #endif

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "protocol/core/survivor.h"
 
-bool vc_is_newest(const struct vc_durable *d)
+bool core_is_newest(const struct core_durable *d)
 {
-	return d->standing == VC_SOLO && !d->fork;
+	return d->standing == CORE_SOLO && !d->fork;
 }
 
-long vc_survivor_left_s(const struct vc_survivor *s)
+long core_survivor_left_s(const struct core_survivor *s)
 {
 	if (s->after_s == 0 || !s->newest || s->cut_off || s->struck)
 		return -1;

@@ -10,10 +10,10 @@
 
 #include "protocol/core/types.h"
 
-struct vc_survivor {
+struct core_survivor {
 	uint32_t after_s; /* start_alone_after_s; 0: never */
 	uint64_t waited_s;
-	bool newest;  /* there are units, and vc_is_newest holds for each */
+	bool newest;  /* there are units, and core_is_newest holds for each */
 	bool cut_off; /* it has witnesses, and they do not answer */
 	/* It started alone before, and was switched off soon after. The other host may have done
 	 * that by the same rule, and the two would fence each other for ever. */
@@ -21,11 +21,11 @@ struct vc_survivor {
 };
 
 /* Returns true if this copy is known to be the newest: its standing is solo, without a fork. */
-bool vc_is_newest(const struct vc_durable *d);
+bool core_is_newest(const struct core_durable *d);
 /*
  * Returns the seconds until the host may stop waiting for the other one, 0 if it may now, or -1 if
  * only an operator can decide that.
  */
-long vc_survivor_left_s(const struct vc_survivor *s);
+long core_survivor_left_s(const struct core_survivor *s);
 
 #endif

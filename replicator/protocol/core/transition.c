@@ -7,101 +7,102 @@
 #include "protocol/core/internal.h"
 
 /* NOLINTBEGIN(bugprone-macro-parentheses): initialisers and names */
-#define F(state) (1u << VC_##state)
-const struct vc_transition_row vc_transitions[VC_T_COUNT] = {
-#define VC_X(n, m, f, t, why) \
-	[VC_T_##n] = {.name = #n, .text = why, .machine = VC_OF_##m, .from = f, .to = VC_##t},
-    VC_TRANSITIONS(VC_X)
-#undef VC_X
+#define F(state) (1u << CORE_##state)
+const struct core_transition_row core_transitions[CORE_TRANSITION_COUNT] = {
+#define CORE_X(n, m, f, t, why) \
+	[CORE_TRANSITION_##     \
+	    n] = {.name = #n, .text = why, .machine = CORE_OF_##m, .from = f, .to = CORE_##t},
+    CORE_TRANSITIONS(CORE_X)
+#undef CORE_X
 };
 #undef F
 /* NOLINTEND(bugprone-macro-parentheses) */
 
-const char *const vc_machine_names[VC_MACHINES] = {
+const char *const core_machine_names[CORE_MACHINES] = {
     "phase", "standing", "role", "policy", "certainty", "move",
 };
 
 enum { STATES_MAX = 8 };
 
-static const char *const state_names[VC_MACHINES][STATES_MAX] = {
-    [VC_OF_PHASE] = {"APART", "LINKING", "SRC_WAIT", "SOURCE", "SRC_END", "TARGET", "INSYNC",
-		     "LOST"},
-    [VC_OF_STANDING] = {[VC_SYNCING] = "syncing",
-			[VC_OUTDATED] = "outdated",
-			[VC_PAIRED] = "paired",
-			[VC_SOLO] = "solo"},
-    [VC_OF_ROLE] = {"SECONDARY", "PROMOTING", "PRIMARY", "DEMOTING"},
-    [VC_OF_POLICY] = {"READONLY", "PAIR", "SOLO", "FROZEN", "FAILED"},
-    [VC_OF_CERTAINTY] = {"uncertain", "certain"},
-    [VC_OF_MOVE] = {"NONE", "COPYING", "PAUSED", "DECIDED"},
+static const char *const state_names[CORE_MACHINES][STATES_MAX] = {
+    [CORE_OF_PHASE] = {"APART", "LINKING", "SRC_WAIT", "SOURCE", "SRC_END", "TARGET", "INSYNC",
+		       "LOST"},
+    [CORE_OF_STANDING] = {[CORE_SYNCING] = "syncing",
+			  [CORE_OUTDATED] = "outdated",
+			  [CORE_PAIRED] = "paired",
+			  [CORE_SOLO] = "solo"},
+    [CORE_OF_ROLE] = {"SECONDARY", "PROMOTING", "PRIMARY", "DEMOTING"},
+    [CORE_OF_POLICY] = {"READONLY", "PAIR", "SOLO", "FROZEN", "FAILED"},
+    [CORE_OF_CERTAINTY] = {"uncertain", "certain"},
+    [CORE_OF_MOVE] = {"NONE", "COPYING", "PAUSED", "DECIDED"},
 };
 
-const char *vc_machine_state_name(enum vc_machine machine, unsigned state)
+const char *core_machine_state_name(enum core_machine machine, unsigned state)
 {
-	return machine < VC_MACHINES && state < STATES_MAX ? state_names[machine][state] : NULL;
+	return machine < CORE_MACHINES && state < STATES_MAX ? state_names[machine][state] : NULL;
 }
 
-unsigned vc_machine_state(const struct vc_state *s, enum vc_machine machine)
+unsigned core_machine_state(const struct core_state *s, enum core_machine machine)
 {
 	switch (machine) {
-	case VC_OF_PHASE:
+	case CORE_OF_PHASE:
 		return s->phase;
-	case VC_OF_STANDING:
+	case CORE_OF_STANDING:
 		return s->d.standing;
-	case VC_OF_ROLE:
+	case CORE_OF_ROLE:
 		return s->role;
-	case VC_OF_POLICY:
+	case CORE_OF_POLICY:
 		return s->policy;
-	case VC_OF_MOVE:
+	case CORE_OF_MOVE:
 		return s->move.stage;
-	case VC_OF_CERTAINTY:
-	case VC_MACHINES:
+	case CORE_OF_CERTAINTY:
+	case CORE_MACHINES:
 		break;
 	}
-	return s->certain ? VC_CERTAIN : VC_UNCERTAIN;
+	return s->certain ? CORE_CERTAIN : CORE_UNCERTAIN;
 }
 
-static void enter(struct step *x, enum vc_machine machine, unsigned to)
+static void enter(struct step *x, enum core_machine machine, unsigned to)
 {
-	struct vc_state *s = x->s;
+	struct core_state *s = x->s;
 	switch (machine) {
-	case VC_OF_PHASE:
-		s->phase = (enum vc_phase)to;
+	case CORE_OF_PHASE:
+		s->phase = (enum core_phase)to;
 		break;
-	case VC_OF_STANDING:
-		s->d.standing = (enum vc_standing)to;
+	case CORE_OF_STANDING:
+		s->d.standing = (enum core_standing)to;
 		break;
-	case VC_OF_ROLE:
-		s->role = (enum vc_role)to;
+	case CORE_OF_ROLE:
+		s->role = (enum core_role)to;
 		break;
-	case VC_OF_POLICY:
-		s->policy = (enum vc_policy)to;
-		act(x, VC_A_POLICY)->u.policy = s->policy;
+	case CORE_OF_POLICY:
+		s->policy = (enum core_policy)to;
+		act(x, CORE_ACTION_POLICY)->u.policy = s->policy;
 		break;
-	case VC_OF_MOVE:
-		s->move.stage = (enum vc_move_stage)to;
+	case CORE_OF_MOVE:
+		s->move.stage = (enum core_move_stage)to;
 		break;
-	case VC_OF_CERTAINTY:
-	case VC_MACHINES:
-		s->certain = to == VC_CERTAIN;
+	case CORE_OF_CERTAINTY:
+	case CORE_MACHINES:
+		s->certain = to == CORE_CERTAIN;
 		break;
 	}
 }
 
-void take(struct step *x, enum vc_transition t)
+void take(struct step *x, enum core_transition t)
 {
-	const struct vc_transition_row *row = &vc_transitions[t];
-	unsigned from = vc_machine_state(x->s, row->machine);
+	const struct core_transition_row *row = &core_transitions[t];
+	unsigned from = core_machine_state(x->s, row->machine);
 	assert(row->from & (1u << from));
-	assert(x->out->taken_count < VC_TAKEN_MAX);
+	assert(x->out->taken_count < CORE_TAKEN_MAX);
 	x->out->taken[x->out->taken_count++] =
-	    (struct vc_taken){.row = (uint8_t)t, .from = (uint8_t)from};
+	    (struct core_taken){.row = (uint8_t)t, .from = (uint8_t)from};
 	enter(x, row->machine, row->to);
 }
 
-void take_unless_there(struct step *x, enum vc_transition t)
+void take_unless_there(struct step *x, enum core_transition t)
 {
-	const struct vc_transition_row *row = &vc_transitions[t];
-	if (vc_machine_state(x->s, row->machine) != row->to)
+	const struct core_transition_row *row = &core_transitions[t];
+	if (core_machine_state(x->s, row->machine) != row->to)
 		take(x, t);
 }

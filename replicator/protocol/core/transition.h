@@ -10,29 +10,29 @@
 
 #include <stdint.h>
 
-struct vc_state;
+struct core_state;
 
-enum vc_certainty { VC_UNCERTAIN, VC_CERTAIN };
+enum core_certainty { CORE_UNCERTAIN, CORE_CERTAIN };
 
-enum vc_move_stage {
-	VC_MOVE_NONE,
-	VC_MOVE_COPYING, /* source: its QEMU runs, and has its files open */
-	VC_MOVE_PAUSED,	 /* either host's QEMU may get the role */
-	VC_MOVE_DECIDED, /* written here since: the other host's QEMU never may */
+enum core_move_stage {
+	CORE_MOVE_NONE,
+	CORE_MOVE_COPYING, /* source: its QEMU runs, and has its files open */
+	CORE_MOVE_PAUSED,  /* either host's QEMU may get the role */
+	CORE_MOVE_DECIDED, /* written here since: the other host's QEMU never may */
 };
 
-enum vc_machine {
-	VC_OF_PHASE,	 /* enum vc_phase: where the two hosts stand with each other */
-	VC_OF_STANDING,	 /* enum vc_standing, durable */
-	VC_OF_ROLE,	 /* enum vc_role */
-	VC_OF_POLICY,	 /* enum vc_policy: what becomes of guest writes */
-	VC_OF_CERTAINTY, /* enum vc_certainty */
-	VC_OF_MOVE,	 /* enum vc_move_stage: a live move of the VM */
-	VC_MACHINES
+enum core_machine {
+	CORE_OF_PHASE,	   /* enum core_phase: where the two hosts stand with each other */
+	CORE_OF_STANDING,  /* enum core_standing, durable */
+	CORE_OF_ROLE,	   /* enum core_role */
+	CORE_OF_POLICY,	   /* enum core_policy: what becomes of guest writes */
+	CORE_OF_CERTAINTY, /* enum core_certainty */
+	CORE_OF_MOVE,	   /* enum core_move_stage: a live move of the VM */
+	CORE_MACHINES
 };
 
-/* F(X) is the bit of state VC_X; several are or-ed. */
-#define VC_TRANSITIONS(X)                                                                          \
+/* F(X) is the bit of state CORE_X; several are or-ed. */
+#define CORE_TRANSITIONS(X)                                                                        \
 	X(AGREED, PHASE, F(APART), LINKING,                                                        \
 	  "both have heard each other's hello in one quorate membership, no fence pending")        \
 	X(LINKED_SOURCE, PHASE, F(LINKING), SRC_WAIT,                                              \
@@ -127,35 +127,35 @@ enum vc_machine {
 	X(MOVE_ENDED, MOVE, F(MOVE_COPYING) | F(MOVE_PAUSED) | F(MOVE_DECIDED), MOVE_NONE,         \
 	  "done, refused or given up; the link went; a promotion or demotion was requested")
 
-enum vc_transition {
-#define VC_X(name, machine, from, to, text) VC_T_##name,
-	VC_TRANSITIONS(VC_X)
-#undef VC_X
-	    VC_T_COUNT
+enum core_transition {
+#define CORE_X(name, machine, from, to, text) CORE_TRANSITION_##name,
+	CORE_TRANSITIONS(CORE_X)
+#undef CORE_X
+	    CORE_TRANSITION_COUNT
 };
 
-struct vc_transition_row {
+struct core_transition_row {
 	const char *name, *text;
-	enum vc_machine machine;
+	enum core_machine machine;
 	unsigned from; /* bit per state that it may leave */
 	unsigned to;
 };
 
 /* A transition that was made, as the tests count it. */
-struct vc_taken {
-	uint8_t row;  /* enum vc_transition */
+struct core_taken {
+	uint8_t row;  /* enum core_transition */
 	uint8_t from; /* the state that was left */
 };
 
-extern const struct vc_transition_row vc_transitions[VC_T_COUNT];
-extern const char *const vc_machine_names[VC_MACHINES];
+extern const struct core_transition_row core_transitions[CORE_TRANSITION_COUNT];
+extern const char *const core_machine_names[CORE_MACHINES];
 
 /*
  * Returns the static name of a machine's state, or NULL if it has no state with that number. States
  * count from 0.
  */
-const char *vc_machine_state_name(enum vc_machine machine, unsigned state);
+const char *core_machine_state_name(enum core_machine machine, unsigned state);
 /* Returns the current state of `machine` in `s`, as a value of that machine's enum. */
-unsigned vc_machine_state(const struct vc_state *s, enum vc_machine machine);
+unsigned core_machine_state(const struct core_state *s, enum core_machine machine);
 
 #endif

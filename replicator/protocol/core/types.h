@@ -12,26 +12,26 @@
 #include "base/conf/mode.h"
 
 /* Eras kept in a log. It is trimmed when both hosts agree, never past a common era. */
-#define VC_ERAS 64
+#define CORE_ERAS 64
 
 /* The two hosts: slot 0 is the one whose name sorts first (strcmp): see vt_unitconf_slot. */
-enum { VC_SLOTS = 2 };
+enum { CORE_SLOTS = 2 };
 
-enum vc_standing {
-	VC_SYNCING = 1, /* inconsistent: a resync overwrites the store, or nothing is there yet */
-	VC_OUTDATED,	/* consistent but old: the peer may hold acknowledged writes that we lack */
-	VC_PAIRED,	/* the last era was a pair; the peer may have continued alone since */
-	VC_SOLO,	/* we hold acknowledged writes that the peer lacks */
+enum core_standing {
+	CORE_SYNCING = 1, /* inconsistent: a resync overwrites the store, or nothing is there yet */
+	CORE_OUTDATED, /* consistent but old: the peer may hold acknowledged writes that we lack */
+	CORE_PAIRED,   /* the last era was a pair; the peer may have continued alone since */
+	CORE_SOLO,     /* we hold acknowledged writes that the peer lacks */
 };
 
 enum {
-	VC_ERA_FORCED = 1,    /* begun by the operator's force, not by evidence (S8) */
-	VC_ERA_CONFIRMED = 2, /* a pair era that both hosts are known to have recorded */
-	VC_ERA_TAIL = 4, /* async: acknowledged writes of the writer before, within the lag bound,
-			  * may not be in this history */
+	CORE_ERA_FORCED = 1,	/* begun by the operator's force, not by evidence (S8) */
+	CORE_ERA_CONFIRMED = 2, /* a pair era that both hosts are known to have recorded */
+	CORE_ERA_TAIL = 4, /* async: acknowledged writes of the writer before, within the lag bound,
+			    * may not be in this history */
 };
 
-struct vc_era {
+struct core_era {
 	uint64_t number;    /* 1, 2, ... along one history */
 	uint64_t id;	    /* random */
 	uint64_t first_seq; /* first write of the era, 0 where the stream restarts with it */
@@ -40,39 +40,39 @@ struct vc_era {
 	uint8_t flags;
 };
 
-struct vc_eralog {
+struct core_eralog {
 	uint32_t count;
-	struct vc_era era[VC_ERAS]; /* oldest first */
+	struct core_era era[CORE_ERAS]; /* oldest first */
 };
 
-#define VC_BOOT_FLUSHED 0xff
-#define VC_BOOT_AHEAD 0xa5
+#define CORE_BOOT_FLUSHED 0xff
+#define CORE_BOOT_AHEAD 0xa5
 
 /* What is durable. Nothing else of a unit's state outlives its worker. */
-struct vc_durable {
+struct core_durable {
 	uint8_t unit_id[16]; /* all zero: not known yet (a new, empty second host) */
 	/*
 	 * Identifies the memory that held the unflushed writes of the last pair era, to show
 	 * whether they have survived. It is the boot's id for the page cache, or in mode semi one
-	 * worker's (mode.c). If all bytes are VC_BOOT_FLUSHED, the worker has stopped cleanly
-	 * since, and no cache holds any of them. If the second half is VC_BOOT_AHEAD, the mode was
-	 * async, and the last writer may be ahead.
+	 * worker's (mode.c). If all bytes are CORE_BOOT_FLUSHED, the worker has stopped cleanly
+	 * since, and no cache holds any of them. If the second half is CORE_BOOT_AHEAD, the mode
+	 * was async, and the last writer may be ahead.
 	 */
 	uint8_t boot_id[16];
-	enum vc_standing standing;
+	enum core_standing standing;
 	uint32_t lease_ms; /* agreed at the last pairing; 0: never paired */
 	bool fork;	   /* the peer's last hello was of another branch (S9) */
 	uint64_t map_base; /* era or resync since whose beginning the maps of both hosts name every
 			    * difference; 0: there is no map here, all is compared */
 	uint64_t undo;	   /* number of the last era of the consistent copy that the kept old
 			    * grains lead back to (S11); 0: none is kept */
-	struct vc_eralog log;
+	struct core_eralog log;
 };
 
 /*
  * Returns true if the last pair era ran in mode async, so that a flush may have been acknowledged
  * that only one host has.
  */
-bool vc_ran_ahead(const struct vc_durable *d);
+bool core_ran_ahead(const struct core_durable *d);
 
 #endif

@@ -15,20 +15,20 @@
 #include <stdint.h>
 
 /* For this long after its return a host is not ended, because the request may be older. */
-#define VC_RETURN_GRACE_MS 20000
+#define CORE_RETURN_GRACE_MS 20000
 /* The two hosts notice a return at most this far apart. */
-#define VC_RETURN_APART_MS 5000
+#define CORE_RETURN_APART_MS 5000
 /* A host that returns within this time after it was missed is not switched off. */
-#define VC_BRIEF_ABSENCE_MS 10000
+#define CORE_BRIEF_ABSENCE_MS 10000
 /* The other host's time to return after an outage, as a switch's ports come back one by one. */
-#define VC_OUTAGE_GRACE_MS 60000
+#define CORE_OUTAGE_GRACE_MS 60000
 /* An order that was obeyed must take effect within this time. */
-#define VC_ORDER_LIMIT_MS 30000
+#define CORE_ORDER_LIMIT_MS 30000
 
 /* The progress of the order to end itself, which goes to a member whose vmtwind is alive. */
-enum vc_order { VC_ORDER_NONE, VC_ORDER_SENT, VC_ORDER_OBEYED, VC_ORDER_FAILED };
+enum core_order { CORE_ORDER_NONE, CORE_ORDER_SENT, CORE_ORDER_OBEYED, CORE_ORDER_FAILED };
 
-struct vc_fence_facts {
+struct core_fence_facts {
 	/* The set-up. */
 	bool third_vote;     /* quorum tells the two sides of a split apart */
 	bool witness;	     /* this host has witnesses: they are needed too */
@@ -55,24 +55,24 @@ struct vc_fence_facts {
 	/* This request. */
 	uint64_t begun_ns;
 	bool away; /* at some time since it began the other host was no member */
-	enum vc_order order;
+	enum core_order order;
 	uint64_t order_ns;
 };
 
 /* The longest lease of another host's units, as reported in its proofs. */
-struct vc_reported_lease {
+struct core_reported_lease {
 	uint32_t ms;
 	uint64_t reported_ns; /* when it was last reported; 0: never */
 };
 
 /*
- * Records a lease that the other host has reported, capped at VC_LEASE_MAX_MS. A shorter lease is
+ * Records a lease that the other host has reported, capped at CORE_LEASE_MAX_MS. A shorter lease is
  * ignored until the previous one has certainly expired, after twice its length.
  */
-void vc_lease_on_report(struct vc_reported_lease *l, uint32_t lease_ms, uint64_t now_ns);
+void core_lease_on_report(struct core_reported_lease *l, uint32_t lease_ms, uint64_t now_ns);
 
 /* What this host has observed of another host's membership and vmtwind. */
-struct vc_seen {
+struct core_seen {
 	uint64_t member_ns; /* since when it has been a member; 0: it is none */
 	uint64_t left_ns;   /* when it left the membership last */
 	/* since when its vmtwind has been out of the group; restarts when the host leaves */
@@ -80,32 +80,32 @@ struct vc_seen {
 };
 
 /* Records whether the quorum service reports the other host as a member at now_ns. */
-void vc_seen_member(struct vc_seen *s, bool member, uint64_t now_ns);
+void core_seen_member(struct core_seen *s, bool member, uint64_t now_ns);
 /*
  * Records that the other host has left the membership, and restarts the count of its silence. CPG
  * reports that earlier than the quorum service, which may wait for its device.
  */
-void vc_seen_left(struct vc_seen *s, uint64_t now_ns);
+void core_seen_left(struct core_seen *s, uint64_t now_ns);
 /*
  * Records that the other host's vmtwind has joined the group (`there`) or left it. Call it at
  * startup too, if that vmtwind is absent.
  */
-void vc_seen_daemon(struct vc_seen *s, bool there, uint64_t now_ns);
+void core_seen_daemon(struct core_seen *s, bool there, uint64_t now_ns);
 /*
  * Tracks since when a condition has held without a break. Sets *since_ns to 0 if `so` is false, and
  * to now_ns if `so` is true and *since_ns was 0.
  */
-void vc_seen_since(uint64_t *since_ns, bool so, uint64_t now_ns);
+void core_seen_since(uint64_t *since_ns, bool so, uint64_t now_ns);
 
 /* A gap this long between proofs counts as a break in quorum. Proofs come every second. */
-#define VC_PROOF_GAP_MS 3000
+#define CORE_PROOF_GAP_MS 3000
 /* A vmtwind in the group that is silent this long counts as hung. It sends every second. */
-#define VC_HEARD_GAP_MS 5000
+#define CORE_HEARD_GAP_MS 5000
 /* Nothing is confirmed if corosync's votes and timeouts were last read this long ago. */
-#define VC_VOTES_STALE_MS 15000
+#define CORE_VOTES_STALE_MS 15000
 
 /* What this host knows of its own side having the vote. */
-struct vc_vote {
+struct core_vote {
 	uint64_t reported_ns; /* since when corosync has reported quorum without a break */
 	/* the last own proof; and since when they have come without a gap */
 	uint64_t proof_ns, proof_since_ns;
@@ -113,25 +113,26 @@ struct vc_vote {
 };
 
 /* Records whether corosync reports quorum at now_ns. */
-void vc_vote_on_quorum(struct vc_vote *v, bool quorate, uint64_t now_ns);
+void core_vote_on_quorum(struct core_vote *v, bool quorate, uint64_t now_ns);
 /* Records a proof of quorum, which this host sent through the cluster at sent_ns while quorate. */
-void vc_vote_proof(struct vc_vote *v, uint64_t sent_ns);
+void core_vote_proof(struct core_vote *v, uint64_t sent_ns);
 /*
  * Records that corosync's votes and timeouts were read at now_ns. If they have changed, the time
  * with quorum starts again, because waiting under other values counts for nothing.
  */
-void vc_vote_read(struct vc_vote *v, bool changed, uint64_t now_ns);
-/* Returns true if the last proof is younger than VC_PROOF_GAP_MS, so nothing hangs on this host. */
-bool vc_vote_proved(const struct vc_vote *v, uint64_t now_ns);
+void core_vote_read(struct core_vote *v, bool changed, uint64_t now_ns);
+/* Returns true if the last proof is younger than CORE_PROOF_GAP_MS, so nothing hangs on this host.
+ */
+bool core_vote_proved(const struct core_vote *v, uint64_t now_ns);
 /*
  * Returns the time since which this side has had the vote without a break, both reported by
  * corosync and proved. The report alone is not enough, because a host that hung may have missed a
  * change. Returns 0 if it does not have the vote, or if the votes are unknown or stale.
  */
-uint64_t vc_vote_since(const struct vc_vote *v, uint64_t now_ns);
+uint64_t core_vote_since(const struct core_vote *v, uint64_t now_ns);
 
 /* The times in which this host itself was cut off. */
-struct vc_outage {
+struct core_outage {
 	uint64_t proof_ns; /* the last proof of quorum that the witnesses cover too */
 	uint64_t ended_ns;
 };
@@ -140,92 +141,92 @@ struct vc_outage {
  * Records a proof of quorum at proof_ns. If it comes gap_ms (vt_timing_outage_ms()) or more after
  * the previous one, it marks the end of an outage of this host.
  */
-void vc_outage_proof(struct vc_outage *o, uint64_t proof_ns, uint32_t gap_ms);
+void core_outage_proof(struct core_outage *o, uint64_t proof_ns, uint32_t gap_ms);
 /*
  * Returns when this host's last outage ended, if the other host `s` left before then and is still
- * missing, and 0 otherwise. That is the value of vc_fence_facts.outage_ns.
+ * missing, and 0 otherwise. That is the value of core_fence_facts.outage_ns.
  */
-uint64_t vc_outage_of(const struct vc_outage *o, const struct vc_seen *s);
+uint64_t core_outage_of(const struct core_outage *o, const struct core_seen *s);
 
 /*
  * Returns the time since which the other host has been silent, because its vmtwind is out of the
  * group or hangs, or 0 if it is not silent. heard_ns is the time of its last message.
  */
-uint64_t vc_silent_since(const struct vc_seen *s, uint64_t heard_ns, uint64_t now_ns);
+uint64_t core_silent_since(const struct core_seen *s, uint64_t heard_ns, uint64_t now_ns);
 
 /*
  * Returns true if an order to end a node, which has just arrived, is stale: it was given before the
  * two hosts were apart, and corosync has kept it over the break. `s` describes the other host,
  * which has given the order or is its target. The test relies on no order being given for
- * VC_RETURN_GRACE_MS after a return.
+ * CORE_RETURN_GRACE_MS after a return.
  */
-bool vc_order_is_late(const struct vc_seen *s, uint64_t now_ns);
+bool core_order_is_late(const struct core_seen *s, uint64_t now_ns);
 
 /*
  * Returns true if the other host has obeyed the order, left the membership for that at ended_ns,
  * and has not been back since.
  */
-bool vc_seen_stays_ended(const struct vc_seen *s, enum vc_order order, uint64_t ended_ns);
+bool core_seen_stays_ended(const struct core_seen *s, enum core_order order, uint64_t ended_ns);
 
-enum vc_fence_state {
-	VC_FENCE_WAITING,
-	VC_FENCE_ORDER, /* send the order to end itself, then ask again */
-	VC_FENCE_DONE,
-	VC_FENCE_REFUSED, /* final for this request; only a new one can succeed */
+enum core_fence_state {
+	CORE_FENCE_WAITING,
+	CORE_FENCE_ORDER, /* send the order to end itself, then ask again */
+	CORE_FENCE_DONE,
+	CORE_FENCE_REFUSED, /* final for this request; only a new one can succeed */
 };
 
-enum vc_fence_why {
-	VC_WHY_SELF, /* refused */
-	VC_WHY_UNKNOWN_NODE,
-	VC_WHY_NO_WITNESS,
-	VC_WHY_LEASE_UNKNOWN,
-	VC_WHY_CAME_BACK,
-	VC_WHY_JUST_BACK,
-	VC_WHY_ORDER_FAILED,
-	VC_WHY_NO_QUORUM, /* waiting */
-	VC_WHY_NOT_REACHED,
-	VC_WHY_SILENCE,
-	VC_WHY_GRACE_PERIOD,
-	VC_WHY_HANGS,
-	VC_WHY_ORDERED,
-	VC_WHY_LEAVING,
-	VC_WHY_SILENT, /* done */
-	VC_WHY_OBEYED,
-	VC_WHY_STAYS_AWAY, /* done, of vc_power_verdict */
-	VC_WHY_NO_GRACE_NEEDED,
-	VC_WHYS
+enum core_fence_why {
+	CORE_WHY_SELF, /* refused */
+	CORE_WHY_UNKNOWN_NODE,
+	CORE_WHY_NO_WITNESS,
+	CORE_WHY_LEASE_UNKNOWN,
+	CORE_WHY_CAME_BACK,
+	CORE_WHY_JUST_BACK,
+	CORE_WHY_ORDER_FAILED,
+	CORE_WHY_NO_QUORUM, /* waiting */
+	CORE_WHY_NOT_REACHED,
+	CORE_WHY_SILENCE,
+	CORE_WHY_GRACE_PERIOD,
+	CORE_WHY_HANGS,
+	CORE_WHY_ORDERED,
+	CORE_WHY_LEAVING,
+	CORE_WHY_SILENT, /* done */
+	CORE_WHY_OBEYED,
+	CORE_WHY_STAYS_AWAY, /* done, of core_power_verdict */
+	CORE_WHY_NO_GRACE_NEEDED,
+	CORE_WHYS
 };
 
-struct vc_fence_verdict {
-	enum vc_fence_state state;
-	enum vc_fence_why why;
+struct core_fence_verdict {
+	enum core_fence_state state;
+	enum core_fence_why why;
 	uint64_t left_ns; /* while waiting: the least time left, if nothing breaks */
 };
 
-#define VC_LEASE_MAX_MS 600000	  /* as vmtwin-unit(5) */
-#define VC_LEASE_DEFAULT_MS 30000 /* by which a host without units arms its watchdog */
+#define CORE_LEASE_MAX_MS 600000    /* as vmtwin-unit(5) */
+#define CORE_LEASE_DEFAULT_MS 30000 /* by which a host without units arms its watchdog */
 /*
  * Returns how long another host's leases may last, in ms. That is longest_ms, the longest lease
- * that this host has or any node has reported. If longest_ms is 0, it is VC_LEASE_DEFAULT_MS if
- * `reported` (that host has reported, even without units), and VC_LEASE_MAX_MS otherwise.
+ * that this host has or any node has reported. If longest_ms is 0, it is CORE_LEASE_DEFAULT_MS if
+ * `reported` (that host has reported, even without units), and CORE_LEASE_MAX_MS otherwise.
  */
-uint32_t vc_fence_lease_ms(uint32_t longest_ms, bool reported);
+uint32_t core_fence_lease_ms(uint32_t longest_ms, bool reported);
 
 /*
  * Returns the verdict on a fencing request at now_ns, with its reason: keep waiting, send the
  * order, done (the other host has certainly ended its VMs), or refused.
  */
-struct vc_fence_verdict vc_fence_verdict(const struct vc_fence_facts *f, uint64_t now_ns);
+struct core_fence_verdict core_fence_verdict(const struct core_fence_facts *f, uint64_t now_ns);
 /*
- * Returns whether a power device may be used against the other host now: VC_FENCE_DONE if it may,
- * and otherwise VC_FENCE_WAITING or VC_FENCE_REFUSED. Here "done" does not mean that anything has
- * ended.
+ * Returns whether a power device may be used against the other host now: CORE_FENCE_DONE if it may,
+ * and otherwise CORE_FENCE_WAITING or CORE_FENCE_REFUSED. Here "done" does not mean that anything
+ * has ended.
  */
-struct vc_fence_verdict vc_power_verdict(const struct vc_fence_facts *f, uint64_t now_ns);
+struct core_fence_verdict core_power_verdict(const struct core_fence_facts *f, uint64_t now_ns);
 /*
- * Checks only the set-up. Returns VC_WHYS if fencing can work, and otherwise the reason why no
- * request could succeed: VC_WHY_NO_WITNESS or VC_WHY_LEASE_UNKNOWN.
+ * Checks only the set-up. Returns CORE_WHYS if fencing can work, and otherwise the reason why no
+ * request could succeed: CORE_WHY_NO_WITNESS or CORE_WHY_LEASE_UNKNOWN.
  */
-enum vc_fence_why vc_fence_setup(const struct vc_fence_facts *f);
+enum core_fence_why core_fence_setup(const struct core_fence_facts *f);
 
 #endif

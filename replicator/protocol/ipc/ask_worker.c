@@ -31,12 +31,12 @@ int worker_connect(const char *run_dir, const char *unit, const char *suffix)
 }
 
 /* One try. -EAGAIN: turned away, or it ended meanwhile; the next try tells. */
-static int exchange(const char *unit, const struct vw_msg *request, struct vw_msg *reply,
+static int exchange(const char *unit, const struct wmsg_msg *request, struct wmsg_msg *reply,
 		    uint64_t end_ns)
 {
-	uint8_t packet[VW_PACKET_MAX];
-	int len = vw_encode(request, packet);
-	int fd = len < 0 ? len : worker_connect(VT_RUN_DIR, unit, VW_ASK_SUFFIX);
+	uint8_t packet[WMSG_PACKET_MAX];
+	int len = wmsg_encode(request, packet);
+	int fd = len < 0 ? len : worker_connect(VT_RUN_DIR, unit, WMSG_ASK_SUFFIX);
 	if (fd < 0)
 		return fd;
 	struct pollfd p = {.fd = fd, .events = POLLIN};
@@ -49,7 +49,8 @@ static int exchange(const char *unit, const struct vw_msg *request, struct vw_ms
 		return -ETIMEDOUT;
 	if (ready < 0 || n <= 0)
 		return -EAGAIN;
-	return vw_decode(reply, packet, (size_t)n) == 0 && reply->type == VW_REPLY ? 0 : -EBADMSG;
+	return wmsg_decode(reply, packet, (size_t)n) == 0 && reply->type == WMSG_REPLY ? 0
+										       : -EBADMSG;
 }
 
 static int explain(const char *unit, int rc, int limit_ms, struct vt_fail *fail)
@@ -67,10 +68,10 @@ static int explain(const char *unit, int rc, int limit_ms, struct vt_fail *fail)
 int worker_ask(const char *unit, const char *cmd, int limit_ms, struct vt_kv *reply,
 	       struct vt_fail *fail)
 {
-	static struct vw_msg in, out; /* large */
+	static struct wmsg_msg in, out; /* large */
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	int rc;
-	out.type = VW_REQUEST;
+	out.type = WMSG_REQUEST;
 	out.u.request.id = 1;
 	vt_kv_init(&out.u.request.kv);
 	vt_kv_add(&out.u.request.kv, "cmd", "%s", cmd);

@@ -11,17 +11,17 @@
 #include <unistd.h>
 
 /* Some records: half of what a receive of the peer takes at once. */
-#define SEND_PIECE (TL_IN_SIZE / 2)
+#define SEND_PIECE (TLS_IN_SIZE / 2)
 
-static void on_connect(struct vr_op *op, int res, bool more);
-static void on_recv(struct vr_op *op, int res, bool more);
-static void on_send(struct vr_op *op, int res, bool more);
-static void on_timer(struct vr_timer *timer);
+static void on_connect(struct ring_op *op, int res, bool more);
+static void on_recv(struct ring_op *op, int res, bool more);
+static void on_send(struct ring_op *op, int res, bool more);
+static void on_timer(struct ring_timer *timer);
 
 /* Takes over fd, also on failure. NULL: out of memory. */
-struct vl_conn *vl_conn_new(struct vl_link *link, int fd, int ring, const char *who)
+struct link_conn *link_conn_new(struct link *link, int fd, int ring, const char *who)
 {
-	struct vl_conn *c = calloc(1, sizeof *c);
+	struct link_conn *c = calloc(1, sizeof *c);
 	if (!c) {
 		close(fd);
 		return NULL;
@@ -33,10 +33,10 @@ struct vl_conn *vl_conn_new(struct vl_link *link, int fd, int ring, const char *
 	c->ring = ring;
 	c->serial = ++link->serial;
 	snprintf(c->who, sizeof c->who, "%s", who);
-	c->connect = (struct vl_op){.op.done = on_connect, .conn = c};
-	c->recv = (struct vl_op){.op.done = on_recv, .conn = c};
-	c->send = (struct vl_op){.op.done = on_send, .conn = c};
-	c->tls.identity_ok = vl_identity_ok;
+	c->connect = (struct link_op){.op.done = on_connect, .conn = c};
+	c->recv = (struct link_op){.op.done = on_recv, .conn = c};
+	c->send = (struct link_op){.op.done = on_send, .conn = c};
+	c->tls.identity_ok = link_identity_ok;
 	c->tls.ctx = c;
 	c->next = link->conns;
 	link->conns = c;
@@ -49,26 +49,26 @@ struct vl_conn *vl_conn_new(struct vl_link *link, int fd, int ring, const char *
 }
 
 /* An alert is a few bytes; what doesn't fit in the socket at once isn't worth waiting for. */
-static void send_last_words(struct vl_conn *c)
+static void send_last_words(struct link_conn *c)
 {
 	if (c->send.busy || c->state == CONN_CONNECTING)
 		return;
 	c->msg = (struct msghdr){.msg_iov = c->iov};
-	c->msg.msg_iovlen = (size_t)tl_outgoing(&c->tls, c->iov, 1);
+	c->msg.msg_iovlen = (size_t)tls_outgoing(&c->tls, c->iov, 1);
 	if (c->msg.msg_iovlen > 0)
 		sendmsg(c->fd, &c->msg, MSG_DONTWAIT | MSG_NOSIGNAL);
 }
 
 /* Frames that were sent on it, or will be, may be lost with it. */
-static bool carries_frames(const struct vl_conn *c)
+static bool carries_frames(const struct link_conn *c)
 {
 	return c == c->link->up || (c == c->link->leaving && !(c->sent_last && c->got_last));
 }
 
-void vl_conn_fail(struct vl_conn *c, const char *fmt, ...)
+void link_conn_fail(struct link_conn *c, const char *fmt, ...)
 {
-	struct vl_link *link = c->link;
-	struct vl_conn *others[] = {link->up, link->leaving, link->spare};
+	struct link *link = c->link;
+	struct link_conn *others[] = {link->up, link->leaving, link->spare};
 	bool down = carries_frames(c);
 	if (c->state == CONN_DEAD)
 		return;
@@ -79,9 +79,9 @@ void vl_conn_fail(struct vl_conn *c, const char *fmt, ...)
 		va_end(ap);
 		link->up = link->leaving = link->spare = NULL;
 		link->down_pending = true;
-		vl_outbox_drop(&link->outbox);
-		vl_move_lost(link);
-		vl_begin_with(link);
+		link_outbox_drop(&link->outbox);
+		link_move_lost(link);
+		link_begin_with(link);
 	} else if (c == link->leaving) {
 		link->leaving = NULL;
 	} else if (c->spare) {
@@ -95,72 +95,73 @@ void vl_conn_fail(struct vl_conn *c, const char *fmt, ...)
 	c->state = CONN_DEAD;
 	for (unsigned i = 0; down && i < 3; i++)
 		if (others[i] && others[i] != c)
-			vl_conn_fail(others[i], "the link is down");
-	vr_timer_cancel(link->ring, &c->timer);
-	vp_put(c->payload);
+			link_conn_fail(others[i], "the link is down");
+	ring_timer_cancel(link->ring, &c->timer);
+	pool_put(c->payload);
 	c->payload = NULL;
 	if (c->connect.busy)
-		vr_cancel(link->ring, &c->connect.op);
+		ring_cancel(link->ring, &c->connect.op);
 	shutdown(c->fd, SHUT_RDWR); /* ends what is in flight */
-	vr_again(link->ring);
+	ring_again(link->ring);
 }
 
-bool vl_conn_reap(struct vl_conn *c)
+bool link_conn_reap(struct link_conn *c)
 {
 	if (c->connect.busy || c->recv.busy || c->send.busy)
 		return false;
 	close(c->fd);
-	tl_close(&c->tls);
+	tls_close(&c->tls);
 	free(c->packed);
 	free(c);
 	return true;
 }
 
-static void arm_recv(struct vl_conn *c)
+static void arm_recv(struct link_conn *c)
 {
 	uint8_t *to;
-	size_t room = tl_room(&c->tls, &to);
-	struct io_uring_sqe *sqe = vr_sqe(c->link->ring);
+	size_t room = tls_room(&c->tls, &to);
+	struct io_uring_sqe *sqe = ring_sqe(c->link->ring);
 	io_uring_prep_recv(sqe, c->fd, to, room, 0);
-	vr_attach(sqe, &c->recv.op);
+	ring_attach(sqe, &c->recv.op);
 	c->recv.busy = true;
 }
 
-void vl_conn_start_tls(struct vl_conn *c)
+void link_conn_start_tls(struct link_conn *c)
 {
 	c->state = CONN_TLS;
-	vr_timer_arm(c->link->ring, &c->timer, vt_boottime_ns() + VL_HANDSHAKE_NS);
-	int rc = tl_open(&c->tls, &c->link->creds);
+	ring_timer_arm(c->link->ring, &c->timer, vt_boottime_ns() + LINK_HANDSHAKE_NS);
+	int rc = tls_open(&c->tls, &c->link->creds);
 	if (rc == -ENOTSUP)
-		vl_note(c->link, VL_NOTE_LOCAL, VT_WARN,
-			"this host's crypto policy forbids the data link: " TL_POLICY_ADVICE);
+		link_notice(c->link, LINK_NOTE_LOCAL, VT_WARN,
+			    "this host's crypto policy forbids the data link: " TLS_POLICY_ADVICE);
 	if (rc < 0) {
-		vl_conn_fail(c, "no TLS session: %s", strerror(-rc));
+		link_conn_fail(c, "no TLS session: %s", strerror(-rc));
 		return;
 	}
-	vl_conn_pump(c);
+	link_conn_pump(c);
 }
 
-static void unreachable(struct vl_conn *c, const char *why)
+static void unreachable(struct link_conn *c, const char *why)
 {
-	struct vl_link *link = c->link;
-	if (!c->spare && vt_boottime_ns() - link->enabled_ns > VL_HANDSHAKE_NS)
-		vl_note(link, VL_NOTE_UNREACHABLE, VT_NOTICE,
-			"no data link to the peer yet: %s port %u: %s; is vmtwind running there, "
-			"and does its firewall let the port through? Tried again all the time",
-			c->who, link->config.peer_port, why);
-	vl_conn_fail(c, "cannot connect to %s: %s", c->who, why);
+	struct link *link = c->link;
+	if (!c->spare && vt_boottime_ns() - link->enabled_ns > LINK_HANDSHAKE_NS)
+		link_notice(link, LINK_NOTE_UNREACHABLE, VT_NOTICE,
+			    "no data link to the peer yet: %s port %u: %s; is vmtwind running "
+			    "there, and does its firewall let the port through? Tried again all "
+			    "the time",
+			    c->who, link->config.peer_port, why);
+	link_conn_fail(c, "cannot connect to %s: %s", c->who, why);
 }
 
-static void on_connect(struct vr_op *op, int res, bool more)
+static void on_connect(struct ring_op *op, int res, bool more)
 {
-	struct vl_conn *c = ((struct vl_op *)op)->conn;
+	struct link_conn *c = ((struct link_op *)op)->conn;
 	(void)more;
 	c->connect.busy = false;
 	if (c->state == CONN_DEAD)
 		return;
 	if (res == 0) {
-		vl_conn_start_tls(c);
+		link_conn_start_tls(c);
 		return;
 	}
 	unreachable(c, strerror(-res));
@@ -168,26 +169,26 @@ static void on_connect(struct vr_op *op, int res, bool more)
 
 /* ---- frames out ---- */
 
-static size_t bytes_after(const struct vf_header *h)
+static size_t bytes_after(const struct frame_header *h)
 {
 	return h->codec == PACK_NONE ? h->length : h->packed;
 }
 
-static void send_failed(struct vl_conn *c, int error)
+static void send_failed(struct link_conn *c, int error)
 {
 	if (error != EPIPE && error != ECONNRESET)
-		vl_blame_ring(c);
-	vl_conn_fail(c, "sending to the peer at %s: %s", c->who, strerror(error));
+		link_blame_ring(c);
+	link_conn_fail(c, "sending to the peer at %s: %s", c->who, strerror(error));
 }
 
 /* Sends what the socket takes without waiting: no completion to be woken by, and the peer begins
  * before our own disk is asked. What it does not take is left to the ring. False: the connection
  * failed. */
-static bool send_now(struct vl_conn *c)
+static bool send_now(struct link_conn *c)
 {
-	for (int i = 0; i < VL_SENDS && c->tls.queued > 0; i++) {
+	for (int i = 0; i < LINK_SENDS && c->tls.queued > 0; i++) {
 		c->msg = (struct msghdr){.msg_iov = c->iov};
-		c->msg.msg_iovlen = (size_t)tl_outgoing(&c->tls, c->iov, VL_IOV);
+		c->msg.msg_iovlen = (size_t)tls_outgoing(&c->tls, c->iov, LINK_IOV);
 		ssize_t n = sendmsg(c->fd, &c->msg, MSG_DONTWAIT | MSG_NOSIGNAL);
 		if (n < 0 && (errno == EAGAIN || errno == EINTR))
 			return true;
@@ -195,22 +196,22 @@ static bool send_now(struct vl_conn *c)
 			send_failed(c, errno);
 			return false;
 		}
-		tl_sent(&c->tls, (size_t)n);
+		tls_sent(&c->tls, (size_t)n);
 	}
 	return true;
 }
 
 /* A large payload goes out in pieces, so that the peer has work while the rest is encrypted. */
-void vl_conn_send(struct vl_conn *c, struct vf_header *h, const void *payload)
+void link_conn_send(struct link_conn *c, struct frame_header *h, const void *payload)
 {
 	const uint8_t *from = payload;
-	uint8_t header[VF_HEADER_SIZE];
-	vf_encode(h, c->sealed ? NULL : payload, header);
-	tl_write(&c->tls, header, sizeof header);
+	uint8_t header[FRAME_HEADER_SIZE];
+	frame_encode(h, c->sealed ? NULL : payload, header);
+	tls_write(&c->tls, header, sizeof header);
 	for (size_t left = bytes_after(h); left > 0;) {
 		size_t room = SEND_PIECE - c->tls.staged; /* ends with a full record */
 		size_t part = left < room ? left : room;
-		tl_write(&c->tls, from, part);
+		tls_write(&c->tls, from, part);
 		from += part;
 		left -= part;
 		if (left > 0 && !c->send.busy && !send_now(c))
@@ -218,75 +219,76 @@ void vl_conn_send(struct vl_conn *c, struct vf_header *h, const void *payload)
 	}
 }
 
-void vl_conn_flush(struct vl_conn *c)
+void link_conn_flush(struct link_conn *c)
 {
 	if (c->state == CONN_CONNECTING)
 		return;
-	tl_flush(&c->tls);
+	tls_flush(&c->tls);
 	if (c->tls.failed) {
-		vl_conn_fail(c,
-			     "cannot queue for the peer at %s: %zu bytes wait already, or out of "
-			     "memory (%s)",
-			     c->who, c->tls.queued, gnutls_strerror(c->tls.error));
+		link_conn_fail(c,
+			       "cannot queue for the peer at %s: %zu bytes wait already, or out of "
+			       "memory (%s)",
+			       c->who, c->tls.queued, gnutls_strerror(c->tls.error));
 		return;
 	}
 	if (c->send.busy || !send_now(c) || c->tls.queued == 0)
 		return;
 	c->msg = (struct msghdr){.msg_iov = c->iov};
-	c->msg.msg_iovlen = (size_t)tl_outgoing(&c->tls, c->iov, VL_IOV);
-	struct io_uring_sqe *sqe = vr_sqe(c->link->ring);
+	c->msg.msg_iovlen = (size_t)tls_outgoing(&c->tls, c->iov, LINK_IOV);
+	struct io_uring_sqe *sqe = ring_sqe(c->link->ring);
 	io_uring_prep_sendmsg(sqe, c->fd, &c->msg, MSG_NOSIGNAL | MSG_WAITALL);
-	vr_attach(sqe, &c->send.op);
+	ring_attach(sqe, &c->send.op);
 	c->send.busy = true;
 }
 
-static void on_send(struct vr_op *op, int res, bool more)
+static void on_send(struct ring_op *op, int res, bool more)
 {
-	struct vl_conn *c = ((struct vl_op *)op)->conn;
+	struct link_conn *c = ((struct link_op *)op)->conn;
 	(void)more;
 	c->send.busy = false;
 	if (res > 0)
-		tl_sent(&c->tls, (size_t)res);
+		tls_sent(&c->tls, (size_t)res);
 	else if (res != -EINTR && res != -EAGAIN)
 		send_failed(c, -res);
 }
 
 /* ---- frames in ---- */
 
-static void on_recv(struct vr_op *op, int res, bool more)
+static void on_recv(struct ring_op *op, int res, bool more)
 {
-	struct vl_conn *c = ((struct vl_op *)op)->conn;
+	struct link_conn *c = ((struct link_op *)op)->conn;
 	(void)more;
 	c->recv.busy = false;
 	if (c->state == CONN_DEAD)
 		return;
 	if (res == 0) {
-		vl_conn_fail(c, "the peer at %s closed the connection", c->who);
+		link_conn_fail(c, "the peer at %s closed the connection", c->who);
 	} else if (res < 0 && res != -EINTR && res != -EAGAIN) {
 		if (res != -ECONNRESET)
-			vl_blame_ring(c);
-		vl_conn_fail(c, "receiving from the peer at %s: %s", c->who, strerror(-res));
+			link_blame_ring(c);
+		link_conn_fail(c, "receiving from the peer at %s: %s", c->who, strerror(-res));
 	} else if (res < 0) {
 		arm_recv(c);
 	} else {
-		tl_received(&c->tls, (size_t)res);
-		vl_conn_pump(c);
+		tls_received(&c->tls, (size_t)res);
+		link_conn_pump(c);
 	}
 }
 
 /* Where the payload goes. 0, -EAGAIN (starved), or -EPROTO. */
-static int choose_dest(struct vl_conn *c)
+static int choose_dest(struct link_conn *c)
 {
-	bool own = c->h.type == VF_HELLO || c->h.type == VF_PING;
-	bool urgent = c->h.type == VF_ACK || c->h.type == VF_CORE || c->h.type == VF_NEED ||
-		      c->h.type == VF_FOUND || c->h.type == VF_DIRTY || c->h.type == VF_BLOCK;
-	if ((c->state == CONN_HELLO) != (c->h.type == VF_HELLO) ||
+	bool own = c->h.type == FRAME_HELLO || c->h.type == FRAME_PING;
+	bool urgent = c->h.type == FRAME_ACK || c->h.type == FRAME_CORE ||
+		      c->h.type == FRAME_NEED || c->h.type == FRAME_FOUND ||
+		      c->h.type == FRAME_DIRTY || c->h.type == FRAME_BLOCK;
+	if ((c->state == CONN_HELLO) != (c->h.type == FRAME_HELLO) ||
 	    (own && c->h.length > sizeof c->small)) {
-		vl_conn_fail(c, "the peer at %s broke the protocol: frame type %u, %u bytes",
-			     c->who, c->h.type, c->h.length);
+		link_conn_fail(c, "the peer at %s broke the protocol: frame type %u, %u bytes",
+			       c->who, c->h.type, c->h.length);
 		return -EPROTO;
 	}
-	if (c->held && c->h.type != VF_PING) {
+	if (c->held && c->h.type != FRAME_PING) {
 		c->stopped = true;
 		return -EAGAIN;
 	}
@@ -296,38 +298,38 @@ static int choose_dest(struct vl_conn *c)
 	}
 	/* Back-pressure: what the peer sends stays in the sockets until the store has caught up.
 	 * Acknowledgements may use the reserve, for they are what empties the pool. */
-	bool is_read_into = c->h.type == VF_HASH || c->h.type == VF_CHECK;
-	c->payload = vp_get_for(c->link->pool, is_read_into ? VP_SIZE : c->h.length, urgent);
+	bool is_read_into = c->h.type == FRAME_HASH || c->h.type == FRAME_CHECK;
+	c->payload = pool_get_for(c->link->pool, is_read_into ? POOL_SIZE : c->h.length, urgent);
 	if (!c->payload) {
 		c->starved = true;
-		vp_wait(c->link->pool, vl_pool_wake, c->link);
+		pool_wait(c->link->pool, link_pool_wake, c->link);
 		return -EAGAIN;
 	}
 	c->dest = c->payload->data;
 	return 0;
 }
 
-static int unpack(struct vl_conn *c)
+static int unpack(struct link_conn *c)
 {
 	int rc =
 	    pack_expand(&c->link->packer, c->h.codec, c->packed, c->h.packed, c->dest, c->h.length);
 	if (rc < 0)
-		vl_conn_fail(c, "a frame from the peer at %s cannot be unpacked: %s", c->who,
-			     strerror(-rc));
+		link_conn_fail(c, "a frame from the peer at %s cannot be unpacked: %s", c->who,
+			       strerror(-rc));
 	return rc;
 }
 
-static int deliver(struct vl_conn *c)
+static int deliver(struct link_conn *c)
 {
-	struct vl_link *link = c->link;
-	struct vp_buf *payload = c->payload;
+	struct link *link = c->link;
+	struct pool_buf *payload = c->payload;
 	const void *bytes = c->dest;
-	struct vf_header h = c->h;
-	if (vf_verify(&h, c->header, c->sealed ? NULL : bytes) < 0) {
-		vl_conn_fail(c,
-			     "checksum of a frame from the peer at %s is wrong (type %u, sequence "
-			     "%llu): its memory or this host's may be faulty",
-			     c->who, h.type, (unsigned long long)h.seq);
+	struct frame_header h = c->h;
+	if (frame_verify(&h, c->header, c->sealed ? NULL : bytes) < 0) {
+		link_conn_fail(c,
+			       "checksum of a frame from the peer at %s is wrong (type %u, "
+			       "sequence %llu): its memory or this host's may be faulty",
+			       c->who, h.type, (unsigned long long)h.seq);
 		return -EPROTO;
 	}
 	if (h.codec != PACK_NONE && unpack(c) < 0)
@@ -335,45 +337,46 @@ static int deliver(struct vl_conn *c)
 	c->header_got = c->got = 0;
 	c->dest = NULL;
 	c->payload = NULL;
-	if (h.type == VF_FLUSH)
+	if (h.type == FRAME_FLUSH)
 		neighbours_announce_flush(&link->neighbours, vt_boottime_ns());
-	if (h.type == VF_HELLO)
-		vl_on_hello(c);
-	else if (h.type == VF_PING && (h.flags & VF_LAST))
-		vl_on_last(c);
-	else if (h.type != VF_PING)
+	if (h.type == FRAME_HELLO)
+		link_on_hello(c);
+	else if (h.type == FRAME_PING && (h.flags & FRAME_LAST))
+		link_on_last(c);
+	else if (h.type != FRAME_PING)
 		link->events.frame(link->events.ctx, &h, payload);
 	return 0;
 }
 
-static int read_part(struct vl_conn *c, void *to, size_t *got, size_t size)
+static int read_part(struct link_conn *c, void *to, size_t *got, size_t size)
 {
-	ssize_t n = tl_read(&c->tls, (uint8_t *)to + *got, size - *got);
+	ssize_t n = tls_read(&c->tls, (uint8_t *)to + *got, size - *got);
 	if (n > 0) {
 		*got += (size_t)n;
 		return 0;
 	}
 	if (n == -EPROTO) {
-		tl_alert(&c->tls);
-		vl_conn_fail(c, "data from the peer at %s was altered on the way or is no TLS: %s",
-			     c->who, gnutls_strerror(c->tls.error));
+		tls_alert(&c->tls);
+		link_conn_fail(c,
+			       "data from the peer at %s was altered on the way or is no TLS: %s",
+			       c->who, gnutls_strerror(c->tls.error));
 	} else if (n == -EPIPE) {
-		vl_conn_fail(c, "the peer at %s ended the connection", c->who);
+		link_conn_fail(c, "the peer at %s ended the connection", c->who);
 	}
 	return (int)n;
 }
 
 /* One step of taking a frame. 0: go on; -EAGAIN: wait; else the connection failed. */
-static int take(struct vl_conn *c)
+static int take(struct link_conn *c)
 {
 	int rc;
-	if (c->header_got < VF_HEADER_SIZE) {
-		rc = read_part(c, c->header, &c->header_got, VF_HEADER_SIZE);
-		if (rc < 0 || c->header_got < VF_HEADER_SIZE)
+	if (c->header_got < FRAME_HEADER_SIZE) {
+		rc = read_part(c, c->header, &c->header_got, FRAME_HEADER_SIZE);
+		if (rc < 0 || c->header_got < FRAME_HEADER_SIZE)
 			return rc;
-		if (vf_decode(&c->h, c->header) < 0) {
-			vl_conn_fail(c, "a frame's header from the peer at %s is not valid",
-				     c->who);
+		if (frame_decode(&c->h, c->header) < 0) {
+			link_conn_fail(c, "a frame's header from the peer at %s is not valid",
+				       c->who);
 			return -EPROTO;
 		}
 	}
@@ -382,8 +385,8 @@ static int take(struct vl_conn *c)
 		if (rc < 0)
 			return rc;
 	}
-	if (c->h.packed > 0 && !c->packed && !(c->packed = malloc(VF_PAYLOAD_MAX))) {
-		vl_conn_fail(c, "out of memory for a frame from the peer at %s", c->who);
+	if (c->h.packed > 0 && !c->packed && !(c->packed = malloc(FRAME_PAYLOAD_MAX))) {
+		link_conn_fail(c, "out of memory for a frame from the peer at %s", c->who);
 		return -EPROTO;
 	}
 	size_t size = bytes_after(&c->h);
@@ -395,22 +398,22 @@ static int take(struct vl_conn *c)
 	return deliver(c);
 }
 
-static int shake(struct vl_conn *c)
+static int shake(struct link_conn *c)
 {
-	int rc = tl_handshake(&c->tls);
+	int rc = tls_handshake(&c->tls);
 	if (rc == -EPROTO) {
-		tl_alert(&c->tls);
-		vl_handshake_failed(c);
-		vl_conn_fail(c, "TLS with the peer at %s failed: %s", c->who,
-			     gnutls_strerror(c->tls.error));
+		tls_alert(&c->tls);
+		link_handshake_failed(c);
+		link_conn_fail(c, "TLS with the peer at %s failed: %s", c->who,
+			       gnutls_strerror(c->tls.error));
 	}
 	if (rc < 0)
 		return rc;
 	c->state = CONN_HELLO;
-	return vl_send_hello(c);
+	return link_send_hello(c);
 }
 
-void vl_conn_pump(struct vl_conn *c)
+void link_conn_pump(struct link_conn *c)
 {
 	int rc = 0;
 	while (rc == 0 && c->state != CONN_DEAD)
@@ -419,61 +422,61 @@ void vl_conn_pump(struct vl_conn *c)
 		return;
 	c->heard_ns = vt_boottime_ns();
 	if (c->gauged_ns) /* a resync queues seconds of data at once, and then none */
-		vl_gauge(c, 0, c->heard_ns);
+		link_gauge(c, 0, c->heard_ns);
 	if (!c->starved && !c->stopped && !c->recv.busy)
 		arm_recv(c);
 }
 
 /* ---- time ---- */
 
-static void arm_timer(struct vl_conn *c)
+static void arm_timer(struct link_conn *c)
 {
 	uint64_t silence = c->heard_ns + c->link->config.timeout_ms * VT_NS_PER_MS;
-	vr_timer_arm(c->link->ring, &c->timer, c->ping_ns < silence ? c->ping_ns : silence);
+	ring_timer_arm(c->link->ring, &c->timer, c->ping_ns < silence ? c->ping_ns : silence);
 }
 
-void vl_conn_watch(struct vl_conn *c, enum vl_conn_state state)
+void link_conn_watch(struct link_conn *c, enum link_conn_state state)
 {
 	c->state = state;
 	c->heard_ns = c->ping_ns = vt_boottime_ns();
 	arm_timer(c);
 }
 
-static void on_timer(struct vr_timer *timer)
+static void on_timer(struct ring_timer *timer)
 {
-	struct vl_conn *c = (struct vl_conn *)timer;
-	struct vl_link *link = c->link;
+	struct link_conn *c = (struct link_conn *)timer;
+	struct link *link = c->link;
 	uint64_t now = vt_boottime_ns();
 	if (c->state == CONN_CONNECTING) {
 		unreachable(c, "no answer");
 		return;
 	}
 	if (c->state == CONN_HELLO && !link->up)
-		vl_note(link, VL_NOTE_LARGE, VT_WARN,
-			"no data link: the peer at %s answers, but large packets do not get "
-			"through. If that lasts, check the MTU of both hosts and of everything "
-			"between them: ping -M do -s 1472 %s",
-			c->who, c->who);
+		link_notice(link, LINK_NOTE_LARGE, VT_WARN,
+			    "no data link: the peer at %s answers, but large packets do not get "
+			    "through. If that lasts, check the MTU of both hosts and of everything "
+			    "between them: ping -M do -s 1472 %s",
+			    c->who, c->who);
 	if (c->state < CONN_SPARE) {
-		vl_conn_fail(c, "the handshake with %s took longer than %llu s", c->who,
-			     VL_HANDSHAKE_NS / 1000000000ull);
+		link_conn_fail(c, "the handshake with %s took longer than %llu s", c->who,
+			       LINK_HANDSHAKE_NS / 1000000000ull);
 		return;
 	}
 	if (c->starved || c->stopped)
 		c->heard_ns = now; /* it is us who doesn't listen */
 	if (now - c->heard_ns >= link->config.timeout_ms * VT_NS_PER_MS) {
-		vl_blame_ring(c);
-		vl_conn_fail(c, "nothing heard from the peer at %s for %u ms", c->who,
-			     link->config.timeout_ms);
+		link_blame_ring(c);
+		link_conn_fail(c, "nothing heard from the peer at %s for %u ms", c->who,
+			       link->config.timeout_ms);
 		return;
 	}
 	if (now >= c->ping_ns) {
-		struct vf_header ping = {.type = VF_PING};
+		struct frame_header ping = {.type = FRAME_PING};
 		if (!c->sent_last)
-			vl_conn_send(c, &ping, NULL);
+			link_conn_send(c, &ping, NULL);
 		c->ping_ns = now + link->config.timeout_ms * VT_NS_PER_MS / 5;
 	}
 	arm_timer(c);
 	if (c->state == CONN_SPARE)
-		vl_spare_tick(c, now);
+		link_spare_tick(c, now);
 }

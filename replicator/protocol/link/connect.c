@@ -17,7 +17,7 @@
 #define PORT_FREE_TRIES 100
 #define PORT_FREE_US 20000
 
-int vl_parse_addr(const char *text, uint16_t port, struct sockaddr_storage *out)
+int link_parse_addr(const char *text, uint16_t port, struct sockaddr_storage *out)
 {
 	char service[8];
 	struct addrinfo *found;
@@ -32,10 +32,10 @@ int vl_parse_addr(const char *text, uint16_t port, struct sockaddr_storage *out)
 	return len;
 }
 
-bool vl_is_address(const char *text)
+bool link_is_address(const char *text)
 {
 	struct sockaddr_storage addr;
-	return text[0] && vl_parse_addr(text, 0, &addr) > 0;
+	return text[0] && link_parse_addr(text, 0, &addr) > 0;
 }
 
 static void addr_text(const struct sockaddr_storage *addr, char out[INET6_ADDRSTRLEN + 1])
@@ -50,40 +50,40 @@ static void addr_text(const struct sockaddr_storage *addr, char out[INET6_ADDRST
 
 /* ---- listening ---- */
 
-static void arm_accept(struct vl_listener *l)
+static void arm_accept(struct link_listener *l)
 {
-	struct io_uring_sqe *sqe = vr_sqe(l->link->ring);
+	struct io_uring_sqe *sqe = ring_sqe(l->link->ring);
 	l->from_len = sizeof l->from;
 	io_uring_prep_accept(sqe, l->fd, (struct sockaddr *)&l->from, &l->from_len, SOCK_CLOEXEC);
-	vr_attach(sqe, &l->op);
+	ring_attach(sqe, &l->op);
 	l->busy = true;
 }
 
-static void on_retry_accept(struct vr_timer *timer)
+static void on_retry_accept(struct ring_timer *timer)
 {
-	arm_accept((struct vl_listener *)timer);
+	arm_accept((struct link_listener *)timer);
 }
 
 /* Strangers can't keep the peer out: the oldest handshake makes room for a new one. */
-static void bound_half_open(struct vl_link *link)
+static void bound_half_open(struct link *link)
 {
 	unsigned n = 0;
-	struct vl_conn *oldest = NULL;
-	for (struct vl_conn *c = link->conns; c; c = c->next) {
+	struct link_conn *oldest = NULL;
+	for (struct link_conn *c = link->conns; c; c = c->next) {
 		if (c->state != CONN_TLS && c->state != CONN_HELLO)
 			continue;
 		oldest = c; /* newest first */
 		n++;
 	}
-	if (n >= VL_HALF_OPEN_MAX)
-		vl_conn_fail(oldest, "too many handshakes at once");
+	if (n >= LINK_HALF_OPEN_MAX)
+		link_conn_fail(oldest, "too many handshakes at once");
 }
 
-static void on_accept(struct vr_op *op, int res, bool more)
+static void on_accept(struct ring_op *op, int res, bool more)
 {
-	struct vl_listener *l =
-	    (struct vl_listener *)((char *)op - offsetof(struct vl_listener, op));
-	struct vl_link *link = l->link;
+	struct link_listener *l =
+	    (struct link_listener *)((char *)op - offsetof(struct link_listener, op));
+	struct link *link = l->link;
 	char who[INET6_ADDRSTRLEN + 1];
 	(void)more;
 	l->busy = false;
@@ -94,10 +94,10 @@ static void on_accept(struct vr_op *op, int res, bool more)
 	}
 	if (res < 0) {
 		if (res != -EINTR && res != -ECONNABORTED)
-			vl_note(link, VL_NOTE_LOCAL, VT_WARN,
-				"cannot accept connections from the peer: %s; tried again",
-				strerror(-res));
-		vr_timer_arm(link->ring, &l->retry, vt_boottime_ns() + VL_RETRY_NS);
+			link_notice(link, LINK_NOTE_LOCAL, VT_WARN,
+				    "cannot accept connections from the peer: %s; tried again",
+				    strerror(-res));
+		ring_timer_arm(link->ring, &l->retry, vt_boottime_ns() + LINK_RETRY_NS);
 		return;
 	}
 	addr_text(&l->from, who);
@@ -107,13 +107,13 @@ static void on_accept(struct vr_op *op, int res, bool more)
 		return;
 	}
 	bound_half_open(link);
-	struct vl_conn *c = vl_conn_new(link, res, l->ring, who);
+	struct link_conn *c = link_conn_new(link, res, l->ring, who);
 	if (c)
-		vl_conn_start_tls(c);
+		link_conn_start_tls(c);
 }
 
-static int try_bind(const struct vl_link *link, const char *text,
-		    const struct sockaddr_storage *addr, socklen_t len, struct vt_fail *fail)
+static int try_bind(const struct link *link, const char *text, const struct sockaddr_storage *addr,
+		    socklen_t len, struct vt_fail *fail)
 {
 	int one = 1;
 	int fd = socket(addr->ss_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
@@ -142,11 +142,11 @@ static int try_bind(const struct vl_link *link, const char *text,
 		       link->unit, text, link->config.port, strerror(-rc));
 }
 
-static int bind_socket(const struct vl_link *link, const char *text, bool patient,
+static int bind_socket(const struct link *link, const char *text, bool patient,
 		       struct vt_fail *fail)
 {
 	struct sockaddr_storage addr;
-	int len = vl_parse_addr(text, link->config.port, &addr);
+	int len = link_parse_addr(text, link->config.port, &addr);
 	assert(len > 0); /* the caller has looked */
 	int fd = try_bind(link, text, &addr, (socklen_t)len, fail);
 	for (int i = 0; patient && fd == -EADDRINUSE && i < PORT_FREE_TRIES; i++) {
@@ -156,19 +156,19 @@ static int bind_socket(const struct vl_link *link, const char *text, bool patien
 	return fd;
 }
 
-static struct vl_listener *listener_at(const struct vl_link *link, const char *at)
+static struct link_listener *listener_at(const struct link *link, const char *at)
 {
-	struct vl_listener *l = link->listeners;
+	struct link_listener *l = link->listeners;
 	while (l && (l->fd < 0 || strcmp(l->at, at) != 0))
 		l = l->next;
 	return l;
 }
 
-static int listen_at(struct vl_link *link, unsigned ring, bool patient, struct vt_fail *fail)
+static int listen_at(struct link *link, unsigned ring, bool patient, struct vt_fail *fail)
 {
 	const char *at = link->config.self_addr[ring];
 	int fd = bind_socket(link, at, patient, fail);
-	struct vl_listener *l = fd < 0 ? NULL : calloc(1, sizeof *l);
+	struct link_listener *l = fd < 0 ? NULL : calloc(1, sizeof *l);
 	if (!l) {
 		if (fd < 0)
 			return fd;
@@ -187,15 +187,15 @@ static int listen_at(struct vl_link *link, unsigned ring, bool patient, struct v
 	return 0;
 }
 
-int vl_listen(struct vl_link *link, bool patient, struct vt_fail *fail)
+int link_listen(struct link *link, bool patient, struct vt_fail *fail)
 {
 	int first = 0;
-	if (link->config.rings == 0 || link->config.rings > VW_RINGS)
+	if (link->config.rings == 0 || link->config.rings > WMSG_RINGS)
 		return vt_fail(fail, -EINVAL, "unit %s has no address to listen on", link->unit);
 	for (unsigned i = 0; i < link->config.rings; i++) {
 		struct vt_fail one = {0};
 		const char *at = link->config.self_addr[i];
-		if (!vl_is_address(at) || listener_at(link, at))
+		if (!link_is_address(at) || listener_at(link, at))
 			continue;
 		int rc = listen_at(link, i, patient, &one);
 		if (rc < 0 && first == 0) {
@@ -206,19 +206,19 @@ int vl_listen(struct vl_link *link, bool patient, struct vt_fail *fail)
 	return first;
 }
 
-static void close_listener(struct vl_listener *l)
+static void close_listener(struct link_listener *l)
 {
 	if (l->fd < 0)
 		return;
-	vr_timer_cancel(l->link->ring, &l->retry);
+	ring_timer_cancel(l->link->ring, &l->retry);
 	if (l->busy)
-		vr_cancel(l->link->ring, &l->op);
+		ring_cancel(l->link->ring, &l->op);
 	shutdown(l->fd, SHUT_RDWR); /* refuses at once, frees the port */
 	close(l->fd);
 	l->fd = -1;
 }
 
-static int ring_of(const struct vl_link *link, const char *at)
+static int ring_of(const struct link *link, const char *at)
 {
 	for (int i = 0; i < link->config.rings; i++)
 		if (strcmp(link->config.self_addr[i], at) == 0)
@@ -226,39 +226,39 @@ static int ring_of(const struct vl_link *link, const char *at)
 	return -1;
 }
 
-void vl_listen_follow(struct vl_link *link)
+void link_listen_follow(struct link *link)
 {
 	struct vt_fail fail = {0};
-	vr_timer_cancel(link->ring, &link->relisten);
-	for (struct vl_listener *l = link->listeners; l; l = l->next) {
+	ring_timer_cancel(link->ring, &link->relisten);
+	for (struct link_listener *l = link->listeners; l; l = l->next) {
 		int ring = ring_of(link, l->at);
 		if (ring < 0)
 			close_listener(l);
 		else
 			l->ring = ring;
 	}
-	if (vl_listen(link, false, &fail) == 0)
+	if (link_listen(link, false, &fail) == 0)
 		return;
-	vl_note(link, VL_NOTE_LOCAL, VT_WARN, "%s; tried again", fail.text);
-	vr_timer_arm(link->ring, &link->relisten, vt_boottime_ns() + VL_RELISTEN_NS);
+	link_notice(link, LINK_NOTE_LOCAL, VT_WARN, "%s; tried again", fail.text);
+	ring_timer_arm(link->ring, &link->relisten, vt_boottime_ns() + LINK_RELISTEN_NS);
 }
 
-void vl_relisten(struct vr_timer *timer)
+void link_relisten(struct ring_timer *timer)
 {
-	vl_listen_follow((struct vl_link *)((char *)timer - offsetof(struct vl_link, relisten)));
+	link_listen_follow((struct link *)((char *)timer - offsetof(struct link, relisten)));
 }
 
-void vl_listen_stop(struct vl_link *link)
+void link_listen_stop(struct link *link)
 {
-	vr_timer_cancel(link->ring, &link->relisten);
-	for (struct vl_listener *l = link->listeners; l; l = l->next)
+	ring_timer_cancel(link->ring, &link->relisten);
+	for (struct link_listener *l = link->listeners; l; l = l->next)
 		close_listener(l);
 }
 
-bool vl_listen_reap(struct vl_link *link)
+bool link_listen_reap(struct link *link)
 {
-	for (struct vl_listener **at = &link->listeners; *at;) {
-		struct vl_listener *l = *at;
+	for (struct link_listener **at = &link->listeners; *at;) {
+		struct link_listener *l = *at;
 		if (l->fd >= 0 || l->busy) {
 			at = &l->next;
 			continue;
@@ -271,56 +271,56 @@ bool vl_listen_reap(struct vl_link *link)
 
 /* ---- connecting ---- */
 
-void vl_connect(struct vl_link *link, int ring, bool spare)
+void link_connect(struct link *link, int ring, bool spare)
 {
 	struct sockaddr_storage addr;
 	const char *text = link->config.peer_addr[ring];
-	int len = vl_parse_addr(text, link->config.peer_port, &addr);
+	int len = link_parse_addr(text, link->config.peer_port, &addr);
 	int fd = len < 0 ? len : socket(addr.ss_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
 	if (fd < 0) {
-		vl_note(link, VL_NOTE_LOCAL, VT_WARN, "cannot connect to the peer at %s: %s", text,
-			strerror(len < 0 ? -len : errno));
+		link_notice(link, LINK_NOTE_LOCAL, VT_WARN, "cannot connect to the peer at %s: %s",
+			    text, strerror(len < 0 ? -len : errno));
 		link->try_ring++;
 		return; /* tried again by whoever called */
 	}
-	struct vl_conn *c = vl_conn_new(link, fd, ring, text);
+	struct link_conn *c = link_conn_new(link, fd, ring, text);
 	if (!c)
 		return;
 	c->addr = addr;
 	c->spare = spare;
-	struct io_uring_sqe *sqe = vr_sqe(link->ring);
+	struct io_uring_sqe *sqe = ring_sqe(link->ring);
 	io_uring_prep_connect(sqe, fd, (struct sockaddr *)&c->addr, (socklen_t)len);
-	vr_attach(sqe, &c->connect.op);
+	ring_attach(sqe, &c->connect.op);
 	c->connect.busy = true;
-	vr_timer_arm(link->ring, &c->timer, vt_boottime_ns() + VL_CONNECT_NS);
+	ring_timer_arm(link->ring, &c->timer, vt_boottime_ns() + LINK_CONNECT_NS);
 }
 
 /* The next ring in turn whose address is known; -1: none is. */
-static int next_ring(const struct vl_link *link)
+static int next_ring(const struct link *link)
 {
 	for (unsigned i = 0; i < link->config.rings; i++) {
 		unsigned ring = (link->try_ring + i) % link->config.rings;
-		if (vl_is_address(link->config.peer_addr[ring]))
+		if (link_is_address(link->config.peer_addr[ring]))
 			return (int)ring;
 	}
 	return -1;
 }
 
-void vl_try(struct vr_timer *timer)
+void link_try(struct ring_timer *timer)
 {
-	struct vl_link *link = (struct vl_link *)timer;
+	struct link *link = (struct link *)timer;
 	if (link->config.rings == 0)
 		return;
 	int ring = next_ring(link);
 	if (ring < 0) {
-		vl_note(link, VL_NOTE_LOCAL, VT_WARN,
-			"no data link: the name %s of the peer has no address yet; put it into "
-			"/etc/hosts on both hosts, with the address in corosync's network",
-			link->config.peer_addr[0]);
+		link_notice(link, LINK_NOTE_LOCAL, VT_WARN,
+			    "no data link: the name %s of the peer has no address yet; put it into "
+			    "/etc/hosts on both hosts, with the address in corosync's network",
+			    link->config.peer_addr[0]);
 		return; /* the idle hook arms the next attempt */
 	}
 	link->try_ring = (unsigned)ring;
-	vl_connect(link, ring, false);
+	link_connect(link, ring, false);
 }
 
 /* ---- who is who ---- */
@@ -332,18 +332,18 @@ static void hex(const uint8_t id[16], char out[33])
 }
 
 /* "NAME/ID", so that the listener can say what is wrong where keys differ because units do. */
-void vl_identity(const struct vl_link *link, char out[TL_IDENTITY_MAX])
+void link_identity(const struct link *link, char out[TLS_IDENTITY_MAX])
 {
 	char id[33];
 	hex(link->config.unit_id, id);
-	snprintf(out, TL_IDENTITY_MAX, "%s/%s", link->unit, id);
+	snprintf(out, TLS_IDENTITY_MAX, "%s/%s", link->unit, id);
 }
 
-bool vl_identity_ok(void *ctx, const char *identity)
+bool link_identity_ok(void *ctx, const char *identity)
 {
-	struct vl_conn *c = ctx;
-	char own[TL_IDENTITY_MAX], shown[TL_IDENTITY_MAX];
-	vl_identity(c->link, own);
+	struct link_conn *c = ctx;
+	char own[TLS_IDENTITY_MAX], shown[TLS_IDENTITY_MAX];
+	link_identity(c->link, own);
 	if (strcmp(own, identity) == 0)
 		return true;
 	/* Nobody proved anything yet: it may hold any bytes. */
@@ -351,141 +351,145 @@ bool vl_identity_ok(void *ctx, const char *identity)
 	for (char *p = shown; *p; p++)
 		if (!isgraph((unsigned char)*p))
 			*p = '?';
-	vl_note(c->link, VL_NOTE_UNIT, VT_WARN,
-		"refused: the peer at %s presents another unit (%s; here %s): do both hosts have "
-		"the same unit, and does nobody else use this port?",
-		c->who, shown, own);
+	link_notice(c->link, LINK_NOTE_UNIT, VT_WARN,
+		    "refused: the peer at %s presents another unit (%s; here %s): do both hosts "
+		    "have the same unit, and does nobody else use this port?",
+		    c->who, shown, own);
 	c->refused = true;
 	return false;
 }
 
-void vl_handshake_failed(struct vl_conn *c)
+void link_handshake_failed(struct link_conn *c)
 {
-	struct vl_link *link = c->link;
+	struct link *link = c->link;
 	int error = c->tls.error;
 	if (c->refused)
 		return;
 	if (error == GNUTLS_E_PREMATURE_TERMINATION || error == GNUTLS_E_UNEXPECTED_PACKET_LENGTH ||
 	    error == GNUTLS_E_UNSUPPORTED_VERSION_PACKET || error == GNUTLS_E_UNEXPECTED_PACKET) {
-		vl_note(link, VL_NOTE_ALIEN, VT_NOTICE,
-			"refused: %s doesn't speak vmtwin's protocol (%s): which program is that?",
-			c->who, gnutls_strerror(error));
+		link_notice(link, LINK_NOTE_ALIEN, VT_NOTICE,
+			    "refused: %s doesn't speak vmtwin's protocol (%s): which program is "
+			    "that?",
+			    c->who, gnutls_strerror(error));
 		return;
 	}
 	if (error == GNUTLS_E_NO_CIPHER_SUITES || error == GNUTLS_E_NO_COMMON_KEY_SHARE ||
 	    error == GNUTLS_E_UNKNOWN_CIPHER_SUITE) {
-		vl_note(link, VL_NOTE_KEY, VT_WARN,
-			"refused: %s offers no encryption that this host allows "
-			"(%s): " TL_POLICY_ADVICE,
-			c->who, gnutls_strerror(error));
+		link_notice(link, LINK_NOTE_KEY, VT_WARN,
+			    "refused: %s offers no encryption that this host allows "
+			    "(%s): " TLS_POLICY_ADVICE,
+			    c->who, gnutls_strerror(error));
 		return;
 	}
-	vl_note(link, VL_NOTE_KEY, VT_WARN,
-		"%s the peer at %s: wrong key: are /etc/corosync/authkey and the unit's id the "
-		"same on both hosts? (%s)",
-		link->config.connector ? "refused by" : "refused:", c->who, gnutls_strerror(error));
+	link_notice(link, LINK_NOTE_KEY, VT_WARN,
+		    "%s the peer at %s: wrong key: are /etc/corosync/authkey and the unit's id the "
+		    "same on both hosts? (%s)",
+		    link->config.connector ? "refused by" : "refused:", c->who,
+		    gnutls_strerror(error));
 }
 
-int vl_send_hello(struct vl_conn *c)
+int link_send_hello(struct link_conn *c)
 {
-	uint8_t payload[VH_MAX];
-	const struct vl_link *link = c->link;
-	struct vh_hello hello = {
-	    .version = VF_VERSION,
+	uint8_t payload[HELLO_MAX];
+	const struct link *link = c->link;
+	struct hello hello = {
+	    .version = FRAME_VERSION,
 	    .pairing = link->pairing,
 	    .self = link->self,
 	    .peer = link->peer,
 	};
 	snprintf(hello.unit, sizeof hello.unit, "%s", link->unit);
 	memcpy(hello.unit_id, link->config.unit_id, sizeof hello.unit_id);
-	int len = vh_encode(&hello, payload);
+	int len = hello_encode(&hello, payload);
 	if (len < 0)
 		return len;
-	struct vf_header h = {.type = VF_HELLO, .length = (uint32_t)len, .offset = VF_HEALS};
-	h.flags = link->abilities | (c->spare ? VF_SPARE : 0);
+	struct frame_header h = {.type = FRAME_HELLO,
+				 .length = (uint32_t)len,
+				 .offset = FRAME_HEALS};
+	h.flags = link->abilities | (c->spare ? FRAME_SPARE : 0);
 	/* A network that loses large packets lets the handshake pass, and would then hold every
 	 * write. So hello fills some, and what comes before it goes out by itself: the peer is to
 	 * find out as well. */
-	vl_conn_flush(c);
+	link_conn_flush(c);
 	if (c->state == CONN_DEAD)
 		return -EPIPE;
-	vl_conn_send(c, &h, payload);
-	tl_flush_full(&c->tls);
+	link_conn_send(c, &h, payload);
+	tls_flush_full(&c->tls);
 	return 0;
 }
 
 /* Is it our peer, in our pairing? The peer checks the same of us. */
-static bool hello_ok(struct vl_conn *c)
+static bool hello_ok(struct link_conn *c)
 {
-	struct vl_link *link = c->link;
-	struct vh_hello hello;
-	int rc = vh_decode(&hello, c->small, c->h.length);
+	struct link *link = c->link;
+	struct hello hello;
+	int rc = hello_decode(&hello, c->small, c->h.length);
 	if (rc == -EPROTONOSUPPORT) {
-		vl_note(link, VL_NOTE_VERSION, VT_WARN,
-			"refused: the peer at %s speaks version %u of the protocol, this host %u: "
-			"install the same release of vmtwin on both hosts",
-			c->who, hello.version, VF_VERSION);
+		link_notice(link, LINK_NOTE_VERSION, VT_WARN,
+			    "refused: the peer at %s speaks version %u of the protocol, this host "
+			    "%u: install the same release of vmtwin on both hosts",
+			    c->who, hello.version, FRAME_VERSION);
 		return false;
 	}
 	if (rc < 0) {
-		vl_note(link, VL_NOTE_VERSION, VT_WARN,
-			"refused: the peer at %s sent a hello that can't be read: install the same "
-			"release of vmtwin on both hosts",
-			c->who);
+		link_notice(link, LINK_NOTE_VERSION, VT_WARN,
+			    "refused: the peer at %s sent a hello that can't be read: install the "
+			    "same release of vmtwin on both hosts",
+			    c->who);
 		return false;
 	}
 	if (memcmp(hello.unit_id, link->config.unit_id, 16) != 0 ||
 	    strcmp(hello.unit, link->unit) != 0) {
-		vl_note(link, VL_NOTE_UNIT, VT_WARN,
-			"refused: the peer at %s presents another unit (%s; here %s): check "
-			"address and port in both hosts' unit files",
-			c->who, hello.unit, link->unit);
+		link_notice(link, LINK_NOTE_UNIT, VT_WARN,
+			    "refused: the peer at %s presents another unit (%s; here %s): check "
+			    "address and port in both hosts' unit files",
+			    c->who, hello.unit, link->unit);
 		return false;
 	}
 	if (hello.pairing != link->pairing || hello.self != link->peer ||
 	    hello.peer != link->self) {
-		vl_note(link, VL_NOTE_PAIRING, VT_INFO,
-			"refused: the peer at %s is in another pairing or was restarted: wait "
-			"until both hosts have agreed on a new one",
-			c->who);
+		link_notice(link, LINK_NOTE_PAIRING, VT_INFO,
+			    "refused: the peer at %s is in another pairing or was restarted: wait "
+			    "until both hosts have agreed on a new one",
+			    c->who);
 		return false;
 	}
 	return true;
 }
 
-void vl_on_hello(struct vl_conn *c)
+void link_on_hello(struct link_conn *c)
 {
-	struct vl_link *link = c->link;
+	struct link *link = c->link;
 	if (!hello_ok(c)) {
-		vl_conn_fail(c, "hello of the peer at %s was refused", c->who);
+		link_conn_fail(c, "hello of the peer at %s was refused", c->who);
 		return;
 	}
-	c->peer_moves = c->h.flags & VF_CAN_MOVE;
-	c->peer_promises = c->h.flags & VF_PROMISES;
-	c->peer_compares = c->h.flags & VF_COMPARES;
-	c->peer_hands_over = c->h.flags & VF_HANDS_OVER;
-	c->peer_unpacks = c->h.flags & VF_UNPACKS;
-	c->peer_logs = c->h.flags & VF_LOGS;
-	c->peer_heals = c->h.offset & VF_HEALS;
-	c->sealed = c->h.flags & link->abilities & VF_SEALED;
+	c->peer_moves = c->h.flags & FRAME_CAN_MOVE;
+	c->peer_promises = c->h.flags & FRAME_PROMISES;
+	c->peer_compares = c->h.flags & FRAME_COMPARES;
+	c->peer_hands_over = c->h.flags & FRAME_HANDS_OVER;
+	c->peer_unpacks = c->h.flags & FRAME_UNPACKS;
+	c->peer_logs = c->h.flags & FRAME_LOGS;
+	c->peer_heals = c->h.offset & FRAME_HEALS;
+	c->sealed = c->h.flags & link->abilities & FRAME_SEALED;
 	if (!link->config.connector)
-		c->spare = c->h.flags & VF_SPARE;
+		c->spare = c->h.flags & FRAME_SPARE;
 	if (c->spare) {
-		vl_spare_made(c);
+		link_spare_made(c);
 		return;
 	}
 	if (link->up && link->up->serial > c->serial) {
-		vl_conn_fail(c, "a newer connection is in use");
+		link_conn_fail(c, "a newer connection is in use");
 		return;
 	}
 	/* The connector has one connection at a time: it gave up the one that looks alive here. */
 	if (link->up)
-		vl_conn_fail(link->up, "the peer at %s made a new connection", c->who);
-	vl_deliver_down(link);
+		link_conn_fail(link->up, "the peer at %s made a new connection", c->who);
+	link_deliver_down(link);
 	if (c->state == CONN_DEAD)
 		return; /* disabled from `down` */
 	link->up = c;
-	link->try_ring = vl_best_ring(link);
-	vl_conn_watch(c, CONN_UP);
+	link->try_ring = link_best_ring(link);
+	link_conn_watch(c, CONN_UP);
 	link->events.up(link->events.ctx);
 }

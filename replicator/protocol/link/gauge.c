@@ -9,7 +9,7 @@
 
 /* A small window leaves the network idle whenever this thread is late. So it is small only while
  * somebody gains by that. bytes_per_s is 0 if there is no new measurement. */
-static void give_way(struct vl_conn *c, const struct window_network *net, uint64_t now_ns)
+static void give_way(struct link_conn *c, const struct window_network *net, uint64_t now_ns)
 {
 	uint64_t was = c->window.bytes;
 	if (was == 0 && net->bytes_per_s == 0)
@@ -22,7 +22,7 @@ static void give_way(struct vl_conn *c, const struct window_network *net, uint64
 		window_set(c->fd, &c->window);
 }
 
-void vl_gauge(struct vl_conn *c, size_t sent, uint64_t now_ns)
+void link_gauge(struct link_conn *c, size_t sent, uint64_t now_ns)
 {
 	struct tcp_info info;
 	socklen_t length = sizeof info;

@@ -36,8 +36,8 @@ static int read_authkey(uint8_t *out, const char *path, struct vt_fail *fail)
 	return rc;
 }
 
-int vl_derive_key(uint8_t key[32], const char *authkey_path, const uint8_t unit_id[16],
-		  struct vt_fail *fail)
+int link_derive_key(uint8_t key[32], const char *authkey_path, const uint8_t unit_id[16],
+		    struct vt_fail *fail)
 {
 	uint8_t secret[AUTHKEY_MAX + 1], extracted[32], info[sizeof LABEL - 1 + 16];
 	int n = read_authkey(secret, authkey_path, fail);

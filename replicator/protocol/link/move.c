@@ -2,17 +2,17 @@
 /*
  * Moving the link to a better ring while it is in use. The connector makes a spare connection
  * there, both ends keep it alive for a while, and only then does it take over: each end says on the
- * old connection that nothing more comes there (a ping, VF_LAST), and goes on with the spare one.
- * The other end reads from it only after that word, so no frame is lost, doubled or out of order,
- * and nobody waits. A ring that does not keep what it promised must be good for longer the next
- * time.
+ * old connection that nothing more comes there (a ping, FRAME_LAST), and goes on with the spare
+ * one. The other end reads from it only after that word, so no frame is lost, doubled or out of
+ * order, and nobody waits. A ring that does not keep what it promised must be good for longer the
+ * next time.
  */
 #include "protocol/link/internal.h"
 
 #include <string.h>
 
 /* The ring at whose address the connection ends; -1: at none any more. */
-static int ring_in_use(const struct vl_link *link)
+static int ring_in_use(const struct link *link)
 {
 	for (int i = 0; i < link->config.rings; i++)
 		if (strcmp(link->config.peer_addr[i], link->up->who) == 0)
@@ -21,12 +21,12 @@ static int ring_in_use(const struct vl_link *link)
 }
 
 /* The best ring has the lowest rank. */
-static unsigned rank_of(const struct vl_link *link, unsigned ring)
+static unsigned rank_of(const struct link *link, unsigned ring)
 {
-	return link->avoided & (1u << ring) ? VW_RINGS + ring : ring;
+	return link->avoided & (1u << ring) ? WMSG_RINGS + ring : ring;
 }
 
-unsigned vl_best_ring(const struct vl_link *link)
+unsigned link_best_ring(const struct link *link)
 {
 	unsigned best = 0;
 	for (unsigned ring = 1; ring < link->config.rings; ring++)
@@ -35,81 +35,80 @@ unsigned vl_best_ring(const struct vl_link *link)
 	return best;
 }
 
-static bool is_better(const struct vl_link *link, unsigned ring)
+static bool is_better(const struct link *link, unsigned ring)
 {
 	int used = ring_in_use(link);
 	return used < 0 || rank_of(link, ring) < rank_of(link, (unsigned)used);
 }
 
 /* One of the rings that are better than the one in use, in turn; -1: there is none. */
-static int better_ring(const struct vl_link *link)
+static int better_ring(const struct link *link)
 {
-	int rings[VW_RINGS];
+	int rings[WMSG_RINGS];
 	unsigned n = 0;
 	for (unsigned ring = 0; ring < link->config.rings; ring++)
-		if (is_better(link, ring) && vl_is_address(link->config.peer_addr[ring]))
+		if (is_better(link, ring) && link_is_address(link->config.peer_addr[ring]))
 			rings[n++] = (int)ring;
 	return n == 0 ? -1 : rings[link->better_try % n];
 }
 
-void vl_avoid(struct vl_link *link, uint8_t rings)
+void link_avoid(struct link *link, uint8_t rings)
 {
 	link->avoided = rings;
 	if (link->config.connector && link->up && link->spare &&
 	    !is_better(link, (unsigned)link->spare->ring))
-		vl_conn_fail(link->spare, "its ring is no longer the better one");
+		link_conn_fail(link->spare, "its ring is no longer the better one");
 	if (link->up)
-		link->try_ring = vl_best_ring(link);
+		link->try_ring = link_best_ring(link);
 }
 
-void vl_probe_better_ring(struct vr_timer *timer)
+void link_probe_better_ring(struct ring_timer *timer)
 {
-	struct vl_link *link =
-	    (struct vl_link *)((char *)timer - offsetof(struct vl_link, ring_probe));
-	vr_timer_arm(link->ring, timer, vt_boottime_ns() + link->ring_probe_ns);
+	struct link *link = (struct link *)((char *)timer - offsetof(struct link, ring_probe));
+	ring_timer_arm(link->ring, timer, vt_boottime_ns() + link->ring_probe_ns);
 	if (!link->up || !link->up->peer_moves || link->spare || link->leaving)
 		return;
-	for (const struct vl_conn *c = link->conns; c; c = c->next)
+	for (const struct link_conn *c = link->conns; c; c = c->next)
 		if (c->state < CONN_SPARE)
 			return; /* one is being made */
 	int ring = better_ring(link);
 	if (ring >= 0)
-		vl_connect(link, ring, true);
+		link_connect(link, ring, true);
 }
 
-void vl_spare_made(struct vl_conn *c)
+void link_spare_made(struct link_conn *c)
 {
-	struct vl_link *link = c->link;
+	struct link *link = c->link;
 	if (!link->up || link->leaving) {
-		vl_conn_fail(c, "there is no connection that it could take over from");
+		link_conn_fail(c, "there is no connection that it could take over from");
 		return;
 	}
 	if (link->spare)
-		vl_conn_fail(link->spare, "a newer spare connection was made");
+		link_conn_fail(link->spare, "a newer spare connection was made");
 	link->spare = c;
 	c->held = true;
 	c->since_ns = vt_boottime_ns();
-	vl_conn_watch(c, CONN_SPARE);
+	link_conn_watch(c, CONN_SPARE);
 }
 
-static void send_last_frame(struct vl_conn *c)
+static void send_last_frame(struct link_conn *c)
 {
-	struct vf_header last = {.type = VF_PING, .flags = VF_LAST};
-	vl_conn_send(c, &last, NULL);
+	struct frame_header last = {.type = FRAME_PING, .flags = FRAME_LAST};
+	link_conn_send(c, &last, NULL);
 	c->sent_last = true;
-	vr_again(c->link->ring);
+	ring_again(c->link->ring);
 }
 
 /* What comes on it may be read now. */
-static void release(struct vl_conn *c)
+static void release(struct link_conn *c)
 {
 	c->held = false;
-	vr_again(c->link->ring); /* the idle hook goes on reading */
+	ring_again(c->link->ring); /* the idle hook goes on reading */
 }
 
-static void take_over(struct vl_link *link)
+static void take_over(struct link *link)
 {
-	struct vl_conn *c = link->spare;
+	struct link_conn *c = link->spare;
 	link->leaving = link->up;
 	link->up = c;
 	link->spare = NULL;
@@ -122,18 +121,18 @@ static void take_over(struct vl_link *link)
 		link->events.moved(link->events.ctx);
 }
 
-void vl_spare_tick(struct vl_conn *c, uint64_t now)
+void link_spare_tick(struct link_conn *c, uint64_t now)
 {
-	const struct vl_link *link = c->link;
+	const struct link *link = c->link;
 	if (link->config.connector && c == link->spare && now - c->since_ns >= link->good_ns)
 		take_over(c->link);
 }
 
-void vl_on_last(struct vl_conn *c)
+void link_on_last(struct link_conn *c)
 {
-	struct vl_link *link = c->link;
+	struct link *link = c->link;
 	if (c->got_last || (c != link->leaving && (c != link->up || !link->spare))) {
-		vl_conn_fail(c, "the peer at %s moved to a connection that is not there", c->who);
+		link_conn_fail(c, "the peer at %s moved to a connection that is not there", c->who);
 		return;
 	}
 	c->got_last = true;
@@ -141,28 +140,28 @@ void vl_on_last(struct vl_conn *c)
 		take_over(link); /* the listener follows */
 	release(link->up);
 	if (link->config.connector)
-		vl_conn_fail(c, "it is not needed any more"); /* both ends have said their last
+		link_conn_fail(c, "it is not needed any more"); /* both ends have said their last
 								 word: no loss */
 }
 
-void vl_move_lost(struct vl_link *link)
+void link_move_lost(struct link *link)
 {
 	uint64_t now = vt_boottime_ns();
-	bool soon = link->moved_ns && now - link->moved_ns < VL_KEPT_NS;
+	bool soon = link->moved_ns && now - link->moved_ns < LINK_KEPT_NS;
 	link->good_ns = soon ? link->good_ns * 2 : link->good_first_ns;
-	if (link->good_ns > VL_GOOD_MAX_NS)
-		link->good_ns = VL_GOOD_MAX_NS;
+	if (link->good_ns > LINK_GOOD_MAX_NS)
+		link->good_ns = LINK_GOOD_MAX_NS;
 	link->moved_ns = 0;
 }
 
-void vl_blame_ring(const struct vl_conn *c)
+void link_blame_ring(const struct link_conn *c)
 {
 	c->link->bad_ring = (unsigned)c->ring;
 	c->link->bad_ns = vt_boottime_ns();
 }
 
-void vl_begin_with(struct vl_link *link)
+void link_begin_with(struct link *link)
 {
-	bool bad = link->bad_ns && vt_boottime_ns() - link->bad_ns < VL_KEPT_NS;
-	link->try_ring = bad ? link->bad_ring + 1 : vl_best_ring(link);
+	bool bad = link->bad_ns && vt_boottime_ns() - link->bad_ns < LINK_KEPT_NS;
+	link->try_ring = bad ? link->bad_ring + 1 : link_best_ring(link);
 }

@@ -11,23 +11,25 @@
 /* A smaller payload is compressed in less than half a millisecond, which is not worth a thread. */
 static const uint32_t thread_from[PACK_CODECS] = {[PACK_LZ4] = 256u << 10, [PACK_ZSTD] = 64u << 10};
 
-struct vl_queued_frame {
-	struct vl_queued_frame *next;
-	struct vf_header h;
+struct link_queued_frame {
+	struct link_queued_frame *next;
+	struct frame_header h;
 	uint8_t payload[];
 };
 
-static bool is_bulk(const struct vf_header *h)
+static bool is_bulk(const struct frame_header *h)
 {
-	return (h->type == VF_WRITE || h->type == VF_COPY || h->type == VF_TREE) && h->length > 0;
+	return (h->type == FRAME_WRITE || h->type == FRAME_COPY || h->type == FRAME_TREE) &&
+	       h->length > 0;
 }
 
-static bool may_pack(const struct vl_conn *c, const struct vf_header *h)
+static bool may_pack(const struct link_conn *c, const struct frame_header *h)
 {
 	return is_bulk(h) && c->link->config.packs && c->peer_unpacks && c->sealed;
 }
 
-static enum pack_codec choose(struct vl_conn *c, const struct vf_header *h, const void *payload)
+static enum pack_codec choose(struct link_conn *c, const struct frame_header *h,
+			      const void *payload)
 {
 	if (!may_pack(c, h))
 		return PACK_NONE;
@@ -36,12 +38,12 @@ static enum pack_codec choose(struct vl_conn *c, const struct vf_header *h, cons
 	return compression_choose_codec(&c->compression, vt_boottime_ns());
 }
 
-static bool needs_thread(const struct vf_header *h)
+static bool needs_thread(const struct frame_header *h)
 {
 	return h->codec > PACK_ZEROES && h->length >= thread_from[h->codec];
 }
 
-static uint32_t shrink(struct vl_link *link, const struct vf_header *h, const void *payload)
+static uint32_t shrink(struct link *link, const struct frame_header *h, const void *payload)
 {
 	if (h->codec <= PACK_ZEROES)
 		return 0;
@@ -49,35 +51,36 @@ static uint32_t shrink(struct vl_link *link, const struct vf_header *h, const vo
 }
 
 /* packed: what shrink has said. */
-static void post(struct vl_conn *c, struct vf_header h, const void *payload, uint32_t packed)
+static void post(struct link_conn *c, struct frame_header h, const void *payload, uint32_t packed)
 {
 	if (h.codec > PACK_ZEROES) {
 		compression_record_result(&c->compression, packed > 0);
 		h.packed = packed;
 		h.codec = packed > 0 ? h.codec : PACK_NONE;
 	}
-	vl_conn_send(c, &h, packed > 0 ? c->link->packer.packed : payload);
+	link_conn_send(c, &h, packed > 0 ? c->link->packer.packed : payload);
 	if (is_bulk(&h))
-		vl_gauge(c, h.length, vt_boottime_ns());
+		link_gauge(c, h.length, vt_boottime_ns());
 }
 
 /* ---- those that wait ---- */
 
-static size_t size_of(const struct vl_queued_frame *p)
+static size_t size_of(const struct link_queued_frame *p)
 {
-	return VF_HEADER_SIZE + p->h.length;
+	return FRAME_HEADER_SIZE + p->h.length;
 }
 
 /* False: the link is down now. */
-static bool add(struct vl_link *link, const struct vf_header *h, const void *payload)
+static bool add(struct link *link, const struct frame_header *h, const void *payload)
 {
-	struct vl_outbox *box = &link->outbox;
-	struct vl_queued_frame *p = box->bytes < TL_OUT_MAX ? malloc(sizeof *p + h->length) : NULL;
+	struct link_outbox *box = &link->outbox;
+	struct link_queued_frame *p =
+	    box->bytes < TLS_OUT_MAX ? malloc(sizeof *p + h->length) : NULL;
 	if (!p) {
-		vl_conn_fail(link->up,
-			     "cannot queue for the peer at %s: %zu bytes wait for compression "
-			     "already, or out of memory",
-			     link->up->who, box->bytes);
+		link_conn_fail(link->up,
+			       "cannot queue for the peer at %s: %zu bytes wait for compression "
+			       "already, or out of memory",
+			       link->up->who, box->bytes);
 		return false;
 	}
 	p->next = NULL;
@@ -90,9 +93,9 @@ static bool add(struct vl_link *link, const struct vf_header *h, const void *pay
 	return true;
 }
 
-static struct vl_queued_frame *take_first(struct vl_outbox *box)
+static struct link_queued_frame *take_first(struct link_outbox *box)
 {
-	struct vl_queued_frame *p = box->first;
+	struct link_queued_frame *p = box->first;
 	box->first = p->next;
 	box->bytes -= size_of(p);
 	return p;
@@ -100,26 +103,26 @@ static struct vl_queued_frame *take_first(struct vl_outbox *box)
 
 static int work(void *arg)
 {
-	struct vl_link *link = arg;
-	const struct vl_queued_frame *p = link->outbox.packing;
+	struct link *link = arg;
+	const struct link_queued_frame *p = link->outbox.packing;
 	return (int)shrink(link, &p->h, p->payload);
 }
 
-static void worked(struct vr_thread *thread, int res, bool ran);
+static void worked(struct ring_thread *thread, int res, bool ran);
 
-static void pack_first(struct vl_link *link)
+static void pack_first(struct link *link)
 {
-	struct vl_outbox *box = &link->outbox;
+	struct link_outbox *box = &link->outbox;
 	box->packing = take_first(box);
 	box->dropped = false;
 	box->thread.done = worked;
-	vr_thread_run(link->ring, &box->thread, work, link);
+	ring_thread_run(link->ring, &box->thread, work, link);
 }
 
 /* Each may find the link down, which empties the outbox. */
-static void post_waiting(struct vl_link *link)
+static void post_waiting(struct link *link)
 {
-	for (struct vl_queued_frame *p; (p = link->outbox.first);) {
+	for (struct link_queued_frame *p; (p = link->outbox.first);) {
 		p->h.codec = choose(link->up, &p->h, p->payload);
 		if (needs_thread(&p->h)) {
 			pack_first(link);
@@ -131,11 +134,10 @@ static void post_waiting(struct vl_link *link)
 	}
 }
 
-static void worked(struct vr_thread *thread, int res, bool ran)
+static void worked(struct ring_thread *thread, int res, bool ran)
 {
-	struct vl_link *link =
-	    (struct vl_link *)((char *)thread - offsetof(struct vl_link, outbox.thread));
-	struct vl_queued_frame *p = link->outbox.packing;
+	struct link *link = (struct link *)((char *)thread - offsetof(struct link, outbox.thread));
+	struct link_queued_frame *p = link->outbox.packing;
 	link->outbox.packing = NULL;
 	if (!link->outbox.dropped)
 		post(link->up, p->h, p->payload, ran && res > 0 ? (uint32_t)res : 0);
@@ -143,9 +145,9 @@ static void worked(struct vr_thread *thread, int res, bool ran)
 	post_waiting(link);
 }
 
-void vl_outbox_put(struct vl_link *link, struct vf_header h, const void *payload)
+void link_outbox_put(struct link *link, struct frame_header h, const void *payload)
 {
-	if (h.type == VF_FLUSH)
+	if (h.type == FRAME_FLUSH)
 		neighbours_announce_flush(&link->neighbours, vt_boottime_ns());
 	if (link->outbox.packing) {
 		add(link, &h, payload);
@@ -158,12 +160,12 @@ void vl_outbox_put(struct vl_link *link, struct vf_header h, const void *payload
 		pack_first(link);
 }
 
-size_t vl_outbox_bytes(const struct vl_outbox *box)
+size_t link_outbox_bytes(const struct link_outbox *box)
 {
 	return box->bytes + (box->packing && !box->dropped ? size_of(box->packing) : 0);
 }
 
-void vl_outbox_drop(struct vl_outbox *box)
+void link_outbox_drop(struct link_outbox *box)
 {
 	box->dropped = true;
 	while (box->first)

@@ -50,7 +50,7 @@ static bool add_allowed(gnutls_priority_t policy, const struct kind *kind, char 
 	return len > before;
 }
 
-int tl_policy_apply(gnutls_session_t session)
+int tls_policy_apply(gnutls_session_t session)
 {
 	char priority[PRIORITY_MAX] = ALWAYS;
 	gnutls_priority_t policy;

@@ -7,7 +7,7 @@
 #include <gnutls/gnutls.h>
 
 /* The advice to show if this host's policy allows no cipher, or none that the other host's does. */
-#define TL_POLICY_ADVICE                                                                     \
+#define TLS_POLICY_ADVICE                                                                    \
 	"the crypto policies of both hosts must allow TLS 1.3, the same one of AES-128-GCM " \
 	"and CHACHA20-POLY1305, and the same one of X25519, SECP256R1 and SECP384R1"
 
@@ -15,6 +15,6 @@
  * Restricts the session to the link's algorithms that the system's policy allows. Returns 0,
  * -ENOTSUP if that leaves nothing to offer, or -ENOMEM.
  */
-int tl_policy_apply(gnutls_session_t session);
+int tls_policy_apply(gnutls_session_t session);
 
 #endif

@@ -17,15 +17,15 @@ enum { TYPE_HANDSHAKE = 22, TYPE_DATA = 23 };
 #define KEY_UPDATE 24 /* a message of the handshake that comes later: 24, length u24, wanted u8 */
 #define KEY_UPDATE_SIZE 5
 /* Of a record: data, its type, and zeroes that fill it up. */
-#define PLAIN_MAX (TL_RECORD + 1)
+#define PLAIN_MAX (TLS_RECORD + 1)
 /* AES-GCM may protect 2^24.5 full records with one key (RFC 8446, 5.5). */
 #define KEY_RECORDS ((1u << 24) - 2)
 
 /* ---- what waits to be sent ---- */
 
-static struct tl_chunk *add_chunk(struct tl_session *s)
+static struct tls_chunk *add_chunk(struct tls_session *s)
 {
-	struct tl_chunk *c = s->spare;
+	struct tls_chunk *c = s->spare;
 	if (c) {
 		s->spare = c->next;
 		s->spares--;
@@ -44,19 +44,19 @@ static struct tl_chunk *add_chunk(struct tl_session *s)
 	return c;
 }
 
-int tl_queue(struct tl_session *s, const void *data, size_t n)
+int tls_queue(struct tls_session *s, const void *data, size_t n)
 {
 	size_t done = 0;
 	assert(s->staged == 0); /* it would lie where these bytes go */
-	if (s->queued + n > TL_OUT_MAX)
+	if (s->queued + n > TLS_OUT_MAX)
 		return -ENOBUFS;
 	while (done < n) {
-		struct tl_chunk *c = s->tail;
-		if (!c || c->len == TL_CHUNK)
+		struct tls_chunk *c = s->tail;
+		if (!c || c->len == TLS_CHUNK)
 			c = add_chunk(s);
 		if (!c)
 			return -ENOMEM;
-		size_t part = n - done < TL_CHUNK - c->len ? n - done : TL_CHUNK - c->len;
+		size_t part = n - done < TLS_CHUNK - c->len ? n - done : TLS_CHUNK - c->len;
 		memcpy(c->bytes + c->len, (const uint8_t *)data + done, part);
 		c->len += part;
 		done += part;
@@ -65,10 +65,10 @@ int tl_queue(struct tl_session *s, const void *data, size_t n)
 	return 0;
 }
 
-int tl_outgoing(struct tl_session *s, struct iovec *iov, int max)
+int tls_outgoing(struct tls_session *s, struct iovec *iov, int max)
 {
 	int n = 0;
-	for (struct tl_chunk *c = s->head; c && n < max; c = c->next) {
+	for (struct tls_chunk *c = s->head; c && n < max; c = c->next) {
 		if (c->len == c->pos)
 			continue;
 		iov[n++] =
@@ -77,11 +77,11 @@ int tl_outgoing(struct tl_session *s, struct iovec *iov, int max)
 	return n;
 }
 
-void tl_sent(struct tl_session *s, size_t n)
+void tls_sent(struct tls_session *s, size_t n)
 {
 	s->queued -= n;
 	while (n > 0) {
-		struct tl_chunk *c = s->head;
+		struct tls_chunk *c = s->head;
 		size_t part = n < c->len - c->pos ? n : c->len - c->pos;
 		c->pos += part;
 		n -= part;
@@ -93,7 +93,7 @@ void tl_sent(struct tl_session *s, size_t n)
 			return;
 		}
 		s->head = c->next;
-		if (s->spares < TL_SPARE_MAX) {
+		if (s->spares < TLS_SPARE_MAX) {
 			c->next = s->spare;
 			s->spare = c;
 			s->spares++;
@@ -103,17 +103,17 @@ void tl_sent(struct tl_session *s, size_t n)
 	}
 }
 
-static void free_chunks(struct tl_chunk *c)
+static void free_chunks(struct tls_chunk *c)
 {
 	while (c) {
-		struct tl_chunk *next = c->next;
+		struct tls_chunk *next = c->next;
 		free(c);
 		c = next;
 	}
 }
 
 /* Nothing more can be sent. */
-static void fail(struct tl_session *s, int error)
+static void fail(struct tls_session *s, int error)
 {
 	s->error = error;
 	s->failed = true;
@@ -122,26 +122,26 @@ static void fail(struct tl_session *s, int error)
 
 /* ---- keys ---- */
 
-static int take_keys(struct tl_session *s, struct tl_keys *keys)
+static int take_keys(struct tls_session *s, struct tls_keys *keys)
 {
 	gnutls_datum_t iv, key;
 	uint64_t seq;
 	int rc = gnutls_record_get_state(s->gnutls, keys == &s->incoming, NULL, &iv, &key,
 					 (unsigned char *)&seq);
-	if (rc == 0 && iv.size != TL_NONCE)
+	if (rc == 0 && iv.size != TLS_NONCE)
 		rc = GNUTLS_E_INTERNAL_ERROR;
 	if (rc)
 		return rc;
-	memcpy(keys->iv, iv.data, TL_NONCE);
+	memcpy(keys->iv, iv.data, TLS_NONCE);
 	keys->seq = be64toh(seq);
-	return tl_cipher_begin(&keys->cipher, gnutls_cipher_get(s->gnutls), &key);
+	return tls_cipher_begin(&keys->cipher, gnutls_cipher_get(s->gnutls), &key);
 }
 
 /* GnuTLS has not seen the records that passed here. It goes on from their numbers: one that is used
  * twice would give the key away. */
-static void lend_keys(struct tl_session *s)
+static void lend_keys(struct tls_session *s)
 {
-	tl_flush(s); /* has a number, too */
+	tls_flush(s); /* has a number, too */
 	uint64_t out = htobe64(s->outgoing.seq), in = htobe64(s->incoming.seq);
 	int rc = gnutls_record_set_state(s->gnutls, 0, (const unsigned char *)&out);
 	if (rc == 0)
@@ -150,23 +150,23 @@ static void lend_keys(struct tl_session *s)
 		fail(s, rc);
 }
 
-static int take_back(struct tl_session *s)
+static int take_back(struct tls_session *s)
 {
 	int rc = take_keys(s, &s->outgoing);
 	return rc ? rc : take_keys(s, &s->incoming);
 }
 
-static void make_nonce(const struct tl_keys *keys, uint8_t nonce[TL_NONCE])
+static void make_nonce(const struct tls_keys *keys, uint8_t nonce[TLS_NONCE])
 {
 	uint64_t seq = htobe64(keys->seq);
 	uint8_t bytes[sizeof seq];
 	memcpy(bytes, &seq, sizeof seq);
-	memcpy(nonce, keys->iv, TL_NONCE);
+	memcpy(nonce, keys->iv, TLS_NONCE);
 	for (size_t i = 0; i < sizeof seq; i++)
-		nonce[TL_NONCE - sizeof seq + i] ^= bytes[i];
+		nonce[TLS_NONCE - sizeof seq + i] ^= bytes[i];
 }
 
-int tl_records_begin(struct tl_session *s)
+int tls_records_begin(struct tls_session *s)
 {
 	s->plain = malloc(PLAIN_MAX);
 	if (!s->plain)
@@ -174,10 +174,10 @@ int tl_records_begin(struct tl_session *s)
 	return take_back(s);
 }
 
-void tl_records_end(struct tl_session *s)
+void tls_records_end(struct tls_session *s)
 {
-	tl_cipher_end(&s->outgoing.cipher);
-	tl_cipher_end(&s->incoming.cipher);
+	tls_cipher_end(&s->outgoing.cipher);
+	tls_cipher_end(&s->incoming.cipher);
 	if (s->plain)
 		explicit_bzero(s->plain, PLAIN_MAX);
 	free(s->plain);
@@ -189,67 +189,67 @@ void tl_records_end(struct tl_session *s)
 
 /* Where the next bytes of the record that is being filled go, or NULL: none is begun, and there is
  * no memory for it. */
-static uint8_t *stage(struct tl_session *s)
+static uint8_t *stage(struct tls_session *s)
 {
 	if (s->staged == 0 && s->renew)
-		tl_renew(s, 0);
-	struct tl_chunk *c = s->tail;
-	if (s->staged == 0 && (!c || TL_CHUNK - c->len < TL_HEAD + TL_RECORD + TL_TAIL))
+		tls_renew(s, 0);
+	struct tls_chunk *c = s->tail;
+	if (s->staged == 0 && (!c || TLS_CHUNK - c->len < TLS_HEAD + TLS_RECORD + TLS_TAIL))
 		c = add_chunk(s);
-	return c ? c->bytes + c->len + TL_HEAD + s->staged : NULL;
+	return c ? c->bytes + c->len + TLS_HEAD + s->staged : NULL;
 }
 
 /* Ends the record that is being filled. Its data is staged there, or lies in the caller's buffer.
  */
-static void seal(struct tl_session *s, const uint8_t *data, size_t length, uint8_t last)
+static void seal(struct tls_session *s, const uint8_t *data, size_t length, uint8_t last)
 {
-	uint8_t nonce[TL_NONCE], *record = s->tail->bytes + s->tail->len;
-	size_t sealed = length + TL_TAIL;
+	uint8_t nonce[TLS_NONCE], *record = s->tail->bytes + s->tail->len;
+	size_t sealed = length + TLS_TAIL;
 	record[0] = TYPE_DATA;
 	record[1] = record[2] = 3; /* TLS 1.2, as far as others on the way can see */
 	record[3] = (uint8_t)(sealed >> 8);
 	record[4] = (uint8_t)sealed;
 	make_nonce(&s->outgoing, nonce);
-	int rc = tl_cipher_seal(&s->outgoing.cipher, nonce, record, data, length, last);
-	if (rc == 0 && s->queued > TL_OUT_MAX)
+	int rc = tls_cipher_seal(&s->outgoing.cipher, nonce, record, data, length, last);
+	if (rc == 0 && s->queued > TLS_OUT_MAX)
 		rc = GNUTLS_E_PUSH_ERROR;
 	if (rc) {
 		fail(s, rc);
 		return;
 	}
-	s->tail->len += TL_HEAD + sealed;
-	s->queued += TL_HEAD + sealed;
+	s->tail->len += TLS_HEAD + sealed;
+	s->queued += TLS_HEAD + sealed;
 	s->staged = 0;
 	if (++s->outgoing.seq >= KEY_RECORDS)
 		s->renew = true;
 }
 
 /* Makes a record of what is staged and its type, with as many zeroes as `size` is more. */
-static void flush(struct tl_session *s, size_t size)
+static void flush(struct tls_session *s, size_t size)
 {
 	if (s->staged == 0 || s->failed)
 		return;
-	uint8_t *plain = s->tail->bytes + s->tail->len + TL_HEAD;
+	uint8_t *plain = s->tail->bytes + s->tail->len + TLS_HEAD;
 	plain[s->staged] = TYPE_DATA;
 	memset(plain + s->staged + 1, 0, size - s->staged);
 	seal(s, plain, size, plain[size]);
 }
 
-void tl_flush(struct tl_session *s)
+void tls_flush(struct tls_session *s)
 {
 	flush(s, s->staged);
 }
 
-void tl_flush_full(struct tl_session *s)
+void tls_flush_full(struct tls_session *s)
 {
-	flush(s, TL_RECORD);
+	flush(s, TLS_RECORD);
 }
 
-void tl_write(struct tl_session *s, const void *data, size_t n)
+void tls_write(struct tls_session *s, const void *data, size_t n)
 {
 	const uint8_t *from = data;
 	while (n > 0 && !s->failed) {
-		size_t part = n < TL_RECORD - s->staged ? n : TL_RECORD - s->staged;
+		size_t part = n < TLS_RECORD - s->staged ? n : TLS_RECORD - s->staged;
 		uint8_t *to = stage(s);
 		if (s->failed)
 			return;
@@ -257,20 +257,20 @@ void tl_write(struct tl_session *s, const void *data, size_t n)
 			fail(s, GNUTLS_E_MEMORY_ERROR);
 			return;
 		}
-		if (part == TL_RECORD) {
-			seal(s, from, TL_RECORD, TYPE_DATA);
+		if (part == TLS_RECORD) {
+			seal(s, from, TLS_RECORD, TYPE_DATA);
 		} else {
 			memcpy(to, from, part);
 			s->staged += part;
 		}
 		from += part;
 		n -= part;
-		if (s->staged == TL_RECORD)
-			tl_flush(s);
+		if (s->staged == TLS_RECORD)
+			tls_flush(s);
 	}
 }
 
-void tl_renew(struct tl_session *s, unsigned whose)
+void tls_renew(struct tls_session *s, unsigned whose)
 {
 	s->renew = false;
 	lend_keys(s);
@@ -283,12 +283,12 @@ void tl_renew(struct tl_session *s, unsigned whose)
 		fail(s, rc);
 }
 
-void tl_alert(struct tl_session *s)
+void tls_alert(struct tls_session *s)
 {
 	if (!s->error || s->failed)
 		return;
 	int error = s->error;
-	if (tl_cipher_has_key(&s->outgoing.cipher))
+	if (tls_cipher_has_key(&s->outgoing.cipher))
 		lend_keys(s);
 	if (!s->failed)
 		gnutls_alert_send_appropriate(s->gnutls, error);
@@ -298,45 +298,45 @@ void tl_alert(struct tl_session *s)
 
 /* ---- in ---- */
 
-size_t tl_room(struct tl_session *s, uint8_t **at)
+size_t tls_room(struct tls_session *s, uint8_t **at)
 {
 	size_t rest = s->in_len - s->in_pos;
 	memmove(s->in, s->in + s->in_pos, rest);
 	s->in_pos = 0;
 	s->in_len = rest;
 	*at = s->in + rest;
-	return TL_IN_SIZE - rest;
+	return TLS_IN_SIZE - rest;
 }
 
-void tl_received(struct tl_session *s, size_t n)
+void tls_received(struct tls_session *s, size_t n)
 {
 	s->in_len += n;
 }
 
 /* The size of the record at the front of what was received; -EAGAIN: not all of it is there. */
-static ssize_t next_record(const struct tl_session *s)
+static ssize_t next_record(const struct tls_session *s)
 {
 	const uint8_t *in = s->in + s->in_pos;
 	size_t have = s->in_len - s->in_pos;
-	if (have < TL_HEAD)
+	if (have < TLS_HEAD)
 		return -EAGAIN;
-	size_t size = TL_HEAD + ((size_t)in[3] << 8 | in[4]);
-	if (size > TL_HEAD + PLAIN_MAX + TL_TAG)
+	size_t size = TLS_HEAD + ((size_t)in[3] << 8 | in[4]);
+	if (size > TLS_HEAD + PLAIN_MAX + TLS_TAG)
 		return -EPROTO;
 	return have < size ? -EAGAIN : (ssize_t)size;
 }
 
 /* Its plaintext goes to `to`. Length of the data in it, or -1: GnuTLS is to judge. */
-static ssize_t open_record(struct tl_session *s, size_t size, uint8_t *to)
+static ssize_t open_record(struct tls_session *s, size_t size, uint8_t *to)
 {
-	struct tl_keys *keys = &s->incoming;
+	struct tls_keys *keys = &s->incoming;
 	const uint8_t *record = s->in + s->in_pos;
-	uint8_t nonce[TL_NONCE];
-	if (record[0] != TYPE_DATA || size <= TL_HEAD + TL_TAG)
+	uint8_t nonce[TLS_NONCE];
+	if (record[0] != TYPE_DATA || size <= TLS_HEAD + TLS_TAG)
 		return -1;
-	size_t length = size - TL_HEAD - TL_TAG;
+	size_t length = size - TLS_HEAD - TLS_TAG;
 	make_nonce(keys, nonce);
-	if (!tl_cipher_open(&keys->cipher, nonce, record, length, to))
+	if (!tls_cipher_open(&keys->cipher, nonce, record, length, to))
 		return -1;
 	while (length > 0 && to[length - 1] == 0) /* what filled it up */
 		length--;
@@ -352,7 +352,7 @@ static ssize_t open_record(struct tl_session *s, size_t size, uint8_t *to)
 }
 
 /* Gives GnuTLS the record, and nothing behind it. 0: it was no data, and is done with. */
-static int hand_over(struct tl_session *s, size_t size)
+static int hand_over(struct tls_session *s, size_t size)
 {
 	size_t in_len = s->in_len, end = s->in_pos + size;
 	uint8_t byte;
@@ -375,7 +375,7 @@ static int hand_over(struct tl_session *s, size_t size)
 	return rc ? -EPROTO : 0;
 }
 
-static ssize_t read_plain(struct tl_session *s, void *data, size_t n)
+static ssize_t read_plain(struct tls_session *s, void *data, size_t n)
 {
 	size_t have = s->plain_len - s->plain_pos;
 	if (n > have)
@@ -385,7 +385,7 @@ static ssize_t read_plain(struct tl_session *s, void *data, size_t n)
 	return (ssize_t)n;
 }
 
-ssize_t tl_read(struct tl_session *s, void *data, size_t n)
+ssize_t tls_read(struct tls_session *s, void *data, size_t n)
 {
 	while (s->plain_pos == s->plain_len) {
 		ssize_t size = next_record(s);
@@ -394,7 +394,7 @@ ssize_t tl_read(struct tl_session *s, void *data, size_t n)
 		if (size < 0)
 			return size;
 		/* The plaintext is longer than the data: its type, and what fills it up. */
-		bool fits = (size_t)size <= TL_HEAD + TL_TAG + n;
+		bool fits = (size_t)size <= TLS_HEAD + TLS_TAG + n;
 		ssize_t got = open_record(s, (size_t)size, fits ? data : s->plain);
 		if (got > 0 && fits)
 			return got;

@@ -9,15 +9,16 @@
 
 /* ---- credentials ---- */
 
-int tl_creds_init(struct tl_creds *creds, bool server, const uint8_t key[32], const char *identity)
+int tls_creds_init(struct tls_creds *creds, bool server, const uint8_t key[32],
+		   const char *identity)
 {
-	*creds = (struct tl_creds){.server = server};
+	*creds = (struct tls_creds){.server = server};
 	int rc = server ? gnutls_psk_allocate_server_credentials(&creds->server_creds)
 			: gnutls_psk_allocate_client_credentials(&creds->client_creds);
-	return rc ? -ENOMEM : tl_creds_rekey(creds, key, identity);
+	return rc ? -ENOMEM : tls_creds_rekey(creds, key, identity);
 }
 
-int tl_creds_rekey(struct tl_creds *creds, const uint8_t key[32], const char *identity)
+int tls_creds_rekey(struct tls_creds *creds, const uint8_t key[32], const char *identity)
 {
 	memcpy(creds->key, key, sizeof creds->key);
 	if (creds->server)
@@ -28,7 +29,7 @@ int tl_creds_rekey(struct tl_creds *creds, const uint8_t key[32], const char *id
 	return rc ? -ENOMEM : 0;
 }
 
-void tl_creds_free(struct tl_creds *creds)
+void tls_creds_free(struct tls_creds *creds)
 {
 	if (creds->server_creds)
 		gnutls_psk_free_server_credentials(creds->server_creds);
@@ -39,7 +40,7 @@ void tl_creds_free(struct tl_creds *creds)
 
 static int give_key(gnutls_session_t gnutls, const char *identity, gnutls_datum_t *key)
 {
-	struct tl_session *s = gnutls_session_get_ptr(gnutls);
+	struct tls_session *s = gnutls_session_get_ptr(gnutls);
 	if (!s->identity_ok(s->ctx, identity))
 		return -1;
 	key->data = gnutls_malloc(sizeof s->creds->key);
@@ -54,7 +55,7 @@ static int give_key(gnutls_session_t gnutls, const char *identity, gnutls_datum_
 
 static ssize_t pull(gnutls_transport_ptr_t ptr, void *data, size_t n)
 {
-	struct tl_session *s = ptr;
+	struct tls_session *s = ptr;
 	size_t have = s->in_len - s->in_pos;
 	if (have == 0) {
 		s->dry = true;
@@ -70,15 +71,15 @@ static ssize_t pull(gnutls_transport_ptr_t ptr, void *data, size_t n)
 
 static int pull_ready(gnutls_transport_ptr_t ptr, unsigned ms)
 {
-	struct tl_session *s = ptr;
+	struct tls_session *s = ptr;
 	(void)ms;
 	return s->in_len > s->in_pos;
 }
 
 static ssize_t push(gnutls_transport_ptr_t ptr, const void *data, size_t n)
 {
-	struct tl_session *s = ptr;
-	int rc = tl_queue(s, data, n);
+	struct tls_session *s = ptr;
+	int rc = tls_queue(s, data, n);
 	if (rc == 0)
 		return (ssize_t)n;
 	gnutls_transport_set_errno(s->gnutls, -rc);
@@ -87,14 +88,14 @@ static ssize_t push(gnutls_transport_ptr_t ptr, const void *data, size_t n)
 
 /* ---- session ---- */
 
-static int begin_session(struct tl_session *s, const struct tl_creds *creds)
+static int begin_session(struct tls_session *s, const struct tls_creds *creds)
 {
 	unsigned flags = GNUTLS_NONBLOCK | GNUTLS_NO_TICKETS | GNUTLS_NO_AUTO_SEND_TICKET |
 			 (creds->server ? GNUTLS_SERVER : GNUTLS_CLIENT);
 	s->creds = creds;
 	if (gnutls_init(&s->gnutls, flags))
 		return -ENOMEM;
-	int rc = tl_policy_apply(s->gnutls);
+	int rc = tls_policy_apply(s->gnutls);
 	if (rc < 0)
 		return rc;
 	if (creds->server) {
@@ -108,9 +109,9 @@ static int begin_session(struct tl_session *s, const struct tl_creds *creds)
 	return rc ? -ENOMEM : 0;
 }
 
-int tl_open(struct tl_session *s, const struct tl_creds *creds)
+int tls_open(struct tls_session *s, const struct tls_creds *creds)
 {
-	s->in = malloc(TL_IN_SIZE);
+	s->in = malloc(TLS_IN_SIZE);
 	int rc = s->in ? begin_session(s, creds) : -ENOMEM;
 	if (rc < 0)
 		return rc;
@@ -121,16 +122,16 @@ int tl_open(struct tl_session *s, const struct tl_creds *creds)
 	return 0;
 }
 
-void tl_close(struct tl_session *s)
+void tls_close(struct tls_session *s)
 {
 	if (s->gnutls)
 		gnutls_deinit(s->gnutls);
-	tl_records_end(s);
+	tls_records_end(s);
 	free(s->in);
-	*s = (struct tl_session){0};
+	*s = (struct tls_session){0};
 }
 
-int tl_handshake(struct tl_session *s)
+int tls_handshake(struct tls_session *s)
 {
 	int rc;
 	do
@@ -139,7 +140,7 @@ int tl_handshake(struct tl_session *s)
 	if (rc == GNUTLS_E_AGAIN)
 		return -EAGAIN;
 	if (rc == 0)
-		rc = tl_records_begin(s);
+		rc = tls_records_begin(s);
 	s->error = rc;
 	return rc ? -EPROTO : 0;
 }

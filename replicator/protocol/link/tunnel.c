@@ -39,7 +39,7 @@ static void set_option(int fd, int level, int name, int value)
 static int new_socket(const char *address, uint16_t port)
 {
 	struct sockaddr_storage at;
-	int len = vl_parse_addr(address, port, &at);
+	int len = link_parse_addr(address, port, &at);
 	if (len < 0)
 		return len;
 	int fd = socket(at.ss_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
@@ -61,10 +61,10 @@ static int new_socket(const char *address, uint16_t port)
 	return rc;
 }
 
-static int connect_once(const struct vl_tunnel_config *c, uint64_t end_ns)
+static int connect_once(const struct link_tunnel_config *c, uint64_t end_ns)
 {
 	struct sockaddr_storage at;
-	int len = vl_parse_addr(c->peer, c->port, &at);
+	int len = link_parse_addr(c->peer, c->port, &at);
 	int fd = len < 0 ? len : new_socket(c->self, 0);
 	if (fd < 0)
 		return fd;
@@ -80,14 +80,14 @@ static int connect_once(const struct vl_tunnel_config *c, uint64_t end_ns)
 }
 
 /* How many listen, or negative errno. Another ring may be down, and lack its address. */
-static int listen_all(const struct vl_tunnel_config *c, struct pollfd listener[VW_RINGS])
+static int listen_all(const struct link_tunnel_config *c, struct pollfd listener[WMSG_RINGS])
 {
-	char address[VW_ADDR_MAX];
+	char address[WMSG_ADDR_MAX];
 	int count = 1, fd = new_socket(c->self, c->port);
 	if (fd < 0)
 		return fd;
 	listener[0] = (struct pollfd){.fd = fd, .events = POLLIN};
-	for (const char *at = c->others; at && *at == ' ' && count < VW_RINGS;) {
+	for (const char *at = c->others; at && *at == ' ' && count < WMSG_RINGS;) {
 		size_t length = strcspn(++at, " ");
 		snprintf(address, sizeof address, "%.*s", (int)length, at);
 		at += length;
@@ -117,32 +117,32 @@ static ssize_t moved(ssize_t n)
 	return n > 0 ? n : n == 0 ? -EPIPE : errno == EAGAIN || errno == EINTR ? 0 : -errno;
 }
 
-static ssize_t push(struct vl_tunnel *t)
+static ssize_t push(struct link_tunnel *t)
 {
-	struct iovec iov[VL_IOV];
+	struct iovec iov[LINK_IOV];
 	struct msghdr msg = {.msg_iov = iov,
-			     .msg_iovlen = (size_t)tl_outgoing(&t->tls, iov, VL_IOV)};
+			     .msg_iovlen = (size_t)tls_outgoing(&t->tls, iov, LINK_IOV)};
 	if (t->tls.failed || msg.msg_iovlen == 0)
 		return t->tls.failed ? -EPROTO : 0;
 	ssize_t n = moved(sendmsg(t->fd, &msg, MSG_NOSIGNAL));
 	if (n > 0) {
-		tl_sent(&t->tls, (size_t)n);
+		tls_sent(&t->tls, (size_t)n);
 		window_watch(&t->window, t->fd, (size_t)n, vt_boottime_ns());
 	}
 	return n;
 }
 
-static ssize_t pull(struct vl_tunnel *t)
+static ssize_t pull(struct link_tunnel *t)
 {
 	uint8_t *to;
-	size_t room = tl_room(&t->tls, &to);
+	size_t room = tls_room(&t->tls, &to);
 	ssize_t n = moved(recv(t->fd, to, room, 0));
 	if (n > 0)
-		tl_received(&t->tls, (size_t)n);
+		tls_received(&t->tls, (size_t)n);
 	return n;
 }
 
-static int push_all(struct vl_tunnel *t, uint64_t end_ns)
+static int push_all(struct link_tunnel *t, uint64_t end_ns)
 {
 	ssize_t n;
 	while ((n = push(t)) >= 0 && t->tls.queued > 0)
@@ -151,13 +151,13 @@ static int push_all(struct vl_tunnel *t, uint64_t end_ns)
 	return n < 0 ? (int)n : 0;
 }
 
-static int pull_some(struct vl_tunnel *t, uint64_t end_ns)
+static int pull_some(struct link_tunnel *t, uint64_t end_ns)
 {
 	ssize_t n = wait_for(t->fd, POLLIN, end_ns) ? pull(t) : -ETIMEDOUT;
 	return n < 0 ? (int)n : 0;
 }
 
-static int broken(const struct vl_tunnel *t, ssize_t rc, struct vt_fail *fail)
+static int broken(const struct link_tunnel *t, ssize_t rc, struct vt_fail *fail)
 {
 	return vt_fail(fail, -ECONNRESET, "the connection for the VM's memory has ended: %s",
 		       rc == -EPIPE    ? "the other host has closed it"
@@ -165,7 +165,7 @@ static int broken(const struct vl_tunnel *t, ssize_t rc, struct vt_fail *fail)
 				       : strerror((int)-rc));
 }
 
-static int unanswered(const struct vl_tunnel *t, ssize_t rc, struct vt_fail *fail)
+static int unanswered(const struct link_tunnel *t, ssize_t rc, struct vt_fail *fail)
 {
 	return rc == -ETIMEDOUT ? vt_fail(fail, -ETIMEDOUT, "the other host does not answer")
 				: broken(t, rc, fail);
@@ -177,21 +177,21 @@ static bool is_ours(void *ctx, const char *identity)
 	return strcmp(identity, IDENTITY) == 0;
 }
 
-static void hang_up(struct vl_tunnel *t)
+static void hang_up(struct link_tunnel *t)
 {
-	tl_close(&t->tls);
+	tls_close(&t->tls);
 	if (t->fd >= 0)
 		close(t->fd);
 	t->fd = -1;
 }
 
-static int shake_hands(struct vl_tunnel *t)
+static int shake_hands(struct link_tunnel *t)
 {
 	uint64_t end_ns = vt_boottime_in_ms(HANDSHAKE_MS);
-	t->tls = (struct tl_session){.identity_ok = is_ours};
-	int rc = tl_open(&t->tls, &t->creds);
+	t->tls = (struct tls_session){.identity_ok = is_ours};
+	int rc = tls_open(&t->tls, &t->creds);
 	while (rc == 0) {
-		int shaken = tl_handshake(&t->tls);
+		int shaken = tls_handshake(&t->tls);
 		rc = shaken == -EPROTO ? shaken : push_all(t, end_ns);
 		if (shaken == 0 || rc != 0)
 			break;
@@ -204,20 +204,20 @@ static int shake_hands(struct vl_tunnel *t)
 	return rc == 0 ? 0 : -EPROTO;
 }
 
-static int make_key(struct vl_tunnel *t, const struct vl_tunnel_config *c, struct vt_fail *fail)
+static int make_key(struct link_tunnel *t, const struct link_tunnel_config *c, struct vt_fail *fail)
 {
 	uint8_t key[32];
 	if (strlen(c->id) != 16)
 		return vt_fail(fail, -EINVAL, "the move is over");
 	/* In the place of the unit's id. */
-	int rc = vl_derive_key(key, c->authkey, (const uint8_t *)c->id, fail);
-	if (rc == 0 && (rc = tl_creds_init(&t->creds, c->listens, key, IDENTITY)) < 0)
+	int rc = link_derive_key(key, c->authkey, (const uint8_t *)c->id, fail);
+	if (rc == 0 && (rc = tls_creds_init(&t->creds, c->listens, key, IDENTITY)) < 0)
 		vt_fail(fail, rc, "out of memory");
 	explicit_bzero(key, sizeof key);
 	return rc;
 }
 
-static int meet(struct vl_tunnel *t, const struct vl_tunnel_config *c, struct pollfd *listener,
+static int meet(struct link_tunnel *t, const struct link_tunnel_config *c, struct pollfd *listener,
 		int count, uint64_t end_ns)
 {
 	int rc;
@@ -228,15 +228,15 @@ static int meet(struct vl_tunnel *t, const struct vl_tunnel_config *c, struct po
 	return rc;
 }
 
-int vl_tunnel_open(struct vl_tunnel *t, const struct vl_tunnel_config *c, int limit_ms,
-		   struct vt_fail *fail)
+int link_tunnel_open(struct link_tunnel *t, const struct link_tunnel_config *c, int limit_ms,
+		     struct vt_fail *fail)
 {
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
-	*t = (struct vl_tunnel){.fd = -1};
+	*t = (struct link_tunnel){.fd = -1};
 	int rc = make_key(t, c, fail);
 	if (rc < 0)
 		return rc;
-	struct pollfd listener[VW_RINGS] = {{.fd = -1}};
+	struct pollfd listener[WMSG_RINGS] = {{.fd = -1}};
 	int count = c->listens ? listen_all(c, listener) : 0;
 	if (count < 0)
 		return vt_fail(fail, count, "can't listen at %s, port %u: %s", c->self, c->port,
@@ -260,29 +260,30 @@ int vl_tunnel_open(struct vl_tunnel *t, const struct vl_tunnel_config *c, int li
 	return 0;
 }
 
-void vl_tunnel_close(struct vl_tunnel *t)
+void link_tunnel_close(struct link_tunnel *t)
 {
 	hang_up(t);
-	tl_creds_free(&t->creds);
+	tls_creds_free(&t->creds);
 }
 
 /* ---- the first record in each direction ------------------------------------------------------ */
 
-int vl_tunnel_send(struct vl_tunnel *t, const struct vt_kv *kv, int limit_ms, struct vt_fail *fail)
+int link_tunnel_send(struct link_tunnel *t, const struct vt_kv *kv, int limit_ms,
+		     struct vt_fail *fail)
 {
-	static_assert(VT_KV_MAX < TL_RECORD, "one record has it all");
-	tl_write(&t->tls, kv->bytes, kv->len);
-	tl_flush(&t->tls);
+	static_assert(VT_KV_MAX < TLS_RECORD, "one record has it all");
+	tls_write(&t->tls, kv->bytes, kv->len);
+	tls_flush(&t->tls);
 	int rc = push_all(t, vt_boottime_in_ms(limit_ms));
 	return rc == 0 ? 0 : unanswered(t, rc, fail);
 }
 
-int vl_tunnel_receive(struct vl_tunnel *t, struct vt_kv *kv, int limit_ms, struct vt_fail *fail)
+int link_tunnel_receive(struct link_tunnel *t, struct vt_kv *kv, int limit_ms, struct vt_fail *fail)
 {
-	char record[TL_RECORD];
+	char record[TLS_RECORD];
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	ssize_t n;
-	while ((n = tl_read(&t->tls, record, sizeof record)) == -EAGAIN &&
+	while ((n = tls_read(&t->tls, record, sizeof record)) == -EAGAIN &&
 	       (n = pull_some(t, end_ns)) == 0)
 		;
 	if (n < 0)
@@ -296,20 +297,20 @@ int vl_tunnel_receive(struct vl_tunnel *t, struct vt_kv *kv, int limit_ms, struc
 
 /* Of what has come from the other host, bytes[at..len) are not passed on yet. */
 struct arrived {
-	char bytes[TL_IN_SIZE];
+	char bytes[TLS_IN_SIZE];
 	size_t at, len;
 };
 
 /* Decrypts what has arrived, or else receives more. It reports the connection's end or an error
  * only after all earlier bytes have been passed on. */
-static ssize_t take_in(struct vl_tunnel *t, struct arrived *in)
+static ssize_t take_in(struct link_tunnel *t, struct arrived *in)
 {
 	ssize_t n = 0;
 	if (in->at < in->len)
 		return 0;
 	in->at = in->len = 0;
-	while (sizeof in->bytes - in->len > TL_RECORD &&
-	       (n = tl_read(&t->tls, in->bytes + in->len, sizeof in->bytes - in->len)) > 0)
+	while (sizeof in->bytes - in->len > TLS_RECORD &&
+	       (n = tls_read(&t->tls, in->bytes + in->len, sizeof in->bytes - in->len)) > 0)
 		in->len += (size_t)n;
 	return in->len > 0 ? (ssize_t)in->len : n == -EAGAIN ? pull(t) : n;
 }
@@ -324,7 +325,7 @@ static ssize_t pass_on(int fd, struct arrived *in)
 	return n;
 }
 
-static void wait_for_either(const struct vl_tunnel *t, int fd, const struct arrived *in)
+static void wait_for_either(const struct link_tunnel *t, int fd, const struct arrived *in)
 {
 	bool goes = t->tls.queued > 0, comes = in->at < in->len;
 	struct pollfd p[] = {
@@ -336,10 +337,10 @@ static void wait_for_either(const struct vl_tunnel *t, int fd, const struct arri
 	poll(p, 2, WAIT_MS);
 }
 
-int vl_tunnel_relay(struct vl_tunnel *t, int fd, bool (*goes_on)(void *ctx), void *ctx, int ask_ms,
-		    struct vt_fail *fail)
+int link_tunnel_relay(struct link_tunnel *t, int fd, bool (*goes_on)(void *ctx), void *ctx,
+		      int ask_ms, struct vt_fail *fail)
 {
-	static char out[TL_IN_SIZE]; /* large */
+	static char out[TLS_IN_SIZE]; /* large */
 	static struct arrived in;
 	in.at = in.len = 0;
 	for (uint64_t ask_ns = 0;;) {
@@ -351,8 +352,8 @@ int vl_tunnel_relay(struct vl_tunnel *t, int fd, bool (*goes_on)(void *ctx), voi
 				return vt_fail(fail, -ECANCELED, "the move is over");
 			ask_ns = vt_boottime_in_ms(ask_ms);
 		}
-		tl_write(&t->tls, out, (size_t)read);
-		tl_flush(&t->tls);
+		tls_write(&t->tls, out, (size_t)read);
+		tls_flush(&t->tls);
 		ssize_t sent = push(t), came = sent < 0 ? sent : take_in(t, &in);
 		if (came < 0)
 			return broken(t, came, fail);

@@ -12,7 +12,7 @@
 #include "protocol/link/tls.h"
 #include "protocol/link/window.h"
 
-struct vl_tunnel_config {
+struct link_tunnel_config {
 	const char *authkey;	 /* corosync's file */
 	const char *id;		 /* of the move: 16 hexadecimal digits */
 	const char *self, *peer; /* addresses in numbers */
@@ -29,39 +29,41 @@ struct vl_tunnel_config {
 	const void *ctx;
 };
 
-struct vl_tunnel {
+struct link_tunnel {
 	int fd;
-	struct tl_creds creds;
-	struct tl_session tls;
+	struct tls_creds creds;
+	struct tls_session tls;
 	struct window window;
 };
 
 /*
  * Connects or listens, and completes the TLS handshake, trying for limit_ms. Returns 0, or a
  * negative errno with a message in fail: -ECANCELED if is_wanted() returned false. Call
- * vl_tunnel_close() in any case.
+ * link_tunnel_close() in any case.
  */
-int vl_tunnel_open(struct vl_tunnel *t, const struct vl_tunnel_config *config, int limit_ms,
-		   struct vt_fail *fail);
+int link_tunnel_open(struct link_tunnel *t, const struct link_tunnel_config *config, int limit_ms,
+		     struct vt_fail *fail);
 /*
  * Sends a key/value set to the other end within limit_ms. Returns 0, or a negative errno with a
  * message in fail.
  */
-int vl_tunnel_send(struct vl_tunnel *t, const struct vt_kv *kv, int limit_ms, struct vt_fail *fail);
+int link_tunnel_send(struct link_tunnel *t, const struct vt_kv *kv, int limit_ms,
+		     struct vt_fail *fail);
 /*
  * Receives a key/value set into kv within limit_ms. Returns 0, or a negative errno with a message
  * in fail.
  */
-int vl_tunnel_receive(struct vl_tunnel *t, struct vt_kv *kv, int limit_ms, struct vt_fail *fail);
+int link_tunnel_receive(struct link_tunnel *t, struct vt_kv *kv, int limit_ms,
+			struct vt_fail *fail);
 /*
  * Relays bytes in both directions between the tunnel and the socket fd. goes_on(ctx) is called
  * every ask_ms; with 0, also between reading any bytes and sending them. Returns 0 when fd ends or
  * fails. Otherwise fills in fail, and returns -ECONNRESET if the tunnel has ended, or -ECANCELED if
  * goes_on() returned false.
  */
-int vl_tunnel_relay(struct vl_tunnel *t, int fd, bool (*goes_on)(void *ctx), void *ctx, int ask_ms,
-		    struct vt_fail *fail);
+int link_tunnel_relay(struct link_tunnel *t, int fd, bool (*goes_on)(void *ctx), void *ctx,
+		      int ask_ms, struct vt_fail *fail);
 /* Closes the connection, and frees its session and key. */
-void vl_tunnel_close(struct vl_tunnel *t);
+void link_tunnel_close(struct link_tunnel *t);
 
 #endif

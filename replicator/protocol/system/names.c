@@ -19,7 +19,7 @@ struct name {
 	struct vt_names *all;
 	char text[VT_HOST_NAME_MAX + 1];
 	enum vt_family family;
-	char ip[VW_ADDR_MAX];
+	char ip[WMSG_ADDR_MAX];
 	int error;
 	bool asking;
 };
@@ -96,7 +96,7 @@ static void *ask(void *arg)
 {
 	struct name *name = arg;
 	struct vt_names *all = name->all;
-	char text[sizeof name->text], ip[VW_ADDR_MAX] = "";
+	char text[sizeof name->text], ip[WMSG_ADDR_MAX] = "";
 	const uint64_t once = 1;
 	pthread_mutex_lock(&all->lock);
 	memcpy(text, name->text, sizeof text);

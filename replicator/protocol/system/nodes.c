@@ -24,7 +24,7 @@ static void get_string(cmap_handle_t map, const char *key, char *out, size_t cap
 
 static void get_rings(cmap_handle_t map, unsigned position, struct vt_node *node)
 {
-	for (unsigned ring = 0; ring < VW_RINGS; ring++) {
+	for (unsigned ring = 0; ring < WMSG_RINGS; ring++) {
 		char key[CMAP_KEYNAME_MAXLEN + 1];
 		snprintf(key, sizeof key, "nodelist.node.%u.ring%u_addr", position, ring);
 		get_string(map, key, node->addr[ring], sizeof node->addr[ring]);

@@ -16,46 +16,46 @@ struct waiter {
 	void *ctx;
 };
 
-struct vp_pool {
-	uint8_t *area; /* count * VP_SIZE, pages appear when first written */
+struct pool {
+	uint8_t *area; /* count * POOL_SIZE, pages appear when first written */
 	size_t area_size;
-	struct vp_buf *bufs;
+	struct pool_buf *bufs;
 	/* By `large`. Last in, first out: the warm buffer is used again. */
-	struct vp_buf *free[2];
+	struct pool_buf *free[2];
 	unsigned count, free_count, reserve, large;
 	unsigned waiters_len;
 	struct waiter waiters[WAITERS_MAX];
 };
 
-static_assert(VP_SIZE % 4096 == 0, "buffers follow each other page-aligned");
+static_assert(POOL_SIZE % 4096 == 0, "buffers follow each other page-aligned");
 
-static void add_free(struct vp_pool *pool, struct vp_buf *buf)
+static void add_free(struct pool *pool, struct pool_buf *buf)
 {
 	buf->next = pool->free[buf->large];
 	pool->free[buf->large] = buf;
 }
 
 /* All are free, and none has memory. */
-static void reset_buffers(struct vp_pool *pool)
+static void reset_buffers(struct pool *pool)
 {
 	pool->free[false] = pool->free[true] = NULL;
 	pool->free_count = pool->count;
 	pool->large = 0;
 	for (unsigned i = pool->count; i-- > 0;) {
 		pool->bufs[i] =
-		    (struct vp_buf){.mem = pool->area + (size_t)i * VP_SIZE, .pool = pool};
+		    (struct pool_buf){.mem = pool->area + (size_t)i * POOL_SIZE, .pool = pool};
 		add_free(pool, &pool->bufs[i]);
 	}
 }
 
-struct vp_pool *vp_create(unsigned count)
+struct pool *pool_create(unsigned count)
 {
-	struct vp_pool *pool = calloc(1, sizeof *pool);
+	struct pool *pool = calloc(1, sizeof *pool);
 	if (!pool)
 		return NULL;
 	pool->count = count;
 	pool->reserve = count / 8;
-	pool->area_size = (size_t)count * VP_SIZE;
+	pool->area_size = (size_t)count * POOL_SIZE;
 	pool->bufs = calloc(count, sizeof *pool->bufs);
 	pool->area = mmap(NULL, pool->area_size, PROT_READ | PROT_WRITE,
 			  MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
@@ -70,7 +70,7 @@ struct vp_pool *vp_create(unsigned count)
 	return pool;
 }
 
-void vp_destroy(struct vp_pool *pool)
+void pool_destroy(struct pool *pool)
 {
 	if (!pool)
 		return;
@@ -79,12 +79,12 @@ void vp_destroy(struct vp_pool *pool)
 	free(pool);
 }
 
-struct vp_buf *vp_get_for(struct vp_pool *pool, size_t length, bool urgent)
+struct pool_buf *pool_get_for(struct pool *pool, size_t length, bool urgent)
 {
-	bool large = length > VP_LITTLE;
+	bool large = length > POOL_LITTLE;
 	if (pool->free_count <= (urgent ? 0 : pool->reserve))
 		return NULL;
-	struct vp_buf **list = &pool->free[pool->free[large] ? large : !large], *buf = *list;
+	struct pool_buf **list = &pool->free[pool->free[large] ? large : !large], *buf = *list;
 	*list = buf->next;
 	pool->free_count--;
 	buf->next = NULL;
@@ -95,12 +95,12 @@ struct vp_buf *vp_get_for(struct vp_pool *pool, size_t length, bool urgent)
 	return buf;
 }
 
-struct vp_buf *vp_get(struct vp_pool *pool, bool urgent)
+struct pool_buf *pool_get(struct pool *pool, bool urgent)
 {
-	return vp_get_for(pool, VP_SIZE, urgent);
+	return pool_get_for(pool, POOL_SIZE, urgent);
 }
 
-struct vp_buf *vp_ref(struct vp_buf *buf)
+struct pool_buf *pool_ref(struct pool_buf *buf)
 {
 	assert(buf->refs > 0);
 	buf->refs++;
@@ -108,7 +108,7 @@ struct vp_buf *vp_ref(struct vp_buf *buf)
 }
 
 /* All waiters are called: who finds the pool empty again waits again, behind the others. */
-static void wake_all(struct vp_pool *pool)
+static void wake_all(struct pool *pool)
 {
 	struct waiter waiters[WAITERS_MAX];
 	unsigned n = pool->waiters_len;
@@ -119,35 +119,35 @@ static void wake_all(struct vp_pool *pool)
 }
 
 /* Nobody uses a buffer. Writes that were held, or a disk that was slow, may have taken all. */
-static void give_memory_back(struct vp_pool *pool)
+static void give_memory_back(struct pool *pool)
 {
 	if (madvise(pool->area, pool->area_size, MADV_DONTNEED_LOCKED) == 0)
 		reset_buffers(pool);
 }
 
-void vp_put(struct vp_buf *buf)
+void pool_put(struct pool_buf *buf)
 {
 	if (!buf)
 		return;
 	assert(buf->refs > 0);
 	if (--buf->refs > 0)
 		return;
-	struct vp_pool *pool = buf->pool;
+	struct pool *pool = buf->pool;
 	add_free(pool, buf);
 	pool->free_count++;
-	if (pool->free_count == pool->count && pool->large > VP_WARM)
+	if (pool->free_count == pool->count && pool->large > POOL_WARM)
 		give_memory_back(pool);
 	/* The first buffer after none may be what an urgent user waits for. */
 	if (pool->waiters_len > 0 && (pool->free_count > pool->reserve || pool->free_count == 1))
 		wake_all(pool);
 }
 
-unsigned vp_free_count(const struct vp_pool *pool)
+unsigned pool_free_count(const struct pool *pool)
 {
 	return pool->free_count;
 }
 
-void vp_wait(struct vp_pool *pool, void (*wake)(void *ctx), void *ctx)
+void pool_wait(struct pool *pool, void (*wake)(void *ctx), void *ctx)
 {
 	for (unsigned i = 0; i < pool->waiters_len; i++)
 		if (pool->waiters[i].wake == wake && pool->waiters[i].ctx == ctx)
@@ -156,7 +156,7 @@ void vp_wait(struct vp_pool *pool, void (*wake)(void *ctx), void *ctx)
 	pool->waiters[pool->waiters_len++] = (struct waiter){.wake = wake, .ctx = ctx};
 }
 
-void vp_unwait(struct vp_pool *pool, void (*wake)(void *ctx), void *ctx)
+void pool_unwait(struct pool *pool, void (*wake)(void *ctx), void *ctx)
 {
 	unsigned kept = 0;
 	for (unsigned i = 0; i < pool->waiters_len; i++)

@@ -36,10 +36,10 @@ struct idle_hook {
 	void *ctx;
 };
 
-struct vr_ring {
+struct ring {
 	struct io_uring uring;
-	struct vr_timer *timers; /* sorted by at_ns */
-	struct idle_hook idle[VR_IDLE_MAX];
+	struct ring_timer *timers; /* sorted by at_ns */
+	struct idle_hook idle[RING_IDLE_MAX];
 	unsigned idle_len;
 	unsigned in_flight;
 	bool stopped;
@@ -68,9 +68,9 @@ static int init_uring(struct io_uring *uring, unsigned entries)
 	return rc;
 }
 
-int vr_open(struct vr_ring **out, unsigned entries)
+int ring_open(struct ring **out, unsigned entries)
 {
-	struct vr_ring *ring = calloc(1, sizeof *ring);
+	struct ring *ring = calloc(1, sizeof *ring);
 	if (!ring)
 		return -ENOMEM;
 	int rc = init_uring(&ring->uring, entries);
@@ -82,7 +82,7 @@ int vr_open(struct vr_ring **out, unsigned entries)
 	return 0;
 }
 
-void vr_close(struct vr_ring *ring)
+void ring_close(struct ring *ring)
 {
 	if (!ring)
 		return;
@@ -90,16 +90,16 @@ void vr_close(struct vr_ring *ring)
 	free(ring);
 }
 
-int vr_keep_open(struct vr_ring *ring, int fd)
+int ring_keep_open(struct ring *ring, int fd)
 {
 	return io_uring_register_files(&ring->uring, &fd, 1);
 }
 
-static struct io_uring_sqe *get_sqe(struct vr_ring *ring)
+static struct io_uring_sqe *get_sqe(struct ring *ring)
 {
 	struct io_uring_sqe *sqe = io_uring_get_sqe(&ring->uring);
 	for (int tries = 0; !sqe; tries++) {
-		/* Completions are only dispatched by vr_run: this never calls back. */
+		/* Completions are only dispatched by ring_run: this never calls back. */
 		int rc = io_uring_submit(&ring->uring);
 		bool again = rc >= 0 || rc == -EINTR || rc == -EAGAIN || rc == -EBUSY;
 		if (!again || tries > SUBMIT_TRIES)
@@ -109,35 +109,35 @@ static struct io_uring_sqe *get_sqe(struct vr_ring *ring)
 	return sqe;
 }
 
-struct io_uring_sqe *vr_sqe(struct vr_ring *ring)
+struct io_uring_sqe *ring_sqe(struct ring *ring)
 {
 	ring->in_flight++;
 	return get_sqe(ring);
 }
 
-void vr_cancel(struct vr_ring *ring, struct vr_op *op)
+void ring_cancel(struct ring *ring, struct ring_op *op)
 {
 	struct io_uring_sqe *sqe = get_sqe(ring);
 	io_uring_prep_cancel(sqe, op, 0);
 	io_uring_sqe_set_data(sqe, NULL); /* the answer that counts is op's own */
 }
 
-void vr_timer_arm(struct vr_ring *ring, struct vr_timer *t, uint64_t at_ns)
+void ring_timer_arm(struct ring *ring, struct ring_timer *t, uint64_t at_ns)
 {
-	vr_timer_cancel(ring, t);
+	ring_timer_cancel(ring, t);
 	t->at_ns = at_ns ? at_ns : 1;
-	struct vr_timer **at = &ring->timers;
+	struct ring_timer **at = &ring->timers;
 	while (*at && (*at)->at_ns <= t->at_ns)
 		at = &(*at)->next;
 	t->next = *at;
 	*at = t;
 }
 
-void vr_timer_cancel(struct vr_ring *ring, struct vr_timer *t)
+void ring_timer_cancel(struct ring *ring, struct ring_timer *t)
 {
 	if (!t->at_ns)
 		return;
-	struct vr_timer **at = &ring->timers;
+	struct ring_timer **at = &ring->timers;
 	while (*at && *at != t)
 		at = &(*at)->next;
 	assert(*at == t);
@@ -146,7 +146,7 @@ void vr_timer_cancel(struct vr_ring *ring, struct vr_timer *t)
 	t->at_ns = 0;
 }
 
-void vr_on_idle(struct vr_ring *ring, void (*idle)(void *ctx), void *ctx)
+void ring_on_idle(struct ring *ring, void (*idle)(void *ctx), void *ctx)
 {
 	unsigned kept = 0;
 	for (unsigned i = 0; i < ring->idle_len; i++)
@@ -155,17 +155,17 @@ void vr_on_idle(struct vr_ring *ring, void (*idle)(void *ctx), void *ctx)
 	ring->idle_len = kept;
 	if (!idle)
 		return;
-	assert(ring->idle_len < VR_IDLE_MAX);
+	assert(ring->idle_len < RING_IDLE_MAX);
 	ring->idle[ring->idle_len++] = (struct idle_hook){.idle = idle, .ctx = ctx};
 }
 
-static void fire_timers(struct vr_ring *ring)
+static void fire_timers(struct ring *ring)
 {
 	if (!ring->timers)
 		return;
 	uint64_t now = vt_boottime_ns();
 	for (int n = 0; n < FIRE_MAX; n++) {
-		struct vr_timer *t = ring->timers;
+		struct ring_timer *t = ring->timers;
 		if (!t || t->at_ns > now)
 			return;
 		ring->timers = t->next;
@@ -176,7 +176,7 @@ static void fire_timers(struct vr_ring *ring)
 }
 
 /* The kernel has work for this thread. Linux 7.3 sometimes goes on saying so when it is done. */
-static bool is_announced(const struct vr_ring *ring)
+static bool is_announced(const struct ring *ring)
 {
 	return IO_URING_READ_ONCE(*ring->uring.sq.kflags) & IORING_SQ_TASKRUN;
 }
@@ -186,7 +186,7 @@ static bool is_announced(const struct vr_ring *ring)
  * with each further call. What is answered together must be taken together: each acknowledgement
  * that is sent alone costs as much as one of all.
  */
-static unsigned take_all(struct vr_ring *ring)
+static unsigned take_all(struct ring *ring)
 {
 	unsigned ready = io_uring_cq_ready(&ring->uring);
 	for (int n = 0; n < TAKES_MAX && is_announced(ring); n++) {
@@ -199,7 +199,7 @@ static unsigned take_all(struct vr_ring *ring)
 	return ready;
 }
 
-static void dispatch(struct vr_ring *ring)
+static void dispatch(struct ring *ring)
 {
 	struct io_uring_cqe *cqe;
 	unsigned ready = take_all(ring);
@@ -207,7 +207,7 @@ static void dispatch(struct vr_ring *ring)
 	if (ready > BATCH_MAX)
 		ready = BATCH_MAX;
 	for (; ready > 0 && io_uring_peek_cqe(&ring->uring, &cqe) == 0; ready--) {
-		struct vr_op *op = io_uring_cqe_get_data(cqe);
+		struct ring_op *op = io_uring_cqe_get_data(cqe);
 		int res = cqe->res;
 		bool more = cqe->flags & IORING_CQE_F_MORE;
 		io_uring_cqe_seen(&ring->uring, cqe);
@@ -219,7 +219,7 @@ static void dispatch(struct vr_ring *ring)
 	}
 }
 
-static uint64_t wait_ns(const struct vr_ring *ring, uint64_t until_ns)
+static uint64_t wait_ns(const struct ring *ring, uint64_t until_ns)
 {
 	uint64_t now = vt_boottime_ns();
 	if (ring->timers && ring->timers->at_ns < until_ns)
@@ -232,7 +232,7 @@ static uint64_t wait_ns(const struct vr_ring *ring, uint64_t until_ns)
 /* Owners may have queued data since the last round, outside of any callback. What one hook leaves
  * for another is done in the next turn: a trip to the kernel for that costs more than a write has
  * to spare. */
-static void run_hooks(struct vr_ring *ring)
+static void run_hooks(struct ring *ring)
 {
 	bool stopped = ring->stopped;
 	for (int turn = 0; turn < HOOK_ROUNDS; turn++) {
@@ -246,13 +246,13 @@ static void run_hooks(struct vr_ring *ring)
 		ring->again = true;
 }
 
-static bool is_there(const struct vr_ring *ring)
+static bool is_there(const struct ring *ring)
 {
 	return io_uring_cq_ready(&ring->uring) > 0 || is_announced(ring);
 }
 
 /* True: a completion is there, and nobody has to sleep. */
-static bool busy_poll(struct vr_ring *ring)
+static bool busy_poll(struct ring *ring)
 {
 	uint64_t began = vt_boottime_ns(), last = began, now = began;
 	if (!ring->soon || began < ring->give_way_ns ||
@@ -272,7 +272,7 @@ static bool busy_poll(struct vr_ring *ring)
 	return is_there(ring);
 }
 
-static int wait_for_one(struct vr_ring *ring, uint64_t ns)
+static int wait_for_one(struct ring *ring, uint64_t ns)
 {
 	uint64_t began = vt_boottime_ns();
 	struct __kernel_timespec ts = {
@@ -287,7 +287,7 @@ static int wait_for_one(struct vr_ring *ring, uint64_t ns)
 	return rc;
 }
 
-int vr_step(struct vr_ring *ring, uint64_t until_ns)
+int ring_step(struct ring *ring, uint64_t until_ns)
 {
 	run_hooks(ring);
 	uint64_t ns = ring->again ? 0 : wait_ns(ring, until_ns);
@@ -301,29 +301,29 @@ int vr_step(struct vr_ring *ring, uint64_t until_ns)
 	return 0;
 }
 
-int vr_run(struct vr_ring *ring)
+int ring_run(struct ring *ring)
 {
 	ring->stopped = false;
 	while (!ring->stopped) {
-		int rc = vr_step(ring, UINT64_MAX);
+		int rc = ring_step(ring, UINT64_MAX);
 		if (rc < 0)
 			return rc;
 	}
 	return 0;
 }
 
-void vr_stop(struct vr_ring *ring)
+void ring_stop(struct ring *ring)
 {
 	ring->stopped = true;
 	ring->again = true;
 }
 
-void vr_again(struct vr_ring *ring)
+void ring_again(struct ring *ring)
 {
 	ring->again = true;
 }
 
-unsigned vr_in_flight(const struct vr_ring *ring)
+unsigned ring_in_flight(const struct ring *ring)
 {
 	return ring->in_flight;
 }

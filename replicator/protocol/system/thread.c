@@ -46,9 +46,9 @@ static int start(int (*work)(void *arg), void *arg)
 	return -1;
 }
 
-static void answered(struct vr_op *op, int res, bool more)
+static void answered(struct ring_op *op, int res, bool more)
 {
-	struct vr_thread *thread = (struct vr_thread *)op;
+	struct ring_thread *thread = (struct ring_thread *)op;
 	(void)more;
 	if (thread->fd < 0) {
 		thread->done(thread, -ENOMEM, false);
@@ -58,15 +58,15 @@ static void answered(struct vr_op *op, int res, bool more)
 	thread->done(thread, res == sizeof thread->res ? thread->res : -EIO, true);
 }
 
-void vr_thread_run(struct vr_ring *ring, struct vr_thread *thread, int (*work)(void *arg),
-		   void *arg)
+void ring_thread_run(struct ring *ring, struct ring_thread *thread, int (*work)(void *arg),
+		     void *arg)
 {
 	thread->fd = start(work, arg);
-	struct io_uring_sqe *sqe = vr_sqe(ring);
+	struct io_uring_sqe *sqe = ring_sqe(ring);
 	if (thread->fd < 0)
 		io_uring_prep_nop(sqe);
 	else
 		io_uring_prep_read(sqe, thread->fd, &thread->res, sizeof thread->res, (__u64)-1);
 	thread->op.done = answered;
-	vr_attach(sqe, &thread->op);
+	ring_attach(sqe, &thread->op);
 }

@@ -6,13 +6,13 @@
 #include "protocol/system/ring.h"
 
 /* One piece of work. The owner sets `done`, and keeps the struct alive until that is called. */
-struct vr_thread {
-	struct vr_op op; /* first; private, as are fd and res */
+struct ring_thread {
+	struct ring_op op; /* first; private, as are fd and res */
 	/*
 	 * Called with the return value of the work in `res`. If no thread could be started, `ran`
 	 * is false and `res` is -ENOMEM.
 	 */
-	void (*done)(struct vr_thread *thread, int res, bool ran);
+	void (*done)(struct ring_thread *thread, int res, bool ran);
 	int fd, res;
 };
 
@@ -20,7 +20,7 @@ struct vr_thread {
  * Starts work(arg) in a new thread, and returns at once. The loop later calls thread->done, also if
  * the thread could not be started. Until then the loop must not touch what work(arg) uses.
  */
-void vr_thread_run(struct vr_ring *ring, struct vr_thread *thread, int (*work)(void *arg),
-		   void *arg);
+void ring_thread_run(struct ring *ring, struct ring_thread *thread, int (*work)(void *arg),
+		     void *arg);
 
 #endif

@@ -9,21 +9,21 @@ static const char magic[8] = {'v', 'm', 't', 'w', 'a', 'l', 'o', 'g'};
 void activity_put_head(const struct activity_head *head, uint8_t *out)
 {
 	struct vt_wbuf w;
-	sc_begin(&w, out);
+	sector_begin(&w, out);
 	vt_put_bytes(&w, magic, sizeof magic);
 	vt_put_u32(&w, ACTIVITY_FORMAT);
 	vt_put_u32(&w, head->blocks);
 	vt_put_u64(&w, head->id);
 	vt_put_u64(&w, head->place);
 	vt_put_u64(&w, head->base);
-	sc_seal(out);
+	sector_seal(out);
 }
 
 int activity_get_head(struct activity_head *head, const uint8_t *in)
 {
 	struct vt_rbuf r;
 	uint8_t found[sizeof magic];
-	if (!sc_open(&r, in))
+	if (!sector_open(&r, in))
 		return -EBADMSG;
 	vt_get_bytes(&r, found, sizeof found);
 	if (memcmp(found, magic, sizeof magic) != 0)
@@ -36,13 +36,13 @@ int activity_get_head(struct activity_head *head, const uint8_t *in)
 	head->base = vt_get_u64(&r);
 	bool sane =
 	    head->blocks > 0 && head->blocks <= ACTIVITY_BLOCKS_MAX && activity_id_ok(head->id);
-	return sane && sc_ends(&r) ? 0 : -EBADMSG;
+	return sane && sector_ends(&r) ? 0 : -EBADMSG;
 }
 
 void activity_put_block(const struct activity_block *block, uint8_t *out)
 {
 	struct vt_wbuf w;
-	sc_begin(&w, out);
+	sector_begin(&w, out);
 	vt_put_u64(&w, block->id);
 	vt_put_u32(&w, block->number);
 	vt_put_u32(&w, 0);
@@ -50,13 +50,13 @@ void activity_put_block(const struct activity_block *block, uint8_t *out)
 		vt_put_u64(&w, block->record[i].file);
 		vt_put_u32(&w, block->record[i].number);
 	}
-	sc_seal(out);
+	sector_seal(out);
 }
 
 int activity_get_block(struct activity_block *block, const uint8_t *in)
 {
 	struct vt_rbuf r;
-	if (!sc_open(&r, in))
+	if (!sector_open(&r, in))
 		return -EBADMSG;
 	block->id = vt_get_u64(&r);
 	block->number = vt_get_u32(&r);
@@ -68,5 +68,5 @@ int activity_get_block(struct activity_block *block, const uint8_t *in)
 		sane =
 		    sane && (rec->file != 0 || rec->number == 0 || rec->number == ACTIVITY_WHOLE);
 	}
-	return sane && sc_ends(&r) ? 0 : -EBADMSG;
+	return sane && sector_ends(&r) ? 0 : -EBADMSG;
 }

@@ -17,7 +17,7 @@
 
 /*
  * The bits that an id may use. An id is positive, and its lowest two bits are left free for flags:
- * see VF_FROM_LOG in wire/frame.h.
+ * see FRAME_FROM_LOG in wire/frame.h.
  */
 #define ACTIVITY_ID_BITS 0x7ffffffffffffffcull
 /* Returns true if id is a valid id of a checkpoint. */
@@ -50,16 +50,16 @@ struct activity_block {
 	struct activity_record record[ACTIVITY_RECORDS];
 };
 
-/* Encodes the head block, with its checksum, into out[SC_SIZE]. */
+/* Encodes the head block, with its checksum, into out[SECTOR_SIZE]. */
 void activity_put_head(const struct activity_head *head, uint8_t *out);
-/* Encodes a block of records, with its checksum, into out[SC_SIZE]. */
+/* Encodes a block of records, with its checksum, into out[SECTOR_SIZE]. */
 void activity_put_block(const struct activity_block *block, uint8_t *out);
 /*
- * Decodes the head block from in[SC_SIZE]. Returns 0, -EBADMSG if it is damaged (checksum, bounds),
- * or -EPROTONOSUPPORT if it has another version's format.
+ * Decodes the head block from in[SECTOR_SIZE]. Returns 0, -EBADMSG if it is damaged (checksum,
+ * bounds), or -EPROTONOSUPPORT if it has another version's format.
  */
 int activity_get_head(struct activity_head *head, const uint8_t *in);
-/* Decodes a block of records from in[SC_SIZE]. Returns 0, or -EBADMSG if it is damaged. */
+/* Decodes a block of records from in[SECTOR_SIZE]. Returns 0, or -EBADMSG if it is damaged. */
 int activity_get_block(struct activity_block *block, const uint8_t *in);
 
 #endif

@@ -7,14 +7,14 @@
 
 #define REPAIR_FORMAT 1
 
-void vy_put_head(struct vt_wbuf *w, const struct vy_msg *m)
+void compare_put_head(struct vt_wbuf *w, const struct compare_msg *m)
 {
 	vt_put_u64(w, m->token);
 	vt_put_u32(w, (uint32_t)m->error);
 	vt_put_u64(w, m->value);
 }
 
-int vy_get(struct vy_msg *m, const void *payload, size_t len)
+int compare_get(struct compare_msg *m, const void *payload, size_t len)
 {
 	struct vt_rbuf r;
 	vt_rbuf_init(&r, payload, len);
@@ -26,7 +26,7 @@ int vy_get(struct vy_msg *m, const void *payload, size_t len)
 	return vt_rbuf_done(&r) ? 0 : -EBADMSG;
 }
 
-void vy_put_entry(struct vt_wbuf *w, const struct vy_entry *e)
+void compare_put_entry(struct vt_wbuf *w, const struct compare_entry *e)
 {
 	vt_put_str(w, e->name);
 	vt_put_u8(w, e->absent);
@@ -39,7 +39,7 @@ void vy_put_entry(struct vt_wbuf *w, const struct vy_entry *e)
 	vt_put_u64(w, e->target);
 }
 
-int vy_get_entry(struct vy_entry *e, struct vt_rbuf *r)
+int compare_get_entry(struct compare_entry *e, struct vt_rbuf *r)
 {
 	vt_get_str(r, e->name, sizeof e->name);
 	uint8_t absent = vt_get_u8(r);
@@ -51,41 +51,41 @@ int vy_get_entry(struct vy_entry *e, struct vt_rbuf *r)
 	e->size = vt_get_u64(r);
 	e->xattrs = vt_get_u64(r);
 	e->target = vt_get_u64(r);
-	if (r->failed || absent > 1 || (!mo_name_ok(e->name) && strcmp(e->name, ".") != 0))
+	if (r->failed || absent > 1 || (!metaop_name_ok(e->name) && strcmp(e->name, ".") != 0))
 		return -EBADMSG;
 	return 0;
 }
 
-uint8_t vy_differs(const struct vy_entry *mine, const struct vy_entry *theirs)
+uint8_t compare_differs(const struct compare_entry *mine, const struct compare_entry *theirs)
 {
 	uint8_t differs = 0;
 	if (mine->file != theirs->file || (mine->mode & S_IFMT) != (theirs->mode & S_IFMT))
-		return VY_OTHER;
+		return COMPARE_OTHER;
 	/* A link's own mode means nothing. */
 	if (!S_ISLNK(mine->mode) && mine->mode != theirs->mode)
-		differs |= VY_MODE;
+		differs |= COMPARE_MODE;
 	if (mine->uid != theirs->uid || mine->gid != theirs->gid)
-		differs |= VY_OWNER;
+		differs |= COMPARE_OWNER;
 	if (mine->size != theirs->size)
-		differs |= VY_SIZE;
+		differs |= COMPARE_SIZE;
 	if (mine->xattrs != theirs->xattrs)
-		differs |= VY_XATTRS;
+		differs |= COMPARE_XATTRS;
 	if (mine->target != theirs->target)
-		differs |= VY_TARGET;
+		differs |= COMPARE_TARGET;
 	return differs;
 }
 
-int vy_get_aside(const struct vy_msg *m, char *run, char *name)
+int compare_get_aside(const struct compare_msg *m, char *run, char *name)
 {
 	struct vt_rbuf r;
 	vt_rbuf_init(&r, m->rest, m->rest_len);
-	vt_get_str(&r, run, MO_NAME_MAX + 1);
-	vt_get_str(&r, name, MO_NAME_MAX + 1);
-	bool ok = vt_rbuf_done(&r) && mo_name_ok(run) && (!name[0] || mo_name_ok(name));
+	vt_get_str(&r, run, METAOP_NAME_MAX + 1);
+	vt_get_str(&r, name, METAOP_NAME_MAX + 1);
+	bool ok = vt_rbuf_done(&r) && metaop_name_ok(run) && (!name[0] || metaop_name_ok(name));
 	return ok && m->value > 0 && m->value <= UINT32_MAX ? 0 : -EBADMSG;
 }
 
-void vy_put_repair(struct vt_wbuf *w, const struct vy_repair *repair)
+void compare_put_repair(struct vt_wbuf *w, const struct compare_repair *repair)
 {
 	vt_put_u8(w, REPAIR_FORMAT);
 	vt_put_u64(w, repair->offset);
@@ -95,7 +95,7 @@ void vy_put_repair(struct vt_wbuf *w, const struct vy_repair *repair)
 	vt_put_str(w, repair->file);
 }
 
-int vy_get_repair(struct vy_repair *repair, struct vt_rbuf *r)
+int compare_get_repair(struct compare_repair *repair, struct vt_rbuf *r)
 {
 	uint8_t format = vt_get_u8(r);
 	repair->offset = vt_get_u64(r);
@@ -103,19 +103,20 @@ int vy_get_repair(struct vy_repair *repair, struct vt_rbuf *r)
 	repair->old_sum = vt_get_u64(r);
 	repair->new_sum = vt_get_u64(r);
 	vt_get_str(r, repair->file, sizeof repair->file);
-	bool fits = repair->length <= VY_REPAIR_LENGTH_MAX &&
+	bool fits = repair->length <= COMPARE_REPAIR_LENGTH_MAX &&
 		    repair->offset <= (uint64_t)INT64_MAX - repair->length;
 	return !r->failed && format == REPAIR_FORMAT && fits ? 0 : -EBADMSG;
 }
 
-const uint8_t *vy_get_keep(const struct vy_msg *m, char *run, struct vy_repair *repair)
+const uint8_t *compare_get_keep(const struct compare_msg *m, char *run,
+				struct compare_repair *repair)
 {
 	struct vt_rbuf r;
 	vt_rbuf_init(&r, m->rest, m->rest_len);
-	vt_get_str(&r, run, MO_NAME_MAX + 1);
-	if (vy_get_repair(repair, &r) < 0)
+	vt_get_str(&r, run, METAOP_NAME_MAX + 1);
+	if (compare_get_repair(repair, &r) < 0)
 		return NULL;
 	const uint8_t *bytes = vt_get_ref(&r, repair->length);
-	bool ok = vt_rbuf_done(&r) && mo_name_ok(run) && m->value > 0 && m->value <= UINT32_MAX;
+	bool ok = vt_rbuf_done(&r) && metaop_name_ok(run) && m->value > 0 && m->value <= UINT32_MAX;
 	return ok ? bytes : NULL;
 }

@@ -9,7 +9,7 @@
 
 enum { H_CERTAIN = 1, H_SURVIVED = 2 };
 
-static void put_hello(struct vt_wbuf *w, const struct vc_hello *h)
+static void put_hello(struct vt_wbuf *w, const struct core_hello *h)
 {
 	vt_put_bytes(w, h->unit_id, sizeof h->unit_id);
 	vt_put_u64(w, h->incarnation);
@@ -23,10 +23,10 @@ static void put_hello(struct vt_wbuf *w, const struct vc_hello *h)
 	vt_put_u64(w, h->map_base);
 	vt_put_u32(w, h->lease_ms);
 	vt_put_u16(w, h->port);
-	vx_put_log(w, &h->log);
+	coremsg_put_log(w, &h->log);
 }
 
-static void get_hello(struct vt_rbuf *r, struct vc_hello *h)
+static void get_hello(struct vt_rbuf *r, struct core_hello *h)
 {
 	vt_get_bytes(r, h->unit_id, sizeof h->unit_id);
 	h->incarnation = vt_get_u64(r);
@@ -40,55 +40,55 @@ static void get_hello(struct vt_rbuf *r, struct vc_hello *h)
 	h->map_base = vt_get_u64(r);
 	h->lease_ms = vt_get_u32(r);
 	h->port = vt_get_u16(r);
-	vx_get_log(r, &h->log);
-	if (standing < VC_SYNCING || standing > VC_SOLO || role > VC_DEMOTING || flags > 3 ||
-	    mode != 0 || h->lease_ms < VX_LEASE_MIN_MS || h->lease_ms > VX_LEASE_MAX_MS ||
+	coremsg_get_log(r, &h->log);
+	if (standing < CORE_SYNCING || standing > CORE_SOLO || role > CORE_DEMOTING || flags > 3 ||
+	    mode != 0 || h->lease_ms < COREMSG_LEASE_MIN_MS || h->lease_ms > COREMSG_LEASE_MAX_MS ||
 	    h->nonce == 0 || h->incarnation == 0)
 		r->failed = true;
-	h->standing = (enum vc_standing)standing;
-	h->role = (enum vc_role)role;
+	h->standing = (enum core_standing)standing;
+	h->role = (enum core_role)role;
 	h->certain = flags & H_CERTAIN;
 	h->survived = flags & H_SURVIVED;
 }
 
-int vx_encode(const struct vc_msg *msg, uint8_t *out)
+int coremsg_encode(const struct core_msg *msg, uint8_t *out)
 {
 	struct vt_wbuf w;
-	vt_wbuf_init(&w, out, VX_MAX);
-	vt_put_u8(&w, VX_VERSION);
+	vt_wbuf_init(&w, out, COREMSG_MAX);
+	vt_put_u8(&w, COREMSG_VERSION);
 	vt_put_u8(&w, (uint8_t)msg->type);
 	vt_put_u64(&w, msg->pairing);
 	vt_put_u64(&w, msg->request);
-	if (msg->type == VC_M_HELLO)
+	if (msg->type == CORE_MSG_HELLO)
 		put_hello(&w, &msg->u.hello);
-	else if (msg->type == VC_M_PAIR || msg->type == VC_M_ERA)
-		vx_put_log(&w, &msg->u.log);
+	else if (msg->type == CORE_MSG_PAIR || msg->type == CORE_MSG_ERA)
+		coremsg_put_log(&w, &msg->u.log);
 	return w.failed ? -EMSGSIZE : (int)w.len;
 }
 
 static bool known(uint8_t type)
 {
-	return (type >= VC_M_HELLO && type <= VC_M_PING) ||
-	       (type >= VC_M_GO && type <= VC_M_REFUSE);
+	return (type >= CORE_MSG_HELLO && type <= CORE_MSG_PING) ||
+	       (type >= CORE_MSG_GO && type <= CORE_MSG_REFUSE);
 }
 
-int vx_decode(struct vc_msg *msg, const void *bytes, size_t len)
+int coremsg_decode(struct core_msg *msg, const void *bytes, size_t len)
 {
 	struct vt_rbuf r;
 	memset(msg, 0, sizeof *msg);
 	vt_rbuf_init(&r, bytes, len);
 	uint8_t version = vt_get_u8(&r);
-	if (!r.failed && version != VX_VERSION)
+	if (!r.failed && version != COREMSG_VERSION)
 		return -EPROTONOSUPPORT;
 	uint8_t type = vt_get_u8(&r);
 	msg->pairing = vt_get_u64(&r);
 	msg->request = vt_get_u64(&r);
 	if (r.failed || !known(type))
 		return -EBADMSG;
-	msg->type = (enum vc_msg_type)type;
-	if (msg->type == VC_M_HELLO)
+	msg->type = (enum core_msg_type)type;
+	if (msg->type == CORE_MSG_HELLO)
 		get_hello(&r, &msg->u.hello);
-	else if (msg->type == VC_M_PAIR || msg->type == VC_M_ERA)
-		vx_get_log(&r, &msg->u.log);
+	else if (msg->type == CORE_MSG_PAIR || msg->type == CORE_MSG_ERA)
+		coremsg_get_log(&r, &msg->u.log);
 	return vt_rbuf_done(&r) ? 0 : -EBADMSG;
 }

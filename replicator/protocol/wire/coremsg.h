@@ -8,23 +8,23 @@
 
 #include "protocol/core/msg.h"
 
-#ifndef VX_VERSION /* tests build a program of another one */
-#define VX_VERSION 2
+#ifndef COREMSG_VERSION /* tests build a program of another one */
+#define COREMSG_VERSION 2
 #endif
 /*
  * The range of leases that a unit file may set (base/conf/unitconf.c). A longer one would hold the
  * peer's writes without end (S7).
  */
-#define VX_LEASE_MIN_MS 5000
-#define VX_LEASE_MAX_MS 600000
-#define VX_MAX 4096 /* bytes of an encoded message */
+#define COREMSG_LEASE_MIN_MS 5000
+#define COREMSG_LEASE_MAX_MS 600000
+#define COREMSG_MAX 4096 /* bytes of an encoded message */
 
-/* Encodes msg into out[VX_MAX]. Returns the length in bytes, or -EMSGSIZE. */
-int vx_encode(const struct vc_msg *msg, uint8_t *out);
+/* Encodes msg into out[COREMSG_MAX]. Returns the length in bytes, or -EMSGSIZE. */
+int coremsg_encode(const struct core_msg *msg, uint8_t *out);
 /*
  * Decodes a message into msg. Returns 0, -EBADMSG if it is malformed, or -EPROTONOSUPPORT if it
  * comes from a version of vmtwin with another protocol.
  */
-int vx_decode(struct vc_msg *msg, const void *bytes, size_t len);
+int coremsg_decode(struct core_msg *msg, const void *bytes, size_t len);
 
 #endif

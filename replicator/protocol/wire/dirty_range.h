@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Payload of VF_DIRTY: the ranges of files that a resync has to compare because they are dirty in
- * the target's map of changes. Any number of them, one after the other.
+ * Payload of FRAME_DIRTY: the ranges of files that a resync has to compare because they are dirty
+ * in the target's map of changes. Any number of them, one after the other.
  */
 #ifndef VMTWIN_PROTOCOL_WIRE_DIRTY_RANGE_H
 #define VMTWIN_PROTOCOL_WIRE_DIRTY_RANGE_H

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The encoding of the era log. It is part of the messages between the hosts and of the file on
- * disk, so a change needs a new VX_VERSION and a new META_FORMAT.
+ * disk, so a change needs a new COREMSG_VERSION and a new META_FORMAT.
  */
 #ifndef VMTWIN_PROTOCOL_WIRE_ERAS_H
 #define VMTWIN_PROTOCOL_WIRE_ERAS_H
@@ -10,8 +10,8 @@
 #include "protocol/core/msg.h"
 
 /* Appends the era log to w. */
-void vx_put_log(struct vt_wbuf *w, const struct vc_eralog *log);
+void coremsg_put_log(struct vt_wbuf *w, const struct core_eralog *log);
 /* Reads an era log from r. Marks r as failed if the bytes are not a valid log. */
-void vx_get_log(struct vt_rbuf *r, struct vc_eralog *log);
+void coremsg_get_log(struct vt_rbuf *r, struct core_eralog *log);
 
 #endif

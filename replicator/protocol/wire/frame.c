@@ -20,7 +20,7 @@
 #define PACKING 5
 #define RESERVED 11
 
-static_assert(CHECKSUM_AT + 8 + PACKING + RESERVED == VF_HEADER_SIZE, "layout of the header");
+static_assert(CHECKSUM_AT + 8 + PACKING + RESERVED == FRAME_HEADER_SIZE, "layout of the header");
 
 static uint64_t checksum(const uint8_t *in, const void *payload, uint32_t length)
 {
@@ -35,12 +35,12 @@ static uint64_t checksum(const uint8_t *in, const void *payload, uint32_t length
 	return XXH3_64bits_digest(&state);
 }
 
-void vf_encode(struct vf_header *h, const void *payload, uint8_t *out)
+void frame_encode(struct frame_header *h, const void *payload, uint8_t *out)
 {
 	static const uint8_t reserved[RESERVED];
 	struct vt_wbuf w;
-	assert(h->length <= VF_PAYLOAD_MAX);
-	vt_wbuf_init(&w, out, VF_HEADER_SIZE);
+	assert(h->length <= FRAME_PAYLOAD_MAX);
+	vt_wbuf_init(&w, out, FRAME_HEADER_SIZE);
 	vt_put_u16(&w, MAGIC);
 	vt_put_u8(&w, h->type);
 	vt_put_u8(&w, h->flags);
@@ -57,11 +57,11 @@ void vf_encode(struct vf_header *h, const void *payload, uint8_t *out)
 	vt_put_u64(&w, h->checksum);
 }
 
-int vf_decode(struct vf_header *h, const uint8_t *in)
+int frame_decode(struct frame_header *h, const uint8_t *in)
 {
 	static const uint8_t reserved[RESERVED];
 	struct vt_rbuf r;
-	vt_rbuf_init(&r, in, VF_HEADER_SIZE);
+	vt_rbuf_init(&r, in, FRAME_HEADER_SIZE);
 	uint16_t magic = vt_get_u16(&r);
 	h->type = vt_get_u8(&r);
 	h->flags = vt_get_u8(&r);
@@ -75,15 +75,15 @@ int vf_decode(struct vf_header *h, const uint8_t *in)
 	const uint8_t *rest = vt_get_ref(&r, RESERVED);
 	if (!vt_rbuf_done(&r) || magic != MAGIC || memcmp(rest, reserved, RESERVED) != 0)
 		return -EBADMSG;
-	if (h->type == 0 || h->type >= VF_TYPES || h->length > VF_PAYLOAD_MAX)
+	if (h->type == 0 || h->type >= FRAME_TYPES || h->length > FRAME_PAYLOAD_MAX)
 		return -EBADMSG;
 	if (h->codec == PACK_NONE)
 		return h->packed == 0 ? 0 : -EBADMSG;
 	bool fits = h->packed < h->length && (h->packed == 0) == (h->codec == PACK_ZEROES);
-	return fits && h->codec < PACK_CODECS && h->type >= VF_WRITE ? 0 : -EBADMSG;
+	return fits && h->codec < PACK_CODECS && h->type >= FRAME_WRITE ? 0 : -EBADMSG;
 }
 
-int vf_verify(const struct vf_header *h, const uint8_t *in, const void *payload)
+int frame_verify(const struct frame_header *h, const uint8_t *in, const void *payload)
 {
 	return checksum(in, payload, h->length) == h->checksum ? 0 : -EBADMSG;
 }

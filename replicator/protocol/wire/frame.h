@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The data link's frames: a header of VF_HEADER_SIZE bytes, then `length` bytes of payload. From
+ * The data link's frames: a header of FRAME_HEADER_SIZE bytes, then `length` bytes of payload. From
  * the buffer that was written locally to the buffer that the peer writes (S3), they are protected
  * by the authentication of TLS and by a checksum. That covers the header, and for older releases
  * the payload as well. See docs/internals/PROTOCOL.md.
@@ -11,111 +11,113 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define VF_HEADER_SIZE 56
-#ifndef VF_VERSION /* tests build a program of another one */
-#define VF_VERSION 1
+#define FRAME_HEADER_SIZE 56
+#ifndef FRAME_VERSION /* tests build a program of another one */
+#define FRAME_VERSION 1
 #endif
-#define VF_PAYLOAD_MAX (1u << 20)
+#define FRAME_PAYLOAD_MAX (1u << 20)
 
-enum vf_type {
+enum frame_type {
 	/* first on a new connection, both ways: version, unit, pairing, incarnation */
-	VF_HELLO = 1,
-	VF_PING, /* keeps the link alive; no sequence number */
-	VF_CORE, /* a message of the decision core (wire/coremsg.h) */
-	VF_ACK,	 /* payload: any number of (u64 seq, i32 result) */
+	FRAME_HELLO = 1,
+	FRAME_PING, /* keeps the link alive; no sequence number */
+	FRAME_CORE, /* a message of the decision core (wire/coremsg.h) */
+	FRAME_ACK,  /* payload: any number of (u64 seq, i32 result) */
 	/* in stream order, each with a sequence number, each acknowledged once */
-	VF_WRITE,    /* file, offset, payload: bytes written by the guest */
-	VF_COPY,     /* like VF_WRITE, but the bytes come from a resync or a repair */
-	VF_ZERO,     /* file, offset, u64 length in payload: hole, or zero range (flags) */
-	VF_FLUSH,    /* barrier: all before it durable, nothing after it durable before (S2) */
-	VF_META,     /* create, rename, truncate, ... (payload: wire/metaop.h) */
-	VF_TREE,     /* resync: one entry of the source's tree */
-	VF_TREE_END, /* resync: what was not named is gone; sizes and attributes are final */
-	/* resync: hashes of grains; result: acked with a VF_NEED list before the ack */
-	VF_HASH,
-	VF_NEED, /* target -> source: grains that differ; no sequence number */
+	FRAME_WRITE,	/* file, offset, payload: bytes written by the guest */
+	FRAME_COPY,	/* like FRAME_WRITE, but the bytes come from a resync or a repair */
+	FRAME_ZERO,	/* file, offset, u64 length in payload: hole, or zero range (flags) */
+	FRAME_FLUSH,	/* barrier: all before it durable, nothing after it durable before (S2) */
+	FRAME_META,	/* create, rename, truncate, ... (payload: wire/metaop.h) */
+	FRAME_TREE,	/* resync: one entry of the source's tree */
+	FRAME_TREE_END, /* resync: what was not named is gone; sizes and attributes are final */
+	/* resync: hashes of grains; result: acked with a FRAME_NEED list before the ack */
+	FRAME_HASH,
+	FRAME_NEED, /* target -> source: grains that differ; no sequence number */
 	/* verification (wire/compare.h): a question in the order of the stream, and its answer; no
-	 * sequence numbers. Only for a peer that said VF_COMPARES */
-	VF_CHECK,
-	VF_FOUND,
+	 * sequence numbers. Only for a peer that said FRAME_COMPARES */
+	FRAME_CHECK,
+	FRAME_FOUND,
 	/* resync by maps: what is dirty in the target's map (wire/dirty_range.h), before it
-	 * acknowledges VF_TREE_END. No sequence number. Only for a source that asks */
-	VF_DIRTY,
+	 * acknowledges FRAME_TREE_END. No sequence number. Only for a source that asks */
+	FRAME_DIRTY,
 	/* Either host asks for the block at file and offset, which it cannot read. The answer
 	 * repeats these and seq, which is no number of the stream. Only for a peer that said
-	 * VF_HEALS */
-	VF_FETCH,
-	VF_BLOCK,
-	VF_TYPES
+	 * FRAME_HEALS */
+	FRAME_FETCH,
+	FRAME_BLOCK,
+	FRAME_TYPES
 };
 
-/* flags of VF_HELLO: */
-#define VF_CAN_MOVE 1 /* the sender understands the next two */
-#define VF_SPARE 2    /* this connection is to take over from the one in use */
-#define VF_PROMISES 4 /* the sender's core knows ASK and PROMISE */
-#define VF_COMPARES 8 /* the sender answers VF_CHECK */
-#define VF_SEALED 16  /* the sender leaves payloads to TLS: checksums cover headers only */
-#define VF_LOGS 32    /* the sender keeps an activity log, and knows the next offsets of VF_FLUSH */
-#define VF_HANDS_OVER 64 /* the sender's core knows MOVE, WANT, GIVE and REFUSE */
-#define VF_UNPACKS 128	 /* the sender takes packed payloads, and VF_RENAMES */
-/* offset of VF_HELLO: */
-#define VF_HEALS 1 /* the sender answers VF_FETCH and VY_KEEP */
-/* flags of VF_BLOCK, which then has no payload: */
-#define VF_UNREADABLE 1 /* the block is unreadable on this host too */
-#define VF_NOT_NOW 2	/* the copies may differ, or memory is short */
-/* offset of VF_TREE: */
-#define VF_RENAMES 1 /* before all entries: a list of wire/renames.h, or of wire/removals.h */
-/* flags of VF_ZERO: FALLOC_FL_*, or with FALLOC_FL_KEEP_SIZE this one. Only for a peer that said
- * VF_COMPARES: */
-#define VF_IF_ROOM 0x80 /* the range gets its space only if enough remains for others */
-/* flags of VF_DIRTY: */
-#define VF_DIRTY_ALL 1 /* this is the last VF_DIRTY frame */
-/* offset of VF_TREE_END and of VF_DIRTY: the id of the sender's activity log or 0, and in its
+/* flags of FRAME_HELLO: */
+#define FRAME_CAN_MOVE 1 /* the sender understands the next two */
+#define FRAME_SPARE 2	 /* this connection is to take over from the one in use */
+#define FRAME_PROMISES 4 /* the sender's core knows ASK and PROMISE */
+#define FRAME_COMPARES 8 /* the sender answers FRAME_CHECK */
+#define FRAME_SEALED 16	 /* the sender leaves payloads to TLS: checksums cover headers only */
+#define FRAME_LOGS \
+	32 /* the sender keeps an activity log, and knows the next offsets of FRAME_FLUSH */
+#define FRAME_HANDS_OVER 64 /* the sender's core knows MOVE, WANT, GIVE and REFUSE */
+#define FRAME_UNPACKS 128   /* the sender takes packed payloads, and FRAME_RENAMES */
+/* offset of FRAME_HELLO: */
+#define FRAME_HEALS 1 /* the sender answers FRAME_FETCH and COMPARE_KEEP */
+/* flags of FRAME_BLOCK, which then has no payload: */
+#define FRAME_UNREADABLE 1 /* the block is unreadable on this host too */
+#define FRAME_NOT_NOW 2	   /* the copies may differ, or memory is short */
+/* offset of FRAME_TREE: */
+#define FRAME_RENAMES 1 /* before all entries: a list of wire/renames.h, or of wire/removals.h */
+/* flags of FRAME_ZERO: FALLOC_FL_*, or with FALLOC_FL_KEEP_SIZE this one. Only for a peer that said
+ * FRAME_COMPARES: */
+#define FRAME_IF_ROOM 0x80 /* the range gets its space only if enough remains for others */
+/* flags of FRAME_DIRTY: */
+#define FRAME_DIRTY_ALL 1 /* this is the last FRAME_DIRTY frame */
+/* offset of FRAME_TREE_END and of FRAME_DIRTY: the id of the sender's activity log or 0, and in its
  * lowest bits: */
-#define VF_ASKS_NAMED 1 /* the sender wants VF_DIRTY, or sends it */
-#define VF_FROM_LOG 2	/* its map of changes was made from the log */
-/* offset of VF_FLUSH, only for a peer that said VF_LOGS: the checkpoint of this id is complete, and
- * the log begins anew. Or: */
-#define VF_MARKS_LOG 1 /* a checkpoint begins with this flush */
-/* file of VF_FLUSH: if not 0, the id of a stage of the resync, which the target records after the
- * flush. file of VF_DIRTY: the id of its last one, and in the lowest bit: */
-#define VF_CRASHED 1 /* the target has lost what it received since that stage */
+#define FRAME_ASKS_NAMED 1 /* the sender wants FRAME_DIRTY, or sends it */
+#define FRAME_FROM_LOG 2   /* its map of changes was made from the log */
+/* offset of FRAME_FLUSH, only for a peer that said FRAME_LOGS: the checkpoint of this id is
+ * complete, and the log begins anew. Or: */
+#define FRAME_MARKS_LOG 1 /* a checkpoint begins with this flush */
+/* file of FRAME_FLUSH: if not 0, the id of a stage of the resync, which the target records after
+ * the flush. file of FRAME_DIRTY: the id of its last one, and in the lowest bit: */
+#define FRAME_CRASHED 1 /* the target has lost what it received since that stage */
 /*
- * flags of VF_WRITE and VF_ZERO: the change may have been acknowledged to the guest already. The
- * peer applies it even if the stream ends, or else applies nothing that follows it. Only in mode
- * async, which older releases don't know:
+ * flags of FRAME_WRITE and FRAME_ZERO: the change may have been acknowledged to the guest already.
+ * The peer applies it even if the stream ends, or else applies nothing that follows it. Only in
+ * mode async, which older releases don't know:
  */
-#define VF_ACKED_EARLY 0x40
-/* flags of VF_PING: */
-#define VF_LAST 1 /* the last frame on this connection; the next ones come on the spare one */
+#define FRAME_ACKED_EARLY 0x40
+/* flags of FRAME_PING: */
+#define FRAME_LAST 1 /* the last frame on this connection; the next ones come on the spare one */
 
-struct vf_header {
+struct frame_header {
 	uint8_t type;
 	uint8_t flags;
-	uint32_t length;   /* of the payload, <= VF_PAYLOAD_MAX */
+	uint32_t length;   /* of the payload, <= FRAME_PAYLOAD_MAX */
 	uint64_t seq;	   /* 0 for frames outside the stream */
 	uint64_t file;	   /* session's id of the file, 0 for none */
 	uint64_t offset;   /* bytes */
 	uint64_t checksum; /* XXH3-64 of the header with this field 0, perhaps the payload */
-	/* Between the two links only, and to a peer that said VF_UNPACKS: */
+	/* Between the two links only, and to a peer that said FRAME_UNPACKS: */
 	uint8_t codec;	 /* enum pack_codec */
 	uint32_t packed; /* unless that is PACK_NONE: so many bytes follow, fewer than `length` */
 };
 
 /*
- * Encodes h into out[VF_HEADER_SIZE], and sets h->checksum. The checksum covers the header and
+ * Encodes h into out[FRAME_HEADER_SIZE], and sets h->checksum. The checksum covers the header and
  * payload[h->length], or the header alone if payload is NULL.
  */
-void vf_encode(struct vf_header *h, const void *payload, uint8_t *out);
+void frame_encode(struct frame_header *h, const void *payload, uint8_t *out);
 /*
- * Decodes the header in[VF_HEADER_SIZE] into h. Returns 0, or -EBADMSG if the magic number, type,
- * codec or lengths are invalid, or reserved bytes are not zero. vf_verify() checks the checksum.
+ * Decodes the header in[FRAME_HEADER_SIZE] into h. Returns 0, or -EBADMSG if the magic number,
+ * type, codec or lengths are invalid, or reserved bytes are not zero. frame_verify() checks the
+ * checksum.
  */
-int vf_decode(struct vf_header *h, const uint8_t *in);
+int frame_decode(struct frame_header *h, const uint8_t *in);
 /*
  * Checks h->checksum against the encoded header `in` and the payload, or the header alone if
  * payload is NULL. Returns 0, or -EBADMSG if it does not match.
  */
-int vf_verify(const struct vf_header *h, const uint8_t *in, const void *payload);
+int frame_verify(const struct frame_header *h, const uint8_t *in, const void *payload);
 
 #endif

@@ -5,46 +5,46 @@
 
 #include "base/data/buf.h"
 
-static bool of_unit(enum vg_kind kind)
+static bool of_unit(enum group_kind kind)
 {
-	return kind != VG_PROOF && kind != VG_END_NODE && kind != VG_ENDING;
+	return kind != GROUP_PROOF && kind != GROUP_END_NODE && kind != GROUP_ENDING;
 }
 
-int vg_encode(const struct vg_msg *msg, uint8_t *out)
+int group_encode(const struct group_msg *msg, uint8_t *out)
 {
 	struct vt_wbuf w;
-	vt_wbuf_init(&w, out, VG_PACKET_MAX);
-	vt_put_u8(&w, VG_VERSION);
+	vt_wbuf_init(&w, out, GROUP_PACKET_MAX);
+	vt_put_u8(&w, GROUP_VERSION);
 	vt_put_u8(&w, (uint8_t)msg->kind);
 	if (of_unit(msg->kind))
 		vt_put_str(&w, msg->unit);
 	switch (msg->kind) {
-	case VG_UNIT_MESSAGE:
+	case GROUP_UNIT_MESSAGE:
 		if (msg->u.message.len > sizeof msg->u.message.payload)
 			return -EMSGSIZE;
 		vt_put_u32(&w, msg->u.message.len);
 		vt_put_bytes(&w, msg->u.message.payload, msg->u.message.len);
 		break;
-	case VG_UNIT_DOWN:
+	case GROUP_UNIT_DOWN:
 		vt_put_u64(&w, msg->u.incarnation);
 		break;
-	case VG_PROOF:
+	case GROUP_PROOF:
 		vt_put_u64(&w, msg->u.proof.sent_ns);
 		vt_put_u64(&w, msg->u.proof.nonce);
 		vt_put_u64(&w, msg->u.proof.breaks);
 		vt_put_u32(&w, msg->u.proof.lease_ms);
 		break;
-	case VG_END_NODE:
+	case GROUP_END_NODE:
 		vt_put_u32(&w, msg->u.end.node);
 		vt_put_u64(&w, msg->u.end.request);
 		vt_put_u8(&w, msg->u.end.off);
 		break;
-	case VG_ENDING:
+	case GROUP_ENDING:
 		vt_put_u64(&w, msg->u.ending.request);
 		vt_put_u8(&w, msg->u.ending.able);
 		break;
-	case VG_STATUS:
-		if (msg->u.status.failed || msg->u.status.len > VG_STATUS_MAX)
+	case GROUP_STATUS:
+		if (msg->u.status.failed || msg->u.status.len > GROUP_STATUS_MAX)
 			return -EMSGSIZE;
 		vt_put_u32(&w, (uint32_t)msg->u.status.len);
 		vt_put_bytes(&w, msg->u.status.bytes, msg->u.status.len);
@@ -53,7 +53,7 @@ int vg_encode(const struct vg_msg *msg, uint8_t *out)
 	return w.failed ? -EMSGSIZE : (int)w.len;
 }
 
-static int get_message(struct vt_rbuf *r, struct vg_msg *msg)
+static int get_message(struct vt_rbuf *r, struct group_msg *msg)
 {
 	msg->u.message.len = vt_get_u32(r);
 	if (msg->u.message.len > sizeof msg->u.message.payload)
@@ -62,10 +62,10 @@ static int get_message(struct vt_rbuf *r, struct vg_msg *msg)
 	return 0;
 }
 
-static int get_status(struct vt_rbuf *r, struct vg_msg *msg)
+static int get_status(struct vt_rbuf *r, struct group_msg *msg)
 {
 	uint32_t len = vt_get_u32(r);
-	if (len > VG_STATUS_MAX)
+	if (len > GROUP_STATUS_MAX)
 		return -EBADMSG;
 	const uint8_t *at = vt_get_ref(r, len);
 	if (!at)
@@ -80,7 +80,7 @@ static int get_flag(struct vt_rbuf *r, bool *out)
 	return flag <= 1 ? 0 : -EBADMSG;
 }
 
-static int get_end(struct vt_rbuf *r, struct vg_msg *msg)
+static int get_end(struct vt_rbuf *r, struct group_msg *msg)
 {
 	msg->u.end.node = vt_get_u32(r);
 	msg->u.end.request = vt_get_u64(r);
@@ -88,7 +88,7 @@ static int get_end(struct vt_rbuf *r, struct vg_msg *msg)
 	return msg->u.end.node && msg->u.end.request ? rc : -EBADMSG;
 }
 
-int vg_decode(struct vg_msg *msg, const void *packet, size_t len)
+int group_decode(struct group_msg *msg, const void *packet, size_t len)
 {
 	struct vt_rbuf r;
 	int rc = 0;
@@ -97,35 +97,35 @@ int vg_decode(struct vg_msg *msg, const void *packet, size_t len)
 	uint8_t kind = vt_get_u8(&r);
 	if (r.failed || version == 0)
 		return -EBADMSG;
-	if (version != VG_VERSION)
+	if (version != GROUP_VERSION)
 		return -EPROTONOSUPPORT;
-	msg->kind = (enum vg_kind)kind;
+	msg->kind = (enum group_kind)kind;
 	if (of_unit(msg->kind)) {
 		vt_get_str(&r, msg->unit, sizeof msg->unit);
 		if (r.failed || !vt_unit_name_ok(msg->unit))
 			return -EBADMSG;
 	}
 	switch (kind) {
-	case VG_UNIT_MESSAGE:
+	case GROUP_UNIT_MESSAGE:
 		rc = get_message(&r, msg);
 		break;
-	case VG_UNIT_DOWN:
+	case GROUP_UNIT_DOWN:
 		msg->u.incarnation = vt_get_u64(&r);
 		break;
-	case VG_PROOF:
+	case GROUP_PROOF:
 		msg->u.proof.sent_ns = vt_get_u64(&r);
 		msg->u.proof.nonce = vt_get_u64(&r);
 		msg->u.proof.breaks = vt_get_u64(&r);
 		msg->u.proof.lease_ms = vt_get_u32(&r);
 		break;
-	case VG_END_NODE:
+	case GROUP_END_NODE:
 		rc = get_end(&r, msg);
 		break;
-	case VG_ENDING:
+	case GROUP_ENDING:
 		msg->u.ending.request = vt_get_u64(&r);
 		rc = get_flag(&r, &msg->u.ending.able);
 		break;
-	case VG_STATUS:
+	case GROUP_STATUS:
 		rc = get_status(&r, msg);
 		break;
 	default:

@@ -14,32 +14,33 @@
 #include "base/conf/unitconf.h"
 #include "protocol/wire/wmsg.h"
 
-#ifndef VG_VERSION /* tests build a program of another one */
-#define VG_VERSION 2
+#ifndef GROUP_VERSION /* tests build a program of another one */
+#define GROUP_VERSION 2
 #endif
-#define VG_PACKET_MAX (VW_PAYLOAD_MAX + 256) /* below CPG's limit for one unfragmented message */
+#define GROUP_PACKET_MAX \
+	(WMSG_PAYLOAD_MAX + 256) /* below CPG's limit for one unfragmented message */
 /* The largest status of a unit that is sent to the peer's master, in bytes. */
-#define VG_STATUS_MAX 4096
+#define GROUP_STATUS_MAX 4096
 
-enum vg_kind {
-	VG_UNIT_MESSAGE = 1, /* from a worker to the workers of the unit on both hosts */
-	VG_UNIT_DOWN,	     /* the sender's worker of this unit is dead beyond doubt */
-	VG_PROOF,	     /* a master to itself: it came back, so the group is alive (lease) */
-	VG_STATUS,	     /* the sender's summary of a unit, for people */
+enum group_kind {
+	GROUP_UNIT_MESSAGE = 1, /* from a worker to the workers of the unit on both hosts */
+	GROUP_UNIT_DOWN,	/* the sender's worker of this unit is dead beyond doubt */
+	GROUP_PROOF,  /* a master to itself: it came back, so the group is alive (lease) */
+	GROUP_STATUS, /* the sender's summary of a unit, for people */
 	/* fencing of a member: this node is to end its VMs and itself (docs/guide/FENCING.md) */
-	VG_END_NODE,
-	VG_ENDING, /* the answer to VG_END_NODE, and that node's last message */
+	GROUP_END_NODE,
+	GROUP_ENDING, /* the answer to GROUP_END_NODE, and that node's last message */
 };
 
-struct vg_msg {
-	enum vg_kind kind;
+struct group_msg {
+	enum group_kind kind;
 	char unit[VT_UNIT_NAME_MAX + 1]; /* kinds that concern a unit */
 	union {
 		struct {
 			uint32_t len;
-			uint8_t payload[VW_PAYLOAD_MAX];
+			uint8_t payload[WMSG_PAYLOAD_MAX];
 		} message;
-		uint64_t incarnation; /* VG_UNIT_DOWN: as in the dead worker's VW_HELLO */
+		uint64_t incarnation; /* GROUP_UNIT_DOWN: as in the dead worker's WMSG_HELLO */
 		struct {
 			uint64_t sent_ns;  /* CLOCK_BOOTTIME of the sender, before sending */
 			uint64_t nonce;	   /* of the sending process */
@@ -50,21 +51,21 @@ struct vg_msg {
 			uint32_t node;	  /* the node that must end itself */
 			uint64_t request; /* names the request; repeated in the answer */
 			bool off;	  /* power off instead of a reset */
-		} end;			  /* VG_END_NODE */
+		} end;			  /* GROUP_END_NODE */
 		struct {
 			uint64_t request;
 			bool able; /* its VMs are ended, and it resets itself next; else it can't */
-		} ending;	   /* VG_ENDING */
-		struct vt_kv status; /* VG_STATUS: at most VG_STATUS_MAX bytes */
+		} ending;	   /* GROUP_ENDING */
+		struct vt_kv status; /* GROUP_STATUS: at most GROUP_STATUS_MAX bytes */
 	} u;
 };
 
-/* Encodes msg into out[VG_PACKET_MAX]. Returns the length in bytes, or -EMSGSIZE. */
-int vg_encode(const struct vg_msg *msg, uint8_t *out);
+/* Encodes msg into out[GROUP_PACKET_MAX]. Returns the length in bytes, or -EMSGSIZE. */
+int group_encode(const struct group_msg *msg, uint8_t *out);
 /*
  * Decodes a packet into msg. Returns 0, -EPROTONOSUPPORT if the peer runs another version of the
  * protocol, or -EBADMSG if it is damaged or not ours. msg is undefined after an error.
  */
-int vg_decode(struct vg_msg *msg, const void *packet, size_t len);
+int group_decode(struct group_msg *msg, const void *packet, size_t len);
 
 #endif

@@ -7,10 +7,10 @@
 #include "base/data/buf.h"
 #include "protocol/wire/frame.h"
 
-int vh_encode(const struct vh_hello *hello, uint8_t *out)
+int hello_encode(const struct hello *hello, uint8_t *out)
 {
 	struct vt_wbuf w;
-	vt_wbuf_init(&w, out, VH_MAX);
+	vt_wbuf_init(&w, out, HELLO_MAX);
 	vt_put_u16(&w, hello->version);
 	vt_put_str(&w, hello->unit);
 	vt_put_bytes(&w, hello->unit_id, sizeof hello->unit_id);
@@ -20,7 +20,7 @@ int vh_encode(const struct vh_hello *hello, uint8_t *out)
 	return w.failed ? -EMSGSIZE : (int)w.len;
 }
 
-int vh_decode(struct vh_hello *hello, const void *payload, size_t len)
+int hello_decode(struct hello *hello, const void *payload, size_t len)
 {
 	struct vt_rbuf r;
 	memset(hello, 0, sizeof *hello);
@@ -28,7 +28,7 @@ int vh_decode(struct vh_hello *hello, const void *payload, size_t len)
 	hello->version = vt_get_u16(&r);
 	if (r.failed)
 		return -EBADMSG;
-	if (hello->version != VF_VERSION)
+	if (hello->version != FRAME_VERSION)
 		return -EPROTONOSUPPORT;
 	vt_get_str(&r, hello->unit, sizeof hello->unit);
 	vt_get_bytes(&r, hello->unit_id, sizeof hello->unit_id);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The payload of VF_HELLO, the first frame each end sends on a new data link: who speaks, for which
- * unit, in which pairing, to which incarnation of the peer. Anything that differs ends the
+ * The payload of FRAME_HELLO, the first frame each end sends on a new data link: who speaks, for
+ * which unit, in which pairing, to which incarnation of the peer. Anything that differs ends the
  * connection at both ends: messages of another pairing count for nothing.
  */
 #ifndef VMTWIN_PROTOCOL_WIRE_HELLO_H
@@ -12,10 +12,10 @@
 
 #include "base/conf/unitconf.h"
 
-#define VH_MAX 256 /* bytes of an encoded hello */
+#define HELLO_MAX 256 /* bytes of an encoded hello */
 
-struct vh_hello {
-	uint16_t version; /* VF_VERSION of the sender */
+struct hello {
+	uint16_t version; /* FRAME_VERSION of the sender */
 	char unit[VT_UNIT_NAME_MAX + 1];
 	uint8_t unit_id[16];
 	uint64_t pairing;
@@ -24,14 +24,14 @@ struct vh_hello {
 };
 
 /*
- * Encodes hello into out[VH_MAX]. Returns the length in bytes, or -EMSGSIZE, which cannot happen if
- * the unit's name is NUL-terminated.
+ * Encodes hello into out[HELLO_MAX]. Returns the length in bytes, or -EMSGSIZE, which cannot happen
+ * if the unit's name is NUL-terminated.
  */
-int vh_encode(const struct vh_hello *hello, uint8_t *out);
+int hello_encode(const struct hello *hello, uint8_t *out);
 /*
  * Decodes a payload into hello. Returns 0, -EBADMSG if it is not a hello, or -EPROTONOSUPPORT for
  * another version. In that case only hello->version is set, so that a message can name it.
  */
-int vh_decode(struct vh_hello *hello, const void *payload, size_t len);
+int hello_decode(struct hello *hello, const void *payload, size_t len);
 
 #endif

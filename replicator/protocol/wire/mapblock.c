@@ -8,12 +8,12 @@
 
 static const char magic[8] = {'v', 'm', 't', 'w', 'm', 'a', 'p', 's'};
 
-void mb_put_head(const struct mb_head *head, uint8_t *out)
+void mapblock_put_head(const struct mapblock_head *head, uint8_t *out)
 {
 	struct vt_wbuf w;
-	sc_begin(&w, out);
+	sector_begin(&w, out);
 	vt_put_bytes(&w, magic, sizeof magic);
-	vt_put_u32(&w, MB_FORMAT);
+	vt_put_u32(&w, MAPBLOCK_FORMAT);
 	vt_put_u32(&w, head->blocks);
 	vt_put_u64(&w, head->map);
 	vt_put_u64(&w, head->place);
@@ -23,19 +23,19 @@ void mb_put_head(const struct mb_head *head, uint8_t *out)
 	vt_put_u8(&w, head->stage.crashed);
 	vt_put_u64(&w, head->stage.id);
 	vt_put_u64(&w, head->stage.next);
-	sc_seal(out);
+	sector_seal(out);
 }
 
-int mb_get_head(struct mb_head *head, const uint8_t *in)
+int mapblock_get_head(struct mapblock_head *head, const uint8_t *in)
 {
 	struct vt_rbuf r;
 	uint8_t found[sizeof magic];
-	if (!sc_open(&r, in))
+	if (!sector_open(&r, in))
 		return -EBADMSG;
 	vt_get_bytes(&r, found, sizeof found);
 	if (memcmp(found, magic, sizeof magic) != 0)
 		return -EBADMSG;
-	if (vt_get_u32(&r) != MB_FORMAT)
+	if (vt_get_u32(&r) != MAPBLOCK_FORMAT)
 		return -EPROTONOSUPPORT;
 	head->blocks = vt_get_u32(&r);
 	head->map = vt_get_u64(&r);
@@ -48,49 +48,50 @@ int mb_get_head(struct mb_head *head, const uint8_t *in)
 	head->stage.crashed = crashed;
 	head->stage.id = vt_get_u64(&r);
 	head->stage.next = vt_get_u64(&r);
-	bool sane = head->blocks > 0 && head->blocks <= MB_BLOCKS_MAX && (from_log | crashed) <= 1;
-	return sane && sc_ends(&r) ? 0 : -EBADMSG;
+	bool sane =
+	    head->blocks > 0 && head->blocks <= MAPBLOCK_BLOCKS_MAX && (from_log | crashed) <= 1;
+	return sane && sector_ends(&r) ? 0 : -EBADMSG;
 }
 
-static bool record_ok(const struct mb_record *r)
+static bool record_ok(const struct mapblock_record *r)
 {
 	if ((r->around | r->dirty) == 0)
 		return r->file == 0 && r->region == 0 && r->level == 0;
-	return r->level < MB_LEVELS && r->region < mb_regions(r->level) &&
-	       (r->file != 0 || r->level == MB_LEVELS - 1);
+	return r->level < MAPBLOCK_LEVELS && r->region < mapblock_regions(r->level) &&
+	       (r->file != 0 || r->level == MAPBLOCK_LEVELS - 1);
 }
 
 /* The level lies above the region, which needs 42 bits. */
 #define LEVEL_AT 56u
 
-void mb_put_block(const struct mb_block *block, uint8_t *out)
+void mapblock_put_block(const struct mapblock_block *block, uint8_t *out)
 {
 	struct vt_wbuf w;
-	sc_begin(&w, out);
+	sector_begin(&w, out);
 	vt_put_u64(&w, block->map);
 	vt_put_u32(&w, block->number);
 	vt_put_u32(&w, 0);
-	for (unsigned i = 0; i < MB_RECORDS; i++) {
-		const struct mb_record *r = &block->record[i];
+	for (unsigned i = 0; i < MAPBLOCK_RECORDS; i++) {
+		const struct mapblock_record *r = &block->record[i];
 		vt_put_u64(&w, r->file);
 		vt_put_u64(&w, (uint64_t)r->level << LEVEL_AT | r->region);
 		vt_put_u64(&w, r->around);
 		vt_put_u64(&w, r->dirty);
 	}
-	sc_seal(out);
+	sector_seal(out);
 }
 
-int mb_get_block(struct mb_block *block, const uint8_t *in)
+int mapblock_get_block(struct mapblock_block *block, const uint8_t *in)
 {
 	struct vt_rbuf r;
-	if (!sc_open(&r, in))
+	if (!sector_open(&r, in))
 		return -EBADMSG;
 	memset(block, 0, sizeof *block);
 	block->map = vt_get_u64(&r);
 	block->number = vt_get_u32(&r);
 	bool sane = vt_get_u32(&r) == 0;
-	for (unsigned i = 0; i < MB_RECORDS; i++) {
-		struct mb_record *rec = &block->record[i];
+	for (unsigned i = 0; i < MAPBLOCK_RECORDS; i++) {
+		struct mapblock_record *rec = &block->record[i];
 		rec->file = vt_get_u64(&r);
 		uint64_t where = vt_get_u64(&r);
 		rec->level = (uint8_t)(where >> LEVEL_AT);
@@ -99,5 +100,5 @@ int mb_get_block(struct mb_block *block, const uint8_t *in)
 		rec->dirty = vt_get_u64(&r);
 		sane = sane && record_ok(rec);
 	}
-	return sane && sc_ends(&r) ? 0 : -EBADMSG;
+	return sane && sector_ends(&r) ? 0 : -EBADMSG;
 }

@@ -12,16 +12,16 @@
 #include "protocol/core/stage.h"
 #include "protocol/wire/sector.h"
 
-#define MB_SIZE SC_SIZE
-#define MB_FORMAT 2u
-#define MB_RECORDS 15u
-#define MB_BLOCKS_MAX 65536u /* of records */
+#define MAPBLOCK_SIZE SECTOR_SIZE
+#define MAPBLOCK_FORMAT 2u
+#define MAPBLOCK_RECORDS 15u
+#define MAPBLOCK_BLOCKS_MAX 65536u /* of records */
 
-#define MB_GRAIN 65536u	 /* bytes that a bit stands for at level 0 */
-#define MB_LEVEL_BITS 6u /* at the next level it stands for 64 times as much */
-#define MB_LEVELS 8u	 /* a record of the last one covers any file */
+#define MAPBLOCK_GRAIN 65536u  /* bytes that a bit stands for at level 0 */
+#define MAPBLOCK_LEVEL_BITS 6u /* at the next level it stands for 64 times as much */
+#define MAPBLOCK_LEVELS 8u     /* a record of the last one covers any file */
 
-struct mb_head {
+struct mapblock_head {
 	uint64_t map;	   /* random: which blocks belong to this file */
 	uint64_t place;	   /* identifies the store whose files the records name */
 	uint64_t since[2]; /* the last two moments since which every difference is named: map_base
@@ -32,11 +32,11 @@ struct mb_head {
 	 * stage.crashed is stored as true while a resync runs, so a reader after a crash finds it
 	 * set.
 	 */
-	struct vc_stage_note stage;
+	struct core_stage_note stage;
 };
 
 /* A bitmap of 64 pieces of a file. A record with no bit set is unused, and all zero. */
-struct mb_record {
+struct mapblock_record {
 	uint64_t file;	 /* inode number; 0: every file, only with the last level */
 	uint64_t region; /* number of these 64 pieces in the file */
 	uint8_t level;
@@ -47,28 +47,28 @@ struct mb_record {
 	uint64_t around;
 };
 
-struct mb_block {
+struct mapblock_block {
 	uint64_t map;
 	uint32_t number;
-	struct mb_record record[MB_RECORDS];
+	struct mapblock_record record[MAPBLOCK_RECORDS];
 };
 
 /* Returns how many regions a file can have at a level. */
-static inline uint64_t mb_regions(unsigned level)
+static inline uint64_t mapblock_regions(unsigned level)
 {
-	return 1ull << (MB_LEVEL_BITS * (MB_LEVELS - 1 - level));
+	return 1ull << (MAPBLOCK_LEVEL_BITS * (MAPBLOCK_LEVELS - 1 - level));
 }
 
-/* Encodes the head block, with its checksum, into out[MB_SIZE]. */
-void mb_put_head(const struct mb_head *head, uint8_t *out);
-/* Encodes a block of records, with its checksum, into out[MB_SIZE]. */
-void mb_put_block(const struct mb_block *block, uint8_t *out);
+/* Encodes the head block, with its checksum, into out[MAPBLOCK_SIZE]. */
+void mapblock_put_head(const struct mapblock_head *head, uint8_t *out);
+/* Encodes a block of records, with its checksum, into out[MAPBLOCK_SIZE]. */
+void mapblock_put_block(const struct mapblock_block *block, uint8_t *out);
 /*
- * Decodes the head block from in[MB_SIZE]. Returns 0, -EBADMSG if it is damaged (checksum, bounds),
- * or -EPROTONOSUPPORT if it has another version's format.
+ * Decodes the head block from in[MAPBLOCK_SIZE]. Returns 0, -EBADMSG if it is damaged (checksum,
+ * bounds), or -EPROTONOSUPPORT if it has another version's format.
  */
-int mb_get_head(struct mb_head *head, const uint8_t *in);
-/* Decodes a block of records from in[MB_SIZE]. Returns 0, or -EBADMSG if it is damaged. */
-int mb_get_block(struct mb_block *block, const uint8_t *in);
+int mapblock_get_head(struct mapblock_head *head, const uint8_t *in);
+/* Decodes a block of records from in[MAPBLOCK_SIZE]. Returns 0, or -EBADMSG if it is damaged. */
+int mapblock_get_block(struct mapblock_block *block, const uint8_t *in);
 
 #endif

@@ -14,7 +14,7 @@ static const char magic[8] = {'v', 'm', 't', 'w', 'm', 'e', 't', 'a'};
 #define LEASE_MAX_MS 600000 /* as base/conf/unitconf.c */
 #define CHECKSUM_AT (META_SLOT_SIZE - 8)
 
-static void put_durable(struct vt_wbuf *w, const struct vc_durable *d)
+static void put_durable(struct vt_wbuf *w, const struct core_durable *d)
 {
 	vt_put_bytes(w, d->unit_id, sizeof d->unit_id);
 	vt_put_bytes(w, d->boot_id, sizeof d->boot_id);
@@ -23,7 +23,7 @@ static void put_durable(struct vt_wbuf *w, const struct vc_durable *d)
 	vt_put_u8(w, d->fork);
 	vt_put_u64(w, d->map_base);
 	vt_put_u64(w, d->undo);
-	vx_put_log(w, &d->log);
+	coremsg_put_log(w, &d->log);
 }
 
 void meta_encode(const struct meta_record *rec, uint8_t *out)
@@ -39,7 +39,7 @@ void meta_encode(const struct meta_record *rec, uint8_t *out)
 	vt_put_u64(&w, XXH3_64bits(out, CHECKSUM_AT));
 }
 
-static bool get_durable(struct vt_rbuf *r, struct vc_durable *d)
+static bool get_durable(struct vt_rbuf *r, struct core_durable *d)
 {
 	vt_get_bytes(r, d->unit_id, sizeof d->unit_id);
 	vt_get_bytes(r, d->boot_id, sizeof d->boot_id);
@@ -48,11 +48,12 @@ static bool get_durable(struct vt_rbuf *r, struct vc_durable *d)
 	uint8_t flags = vt_get_u8(r);
 	d->map_base = vt_get_u64(r);
 	d->undo = vt_get_u64(r);
-	vx_get_log(r, &d->log);
-	if (standing < VC_SYNCING || standing > VC_SOLO || flags > 1 || d->lease_ms > LEASE_MAX_MS)
+	coremsg_get_log(r, &d->log);
+	if (standing < CORE_SYNCING || standing > CORE_SOLO || flags > 1 ||
+	    d->lease_ms > LEASE_MAX_MS)
 		return false;
 	d->fork = flags;
-	d->standing = (enum vc_standing)standing;
+	d->standing = (enum core_standing)standing;
 	return !r->failed;
 }
 
@@ -91,9 +92,9 @@ int meta_choose(const struct meta_record rec[2], const int res[2], int *damaged)
 	return res[0] < 0 || (res[1] == 0 && rec[1].generation > rec[0].generation);
 }
 
-void meta_distrust(struct vc_durable *durable)
+void meta_distrust(struct core_durable *durable)
 {
-	if (durable->standing == VC_SOLO)
-		durable->standing = VC_OUTDATED;
+	if (durable->standing == CORE_SOLO)
+		durable->standing = CORE_OUTDATED;
 	durable->map_base = 0; /* nor does it say what has changed since */
 }

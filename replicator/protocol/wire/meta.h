@@ -17,7 +17,7 @@
 
 struct meta_record {
 	uint64_t generation; /* the higher valid one of two slots counts */
-	struct vc_durable durable;
+	struct core_durable durable;
 };
 
 /* Encodes rec, with its checksum, into out[META_SLOT_SIZE], padding with zeroes. */
@@ -42,6 +42,6 @@ int meta_choose(const struct meta_record rec[2], const int res[2], int *damaged)
  * The damaged slot may have been the newer one, and have recorded that the peer continued. So
  * nothing may start alone on the older one (S8), nor rely on it for what has changed since.
  */
-void meta_distrust(struct vc_durable *durable);
+void meta_distrust(struct core_durable *durable);
 
 #endif

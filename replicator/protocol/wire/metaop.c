@@ -7,10 +7,10 @@
 
 #define NSEC_PER_SEC 1000000000u
 
-bool mo_name_ok(const char *name)
+bool metaop_name_ok(const char *name)
 {
 	size_t len = strlen(name);
-	if (len == 0 || len > MO_NAME_MAX || memchr(name, '/', len))
+	if (len == 0 || len > METAOP_NAME_MAX || memchr(name, '/', len))
 		return false;
 	return strcmp(name, ".") != 0 && strcmp(name, "..") != 0;
 }
@@ -18,14 +18,14 @@ bool mo_name_ok(const char *name)
 static bool xattr_name_ok(const char *name)
 {
 	size_t len = strlen(name);
-	return len > 0 && len <= MO_NAME_MAX;
+	return len > 0 && len <= METAOP_NAME_MAX;
 }
 
 /* u16 length, bytes, a terminator: decoding needs no copy. */
 static void put_text(struct vt_wbuf *w, const char *s)
 {
 	size_t len = s ? strlen(s) : 0;
-	if (len > MO_TARGET_MAX) {
+	if (len > METAOP_TARGET_MAX) {
 		w->failed = true;
 		return;
 	}
@@ -44,15 +44,15 @@ static const char *get_text(struct vt_rbuf *r, size_t max)
 	return (const char *)p;
 }
 
-static void put_time(struct vt_wbuf *w, struct mo_time t)
+static void put_time(struct vt_wbuf *w, struct metaop_time t)
 {
 	vt_put_u64(w, (uint64_t)t.sec);
 	vt_put_u32(w, t.nsec);
 }
 
-static struct mo_time get_time(struct vt_rbuf *r)
+static struct metaop_time get_time(struct vt_rbuf *r)
 {
-	struct mo_time t = {.sec = (int64_t)vt_get_u64(r), .nsec = vt_get_u32(r)};
+	struct metaop_time t = {.sec = (int64_t)vt_get_u64(r), .nsec = vt_get_u32(r)};
 	if (t.nsec >= NSEC_PER_SEC)
 		r->failed = true;
 	return t;
@@ -60,7 +60,7 @@ static struct mo_time get_time(struct vt_rbuf *r)
 
 static void put_value(struct vt_wbuf *w, const uint8_t *value, uint32_t len)
 {
-	if (len > MO_VALUE_MAX) {
+	if (len > METAOP_VALUE_MAX) {
 		w->failed = true;
 		return;
 	}
@@ -72,7 +72,7 @@ static void put_value(struct vt_wbuf *w, const uint8_t *value, uint32_t len)
 static const uint8_t *get_value(struct vt_rbuf *r, uint32_t *len)
 {
 	*len = vt_get_u32(r);
-	if (*len > MO_VALUE_MAX) {
+	if (*len > METAOP_VALUE_MAX) {
 		r->failed = true;
 		*len = 0;
 	}
@@ -82,7 +82,7 @@ static const uint8_t *get_value(struct vt_rbuf *r, uint32_t *len)
 	return p;
 }
 
-void mo_put_op(struct vt_wbuf *w, const struct mo_op *op)
+void metaop_put_op(struct vt_wbuf *w, const struct metaop_op *op)
 {
 	vt_put_u8(w, op->kind);
 	vt_put_u32(w, op->flags);
@@ -120,43 +120,44 @@ static bool target_ok(uint32_t mode, const char *target)
 	return ((mode & S_IFMT) == S_IFLNK) == (target[0] != 0);
 }
 
-static bool setattr_ok(const struct mo_op *op)
+static bool setattr_ok(const struct metaop_op *op)
 {
-	return op->file && op->flags && (op->flags & ~(uint32_t)MO_SET_ALL) == 0 &&
+	return op->file && op->flags && (op->flags & ~(uint32_t)METAOP_SET_ALL) == 0 &&
 	       op->size <= INT64_MAX && (op->mode & ~07777u) == 0;
 }
 
 /* What each kind must bring; everything else in it is not looked at. */
-static bool op_ok(const struct mo_op *op)
+static bool op_ok(const struct metaop_op *op)
 {
 	switch (op->kind) {
-	case MO_CREATE:
-		return op->parent && op->file && mo_name_ok(op->name) && type_ok(op->mode) &&
+	case METAOP_CREATE:
+		return op->parent && op->file && metaop_name_ok(op->name) && type_ok(op->mode) &&
 		       target_ok(op->mode, op->target);
-	case MO_LINK:
-		return op->parent && op->file && mo_name_ok(op->name);
-	case MO_UNLINK:
-	case MO_RMDIR:
-		return op->parent && mo_name_ok(op->name);
-	case MO_RENAME:
-		return op->parent && op->parent2 && mo_name_ok(op->name) && mo_name_ok(op->name2);
-	case MO_SETATTR:
+	case METAOP_LINK:
+		return op->parent && op->file && metaop_name_ok(op->name);
+	case METAOP_UNLINK:
+	case METAOP_RMDIR:
+		return op->parent && metaop_name_ok(op->name);
+	case METAOP_RENAME:
+		return op->parent && op->parent2 && metaop_name_ok(op->name) &&
+		       metaop_name_ok(op->name2);
+	case METAOP_SETATTR:
 		return setattr_ok(op);
-	case MO_SETXATTR:
-	case MO_REMOVEXATTR:
+	case METAOP_SETXATTR:
+	case METAOP_REMOVEXATTR:
 		return op->file && xattr_name_ok(op->name);
-	case MO_FORGET:
+	case METAOP_FORGET:
 		return op->file != 0;
 	default:
 		return false;
 	}
 }
 
-int mo_get_op(struct mo_op *op, const void *payload, size_t len)
+int metaop_get_op(struct metaop_op *op, const void *payload, size_t len)
 {
 	struct vt_rbuf r;
 	vt_rbuf_init(&r, payload, len);
-	*op = (struct mo_op){.kind = vt_get_u8(&r)};
+	*op = (struct metaop_op){.kind = vt_get_u8(&r)};
 	op->flags = vt_get_u32(&r);
 	op->parent = vt_get_u64(&r);
 	op->parent2 = vt_get_u64(&r);
@@ -167,14 +168,14 @@ int mo_get_op(struct mo_op *op, const void *payload, size_t len)
 	op->size = vt_get_u64(&r);
 	op->atime = get_time(&r);
 	op->mtime = get_time(&r);
-	op->name = get_text(&r, MO_NAME_MAX);
-	op->name2 = get_text(&r, MO_NAME_MAX);
-	op->target = get_text(&r, MO_TARGET_MAX);
+	op->name = get_text(&r, METAOP_NAME_MAX);
+	op->name2 = get_text(&r, METAOP_NAME_MAX);
+	op->target = get_text(&r, METAOP_TARGET_MAX);
 	op->value = get_value(&r, &op->value_len);
 	return vt_rbuf_done(&r) && op_ok(op) ? 0 : -EBADMSG;
 }
 
-void mo_put_entry(struct vt_wbuf *w, const struct mo_entry *e)
+void metaop_put_entry(struct vt_wbuf *w, const struct metaop_entry *e)
 {
 	vt_put_u64(w, e->file);
 	vt_put_u64(w, e->parent);
@@ -190,34 +191,34 @@ void mo_put_entry(struct vt_wbuf *w, const struct mo_entry *e)
 	vt_put_u32(w, e->xattr_count);
 }
 
-void mo_put_xattr(struct vt_wbuf *w, const struct mo_xattr *x)
+void metaop_put_xattr(struct vt_wbuf *w, const struct metaop_xattr *x)
 {
 	put_text(w, x->name);
 	put_value(w, x->value, x->len);
 }
 
-int mo_next_xattr(struct mo_xattr *x, struct vt_rbuf *r)
+int metaop_next_xattr(struct metaop_xattr *x, struct vt_rbuf *r)
 {
-	x->name = get_text(r, MO_NAME_MAX);
+	x->name = get_text(r, METAOP_NAME_MAX);
 	x->value = get_value(r, &x->len);
 	return !r->failed && x->name[0] ? 0 : -EBADMSG;
 }
 
-static bool entry_ok(const struct mo_entry *e)
+static bool entry_ok(const struct metaop_entry *e)
 {
 	bool root = e->parent == 0;
 	if (root && (e->name[0] || (e->mode & S_IFMT) != S_IFDIR || e->link))
 		return false;
-	if (!root && !mo_name_ok(e->name))
+	if (!root && !metaop_name_ok(e->name))
 		return false;
 	if (e->link && (e->mode & S_IFMT) == S_IFDIR)
 		return false;
 	return e->file && e->size <= INT64_MAX && type_ok(e->mode) && target_ok(e->mode, e->target);
 }
 
-int mo_get_entry(struct mo_entry *e, struct vt_rbuf *r)
+int metaop_get_entry(struct metaop_entry *e, struct vt_rbuf *r)
 {
-	*e = (struct mo_entry){.file = vt_get_u64(r)};
+	*e = (struct metaop_entry){.file = vt_get_u64(r)};
 	e->parent = vt_get_u64(r);
 	uint8_t link = vt_get_u8(r);
 	e->link = link == 1;
@@ -227,15 +228,15 @@ int mo_get_entry(struct mo_entry *e, struct vt_rbuf *r)
 	e->size = vt_get_u64(r);
 	e->atime = get_time(r);
 	e->mtime = get_time(r);
-	e->name = get_text(r, MO_NAME_MAX);
-	e->target = get_text(r, MO_TARGET_MAX);
+	e->name = get_text(r, METAOP_NAME_MAX);
+	e->target = get_text(r, METAOP_TARGET_MAX);
 	e->xattr_count = vt_get_u32(r);
-	if (r->failed || link > 1 || !entry_ok(e) || e->xattr_count > MO_XATTRS_MAX)
+	if (r->failed || link > 1 || !entry_ok(e) || e->xattr_count > METAOP_XATTRS_MAX)
 		return -EBADMSG;
 	size_t start = r->pos;
-	struct mo_xattr x;
+	struct metaop_xattr x;
 	for (uint32_t i = 0; i < e->xattr_count; i++)
-		if (mo_next_xattr(&x, r) < 0)
+		if (metaop_next_xattr(&x, r) < 0)
 			return -EBADMSG;
 	e->xattrs = r->data + start;
 	e->xattrs_len = (uint32_t)(r->pos - start);

@@ -88,7 +88,7 @@ static void get_node(struct vt_rbuf *r, struct vt_node *node)
 	node->id = vt_get_u32(r);
 	vt_get_str(r, node->name, sizeof node->name);
 	node->rings = vt_get_u8(r);
-	if (node->id == 0 || node->rings > VW_RINGS)
+	if (node->id == 0 || node->rings > WMSG_RINGS)
 		r->failed = true;
 	for (unsigned ring = 0; ring < node->rings && !r->failed; ring++) {
 		vt_get_str(r, node->addr[ring], sizeof node->addr[ring]);

@@ -26,8 +26,8 @@ struct vt_node {
 	char name[VT_HOST_NAME_MAX + 1];
 	unsigned rings; /* highest ring with an address, plus 1; gaps are empty strings */
 	/* as written in corosync.conf: a name, or an address in numbers */
-	char addr[VW_RINGS][VT_HOST_NAME_MAX + 1];
-	char ip[VW_RINGS][VW_ADDR_MAX]; /* in numbers; "": not known, or not yet */
+	char addr[WMSG_RINGS][VT_HOST_NAME_MAX + 1];
+	char ip[WMSG_RINGS][WMSG_ADDR_MAX]; /* in numbers; "": not known, or not yet */
 };
 
 struct vt_nodes {

@@ -21,8 +21,8 @@ bool pack_is_zeroes(const void *data, size_t length)
 size_t pack_shrink(struct packer *p, enum pack_codec codec, const void *data, size_t length)
 {
 	const size_t max_bytes = length - (length + 15) / 16;
-	assert(length <= VF_PAYLOAD_MAX);
-	if (!p->packed && !(p->packed = malloc(VF_PAYLOAD_MAX)))
+	assert(length <= FRAME_PAYLOAD_MAX);
+	if (!p->packed && !(p->packed = malloc(FRAME_PAYLOAD_MAX)))
 		return 0;
 	if (codec == PACK_LZ4)
 		return (size_t)LZ4_compress_default(data, (char *)p->packed, (int)length,
@@ -36,7 +36,7 @@ size_t pack_shrink(struct packer *p, enum pack_codec codec, const void *data, si
 int pack_expand(struct packer *p, enum pack_codec codec, const void *packed, size_t packed_length,
 		void *out, size_t length)
 {
-	assert(packed_length <= VF_PAYLOAD_MAX && length <= VF_PAYLOAD_MAX);
+	assert(packed_length <= FRAME_PAYLOAD_MAX && length <= FRAME_PAYLOAD_MAX);
 	switch (codec) {
 	case PACK_ZEROES:
 		memset(out, 0, length);

@@ -23,8 +23,8 @@ struct packer {
 /* Returns true if all `length` bytes are zero. length must not be 0. */
 bool pack_is_zeroes(const void *data, size_t length);
 /*
- * Compresses at most VF_PAYLOAD_MAX bytes into p->packed, with PACK_LZ4 or PACK_ZSTD. Returns the
- * compressed length, or 0 if that saves less than a sixteenth or memory runs out.
+ * Compresses at most FRAME_PAYLOAD_MAX bytes into p->packed, with PACK_LZ4 or PACK_ZSTD. Returns
+ * the compressed length, or 0 if that saves less than a sixteenth or memory runs out.
  */
 size_t pack_shrink(struct packer *p, enum pack_codec codec, const void *data, size_t length);
 /*

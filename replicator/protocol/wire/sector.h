@@ -11,16 +11,16 @@
 
 #include "base/data/buf.h"
 
-#define SC_SIZE 512u
-#define SC_ROOM (SC_SIZE - 8u) /* bytes available before the checksum */
+#define SECTOR_SIZE 512u
+#define SECTOR_ROOM (SECTOR_SIZE - 8u) /* bytes available before the checksum */
 
-/* Zeroes the block out[SC_SIZE], and sets up w to write its content. */
-void sc_begin(struct vt_wbuf *w, uint8_t *out);
-/* Completes the block out[SC_SIZE] by storing its checksum. */
-void sc_seal(uint8_t *out);
-/* Sets up r to read the block in[SC_SIZE]. Returns false if its checksum is wrong. */
-bool sc_open(struct vt_rbuf *r, const uint8_t *in);
+/* Zeroes the block out[SECTOR_SIZE], and sets up w to write its content. */
+void sector_begin(struct vt_wbuf *w, uint8_t *out);
+/* Completes the block out[SECTOR_SIZE] by storing its checksum. */
+void sector_seal(uint8_t *out);
+/* Sets up r to read the block in[SECTOR_SIZE]. Returns false if its checksum is wrong. */
+bool sector_open(struct vt_rbuf *r, const uint8_t *in);
 /* Consumes the rest of the block. Returns true if that is all zeroes and no read has failed. */
-bool sc_ends(struct vt_rbuf *r);
+bool sector_ends(struct vt_rbuf *r);
 
 #endif

@@ -30,19 +30,19 @@ static bool get_bool(struct vt_rbuf *r)
 	return v == 1;
 }
 
-static void put_addresses(struct vt_wbuf *w, const struct vw_addresses *a)
+static void put_addresses(struct vt_wbuf *w, const struct wmsg_addresses *a)
 {
 	vt_put_u8(w, a->rings);
-	for (unsigned i = 0; i < a->rings && i < VW_RINGS; i++) {
+	for (unsigned i = 0; i < a->rings && i < WMSG_RINGS; i++) {
 		vt_put_str(w, a->self[i]);
 		vt_put_str(w, a->peer[i]);
 	}
 }
 
-static void get_addresses(struct vt_rbuf *r, struct vw_addresses *a)
+static void get_addresses(struct vt_rbuf *r, struct wmsg_addresses *a)
 {
 	a->rings = vt_get_u8(r);
-	if (a->rings > VW_RINGS) {
+	if (a->rings > WMSG_RINGS) {
 		r->failed = true;
 		return;
 	}
@@ -52,7 +52,7 @@ static void get_addresses(struct vt_rbuf *r, struct vw_addresses *a)
 	}
 }
 
-static void put_attach(struct vt_wbuf *w, const struct vw_attach *a)
+static void put_attach(struct vt_wbuf *w, const struct wmsg_attach *a)
 {
 	vt_put_u32(w, a->self_node);
 	vt_put_u32(w, a->peer_node);
@@ -62,7 +62,7 @@ static void put_attach(struct vt_wbuf *w, const struct vw_attach *a)
 	put_addresses(w, &a->at);
 }
 
-static void get_attach(struct vt_rbuf *r, struct vw_attach *a)
+static void get_attach(struct vt_rbuf *r, struct wmsg_attach *a)
 {
 	a->self_node = vt_get_u32(r);
 	a->peer_node = vt_get_u32(r);
@@ -72,7 +72,7 @@ static void get_attach(struct vt_rbuf *r, struct vw_attach *a)
 	get_addresses(r, &a->at);
 }
 
-static void get_payload(struct vt_rbuf *r, struct vw_cpg *cpg)
+static void get_payload(struct vt_rbuf *r, struct wmsg_cpg *cpg)
 {
 	cpg->sender = vt_get_u64(r);
 	cpg->len = vt_get_u32(r);
@@ -82,28 +82,28 @@ static void get_payload(struct vt_rbuf *r, struct vw_cpg *cpg)
 		vt_get_bytes(r, cpg->payload, cpg->len);
 }
 
-int vw_encode(const struct vw_msg *msg, uint8_t *out)
+int wmsg_encode(const struct wmsg_msg *msg, uint8_t *out)
 {
 	struct vt_wbuf w;
-	vt_wbuf_init(&w, out, VW_PACKET_MAX);
+	vt_wbuf_init(&w, out, WMSG_PACKET_MAX);
 	vt_put_u8(&w, (uint8_t)msg->type);
 	switch (msg->type) {
-	case VW_ATTACH:
+	case WMSG_ATTACH:
 		put_attach(&w, &msg->u.attach);
 		break;
-	case VW_ADDRESSES:
+	case WMSG_ADDRESSES:
 		put_addresses(&w, &msg->u.addresses);
 		break;
-	case VW_QUORUM:
+	case WMSG_QUORUM:
 		vt_put_u8(&w, msg->u.quorum.quorate);
 		vt_put_u8(&w, msg->u.quorum.peer_member);
 		break;
-	case VW_GROUP:
+	case WMSG_GROUP:
 		vt_put_u64(&w, msg->u.group.member);
 		vt_put_u8(&w, (uint8_t)msg->u.group.how);
 		break;
-	case VW_CPG:
-	case VW_SEND:
+	case WMSG_CPG:
+	case WMSG_SEND:
 		vt_put_u64(&w, msg->u.cpg.sender);
 		vt_put_u32(&w, msg->u.cpg.len);
 		if (msg->u.cpg.len <= sizeof msg->u.cpg.payload)
@@ -111,105 +111,105 @@ int vw_encode(const struct vw_msg *msg, uint8_t *out)
 		else
 			w.failed = true;
 		break;
-	case VW_UNIT_DOWN:
+	case WMSG_UNIT_DOWN:
 		vt_put_u64(&w, msg->u.unit_down.incarnation);
 		break;
-	case VW_AVOID:
+	case WMSG_AVOID:
 		vt_put_u8(&w, msg->u.avoided_rings);
 		break;
-	case VW_PROOF:
+	case WMSG_PROOF:
 		vt_put_u64(&w, msg->u.proof.sent_ns);
 		break;
-	case VW_FENCE:
+	case WMSG_FENCE:
 		vt_put_u64(&w, msg->u.fence.read_ns);
 		vt_put_u64(&w, msg->u.fence.peer_record);
 		vt_put_u8(&w, msg->u.fence.known);
 		vt_put_u8(&w, msg->u.fence.pending);
 		break;
-	case VW_REQUEST:
-	case VW_REPLY:
+	case WMSG_REQUEST:
+	case WMSG_REPLY:
 		vt_put_u32(&w, msg->u.request.id);
 		put_kv(&w, &msg->u.request.kv);
 		break;
-	case VW_HELLO:
+	case WMSG_HELLO:
 		vt_put_u64(&w, msg->u.hello.incarnation);
 		vt_put_u32(&w, msg->u.hello.pid);
 		vt_put_str(&w, msg->u.hello.unit);
 		break;
-	case VW_STATUS:
+	case WMSG_STATUS:
 		vt_put_u32(&w, (uint32_t)msg->u.status.score);
 		put_kv(&w, &msg->u.status.kv);
 		break;
-	case VW_ASK_FENCE_STATE:
+	case WMSG_ASK_FENCE_STATE:
 		break;
-	case VW_FENCE_PEER:
+	case WMSG_FENCE_PEER:
 		vt_put_str(&w, msg->u.text.text);
 		break;
 	}
 	return w.failed ? -EMSGSIZE : (int)w.len;
 }
 
-int vw_decode(struct vw_msg *msg, const void *packet, size_t len)
+int wmsg_decode(struct wmsg_msg *msg, const void *packet, size_t len)
 {
 	struct vt_rbuf r;
 	vt_rbuf_init(&r, packet, len);
 	uint8_t type = vt_get_u8(&r);
-	msg->type = (enum vw_type)type;
+	msg->type = (enum wmsg_type)type;
 	switch (msg->type) {
-	case VW_ATTACH:
+	case WMSG_ATTACH:
 		get_attach(&r, &msg->u.attach);
 		break;
-	case VW_ADDRESSES:
+	case WMSG_ADDRESSES:
 		get_addresses(&r, &msg->u.addresses);
 		break;
-	case VW_QUORUM:
+	case WMSG_QUORUM:
 		msg->u.quorum.quorate = get_bool(&r);
 		msg->u.quorum.peer_member = get_bool(&r);
 		break;
-	case VW_GROUP: {
+	case WMSG_GROUP: {
 		msg->u.group.member = vt_get_u64(&r);
 		uint8_t how = vt_get_u8(&r);
-		if (how > VW_LEFT_NODEDOWN)
+		if (how > WMSG_LEFT_NODEDOWN)
 			return -EBADMSG;
-		msg->u.group.how = (enum vw_left)how;
+		msg->u.group.how = (enum wmsg_left)how;
 		break;
 	}
-	case VW_CPG:
-	case VW_SEND:
+	case WMSG_CPG:
+	case WMSG_SEND:
 		get_payload(&r, &msg->u.cpg);
 		break;
-	case VW_UNIT_DOWN:
+	case WMSG_UNIT_DOWN:
 		msg->u.unit_down.incarnation = vt_get_u64(&r);
 		break;
-	case VW_AVOID:
+	case WMSG_AVOID:
 		msg->u.avoided_rings = vt_get_u8(&r);
 		break;
-	case VW_PROOF:
+	case WMSG_PROOF:
 		msg->u.proof.sent_ns = vt_get_u64(&r);
 		break;
-	case VW_FENCE:
+	case WMSG_FENCE:
 		msg->u.fence.read_ns = vt_get_u64(&r);
 		msg->u.fence.peer_record = vt_get_u64(&r);
 		msg->u.fence.known = get_bool(&r);
 		msg->u.fence.pending = get_bool(&r);
 		break;
-	case VW_REQUEST:
-	case VW_REPLY:
+	case WMSG_REQUEST:
+	case WMSG_REPLY:
 		msg->u.request.id = vt_get_u32(&r);
 		get_kv(&r, &msg->u.request.kv);
 		break;
-	case VW_HELLO:
+	case WMSG_HELLO:
 		msg->u.hello.incarnation = vt_get_u64(&r);
 		msg->u.hello.pid = vt_get_u32(&r);
 		vt_get_str(&r, msg->u.hello.unit, sizeof msg->u.hello.unit);
 		break;
-	case VW_STATUS:
+	case WMSG_STATUS:
 		msg->u.status.score = (int32_t)vt_get_u32(&r);
 		get_kv(&r, &msg->u.status.kv);
 		break;
-	case VW_ASK_FENCE_STATE:
+	case WMSG_ASK_FENCE_STATE:
 		break;
-	case VW_FENCE_PEER:
+	case WMSG_FENCE_PEER:
 		vt_get_str(&r, msg->u.text.text, sizeof msg->u.text.text);
 		break;
 	default:

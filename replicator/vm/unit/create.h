@@ -58,7 +58,7 @@ int create_check_others(const struct create_job *job, struct vt_fail *fail);
  * Fills *out with this host's first metadata record: solo with a new random unit id on the good
  * host, syncing on the other one.
  */
-void create_first_record(const struct create_job *job, struct vc_durable *out);
+void create_first_record(const struct create_job *job, struct core_durable *out);
 /*
  * Creates the unit by the five steps above. *immutable says whether the empty directory could be
  * protected. Returns 0, or a negative errno with the reason in fail. An error before the VM's

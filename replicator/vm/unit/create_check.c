@@ -235,7 +235,7 @@ enum found_meta { META_NONE, META_GOOD, META_OTHER, META_USED };
 static int inspect_meta(const struct create_job *job, enum found_meta *out, struct vt_fail *fail)
 {
 	struct metafile file;
-	struct vc_durable d;
+	struct core_durable d;
 	int damaged;
 	int kind = dir_kind(job->meta);
 	*out = META_NONE;
@@ -249,9 +249,9 @@ static int inspect_meta(const struct create_job *job, enum found_meta *out, stru
 	*out = META_USED;
 	if (generation != 2 || d.lease_ms != 0)
 		return 0;
-	if (d.standing == VC_SOLO && d.log.count == 1)
+	if (d.standing == CORE_SOLO && d.log.count == 1)
 		*out = META_GOOD;
-	if (d.standing == VC_SYNCING && d.log.count == 0)
+	if (d.standing == CORE_SYNCING && d.log.count == 0)
 		*out = META_OTHER;
 	return 0;
 }

@@ -12,9 +12,9 @@
 #include "vm/unit/create.h"
 #include "mirror/store/metafile.h"
 
-void create_first_record(const struct create_job *job, struct vc_durable *out)
+void create_first_record(const struct create_job *job, struct core_durable *out)
 {
-	*out = (struct vc_durable){.standing = VC_SYNCING};
+	*out = (struct core_durable){.standing = CORE_SYNCING};
 	if (!job->good)
 		return; /* the unit's id comes with the first pairing */
 	for (int i = 0; i < 2; i++) {
@@ -22,9 +22,9 @@ void create_first_record(const struct create_job *job, struct vc_durable *out)
 		memcpy(out->unit_id + i * 8, &v, sizeof v);
 	}
 	int slot = vt_unitconf_slot(&job->conf, job->host);
-	out->standing = VC_SOLO;
+	out->standing = CORE_SOLO;
 	out->log.count = 1;
-	out->log.era[0] = (struct vc_era){
+	out->log.era[0] = (struct core_era){
 	    .number = 1,
 	    .id = vt_random_u64(),
 	    .writer = (uint8_t)slot,
@@ -69,7 +69,7 @@ int create_make_store(const struct create_job *job, struct vt_fail *fail)
 
 int create_make_meta(const struct create_job *job, struct vt_fail *fail)
 {
-	struct vc_durable first;
+	struct core_durable first;
 	int rc = dir_drop_meta(job->meta_new);
 	if (rc == 0 && dir_kind(job->meta) != DIR_ABSENT) {
 		rc = dir_move(job->meta, job->meta_new, false);

@@ -18,10 +18,10 @@
 #define XML_MAX (1u << 20)
 
 /* S8: nobody gets stale files under the VM's name without having asked for it. */
-static int check_standing(const struct destroy_job *j, const struct vc_durable *d,
+static int check_standing(const struct destroy_job *j, const struct core_durable *d,
 			  struct vt_fail *fail)
 {
-	if (j->force || d->standing == VC_SOLO || d->standing == VC_PAIRED ||
+	if (j->force || d->standing == CORE_SOLO || d->standing == CORE_PAIRED ||
 	    dir_kind(j->data) != DIR_FILLED)
 		return 0;
 	const char *older =
@@ -29,7 +29,7 @@ static int check_standing(const struct destroy_job *j, const struct vc_durable *
 	return vt_fail(fail, -ESTALE,
 		       "the files on this host are %s; run this command on the other host; if only "
 		       "these files are left, add --force%s; nothing was changed",
-		       d->standing == VC_SYNCING
+		       d->standing == CORE_SYNCING
 			   ? "an incomplete copy, which cannot be used"
 			   : "old, because the other host continued without this one",
 		       older);
@@ -37,7 +37,7 @@ static int check_standing(const struct destroy_job *j, const struct vc_durable *
 
 static int check(struct destroy_job *j, struct vt_fail *fail)
 {
-	struct vc_durable d = {.standing = 0};
+	struct core_durable d = {.standing = 0};
 	int damaged = 0;
 	const char *dir = j->conf.directory;
 	int rc = dir_join(j->meta, j->conf.store, "meta");

@@ -23,8 +23,8 @@ struct destroy_job {
 	struct metafile lock;	  /* held: no worker can start */
 	char files[DIR_PATH_MAX]; /* what is given back, before anything is changed */
 	/* destroy_copy.c: of a host that was being resynchronised */
-	int place;	      /* enum vs_older_place of the older copy, or why it can't be used */
-	struct vs_older kept; /* what it is */
+	int place; /* enum store_older_place of the older copy, or why it can't be used */
+	struct store_older kept; /* what it is */
 	struct vt_fail why;
 	bool two;		  /* there is that copy, too */
 	bool overwritten;	  /* `data` is incomplete */
@@ -58,7 +58,7 @@ int destroy_keep_as(const struct destroy_job *job, const char *from, const char 
  * is 0 if both metadata slots are damaged. If only one is (slot_damaged), *d becomes what a worker
  * would take it for. The functions from here on (destroy_copy.c) are called in this order.
  */
-void destroy_find_copies(struct destroy_job *job, struct vc_durable *d, bool slot_damaged);
+void destroy_find_copies(struct destroy_job *job, struct core_durable *d, bool slot_damaged);
 /*
  * Decides which copy is given back, by job->copy or by default; it changes nothing on disk. Returns
  * 0, or a negative errno with the reason in fail.

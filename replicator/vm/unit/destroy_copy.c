@@ -47,7 +47,7 @@ int destroy_keep_as(const struct destroy_job *j, const char *from, const char *k
 }
 
 /* They share their files, or it is not known which one counts. */
-static int ask(const struct vs_older *older, bool damaged, struct vt_fail *fail)
+static int ask(const struct store_older *older, bool damaged, struct vt_fail *fail)
 {
 	char when[32];
 	return vt_fail(fail, -EINVAL,
@@ -60,21 +60,21 @@ static int ask(const struct vs_older *older, bool damaged, struct vt_fail *fail)
 		       older->linked ? "; the other ones are lost" : "");
 }
 
-void destroy_find_copies(struct destroy_job *j, struct vc_durable *d, bool slot_damaged)
+void destroy_find_copies(struct destroy_job *j, struct core_durable *d, bool slot_damaged)
 {
-	const struct vc_era *last = vc_eralog_last(&d->log);
-	j->place = vs_older_find(j->conf.store, &j->kept, &j->why);
+	const struct core_era *last = core_eralog_last(&d->log);
+	j->place = store_older_find(j->conf.store, &j->kept, &j->why);
 	/* The lost record may have said that the files are being overwritten: as for a worker that
 	 * starts. */
-	if (slot_damaged && j->place == VS_OLDER_KEPT && last && last->number == j->kept.era) {
-		d->standing = VC_SYNCING;
+	if (slot_damaged && j->place == STORE_OLDER_KEPT && last && last->number == j->kept.era) {
+		d->standing = CORE_SYNCING;
 		d->undo = j->kept.era;
 	}
-	bool unknown = d->standing == 0, may = d->standing == VC_SYNCING && d->undo != 0;
-	if ((!unknown && !may) || (may && j->place > VS_OLDER_NONE && j->kept.era != d->undo))
-		j->place = VS_OLDER_NONE; /* what is there is left over */
-	j->two = j->place > VS_OLDER_NONE;
-	j->overwritten = d->standing == VC_SYNCING;
+	bool unknown = d->standing == 0, may = d->standing == CORE_SYNCING && d->undo != 0;
+	if ((!unknown && !may) || (may && j->place > STORE_OLDER_NONE && j->kept.era != d->undo))
+		j->place = STORE_OLDER_NONE; /* what is there is left over */
+	j->two = j->place > STORE_OLDER_NONE;
+	j->overwritten = d->standing == CORE_SYNCING;
 	j->unknown = unknown;
 }
 
@@ -112,7 +112,7 @@ int destroy_choose_copy(struct destroy_job *j, struct vt_fail *fail)
 	if (!j->copy && (j->unknown || j->kept.linked))
 		return ask(&j->kept, j->unknown, fail);
 	j->older = wants_older;
-	j->exchanges = wants_older != (j->place == VS_OLDER_IN_USE);
+	j->exchanges = wants_older != (j->place == STORE_OLDER_IN_USE);
 	return j->exchanges ? dir_join(j->files, j->conf.store, "before/data") : 0;
 }
 
@@ -121,8 +121,8 @@ int destroy_take_copy(const struct destroy_job *j, struct vt_fail *fail)
 {
 	int rc = 0;
 	if (j->exchanges && j->older && j->kept.linked)
-		rc = vs_undo_restore(j->conf.store, fail);
-	return rc == 0 && j->exchanges ? vs_older_exchange(j->conf.store, fail) : rc;
+		rc = store_undo_restore(j->conf.store, fail);
+	return rc == 0 && j->exchanges ? store_older_exchange(j->conf.store, fail) : rc;
 }
 
 int destroy_keep_other_copy(struct destroy_job *j, struct vt_fail *fail)
@@ -137,7 +137,7 @@ int destroy_keep_other_copy(struct destroy_job *j, struct vt_fail *fail)
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot rename %s: %s; the VM's files are in %s again",
 			       other, strerror(-rc), j->conf.directory);
-	if (vs_older_drop(j->conf.store, true, &why) < 0)
+	if (store_older_drop(j->conf.store, true, &why) < 0)
 		vt_log(VT_WARN, j->conf.name, "%s/before is not needed any more: %s", j->conf.store,
 		       why.text);
 	return 0;

@@ -22,23 +22,23 @@ static void print_time(FILE *out, time_t when)
 
 static void print_record(FILE *out, const struct meta_record *rec)
 {
-	const struct vc_durable *d = &rec->durable;
+	const struct core_durable *d = &rec->durable;
 	fprintf(out, "  generation %llu\n  standing %s\n  lease %u ms\n  fork known %d\n  unit id ",
 		(unsigned long long)rec->generation,
-		vc_machine_state_name(VC_OF_STANDING, d->standing), d->lease_ms, d->fork);
+		core_machine_state_name(CORE_OF_STANDING, d->standing), d->lease_ms, d->fork);
 	for (int i = 0; i < 16; i++)
 		fprintf(out, "%02x", d->unit_id[i]);
 	fprintf(out, "\n  %u eras: number, id, writer's slot, members, flags\n", d->log.count);
 	for (uint32_t i = 0; i < d->log.count; i++) {
-		const struct vc_era *e = &d->log.era[i];
+		const struct core_era *e = &d->log.era[i];
 		fprintf(out, "    %llu %016llx %u %s%s%s%s\n", (unsigned long long)e->number,
 			(unsigned long long)e->id, e->writer,
 			e->members == 3	  ? "both"
 			: e->members == 1 ? "slot 0 alone"
 					  : "slot 1 alone",
-			e->flags & VC_ERA_FORCED ? ", forced" : "",
-			e->flags & VC_ERA_CONFIRMED ? ", confirmed" : "",
-			e->flags & VC_ERA_TAIL ? ", tail" : "");
+			e->flags & CORE_ERA_FORCED ? ", forced" : "",
+			e->flags & CORE_ERA_CONFIRMED ? ", confirmed" : "",
+			e->flags & CORE_ERA_TAIL ? ", tail" : "");
 	}
 }
 
@@ -80,13 +80,13 @@ static int read_both(const char *store, struct meta_record *out, time_t *when, i
 	return 0;
 }
 
-int cr_read(const char *store, struct meta_record *out, time_t *when)
+int record_read(const char *store, struct meta_record *out, time_t *when)
 {
 	int damaged;
 	return read_both(store, out, when, &damaged);
 }
 
-int cr_read_as_worker(const char *store, struct vc_durable *out, time_t *when)
+int record_read_as_worker(const char *store, struct core_durable *out, time_t *when)
 {
 	struct meta_record rec = {0};
 	int damaged = 0, rc = read_both(store, &rec, when, &damaged);
@@ -116,23 +116,23 @@ static void print_slot(FILE *out, const char *store, int slot)
 						 : strerror(-rc));
 }
 
-void cr_print_slots(FILE *out, const char *store)
+void record_print_slots(FILE *out, const char *store)
 {
 	print_slot(out, store, 0);
 	print_slot(out, store, 1);
 }
 
-void cr_print_line(FILE *out, const struct meta_record *rec, time_t when)
+void record_print_line(FILE *out, const struct meta_record *rec, time_t when)
 {
 	static const char *const meaning[] = {
-	    [VC_SYNCING] = "incomplete or empty",
-	    [VC_OUTDATED] = "the other host has writes that this copy lacks",
-	    [VC_PAIRED] = "up to date when last in use; the other host may have continued alone",
-	    [VC_SOLO] = "it has writes that the other host lacks",
+	    [CORE_SYNCING] = "incomplete or empty",
+	    [CORE_OUTDATED] = "the other host has writes that this copy lacks",
+	    [CORE_PAIRED] = "up to date when last in use; the other host may have continued alone",
+	    [CORE_SOLO] = "it has writes that the other host lacks",
 	};
-	const struct vc_durable *d = &rec->durable;
+	const struct core_durable *d = &rec->durable;
 	fprintf(out, "standing %s (%s), %slast era %llu, recorded ",
-		vc_machine_state_name(VC_OF_STANDING, d->standing), meaning[d->standing],
+		core_machine_state_name(CORE_OF_STANDING, d->standing), meaning[d->standing],
 		d->fork ? "a fork is known, " : "",
 		(unsigned long long)(d->log.count ? d->log.era[d->log.count - 1].number : 0));
 	print_time(out, when);

@@ -16,18 +16,18 @@
  * While a worker is writing, this may be the previous record. Returns 0, or a negative errno from
  * meta_decode or from the files.
  */
-int cr_read(const char *store, struct meta_record *out, time_t *when);
+int record_read(const char *store, struct meta_record *out, time_t *when);
 /*
- * Reads the newest valid record like cr_read, but applies meta_distrust if the other slot is
+ * Reads the newest valid record like record_read, but applies meta_distrust if the other slot is
  * damaged, as a worker would. Returns 0, or a negative errno.
  */
-int cr_read_as_worker(const char *store, struct vc_durable *out, time_t *when);
+int record_read_as_worker(const char *store, struct core_durable *out, time_t *when);
 /* Prints both metadata slots of the store; for an unreadable one, it prints what is wrong. */
-void cr_print_slots(FILE *out, const char *store);
+void record_print_slots(FILE *out, const char *store);
 /*
  * Prints a record as one line, such as "standing solo (it has writes that the other host lacks),
  * last era 7, recorded 2026-...".
  */
-void cr_print_line(FILE *out, const struct meta_record *rec, time_t when);
+void record_print_line(FILE *out, const struct meta_record *rec, time_t when);
 
 #endif

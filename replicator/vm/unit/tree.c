@@ -116,11 +116,11 @@ static int add_entry(struct reader *r, const FTSENT *e, dev_t dev)
 			       "%s is on another file system or subvolume than %s, but a unit's "
 			       "files must be on one; unmount it, or copy its files",
 			       e->fts_path, r->dir);
-	if (e->fts_info == FTS_D && e->fts_level > VS_DEPTH_MAX)
+	if (e->fts_info == FTS_D && e->fts_level > STORE_DEPTH_MAX)
 		return vt_fail(r->fail, -EINVAL,
 			       "%s contains more than %d levels of directories, which cannot be "
 			       "mirrored; move the innermost ones out",
-			       r->dir, VS_DEPTH_MAX);
+			       r->dir, STORE_DEPTH_MAX);
 	if (e->fts_info != FTS_D && st->st_nlink > 1 && !r->linked)
 		rc = add_name(r, e);
 	return rc == 0 ? add_inode(r, st->st_ino) : rc;

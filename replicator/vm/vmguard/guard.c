@@ -26,14 +26,14 @@
 
 struct guard {
 	struct guard_config config; /* worker_fd is -1 once the worker has ended */
-	struct vc_permit permit;
+	struct core_permit permit;
 	_Atomic uint64_t *last_proof_ns; /* NULL: only the worker renews the permit */
 	int timer_fd, hold_fd;
 
 	pid_t qemu; /* 0: none is known */
 	int qemu_fd;
-	enum vc_guest_order done; /* what this QEMU was ordered last */
-	pid_t judge;		  /* the child that finds out whether the pause is safe; or 0 */
+	enum core_guest_order done; /* what this QEMU was ordered last */
+	pid_t judge;		    /* the child that finds out whether the pause is safe; or 0 */
 };
 
 /* ---- what may block -------------------------------------------------------------------------- */
@@ -84,11 +84,11 @@ static bool pause_is_refused(struct guard *g)
 
 /* ---- QEMU ------------------------------------------------------------------------------------ */
 
-static void record_order(struct guard *g, enum vc_guest_order order)
+static void record_order(struct guard *g, enum core_guest_order order)
 {
 	g->done = order;
 	g->judge = 0;
-	vt_vmguard_show_hold(g->hold_fd, order == VC_GUEST_PAUSES);
+	vt_vmguard_show_hold(g->hold_fd, order == CORE_GUEST_PAUSES);
 }
 
 static void forget_ended_qemu(struct guard *g)
@@ -99,7 +99,7 @@ static void forget_ended_qemu(struct guard *g)
 	close(g->qemu_fd);
 	g->qemu = 0;
 	g->qemu_fd = -1;
-	record_order(g, VC_GUEST_RUNS);
+	record_order(g, CORE_GUEST_RUNS);
 }
 
 /* QEMU is looked for long before it is needed: reading its command line may wait for a thread that
@@ -123,10 +123,10 @@ static void find_qemu(struct guard *g)
 static void pause_guest(struct guard *g)
 {
 	qemu_proc_stop(g->qemu);
-	if (g->done == VC_GUEST_PAUSES)
+	if (g->done == CORE_GUEST_PAUSES)
 		return;
-	record_order(g, VC_GUEST_PAUSES);
-	if (g->permit.kind == VC_PERMIT_PAUSED) /* the worker has acted, as it should */
+	record_order(g, CORE_GUEST_PAUSES);
+	if (g->permit.kind == CORE_PERMIT_PAUSED) /* the worker has acted, as it should */
 		return;
 	log_in_child(g, "is paused: this host's lease is over, and the worker does not act");
 	start_judge(g);
@@ -135,26 +135,26 @@ static void pause_guest(struct guard *g)
 static void end_guest(struct guard *g)
 {
 	vt_pidfd_signal(g->qemu_fd, SIGKILL);
-	record_order(g, VC_GUEST_ENDS);
+	record_order(g, CORE_GUEST_ENDS);
 	log_in_child(g, "is killed: this host's lease is over, and the guest cannot go on later");
 }
 
 static void resume_guest(struct guard *g)
 {
 	vt_pidfd_signal(g->qemu_fd, SIGCONT);
-	record_order(g, VC_GUEST_RUNS);
+	record_order(g, CORE_GUEST_RUNS);
 }
 
 static void enforce_permit(struct guard *g, uint64_t now_ns)
 {
 	bool refused = pause_is_refused(g);
-	if (!g->qemu || g->done == VC_GUEST_ENDS)
+	if (!g->qemu || g->done == CORE_GUEST_ENDS)
 		return;
-	bool is_held = g->done == VC_GUEST_PAUSES;
-	enum vc_guest_order order = vc_permit_order(&g->permit, is_held, now_ns);
-	if (order == VC_GUEST_ENDS || (order == VC_GUEST_PAUSES && refused))
+	bool is_held = g->done == CORE_GUEST_PAUSES;
+	enum core_guest_order order = core_permit_order(&g->permit, is_held, now_ns);
+	if (order == CORE_GUEST_ENDS || (order == CORE_GUEST_PAUSES && refused))
 		end_guest(g);
-	else if (order == VC_GUEST_PAUSES)
+	else if (order == CORE_GUEST_PAUSES)
 		pause_guest(g);
 	else if (is_held)
 		resume_guest(g);
@@ -167,22 +167,22 @@ static void on_worker_ended(struct guard *g)
 {
 	close(g->config.worker_fd);
 	g->config.worker_fd = -1;
-	if (g->permit.kind != VC_PERMIT_NO_GUEST)
+	if (g->permit.kind != CORE_PERMIT_NO_GUEST)
 		find_qemu(g);
-	vc_permit_orphan(&g->permit, vt_boottime_ns());
+	core_permit_orphan(&g->permit, vt_boottime_ns());
 }
 
 static void read_permits(struct guard *g)
 {
-	struct vc_permit next;
+	struct core_permit next;
 	while (g->config.worker_fd >= 0) {
 		ssize_t n = recv(g->config.worker_fd, &next, sizeof next, MSG_DONTWAIT | MSG_TRUNC);
 		if (n < 0 && (errno == EAGAIN || errno == EINTR))
 			return;
 		if (n <= 0)
 			on_worker_ended(g);
-		else if (n == sizeof next && next.kind < VC_PERMIT_KINDS)
-			vc_permit_replace(&g->permit, &next);
+		else if (n == sizeof next && next.kind < CORE_PERMIT_KINDS)
+			core_permit_replace(&g->permit, &next);
 	}
 }
 
@@ -190,7 +190,7 @@ static void read_permits(struct guard *g)
 
 static bool has_deadline(const struct guard *g)
 {
-	return vc_permit_deadline_ns(&g->permit) != VC_PERMIT_FOR_EVER;
+	return core_permit_deadline_ns(&g->permit) != CORE_PERMIT_FOR_EVER;
 }
 
 /* Returns 0 if only the worker can change anything. */
@@ -198,7 +198,7 @@ static uint64_t next_check_ns(const struct guard *g, uint64_t now_ns)
 {
 	if (!has_deadline(g))
 		return 0;
-	uint64_t deadline_ns = vc_permit_deadline_ns(&g->permit);
+	uint64_t deadline_ns = core_permit_deadline_ns(&g->permit);
 	if (deadline_ns <= now_ns)
 		return now_ns + HOLD_AGAIN_MS * VT_NS_PER_MS;
 	return MIN(deadline_ns, now_ns + VT_PROOF_INTERVAL_MS * VT_NS_PER_MS);
@@ -250,12 +250,12 @@ int guard_guest(const struct guard_config *config)
 		forget_ended_qemu(&g);
 		read_permits(&g);
 		if (g.last_proof_ns)
-			vc_permit_prove(&g.permit, atomic_load(g.last_proof_ns));
+			core_permit_prove(&g.permit, atomic_load(g.last_proof_ns));
 		bool has_worker = g.config.worker_fd >= 0;
 		if (has_worker && has_deadline(&g))
 			find_qemu(&g);
 		enforce_permit(&g, now_ns);
-		if (!has_worker && (!g.qemu || g.done == VC_GUEST_ENDS || !has_deadline(&g)))
+		if (!has_worker && (!g.qemu || g.done == CORE_GUEST_ENDS || !has_deadline(&g)))
 			return 0;
 		sleep_until(&g, next_check_ns(&g, now_ns));
 	}

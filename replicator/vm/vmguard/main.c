@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * vmtwin-vmguard FD RUN_DIR UNIT DOMAIN DIRECTORY: halts a guest whose lease is over, whatever else
- * on its host is stuck (S16). The unit's worker starts it, and sends a struct vc_permit to FD after
- * each decision. core/permit.h has the rules. The guard ends when both worker and guest have ended.
+ * on its host is stuck (S16). The unit's worker starts it, and sends a struct core_permit to FD
+ * after each decision. core/permit.h has the rules. The guard ends when both worker and guest have
+ * ended.
  *
  * It must not depend on a disk or on another process. So its memory is locked, it needs no library
  * but libc, and it uses signals instead of libvirt. Even a line for the log may block, so children

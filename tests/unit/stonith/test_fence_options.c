@@ -6,14 +6,14 @@
 #include "stonith/options.h"
 #include "tests/unit/unit.h"
 
-static struct fa_options o;
+static struct fence_options o;
 static struct vt_fail fail;
 
 static int fed(const char *text)
 {
-	fa_options_init(&o);
+	fence_options_init(&o);
 	fail = (struct vt_fail){0};
-	return fa_options_stdin(&o, text, strlen(text), &fail);
+	return fence_options_stdin(&o, text, strlen(text), &fail);
 }
 
 #define ARGV(...) given((const char *const[]){__VA_ARGS__, NULL})
@@ -22,9 +22,9 @@ static int given(const char *const *argv)
 	int argc = 0;
 	while (argv[argc])
 		argc++;
-	fa_options_init(&o);
+	fence_options_init(&o);
 	fail = (struct vt_fail){0};
-	return fa_options_argv(&o, argc, argv, &fail);
+	return fence_options_argv(&o, argc, argv, &fail);
 }
 
 static void refused(int rc, const char *word)
@@ -39,13 +39,13 @@ static void defaults(void **state)
 {
 	(void)state;
 	assert_int_equal(fed(""), 0);
-	assert_int_equal(o.action, FA_REBOOT);
+	assert_int_equal(o.action, FENCE_REBOOT);
 	assert_int_equal(o.delay_s, 0);
-	assert_int_equal(o.wait_timeout_s, FA_WAIT_TIMEOUT_S);
-	assert_string_equal(fa_options_node(&o), "");
+	assert_int_equal(o.wait_timeout_s, FENCE_WAIT_TIMEOUT_S);
+	assert_string_equal(fence_options_node(&o), "");
 	assert_false(o.verbose || o.quiet || o.help || o.version);
 	assert_string_equal(o.debug_file, "");
-	refused(fa_options_check(&o, &fail), "the action reboot needs a host");
+	refused(fence_options_check(&o, &fail), "the action reboot needs a host");
 }
 
 static void every_name(void **state)
@@ -55,7 +55,7 @@ static void every_name(void **state)
 			     "1\nquiet=yes\n"
 			     "debug_file=/tmp/a=b\nhelp=on\nversion=true"),
 			 0);
-	assert_int_equal(o.action, FA_OFF);
+	assert_int_equal(o.action, FENCE_OFF);
 	assert_string_equal(o.plug, "two");
 	assert_string_equal(o.nodename, "n2");
 	assert_int_equal(o.delay_s, 3);
@@ -63,38 +63,39 @@ static void every_name(void **state)
 	assert_true(o.verbose && o.quiet && o.help && o.version);
 	assert_string_equal(o.debug_file, "/tmp/a=b");
 	assert_string_equal(o.ignored, "");
-	assert_int_equal(fa_options_check(&o, &fail), 0);
+	assert_int_equal(fence_options_check(&o, &fail), 0);
 }
 
 static void every_action(void **state)
 {
 	(void)state;
-	for (int i = 0; i < FA_ACTIONS; i++) {
+	for (int i = 0; i < FENCE_ACTIONS; i++) {
 		char line[64];
-		snprintf(line, sizeof line, "action=%s\n", fa_action_name((enum fa_action)i));
+		snprintf(line, sizeof line, "action=%s\n", fence_action_name((enum fence_action)i));
 		assert_int_equal(fed(line), 0);
 		assert_int_equal(o.action, i);
-		bool needs_host = i == FA_OFF || i == FA_REBOOT || i == FA_ON || i == FA_STATUS;
-		assert_int_equal(fa_options_check(&o, &fail), needs_host ? -EINVAL : 0);
+		bool needs_host =
+		    i == FENCE_OFF || i == FENCE_REBOOT || i == FENCE_ON || i == FENCE_STATUS;
+		assert_int_equal(fence_options_check(&o, &fail), needs_host ? -EINVAL : 0);
 	}
 	assert_int_equal(fed("action=Meta-Data"), 0);
-	assert_int_equal(o.action, FA_METADATA);
+	assert_int_equal(o.action, FENCE_METADATA);
 	refused(fed("action=offf"), "unknown action 'offf'");
 	refused(fed("action=of"), "unknown action");
-	assert_string_equal(fa_action_name(FA_ACTIONS), "?");
+	assert_string_equal(fence_action_name(FENCE_ACTIONS), "?");
 }
 
 static void a_plug_before_a_nodename(void **state)
 {
 	(void)state;
 	assert_int_equal(fed("plug=two\nnodename=three\n"), 0);
-	assert_string_equal(fa_options_node(&o), "two");
+	assert_string_equal(fence_options_node(&o), "two");
 	assert_int_equal(fed("nodename=three\nport=two\n"), 0);
-	assert_string_equal(fa_options_node(&o), "two");
+	assert_string_equal(fence_options_node(&o), "two");
 	assert_int_equal(fed("nodename=three\n"), 0);
-	assert_string_equal(fa_options_node(&o), "three");
+	assert_string_equal(fence_options_node(&o), "three");
 	assert_int_equal(fed("nodename=three\nplug=two\nplug=\n"), 0);
-	assert_string_equal(fa_options_node(&o), "three");
+	assert_string_equal(fence_options_node(&o), "three");
 }
 
 static void the_last_counts(void **state)
@@ -104,14 +105,14 @@ static void the_last_counts(void **state)
 			     "4\ndelay=\nwait_timeout=1\nwait-timeout=\n"),
 			 0);
 	assert_string_equal(o.plug, "b");
-	assert_int_equal(o.action, FA_OFF);
+	assert_int_equal(o.action, FENCE_OFF);
 	assert_false(o.verbose);
 	assert_int_equal(o.delay_s, 0);
 	assert_int_equal(fed("action=off\naction=\ndebug_file=/a\ndebug=/b\n"), 0);
-	assert_int_equal(o.action, FA_REBOOT);
+	assert_int_equal(o.action, FENCE_REBOOT);
 	assert_string_equal(o.debug_file, "/b");
 	assert_int_equal(fed(""), 0);
-	assert_int_equal(o.wait_timeout_s, FA_WAIT_TIMEOUT_S);
+	assert_int_equal(o.wait_timeout_s, FENCE_WAIT_TIMEOUT_S);
 }
 
 static void blanks_and_comments(void **state)
@@ -155,7 +156,7 @@ static void values_that_make_no_sense(void **state)
 	refused(fed("delay=86401"), "from 0 to 86400");
 	refused(fed("wait_timeout=99999999999999999999"), "wait_timeout");
 	assert_int_equal(fed("delay=86400\nwait_timeout=0"), 0);
-	assert_int_equal(o.delay_s, FA_SECONDS_MAX);
+	assert_int_equal(o.delay_s, FENCE_SECONDS_MAX);
 	assert_int_equal(o.wait_timeout_s, 0);
 	refused(fed("plug=a b"), "not the name of one host");
 	refused(fed("port=a,b"), "'port'");
@@ -180,7 +181,7 @@ static void typed_by_hand(void **state)
 	(void)state;
 	for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
 		assert_int_equal(fed(texts[i]), 0);
-		assert_int_equal(o.action, FA_STATUS);
+		assert_int_equal(o.action, FENCE_STATUS);
 		assert_string_equal(o.plug, "two");
 		assert_string_equal(o.ignored, "");
 	}
@@ -188,40 +189,40 @@ static void typed_by_hand(void **state)
 
 static void limits_of_names(void **state)
 {
-	char text[FA_PATH_MAX + 64];
+	char text[FENCE_PATH_MAX + 64];
 	(void)state;
-	snprintf(text, sizeof text, "plug=%0*d", FA_NODE_MAX, 0);
+	snprintf(text, sizeof text, "plug=%0*d", FENCE_NODE_MAX, 0);
 	assert_int_equal(fed(text), 0);
-	assert_int_equal(strlen(o.plug), FA_NODE_MAX);
-	snprintf(text, sizeof text, "plug=%0*d", FA_NODE_MAX + 1, 0);
+	assert_int_equal(strlen(o.plug), FENCE_NODE_MAX);
+	snprintf(text, sizeof text, "plug=%0*d", FENCE_NODE_MAX + 1, 0);
 	refused(fed(text), "at most 255 bytes, this one has 256");
-	snprintf(text, sizeof text, "debug_file=%0*d", FA_PATH_MAX, 0);
+	snprintf(text, sizeof text, "debug_file=%0*d", FENCE_PATH_MAX, 0);
 	assert_int_equal(fed(text), 0);
-	assert_int_equal(strlen(o.debug_file), FA_PATH_MAX);
-	snprintf(text, sizeof text, "debug_file=%0*d", FA_PATH_MAX + 1, 0);
+	assert_int_equal(strlen(o.debug_file), FENCE_PATH_MAX);
+	snprintf(text, sizeof text, "debug_file=%0*d", FENCE_PATH_MAX + 1, 0);
 	refused(fed(text), "too long");
 }
 
 static void limits_of_the_input(void **state)
 {
-	static char text[FA_INPUT_MAX + 2];
+	static char text[FENCE_INPUT_MAX + 2];
 	(void)state;
 	memset(text, 'x', sizeof text);
-	text[FA_LINE_MAX] = '\0';
+	text[FENCE_LINE_MAX] = '\0';
 	assert_int_equal(fed(text), 0);
-	text[FA_LINE_MAX] = 'x';
-	text[FA_LINE_MAX + 1] = '\0';
+	text[FENCE_LINE_MAX] = 'x';
+	text[FENCE_LINE_MAX + 1] = '\0';
 	refused(fed(text), "line 1 of standard input has more than 4096 bytes");
 	memset(text, '\n', sizeof text);
-	text[FA_LINES_MAX] = '\0';
+	text[FENCE_LINES_MAX] = '\0';
 	assert_int_equal(fed(text), 0);
-	text[FA_LINES_MAX] = '\n';
-	text[FA_LINES_MAX + 1] = '\0';
+	text[FENCE_LINES_MAX] = '\n';
+	text[FENCE_LINES_MAX + 1] = '\0';
 	refused(fed(text), "more than 512 lines");
-	text[FA_LINES_MAX + 1] = '\n';
-	refused(fa_options_stdin(&o, text, FA_INPUT_MAX + 1, &fail), "more than 65536 bytes");
-	refused(fa_options_stdin(&o, "plug=a\0b", 8, &fail), "NUL byte");
-	assert_int_equal(fa_options_stdin(&o, NULL, 0, &fail), 0);
+	text[FENCE_LINES_MAX + 1] = '\n';
+	refused(fence_options_stdin(&o, text, FENCE_INPUT_MAX + 1, &fail), "more than 65536 bytes");
+	refused(fence_options_stdin(&o, "plug=a\0b", 8, &fail), "NUL byte");
+	assert_int_equal(fence_options_stdin(&o, NULL, 0, &fail), 0);
 }
 
 static void command_line(void **state)
@@ -230,7 +231,7 @@ static void command_line(void **state)
 	assert_int_equal(ARGV("-o", "off", "-n", "two", "-vq", "-D", "/f", "--delay", "2",
 			      "--wait-timeout=7"),
 			 0);
-	assert_int_equal(o.action, FA_OFF);
+	assert_int_equal(o.action, FENCE_OFF);
 	assert_string_equal(o.plug, "two");
 	assert_true(o.verbose && o.quiet);
 	assert_string_equal(o.debug_file, "/f");
@@ -239,7 +240,7 @@ static void command_line(void **state)
 	assert_int_equal(ARGV("-ostatus", "-qntwo", "--wait_timeout", "0", "--plug=", "--plug",
 			      "-x"),
 			 0);
-	assert_int_equal(o.action, FA_STATUS);
+	assert_int_equal(o.action, FENCE_STATUS);
 	assert_string_equal(o.plug, "-x");
 	assert_int_equal(o.wait_timeout_s, 0);
 	assert_true(o.quiet && !o.verbose);

@@ -27,7 +27,7 @@ struct place {
 static int inspect_unit(struct place *p)
 {
 	struct restore *r = p->r;
-	struct sv_overview overview;
+	struct status_overview overview;
 	struct restore_mark old = {.starts = false};
 	const struct pacemaker_resource *vm;
 	int code = job_find_vm(p->job, r->unit, &p->conf, &vm);
@@ -36,9 +36,9 @@ static int inspect_unit(struct place *p)
 	p->vm = *vm;
 	if (p->conf.drbd)
 		return job_fail(p->job, "it is on DRBD; restore it as a new VM with --as NAME");
-	const struct sv_unit *unit = job_overview(&overview, r->unit);
-	const struct sv_host *h = unit ? &unit->host[!sv_is_primary(&unit->host[0])] : NULL;
-	if (!h || !sv_is_primary(h))
+	const struct status_unit *unit = job_overview(&overview, r->unit);
+	const struct status_host *h = unit ? &unit->host[!status_is_primary(&unit->host[0])] : NULL;
+	if (!h || !status_is_primary(h))
 		return job_fail(p->job,
 				"no host can write its files now; see `vmtwin status %s`, or "
 				"restore it as a new VM with --as NAME",

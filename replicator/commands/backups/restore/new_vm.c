@@ -118,12 +118,12 @@ static int define_as(struct making *m, const char *path, const char *uuid)
 {
 	struct vt_fail fail = {0};
 	const char *domain = m->r->mark.domain, *directory = m->conf.directory;
-	struct ad_vm vm = {.only_planned = true};
+	struct adopted_vm vm = {.only_planned = true};
 	if (libvirt_has(m->job, uuid) || libvirt_has(m->job, domain)) {
-		bool ours = ad_vm_open(&vm, LIBVIRT_URI, domain, &fail) == 0 &&
+		bool ours = adopt_vm_open(&vm, LIBVIRT_URI, domain, &fail) == 0 &&
 			    vm_disks_in_unit(vm.xml, vt_disks_with_volumes(vm.conn, directory,
 									   directory)) > 0;
-		ad_vm_close(&vm);
+		adopt_vm_close(&vm);
 		return ours ? EX_DONE
 			    : job_fail(m->job,
 				       "libvirt has another VM with the name %s or the UUID %s; "

@@ -22,12 +22,12 @@ static unsigned count_vms(const struct job *job, const char *host)
 	return count;
 }
 
-static void print_vm_plan(const struct sv_unit *unit, const char *first, const char *second)
+static void print_vm_plan(const struct status_unit *unit, const char *first, const char *second)
 {
-	char why[SV_LIVE_TEXT];
-	if (!sv_vm_is_up(unit))
+	char why[STATUS_LIVE_TEXT];
+	if (!status_vm_is_up(unit))
 		printf("%s: is off, and stays off\n", unit->name);
-	else if (sv_live(unit, why) == SV_LIVE_NO)
+	else if (status_live(unit, why) == STATUS_LIVE_NO)
 		printf("%s: is shut down and started for each move: %s\n", unit->name, why);
 	else
 		printf("%s: moves live, and runs on %s in the end\n", unit->name,
@@ -55,9 +55,9 @@ static int print_host_plan(struct job *job, const char *host, const struct vt_up
  * remedy. */
 static int check_versions(const struct job *job)
 {
-	const struct sv_list *list = &job->site->list;
+	const struct status_list *list = &job->site->list;
 	for (int i = 0; i < 2; i++)
-		if (sv_is_too_old(list, i))
+		if (status_is_too_old(list, i))
 			return job_fail(job,
 					"%s has an older Pacemaker than the other host, and could "
 					"not rejoin after a reboot; upgrade it as " VT_UPGRADE_GUIDE

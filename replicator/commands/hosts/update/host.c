@@ -55,13 +55,13 @@ static int await_site(struct part *p)
 	return 0;
 }
 
-static int move(struct part *p, const struct sv_unit *u, const char *to)
+static int move(struct part *p, const struct status_unit *u, const char *to)
 {
 	return run(p, ARGV(VMTWIN, "move", u->name, to, p->now.restart ? NULL : "--live"));
 }
 
 /* Pacemaker would bring the VM back before the trial starts, and restart it if that move failed. */
-static int lift_preference(struct part *p, const struct sv_unit *u)
+static int lift_preference(struct part *p, const struct status_unit *u)
 {
 	int rc = vt_put_file(VT_EVENTS_DIR, VT_WORD(MARK ".%s", u->name), "", 0600);
 	if (rc < 0)
@@ -70,12 +70,12 @@ static int lift_preference(struct part *p, const struct sv_unit *u)
 	return run(p, ARGV(VMTWIN, "set", u->name, "prefer=none"));
 }
 
-static bool is_lifted(const struct sv_unit *u)
+static bool is_lifted(const struct status_unit *u)
 {
 	return access(VT_WORD(LIFTED, u->name), F_OK) == 0;
 }
 
-static int restore_preference(struct part *p, const struct sv_unit *u)
+static int restore_preference(struct part *p, const struct status_unit *u)
 {
 	const struct job *job = &p->job;
 	if ((update_runs_on(u, job->other) && move(p, u, job->self) < 0) ||
@@ -88,10 +88,11 @@ static int restore_preference(struct part *p, const struct sv_unit *u)
 static int enter_standby(struct part *p)
 {
 	struct job *job = &p->job;
-	const struct sv_list *list = &job->site->list;
+	const struct status_list *list = &job->site->list;
 	int rc = is_in_standby(job) ? 0 : await_site(p);
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count && rc == 0; u++) {
-		if (sv_vm_is_up(u) && (update_prefers(u, job->self) || is_lifted(u)))
+	for (const struct status_unit *u = list->unit; u < list->unit + list->count && rc == 0;
+	     u++) {
+		if (status_vm_is_up(u) && (update_prefers(u, job->self) || is_lifted(u)))
 			rc = lift_preference(p, u);
 		if (rc == 0 && update_runs_on(u, job->self))
 			rc = move(p, u, job->other);
@@ -100,10 +101,10 @@ static int enter_standby(struct part *p)
 }
 
 /* Returns a unit whose VM runs on the other host, or NULL. */
-static const struct sv_unit *unit_on_peer(const struct job *job)
+static const struct status_unit *unit_on_peer(const struct job *job)
 {
-	const struct sv_list *list = &job->site->list;
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+	const struct status_list *list = &job->site->list;
+	for (const struct status_unit *u = list->unit; u < list->unit + list->count; u++)
 		if (update_runs_on(u, job->other))
 			return u;
 	return NULL;
@@ -114,9 +115,9 @@ static int check_independence(struct part *p)
 {
 	char line[VT_READY_LINE];
 	const struct job *job = &p->job;
-	const struct sv_list *list = &job->site->list;
+	const struct status_list *list = &job->site->list;
 	bool judged = false;
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++) {
+	for (const struct status_unit *u = list->unit; u < list->unit + list->count; u++) {
 		const struct vt_ready *ready = &u->host[1].ready;
 		judged = judged || vt_ready_is_verdict(ready);
 		if (!ready->dependent)
@@ -140,7 +141,7 @@ static int await_independence(struct part *p)
 {
 	uint64_t end_ns = vt_boottime_in_ms(SETTLE_MS);
 	for (;; poll(NULL, 0, UPDATE_POLL_MS)) {
-		const struct sv_unit *unit = unit_on_peer(&p->job);
+		const struct status_unit *unit = unit_on_peer(&p->job);
 		if (unit)
 			mover_refresh(unit->name);
 		if (job_survey(&p->job, "", &p->fail) != 0)
@@ -180,13 +181,13 @@ static int install(struct part *p)
 static int make_trials(struct part *p)
 {
 	struct job *job = &p->job;
-	const struct sv_list *list = &job->site->list;
+	const struct status_list *list = &job->site->list;
 	const char *const judge = VT_READY_PATH;
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+	for (const struct status_unit *u = list->unit; u < list->unit + list->count; u++)
 		if (job_try(job, ERRAND_LIMIT_MS, ARGV(judge, "--try", u->name)) != 0)
 			return vt_fail(&p->fail, -EIO, "the trial start of %s has not passed: %.*s",
 				       u->name, (int)strcspn(job->output, "\n"), job->output);
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
+	for (const struct status_unit *u = list->unit; u < list->unit + list->count; u++)
 		if (is_lifted(u) && (await_site(p) < 0 || restore_preference(p, u) < 0))
 			return -EIO;
 	if (update_clean_up(&p->observer, &p->fail) < 0)

@@ -30,12 +30,12 @@ int update_forget(const char *waiting_host, struct vt_fail *fail)
 	return pacemaker_set_attribute(waiting_host, VT_UPDATE_ATTRIBUTE, NULL, fail);
 }
 
-bool update_runs_on(const struct sv_unit *unit, const char *host)
+bool update_runs_on(const struct status_unit *unit, const char *host)
 {
-	return sv_vm_is_up(unit) && strcmp(unit->vm.host, host) == 0;
+	return status_vm_is_up(unit) && strcmp(unit->vm.host, host) == 0;
 }
 
-bool update_prefers(const struct sv_unit *unit, const char *host)
+bool update_prefers(const struct status_unit *unit, const char *host)
 {
 	char prefer[VT_HOST_NAME_MAX + 1] = "";
 	vt_unitfile_value(VT_UNIT_DIR, unit->name, "prefer", prefer, sizeof prefer);
@@ -44,10 +44,10 @@ bool update_prefers(const struct sv_unit *unit, const char *host)
 
 long update_moves_s(const struct job *job, const char *host)
 {
-	const struct sv_list *list = &job->site->list;
+	const struct status_list *list = &job->site->list;
 	long sum = 0;
-	for (const struct sv_unit *u = list->unit; u < list->unit + list->count; u++)
-		sum += update_runs_on(u, host) ? vt_move_time_s(sv_move_time(u)) : 0;
+	for (const struct status_unit *u = list->unit; u < list->unit + list->count; u++)
+		sum += update_runs_on(u, host) ? vt_move_time_s(status_move_time(u)) : 0;
 	return sum;
 }
 
@@ -72,10 +72,10 @@ static int check_host(const struct job *job, int i, bool restart, struct vt_fail
 
 static int check_unit(const struct job *job, const char *name, bool restart, struct vt_fail *fail)
 {
-	char why[SV_LIVE_TEXT];
+	char why[STATUS_LIVE_TEXT];
 	struct vt_unitconf conf;
 	bool disabled = false;
-	const struct sv_unit *unit = sv_find(&job->site->list, name);
+	const struct status_unit *unit = status_find(&job->site->list, name);
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, name, fail) < 0)
 		return -EINVAL;
 	if (conf.drbd)
@@ -88,7 +88,7 @@ static int check_unit(const struct job *job, const char *name, bool restart, str
 	if (!unit ||
 	    job_evaluate_goal(&(struct job_aim){.goal = JOB_GREEN}, unit, job->crm) != JOB_REACHED)
 		return vt_fail(fail, -EBUSY, "%s is not green; see `vmtwin status`", name);
-	if (sv_vm_is_up(unit) && !restart && sv_live(unit, why) == SV_LIVE_NO)
+	if (status_vm_is_up(unit) && !restart && status_live(unit, why) == STATUS_LIVE_NO)
 		return vt_fail(fail, -EBUSY,
 			       "%s cannot move live: %s. To have it shut down and started, add "
 			       "--restart",

@@ -43,9 +43,9 @@ int update_forget(const char *waiting_host, struct vt_fail *fail);
  */
 int update_check_site(const struct job *job, bool restart, struct vt_fail *fail);
 /* Returns true if the unit's VM is up on `host`. */
-bool update_runs_on(const struct sv_unit *unit, const char *host);
+bool update_runs_on(const struct status_unit *unit, const char *host);
 /* Returns true if the key `prefer` in the unit's file names `host`. */
-bool update_prefers(const struct sv_unit *unit, const char *host);
+bool update_prefers(const struct status_unit *unit, const char *host);
 /* Returns the estimated seconds for the live moves of all VMs that are up on `host`. */
 long update_moves_s(const struct job *job, const char *host);
 

@@ -85,7 +85,7 @@ int adopt_settings(struct vt_unitconf *conf, const struct adopt_options *options
 static int fill_conf(struct adopt *a, const struct adopt_options *options, struct vt_fail *fail)
 {
 	char directory[VT_PATH_MAX];
-	int rc = ad_plan_directory(a, options->directory, options->unit, directory, fail);
+	int rc = adopt_plan_directory(a, options->directory, options->unit, directory, fail);
 	if (rc == 0)
 		rc = adopt_settings(&a->job.conf, options, directory, fail);
 	return rc == 0 ? create_check_others(&a->job, fail) : rc;
@@ -131,7 +131,7 @@ static int go_on(struct adopt *a, const struct adopt_options *options, struct vt
 	int rc = vt_unitconf_load(&a->job.conf, a->job.unit_dir, options->unit, fail);
 	if (rc < 0)
 		return rc;
-	if (ad_plan_paths(a) < 0 || access(a->list, F_OK) != 0)
+	if (adopt_plan_paths(a) < 0 || access(a->list, F_OK) != 0)
 		return vt_fail(fail, -EEXIST,
 			       "unit '%s' already exists on this host; to see it: vmtwin status %s",
 			       options->unit, options->unit);
@@ -141,13 +141,13 @@ static int go_on(struct adopt *a, const struct adopt_options *options, struct vt
 			       "without --dry-run");
 	/* no worker may serve the files meanwhile */
 	struct metafile lock = {.fd = {-1, -1}, .lock_fd = -1};
-	struct vc_durable standing;
+	struct core_durable standing;
 	int damaged;
 	rc = fill_host(a, options->host, fail);
 	if (rc == 0)
 		rc = metafile_open(&lock, a->job.meta, &standing, &damaged, fail);
 	if (rc == 0)
-		rc = ad_recover(a, fail);
+		rc = adopt_recover(a, fail);
 	metafile_close(&lock);
 	return rc;
 }
@@ -160,7 +160,7 @@ static int take_back(struct adopt *a, struct vt_fail *fail)
 	int lock = create_lock(&a->job, fail);
 	if (lock < 0)
 		return lock;
-	int rc = ad_recover(a, fail);
+	int rc = adopt_recover(a, fail);
 	close(lock);
 	return rc;
 }
@@ -172,17 +172,17 @@ static int begin(struct adopt *a, struct adopt_options *options, struct vt_fail 
 		rc = fill_conf(a, options, fail);
 	if (rc == 0)
 		rc = fill_host(a, options->host, fail);
-	if (rc == 0 && ad_plan_paths(a) < 0)
+	if (rc == 0 && adopt_plan_paths(a) < 0)
 		rc = vt_fail(fail, -ENAMETOOLONG, "the path %s is too long", a->job.conf.directory);
 	if (rc == 0 && options->dry_run && !a->vm.only_planned && access(a->list, F_OK) == 0)
 		rc = vt_fail(fail, -EINPROGRESS,
 			     "an earlier run was interrupted; the same command without --dry-run "
 			     "undoes it and starts again");
 	if (rc == 0 && !options->dry_run)
-		rc = ad_recover(a, fail);
+		rc = adopt_recover(a, fail);
 	else if (rc == 0 && options->takes_back)
 		rc = take_back(a, fail);
-	return rc == 0 ? ad_plan(a, fail) : rc;
+	return rc == 0 ? adopt_plan(a, fail) : rc;
 }
 
 /* The unit's file and the new definition, for the other host to look at. */
@@ -203,22 +203,22 @@ static int adopt(struct adopt *a, struct adopt_options *options, struct vt_fail 
 	int lock = options->dry_run ? -1 : create_lock(&a->job, fail);
 	if (lock < 0 && !options->dry_run)
 		return lock;
-	int rc = ad_vm_open(&a->vm, URI, options->domain, fail);
+	int rc = adopt_vm_open(&a->vm, URI, options->domain, fail);
 	bool exists = access(VT_UNIT_FILE(options->unit_dir, options->unit), F_OK) == 0;
 	if (rc == 0)
 		rc = exists ? go_on(a, options, fail) : begin(a, options, fail);
 	if (rc == 0)
-		ad_plan_print(a);
+		adopt_plan_print(a);
 	if (rc == 0 && options->outline)
-		ad_plan_outline(a, options->outline);
+		adopt_plan_outline(a, options->outline);
 	if (rc == 0 && options->plan_into)
 		rc = save_plan(a, options->plan_into, fail);
 	else if (rc == 0 && options->ahead)
-		rc = ad_copy_ahead(a, fail);
+		rc = adopt_copy_ahead(a, fail);
 	else if (rc == 0 && options->dry_run)
 		printf("nothing was changed (--dry-run)\n");
 	else if (rc == 0)
-		rc = ad_make(a, fail);
+		rc = adopt_make(a, fail);
 	if (rc >= 0 && !options->dry_run)
 		print_next(a, exists);
 	if (lock >= 0)
@@ -237,7 +237,7 @@ int adopt_vm(struct adopt_options *options, struct vt_fail *fail)
 	options->dry_run |= a->vm.only_planned;
 	umask(0022);
 	int rc = adopt(a, options, fail);
-	ad_plan_free(a);
+	adopt_plan_free(a);
 	free(a);
 	return rc;
 }

@@ -25,14 +25,14 @@
 #include "vm/disks/layers.h"
 #include "vm/unit/create.h"
 
-#define AD_FILES_MAX 4096 /* for one VM; a directory with more is not that of a single VM */
+#define ADOPT_FILES_MAX 4096 /* for one VM; a directory with more is not that of a single VM */
 
 /* A fingerprint that changes when a file or device is written to. */
-struct ad_stamp {
+struct adopt_stamp {
 	uint64_t bytes, changed_ns, sectors;
 };
 
-struct ad_file {
+struct adopt_file {
 	char from[VT_PATH_MAX];	  /* without symbolic links */
 	char called[VT_PATH_MAX]; /* for a device, a name that stays the same across boots */
 	char to[VT_PATH_MAX];	  /* below the unit's directory */
@@ -45,26 +45,26 @@ struct ad_file {
 	uint64_t bytes; /* the most bytes that its data takes */
 	/* 1 + the index of the base whose new name its header must get, or 0 if there is none. */
 	unsigned below;
-	char format[16];       /* the image format, if this file is such a base */
-	struct ad_stamp stamp; /* for a file that is copied, its stamp before step 1 */
+	char format[16];	  /* the image format, if this file is such a base */
+	struct adopt_stamp stamp; /* for a file that is copied, its stamp before step 1 */
 };
 
-struct ad_files {
+struct adopt_files {
 	unsigned count, cap;
-	struct ad_file *file;
+	struct adopt_file *file;
 };
 
 /*
  * Appends an entry for the file `from`, which gets the path `to` in the unit. Returns 0, -ENOMEM,
- * -ENAMETOOLONG, or -E2BIG if there are AD_FILES_MAX entries already.
+ * -ENAMETOOLONG, or -E2BIG if there are ADOPT_FILES_MAX entries already.
  */
-int ad_files_add(struct ad_files *all, const char *from, const char *to);
+int adopt_files_add(struct adopt_files *all, const char *from, const char *to);
 /* Returns true if any of the files is outside `directory` now. It moves nothing. */
-bool ad_files_any_outside(const struct ad_files *all, const char *directory);
+bool adopt_files_any_outside(const struct adopt_files *all, const char *directory);
 /* Returns the entry whose `from` is the path `name`, with symbolic links resolved, or NULL. */
-struct ad_file *ad_files_find(const struct ad_files *all, const char *name);
+struct adopt_file *adopt_files_find(const struct adopt_files *all, const char *name);
 
-struct ad_vm {
+struct adopted_vm {
 	bool only_planned; /* set by the caller: the VM may still run, and xml has no passwords */
 	const char *uri;
 	virConnectPtr conn;
@@ -76,40 +76,40 @@ struct ad_vm {
 /*
  * Connects to libvirt at `uri`, finds the domain and fills vm. The domain must be persistent, have
  * no managed save image and, unless vm->only_planned, be off. Returns 0, or a negative errno with
- * `fail` set. Call ad_vm_close() afterwards, also after a failure.
+ * `fail` set. Call adopt_vm_close() afterwards, also after a failure.
  */
-int ad_vm_open(struct ad_vm *vm, const char *uri, const char *domain, struct vt_fail *fail);
-void ad_vm_close(struct ad_vm *vm);
+int adopt_vm_open(struct adopted_vm *vm, const char *uri, const char *domain, struct vt_fail *fail);
+void adopt_vm_close(struct adopted_vm *vm);
 /*
  * Checks that no other domain uses one of the files, as an image or as a backing file. Bases may be
  * shared. Returns 0, or a negative errno with `fail` set.
  */
-int ad_vm_check_files_unshared(const struct ad_vm *vm, const struct ad_files *files,
-			       struct vt_fail *fail);
+int adopt_vm_check_files_unshared(const struct adopted_vm *vm, const struct adopt_files *files,
+				  struct vt_fail *fail);
 /*
  * Returns 0 if the VM is off. Otherwise it sets `fail`, and returns -EBUSY if the VM runs, or -EIO
  * if libvirt does not report its state.
  */
-int ad_vm_check_off(const struct ad_vm *vm, struct vt_fail *fail);
+int adopt_vm_check_off(const struct adopted_vm *vm, struct vt_fail *fail);
 /* Switches libvirt's autostart of the VM on or off. Returns 0, or -EIO with `fail` set. */
-int ad_vm_set_autostart(const struct ad_vm *vm, bool on, struct vt_fail *fail);
+int adopt_vm_set_autostart(const struct adopted_vm *vm, bool on, struct vt_fail *fail);
 /* Makes libvirt rescan its active directory and file system pools. Errors are ignored. */
-void ad_vm_refresh_pools(const struct ad_vm *vm);
+void adopt_vm_refresh_pools(const struct adopted_vm *vm);
 /* Replaces the domain's definition in libvirt by `xml`. Returns 0, or -EIO with `fail` set. */
-int ad_vm_define(struct ad_vm *vm, const char *xml, struct vt_fail *fail);
+int adopt_vm_define(struct adopted_vm *vm, const char *xml, struct vt_fail *fail);
 
 /* ---- the definition ---- */
 
-#define AD_NVRAM "nvram"
-#define AD_LOADER "loader" /* firmware that keeps the guest's variables in its own file */
-struct ad_source {
-	char what[64]; /* the disk's target, AD_NVRAM or AD_LOADER */
+#define ADOPT_NVRAM "nvram"
+#define ADOPT_LOADER "loader" /* firmware that keeps the guest's variables in its own file */
+struct adopt_source {
+	char what[64]; /* the disk's target, ADOPT_NVRAM or ADOPT_LOADER */
 	char path[VT_PATH_MAX];
 };
-#define AD_SOURCES_MAX 64
-struct ad_sources {
+#define ADOPT_SOURCES_MAX 64
+struct adopt_sources {
 	unsigned count;
-	struct ad_source source[AD_SOURCES_MAX];
+	struct adopt_source source[ADOPT_SOURCES_MAX];
 };
 
 /*
@@ -117,22 +117,22 @@ struct ad_sources {
  * with the other host. `name` is the domain's name, for messages. Returns 0, or a negative errno
  * with `fail` set; for something that cannot be mirrored, `fail` also says what to do.
  */
-int ad_xml_sources(virConnectPtr conn, const char *xml, const char *name, struct ad_sources *out,
-		   struct vt_fail *fail);
+int adopt_xml_sources(virConnectPtr conn, const char *xml, const char *name,
+		      struct adopt_sources *out, struct vt_fail *fail);
 /* Receives one line of text for the operator. */
-typedef void (*ad_note)(void *ctx, const char *text);
+typedef void (*adopt_note)(void *ctx, const char *text);
 /*
  * Calls `note` for each image outside `directory` that the VM only reads, such as a CD, or shares.
  * The other host needs these too, but they are not mirrored.
  */
-void ad_xml_left_behind(virConnectPtr conn, const char *xml, const char *directory, ad_note note,
-			void *ctx);
+void adopt_xml_left_behind(virConnectPtr conn, const char *xml, const char *directory,
+			   adopt_note note, void *ctx);
 
-struct ad_rewrite {
+struct adopt_rewrite {
 	virConnectPtr conn;
-	const struct ad_files *files;
+	const struct adopt_files *files;
 	const char *directory;
-	ad_note note; /* gets what changes; may be NULL */
+	adopt_note note; /* gets what changes; may be NULL */
 	void *ctx;
 };
 /*
@@ -140,11 +140,11 @@ struct ad_rewrite {
  * how->directory. Disks that are written to also get cache='none' and the settings of tuning.h.
  * Returns the new XML, which the caller frees, or NULL if `xml` is not XML or memory runs out.
  */
-char *ad_xml_rewrite(const char *xml, const struct ad_rewrite *how);
+char *adopt_xml_rewrite(const char *xml, const struct adopt_rewrite *how);
 
 /* ---- snapshots: libvirt keeps a definition with each, and so the paths of images ---- */
 
-struct ad_visitor {
+struct adopt_visitor {
 	void (*visit)(const struct def_vm *snapshot, void *ctx);
 	void *ctx;
 };
@@ -152,23 +152,24 @@ struct ad_visitor {
  * Calls the visitor for each of the VM's snapshots, as def_read_snapshot() reads it. Returns 0, or
  * a negative errno with `fail` set.
  */
-int ad_snapshots_visit(const struct ad_vm *vm, struct ad_visitor visitor, struct vt_fail *fail);
+int adopt_snapshots_visit(const struct adopted_vm *vm, struct adopt_visitor visitor,
+			  struct vt_fail *fail);
 /*
  * Redefines each of the VM's snapshots in libvirt with the new paths. It may be repeated. Returns
  * 0, or a negative errno with `fail` set.
  */
-int ad_snapshots_rewrite(const struct ad_vm *vm, const struct ad_rewrite *how,
-			 struct vt_fail *fail);
+int adopt_snapshots_rewrite(const struct adopted_vm *vm, const struct adopt_rewrite *how,
+			    struct vt_fail *fail);
 
 /* ---- the steps ---- */
 
-#define AD_AHEAD "adopting.copies" /* the store's directory for ad_copy_ahead() */
+#define ADOPT_AHEAD "adopting.copies" /* the store's directory for adopt_copy_ahead() */
 
 struct adopt {
 	struct create_job job;
-	struct ad_vm vm;
-	struct ad_sources sources;
-	struct ad_files files;
+	struct adopted_vm vm;
+	struct adopt_sources sources;
+	struct adopt_files files;
 	bool copy_bases; /* set by the caller; if false, a base outside the directory is refused */
 	char *xml;	 /* the new definition */
 	char *changes; /* readable lines on the definition's changes and on what is not mirrored */
@@ -180,59 +181,62 @@ struct adopt {
  * Fills a->sources and a->files with everything that comes into the unit. Returns 0, or a negative
  * errno with `fail` set.
  */
-int ad_gather(struct adopt *a, struct vt_fail *fail);
+int adopt_gather(struct adopt *a, struct vt_fail *fail);
 
 /* Returns the current stamp of f->from, or a stamp of zeroes if stat() fails. */
-struct ad_stamp ad_stamp_of(const struct ad_file *f);
+struct adopt_stamp adopt_stamp_of(const struct adopt_file *f);
 /*
  * Returns 0 if the file or device still has the stamp `before`, or -EBUSY with `fail` set if it was
  * written to since.
  */
-int ad_check_unchanged(const struct ad_file *f, struct ad_stamp before, struct vt_fail *fail);
+int adopt_check_unchanged(const struct adopt_file *f, struct adopt_stamp before,
+			  struct vt_fail *fail);
 /*
  * Copies the bases that are files into the store while the VM may still run, so that step 1 only
  * has to rename them. Returns 0, or a negative errno with `fail` set.
  */
-int ad_copy_ahead(const struct adopt *a, struct vt_fail *fail);
+int adopt_copy_ahead(const struct adopt *a, struct vt_fail *fail);
 /*
- * Creates `to` as a copy of f->from, by renaming the copy of ad_copy_ahead() if there is one.
+ * Creates `to` as a copy of f->from, by renaming the copy of adopt_copy_ahead() if there is one.
  * Returns 0, or a negative errno with `fail` set, also if the file was written to meanwhile.
  */
-int ad_copy(const struct adopt *a, const struct ad_file *f, const char *to, struct vt_fail *fail);
+int adopt_copy(const struct adopt *a, const struct adopt_file *f, const char *to,
+	       struct vt_fail *fail);
 /*
  * Checks after an interruption that the copies in the unit are still current: until libvirt has the
  * new definition, it starts the VM from the old files. Returns 0, or sets `fail` and returns
  * -ESTALE if a copy is outdated, or -EIO if it cannot be compared.
  */
-int ad_check_copies(struct adopt *a, struct vt_fail *fail);
+int adopt_check_copies(struct adopt *a, struct vt_fail *fail);
 /* Returns the most bytes that remain to be copied, without the files that were copied ahead. */
-uint64_t ad_bytes_to_copy(const struct adopt *a);
-/* Deletes the copies of ad_copy_ahead(). Returns 0, or a negative errno with `fail` set. */
-int ad_drop_copies(const struct adopt *a, struct vt_fail *fail);
+uint64_t adopt_bytes_to_copy(const struct adopt *a);
+/* Deletes the copies of adopt_copy_ahead(). Returns 0, or a negative errno with `fail` set. */
+int adopt_drop_copies(const struct adopt *a, struct vt_fail *fail);
 /*
  * Writes the new, relative name of its base into each image in the store's data that needs it. It
  * may be repeated. Returns 0, or -EIO with `fail` set.
  */
-int ad_name_bases(const struct adopt *a, struct vt_fail *fail);
+int adopt_name_bases(const struct adopt *a, struct vt_fail *fail);
 
 /*
  * A symbolic link by which `vmtwin protect` records the copy that it makes of a running VM's disk.
  * It is renamed before the VM switches to the copy, from when on the original may be outdated.
  */
-enum ad_mark { AD_COPYING, AD_SWITCHING };
+enum adopt_mark { ADOPT_COPYING, ADOPT_SWITCHING };
 /* Stores in `out` the path of that mark for the disk `target` of the domain. */
-void ad_mark_path(virDomainPtr dom, const char *target, enum ad_mark mark, char out[DIR_PATH_MAX]);
+void adopt_mark_path(virDomainPtr dom, const char *target, enum adopt_mark mark,
+		     char out[DIR_PATH_MAX]);
 
 /*
  * Does steps 1 to 7. If an error occurs before libvirt has the new definition in step 5, everything
  * is undone; after that, the next run continues. Returns 0, or a negative errno with `fail` set.
  */
-int ad_make(struct adopt *a, struct vt_fail *fail);
+int adopt_make(struct adopt *a, struct vt_fail *fail);
 /*
  * Cleans up after a killed run. Returns 0 if it had left nothing or its steps are now undone, 1 if
  * it had adopted the VM and the adoption is now finished, or a negative errno with `fail` set.
  */
-int ad_recover(struct adopt *a, struct vt_fail *fail);
+int adopt_recover(struct adopt *a, struct vt_fail *fail);
 
 /* ---- all of it ---- */
 
@@ -245,7 +249,7 @@ struct adopt_outline {
 	struct adopt_disk {
 		char target[64], path[VT_PATH_MAX];
 		uint64_t bytes;
-	} disk[AD_SOURCES_MAX];
+	} disk[ADOPT_SOURCES_MAX];
 };
 
 /* The options of vmtwin adopt. Only directory, port, plan_into and outline may be NULL. */

@@ -42,28 +42,29 @@ static uint64_t sectors_changed(const char *path, dev_t device)
 	return sectors;
 }
 
-struct ad_stamp ad_stamp_of(const struct ad_file *f)
+struct adopt_stamp adopt_stamp_of(const struct adopt_file *f)
 {
 	struct stat st;
 	if (stat(f->from, &st) < 0)
-		return (struct ad_stamp){.bytes = 0};
+		return (struct adopt_stamp){.bytes = 0};
 	if (S_ISBLK(st.st_mode))
-		return (struct ad_stamp){.sectors = sectors_changed(f->from, st.st_rdev)};
-	return (struct ad_stamp){.bytes = (uint64_t)st.st_size,
-				 .changed_ns = (uint64_t)st.st_mtim.tv_sec * 1000000000 +
-					       (uint64_t)st.st_mtim.tv_nsec};
+		return (struct adopt_stamp){.sectors = sectors_changed(f->from, st.st_rdev)};
+	return (struct adopt_stamp){.bytes = (uint64_t)st.st_size,
+				    .changed_ns = (uint64_t)st.st_mtim.tv_sec * 1000000000 +
+						  (uint64_t)st.st_mtim.tv_nsec};
 }
 
-int ad_check_unchanged(const struct ad_file *f, struct ad_stamp before, struct vt_fail *fail)
+int adopt_check_unchanged(const struct adopt_file *f, struct adopt_stamp before,
+			  struct vt_fail *fail)
 {
-	const struct ad_stamp now = ad_stamp_of(f);
+	const struct adopt_stamp now = adopt_stamp_of(f);
 	if (now.bytes == before.bytes && now.changed_ns == before.changed_ns &&
 	    now.sectors == before.sectors)
 		return 0;
 	return vt_fail(fail, -EBUSY, "%s was written to while it was copied", f->from);
 }
 
-static int copy(const struct ad_file *f, const char *to, struct vt_fail *fail)
+static int copy(const struct adopt_file *f, const char *to, struct vt_fail *fail)
 {
 	const char *argv[] = {CP,
 			      "--sparse=always",
@@ -74,17 +75,17 @@ static int copy(const struct ad_file *f, const char *to, struct vt_fail *fail)
 			      f->from,
 			      to,
 			      NULL};
-	const struct ad_stamp before = ad_stamp_of(f);
+	const struct adopt_stamp before = adopt_stamp_of(f);
 	int rc = vt_run(argv, COPY_MS, NULL, 0);
 	if (rc != 0)
 		return vt_fail(fail, -EIO, "cannot copy %s to %s%s%s", f->from, to,
 			       rc < 0 ? ": " : "", rc < 0 ? strerror(-rc) : "");
-	return ad_check_unchanged(f, before, fail);
+	return adopt_check_unchanged(f, before, fail);
 }
 
 /* The name stands for the original as it is now, so the copy of an older state is never taken. A
  * device has no such name. */
-static bool name_ahead(const struct adopt *a, const struct ad_file *f, char out[DIR_PATH_MAX])
+static bool name_ahead(const struct adopt *a, const struct adopt_file *f, char out[DIR_PATH_MAX])
 {
 	char name[96];
 	struct stat st;
@@ -96,12 +97,12 @@ static bool name_ahead(const struct adopt *a, const struct ad_file *f, char out[
 	return dir_join(out, a->ahead, name) == 0;
 }
 
-static bool is_ahead(const struct adopt *a, const struct ad_file *f, char path[DIR_PATH_MAX])
+static bool is_ahead(const struct adopt *a, const struct adopt_file *f, char path[DIR_PATH_MAX])
 {
 	return name_ahead(a, f, path) && access(path, F_OK) == 0;
 }
 
-static int copy_one_ahead(const struct adopt *a, const struct ad_file *f, struct vt_fail *fail)
+static int copy_one_ahead(const struct adopt *a, const struct adopt_file *f, struct vt_fail *fail)
 {
 	char whole[DIR_PATH_MAX], partial[DIR_PATH_MAX];
 	if (!name_ahead(a, f, whole) || access(whole, F_OK) == 0)
@@ -123,18 +124,19 @@ static int copy_one_ahead(const struct adopt *a, const struct ad_file *f, struct
 		   : 0;
 }
 
-int ad_copy_ahead(const struct adopt *a, struct vt_fail *fail)
+int adopt_copy_ahead(const struct adopt *a, struct vt_fail *fail)
 {
 	struct vt_fail ignored = {0};
 	int rc = create_make_store(&a->job, fail);
 	for (unsigned i = 0; i < a->files.count && rc == 0; i++)
 		rc = copy_one_ahead(a, &a->files.file[i], fail);
-	if (rc < 0 && ad_drop_copies(a, &ignored) == 0)
+	if (rc < 0 && adopt_drop_copies(a, &ignored) == 0)
 		rmdir(a->job.conf.store);
 	return rc;
 }
 
-int ad_copy(const struct adopt *a, const struct ad_file *f, const char *to, struct vt_fail *fail)
+int adopt_copy(const struct adopt *a, const struct adopt_file *f, const char *to,
+	       struct vt_fail *fail)
 {
 	char ahead[DIR_PATH_MAX];
 	return is_ahead(a, f, ahead) && rename(ahead, to) == 0 ? 0 : copy(f, to, fail);
@@ -151,7 +153,7 @@ static bool is_newer(const char *path, const char *than)
 static bool has_old_definition(struct adopt *a)
 {
 	struct vt_fail ignored = {0};
-	ad_xml_sources(a->vm.conn, a->vm.xml, a->job.conf.domain, &a->sources, &ignored);
+	adopt_xml_sources(a->vm.conn, a->vm.xml, a->job.conf.domain, &a->sources, &ignored);
 	for (unsigned i = 0; i < a->sources.count; i++)
 		if (!vt_path_inside(a->sources.source[i].path, a->job.conf.directory))
 			return true;
@@ -159,7 +161,7 @@ static bool has_old_definition(struct adopt *a)
 }
 
 /* Neither the time nor the counters of a device outlast a boot, so its data is compared. */
-static int check_copy(struct adopt *a, const struct ad_file *f, struct vt_fail *fail)
+static int check_copy(struct adopt *a, const struct adopt_file *f, struct vt_fail *fail)
 {
 	char in_unit[DIR_PATH_MAX];
 	const char *from = f->device ? f->called : f->from;
@@ -183,7 +185,7 @@ static int check_copy(struct adopt *a, const struct ad_file *f, struct vt_fail *
 			     from, in_unit);
 }
 
-int ad_check_copies(struct adopt *a, struct vt_fail *fail)
+int adopt_check_copies(struct adopt *a, struct vt_fail *fail)
 {
 	int rc = 0;
 	for (unsigned i = 0; i < a->files.count && rc == 0; i++)
@@ -191,7 +193,7 @@ int ad_check_copies(struct adopt *a, struct vt_fail *fail)
 	return rc;
 }
 
-uint64_t ad_bytes_to_copy(const struct adopt *a)
+uint64_t adopt_bytes_to_copy(const struct adopt *a)
 {
 	char ahead[DIR_PATH_MAX];
 	uint64_t bytes = 0;
@@ -201,16 +203,16 @@ uint64_t ad_bytes_to_copy(const struct adopt *a)
 	return bytes;
 }
 
-int ad_drop_copies(const struct adopt *a, struct vt_fail *fail)
+int adopt_drop_copies(const struct adopt *a, struct vt_fail *fail)
 {
 	return dir_kind(a->ahead) == DIR_ABSENT ? 0 : dir_remove_tree(a->ahead, fail);
 }
 
 /* By a relative name, which holds in the store, in the directory, and in a backup. */
-static int name_base(const struct adopt *a, const struct ad_file *f, struct vt_fail *fail)
+static int name_base(const struct adopt *a, const struct adopt_file *f, struct vt_fail *fail)
 {
 	char image[DIR_PATH_MAX], name[3 * VT_PATH_MAX], *end = name;
-	const struct ad_file *base = &a->files.file[f->below - 1];
+	const struct adopt_file *base = &a->files.file[f->below - 1];
 	for (const char *slash = f->to; (slash = strchr(slash, '/')); slash++)
 		end = stpcpy(end, "../");
 	/* QEMU takes what stands before a colon for a protocol. */
@@ -223,7 +225,7 @@ static int name_base(const struct adopt *a, const struct ad_file *f, struct vt_f
 	return 0;
 }
 
-int ad_name_bases(const struct adopt *a, struct vt_fail *fail)
+int adopt_name_bases(const struct adopt *a, struct vt_fail *fail)
 {
 	int rc = 0;
 	for (unsigned i = 0; i < a->files.count && rc == 0; i++)

@@ -8,28 +8,28 @@
 #include "commands/steps/adopt/adopt.h"
 #include "vm/disks/overlays.h"
 
-int ad_files_add(struct ad_files *all, const char *from, const char *to)
+int adopt_files_add(struct adopt_files *all, const char *from, const char *to)
 {
-	if (all->count == AD_FILES_MAX)
+	if (all->count == ADOPT_FILES_MAX)
 		return -E2BIG;
 	if (strlen(from) >= VT_PATH_MAX || strlen(to) >= VT_PATH_MAX)
 		return -ENAMETOOLONG;
 	if (all->count == all->cap) {
 		unsigned cap = all->cap ? all->cap * 2 : 16;
-		struct ad_file *more = realloc(all->file, cap * sizeof *more);
+		struct adopt_file *more = realloc(all->file, cap * sizeof *more);
 		if (!more)
 			return -ENOMEM;
 		all->file = more;
 		all->cap = cap;
 	}
-	struct ad_file *f = &all->file[all->count++];
-	*f = (struct ad_file){.copy = false};
+	struct adopt_file *f = &all->file[all->count++];
+	*f = (struct adopt_file){.copy = false};
 	snprintf(f->from, sizeof f->from, "%s", from);
 	snprintf(f->to, sizeof f->to, "%s", to);
 	return 0;
 }
 
-struct ad_file *ad_files_find(const struct ad_files *all, const char *name)
+struct adopt_file *adopt_files_find(const struct adopt_files *all, const char *name)
 {
 	char real[VT_PATH_MAX];
 	vm_real_path(name, real);
@@ -39,7 +39,7 @@ struct ad_file *ad_files_find(const struct ad_files *all, const char *name)
 	return NULL;
 }
 
-bool ad_files_any_outside(const struct ad_files *all, const char *directory)
+bool adopt_files_any_outside(const struct adopt_files *all, const char *directory)
 {
 	for (unsigned i = 0; i < all->count; i++)
 		if (!vt_path_inside(all->file[i].from, directory))

@@ -22,7 +22,7 @@ struct gathering {
 	int rc;
 };
 
-static struct ad_file *last(const struct gathering *p)
+static struct adopt_file *last(const struct gathering *p)
 {
 	return &p->a->files.file[p->a->files.count - 1];
 }
@@ -34,12 +34,12 @@ static int add(struct gathering *p, const char *from, const char *to)
 			       "a file's name contains a control character or is not UTF-8; rename "
 			       "the file: %s",
 			       from);
-	int rc = ad_files_add(&p->a->files, from, to);
+	int rc = adopt_files_add(&p->a->files, from, to);
 	if (rc == -E2BIG)
 		return vt_fail(p->fail, rc,
 			       "%s contains more than %d files, so it is not the directory of a "
 			       "single VM; choose one that does not exist yet with --directory",
-			       p->a->job.conf.directory, AD_FILES_MAX);
+			       p->a->job.conf.directory, ADOPT_FILES_MAX);
 	return rc < 0 ? vt_fail(p->fail, rc, "%s: %s", from, strerror(-rc)) : 0;
 }
 
@@ -116,7 +116,7 @@ static int add_directory(struct gathering *p)
 
 /* ---- what is outside of the directory -------------------------------------------------------- */
 
-static int measure(struct ad_file *f, const struct stat *st)
+static int measure(struct adopt_file *f, const struct stat *st)
 {
 	f->bytes = (uint64_t)st->st_blocks * 512;
 	if (!f->device)
@@ -161,11 +161,11 @@ static int add_outside(struct gathering *p, const char *what, const char *path, 
 	int rc = add_named(p, what, real, S_ISBLK(st.st_mode) ? path : real);
 	if (rc < 0)
 		return rc;
-	struct ad_file *f = last(p);
+	struct adopt_file *f = last(p);
 	f->base = base;
 	f->device = S_ISBLK(st.st_mode);
 	vt_xml_copy(f->called, sizeof f->called, f->device ? path : "");
-	f->firmware = strcmp(what, AD_LOADER) == 0;
+	f->firmware = strcmp(what, ADOPT_LOADER) == 0;
 	if ((rc = measure(f, &st)) < 0 || (rc = dir_place(real, &there)) < 0 ||
 	    (rc = dir_place(p->a->job.parent, &here)) < 0)
 		return vt_fail(p->fail, rc, "cannot look at %s: %s", real, strerror(-rc));
@@ -178,19 +178,19 @@ static int add_outside(struct gathering *p, const char *what, const char *path, 
 	return 0;
 }
 
-static int add_source(struct gathering *p, const struct ad_source *s)
+static int add_source(struct gathering *p, const struct adopt_source *s)
 {
 	char mark[DIR_PATH_MAX], real[VT_PATH_MAX];
 	struct stat st;
 	const char *domain = virDomainGetName(p->a->vm.dom);
-	ad_mark_path(p->a->vm.dom, s->what, AD_SWITCHING, mark);
+	adopt_mark_path(p->a->vm.dom, s->what, ADOPT_SWITCHING, mark);
 	if (!p->a->vm.only_planned && lstat(mark, &st) == 0)
 		return vt_fail(p->fail, -EINPROGRESS,
 			       "disk %s may be outdated, because the switch to its copy was "
 			       "interrupted; finish that with %s",
 			       s->what, VT_SHELL("vmtwin", "protect", domain));
 	int error = lstat(s->path, &st) < 0 ? errno : 0;
-	if (error == ENOENT && strcmp(s->what, AD_NVRAM) == 0) {
+	if (error == ENOENT && strcmp(s->what, ADOPT_NVRAM) == 0) {
 		int rc = add_named(p, s->what, s->path, s->path);
 		if (rc == 0)
 			last(p)->absent = true;
@@ -203,13 +203,13 @@ static int add_source(struct gathering *p, const struct ad_source *s)
 			       "%s: %s is a symbolic link; enter the path of the file itself with "
 			       "%s: %s",
 			       s->what, s->path, VT_SHELL("virsh", "edit", domain), real);
-	return ad_files_find(&p->a->files, real) ? 0 : add_outside(p, s->what, s->path, false);
+	return adopt_files_find(&p->a->files, real) ? 0 : add_outside(p, s->what, s->path, false);
 }
 
 /* ---- the images below a disk's own, and those of snapshots ----------------------------------- */
 
 /* False: it is no image of qcow2. */
-static bool read_head(const struct ad_file *f, char base[VT_PATH_MAX])
+static bool read_head(const struct adopt_file *f, char base[VT_PATH_MAX])
 {
 	struct vt_image image;
 	int fd = open(f->from, O_RDONLY | O_CLOEXEC);
@@ -221,11 +221,11 @@ static bool read_head(const struct ad_file *f, char base[VT_PATH_MAX])
 }
 
 /* Unless the name in the head of the image above will lead to the base as it is. */
-static int note_base(struct gathering *p, const struct vt_layer *l, struct ad_file *base)
+static int note_base(struct gathering *p, const struct vt_layer *l, struct adopt_file *base)
 {
 	char name[VT_PATH_MAX], meant[VT_PATH_MAX], top[DIR_PATH_MAX], wanted[DIR_PATH_MAX];
 	const char *directory = p->a->job.conf.directory;
-	struct ad_file *above = &p->a->files.file[p->above - 1];
+	struct adopt_file *above = &p->a->files.file[p->above - 1];
 	if ((vt_path_inside(above->from, directory) && vt_path_inside(base->from, directory)) ||
 	    !read_head(above, name) || dir_join(top, directory, above->to) < 0 ||
 	    dir_join(wanted, directory, base->to) < 0)
@@ -279,10 +279,10 @@ static int add_layer(struct gathering *p, const struct vt_layer *l)
 			: p->of_snapshots && l->error == ENOENT)
 		return 0;
 	int rc = check_layer(p, l);
-	if (rc == 0 && !ad_files_find(&p->a->files, l->path))
+	if (rc == 0 && !adopt_files_find(&p->a->files, l->path))
 		rc = add_outside(p, l->target[0] ? l->target : "snapshot",
 				 l->name[0] == '/' ? l->name : l->path, true);
-	struct ad_file *f = rc == 0 ? ad_files_find(&p->a->files, l->path) : NULL;
+	struct adopt_file *f = rc == 0 ? adopt_files_find(&p->a->files, l->path) : NULL;
 	if (f && l->depth > 0)
 		rc = note_base(p, l, f);
 	if (!f || rc < 0 || f->visited)
@@ -317,21 +317,21 @@ static void visit_definition(const struct def_vm *def, void *ctx)
 
 static int add_layers(struct gathering *p)
 {
-	const struct ad_visitor visitor = {visit_definition, p};
+	const struct adopt_visitor visitor = {visit_definition, p};
 	DEF_AUTO struct def_vm def = def_read(p->a->vm.xml);
 	if (!def.valid)
 		return vt_fail(p->fail, -ENOMEM, "out of memory");
 	visit_definition(&def, p);
 	p->of_snapshots = true;
-	int rc = p->rc < 0 ? p->rc : ad_snapshots_visit(&p->a->vm, visitor, p->fail);
+	int rc = p->rc < 0 ? p->rc : adopt_snapshots_visit(&p->a->vm, visitor, p->fail);
 	return p->rc < 0 ? p->rc : rc;
 }
 
-int ad_gather(struct adopt *a, struct vt_fail *fail)
+int adopt_gather(struct adopt *a, struct vt_fail *fail)
 {
 	struct gathering p = {.a = a, .fail = fail};
 	a->files.count = 0;
-	int rc = ad_xml_sources(a->vm.conn, a->vm.xml, a->job.conf.domain, &a->sources, fail);
+	int rc = adopt_xml_sources(a->vm.conn, a->vm.xml, a->job.conf.domain, &a->sources, fail);
 	if (rc == 0)
 		rc = add_directory(&p);
 	for (unsigned i = 0; i < a->sources.count && rc == 0; i++)

@@ -29,21 +29,21 @@ static int write_file(const char *path, const char *text, struct vt_fail *fail)
 	return rc < 0 ? vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc)) : 0;
 }
 
-static int below(char out[DIR_PATH_MAX], const char *dir, const struct ad_file *f)
+static int below(char out[DIR_PATH_MAX], const char *dir, const struct adopt_file *f)
 {
 	return dir_join(out, dir, f->to);
 }
 
 /* ---- 1: the files ---------------------------------------------------------------------------- */
 
-static int put(const struct adopt *a, const struct ad_file *f, struct vt_fail *fail)
+static int put(const struct adopt *a, const struct adopt_file *f, struct vt_fail *fail)
 {
 	char to[DIR_PATH_MAX];
 	int rc = below(to, a->scratch, f);
 	if (f->absent)
 		return 0;
 	if (rc == 0 && f->copy)
-		return ad_copy(a, f, to, fail);
+		return adopt_copy(a, f, to, fail);
 	if (rc == 0 && f->directory) {
 		rc = dir_make(to, 0700);
 		if (rc == 0)
@@ -74,7 +74,7 @@ static int put_together(const struct adopt *a, struct vt_fail *fail)
 	for (unsigned i = 0; i < a->files.count && rc == 0; i++)
 		rc = put(a, &a->files.file[i], fail);
 	if (rc == 0)
-		rc = ad_drop_copies(a, fail);
+		rc = adopt_drop_copies(a, fail);
 	snprintf(xml, sizeof xml, "%s/%s.xml", a->scratch, a->job.conf.domain);
 	if (rc == 0)
 		rc = write_file(xml, a->xml, fail);
@@ -98,7 +98,7 @@ static int write_list(const struct adopt *a, struct vt_fail *fail)
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	fprintf(out, "autostart\t%d\n", a->vm.autostart);
 	for (unsigned i = 0; i < a->files.count; i++) {
-		const struct ad_file *f = &a->files.file[i];
+		const struct adopt_file *f = &a->files.file[i];
 		fprintf(out, "%s\t%s\t%s\n",
 			f->device      ? "device"
 			: f->copy      ? "copy"
@@ -108,7 +108,7 @@ static int write_list(const struct adopt *a, struct vt_fail *fail)
 			f->device ? f->called : f->from, f->to);
 	}
 	for (unsigned i = 0; i < a->files.count; i++) {
-		const struct ad_file *f = &a->files.file[i];
+		const struct adopt_file *f = &a->files.file[i];
 		if (f->below)
 			fprintf(out, "base\t%u\t%u\t%s\n", i, f->below - 1,
 				a->files.file[f->below - 1].format);
@@ -120,7 +120,7 @@ static int write_list(const struct adopt *a, struct vt_fail *fail)
 }
 
 /* By the places of the two files in the list. */
-static int take_base(struct ad_files *all, const char *image, char *rest)
+static int take_base(struct adopt_files *all, const char *image, char *rest)
 {
 	const char *base = strsep(&rest, "\t");
 	unsigned long above = strtoul(image, NULL, 10), below = rest ? strtoul(base, NULL, 10) : 0;
@@ -142,10 +142,10 @@ static int take_line(struct adopt *a, char *line)
 	}
 	if (strcmp(kind, "base") == 0)
 		return take_base(&a->files, from, line);
-	int rc = line ? ad_files_add(&a->files, from, line) : -EINVAL;
+	int rc = line ? adopt_files_add(&a->files, from, line) : -EINVAL;
 	if (rc < 0)
 		return rc;
-	struct ad_file *f = &a->files.file[a->files.count - 1];
+	struct adopt_file *f = &a->files.file[a->files.count - 1];
 	f->device = strcmp(kind, "device") == 0;
 	f->copy = f->device || strcmp(kind, "copy") == 0;
 	f->absent = strcmp(kind, "absent") == 0;
@@ -190,7 +190,7 @@ static int check_originals(const struct adopt *a, struct vt_fail *fail)
 {
 	char in_unit[DIR_PATH_MAX];
 	for (unsigned i = 0; i < a->files.count; i++) {
-		const struct ad_file *f = &a->files.file[i];
+		const struct adopt_file *f = &a->files.file[i];
 		bool there = below(in_unit, a->job.data, f) == 0 &&
 			     (f->copy ? access(f->from, F_OK) == 0
 				      : f->directory || f->absent || same_file(f->from, in_unit));
@@ -209,7 +209,7 @@ static int check_originals(const struct adopt *a, struct vt_fail *fail)
 static int take_back(struct adopt *a, struct vt_fail *fail)
 {
 	int rc = dir_kind(a->job.data) == DIR_ABSENT ? 0 : check_originals(a, fail);
-	if (rc == 0 && a->vm.autostart && ad_vm_set_autostart(&a->vm, true, fail) < 0)
+	if (rc == 0 && a->vm.autostart && adopt_vm_set_autostart(&a->vm, true, fail) < 0)
 		rc = fail->code;
 	if (rc == 0 && dir_kind(a->job.data) != DIR_ABSENT) {
 		rc = drop_scratch(a, fail);
@@ -219,7 +219,7 @@ static int take_back(struct adopt *a, struct vt_fail *fail)
 	if (rc == 0)
 		rc = drop_scratch(a, fail);
 	if (rc == 0)
-		rc = ad_drop_copies(a, fail);
+		rc = adopt_drop_copies(a, fail);
 	if (rc < 0)
 		return rc;
 	unlink(a->list);
@@ -273,7 +273,7 @@ static int remove_old_names(const struct adopt *a, struct vt_fail *fail)
 {
 	char in_unit[DIR_PATH_MAX];
 	for (unsigned i = a->files.count; i-- > 0;) {
-		const struct ad_file *f = &a->files.file[i];
+		const struct adopt_file *f = &a->files.file[i];
 		int rc = 0;
 		if (f->directory)
 			rc = rmdir(f->from) < 0 && errno != ENOENT ? -errno : 0;
@@ -301,12 +301,12 @@ static int take_tpm(const struct adopt *a, struct vt_fail *fail)
 /* 0: all is done. Otherwise the next run goes on here. */
 static int finish(struct adopt *a, struct vt_fail *fail)
 {
-	const struct ad_rewrite how = {.conn = a->vm.conn,
-				       .files = &a->files,
-				       .directory = a->job.conf.directory};
-	int rc = ad_name_bases(a, fail);
-	if (rc == 0 && ad_files_any_outside(&a->files, how.directory))
-		rc = ad_snapshots_rewrite(&a->vm, &how, fail);
+	const struct adopt_rewrite how = {.conn = a->vm.conn,
+					  .files = &a->files,
+					  .directory = a->job.conf.directory};
+	int rc = adopt_name_bases(a, fail);
+	if (rc == 0 && adopt_files_any_outside(&a->files, how.directory))
+		rc = adopt_snapshots_rewrite(&a->vm, &how, fail);
 	if (rc == 0)
 		rc = save_definition(a, fail);
 	if (rc == 0)
@@ -316,7 +316,7 @@ static int finish(struct adopt *a, struct vt_fail *fail)
 	if (rc == 0)
 		rc = create_make_directory(&a->job, &a->immutable, fail);
 	if (rc == 0)
-		ad_vm_refresh_pools(&a->vm);
+		adopt_vm_refresh_pools(&a->vm);
 	if (rc == 0 && unlink(a->list) < 0)
 		rc = vt_fail(fail, -errno, "cannot remove %s: %s", a->list, strerror(errno));
 	size_t n = strlen(fail->text);
@@ -333,7 +333,7 @@ static int finish(struct adopt *a, struct vt_fail *fail)
 static int check_unused(struct adopt *a, struct vt_fail *fail)
 {
 	struct tree tree = {0};
-	int rc = ad_vm_check_off(&a->vm, fail);
+	int rc = adopt_vm_check_off(&a->vm, fail);
 	if (rc == 0)
 		rc = tree_scan_linked(&tree, a->job.data, fail);
 	if (rc == 0)
@@ -341,7 +341,7 @@ static int check_unused(struct adopt *a, struct vt_fail *fail)
 	tree_free(&tree);
 	for (unsigned i = 0; i < a->files.count && rc == 0; i++)
 		if (a->files.file[i].copy)
-			rc = ad_check_unchanged(&a->files.file[i], a->files.file[i].stamp, fail);
+			rc = adopt_check_unchanged(&a->files.file[i], a->files.file[i].stamp, fail);
 	return rc;
 }
 
@@ -349,7 +349,7 @@ static int prepare(struct adopt *a, struct vt_fail *fail)
 {
 	for (unsigned i = 0; i < a->files.count; i++)
 		if (a->files.file[i].copy)
-			a->files.file[i].stamp = ad_stamp_of(&a->files.file[i]);
+			a->files.file[i].stamp = adopt_stamp_of(&a->files.file[i]);
 	int rc = create_make_store(&a->job, fail);
 	if (rc == 0)
 		rc = put_together(a, fail);
@@ -361,18 +361,18 @@ static int prepare(struct adopt *a, struct vt_fail *fail)
 		vt_fail(fail, rc, "cannot rename %s to %s: %s", a->scratch, a->job.data,
 			strerror(-rc));
 	if (rc == 0)
-		rc = ad_vm_set_autostart(&a->vm, false, fail);
+		rc = adopt_vm_set_autostart(&a->vm, false, fail);
 	return rc == 0 ? check_unused(a, fail) : rc;
 }
 
-int ad_make(struct adopt *a, struct vt_fail *fail)
+int adopt_make(struct adopt *a, struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
 	int rc = prepare(a, fail);
 	if (rc == 0)
 		rc = vt_unitconf_save(&a->job.conf, NULL, a->job.unit_dir, fail);
 	if (rc == 0) {
-		rc = ad_vm_define(&a->vm, a->xml, fail);
+		rc = adopt_vm_define(&a->vm, a->xml, fail);
 		if (rc == 0)
 			return finish(a, fail);
 		const char *file = VT_UNIT_FILE(a->job.unit_dir, a->job.conf.name);
@@ -389,7 +389,7 @@ int ad_make(struct adopt *a, struct vt_fail *fail)
 	return rc;
 }
 
-int ad_recover(struct adopt *a, struct vt_fail *fail)
+int adopt_recover(struct adopt *a, struct vt_fail *fail)
 {
 	char xml_path[DIR_PATH_MAX + sizeof a->job.conf.domain + 8];
 	struct vm_saved saved = {.intact = false};
@@ -406,7 +406,7 @@ int ad_recover(struct adopt *a, struct vt_fail *fail)
 		return rc;
 	}
 	if (rc == 0)
-		rc = ad_check_copies(a, fail);
+		rc = adopt_check_copies(a, fail);
 	snprintf(xml_path, sizeof xml_path, "%s/%s.xml", a->job.data, a->job.conf.domain);
 	char *xml = rc == 0 ? malloc(VM_FILE_MAX) : NULL;
 	if (rc == 0)
@@ -417,7 +417,7 @@ int ad_recover(struct adopt *a, struct vt_fail *fail)
 	if (rc == 0 &&
 	    !saved
 		 .intact) /* else libvirt has it already, and may have been told of changes since */
-		rc = ad_vm_define(&a->vm, xml, fail);
+		rc = adopt_vm_define(&a->vm, xml, fail);
 	vm_saved_free(&saved);
 	free(xml);
 	if (rc == 0)

@@ -23,14 +23,14 @@ static int find_parent(const struct adopt *a, char parent[DIR_PATH_MAX], struct 
 {
 	char image[VT_PATH_MAX];
 	struct stat st;
-	struct ad_sources *all = malloc(sizeof *all);
+	struct adopt_sources *all = malloc(sizeof *all);
 	if (!all)
 		return vt_fail(fail, -ENOMEM, "out of memory");
-	int rc = ad_xml_sources(a->vm.conn, a->vm.xml, virDomainGetName(a->vm.dom), all, fail);
+	int rc = adopt_xml_sources(a->vm.conn, a->vm.xml, virDomainGetName(a->vm.dom), all, fail);
 	vm_real_path(IMAGES_DIR, parent);
-	for (const struct ad_source *s = all->source; rc == 0 && s < all->source + all->count;
+	for (const struct adopt_source *s = all->source; rc == 0 && s < all->source + all->count;
 	     s++) {
-		if (strcmp(s->what, AD_NVRAM) == 0 || strcmp(s->what, AD_LOADER) == 0)
+		if (strcmp(s->what, ADOPT_NVRAM) == 0 || strcmp(s->what, ADOPT_LOADER) == 0)
 			break;
 		if (stat(s->path, &st) < 0) {
 			rc = vt_fail(fail, -errno, "disk %s: %s: %s", s->what, s->path,
@@ -45,8 +45,8 @@ static int find_parent(const struct adopt *a, char parent[DIR_PATH_MAX], struct 
 	return rc;
 }
 
-int ad_plan_directory(const struct adopt *a, const char *given, const char *unit,
-		      char out[VT_PATH_MAX], struct vt_fail *fail)
+int adopt_plan_directory(const struct adopt *a, const char *given, const char *unit,
+			 char out[VT_PATH_MAX], struct vt_fail *fail)
 {
 	char parent[DIR_PATH_MAX];
 	int rc = find_parent(a, parent, fail);
@@ -65,14 +65,14 @@ int ad_plan_directory(const struct adopt *a, const char *given, const char *unit
 		   : vt_fail(fail, -ENAMETOOLONG, "the path of its directory is too long");
 }
 
-int ad_plan_paths(struct adopt *a)
+int adopt_plan_paths(struct adopt *a)
 {
 	const char *store = a->job.conf.store;
 	dir_parent(a->job.parent, a->job.conf.directory);
 	dir_parent(a->job.base, store);
 	return dir_join(a->job.meta, store, "meta") | dir_join(a->job.meta_new, store, "meta.new") |
 	       dir_join(a->job.data, store, "data") | dir_join(a->scratch, store, "adopting.data") |
-	       dir_join(a->list, store, "adopting") | dir_join(a->ahead, store, AD_AHEAD);
+	       dir_join(a->list, store, "adopting") | dir_join(a->ahead, store, ADOPT_AHEAD);
 }
 
 /* ---- what is in the way ---------------------------------------------------------------------- */
@@ -81,7 +81,7 @@ int ad_plan_paths(struct adopt *a)
 static int check_checkpoints(const struct adopt *a, struct vt_fail *fail)
 {
 	const char *domain = a->job.conf.domain;
-	if (!ad_files_any_outside(&a->files, a->job.conf.directory) ||
+	if (!adopt_files_any_outside(&a->files, a->job.conf.directory) ||
 	    virDomainSnapshotNum(a->vm.dom, 0) <= 0 ||
 	    virDomainListAllCheckpoints(a->vm.dom, NULL, 0) <= 0)
 		return 0;
@@ -96,7 +96,7 @@ static int check_checkpoints(const struct adopt *a, struct vt_fail *fail)
 static int check_space(const struct adopt *a, struct vt_fail *fail)
 {
 	struct vt_space space;
-	uint64_t need = ad_bytes_to_copy(a);
+	uint64_t need = adopt_bytes_to_copy(a);
 	if (!vt_space_at(a->job.parent, &space) || vt_space_fits(&space, need))
 		return 0;
 	return vt_fail(fail, -ENOSPC,
@@ -121,7 +121,7 @@ static void note_left_behind(void *ctx, const char *text)
  * hours of copying. */
 static int check_in_use(const struct adopt *a, struct vt_fail *fail)
 {
-	const struct ad_files *all = &a->files;
+	const struct adopt_files *all = &a->files;
 	struct stat st;
 	int rc = 0;
 	for (unsigned i = 0; i < all->count && rc == 0; i++) {
@@ -142,14 +142,14 @@ static int check_in_use(const struct adopt *a, struct vt_fail *fail)
 		   : tree_check_unused(&a->job.tree, a->job.conf.directory, fail);
 }
 
-int ad_plan(struct adopt *a, struct vt_fail *fail)
+int adopt_plan(struct adopt *a, struct vt_fail *fail)
 {
 	size_t len = 0;
 	int rc = create_check(&a->job, fail);
 	if (rc == 0)
-		rc = ad_gather(a, fail);
+		rc = adopt_gather(a, fail);
 	if (rc == 0)
-		rc = ad_vm_check_files_unshared(&a->vm, &a->files, fail);
+		rc = adopt_vm_check_files_unshared(&a->vm, &a->files, fail);
 	if (rc == 0)
 		rc = check_checkpoints(a, fail);
 	if (rc == 0 && !a->vm.only_planned)
@@ -161,23 +161,24 @@ int ad_plan(struct adopt *a, struct vt_fail *fail)
 	FILE *out = open_memstream(&a->changes, &len);
 	if (out) {
 		const char *directory = a->job.conf.directory;
-		const struct ad_rewrite how = {a->vm.conn, &a->files, directory, note_change, out};
-		a->xml = ad_xml_rewrite(a->vm.xml, &how);
-		ad_xml_left_behind(a->vm.conn, a->vm.xml, directory, note_left_behind, out);
+		const struct adopt_rewrite how = {a->vm.conn, &a->files, directory, note_change,
+						  out};
+		a->xml = adopt_xml_rewrite(a->vm.xml, &how);
+		adopt_xml_left_behind(a->vm.conn, a->vm.xml, directory, note_left_behind, out);
 		fclose(out);
 	}
 	return a->xml ? 0 : vt_fail(fail, -ENOMEM, "out of memory");
 }
 
-void ad_plan_outline(const struct adopt *a, struct adopt_outline *out)
+void adopt_plan_outline(const struct adopt *a, struct adopt_outline *out)
 {
-	*out = (struct adopt_outline){.conf = a->job.conf, .copied_bytes = ad_bytes_to_copy(a)};
+	*out = (struct adopt_outline){.conf = a->job.conf, .copied_bytes = adopt_bytes_to_copy(a)};
 	for (unsigned i = 0; i < a->files.count; i++) {
 		out->all_bytes += a->files.file[i].bytes;
 		out->has_bases |= a->files.file[i].base && !a->files.file[i].device;
 	}
 	for (unsigned i = 0; i < a->sources.count; i++) {
-		const struct ad_file *f = ad_files_find(&a->files, a->sources.source[i].path);
+		const struct adopt_file *f = adopt_files_find(&a->files, a->sources.source[i].path);
 		if (!f || !f->copy || !f->visited)
 			continue;
 		struct adopt_disk *disk = &out->disk[out->disks++];
@@ -187,7 +188,7 @@ void ad_plan_outline(const struct adopt *a, struct adopt_outline *out)
 	}
 }
 
-static void print_tpm(const struct ad_vm *vm)
+static void print_tpm(const struct adopted_vm *vm)
 {
 	char uuid[VIR_UUID_STRING_BUFLEN] = "", place[VT_PATH_MAX];
 	if (virDomainGetUUIDString(vm->dom, uuid) == 0 && vt_tpm_place(place, uuid) == 0 &&
@@ -196,14 +197,14 @@ static void print_tpm(const struct ad_vm *vm)
 		       place);
 }
 
-void ad_plan_print(const struct adopt *a)
+void adopt_plan_print(const struct adopt *a)
 {
 	const struct vt_unitconf *c = &a->job.conf;
 	if (!a->xml)
 		return; /* an earlier run's plan is being finished */
 	printf("%s becomes the unit %s, in the directory %s:\n", c->domain, c->name, c->directory);
 	for (unsigned i = 0; i < a->files.count; i++) {
-		const struct ad_file *f = &a->files.file[i];
+		const struct adopt_file *f = &a->files.file[i];
 		if (f->absent)
 			continue;
 		if (f->base)
@@ -243,9 +244,9 @@ void ad_plan_print(const struct adopt *a)
 	fflush(stdout);
 }
 
-void ad_plan_free(struct adopt *a)
+void adopt_plan_free(struct adopt *a)
 {
-	ad_vm_close(&a->vm);
+	adopt_vm_close(&a->vm);
 	tree_free(&a->job.tree);
 	free(a->files.file);
 	free(a->xml);

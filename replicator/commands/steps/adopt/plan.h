@@ -10,20 +10,20 @@
  * the VM's first image if it is named after the VM or the unit; or else a directory named `unit`
  * beside that image. Returns 0, or a negative errno with `fail` set.
  */
-int ad_plan_directory(const struct adopt *a, const char *given, const char *unit,
-		      char out[VT_PATH_MAX], struct vt_fail *fail);
+int adopt_plan_directory(const struct adopt *a, const char *given, const char *unit,
+			 char out[VT_PATH_MAX], struct vt_fail *fail);
 /* Fills in the paths in `a` that follow from a->job.conf. Returns 0, or -ENAMETOOLONG. */
-int ad_plan_paths(struct adopt *a);
+int adopt_plan_paths(struct adopt *a);
 /*
  * Checks for everything that could prevent the adoption, and fills a->files, a->xml and a->changes.
  * Returns 0, or a negative errno with the reason and the remedy in `fail`.
  */
-int ad_plan(struct adopt *a, struct vt_fail *fail);
-/* Fills `out` with the summary of the plan that ad_plan() has made. */
-void ad_plan_outline(const struct adopt *a, struct adopt_outline *out);
+int adopt_plan(struct adopt *a, struct vt_fail *fail);
+/* Fills `out` with the summary of the plan that adopt_plan() has made. */
+void adopt_plan_outline(const struct adopt *a, struct adopt_outline *out);
 /* Prints the plan on standard output. Prints nothing if an earlier run is only being finished. */
-void ad_plan_print(const struct adopt *a);
+void adopt_plan_print(const struct adopt *a);
 /* Closes the connection to libvirt and frees what `a` holds, but not `a` itself. */
-void ad_plan_free(struct adopt *a);
+void adopt_plan_free(struct adopt *a);
 
 #endif

@@ -69,7 +69,7 @@ static int check_cluster(const struct destroy_job *j, struct vt_fail *fail)
 
 /* Changed here by virsh edit, say, since the unit's was saved: the rule by which the cluster would
  * start the VM too (ra/vm/definition/definition.c). */
-static bool is_changed(const struct destroy_job *j, const char *files, const struct ad_vm *vm,
+static bool is_changed(const struct destroy_job *j, const char *files, const struct adopted_vm *vm,
 		       const char *text)
 {
 	char host[VT_HOST_NAME_MAX + 1];
@@ -87,14 +87,14 @@ static bool is_changed(const struct destroy_job *j, const char *files, const str
 static int define(const struct destroy_job *j, const char *files, const char *xml,
 		  struct release *r, struct vt_fail *fail)
 {
-	struct ad_vm vm = {.conn = NULL};
-	int rc = ad_vm_open(&vm, URI, j->conf.domain, fail);
+	struct adopted_vm vm = {.conn = NULL};
+	int rc = adopt_vm_open(&vm, URI, j->conf.domain, fail);
 	if (rc == -ENOENT && xml[0])
 		rc = 0;
 	r->changed = rc == 0 && vm.xml && is_changed(j, files, &vm, xml);
 	if (rc == 0 && !r->dry_run && xml[0] && !r->changed)
-		rc = ad_vm_define(&vm, xml, fail);
-	ad_vm_close(&vm);
+		rc = adopt_vm_define(&vm, xml, fail);
+	adopt_vm_close(&vm);
 	return rc;
 }
 

@@ -10,7 +10,7 @@
 typedef int (*snapshot_step)(virDomainSnapshotPtr snapshot, const char *xml, const void *ctx,
 			     struct vt_fail *fail);
 
-static int for_each(const struct ad_vm *vm, snapshot_step step, const void *ctx,
+static int for_each(const struct adopted_vm *vm, snapshot_step step, const void *ctx,
 		    struct vt_fail *fail)
 {
 	virDomainSnapshotPtr *all = NULL;
@@ -36,7 +36,7 @@ static int for_each(const struct ad_vm *vm, snapshot_step step, const void *ctx,
 static int visit(virDomainSnapshotPtr snapshot, const char *xml, const void *ctx,
 		 struct vt_fail *fail)
 {
-	const struct ad_visitor *visitor = ctx;
+	const struct adopt_visitor *visitor = ctx;
 	DEF_AUTO struct def_vm def = def_read_snapshot(xml);
 	if (!def.valid)
 		return vt_fail(fail, -EINVAL, "the XML of the snapshot %s cannot be read",
@@ -45,7 +45,8 @@ static int visit(virDomainSnapshotPtr snapshot, const char *xml, const void *ctx
 	return 0;
 }
 
-int ad_snapshots_visit(const struct ad_vm *vm, struct ad_visitor visitor, struct vt_fail *fail)
+int adopt_snapshots_visit(const struct adopted_vm *vm, struct adopt_visitor visitor,
+			  struct vt_fail *fail)
 {
 	return for_each(vm, visit, &visitor, fail);
 }
@@ -58,7 +59,7 @@ static int rewrite(virDomainSnapshotPtr snapshot, const char *xml, const void *c
 	unsigned flags = VIR_DOMAIN_SNAPSHOT_CREATE_REDEFINE;
 	if (virDomainSnapshotIsCurrent(snapshot, 0) == 1)
 		flags |= VIR_DOMAIN_SNAPSHOT_CREATE_CURRENT;
-	char *fresh = ad_xml_rewrite(xml, ctx);
+	char *fresh = adopt_xml_rewrite(xml, ctx);
 	if (!fresh)
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	virDomainSnapshotPtr made = virDomainSnapshotCreateXML(dom, fresh, flags);
@@ -74,7 +75,8 @@ static int rewrite(virDomainSnapshotPtr snapshot, const char *xml, const void *c
 	return 0;
 }
 
-int ad_snapshots_rewrite(const struct ad_vm *vm, const struct ad_rewrite *how, struct vt_fail *fail)
+int adopt_snapshots_rewrite(const struct adopted_vm *vm, const struct adopt_rewrite *how,
+			    struct vt_fail *fail)
 {
 	return for_each(vm, rewrite, how, fail);
 }

@@ -26,7 +26,7 @@ static int libvirt_fail(struct vt_fail *fail, const char *doing)
 	return vt_fail(fail, -EIO, "%s: %s", doing, virGetLastErrorMessage());
 }
 
-int ad_vm_check_off(const struct ad_vm *vm, struct vt_fail *fail)
+int adopt_vm_check_off(const struct adopted_vm *vm, struct vt_fail *fail)
 {
 	const char *name = virDomainGetName(vm->dom);
 	int active = virDomainIsActive(vm->dom);
@@ -37,7 +37,7 @@ int ad_vm_check_off(const struct ad_vm *vm, struct vt_fail *fail)
 		      : 0;
 }
 
-int ad_vm_open(struct ad_vm *vm, const char *uri, const char *domain, struct vt_fail *fail)
+int adopt_vm_open(struct adopted_vm *vm, const char *uri, const char *domain, struct vt_fail *fail)
 {
 	vm->uri = uri;
 	virSetErrorFunc(NULL, quiet);
@@ -58,7 +58,7 @@ int ad_vm_open(struct ad_vm *vm, const char *uri, const char *domain, struct vt_
 		return vt_fail(fail, -EINVAL,
 			       "the VM is transient, which means that libvirt forgets it when it "
 			       "stops; define it first: virsh define FILE.xml");
-	int rc = vm->only_planned ? 0 : ad_vm_check_off(vm, fail);
+	int rc = vm->only_planned ? 0 : adopt_vm_check_off(vm, fail);
 	if (rc != 0)
 		return rc;
 	if (virDomainHasManagedSaveImage(vm->dom, 0) == 1)
@@ -74,24 +74,24 @@ int ad_vm_open(struct ad_vm *vm, const char *uri, const char *domain, struct vt_
 	return 0;
 }
 
-void ad_vm_close(struct ad_vm *vm)
+void adopt_vm_close(struct adopted_vm *vm)
 {
 	free(vm->xml);
 	if (vm->dom)
 		virDomainFree(vm->dom);
 	if (vm->conn)
 		virConnectClose(vm->conn);
-	*vm = (struct ad_vm){.conn = NULL};
+	*vm = (struct adopted_vm){.conn = NULL};
 }
 
-int ad_vm_set_autostart(const struct ad_vm *vm, bool on, struct vt_fail *fail)
+int adopt_vm_set_autostart(const struct adopted_vm *vm, bool on, struct vt_fail *fail)
 {
 	return virDomainSetAutostart(vm->dom, on) == 0
 		   ? 0
 		   : libvirt_fail(fail, "libvirt could not change the VM's autostart");
 }
 
-int ad_vm_define(struct ad_vm *vm, const char *xml, struct vt_fail *fail)
+int adopt_vm_define(struct adopted_vm *vm, const char *xml, struct vt_fail *fail)
 {
 	virDomainPtr dom = virDomainDefineXML(vm->conn, xml);
 	if (!dom)
@@ -101,15 +101,16 @@ int ad_vm_define(struct ad_vm *vm, const char *xml, struct vt_fail *fail)
 	return 0;
 }
 
-void ad_mark_path(virDomainPtr dom, const char *target, enum ad_mark mark, char out[DIR_PATH_MAX])
+void adopt_mark_path(virDomainPtr dom, const char *target, enum adopt_mark mark,
+		     char out[DIR_PATH_MAX])
 {
 	char uuid[VIR_UUID_STRING_BUFLEN] = "";
 	virDomainGetUUIDString(dom, uuid);
 	snprintf(out, DIR_PATH_MAX, VT_EVENTS_DIR "/%s-%s-%.63s",
-		 mark == AD_COPYING ? "copying" : "switching", uuid, target);
+		 mark == ADOPT_COPYING ? "copying" : "switching", uuid, target);
 }
 
-void ad_vm_refresh_pools(const struct ad_vm *vm)
+void adopt_vm_refresh_pools(const struct adopted_vm *vm)
 {
 	virStoragePoolPtr *all = NULL;
 	int n = virConnectListAllStoragePools(vm->conn, &all,
@@ -127,14 +128,14 @@ void ad_vm_refresh_pools(const struct ad_vm *vm)
 
 struct other {
 	virDomainPtr dom;
-	const struct ad_files *files;
+	const struct adopt_files *files;
 	char top[VT_PATH_MAX]; /* the image of the disk that is being visited */
 	struct vt_fail *fail;
 	int rc;
 };
 
 /* By its inode: a bind mount gives a file a second path. */
-static const struct ad_file *find_file(const struct ad_files *files, const char *path)
+static const struct adopt_file *find_file(const struct adopt_files *files, const char *path)
 {
 	struct stat theirs, ours;
 	if (stat(path, &theirs) != 0)
@@ -154,7 +155,7 @@ static void inspect_layer(struct other *o, const struct vt_layer *l)
 		return;
 	if (vt_layer_is_top(l))
 		vt_xml_copy(o->top, sizeof o->top, l->path[0] ? l->path : l->name);
-	const struct ad_file *f = find_file(o->files, l->path);
+	const struct adopt_file *f = find_file(o->files, l->path);
 	if (f)
 		o->rc = vt_fail(o->fail, -EBUSY,
 				"%s is also used by the VM '%s', for its disk %s; while that VM is "
@@ -185,7 +186,7 @@ static void inspect_xml(struct other *o, unsigned flags)
 }
 
 /* What it would start with, and what it runs with. */
-static int inspect_domain(const struct ad_files *files, virDomainPtr dom, struct vt_fail *fail)
+static int inspect_domain(const struct adopt_files *files, virDomainPtr dom, struct vt_fail *fail)
 {
 	struct other o = {.dom = dom, .files = files, .fail = fail};
 	inspect_xml(&o, VIR_DOMAIN_XML_INACTIVE);
@@ -194,8 +195,8 @@ static int inspect_domain(const struct ad_files *files, virDomainPtr dom, struct
 	return o.rc;
 }
 
-int ad_vm_check_files_unshared(const struct ad_vm *vm, const struct ad_files *files,
-			       struct vt_fail *fail)
+int adopt_vm_check_files_unshared(const struct adopted_vm *vm, const struct adopt_files *files,
+				  struct vt_fail *fail)
 {
 	virDomainPtr *all = NULL;
 	int n = virConnectListAllDomains(vm->conn, &all, 0), rc = 0;

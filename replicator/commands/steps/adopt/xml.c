@@ -14,9 +14,9 @@
 #include "commands/steps/adopt/adopt.h"
 #include "vm/definition/tuning.h"
 
-static void report_note(ad_note note, void *ctx, const char *fmt, ...)
+static void report_note(adopt_note note, void *ctx, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
-static void report_note(ad_note note, void *ctx, const char *fmt, ...)
+static void report_note(adopt_note note, void *ctx, const char *fmt, ...)
 {
 	char text[3 * VT_PATH_MAX];
 	va_list ap;
@@ -30,15 +30,15 @@ static void report_note(ad_note note, void *ctx, const char *fmt, ...)
 
 /* ---- which files ----------------------------------------------------------------------------- */
 
-static int add_source(struct ad_sources *out, const char *what, const char *path,
+static int add_source(struct adopt_sources *out, const char *what, const char *path,
 		      struct vt_fail *fail)
 {
-	if (out->count == AD_SOURCES_MAX)
-		return vt_fail(fail, -E2BIG, "the VM has more than %d disks", AD_SOURCES_MAX);
+	if (out->count == ADOPT_SOURCES_MAX)
+		return vt_fail(fail, -E2BIG, "the VM has more than %d disks", ADOPT_SOURCES_MAX);
 	if (strlen(path) >= VT_PATH_MAX || path[0] != '/')
 		return vt_fail(fail, -EINVAL, "%s: the path %.200s is too long, or not absolute",
 			       what, path);
-	struct ad_source *s = &out->source[out->count++];
+	struct adopt_source *s = &out->source[out->count++];
 	vt_xml_copy(s->what, sizeof s->what, what);
 	vt_xml_copy(s->path, sizeof s->path, path);
 	return 0;
@@ -55,7 +55,7 @@ static bool is_shared_here_only(const struct vt_layer *l)
 struct taker {
 	virConnectPtr conn;
 	const char *name;
-	struct ad_sources *out;
+	struct adopt_sources *out;
 	struct vt_fail *fail;
 };
 
@@ -101,7 +101,7 @@ static int take_disk(const struct taker *t, const struct vt_layer *l)
 	return take_source(t, l);
 }
 
-static int take_nvram(const struct def_vm *def, const char *name, struct ad_sources *out,
+static int take_nvram(const struct def_vm *def, const char *name, struct adopt_sources *out,
 		      struct vt_fail *fail)
 {
 	const char *type = def->nvram.type, *path = def->nvram.place;
@@ -110,11 +110,11 @@ static int take_nvram(const struct def_vm *def, const char *name, struct ad_sour
 			       "the VM's <nvram> has the type '%s', but only files are mirrored; "
 			       "change it with %s",
 			       type, VT_SHELL("virsh", "edit", name));
-	return path[0] ? add_source(out, AD_NVRAM, path, fail) : 0;
+	return path[0] ? add_source(out, ADOPT_NVRAM, path, fail) : 0;
 }
 
-int ad_xml_sources(virConnectPtr conn, const char *xml, const char *name, struct ad_sources *out,
-		   struct vt_fail *fail)
+int adopt_xml_sources(virConnectPtr conn, const char *xml, const char *name,
+		      struct adopt_sources *out, struct vt_fail *fail)
 {
 	struct taker t = {.conn = conn, .name = name, .out = out, .fail = fail};
 	DEF_AUTO struct def_vm def = def_read(xml);
@@ -131,12 +131,12 @@ int ad_xml_sources(virConnectPtr conn, const char *xml, const char *name, struct
 	if (rc == 0)
 		rc = take_nvram(&def, name, out, fail);
 	if (rc == 0 && def.written_loader[0])
-		rc = add_source(out, AD_LOADER, def.written_loader, fail);
+		rc = add_source(out, ADOPT_LOADER, def.written_loader, fail);
 	return rc;
 }
 
-void ad_xml_left_behind(virConnectPtr conn, const char *xml, const char *directory, ad_note note,
-			void *ctx)
+void adopt_xml_left_behind(virConnectPtr conn, const char *xml, const char *directory,
+			   adopt_note note, void *ctx)
 {
 	DEF_AUTO struct def_vm def = def_read(xml);
 	struct vt_walk walk = vt_layers_of(&def, vt_disks_with_volumes(conn, directory, directory));
@@ -156,10 +156,10 @@ void ad_xml_left_behind(virConnectPtr conn, const char *xml, const char *directo
 /* ---- the new definition ---------------------------------------------------------------------- */
 
 /* False: the file stays where it is, and as it is named. what: for the note; "": none. */
-static bool find_new(const struct ad_rewrite *how, const char *what, const char *path,
+static bool find_new(const struct adopt_rewrite *how, const char *what, const char *path,
 		     char out[DIR_PATH_MAX])
 {
-	const struct ad_file *f = ad_files_find(how->files, path);
+	const struct adopt_file *f = adopt_files_find(how->files, path);
 	if (!f || dir_join(out, how->directory, f->to) < 0)
 		return false;
 	if (what[0] && strcmp(out, path) != 0)
@@ -168,7 +168,7 @@ static bool find_new(const struct ad_rewrite *how, const char *what, const char 
 }
 
 /* n: a disk, a backing file or an NVRAM. False: it names nothing that comes into the unit. */
-static bool rewrite_source(const struct ad_rewrite *how, xmlNode *n)
+static bool rewrite_source(const struct adopt_rewrite *how, xmlNode *n)
 {
 	static const char *const of_others[] = {"dev", "pool", "volume", "mode"};
 	char path[VT_PATH_MAX], next[DIR_PATH_MAX];
@@ -177,7 +177,7 @@ static bool rewrite_source(const struct ad_rewrite *how, xmlNode *n)
 	const char *target = vt_xml_attr(vt_xml_child(n, "target"), "dev");
 	vt_xml_copy(path, sizeof path, file[0] ? file : vt_xml_attr(source, "dev"));
 	if ((pool[0] && !vt_volume_path(how->conn, pool, vt_xml_attr(source, "volume"), path)) ||
-	    !find_new(how, vt_xml_is(n, AD_NVRAM) ? AD_NVRAM : target, path, next))
+	    !find_new(how, vt_xml_is(n, ADOPT_NVRAM) ? ADOPT_NVRAM : target, path, next))
 		return false;
 	if (!file[0])
 		vt_xml_set(n, "type", "file");
@@ -187,7 +187,7 @@ static bool rewrite_source(const struct ad_rewrite *how, xmlNode *n)
 	return true;
 }
 
-static void rewrite_driver(const struct ad_rewrite *how, const struct def_vm *def, xmlNode *n)
+static void rewrite_driver(const struct adopt_rewrite *how, const struct def_vm *def, xmlNode *n)
 {
 	for (const struct def_disk *d = def->disks; d; d = d->next) {
 		if (d->image.node != n || !d->own)
@@ -204,7 +204,7 @@ static void rewrite_driver(const struct ad_rewrite *how, const struct def_vm *de
 	}
 }
 
-static void rewrite_firmware(const struct ad_rewrite *how, xmlNode *os, const char *what,
+static void rewrite_firmware(const struct adopt_rewrite *how, xmlNode *os, const char *what,
 			     const char *path)
 {
 	char next[DIR_PATH_MAX];
@@ -218,7 +218,7 @@ static void rewrite_firmware(const struct ad_rewrite *how, xmlNode *os, const ch
 }
 
 /* def: the domain that n is in. A snapshot has up to two. */
-static void rewrite_node(const struct ad_rewrite *how, const struct def_vm *def, xmlNode *n)
+static void rewrite_node(const struct adopt_rewrite *how, const struct def_vm *def, xmlNode *n)
 {
 	char next[DIR_PATH_MAX];
 	if (n->type != XML_ELEMENT_NODE || vt_xml_is(n, "metadata"))
@@ -227,12 +227,13 @@ static void rewrite_node(const struct ad_rewrite *how, const struct def_vm *def,
 	    def_of(vt_xml_is(n, "domain") || vt_xml_is(n, "inactiveDomain") ? n : NULL);
 	def = inner.valid || !def ? &inner : def;
 	if (vt_xml_is(n, "os")) {
-		rewrite_firmware(how, n, AD_NVRAM, def->nvram.place);
-		rewrite_firmware(how, n, AD_LOADER, def->written_loader);
+		rewrite_firmware(how, n, ADOPT_NVRAM, def->nvram.place);
+		rewrite_firmware(how, n, ADOPT_LOADER, def->written_loader);
 	} else if (vt_xml_is(n, "memory")) {
 		if (find_new(how, "", vt_xml_attr(n, "file"), next))
 			vt_xml_set(n, "file", next);
-	} else if (vt_xml_is(n, "disk") || vt_xml_is(n, "backingStore") || vt_xml_is(n, AD_NVRAM)) {
+	} else if (vt_xml_is(n, "disk") || vt_xml_is(n, "backingStore") ||
+		   vt_xml_is(n, ADOPT_NVRAM)) {
 		if (rewrite_source(how, n))
 			rewrite_driver(how, def, n);
 	}
@@ -240,7 +241,7 @@ static void rewrite_node(const struct ad_rewrite *how, const struct def_vm *def,
 		rewrite_node(how, def, child);
 }
 
-char *ad_xml_rewrite(const char *xml, const struct ad_rewrite *how)
+char *adopt_xml_rewrite(const char *xml, const struct adopt_rewrite *how)
 {
 	xmlDoc *doc = vt_xml_read(xml);
 	if (!doc)

@@ -19,7 +19,7 @@ static void idle(void *ctx)
 	resync_step(path);
 }
 
-static void closed(struct vr_op *op, int res, bool more)
+static void closed(struct ring_op *op, int res, bool more)
 {
 	(void)op, (void)res, (void)more;
 }
@@ -27,19 +27,19 @@ static void closed(struct vr_op *op, int res, bool more)
 /* In a thread of the ring's. */
 static void end_file(void *ctx, int fd)
 {
-	static struct vr_op nobody = {.done = closed};
+	static struct ring_op nobody = {.done = closed};
 	const struct data_path *path = ctx;
-	struct io_uring_sqe *sqe = vr_sqe(path->ring);
+	struct io_uring_sqe *sqe = ring_sqe(path->ring);
 	io_uring_prep_close(sqe, fd);
 	io_uring_sqe_set_flags(sqe, IOSQE_ASYNC);
-	vr_attach(sqe, &nobody);
+	ring_attach(sqe, &nobody);
 }
 
 static void free_path(struct data_path *path)
 {
 	if (path->store)
-		vs_on_end(path->store, NULL, NULL); /* nobody runs the ring any more */
-	vs_close(path->store);
+		store_on_end(path->store, NULL, NULL); /* nobody runs the ring any more */
+	store_close(path->store);
 	data_path_free_parts(path);
 	free(path);
 }
@@ -57,7 +57,7 @@ static int copy_config(struct data_path *path, const struct data_path_config *co
 	return 0;
 }
 
-int data_path_open(struct data_path **out, struct vr_ring *ring, struct vp_pool *pool,
+int data_path_open(struct data_path **out, struct ring *ring, struct pool *pool,
 		   const struct data_path_config *config, const struct path_events *events,
 		   struct vt_fail *fail)
 {
@@ -73,10 +73,10 @@ int data_path_open(struct data_path **out, struct vr_ring *ring, struct vp_pool 
 	if (rc >= 0 && data_path_open_parts(path) < 0)
 		rc = vt_fail(fail, -ENOMEM, "unit %s: no memory", config->unit);
 	if (rc >= 0)
-		rc = vs_open(&path->store, path->unit, path->data_dir, fail);
+		rc = store_open(&path->store, path->unit, path->data_dir, fail);
 	if (rc >= 0) {
-		vs_on_end(path->store, end_file, path);
-		vs_on_crowd(path->store, path_flush_aside, path);
+		store_on_end(path->store, end_file, path);
+		store_on_crowd(path->store, path_flush_aside, path);
 		rc = front_open(path, config->mount_dir, fail);
 	}
 	if (rc < 0) {
@@ -84,7 +84,7 @@ int data_path_open(struct data_path **out, struct vr_ring *ring, struct vp_pool 
 		return rc;
 	}
 	changes_attach(path, config->changes);
-	vr_on_idle(ring, idle, path);
+	ring_on_idle(ring, idle, path);
 	*out = path;
 	return 0;
 }
@@ -113,10 +113,10 @@ void data_path_close(struct data_path *path)
 	front_close(path);
 	uint64_t until = vt_boottime_ns() + CLOSE_WAIT_NS;
 	while ((path_ops_in_use(path) || changes_writing(path)) && vt_boottime_ns() < until)
-		if (vr_step(path->ring, until) < 0)
+		if (ring_step(path->ring, until) < 0)
 			break;
 	data_path_stop_parts(path);
-	vr_on_idle(path->ring, NULL, path);
+	ring_on_idle(path->ring, NULL, path);
 	if (path_ops_in_use(path) || changes_writing(path))
 		return; /* a disk that never answers: leaking is safe, freeing is not (S7) */
 	changes_close(path, !path->disk_error);

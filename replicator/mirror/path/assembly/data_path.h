@@ -29,14 +29,15 @@ struct data_path_config {
  * PATH_READONLY. Returns 0 and sets *path, to be freed with data_path_close; or returns a negative
  * errno, with the reason in fail.
  */
-int data_path_open(struct data_path **path, struct vr_ring *ring, struct vp_pool *pool,
+int data_path_open(struct data_path **path, struct ring *ring, struct pool *pool,
 		   const struct data_path_config *config, const struct path_events *events,
 		   struct vt_fail *fail);
 /*
- * Handles a received frame of type VF_ACK, VF_WRITE..VF_NEED, VF_DIRTY, VF_FETCH or VF_BLOCK. Takes
- * ownership of payload, which may be NULL.
+ * Handles a received frame of type FRAME_ACK, FRAME_WRITE..FRAME_NEED, FRAME_DIRTY, FRAME_FETCH or
+ * FRAME_BLOCK. Takes ownership of payload, which may be NULL.
  */
-void data_path_frame(struct data_path *path, const struct vf_header *h, struct vp_buf *payload);
+void data_path_frame(struct data_path *path, const struct frame_header *h,
+		     struct pool_buf *payload);
 /*
  * Begins a resync as its source: a new stream from sequence number 1 carries the tree, then the
  * content that differs. Guest writes take part from the start. by_map says that the maps of both

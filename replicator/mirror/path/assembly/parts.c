@@ -9,7 +9,7 @@
 #include "mirror/path/stream/frames.h"
 #include "mirror/path/view/views.h"
 
-static bool alters(struct path_op *op, const struct vs_inode *file)
+static bool alters(struct path_op *op, const struct store_inode *file)
 {
 	return path_defer_for_disk_probe(op) || views_save_tail(op, file);
 }

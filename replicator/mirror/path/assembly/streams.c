@@ -47,7 +47,7 @@ void data_path_link_down(struct data_path *path)
 void data_path_end_stream(struct data_path *path)
 {
 	reset(path);
-	vs_clear_ids(path->store);
+	store_clear_ids(path->store);
 	stages_rest(path);
 	path_finish_all(path);
 }
@@ -61,29 +61,29 @@ void data_path_turn_stream(struct data_path *path)
 	path_finish_all(path);
 }
 
-void data_path_frame(struct data_path *path, const struct vf_header *h, struct vp_buf *payload)
+void data_path_frame(struct data_path *path, const struct frame_header *h, struct pool_buf *payload)
 {
 	const uint8_t *data = payload ? payload->data : NULL;
 	switch (h->type) {
-	case VF_ACK:
+	case FRAME_ACK:
 		if (stream_on_acks(path, data, h->length))
 			resync_step(path);
 		break;
-	case VF_NEED:
+	case FRAME_NEED:
 		resync_on_need(path, h, data);
 		break;
-	case VF_DIRTY:
+	case FRAME_DIRTY:
 		resync_on_dirty(path, h, data);
 		break;
-	case VF_FETCH:
+	case FRAME_FETCH:
 		heal_on_fetch(path, h);
 		break;
-	case VF_BLOCK:
+	case FRAME_BLOCK:
 		heal_on_block(path, h, data);
 		break;
 	default:
 		stream_apply_frame(path, h, payload); /* takes the payload over */
 		return;
 	}
-	vp_put(payload);
+	pool_put(payload);
 }

@@ -20,7 +20,7 @@ struct activity_log *activity_log_open(const char *meta_dir, int dir, uint64_t p
 	struct vt_fail why = {0};
 	struct activity_log *l = calloc(1, sizeof *l);
 	if (l)
-		l->regions = vs_activity_new();
+		l->regions = store_activity_new();
 	if (!l || !l->regions) {
 		free(l);
 		return NULL;
@@ -30,8 +30,8 @@ struct activity_log *activity_log_open(const char *meta_dir, int dir, uint64_t p
 	l->place = place;
 	l->new_fd = -1;
 	l->waiting.tail = &l->waiting.head;
-	l->fd = vs_activity_open(l->regions, meta_dir, place, &why);
-	l->open = l->fd >= 0 && vc_log_counts(vs_activity_base(l->regions), map_base);
+	l->fd = store_activity_open(l->regions, meta_dir, place, &why);
+	l->open = l->fd >= 0 && core_log_counts(store_activity_base(l->regions), map_base);
 	return l;
 }
 
@@ -41,7 +41,7 @@ void activity_log_close(struct activity_log *l)
 		return;
 	if (l->fd >= 0)
 		close(l->fd);
-	vs_activity_free(l->regions);
+	store_activity_free(l->regions);
 	free(l);
 }
 
@@ -86,7 +86,7 @@ bool activity_log_touch(struct data_path *path, uint64_t ino, uint64_t start, ui
 	 * semi). */
 	if (!l || !l->open || (!l->marks && path->owed == 0))
 		return true;
-	return vs_activity_touch(l->regions, ino, start, end) || !l->marks;
+	return store_activity_touch(l->regions, ino, start, end) || !l->marks;
 }
 
 /* ---- giving it up ---- */
@@ -114,7 +114,7 @@ void activity_log_give_up(struct activity_log *l, int res, const char *why)
 	       "crashes before, the next resynchronisation compares everything",
 	       why, res < 0 ? ": " : "", res < 0 ? strerror(-res) : "");
 	no_file(l);
-	res = vs_activity_remove(l->meta_dir, &fail);
+	res = store_activity_remove(l->meta_dir, &fail);
 	if (res < 0) {
 		vt_log(VT_ERR, path->unit, "%s", fail.text);
 		path_disk_failed(path, -res, "a change of the activity log");
@@ -125,7 +125,7 @@ void activity_log_give_up(struct activity_log *l, int res, const char *why)
 
 /* ---- the file ---- */
 
-static struct activity_log *activity_log_of(struct vr_op *io)
+static struct activity_log *activity_log_of(struct ring_op *io)
 {
 	return (struct activity_log *)((char *)io - offsetof(struct activity_log, io));
 }
@@ -147,7 +147,7 @@ static void end_round(struct activity_log *l, int res)
 	else if (res < 0)
 		activity_log_give_up(l, res, "it cannot be written");
 	else
-		vs_activity_stored(l->regions);
+		store_activity_stored(l->regions);
 	if (was_new && res >= 0)
 		checkpoint_stored(l, true);
 	if ((was_new || res < 0) && !l->flushing && !l->next.id)
@@ -157,13 +157,13 @@ static void end_round(struct activity_log *l, int res)
 		activity_log_write(l);
 }
 
-static void on_renamed(struct vr_op *io, int res, bool more)
+static void on_renamed(struct ring_op *io, int res, bool more)
 {
 	(void)more;
 	end_round(activity_log_of(io), res);
 }
 
-static void on_written(struct vr_op *io, int res, bool more)
+static void on_written(struct ring_op *io, int res, bool more)
 {
 	struct activity_log *l = activity_log_of(io);
 	(void)more;
@@ -175,20 +175,20 @@ static void on_written(struct vr_op *io, int res, bool more)
 	if (res >= 0 && l->new_fd >= 0)
 		res = path_flush_result(l->path, l->open ? 0 : -ECANCELED);
 	if (res >= 0 && l->new_fd >= 0)
-		res = vs_activity_name(l->dir);
+		res = store_activity_name(l->dir);
 	if (res < 0 || l->new_fd < 0) {
 		end_round(l, res);
 		return;
 	}
-	struct io_uring_sqe *sqe = vr_sqe(l->path->ring);
+	struct io_uring_sqe *sqe = ring_sqe(l->path->ring);
 	io_uring_prep_fsync(sqe, l->dir, 0);
 	l->io.done = on_renamed;
-	vr_attach(sqe, &l->io);
+	ring_attach(sqe, &l->io);
 }
 
 static void mark_too(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
 {
-	vs_activity_touch(ctx, ino, start, end);
+	store_activity_touch(ctx, ino, start, end);
 }
 
 /* It has what was touched since the checkpoint's flush began, and where the hosts are known to
@@ -196,11 +196,11 @@ static void mark_too(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
 static void renew(struct activity_log *l)
 {
 	uint64_t place = l->place;
-	l->new_fd = vs_activity_make(l->dir, &place);
+	l->new_fd = store_activity_make(l->dir, &place);
 	l->error = l->new_fd < 0 ? l->new_fd : 0;
-	vs_activity_renew(l->regions, place, l->next.base, l->next.id);
+	store_activity_renew(l->regions, place, l->next.base, l->next.id);
 	if (changes_map(l->path))
-		vs_map_each(changes_map(l->path), mark_too, l->regions);
+		store_map_each(changes_map(l->path), mark_too, l->regions);
 	l->next.id = 0;
 }
 
@@ -211,15 +211,15 @@ void activity_log_write(struct activity_log *l)
 	uint64_t offset;
 	if (l->writing || !l->open)
 		return;
-	if (!l->next.id && (l->fd < 0 || !vs_activity_is_behind(l->regions)))
+	if (!l->next.id && (l->fd < 0 || !store_activity_is_behind(l->regions)))
 		return;
 	l->error = 0;
 	if (l->next.id)
 		renew(l);
 	l->writing = true;
 	path_aside_begins(path);
-	bytes = vs_activity_gather(l->regions, &l->len, &offset);
-	struct io_uring_sqe *sqe = vr_sqe(path->ring);
+	bytes = store_activity_gather(l->regions, &l->len, &offset);
+	struct io_uring_sqe *sqe = ring_sqe(path->ring);
 	if (l->error < 0) { /* told from the loop: who asks is in the middle of something */
 		io_uring_prep_nop(sqe);
 	} else {
@@ -228,7 +228,7 @@ void activity_log_write(struct activity_log *l)
 		sqe->rw_flags = RWF_DSYNC;
 	}
 	l->io.done = on_written;
-	vr_attach(sqe, &l->io);
+	ring_attach(sqe, &l->io);
 }
 
 /* ---- eras ---- */
@@ -270,7 +270,7 @@ void activity_log_begin(struct data_path *path, uint64_t map_base, void (*done)(
 	l->begun = done;
 	l->begun_ctx = ctx;
 	l->open = l->marks = l->flushing = true;
-	vs_activity_mark(l->regions);
+	store_activity_mark(l->regions);
 	changes_touch_all(path);
 	op->offset = map_base;
 	path_flush_inodes(op, flushed);

@@ -26,13 +26,13 @@ struct activity_log {
 	const char *meta_dir; /* Borrowed from struct changes, as is dir. */
 	int dir;
 	uint64_t place;
-	struct vs_activity *regions;
+	struct store_activity *regions;
 	int fd;	    /* of the file; -1: there is none */
 	bool open;  /* it covers all that this host has changed since the checkpoint */
 	bool marks; /* the two are a pair: nothing may be changed unmarked */
 
 	/* One round of writing: the bytes, and for a new file its name and a directory flush. */
-	struct vr_op io;
+	struct ring_op io;
 	size_t len;
 	int error;
 	bool writing, flushing; /* flushing: before the first activity log of an era */

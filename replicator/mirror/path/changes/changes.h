@@ -24,7 +24,7 @@ struct data_path;
  * map can be kept here at all.
  */
 int changes_open(struct changes **out, const char *meta_dir, const char *data_dir,
-		 const struct vc_durable *durable, struct vt_fail *fail);
+		 const struct core_durable *durable, struct vt_fail *fail);
 
 /*
  * Returns true if there is a valid map and the disk has not failed. Otherwise map_base in the

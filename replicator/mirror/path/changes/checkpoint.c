@@ -32,14 +32,14 @@ bool checkpoint_begin(struct data_path *path, uint64_t now_ns)
 	struct checkpoint *cp = &l->checkpoint;
 	/* The guest writes everywhere, and would wait for each region again and again. */
 	cp->in_vain |=
-	    cp->began_ns && vs_activity_is_long(l->regions) && now_ns - cp->began_ns < BUSY_NS;
+	    cp->began_ns && store_activity_is_long(l->regions) && now_ns - cp->began_ns < BUSY_NS;
 	uint64_t apart_ns = cp->unfinished ? UNFINISHED_NS : cp->in_vain ? IN_VAIN_NS : APART_NS;
-	if (!(cp->unfinished || vs_activity_is_long(l->regions)) ||
+	if (!(cp->unfinished || store_activity_is_long(l->regions)) ||
 	    now_ns - cp->began_ns < apart_ns)
 		return false;
 	cp->began_ns = now_ns;
 	cp->gen = path->gen;
-	vs_activity_mark(l->regions);
+	store_activity_mark(l->regions);
 	changes_touch_all(path);
 	return true;
 }
@@ -61,7 +61,7 @@ void checkpoint_answered(struct data_path *path, uint64_t id, int res)
 		activity_log_give_up(l, 0, "the other host keeps none");
 		return;
 	}
-	l->next.base = vs_activity_base(l->regions);
+	l->next.base = store_activity_base(l->regions);
 	l->next.id = id;
 	activity_log_write(l);
 }
@@ -75,10 +75,10 @@ bool checkpoint_on_flush(struct path_op *op, void (*done)(struct path_op *op, in
 	struct activity_log *l = changes_activity_log(path);
 	if (op->offset == 0)
 		return false;
-	if (op->offset == VF_MARKS_LOG) {
+	if (op->offset == FRAME_MARKS_LOG) {
 		if (l && l->marks) {
 			l->checkpoint.gen = op->gen;
-			vs_activity_mark(l->regions);
+			store_activity_mark(l->regions);
 			changes_touch_all(path);
 		}
 		return false;
@@ -91,7 +91,7 @@ bool checkpoint_on_flush(struct path_op *op, void (*done)(struct path_op *op, in
 	op->rw_done = done;
 	l->checkpoint.asked = op;
 	l->checkpoint.unfinished = true; /* as far as this host knows */
-	l->next.base = vs_activity_base(l->regions);
+	l->next.base = store_activity_base(l->regions);
 	l->next.id = op->offset;
 	activity_log_write(l);
 	return true;
@@ -107,5 +107,5 @@ void checkpoint_stored(struct activity_log *l, bool good)
 		op->rw_done(op, good ? 0 : -ESTALE);
 	else if (good)
 		l->checkpoint.unfinished = false;
-	l->checkpoint.in_vain = good && vs_activity_is_long(l->regions);
+	l->checkpoint.in_vain = good && store_activity_is_long(l->regions);
 }

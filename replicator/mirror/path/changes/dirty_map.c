@@ -17,7 +17,7 @@ struct activity_log *changes_activity_log(const struct data_path *path)
 	return path->changes ? path->changes->activity_log : NULL;
 }
 
-struct vs_map *changes_map(const struct data_path *path)
+struct store_map *changes_map(const struct data_path *path)
 {
 	return path->changes ? path->changes->map : NULL;
 }
@@ -42,7 +42,7 @@ void changes_wait(struct path_op *op)
 
 bool changes_stored(const struct data_path *path, uint64_t ticket)
 {
-	return !changes_map(path) || vs_map_stored_to(changes_map(path)) >= ticket;
+	return !changes_map(path) || store_map_stored_to(changes_map(path)) >= ticket;
 }
 
 /* Whose ticket has not come yet waits again. */
@@ -68,13 +68,13 @@ static void go_on(struct data_path *path)
 static void forget(struct data_path *path)
 {
 	struct changes *c = path->changes;
-	vs_map_free(c->since_crash);
+	store_map_free(c->since_crash);
 	c->since_crash = NULL;
 	if (c->writing && !c->left) {
 		c->left = changes_map(path);
 		c->left_fd = c->fd;
 	} else {
-		vs_map_free(changes_map(path));
+		store_map_free(changes_map(path));
 		if (c->fd >= 0)
 			close(c->fd);
 	}
@@ -94,7 +94,7 @@ static void give_up(struct data_path *path, int res)
 	       "compares everything",
 	       c->meta_dir, strerror(-res));
 	forget(path);
-	if (vs_map_remove(c->meta_dir, &fail) < 0) {
+	if (store_map_remove(c->meta_dir, &fail) < 0) {
 		vt_log(VT_ERR, path->unit, "%s", fail.text);
 		path_disk_failed(path, -res, "a write of the map of changes");
 		path_set_policy(path,
@@ -106,7 +106,7 @@ static void give_up(struct data_path *path, int res)
 
 static void next_piece(struct changes *c);
 
-static struct changes *changes_of(struct vr_op *io)
+static struct changes *changes_of(struct ring_op *io)
 {
 	return (struct changes *)((char *)io - offsetof(struct changes, io));
 }
@@ -125,7 +125,7 @@ static void end_round(struct changes *c)
 static bool goes_on(struct changes *c, int res)
 {
 	if (c->left) {
-		vs_map_free(c->left);
+		store_map_free(c->left);
 		close(c->left_fd);
 		c->left = NULL;
 	} else if (res < 0) {
@@ -139,37 +139,38 @@ static bool goes_on(struct changes *c, int res)
 	return false;
 }
 
-static void on_renamed(struct vr_op *io, int res, bool more)
+static void on_renamed(struct ring_op *io, int res, bool more)
 {
 	struct changes *c = changes_of(io);
 	(void)more;
 	if (!goes_on(c, res))
 		return;
 	c->is_new = false;
-	vs_map_stored(changes_map(c->path));
+	store_map_stored(changes_map(c->path));
 	end_round(c);
 }
 
-static void flush_fd(struct changes *c, int fd, void (*done)(struct vr_op *io, int res, bool more))
+static void flush_fd(struct changes *c, int fd,
+		     void (*done)(struct ring_op *io, int res, bool more))
 {
-	struct io_uring_sqe *sqe = vr_sqe(c->path->ring);
+	struct io_uring_sqe *sqe = ring_sqe(c->path->ring);
 	io_uring_prep_fsync(sqe, fd, fd == c->fd ? IORING_FSYNC_DATASYNC : 0);
 	c->io.done = done;
-	vr_attach(sqe, &c->io);
+	ring_attach(sqe, &c->io);
 }
 
-static void on_flushed(struct vr_op *io, int res, bool more)
+static void on_flushed(struct ring_op *io, int res, bool more)
 {
 	struct changes *c = changes_of(io);
 	if (res >= 0 && c->is_new && !c->left)
-		res = vs_map_name(c->dir);
+		res = store_map_name(c->dir);
 	if (res >= 0 && c->is_new && !c->left)
 		flush_fd(c, c->dir, on_renamed);
 	else
 		on_renamed(io, res, more);
 }
 
-static void on_written(struct vr_op *io, int res, bool more)
+static void on_written(struct ring_op *io, int res, bool more)
 {
 	struct changes *c = changes_of(io);
 	(void)more;
@@ -177,7 +178,7 @@ static void on_written(struct vr_op *io, int res, bool more)
 		next_piece(c);
 }
 
-static void on_not_made(struct vr_op *io, int res, bool more)
+static void on_not_made(struct ring_op *io, int res, bool more)
 {
 	struct changes *c = changes_of(io);
 	(void)res, (void)more;
@@ -187,15 +188,15 @@ static void on_not_made(struct vr_op *io, int res, bool more)
 static void next_piece(struct changes *c)
 {
 	uint64_t offset = 0;
-	c->len = vs_map_gather(changes_map(c->path), c->bytes, sizeof c->bytes, &offset);
+	c->len = store_map_gather(changes_map(c->path), c->bytes, sizeof c->bytes, &offset);
 	if (c->len == 0) {
 		flush_fd(c, c->fd, on_flushed);
 		return;
 	}
-	struct io_uring_sqe *sqe = vr_sqe(c->path->ring);
+	struct io_uring_sqe *sqe = ring_sqe(c->path->ring);
 	io_uring_prep_write(sqe, c->fd, c->bytes, (unsigned)c->len, offset);
 	c->io.done = on_written;
-	vr_attach(sqe, &c->io);
+	ring_attach(sqe, &c->io);
 }
 
 void changes_write(struct data_path *path)
@@ -205,7 +206,7 @@ void changes_write(struct data_path *path)
 	if (c->writing || !changes_map(path))
 		return;
 	if (c->fd < 0) {
-		c->fd = vs_map_make(changes_map(path), c->dir);
+		c->fd = store_map_make(changes_map(path), c->dir);
 		c->is_new = true;
 	}
 	c->writing = true;
@@ -215,10 +216,10 @@ void changes_write(struct data_path *path)
 		return;
 	}
 	c->error = c->fd; /* told from the loop: who asks is in the middle of something */
-	struct io_uring_sqe *sqe = vr_sqe(path->ring);
+	struct io_uring_sqe *sqe = ring_sqe(path->ring);
 	io_uring_prep_nop(sqe);
 	c->io.done = on_not_made;
-	vr_attach(sqe, &c->io);
+	ring_attach(sqe, &c->io);
 }
 
 bool changes_writing(const struct data_path *path)
@@ -234,7 +235,7 @@ static void leave_file(struct changes *c)
 		return;
 	close(c->fd);
 	c->fd = -1;
-	vs_map_move(changes_map(c->path), c->place);
+	store_map_move(changes_map(c->path), c->place);
 }
 
 /* ---- eras ---- */
@@ -261,7 +262,7 @@ void changes_begin(struct data_path *path, uint64_t since)
 	activity_log_forget(path);
 	c->turn++;
 	if (since)
-		c->map = vs_map_new(c->place, since, c->records);
+		c->map = store_map_new(c->place, since, c->records);
 }
 
 void changes_begin_with_activity_log(struct data_path *path, uint64_t since,
@@ -279,11 +280,11 @@ void changes_rebase(struct data_path *path, uint64_t was, uint64_t since, bool s
 	struct changes *c = path->changes;
 	if (!changes_map(path) && c) {
 		c->turn++;
-		c->map = vs_map_new(c->place, since, c->records);
+		c->map = store_map_new(c->place, since, c->records);
 		if (changes_map(path))
-			vs_map_all(changes_map(path));
+			store_map_all(changes_map(path));
 	}
-	uint64_t ticket = changes_map(path) ? vs_map_rebase(changes_map(path), was, since) : 0;
+	uint64_t ticket = changes_map(path) ? store_map_rebase(changes_map(path), was, since) : 0;
 	/* A file that is younger than the map's is a stranger (open.c). */
 	if (c && !source && !c->writing)
 		leave_file(c);
@@ -296,7 +297,8 @@ void changes_persist_in_flight(struct data_path *path, void (*done)(void *ctx), 
 {
 	changes_running(path);
 	activity_log_rest(path);
-	when_stored(path, changes_map(path) ? vs_map_next_round(changes_map(path)) : 0, done, ctx);
+	when_stored(path, changes_map(path) ? store_map_next_round(changes_map(path)) : 0, done,
+		    ctx);
 }
 
 void changes_free(struct data_path *path)
@@ -310,12 +312,12 @@ void changes_free(struct data_path *path)
 }
 
 /* A target's head says that the rest is complete, so it must not reach the disk before that. */
-static int store_at_last(struct changes *c, struct vs_map *map, struct vt_fail *fail)
+static int store_at_last(struct changes *c, struct store_map *map, struct vt_fail *fail)
 {
 	if (c->fd >= 0 && !c->stages.receives)
-		return vs_map_store(map, c->fd);
+		return store_map_store(map, c->fd);
 	leave_file(c);
-	return vs_map_create(map, &c->fd, c->meta_dir, fail);
+	return store_map_create(map, &c->fd, c->meta_dir, fail);
 }
 
 void changes_close(struct data_path *path, bool whole)
@@ -327,7 +329,7 @@ void changes_close(struct data_path *path, bool whole)
 		return;
 	if (changes_map(path) && whole) {
 		stages_close(path);
-		vs_map_trim(changes_map(path));
+		store_map_trim(changes_map(path));
 		rc = store_at_last(c, changes_map(path), &fail);
 	}
 	if (rc < 0)
@@ -336,8 +338,8 @@ void changes_close(struct data_path *path, bool whole)
 		       "compares everything",
 		       c->meta_dir, strerror(-rc));
 	/* On a disk that has failed, more may be wrong than what was changed lately. */
-	if (!whole && (vs_activity_remove(c->meta_dir, &fail) < 0 ||
-		       (c->stages.receives && vs_map_remove(c->meta_dir, &fail) < 0)))
+	if (!whole && (store_activity_remove(c->meta_dir, &fail) < 0 ||
+		       (c->stages.receives && store_map_remove(c->meta_dir, &fail) < 0)))
 		vt_log(VT_WARN, path->unit, "%s", fail.text);
 	changes_free(path);
 }

@@ -21,8 +21,8 @@ struct noted_removal {
 /* The state of a resync's stages. It lives as long as the map of changes. */
 struct stages {
 	/*
-	 * For how many more stages this host counts as crashed (struct vc_stage_note): one after a
-	 * crash, two after it had no memory to mark something dirty.
+	 * For how many more stages this host counts as crashed (struct core_stage_note): one after
+	 * a crash, two after it had no memory to mark something dirty.
 	 */
 	unsigned forgets;
 	bool receives; /* this host is the target */
@@ -30,7 +30,7 @@ struct stages {
 	 * What the target has received since the last stage [0], and in the stage before [1]. In
 	 * memory only; NULL if nothing.
 	 */
-	struct vs_map *received[2];
+	struct store_map *received[2];
 };
 
 struct changes {
@@ -40,19 +40,19 @@ struct changes {
 	uint64_t place;
 	uint32_t records; /* of a new map */
 	struct activity_log *activity_log;
-	struct vs_map *map; /* what the peer may lack; NULL: that is not known */
-	int fd;		    /* the map's file; -1: none that counts */
-	bool is_new;	    /* the file has no name yet */
+	struct store_map *map; /* what the peer may lack; NULL: that is not known */
+	int fd;		       /* the map's file; -1: none that counts */
+	bool is_new;	       /* the file has no name yet */
 	/* If the map was made from the activity log: what was marked since. Else NULL. */
-	struct vs_map *since_crash;
+	struct store_map *since_crash;
 	uint32_t turn;
 	struct stages stages;
 	struct noted_removal recent_removals[RECENT_REMOVALS]; /* a cache of their file */
 
 	/* A round: pieces, a flush, and for a new file its name. */
-	struct vr_op io;
-	bool writing, again; /* again: another round was requested during this one. */
-	struct vs_map *left; /* given up while it was being written */
+	struct ring_op io;
+	bool writing, again;	/* again: another round was requested during this one. */
+	struct store_map *left; /* given up while it was being written */
 	int left_fd;
 	int error;
 	size_t len;

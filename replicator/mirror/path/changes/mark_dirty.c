@@ -16,8 +16,8 @@ enum list { MAP, ACTIVITY_LOG, RECEIVED };
 /* A change of names or attributes. The files are NULL if there are none, or none here. */
 struct change {
 	struct data_path *path;
-	const struct mo_op *op;
-	struct vs_inode *file, *parent, *parent2, *made;
+	const struct metaop_op *op;
+	struct store_inode *file, *parent, *parent2, *made;
 	enum list in;
 };
 
@@ -27,9 +27,9 @@ static uint64_t mark_range(struct data_path *path, enum list in, uint64_t file, 
 			   uint64_t end)
 {
 	if (in == MAP && path->changes->since_crash)
-		vs_map_add(path->changes->since_crash, file, start, end);
+		store_map_add(path->changes->since_crash, file, start, end);
 	if (in == MAP)
-		return vs_map_add(changes_map(path), file, start, end);
+		return store_map_add(changes_map(path), file, start, end);
 	if (in == ACTIVITY_LOG)
 		return !activity_log_touch(path, file, start, end);
 	stage_receives(path, file, start, end);
@@ -41,27 +41,27 @@ static uint64_t later(uint64_t a, uint64_t b)
 	return a > b ? a : b;
 }
 
-static uint64_t mark_file(const struct change *c, const struct vs_inode *inode)
+static uint64_t mark_file(const struct change *c, const struct store_inode *inode)
 {
 	if (inode && S_ISDIR(inode->mode))
-		return mark_range(c->path, c->in, 0, 0, VS_MAP_TO_END);
+		return mark_range(c->path, c->in, 0, 0, STORE_MAP_TO_END);
 	if (!inode || !S_ISREG(inode->mode))
 		return 0;
-	if (c->in == MAP && c->op->kind != MO_CREATE) /* the peer has it under another name */
-		return vs_map_add_unsure(changes_map(c->path), inode->ino, 0, VS_MAP_TO_END);
-	return mark_range(c->path, c->in, inode->ino, 0, VS_MAP_TO_END);
+	if (c->in == MAP && c->op->kind != METAOP_CREATE) /* the peer has it under another name */
+		return store_map_add_unsure(changes_map(c->path), inode->ino, 0, STORE_MAP_TO_END);
+	return mark_range(c->path, c->in, inode->ino, 0, STORE_MAP_TO_END);
 }
 
 /* Before a renaming and after it, the file has one of the two names. */
-static uint64_t mark_entry(const struct change *c, struct vs_inode *dir, const char *name)
+static uint64_t mark_entry(const struct change *c, struct store_inode *dir, const char *name)
 {
-	struct vs_inode *inode;
+	struct store_inode *inode;
 	struct stat st;
-	int rc = dir ? vs_lookup(c->path->store, dir, name, &inode, &st) : -ENOENT;
+	int rc = dir ? store_lookup(c->path->store, dir, name, &inode, &st) : -ENOENT;
 	if (rc < 0)
-		return rc == -ENOENT ? 0 : mark_range(c->path, c->in, 0, 0, VS_MAP_TO_END);
+		return rc == -ENOENT ? 0 : mark_range(c->path, c->in, 0, 0, STORE_MAP_TO_END);
 	uint64_t ticket = mark_file(c, inode);
-	vs_unref(inode);
+	store_unref(inode);
 	return ticket;
 }
 
@@ -70,12 +70,12 @@ static uint64_t mark_entry(const struct change *c, struct vs_inode *dir, const c
  * had marked dirty yet. It was empty, and where it gets a hole now, the other host may have an
  * older file's data under this name.
  */
-static uint64_t from_end(struct vs_inode *inode, uint64_t start)
+static uint64_t from_end(struct store_inode *inode, uint64_t start)
 {
 	struct stat st;
 	if (start <= inode->reaches) /* nearly always: the kernel is not asked for each write */
 		return start;
-	if (vs_stat(inode, &st) < 0)
+	if (store_stat(inode, &st) < 0)
 		return 0;
 	inode->reaches = (uint64_t)st.st_size;
 	return (uint64_t)st.st_size < start ? (uint64_t)st.st_size : start;
@@ -83,19 +83,19 @@ static uint64_t from_end(struct vs_inode *inode, uint64_t start)
 
 static uint64_t mark_meta(const struct change *c)
 {
-	const struct mo_op *m = c->op;
+	const struct metaop_op *m = c->op;
 	switch (m->kind) {
-	case MO_CREATE:
+	case METAOP_CREATE:
 		return S_ISREG(m->mode) ? mark_file(c, c->made) : 0;
-	case MO_LINK:
+	case METAOP_LINK:
 		return mark_file(c, c->file);
-	case MO_RENAME:
+	case METAOP_RENAME:
 		return later(mark_entry(c, c->parent, m->name),
 			     mark_entry(c, c->parent2, m->name2));
-	case MO_SETATTR:
-		return m->flags & MO_SET_SIZE && c->file
+	case METAOP_SETATTR:
+		return m->flags & METAOP_SET_SIZE && c->file
 			   ? mark_range(c->path, c->in, c->file->ino, from_end(c->file, m->size),
-					VS_MAP_TO_END)
+					STORE_MAP_TO_END)
 			   : 0;
 	default:
 		return 0; /* names that are gone, attributes: a resync compares them all */
@@ -106,9 +106,9 @@ static uint64_t mark_op(const struct path_op *op, enum list in)
 {
 	const struct change c = {op->path,    &op->meta, op->inode, op->parent,
 				 op->parent2, op->made,	 in};
-	if (op->frame == VF_META)
+	if (op->frame == FRAME_META)
 		return mark_meta(&c);
-	if (op->frame != VF_WRITE && op->frame != VF_ZERO && op->frame != VF_COPY)
+	if (op->frame != FRAME_WRITE && op->frame != FRAME_ZERO && op->frame != FRAME_COPY)
 		return 0;
 	return mark_range(op->path, in, op->inode->ino, from_end(op->inode, op->offset),
 			  op->offset + op->length);
@@ -129,19 +129,19 @@ static void mark_once(struct path_op *op)
 
 /* ---- in a pair, and as a target ---- */
 
-static struct vs_inode *by_id(const struct data_path *path, uint64_t id)
+static struct store_inode *by_id(const struct data_path *path, uint64_t id)
 {
-	return id ? vs_by_id(path->store, id) : NULL;
+	return id ? store_by_id(path->store, id) : NULL;
 }
 
 /* A frame of the stream that has not been looked at yet. */
 static uint64_t mark_frame(const struct path_op *op, enum list in)
 {
 	struct data_path *path = op->path;
-	struct mo_op m;
-	if (op->frame != VF_META)
+	struct metaop_op m;
+	if (op->frame != FRAME_META)
 		return mark_op(op, in);
-	if (mo_get_op(&m, op->payload, op->length) < 0)
+	if (metaop_get_op(&m, op->payload, op->length) < 0)
 		return 0;
 	const struct change c = {.path = path,
 				 .op = &m,
@@ -174,7 +174,7 @@ static bool receives(const struct data_path *path)
 
 bool changes_apply(struct path_op *op)
 {
-	if (receives(op->path) && !(op->zero_mode & VF_IF_ROOM))
+	if (receives(op->path) && !(op->zero_mode & FRAME_IF_ROOM))
 		mark_frame(op, RECEIVED);
 	return !has_activity_log(op->path) || logged(op, mark_frame(op, ACTIVITY_LOG));
 }
@@ -185,7 +185,7 @@ static bool activity_log_due(const struct path_op *op)
 {
 	struct activity_log *l = changes_activity_log(op->path);
 	if (!op->made || !S_ISREG(op->made->mode) || !l || !l->marks ||
-	    activity_log_touch(op->path, op->made->ino, 0, VS_MAP_TO_END))
+	    activity_log_touch(op->path, op->made->ino, 0, STORE_MAP_TO_END))
 		return false;
 	l->due = true;
 	return true;
@@ -200,7 +200,7 @@ bool changes_applied(struct path_op *op)
 
 static void touch_data(const struct path_op *op)
 {
-	if (op->inode && op->frame != VF_META)
+	if (op->inode && op->frame != FRAME_META)
 		mark_op(op, ACTIVITY_LOG);
 }
 
@@ -245,13 +245,13 @@ bool changes_due(const struct path_op *op)
 	if (activity_log_due(op))
 		return true;
 	return changes_map(path) && is_marked(op) &&
-	       vs_map_stored_to(changes_map(path)) < op->ticket;
+	       store_map_stored_to(changes_map(path)) < op->ticket;
 }
 
 /* If both hosts refused it as invalid or unsupported, neither has written anything. */
 static bool same_everywhere(const struct path_op *op)
 {
-	if (op->frame == VF_META && op->local_res < 0)
+	if (op->frame == FRAME_META && op->local_res < 0)
 		return true;
 	bool confirmed = op->life.peer == PEER_CONFIRMED;
 	bool both = confirmed && op->local_res >= 0 && op->peer_res >= 0;
@@ -266,7 +266,7 @@ void changes_end(struct path_op *op)
 		mark_once(op);
 }
 
-void changes_differ(struct data_path *path, const struct vs_inode *inode, uint64_t offset,
+void changes_differ(struct data_path *path, const struct store_inode *inode, uint64_t offset,
 		    uint64_t length)
 {
 	if (!changes_map(path) || !inode)
@@ -278,7 +278,7 @@ void changes_differ(struct data_path *path, const struct vs_inode *inode, uint64
 		activity_log_write(changes_activity_log(path));
 }
 
-const struct vs_map *changes_since_crash(const struct data_path *path)
+const struct store_map *changes_since_crash(const struct data_path *path)
 {
 	return changes_map(path) ? path->changes->since_crash : NULL;
 }

@@ -21,7 +21,7 @@ void changes_attach(struct data_path *path, struct changes *c);
  */
 void changes_close(struct data_path *path, bool whole);
 /* Returns the map of what the peer may lack, or NULL if that is not known. */
-struct vs_map *changes_map(const struct data_path *path);
+struct store_map *changes_map(const struct data_path *path);
 /* Starts writing the changed parts of the map. The waiting operations continue afterwards. */
 void changes_write(struct data_path *path);
 /* Returns true if the map is on the disk up to this ticket, or if there is no map. */
@@ -59,13 +59,13 @@ bool changes_applied(struct path_op *op);
  * Marks a byte range as dirty in the map and the activity log, because the copies differ there for
  * whatever reason. Does nothing if inode is NULL or there is no map.
  */
-void changes_differ(struct data_path *path, const struct vs_inode *inode, uint64_t offset,
+void changes_differ(struct data_path *path, const struct store_inode *inode, uint64_t offset,
 		    uint64_t length);
 /*
  * Returns the map of what has become dirty since the previous worker crashed, if it crashed in a
  * pair in which both hosts had all flushed data. Otherwise returns NULL.
  */
-const struct vs_map *changes_since_crash(const struct data_path *path);
+const struct store_map *changes_since_crash(const struct data_path *path);
 
 /* ---- renames.c ---- */
 
@@ -124,7 +124,7 @@ bool checkpoint_on_flush(struct path_op *op, void (*done)(struct path_op *op, in
 
 /*
  * Returns the description of this host's activity log (id and flags) that is sent as the offset of
- * VF_TREE_END and VF_DIRTY.
+ * FRAME_TREE_END and FRAME_DIRTY.
  */
 uint64_t activity_log_note(const struct data_path *path);
 /*
@@ -141,11 +141,11 @@ void activity_log_exchange(struct data_path *path, uint64_t theirs);
  */
 void stages_rest(struct data_path *path);
 /*
- * Source: begins a stage by calling vs_map_mark and marking the operations in flight as dirty
+ * Source: begins a stage by calling store_map_mark and marking the operations in flight as dirty
  * again. There must be a map.
  */
 void stage_begin_marks(struct data_path *path);
-/* Returns true if this host counts as crashed (struct vc_stage_note). */
+/* Returns true if this host counts as crashed (struct core_stage_note). */
 bool stages_crashed(const struct data_path *path);
 /* Source: notes that a stage is complete, so that this host no longer counts as crashed. */
 void stage_recorded(struct data_path *path);
@@ -155,8 +155,8 @@ void stage_recorded(struct data_path *path);
  */
 void stage_record(struct path_op *flush, void (*done)(struct path_op *op, int res));
 /*
- * Target: adds all that it has received to its map. Returns the stage's id and VF_CRASHED flag for
- * the `file` of VF_DIRTY, or 0 if there is no map.
+ * Target: adds all that it has received to its map. Returns the stage's id and FRAME_CRASHED flag
+ * for the `file` of FRAME_DIRTY, or 0 if there is no map.
  */
 uint64_t stage_note(struct data_path *path);
 

@@ -22,40 +22,40 @@ static uint32_t records_for(const char *data_dir)
 {
 	struct statvfs fs;
 	if (statvfs(data_dir, &fs) < 0)
-		return VS_MAP_RECORDS;
+		return STORE_MAP_RECORDS;
 	uint64_t n = fs.f_blocks * fs.f_frsize / REGION + RECORDS_MIN;
-	return n < VS_MAP_RECORDS ? (uint32_t)n : VS_MAP_RECORDS;
+	return n < STORE_MAP_RECORDS ? (uint32_t)n : STORE_MAP_RECORDS;
 }
 
 static void mark_logged(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
 {
-	vs_map_add_unsure(ctx, ino, start, end);
+	store_map_add_unsure(ctx, ino, start, end);
 }
 
 /* The host or its worker has crashed in a pair. */
-static bool take_activity_log(struct changes *c, const struct vc_durable *durable)
+static bool take_activity_log(struct changes *c, const struct core_durable *durable)
 {
 	if (!c->activity_log || !c->activity_log->open ||
-	    !vc_log_becomes_map(vs_activity_base(c->activity_log->regions), durable))
+	    !core_log_becomes_map(store_activity_base(c->activity_log->regions), durable))
 		return false;
-	c->map = vs_map_new(c->place, durable->map_base, c->records);
+	c->map = store_map_new(c->place, durable->map_base, c->records);
 	if (!c->map)
 		return false;
-	vs_activity_each(c->activity_log->regions, mark_logged, c->map);
-	vs_map_take_log(c->map);
-	if (!vc_ran_ahead(durable))
-		c->since_crash = vs_map_new(0, 0, RECORDS_MIN);
+	store_activity_each(c->activity_log->regions, mark_logged, c->map);
+	store_map_take_log(c->map);
+	if (!core_ran_ahead(durable))
+		c->since_crash = store_map_new(0, 0, RECORDS_MIN);
 	return true;
 }
 
-static int read_file(struct changes *c, const struct vc_durable *durable, struct vt_fail *fail)
+static int read_file(struct changes *c, const struct core_durable *durable, struct vt_fail *fail)
 {
-	int rc = vs_map_open(&c->map, &c->fd, c->meta_dir, c->place, fail);
-	if (rc == 0 && vs_map_covers(c->map, durable->map_base))
+	int rc = store_map_open(&c->map, &c->fd, c->meta_dir, c->place, fail);
+	if (rc == 0 && store_map_covers(c->map, durable->map_base))
 		return 0;
 	if (rc < 0 && rc != -ENOENT)
 		return rc;
-	vs_map_free(c->map);
+	store_map_free(c->map);
 	c->map = NULL;
 	if (c->fd >= 0)
 		close(c->fd);
@@ -68,7 +68,7 @@ static int read_file(struct changes *c, const struct vc_durable *durable, struct
 }
 
 int changes_open(struct changes **out, const char *meta_dir, const char *data_dir,
-		 const struct vc_durable *durable, struct vt_fail *fail)
+		 const struct core_durable *durable, struct vt_fail *fail)
 {
 	uint64_t since = durable ? durable->map_base : 0;
 	struct changes *c = calloc(1, sizeof *c);
@@ -82,7 +82,7 @@ int changes_open(struct changes **out, const char *meta_dir, const char *data_di
 	c->waiting.tail = &c->waiting.head;
 	c->records = records_for(data_dir);
 	c->dir = open(meta_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	int rc = c->dir < 0 ? -errno : vs_place_of(data_dir, &c->place);
+	int rc = c->dir < 0 ? -errno : store_place_of(data_dir, &c->place);
 	if (rc < 0) {
 		if (c->dir >= 0)
 			close(c->dir);
@@ -96,7 +96,7 @@ int changes_open(struct changes **out, const char *meta_dir, const char *data_di
 }
 
 struct newer {
-	struct vs_map *map;
+	struct store_map *map;
 	struct statx_timestamp than;
 };
 
@@ -105,18 +105,18 @@ static bool is_after(const struct statx_timestamp *a, const struct statx_timesta
 	return a->tv_sec != b->tv_sec ? a->tv_sec > b->tv_sec : a->tv_nsec > b->tv_nsec;
 }
 
-static int mark_newer(void *ctx, struct vs_inode *parent, const char *name, struct vs_inode *inode,
-		      const struct stat *st)
+static int mark_newer(void *ctx, struct store_inode *parent, const char *name,
+		      struct store_inode *inode, const struct stat *st)
 {
 	struct newer *n = ctx;
 	struct statx sx;
 	(void)parent, (void)name;
 	if (!S_ISREG(st->st_mode))
 		return 0;
-	int rc = statx(vs_fd(inode), "", AT_EMPTY_PATH, STATX_BTIME, &sx);
+	int rc = statx(store_fd(inode), "", AT_EMPTY_PATH, STATX_BTIME, &sx);
 	if (rc == 0 && sx.stx_mask & STATX_BTIME && !is_after(&sx.stx_btime, &n->than))
 		return 0;
-	vs_map_add(n->map, inode->ino, 0, VS_MAP_TO_END);
+	store_map_add(n->map, inode->ino, 0, STORE_MAP_TO_END);
 	return 0;
 }
 
@@ -131,8 +131,8 @@ static void mark_strangers(struct data_path *path, const struct changes *c)
 	if (statx(logged ? c->activity_log->fd : c->fd, "", AT_EMPTY_PATH,
 		  STATX_BTIME | STATX_MTIME, &sx) == 0)
 		n.than = logged ? sx.stx_mtime : sx.stx_btime;
-	if (vs_walk(path->store, mark_newer, &n) < 0)
-		vs_map_all(changes_map(path));
+	if (store_walk(path->store, mark_newer, &n) < 0)
+		store_map_all(changes_map(path));
 }
 
 void changes_attach(struct data_path *path, struct changes *c)
@@ -146,6 +146,6 @@ void changes_attach(struct data_path *path, struct changes *c)
 		c->activity_log->path = path;
 	if (!changes_map(path))
 		return;
-	c->stages.forgets = vs_map_stage(changes_map(path)).crashed;
+	c->stages.forgets = store_map_stage(changes_map(path)).crashed;
 	mark_strangers(path, c);
 }

@@ -17,10 +17,10 @@
 #define NO_ENTRY 0
 #define AT_END ((off_t)-1)
 
-static uint64_t entry_of(enum removal_kind kind, struct vs_inode *inode, const char *name)
+static uint64_t entry_of(enum removal_kind kind, struct store_inode *inode, const char *name)
 {
 	char room[PATH_MAX];
-	const char *path = vs_path_in_unit(inode, name, room);
+	const char *path = store_path_in_unit(inode, name, room);
 	return path ? removals_entry(kind, path, strlen(path)) : NO_ENTRY;
 }
 
@@ -69,9 +69,9 @@ static bool withdraw(struct changes *c, uint64_t entry, ino_t renamed)
 /* A file that gets its name back, as after a rename by mistake, was not given up. */
 static void note_rename(struct changes *c, const struct path_op *op)
 {
-	const struct mo_op *m = &op->meta;
+	const struct metaop_op *m = &op->meta;
 	struct stat st;
-	bool is_there = fstatat(vs_fd(op->parent2), m->name2, &st, AT_SYMLINK_NOFOLLOW) == 0;
+	bool is_there = fstatat(store_fd(op->parent2), m->name2, &st, AT_SYMLINK_NOFOLLOW) == 0;
 	ino_t renamed = is_there ? st.st_ino : 0;
 	uint64_t target_gone = entry_of(REMOVAL_GONE, op->parent2, m->name2);
 	note(c, entry_of(REMOVAL_GONE, op->parent, m->name), renamed);
@@ -85,14 +85,14 @@ static void note_rename(struct changes *c, const struct path_op *op)
 void removals_note(const struct path_op *op)
 {
 	struct changes *c = op->path->changes;
-	const struct mo_op *m = &op->meta;
-	if (!c || op->frame != VF_META || op->local_res < 0 || op->life.peer != PEER_UNSENT)
+	const struct metaop_op *m = &op->meta;
+	if (!c || op->frame != FRAME_META || op->local_res < 0 || op->life.peer != PEER_UNSENT)
 		return;
-	if (m->kind == MO_UNLINK)
+	if (m->kind == METAOP_UNLINK)
 		note(c, entry_of(REMOVAL_GONE, op->parent, m->name), 0);
-	if (m->kind == MO_RENAME)
+	if (m->kind == METAOP_RENAME)
 		note_rename(c, op);
-	if (m->kind == MO_SETATTR && m->flags & MO_SET_SIZE && op->inode->was_cut)
+	if (m->kind == METAOP_SETATTR && m->flags & METAOP_SET_SIZE && op->inode->was_cut)
 		note(c, entry_of(REMOVAL_REPLACED, op->inode, ""), 0);
 }
 

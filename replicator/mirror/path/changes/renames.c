@@ -16,31 +16,31 @@
 #define FILE_NAME "renames"
 #define WORTH_BYTES (1 << 20) /* swtpm replaces a small file all the time */
 
-static bool is_worth_it(struct data_path *path, struct vs_inode *dir, const char *name)
+static bool is_worth_it(struct data_path *path, struct store_inode *dir, const char *name)
 {
-	struct vs_inode *inode;
+	struct store_inode *inode;
 	struct stat st;
-	if (vs_lookup(path->store, dir, name, &inode, &st) < 0)
+	if (store_lookup(path->store, dir, name, &inode, &st) < 0)
 		return false;
-	vs_unref(inode);
+	store_unref(inode);
 	return S_ISDIR(st.st_mode) || st.st_size >= WORTH_BYTES;
 }
 
 void renames_note(const struct path_op *op)
 {
 	struct data_path *path = op->path;
-	const struct mo_op *m = &op->meta;
+	const struct metaop_op *m = &op->meta;
 	char from[PATH_MAX], to[PATH_MAX];
 	uint8_t bytes[2 * PATH_MAX + 1];
 	struct vt_wbuf w;
 	struct stat st;
-	if (!path->changes || op->frame != VF_META || m->kind != MO_RENAME || op->local_res < 0 ||
-	    op->life.peer != PEER_UNSENT ||
+	if (!path->changes || op->frame != FRAME_META || m->kind != METAOP_RENAME ||
+	    op->local_res < 0 || op->life.peer != PEER_UNSENT ||
 	    !(is_worth_it(path, op->parent2, m->name2) || is_worth_it(path, op->parent, m->name)))
 		return;
 	const struct rename_note note = {m->flags & RENAME_EXCHANGE,
-					 vs_path_in_unit(op->parent, m->name, from),
-					 vs_path_in_unit(op->parent2, m->name2, to)};
+					 store_path_in_unit(op->parent, m->name, from),
+					 store_path_in_unit(op->parent2, m->name2, to)};
 	if (!note.from || !note.to)
 		return;
 	vt_wbuf_init(&w, bytes, sizeof bytes);

@@ -19,9 +19,9 @@ static struct stages *stages_of(const struct data_path *path)
 /* What a worker would have to assume that found the map's file as it is written next. */
 static void set_crashed(struct data_path *path, bool crashed)
 {
-	struct vc_stage_note stage = vs_map_stage(changes_map(path));
+	struct core_stage_note stage = store_map_stage(changes_map(path));
 	stage.crashed = crashed;
-	vs_map_set_stage(changes_map(path), stage);
+	store_map_set_stage(changes_map(path), stage);
 }
 
 void stages_begin(struct data_path *path, bool source)
@@ -36,7 +36,7 @@ void stages_begin(struct data_path *path, bool source)
 void stages_rest(struct data_path *path)
 {
 	const struct stages *s = stages_of(path);
-	if (!s || s->receives || s->forgets || !vs_map_stage(changes_map(path)).crashed)
+	if (!s || s->receives || s->forgets || !store_map_stage(changes_map(path)).crashed)
 		return;
 	set_crashed(path, false);
 	changes_write(path);
@@ -44,8 +44,8 @@ void stages_rest(struct data_path *path)
 
 void stages_free(struct stages *s)
 {
-	vs_map_free(s->received[0]);
-	vs_map_free(s->received[1]);
+	store_map_free(s->received[0]);
+	store_map_free(s->received[1]);
 	*s = (struct stages){0};
 }
 
@@ -55,24 +55,24 @@ void stage_receives(struct data_path *path, uint64_t file, uint64_t start, uint6
 {
 	struct stages *s = &path->changes->stages;
 	if (!s->received[0])
-		s->received[0] = vs_map_new(0, 0, RECEIVED_RECORDS);
+		s->received[0] = store_map_new(0, 0, RECEIVED_RECORDS);
 	if (s->received[0])
-		vs_map_add_exact(s->received[0], file, start, end);
+		store_map_add_exact(s->received[0], file, start, end);
 	else
 		s->forgets = 2;
 }
 
 static void mark_too(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
 {
-	vs_map_add_exact(ctx, ino, start, end);
+	store_map_add_exact(ctx, ino, start, end);
 }
 
 static void mark_received(struct data_path *path, struct stages *s)
 {
 	for (int i = 0; i < 2; i++) {
 		if (s->received[i])
-			vs_map_each(s->received[i], mark_too, changes_map(path));
-		vs_map_free(s->received[i]);
+			store_map_each(s->received[i], mark_too, changes_map(path));
+		store_map_free(s->received[i]);
 		s->received[i] = NULL;
 	}
 }
@@ -83,7 +83,7 @@ uint64_t stage_note(struct data_path *path)
 	if (!s)
 		return 0;
 	mark_received(path, s);
-	return vs_map_stage(changes_map(path)).id | (s->forgets ? VF_CRASHED : 0);
+	return store_map_stage(changes_map(path)).id | (s->forgets ? FRAME_CRASHED : 0);
 }
 
 void stages_close(struct data_path *path)
@@ -100,7 +100,7 @@ static bool has_room(const struct data_path *path)
 	const struct changes *c = path->changes;
 	struct statvfs fs;
 	return c->fd >= 0 || fstatvfs(c->dir, &fs) < 0 || fs.f_blocks == 0 ||
-	       (uint64_t)fs.f_bavail * fs.f_frsize > 2 * vs_map_size(changes_map(path));
+	       (uint64_t)fs.f_bavail * fs.f_frsize > 2 * store_map_size(changes_map(path));
 }
 
 static void when_recorded(struct path_op *flush)
@@ -128,16 +128,16 @@ void stage_record(struct path_op *flush, void (*done)(struct path_op *op, int re
 		done(flush, -ESTALE);
 		return;
 	}
-	vs_map_free(s->received[1]);
+	store_map_free(s->received[1]);
 	s->received[1] = s->received[0];
 	s->received[0] = NULL;
 	s->forgets -= s->forgets > 0;
-	vs_map_doubt(changes_map(path));
-	vs_map_mark(changes_map(path));
-	vs_map_forget(changes_map(path));
-	vs_map_set_stage(changes_map(path),
-			 (struct vc_stage_note){.id = flush->file, .crashed = true});
-	flush->ticket = vs_map_next_round(changes_map(path));
+	store_map_doubt(changes_map(path));
+	store_map_mark(changes_map(path));
+	store_map_forget(changes_map(path));
+	store_map_set_stage(changes_map(path),
+			    (struct core_stage_note){.id = flush->file, .crashed = true});
+	flush->ticket = store_map_next_round(changes_map(path));
 	flush->rw_done = done;
 	flush->start = when_recorded;
 	changes_wait(flush);
@@ -147,7 +147,7 @@ void stage_record(struct path_op *flush, void (*done)(struct path_op *op, int re
 
 void stage_begin_marks(struct data_path *path)
 {
-	vs_map_mark(changes_map(path));
+	store_map_mark(changes_map(path));
 	path->changes->turn++; /* what waits is marked again when it starts */
 	changes_running(path);
 }

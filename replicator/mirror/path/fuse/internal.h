@@ -18,17 +18,18 @@ struct front {
 	struct fuse_session *se;
 	int fd;
 	bool mounted, gone, stalled, reading;
-	struct vr_op poll;
+	struct ring_op poll;
 	bool polling;
-	struct vr_timer more; /* requests may be left: they are read when others have had a turn */
-	struct vp_buf *current; /* holds the request being dispatched */
+	struct ring_timer
+	    more; /* requests may be left: they are read when others have had a turn */
+	struct pool_buf *current; /* holds the request being dispatched */
 	uint32_t writers, qemu_writers, changes;
 	uint32_t life; /* counts the QEMUs that a move has left here without the role */
 	bool parked;   /* qemu_writers do not count */
 	struct front_waiter *waiter; /* what waits for the role */
 	unsigned waiting;
 	struct front_owner {
-		struct vs_inode *inode;
+		struct store_inode *inode;
 		uid_t uid;
 		gid_t gid;
 	} owner[FRONT_OWNERS_MAX]; /* owners shown, but not stored: owner.c */
@@ -64,12 +65,12 @@ static inline struct front_request *front_request_of(struct path_op *op)
 
 /* mount.c */
 struct data_path *front_path_of(fuse_req_t req);
-struct vs_inode *front_inode_of(fuse_req_t req, fuse_ino_t ino);
+struct store_inode *front_inode_of(fuse_req_t req, fuse_ino_t ino);
 /*
  * Returns a referenced buffer for length bytes of the request being dispatched: a small new one if
- * possible, otherwise the request's own. The caller releases it with vp_put.
+ * possible, otherwise the request's own. The caller releases it with pool_put.
  */
-struct vp_buf *front_buffer(struct data_path *path, size_t length);
+struct pool_buf *front_buffer(struct data_path *path, size_t length);
 
 /* open.c */
 /* A file handle is one of these kinds; FH_QEMU has front.life * FH_KINDS added to it. */
@@ -102,20 +103,22 @@ bool front_is_writable(const struct data_path *path);
 /* Returns the reply to an open: the handle and the flags for direct I/O. */
 struct fuse_open_out front_open_out(fuse_req_t req, bool writes);
 /* Counts inode as open with the handle in out. Call it once the kernel has accepted the reply. */
-void front_opened(struct data_path *path, struct vs_inode *inode, const struct fuse_open_out *out);
+void front_opened(struct data_path *path, struct store_inode *inode,
+		  const struct fuse_open_out *out);
 
 /* owner.c */
 /*
- * Fills *st like vs_stat, but with the owner that this host shows. Returns 0 or a negative errno.
+ * Fills *st like store_stat, but with the owner that this host shows. Returns 0 or a negative
+ * errno.
  */
-int front_stat(struct front *front, struct vs_inode *inode, struct stat *st);
+int front_stat(struct front *front, struct store_inode *inode, struct stat *st);
 /* Replaces uid and gid in *st if this host shows another owner for inode than the stored one. */
-void front_show_owner(struct front *front, const struct vs_inode *inode, struct stat *st);
+void front_show_owner(struct front *front, const struct store_inode *inode, struct stat *st);
 /*
  * Applies the live move's rules for owners (owner.c) to the attribute change m, and leaves in m
  * what is to be changed in the store. Returns 0, or a negative errno: -EROFS if it is refused.
  */
-int front_change_owner(struct front *front, struct vs_inode *inode, struct mo_op *m);
+int front_change_owner(struct front *front, struct store_inode *inode, struct metaop_op *m);
 /* Drops all owners that are only shown, so that the stored ones appear again. */
 void front_forget_owners(struct front *front);
 
@@ -134,7 +137,7 @@ void front_submit_data(struct path_op *op);
 /* Records the result (0 or a positive errno) of op, which has lengthened a file for a reserve. */
 void front_reserve_made(const struct path_op *op, int error);
 /* Forgets which blocks of the file's reserve are holes. NULL stands for all files. */
-void front_reserve_forget(struct front *front, const struct vs_inode *inode);
+void front_reserve_forget(struct front *front, const struct store_inode *inode);
 /*
  * Records whether op's file is a qcow2 image, if op has read or written its first bytes. length is
  * the size of op->payload.

@@ -36,11 +36,11 @@ struct data_path *front_path_of(fuse_req_t req)
 	return fuse_req_userdata(req);
 }
 
-struct vs_inode *front_inode_of(fuse_req_t req, fuse_ino_t ino)
+struct store_inode *front_inode_of(fuse_req_t req, fuse_ino_t ino)
 {
 	if (ino == FUSE_ROOT_ID)
-		return vs_root(front_path_of(req)->store);
-	return (struct vs_inode *)ino;
+		return store_root(front_path_of(req)->store);
+	return (struct store_inode *)ino;
 }
 
 #ifdef FUSE_CAP_DIRECT_IO_ALLOW_MMAP
@@ -85,13 +85,13 @@ static void gone(struct data_path *path)
 }
 
 /* 1: dispatched; 0: nothing there; -1: the mount is gone. */
-static int take_one(struct data_path *path, struct vp_buf *buf)
+static int take_one(struct data_path *path, struct pool_buf *buf)
 {
 	struct front *front = path->front;
 	ssize_t n = -1;
 	buf->data = buf->mem + PAGE - HEADERS;
 	for (int i = 0; i < MISSES && n < 0; i++) {
-		n = read(front->fd, buf->data, VP_SIZE - PAGE + HEADERS);
+		n = read(front->fd, buf->data, POOL_SIZE - PAGE + HEADERS);
 		if (n < 0 && errno != EINTR && errno != ENOENT)
 			break;
 	}
@@ -106,20 +106,21 @@ static int take_one(struct data_path *path, struct vp_buf *buf)
 
 static void resume(void *ctx);
 
-static struct vp_buf *request_buf(struct data_path *path)
+static struct pool_buf *request_buf(struct data_path *path)
 {
-	struct vp_buf *buf = vp_get(path->pool, false);
+	struct pool_buf *buf = pool_get(path->pool, false);
 	if (!buf) {
 		path->front->stalled = true;
-		vp_wait(path->pool, resume, path);
+		pool_wait(path->pool, resume, path);
 	}
 	return buf;
 }
 
-struct vp_buf *front_buffer(struct data_path *path, size_t length)
+struct pool_buf *front_buffer(struct data_path *path, size_t length)
 {
-	struct vp_buf *buf = length <= VP_LITTLE ? vp_get_for(path->pool, length, false) : NULL;
-	return buf ? buf : vp_ref(path->front->current);
+	struct pool_buf *buf =
+	    length <= POOL_LITTLE ? pool_get_for(path->pool, length, false) : NULL;
+	return buf ? buf : pool_ref(path->front->current);
 }
 
 static void resume(void *ctx)
@@ -130,11 +131,11 @@ static void resume(void *ctx)
 		return;
 	front->stalled = false;
 	front->reading = true;
-	struct vp_buf *buf = NULL;
+	struct pool_buf *buf = NULL;
 	int rc = 1;
 	for (int i = 0; i < BURST && rc > 0; i++) {
 		if (buf && buf->refs > 1) {
-			vp_put(buf); /* somebody keeps the request's bytes */
+			pool_put(buf); /* somebody keeps the request's bytes */
 			buf = NULL;
 		}
 		if (!buf)
@@ -143,22 +144,22 @@ static void resume(void *ctx)
 			break;
 		rc = take_one(path, buf);
 	}
-	vp_put(buf);
+	pool_put(buf);
 	front->reading = false;
 	if (rc < 0)
 		gone(path);
 	else if (rc > 0 && !front->stalled && !front->more.at_ns)
-		vr_timer_arm(path->ring, &front->more, vt_boottime_ns());
+		ring_timer_arm(path->ring, &front->more, vt_boottime_ns());
 }
 
-static void read_more(struct vr_timer *t)
+static void read_more(struct ring_timer *t)
 {
 	resume(((struct front *)((char *)t - offsetof(struct front, more)))->path);
 }
 
 static void poll_start(struct data_path *path);
 
-static void polled(struct vr_op *op, int res, bool more)
+static void polled(struct ring_op *op, int res, bool more)
 {
 	struct data_path *path =
 	    ((struct front *)((char *)op - offsetof(struct front, poll)))->path;
@@ -178,11 +179,11 @@ static void polled(struct vr_op *op, int res, bool more)
 
 static void poll_start(struct data_path *path)
 {
-	struct io_uring_sqe *sqe = vr_sqe(path->ring);
+	struct io_uring_sqe *sqe = ring_sqe(path->ring);
 	io_uring_prep_poll_multishot(sqe, path->front->fd, POLLIN);
 	path->front->poll.done = polled;
 	path->front->polling = true;
-	vr_attach(sqe, &path->front->poll);
+	ring_attach(sqe, &path->front->poll);
 }
 
 /* The bare directory is immutable, so that nothing is written under a mount that isn't there. */
@@ -299,15 +300,15 @@ void front_close(struct data_path *path)
 	front->mounted = false;
 	front_answer_opens(path, false);
 	front_forget_owners(front);
-	vr_timer_cancel(path->ring, &front->more);
-	vp_unwait(path->pool, resume, path);
+	ring_timer_cancel(path->ring, &front->more);
+	pool_unwait(path->pool, resume, path);
 	/* Busy: abort, so that nobody hangs in it, and detach. */
 	if (umount2(path->front->mount_dir, UMOUNT_NOFOLLOW) < 0 && errno == EBUSY)
 		(void)vt_mount_detach(path->front->mount_dir, NULL);
 	if (front->polling)
-		vr_cancel(path->ring, &front->poll);
+		ring_cancel(path->ring, &front->poll);
 	for (int i = 0; i < 100 && front->polling; i++)
-		if (vr_step(path->ring, vt_boottime_ns() + 10000000u) < 0)
+		if (ring_step(path->ring, vt_boottime_ns() + 10000000u) < 0)
 			break;
 }
 

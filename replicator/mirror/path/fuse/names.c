@@ -12,7 +12,7 @@
 #include "mirror/path/fuse/internal.h"
 #include "mirror/path/stream/frames.h"
 
-static bool takes_part(const struct vs_inode *inode)
+static bool takes_part(const struct store_inode *inode)
 {
 	return !inode || inode->id != 0;
 }
@@ -20,31 +20,32 @@ static bool takes_part(const struct vs_inode *inode)
 /* Deeper ones would keep the unit from starting again. */
 static bool fits(const struct path_op *op)
 {
-	const struct mo_op *m = &op->meta;
-	if (m->kind == MO_CREATE && S_ISDIR(m->mode))
-		return vs_fits(NULL, NULL, op->parent);
-	if (m->kind != MO_RENAME)
+	const struct metaop_op *m = &op->meta;
+	if (m->kind == METAOP_CREATE && S_ISDIR(m->mode))
+		return store_fits(NULL, NULL, op->parent);
+	if (m->kind != METAOP_RENAME)
 		return true;
-	return vs_fits(op->parent, m->name, op->parent2) &&
-	       (!(m->flags & RENAME_EXCHANGE) || vs_fits(op->parent2, m->name2, op->parent));
+	return store_fits(op->parent, m->name, op->parent2) &&
+	       (!(m->flags & RENAME_EXCHANGE) || store_fits(op->parent2, m->name2, op->parent));
 }
 
 static void meta_start(struct path_op *op)
 {
 	struct data_path *path = op->path;
-	struct mo_op *m = &op->meta;
-	int rc = fits(op) ? vs_exec(path->store, m, op->parent, op->parent2, op->inode, &op->made)
-			  : -ENAMETOOLONG;
+	struct metaop_op *m = &op->meta;
+	int rc = fits(op)
+		     ? store_exec(path->store, m, op->parent, op->parent2, op->inode, &op->made)
+		     : -ENAMETOOLONG;
 	bool disk = rc == -EIO || rc == -EUCLEAN || rc == -EROFS || rc == -ENODEV;
 	if (disk)
 		path_disk_failed(path, -rc, "a change of names or attributes");
-	if (m->kind == MO_SETATTR && m->flags & MO_SET_MTIME)
+	if (m->kind == METAOP_SETATTR && m->flags & METAOP_SET_MTIME)
 		op->inode->timed = false;
 	bool known = takes_part(op->inode) && takes_part(op->parent) && takes_part(op->parent2);
 	if (rc >= 0 && known && path_stream_live(path)) {
-		if (m->kind == MO_CREATE)
-			vs_set_id(op->made, path->next_id++);
-		struct vs_inode *file = op->made ? op->made : op->inode;
+		if (m->kind == METAOP_CREATE)
+			store_set_id(op->made, path->next_id++);
+		struct store_inode *file = op->made ? op->made : op->inode;
 		m->file = file ? file->id : 0;
 		m->parent = op->parent ? op->parent->id : 0;
 		m->parent2 = op->parent2 ? op->parent2->id : 0;
@@ -53,13 +54,13 @@ static void meta_start(struct path_op *op)
 	path_local_done(op, rc);
 }
 
-static struct path_op *meta_new(fuse_req_t req, enum front_reply reply, enum mo_kind kind)
+static struct path_op *meta_new(fuse_req_t req, enum front_reply reply, enum metaop_kind kind)
 {
 	struct path_op *op = front_new_change(req, reply);
 	if (!op)
 		return NULL;
-	op->buf = vp_ref(op->path->front->current);
-	op->frame = VF_META;
+	op->buf = pool_ref(op->path->front->current);
+	op->frame = FRAME_META;
 	op->start = meta_start;
 	op->meta.kind = (uint8_t)kind;
 	return op;
@@ -67,9 +68,9 @@ static struct path_op *meta_new(fuse_req_t req, enum front_reply reply, enum mo_
 
 static bool name_ok(fuse_req_t req, const char *name)
 {
-	if (mo_name_ok(name))
+	if (metaop_name_ok(name))
 		return true;
-	fuse_reply_err(req, strlen(name) > MO_NAME_MAX ? ENAMETOOLONG : EINVAL);
+	fuse_reply_err(req, strlen(name) > METAOP_NAME_MAX ? ENAMETOOLONG : EINVAL);
 	return false;
 }
 
@@ -77,19 +78,19 @@ static void create(fuse_req_t req, fuse_ino_t parent, const char *name, mode_t m
 		   const char *target, enum front_reply reply)
 {
 	const struct fuse_ctx *ctx = fuse_req_ctx(req);
-	struct vs_inode *dir = front_inode_of(req, parent);
+	struct store_inode *dir = front_inode_of(req, parent);
 	struct stat st;
 	if (!name_ok(req, name))
 		return;
-	int rc = vs_stat(dir, &st);
-	struct path_op *op = rc >= 0 ? meta_new(req, reply, MO_CREATE) : NULL;
+	int rc = store_stat(dir, &st);
+	struct path_op *op = rc >= 0 ? meta_new(req, reply, METAOP_CREATE) : NULL;
 	if (!op) {
 		if (rc < 0)
 			fuse_reply_err(req, -rc);
 		return;
 	}
 	bool inherit = st.st_mode & S_ISGID;
-	op->parent = vs_ref(dir);
+	op->parent = store_ref(dir);
 	op->meta.name = name;
 	op->meta.target = target;
 	op->meta.mode = (mode & (S_IFMT | 07777)) | (inherit && S_ISDIR(mode) ? S_ISGID : 0u);
@@ -119,7 +120,7 @@ static void ll_mkdir(fuse_req_t req, fuse_ino_t parent, const char *name, mode_t
 
 static void ll_symlink(fuse_req_t req, const char *target, fuse_ino_t parent, const char *name)
 {
-	if (strlen(target) > MO_TARGET_MAX || !target[0])
+	if (strlen(target) > METAOP_TARGET_MAX || !target[0])
 		fuse_reply_err(req, target[0] ? ENAMETOOLONG : ENOENT);
 	else
 		create(req, parent, name, S_IFLNK | 0777, target, REPLY_ENTRY);
@@ -127,33 +128,33 @@ static void ll_symlink(fuse_req_t req, const char *target, fuse_ino_t parent, co
 
 static void ll_link(fuse_req_t req, fuse_ino_t ino, fuse_ino_t parent, const char *name)
 {
-	struct path_op *op = name_ok(req, name) ? meta_new(req, REPLY_ENTRY, MO_LINK) : NULL;
+	struct path_op *op = name_ok(req, name) ? meta_new(req, REPLY_ENTRY, METAOP_LINK) : NULL;
 	if (!op)
 		return;
-	op->inode = vs_ref(front_inode_of(req, ino));
-	op->parent = vs_ref(front_inode_of(req, parent));
+	op->inode = store_ref(front_inode_of(req, ino));
+	op->parent = store_ref(front_inode_of(req, parent));
 	op->meta.name = name;
 	front_flush_first(op);
 }
 
-static void remove_name(fuse_req_t req, fuse_ino_t parent, const char *name, enum mo_kind kind)
+static void remove_name(fuse_req_t req, fuse_ino_t parent, const char *name, enum metaop_kind kind)
 {
 	struct path_op *op = name_ok(req, name) ? meta_new(req, REPLY_ERR, kind) : NULL;
 	if (!op)
 		return;
-	op->parent = vs_ref(front_inode_of(req, parent));
+	op->parent = store_ref(front_inode_of(req, parent));
 	op->meta.name = name;
 	path_guest_submit(op);
 }
 
 static void ll_unlink(fuse_req_t req, fuse_ino_t parent, const char *name)
 {
-	remove_name(req, parent, name, MO_UNLINK);
+	remove_name(req, parent, name, METAOP_UNLINK);
 }
 
 static void ll_rmdir(fuse_req_t req, fuse_ino_t parent, const char *name)
 {
-	remove_name(req, parent, name, MO_RMDIR);
+	remove_name(req, parent, name, METAOP_RMDIR);
 }
 
 static void ll_rename(fuse_req_t req, fuse_ino_t parent, const char *name, fuse_ino_t parent2,
@@ -161,11 +162,11 @@ static void ll_rename(fuse_req_t req, fuse_ino_t parent, const char *name, fuse_
 {
 	if (!name_ok(req, name) || !name_ok(req, name2))
 		return;
-	struct path_op *op = meta_new(req, REPLY_ERR, MO_RENAME);
+	struct path_op *op = meta_new(req, REPLY_ERR, METAOP_RENAME);
 	if (!op)
 		return;
-	op->parent = vs_ref(front_inode_of(req, parent));
-	op->parent2 = vs_ref(front_inode_of(req, parent2));
+	op->parent = store_ref(front_inode_of(req, parent));
+	op->parent2 = store_ref(front_inode_of(req, parent2));
 	op->meta.name = name;
 	op->meta.name2 = name2;
 	op->meta.flags = flags;
@@ -174,43 +175,43 @@ static void ll_rename(fuse_req_t req, fuse_ino_t parent, const char *name, fuse_
 }
 
 /* "Now" becomes a time, so that both hosts set the same. */
-static struct mo_time time_of(const struct timespec *ts, bool now)
+static struct metaop_time time_of(const struct timespec *ts, bool now)
 {
 	struct timespec t = *ts;
 	if (now)
 		clock_gettime(CLOCK_REALTIME, &t);
-	return (struct mo_time){.sec = t.tv_sec, .nsec = (uint32_t)t.tv_nsec};
+	return (struct metaop_time){.sec = t.tv_sec, .nsec = (uint32_t)t.tv_nsec};
 }
 
-static void fill_setattr(struct mo_op *m, const struct stat *attr, int valid)
+static void fill_setattr(struct metaop_op *m, const struct stat *attr, int valid)
 {
 	if (valid & FUSE_SET_ATTR_MODE)
-		m->flags |= MO_SET_MODE;
+		m->flags |= METAOP_SET_MODE;
 	if (valid & FUSE_SET_ATTR_UID)
-		m->flags |= MO_SET_UID;
+		m->flags |= METAOP_SET_UID;
 	if (valid & FUSE_SET_ATTR_GID)
-		m->flags |= MO_SET_GID;
+		m->flags |= METAOP_SET_GID;
 	if (valid & FUSE_SET_ATTR_SIZE)
-		m->flags |= MO_SET_SIZE;
+		m->flags |= METAOP_SET_SIZE;
 	if (valid & (FUSE_SET_ATTR_ATIME | FUSE_SET_ATTR_ATIME_NOW))
-		m->flags |= MO_SET_ATIME;
+		m->flags |= METAOP_SET_ATIME;
 	if (valid & (FUSE_SET_ATTR_MTIME | FUSE_SET_ATTR_MTIME_NOW))
-		m->flags |= MO_SET_MTIME;
+		m->flags |= METAOP_SET_MTIME;
 	m->mode = attr->st_mode & 07777;
 	m->uid = attr->st_uid;
 	m->gid = attr->st_gid;
 	m->size = valid & FUSE_SET_ATTR_SIZE ? (uint64_t)attr->st_size : 0;
-	if (m->flags & MO_SET_ATIME)
+	if (m->flags & METAOP_SET_ATIME)
 		m->atime = time_of(&attr->st_atim, valid & FUSE_SET_ATTR_ATIME_NOW);
-	if (m->flags & MO_SET_MTIME)
+	if (m->flags & METAOP_SET_MTIME)
 		m->mtime = time_of(&attr->st_mtim, valid & FUSE_SET_ATTR_MTIME_NOW);
 }
 
 static void ll_setattr(fuse_req_t req, fuse_ino_t ino, struct stat *attr, int valid,
 		       struct fuse_file_info *fi)
 {
-	struct vs_inode *inode = front_inode_of(req, ino);
-	struct mo_op m = {.kind = MO_SETATTR};
+	struct store_inode *inode = front_inode_of(req, ino);
+	struct metaop_op m = {.kind = METAOP_SETATTR};
 	struct stat st;
 	fill_setattr(&m, attr, valid);
 	struct front *front = front_path_of(req)->front;
@@ -225,10 +226,10 @@ static void ll_setattr(fuse_req_t req, fuse_ino_t ino, struct stat *attr, int va
 		fuse_reply_attr(req, &st, 0);
 		return;
 	}
-	struct path_op *op = meta_new(req, REPLY_ATTR, MO_SETATTR);
+	struct path_op *op = meta_new(req, REPLY_ATTR, METAOP_SETATTR);
 	if (!op)
 		return;
-	op->inode = vs_ref(inode);
+	op->inode = store_ref(inode);
 	op->meta = m;
 	if (fi) /* the kernel cuts a file back if a write beyond its end has failed */
 		front_note_handle(op, fi->fh);
@@ -256,14 +257,14 @@ static void ll_setxattr(fuse_req_t req, fuse_ino_t ino, const char *name, const 
 	size_t len = strlen(name);
 	if (xattr_answered(req, name))
 		return;
-	if (size > MO_VALUE_MAX || len == 0 || len > MO_NAME_MAX) {
-		fuse_reply_err(req, size > MO_VALUE_MAX ? E2BIG : ERANGE);
+	if (size > METAOP_VALUE_MAX || len == 0 || len > METAOP_NAME_MAX) {
+		fuse_reply_err(req, size > METAOP_VALUE_MAX ? E2BIG : ERANGE);
 		return;
 	}
-	struct path_op *op = meta_new(req, REPLY_ERR, MO_SETXATTR);
+	struct path_op *op = meta_new(req, REPLY_ERR, METAOP_SETXATTR);
 	if (!op)
 		return;
-	op->inode = vs_ref(front_inode_of(req, ino));
+	op->inode = store_ref(front_inode_of(req, ino));
 	op->meta.name = name;
 	op->meta.value = (const uint8_t *)value;
 	op->meta.value_len = (uint32_t)size;
@@ -277,13 +278,13 @@ static void ll_removexattr(fuse_req_t req, fuse_ino_t ino, const char *name)
 	struct path_op *op = NULL;
 	if (xattr_answered(req, name))
 		return;
-	if (len == 0 || len > MO_NAME_MAX)
+	if (len == 0 || len > METAOP_NAME_MAX)
 		fuse_reply_err(req, ERANGE);
 	else
-		op = meta_new(req, REPLY_ERR, MO_REMOVEXATTR);
+		op = meta_new(req, REPLY_ERR, METAOP_REMOVEXATTR);
 	if (!op)
 		return;
-	op->inode = vs_ref(front_inode_of(req, ino));
+	op->inode = store_ref(front_inode_of(req, ino));
 	op->meta.name = name;
 	path_guest_submit(op);
 }

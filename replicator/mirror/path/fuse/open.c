@@ -22,7 +22,7 @@
 struct front_waiter {
 	struct front_waiter *next;
 	struct front_call call;
-	struct vp_buf *request; /* has the call's bytes */
+	struct pool_buf *request; /* has the call's bytes */
 };
 
 /* ---- who asks -------------------------------------------------------------------------------- */
@@ -121,7 +121,8 @@ struct fuse_open_out front_open_out(fuse_req_t req, bool writes)
 	};
 }
 
-void front_opened(struct data_path *path, struct vs_inode *inode, const struct fuse_open_out *out)
+void front_opened(struct data_path *path, struct store_inode *inode,
+		  const struct fuse_open_out *out)
 {
 	/* The other host may have written to it since this one last did. */
 	if (out->fh != FH_UNCOUNTED)
@@ -134,8 +135,8 @@ void front_opened(struct data_path *path, struct vs_inode *inode, const struct f
 static void open_file(fuse_req_t req, fuse_ino_t ino, bool writes)
 {
 	struct data_path *path = front_path_of(req);
-	struct vs_inode *inode = front_inode_of(req, ino);
-	int fd = writes ? vs_write_fd(inode) : vs_data_fd(inode);
+	struct store_inode *inode = front_inode_of(req, ino);
+	int fd = writes ? store_write_fd(inode) : store_data_fd(inode);
 	if (fd < 0) {
 		fuse_reply_err(req, -fd);
 		return;
@@ -151,7 +152,7 @@ static void open_file(fuse_req_t req, fuse_ino_t ino, bool writes)
 static void ll_release(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi)
 {
 	struct data_path *path = front_path_of(req);
-	struct vs_inode *inode = front_inode_of(req, ino);
+	struct store_inode *inode = front_inode_of(req, ino);
 	bool had_writers = front_has_writers(path);
 	path->front->writers -= fi->fh == FH_WRITER;
 	path->front->qemu_writers -= fi->fh == qemus_handle(path->front);
@@ -161,7 +162,7 @@ static void ll_release(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi
 		inode->reopens = false;
 		front_reserve_forget(path->front, inode);
 		stream_note_times(path, inode);
-		vs_release_data(inode);
+		store_release_data(inode);
 	}
 	fuse_reply_err(req, 0);
 	notify_if_closed(path, had_writers);
@@ -184,7 +185,7 @@ static void wait_for_role(const struct front_call *call)
 		return;
 	}
 	*w = (struct front_waiter){front->waiter, *call,
-				   call->bytes ? vp_ref(front->current) : NULL};
+				   call->bytes ? pool_ref(front->current) : NULL};
 	front->waiter = w;
 	if (front->waiting++ == 0)
 		path->events.open_waits(path->events.ctx);
@@ -193,7 +194,7 @@ static void wait_for_role(const struct front_call *call)
 void front_answer_opens(struct data_path *path, bool granted)
 {
 	struct front *front = path->front;
-	struct vp_buf *dispatched = front->current;
+	struct pool_buf *dispatched = front->current;
 	front->parked &= !granted;
 	for (struct front_waiter *w; (w = front->waiter); free(w)) {
 		front->waiter = w->next;
@@ -204,7 +205,7 @@ void front_answer_opens(struct data_path *path, bool granted)
 		else
 			fuse_reply_err(w->call.req, EROFS);
 		if (w->request)
-			vp_put(w->request);
+			pool_put(w->request);
 	}
 	front->current = dispatched;
 }
@@ -229,7 +230,7 @@ static void open_to_write(const struct front_call *call)
 static void ll_open(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi)
 {
 	struct data_path *path = front_path_of(req);
-	struct vs_inode *inode = front_inode_of(req, ino);
+	struct store_inode *inode = front_inode_of(req, ino);
 	bool writes = (fi->flags & O_ACCMODE) != O_RDONLY;
 	bool qemu = path->move.under_way && comes_from_qemu(req);
 	inode->reopens |= qemu && !writes;

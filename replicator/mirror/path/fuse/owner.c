@@ -9,7 +9,7 @@
 
 #include "mirror/path/fuse/internal.h"
 
-static struct front_owner *find(struct front *front, const struct vs_inode *inode)
+static struct front_owner *find(struct front *front, const struct store_inode *inode)
 {
 	for (struct front_owner *o = front->owner; o < front->owner + front->owners; o++)
 		if (o->inode == inode)
@@ -19,7 +19,7 @@ static struct front_owner *find(struct front *front, const struct vs_inode *inod
 
 static void forget(struct front *front, struct front_owner *o)
 {
-	vs_unref(o->inode);
+	store_unref(o->inode);
 	*o = front->owner[--front->owners];
 }
 
@@ -29,7 +29,7 @@ void front_forget_owners(struct front *front)
 		forget(front, front->owner);
 }
 
-void front_show_owner(struct front *front, const struct vs_inode *inode, struct stat *st)
+void front_show_owner(struct front *front, const struct store_inode *inode, struct stat *st)
 {
 	const struct front_owner *o = find(front, inode);
 	if (!o)
@@ -38,29 +38,29 @@ void front_show_owner(struct front *front, const struct vs_inode *inode, struct 
 	st->st_gid = o->gid;
 }
 
-int front_stat(struct front *front, struct vs_inode *inode, struct stat *st)
+int front_stat(struct front *front, struct store_inode *inode, struct stat *st)
 {
-	int rc = vs_stat(inode, st);
+	int rc = store_stat(inode, st);
 	front_show_owner(front, inode, st);
 	return rc;
 }
 
-static int show_instead(struct front *front, struct vs_inode *inode, uid_t uid, gid_t gid)
+static int show_instead(struct front *front, struct store_inode *inode, uid_t uid, gid_t gid)
 {
 	struct front_owner *o = find(front, inode);
 	if (front_is_writable(front->path) || (!o && front->owners == FRONT_OWNERS_MAX))
 		return -EROFS;
 	if (!o)
 		*(o = &front->owner[front->owners++]) =
-		    (struct front_owner){.inode = vs_ref(inode)};
+		    (struct front_owner){.inode = store_ref(inode)};
 	o->uid = uid;
 	o->gid = gid;
 	return 0;
 }
 
-int front_change_owner(struct front *front, struct vs_inode *inode, struct mo_op *m)
+int front_change_owner(struct front *front, struct store_inode *inode, struct metaop_op *m)
 {
-	const uint32_t both = MO_SET_UID | MO_SET_GID;
+	const uint32_t both = METAOP_SET_UID | METAOP_SET_GID;
 	struct front_owner *shown = m->flags & both ? find(front, inode) : NULL;
 	bool moves = front->path->move.under_way;
 	struct stat st;
@@ -69,8 +69,8 @@ int front_change_owner(struct front *front, struct vs_inode *inode, struct mo_op
 	int rc = front_stat(front, inode, &st);
 	if (rc < 0)
 		return rc;
-	m->uid = m->flags & MO_SET_UID ? m->uid : st.st_uid;
-	m->gid = m->flags & MO_SET_GID ? m->gid : st.st_gid;
+	m->uid = m->flags & METAOP_SET_UID ? m->uid : st.st_uid;
+	m->gid = m->flags & METAOP_SET_GID ? m->gid : st.st_gid;
 	if (!moves) {
 		forget(front, shown);
 		m->flags |= both;
@@ -78,7 +78,7 @@ int front_change_owner(struct front *front, struct vs_inode *inode, struct mo_op
 	}
 	m->flags &= ~both;
 	if (m->mode == (st.st_mode & 07777))
-		m->flags &= ~(uint32_t)MO_SET_MODE;
+		m->flags &= ~(uint32_t)METAOP_SET_MODE;
 	bool same = m->uid == st.st_uid && m->gid == st.st_gid;
 	return same ? 0 : show_instead(front, inode, m->uid, m->gid);
 }

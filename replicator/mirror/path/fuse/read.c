@@ -19,8 +19,8 @@ static void ll_lookup(fuse_req_t req, fuse_ino_t parent, const char *name)
 {
 	struct data_path *path = front_path_of(req);
 	struct fuse_entry_param e = {0};
-	struct vs_inode *inode;
-	int rc = vs_lookup(path->store, front_inode_of(req, parent), name, &inode, &e.attr);
+	struct store_inode *inode;
+	int rc = store_lookup(path->store, front_inode_of(req, parent), name, &inode, &e.attr);
 	if (rc < 0) {
 		fuse_reply_err(req, -rc);
 		return;
@@ -30,17 +30,17 @@ static void ll_lookup(fuse_req_t req, fuse_ino_t parent, const char *name)
 	inode->lookups++;
 	if (fuse_reply_entry(req, &e) != 0)
 		inode->lookups--;
-	vs_unref(inode);
+	store_unref(inode);
 }
 
-static void forget_one(struct data_path *path, struct vs_inode *inode, uint64_t n)
+static void forget_one(struct data_path *path, struct store_inode *inode, uint64_t n)
 {
-	if (inode == vs_root(path->store))
+	if (inode == store_root(path->store))
 		return;
-	vs_ref(inode);
-	vs_forget(inode, n);
+	store_ref(inode);
+	store_forget(inode, n);
 	stream_note_gone(path, inode);
-	vs_unref(inode);
+	store_unref(inode);
 }
 
 static void ll_forget(fuse_req_t req, fuse_ino_t ino, uint64_t n)
@@ -70,8 +70,8 @@ static void ll_getattr(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi
 
 static void ll_readlink(fuse_req_t req, fuse_ino_t ino)
 {
-	char target[MO_TARGET_MAX + 1];
-	ssize_t n = readlinkat(vs_fd(front_inode_of(req, ino)), "", target, sizeof target);
+	char target[METAOP_TARGET_MAX + 1];
+	ssize_t n = readlinkat(store_fd(front_inode_of(req, ino)), "", target, sizeof target);
 	if (n < 0 || (size_t)n == sizeof target) {
 		fuse_reply_err(req, n < 0 ? errno : ENAMETOOLONG);
 		return;
@@ -107,14 +107,14 @@ static void ll_read(fuse_req_t req, fuse_ino_t ino, size_t size, off_t off,
 		    struct fuse_file_info *fi)
 {
 	struct data_path *path = front_path_of(req);
-	struct path_op *op = size <= VF_PAYLOAD_MAX ? path_op_get(path) : NULL;
+	struct path_op *op = size <= FRAME_PAYLOAD_MAX ? path_op_get(path) : NULL;
 	(void)fi;
 	if (!op) {
-		fuse_reply_err(req, size <= VF_PAYLOAD_MAX ? ENOMEM : EINVAL);
+		fuse_reply_err(req, size <= FRAME_PAYLOAD_MAX ? ENOMEM : EINVAL);
 		return;
 	}
 	front_request_of(op)->req = req;
-	op->inode = vs_ref(front_inode_of(req, ino));
+	op->inode = store_ref(front_inode_of(req, ino));
 	op->offset = (uint64_t)off;
 	op->length = size;
 	op->buf = front_buffer(path, size);
@@ -131,7 +131,7 @@ struct dir_handle {
 
 static void ll_opendir(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi)
 {
-	int fd = vs_fd_at(front_inode_of(req, ino), ".", O_RDONLY | O_DIRECTORY, 0);
+	int fd = store_fd_at(front_inode_of(req, ino), ".", O_RDONLY | O_DIRECTORY, 0);
 	int err = -fd;
 	struct dir_handle *d = fd >= 0 ? calloc(1, sizeof *d) : NULL;
 	if (d)
@@ -204,7 +204,7 @@ static void ll_statfs(fuse_req_t req, fuse_ino_t ino)
 {
 	struct statvfs st;
 	(void)ino;
-	if (fstatvfs(vs_fd(vs_root(front_path_of(req)->store)), &st) < 0)
+	if (fstatvfs(store_fd(store_root(front_path_of(req)->store)), &st) < 0)
 		fuse_reply_err(req, errno);
 	else
 		fuse_reply_statfs(req, &st);
@@ -239,19 +239,19 @@ bool front_xattr_refused(fuse_req_t req, const char *name)
 
 static void ll_getxattr(fuse_req_t req, fuse_ino_t ino, const char *name, size_t size)
 {
-	char value[MO_VALUE_MAX], path[VS_PROC_PATH];
+	char value[METAOP_VALUE_MAX], path[STORE_PROC_PATH];
 	size_t room = size < sizeof value ? size : sizeof value;
 	if (front_xattr_refused(req, name))
 		return;
-	vs_proc_path(front_inode_of(req, ino), path);
+	store_proc_path(front_inode_of(req, ino), path);
 	reply_xattr(req, getxattr(path, name, room ? value : NULL, room), size, value);
 }
 
 static void ll_listxattr(fuse_req_t req, fuse_ino_t ino, size_t size)
 {
-	char list[MO_VALUE_MAX], path[VS_PROC_PATH];
+	char list[METAOP_VALUE_MAX], path[STORE_PROC_PATH];
 	size_t room = size < sizeof list ? size : sizeof list;
-	vs_proc_path(front_inode_of(req, ino), path);
+	store_proc_path(front_inode_of(req, ino), path);
 	ssize_t n = listxattr(path, room ? list : NULL, room), kept = 0;
 	for (ssize_t at = 0, next; room && at < n;
 	     at = next) { /* names that can't be read are not shown */
@@ -267,7 +267,7 @@ static void ll_listxattr(fuse_req_t req, fuse_ino_t ino, size_t size)
 static void ll_lseek(fuse_req_t req, fuse_ino_t ino, off_t off, int whence,
 		     struct fuse_file_info *fi)
 {
-	int fd = vs_data_fd(front_inode_of(req, ino));
+	int fd = store_data_fd(front_inode_of(req, ino));
 	off_t at = fd < 0 ? -1 : lseek(fd, off, whence);
 	(void)fi;
 	if (at < 0)

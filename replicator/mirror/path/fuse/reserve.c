@@ -28,14 +28,14 @@
 
 struct front_reserve {
 	struct front_reserve *next;
-	const struct vs_inode *inode;
+	const struct store_inode *inode;
 	const struct path_op *making; /* the operation that lengthens the file; NULL: it is done */
 	bool unsupported;	      /* by a host's file system, so it is not tried again */
 	uint64_t start, end;
 	uint8_t written[RESERVE_MAX / BLOCK / NBBY]; /* a bit for each block */
 };
 
-static struct front_reserve *find(const struct front *front, const struct vs_inode *inode)
+static struct front_reserve *find(const struct front *front, const struct store_inode *inode)
 {
 	struct front_reserve *reserve = front->reserves;
 	while (reserve && reserve->inode != inode)
@@ -43,7 +43,7 @@ static struct front_reserve *find(const struct front *front, const struct vs_ino
 	return reserve;
 }
 
-void front_reserve_forget(struct front *front, const struct vs_inode *inode)
+void front_reserve_forget(struct front *front, const struct store_inode *inode)
 {
 	struct front_reserve **link = &front->reserves;
 	while (*link) {
@@ -70,7 +70,7 @@ static void mark_written(struct front_reserve *reserve, const struct path_op *op
 {
 	uint64_t from = MAX(op->offset, reserve->start);
 	uint64_t to = MIN(op->offset + op->length, reserve->end);
-	if (op->frame != VF_WRITE || from >= to)
+	if (op->frame != FRAME_WRITE || from >= to)
 		return;
 	uint64_t last = (to - 1 - reserve->start) / BLOCK;
 	for (uint64_t block = (from - reserve->start) / BLOCK; block <= last; block++)
@@ -79,7 +79,7 @@ static void mark_written(struct front_reserve *reserve, const struct path_op *op
 
 static bool is_zero_range(const struct path_op *op)
 {
-	return op->frame == VF_ZERO && op->zero_mode == FALLOC_FL_ZERO_RANGE;
+	return op->frame == FRAME_ZERO && op->zero_mode == FALLOC_FL_ZERO_RANGE;
 }
 
 static bool zeroes_a_hole(const struct front_reserve *reserve, const struct path_op *op)
@@ -103,7 +103,7 @@ static bool zeroes_a_hole(const struct front_reserve *reserve, const struct path
 static bool begins_at_the_end(const struct path_op *op)
 {
 	struct stat st;
-	if (op->offset < op->inode->reaches || vs_stat(op->inode, &st) < 0)
+	if (op->offset < op->inode->reaches || store_stat(op->inode, &st) < 0)
 		return false;
 	op->inode->reaches = (uint64_t)st.st_size;
 	return op->offset >= op->inode->reaches;
@@ -113,7 +113,8 @@ static bool needs_reserve(const struct front_reserve *old, struct path_op *op)
 {
 	if (old && (old->making || old->unsupported))
 		return false;
-	if (!op->inode->is_qcow2 || !op->of_disk || !(op->frame == VF_WRITE || is_zero_range(op)))
+	if (!op->inode->is_qcow2 || !op->of_disk ||
+	    !(op->frame == FRAME_WRITE || is_zero_range(op)))
 		return false;
 	if (op->offset < RESERVE_MIN || op->offset > INT64_MAX - RESERVE_MAX)
 		return false;

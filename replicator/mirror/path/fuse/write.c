@@ -57,7 +57,7 @@ static void fill_attr(struct fuse_attr *attr, const struct stat *st)
 	};
 }
 
-static void answer_create(struct path_op *op, struct vs_inode *inode, const struct stat *st)
+static void answer_create(struct path_op *op, struct store_inode *inode, const struct stat *st)
 {
 	struct {
 		struct fuse_entry_out entry;
@@ -74,7 +74,7 @@ static void answer_create(struct path_op *op, struct vs_inode *inode, const stru
 	front_opened(op->path, inode, &out.open);
 }
 
-static void answer_entry(struct path_op *op, struct vs_inode *inode, const struct stat *st)
+static void answer_entry(struct path_op *op, struct store_inode *inode, const struct stat *st)
 {
 	struct fuse_entry_param e = {.ino = (fuse_ino_t)inode, .attr = *st};
 	inode->lookups++;
@@ -90,8 +90,8 @@ static void make_durable(struct path_op *write);
 static void count_time(const struct path_op *op)
 {
 	struct path_sums *sums = &op->path->sums;
-	if (op->frame == VF_WRITE || op->frame == VF_FLUSH)
-		*(op->frame == VF_WRITE ? &sums->write_ns : &sums->flush_ns) +=
+	if (op->frame == FRAME_WRITE || op->frame == FRAME_FLUSH)
+		*(op->frame == FRAME_WRITE ? &sums->write_ns : &sums->flush_ns) +=
 		    vt_boottime_ns() - op->arrival_ns;
 }
 
@@ -117,7 +117,8 @@ void front_answer(struct path_op *op, int error)
 		make_durable(op);
 		return;
 	}
-	struct vs_inode *about = front_request_of(op)->reply == REPLY_ATTR ? op->inode : op->made;
+	struct store_inode *about =
+	    front_request_of(op)->reply == REPLY_ATTR ? op->inode : op->made;
 	struct stat st;
 	bool wants_stat = front_request_of(op)->reply == REPLY_ENTRY ||
 			  front_request_of(op)->reply == REPLY_CREATE ||
@@ -132,7 +133,7 @@ void front_answer(struct path_op *op, int error)
 	case REPLY_WRITE:
 		op->path->writes++;
 		op->path->sums.write_bytes += op->length;
-		op->path->flushes += op->frame == VF_FLUSH;
+		op->path->flushes += op->frame == FRAME_FLUSH;
 		fuse_reply_write(front_request_of(op)->req, op->length);
 		break;
 	case REPLY_ENTRY:
@@ -145,7 +146,7 @@ void front_answer(struct path_op *op, int error)
 		fuse_reply_attr(front_request_of(op)->req, &st, 0);
 		break;
 	default:
-		if (op->frame == VF_FLUSH)
+		if (op->frame == FRAME_FLUSH)
 			op->path->flushes++;
 		fuse_reply_err(front_request_of(op)->req, 0);
 		break;
@@ -154,7 +155,7 @@ void front_answer(struct path_op *op, int error)
 
 static void data_done(struct path_op *op, int res)
 {
-	vs_dirty(op->inode, VS_DATA);
+	store_dirty(op->inode, STORE_DATA);
 	op->inode->timed = true;
 	if (res < 0 && !path_refused(res)) {
 		path_disk_failed(op->path, -res, "a write");
@@ -178,7 +179,7 @@ static void write_file(const struct front_call *call)
 	    front_new_change(call->req, call->mode & O_DSYNC ? REPLY_DURABLE : REPLY_WRITE);
 	if (!op)
 		return;
-	op->inode = vs_ref(front_inode_of(call->req, call->ino));
+	op->inode = store_ref(front_inode_of(call->req, call->ino));
 	op->offset = (uint64_t)call->offset;
 	op->length = size;
 	op->buf = front_buffer(path, size);
@@ -187,7 +188,7 @@ static void write_file(const struct front_call *call)
 	/* With O_DSYNC too: the answer waits for the flush that follows it at once. */
 	op->of_disk = op->inode->is_disk = call->mode & O_DIRECT;
 	front_note_handle(op, call->fh);
-	op->frame = VF_WRITE;
+	op->frame = FRAME_WRITE;
 	op->start = write_start;
 	front_note_format(op, size);
 	front_submit_data(op);
@@ -198,7 +199,7 @@ static void ll_write(fuse_req_t req, fuse_ino_t ino, const char *data, size_t si
 {
 	const struct front_call call = {write_file, req,	 ino,	    data,
 					off,	    (off_t)size, fi->flags, fi->fh};
-	if (size > VF_PAYLOAD_MAX || off < 0 || size > (uint64_t)(INT64_MAX - off))
+	if (size > FRAME_PAYLOAD_MAX || off < 0 || size > (uint64_t)(INT64_MAX - off))
 		fuse_reply_err(req, EINVAL);
 	else if (size == 0)
 		fuse_reply_write(req, 0);
@@ -217,13 +218,13 @@ static void allocate(const struct front_call *call)
 	struct path_op *op = front_new_change(call->req, REPLY_ERR);
 	if (!op)
 		return;
-	op->inode = vs_ref(front_inode_of(call->req, call->ino));
+	op->inode = store_ref(front_inode_of(call->req, call->ino));
 	op->offset = (uint64_t)call->offset;
 	op->length = (uint64_t)call->length;
 	op->zero_mode = (uint32_t)call->mode;
 	op->of_disk = op->inode->is_disk; /* this request does not have the flags of its open */
 	front_note_handle(op, call->fh);
-	op->frame = VF_ZERO;
+	op->frame = FRAME_ZERO;
 	op->start = zero_start;
 	front_submit_data(op);
 }
@@ -243,10 +244,10 @@ void front_zero_for(struct path_op *op, struct path_op *owner, uint64_t offset, 
 {
 	op->of_qemu = owner->of_qemu;
 	op->owner = owner;
-	op->inode = vs_ref(owner->inode);
+	op->inode = store_ref(owner->inode);
 	op->offset = offset;
 	op->length = length;
-	op->frame = VF_ZERO;
+	op->frame = FRAME_ZERO;
 	op->start = zero_start;
 }
 
@@ -265,7 +266,7 @@ static void submit_after_wait(struct path_op *op, void (*submit)(struct path_op 
 void front_cut(struct path_op *cut)
 {
 	uint64_t offset = 0, length = 0;
-	bool sets_size = cut->meta.flags & MO_SET_SIZE;
+	bool sets_size = cut->meta.flags & METAOP_SET_SIZE;
 	if (sets_size)
 		front_reserve_forget(cut->path->front, cut->inode);
 	bool due = sets_size && local_tail_next(cut->inode, cut->meta.size, &offset, &length);
@@ -303,11 +304,11 @@ static void make_durable(struct path_op *write)
 	struct path_op *op = new_op(front_request_of(write)->req, REPLY_WRITE);
 	if (!op)
 		return;
-	op->inode = vs_ref(write->inode);
+	op->inode = store_ref(write->inode);
 	op->of_qemu = write->of_qemu;
 	op->length = write->length;
 	op->datasync = true;
-	op->frame = VF_FLUSH;
+	op->frame = FRAME_FLUSH;
 	op->start = fsync_start;
 	path_guest_submit(op);
 }
@@ -326,7 +327,7 @@ void front_flush_first(struct path_op *change)
 	}
 	front_request_of(op)->reply = REPLY_FLUSHED;
 	op->owner = change;
-	op->frame = VF_FLUSH;
+	op->frame = FRAME_FLUSH;
 	op->start = fsync_start;
 	path_guest_submit(op);
 }
@@ -351,10 +352,10 @@ static void ll_fsync(fuse_req_t req, fuse_ino_t ino, int datasync, struct fuse_f
 	struct path_op *op = new_op(req, REPLY_ERR);
 	if (!op)
 		return;
-	op->inode = vs_ref(front_inode_of(req, ino));
+	op->inode = store_ref(front_inode_of(req, ino));
 	front_note_handle(op, fi ? fi->fh : 0);
 	op->datasync = datasync;
-	op->frame = VF_FLUSH;
+	op->frame = FRAME_FLUSH;
 	op->start = fsync_start;
 	path_guest_submit(op);
 }

@@ -14,16 +14,16 @@ bool heal_copies_agree(const struct data_path *path)
 	       !(path->events.differs && path->events.differs(path->events.ctx));
 }
 
-struct path_op *heal_op(struct data_path *path, struct vs_inode *inode, uint64_t offset)
+struct path_op *heal_op(struct data_path *path, struct store_inode *inode, uint64_t offset)
 {
-	struct vp_buf *buf = vp_get_for(path->pool, PATH_BLOCK, true);
+	struct pool_buf *buf = pool_get_for(path->pool, PATH_BLOCK, true);
 	struct path_op *op = buf ? path_op_get(path) : NULL;
 	if (!op) {
-		vp_put(buf);
+		pool_put(buf);
 		return NULL;
 	}
 	op->buf = buf;
-	op->inode = vs_ref(inode);
+	op->inode = store_ref(inode);
 	op->offset = offset;
 	op->length = PATH_BLOCK;
 	return op;
@@ -44,19 +44,19 @@ void heal_op_end(struct path_op *op)
 	path_pump(path);
 }
 
-static void send_block(struct data_path *path, struct vf_header h, const void *bytes, int res)
+static void send_block(struct data_path *path, struct frame_header h, const void *bytes, int res)
 {
-	h.type = VF_BLOCK;
+	h.type = FRAME_BLOCK;
 	h.length = res > 0 ? (uint32_t)res : 0;
-	h.flags = res > 0 ? 0 : path_unreadable(res) ? VF_UNREADABLE : VF_NOT_NOW;
+	h.flags = res > 0 ? 0 : path_unreadable(res) ? FRAME_UNREADABLE : FRAME_NOT_NOW;
 	stream_send_acks(path); /* of what came before: the source knows then what failed here */
-	vl_send(path->link, &h, bytes);
+	link_send(path->link, &h, bytes);
 }
 
 static void block_read(struct path_op *op, int res)
 {
 	struct data_path *path = op->path;
-	const struct vf_header h = {.seq = op->seq, .file = op->file, .offset = op->offset};
+	const struct frame_header h = {.seq = op->seq, .file = op->file, .offset = op->offset};
 	path_read_failed(path, op->inode, op->offset, op->length, res, UNREAD_ON_BOTH);
 	if (op->gen == path->gen)
 		send_block(path, h, op->payload, heal_copies_agree(path) ? res : 0);
@@ -68,16 +68,18 @@ static void read_block(struct path_op *op)
 	local_read(op, block_read);
 }
 
-void heal_on_fetch(struct data_path *path, const struct vf_header *h)
+void heal_on_fetch(struct data_path *path, const struct frame_header *h)
 {
-	struct vs_inode *inode = h->file ? vs_by_id(path->store, h->file) : NULL;
+	struct store_inode *inode = h->file ? store_by_id(path->store, h->file) : NULL;
 	bool valid = inode && S_ISREG(inode->mode) && h->offset % PATH_BLOCK == 0 &&
 		     h->offset < INT64_MAX - PATH_BLOCK;
 	struct path_op *op =
 	    valid && heal_copies_agree(path) ? heal_op(path, inode, h->offset) : NULL;
 	if (!op) {
 		send_block(path,
-			   (struct vf_header){.seq = h->seq, .file = h->file, .offset = h->offset},
+			   (struct frame_header){.seq = h->seq,
+						 .file = h->file,
+						 .offset = h->offset},
 			   NULL, 0);
 		return;
 	}

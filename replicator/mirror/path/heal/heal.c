@@ -15,7 +15,7 @@
 #define BLOCK_TIMEOUT_NS 30000000000u /* for one block (S7) */
 
 struct heal {
-	struct vr_timer timer; /* first */
+	struct ring_timer timer; /* first */
 	struct data_path *path;
 	heal_target_has target_has;
 	struct path_queue reads; /* the first one is being done */
@@ -28,7 +28,7 @@ struct heal {
 
 static void go_on_in(struct heal *h, uint64_t ns)
 {
-	vr_timer_arm(h->path->ring, &h->timer, vt_boottime_ns() + ns);
+	ring_timer_arm(h->path->ring, &h->timer, vt_boottime_ns() + ns);
 }
 
 static uint64_t block_at(const struct heal *h)
@@ -76,7 +76,8 @@ static void take_block(struct path_op *op, uint64_t have)
 static bool peer_has(const struct path_op *op)
 {
 	const struct data_path *path = op->path;
-	if (op->gen != path->gen || !path->connected || path->broken || !vl_peer_heals(path->link))
+	if (op->gen != path->gen || !path->connected || path->broken ||
+	    !link_peer_heals(path->link))
 		return false;
 	return path_resyncing(path) ? path->heal->target_has(path, op->inode, op->offset)
 				    : heal_copies_agree(path);
@@ -98,9 +99,9 @@ static void rewritten(struct path_op *op, int res)
 	struct heal *h = path->heal;
 	uint64_t have = (uint64_t)op->peer_res;
 	if (res >= 0 && have < PATH_BLOCK &&
-	    ftruncate(vs_write_fd(op->inode), (off_t)(op->offset + have)) < 0)
+	    ftruncate(store_write_fd(op->inode), (off_t)(op->offset + have)) < 0)
 		res = -errno;
-	vs_dirty(op->inode, VS_DATA);
+	store_dirty(op->inode, STORE_DATA);
 	op->inode->timed = true;
 	if (res >= 0) {
 		h->from = h->to ? h->from : op->offset;
@@ -119,8 +120,8 @@ static void rewrite(struct path_op *op)
 {
 	struct stat st;
 	op->start = rewrite;
-	op->frame = VF_COPY; /* for the activity log: a power cut may tear it */
-	if (!peer_has(op) || vs_stat(op->inode, &st) < 0 ||
+	op->frame = FRAME_COPY; /* for the activity log: a power cut may tear it */
+	if (!peer_has(op) || store_stat(op->inode, &st) < 0 ||
 	    MIN(st.st_size - (off_t)op->offset, (off_t)PATH_BLOCK) != op->peer_res)
 		try_later(op);
 	else if (changes_apply(op))
@@ -129,14 +130,14 @@ static void rewrite(struct path_op *op)
 
 /* ---- asking for it ---- */
 
-void heal_on_block(struct data_path *path, const struct vf_header *h, const void *bytes)
+void heal_on_block(struct data_path *path, const struct frame_header *h, const void *bytes)
 {
 	struct path_op *op = path->heal->asking;
 	if (!op || h->seq != path->heal->token)
 		return;
 	path->heal->asking = NULL;
-	vr_timer_cancel(path->ring, &path->heal->timer);
-	if (h->flags == VF_UNREADABLE) {
+	ring_timer_cancel(path->ring, &path->heal->timer);
+	if (h->flags == FRAME_UNREADABLE) {
 		heal_op_end(op);
 		fail_read(path->heal, UNREAD_ON_BOTH);
 	} else if (h->length == 0 || h->length > PATH_BLOCK) {
@@ -160,12 +161,12 @@ static void ask(struct path_op *op)
 		return;
 	}
 	h->asking = op;
-	vr_timer_arm(path->ring, &h->timer, h->until_ns);
-	const struct vf_header question = {.type = VF_FETCH,
-					   .seq = ++h->token,
-					   .file = op->inode->id,
-					   .offset = op->offset};
-	vl_send(path->link, &question, NULL);
+	ring_timer_arm(path->ring, &h->timer, h->until_ns);
+	const struct frame_header question = {.type = FRAME_FETCH,
+					      .seq = ++h->token,
+					      .file = op->inode->id,
+					      .offset = op->offset};
+	link_send(path->link, &question, NULL);
 }
 
 void heal_cut(struct data_path *path)
@@ -201,7 +202,7 @@ static bool gives_up(struct heal *h)
 		fail_read(h, UNREAD_ALONE);
 		return true;
 	}
-	if (!heal_copies_agree(path) || !vl_is_up(path->link) || vl_peer_heals(path->link))
+	if (!heal_copies_agree(path) || !link_is_up(path->link) || link_peer_heals(path->link))
 		return false;
 	path_disk_failed(path, -read->local_res, "a read");
 	fail_read(h, UNREAD_OLDER_PEER);
@@ -226,7 +227,7 @@ static void block_read(struct path_op *op, int res)
 	go_on_in(h, 0);
 }
 
-static void step(struct vr_timer *timer)
+static void step(struct ring_timer *timer)
 {
 	struct heal *h = (struct heal *)timer;
 	struct path_op *op = h->asking;

@@ -15,7 +15,7 @@
 #include "mirror/path/pipeline.h"
 
 /* Returns true if the source of a resync may take the block at offset from its target. */
-typedef bool (*heal_target_has)(const struct data_path *path, const struct vs_inode *inode,
+typedef bool (*heal_target_has)(const struct data_path *path, const struct store_inode *inode,
 				uint64_t offset);
 
 /* Allocates path->heal, to be freed with heal_free. Returns 0 or -ENOMEM. */
@@ -32,9 +32,9 @@ void heal_read(struct path_op *op, int res, void (*done)(struct path_op *op, int
  * then retried or fails.
  */
 void heal_cut(struct data_path *path);
-/* Handles the peer's answer VF_BLOCK and writes the block back. Stale answers are ignored. */
-void heal_on_block(struct data_path *path, const struct vf_header *h, const void *bytes);
-/* Handles the peer's request VF_FETCH: answers with the block, or with why it is unavailable. */
-void heal_on_fetch(struct data_path *path, const struct vf_header *h);
+/* Handles the peer's answer FRAME_BLOCK and writes the block back. Stale answers are ignored. */
+void heal_on_block(struct data_path *path, const struct frame_header *h, const void *bytes);
+/* Handles the peer's request FRAME_FETCH: answers with the block, or with why it is unavailable. */
+void heal_on_fetch(struct data_path *path, const struct frame_header *h);
 
 #endif

@@ -11,7 +11,7 @@ bool heal_copies_agree(const struct data_path *path);
  * Returns a new operation with a buffer for the block of inode at offset, or NULL if none is
  * available now. Free it with heal_op_end.
  */
-struct path_op *heal_op(struct data_path *path, struct vs_inode *inode, uint64_t offset);
+struct path_op *heal_op(struct data_path *path, struct store_inode *inode, uint64_t offset);
 /*
  * Calls start once op holds the range from its block to the end of the file, which keeps the file's
  * size from changing.

@@ -32,10 +32,10 @@ void batch_grain_hash(const uint8_t *grain, uint8_t out[PATH_HASH_SIZE])
 	memcpy(out, &canonical, PATH_HASH_SIZE);
 }
 
-int batch_plan_next(struct vs_inode *inode, uint64_t pos, uint64_t end, uint64_t *length)
+int batch_plan_next(struct store_inode *inode, uint64_t pos, uint64_t end, uint64_t *length)
 {
 	struct stat st;
-	int rc = vs_stat(inode, &st);
+	int rc = store_stat(inode, &st);
 	if (rc < 0)
 		return rc;
 	if (end > (uint64_t)st.st_size)
@@ -53,13 +53,13 @@ int batch_plan_next(struct vs_inode *inode, uint64_t pos, uint64_t end, uint64_t
 	return PLAN_DATA;
 }
 
-struct path_op *batch_new(struct data_path *path, struct vs_inode *inode, uint64_t offset,
+struct path_op *batch_new(struct data_path *path, struct store_inode *inode, uint64_t offset,
 			  uint64_t length, void (*done)(struct path_op *batch))
 {
 	struct path_op *op = path_op_get(path);
 	if (!op)
 		return NULL;
-	op->inode = vs_ref(inode);
+	op->inode = store_ref(inode);
 	op->file = inode->id;
 	op->offset = offset;
 	op->length = length;
@@ -79,7 +79,7 @@ static void batch_end(struct path_op *op)
 {
 	untrack(op);
 	path_release_range(op);
-	vp_put(op->buf);
+	pool_put(op->buf);
 	op->buf = NULL;
 	batch_of(op)->batch_done(op);
 }
@@ -113,7 +113,7 @@ static void hole_start(struct path_op *op)
 		batch_end(op);
 		return;
 	}
-	op->frame = VF_ZERO;
+	op->frame = FRAME_ZERO;
 	op->zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
 	op->on_ack = hole_acked;
 	op->inode->timed = true; /* it changes the file's time there */
@@ -174,10 +174,10 @@ static void send_run(struct path_op *batch, const struct run *run)
 		repair_range(path, batch->inode, offset, length);
 		return;
 	}
-	piece->inode = vs_ref(batch->inode);
+	piece->inode = store_ref(batch->inode);
 	piece->offset = offset;
 	piece->length = length;
-	piece->frame = zero ? VF_ZERO : VF_COPY;
+	piece->frame = zero ? FRAME_ZERO : FRAME_COPY;
 	piece->zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
 	piece->payload = zero ? NULL : batch->payload + run->at;
 	piece->owner = batch;
@@ -196,7 +196,7 @@ static void send_run(struct path_op *batch, const struct run *run)
 /* Neighbours of one kind become one frame: the other disk gets few large writes. */
 static void add_run(struct path_op *batch, struct run *unsent, struct run next)
 {
-	static_assert(PATH_BATCH <= VF_PAYLOAD_MAX, "a whole batch fits into a frame");
+	static_assert(PATH_BATCH <= FRAME_PAYLOAD_MAX, "a whole batch fits into a frame");
 	if (next.at == unsent->at + unsent->length && next.zero == unsent->zero) {
 		unsent->length += next.length;
 		return;
@@ -266,7 +266,7 @@ static void copy_read(struct path_op *op, int res)
 		send_run(op, &unsent);
 	}
 	path_release_range(op);
-	vp_put(op->buf);
+	pool_put(op->buf);
 	op->buf = NULL;
 	if (--op->pending == 0)
 		batch_end(op);
@@ -300,7 +300,7 @@ static bool copy_try(struct path_op *op)
 	}
 	op->payload = untrack(op) ? op->buf->mem : NULL;
 	if (!op->buf)
-		op->buf = vp_get(op->path->pool, false);
+		op->buf = pool_get(op->path->pool, false);
 	if (!op->buf)
 		return false;
 	op->start = copy_start;
@@ -318,7 +318,7 @@ static void copies_wake(void *ctx)
 		next = op->queue_next;
 		if (!copy_try(op)) {
 			path_queue_push(&path->resync->copies, op);
-			vp_wait(path->pool, copies_wake, path);
+			pool_wait(path->pool, copies_wake, path);
 		}
 	}
 	path_pump(path);
@@ -378,7 +378,7 @@ static void hash_read(struct path_op *op, int res)
 	for (unsigned i = 0; i < grains; i++)
 		batch_grain_hash(op->buf->mem + (size_t)i * PATH_GRAIN,
 				 hashes + i * PATH_HASH_SIZE);
-	op->frame = VF_HASH;
+	op->frame = FRAME_HASH;
 	op->payload = hashes;
 	op->length = grains * PATH_HASH_SIZE;
 	op->on_ack = hash_acked;
@@ -404,7 +404,7 @@ void batch_hash(struct path_op *op)
 	read_batch(op, hash_tried);
 }
 
-void resync_on_need(struct data_path *path, const struct vf_header *h, const void *payload)
+void resync_on_need(struct data_path *path, const struct frame_header *h, const void *payload)
 {
 	struct vt_rbuf r;
 	vt_rbuf_init(&r, payload, h->length);
@@ -412,7 +412,7 @@ void resync_on_need(struct data_path *path, const struct vf_header *h, const voi
 	if (path->role != STREAM_SOURCE || path->broken)
 		return;
 	struct path_op *op = stream_sent_op(path, seq);
-	if (!vt_rbuf_done(&r) || !op || op->frame != VF_HASH) {
+	if (!vt_rbuf_done(&r) || !op || op->frame != FRAME_HASH) {
 		path_break_stream(path, "the peer asked for a range it wasn't told of");
 		return;
 	}

@@ -11,7 +11,7 @@ enum batch_plan { PLAN_END, PLAN_HOLE, PLAN_DATA };
  * bytes (for data at most one batch). Returns PLAN_END if nothing is left or the file is deleted,
  * or a negative errno.
  */
-int batch_plan_next(struct vs_inode *inode, uint64_t pos, uint64_t end, uint64_t *length);
+int batch_plan_next(struct store_inode *inode, uint64_t pos, uint64_t end, uint64_t *length);
 /* Writes the hash of the PATH_GRAIN bytes at grain to out. A grain of zeroes hashes to zeroes. */
 void batch_grain_hash(const uint8_t *grain, uint8_t out[PATH_HASH_SIZE]);
 /*

@@ -30,7 +30,7 @@ static void list_taken(struct path_op *op)
 
 int discard_send_removals(struct data_path *path)
 {
-	if (!vl_peer_unpacks(path->link))
+	if (!link_peer_unpacks(path->link))
 		return 0;
 	uint8_t *payload = malloc(1 + REMOVALS_MAX);
 	if (!payload)
@@ -39,7 +39,8 @@ int discard_send_removals(struct data_path *path)
 	size_t length = removals_read(path, payload + 1);
 	int rc = 0;
 	if (length > 0)
-		rc = stream_emit_plain(path, VF_TREE, VF_RENAMES, payload, 1 + length, list_taken);
+		rc = stream_emit_plain(path, FRAME_TREE, FRAME_RENAMES, payload, 1 + length,
+				       list_taken);
 	free(payload);
 	return rc;
 }
@@ -53,12 +54,12 @@ int discard_take_removals(struct path_op *op)
 	return removals_decode(&d->removals, op->payload, op->length);
 }
 
-static bool was_removed(const struct data_path *path, struct vs_inode *parent, const char *name,
+static bool was_removed(const struct data_path *path, struct store_inode *parent, const char *name,
 			bool name_stays)
 {
 	char room[PATH_MAX];
 	const struct removals *list = &path->resync->discard.removals;
-	const char *file = vs_path_in_unit(parent, name, room);
+	const char *file = store_path_in_unit(parent, name, room);
 	if (!file)
 		return false;
 	return removals_cover(list, REMOVAL_GONE, file) ||
@@ -70,7 +71,7 @@ static int open_folder(struct data_path *path)
 {
 	struct discard *d = &path->resync->discard;
 	const char *data = path->data_dir, *slash = strrchr(data, '/');
-	int length = snprintf(d->folder, sizeof d->folder, "%.*s/" VS_REPLACED,
+	int length = snprintf(d->folder, sizeof d->folder, "%.*s/" STORE_REPLACED,
 			      slash ? (int)(slash - data) : 0, data);
 	if (!slash || length + sizeof "/20260131-010000" > sizeof d->folder)
 		return -ENAMETOOLONG;
@@ -100,15 +101,15 @@ static char *as_one_line(char *text)
 }
 
 /* The line comes first, so no file is there without its old name. */
-static int move_aside(struct data_path *path, struct vs_inode *parent, const char *name,
-		      struct vs_inode *inode)
+static int move_aside(struct data_path *path, struct store_inode *parent, const char *name,
+		      struct store_inode *inode)
 {
 	struct discard *d = &path->resync->discard;
 	char room[PATH_MAX], kept[NAME_MAX], to[sizeof d->folder + sizeof kept];
 	int rc = d->list ? 0 : open_folder(path);
 	if (rc < 0)
 		return rc;
-	char *file = vs_path_in_unit(parent, name, room);
+	char *file = store_path_in_unit(parent, name, room);
 	if (!file)
 		return -ENAMETOOLONG;
 	snprintf(kept, sizeof kept, "%.200s.%u", name, d->count + 1);
@@ -116,37 +117,38 @@ static int move_aside(struct data_path *path, struct vs_inode *parent, const cha
 		as_one_line(file));
 	if (fflush(d->list) != 0)
 		return -errno;
-	vs_unprotect(parent);
-	vs_unprotect(inode);
+	store_unprotect(parent);
+	store_unprotect(inode);
 	snprintf(to, sizeof to, "%s/%s", d->folder, kept);
-	if (renameat2(vs_fd(parent), name, AT_FDCWD, to, RENAME_NOREPLACE) < 0)
+	if (renameat2(store_fd(parent), name, AT_FDCWD, to, RENAME_NOREPLACE) < 0)
 		return -errno;
-	vs_dirty(parent, VS_META);
+	store_dirty(parent, STORE_META);
 	if (d->count++ == 0)
 		snprintf(d->first, sizeof d->first, "%.*s", (int)sizeof d->first - 1, file);
 	return 0;
 }
 
 /* Directories come after their files. A file with an id lives on under another name. */
-static bool has_own_data(const struct vs_inode *inode, const struct stat *st)
+static bool has_own_data(const struct store_inode *inode, const struct stat *st)
 {
 	return S_ISREG(st->st_mode) && st->st_size > 0 && inode->id == 0;
 }
 
-int discard_name(struct data_path *path, struct vs_inode *parent, const char *name, bool name_stays)
+int discard_name(struct data_path *path, struct store_inode *parent, const char *name,
+		 bool name_stays)
 {
-	struct vs_inode *inode;
+	struct store_inode *inode;
 	struct stat st;
-	int rc = vs_lookup(path->store, parent, name, &inode, &st);
+	int rc = store_lookup(path->store, parent, name, &inode, &st);
 	if (rc < 0)
 		return rc == -ENOENT ? 0 : rc;
 	bool has_data = has_own_data(inode, &st) || (S_ISDIR(st.st_mode) && name_stays);
 	bool keeps = has_data && !was_removed(path, parent, name, name_stays);
 	if (keeps)
 		rc = move_aside(path, parent, name, inode);
-	vs_unref(inode);
+	store_unref(inode);
 	if (!keeps)
-		return vs_remove_tree(path->store, parent, name);
+		return store_remove_tree(path->store, parent, name);
 	if (rc < 0)
 		vt_log(VT_ERR, path->unit,
 		       "the other host lacks %s, and this host's copy of it cannot be set aside: "
@@ -162,8 +164,8 @@ static bool is_much_shorter(uint64_t size, uint64_t own_size)
 	return size < own_size / 2 || (size < own_size && own_size - size > tolerance);
 }
 
-bool discard_would_cut(const struct data_path *path, struct vs_inode *parent,
-		       const struct mo_entry *e, const struct stat *have)
+bool discard_would_cut(const struct data_path *path, struct store_inode *parent,
+		       const struct metaop_entry *e, const struct stat *have)
 {
 	return S_ISREG(have->st_mode) && !e->link &&
 	       is_much_shorter(e->size, (uint64_t)have->st_size) &&

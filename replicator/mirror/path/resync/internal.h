@@ -52,17 +52,17 @@ static inline struct batch *batch_of(struct path_op *op)
 /* The tree is read in pieces while guests' changes of names and attributes are held: it is that of
  * one moment. */
 struct tree_read {
-	struct vs_walker *walker;
+	struct store_walker *walker;
 	struct vt_wbuf w;
 	uint32_t frames;
 	struct tree_frame *first, **last;
 };
 
 struct resync_file {
-	struct vs_inode *inode; /* kept */
-	uint64_t data : 62;	/* bytes of it that were not compared yet */
-	uint64_t touched : 1;	/* some of it was compared */
-	uint64_t spacious : 1;	/* and it gets its disk space when the resync ends */
+	struct store_inode *inode; /* kept */
+	uint64_t data : 62;	   /* bytes of it that were not compared yet */
+	uint64_t touched : 1;	   /* some of it was compared */
+	uint64_t spacious : 1;	   /* and it gets its disk space when the resync ends */
 };
 
 /* The most batches in progress at a time. A target with an undo file flushes twice for so many. */
@@ -118,8 +118,8 @@ struct resync_source {
 	uint64_t begun_first, begun_next;
 	bool waiting; /* for a buffer */
 	bool stepping;
-	bool by_map;	    /* only what is dirty in the map is compared */
-	struct vs_map *map; /* what was dirty when the comparison began; NULL: see changes_map */
+	bool by_map;	       /* only what is dirty in the map is compared */
+	struct store_map *map; /* what was dirty when the comparison began; NULL: see changes_map */
 	struct stage stage;
 	bool list_ended; /* the target's dirty list is complete */
 	bool list_bad;	 /* that list was invalid */
@@ -127,9 +127,9 @@ struct resync_source {
 };
 
 struct repairs {
-	struct vs_inode *waiting, *round; /* for the next round; of the running one */
-	struct vs_map *failed;		  /* which grains of their ranges; NULL: all */
-	struct vr_timer timer;
+	struct store_inode *waiting, *round; /* for the next round; of the running one */
+	struct store_map *failed;	     /* which grains of their ranges; NULL: all */
+	struct ring_timer timer;
 	struct path_op *held; /* the running one waits for the limit of the resync */
 	uint32_t running;
 	/* What keeps the peer's copy from being complete; "": nothing. */
@@ -154,7 +154,7 @@ struct resync {
 	    sent_bytes;	       /* of the last one: see struct path_progress */
 	uint64_t too_large_ns; /* the tree did not fit: known since then */
 	struct pace pace;
-	struct vr_timer pace_timer;
+	struct ring_timer pace_timer;
 	struct path_queue copies; /* batches waiting for a buffer */
 	struct repairs repairs;
 
@@ -170,7 +170,7 @@ struct resync {
  * Returns a new batch for a byte range of inode, or NULL if no operation is free. done is called
  * when the batch ends, and must free it.
  */
-struct path_op *batch_new(struct data_path *path, struct vs_inode *inode, uint64_t offset,
+struct path_op *batch_new(struct data_path *path, struct store_inode *inode, uint64_t offset,
 			  uint64_t length, void (*done)(struct path_op *batch));
 /* Punches the batch's range out on the target. If it has data by now, a repair is scheduled. */
 void batch_hole(struct path_op *batch);
@@ -184,7 +184,8 @@ void batch_hash(struct path_op *batch);
 
 /* need.c */
 /*
- * Target: compares a VF_HASH with its own grains, sends VF_NEED for those that differ, and ends op.
+ * Target: compares a FRAME_HASH with its own grains, sends FRAME_NEED for those that differ, and
+ * ends op.
  */
 void need_compare(struct path_op *op);
 
@@ -206,8 +207,8 @@ void tree_read_free(struct tree_read *tree);
 
 /* scope.c */
 /*
- * Target: sends its dirty ranges as VF_DIRTY. Call it when the tree is complete, before
- * acknowledging VF_TREE_END. their_note is that frame's activity_log_note.
+ * Target: sends its dirty ranges as FRAME_DIRTY. Call it when the tree is complete, before
+ * acknowledging FRAME_TREE_END. their_note is that frame's activity_log_note.
  */
 void scope_send(struct data_path *path, uint64_t their_note);
 /* Source: begins the comparison of content, after the target has taken over the tree. */
@@ -216,7 +217,7 @@ void scope_begin(struct data_path *path);
  * Finds the next range [*start, *end) of inode to compare, from pos on. Returns false if there is
  * none.
  */
-bool scope_next(const struct data_path *path, const struct vs_inode *inode, uint64_t pos,
+bool scope_next(const struct data_path *path, const struct store_inode *inode, uint64_t pos,
 		uint64_t *start, uint64_t *end);
 /* Adds up the bytes to compare, a part in each call, and then begins the copying. */
 void scope_sum(struct data_path *path);
@@ -245,7 +246,7 @@ void withheld_no_more(struct data_path *path);
  * Sends inode's preallocation and times where needed, after a repair of it has ended. The repair
  * may have carried withheld writes.
  */
-void withheld_repaired(struct data_path *path, struct vs_inode *inode);
+void withheld_repaired(struct data_path *path, struct store_inode *inode);
 
 /* preallocate.c */
 /*
@@ -253,14 +254,15 @@ void withheld_repaired(struct data_path *path, struct vs_inode *inode);
  * allocated here, also for zeroes and unwritten parts. Otherwise a preallocated image would be
  * sparse there, and its VM could run out of space after a takeover. A sparse file is left alone.
  */
-void resync_preallocate(struct data_path *path, struct vs_inode *inode);
+void resync_preallocate(struct data_path *path, struct store_inode *inode);
 
 /* repair.c */
 /*
  * Marks a byte range that only one host could write as dirty, and copies it to the target until
  * that succeeds. Does nothing unless this host is the source and the file is replicated.
  */
-void repair_range(struct data_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length);
+void repair_range(struct data_path *path, struct store_inode *inode, uint64_t offset,
+		  uint64_t length);
 /* Continues the repair that the rate limit has held, if the limit allows it now. */
 void repair_step(struct data_path *path);
 /* Drops all waiting repairs. */
@@ -268,13 +270,13 @@ void repair_forget(struct data_path *path);
 /* Marks the ranges that wait for a repair as dirty in the map. */
 void repair_mark_dirty(struct data_path *path);
 /* Returns true if the block of inode at offset may still need a repair. */
-bool repair_is_due(const struct data_path *path, const struct vs_inode *inode, uint64_t offset);
+bool repair_is_due(const struct data_path *path, const struct store_inode *inode, uint64_t offset);
 /*
  * Reports that a read for the peer has failed with res (path_read_failed), and schedules a repair.
  * The peer lacks the range until it can be read. In a pair, a bad sector also breaks the stream.
  */
-void repair_unread(struct data_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,
-		   int res);
+void repair_unread(struct data_path *path, struct store_inode *inode, uint64_t offset,
+		   uint64_t length, int res);
 
 /* ---- discard.c. Functions that return int return 0 or negative errno ---- */
 
@@ -286,14 +288,14 @@ int discard_take_removals(struct path_op *op);
  * Removes `name` from parent. Its data is deleted if the source has noted the removal, and set
  * aside otherwise. name_stays says that the source has another file of that name.
  */
-int discard_name(struct data_path *path, struct vs_inode *parent, const char *name,
+int discard_name(struct data_path *path, struct store_inode *parent, const char *name,
 		 bool name_stays);
 /*
  * Returns true if the tree entry e would cut much data off the existing file `have`, although the
  * source has not noted its removal or replacement.
  */
-bool discard_would_cut(const struct data_path *path, struct vs_inode *parent,
-		       const struct mo_entry *e, const struct stat *have);
+bool discard_would_cut(const struct data_path *path, struct store_inode *parent,
+		       const struct metaop_entry *e, const struct stat *have);
 /* Reports what was set aside, and forgets the list. */
 void discard_end(struct data_path *path);
 

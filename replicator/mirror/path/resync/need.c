@@ -14,13 +14,13 @@ static void send_need(struct path_op *op, uint64_t need)
 	struct data_path *path = op->path;
 	uint8_t bytes[16];
 	struct vt_wbuf w;
-	struct vf_header h = {.type = VF_NEED, .file = op->file, .offset = op->offset};
+	struct frame_header h = {.type = FRAME_NEED, .file = op->file, .offset = op->offset};
 	vt_wbuf_init(&w, bytes, sizeof bytes);
 	vt_put_u64(&w, op->seq);
 	vt_put_u64(&w, need);
 	h.length = (uint32_t)w.len;
 	if (path->connected)
-		vl_send(path->link, &h, bytes);
+		link_send(path->link, &h, bytes);
 }
 
 /* `have`: so many bytes were read; the rest are zeroes. */

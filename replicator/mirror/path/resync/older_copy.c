@@ -26,16 +26,16 @@ struct waiter {
 struct batch {
 	uint32_t count, cap;
 	struct waiter *waiter;
-	struct vs_undo_range *range;
+	struct store_undo_range *range;
 };
 
 struct older_copy {
-	struct vr_thread thread; /* first: the ring gives it back */
+	struct ring_thread thread; /* first: the ring gives it back */
 	struct data_path *path;
-	struct vs_undo *old;
+	struct store_undo *old;
 	struct batch batch[2]; /* one is being filled while the thread has the other */
 	unsigned filling;
-	struct vr_op ahead; /* for all requests to read ahead */
+	struct ring_op ahead; /* for all requests to read ahead */
 	uint32_t asking; /* so many have not ended: they use the files of the batch being filled */
 	bool busy, ending;
 };
@@ -48,7 +48,7 @@ static void free_older_copy(struct older_copy *k)
 		free(k->batch[i].waiter);
 		free(k->batch[i].range);
 	}
-	vs_undo_close(k->old);
+	store_undo_close(k->old);
 	free(k);
 }
 
@@ -61,7 +61,7 @@ static int make_room(struct batch *b)
 	if (!waiter)
 		return -ENOMEM;
 	b->waiter = waiter;
-	struct vs_undo_range *range = realloc(b->range, cap * sizeof *range);
+	struct store_undo_range *range = realloc(b->range, cap * sizeof *range);
 	if (!range)
 		return -ENOMEM;
 	b->range = range;
@@ -73,7 +73,7 @@ static int work(void *arg)
 {
 	struct older_copy *k = arg;
 	struct batch *b = &k->batch[1 - k->filling];
-	vs_undo_keep(k->old, b->range, b->count);
+	store_undo_keep(k->old, b->range, b->count);
 	return 0; /* each range has its own result */
 }
 
@@ -87,7 +87,7 @@ static void go_on(struct older_copy *k)
 		free_older_copy(k);
 }
 
-static void kept(struct vr_thread *thread, int res, bool ran)
+static void kept(struct ring_thread *thread, int res, bool ran)
 {
 	struct older_copy *k = (struct older_copy *)thread;
 	struct batch *b = &k->batch[1 - k->filling];
@@ -98,7 +98,7 @@ static void kept(struct vr_thread *thread, int res, bool ran)
 	b->count = 0;
 	/* They may come back with other operations: these fill the other batch. */
 	for (uint32_t i = 0; i < count; i++) {
-		const struct vs_undo_range *r = &b->range[i];
+		const struct store_undo_range *r = &b->range[i];
 		if (r->lost_to)
 			path_read_failed(k->path, b->waiter[i].op->inode, r->lost_from,
 					 r->lost_to - r->lost_from, -EIO, UNREAD_IN_OLDER_COPY);
@@ -108,7 +108,7 @@ static void kept(struct vr_thread *thread, int res, bool ran)
 	go_on(k);
 }
 
-static void asked(struct vr_op *io, int res, bool more)
+static void asked(struct ring_op *io, int res, bool more)
 {
 	struct older_copy *k =
 	    (struct older_copy *)((char *)io - offsetof(struct older_copy, ahead));
@@ -119,16 +119,16 @@ static void asked(struct vr_op *io, int res, bool more)
 }
 
 /* Through the ring, because it blocks if the disk's queue is full. */
-static void read_ahead(struct older_copy *k, const struct vs_undo_range *r)
+static void read_ahead(struct older_copy *k, const struct store_undo_range *r)
 {
 	uint64_t offset;
-	uint32_t length = vs_undo_ahead(r, &offset);
+	uint32_t length = store_undo_ahead(r, &offset);
 	if (length == 0)
 		return;
-	struct io_uring_sqe *sqe = vr_sqe(k->path->ring);
+	struct io_uring_sqe *sqe = ring_sqe(k->path->ring);
 	io_uring_prep_fadvise(sqe, r->fd, offset, length, POSIX_FADV_WILLNEED);
 	k->ahead.done = asked;
-	vr_attach(sqe, &k->ahead);
+	ring_attach(sqe, &k->ahead);
 	k->asking++;
 }
 
@@ -137,28 +137,28 @@ static void begin(struct older_copy *k)
 	k->filling = 1 - k->filling;
 	k->busy = true;
 	k->thread.done = kept;
-	vr_thread_run(k->path->ring, &k->thread, work, k);
+	ring_thread_run(k->path->ring, &k->thread, work, k);
 }
 
-static int open_file(struct vs_inode *inode)
+static int open_file(struct store_inode *inode)
 {
-	char path[VS_PROC_PATH];
-	int fd = vs_fd(inode);
+	char path[STORE_PROC_PATH];
+	int fd = store_fd(inode);
 	if (fd < 0)
 		return fd;
-	fd = open(vs_proc_path(inode, path), O_RDONLY | O_CLOEXEC);
+	fd = open(store_proc_path(inode, path), O_RDONLY | O_CLOEXEC);
 	return fd < 0 ? -errno : fd;
 }
 
 static struct older_copy *older_copy_of(const struct data_path *path)
 {
-	return path->role == STREAM_TARGET ? vs_older_owner(path->store) : NULL;
+	return path->role == STREAM_TARGET ? store_older_owner(path->store) : NULL;
 }
 
 bool older_copy_saves(struct path_op *op, bool zeroes, void (*again)(struct path_op *op, int res))
 {
 	struct older_copy *k = older_copy_of(op->path);
-	if (!k || op->length == 0 || vs_undo_has(k->old, op->inode->ino, op->offset, op->length))
+	if (!k || op->length == 0 || store_undo_has(k->old, op->inode->ino, op->offset, op->length))
 		return false;
 	struct batch *b = &k->batch[k->filling];
 	int fd = make_room(b);
@@ -169,41 +169,41 @@ bool older_copy_saves(struct path_op *op, bool zeroes, void (*again)(struct path
 		return true;
 	}
 	b->waiter[b->count] = (struct waiter){.op = op, .again = again};
-	b->range[b->count++] = (struct vs_undo_range){.inode = op->inode->ino,
-						      .offset = op->offset,
-						      .length = op->length,
-						      .fd = fd,
-						      .zeroes = zeroes};
+	b->range[b->count++] = (struct store_undo_range){.inode = op->inode->ino,
+							 .offset = op->offset,
+							 .length = op->length,
+							 .fd = fd,
+							 .zeroes = zeroes};
 	/* Not for the guest's writes: they often go where all is kept already. */
-	if (k->busy && op->frame == VF_COPY)
+	if (k->busy && op->frame == FRAME_COPY)
 		read_ahead(k, &b->range[b->count - 1]);
 	go_on(k);
 	return true;
 }
 
 /* The store makes a file shorter, at once: a large tail was freed before, in pieces. */
-static int shrinks(void *ctx, struct vs_inode *inode, uint64_t size, uint64_t old_size)
+static int shrinks(void *ctx, struct store_inode *inode, uint64_t size, uint64_t old_size)
 {
 	struct older_copy *k = ctx;
-	struct vs_undo_range r = {.inode = inode->ino,
-				  .offset = size,
-				  .length = old_size - size,
-				  .zeroes = true};
-	if (!older_copy_of(k->path) || vs_undo_has(k->old, r.inode, r.offset, r.length))
+	struct store_undo_range r = {.inode = inode->ino,
+				     .offset = size,
+				     .length = old_size - size,
+				     .zeroes = true};
+	if (!older_copy_of(k->path) || store_undo_has(k->old, r.inode, r.offset, r.length))
 		return 0;
 	r.fd = open_file(inode);
 	if (r.fd < 0)
 		return r.fd;
-	vs_undo_keep(k->old, &r, 1);
+	store_undo_keep(k->old, &r, 1);
 	return r.res;
 }
 
 void older_copy_begin(struct data_path *path, const char *store)
 {
-	if (vs_older_owner(path->store))
+	if (store_older_owner(path->store))
 		return;
 	struct older_copy *k = calloc(1, sizeof *k);
-	int rc = k ? vs_undo_open(&k->old, store) : -ENOMEM;
+	int rc = k ? store_undo_open(&k->old, store) : -ENOMEM;
 	if (rc < 0) {
 		free(k);
 		path_break_stream(path, "the older copy in %s cannot be kept: %s", store,
@@ -211,15 +211,15 @@ void older_copy_begin(struct data_path *path, const char *store)
 		return;
 	}
 	k->path = path;
-	vs_set_older_owner(path->store, k, shrinks);
+	store_set_older_owner(path->store, k, shrinks);
 }
 
 void older_copy_end(struct data_path *path)
 {
-	struct older_copy *k = vs_older_owner(path->store);
+	struct older_copy *k = store_older_owner(path->store);
 	if (!k)
 		return;
-	vs_set_older_owner(path->store, NULL, NULL);
+	store_set_older_owner(path->store, NULL, NULL);
 	k->ending = true;
 	go_on(k);
 }

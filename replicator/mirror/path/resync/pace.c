@@ -20,7 +20,7 @@ uint64_t pace_next_ns(const struct pace *pace)
 	return pace->mbps == 0 ? 0 : pace->until_ns;
 }
 
-static void fire(struct vr_timer *t)
+static void fire(struct ring_timer *t)
 {
 	struct data_path *path =
 	    ((struct resync *)((char *)t - offsetof(struct resync, pace_timer)))->path;
@@ -35,13 +35,13 @@ bool pace_holds(struct data_path *path)
 		return false;
 	path->resync->pace_timer.fire = fire;
 	if (path->resync->pace_timer.at_ns == 0)
-		vr_timer_arm(path->ring, &path->resync->pace_timer, next_ns);
+		ring_timer_arm(path->ring, &path->resync->pace_timer, next_ns);
 	return true;
 }
 
 void pace_stop(struct data_path *path)
 {
-	vr_timer_cancel(path->ring, &path->resync->pace_timer);
+	ring_timer_cancel(path->ring, &path->resync->pace_timer);
 }
 
 void resync_limit(struct data_path *path, uint32_t mbps)
@@ -50,5 +50,5 @@ void resync_limit(struct data_path *path, uint32_t mbps)
 		return;
 	path->resync->pace = (struct pace){.mbps = mbps};
 	pace_stop(path);
-	vr_again(path->ring); /* the idle hook goes on */
+	ring_again(path->ring); /* the idle hook goes on */
 }

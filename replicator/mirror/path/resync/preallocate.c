@@ -10,9 +10,9 @@
 static void kept(struct path_op *op)
 {
 	struct data_path *path = op->path;
-	char link[VS_PROC_PATH], name[PATH_MAX];
+	char link[STORE_PROC_PATH], name[PATH_MAX];
 	if (!path_is_lost(op) && path_no_space(op->peer_res)) {
-		ssize_t n = readlink(vs_proc_path(op->inode, link), name, sizeof name - 1);
+		ssize_t n = readlink(store_proc_path(op->inode, link), name, sizeof name - 1);
 		name[n > 0 ? n : 0] = '\0';
 		vt_log(VT_WARN, path->unit,
 		       "%s is preallocated here, but the other host has too little space to do the "
@@ -23,16 +23,16 @@ static void kept(struct path_op *op)
 	path_op_free(op); /* all else is a matter of its file system: the content is there */
 }
 
-void resync_preallocate(struct data_path *path, struct vs_inode *inode)
+void resync_preallocate(struct data_path *path, struct store_inode *inode)
 {
 	/* An older release would fill its disk before it finds that there is too little space. */
-	uint64_t size = vl_peer_compares(path->link) ? space_size_if_allocated(inode) : 0;
+	uint64_t size = link_peer_compares(path->link) ? space_size_if_allocated(inode) : 0;
 	struct path_op *op = size ? batch_new(path, inode, 0, size, NULL) : NULL;
 	if (!op)
 		return;
-	op->frame = VF_ZERO;
+	op->frame = FRAME_ZERO;
 	/* neither a hole nor a zero range: only space */
-	op->zero_mode = FALLOC_FL_KEEP_SIZE | VF_IF_ROOM;
+	op->zero_mode = FALLOC_FL_KEEP_SIZE | FRAME_IF_ROOM;
 	op->on_ack = kept;
 	inode->timed = true; /* it changes the file's time there */
 	stream_emit(op);

@@ -22,39 +22,40 @@ static void repeated(struct path_op *op)
 int renamed_send(struct data_path *path)
 {
 	uint8_t list[RENAMES_MAX];
-	size_t length = vl_peer_unpacks(path->link) ? renames_read(path, list) : 0;
-	return length ? stream_emit_plain(path, VF_TREE, VF_RENAMES, list, length, repeated) : 0;
+	size_t length = link_peer_unpacks(path->link) ? renames_read(path, list) : 0;
+	return length ? stream_emit_plain(path, FRAME_TREE, FRAME_RENAMES, list, length, repeated)
+		      : 0;
 }
 
 /* ---- the target ---- */
 
 struct place {
-	struct vs_inode *dir; /* referenced */
-	char name[MO_NAME_MAX + 1];
+	struct store_inode *dir; /* referenced */
+	char name[METAOP_NAME_MAX + 1];
 };
 
 /* Follows the path up to its last name. make: directories that are missing. */
-static int find_place(struct vs_store *store, const char *path, bool make, struct place *p)
+static int find_place(struct store *store, const char *path, bool make, struct place *p)
 {
-	struct vs_inode *next;
+	struct store_inode *next;
 	struct stat st;
-	p->dir = vs_ref(vs_root(store));
+	p->dir = store_ref(store_root(store));
 	for (;;) {
 		size_t length = strcspn(path, "/");
 		snprintf(p->name, sizeof p->name, "%.*s", (int)length, path);
-		if (length > MO_NAME_MAX || !mo_name_ok(p->name) || !S_ISDIR(p->dir->mode))
+		if (length > METAOP_NAME_MAX || !metaop_name_ok(p->name) || !S_ISDIR(p->dir->mode))
 			return -EINVAL;
 		if (!path[length])
 			return 0;
-		const struct mo_op op = {.kind = MO_CREATE,
-					 .name = p->name,
-					 .mode = S_IFDIR | 0700};
-		int rc = vs_lookup(store, p->dir, p->name, &next, &st);
-		if (rc == -ENOENT && make && vs_fits(NULL, NULL, p->dir))
-			rc = vs_exec(store, &op, p->dir, NULL, NULL, &next);
+		const struct metaop_op op = {.kind = METAOP_CREATE,
+					     .name = p->name,
+					     .mode = S_IFDIR | 0700};
+		int rc = store_lookup(store, p->dir, p->name, &next, &st);
+		if (rc == -ENOENT && make && store_fits(NULL, NULL, p->dir))
+			rc = store_exec(store, &op, p->dir, NULL, NULL, &next);
 		if (rc < 0)
 			return rc;
-		vs_unref(p->dir);
+		store_unref(p->dir);
 		p->dir = next;
 		path += length + 1;
 	}
@@ -63,33 +64,33 @@ static int find_place(struct vs_store *store, const char *path, bool make, struc
 /* The source has marked them too, unless its list is older than its map. */
 static bool mark_dirty(struct data_path *path, const struct place *p)
 {
-	struct vs_inode *inode;
+	struct store_inode *inode;
 	struct stat st;
-	if (vs_lookup(path->store, p->dir, p->name, &inode, &st) < 0)
+	if (store_lookup(path->store, p->dir, p->name, &inode, &st) < 0)
 		return false;
 	if (S_ISDIR(st.st_mode) && changes_map(path))
-		vs_map_all(changes_map(path));
+		store_map_all(changes_map(path));
 	else
-		changes_differ(path, inode, 0, VS_MAP_TO_END);
-	vs_unref(inode);
+		changes_differ(path, inode, 0, STORE_MAP_TO_END);
+	store_unref(inode);
 	return true;
 }
 
 static void repeat(struct data_path *path, const struct rename_note *note)
 {
 	struct place from = {0}, to = {0};
-	struct vs_inode *made;
-	const struct mo_op op = {.kind = MO_RENAME,
-				 .name = from.name,
-				 .name2 = to.name,
-				 .flags = note->exchanged ? RENAME_EXCHANGE : 0};
+	struct store_inode *made;
+	const struct metaop_op op = {.kind = METAOP_RENAME,
+				     .name = from.name,
+				     .name2 = to.name,
+				     .flags = note->exchanged ? RENAME_EXCHANGE : 0};
 	if (find_place(path->store, note->from, false, &from) == 0 && mark_dirty(path, &from) &&
 	    find_place(path->store, note->to, true, &to) == 0 &&
-	    vs_fits(from.dir, from.name, to.dir) &&
-	    (!note->exchanged || (mark_dirty(path, &to) && vs_fits(to.dir, to.name, from.dir))))
-		vs_exec(path->store, &op, from.dir, to.dir, NULL, &made);
-	vs_unref(from.dir);
-	vs_unref(to.dir);
+	    store_fits(from.dir, from.name, to.dir) &&
+	    (!note->exchanged || (mark_dirty(path, &to) && store_fits(to.dir, to.name, from.dir))))
+		store_exec(path->store, &op, from.dir, to.dir, NULL, &made);
+	store_unref(from.dir);
+	store_unref(to.dir);
 }
 
 int renamed_repeat(struct path_op *op, uint64_t until_ns)

@@ -20,13 +20,13 @@
 
 static void arm(struct data_path *path);
 
-static bool can_repair(const struct data_path *path, const struct vs_inode *inode)
+static bool can_repair(const struct data_path *path, const struct store_inode *inode)
 {
 	bool source = path->role == STREAM_SOURCE || path->role == STREAM_STARTING;
 	return inode->id && source && !path->closing;
 }
 
-static void widen(struct data_path *path, struct vs_inode *inode, uint64_t start, uint64_t end,
+static void widen(struct data_path *path, struct store_inode *inode, uint64_t start, uint64_t end,
 		  uint64_t after_ns)
 {
 	if (!inode->in_repair || inode->repair_after_ns < after_ns)
@@ -42,11 +42,11 @@ static void widen(struct data_path *path, struct vs_inode *inode, uint64_t start
 	inode->repair_end = end;
 	inode->repair_next = path->resync->repairs.waiting;
 	path->resync->repairs.waiting = inode;
-	vs_keep(inode);
+	store_keep(inode);
 	arm(path);
 }
 
-static void add(struct data_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,
+static void add(struct data_path *path, struct store_inode *inode, uint64_t offset, uint64_t length,
 		uint64_t after_ns)
 {
 	uint64_t start = offset & ~(uint64_t)(PATH_GRAIN - 1), end = offset + length;
@@ -54,19 +54,19 @@ static void add(struct data_path *path, struct vs_inode *inode, uint64_t offset,
 		return;
 	changes_differ(path, inode, start, end - start); /* if the stream ends before */
 	if (!path_repairing(path)) /* a map that began later would not know of all */
-		path->resync->repairs.failed = vs_map_new(0, 0, FAILED_RECORDS);
+		path->resync->repairs.failed = store_map_new(0, 0, FAILED_RECORDS);
 	if (path->resync->repairs.failed)
-		vs_map_add_exact(path->resync->repairs.failed, inode->ino, start, end);
+		store_map_add_exact(path->resync->repairs.failed, inode->ino, start, end);
 	widen(path, inode, start, end, after_ns);
 }
 
 /* Narrows [*start, *end) to its first part that has failed. False: none has. */
-static bool first_failed(const struct data_path *path, const struct vs_inode *inode,
+static bool first_failed(const struct data_path *path, const struct store_inode *inode,
 			 uint64_t *start, uint64_t *end)
 {
 	uint64_t from = *start, to = *end;
 	if ((path->resync->repairs.failed &&
-	     !vs_map_next(path->resync->repairs.failed, inode->ino, *start, &from, &to)) ||
+	     !store_map_next(path->resync->repairs.failed, inode->ino, *start, &from, &to)) ||
 	    from >= *end)
 		return false;
 	*start = from;
@@ -74,7 +74,7 @@ static bool first_failed(const struct data_path *path, const struct vs_inode *in
 	return true;
 }
 
-bool repair_is_due(const struct data_path *path, const struct vs_inode *inode, uint64_t offset)
+bool repair_is_due(const struct data_path *path, const struct store_inode *inode, uint64_t offset)
 {
 	return path_repairing(path) &&
 	       first_failed(path, inode, &offset, &(uint64_t){offset + PATH_BLOCK});
@@ -83,11 +83,12 @@ bool repair_is_due(const struct data_path *path, const struct vs_inode *inode, u
 static void nothing_is_left(struct data_path *path)
 {
 	path->resync->repairs.unread_text[0] = 0;
-	vs_map_free(path->resync->repairs.failed);
+	store_map_free(path->resync->repairs.failed);
 	path->resync->repairs.failed = NULL;
 }
 
-void repair_range(struct data_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length)
+void repair_range(struct data_path *path, struct store_inode *inode, uint64_t offset,
+		  uint64_t length)
 {
 	add(path, inode, offset, length, 0);
 }
@@ -96,7 +97,7 @@ void repair_range(struct data_path *path, struct vs_inode *inode, uint64_t offse
  * unsupported, neither has written anything. */
 void repair_if_unequal(struct path_op *op)
 {
-	bool data = op->frame == VF_WRITE || op->frame == VF_ZERO;
+	bool data = op->frame == FRAME_WRITE || op->frame == FRAME_ZERO;
 	bool neither = op->local_res == op->peer_res &&
 		       (op->local_res == -EINVAL || op->local_res == -EOPNOTSUPP);
 	if (data && op->life.peer == PEER_CONFIRMED && !neither &&
@@ -104,8 +105,8 @@ void repair_if_unequal(struct path_op *op)
 		repair_range(op->path, op->inode, op->offset, op->length);
 }
 
-void repair_unread(struct data_path *path, struct vs_inode *inode, uint64_t offset, uint64_t length,
-		   int res)
+void repair_unread(struct data_path *path, struct store_inode *inode, uint64_t offset,
+		   uint64_t length, int res)
 {
 	bool alone = path->policy == PATH_SOLO || path_resyncing(path);
 	bool later = alone && !path_is_shortage(res);
@@ -118,9 +119,9 @@ void repair_unread(struct data_path *path, struct vs_inode *inode, uint64_t offs
 				     path->resync->repairs.unread_text);
 }
 
-static struct vs_inode *take(struct data_path *path, struct vs_inode **list)
+static struct store_inode *take(struct data_path *path, struct store_inode **list)
 {
-	struct vs_inode *inode = *list;
+	struct store_inode *inode = *list;
 	if (inode) {
 		*list = inode->repair_next;
 		inode->repair_next = NULL;
@@ -130,7 +131,7 @@ static struct vs_inode *take(struct data_path *path, struct vs_inode **list)
 	return inode;
 }
 
-static void mark_all(struct data_path *path, const struct vs_inode *list)
+static void mark_all(struct data_path *path, const struct store_inode *list)
 {
 	for (uint32_t ranges = 0; list; list = list->repair_next) {
 		for (uint64_t start = list->repair_start, end; start < list->repair_end;
@@ -151,12 +152,12 @@ void repair_mark_dirty(struct data_path *path)
 void repair_forget(struct data_path *path)
 {
 	nothing_is_left(path);
-	for (struct vs_inode *i = take(path, &path->resync->repairs.waiting); i;
+	for (struct store_inode *i = take(path, &path->resync->repairs.waiting); i;
 	     i = take(path, &path->resync->repairs.waiting))
-		vs_unkeep(i);
-	for (struct vs_inode *i = take(path, &path->resync->repairs.round); i;
+		store_unkeep(i);
+	for (struct store_inode *i = take(path, &path->resync->repairs.round); i;
 	     i = take(path, &path->resync->repairs.round))
-		vs_unkeep(i);
+		store_unkeep(i);
 	repair_step(path); /* one that waits for the limit ends */
 }
 
@@ -168,7 +169,7 @@ static void run_one(struct data_path *path);
  * Whether it compares first, and gives up its round at a failure. In a resync a whole image may
  * have failed, and all that is overwritten takes space in the older copy.
  */
-static bool is_sparing(const struct data_path *path, const struct vs_inode *inode)
+static bool is_sparing(const struct data_path *path, const struct store_inode *inode)
 {
 	return inode->repair_after_ns != 0 || path_resyncing(path);
 }
@@ -238,7 +239,7 @@ static void next_piece(struct path_op *job)
 	job->offset += (length + PATH_GRAIN - 1) & ~(uint64_t)(PATH_GRAIN - 1);
 	/* Much of it may be on the target by now: compared, as far as there is room. */
 	batch->buf =
-	    batch_of(job)->compares && plan == PLAN_DATA ? vp_get(path->pool, false) : NULL;
+	    batch_of(job)->compares && plan == PLAN_DATA ? pool_get(path->pool, false) : NULL;
 	if (plan == PLAN_HOLE) {
 		batch_hole(batch);
 	} else if (batch->buf) {
@@ -279,12 +280,12 @@ static void size_start(struct path_op *job)
 	bool live = job->gen == job->path->gen && job->path->connected;
 	if (live && !path_window_room(job->path, 0)) {
 		put_off(job);
-	} else if (live && vs_stat(job->inode, &st) == 0 && st.st_nlink > 0) {
-		job->frame = VF_META;
-		job->meta = (struct mo_op){.kind = MO_SETATTR,
-					   .flags = MO_SET_SIZE,
-					   .file = job->inode->id,
-					   .size = (uint64_t)st.st_size};
+	} else if (live && store_stat(job->inode, &st) == 0 && st.st_nlink > 0) {
+		job->frame = FRAME_META;
+		job->meta = (struct metaop_op){.kind = METAOP_SETATTR,
+					       .flags = METAOP_SET_SIZE,
+					       .file = job->inode->id,
+					       .size = (uint64_t)st.st_size};
 		job->on_ack = size_acked;
 		job->inode->timed = true; /* it changes the file's time there */
 		stream_emit(job);
@@ -299,9 +300,9 @@ static void run_one(struct data_path *path)
 	struct path_op *job = path->resync->repairs.round ? path_op_get(path) : NULL;
 	if (!job)
 		return;
-	struct vs_inode *inode = take(path, &path->resync->repairs.round);
-	job->inode = vs_ref(inode);
-	vs_unkeep(inode);
+	struct store_inode *inode = take(path, &path->resync->repairs.round);
+	job->inode = store_ref(inode);
+	store_unkeep(inode);
 	job->offset = inode->repair_start;
 	job->length = inode->repair_end;
 	batch_of(job)->compares = is_sparing(path, inode);
@@ -315,19 +316,19 @@ static void run_one(struct data_path *path)
 static void begin_round(struct data_path *path)
 {
 	uint64_t now = vt_boottime_ns();
-	struct vs_inode *next, *inode = path->resync->repairs.waiting;
+	struct store_inode *next, *inode = path->resync->repairs.waiting;
 	path->resync->repairs.waiting = NULL;
 	for (; inode; inode = next) {
 		next = inode->repair_next;
-		struct vs_inode **list = now < inode->repair_after_ns
-					     ? &path->resync->repairs.waiting
-					     : &path->resync->repairs.round;
+		struct store_inode **list = now < inode->repair_after_ns
+						? &path->resync->repairs.waiting
+						: &path->resync->repairs.round;
 		inode->repair_next = *list;
 		*list = inode;
 	}
 }
 
-static void fire(struct vr_timer *t)
+static void fire(struct ring_timer *t)
 {
 	struct data_path *path =
 	    ((struct resync *)((char *)t - offsetof(struct resync, repairs.timer)))->path;
@@ -351,5 +352,5 @@ static void arm(struct data_path *path)
 	if (path->resync->repairs.timer.at_ns || path->closing)
 		return;
 	path->resync->repairs.timer.fire = fire;
-	vr_timer_arm(path->ring, &path->resync->repairs.timer, vt_boottime_ns() + RETRY_NS);
+	ring_timer_arm(path->ring, &path->resync->repairs.timer, vt_boottime_ns() + RETRY_NS);
 }

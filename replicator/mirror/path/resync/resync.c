@@ -17,7 +17,7 @@ int resync_open(struct data_path *path)
 
 void resync_stop_timers(struct data_path *path)
 {
-	vr_timer_cancel(path->ring, &path->resync->repairs.timer);
+	ring_timer_cancel(path->ring, &path->resync->repairs.timer);
 	pace_stop(path);
 }
 
@@ -31,7 +31,7 @@ void resync_start(struct data_path *path, bool by_map)
 {
 	path->resync->by_map = by_map;
 	if (!by_map && changes_map(path))
-		vs_map_all(
+		store_map_all(
 		    changes_map(path)); /* if it is interrupted before it has compared some */
 	resync_try_tree(path);
 }
@@ -49,10 +49,10 @@ bool resync_target_lacks(const struct data_path *path)
 
 void resync_frame(struct path_op *op)
 {
-	if (op->frame == VF_HASH) {
+	if (op->frame == FRAME_HASH) {
 		need_compare(op);
 		return;
 	}
 	op->path->resync->tree_op = op;
-	vr_again(op->path->ring); /* the idle hook goes on */
+	ring_again(op->path->ring); /* the idle hook goes on */
 }

@@ -11,9 +11,9 @@
 
 struct path_op;
 struct data_path;
-struct vs_inode;
+struct store_inode;
 struct path_progress;
-struct vf_header;
+struct frame_header;
 
 /*
  * Limits what a resync reads and sends from this host to mbps megabits a second; 0 means no limit.
@@ -54,14 +54,15 @@ void withheld_done(struct path_op *op);
  */
 void repair_if_unequal(struct path_op *op);
 /*
- * Source: records which grains of a batch the target asks for in a VF_NEED. An invalid frame breaks
- * the stream.
+ * Source: records which grains of a batch the target asks for in a FRAME_NEED. An invalid frame
+ * breaks the stream.
  */
-void resync_on_need(struct data_path *path, const struct vf_header *h, const void *payload);
-/* Source: adds the target's dirty ranges from a VF_DIRTY to the map of changes. */
-void resync_on_dirty(struct data_path *path, const struct vf_header *h, const void *payload);
+void resync_on_need(struct data_path *path, const struct frame_header *h, const void *payload);
+/* Source: adds the target's dirty ranges from a FRAME_DIRTY to the map of changes. */
+void resync_on_dirty(struct data_path *path, const struct frame_header *h, const void *payload);
 /*
- * Target: starts applying a VF_TREE, VF_TREE_END or VF_HASH. op ends later with stream_apply_done.
+ * Target: starts applying a FRAME_TREE, FRAME_TREE_END or FRAME_HASH. op ends later with
+ * stream_apply_done.
  */
 void resync_frame(struct path_op *op);
 /* Target: applies the next part of the pending tree frame, if there is one. */
@@ -74,6 +75,7 @@ void resync_progress(const struct data_path *path, struct path_progress *out);
  * Source: returns true if the target's block of inode at offset is as new as this host's, although
  * the resync has not ended.
  */
-bool resync_target_has(const struct data_path *path, const struct vs_inode *inode, uint64_t offset);
+bool resync_target_has(const struct data_path *path, const struct store_inode *inode,
+		       uint64_t offset);
 
 #endif

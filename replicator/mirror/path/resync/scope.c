@@ -13,16 +13,16 @@
 #include "protocol/wire/mapblock.h"
 #include "protocol/wire/dirty_range.h"
 
-static_assert(MB_GRAIN % PATH_GRAIN == 0, "a dirty range begins and ends with a grain");
-static_assert(VS_MAP_TO_END == DIRTY_RANGE_TO_END, "the same on the wire");
+static_assert(MAPBLOCK_GRAIN % PATH_GRAIN == 0, "a dirty range begins and ends with a grain");
+static_assert(STORE_MAP_TO_END == DIRTY_RANGE_TO_END, "the same on the wire");
 
 /* ---- the target ---- */
 
-#define RANGES_MAX VS_MAP_RECORDS
-#define GAP (64ull * MB_GRAIN) /* each record has one range then, but for very large ones */
+#define RANGES_MAX STORE_MAP_RECORDS
+#define GAP (64ull * MAPBLOCK_GRAIN) /* each record has one range then, but for very large ones */
 
 struct list {
-	struct vs_store *store;
+	struct store *store;
 	struct dirty_range *range;
 	uint32_t len;
 	uint64_t gap; /* what lies so near to each other becomes one */
@@ -43,7 +43,7 @@ static void add(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
 {
 	struct list *l = ctx;
 	l->all |= ino == 0;
-	const struct vs_inode *inode = l->all || l->full ? NULL : vs_by_ino(l->store, ino);
+	const struct store_inode *inode = l->all || l->full ? NULL : store_by_ino(l->store, ino);
 	if (!inode || !inode->id || join(l, inode->id, start, end))
 		return; /* or there is no such file any more */
 	l->full = l->len == RANGES_MAX;
@@ -58,13 +58,13 @@ static void collect(struct data_path *path, struct list *l)
 	l->all = !l->range;
 	if (l->all)
 		return;
-	vs_map_each(changes_map(path), add, l);
+	store_map_each(changes_map(path), add, l);
 	if (!l->full)
 		return;
 	l->full = false;
 	l->len = 0;
 	l->gap = GAP;
-	vs_map_each(changes_map(path), add, l);
+	store_map_each(changes_map(path), add, l);
 	l->all |= l->full;
 }
 
@@ -73,7 +73,7 @@ void scope_send(struct data_path *path, uint64_t their_note)
 	const struct dirty_range everything = {.end = DIRTY_RANGE_TO_END};
 	const uint64_t note = activity_log_note(path), stage = stage_note(path);
 	struct list l = {.store = path->store};
-	uint8_t payload[MO_OP_MAX];
+	uint8_t payload[METAOP_OP_MAX];
 	struct vt_wbuf w;
 	activity_log_exchange(path, their_note);
 	collect(path, &l);
@@ -83,13 +83,13 @@ void scope_send(struct data_path *path, uint64_t their_note)
 		vt_wbuf_init(&w, payload, sizeof payload);
 		for (; at < len && w.len + DIRTY_RANGE_SIZE <= w.cap; at++)
 			dirty_range_put(&w, &range[at]);
-		struct vf_header h = {.type = VF_DIRTY,
-				      .flags = at == len ? VF_DIRTY_ALL : 0,
-				      .length = (uint32_t)w.len,
-				      .file = stage,
-				      .offset = note};
+		struct frame_header h = {.type = FRAME_DIRTY,
+					 .flags = at == len ? FRAME_DIRTY_ALL : 0,
+					 .length = (uint32_t)w.len,
+					 .file = stage,
+					 .offset = note};
 		if (path->connected)
-			vl_send(path->link, &h, payload);
+			link_send(path->link, &h, payload);
 	} while (at < len);
 	free(l.range);
 }
@@ -100,16 +100,16 @@ void scope_send(struct data_path *path, uint64_t their_note)
 static bool take(struct data_path *path, const struct dirty_range *range)
 {
 	if (range->file == 0) {
-		vs_map_all(changes_map(path));
+		store_map_all(changes_map(path));
 		return true;
 	}
-	const struct vs_inode *inode = vs_by_id(path->store, range->file);
+	const struct store_inode *inode = store_by_id(path->store, range->file);
 	if (inode)
-		vs_map_add_unsure(changes_map(path), inode->ino, range->start, range->end);
+		store_map_add_unsure(changes_map(path), inode->ino, range->start, range->end);
 	return range->file < path->next_id; /* a guest may have deleted it meanwhile */
 }
 
-void resync_on_dirty(struct data_path *path, const struct vf_header *h, const void *payload)
+void resync_on_dirty(struct data_path *path, const struct frame_header *h, const void *payload)
 {
 	struct resync_source *source = path->resync->source;
 	struct dirty_range range;
@@ -122,7 +122,7 @@ void resync_on_dirty(struct data_path *path, const struct vf_header *h, const vo
 	vt_rbuf_init(&r, payload, h->length);
 	while (!source->list_bad && vt_rbuf_left(&r) > 0)
 		source->list_bad = dirty_range_get(&range, &r) < 0 || !take(path, &range);
-	if (!(h->flags & VF_DIRTY_ALL))
+	if (!(h->flags & FRAME_DIRTY_ALL))
 		return;
 	activity_log_exchange(path, h->offset);
 	stage_exchange(path, h->file);
@@ -134,11 +134,11 @@ static void begin_copy(struct data_path *path)
 {
 	struct resync_source *source = path->resync->source;
 	if (changes_map(path) && source->by_map)
-		source->map = vs_map_copy(changes_map(path));
+		source->map = store_map_copy(changes_map(path));
 	if (changes_map(path) && !source->by_map)
-		vs_map_all(changes_map(path));
+		store_map_all(changes_map(path));
 	if (changes_map(path))
-		vs_map_doubt(changes_map(path));
+		store_map_doubt(changes_map(path));
 	path->phase = RESYNC_COPY;
 	speed_begin(path, &source->speed);
 }
@@ -146,7 +146,7 @@ static void begin_copy(struct data_path *path)
 void scope_begin(struct data_path *path)
 {
 	struct resync_source *source = path->resync->source;
-	vr_again(path->ring); /* the idle hook goes on */
+	ring_again(path->ring); /* the idle hook goes on */
 	if (!source->by_map) {
 		begin_copy(path);
 		return;
@@ -160,22 +160,22 @@ void scope_begin(struct data_path *path)
 	path->phase = RESYNC_SUM;
 }
 
-bool scope_next(const struct data_path *path, const struct vs_inode *inode, uint64_t pos,
+bool scope_next(const struct data_path *path, const struct store_inode *inode, uint64_t pos,
 		uint64_t *start, uint64_t *end)
 {
 	const struct resync_source *source = path->resync->source;
-	const struct vs_map *map = source->map ? source->map : changes_map(path);
+	const struct store_map *map = source->map ? source->map : changes_map(path);
 	*start = pos;
-	*end = VS_MAP_TO_END;
+	*end = STORE_MAP_TO_END;
 	if (!source->by_map || !map)
 		return true;
-	return vs_map_next(map, inode->ino, pos, start, end);
+	return store_map_next(map, inode->ino, pos, start, end);
 }
 
-static bool is_dirty(const struct vs_map *map, const struct vs_inode *inode, uint64_t at)
+static bool is_dirty(const struct store_map *map, const struct store_inode *inode, uint64_t at)
 {
 	uint64_t start, end;
-	return vs_map_next(map, inode->ino, at, &start, &end) && start <= at;
+	return store_map_next(map, inode->ino, at, &start, &end) && start <= at;
 }
 
 /*
@@ -183,11 +183,12 @@ static bool is_dirty(const struct vs_map *map, const struct vs_inode *inode, uin
  * that were not flushed, and either version will do. That does not hold for a file that is dirty
  * without an end: the target may have another one under its name.
  */
-bool resync_target_has(const struct data_path *path, const struct vs_inode *inode, uint64_t offset)
+bool resync_target_has(const struct data_path *path, const struct store_inode *inode,
+		       uint64_t offset)
 {
-	const struct vs_map *map = path->phase >= RESYNC_COPY ? path->resync->source->map : NULL;
-	const struct vs_map *newer = changes_since_crash(path);
-	if (!map || !vl_peer_heals(path->link) || repair_is_due(path, inode, offset))
+	const struct store_map *map = path->phase >= RESYNC_COPY ? path->resync->source->map : NULL;
+	const struct store_map *newer = changes_since_crash(path);
+	if (!map || !link_peer_heals(path->link) || repair_is_due(path, inode, offset))
 		return false;
 	return !is_dirty(map, inode, offset) ||
 	       (newer && !is_dirty(newer, inode, offset) && !is_dirty(map, inode, INT64_MAX));
@@ -209,13 +210,13 @@ bool scope_mark_rest(struct data_path *path)
 	}
 	for (uint32_t i = source->timed; i < source->files_len; i++)
 		if (source->files[i].spacious)
-			vs_map_add_exact(changes_map(path), source->files[i].inode->ino, 0, 1);
+			store_map_add_exact(changes_map(path), source->files[i].inode->ino, 0, 1);
 	for (; at < source->files_len && ranges <= REST_MAX; at++, pos = 0) {
-		const struct vs_inode *inode = source->files[at].inode;
-		for (; pos < VS_MAP_TO_END && ranges <= REST_MAX; pos = end, ranges++) {
+		const struct store_inode *inode = source->files[at].inode;
+		for (; pos < STORE_MAP_TO_END && ranges <= REST_MAX; pos = end, ranges++) {
 			if (!scope_next(path, inode, pos, &start, &end))
 				break;
-			vs_map_add_exact(changes_map(path), inode->ino, start, end);
+			store_map_add_exact(changes_map(path), inode->ino, start, end);
 		}
 	}
 	return ranges <= REST_MAX;
@@ -232,7 +233,7 @@ static bool sum_file(struct data_path *path, const struct resync_file *file, uin
 	while (source->sum < file->data &&
 	       scope_next(path, file->inode, source->pos, &start, &end)) {
 		if (size == 0)
-			size = vs_stat(file->inode, &st) < 0 ? 0 : (uint64_t)st.st_size;
+			size = store_stat(file->inode, &st) < 0 ? 0 : (uint64_t)st.st_size;
 		if (start >= size)
 			break;
 		source->sum += (end < size ? end : size) - start;
@@ -254,7 +255,7 @@ void scope_sum(struct data_path *path)
 	for (; source->at < source->files_len; source->at++) {
 		struct resync_file *file = &source->files[source->at];
 		if (vt_boottime_ns() >= until_ns || !sum_file(path, file, until_ns)) {
-			vr_again(path->ring);
+			ring_again(path->ring);
 			return;
 		}
 		file->data = source->sum < file->data ? source->sum : file->data;

@@ -39,10 +39,10 @@ static void wake(void *ctx)
 	path_pump(path);
 }
 
-static void leave_file(struct data_path *path, struct vs_inode *inode)
+static void leave_file(struct data_path *path, struct store_inode *inode)
 {
 	stream_note_gone(path, inode);
-	vs_unkeep(inode);
+	store_unkeep(inode);
 }
 
 void resync_stop(struct data_path *path)
@@ -50,11 +50,11 @@ void resync_stop(struct data_path *path)
 	struct resync_source *source = path->resync->source;
 	path->resync->source = NULL;
 	path->phase = RESYNC_NONE;
-	vp_unwait(path->pool, wake, path);
+	pool_unwait(path->pool, wake, path);
 	pace_stop(path);
 	if (!source)
 		return;
-	vs_map_free(source->map);
+	store_map_free(source->map);
 	for (uint32_t i = source->timed; i < source->files_len; i++)
 		leave_file(path, source->files[i].inode);
 	tree_read_free(&source->tree);
@@ -109,10 +109,10 @@ static void note_done(struct data_path *path, struct path_op *batch)
 }
 
 /* To ask takes a round trip, and a read there. */
-static bool surely_differs(const struct resync_source *source, const struct vs_inode *inode,
+static bool surely_differs(const struct resync_source *source, const struct store_inode *inode,
 			   uint64_t pos)
 {
-	return source->by_map && source->map && vs_map_is_sure(source->map, inode->ino, pos);
+	return source->by_map && source->map && store_map_is_sure(source->map, inode->ino, pos);
 }
 
 static void batch_ended(struct path_op *batch, bool data)
@@ -132,7 +132,7 @@ static void batch_ended(struct path_op *batch, bool data)
 		count(path, batch);
 	path_op_free(batch);
 	if (ours)
-		vr_again(path->ring); /* the idle hook goes on */
+		ring_again(path->ring); /* the idle hook goes on */
 }
 
 static void data_done(struct path_op *batch)
@@ -190,7 +190,7 @@ static void touch(struct resync_file *file)
 static bool start_batch(struct data_path *path)
 {
 	struct resync_source *source = path->resync->source;
-	struct vs_inode *inode = source->files[source->at].inode;
+	struct store_inode *inode = source->files[source->at].inode;
 	uint64_t end, length = 0;
 	if (!scope_next(path, inode, source->pos, &source->pos, &end)) {
 		next_file(path);
@@ -208,16 +208,16 @@ static bool start_batch(struct data_path *path)
 	if (plan == PLAN_DATA && length > LENGTH_BUSY && is_busy(path) &&
 	    source->heads.long_left == 0)
 		length = LENGTH_BUSY;
-	struct vp_buf *buf = plan == PLAN_DATA ? vp_get_for(path->pool, length, false) : NULL;
+	struct pool_buf *buf = plan == PLAN_DATA ? pool_get_for(path->pool, length, false) : NULL;
 	if (plan == PLAN_DATA && !buf) {
 		source->waiting = true;
-		vp_wait(path->pool, wake, path);
+		pool_wait(path->pool, wake, path);
 		return false;
 	}
 	struct path_op *batch =
 	    batch_new(path, inode, source->pos, length, plan == PLAN_DATA ? data_done : hole_done);
 	if (!batch) {
-		vp_put(buf);
+		pool_put(buf);
 		return false;
 	}
 	batch_of(batch)->number = source->begun_next++;
@@ -279,11 +279,11 @@ static void finish(struct data_path *path)
 		return;
 	uint64_t until_ns = vt_boottime_ns() + PATH_PIECE_NS;
 	for (; source->timed < source->files_len; source->timed++) {
-		struct vs_inode *inode = source->files[source->timed].inode;
+		struct store_inode *inode = source->files[source->timed].inode;
 		if (path->next_seq - path->oldest_seq >= PATH_WINDOW_KEEP)
 			return; /* acknowledgements make room */
 		if (vt_boottime_ns() >= until_ns) {
-			vr_again(path->ring);
+			ring_again(path->ring);
 			return;
 		}
 		if (source->files[source->timed].touched)
@@ -291,7 +291,7 @@ static void finish(struct data_path *path)
 		stream_note_times(path, inode);
 		leave_file(path, inode);
 	}
-	if (stream_emit_plain(path, VF_FLUSH, 0, NULL, 0, flush_acked) == 0)
+	if (stream_emit_plain(path, FRAME_FLUSH, 0, NULL, 0, flush_acked) == 0)
 		path->phase = RESYNC_FLUSH;
 }
 
@@ -305,7 +305,7 @@ static bool may_go_on(const struct data_path *path)
 	       (source->reads == 0 || max_batches == BATCHES_MAX) && source->bytes < BYTES_MAX &&
 	       source->begun_next - source->begun_first < BATCHES_MAX &&
 	       source->at < source->files_len && path->next_seq - path->oldest_seq < WINDOW_MAX &&
-	       (source->batches < BATCHES_BUSY || vl_backlog(path->link) < BACKLOG_MAX);
+	       (source->batches < BATCHES_BUSY || link_backlog(path->link) < BACKLOG_MAX);
 }
 
 void resync_step(struct data_path *path)
@@ -328,7 +328,7 @@ void resync_step(struct data_path *path)
 	uint64_t until_ns = vt_boottime_ns() + PATH_PIECE_NS;
 	while (may_go_on(path) && start_batch(path))
 		if (vt_boottime_ns() >= until_ns) { /* many empty files */
-			vr_again(path->ring);
+			ring_again(path->ring);
 			break;
 		}
 	source->stepping = false;

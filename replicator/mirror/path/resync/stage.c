@@ -17,35 +17,35 @@
 
 void stage_exchange(struct data_path *path, uint64_t note)
 {
-	const struct vc_stage_note theirs = {.id = note & ~(uint64_t)VF_CRASHED,
-					     .crashed = note & VF_CRASHED};
+	const struct core_stage_note theirs = {.id = note & ~(uint64_t)FRAME_CRASHED,
+					       .crashed = note & FRAME_CRASHED};
 	if (!changes_map(path))
 		return;
-	struct vc_stage_note mine = vs_map_stage(changes_map(path));
+	struct core_stage_note mine = store_map_stage(changes_map(path));
 	mine.crashed = stages_crashed(path);
 	path->resync->source->stage.theirs = theirs.id;
-	if (vc_stages_fit(&mine, &theirs))
+	if (core_stages_fit(&mine, &theirs))
 		return;
 	vt_log(VT_INFO, path->unit, "%s, so everything is compared",
 	       mine.crashed && theirs.crashed
 		   ? "both hosts crashed during the last resynchronisation"
 		   : "the two hosts do not agree on how far the last resynchronisation came");
-	vs_map_all(changes_map(path));
+	store_map_all(changes_map(path));
 }
 
 static void write_map(struct data_path *path, enum stage_step step)
 {
 	path->resync->source->stage.step = step;
-	path->resync->source->stage.ticket = vs_map_next_round(changes_map(path));
+	path->resync->source->stage.ticket = store_map_next_round(changes_map(path));
 	changes_write(path);
 }
 
 static void write_ids(struct data_path *path, uint64_t next, enum stage_step step)
 {
-	const struct vc_stage_note ids = {.id = path->resync->source->stage.theirs,
-					  .next = next,
-					  .crashed = true};
-	vs_map_set_stage(changes_map(path), ids);
+	const struct core_stage_note ids = {.id = path->resync->source->stage.theirs,
+					    .next = next,
+					    .crashed = true};
+	store_map_set_stage(changes_map(path), ids);
 	write_map(path, step);
 }
 
@@ -107,7 +107,7 @@ static void ask(struct data_path *path)
 	if (!op)
 		return;
 	path->resync->source->stage.step = STAGE_ASKS;
-	op->frame = VF_FLUSH;
+	op->frame = FRAME_FLUSH;
 	op->file = path->resync->source->stage.id;
 	op->on_ack = answered;
 	stream_emit(op);
@@ -128,7 +128,7 @@ void stage_step(struct data_path *path)
 			begin(path);
 		break;
 	case STAGE_MARKS:
-		stage->id = (vt_random_u64() | 2) & ~(uint64_t)VF_CRASHED;
+		stage->id = (vt_random_u64() | 2) & ~(uint64_t)FRAME_CRASHED;
 		write_ids(path, stage->id, STAGE_OFFERS);
 		break;
 	case STAGE_OFFERS:
@@ -139,7 +139,7 @@ void stage_step(struct data_path *path)
 	case STAGE_RECORDS:
 		stage_recorded(path);
 		if (stage->complete)
-			vs_map_forget(changes_map(path));
+			store_map_forget(changes_map(path));
 		changes_write(path);
 		end(stage);
 		break;

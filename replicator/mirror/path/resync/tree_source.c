@@ -21,7 +21,7 @@ struct tree_frame {
 
 void tree_read_free(struct tree_read *tree)
 {
-	vs_walk_end(tree->walker);
+	store_walk_end(tree->walker);
 	free(tree->w.data);
 	while (tree->first) {
 		struct tree_frame *frame = tree->first;
@@ -40,7 +40,7 @@ static void plain_acked(struct path_op *op)
 	path_op_free(op);
 }
 
-static int add_file(struct resync_source *source, struct vs_inode *inode, uint64_t data)
+static int add_file(struct resync_source *source, struct store_inode *inode, uint64_t data)
 {
 	if (source->files_len == source->files_cap) {
 		uint32_t cap = source->files_cap ? source->files_cap * 2 : 64;
@@ -50,17 +50,17 @@ static int add_file(struct resync_source *source, struct vs_inode *inode, uint64
 		source->files = files;
 		source->files_cap = cap;
 	}
-	vs_keep(inode);
+	store_keep(inode);
 	source->files[source->files_len++] = (struct resync_file){.inode = inode, .data = data};
 	return 0;
 }
 
 /* Those that can't be read are not left out: the target would delete its own. */
-static int put_xattrs(struct vt_wbuf *w, struct mo_entry *e, struct vs_inode *inode)
+static int put_xattrs(struct vt_wbuf *w, struct metaop_entry *e, struct store_inode *inode)
 {
-	char path[VS_PROC_PATH], list[MO_VALUE_MAX];
-	uint8_t value[MO_VALUE_MAX];
-	vs_proc_path(inode, path);
+	char path[STORE_PROC_PATH], list[METAOP_VALUE_MAX];
+	uint8_t value[METAOP_VALUE_MAX];
+	store_proc_path(inode, path);
 	ssize_t n = listxattr(path, list, sizeof list);
 	if (n < 0 && path_xattr_unread(errno))
 		return -errno;
@@ -70,30 +70,30 @@ static int put_xattrs(struct vt_wbuf *w, struct mo_entry *e, struct vs_inode *in
 			e->xattr_count++;
 		else if (path_xattr_unread(errno))
 			return -errno;
-	mo_put_entry(w, e);
+	metaop_put_entry(w, e);
 	for (ssize_t at = 0; at < n; at += (ssize_t)strlen(list + at) + 1) {
 		ssize_t len = getxattr(path, list + at, value, sizeof value);
 		if (len < 0 && path_xattr_unread(errno))
 			return -errno;
 		if (len < 0)
 			continue;
-		struct mo_xattr x = {.name = list + at, .value = value, .len = (uint32_t)len};
-		mo_put_xattr(w, &x);
+		struct metaop_xattr x = {.name = list + at, .value = value, .len = (uint32_t)len};
+		metaop_put_xattr(w, &x);
 	}
 	return 0;
 }
 
-static int put_entry(struct vt_wbuf *w, struct vs_inode *parent, const char *name,
-		     struct vs_inode *inode, const struct stat *st, bool link)
+static int put_entry(struct vt_wbuf *w, struct store_inode *parent, const char *name,
+		     struct store_inode *inode, const struct stat *st, bool link)
 {
-	char target[MO_TARGET_MAX + 1] = "";
+	char target[METAOP_TARGET_MAX + 1] = "";
 	if (S_ISLNK(st->st_mode)) {
-		ssize_t n = readlinkat(vs_fd(inode), "", target, sizeof target);
+		ssize_t n = readlinkat(store_fd(inode), "", target, sizeof target);
 		if (n < 0 || (size_t)n == sizeof target)
 			return n < 0 ? -errno : -ENAMETOOLONG;
 		target[n] = 0;
 	}
-	struct mo_entry e = {
+	struct metaop_entry e = {
 	    .file = inode->id,
 	    .parent = parent ? parent->id : 0,
 	    .link = link,
@@ -126,14 +126,14 @@ static int end_frame(struct tree_read *tree)
 	return 0;
 }
 
-static int visit(void *ctx, struct vs_inode *parent, const char *name, struct vs_inode *inode,
+static int visit(void *ctx, struct store_inode *parent, const char *name, struct store_inode *inode,
 		 const struct stat *st)
 {
 	struct data_path *path = ctx;
 	struct tree_read *tree = &path->resync->source->tree;
 	bool link = inode->id != 0;
 	if (!link) {
-		vs_set_id(inode, path->next_id++);
+		store_set_id(inode, path->next_id++);
 		inode->timed = false;
 	}
 	size_t before = tree->w.len;
@@ -158,7 +158,7 @@ static int visit(void *ctx, struct vs_inode *parent, const char *name, struct vs
 
 static int tree_begin(struct data_path *path)
 {
-	struct vs_inode *root = vs_root(path->store);
+	struct store_inode *root = store_root(path->store);
 	struct stat st;
 	path->resync->source = calloc(1, sizeof *path->resync->source);
 	if (!path->resync->source)
@@ -172,10 +172,10 @@ static int tree_begin(struct data_path *path)
 	struct tree_read *tree = &path->resync->source->tree;
 	vt_wbuf_init(&tree->w, mem, TREE_FRAME_MAX);
 	tree->last = &tree->first;
-	int rc = vs_stat(root, &st);
+	int rc = store_stat(root, &st);
 	if (rc >= 0)
 		rc = visit(path, NULL, "", root, &st);
-	return rc < 0 ? rc : vs_walk_begin(&tree->walker, path->store, visit, path);
+	return rc < 0 ? rc : store_walk_begin(&tree->walker, path->store, visit, path);
 }
 
 /* The target has said what is dirty there before this. */
@@ -200,13 +200,13 @@ static int send_tree(struct data_path *path)
 		rc = discard_send_removals(path);
 	while (tree->first && rc >= 0) {
 		struct tree_frame *f = tree->first;
-		rc = stream_emit_plain(path, VF_TREE, 0, f->payload, f->len, plain_acked);
+		rc = stream_emit_plain(path, FRAME_TREE, 0, f->payload, f->len, plain_acked);
 		tree->first = f->next;
 		free(f); /* the link has it now */
 	}
 	if (rc < 0)
 		return rc;
-	return stream_emit_plain(path, VF_TREE_END,
+	return stream_emit_plain(path, FRAME_TREE_END,
 				 path->resync->source->by_map ? activity_log_note(path) : 0, NULL,
 				 0, end_acked);
 }
@@ -237,7 +237,7 @@ static void tree_read(struct data_path *path, int rc)
 
 static bool link_lost(struct data_path *path)
 {
-	if (vl_is_up(path->link))
+	if (link_is_up(path->link))
 		return false;
 	stream_call_off(path);
 	resync_forget(path);
@@ -249,9 +249,9 @@ void tree_read_step(struct data_path *path)
 {
 	if (path->role != STREAM_STARTING || link_lost(path))
 		return;
-	int rc = vs_walk_on(path->resync->source->tree.walker, vt_boottime_ns() + PIECE_NS);
+	int rc = store_walk_on(path->resync->source->tree.walker, vt_boottime_ns() + PIECE_NS);
 	if (rc > 0)
-		vr_again(path->ring); /* the idle hook goes on */
+		ring_again(path->ring); /* the idle hook goes on */
 	else
 		tree_read(path, rc);
 }
@@ -270,5 +270,5 @@ void resync_try_tree(struct data_path *path)
 	if (rc < 0)
 		tree_read(path, rc);
 	else
-		vr_again(path->ring);
+		ring_again(path->ring);
 }

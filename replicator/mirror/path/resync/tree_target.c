@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * The target of a resync takes over the source's tree of names and attributes. Content comes after
- * it, as VF_COPY and VF_ZERO (need.c says which is needed).
+ * it, as FRAME_COPY and FRAME_ZERO (need.c says which is needed).
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -32,29 +32,29 @@ struct block {
 };
 
 struct dir_times {
-	struct vs_inode *dir; /* kept */
-	struct mo_time atime, mtime;
+	struct store_inode *dir; /* kept */
+	struct metaop_time atime, mtime;
 };
 
 /* A name that the source does not have. */
 struct extra {
 	struct extra *next;
-	struct vs_inode *parent; /* kept */
+	struct store_inode *parent; /* kept */
 	char name[];
 };
 
 /* A large file that is to become shorter: once the tree is there, for it may take seconds. */
 struct cut {
 	struct cut *next;
-	struct vs_inode *inode; /* kept */
-	struct mo_op op;
+	struct store_inode *inode; /* kept */
+	struct metaop_op op;
 	bool at_once; /* its tail can't be freed before */
 };
 
 struct tree {
 	struct cut *cuts;
-	struct vs_walker *walker; /* looks for them */
-	struct extra *extras;	  /* what is in a directory before the directory */
+	struct store_walker *walker; /* looks for them */
+	struct extra *extras;	     /* what is in a directory before the directory */
 	uint32_t dirs_len, dirs_cap;
 	struct dir_times *dirs;
 	struct block *blocks;
@@ -65,7 +65,7 @@ static void free_extra(struct tree *t)
 {
 	struct extra *x = t->extras;
 	t->extras = x->next;
-	vs_unkeep(x->parent);
+	store_unkeep(x->parent);
 	free(x);
 }
 
@@ -73,7 +73,7 @@ static void free_cut(struct tree *t)
 {
 	struct cut *c = t->cuts;
 	t->cuts = c->next;
-	vs_unkeep(c->inode);
+	store_unkeep(c->inode);
 	free(c);
 }
 
@@ -93,13 +93,13 @@ void tree_target_free(struct data_path *path)
 	discard_end(path);
 	if (!t)
 		return;
-	vs_walk_end(t->walker);
+	store_walk_end(t->walker);
 	while (t->extras)
 		free_extra(t);
 	while (t->cuts)
 		free_cut(t);
 	for (uint32_t i = 0; i < t->dirs_len; i++)
-		vs_unkeep(t->dirs[i].dir);
+		store_unkeep(t->dirs[i].dir);
 	free(t->dirs);
 	vt_hash_free(&t->named);
 	while (t->blocks) {
@@ -147,7 +147,7 @@ static int add_named(struct tree *t, uint64_t parent_ino, const char *name)
 	return 0;
 }
 
-static int remember_times(struct tree *t, struct vs_inode *dir, const struct mo_entry *e)
+static int remember_times(struct tree *t, struct store_inode *dir, const struct metaop_entry *e)
 {
 	if (t->dirs_len == t->dirs_cap) {
 		uint32_t cap = t->dirs_cap ? t->dirs_cap * 2 : 16;
@@ -157,7 +157,7 @@ static int remember_times(struct tree *t, struct vs_inode *dir, const struct mo_
 		t->dirs = dirs;
 		t->dirs_cap = cap;
 	}
-	vs_keep(dir);
+	store_keep(dir);
 	t->dirs[t->dirs_len++] =
 	    (struct dir_times){.dir = dir, .atime = e->atime, .mtime = e->mtime};
 	return 0;
@@ -171,14 +171,14 @@ static bool xattr_tolerable(int err)
 	return err == ENODATA || err == EOPNOTSUPP || err == EPERM;
 }
 
-static int set_xattrs(const char *path, const struct mo_entry *e)
+static int set_xattrs(const char *path, const struct metaop_entry *e)
 {
-	uint8_t have[MO_VALUE_MAX];
-	struct mo_xattr x;
+	uint8_t have[METAOP_VALUE_MAX];
+	struct metaop_xattr x;
 	struct vt_rbuf r;
 	vt_rbuf_init(&r, e->xattrs, e->xattrs_len);
 	for (uint32_t i = 0; i < e->xattr_count; i++) {
-		if (mo_next_xattr(&x, &r) < 0)
+		if (metaop_next_xattr(&x, &r) < 0)
 			return -EBADMSG;
 		ssize_t n = getxattr(path, x.name, have, sizeof have);
 		if (n == (ssize_t)x.len && memcmp(have, x.value, x.len) == 0)
@@ -189,21 +189,21 @@ static int set_xattrs(const char *path, const struct mo_entry *e)
 	return 0;
 }
 
-static bool has_xattr(const struct mo_entry *e, const char *name)
+static bool has_xattr(const struct metaop_entry *e, const char *name)
 {
-	struct mo_xattr x;
+	struct metaop_xattr x;
 	struct vt_rbuf r;
 	vt_rbuf_init(&r, e->xattrs, e->xattrs_len);
 	for (uint32_t i = 0; i < e->xattr_count; i++)
-		if (mo_next_xattr(&x, &r) == 0 && strcmp(x.name, name) == 0)
+		if (metaop_next_xattr(&x, &r) == 0 && strcmp(x.name, name) == 0)
 			return true;
 	return false;
 }
 
-static int take_xattrs(struct vs_inode *inode, const struct mo_entry *e)
+static int take_xattrs(struct store_inode *inode, const struct metaop_entry *e)
 {
-	char path[VS_PROC_PATH], list[MO_VALUE_MAX];
-	vs_proc_path(inode, path);
+	char path[STORE_PROC_PATH], list[METAOP_VALUE_MAX];
+	store_proc_path(inode, path);
 	ssize_t n = listxattr(path, list, sizeof list);
 	if (n < 0 && errno != EOPNOTSUPP)
 		return -errno;
@@ -214,76 +214,77 @@ static int take_xattrs(struct vs_inode *inode, const struct mo_entry *e)
 	return set_xattrs(path, e);
 }
 
-static int cut_later(struct tree *t, struct vs_inode *inode, const struct mo_op *op)
+static int cut_later(struct tree *t, struct store_inode *inode, const struct metaop_op *op)
 {
 	struct cut *c = calloc(1, sizeof *c);
 	if (!c)
 		return -ENOMEM;
-	vs_keep(inode);
+	store_keep(inode);
 	c->inode = inode;
 	c->op = *op;
-	c->op.flags = MO_SET_SIZE | MO_SET_ATIME | MO_SET_MTIME;
+	c->op.flags = METAOP_SET_SIZE | METAOP_SET_ATIME | METAOP_SET_MTIME;
 	c->next = t->cuts;
 	t->cuts = c;
 	return 0;
 }
 
-static int take_attributes(struct data_path *path, struct vs_inode *inode, const struct mo_entry *e)
+static int take_attributes(struct data_path *path, struct store_inode *inode,
+			   const struct metaop_entry *e)
 {
 	uint64_t offset, length;
-	struct vs_inode *made;
+	struct store_inode *made;
 	struct stat st;
-	int rc = vs_stat(inode, &st);
+	int rc = store_stat(inode, &st);
 	if (rc < 0)
 		return rc;
-	struct mo_op op = {.kind = MO_SETATTR,
-			   .flags = MO_SET_ATIME | MO_SET_MTIME,
-			   .mode = e->mode & 07777,
-			   .uid = e->uid,
-			   .gid = e->gid,
-			   .size = e->size,
-			   .atime = e->atime,
-			   .mtime = e->mtime};
+	struct metaop_op op = {.kind = METAOP_SETATTR,
+			       .flags = METAOP_SET_ATIME | METAOP_SET_MTIME,
+			       .mode = e->mode & 07777,
+			       .uid = e->uid,
+			       .gid = e->gid,
+			       .size = e->size,
+			       .atime = e->atime,
+			       .mtime = e->mtime};
 	bool owner = st.st_uid != e->uid || st.st_gid != e->gid;
 	if (owner)
-		op.flags |= MO_SET_UID | MO_SET_GID;
+		op.flags |= METAOP_SET_UID | METAOP_SET_GID;
 	if (!S_ISLNK(e->mode) && (owner || (st.st_mode & 07777) != op.mode))
-		op.flags |= MO_SET_MODE;
+		op.flags |= METAOP_SET_MODE;
 	if (S_ISREG(e->mode) && (uint64_t)st.st_size != e->size)
-		op.flags |= MO_SET_SIZE;
+		op.flags |= METAOP_SET_SIZE;
 	/* It was made just now. Or a power cut has left a new file that nobody had marked dirty
 	 * yet: it was empty, and the other host may have an older file's data under this name. */
 	if (S_ISREG(e->mode) && (uint64_t)st.st_size < e->size)
 		changes_differ(path, inode, (uint64_t)st.st_size,
-			       VS_MAP_TO_END - (uint64_t)st.st_size);
-	if (vs_is_protected(inode)) {
+			       STORE_MAP_TO_END - (uint64_t)st.st_size);
+	if (store_is_protected(inode)) {
 		/* chattr +i: a base image that is the same on both hosts stays protected */
 		bool same = st.st_mtim.tv_sec == e->mtime.sec &&
 			    (uint32_t)st.st_mtim.tv_nsec == e->mtime.nsec;
-		if (S_ISREG(e->mode) && same && op.flags == (MO_SET_ATIME | MO_SET_MTIME))
+		if (S_ISREG(e->mode) && same && op.flags == (METAOP_SET_ATIME | METAOP_SET_MTIME))
 			return 0;
-		vs_unprotect(inode);
+		store_unprotect(inode);
 	}
 	rc = take_xattrs(inode, e);
-	if (rc >= 0 && op.flags & MO_SET_SIZE &&
+	if (rc >= 0 && op.flags & METAOP_SET_SIZE &&
 	    local_tail_next(inode, e->size, &offset, &length)) {
 		rc = cut_later(path->resync->tree, inode, &op);
-		op.flags &= ~(uint32_t)MO_SET_SIZE;
+		op.flags &= ~(uint32_t)METAOP_SET_SIZE;
 	}
-	return rc < 0 ? rc : vs_exec(path->store, &op, NULL, NULL, inode, &made);
+	return rc < 0 ? rc : store_exec(path->store, &op, NULL, NULL, inode, &made);
 }
 
 /* ---- names ---- */
 
-static bool same_target(struct vs_inode *inode, const char *target)
+static bool same_target(struct store_inode *inode, const char *target)
 {
-	char have[MO_TARGET_MAX + 1];
-	ssize_t n = readlinkat(vs_fd(inode), "", have, sizeof have);
+	char have[METAOP_TARGET_MAX + 1];
+	ssize_t n = readlinkat(store_fd(inode), "", have, sizeof have);
 	return n >= 0 && (size_t)n == strlen(target) && memcmp(have, target, (size_t)n) == 0;
 }
 
 /* Whether what is here under the name can become the entry's file. */
-static bool usable(struct vs_inode *have, const struct mo_entry *e)
+static bool usable(struct store_inode *have, const struct metaop_entry *e)
 {
 	if (e->link)
 		return have->id == e->file;
@@ -292,67 +293,67 @@ static bool usable(struct vs_inode *have, const struct mo_entry *e)
 	return !S_ISLNK(e->mode) || same_target(have, e->target);
 }
 
-static int make_entry(struct data_path *path, struct vs_inode *parent, const struct mo_entry *e,
-		      struct vs_inode **out)
+static int make_entry(struct data_path *path, struct store_inode *parent,
+		      const struct metaop_entry *e, struct store_inode **out)
 {
-	struct vs_inode *file = NULL;
-	struct mo_op op = {.kind = e->link ? MO_LINK : MO_CREATE,
-			   .name = e->name,
-			   .target = e->target,
-			   .mode = e->mode,
-			   .uid = e->uid,
-			   .gid = e->gid};
+	struct store_inode *file = NULL;
+	struct metaop_op op = {.kind = e->link ? METAOP_LINK : METAOP_CREATE,
+			       .name = e->name,
+			       .target = e->target,
+			       .mode = e->mode,
+			       .uid = e->uid,
+			       .gid = e->gid};
 	if (e->link) {
-		file = vs_by_id(path->store, e->file);
+		file = store_by_id(path->store, e->file);
 		if (!file)
 			return -ESTALE;
 	}
-	return vs_exec(path->store, &op, parent, NULL, file, out);
+	return store_exec(path->store, &op, parent, NULL, file, out);
 }
 
 /*
  * What can't become the entry's file loses its name. A directory, however much is in it, only gets
  * another one, which the source does not have: the end of the tree removes it in pieces.
  */
-static int make_way(struct data_path *path, struct vs_inode *parent, const char *name,
-		    struct vs_inode *have)
+static int make_way(struct data_path *path, struct store_inode *parent, const char *name,
+		    struct store_inode *have)
 {
 	char aside[40];
-	struct vs_inode *made;
-	struct mo_op op = {.kind = MO_RENAME,
-			   .name = name,
-			   .name2 = aside,
-			   .flags = RENAME_NOREPLACE};
+	struct store_inode *made;
+	struct metaop_op op = {.kind = METAOP_RENAME,
+			       .name = name,
+			       .name2 = aside,
+			       .flags = RENAME_NOREPLACE};
 	snprintf(aside, sizeof aside, ".vmtwin-old-%llu", (unsigned long long)have->ino);
-	if (S_ISDIR(have->mode) && vs_exec(path->store, &op, parent, parent, NULL, &made) >= 0)
+	if (S_ISDIR(have->mode) && store_exec(path->store, &op, parent, parent, NULL, &made) >= 0)
 		return 0;
 	return discard_name(path, parent, name, true);
 }
 
-static int find_or_make(struct data_path *path, struct vs_inode *parent, const struct mo_entry *e,
-			struct vs_inode **out)
+static int find_or_make(struct data_path *path, struct store_inode *parent,
+			const struct metaop_entry *e, struct store_inode **out)
 {
 	struct stat st;
-	int rc = vs_lookup(path->store, parent, e->name, out, &st);
+	int rc = store_lookup(path->store, parent, e->name, out, &st);
 	if (rc == 0 && usable(*out, e) && !discard_would_cut(path, parent, e, &st))
 		return 0;
 	if (rc == 0) {
 		rc = make_way(path, parent, e->name, *out);
-		vs_unref(*out);
+		store_unref(*out);
 	}
 	if (rc < 0 && rc != -ENOENT)
 		return rc;
 	return make_entry(path, parent, e, out);
 }
 
-static int apply_entry(struct data_path *path, const struct mo_entry *e)
+static int apply_entry(struct data_path *path, const struct metaop_entry *e)
 {
-	struct vs_inode *inode, *parent;
+	struct store_inode *inode, *parent;
 	int rc = 0;
 	if (e->parent == 0) {
-		inode = vs_ref(vs_root(path->store));
+		inode = store_ref(store_root(path->store));
 	} else {
-		parent = vs_by_id(path->store, e->parent);
+		parent = store_by_id(path->store, e->parent);
 		if (!parent || !S_ISDIR(parent->mode))
 			return -ESTALE;
 		rc = add_named(path->resync->tree, parent->ino, e->name);
@@ -362,14 +363,14 @@ static int apply_entry(struct data_path *path, const struct mo_entry *e)
 			return rc;
 	}
 	if (!e->link) {
-		vs_set_id(inode, e->file);
+		store_set_id(inode, e->file);
 		if (e->file >= path->next_id)
 			path->next_id = e->file + 1;
 		rc = take_attributes(path, inode, e);
 	}
 	if (rc >= 0 && S_ISDIR(e->mode))
 		rc = remember_times(path->resync->tree, inode, e);
-	vs_unref(inode);
+	store_unref(inode);
 	return rc;
 }
 
@@ -378,14 +379,14 @@ static int tree_entries(struct path_op *op, uint64_t until_ns)
 {
 	struct data_path *path = op->path;
 	struct vt_rbuf r;
-	struct mo_entry e;
+	struct metaop_entry e;
 	if (!path->resync->tree)
 		path->resync->tree = new_tree();
 	if (!path->resync->tree)
 		return -ENOMEM;
 	vt_rbuf_init(&r, op->payload + op->rw_pos, op->length - op->rw_pos);
 	while (vt_rbuf_left(&r) > 0) {
-		int rc = mo_get_entry(&e, &r);
+		int rc = metaop_get_entry(&e, &r);
 		if (rc >= 0)
 			rc = apply_entry(path, &e);
 		if (rc < 0)
@@ -400,8 +401,8 @@ static int tree_entries(struct path_op *op, uint64_t until_ns)
 /* ---- the end: what the tree does not have is removed ---- */
 
 /* Collected first: removing below the walker's feet confuses it. */
-static int collect(void *ctx, struct vs_inode *parent, const char *name, struct vs_inode *inode,
-		   const struct stat *st)
+static int collect(void *ctx, struct store_inode *parent, const char *name,
+		   struct store_inode *inode, const struct stat *st)
 {
 	struct tree *t = ctx;
 	(void)inode;
@@ -412,7 +413,7 @@ static int collect(void *ctx, struct vs_inode *parent, const char *name, struct 
 	struct extra *x = malloc(sizeof *x + len);
 	if (!x)
 		return -ENOMEM;
-	vs_keep(parent);
+	store_keep(parent);
 	x->parent = parent;
 	memcpy(x->name, name, len);
 	x->next = t->extras;
@@ -420,25 +421,25 @@ static int collect(void *ctx, struct vs_inode *parent, const char *name, struct 
 	return 0;
 }
 
-static int set_times(struct vs_store *s, const struct dir_times *d)
+static int set_times(struct store *s, const struct dir_times *d)
 {
-	struct vs_inode *made;
-	struct mo_op op = {.kind = MO_SETATTR,
-			   .flags = MO_SET_ATIME | MO_SET_MTIME,
-			   .atime = d->atime,
-			   .mtime = d->mtime};
-	return vs_exec(s, &op, NULL, NULL, d->dir, &made);
+	struct store_inode *made;
+	struct metaop_op op = {.kind = METAOP_SETATTR,
+			       .flags = METAOP_SET_ATIME | METAOP_SET_MTIME,
+			       .atime = d->atime,
+			       .mtime = d->mtime};
+	return store_exec(s, &op, NULL, NULL, d->dir, &made);
 }
 
 static void tail_freed(struct path_op *op, int res)
 {
 	struct data_path *path = op->path;
 	path->resync->cutting = false;
-	vs_dirty(op->inode, VS_DATA);
+	store_dirty(op->inode, STORE_DATA);
 	if (res < 0 && op->gen == path->gen)
 		path->resync->tree->cuts->at_once = true;
 	path_op_free(op);
-	vr_again(path->ring);
+	ring_again(path->ring);
 }
 
 /* 0: all are as long as they should be; 1: it goes on later. */
@@ -446,14 +447,14 @@ static int cut_files(struct data_path *path)
 {
 	struct tree *t = path->resync->tree;
 	struct cut *c = t->cuts;
-	struct vs_inode *made;
+	struct store_inode *made;
 	uint64_t offset, length;
 	if (!c)
 		return 0;
 	bool due = !c->at_once && local_tail_next(c->inode, c->op.size, &offset, &length);
 	struct path_op *op = due ? path_op_get(path) : NULL;
 	if (op) {
-		op->inode = vs_ref(c->inode);
+		op->inode = store_ref(c->inode);
 		op->offset = offset;
 		op->length = length;
 		op->zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
@@ -461,7 +462,7 @@ static int cut_files(struct data_path *path)
 		local_zero(op, tail_freed);
 		return 1;
 	}
-	int rc = vs_exec(path->store, &c->op, NULL, NULL, c->inode, &made);
+	int rc = store_exec(path->store, &c->op, NULL, NULL, c->inode, &made);
 	free_cut(t);
 	return rc < 0 ? rc : 1;
 }
@@ -475,9 +476,9 @@ static int tree_end(struct data_path *path, uint64_t until_ns)
 	if (rc > 0)
 		return rc;
 	if (rc == 0 && !t->walker)
-		rc = vs_walk_begin(&t->walker, path->store, collect, t);
+		rc = store_walk_begin(&t->walker, path->store, collect, t);
 	if (rc >= 0)
-		rc = vs_walk_on(t->walker, until_ns);
+		rc = store_walk_on(t->walker, until_ns);
 	while (rc == 0 && t->extras && vt_boottime_ns() < until_ns) {
 		rc = discard_name(path, t->extras->parent, t->extras->name, false);
 		free_extra(t);
@@ -486,7 +487,7 @@ static int tree_end(struct data_path *path, uint64_t until_ns)
 	while (rc == 0 && !t->extras && t->dirs_len > 0 && vt_boottime_ns() < until_ns) {
 		const struct dir_times *d = &t->dirs[--t->dirs_len];
 		rc = set_times(path->store, d);
-		vs_unkeep(d->dir);
+		store_unkeep(d->dir);
 	}
 	if (rc == 0 && (t->extras || t->dirs_len > 0))
 		return 1;
@@ -503,9 +504,9 @@ static int tree_end(struct data_path *path, uint64_t until_ns)
 
 static int apply_frame(struct path_op *op, uint64_t until_ns)
 {
-	if (op->frame != VF_TREE)
+	if (op->frame != FRAME_TREE)
 		return tree_end(op->path, until_ns);
-	if (op->offset != VF_RENAMES)
+	if (op->offset != FRAME_RENAMES)
 		return tree_entries(op, until_ns);
 	if (op->length > 0 && op->payload[0] == REMOVALS_LETTER)
 		return discard_take_removals(op);
@@ -523,11 +524,11 @@ void tree_target_step(struct data_path *path)
 	if (op->gen == path->gen)
 		rc = apply_frame(op, until_ns);
 	if (rc > 0) {
-		vr_again(path->ring); /* the idle hook goes on */
+		ring_again(path->ring); /* the idle hook goes on */
 		return;
 	}
-	if (rc == 0 && op->gen == path->gen && op->frame == VF_TREE_END &&
-	    op->offset & VF_ASKS_NAMED)
+	if (rc == 0 && op->gen == path->gen && op->frame == FRAME_TREE_END &&
+	    op->offset & FRAME_ASKS_NAMED)
 		scope_send(path, op->offset);
 	if (rc < 0) /* what was not reached would be deleted at the tree's end */
 		stream_apply_halt(op);

@@ -20,7 +20,7 @@ void withheld_done(struct path_op *op)
 	compare_when_done(op->path);
 }
 
-void withheld_repaired(struct data_path *path, struct vs_inode *inode)
+void withheld_repaired(struct data_path *path, struct store_inode *inode)
 {
 	/* The end of the resync looks only at files that are in the tree. */
 	if (path_resyncing(path) && inode->id >= path->first_new && path_window_room(path, 0))

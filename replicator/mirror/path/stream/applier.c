@@ -16,10 +16,10 @@ void stream_send_acks(struct data_path *path)
 {
 	if (path->stream->ack_count == 0 || !path->connected)
 		return; /* frames may come a moment before we are told to resume */
-	struct vf_header h = {.type = VF_ACK, .length = path->stream->ack_count * ACK_SIZE};
+	struct frame_header h = {.type = FRAME_ACK, .length = path->stream->ack_count * ACK_SIZE};
 	path->stream->ack_count = 0;
-	vl_send(path->link, &h, path->stream->acks);
-	vr_again(path->ring); /* the link's hook may have had its turn */
+	link_send(path->link, &h, path->stream->acks);
+	ring_again(path->ring); /* the link's hook may have had its turn */
 }
 
 static void ack(struct data_path *path, uint64_t seq, int32_t res)
@@ -37,7 +37,8 @@ static void ack(struct data_path *path, uint64_t seq, int32_t res)
 
 static bool is_data(uint8_t frame)
 {
-	return frame == VF_WRITE || frame == VF_COPY || frame == VF_ZERO || frame == VF_HASH;
+	return frame == FRAME_WRITE || frame == FRAME_COPY || frame == FRAME_ZERO ||
+	       frame == FRAME_HASH;
 }
 
 /* Drives and their drivers have many errors: a bad sector is ENODATA with direct I/O. What is asked
@@ -45,7 +46,7 @@ static bool is_data(uint8_t frame)
 static bool disk_error(uint8_t frame, int res)
 {
 	/* What a flush had no space for was acknowledged before, and no later flush tells of it. */
-	if (frame == VF_FLUSH)
+	if (frame == FRAME_FLUSH)
 		return res < 0 && res != -ESTALE && !path_is_shortage(res);
 	if (is_data(frame))
 		return res < 0 && res != -ESTALE && !path_refused(res);
@@ -75,7 +76,7 @@ bool stream_has_gap(const struct data_path *path)
 static bool sure_to_fit(const struct path_op *op)
 {
 	struct stat st;
-	return path_has_room(op->path) && vs_stat(op->inode, &st) == 0 &&
+	return path_has_room(op->path) && store_stat(op->inode, &st) == 0 &&
 	       op->offset + op->length <= (uint64_t)st.st_size;
 }
 
@@ -92,7 +93,7 @@ static void owed(struct path_op *op)
 		path->owed++;
 		return;
 	}
-	if (!path->stream->in_memory || op->frame != VF_WRITE || !S_ISREG(op->inode->mode) ||
+	if (!path->stream->in_memory || op->frame != FRAME_WRITE || !S_ISREG(op->inode->mode) ||
 	    path->stream->lacks || path->disk_error || path->broken || !sure_to_fit(op))
 		return;
 	path_transition(op, WRITE_OWED_HERE);
@@ -110,7 +111,7 @@ static void owed_ends(struct path_op *op, int res)
 	struct data_path *path = op->path;
 	/* A copy that is being made again compares the range after this write. */
 	bool made_again = path->role == STREAM_TARGET && op->gen != path->gen;
-	bool refused = op->frame == VF_ZERO && (res == -EOPNOTSUPP || res == -EINVAL);
+	bool refused = op->frame == FRAME_ZERO && (res == -EOPNOTSUPP || res == -EINVAL);
 	if (res < 0 && op->life.ahead == AHEAD_ALLOWED && refused) {
 		/* by a file system that can't do it: the other host's is like it, or finds out */
 	} else if (res < 0 && op->life.ahead == AHEAD_ALLOWED) {
@@ -163,57 +164,57 @@ static void apply_data(struct path_op *op);
 static bool drops_last_block(struct path_op *op, int res)
 {
 	uint64_t end = op->offset + op->length, last = end - end % PATH_BLOCK;
-	if (op->frame != VF_COPY || !path_unreadable(res) || op->local_res < 0 || last == end ||
+	if (op->frame != FRAME_COPY || !path_unreadable(res) || op->local_res < 0 || last == end ||
 	    last < op->offset)
 		return false;
 	op->local_res = res;
-	return fallocate(vs_write_fd(op->inode), FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE,
+	return fallocate(store_write_fd(op->inode), FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE,
 			 (off_t)last, PATH_BLOCK) == 0;
 }
 
 static void data_applied(struct path_op *op, int res)
 {
-	if (op->frame == VF_ZERO)
+	if (op->frame == FRAME_ZERO)
 		path_long_ends(op->path);
-	if ((res == -EPERM && vs_unprotect(op->inode)) || drops_last_block(op, res)) {
+	if ((res == -EPERM && store_unprotect(op->inode)) || drops_last_block(op, res)) {
 		apply_data(op);
 		return;
 	}
-	vs_dirty(op->inode, VS_DATA);
+	store_dirty(op->inode, STORE_DATA);
 	stream_apply_done(op, res);
 }
 
-static struct vs_inode *by_id(struct data_path *path, uint64_t id)
+static struct store_inode *by_id(struct data_path *path, uint64_t id)
 {
-	return id ? vs_by_id(path->store, id) : NULL;
+	return id ? store_by_id(path->store, id) : NULL;
 }
 
 static int apply_meta(struct path_op *op)
 {
 	struct data_path *path = op->path;
-	struct mo_op *m = &op->meta;
-	int rc = mo_get_op(m, op->payload, op->length);
+	struct metaop_op *m = &op->meta;
+	int rc = metaop_get_op(m, op->payload, op->length);
 	if (rc < 0)
 		return rc;
-	struct vs_inode *parent = by_id(path, m->parent), *parent2 = by_id(path, m->parent2);
-	struct vs_inode *file = by_id(path, m->file);
+	struct store_inode *parent = by_id(path, m->parent), *parent2 = by_id(path, m->parent2);
+	struct store_inode *file = by_id(path, m->file);
 	if ((m->parent && !parent) || (m->parent2 && !parent2))
 		return -ESTALE;
-	if (m->kind == MO_CREATE ? file != NULL : m->file && !file)
+	if (m->kind == METAOP_CREATE ? file != NULL : m->file && !file)
 		return -ESTALE;
-	if (m->kind == MO_FORGET) {
-		if (file == vs_root(path->store))
+	if (m->kind == METAOP_FORGET) {
+		if (file == store_root(path->store))
 			return -EINVAL;
-		op->inode = vs_ref(file); /* goes with the operation */
-		vs_clean(file);
-		vs_set_id(file, 0);
+		op->inode = store_ref(file); /* goes with the operation */
+		store_clean(file);
+		store_set_id(file, 0);
 		return 0;
 	}
-	rc = vs_exec(path->store, m, parent, parent2, file, &op->made);
-	if (rc == -EPERM && file && vs_unprotect(file))
-		rc = vs_exec(path->store, m, parent, parent2, file, &op->made);
-	if (rc >= 0 && m->kind == MO_CREATE) {
-		vs_set_id(op->made, m->file);
+	rc = store_exec(path->store, m, parent, parent2, file, &op->made);
+	if (rc == -EPERM && file && store_unprotect(file))
+		rc = store_exec(path->store, m, parent, parent2, file, &op->made);
+	if (rc >= 0 && m->kind == METAOP_CREATE) {
+		store_set_id(op->made, m->file);
 		if (m->file >= path->next_id)
 			path->next_id = m->file + 1;
 	}
@@ -243,25 +244,25 @@ static void meta_applied(struct path_op *op)
 
 static bool meta_waits(struct path_op *op)
 {
-	return mo_get_op(&op->meta, op->payload, op->length) >= 0 &&
+	return metaop_get_op(&op->meta, op->payload, op->length) >= 0 &&
 	       op->path->hooks->alters(op, by_id(op->path, op->meta.file));
 }
 
 static void apply_barrier(struct path_op *op)
 {
 	switch (op->frame) {
-	case VF_META:
+	case FRAME_META:
 		if (meta_waits(op) || !changes_apply(op))
 			break;
 		op->local_res = apply_meta(op);
 		op->start = meta_applied;
 		meta_applied(op);
 		break;
-	case VF_TREE:
-	case VF_TREE_END:
+	case FRAME_TREE:
+	case FRAME_TREE_END:
 		op->path->stream->resync_frame(op);
 		break;
-	default: /* VF_FLUSH */
+	default: /* FRAME_FLUSH */
 		if (checkpoint_on_flush(op, stream_apply_done))
 			break;
 		op->path->running++;
@@ -281,14 +282,14 @@ static bool is_hole_already(const struct path_op *op)
 static void apply_data(struct path_op *op)
 {
 	switch (op->frame) {
-	case VF_ZERO:
+	case FRAME_ZERO:
 		path_long_begins(op->path);
 		if (is_hole_already(op))
 			data_applied(op, 0);
 		else
 			local_zero(op, data_applied);
 		break;
-	case VF_HASH:
+	case FRAME_HASH:
 		op->path->stream->resync_frame(op);
 		break;
 	default:
@@ -309,7 +310,7 @@ static void apply_start(struct path_op *op)
 	}
 	/* Its stream ended before its turn came. A flush keeps what is owed before and after it
 	 * in order. */
-	if (op->gen != path->gen && op->life.owed == OWED_NO && op->frame != VF_FLUSH) {
+	if (op->gen != path->gen && op->life.owed == OWED_NO && op->frame != FRAME_FLUSH) {
 		stream_apply_done(op, 0);
 		return;
 	}
@@ -318,8 +319,8 @@ static void apply_start(struct path_op *op)
 		return;
 	}
 	if (!op->inode) {
-		struct vs_inode *inode = by_id(path, op->file);
-		op->inode = inode ? vs_ref(inode) : NULL;
+		struct store_inode *inode = by_id(path, op->file);
+		op->inode = inode ? store_ref(inode) : NULL;
 	}
 	if (!op->inode || !S_ISREG(op->inode->mode))
 		stream_apply_done(op, -ESTALE);
@@ -328,19 +329,19 @@ static void apply_start(struct path_op *op)
 }
 
 /* Takes type-specific fields out of the frame. 0 or -EBADMSG. */
-static int parse(struct path_op *op, const struct vf_header *h)
+static int parse(struct path_op *op, const struct frame_header *h)
 {
 	const uint32_t modes = FALLOC_FL_KEEP_SIZE | FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE;
 	struct vt_rbuf r;
 	op->length = h->length;
-	if (h->type == VF_ZERO) {
+	if (h->type == FRAME_ZERO) {
 		vt_rbuf_init(&r, op->payload, h->length);
 		op->length = vt_get_u64(&r);
-		op->zero_mode = h->flags & ~(uint32_t)VF_ACKED_EARLY;
-		bool only_space = h->flags == (VF_IF_ROOM | FALLOC_FL_KEEP_SIZE);
+		op->zero_mode = h->flags & ~(uint32_t)FRAME_ACKED_EARLY;
+		bool only_space = h->flags == (FRAME_IF_ROOM | FALLOC_FL_KEEP_SIZE);
 		if (!vt_rbuf_done(&r) || ((op->zero_mode & ~modes) && !only_space))
 			return -EBADMSG;
-	} else if (h->type == VF_HASH) {
+	} else if (h->type == FRAME_HASH) {
 		uint32_t grains = h->length / PATH_HASH_SIZE;
 		if (h->length % PATH_HASH_SIZE || grains == 0 || grains > PATH_BATCH_GRAINS ||
 		    h->offset % PATH_GRAIN)
@@ -355,11 +356,11 @@ static int parse(struct path_op *op, const struct vf_header *h)
 static void queue(struct path_op *op)
 {
 	struct data_path *path = op->path;
-	struct vs_inode *inode = is_data(op->frame) ? by_id(path, op->file) : NULL;
+	struct store_inode *inode = is_data(op->frame) ? by_id(path, op->file) : NULL;
 	op->start = apply_start;
 	path->apply_count++;
 	if (inode) {
-		op->inode = vs_ref(inode);
+		op->inode = store_ref(inode);
 		owed(op);
 		path_wait_range(op, path_key(inode), op->offset, op->length ? op->length : 1);
 	} else {
@@ -368,11 +369,12 @@ static void queue(struct path_op *op)
 	path_pump(path);
 }
 
-static void apply_new(struct data_path *path, const struct vf_header *h, struct vp_buf *payload)
+static void apply_new(struct data_path *path, const struct frame_header *h,
+		      struct pool_buf *payload)
 {
 	struct path_op *op = path_op_get(path);
 	if (!op) {
-		vp_put(payload);
+		pool_put(payload);
 		path_break_stream(path, "too many operations of the peer at once");
 		return;
 	}
@@ -380,7 +382,7 @@ static void apply_new(struct data_path *path, const struct vf_header *h, struct 
 	op->seq = h->seq;
 	op->file = h->file;
 	op->offset = h->offset;
-	if ((h->type == VF_WRITE || h->type == VF_ZERO) && (h->flags & VF_ACKED_EARLY))
+	if ((h->type == FRAME_WRITE || h->type == FRAME_ZERO) && (h->flags & FRAME_ACKED_EARLY))
 		path_transition(op, WRITE_AHEAD_HEARD);
 	op->buf = payload;
 	op->payload = payload ? payload->data : NULL;
@@ -392,12 +394,13 @@ static void apply_new(struct data_path *path, const struct vf_header *h, struct 
 	queue(op);
 }
 
-void stream_apply_frame(struct data_path *path, const struct vf_header *h, struct vp_buf *payload)
+void stream_apply_frame(struct data_path *path, const struct frame_header *h,
+			struct pool_buf *payload)
 {
 	int32_t result = 0;
-	if (path->role != STREAM_TARGET || path->broken || h->type < VF_WRITE ||
-	    h->type >= VF_NEED) {
-		vp_put(payload);
+	if (path->role != STREAM_TARGET || path->broken || h->type < FRAME_WRITE ||
+	    h->type >= FRAME_NEED) {
+		pool_put(payload);
 		return;
 	}
 	switch (applied_receive(&path->stream->applied, h->seq, &result)) {
@@ -414,5 +417,5 @@ void stream_apply_frame(struct data_path *path, const struct vf_header *h, struc
 				  (unsigned long long)h->seq);
 		break;
 	}
-	vp_put(payload);
+	pool_put(payload);
 }

@@ -26,7 +26,7 @@ static void flushed(struct data_path *path, bool good)
 	steps->id = activity_id_of(vt_random_u64());
 	checkpoint_ask(path);
 	steps->pending = 1;
-	if (stream_emit_plain(path, VF_FLUSH, steps->id, NULL, 0, installed_there) < 0)
+	if (stream_emit_plain(path, FRAME_FLUSH, steps->id, NULL, 0, installed_there) < 0)
 		steps->pending = 0;
 }
 
@@ -52,7 +52,7 @@ void stream_checkpoint(struct data_path *path, uint64_t now_ns)
 		return;
 	steps->failed = false;
 	steps->pending = 2;
-	if (stream_emit_plain(path, VF_FLUSH, VF_MARKS_LOG, NULL, 0, flushed_there) < 0)
+	if (stream_emit_plain(path, FRAME_FLUSH, FRAME_MARKS_LOG, NULL, 0, flushed_there) < 0)
 		flushed(path, false);
 	path_flush(path, flushed_here, path);
 }

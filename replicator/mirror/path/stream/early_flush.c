@@ -24,7 +24,7 @@ void early_flush_follow(const struct path_op *op)
 	bool only_write_in_flight =
 	    path->guest_count == 1 && path->policy == PATH_PAIR && !lag_delays(op);
 	if (predictor_on_write(&early->predictor, only_write_in_flight) &&
-	    stream_emit_plain(path, VF_FLUSH, 0, NULL, 0, acked) == 0)
+	    stream_emit_plain(path, FRAME_FLUSH, 0, NULL, 0, acked) == 0)
 		early->seq = path->next_seq - 1;
 }
 
@@ -57,8 +57,8 @@ bool early_flush_join(struct path_op *op)
 void early_flush_time(const struct path_op *op)
 {
 	struct flush_predictor *predictor = &op->path->stream->early.predictor;
-	if (op->frame == VF_WRITE)
+	if (op->frame == FRAME_WRITE)
 		predictor_record_write_time(predictor, vt_boottime_ns() - op->sent_ns);
-	else if (op->frame == VF_FLUSH && (path_is_guest(op) || op->on_ack == acked))
+	else if (op->frame == FRAME_FLUSH && (path_is_guest(op) || op->on_ack == acked))
 		predictor_record_flush_time(predictor, vt_boottime_ns() - op->sent_ns);
 }

@@ -9,8 +9,8 @@
 /* ---- stream.c ---- */
 
 /*
- * Allocates path->stream. Returns 0 or -ENOMEM. resync_frame is called for each VF_TREE,
- * VF_TREE_END or VF_HASH whose turn has come, and must end it with stream_apply_done.
+ * Allocates path->stream. Returns 0 or -ENOMEM. resync_frame is called for each FRAME_TREE,
+ * FRAME_TREE_END or FRAME_HASH whose turn has come, and must end it with stream_apply_done.
  */
 int stream_open(struct data_path *path, void (*resync_frame)(struct path_op *op));
 void stream_free(struct data_path *path);
@@ -66,19 +66,19 @@ void stream_op_ends(struct path_op *op);
  */
 void stream_forget_window(struct data_path *path);
 /*
- * Source: processes the acknowledgements in the payload of a VF_ACK. Returns true, or false if the
- * frame was ignored or is malformed; the latter breaks the stream.
+ * Source: processes the acknowledgements in the payload of a FRAME_ACK. Returns true, or false if
+ * the frame was ignored or is malformed; the latter breaks the stream.
  */
 bool stream_on_acks(struct data_path *path, const void *payload, uint32_t length);
 /*
  * Sends a metadata change of inode that no guest waits for (times, forgotten ids). It is dropped if
  * the stream is not live, the window is full or the file has no id.
  */
-void stream_note(struct data_path *path, struct vs_inode *inode, const struct mo_op *meta);
+void stream_note(struct data_path *path, struct store_inode *inode, const struct metaop_op *meta);
 /* Sends inode's access and modification times to the peer, if writes have changed them. */
-void stream_note_times(struct data_path *path, struct vs_inode *inode);
+void stream_note_times(struct data_path *path, struct store_inode *inode);
 /* Releases inode's id on both hosts if the file has no name, and no user but the caller. */
-void stream_note_gone(struct data_path *path, struct vs_inode *inode);
+void stream_note_gone(struct data_path *path, struct store_inode *inode);
 
 /* ---- applier.c ---- */
 
@@ -86,7 +86,8 @@ void stream_note_gone(struct data_path *path, struct vs_inode *inode);
  * Target: queues a received frame to be applied; a repeated one is only acknowledged again. Takes
  * ownership of payload. A malformed or out-of-order frame breaks the stream.
  */
-void stream_apply_frame(struct data_path *path, const struct vf_header *h, struct vp_buf *payload);
+void stream_apply_frame(struct data_path *path, const struct frame_header *h,
+			struct pool_buf *payload);
 /*
  * Target: acknowledges op with res (a negative errno on failure), releases its range and frees it.
  */

@@ -12,7 +12,7 @@
 static_assert(APPLIED_SIZE == PATH_WINDOW, "the target remembers all that may be sent again");
 
 #define ACK_SIZE 12
-#define STREAM_ACKS_MAX PATH_WINDOW /* answers gathered into one VF_ACK: all there can be */
+#define STREAM_ACKS_MAX PATH_WINDOW /* answers gathered into one FRAME_ACK: all there can be */
 /* A result in an acknowledgement: the write is in memory. A second acknowledgement follows. */
 #define STREAM_IN_MEMORY 1
 
@@ -35,7 +35,7 @@ struct stream {
 	bool unproven;			     /* nothing was acknowledged since the link came back */
 	struct checkpoint_steps checkpoint;
 	struct early_flush early;
-	uint8_t scratch[MO_OP_MAX];
+	uint8_t scratch[METAOP_OP_MAX];
 
 	/* the target */
 	void (*resync_frame)(struct path_op *op);

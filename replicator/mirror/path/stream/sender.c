@@ -15,16 +15,16 @@
 
 static void send_frame(struct path_op *op, uint8_t type, const void *payload, size_t length)
 {
-	struct vf_header h = {.type = type,
-			      .length = (uint32_t)length,
-			      .seq = op->seq,
-			      .file = op->file,
-			      .offset = op->offset};
-	if (type == VF_ZERO)
+	struct frame_header h = {.type = type,
+				 .length = (uint32_t)length,
+				 .seq = op->seq,
+				 .file = op->file,
+				 .offset = op->offset};
+	if (type == FRAME_ZERO)
 		h.flags = (uint8_t)op->zero_mode;
-	if (op->life.ahead == AHEAD_ALLOWED && (type == VF_WRITE || type == VF_ZERO))
-		h.flags |= VF_ACKED_EARLY;
-	vl_send(op->path->link, &h, payload);
+	if (op->life.ahead == AHEAD_ALLOWED && (type == FRAME_WRITE || type == FRAME_ZERO))
+		h.flags |= FRAME_ACKED_EARLY;
+	link_send(op->path->link, &h, payload);
 }
 
 static void send_length(struct path_op *op, uint64_t length)
@@ -33,7 +33,7 @@ static void send_length(struct path_op *op, uint64_t length)
 	struct vt_wbuf w;
 	vt_wbuf_init(&w, bytes, sizeof bytes);
 	vt_put_u64(&w, length);
-	send_frame(op, VF_ZERO, bytes, w.len);
+	send_frame(op, FRAME_ZERO, bytes, w.len);
 }
 
 void stream_send(struct path_op *op)
@@ -44,20 +44,20 @@ void stream_send(struct path_op *op)
 	op->sent_ns = vt_boottime_ns();
 	struct vt_wbuf w;
 	switch (op->frame) {
-	case VF_ZERO:
+	case FRAME_ZERO:
 		send_length(op, path_is_lost(op) ? 0 : op->length);
 		return;
-	case VF_META:
+	case FRAME_META:
 		vt_wbuf_init(&w, path->stream->scratch, sizeof path->stream->scratch);
-		mo_put_op(&w, &op->meta);
-		assert(!w.failed); /* MO_OP_MAX holds every operation */
-		send_frame(op, VF_META, w.data, w.len);
+		metaop_put_op(&w, &op->meta);
+		assert(!w.failed); /* METAOP_OP_MAX holds every operation */
+		send_frame(op, FRAME_META, w.data, w.len);
 		return;
-	case VF_FLUSH:
-	case VF_TREE_END:
+	case FRAME_FLUSH:
+	case FRAME_TREE_END:
 		send_frame(op, op->frame, NULL, 0);
 		return;
-	case VF_COPY:
+	case FRAME_COPY:
 		if (path_is_lost(op)) { /* its bytes are gone; the range is copied anew */
 			send_length(op, 0);
 			return;
@@ -74,12 +74,12 @@ void stream_emit(struct path_op *op)
 	struct data_path *path = op->path;
 	if (path_withhold(op) || !path_stream_live(path))
 		return;
-	if (op->inode && op->frame != VF_META && op->frame != VF_FLUSH) {
+	if (op->inode && op->frame != FRAME_META && op->frame != FRAME_FLUSH) {
 		op->file = op->inode->id;
 		if (op->file == 0)
 			return; /* had no name when the stream began: ours alone */
 	}
-	if (path_is_guest(op) && op->frame == VF_FLUSH && early_flush_join(op))
+	if (path_is_guest(op) && op->frame == FRAME_FLUSH && early_flush_join(op))
 		return;
 	op->seq = path->next_seq++;
 	op->gen = path->gen;
@@ -89,7 +89,7 @@ void stream_emit(struct path_op *op)
 	assert(!path->stream->window[op->seq % PATH_WINDOW]);
 	path->stream->window[op->seq % PATH_WINDOW] = op;
 	stream_send(op);
-	if (path_is_guest(op) && op->frame == VF_WRITE)
+	if (path_is_guest(op) && op->frame == FRAME_WRITE)
 		early_flush_follow(op);
 }
 
@@ -165,7 +165,7 @@ void stream_forget_window(struct data_path *path)
 static void guest_acked(struct path_op *op)
 {
 	struct data_path *path = op->path;
-	bool data = op->frame == VF_WRITE || op->frame == VF_ZERO;
+	bool data = op->frame == FRAME_WRITE || op->frame == FRAME_ZERO;
 	if (op->peer_res < 0 && !(path_refused(op->peer_res) && data)) {
 		path_transition(op, WRITE_PEER_FAILS);
 		path_break_stream(path, "the peer failed an operation: %s",
@@ -186,7 +186,7 @@ static void on_ack(struct data_path *path, uint64_t seq, int32_t res)
 		return;
 	}
 	if (res == STREAM_IN_MEMORY) {
-		if (path_is_guest(op) && op->frame == VF_WRITE) {
+		if (path_is_guest(op) && op->frame == FRAME_WRITE) {
 			path_transition(op, WRITE_OWED_HEARD);
 			path_try_finish(op);
 		}
@@ -238,10 +238,10 @@ void stream_check_peer(struct data_path *path, uint64_t now_ns, uint64_t limit_n
 		return;
 	for (uint64_t seq = path->oldest_seq; seq < path->next_seq && !op; seq++)
 		op = path->stream->window[seq % PATH_WINDOW];
-	if (op && (op->frame == VF_FLUSH || op->frame == VF_ZERO) && limit_ns < PATH_LONG_NS)
+	if (op && (op->frame == FRAME_FLUSH || op->frame == FRAME_ZERO) && limit_ns < PATH_LONG_NS)
 		limit_ns =
 		    PATH_LONG_NS; /* the peer watches its disk meanwhile: path_disk_overdue */
-	if (op && op->frame == VF_TREE_END) /* the target looks at each of its files for it */
+	if (op && op->frame == FRAME_TREE_END) /* the target looks at each of its files for it */
 		limit_ns += path->next_id * TREE_FILE_NS;
 	if (op && now_ns > op->sent_ns && now_ns - op->sent_ns > limit_ns)
 		path_break_stream(path,
@@ -258,14 +258,14 @@ static void note_acked(struct path_op *op)
 	path_op_free(op);
 }
 
-void stream_note(struct data_path *path, struct vs_inode *inode, const struct mo_op *meta)
+void stream_note(struct data_path *path, struct store_inode *inode, const struct metaop_op *meta)
 {
 	if (!path_stream_live(path) || !path_window_room(path, 0) || !inode->id)
 		return;
 	struct path_op *op = path_op_get(path);
 	if (!op)
 		return;
-	op->frame = VF_META;
+	op->frame = FRAME_META;
 	op->meta = *meta;
 	op->meta.file = inode->id;
 	op->on_ack = note_acked;
@@ -276,37 +276,37 @@ void stream_note(struct data_path *path, struct vs_inode *inode, const struct mo
  * Writes change times on each host at its own pace. They are made equal when a file is closed, and
  * after a resync or a repair, since QEMU keeps a backing file open for as long as it runs.
  */
-void stream_note_times(struct data_path *path, struct vs_inode *inode)
+void stream_note_times(struct data_path *path, struct store_inode *inode)
 {
 	struct stat st;
 	/* With its writes, what a resync does for them sends their times. */
 	if (!inode->timed || !path_stream_live(path) || path_withholds(path) ||
-	    vs_stat(inode, &st) < 0)
+	    store_stat(inode, &st) < 0)
 		return;
 	inode->timed = inode->opens > 0; /* a write may be under way */
-	struct mo_op meta = {
-	    .kind = MO_SETATTR,
-	    .flags = MO_SET_ATIME | MO_SET_MTIME,
+	struct metaop_op meta = {
+	    .kind = METAOP_SETATTR,
+	    .flags = METAOP_SET_ATIME | METAOP_SET_MTIME,
 	    .atime = {.sec = st.st_atim.tv_sec, .nsec = (uint32_t)st.st_atim.tv_nsec},
 	    .mtime = {.sec = st.st_mtim.tv_sec, .nsec = (uint32_t)st.st_mtim.tv_nsec},
 	};
 	stream_note(path, inode, &meta);
 }
 
-void stream_note_gone(struct data_path *path, struct vs_inode *inode)
+void stream_note_gone(struct data_path *path, struct store_inode *inode)
 {
 	struct stat st;
-	struct mo_op meta = {.kind = MO_FORGET};
-	if (vs_has_name(inode))
+	struct metaop_op meta = {.kind = METAOP_FORGET};
+	if (store_has_name(inode))
 		return;
 	bool last = inode->lookups == 0 && inode->refs + inode->kept == 1;
 	bool ours = path->role != STREAM_TARGET || inode->id == 0;
-	if (!last || !ours || inode == vs_root(path->store) || vs_stat(inode, &st) < 0 ||
+	if (!last || !ours || inode == store_root(path->store) || store_stat(inode, &st) < 0 ||
 	    st.st_nlink > 0)
 		return;
-	vs_clean(inode);
+	store_clean(inode);
 	if (inode->id == 0 || !path_stream_live(path) || !path_window_room(path, 0))
 		return;
 	stream_note(path, inode, &meta);
-	vs_set_id(inode, 0);
+	store_set_id(inode, 0);
 }

@@ -24,7 +24,7 @@ void stream_free(struct data_path *path)
 	path->stream = NULL;
 }
 
-void stream_set_link(struct data_path *path, struct vl_link *link)
+void stream_set_link(struct data_path *path, struct link *link)
 {
 	path->link = link;
 }
@@ -42,7 +42,7 @@ void stream_reset(struct data_path *path)
 
 void stream_begin(struct data_path *path, enum stream_role role)
 {
-	vs_clear_ids(path->store);
+	store_clear_ids(path->store);
 	path->next_id = 1;
 	/* A target's map has ended with that write. A source may have been forced by the operator:
 	 * its copy is what both go on with. */
@@ -95,7 +95,7 @@ void stream_disconnect(struct data_path *path)
 
 void stream_resume(struct data_path *path)
 {
-	if (!vl_is_up(path->link))
+	if (!link_is_up(path->link))
 		return; /* lost again meanwhile: we'll be asked once more */
 	if (path->role == STREAM_TARGET) {
 		path->connected = !path->broken;
@@ -120,7 +120,7 @@ void stream_resume(struct data_path *path)
 void stream_note_space(const struct path_op *op, int res)
 {
 	struct data_path *path = op->path;
-	if (!path_no_space(res) || op->zero_mode & VF_IF_ROOM) /* that leaves some of it */
+	if (!path_no_space(res) || op->zero_mode & FRAME_IF_ROOM) /* that leaves some of it */
 		return;
 	uint64_t now = vt_boottime_ns();
 	if (path->stream->full_ns == 0 || now - path->stream->full_ns > FULL_LOG_AGAIN_NS)

@@ -7,9 +7,9 @@
 #include <stdint.h>
 
 struct data_path;
-struct vl_link;
+struct link;
 
-void stream_set_link(struct data_path *path, struct vl_link *link);
+void stream_set_link(struct data_path *path, struct link *link);
 /*
  * Resumes the stream when the link is up again in the same pairing. The source resends what was not
  * acknowledged; the target skips what it has applied and acknowledges it again. If the frames

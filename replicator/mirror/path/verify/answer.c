@@ -36,12 +36,12 @@ static bool is_mirrored(const char *xattr)
 }
 
 /* Equal for the same attributes in any order. */
-static int sum_xattrs(struct vs_inode *inode, uint64_t *sum)
+static int sum_xattrs(struct store_inode *inode, uint64_t *sum)
 {
-	char path[VS_PROC_PATH], list[MO_VALUE_MAX];
-	uint8_t value[MO_VALUE_MAX];
+	char path[STORE_PROC_PATH], list[METAOP_VALUE_MAX];
+	uint8_t value[METAOP_VALUE_MAX];
 	*sum = 0;
-	vs_proc_path(inode, path);
+	store_proc_path(inode, path);
 	ssize_t n = listxattr(path, list, sizeof list);
 	if (n < 0 && path_xattr_unread(errno))
 		return -errno;
@@ -59,9 +59,9 @@ static int sum_xattrs(struct vs_inode *inode, uint64_t *sum)
 	return 0;
 }
 
-int verify_describe(struct vs_inode *inode, const struct stat *st, struct vy_entry *e)
+int verify_describe(struct store_inode *inode, const struct stat *st, struct compare_entry *e)
 {
-	char target[MO_TARGET_MAX + 1];
+	char target[METAOP_TARGET_MAX + 1];
 	e->absent = false;
 	e->file = inode->id;
 	e->mode = st->st_mode & (S_IFMT | 07777);
@@ -70,7 +70,7 @@ int verify_describe(struct vs_inode *inode, const struct stat *st, struct vy_ent
 	e->size = S_ISREG(st->st_mode) ? (uint64_t)st->st_size : 0;
 	e->target = 0;
 	if (S_ISLNK(st->st_mode)) {
-		ssize_t n = readlinkat(vs_fd(inode), "", target, sizeof target);
+		ssize_t n = readlinkat(store_fd(inode), "", target, sizeof target);
 		if (n < 0)
 			return -errno;
 		e->target = XXH3_64bits(target, (size_t)n);
@@ -86,19 +86,20 @@ static void send_answer(struct path_op *op, int error, uint64_t value, uint8_t *
 	struct data_path *path = op->path;
 	const struct asked *a = op->ctx;
 	struct vt_wbuf w;
-	struct vf_header h = {.type = VF_FOUND,
-			      .flags = a->kind,
-			      .length = VY_HEAD + rest_len,
-			      .file = op->file,
-			      .offset = op->offset};
-	if (a->kind == VY_NAMES && path->events.flawed)
-		value = VY_RECORDS;
-	vt_wbuf_init(&w, payload, VY_HEAD);
-	vy_put_head(&w, &(struct vy_msg){.token = a->token, .error = error, .value = value});
+	struct frame_header h = {.type = FRAME_FOUND,
+				 .flags = a->kind,
+				 .length = COMPARE_HEAD + rest_len,
+				 .file = op->file,
+				 .offset = op->offset};
+	if (a->kind == COMPARE_NAMES && path->events.flawed)
+		value = COMPARE_RECORDS;
+	vt_wbuf_init(&w, payload, COMPARE_HEAD);
+	compare_put_head(&w,
+			 &(struct compare_msg){.token = a->token, .error = error, .value = value});
 	if (op->gen != path->gen || !path->connected)
 		return;
 	stream_send_acks(path); /* of what came before: the source knows then what failed here */
-	vl_send(path->link, &h, payload);
+	link_send(path->link, &h, payload);
 }
 
 static void end(struct path_op *op)
@@ -111,7 +112,7 @@ static void end(struct path_op *op)
 
 static void answer_error(struct path_op *op, int error)
 {
-	uint8_t head[VY_HEAD];
+	uint8_t head[COMPARE_HEAD];
 	send_answer(op, error, 0, head, 0);
 	end(op);
 }
@@ -124,7 +125,7 @@ static void compare(struct path_op *op, int res)
 	uint64_t differ = 0;
 	uint32_t rest_len = 0;
 	if (res < 0) {
-		if (a->kind == VY_BYTES)
+		if (a->kind == COMPARE_BYTES)
 			path_read_failed(path, op->inode, op->offset, op->length, res,
 					 UNREAD_OVERWRITTEN);
 		answer_error(op, res);
@@ -137,9 +138,9 @@ static void compare(struct path_op *op, int res)
 		if (memcmp(mine, a->hashes + i * PATH_HASH_SIZE, PATH_HASH_SIZE) != 0)
 			differ |= 1ull << i;
 	}
-	if (a->kind == VY_BYTES && differ) {
+	if (a->kind == COMPARE_BYTES && differ) {
 		answer = op->buf->mem + BYTES_AT;
-		memcpy(answer + VY_HEAD, op->buf->mem, PATH_GRAIN);
+		memcpy(answer + COMPARE_HEAD, op->buf->mem, PATH_GRAIN);
 		rest_len = PATH_GRAIN;
 	}
 	send_answer(op, 0, differ, answer, rest_len);
@@ -149,40 +150,41 @@ static void compare(struct path_op *op, int res)
 
 static void find_data(struct path_op *op)
 {
-	uint8_t head[VY_HEAD];
+	uint8_t head[COMPARE_HEAD];
 	send_answer(op, 0, space_next_data(op->inode, op->offset), head, 0);
 	end(op);
 }
 
-/* enum vy_differs, or negative errno: this disk can't tell. */
-static int judge(struct vs_inode *dir, const struct vy_entry *theirs)
+/* enum compare_differs, or negative errno: this disk can't tell. */
+static int judge(struct store_inode *dir, const struct compare_entry *theirs)
 {
-	struct vs_inode *inode = NULL;
-	struct vy_entry mine;
+	struct store_inode *inode = NULL;
+	struct compare_entry mine;
 	struct stat st;
 	bool self = strcmp(theirs->name, ".") == 0;
-	int rc = self ? vs_stat(dir, &st) : vs_lookup(dir->store, dir, theirs->name, &inode, &st);
+	int rc =
+	    self ? store_stat(dir, &st) : store_lookup(dir->store, dir, theirs->name, &inode, &st);
 	if (rc == 0 && !theirs->absent) {
 		rc = verify_describe(self ? dir : inode, &st, &mine);
 		if (rc == 0)
-			rc = vy_differs(&mine, theirs);
+			rc = compare_differs(&mine, theirs);
 	} else if (rc == 0 || rc == -ENOENT) {
-		rc = (rc == 0) == theirs->absent ? VY_MISSING : 0;
+		rc = (rc == 0) == theirs->absent ? COMPARE_MISSING : 0;
 	}
-	vs_unref(inode);
+	store_unref(inode);
 	return rc;
 }
 
-static void compare_names(struct path_op *op, struct vs_inode *dir)
+static void compare_names(struct path_op *op, struct store_inode *dir)
 {
 	const struct asked *a = op->ctx;
-	uint8_t answer[VY_HEAD + VERIFY_NAMES_MAX];
+	uint8_t answer[COMPARE_HEAD + VERIFY_NAMES_MAX];
 	uint32_t count = 0;
-	struct vy_entry theirs;
+	struct compare_entry theirs;
 	struct vt_rbuf r;
 	vt_rbuf_init(&r, op->payload, a->rest_len);
 	while (vt_rbuf_left(&r) > 0) {
-		if (count == VERIFY_NAMES_MAX || vy_get_entry(&theirs, &r) < 0) {
+		if (count == VERIFY_NAMES_MAX || compare_get_entry(&theirs, &r) < 0) {
 			answer_error(op, -EBADMSG);
 			return;
 		}
@@ -191,7 +193,7 @@ static void compare_names(struct path_op *op, struct vs_inode *dir)
 			answer_error(op, differs);
 			return;
 		}
-		answer[VY_HEAD + count++] = (uint8_t)differs;
+		answer[COMPARE_HEAD + count++] = (uint8_t)differs;
 	}
 	send_answer(op, 0, 0, answer, count);
 	end(op);
@@ -199,14 +201,14 @@ static void compare_names(struct path_op *op, struct vs_inode *dir)
 
 /* As far as one answer has room. Where it goes on is the directory's own cookie, good for whoever
  * opens it. */
-static void list_names(struct path_op *op, struct vs_inode *dir)
+static void list_names(struct path_op *op, struct store_inode *dir)
 {
 	const struct asked *a = op->ctx;
-	uint8_t answer[VY_HEAD + LIST_MAX * 64u];
+	uint8_t answer[COMPARE_HEAD + LIST_MAX * 64u];
 	struct dirent *e;
 	struct vt_wbuf w;
 	uint64_t next = 0;
-	int fd = vs_fd_at(dir, ".", O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0);
+	int fd = store_fd_at(dir, ".", O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0);
 	DIR *d = fd < 0 ? NULL : fdopendir(fd);
 	if (!d) {
 		if (fd >= 0)
@@ -216,12 +218,12 @@ static void list_names(struct path_op *op, struct vs_inode *dir)
 	}
 	if (a->value)
 		seekdir(d, (long)a->value);
-	vt_wbuf_init(&w, answer + VY_HEAD, sizeof answer - VY_HEAD);
+	vt_wbuf_init(&w, answer + COMPARE_HEAD, sizeof answer - COMPARE_HEAD);
 	while ((errno = 0, e = readdir(d))) {
 		if (strcmp(e->d_name, ".") != 0 && strcmp(e->d_name, "..") != 0)
 			vt_put_str(&w, e->d_name);
 		next = (uint64_t)telldir(d);
-		if (w.cap - w.len < MO_NAME_MAX + 2u)
+		if (w.cap - w.len < METAOP_NAME_MAX + 2u)
 			break;
 	}
 	int error = e ? 0 : -errno;
@@ -234,7 +236,7 @@ static void aside_done(struct path_op *op, int res)
 {
 	struct data_path *path = op->path;
 	const struct asked *a = op->ctx;
-	uint8_t head[VY_HEAD];
+	uint8_t head[COMPARE_HEAD];
 	send_answer(op, res, a->value, head, 0);
 	end(op);
 	path_pump(path);
@@ -243,8 +245,10 @@ static void aside_done(struct path_op *op, int res)
 static void set_aside(struct path_op *op)
 {
 	const struct asked *a = op->ctx;
-	const struct vy_msg m = {.value = a->value, .rest = op->payload, .rest_len = a->rest_len};
-	int rc = (a->kind == VY_KEEP ? verify_keep : verify_set_aside)(op, &m, aside_done);
+	const struct compare_msg m = {.value = a->value,
+				      .rest = op->payload,
+				      .rest_len = a->rest_len};
+	int rc = (a->kind == COMPARE_KEEP ? verify_keep : verify_set_aside)(op, &m, aside_done);
 	if (rc < 0)
 		answer_error(op, rc);
 	else
@@ -256,7 +260,7 @@ static void record_state(struct path_op *op)
 {
 	const struct path_events *events = &op->path->events;
 	const struct asked *a = op->ctx;
-	answer_error(op, events->flawed(events->ctx, a->value == VY_FLAWED) ? 0 : -EAGAIN);
+	answer_error(op, events->flawed(events->ctx, a->value == COMPARE_FLAWED) ? 0 : -EAGAIN);
 }
 
 /* ---- questions ---- */
@@ -264,37 +268,37 @@ static void record_state(struct path_op *op)
 static void start(struct path_op *op)
 {
 	const struct asked *a = op->ctx;
-	struct vs_inode *inode = op->file ? vs_by_id(op->path->store, op->file) : NULL;
+	struct store_inode *inode = op->file ? store_by_id(op->path->store, op->file) : NULL;
 	if (op->gen != op->path->gen) { /* its stream has ended */
 		end(op);
 		return;
 	}
-	bool dir = a->kind == VY_NAMES || a->kind == VY_LIST;
+	bool dir = a->kind == COMPARE_NAMES || a->kind == COMPARE_LIST;
 	if (!inode ||
-	    (a->kind != VY_ASIDE && (dir ? !S_ISDIR(inode->mode) : !S_ISREG(inode->mode)))) {
+	    (a->kind != COMPARE_ASIDE && (dir ? !S_ISDIR(inode->mode) : !S_ISREG(inode->mode)))) {
 		answer_error(op, -ESTALE);
 		return;
 	}
 	if (!op->inode)
-		op->inode = vs_ref(inode);
-	if (a->kind == VY_NAMES)
+		op->inode = store_ref(inode);
+	if (a->kind == COMPARE_NAMES)
 		compare_names(op, inode);
-	else if (a->kind == VY_LIST)
+	else if (a->kind == COMPARE_LIST)
 		list_names(op, inode);
-	else if (a->kind == VY_HOLE)
+	else if (a->kind == COMPARE_HOLE)
 		find_data(op);
-	else if (a->kind == VY_ASIDE || a->kind == VY_KEEP)
+	else if (a->kind == COMPARE_ASIDE || a->kind == COMPARE_KEEP)
 		set_aside(op);
 	else
 		local_read(op, compare);
 }
 
 /* 0, or -EBADMSG: its lengths make no sense. */
-static int parse(struct path_op *op, struct asked *a, const struct vf_header *h,
-		 const struct vp_buf *payload)
+static int parse(struct path_op *op, struct asked *a, const struct frame_header *h,
+		 const struct pool_buf *payload)
 {
-	struct vy_msg m;
-	if (vy_get(&m, payload ? payload->data : NULL, h->length) < 0)
+	struct compare_msg m;
+	if (compare_get(&m, payload ? payload->data : NULL, h->length) < 0)
 		return -EBADMSG;
 	*a = (struct asked){.kind = h->flags, .token = m.token, .value = m.value};
 	op->file = h->file;
@@ -303,28 +307,28 @@ static int parse(struct path_op *op, struct asked *a, const struct vf_header *h,
 	a->rest_len = m.rest_len;
 	uint32_t grains = m.rest_len / PATH_HASH_SIZE, max_grains = PATH_BATCH_GRAINS;
 	switch (h->flags) {
-	case VY_BYTES:
+	case COMPARE_BYTES:
 		max_grains = 1;
 		/* fall through */
-	case VY_GRAINS:
+	case COMPARE_GRAINS:
 		if (m.rest_len % PATH_HASH_SIZE || grains == 0 || grains > max_grains ||
 		    h->offset % PATH_GRAIN)
 			return -EBADMSG;
 		memcpy(a->hashes, m.rest, m.rest_len); /* the buffer is read into */
 		op->length = (uint64_t)grains * PATH_GRAIN;
 		break;
-	case VY_HOLE:
+	case COMPARE_HOLE:
 		op->length = m.value;
 		break;
-	case VY_NAMES:
-	case VY_LIST:
+	case COMPARE_NAMES:
+	case COMPARE_LIST:
 		break;
-	case VY_STATE:
-		if (m.value != VY_FLAWED && m.value != VY_REPAIRED)
+	case COMPARE_STATE:
+		if (m.value != COMPARE_FLAWED && m.value != COMPARE_REPAIRED)
 			return -EBADMSG;
 		/* fall through */
-	case VY_ASIDE:
-	case VY_KEEP:
+	case COMPARE_ASIDE:
+	case COMPARE_KEEP:
 		if (!op->path->events.flawed)
 			return -EBADMSG;
 		break;
@@ -334,10 +338,10 @@ static int parse(struct path_op *op, struct asked *a, const struct vf_header *h,
 	return h->offset > INT64_MAX || op->length > INT64_MAX - h->offset ? -EBADMSG : 0;
 }
 
-void verify_asked(struct data_path *path, const struct vf_header *h, struct vp_buf *payload)
+void verify_asked(struct data_path *path, const struct frame_header *h, struct pool_buf *payload)
 {
 	if (path->role != STREAM_TARGET || path->broken) {
-		vp_put(payload);
+		pool_put(payload);
 		return;
 	}
 	struct path_op *op = path_op_get(path);
@@ -346,7 +350,7 @@ void verify_asked(struct data_path *path, const struct vf_header *h, struct vp_b
 		free(a);
 		if (op)
 			path_op_free(op);
-		vp_put(payload);
+		pool_put(payload);
 		return;
 	}
 	op->buf = payload;
@@ -356,14 +360,14 @@ void verify_asked(struct data_path *path, const struct vf_header *h, struct vp_b
 		path_break_stream(path, "a question of the peer is malformed (kind %u)", h->flags);
 		return;
 	}
-	if (a->kind == VY_STATE) {
+	if (a->kind == COMPARE_STATE) {
 		record_state(op);
 		return;
 	}
 	op->start = start;
-	struct vs_inode *inode = op->length ? vs_by_id(path->store, op->file) : NULL;
+	struct store_inode *inode = op->length ? store_by_id(path->store, op->file) : NULL;
 	if (inode) {
-		op->inode = vs_ref(inode);
+		op->inode = store_ref(inode);
 		path_wait_range(op, path_key(inode), op->offset, op->length);
 	} else {
 		path_wait_all(op);

@@ -8,11 +8,11 @@
 #include <unistd.h>
 
 /* out[PATH_MAX]. 0 or negative errno. */
-static int place_of(struct vs_inode *inode, char *out)
+static int place_of(struct store_inode *inode, char *out)
 {
-	char link[VS_PROC_PATH];
-	int fd = vs_fd(inode);
-	ssize_t n = fd < 0 ? -1 : readlink(vs_proc_path(inode, link), out, PATH_MAX);
+	char link[STORE_PROC_PATH];
+	int fd = store_fd(inode);
+	ssize_t n = fd < 0 ? -1 : readlink(store_proc_path(inode, link), out, PATH_MAX);
 	if (n < 0 || n == PATH_MAX)
 		return fd < 0 ? fd : n < 0 ? -errno : -ENAMETOOLONG;
 	out[n] = '\0';
@@ -21,10 +21,10 @@ static int place_of(struct vs_inode *inode, char *out)
 
 /* Where the name is in the file system, and in *below where it is in the unit. -ENOENT: not in it.
  */
-static int find(struct vs_inode *inode, const char *name, char *out, const char **below)
+static int find(struct store_inode *inode, const char *name, char *out, const char **below)
 {
 	char top[PATH_MAX], at[PATH_MAX];
-	int rc = place_of(vs_root(inode->store), top);
+	int rc = place_of(store_root(inode->store), top);
 	if (rc == 0)
 		rc = place_of(inode, at);
 	if (rc < 0)
@@ -39,14 +39,14 @@ static int find(struct vs_inode *inode, const char *name, char *out, const char 
 }
 
 /* chattr +i forbids a rename. */
-static void unprotect(struct vs_inode *inode, const char *name)
+static void unprotect(struct store_inode *inode, const char *name)
 {
-	struct vs_inode *entry;
+	struct store_inode *entry;
 	struct stat st;
-	vs_unprotect(inode);
-	if (name[0] && vs_lookup(inode->store, inode, name, &entry, &st) == 0) {
-		vs_unprotect(entry);
-		vs_unref(entry);
+	store_unprotect(inode);
+	if (name[0] && store_lookup(inode->store, inode, name, &entry, &st) == 0) {
+		store_unprotect(entry);
+		store_unref(entry);
 	}
 }
 
@@ -54,16 +54,16 @@ static void unprotect(struct vs_inode *inode, const char *name)
 static bool dir_of_run(const struct data_path *path, const char *run, char *out)
 {
 	const char *data = path->data_dir, *slash = strrchr(data, '/');
-	return slash && snprintf(out, PATH_MAX, "%.*s/" VS_REPLACED "/%s", (int)(slash - data),
+	return slash && snprintf(out, PATH_MAX, "%.*s/" STORE_REPLACED "/%s", (int)(slash - data),
 				 data, run) < PATH_MAX;
 }
 
-int verify_keep(struct path_op *op, const struct vy_msg *m,
+int verify_keep(struct path_op *op, const struct compare_msg *m,
 		void (*done)(struct path_op *op, int res))
 {
-	char run[MO_NAME_MAX + 1], dir[PATH_MAX];
-	struct vy_repair repair;
-	const uint8_t *bytes = vy_get_keep(m, run, &repair);
+	char run[METAOP_NAME_MAX + 1], dir[PATH_MAX];
+	struct compare_repair repair;
+	const uint8_t *bytes = compare_get_keep(m, run, &repair);
 	if (!bytes || !dir_of_run(op->path, run, dir))
 		return -EBADMSG;
 	const struct verify_replaced kept = {.dir = dir,
@@ -73,12 +73,12 @@ int verify_keep(struct path_op *op, const struct vy_msg *m,
 	return verify_save_range(op, &kept, "this host", done);
 }
 
-int verify_set_aside(struct path_op *op, const struct vy_msg *m,
+int verify_set_aside(struct path_op *op, const struct compare_msg *m,
 		     void (*done)(struct path_op *op, int res))
 {
-	char run[MO_NAME_MAX + 1], name[MO_NAME_MAX + 1], from[PATH_MAX], dir[PATH_MAX];
+	char run[METAOP_NAME_MAX + 1], name[METAOP_NAME_MAX + 1], from[PATH_MAX], dir[PATH_MAX];
 	const char *below;
-	if (vy_get_aside(m, run, name) < 0 || !dir_of_run(op->path, run, dir))
+	if (compare_get_aside(m, run, name) < 0 || !dir_of_run(op->path, run, dir))
 		return -EBADMSG;
 	int rc = find(op->inode, name, from, &below);
 	if (rc < 0)

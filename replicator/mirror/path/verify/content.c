@@ -36,7 +36,7 @@ bool verify_data_take(struct verify_job *job)
 		job->next = NULL;
 		return true;
 	}
-	struct vs_inode *inode = v->files[v->at];
+	struct store_inode *inode = v->files[v->at];
 	int plan = batch_plan_next(inode, v->pos, UINT64_MAX, &length);
 	if (path_is_shortage(plan))
 		return false;
@@ -66,7 +66,8 @@ static void advance(struct verify_data *d, uint64_t to)
 	verify_go_on(&d->job, d->offset < d->end ? compare_hole : verify_data_take);
 }
 
-static void hole_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
+static void hole_answered(struct verify_job *job, const struct compare_msg *m,
+			  struct pool_buf *payload)
 {
 	struct verify_data *d = (struct verify_data *)job;
 	uint64_t data = m->error ? d->offset : m->value & ~(uint64_t)(PATH_GRAIN - 1);
@@ -86,15 +87,15 @@ static void hole_answered(struct verify_job *job, const struct vy_msg *m, struct
 static bool compare_hole(struct verify_job *job)
 {
 	struct verify_data *d = (struct verify_data *)job;
-	struct vy_msg question = {.value = d->end - d->offset};
-	verify_ask(job, d->inode, d->offset, &question, VY_HOLE, hole_answered);
+	struct compare_msg question = {.value = d->end - d->offset};
+	verify_ask(job, d->inode, d->offset, &question, COMPARE_HOLE, hole_answered);
 	return job->busy;
 }
 
 /* ---- the first look ---- */
 
-static void on_batch_answered(struct verify_job *job, const struct vy_msg *m,
-			      struct vp_buf *payload)
+static void on_batch_answered(struct verify_job *job, const struct compare_msg *m,
+			      struct pool_buf *payload)
 {
 	struct verify_data *d = (struct verify_data *)job;
 	(void)payload;
@@ -121,16 +122,16 @@ static void on_batch_read(struct path_op *op, int res)
 		verify_go_on(&d->job, recheck_grain);
 		return;
 	}
-	struct vy_msg question = {.rest = hashes, .rest_len = len};
-	verify_ask(&d->job, d->inode, d->offset, &question, VY_GRAINS, on_batch_answered);
+	struct compare_msg question = {.rest = hashes, .rest_len = len};
+	verify_ask(&d->job, d->inode, d->offset, &question, COMPARE_GRAINS, on_batch_answered);
 }
 
 static struct path_op *op_with_buffer(struct verify_data *d, uint64_t offset, uint64_t length)
 {
-	struct vp_buf *buf = vp_get(d->job.v->path->pool, false);
+	struct pool_buf *buf = pool_get(d->job.v->path->pool, false);
 	struct path_op *op = buf ? verify_op(&d->job, d->inode) : NULL;
 	if (!op) {
-		vp_put(buf);
+		pool_put(buf);
 		return NULL;
 	}
 	op->buf = buf;
@@ -158,7 +159,7 @@ static uint64_t grain_at(const struct verify_data *d)
 
 static void forget_mine(struct verify_data *d)
 {
-	vp_put(d->mine);
+	pool_put(d->mine);
 	d->mine = NULL;
 }
 
@@ -224,7 +225,8 @@ static void give_file_up(struct verify_data *d)
 }
 
 /* If it has no room for them, the copy on this host has to do. */
-static void kept_there(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
+static void kept_there(struct verify_job *job, const struct compare_msg *m,
+		       struct pool_buf *payload)
 {
 	(void)payload;
 	job->v->kept_there += m->error == 0;
@@ -237,16 +239,16 @@ static bool keep_there(struct verify_job *job)
 	struct verify_data *d = (struct verify_data *)job;
 	uint8_t rest[VERIFY_REST_MAX];
 	struct vt_wbuf w;
-	if (!job->v->peer_records || !vl_peer_heals(job->v->path->link))
+	if (!job->v->peer_records || !link_peer_heals(job->v->path->link))
 		return copy(job);
 	vt_wbuf_init(&w, rest, sizeof rest);
 	vt_put_str(&w, strrchr(job->v->keep_dir, '/') + 1);
-	vy_put_repair(&w, &d->repair);
+	compare_put_repair(&w, &d->repair);
 	vt_put_bytes(&w, d->theirs, d->repair.length);
-	struct vy_msg question = {.value = d->finding->kept,
-				  .rest = rest,
-				  .rest_len = (uint32_t)w.len};
-	verify_ask(job, d->inode, 0, &question, VY_KEEP, kept_there);
+	struct compare_msg question = {.value = d->finding->kept,
+				       .rest = rest,
+				       .rest_len = (uint32_t)w.len};
+	verify_ask(job, d->inode, 0, &question, COMPARE_KEEP, kept_there);
 	return job->busy;
 }
 
@@ -270,18 +272,18 @@ static void keep(struct verify_data *d, const uint8_t *theirs, const uint8_t *mi
 {
 	struct verify *v = d->job.v;
 	struct verify_finding *f = d->finding;
-	uint32_t length = (uint32_t)(f->to - f->from), before = f->from % VY_REPAIR_BLOCK;
+	uint32_t length = (uint32_t)(f->to - f->from), before = f->from % COMPARE_REPAIR_BLOCK;
 	struct path_op *op = verify_op(&d->job, NULL);
 	if (!op) {
 		give_file_up(d);
 		return;
 	}
-	d->repair =
-	    (struct vy_repair){.offset = f->from,
-			       .length = length,
-			       .old_sum = XXH3_64bits(theirs, length),
-			       .new_sum = XXH3_64bits(mine - before,
-						      roundup(before + length, VY_REPAIR_BLOCK))};
+	d->repair = (struct compare_repair){.offset = f->from,
+					    .length = length,
+					    .old_sum = XXH3_64bits(theirs, length),
+					    .new_sum = XXH3_64bits(mine - before,
+								   roundup(before + length,
+									   COMPARE_REPAIR_BLOCK))};
 	snprintf(d->repair.file, sizeof d->repair.file, "%s", f->name);
 	memcpy(d->theirs, theirs, length);
 	f->kept = ++v->asides;
@@ -306,7 +308,7 @@ static void span(struct verify_data *d, const uint8_t *theirs, uint32_t *from, u
 		--*to;
 }
 
-static void differs(struct verify_data *d, const struct vy_msg *m)
+static void differs(struct verify_data *d, const struct compare_msg *m)
 {
 	struct verify *v = d->job.v;
 	uint32_t from = 0, to = PATH_GRAIN;
@@ -332,7 +334,8 @@ static void differs(struct verify_data *d, const struct vy_msg *m)
 		verify_record_flaw(&d->job, copy);
 }
 
-static void again_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
+static void again_answered(struct verify_job *job, const struct compare_msg *m,
+			   struct pool_buf *payload)
 {
 	struct verify_data *d = (struct verify_data *)job;
 	bool equal = m->error == 0 && m->value == 0;
@@ -389,7 +392,7 @@ static void unreadable_here(struct verify_data *d, int res)
 	}
 	v->resync |= d->finding != NULL; /* whether that was repaired is not known */
 	if (d->unread && !again && !v->resync && path_unreadable(res) &&
-	    vl_peer_heals(v->path->link))
+	    link_peer_heals(v->path->link))
 		verify_go_on(&d->job, heal);
 	else
 		next_grain(d);
@@ -404,9 +407,9 @@ static void again_read(struct path_op *op, int res)
 		memset(op->buf->mem + res, 0, PATH_GRAIN - (size_t)res);
 		batch_grain_hash(op->buf->mem, hash);
 		forget_mine(d);
-		d->mine = vp_ref(op->buf);
-		struct vy_msg question = {.rest = hash, .rest_len = sizeof hash};
-		verify_ask(&d->job, d->inode, op->offset, &question, VY_BYTES, again_answered);
+		d->mine = pool_ref(op->buf);
+		struct compare_msg question = {.rest = hash, .rest_len = sizeof hash};
+		verify_ask(&d->job, d->inode, op->offset, &question, COMPARE_BYTES, again_answered);
 	}
 	verify_op_end(op);
 	if (!verify_runs(&d->job) || res >= 0)
@@ -422,7 +425,7 @@ static void again_start(struct path_op *op)
 {
 	struct verify_data *d = (struct verify_data *)verify_job_of(op);
 	struct stat st;
-	if (verify_runs(&d->job) && vs_stat(op->inode, &st) == 0 && st.st_nlink > 0) {
+	if (verify_runs(&d->job) && store_stat(op->inode, &st) == 0 && st.st_nlink > 0) {
 		local_read(op, again_read);
 		return;
 	}

@@ -25,18 +25,18 @@
 
 #define VERIFY_JOBS 4u	     /* comparing content at a time, while no guest is active */
 #define VERIFY_NAMES_MAX 64u /* asked about at a time */
-/* VY_KEEP is the longest. */
-#define VERIFY_REST_MAX (MO_NAME_MAX + 2 + VY_REPAIR_MAX + PATH_GRAIN)
+/* COMPARE_KEEP is the longest. */
+#define VERIFY_REST_MAX (METAOP_NAME_MAX + 2 + COMPARE_REPAIR_MAX + PATH_GRAIN)
 
 struct verify_job;
 /* Does the job's next step. Returns false if it cannot be done now and is to be retried. */
 typedef bool (*verify_next)(struct verify_job *job);
-typedef void (*verify_answered)(struct verify_job *job, const struct vy_msg *m,
-				struct vp_buf *payload);
+typedef void (*verify_answered)(struct verify_job *job, const struct compare_msg *m,
+				struct pool_buf *payload);
 
 /* What the target is to keep before a resync replaces it. */
 struct verify_aside {
-	const struct vs_inode *inode; /* a file, or the directory of name; NULL: nothing */
+	const struct store_inode *inode; /* a file, or the directory of name; NULL: nothing */
 	const char *name;
 	struct verify_finding *finding; /* NULL: it is not listed */
 	verify_next then;
@@ -52,37 +52,37 @@ struct verify_job {
 	bool busy;	/* an operation or a question is under way */
 	uint64_t token; /* of that question; 0: none */
 	uint64_t asked_ns;
-	struct vf_header question; /* its answer has the same kind, file and offset */
-	bool asked_again;	   /* it was not answered in time once */
+	struct frame_header question; /* its answer has the same kind, file and offset */
+	bool asked_again;	      /* it was not answered in time once */
 	uint64_t short_ns; /* since when the target has lacked memory or descriptors; 0: not */
 };
 
 struct verify_data {
 	struct verify_job job;		/* first */
-	struct vs_inode *inode;		/* kept by the list of files */
+	struct store_inode *inode;	/* kept by the list of files */
 	uint64_t offset, length, end;	/* compared together; where the range that was taken ends */
 	uint64_t need;			/* grains that are to be compared again */
 	uint64_t began_ns;		/* reading */
-	struct vp_buf *mine;		/* the grain, as it was at the point of the question */
+	struct pool_buf *mine;		/* the grain, as it was at the point of the question */
 	struct verify_finding *finding; /* being repaired */
 	struct verify_finding *unread;	/* of this host's own grain */
-	struct vy_repair repair;
+	struct compare_repair repair;
 	uint8_t theirs[PATH_GRAIN]; /* what that replaces */
 };
 
 struct verify_names {
-	struct verify_job job;	/* first */
-	struct vs_inode **dirs; /* kept */
+	struct verify_job job;	   /* first */
+	struct store_inode **dirs; /* kept */
 	uint32_t dirs_len, dirs_cap, at;
 	DIR *dir; /* dirs[at], while it is read */
-	struct vy_entry entry[VERIFY_NAMES_MAX];
+	struct compare_entry entry[VERIFY_NAMES_MAX];
 	uint32_t count, i; /* of these; the one that is compared again */
 	uint8_t differs[VERIFY_NAMES_MAX];
-	struct vs_inode *subject; /* kept: what that one is now */
-	struct vp_buf *list;	  /* names that the target has */
+	struct store_inode *subject; /* kept: what that one is now */
+	struct pool_buf *list;	     /* names that the target has */
 	struct vt_rbuf list_left;
 	uint64_t list_next;
-	struct vy_entry extra;
+	struct compare_entry extra;
 };
 
 struct verify {
@@ -94,13 +94,13 @@ struct verify {
 	uint32_t ops; /* operations that refer to this; while there are any, no other run begins */
 	uint64_t polled_ns, last_token;
 	bool stepping;
-	struct vr_timer timer;
+	struct ring_timer timer;
 	uint64_t guests, guests_ns; /* what they had done, and when that changed last */
 	uint64_t rest_ns;	    /* nothing new begins before */
 
 	struct verify_names names;
 	struct verify_data data[VERIFY_JOBS];
-	struct vs_inode **files; /* regular ones, kept */
+	struct store_inode **files; /* regular ones, kept */
 	uint32_t files_len, files_cap, at;
 	bool links; /* some have several names */
 	uint64_t pos, total, done, names_seen;
@@ -110,7 +110,7 @@ struct verify {
 	uint32_t kept, kept_there; /* ranges */
 	uint64_t more;
 
-	bool peer_records; /* its release knows VY_STATE and VY_ASIDE */
+	bool peer_records; /* its release knows COMPARE_STATE and COMPARE_ASIDE */
 	/* flawed: the target may have recorded a flaw. told: it is known to have. */
 	bool flawed, flaw_recorded;
 	uint32_t repairing; /* repairs in place, and their flush, that are under way */
@@ -131,7 +131,7 @@ struct verify {
  * Returns a new operation on inode (which may be NULL) and marks the job as busy. Returns NULL if
  * none is free; try again later.
  */
-struct path_op *verify_op(struct verify_job *job, struct vs_inode *inode);
+struct path_op *verify_op(struct verify_job *job, struct store_inode *inode);
 static inline struct verify_job *verify_job_of(const struct path_op *op)
 {
 	return (struct verify_job *)op->ctx;
@@ -149,8 +149,9 @@ void verify_go_on(struct verify_job *job, verify_next next);
  * answered with the answer. If the link is down, job->busy is false on return and the step is
  * repeated later.
  */
-void verify_ask(struct verify_job *job, const struct vs_inode *file, uint64_t offset,
-		const struct vy_msg *question, enum vy_kind kind, verify_answered answered);
+void verify_ask(struct verify_job *job, const struct store_inode *file, uint64_t offset,
+		const struct compare_msg *question, enum compare_kind kind,
+		verify_answered answered);
 /*
  * Schedules a pause after disk work that began at began_ns and has just ended. The pause is a
  * bounded multiple of that time, and applies only if a guest is active or the run is gentle.
@@ -169,7 +170,7 @@ struct verify_finding *verify_found(struct verify *v, enum verify_what what, cha
  * Returns inode's current path relative to the unit's directory, with "/last" appended unless last
  * is "". The caller frees it. Returns NULL if memory is short.
  */
-char *verify_name(struct verify *v, struct vs_inode *inode, const char *last);
+char *verify_name(struct verify *v, struct store_inode *inode, const char *last);
 /*
  * Ends a running verification with this state and the formatted reason, and releases its files.
  * Does nothing if it has already ended.
@@ -215,7 +216,7 @@ struct verify_replaced {
 	/* The path to move into dir. If NULL, a file is made of `bytes`, which op keeps valid. */
 	const char *from;
 	const uint8_t *bytes;
-	const struct vy_repair *repair;
+	const struct compare_repair *repair;
 };
 /*
  * Durably stores `what` in what->dir, with the formatted line in the file `list`, then calls done
@@ -233,28 +234,28 @@ int verify_save_range(struct path_op *op, const struct verify_replaced *what, co
 
 /* aside.c */
 /*
- * Target: durably saves the replaced bytes in the VY_KEEP message m, then calls done. Returns 0, or
- * a negative errno without calling done.
+ * Target: durably saves the replaced bytes in the COMPARE_KEEP message m, then calls done. Returns
+ * 0, or a negative errno without calling done.
  */
-int verify_keep(struct path_op *op, const struct vy_msg *m,
+int verify_keep(struct path_op *op, const struct compare_msg *m,
 		void (*done)(struct path_op *op, int res));
 /*
- * Target: durably moves op->inode, or its entry that the VY_ASIDE message m names, to replaced/,
- * then calls done. Returns 0, or a negative errno without calling done.
+ * Target: durably moves op->inode, or its entry that the COMPARE_ASIDE message m names, to
+ * replaced/, then calls done. Returns 0, or a negative errno without calling done.
  */
-int verify_set_aside(struct path_op *op, const struct vy_msg *m,
+int verify_set_aside(struct path_op *op, const struct compare_msg *m,
 		     void (*done)(struct path_op *op, int res));
 
 /* answer.c */
 /*
- * Target: queues a VF_CHECK question, to be answered at its place in the stream. Takes ownership of
- * payload. A malformed question breaks the stream.
+ * Target: queues a FRAME_CHECK question, to be answered at its place in the stream. Takes ownership
+ * of payload. A malformed question breaks the stream.
  */
-void verify_asked(struct data_path *path, const struct vf_header *h, struct vp_buf *payload);
+void verify_asked(struct data_path *path, const struct frame_header *h, struct pool_buf *payload);
 /*
  * Fills in *e, except its name, from inode and st, in the form that both hosts compare. Returns 0
  * or a negative errno.
  */
-int verify_describe(struct vs_inode *inode, const struct stat *st, struct vy_entry *e);
+int verify_describe(struct store_inode *inode, const struct stat *st, struct compare_entry *e);
 
 #endif

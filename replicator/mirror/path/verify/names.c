@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 /* With these differences a resync would overwrite or cut what the target has under the name. */
-#define REPLACED (VY_OTHER | VY_SIZE | VY_TARGET)
+#define REPLACED (COMPARE_OTHER | COMPARE_SIZE | COMPARE_TARGET)
 
 static bool open_dir(struct verify_job *job);
 static bool read_dir(struct verify_job *job);
@@ -21,25 +21,25 @@ static bool ask_list(struct verify_job *job);
 static bool check_list(struct verify_job *job);
 static bool next_entry(struct verify_job *job);
 
-static int add(struct vs_inode ***list, uint32_t *len, uint32_t *cap, struct vs_inode *inode)
+static int add(struct store_inode ***list, uint32_t *len, uint32_t *cap, struct store_inode *inode)
 {
 	if (*len == *cap) {
 		uint32_t more = *cap ? *cap * 2 : 64;
-		struct vs_inode **new = realloc(*list, more * sizeof(struct vs_inode *));
+		struct store_inode **new = realloc(*list, more * sizeof(struct store_inode *));
 		if (!new)
 			return -ENOMEM;
 		*list = new;
 		*cap = more;
 	}
-	vs_keep(inode);
+	store_keep(inode);
 	(*list)[(*len)++] = inode;
 	return 0;
 }
 
-static void leave(struct verify *v, struct vs_inode **at)
+static void leave(struct verify *v, struct store_inode **at)
 {
 	stream_note_gone(v->path, *at);
-	vs_unkeep(*at);
+	store_unkeep(*at);
 	*at = NULL;
 }
 
@@ -54,7 +54,7 @@ static void forget_subject(struct verify_names *n)
 bool verify_names_begin(struct verify_job *job)
 {
 	struct verify_names *n = (struct verify_names *)job;
-	if (add(&n->dirs, &n->dirs_len, &n->dirs_cap, vs_root(job->v->path->store)) < 0)
+	if (add(&n->dirs, &n->dirs_len, &n->dirs_cap, store_root(job->v->path->store)) < 0)
 		return false;
 	job->next = open_dir;
 	return true;
@@ -62,7 +62,8 @@ bool verify_names_begin(struct verify_job *job)
 
 static int by_place(const void *a, const void *b)
 {
-	const struct vs_inode *x = *(struct vs_inode *const *)a, *y = *(struct vs_inode *const *)b;
+	const struct store_inode *x = *(struct store_inode *const *)a,
+				 *y = *(struct store_inode *const *)b;
 	return x < y ? -1 : x > y;
 }
 
@@ -72,7 +73,7 @@ static void begin_content(struct verify *v)
 	uint32_t kept = 0;
 	struct stat st;
 	if (v->links)
-		qsort(v->files, v->files_len, sizeof(struct vs_inode *), by_place);
+		qsort(v->files, v->files_len, sizeof(struct store_inode *), by_place);
 	for (uint32_t i = 0; i < v->files_len; i++) {
 		if (!v->files[i]) /* left out */
 			continue;
@@ -80,17 +81,17 @@ static void begin_content(struct verify *v)
 			v->files[kept++] = v->files[i];
 			continue;
 		}
-		if (vs_stat(v->files[i], &st) == 0)
+		if (store_stat(v->files[i], &st) == 0)
 			v->total -=
 			    (uint64_t)st.st_size < v->total ? (uint64_t)st.st_size : v->total;
-		vs_unkeep(v->files[i]);
+		store_unkeep(v->files[i]);
 	}
 	v->files_len = kept;
 	for (unsigned i = 0; i < VERIFY_JOBS; i++)
 		v->data[i].job.next = verify_data_take;
 }
 
-static void unread(struct verify *v, struct vs_inode *dir, const char *name, int error)
+static void unread(struct verify *v, struct store_inode *dir, const char *name, int error)
 {
 	struct verify_finding *f = verify_found(v, FINDING_UNREAD, verify_name(v, dir, name));
 	if (f)
@@ -110,8 +111,8 @@ static bool open_dir(struct verify_job *job)
 		begin_content(job->v);
 		return true;
 	}
-	struct vs_inode *dir = n->dirs[n->at];
-	int fd = dir ? vs_fd_at(dir, ".", O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0) : -ENOENT;
+	struct store_inode *dir = n->dirs[n->at];
+	int fd = dir ? store_fd_at(dir, ".", O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0) : -ENOENT;
 	n->dir = fd < 0 ? NULL : fdopendir(fd);
 	if (fd >= 0 && !n->dir) {
 		close(fd);
@@ -131,13 +132,14 @@ static bool open_dir(struct verify_job *job)
 	return true;
 }
 
-static int look_up(struct vs_inode *dir, const char *name, struct vs_inode **inode, struct stat *st)
+static int look_up(struct store_inode *dir, const char *name, struct store_inode **inode,
+		   struct stat *st)
 {
 	if (strcmp(name, ".") != 0)
-		return vs_lookup(dir->store, dir, name, inode, st);
-	int rc = vs_stat(dir, st);
+		return store_lookup(dir->store, dir, name, inode, st);
+	int rc = store_stat(dir, st);
 	if (rc == 0)
-		*inode = vs_ref(dir);
+		*inode = store_ref(dir);
 	return rc;
 }
 
@@ -145,8 +147,8 @@ static int look_up(struct vs_inode *dir, const char *name, struct vs_inode **ino
 static int add_entry(struct verify_names *n, const char *name)
 {
 	struct verify *v = n->job.v;
-	struct vs_inode *dir = n->dirs[n->at], *inode;
-	struct vy_entry *e = &n->entry[n->count];
+	struct store_inode *dir = n->dirs[n->at], *inode;
+	struct compare_entry *e = &n->entry[n->count];
 	struct stat st;
 	int rc = look_up(dir, name, &inode, &st);
 	if (rc == 0) {
@@ -164,38 +166,39 @@ static int add_entry(struct verify_names *n, const char *name)
 			v->total += (uint64_t)st.st_size;
 			v->links = v->links || st.st_nlink > 1;
 		}
-		vs_unref(inode);
+		store_unref(inode);
 	}
 	if (rc < 0 && !path_is_shortage(rc) && !is_gone(rc))
 		unread(v, dir, name, rc);
 	return path_is_shortage(rc) ? rc : 0;
 }
 
-static void names_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
+static void names_answered(struct verify_job *job, const struct compare_msg *m,
+			   struct pool_buf *payload)
 {
 	struct verify_names *n = (struct verify_names *)job;
 	(void)payload;
 	verify_rest(job->v, job->asked_ns);
-	job->v->peer_records |= m->value == VY_RECORDS;
+	job->v->peer_records |= m->value == COMPARE_RECORDS;
 	if (m->error == 0 && m->rest_len == n->count)
 		memcpy(n->differs, m->rest, n->count);
 	else
-		memset(n->differs, VY_MISSING, n->count);
+		memset(n->differs, COMPARE_MISSING, n->count);
 	n->i = 0;
 	verify_go_on(job, next_entry);
 }
 
 /* Whether entry[first] and those behind it are there, and the same. */
-static void ask_names(struct verify_names *n, const struct vy_entry *first, uint32_t count,
+static void ask_names(struct verify_names *n, const struct compare_entry *first, uint32_t count,
 		      verify_answered answered)
 {
-	uint8_t bytes[VERIFY_NAMES_MAX * VY_ENTRY_MAX];
+	uint8_t bytes[VERIFY_NAMES_MAX * COMPARE_ENTRY_MAX];
 	struct vt_wbuf w;
 	vt_wbuf_init(&w, bytes, sizeof bytes);
 	for (uint32_t i = 0; i < count; i++)
-		vy_put_entry(&w, &first[i]);
-	struct vy_msg question = {.rest = bytes, .rest_len = (uint32_t)w.len};
-	verify_ask(&n->job, n->dirs[n->at], 0, &question, VY_NAMES, answered);
+		compare_put_entry(&w, &first[i]);
+	struct compare_msg question = {.rest = bytes, .rest_len = (uint32_t)w.len};
+	verify_ask(&n->job, n->dirs[n->at], 0, &question, COMPARE_NAMES, answered);
 }
 
 static bool ask_chunk(struct verify_job *job)
@@ -242,7 +245,7 @@ static uint32_t first_of(uint32_t len)
 }
 
 /* What is below it differs as well, and needs no findings of its own. */
-static void leave_out(struct verify *v, const struct vs_inode *inode)
+static void leave_out(struct verify *v, const struct store_inode *inode)
 {
 	struct verify_names *n = &v->names;
 	uint32_t end = first_of(n->dirs_len);
@@ -264,25 +267,26 @@ static bool end_unread(struct verify_job *job)
 	return false;
 }
 
-static void again_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
+static void again_answered(struct verify_job *job, const struct compare_msg *m,
+			   struct pool_buf *payload)
 {
 	struct verify_names *n = (struct verify_names *)job;
 	struct verify *v = job->v;
-	uint8_t differs = m->error == 0 && m->rest_len == 1 ? m->rest[0] : VY_MISSING;
+	uint8_t differs = m->error == 0 && m->rest_len == 1 ? m->rest[0] : COMPARE_MISSING;
 	bool unreadable = m->error && !is_gone(m->error);
 	const char *name = n->entry[n->i].name;
 	(void)payload;
 	/* The stream would have ended without the unit's directory there. */
-	if (differs & (VY_MISSING | VY_OTHER) && strcmp(name, ".") == 0) {
+	if (differs & (COMPARE_MISSING | COMPARE_OTHER) && strcmp(name, ".") == 0) {
 		verify_for_resync(job, &(struct verify_aside){.then = end_unread});
 		return;
 	}
 	struct verify_aside aside = {.name = name, .then = next_entry};
 	if (differs)
 		aside.finding = verify_found(v,
-					     unreadable		    ? FINDING_UNREADABLE
-					     : differs & VY_MISSING ? FINDING_MISSING
-								    : FINDING_ATTRIBUTES,
+					     unreadable			 ? FINDING_UNREADABLE
+					     : differs & COMPARE_MISSING ? FINDING_MISSING
+									 : FINDING_ATTRIBUTES,
 					     verify_name(v, n->dirs[n->at],
 							 strcmp(name, ".") == 0 ? "" : name));
 	if (aside.finding) {
@@ -291,7 +295,7 @@ static void again_answered(struct verify_job *job, const struct vy_msg *m, struc
 	}
 	if (differs & REPLACED)
 		aside.inode = n->dirs[n->at];
-	if (differs & (VY_MISSING | REPLACED))
+	if (differs & (COMPARE_MISSING | REPLACED))
 		leave_out(v, n->subject);
 	forget_subject(n);
 	n->i++;
@@ -305,17 +309,17 @@ static void again_answered(struct verify_job *job, const struct vy_msg *m, struc
 static void again_start(struct path_op *op)
 {
 	struct verify_names *n = (struct verify_names *)verify_job_of(op);
-	struct vs_inode *inode;
+	struct store_inode *inode;
 	struct stat st;
 	if (verify_runs(&n->job)) {
-		struct vy_entry *e = &n->entry[n->i];
+		struct compare_entry *e = &n->entry[n->i];
 		int rc = look_up(n->dirs[n->at], e->name, &inode, &st);
 		if (rc == 0) {
 			rc = verify_describe(inode, &st, e);
 			forget_subject(n);
-			vs_keep(inode);
+			store_keep(inode);
 			n->subject = inode;
-			vs_unref(inode);
+			store_unref(inode);
 		}
 		if (rc == 0)
 			ask_names(n, e, 1, again_answered);
@@ -350,16 +354,17 @@ static bool next_entry(struct verify_job *job)
 
 static void forget_list(struct verify_names *n)
 {
-	vp_put(n->list);
+	pool_put(n->list);
 	n->list = NULL;
 }
 
-static void list_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
+static void list_answered(struct verify_job *job, const struct compare_msg *m,
+			  struct pool_buf *payload)
 {
 	struct verify_names *n = (struct verify_names *)job;
 	forget_list(n);
 	n->list_next = m->error ? 0 : m->value;
-	n->list = vp_ref(payload);
+	n->list = pool_ref(payload);
 	vt_rbuf_init(&n->list_left, m->rest, m->error ? 0 : m->rest_len);
 	if (!m->error || is_gone(m->error)) {
 		verify_go_on(job, check_list);
@@ -375,21 +380,22 @@ static void list_answered(struct verify_job *job, const struct vy_msg *m, struct
 static bool ask_list(struct verify_job *job)
 {
 	struct verify_names *n = (struct verify_names *)job;
-	struct vy_msg question = {.value = n->list_next};
-	verify_ask(job, n->dirs[n->at], 0, &question, VY_LIST, list_answered);
+	struct compare_msg question = {.value = n->list_next};
+	verify_ask(job, n->dirs[n->at], 0, &question, COMPARE_LIST, list_answered);
 	return job->busy;
 }
 
 /* The directory is there and has no such name. */
-static bool is_absent(struct vs_inode *dir, const char *name)
+static bool is_absent(struct store_inode *dir, const char *name)
 {
 	struct stat st;
-	if (vs_stat(dir, &st) < 0 || st.st_nlink == 0)
+	if (store_stat(dir, &st) < 0 || st.st_nlink == 0)
 		return false;
-	return fstatat(vs_fd(dir), name, &st, AT_SYMLINK_NOFOLLOW) < 0 && errno == ENOENT;
+	return fstatat(store_fd(dir), name, &st, AT_SYMLINK_NOFOLLOW) < 0 && errno == ENOENT;
 }
 
-static void extra_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
+static void extra_answered(struct verify_job *job, const struct compare_msg *m,
+			   struct pool_buf *payload)
 {
 	struct verify_names *n = (struct verify_names *)job;
 	(void)payload;
@@ -432,9 +438,9 @@ static bool check_list(struct verify_job *job)
 {
 	struct verify_names *n = (struct verify_names *)job;
 	while (vt_rbuf_left(&n->list_left) > 0) {
-		n->extra = (struct vy_entry){.absent = true};
+		n->extra = (struct compare_entry){.absent = true};
 		vt_get_str(&n->list_left, n->extra.name, sizeof n->extra.name);
-		if (n->list_left.failed || !mo_name_ok(n->extra.name))
+		if (n->list_left.failed || !metaop_name_ok(n->extra.name))
 			break;
 		if (is_absent(n->dirs[n->at], n->extra.name)) {
 			job->next = ask_extra;

@@ -12,15 +12,16 @@
 
 #define QUIET_NS 60000000000u
 
-static void ask_state(struct verify_job *job, enum vy_state state, verify_answered answered)
+static void ask_state(struct verify_job *job, enum compare_state state, verify_answered answered)
 {
-	struct vy_msg question = {.value = state};
-	verify_ask(job, vs_root(job->v->path->store), 0, &question, VY_STATE, answered);
+	struct compare_msg question = {.value = state};
+	verify_ask(job, store_root(job->v->path->store), 0, &question, COMPARE_STATE, answered);
 }
 
 /* ---- the copy is flawed ---- */
 
-static void flaw_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
+static void flaw_answered(struct verify_job *job, const struct compare_msg *m,
+			  struct pool_buf *payload)
 {
 	(void)m, (void)payload;
 	job->v->flaw_recorded = true;
@@ -35,7 +36,7 @@ static bool report_flaw(struct verify_job *job)
 		return true;
 	}
 	v->flawed = true;
-	ask_state(job, VY_FLAWED, flaw_answered);
+	ask_state(job, COMPARE_FLAWED, flaw_answered);
 	return job->busy;
 }
 
@@ -47,7 +48,8 @@ void verify_record_flaw(struct verify_job *job, verify_next then)
 
 /* ---- left to a resync ---- */
 
-static void aside_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
+static void aside_answered(struct verify_job *job, const struct compare_msg *m,
+			   struct pool_buf *payload)
 {
 	struct verify_finding *f = job->aside.finding;
 	bool gone = m->error == -ENOENT || m->error == -ESTALE;
@@ -64,7 +66,7 @@ static void aside_answered(struct verify_job *job, const struct vy_msg *m, struc
 static bool ask_aside(struct verify_job *job)
 {
 	struct verify *v = job->v;
-	uint8_t bytes[2 * (MO_NAME_MAX + 3)];
+	uint8_t bytes[2 * (METAOP_NAME_MAX + 3)];
 	struct vt_wbuf w;
 	if (!v->peer_records) {
 		v->unkept = true;
@@ -74,8 +76,10 @@ static bool ask_aside(struct verify_job *job)
 	vt_wbuf_init(&w, bytes, sizeof bytes);
 	vt_put_str(&w, strrchr(v->keep_dir, '/') + 1);
 	vt_put_str(&w, job->aside.name);
-	struct vy_msg question = {.value = ++v->asides, .rest = bytes, .rest_len = (uint32_t)w.len};
-	verify_ask(job, job->aside.inode, 0, &question, VY_ASIDE, aside_answered);
+	struct compare_msg question = {.value = ++v->asides,
+				       .rest = bytes,
+				       .rest_len = (uint32_t)w.len};
+	verify_ask(job, job->aside.inode, 0, &question, COMPARE_ASIDE, aside_answered);
 	return job->busy;
 }
 
@@ -122,7 +126,7 @@ static bool flush_there(struct verify_job *job)
 	    path_window_room(job->v->path, PATH_WINDOW_KEEP) ? verify_op(job, NULL) : NULL;
 	if (!op)
 		return false;
-	op->frame = VF_FLUSH;
+	op->frame = FRAME_FLUSH;
 	op->on_ack = flush_acked;
 	stream_emit(op);
 	if (op->seq) {
@@ -135,7 +139,8 @@ static bool flush_there(struct verify_job *job)
 	return false;
 }
 
-static void whole_answered(struct verify_job *job, const struct vy_msg *m, struct vp_buf *payload)
+static void whole_answered(struct verify_job *job, const struct compare_msg *m,
+			   struct pool_buf *payload)
 {
 	(void)m, (void)payload;
 	/* Another finding may have been told behind the question. */
@@ -157,7 +162,7 @@ static bool settle(struct verify_job *job)
 	if (v->repaired)
 		return flush_there(job);
 	v->flaw_recorded = false;
-	ask_state(job, VY_REPAIRED, whole_answered);
+	ask_state(job, COMPARE_REPAIRED, whole_answered);
 	return job->busy;
 }
 

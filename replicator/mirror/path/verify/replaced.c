@@ -19,12 +19,12 @@
 enum { FD_BYTES, FD_UNDO, FD_LIST, FD_DIR, FD_PARENT, FD_STORE, FDS, WRITES = FD_DIR };
 
 struct keeping {
-	struct vr_op io; /* first */
+	struct ring_op io; /* first */
 	struct path_op *op;
 	int fd[FDS], step; /* the writes, then an fsync of each */
 	const void *data[WRITES];
 	uint32_t len[WRITES];
-	uint8_t undo[VY_REPAIR_MAX];
+	uint8_t undo[COMPARE_REPAIR_MAX];
 	char line[PATH_MAX + 128];
 };
 
@@ -38,7 +38,7 @@ static void close_all(struct keeping *k)
 
 static void next(struct keeping *k);
 
-static void io_done(struct vr_op *io, int res, bool more)
+static void io_done(struct ring_op *io, int res, bool more)
 {
 	struct keeping *k = (struct keeping *)io;
 	struct path_op *op = k->op;
@@ -57,14 +57,14 @@ static void next(struct keeping *k)
 {
 	if (k->step == WRITES && k->fd[FD_BYTES] < 0)
 		k->step += FD_LIST;
-	struct io_uring_sqe *sqe = vr_sqe(k->op->path->ring);
+	struct io_uring_sqe *sqe = ring_sqe(k->op->path->ring);
 	if (k->step < WRITES)
 		io_uring_prep_write(sqe, k->fd[k->step], k->data[k->step], k->len[k->step],
 				    (__u64)-1);
 	else
 		io_uring_prep_fsync(sqe, k->fd[k->step - WRITES], 0);
 	k->io.done = io_done;
-	vr_attach(sqe, &k->io);
+	ring_attach(sqe, &k->io);
 }
 
 /* All that is written or flushed, from FD_LIST on. 0 or negative errno. */
@@ -93,12 +93,12 @@ static int make_range(struct keeping *k, const struct verify_replaced *what, con
 	char undo[32];
 	struct vt_wbuf w;
 	vt_wbuf_init(&w, k->undo, sizeof k->undo);
-	vy_put_repair(&w, what->repair);
+	compare_put_repair(&w, what->repair);
 	k->data[FD_BYTES] = what->bytes;
 	k->len[FD_BYTES] = what->repair->length;
 	k->data[FD_UNDO] = k->undo;
 	k->len[FD_UNDO] = (uint32_t)w.len;
-	snprintf(undo, sizeof undo, "%s" VY_REPAIR_SUFFIX, name);
+	snprintf(undo, sizeof undo, "%s" COMPARE_REPAIR_SUFFIX, name);
 	k->fd[FD_BYTES] = openat(k->fd[FD_DIR], name, MAKE | O_EXCL, 0600);
 	if (k->fd[FD_BYTES] >= 0)
 		k->fd[FD_UNDO] = openat(k->fd[FD_DIR], undo, MAKE | O_EXCL, 0600);
@@ -157,7 +157,7 @@ int verify_save(struct path_op *op, const struct verify_replaced *what,
 int verify_save_range(struct path_op *op, const struct verify_replaced *what, const char *host,
 		      void (*done)(struct path_op *op, int res))
 {
-	const struct vy_repair *r = what->repair;
+	const struct compare_repair *r = what->repair;
 	return verify_save(op, what, done, "offset %llu, length %u of %s, as %s had them",
 			   (unsigned long long)r->offset, r->length, r->file, host);
 }

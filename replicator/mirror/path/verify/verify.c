@@ -19,12 +19,12 @@
 
 /* ---- operations and questions ---- */
 
-struct path_op *verify_op(struct verify_job *job, struct vs_inode *inode)
+struct path_op *verify_op(struct verify_job *job, struct store_inode *inode)
 {
 	struct path_op *op = path_op_get(job->v->path);
 	if (!op)
 		return NULL;
-	op->inode = inode ? vs_ref(inode) : NULL;
+	op->inode = inode ? store_ref(inode) : NULL;
 	op->ctx = job;
 	job->v->ops++;
 	job->busy = true;
@@ -47,31 +47,32 @@ void verify_go_on(struct verify_job *job, verify_next next)
 	step(job->v);
 }
 
-void verify_ask(struct verify_job *job, const struct vs_inode *file, uint64_t offset,
-		const struct vy_msg *question, enum vy_kind kind, verify_answered answered)
+void verify_ask(struct verify_job *job, const struct store_inode *file, uint64_t offset,
+		const struct compare_msg *question, enum compare_kind kind,
+		verify_answered answered)
 {
 	struct verify *v = job->v;
-	struct vy_msg m = *question;
-	uint8_t payload[VY_HEAD + VERIFY_REST_MAX];
+	struct compare_msg m = *question;
+	uint8_t payload[COMPARE_HEAD + VERIFY_REST_MAX];
 	struct vt_wbuf w;
 	job->busy = v->path->connected; /* else this step is done once more */
 	if (!job->busy)
 		return;
 	m.token = ++v->last_token;
 	vt_wbuf_init(&w, payload, sizeof payload);
-	vy_put_head(&w, &m);
+	compare_put_head(&w, &m);
 	vt_put_bytes(&w, m.rest, m.rest_len);
 	assert(!w.failed);
-	struct vf_header h = {.type = VF_CHECK,
-			      .flags = (uint8_t)kind,
-			      .length = (uint32_t)w.len,
-			      .file = file->id,
-			      .offset = offset};
+	struct frame_header h = {.type = FRAME_CHECK,
+				 .flags = (uint8_t)kind,
+				 .length = (uint32_t)w.len,
+				 .file = file->id,
+				 .offset = offset};
 	job->token = m.token;
 	job->question = h;
 	job->asked_ns = vt_boottime_ns();
 	job->answered = answered;
-	vl_send(v->path->link, &h, payload);
+	link_send(v->path->link, &h, payload);
 }
 
 static struct verify_job *job_at(struct verify *v, unsigned i)
@@ -80,10 +81,10 @@ static struct verify_job *job_at(struct verify *v, unsigned i)
 }
 
 /* An answer of an earlier run may still come. */
-static bool is_answer(const struct verify_job *job, const struct vf_header *h,
-		      const struct vy_msg *m)
+static bool is_answer(const struct verify_job *job, const struct frame_header *h,
+		      const struct compare_msg *m)
 {
-	const struct vf_header *q = &job->question;
+	const struct frame_header *q = &job->question;
 	return job->token != 0 && job->token == m->token && q->flags == h->flags &&
 	       q->file == h->file && q->offset == h->offset;
 }
@@ -106,10 +107,10 @@ static bool is_short(struct verify_job *job, int error)
 	return true;
 }
 
-static void answer(struct verify *v, const struct vf_header *h, struct vp_buf *payload)
+static void answer(struct verify *v, const struct frame_header *h, struct pool_buf *payload)
 {
-	struct vy_msg m;
-	if (vy_get(&m, payload ? payload->data : NULL, h->length) < 0) {
+	struct compare_msg m;
+	if (compare_get(&m, payload ? payload->data : NULL, h->length) < 0) {
 		verify_end(v, VERIFY_ENDED, "%s sent an answer that is not understood", v->peer);
 		return;
 	}
@@ -125,16 +126,16 @@ static void answer(struct verify *v, const struct vf_header *h, struct vp_buf *p
 	}
 }
 
-void verify_frame(struct verify *v, struct data_path *path, const struct vf_header *h,
-		  struct vp_buf *payload)
+void verify_frame(struct verify *v, struct data_path *path, const struct frame_header *h,
+		  struct pool_buf *payload)
 {
-	if (h->type == VF_CHECK) {
+	if (h->type == FRAME_CHECK) {
 		verify_asked(path, h, payload);
 		return;
 	}
 	if (v && v->state == VERIFY_RUNS && v->gen == path->gen && !path->broken)
 		answer(v, h, payload);
-	vp_put(payload);
+	pool_put(payload);
 }
 
 void verify_on_link_down(struct verify *v)
@@ -226,10 +227,10 @@ static void step(struct verify *v)
 	if (v->state == VERIFY_RUNS && is_done(v, &v->names.job) && verify_content_done(v))
 		verify_end(v, VERIFY_DONE, "%s", "");
 	if (v->state == VERIFY_RUNS)
-		vr_timer_arm(v->path->ring, &v->timer,
-			     more					      ? now
-			     : v->rest_ns > now && v->rest_ns - now < TICK_NS ? v->rest_ns
-									      : now + TICK_NS);
+		ring_timer_arm(v->path->ring, &v->timer,
+			       more						? now
+			       : v->rest_ns > now && v->rest_ns - now < TICK_NS ? v->rest_ns
+										: now + TICK_NS);
 	path_pump(v->path);
 }
 
@@ -247,7 +248,7 @@ static bool is_silent(struct verify_job *job, uint64_t now)
 	return false;
 }
 
-static void tick(struct vr_timer *t)
+static void tick(struct ring_timer *t)
 {
 	struct verify *v = (struct verify *)((char *)t - offsetof(struct verify, timer));
 	uint64_t now = vt_boottime_ns();
@@ -282,11 +283,11 @@ struct verify_finding *verify_found(struct verify *v, enum verify_what what, cha
 	return f;
 }
 
-char *verify_name(struct verify *v, struct vs_inode *inode, const char *last)
+char *verify_name(struct verify *v, struct store_inode *inode, const char *last)
 {
-	char link[VS_PROC_PATH], at[PATH_MAX], *name;
+	char link[STORE_PROC_PATH], at[PATH_MAX], *name;
 	size_t top = strlen(v->path->data_dir);
-	ssize_t n = readlink(vs_proc_path(inode, link), at, sizeof at - 1);
+	ssize_t n = readlink(store_proc_path(inode, link), at, sizeof at - 1);
 	at[n > 0 ? n : 0] = 0;
 	const char *below = strncmp(at, v->path->data_dir, top) == 0 ? at + top : at;
 	while (*below == '/')
@@ -307,7 +308,7 @@ void verify_end(struct verify *v, enum verify_state state, const char *fmt, ...)
 	va_start(ap, fmt);
 	vsnprintf(v->text, sizeof v->text, fmt, ap);
 	va_end(ap);
-	vr_timer_cancel(v->path->ring, &v->timer);
+	ring_timer_cancel(v->path->ring, &v->timer);
 	verify_repair_end(v);
 	verify_names_end(v);
 	for (unsigned i = 0; i < VERIFY_JOBS; i++)
@@ -316,7 +317,7 @@ void verify_end(struct verify *v, enum verify_state state, const char *fmt, ...)
 		if (!v->files[i])
 			continue;
 		stream_note_gone(v->path, v->files[i]);
-		vs_unkeep(v->files[i]);
+		store_unkeep(v->files[i]);
 	}
 	free(v->files);
 	v->files = NULL;
@@ -340,7 +341,7 @@ static int may_start(const struct verify *v, const struct data_path *path,
 			       "%s is not connected or has no complete copy; wait until `vmtwin "
 			       "status` shows it green, then try again",
 			       config->peer);
-	if (!vl_peer_compares(path->link))
+	if (!link_peer_compares(path->link))
 		return vt_fail(fail, -EPROTONOSUPPORT,
 			       "%s runs an older release of vmtwin, which cannot compare; install "
 			       "this release there as well, then restart the unit there",
@@ -377,7 +378,7 @@ int verify_start(struct verify **out, struct data_path *path, const struct verif
 	for (unsigned i = 0; i <= VERIFY_JOBS; i++)
 		job_at(v, i)->v = v;
 	v->names.job.next = verify_names_begin;
-	vr_timer_arm(path->ring, &v->timer, v->polled_ns);
+	ring_timer_arm(path->ring, &v->timer, v->polled_ns);
 	return 0;
 }
 

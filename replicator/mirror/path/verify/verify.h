@@ -45,7 +45,7 @@ struct verify_finding {
 	char *name; /* below the unit's directory */
 	enum verify_what what;
 	uint64_t from, to; /* bytes of the file: of content */
-	uint8_t differs;   /* enum vy_differs: of attributes */
+	uint8_t differs;   /* enum compare_differs: of attributes */
 	int error;	   /* of unreadable ones, or why it could not be repaired */
 	bool repaired;
 	uint32_t kept;	/* number of the file with the replaced bytes; 0: none */
@@ -82,11 +82,11 @@ void verify_stop(struct verify *v, const char *why);
 /* Reports that the link is down. Unanswered questions are asked again when the stream resumes. */
 void verify_on_link_down(struct verify *v);
 /*
- * Handles a received VF_CHECK (a question; v is not used) or VF_FOUND (an answer). Takes ownership
- * of payload.
+ * Handles a received FRAME_CHECK (a question; v is not used) or FRAME_FOUND (an answer). Takes
+ * ownership of payload.
  */
-void verify_frame(struct verify *v, struct data_path *path, const struct vf_header *h,
-		  struct vp_buf *payload);
+void verify_frame(struct verify *v, struct data_path *path, const struct frame_header *h,
+		  struct pool_buf *payload);
 /*
  * Fills *out with the state and progress of v, and restarts the timeout silence_ns. The strings
  * belong to v. If v is NULL, the state is VERIFY_NONE.

@@ -24,7 +24,7 @@ struct path_view {
 	void *ctx;
 	enum { BEFORE_MOMENT, AT_MOMENT, AFTER_MOMENT } stage;
 	bool over;
-	struct vr_timer limit;
+	struct ring_timer limit;
 	struct path_queue waiting;
 	struct path_op *unasked; /* the first of them that the server has not heard of */
 	unsigned asked;
@@ -59,7 +59,7 @@ void views_end(struct data_path *path, enum view_kind why)
 
 static void forget(struct path_view *v)
 {
-	vr_timer_cancel(v->path->ring, &v->limit);
+	ring_timer_cancel(v->path->ring, &v->limit);
 	v->path->view[v->place] = NULL;
 	path_release_range(v->op);
 	path_op_free(v->op);
@@ -101,7 +101,7 @@ static void ask(struct path_view *v)
 
 static void limit_wait(struct path_view *v, uint64_t since_ns)
 {
-	vr_timer_arm(v->path->ring, &v->limit, since_ns + VIEW_WAIT_MS * VT_NS_PER_MS);
+	ring_timer_arm(v->path->ring, &v->limit, since_ns + VIEW_WAIT_MS * VT_NS_PER_MS);
 }
 
 /* False: no further view needs its range. */
@@ -139,11 +139,11 @@ bool views_save(struct path_op *op, bool zeroes, void (*again)(struct path_op *o
 	return false;
 }
 
-bool views_save_tail(struct path_op *op, const struct vs_inode *file)
+bool views_save_tail(struct path_op *op, const struct store_inode *file)
 {
-	const struct mo_op *m = &op->meta;
-	if (op->frame != VF_META || m->kind != MO_SETATTR || !(m->flags & MO_SET_SIZE) || !file ||
-	    m->size >= INT64_MAX)
+	const struct metaop_op *m = &op->meta;
+	if (op->frame != FRAME_META || m->kind != METAOP_SETATTR || !(m->flags & METAOP_SET_SIZE) ||
+	    !file || m->size >= INT64_MAX)
 		return false;
 	op->view.request = (struct view_msg){VIEW_SAVE, file->ino, m->size, INT64_MAX - m->size};
 	return wait_for_next(op);
@@ -193,7 +193,7 @@ static void take_answer(struct path_view *v)
 	}
 }
 
-static void on_socket(struct vr_op *io, int res, bool more)
+static void on_socket(struct ring_op *io, int res, bool more)
 {
 	struct path_view *v = ((struct path_op *)io)->ctx;
 	ssize_t got = 0;
@@ -210,7 +210,7 @@ static void on_socket(struct vr_op *io, int res, bool more)
 	if (v->waiting.head)
 		limit_wait(v, v->waiting.head->view.since_ns);
 	else if (v->stage == AFTER_MOMENT)
-		vr_timer_cancel(v->path->ring, &v->limit);
+		ring_timer_cancel(v->path->ring, &v->limit);
 	ask(v);
 	listen_to(v);
 	path_pump(v->path);
@@ -218,13 +218,13 @@ static void on_socket(struct vr_op *io, int res, bool more)
 
 static void listen_to(struct path_view *v)
 {
-	struct io_uring_sqe *sqe = vr_sqe(v->path->ring);
+	struct io_uring_sqe *sqe = ring_sqe(v->path->ring);
 	io_uring_prep_poll_add(sqe, v->fd, POLLIN);
 	v->op->io.done = on_socket;
-	vr_attach(sqe, &v->op->io);
+	ring_attach(sqe, &v->op->io);
 }
 
-static void on_limit(struct vr_timer *t)
+static void on_limit(struct ring_timer *t)
 {
 	struct path_view *v = (struct path_view *)((char *)t - offsetof(struct path_view, limit));
 	end(v, v->stage == BEFORE_MOMENT ? VIEW_BUSY : VIEW_SLOW);

@@ -13,7 +13,7 @@
 
 struct data_path;
 struct path_op;
-struct vs_inode;
+struct store_inode;
 
 /*
  * Starts a view for the server connected to fd, and takes ownership of fd. At the moment of the
@@ -36,6 +36,6 @@ bool views_save(struct path_op *op, bool zeroes, void (*again)(struct path_op *o
  * Asks the views to save what op cuts off, if it truncates file (hook `alters`). Returns true if op
  * must wait; it is then restarted.
  */
-bool views_save_tail(struct path_op *op, const struct vs_inode *file);
+bool views_save_tail(struct path_op *op, const struct store_inode *file);
 
 #endif

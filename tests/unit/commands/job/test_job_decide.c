@@ -7,8 +7,8 @@
 #include "commands/backups/viewing.h"
 
 static struct pacemaker_state crm;
-static struct sv_unit unit;
-static struct sv_host *const from = &unit.host[0], *const to = &unit.host[1];
+static struct status_unit unit;
+static struct status_host *const from = &unit.host[0], *const to = &unit.host[1];
 static struct pacemaker_resource *const vm = &crm.resource[0], *const copy = &crm.resource[2];
 static struct job_route trip;
 static struct job_aim aim;
@@ -39,16 +39,16 @@ static int all_is_well(void **state)
 	vt_kv_add(&reply, "unit0.name", "vm1");
 	vt_kv_add(&reply, "unit0.host", "h1");
 	vt_kv_add(&reply, "unit0.peer.host", "h2");
-	sv_read_unit(&unit, &reply, 0);
+	status_read_unit(&unit, &reply, 0);
 	from->state = VT_MIRROR_PRIM;
 	to->state = VT_MIRROR_SECOND;
 	from->uptodate = to->uptodate = 1;
 	from->colour = to->colour = VT_GREEN;
-	unit.vm = (struct sv_vm){.state = VT_VM_RUNNING,
-				 .host = "h1",
-				 .text = "",
-				 .command = "",
-				 .colour = VT_GREEN};
+	unit.vm = (struct status_vm){.state = VT_VM_RUNNING,
+				     .host = "h1",
+				     .text = "",
+				     .command = "",
+				     .colour = VT_GREEN};
 	trip = (struct job_route){.to = "h2"};
 	aim = (struct job_aim){.goal = JOB_VM_ON_HOST, .host = "h2"};
 	return 0;
@@ -107,7 +107,7 @@ static void test_a_paused_vm_moves_only_by_a_restart(void **state)
 	unit.vm.state = VT_VM_PAUSED;
 	unit.vm.text = "paused";
 	unit.vm.command = "virsh resume vm1";
-	unit.vm.condition = &(struct sv_condition){.host = "h1"};
+	unit.vm.condition = &(struct status_condition){.host = "h1"};
 	unit.vm.conditions = 1;
 	assert_stays("paused; run `virsh resume vm1` on h1");
 	unit.vm.state = VT_VM_RUNNING;
@@ -209,7 +209,7 @@ static void test_other_goals(void **state)
 	assert_outcome(JOB_PENDING);
 	aim.goal = JOB_OFF;
 	assert_outcome(JOB_PENDING);
-	unit.vm.wait = SV_WAIT_FAILED;
+	unit.vm.wait = STATUS_WAIT_FAILED;
 	assert_outcome(JOB_MISSED);
 	aim.goal = JOB_HOST_EMPTY;
 	assert_outcome(JOB_PENDING);

@@ -18,7 +18,7 @@ static int note(const char *step, const char *name)
 	return 0;
 }
 
-const struct sv_unit *job_overview(struct sv_overview *glance, const char *unit)
+const struct status_unit *job_overview(struct status_overview *glance, const char *unit)
 {
 	(void)glance, (void)unit;
 	return NULL;

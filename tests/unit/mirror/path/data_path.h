@@ -19,22 +19,22 @@
 static inline int path_begin(struct data_path *path, char *home, uint32_t buffers)
 {
 	struct vt_fail fail = {0};
-	if (!path->ring && vr_open(&path->ring, 64) < 0)
+	if (!path->ring && ring_open(&path->ring, 64) < 0)
 		return -1;
 	if (!path->pool)
-		path->pool = vp_create(buffers);
+		path->pool = pool_create(buffers);
 	if (!path->pool || !mkdtemp(home) || data_path_open_parts(path) < 0)
 		return -1;
-	return vs_open(&path->store, "vm1", home, &fail);
+	return store_open(&path->store, "vm1", home, &fail);
 }
 
 /* Its stream has ended, and home is empty. Ring and buffers stay. */
 static inline int path_end(struct data_path *path, const char *home)
 {
 	for (int dirs = 0; dirs < 2; dirs++)
-		while (vs_dirty_first(path->store, dirs))
-			vs_clean(vs_dirty_first(path->store, dirs));
-	vs_close(path->store);
+		while (store_dirty_first(path->store, dirs))
+			store_clean(store_dirty_first(path->store, dirs));
+	store_close(path->store);
 	data_path_stop_parts(path);
 	data_path_free_parts(path);
 	return rmdir(home);
@@ -44,8 +44,8 @@ static inline int path_end(struct data_path *path, const char *home)
 static inline int path_end_all(struct data_path *path, const char *home)
 {
 	int rc = path_end(path, home);
-	vr_close(path->ring);
-	vp_destroy(path->pool);
+	ring_close(path->ring);
+	pool_destroy(path->pool);
 	return rc;
 }
 

@@ -21,17 +21,17 @@
 
 #define SINCE 7
 
-static const struct vc_durable since = {.standing = VC_PAIRED, .map_base = SINCE};
+static const struct core_durable since = {.standing = CORE_PAIRED, .map_base = SINCE};
 static char home[] = "/tmp/vmtwin-test-path-XXXXXX", data[64], meta[64];
 static struct data_path path;
-static struct vs_inode *file;
+static struct store_inode *file;
 static unsigned started;
 
-static inline struct vs_inode *make(const char *name, mode_t mode)
+static inline struct store_inode *make(const char *name, mode_t mode)
 {
-	struct mo_op op = {.kind = MO_CREATE, .mode = mode, .name = name};
-	struct vs_inode *made;
-	assert_int_equal(vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &made), 0);
+	struct metaop_op op = {.kind = METAOP_CREATE, .mode = mode, .name = name};
+	struct store_inode *made;
+	assert_int_equal(store_exec(path.store, &op, store_root(path.store), NULL, NULL, &made), 0);
 	return made;
 }
 
@@ -46,8 +46,8 @@ static inline int setup(void **state)
 		return -1;
 	snprintf(data, sizeof data, "%s/data", home);
 	snprintf(meta, sizeof meta, "%s/meta", home);
-	if (mkdir(data, 0700) < 0 || mkdir(meta, 0700) < 0 || vr_open(&path.ring, 64) < 0 ||
-	    data_path_open_parts(&path) < 0 || vs_open(&path.store, "vm1", data, &fail) < 0 ||
+	if (mkdir(data, 0700) < 0 || mkdir(meta, 0700) < 0 || ring_open(&path.ring, 64) < 0 ||
+	    data_path_open_parts(&path) < 0 || store_open(&path.store, "vm1", data, &fail) < 0 ||
 	    changes_open(&changes, meta, data, NULL, &fail) < 0)
 		return -1;
 	changes_attach(&path, changes);
@@ -62,15 +62,15 @@ static inline int teardown(void **state)
 	char command[128];
 	(void)state;
 	changes_close(&path, false);
-	vs_unref(file);
-	while (vs_dirty_first(path.store, false))
-		vs_clean(vs_dirty_first(path.store, false));
-	while (vs_dirty_first(path.store, true))
-		vs_clean(vs_dirty_first(path.store, true));
-	vs_close(path.store);
+	store_unref(file);
+	while (store_dirty_first(path.store, false))
+		store_clean(store_dirty_first(path.store, false));
+	while (store_dirty_first(path.store, true))
+		store_clean(store_dirty_first(path.store, true));
+	store_close(path.store);
 	data_path_stop_parts(&path);
 	data_path_free_parts(&path);
-	vr_close(path.ring);
+	ring_close(path.ring);
 	snprintf(command, sizeof command, "rm -r %s", home);
 	return system(command);
 }
@@ -81,24 +81,24 @@ static inline void start(struct path_op *op)
 	started++;
 }
 
-static inline struct path_op *new_op(uint8_t frame, struct vs_inode *inode, uint64_t offset,
+static inline struct path_op *new_op(uint8_t frame, struct store_inode *inode, uint64_t offset,
 				     uint64_t length)
 {
 	struct path_op *op = path_op_get(&path);
 	op->frame = frame;
-	op->inode = inode ? vs_ref(inode) : NULL;
+	op->inode = inode ? store_ref(inode) : NULL;
 	op->offset = offset;
 	op->length = length;
 	op->start = start;
 	return op;
 }
 
-static inline struct path_op *new_meta(struct mo_op meta_op, struct vs_inode *inode)
+static inline struct path_op *new_meta(struct metaop_op meta_op, struct store_inode *inode)
 {
-	struct path_op *op = new_op(VF_META, inode, 0, 0);
+	struct path_op *op = new_op(FRAME_META, inode, 0, 0);
 	op->meta = meta_op;
-	op->parent = vs_ref(vs_root(path.store));
-	op->parent2 = vs_ref(vs_root(path.store));
+	op->parent = store_ref(store_root(path.store));
+	op->parent2 = store_ref(store_root(path.store));
 	return op;
 }
 
@@ -116,7 +116,7 @@ static inline void end(struct path_op *op)
 static inline void until_written(void)
 {
 	for (uint64_t until = vt_boottime_ns() + 60000000000ull; changes_writing(&path);)
-		assert_int_equal(vr_step(path.ring, until), 0);
+		assert_int_equal(ring_step(path.ring, until), 0);
 }
 
 static inline void is_done(void *ctx)

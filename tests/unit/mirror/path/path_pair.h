@@ -25,9 +25,9 @@ struct side {
 	char home[40], store[48];
 	struct end *end;
 	bool synced, broken;
-	unsigned hashed;		       /* grains that the source asked about */
-	void (*on_frame)(struct vf_header *h); /* alters what arrives */
-	bool tree_waits;		       /* as if it had very many files to look at */
+	unsigned hashed;			  /* grains that the source asked about */
+	void (*on_frame)(struct frame_header *h); /* alters what arrives */
+	bool tree_waits;			  /* as if it had very many files to look at */
 };
 
 static struct pair pair;
@@ -36,7 +36,7 @@ static struct side a = {.home = "/tmp/vmtwin-pair-a-XXXXXX"},
 
 /* ---- the two hosts ---- */
 
-static void fired(struct vr_timer *t)
+static void fired(struct ring_timer *t)
 {
 	struct side *s = t == &a.path.pipeline->defer_timer ? &a : &b;
 	struct data_path *path = &s->path;
@@ -48,8 +48,8 @@ static void fired(struct vr_timer *t)
 static void arrived(struct end *e)
 {
 	struct side *s = e == a.end ? &a : &b;
-	struct vp_buf *payload = e->held_len > 0 ? e->held[--e->held_len] : NULL;
-	if (e->h.type == VF_HASH)
+	struct pool_buf *payload = e->held_len > 0 ? e->held[--e->held_len] : NULL;
+	if (e->h.type == FRAME_HASH)
 		s->hashed += e->h.length / PATH_HASH_SIZE;
 	if (s->on_frame)
 		s->on_frame(&e->h);
@@ -111,8 +111,8 @@ static void end_streams(void)
 static inline void break_link(void)
 {
 	int c = pair.c.ups, l = pair.l.ups;
-	vl_disable(pair.c.link);
-	vl_disable(pair.l.link);
+	link_disable(pair.c.link);
+	link_disable(pair.l.link);
 	data_path_link_down(&a.path);
 	data_path_link_down(&b.path);
 	end_streams();
@@ -186,7 +186,7 @@ static int setup(void **state)
 static void close_side(struct side *s)
 {
 	struct data_path *path = &s->path;
-	vs_map_free(s->fileless.map);
+	store_map_free(s->fileless.map);
 	path->closing = true;
 	unlink(name_of(s, "disk"));
 	unlink(name_of(s, "other"));

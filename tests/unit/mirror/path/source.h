@@ -20,9 +20,9 @@
 
 static char home[] = "/tmp/vmtwin-test-source-XXXXXX";
 static struct data_path path;
-static struct vl_conn conn;
-static struct vl_link link_up = {.up = &conn};
-static struct vs_inode *file, *none;
+static struct link_conn conn;
+static struct link link_up = {.up = &conn};
+static struct store_inode *file, *none;
 static unsigned answers;
 
 /* What the guest hears: instead of libfuse's. */
@@ -42,34 +42,36 @@ int fuse_reply_err(fuse_req_t req, int err)
 	return 0;
 }
 
-static inline void ignore(struct vr_timer *t)
+static inline void ignore(struct ring_timer *t)
 {
 	(void)t;
 }
 
 static inline int setup(void **state)
 {
-	struct mo_op op = {.kind = MO_CREATE, .mode = S_IFREG | 0600, .name = "disk"};
+	struct metaop_op op = {.kind = METAOP_CREATE, .mode = S_IFREG | 0600, .name = "disk"};
 	(void)state;
 	path.link = &link_up;
 	if (path_begin(&path, home, BLOCKS) < 0 ||
-	    vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &file) < 0)
+	    store_exec(path.store, &op, store_root(path.store), NULL, NULL, &file) < 0)
 		return -1;
 	path.pipeline->defer_timer.fire = ignore;
-	op = (struct mo_op){.kind = MO_SETATTR, .flags = MO_SET_SIZE, .size = BLOCKS * SIZE};
-	return vs_exec(path.store, &op, NULL, NULL, file, &none);
+	op = (struct metaop_op){.kind = METAOP_SETATTR,
+				.flags = METAOP_SET_SIZE,
+				.size = BLOCKS * SIZE};
+	return store_exec(path.store, &op, NULL, NULL, file, &none);
 }
 
 static inline int teardown(void **state)
 {
-	struct mo_op op = {.kind = MO_UNLINK, .name = "disk"};
-	struct vs_inode *gone;
+	struct metaop_op op = {.kind = METAOP_UNLINK, .name = "disk"};
+	struct store_inode *gone;
 	(void)state;
 	path.closing = true;
 	data_path_end_stream(&path);
-	vs_clean(file);
-	vs_unref(file);
-	if (vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &gone) < 0)
+	store_clean(file);
+	store_unref(file);
+	if (store_exec(path.store, &op, store_root(path.store), NULL, NULL, &gone) < 0)
 		return -1;
 	return path_end_all(&path, home);
 }
@@ -78,7 +80,7 @@ static inline void run_until(const uint32_t *count, uint32_t value)
 {
 	for (uint64_t until = vt_boottime_ns() + 60000000000ull;
 	     *count != value && vt_boottime_ns() < until;)
-		assert_int_equal(vr_step(path.ring, until), 0);
+		assert_int_equal(ring_step(path.ring, until), 0);
 	assert_int_equal(*count, value);
 }
 
@@ -93,7 +95,7 @@ static inline int source(void **state)
 	path.policy = PATH_PAIR;
 	path.pipeline->room_ns = UINT64_MAX; /* there is room, as the test says */
 	path.pipeline->room = true;
-	vs_set_id(file, 7);
+	store_set_id(file, 7);
 	answers = 0;
 	path_limit_ahead(&path, ROOM, HOUR_NS);
 	path_trust_ahead(&path, UINT64_MAX);
@@ -121,9 +123,9 @@ static inline void nothing_more(struct path_op *op, int res)
 static inline void start(struct path_op *op)
 {
 	stream_emit(op);
-	if (op->frame == VF_FLUSH)
+	if (op->frame == FRAME_FLUSH)
 		path_flush_inodes(op, nothing_more);
-	else if (op->frame == VF_ZERO)
+	else if (op->frame == FRAME_ZERO)
 		local_zero(op, nothing_more);
 	else
 		local_write(op, nothing_more);
@@ -132,17 +134,17 @@ static inline void start(struct path_op *op)
 static inline struct path_op *guest(uint8_t frame)
 {
 	struct path_op *op = path_op_get(&path);
-	op->inode = vs_ref(file);
+	op->inode = store_ref(file);
 	op->frame = frame;
 	op->start = start;
-	front_request_of(op)->reply = frame == VF_FLUSH ? REPLY_ERR : REPLY_WRITE;
+	front_request_of(op)->reply = frame == FRAME_FLUSH ? REPLY_ERR : REPLY_WRITE;
 	return op;
 }
 
 static inline void write_to(bool disk, unsigned block, uint8_t fill)
 {
-	struct path_op *op = guest(VF_WRITE);
-	op->buf = vp_get(path.pool, false);
+	struct path_op *op = guest(FRAME_WRITE);
+	op->buf = pool_get(path.pool, false);
 	assert_non_null(op->buf);
 	memset(op->buf->mem, fill, SIZE);
 	op->payload = op->buf->mem;
@@ -166,7 +168,7 @@ static inline void settle(void)
 		for (const struct path_op *op = path.oldest_op; op; op = op->list_next)
 			busy |= op->life.local != LOCAL_DONE;
 		if (busy)
-			assert_int_equal(vr_step(path.ring, until), 0);
+			assert_int_equal(ring_step(path.ring, until), 0);
 	}
 	assert_false(busy);
 }

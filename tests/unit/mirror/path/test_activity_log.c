@@ -24,19 +24,19 @@ static struct activity_log *log_of_path(void)
 
 /* What a worker that starts now would find. */
 static uint64_t id_on_disk, base_on_disk;
-static bool on_disk(const struct vs_inode *inode, uint64_t start_at, uint64_t end_at)
+static bool on_disk(const struct store_inode *inode, uint64_t start_at, uint64_t end_at)
 {
 	struct vt_fail fail = {0};
 	uint64_t place;
-	struct vs_activity *log = vs_activity_new();
-	assert_int_equal(vs_place_of(data, &place), 0);
-	int fd = vs_activity_open(log, meta, place, &fail);
-	bool yes = fd >= 0 && vs_activity_touch(log, inode->ino, start_at, end_at);
-	id_on_disk = fd >= 0 ? vs_activity_id(log) : 0;
-	base_on_disk = fd >= 0 ? vs_activity_base(log) : 0;
+	struct store_activity *log = store_activity_new();
+	assert_int_equal(store_place_of(data, &place), 0);
+	int fd = store_activity_open(log, meta, place, &fail);
+	bool yes = fd >= 0 && store_activity_touch(log, inode->ino, start_at, end_at);
+	id_on_disk = fd >= 0 ? store_activity_id(log) : 0;
+	base_on_disk = fd >= 0 ? store_activity_base(log) : 0;
 	if (fd >= 0)
 		close(fd);
-	vs_activity_free(log);
+	store_activity_free(log);
 	return yes;
 }
 
@@ -44,7 +44,7 @@ static bool on_disk(const struct vs_inode *inode, uint64_t start_at, uint64_t en
 	do {                                                          \
 		uint64_t end_ns_ = vt_boottime_ns() + 30000000000ull; \
 		while (!(cond) && vt_boottime_ns() < end_ns_)         \
-			vr_step(path.ring, end_ns_);                  \
+			ring_step(path.ring, end_ns_);                \
 		assert_true(cond);                                    \
 	} while (0)
 
@@ -68,10 +68,10 @@ static int setup_pair(void **state)
 {
 	if (setup(state) < 0)
 		return -1;
-	path.pool = vp_create(8);
-	vs_set_id(file, FILE_ID);
+	path.pool = pool_create(8);
+	store_set_id(file, FILE_ID);
 	as(STREAM_SOURCE);
-	return path.pool ? ftruncate(vs_write_fd(file), 64 * (off_t)REGION) : -1;
+	return path.pool ? ftruncate(store_write_fd(file), 64 * (off_t)REGION) : -1;
 }
 
 /* What a test that failed has left. */
@@ -90,15 +90,15 @@ static int teardown_pair(void **state)
 	data_path_end_stream(&path);
 	end_all();
 	UNTIL(path.pipeline->ops_used == 0);
-	vr_timer_cancel(path.ring, &path.pipeline->defer_timer);
+	ring_timer_cancel(path.ring, &path.pipeline->defer_timer);
 	int rc = teardown(state);
-	vp_destroy(path.pool);
+	pool_destroy(path.pool);
 	return rc;
 }
 
 static struct path_op *write_at(uint64_t offset)
 {
-	struct path_op *op = new_op(VF_WRITE, file, offset, 4096);
+	struct path_op *op = new_op(FRAME_WRITE, file, offset, 4096);
 	path_guest_submit(op);
 	return op;
 }
@@ -145,14 +145,16 @@ static void names_and_sizes_name_whole_files(void **state)
 	(void)state;
 	begin_era();
 	struct path_op *op =
-	    new_meta((struct mo_op){.kind = MO_RENAME, .name = "disk", .name2 = "other"}, NULL);
+	    new_meta((struct metaop_op){.kind = METAOP_RENAME, .name = "disk", .name2 = "other"},
+		     NULL);
 	path_guest_submit(op);
 	assert_int_equal(started, 0);
 	until_written();
 	assert_int_equal(started, 1);
-	assert_true(on_disk(file, 0, VS_MAP_TO_END));
+	assert_true(on_disk(file, 0, STORE_MAP_TO_END));
 	end(op);
-	op = new_meta((struct mo_op){.kind = MO_CREATE, .name = "new", .mode = S_IFREG}, NULL);
+	op = new_meta((struct metaop_op){.kind = METAOP_CREATE, .name = "new", .mode = S_IFREG},
+		      NULL);
 	path_guest_submit(op);
 	assert_int_equal(started, 2);
 	op->made = make("new", S_IFREG | 0600);
@@ -161,7 +163,7 @@ static void names_and_sizes_name_whole_files(void **state)
 	assert_true(changes_due(op));
 	until_written();
 	assert_false(changes_due(op));
-	assert_true(on_disk(op->made, 0, VS_MAP_TO_END));
+	assert_true(on_disk(op->made, 0, STORE_MAP_TO_END));
 	end(op);
 }
 
@@ -169,18 +171,18 @@ static void names_and_sizes_name_whole_files(void **state)
 
 static void receive(uint8_t type, uint64_t seq, uint64_t offset, uint32_t length)
 {
-	struct vf_header h = {.type = type,
-			      .seq = seq,
-			      .file = FILE_ID,
-			      .offset = offset,
-			      .length = length};
-	struct vp_buf *buf = NULL;
+	struct frame_header h = {.type = type,
+				 .seq = seq,
+				 .file = FILE_ID,
+				 .offset = offset,
+				 .length = length};
+	struct pool_buf *buf = NULL;
 	if (length > 0) {
-		buf = vp_get(path.pool, false);
+		buf = pool_get(path.pool, false);
 		buf->data = buf->mem;
 		memset(buf->mem, 'x', length);
 	}
-	if (type == VF_FLUSH)
+	if (type == FRAME_FLUSH)
 		h.file = 0;
 	data_path_frame(&path, &h, buf);
 }
@@ -200,7 +202,7 @@ static int32_t result(uint64_t seq)
 static bool has_data(void)
 {
 	uint8_t byte = 0;
-	assert_int_equal(pread(vs_data_fd(file), &byte, 1, 0), 1);
+	assert_int_equal(pread(store_data_fd(file), &byte, 1, 0), 1);
 	return byte;
 }
 
@@ -209,11 +211,11 @@ static void the_target_names_before_it_writes(void **state)
 	(void)state;
 	as(STREAM_TARGET);
 	begin_era();
-	receive(VF_WRITE, 1, 0, 4096);
+	receive(FRAME_WRITE, 1, 0, 4096);
 	assert_true(changes_writing(&path));
 	while (changes_writing(&path)) {
 		assert_false(has_data());
-		assert_int_equal(vr_step(path.ring, vt_boottime_ns() + 1000000000u), 0);
+		assert_int_equal(ring_step(path.ring, vt_boottime_ns() + 1000000000u), 0);
 	}
 	assert_true(on_disk(file, 0, 1));
 	assert_int_equal(result(1), 0);
@@ -222,25 +224,28 @@ static void the_target_names_before_it_writes(void **state)
 
 static void the_target_names_a_new_file_before_it_answers(void **state)
 {
-	uint8_t bytes[MO_OP_MAX];
+	uint8_t bytes[METAOP_OP_MAX];
 	struct vt_wbuf w;
-	struct mo_op op = {.kind = MO_CREATE, .mode = S_IFREG | 0600, .name = "new", .file = 9};
+	struct metaop_op op = {.kind = METAOP_CREATE,
+			       .mode = S_IFREG | 0600,
+			       .name = "new",
+			       .file = 9};
 	(void)state;
 	as(STREAM_TARGET);
-	vs_set_id(vs_root(path.store), 1);
+	store_set_id(store_root(path.store), 1);
 	op.parent = 1;
 	begin_era();
 	vt_wbuf_init(&w, bytes, sizeof bytes);
-	mo_put_op(&w, &op);
-	struct vf_header h = {.type = VF_META, .seq = 1, .length = (uint32_t)w.len};
-	struct vp_buf *buf = vp_get(path.pool, false);
+	metaop_put_op(&w, &op);
+	struct frame_header h = {.type = FRAME_META, .seq = 1, .length = (uint32_t)w.len};
+	struct pool_buf *buf = pool_get(path.pool, false);
 	buf->data = buf->mem;
 	memcpy(buf->mem, bytes, w.len);
 	data_path_frame(&path, &h, buf);
-	assert_non_null(vs_by_id(path.store, 9));
+	assert_non_null(store_by_id(path.store, 9));
 	assert_false(applied(1));
 	assert_int_equal(result(1), 0);
-	assert_true(on_disk(vs_by_id(path.store, 9), 0, VS_MAP_TO_END));
+	assert_true(on_disk(store_by_id(path.store, 9), 0, STORE_MAP_TO_END));
 }
 
 /* ---- checkpoints ---- */
@@ -265,14 +270,14 @@ static struct path_op *long_log(void)
 {
 	begin_era();
 	activity_log_touch(&path, file->ino, REGION, 3 * REGION);
-	activity_log_touch(&path, 0, 0, VS_MAP_TO_END);
+	activity_log_touch(&path, 0, 0, STORE_MAP_TO_END);
 	activity_log_write(log_of_path());
 	until_written();
 	assert_true(on_disk(file, REGION, 3 * REGION));
 	struct path_op *op = write_at(REGION); /* under way in what follows */
 	stream_checkpoint(&path, 20000000000u);
 	assert_int_equal(path.next_seq, 2);
-	assert_int_equal(path.stream->window[1]->offset, VF_MARKS_LOG);
+	assert_int_equal(path.stream->window[1]->offset, FRAME_MARKS_LOG);
 	return op;
 }
 
@@ -280,8 +285,8 @@ static void a_checkpoint_of_the_source(void **state)
 {
 	(void)state;
 	struct path_op *op = long_log();
-	vs_map_add(path.changes->map, file->ino, 30 * REGION,
-		   31 * REGION); /* the peer refused it */
+	store_map_add(path.changes->map, file->ino, 30 * REGION,
+		      31 * REGION); /* the peer refused it */
 	answer(1, 0);
 	step_until_sent(3); /* when it is flushed here too */
 	uint64_t id = path.stream->window[2]->offset;
@@ -325,7 +330,7 @@ static void an_interrupted_checkpoint_keeps_the_log(void **state)
 		if (at < 2)
 			continue;
 		/* It is made up for at once, however short the log is. */
-		vs_activity_mark(log_of_path()->regions);
+		store_activity_mark(log_of_path()->regions);
 		stream_checkpoint(&path, 21000000001u);
 		assert_int_equal(path.next_seq, 2);
 	}
@@ -367,23 +372,23 @@ static void a_checkpoint_of_the_target(void **state)
 	(void)state;
 	as(STREAM_TARGET);
 	begin_era();
-	receive(VF_WRITE, 1, 0, 4096);
-	receive(VF_FLUSH, 2, VF_MARKS_LOG, 0);
-	receive(VF_WRITE, 3, 2 * REGION, 4096);
+	receive(FRAME_WRITE, 1, 0, 4096);
+	receive(FRAME_FLUSH, 2, FRAME_MARKS_LOG, 0);
+	receive(FRAME_WRITE, 3, 2 * REGION, 4096);
 	assert_int_equal(result(3), 0);
 	assert_true(on_disk(file, 0, 1));
-	receive(VF_FLUSH, 4, id, 0);
+	receive(FRAME_FLUSH, 4, id, 0);
 	assert_false(applied(4));
 	assert_int_equal(result(4), 0);
 	assert_true(on_disk(file, 2 * REGION, 2 * REGION + 1) && id_on_disk == id);
 	assert_false(on_disk(file, 0, 1));
 	assert_true(base_on_disk == SINCE + 1);
 	/* Of a stream that did not begin it, and what no id can be. */
-	receive(VF_FLUSH, 5, 2, 0);
+	receive(FRAME_FLUSH, 5, 2, 0);
 	assert_int_equal(result(5), -ESTALE);
 	path.gen++;
 	applied_reset(&path.stream->applied);
-	receive(VF_FLUSH, 1, id + 4, 0);
+	receive(FRAME_FLUSH, 1, id + 4, 0);
 	assert_int_equal(result(1), -ESTALE);
 	assert_true(!on_disk(file, 0, 1) && id_on_disk == id);
 }
@@ -406,9 +411,9 @@ static void without_space_the_pair_goes_on(void **state)
 	end(op);
 }
 
-static bool starts_with(enum vc_standing standing, uint64_t base, uint64_t *from, uint64_t *to)
+static bool starts_with(enum core_standing standing, uint64_t base, uint64_t *from, uint64_t *to)
 {
-	const struct vc_durable durable = {.standing = standing, .map_base = base};
+	const struct core_durable durable = {.standing = standing, .map_base = base};
 	struct vt_fail fail = {0};
 	struct changes *again;
 	struct data_path other = {.store = path.store};
@@ -417,7 +422,7 @@ static bool starts_with(enum vc_standing standing, uint64_t base, uint64_t *from
 	changes_attach(&other, again);
 	*from = *to = 0;
 	if (rc == 0)
-		vs_map_next(other.changes->map, file->ino, 0, from, to);
+		store_map_next(other.changes->map, file->ino, 0, from, to);
 	assert_true(rc < 0 || activity_log_note(&other) == (activity_id_of(SINCE + 1) | 3));
 	changes_free(&other);
 	return rc == 0;
@@ -430,19 +435,20 @@ static void after_a_crash_the_log_is_the_map(void **state)
 	begin_era();
 	struct path_op *op = write_at(5 * REGION);
 	until_written();
-	assert_true(starts_with(VC_PAIRED, SINCE + 1, &from, &to));
+	assert_true(starts_with(CORE_PAIRED, SINCE + 1, &from, &to));
 	assert_true(from == 5 * REGION && to == 6 * REGION);
-	assert_true(starts_with(VC_OUTDATED, SINCE + 1, &from, &to));
-	assert_false(starts_with(VC_PAIRED, SINCE, &from, &to));
+	assert_true(starts_with(CORE_OUTDATED, SINCE + 1, &from, &to));
+	assert_false(starts_with(CORE_PAIRED, SINCE, &from, &to));
 	assert_false(
-	    starts_with(VC_SOLO, SINCE + 1, &from, &to)); /* what it wrote alone is elsewhere */
+	    starts_with(CORE_SOLO, SINCE + 1, &from, &to)); /* what it wrote alone is elsewhere */
 	end(op);
 }
 
 static bool map_names(uint64_t start_at)
 {
 	uint64_t from, to;
-	return vs_map_next(path.changes->map, file->ino, start_at, &from, &to) && from == start_at;
+	return store_map_next(path.changes->map, file->ino, start_at, &from, &to) &&
+	       from == start_at;
 }
 
 /* The peer says: its log's id, and whether its map was made from the log. */
@@ -453,19 +459,19 @@ static void a_resync_adds_the_log_if_a_map_needs_it(void **state)
 	begin_era();
 	struct path_op *op = write_at(5 * REGION);
 	until_written();
-	assert_true(activity_log_note(&path) == (id | VF_ASKS_NAMED));
-	activity_log_exchange(&path, id | VF_ASKS_NAMED);
-	activity_log_exchange(&path, VF_ASKS_NAMED); /* an older release, or no log */
+	assert_true(activity_log_note(&path) == (id | FRAME_ASKS_NAMED));
+	activity_log_exchange(&path, id | FRAME_ASKS_NAMED);
+	activity_log_exchange(&path, FRAME_ASKS_NAMED); /* an older release, or no log */
 	assert_false(map_names(5 * REGION));
-	activity_log_exchange(&path, id | VF_ASKS_NAMED | VF_FROM_LOG);
+	activity_log_exchange(&path, id | FRAME_ASKS_NAMED | FRAME_FROM_LOG);
 	assert_true(map_names(5 * REGION));
 	assert_false(map_names(7 * REGION));
-	activity_log_exchange(&path, (id + 4) | VF_ASKS_NAMED | VF_FROM_LOG);
+	activity_log_exchange(&path, (id + 4) | FRAME_ASKS_NAMED | FRAME_FROM_LOG);
 	assert_true(map_names(7 * REGION));
 	changes_begin(&path, SINCE + 2); /* with a host that keeps none */
-	assert_true(activity_log_note(&path) == VF_ASKS_NAMED);
-	vs_map_take_log(path.changes->map);
-	assert_true(activity_log_note(&path) == (VF_ASKS_NAMED | VF_FROM_LOG));
+	assert_true(activity_log_note(&path) == FRAME_ASKS_NAMED);
+	store_map_take_log(path.changes->map);
+	assert_true(activity_log_note(&path) == (FRAME_ASKS_NAMED | FRAME_FROM_LOG));
 	activity_log_exchange(&path, 0);
 	assert_true(map_names(7 * REGION));
 	end(op);

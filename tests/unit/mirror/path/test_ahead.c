@@ -10,14 +10,14 @@
 
 static void told_when_done_here(void **state)
 {
-	unsigned before = vp_free_count(path.pool);
+	unsigned before = pool_free_count(path.pool);
 	struct path_ahead ahead;
 	(void)state;
 	guest_write(0, 'a');
 	guest_write(1, 'b');
 	settle();
 	assert_int_equal(answers, 2);
-	assert_int_equal(vp_free_count(path.pool), before); /* no large buffer is held */
+	assert_int_equal(pool_free_count(path.pool), before); /* no large buffer is held */
 	path_get_lag(&path, &ahead);
 	assert_int_equal(ahead.writes, 2);
 	assert_int_equal(ahead.bytes, 2 * (SIZE + 16));
@@ -37,7 +37,7 @@ static void in_mode_flush_only_writes_of_disks_are_told(void **state)
 	(void)state;
 	path_set_ahead(&path, VT_FLUSH);
 	write_to(true, 0, 'a');
-	path_guest_submit(guest(VF_FLUSH));
+	path_guest_submit(guest(FRAME_FLUSH));
 	write_to(false, 1, 'n');
 	settle();
 	assert_int_equal(answers, 1);
@@ -51,7 +51,7 @@ static void in_mode_flush_only_writes_of_disks_are_told(void **state)
 
 static void a_flush_does_not_cover_what_the_peer_refused(void **state)
 {
-	struct path_op *hole = guest(VF_ZERO);
+	struct path_op *hole = guest(FRAME_ZERO);
 	uint8_t acks[24];
 	struct vt_wbuf w;
 	(void)state;
@@ -60,7 +60,7 @@ static void a_flush_does_not_cover_what_the_peer_refused(void **state)
 	hole->length = SIZE;
 	hole->zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
 	path_guest_submit(hole);
-	path_guest_submit(guest(VF_FLUSH));
+	path_guest_submit(guest(FRAME_FLUSH));
 	settle();
 	vt_wbuf_init(&w, acks, sizeof acks);
 	vt_put_u64(&w, 1);
@@ -127,13 +127,15 @@ static bool late(void)
 /* What lies behind a burst on a slow link, also what the guest waits for. */
 static void late_from_its_turn_on(void **state)
 {
-	const struct mo_op mode = {.kind = MO_SETATTR, .flags = MO_SET_MODE, .mode = 0600};
+	const struct metaop_op mode = {.kind = METAOP_SETATTR,
+				       .flags = METAOP_SET_MODE,
+				       .mode = 0600};
 	(void)state;
 	guest_write(0, 't');
 	guest_write(1, 'u');
 	settle();
 	stream_note(&path, file, &mode);
-	assert_int_equal(path.stream->window[3]->frame, VF_META);
+	assert_int_equal(path.stream->window[3]->frame, FRAME_META);
 	path.connected = true;
 	wait_long(1);
 	confirm(1);
@@ -150,11 +152,11 @@ static void flush_is_durable_here(void **state)
 	(void)state;
 	guest_write(0, 'f');
 	settle();
-	path_guest_submit(guest(VF_FLUSH));
+	path_guest_submit(guest(FRAME_FLUSH));
 	settle();
 	assert_int_equal(answers, 2);
 	assert_int_equal(path.stream->window[2]->frame,
-			 VF_FLUSH); /* in its place among the writes */
+			 FRAME_FLUSH); /* in its place among the writes */
 	confirm(1);
 	path_get_lag(&path, &ahead);
 	assert_int_equal(ahead.writes, 1); /* it is not durable there */
@@ -181,7 +183,7 @@ static void full_disks_wait(void **state)
 /* An image that grows has its new clusters zeroed first. */
 static void zeroes_too(void **state)
 {
-	struct path_op *op = guest(VF_ZERO);
+	struct path_op *op = guest(FRAME_ZERO);
 	(void)state;
 	op->length = SIZE;
 	front_request_of(op)->reply = REPLY_ERR;
@@ -218,7 +220,7 @@ static void ends_with_its_stream(void **state)
 	data_path_turn_stream(&path);
 	path.role = STREAM_SOURCE;
 	path.resumable = true;
-	vs_set_id(file, 7);
+	store_set_id(file, 7);
 	guest_write(0, 'k');
 	settle();
 	assert_int_equal(answers, 0);
@@ -330,19 +332,19 @@ static int target(void **state)
 	path.connected = false;
 	path.policy = PATH_READONLY;
 	path.stream->ack_count = 0;
-	vs_set_id(file, 7);
+	store_set_id(file, 7);
 	return 0;
 }
 
 static void receive(uint64_t seq, unsigned block, uint8_t fill)
 {
-	struct vf_header h = {.type = VF_WRITE,
-			      .flags = VF_ACKED_EARLY,
-			      .seq = seq,
-			      .file = 7,
-			      .offset = (uint64_t)block * SIZE,
-			      .length = SIZE};
-	struct vp_buf *buf = vp_get(path.pool, false);
+	struct frame_header h = {.type = FRAME_WRITE,
+				 .flags = FRAME_ACKED_EARLY,
+				 .seq = seq,
+				 .file = 7,
+				 .offset = (uint64_t)block * SIZE,
+				 .length = SIZE};
+	struct pool_buf *buf = pool_get(path.pool, false);
 	buf->data = buf->mem;
 	memset(buf->data, fill, SIZE);
 	stream_apply_frame(&path, &h, buf);
@@ -395,7 +397,7 @@ static void does_what_it_has_received(void **state)
  * be all that is left of them. */
 static void flushes_what_it_has_received(void **state)
 {
-	const struct vf_header flush = {.type = VF_FLUSH, .seq = 2, .file = 7};
+	const struct frame_header flush = {.type = FRAME_FLUSH, .seq = 2, .file = 7};
 	(void)state;
 	receive(1, 0, 'v');
 	stream_apply_frame(&path, &flush, NULL);
@@ -403,14 +405,14 @@ static void flushes_what_it_has_received(void **state)
 	data_path_end_stream(&path);
 	run_until(&path.apply_count, 0);
 	assert_int_equal(byte_at(0), 'v');
-	assert_null(vs_dirty_first(path.store, false));
+	assert_null(store_dirty_first(path.store, false));
 }
 
 static struct path_op *failing(void)
 {
 	struct path_op *op = path_op_get(&path);
 	int32_t ignored;
-	op->frame = VF_WRITE;
+	op->frame = FRAME_WRITE;
 	op->seq = 1;
 	path_transition(op, WRITE_AHEAD_HEARD);
 	path_transition(op, WRITE_OWED_HERE);

@@ -14,16 +14,16 @@ static void name(struct side *s, const char *file, uint64_t grain, uint64_t coun
 {
 	struct stat st;
 	assert_int_equal(stat(name_of(s, file), &st), 0);
-	uint64_t end = count ? (grain + count) * GRAIN : VS_MAP_TO_END;
-	vs_map_add_unsure(s->path.changes->map, st.st_ino, grain * GRAIN, end);
+	uint64_t end = count ? (grain + count) * GRAIN : STORE_MAP_TO_END;
+	store_map_add_unsure(s->path.changes->map, st.st_ino, grain * GRAIN, end);
 }
 
 static void new_maps(void)
 {
 	for (unsigned i = 0; i < 2; i++) {
 		struct side *s = i ? &b : &a;
-		vs_map_free(s->path.changes->map);
-		s->path.changes->map = vs_map_new(1, 1, 200);
+		store_map_free(s->path.changes->map);
+		s->path.changes->map = store_map_new(1, 1, 200);
 		assert_non_null(s->path.changes->map);
 		s->on_frame = NULL;
 	}
@@ -69,8 +69,8 @@ static void only_what_is_named(void **state)
 	assert_int_equal(b.hashed, 4);
 	assert_true(a.path.resync->total_bytes == 4 * GRAIN);
 	assert_true(a.path.resync->sent_bytes == 3 * GRAIN);
-	vs_map_free(a.path.changes->map);
-	a.path.changes->map = vs_map_new(1, 1, 200);
+	store_map_free(a.path.changes->map);
+	a.path.changes->map = store_map_new(1, 1, 200);
 	resync(true);
 	assert_int_equal(b.hashed, 0);
 	assert_true(a.path.resync->total_bytes == 0);
@@ -84,7 +84,7 @@ static void what_is_certain(void **state)
 	(void)state;
 	fill(&a, "disk", 3, 1, 'x');
 	assert_int_equal(stat(name_of(&a, "disk"), &st), 0);
-	vs_map_add(a.path.changes->map, st.st_ino, 3 * GRAIN, 5 * GRAIN);
+	store_map_add(a.path.changes->map, st.st_ino, 3 * GRAIN, 5 * GRAIN);
 	name(&a, "other", 1, 1);
 	resync(true);
 	assert_int_equal(at(&b, "disk", 3), 'x');
@@ -199,7 +199,7 @@ static void cut_and_grown(void **state)
 static void every_file(void **state)
 {
 	(void)state;
-	vs_map_all(a.path.changes->map);
+	store_map_all(a.path.changes->map);
 	resync(true);
 	all_compared();
 	assert_int_equal(b.hashed, DISK_GRAINS + 2);
@@ -208,7 +208,7 @@ static void every_file(void **state)
 static void every_file_of_the_target(void **state)
 {
 	(void)state;
-	vs_map_all(b.path.changes->map);
+	store_map_all(b.path.changes->map);
 	resync(true);
 	all_compared();
 }
@@ -216,7 +216,7 @@ static void every_file_of_the_target(void **state)
 static void target_without_a_map(void **state)
 {
 	(void)state;
-	vs_map_free(b.path.changes->map);
+	store_map_free(b.path.changes->map);
 	b.path.changes->map = NULL;
 	resync(true);
 	all_compared();
@@ -225,15 +225,15 @@ static void target_without_a_map(void **state)
 static void source_without_a_map(void **state)
 {
 	(void)state;
-	vs_map_free(a.path.changes->map);
+	store_map_free(a.path.changes->map);
 	a.path.changes->map = NULL;
 	resync(true);
 	all_compared();
 }
 
-static void is_older(struct vf_header *h)
+static void is_older(struct frame_header *h)
 {
-	if (h->type == VF_TREE_END)
+	if (h->type == FRAME_TREE_END)
 		h->offset = 0;
 }
 
@@ -246,15 +246,15 @@ static void target_of_an_older_release(void **state)
 	assert_true(a.path.resync->total_bytes == (DISK_GRAINS + 2) * GRAIN);
 }
 
-static void is_cut(struct vf_header *h)
+static void is_cut(struct frame_header *h)
 {
-	if (h->type == VF_DIRTY)
+	if (h->type == FRAME_DIRTY)
 		h->length--;
 }
 
-static void is_not_the_end(struct vf_header *h)
+static void is_not_the_end(struct frame_header *h)
 {
-	if (h->type == VF_DIRTY)
+	if (h->type == FRAME_DIRTY)
 		h->flags = 0;
 }
 
@@ -272,9 +272,9 @@ static void malformed_names(void **state)
 	assert_int_equal(at(&b, "disk", 60), '?');
 }
 
-static void tree_is_cut(struct vf_header *h)
+static void tree_is_cut(struct frame_header *h)
 {
-	if (h->type == VF_TREE)
+	if (h->type == FRAME_TREE)
 		h->length -= 3;
 }
 
@@ -295,8 +295,8 @@ static void name_spots(uint64_t count)
 {
 	for (unsigned i = 0; i < 2; i++) {
 		struct side *s = i ? &b : &a;
-		vs_map_free(s->path.changes->map);
-		s->path.changes->map = vs_map_new(1, 1, (uint32_t)(count / 32) + 20);
+		store_map_free(s->path.changes->map);
+		s->path.changes->map = store_map_new(1, 1, (uint32_t)(count / 32) + 20);
 	}
 	assert_int_equal(truncate(name_of(&a, "other"), (off_t)(2 * count * GRAIN)), 0);
 	for (uint64_t i = 0; i < count; i++)
@@ -311,7 +311,7 @@ static void many_ranges(void **state)
 	resync(true);
 	only_named();
 	assert_int_equal(b.hashed, 1);
-	name_spots(VS_MAP_RECORDS + 100);
+	name_spots(STORE_MAP_RECORDS + 100);
 	resync(true);
 	only_named();
 	assert_int_equal(b.hashed, 16); /* both grains of data, in one question */
@@ -331,8 +331,8 @@ static void names_of_the_target_stay(void **state)
 	STEPS_UNTIL(a.path.resync->total_bytes > 0);
 	break_link();
 	resync_limit(&a.path, 0);
-	vs_map_free(b.path.changes->map);
-	b.path.changes->map = vs_map_new(1, 1, 200);
+	store_map_free(b.path.changes->map);
+	b.path.changes->map = store_map_new(1, 1, 200);
 	resync(true);
 	assert_int_equal(at(&b, "here", 0), 'h');
 	assert_int_equal(at(&b, "disk", 7), 'd');
@@ -354,16 +354,16 @@ static void nothing_was_compared(void **state)
 /* Guests' writes have all buffers until the target answers them, which it does after its names. */
 static void without_buffers(void **state)
 {
-	struct vp_buf *taken[16];
+	struct pool_buf *taken[16];
 	unsigned n = 0;
 	(void)state;
-	while ((taken[n] = vp_get(a.end->pool, false)))
+	while ((taken[n] = pool_get(a.end->pool, false)))
 		n++;
 	name(&b, "disk", 7, 1);
 	start(true);
 	STEPS_UNTIL(a.path.resync->total_bytes > 0);
 	while (n > 0)
-		vp_put(taken[--n]);
+		pool_put(taken[--n]);
 	STEPS_UNTIL(a.synced);
 	only_named();
 	end_streams();

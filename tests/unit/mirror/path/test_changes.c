@@ -9,11 +9,11 @@
 #include "mirror/store/mapfile.h"
 #include "mirror/store/placed.h"
 
-static bool named(const struct vs_inode *inode, uint64_t from, uint64_t to)
+static bool named(const struct store_inode *inode, uint64_t from, uint64_t to)
 {
 	uint64_t start_at, end_at = from;
 	while (path.changes->map && end_at < to) {
-		if (!vs_map_next(path.changes->map, inode->ino, end_at, &start_at, &end_at) ||
+		if (!store_map_next(path.changes->map, inode->ino, end_at, &start_at, &end_at) ||
 		    start_at > from)
 			return false;
 		from = end_at;
@@ -21,26 +21,26 @@ static bool named(const struct vs_inode *inode, uint64_t from, uint64_t to)
 	return path.changes->map != NULL;
 }
 
-static bool names_anything(const struct vs_inode *inode)
+static bool names_anything(const struct store_inode *inode)
 {
 	uint64_t from, to;
-	return vs_map_next(path.changes->map, inode->ino, 0, &from, &to);
+	return store_map_next(path.changes->map, inode->ino, 0, &from, &to);
 }
 
 /* Is it so on the disk, for who reads it now? */
 static bool on_disk(uint64_t from, uint64_t to)
 {
 	struct vt_fail fail = {0};
-	struct vs_map *map, *was = path.changes->map;
+	struct store_map *map, *was = path.changes->map;
 	uint64_t place;
 	int fd;
-	assert_int_equal(vs_place_of(data, &place), 0);
-	if (vs_map_open(&map, &fd, meta, place, &fail) < 0)
+	assert_int_equal(store_place_of(data, &place), 0);
+	if (store_map_open(&map, &fd, meta, place, &fail) < 0)
 		return false;
 	path.changes->map = map;
-	bool yes = vs_map_covers(map, SINCE) && named(file, from, to);
+	bool yes = store_map_covers(map, SINCE) && named(file, from, to);
 	path.changes->map = was;
-	vs_map_free(map);
+	store_map_free(map);
 	close(fd);
 	return yes;
 }
@@ -48,7 +48,7 @@ static bool on_disk(uint64_t from, uint64_t to)
 static void alone_a_write_waits_for_its_name(void **state)
 {
 	(void)state;
-	struct path_op *op = new_op(VF_WRITE, file, 65536, 4096);
+	struct path_op *op = new_op(FRAME_WRITE, file, 65536, 4096);
 	path_guest_submit(op);
 	assert_int_equal(started, 0);
 	assert_false(on_disk(65536, 69632));
@@ -56,7 +56,7 @@ static void alone_a_write_waits_for_its_name(void **state)
 	assert_int_equal(started, 1);
 	assert_true(on_disk(65536, 69632));
 	end(op);
-	op = new_op(VF_WRITE, file, 8192, 4096); /* what surrounds it is named as well */
+	op = new_op(FRAME_WRITE, file, 8192, 4096); /* what surrounds it is named as well */
 	path_guest_submit(op);
 	assert_int_equal(started, 2);
 	end(op);
@@ -65,25 +65,28 @@ static void alone_a_write_waits_for_its_name(void **state)
 static void what_gets_a_name_is_named_as_a_whole(void **state)
 {
 	(void)state;
-	struct path_op *op = new_meta((struct mo_op){.kind = MO_LINK, .name = "other"}, file);
+	struct path_op *op =
+	    new_meta((struct metaop_op){.kind = METAOP_LINK, .name = "other"}, file);
 	path_guest_submit(op);
 	assert_int_equal(started, 0);
 	until_written();
-	assert_true(on_disk(0, VS_MAP_TO_END));
+	assert_true(on_disk(0, STORE_MAP_TO_END));
 	end(op);
-	struct vs_inode *second = make("second", S_IFREG | 0600);
-	op = new_meta((struct mo_op){.kind = MO_RENAME, .name = "second", .name2 = "third"}, NULL);
+	struct store_inode *second = make("second", S_IFREG | 0600);
+	op = new_meta((struct metaop_op){.kind = METAOP_RENAME, .name = "second", .name2 = "third"},
+		      NULL);
 	path_guest_submit(op);
-	assert_true(named(second, 0, VS_MAP_TO_END));
+	assert_true(named(second, 0, STORE_MAP_TO_END));
 	until_written();
 	end(op);
-	vs_unref(second);
+	store_unref(second);
 }
 
 static struct path_op *create(const char *name)
 {
 	struct path_op *op =
-	    new_meta((struct mo_op){.kind = MO_CREATE, .name = name, .mode = S_IFREG}, NULL);
+	    new_meta((struct metaop_op){.kind = METAOP_CREATE, .name = name, .mode = S_IFREG},
+		     NULL);
 	path_guest_submit(op);
 	op->made = make(name, S_IFREG | 0600);
 	path_release_range(op);
@@ -99,7 +102,7 @@ static void new_files_are_answered_when_named(void **state)
 	struct path_op *first = create("first"), *second = create("second");
 	assert_int_equal(started, 2);
 	assert_true(changes_due(first) && changes_due(second));
-	assert_true(named(first->made, 0, VS_MAP_TO_END));
+	assert_true(named(first->made, 0, STORE_MAP_TO_END));
 	until_written();
 	assert_false(changes_due(first) || changes_due(second));
 	end(first);
@@ -109,21 +112,22 @@ static void new_files_are_answered_when_named(void **state)
 static void a_directory_takes_every_file_along(void **state)
 {
 	(void)state;
-	struct vs_inode *dir = make("dir", S_IFDIR | 0700);
+	struct store_inode *dir = make("dir", S_IFDIR | 0700);
 	struct path_op *op =
-	    new_meta((struct mo_op){.kind = MO_RENAME, .name = "dir", .name2 = "moved"}, NULL);
+	    new_meta((struct metaop_op){.kind = METAOP_RENAME, .name = "dir", .name2 = "moved"},
+		     NULL);
 	path_guest_submit(op);
-	assert_true(named(file, 0, VS_MAP_TO_END));
+	assert_true(named(file, 0, STORE_MAP_TO_END));
 	until_written();
 	end(op);
-	vs_unref(dir);
+	store_unref(dir);
 }
 
 /* A new file may be there after a power cut without having been named: whatever it gets is. */
 static void a_file_that_grows_is_named_from_its_end(void **state)
 {
 	(void)state;
-	struct path_op *op = new_op(VF_WRITE, file, 1 << 20, 4096);
+	struct path_op *op = new_op(FRAME_WRITE, file, 1 << 20, 4096);
 	path_guest_submit(op);
 	assert_true(named(file, 0, (1 << 20) + 4096));
 	until_written();
@@ -134,19 +138,21 @@ static void a_file_that_grows_is_named_from_its_end(void **state)
 static void a_file_that_was_cut_grows_from_its_new_end(void **state)
 {
 	char name[sizeof data + 8];
-	struct vs_inode *made;
-	const struct mo_op cut = {.kind = MO_SETATTR, .flags = MO_SET_SIZE, .size = 1 << 20};
+	struct store_inode *made;
+	const struct metaop_op cut = {.kind = METAOP_SETATTR,
+				      .flags = METAOP_SET_SIZE,
+				      .size = 1 << 20};
 	(void)state;
 	snprintf(name, sizeof name, "%s/disk", data);
 	assert_int_equal(truncate(name, 8 << 20), 0);
-	struct path_op *op = new_op(VF_WRITE, file, 6 << 20, 4096);
+	struct path_op *op = new_op(FRAME_WRITE, file, 6 << 20, 4096);
 	path_guest_submit(op);
 	assert_true(named(file, 6 << 20, (6 << 20) + 4096));
 	assert_false(named(file, 3 << 20, 4 << 20));
 	until_written();
 	end(op);
-	assert_int_equal(vs_exec(path.store, &cut, NULL, NULL, file, &made), 0);
-	op = new_op(VF_WRITE, file, 4 << 20, 4096);
+	assert_int_equal(store_exec(path.store, &cut, NULL, NULL, file, &made), 0);
+	op = new_op(FRAME_WRITE, file, 4 << 20, 4096);
 	path_guest_submit(op);
 	assert_true(named(file, 1 << 20, (4 << 20) + 4096));
 	assert_false(named(file, 0, 4096));
@@ -160,11 +166,12 @@ static void what_is_cut_off_is_named(void **state)
 	(void)state;
 	snprintf(name, sizeof name, "%s/disk", data);
 	assert_int_equal(truncate(name, 8 << 20), 0);
-	struct path_op *op =
-	    new_meta((struct mo_op){.kind = MO_SETATTR, .flags = MO_SET_SIZE, .size = 1 << 20},
-		     file);
+	struct path_op *op = new_meta((struct metaop_op){.kind = METAOP_SETATTR,
+							 .flags = METAOP_SET_SIZE,
+							 .size = 1 << 20},
+				      file);
 	path_guest_submit(op);
-	assert_true(named(file, 1 << 20, VS_MAP_TO_END));
+	assert_true(named(file, 1 << 20, STORE_MAP_TO_END));
 	assert_false(named(file, 0, 4096));
 	until_written();
 	end(op);
@@ -175,7 +182,7 @@ static bool ends_named(int local_res, int peer_res)
 {
 	changes_begin(&path, SINCE);
 	path.policy = PATH_PAIR;
-	struct path_op *op = new_op(VF_WRITE, file, 0, 4096);
+	struct path_op *op = new_op(FRAME_WRITE, file, 0, 4096);
 	assert_true(changes_before(op));
 	op->life.local = LOCAL_DONE;
 	op->life.peer = peer_res != 1 ? PEER_CONFIRMED : PEER_SENT;
@@ -205,7 +212,7 @@ static void going_alone_names_what_is_under_way(void **state)
 	path.policy = PATH_PAIR;
 	path.role = STREAM_SOURCE;
 	path.resumable = true;
-	struct path_op *op = new_op(VF_WRITE, file, 0, 4096);
+	struct path_op *op = new_op(FRAME_WRITE, file, 0, 4096);
 	path_guest_submit(op);
 	assert_int_equal(started, 1);
 	changes_persist_in_flight(&path, is_done, &done);
@@ -220,7 +227,7 @@ static void going_alone_names_what_is_under_way(void **state)
 static void the_target_names_what_failed(void **state)
 {
 	(void)state;
-	struct path_op *op = new_op(VF_WRITE, file, 0, 4096);
+	struct path_op *op = new_op(FRAME_WRITE, file, 0, 4096);
 	changes_differ(&path, op->inode, op->offset, op->length);
 	assert_true(named(file, 0, 4096));
 	end(op);
@@ -230,19 +237,19 @@ static void the_target_names_what_failed(void **state)
 static void a_map_that_cannot_be_written_is_given_up(void **state)
 {
 	(void)state;
-	struct path_op *op = new_op(VF_WRITE, file, 0, 4096);
+	struct path_op *op = new_op(FRAME_WRITE, file, 0, 4096);
 	path_guest_submit(op);
 	until_written();
 	assert_true(on_disk(0, 4096));
 	end(op);
 	/* The next block lies behind the largest file that is allowed now; a log is shorter. */
 	for (uint64_t i = 1; i < 4000; i++)
-		vs_map_add(path.changes->map, file->ino, i << 22, (i << 22) + 1);
+		store_map_add(path.changes->map, file->ino, i << 22, (i << 22) + 1);
 	changes_write(&path);
 	until_written();
 	signal(SIGXFSZ, SIG_IGN);
 	assert_int_equal(setrlimit(RLIMIT_FSIZE, &(struct rlimit){100000, RLIM_INFINITY}), 0);
-	op = new_op(VF_WRITE, file, 1ull << 40, 4096);
+	op = new_op(FRAME_WRITE, file, 1ull << 40, 4096);
 	path_guest_submit(op);
 	until_written();
 	assert_int_equal(setrlimit(RLIMIT_FSIZE, &(struct rlimit){RLIM_INFINITY, RLIM_INFINITY}),
@@ -273,18 +280,19 @@ static void a_file_put_there_meanwhile_is_named(void **state)
 	assert_int_equal(system(command), 0);
 	assert_int_equal(changes_open(&changes, meta, data, &since, &fail), 0);
 	changes_attach(&path, changes);
-	struct vs_inode *stranger;
+	struct store_inode *stranger;
 	struct stat st;
-	assert_int_equal(vs_lookup(path.store, vs_root(path.store), "disk", &stranger, &st), 0);
-	assert_true(named(stranger, 0, VS_MAP_TO_END));
-	vs_unref(stranger);
+	assert_int_equal(store_lookup(path.store, store_root(path.store), "disk", &stranger, &st),
+			 0);
+	assert_true(named(stranger, 0, STORE_MAP_TO_END));
+	store_unref(stranger);
 }
 
 /* What was asked for at the end of a solo era does not make a file for the pair that follows. */
 static void a_pair_has_no_file(void **state)
 {
 	(void)state;
-	struct path_op *op = new_op(VF_WRITE, file, 0, 4096);
+	struct path_op *op = new_op(FRAME_WRITE, file, 0, 4096);
 	path_guest_submit(op);
 	changes_write(&path);
 	assert_true(changes_writing(&path));
@@ -294,7 +302,7 @@ static void a_pair_has_no_file(void **state)
 	path.resumable = true;
 	until_written();
 	assert_true(changes_kept(&path));
-	assert_int_equal(vs_map_stored_to(path.changes->map), 0);
+	assert_int_equal(store_map_stored_to(path.changes->map), 0);
 	path.role = STREAM_NONE;
 	end(op);
 }

@@ -13,7 +13,7 @@ static void write_with_a_sure_guess(void)
 
 static void guest_flush(void)
 {
-	path_guest_submit(guest(VF_FLUSH));
+	path_guest_submit(guest(FRAME_FLUSH));
 	settle();
 }
 
@@ -23,7 +23,7 @@ static int guessed(void **state)
 	source(state);
 	path_set_ahead(&path, VT_SYNC);
 	write_with_a_sure_guess();
-	assert_int_equal(stream_sent_op(&path, EARLY_SEQ)->frame, VF_FLUSH);
+	assert_int_equal(stream_sent_op(&path, EARLY_SEQ)->frame, FRAME_FLUSH);
 	assert_int_equal(answers, 0);
 	confirm(WRITE_SEQ);
 	assert_int_equal(answers, 1);
@@ -55,7 +55,7 @@ static void joins_one_that_is_done_and_flushes_here(void **state)
 {
 	(void)state;
 	confirm(EARLY_SEQ);
-	path_guest_submit(guest(VF_FLUSH));
+	path_guest_submit(guest(FRAME_FLUSH));
 	assert_int_equal(file->syncing, 1);
 	assert_int_equal(answers, 1);
 	settle();
@@ -103,7 +103,7 @@ static void an_error_holds_the_next_flush(void **state)
 {
 	(void)state;
 	acknowledge(EARLY_SEQ, -EIO);
-	path_guest_submit(guest(VF_FLUSH));
+	path_guest_submit(guest(FRAME_FLUSH));
 	assert_int_equal(path.oldest_op->life.local, LOCAL_WAITING);
 	assert_true(path.broken);
 }

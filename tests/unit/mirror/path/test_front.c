@@ -38,7 +38,7 @@ static void ignore_error(void *ctx, int error, const char *text)
 static void mounts_where_sigchld_was_ignored(void **state)
 {
 	char top[] = "/tmp/vmtwin-front.XXXXXX", data[64], mnt[64], type[64];
-	struct vr_ring *ring;
+	struct ring *ring;
 	struct data_path *path = NULL;
 	struct vt_fail fail = {0};
 	(void)state;
@@ -52,8 +52,8 @@ static void mounts_where_sigchld_was_ignored(void **state)
 	assert_int_equal(mount("none", top, "tmpfs", 0, NULL), 0);
 	assert_int_equal(mkdir(data, 0700), 0);
 	assert_int_equal(mkdir(mnt, 0700), 0);
-	assert_int_equal(vr_open(&ring, 64), 0);
-	struct vp_pool *pool = vp_create(64);
+	assert_int_equal(ring_open(&ring, 64), 0);
+	struct pool *pool = pool_create(64);
 	struct data_path_config config = {.unit = "front", .data_dir = data, .mount_dir = mnt};
 	struct path_events events = {.resync_done = ignore,
 				     .stream_broken = ignore_text,
@@ -74,8 +74,8 @@ static void mounts_where_sigchld_was_ignored(void **state)
 	assert_int_equal(waitpid(pid, &status, 0), pid);
 	assert_int_equal(WEXITSTATUS(status), 7);
 	data_path_close(path);
-	vp_destroy(pool);
-	vr_close(ring);
+	pool_destroy(pool);
+	ring_close(ring);
 	assert_int_equal(umount2(top, MNT_DETACH), 0);
 	rmdir(top);
 }

@@ -31,14 +31,14 @@ int fuse_reply_write(fuse_req_t req, size_t count)
 /* ---- the guest ---- */
 
 static struct fuse_file_info direct = {.fh = FH_QEMU, .flags = O_DIRECT};
-static struct vs_inode *disk, *other;
+static struct store_inode *disk, *other;
 
-static fuse_ino_t ino(const struct vs_inode *inode)
+static fuse_ino_t ino(const struct store_inode *inode)
 {
 	return (fuse_ino_t)(uintptr_t)inode;
 }
 
-static void writes(struct vs_inode *inode, uint64_t grain, struct fuse_file_info fi)
+static void writes(struct store_inode *inode, uint64_t grain, struct fuse_file_info fi)
 {
 	ops.write(NULL, ino(inode), (char *)front.current->mem, GRAIN, (off_t)(grain * GRAIN), &fi);
 }
@@ -55,7 +55,7 @@ static int begin(void **state)
 	(void)state;
 	a.path.front = &front;
 	front.path = &a.path;
-	front.current = vp_get(a.path.pool, false);
+	front.current = pool_get(a.path.pool, false);
 	assert_non_null(front.current);
 	memset(front.current->mem, 'x', GRAIN);
 	front_change_ops(&ops);
@@ -64,16 +64,16 @@ static int begin(void **state)
 	fill(&a, "other", 0, 8, 'o');
 	resync(false);
 	succeeded = handed_back = 0;
-	return vs_lookup(a.path.store, vs_root(a.path.store), "disk", &disk, &st) < 0 ||
-	       vs_lookup(a.path.store, vs_root(a.path.store), "other", &other, &st) < 0;
+	return store_lookup(a.path.store, store_root(a.path.store), "disk", &disk, &st) < 0 ||
+	       store_lookup(a.path.store, store_root(a.path.store), "other", &other, &st) < 0;
 }
 
 static int end(void **state)
 {
 	(void)state;
-	vp_put(front.current);
-	vs_unref(disk);
-	vs_unref(other);
+	pool_put(front.current);
+	store_unref(disk);
+	store_unref(other);
 	return 0;
 }
 
@@ -137,8 +137,8 @@ static void what_is_written_here_reaches_the_peer(void **state)
 	assert_int_equal(handed_back, 0);
 	STEPS_UNTIL(handed_back == 1);
 	assert_int_equal(at(&a, "disk", 3), 'x');
-	a.path.changes->map = vs_map_new(1, 1, 200);
-	b.path.changes->map = vs_map_new(1, 1, 200);
+	a.path.changes->map = store_map_new(1, 1, 200);
+	b.path.changes->map = store_map_new(1, 1, 200);
 	a.path.changes->turn++;
 	goes_on_alone();
 	resync(true);

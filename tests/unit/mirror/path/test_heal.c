@@ -4,7 +4,7 @@
 
 #include "mirror/path/heal/heal.h"
 
-static struct vs_inode *disk[2];
+static struct store_inode *disk[2];
 static int got; /* the first byte, or the error; 0: the read has not ended */
 
 static void begin(const struct side *sick)
@@ -15,13 +15,13 @@ static void begin(const struct side *sick)
 	STEPS_UNTIL(a.synced);
 	a.path.policy = PATH_PAIR;
 	for (int i = 0; i < 2; i++) {
-		struct vs_store *store = (i ? &b : &a)->path.store;
-		assert_int_equal(vs_lookup(store, vs_root(store), "disk", &disk[i], &st), 0);
+		struct store *store = (i ? &b : &a)->path.store;
+		assert_int_equal(store_lookup(store, store_root(store), "disk", &disk[i], &st), 0);
 	}
-	struct vs_inode *bad = disk[sick == &b];
+	struct store_inode *bad = disk[sick == &b];
 	int fd = open(name_of(sick, "disk"), O_WRONLY); /* reads fail, writes do not */
-	assert_true(vs_write_fd(bad) >= 0);
-	assert_true(dup2(fd, vs_direct_align(bad) ? bad->direct_fd : vs_data_fd(bad)) >= 0);
+	assert_true(store_write_fd(bad) >= 0);
+	assert_true(dup2(fd, store_direct_align(bad) ? bad->direct_fd : store_data_fd(bad)) >= 0);
 	close(fd);
 	got = 0;
 }
@@ -30,8 +30,8 @@ static int end(void **state)
 {
 	(void)state;
 	a.on_frame = b.on_frame = NULL;
-	vs_unref(disk[0]);
-	vs_unref(disk[1]);
+	store_unref(disk[0]);
+	store_unref(disk[1]);
 	end_streams();
 	return unlink(name_of(&a, "disk")) | unlink(name_of(&b, "disk"));
 }
@@ -39,8 +39,8 @@ static int end(void **state)
 static struct path_op *block_op(struct side *s)
 {
 	struct path_op *op = path_op_get(&s->path);
-	op->inode = vs_ref(disk[s == &b]);
-	op->buf = vp_get(s->path.pool, false);
+	op->inode = store_ref(disk[s == &b]);
+	op->buf = pool_get(s->path.pool, false);
 	op->length = PATH_BLOCK;
 	return op;
 }
@@ -67,9 +67,9 @@ static struct path_op *submit(struct side *s, void (*how)(struct path_op *op))
 	return op;
 }
 
-static void write_behind_the_question(struct vf_header *h)
+static void write_behind_the_question(struct frame_header *h)
 {
-	if (h->type == VF_FETCH)
+	if (h->type == FRAME_FETCH)
 		submit(&a, write_at_once);
 }
 
@@ -117,9 +117,9 @@ static void the_target_repairs_in_order(void **state)
 	waits_for_an_earlier_write(&b);
 }
 
-static void go_alone(struct vf_header *h)
+static void go_alone(struct frame_header *h)
 {
-	if (h->type == VF_BLOCK)
+	if (h->type == FRAME_BLOCK)
 		a.path.policy = PATH_SOLO;
 }
 
@@ -147,18 +147,18 @@ static void a_resync_lends_only_what_is_current(void **state)
 	a.path.resync->source = &source;
 	a.path.phase = RESYNC_COPY;
 	assert_false(resync_target_has(&a.path, disk[0], 0)); /* everything is compared */
-	source.map = a.fileless.map = vs_map_new(0, 1, 100);
-	vs_map_add_unsure(source.map, ino, GRAIN, 3 * GRAIN);
+	source.map = a.fileless.map = store_map_new(0, 1, 100);
+	store_map_add_unsure(source.map, ino, GRAIN, 3 * GRAIN);
 	assert_true(resync_target_has(&a.path, disk[0], GRAIN - PATH_BLOCK));
 	assert_false(resync_target_has(&a.path, disk[0], GRAIN + PATH_BLOCK));
-	a.fileless.since_crash = vs_map_new(0, 0, 100);
+	a.fileless.since_crash = store_map_new(0, 0, 100);
 	changes_differ(&a.path, disk[0], 2 * GRAIN, 1);
 	assert_true(resync_target_has(&a.path, disk[0], GRAIN + PATH_BLOCK));
 	assert_false(resync_target_has(&a.path, disk[0], 2 * GRAIN));
-	vs_map_add_unsure(source.map, ino, 0, VS_MAP_TO_END); /* renamed */
+	store_map_add_unsure(source.map, ino, 0, STORE_MAP_TO_END); /* renamed */
 	assert_false(resync_target_has(&a.path, disk[0], GRAIN));
-	vs_map_free(a.fileless.since_crash);
-	vs_map_free(source.map);
+	store_map_free(a.fileless.since_crash);
+	store_map_free(source.map);
 	a.fileless.map = a.fileless.since_crash = NULL;
 	a.path.resync->source = before;
 	a.path.phase = RESYNC_NONE;

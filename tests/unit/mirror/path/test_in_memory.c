@@ -18,12 +18,12 @@
 
 static char home[] = "/tmp/vmtwin-test-memory-XXXXXX";
 static struct data_path path;
-static struct vl_conn conn;
-static struct vl_link link_up = {.up = &conn};
-static struct vs_inode *file, *none;
+static struct link_conn conn;
+static struct link link_up = {.up = &conn};
+static struct store_inode *file, *none;
 static unsigned lacking;
 
-static void ignore(struct vr_timer *t)
+static void ignore(struct ring_timer *t)
 {
 	(void)t;
 }
@@ -36,27 +36,27 @@ static void lacks(void *ctx)
 
 static int setup(void **state)
 {
-	struct mo_op op = {.kind = MO_CREATE, .mode = S_IFREG | 0600, .name = "disk"};
+	struct metaop_op op = {.kind = METAOP_CREATE, .mode = S_IFREG | 0600, .name = "disk"};
 	(void)state;
 	path.link = &link_up;
 	if (path_begin(&path, home, 8) < 0 ||
-	    vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &file) < 0)
+	    store_exec(path.store, &op, store_root(path.store), NULL, NULL, &file) < 0)
 		return -1;
 	path.pipeline->defer_timer.fire = ignore;
-	op = (struct mo_op){.kind = MO_SETATTR, .flags = MO_SET_SIZE, .size = SIZE};
-	return vs_exec(path.store, &op, NULL, NULL, file, &none);
+	op = (struct metaop_op){.kind = METAOP_SETATTR, .flags = METAOP_SET_SIZE, .size = SIZE};
+	return store_exec(path.store, &op, NULL, NULL, file, &none);
 }
 
 static int teardown(void **state)
 {
-	struct mo_op op = {.kind = MO_UNLINK, .name = "disk"};
-	struct vs_inode *gone;
+	struct metaop_op op = {.kind = METAOP_UNLINK, .name = "disk"};
+	struct store_inode *gone;
 	(void)state;
 	path.closing = true;
 	data_path_end_stream(&path);
-	vs_clean(file);
-	vs_unref(file);
-	if (vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &gone) < 0)
+	store_clean(file);
+	store_unref(file);
+	if (store_exec(path.store, &op, store_root(path.store), NULL, NULL, &gone) < 0)
 		return -1;
 	return path_end_all(&path, home);
 }
@@ -67,7 +67,7 @@ static int target(void **state)
 	(void)state;
 	data_path_start_target(&path);
 	path.connected = false;
-	vs_set_id(file, 7);
+	store_set_id(file, 7);
 	path.stream->ack_count = 0;
 	path.stream->lacks = false;
 	path.pipeline->deferred = 0;
@@ -81,8 +81,8 @@ static int target(void **state)
 
 static void receive(uint64_t seq, uint8_t fill)
 {
-	struct vf_header h = {.type = VF_WRITE, .seq = seq, .file = 7, .length = SIZE};
-	struct vp_buf *buf = vp_get(path.pool, false);
+	struct frame_header h = {.type = FRAME_WRITE, .seq = seq, .file = 7, .length = SIZE};
+	struct pool_buf *buf = pool_get(path.pool, false);
 	buf->data = buf->mem;
 	memset(buf->data, fill, SIZE);
 	stream_apply_frame(&path, &h, buf);
@@ -101,7 +101,7 @@ static void run_while(const uint32_t *count)
 {
 	for (uint64_t until = vt_boottime_ns() + 60000000000ull;
 	     *count > 0 && vt_boottime_ns() < until;)
-		assert_int_equal(vr_step(path.ring, until), 0);
+		assert_int_equal(ring_step(path.ring, until), 0);
 	assert_int_equal(*count, 0);
 }
 
@@ -169,7 +169,7 @@ static void what_is_not_owed_ends_with_its_stream(void **state)
 static struct path_op *owed(void)
 {
 	struct path_op *op = path_op_get(&path);
-	op->frame = VF_WRITE;
+	op->frame = FRAME_WRITE;
 	path_transition(op, WRITE_OWED_HERE);
 	path.owed++;
 	path.apply_count++;
@@ -191,10 +191,10 @@ static void only_what_fits(void **state)
 	receive(1, 'h');
 	assert_int_equal(path.owed, 0);
 	path.pipeline->room = true;
-	vs_set_id(file, 7);
-	struct mo_op cut = {.kind = MO_SETATTR, .flags = MO_SET_SIZE, .size = SIZE - 1};
+	store_set_id(file, 7);
+	struct metaop_op cut = {.kind = METAOP_SETATTR, .flags = METAOP_SET_SIZE, .size = SIZE - 1};
 	run_while(&path.apply_count);
-	assert_int_equal(vs_exec(path.store, &cut, NULL, NULL, file, &none), 0);
+	assert_int_equal(store_exec(path.store, &cut, NULL, NULL, file, &none), 0);
 	receive(2, 'i'); /* a longer file may be more than is allowed */
 	assert_int_equal(path.owed, 0);
 	run_while(&path.apply_count);
@@ -207,7 +207,7 @@ static void only_what_fits(void **state)
 static void failed_although_owed(void **state)
 {
 	struct path_op *op;
-	struct vf_header flush = {.type = VF_FLUSH, .seq = 3};
+	struct frame_header flush = {.type = FRAME_FLUSH, .seq = 3};
 	int32_t ignored;
 	(void)state;
 	receive(1, 'g');

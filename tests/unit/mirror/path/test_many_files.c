@@ -20,8 +20,8 @@ enum { FILES = 5000 }; /* no host makes so many in one piece of time */
 
 static char home[] = "/tmp/vmtwin-test-tree-XXXXXX";
 static struct data_path path;
-static struct vl_conn conn;
-static struct vl_link link_up = {.up = &conn};
+static struct link_conn conn;
+static struct link link_up = {.up = &conn};
 
 static int setup(void **state)
 {
@@ -38,20 +38,20 @@ static int teardown(void **state)
 	return path_end_all(&path, home);
 }
 
-static void frame(uint64_t seq, uint8_t type, const struct vt_wbuf *w, struct vp_buf *buf)
+static void frame(uint64_t seq, uint8_t type, const struct vt_wbuf *w, struct pool_buf *buf)
 {
-	struct vf_header h = {.type = type, .seq = seq, .length = w ? (uint32_t)w->len : 0};
+	struct frame_header h = {.type = type, .seq = seq, .length = w ? (uint32_t)w->len : 0};
 	stream_apply_frame(&path, &h, buf);
 }
 
 static void put(struct vt_wbuf *w, uint64_t file, uint32_t mode, const char *name)
 {
-	struct mo_entry e = {.file = file,
-			     .parent = file > 1,
-			     .mode = mode,
-			     .name = name,
-			     .target = ""};
-	mo_put_entry(w, &e);
+	struct metaop_entry e = {.file = file,
+				 .parent = file > 1,
+				 .mode = mode,
+				 .name = name,
+				 .target = ""};
+	metaop_put_entry(w, &e);
 }
 
 static unsigned pieces(void)
@@ -78,14 +78,14 @@ static void target_takes_it_over(void **state)
 {
 	char name[32];
 	struct vt_wbuf w;
-	struct vp_buf *buf = vp_get(path.pool, false);
+	struct pool_buf *buf = pool_get(path.pool, false);
 	int dir = open(home, O_PATH);
 	(void)state;
 	assert_int_equal(mkdirat(dir, "old", 0700), 0);
 	assert_int_equal(mkdirat(dir, "old/older", 0700), 0);
 	close(dir);
 	buf->data = buf->mem;
-	vt_wbuf_init(&w, buf->data, VF_PAYLOAD_MAX);
+	vt_wbuf_init(&w, buf->data, FRAME_PAYLOAD_MAX);
 	put(&w, 1, S_IFDIR | 0700, "");
 	for (unsigned i = 0; i < FILES; i++) {
 		snprintf(name, sizeof name, "n%u", i);
@@ -94,8 +94,8 @@ static void target_takes_it_over(void **state)
 	assert_false(w.failed);
 	data_path_start_target(&path);
 	path.connected = false; /* nobody hears what it answers */
-	frame(1, VF_TREE, &w, buf);
-	frame(2, VF_TREE_END, NULL, NULL);
+	frame(1, FRAME_TREE, &w, buf);
+	frame(2, FRAME_TREE_END, NULL, NULL);
 	assert_int_equal(names(), 1); /* its turn comes when the link has been served */
 	tree_target_step(&path);
 	assert_true(names() < FILES);
@@ -110,9 +110,9 @@ static void target_takes_it_over(void **state)
 
 static void remove_file(const char *name)
 {
-	struct vs_inode *made;
-	struct mo_op op = {.kind = MO_UNLINK, .name = name};
-	assert_int_equal(vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &made), 0);
+	struct store_inode *made;
+	struct metaop_op op = {.kind = METAOP_UNLINK, .name = name};
+	assert_int_equal(store_exec(path.store, &op, store_root(path.store), NULL, NULL, &made), 0);
 }
 
 /* Any number of names: one file has more of them here than a unit could have before. */
@@ -120,34 +120,34 @@ static void more_than_a_million_names(void **state)
 {
 	enum { NAMES = 1100000, IN_FRAME = 10000 };
 	struct vt_wbuf w;
-	struct mo_entry again = {.file = 2,
-				 .parent = 1,
-				 .link = true,
-				 .mode = S_IFREG | 0600,
-				 .name = "n",
-				 .target = ""};
+	struct metaop_entry again = {.file = 2,
+				     .parent = 1,
+				     .link = true,
+				     .mode = S_IFREG | 0600,
+				     .name = "n",
+				     .target = ""};
 	uint64_t seq = 1;
 	(void)state;
 	data_path_start_target(&path);
 	path.connected = false;
 	for (int n = 0; n < NAMES; n += IN_FRAME) {
-		struct vp_buf *buf = vp_get(path.pool, false);
+		struct pool_buf *buf = pool_get(path.pool, false);
 		buf->data = buf->mem;
-		vt_wbuf_init(&w, buf->data, VF_PAYLOAD_MAX);
+		vt_wbuf_init(&w, buf->data, FRAME_PAYLOAD_MAX);
 		if (n == 0) {
 			put(&w, 1, S_IFDIR | 0700, "");
 			put(&w, 2, S_IFREG | 0600, "n");
 		}
 		for (int i = 0; i < IN_FRAME; i++)
-			mo_put_entry(&w, &again);
+			metaop_put_entry(&w, &again);
 		assert_false(w.failed);
-		frame(seq, VF_TREE, &w, buf);
+		frame(seq, FRAME_TREE, &w, buf);
 		pieces();
 		assert_true(path.stream->applied.done[seq]);
 		assert_int_equal(path.stream->applied.result[seq], 0);
 		seq++;
 	}
-	frame(seq, VF_TREE_END, NULL, NULL);
+	frame(seq, FRAME_TREE_END, NULL, NULL);
 	pieces();
 	assert_int_equal(path.stream->applied.result[seq], 0);
 	assert_int_equal(names(), 1);
@@ -159,7 +159,7 @@ static void more_than_a_million_names(void **state)
 static void file_in_place_of_a_directory(void **state)
 {
 	struct vt_wbuf w;
-	struct vp_buf *buf = vp_get(path.pool, false);
+	struct pool_buf *buf = pool_get(path.pool, false);
 	char name[32];
 	int dir = open(home, O_PATH);
 	(void)state;
@@ -169,16 +169,16 @@ static void file_in_place_of_a_directory(void **state)
 		close(openat(dir, name, O_WRONLY | O_CREAT, 0600));
 	}
 	buf->data = buf->mem;
-	vt_wbuf_init(&w, buf->data, VF_PAYLOAD_MAX);
+	vt_wbuf_init(&w, buf->data, FRAME_PAYLOAD_MAX);
 	put(&w, 1, S_IFDIR | 0700, "");
 	put(&w, 2, S_IFREG | 0600, "d");
 	data_path_start_target(&path);
 	path.connected = false;
-	frame(1, VF_TREE, &w, buf);
+	frame(1, FRAME_TREE, &w, buf);
 	pieces();
 	assert_int_equal(path.stream->applied.result[1], 0);
 	assert_int_equal(names(), 2); /* the directory has only made way */
-	frame(2, VF_TREE_END, NULL, NULL);
+	frame(2, FRAME_TREE_END, NULL, NULL);
 	assert_true(pieces() > 2);
 	assert_int_equal(path.stream->applied.result[2], 0);
 	assert_int_equal(names(), 1);
@@ -208,24 +208,24 @@ static void source_has_cut(const char *file)
 static void short_file_comes(void)
 {
 	struct vt_wbuf w;
-	struct vp_buf *buf = vp_get(path.pool, false);
-	struct mo_entry e = {.file = 2,
-			     .parent = 1,
-			     .mode = S_IFREG | 0600,
-			     .size = 5,
-			     .mtime = {.sec = 7},
-			     .name = "f",
-			     .target = ""};
+	struct pool_buf *buf = pool_get(path.pool, false);
+	struct metaop_entry e = {.file = 2,
+				 .parent = 1,
+				 .mode = S_IFREG | 0600,
+				 .size = 5,
+				 .mtime = {.sec = 7},
+				 .name = "f",
+				 .target = ""};
 	buf->data = buf->mem;
-	vt_wbuf_init(&w, buf->data, VF_PAYLOAD_MAX);
+	vt_wbuf_init(&w, buf->data, FRAME_PAYLOAD_MAX);
 	put(&w, 1, S_IFDIR | 0700, "");
-	mo_put_entry(&w, &e);
+	metaop_put_entry(&w, &e);
 	data_path_start_target(&path);
 	path.connected = false;
 	source_has_cut("f");
-	frame(1, VF_TREE, &w, buf);
+	frame(1, FRAME_TREE, &w, buf);
 	pieces();
-	frame(2, VF_TREE_END, NULL, NULL);
+	frame(2, FRAME_TREE_END, NULL, NULL);
 	tree_target_step(&path);
 	assert_true(path.resync->cutting);
 }
@@ -235,7 +235,7 @@ static void cutting_ends(void)
 	for (uint64_t until = vt_boottime_ns() + 60000000000ull;
 	     path.resync->tree_op && vt_boottime_ns() < until; tree_target_step(&path))
 		if (path.resync->cutting)
-			assert_int_equal(vr_step(path.ring, until), 0);
+			assert_int_equal(ring_step(path.ring, until), 0);
 	assert_null(path.resync->tree_op);
 }
 
@@ -272,15 +272,15 @@ static void large_file_becomes_short(void **state)
 static void target_begins_anew(void **state)
 {
 	struct vt_wbuf w;
-	struct vp_buf *buf = vp_get(path.pool, false);
+	struct pool_buf *buf = pool_get(path.pool, false);
 	(void)state;
 	buf->data = buf->mem;
-	vt_wbuf_init(&w, buf->data, VF_PAYLOAD_MAX);
+	vt_wbuf_init(&w, buf->data, FRAME_PAYLOAD_MAX);
 	put(&w, 1, S_IFDIR | 0700, "");
 	data_path_start_target(&path);
 	path.connected = false;
-	frame(1, VF_TREE, &w, buf);
-	frame(2, VF_TREE_END, NULL, NULL);
+	frame(1, FRAME_TREE, &w, buf);
+	frame(2, FRAME_TREE_END, NULL, NULL);
 	data_path_start_target(&path);
 	pieces();
 	assert_int_equal(names(), FILES);
@@ -299,7 +299,7 @@ static void source_reads_it(void **state)
 	assert_false(path_resyncing(&path));
 }
 
-static void ignore(struct vr_timer *t)
+static void ignore(struct ring_timer *t)
 {
 	(void)t;
 }
@@ -327,15 +327,15 @@ static void source_has_too_many_files(void **state)
 static void all_is_removed(void **state)
 {
 	struct vt_wbuf w;
-	struct vp_buf *buf = vp_get(path.pool, false);
+	struct pool_buf *buf = pool_get(path.pool, false);
 	(void)state;
 	buf->data = buf->mem;
-	vt_wbuf_init(&w, buf->data, VF_PAYLOAD_MAX);
+	vt_wbuf_init(&w, buf->data, FRAME_PAYLOAD_MAX);
 	put(&w, 1, S_IFDIR | 0700, "");
 	data_path_start_target(&path);
 	path.connected = false;
-	frame(1, VF_TREE, &w, buf);
-	frame(2, VF_TREE_END, NULL, NULL);
+	frame(1, FRAME_TREE, &w, buf);
+	frame(2, FRAME_TREE_END, NULL, NULL);
 	assert_true(pieces() > 2);
 	assert_int_equal(names(), 0);
 }
@@ -344,21 +344,21 @@ static void all_is_removed(void **state)
  * hangs, that is the only sign. */
 static void flush_for_the_store_hangs(void **state)
 {
-	struct vs_inode *made;
-	struct mo_op op = {.kind = MO_CREATE, .mode = S_IFREG | 0600, .name = "f"};
+	struct store_inode *made;
+	struct metaop_op op = {.kind = METAOP_CREATE, .mode = S_IFREG | 0600, .name = "f"};
 	uint64_t now = vt_boottime_ns(), limit = 30000000000ull;
 	(void)state;
 	path.pipeline->defer_timer.fire = ignore; /* would report it */
-	assert_int_equal(vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &made), 0);
+	assert_int_equal(store_exec(path.store, &op, store_root(path.store), NULL, NULL, &made), 0);
 	path_flush_aside(&path, made);
 	assert_true(path_disk_wait_ns(&path, now + limit / 2) < limit);
 	assert_true(path_disk_wait_ns(&path, now + 10 * limit) > limit);
 	while (path.pipeline->asides > 0)
-		assert_int_equal(vr_step(path.ring, now + 2 * limit), 0);
+		assert_int_equal(ring_step(path.ring, now + 2 * limit), 0);
 	assert_int_equal(path_disk_wait_ns(&path, now + 10 * limit), 0);
-	vs_unref(made);
-	op.kind = MO_UNLINK;
-	assert_int_equal(vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &made), 0);
+	store_unref(made);
+	op.kind = METAOP_UNLINK;
+	assert_int_equal(store_exec(path.store, &op, store_root(path.store), NULL, NULL, &made), 0);
 }
 
 /* A flush waits for what everybody has written. As long as the disk answers others, that is no
@@ -371,7 +371,7 @@ static void long_flush_of_the_peer(void **state)
 	path.pipeline->answered_ns = 0;
 	data_path_start_target(&path);
 	path.connected = false;
-	frame(1, VF_FLUSH, NULL, NULL);
+	frame(1, FRAME_FLUSH, NULL, NULL);
 	uint64_t began = path_long_since(&path);
 	assert_true(began > 0);
 	path_disk_probed(&path, true, began + 20 * s);
@@ -387,7 +387,7 @@ static void long_flush_of_the_peer(void **state)
 	assert_true(path.broken); /* the peer doesn't wait any more */
 	assert_int_equal(path.disk_error, 0);
 	while (path.apply_count > 0)
-		assert_int_equal(vr_step(path.ring, vt_boottime_ns() + 60 * s), 0);
+		assert_int_equal(ring_step(path.ring, vt_boottime_ns() + 60 * s), 0);
 	assert_int_equal(path_long_since(&path), 0);
 	path.pipeline->answered_ns = 0;
 }
@@ -401,9 +401,9 @@ static void flush_after_a_lost_write(void **state)
 	data_path_start_target(&path);
 	path.connected = false;
 	path.disk_error = EIO;
-	frame(1, VF_FLUSH, NULL, NULL);
+	frame(1, FRAME_FLUSH, NULL, NULL);
 	while (path.apply_count > 0 && vt_boottime_ns() < until)
-		assert_int_equal(vr_step(path.ring, until), 0);
+		assert_int_equal(ring_step(path.ring, until), 0);
 	path.disk_error = 0;
 	assert_true(path.stream->applied.done[1]);
 	assert_int_equal(path.stream->applied.result[1], -EIO);
@@ -427,17 +427,17 @@ static void bad_sector_of_the_target(void **state)
 	path.pipeline->defer_timer.fire = ignore; /* would report it */
 	data_path_start_target(&path);
 	path.connected = false;
-	answer_frame(VF_HASH, -ENODATA);
+	answer_frame(FRAME_HASH, -ENODATA);
 	assert_int_equal(path.disk_error, ENODATA);
-	answer_frame(VF_WRITE, -ETIMEDOUT);
+	answer_frame(FRAME_WRITE, -ETIMEDOUT);
 	assert_int_equal(path.disk_error, ETIMEDOUT);
-	answer_frame(VF_WRITE, -ENOSPC);
+	answer_frame(FRAME_WRITE, -ENOSPC);
 	assert_int_equal(path.disk_error, 0);
-	answer_frame(VF_COPY, -ESTALE);
+	answer_frame(FRAME_COPY, -ESTALE);
 	assert_int_equal(path.disk_error, 0);
-	answer_frame(VF_FLUSH, -ENOSPC); /* of what was acknowledged, something is lost */
+	answer_frame(FRAME_FLUSH, -ENOSPC); /* of what was acknowledged, something is lost */
 	assert_int_equal(path.disk_error, ENOSPC);
-	answer_frame(VF_META, -ENODATA); /* there is no such attribute */
+	answer_frame(FRAME_META, -ENODATA); /* there is no such attribute */
 	assert_int_equal(path.disk_error, 0);
 }
 
@@ -450,7 +450,7 @@ static void run_until(const int *res)
 {
 	for (uint64_t until = vt_boottime_ns() + 60000000000ull;
 	     *res == 1 && vt_boottime_ns() < until;)
-		assert_int_equal(vr_step(path.ring, until), 0);
+		assert_int_equal(ring_step(path.ring, until), 0);
 }
 
 /* The first flush covers what was written before the start. It does not go from file to file if
@@ -469,13 +469,14 @@ static void first_flush_of_many_files(void **state)
 	assert_false(path.undurable);
 	assert_int_equal(res, 1);
 	unsigned listed = 0;
-	for (const struct vs_inode *i = vs_dirty_first(path.store, false); i; i = i->dirty_next)
+	for (const struct store_inode *i = store_dirty_first(path.store, false); i;
+	     i = i->dirty_next)
 		listed++;
 	assert_true(listed < FILES);
 	run_until(&res);
 	assert_int_equal(res, 0);
-	assert_null(vs_dirty_first(path.store, false));
-	assert_false(vs_whole_due(path.store));
+	assert_null(store_dirty_first(path.store, false));
+	assert_false(store_whole_due(path.store));
 	for (unsigned i = 0; i < FILES; i++) {
 		snprintf(name, sizeof name, "n%u", i);
 		unlinkat(dir, name, 0);
@@ -486,12 +487,12 @@ static void first_flush_of_many_files(void **state)
 /* No operation can be had, as if there was no memory for one. */
 static void no_memory_for_a_flush(void **state)
 {
-	struct vs_inode *made;
-	struct mo_op op = {.kind = MO_CREATE, .mode = S_IFREG | 0600, .name = "f"};
+	struct store_inode *made;
+	struct metaop_op op = {.kind = METAOP_CREATE, .mode = S_IFREG | 0600, .name = "f"};
 	int res = 1;
 	(void)state;
-	assert_int_equal(vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &made), 0);
-	vs_unref(made);
+	assert_int_equal(store_exec(path.store, &op, store_root(path.store), NULL, NULL, &made), 0);
+	store_unref(made);
 	struct path_op *had = path.pipeline->free_ops;
 	uint32_t count = path.pipeline->op_count;
 	path.pipeline->free_ops = NULL;
@@ -505,20 +506,20 @@ static void no_memory_for_a_flush(void **state)
 	path.pipeline->op_count = count;
 	run_until(&res);
 	assert_int_equal(res, 0);
-	assert_null(vs_dirty_first(path.store, false));
-	op.kind = MO_UNLINK;
-	assert_int_equal(vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &made), 0);
+	assert_null(store_dirty_first(path.store, false));
+	op.kind = METAOP_UNLINK;
+	assert_int_equal(store_exec(path.store, &op, store_root(path.store), NULL, NULL, &made), 0);
 }
 
 static void no_descriptor_for_a_flush(void **state)
 {
 	struct rlimit was, none;
-	struct vs_inode *made;
-	struct mo_op op = {.kind = MO_CREATE, .mode = S_IFREG | 0600, .name = "f"};
+	struct store_inode *made;
+	struct metaop_op op = {.kind = METAOP_CREATE, .mode = S_IFREG | 0600, .name = "f"};
 	int res = 1;
 	(void)state;
-	assert_int_equal(vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &made), 0);
-	vs_unref(made);
+	assert_int_equal(store_exec(path.store, &op, store_root(path.store), NULL, NULL, &made), 0);
+	store_unref(made);
 	getrlimit(RLIMIT_NOFILE, &was);
 	none = (struct rlimit){.rlim_cur = 3, .rlim_max = was.rlim_max};
 	setrlimit(RLIMIT_NOFILE, &none);
@@ -530,11 +531,11 @@ static void no_descriptor_for_a_flush(void **state)
 	assert_int_equal(path.disk_error, 0);
 	for (uint64_t until = vt_boottime_ns() + 60000000000ull;
 	     res == 1 && vt_boottime_ns() < until;)
-		assert_int_equal(vr_step(path.ring, until), 0);
+		assert_int_equal(ring_step(path.ring, until), 0);
 	assert_int_equal(res, 0);
-	assert_null(vs_dirty_first(path.store, false));
-	op.kind = MO_UNLINK;
-	assert_int_equal(vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &made), 0);
+	assert_null(store_dirty_first(path.store, false));
+	op.kind = METAOP_UNLINK;
+	assert_int_equal(store_exec(path.store, &op, store_root(path.store), NULL, NULL, &made), 0);
 }
 
 int main(void)

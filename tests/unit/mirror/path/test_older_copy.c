@@ -21,7 +21,7 @@
 
 static char home[64];
 static struct data_path path;
-static struct vs_inode inode;
+static struct store_inode inode;
 static struct path_op ops[WRITES];
 static off_t durable_at[WRITES]; /* of the old data, when that write might begin */
 static unsigned begun;
@@ -52,7 +52,7 @@ int fdatasync(int fd)
 /* Each batch begins with it. */
 int pipe2(int ends[2], int flags)
 {
-	under_way = vr_in_flight(path.ring);
+	under_way = ring_in_flight(path.ring);
 	return (int)syscall(SYS_pipe2, ends, flags);
 }
 
@@ -90,12 +90,12 @@ static void write_comes(unsigned i, uint8_t frame, unsigned grain)
 	assert_true(older_copy_saves(&ops[i], false, write_begins));
 }
 
-#define RUN_UNTIL(condition)                                                                 \
-	do {                                                                                 \
-		uint64_t until = vt_boottime_ns() + WAIT_NS;                                 \
-		while (!(condition) && vt_boottime_ns() < until)                             \
-			assert_int_equal(vr_step(path.ring, vt_boottime_ns() + 1000000), 0); \
-		assert_true(condition);                                                      \
+#define RUN_UNTIL(condition)                                                                   \
+	do {                                                                                   \
+		uint64_t until = vt_boottime_ns() + WAIT_NS;                                   \
+		while (!(condition) && vt_boottime_ns() < until)                               \
+			assert_int_equal(ring_step(path.ring, vt_boottime_ns() + 1000000), 0); \
+		assert_true(condition);                                                        \
 	} while (0)
 
 /* An image that is not in the cache; the flush for a first write does not end. */
@@ -107,7 +107,7 @@ static int setup(void **state)
 	path = (struct data_path){.role = STREAM_TARGET};
 	assert_int_equal(path_begin(&path, home, 1), 0);
 	assert_int_equal(mkdir(in_home("before"), 0700), 0);
-	inode = (struct vs_inode){.mode = S_IFREG, .ino = 1};
+	inode = (struct store_inode){.mode = S_IFREG, .ino = 1};
 	inode.fd = open(in_home("disk"), O_RDWR | O_CREAT | O_EXCL, 0600);
 	memset(bytes, 7, sizeof bytes);
 	assert_int_equal(write(inode.fd, bytes, sizeof bytes), sizeof bytes);
@@ -118,7 +118,7 @@ static int setup(void **state)
 	older_copy_begin(&path, home);
 	durable = 0;
 	flushing = ended = false;
-	write_comes(0, VF_COPY, 10);
+	write_comes(0, FRAME_COPY, 10);
 	RUN_UNTIL(flushing);
 	return 0;
 }
@@ -129,7 +129,7 @@ static int teardown(void **state)
 	for (unsigned i = 0; i < WRITES; i++)
 		sem_post(&may_flush);
 	older_copy_end(&path);
-	RUN_UNTIL(vr_in_flight(path.ring) == 0);
+	RUN_UNTIL(ring_in_flight(path.ring) == 0);
 	close(inode.fd);
 	unlink(in_home("disk"));
 	unlink(in_home("before/old.0"));
@@ -142,9 +142,9 @@ static void copies_are_read_during_a_flush(void **state)
 	(void)state;
 	if (is_cached(50))
 		skip(); /* this file system is in memory */
-	write_comes(1, VF_WRITE, 30);
-	write_comes(2, VF_COPY, 50);
-	RUN_UNTIL(is_cached(50) && vr_in_flight(path.ring) == 1);
+	write_comes(1, FRAME_WRITE, 30);
+	write_comes(2, FRAME_COPY, 50);
+	RUN_UNTIL(is_cached(50) && ring_in_flight(path.ring) == 1);
 	assert_false(is_cached(30));
 	assert_int_equal(begun, 0);
 }
@@ -154,8 +154,8 @@ static void writes_wait_for_their_old_bytes(void **state)
 {
 	const off_t record = UNDO_HEAD + PATH_GRAIN, mark = UNDO_HEAD; /* one before each batch */
 	(void)state;
-	write_comes(1, VF_COPY, 30);
-	write_comes(2, VF_COPY, 50);
+	write_comes(1, FRAME_COPY, 30);
+	write_comes(2, FRAME_COPY, 50);
 	older_copy_end(&path);
 	sem_post(&may_flush);
 	RUN_UNTIL(begun == 1);
@@ -175,7 +175,7 @@ static void batch_begins_after_reading_ahead(void **state)
 	for (uint64_t until = vt_boottime_ns() + WAIT_NS; !ended && vt_boottime_ns() < until;)
 		usleep(1000);
 	assert_true(ended);
-	write_comes(1, VF_COPY, 30);
+	write_comes(1, FRAME_COPY, 30);
 	sem_post(&may_flush);
 	RUN_UNTIL(begun == 2);
 	assert_int_equal(under_way, 0);

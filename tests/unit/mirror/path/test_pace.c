@@ -52,8 +52,8 @@ static void no_burst(void **state)
 
 static char home[] = "/tmp/vmtwin-test-pace-XXXXXX";
 static struct data_path path;
-static struct vl_conn conn;
-static struct vl_link link_up = {.up = &conn};
+static struct link_conn conn;
+static struct link link_up = {.up = &conn};
 
 static int setup(void **state)
 {
@@ -77,12 +77,12 @@ static int setup(void **state)
 
 static int teardown(void **state)
 {
-	struct vs_inode *gone;
-	struct mo_op op = {.kind = MO_UNLINK, .name = "disk"};
+	struct store_inode *gone;
+	struct metaop_op op = {.kind = METAOP_UNLINK, .name = "disk"};
 	(void)state;
 	path.closing = true;
 	data_path_end_stream(&path);
-	if (vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &gone) < 0)
+	if (store_exec(path.store, &op, store_root(path.store), NULL, NULL, &gone) < 0)
 		return -1;
 	return path_end_all(&path, home);
 }
@@ -93,7 +93,7 @@ static uint64_t frames_in_ms(long ms)
 	uint64_t before = path.next_seq, until = vt_boottime_in_ms(ms);
 	while (vt_boottime_ns() < until) {
 		resync_step(&path); /* as the idle hook does */
-		assert_int_equal(vr_step(path.ring, until), 0);
+		assert_int_equal(ring_step(path.ring, until), 0);
 	}
 	return path.next_seq - before;
 }

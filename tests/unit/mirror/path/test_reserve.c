@@ -13,7 +13,7 @@
 static struct fuse_lowlevel_ops ops;
 static struct front front;
 static struct fuse_file_info direct = {.fh = FH_QEMU, .flags = O_DIRECT};
-static struct vs_inode *image;
+static struct store_inode *image;
 static const char *asker;
 static unsigned succeeded, handed_back;
 static uint64_t kernels_size;
@@ -123,7 +123,7 @@ static int begin(void **state)
 	(void)state;
 	a.path.front = &front;
 	front.path = &a.path;
-	front.current = vp_get(a.path.pool, false);
+	front.current = pool_get(a.path.pool, false);
 	assert_non_null(front.current);
 	front_change_ops(&ops);
 	front_name_ops(&ops);
@@ -131,7 +131,8 @@ static int begin(void **state)
 	start(false);
 	STEPS_UNTIL(a.synced);
 	path_set_policy(&a.path, PATH_PAIR);
-	assert_true(vs_lookup(a.path.store, vs_root(a.path.store), "image", &image, &st) >= 0);
+	assert_true(store_lookup(a.path.store, store_root(a.path.store), "image", &image, &st) >=
+		    0);
 	image->reaches = 0;
 	asker = "qemu-system-x86_64";
 	writes(0, "QFI\xfb");
@@ -145,8 +146,8 @@ static int end(void **state)
 {
 	(void)state;
 	front_reserve_forget(&front, NULL);
-	vp_put(front.current);
-	vs_unref(image);
+	pool_put(front.current);
+	store_unref(image);
 	end_streams();
 	unlink(name_of(&a, "image"));
 	unlink(name_of(&b, "image"));

@@ -34,11 +34,12 @@ static void guest_writes(uint64_t grain)
 	struct path_op *op = path_op_get(&a.path);
 	struct stat st;
 	memset(written, 'w', sizeof written);
-	assert_int_equal(vs_lookup(a.path.store, vs_root(a.path.store), "disk", &op->inode, &st),
+	assert_int_equal(store_lookup(a.path.store, store_root(a.path.store), "disk", &op->inode,
+				      &st),
 			 0);
 	op->offset = grain * GRAIN;
 	op->length = GRAIN;
-	op->frame = VF_WRITE;
+	op->frame = FRAME_WRITE;
 	op->start = begins;
 	path_guest_submit(op);
 }
@@ -76,9 +77,9 @@ static uint64_t limit_ends(void)
 }
 
 /* Between the reading and the answer of the target. */
-static void change_unseen(struct vf_header *h)
+static void change_unseen(struct frame_header *h)
 {
-	if (h->type != VF_HASH || done)
+	if (h->type != FRAME_HASH || done)
 		return;
 	done = true;
 	limit_begins();
@@ -97,9 +98,9 @@ static void is_read_once(void **state)
 	assert_int_equal(at(&b, "disk", 3), 'd');
 }
 
-static void write_meanwhile(struct vf_header *h)
+static void write_meanwhile(struct frame_header *h)
 {
-	if (h->type != VF_HASH || done)
+	if (h->type != FRAME_HASH || done)
 		return;
 	done = true;
 	limit_begins();
@@ -120,9 +121,9 @@ static void guest_writes_meanwhile(void **state)
 	assert_int_equal(at(&b, "disk", 2), 'd');
 }
 
-static void write_much(struct vf_header *h)
+static void write_much(struct frame_header *h)
 {
-	if (h->type != VF_HASH || done)
+	if (h->type != FRAME_HASH || done)
 		return;
 	done = true;
 	for (unsigned i = 0; i < MUCH; i++) {
@@ -143,9 +144,9 @@ static void fast_guest_waits(void **state)
 	assert_int_equal(at(&b, "disk", MUCH - 1), 'w');
 }
 
-static void write_slowly(struct vf_header *h)
+static void write_slowly(struct frame_header *h)
 {
-	if (h->type != VF_HASH)
+	if (h->type != FRAME_HASH)
 		return;
 	uint64_t end = h->offset + h->length / PATH_HASH_SIZE * GRAIN;
 	if (!done)
@@ -168,9 +169,9 @@ static void guest_was_writing(void **state)
 	assert_int_equal(at(&b, "disk", 0), 'd');
 }
 
-static void write_at_the_end(struct vf_header *h)
+static void write_at_the_end(struct frame_header *h)
 {
-	if (h->type != VF_FLUSH || done)
+	if (h->type != FRAME_FLUSH || done)
 		return;
 	done = true;
 	guest_writes(2);

@@ -7,11 +7,11 @@
 static unsigned copies, zeroes;
 static uint64_t zeroed_file;
 
-static void count(struct vf_header *h)
+static void count(struct frame_header *h)
 {
-	copies += h->type == VF_COPY;
-	zeroes += h->type == VF_ZERO;
-	if (h->type == VF_ZERO)
+	copies += h->type == FRAME_COPY;
+	zeroes += h->type == FRAME_ZERO;
+	if (h->type == FRAME_ZERO)
 		zeroed_file = h->file;
 }
 
@@ -83,7 +83,7 @@ static void space_that_was_never_written_is_freed(void **state)
 
 static bool is_punching(void)
 {
-	return zeroes > 0 && vs_by_id(b.path.store, zeroed_file)->zeroing > 0;
+	return zeroes > 0 && store_by_id(b.path.store, zeroed_file)->zeroing > 0;
 }
 
 static bool resync_punches(void)
@@ -130,17 +130,17 @@ static void a_punched_file_gets_the_time_of_the_source(void **state)
 static void an_open_file_gets_the_time_of_the_source(void **state)
 {
 	const struct timespec long_ago[2] = {{.tv_sec = 7}, {.tv_sec = 7}};
-	struct vs_store *store = a.path.store;
-	struct vs_inode *inode;
+	struct store *store = a.path.store;
+	struct store_inode *inode;
 	struct stat st;
 	(void)state;
 	fill(&a, "disk", 0, 1, 'a');
 	assert_int_equal(utimensat(AT_FDCWD, name_of(&a, "disk"), long_ago, 0), 0);
-	assert_int_equal(vs_lookup(store, vs_root(store), "disk", &inode, &st), 0);
+	assert_int_equal(store_lookup(store, store_root(store), "disk", &inode, &st), 0);
 	inode->opens++;
 	resync(false);
 	inode->opens--;
-	vs_unref(inode);
+	store_unref(inode);
 	assert_int_equal(stat_of(&b).st_mtim.tv_sec, 7);
 }
 

@@ -8,17 +8,18 @@ static bool failed;
 
 static void target_lacks(uint64_t grain)
 {
-	struct vs_inode *disk;
+	struct store_inode *disk;
 	struct stat st;
-	assert_int_equal(vs_lookup(a.path.store, vs_root(a.path.store), "disk", &disk, &st), 0);
+	assert_int_equal(store_lookup(a.path.store, store_root(a.path.store), "disk", &disk, &st),
+			 0);
 	fill(&b, "disk", grain, 1, 'o');
 	repair_range(&a.path, disk, grain * GRAIN, GRAIN);
-	vs_unref(disk);
+	store_unref(disk);
 }
 
-static void both_ends_fail(struct vf_header *h)
+static void both_ends_fail(struct frame_header *h)
 {
-	if (h->type != VF_FLUSH)
+	if (h->type != FRAME_FLUSH)
 		return;
 	target_lacks(0);
 	target_lacks(LAST);
@@ -74,7 +75,7 @@ static void sends_what_differs(void **state)
 static void all_between_without_a_map(void **state)
 {
 	(void)state;
-	vs_map_free(a.path.resync->repairs.failed);
+	store_map_free(a.path.resync->repairs.failed);
 	a.path.resync->repairs.failed = NULL;
 	target_lacks(1);
 	is_completed();
@@ -92,17 +93,17 @@ static void stage_names_nothing_between(void **state)
 {
 	uint64_t named = 0;
 	(void)state;
-	a.path.changes->map = vs_map_new(1, 1, 200);
+	a.path.changes->map = store_map_new(1, 1, 200);
 	repair_mark_dirty(&a.path);
-	vs_map_each(a.path.changes->map, add_up, &named);
-	vs_map_free(a.path.changes->map);
+	store_map_each(a.path.changes->map, add_up, &named);
+	store_map_free(a.path.changes->map);
 	a.path.changes->map = NULL;
 	assert_int_equal(named, 2 * GRAIN);
 }
 
-static void grows_on_both(struct vf_header *h)
+static void grows_on_both(struct frame_header *h)
 {
-	if (h->type != VF_HASH || h->offset != LAST * GRAIN)
+	if (h->type != FRAME_HASH || h->offset != LAST * GRAIN)
 		return;
 	fill(&a, "disk", LAST, 1, 'd');
 	fill(&b, "disk", LAST, 1, 'd');
@@ -117,9 +118,9 @@ static void file_grows_meanwhile(void **state)
 	is_completed();
 }
 
-static void fails_again(struct vf_header *h)
+static void fails_again(struct frame_header *h)
 {
-	if (h->type == VF_COPY)
+	if (h->type == FRAME_COPY)
 		target_lacks(0);
 }
 

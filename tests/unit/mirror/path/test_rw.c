@@ -18,9 +18,9 @@
 
 #define FILE_SIZE 16384
 
-static struct vr_ring *ring;
+static struct ring *ring;
 static struct data_path path;
-static struct vs_inode inode;
+static struct store_inode inode;
 static int answer;
 static bool answered;
 
@@ -36,7 +36,7 @@ static void run(void)
 	answered = false;
 	for (uint64_t until = vt_boottime_ns() + 10000000000ull;
 	     !answered && vt_boottime_ns() < until;)
-		assert_int_equal(vr_step(ring, until), 0);
+		assert_int_equal(ring_step(ring, until), 0);
 	assert_true(answered);
 }
 
@@ -52,12 +52,12 @@ static int setup(void **state)
 	assert_true(fd >= 0);
 	unlink(name);
 	assert_int_equal(pwrite(fd, bytes, sizeof bytes, 0), sizeof bytes);
-	inode = (struct vs_inode){.mode = S_IFREG,
-				  .direct_fd = fd,
-				  .buffered_fd = fd,
-				  .align = 512,
-				  .mem_align = 1};
-	int rc = ring ? 0 : vr_open(&ring, 8);
+	inode = (struct store_inode){.mode = S_IFREG,
+				     .direct_fd = fd,
+				     .buffered_fd = fd,
+				     .align = 512,
+				     .mem_align = 1};
+	int rc = ring ? 0 : ring_open(&ring, 8);
 	path = (struct data_path){.ring = ring};
 	return rc < 0 ? rc : data_path_open_parts(&path);
 }
@@ -76,7 +76,7 @@ static int teardown(void **state)
 static void alignment_goes_during_a_read(void **state)
 {
 	static uint8_t mem[FILE_SIZE];
-	struct vp_buf buf = {.mem = mem};
+	struct pool_buf buf = {.mem = mem};
 	struct path_op op = {.path = &path,
 			     .inode = &inode,
 			     .buf = &buf,
@@ -95,7 +95,7 @@ static void alignment_goes_during_a_read(void **state)
 static void read_at_the_last_place(void **state)
 {
 	static uint8_t mem[FILE_SIZE];
-	struct vp_buf buf = {.mem = mem};
+	struct pool_buf buf = {.mem = mem};
 	struct path_op op = {.path = &path, .inode = &inode, .buf = &buf};
 	(void)state;
 	inode.fd = inode.buffered_fd;
@@ -114,7 +114,7 @@ static void read_at_the_last_place(void **state)
 	assert_false(path_unreadable(-EINVAL)); /* the request's own fault */
 }
 
-static void ignore_timer(struct vr_timer *t)
+static void ignore_timer(struct ring_timer *t)
 {
 	(void)t;
 }
@@ -128,7 +128,7 @@ static void batch_done(struct path_op *batch)
 /* A bad sector: read for the peer, as a resync reads all of them. */
 static void read_for_the_peer(enum path_policy policy)
 {
-	struct vp_buf *buf = vp_get(path.pool, false);
+	struct pool_buf *buf = pool_get(path.pool, false);
 	struct path_op batch = {.path = &path, .inode = &inode, .length = 4096, .buf = buf};
 	batch_of(&batch)->batch_done = batch_done;
 	path.policy = policy;
@@ -149,7 +149,7 @@ static void unreadable_place(void **state)
 	close(fd);
 	inode.fd = inode.buffered_fd;
 	inode.id = inode.lookups = 1; /* it isn't the store's to free */
-	path.pool = vp_create(2);
+	path.pool = pool_create(2);
 	path.role = STREAM_SOURCE;
 	path.connected = true;
 	path.pipeline->defer_timer.fire = ignore_timer;
@@ -165,7 +165,7 @@ static void unreadable_place(void **state)
 	assert_true(path.broken && !path.disk_error); /* the pair must not count as equal */
 	path.broken = false;
 	repair_forget(&path);
-	vp_destroy(path.pool);
+	pool_destroy(path.pool);
 }
 
 /* A resync's target takes disk space early only from what is plenty, whoever else does so. */
@@ -184,7 +184,7 @@ static void space_is_left(void **state)
 			     .zero_mode = FALLOC_FL_KEEP_SIZE};
 	op.length = free_bytes - left / 2;
 	assert_false(space_lacks(&op)); /* a guest may have it */
-	op.zero_mode |= VF_IF_ROOM;
+	op.zero_mode |= FRAME_IF_ROOM;
 	assert_true(space_lacks(&op));
 	op.length = (free_bytes - left) / 3 * 2;
 	struct path_op other = op;

@@ -19,8 +19,8 @@ static bool full;
 /* False: it has no map that counts. */
 static bool worker_starts(struct side *s)
 {
-	const struct vc_durable durable = {.map_base = base,
-					   .standing = s == &a ? VC_SOLO : VC_SYNCING};
+	const struct core_durable durable = {.map_base = base,
+					     .standing = s == &a ? CORE_SOLO : CORE_SYNCING};
 	struct changes *changes;
 	struct vt_fail fail = {0};
 	char meta[64];
@@ -156,11 +156,11 @@ static void crash_and_start(struct side *s)
 	assert_true(worker_starts(s));
 }
 
-static struct vs_inode *inode_of(const char *file)
+static struct store_inode *inode_of(const char *file)
 {
 	struct stat st;
 	assert_int_equal(stat(name_of(&a, file), &st), 0);
-	return vs_by_ino(a.path.store, st.st_ino);
+	return store_by_ino(a.path.store, st.st_ino);
 }
 
 /* ---- who is interrupted ---- */
@@ -315,10 +315,10 @@ static void target_is_of_an_earlier_stage(void **state)
 {
 	(void)state;
 	half_done();
-	struct vc_stage_note earlier = vs_map_stage(b.path.changes->map);
+	struct core_stage_note earlier = store_map_stage(b.path.changes->map);
 	stage();
 	lose_link();
-	vs_map_set_stage(b.path.changes->map, earlier);
+	store_map_set_stage(b.path.changes->map, earlier);
 	ends(false);
 }
 
@@ -340,7 +340,7 @@ static void writes_under_way(void **state)
 	(void)state;
 	half_done();
 	struct path_op write = {.path = &a.path,
-				.frame = VF_WRITE,
+				.frame = FRAME_WRITE,
 				.inode = inode_of("disk"),
 				.offset = 107 * GRAIN,
 				.length = 1,
@@ -360,7 +360,7 @@ static void waiting_repairs(void **state)
 	(void)state;
 	half_done();
 	repair_range(&a.path, inode_of("disk"), 107 * GRAIN, 1);
-	vr_timer_cancel(a.path.ring, &a.path.resync->repairs.timer);
+	ring_timer_cancel(a.path.ring, &a.path.resync->repairs.timer);
 	stage();
 	fill(&a, "disk", 107, 1, 'w');
 	crash_and_start(&b);
@@ -387,9 +387,9 @@ static void target_has_no_space_for_its_map(void **state)
 	stage();
 	full = false;
 	assert_false(a.path.broken);
-	assert_int_equal(vs_map_stage(a.path.changes->map).id,
-			 vs_map_stage(b.path.changes->map).id);
-	assert_int_equal(vs_map_stage(b.path.changes->map).id, 0);
+	assert_int_equal(store_map_stage(a.path.changes->map).id,
+			 store_map_stage(b.path.changes->map).id);
+	assert_int_equal(store_map_stage(b.path.changes->map).id, 0);
 }
 
 /* Only the map knows of it. */
@@ -451,10 +451,10 @@ static void too_much_is_left(void **state)
 	changes_begin(&a.path, base);
 	changes_begin(&b.path, base);
 	for (uint64_t i = 1; i <= spots; i++)
-		vs_map_add(a.path.changes->map, ino, 2 * i * GRAIN, 2 * i * GRAIN + 1);
+		store_map_add(a.path.changes->map, ino, 2 * i * GRAIN, 2 * i * GRAIN + 1);
 	resync_begins(true);
 	stage();
-	assert_true(vs_map_next(a.path.changes->map, ino, 2 * spots * GRAIN, &ino, &ino));
+	assert_true(store_map_next(a.path.changes->map, ino, 2 * spots * GRAIN, &ino, &ino));
 }
 
 static int make_top(void **state)

@@ -18,8 +18,8 @@
 #define SIZE (3u * PATH_GRAIN)
 #define LIMIT_NS 60000000000u
 
-struct vl_link { /* one end; the other one is its peer */
-	struct vl_link *peer;
+struct link { /* one end; the other one is its peer */
+	struct link *peer;
 	struct data_path *path;
 	struct letter *first, **last;
 	bool up;
@@ -27,15 +27,15 @@ struct vl_link { /* one end; the other one is its peer */
 
 struct letter {
 	struct letter *next;
-	struct vf_header h;
+	struct frame_header h;
 	uint8_t payload[];
 };
 
 static char home[2][32];
 static struct data_path here, there;
-static struct vl_link ends[2];
+static struct link ends[2];
 static struct verify *verify;
-static struct vr_ring *ring;
+static struct ring *ring;
 static unsigned runs;
 static bool flawed; /* as the target has recorded it */
 static unsigned flaws;
@@ -47,7 +47,7 @@ static struct {		  /* so many answers about that file say this instead */
 	uint64_t file;
 } fault;
 
-void vl_send(struct vl_link *link, const struct vf_header *h, const void *payload)
+void link_send(struct link *link, const struct frame_header *h, const void *payload)
 {
 	struct letter *l = malloc(sizeof *l + h->length);
 	assert_non_null(l);
@@ -59,58 +59,58 @@ void vl_send(struct vl_link *link, const struct vf_header *h, const void *payloa
 	link->peer->last = &l->next;
 }
 
-bool vl_is_up(const struct vl_link *link)
+bool link_is_up(const struct link *link)
 {
 	return link->up;
 }
 
-size_t vl_backlog(const struct vl_link *link)
+size_t link_backlog(const struct link *link)
 {
 	(void)link;
 	return 0;
 }
 
-bool vl_peer_unpacks(const struct vl_link *link)
+bool link_peer_unpacks(const struct link *link)
 {
 	(void)link;
 	return false;
 }
 
-bool vl_peer_heals(const struct vl_link *link)
+bool link_peer_heals(const struct link *link)
 {
 	(void)link;
 	return false;
 }
 
-bool vl_peer_compares(const struct vl_link *link)
+bool link_peer_compares(const struct link *link)
 {
 	return link->up && knows;
 }
 
 static void put_fault(struct letter *l)
 {
-	struct vy_msg m;
+	struct compare_msg m;
 	struct vt_wbuf w;
-	if (l->h.type != VF_FOUND || l->h.flags == VY_STATE || fault.count == 0 ||
+	if (l->h.type != FRAME_FOUND || l->h.flags == COMPARE_STATE || fault.count == 0 ||
 	    l->h.file != fault.file)
 		return;
 	fault.count--;
-	assert_int_equal(vy_get(&m, l->payload, l->h.length), 0);
-	l->h.length = VY_HEAD;
-	vt_wbuf_init(&w, l->payload, VY_HEAD);
-	vy_put_head(&w, &(struct vy_msg){.token = m.token, .error = fault.error});
+	assert_int_equal(compare_get(&m, l->payload, l->h.length), 0);
+	l->h.length = COMPARE_HEAD;
+	vt_wbuf_init(&w, l->payload, COMPARE_HEAD);
+	compare_put_head(&w, &(struct compare_msg){.token = m.token, .error = fault.error});
 }
 
 /* Hands over the oldest frame that has come. */
-static bool deliver(struct vl_link *link)
+static bool deliver(struct link *link)
 {
 	struct letter *l = link->first;
-	struct vp_buf *buf = NULL;
+	struct pool_buf *buf = NULL;
 	if (!l)
 		return false;
 	put_fault(l);
 	if (l->h.length) {
-		buf = vp_get(link->path->pool, true);
+		buf = pool_get(link->path->pool, true);
 		assert_non_null(buf);
 		buf->data = buf->mem;
 		memcpy(buf->mem, l->payload, l->h.length);
@@ -118,9 +118,9 @@ static bool deliver(struct vl_link *link)
 	link->first = l->next;
 	if (!link->first)
 		link->last = &link->first;
-	if (buf && l->h.type == VF_FOUND && l->h.flags == VY_NAMES && loses_names)
-		memset(buf->mem + VY_HEAD, VY_MISSING, l->h.length - VY_HEAD);
-	if (l->h.type == VF_CHECK || l->h.type == VF_FOUND)
+	if (buf && l->h.type == FRAME_FOUND && l->h.flags == COMPARE_NAMES && loses_names)
+		memset(buf->mem + COMPARE_HEAD, COMPARE_MISSING, l->h.length - COMPARE_HEAD);
+	if (l->h.type == FRAME_CHECK || l->h.type == FRAME_FOUND)
 		verify_frame(verify, link->path, &l->h, buf);
 	else
 		data_path_frame(link->path, &l->h, buf);
@@ -159,18 +159,19 @@ static void open_path(struct data_path *path, int i)
 	strcpy(path->data_dir, home[i]);
 	path->connected = true;
 	path->link = &ends[i];
-	ends[i] = (struct vl_link){.peer = &ends[!i], .path = path, .up = true};
+	ends[i] = (struct link){.peer = &ends[!i], .path = path, .up = true};
 	ends[i].last = &ends[i].first;
 }
 
 /* The disk's inode, as a resync leaves it: both hosts know it by the same id. */
-static struct vs_inode *disk(struct data_path *path)
+static struct store_inode *disk(struct data_path *path)
 {
-	struct vs_inode *inode;
+	struct store_inode *inode;
 	struct stat st;
-	assert_int_equal(vs_lookup(path->store, vs_root(path->store), "disk", &inode, &st), 0);
-	vs_set_id(vs_root(path->store), 1);
-	vs_set_id(inode, 2);
+	assert_int_equal(store_lookup(path->store, store_root(path->store), "disk", &inode, &st),
+			 0);
+	store_set_id(store_root(path->store), 1);
+	store_set_id(inode, 2);
 	return inode;
 }
 
@@ -183,7 +184,7 @@ static bool record(void *ctx, bool now)
 	return was == now; /* as a disk, it is not done at once */
 }
 
-static void ignore(struct vr_timer *timer)
+static void ignore(struct ring_timer *timer)
 {
 	(void)timer;
 }
@@ -198,12 +199,12 @@ static void resync_is_due(void)
 static int setup(void **state)
 {
 	(void)state;
-	if (vr_open(&ring, 64) < 0)
+	if (ring_open(&ring, 64) < 0)
 		return -1;
 	open_path(&here, 0);
 	open_path(&there, 1);
-	vs_unref(disk(&here));
-	vs_unref(disk(&there));
+	store_unref(disk(&here));
+	store_unref(disk(&there));
 	here.role = STREAM_SOURCE;
 	here.policy = PATH_PAIR;
 	here.resumable = true;
@@ -226,7 +227,7 @@ static int teardown(void **state)
 
 static void round_of(bool later)
 {
-	assert_int_equal(vr_step(ring, vt_boottime_ns() + 1000000), 0);
+	assert_int_equal(ring_step(ring, vt_boottime_ns() + 1000000), 0);
 	if (!later)
 		while (deliver(&ends[1]) || deliver(&ends[0]))
 			;
@@ -317,17 +318,17 @@ static void write_acked(struct path_op *op)
 }
 
 /* A write, as the pipeline does a guest's: its frame goes out when its local part begins. */
-static void write_byte(struct vs_inode *inode, uint8_t with)
+static void write_byte(struct store_inode *inode, uint8_t with)
 {
 	struct path_op *op = path_op_get(&here);
 	assert_non_null(op);
-	op->inode = vs_ref(inode);
-	op->buf = vp_get(here.pool, false);
+	op->inode = store_ref(inode);
+	op->buf = pool_get(here.pool, false);
 	assert_non_null(op->buf);
 	memset(op->buf->mem, with, RANGE_PAGE);
 	op->payload = op->buf->mem;
 	op->length = RANGE_PAGE;
-	op->frame = VF_WRITE;
+	op->frame = FRAME_WRITE;
 	op->start = write_start;
 	op->on_ack = write_acked;
 	op->pending = 2;
@@ -338,7 +339,7 @@ static void write_byte(struct vs_inode *inode, uint8_t with)
 /* The same page is written all the time, and the target is always behind. */
 static void writes_in_flight(void **state)
 {
-	struct vs_inode *inode = disk(&here);
+	struct store_inode *inode = disk(&here);
 	struct vt_fail fail = {0};
 	struct verify_status look;
 	const struct verify_config config = {.keep_dir = "", .peer = "h2"};
@@ -358,7 +359,7 @@ static void writes_in_flight(void **state)
 	}
 	while (here.next_seq != here.oldest_seq && vt_boottime_ns() < until)
 		round_of(false);
-	vs_unref(inode);
+	store_unref(inode);
 }
 
 /* What is asked on a link that breaks is asked again. */
@@ -401,7 +402,7 @@ static void unreadable_copy(void **state)
 }
 
 /* Delivers frames until such a one is the next for that end. */
-static void run_until(struct vl_link *end, uint8_t type, enum vy_kind kind)
+static void run_until(struct link *end, uint8_t type, enum compare_kind kind)
 {
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
 	while (!end->first || end->first->h.type != type || end->first->h.flags != kind) {
@@ -411,7 +412,7 @@ static void run_until(struct vl_link *end, uint8_t type, enum vy_kind kind)
 	}
 }
 
-static struct letter *take_letter(struct vl_link *end)
+static struct letter *take_letter(struct link *end)
 {
 	struct letter *l = end->first;
 	end->first = l->next;
@@ -451,12 +452,12 @@ static void answer_of_an_earlier_run(void **state)
 	const uint8_t right = byte_at(0, 5, NULL), wrong = right ^ 1;
 	(void)state;
 	start_run();
-	run_until(&ends[0], VF_FOUND, VY_GRAINS);
+	run_until(&ends[0], FRAME_FOUND, COMPARE_GRAINS);
 	struct letter *late = take_letter(&ends[0]);
 	verify_stop(verify, "");
 	byte_at(1, 5, &wrong);
 	start_run();
-	run_until(&ends[1], VF_CHECK, VY_GRAINS);
+	run_until(&ends[1], FRAME_CHECK, COMPARE_GRAINS);
 	late->next = ends[0].first;
 	if (!late->next)
 		ends[0].last = &late->next;
@@ -483,14 +484,14 @@ static void lost_question(void **state)
 {
 	(void)state;
 	start_run();
-	run_until(&ends[1], VF_CHECK, VY_GRAINS);
+	run_until(&ends[1], FRAME_CHECK, COMPARE_GRAINS);
 	free(take_letter(&ends[1]));
 	for (unsigned i = 0; i < VERIFY_JOBS; i++)
 		verify->data[i].job.asked_ns -= 121000000000u;
 	assert_int_equal(wait_for_end().state, VERIFY_DONE);
 	start_run();
 	for (int i = 0; i < 2; i++) { /* and if that is lost as well, it ends */
-		run_until(&ends[1], VF_CHECK, VY_GRAINS);
+		run_until(&ends[1], FRAME_CHECK, COMPARE_GRAINS);
 		free(take_letter(&ends[1]));
 		for (unsigned k = 0; k < VERIFY_JOBS; k++)
 			verify->data[k].job.asked_ns -= 121000000000u;
@@ -529,14 +530,14 @@ static void slow_write(void **state)
 static void link_breaks_in_repair(void **state)
 {
 	const uint8_t right = byte_at(0, 5, NULL), wrong = right ^ 1;
-	struct vs_inode *inode = disk(&here);
+	struct store_inode *inode = disk(&here);
 	(void)state;
 	byte_at(1, 5, &wrong);
 	start_run();
-	run_until(&ends[0], VF_FOUND, VY_BYTES);
+	run_until(&ends[0], FRAME_FOUND, COMPARE_BYTES);
 	struct path_op *op = path_op_get(&here);
 	assert_non_null(op);
-	op->inode = vs_ref(inode);
+	op->inode = store_ref(inode);
 	op->start = hold;
 	path_wait_range(op, path_key(inode), 0, PATH_GRAIN);
 	uint64_t until = vt_boottime_ns() + LIMIT_NS;
@@ -552,7 +553,7 @@ static void link_breaks_in_repair(void **state)
 	assert_int_equal(wait_for_end().findings, 1);
 	assert_true(verify_finding(verify, 0)->repaired);
 	assert_int_equal(byte_at(1, 5, NULL), right);
-	vs_unref(inode);
+	store_unref(inode);
 }
 
 /* The target is not called whole between them. */
@@ -573,7 +574,7 @@ static void stopped_in_repair(void **state)
 	(void)state;
 	byte_at(1, 5, &wrong);
 	start_run();
-	run_until(&ends[0], VF_FOUND, VY_STATE);
+	run_until(&ends[0], FRAME_FOUND, COMPARE_STATE);
 	assert_true(flawed && byte_at(1, 5, NULL) == wrong); /* the state comes first */
 	verify_stop(verify, "");
 	resync_is_due();
@@ -583,18 +584,18 @@ static void stopped_in_repair(void **state)
 static void make_sub(struct data_path *path, int i)
 {
 	char name[64];
-	struct vs_inode *sub, *file;
+	struct store_inode *sub, *file;
 	struct stat st;
 	snprintf(name, sizeof name, "%s/sub", home[i]);
 	assert_int_equal(mkdir(name, 0700), 0);
 	strcat(name, "/file");
 	assert_int_equal(mknod(name, S_IFREG | 0600, 0), 0);
-	assert_int_equal(vs_lookup(path->store, vs_root(path->store), "sub", &sub, &st), 0);
-	assert_int_equal(vs_lookup(path->store, sub, "file", &file, &st), 0);
-	vs_set_id(sub, 3);
-	vs_set_id(file, 4);
-	vs_unref(file);
-	vs_unref(sub);
+	assert_int_equal(store_lookup(path->store, store_root(path->store), "sub", &sub, &st), 0);
+	assert_int_equal(store_lookup(path->store, sub, "file", &file, &st), 0);
+	store_set_id(sub, 3);
+	store_set_id(file, 4);
+	store_unref(file);
+	store_unref(sub);
 }
 
 /* Names that can't be read there are neither missing nor the same. */

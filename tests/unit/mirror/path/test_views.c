@@ -15,7 +15,7 @@
 
 static char home[64], moment[SIZE];
 static struct data_path path;
-static struct vs_inode *disk;
+static struct store_inode *disk;
 static struct view_file file;
 static struct path_op *newest;
 static int dir, server;
@@ -77,14 +77,14 @@ static int connect_view(void)
 
 static void step(void)
 {
-	assert_int_equal(vr_step(path.ring, vt_boottime_ns() + WAIT_NS), 0);
+	assert_int_equal(ring_step(path.ring, vt_boottime_ns() + WAIT_NS), 0);
 }
 
 /* Until the kernel has nothing but the wait for the server. */
 static void run_disk(void)
 {
-	assert_int_equal(vr_step(path.ring, 0), 0);
-	while (vr_in_flight(path.ring) > (path.view[0] != NULL))
+	assert_int_equal(ring_step(path.ring, 0), 0);
+	while (ring_in_flight(path.ring) > (path.view[0] != NULL))
 		step();
 }
 
@@ -115,7 +115,7 @@ static void change(uint64_t offset, uint64_t length, bool discards)
 {
 	static uint8_t bytes[3 * VIEW_GRAIN] = {[0 ... 3 * VIEW_GRAIN - 1] = 0xee};
 	struct path_op *op = path_op_get(&path);
-	op->inode = vs_ref(disk);
+	op->inode = store_ref(disk);
 	op->offset = offset;
 	op->length = length;
 	op->payload = bytes;
@@ -129,16 +129,17 @@ static void change(uint64_t offset, uint64_t length, bool discards)
 
 static void start_cut(struct path_op *op)
 {
-	struct vs_inode *made;
+	struct store_inode *made;
 	if (!path.hooks->alters(op, disk))
-		changed(op, vs_exec(path.store, &op->meta, NULL, NULL, disk, &made));
+		changed(op, store_exec(path.store, &op->meta, NULL, NULL, disk, &made));
 }
 
 static void cut(uint64_t size)
 {
 	struct path_op *op = path_op_get(&path);
-	op->frame = VF_META;
-	op->meta = (struct mo_op){.kind = MO_SETATTR, .flags = MO_SET_SIZE, .size = size};
+	op->frame = FRAME_META;
+	op->meta =
+	    (struct metaop_op){.kind = METAOP_SETATTR, .flags = METAOP_SET_SIZE, .size = size};
 	op->start = start_cut;
 	under_way++;
 	path_wait_all(op);
@@ -164,23 +165,23 @@ static void assert_as_at_moment(void)
 /* Every third run of grains is a hole. */
 static int setup(void **state)
 {
-	const struct mo_op op = {.kind = MO_CREATE, .mode = S_IFREG | 0600, .name = "disk"};
+	const struct metaop_op op = {.kind = METAOP_CREATE, .mode = S_IFREG | 0600, .name = "disk"};
 	struct stat st;
 	(void)state;
 	path = (struct data_path){.policy = PATH_SOLO};
 	strcpy(home, "/var/tmp/vmtwin-test-views-XXXXXX");
 	assert_int_equal(path_begin(&path, home, 4), 0);
-	assert_int_equal(vs_exec(path.store, &op, vs_root(path.store), NULL, NULL, &disk), 0);
+	assert_int_equal(store_exec(path.store, &op, store_root(path.store), NULL, NULL, &disk), 0);
 	for (size_t at = 0; at < SIZE; at++)
 		moment[at] = (char)(at / 4 / VIEW_GRAIN % 3 == 1 ? 0 : 1 + at % 199);
 	for (size_t at = 0; at < SIZE; at += VIEW_GRAIN)
 		if (moment[at])
-			assert_true(pwrite(vs_write_fd(disk), moment + at,
+			assert_true(pwrite(store_write_fd(disk), moment + at,
 					   SIZE - at < VIEW_GRAIN ? SIZE - at : VIEW_GRAIN,
 					   (off_t)at) > 0);
-	assert_int_equal(ftruncate(vs_write_fd(disk), SIZE), 0);
+	assert_int_equal(ftruncate(store_write_fd(disk), SIZE), 0);
 	dir = open(home, O_RDONLY | O_DIRECTORY);
-	assert_int_equal(vs_stat(disk, &st), 0);
+	assert_int_equal(store_stat(disk, &st), 0);
 	assert_int_equal(view_file_open(&file, dir, "disk", &st), 0);
 	fit = true;
 	server = connect_view();
@@ -197,7 +198,7 @@ static int teardown(void **state)
 	while (path_ops_in_use(&path))
 		step();
 	assert_int_equal(path.running, 0);
-	vs_unref(disk);
+	store_unref(disk);
 	unlinkat(dir, "disk", 0);
 	free((void *)file.marks);
 	for (const int *fd = (const int[]){file.live, file.saved, server, dir, 0}; *fd; fd++)

@@ -53,11 +53,12 @@ int fuse_reply_buf(fuse_req_t req, const char *bytes, size_t size)
 
 /* ---- the guest ---- */
 
-static struct vs_inode *find(const char *name)
+static struct store_inode *find(const char *name)
 {
-	struct vs_inode *inode;
+	struct store_inode *inode;
 	struct stat st;
-	assert_int_equal(vs_lookup(a.path.store, vs_root(a.path.store), name, &inode, &st), 0);
+	assert_int_equal(store_lookup(a.path.store, store_root(a.path.store), name, &inode, &st),
+			 0);
 	return inode;
 }
 
@@ -66,8 +67,8 @@ enum request { WRITES, RESERVES, FLUSHES, CREATES, CLOSES, EMPTIES };
 static void guest(enum request what, const char *name, uint64_t grain, char with)
 {
 	struct fuse_file_info fi = {0};
-	struct vs_inode *inode = what == CREATES ? NULL : find(name);
-	struct vp_buf *buf = vp_get(a.path.pool, false);
+	struct store_inode *inode = what == CREATES ? NULL : find(name);
+	struct pool_buf *buf = pool_get(a.path.pool, false);
 	fuse_ino_t ino = (fuse_ino_t)(uintptr_t)inode;
 	assert_non_null(buf);
 	front.current = buf;
@@ -87,8 +88,8 @@ static void guest(enum request what, const char *name, uint64_t grain, char with
 	} else {
 		ops.create(NULL, FUSE_ROOT_ID, name, 0600, &fi);
 	}
-	vp_put(buf);
-	vs_unref(inode);
+	pool_put(buf);
+	store_unref(inode);
 }
 
 static void same(const char *file)
@@ -213,9 +214,9 @@ static void closing_sends_nothing(void **state)
 
 static unsigned holes;
 
-static void count_holes(struct vf_header *h)
+static void count_holes(struct frame_header *h)
 {
-	holes += h->type == VF_ZERO;
+	holes += h->type == FRAME_ZERO;
 }
 
 /* The target's only thread would be busy for long if it had to free all at once. */
@@ -288,7 +289,7 @@ static void compared_when_all_is_written(void **state)
 	op->inode = find("disk");
 	op->offset = 3 * GRAIN;
 	op->length = GRAIN;
-	op->frame = VF_WRITE;
+	op->frame = FRAME_WRITE;
 	front_request_of(op)->reply = REPLY_WRITE;
 	op->start = slow_start;
 	asked++;

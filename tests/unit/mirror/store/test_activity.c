@@ -20,7 +20,7 @@
 #define ID 8u
 
 static char dir[64], file[80];
-static struct vs_activity *log_;
+static struct store_activity *log_;
 static int fd, meta;
 
 /* One round, as the data path makes it. */
@@ -28,23 +28,23 @@ static void store(void)
 {
 	uint64_t offset;
 	size_t len;
-	assert_true(vs_activity_is_behind(log_));
-	const uint8_t *bytes = vs_activity_gather(log_, &len, &offset);
+	assert_true(store_activity_is_behind(log_));
+	const uint8_t *bytes = store_activity_gather(log_, &len, &offset);
 	assert_int_equal(pwrite(fd, bytes, len, (off_t)offset), len);
-	vs_activity_stored(log_);
+	store_activity_stored(log_);
 }
 
 static void renew(uint64_t id)
 {
 	uint64_t place = HERE;
-	int next = vs_activity_make(meta, &place);
+	int next = store_activity_make(meta, &place);
 	assert_true(next >= 0);
-	vs_activity_renew(log_, place, ERA, id);
+	store_activity_renew(log_, place, ERA, id);
 	if (fd >= 0)
 		close(fd);
 	fd = next;
 	store();
-	assert_int_equal(vs_activity_name(meta), 0);
+	assert_int_equal(store_activity_name(meta), 0);
 }
 
 static int begin(void **state)
@@ -55,7 +55,7 @@ static int begin(void **state)
 	snprintf(file, sizeof file, "%s/log", dir);
 	meta = open(dir, O_RDONLY | O_DIRECTORY);
 	fd = -1;
-	log_ = vs_activity_new();
+	log_ = store_activity_new();
 	assert_non_null(log_);
 	renew(ID);
 	return 0;
@@ -65,7 +65,7 @@ static int end(void **state)
 {
 	char command[128];
 	(void)state;
-	vs_activity_free(log_);
+	store_activity_free(log_);
 	close(fd);
 	close(meta);
 	snprintf(command, sizeof command, "rm -r %s", dir);
@@ -80,7 +80,7 @@ static void tell(void *ctx, uint64_t ino, uint64_t start, uint64_t stop)
 {
 	size_t len = strlen(text);
 	(void)ctx;
-	if (stop == VS_MAP_TO_END)
+	if (stop == STORE_MAP_TO_END)
 		snprintf(text + len, sizeof text - len, "%d:all ", (int)ino);
 	else
 		snprintf(text + len, sizeof text - len, "%d:%d ", (int)ino, (int)(start / MIB));
@@ -88,16 +88,16 @@ static void tell(void *ctx, uint64_t ino, uint64_t start, uint64_t stop)
 
 static int read_it(struct vt_fail *fail)
 {
-	struct vs_activity *again = vs_activity_new();
-	int rc = vs_activity_open(again, dir, HERE, fail);
+	struct store_activity *again = store_activity_new();
+	int rc = store_activity_open(again, dir, HERE, fail);
 	text[0] = 0;
 	if (rc >= 0) {
-		assert_true(vs_activity_base(again) == ERA &&
-			    vs_activity_id(again) == vs_activity_id(log_));
-		vs_activity_each(again, tell, NULL);
+		assert_true(store_activity_base(again) == ERA &&
+			    store_activity_id(again) == store_activity_id(log_));
+		store_activity_each(again, tell, NULL);
 		close(rc);
 	}
-	vs_activity_free(again);
+	store_activity_free(again);
 	return rc < 0 ? rc : 0;
 }
 
@@ -112,13 +112,13 @@ static void a_region_counts_when_it_is_on_the_disk(void **state)
 {
 	(void)state;
 	assert_string_equal(on_disk(), "");
-	assert_false(vs_activity_touch(log_, 5, 9 * MIB, 9 * MIB + 1));
-	assert_false(vs_activity_touch(log_, 5, 9 * MIB, 9 * MIB + 1));
+	assert_false(store_activity_touch(log_, 5, 9 * MIB, 9 * MIB + 1));
+	assert_false(store_activity_touch(log_, 5, 9 * MIB, 9 * MIB + 1));
 	store();
-	assert_true(vs_activity_touch(log_, 5, 8 * MIB, 12 * MIB));
-	assert_false(vs_activity_is_behind(log_));
-	assert_false(vs_activity_touch(log_, 5, 8 * MIB, 12 * MIB + 1));
-	assert_false(vs_activity_touch(log_, 6, 8 * MIB, 8 * MIB));
+	assert_true(store_activity_touch(log_, 5, 8 * MIB, 12 * MIB));
+	assert_false(store_activity_is_behind(log_));
+	assert_false(store_activity_touch(log_, 5, 8 * MIB, 12 * MIB + 1));
+	assert_false(store_activity_touch(log_, 6, 8 * MIB, 8 * MIB));
 	store();
 	assert_string_equal(on_disk(), "5:8 5:12 5:16 5:20 5:24 5:28 5:32 5:36 5:40 5:44 6:8 ");
 }
@@ -129,58 +129,58 @@ static void a_round_brings_what_it_gathered(void **state)
 	uint64_t offset;
 	size_t len;
 	(void)state;
-	vs_activity_touch(log_, 5, 0, 1);
-	vs_activity_gather(log_, &len, &offset);
-	assert_false(vs_activity_touch(log_, 7, 0, 1));
-	vs_activity_stored(log_);
-	assert_true(vs_activity_touch(log_, 5, 0, 1));
-	assert_false(vs_activity_touch(log_, 7, 0, 1));
+	store_activity_touch(log_, 5, 0, 1);
+	store_activity_gather(log_, &len, &offset);
+	assert_false(store_activity_touch(log_, 7, 0, 1));
+	store_activity_stored(log_);
+	assert_true(store_activity_touch(log_, 5, 0, 1));
+	assert_false(store_activity_touch(log_, 7, 0, 1));
 }
 
 static void a_file_or_all_of_them(void **state)
 {
 	(void)state;
-	vs_activity_touch(log_, 5, 4 * MIB, VS_MAP_TO_END);
+	store_activity_touch(log_, 5, 4 * MIB, STORE_MAP_TO_END);
 	store();
-	assert_true(vs_activity_touch(log_, 5, 0, MIB));
-	assert_false(vs_activity_is_long(log_));
-	vs_activity_touch(log_, 0, 0, VS_MAP_TO_END);
-	assert_false(vs_activity_touch(log_, 6, 0, MIB));
+	assert_true(store_activity_touch(log_, 5, 0, MIB));
+	assert_false(store_activity_is_long(log_));
+	store_activity_touch(log_, 0, 0, STORE_MAP_TO_END);
+	assert_false(store_activity_touch(log_, 6, 0, MIB));
 	store();
-	assert_true(vs_activity_touch(log_, 6, 0, MIB) &&
-		    vs_activity_touch(log_, 9, 0, VS_MAP_TO_END));
+	assert_true(store_activity_touch(log_, 6, 0, MIB) &&
+		    store_activity_touch(log_, 9, 0, STORE_MAP_TO_END));
 	assert_string_equal(on_disk(), "5:all 0:all ");
-	assert_true(vs_activity_is_long(log_));
+	assert_true(store_activity_is_long(log_));
 }
 
 /* A checkpoint: only what was touched since its flush began stays, and counts when it is stored. */
 static void the_next_log_has_what_was_touched_since(void **state)
 {
 	(void)state;
-	vs_activity_touch(log_, 5, 0, 1);
-	vs_activity_touch(log_, 6, 0, 1);
-	vs_activity_touch(log_, 7, 0, VS_MAP_TO_END);
+	store_activity_touch(log_, 5, 0, 1);
+	store_activity_touch(log_, 6, 0, 1);
+	store_activity_touch(log_, 7, 0, STORE_MAP_TO_END);
 	store();
-	vs_activity_mark(log_);
-	assert_true(vs_activity_touch(log_, 6, 0, 1));
+	store_activity_mark(log_);
+	assert_true(store_activity_touch(log_, 6, 0, 1));
 	assert_true(
-	    vs_activity_touch(log_, 7, 8 * MIB, 9 * MIB)); /* the whole file is on the disk */
+	    store_activity_touch(log_, 7, 8 * MIB, 9 * MIB)); /* the whole file is on the disk */
 	assert_string_equal(on_disk(), "5:0 6:0 7:all ");
 	uint64_t place = HERE;
-	int next = vs_activity_make(meta, &place);
-	vs_activity_renew(log_, place, ERA, ID + 4);
+	int next = store_activity_make(meta, &place);
+	store_activity_renew(log_, place, ERA, ID + 4);
 	/* The old file names these, but it is about to go. */
-	assert_false(vs_activity_touch(log_, 5, 0, 1));
-	assert_false(vs_activity_touch(log_, 6, 0, 1));
+	assert_false(store_activity_touch(log_, 5, 0, 1));
+	assert_false(store_activity_touch(log_, 6, 0, 1));
 	close(fd);
 	fd = next;
 	store();
-	assert_int_equal(vs_activity_name(meta), 0);
-	assert_true(vs_activity_touch(log_, 6, 0, 1));
+	assert_int_equal(store_activity_name(meta), 0);
+	assert_true(store_activity_touch(log_, 6, 0, 1));
 	assert_string_equal(on_disk(), "6:0 7:8 5:0 ");
 	renew(ID + 8); /* in the file that was the first one */
 	assert_string_equal(on_disk(), "6:0 7:8 5:0 ");
-	vs_activity_mark(log_);
+	store_activity_mark(log_);
 	renew(ID + 12);
 	assert_string_equal(on_disk(), "");
 }
@@ -189,17 +189,17 @@ static void without_room_every_file_is_named(void **state)
 {
 	(void)state;
 	uint64_t i = 0;
-	for (; !vs_activity_is_long(log_);
+	for (; !store_activity_is_long(log_);
 	     i++) /* neighbours are named with it, but few of the first */
-		assert_false(vs_activity_touch(log_, 5, i * 64 * MIB, i * 64 * MIB + 1));
-	assert_in_range(i, 1024, VS_ACTIVITY_LONG / 2);
-	for (; i < VS_ACTIVITY_RECORDS; i++)
-		assert_false(vs_activity_touch(log_, 5, i * 64 * MIB, i * 64 * MIB + 1));
+		assert_false(store_activity_touch(log_, 5, i * 64 * MIB, i * 64 * MIB + 1));
+	assert_in_range(i, 1024, STORE_ACTIVITY_LONG / 2);
+	for (; i < STORE_ACTIVITY_RECORDS; i++)
+		assert_false(store_activity_touch(log_, 5, i * 64 * MIB, i * 64 * MIB + 1));
 	store();
 	for (i = 0; i < 10; i++)
-		assert_true(vs_activity_touch(log_, 100 + i, 0, 1));
-	vs_activity_mark(log_);
-	assert_true(vs_activity_touch(log_, 200, 0, 1));
+		assert_true(store_activity_touch(log_, 100 + i, 0, 1));
+	store_activity_mark(log_);
+	assert_true(store_activity_touch(log_, 200, 0, 1));
 	renew(ID + 4);
 	assert_string_equal(on_disk(), "0:all ");
 }
@@ -222,16 +222,16 @@ static void what_is_damaged_counts_for_nothing(void **state)
 	struct vt_fail fail = {0};
 	struct stat st;
 	(void)state;
-	vs_activity_touch(log_, 5, 0, 1);
+	store_activity_touch(log_, 5, 0, 1);
 	store();
 	assert_int_equal(stat(file, &st), 0);
-	for (off_t at = 0; at < 3 * (off_t)SC_SIZE; at += 61)
+	for (off_t at = 0; at < 3 * (off_t)SECTOR_SIZE; at += 61)
 		assert_int_equal(with_byte(at, 0xa5), -EBADMSG);
 	assert_int_equal(with_byte(st.st_size - 1, 0xa5), -EBADMSG);
 	assert_string_equal(on_disk(), "5:0 ");
-	assert_int_equal(truncate(file, st.st_size - SC_SIZE), 0);
+	assert_int_equal(truncate(file, st.st_size - SECTOR_SIZE), 0);
 	assert_int_equal(read_it(&fail), -EBADMSG);
-	assert_int_equal(truncate(file, st.st_size + SC_SIZE), 0);
+	assert_int_equal(truncate(file, st.st_size + SECTOR_SIZE), 0);
 	assert_int_equal(read_it(&fail), -EBADMSG);
 	assert_int_equal(truncate(file, 0), 0);
 	assert_int_equal(read_it(&fail), -EBADMSG);
@@ -242,16 +242,16 @@ static void a_block_of_an_older_log_is_damage(void **state)
 {
 	struct vt_fail fail = {0};
 	struct activity_block block = {.id = ID + 4, .number = 1};
-	uint8_t bytes[SC_SIZE];
+	uint8_t bytes[SECTOR_SIZE];
 	(void)state;
 	activity_put_block(&block, bytes);
-	assert_int_equal(pwrite(fd, bytes, SC_SIZE, SC_SIZE), SC_SIZE);
+	assert_int_equal(pwrite(fd, bytes, SECTOR_SIZE, SECTOR_SIZE), SECTOR_SIZE);
 	assert_int_equal(read_it(&fail), -EBADMSG);
 	block.id = ID;
 	activity_put_block(&block, bytes);
-	assert_int_equal(pwrite(fd, bytes, SC_SIZE, SC_SIZE), SC_SIZE);
+	assert_int_equal(pwrite(fd, bytes, SECTOR_SIZE, SECTOR_SIZE), SECTOR_SIZE);
 	assert_int_equal(read_it(&fail), 0);
-	assert_int_equal(pwrite(fd, bytes, SC_SIZE, 2 * (off_t)SC_SIZE), SC_SIZE);
+	assert_int_equal(pwrite(fd, bytes, SECTOR_SIZE, 2 * (off_t)SECTOR_SIZE), SECTOR_SIZE);
 	assert_int_equal(read_it(&fail), -EBADMSG);
 }
 
@@ -259,17 +259,17 @@ static void a_copy_of_it_counts_for_nothing(void **state)
 {
 	char command[400];
 	struct vt_fail fail = {0};
-	struct vs_activity *other = vs_activity_new();
+	struct store_activity *other = store_activity_new();
 	(void)state;
-	int at = vs_activity_open(other, dir, HERE + 1, &fail);
+	int at = store_activity_open(other, dir, HERE + 1, &fail);
 	assert_int_equal(at, -ESTALE);
-	vs_activity_free(other);
+	store_activity_free(other);
 	snprintf(command, sizeof command, "cp %s %s.2 && mv %s.2 %s", file, file, file, file);
 	assert_int_equal(system(command), 0);
 	assert_int_equal(read_it(&fail), -ESTALE);
-	assert_int_equal(vs_activity_remove(dir, &fail), 0);
+	assert_int_equal(store_activity_remove(dir, &fail), 0);
 	assert_int_equal(read_it(&fail), -ENOENT);
-	assert_int_equal(vs_activity_remove(dir, &fail), 0);
+	assert_int_equal(store_activity_remove(dir, &fail), 0);
 }
 
 /* A guest that writes all over 64 GiB waits for few of the regions. */
@@ -280,7 +280,7 @@ static void wide_image(void **state)
 	(void)state;
 	for (uint64_t i = 0; i < regions; i++) {
 		uint64_t at = i * 6151 % regions * region;
-		if (vs_activity_touch(log_, 7, at, at + 1))
+		if (store_activity_touch(log_, 7, at, at + 1))
 			continue;
 		store();
 		waits++;

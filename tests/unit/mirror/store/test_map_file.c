@@ -20,7 +20,7 @@
 #define RECORDS 30u
 
 static char dir[64], file[80];
-static struct vs_map *map;
+static struct store_map *map;
 static int fd;
 
 static int begin(void **state)
@@ -30,19 +30,19 @@ static int begin(void **state)
 	strcpy(dir, "/tmp/vmtwin-map-XXXXXX");
 	assert_non_null(mkdtemp(dir));
 	snprintf(file, sizeof file, "%s/maps", dir);
-	map = vs_map_new(PLACE, ERA, RECORDS);
+	map = store_map_new(PLACE, ERA, RECORDS);
 	assert_non_null(map);
-	return vs_map_create(map, &fd, dir, &fail);
+	return store_map_create(map, &fd, dir, &fail);
 }
 
 static int end(void **state)
 {
 	(void)state;
 	struct vt_fail fail;
-	vs_map_free(map);
+	store_map_free(map);
 	map = NULL;
 	close(fd);
-	vs_map_remove(dir, &fail);
+	store_map_remove(dir, &fail);
 	return rmdir(dir);
 }
 
@@ -54,7 +54,7 @@ static void name_range(void *ctx, uint64_t id, uint64_t start, uint64_t stop)
 {
 	size_t len = strlen(named);
 	(void)ctx;
-	if (stop == VS_MAP_TO_END)
+	if (stop == STORE_MAP_TO_END)
 		snprintf(named + len, sizeof named - len, "%d:%g-end ", (int)id,
 			 (double)start / (double)MIB);
 	else
@@ -65,24 +65,24 @@ static void name_range(void *ctx, uint64_t id, uint64_t start, uint64_t stop)
 static const char *all_named(void)
 {
 	named[0] = 0;
-	vs_map_each(map, name_range, NULL);
+	store_map_each(map, name_range, NULL);
 	return named;
 }
 
 static int reopen(struct vt_fail *fail)
 {
-	vs_map_free(map);
+	store_map_free(map);
 	map = NULL;
 	close(fd);
 	fd = -1;
-	int rc = vs_map_open(&map, &fd, dir, PLACE, fail);
+	int rc = store_map_open(&map, &fd, dir, PLACE, fail);
 	return rc;
 }
 
 static void restart(void)
 {
 	struct vt_fail fail = {0};
-	assert_int_equal(vs_map_store(map, fd), 0);
+	assert_int_equal(store_map_store(map, fd), 0);
 	assert_int_equal(reopen(&fail), 0);
 }
 
@@ -93,9 +93,9 @@ static void new_map_names_nothing(void **state)
 	(void)state;
 	restart();
 	assert_string_equal(all_named(), "");
-	assert_true(vs_map_covers(map, ERA));
-	assert_false(vs_map_covers(map, ERA + 1));
-	assert_false(vs_map_covers(map, 0));
+	assert_true(store_map_covers(map, ERA));
+	assert_false(store_map_covers(map, ERA + 1));
+	assert_false(store_map_covers(map, 0));
 }
 
 /* After a clean stop only what was written is left, after a crash what surrounds it too. */
@@ -103,15 +103,15 @@ static void exact_when_trimmed(void **state)
 {
 	struct vt_fail fail;
 	(void)state;
-	vs_map_add(map, 3, 5 * MIB, 5 * MIB + 4096);
+	store_map_add(map, 3, 5 * MIB, 5 * MIB + 4096);
 	restart();
 	assert_string_equal(all_named(), "3:4-8 ");
-	vs_map_free(map);
+	store_map_free(map);
 	close(fd);
-	map = vs_map_new(PLACE, ERA, RECORDS);
-	assert_int_equal(vs_map_create(map, &fd, dir, &fail), 0);
-	vs_map_add(map, 3, 5 * MIB, 5 * MIB + 4096);
-	vs_map_trim(map);
+	map = store_map_new(PLACE, ERA, RECORDS);
+	assert_int_equal(store_map_create(map, &fd, dir, &fail), 0);
+	store_map_add(map, 3, 5 * MIB, 5 * MIB + 4096);
+	store_map_trim(map);
 	restart();
 	assert_string_equal(all_named(), "3:5-5.0625 ");
 }
@@ -121,13 +121,13 @@ static void exact_when_trimmed(void **state)
 static void neighbours_need_no_disk(void **state)
 {
 	(void)state;
-	uint64_t first = vs_map_add(map, 3, 0, 4096);
-	uint64_t second = vs_map_add(map, 4, 0, 4096);
-	assert_true(first > vs_map_stored_to(map));
+	uint64_t first = store_map_add(map, 3, 0, 4096);
+	uint64_t second = store_map_add(map, 4, 0, 4096);
+	assert_true(first > store_map_stored_to(map));
 	assert_int_equal(first, second);
-	assert_int_equal(vs_map_store(map, fd), 0);
-	assert_int_equal(vs_map_stored_to(map), first);
-	assert_true(vs_map_add(map, 3, 2 * MIB, 3 * MIB) <= vs_map_stored_to(map));
+	assert_int_equal(store_map_store(map, fd), 0);
+	assert_int_equal(store_map_stored_to(map), first);
+	assert_true(store_map_add(map, 3, 2 * MIB, 3 * MIB) <= store_map_stored_to(map));
 }
 
 struct spot {
@@ -144,7 +144,7 @@ static void find_spot(void *ctx, uint64_t id, uint64_t start, uint64_t stop)
 static bool names(uint64_t id, uint64_t at)
 {
 	struct spot spot = {.file = id, .at = at};
-	vs_map_each(map, find_spot, &spot);
+	store_map_each(map, find_spot, &spot);
 	return spot.named;
 }
 
@@ -152,8 +152,8 @@ static bool names(uint64_t id, uint64_t at)
 static void tail_of_a_shortened_file(void **state)
 {
 	(void)state;
-	vs_map_add(map, 3, 6 * MIB + 100, VS_MAP_TO_END);
-	vs_map_trim(map);
+	store_map_add(map, 3, 6 * MIB + 100, STORE_MAP_TO_END);
+	store_map_trim(map);
 	restart();
 	assert_false(names(3, 6 * MIB - 1));
 	for (uint64_t at = 6 * MIB; at < 1ull << 62; at = at * 3 / 2)
@@ -165,14 +165,14 @@ static void tail_of_a_shortened_file(void **state)
 static void moment_before_counts_too(void **state)
 {
 	(void)state;
-	uint64_t ticket = vs_map_rebase(map, ERA, 55);
-	assert_true(ticket > vs_map_stored_to(map));
+	uint64_t ticket = store_map_rebase(map, ERA, 55);
+	assert_true(ticket > store_map_stored_to(map));
 	restart();
-	assert_true(vs_map_covers(map, ERA) && vs_map_covers(map, 55));
-	vs_map_rebase(map, 55, 56);
+	assert_true(store_map_covers(map, ERA) && store_map_covers(map, 55));
+	store_map_rebase(map, 55, 56);
 	restart();
-	assert_false(vs_map_covers(map, ERA));
-	assert_true(vs_map_covers(map, 55) && vs_map_covers(map, 56));
+	assert_false(store_map_covers(map, ERA));
+	assert_true(store_map_covers(map, 55) && store_map_covers(map, 56));
 }
 
 /* ---- damage ---- */
@@ -190,16 +190,16 @@ static void no_map(void **state)
 {
 	(void)state;
 	struct vt_fail fail;
-	assert_int_equal(vs_map_remove(dir, &fail), 0);
-	assert_int_equal(vs_map_remove(dir, &fail), 0);
+	assert_int_equal(store_map_remove(dir, &fail), 0);
+	assert_int_equal(store_map_remove(dir, &fail), 0);
 	expect_refused(-ENOENT, "No such file");
 }
 
 static void any_length_but_its_own(void **state)
 {
 	(void)state;
-	off_t size = (off_t)vs_map_size(map);
-	for (off_t len = 0; len <= size + MB_SIZE; len += MB_SIZE / 2) {
+	off_t size = (off_t)store_map_size(map);
+	for (off_t len = 0; len <= size + MAPBLOCK_SIZE; len += MAPBLOCK_SIZE / 2) {
 		if (len == size)
 			continue;
 		assert_int_equal(truncate(file, len), 0);
@@ -221,9 +221,9 @@ static void flip(size_t at, unsigned bit)
 static void any_bit(void **state)
 {
 	(void)state;
-	vs_map_add(map, 3, 0, 4096);
-	assert_int_equal(vs_map_store(map, fd), 0);
-	size_t size = vs_map_size(map);
+	store_map_add(map, 3, 0, 4096);
+	assert_int_equal(store_map_store(map, fd), 0);
+	size_t size = store_map_size(map);
 	for (size_t at = 0; at < size; at++) {
 		flip(at, at % 8);
 		expect_refused(-EBADMSG, "damaged");
@@ -238,15 +238,16 @@ static void any_bit(void **state)
 static void change_in_two_blocks(void **state)
 {
 	(void)state;
-	uint8_t bytes[MB_SIZE];
-	struct mb_head head;
-	assert_int_equal(pread(fd, bytes, MB_SIZE, 0), MB_SIZE);
-	assert_int_equal(mb_get_head(&head, bytes), 0);
+	uint8_t bytes[MAPBLOCK_SIZE];
+	struct mapblock_head head;
+	assert_int_equal(pread(fd, bytes, MAPBLOCK_SIZE, 0), MAPBLOCK_SIZE);
+	assert_int_equal(mapblock_get_head(&head, bytes), 0);
 	for (unsigned n = 1; n <= 2; n++) {
-		struct mb_block block = {.map = head.map, .number = n};
-		block.record[4] = (struct mb_record){.file = 3, .dirty = n};
-		mb_put_block(&block, bytes);
-		assert_int_equal(pwrite(fd, bytes, MB_SIZE, n * MB_SIZE), MB_SIZE);
+		struct mapblock_block block = {.map = head.map, .number = n};
+		block.record[4] = (struct mapblock_record){.file = 3, .dirty = n};
+		mapblock_put_block(&block, bytes);
+		assert_int_equal(pwrite(fd, bytes, MAPBLOCK_SIZE, n * MAPBLOCK_SIZE),
+				 MAPBLOCK_SIZE);
 	}
 	struct vt_fail fail;
 	assert_int_equal(reopen(&fail), 0);
@@ -259,16 +260,16 @@ static void change_in_two_blocks(void **state)
 static void blocks_of_others(void **state)
 {
 	(void)state;
-	uint8_t one[MB_SIZE], other[MB_SIZE];
+	uint8_t one[MAPBLOCK_SIZE], other[MAPBLOCK_SIZE];
 	struct vt_fail fail;
-	assert_int_equal(pread(fd, one, MB_SIZE, MB_SIZE), MB_SIZE);
-	assert_int_equal(pwrite(fd, one, MB_SIZE, 2 * MB_SIZE), MB_SIZE);
+	assert_int_equal(pread(fd, one, MAPBLOCK_SIZE, MAPBLOCK_SIZE), MAPBLOCK_SIZE);
+	assert_int_equal(pwrite(fd, one, MAPBLOCK_SIZE, 2 * MAPBLOCK_SIZE), MAPBLOCK_SIZE);
 	expect_refused(-EBADMSG, "damaged");
-	map = vs_map_new(PLACE, ERA, RECORDS);
-	assert_int_equal(vs_map_create(map, &fd, dir, &fail), 0);
-	assert_int_equal(pread(fd, other, MB_SIZE, MB_SIZE), MB_SIZE);
-	assert_memory_not_equal(one, other, MB_SIZE);
-	assert_int_equal(pwrite(fd, one, MB_SIZE, MB_SIZE), MB_SIZE);
+	map = store_map_new(PLACE, ERA, RECORDS);
+	assert_int_equal(store_map_create(map, &fd, dir, &fail), 0);
+	assert_int_equal(pread(fd, other, MAPBLOCK_SIZE, MAPBLOCK_SIZE), MAPBLOCK_SIZE);
+	assert_memory_not_equal(one, other, MAPBLOCK_SIZE);
+	assert_int_equal(pwrite(fd, one, MAPBLOCK_SIZE, MAPBLOCK_SIZE), MAPBLOCK_SIZE);
 	expect_refused(-EBADMSG, "damaged");
 }
 
@@ -288,16 +289,16 @@ static void no_regular_file(void **state)
 static void copied_file(void **state)
 {
 	(void)state;
-	static uint8_t bytes[MB_SIZE * 64];
+	static uint8_t bytes[MAPBLOCK_SIZE * 64];
 	ssize_t size = pread(fd, bytes, sizeof bytes, 0);
-	assert_true(size > 0 && (size_t)size == vs_map_size(map));
+	assert_true(size > 0 && (size_t)size == store_map_size(map));
 	assert_int_equal(unlink(file), 0); /* still open: its inode is not used again */
 	int copy = open(file, O_RDWR | O_CREAT, 0600);
 	assert_int_equal(write(copy, bytes, (size_t)size), size);
 	struct vt_fail fail;
-	struct vs_map *other;
+	struct store_map *other;
 	int other_fd;
-	assert_int_equal(vs_map_open(&other, &other_fd, dir, PLACE, &fail), -ESTALE);
+	assert_int_equal(store_map_open(&other, &other_fd, dir, PLACE, &fail), -ESTALE);
 	close(copy);
 }
 
@@ -310,24 +311,24 @@ static void copied_store(void **state)
 	snprintf(a, sizeof a, "%s/a", dir);
 	snprintf(b, sizeof b, "%s/b", dir);
 	assert_int_equal(mkdir(a, 0700), 0);
-	int rc = vs_place_of(a, &one);
+	int rc = store_place_of(a, &one);
 	if (rc == 0) {
 		assert_int_equal(rename(a, b), 0);
-		assert_int_equal(vs_place_of(b, &again), 0);
+		assert_int_equal(store_place_of(b, &again), 0);
 		assert_true(one == again);
 		assert_int_equal(mkdir(a, 0700), 0);
-		assert_int_equal(vs_place_of(a, &other), 0);
+		assert_int_equal(store_place_of(a, &other), 0);
 		assert_true(one != other);
 		assert_int_equal(rmdir(b), 0);
 	} else {
 		assert_int_equal(rc, -EOPNOTSUPP);
 	}
 	assert_int_equal(rmdir(a), 0);
-	assert_int_equal(vs_place_of(a, &one), -ENOENT);
+	assert_int_equal(store_place_of(a, &one), -ENOENT);
 	struct vt_fail fail = {0};
-	struct vs_map *found = NULL;
+	struct store_map *found = NULL;
 	int f = -1;
-	assert_int_equal(vs_map_open(&found, &f, dir, PLACE + 1, &fail), -ESTALE);
+	assert_int_equal(store_map_open(&found, &f, dir, PLACE + 1, &fail), -ESTALE);
 	assert_non_null(strstr(fail.text, "copied"));
 }
 

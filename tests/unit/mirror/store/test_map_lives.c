@@ -19,7 +19,7 @@ static const uint64_t grain_at[] = {0, 1, 63, 64, 200, 4095, 4096, 1 << 20};
 #define FILES 6u
 #define CELLS (FILES * SPOTS)
 #define OPS 8u
-#define FILE_SIZE (MB_SIZE * 8)
+#define FILE_SIZE (MAPBLOCK_SIZE * 8)
 
 struct op { /* a change that waits for the map */
 	unsigned first, count;
@@ -28,7 +28,7 @@ struct op { /* a change that waits for the map */
 
 struct life {
 	bool changed[CELLS]; /* since the map began; the other host has what was there before */
-	struct vs_map *map;
+	struct store_map *map;
 	uint8_t file[FILE_SIZE], written[FILE_SIZE]; /* durable; as read */
 	bool storing;
 	struct op op[OPS];
@@ -50,9 +50,9 @@ static uint64_t dice(struct life *l, uint64_t below)
 /* Writes a piece of the round, or ends it. */
 static void store_some(struct life *l)
 {
-	uint8_t piece[MB_SIZE];
+	uint8_t piece[MAPBLOCK_SIZE];
 	uint64_t offset;
-	size_t n = vs_map_gather(l->map, piece, sizeof piece, &offset);
+	size_t n = store_map_gather(l->map, piece, sizeof piece, &offset);
 	l->storing = n > 0;
 	if (n > 0) {
 		assert_true(offset + n <= sizeof l->written);
@@ -60,28 +60,28 @@ static void store_some(struct life *l)
 		return;
 	}
 	memcpy(l->file, l->written, sizeof l->file);
-	vs_map_stored(l->map);
+	store_map_stored(l->map);
 }
 
 static void store_all(struct life *l)
 {
-	uint64_t ticket = vs_map_next_round(l->map);
-	while (vs_map_stored_to(l->map) < ticket || l->storing)
+	uint64_t ticket = store_map_next_round(l->map);
+	while (store_map_stored_to(l->map) < ticket || l->storing)
 		store_some(l);
 }
 
-static struct vs_map *load(const struct life *l)
+static struct store_map *load(const struct life *l)
 {
 	struct vt_fail fail = {0};
-	struct vs_map *map = NULL;
-	assert_int_equal(vs_map_load(&map, l->file, vs_map_size(l->map), 7, &fail), 0);
+	struct store_map *map = NULL;
+	assert_int_equal(store_map_load(&map, l->file, store_map_size(l->map), 7, &fail), 0);
 	return map;
 }
 
 static void restart(struct life *l)
 {
-	struct vs_map *map = load(l);
-	vs_map_free(l->map);
+	struct store_map *map = load(l);
+	store_map_free(l->map);
 	l->map = map;
 	l->storing = false;
 	l->ops = 0;
@@ -94,7 +94,7 @@ static void name_cells(void *ctx, uint64_t file, uint64_t start, uint64_t end)
 {
 	bool *named = ctx;
 	for (unsigned c = 0; c < CELLS; c++) {
-		uint64_t at = grain_at[c % SPOTS] * MB_GRAIN;
+		uint64_t at = grain_at[c % SPOTS] * MAPBLOCK_GRAIN;
 		named[c] |= (file == 0 || file == 1 + c / SPOTS) && at >= start && at < end;
 	}
 }
@@ -102,10 +102,10 @@ static void name_cells(void *ctx, uint64_t file, uint64_t start, uint64_t end)
 static void check(struct life *l)
 {
 	bool here[CELLS] = {0}, on_disk[CELLS] = {0};
-	struct vs_map *map = load(l);
-	vs_map_each(map, name_cells, on_disk);
-	vs_map_each(l->map, name_cells, here);
-	vs_map_free(map);
+	struct store_map *map = load(l);
+	store_map_each(map, name_cells, on_disk);
+	store_map_each(l->map, name_cells, here);
+	store_map_free(map);
 	for (unsigned c = 0; c < CELLS; c++) {
 		if (l->changed[c] && !(here[c] && on_disk[c]))
 			fail_msg("cell %u has changed, and the map does not name it", c);
@@ -120,15 +120,15 @@ static void begin_change(struct life *l)
 {
 	unsigned file = (unsigned)dice(l, FILES), spot = (unsigned)dice(l, SPOTS);
 	bool cut = dice(l, 20) == 0; /* all behind it is gone */
-	uint64_t start = grain_at[spot] * MB_GRAIN;
-	uint64_t end = cut ? VS_MAP_TO_END : start + 1 + dice(l, MB_GRAIN);
+	uint64_t start = grain_at[spot] * MAPBLOCK_GRAIN;
+	uint64_t end = cut ? STORE_MAP_TO_END : start + 1 + dice(l, MAPBLOCK_GRAIN);
 	if (l->ops == OPS)
 		return;
 	struct op *op = &l->op[l->ops++];
 	op->first = file * SPOTS + spot;
 	op->count = cut ? SPOTS - spot : 1;
-	op->ticket = vs_map_add(l->map, 1 + file, start, end);
-	l->waits += op->ticket > vs_map_stored_to(l->map);
+	op->ticket = store_map_add(l->map, 1 + file, start, end);
+	l->waits += op->ticket > store_map_stored_to(l->map);
 }
 
 static void go_on(struct life *l)
@@ -137,7 +137,7 @@ static void go_on(struct life *l)
 		return;
 	unsigned i = (unsigned)dice(l, l->ops);
 	const struct op *op = &l->op[i];
-	if (op->ticket > vs_map_stored_to(l->map))
+	if (op->ticket > store_map_stored_to(l->map))
 		return;
 	for (unsigned c = op->first; c < op->first + op->count; c++)
 		l->changed[c] = true;
@@ -147,9 +147,9 @@ static void go_on(struct life *l)
 /* Each block of the round under way has reached the disk, or has not. */
 static void power_cut(struct life *l)
 {
-	for (size_t at = 0; at < sizeof l->file; at += MB_SIZE)
+	for (size_t at = 0; at < sizeof l->file; at += MAPBLOCK_SIZE)
 		if (dice(l, 2))
-			memcpy(l->file + at, l->written + at, MB_SIZE);
+			memcpy(l->file + at, l->written + at, MAPBLOCK_SIZE);
 	restart(l);
 }
 
@@ -159,7 +159,7 @@ static void clean_stop(struct life *l)
 		store_all(l);
 		go_on(l);
 	}
-	vs_map_trim(l->map);
+	store_map_trim(l->map);
 	store_all(l);
 	restart(l);
 }
@@ -187,7 +187,7 @@ static void live(uint64_t seeds, uint32_t records, unsigned least_unnamed)
 	for (uint64_t seed = 1; seed <= seeds; seed++) {
 		memset(l, 0, sizeof *l);
 		l->rng = seed * 0x9e3779b97f4a7c15ull;
-		l->map = vs_map_new(7, 1, records);
+		l->map = store_map_new(7, 1, records);
 		store_all(l);
 		for (unsigned i = 0; i < 150; i++) {
 			step(l);
@@ -196,7 +196,7 @@ static void live(uint64_t seeds, uint32_t records, unsigned least_unnamed)
 		named += l->named;
 		unnamed += l->unnamed;
 		waits += l->waits;
-		vs_map_free(l->map);
+		store_map_free(l->map);
 	}
 	free(l);
 	print_message("%u cells were named, %u not; %u changes waited\n", (unsigned)named,

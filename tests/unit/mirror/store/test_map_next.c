@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The next range that a map names: the same ranges as vs_map_each tells, in order, and found
+/* The next range that a map names: the same ranges as store_map_each tells, in order, and found
  * quickly in large files. */
 #include "tests/unit/unit.h"
 
@@ -67,11 +67,11 @@ static void join(struct list *l, uint64_t pos)
 	l->len = n;
 }
 
-static unsigned walk(const struct vs_map *map, struct list *l, uint64_t pos)
+static unsigned walk(const struct store_map *map, struct list *l, uint64_t pos)
 {
 	uint64_t start, end, at = pos;
 	l->len = 0;
-	while (at != VS_MAP_TO_END && vs_map_next(map, l->file, at, &start, &end)) {
+	while (at != STORE_MAP_TO_END && store_map_next(map, l->file, at, &start, &end)) {
 		assert_true(start >= at && end > start);
 		add(l, l->file, start, end);
 		at = end;
@@ -79,14 +79,14 @@ static unsigned walk(const struct vs_map *map, struct list *l, uint64_t pos)
 	return l->len;
 }
 
-static void compare(struct vs_map *map, uint64_t file, uint64_t pos)
+static void compare(struct store_map *map, uint64_t file, uint64_t pos)
 {
 	static struct list found, named;
 	found.file = named.file = file;
 	walk(map, &found, pos);
 	join(&found, pos);
 	named.len = 0;
-	vs_map_each(map, add, &named);
+	store_map_each(map, add, &named);
 	join(&named, pos);
 	assert_int_equal(found.len, named.len);
 	assert_memory_equal(found.range, named.range, named.len * sizeof *named.range);
@@ -97,43 +97,43 @@ static uint64_t some_place(void)
 	return dice(1ull << (16 + dice(30)));
 }
 
-static void step(struct vs_map *map)
+static void step(struct store_map *map)
 {
 	uint64_t file = 1 + dice(FILES), start = some_place();
-	uint64_t end = dice(9) ? start + 1 + some_place() : VS_MAP_TO_END;
+	uint64_t end = dice(9) ? start + 1 + some_place() : STORE_MAP_TO_END;
 	if (dice(20) == 0)
-		vs_map_trim(map);
+		store_map_trim(map);
 	else if (dice(400) == 0)
-		vs_map_all(map);
-	vs_map_add(map, file, start, end);
+		store_map_all(map);
+	store_map_add(map, file, start, end);
 }
 
 static void same_as_each(void **state)
 {
 	(void)state;
 	for (uint64_t seed = 1; seed <= 40; seed++) {
-		struct vs_map *map = vs_map_new(7, 1, 300);
+		struct store_map *map = store_map_new(7, 1, 300);
 		rng = seed * 0x9e3779b97f4a7c15ull;
 		for (unsigned i = 0; i < 400; i++) {
 			step(map);
 			compare(map, 1 + dice(FILES + 1), dice(2) ? some_place() : 0);
 		}
-		vs_map_free(map);
+		store_map_free(map);
 	}
 }
 
 static void every_file(void **state)
 {
 	uint64_t start, end;
-	struct vs_map *map = vs_map_new(7, 1, 30);
+	struct store_map *map = store_map_new(7, 1, 30);
 	(void)state;
-	assert_false(vs_map_next(map, 5, 0, &start, &end));
-	uint64_t ticket = vs_map_all(map);
-	assert_true(ticket > vs_map_stored_to(map));
-	assert_true(vs_map_next(map, 5, 4096, &start, &end));
-	assert_true(start == 4096 && end == VS_MAP_TO_END);
-	assert_true(vs_map_next(map, 6, 0, &start, &end));
-	vs_map_free(map);
+	assert_false(store_map_next(map, 5, 0, &start, &end));
+	uint64_t ticket = store_map_all(map);
+	assert_true(ticket > store_map_stored_to(map));
+	assert_true(store_map_next(map, 5, 4096, &start, &end));
+	assert_true(start == 4096 && end == STORE_MAP_TO_END);
+	assert_true(store_map_next(map, 6, 0, &start, &end));
+	store_map_free(map);
 }
 
 static double cpu_s(void)
@@ -147,24 +147,24 @@ static double cpu_s(void)
 static void large_file(void **state)
 {
 	static struct list l = {.file = 1};
-	struct vs_map *map = vs_map_new(7, 1, VS_MAP_RECORDS);
+	struct store_map *map = store_map_new(7, 1, STORE_MAP_RECORDS);
 	(void)state;
-	for (uint64_t i = 0; i < VS_MAP_RECORDS - 30000; i++)
-		vs_map_add(map, 2 + i % 1000, i << 22, (i << 22) + 1);
-	vs_map_add(map, 1, 4 * TIB - 1, 4 * TIB);
+	for (uint64_t i = 0; i < STORE_MAP_RECORDS - 30000; i++)
+		store_map_add(map, 2 + i % 1000, i << 22, (i << 22) + 1);
+	store_map_add(map, 1, 4 * TIB - 1, 4 * TIB);
 	double began = cpu_s();
 	for (unsigned i = 0; i < 10000; i++)
 		assert_int_equal(walk(map, &l, 0), 1);
-	assert_true(l.range[0].start == 4 * TIB - MB_GRAIN);
+	assert_true(l.range[0].start == 4 * TIB - MAPBLOCK_GRAIN);
 	double few = cpu_s() - began;
 	for (uint64_t i = 0; i < 10000; i++)
-		vs_map_add(map, 1, i * 400 * MB_GRAIN, i * 400 * MB_GRAIN + 1);
+		store_map_add(map, 1, i * 400 * MAPBLOCK_GRAIN, i * 400 * MAPBLOCK_GRAIN + 1);
 	began = cpu_s();
 	assert_int_equal(walk(map, &l, 0), 10001);
 	double many = cpu_s() - began;
 	print_message("10000 times one range: %.3f s; once 10001 ranges: %.3f s\n", few, many);
 	assert_true(few < 2 && many < 1); /* of looking at each record it would be a minute */
-	vs_map_free(map);
+	store_map_free(map);
 }
 
 int main(void)

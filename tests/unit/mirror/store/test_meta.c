@@ -12,18 +12,18 @@
 #include "protocol/core/eralog.h"
 #include "mirror/store/metafile.h"
 
-static struct vc_durable sample(unsigned eras)
+static struct core_durable sample(unsigned eras)
 {
-	struct vc_durable d = {.unit_id = {9, 8, 7}, .standing = VC_PAIRED, .lease_ms = 30000};
+	struct core_durable d = {.unit_id = {9, 8, 7}, .standing = CORE_PAIRED, .lease_ms = 30000};
 	for (unsigned i = 0; i < eras; i++)
-		vc_eralog_append(&d.log, 100 + i, i % 2, 1 + i % 3, 0);
+		core_eralog_append(&d.log, 100 + i, i % 2, 1 + i % 3, 0);
 	return d;
 }
 
 static void round_trip(void **state)
 {
 	(void)state;
-	for (unsigned eras = 0; eras <= VC_ERAS; eras += 16) {
+	for (unsigned eras = 0; eras <= CORE_ERAS; eras += 16) {
 		struct meta_record in = {.generation = 5, .durable = sample(eras)}, out;
 		uint8_t bytes[META_SLOT_SIZE];
 		meta_encode(&in, bytes);
@@ -95,7 +95,7 @@ static int teardown(void **state)
 
 static void slots_take_turns(void **state)
 {
-	struct vc_durable d = sample(1), out;
+	struct core_durable d = sample(1), out;
 	struct metafile file;
 	int damaged;
 	(void)state;
@@ -115,7 +115,7 @@ static void slots_take_turns(void **state)
 
 static void second_daemon_is_refused(void **state)
 {
-	struct vc_durable d = sample(1), out;
+	struct core_durable d = sample(1), out;
 	struct metafile first, second;
 	struct vt_fail fail = {0};
 	int damaged;
@@ -129,7 +129,7 @@ static void second_daemon_is_refused(void **state)
 
 static void damaged_slot_falls_back(void **state)
 {
-	struct vc_durable one = sample(1), two = sample(2), out;
+	struct core_durable one = sample(1), two = sample(2), out;
 	struct metafile file;
 	int damaged;
 	(void)state;
@@ -151,12 +151,12 @@ static void damaged_slot_falls_back(void **state)
 /* A disk that confirms a write and loses it: the slots do not follow each other any more. */
 static void lost_write_is_noticed(void **state)
 {
-	struct vc_durable solo = sample(2), out;
+	struct core_durable solo = sample(2), out;
 	struct metafile file;
 	uint8_t before[META_SLOT_SIZE];
 	int damaged;
 	(void)state;
-	solo.standing = VC_SOLO;
+	solo.standing = CORE_SOLO;
 	assert_int_equal(metafile_create(dir, &solo, NULL), 0);
 	assert_int_equal(metafile_open(&file, dir, &out, &damaged, NULL), 0);
 	int lost = 1 - file.current;
@@ -168,13 +168,13 @@ static void lost_write_is_noticed(void **state)
 	assert_int_equal(metafile_open(&file, dir, &out, &damaged, NULL), 0);
 	assert_int_equal(damaged, 1);
 	meta_distrust(&out);
-	assert_int_equal(out.standing, VC_OUTDATED);
+	assert_int_equal(out.standing, CORE_OUTDATED);
 	metafile_close(&file);
 }
 
 static void both_damaged_is_refused(void **state)
 {
-	struct vc_durable d = sample(1), out;
+	struct core_durable d = sample(1), out;
 	struct metafile file;
 	struct vt_fail fail = {0};
 	int damaged;
@@ -201,7 +201,7 @@ ssize_t pread(int fd, void *buf, size_t length, off_t at)
 /* It may be whole, and the newer one: the other must not count instead, nor replace it. */
 static void failed_read_is_no_damage(void **state)
 {
-	struct vc_durable one = sample(1), two = sample(2), out;
+	struct core_durable one = sample(1), two = sample(2), out;
 	struct metafile file;
 	struct vt_fail fail = {0};
 	int damaged;

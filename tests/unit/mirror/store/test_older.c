@@ -114,10 +114,10 @@ static void overwrite(void)
 
 static void keep_and_return(void)
 {
-	struct vs_older older;
-	assert_int_equal(vs_older_find(store, &older, NULL), VS_OLDER_NONE);
-	assert_int_equal(vs_older_keep(store, ERA, false, NULL), 0);
-	assert_int_equal(vs_older_find(store, &older, NULL), VS_OLDER_KEPT);
+	struct store_older older;
+	assert_int_equal(store_older_find(store, &older, NULL), STORE_OLDER_NONE);
+	assert_int_equal(store_older_keep(store, ERA, false, NULL), 0);
+	assert_int_equal(store_older_find(store, &older, NULL), STORE_OLDER_KEPT);
 	assert_int_equal(older.era, ERA);
 	assert_int_equal(older.last_write_s, 1580601602);
 	assert_true(same("fs/was", "fs/data"));
@@ -127,12 +127,12 @@ static void keep_and_return(void)
 			 0); /* holes */
 	overwrite();
 	assert_true(same("fs/was", "fs/before/data"));
-	assert_int_equal(vs_older_exchange(store, NULL), 0);
-	assert_int_equal(vs_older_find(store, &older, NULL), VS_OLDER_IN_USE);
+	assert_int_equal(store_older_exchange(store, NULL), 0);
+	assert_int_equal(store_older_find(store, &older, NULL), STORE_OLDER_IN_USE);
 	assert_true(same("fs/was", "fs/data"));
 	assert_int_equal(run("chattr +i fs/before/data/disk; chattr +a fs/before/data/new"), 0);
-	assert_int_equal(vs_older_drop(store, true, NULL), 0);
-	assert_int_equal(vs_older_find(store, &older, NULL), VS_OLDER_NONE);
+	assert_int_equal(store_older_drop(store, true, NULL), 0);
+	assert_int_equal(store_older_find(store, &older, NULL), STORE_OLDER_NONE);
 	assert_int_equal(run("[ \"$(ls fs | xargs)\" = 'data was' ]"), 0);
 	assert_true(same("fs/was", "fs/data"));
 }
@@ -152,7 +152,7 @@ static void what_is_mounted_is_not_deleted(void **state)
 	need_xfs();
 	fill();
 	assert_int_equal(run("mkdir -p fs/before.old/x; mount --bind fs/data fs/before.old/x"), 0);
-	int rc = vs_older_drop(store, false, NULL);
+	int rc = store_older_drop(store, false, NULL);
 	assert_int_equal(run("umount fs/before.old/x"), 0);
 	assert_int_equal(rc, -EBUSY);
 	assert_true(same("fs/was", "fs/data"));
@@ -161,34 +161,34 @@ static void what_is_mounted_is_not_deleted(void **state)
 /* A store that was copied: nobody knows any more which is which. */
 static void copied_store_is_not_used(void **state)
 {
-	struct vs_older older;
+	struct store_older older;
 	struct vt_fail fail = {0};
 	(void)state;
 	need_xfs();
 	fill();
-	assert_int_equal(vs_older_keep(store, ERA, false, NULL), 0);
+	assert_int_equal(store_older_keep(store, ERA, false, NULL), 0);
 	assert_int_equal(run("cp -a fs/before fs/copy; rm -r fs/before; mv fs/copy fs/before"), 0);
-	assert_int_equal(vs_older_find(store, &older, &fail), -ESTALE);
+	assert_int_equal(store_older_find(store, &older, &fail), -ESTALE);
 	assert_non_null(strstr(fail.text, "belongs to another store"));
 	assert_int_equal(run("echo >fs/before/about"), 0);
-	assert_int_equal(vs_older_find(store, &older, &fail), -EBADMSG);
-	assert_int_equal(vs_older_keep(store, ERA, false, NULL), 0);
-	assert_int_equal(vs_older_find(store, &older, NULL), VS_OLDER_KEPT);
+	assert_int_equal(store_older_find(store, &older, &fail), -EBADMSG);
+	assert_int_equal(store_older_keep(store, ERA, false, NULL), 0);
+	assert_int_equal(store_older_find(store, &older, NULL), STORE_OLDER_KEPT);
 }
 
 static int keep(void)
 {
-	return vs_older_keep(store, ERA, false, NULL);
+	return store_older_keep(store, ERA, false, NULL);
 }
 
 static int exchange(void)
 {
-	return vs_older_exchange(store, NULL);
+	return store_older_exchange(store, NULL);
 }
 
 static int drop(void)
 {
-	return vs_older_drop(store, true, NULL);
+	return store_older_drop(store, true, NULL);
 }
 
 /* Lets step make so many stops at system calls, then kills it. False: it had ended before. */
@@ -245,17 +245,17 @@ static void ends_anywhere(int (*step)(void), unsigned stride, void (*before)(voi
 
 static void judge_kept(void)
 {
-	struct vs_older older;
-	int place = vs_older_find(store, &older, NULL);
-	assert_true(place == VS_OLDER_NONE || place == VS_OLDER_KEPT);
+	struct store_older older;
+	int place = store_older_find(store, &older, NULL);
+	assert_true(place == STORE_OLDER_NONE || place == STORE_OLDER_KEPT);
 	assert_true(same("fs/was", "fs/data"));
-	if (place == VS_OLDER_KEPT)
+	if (place == STORE_OLDER_KEPT)
 		assert_true(same("fs/was", "fs/before/data"));
 	/* What is left does not hinder the next one. */
 	assert_int_equal(keep(), 0);
 	assert_true(same("fs/was", "fs/before/data"));
-	assert_int_equal(vs_older_drop(store, false, NULL), 0);
-	assert_false(vs_older_leftovers(store));
+	assert_int_equal(store_older_drop(store, false, NULL), 0);
+	assert_false(store_older_leftovers(store));
 }
 
 static void fresh(void)
@@ -282,11 +282,11 @@ static void half_overwritten(void)
 
 static void judge_exchanged(void)
 {
-	struct vs_older older;
-	int place = vs_older_find(store, &older, NULL);
-	assert_true(place == VS_OLDER_KEPT || place == VS_OLDER_IN_USE);
-	assert_true(same(place == VS_OLDER_KEPT ? "fs/half" : "fs/was", "fs/data"));
-	assert_true(same(place == VS_OLDER_KEPT ? "fs/was" : "fs/half", "fs/before/data"));
+	struct store_older older;
+	int place = store_older_find(store, &older, NULL);
+	assert_true(place == STORE_OLDER_KEPT || place == STORE_OLDER_IN_USE);
+	assert_true(same(place == STORE_OLDER_KEPT ? "fs/half" : "fs/was", "fs/data"));
+	assert_true(same(place == STORE_OLDER_KEPT ? "fs/was" : "fs/half", "fs/before/data"));
 }
 
 static void exchange_ends_anywhere(void **state)
@@ -298,15 +298,15 @@ static void exchange_ends_anywhere(void **state)
 
 static void judge_dropped(void)
 {
-	struct vs_older older;
-	int place = vs_older_find(store, &older, NULL);
-	assert_true(place == VS_OLDER_NONE || place == VS_OLDER_KEPT);
+	struct store_older older;
+	int place = store_older_find(store, &older, NULL);
+	assert_true(place == STORE_OLDER_NONE || place == STORE_OLDER_KEPT);
 	assert_true(same("fs/half", "fs/data"));
-	if (place == VS_OLDER_KEPT) /* whole, or not there */
+	if (place == STORE_OLDER_KEPT) /* whole, or not there */
 		assert_true(same("fs/was", "fs/before/data"));
 	else
-		assert_int_equal(vs_older_drop(store, false, NULL), 0);
-	assert_false(place == VS_OLDER_NONE && vs_older_leftovers(store));
+		assert_int_equal(store_older_drop(store, false, NULL), 0);
+	assert_false(place == STORE_OLDER_NONE && store_older_leftovers(store));
 }
 
 static void dropping_ends_anywhere(void **state)
@@ -354,42 +354,42 @@ static void subvolume_leads_back(void **state)
 	fill();
 	assert_int_equal(run("cd fs; rm -r data; btrfs -q subvolume create data; cp -a was/. data"),
 			 0);
-	assert_int_equal(vs_older_keep(store, ERA, true, &fail), -EXDEV);
+	assert_int_equal(store_older_keep(store, ERA, true, &fail), -EXDEV);
 	assert_non_null(strstr(fail.text, "subvolume"));
 	keep_and_return();
 }
 
 /* ---- where blocks can't be shared ------------------------------------------------------------ */
 
-static void keep_before(struct vs_undo *old, const char *name, uint64_t offset, uint64_t length,
+static void keep_before(struct store_undo *old, const char *name, uint64_t offset, uint64_t length,
 			bool zeroes)
 {
 	char path[128];
 	struct stat st;
 	snprintf(path, sizeof path, "%s/data/%s", store, name);
-	struct vs_undo_range r = {.offset = offset,
-				  .length = length,
-				  .fd = open(path, O_RDONLY),
-				  .zeroes = zeroes,
-				  .res = 1};
+	struct store_undo_range r = {.offset = offset,
+				     .length = length,
+				     .fd = open(path, O_RDONLY),
+				     .zeroes = zeroes,
+				     .res = 1};
 	assert_int_equal(fstat(r.fd, &st), 0);
 	r.inode = st.st_ino;
-	vs_undo_keep(old, &r, 1);
+	store_undo_keep(old, &r, 1);
 	assert_int_equal(r.res, 0);
-	assert_true(zeroes || vs_undo_has(old, r.inode, offset, length));
+	assert_true(zeroes || store_undo_has(old, r.inode, offset, length));
 }
 
 /* What a resync does, in two goes: what the first one left is not what was there before. */
 static void overwritten_with_links(void)
 {
-	struct vs_undo *old;
+	struct store_undo *old;
 	fill();
 	assert_int_equal(run("echo base >fs/data/image; cp -a fs/data/image fs/was; chattr +i "
 			     "fs/data/image"),
 			 0);
-	assert_int_equal(vs_older_keep(store, ERA, true, NULL), 0);
+	assert_int_equal(store_older_keep(store, ERA, true, NULL), 0);
 	for (int go = 0; go < 2; go++) {
-		assert_int_equal(vs_undo_open(&old, store), 0);
+		assert_int_equal(store_undo_open(&old, store), 0);
 		keep_before(old, "disk", 64 * 1024 * 101 + 77, 100000, false);
 		assert_int_equal(run("dd if=/dev/urandom of=fs/data/disk bs=1 seek=6619213 "
 				     "count=100000 conv=notrunc status=none"),
@@ -400,18 +400,18 @@ static void overwritten_with_links(void)
 		assert_int_equal(run("echo x | dd of=fs/data/disk seek=10 bs=1 conv=notrunc "
 				     "status=none"),
 				 0);
-		vs_undo_close(old);
+		store_undo_close(old);
 	}
-	assert_int_equal(vs_undo_open(&old, store), 0);
+	assert_int_equal(store_undo_open(&old, store), 0);
 	keep_before(old, "disk", 64 * 1024 * 104 + 5, 1 << 20, true);
 	assert_int_equal(run("truncate -s 6815749 fs/data/disk; chmod 600 fs/data/disk; chown 5:6 "
 			     "fs/data/disk; setfattr -x trusted.a fs/data/disk; setfattr -n "
 			     "trusted.z -v 1 fs/data/disk"),
 			 0);
 	/* Where there was a hole, there is something when it has its old length again. */
-	keep_before(old, "disk", 10, 108 * VS_UNDO_GRAIN - 10, true);
+	keep_before(old, "disk", 10, 108 * STORE_UNDO_GRAIN - 10, true);
 	assert_int_equal(run("truncate -s 10 fs/data/disk"), 0);
-	keep_before(old, "disk", 60 * VS_UNDO_GRAIN + 7, 48 * VS_UNDO_GRAIN - 7, false);
+	keep_before(old, "disk", 60 * STORE_UNDO_GRAIN + 7, 48 * STORE_UNDO_GRAIN - 7, false);
 	assert_int_equal(run("dd if=/dev/urandom of=fs/data/disk bs=64k seek=60 count=48 "
 			     "conv=notrunc status=none"),
 			 0);
@@ -420,18 +420,18 @@ static void overwritten_with_links(void)
 	assert_int_equal(run("echo yyy >fs/data/dir/odd; rm -r fs/data/soft fs/data/dir; echo new "
 			     ">fs/data/dir; sync -f fs"),
 			 0);
-	vs_undo_close(old);
+	store_undo_close(old);
 }
 
 static int restore(void)
 {
-	return vs_undo_restore(store, NULL);
+	return store_undo_restore(store, NULL);
 }
 
 static void judge_restored(void)
 {
-	struct vs_older older;
-	assert_int_equal(vs_older_find(store, &older, NULL), VS_OLDER_KEPT);
+	struct store_older older;
+	assert_int_equal(store_older_find(store, &older, NULL), STORE_OLDER_KEPT);
 	assert_true(older.linked);
 	assert_int_equal(restore(), 0);
 	assert_int_equal(exchange(), 0);
@@ -455,19 +455,19 @@ static void links_lead_back(void **state)
 /* The file became shorter, and then longer again, where it had a hole. */
 static void hole_behind_the_end_leads_back(void **state)
 {
-	struct vs_undo *old;
+	struct store_undo *old;
 	(void)state;
 	need_xfs();
 	fill();
-	assert_int_equal(vs_older_keep(store, ERA, true, NULL), 0);
-	assert_int_equal(vs_undo_open(&old, store), 0);
+	assert_int_equal(store_older_keep(store, ERA, true, NULL), 0);
+	assert_int_equal(store_undo_open(&old, store), 0);
 	keep_before(old, "disk", 64 * 1024 * 50, 64 * 1024 * 58, true);
 	assert_int_equal(run("truncate -s 3276800 fs/data/disk"), 0);
 	keep_before(old, "disk", 64 * 1024 * 60, 65536, false);
 	assert_int_equal(run("dd if=/dev/urandom of=fs/data/disk bs=64k seek=60 count=1 "
 			     "conv=notrunc status=none"),
 			 0);
-	vs_undo_close(old);
+	store_undo_close(old);
 	assert_int_equal(restore(), 0);
 	assert_int_equal(exchange(), 0);
 	assert_int_equal(drop(), 0);
@@ -477,7 +477,7 @@ static void hole_behind_the_end_leads_back(void **state)
 /* Nothing is overwritten for a record that is not whole, nor for those behind it. */
 static void torn_record_ends_a_file(void **state)
 {
-	static uint8_t record[UNDO_HEAD + VS_UNDO_GRAIN];
+	static uint8_t record[UNDO_HEAD + STORE_UNDO_GRAIN];
 	char path[128];
 	struct stat st;
 	(void)state;
@@ -485,8 +485,8 @@ static void torn_record_ends_a_file(void **state)
 	overwritten_with_links();
 	snprintf(path, sizeof path, "%s/data/disk", store);
 	assert_int_equal(stat(path, &st), 0);
-	memset(record + UNDO_HEAD, 7, VS_UNDO_GRAIN);
-	size_t size = undo_encode(record, st.st_ino, 60 * VS_UNDO_GRAIN, VS_UNDO_GRAIN);
+	memset(record + UNDO_HEAD, 7, STORE_UNDO_GRAIN);
+	size_t size = undo_encode(record, st.st_ino, 60 * STORE_UNDO_GRAIN, STORE_UNDO_GRAIN);
 	memset(record + size - 512, 0, 512); /* a sector that was not written */
 	snprintf(path, sizeof path, "%s/" UNDO_NAME, store, 3u);
 	int fd = open(path, O_WRONLY | O_CREAT | O_EXCL, 0600);
@@ -500,13 +500,13 @@ static void torn_record_ends_a_file(void **state)
 /* Eight grains are kept, in two batches, and then overwritten. `half` is what `data` is then. */
 static void eight_grains_overwritten(void)
 {
-	struct vs_undo *old;
+	struct store_undo *old;
 	fill();
-	assert_int_equal(vs_older_keep(store, ERA, true, NULL), 0);
-	assert_int_equal(vs_undo_open(&old, store), 0);
-	keep_before(old, "disk", 99 * VS_UNDO_GRAIN, 4 * VS_UNDO_GRAIN, false);
-	keep_before(old, "disk", 103 * VS_UNDO_GRAIN, 4 * VS_UNDO_GRAIN, false);
-	vs_undo_close(old);
+	assert_int_equal(store_older_keep(store, ERA, true, NULL), 0);
+	assert_int_equal(store_undo_open(&old, store), 0);
+	keep_before(old, "disk", 99 * STORE_UNDO_GRAIN, 4 * STORE_UNDO_GRAIN, false);
+	keep_before(old, "disk", 103 * STORE_UNDO_GRAIN, 4 * STORE_UNDO_GRAIN, false);
+	store_undo_close(old);
 	assert_int_equal(run("dd if=/dev/urandom of=fs/data/disk bs=64k seek=99 count=8 "
 			     "conv=notrunc status=none; cp -a fs/data/disk fs/half; cp "
 			     "fs/before/old.0 fs/whole"),
@@ -516,7 +516,7 @@ static void eight_grains_overwritten(void)
 static void is_refused(int error, const char *words)
 {
 	struct vt_fail fail = {0};
-	assert_int_equal(vs_undo_restore(store, &fail), error);
+	assert_int_equal(store_undo_restore(store, &fail), error);
 	assert_non_null(strstr(fail.text, words));
 	assert_int_equal(run("cmp fs/data/disk fs/half"), 0); /* nothing was touched */
 }
@@ -535,7 +535,7 @@ static void zero_out(size_t at, size_t length)
 			 0);
 }
 
-#define RECORD (UNDO_HEAD + VS_UNDO_GRAIN)
+#define RECORD (UNDO_HEAD + STORE_UNDO_GRAIN)
 
 static void damage_is_no_torn_end(void **state)
 {
@@ -612,12 +612,12 @@ static void failed_read_is_no_torn_end(void **state)
 /* Taken for a copy by reflinks, it would be used as it is: overwritten. */
 static void lost_links_are_noticed(void **state)
 {
-	struct vs_older older;
+	struct store_older older;
 	(void)state;
 	need_xfs();
 	eight_grains_overwritten();
 	assert_int_equal(run("rm -r fs/before/files"), 0);
-	assert_int_equal(vs_older_find(store, &older, NULL), VS_OLDER_KEPT);
+	assert_int_equal(store_older_find(store, &older, NULL), STORE_OLDER_KEPT);
 	assert_true(older.linked);
 	is_refused(-ENOENT, "files");
 }
@@ -632,8 +632,8 @@ int posix_fadvise(int fd, off_t offset, off_t len, int advise)
 	(void)fd;
 	snprintf(path, sizeof path, "%s/" UNDO_NAME, store, 0u);
 	if (advise == POSIX_FADV_WILLNEED && stat(path, &st) == 0 && st.st_size <= 3 * UNDO_HEAD)
-		for (off_t at = offset; at < offset + len; at += VS_UNDO_GRAIN)
-			asked_in_time |= 1ull << at / VS_UNDO_GRAIN % 64;
+		for (off_t at = offset; at < offset + len; at += STORE_UNDO_GRAIN)
+			asked_in_time |= 1ull << at / STORE_UNDO_GRAIN % 64;
 	return 0;
 }
 
@@ -642,29 +642,29 @@ int posix_fadvise(int fd, off_t offset, off_t len, int advise)
 static void scattered_grains_are_read_at_once(void **state)
 {
 	char path[128];
-	struct vs_undo *old;
-	struct vs_undo_range r[] = {
-	    {.offset = 64 * 1024 * 3, .length = VS_UNDO_GRAIN},
+	struct store_undo *old;
+	struct store_undo_range r[] = {
+	    {.offset = 64 * 1024 * 3, .length = STORE_UNDO_GRAIN},
 	    {.offset = 64 * 1024 * 9 - 1, .length = 2},
 	    {.offset = 64 * 1024 * 20, .length = 1 << 20},
-	    {.offset = 64 * 1024 * 40, .length = VS_UNDO_GRAIN, .zeroes = true},
-	    {.offset = 64 * 1024 * 50, .length = VS_UNDO_GRAIN},
+	    {.offset = 64 * 1024 * 40, .length = STORE_UNDO_GRAIN, .zeroes = true},
+	    {.offset = 64 * 1024 * 50, .length = STORE_UNDO_GRAIN},
 	    {.offset = 64 * 1024 * 12 + 5, .length = 1},
 	};
 	const uint32_t count = sizeof r / sizeof *r;
 	(void)state;
 	need_xfs();
 	fill();
-	assert_int_equal(vs_older_keep(store, ERA, true, NULL), 0);
-	assert_int_equal(vs_undo_open(&old, store), 0);
+	assert_int_equal(store_older_keep(store, ERA, true, NULL), 0);
+	assert_int_equal(store_undo_open(&old, store), 0);
 	snprintf(path, sizeof path, "%s/data/disk", store);
 	for (uint32_t i = 0; i < count; i++)
 		r[i].fd = open(path, O_RDONLY);
-	vs_undo_keep(old, &r[4], 1);
+	store_undo_keep(old, &r[4], 1);
 	r[4].fd = open(path, O_RDONLY);
 	asked_in_time = 0;
-	vs_undo_keep(old, r, count);
-	vs_undo_close(old);
+	store_undo_keep(old, r, count);
+	store_undo_close(old);
 	for (uint32_t i = 0; i < count; i++)
 		assert_int_equal(r[i].res, 0);
 	assert_int_equal(asked_in_time, 1 << 3 | 1 << 8 | 1 << 9 | 1 << 12);

@@ -17,7 +17,7 @@
 #include "mirror/store/internal.h"
 
 static char home[] = "/tmp/vmtwin-test-store-XXXXXX";
-static struct vs_store *store;
+static struct store *store;
 static int given; /* descriptors that are to be closed elsewhere */
 
 static void end(void *ctx, int fd)
@@ -38,32 +38,32 @@ static int setup(void **state)
 	getrlimit(RLIMIT_NOFILE, &files);
 	files.rlim_cur = files.rlim_max;
 	setrlimit(RLIMIT_NOFILE, &files);
-	if (!mkdtemp(home) || vs_open(&store, "vm1", home, &fail) != 0)
+	if (!mkdtemp(home) || store_open(&store, "vm1", home, &fail) != 0)
 		return -1;
-	vs_on_end(store, end, NULL);
+	store_on_end(store, end, NULL);
 	return 0;
 }
 
 static int teardown(void **state)
 {
 	(void)state;
-	vs_close(store);
+	store_close(store);
 	return rmdir(home);
 }
 
 /* A file of so many bytes that the store knows. */
-static struct vs_inode *make(size_t size)
+static struct store_inode *make(size_t size)
 {
 	static const char bytes[4 << 20] = "x";
-	struct vs_inode *inode = NULL;
+	struct store_inode *inode = NULL;
 	struct stat st;
 	char path[64];
 	snprintf(path, sizeof path, "%s/file", home);
 	int fd = open(path, O_WRONLY | O_CREAT | O_EXCL, 0600);
 	assert_int_equal(write(fd, bytes, size), size);
 	close(fd);
-	assert_int_equal(vs_lookup(store, vs_root(store), "file", &inode, &st), 0);
-	assert_true(vs_data_fd(inode) >= 0);
+	assert_int_equal(store_lookup(store, store_root(store), "file", &inode, &st), 0);
+	assert_true(store_data_fd(inode) >= 0);
 	given = 0;
 	return inode;
 }
@@ -78,36 +78,36 @@ static void delete (void)
 static void blocks_are_freed_elsewhere(void **state)
 {
 	(void)state;
-	struct vs_inode *inode = make(4 << 20);
+	struct store_inode *inode = make(4 << 20);
 	delete ();
 	assert_int_equal(given, 0); /* somebody still has it */
-	vs_unref(inode);
+	store_unref(inode);
 	assert_int_equal(given, 1);
 }
 
 static void what_is_quick_is_done_at_once(void **state)
 {
 	(void)state;
-	struct vs_inode *inode = make(4096);
+	struct store_inode *inode = make(4096);
 	delete ();
-	vs_unref(inode);
+	store_unref(inode);
 	assert_int_equal(given, 0);
 	inode = make(4 << 20); /* and one that keeps its name */
-	vs_unref(inode);
+	store_unref(inode);
 	assert_int_equal(given, 0);
 	delete ();
 }
 
 /* The last of so many directories inside each other, the first of them named name. */
-static struct vs_inode *nest(const char *name, unsigned count)
+static struct store_inode *nest(const char *name, unsigned count)
 {
-	struct vs_inode *at = vs_ref(vs_root(store)), *next;
+	struct store_inode *at = store_ref(store_root(store)), *next;
 	struct stat st;
 	for (unsigned i = 0; i < count; i++) {
 		const char *own = i == 0 ? name : "d";
 		assert_int_equal(mkdirat(at->fd, own, 0700), 0);
-		assert_int_equal(vs_lookup(store, at, own, &next, &st), 0);
-		vs_unref(at);
+		assert_int_equal(store_lookup(store, at, own, &next, &st), 0);
+		store_unref(at);
 		at = next;
 	}
 	return at;
@@ -126,7 +126,7 @@ static bool was_read(int dir, const char *name)
 static void a_move_does_not_look_at_files(void **state)
 {
 	const struct timespec long_ago[2] = {{.tv_sec = 1}, {.tv_sec = 2}};
-	struct vs_inode *root = vs_root(store), *from, *to, *deeper;
+	struct store_inode *root = store_root(store), *from, *to, *deeper;
 	struct stat st;
 	(void)state;
 	from = nest("from", 2);
@@ -138,43 +138,43 @@ static void a_move_does_not_look_at_files(void **state)
 	close(openat(dir, "large/below/file", O_WRONLY | O_CREAT, 0600));
 	assert_int_equal(utimensat(dir, "large", long_ago, 0), 0);
 	assert_int_equal(utimensat(dir, "large/below", long_ago, 0), 0);
-	assert_true(vs_fits(from, "large", to));
+	assert_true(store_fits(from, "large", to));
 	assert_false(was_read(dir, "large"));
-	assert_true(vs_fits(from, "large", deeper));
+	assert_true(store_fits(from, "large", deeper));
 	bool counted = fstatat(dir, "large", &st, 0) == 0 && st.st_nlink == 3; /* not on btrfs */
 	assert_false(counted && was_read(dir, "large/below"));
-	vs_unref(from);
-	vs_unref(to);
-	vs_unref(deeper);
-	assert_int_equal(vs_remove_tree(store, root, "from"), 0);
-	assert_int_equal(vs_remove_tree(store, root, "to"), 0);
-	assert_int_equal(vs_remove_tree(store, root, "deeper"), 0);
+	store_unref(from);
+	store_unref(to);
+	store_unref(deeper);
+	assert_int_equal(store_remove_tree(store, root, "from"), 0);
+	assert_int_equal(store_remove_tree(store, root, "to"), 0);
+	assert_int_equal(store_remove_tree(store, root, "deeper"), 0);
 }
 
 static void no_deeper_than_can_be_read(void **state)
 {
-	struct vs_inode *root = vs_root(store), *half = nest("half", VS_DEPTH_MAX / 2),
-			*rest = nest("rest", VS_DEPTH_MAX - 1), *last;
+	struct store_inode *root = store_root(store), *half = nest("half", STORE_DEPTH_MAX / 2),
+			   *rest = nest("rest", STORE_DEPTH_MAX - 1), *last;
 	struct stat st;
 	(void)state;
-	assert_true(vs_fits(NULL, NULL, root));
-	assert_true(vs_fits(NULL, NULL, rest));
+	assert_true(store_fits(NULL, NULL, root));
+	assert_true(store_fits(NULL, NULL, rest));
 	assert_int_equal(mkdirat(rest->fd, "d", 0700), 0);
-	assert_int_equal(vs_lookup(store, rest, "d", &last, &st), 0);
-	assert_int_equal(vs_dirty_tree(store), 0); /* it can still be read */
-	assert_false(vs_fits(NULL, NULL, last));
-	assert_false(vs_fits(root, "rest", half)); /* moved with all that is in it */
-	assert_true(vs_fits(root, "half", root));
-	assert_true(vs_fits(root, "not there", half));
-	vs_unref(last);
-	vs_unref(rest);
-	last = nest("other", VS_DEPTH_MAX / 2);
-	assert_true(vs_fits(root, "half", last));
-	vs_unref(last);
-	vs_unref(half);
-	assert_int_equal(vs_remove_tree(store, root, "half"), 0);
-	assert_int_equal(vs_remove_tree(store, root, "rest"), 0);
-	assert_int_equal(vs_remove_tree(store, root, "other"), 0);
+	assert_int_equal(store_lookup(store, rest, "d", &last, &st), 0);
+	assert_int_equal(store_dirty_tree(store), 0); /* it can still be read */
+	assert_false(store_fits(NULL, NULL, last));
+	assert_false(store_fits(root, "rest", half)); /* moved with all that is in it */
+	assert_true(store_fits(root, "half", root));
+	assert_true(store_fits(root, "not there", half));
+	store_unref(last);
+	store_unref(rest);
+	last = nest("other", STORE_DEPTH_MAX / 2);
+	assert_true(store_fits(root, "half", last));
+	store_unref(last);
+	store_unref(half);
+	assert_int_equal(store_remove_tree(store, root, "half"), 0);
+	assert_int_equal(store_remove_tree(store, root, "rest"), 0);
+	assert_int_equal(store_remove_tree(store, root, "other"), 0);
 }
 
 static unsigned open_files(void)
@@ -188,21 +188,22 @@ static unsigned open_files(void)
 }
 
 enum { MANY = 6000 };
-static struct vs_inode *file[MANY];
+static struct store_inode *file[MANY];
 static unsigned flushed;
 
 /* As the data path does it, but at once and without a disk. */
-static void flush(void *ctx, struct vs_inode *inode)
+static void flush(void *ctx, struct store_inode *inode)
 {
 	(void)ctx;
-	vs_flush_end(inode, vs_flush_begin(inode), vs_data_fd(inode) >= 0);
+	store_flush_end(inode, store_flush_begin(inode), store_data_fd(inode) >= 0);
 	flushed++;
 }
 
-static void do_op(struct mo_op *op, const char *name, struct vs_inode **made)
+static void do_op(struct metaop_op *op, const char *name, struct store_inode **made)
 {
 	op->name = name;
-	assert_int_equal(vs_exec(store, op, vs_root(store), vs_root(store), NULL, made), 0);
+	assert_int_equal(store_exec(store, op, store_root(store), store_root(store), NULL, made),
+			 0);
 }
 
 /* All are known, as they are to a peer or to the kernel. */
@@ -211,54 +212,55 @@ static void make_files(unsigned n, bool written)
 	char name[32];
 	for (unsigned i = 0; i < n; i++) {
 		snprintf(name, sizeof name, "n%u", i);
-		do_op(&(struct mo_op){.kind = MO_CREATE, .mode = S_IFREG | 0600}, name, &file[i]);
-		vs_set_id(file[i], i + 1);
+		do_op(&(struct metaop_op){.kind = METAOP_CREATE, .mode = S_IFREG | 0600}, name,
+		      &file[i]);
+		store_set_id(file[i], i + 1);
 		if (written) {
-			assert_int_equal(write(vs_data_fd(file[i]), &i, sizeof i), sizeof i);
-			vs_dirty(file[i], VS_DATA);
+			assert_int_equal(write(store_data_fd(file[i]), &i, sizeof i), sizeof i);
+			store_dirty(file[i], STORE_DATA);
 		}
-		vs_unref(file[i]);
+		store_unref(file[i]);
 	}
 }
 
 static void delete_files(void)
 {
-	struct vs_inode *none;
+	struct store_inode *none;
 	char name[32];
-	vs_clear_ids(store);
-	while (vs_dirty_first(store, false))
-		vs_clean(vs_dirty_first(store, false));
+	store_clear_ids(store);
+	while (store_dirty_first(store, false))
+		store_clean(store_dirty_first(store, false));
 	for (unsigned i = 0; i < MANY; i++) {
 		struct stat st;
 		snprintf(name, sizeof name, "n%u", i);
-		if (vs_lookup(store, vs_root(store), name, &none, &st) < 0)
+		if (store_lookup(store, store_root(store), name, &none, &st) < 0)
 			continue;
-		vs_unref(none);
-		do_op(&(struct mo_op){.kind = MO_UNLINK}, name, &none);
+		store_unref(none);
+		do_op(&(struct metaop_op){.kind = METAOP_UNLINK}, name, &none);
 	}
 }
 
 /* Each can be used at any time, also without a name. */
 static void many_files_few_descriptors(void **state)
 {
-	struct vs_inode *none;
+	struct store_inode *none;
 	struct stat st;
 	(void)state;
 	if (store->mount_fd < 0) /* a container may not open files by handle */
 		skip();
-	vs_on_crowd(store, flush, NULL);
+	store_on_crowd(store, flush, NULL);
 	flushed = 0;
 	make_files(MANY, true);
 	assert_in_range(open_files(), 1, 2500);
 	assert_true(flushed >= MANY - 2500);
 	/* The first ones were closed long ago. One is deleted, one is replaced. */
-	do_op(&(struct mo_op){.kind = MO_UNLINK}, "n0", &none);
-	do_op(&(struct mo_op){.kind = MO_RENAME, .name2 = "n1"}, "n2", &none);
+	do_op(&(struct metaop_op){.kind = METAOP_UNLINK}, "n0", &none);
+	do_op(&(struct metaop_op){.kind = METAOP_RENAME, .name2 = "n1"}, "n2", &none);
 	for (unsigned i = 0; i < MANY; i++) {
 		unsigned content = MANY;
-		assert_int_equal(vs_stat(file[i], &st), 0);
+		assert_int_equal(store_stat(file[i], &st), 0);
 		assert_int_equal(st.st_nlink, i > 1);
-		assert_int_equal(pread(vs_data_fd(file[i]), &content, sizeof content, 0),
+		assert_int_equal(pread(store_data_fd(file[i]), &content, sizeof content, 0),
 				 sizeof content);
 		assert_int_equal(content, i);
 	}
@@ -266,7 +268,7 @@ static void many_files_few_descriptors(void **state)
 	delete_files();
 }
 
-static void ignore(void *ctx, struct vs_inode *inode)
+static void ignore(void *ctx, struct store_inode *inode)
 {
 	(void)ctx, (void)inode;
 }
@@ -275,7 +277,7 @@ static void ignore(void *ctx, struct vs_inode *inode)
 static void what_is_not_durable_stays_open(void **state)
 {
 	(void)state;
-	vs_on_crowd(store, ignore, NULL);
+	store_on_crowd(store, ignore, NULL);
 	make_files(MANY / 2, true);
 	for (unsigned i = 0; i < MANY / 2; i++)
 		assert_true(file[i]->fd >= 0);
@@ -302,21 +304,21 @@ static void kept_file_waits_for_its_own_flush(void **state)
 {
 	(void)state;
 	make_files(MANY, false);
-	struct vs_inode *kept = vs_ref(file[0]), *other = vs_ref(file[1]);
-	vs_keep(kept);
-	assert_true(vs_whole_due(store)); /* there are more than are listed */
+	struct store_inode *kept = store_ref(file[0]), *other = store_ref(file[1]);
+	store_keep(kept);
+	assert_true(store_whole_due(store)); /* there are more than are listed */
 	assert_true(kept->in_dirty && other->in_dirty);
-	vs_whole_begin(store);
+	store_whole_begin(store);
 	assert_false(other->in_dirty);
 	assert_true(kept->in_dirty);
-	vs_whole_end(store, true);
-	vs_unkeep(kept);
-	vs_unref(kept);
-	vs_unref(other);
+	store_whole_end(store, true);
+	store_unkeep(kept);
+	store_unref(kept);
+	store_unref(other);
 	delete_files();
 }
 
-static int count(void *ctx, struct vs_inode *parent, const char *name, struct vs_inode *inode,
+static int count(void *ctx, struct store_inode *parent, const char *name, struct store_inode *inode,
 		 const struct stat *st)
 {
 	(void)parent, (void)name, (void)inode, (void)st;
@@ -327,38 +329,38 @@ static int count(void *ctx, struct vs_inode *parent, const char *name, struct vs
 /* However short the time is, it gets on, and not by more than a name. */
 static void walk_in_pieces(void **state)
 {
-	struct vs_walker *walker;
+	struct store_walker *walker;
 	unsigned seen = 0, pieces = 0;
 	int rc;
 	(void)state;
-	vs_unref(nest("a", 3));
-	vs_unref(nest("b", 2));
-	assert_int_equal(vs_walk_begin(&walker, store, count, &seen), 0);
-	while ((rc = vs_walk_on(walker, 0)) > 0)
+	store_unref(nest("a", 3));
+	store_unref(nest("b", 2));
+	assert_int_equal(store_walk_begin(&walker, store, count, &seen), 0);
+	while ((rc = store_walk_on(walker, 0)) > 0)
 		assert_true(seen <= ++pieces);
 	assert_int_equal(rc, 0);
 	assert_int_equal(seen, 5);
-	assert_int_equal(vs_walk_on(walker, 0), 0);
-	vs_walk_end(walker);
-	assert_int_equal(vs_walk_begin(&walker, store, count, &seen), 0);
-	vs_walk_on(walker, 0);
-	vs_walk_end(walker); /* in the middle */
-	assert_int_equal(vs_remove_tree(store, vs_root(store), "a"), 0);
-	assert_int_equal(vs_remove_tree(store, vs_root(store), "b"), 0);
+	assert_int_equal(store_walk_on(walker, 0), 0);
+	store_walk_end(walker);
+	assert_int_equal(store_walk_begin(&walker, store, count, &seen), 0);
+	store_walk_on(walker, 0);
+	store_walk_end(walker); /* in the middle */
+	assert_int_equal(store_remove_tree(store, store_root(store), "a"), 0);
+	assert_int_equal(store_remove_tree(store, store_root(store), "b"), 0);
 }
 
 static void names_that_cannot_be(void **state)
 {
-	char name[MO_NAME_MAX + 2];
-	struct vs_inode *none;
+	char name[METAOP_NAME_MAX + 2];
+	struct store_inode *none;
 	struct stat st;
 	(void)state;
 	memset(name, 'n', sizeof name);
-	name[MO_NAME_MAX + 1] = 0;
-	assert_int_equal(vs_lookup(store, vs_root(store), name, &none, &st), -ENAMETOOLONG);
-	name[MO_NAME_MAX] = 0;
-	assert_int_equal(vs_lookup(store, vs_root(store), name, &none, &st), -ENOENT);
-	assert_int_equal(vs_lookup(store, vs_root(store), "..", &none, &st), -EINVAL);
+	name[METAOP_NAME_MAX + 1] = 0;
+	assert_int_equal(store_lookup(store, store_root(store), name, &none, &st), -ENAMETOOLONG);
+	name[METAOP_NAME_MAX] = 0;
+	assert_int_equal(store_lookup(store, store_root(store), name, &none, &st), -ENOENT);
+	assert_int_equal(store_lookup(store, store_root(store), "..", &none, &st), -EINVAL);
 }
 
 /* chattr; false: this file system can't. */
@@ -379,40 +381,40 @@ static bool protect(const char *name, int flag)
 static void protected_file(void **state)
 {
 	static const int flag[] = {FS_IMMUTABLE_FL, FS_APPEND_FL};
-	struct mo_op cut = {.kind = MO_SETATTR, .flags = MO_SET_SIZE};
-	struct vs_inode *none;
+	struct metaop_op cut = {.kind = METAOP_SETATTR, .flags = METAOP_SET_SIZE};
+	struct store_inode *none;
 	char byte = 0;
 	(void)state;
 	for (int i = 0; i < 2; i++) {
-		struct vs_inode *inode = make(4096);
-		vs_release_data(inode);
-		vs_unref(inode); /* whoever knew it had it open for writing */
+		struct store_inode *inode = make(4096);
+		store_release_data(inode);
+		store_unref(inode); /* whoever knew it had it open for writing */
 		if (!protect("file", flag[i])) {
 			delete ();
 			skip();
 		}
 		struct stat st;
-		assert_int_equal(vs_lookup(store, vs_root(store), "file", &inode, &st), 0);
-		int fd = vs_data_fd(inode);
+		assert_int_equal(store_lookup(store, store_root(store), "file", &inode, &st), 0);
+		int fd = store_data_fd(inode);
 		assert_true(fd >= 0);
 		assert_int_equal(pread(fd, &byte, 1, 0), 1);
 		assert_int_equal(byte, 'x');
 		assert_int_equal(fsync(fd), 0);
-		vs_direct_align(inode);
-		assert_int_equal(vs_write_fd(inode), -EPERM);
-		assert_int_equal(vs_direct_fd(inode, 0, 4096, NULL), -1);
-		assert_int_equal(vs_exec(store, &cut, NULL, NULL, inode, &none), -EPERM);
+		store_direct_align(inode);
+		assert_int_equal(store_write_fd(inode), -EPERM);
+		assert_int_equal(store_direct_fd(inode, 0, 4096, NULL), -1);
+		assert_int_equal(store_exec(store, &cut, NULL, NULL, inode, &none), -EPERM);
 		assert_true(protect("file", 0)); /* reads in flight still use the number */
-		assert_int_equal(vs_write_fd(inode), fd);
+		assert_int_equal(store_write_fd(inode), fd);
 		assert_int_equal(pwrite(fd, "y", 1, 0), 1);
 		assert_true(inode->direct_fd < 0 ||
 			    (fcntl(inode->direct_fd, F_GETFL) & O_ACCMODE) == O_RDWR);
-		assert_false(vs_unprotect(inode));
+		assert_false(store_unprotect(inode));
 		assert_true(protect("file", flag[i]));
-		assert_true(vs_unprotect(inode));
+		assert_true(store_unprotect(inode));
 		assert_true(protect("file", flag[i]));
-		vs_unref(inode);
-		assert_int_equal(vs_remove_tree(store, vs_root(store), "file"), 0);
+		store_unref(inode);
+		assert_int_equal(store_remove_tree(store, store_root(store), "file"), 0);
 	}
 }
 

@@ -15,26 +15,26 @@ static struct worker w;
 static struct pipeline pipeline;
 static struct data_path path = {.pipeline = &pipeline};
 
-void wk_die(struct worker *worker, const char *fmt, ...)
+void worker_die(struct worker *worker, const char *fmt, ...)
 {
 	(void)worker, (void)fmt;
 	abort();
 }
 
-void wk_open(struct worker *worker)
+void worker_open(struct worker *worker)
 {
-	wk_die(worker, "not in this test");
+	worker_die(worker, "not in this test");
 }
 
-void wk_open_path(struct worker *worker)
+void worker_open_path(struct worker *worker)
 {
-	wk_open(worker);
+	worker_open(worker);
 }
 
 static bool asked_at(uint64_t now)
 {
 	w.disk.asked = false;
-	wk_disk_watch(&w, now);
+	worker_disk_watch(&w, now);
 	return w.disk.asked;
 }
 
@@ -48,7 +48,7 @@ static void long_work_is_watched(void **state)
 	assert_true(fd >= 0);
 	unlink(name);
 	assert_int_equal(write(fd, slot, sizeof slot), sizeof slot);
-	assert_int_equal(vr_open(&w.ring, 8), 0);
+	assert_int_equal(ring_open(&w.ring, 8), 0);
 	w.path = &path;
 	w.disk.sample_ns = UINT64_MAX;
 	w.meta.fd[0] = fd;
@@ -60,7 +60,7 @@ static void long_work_is_watched(void **state)
 	if (!asked_at(now))
 		skip(); /* a file system without direct I/O */
 	while (w.disk.asked && vt_boottime_ns() < until)
-		assert_int_equal(vr_step(w.ring, until), 0);
+		assert_int_equal(ring_step(w.ring, until), 0);
 	assert_in_range(path.pipeline->answered_ns, now, until);
 	assert_false(asked_at(now + S)); /* not all the time */
 	path.pipeline->longs = 0;
@@ -68,8 +68,8 @@ static void long_work_is_watched(void **state)
 	w.actions.since_ns = now;
 	assert_true(asked_at(now + 3ull * S));
 	while (w.disk.asked && vt_boottime_ns() < until)
-		assert_int_equal(vr_step(w.ring, until), 0);
-	vr_close(w.ring);
+		assert_int_equal(ring_step(w.ring, until), 0);
+	ring_close(w.ring);
 	free(w.disk.block);
 	close(fd);
 }

@@ -15,7 +15,7 @@ static struct path_ahead lag;
 static size_t limit_bytes;
 static uint64_t limit_ns, until_ns;
 static bool set;
-static enum vc_reason said;
+static enum core_reason said;
 
 void path_limit_ahead(struct data_path *path, size_t bytes, uint64_t ns)
 {
@@ -27,7 +27,7 @@ void path_limit_ahead(struct data_path *path, size_t bytes, uint64_t ns)
 void path_set_ahead(struct data_path *path, enum vt_mode mode)
 {
 	(void)path;
-	set = vc_lags(mode);
+	set = core_lags(mode);
 }
 
 void path_trust_ahead(struct data_path *path, uint64_t until)
@@ -42,7 +42,7 @@ void path_get_lag(const struct data_path *path, struct path_ahead *out)
 	*out = lag;
 }
 
-void wk_reason_text(const struct worker *worker, enum vc_reason reason, char *out, size_t cap)
+void worker_reason_text(const struct worker *worker, enum core_reason reason, char *out, size_t cap)
 {
 	(void)worker;
 	said = reason;
@@ -54,7 +54,7 @@ static void pair(unsigned slot)
 {
 	memset(&w, 0, sizeof w);
 	lag = (struct path_ahead){0};
-	said = VC_R_NONE;
+	said = CORE_REASON_NONE;
 	w.conf = (struct vt_unitconf){.mode = VT_ASYNC,
 				      .lag_max_mib = 16,
 				      .lag_max_s = 5,
@@ -62,23 +62,23 @@ static void pair(unsigned slot)
 	strcpy(w.who.peer_name, slot == 0 ? "host2" : "host1");
 	w.core.config.slot = slot;
 	w.core.config.mode = w.core.pair_mode = VT_ASYNC;
-	w.core.role = slot == 0 ? VC_PRIMARY : VC_SECONDARY;
-	w.core.d.standing = VC_PAIRED;
-	memset(w.core.d.boot_id + 8, VC_BOOT_AHEAD, 8);
-	assert_true(vc_eralog_append(&w.core.d.log, 7, 0, 3, VC_ERA_CONFIRMED));
+	w.core.role = slot == 0 ? CORE_PRIMARY : CORE_SECONDARY;
+	w.core.d.standing = CORE_PAIRED;
+	memset(w.core.d.boot_id + 8, CORE_BOOT_AHEAD, 8);
+	assert_true(core_eralog_append(&w.core.d.log, 7, 0, 3, CORE_ERA_CONFIRMED));
 }
 
 static void expect_status(enum vt_mode used, const char *text)
 {
 	char words[400];
-	wk_describe_mode(&w, used, words, sizeof words);
+	worker_describe_mode(&w, used, words, sizeof words);
 	assert_string_equal(words, text);
 }
 
 static void expect_explained(const char *text)
 {
 	char words[400];
-	wk_describe_lag(&w, words, sizeof words);
+	worker_describe_lag(&w, words, sizeof words);
 	if (!(text ? strstr(words, text) != NULL : !words[0]))
 		fail_msg("it says: %s", words);
 }
@@ -88,15 +88,15 @@ static void half_a_lease_is_the_most(void **state)
 {
 	(void)state;
 	pair(0);
-	wk_set_ahead(&w, VT_ASYNC);
+	worker_set_ahead(&w, VT_ASYNC);
 	assert_true(set);
 	assert_int_equal(limit_bytes, 16 << 20);
 	assert_int_equal(limit_ns, 5000 * VT_NS_PER_MS);
 	w.conf.lag_max_s = 20;
-	wk_set_ahead(&w, VT_ASYNC);
+	worker_set_ahead(&w, VT_ASYNC);
 	assert_int_equal(limit_ns, 15000 * VT_NS_PER_MS);
 	w.conf.lease_ms = 10000;
-	wk_set_ahead(&w, VT_SYNC);
+	worker_set_ahead(&w, VT_SYNC);
 	assert_false(set);
 	assert_int_equal(limit_ns, 5000 * VT_NS_PER_MS);
 	expect_explained("At most 16 MiB and 5 s");
@@ -109,14 +109,14 @@ static void as_long_as_the_core_says(void **state)
 	w.core.lease_end_ns = 7;
 	w.core.certain = true;
 	w.core.pair_mode = VT_SYNC;
-	wk_trust_ahead(&w);
+	worker_trust_ahead(&w);
 	assert_int_equal(until_ns, 0);
 	w.core.pair_mode = VT_ASYNC;
-	wk_trust_ahead(&w);
+	worker_trust_ahead(&w);
 	assert_int_equal(until_ns, 7);
-	assert_false(wk_is_ahead(&w));
+	assert_false(worker_is_ahead(&w));
 	lag.writes = 1;
-	assert_true(wk_is_ahead(&w));
+	assert_true(worker_is_ahead(&w));
 }
 
 static void only_a_stricter_mode_is_explained(void **state)
@@ -125,23 +125,23 @@ static void only_a_stricter_mode_is_explained(void **state)
 	pair(0);
 	expect_status(VT_ASYNC, "");
 	expect_status(VT_SEMI, "a reason");
-	assert_int_equal(said, VC_R_MODE_NOT_ASYNC);
+	assert_int_equal(said, CORE_REASON_MODE_NOT_ASYNC);
 	w.conf.mode = VT_SEMI;
 	expect_status(VT_SYNC, "a reason");
-	assert_int_equal(said, VC_R_MODE_STRICTER);
+	assert_int_equal(said, CORE_REASON_MODE_STRICTER);
 	expect_status(VT_ASYNC, ""); /* it is being left: nobody has to do anything */
 }
 
 static void lag_counts_from_a_second_on(void **state)
 {
-	struct wk_lag shown;
+	struct worker_lag shown;
 	(void)state;
 	pair(0);
 	lag = (struct path_ahead){.writes = 9, .bytes = 3 << 20, .ns = 999 * VT_NS_PER_MS};
-	wk_lag(&w, &shown);
+	worker_lag(&w, &shown);
 	assert_int_equal(shown.s + shown.bytes, 0);
 	lag.ns = 2500 * VT_NS_PER_MS;
-	wk_lag(&w, &shown);
+	worker_lag(&w, &shown);
 	assert_int_equal(shown.s, 2);
 	assert_int_equal(shown.bytes, 3 << 20);
 	expect_explained("9 operations, 3.0 MiB, are acknowledged and not confirmed by "
@@ -155,14 +155,14 @@ static void before_and_after_a_failover(void **state)
 	expect_status(VT_ASYNC, "");
 	expect_explained("if this host continues without host1, the last writes of host1 may be "
 			 "missing here: at most 16 MiB, from 5 s");
-	assert_true(vc_eralog_append(&w.core.d.log, 8, 1, 2, VC_ERA_TAIL));
-	w.core.d.standing = VC_SOLO;
+	assert_true(core_eralog_append(&w.core.d.log, 8, 1, 2, CORE_ERA_TAIL));
+	w.core.d.standing = CORE_SOLO;
 	expect_status(VT_ASYNC, "the last writes of host1 may be missing here (mode async): at "
 				"most 16 MiB, from 5 s");
 	expect_explained("the last writes of host1 may be missing here");
 	pair(1);
-	assert_true(vc_eralog_append(&w.core.d.log, 8, 1, 2, 0)); /* it left in order */
-	w.core.d.standing = VC_SOLO;
+	assert_true(core_eralog_append(&w.core.d.log, 8, 1, 2, 0)); /* it left in order */
+	w.core.d.standing = CORE_SOLO;
 	expect_status(VT_ASYNC, "");
 	expect_explained(NULL);
 }

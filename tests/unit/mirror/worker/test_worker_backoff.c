@@ -16,7 +16,7 @@ static int begin(void **state)
 	(void)state;
 	memset(&w, 0, sizeof w);
 	strcpy(w.who.peer_name, "b");
-	w.core.d.standing = VC_SOLO;
+	w.core.d.standing = CORE_SOLO;
 	w.core.pair_incarnation = 7;
 	now = 100 * S;
 	return 0;
@@ -25,19 +25,19 @@ static int begin(void **state)
 /* A new pairing, in which this host is the source. */
 static bool go_is_held(void)
 {
-	const struct vc_msg go = {.type = VC_M_GO, .pairing = ++w.core.pairing};
-	w.core.phase = VC_SRC_WAIT;
-	return wk_backoff_intercept_go(&w, &go, now);
+	const struct core_msg go = {.type = CORE_MSG_GO, .pairing = ++w.core.pairing};
+	w.core.phase = CORE_SRC_WAIT;
+	return worker_backoff_intercept_go(&w, &go, now);
 }
 
 static unsigned seconds_until_sent(void)
 {
-	const struct vc_msg *go;
+	const struct core_msg *go;
 	unsigned s = 0;
-	for (; !(go = wk_backoff_poll(&w, now)); s++, now += S)
+	for (; !(go = worker_backoff_poll(&w, now)); s++, now += S)
 		assert_true(s < 1000);
-	assert_true(go->type == VC_M_GO && go->pairing == w.core.pairing);
-	assert_null(wk_backoff_poll(&w, now));
+	assert_true(go->type == CORE_MSG_GO && go->pairing == w.core.pairing);
+	assert_null(worker_backoff_poll(&w, now));
 	return s;
 }
 
@@ -78,7 +78,7 @@ static void slow_ones_count_if_their_stream_broke(void **state)
 	(void)state;
 	attempts(9);
 	now += 500 * S;
-	wk_backoff_on_failure(&w, "no space");
+	worker_backoff_on_failure(&w, "no space");
 	assert_int_equal(attempt(), 60);
 }
 
@@ -86,7 +86,8 @@ static void none_after_one_that_succeeded(void **state)
 {
 	(void)state;
 	attempts(9);
-	assert_false(wk_backoff_intercept_go(&w, &(struct vc_msg){.type = VC_M_PAIR}, now));
+	assert_false(
+	    worker_backoff_intercept_go(&w, &(struct core_msg){.type = CORE_MSG_PAIR}, now));
 	assert_int_equal(attempt(), 0);
 }
 
@@ -105,7 +106,7 @@ static void none_for_a_host_of_a_pair(void **state)
 {
 	(void)state;
 	attempts(9);
-	w.core.d.standing = VC_PAIRED;
+	w.core.d.standing = CORE_PAIRED;
 	assert_int_equal(attempt(), 0);
 }
 
@@ -115,14 +116,14 @@ static void a_pause_outlasts_its_pairing(void **state)
 	attempts(9);
 	assert_true(go_is_held());
 	now += 20 * S;
-	w.core.phase = VC_APART;
+	w.core.phase = CORE_APART;
 	w.shown_valid = true;
-	assert_null(wk_backoff_poll(&w, now));
+	assert_null(worker_backoff_poll(&w, now));
 	assert_false(w.shown_valid); /* nothing is tried any more, if the other host has left */
 	assert_true(go_is_held());
-	w.core.phase = VC_SRC_WAIT; /* of the next one, whose flush comes before its GO */
+	w.core.phase = CORE_SRC_WAIT; /* of the next one, whose flush comes before its GO */
 	w.core.pairing++;
-	assert_null(wk_backoff_poll(&w, now + 100 * S));
+	assert_null(worker_backoff_poll(&w, now + 100 * S));
 	assert_int_equal(attempt(), 40);
 }
 
@@ -131,17 +132,17 @@ static void says_why(void **state)
 	char words[400];
 	(void)state;
 	attempts(3);
-	wk_backoff_on_failure(&w, "no space");
+	worker_backoff_on_failure(&w, "no space");
 	assert_true(go_is_held());
-	wk_backoff_describe(&w, words, sizeof words);
+	worker_backoff_describe(&w, words, sizeof words);
 	assert_string_equal(words,
 			    "the resynchronisation of b has failed 3 times: no space. Correct the "
 			    "cause; it is tried again by itself, after a pause of 2 s");
 	seconds_until_sent();
-	wk_backoff_describe(&w, words, sizeof words);
+	worker_backoff_describe(&w, words, sizeof words);
 	assert_string_equal(words, "");
 	assert_true(go_is_held());
-	wk_backoff_describe(&w, words, sizeof words);
+	worker_backoff_describe(&w, words, sizeof words);
 	assert_non_null(strstr(words, "4 times: its data link was closed"));
 }
 

@@ -17,22 +17,23 @@
 #define MINUTE 60
 #define HOUR 3600
 
-static struct al_outbox outbox;
+static struct alarm_outbox outbox;
 static bool server_down;
 static unsigned mails, mails_read;
 static char mail[64][16384];
 
 static void deliver(void)
 {
-	if (server_down || al_takeover_in_progress(&judge, &site) ||
-	    !al_message_select_next(&outbox, &history, TARGET, (struct al_moment){.now = site.now}))
+	if (server_down || alarm_takeover_in_progress(&judge, &site) ||
+	    !alarm_message_select_next(&outbox, &history, TARGET,
+				       (struct alarm_moment){.now = site.now}))
 		return;
 	struct json_object *json =
-	    al_message_json(&outbox.message, &history, site.host, "", site.now);
+	    alarm_message_json(&outbox.message, &history, site.host, "", site.now);
 	assert_true(mails < sizeof mail / sizeof *mail);
 	snprintf(mail[mails++], sizeof *mail, "%s", vt_json_get_text(json, "text"));
 	json_object_put(json);
-	al_message_delivered(&outbox, &history);
+	alarm_message_delivered(&outbox, &history);
 }
 
 static void nothing_told(void)

@@ -2,7 +2,7 @@
 /* The alarms of backups and drills. */
 #include "tests/unit/monitoring/alarm/mail.h"
 
-static struct sv_backups backups[25];
+static struct status_backups backups[25];
 
 static void record_outcome(unsigned unit, enum vt_outcome_kind kind, enum vt_drill_result result)
 {
@@ -18,7 +18,7 @@ static void begin_with_backups(unsigned units)
 {
 	begin(units);
 	for (unsigned i = 0; i < units; i++) {
-		backups[i] = (struct sv_backups){.since = site.now, .max_age_s = 6 * HOUR};
+		backups[i] = (struct status_backups){.since = site.now, .max_age_s = 6 * HOUR};
 		strcpy(backups[i].unit, names[i]);
 		list.unit[i].backups = &backups[i];
 	}
@@ -153,7 +153,7 @@ static void beside_a_host_that_knows_no_backups(void **state)
 	outbox.only_after = 1;
 	news[HERE].unit[0].value[VT_FORK] = 1;
 	pass(MINUTE);
-	uint64_t its_digest = al_digest(&history, AL_EDITION);
+	uint64_t its_digest = alarm_digest(&history, ALARM_EDITION);
 	site.judges = false;
 	backups[0].since -= 40 * HOUR;
 	pass(10 * MINUTE);
@@ -161,8 +161,8 @@ static void beside_a_host_that_knows_no_backups(void **state)
 	site.judges_after = 1;
 	pass(MINUTE);
 	told_only(": no recent backup (vm1)\n");
-	assert_int_equal(al_digest(&history, 1), its_digest);
-	assert_int_not_equal(al_digest(&history, AL_EDITION), its_digest);
+	assert_int_equal(alarm_digest(&history, 1), its_digest);
+	assert_int_not_equal(alarm_digest(&history, ALARM_EDITION), its_digest);
 }
 
 int main(void)

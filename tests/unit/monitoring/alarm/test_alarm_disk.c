@@ -31,7 +31,7 @@ static void a_slow_disk_is_named(void **state)
 
 static void healthy_disks_raise_nothing(void **state)
 {
-	static struct sv_backups backups = {.task = {{.host = "host2"}}};
+	static struct status_backups backups = {.task = {{.host = "host2"}}};
 	(void)state;
 	begin(2);
 	work(HOUR, 30000, 50);	    /* a hard disk and an SSD */

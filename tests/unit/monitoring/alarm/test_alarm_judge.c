@@ -3,13 +3,13 @@
 #include "tests/unit/monitoring/alarm/mail.h"
 
 /* The other copy, of a VM that runs on host1. */
-static void loses_copy(struct sv_unit *u)
+static void loses_copy(struct status_unit *u)
 {
 	set_mirror(&u->host[THERE], "ALONE", 1);
 	set_mirror(&u->host[HERE], "STOP", -1);
 }
 
-static void resyncs(struct sv_unit *u, long seconds, uint64_t bytes_per_s)
+static void resyncs(struct status_unit *u, long seconds, uint64_t bytes_per_s)
 {
 	set_mirror(&u->host[THERE], "PRIM", 1);
 	set_mirror(&u->host[HERE], "SECOND", 0);
@@ -24,7 +24,7 @@ static void a_failed_fencing_is_told_early(void **state)
 {
 	(void)state;
 	for (int host = HERE; host <= THERE; host++) {
-		struct sv_unit *u = list.unit;
+		struct status_unit *u = list.unit;
 		begin(1);
 		runs_on(u, host);
 		pass(10);
@@ -34,10 +34,10 @@ static void a_failed_fencing_is_told_early(void **state)
 			set_vm(u, "?", THERE, VT_RED);
 		else
 			u->host[HERE].held = 1;
-		u->vm.wait = SV_WAIT_FENCING;
+		u->vm.wait = STATUS_WAIT_FENCING;
 		pass(90);
 		nothing_told();
-		u->vm.wait = SV_WAIT_FAILED;
+		u->vm.wait = STATUS_WAIT_FAILED;
 		u->vm.text = "the fencing has failed";
 		u->vm.command = "vmtwin lost host1";
 		pass(15);
@@ -57,9 +57,9 @@ static void a_failover_in_words(void **state)
 	    "08:00:16 UTC, because host1 stopped "
 	    "answering and was fenced. Nothing is lost. Until host1 is back there is one copy.\n");
 	const int64_t *step = history.event[0].step;
-	assert_int_equal(step[AL_LEFT] - step[AL_SILENT], 6);
-	assert_int_equal(step[AL_FENCED] - step[AL_SILENT], 10);
-	assert_int_equal(step[AL_RUNNING] - step[AL_SILENT], 11);
+	assert_int_equal(step[ALARM_LEFT] - step[ALARM_SILENT], 6);
+	assert_int_equal(step[ALARM_FENCED] - step[ALARM_SILENT], 10);
+	assert_int_equal(step[ALARM_RUNNING] - step[ALARM_SILENT], 11);
 }
 
 /* Eight VMs start one after the other, two were here before, and all catch up one after the other.
@@ -439,7 +439,7 @@ static void a_restart_is_an_alarm(void **state)
 	pass(10);
 	told_only("vm1 runs on host2 again, after the monitor of vm1 failed on host2: gone. It was "
 		  "restarted after 11 s.");
-	assert_non_null(al_last(&history, AL_RESTART, "vm1", "host2"));
+	assert_non_null(alarm_last(&history, ALARM_RESTART, "vm1", "host2"));
 	runs_on(list.unit, THERE); /* a move soon after is no failover, nor is one back */
 	pass(1);
 	runs_on(list.unit, HERE);
@@ -500,9 +500,9 @@ static void a_failure_explains_only_one_start(void **state)
 {
 	(void)state;
 	arrives_after_a_restart(false);
-	assert_int_equal(history.event[0].cause, AL_MOVE);
+	assert_int_equal(history.event[0].cause, ALARM_MOVE);
 	arrives_after_a_restart(true);
-	assert_int_equal(history.event[0].cause, AL_FAILOVER);
+	assert_int_equal(history.event[0].cause, ALARM_FAILOVER);
 }
 
 static void a_host_returns_with_its_vm(void **state)

@@ -11,10 +11,10 @@
 #define TARGET 7
 #define DAY 86400
 
-static struct al_history history;
-static struct al_outbox outbox;
+static struct alarm_history history;
+static struct alarm_outbox outbox;
 static int64_t now;
-static char text[2 * AL_TEXT_MAX];
+static char text[2 * ALARM_TEXT_MAX];
 
 static int begin(void **state)
 {
@@ -25,38 +25,38 @@ static int begin(void **state)
 }
 
 /* In words, each @ is the unit's name. */
-static struct al_event *add(enum al_cause cause, const char *unit, const char *words)
+static struct alarm_event *add(enum alarm_cause cause, const char *unit, const char *words)
 {
-	struct al_event e = {.id = history.count + 1,
-			     .cause = cause,
-			     .host = "host1",
-			     .raised = now,
-			     .marks = 1,
-			     .mark[0].target = TARGET};
+	struct alarm_event e = {.id = history.count + 1,
+				.cause = cause,
+				.host = "host1",
+				.raised = now,
+				.marks = 1,
+				.mark[0].target = TARGET};
 	snprintf(e.unit, sizeof e.unit, "%s", unit);
 	for (char *out = e.text; *words; words++)
 		out = *words == '@' ? stpcpy(out, unit) : mempcpy(out, words, 1);
-	al_merge(&history, &e);
-	return al_find(&history, e.id);
+	alarm_merge(&history, &e);
+	return alarm_find(&history, e.id);
 }
 
 static bool is_due(int64_t seconds_later)
 {
 	now += seconds_later;
-	return al_message_select_next(&outbox, &history, TARGET,
-				      (struct al_moment){now, now, true});
+	return alarm_message_select_next(&outbox, &history, TARGET,
+					 (struct alarm_moment){now, now, true});
 }
 
 /* The number of its events. */
 static size_t write_next(const char *host)
 {
 	assert_true(is_due(10));
-	struct json_object *json = al_message_json(&outbox.message, &history,
-						   (const char *const[]){host, host}, host, now);
+	struct json_object *json = alarm_message_json(&outbox.message, &history,
+						      (const char *const[]){host, host}, host, now);
 	size_t events = vt_json_count(vt_json_get(json, "events"));
-	assert_true(strlen(vt_json_get_text(json, "subject")) <= AL_SUBJECT_MAX);
-	assert_true(strlen(vt_json_get_text(json, "text")) <= AL_TEXT_MAX);
-	assert_true(strlen(vt_json_line(json)) <= AL_JSON_MAX);
+	assert_true(strlen(vt_json_get_text(json, "subject")) <= ALARM_SUBJECT_MAX);
+	assert_true(strlen(vt_json_get_text(json, "text")) <= ALARM_TEXT_MAX);
+	assert_true(strlen(vt_json_line(json)) <= ALARM_JSON_MAX);
 	snprintf(text, sizeof text, "%s", vt_json_get_text(json, "text"));
 	json_object_put(json);
 	return events;
@@ -77,16 +77,16 @@ static void what_is_alike_is_said_once(void **state)
 	for (int i = 1; i <= 22; i++) {
 		snprintf(unit, sizeof unit, "vm%d", i);
 		snprintf(words, sizeof words, "@ runs since 03:12:%02d. Nothing is lost.", i);
-		add(AL_FAILOVER, unit, words);
+		add(ALARM_FAILOVER, unit, words);
 	}
-	add(AL_FAILOVER, "db", "@ runs since 03:12:30. At most 7 MiB are lost.");
+	add(ALARM_FAILOVER, "db", "@ runs since 03:12:30. At most 7 MiB are lost.");
 	assert_int_equal(write_next("a"), 23);
 	assert_int_equal(times_said("Nothing is lost"), 1);
 	assert_int_equal(times_said("times, the same is true of 21 more VMs: vm2, vm3, "), 1);
 	assert_int_equal(times_said("vm21, vm22.\n"), 1);
 	assert_int_equal(times_said("db runs since 03:12:30. At most 7 MiB"), 1);
-	add(AL_FAILOVER, "mail", "@ runs since 03:12:31. At most 70 MiB are lost.");
-	add(AL_FAILOVER, "web", "@ runs since 03:12:32. At most 7 MiB are lost.");
+	add(ALARM_FAILOVER, "mail", "@ runs since 03:12:31. At most 70 MiB are lost.");
+	add(ALARM_FAILOVER, "web", "@ runs since 03:12:32. At most 7 MiB are lost.");
 	write_next("a");
 	assert_int_equal(times_said(
 			     "times and figures, the same is true of 2 more VMs: mail, web."),
@@ -96,9 +96,9 @@ static void what_is_alike_is_said_once(void **state)
 static void another_host_is_not_alike(void **state)
 {
 	(void)state;
-	add(AL_PAUSED, "a", "@ is paused on host1.");
-	add(AL_PAUSED, "b", "@ is paused on host1.");
-	add(AL_PAUSED, "c", "@ is paused on host2.");
+	add(ALARM_PAUSED, "a", "@ is paused on host1.");
+	add(ALARM_PAUSED, "b", "@ is paused on host1.");
+	add(ALARM_PAUSED, "c", "@ is paused on host2.");
 	write_next("a");
 	assert_int_equal(times_said("is paused"), 3);
 }
@@ -110,7 +110,7 @@ static void the_largest_history_is_told_within_bounds(void **state)
 	(void)state;
 	memset(host, 'h', sizeof host - 1);
 	for (unsigned i = 0; i < 300; i++) {
-		struct al_event *e = add(i % AL_ALARMS, "", "");
+		struct alarm_event *e = add(i % ALARM_ALARMS, "", "");
 		snprintf(e->unit, sizeof e->unit, "u%062u", i);
 		memset(e->text, i % 2 ? '"' : 'a' + (int)(i % 26), sizeof e->text - 1);
 		memset(e->command, '/', sizeof e->command - 1);
@@ -120,59 +120,60 @@ static void the_largest_history_is_told_within_bounds(void **state)
 		told += write_next(host);
 		assert_int_equal(times_said("Without room for the details: "), 1);
 		assert_int_equal(times_said("//"), 0); /* no part of a command */
-		al_message_delivered(&outbox, &history);
+		alarm_message_delivered(&outbox, &history);
 	}
-	assert_int_equal(al_waiting(&history, TARGET), 0);
+	assert_int_equal(alarm_waiting(&history, TARGET), 0);
 }
 
 static void a_failed_message_blocks_nothing(void **state)
 {
 	(void)state;
-	add(AL_DOWN, "a", "It always fails.");
+	add(ALARM_DOWN, "a", "It always fails.");
 	write_next("a");
-	al_message_failed(&outbox, &history, false, now);
-	uint64_t later = add(AL_FORK, "b", "It fails once.")->id;
+	alarm_message_failed(&outbox, &history, false, now);
+	uint64_t later = add(ALARM_FORK, "b", "It fails once.")->id;
 	assert_int_equal(write_next("a"), 1);
 	assert_int_equal(outbox.message.id[0], later);
-	al_message_failed(&outbox, &history, false, now);
-	assert_false(
-	    al_message_select_next(&outbox, &history, TARGET, (struct al_moment){now, now, false}));
+	alarm_message_failed(&outbox, &history, false, now);
+	assert_false(alarm_message_select_next(&outbox, &history, TARGET,
+					       (struct alarm_moment){now, now, false}));
 	write_next("a");
 	assert_int_equal(times_said("always"), 1);
-	al_message_failed(&outbox, &history, false, now);
+	alarm_message_failed(&outbox, &history, false, now);
 	assert_int_equal(write_next("a"), 1);
 	assert_int_equal(outbox.message.id[0], later);
-	al_message_delivered(&outbox, &history);
-	al_end(&history, al_find(&history, later), now, "It is over.");
+	alarm_message_delivered(&outbox, &history);
+	alarm_end(&history, alarm_find(&history, later), now, "It is over.");
 	write_next("a");
 	assert_int_equal(times_said("It is over."), 1);
-	al_message_delivered(&outbox, &history);
+	alarm_message_delivered(&outbox, &history);
 	for (int i = 0; i < 100; i++) {
 		assert_true(is_due(60));
-		assert_int_equal(al_message_failed(&outbox, &history, false, now), AL_REPEATED);
+		assert_int_equal(alarm_message_failed(&outbox, &history, false, now),
+				 ALARM_REPEATED);
 	}
 }
 
 static void a_refusal_is_not_tried_for_ever(void **state)
 {
 	unsigned tries = 0;
-	enum al_disposition fate = AL_REPEATED;
+	enum alarm_disposition fate = ALARM_REPEATED;
 	(void)state;
-	add(AL_DOWN, "a", "It is refused.");
+	add(ALARM_DOWN, "a", "It is refused.");
 	for (int minute = 0; minute < 2 * DAY / 60; minute++)
 		if (is_due(60)) {
 			tries++;
-			fate = al_message_failed(&outbox, &history, true, now);
+			fate = alarm_message_failed(&outbox, &history, true, now);
 		}
-	assert_int_equal(tries, AL_REFUSALS_MAX);
-	assert_int_equal(fate, AL_SHELVED);
-	assert_int_equal(al_waiting(&history, TARGET), 1);
-	add(AL_FORK, "b", "It is accepted.");
+	assert_int_equal(tries, ALARM_REFUSALS_MAX);
+	assert_int_equal(fate, ALARM_SHELVED);
+	assert_int_equal(alarm_waiting(&history, TARGET), 1);
+	add(ALARM_FORK, "b", "It is accepted.");
 	assert_int_equal(write_next("a"), 1);
-	al_message_delivered(&outbox, &history);
+	alarm_message_delivered(&outbox, &history);
 	assert_true(is_due(1));
-	assert_int_equal(al_message_failed(&outbox, &history, true, now), AL_DROPPED);
-	assert_int_equal(al_waiting(&history, TARGET), 0);
+	assert_int_equal(alarm_message_failed(&outbox, &history, true, now), ALARM_DROPPED);
+	assert_int_equal(alarm_waiting(&history, TARGET), 0);
 }
 
 static void an_answer_keeps_no_secret(void **state)

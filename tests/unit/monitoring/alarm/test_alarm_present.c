@@ -67,11 +67,11 @@ static void a_return_during_the_delivery_is_told(void **state)
 	switch_is_away();
 	host1_answers();
 	pass(2);
-	assert_true(
-	    al_message_select_next(&outbox, &history, TARGET, (struct al_moment){.now = site.now}));
+	assert_true(alarm_message_select_next(&outbox, &history, TARGET,
+					      (struct alarm_moment){.now = site.now}));
 	host1_is_missed();
 	pass(2);
-	al_message_delivered(&outbox, &history);
+	alarm_message_delivered(&outbox, &history);
 	server_down = false;
 	pass(2 * MINUTE);
 	told_only("vmtwin lost host1");
@@ -98,17 +98,17 @@ static void a_repeated_message_names_no_host_at_first(void **state)
 {
 	(void)state;
 	switch_is_away();
-	const struct al_moment at = {.now = site.now, .repeats = true};
-	assert_true(al_message_select_next(&outbox, &history, TARGET, at));
+	const struct alarm_moment at = {.now = site.now, .repeats = true};
+	assert_true(alarm_message_select_next(&outbox, &history, TARGET, at));
 	assert_true(outbox.message.perishable);
-	al_message_failed(&outbox, &history, false, 0);
-	assert_true(al_message_select_next(&outbox, &history, TARGET, at));
+	alarm_message_failed(&outbox, &history, false, 0);
+	assert_true(alarm_message_select_next(&outbox, &history, TARGET, at));
 	struct json_object *json =
-	    al_message_json(&outbox.message, &history, site.host, "", at.now);
+	    alarm_message_json(&outbox.message, &history, site.host, "", at.now);
 	assert_null(strstr(vt_json_line(json), "vmtwin lost"));
 	assert_null(strstr(vt_json_get_text(json, "text"), "is off"));
 	json_object_put(json);
-	al_message_delivered(&outbox, &history);
+	alarm_message_delivered(&outbox, &history);
 	mail_leaves();
 	assert_false(outbox.message.perishable); /* a slow target gets it in the end */
 	told_only("vmtwin lost host1");
@@ -121,7 +121,7 @@ static void programs_get_no_old_command(void **state)
 	host1_answers();
 	pass(2);
 	struct json_object *json = vt_json_begin();
-	al_event_put_present(al_last(&history, AL_PAUSED, "vm1", NULL), json);
+	alarm_event_put_present(alarm_last(&history, ALARM_PAUSED, "vm1", NULL), json);
 	assert_string_equal(vt_json_get_text(json, "command"), "");
 	assert_int_equal(vt_json_get_number(json, "over"), site.now - 2);
 	assert_int_equal(vt_json_get_number(json, "ended"), 0);
@@ -184,12 +184,12 @@ static void the_end_is_not_guessed_by_a_bystander(void **state)
 	(void)state;
 	begin(1);
 	site.judges = false;
-	al_merge(&history, &(struct al_event){.id = 1,
-					      .cause = AL_DISK,
-					      .host = "host1",
-					      .began = site.now,
-					      .raised = site.now,
-					      .text = "It is slow."});
+	alarm_merge(&history, &(struct alarm_event){.id = 1,
+						    .cause = ALARM_DISK,
+						    .host = "host1",
+						    .began = site.now,
+						    .raised = site.now,
+						    .text = "It is slow."});
 	pass(MINUTE);
 	told_only("sick disk (host1)\n");
 }
@@ -202,7 +202,8 @@ static void what_was_told_as_over_is_told_when_it_returns(void **state)
 	mail_leaves();
 	told_only("already over");
 	pass(3);
-	assert_true(al_last(&history, AL_PAUSED, "vm1", NULL)->ended); /* without the usual calm */
+	assert_true(
+	    alarm_last(&history, ALARM_PAUSED, "vm1", NULL)->ended); /* without the usual calm */
 	host1_is_missed();
 	pass(MINUTE);
 	mails_read = mails - 1;
@@ -220,7 +221,7 @@ static void the_time_is_the_last_beginning(void **state)
 	host1_is_missed();
 	pass(30); /* the first 40 s count for the delay */
 	told_only("paused on host2 since 08:01:11 UTC");
-	assert_int_equal(al_last(&history, AL_PAUSED, "vm1", NULL)->began, site.now - 29);
+	assert_int_equal(alarm_last(&history, ALARM_PAUSED, "vm1", NULL)->began, site.now - 29);
 }
 
 static void also_if_it_begins_anew_while_the_alarm_waits(void **state)
@@ -251,12 +252,12 @@ static void the_end_is_the_first_one(void **state)
 	last_has("to 08:00:11 UTC");
 }
 
-static void add_event(enum al_cause cause, const char *unit, bool ended)
+static void add_event(enum alarm_cause cause, const char *unit, bool ended)
 {
-	struct al_event e = {.id = history.count + 1, .cause = cause, .raised = site.now};
+	struct alarm_event e = {.id = history.count + 1, .cause = cause, .raised = site.now};
 	e.ended = ended ? site.now : 0;
 	snprintf(e.unit, sizeof e.unit, "%s", unit);
-	al_merge(&history, &e);
+	alarm_merge(&history, &e);
 	if (ended)
 		outbox.message.id[outbox.message.count++] = e.id;
 }
@@ -265,18 +266,18 @@ static void a_subject_has_whole_words_and_each_name_once(void **state)
 {
 	(void)state;
 	begin(1);
-	outbox.message = (struct al_message){.notice = AL_NOTICE_ALL_CLEAR};
+	outbox.message = (struct alarm_message){.notice = ALARM_NOTICE_ALL_CLEAR};
 	for (int i = 0; i < 3; i++) {
-		add_event(AL_INTERRUPTED, "vm1", true);
-		add_event(AL_INTERRUPTED, "vm2", false);
+		add_event(ALARM_INTERRUPTED, "vm1", true);
+		add_event(ALARM_INTERRUPTED, "vm2", false);
 	}
-	add_event(AL_FAILOVER, "vm2", false);
-	add_event(AL_PAUSED, "vm1", false);
-	add_event(AL_PAUSED, "vm2", false);
-	add_event(AL_PAUSED, "vm2", false);
-	add_event(AL_ONE_COPY, "vm1", false);
+	add_event(ALARM_FAILOVER, "vm2", false);
+	add_event(ALARM_PAUSED, "vm1", false);
+	add_event(ALARM_PAUSED, "vm2", false);
+	add_event(ALARM_PAUSED, "vm2", false);
+	add_event(ALARM_ONE_COPY, "vm1", false);
 	struct json_object *json =
-	    al_message_json(&outbox.message, &history, site.host, "twin", site.now);
+	    alarm_message_json(&outbox.message, &history, site.host, "twin", site.now);
 	assert_string_equal(vt_json_get_text(json, "subject"),
 			    "vmtwin all clear on host1/host2: VM was interrupted (vm1); still "
 			    "open: "

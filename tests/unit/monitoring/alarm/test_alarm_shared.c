@@ -8,50 +8,50 @@
 #include "monitoring/alarm/host_report.h"
 #include "base/text/json_read.h"
 
-static struct al_history one, two;
-static struct al_host_report a, b;
+static struct alarm_history one, two;
+static struct alarm_host_report a, b;
 
 /* As it goes over the network. */
-static void tell(const struct al_history *from, struct al_history *to)
+static void tell(const struct alarm_history *from, struct alarm_history *to)
 {
 	struct json_object *message = vt_json_begin(), *events = vt_json_array(message, "events");
 	for (unsigned i = from->count; i > 0; i--)
-		al_event_put(&from->event[i - 1], vt_json_element(events));
+		alarm_event_put(&from->event[i - 1], vt_json_element(events));
 	const char *line = vt_json_line(message);
 	struct json_object *heard = vt_json_parse(line, strlen(line));
-	al_events_take(to, vt_json_get(heard, "events"));
+	alarm_events_take(to, vt_json_get(heard, "events"));
 	json_object_put(heard);
 	json_object_put(message);
 }
 
-static void add(struct al_history *h, uint64_t id, enum al_cause cause, bool ended)
+static void add(struct alarm_history *h, uint64_t id, enum alarm_cause cause, bool ended)
 {
-	al_merge(h, &(struct al_event){.id = id,
-				       .cause = cause,
-				       .unit = "vm1",
-				       .raised = (int64_t)id,
-				       .ended = ended ? (int64_t)id : 0,
-				       .text = "<b>\"x\"</b>"});
+	alarm_merge(h, &(struct alarm_event){.id = id,
+					     .cause = cause,
+					     .unit = "vm1",
+					     .raised = (int64_t)id,
+					     .ended = ended ? (int64_t)id : 0,
+					     .text = "<b>\"x\"</b>"});
 }
 
 static void histories_converge(void **state)
 {
 	(void)state;
 	one.count = two.count = 0;
-	add(&one, 1, AL_DOWN, false);
+	add(&one, 1, ALARM_DOWN, false);
 	tell(&one, &two);
-	al_mark(&one, one.event, 9, AL_NOTICE_ALARM);
-	al_end(&one, one.event, 20, "later");
-	al_mark(&two, two.event, 9, AL_NOTICE_NONE);
-	al_mark(&two, two.event, 5, AL_NOTICE_ALL_CLEAR);
-	al_end(&two, two.event, 10, "earlier");
-	add(&two, 2, AL_FORK, false);
-	assert_int_not_equal(al_digest(&one, AL_EDITION), al_digest(&two, AL_EDITION));
+	alarm_mark(&one, one.event, 9, ALARM_NOTICE_ALARM);
+	alarm_end(&one, one.event, 20, "later");
+	alarm_mark(&two, two.event, 9, ALARM_NOTICE_NONE);
+	alarm_mark(&two, two.event, 5, ALARM_NOTICE_ALL_CLEAR);
+	alarm_end(&two, two.event, 10, "earlier");
+	add(&two, 2, ALARM_FORK, false);
+	assert_int_not_equal(alarm_digest(&one, ALARM_EDITION), alarm_digest(&two, ALARM_EDITION));
 	tell(&two, &one);
 	tell(&one, &two);
-	assert_int_equal(al_digest(&one, AL_EDITION), al_digest(&two, AL_EDITION));
+	assert_int_equal(alarm_digest(&one, ALARM_EDITION), alarm_digest(&two, ALARM_EDITION));
 	assert_int_equal(one.count, 2);
-	assert_int_equal(al_mark_of(one.event, 9)->told, AL_NOTICE_ALARM);
+	assert_int_equal(alarm_mark_of(one.event, 9)->told, ALARM_NOTICE_ALARM);
 	assert_string_equal(one.event[0].end_text, "earlier");
 	assert_string_equal(two.event[0].text, "<b>\"x\"</b>");
 	one.changed = false;
@@ -63,25 +63,28 @@ static void what_is_needed_stays(void **state)
 {
 	(void)state;
 	one.count = 0;
-	add(&one, 1, AL_FAILOVER, true);
-	add(&one, 2, AL_FAILOVER, true);
-	add(&one, 3, AL_FORK, false);
-	add(&one, 4, AL_DOWN, true);
-	al_mark(&one, al_find(&one, 4), 9, AL_NOTICE_ALARM);
+	add(&one, 1, ALARM_FAILOVER, true);
+	add(&one, 2, ALARM_FAILOVER, true);
+	add(&one, 3, ALARM_FORK, false);
+	add(&one, 4, ALARM_DOWN, true);
+	alarm_mark(&one, alarm_find(&one, 4), 9, ALARM_NOTICE_ALARM);
 	for (uint64_t id = 5; id < 1000; id++)
-		add(&one, id, AL_MOVE, true);
-	al_trim(&one);
-	assert_int_equal(one.count, AL_RECENT + 3);
+		add(&one, id, ALARM_MOVE, true);
+	alarm_trim(&one);
+	assert_int_equal(one.count, ALARM_RECENT + 3);
 	assert_int_equal(one.event[0].id, 2);
-	for (uint64_t id = 1000; id < 1000 + 2 * AL_EVENTS_MAX; id++)
-		add(&one, id, AL_MOVE, true);
-	assert_int_equal(one.count, AL_EVENTS_MAX);
-	assert_non_null(al_find(&one, 3));
+	for (uint64_t id = 1000; id < 1000 + 2 * ALARM_EVENTS_MAX; id++)
+		add(&one, id, ALARM_MOVE, true);
+	assert_int_equal(one.count, ALARM_EVENTS_MAX);
+	assert_non_null(alarm_find(&one, 3));
 }
 
 static void meet(void)
 {
-	a = (struct al_host_report){.host = "a", .started = 5, .vmtwind = true, .pacemaker = true};
+	a = (struct alarm_host_report){.host = "a",
+				       .started = 5,
+				       .vmtwind = true,
+				       .pacemaker = true};
 	a.target[a.targets++].target = 9;
 	b = a;
 	b.host[0] = 'b';
@@ -97,10 +100,10 @@ static void one_judges(void **state)
 		a.pacemaker = i & 4;
 		b.pacemaker = i & 8;
 		b.started = 4 + i / 16;
-		assert_int_not_equal(al_should_judge(&a, &b), al_should_judge(&b, &a));
-		assert_true(a.vmtwind == b.vmtwind || al_should_judge(&a, &b) == a.vmtwind);
+		assert_int_not_equal(alarm_should_judge(&a, &b), alarm_should_judge(&b, &a));
+		assert_true(a.vmtwind == b.vmtwind || alarm_should_judge(&a, &b) == a.vmtwind);
 	}
-	assert_true(al_should_judge(&b, NULL));
+	assert_true(alarm_should_judge(&b, NULL));
 }
 
 static void a_failure_passes_the_turn(void **state)
@@ -108,17 +111,18 @@ static void a_failure_passes_the_turn(void **state)
 	(void)state;
 	meet();
 	for (int i = 0; i < 50; i++)
-		al_record_delivery(a.target, NULL, false);
+		alarm_record_delivery(a.target, NULL, false);
 	for (int i = 0; i < 6; i++) {
-		struct al_host_report *sender = i % 2 ? &a : &b, *other = i % 2 ? &b : &a;
-		assert_true(al_should_send(sender, other, 9) && !al_should_send(other, sender, 9));
-		al_record_delivery(sender->target, other, false);
+		struct alarm_host_report *sender = i % 2 ? &a : &b, *other = i % 2 ? &b : &a;
+		assert_true(alarm_should_send(sender, other, 9) &&
+			    !alarm_should_send(other, sender, 9));
+		alarm_record_delivery(sender->target, other, false);
 	}
 	a.busy = true;
-	assert_false(al_should_send(&b, &a, 9));
+	assert_false(alarm_should_send(&b, &a, 9));
 	a.busy = false;
 	b.targets = 0;
-	assert_true(al_should_send(&a, &b, 9) && !al_should_send(&b, &a, 9));
+	assert_true(alarm_should_send(&a, &b, 9) && !alarm_should_send(&b, &a, 9));
 }
 
 int main(void)

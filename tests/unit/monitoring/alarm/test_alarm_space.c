@@ -5,14 +5,14 @@
 #define MIB (UINT64_C(1) << 20)
 #define GIB (UINT64_C(1) << 30)
 
-static struct al_mount *const root = &news[THERE].mount[AL_ROOT];
-static struct al_mount *const boot = &news[THERE].mount[AL_BOOT];
+static struct alarm_mount *const root = &news[THERE].mount[ALARM_ROOT];
+static struct alarm_mount *const boot = &news[THERE].mount[ALARM_BOOT];
 
 static void the_root_has_two_limits(void **state)
 {
 	(void)state;
 	begin(1);
-	*root = (struct al_mount){.free_bytes = 900 * MIB, .size_bytes = 10000 * MIB};
+	*root = (struct alarm_mount){.free_bytes = 900 * MIB, .size_bytes = 10000 * MIB};
 	pass(2 * MINUTE);
 	told_only("900 of 10000 MiB are free in /.");
 	last_has("Run on host1:\n    df -h /\n");
@@ -28,7 +28,7 @@ static void a_large_root_needs_no_tenth(void **state)
 {
 	(void)state;
 	begin(1);
-	*root = (struct al_mount){.free_bytes = 3 * GIB, .size_bytes = 500 * GIB};
+	*root = (struct alarm_mount){.free_bytes = 3 * GIB, .size_bytes = 500 * GIB};
 	pass(HOUR);
 	nothing_told();
 }
@@ -37,7 +37,7 @@ static void boot_needs_room_for_a_kernel(void **state)
 {
 	(void)state;
 	begin(1);
-	*boot = (struct al_mount){100 * MIB, 236 * MIB, .kernel_bytes = 68 * MIB};
+	*boot = (struct alarm_mount){100 * MIB, 236 * MIB, .kernel_bytes = 68 * MIB};
 	pass(HOUR);
 	boot->free_bytes = 32 * MIB;
 	site.standby[THERE] = true;
@@ -52,7 +52,7 @@ static void one_file_system_hides_no_other(void **state)
 {
 	(void)state;
 	begin(1);
-	*boot = (struct al_mount){1 * MIB, 236 * MIB, .kernel_bytes = 68 * MIB};
+	*boot = (struct alarm_mount){1 * MIB, 236 * MIB, .kernel_bytes = 68 * MIB};
 	pass(HOUR);
 	told_only("/boot");
 	news[THERE].unit[0].value[VT_FREE_BYTES] = 1;
@@ -64,14 +64,14 @@ static void an_older_host_tells_of_none(void **state)
 {
 	(void)state;
 	begin(1);
-	*boot = (struct al_mount){1, 2, 3};
+	*boot = (struct alarm_mount){1, 2, 3};
 	struct json_object *json = vt_json_begin();
-	al_host_report_put(&news[THERE], json);
-	*boot = (struct al_mount){.size_bytes = 0};
-	al_host_report_take(&news[THERE], json);
-	assert_memory_equal(boot, (&(struct al_mount){1, 2, 3}), sizeof *boot);
+	alarm_host_report_put(&news[THERE], json);
+	*boot = (struct alarm_mount){.size_bytes = 0};
+	alarm_host_report_take(&news[THERE], json);
+	assert_memory_equal(boot, (&(struct alarm_mount){1, 2, 3}), sizeof *boot);
 	json_object_object_del(json, "mounts");
-	al_host_report_take(&news[THERE], json);
+	alarm_host_report_take(&news[THERE], json);
 	json_object_put(json);
 	pass(HOUR);
 	nothing_told();

@@ -12,7 +12,7 @@ static void networks_have(const char *own, const char *other)
 	if (own)
 		vt_kv_add(&facts, "network", "%s", own);
 	list.facts = &facts;
-	for (struct sv_unit *u = list.unit; u < list.unit + list.count; u++)
+	for (struct status_unit *u = list.unit; u < list.unit + list.count; u++)
 		u->host[THERE].network = other;
 }
 
@@ -42,7 +42,7 @@ static void so_is_a_bond_of_the_other_host(void **state)
 	told_only("network of host1: eth1");
 	set_mirror(&list.unit[0].host[THERE], "unknown", 1);
 	pass(2 * MINUTE);
-	assert_int_equal(al_last(&history, AL_NETWORK, "", NULL)->ended, 0);
+	assert_int_equal(alarm_last(&history, ALARM_NETWORK, "", NULL)->ended, 0);
 }
 
 static void so_is_a_fence_device_that_has_a_stand_in(void **state)

@@ -8,9 +8,9 @@
 #include "monitoring/status/sample.h"
 #include "monitoring/status/outlook.h"
 
-static struct sv_sample look;
+static struct status_sample look;
 static struct pacemaker_state crm;
-static const struct sv_unit *const unit = look.list.unit;
+static const struct status_unit *const unit = look.list.unit;
 static struct pacemaker_node *const host2 = &crm.node[1];
 
 static int well(void **state)
@@ -55,17 +55,17 @@ static void see(const char *of_host2)
 	add("unit0.peer.", of_host2);
 	add("unit0.peer.", "host=host2;state=PRIM;colour=green;uptodate=1;");
 	look.list.count = 0;
-	assert_int_equal(sv_add_page(&look.list, look.page, 0, ""), 1);
-	sv_inspect_vms(&look, &crm);
+	assert_int_equal(status_add_page(&look.list, look.page, 0, ""), 1);
+	status_inspect_vms(&look, &crm);
 }
 
 static bool is_shown(const char *words)
 {
 	char text[8192] = "";
 	FILE *out = fmemopen(text, sizeof text - 1, "w");
-	sv_print_table(out, &look.list, false);
-	sv_print_unprotected(out, &look.list);
-	sv_print_json(out, &look.list);
+	status_print_table(out, &look.list, false);
+	status_print_unprotected(out, &look.list);
+	status_print_json(out, &look.list);
 	co_print_failure_outlook(out, unit, 1);
 	fclose(out);
 	return strstr(text, words) != NULL;
@@ -82,7 +82,7 @@ static void the_worst_condition_is_first(void **state)
 	see("vm-no-space=/srv/vm1;ready=no;ready-cause=data;ready-text=astray;");
 	assert_int_equal(unit->vm.state, VT_VM_PAUSED);
 	assert_true(is_shown("free some space for /srv/vm1  not ready: astray"));
-	assert_string_equal(sv_health_of(unit).text, unit->vm.text);
+	assert_string_equal(status_health_of(unit).text, unit->vm.text);
 	assert_false(is_shown("vdc"));
 }
 
@@ -92,8 +92,8 @@ static void a_full_host_offers_the_other_one(void **state)
 	degrade("domain vm1 is paused until there is space");
 	see("vm-no-space=/srv/vm1;");
 	assert_string_equal(unit->vm.command, "vmtwin move vm1 --restart");
-	assert_int_equal(sv_colour_shown(unit, 1), VT_ORANGE);
-	assert_int_equal(sv_colour_shown(unit, 0), VT_GREEN);
+	assert_int_equal(status_colour_shown(unit, 1), VT_ORANGE);
+	assert_int_equal(status_colour_shown(unit, 0), VT_GREEN);
 }
 
 static void a_vm_may_run_past_the_cluster(void **state)
@@ -112,9 +112,9 @@ static void a_vm_may_run_past_the_cluster(void **state)
 	see("vm-runs=1;");
 	assert_true(is_shown("VM: running: domain my vm was started on host2 past the cluster"));
 	assert_true(is_shown("vm1 does not start on host1"));
-	assert_string_equal(sv_health_of(unit).command, "vmtwin start vm1");
-	assert_int_equal(sv_colour_shown(unit, 0), VT_ORANGE);
-	assert_int_equal(sv_colour_shown(unit, 1), VT_ORANGE);
+	assert_string_equal(status_health_of(unit).command, "vmtwin start vm1");
+	assert_int_equal(status_colour_shown(unit, 0), VT_ORANGE);
+	assert_int_equal(status_colour_shown(unit, 1), VT_ORANGE);
 }
 
 static void unprotected_vms_are_named(void **state)
@@ -123,7 +123,7 @@ static void unprotected_vms_are_named(void **state)
 	see("unprotected=3;unprotected-names=DC01/a b/;");
 	assert_true(is_shown("running only on host2: DC01, a b and 1 more;"));
 	assert_true(is_shown("\"running_unprotected\""));
-	assert_int_equal(sv_exit_code(&look.list), 0);
+	assert_int_equal(status_exit_code(&look.list), 0);
 	see("");
 	assert_false(is_shown("protected"));
 }
@@ -163,7 +163,7 @@ static void an_older_host_has_only_the_reason(void **state)
 static void host2_is(const char *facts, const char *word)
 {
 	see(facts);
-	struct json_object *json = sv_json(&look.list);
+	struct json_object *json = status_json(&look.list);
 	assert_string_equal(vt_json_get_text(vt_json_at(vt_json_get(json, "hosts"), 1), "state"),
 			    word);
 	json_object_put(json);
@@ -192,11 +192,11 @@ static void nothing_is_typed_on_a_dead_host(void **state)
 	(void)state;
 	see("member=no;ready=no;ready-text=no network;ready-command=start it;");
 	assert_true(is_shown("when host2 is back, run `start it` there"));
-	assert_string_equal(sv_health_of(unit).command, "");
+	assert_string_equal(status_health_of(unit).command, "");
 	host2->unclean = true;
 	see("");
-	assert_string_equal(sv_health_of(unit).command, "pcs stonith history");
-	assert_string_equal(sv_health_of(unit).host, "host1");
+	assert_string_equal(status_health_of(unit).command, "pcs stonith history");
+	assert_string_equal(status_health_of(unit).host, "host1");
 }
 
 static void a_takeover_starts_the_other_vms_too(void **state)
@@ -256,7 +256,7 @@ static void the_table_fits_into_80_columns(void **state)
 	see("member=no;held=1;text=the worker has no quorum;");
 	setenv("COLUMNS", "80", 1);
 	FILE *out = fmemopen(text, sizeof text - 1, "w");
-	sv_print_table(out, &look.list, false);
+	status_print_table(out, &look.list, false);
 	fclose(out);
 	unsetenv("COLUMNS");
 	assert_non_null(strstr(text, "\n    VM: "));

@@ -16,14 +16,14 @@ static void a_kernel_is_the_largest_image_and_initrd(void **state)
 	char dir[] = "/tmp/vmtwin-boot-XXXXXX";
 	(void)state;
 	assert_non_null(mkdtemp(dir));
-	assert_int_equal(wa_kernel_bytes(dir), 0);
+	assert_int_equal(watch_kernel_bytes(dir), 0);
 	int at = open(dir, O_RDONLY | O_CLOEXEC);
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
 		int fd = openat(at, names[i], O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
 		assert_int_equal(ftruncate(fd, bytes[i]), 0);
 		close(fd);
 	}
-	uint64_t needed = wa_kernel_bytes(dir);
+	uint64_t needed = watch_kernel_bytes(dir);
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
 		unlinkat(at, names[i], 0);
 	close(at);

@@ -13,9 +13,9 @@
 
 static struct world w;
 
-static inline struct vc_summary look(unsigned h)
+static inline struct core_summary look(unsigned h)
 {
-	return vc_summarize(&w.host[h].core, w.now);
+	return core_summarize(&w.host[h].core, w.now);
 }
 
 static inline void settle(unsigned ms)
@@ -33,7 +33,7 @@ static inline void settle(unsigned ms)
 static inline int promote(unsigned h, unsigned wait_ms)
 {
 	w.host[h].promote_rc = 1;
-	world_event_type(&w, h, VC_E_PROMOTE);
+	world_event_type(&w, h, CORE_EVENT_PROMOTE);
 	settle(wait_ms);
 	return w.host[h].promote_rc;
 }
@@ -60,15 +60,15 @@ static inline int prim_second(void **state)
 
 static inline void ask_to_outdate(unsigned h, uint64_t pairing)
 {
-	struct vc_event e = {.type = VC_E_MSG};
+	struct core_event e = {.type = CORE_EVENT_MSG};
 	e.u.msg.sender = w.host[1 - h].master_id;
-	e.u.msg.msg.type = VC_M_OUTDATE;
+	e.u.msg.msg.type = CORE_MSG_OUTDATE;
 	e.u.msg.msg.pairing = pairing;
 	e.u.msg.msg.request = 1;
 	world_event(&w, h, &e);
 }
 
-static inline unsigned actions_of(unsigned h, enum vc_action_type type)
+static inline unsigned actions_of(unsigned h, enum core_action_type type)
 {
 	unsigned n = 0;
 	for (unsigned i = 0; i < w.host[h].acts.count; i++)

@@ -11,16 +11,16 @@ static struct world w;
 
 static void look_at(unsigned h)
 {
-	const struct vc_state *s = &w.host[h].core;
-	struct vc_summary v = vc_summarize(s, w.now);
-	struct vc_advice a = vc_advise(s, w.now);
+	const struct core_state *s = &w.host[h].core;
+	struct core_summary v = core_summarize(s, w.now);
+	struct core_advice a = core_advise(s, w.now);
 	/* the promotion score and the answer must never contradict each other */
 	if (v.score >= 0)
-		assert_int_not_equal(a.answer, VC_NO);
+		assert_int_not_equal(a.answer, CORE_NO);
 	else
-		assert_int_equal(a.answer, VC_NO);
-	if (a.answer == VC_YES)
-		assert_int_equal(a.loss, VC_LOSS_NONE);
+		assert_int_equal(a.answer, CORE_NO);
+	if (a.answer == CORE_YES)
+		assert_int_equal(a.loss, CORE_LOSS_NONE);
 	assert_true(a.name[0] && a.because[0] && a.changes[0] && a.loses[0]);
 }
 
@@ -41,7 +41,7 @@ static void settle(unsigned ms)
 
 static void promote(unsigned h, unsigned wait_ms)
 {
-	world_event_type(&w, h, VC_E_PROMOTE);
+	world_event_type(&w, h, CORE_EVENT_PROMOTE);
 	settle(wait_ms);
 }
 
@@ -54,16 +54,16 @@ static int prim_second(void **state)
 	return 0;
 }
 
-static enum vc_rule rule(unsigned h)
+static enum core_rule rule(unsigned h)
 {
-	return vc_advise(&w.host[h].core, w.now).rule;
+	return core_advise(&w.host[h].core, w.now).rule;
 }
 
 static void in_step(void **state)
 {
 	(void)state;
-	assert_int_equal(rule(0), VC_RULE_USED);
-	assert_int_equal(rule(1), VC_RULE_PAIR);
+	assert_int_equal(rule(0), CORE_RULE_USED);
+	assert_int_equal(rule(1), CORE_RULE_PAIR);
 }
 
 static void the_gate(void **state)
@@ -71,13 +71,13 @@ static void the_gate(void **state)
 	(void)state;
 	world_power_off(&w, 0);
 	settle(500);
-	assert_int_equal(rule(1), VC_RULE_GATE);
-	assert_int_equal(vc_advise(&w.host[1].core, w.now).answer, VC_LATER);
+	assert_int_equal(rule(1), CORE_RULE_GATE);
+	assert_int_equal(core_advise(&w.host[1].core, w.now).answer, CORE_LATER);
 	world_fence(&w, 1);
 	settle(100);
-	assert_int_equal(rule(1), VC_RULE_GATE_3);
+	assert_int_equal(rule(1), CORE_RULE_GATE_3);
 	promote(1, 300);
-	assert_int_equal(rule(1), VC_RULE_USED);
+	assert_int_equal(rule(1), CORE_RULE_USED);
 }
 
 static void held_writes(void **state)
@@ -85,10 +85,10 @@ static void held_writes(void **state)
 	(void)state;
 	world_power_off(&w, 1);
 	settle(500);
-	assert_int_equal(rule(0), VC_RULE_HELD);
+	assert_int_equal(rule(0), CORE_RULE_HELD);
 	world_fence(&w, 0);
 	settle(300);
-	assert_int_equal(rule(0), VC_RULE_USED);
+	assert_int_equal(rule(0), CORE_RULE_USED);
 }
 
 static void both_off_one_back(void **state)
@@ -98,44 +98,44 @@ static void both_off_one_back(void **state)
 	world_power_off(&w, 0);
 	world_power_on(&w, 1);
 	settle(1000);
-	assert_int_equal(rule(1), VC_RULE_UNCERTAIN);
-	assert_int_equal(vc_advise(&w.host[1].core, w.now).loss, VC_LOSS_UNCERTAIN);
+	assert_int_equal(rule(1), CORE_RULE_UNCERTAIN);
+	assert_int_equal(core_advise(&w.host[1].core, w.now).loss, CORE_LOSS_UNCERTAIN);
 }
 
 static void standings(void **state)
 {
 	(void)state;
-	struct vc_state *s = &w.host[1].core;
-	s->role = VC_SECONDARY;
-	s->phase = VC_APART;
-	s->verdict = s->fork = VC_R_NONE;
+	struct core_state *s = &w.host[1].core;
+	s->role = CORE_SECONDARY;
+	s->phase = CORE_APART;
+	s->verdict = s->fork = CORE_REASON_NONE;
 	s->d.fork = false;
-	s->d.standing = VC_OUTDATED;
-	assert_int_equal(rule(1), VC_RULE_OUTDATED);
-	s->verdict = VC_R_DIVERGED;
-	assert_int_equal(rule(1), VC_RULE_FORK);
-	assert_int_equal(vc_advise(s, w.now).loss, VC_LOSS_OUTDATED);
-	s->d.standing = VC_SOLO;
-	s->fork = VC_R_DIVERGED;
+	s->d.standing = CORE_OUTDATED;
+	assert_int_equal(rule(1), CORE_RULE_OUTDATED);
+	s->verdict = CORE_REASON_DIVERGED;
+	assert_int_equal(rule(1), CORE_RULE_FORK);
+	assert_int_equal(core_advise(s, w.now).loss, CORE_LOSS_OUTDATED);
+	s->d.standing = CORE_SOLO;
+	s->fork = CORE_REASON_DIVERGED;
 	s->d.fork = true;
-	assert_int_equal(rule(1), VC_RULE_FORK);
-	assert_int_equal(vc_advise(s, w.now).loss, VC_LOSS_FORK);
+	assert_int_equal(rule(1), CORE_RULE_FORK);
+	assert_int_equal(core_advise(s, w.now).loss, CORE_LOSS_FORK);
 	look_at(1);
-	s->d.log.era[s->d.log.count - 1].flags |= VC_ERA_FORCED;
-	assert_int_equal(rule(1), VC_RULE_FORCED);
+	s->d.log.era[s->d.log.count - 1].flags |= CORE_ERA_FORCED;
+	assert_int_equal(rule(1), CORE_RULE_FORCED);
 	look_at(1);
-	s->fork = VC_R_NONE;
+	s->fork = CORE_REASON_NONE;
 	s->d.fork = false;
-	assert_int_equal(rule(1), VC_RULE_SOLO);
+	assert_int_equal(rule(1), CORE_RULE_SOLO);
 	look_at(1);
-	s->verdict = VC_R_NONE;
-	s->d.standing = VC_SYNCING;
-	assert_int_equal(rule(1), VC_RULE_SYNCING);
-	assert_int_equal(vc_advise(s, w.now).loss, VC_LOSS_SYNCING);
+	s->verdict = CORE_REASON_NONE;
+	s->d.standing = CORE_SYNCING;
+	assert_int_equal(rule(1), CORE_RULE_SYNCING);
+	assert_int_equal(core_advise(s, w.now).loss, CORE_LOSS_SYNCING);
 	s->d.log.count = 0;
-	assert_int_equal(rule(1), VC_RULE_EMPTY);
+	assert_int_equal(rule(1), CORE_RULE_EMPTY);
 	s->disk_failed = true;
-	assert_int_equal(rule(1), VC_RULE_DISK);
+	assert_int_equal(rule(1), CORE_RULE_DISK);
 	look_at(1);
 }
 
@@ -153,47 +153,47 @@ static void first_contact_and_cuts(void **state)
 	settle(2000);
 	world_power_on(&w, 1);
 	settle(5000);
-	assert_int_equal(rule(0), VC_RULE_USED);
+	assert_int_equal(rule(0), CORE_RULE_USED);
 }
 
 /* With failover = manual the fencing that has succeeded is not what the unit waits for. */
 static void waits_for_its_operator(void **state)
 {
 	(void)state;
-	struct vc_state *s = &w.host[1].core;
+	struct core_state *s = &w.host[1].core;
 	s->config.manual_failover = true;
 	world_power_off(&w, 0);
 	world_pass(&w, 500);
 	world_settle(&w);
-	assert_int_equal(vc_summarize(s, w.now).reason, VC_R_NO_EVIDENCE);
+	assert_int_equal(core_summarize(s, w.now).reason, CORE_REASON_NO_EVIDENCE);
 	world_fence(&w, 1);
 	world_pass(&w, 100);
 	world_settle(&w);
-	struct vc_summary v = vc_summarize(s, w.now);
-	struct vc_advice a = vc_advise(s, w.now);
+	struct core_summary v = core_summarize(s, w.now);
+	struct core_advice a = core_advise(s, w.now);
 	assert_true(v.score < 0);
-	assert_int_equal(v.reason, VC_R_MANUAL);
-	assert_int_equal(a.rule, VC_RULE_GATE_3);
-	assert_string_equal(a.changes, vc_reason_text(VC_R_MANUAL));
+	assert_int_equal(v.reason, CORE_REASON_MANUAL);
+	assert_int_equal(a.rule, CORE_RULE_GATE_3);
+	assert_string_equal(a.changes, core_reason_text(CORE_REASON_MANUAL));
 	s->config.manual_failover = false;
-	assert_int_equal(vc_summarize(s, w.now).reason, VC_R_NO_EVIDENCE);
+	assert_int_equal(core_summarize(s, w.now).reason, CORE_REASON_NO_EVIDENCE);
 	s->config.manual_failover = true;
 	/* What it says to run makes Pacemaker promote it. */
-	world_event_type(&w, 1, VC_E_FORCE);
+	world_event_type(&w, 1, CORE_EVENT_FORCE);
 	world_pass(&w, 100);
 	world_settle(&w);
-	assert_true(vc_summarize(s, w.now).score > 0);
+	assert_true(core_summarize(s, w.now).score > 0);
 }
 
 static void names_are_put_in(void **state)
 {
 	(void)state;
 	char out[64], tiny[5];
-	vc_expand(out, sizeof out, "%P left %T; 5% %X%", "host2", "at noon");
+	core_expand(out, sizeof out, "%P left %T; 5% %X%", "host2", "at noon");
 	assert_string_equal(out, "host2 left at noon; 5% %X%");
-	vc_expand(tiny, sizeof tiny, "a%Pb", "host2", "");
+	core_expand(tiny, sizeof tiny, "a%Pb", "host2", "");
 	assert_string_equal(tiny, "ahos");
-	vc_expand(tiny, 1, "%P", "host2", "");
+	core_expand(tiny, 1, "%P", "host2", "");
 	assert_string_equal(tiny, "");
 }
 

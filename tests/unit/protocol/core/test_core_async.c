@@ -23,7 +23,7 @@ static int async_pair(void **state)
 
 static bool tail_marked(unsigned h)
 {
-	return vc_eralog_last(&w.host[h].disk.log)->flags & VC_ERA_TAIL;
+	return core_eralog_last(&w.host[h].disk.log)->flags & CORE_ERA_TAIL;
 }
 
 /* Within the lag bound writes go on while the link is away. */
@@ -32,10 +32,10 @@ static void lost_link_holds_nothing(void **state)
 	(void)state;
 	world_cut_link(&w);
 	world_settle(&w);
-	assert_int_equal(w.host[0].core.phase, VC_LOST);
-	assert_int_equal(w.host[0].policy, VC_POLICY_PAIR);
+	assert_int_equal(w.host[0].core.phase, CORE_LOST);
+	assert_int_equal(w.host[0].policy, CORE_POLICY_PAIR);
 	assert_int_equal(look(0).colour, VT_ORANGE);
-	assert_int_equal(look(0).reason, VC_R_NOT_CONNECTED);
+	assert_int_equal(look(0).reason, CORE_REASON_NOT_CONNECTED);
 }
 
 /* Beyond the bound writes wait under the policy PAIR. The VM that is to be ended by force must not
@@ -48,8 +48,8 @@ static void lost_link_fails_writes_on_request(void **state)
 	for (unsigned i = 0; i < SIM_AHEAD + 1; i++)
 		world_guest_write(&w, 0);
 	assert_int_equal(w.host[0].req_count, 1);
-	world_event_type(&w, 0, VC_E_FAIL_HELD);
-	assert_int_equal(w.host[0].policy, VC_POLICY_FAILED);
+	world_event_type(&w, 0, CORE_EVENT_FAIL_HELD);
+	assert_int_equal(w.host[0].policy, CORE_POLICY_FAILED);
 	assert_int_equal(w.host[0].req_count, 0);
 }
 
@@ -61,7 +61,7 @@ static void lost_link_holds_writes_of_the_uncertain(void **state)
 	world_settle(&w);
 	world_cut_link(&w);
 	world_settle(&w);
-	assert_int_equal(w.host[0].policy, VC_POLICY_FROZEN);
+	assert_int_equal(w.host[0].policy, CORE_POLICY_FROZEN);
 }
 
 /* The writer dies: what it had acknowledged and not sent is not here, and the log says so. Back
@@ -87,7 +87,7 @@ static void writer_that_goes_on_leaves_no_tail(void **state)
 	world_power_off(&w, 1);
 	world_fence(&w, 0);
 	settle(3000);
-	assert_int_equal(w.host[0].disk.standing, VC_SOLO);
+	assert_int_equal(w.host[0].disk.standing, CORE_SOLO);
 	assert_false(tail_marked(0));
 }
 
@@ -107,7 +107,7 @@ static void receivers_cache_ends_with_its_boot(void **state)
 
 static void stop(unsigned h)
 {
-	world_event_type(&w, h, VC_E_STOP);
+	world_event_type(&w, h, CORE_EVENT_STOP);
 	settle(4000);
 	assert_false(w.host[h].worker);
 }
@@ -116,20 +116,20 @@ static void clean_leave_leaves_no_tail(void **state)
 {
 	(void)state;
 	stop(0);
-	assert_int_equal(w.host[0].disk.standing, VC_OUTDATED);
-	assert_int_equal(w.host[1].disk.standing, VC_SOLO);
+	assert_int_equal(w.host[0].disk.standing, CORE_OUTDATED);
+	assert_int_equal(w.host[1].disk.standing, CORE_SOLO);
 	assert_false(tail_marked(1));
 }
 
 /* A write is acknowledged and not sent, the drain is given up: the frames go nowhere, which nobody
  * has noticed yet. */
-static void leave_a_tail(enum vc_event_type request)
+static void leave_a_tail(enum core_event_type request)
 {
 	w.blocked[1] = true;
 	world_guest_write(&w, 0);
 	assert_int_equal(w.host[0].early_count, 1); /* its guest was told */
 	world_event_type(&w, 0, request);
-	for (unsigned t = 0; t < 450 && w.host[0].worker && w.host[0].core.role != VC_SECONDARY;
+	for (unsigned t = 0; t < 450 && w.host[0].worker && w.host[0].core.role != CORE_SECONDARY;
 	     t++) {
 		w.host[0].link_silent_ms = w.host[1].link_silent_ms = 0;
 		world_pass(&w, 100);
@@ -141,11 +141,11 @@ static void leave_a_tail(enum vc_event_type request)
 static void unsent_tail_makes_no_clean_leave(void **state)
 {
 	(void)state;
-	leave_a_tail(VC_E_STOP);
+	leave_a_tail(CORE_EVENT_STOP);
 	assert_false(w.host[0].worker);
-	assert_int_equal(w.host[0].disk.standing, VC_PAIRED);
+	assert_int_equal(w.host[0].disk.standing, CORE_PAIRED);
 	w.blocked[1] = false;
-	struct vc_event e = {.type = VC_E_UNIT_DOWN};
+	struct core_event e = {.type = CORE_EVENT_UNIT_DOWN};
 	e.u.incarnation = w.host[0].core.config.incarnation;
 	world_event(&w, 1, &e);
 	settle(300);
@@ -157,12 +157,12 @@ static void unsent_tail_makes_no_clean_leave(void **state)
 static void unsent_tail_is_brought_over(void **state)
 {
 	(void)state;
-	leave_a_tail(VC_E_DEMOTE);
-	assert_int_equal(w.host[0].core.role, VC_SECONDARY);
+	leave_a_tail(CORE_EVENT_DEMOTE);
+	assert_int_equal(w.host[0].core.role, CORE_SECONDARY);
 	assert_memory_not_equal(&w.host[0].cache, &w.host[1].cache, sizeof w.host[0].cache);
 	w.blocked[1] = false;
 	settle(9000); /* the other one notices by silence */
-	assert_int_equal(w.host[0].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[0].core.phase, CORE_INSYNC);
 	assert_memory_equal(&w.host[0].cache, &w.host[1].cache, sizeof w.host[0].cache);
 }
 
@@ -174,13 +174,13 @@ static void demotion_waits_for_the_link(void **state)
 	world_settle(&w);
 	world_guest_write(&w, 0);
 	assert_int_equal(w.host[0].early_count, 1);
-	world_event_type(&w, 0, VC_E_DEMOTE);
+	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(2000);
-	assert_int_equal(w.host[0].core.role, VC_DEMOTING);
+	assert_int_equal(w.host[0].core.role, CORE_DEMOTING);
 	assert_int_equal(w.host[0].early_count, 1);
 	w.link_net_up = true;
 	settle(2000);
-	assert_int_equal(w.host[0].core.role, VC_SECONDARY);
+	assert_int_equal(w.host[0].core.role, CORE_SECONDARY);
 	assert_memory_equal(&w.host[0].cache, &w.host[1].cache, sizeof w.host[0].cache);
 	assert_int_equal(promote(1, 500), 0);
 	assert_false(tail_marked(1));
@@ -192,13 +192,13 @@ static void demotion_waits_for_no_dead_host(void **state)
 	(void)state;
 	w.blocked[1] = true;
 	world_guest_write(&w, 0);
-	world_event_type(&w, 0, VC_E_DEMOTE);
+	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(300);
-	assert_int_equal(w.host[0].core.role, VC_DEMOTING);
+	assert_int_equal(w.host[0].core.role, CORE_DEMOTING);
 	world_power_off(&w, 1);
 	settle(300);
-	assert_int_equal(w.host[0].core.role, VC_SECONDARY);
-	assert_int_equal(w.host[0].disk.standing, VC_PAIRED);
+	assert_int_equal(w.host[0].core.role, CORE_SECONDARY);
+	assert_int_equal(w.host[0].disk.standing, CORE_PAIRED);
 }
 
 /* Its tail is overwritten: a host that stepped back with one is the target, and the new era says
@@ -206,17 +206,17 @@ static void demotion_waits_for_no_dead_host(void **state)
 static void tail_that_is_overwritten_is_marked(void **state)
 {
 	(void)state;
-	leave_a_tail(VC_E_DEMOTE);
+	leave_a_tail(CORE_EVENT_DEMOTE);
 	ask_to_outdate(0, w.host[0].core.pairing);
-	assert_int_equal(w.host[0].disk.standing, VC_OUTDATED);
+	assert_int_equal(w.host[0].disk.standing, CORE_OUTDATED);
 	w.blocked[1] = false;
 	world_kill_worker(&w, 1); /* before it heard of that */
 	world_start_worker(&w, 1);
 	settle(4000);
-	assert_int_equal(w.host[1].core.phase, VC_INSYNC);
-	const struct vc_eralog *log = &w.host[1].disk.log;
+	assert_int_equal(w.host[1].core.phase, CORE_INSYNC);
+	const struct core_eralog *log = &w.host[1].disk.log;
 	assert_int_equal(log->era[log->count - 2].writer, 1);
-	assert_true(log->era[log->count - 2].flags & VC_ERA_TAIL);
+	assert_true(log->era[log->count - 2].flags & CORE_ERA_TAIL);
 }
 
 static void forced_era_marks_the_tail(void **state)
@@ -224,13 +224,14 @@ static void forced_era_marks_the_tail(void **state)
 	(void)state;
 	world_power_off(&w, 0);
 	settle(300);
-	assert_int_equal(vc_advise(&w.host[1].core, w.now).loss, VC_LOSS_TAIL);
+	assert_int_equal(core_advise(&w.host[1].core, w.now).loss, CORE_LOSS_TAIL);
 	world_power_off(&w, 1);
 	world_power_on(&w, 1);
 	settle(300);
-	assert_int_equal(vc_advise(&w.host[1].core, w.now).loss, VC_LOSS_TAIL_OR_MORE);
-	world_event_type(&w, 1, VC_E_FORCE);
-	assert_int_equal(vc_eralog_last(&w.host[1].disk.log)->flags, VC_ERA_FORCED | VC_ERA_TAIL);
+	assert_int_equal(core_advise(&w.host[1].core, w.now).loss, CORE_LOSS_TAIL_OR_MORE);
+	world_event_type(&w, 1, CORE_EVENT_FORCE);
+	assert_int_equal(core_eralog_last(&w.host[1].disk.log)->flags,
+			 CORE_ERA_FORCED | CORE_ERA_TAIL);
 }
 
 /* It steps back when asked through the group; what the broken link still owes has not come by
@@ -238,20 +239,20 @@ static void forced_era_marks_the_tail(void **state)
 static void consent_says_nothing_of_the_tail(void **state)
 {
 	(void)state;
-	world_event_type(&w, 0, VC_E_DEMOTE);
+	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(500);
-	assert_int_equal(w.host[0].core.role, VC_SECONDARY);
+	assert_int_equal(w.host[0].core.role, CORE_SECONDARY);
 	world_cut_link(&w);
-	world_event_type(&w, 1, VC_E_PROMOTE);
+	world_event_type(&w, 1, CORE_EVENT_PROMOTE);
 	settle(4000);
-	assert_int_equal(w.host[0].disk.standing, VC_OUTDATED);
-	assert_int_equal(w.host[1].disk.standing, VC_SOLO);
+	assert_int_equal(w.host[0].disk.standing, CORE_OUTDATED);
+	assert_int_equal(w.host[1].disk.standing, CORE_SOLO);
 	assert_true(tail_marked(1));
 }
 
 static void edit(unsigned h, enum vt_mode mode)
 {
-	struct vc_event e = {.type = VC_E_MODE, .u.mode = mode};
+	struct core_event e = {.type = CORE_EVENT_MODE, .u.mode = mode};
 	w.host[h].mode = mode;
 	world_event(&w, h, &e);
 	settle(1000);
@@ -263,9 +264,9 @@ static void expect_mode(enum vt_mode mode)
 		assert_int_equal(w.host[h].core.pair_mode, mode);
 		assert_int_equal(sim_disk_ahead(&w.host[h]), mode == VT_ASYNC);
 	}
-	assert_int_equal(vc_may_lack(&w.host[1].core), mode == VT_ASYNC);
-	assert_false(vc_may_lack(&w.host[0].core)); /* it wrote last */
-	assert_int_equal(w.host[0].ahead, vc_lags(mode) ? mode : VT_SYNC);
+	assert_int_equal(core_may_lack(&w.host[1].core), mode == VT_ASYNC);
+	assert_false(core_may_lack(&w.host[0].core)); /* it wrote last */
+	assert_int_equal(w.host[0].ahead, core_lags(mode) ? mode : VT_SYNC);
 	assert_int_equal(w.host[1].semi, mode == VT_SEMI);
 }
 
@@ -284,7 +285,7 @@ static void stricter_file_counts(void **state)
 		expect_mode(VT_ASYNC);
 	}
 	assert_int_equal(w.host[0].core.pairing, pairing);
-	assert_int_equal(w.host[0].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[0].core.phase, CORE_INSYNC);
 }
 
 /* The other host's disk would say that it has everything. */
@@ -322,7 +323,7 @@ static void goes_on_after_all(void **state)
 	w.blocked[1] = false;
 	w.link_net_up = true;
 	settle(1000);
-	assert_int_equal(w.host[0].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[0].core.phase, CORE_INSYNC);
 	expect_mode(VT_ASYNC);
 }
 
@@ -334,7 +335,7 @@ static void begins_there(void **state)
 	world_guest_write(&w, 0);
 	world_settle(&w);
 	unsigned write = w.next_write - 1;
-	struct vc_event e = {.type = VC_E_MODE, .u.mode = VT_ASYNC};
+	struct core_event e = {.type = CORE_EVENT_MODE, .u.mode = VT_ASYNC};
 	w.host[0].mode = VT_ASYNC;
 	world_event(&w, 0, &e);
 	while (world_deliver_link(&w, 1))
@@ -345,7 +346,7 @@ static void begins_there(void **state)
 	lose_all(0);
 	world_power_on(&w, 0);
 	settle(9000);
-	assert_int_equal(w.host[0].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[0].core.phase, CORE_INSYNC);
 	assert_true(sim_has(&w.host[0].cache, write));
 }
 
@@ -354,7 +355,7 @@ static void begins_there(void **state)
 static void end_was_not_heard(void **state)
 {
 	(void)state;
-	struct vc_event e = {.type = VC_E_MODE, .u.mode = VT_SYNC};
+	struct core_event e = {.type = CORE_EVENT_MODE, .u.mode = VT_SYNC};
 	w.host[1].mode = VT_SYNC;
 	world_event(&w, 1, &e);
 	for (unsigned i = 0; i < 20 && sim_disk_ahead(&w.host[1]); i++) {
@@ -370,7 +371,7 @@ static void end_was_not_heard(void **state)
 	world_settle(&w);
 	w.link_net_up = true;
 	settle(1000);
-	assert_int_equal(w.host[0].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[0].core.phase, CORE_INSYNC);
 	expect_mode(VT_SYNC);
 }
 
@@ -378,11 +379,11 @@ static void end_was_not_heard(void **state)
 static void stops_under_load(void **state)
 {
 	(void)state;
-	world_event_type(&w, 1, VC_E_STOP);
-	assert_int_equal(actions_of(1, VC_A_CPG_SEND), 1);
-	assert_int_equal(actions_of(1, VC_A_FLUSH), 0);
+	world_event_type(&w, 1, CORE_EVENT_STOP);
+	assert_int_equal(actions_of(1, CORE_ACTION_CPG_SEND), 1);
+	assert_int_equal(actions_of(1, CORE_ACTION_FLUSH), 0);
 	settle(1000);
-	assert_int_equal(w.host[1].disk.standing, VC_OUTDATED);
+	assert_int_equal(w.host[1].disk.standing, CORE_OUTDATED);
 }
 
 /* What both hosts had is not lost because the mode has changed since. */
@@ -405,7 +406,7 @@ static void new_writer_has_flushed(void **state)
 	world_guest_write(&w, 0);
 	world_settle(&w);
 	unsigned write = w.next_write - 1;
-	world_event_type(&w, 0, VC_E_DEMOTE);
+	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(500);
 	assert_int_equal(promote(1, 500), 0);
 	assert_true(sim_has(&w.host[1].durable, write));
@@ -424,7 +425,7 @@ static void flushed_tail_survives_a_power_cut(void **state)
 	w.blocked[1] = false;
 	world_power_on(&w, 0);
 	settle(9000);
-	assert_int_equal(w.host[1].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[1].core.phase, CORE_INSYNC);
 	assert_true(sim_has(&w.host[1].cache, write));
 	assert_false(tail_marked(0));
 }
@@ -435,7 +436,7 @@ static void slept_through_its_lease(void **state)
 	(void)state;
 	world_cut_link(&w);
 	world_settle(&w);
-	assert_int_equal(w.host[0].policy, VC_POLICY_PAIR);
+	assert_int_equal(w.host[0].policy, CORE_POLICY_PAIR);
 	world_guest_write(&w, 0);
 	assert_int_equal(w.host[0].early_count, 1);
 	w.now = w.now + SIM_LEASE_LONG_MS * VT_NS_PER_MS;

@@ -17,16 +17,16 @@ static void stream_goes_on_until_repaired(void **state)
 {
 	(void)state;
 	find_flaw();
-	assert_int_equal(look(1).reason, VC_R_FLAWED);
-	assert_int_equal(vc_advise(&w.host[1].core, w.now).answer, VC_NO);
-	assert_int_equal(w.host[1].disk.standing, VC_SYNCING);
+	assert_int_equal(look(1).reason, CORE_REASON_FLAWED);
+	assert_int_equal(core_advise(&w.host[1].core, w.now).answer, CORE_NO);
+	assert_int_equal(w.host[1].disk.standing, CORE_SYNCING);
 	world_guest_write(&w, 0);
 	settle(30000);
 	assert_true(w.acked_count == 2 && w.solos == 0);
 	assert_true(sim_flaw_repaired(&w, 1));
 	settle(100);
 	assert_int_equal(look(1).colour, VT_GREEN);
-	assert_int_equal(w.host[1].disk.standing, VC_PAIRED);
+	assert_int_equal(w.host[1].disk.standing, CORE_PAIRED);
 }
 
 static void no_takeover(void **state)
@@ -43,7 +43,7 @@ static void no_heir(void **state)
 {
 	(void)state;
 	find_flaw();
-	world_event_type(&w, 0, VC_E_STOP);
+	world_event_type(&w, 0, CORE_EVENT_STOP);
 	settle(5000);
 	assert_int_equal(promote(1, 3000), -EPERM);
 }
@@ -52,7 +52,7 @@ static void no_hand_over(void **state)
 {
 	(void)state;
 	find_flaw();
-	world_event_type(&w, 0, VC_E_DEMOTE);
+	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(500);
 	assert_int_equal(promote(1, 100), -EPERM);
 }

@@ -7,10 +7,10 @@
 
 static void force(unsigned h)
 {
-	world_event_type(&w, h, VC_E_FORCE);
+	world_event_type(&w, h, CORE_EVENT_FORCE);
 	settle(100);
-	assert_int_equal(w.host[h].disk.standing, VC_SOLO);
-	assert_true(vc_eralog_last(&w.host[h].disk.log)->flags & VC_ERA_FORCED);
+	assert_int_equal(w.host[h].disk.standing, CORE_SOLO);
+	assert_true(core_eralog_last(&w.host[h].disk.log)->flags & CORE_ERA_FORCED);
 }
 
 /* host1 writes alone while host2 is copied anew, and gets these writes as well. Then the power cut
@@ -20,11 +20,11 @@ static void power_cut_in_one_branch(void **state)
 	(void)state;
 	world_power_off(&w, 1);
 	world_power_on(&w, 1);
-	for (unsigned t = 0; t < 80 && w.host[0].core.phase != VC_SOURCE; t++) {
+	for (unsigned t = 0; t < 80 && w.host[0].core.phase != CORE_SOURCE; t++) {
 		world_pass(&w, 100);
 		world_settle(&w);
 	}
-	assert_int_equal(w.host[0].core.phase, VC_SOURCE);
+	assert_int_equal(w.host[0].core.phase, CORE_SOURCE);
 	for (unsigned i = 0; i < 16; i++) {
 		world_guest_write(&w, 0);
 		world_settle(&w);
@@ -38,7 +38,7 @@ static void power_cut_in_one_branch(void **state)
 	settle(500);
 	assert_false(sim_includes(&w.host[0].cache, &w.host[1].cache));
 	assert_int_equal(promote(0, 500), 0);
-	assert_int_equal(w.host[0].policy, VC_POLICY_SOLO);
+	assert_int_equal(w.host[0].policy, CORE_POLICY_SOLO);
 	assert_null(w.violation);
 }
 
@@ -72,19 +72,19 @@ static void damaged_slot_in_one_branch(void **state)
 	world_power_off(&w, 1);
 	world_fence(&w, 0);
 	settle(500);
-	assert_int_equal(w.host[0].disk.standing, VC_SOLO);
+	assert_int_equal(w.host[0].disk.standing, CORE_SOLO);
 	world_cut_ring(&w);
 	world_power_on(&w, 1);
 	force(1);
 	world_power_off(&w, 1);
 	memset(w.host[1].slot[1 - w.host[1].slot_current], 1, 512);
 	world_guest_write(&w, 0);
-	world_event_type(&w, 0, VC_E_DEMOTE);
+	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	world_power_on(&w, 1);
 	world_mend_ring(&w);
 	settle(5000);
-	assert_int_equal(w.host[0].core.verdict, VC_R_DIVERGED);
-	assert_int_equal(w.host[1].disk.standing, VC_OUTDATED);
+	assert_int_equal(w.host[0].core.verdict, CORE_REASON_DIVERGED);
+	assert_int_equal(w.host[1].disk.standing, CORE_OUTDATED);
 	force(0);
 	assert_int_equal(sim_heal(&w), SIM_FORK);
 }

@@ -10,7 +10,7 @@ static void primary_dies_and_is_fenced(void **state)
 	settle(500);
 	/* gone is not dead: without a fence record the promotion is not granted */
 	assert_int_equal(promote(1, 9000), -EAGAIN);
-	assert_int_equal(w.host[1].core.d.standing, VC_PAIRED);
+	assert_int_equal(w.host[1].core.d.standing, CORE_PAIRED);
 	world_fence(&w, 1);
 	assert_int_equal(promote(1, 300), 0);
 	assert_int_equal(look(1).show, VT_MIRROR_ALONE);
@@ -29,7 +29,7 @@ static void boots_before_its_fencing_is_told(unsigned h)
 	world_kill_worker(&w, h);
 	settle(500);
 	assert_true(w.host[1 - h].core.peer_member);
-	assert_false(vc_gate_is_open(&w.host[1 - h].core));
+	assert_false(core_gate_is_open(&w.host[1 - h].core));
 	w.host[1 - h].fence_record_of_peer = ++w.serial;
 	world_tell_fence(&w, 1 - h);
 }
@@ -38,7 +38,7 @@ static void fenced_primary_is_back_early(void **state)
 {
 	(void)state;
 	boots_before_its_fencing_is_told(0);
-	assert_int_equal(promote(1, VC_HEAR_MS + 300), 0);
+	assert_int_equal(promote(1, CORE_HEAR_MS + 300), 0);
 	world_start_worker(&w, 0);
 	settle(3000);
 	assert_int_equal(look(0).colour, VT_GREEN);
@@ -49,14 +49,14 @@ static void fenced_secondary_is_back_early(void **state)
 	(void)state;
 	boots_before_its_fencing_is_told(1);
 	settle(300);
-	assert_int_equal(w.host[0].core.policy, VC_POLICY_SOLO);
+	assert_int_equal(w.host[0].core.policy, CORE_POLICY_SOLO);
 }
 
 /* Only its vmtwind was restarted, so the fencer is wrong. */
 static void fenced_worker_that_is_heard_lives(void **state)
 {
 	(void)state;
-	const struct vc_state *s = &w.host[1].core;
+	const struct core_state *s = &w.host[1].core;
 	world_cut_ring(&w);
 	settle(500);
 	world_kill_master(&w, 0);
@@ -64,15 +64,15 @@ static void fenced_worker_that_is_heard_lives(void **state)
 	w.host[1].fence_record_of_peer = ++w.serial;
 	world_mend_ring(&w);
 	settle(500);
-	assert_false(vc_gate_is_open(s)); /* a member without vmtwind may have its worker */
+	assert_false(core_gate_is_open(s)); /* a member without vmtwind may have its worker */
 	world_start_master(&w, 0);
 	settle(500);
-	assert_true(s->peer_member && vc_gate_is_open(s));
-	struct vc_event hello = {.type = VC_E_MSG, .u.msg.sender = s->peer_master};
-	hello.u.msg.msg.type = VC_M_HELLO;
+	assert_true(s->peer_member && core_gate_is_open(s));
+	struct core_event hello = {.type = CORE_EVENT_MSG, .u.msg.sender = s->peer_master};
+	hello.u.msg.msg.type = CORE_MSG_HELLO;
 	hello.u.msg.msg.u.hello.incarnation = s->pair_incarnation;
 	world_event(&w, 1, &hello);
-	assert_false(vc_gate_is_open(s));
+	assert_false(core_gate_is_open(s));
 }
 
 /* The fencing record that was there before the pairing proves nothing (TRAPS 7). */
@@ -83,7 +83,7 @@ static void old_fence_record_is_no_evidence(void **state)
 	world_fence(&w, 1);
 	world_power_on(&w, 0);
 	settle(3000);
-	assert_int_equal(w.host[1].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[1].core.phase, CORE_INSYNC);
 	world_power_off(&w, 0);
 	assert_int_equal(promote(1, 9000), -EAGAIN);
 }
@@ -93,10 +93,10 @@ static void secondary_dies_primary_freezes_until_fenced(void **state)
 	(void)state;
 	world_power_off(&w, 1);
 	settle(3000);
-	assert_int_equal(w.host[0].core.policy, VC_POLICY_FROZEN);
+	assert_int_equal(w.host[0].core.policy, CORE_POLICY_FROZEN);
 	world_fence(&w, 0);
 	settle(300);
-	assert_int_equal(w.host[0].core.policy, VC_POLICY_SOLO);
+	assert_int_equal(w.host[0].core.policy, CORE_POLICY_SOLO);
 }
 
 static void no_quorum_ends_with_the_lease(void **state)
@@ -105,17 +105,17 @@ static void no_quorum_ends_with_the_lease(void **state)
 	world_cut_ring(&w);
 	world_cut_link(&w);
 	w.host[0].quorate = false;
-	struct vc_event e = {.type = VC_E_QUORUM};
+	struct core_event e = {.type = CORE_EVENT_QUORUM};
 	world_event(&w, 0, &e);
 	settle(15000);
-	assert_int_equal(w.host[0].core.policy, VC_POLICY_FROZEN); /* held, not failed */
+	assert_int_equal(w.host[0].core.policy, CORE_POLICY_FROZEN); /* held, not failed */
 	assert_true(w.host[0].core.certain);
 	/* the longer lease of the two; by its end the VM is down */
 	settle(SIM_LEASE_LONG_MS - 15000 - 2500);
-	assert_int_equal(w.host[0].core.policy, VC_POLICY_FAILED);
+	assert_int_equal(w.host[0].core.policy, CORE_POLICY_FAILED);
 	assert_false(w.host[0].core.certain);
 	assert_int_equal(look(0).show, VT_MIRROR_PRIM); /* not ALONE: it does not go on */
-	assert_int_equal(look(0).reason, VC_R_LEASE_END);
+	assert_int_equal(look(0).reason, CORE_REASON_LEASE_END);
 	assert_int_equal(look(0).score, -1);
 }
 
@@ -124,7 +124,7 @@ static void old_proof_does_not_renew(void **state)
 {
 	(void)state;
 	uint64_t end = w.host[0].core.lease_end_ns;
-	struct vc_event e = {.type = VC_E_PROOF};
+	struct core_event e = {.type = CORE_EVENT_PROOF};
 	e.u.sent_ns = w.now - 5000 * VT_NS_PER_MS;
 	w.now += 1000 * VT_NS_PER_MS;
 	world_event(&w, 0, &e);
@@ -148,10 +148,10 @@ static void shorter_lease_binds_at_once(void **state)
 	world_cut_ring(&w);
 	world_cut_link(&w);
 	w.host[0].quorate = false;
-	struct vc_event e = {.type = VC_E_QUORUM};
+	struct core_event e = {.type = CORE_EVENT_QUORUM};
 	world_event(&w, 0, &e);
 	settle(SIM_LEASE_LONG_MS + 2000);
-	assert_int_equal(w.host[0].core.policy, VC_POLICY_FAILED);
+	assert_int_equal(w.host[0].core.policy, CORE_POLICY_FAILED);
 	assert_false(w.host[0].core.certain);
 }
 
@@ -165,7 +165,7 @@ static void restarted_daemon_is_uncertain(void **state)
 	settle(300);
 	assert_int_equal(look(1).score, -1);
 	assert_int_equal(promote(1, 9000), -EAGAIN);
-	assert_int_equal(w.host[1].disk.standing, VC_PAIRED);
+	assert_int_equal(w.host[1].disk.standing, CORE_PAIRED);
 }
 
 /* A fencing that "succeeded" while its victim is still a member proves nothing. */
@@ -176,8 +176,8 @@ static void fenced_member_is_not_dead(void **state)
 	w.host[1].fence_record_of_peer = 999;
 	world_tell_fence(&w, 1);
 	assert_int_equal(promote(1, 1000), 1); /* not answered yet: waiting */
-	assert_int_equal(w.host[1].core.role, VC_SECONDARY);
-	assert_true(w.host[1].core.d.standing != VC_SOLO);
+	assert_int_equal(w.host[1].core.role, CORE_SECONDARY);
+	assert_true(w.host[1].core.d.standing != CORE_SOLO);
 }
 
 /* The group tells that the peer's node is gone; with a quorum device the loss of quorum is told
@@ -185,14 +185,14 @@ static void fenced_member_is_not_dead(void **state)
 static void isolated_host_has_nobody_shot(void **state)
 {
 	(void)state;
-	struct vc_event gone = {.type = VC_E_GROUP}, quorum = {.type = VC_E_QUORUM};
+	struct core_event gone = {.type = CORE_EVENT_GROUP}, quorum = {.type = CORE_EVENT_QUORUM};
 	gone.u.group.member = w.host[1].master_id;
-	gone.u.group.how = VC_LEFT_NODEDOWN;
+	gone.u.group.how = CORE_LEFT_NODEDOWN;
 	world_cut_link(&w);
 	world_event(&w, 0, &gone);
 	settle(12000);
 	assert_false(w.fence_wanted[1]);
-	assert_int_equal(w.host[0].core.policy, VC_POLICY_FROZEN);
+	assert_int_equal(w.host[0].core.policy, CORE_POLICY_FROZEN);
 	/* The quorum service says that it is still a member: its daemon hangs. */
 	quorum.u.quorum.quorate = quorum.u.quorum.peer_member = true;
 	world_event(&w, 0, &quorum);
@@ -210,11 +210,11 @@ static void no_token_and_no_link_but_a_peer(void **state)
 	settle(1000);
 	world_start_master(&w, 0);
 	settle(5000);
-	assert_int_equal(w.host[0].core.policy, VC_POLICY_SOLO);
-	assert_int_equal(w.host[1].disk.standing, VC_OUTDATED);
+	assert_int_equal(w.host[0].core.policy, CORE_POLICY_SOLO);
+	assert_int_equal(w.host[1].disk.standing, CORE_OUTDATED);
 	w.link_net_up = true;
 	settle(3000);
-	assert_int_equal(w.host[0].core.policy, VC_POLICY_PAIR);
+	assert_int_equal(w.host[0].core.policy, CORE_POLICY_PAIR);
 }
 
 /* Falsely fenced without quorum, and the ring mended before the lease is over: the other may have
@@ -222,11 +222,11 @@ static void no_token_and_no_link_but_a_peer(void **state)
 static void end_after_a_split_proves_nothing(void **state)
 {
 	(void)state;
-	struct vc_event gone = {.type = VC_E_GROUP}, back = {.type = VC_E_GROUP},
-			down = {.type = VC_E_UNIT_DOWN};
+	struct core_event gone = {.type = CORE_EVENT_GROUP}, back = {.type = CORE_EVENT_GROUP},
+			  down = {.type = CORE_EVENT_UNIT_DOWN};
 	gone.u.group.member = back.u.group.member = w.host[1].master_id;
-	gone.u.group.how = VC_LEFT_NODEDOWN;
-	back.u.group.how = VC_JOINED;
+	gone.u.group.how = CORE_LEFT_NODEDOWN;
+	back.u.group.how = CORE_JOINED;
 	down.u.incarnation = w.host[1].core.config.incarnation;
 	world_cut_link(&w);
 	world_event(&w, 0, &gone);
@@ -236,8 +236,8 @@ static void end_after_a_split_proves_nothing(void **state)
 		world_pass(&w, 100);
 		hear_all(0);
 	}
-	assert_int_equal(w.host[0].disk.standing, VC_PAIRED);
-	assert_int_equal(w.host[0].policy, VC_POLICY_FROZEN);
+	assert_int_equal(w.host[0].disk.standing, CORE_PAIRED);
+	assert_int_equal(w.host[0].policy, CORE_POLICY_FROZEN);
 }
 
 /* A proof that was under way when quorum went proves nothing: silence, and late words, are not
@@ -245,7 +245,7 @@ static void end_after_a_split_proves_nothing(void **state)
 static void proof_without_quorum_is_none(void **state)
 {
 	(void)state;
-	struct vc_event proof = {.type = VC_E_PROOF}, lost = {.type = VC_E_QUORUM};
+	struct core_event proof = {.type = CORE_EVENT_PROOF}, lost = {.type = CORE_EVENT_QUORUM};
 	uint64_t end = w.host[0].core.lease_end_ns;
 	w.now += 1000 * VT_NS_PER_MS;
 	proof.u.sent_ns = w.now;
@@ -266,14 +266,14 @@ static void link_that_carries_no_writes(void **state)
 	w.loses_large = true;
 	world_guest_write(&w, 0);
 	settle(SIM_LINK_TIMEOUT_MS + 1000); /* broken once, and back */
-	assert_int_equal(w.host[0].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[0].core.phase, CORE_INSYNC);
 	assert_int_equal(w.acked_count, 1);
 	assert_int_equal(look(0).colour, VT_ORANGE);
-	assert_int_equal(look(0).reason, VC_R_LINK_USELESS);
+	assert_int_equal(look(0).reason, CORE_REASON_LINK_USELESS);
 	settle(SIM_LINK_TIMEOUT_MS + 1000);
 	assert_int_equal(w.acked_count, 2);
-	assert_int_equal(w.host[0].core.d.standing, VC_SOLO);
-	assert_int_equal(w.host[1].core.d.standing == VC_PAIRED, false);
+	assert_int_equal(w.host[0].core.d.standing, CORE_SOLO);
+	assert_int_equal(w.host[1].core.d.standing == CORE_PAIRED, false);
 	assert_false(w.fence_wanted[1]);
 	w.loses_large = false;
 	settle(3000);
@@ -292,7 +292,7 @@ static void link_that_comes_back_is_waited_for(void **state)
 		settle(300);
 		assert_int_equal(look(0).colour, VT_GREEN);
 	}
-	assert_int_equal(w.host[0].core.d.standing, VC_PAIRED);
+	assert_int_equal(w.host[0].core.d.standing, CORE_PAIRED);
 }
 
 /* The core of host1 waits for its disk. */
@@ -301,7 +301,7 @@ static void flush_begins(void)
 	struct host *me = &w.host[0];
 	memset(&me->acts, 0, sizeof me->acts);
 	me->acts.count = 1;
-	me->acts.action[0].type = VC_A_FLUSH;
+	me->acts.action[0].type = CORE_ACTION_FLUSH;
 	me->act_at = 0;
 	me->waiting = true;
 }
@@ -324,7 +324,7 @@ static void flush_longer_than_the_lease(void **state)
 	assert_true(w.host[0].waiting);
 	assert_true(world_disk_done(&w, 0));
 	settle(1000);
-	assert_int_equal(w.host[0].core.policy, VC_POLICY_PAIR);
+	assert_int_equal(w.host[0].core.policy, CORE_POLICY_PAIR);
 	assert_true(w.host[0].core.certain);
 	assert_false(w.host[0].core.vm_down_due);
 }
@@ -340,14 +340,14 @@ static void flush_with_a_gap_in_the_proofs(void **state)
 	w.host[0].quorate = true;
 	flush_goes_on(2000);
 	assert_true(world_disk_done(&w, 0));
-	assert_int_equal(w.host[0].core.policy, VC_POLICY_FAILED);
+	assert_int_equal(w.host[0].core.policy, CORE_POLICY_FAILED);
 	assert_true(w.host[0].core.vm_down_due);
 }
 
 /* The loss of quorum waits for the disk: what comes after it, late, must not be counted before. */
 static void proof_behind_a_loss_of_quorum(void **state)
 {
-	struct vc_event lost = {.type = VC_E_QUORUM}, proof = {.type = VC_E_PROOF};
+	struct core_event lost = {.type = CORE_EVENT_QUORUM}, proof = {.type = CORE_EVENT_PROOF};
 	uint64_t end = w.host[0].core.lease_end_ns;
 	(void)state;
 	flush_begins();

@@ -54,14 +54,14 @@ static unsigned named(unsigned source)
 /* What the resync of host2 compares, in cells. */
 static unsigned compared(void)
 {
-	for (unsigned t = 0; t < 80 && w.host[0].core.phase != VC_SOURCE; t++) {
+	for (unsigned t = 0; t < 80 && w.host[0].core.phase != CORE_SOURCE; t++) {
 		world_pass(&w, 100);
 		world_settle(&w);
 	}
-	assert_int_equal(w.host[0].core.phase, VC_SOURCE);
+	assert_int_equal(w.host[0].core.phase, CORE_SOURCE);
 	unsigned n = named(0);
 	settle(2000);
-	assert_int_equal(w.host[1].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[1].core.phase, CORE_INSYNC);
 	assert_memory_equal(&w.host[0].cache, &w.host[1].cache, sizeof w.host[0].cache);
 	return n;
 }
@@ -149,7 +149,7 @@ static void older_copy_is_stopped_before_it_is_compared(void **state)
 	write_regions(2);
 	world_cut_link(&w);
 	put_back(1);
-	world_event_type(&w, 1, VC_E_STOP);
+	world_event_type(&w, 1, CORE_EVENT_STOP);
 	settle(4000);
 	assert_false(w.host[1].worker);
 	w.link_net_up = true;
@@ -165,7 +165,7 @@ static void pair_without_logs_compares_everything(void **state)
 	restart(1);
 	w.keeps_logs = true;
 	settle(4000);
-	assert_int_equal(w.host[1].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[1].core.phase, CORE_INSYNC);
 	assert_int_equal(w.host[0].log_id, 0);
 	write_regions(1);
 	restart(1);

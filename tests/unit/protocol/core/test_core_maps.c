@@ -31,22 +31,22 @@ static int pair_with_maps(void **state)
 
 static void until_target(unsigned h)
 {
-	for (unsigned t = 0; t < 80 && w.host[h].core.phase != VC_TARGET; t++) {
+	for (unsigned t = 0; t < 80 && w.host[h].core.phase != CORE_TARGET; t++) {
 		world_pass(&w, 100);
 		world_settle(&w);
 	}
-	assert_int_equal(w.host[h].core.phase, VC_TARGET);
+	assert_int_equal(w.host[h].core.phase, CORE_TARGET);
 }
 
 /* As its agent does it: nothing is lost, and its map's file counts. */
 static void stop(unsigned h)
 {
-	world_event_type(&w, h, VC_E_STOP);
+	world_event_type(&w, h, CORE_EVENT_STOP);
 	settle(500);
 	assert_false(w.host[h].worker);
 }
 
-static int place_of(unsigned h, enum vc_action_type type)
+static int place_of(unsigned h, enum core_action_type type)
 {
 	for (unsigned i = 0; i < w.host[h].acts.count; i++)
 		if (w.host[h].acts.action[i].type == type)
@@ -60,24 +60,25 @@ static int place_of(unsigned h, enum vc_action_type type)
  * step that begins the resync is the last one on each. */
 static void check_new_base(uint64_t base)
 {
-	const struct vc_durable *said[2];
+	const struct core_durable *said[2];
 	for (unsigned h = 0; h < 2; h++) {
-		int record = place_of(h, VC_A_PERSIST);
+		int record = place_of(h, CORE_ACTION_PERSIST);
 		assert_true(record >= 0);
-		assert_true(place_of(h, h ? VC_A_TARGET_START : VC_A_SOURCE_START) > record);
+		assert_true(place_of(h, h ? CORE_ACTION_TARGET_START : CORE_ACTION_SOURCE_START) >
+			    record);
 		said[h] = &w.host[h].acts.action[record].u.durable;
 	}
-	assert_int_equal(w.host[1].core.scope, VC_SCOPE_MAPS);
+	assert_int_equal(w.host[1].core.scope, CORE_SCOPE_MAPS);
 	assert_true(said[1]->map_base && said[1]->map_base != base);
 	assert_true(said[0]->map_base == said[1]->map_base);
-	assert_int_equal(said[1]->standing, VC_SYNCING);
-	assert_int_equal(said[0]->standing, VC_SOLO);
+	assert_int_equal(said[1]->standing, CORE_SYNCING);
+	assert_int_equal(said[0]->standing, CORE_SOLO);
 }
 
 static void check_in_sync(void)
 {
 	settle(2000);
-	assert_int_equal(w.host[1].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[1].core.phase, CORE_INSYNC);
 	assert_memory_equal(&w.host[0].cache, &w.host[1].cache, sizeof w.host[0].cache);
 }
 
@@ -86,7 +87,7 @@ static void resync_goes_by_maps(void **state)
 	(void)state;
 	uint64_t base = w.host[1].disk.map_base;
 	stop(1);
-	assert_int_equal(w.host[0].disk.standing, VC_SOLO);
+	assert_int_equal(w.host[0].disk.standing, CORE_SOLO);
 	assert_true(w.host[0].disk.map_base == base);
 	world_guest_write(&w, 0);
 	start(1, true);
@@ -102,8 +103,8 @@ static void resync_within_a_pair_goes_by_maps(void **state)
 	uint64_t base = w.host[1].disk.map_base;
 	world_cut_link(&w);
 	world_guest_write(&w, 0);
-	world_event_type(&w, 0, VC_E_STREAM_BROKEN);
-	assert_int_equal(w.host[0].disk.standing, VC_PAIRED);
+	world_event_type(&w, 0, CORE_EVENT_STREAM_BROKEN);
+	assert_int_equal(w.host[0].disk.standing, CORE_PAIRED);
 	w.link_net_up = true;
 	until_target(1);
 	check_new_base(base);
@@ -115,8 +116,8 @@ static void resync_within_a_pair_goes_by_maps(void **state)
 static void check_whole(void)
 {
 	until_target(1);
-	assert_int_equal(w.host[1].core.scope, VC_SCOPE_ALL);
-	assert_int_equal(w.host[1].disk.standing, VC_SYNCING);
+	assert_int_equal(w.host[1].core.scope, CORE_SCOPE_ALL);
+	assert_int_equal(w.host[1].disk.standing, CORE_SYNCING);
 }
 
 /* One of them was told to keep none. */
@@ -148,7 +149,7 @@ static void crashed_target_has_no_map(void **state)
 	stop(1);
 	start(1, true);
 	until_target(1);
-	assert_int_equal(w.host[1].core.scope, VC_SCOPE_MAPS);
+	assert_int_equal(w.host[1].core.scope, CORE_SCOPE_MAPS);
 	restart(1, true);
 	check_whole();
 }
@@ -157,7 +158,7 @@ static void crashed_target_has_no_map(void **state)
 static void lacking_copy_has_no_map(void **state)
 {
 	(void)state;
-	world_event_type(&w, 1, VC_E_LACKS);
+	world_event_type(&w, 1, CORE_EVENT_LACKS);
 	assert_true(w.host[1].disk.map_base == 0);
 	check_whole();
 }
@@ -169,9 +170,9 @@ static void lacking_target_begins_anew(void **state)
 	stop(1);
 	start(1, true);
 	until_target(1);
-	assert_int_equal(w.host[1].core.scope, VC_SCOPE_MAPS);
-	world_event_type(&w, 1, VC_E_LACKS);
-	assert_int_equal(w.host[1].core.phase, VC_APART);
+	assert_int_equal(w.host[1].core.scope, CORE_SCOPE_MAPS);
+	world_event_type(&w, 1, CORE_EVENT_LACKS);
+	assert_int_equal(w.host[1].core.phase, CORE_APART);
 	check_whole();
 }
 
@@ -183,9 +184,9 @@ static void lacking_copy_agrees_anew(void **state)
 	world_cut_link(&w);
 	start(1, true);
 	settle(500);
-	assert_int_equal(w.host[1].core.phase, VC_LINKING);
-	assert_int_equal(w.host[1].core.scope, VC_SCOPE_MAPS);
-	world_event_type(&w, 1, VC_E_LACKS);
+	assert_int_equal(w.host[1].core.phase, CORE_LINKING);
+	assert_int_equal(w.host[1].core.scope, CORE_SCOPE_MAPS);
+	world_event_type(&w, 1, CORE_EVENT_LACKS);
 	w.link_net_up = true;
 	check_whole();
 }
@@ -196,7 +197,7 @@ static void given_up_before_writes(bool keeps_maps, bool map_lost)
 	world_power_off(&w, 1);
 	world_fence(&w, 0);
 	settle(3000);
-	assert_int_equal(w.host[0].disk.standing, VC_SOLO);
+	assert_int_equal(w.host[0].disk.standing, CORE_SOLO);
 	w.host[0].map_lost = map_lost;
 	restart(0, keeps_maps);
 	assert_true(w.host[0].disk.map_base != 0);
@@ -226,13 +227,13 @@ static void maps_given_up_before_an_undo(void **state)
 	until_target(1);
 	assert_true(w.host[1].disk.map_base && w.host[1].disk.undo);
 	restart(1, false);
-	assert_int_equal(w.host[1].core.phase, VC_APART);
-	world_event_type(&w, 1, VC_E_UNDO);
-	int record = place_of(1, VC_A_PERSIST), back = place_of(1, VC_A_UNDO_BACK);
+	assert_int_equal(w.host[1].core.phase, CORE_APART);
+	world_event_type(&w, 1, CORE_EVENT_UNDO);
+	int record = place_of(1, CORE_ACTION_PERSIST), back = place_of(1, CORE_ACTION_UNDO_BACK);
 	assert_true(record >= 0 && back > record);
 	assert_true(w.host[1].acts.action[record].u.durable.map_base == 0);
-	assert_int_equal(w.host[1].acts.action[record].u.durable.standing, VC_SYNCING);
-	assert_int_equal(w.host[1].disk.standing, VC_OUTDATED);
+	assert_int_equal(w.host[1].acts.action[record].u.durable.standing, CORE_SYNCING);
+	assert_int_equal(w.host[1].disk.standing, CORE_OUTDATED);
 }
 
 /* ---- a disk that is replaced by an older copy of itself ---- */
@@ -260,7 +261,7 @@ static void copy_from_the_pair(void **state)
 	world_power_off(&w, 1);
 	world_fence(&w, 0);
 	settle(3000);
-	assert_int_equal(w.host[0].disk.standing, VC_SOLO);
+	assert_int_equal(w.host[0].disk.standing, CORE_SOLO);
 	put_back(1);
 	check_whole();
 	check_in_sync();
@@ -275,7 +276,7 @@ static void copy_from_before_a_resync(void **state)
 	world_guest_write(&w, 0);
 	start(1, true);
 	until_target(1);
-	assert_int_equal(w.host[1].core.scope, VC_SCOPE_MAPS);
+	assert_int_equal(w.host[1].core.scope, CORE_SCOPE_MAPS);
 	for (unsigned i = 0; i < 64; i++) /* a random part each time */
 		sim_resync_part(&w, 0);
 	world_guest_flush(&w, 0);
@@ -315,7 +316,7 @@ static void half_done(void)
 static void check_goes_on(bool goes_on)
 {
 	until_target(1);
-	assert_int_equal(w.host[1].core.scope, VC_SCOPE_MAPS);
+	assert_int_equal(w.host[1].core.scope, CORE_SCOPE_MAPS);
 	assert_true(sim_has(&w.host[0].named, 1));
 	assert_int_equal(sim_has(&w.host[0].named, 0), !goes_on);
 	check_in_sync();

@@ -4,7 +4,7 @@
 
 static void edit(unsigned h, enum vt_mode mode)
 {
-	struct vc_event e = {.type = VC_E_MODE, .u.mode = mode};
+	struct core_event e = {.type = CORE_EVENT_MODE, .u.mode = mode};
 	w.host[h].mode = mode;
 	world_event(&w, h, &e);
 	world_settle(&w);
@@ -68,7 +68,7 @@ static void survives_restarts(void **state)
 		if (h == 0)
 			assert_int_equal(promote(1, 500), 0);
 	}
-	assert_int_equal(w.host[0].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[0].core.phase, CORE_INSYNC);
 	assert_int_equal(w.host[0].core.pair_mode, VT_SEMI);
 	assert_int_equal(w.host[1].core.pair_mode, VT_SEMI);
 }
@@ -84,14 +84,14 @@ static void answer_was_lost(void **state)
 	world_settle(&w);
 	w.link_net_up = true;
 	settle(1000);
-	assert_int_equal(w.host[0].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[0].core.phase, CORE_INSYNC);
 	assert_true(w.host[1].semi);
 	assert_int_equal(w.host[0].core.pairing, pairing);
 }
 
 static void edit_unheard(unsigned h, enum vt_mode mode)
 {
-	struct vc_event e = {.type = VC_E_MODE, .u.mode = mode};
+	struct core_event e = {.type = CORE_EVENT_MODE, .u.mode = mode};
 	w.host[h].mode = mode;
 	world_event(&w, h, &e);
 }
@@ -121,7 +121,7 @@ static void both_files_at_once(void **state)
 	settle(1000);
 	assert_false(w.host[1].semi);
 	assert_int_equal(w.host[0].core.pairing, pairing);
-	assert_int_equal(w.host[0].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[0].core.phase, CORE_INSYNC);
 }
 
 /* The VM moves before the question is answered. */
@@ -131,29 +131,29 @@ static void question_before_a_move(void **state)
 	(void)state;
 	edit_unheard(0, VT_SEMI);
 	assert_true(w.host[0].core.mode_open);
-	world_event_type(&w, 0, VC_E_DEMOTE);
-	assert_int_equal(w.host[0].core.role, VC_SECONDARY);
+	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
+	assert_int_equal(w.host[0].core.role, CORE_SECONDARY);
 	settle(500);
 	assert_int_equal(promote(1, 500), 0);
 	assert_int_equal(w.host[0].core.pairing, pairing);
-	assert_int_equal(w.host[1].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[1].core.phase, CORE_INSYNC);
 }
 
 /* It leaves in order although the guest goes on writing: nothing more is taken into memory. */
 static void stops_under_load(void **state)
 {
 	(void)state;
-	world_event_type(&w, 1, VC_E_STOP);
-	const struct vc_out *out = &w.host[1].acts;
+	world_event_type(&w, 1, CORE_EVENT_STOP);
+	const struct core_out *out = &w.host[1].acts;
 	unsigned mode = out->count, flush = out->count;
 	for (unsigned i = out->count; i > 0; i--) {
-		mode = out->action[i - 1].type == VC_A_MODE ? i - 1 : mode;
-		flush = out->action[i - 1].type == VC_A_FLUSH ? i - 1 : flush;
+		mode = out->action[i - 1].type == CORE_ACTION_MODE ? i - 1 : mode;
+		flush = out->action[i - 1].type == CORE_ACTION_FLUSH ? i - 1 : flush;
 	}
 	assert_true(mode < flush && flush < out->count);
 	assert_false(w.host[1].semi);
 	settle(1000);
-	assert_int_equal(w.host[1].disk.standing, VC_OUTDATED);
+	assert_int_equal(w.host[1].disk.standing, CORE_OUTDATED);
 }
 
 /* The writer dies with writes that only the other's memory has. */
@@ -182,13 +182,13 @@ static void memory_that_fails(void **state)
 	while (world_deliver_link(&w, 1))
 		;
 	assert_true(sim_memory_fail(&w, 1));
-	assert_int_equal(w.host[1].disk.standing, VC_SYNCING);
+	assert_int_equal(w.host[1].disk.standing, CORE_SYNCING);
 	world_kill_worker(&w, 0); /* at once: the other one can't take over */
 	settle(300);
 	assert_int_equal(promote(1, 9000), -EPERM);
 	world_start_worker(&w, 0);
 	settle(4000);
-	assert_int_equal(w.host[0].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[0].core.phase, CORE_INSYNC);
 	assert_true(sim_includes(&w.host[1].cache, &w.acked));
 }
 
@@ -204,9 +204,9 @@ static void killed_receiver_is_no_source(void **state)
 	world_start_worker(&w, 0);
 	world_start_worker(&w, 1);
 	settle(4000);
-	assert_int_equal(w.host[1].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[1].core.phase, CORE_INSYNC);
 	assert_true(sim_includes(&w.host[1].cache, &w.acked));
-	assert_true(vc_eralog_last(&w.host[1].disk.log)->writer == 0);
+	assert_true(core_eralog_last(&w.host[1].disk.log)->writer == 0);
 }
 
 /* The VM moves: it must find what it wrote. */
@@ -218,12 +218,12 @@ static void hand_over_writes_first(void **state)
 		;
 	while (world_deliver_link(&w, 0))
 		;
-	world_event_type(&w, 0, VC_E_DEMOTE);
+	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	world_settle(&w);
-	assert_int_equal(w.host[0].core.role, VC_SECONDARY);
-	world_event_type(&w, 1, VC_E_PROMOTE); /* no time passes */
+	assert_int_equal(w.host[0].core.role, CORE_SECONDARY);
+	world_event_type(&w, 1, CORE_EVENT_PROMOTE); /* no time passes */
 	world_settle(&w);
-	assert_int_equal(w.host[1].core.role, VC_PRIMARY);
+	assert_int_equal(w.host[1].core.role, CORE_PRIMARY);
 	assert_null(w.violation);
 	assert_true(w.host[0].semi);
 	assert_false(w.host[1].semi);

@@ -2,14 +2,14 @@
 /* A live move from host1 to host2: its deadlines, and what the cluster manager sees of it. */
 #include "tests/unit/protocol/core/story.h"
 
-static const struct vc_move *move_of(unsigned h)
+static const struct core_move *move_of(unsigned h)
 {
 	return &w.host[h].core.move;
 }
 
 static void begin(void)
 {
-	world_event_type(&w, 0, VC_E_MOVE);
+	world_event_type(&w, 0, CORE_EVENT_MOVE);
 	settle(200);
 	assert_int_equal(w.host[1].vm, SIM_VM_RECEIVES);
 }
@@ -17,13 +17,15 @@ static void begin(void)
 static void closes(unsigned h, enum sim_vm then)
 {
 	sim_vm_becomes(&w.host[h], then);
-	world_event(&w, h, &(struct vc_event){.type = VC_E_CLOSED, .u.changes = w.host[h].changes});
+	world_event(&w, h,
+		    &(struct core_event){.type = CORE_EVENT_CLOSED,
+					 .u.changes = w.host[h].changes});
 }
 
 static void opens(unsigned h)
 {
 	w.host[h].vm = SIM_VM_OPENING;
-	world_event_type(&w, h, VC_E_OPEN);
+	world_event_type(&w, h, CORE_EVENT_OPEN);
 	settle(500);
 }
 
@@ -37,7 +39,7 @@ static void hand_over(void)
 
 static void end(void)
 {
-	world_event_type(&w, 0, VC_E_MOVE_END);
+	world_event_type(&w, 0, CORE_EVENT_MOVE_END);
 	settle(200);
 }
 
@@ -49,11 +51,11 @@ static void the_scores_change_when_it_is_over(void **state)
 	assert_int_equal(look(0).score, before[0]);
 	assert_int_equal(look(1).score, before[1]);
 	end();
-	assert_true(vc_has_left(&w.host[0].core));
+	assert_true(core_has_left(&w.host[0].core));
 	assert_true(look(1).score > 5 * before[0]);
-	world_event_type(&w, 0, VC_E_DEMOTE);
+	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	assert_int_equal(promote(1, 200), 0);
-	assert_false(vc_has_left(&w.host[0].core));
+	assert_false(core_has_left(&w.host[0].core));
 	assert_int_equal(look(0).score, before[1]);
 	assert_int_equal(look(1).score, before[0]);
 }
@@ -66,7 +68,7 @@ static void the_way_back_is_open_until_the_guest_writes(void **state)
 	opens(0);
 	assert_int_equal(w.host[0].vm, SIM_VM_RUNS);
 	end();
-	assert_false(vc_has_left(&w.host[0].core));
+	assert_false(core_has_left(&w.host[0].core));
 
 	hand_over();
 	world_guest_write(&w, 1);
@@ -82,7 +84,7 @@ static void an_open_fails_at_its_deadline_and_is_forgotten(void **state)
 	(void)state;
 	begin();
 	opens(1); /* another program keeps a file open on host1 */
-	settle(VC_HAND_OVER_MS - 1000);
+	settle(CORE_HAND_OVER_MS - 1000);
 	assert_int_equal(w.host[1].vm, SIM_VM_OPENING);
 	settle(1000);
 	assert_int_equal(w.host[1].vm, SIM_VM_GONE);
@@ -95,22 +97,22 @@ static void it_ends_when_its_agent_is_silent(void **state)
 {
 	(void)state;
 	begin();
-	settle(VC_MOVE_MS - 1000);
-	world_event(&w, 0, &(struct vc_event){.type = VC_E_MOVE, .u.move = move_of(0)->id});
-	settle(VC_MOVE_MS - 1000);
-	assert_int_not_equal(move_of(1)->stage, VC_MOVE_NONE);
+	settle(CORE_MOVE_MS - 1000);
+	world_event(&w, 0, &(struct core_event){.type = CORE_EVENT_MOVE, .u.move = move_of(0)->id});
+	settle(CORE_MOVE_MS - 1000);
+	assert_int_not_equal(move_of(1)->stage, CORE_MOVE_NONE);
 	settle(2000);
-	assert_int_equal(move_of(0)->stage, VC_MOVE_NONE);
-	assert_int_equal(move_of(1)->stage, VC_MOVE_NONE);
+	assert_int_equal(move_of(0)->stage, CORE_MOVE_NONE);
+	assert_int_equal(move_of(1)->stage, CORE_MOVE_NONE);
 }
 
 static void an_older_peer_is_not_asked(void **state)
 {
 	(void)state;
 	w.host[0].core.peer_hands_over = false;
-	world_event_type(&w, 0, VC_E_MOVE);
-	assert_int_equal(actions_of(0, VC_A_LINK_SEND), 0);
-	assert_int_equal(move_of(0)->stage, VC_MOVE_NONE);
+	world_event_type(&w, 0, CORE_EVENT_MOVE);
+	assert_int_equal(actions_of(0, CORE_ACTION_LINK_SEND), 0);
+	assert_int_equal(move_of(0)->stage, CORE_MOVE_NONE);
 }
 
 static void a_promotion_takes_back_only_a_role_that_a_move_has_left_unused(void **state)
@@ -119,7 +121,7 @@ static void a_promotion_takes_back_only_a_role_that_a_move_has_left_unused(void 
 	closes(0, SIM_VM_GONE);
 	assert_int_not_equal(promote(1, 500), 0);
 	assert_int_equal(look(0).show, VT_MIRROR_PRIM);
-	world_event_type(&w, 1, VC_E_DEMOTE);
+	world_event_type(&w, 1, CORE_EVENT_DEMOTE);
 	sim_vm_becomes(&w.host[0], SIM_VM_RUNS);
 
 	hand_over();
@@ -131,11 +133,11 @@ static void a_promotion_takes_back_only_a_role_that_a_move_has_left_unused(void 
 	assert_int_equal(promote(0, 500), 0);
 }
 
-static void hears(unsigned h, enum vc_msg_type type, uint64_t id)
+static void hears(unsigned h, enum core_msg_type type, uint64_t id)
 {
-	struct vc_event e = {.type = VC_E_LINK_MSG};
+	struct core_event e = {.type = CORE_EVENT_LINK_MSG};
 	e.u.msg.msg =
-	    (struct vc_msg){.type = type, .pairing = w.host[h].core.pairing, .request = id};
+	    (struct core_msg){.type = type, .pairing = w.host[h].core.pairing, .request = id};
 	world_event(&w, h, &e);
 }
 
@@ -146,10 +148,10 @@ static void only_this_moves_answer_counts(void **state)
 	assert_int_equal(w.host[1].vm, SIM_VM_GONE);
 	begin();
 	opens(1);
-	hears(1, VC_M_GIVE, move_of(1)->id + 1);
-	assert_int_equal(w.host[1].core.role, VC_SECONDARY);
-	hears(1, VC_M_GIVE, move_of(1)->id);
-	assert_int_equal(w.host[1].core.role, VC_PROMOTING);
+	hears(1, CORE_MSG_GIVE, move_of(1)->id + 1);
+	assert_int_equal(w.host[1].core.role, CORE_SECONDARY);
+	hears(1, CORE_MSG_GIVE, move_of(1)->id);
+	assert_int_equal(w.host[1].core.role, CORE_PROMOTING);
 }
 
 static void nothing_is_given_while_the_peer_lacks_a_write(void **state)
@@ -158,11 +160,11 @@ static void nothing_is_given_while_the_peer_lacks_a_write(void **state)
 	begin();
 	closes(0, SIM_VM_PAUSED);
 	w.host[0].early_count = 1;
-	hears(0, VC_M_WANT, move_of(0)->id);
-	assert_int_equal(w.host[0].core.role, VC_PRIMARY);
+	hears(0, CORE_MSG_WANT, move_of(0)->id);
+	assert_int_equal(w.host[0].core.role, CORE_PRIMARY);
 	w.host[0].early_count = 0;
-	world_event_type(&w, 0, VC_E_TICK);
-	assert_int_not_equal(w.host[0].core.role, VC_PRIMARY);
+	world_event_type(&w, 0, CORE_EVENT_TICK);
+	assert_int_not_equal(w.host[0].core.role, CORE_PRIMARY);
 }
 
 static void a_promotion_ends_it(void **state)
@@ -170,7 +172,7 @@ static void a_promotion_ends_it(void **state)
 	(void)state;
 	begin();
 	promote(1, 500);
-	assert_int_equal(move_of(0)->stage, VC_MOVE_NONE);
+	assert_int_equal(move_of(0)->stage, CORE_MOVE_NONE);
 }
 
 static void if_both_wait_the_source_does_not_give_way(void **state)
@@ -178,7 +180,7 @@ static void if_both_wait_the_source_does_not_give_way(void **state)
 	(void)state;
 	hand_over();
 	opens(0);
-	hears(0, VC_M_WANT, move_of(0)->id);
+	hears(0, CORE_MSG_WANT, move_of(0)->id);
 	assert_int_equal(w.host[0].vm, SIM_VM_OPENING);
 }
 

@@ -4,11 +4,12 @@
 
 static int force(unsigned h)
 {
-	struct vc_out out = {0};
-	world_event_type(&w, h, VC_E_FORCE);
+	struct core_out out = {0};
+	world_event_type(&w, h, CORE_EVENT_FORCE);
 	for (unsigned i = 0; i < w.host[h].acts.count; i++) {
 		out.action[0] = w.host[h].acts.action[i];
-		if (out.action[0].type == VC_A_REPLY && out.action[0].u.reply.request == VC_E_FORCE)
+		if (out.action[0].type == CORE_ACTION_REPLY &&
+		    out.action[0].u.reply.request == CORE_EVENT_FORCE)
 			return out.action[0].u.reply.rc;
 	}
 	return 1;
@@ -18,22 +19,22 @@ static int force(unsigned h)
 static void fork_is_kept(void **state)
 {
 	(void)state;
-	struct vc_durable fork = w.host[1].disk;
+	struct core_durable fork = w.host[1].disk;
 	world_power_off(&w, 1);
 	world_fence(&w, 0);
 	settle(300);
 	world_guest_write(&w, 0);
-	assert_int_equal(w.host[0].disk.standing, VC_SOLO);
-	fork.standing = VC_SOLO;
+	assert_int_equal(w.host[0].disk.standing, CORE_SOLO);
+	fork.standing = CORE_SOLO;
 	fork.log.era[fork.log.count] =
-	    (struct vc_era){.number = fork.log.count + 1, .id = 666, .writer = 1, .members = 2};
+	    (struct core_era){.number = fork.log.count + 1, .id = 666, .writer = 1, .members = 2};
 	fork.log.count++;
 	w.host[1].disk = fork;
 	world_power_on(&w, 1);
 	settle(3000);
-	assert_int_equal(w.host[0].core.verdict, VC_R_DIVERGED);
-	assert_int_equal(w.host[1].core.verdict, VC_R_DIVERGED);
-	assert_int_equal(w.host[1].disk.standing, VC_SOLO);
+	assert_int_equal(w.host[0].core.verdict, CORE_REASON_DIVERGED);
+	assert_int_equal(w.host[1].core.verdict, CORE_REASON_DIVERGED);
+	assert_int_equal(w.host[1].disk.standing, CORE_SOLO);
 	assert_int_equal(promote(1, 300), -EPERM);
 	assert_int_equal(look(0).show, VT_MIRROR_ALONE);
 	/* Nor is the other branch taken because the one that was in use is gone (S8). */
@@ -51,7 +52,7 @@ static void the_other_branch_is_chosen(void **state)
 	fork_is_kept(state);
 	assert_true(
 	    w.host[0].disk.fork); /* so that the command knows of it while the unit is stopped */
-	w.host[0].disk = (struct vc_durable){.standing = VC_SYNCING};
+	w.host[0].disk = (struct core_durable){.standing = CORE_SYNCING};
 	world_kill_worker(&w, 1);
 	world_start_worker(&w, 1);
 	world_power_on(&w, 0);
@@ -71,8 +72,8 @@ static void force_of_an_uncertain_copy(void **state)
 	settle(1000);
 	assert_int_equal(promote(1, 9000), -EAGAIN);
 	assert_int_equal(force(1), 0);
-	assert_int_equal(w.host[1].disk.standing, VC_SOLO);
-	assert_int_equal(vc_eralog_last(&w.host[1].disk.log)->flags, VC_ERA_FORCED);
+	assert_int_equal(w.host[1].disk.standing, CORE_SOLO);
+	assert_int_equal(core_eralog_last(&w.host[1].disk.log)->flags, CORE_ERA_FORCED);
 	assert_int_equal(force(1), -EALREADY);
 	assert_int_equal(promote(1, 300), 0);
 	/* what the other held is not in it, and it had not gone on: it follows */
@@ -90,15 +91,15 @@ static void force_makes_a_fork_that_is_not_forgotten(void **state)
 	world_power_off(&w, 1);
 	world_fence(&w, 0);
 	settle(300);
-	assert_int_equal(w.host[0].disk.standing, VC_SOLO);
+	assert_int_equal(w.host[0].disk.standing, CORE_SOLO);
 	world_power_off(&w, 0);
 	world_power_on(&w, 1);
 	settle(300);
 	assert_int_equal(force(1), 0);
 	world_power_on(&w, 0);
 	settle(3000);
-	assert_int_equal(w.host[0].core.verdict, VC_R_DIVERGED);
-	assert_int_equal(w.host[1].core.verdict, VC_R_DIVERGED);
+	assert_int_equal(w.host[0].core.verdict, CORE_REASON_DIVERGED);
+	assert_int_equal(w.host[1].core.verdict, CORE_REASON_DIVERGED);
 	assert_true(w.host[0].disk.fork && w.host[1].disk.fork);
 	/* alone again: the branch that nobody forced doesn't start by itself, the other may */
 	world_power_off(&w, 1);
@@ -119,18 +120,18 @@ static void force_is_refused_while_linked(void **state)
 	(void)state;
 	world_kill_master(&w, 0);
 	world_settle(&w);
-	assert_int_equal(w.host[1].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[1].core.phase, CORE_INSYNC);
 	assert_int_equal(force(1), -EBUSY);
-	assert_int_equal(w.host[1].disk.standing, VC_PAIRED);
+	assert_int_equal(w.host[1].disk.standing, CORE_PAIRED);
 }
 
 static void force_has_rules(void **state)
 {
 	(void)state;
-	struct vc_durable kept = w.host[1].disk;
+	struct core_durable kept = w.host[1].disk;
 	world_power_off(&w, 0);
 	world_kill_worker(&w, 1);
-	w.host[1].disk = (struct vc_durable){.standing = VC_SYNCING};
+	w.host[1].disk = (struct core_durable){.standing = CORE_SYNCING};
 	world_start_worker(&w, 1);
 	settle(300);
 	assert_int_equal(force(1), -EPERM); /* it never had any data */
@@ -142,9 +143,9 @@ static void force_has_rules(void **state)
 	assert_int_equal(promote(0, 500), 0);
 	world_cut_link(&w);
 	settle(3000); /* the primary goes on alone, this host consented */
-	assert_int_equal(w.host[1].disk.standing, VC_OUTDATED);
+	assert_int_equal(w.host[1].disk.standing, CORE_OUTDATED);
 	assert_int_equal(force(1), -EBUSY);
-	assert_int_equal(w.host[1].disk.standing, VC_OUTDATED);
+	assert_int_equal(w.host[1].disk.standing, CORE_OUTDATED);
 	assert_int_equal(force(0), -EBUSY); /* it has the VM */
 }
 
@@ -153,8 +154,8 @@ static void force_has_rules(void **state)
 static void rolled_back_disk_is_no_source(void **state)
 {
 	(void)state;
-	struct vc_durable old = w.host[0].disk;
-	world_event_type(&w, 0, VC_E_DEMOTE);
+	struct core_durable old = w.host[0].disk;
+	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(200);
 	assert_int_equal(promote(1, 300), 0); /* an era that host1 has recorded too */
 	world_guest_write(&w, 1);
@@ -168,8 +169,8 @@ static void rolled_back_disk_is_no_source(void **state)
 	world_power_on(&w, 0);
 	world_power_on(&w, 1);
 	settle(3000);
-	assert_int_equal(w.host[0].core.phase, VC_INSYNC);
-	assert_int_equal(w.host[1].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[0].core.phase, CORE_INSYNC);
+	assert_int_equal(w.host[1].core.phase, CORE_INSYNC);
 	assert_true(w.host[1].core.sender);
 	assert_memory_equal(&w.host[0].cache, &w.acked, sizeof w.acked);
 }
@@ -179,23 +180,23 @@ static void rolled_back_disk_is_no_source(void **state)
 static void rolled_back_solo_disk_is_not_promoted_at_once(void **state)
 {
 	(void)state;
-	world_event_type(&w, 1, VC_E_STOP);
+	world_event_type(&w, 1, CORE_EVENT_STOP);
 	settle(300);
-	struct vc_durable old = w.host[0].disk;
+	struct core_durable old = w.host[0].disk;
 	world_start_worker(&w, 1);
 	settle(3000);
 	world_power_off(&w, 0);
 	w.host[0].disk = old;
 	world_power_on(&w, 0);
-	struct vc_event joined = {.type = VC_E_GROUP}; /* told first, as masters do */
+	struct core_event joined = {.type = CORE_EVENT_GROUP}; /* told first, as masters do */
 	joined.u.group.member = w.host[1].master_id;
-	joined.u.group.how = VC_JOINED;
+	joined.u.group.how = CORE_JOINED;
 	world_event(&w, 0, &joined);
 	w.host[0].promote_rc = 1;
-	world_event_type(&w, 0, VC_E_PROMOTE);
+	world_event_type(&w, 0, CORE_EVENT_PROMOTE);
 	settle(4000);
 	assert_int_equal(w.host[0].promote_rc, -EPERM);
-	assert_int_equal(w.host[0].core.verdict, VC_R_ROLLED_BACK);
+	assert_int_equal(w.host[0].core.verdict, CORE_REASON_ROLLED_BACK);
 	/* Without the peer there is nothing to wait for. */
 	world_power_off(&w, 1);
 	world_power_off(&w, 0);
@@ -208,21 +209,21 @@ static void rolled_back_solo_disk_is_not_promoted_at_once(void **state)
 static void rolled_back_solo_disk_is_a_fork(void **state)
 {
 	(void)state;
-	world_event_type(&w, 1, VC_E_STOP);
+	world_event_type(&w, 1, CORE_EVENT_STOP);
 	settle(300);
-	struct vc_durable old = w.host[0].disk;
-	assert_int_equal(old.standing, VC_SOLO);
+	struct core_durable old = w.host[0].disk;
+	assert_int_equal(old.standing, CORE_SOLO);
 	world_start_worker(&w, 1);
 	settle(3000);
-	assert_int_equal(w.host[1].core.phase, VC_INSYNC);
+	assert_int_equal(w.host[1].core.phase, CORE_INSYNC);
 	world_power_off(&w, 0);
 	w.host[0].disk = old;
 	world_power_on(&w, 0);
 	settle(3000);
-	assert_int_equal(w.host[0].core.verdict, VC_R_ROLLED_BACK);
-	assert_int_equal(w.host[1].core.verdict, VC_R_ROLLED_BACK);
+	assert_int_equal(w.host[0].core.verdict, CORE_REASON_ROLLED_BACK);
+	assert_int_equal(w.host[1].core.verdict, CORE_REASON_ROLLED_BACK);
 	assert_int_equal(promote(0, 300), -EPERM);
-	assert_int_equal(w.host[1].disk.standing, VC_PAIRED);
+	assert_int_equal(w.host[1].disk.standing, CORE_PAIRED);
 }
 
 int main(void)

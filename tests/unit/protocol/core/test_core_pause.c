@@ -9,12 +9,12 @@ static int cut_off(void **state)
 	world_cut_ring(&w);
 	world_cut_link(&w);
 	w.link_net_up = w.host[0].quorate = false;
-	world_event_type(&w, 0, VC_E_QUORUM);
+	world_event_type(&w, 0, CORE_EVENT_QUORUM);
 	world_guest_write(&w, 0);
 	settle(SIM_LEASE_LONG_MS);
 	assert_true(w.host[0].halted);
-	assert_int_equal(w.host[0].core.policy, VC_POLICY_FROZEN);
-	assert_int_equal(look(0).reason, VC_R_PAUSED);
+	assert_int_equal(w.host[0].core.policy, CORE_POLICY_FROZEN);
+	assert_int_equal(look(0).reason, CORE_REASON_PAUSED);
 	return 0;
 }
 
@@ -36,7 +36,7 @@ static void is_ended(void)
 {
 	assert_int_equal(w.n.resumed, 0);
 	assert_true(w.host[0].core.vm_down_due && !w.host[0].halted);
-	assert_int_equal(w.host[0].core.policy, VC_POLICY_FAILED);
+	assert_int_equal(w.host[0].core.policy, CORE_POLICY_FAILED);
 }
 
 static void goes_on_when_the_hosts_meet(void **state)
@@ -65,11 +65,12 @@ static void only_a_person_replaces_the_peer(void **state)
 	(void)state;
 	world_power_off(&w, 1);
 	w.host[0].quorate = true;
-	world_event(&w, 0, &(struct vc_event){.type = VC_E_QUORUM, .u.quorum.quorate = true});
+	world_event(&w, 0,
+		    &(struct core_event){.type = CORE_EVENT_QUORUM, .u.quorum.quorate = true});
 	world_fence(&w, 0);
 	settle(5000);
 	assert_true(w.host[0].halted);
-	world_event_type(&w, 0, VC_E_FORCE);
+	world_event_type(&w, 0, CORE_EVENT_FORCE);
 	settle(100);
 	goes_on_with_its_held_write();
 }
@@ -77,7 +78,7 @@ static void only_a_person_replaces_the_peer(void **state)
 static void is_ended_if_the_pause_fails(void **state)
 {
 	(void)state;
-	world_event_type(&w, 0, VC_E_PAUSE_FAILED);
+	world_event_type(&w, 0, CORE_EVENT_PAUSE_FAILED);
 	network_returns();
 	is_ended();
 }
@@ -85,7 +86,7 @@ static void is_ended_if_the_pause_fails(void **state)
 static void is_ended_with_its_writes(void **state)
 {
 	(void)state;
-	world_event_type(&w, 0, VC_E_FAIL_HELD);
+	world_event_type(&w, 0, CORE_EVENT_FAIL_HELD);
 	is_ended();
 }
 

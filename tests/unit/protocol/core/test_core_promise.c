@@ -28,7 +28,7 @@ static void no_cluster_for_ten_leases(void **state)
 		settle(SIM_LEASE_LONG_MS);
 		assert_true(goes_on());
 	}
-	assert_int_equal(w.host[0].policy, VC_POLICY_PAIR);
+	assert_int_equal(w.host[0].policy, CORE_POLICY_PAIR);
 	assert_int_equal(w.solos, 0);
 	assert_int_equal(w.insyncs, syncs);
 	world_start_master(&w, 0); /* alone for a while */
@@ -39,7 +39,7 @@ static void no_cluster_for_ten_leases(void **state)
 	assert_int_equal(look(0).colour, VT_GREEN);
 	assert_int_equal(look(1).show, VT_MIRROR_SECOND);
 	assert_int_equal(look(1).colour, VT_GREEN);
-	assert_int_equal(w.host[0].core.role, VC_PRIMARY);
+	assert_int_equal(w.host[0].core.role, CORE_PRIMARY);
 }
 
 static void one_host_without_cluster(void **state)
@@ -49,7 +49,7 @@ static void one_host_without_cluster(void **state)
 		world_kill_master(&w, h);
 		settle(3 * SIM_LEASE_LONG_MS);
 		assert_true(goes_on());
-		assert_int_equal(w.host[0].policy, VC_POLICY_PAIR);
+		assert_int_equal(w.host[0].policy, CORE_POLICY_PAIR);
 		assert_int_equal(w.solos, 0);
 		/* it can't take over */
 		assert_int_equal(look(1).colour, h == 1 ? VT_ORANGE : VT_GREEN);
@@ -61,9 +61,9 @@ static void one_host_without_cluster(void **state)
 		settle(3000);
 		assert_int_equal(look(0).colour, VT_GREEN);
 		assert_int_equal(look(1).colour, VT_GREEN);
-		assert_int_equal(w.host[0].core.phase, VC_INSYNC);
+		assert_int_equal(w.host[0].core.phase, CORE_INSYNC);
 		assert_true(w.host[0].core.certain && w.host[1].core.certain);
-		assert_int_equal(w.host[0].core.role, VC_PRIMARY);
+		assert_int_equal(w.host[0].core.role, CORE_PRIMARY);
 	}
 }
 
@@ -74,13 +74,13 @@ static void not_green_before_it_compares(void **state)
 	(void)state;
 	world_kill_master(&w, 0);
 	settle(100);
-	struct vc_state back = w.host[0].core;
-	assert_true(back.phase == VC_INSYNC && !back.certain);
-	assert_int_equal(vc_summarize(&back, w.now).colour, VT_GREEN); /* maintenance */
+	struct core_state back = w.host[0].core;
+	assert_true(back.phase == CORE_INSYNC && !back.certain);
+	assert_int_equal(core_summarize(&back, w.now).colour, VT_GREEN); /* maintenance */
 	back.attached = true;
 	back.peer_master = 1;
-	assert_int_equal(vc_summarize(&back, w.now).colour, VT_ORANGE);
-	assert_int_equal(vc_summarize(&back, w.now).reason, VC_R_NEEDS_PEER);
+	assert_int_equal(core_summarize(&back, w.now).colour, VT_ORANGE);
+	assert_int_equal(core_summarize(&back, w.now).reason, CORE_REASON_NEEDS_PEER);
 }
 
 static void short_break_of_the_link(void **state)
@@ -92,10 +92,10 @@ static void short_break_of_the_link(void **state)
 	world_cut_link(&w);
 	world_guest_write(&w, 0);
 	settle(SIM_LEASE_LONG_MS / 3);
-	assert_int_equal(w.host[0].policy, VC_POLICY_FROZEN);
+	assert_int_equal(w.host[0].policy, CORE_POLICY_FROZEN);
 	w.link_net_up = true;
 	settle(500);
-	assert_int_equal(w.host[0].policy, VC_POLICY_PAIR);
+	assert_int_equal(w.host[0].policy, CORE_POLICY_PAIR);
 	assert_int_equal(w.acked_count, 2);
 	assert_int_equal(w.insyncs, syncs);
 	settle(3 * SIM_LEASE_LONG_MS);
@@ -107,7 +107,7 @@ static void short_break_of_the_link(void **state)
 static void neither_has_quorum(void **state)
 {
 	(void)state;
-	struct vc_event lost = {.type = VC_E_QUORUM};
+	struct core_event lost = {.type = CORE_EVENT_QUORUM};
 	world_kill_master(&w, 0);
 	settle(100);
 	w.host[1].quorate = false;
@@ -126,22 +126,22 @@ static void link_lost_for_good(void **state)
 	world_cut_link(&w);
 	settle(200);
 	assert_int_equal(promote(1, 1000), 1);
-	while (w.host[0].policy != VC_POLICY_FAILED) {
-		assert_true(w.host[1].core.d.standing == VC_PAIRED);
+	while (w.host[0].policy != CORE_POLICY_FAILED) {
+		assert_true(w.host[1].core.d.standing == CORE_PAIRED);
 		settle(100);
 	}
 	assert_true(w.host[0].core.vm_down_due);
-	assert_true(w.host[1].core.d.standing == VC_PAIRED);
+	assert_true(w.host[1].core.d.standing == CORE_PAIRED);
 	settle(SIM_LEASE_LONG_MS / 5);
 	assert_int_equal(promote(1, 1000), 0);
-	assert_int_equal(w.host[1].policy, VC_POLICY_SOLO);
+	assert_int_equal(w.host[1].policy, CORE_POLICY_SOLO);
 }
 
 /* Fencing by waiting waits for the end of leases: the peer's must not be made longer. */
 static void no_word_to_who_is_fenced(void **state)
 {
 	(void)state;
-	struct vc_event fence = {.type = VC_E_FENCE};
+	struct core_event fence = {.type = CORE_EVENT_FENCE};
 	world_kill_master(&w, 0);
 	settle(3 * SIM_LEASE_LONG_MS);
 	fence.u.fence.known = fence.u.fence.pending = true;
@@ -149,7 +149,7 @@ static void no_word_to_who_is_fenced(void **state)
 	fence.u.fence.record = w.host[1].core.fence.record;
 	world_event(&w, 1, &fence);
 	settle(SIM_LEASE_LONG_MS);
-	assert_int_equal(w.host[0].policy, VC_POLICY_FAILED);
+	assert_int_equal(w.host[0].policy, CORE_POLICY_FAILED);
 }
 
 /* The other host runs a release that knows nothing of promises. */
@@ -159,13 +159,13 @@ static void older_peer(void **state)
 	w.host[0].core.peer_promises = false;
 	world_kill_master(&w, 0);
 	settle(SIM_LEASE_LONG_MS);
-	assert_int_equal(w.host[0].policy, VC_POLICY_FAILED);
+	assert_int_equal(w.host[0].policy, CORE_POLICY_FAILED);
 	assert_true(w.host[0].core.vm_down_due);
 }
 
-static void say(unsigned h, enum vc_msg_type type, uint64_t request)
+static void say(unsigned h, enum core_msg_type type, uint64_t request)
 {
-	struct vc_event e = {.type = VC_E_LINK_MSG};
+	struct core_event e = {.type = CORE_EVENT_LINK_MSG};
 	e.u.msg.msg.type = type;
 	e.u.msg.msg.pairing = w.host[h].core.pairing;
 	e.u.msg.msg.request = request;
@@ -179,10 +179,10 @@ static void counts_from_the_asking(void **state)
 	settle(SIM_LEASE_LONG_MS);
 	uint64_t asked = w.now - SIM_LEASE_LONG_MS / 2 * VT_NS_PER_MS,
 		 lease_end = w.host[0].core.lease_end_ns;
-	say(0, VC_M_PROMISE, asked);
+	say(0, CORE_MSG_PROMISE, asked);
 	uint64_t end = w.host[0].core.promise_end_ns;
 	assert_true(end > asked && end < asked + SIM_LEASE_LONG_MS * VT_NS_PER_MS);
-	say(0, VC_M_PROMISE, w.now + VT_NS_PER_MS); /* nobody has asked that */
+	say(0, CORE_MSG_PROMISE, w.now + VT_NS_PER_MS); /* nobody has asked that */
 	assert_true(w.host[0].core.promise_end_ns == end);
 	assert_true(w.host[0].core.lease_end_ns == lease_end); /* it is no proof of quorum */
 }
@@ -191,9 +191,9 @@ static void counts_from_the_asking(void **state)
 static void outlasts_the_era(void **state)
 {
 	(void)state;
-	say(1, VC_M_ASK, w.now);
+	say(1, CORE_MSG_ASK, w.now);
 	settle(100);
-	world_event_type(&w, 0, VC_E_DEMOTE);
+	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(100);
 	assert_int_equal(promote(0, 500), 0);
 	assert_true(w.host[0].core.promise_end_ns > w.now);
@@ -201,17 +201,17 @@ static void outlasts_the_era(void **state)
 	world_cut_link(&w);
 	settle(100);
 	assert_int_equal(promote(1, 1000), 1);
-	assert_int_equal(w.host[1].core.d.standing, VC_PAIRED);
+	assert_int_equal(w.host[1].core.d.standing, CORE_PAIRED);
 }
 
 /* Whoever was handed the VM is bound no longer, and whoever gave it away counts on nothing. */
 static void ends_with_a_hand_over(void **state)
 {
 	(void)state;
-	say(1, VC_M_ASK, w.now);
+	say(1, CORE_MSG_ASK, w.now);
 	settle(100);
 	assert_true(w.host[1].core.promised_until_ns > w.now);
-	world_event_type(&w, 0, VC_E_DEMOTE);
+	world_event_type(&w, 0, CORE_EVENT_DEMOTE);
 	settle(100);
 	assert_int_equal(promote(1, 500), 0);
 	assert_int_equal(w.host[0].core.promise_end_ns, 0);
@@ -223,7 +223,7 @@ static void ends_with_a_hand_over(void **state)
 static void nobody_is_fenced_for_a_promise(void **state)
 {
 	(void)state;
-	say(1, VC_M_ASK, w.now);
+	say(1, CORE_MSG_ASK, w.now);
 	world_kill_master(&w, 0);
 	world_cut_link(&w);
 	settle(100);
@@ -235,9 +235,9 @@ static void nobody_is_fenced_for_a_promise(void **state)
 static void worker_ends_with_a_promise(void **state)
 {
 	(void)state;
-	say(0, VC_M_ASK, w.now);
+	say(0, CORE_MSG_ASK, w.now);
 	assert_int_equal(w.host[0].core.promised_until_ns, 0); /* it has the VM itself */
-	say(1, VC_M_ASK, w.now);
+	say(1, CORE_MSG_ASK, w.now);
 	assert_true(w.host[1].core.promised_until_ns > w.now + SIM_LEASE_LONG_MS * VT_NS_PER_MS);
 	world_kill_worker(&w, 0);
 	settle(200);

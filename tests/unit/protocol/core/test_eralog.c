@@ -5,9 +5,9 @@
 
 /* A log from a text: each letter an era; upper case P pair, A alone host 0, B alone host 1; the id
  * is the letter's place and, after a '/', another branch. */
-static struct vc_eralog make(const char *text)
+static struct core_eralog make(const char *text)
 {
-	struct vc_eralog log = {0};
+	struct core_eralog log = {0};
 	uint64_t branch = 0;
 	for (const char *p = text; *p; p++) {
 		if (*p == '/') {
@@ -16,28 +16,29 @@ static struct vc_eralog make(const char *text)
 		}
 		unsigned members = *p == 'P' ? 3 : *p == 'A' ? 1 : 2;
 		assert_true(
-		    vc_eralog_append(&log, log.count + 1 + branch, members == 2, members, 0));
+		    core_eralog_append(&log, log.count + 1 + branch, members == 2, members, 0));
 	}
 	return log;
 }
 
 struct compared {
 	const char *a, *b;
-	enum vc_compare result, mirrored;
+	enum core_compare result, mirrored;
 };
 
 static const struct compared compared[] = {
-    {"", "", VC_BOTH_BLANK, VC_BOTH_BLANK},
-    {"A", "", VC_B_BLANK, VC_A_BLANK},
-    {"AP", "AP", VC_SAME, VC_SAME},
-    {"AP", "A", VC_SAME, VC_SAME},	     /* a trailing pair era that the other lacks */
-    {"APP", "AP", VC_SAME, VC_SAME},	     /* a hand-over half recorded */
-    {"AP/P", "APP", VC_SAME, VC_SAME},	     /* both half recorded a different one */
-    {"APB", "AP", VC_A_AHEAD, VC_B_AHEAD},   /* went on alone */
-    {"APBP", "APP", VC_FORK, VC_FORK},	     /* made apart below */
-    {"APA", "AP/B", VC_FORK, VC_FORK},	     /* both went on alone */
-    {"APA", "AP/P", VC_A_AHEAD, VC_B_AHEAD}, /* false fork: the other only has a pair era */
-    {"A", "/A", VC_UNRELATED, VC_UNRELATED},
+    {"", "", CORE_BOTH_BLANK, CORE_BOTH_BLANK},
+    {"A", "", CORE_B_BLANK, CORE_ACTION_BLANK},
+    {"AP", "AP", CORE_SAME, CORE_SAME},
+    {"AP", "A", CORE_SAME, CORE_SAME},		    /* a trailing pair era that the other lacks */
+    {"APP", "AP", CORE_SAME, CORE_SAME},	    /* a hand-over half recorded */
+    {"AP/P", "APP", CORE_SAME, CORE_SAME},	    /* both half recorded a different one */
+    {"APB", "AP", CORE_ACTION_AHEAD, CORE_B_AHEAD}, /* went on alone */
+    {"APBP", "APP", CORE_FORK, CORE_FORK},	    /* made apart below */
+    {"APA", "AP/B", CORE_FORK, CORE_FORK},	    /* both went on alone */
+    {"APA", "AP/P", CORE_ACTION_AHEAD,
+     CORE_B_AHEAD}, /* false fork: the other only has a pair era */
+    {"A", "/A", CORE_UNRELATED, CORE_UNRELATED},
 };
 
 static void compares(void **state)
@@ -45,13 +46,13 @@ static void compares(void **state)
 	(void)state;
 	for (size_t i = 0; i < sizeof compared / sizeof compared[0]; i++) {
 		const struct compared *c = &compared[i];
-		struct vc_eralog a = make(c->a), b = make(c->b);
+		struct core_eralog a = make(c->a), b = make(c->b);
 		if (strcmp(c->a, "APBP") == 0) { /* third era: same number, other id and members */
 			b.era[2].id = 2003;
 			b.era[2].members = 1;
 		}
-		assert_int_equal(vc_eralog_compare(&a, &b), c->result);
-		assert_int_equal(vc_eralog_compare(&b, &a), c->mirrored);
+		assert_int_equal(core_eralog_compare(&a, &b), c->result);
+		assert_int_equal(core_eralog_compare(&b, &a), c->mirrored);
 	}
 }
 
@@ -59,22 +60,22 @@ static void compares(void **state)
 static void last_writer_has_written(void **state)
 {
 	(void)state;
-	struct vc_eralog log = make("APB");
-	assert_int_equal(vc_eralog_last_writer(&log), 1);
-	assert_true(vc_eralog_append(&log, 4, 0, 3, 0));
-	assert_int_equal(vc_eralog_last_writer(&log), 1);
-	log.era[3].flags = VC_ERA_CONFIRMED;
-	assert_int_equal(vc_eralog_last_writer(&log), 0);
+	struct core_eralog log = make("APB");
+	assert_int_equal(core_eralog_last_writer(&log), 1);
+	assert_true(core_eralog_append(&log, 4, 0, 3, 0));
+	assert_int_equal(core_eralog_last_writer(&log), 1);
+	log.era[3].flags = CORE_ERA_CONFIRMED;
+	assert_int_equal(core_eralog_last_writer(&log), 0);
 	log.count = 0;
-	assert_int_equal(vc_eralog_last_writer(&log), VC_SLOTS);
+	assert_int_equal(core_eralog_last_writer(&log), CORE_SLOTS);
 }
 
 /* The writer that breaks a tie is that of the last era that both have (both must agree on it). */
 static void common_is_symmetric(void **state)
 {
 	(void)state;
-	struct vc_eralog a = make("APP"), b = make("AP/P");
-	const struct vc_era *x = vc_eralog_common(&a, &b), *y = vc_eralog_common(&b, &a);
+	struct core_eralog a = make("APP"), b = make("AP/P");
+	const struct core_era *x = core_eralog_common(&a, &b), *y = core_eralog_common(&b, &a);
 	assert_non_null(x);
 	assert_true(x->id == y->id && x->number == 2);
 }
@@ -82,23 +83,23 @@ static void common_is_symmetric(void **state)
 static void trims_to_the_newest(void **state)
 {
 	(void)state;
-	struct vc_eralog whole = make("APAPAPAP"), cut = whole;
-	vc_eralog_trim(&cut, 3);
+	struct core_eralog whole = make("APAPAPAP"), cut = whole;
+	core_eralog_trim(&cut, 3);
 	assert_int_equal(cut.count, 3);
 	assert_int_equal(cut.era[2].number, 8);
-	assert_int_equal(vc_eralog_compare(&whole, &cut), VC_SAME);
-	assert_true(vc_eralog_append(&cut, 77, 0, 1, 0));
+	assert_int_equal(core_eralog_compare(&whole, &cut), CORE_SAME);
+	assert_true(core_eralog_append(&cut, 77, 0, 1, 0));
 	assert_int_equal(cut.era[3].number, 9);
 }
 
 static void full_log_is_refused(void **state)
 {
 	(void)state;
-	struct vc_eralog log = {0};
-	for (unsigned i = 0; i < VC_ERAS; i++)
-		assert_true(vc_eralog_append(&log, i + 1, 0, 3, 0));
-	assert_false(vc_eralog_append(&log, 999, 0, 1, 0));
-	assert_int_equal(log.count, VC_ERAS);
+	struct core_eralog log = {0};
+	for (unsigned i = 0; i < CORE_ERAS; i++)
+		assert_true(core_eralog_append(&log, i + 1, 0, 3, 0));
+	assert_false(core_eralog_append(&log, 999, 0, 1, 0));
+	assert_int_equal(log.count, CORE_ERAS);
 }
 
 int main(void)

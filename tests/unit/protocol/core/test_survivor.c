@@ -7,17 +7,17 @@
 #include "base/conf/hostconf.h"
 #include "protocol/core/survivor.h"
 
-#define NEWEST(...) vc_is_newest(&(struct vc_durable){__VA_ARGS__})
-#define LEFT_S(...) vc_survivor_left_s(&(struct vc_survivor){.waited_s = 200, __VA_ARGS__})
+#define NEWEST(...) core_is_newest(&(struct core_durable){__VA_ARGS__})
+#define LEFT_S(...) core_survivor_left_s(&(struct core_survivor){.waited_s = 200, __VA_ARGS__})
 
 static void only_a_copy_that_went_on_alone_is_the_newest(void **state)
 {
 	(void)state;
-	assert_true(NEWEST(.standing = VC_SOLO));
-	assert_false(NEWEST(.standing = VC_SOLO, .fork = true));
-	assert_false(NEWEST(.standing = VC_PAIRED));
-	assert_false(NEWEST(.standing = VC_OUTDATED));
-	assert_false(NEWEST(.standing = VC_SYNCING));
+	assert_true(NEWEST(.standing = CORE_SOLO));
+	assert_false(NEWEST(.standing = CORE_SOLO, .fork = true));
+	assert_false(NEWEST(.standing = CORE_PAIRED));
+	assert_false(NEWEST(.standing = CORE_OUTDATED));
+	assert_false(NEWEST(.standing = CORE_SYNCING));
 }
 
 static void each_doubt_needs_a_person(void **state)

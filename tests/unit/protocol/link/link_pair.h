@@ -19,14 +19,14 @@
 #define RELAY_LARGE 1400
 
 struct end {
-	struct vr_ring *ring;
-	struct vp_pool *pool;
-	struct vl_link *link;
+	struct ring *ring;
+	struct pool *pool;
+	struct link *link;
 	int ups, downs, notes;
 	unsigned frames;
-	char down_text[VL_TEXT], note[VL_TEXT];
-	struct vf_header h;	 /* the last frame */
-	struct vp_buf *held[64]; /* payloads not given back while `hold` */
+	char down_text[LINK_TEXT], note[LINK_TEXT];
+	struct frame_header h;	   /* the last frame */
+	struct pool_buf *held[64]; /* payloads not given back while `hold` */
 	unsigned held_len;
 	bool hold;
 	uint64_t sum; /* of all seq received, in order: sum = sum * 31 + seq */
@@ -51,7 +51,7 @@ struct pair {
 	struct end c, l; /* connector, listener */
 	struct relay relay;
 	bool relayed, stop_c, stop_l; /* stop_x: that end's ring doesn't run */
-	struct vl_config cc, lc;
+	struct link_config cc, lc;
 };
 
 #define UNTIL(p, cond, ms)                                                                        \
@@ -84,15 +84,15 @@ static uint8_t pattern(uint64_t seq, uint32_t i)
 
 static inline void send_pattern(struct end *e, uint8_t type, uint64_t seq, uint32_t length)
 {
-	static uint8_t bytes[VF_PAYLOAD_MAX];
-	struct vf_header h = {.type = type,
-			      .length = length,
-			      .seq = seq,
-			      .file = 7,
-			      .offset = 4096 * seq};
+	static uint8_t bytes[FRAME_PAYLOAD_MAX];
+	struct frame_header h = {.type = type,
+				 .length = length,
+				 .seq = seq,
+				 .file = 7,
+				 .offset = 4096 * seq};
 	for (uint32_t i = 0; i < length; i++)
 		bytes[i] = pattern(seq, i);
-	vl_send(e->link, &h, bytes);
+	link_send(e->link, &h, bytes);
 	memset(bytes, 0, length); /* it was taken over */
 }
 
@@ -116,7 +116,7 @@ static void on_note(void *ctx, enum vt_level level, const char *text)
 	snprintf(e->note, sizeof e->note, "%s", text);
 }
 
-static void on_frame(void *ctx, const struct vf_header *h, struct vp_buf *payload)
+static void on_frame(void *ctx, const struct frame_header *h, struct pool_buf *payload)
 {
 	struct end *e = ctx;
 	e->frames++;
@@ -129,7 +129,7 @@ static void on_frame(void *ctx, const struct vf_header *h, struct vp_buf *payloa
 	if (e->hold && payload)
 		e->held[e->held_len++] = payload;
 	else
-		vp_put(payload);
+		pool_put(payload);
 	if (e->on_frame)
 		e->on_frame(e);
 }
@@ -220,13 +220,12 @@ static void pair_init(struct pair *p, bool relayed)
 {
 	memset(p, 0, sizeof *p);
 	p->relayed = relayed;
-	p->lc =
-	    (struct vl_config){.unit = "vm1",
-			       .unit_id = {1, 2, 3},
-			       .port = free_port(),
-			       .rings = 1,
-			       .timeout_ms =
-				   5000}; /* as the product has it: a busy machine is no silence */
+	p->lc = (struct link_config){.unit = "vm1",
+				     .unit_id = {1, 2, 3},
+				     .port = free_port(),
+				     .rings = 1,
+				     .timeout_ms = 5000}; /* as the product has it: a busy machine
+							     is no silence */
 	memset(p->lc.key, 0x5a, sizeof p->lc.key);
 	strcpy(p->lc.self_addr[0], "127.0.0.1");
 	strcpy(p->lc.peer_addr[0], "127.0.0.1");
@@ -237,18 +236,18 @@ static void pair_init(struct pair *p, bool relayed)
 	p->cc.peer_port = relayed ? p->relay.port : p->lc.port;
 }
 
-static void end_open(struct end *e, const struct vl_config *config)
+static void end_open(struct end *e, const struct link_config *config)
 {
 	struct vt_fail fail = {0};
-	const struct vl_events events = {.ctx = e,
-					 .up = on_up,
-					 .down = on_down,
-					 .frame = on_frame,
-					 .note = on_note};
-	assert_int_equal(vr_open(&e->ring, 64), 0);
-	e->pool = vp_create(16);
+	const struct link_events events = {.ctx = e,
+					   .up = on_up,
+					   .down = on_down,
+					   .frame = on_frame,
+					   .note = on_note};
+	assert_int_equal(ring_open(&e->ring, 64), 0);
+	e->pool = pool_create(16);
 	assert_non_null(e->pool);
-	if (vl_open(&e->link, e->ring, e->pool, config, &events, &fail) < 0)
+	if (link_open(&e->link, e->ring, e->pool, config, &events, &fail) < 0)
 		fail_msg("%s", fail.text);
 }
 
@@ -260,8 +259,8 @@ static void pair_open(struct pair *p)
 
 static void pair_enable(struct pair *p)
 {
-	vl_enable(p->c.link, 99, 1, 2);
-	vl_enable(p->l.link, 99, 2, 1);
+	link_enable(p->c.link, 99, 1, 2);
+	link_enable(p->l.link, 99, 2, 1);
 }
 
 /* Runs rings and relay once, for a millisecond at most. */
@@ -269,9 +268,9 @@ static void pair_step(struct pair *p)
 {
 	uint64_t now = vt_boottime_ns();
 	if (!p->stop_c)
-		assert_int_equal(vr_step(p->c.ring, now + 500000), 0);
+		assert_int_equal(ring_step(p->c.ring, now + 500000), 0);
 	if (!p->stop_l)
-		assert_int_equal(vr_step(p->l.ring, now + 1000000), 0);
+		assert_int_equal(ring_step(p->l.ring, now + 1000000), 0);
 	if (p->relayed)
 		relay_step(&p->relay);
 }
@@ -279,12 +278,12 @@ static void pair_step(struct pair *p)
 static void end_close(struct end *e)
 {
 	while (e->held_len > 0)
-		vp_put(e->held[--e->held_len]);
-	vl_close(e->link);
-	assert_int_equal(vr_in_flight(e->ring), 0);
-	assert_int_equal(vp_free_count(e->pool), 16);
-	vr_close(e->ring);
-	vp_destroy(e->pool);
+		pool_put(e->held[--e->held_len]);
+	link_close(e->link);
+	assert_int_equal(ring_in_flight(e->ring), 0);
+	assert_int_equal(pool_free_count(e->pool), 16);
+	ring_close(e->ring);
+	pool_destroy(e->pool);
 }
 
 static void pair_close(struct pair *p)

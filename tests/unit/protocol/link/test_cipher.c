@@ -4,16 +4,16 @@
 
 #include "protocol/link/tls.h"
 
-#define RECORD_MOST (TL_HEAD + TL_RECORD + TL_TAIL)
+#define RECORD_MOST (TLS_HEAD + TLS_RECORD + TLS_TAIL)
 #define GUARD 64 /* bytes behind a record or a plaintext: no sanitizer sees into the library */
 /* Up to here each length is tried: it has code for up to 64 blocks at once. */
 #define SMALL 1100
 
 static const gnutls_cipher_algorithm_t algorithms[] = {GNUTLS_CIPHER_AES_128_GCM,
 						       GNUTLS_CIPHER_CHACHA20_POLY1305};
-static const uint8_t nonce[TL_NONCE] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12};
+static const uint8_t nonce[TLS_NONCE] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12};
 static uint8_t secret[32] = {7, 6, 5};
-static uint8_t plain[TL_RECORD + 1];
+static uint8_t plain[TLS_RECORD + 1];
 
 static gnutls_datum_t key_of(gnutls_cipher_algorithm_t algorithm)
 {
@@ -30,70 +30,71 @@ static int fill(void **state)
 
 static void blank(uint8_t record[RECORD_MOST + GUARD])
 {
-	static const uint8_t head[TL_HEAD] = {23, 3, 3, 0x40, 0x11};
+	static const uint8_t head[TLS_HEAD] = {23, 3, 3, 0x40, 0x11};
 	memset(record, 0xa5, RECORD_MOST + GUARD);
 	memcpy(record, head, sizeof head);
 }
 
-static void of_length(const struct tl_cipher *c, gnutls_aead_cipher_hd_t judge, size_t length)
+static void of_length(const struct tls_cipher *c, gnutls_aead_cipher_hd_t judge, size_t length)
 {
 	static uint8_t right[RECORD_MOST + GUARD], made[RECORD_MOST + GUARD];
-	size_t sealed = length + TL_TAIL;
+	size_t sealed = length + TLS_TAIL;
 	blank(right);
-	assert_int_equal(gnutls_aead_cipher_encrypt(judge, nonce, TL_NONCE, right, TL_HEAD, TL_TAG,
-						    plain, length + 1, right + TL_HEAD, &sealed),
+	assert_int_equal(gnutls_aead_cipher_encrypt(judge, nonce, TLS_NONCE, right, TLS_HEAD,
+						    TLS_TAG, plain, length + 1, right + TLS_HEAD,
+						    &sealed),
 			 0);
 	for (int in_place = 0; in_place < 2; in_place++) {
 		blank(made);
-		const uint8_t *data = in_place ? memcpy(made + TL_HEAD, plain, length) : plain;
-		assert_int_equal(tl_cipher_seal(c, nonce, made, data, length, plain[length]), 0);
-		assert_memory_equal(made, right, TL_HEAD + sealed + GUARD);
+		const uint8_t *data = in_place ? memcpy(made + TLS_HEAD, plain, length) : plain;
+		assert_int_equal(tls_cipher_seal(c, nonce, made, data, length, plain[length]), 0);
+		assert_memory_equal(made, right, TLS_HEAD + sealed + GUARD);
 	}
 	memset(made, 0xa5, sizeof made);
-	assert_true(tl_cipher_open(c, nonce, right, length + 1, made));
+	assert_true(tls_cipher_open(c, nonce, right, length + 1, made));
 	assert_memory_equal(made, plain, length + 1);
-	assert_memory_equal(made + length + 1, right + TL_HEAD + sealed, GUARD);
+	assert_memory_equal(made + length + 1, right + TLS_HEAD + sealed, GUARD);
 }
 
 static void the_bytes_of_gnutls(void **state)
 {
-	struct tl_cipher c = {0};
+	struct tls_cipher c = {0};
 	gnutls_aead_cipher_hd_t judge;
 	(void)state;
 	for (size_t i = 0; i < sizeof algorithms / sizeof algorithms[0]; i++) {
 		gnutls_datum_t key = key_of(algorithms[i]);
-		assert_int_equal(tl_cipher_begin(&c, algorithms[i], &key), 0);
+		assert_int_equal(tls_cipher_begin(&c, algorithms[i], &key), 0);
 		assert_int_equal(gnutls_aead_cipher_init(&judge, algorithms[i], &key), 0);
-		for (size_t length = 1; length < TL_RECORD; length += length < SMALL ? 1 : 61)
+		for (size_t length = 1; length < TLS_RECORD; length += length < SMALL ? 1 : 61)
 			of_length(&c, judge, length);
-		of_length(&c, judge, TL_RECORD);
+		of_length(&c, judge, TLS_RECORD);
 		gnutls_aead_cipher_deinit(judge);
 	}
-	assert_true(tl_cipher_has_key(&c));
-	tl_cipher_end(&c);
-	assert_false(tl_cipher_has_key(&c));
+	assert_true(tls_cipher_has_key(&c));
+	tls_cipher_end(&c);
+	assert_false(tls_cipher_has_key(&c));
 }
 
 static void each_bit_counts(void **state)
 {
-	enum { LENGTH = 300, SIZE = TL_HEAD + LENGTH + TL_TAIL };
-	uint8_t record[SIZE] = {0}, to[LENGTH + 1], other[TL_NONCE] = {0};
-	struct tl_cipher c = {0};
+	enum { LENGTH = 300, SIZE = TLS_HEAD + LENGTH + TLS_TAIL };
+	uint8_t record[SIZE] = {0}, to[LENGTH + 1], other[TLS_NONCE] = {0};
+	struct tls_cipher c = {0};
 	(void)state;
 	for (size_t i = 0; i < sizeof algorithms / sizeof algorithms[0]; i++) {
 		gnutls_datum_t key = key_of(algorithms[i]);
-		assert_int_equal(tl_cipher_begin(&c, algorithms[i], &key), 0);
-		assert_int_equal(tl_cipher_seal(&c, nonce, record, plain, LENGTH, 23), 0);
+		assert_int_equal(tls_cipher_begin(&c, algorithms[i], &key), 0);
+		assert_int_equal(tls_cipher_seal(&c, nonce, record, plain, LENGTH, 23), 0);
 		for (unsigned bit = 0; bit < SIZE * 8; bit++) {
 			record[bit / 8] ^= 1 << bit % 8;
-			if (tl_cipher_open(&c, nonce, record, sizeof to, to))
+			if (tls_cipher_open(&c, nonce, record, sizeof to, to))
 				fail_msg("bit %u was altered, and it is not noticed", bit);
 			record[bit / 8] ^= 1 << bit % 8;
 		}
-		assert_false(tl_cipher_open(&c, other, record, sizeof to, to));
-		assert_true(tl_cipher_open(&c, nonce, record, sizeof to, to));
+		assert_false(tls_cipher_open(&c, other, record, sizeof to, to));
+		assert_true(tls_cipher_open(&c, nonce, record, sizeof to, to));
 	}
-	tl_cipher_end(&c);
+	tls_cipher_end(&c);
 }
 
 int main(void)

@@ -50,7 +50,7 @@ static void gives_up_on_what_does_not_shrink(void **state)
 
 static void only_the_exact_length_comes_back(void **state)
 {
-	static uint8_t plain[VF_PAYLOAD_MAX], back[VF_PAYLOAD_MAX];
+	static uint8_t plain[FRAME_PAYLOAD_MAX], back[FRAME_PAYLOAD_MAX];
 	const size_t length = sizeof plain - 1;
 	struct packer p = {0};
 	(void)state;
@@ -79,15 +79,15 @@ static void lengths_are_bounded_by_the_header(void **state)
 		    {PACK_LZ4, 4096, -EBADMSG}, {PACK_ZSTD, 0, -EBADMSG},
 		    {PACK_ZEROES, 1, -EBADMSG}, {PACK_NONE, 1, -EBADMSG},
 		    {PACK_CODECS, 1, -EBADMSG}};
-	uint8_t wire[VF_HEADER_SIZE];
+	uint8_t wire[FRAME_HEADER_SIZE];
 	(void)state;
 	for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-		struct vf_header h = {.type = VF_WRITE,
-				      .length = 4096,
-				      .codec = rows[i].codec,
-				      .packed = rows[i].packed};
-		vf_encode(&h, NULL, wire);
-		assert_int_equal(vf_decode(&h, wire), rows[i].rc);
+		struct frame_header h = {.type = FRAME_WRITE,
+					 .length = 4096,
+					 .codec = rows[i].codec,
+					 .packed = rows[i].packed};
+		frame_encode(&h, NULL, wire);
+		assert_int_equal(frame_decode(&h, wire), rows[i].rc);
 	}
 }
 

@@ -15,28 +15,28 @@ static void opened(struct pair *p, bool relayed)
 static void frames_both_ways(void **state)
 {
 	(void)state;
-	static const uint32_t lengths[] = {0, 1, 16, 4096, 16384, 70000, VF_PAYLOAD_MAX};
+	static const uint32_t lengths[] = {0, 1, 16, 4096, 16384, 70000, FRAME_PAYLOAD_MAX};
 	struct pair p;
 	opened(&p, false);
-	assert_true(vl_is_up(p.c.link) && vl_is_up(p.l.link));
-	assert_true(vl_peer_promises(p.c.link) && vl_peer_promises(p.l.link));
+	assert_true(link_is_up(p.c.link) && link_is_up(p.l.link));
+	assert_true(link_peer_promises(p.c.link) && link_peer_promises(p.l.link));
 	p.c.link->up->peer_promises = false; /* an older release */
-	assert_false(vl_peer_promises(p.c.link));
-	assert_int_equal(vl_ring(p.c.link), 0);
-	assert_int_equal(vl_ring(p.l.link), 0);
+	assert_false(link_peer_promises(p.c.link));
+	assert_int_equal(link_ring(p.c.link), 0);
+	assert_int_equal(link_ring(p.l.link), 0);
 	for (unsigned i = 0; i < 7; i++) {
-		send_pattern(&p.c, VF_WRITE, i + 1, lengths[i]);
-		send_pattern(&p.l, VF_ACK, i + 1, lengths[i]);
-		assert_true(vl_backlog(p.c.link) > 0);
+		send_pattern(&p.c, FRAME_WRITE, i + 1, lengths[i]);
+		send_pattern(&p.l, FRAME_ACK, i + 1, lengths[i]);
+		assert_true(link_backlog(p.c.link) > 0);
 		UNTIL(&p, p.c.frames == i + 1 && p.l.frames == i + 1, 5000);
-		assert_int_equal(p.l.h.type, VF_WRITE);
-		assert_int_equal(p.c.h.type, VF_ACK);
+		assert_int_equal(p.l.h.type, FRAME_WRITE);
+		assert_int_equal(p.c.h.type, FRAME_ACK);
 		assert_int_equal(p.l.h.length, lengths[i]);
 		assert_true(p.l.h.file == 7 && p.l.h.offset == 4096 * (i + 1ull));
 	}
 	assert_false(p.c.payload_bad || p.l.payload_bad);
-	assert_int_equal(vp_free_count(p.c.pool), 16);
-	UNTIL(&p, vl_backlog(p.c.link) == 0, 5000); /* a ping may be on its way */
+	assert_int_equal(pool_free_count(p.c.pool), 16);
+	UNTIL(&p, link_backlog(p.c.link) == 0, 5000); /* a ping may be on its way */
 	pair_close(&p);
 }
 
@@ -47,7 +47,7 @@ static void many_frames_in_order(void **state)
 	uint64_t sum = 0;
 	opened(&p, false);
 	for (unsigned i = 1; i <= 3000; i++) {
-		send_pattern(&p.c, VF_WRITE, i, i % 9000);
+		send_pattern(&p.c, FRAME_WRITE, i, i % 9000);
 		sum = sum * 31 + i;
 	}
 	UNTIL(&p, p.l.frames == 3000, 20000);
@@ -62,13 +62,13 @@ static void new_keys_while_frames_flow(void **state)
 	struct pair p;
 	opened(&p, false);
 	for (unsigned i = 1; i <= 600; i++) {
-		send_pattern(&p.c, VF_WRITE, i, i * 50);
-		send_pattern(&p.l, VF_WRITE, i, i * 50);
+		send_pattern(&p.c, FRAME_WRITE, i, i * 50);
+		send_pattern(&p.l, FRAME_WRITE, i, i * 50);
 		pair_step(&p);
 		if (i % 200 == 100)
-			tl_renew(&p.c.link->up->tls, 0);
+			tls_renew(&p.c.link->up->tls, 0);
 		if (i % 200 == 150)
-			tl_renew(&p.l.link->up->tls, GNUTLS_KU_PEER);
+			tls_renew(&p.l.link->up->tls, GNUTLS_KU_PEER);
 	}
 	UNTIL(&p, p.l.frames == 600 && p.c.frames == 600, 20000);
 	assert_int_equal(p.c.downs + p.l.downs, 0);
@@ -128,12 +128,12 @@ static void wrong_pairing(void **state)
 	struct pair p;
 	pair_init(&p, false);
 	pair_open(&p);
-	vl_enable(p.c.link, 99, 1, 2);
-	vl_enable(p.l.link, 98, 2, 1);
+	link_enable(p.c.link, 99, 1, 2);
+	link_enable(p.l.link, 98, 2, 1);
 	UNTIL(&p, p.l.notes + p.c.notes > 0, 5000);
 	assert_non_null(strstr(p.l.notes ? p.l.note : p.c.note, "another pairing"));
 	assert_int_equal(p.l.ups + p.c.ups, 0);
-	vl_enable(p.l.link, 99, 2, 1); /* now they agree */
+	link_enable(p.l.link, 99, 2, 1); /* now they agree */
 	UNTIL(&p, p.c.ups == 1 && p.l.ups == 1, 5000);
 	pair_close(&p);
 }
@@ -144,8 +144,8 @@ static void wrong_incarnation(void **state)
 	struct pair p;
 	pair_init(&p, false);
 	pair_open(&p);
-	vl_enable(p.c.link, 99, 1, 3); /* expects an older worker there */
-	vl_enable(p.l.link, 99, 2, 1);
+	link_enable(p.c.link, 99, 1, 3); /* expects an older worker there */
+	link_enable(p.l.link, 99, 2, 1);
 	UNTIL(&p, p.l.notes > 0, 5000);
 	for (int i = 0; i < 300; i++)
 		pair_step(&p);
@@ -158,10 +158,10 @@ static void altered_in_transit(void **state)
 	(void)state;
 	struct pair p;
 	opened(&p, true);
-	send_pattern(&p.c, VF_WRITE, 1, 4096);
+	send_pattern(&p.c, FRAME_WRITE, 1, 4096);
 	UNTIL(&p, p.l.frames == 1, 5000);
 	p.relay.flip_next = true;
-	send_pattern(&p.c, VF_WRITE, 2, 4096);
+	send_pattern(&p.c, FRAME_WRITE, 2, 4096);
 	UNTIL(&p, p.l.downs == 1, 5000);
 	assert_int_equal(p.relay.flipped, 1);
 	assert_int_equal(p.l.frames, 1); /* nothing of it came through */
@@ -177,14 +177,14 @@ static void lost_within_a_frame(void **state)
 	(void)state;
 	struct pair p;
 	opened(&p, false);
-	vl_disable(p.l.link);
-	for (int i = 1; i <= 40 && vl_is_up(p.c.link); i++)
-		send_pattern(&p.c, VF_WRITE, 1, VF_PAYLOAD_MAX);
-	assert_false(vl_is_up(p.c.link));
+	link_disable(p.l.link);
+	for (int i = 1; i <= 40 && link_is_up(p.c.link); i++)
+		send_pattern(&p.c, FRAME_WRITE, 1, FRAME_PAYLOAD_MAX);
+	assert_false(link_is_up(p.c.link));
 	assert_int_equal(p.c.downs, 0);
-	send_pattern(&p.c, VF_WRITE, 1, VF_PAYLOAD_MAX); /* ignored */
+	send_pattern(&p.c, FRAME_WRITE, 1, FRAME_PAYLOAD_MAX); /* ignored */
 	UNTIL(&p, p.c.downs == 1, 5000);
-	vl_enable(p.l.link, 99, 2, 1);
+	link_enable(p.l.link, 99, 2, 1);
 	UNTIL(&p, p.c.ups == 2, 5000);
 	assert_int_equal(p.c.downs, 1);
 	pair_close(&p);
@@ -237,12 +237,12 @@ static void port_in_use(void **state)
 {
 	(void)state;
 	struct pair p;
-	struct vl_link *other = NULL;
+	struct link *other = NULL;
 	struct vt_fail fail = {0};
-	struct vl_events events = {0};
+	struct link_events events = {0};
 	pair_init(&p, false);
 	pair_open(&p);
-	assert_int_equal(vl_open(&other, p.l.ring, p.l.pool, &p.lc, &events, &fail), -EADDRINUSE);
+	assert_int_equal(link_open(&other, p.l.ring, p.l.pool, &p.lc, &events, &fail), -EADDRINUSE);
 	assert_null(other);
 	assert_non_null(strstr(fail.text, "another program or unit has it"));
 	pair_close(&p);
@@ -278,14 +278,14 @@ static void disable_and_enable(void **state)
 	struct pair p;
 	opened(&p, false);
 	for (int i = 1; i <= 3; i++) {
-		vl_disable(p.c.link);
-		assert_false(vl_is_up(p.c.link));
+		link_disable(p.c.link);
+		assert_false(link_is_up(p.c.link));
 		UNTIL(&p, p.l.downs == i, 5000);
 		assert_int_equal(p.c.downs, 0); /* one's own doing is no news */
-		vl_enable(p.c.link, 99, 1, 2);
+		link_enable(p.c.link, 99, 1, 2);
 		UNTIL(&p, p.c.ups == i + 1 && p.l.ups == i + 1, 5000);
 	}
-	vl_disable(p.l.link);
+	link_disable(p.l.link);
 	UNTIL(&p, p.c.downs == 1, 5000);
 	for (int i = 0; i < 300; i++)
 		pair_step(&p);
@@ -307,13 +307,13 @@ static void newest_wins(void **state)
 	UNTIL(&p, p.c.ups == 1 && p.l.ups == 1, 5000);
 	p.relay.hold = true; /* what passed so far is never heard of again */
 	p.relay.b[0] = -1 - p.relay.b[0];
-	vl_disable(p.c.link);
+	link_disable(p.c.link);
 	p.relay.hold = false;
-	vl_enable(p.c.link, 99, 1, 2);
+	link_enable(p.c.link, 99, 1, 2);
 	UNTIL(&p, p.c.ups == 2 && p.l.ups == 2, 5000);
 	assert_int_equal(p.l.downs, 1);
 	assert_non_null(strstr(p.l.down_text, "new connection"));
-	send_pattern(&p.l, VF_ACK, 5, 12);
+	send_pattern(&p.l, FRAME_ACK, 5, 12);
 	UNTIL(&p, p.c.frames == 1, 5000);
 	close(-1 - p.relay.b[0]);
 	pair_close(&p);
@@ -328,18 +328,18 @@ static void empty_pool_stops_receiving(void **state)
 	opened(&p, false);
 	p.l.hold = true;
 	for (unsigned i = 1; i <= 40; i++) {
-		send_pattern(&p.c, VF_WRITE, i, 300000);
+		send_pattern(&p.c, FRAME_WRITE, i, 300000);
 		sum = sum * 31 + i;
 	}
 	UNTIL(&p, p.l.frames == 14, 5000);
 	for (uint64_t until = vt_boottime_ns() + 300 * 1000000ull; vt_boottime_ns() < until;)
 		pair_step(&p);
 	assert_int_equal(p.l.frames, 14);
-	send_pattern(&p.l, VF_ACK, 1, 12); /* the other direction goes on */
+	send_pattern(&p.l, FRAME_ACK, 1, 12); /* the other direction goes on */
 	UNTIL(&p, p.c.frames == 1, 5000);
 	p.l.hold = false;
 	while (p.l.held_len > 0)
-		vp_put(p.l.held[--p.l.held_len]);
+		pool_put(p.l.held[--p.l.held_len]);
 	UNTIL(&p, p.l.frames == 40, 10000);
 	assert_true(p.l.sum == sum);
 	assert_false(p.l.payload_bad);
@@ -352,16 +352,16 @@ static void acks_use_the_reserve(void **state)
 {
 	(void)state;
 	struct pair p;
-	struct vp_buf *bufs[14];
+	struct pool_buf *bufs[14];
 	opened(&p, false);
 	for (int i = 0; i < 14; i++)
-		bufs[i] = vp_get(p.c.pool, false);
-	assert_null(vp_get(p.c.pool, false));
+		bufs[i] = pool_get(p.c.pool, false);
+	assert_null(pool_get(p.c.pool, false));
 	for (unsigned i = 1; i <= 100; i++)
-		send_pattern(&p.l, i % 2 ? VF_ACK : VF_CORE, i, 12);
+		send_pattern(&p.l, i % 2 ? FRAME_ACK : FRAME_CORE, i, 12);
 	UNTIL(&p, p.c.frames == 100, 5000);
 	for (int i = 0; i < 14; i++)
-		vp_put(bufs[i]);
+		pool_put(bufs[i]);
 	pair_close(&p);
 }
 
@@ -381,7 +381,7 @@ static void strangers(void **state)
 	int fds[20];
 	pair_init(&p, false);
 	pair_open(&p);
-	vl_enable(p.l.link, 99, 2, 1);
+	link_enable(p.l.link, 99, 2, 1);
 	for (int i = 0; i < 20; i++) {
 		fds[i] = raw_connect(p.lc.port);
 		pair_step(&p);
@@ -393,10 +393,10 @@ static void strangers(void **state)
 	UNTIL(&p, p.l.notes == 1, 5000);
 	assert_non_null(strstr(p.l.note, "doesn't speak"));
 	unsigned half_open = 0;
-	for (struct vl_conn *c = p.l.link->conns; c; c = c->next)
+	for (struct link_conn *c = p.l.link->conns; c; c = c->next)
 		half_open += c->state != CONN_DEAD;
-	assert_true(half_open <= VL_HALF_OPEN_MAX);
-	vl_enable(p.c.link, 99, 1, 2);
+	assert_true(half_open <= LINK_HALF_OPEN_MAX);
+	link_enable(p.c.link, 99, 1, 2);
 	UNTIL(&p, p.c.ups == 1 && p.l.ups == 1, 5000);
 	for (int i = 0; i < 20; i++)
 		close(fds[i]);
@@ -415,14 +415,14 @@ static void next_ring_is_tried(void **state)
 	pair_open(&p);
 	pair_enable(&p);
 	UNTIL(&p, p.c.ups == 1 && p.l.ups == 1, 5000);
-	assert_int_equal(vl_ring(p.c.link), 1);
-	assert_int_equal(vl_ring(p.l.link), 1);
-	char addr[1][VW_ADDR_MAX] = {"127.0.0.1"};
-	vl_set_peer(p.c.link, 1, addr, p.lc.port);
-	vl_disable(p.c.link);
-	vl_enable(p.c.link, 99, 1, 2);
+	assert_int_equal(link_ring(p.c.link), 1);
+	assert_int_equal(link_ring(p.l.link), 1);
+	char addr[1][WMSG_ADDR_MAX] = {"127.0.0.1"};
+	link_set_peer(p.c.link, 1, addr, p.lc.port);
+	link_disable(p.c.link);
+	link_enable(p.c.link, 99, 1, 2);
 	UNTIL(&p, p.c.ups == 2 && p.l.ups == 2, 5000);
-	assert_int_equal(vl_ring(p.c.link), 0);
+	assert_int_equal(link_ring(p.c.link), 0);
 	pair_close(&p);
 }
 
@@ -435,14 +435,14 @@ static void with_an_older_release(void **state)
 		pair_init(&p, false);
 		pair_open(&p);
 		if (old < 2)
-			(old ? &p.c : &p.l)->link->abilities &= (uint8_t)~VF_SEALED;
+			(old ? &p.c : &p.l)->link->abilities &= (uint8_t)~FRAME_SEALED;
 		pair_enable(&p);
 		UNTIL(&p, p.c.ups == 1 && p.l.ups == 1, 5000);
 		assert_int_equal(p.c.link->up->sealed, old == 2);
 		assert_int_equal(p.l.link->up->sealed, old == 2);
 		for (unsigned i = 1; i <= 20; i++) {
-			send_pattern(&p.c, VF_WRITE, i, i * 5000);
-			send_pattern(&p.l, VF_ACK, i, i * 12);
+			send_pattern(&p.c, FRAME_WRITE, i, i * 5000);
+			send_pattern(&p.l, FRAME_ACK, i, i * 12);
 		}
 		UNTIL(&p, p.l.frames == 20 && p.c.frames == 20, 5000);
 		assert_false(p.c.payload_bad || p.l.payload_bad);
@@ -458,19 +458,19 @@ static void corrupt_frame_inside_tls(void **state)
 	struct pair p;
 	pair_init(&p, false);
 	pair_open(&p);
-	p.c.link->abilities &= (uint8_t)~VF_SEALED;
+	p.c.link->abilities &= (uint8_t)~FRAME_SEALED;
 	pair_enable(&p);
 	UNTIL(&p, p.c.ups == 1 && p.l.ups == 1, 5000);
-	struct vf_header h = {.type = VF_WRITE, .length = 100, .seq = 3};
-	uint8_t header[VF_HEADER_SIZE], payload[100] = {0};
-	vf_encode(&h, payload, header);
+	struct frame_header h = {.type = FRAME_WRITE, .length = 100, .seq = 3};
+	uint8_t header[FRAME_HEADER_SIZE], payload[100] = {0};
+	frame_encode(&h, payload, header);
 	payload[50] = 1;
-	tl_write(&p.c.link->up->tls, header, sizeof header);
-	tl_write(&p.c.link->up->tls, payload, sizeof payload);
+	tls_write(&p.c.link->up->tls, header, sizeof header);
+	tls_write(&p.c.link->up->tls, payload, sizeof payload);
 	UNTIL(&p, p.l.downs == 1, 5000);
 	assert_non_null(strstr(p.l.down_text, "checksum"));
 	assert_int_equal(p.l.frames, 0);
-	assert_int_equal(vp_free_count(p.l.pool), 16);
+	assert_int_equal(pool_free_count(p.l.pool), 16);
 	pair_close(&p);
 }
 
@@ -479,9 +479,9 @@ static void corrupt_header_inside_tls(void **state)
 	(void)state;
 	struct pair p;
 	opened(&p, false);
-	uint8_t header[VF_HEADER_SIZE];
+	uint8_t header[FRAME_HEADER_SIZE];
 	memset(header, 0xff, sizeof header);
-	tl_write(&p.c.link->up->tls, header, sizeof header);
+	tls_write(&p.c.link->up->tls, header, sizeof header);
 	UNTIL(&p, p.l.downs == 1, 5000);
 	assert_non_null(strstr(p.l.down_text, "header"));
 	pair_close(&p);
@@ -489,7 +489,7 @@ static void corrupt_header_inside_tls(void **state)
 
 static void disable_on_frame(struct end *e)
 {
-	vl_disable(e->link);
+	link_disable(e->link);
 }
 
 /* Callbacks may pull the rug from under the connection that calls them. */
@@ -500,13 +500,13 @@ static void disable_from_callback(void **state)
 	opened(&p, false);
 	p.l.on_frame = disable_on_frame;
 	for (unsigned i = 1; i <= 10; i++)
-		send_pattern(&p.c, VF_WRITE, i, 100000);
+		send_pattern(&p.c, FRAME_WRITE, i, 100000);
 	UNTIL(&p, p.l.frames == 1 && p.c.downs == 1, 5000);
 	for (int i = 0; i < 100; i++)
 		pair_step(&p);
 	assert_int_equal(p.l.frames, 1);
 	assert_int_equal(p.l.downs, 0);
-	assert_int_equal(vp_free_count(p.l.pool), 16);
+	assert_int_equal(pool_free_count(p.l.pool), 16);
 	pair_close(&p);
 }
 
@@ -528,18 +528,18 @@ static void key_derivation(void **state)
 	struct vt_fail fail = {0};
 	close(mkstemp(path));
 	write_file(path, 256);
-	assert_int_equal(vl_derive_key(a, path, id_a, &fail), 0);
-	assert_int_equal(vl_derive_key(again, path, id_a, &fail), 0);
-	assert_int_equal(vl_derive_key(b, path, id_b, &fail), 0);
+	assert_int_equal(link_derive_key(a, path, id_a, &fail), 0);
+	assert_int_equal(link_derive_key(again, path, id_a, &fail), 0);
+	assert_int_equal(link_derive_key(b, path, id_b, &fail), 0);
 	assert_memory_equal(a, again, 32);
 	assert_memory_not_equal(a, b, 32);
 	write_file(path, 31);
-	assert_int_equal(vl_derive_key(a, path, id_a, &fail), -EINVAL);
+	assert_int_equal(link_derive_key(a, path, id_a, &fail), -EINVAL);
 	assert_non_null(strstr(fail.text, "corosync-keygen"));
 	write_file(path, 4097);
-	assert_int_equal(vl_derive_key(a, path, id_a, &fail), -EINVAL);
+	assert_int_equal(link_derive_key(a, path, id_a, &fail), -EINVAL);
 	unlink(path);
-	assert_int_equal(vl_derive_key(a, path, id_a, &fail), -ENOENT);
+	assert_int_equal(link_derive_key(a, path, id_a, &fail), -ENOENT);
 }
 
 int main(void)

@@ -4,10 +4,10 @@
 
 static void set(struct end *e, const char *self, const char *peer)
 {
-	struct vw_addresses at = {.rings = 1};
-	snprintf(at.self[0], VW_ADDR_MAX, "%s", self);
-	snprintf(at.peer[0], VW_ADDR_MAX, "%s", peer);
-	vl_set_addresses(e->link, &at);
+	struct wmsg_addresses at = {.rings = 1};
+	snprintf(at.self[0], WMSG_ADDR_MAX, "%s", self);
+	snprintf(at.peer[0], WMSG_ADDR_MAX, "%s", peer);
+	link_set_addresses(e->link, &at);
 }
 
 /* Corosync's configuration has names, and who knows their addresses has not answered yet. */
@@ -55,7 +55,7 @@ static void a_change_breaks_nothing(void **state)
 	set(&p.l, "127.0.0.4", "127.0.0.1");
 	set(&p.c, "127.0.0.1", "127.0.0.4");
 	for (unsigned i = 1; i <= 50; i++) {
-		send_pattern(&p.c, VF_WRITE, i, 1000);
+		send_pattern(&p.c, FRAME_WRITE, i, 1000);
 		UNTIL(&p, p.l.frames == i, 5000);
 	}
 	assert_int_equal(p.c.downs + p.l.downs, 0);
@@ -65,8 +65,8 @@ static void a_change_breaks_nothing(void **state)
 	assert_int_equal(connect(fd, (struct sockaddr *)&old, sizeof old), -1);
 	assert_int_equal(errno, ECONNREFUSED);
 	close(fd);
-	vl_disable(p.c.link);
-	vl_enable(p.c.link, 99, 1, 2);
+	link_disable(p.c.link);
+	link_enable(p.c.link, 99, 1, 2);
 	UNTIL(&p, p.c.ups == 2 && p.l.ups == 2, 5000);
 	assert_string_equal(p.c.link->up->who, "127.0.0.4");
 	pair_close(&p);

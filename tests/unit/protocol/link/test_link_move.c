@@ -30,15 +30,15 @@ static void on_second_ring(struct pair *p)
 	p->c.link->good_ns = p->c.link->good_first_ns = GOOD_MS * 1000000ull;
 	pair_enable(p);
 	UNTIL(p, p->c.ups == 1 && p->l.ups == 1, 5000);
-	assert_int_equal(vl_ring(p->c.link), 1);
+	assert_int_equal(link_ring(p->c.link), 1);
 }
 
 static void first_ring_works(struct pair *p, bool works)
 {
-	struct vw_addresses at = {.rings = 2};
+	struct wmsg_addresses at = {.rings = 2};
 	strcpy(at.self[0], works ? "127.0.0.2" : "");
 	strcpy(at.self[1], "127.0.0.3");
-	vl_set_addresses(p->l.link, &at);
+	link_set_addresses(p->l.link, &at);
 }
 
 static void returns_without_a_break(void **state)
@@ -54,16 +54,16 @@ static void returns_without_a_break(void **state)
 	while (after < 200 && vt_boottime_ns() < until) {
 		sent++;
 		sum = sum * 31 + sent;
-		send_pattern(&p.c, VF_WRITE, sent, sent * 37 % 60000);
-		send_pattern(&p.l, VF_ACK, sent, sent * 11 % 9000);
+		send_pattern(&p.c, FRAME_WRITE, sent, sent * 37 % 60000);
+		send_pattern(&p.l, FRAME_ACK, sent, sent * 11 % 9000);
 		pair_step(&p);
-		after += vl_ring(p.c.link) == 0;
+		after += link_ring(p.c.link) == 0;
 	}
 	UNTIL(&p, p.l.frames == sent && p.c.frames == sent, 10000);
 	assert_true(p.l.sum == sum && p.c.sum == sum);
 	assert_false(p.c.payload_bad || p.l.payload_bad);
-	assert_int_equal(vl_ring(p.c.link), 0);
-	assert_int_equal(vl_ring(p.l.link), 0);
+	assert_int_equal(link_ring(p.c.link), 0);
+	assert_int_equal(link_ring(p.l.link), 0);
 	assert_int_equal(p.c.downs + p.l.downs, 0);
 	assert_int_equal(p.c.ups + p.l.ups, 2);
 	assert_int_equal(moves, 2); /* each end once */
@@ -79,19 +79,19 @@ static void moves_with_an_empty_pool(void **state)
 	on_second_ring(&p);
 	p.l.hold = p.c.hold = true;
 	for (unsigned i = 1; i <= 30; i++) {
-		send_pattern(&p.c, VF_WRITE, i, 100000);
-		send_pattern(&p.l, VF_WRITE, i, 100000);
+		send_pattern(&p.c, FRAME_WRITE, i, 100000);
+		send_pattern(&p.l, FRAME_WRITE, i, 100000);
 	}
 	UNTIL(&p, p.l.link->up->starved && p.c.link->up->starved, 5000);
 	first_ring_works(&p, true);
-	UNTIL(&p, vl_ring(p.c.link) == 0, 10000);
+	UNTIL(&p, link_ring(p.c.link) == 0, 10000);
 	for (unsigned i = 31; i <= 40; i++)
-		send_pattern(&p.c, VF_WRITE, i, 100000);
+		send_pattern(&p.c, FRAME_WRITE, i, 100000);
 	p.l.hold = p.c.hold = false;
 	while (p.l.held_len > 0)
-		vp_put(p.l.held[--p.l.held_len]);
+		pool_put(p.l.held[--p.l.held_len]);
 	while (p.c.held_len > 0)
-		vp_put(p.c.held[--p.c.held_len]);
+		pool_put(p.c.held[--p.c.held_len]);
 	UNTIL(&p, p.l.frames == 40 && p.c.frames == 30, 10000);
 	assert_int_equal(p.c.downs + p.l.downs, 0);
 	assert_false(p.c.payload_bad || p.l.payload_bad);
@@ -105,12 +105,12 @@ static void a_faulty_ring_is_left_until_it_is_well(void **state)
 	on_second_ring(&p);
 	first_ring_works(&p, true);
 	UNTIL(&p, moves == 2, 10000);
-	vl_avoid(p.c.link, 1 << 0);
+	link_avoid(p.c.link, 1 << 0);
 	UNTIL(&p, moves == 4, 10000);
-	assert_int_equal(vl_ring(p.c.link), 1);
-	assert_int_equal(vl_best_ring(p.c.link), 1);
-	vl_avoid(p.c.link, 1 << 0 | 1 << 1);
-	UNTIL(&p, vl_ring(p.c.link) == 0, 10000);
+	assert_int_equal(link_ring(p.c.link), 1);
+	assert_int_equal(link_best_ring(p.c.link), 1);
+	link_avoid(p.c.link, 1 << 0 | 1 << 1);
+	UNTIL(&p, link_ring(p.c.link) == 0, 10000);
 	assert_int_equal(p.c.downs + p.l.downs, 0);
 	pair_close(&p);
 }
@@ -124,11 +124,11 @@ static void a_ring_that_comes_and_goes_is_not_used(void **state)
 	p.c.link->good_ns = 3600 * 1000000000ull;
 	first_ring_works(&p, true);
 	UNTIL(&p, p.l.link->spare && p.c.link->spare, 5000);
-	vl_conn_fail(p.l.link->spare, "the ring is gone");
+	link_conn_fail(p.l.link->spare, "the ring is gone");
 	UNTIL(&p, !p.c.link->spare, 5000);
-	send_pattern(&p.c, VF_WRITE, 1, 100);
+	send_pattern(&p.c, FRAME_WRITE, 1, 100);
 	UNTIL(&p, p.l.frames == 1, 5000);
-	assert_int_equal(vl_ring(p.c.link), 1);
+	assert_int_equal(link_ring(p.c.link), 1);
 	assert_int_equal(moves + p.c.downs + p.l.downs, 0);
 	pair_close(&p);
 }
@@ -140,13 +140,13 @@ static void one_that_breaks_soon_must_be_good_for_longer(void **state)
 	on_second_ring(&p);
 	first_ring_works(&p, true);
 	UNTIL(&p, moves == 2 && !p.c.link->leaving, 10000);
-	vl_blame_ring(p.c.link->up);
-	vl_conn_fail(p.c.link->up, "the ring is gone");
+	link_blame_ring(p.c.link->up);
+	link_conn_fail(p.c.link->up, "the ring is gone");
 	UNTIL(&p, p.c.ups == 2 && p.l.ups == 2, 10000);
 	/* not the one that has just failed, although it answers */
-	assert_int_equal(vl_ring(p.c.link), 1);
+	assert_int_equal(link_ring(p.c.link), 1);
 	assert_true(p.c.link->good_ns == 2 * GOOD_MS * 1000000ull);
-	UNTIL(&p, vl_ring(p.c.link) == 0, 10000);
+	UNTIL(&p, link_ring(p.c.link) == 0, 10000);
 	pair_close(&p);
 }
 
@@ -161,12 +161,12 @@ static void a_break_while_moving(void **state)
 	UNTIL(&p, p.c.link->spare && p.l.link->spare, 5000);
 	p.stop_l = true; /* the listener does not hear the last word */
 	UNTIL(&p, p.c.link->leaving, 5000);
-	vl_conn_fail(p.c.link->leaving, "the ring is gone");
+	link_conn_fail(p.c.link->leaving, "the ring is gone");
 	p.stop_l = false;
 	UNTIL(&p, p.c.ups == 2 && p.l.ups == 2, 10000);
 	assert_int_equal(p.c.downs, 1);
 	assert_int_equal(p.l.downs, 1);
-	send_pattern(&p.c, VF_WRITE, 1, 100);
+	send_pattern(&p.c, FRAME_WRITE, 1, 100);
 	UNTIL(&p, p.l.frames == 1, 5000);
 	pair_close(&p);
 }
@@ -183,7 +183,7 @@ static void a_peer_that_cannot(void **state)
 	while (vt_boottime_ns() < until)
 		pair_step(&p);
 	assert_null(p.l.link->spare);
-	assert_int_equal(vl_ring(p.c.link), 1);
+	assert_int_equal(link_ring(p.c.link), 1);
 	assert_int_equal(p.c.downs + p.l.downs, 0);
 	pair_close(&p);
 }

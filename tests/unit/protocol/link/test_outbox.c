@@ -37,13 +37,13 @@ static void only_a_large_payload_leaves_the_loop(void **state)
 	struct pair p;
 	(void)state;
 	opened(&p);
-	send_on_slow_network(&p, VF_WRITE, 1, 8192);
+	send_on_slow_network(&p, FRAME_WRITE, 1, 8192);
 	assert_null(p.c.link->outbox.packing);
 	UNTIL(&p, p.l.frames == 1, 5000);
 	assert_int_equal(p.l.h.codec, PACK_ZSTD);
-	send_on_slow_network(&p, VF_WRITE, 2, VF_PAYLOAD_MAX);
+	send_on_slow_network(&p, FRAME_WRITE, 2, FRAME_PAYLOAD_MAX);
 	assert_non_null(p.c.link->outbox.packing);
-	assert_true(vl_backlog(p.c.link) > VF_PAYLOAD_MAX);
+	assert_true(link_backlog(p.c.link) > FRAME_PAYLOAD_MAX);
 	UNTIL(&p, p.l.frames == 2, 5000);
 	assert_int_equal(p.l.h.codec, PACK_ZSTD);
 	assert_false(p.l.payload_bad);
@@ -52,20 +52,21 @@ static void only_a_large_payload_leaves_the_loop(void **state)
 
 static void no_frame_overtakes(void **state)
 {
-	static const uint32_t lengths[] = {VF_PAYLOAD_MAX, 0, 4096, 300000, 70000, 16, 65536};
+	static const uint32_t lengths[] = {FRAME_PAYLOAD_MAX, 0, 4096, 300000, 70000, 16, 65536};
 	struct pair p;
 	uint64_t sum = 0;
 	(void)state;
 	opened(&p);
 	for (unsigned seq = 1; seq <= 70; seq++) {
-		send_on_slow_network(&p, seq % 3 ? VF_WRITE : VF_ACK, seq, lengths[(seq - 1) % 7]);
+		send_on_slow_network(&p, seq % 3 ? FRAME_WRITE : FRAME_ACK, seq,
+				     lengths[(seq - 1) % 7]);
 		sum = sum * 31 + seq;
 		if (seq == 7)
-			assert_true(vl_backlog(p.c.link) > VF_PAYLOAD_MAX + 300000);
+			assert_true(link_backlog(p.c.link) > FRAME_PAYLOAD_MAX + 300000);
 		if (seq % 10 == 0)
 			pair_step(&p);
 	}
-	UNTIL(&p, p.l.frames == 70 && vl_backlog(p.c.link) == 0, 20000);
+	UNTIL(&p, p.l.frames == 70 && link_backlog(p.c.link) == 0, 20000);
 	assert_int_equal(p.l.sum, sum);
 	assert_false(p.l.payload_bad);
 	assert_int_equal(p.c.downs + p.l.downs, 0);
@@ -77,14 +78,14 @@ static void the_next_link_gets_nothing_of_the_last(void **state)
 	struct pair p;
 	(void)state;
 	opened(&p);
-	send_on_slow_network(&p, VF_WRITE, 1, VF_PAYLOAD_MAX);
-	send_on_slow_network(&p, VF_ACK, 2, 16);
-	struct vl_conn *c = p.c.link->up;
-	struct vl_outbox *box = &p.c.link->outbox;
-	vl_conn_fail(c, "the test has cut it");
-	assert_int_equal(vl_outbox_bytes(box), 0);
+	send_on_slow_network(&p, FRAME_WRITE, 1, FRAME_PAYLOAD_MAX);
+	send_on_slow_network(&p, FRAME_ACK, 2, 16);
+	struct link_conn *c = p.c.link->up;
+	struct link_outbox *box = &p.c.link->outbox;
+	link_conn_fail(c, "the test has cut it");
+	assert_int_equal(link_outbox_bytes(box), 0);
 	UNTIL(&p, p.c.ups == 2 && p.l.ups == 2, 5000);
-	send_on_slow_network(&p, VF_WRITE, 3, VF_PAYLOAD_MAX);
+	send_on_slow_network(&p, FRAME_WRITE, 3, FRAME_PAYLOAD_MAX);
 	UNTIL(&p, p.l.frames > 0, 5000);
 	assert_int_equal(p.l.sum, 3);
 	assert_false(p.l.payload_bad);
@@ -97,7 +98,7 @@ static void closing_waits_for_the_thread(void **state)
 	(void)state;
 	opened(&p);
 	for (unsigned seq = 1; seq <= 3; seq++)
-		send_on_slow_network(&p, VF_WRITE, seq, VF_PAYLOAD_MAX);
+		send_on_slow_network(&p, FRAME_WRITE, seq, FRAME_PAYLOAD_MAX);
 	assert_non_null(p.c.link->outbox.packing);
 	pair_close(&p);
 }
@@ -108,7 +109,7 @@ static void without_a_thread_it_is_sent_as_it_is(void **state)
 	(void)state;
 	opened(&p);
 	no_pipes = true;
-	send_on_slow_network(&p, VF_WRITE, 1, VF_PAYLOAD_MAX);
+	send_on_slow_network(&p, FRAME_WRITE, 1, FRAME_PAYLOAD_MAX);
 	no_pipes = false;
 	UNTIL(&p, p.l.frames == 1, 5000);
 	assert_int_equal(p.l.h.codec, PACK_NONE);

@@ -19,8 +19,8 @@
 #define BATCH 64 /* records in flight at once */
 
 struct side {
-	struct tl_creds creds;
-	struct tl_session tls;
+	struct tls_creds creds;
+	struct tls_session tls;
 	uint64_t sent, got;
 	uint8_t part[64]; /* of the record that is coming in */
 	size_t part_len;
@@ -39,16 +39,16 @@ static void carry(struct side *from, struct side *to)
 {
 	struct iovec iov[8];
 	uint8_t *at;
-	size_t room = tl_room(&to->tls, &at), done = 0;
-	assert_int_equal(room, TL_IN_SIZE); /* all of the last load was taken */
-	int n = tl_outgoing(&from->tls, iov, 8);
+	size_t room = tls_room(&to->tls, &at), done = 0;
+	assert_int_equal(room, TLS_IN_SIZE); /* all of the last load was taken */
+	int n = tls_outgoing(&from->tls, iov, 8);
 	for (int i = 0; i < n; i++) {
 		size_t part = iov[i].iov_len < room - done ? iov[i].iov_len : room - done;
 		memcpy(at + done, iov[i].iov_base, part);
 		done += part;
 	}
-	tl_received(&to->tls, done);
-	tl_sent(&from->tls, done);
+	tls_received(&to->tls, done);
+	tls_sent(&from->tls, done);
 }
 
 static void send_record(struct side *s)
@@ -62,8 +62,8 @@ static void send_record(struct side *s)
 				 sizeof words);
 		return;
 	}
-	tl_write(&s->tls, words, sizeof words);
-	tl_flush(&s->tls);
+	tls_write(&s->tls, words, sizeof words);
+	tls_flush(&s->tls);
 	assert_false(s->tls.failed);
 }
 
@@ -71,7 +71,7 @@ static ssize_t read_part(struct side *s, void *to, size_t n)
 {
 	ssize_t rc;
 	if (!s->plain_gnutls)
-		return tl_read(&s->tls, to, n);
+		return tls_read(&s->tls, to, n);
 	do {
 		s->tls.dry = false;
 		rc = gnutls_record_recv(s->tls.gnutls, to, n);
@@ -85,7 +85,7 @@ static void renew(struct side *s, unsigned whose)
 	if (s->plain_gnutls)
 		assert_int_equal(gnutls_session_key_update(s->tls.gnutls, whose), 0);
 	else
-		tl_renew(&s->tls, whose);
+		tls_renew(&s->tls, whose);
 	assert_false(s->tls.failed);
 }
 
@@ -116,9 +116,9 @@ static int open_side(struct side *s, bool server)
 {
 	static const uint8_t key[32] = {9};
 	memset(s, 0, sizeof *s);
-	assert_int_equal(tl_creds_init(&s->creds, server, key, "vm1"), 0);
+	assert_int_equal(tls_creds_init(&s->creds, server, key, "vm1"), 0);
 	s->tls.identity_ok = any_identity;
-	return tl_open(&s->tls, &s->creds);
+	return tls_open(&s->tls, &s->creds);
 }
 
 static void shake_hands(struct side side[2])
@@ -127,7 +127,7 @@ static void shake_hands(struct side side[2])
 	for (int i = 0; i < 20 && (done[0] || done[1]); i++) {
 		int at = i % 2 == 0; /* the client begins */
 		if (done[at])
-			done[at] = tl_handshake(&side[at].tls);
+			done[at] = tls_handshake(&side[at].tls);
 		carry(&side[at], &side[1 - at]);
 	}
 	assert_int_equal(done[0] | done[1], 0);
@@ -143,8 +143,8 @@ static void meet(struct side side[2])
 static void part(struct side side[2])
 {
 	for (int i = 0; i < 2; i++) {
-		tl_close(&side[i].tls);
-		tl_creds_free(&side[i].creds);
+		tls_close(&side[i].tls);
+		tls_creds_free(&side[i].creds);
 	}
 }
 
@@ -233,11 +233,11 @@ static void any_size(void **state)
 		for (size_t done = 0, n; done < sizeof out; done += n) {
 			n = sizeof out - done < write ? sizeof out - done : write;
 			if (write > 1 || done < 20000)
-				tl_write(&side[0].tls, out + done, n);
+				tls_write(&side[0].tls, out + done, n);
 			else
-				tl_write(&side[0].tls, out + done, n = sizeof out - done);
+				tls_write(&side[0].tls, out + done, n = sizeof out - done);
 		}
-		tl_flush_full(&side[0].tls);
+		tls_flush_full(&side[0].tls);
 		carry(&side[0], &side[1]);
 		memset(in, 0, sizeof in);
 		while (got < sizeof in) {
@@ -261,31 +261,31 @@ static void altered_records(void **state)
 	(void)state;
 	for (unsigned i = 0; i < sizeof bytes / sizeof bytes[0]; i++) {
 		meet(side);
-		tl_write(&side[0].tls, words, sizeof words);
-		tl_flush(&side[0].tls);
+		tls_write(&side[0].tls, words, sizeof words);
+		tls_flush(&side[0].tls);
 		assert_int_equal(side[0].tls.queued, 86);
 		side[0].tls.tail->bytes[side[0].tls.tail->len - 86 + bytes[i]] ^= 1;
 		for (int more = 0; more < 10; more++) /* than a longer record could ask for */
 			send_record(&side[0]);
 		carry(&side[0], &side[1]);
-		ssize_t rc = tl_read(&side[1].tls, got, sizeof got);
+		ssize_t rc = tls_read(&side[1].tls, got, sizeof got);
 		if (rc != -EPROTO || side[1].tls.error == 0)
 			fail_msg("byte %zu altered: %zd", bytes[i], rc);
 		part(side);
 	}
 	for (int again = 0; again < 2; again++) {
 		meet(side);
-		tl_write(&side[0].tls, words, sizeof words);
-		tl_flush(&side[0].tls);
+		tls_write(&side[0].tls, words, sizeof words);
+		tls_flush(&side[0].tls);
 		if (!again) /* the record before it is lost */
-			tl_sent(&side[0].tls, 86);
+			tls_sent(&side[0].tls, 86);
 		else /* it comes twice */
-			assert_int_equal(tl_queue(&side[0].tls, side[0].tls.tail->bytes, 86), 0);
+			assert_int_equal(tls_queue(&side[0].tls, side[0].tls.tail->bytes, 86), 0);
 		send_record(&side[0]);
 		carry(&side[0], &side[1]);
 		if (again)
-			assert_int_equal(tl_read(&side[1].tls, got, sizeof got), 64);
-		assert_int_equal(tl_read(&side[1].tls, got, sizeof got), -EPROTO);
+			assert_int_equal(tls_read(&side[1].tls, got, sizeof got), 64);
+		assert_int_equal(tls_read(&side[1].tls, got, sizeof got), -EPROTO);
 		part(side);
 	}
 }
@@ -298,13 +298,13 @@ static void alerts(void **state)
 	(void)state;
 	for (int old = 0; old < 2; old++) {
 		meet(side);
-		tl_write(&side[0].tls, words, sizeof words);
-		tl_flush(&side[0].tls);
+		tls_write(&side[0].tls, words, sizeof words);
+		tls_flush(&side[0].tls);
 		side[0].tls.tail->bytes[side[0].tls.tail->len - 1] ^= 1;
 		carry(&side[0], &side[1]);
-		assert_int_equal(tl_read(&side[1].tls, got, sizeof got), -EPROTO);
-		tl_write(&side[1].tls, words, sizeof words);
-		tl_alert(&side[1].tls);
+		assert_int_equal(tls_read(&side[1].tls, got, sizeof got), -EPROTO);
+		tls_write(&side[1].tls, words, sizeof words);
+		tls_alert(&side[1].tls);
 		carry(&side[1], &side[0]);
 		side[0].plain_gnutls = old;
 		assert_int_equal(read_part(&side[0], got, sizeof got), 64);
@@ -361,8 +361,8 @@ static void is_forbidden(void)
 {
 	struct side s;
 	assert_int_equal(open_side(&s, true), -ENOTSUP);
-	tl_close(&s.tls);
-	tl_creds_free(&s.creds);
+	tls_close(&s.tls);
+	tls_creds_free(&s.creds);
 }
 
 static void the_systems_policy_is_followed(void **state)

@@ -19,9 +19,9 @@
 #define BYTES (8u << 20) /* more than all buffers on the way hold */
 
 static char authkey[64];
-static struct vl_tunnel_config config = {.authkey = authkey,
-					 .self = "127.0.0.1",
-					 .peer = "127.0.0.1"};
+static struct link_tunnel_config config = {.authkey = authkey,
+					   .self = "127.0.0.1",
+					   .peer = "127.0.0.1"};
 
 static int set_up(void **state)
 {
@@ -37,12 +37,12 @@ static int set_up(void **state)
 	return close(fd);
 }
 
-static int open_end(struct vl_tunnel *t, bool listens, const char *id, int limit_ms)
+static int open_end(struct link_tunnel *t, bool listens, const char *id, int limit_ms)
 {
 	struct vt_fail fail;
 	config.listens = listens;
 	config.id = id;
-	return vl_tunnel_open(t, &config, limit_ms, &fail);
+	return link_tunnel_open(t, &config, limit_ms, &fail);
 }
 
 static bool always(void *ctx)
@@ -51,7 +51,7 @@ static bool always(void *ctx)
 }
 
 /* A process carries; returns this one's end of its socket. */
-static int carried(struct vl_tunnel *t)
+static int carried(struct link_tunnel *t)
 {
 	struct vt_fail fail;
 	int fd[2];
@@ -59,17 +59,17 @@ static int carried(struct vl_tunnel *t)
 		abort();
 	if (fork() == 0) {
 		close(fd[0]);
-		_exit(vl_tunnel_relay(t, fd[1], always, NULL, 0, &fail) != 0);
+		_exit(link_tunnel_relay(t, fd[1], always, NULL, 0, &fail) != 0);
 	}
 	close(fd[1]);
-	vl_tunnel_close(t);
+	link_tunnel_close(t);
 	return fd[0];
 }
 
 /* Says back all that it hears. */
 static pid_t echo(void)
 {
-	struct vl_tunnel t;
+	struct link_tunnel t;
 	struct vt_fail fail;
 	struct vt_kv kv;
 	char bytes[5000];
@@ -77,8 +77,8 @@ static pid_t echo(void)
 	if (pid != 0)
 		return pid;
 	if (open_end(&t, true, ID, LIMIT_MS) < 0 ||
-	    vl_tunnel_receive(&t, &kv, LIMIT_MS, &fail) < 0 ||
-	    vl_tunnel_send(&t, &kv, LIMIT_MS, &fail) < 0)
+	    link_tunnel_receive(&t, &kv, LIMIT_MS, &fail) < 0 ||
+	    link_tunnel_send(&t, &kv, LIMIT_MS, &fail) < 0)
 		_exit(1);
 	int fd = carried(&t);
 	for (ssize_t n; (n = read(fd, bytes, sizeof bytes)) > 0;)
@@ -90,21 +90,21 @@ static pid_t echo(void)
 static void only_its_own_move_gets_through_and_all_of_it(void **state)
 {
 	static unsigned char sent[BYTES], back[BYTES];
-	struct vl_tunnel t;
+	struct link_tunnel t;
 	struct vt_fail fail;
 	struct vt_kv kv;
 	int status = -1;
 	(void)state;
 	pid_t other = echo();
 	assert_true(open_end(&t, false, "fedcba9876543210", 500) < 0);
-	vl_tunnel_close(&t);
+	link_tunnel_close(&t);
 
 	assert_int_equal(open_end(&t, false, ID, LIMIT_MS), 0);
 	vt_kv_init(&kv);
 	vt_kv_add(&kv, "domain", "vm1");
-	assert_int_equal(vl_tunnel_send(&t, &kv, LIMIT_MS, &fail), 0);
+	assert_int_equal(link_tunnel_send(&t, &kv, LIMIT_MS, &fail), 0);
 	vt_kv_init(&kv);
-	assert_int_equal(vl_tunnel_receive(&t, &kv, LIMIT_MS, &fail), 0);
+	assert_int_equal(link_tunnel_receive(&t, &kv, LIMIT_MS, &fail), 0);
 	assert_string_equal(vt_kv_get(&kv, "domain"), "vm1");
 	int fd = carried(&t);
 	for (unsigned i = 0; i < BYTES; i++)
@@ -121,13 +121,13 @@ static void only_its_own_move_gets_through_and_all_of_it(void **state)
 /* The first of the other addresses is none. */
 static void the_other_host_may_come_on_another_ring(void **state)
 {
-	struct vl_tunnel t;
+	struct link_tunnel t;
 	(void)state;
 	config.self = "127.0.0.2";
 	config.others = " x 127.0.0.3 127.0.0.1";
 	pid_t other = echo();
 	int rc = open_end(&t, false, ID, LIMIT_MS);
-	vl_tunnel_close(&t);
+	link_tunnel_close(&t);
 	config.self = config.peer;
 	config.others = NULL;
 	assert_int_equal(waitpid(other, NULL, 0), other);
@@ -144,14 +144,14 @@ static bool is_wanted_once(const void *ctx)
 
 static void neither_end_waits_for_a_move_that_is_over(void **state)
 {
-	struct vl_tunnel t;
+	struct link_tunnel t;
 	(void)state;
 	config.is_wanted = is_wanted_once;
 	for (int listens = 0; listens < 2; listens++) {
 		asked = 0;
 		assert_int_equal(open_end(&t, listens, ID, LIMIT_MS), -ECANCELED);
 		assert_int_equal(asked, 2);
-		vl_tunnel_close(&t);
+		link_tunnel_close(&t);
 	}
 	config.is_wanted = NULL;
 }
@@ -160,7 +160,7 @@ static pid_t latecomer;
 
 static bool starts_the_other_end(const void *listens)
 {
-	struct vl_tunnel t;
+	struct link_tunnel t;
 	if (latecomer == 0 && (latecomer = fork()) == 0) {
 		config.is_wanted = NULL;
 		_exit(open_end(&t, !*(const int *)listens, ID, LIMIT_MS) < 0);
@@ -171,7 +171,7 @@ static bool starts_the_other_end(const void *listens)
 static void either_end_waits_for_a_move_that_goes_on(void **state)
 {
 	static int listens;
-	struct vl_tunnel t;
+	struct link_tunnel t;
 	(void)state;
 	config.is_wanted = starts_the_other_end;
 	config.ctx = &listens;
@@ -181,7 +181,7 @@ static void either_end_waits_for_a_move_that_goes_on(void **state)
 		assert_int_equal(open_end(&t, listens, ID, LIMIT_MS), 0);
 		assert_int_equal(waitpid(latecomer, &status, 0), latecomer);
 		assert_int_equal(status, 0);
-		vl_tunnel_close(&t);
+		link_tunnel_close(&t);
 	}
 	config.is_wanted = NULL;
 }

@@ -6,40 +6,40 @@
 
 #include "protocol/wire/compare.h"
 
-static const struct vy_entry file = {.name = "disk.raw",
-				     .file = 0x1122334455667788,
-				     .mode = S_IFREG | 0640,
-				     .uid = 64055,
-				     .gid = 7,
-				     .size = 1ull << 40,
-				     .xattrs = 5,
-				     .target = 6};
+static const struct compare_entry file = {.name = "disk.raw",
+					  .file = 0x1122334455667788,
+					  .mode = S_IFREG | 0640,
+					  .uid = 64055,
+					  .gid = 7,
+					  .size = 1ull << 40,
+					  .xattrs = 5,
+					  .target = 6};
 
 /* The layout is what the peer of another release sees. */
 static void layout(void **state)
 {
 	(void)state;
-	static const uint8_t expected[VY_HEAD] = {1, 0,	   0,	 0,    0,    0, 0,
-						  0, 0xfb, 0xff, 0xff, 0xff, 2, 1};
-	struct vy_msg in = {.token = 1, .error = -5, .value = 0x102}, out;
-	uint8_t bytes[VY_HEAD + 3] = {0};
+	static const uint8_t expected[COMPARE_HEAD] = {1, 0,	0,    0,    0,	  0, 0,
+						       0, 0xfb, 0xff, 0xff, 0xff, 2, 1};
+	struct compare_msg in = {.token = 1, .error = -5, .value = 0x102}, out;
+	uint8_t bytes[COMPARE_HEAD + 3] = {0};
 	struct vt_wbuf w;
 	vt_wbuf_init(&w, bytes, sizeof bytes);
-	vy_put_head(&w, &in);
-	assert_int_equal(w.len, VY_HEAD);
-	assert_memory_equal(bytes, expected, VY_HEAD);
-	assert_int_equal(vy_get(&out, bytes, sizeof bytes), 0);
+	compare_put_head(&w, &in);
+	assert_int_equal(w.len, COMPARE_HEAD);
+	assert_memory_equal(bytes, expected, COMPARE_HEAD);
+	assert_int_equal(compare_get(&out, bytes, sizeof bytes), 0);
 	assert_true(out.token == 1 && out.error == -5 && out.value == 0x102);
-	assert_true(out.rest == bytes + VY_HEAD && out.rest_len == 3);
-	for (size_t len = 0; len < VY_HEAD; len++)
-		assert_int_equal(vy_get(&out, bytes, len), -EBADMSG);
+	assert_true(out.rest == bytes + COMPARE_HEAD && out.rest_len == 3);
+	for (size_t len = 0; len < COMPARE_HEAD; len++)
+		assert_int_equal(compare_get(&out, bytes, len), -EBADMSG);
 }
 
-static size_t encode(const struct vy_entry *e, uint8_t *out)
+static size_t encode(const struct compare_entry *e, uint8_t *out)
 {
 	struct vt_wbuf w;
-	vt_wbuf_init(&w, out, VY_ENTRY_MAX);
-	vy_put_entry(&w, e);
+	vt_wbuf_init(&w, out, COMPARE_ENTRY_MAX);
+	compare_put_entry(&w, e);
 	assert_false(w.failed);
 	return w.len;
 }
@@ -47,21 +47,21 @@ static size_t encode(const struct vy_entry *e, uint8_t *out)
 static void entries(void **state)
 {
 	(void)state;
-	uint8_t bytes[VY_ENTRY_MAX];
-	struct vy_entry out, longest = file;
+	uint8_t bytes[COMPARE_ENTRY_MAX];
+	struct compare_entry out, longest = file;
 	struct vt_rbuf r;
 	size_t len = encode(&file, bytes);
 	vt_rbuf_init(&r, bytes, len);
-	assert_int_equal(vy_get_entry(&out, &r), 0);
+	assert_int_equal(compare_get_entry(&out, &r), 0);
 	assert_true(vt_rbuf_done(&r));
 	assert_string_equal(out.name, file.name);
-	assert_int_equal(vy_differs(&out, &file), 0);
+	assert_int_equal(compare_differs(&out, &file), 0);
 	for (size_t cut = 0; cut < len; cut++) {
 		vt_rbuf_init(&r, bytes, cut);
-		assert_int_equal(vy_get_entry(&out, &r), -EBADMSG);
+		assert_int_equal(compare_get_entry(&out, &r), -EBADMSG);
 	}
-	memset(longest.name, 'x', MO_NAME_MAX);
-	assert_int_equal(encode(&longest, bytes), VY_ENTRY_MAX);
+	memset(longest.name, 'x', METAOP_NAME_MAX);
+	assert_int_equal(encode(&longest, bytes), COMPARE_ENTRY_MAX);
 }
 
 /* A name is looked up in the store: nothing may lead out of its directory. */
@@ -69,38 +69,39 @@ static void bad_names(void **state)
 {
 	(void)state;
 	static const char *const names[] = {"", "..", "a/b", "/"};
-	uint8_t bytes[VY_ENTRY_MAX];
-	struct vy_entry e = file;
+	uint8_t bytes[COMPARE_ENTRY_MAX];
+	struct compare_entry e = file;
 	struct vt_rbuf r;
 	for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
 		strcpy(e.name, names[i]);
 		vt_rbuf_init(&r, bytes, encode(&e, bytes));
-		assert_int_equal(vy_get_entry(&e, &r), -EBADMSG);
+		assert_int_equal(compare_get_entry(&e, &r), -EBADMSG);
 	}
 	strcpy(e.name, "."); /* the directory itself */
 	vt_rbuf_init(&r, bytes, encode(&e, bytes));
-	assert_int_equal(vy_get_entry(&e, &r), 0);
+	assert_int_equal(compare_get_entry(&e, &r), 0);
 }
 
 static void differences(void **state)
 {
 	(void)state;
-	struct vy_entry e = file;
+	struct compare_entry e = file;
 	e.mode = S_IFREG | 0600;
 	e.gid = 8;
 	e.size--;
 	e.xattrs++;
-	assert_int_equal(vy_differs(&e, &file), VY_MODE | VY_OWNER | VY_SIZE | VY_XATTRS);
+	assert_int_equal(compare_differs(&e, &file),
+			 COMPARE_MODE | COMPARE_OWNER | COMPARE_SIZE | COMPARE_XATTRS);
 	e = file;
 	e.file++;
-	assert_int_equal(vy_differs(&e, &file), VY_OTHER);
+	assert_int_equal(compare_differs(&e, &file), COMPARE_OTHER);
 	e = file;
 	e.mode = S_IFLNK | 0640;
-	assert_int_equal(vy_differs(&e, &file), VY_OTHER);
-	struct vy_entry link = e;
+	assert_int_equal(compare_differs(&e, &file), COMPARE_OTHER);
+	struct compare_entry link = e;
 	link.mode = S_IFLNK | 0777;
 	link.target++;
-	assert_int_equal(vy_differs(&e, &link), VY_TARGET);
+	assert_int_equal(compare_differs(&e, &link), COMPARE_TARGET);
 }
 
 int main(void)

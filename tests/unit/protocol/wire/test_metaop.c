@@ -6,24 +6,24 @@
 
 #include "protocol/wire/metaop.h"
 
-static uint8_t wire[MO_OP_MAX];
+static uint8_t wire[METAOP_OP_MAX];
 
-static struct mo_op rename_op(void)
+static struct metaop_op rename_op(void)
 {
-	return (struct mo_op){.kind = MO_RENAME,
-			      .flags = 2,
-			      .parent = 7,
-			      .parent2 = 9,
-			      .mtime = {.sec = -5, .nsec = 999999999},
-			      .name = "from",
-			      .name2 = "to"};
+	return (struct metaop_op){.kind = METAOP_RENAME,
+				  .flags = 2,
+				  .parent = 7,
+				  .parent2 = 9,
+				  .mtime = {.sec = -5, .nsec = 999999999},
+				  .name = "from",
+				  .name2 = "to"};
 }
 
-static size_t encode(const struct mo_op *op)
+static size_t encode(const struct metaop_op *op)
 {
 	struct vt_wbuf w;
 	vt_wbuf_init(&w, wire, sizeof wire);
-	mo_put_op(&w, op);
+	metaop_put_op(&w, op);
 	assert_false(w.failed);
 	return w.len;
 }
@@ -31,9 +31,9 @@ static size_t encode(const struct mo_op *op)
 static void round_trip(void **state)
 {
 	(void)state;
-	struct mo_op in = rename_op(), out;
-	assert_int_equal(mo_get_op(&out, wire, encode(&in)), 0);
-	assert_int_equal(out.kind, MO_RENAME);
+	struct metaop_op in = rename_op(), out;
+	assert_int_equal(metaop_get_op(&out, wire, encode(&in)), 0);
+	assert_int_equal(out.kind, METAOP_RENAME);
 	assert_int_equal(out.flags, 2);
 	assert_true(out.parent == 7 && out.parent2 == 9 && out.file == 0);
 	assert_true(out.mtime.sec == -5 && out.mtime.nsec == 999999999);
@@ -45,35 +45,35 @@ static void round_trip(void **state)
 static void largest_op_fits(void **state)
 {
 	(void)state;
-	static uint8_t value[MO_VALUE_MAX];
-	char name[MO_NAME_MAX + 1];
-	memset(name, 'n', MO_NAME_MAX);
-	name[MO_NAME_MAX] = 0;
-	struct mo_op in = {.kind = MO_SETXATTR,
-			   .file = 1,
-			   .name = name,
-			   .value = value,
-			   .value_len = sizeof value},
-		     out;
-	assert_int_equal(mo_get_op(&out, wire, encode(&in)), 0);
-	assert_int_equal(out.value_len, MO_VALUE_MAX);
+	static uint8_t value[METAOP_VALUE_MAX];
+	char name[METAOP_NAME_MAX + 1];
+	memset(name, 'n', METAOP_NAME_MAX);
+	name[METAOP_NAME_MAX] = 0;
+	struct metaop_op in = {.kind = METAOP_SETXATTR,
+			       .file = 1,
+			       .name = name,
+			       .value = value,
+			       .value_len = sizeof value},
+			 out;
+	assert_int_equal(metaop_get_op(&out, wire, encode(&in)), 0);
+	assert_int_equal(out.value_len, METAOP_VALUE_MAX);
 	assert_string_equal(out.name, name);
 }
 
 static void corrupt_lengths(void **state)
 {
 	(void)state;
-	struct mo_op in = rename_op(), out;
+	struct metaop_op in = rename_op(), out;
 	size_t len = encode(&in);
 	for (size_t cut = 0; cut < len; cut++)
-		assert_int_equal(mo_get_op(&out, wire, cut), -EBADMSG);
-	assert_int_equal(mo_get_op(&out, wire, len + 1), -EBADMSG);
+		assert_int_equal(metaop_get_op(&out, wire, cut), -EBADMSG);
+	assert_int_equal(metaop_get_op(&out, wire, len + 1), -EBADMSG);
 }
 
-static void refused(struct mo_op op)
+static void refused(struct metaop_op op)
 {
-	struct mo_op out;
-	assert_int_equal(mo_get_op(&out, wire, encode(&op)), -EBADMSG);
+	struct metaop_op out;
+	assert_int_equal(metaop_get_op(&out, wire, encode(&op)), -EBADMSG);
 }
 
 /* Names decide which file of the host is touched: none may lead out of the store. */
@@ -82,13 +82,16 @@ static void corrupt_names(void **state)
 	(void)state;
 	static const char *const bad[] = {"", ".", "..", "a/b", "/", "../x"};
 	for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
-		struct mo_op op = rename_op();
+		struct metaop_op op = rename_op();
 		op.name = bad[i];
 		refused(op);
 		op = rename_op();
 		op.name2 = bad[i];
 		refused(op);
-		op = (struct mo_op){.kind = MO_CREATE, .parent = 1, .file = 2, .mode = S_IFREG};
+		op = (struct metaop_op){.kind = METAOP_CREATE,
+					.parent = 1,
+					.file = 2,
+					.mode = S_IFREG};
 		op.name = bad[i];
 		refused(op);
 	}
@@ -97,10 +100,10 @@ static void corrupt_names(void **state)
 static void corrupt_fields(void **state)
 {
 	(void)state;
-	struct mo_op op = rename_op();
+	struct metaop_op op = rename_op();
 	op.kind = 0;
 	refused(op);
-	op.kind = MO_KINDS;
+	op.kind = METAOP_KINDS;
 	refused(op);
 	op = rename_op();
 	op.parent = 0;
@@ -108,13 +111,13 @@ static void corrupt_fields(void **state)
 	op = rename_op();
 	op.mtime.nsec = 1000000000;
 	refused(op);
-	op = (struct mo_op){.kind = MO_SETATTR, .file = 1, .flags = MO_SET_SIZE};
+	op = (struct metaop_op){.kind = METAOP_SETATTR, .file = 1, .flags = METAOP_SET_SIZE};
 	op.size = (uint64_t)INT64_MAX + 1;
 	refused(op);
 	op.size = 0;
-	op.flags = MO_SET_ALL + 1;
+	op.flags = METAOP_SET_ALL + 1;
 	refused(op);
-	op = (struct mo_op){.kind = MO_CREATE, .parent = 1, .file = 2, .name = "d"};
+	op = (struct metaop_op){.kind = METAOP_CREATE, .parent = 1, .file = 2, .name = "d"};
 	op.mode = S_IFBLK | 0600;
 	refused(op);
 	op.mode = S_IFLNK | 0777; /* without a target */
@@ -127,63 +130,63 @@ static void corrupt_fields(void **state)
 static void corrupt_any_byte(void **state)
 {
 	(void)state;
-	struct mo_op in = rename_op(), out;
+	struct metaop_op in = rename_op(), out;
 	size_t len = encode(&in);
 	for (size_t i = 0; i < len; i++) {
 		for (int bit = 0; bit < 8; bit++) {
 			wire[i] ^= (uint8_t)(1 << bit);
-			(void)mo_get_op(&out, wire, len); /* no crash: sanitizers watch */
+			(void)metaop_get_op(&out, wire, len); /* no crash: sanitizers watch */
 			wire[i] ^= (uint8_t)(1 << bit);
 		}
 	}
 }
 
-static size_t encode_entry(struct mo_entry *e)
+static size_t encode_entry(struct metaop_entry *e)
 {
 	struct vt_wbuf w;
 	vt_wbuf_init(&w, wire, sizeof wire);
-	mo_put_entry(&w, e);
+	metaop_put_entry(&w, e);
 	for (uint32_t i = 0; i < e->xattr_count; i++) {
 		char name[] = "user.a";
 		name[5] = (char)('a' + i);
-		struct mo_xattr x = {.name = name, .value = (const uint8_t *)"val", .len = 3};
-		mo_put_xattr(&w, &x);
+		struct metaop_xattr x = {.name = name, .value = (const uint8_t *)"val", .len = 3};
+		metaop_put_xattr(&w, &x);
 	}
 	assert_false(w.failed);
 	return w.len;
 }
 
-static struct mo_entry entry(void)
+static struct metaop_entry entry(void)
 {
-	return (struct mo_entry){.file = 5,
-				 .parent = 1,
-				 .mode = S_IFREG | 0640,
-				 .size = 77,
-				 .name = "f",
-				 .xattr_count = 2};
+	return (struct metaop_entry){.file = 5,
+				     .parent = 1,
+				     .mode = S_IFREG | 0640,
+				     .size = 77,
+				     .name = "f",
+				     .xattr_count = 2};
 }
 
-static int decode_entry(struct mo_entry *out, size_t len)
+static int decode_entry(struct metaop_entry *out, size_t len)
 {
 	struct vt_rbuf r;
 	vt_rbuf_init(&r, wire, len);
-	int rc = mo_get_entry(out, &r);
+	int rc = metaop_get_entry(out, &r);
 	return rc == 0 && !vt_rbuf_done(&r) ? -EBADMSG : rc;
 }
 
 static void entry_round_trip(void **state)
 {
 	(void)state;
-	struct mo_entry in = entry(), out;
+	struct metaop_entry in = entry(), out;
 	assert_int_equal(decode_entry(&out, encode_entry(&in)), 0);
 	assert_true(out.file == 5 && out.parent == 1 && out.size == 77 && !out.link);
 	assert_int_equal(out.xattr_count, 2);
 	struct vt_rbuf r;
-	struct mo_xattr x;
+	struct metaop_xattr x;
 	vt_rbuf_init(&r, out.xattrs, out.xattrs_len);
-	assert_int_equal(mo_next_xattr(&x, &r), 0);
+	assert_int_equal(metaop_next_xattr(&x, &r), 0);
 	assert_string_equal(x.name, "user.a");
-	assert_int_equal(mo_next_xattr(&x, &r), 0);
+	assert_int_equal(metaop_next_xattr(&x, &r), 0);
 	assert_string_equal(x.name, "user.b");
 	assert_int_equal(x.len, 3);
 	assert_memory_equal(x.value, "val", 3);
@@ -192,7 +195,7 @@ static void entry_round_trip(void **state)
 static void corrupt_entries(void **state)
 {
 	(void)state;
-	struct mo_entry in = entry(), out;
+	struct metaop_entry in = entry(), out;
 	size_t len = encode_entry(&in);
 	for (size_t cut = 0; cut < len; cut++)
 		assert_int_equal(decode_entry(&out, cut), -EBADMSG);

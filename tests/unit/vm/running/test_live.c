@@ -52,7 +52,7 @@ static void obstacles(void **state)
 }
 
 /* A green pair with the VM on the other host. The first key counts, so one can be changed. */
-static enum sv_live answer(const char *key, const char *value, char why[SV_LIVE_TEXT])
+static enum status_live answer(const char *key, const char *value, char why[STATUS_LIVE_TEXT])
 {
 	static const char *const both[][2] = {{"uptodate", "1"},
 					      {"ready", "yes"},
@@ -72,22 +72,22 @@ static enum sv_live answer(const char *key, const char *value, char why[SV_LIVE_
 		snprintf(name, sizeof name, "unit0.%s%s", i % 2 ? "peer." : "", both[i / 2][0]);
 		vt_kv_add(&kv, name, "%s", both[i / 2][1]);
 	}
-	struct sv_unit unit;
-	assert_true(sv_read_unit(&unit, &kv, 0));
-	return sv_live(&unit, why);
+	struct status_unit unit;
+	assert_true(status_read_unit(&unit, &kv, 0));
+	return status_live(&unit, why);
 }
 
 static void both_hosts_count(void **state)
 {
-	char why[SV_LIVE_TEXT];
+	char why[STATUS_LIVE_TEXT];
 	(void)state;
-	assert_int_equal(answer("none", "", why), SV_LIVE_YES);
-	assert_int_equal(answer("unit0.uptodate", "0", why), SV_LIVE_UNKNOWN);
-	assert_int_equal(answer("unit0.ready-cpu", "Intel 6 85", why), SV_LIVE_NO);
+	assert_int_equal(answer("none", "", why), STATUS_LIVE_YES);
+	assert_int_equal(answer("unit0.uptodate", "0", why), STATUS_LIVE_UNKNOWN);
+	assert_int_equal(answer("unit0.ready-cpu", "Intel 6 85", why), STATUS_LIVE_NO);
 	assert_non_null(strstr(why, "(AMD 25 1), and host1 has another (Intel 6 85)"));
-	assert_int_equal(answer("unit0.peer.hands_over", "", why), SV_LIVE_NO);
+	assert_int_equal(answer("unit0.peer.hands_over", "", why), STATUS_LIVE_NO);
 	assert_non_null(strstr(why, "host2 is of an older release"));
-	assert_int_equal(answer("unit0.peer.ready-no-live", "it is so", why), SV_LIVE_NO);
+	assert_int_equal(answer("unit0.peer.ready-no-live", "it is so", why), STATUS_LIVE_NO);
 	assert_string_equal(why, "it is so");
 }
 

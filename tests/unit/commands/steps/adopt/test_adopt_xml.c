@@ -17,19 +17,20 @@
 #define DOMAIN(os, devices) \
 	"<domain type='kvm'><name>vm1</name><os" os "</os><devices>" devices "</devices></domain>"
 
-static int sources(const char *xml, struct ad_sources *s, struct vt_fail *fail)
+static int sources(const char *xml, struct adopt_sources *s, struct vt_fail *fail)
 {
 	*fail = (struct vt_fail){.code = 0};
-	return ad_xml_sources(NULL, xml, "vm1", s, fail);
+	return adopt_xml_sources(NULL, xml, "vm1", s, fail);
 }
 
 /* Into /b. names: pairs of a path and its new name. */
 static char *rewrite(const char *xml, const char *const names[])
 {
-	struct ad_files files = {.count = 0};
+	struct adopt_files files = {.count = 0};
 	for (; *names; names += 2)
-		assert_int_equal(ad_files_add(&files, names[0], names[1]), 0);
-	char *fresh = ad_xml_rewrite(xml, &(struct ad_rewrite){.files = &files, .directory = "/b"});
+		assert_int_equal(adopt_files_add(&files, names[0], names[1]), 0);
+	char *fresh =
+	    adopt_xml_rewrite(xml, &(struct adopt_rewrite){.files = &files, .directory = "/b"});
 	free(files.file);
 	assert_non_null(fresh);
 	return fresh;
@@ -37,7 +38,7 @@ static char *rewrite(const char *xml, const char *const names[])
 
 static void takes_what_is_written_to(void **state)
 {
-	struct ad_sources s;
+	struct adopt_sources s;
 	struct vt_fail fail;
 	(void)state;
 	assert_int_equal(sources(DOMAIN(">", DISK("file", "file='/a/1'",
@@ -54,7 +55,7 @@ static void takes_what_is_written_to(void **state)
 
 static void finds_the_nvram(void **state)
 {
-	struct ad_sources s;
+	struct adopt_sources s;
 	struct vt_fail fail;
 	(void)state;
 	assert_int_equal(sources(DOMAIN("><nvram template='/t'>/n/vars</nvram>",
@@ -83,7 +84,7 @@ static void gives_a_stateless_loader_no_nvram(void **state)
 	(void)state;
 	for (size_t i = 0; i < sizeof os / sizeof os[0]; i++) {
 		char xml[512];
-		struct ad_sources s;
+		struct adopt_sources s;
 		struct vt_fail fail;
 		snprintf(xml, sizeof xml, DOMAIN("%s", DISK("file", "file='/a/1'", "")), os[i]);
 		assert_int_equal(sources(xml, &s, &fail), 0);
@@ -99,7 +100,7 @@ static void takes_a_loader_that_is_written_to(void **state)
 {
 	const char *xml = DOMAIN("><loader readonly='no' type='pflash'>/a/f</loader>",
 				 DISK("file", "file='/a/1'", ""));
-	struct ad_sources s;
+	struct adopt_sources s;
 	struct vt_fail fail;
 	(void)state;
 	assert_int_equal(sources(xml, &s, &fail), 0);
@@ -113,7 +114,7 @@ static void takes_a_loader_that_is_written_to(void **state)
 
 static void refuses_what_cannot_be_mirrored(void **state)
 {
-	struct ad_sources s;
+	struct adopt_sources s;
 	struct vt_fail fail;
 	(void)state;
 	assert_int_equal(sources(DOMAIN(">", "<disk type='block' device='lun'><source "
@@ -139,7 +140,7 @@ static void rewrites_paths_and_cache(void **state)
 	    DOMAIN(" firmware='efi'>",
 		   DISK("file", "file='/a/1'",
 			"") "<disk type='file' device='cdrom'><source file='/a/iso'/></disk>");
-	struct ad_sources s;
+	struct adopt_sources s;
 	struct vt_fail fail;
 	(void)state;
 	assert_int_equal(sources(xml, &s, &fail), 0);
@@ -154,7 +155,7 @@ static void rewrites_paths_and_cache(void **state)
 
 static void takes_a_device_and_leaves_what_is_shared(void **state)
 {
-	struct ad_sources s;
+	struct adopt_sources s;
 	struct vt_fail fail;
 	(void)state;
 	assert_int_equal(sources(DOMAIN(">", DISK("block", "dev='/dev/lun'", "<shareable/>")
@@ -195,7 +196,7 @@ static void names_what_is_left_behind(void **state)
 {
 	char notes[1000] = "";
 	(void)state;
-	ad_xml_left_behind(
+	adopt_xml_left_behind(
 	    NULL,
 	    DOMAIN(">",
 		   DISK("file", "file='/a/1'", "") DISK("file", "file='/b/ro'", "<readonly/>")

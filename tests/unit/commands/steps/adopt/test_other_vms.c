@@ -23,8 +23,8 @@
 #define POOL(name) \
 	"<pool type='dir'><name>" name "</name><target><path>@/" name "</path></target></pool>"
 
-static struct ad_vm template;
-static struct ad_files files;
+static struct adopted_vm template;
+static struct adopt_files files;
 static virDomainPtr web;
 static struct vt_fail why;
 static char unit[64];
@@ -42,14 +42,14 @@ static int setup(void **state)
 		   virStoragePoolDefineXML(template.conn, expand(POOL("pool")), 0)) ||
 	       virStoragePoolFree(
 		   virStoragePoolDefineXML(template.conn, expand(POOL("unit")), 0)) ||
-	       ad_files_add(&files, expand("@/pool/base"), "base") ||
-	       ad_files_add(&files, expand("@/pool/raw"), "raw");
+	       adopt_files_add(&files, expand("@/pool/base"), "base") ||
+	       adopt_files_add(&files, expand("@/pool/raw"), "raw");
 }
 
 static int teardown(void **state)
 {
 	virDomainFree(web);
-	ad_vm_close(&template);
+	adopt_vm_close(&template);
 	free(files.file);
 	return scratch_remove(state);
 }
@@ -65,7 +65,7 @@ static void define(const char *xml)
 static int alone_beside(const char *xml)
 {
 	define(xml);
-	return ad_vm_check_files_unshared(&template, &files, &why);
+	return adopt_vm_check_files_unshared(&template, &files, &why);
 }
 
 static void a_template_is_in_use(void **state)

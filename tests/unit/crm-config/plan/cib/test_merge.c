@@ -89,12 +89,12 @@ static int merge(const char *is, const char *shall_be)
 	fail = (struct vt_fail){.code = 0};
 	current = parse(is);
 	wanted = parse(shall_be);
-	int rc = cf_merge(current, wanted, unit_ids, &fail);
+	int rc = config_merge(current, wanted, unit_ids, &fail);
 	dump();
 	size_t size = 0;
 	FILE *out = open_memstream(&told, &size);
 	assert_non_null(out);
-	cf_print_rule_conflicts(out, current, wanted);
+	config_print_rule_conflicts(out, current, wanted);
 	fclose(out);
 	return rc;
 }
@@ -106,8 +106,8 @@ static void count_ids(const xmlNode *n, unsigned *ids)
 			continue;
 		if (vt_xml_attr(n, "id")[0]) {
 			(*ids)++;
-			assert_ptr_equal(cf_find_id(cf_configuration(current),
-						    vt_xml_attr(n, "id")),
+			assert_ptr_equal(config_find_id(config_configuration(current),
+							vt_xml_attr(n, "id")),
 					 n);
 		}
 		count_ids(n->children, ids);
@@ -120,10 +120,10 @@ static void merges(const char *is, const char *shall_be)
 	unsigned ids = 0;
 	if (merge(is, shall_be) != 0)
 		fail_msg("%s", fail.text);
-	count_ids(cf_configuration(current)->children, &ids);
+	count_ids(config_configuration(current)->children, &ids);
 	assert_true(ids > 0);
 	char *once = strdup(dumped);
-	assert_int_equal(cf_merge(current, wanted, unit_ids, &fail), 0);
+	assert_int_equal(config_merge(current, wanted, unit_ids, &fail), 0);
 	dump();
 	assert_string_equal(dumped, once);
 	free(once);
@@ -135,10 +135,10 @@ static void refuses(const char *is, const char *shall_be, const char *text)
 	if (!strstr(fail.text, text))
 		fail_msg("says: %s", fail.text);
 	xmlDoc *before = parse(is);
-	struct cf_lines a = cf_normal(before), b = cf_normal(current);
-	assert_true(cf_lines_same(&a, &b));
-	cf_lines_free(&a);
-	cf_lines_free(&b);
+	struct config_lines a = config_normal(before), b = config_normal(current);
+	assert_true(config_lines_same(&a, &b));
+	config_lines_free(&a);
+	config_lines_free(&b);
 	xmlFreeDoc(before);
 }
 
@@ -605,22 +605,22 @@ static void test_ids_that_are_only_names(void **state)
 
 /* ---- which are a unit's ---------------------------------------------------------------------- */
 
-static int owns(const char *resources, const char *unit, struct cf_owned *o)
+static int owns(const char *resources, const char *unit, struct config_owned *o)
 {
 	end(NULL);
 	fail = (struct vt_fail){.code = 0};
 	current = parse(resources);
-	assert_true(cf_owned_init(o, 1));
-	return cf_owned_add(o, current, unit, false, &fail);
+	assert_true(config_owned_init(o, 1));
+	return config_owned_add(o, current, unit, false, &fail);
 }
 
 static void is_foreign(const char *resources, const char *text)
 {
-	struct cf_owned o;
+	struct config_owned o;
 	assert_int_equal(owns(resources, "vm1", &o), -EEXIST);
 	if (!strstr(fail.text, text))
 		fail_msg("says: %s", fail.text);
-	cf_owned_free(&o);
+	config_owned_free(&o);
 }
 
 #define PING                                                                                      \
@@ -638,7 +638,7 @@ static void is_foreign(const char *resources, const char *text)
 								 "primitive></clone>"
 static void test_owned(void **state)
 {
-	struct cf_owned o;
+	struct config_owned o;
 	(void)state;
 	assert_int_equal(owns(RESOURCES(VM(UNIT) MIRROR("") PING
 					"<primitive id='vm10' class='ocf' provider='x' type='y'/>"),
@@ -651,17 +651,17 @@ static void test_owned(void **state)
 	assert_string_equal(o.id[3], "vm1-ping");
 	assert_string_equal(o.id[4], "vm1-ping-clone");
 	assert_null(o.id[5]);
-	cf_owned_free(&o);
+	config_owned_free(&o);
 	assert_int_equal(owns(RESOURCES(VM("<instance_attributes id='i'>" PAIR(
 				  "i-c", "config", "/etc/x.xml") "</instance_attributes>")
 					    DRBD("vm1")),
 			      "vm1", &o),
 			 0);
 	assert_int_equal(o.count, 3);
-	cf_owned_free(&o);
+	config_owned_free(&o);
 	assert_int_equal(owns(RESOURCES(""), "vm1", &o), 0);
 	assert_int_equal(o.count, 0);
-	cf_owned_free(&o);
+	config_owned_free(&o);
 }
 
 static void test_not_owned(void **state)
@@ -696,14 +696,14 @@ static void test_not_owned(void **state)
 		   "in other");
 	is_foreign(RESOURCES("<group id='g'>" PING "</group>"), "called vm1-ping-clone,");
 	/* an administrator's: its attribute has another name */
-	struct cf_owned o;
+	struct config_owned o;
 	assert_int_equal(owns(RESOURCES(VM(UNIT) OWN_PING), "vm1", &o), 0);
 	assert_int_equal(o.count, 1);
 	assert_string_equal(o.id[0], "vm1");
-	assert_int_equal(cf_owned_add(&o, current, "vm1", true, &fail), -EEXIST);
+	assert_int_equal(config_owned_add(&o, current, "vm1", true, &fail), -EEXIST);
 	assert_non_null(strstr(fail.text, "called vm1-ping,"));
 	end(NULL);
-	cf_owned_free(&o);
+	config_owned_free(&o);
 	is_foreign(RESOURCES("<master id='vm1-mirror-clone'><primitive id='vm1-mirror' class='ocf' "
 			     "provider='vmtwin' type='mirror'>" UNIT "</primitive></master>"),
 		   "but the cluster has a master");
@@ -724,11 +724,11 @@ static void test_taken_out(void **state)
 			      "score='1'/><rsc_order id='e' first='vm1' "
 			      "then='web'/><rsc_colocation "
 			      "id='f' rsc='vm1' with-rsc='web' score='1'/>"));
-	assert_true(cf_remove_resources(current, unit_ids));
+	assert_true(config_remove_resources(current, unit_ids));
 	dump();
 	assert_false(has("vm1"));
 	assert_true(has("<primitive id=\"web\"") && has("id=\"d\""));
-	assert_false(cf_remove_resources(current, unit_ids));
+	assert_false(config_remove_resources(current, unit_ids));
 }
 
 /* ---- sets ------------------------------------------------------------------------------------ */
@@ -751,13 +751,13 @@ static void test_value_that_counts(void **state)
 									     "t", "",
 									     PAIR("t-q", "q",
 										  "t")) "</tags>");
-	const xmlNode *config = cf_section(current, "crm_config");
-	assert_string_equal(cf_pair_value(config, "cluster_property_set", "x"), "b");
-	assert_string_equal(cf_pair_value(config, "cluster_property_set", "y"), "c");
-	assert_string_equal(cf_pair_value(config, "cluster_property_set", "z"), "a");
-	assert_string_equal(cf_pair_value(config, "cluster_property_set", "q"), "t");
-	assert_null(cf_pair_find(config, "cluster_property_set", "none"));
-	assert_null(cf_pair_find(NULL, "cluster_property_set", "x"));
+	const xmlNode *config = config_section(current, "crm_config");
+	assert_string_equal(config_pair_value(config, "cluster_property_set", "x"), "b");
+	assert_string_equal(config_pair_value(config, "cluster_property_set", "y"), "c");
+	assert_string_equal(config_pair_value(config, "cluster_property_set", "z"), "a");
+	assert_string_equal(config_pair_value(config, "cluster_property_set", "q"), "t");
+	assert_null(config_pair_find(config, "cluster_property_set", "none"));
+	assert_null(config_pair_find(NULL, "cluster_property_set", "x"));
 }
 
 int main(void)

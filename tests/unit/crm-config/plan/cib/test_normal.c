@@ -11,10 +11,10 @@
 #define TAIL "</instance_attributes></primitive></resources>"
 #define DEVICE(ip, password) HEAD PAIR("ip", ip) PAIR("password", password) TAIL
 
-static struct cf_lines lines_of(const char *xml)
+static struct config_lines lines_of(const char *xml)
 {
 	xmlDoc *doc = xmlParseDoc((const xmlChar *)xml);
-	struct cf_lines lines = cf_normal_of(xmlDocGetRootElement(doc)->children);
+	struct config_lines lines = config_normal_of(xmlDocGetRootElement(doc)->children);
 	xmlFreeDoc(doc);
 	return lines;
 }
@@ -23,16 +23,16 @@ static void a_secret_is_compared_but_not_shown(void **state)
 {
 	char text[512] = "";
 	(void)state;
-	struct cf_lines before = lines_of(DEVICE("a", "x")), after = lines_of(DEVICE("b", "y"));
+	struct config_lines before = lines_of(DEVICE("a", "x")), after = lines_of(DEVICE("b", "y"));
 	FILE *out = fmemopen(text, sizeof text, "w");
-	cf_lines_diff(out, &before, &after);
+	config_lines_diff(out, &before, &after);
 	fclose(out);
 	assert_string_equal(text, "- primitive f: param ip=a\n"
 				  "+ primitive f: param ip=b\n"
 				  "- primitive f: param password=(not shown)\n"
 				  "+ primitive f: param password=(not shown)\n");
-	cf_lines_free(&before);
-	cf_lines_free(&after);
+	config_lines_free(&before);
+	config_lines_free(&after);
 }
 
 int main(void)

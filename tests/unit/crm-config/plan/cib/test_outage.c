@@ -8,8 +8,8 @@
 #include "crm-config/plan/cib/read.h"
 #include "crm-config/plan/cib/tree.h"
 
-static struct cf_model model;
-static struct cf_cib cib;
+static struct config_model model;
+static struct config_cib cib;
 
 static xmlDoc *site(void)
 {
@@ -24,25 +24,26 @@ static xmlDoc *site(void)
 
 static xmlNode *first_level(xmlDoc *doc)
 {
-	return xmlFirstElementChild(cf_section(doc, "fencing-topology"));
+	return xmlFirstElementChild(config_section(doc, "fencing-topology"));
 }
 
 static xmlNode *delay(xmlDoc *doc)
 {
-	return cf_resource_of_id(cf_section(doc, "resources"), "wait-bmc");
+	return config_resource_of_id(config_section(doc, "resources"), "wait-bmc");
 }
 
 static const char *configured(xmlDoc *doc, bool pauses, bool device)
 {
 	model.site.device_host[0] = device ? 'q' : '\0';
-	cf_outage_configure(doc, &model, &(struct cf_wanted){.site = true, .pauses = pauses});
+	config_outage_configure(doc, &model,
+				&(struct config_wanted){.site = true, .pauses = pauses});
 	return vt_xml_attr(first_level(doc), "devices");
 }
 
 static unsigned levels(const xmlDoc *doc)
 {
 	struct vt_fail fail;
-	assert_int_equal(cf_cib_read(&cib, doc, "test", &fail), 0);
+	assert_int_equal(config_cib_read(&cib, doc, "test", &fail), 0);
 	return cib.levels;
 }
 
@@ -53,7 +54,7 @@ static void it_needs_pauses_and_a_quorum_device(void **state)
 	assert_string_equal(configured(doc, true, false), "bmc");
 	assert_string_equal(configured(doc, true, true), "wait-bmc,bmc");
 	assert_string_equal(configured(doc, true, true), "wait-bmc,bmc");
-	assert_true(cf_is_delay(delay(doc)));
+	assert_true(config_is_delay(delay(doc)));
 	assert_string_equal(configured(doc, false, true), "bmc");
 	assert_null(delay(doc));
 	xmlFreeDoc(doc);
@@ -63,20 +64,20 @@ static void a_device_that_is_asked_runs_one_action_at_a_time(void **state)
 {
 	static const char kind[] = "instance_attributes", limit[] = "pcmk_action_limit";
 	xmlDoc *doc = site();
-	xmlNode *bmc = cf_resource_of_id(cf_section(doc, "resources"), "bmc"),
-		*twin = cf_resource_of_id(cf_section(doc, "resources"), "twin");
+	xmlNode *bmc = config_resource_of_id(config_section(doc, "resources"), "bmc"),
+		*twin = config_resource_of_id(config_section(doc, "resources"), "twin");
 	(void)state;
-	el_param(bmc, limit, "2");
-	el_param(twin, limit, "-1");
+	element_param(bmc, limit, "2");
+	element_param(twin, limit, "-1");
 	configured(doc, true, false);
-	assert_string_equal(cf_pair_value(bmc, kind, limit), "2");
+	assert_string_equal(config_pair_value(bmc, kind, limit), "2");
 	configured(doc, true, true);
-	assert_string_equal(cf_pair_value(bmc, kind, limit), "1");
-	assert_string_equal(cf_pair_value(twin, kind, limit), "-1");
+	assert_string_equal(config_pair_value(bmc, kind, limit), "1");
+	assert_string_equal(config_pair_value(twin, kind, limit), "-1");
 	/* Each apply first merges the site's file, which has the higher limit. */
-	vt_xml_set(cf_pair(vt_xml_child(bmc, kind), limit), "value", "2");
+	vt_xml_set(config_nvpair(vt_xml_child(bmc, kind), limit), "value", "2");
 	configured(doc, true, true);
-	assert_string_equal(cf_pair_value(bmc, kind, limit), "1");
+	assert_string_equal(config_pair_value(bmc, kind, limit), "1");
 	xmlFreeDoc(doc);
 }
 
@@ -91,7 +92,7 @@ static void a_level_that_always_fails_does_not_count(void **state)
 	assert_int_equal(levels(doc), 1);
 	assert_string_equal(cib.level[0].device[0], "twin");
 	vt_xml_set(first_level(doc), "devices", "wait-bmc,bmc");
-	el_meta(delay(doc), "target-role", "Stopped");
+	element_meta(delay(doc), "target-role", "Stopped");
 	assert_int_equal(levels(doc), 1);
 	xmlFreeDoc(doc);
 }

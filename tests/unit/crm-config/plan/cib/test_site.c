@@ -23,13 +23,13 @@
 #define TWIN DEVICE("twin", "fence_vmtwin", "a b", "")
 
 static char dir[] = "/tmp/vmtwin-site-XXXXXX";
-static struct cf_model model;
+static struct config_model model;
 static struct vt_fail why;
 static xmlDoc *doc;
 
 static int load(const char *site)
 {
-	return cf_model_load_with(&model, site, "site.conf", dir, &why);
+	return config_model_load_with(&model, site, "site.conf", dir, &why);
 }
 
 static void refused(const char *site, const char *text)
@@ -55,7 +55,7 @@ static void it_needs_no_unit_and_agrees_with_each(void **state)
 	assert_int_equal(load(FAST), 0);
 	assert_int_equal(model.site.token_ms, VT_FAST_TOKEN_MS);
 	assert_int_equal(load(HOSTS), 0);
-	assert_int_equal(cf_model_check_fencing(&model, NULL), -EPERM);
+	assert_int_equal(config_model_check_fencing(&model, NULL), -EPERM);
 	refused(NULL, "no unit");
 	refused("timing = fast\n", "'hosts' is missing");
 	refused(HOSTS "mode = async\n", "site.conf:2: 'mode' is a setting of one unit");
@@ -91,17 +91,17 @@ static int fall_back(const char *site, const char *levels)
 		 "</resources><fencing-topology>%s</fencing-topology></configuration></cib>",
 		 levels);
 	xmlFreeDoc(doc);
-	doc = cf_tree_parse(text, "test", NULL);
+	doc = config_tree_parse(text, "test", NULL);
 	assert_int_equal(load(site), 0);
 	/* The second call must add nothing. */
-	int rc = cf_configure_fallback_fencing(doc, &model, &why);
-	return rc < 0 ? rc : cf_configure_fallback_fencing(doc, &model, &why);
+	int rc = config_configure_fallback_fencing(doc, &model, &why);
+	return rc < 0 ? rc : config_configure_fallback_fencing(doc, &model, &why);
 }
 
 static void has_levels(const char *wanted)
 {
 	char text[256] = "";
-	for (const xmlNode *n = cf_section(doc, "fencing-topology")->children; n; n = n->next)
+	for (const xmlNode *n = config_section(doc, "fencing-topology")->children; n; n = n->next)
 		snprintf(text + strlen(text), sizeof text - strlen(text), "%s%s=%s ",
 			 vt_xml_attr(n, "target"), vt_xml_attr(n, "index"),
 			 vt_xml_attr(n, "devices"));
@@ -110,9 +110,9 @@ static void has_levels(const char *wanted)
 
 static const char *value(const char *id, const char *name)
 {
-	const xmlNode *device = cf_resource_of_id(cf_section(doc, "resources"), id);
-	const char *meta = cf_pair_find(device, "meta_attributes", name);
-	return meta ? meta : cf_pair_value(device, "instance_attributes", name);
+	const xmlNode *device = config_resource_of_id(config_section(doc, "resources"), id);
+	const char *meta = config_pair_find(device, "meta_attributes", name);
+	return meta ? meta : config_pair_value(device, "instance_attributes", name);
 }
 
 static void twin_comes_last_and_the_others_get_a_short_try(void **state)
@@ -152,10 +152,10 @@ static void the_last_resort_keeps_its_time(void **state)
 
 static const char *hosts_after(const char *after)
 {
-	xmlDoc *before = cf_tree_parse(ONE_BMC(CF_WRONG_BMC, "192.0.2.1"), "test", NULL);
+	xmlDoc *before = config_tree_parse(ONE_BMC(CONFIG_WRONG_BMC, "192.0.2.1"), "test", NULL);
 	xmlFreeDoc(doc);
-	doc = cf_tree_parse(after, "test", NULL);
-	cf_keep_disarmed(before, doc);
+	doc = config_tree_parse(after, "test", NULL);
+	config_keep_disarmed(before, doc);
 	xmlFreeDoc(before);
 	return value("bmc", "pcmk_host_list");
 }
@@ -163,7 +163,7 @@ static const char *hosts_after(const char *after)
 static void a_wrong_bmc_needs_another_address(void **state)
 {
 	(void)state;
-	assert_string_equal(hosts_after(ONE_BMC("a", "192.0.2.1")), CF_WRONG_BMC);
+	assert_string_equal(hosts_after(ONE_BMC("a", "192.0.2.1")), CONFIG_WRONG_BMC);
 	assert_string_equal(hosts_after(ONE_BMC("a", "192.0.2.2")), "a");
 }
 

@@ -14,13 +14,13 @@
 	" device {\n  model: net\n  net {\n   host: q\n  }\n  heuristics {\n   mode: sync\n  }\n " \
 	"}\n"
 
-static struct cf_corosync conf;
+static struct config_corosync conf;
 static struct vt_fail fail;
 
 static int parse(const char *text)
 {
 	fail = (struct vt_fail){.code = 0};
-	return cf_corosync_parse(&conf, text, "f", &fail);
+	return config_corosync_parse(&conf, text, "f", &fail);
 }
 
 static void test_defaults(void **state)
@@ -52,10 +52,10 @@ static void test_two_hosts(void **state)
 	assert_int_equal(conf.node[1].votes, 1);
 	assert_int_equal(conf.wait_for_all, 1);
 	assert_int_equal(conf.expected_votes, 2);
-	assert_true(cf_corosync_both_quorate(&conf));
-	assert_ptr_equal(cf_corosync_node(&conf, "HOST2"), &conf.node[1]);
-	assert_null(cf_corosync_node(&conf, "10.0.0.2"));
-	struct vt_cluster_timing t = cf_corosync_timing(&conf);
+	assert_true(config_corosync_both_quorate(&conf));
+	assert_ptr_equal(config_corosync_node(&conf, "HOST2"), &conf.node[1]);
+	assert_null(config_corosync_node(&conf, "10.0.0.2"));
+	struct vt_cluster_timing t = config_corosync_timing(&conf);
 	assert_int_equal(t.token_ms, 5000);
 	assert_true(t.two_node);
 	assert_false(t.device);
@@ -80,11 +80,11 @@ static void test_device(void **state)
 	assert_string_equal(conf.device_model, "net");
 	assert_string_equal(conf.heuristics, "sync");
 	assert_int_equal(conf.heuristics_sync_ms, 15000);
-	assert_false(cf_corosync_both_quorate(&conf));
+	assert_false(config_corosync_both_quorate(&conf));
 	/* expected 2 + 1, quorum 2 */
-	assert_false(cf_corosync_alone(&conf, &conf.node[0]));
+	assert_false(config_corosync_alone(&conf, &conf.node[0]));
 	conf.node[0].votes = 2;
-	assert_true(cf_corosync_alone(&conf, &conf.node[0]));
+	assert_true(config_corosync_alone(&conf, &conf.node[0]));
 }
 
 /* The third node's coefficient; expected_votes that make each host quorate alone; no votequorum at
@@ -96,20 +96,20 @@ static void test_quorum(void **state)
 			 0);
 	assert_int_equal(conf.real_token_ms, 3000 + 2 * 650);
 	assert_int_equal(conf.consensus_ms, 5160);
-	assert_false(cf_corosync_both_quorate(&conf));
+	assert_false(config_corosync_both_quorate(&conf));
 	assert_int_equal(parse("nodelist {\n" NODE(1) NODE(2) "}\n" VOTES "expected_votes: 1\n}\n"),
 			 0);
-	assert_true(cf_corosync_both_quorate(&conf));
+	assert_true(config_corosync_both_quorate(&conf));
 	assert_int_equal(parse("nodelist {\n" NODE(1) NODE(2) "}\n" VOTES "expected_votes: 2\n}\n"),
 			 0);
-	assert_false(cf_corosync_both_quorate(&conf));
+	assert_false(config_corosync_both_quorate(&conf));
 	assert_int_equal(parse("nodelist {\n" NODE(1) NODE(2) "}\n"), 0);
-	assert_true(cf_corosync_both_quorate(&conf));
+	assert_true(config_corosync_both_quorate(&conf));
 	/* two_node is off as soon as there are three */
 	assert_int_equal(parse("nodelist {\n" NODE(1) NODE(2) NODE(3) "}\n" VOTES
 								      "two_node: 1\n}\n"),
 			 0);
-	assert_false(cf_corosync_both_quorate(&conf));
+	assert_false(config_corosync_both_quorate(&conf));
 }
 
 static void test_last_counts(void **state)
@@ -128,7 +128,7 @@ static void test_last_counts(void **state)
 	assert_true(conf.device);
 	/* an unnamed node goes by its address */
 	assert_int_equal(parse("nodelist {\nnode {\nring0_addr: alpha\n}\n}\n"), 0);
-	assert_non_null(cf_corosync_node(&conf, "alpha"));
+	assert_non_null(config_corosync_node(&conf, "alpha"));
 }
 
 static void test_corrupt(void **state)
@@ -193,11 +193,11 @@ static void test_corrupt_long(void **state)
 	assert_int_equal(parse(text), -EINVAL);
 	assert_non_null(strstr(fail.text, "is not closed"));
 	char *at = text + snprintf(text, sizeof text, "nodelist {\n");
-	for (int i = 0; i < CF_NODES_MAX; i++)
+	for (int i = 0; i < CONFIG_NODES_MAX; i++)
 		at += snprintf(at, (size_t)(text + sizeof text - at), "node {\n}\n");
 	snprintf(at, (size_t)(text + sizeof text - at), "}\n");
 	assert_int_equal(parse(text), 0);
-	assert_int_equal(conf.node_count, CF_NODES_MAX);
+	assert_int_equal(conf.node_count, CONFIG_NODES_MAX);
 	snprintf(at, (size_t)(text + sizeof text - at), "node {\n}\n}\n");
 	assert_int_equal(parse(text), -EINVAL);
 	assert_non_null(strstr(fail.text, "more than 16 nodes"));

@@ -8,25 +8,25 @@
 
 #include "crm-config/plan/safekit/internal.h"
 
-static struct sk_doc module;
-static struct sk_result result;
+static struct safekit_doc module;
+static struct safekit_result result;
 static struct vt_fail fail;
 
 /* Imports <safe>BODY</safe> with host1,host2. */
 static int import(const char *body)
 {
-	static const struct sk_options want = {.hosts = "host1,host2"};
+	static const struct safekit_options want = {.hosts = "host1,host2"};
 	char text[8192];
 	int len = snprintf(text, sizeof text, "<safe>%s</safe>", body);
 	assert_in_range(len, 1, sizeof text - 1);
 	fail = (struct vt_fail){.code = 0};
-	result = (struct sk_result){.conf = NULL};
-	int rc = sk_read(&module, text, (size_t)len, "f", "safe", &fail);
+	result = (struct safekit_result){.conf = NULL};
+	int rc = safekit_read(&module, text, (size_t)len, "f", "safe", &fail);
 	if (rc == 0)
-		rc = sk_macros(&module, &fail);
+		rc = safekit_macros(&module, &fail);
 	if (rc == 0)
-		rc = sk_map(&module, NULL, &want, &result, &fail);
-	sk_free(&module);
+		rc = safekit_map(&module, NULL, &want, &result, &fail);
+	safekit_free(&module);
 	return rc;
 }
 
@@ -52,20 +52,20 @@ static void test_times(void **state)
 	uint64_t ms = 0;
 	char text[32];
 	(void)state;
-	assert_true(sk_time_parse("24", 3600000, &ms) && ms == 86400000);
-	assert_true(sk_time_parse(" 24 h ", 1, &ms) && ms == 86400000);
-	assert_true(sk_time_parse("1h30min", 1, &ms) && ms == 5400000);
-	assert_true(sk_time_parse("30000", 1, &ms) && ms == 30000);
-	assert_true(sk_time_parse("0", 1000, &ms) && ms == 0);
-	assert_true(sk_time_parse("3650d", 1, &ms));
-	assert_false(sk_time_parse("3651d", 1, &ms));
-	assert_false(sk_time_parse("999999999999d999999999999d", 1, &ms));
-	assert_false(sk_time_parse("9999999999999", 1, &ms));
-	assert_false(sk_time_parse("", 1, &ms));
-	assert_false(sk_time_parse("-1s", 1, &ms));
-	assert_false(sk_time_parse("1.5h", 1, &ms));
-	assert_false(sk_time_parse("1h30", 1, &ms));
-	assert_false(sk_time_parse("h", 1, &ms));
+	assert_true(safekit_time_parse("24", 3600000, &ms) && ms == 86400000);
+	assert_true(safekit_time_parse(" 24 h ", 1, &ms) && ms == 86400000);
+	assert_true(safekit_time_parse("1h30min", 1, &ms) && ms == 5400000);
+	assert_true(safekit_time_parse("30000", 1, &ms) && ms == 30000);
+	assert_true(safekit_time_parse("0", 1000, &ms) && ms == 0);
+	assert_true(safekit_time_parse("3650d", 1, &ms));
+	assert_false(safekit_time_parse("3651d", 1, &ms));
+	assert_false(safekit_time_parse("999999999999d999999999999d", 1, &ms));
+	assert_false(safekit_time_parse("9999999999999", 1, &ms));
+	assert_false(safekit_time_parse("", 1, &ms));
+	assert_false(safekit_time_parse("-1s", 1, &ms));
+	assert_false(safekit_time_parse("1.5h", 1, &ms));
+	assert_false(safekit_time_parse("1h30", 1, &ms));
+	assert_false(safekit_time_parse("h", 1, &ms));
 	assert_string_equal(vt_duration_spell(86400000, text), "24h");
 	assert_string_equal(vt_duration_spell(5400000, text), "90min");
 	assert_string_equal(vt_duration_spell(90000, text), "90s");
@@ -77,14 +77,14 @@ static void test_long_times(void **state)
 	(void)state;
 	assert_int_equal(import_with("", "timeout='8s'", ""), 0);
 	has(result.conf, "token_ms = 8000\n");
-	sk_result_free(&result);
+	safekit_result_free(&result);
 	assert_int_equal(import_with("", "timeout='30s'", ""), 0);
 	has(result.conf, "token_ms = 10000\n");
-	sk_result_free(&result);
+	safekit_result_free(&result);
 	assert_int_equal(import_with("", "", "locktimeout='200'"), 0);
 	has(result.conf, "link_timeout_ms = 10000\n");
 	assert_null(strstr(result.conf, "lease_ms"));
-	sk_result_free(&result);
+	safekit_result_free(&result);
 }
 
 static void test_macros(void **state)
@@ -96,7 +96,7 @@ static void test_macros(void **state)
 				"dir='/%A%/100%/%%B%'/></rfs></service>"),
 			 0);
 	has(result.conf, "directory = /vxv/100%/%v\n");
-	sk_result_free(&result);
+	safekit_result_free(&result);
 	assert_int_equal(import("<macro name='A' value='%B%'/><macro name='B' value='%A%'/>"),
 			 -EINVAL);
 	has(fail.text, "f:1: the macro 'A' is defined by itself");

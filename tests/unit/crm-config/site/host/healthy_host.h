@@ -8,21 +8,21 @@
 
 #include "crm-config/site/host/parts.h"
 
-extern struct cf_corosync corosync;
+extern struct config_corosync corosync;
 extern struct vt_hostconf hostconf;
 extern struct vt_unitconf unit[2];
 extern unsigned units;
-extern struct hc_host host;
-extern struct hc_facts other;
-extern struct hc_peer peer;
-extern const struct cf_model *model; /* NULL */
+extern struct host_inventory host;
+extern struct host_facts other;
+extern struct host_peer peer;
+extern const struct config_model *model; /* NULL */
 extern const char *model_error;
-extern struct cf_findings found; /* of the last judge() */
+extern struct findings found; /* of the last judge() */
 
 void text(char *out, const char *value);
-void good_facts(struct hc_facts *f, const char *name);
-void good_path(struct hc_path *p);
-void good_domain(struct hc_domain *d);
+void good_facts(struct host_facts *f, const char *name);
+void good_path(struct host_path_facts *p);
+void good_domain(struct host_domain *d);
 /* All of the above as it should be; a cmocka setup. */
 int well(void **state);
 
@@ -30,7 +30,7 @@ void judge(void);
 /* Prints what isn't ok. */
 void show(void);
 /* One finding that isn't ok, and it says that. */
-void only(enum cf_severity severity, const char *words);
+void only(enum finding_severity severity, const char *words);
 bool has_ok(const char *words);
 
 #define CASE(f) cmocka_unit_test_setup(f, well)

@@ -46,9 +46,9 @@ static void test_untold(void **state)
 	(void)state;
 	memset(&host, 0, sizeof host);
 	peer.facts = NULL;
-	text(host.own.version[HC_PACEMAKER], "2.1.5");
-	text(host.own.version[HC_COROSYNC], "3.1.7");
-	text(host.own.version[HC_KERNEL], "6.1.0");
+	text(host.own.version[HOST_PACEMAKER], "2.1.5");
+	text(host.own.version[HOST_COROSYNC], "3.1.7");
+	text(host.own.version[HOST_KERNEL], "6.1.0");
 	text(host.own.host, "host1");
 	judge();
 	show();
@@ -61,28 +61,29 @@ static void test_other_host(void **state)
 	judge();
 	assert_int_equal(found.warnings, 0);
 	text(other.cpu, "Intel Skylake");
-	only(CF_WARNING, "AMD EPYC-Rome here but Intel Skylake on host2");
+	only(FINDING_WARNING, "AMD EPYC-Rome here but Intel Skylake on host2");
 	peer.facts = NULL;
-	only(CF_WARNING, "compare them by --peer-facts");
+	only(FINDING_WARNING, "compare them by --peer-facts");
 	well(state);
 	text(other.machines, "pc-q35-7.2.1 xpc-q35-7.2");
-	only(CF_ERROR,
+	only(FINDING_ERROR,
 	     "machine type of domain vm1 = pc-q35-7.2, which QEMU on host2 (7.2.9) does not have");
 	text(other.machines, "pc-q35-6.0 ...");
 	judge();
 	assert_int_equal(found.errors, 0);
 	well(state);
 	text(other.unit[0].digest, "directory:01234567 hosts:89abcdef port:00000002 lease_ms:1");
-	only(CF_ERROR, "unit file of vm1: not the same on host2, in port, lease_ms;");
+	only(FINDING_ERROR, "unit file of vm1: not the same on host2, in port, lease_ms;");
 	well(state);
 	strcat(other.unit[0].digest, " mode:1");
-	only(CF_WARNING, "unit file of vm1: `mode` is different on host2. The unit works");
+	only(FINDING_WARNING, "unit file of vm1: `mode` is different on host2. The unit works");
 	well(state);
 	strcat(other.unit[0].digest, " resync_max_mbps:1");
-	only(CF_WARNING, "unit file of vm1: `resync_max_mbps` is different on host2. The limit");
+	only(FINDING_WARNING,
+	     "unit file of vm1: `resync_max_mbps` is different on host2. The limit");
 	well(state);
 	strcat(other.unit[0].digest, " lag_max_s:1");
-	only(CF_WARNING, "`lag_max_s` is different on host2. The host that has");
+	only(FINDING_WARNING, "`lag_max_s` is different on host2. The host that has");
 	well(state);
 	strcat(other.unit[0].digest, " resync_max_mbps:1");
 	strcat(other.unit[0].digest, " mode:1 undo:1");
@@ -94,29 +95,29 @@ static void test_other_host(void **state)
 	assert_int_equal(found.errors, 1);
 	assert_int_equal(found.warnings, 3);
 	for (unsigned i = 0; i < found.count; i++)
-		if (found.list[i].severity == CF_ERROR)
+		if (found.list[i].severity == FINDING_ERROR)
 			assert_non_null(strstr(found.list[i].text, "in lease_ms; give the right"));
 	well(state);
 	other.units = 0;
-	only(CF_ERROR, "unit file of vm1: host2 has none");
+	only(FINDING_ERROR, "unit file of vm1: host2 has none");
 	well(state);
 	text(other.corosync_conf, "76543210");
-	only(CF_ERROR, "corosync.conf: not the same on host2");
+	only(FINDING_ERROR, "corosync.conf: not the same on host2");
 	well(state);
 	other.vmtwind_conf[0] = '\0';
-	only(CF_WARNING, "vmtwind.conf: not the same on host2, in self_fence");
+	only(FINDING_WARNING, "vmtwind.conf: not the same on host2, in self_fence");
 	well(state);
 	text(host.own.backup_conf, "01234567");
-	text(other.backup_conf, HC_NO_BACKUP);
-	only(CF_WARNING, "backups: host2 lacks /etc/vmtwin/backup.conf");
+	text(other.backup_conf, HOST_NO_BACKUP);
+	only(FINDING_WARNING, "backups: host2 lacks /etc/vmtwin/backup.conf");
 	text(other.backup_conf, "76543210");
-	only(CF_WARNING, "backups: host2 has another repository");
+	only(FINDING_WARNING, "backups: host2 has another repository");
 	other.backup_conf[0] = '\0'; /* an older release */
 	text(host.system.backup_error, "this host has no borg");
-	only(CF_WARNING, "backups: this host has no borg");
+	only(FINDING_WARNING, "backups: this host has no borg");
 	well(state);
 	text(other.host, "host1");
-	only(CF_ERROR, "facts: these are the facts of this host");
+	only(FINDING_ERROR, "facts: these are the facts of this host");
 }
 
 int main(void)

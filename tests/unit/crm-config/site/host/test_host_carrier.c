@@ -25,20 +25,20 @@ static void only_uplinks_count(void **state)
 {
 	static const struct {
 		const char *name;
-		enum hc_uplink uplink;
-	} cases[] = {{"empty", HC_UPLINK_NONE},	 {"isolated", HC_UPLINK_NONE},
-		     {"well", HC_UPLINK_WIRED},	 {"inner", HC_UPLINK_OTHER},
-		     {"up", HC_UPLINK_OTHER},	 {"off", HC_UPLINK_OTHER},
-		     {"ovs", HC_UPLINK_OTHER},	 {"idle", HC_UPLINK_OTHER},
-		     {"masked", HC_UPLINK_DEAD}, {"dark", HC_UPLINK_DEAD},
-		     {"tagged", HC_UPLINK_DEAD}, {"wire", HC_UPLINK_DEAD},
-		     {"down", HC_UPLINK_DEAD},	 {"dead", HC_UPLINK_DEAD},
-		     {"vlan", HC_UPLINK_DEAD},	 {"cut", HC_UPLINK_DEAD}};
+		enum host_uplink uplink;
+	} cases[] = {{"empty", HOST_UPLINK_NONE},  {"isolated", HOST_UPLINK_NONE},
+		     {"well", HOST_UPLINK_WIRED},  {"inner", HOST_UPLINK_OTHER},
+		     {"up", HOST_UPLINK_OTHER},	   {"off", HOST_UPLINK_OTHER},
+		     {"ovs", HOST_UPLINK_OTHER},   {"idle", HOST_UPLINK_OTHER},
+		     {"masked", HOST_UPLINK_DEAD}, {"dark", HOST_UPLINK_DEAD},
+		     {"tagged", HOST_UPLINK_DEAD}, {"wire", HOST_UPLINK_DEAD},
+		     {"down", HOST_UPLINK_DEAD},   {"dead", HOST_UPLINK_DEAD},
+		     {"vlan", HOST_UPLINK_DEAD},   {"cut", HOST_UPLINK_DEAD}};
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
-		if (hc_uplink_of(top, cases[i].name) != cases[i].uplink)
+		if (host_uplink_of(top, cases[i].name) != cases[i].uplink)
 			fail_msg("%s is judged %d", cases[i].name,
-				 hc_uplink_of(top, cases[i].name));
+				 host_uplink_of(top, cases[i].name));
 }
 
 static void a_bridge_is_isolated_on_both_hosts_or_on_none(void **state)

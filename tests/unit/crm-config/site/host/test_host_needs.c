@@ -6,7 +6,7 @@
 
 #define DIRECTORY "/var/lib/libvirt/images/vm1"
 
-static struct hc_domain parsed;
+static struct host_domain parsed;
 
 static void parse(const char *os, const char *devices)
 {
@@ -15,7 +15,7 @@ static void parse(const char *os, const char *devices)
 	snprintf(xml, sizeof xml, "<domain><name>vm1</name>%s<devices>%s</devices></domain>", os,
 		 devices);
 	memset(&parsed, 0, sizeof parsed);
-	assert_int_equal(hc_domain_parse(&parsed, xml, &fail), 0);
+	assert_int_equal(host_domain_parse(&parsed, xml, &fail), 0);
 }
 
 /* It is the only need. */
@@ -204,8 +204,8 @@ static void test_a_doubt_is_settled_alone(void **state)
 	(void)state;
 	parse("<metadata><tried xmlns='urn:vmtwin:tried'>lease</tried></metadata>",
 	      "<lease/><audio type='alsa'/><audio type='jack'/>");
-	assert_null(hc_doubt_text(&parsed, &parsed.need[0], "vm1", out));
-	assert_non_null(strstr(hc_doubt_text(&parsed, &parsed.need[2], "vm1", out),
+	assert_null(host_doubt_text(&parsed, &parsed.need[0], "vm1", out));
+	assert_non_null(strstr(host_doubt_text(&parsed, &parsed.need[2], "vm1", out),
 			       "'<tried>lease audio/@type=jack</tried>'"));
 }
 
@@ -213,18 +213,18 @@ static void test_too_many(void **state)
 {
 	(void)state;
 	memset(&parsed, 0, sizeof parsed);
-	for (int i = 0; i < HC_NEEDS_MAX + 1; i++) {
+	for (int i = 0; i < HOST_NEEDS_MAX + 1; i++) {
 		char name[16];
 		snprintf(name, sizeof name, "br%d", i);
 		assert_false(parsed.more_needs);
-		hc_need_add(&parsed, DEF_BRIDGE, "", name);
+		host_need_add(&parsed, DEF_BRIDGE, "", name);
 	}
-	assert_int_equal(parsed.needs, HC_NEEDS_MAX);
+	assert_int_equal(parsed.needs, HOST_NEEDS_MAX);
 	assert_true(parsed.more_needs);
 	host.vms.domain[0] = parsed;
-	host.vms.domain[0].source = HC_S_LIBVIRT;
+	host.vms.domain[0].source = HOST_S_LIBVIRT;
 	other.interfaces[0] = '\0';
-	only(CF_WARNING, "domain vm1 needs more than 64 things");
+	only(FINDING_WARNING, "domain vm1 needs more than 64 things");
 }
 
 /* ---- looked up ------------------------------------------------------------------------------- */
@@ -234,59 +234,60 @@ static void test_look(void **state)
 	static const struct {
 		enum def_need_kind kind;
 		const char *name;
-		enum hc_tristate here;
+		enum tristate here;
 	} cases[] = {
-	    {DEF_KERNEL, "/dev/null", HC_YES},
-	    {DEF_KERNEL, "/dev/null/x", HC_NO},
-	    {DEF_BRIDGE, "br-nowhere", HC_NO},
-	    {DEF_BRIDGE, "lo", HC_NO},
-	    {DEF_LINK, "lo", HC_YES},
-	    {DEF_LINK, "../net/lo", HC_NO},
-	    {DEF_PCI, "ffff:ff:1f.7", HC_NO},
-	    {DEF_NETWORK, "default", HC_UNKNOWN},
-	    {DEF_ADDRESS, "127.0.0.2", HC_YES},
-	    {DEF_PROCESSOR, "100000", HC_NO},
-	    {DEF_SECRET, "/srv/by-usage", HC_UNKNOWN},
-	    {DEF_KERNEL, DIRECTORY "/k", HC_UNKNOWN},
+	    {DEF_KERNEL, "/dev/null", TRISTATE_YES},
+	    {DEF_KERNEL, "/dev/null/x", TRISTATE_NO},
+	    {DEF_BRIDGE, "br-nowhere", TRISTATE_NO},
+	    {DEF_BRIDGE, "lo", TRISTATE_NO},
+	    {DEF_LINK, "lo", TRISTATE_YES},
+	    {DEF_LINK, "../net/lo", TRISTATE_NO},
+	    {DEF_PCI, "ffff:ff:1f.7", TRISTATE_NO},
+	    {DEF_NETWORK, "default", TRISTATE_UNKNOWN},
+	    {DEF_ADDRESS, "127.0.0.2", TRISTATE_YES},
+	    {DEF_PROCESSOR, "100000", TRISTATE_NO},
+	    {DEF_SECRET, "/srv/by-usage", TRISTATE_UNKNOWN},
+	    {DEF_KERNEL, DIRECTORY "/k", TRISTATE_UNKNOWN},
 	};
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		memset(&parsed, 0, sizeof parsed);
-		hc_need_add(&parsed, cases[i].kind, "", cases[i].name);
-		hc_inspect_needs(&unit[0], &parsed);
+		host_need_add(&parsed, cases[i].kind, "", cases[i].name);
+		host_inspect_needs(&unit[0], &parsed);
 		assert_int_equal(parsed.need[0].here, cases[i].here);
 	}
 	memset(&parsed, 0, sizeof parsed);
-	hc_domain_parse(&parsed,
-			"<domain><devices><hostdev type='usb'><source><vendor "
-			"id='0xffff'/><product id='0xfffe'/></source></hostdev><hostdev "
-			"type='mdev'><source><address "
-			"uuid='0'/></source></hostdev></devices></domain>",
-			NULL);
-	hc_inspect_needs(&unit[0], &parsed);
-	assert_true(parsed.needs == 2 && parsed.need[0].here == HC_NO &&
-		    parsed.need[1].here == HC_NO);
+	host_domain_parse(&parsed,
+			  "<domain><devices><hostdev type='usb'><source><vendor "
+			  "id='0xffff'/><product id='0xfffe'/></source></hostdev><hostdev "
+			  "type='mdev'><source><address "
+			  "uuid='0'/></source></hostdev></devices></domain>",
+			  NULL);
+	host_inspect_needs(&unit[0], &parsed);
+	assert_true(parsed.needs == 2 && parsed.need[0].here == TRISTATE_NO &&
+		    parsed.need[1].here == TRISTATE_NO);
 }
 
 static void test_names(void **state)
 {
 	char list[12] = "";
 	(void)state;
-	assert_true(hc_word_add(list, sizeof list, "br0") &&
-		    hc_word_add(list, sizeof list, "br0") && hc_word_in(list, "br0"));
-	assert_false(hc_word_in(list, "br") || hc_word_in(list, "r0") || hc_word_in(list, ""));
-	assert_false(hc_word_add(list, sizeof list, "longer"));
+	assert_true(host_word_add(list, sizeof list, "br0") &&
+		    host_word_add(list, sizeof list, "br0") && host_word_in(list, "br0"));
+	assert_false(host_word_in(list, "br") || host_word_in(list, "r0") ||
+		     host_word_in(list, ""));
+	assert_false(host_word_add(list, sizeof list, "longer"));
 	assert_string_equal(list, "br0 ...");
-	assert_true(hc_word_in(list, "longer") && !hc_word_add(list, sizeof list, "x"));
+	assert_true(host_word_in(list, "longer") && !host_word_add(list, sizeof list, "x"));
 }
 
 /* ---- judged ---------------------------------------------------------------------------------- */
 
-static struct hc_need *need(enum def_need_kind kind, const char *name, enum hc_tristate here)
+static struct host_need *need(enum def_need_kind kind, const char *name, enum tristate here)
 {
-	struct hc_domain *d = &host.vms.domain[0];
+	struct host_domain *d = &host.vms.domain[0];
 	good_domain(d);
-	hc_need_add(d, kind, kind == DEF_BACKING ? "vda" : "", name);
+	host_need_add(d, kind, kind == DEF_BACKING ? "vda" : "", name);
 	d->need[0].here = here;
 	if (vt_path_inside(name, DIRECTORY))
 		d->need[0].place = VT_IN_UNIT;
@@ -319,22 +320,22 @@ static void test_not_mirrored(void **state)
 	};
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-		need(cases[i].kind, cases[i].name, HC_YES);
-		only(CF_WARNING, cases[i].words);
+		need(cases[i].kind, cases[i].name, TRISTATE_YES);
+		only(FINDING_WARNING, cases[i].words);
 	}
 	/* on DRBD there is no directory: the same by hand */
 	unit[0].drbd = true;
 	unit[0].directory[0] = '\0';
-	struct cf_findings *out = &found;
-	struct cf_facts f = {.unit = unit};
-	const struct hc_judge j = {.f = &f, .host = &host, .peer = &peer, .out = out};
+	struct findings *out = &found;
+	struct config_facts f = {.unit = unit};
+	const struct host_audit j = {.f = &f, .host = &host, .peer = &peer, .out = out};
 	memset(out, 0, sizeof *out);
-	need(DEF_NVRAM, "/srv/vars", HC_YES);
-	hc_check_needs(&j, &unit[0], &host.vms.domain[0]);
+	need(DEF_NVRAM, "/srv/vars", TRISTATE_YES);
+	host_check_needs(&j, &unit[0], &host.vms.domain[0]);
 	assert_int_equal(out->warnings, 1);
 	assert_non_null(strstr(out->list[0].text, "/srv/vars is not on DRBD"));
-	need(DEF_TPM_STATE, "/var/lib/libvirt/swtpm", HC_YES);
-	hc_check_needs(&j, &unit[0], &host.vms.domain[0]);
+	need(DEF_TPM_STATE, "/var/lib/libvirt/swtpm", TRISTATE_YES);
+	host_check_needs(&j, &unit[0], &host.vms.domain[0]);
 	assert_int_equal(out->warnings, 2);
 }
 
@@ -361,32 +362,33 @@ static void test_missing(void **state)
 	};
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-		need(cases[i].kind, "/x", HC_NO)->passing = true;
-		only(CF_ERROR, cases[i].words);
+		need(cases[i].kind, "/x", TRISTATE_NO)->passing = true;
+		only(FINDING_ERROR, cases[i].words);
 	}
-	need(DEF_KERNEL, DIRECTORY "/kernel", HC_NO);
-	only(CF_ERROR,
+	need(DEF_KERNEL, DIRECTORY "/kernel", TRISTATE_NO);
+	only(FINDING_ERROR,
 	     "kernel of domain vm1: " DIRECTORY "/kernel is not in the unit's store on this host");
-	need(DEF_BRIDGE, "br0", HC_NO);
+	need(DEF_BRIDGE, "br0", TRISTATE_NO);
 	text(other.interfaces, "br0 eth0");
-	only(CF_ERROR, "bridge of domain vm1: br0 is not on this host: the VM can't start; the "
-		       "command creates it");
-	need(DEF_NETWORK, "default", HC_NO);
-	only(CF_ERROR, "virsh net-dumpxml default | virsh net-define /dev/stdin");
-	need(DEF_NETWORK, "default", HC_YES);
+	only(FINDING_ERROR,
+	     "bridge of domain vm1: br0 is not on this host: the VM can't start; the "
+	     "command creates it");
+	need(DEF_NETWORK, "default", TRISTATE_NO);
+	only(FINDING_ERROR, "virsh net-dumpxml default | virsh net-define /dev/stdin");
+	need(DEF_NETWORK, "default", TRISTATE_YES);
 	host.vms.domain[0].need[0].own_network = true;
-	only(CF_WARNING, "network default of domain vm1 is NAT");
-	need(DEF_BRIDGE, "br0", HC_YES);
+	only(FINDING_WARNING, "network default of domain vm1 is NAT");
+	need(DEF_BRIDGE, "br0", TRISTATE_YES);
 	text(other.interfaces, "br0 eth0");
 	host.vms.domain[0].need[0].spanning_tree = true;
-	only(CF_WARNING, "`ip link set dev br0 type bridge stp_state 0`");
+	only(FINDING_WARNING, "`ip link set dev br0 type bridge stp_state 0`");
 	/* a template is for an NVRAM that isn't there yet; one of the directory comes with it */
-	struct hc_domain *d = &host.vms.domain[0];
-	need(DEF_NVRAM, "/srv/vars", HC_YES);
-	hc_need_add(d, DEF_TEMPLATE, "", "/usr/share/vars");
-	d->need[1].here = HC_NO;
-	only(CF_WARNING, "NVRAM of domain vm1");
-	d->need[0].here = HC_NO;
+	struct host_domain *d = &host.vms.domain[0];
+	need(DEF_NVRAM, "/srv/vars", TRISTATE_YES);
+	host_need_add(d, DEF_TEMPLATE, "", "/usr/share/vars");
+	d->need[1].here = TRISTATE_NO;
+	only(FINDING_WARNING, "NVRAM of domain vm1");
+	d->need[0].here = TRISTATE_NO;
 	judge();
 	assert_int_equal(found.errors, 1);
 	text(d->need[0].name, DIRECTORY "/vars");
@@ -396,54 +398,55 @@ static void test_missing(void **state)
 	/* media */
 	good_domain(d);
 	text(d->disk[0].source, "/srv/x.iso");
-	d->disk[0].here = HC_NO;
+	d->disk[0].here = TRISTATE_NO;
 	d->disk[0].place = VT_LOCAL;
-	only(CF_ERROR,
+	only(FINDING_ERROR,
 	     "disk vda of domain vm1: /srv/x.iso is not on this host: the VM can't start");
 	text(d->disk[0].source, DIRECTORY "/vm1.qcow2");
 	d->disk[0].place = VT_IN_UNIT;
-	only(CF_ERROR, "vm1.qcow2 is not in the unit's store on this host");
+	only(FINDING_ERROR, "vm1.qcow2 is not in the unit's store on this host");
 	text(d->disk[0].source, "/srv/x.iso");
 	d->disk[0].place = VT_LOCAL;
-	d->disk[0].here = HC_YES;
-	only(CF_WARNING, "not mirrored");
-	host.vms.progress = HC_TIMED_OUT;
+	d->disk[0].here = TRISTATE_YES;
+	only(FINDING_WARNING, "not mirrored");
+	host.vms.progress = HOST_TIMED_OUT;
 	host.vms.asked = true;
-	only(CF_ERROR, "could not be checked in time");
+	only(FINDING_ERROR, "could not be checked in time");
 }
 
 static void test_networks(void **state)
 {
 	(void)state;
-	need(DEF_NETWORK, "default", HC_YES)->active = HC_NO;
-	only(CF_ERROR, "default is not active on this host: the VM can't start; run `virsh "
-		       "net-start default && virsh net-autostart default`");
-	host.vms.domain[0].need[0].active = HC_YES;
-	host.vms.domain[0].need[0].at_boot = HC_NO;
-	only(CF_WARNING, "default is not started at boot");
-	host.vms.domain[0].need[0].at_boot = HC_YES;
+	need(DEF_NETWORK, "default", TRISTATE_YES)->active = TRISTATE_NO;
+	only(FINDING_ERROR, "default is not active on this host: the VM can't start; run `virsh "
+			    "net-start default && virsh net-autostart default`");
+	host.vms.domain[0].need[0].active = TRISTATE_YES;
+	host.vms.domain[0].need[0].at_boot = TRISTATE_NO;
+	only(FINDING_WARNING, "default is not started at boot");
+	host.vms.domain[0].need[0].at_boot = TRISTATE_YES;
 	assert_true(
 	    has_ok("domain vm1 has everything else that it needs: libvirt's network default"));
 	text(other.networks, "isolated");
-	only(CF_ERROR, "host2 has no active default: the VM can't start there");
+	only(FINDING_ERROR, "host2 has no active default: the VM can't start there");
 	text(other.networks, "isolated default");
 	judge();
 	assert_int_equal(found.errors + found.warnings, 0);
-	need(DEF_BRIDGE, "br0", HC_YES);
+	need(DEF_BRIDGE, "br0", TRISTATE_YES);
 	text(other.interfaces, "br00 br");
-	only(CF_ERROR, "bridge of domain vm1: host2 has no br0");
+	only(FINDING_ERROR, "bridge of domain vm1: host2 has no br0");
 	text(other.interfaces, "none");
-	only(CF_ERROR, "host2 has no br0");
-	need(DEF_TPM_TOOL, "swtpm_setup", HC_YES);
+	only(FINDING_ERROR, "host2 has no br0");
+	need(DEF_TPM_TOOL, "swtpm_setup", TRISTATE_YES);
 	judge();
 	assert_int_equal(found.errors + found.warnings, 0); /* an older release does not tell */
 	text(other.programs, "none");
-	only(CF_ERROR, "host2 has no swtpm_setup: the VM can't start there; there: install the "
-		       "package swtpm-tools");
+	only(FINDING_ERROR,
+	     "host2 has no swtpm_setup: the VM can't start there; there: install the "
+	     "package swtpm-tools");
 	text(other.programs, "swtpm_setup");
 	judge();
 	assert_int_equal(found.errors + found.warnings, 0);
-	need(DEF_BRIDGE, "br0", HC_YES);
+	need(DEF_BRIDGE, "br0", TRISTATE_YES);
 	peer.facts = NULL;
 	judge();
 	assert_int_equal(found.errors, 0);
@@ -451,39 +454,39 @@ static void test_networks(void **state)
 
 static void test_well(void **state)
 {
-	struct hc_domain *d = &host.vms.domain[0];
+	struct host_domain *d = &host.vms.domain[0];
 	(void)state;
 	assert_false(has_ok("has everything else that it needs"));
-	need(DEF_NVRAM, DIRECTORY "/vars", HC_UNKNOWN);
-	hc_need_add(d, DEF_TPM_STATE, "", DIRECTORY "/tpm");
-	hc_need_add(d, DEF_BACKING, "vda", DIRECTORY "/base");
-	hc_need_add(d, DEF_BRIDGE, "", "br0");
+	need(DEF_NVRAM, DIRECTORY "/vars", TRISTATE_UNKNOWN);
+	host_need_add(d, DEF_TPM_STATE, "", DIRECTORY "/tpm");
+	host_need_add(d, DEF_BACKING, "vda", DIRECTORY "/base");
+	host_need_add(d, DEF_BRIDGE, "", "br0");
 	d->need[1].place = d->need[2].place = VT_IN_UNIT;
-	d->need[3].here = HC_YES;
+	d->need[3].here = TRISTATE_YES;
 	assert_true(has_ok("has everything else that it needs: NVRAM, state of the emulated TPM, "
 			   "backing file, bridge br0"));
 	assert_int_equal(found.errors + found.warnings, 0);
 	/* where libvirt keeps it, the unit's is bound */
-	need(DEF_TPM_STATE, "/var/lib/libvirt/swtpm", HC_NO);
+	need(DEF_TPM_STATE, "/var/lib/libvirt/swtpm", TRISTATE_NO);
 	assert_true(has_ok("has everything else that it needs: state of the emulated TPM"));
 	assert_int_equal(found.errors + found.warnings, 0);
-	hc_need_add(d, DEF_NVRAM, "", "/srv/vars");
+	host_need_add(d, DEF_NVRAM, "", "/srv/vars");
 	assert_false(has_ok("has everything else that it needs"));
 }
 
 static void test_backups_lack_secrets(void **state)
 {
 	(void)state;
-	need(DEF_SECRET, "/usage", HC_YES);
+	need(DEF_SECRET, "/usage", TRISTATE_YES);
 	text(host.vms.domain[0].need[0].uuid, "12-34");
-	text(host.own.backup_conf, HC_NO_BACKUP);
-	text(other.backup_conf, HC_NO_BACKUP);
+	text(host.own.backup_conf, HOST_NO_BACKUP);
+	text(other.backup_conf, HOST_NO_BACKUP);
 	judge();
 	assert_int_equal(found.errors + found.warnings, 0);
 	text(host.own.backup_conf, "abc");
 	text(other.backup_conf, "abc");
-	only(CF_WARNING, "do not contain libvirt's secret /usage");
-	only(CF_WARNING, "12-34.xml && cp /etc/libvirt/secrets/12-34.base64 .`");
+	only(FINDING_WARNING, "do not contain libvirt's secret /usage");
+	only(FINDING_WARNING, "12-34.xml && cp /etc/libvirt/secrets/12-34.base64 .`");
 }
 
 int main(void)

@@ -12,15 +12,15 @@ static void test_facts_round(void **state)
 	struct vt_fail fail = {.code = 0};
 	char *told = NULL, *again = NULL;
 	size_t size = 0;
-	static struct hc_facts back;
+	static struct host_facts back;
 	(void)state;
 	good_facts(&other, "host2");
 	FILE *out = open_memstream(&told, &size);
-	assert_int_equal(hc_facts_print(&other, out), 0);
+	assert_int_equal(host_facts_print(&other, out), 0);
 	fclose(out);
-	assert_int_equal(hc_facts_parse(&back, told, "f", &fail), 0);
+	assert_int_equal(host_facts_parse(&back, told, "f", &fail), 0);
 	out = open_memstream(&again, &size);
-	assert_int_equal(hc_facts_print(&back, out), 0);
+	assert_int_equal(host_facts_print(&back, out), 0);
 	fclose(out);
 	assert_string_equal(told, again);
 	assert_memory_equal(&back, &other, sizeof back);
@@ -48,34 +48,35 @@ static void test_facts_bad(void **state)
 		     {"facts = 1\nmachine.vm1 = "
 		      "0123456789012345678901234567890123456789012345678901234567890123\n",
 		      "too long"}};
-	static struct hc_facts f;
+	static struct host_facts f;
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		struct vt_fail fail = {.code = 0};
-		assert_int_equal(hc_facts_parse(&f, cases[i].text, "f", &fail), -EINVAL);
+		assert_int_equal(host_facts_parse(&f, cases[i].text, "f", &fail), -EINVAL);
 		if (!strstr(fail.text, cases[i].words))
 			fail_msg("'%s', not '%s'", fail.text, cases[i].words);
 	}
 	struct vt_fail fail = {.code = 0};
-	assert_int_equal(hc_facts_parse(&f, "facts = 1\nfrom.the = future\nhost = a\n", "f", &fail),
+	assert_int_equal(host_facts_parse(&f, "facts = 1\nfrom.the = future\nhost = a\n", "f",
+					  &fail),
 			 0);
 	assert_string_equal(f.host, "a");
 }
 
 static void test_facts_full(void **state)
 {
-	static struct hc_facts f;
-	static char told[HC_FACTS_BYTES_MAX];
+	static struct host_facts f;
+	static char told[HOST_FACTS_BYTES_MAX];
 	struct vt_fail fail = {.code = 0};
 	size_t len = 0;
 	(void)state;
 	len += (size_t)snprintf(told, sizeof told, "facts = 1\nhost = a\n");
 	for (int i = 0; i < VT_UNITS_MAX; i++)
 		len += (size_t)snprintf(told + len, sizeof told - len, "unit.vm%d = a:1\n", i);
-	assert_int_equal(hc_facts_parse(&f, told, "f", &fail), 0);
+	assert_int_equal(host_facts_parse(&f, told, "f", &fail), 0);
 	assert_int_equal(f.units, VT_UNITS_MAX);
 	snprintf(told + len, sizeof told - len, "unit.one-more = a:1\n");
-	assert_int_equal(hc_facts_parse(&f, told, "f", &fail), -EINVAL);
+	assert_int_equal(host_facts_parse(&f, told, "f", &fail), -EINVAL);
 }
 
 static void test_digest(void **state)
@@ -106,7 +107,7 @@ static void test_digest(void **state)
 
 static void test_texts(void **state)
 {
-	char version[HC_VERSION_MAX], type[HC_TYPE_MAX];
+	char version[HOST_VERSION_MAX], type[HOST_TYPE_MAX];
 	uint32_t values[] = {5, 1, 9};
 	bool no_barrier;
 	static const char mounts[] = "1 0 8:1 / / rw - ext4 /dev/sda1 rw\n"
@@ -115,36 +116,38 @@ static void test_texts(void **state)
 				     "3 1 8:3 / /srv rw - ext4 /dev/sda3 rw,barrier=0\n"
 				     "4 1 0:4 / /srv rw - tmpfs tmpfs rw\n";
 	(void)state;
-	hc_version_of("Pacemaker 2.1.5-4+deb12u1\nWritten by\n", version);
+	host_version_of("Pacemaker 2.1.5-4+deb12u1\nWritten by\n", version);
 	assert_string_equal(version, "2.1.5-4+deb12u1");
-	hc_version_of("Corosync Cluster Engine, version '3.1.7'\nCopyright (c) 2006-2021", version);
+	host_version_of("Corosync Cluster Engine, version '3.1.7'\nCopyright (c) 2006-2021",
+			version);
 	assert_string_equal(version, "3.1.7");
-	hc_version_of("none", version);
+	host_version_of("none", version);
 	assert_string_equal(version, "");
-	assert_true(hc_version_at_least("10.0", 9, 5) &&
-		    hc_version_at_least("6.1.0-18-amd64", 5, 10) && hc_version_at_least("?", 1, 0));
-	assert_false(hc_version_at_least("5.9", 5, 10));
-	assert_int_equal(hc_median(values, 3), 5);
-	assert_int_equal(hc_median(values, 0), 0);
-	assert_true(hc_mount_of(mounts, "/var/lib/x", type, &no_barrier) && no_barrier);
+	assert_true(host_version_at_least("10.0", 9, 5) &&
+		    host_version_at_least("6.1.0-18-amd64", 5, 10) &&
+		    host_version_at_least("?", 1, 0));
+	assert_false(host_version_at_least("5.9", 5, 10));
+	assert_int_equal(host_median(values, 3), 5);
+	assert_int_equal(host_median(values, 0), 0);
+	assert_true(host_mount_of(mounts, "/var/lib/x", type, &no_barrier) && no_barrier);
 	assert_string_equal(type, "xfs");
-	assert_true(hc_mount_of(mounts, "/var/library", type, &no_barrier) && !no_barrier);
+	assert_true(host_mount_of(mounts, "/var/library", type, &no_barrier) && !no_barrier);
 	assert_string_equal(type, "ext4");
-	assert_true(hc_mount_of(mounts, "/srv", type, &no_barrier) && !no_barrier);
+	assert_true(host_mount_of(mounts, "/srv", type, &no_barrier) && !no_barrier);
 	assert_string_equal(type, "tmpfs");
-	assert_false(hc_mount_of("", "/", type, &no_barrier));
+	assert_false(host_mount_of("", "/", type, &no_barrier));
 }
 
 static void test_filters(void **state)
 {
 	(void)state;
-	assert_false(hc_nft_filters(""));
-	assert_true(hc_nft_filters("table inet filter {\n\tchain input {\n\t\ttype filter hook "
-				   "input priority 0; policy drop;\n\t}\n}\n"));
-	assert_false(hc_nft_filters("table inet filter {\n\tchain input {\n\t\ttype filter hook "
-				    "input priority 0; policy accept;\n\t}\n}\n"));
+	assert_false(host_nft_filters(""));
+	assert_true(host_nft_filters("table inet filter {\n\tchain input {\n\t\ttype filter hook "
+				     "input priority 0; policy drop;\n\t}\n}\n"));
+	assert_false(host_nft_filters("table inet filter {\n\tchain input {\n\t\ttype filter hook "
+				      "input priority 0; policy accept;\n\t}\n}\n"));
 	/* what libvirt makes: rejects what is forwarded, accepts what comes in */
-	assert_false(hc_nft_filters(
+	assert_false(host_nft_filters(
 	    "table ip filter {\n\tchain LIBVIRT_FWI {\n\t\toifname \"virbr0\" counter reject\n\t}\n"
 	    "\tchain LIBVIRT_INP {\n\t\tudp dport 53 counter accept\n\t}\n"
 	    "\tchain INPUT {\n\t\ttype filter hook input priority filter; policy accept;\n\t\tjump "
@@ -152,31 +155,31 @@ static void test_filters(void **state)
 	    "\tchain FORWARD {\n\t\ttype filter hook forward priority filter; policy "
 	    "accept;\n\t\tjump LIBVIRT_FWI\n\t}\n}\n"));
 	/* two jumps away, the chains in an order that needs more than one look */
-	assert_true(hc_nft_filters(
+	assert_true(host_nft_filters(
 	    "table inet f {\n\tchain c {\n\t\treject with icmpx admin-prohibited\n\t}\n"
 	    "\tchain b {\n\t\tgoto c\n\t}\n"
 	    "\tchain a {\n\t\ttype filter hook input priority 0; policy accept;\n\t\tip saddr "
 	    "10.0.0.0/8 jump b\n\t}\n}\n"));
-	assert_false(hc_nft_filters(
+	assert_false(host_nft_filters(
 	    "table inet f {\n\tchain c {\n\t\tdrop\n\t}\n}\ntable inet g {\n\tchain a {\n\t\ttype "
 	    "filter hook input priority 0; policy accept;\n\t\tjump c\n\t}\n}\n"));
 }
 
 static void test_domain_xml(void **state)
 {
-	static struct hc_domain d;
+	static struct host_domain d;
 	struct vt_fail fail = {.code = 0};
 	(void)state;
 	assert_int_equal(
-	    hc_domain_parse(&d,
-			    "<domain><os><type machine='pc-q35-7.2'>hvm</type></os><cpu "
-			    "mode='host-passthrough'/><devices><disk type='file' "
-			    "device='disk'><driver name='qemu' cache='none'/><source "
-			    "file='/a/b'/><target dev='vda'/></disk><disk type='file' "
-			    "device='cdrom'><target dev='sda'/><readonly/></disk><disk "
-			    "type='block' device='disk'><source dev='/dev/sdb'/><target "
-			    "dev='vdb'/></disk></devices></domain>",
-			    &fail),
+	    host_domain_parse(&d,
+			      "<domain><os><type machine='pc-q35-7.2'>hvm</type></os><cpu "
+			      "mode='host-passthrough'/><devices><disk type='file' "
+			      "device='disk'><driver name='qemu' cache='none'/><source "
+			      "file='/a/b'/><target dev='vda'/></disk><disk type='file' "
+			      "device='cdrom'><target dev='sda'/><readonly/></disk><disk "
+			      "type='block' device='disk'><source dev='/dev/sdb'/><target "
+			      "dev='vdb'/></disk></devices></domain>",
+			      &fail),
 	    0);
 	assert_string_equal(d.machine, "pc-q35-7.2");
 	assert_string_equal(d.cpu_mode, "host-passthrough");
@@ -185,49 +188,50 @@ static void test_domain_xml(void **state)
 	assert_string_equal(d.disk[0].source, "/a/b");
 	assert_true(d.disk[0].writable && d.disk[1].file && !d.disk[1].writable && !d.disk[2].file);
 	/* the agent starts the VM without a CD, but not without a disk */
-	assert_int_equal(hc_domain_parse(&d, "<network/>", &fail), -EINVAL);
+	assert_int_equal(host_domain_parse(&d, "<network/>", &fail), -EINVAL);
 	assert_string_equal(fail.text, "it is not the XML of a domain: it begins with <network>");
-	assert_int_equal(hc_domain_parse(&d, "<domain>", &fail), -EINVAL);
-	assert_int_equal(hc_domain_parse(&d, "<domain>\n<title>B\xfcro</title></domain>", &fail),
+	assert_int_equal(host_domain_parse(&d, "<domain>", &fail), -EINVAL);
+	assert_int_equal(host_domain_parse(&d, "<domain>\n<title>B\xfcro</title></domain>", &fail),
 			 -EINVAL);
 	assert_non_null(strstr(fail.text, "line 2: Input is not proper UTF-8"));
 	assert_non_null(strstr(fail.text, "; save the file as UTF-8"));
 	for (const char *empty = " \n"; empty; empty = *empty ? empty + 1 : NULL) {
-		assert_int_equal(hc_domain_parse(&d, empty, &fail), -EINVAL);
+		assert_int_equal(host_domain_parse(&d, empty, &fail), -EINVAL);
 		assert_non_null(strstr(fail.text, "the file is empty"));
 	}
 	/* libvirt takes no other encoding, whatever the file says of itself */
-	assert_int_equal(hc_domain_parse(&d,
-					 "<?xml version='1.0' "
-					 "encoding='ISO-8859-1'?>\n<domain><title>B\xfcro</title></"
-					 "domain>",
-					 &fail),
+	assert_int_equal(host_domain_parse(&d,
+					   "<?xml version='1.0' "
+					   "encoding='ISO-8859-1'?>\n<domain><title>B\xfcro</"
+					   "title></"
+					   "domain>",
+					   &fail),
 			 -EINVAL);
-	assert_int_equal(hc_domain_parse(&d, "<domain>\n<name\xc2\xa0x='1'/></domain>", &fail),
+	assert_int_equal(host_domain_parse(&d, "<domain>\n<name\xc2\xa0x='1'/></domain>", &fail),
 			 -EINVAL);
 	assert_non_null(strstr(fail.text, "line 2: "));
 	assert_non_null(strstr(fail.text, "the line contains a no-break space (U+00A0)"));
-	assert_int_equal(hc_domain_parse(&d, "<!DOCTYPE domain SYSTEM 'x'><domain/>", &fail),
+	assert_int_equal(host_domain_parse(&d, "<!DOCTYPE domain SYSTEM 'x'><domain/>", &fail),
 			 -EINVAL);
 }
 
 static void test_capabilities_xml(void **state)
 {
-	static struct hc_facts f;
+	static struct host_facts f;
 	(void)state;
-	assert_int_equal(
-	    hc_capabilities_parse(&f,
-				  "<capabilities><host><cpu><arch>x86_64</arch><model>EPYC</"
-				  "model><vendor>AMD</vendor></cpu></host><guest><arch "
-				  "name='i686'><machine>isapc</machine></arch></guest><guest><arch "
-				  "name='x86_64'><machine>pc-q35-7.2</machine><machine "
-				  "canonical='pc-q35-7.2'>q35</machine><machine>q35</machine></"
-				  "arch></guest></capabilities>",
-				  "x86_64"),
-	    0);
+	assert_int_equal(host_capabilities_parse(
+			     &f,
+			     "<capabilities><host><cpu><arch>x86_64</arch><model>EPYC</"
+			     "model><vendor>AMD</vendor></cpu></host><guest><arch "
+			     "name='i686'><machine>isapc</machine></arch></guest><guest><arch "
+			     "name='x86_64'><machine>pc-q35-7.2</machine><machine "
+			     "canonical='pc-q35-7.2'>q35</machine><machine>q35</machine></"
+			     "arch></guest></capabilities>",
+			     "x86_64"),
+			 0);
 	assert_string_equal(f.cpu, "AMD EPYC");
 	assert_string_equal(f.machines, "pc-q35-7.2 q35");
-	assert_int_equal(hc_capabilities_parse(&f, "<domain/>", "x86_64"), -EINVAL);
+	assert_int_equal(host_capabilities_parse(&f, "<domain/>", "x86_64"), -EINVAL);
 	char *xml = NULL;
 	size_t size = 0;
 	FILE *out = open_memstream(&xml, &size);
@@ -236,7 +240,7 @@ static void test_capabilities_xml(void **state)
 		fprintf(out, "<machine>machine-%d</machine>", i);
 	fprintf(out, "</arch></guest></capabilities>");
 	fclose(out);
-	assert_int_equal(hc_capabilities_parse(&f, xml, "x86_64"), 0);
+	assert_int_equal(host_capabilities_parse(&f, xml, "x86_64"), 0);
 	assert_non_null(strstr(f.machines, " ..."));
 	free(xml);
 }

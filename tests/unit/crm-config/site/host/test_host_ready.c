@@ -20,7 +20,7 @@
 #define BELOW(file) \
 	"<backingStore type='file'><format type='qcow2'/><source file='" file "'/></backingStore>"
 
-static struct hc_domain *const d = &host.vms.domain[0];
+static struct host_domain *const d = &host.vms.domain[0];
 static struct vt_ready ready, start;
 
 static int make_files(void **state)
@@ -41,11 +41,11 @@ static void look(const char *devices, bool live)
 		 "<domain><memory unit='G'>4</memory><devices>%s</devices></domain>",
 		 expand(devices));
 	if (!live)
-		assert_int_equal(hc_domain_parse(d, xml, &fail), 0);
+		assert_int_equal(host_domain_parse(d, xml, &fail), 0);
 	else
-		hc_domain_add_live(d, xml);
+		host_domain_add_live(d, xml);
 	DEF_AUTO struct def_vm def = def_read(xml);
-	hc_inspect_disks(&unit[0], NULL, &def, live, d);
+	host_inspect_disks(&unit[0], NULL, &def, live, d);
 }
 
 /* live NULL: the VM does not run here. */
@@ -53,27 +53,27 @@ static void define(const char *devices, const char *live)
 {
 	text(unit[0].directory, expand("@/vm1"));
 	text(unit[0].store, expand("@/store"));
-	*d = (struct hc_domain){.source = HC_S_FILE, .running = live != NULL};
+	*d = (struct host_domain){.source = HOST_S_FILE, .running = live != NULL};
 	look(devices, false);
 	if (live)
 		look(live, true);
-	hc_inspect_needs(&unit[0], d);
+	host_inspect_needs(&unit[0], d);
 }
 
 static void expect(enum vt_ready_state state, enum vt_ready_cause cause, const char *words,
 		   const char *command)
 {
-	const struct cf_facts f = {.unit = unit};
-	const struct hc_peer nobody = {.facts = NULL};
-	const struct hc_judge j = {.f = &f,
-				   .host = &host,
-				   .peer = &nobody,
-				   .out = &found,
-				   .ready = &ready,
-				   .start = &start};
+	const struct config_facts f = {.unit = unit};
+	const struct host_peer nobody = {.facts = NULL};
+	const struct host_audit j = {.f = &f,
+				     .host = &host,
+				     .peer = &nobody,
+				     .out = &found,
+				     .ready = &ready,
+				     .start = &start};
 	start = ready = (struct vt_ready){.state = VT_READY_YES};
 	found.count = found.errors = 0;
-	hc_check_domain(&j, 0, d);
+	host_check_domain(&j, 0, d);
 	if (ready.state != state || !strstr(ready.text, expand(words)))
 		fail_msg("%s: %s", vt_ready_word(ready.state), ready.text);
 	if (command)
@@ -174,7 +174,7 @@ static void other_data_of_the_running_vm_counts(void **state)
 	expect(VT_READY_NO, VT_READY_DATA, "the running VM writes to /dev/tpm0;", "");
 	define("", SHARE("@", "<readonly/>") NVDIMM("@/vm1/out"));
 	expect_ready();
-	hc_domain_add_live(d, NULL);
+	host_domain_add_live(d, NULL);
 	expect(VT_READY_DOUBT, VT_READY_HOST, "unknown which disks it runs with", "");
 }
 
@@ -211,20 +211,20 @@ static void what_is_only_read_has_to_be_there(void **state)
 
 static void memory_for_all_that_would_come(void **state)
 {
-	struct hc_memory *m = &host.vms.memory;
+	struct host_memory *m = &host.vms.memory;
 	(void)state;
 	define(DISK("@/vm1/a", ""), NULL);
-	*m = (struct hc_memory){.total = 16 << 20,
-				.available = 6 << 20,
-				.pages = {{.size = 2048, .count = 10, .free = 20480}}};
-	hc_memory_add(m, d);
+	*m = (struct host_memory){.total = 16 << 20,
+				  .available = 6 << 20,
+				  .pages = {{.size = 2048, .count = 10, .free = 20480}}};
+	host_memory_add(m, d);
 	expect_ready();
-	hc_memory_add(m, d);
+	host_memory_add(m, d);
 	expect(VT_READY_DOUBT, VT_READY_HOST, "would come to host1 have 8192 MiB", "");
 	m->total = 3 << 20;
 	expect(VT_READY_NO, VT_READY_HOST, "it has 4096 MiB, and host1 only 3072 MiB", "");
 	d->page_kib = DEF_PAGE_DEFAULT;
-	hc_memory_add(m, d);
+	host_memory_add(m, d);
 	expect(VT_READY_NO, VT_READY_HOST, "huge pages", "virsh allocpages 2048 2048");
 	d->page_kib = 1 << 20;
 	expect(VT_READY_NO, VT_READY_HOST, "huge pages", "");
@@ -268,7 +268,7 @@ static void a_verdict_travels_unchanged(void **state)
 /* Types the last command of the first finding. virsh shows its words; ssh is a second shell. */
 static void shell_reads(const char *words)
 {
-	char script[2 * CF_TEXT_MAX], read[512];
+	char script[2 * CONFIG_TEXT_MAX], read[512];
 	*strrchr(found.list[0].text, '`') = '\0';
 	snprintf(script, sizeof script,
 		 "virsh() { printf '[%%s]' \"$@\"; [ $1 != net-define ] || cat; }; ssh() { shift; "
@@ -288,8 +288,8 @@ static void a_shell_reads_names_back(void **state)
 	expect(VT_READY_NO, VT_READY_HOST, "no such machine", "");
 	shell_reads("[edit][" ODD "]");
 	define("", NULL);
-	hc_need_add(d, DEF_NETWORK, "", ODD);
-	d->need[0].here = HC_NO;
+	host_need_add(d, DEF_NETWORK, "", ODD);
+	d->need[0].here = TRISTATE_NO;
 	expect(VT_READY_NO, VT_READY_HOST, "is not on", NULL);
 	shell_reads("[net-dumpxml][" ODD "][net-start][" ODD "]");
 }
@@ -340,7 +340,7 @@ static void disk_in_mode(enum vt_mode mode, const char *driver, const char *bus)
 static bool is_unfit(const char *why)
 {
 	for (unsigned i = 0; i < found.count; i++)
-		if (found.list[i].severity == CF_WARNING &&
+		if (found.list[i].severity == FINDING_WARNING &&
 		    strstr(found.list[i].text, "unfit for mode flush") &&
 		    strstr(found.list[i].text, why))
 			return true;
@@ -370,7 +370,7 @@ static void what_keeps_a_running_vm_from_starting_again(void **state)
 	define(DISK("@/out", ""), DISK("@/out", ""));
 	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored", NULL);
 	assert_int_equal(start.state, VT_READY_YES);
-	hc_need_add(d, DEF_BRIDGE, "", "br7")->here = HC_NO;
+	host_need_add(d, DEF_BRIDGE, "", "br7")->here = TRISTATE_NO;
 	expect(VT_READY_NO, VT_READY_DATA, "is not mirrored", NULL);
 	assert_non_null(strstr(start.text, "br7"));
 	text(d->only_copy.text, "do not stop");

@@ -9,12 +9,12 @@
 
 static void held_packages_with_newer_versions_are_named(void **state)
 {
-	struct hc_updates updates = {.unattended = false};
+	struct host_updates updates = {.unattended = false};
 	(void)state;
-	hc_updates_take(&updates,
-			HOLDS("(") CLUSTER
-			"Unattended-Upgrade::Automatic-Reboot-WithUsers \"true\";\n",
-			"libc6 corosync-qnetd pacemaker-common python3-pacemaker corosync");
+	host_updates_take(&updates,
+			  HOLDS("(") CLUSTER
+			  "Unattended-Upgrade::Automatic-Reboot-WithUsers \"true\";\n",
+			  "libc6 corosync-qnetd pacemaker-common python3-pacemaker corosync");
 	assert_string_equal(updates.waiting, "pacemaker-common corosync");
 	assert_string_equal(updates.unheld, "");
 	assert_false(updates.reboots);
@@ -22,10 +22,10 @@ static void held_packages_with_newer_versions_are_named(void **state)
 
 static void what_would_restart_the_cluster_is_found(void **state)
 {
-	struct hc_updates updates = {.unattended = false};
+	struct host_updates updates = {.unattended = false};
 	(void)state;
-	hc_updates_take(&updates,
-			HOLDS("corosync") "Unattended-Upgrade::Automatic-Reboot \"true\";\n", "");
+	host_updates_take(&updates,
+			  HOLDS("corosync") "Unattended-Upgrade::Automatic-Reboot \"true\";\n", "");
 	assert_string_equal(updates.unheld, "pacemaker");
 	assert_true(updates.reboots);
 }

@@ -19,12 +19,12 @@
 	"<bans><ban id='" id "' resource='" rsc "' node='host2' weight='-1000000' " more "/></" \
 	"bans>"
 
-static struct cf_corosync corosync;
-static struct cf_cib cib;
+static struct config_corosync corosync;
+static struct config_cib cib;
 static struct vt_hostconf host;
 static struct vt_unitconf unit;
 static struct pacemaker_state now, then;
-static struct rd_cluster cluster;
+static struct ready_cluster cluster;
 static struct vt_ready ready;
 
 static void runs(const char *resources, const char *more, const char *vm_then)
@@ -49,34 +49,35 @@ static void runs(const char *resources, const char *more, const char *vm_then)
 
 static int well(void **state)
 {
-	static const struct cf_facts facts = {.corosync = &corosync,
-					      .cib = &cib,
-					      .host = &host,
-					      .unit = &unit,
-					      .units = 1,
-					      .named = 1};
+	static const struct config_facts facts = {.corosync = &corosync,
+						  .cib = &cib,
+						  .host = &host,
+						  .unit = &unit,
+						  .units = 1,
+						  .named = 1};
 	struct vt_fail fail = {.code = 0};
 	(void)state;
-	cf_cib_init(&cib);
+	config_cib_init(&cib);
 	cib.devices = 1;
 	cib.device[0] =
-	    (struct cf_device){.id = "power", .agent = "fence_ipmilan", .hosts = "host1 host2"};
-	cluster = (struct rd_cluster){.self = "host2",
-				      .peer = "host1",
-				      .facts = &facts,
-				      .now = &now,
-				      .then = &then,
-				      .votes_left = 2,
-				      .quorum = 2,
-				      .witness_problem = "",
-				      .twin_problem = ""};
+	    (struct config_device){.id = "power", .agent = "fence_ipmilan", .hosts = "host1 host2"};
+	cluster = (struct ready_cluster){.self = "host2",
+					 .peer = "host1",
+					 .facts = &facts,
+					 .now = &now,
+					 .then = &then,
+					 .votes_left = 2,
+					 .quorum = 2,
+					 .witness_problem = "",
+					 .twin_problem = ""};
 	runs(WELL, "", ON("host2"));
-	return cf_corosync_parse(&corosync,
-				 "nodelist {\nnode {\nname: host1\nring0_addr: 10.0.0.1\n}\nnode "
-				 "{\nname: host2\nring0_addr: 10.0.0.2\n}\n}\n"
-				 "quorum {\nprovider: corosync_votequorum\ndevice {\nmodel: "
-				 "net\nnet {\nhost: third\n}\n}\n}\n",
-				 "f", &fail) ||
+	return config_corosync_parse(&corosync,
+				     "nodelist {\nnode {\nname: host1\nring0_addr: "
+				     "10.0.0.1\n}\nnode "
+				     "{\nname: host2\nring0_addr: 10.0.0.2\n}\n}\n"
+				     "quorum {\nprovider: corosync_votequorum\ndevice {\nmodel: "
+				     "net\nnet {\nhost: third\n}\n}\n}\n",
+				     "f", &fail) ||
 	       vt_hostconf_parse(&host, "", "f", &fail) ||
 	       vt_unitconf_parse(&unit, "vm1", "directory = /a/b\nhosts = host1 host2\n", "f",
 				 &fail);
@@ -85,8 +86,8 @@ static int well(void **state)
 static void expect(enum vt_ready_state state, const char *words, const char *command)
 {
 	ready = (struct vt_ready){.state = VT_READY_YES};
-	rd_check_survival(&cluster, &ready);
-	rd_check_place(&cluster, &unit, &ready);
+	ready_check_survival(&cluster, &ready);
+	ready_check_place(&cluster, &unit, &ready);
 	if (ready.state != state || !strstr(ready.text, words) ||
 	    strcmp(ready.command, command) != 0)
 		fail_msg("%s: %s: `%s`", vt_ready_word(ready.state), ready.text, ready.command);
@@ -94,12 +95,12 @@ static void expect(enum vt_ready_state state, const char *words, const char *com
 
 static void add_twin(void)
 {
-	cib.device[cib.devices++] = (struct cf_device){.id = "twin",
-						       .agent = "fence_vmtwin",
-						       .vmtwin = true,
-						       .hosts = "host1 host2",
-						       .reboot_ms = 80000,
-						       .off_ms = 80000};
+	cib.device[cib.devices++] = (struct config_device){.id = "twin",
+							   .agent = "fence_vmtwin",
+							   .vmtwin = true,
+							   .hosts = "host1 host2",
+							   .reboot_ms = 80000,
+							   .off_ms = 80000};
 }
 
 static void fencing_has_to_work(void **state)
@@ -130,11 +131,11 @@ static void a_bmc_dies_with_its_host(void **state)
 	add_twin();
 	expect(VT_READY_YES, "", "");
 	assert_false(ready.bmc_only);
-	cib.level[cib.levels++] = (struct cf_level){1, "host1", 2, {"power", "twin"}};
-	cib.level[cib.levels++] = (struct cf_level){2, "host2", 1, {"twin"}};
+	cib.level[cib.levels++] = (struct config_level){1, "host1", 2, {"power", "twin"}};
+	cib.level[cib.levels++] = (struct config_level){2, "host2", 1, {"twin"}};
 	expect(VT_READY_YES, "", "");
 	assert_true(ready.bmc_only);
-	cib.level[cib.levels++] = (struct cf_level){2, "host1", 1, {"twin"}};
+	cib.level[cib.levels++] = (struct config_level){2, "host1", 1, {"twin"}};
 	expect(VT_READY_YES, "", "");
 	assert_false(ready.bmc_only);
 }
@@ -162,7 +163,8 @@ static void the_time_is_that_of_a_pulled_plug(void **state)
 	cib.device[0].reboot_ms = 10000;
 	expect(VT_READY_YES, "", "");
 	assert_int_equal(ready.takeover_s, 22);
-	cib.device[1] = (struct cf_device){.id = "strip", .agent = "fence_apc", .hosts = "host1"};
+	cib.device[1] =
+	    (struct config_device){.id = "strip", .agent = "fence_apc", .hosts = "host1"};
 	now.node[0] = (struct pacemaker_node){.name = "host1", .unclean = true};
 	expect(VT_READY_YES, "", "");
 	assert_int_equal(ready.takeover_s, 21);
@@ -205,7 +207,7 @@ static void the_scheduler_decides_and_the_cause_is_found(void **state)
 	       "pcs constraint delete off");
 	runs(WELL VIP "managed='true' target_role='Stopped'/>", "", "/>");
 	expect(VT_READY_NO, "keeps vm1 off host2", "pcs constraint config --full");
-	assert_false(rd_check_place(&cluster, &unit, &ready));
+	assert_false(ready_check_place(&cluster, &unit, &ready));
 	pacemaker_parse_dependencies(&now, "<cib><configuration><resources><primitive id='vm1'/>"
 					   "<primitive id='vip'/></resources>"
 					   "<constraints><rsc_order><resource_set><resource_ref "
@@ -213,7 +215,7 @@ static void the_scheduler_decides_and_the_cause_is_found(void **state)
 					   "id='vm1'/></resource_set></rsc_order></constraints></"
 					   "configuration></cib>");
 	expect(VT_READY_NO, "it needs vip, but vip is disabled", "pcs resource enable vip");
-	assert_true(rd_check_place(&cluster, &unit, &ready));
+	assert_true(ready_check_place(&cluster, &unit, &ready));
 	runs(MIRROR, "", "/>");
 	expect(VT_READY_NO, "no resource for the VM", "vmtwin protect vm1");
 	runs(WELL, "", "/>");

@@ -7,16 +7,16 @@
 #define AT(s) (1000 * (uint64_t)(1000 + (s)))
 
 /* Judgements of one second in five minutes. change_s 0: nothing changes. */
-static unsigned judgements(enum rd_outcome outcome, unsigned change_s)
+static unsigned judgements(enum ready_outcome outcome, unsigned change_s)
 {
-	struct rd_pace p = {0};
+	struct ready_pace p = {0};
 	unsigned count = 0;
 	for (unsigned s = 0; s < 300; s++) {
 		if (change_s && s % change_s == 0)
-			rd_pace_changed(&p, AT(s));
-		if (!rd_pace_is_due(&p, AT(s)))
+			ready_pace_changed(&p, AT(s));
+		if (!ready_pace_is_due(&p, AT(s)))
 			continue;
-		rd_pace_record_check(&p, outcome, AT(s), AT(s + 1));
+		ready_pace_record_check(&p, outcome, AT(s), AT(s + 1));
 		count++;
 	}
 	return count;
@@ -25,48 +25,48 @@ static unsigned judgements(enum rd_outcome outcome, unsigned change_s)
 static void an_idle_site_is_judged_seldom(void **state)
 {
 	(void)state;
-	assert_int_equal(judgements(RD_ALL_READY, 0), 5);
-	assert_int_equal(judgements(RD_NOT_READY, 0), 19);
+	assert_int_equal(judgements(READY_ALL_READY, 0), 5);
+	assert_int_equal(judgements(READY_NOT_READY, 0), 19);
 }
 
 static void a_row_of_changes_postpones_but_not_for_ever(void **state)
 {
 	(void)state;
-	assert_int_equal(judgements(RD_ALL_READY, 3), 17);
+	assert_int_equal(judgements(READY_ALL_READY, 3), 17);
 }
 
 static void a_single_change_is_judged_at_once_and_again(void **state)
 {
-	struct rd_pace p = {0};
+	struct ready_pace p = {0};
 	(void)state;
-	rd_pace_record_check(&p, RD_ALL_READY, AT(0), AT(1));
-	assert_false(rd_pace_is_due(&p, AT(20)));
-	rd_pace_changed(&p, AT(20));
-	assert_true(rd_pace_is_due(&p, AT(20)));
-	rd_pace_record_check(&p, RD_ALL_READY, AT(20), AT(21));
-	assert_true(rd_pace_is_due(&p, AT(36)));
+	ready_pace_record_check(&p, READY_ALL_READY, AT(0), AT(1));
+	assert_false(ready_pace_is_due(&p, AT(20)));
+	ready_pace_changed(&p, AT(20));
+	assert_true(ready_pace_is_due(&p, AT(20)));
+	ready_pace_record_check(&p, READY_ALL_READY, AT(20), AT(21));
+	assert_true(ready_pace_is_due(&p, AT(36)));
 }
 
 static void a_command_does_not_wait_for_the_rest(void **state)
 {
-	struct rd_pace p = {0};
+	struct ready_pace p = {0};
 	(void)state;
-	rd_pace_record_check(&p, RD_ALL_READY, AT(0), AT(1));
-	rd_pace_expedite(&p);
-	rd_pace_changed(&p, AT(2));
-	assert_true(rd_pace_is_due(&p, AT(2)));
+	ready_pace_record_check(&p, READY_ALL_READY, AT(0), AT(1));
+	ready_pace_expedite(&p);
+	ready_pace_changed(&p, AT(2));
+	assert_true(ready_pace_is_due(&p, AT(2)));
 }
 
 static void a_verdict_outlives_a_late_answer_longer_than_a_failure(void **state)
 {
-	struct rd_pace p = {0};
+	struct ready_pace p = {0};
 	(void)state;
-	assert_true(rd_pace_record_check(&p, RD_LATE, AT(0), AT(25)));
-	assert_false(rd_pace_is_due(&p, AT(29)));
-	assert_false(rd_pace_record_check(&p, RD_LATE, AT(30), AT(55)));
-	assert_false(rd_pace_record_check(&p, RD_ALL_READY, AT(60), AT(61)));
-	assert_true(rd_pace_record_check(&p, RD_FAILED, AT(70), AT(71)));
-	assert_false(rd_pace_record_check(&p, RD_FAILED, AT(75), AT(76)));
+	assert_true(ready_pace_record_check(&p, READY_LATE, AT(0), AT(25)));
+	assert_false(ready_pace_is_due(&p, AT(29)));
+	assert_false(ready_pace_record_check(&p, READY_LATE, AT(30), AT(55)));
+	assert_false(ready_pace_record_check(&p, READY_ALL_READY, AT(60), AT(61)));
+	assert_true(ready_pace_record_check(&p, READY_FAILED, AT(70), AT(71)));
+	assert_false(ready_pace_record_check(&p, READY_FAILED, AT(75), AT(76)));
 }
 
 int main(void)

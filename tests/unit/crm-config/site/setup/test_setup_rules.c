@@ -10,8 +10,8 @@
 
 static enum setup_found judge(const char *text, unsigned resources)
 {
-	static struct cf_corosync conf;
-	assert_int_equal(cf_corosync_parse(&conf, text, "corosync.conf", NULL), 0);
+	static struct config_corosync conf;
+	assert_int_equal(config_corosync_parse(&conf, text, "corosync.conf", NULL), 0);
 	return setup_judge_cluster(&conf, resources, "a", "b");
 }
 
