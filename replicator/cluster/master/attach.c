@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What workers are told: the present facts at attachment, and each change after it. */
 #include "cluster/master/networks.h"
-#include "cluster/master/ready.h"
-#include "cluster/master/versions.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -10,6 +8,18 @@
 
 #include "base/report/states.h"
 #include "base/report/vmguard.h"
+#include "cluster/master/attach.h"
+#include "cluster/master/cluster.h"
+#include "cluster/master/control.h"
+#include "cluster/master/fencer.h"
+#include "cluster/master/master.h"
+#include "cluster/master/nodes.h"
+#include "cluster/master/ready.h"
+#include "cluster/master/unit.h"
+#include "cluster/master/versions.h"
+#include "cluster/master/witness.h"
+#include "cluster/master/worker.h"
+#include "protocol/wire/group.h"
 
 /* Both hosts of the unit as the cluster knows them. 0, or -EINVAL with the reason in
  * unit->trouble. */

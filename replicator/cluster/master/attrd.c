@@ -10,6 +10,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cluster/master/attrd.h"
+#include "cluster/master/display.h"
+#include "cluster/master/jobs.h"
+#include "cluster/master/publish.h"
+#include "cluster/master/unit.h"
 #include "cluster/pacemaker/tools.h"
 
 /* It keeps a display out of the CIB for longer than display.c takes to write it there. */

@@ -5,7 +5,6 @@
  * unknown and ends; its supervisor starts the next one, to which the workers attach afresh.
  */
 #include "cluster/master/master.h"
-#include "cluster/master/versions.h"
 
 #include <errno.h>
 #include <signal.h>
@@ -13,7 +12,31 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/paths.h"
+#include "cluster/master/attach.h"
+#include "cluster/master/cluster.h"
+#include "cluster/master/end.h"
+#include "cluster/master/fence_agent.h"
+#include "cluster/master/missing.h"
+#include "cluster/master/nodes.h"
+#include "cluster/master/publish.h"
+#include "cluster/master/queue.h"
+#include "cluster/master/self_fence.h"
+#include "cluster/master/stall.h"
+#include "cluster/master/unit.h"
+#include "cluster/master/versions.h"
+#include "cluster/master/witness.h"
+#include "cluster/master/worker.h"
+#include "protocol/core/guard.h"
+#include "protocol/system/quorum.h"
 #include "protocol/system/totem.h"
+#include "protocol/wire/group.h"
+
+#define MASTER_GROUP_QUEUE_MAX 256 /* messages CPG does not take: the master ends */
+#define MASTER_CLUSTER_CALL_S 10   /* a corosync call that blocks longer ends the master */
+#define MASTER_GROUP_RETRY_MS 20
+/* "is not understood" is logged at most this often */
+#define MASTER_BAD_MESSAGE_LOG_INTERVAL_MS 60000
 
 bool master_is_member(const struct master *m, uint32_t node)
 {

@@ -11,6 +11,22 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/paths.h"
+#include "cluster/master/attach.h"
+#include "cluster/master/control.h"
+#include "cluster/master/fence_agent.h"
+#include "cluster/master/missing.h"
+#include "cluster/master/status.h"
+#include "cluster/master/unit.h"
+#include "cluster/master/worker.h"
+#include "protocol/ipc/server.h"
+
+#define MASTER_REQUESTS_MAX 64		/* further requests are answered -EBUSY */
+#define MASTER_MONITOR_TIMEOUT_MS 5000	/* then the worker counts as hung, to be shown */
+#define MASTER_REQUEST_TIMEOUT_MS 60000 /* for a request that gives no timeout */
+/* the longest time that a command may take between stop and start */
+#define MASTER_RESTART_MAX_MS 120000
+
 #define REPLY_RESERVE_MS 200 /* our answer must be there before the client gives up */
 
 static void reply_to(struct vt_ipcs_conn *conn, int rc, const char *text)

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "base/paths.h"
 #include "cluster/master/master.h"
 
 #include <signal.h>
@@ -15,6 +16,12 @@
 #include "base/report/states.h"
 #include "base/report/vmguard.h"
 #include "base/text/shell.h"
+#include "cluster/master/attach.h"
+#include "cluster/master/cluster.h"
+#include "cluster/master/control.h"
+#include "cluster/master/jobs.h"
+#include "cluster/master/publish.h"
+#include "cluster/master/unit.h"
 #include "protocol/wire/coremsg.h"
 
 #define TICK_MS 500

@@ -12,6 +12,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/master/attrd.h"
+#include "cluster/master/cluster.h"
+#include "cluster/master/display.h"
+#include "cluster/master/jobs.h"
+#include "cluster/master/publish.h"
+#include "cluster/master/runfile.h"
+#include "cluster/master/unit.h"
 #include "cluster/pacemaker/tools.h"
 
 enum {

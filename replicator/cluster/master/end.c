@@ -20,6 +20,18 @@
 
 #include "base/os/pidfd.h"
 #include "base/os/spawn.h"
+#include "cluster/master/cluster.h"
+#include "cluster/master/end.h"
+#include "cluster/master/jobs.h"
+#include "cluster/master/unit.h"
+#include "protocol/wire/group.h"
+
+#define MASTER_END_UNITS_MS 1500 /* for units to die; then the host is reset all the same */
+#define MASTER_END_POLL_MS 20
+#define MASTER_END_SEND_MS 200 /* for the answer to leave the host */
+/* if sysrq has not reset the host by then, reboot(2) is called */
+#define MASTER_END_ALIVE_MS 5000
+#define MASTER_END_LATEST_MS 2500 /* whatever hangs, the reset comes then */
 
 /* ---- the end --------------------------------------------------------------------------------- */
 

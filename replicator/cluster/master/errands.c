@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Keeps vmtwin-errands running while this host is in the cluster. Nothing else depends on it. */
+
+#include "base/paths.h"
 #include "cluster/master/errands.h"
+#include "cluster/master/helper.h"
+#include "cluster/master/master.h"
 
 #define POLL_MS 1000
 

@@ -12,7 +12,19 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cluster/master/cluster.h"
+#include "cluster/master/fence_agent.h"
+#include "cluster/master/missing.h"
+#include "cluster/master/nodes.h"
+#include "cluster/master/unit.h"
+#include "cluster/master/witness.h"
 #include "protocol/system/totem.h"
+#include "protocol/wire/group.h"
+
+/* the same limit, for calls while others wait for the loop */
+#define MASTER_TIMING_CALL_S 5
+#define MASTER_LEASES_MS 5000	    /* unit files are read again after that */
+#define MASTER_FENCE_FORGET_MS 5000 /* not asked for that long: nobody waits for it */
 
 static struct master_seen *seen_of(struct master *m, const struct vt_node *node)
 {

@@ -4,6 +4,8 @@
 
 #include <stdio.h>
 
+#include "cluster/master/fence_agent.h"
+
 #define NS_PER_S UINT64_C(1000000000)
 
 static const char *host_conf_hint(const struct master *m)

@@ -5,11 +5,27 @@
  * meanwhile workers are told that fencing is unknown.
  */
 #include "cluster/master/master.h"
-#include "cluster/pacemaker/tools.h"
 
 #include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
+
+#include "cluster/master/attach.h"
+#include "cluster/master/fencer.h"
+#include "cluster/master/helper.h"
+#include "cluster/master/jobs.h"
+#include "cluster/master/missing.h"
+#include "cluster/master/publish.h"
+#include "cluster/master/stall.h"
+#include "cluster/master/unit.h"
+#include "cluster/pacemaker/tools.h"
+
+/* for the watcher's answer; then it is killed and restarted */
+#define MASTER_FENCE_ANSWER_MS 5000
+/* The watcher reports every 5 s unasked; after this much silence it is restarted. */
+#define MASTER_FENCE_SILENCE_MS 12000
+#define MASTER_FENCE_PEER_TIMEOUT_S 60
+#define MASTER_FENCE_EXTRA_MS 30000 /* after its timeout, stonith_admin is killed */
 
 void master_fence_fill(const struct master_unit *unit, struct wmsg_fence *fence)
 {

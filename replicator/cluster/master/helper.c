@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "base/os/spawn.h"
+#include "cluster/master/helper.h"
 
 static void unhear(struct master *m, struct master_helper *h)
 {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Short-lived children, each with a time limit after which it is killed. */
 #include "cluster/master/errands.h"
-#include "cluster/master/ready.h"
 
 #include <errno.h>
 #include <signal.h>
@@ -9,6 +8,13 @@
 #include <sys/wait.h>
 
 #include "base/os/spawn.h"
+#include "cluster/master/fencer.h"
+#include "cluster/master/jobs.h"
+#include "cluster/master/master.h"
+#include "cluster/master/nodes.h"
+#include "cluster/master/ready.h"
+#include "cluster/master/unit.h"
+#include "cluster/master/witness.h"
 
 struct master_job {
 	struct master_job *next;

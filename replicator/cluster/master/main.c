@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vmtwind: arguments, the lock that makes it one a host, signals, the loop. */
 #include "cluster/master/errands.h"
-#include "cluster/master/networks.h"
-#include "cluster/master/ready.h"
-#include "cluster/master/versions.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -17,7 +14,26 @@
 #include <unistd.h>
 
 #include "base/os/spawn.h"
+#include "base/paths.h"
 #include "base/version.h"
+#include "cluster/master/attach.h"
+#include "cluster/master/cluster.h"
+#include "cluster/master/control.h"
+#include "cluster/master/end.h"
+#include "cluster/master/fencer.h"
+#include "cluster/master/jobs.h"
+#include "cluster/master/master.h"
+#include "cluster/master/networks.h"
+#include "cluster/master/nodes.h"
+#include "cluster/master/pending.h"
+#include "cluster/master/queue.h"
+#include "cluster/master/ready.h"
+#include "cluster/master/self_fence.h"
+#include "cluster/master/survivor.h"
+#include "cluster/master/unit.h"
+#include "cluster/master/versions.h"
+#include "cluster/master/witness.h"
+#include "protocol/ipc/server.h"
 
 void master_timer(struct master *m, qb_loop_timer_handle *timer, unsigned ms, void *data,
 		  qb_loop_timer_dispatch_fn fn)

@@ -9,6 +9,11 @@
 
 #include "base/report/unit_log.h"
 #include "base/unit_paths.h"
+#include "cluster/master/cluster.h"
+#include "cluster/master/missing.h"
+#include "cluster/master/nodes.h"
+#include "cluster/master/survivor.h"
+#include "cluster/master/unit.h"
 
 void master_log_to_units(struct master *m, const char *node, const char *fmt, ...)
 {

@@ -8,6 +8,10 @@
 #include "base/report/unit_log.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
+#include "cluster/master/attach.h"
+#include "cluster/master/master.h"
+#include "cluster/master/unit.h"
+#include "cluster/master/worker.h"
 
 #define TICK_MS 1000
 

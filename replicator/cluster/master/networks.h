@@ -7,7 +7,18 @@
 #ifndef VMTWIN_CLUSTER_MASTER_NETWORKS_H
 #define VMTWIN_CLUSTER_MASTER_NETWORKS_H
 
-#include "cluster/master/master.h"
+#include <qb/qbloop.h>
+#include <stdbool.h>
+
+struct master;
+struct vt_kv;
+struct vt_nodes;
+
+struct master_networks {
+	bool known;
+	char faults[400]; /* as they were known last; "": there were none */
+	qb_loop_timer_handle timer;
+};
 
 /* The helper's file has the key "network" with the faults in words, which is "" if there are none
  * and absent while no other host is reached, and "avoid.NODEID" with a bit for each faulty ring. */

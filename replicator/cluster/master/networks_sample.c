@@ -12,6 +12,7 @@
 #include "base/report/run_file.h"
 #include "base/text/advice.h"
 #include "base/text/shell.h"
+#include "cluster/master/master.h"
 #include "protocol/system/totem.h"
 
 #define SAMPLE_MS 3000

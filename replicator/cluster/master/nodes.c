@@ -10,6 +10,18 @@
 #include <string.h>
 #include <sys/utsname.h>
 
+#include "cluster/master/attach.h"
+#include "cluster/master/cluster.h"
+#include "cluster/master/fence_agent.h"
+#include "cluster/master/helper.h"
+#include "cluster/master/nodes.h"
+#include "cluster/master/witness.h"
+
+/* The nodes helper reports every 4 s; after this much silence it is restarted. */
+#define MASTER_NODES_HELPER_SILENCE_MS 12000
+/* If corosync has not answered the nodes helper for so long, it would not answer us. */
+#define MASTER_COROSYNC_SILENCE_MS 6000
+
 static void on_start_due(void *data);
 
 static void own_name(char *out, size_t cap)

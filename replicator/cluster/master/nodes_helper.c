@@ -7,7 +7,6 @@
  * the networks, and this host's versions in files.
  */
 #include "cluster/master/networks.h"
-#include "cluster/master/versions.h"
 
 #include <errno.h>
 #include <netdb.h>
@@ -20,7 +19,11 @@
 
 #include "base/os/address.h"
 #include "base/report/run_file.h"
+#include "cluster/master/master.h"
+#include "cluster/master/nodes.h"
+#include "cluster/master/versions.h"
 #include "protocol/system/names.h"
+#include "protocol/system/nodes.h"
 #include "protocol/system/totem.h"
 
 enum {

@@ -10,6 +10,9 @@
 #include <string.h>
 
 #include "base/report/states.h"
+#include "cluster/master/order.h"
+#include "cluster/master/publish.h"
+#include "cluster/master/unit.h"
 
 #define POLL_MS 500
 #define BLANKS " \t"

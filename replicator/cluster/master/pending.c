@@ -12,7 +12,17 @@
 #include <errno.h>
 #include <stdio.h>
 
+#include "cluster/master/jobs.h"
+#include "cluster/master/pending.h"
+#include "cluster/master/unit.h"
 #include "cluster/pacemaker/tools.h"
+
+#define MASTER_PENDING_INTERVAL_MS 10000
+#define MASTER_PENDING_SELDOM 6 /* intervals between polls while all units run */
+/* polls that must find this host pending: longer than joining takes */
+#define MASTER_PENDING_POLLS 3
+/* failed corrections in a row, after which an error is logged */
+#define MASTER_PENDING_FAILURES 2
 
 static void schedule_next_poll(struct master *m);
 

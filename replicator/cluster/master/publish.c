@@ -10,7 +10,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/report/progress.h"
 #include "base/report/states.h"
+#include "cluster/master/attrd.h"
+#include "cluster/master/cluster.h"
+#include "cluster/master/display.h"
+#include "cluster/master/master.h"
+#include "cluster/master/order.h"
+#include "cluster/master/publish.h"
+#include "cluster/master/unit.h"
 #include "protocol/core/core.h"
 
 static bool is_uptodate(const struct vt_kv *kv)

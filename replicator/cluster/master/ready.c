@@ -6,15 +6,24 @@
 #include <string.h>
 #include <sys/socket.h>
 
-#include "base/report/states.h"
 #include "base/conf/digest.h"
+#include "base/paths.h"
 #include "base/report/conditions.h"
 #include "base/report/moving.h"
+#include "base/report/progress.h"
 #include "base/report/ready.h"
+#include "base/report/states.h"
 #include "base/report/stopping.h"
 #include "base/report/unit_log.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
+#include "cluster/master/attach.h"
+#include "cluster/master/control.h"
+#include "cluster/master/helper.h"
+#include "cluster/master/master.h"
+#include "cluster/master/publish.h"
+#include "cluster/master/unit.h"
+#include "protocol/wire/group.h"
 
 #define TICK_MS 500
 #define RESTART_MS 2000

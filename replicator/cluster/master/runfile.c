@@ -9,6 +9,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cluster/master/runfile.h"
+
 static void path_of(const struct master *m, const char *name, char *out, size_t cap)
 {
 	snprintf(out, cap, "%s/vmtwind.%s", m->run_dir, name);

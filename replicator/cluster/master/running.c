@@ -5,6 +5,10 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "cluster/master/attach.h"
+#include "cluster/master/control.h"
+#include "cluster/master/unit.h"
+
 struct scan {
 	const struct master *m;
 	struct vt_unprotected unprotected;

@@ -15,6 +15,21 @@
 #include <unistd.h>
 
 #include "base/os/dir.h"
+#include "cluster/master/end.h"
+#include "cluster/master/fence_agent.h"
+#include "cluster/master/runfile.h"
+#include "cluster/master/self_fence.h"
+#include "cluster/master/unit.h"
+#include "cluster/master/witness.h"
+#include "protocol/core/guard.h"
+#include "protocol/system/shutdown.h"
+#include "protocol/system/watchdog.h"
+
+/* corosync ends so soon after its shutdown was asked for */
+#define MASTER_GUARD_SHUTDOWN_MS 20000
+/* a vmtwind that begins waits so long for a proof before it ends the host for the lack of one */
+#define MASTER_GUARD_GRACE_MS 5000
+#define MASTER_GUARD_TICK_MS 500
 
 /* In the run directory. */
 #define PROOF "proof" /* the last one: also a host whose corosync is dead has to end */

@@ -18,8 +18,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/master/next_steps.h"
 #include "base/report/stopping.h"
+#include "cluster/master/cluster.h"
+#include "cluster/master/fencer.h"
+#include "cluster/master/jobs.h"
+#include "cluster/master/missing.h"
+#include "cluster/master/next_steps.h"
+#include "cluster/master/runfile.h"
+#include "cluster/master/stall.h"
+#include "cluster/master/unit.h"
 #include "cluster/pacemaker/tools.h"
 
 #define OPTION_MAX 600

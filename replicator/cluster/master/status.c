@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The reply to status: the master's facts, then each unit as both hosts see it. */
 #include "cluster/master/networks.h"
-#include "cluster/master/ready.h"
-#include "cluster/master/versions.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -11,6 +9,19 @@
 #include "base/os/dir.h"
 #include "base/report/states.h"
 #include "base/version.h"
+#include "cluster/master/cluster.h"
+#include "cluster/master/control.h"
+#include "cluster/master/master.h"
+#include "cluster/master/missing.h"
+#include "cluster/master/nodes.h"
+#include "cluster/master/ready.h"
+#include "cluster/master/status.h"
+#include "cluster/master/unit.h"
+#include "cluster/master/versions.h"
+#include "cluster/master/witness.h"
+
+/* A master sends every second; after this much silence its status is not shown. */
+#define MASTER_PEER_SILENCE_MS 5000
 
 #define KEY_MAX 31	/* bytes of a key, see base/data/kv.h */
 #define NEXT_RESERVE 64 /* bytes kept for the keys after the last unit */

@@ -15,6 +15,11 @@
 #include <unistd.h>
 
 #include "base/os/dir.h"
+#include "base/paths.h"
+#include "cluster/master/jobs.h"
+#include "cluster/master/missing.h"
+#include "cluster/master/survivor.h"
+#include "cluster/master/witness.h"
 #include "protocol/core/survivor.h"
 #include "vm/unit/record.h"
 

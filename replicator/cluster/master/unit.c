@@ -18,6 +18,20 @@
 
 #include "base/os/dir.h"
 #include "base/os/spawn.h"
+#include "base/paths.h"
+#include "cluster/master/attach.h"
+#include "cluster/master/attrd.h"
+#include "cluster/master/cluster.h"
+#include "cluster/master/control.h"
+#include "cluster/master/fencer.h"
+#include "cluster/master/publish.h"
+#include "cluster/master/queue.h"
+#include "cluster/master/unit.h"
+#include "cluster/master/worker.h"
+#include "protocol/wire/group.h"
+
+#define MASTER_DEATH_INTERVAL_MS 50 /* between polls of a dying worker's lock */
+#define MASTER_DEATH_TRIES 100	    /* then its requests fail, and polling goes on slowly */
 
 #define RUN_PATH_MAX 512
 

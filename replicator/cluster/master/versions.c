@@ -8,7 +8,12 @@
 #include "base/conf/conffile.h"
 #include "base/os/stamp.h"
 #include "base/report/run_file.h"
+#include "cluster/master/attach.h"
+#include "cluster/master/cluster.h"
+#include "cluster/master/master.h"
+#include "cluster/master/unit.h"
 #include "cluster/pacemaker/tools.h"
+#include "protocol/wire/group.h"
 
 #define TICK_MS 1000
 #define PROGRAM_MS 10000

@@ -7,7 +7,20 @@
 #ifndef VMTWIN_CLUSTER_MASTER_VERSIONS_H
 #define VMTWIN_CLUSTER_MASTER_VERSIONS_H
 
-#include "cluster/master/master.h"
+#include <qb/qbloop.h>
+#include <stdint.h>
+
+#include "base/report/versions.h"
+
+struct master;
+struct vt_kv;
+
+struct master_versions {
+	struct vt_versions own;
+	uint32_t peer_node;	 /* 0: it has not been heard yet */
+	struct vt_versions peer; /* as the other host last reported them */
+	qb_loop_timer_handle timer;
+};
 
 /*
  * Forks a child that finds this host's versions if packages have changed, and does not wait for it.

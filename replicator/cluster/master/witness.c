@@ -10,6 +10,16 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cluster/master/cluster.h"
+#include "cluster/master/helper.h"
+#include "cluster/master/unit.h"
+#include "cluster/master/witness.h"
+
+/* with an older answer, the witnesses count as not reached */
+#define MASTER_WITNESS_STALE_MS 3000
+/* The prober reports every second; after this much silence it is restarted. */
+#define MASTER_WITNESS_SILENCE_MS 5000
+
 static void names(const struct vt_witness_conf *conf, char *out, size_t cap)
 {
 	size_t at = 0;

@@ -15,6 +15,15 @@
 #include <unistd.h>
 
 #include "base/os/pidfd.h"
+#include "base/paths.h"
+#include "cluster/master/control.h"
+#include "cluster/master/queue.h"
+#include "cluster/master/unit.h"
+#include "cluster/master/worker.h"
+
+#define MASTER_WORKER_QUEUE_MAX 512  /* packets a worker does not take: it is detached */
+#define MASTER_CONNECT_TRIES 200     /* then a start fails, and trying goes on slowly */
+#define MASTER_HELLO_TIMEOUT_MS 5000 /* then the connection is closed and made again */
 
 static int32_t on_socket(int32_t fd, int32_t events, void *data);
 static void on_seek(void *data);
