@@ -25,7 +25,8 @@
 static const struct vt_program *running; /* this process's */
 static const struct vt_command *current;
 
-int vt_command_error(const struct vt_command *cmd, int code, const char *fmt, ...)
+enum exit_code vt_command_error(const struct vt_command *cmd, enum exit_code code, const char *fmt,
+				...)
 {
 	va_list ap;
 	char *text = NULL;
@@ -271,7 +272,7 @@ bool vt_given(const struct vt_call *call, const char *option)
 
 /* ---- running it ------------------------------------------------------------------------------ */
 
-static int print_help(void)
+static enum exit_code print_help(void)
 {
 	printf("Usage: %s COMMAND ...\n\n%s", running->name, running->purpose);
 	const char *group = "";
@@ -288,11 +289,11 @@ static int print_help(void)
 	printf("\n  %s COMMAND --help   options and exit codes of a command\n"
 	       "  %s --version        version of this program\n",
 	       running->name, running->name);
-	return 0;
+	return EX_DONE;
 }
 
 /* The program lies beside this one, or among the helpers. It is called by this one's name. */
-static int pass_on(const struct vt_command *cmd, char **argv)
+static enum exit_code pass_on(const struct vt_command *cmd, char **argv)
 {
 	char self[PATH_MAX] = "", path[PATH_MAX + 32];
 	const char *slash =
@@ -302,10 +303,10 @@ static int pass_on(const struct vt_command *cmd, char **argv)
 		snprintf(path, sizeof path, VT_LIBEXEC_DIR "/%s", cmd->program);
 	argv[0] = (char *)running->name;
 	execv(path, argv);
-	return vt_command_error(cmd, EXIT_FAILURE, "cannot run %s: %s", path, strerror(errno));
+	return vt_command_error(cmd, EX_FAILED, "cannot run %s: %s", path, strerror(errno));
 }
 
-int vt_command_run(int argc, char **argv)
+enum exit_code vt_command_run(int argc, char **argv)
 {
 	struct vt_call call;
 	struct vt_fail fail = {0};
@@ -319,14 +320,14 @@ int vt_command_run(int argc, char **argv)
 		return pass_on(cmd, argv);
 	if (call.help) {
 		fputs(cmd->help, stdout);
-		return 0;
+		return EX_DONE;
 	}
 	if (call.wrong)
-		vt_command_error(cmd, 0, "%s", fail.text);
+		vt_command_error(cmd, EX_BAD_USAGE, "%s", fail.text);
 	if (call.wrong && !cmd->runs_if_wrong)
 		return running->bad_usage;
 	if (cmd->root && geteuid() != 0)
-		return vt_command_error(cmd, EXIT_FAILURE, "run this as root; nothing was changed");
+		return vt_command_error(cmd, EX_FAILED, "run this as root; nothing was changed");
 	return cmd->function(&call);
 }
 
@@ -358,14 +359,14 @@ static void print_kind(const char *kind)
 }
 
 /* `PROGRAM --complete WORD...` prints what the last word may become, or its kind. */
-static int complete(int argc, char **argv)
+static enum exit_code complete(int argc, char **argv)
 {
 	for (size_t i = 0; argc == 3 && i < running->count; i++)
 		if (running->commands[i]->summary)
 			puts(running->commands[i]->name);
 	const struct vt_command *cmd = argc > 3 ? find_command(running, argv[2]) : NULL;
 	if (!cmd || cmd->program)
-		return cmd ? pass_on(cmd, argv) : 0;
+		return cmd ? pass_on(cmd, argv) : EX_DONE;
 	struct options o;
 	options_of(cmd, &o);
 	const char *value = NULL;
@@ -380,10 +381,10 @@ static int complete(int argc, char **argv)
 	else
 		for (int i = 0; i < o.count; i++)
 			printf("--%s\n", o.name[i]);
-	return 0;
+	return EX_DONE;
 }
 
-int vt_program_run(const struct vt_program *program, int argc, char **argv)
+enum exit_code vt_program_run(const struct vt_program *program, int argc, char **argv)
 {
 	static char help[] = "--help";
 	running = program;
@@ -397,7 +398,7 @@ int vt_program_run(const struct vt_program *program, int argc, char **argv)
 		return print_help();
 	if (strcmp(word, "--version") == 0) {
 		printf("%s %s\n", program->name, VT_VERSION);
-		return 0;
+		return EX_DONE;
 	}
 	return strcmp(word, "--complete") == 0 ? complete(argc, argv) : vt_command_run(argc, argv);
 }

@@ -13,15 +13,25 @@
 
 #define VT_GIVEN_MAX 64 /* options in one call */
 
-/* Exit codes, as vmtwin(8) documents them. */
-enum {
+/*
+ * Exit codes, as vmtwin(8) and vmtwin-config(8) document them. The type is unsigned. Another
+ * program's or host's exit status is an int: to pass it on, check that it is not negative, and cast
+ * it. So an exit code may have a value that is not named here.
+ */
+enum exit_code {
 	EX_DONE = 0,
 	EX_FAILED = 1,	   /* refused or failed; the message says why */
 	EX_ORANGE = 1,	   /* status: a host is orange or its state unknown */
 	EX_RED = 2,	   /* status: a host is red */
 	EX_NOT_LIVE = 2,   /* live: the VM cannot move that way */
+	EX_DIFFERENT = 2,  /* verify: differences were found, even if they were repaired */
+	EX_NOT_BOOTED = 2, /* drill: the guest has failed to boot */
+	EX_BAD_INPUT = 2,  /* vmtwin-config: wrong usage, or input missing or not understood */
 	EX_NO_DAEMON = 3,  /* vmtwind does not run on this host */
 	EX_NO_ANSWER = 4,  /* vmtwind refused, did not answer, or knows no such unit */
+	EX_ELSEWHERE = 5,  /* verify: this host does not have the VM */
+	EX_UNPROVEN = 5,   /* drill: nothing shows whether the guest has booted */
+	EX_CUT_SHORT = 6,  /* drill: it was interrupted, or ended for a VM */
 	EX_BAD_USAGE = 64, /* unknown option or subcommand, argument missing */
 };
 
@@ -46,8 +56,8 @@ struct vt_command {
 	bool runs_if_wrong;
 	/* If set, this other program implements the command and parses its arguments. */
 	const char *program;
-	const char *help;			     /* all of `PROGRAM NAME --help` */
-	int (*function)(const struct vt_call *call); /* returns the exit code */
+	const char *help; /* all of `PROGRAM NAME --help` */
+	enum exit_code (*function)(const struct vt_call *call);
 };
 
 /* A command as it was typed. */
@@ -67,16 +77,16 @@ struct vt_call {
 
 struct vt_program {
 	const char *name;
-	const char *purpose; /* of its help, lines before the table of commands */
-	int bad_usage;	     /* the exit code of wrong usage */
+	const char *purpose;	  /* of its help, lines before the table of commands */
+	enum exit_code bad_usage; /* the exit code of wrong usage */
 	const struct vt_command *const *commands;
 	size_t count;
 };
 
 /* Runs the command that argv[1] names, or prints help or version. Returns the exit code. */
-int vt_program_run(const struct vt_program *program, int argc, char **argv);
+enum exit_code vt_program_run(const struct vt_program *program, int argc, char **argv);
 /* Runs another command of the running program, named by argv[1]. Returns its exit code. */
-int vt_command_run(int argc, char **argv);
+enum exit_code vt_command_run(int argc, char **argv);
 /*
  * Parses argv, which begins with a command's name, into *call; argv is reordered, and *call points
  * into it. Returns 0, or -EINVAL with a message in fail.
@@ -95,8 +105,8 @@ bool vt_given(const struct vt_call *call, const char *option);
  * Prints "PROGRAM NAME: text" to standard error and returns code. If cmd is NULL, NAME is that of
  * the running command.
  */
-int vt_command_error(const struct vt_command *cmd, int code, const char *fmt, ...)
-    __attribute__((format(printf, 3, 4)));
+enum exit_code vt_command_error(const struct vt_command *cmd, enum exit_code code, const char *fmt,
+				...) __attribute__((format(printf, 3, 4)));
 /* vt_command_error for the command that is running. */
 #define vt_error(...) vt_command_error(NULL, __VA_ARGS__)
 

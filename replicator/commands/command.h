@@ -7,8 +7,8 @@
 #include "base/paths.h"
 #include "base/log.h"
 
-#define COMMAND(id, ...)                              \
-	int id##_command(const struct vt_call *call); \
+#define COMMAND(id, ...)                                         \
+	enum exit_code id##_command(const struct vt_call *call); \
 	extern const char id##_help[];
 #define ELSEWHERE(...)
 #include "commands/table.h"

@@ -51,7 +51,7 @@ static void show(const struct vt_kv *reply)
 	static struct status_list list;
 	list = (struct status_list){.host = {{.name = "host1"}, {.name = ""}}};
 	require(status_add_page(&list, reply, 0, "") == list.count && list.count <= VT_UNITS_MAX);
-	int code = status_exit_code(&list);
+	enum exit_code code = status_exit_code(&list);
 	require(code == EX_DONE || code == EX_ORANGE || code == EX_RED);
 	free(shown(&list, false));
 	char *json = shown(&list, true);

@@ -273,13 +273,13 @@ static int merge(struct apply *a, struct vt_fail *fail)
 /* ---- whether it is safe ---------------------------------------------------------------------- */
 
 /* The sums of `vmtwin check`, for the configuration as it would be. */
-static enum config_exit check_new_cib(struct apply *a, const char *verdict, struct vt_fail *fail)
+static enum exit_code check_new_cib(struct apply *a, const char *verdict, struct vt_fail *fail)
 {
 	struct findings *found = &a->findings;
 	if (a->unread.code ||
 	    config_cib_read(&a->cib_after, a->after, "the new CIB", &a->unread) < 0) {
 		vt_fail(fail, a->unread.code, "the times can't be checked: %s", a->unread.text);
-		return CONFIG_EXIT_BAD;
+		return EX_BAD_INPUT;
 	}
 	config_files_check(&a->files, &a->cib_after, found);
 	for (unsigned i = 0; i < found->count; i++)
@@ -287,9 +287,9 @@ static enum config_exit check_new_cib(struct apply *a, const char *verdict, stru
 			fprintf(a->job->errors, "%-8s %s\n", found->errors ? "error" : "warning",
 				found->list[i].text);
 	if (found->errors == 0)
-		return CONFIG_EXIT_OK;
+		return EX_DONE;
 	vt_fail(fail, -EPERM, "%s (see the errors above)", verdict);
-	return CONFIG_EXIT_REFUSED;
+	return EX_FAILED;
 }
 
 /* The hosts may have different stores. */
@@ -428,34 +428,34 @@ static int try_plan(const struct apply *a, struct vt_fail *fail)
 
 /* ---- all of it ------------------------------------------------------------------------------- */
 
-static enum config_exit put_into_force(struct apply *a, struct vt_fail *fail)
+static enum exit_code put_into_force(struct apply *a, struct vt_fail *fail)
 {
 	struct config_apply *job = a->job;
 	if (check_and_record_files(a, fail) < 0 ||
 	    config_live_verify(a->after, job->errors, fail) < 0)
-		return CONFIG_EXIT_REFUSED;
-	enum config_exit code = check_new_cib(a, "this configuration would be unsafe", fail);
-	if (code != CONFIG_EXIT_OK)
+		return EX_FAILED;
+	enum exit_code code = check_new_cib(a, "this configuration would be unsafe", fail);
+	if (code != EX_DONE)
 		return code;
 	if (try_plan(a, fail) < 0 ||
 	    (!job->dry_run && config_live_change(a->before, a->after, &job->changed, fail) < 0))
-		return CONFIG_EXIT_REFUSED;
+		return EX_FAILED;
 	fputs(job->dry_run ? "Nothing was changed (--dry-run).\n" : "Done.\n", job->out);
-	return CONFIG_EXIT_OK;
+	return EX_DONE;
 }
 
-static enum config_exit change(struct apply *a, struct vt_fail *fail)
+static enum exit_code change(struct apply *a, struct vt_fail *fail)
 {
 	if (config_live_check_schema(a->before, fail) < 0 || check_fencing(a, fail) < 0 ||
 	    check_storage(a, fail) < 0)
-		return CONFIG_EXIT_REFUSED;
+		return EX_FAILED;
 	a->wanted.others = has_other_nodes(a);
 	a->wanted.twin = uses_twin(&a->cib);
 	a->wanted.pauses = pauses(a);
 	take_corosync_timing(a);
 	fflush(a->job->out);
 	if (choose_live_moves(a, fail) < 0 || merge(a, fail) < 0 || try_values(a, fail) < 0)
-		return CONFIG_EXIT_REFUSED;
+		return EX_FAILED;
 	if (config_live_show(a->job->out, a->before, a->after) > 0)
 		return put_into_force(a, fail);
 	fputs("Nothing to change.\n", a->job->out);
@@ -486,17 +486,17 @@ static int read_all(struct apply *a, struct vt_fail *fail)
 	return a->before ? config_cib_read(&a->cib, a->before, "the live CIB", fail) : -EIO;
 }
 
-enum config_exit config_apply(struct config_apply *job, struct vt_fail *fail)
+enum exit_code config_apply(struct config_apply *job, struct vt_fail *fail)
 {
 	struct apply *a = calloc(1, sizeof *a);
 	job->changed = false;
 	job->plan = NULL;
 	if (!a) {
 		vt_fail(fail, -ENOMEM, "out of memory");
-		return CONFIG_EXIT_BAD;
+		return EX_BAD_INPUT;
 	}
 	a->job = job;
-	enum config_exit code = read_all(a, fail) < 0 ? CONFIG_EXIT_BAD : change(a, fail);
+	enum exit_code code = read_all(a, fail) < 0 ? EX_BAD_INPUT : change(a, fail);
 	fflush(job->out);
 	xmlFreeDoc(a->after);
 	xmlFreeDoc(a->before);

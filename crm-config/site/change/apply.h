@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-#include "crm-config/site/change/exit.h"
+#include "base/command.h"
 #include "cluster/pacemaker/forecast.h"
 
 struct config_apply {
@@ -26,10 +26,10 @@ struct config_apply {
 
 /*
  * Merges the units' configuration into the live CIB, after printing the differences and checking
- * that the result is safe. Sets job's results. Returns CONFIG_EXIT_OK, also for a dry run or if
- * nothing differs; CONFIG_EXIT_REFUSED if the change is unsafe or fails; or CONFIG_EXIT_BAD if an
+ * that the result is safe. Sets job's results. Returns EX_DONE, also for a dry run or if
+ * nothing differs; EX_FAILED if the change is unsafe or fails; or EX_BAD_INPUT if an
  * input cannot be read. fail has the reason.
  */
-enum config_exit config_apply(struct config_apply *job, struct vt_fail *fail);
+enum exit_code config_apply(struct config_apply *job, struct vt_fail *fail);
 
 #endif

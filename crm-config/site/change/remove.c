@@ -189,53 +189,53 @@ static int try_without(const struct removal *r, struct vt_fail *why)
 	return rc;
 }
 
-static enum config_exit prepare(struct removal *r, struct vt_fail *fail)
+static enum exit_code prepare(struct removal *r, struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
 	if (read_cib(r, fail) < 0)
-		return CONFIG_EXIT_BAD;
+		return EX_BAD_INPUT;
 	if (config_live_check_schema(r->before, fail) < 0 ||
 	    config_owned_add(&r->owned, r->before, r->unit, false, fail) < 0)
-		return CONFIG_EXIT_REFUSED;
+		return EX_FAILED;
 	if (take_out(r, fail) < 0)
-		return CONFIG_EXIT_BAD;
+		return EX_BAD_INPUT;
 	if (try_without(r, &why) < 0 || refresh_state(r, &why) < 0) {
 		vt_fail(fail, why.code, "unit %s can't be removed: %s", r->unit, why.text);
-		return CONFIG_EXIT_REFUSED;
+		return EX_FAILED;
 	}
 	note_results(r);
-	return CONFIG_EXIT_OK;
+	return EX_DONE;
 }
 
-static enum config_exit carry_out(struct removal *r, struct vt_fail *fail)
+static enum exit_code carry_out(struct removal *r, struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
 	if (!stop_all(r, fail))
-		return CONFIG_EXIT_REFUSED;
+		return EX_FAILED;
 	if (read_cib(r, fail) < 0 || take_out(r, fail) < 0)
-		return CONFIG_EXIT_BAD;
+		return EX_BAD_INPUT;
 	/* Somebody else's constraints of these resources go too, and may be wanted again. */
 	config_live_show(r->job->out, r->before, r->after);
 	if (config_live_change(r->before, r->after, &r->job->changed, &why) == 0)
-		return CONFIG_EXIT_OK;
+		return EX_DONE;
 	vt_fail(fail, why.code,
 		"unit %s is stopped, but may still be in the cluster's configuration: %s", r->unit,
 		why.text);
-	return CONFIG_EXIT_REFUSED;
+	return EX_FAILED;
 }
 
-enum config_exit config_remove(struct config_remove *job, struct vt_fail *fail)
+enum exit_code config_remove(struct config_remove *job, struct vt_fail *fail)
 {
 	struct removal r = {.job = job, .unit = job->unit};
 	job->changed = job->drbd = false;
 	if (!config_owned_init(&r.owned, 1)) {
 		vt_fail(fail, -ENOMEM, "out of memory");
-		return CONFIG_EXIT_BAD;
+		return EX_BAD_INPUT;
 	}
-	enum config_exit code = prepare(&r, fail);
-	if (code == CONFIG_EXIT_OK && job->dry_run)
+	enum exit_code code = prepare(&r, fail);
+	if (code == EX_DONE && job->dry_run)
 		config_live_show(job->out, r.before, r.after);
-	else if (code == CONFIG_EXIT_OK)
+	else if (code == EX_DONE)
 		code = carry_out(&r, fail);
 	config_owned_free(&r.owned);
 	xmlFreeDoc(r.before);

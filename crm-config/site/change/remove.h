@@ -5,8 +5,8 @@
 
 #include <stdio.h>
 
+#include "base/command.h"
 #include "base/log.h"
-#include "crm-config/site/change/exit.h"
 #include "cluster/pacemaker/state.h"
 
 struct config_remove {
@@ -22,10 +22,10 @@ struct config_remove {
 
 /*
  * Stops the unit's VM and mirror, deletes their resources from the live CIB, and sets job's
- * results. A dry run only prints the difference. Returns CONFIG_EXIT_OK; CONFIG_EXIT_REFUSED if the
- * unit cannot be stopped or removed; or CONFIG_EXIT_BAD if the CIB is unreadable or lacks the unit.
+ * results. A dry run only prints the difference. Returns EX_DONE; EX_FAILED if the
+ * unit cannot be stopped or removed; or EX_BAD_INPUT if the CIB is unreadable or lacks the unit.
  * fail has the reason.
  */
-enum config_exit config_remove(struct config_remove *job, struct vt_fail *fail);
+enum exit_code config_remove(struct config_remove *job, struct vt_fail *fail);
 
 #endif

@@ -33,7 +33,7 @@ static const char help[] =
     "usage, or an input can't be read.\n";
 /* clang-format on */
 
-static int run_apply(const struct vt_call *call)
+static enum exit_code run_apply(const struct vt_call *call)
 {
 	struct config_apply job = {.out = stdout, .errors = stderr};
 	struct vt_fail fail = {0};
@@ -46,11 +46,11 @@ static int run_apply(const struct vt_call *call)
 	job.site_conf = vt_value(call, "site-conf", NULL);
 	job.host_conf = vt_value(call, "host-conf", NULL);
 	if (job.site_only && call->arguments > 0)
-		return vt_error(CONFIG_EXIT_BAD, "give --site or units, not both");
+		return vt_error(EX_BAD_INPUT, "give --site or units, not both");
 	job.units = call->argument;
-	int code = config_apply(&job, &fail);
+	enum exit_code code = config_apply(&job, &fail);
 	free(job.plan);
-	if (code == CONFIG_EXIT_OK)
+	if (code == EX_DONE)
 		return code;
 	return vt_error(code, "%s%s", fail.text, job.changed ? "" : "; nothing was changed");
 }

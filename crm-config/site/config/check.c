@@ -140,13 +140,13 @@ static void print_text(const struct input *in)
 	       hidden ? " (--verbose also shows what is fine)" : "");
 }
 
-static int print(const struct input *in)
+static enum exit_code print(const struct input *in)
 {
 	if (in->json)
 		print_json(&in->findings);
 	else
 		print_text(in);
-	return in->findings.errors ? CONFIG_EXIT_REFUSED : CONFIG_EXIT_OK;
+	return in->findings.errors ? EX_FAILED : EX_DONE;
 }
 
 /* ---- this host ------------------------------------------------------------------------------- */
@@ -216,29 +216,29 @@ static int check_host(struct input *in, struct vt_fail *fail)
 	return 0;
 }
 
-static int print_facts(struct input *in)
+static enum exit_code print_facts(struct input *in)
 {
 	struct vt_fail fail = {.code = 0};
 	int rc = config_files_read_present(&in->files, &fail);
 	struct host_inventory *host = rc == 0 ? gather(in, &fail) : NULL;
 	if (!host)
-		return vt_error(CONFIG_EXIT_BAD, "%s", fail.text);
+		return vt_error(EX_BAD_INPUT, "%s", fail.text);
 	if (!host->own
 		 .host[0]) /* no node of the cluster: the other host has to call it something */
 		gethostname(host->own.host, sizeof host->own.host - 1);
 	rc = host_facts_print(&host->own, stdout);
 	host_gather_free(host);
-	return rc == 0 ? CONFIG_EXIT_OK
-		       : vt_error(CONFIG_EXIT_BAD, "cannot write the facts: %s", strerror(-rc));
+	return rc == 0 ? EX_DONE
+		       : vt_error(EX_BAD_INPUT, "cannot write the facts: %s", strerror(-rc));
 }
 
 /* ---- all of it ------------------------------------------------------------------------------- */
 
-static int check(struct input *in, int count, char **names)
+static enum exit_code check(struct input *in, int count, char **names)
 {
 	struct vt_fail fail = {.code = 0}, host_fail = {.code = 0};
 	if (in->peer_facts && read_peer_facts(in, &fail) < 0)
-		return vt_error(CONFIG_EXIT_BAD, "%s", fail.text);
+		return vt_error(EX_BAD_INPUT, "%s", fail.text);
 	int rc = config_files_read(&in->files, count, names, &fail);
 	if (rc == 0)
 		rc = read_cib(in, &fail);
@@ -247,32 +247,32 @@ static int check(struct input *in, int count, char **names)
 	/* without a cluster that runs the host is looked at all the same: it may tell why */
 	bool host = !in->no_host && (in->want_host || !in->described);
 	if (host && check_host(in, &host_fail) < 0)
-		return vt_error(CONFIG_EXIT_BAD, "%s", host_fail.text);
+		return vt_error(EX_BAD_INPUT, "%s", host_fail.text);
 	if (rc == 0)
 		return print(in);
 	if (in->findings.count > 0)
 		print(in);
-	return vt_error(CONFIG_EXIT_BAD, "%s", fail.text);
+	return vt_error(EX_BAD_INPUT, "%s", fail.text);
 }
 
-static int run_options(const struct vt_call *call, struct input *in)
+static enum exit_code run_options(const struct vt_call *call, struct input *in)
 {
 	if (in->no_host && (in->want_host || in->peer || in->facts_only))
-		return vt_error(CONFIG_EXIT_BAD,
+		return vt_error(EX_BAD_INPUT,
 				"--no-host contradicts --host, --peer, --peer-facts and --facts");
 	if (in->facts_only && (in->peer_facts || in->json || call->arguments > 0))
-		return vt_error(CONFIG_EXIT_BAD,
+		return vt_error(EX_BAD_INPUT,
 				"--facts prints the facts of the whole host: it can't be "
 				"combined with UNIT or --peer-facts, and has no --json");
 	return in->facts_only ? print_facts(in)
 			      : check(in, call->arguments, (char **)call->argument);
 }
 
-static int run_check(const struct vt_call *call)
+static enum exit_code run_check(const struct vt_call *call)
 {
 	struct input *in = calloc(1, sizeof *in);
 	if (!in)
-		return vt_error(CONFIG_EXIT_BAD, "out of memory");
+		return vt_error(EX_BAD_INPUT, "out of memory");
 	in->files.corosync_path = vt_value(call, "corosync-conf", VT_COROSYNC_CONF);
 	in->cib_path = vt_value(call, "cib", NULL);
 	in->files.host_path = vt_value(call, "host-conf", VT_HOST_CONF);
@@ -287,7 +287,7 @@ static int run_check(const struct vt_call *call)
 	in->described = in->cib_path || vt_given(call, "corosync-conf");
 	in->files.site_path =
 	    config_site_path(vt_value(call, "site-conf", NULL), in->files.unit_dir);
-	int code = run_options(call, in);
+	enum exit_code code = run_options(call, in);
 	free(in);
 	return code;
 }

@@ -4,7 +4,6 @@
 #define VMTWIN_CRM_CONFIG_SITE_CONFIG_CMD_H
 
 #include "base/command.h"
-#include "crm-config/site/change/exit.h"
 
 extern const struct vt_command config_cmd_check, config_cmd_generate, config_cmd_apply,
     config_cmd_remove, config_cmd_import;

@@ -42,21 +42,21 @@ struct request {
 };
 
 /* To these two it does not matter whether the hosts can be fenced. */
-static int print_file(const struct request *q, const struct config_model *m)
+static enum exit_code print_file(const struct request *q, const struct config_model *m)
 {
 	struct vt_fail fail = {0};
 	if (strcmp(q->format, "corosync") == 0)
 		return config_emit_corosync(stdout, m, &fail) < 0
-			   ? vt_error(CONFIG_EXIT_BAD, "%s", fail.text)
-			   : CONFIG_EXIT_OK;
+			   ? vt_error(EX_BAD_INPUT, "%s", fail.text)
+			   : EX_DONE;
 	config_emit_vmtwind(stdout, m);
-	return CONFIG_EXIT_OK;
+	return EX_DONE;
 }
 
 /* Without names those that have DRBD; one that is named has to. A DRBD whose hosts can't be fenced
  * stops its I/O at the first failure, for good: its file is refused as the cluster is. */
-static int print_drbd(const struct request *q, const struct config_model *m,
-		      const struct config_wanted *wanted)
+static enum exit_code print_drbd(const struct request *q, const struct config_model *m,
+				 const struct config_wanted *wanted)
 {
 	struct vt_fail fail = {0};
 	const struct config_unit *unit[VT_UNITS_MAX];
@@ -66,15 +66,15 @@ static int print_drbd(const struct request *q, const struct config_model *m,
 			continue;
 		unit[units++] = &m->unit[i];
 		if (config_drbd_check_unit(&m->site, &m->unit[i], &fail) < 0)
-			return vt_error(CONFIG_EXIT_BAD, "%s", fail.text);
+			return vt_error(EX_BAD_INPUT, "%s", fail.text);
 	}
 	if (units == 0)
-		return vt_error(CONFIG_EXIT_BAD, "no unit has storage = drbd (vmtwin-unit(5))");
+		return vt_error(EX_BAD_INPUT, "no unit has storage = drbd (vmtwin-unit(5))");
 	if (config_model_check_fencing(m, &fail) < 0)
-		return vt_error(CONFIG_EXIT_REFUSED, "%s", fail.text);
+		return vt_error(EX_FAILED, "%s", fail.text);
 	for (unsigned i = 0; i < units; i++)
 		config_emit_drbd(stdout, &m->site, unit[i], q->module);
-	return CONFIG_EXIT_OK;
+	return EX_DONE;
 }
 
 static void print_ping_mistakes(const struct config_model *m, const struct config_wanted *wanted)
@@ -88,18 +88,18 @@ static void print_ping_mistakes(const struct config_model *m, const struct confi
 	}
 }
 
-static int print_cluster(const struct request *q, const struct config_model *m,
-			 const struct config_wanted *wanted)
+static enum exit_code print_cluster(const struct request *q, const struct config_model *m,
+				    const struct config_wanted *wanted)
 {
 	struct vt_fail fail = {0};
 	if (wanted->site && config_model_check_fencing(m, &fail) < 0)
-		return vt_error(CONFIG_EXIT_REFUSED, "%s", fail.text);
+		return vt_error(EX_FAILED, "%s", fail.text);
 	xmlDoc *doc = config_cib_build(m, wanted);
 	if (!doc)
-		return vt_error(CONFIG_EXIT_BAD, "out of memory");
+		return vt_error(EX_BAD_INPUT, "out of memory");
 	if (strcmp(q->format, "crm") == 0 && config_crm_check_values(doc, &fail) < 0) {
 		xmlFreeDoc(doc);
-		return vt_error(CONFIG_EXIT_REFUSED, "%s", fail.text);
+		return vt_error(EX_FAILED, "%s", fail.text);
 	}
 	print_ping_mistakes(m, wanted);
 	if (strcmp(q->format, "pcs") == 0)
@@ -109,7 +109,7 @@ static int print_cluster(const struct request *q, const struct config_model *m,
 	else
 		config_emit_cib(stdout, doc);
 	xmlFreeDoc(doc);
-	return CONFIG_EXIT_OK;
+	return EX_DONE;
 }
 
 /* Those asked for; a DRBD has no lease. */
@@ -123,51 +123,50 @@ static int check_times(const struct config_model *m, const struct config_wanted 
 	return rc;
 }
 
-static int print(const struct request *q, const struct config_model *m,
-		 const struct config_wanted *wanted)
+static enum exit_code print(const struct request *q, const struct config_model *m,
+			    const struct config_wanted *wanted)
 {
 	struct vt_fail fail = {0};
 	if (check_times(m, wanted, &fail) < 0)
-		return vt_error(CONFIG_EXIT_REFUSED, "%s", fail.text);
+		return vt_error(EX_FAILED, "%s", fail.text);
 	if (strcmp(q->format, "corosync") == 0 || strcmp(q->format, "vmtwind") == 0)
 		return print_file(q, m);
 	return strcmp(q->format, "drbd") == 0 ? print_drbd(q, m, wanted)
 					      : print_cluster(q, m, wanted);
 }
 
-static int check_format(const char *format)
+static enum exit_code check_format(const char *format)
 {
 	static const char *const formats[] = {"pcs", "crm", "cib", "corosync", "vmtwind", "drbd"};
 	size_t known = sizeof formats / sizeof formats[0];
 	if (!format)
-		return vt_error(CONFIG_EXIT_BAD,
+		return vt_error(EX_BAD_INPUT,
 				"no format was given: use pcs, crm, cib, corosync, vmtwind "
 				"or drbd; see vmtwin-config generate --help");
 	for (size_t i = 0; i < known; i++)
 		if (strcmp(format, formats[i]) == 0)
-			return CONFIG_EXIT_OK;
+			return EX_DONE;
 	const char *near = vt_nearest(format, formats, known);
-	return vt_error(CONFIG_EXIT_BAD, "unknown format '%s'%s%s%s", format,
+	return vt_error(EX_BAD_INPUT, "unknown format '%s'%s%s%s", format,
 			near ? ": did you mean '" : "", near ? near : "",
 			near ? "'?" : "; see vmtwin-config generate --help");
 }
 
-static int generate(const struct request *q, int count, char **names)
+static enum exit_code generate(const struct request *q, int count, char **names)
 {
 	struct vt_fail fail = {0};
 	struct config_wanted wanted;
 	struct config_model *m = malloc(sizeof *m);
-	int code = CONFIG_EXIT_BAD;
+	enum exit_code code = EX_BAD_INPUT;
 	if (!m)
-		return vt_error(CONFIG_EXIT_BAD, "out of memory");
+		return vt_error(EX_BAD_INPUT, "out of memory");
 	if (config_select(m, &wanted, q->site_conf, q->unit_dir, count, names, &fail) < 0)
-		vt_error(CONFIG_EXIT_BAD, "%s", fail.text);
+		vt_error(EX_BAD_INPUT, "%s", fail.text);
 	else
 		code = print(q, m, &wanted);
 	free(m);
 	if (fflush(stdout) != 0 || ferror(stdout))
-		return vt_error(CONFIG_EXIT_BAD, "the output can't be written: %s",
-				strerror(errno));
+		return vt_error(EX_BAD_INPUT, "the output can't be written: %s", strerror(errno));
 	return code;
 }
 
@@ -177,19 +176,19 @@ static bool set_module(enum config_drbd *module, const char *text)
 	return *module == CONFIG_DRBD_9 || strcmp(text, "8.4") == 0;
 }
 
-static int run_generate(const struct vt_call *call)
+static enum exit_code run_generate(const struct vt_call *call)
 {
 	struct request q = {.module = CONFIG_DRBD_BY_RINGS};
 	q.unit_dir = vt_value(call, "unit-dir", VT_UNIT_DIR);
 	q.site_conf = vt_value(call, "site-conf", NULL);
 	const char *module = vt_value(call, "drbd", NULL);
 	if (module && !set_module(&q.module, module))
-		return vt_error(CONFIG_EXIT_BAD, "--drbd %s: must be 8.4 or 9", module);
+		return vt_error(EX_BAD_INPUT, "--drbd %s: must be 8.4 or 9", module);
 	q.format = call->argument[0];
-	if (check_format(q.format) != CONFIG_EXIT_OK)
-		return CONFIG_EXIT_BAD;
+	if (check_format(q.format) != EX_DONE)
+		return EX_BAD_INPUT;
 	if (q.module != CONFIG_DRBD_BY_RINGS && strcmp(q.format, "drbd") != 0)
-		return vt_error(CONFIG_EXIT_BAD, "--drbd can be used only with the format drbd");
+		return vt_error(EX_BAD_INPUT, "--drbd can be used only with the format drbd");
 	return generate(&q, call->arguments - 1, (char **)call->argument + 1);
 }
 

@@ -130,7 +130,7 @@ static int read_all(struct job *j, struct vt_fail *fail)
 	return rc;
 }
 
-static int import(struct job *j)
+static enum exit_code import(struct job *j)
 {
 	struct vt_fail fail = {.code = 0};
 	int rc = read_all(j, &fail);
@@ -140,29 +140,29 @@ static int import(struct job *j)
 	if (rc == 0)
 		rc = write_out(j, &fail);
 	if (rc < 0)
-		return vt_error(CONFIG_EXIT_BAD, "%s", fail.text);
+		return vt_error(EX_BAD_INPUT, "%s", fail.text);
 	const struct safekit_result *r = &j->result;
 	fprintf(stderr, "%sunit %s: %u taken over, %u changed, %u not taken over, %u to complete\n",
 		r->report, r->name, r->taken, r->changed, r->left, r->to_complete);
-	return r->to_complete ? CONFIG_EXIT_REFUSED : CONFIG_EXIT_OK;
+	return r->to_complete ? EX_FAILED : EX_DONE;
 }
 
-static int parse_port(struct job *j)
+static enum exit_code parse_port(struct job *j)
 {
 	const char *port = j->want.port;
 	size_t n = port ? strlen(port) : 0;
 	unsigned long v =
 	    n >= 1 && n <= 5 && strspn(port, "0123456789") == n ? strtoul(port, NULL, 10) : 0;
 	if (port && (v < 1 || v > 65535))
-		return vt_error(CONFIG_EXIT_BAD,
+		return vt_error(EX_BAD_INPUT,
 				"--port '%.40s' must be a whole number from 1 to 65535", port);
-	return CONFIG_EXIT_OK;
+	return EX_DONE;
 }
 
-static int parse_files(struct job *j, int count, char **names)
+static enum exit_code parse_files(struct job *j, int count, char **names)
 {
 	if (count < 1 || count > 2)
-		return vt_error(CONFIG_EXIT_BAD, "%s; see vmtwin-config import --help",
+		return vt_error(EX_BAD_INPUT, "%s; see vmtwin-config import --help",
 				count < 1 ? "no userconfig.xml was given"
 					  : "at most two files: userconfig.xml and cluster.xml");
 	j->module_path = names[0];
@@ -178,17 +178,17 @@ static void free_job(struct job *j)
 	free(j);
 }
 
-static int run_import(const struct vt_call *call)
+static enum exit_code run_import(const struct vt_call *call)
 {
 	struct job *j = calloc(1, sizeof *j);
 	if (!j)
-		return vt_error(CONFIG_EXIT_BAD, "out of memory");
+		return vt_error(EX_BAD_INPUT, "out of memory");
 	j->want.hosts = vt_value(call, "hosts", NULL);
 	j->want.unit = vt_value(call, "unit", NULL);
 	j->want.port = vt_value(call, "port", NULL);
 	j->output = vt_value(call, "output", NULL);
-	int code = parse_files(j, call->arguments, (char **)call->argument);
-	if (code == CONFIG_EXIT_OK)
+	enum exit_code code = parse_files(j, call->arguments, (char **)call->argument);
+	if (code == EX_DONE)
 		code = import(j);
 	free_job(j);
 	return code;

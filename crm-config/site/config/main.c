@@ -16,7 +16,7 @@ int main(int argc, char **argv)
 	    .name = passed_on ? "vmtwin" : "vmtwin-config",
 	    .purpose = "Creates and checks the configuration of a cluster that mirrors virtual "
 		       "machines.\n",
-	    .bad_usage = CONFIG_EXIT_BAD,
+	    .bad_usage = EX_BAD_INPUT,
 	    .commands = commands,
 	    .count = sizeof commands / sizeof commands[0],
 	};

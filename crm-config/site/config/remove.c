@@ -34,16 +34,16 @@ static void print_way_back(const struct config_remove *r)
 		       unit, last, unit);
 }
 
-static int run_remove(const struct vt_call *call)
+static enum exit_code run_remove(const struct vt_call *call)
 {
 	struct config_remove r = {.out = stdout, .errors = stderr};
 	struct vt_fail fail = {0};
 	r.dry_run = vt_given(call, "dry-run");
 	r.unit = call->argument[0];
 	if (!vt_unit_name_ok(r.unit))
-		return vt_error(CONFIG_EXIT_BAD, "'%.80s' can't be a unit's name", r.unit);
-	int code = config_remove(&r, &fail);
-	if (code != CONFIG_EXIT_OK)
+		return vt_error(EX_BAD_INPUT, "'%.80s' can't be a unit's name", r.unit);
+	enum exit_code code = config_remove(&r, &fail);
+	if (code != EX_DONE)
 		return vt_error(code, "%s%s", fail.text, r.changed ? "" : "; nothing was changed");
 	if (r.dry_run)
 		puts("Nothing was changed (--dry-run).");

@@ -155,12 +155,12 @@ static int apply_site(struct setup *s, struct config_apply job)
 	job.out = job.errors = fmemopen(s->output, sizeof s->output, "w+");
 	if (!job.out)
 		return setup_fail(s, "out of memory");
-	enum config_exit code = config_apply(&job, &s->fail);
+	enum exit_code code = config_apply(&job, &s->fail);
 	fclose(job.out);
 	free(job.plan);
 	s->output[sizeof s->output - 1] = '\0';
 	vt_replace_control_chars(s->output);
-	if (code == CONFIG_EXIT_OK)
+	if (code == EX_DONE)
 		return 0;
 	fputs(s->output, stderr);
 	return -EIO;

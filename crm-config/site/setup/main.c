@@ -50,7 +50,7 @@ static int set_up(struct setup *s)
 	return setup_remove(s, SETUP_SCRATCH) < 0 ? -EIO : rc;
 }
 
-static int run(const struct vt_call *call)
+static enum exit_code run(const struct vt_call *call)
 {
 	struct setup *s = &setup;
 	if (setup_read_options(&s->options, call) != EX_DONE)

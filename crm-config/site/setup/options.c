@@ -73,7 +73,7 @@ static const char *mistake(const struct setup_cli_options *w, int hosts)
 	return NULL;
 }
 
-int setup_read_options(struct setup_cli_options *options, const struct vt_call *call)
+enum exit_code setup_read_options(struct setup_cli_options *options, const struct vt_call *call)
 {
 	for (const struct vt_given *given = call->option; given < call->option + call->options;
 	     given++)

@@ -105,7 +105,7 @@ struct setup {
 /* ---- options.c ---- */
 
 /* Parses the command line into wish. Returns EX_DONE, or EX_BAD_USAGE after printing the error. */
-int setup_read_options(struct setup_cli_options *options, const struct vt_call *call);
+enum exit_code setup_read_options(struct setup_cli_options *options, const struct vt_call *call);
 extern const char setup_options[];
 /* Prints the `vmtwin setup` command with the same options, to be run on the other host. */
 void setup_print_command(const struct setup *s);

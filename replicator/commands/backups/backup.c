@@ -43,7 +43,7 @@ static bool has_fresh_point(struct backup *b)
 	return fresh || is_recorded(b);
 }
 
-static int failed(const struct backup *b, const char *why)
+static enum exit_code failed(const struct backup *b, const char *why)
 {
 	return vt_error(EX_FAILED, "%s: no backup was made: %s", b->job.subject, why);
 }
@@ -86,7 +86,7 @@ static void prune(struct backup *b)
 			  fail.text);
 }
 
-static int save_here(struct backup *b, const struct vt_unitconf *unit)
+static enum exit_code save_here(struct backup *b, const struct vt_unitconf *unit)
 {
 	char took[VT_DURATION_TEXT];
 	struct vt_fail fail = {0};
@@ -121,7 +121,7 @@ static int save_here(struct backup *b, const struct vt_unitconf *unit)
 	return EX_DONE;
 }
 
-static int back_up(struct backup *b, const char *name, bool named)
+static enum exit_code back_up(struct backup *b, const char *name, bool named)
 {
 	struct vt_unitconf conf;
 	struct vt_fail fail = {0};
@@ -153,7 +153,7 @@ static int back_up(struct backup *b, const char *name, bool named)
 	if (backup_take_turn(b, name, &fail) < 0)
 		return failed(b, fail.text);
 	b->task = vt_task_begin(name, VT_TASK_BACKUP);
-	int code = save_here(b, &conf);
+	enum exit_code code = save_here(b, &conf);
 	if (b->task >= 0)
 		close(b->task);
 	backup_end_turn(b);
@@ -174,9 +174,9 @@ static void finish(struct backup *b)
 }
 
 /* unit: NULL for all. */
-static int back_up_units(struct backup *b, const char *unit)
+static enum exit_code back_up_units(struct backup *b, const char *unit)
 {
-	int code = unit ? back_up(b, unit, true) : EX_DONE;
+	enum exit_code code = unit ? back_up(b, unit, true) : EX_DONE;
 	if (!unit && b->unit_count <= 0 && !b->if_due)
 		code = vt_error(EX_NO_ANSWER, "this host has no units; `vmtwin protect` makes one");
 	for (int i = 0; !unit && i < b->unit_count && !backup_is_interrupted(); i++)
@@ -188,7 +188,7 @@ static int back_up_units(struct backup *b, const char *unit)
 	return code;
 }
 
-static int make_repository(const struct backup_repository *r)
+static enum exit_code make_repository(const struct backup_repository *r)
 {
 	struct vt_fail fail = {0};
 	if (backup_init(r, &fail) < 0)
@@ -204,7 +204,7 @@ static int make_repository(const struct backup_repository *r)
 }
 
 /* The first line has the settings' digest, or "none"; the second one what is wrong. */
-static int probe(struct backup_repository *r)
+static enum exit_code probe(struct backup_repository *r)
 {
 	struct vt_fail fail = {0};
 	char digest[VT_HASH_MAX] = "";
@@ -217,7 +217,7 @@ static int probe(struct backup_repository *r)
 	return EX_DONE;
 }
 
-int backup_command(const struct vt_call *call)
+enum exit_code backup_command(const struct vt_call *call)
 {
 	static struct backup b; /* its lists last until the command ends */
 	struct vt_fail fail = {0};
@@ -243,7 +243,7 @@ int backup_command(const struct vt_call *call)
 	if (init)
 		return make_repository(&b.repository);
 	b.unit_count = vt_unit_files(VT_UNIT_DIR, &b.units);
-	int code = job_begin(&b.job);
+	enum exit_code code = job_begin(&b.job);
 	if (code != EX_DONE)
 		return job_end(&b.job, code);
 	if (repairs)

@@ -101,7 +101,7 @@ int backup_record_damage(struct backup *b, const char *what, struct vt_fail *fai
  * Takes a turn and runs --check, or with `deletes` --delete-damaged. Returns an exit code, which is
  * EX_FAILED also if damage remains.
  */
-int backup_check(struct backup *b, bool deletes);
+enum exit_code backup_check(struct backup *b, bool deletes);
 struct backup_consent {
 	bool yes;    /* the operator is not asked to confirm */
 	bool shared; /* the archives of other machines may be touched */
@@ -109,7 +109,7 @@ struct backup_consent {
 /*
  * Takes a turn and runs --repair. Returns an exit code, which is EX_FAILED also if damage remains.
  */
-int backup_check_and_repair(struct backup *b, const struct backup_consent *consent);
+enum exit_code backup_check_and_repair(struct backup *b, const struct backup_consent *consent);
 
 /* ---- backup_repair.c. The caller must have the turn and the list of points ---- */
 
@@ -117,12 +117,12 @@ int backup_check_and_repair(struct backup *b, const struct backup_consent *conse
  * Reads back the whole repository and, after confirmation, has the engine remove damaged data.
  * Returns an exit code.
  */
-int backup_repair_damage(struct backup *b, const struct backup_consent *consent);
+enum exit_code backup_repair_damage(struct backup *b, const struct backup_consent *consent);
 /*
  * Reads back the whole repository and deletes the points that lack data. It refuses if none is
  * known to, or if a repair must come first. Returns an exit code.
  */
-int backup_delete_damaged(struct backup *b);
+enum exit_code backup_delete_damaged(struct backup *b);
 
 /* ---- backup_list.c ---- */
 
@@ -130,6 +130,6 @@ int backup_delete_damaged(struct backup *b);
  * Prints the good points of `unit`, or of all units if it is NULL, as a table or as JSON. r->points
  * is reduced to those points. Returns an exit code.
  */
-int backup_print_list(struct backup_repository *r, const char *unit, bool json);
+enum exit_code backup_print_list(struct backup_repository *r, const char *unit, bool json);
 
 #endif

@@ -137,7 +137,7 @@ int backup_list_and_check_if_due(struct backup *b, struct vt_fail *fail)
 }
 
 /* Returns an exit code. After EX_DONE, end_check() must follow. */
-static int begin_check(struct backup *b)
+static enum exit_code begin_check(struct backup *b)
 {
 	struct vt_fail fail = {0};
 	if (backup_take_turn(b, b->unit_count > 0 ? b->units[0] : "", &fail) < 0)
@@ -149,15 +149,15 @@ static int begin_check(struct backup *b)
 	return vt_error(EX_FAILED, "%s", fail.text);
 }
 
-static int end_check(struct backup *b, int code)
+static enum exit_code end_check(struct backup *b, enum exit_code code)
 {
 	backup_end_turn(b);
 	return b->reading.damage <= VT_DAMAGE_HEALED ? code : EX_FAILED;
 }
 
-int backup_check(struct backup *b, bool deletes)
+enum exit_code backup_check(struct backup *b, bool deletes)
 {
-	int code = begin_check(b);
+	enum exit_code code = begin_check(b);
 	if (code != EX_DONE)
 		return code;
 	if (deletes)
@@ -167,9 +167,9 @@ int backup_check(struct backup *b, bool deletes)
 	return end_check(b, code);
 }
 
-int backup_check_and_repair(struct backup *b, const struct backup_consent *consent)
+enum exit_code backup_check_and_repair(struct backup *b, const struct backup_consent *consent)
 {
-	int code = begin_check(b);
+	enum exit_code code = begin_check(b);
 	if (code != EX_DONE)
 		return code;
 	return end_check(b, backup_repair_damage(b, consent));

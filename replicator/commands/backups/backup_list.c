@@ -15,7 +15,7 @@ static struct backup_points keep_wanted(struct backup_points *all, const char *u
 	return *all;
 }
 
-int backup_print_list(struct backup_repository *r, const char *unit, bool json)
+enum exit_code backup_print_list(struct backup_repository *r, const char *unit, bool json)
 {
 	struct vt_fail fail = {0};
 	if (backup_list(r, &fail) < 0)

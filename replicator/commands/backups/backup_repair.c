@@ -42,7 +42,7 @@ static void print_plan(const struct backup_repository *r, const struct backup_re
 	printf("No point is deleted. The next backups store again what the VMs still have.\n\n");
 }
 
-static int repair(struct backup *b, const struct backup_consent *consent)
+static enum exit_code repair(struct backup *b, const struct backup_consent *consent)
 {
 	struct backup_repository *r = &b->repository;
 	struct backup_repair plan = {.bad_files = 0};
@@ -74,7 +74,7 @@ static int repair(struct backup *b, const struct backup_consent *consent)
 }
 
 /* Files that were away during an earlier repair may be back. */
-static int reindex(struct backup *b)
+static enum exit_code reindex(struct backup *b)
 {
 	struct vt_fail fail = {0};
 	if (backup_reindex(&b->repository, &fail) < 0)
@@ -82,7 +82,7 @@ static int reindex(struct backup *b)
 	return EX_DONE;
 }
 
-int backup_repair_damage(struct backup *b, const struct backup_consent *consent)
+enum exit_code backup_repair_damage(struct backup *b, const struct backup_consent *consent)
 {
 	if (!backup_read_back_and_report(b, true))
 		return EX_FAILED;
@@ -133,7 +133,7 @@ static int delete_points(struct backup *b, struct vt_fail *fail)
 	return rc < 0 ? rc : backup_delete_incomplete(r, NULL, fail);
 }
 
-int backup_delete_damaged(struct backup *b)
+enum exit_code backup_delete_damaged(struct backup *b)
 {
 	struct vt_fail fail = {0};
 	if (b->reading.damage <= VT_DAMAGE_HEALED)

@@ -22,7 +22,7 @@
 #define FOLLOW_MS 500
 #define END_MS 60000
 
-static int parse_options(const struct vt_call *call, struct drill_options *w)
+static enum exit_code parse_options(const struct vt_call *call, struct drill_options *w)
 {
 	const char *timeout = vt_value(call, "timeout", NULL),
 		   *space = vt_value(call, "space", SPACE);
@@ -74,7 +74,7 @@ static void catch_signals(void (*handler)(int))
 }
 
 /* With the same options. Ctrl-C ends the drill there too. */
-static int relay(struct job *job, const char *host, const struct vt_call *call)
+static enum exit_code relay(struct job *job, const char *host, const struct vt_call *call)
 {
 	const char *words[2 * VT_GIVEN_MAX + 4] = {"drill", job->subject, "--here"},
 					     **word = words + 3;
@@ -94,8 +94,7 @@ static int relay(struct job *job, const char *host, const struct vt_call *call)
 	if (job_relay_begin(job, &drill, host, words) != EX_DONE)
 		return EX_FAILED;
 	catch_signals(on_signal);
-	int code;
-	for (; (code = job_relay_follow(job, &drill, NULL)) < 0; poll(NULL, 0, FOLLOW_MS)) {
+	for (; job_relay_follow(job, &drill, NULL); poll(NULL, 0, FOLLOW_MS)) {
 		if (interrupted == 1) {
 			interrupted = 2;
 			catch_signals(SIG_DFL);
@@ -105,7 +104,7 @@ static int relay(struct job *job, const char *host, const struct vt_call *call)
 		}
 	}
 	catch_signals(SIG_DFL);
-	return code;
+	return drill.code;
 }
 
 /* ---- which host ------------------------------------------------------------------------------ */
@@ -133,7 +132,8 @@ static const char *choose_host(struct job *job, const struct drill_options *w,
 	return host || !w->backup ? host : job->self;
 }
 
-static int drill_unit(struct job *job, const struct vt_call *call, const struct drill_options *w)
+static enum exit_code drill_unit(struct job *job, const struct vt_call *call,
+				 const struct drill_options *w)
 {
 	struct status_overview overview;
 	bool here = vt_given(call, "here");
@@ -150,11 +150,13 @@ static int drill_unit(struct job *job, const struct vt_call *call, const struct 
 }
 
 /* The exit code is that of the worst. A host that was needed for a VM is left in peace. */
-static int drill_all(struct job *job, const struct vt_call *call, const struct drill_options *w)
+static enum exit_code drill_all(struct job *job, const struct vt_call *call,
+				const struct drill_options *w)
 {
 	char **names = NULL;
 	uint64_t stamp = drill_ends_stamp();
-	int count = vt_unit_files(VT_UNIT_DIR, &names), worst = EX_DONE, code = EX_DONE;
+	int count = vt_unit_files(VT_UNIT_DIR, &names);
+	enum exit_code worst = EX_DONE, code = EX_DONE;
 	for (int i = 0; i < count && code != EX_CUT_SHORT && !interrupted; i++) {
 		struct vt_unitconf conf;
 		job->subject = names[i];
@@ -178,7 +180,7 @@ static int drill_all(struct job *job, const struct vt_call *call, const struct d
 }
 
 /* It may have one on each host. */
-static int end_drill(struct job *job, const struct vt_call *call)
+static enum exit_code end_drill(struct job *job, const struct vt_call *call)
 {
 	struct status_overview overview;
 	bool ran = drill_end(job->subject, "it was ended by a command");
@@ -196,11 +198,11 @@ static int end_drill(struct job *job, const struct vt_call *call)
 	return unit && !unit->host[1].gone ? relay(job, unit->host[1].name, call) : EX_DONE;
 }
 
-int drill_command(const struct vt_call *call)
+enum exit_code drill_command(const struct vt_call *call)
 {
 	struct drill_options options;
 	struct job job = {.cmd = call->cmd, .subject = call->unit ? call->unit : "all units"};
-	int code = parse_options(call, &options);
+	enum exit_code code = parse_options(call, &options);
 	if (code != EX_DONE)
 		return code;
 	if (job_is_relayed() && (!call->unit || options.from))

@@ -8,8 +8,6 @@
 
 #include "commands/job/job.h"
 
-enum { EX_NOT_BOOTED = 2, EX_UNPROVEN = 5, EX_CUT_SHORT = 6 };
-
 /* The options of vmtwin drill. */
 struct drill_options {
 	/* What is booted. With none of these it is this host's copy. */
@@ -25,6 +23,6 @@ struct drill_options {
  * guest has booted, EX_NOT_BOOTED if it has failed, EX_UNPROVEN if that is uncertain, EX_CUT_SHORT
  * if the drill was ended before it had a result, or EX_FAILED on an error.
  */
-int drill_here(struct job *job, const struct drill_options *options);
+enum exit_code drill_here(struct job *job, const struct drill_options *options);
 
 #endif

@@ -217,7 +217,7 @@ static void report_event(const struct drill *d, enum drill_event event, const ch
 }
 
 /* A guest that was kept may have had a person's help, so it proves nothing. */
-static int conclude(const struct source *s, struct drill *d)
+static enum exit_code conclude(const struct source *s, struct drill *d)
 {
 	char line[1024] = "drill: ", picture[DIR_PATH_MAX], kept[PATH_MAX];
 	const char *unit = d->unit;
@@ -253,7 +253,7 @@ static int conclude(const struct source *s, struct drill *d)
 						      : EX_UNPROVEN;
 }
 
-int drill_here(struct job *job, const struct drill_options *options)
+enum exit_code drill_here(struct job *job, const struct drill_options *options)
 {
 	const char *unit = job->subject;
 	struct source s = {.job = job};
@@ -282,7 +282,7 @@ int drill_here(struct job *job, const struct drill_options *options)
 		drill_run(&d);
 	}
 	close_source(&s, &d);
-	int code = fail.code != 0 ? job_fail(job, "%s", fail.text) : conclude(&s, &d);
+	enum exit_code code = fail.code != 0 ? job_fail(job, "%s", fail.text) : conclude(&s, &d);
 	drill_clean_up(unit);
 	close(task);
 	return code;

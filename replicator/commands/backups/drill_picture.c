@@ -9,7 +9,7 @@
 #include "commands/job/job.h"
 
 /* An errand carries text, and not much of it: pieces in base64, and then an empty one. */
-static int fetch(struct job *job, const char *host)
+static enum exit_code fetch(struct job *job, const char *host)
 {
 	for (unsigned piece = 0; piece <= VT_PICTURE_MAX / VT_PICTURE_PIECE + 1; piece++) {
 		if (job_errand(job, ERRAND(host, "picture", job->subject,
@@ -27,7 +27,7 @@ static int fetch(struct job *job, const char *host)
 	return job_fail(job, "the picture cannot be written");
 }
 
-static int copy(struct job *job, int fd)
+static enum exit_code copy(struct job *job, int fd)
 {
 	char bytes[BUFSIZ];
 	ssize_t n;
@@ -39,7 +39,7 @@ static int copy(struct job *job, int fd)
 		   : job_fail(job, "the picture cannot be written");
 }
 
-int drill_picture_command(const struct vt_call *call)
+enum exit_code drill_picture_command(const struct vt_call *call)
 {
 	struct job job = {.cmd = call->cmd, .subject = call->unit};
 	struct vt_outcome drill;
@@ -55,7 +55,7 @@ int drill_picture_command(const struct vt_call *call)
 	int fd = vt_outcome_open_picture(call->unit);
 	if (fd >= 0)
 		return copy(&job, fd);
-	int code = job_begin(&job);
+	enum exit_code code = job_begin(&job);
 	const char *other = code == EX_DONE ? job_other_node(&job) : NULL;
 	const struct pacemaker_node *node = other ? job_node(&job, other) : NULL;
 	if (code == EX_DONE)

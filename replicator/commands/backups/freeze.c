@@ -48,7 +48,7 @@ static bool claim(const char *unit, int handle, long ticket)
 	return false;
 }
 
-static int freeze(const char *unit, virDomainPtr dom, long ticket)
+static enum exit_code freeze(const char *unit, virDomainPtr dom, long ticket)
 {
 	signal(SIGTERM, on_signal);
 	signal(SIGINT, on_signal);
@@ -61,7 +61,8 @@ static int freeze(const char *unit, virDomainPtr dom, long ticket)
 		vm_quiesce_thaw(handle, unit, NULL);
 		return vt_error(EX_FAILED, "%s: it is moving", unit);
 	}
-	int code = EX_DONE, quiesced = virDomainFSFreeze(dom, NULL, 0, 0);
+	enum exit_code code = EX_DONE;
+	int quiesced = virDomainFSFreeze(dom, NULL, 0, 0);
 	if (quiesced < 0)
 		code = vt_error(EX_FAILED, "%s: %s", unit, virGetLastErrorMessage());
 	else if (!claim(unit, handle, ticket))
@@ -82,7 +83,7 @@ static void quiet(void *data, virErrorPtr error)
 	(void)data, (void)error;
 }
 
-int freeze_command(const struct vt_call *call)
+enum exit_code freeze_command(const struct vt_call *call)
 {
 	struct vt_unitconf conf;
 	struct vt_fail fail;
@@ -96,10 +97,11 @@ int freeze_command(const struct vt_call *call)
 	virSetErrorFunc(NULL, quiet);
 	virConnectPtr conn = virConnectOpen(LIBVIRT_URI);
 	virDomainPtr dom = conn ? virDomainLookupByName(conn, conf.domain) : NULL;
-	int code = dom && vm_is_thawed(dom)
-		       ? freeze(call->unit, dom, ticket)
-		       : vt_error(EX_FAILED, "%s: a freeze needs qemu-guest-agent in the guest: %s",
-				  call->unit, virGetLastErrorMessage());
+	enum exit_code code =
+	    dom && vm_is_thawed(dom)
+		? freeze(call->unit, dom, ticket)
+		: vt_error(EX_FAILED, "%s: a freeze needs qemu-guest-agent in the guest: %s",
+			   call->unit, virGetLastErrorMessage());
 	if (dom)
 		virDomainFree(dom);
 	if (conn)

@@ -27,7 +27,7 @@ static const char *hint_for(const char *program)
 }
 
 /* As system() does it: the command has the terminal, and decides what Ctrl-C means. */
-static int run_in(const char *directory, const char *const *words)
+static enum exit_code run_in(const char *directory, const char *const *words)
 {
 	int status = W_EXITCODE(NOT_STARTED, 0);
 	signal(SIGINT, SIG_IGN);
@@ -39,12 +39,13 @@ static int run_in(const char *directory, const char *const *words)
 		signal(SIGPIPE, SIG_DFL);
 		if (chdir(directory) == 0 && setenv("PWD", directory, 1) == 0)
 			execvp(words[0], (char *const *)words);
-		_exit(vt_error(NOT_STARTED, "cannot run %s: %s%s", words[0], strerror(errno),
-			       hint_for(words[0])));
+		_exit(vt_error((enum exit_code)NOT_STARTED, "cannot run %s: %s%s", words[0],
+			       strerror(errno), hint_for(words[0])));
 	}
 	if (pid > 0)
 		TEMP_FAILURE_RETRY(waitpid(pid, &status, 0));
-	return WIFEXITED(status) ? WEXITSTATUS(status) : BY_SIGNAL + WTERMSIG(status);
+	return (enum exit_code)(WIFEXITED(status) ? WEXITSTATUS(status)
+						  : BY_SIGNAL + WTERMSIG(status));
 }
 
 /* Standard output is the command's alone: it may be an archive. Returns it for restore_output(). */
@@ -63,7 +64,7 @@ static void restore_output(int output)
 }
 
 /* The command and its output belong to this host, so it is not passed on to the other one. */
-static int need_host(struct job *job)
+static enum exit_code need_host(struct job *job)
 {
 	struct status_overview overview;
 	const struct status_unit *unit = job_overview(&overview, job->subject);
@@ -76,7 +77,7 @@ static int need_host(struct job *job)
 	return EX_DONE;
 }
 
-static int show(struct job *job, const struct vt_call *call, uint64_t bytes_per_s)
+static enum exit_code show(struct job *job, const struct vt_call *call, uint64_t bytes_per_s)
 {
 	struct vt_unitconf conf;
 	struct vt_fail fail = {0};
@@ -91,16 +92,16 @@ static int show(struct job *job, const struct vt_call *call, uint64_t bytes_per_
 	restore_output(output);
 	if (rc < 0)
 		return job_fail(job, "no view was made: %s", fail.text);
-	int code = run_in(v.directory, call->argument + 1);
+	enum exit_code code = run_in(v.directory, call->argument + 1);
 	if (view_close(&v, &fail) < 0)
-		return vt_error(code ? code : EX_FAILED,
+		return vt_error(code != EX_DONE ? code : EX_FAILED,
 				"%s: the view has ended early, so do not rely on what %s has made "
 				"of it: %s",
 				call->unit, call->argument[1], fail.text);
 	return code;
 }
 
-static int show_backup(const struct vt_call *call)
+static enum exit_code show_backup(const struct vt_call *call)
 {
 	struct vt_fail fail = {0};
 	struct backup_view v;
@@ -115,13 +116,13 @@ static int show_backup(const struct vt_call *call)
 	int output = divert_output();
 	int rc = backup_view_open(&v, call->unit, points ? call->argument[1] : NULL, &fail);
 	restore_output(output);
-	int code = rc < 0 ? vt_error(EX_FAILED, "%s: %s", call->unit, fail.text)
-			  : run_in(BACKUP_VIEW_FOLDER, call->argument + 1 + points);
+	enum exit_code code = rc < 0 ? vt_error(EX_FAILED, "%s: %s", call->unit, fail.text)
+				     : run_in(BACKUP_VIEW_FOLDER, call->argument + 1 + points);
 	backup_view_close(&v);
 	return code;
 }
 
-int view_command(const struct vt_call *call)
+enum exit_code view_command(const struct vt_call *call)
 {
 	if (vt_given(call, "backup"))
 		return show_backup(call);
@@ -131,7 +132,8 @@ int view_command(const struct vt_call *call)
 	if (!vt_size_parse(rate, 1, &mib) || mib > UINT32_MAX)
 		return vt_error(EX_BAD_USAGE, "--rate is '%s', and must be a size such as 50M",
 				rate);
-	int code = vt_given(call, "freeze") ? job_begin(&job) : job_begin_without_cluster(&job);
+	enum exit_code code =
+	    vt_given(call, "freeze") ? job_begin(&job) : job_begin_without_cluster(&job);
 	job_set_interrupt_message("no view was made, and a frozen guest is thawed");
 	return job_end(&job, code == EX_DONE ? show(&job, call, mib << 20) : code);
 }

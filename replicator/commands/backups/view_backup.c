@@ -91,7 +91,7 @@ static void add_disks(const struct backup_view *v)
 	const char *directory = v->conf.directory;
 	char *xml = vm_next_definition(&v->conf, directory, &saved, &why);
 	if (!xml)
-		vt_error(0, "only the backup's files are shown, and no disk: %s", why.text);
+		vt_error(EX_DONE, "only the backup's files are shown, and no disk: %s", why.text);
 	DEF_AUTO struct def_vm def = def_read(xml);
 	struct vt_walk walk =
 	    vt_layers_of(&def, (struct vt_disks){.directory = directory, .at = directory});
@@ -99,14 +99,14 @@ static void add_disks(const struct backup_view *v)
 		if (!l->disk->lasting)
 			continue;
 		if (l->place != VT_IN_UNIT && l->depth == 0)
-			vt_error(0, "disk %s is not in the backup", l->target);
+			vt_error(EX_DONE, "disk %s is not in the backup", l->target);
 		else if (l->place != VT_IN_UNIT)
-			vt_error(0,
+			vt_error(EX_DONE,
 				 "disk %s is based on %s, which is not in the backup, and is read "
 				 "as it is today",
 				 l->target, l->name);
 		else if (vt_layer_is_top(l) && add_disk(l, &why) < 0)
-			vt_error(0, "%s", why.text);
+			vt_error(EX_DONE, "%s", why.text);
 	}
 	vm_saved_free(&saved);
 	free(xml);

@@ -29,16 +29,16 @@ const char *job_view_host(const struct status_unit *unit)
 	return secondary ? secondary->name : primary ? primary->name : NULL;
 }
 
-/* The exit code of the relayed job; -1: it goes on, and has spoken or the time is up. */
-static int follow(struct job *job, struct job_relay *relay, bool until_it_speaks)
+/* True: the relayed job goes on, and has spoken or the time is up. */
+static bool follow(struct job *job, struct job_relay *relay, bool until_it_speaks)
 {
 	uint64_t end_ns = vt_boottime_in_ms(FREEZE_MS);
-	int code;
-	while ((code = job_relay_follow(job, relay, NULL)) < 0 && vt_boottime_ns() < end_ns &&
+	bool goes_on;
+	while ((goes_on = job_relay_follow(job, relay, NULL)) && vt_boottime_ns() < end_ns &&
 	       !(until_it_speaks && relay->offset > 0))
 		poll(NULL, 0, FOLLOW_MS);
 	errand_group_leave(&relay->group);
-	return code;
+	return goes_on;
 }
 
 static int open_quiesced(struct job *job, struct view *v, const struct view_options *options,
@@ -48,10 +48,11 @@ static int open_quiesced(struct job *job, struct view *v, const struct view_opti
 	struct job_relay relay, release;
 	int rc = -ENOTSUP;
 	if (job_relay_begin(job, &relay, host, ARGV("freeze", unit, ticket)) == EX_DONE &&
-	    follow(job, &relay, true) < 0) {
+	    follow(job, &relay, true)) {
 		rc = relay.offset > 0 ? view_open(v, options, fail) : rc;
 		job_relay_begin(job, &release, host, ARGV("freeze", unit, ticket, "--end"));
-		if (follow(job, &relay, false) != EX_DONE && rc == 0) {
+		bool thawed = !follow(job, &relay, false) && relay.code == EX_DONE;
+		if (!thawed && rc == 0) {
 			view_close(v, NULL);
 			rc = -ENOTSUP;
 		}

@@ -60,21 +60,21 @@ static void input_close(const struct input *in)
 		close(in->fd);
 }
 
-static int answer(const struct task *t, int code, const char *line)
+static enum exit_code answer(const struct task *t, enum exit_code code, const char *line)
 {
 	fprintf(t->out, "%s\n", line);
 	return code;
 }
 
-static int run(const struct task *t, const char *const argv[])
+static enum exit_code run(const struct task *t, const char *const argv[])
 {
 	int rc = vt_run_to(argv, ERRAND_LIMIT_MS, fileno(t->out), fileno(t->out));
 	if (rc < 0)
 		fprintf(t->out, "%s: %s\n", argv[0], strerror(-rc));
-	return rc < 0 ? EX_FAILED : rc;
+	return rc < 0 ? EX_FAILED : (enum exit_code)rc;
 }
 
-static int show_file(struct task *t)
+static enum exit_code show_file(struct task *t)
 {
 	vt_unitconf_make_plain(t->file, t->file);
 	fputs(t->file, t->out);
@@ -90,7 +90,7 @@ static bool is_created(const struct task *t)
 }
 
 /* An empty copy, which the other host will fill. */
-static int run_create(const struct task *t, const char *option)
+static enum exit_code run_create(const struct task *t, const char *option)
 {
 	struct input file = {.fd = -1};
 	const char *other = vt_unitconf_peer(&t->conf, t->self->name);
@@ -99,32 +99,34 @@ static int run_create(const struct task *t, const char *option)
 				    other,     option,	 NULL};
 	if (is_created(t))
 		return EX_DONE;
-	int code = input_open(&file, t->request->file) ? run(t, argv)
-						       : answer(t, EX_FAILED, "out of memory");
+	enum exit_code code = input_open(&file, t->request->file)
+				  ? run(t, argv)
+				  : answer(t, EX_FAILED, "out of memory");
 	input_close(&file);
 	return code;
 }
 
-static int create(struct task *t)
+static enum exit_code create(struct task *t)
 {
 	return run_create(t, NULL);
 }
 
-static int try_create(struct task *t)
+static enum exit_code try_create(struct task *t)
 {
 	return run_create(t, "--dry-run");
 }
 
 /* What this host lacks for the definition in the request's text. */
-static int lacks(struct task *t)
+static enum exit_code lacks(struct task *t)
 {
 	struct input file = {.fd = -1}, xml = {.fd = -1};
 	const char *const judge = VT_READY_PATH;
 	const char *const argv[] = {judge,     "--lacks", t->self->name, t->conf.name,
 				    file.path, xml.path,  NULL};
-	int code = input_open(&file, t->request->file) && input_open(&xml, t->request->text)
-		       ? run(t, argv)
-		       : answer(t, EX_FAILED, "out of memory");
+	enum exit_code code =
+	    input_open(&file, t->request->file) && input_open(&xml, t->request->text)
+		? run(t, argv)
+		: answer(t, EX_FAILED, "out of memory");
 	input_close(&file);
 	input_close(&xml);
 	return code;
@@ -132,7 +134,7 @@ static int lacks(struct task *t)
 
 /* Prints what keeps the VM from arriving here live. Its host asks every minute, so a libvirt that
  * hangs must not keep other errands waiting. */
-static int judge_arrival(struct task *t)
+static enum exit_code judge_arrival(struct task *t)
 {
 	struct input needs = {.fd = -1};
 	const char *const judge = VT_READY_PATH;
@@ -143,35 +145,40 @@ static int judge_arrival(struct task *t)
 	return judged ? EX_DONE : EX_FAILED;
 }
 
-static int ask_judge(struct task *t, int limit_ms, const char *option, const char *file)
+static enum exit_code answer_unknown(const struct task *t, const char *why)
+{
+	return answer(t, (enum exit_code)VT_READY_EXIT_UNKNOWN, why);
+}
+
+static enum exit_code ask_judge(struct task *t, int limit_ms, const char *option, const char *file)
 {
 	const char *const judge = VT_READY_PATH;
-	int code = vt_run_to(ARGV(judge, option, t->self->name, t->request->unit, file), limit_ms,
-			     fileno(t->out), VT_INHERIT);
-	return code < 0
-		   ? answer(t, VT_READY_EXIT_UNKNOWN, "libvirt or a disk does not answer in time")
-		   : code;
+	int status = vt_run_to(ARGV(judge, option, t->self->name, t->request->unit, file), limit_ms,
+			       fileno(t->out), VT_INHERIT);
+	if (status < 0)
+		return answer_unknown(t, "libvirt or a disk does not answer in time");
+	return (enum exit_code)status;
 }
 
 /* crm-config/site/ready/stop.h describes these two. */
-static int may_stop(struct task *t)
+static enum exit_code may_stop(struct task *t)
 {
 	return ask_judge(t, t->request->unit[0] ? ERRAND_STOP_MS : ERRAND_STOP_ALL_MS, "--may-stop",
 			 NULL);
 }
 
-static int may_start(struct task *t)
+static enum exit_code may_start(struct task *t)
 {
 	struct input xml = {.fd = -1};
-	int code = input_open(&xml, t->request->text)
-		       ? ask_judge(t, ERRAND_LIMIT_MS, "--may-start", xml.path)
-		       : answer(t, VT_READY_EXIT_UNKNOWN, "out of memory");
+	enum exit_code code = input_open(&xml, t->request->text)
+				  ? ask_judge(t, ERRAND_LIMIT_MS, "--may-start", xml.path)
+				  : answer_unknown(t, "out of memory");
 	input_close(&xml);
 	return code;
 }
 
 /* An older release ignores the request's text, and so at worst makes a trial too many. */
-static int make_trial(struct task *t)
+static enum exit_code make_trial(struct task *t)
 {
 	const char *const judge = VT_READY_PATH;
 	struct trial_record record;
@@ -183,7 +190,7 @@ static int make_trial(struct task *t)
 }
 
 /* The request's text is "CODE MESSAGE" of libvirt. */
-static int note_failed_move(struct task *t)
+static enum exit_code note_failed_move(struct task *t)
 {
 	char *message;
 	long code = strtol(t->request->text, &message, 10);
@@ -192,7 +199,7 @@ static int note_failed_move(struct task *t)
 }
 
 /* The request's text has lines of key=value. A worker reads its mode only if it is asked to. */
-static int set(struct task *t)
+static enum exit_code set(struct task *t)
 {
 	struct vt_fail fail = {0};
 	struct vt_kv reply;
@@ -203,18 +210,18 @@ static int set(struct task *t)
 	return rc == 0 || rc == -ECONNREFUSED ? EX_DONE : answer(t, EX_FAILED, fail.text);
 }
 
-static int try_release(struct task *t)
+static enum exit_code try_release(struct task *t)
 {
 	return run(t, ARGV(VMTWIN, "release", t->conf.name, "--dry-run"));
 }
 
-static int release(struct task *t)
+static enum exit_code release(struct task *t)
 {
 	return run(t, ARGV(VMTWIN, "release", t->conf.name));
 }
 
 /* Prints what the store holds: "nothing", "old" or "newest". */
-static int show_copy(struct task *t)
+static enum exit_code show_copy(struct task *t)
 {
 	char data[DIR_PATH_MAX], meta[DIR_PATH_MAX];
 	struct metafile lock = {.fd = {-1, -1}, .lock_fd = -1};
@@ -234,32 +241,32 @@ static int show_copy(struct task *t)
 }
 
 /* As `release` leaves them. */
-static int has_files(struct task *t)
+static enum exit_code has_files(struct task *t)
 {
 	return !t->file[0] && dir_kind(t->conf.directory) == DIR_FILLED ? EX_DONE : EX_FAILED;
 }
 
 /* Refused while the unit runs here. The files stay. */
-static int destroy(struct task *t)
+static enum exit_code destroy(struct task *t)
 {
 	return run(t, ARGV(VMTWIN, "destroy", t->conf.name, "--keep-data", "--force"));
 }
 
 /* The request's text is the name of one of libvirt's networks. */
-static int start_network(struct task *t)
+static enum exit_code start_network(struct task *t)
 {
 	const char *name = t->request->text;
 	return run(t, ARGV(VIRSH, "net-start", "--network", name));
 }
 
-static int keep_network(struct task *t)
+static enum exit_code keep_network(struct task *t)
 {
 	const char *name = t->request->text;
 	return run(t, ARGV(VIRSH, "net-autostart", "--network", name));
 }
 
 /* The request's text is "LINES INODE OFFSET". Prints "INODE OFFSET CUT", then the lines. */
-static int show_log(struct task *t)
+static enum exit_code show_log(struct task *t)
 {
 	struct vt_unit_log_position mark;
 	unsigned long lines;
@@ -287,7 +294,7 @@ static int show_log(struct task *t)
 
 /* Prints the free and the spare bytes for the unit's store. If there is no such unit here, the
  * request's text says where its store would be. */
-static int show_room(struct task *t)
+static enum exit_code show_room(struct task *t)
 {
 	struct vt_space space;
 	bool known = vt_unitconf_load(&t->conf, t->self->unit_dir, t->request->unit, NULL) == 0;
@@ -298,7 +305,7 @@ static int show_room(struct task *t)
 }
 
 /* The request's text is the number of a piece. It is printed in base64; after the last, nothing. */
-static int show_picture(struct task *t)
+static enum exit_code show_picture(struct task *t)
 {
 	static char piece[VT_PICTURE_PIECE];
 	int fd = vt_outcome_open_picture(t->conf.name);
@@ -314,31 +321,31 @@ static int show_picture(struct task *t)
 	return printed ? EX_DONE : answer(t, EX_FAILED, "the picture cannot be read");
 }
 
-static int show_installing(struct task *t)
+static enum exit_code show_installing(struct task *t)
 {
 	(void)t;
-	return vt_is_installing() ? VT_INSTALLING_EXIT : EX_DONE;
+	return vt_is_installing() ? (enum exit_code)VT_INSTALLING_EXIT : EX_DONE;
 }
 
 /* Older releases do not know such an errand. */
-static int affirm(struct task *t)
+static enum exit_code affirm(struct task *t)
 {
 	(void)t;
 	return EX_DONE;
 }
 
-static int for_setup(struct task *t)
+static enum exit_code for_setup(struct task *t)
 {
 	const char *const program = VT_SETUP_PATH;
 	return run(t, ARGV(program, "--errand", t->request->what));
 }
 
-static int begin(struct task *t)
+static enum exit_code begin(struct task *t)
 {
 	return relay_begin(&t->self->relays, &t->command, t->out);
 }
 
-static int follow(struct task *t)
+static enum exit_code follow(struct task *t)
 {
 	return relay_follow(&t->self->relays, t->request->text, t->out);
 }
@@ -353,7 +360,7 @@ enum subject {
 
 static const struct errand_row {
 	const char *what;
-	int (*run)(struct task *t);
+	enum exit_code (*run)(struct task *t);
 	enum subject subject;
 	bool logged; /* it changes something */
 } errands[] = {
@@ -418,8 +425,7 @@ static bool is_of_any_pair(struct task *t, uint32_t sender, bool first)
 	return found;
 }
 
-/* An exit code, or -1: go on. */
-static int read_unit(struct task *t, bool new_unit)
+static enum exit_code read_unit(struct task *t, bool new_unit)
 {
 	struct vt_fail fail = {0};
 	const char *unit = t->request->unit;
@@ -432,10 +438,10 @@ static int read_unit(struct task *t, bool new_unit)
 	if (rc == 0 || rc == -ENOENT)
 		rc = vt_unitconf_parse(&t->conf, unit, new_unit ? t->request->file : t->file, path,
 				       &fail);
-	return rc < 0 ? answer(t, EX_FAILED, fail.text) : -1;
+	return rc < 0 ? answer(t, EX_FAILED, fail.text) : EX_DONE;
 }
 
-static int run_for_site(struct task *t, const struct errand_row *e, uint32_t sender)
+static enum exit_code run_for_site(struct task *t, const struct errand_row *e, uint32_t sender)
 {
 	struct vt_fail fail = {.text = "vmtwin setup has not run there"};
 	if (vt_unitconf_load_site(&t->conf, t->self->site_conf, &fail) < 0)
@@ -446,7 +452,7 @@ static int run_for_site(struct task *t, const struct errand_row *e, uint32_t sen
 }
 
 /* If the unit has no valid file here, the command says so itself, or makes one. */
-static int run_for_words(struct task *t, const struct errand_row *e, uint32_t sender)
+static enum exit_code run_for_words(struct task *t, const struct errand_row *e, uint32_t sender)
 {
 	bool allowed = relay_read(&t->command, t->request->text);
 	const char *unit = allowed ? t->command.unit : NULL;
@@ -457,14 +463,14 @@ static int run_for_words(struct task *t, const struct errand_row *e, uint32_t se
 	return allowed ? e->run(t) : answer(t, EX_FAILED, ERRAND_NOT_KNOWN);
 }
 
-static int run_row(struct task *t, const struct errand_row *e, uint32_t sender)
+static enum exit_code run_row(struct task *t, const struct errand_row *e, uint32_t sender)
 {
 	if (e->subject == SITE)
 		return run_for_site(t, e, sender);
 	if (e->subject == WORDS)
 		return run_for_words(t, e, sender);
-	int code = e->subject == HOST ? -1 : read_unit(t, e->subject == NEW_UNIT);
-	if (code >= 0)
+	enum exit_code code = e->subject == HOST ? EX_DONE : read_unit(t, e->subject == NEW_UNIT);
+	if (code != EX_DONE)
 		return code;
 	if ((e->subject != HOST && !is_of_pair(t->self, sender, &t->conf)) ||
 	    (e->subject != UNIT && !is_of_any_pair(t, sender, true)))
@@ -472,14 +478,14 @@ static int run_row(struct task *t, const struct errand_row *e, uint32_t sender)
 	return e->run(t);
 }
 
-int errands_run(struct errands_host *self, uint32_t sender, const struct errand_msg *request,
-		FILE *out)
+enum exit_code errands_run(struct errands_host *self, uint32_t sender,
+			   const struct errand_msg *request, FILE *out)
 {
 	struct task t = {.request = request, .self = self, .out = out};
 	for (const struct errand_row *e = errands; e < errands + sizeof errands / sizeof *e; e++) {
 		if (strcmp(e->what, request->what) != 0)
 			continue;
-		int code = run_row(&t, e, sender);
+		enum exit_code code = run_row(&t, e, sender);
 		if (e->logged)
 			vt_log(VT_INFO, request->unit[0] ? request->unit : NULL,
 			       "errand '%s' for node %u: exit code %d", e->what, sender, code);

@@ -24,7 +24,7 @@ struct errands_host {
  * must be a file. Returns the errand's exit code, or EX_FAILED if it is unknown or the sender is
  * not allowed to ask for it.
  */
-int errands_run(struct errands_host *self, uint32_t sender, const struct errand_msg *request,
-		FILE *out);
+enum exit_code errands_run(struct errands_host *self, uint32_t sender,
+			   const struct errand_msg *request, FILE *out);
 
 #endif

@@ -30,7 +30,7 @@ static bool know_nodes(struct server *s, struct vt_fail *fail)
 	return rc == 0 || rc == -EBUSY;
 }
 
-static int run(struct server *s, uint32_t sender, const struct errand_msg *request)
+static enum exit_code run(struct server *s, uint32_t sender, const struct errand_msg *request)
 {
 	struct vt_fail fail = {.text = "out of memory"};
 	FILE *out = fdopen(memfd_create("output", MFD_CLOEXEC), "w+");
@@ -40,7 +40,7 @@ static int run(struct server *s, uint32_t sender, const struct errand_msg *reque
 			fclose(out);
 		return EX_FAILED;
 	}
-	int code = errands_run(&s->self, sender, request, out);
+	enum exit_code code = errands_run(&s->self, sender, request, out);
 	size_t len =
 	    fseek(out, 0, SEEK_SET) == 0 ? fread(s->output, 1, sizeof s->output - 1, out) : 0;
 	s->output[len] = '\0';

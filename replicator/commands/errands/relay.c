@@ -48,7 +48,7 @@ static void reap(struct relay *r)
 	if (!r->pid || waitpid(r->pid, &status, WNOHANG) == 0)
 		return;
 	r->pid = 0;
-	r->code = WIFEXITED(status) ? WEXITSTATUS(status) : EX_FAILED;
+	r->code = WIFEXITED(status) ? (enum exit_code)WEXITSTATUS(status) : EX_FAILED;
 	if (!WIFEXITED(status))
 		dprintf(r->errors, "it was killed; run the same command again\n");
 }
@@ -91,7 +91,7 @@ static int start(struct relay *r, char *const argv[])
 	return 0;
 }
 
-int relay_begin(struct relays *all, const struct relay_request *request, FILE *out)
+enum exit_code relay_begin(struct relays *all, const struct relay_request *request, FILE *out)
 {
 	struct relay *r = find_free(all);
 	int rc = r ? start(r, request->argv) : -EBUSY;
@@ -102,7 +102,7 @@ int relay_begin(struct relays *all, const struct relay_request *request, FILE *o
 	return rc == 0 ? EX_DONE : EX_FAILED;
 }
 
-int relay_follow(struct relays *all, const char *request, FILE *out)
+enum exit_code relay_follow(struct relays *all, const char *request, FILE *out)
 {
 	char piece[PIECE], *end;
 	uint64_t id = strtoull(request, &end, 10);
@@ -116,7 +116,7 @@ int relay_follow(struct relays *all, const char *request, FILE *out)
 		if (ended)
 			n = pread(r->errors, piece, sizeof piece, 0);
 		fwrite(piece, 1, n > 0 ? (size_t)n : 0, out);
-		return ended ? r->code : ERRAND_GOES_ON;
+		return ended ? r->code : (enum exit_code)ERRAND_GOES_ON;
 	}
 	fputs("vmtwind was restarted on the other host, so the result is not known; see `vmtwin "
 	      "status`, then run the same command again\n",

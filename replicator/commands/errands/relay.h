@@ -11,6 +11,8 @@
 #include <stdio.h>
 #include <sys/types.h>
 
+#include "base/command.h"
+
 #define RELAYS_MAX 32
 #define RELAY_WORDS_MAX 64
 
@@ -18,7 +20,8 @@ struct relays {
 	struct relay {
 		uint64_t id; /* 0 if this slot was never used */
 		pid_t pid;   /* 0 if the job has ended; `code` is then its exit code */
-		int code, output, errors;
+		enum exit_code code;
+		int output, errors;
 		uint64_t asked_ns;
 	} relay[RELAYS_MAX];
 };
@@ -38,12 +41,12 @@ bool relay_read(struct relay_request *request, const char *words);
  * Starts the job in the background. Prints its id and its number of streams to `out` and returns
  * EX_DONE, or prints why it cannot be started and returns EX_FAILED.
  */
-int relay_begin(struct relays *all, const struct relay_request *request, FILE *out);
+enum exit_code relay_begin(struct relays *all, const struct relay_request *request, FILE *out);
 /*
  * Answers the request "ID OFFSET": prints the next piece of that job's output, from that offset, to
  * `out` and returns ERRAND_GOES_ON. Once the job has ended and all output is fetched, it prints the
  * job's errors and returns its exit code. Returns EX_FAILED if the id is not known.
  */
-int relay_follow(struct relays *all, const char *request, FILE *out);
+enum exit_code relay_follow(struct relays *all, const char *request, FILE *out);
 
 #endif

@@ -17,7 +17,7 @@
 #define ANSWER_MS 10000
 #define FORCE_MS 40000
 
-static int not_started(const char *unit, const struct vt_fail *fail)
+static enum exit_code not_started(const char *unit, const struct vt_fail *fail)
 {
 	return vt_error(EX_NO_ANSWER,
 			"%s, and must be started first; to see why it is not, and the command that "
@@ -26,7 +26,7 @@ static int not_started(const char *unit, const struct vt_fail *fail)
 }
 
 /* Why the core would refuse, said before anybody is asked anything. */
-static int refused(const char *unit, long rc, const char *why, const struct vt_kv *facts)
+static enum exit_code refused(const char *unit, long rc, const char *why, const struct vt_kv *facts)
 {
 	bool primary = strcmp(daemon_word(facts, "role"), "primary") == 0 &&
 		       strcmp(daemon_word(facts, "usable"), "yes") == 0;
@@ -82,7 +82,7 @@ static void print_next_steps(const char *unit, const struct vt_kv *facts)
 	       unit, peer, unit, peer);
 }
 
-static int force(const char *unit, bool yes)
+static enum exit_code force(const char *unit, bool yes)
 {
 	struct vt_kv facts, reply;
 	struct vt_fail fail = {0};
@@ -97,7 +97,7 @@ static int force(const char *unit, bool yes)
 	if (would != 0)
 		return refused(unit, would, daemon_word(&facts, "force-text"), &facts);
 	print_possible_loss(unit, &facts);
-	int code = ask_confirmation(unit, yes);
+	enum exit_code code = ask_confirmation(unit, yes);
 	if (code != EX_DONE)
 		return code;
 	rc = daemon_ask("force", unit, NULL, 0, FORCE_MS, &reply, &fail);
@@ -113,7 +113,7 @@ static int force(const char *unit, bool yes)
 	return EX_DONE;
 }
 
-int force_primary_command(const struct vt_call *call)
+enum exit_code force_primary_command(const struct vt_call *call)
 {
 	return force(call->unit, vt_given(call, "yes"));
 }

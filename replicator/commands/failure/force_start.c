@@ -158,7 +158,7 @@ static void log_forced_start(const struct forcing *f)
 	}
 }
 
-static int carry_out(const struct forcing *f)
+static enum exit_code carry_out(const struct forcing *f)
 {
 	char kept[sizeof f->path + 40];
 	snprintf(kept, sizeof kept, "%s.before-force-%lld", f->path, (long long)time(NULL));
@@ -196,7 +196,7 @@ static bool is_primary(const struct forcing *f)
 }
 
 /* An exit code; the reason is told. */
-static int read_definition(struct forcing *f)
+static enum exit_code read_definition(struct forcing *f)
 {
 	struct vt_fail doubt = {0}, fail = {0};
 	if (vt_unitconf_load(&f->conf, VT_UNIT_DIR, f->unit, &fail) != 0)
@@ -224,9 +224,9 @@ static int read_definition(struct forcing *f)
 				     fail.text);
 }
 
-static int force(struct forcing *f, bool yes)
+static enum exit_code force(struct forcing *f, bool yes)
 {
-	int code = read_definition(f);
+	enum exit_code code = read_definition(f);
 	if (code != EX_DONE)
 		return code;
 	if (!plan(f))
@@ -250,11 +250,11 @@ static int force(struct forcing *f, bool yes)
 	return code == EX_DONE ? carry_out(f) : code;
 }
 
-int force_start_command(const struct vt_call *call)
+enum exit_code force_start_command(const struct vt_call *call)
 {
 	bool yes = vt_given(call, "yes");
 	struct forcing f = {.unit = call->unit};
-	int code = force(&f, yes);
+	enum exit_code code = force(&f, yes);
 	def_free(&f.def);
 	vm_saved_free(&f.saved);
 	free(f.text);

@@ -197,7 +197,7 @@ static int go_on(struct fork_job *j, struct vt_fail *fail)
 	return fork_name_branch(j, fail);
 }
 
-static int do_discard(struct fork_job *j, bool yes, struct vt_fail *fail)
+static enum exit_code do_discard(struct fork_job *j, bool yes, struct vt_fail *fail)
 {
 	struct vt_kv facts;
 	vt_kv_init(&facts);
@@ -211,7 +211,7 @@ static int do_discard(struct fork_job *j, bool yes, struct vt_fail *fail)
 	j->resumed = left == FORK_SCRATCH && !j->started; /* killed after it had stopped the unit */
 	if (left != FORK_BRANCH) {
 		print_plan(j, &facts);
-		int code = ask_confirmation(j->conf.name, yes);
+		enum exit_code code = ask_confirmation(j->conf.name, yes);
 		if (code != EX_DONE)
 			return code;
 	}
@@ -222,18 +222,18 @@ static int do_discard(struct fork_job *j, bool yes, struct vt_fail *fail)
 	return j->failed ? EX_FAILED : EX_DONE;
 }
 
-static int discard(struct fork_job *j, bool yes)
+static enum exit_code discard(struct fork_job *j, bool yes)
 {
 	struct vt_fail fail = {0};
 	int lock = lock_units(j, &fail);
 	if (lock < 0)
 		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail.text);
-	int code = do_discard(j, yes, &fail);
+	enum exit_code code = do_discard(j, yes, &fail);
 	close(lock);
 	return code;
 }
 
-static int delete_branch(const struct fork_job *j, const char *name, bool yes)
+static enum exit_code delete_branch(const struct fork_job *j, const char *name, bool yes)
 {
 	char path[DIR_PATH_MAX], size[32];
 	uint64_t bytes = 0;
@@ -244,7 +244,7 @@ static int delete_branch(const struct fork_job *j, const char *name, bool yes)
 	printf("unit %s: delete the kept branch %s (%s) permanently\n", j->conf.name, path, size);
 	fork_print_incomplete_note(j, path);
 	putchar('\n');
-	int code = ask_confirmation(j->conf.name, yes);
+	enum exit_code code = ask_confirmation(j->conf.name, yes);
 	if (code != EX_DONE)
 		return code;
 	if (fork_delete(path, &fail) < 0)
@@ -253,7 +253,7 @@ static int delete_branch(const struct fork_job *j, const char *name, bool yes)
 	return EX_DONE;
 }
 
-static int list(struct fork_job *j, const struct args *a)
+static enum exit_code list(struct fork_job *j, const struct args *a)
 {
 	struct vt_fail fail = {0};
 	int found = dir_join(j->data, j->conf.store, "data");
@@ -272,7 +272,7 @@ static int list(struct fork_job *j, const struct args *a)
 	return EX_DONE;
 }
 
-static int export_file(const struct fork_job *j, const struct args *a)
+static enum exit_code export_file(const struct fork_job *j, const struct args *a)
 {
 	struct vt_fail fail = {0};
 	if (fork_export(j, a->export, a->output, &fail) < 0)
@@ -296,7 +296,7 @@ static const char *wrong_options(const struct args *a)
 	return a->brief && a->ranges ? "--brief compares nothing: leave out --ranges" : NULL;
 }
 
-int discard_fork_command(const struct vt_call *call)
+enum exit_code discard_fork_command(const struct vt_call *call)
 {
 	struct args a = {0};
 	struct fork_job j = {0};

@@ -9,6 +9,7 @@
 #include "base/os/clock.h"
 #include "base/paths.h"
 #include "base/report/unit_log.h"
+#include "base/text/shell.h"
 #include "cluster/pacemaker/ask.h"
 
 #define STARTING_POLLS 60
@@ -23,7 +24,7 @@ struct lost {
 	struct lost_unit unit[VT_UNITS_MAX];
 };
 
-static int refresh_site(struct lost *l)
+static enum exit_code refresh_site(struct lost *l)
 {
 	struct vt_fail fail = {0};
 	int rc = status_inspect_mirrors(&l->site, "", &fail);
@@ -41,9 +42,9 @@ static int refresh_site(struct lost *l)
 }
 
 /* Only a coordinator records a fencing. */
-static int check(struct lost *l)
+static enum exit_code check(struct lost *l)
 {
-	int code = refresh_site(l);
+	enum exit_code code = refresh_site(l);
 	for (int i = 0; code == EX_DONE && !l->coordinator && i < (l->answers ? STARTING_POLLS : 1);
 	     i++) {
 		if (i == 0)
@@ -82,52 +83,52 @@ static void record(const struct lost *l)
 /* True: the cluster is at work for it. It also waits for a fencing that it had begun. */
 static bool follow(struct lost *l, struct lost_unit *u)
 {
-	for (unsigned i = 0; u->code < 0 && i < l->site.list.count; i++) {
+	for (unsigned i = 0; u->outcome == LOST_PENDING && i < l->site.list.count; i++) {
 		const struct status_unit *unit = &l->site.list.unit[i];
 		if (strcmp(unit->name, u->name) != 0)
 			continue;
 		if (!unit->host[1].gone)
-			u->code = vt_error(EX_FAILED, "%s: %s is back, so nothing more is forced",
-					   u->name, l->host);
+			lost_fail_unit(u,
+				       VT_WORD("%s is back, so nothing more is forced", l->host));
 		else
 			lost_advance_unit(u, unit, &l->site.verdict[i].cause);
-		return u->code >= 0 || unit->host[1].fencing || unit->vm.state == VT_VM_STARTING ||
-		       unit->vm.state == VT_VM_STOPPING;
+		return u->outcome != LOST_PENDING || unit->host[1].fencing ||
+		       unit->vm.state == VT_VM_STARTING || unit->vm.state == VT_VM_STOPPING;
 	}
 	return false;
 }
 
-static int bring_back(struct lost *l)
+static enum exit_code bring_back(struct lost *l)
 {
 	uint64_t quiet_ns = vt_boottime_in_ms(IDLE_TIMEOUT_MS),
 		 end_ns = vt_boottime_in_ms(LIMIT_MS);
-	int code = EX_DONE;
+	enum exit_code code = EX_DONE;
 	while (vt_ms_until(quiet_ns) > 0 && vt_ms_until(end_ns) > 0 && refresh_site(l) == EX_DONE) {
 		bool open = false;
 		for (struct lost_unit *u = l->unit; u < l->unit + l->units; u++) {
 			if (follow(l, u))
 				quiet_ns = vt_boottime_in_ms(IDLE_TIMEOUT_MS);
-			open |= u->code < 0;
+			open |= u->outcome == LOST_PENDING;
 		}
 		if (!open)
 			break;
 		poll(NULL, 0, LOST_POLL_MS);
 	}
 	for (const struct lost_unit *u = l->unit; u < l->unit + l->units; u++) {
-		if (u->code < 0)
-			vt_error(0,
+		if (u->outcome == LOST_PENDING)
+			vt_error(EX_FAILED,
 				 "%s does not run yet; `vmtwin explain %s` says why. When that is "
 				 "corrected, the same command finishes the job",
 				 u->name, u->name);
-		if (u->code != EX_DONE)
+		if (u->outcome != LOST_DONE)
 			code = EX_FAILED;
 	}
 	return code;
 }
 
-static int go_on_without(struct lost *l, bool yes, bool dry_run)
+static enum exit_code go_on_without(struct lost *l, bool yes, bool dry_run)
 {
-	int code = check(l);
+	enum exit_code code = check(l);
 	if (code != EX_DONE)
 		return code;
 	plan(l);
@@ -145,7 +146,7 @@ static int go_on_without(struct lost *l, bool yes, bool dry_run)
 	return code == EX_DONE ? bring_back(l) : code;
 }
 
-int lost_command(const struct vt_call *call)
+enum exit_code lost_command(const struct vt_call *call)
 {
 	static struct lost l; /* large */
 	bool yes = vt_given(call, "yes");

@@ -21,12 +21,12 @@
  * cluster nor on any network, including the data links of the units in `list`. Returns EX_DONE if
  * so, or another exit code after printing the error.
  */
-int lost_check_silent(const char *host, const struct status_list *list);
+enum exit_code lost_check_silent(const char *host, const struct status_list *list);
 /*
  * Confirms to Pacemaker that `host` is fenced, and makes corosync give this host quorum without it.
  * Returns EX_DONE, or EX_FAILED after printing the error.
  */
-int lost_confirm_fenced_and_gain_quorum(const char *host);
+enum exit_code lost_confirm_fenced_and_gain_quorum(const char *host);
 
 /* What a unit needs in order to run without the lost host. The graver cases come last. */
 enum lost_plan {
@@ -40,17 +40,19 @@ struct lost_unit {
 	char name[VT_UNIT_NAME_MAX + 1];
 	/* The operator has agreed to this plan, so nothing graver is done. */
 	enum lost_plan plan;
-	int code; /* the unit's exit code, or -1 while it is pending */
+	enum lost_outcome { LOST_PENDING, LOST_DONE, LOST_FAILED } outcome;
 };
 
 /*
  * Decides what the unit needs, and prints a line with that and with what it may lose. Returns the
- * plan; its code is -1, or EX_FAILED for LOST_LEAVE.
+ * plan; its outcome is LOST_PENDING, or LOST_FAILED for LOST_LEAVE.
  */
 struct lost_unit lost_plan_unit(const struct status_unit *unit);
+/* Prints an error about the unit, and sets its outcome to LOST_FAILED. */
+void lost_fail_unit(struct lost_unit *u, const char *why);
 /*
  * Does the step of u->plan that is due in the unit's current state, and prints it. Call it after
- * each poll until it sets u->code, which it does when the VM runs here, is meant to stay off, or
+ * each poll until it sets u->outcome, which it does when the VM runs here, is meant to stay off, or
  * cannot be brought back. `cause` is the reason why the VM is off.
  */
 void lost_advance_unit(struct lost_unit *u, const struct status_unit *unit,

@@ -55,7 +55,7 @@ static bool reaches_quorum_device(void)
 	       strstr(output, "\tConnected\n");
 }
 
-static int still_answers(const char *host, const char *how, const char *where)
+static enum exit_code still_answers(const char *host, const char *how, const char *where)
 {
 	return vt_error(EX_FAILED,
 			"%s is not off: %s%s. It may still run VMs. Bring it back into the "
@@ -63,8 +63,8 @@ static int still_answers(const char *host, const char *how, const char *where)
 			host, how, where);
 }
 
-static int check_networks(const char *host, const struct vt_kv *node,
-			  const struct status_list *list)
+static enum exit_code check_networks(const char *host, const struct vt_kv *node,
+				     const struct status_list *list)
 {
 	const char *key, *address;
 	char named[VT_WITNESS_TEXT];
@@ -83,7 +83,7 @@ static int check_networks(const char *host, const struct vt_kv *node,
 	return EX_DONE;
 }
 
-int lost_check_silent(const char *host, const struct status_list *list)
+enum exit_code lost_check_silent(const char *host, const struct status_list *list)
 {
 	struct vt_kv node;
 	int rc = ask_node(host, &node);
@@ -150,7 +150,7 @@ static bool count_alone(const char *host)
 }
 
 /* The fencing comes first: with quorum, Pacemaker would begin one of its own and wait for that. */
-int lost_confirm_fenced_and_gain_quorum(const char *host)
+enum exit_code lost_confirm_fenced_and_gain_quorum(const char *host)
 {
 	struct vt_fail fail = {0};
 	if (pacemaker_confirm_fenced(host, &fail) < 0)

@@ -86,7 +86,7 @@ static void leave(struct lost_unit *u)
 	printf("%s: stays down, because this host has no complete copy that it can read; see "
 	       "`vmtwin explain %s`\n",
 	       u->name, u->name);
-	u->code = EX_FAILED;
+	u->outcome = LOST_FAILED;
 }
 
 struct lost_unit lost_plan_unit(const struct status_unit *unit)
@@ -94,7 +94,7 @@ struct lost_unit lost_plan_unit(const struct status_unit *unit)
 	static const char *const does[] = {[LOST_GOES_ON] = "goes on with",
 					   [LOST_FORCE] = "is forced to use",
 					   [LOST_RESTART] = "is restarted, and forced to use"};
-	struct lost_unit u = {.code = -1};
+	struct lost_unit u = {.outcome = LOST_PENDING};
 	struct vt_kv facts;
 	char loss[LOSS_TEXT] = "";
 	snprintf(u.name, sizeof u.name, "%s", unit->name);
@@ -109,6 +109,12 @@ struct lost_unit lost_plan_unit(const struct status_unit *unit)
 	return u;
 }
 
+void lost_fail_unit(struct lost_unit *u, const char *why)
+{
+	vt_error(EX_FAILED, "%s: %s", u->name, why);
+	u->outcome = LOST_FAILED;
+}
+
 static void order(struct lost_unit *u, const char *verb, const char *done)
 {
 	struct vt_kv reply;
@@ -117,7 +123,7 @@ static void order(struct lost_unit *u, const char *verb, const char *done)
 	if (rc == 0)
 		printf("%s: %s\n", u->name, done);
 	else if (rc != -EBUSY && rc != -EALREADY) /* else the next look tells */
-		u->code = vt_error(EX_FAILED, "%s: %s", u->name, fail.text);
+		lost_fail_unit(u, fail.text);
 }
 
 /* False: its copy needs nothing. */
@@ -133,10 +139,8 @@ static bool free_copy(struct lost_unit *u, const struct status_unit *unit)
 	if (now == LOST_LEAVE)
 		leave(u);
 	else if (now > u->plan)
-		u->code = vt_error(EX_FAILED,
-				   "%s: is not forced, because it may now lose more than was "
-				   "shown; run the command again",
-				   u->name);
+		lost_fail_unit(u, "is not forced, because it may now lose more than was "
+				  "shown; run the command again");
 	else if (now == LOST_RESTART)
 		order(u, "fail-held", "its held writes have failed; the cluster stops it");
 	else if (now == LOST_FORCE || fact_equals(&facts, "reason", "MANUAL"))
@@ -162,5 +166,5 @@ void lost_advance_unit(struct lost_unit *u, const struct status_unit *unit,
 		       cause->command);
 	else
 		return;
-	u->code = EX_DONE;
+	u->outcome = LOST_DONE;
 }

@@ -8,7 +8,7 @@
 #include "base/text/base64.h"
 #include "commands/job/job.h"
 
-static int print_archive(struct job *job)
+static enum exit_code print_archive(struct job *job)
 {
 	int fd = memfd_create("archive", MFD_CLOEXEC);
 	FILE *archive = fd < 0 ? NULL : fdopen(fd, "r");
@@ -21,17 +21,17 @@ static int print_archive(struct job *job)
 	return made ? EX_DONE : EX_FAILED;
 }
 
-static int fetch(struct job *job)
+static enum exit_code fetch(struct job *job)
 {
 	const char *other = job_refresh(job) ? job_other_node(job) : NULL;
 	return other ? job_relay(job, other, ARGV(job->cmd->name, job->subject))
 		     : job_fail(job, "the cluster names no other host");
 }
 
-int peer_archive_command(const struct vt_call *call)
+enum exit_code peer_archive_command(const struct vt_call *call)
 {
 	struct job job = {.cmd = call->cmd, .subject = call->unit};
-	int code = job_begin_without_cluster(&job);
+	enum exit_code code = job_begin_without_cluster(&job);
 	if (code == EX_DONE)
 		code = job_is_relayed() ? print_archive(&job) : fetch(&job);
 	return job_end(&job, code);

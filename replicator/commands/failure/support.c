@@ -268,7 +268,7 @@ static int make_archive(struct support_job *j, const struct args *a, const char 
 	return rc;
 }
 
-static int support(struct support_job *j, const struct args *a)
+static enum exit_code support(struct support_job *j, const struct args *a)
 {
 	char output[DIR_PATH_MAX];
 	struct vt_fail fail = {0};
@@ -299,7 +299,7 @@ static int support(struct support_job *j, const struct args *a)
 	return EX_DONE;
 }
 
-int support_command(const struct vt_call *call)
+enum exit_code support_command(const struct vt_call *call)
 {
 	struct args a = {0};
 	struct support_job j = {0};

@@ -15,7 +15,8 @@ static bool is_allowed(const char *command, bool yes)
 }
 
 /* yes: "--yes", or NULL. */
-static int run_there(struct job *job, const char *host, const char *command, const char *yes)
+static enum exit_code run_there(struct job *job, const char *host, const char *command,
+				const char *yes)
 {
 	if (job_is_relayed() || strcmp(host, job->self) == 0) {
 		/* The other host sees no terminal, and tells all. So does this one. */
@@ -30,7 +31,7 @@ static int run_there(struct job *job, const char *host, const char *command, con
 	return job_relay(job, host, ARGV("on", host, command, job->subject, yes));
 }
 
-int on_command(const struct vt_call *call)
+enum exit_code on_command(const struct vt_call *call)
 {
 	const char *host = call->argument[0], *command = call->argument[1];
 	const char *yes = vt_given(call, "yes") ? "--yes" : NULL;
@@ -40,7 +41,7 @@ int on_command(const struct vt_call *call)
 	if (vt_given(call, "verbose") && strcmp(command, "explain") != 0)
 		return vt_error(EX_BAD_USAGE, "only explain has --verbose");
 	struct job job = {.cmd = call->cmd, .subject = call->unit};
-	int code = job_begin_without_cluster(&job);
+	enum exit_code code = job_begin_without_cluster(&job);
 	return job_end(&job, code == EX_DONE ? run_there(&job, host, command, yes) : code);
 }
 

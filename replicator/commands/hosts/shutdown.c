@@ -267,7 +267,7 @@ static void request_ups_power_cut(struct site *s)
 }
 
 /* For the part that is vmtwind's child: systemd leaves those until the very end. */
-static int see_it_through(struct site *s)
+static enum exit_code see_it_through(struct site *s)
 {
 	uint64_t force_ns = s->end_ns - (uint64_t)power_off_max_ms(&s->ups) * VT_NS_PER_MS;
 	/* Debian's pcsd-ruby may ignore SIGTERM, which costs 90 s of the battery. */
@@ -280,7 +280,7 @@ static int see_it_through(struct site *s)
 	return job_fail(&s->job, "it does not power off: %s", strerror(-power_off_now(&s->ups)));
 }
 
-static int power_off(struct site *s)
+static enum exit_code power_off(struct site *s)
 {
 	struct job *job = &s->job;
 	request_ups_power_cut(s);
@@ -303,7 +303,7 @@ static int power_off(struct site *s)
 			job->subject, why.text, vt_ms_until(s->end_ns) / 1000);
 }
 
-static int do_part(struct site *s)
+static enum exit_code do_part(struct site *s)
 {
 	vt_site_down_begin();
 	log_and_fail_held_writes(NULL, "the site is shut down (vmtwin shutdown --site)");
@@ -334,7 +334,7 @@ static bool start_part(struct site *s, const char *host, struct vt_fail *fail)
 }
 
 /* A host that does not answer may just have lost its power. Then this one goes on alone. */
-static int start_other_part(struct site *s)
+static enum exit_code start_other_part(struct site *s)
 {
 	struct vt_fail fail = {0};
 	if (!s->other || start_part(s, s->other, &fail))
@@ -362,7 +362,7 @@ static void start_own_part(struct site *s)
 	unsetenv(ERRAND_ASKED);
 }
 
-static int shut_down(struct site *s, bool dry_run)
+static enum exit_code shut_down(struct site *s, bool dry_run)
 {
 	struct job *job = &s->job;
 	struct vt_unitconf conf;
@@ -377,9 +377,9 @@ static int shut_down(struct site *s, bool dry_run)
 	loses |= s->other && job_warn_of_data_loss(job, s->other, "");
 	if (loses && s->may_refuse)
 		return job_fail(job, "save that data first, or add --force to give it up");
-	int code = !dry_run   ? start_other_part(s)
-		   : s->other ? job_errand(job, ERRAND(s->other, "file", conf.name))
-			      : EX_DONE;
+	enum exit_code code = !dry_run	 ? start_other_part(s)
+			      : s->other ? job_errand(job, ERRAND(s->other, "file", conf.name))
+					 : EX_DONE;
 	if (code != EX_DONE)
 		return code;
 	job_print(job, "the guests get %d s, side by side; then %s",
@@ -400,7 +400,7 @@ static int shut_down(struct site *s, bool dry_run)
 	return do_part(s);
 }
 
-int shutdown_command(const struct vt_call *call)
+enum exit_code shutdown_command(const struct vt_call *call)
 {
 	static struct site s; /* large */
 	uint64_t ms = 0;
@@ -420,7 +420,7 @@ int shutdown_command(const struct vt_call *call)
 	s.stay_off = vt_given(call, "stay-off");
 	s.may_refuse = isatty(STDIN_FILENO) && !vt_given(call, "force");
 	s.job = (struct job){.cmd = call->cmd, .subject = "this host"};
-	int code = job_begin_without_cluster(&s.job);
+	enum exit_code code = job_begin_without_cluster(&s.job);
 	if (s.job.self[0])
 		s.job.subject = s.job.self;
 	return job_end(&s.job, code == EX_DONE ? shut_down(&s, dry_run) : code);

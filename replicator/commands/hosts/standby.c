@@ -31,7 +31,7 @@ struct standby {
 	long live_s, shutdown_s; /* that the live moves take together, and may take in a reboot */
 };
 
-static int set_standby(struct job *job, const char *lifetime, bool on)
+static enum exit_code set_standby(struct job *job, const char *lifetime, bool on)
 {
 	struct vt_fail fail = {0};
 	return job_finish_cluster_change(job, pacemaker_standby(job->subject, lifetime, on, &fail),
@@ -71,7 +71,8 @@ static void print_live_move(struct standby *s, const struct status_unit *unit, c
 	s->shutdown_s = takes_s ? t->shutdown_s : s->shutdown_s;
 }
 
-static int choose_way(struct standby *s, struct mover *m, int i, const struct vt_unitconf *conf)
+static enum exit_code choose_way(struct standby *s, struct mover *m, int i,
+				 const struct vt_unitconf *conf)
 {
 	struct job *job = &s->job;
 	char why[VT_ADVICE_MAX], obstacle[STATUS_LIVE_TEXT] = "it is on DRBD";
@@ -113,7 +114,7 @@ static int choose_way(struct standby *s, struct mover *m, int i, const struct vt
 }
 
 /* begun: by an interrupted run, so any VM may be on its way. */
-static int plan_unit(struct standby *s, int i, bool begun)
+static enum exit_code plan_unit(struct standby *s, int i, bool begun)
 {
 	struct job *job = &s->job;
 	struct vt_unitconf conf;
@@ -165,7 +166,7 @@ static void await_arrival(struct job *job, const char *unit, const struct pacema
 }
 
 /* The cluster is judged once, for all VMs. */
-static int plan(struct standby *s)
+static enum exit_code plan(struct standby *s)
 {
 	struct job *job = &s->job;
 	struct vt_fail fail = {0};
@@ -201,7 +202,7 @@ static int plan(struct standby *s)
 	return EX_DONE;
 }
 
-static int move_ahead(struct standby *s)
+static enum exit_code move_ahead(struct standby *s)
 {
 	struct job *job = &s->job;
 	for (struct mover *m = s->ahead; m < s->ahead + s->movers; m++) {
@@ -224,7 +225,7 @@ static int move_ahead(struct standby *s)
 	return EX_DONE;
 }
 
-static int wait_until_empty(struct standby *s)
+static enum exit_code wait_until_empty(struct standby *s)
 {
 	struct job *job = &s->job;
 	struct job_waiting w = {.unit = "", .aim = {.goal = JOB_HOST_EMPTY, .host = job->subject}};
@@ -252,7 +253,7 @@ static const char *unprotected(const struct job *job, char names[VT_UNPROTECTED_
 	return vms->count > 0 ? vt_unprotected_text(vms, names) : NULL;
 }
 
-static int enter(struct standby *s)
+static enum exit_code enter(struct standby *s)
 {
 	struct job *job = &s->job;
 	char names[VT_UNPROTECTED_TEXT];
@@ -273,7 +274,7 @@ static int enter(struct standby *s)
 	}
 	if (move_ahead(s) != EX_DONE || set_standby(job, "forever", true) != EX_DONE)
 		return EX_FAILED;
-	int code = wait_until_empty(s);
+	enum exit_code code = wait_until_empty(s);
 	if (code == EX_DONE && unprotected(job, names))
 		job_print(job,
 			  "is in standby, but VMs that are not protected still run there: %s. Shut "
@@ -310,10 +311,10 @@ static bool comes_back(const struct job *job, const char *unit)
 }
 
 /* `vmtwin shutdown` sets a standby that ends with the host's next start. */
-static int end_standby(struct standby *s)
+static enum exit_code end_standby(struct standby *s)
 {
 	struct job *job = &s->job;
-	int code = job_claim(job, CLAIM_NO_UNIT);
+	enum exit_code code = job_claim(job, CLAIM_NO_UNIT);
 	for (const char *const *host = s->hosts; *host && code == EX_DONE; host++) {
 		job->subject = *host;
 		code = set_standby(job, "forever", false);
@@ -341,7 +342,7 @@ static bool stays_alone(struct standby *s)
 }
 
 /* Pacemaker brings back the VMs that prefer the host, and stops one that cannot move live. */
-static int may_return(struct standby *s)
+static enum exit_code may_return(struct standby *s)
 {
 	char prefer[VT_HOST_NAME_MAX + 1];
 	for (int i = 0; i < s->count; i++) {
@@ -397,7 +398,7 @@ static bool judges_readiness(const struct job *job, const char *host, const char
 }
 
 /* A release without trial starts refuses the errand, which is no fault. */
-static int try_unit(struct job *job, const char *unit, struct errand_group *group)
+static enum exit_code try_unit(struct job *job, const char *unit, struct errand_group *group)
 {
 	const char *host = job->subject;
 	const struct errand trial = {.host = host,
@@ -422,12 +423,12 @@ static int try_unit(struct job *job, const char *unit, struct errand_group *grou
 
 /* A host is green while its trial starts are pending, and the other host's standby often follows at
  * once. They cost time only if the host has changed since the VMs have last started there. */
-static int await_trials(struct standby *s, const char *host)
+static enum exit_code await_trials(struct standby *s, const char *host)
 {
 	struct job *job = &s->job;
 	struct errand_group group = {.cpg = NULL};
 	uint64_t announce_ns = vt_boottime_in_ms(QUIET_TRIALS_MS);
-	int code = EX_DONE;
+	enum exit_code code = EX_DONE;
 	job->subject = host;
 	if (!job->site || returns_from_update(job, host))
 		return EX_DONE;
@@ -459,7 +460,7 @@ static bool still_installs(const struct job *job, const char *host)
 	return code == VT_INSTALLING_EXIT;
 }
 
-static int leave(struct standby *s)
+static enum exit_code leave(struct standby *s)
 {
 	struct job *job = &s->job;
 	for (const char *const *host = s->hosts; *host; host++) {
@@ -475,7 +476,7 @@ static int leave(struct standby *s)
 					"shows its end",
 					*host);
 	}
-	int code = may_return(s) == EX_DONE ? end_standby(s) : EX_FAILED;
+	enum exit_code code = may_return(s) == EX_DONE ? end_standby(s) : EX_FAILED;
 	for (const char *const *host = s->hosts; *host && code == EX_DONE; host++)
 		forget_failed_starts(s, *host);
 	if (code != EX_DONE || stays_alone(s))
@@ -497,7 +498,7 @@ static int leave(struct standby *s)
 
 /* ---- both ------------------------------------------------------------------------------------ */
 
-static int need_host(struct job *job, const char *host)
+static enum exit_code need_host(struct job *job, const char *host)
 {
 	const struct pacemaker_node *node = job_node(job, host);
 	job->subject = host;
@@ -507,13 +508,14 @@ static int need_host(struct job *job, const char *host)
 	return node ? EX_DONE : job_need_online(job, host);
 }
 
-static int run(const struct vt_call *call, struct standby s, int (*change)(struct standby *s))
+static enum exit_code run(const struct vt_call *call, struct standby s,
+			  enum exit_code (*change)(struct standby *s))
 {
 	struct job *job = &s.job;
 	const char *const self[] = {job->self, NULL};
 	*job = (struct job){.cmd = call->cmd, .subject = "this host"};
 	s.hosts = call->arguments > 0 ? call->argument : self;
-	int code = job_begin(job);
+	enum exit_code code = job_begin(job);
 	for (const char *const *host = s.hosts; *host && code == EX_DONE; host++)
 		code = need_host(job, *host);
 	if (code != EX_DONE)
@@ -530,7 +532,7 @@ static int run(const struct vt_call *call, struct standby s, int (*change)(struc
 	return job_end(job, code);
 }
 
-int standby_command(const struct vt_call *call)
+enum exit_code standby_command(const struct vt_call *call)
 {
 	const struct standby s = {.dry_run = vt_given(call, "dry-run"),
 				  .live = vt_given(call, "live"),
@@ -540,7 +542,7 @@ int standby_command(const struct vt_call *call)
 	return run(call, s, enter);
 }
 
-int unstandby_command(const struct vt_call *call)
+enum exit_code unstandby_command(const struct vt_call *call)
 {
 	return run(call, (struct standby){.dry_run = false}, leave);
 }

@@ -183,8 +183,9 @@ static void print_vm(FILE *out, const struct pacemaker_state *crm, const struct 
 }
 
 /* The unit's mirror isn't started on this host: Pacemaker knows why. */
-static int print_not_started(FILE *out, const struct pacemaker_state *crm,
-			     const struct vt_fail *unseen, const char *unit, const char *text)
+static enum exit_code print_not_started(FILE *out, const struct pacemaker_state *crm,
+					const struct vt_fail *unseen, const char *unit,
+					const char *text)
 {
 	struct ch_names names;
 	struct vm_cause cause;
@@ -239,7 +240,8 @@ static void print_outage(FILE *out, const struct status_sample *site)
 }
 
 /* What vmtwind or the worker behind it answers. */
-static int print_answer(FILE *out, const char *unit, const struct vt_kv *reply, bool brief)
+static enum exit_code print_answer(FILE *out, const char *unit, const struct vt_kv *reply,
+				   bool brief)
 {
 	const char *text = worker_text(reply, brief);
 	long refused = vt_kv_long(reply, "rc", -EBADMSG);
@@ -247,7 +249,7 @@ static int print_answer(FILE *out, const char *unit, const struct vt_kv *reply, 
 		return vt_error(EX_NO_ANSWER, "%s: %s", unit, text ? text : DAEMON_NO_REASON);
 	struct vt_fail unseen = {0};
 	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_STATUS_TIMEOUT_MS, &unseen);
-	int rc = EX_DONE;
+	enum exit_code rc = EX_DONE;
 	if (refused == -ENOENT) {
 		rc = print_not_started(out, crm, &unseen, unit, text ? text : unit);
 	} else {
@@ -265,7 +267,7 @@ static int print_answer(FILE *out, const char *unit, const struct vt_kv *reply, 
 	return rc;
 }
 
-static int explain(FILE *out, const char *unit, struct vt_kv *reply, bool brief)
+static enum exit_code explain(FILE *out, const char *unit, struct vt_kv *reply, bool brief)
 {
 	struct vt_kv request;
 	struct vt_fail fail = {0};
@@ -282,7 +284,7 @@ static int explain(FILE *out, const char *unit, struct vt_kv *reply, bool brief)
 }
 
 /* The same text, and the worker's facts behind it (docs/internals/CONTROL.md). */
-static int explain_as_json(const char *unit)
+static enum exit_code explain_as_json(const char *unit)
 {
 	static const char *const facts[] = {"host", "peer",   "role",	  "state", "usable",
 					    "rule", "reason", "standing", "since", "loses"};
@@ -292,7 +294,7 @@ static int explain_as_json(const char *unit)
 	FILE *out = open_memstream(&text, &len);
 	if (!out)
 		return vt_error(EX_NO_ANSWER, "out of memory");
-	int code = explain(out, unit, &reply, false);
+	enum exit_code code = explain(out, unit, &reply, false);
 	fclose(out);
 	struct json_object *document = vt_json_begin();
 	vt_json_text(document, "unit", unit);
@@ -309,7 +311,7 @@ static int explain_as_json(const char *unit)
 	return code;
 }
 
-int explain_command(const struct vt_call *call)
+enum exit_code explain_command(const struct vt_call *call)
 {
 	bool json = vt_given(call, "json");
 	bool brief = isatty(STDOUT_FILENO) && !vt_given(call, "verbose");

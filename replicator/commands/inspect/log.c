@@ -116,7 +116,7 @@ static bool ask_there(struct log *l, struct vt_fail *fail)
 	s->next = strchrnul(text, '\n');
 	s->next += *s->next == '\n';
 	if (cut)
-		vt_error(0, "the older lines of %s are left out; run this there", s->host);
+		vt_error(EX_DONE, "the older lines of %s are left out; run this there", s->host);
 	return true;
 }
 
@@ -133,7 +133,7 @@ static void read_there(struct log *l)
 	if (member && !answered)
 		l->ask_ns = vt_boottime_in_ms(AWAY_MS);
 	if (!answered && !l->away)
-		vt_error(0, "the lines of %s are missing: %s", l->there.host,
+		vt_error(EX_DONE, "the lines of %s are missing: %s", l->there.host,
 			 member ? fail.text : "it is not in the cluster now");
 	l->away = !answered;
 }
@@ -204,7 +204,7 @@ static void forget(struct side *s)
 
 /* ---- the command ----------------------------------------------------------------------------- */
 
-static int report_read_error(const struct log *l, int rc)
+static enum exit_code report_read_error(const struct log *l, int rc)
 {
 	if (rc == -ENOENT)
 		return vt_error(EX_FAILED,
@@ -217,7 +217,7 @@ static int report_read_error(const struct log *l, int rc)
 }
 
 /* With --follow until it is interrupted, or nobody reads any more. */
-static int show(struct log *l)
+static enum exit_code show(struct log *l)
 {
 	for (bool first = true;; first = false) {
 		int rc = read_here(l);
@@ -249,7 +249,7 @@ static bool parse_lines(const char *text, unsigned long *out)
 	return *out <= LINES_MAX;
 }
 
-int log_command(const struct vt_call *call)
+enum exit_code log_command(const struct vt_call *call)
 {
 	struct log l = {.unit = call->unit,
 			.follow = vt_given(call, "follow"),

@@ -289,7 +289,7 @@ static void put_all(FILE *out, const struct json_object *state)
 
 /* ---- the command ----------------------------------------------------------------------------- */
 
-static int write_file(const struct json_object *state, const char *path)
+static enum exit_code write_file(const struct json_object *state, const char *path)
 {
 	char *text = NULL, *dir = strdup(path), *name = strdup(path);
 	size_t len = 0;
@@ -305,10 +305,10 @@ static int write_file(const struct json_object *state, const char *path)
 	return rc == 0 ? EX_DONE : vt_error(EX_FAILED, "cannot write %s: %s", path, strerror(-rc));
 }
 
-int metrics_command(const struct vt_call *call)
+enum exit_code metrics_command(const struct vt_call *call)
 {
 	const char *path = vt_value(call, "output", NULL);
-	int code = EX_DONE;
+	enum exit_code code = EX_DONE;
 	struct json_object *state = vt_state_load(NULL);
 	if (path)
 		code = write_file(state, path);

@@ -12,12 +12,12 @@
 
 struct tally {
 	unsigned units, with[NAGIOS_UNKNOWN], one_copy, alarms;
-	int code;
+	enum nagios_state code;
 	struct vt_fail worst;
 };
 
 /* A bar would begin the performance data. */
-static int print_line(int code, const char *text, const struct tally *t)
+static enum exit_code print_line(enum nagios_state code, const char *text, const struct tally *t)
 {
 	static const char *const word[] = {"OK", "WARNING", "CRITICAL", "UNKNOWN"};
 	char line[TEXT_MAX];
@@ -31,10 +31,10 @@ static int print_line(int code, const char *text, const struct tally *t)
 		       t->units, t->with[NAGIOS_WARNING], t->units, t->with[NAGIOS_CRITICAL],
 		       t->units, t->one_copy, t->units, t->alarms);
 	putchar('\n');
-	return code;
+	return (enum exit_code)code;
 }
 
-int nagios_bad_usage(void)
+enum exit_code nagios_bad_usage(void)
 {
 	return print_line(NAGIOS_UNKNOWN,
 			  "wrong usage: --nagios goes with one unit or none, and with no other "
@@ -47,9 +47,9 @@ static void count_unit(struct tally *t, const struct json_object *unit)
 	const struct json_object *health = vt_json_get(unit, "health");
 	const char *host = vt_json_get_text(health, "host");
 	enum vt_colour colour = vt_colour_of(vt_json_get_text(health, "colour"));
-	int code = colour == VT_GREEN ? NAGIOS_OK
-		   : colour == VT_RED ? NAGIOS_CRITICAL
-				      : NAGIOS_WARNING;
+	enum nagios_state code = colour == VT_GREEN ? NAGIOS_OK
+				 : colour == VT_RED ? NAGIOS_CRITICAL
+						    : NAGIOS_WARNING;
 	t->units++;
 	t->with[code]++;
 	t->one_copy += vt_json_get_number(unit, "copies") < 2;
@@ -98,7 +98,7 @@ static void count_host(struct tally *t, const struct json_object *host)
 	t->code = t->code == NAGIOS_OK ? NAGIOS_WARNING : t->code;
 }
 
-static int judge(const struct json_object *state, const char *only)
+static enum exit_code judge(const struct json_object *state, const char *only)
 {
 	const struct json_object *units = vt_json_get(state, "units"),
 				 *alarms = vt_json_get(state, "alarms");
@@ -124,14 +124,15 @@ static int judge(const struct json_object *state, const char *only)
 	return print_line(t.code, text, &t);
 }
 
-int nagios_check(const char *unit)
+enum exit_code nagios_check(const char *unit)
 {
 	struct vt_fail fail = {0};
 	struct json_object *state = vt_state_load(&fail);
-	int code = state && vt_state_is_fresh(state, &fail)
-		       ? judge(state, unit)
-		       : print_line(fail.code == -ECONNREFUSED ? NAGIOS_CRITICAL : NAGIOS_UNKNOWN,
-				    fail.text, NULL);
+	enum exit_code code =
+	    state && vt_state_is_fresh(state, &fail)
+		? judge(state, unit)
+		: print_line(fail.code == -ECONNREFUSED ? NAGIOS_CRITICAL : NAGIOS_UNKNOWN,
+			     fail.text, NULL);
 	json_object_put(state);
 	return code;
 }

@@ -3,17 +3,19 @@
 #ifndef VMTWIN_COMMANDS_INSPECT_NAGIOS_H
 #define VMTWIN_COMMANDS_INSPECT_NAGIOS_H
 
-enum { NAGIOS_OK, NAGIOS_WARNING, NAGIOS_CRITICAL, NAGIOS_UNKNOWN };
+#include "base/command.h"
+
+enum nagios_state { NAGIOS_OK, NAGIOS_WARNING, NAGIOS_CRITICAL, NAGIOS_UNKNOWN };
 
 /*
  * Prints the plug-in's line for `unit`, or for all units if it is "". It needs no privileges.
  * Returns the exit code, one of NAGIOS_*.
  */
-int nagios_check(const char *unit);
+enum exit_code nagios_check(const char *unit);
 /*
  * Prints the plug-in's line for a usage error, whose details the caller has printed on standard
  * error. Returns NAGIOS_UNKNOWN.
  */
-int nagios_bad_usage(void);
+enum exit_code nagios_bad_usage(void);
 
 #endif

@@ -30,7 +30,7 @@ static void show_without(struct status_sample *site, const char *unit, bool json
 	status_print_table(stdout, &site->list, isatty(STDOUT_FILENO));
 }
 
-static int show(const char *unit, const struct status_list *list, bool json)
+static enum exit_code show(const char *unit, const struct status_list *list, bool json)
 {
 	if (unit[0] && list->count == 0)
 		return vt_error(EX_NO_ANSWER,
@@ -48,17 +48,17 @@ static int show(const char *unit, const struct status_list *list, bool json)
 		status_print_tiebreakers(stdout, list);
 		status_print_unprotected(stdout, list);
 	}
-	int code = status_exit_code(list);
+	enum exit_code code = status_exit_code(list);
 	return code == EX_DONE && !unit[0] && status_lacks_spare(list) ? EX_ORANGE : code;
 }
 
-static int show_status(const char *unit, bool json)
+static enum exit_code show_status(const char *unit, bool json)
 {
 	static struct status_sample seen;
 	struct vt_fail fail = {0};
 	int rc = status_inspect_mirrors(&seen, unit, &fail);
 	if (rc < 0) {
-		vt_error(0, "%s", fail.text);
+		vt_error(EX_DONE, "%s", fail.text);
 		if (rc != -EREMOTEIO && rc != -EACCES)
 			show_without(&seen, unit, json);
 		return rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER;
@@ -72,20 +72,20 @@ static int show_status(const char *unit, bool json)
 }
 
 /* Until Ctrl-C, or until nobody reads it any more. */
-static int watch(const char *unit, bool json)
+static enum exit_code watch(const char *unit, bool json)
 {
 	bool terminal = isatty(STDOUT_FILENO) == 1;
 	for (;;) {
 		if (terminal) /* from the top, and nothing of before below */
 			fputs("\033[H\033[J", stdout);
-		int rc = show_status(unit, json);
+		enum exit_code rc = show_status(unit, json);
 		if (fflush(stdout) != 0)
 			return rc;
 		sleep(WATCH_S);
 	}
 }
 
-int status_command(const struct vt_call *call)
+enum exit_code status_command(const struct vt_call *call)
 {
 	bool json = vt_given(call, "json"), again = vt_given(call, "watch");
 	const char *unit = call->unit ? call->unit : "";

@@ -78,7 +78,7 @@ static int wait_for_end(const char *unit, struct vt_kv *reply, struct vt_fail *f
 
 /* ---- the report ---- */
 
-static int report(const char *unit, const struct vt_kv *end, bool json)
+static enum exit_code report(const char *unit, const struct vt_kv *end, bool json)
 {
 	struct vt_fail fail = {0};
 	struct verification_report out;
@@ -109,7 +109,7 @@ static int report(const char *unit, const struct vt_kv *end, bool json)
 	return strcmp(daemon_word(end, "found"), "0") == 0 ? EX_DONE : EX_DIFFERENT;
 }
 
-static int verify(const char *unit, const char *key, bool value, bool json)
+static enum exit_code verify(const char *unit, const char *key, bool value, bool json)
 {
 	struct vt_kv reply;
 	struct vt_fail fail = {0};
@@ -149,7 +149,7 @@ static bool is_the_sick_one(const struct json_object *hosts)
 }
 
 /* A comparison takes hours, so the state is read again for each unit. False: none is left. */
-static bool verify_if_due(size_t index, int *code)
+static bool verify_if_due(size_t index, enum exit_code *code)
 {
 	struct vt_fail fail = {0};
 	struct json_object *state = vt_state_load(&fail);
@@ -157,7 +157,7 @@ static bool verify_if_due(size_t index, int *code)
 	const struct json_object *unit =
 	    known ? vt_json_at(vt_json_get(state, "units"), index) : NULL;
 	const char *name = vt_json_get_text(unit, "unit");
-	int own = EX_DONE;
+	enum exit_code own = EX_DONE;
 	if (!known)
 		own = vt_error(EX_FAILED, "what is due is not known: %s", fail.text);
 	else if (is_due(unit) && is_the_sick_one(vt_json_get(state, "hosts")))
@@ -173,15 +173,15 @@ static bool verify_if_due(size_t index, int *code)
 	return more;
 }
 
-static int verify_due(void)
+static enum exit_code verify_due(void)
 {
-	int code = EX_DONE;
+	enum exit_code code = EX_DONE;
 	for (size_t index = 0; verify_if_due(index, &code); index++)
 		;
 	return code;
 }
 
-int verify_command(const struct vt_call *call)
+enum exit_code verify_command(const struct vt_call *call)
 {
 	bool repair = vt_given(call, "repair"), json = vt_given(call, "json"),
 	     list = vt_given(call, "list"), due = vt_given(call, "due"),

@@ -8,8 +8,6 @@
 #include "base/data/kv.h"
 #include "commands/command.h"
 
-enum { EX_DIFFERENT = 2, EX_ELSEWHERE = 5 };
-
 /* ---- verify_report.c: prints to standard output. `end` is the worker's final reply. */
 struct verification_report {
 	struct json_object *json, *differences; /* NULL if the report is plain text */
@@ -36,17 +34,19 @@ struct verification_kept {
 	const char *unit_dir, *name;
 };
 /* Prints each repair whose replaced bytes this host keeps for the unit. Returns an exit code. */
-int verification_list(const char *unit, const struct verification_kept *kept);
+enum exit_code verification_list(const char *unit, const struct verification_kept *kept);
 /*
  * Prints the replaced bytes kept->name, and deletes them on this host after confirmation, which
  * `yes` skips. Returns an exit code.
  */
-int verification_delete(const char *unit, const struct verification_kept *kept, bool yes);
+enum exit_code verification_delete(const char *unit, const struct verification_kept *kept,
+				   bool yes);
 /*
  * Prints the list of what the repair kept->name has replaced, and stores its directory in
  * path[DIR_PATH_MAX]. Returns an exit code, which is EX_FAILED if there is no such repair.
  */
-int verification_show(const char *unit, const struct verification_kept *kept, char *path);
+enum exit_code verification_show(const char *unit, const struct verification_kept *kept,
+				 char *path);
 
 /* ---- verify_undo.c */
 /*
@@ -54,6 +54,7 @@ int verification_show(const char *unit, const struct verification_kept *kept, ch
  * back on both hosts, except in ranges that were written since. The VM must be stopped. Returns an
  * exit code: EX_ELSEWHERE if the other host is the primary.
  */
-int verification_undo(const struct vt_call *call, const struct verification_kept *kept, bool yes);
+enum exit_code verification_undo(const struct vt_call *call, const struct verification_kept *kept,
+				 bool yes);
 
 #endif

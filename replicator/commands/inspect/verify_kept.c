@@ -23,8 +23,8 @@ static bool name_ok(const char *name)
 	return !shape[i] && !name[i];
 }
 
-/* STORE/replaced into out[DIR_PATH_MAX]. 0, or an exit code after telling what is wrong. */
-static int find_dir(const char *unit, const struct verification_kept *kept, char *out)
+/* STORE/replaced into out[DIR_PATH_MAX]. It tells what is wrong. */
+static enum exit_code find_dir(const char *unit, const struct verification_kept *kept, char *out)
 {
 	struct vt_unitconf conf;
 	struct vt_fail fail = {0};
@@ -56,11 +56,11 @@ static void print_list(const char *dir)
 	fclose(f);
 }
 
-int verification_list(const char *unit, const struct verification_kept *kept)
+enum exit_code verification_list(const char *unit, const struct verification_kept *kept)
 {
 	char dir[DIR_PATH_MAX], path[DIR_PATH_MAX];
 	unsigned found = 0;
-	int code = find_dir(unit, kept, dir);
+	enum exit_code code = find_dir(unit, kept, dir);
 	if (code != EX_DONE)
 		return code;
 	int error = 0;
@@ -79,10 +79,10 @@ int verification_list(const char *unit, const struct verification_kept *kept)
 	return EX_DONE;
 }
 
-int verification_show(const char *unit, const struct verification_kept *kept, char *path)
+enum exit_code verification_show(const char *unit, const struct verification_kept *kept, char *path)
 {
 	char dir[DIR_PATH_MAX];
-	int code = find_dir(unit, kept, dir);
+	enum exit_code code = find_dir(unit, kept, dir);
 	if (code != EX_DONE)
 		return code;
 	if (!name_ok(kept->name) || dir_join(path, dir, kept->name) < 0 ||
@@ -96,11 +96,11 @@ int verification_show(const char *unit, const struct verification_kept *kept, ch
 	return EX_DONE;
 }
 
-int verification_delete(const char *unit, const struct verification_kept *kept, bool yes)
+enum exit_code verification_delete(const char *unit, const struct verification_kept *kept, bool yes)
 {
 	char path[DIR_PATH_MAX];
 	struct vt_fail fail = {0};
-	int code = verification_show(unit, kept, path);
+	enum exit_code code = verification_show(unit, kept, path);
 	if (code != EX_DONE)
 		return code;
 	printf("These bytes will be deleted permanently.\n");

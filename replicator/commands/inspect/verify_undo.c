@@ -42,7 +42,7 @@ static size_t read_file(int dir, const char *name, void *out, size_t cap)
 }
 
 /* They lie on the disk that is suspected. */
-static int load(struct undo *u, const char *record)
+static enum exit_code load(struct undo *u, const char *record)
 {
 	uint8_t bytes[COMPARE_REPAIR_MAX];
 	const char *number = VT_WORD("%.*s", (int)strcspn(record, "."), record);
@@ -75,7 +75,7 @@ static int write_back(struct undo *u, int fd)
 	return n < 0 || fdatasync(fd) < 0 ? -errno : n == r->length ? 1 : -ENOSPC;
 }
 
-static int put_back(struct undo *u)
+static enum exit_code put_back(struct undo *u)
 {
 	struct compare_repair *r = &u->repair;
 	int fd = beneath_open_writable(u->unit, r->file), rc = fd < 0 ? fd : write_back(u, fd);
@@ -92,7 +92,7 @@ static int put_back(struct undo *u)
 	return EX_DONE;
 }
 
-static int need_stopped_here(struct undo *u)
+static enum exit_code need_stopped_here(struct undo *u)
 {
 	struct status_overview overview;
 	const char *name = u->conf.name;
@@ -118,9 +118,9 @@ static int is_record(const struct dirent *e)
 	return fnmatch("*" COMPARE_REPAIR_SUFFIX, e->d_name, 0) == 0;
 }
 
-static int undo_all(struct undo *u, struct dirent **records, int count, bool yes)
+static enum exit_code undo_all(struct undo *u, struct dirent **records, int count, bool yes)
 {
-	int code = need_stopped_here(u);
+	enum exit_code code = need_stopped_here(u);
 	for (int i = 0; i < count && code == EX_DONE; i++)
 		code = load(u, records[i]->d_name);
 	if (code != EX_DONE)
@@ -140,12 +140,13 @@ static int undo_all(struct undo *u, struct dirent **records, int count, bool yes
 	return code;
 }
 
-int verification_undo(const struct vt_call *call, const struct verification_kept *kept, bool yes)
+enum exit_code verification_undo(const struct vt_call *call, const struct verification_kept *kept,
+				 bool yes)
 {
 	static struct undo u; /* large */
 	char path[DIR_PATH_MAX];
 	struct dirent **records = NULL;
-	int code = verification_show(call->unit, kept, path);
+	enum exit_code code = verification_show(call->unit, kept, path);
 	if (code != EX_DONE)
 		return code;
 	vt_unitconf_load(&u.conf, kept->unit_dir, call->unit, NULL);

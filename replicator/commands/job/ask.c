@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-int ask_exit_code(int rc)
+enum exit_code ask_exit_code(int rc)
 {
 	switch (rc) {
 	case 0:
@@ -22,7 +22,7 @@ int ask_exit_code(int rc)
 	}
 }
 
-int ask_for_name(const char *kind, const char *name, bool yes)
+enum exit_code ask_for_name(const char *kind, const char *name, bool yes)
 {
 	char line[512];
 	if (yes)
@@ -44,7 +44,7 @@ int ask_for_name(const char *kind, const char *name, bool yes)
 			kind, name);
 }
 
-int ask_confirmation(const char *unit, bool yes)
+enum exit_code ask_confirmation(const char *unit, bool yes)
 {
 	return ask_for_name("unit", unit, yes);
 }

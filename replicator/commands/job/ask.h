@@ -9,18 +9,18 @@
 #include "commands/command.h"
 
 /* Returns the command's exit code for rc, a result of daemon_ask() (0 or a negative errno). */
-int ask_exit_code(int rc);
+enum exit_code ask_exit_code(int rc);
 
 /*
  * Asks the operator to confirm by typing the unit's name, unless `yes` is set. Returns EX_DONE if
  * confirmed. Returns EX_FAILED after printing an error if the name is wrong or standard input is no
  * terminal. That error says that nothing was changed, so call this before any change.
  */
-int ask_confirmation(const char *unit, bool yes);
+enum exit_code ask_confirmation(const char *unit, bool yes);
 /*
  * Asks the operator to confirm by typing `name`, unless `yes` is set. `kind` is what the prompt
  * calls the thing, such as "host". Returns EX_DONE or EX_FAILED, as ask_confirmation() does.
  */
-int ask_for_name(const char *kind, const char *name, bool yes);
+enum exit_code ask_for_name(const char *kind, const char *name, bool yes);
 
 #endif

@@ -14,7 +14,7 @@
 #include "crm-config/site/change/remove.h"
 #include "vm/unit/dirs.h"
 
-int draft_begin(const struct job *job, struct draft *draft, const char *unit)
+enum exit_code draft_begin(const struct job *job, struct draft *draft, const char *unit)
 {
 	char dir[] = VT_DRAFT_DIR "XXXXXX", **names = NULL;
 	if (!mkdtemp(dir))
@@ -48,15 +48,15 @@ static FILE *open_output_stream(struct job *job)
 	return fmemopen(job->output, JOB_OUTPUT_MAX - 1, "w");
 }
 
-static int refuse(struct job *job, const struct vt_fail *fail)
+static enum exit_code refuse(struct job *job, const struct vt_fail *fail)
 {
 	vt_replace_control_chars(job->output);
 	fputs(job->output, stderr);
 	return job_fail(job, "%s", fail->text);
 }
 
-static int apply_units(struct job *job, struct draft *draft, const char *const units[],
-		       bool stays_off)
+static enum exit_code apply_units(struct job *job, struct draft *draft, const char *const units[],
+				  bool stays_off)
 {
 	struct vt_fail fail = {0};
 	struct config_apply apply = {.unit_dir = draft ? draft->dir : NULL,
@@ -67,7 +67,7 @@ static int apply_units(struct job *job, struct draft *draft, const char *const u
 	apply.out = apply.errors = open_output_stream(job);
 	if (!apply.out)
 		return job_fail(job, "out of memory");
-	bool done = config_apply(&apply, &fail) == CONFIG_EXIT_OK;
+	bool done = config_apply(&apply, &fail) == EX_DONE;
 	fclose(apply.out);
 	job->changed |= apply.changed;
 	if (draft)
@@ -79,24 +79,24 @@ static int apply_units(struct job *job, struct draft *draft, const char *const u
 	return draft && draft->quiet ? EX_FAILED : refuse(job, &fail);
 }
 
-int job_apply(struct job *job, struct draft *draft, const char *const units[])
+enum exit_code job_apply(struct job *job, struct draft *draft, const char *const units[])
 {
 	return apply_units(job, draft, units, false);
 }
 
-int job_add(struct job *job, const char *unit, bool stays_off)
+enum exit_code job_add(struct job *job, const char *unit, bool stays_off)
 {
 	return apply_units(job, NULL, ARGV(unit), stays_off);
 }
 
-int job_remove(struct job *job, bool dry_run)
+enum exit_code job_remove(struct job *job, bool dry_run)
 {
 	struct vt_fail fail = {0};
 	struct config_remove removal = {.unit = job->subject, .dry_run = dry_run};
 	removal.out = removal.errors = open_output_stream(job);
 	if (!removal.out)
 		return job_fail(job, "out of memory");
-	bool done = config_remove(&removal, &fail) == CONFIG_EXIT_OK;
+	bool done = config_remove(&removal, &fail) == EX_DONE;
 	fclose(removal.out);
 	return done ? EX_DONE : refuse(job, &fail);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Changes of Pacemaker's configuration that a job makes. Each can be checked in a dry run first.
- * Functions that return int return an exit code, and have printed the error.
+ * Functions that return an exit code have printed the error.
  */
 #ifndef VMTWIN_COMMANDS_JOB_CONFIGURE_H
 #define VMTWIN_COMMANDS_JOB_CONFIGURE_H
@@ -19,7 +19,7 @@ struct draft {
  * Creates the draft's directory, with links to all of this host's unit files except that of `unit`.
  * Returns an exit code. Call draft_end() afterwards, also after a failure.
  */
-int draft_begin(const struct job *job, struct draft *draft, const char *unit);
+enum exit_code draft_begin(const struct job *job, struct draft *draft, const char *unit);
 /* Removes the draft's directory and frees its plan. */
 void draft_end(const struct draft *draft);
 
@@ -28,16 +28,16 @@ void draft_end(const struct draft *draft);
  * NULL, it only checks the draft's files and sets draft->plan. job->said gets a readable
  * description of the changes. Returns an exit code.
  */
-int job_apply(struct job *job, struct draft *draft, const char *const units[]);
+enum exit_code job_apply(struct job *job, struct draft *draft, const char *const units[]);
 /*
  * Applies the file of one unit, which the cluster need not have yet. With stays_off the cluster
  * does not start the VM. job->said gets a description of the changes. Returns an exit code.
  */
-int job_add(struct job *job, const char *unit, bool stays_off);
+enum exit_code job_add(struct job *job, const char *unit, bool stays_off);
 /*
  * Removes the unit job->subject from the cluster, or with dry_run only checks that this is
  * possible. Returns an exit code.
  */
-int job_remove(struct job *job, bool dry_run);
+enum exit_code job_remove(struct job *job, bool dry_run);
 
 #endif

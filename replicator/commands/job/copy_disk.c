@@ -163,8 +163,8 @@ static bool take_back(const struct copy_disk *c, bool may_have_switched)
 	       (unlink(c->to) == 0 || errno == ENOENT);
 }
 
-static int give_up(struct job *job, const struct copy_disk *c, bool may_have_switched,
-		   const struct vt_fail *why)
+static enum exit_code give_up(struct job *job, const struct copy_disk *c, bool may_have_switched,
+			      const struct vt_fail *why)
 {
 	if (take_back(c, may_have_switched))
 		return job_fail(job, "%s. The partial copy was removed", why->text);
@@ -174,7 +174,7 @@ static int give_up(struct job *job, const struct copy_disk *c, bool may_have_swi
 			job->self);
 }
 
-static int refuse_existing(const struct job *job, const struct copy_disk *c)
+static enum exit_code refuse_existing(const struct job *job, const struct copy_disk *c)
 {
 	struct stat st;
 	if (lstat(c->to, &st) < 0 && errno == ENOENT)
@@ -183,7 +183,7 @@ static int refuse_existing(const struct job *job, const struct copy_disk *c)
 			c->target, c->to);
 }
 
-int copy_disk_live(struct job *job, const struct copy_disk *copy)
+enum exit_code copy_disk_live(struct job *job, const struct copy_disk *copy)
 {
 	struct vt_fail why = {0};
 	if (!copy->begun && refuse_existing(job, copy) != EX_DONE)
@@ -205,7 +205,7 @@ int copy_disk_live(struct job *job, const struct copy_disk *copy)
 
 /* ---- a disk that no running VM has ----------------------------------------------------------- */
 
-int copy_disk_idle(struct job *job, const struct copy_disk *copy)
+enum exit_code copy_disk_idle(struct job *job, const struct copy_disk *copy)
 {
 	char dir[DIR_PATH_MAX], temp[DIR_PATH_MAX + 80];
 	if (refuse_existing(job, copy) != EX_DONE)
@@ -215,9 +215,10 @@ int copy_disk_idle(struct job *job, const struct copy_disk *copy)
 	snprintf(temp, sizeof temp, "%s/.import-%.63s", dir, copy->target);
 	job_print(job, "copying disk %s to %s", copy->target, copy->to);
 	mode_t mask = umask(0077);
-	int code = job_run(job, CONVERT_MS,
-			   ARGV(QEMU_IMG, "convert", "-t", "none", "-f", copy->source_format, "-O",
-				copy->format, copy->source, temp));
+	enum exit_code code =
+	    job_run(job, CONVERT_MS,
+		    ARGV(QEMU_IMG, "convert", "-t", "none", "-f", copy->source_format, "-O",
+			 copy->format, copy->source, temp));
 	umask(mask);
 	int rc = code == EX_DONE ? dir_move(temp, copy->to, false) : 0;
 	if (rc < 0)

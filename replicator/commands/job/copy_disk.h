@@ -38,7 +38,7 @@ uint64_t copy_disk_bytes(struct job *job, const struct copy_disk *copy, bool liv
  * file system, is removed unless the VM may be using it. Returns an exit code, and has printed the
  * error.
  */
-int copy_disk_live(struct job *job, const struct copy_disk *copy);
+enum exit_code copy_disk_live(struct job *job, const struct copy_disk *copy);
 
 /*
  * Waits until a block job of the running VM has caught up, and shows its progress. Only c->dom,
@@ -51,6 +51,6 @@ int copy_disk_await(struct job *job, const struct copy_disk *c, struct vt_fail *
  * Copies a disk that no running VM uses, with qemu-img. The backing chain is always flattened. The
  * file copy->to appears only when it is complete. Returns an exit code, and has printed the error.
  */
-int copy_disk_idle(struct job *job, const struct copy_disk *copy);
+enum exit_code copy_disk_idle(struct job *job, const struct copy_disk *copy);
 
 #endif

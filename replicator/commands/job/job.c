@@ -23,7 +23,7 @@
 #define LINE_MAX_BYTES 8192
 #define STARTING_POLLS 60
 
-int job_fail(const struct job *job, const char *fmt, ...)
+enum exit_code job_fail(const struct job *job, const char *fmt, ...)
 {
 	char why[LINE_MAX_BYTES];
 	va_list ap;
@@ -36,7 +36,7 @@ int job_fail(const struct job *job, const char *fmt, ...)
 				    : "; nothing was changed");
 }
 
-int job_finish_cluster_change(struct job *job, int rc, const struct vt_fail *fail)
+enum exit_code job_finish_cluster_change(struct job *job, int rc, const struct vt_fail *fail)
 {
 	job->changed |= rc == 0 || rc == PACEMAKER_LATE;
 	return rc == 0 ? EX_DONE : job_fail(job, "%s", fail->text);
@@ -101,14 +101,14 @@ static int find_self(struct job *job, struct vt_fail *fail)
 	return rc;
 }
 
-static int prepare(struct job *job)
+static enum exit_code prepare(struct job *job)
 {
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	job->output = calloc(1, JOB_OUTPUT_MAX);
 	return job->output ? EX_DONE : job_fail(job, "out of memory");
 }
 
-int job_begin_without_cluster(struct job *job)
+enum exit_code job_begin_without_cluster(struct job *job)
 {
 	struct vt_fail ignored = {0};
 	if (prepare(job) != EX_DONE)
@@ -117,7 +117,7 @@ int job_begin_without_cluster(struct job *job)
 	return EX_DONE;
 }
 
-int job_begin(struct job *job)
+enum exit_code job_begin(struct job *job)
 {
 	struct vt_fail fail = {0};
 	if (prepare(job) != EX_DONE)
@@ -151,36 +151,38 @@ int job_begin(struct job *job)
 	return EX_DONE;
 }
 
-int job_try_lock(struct job *job, const char *unit)
+enum job_lock_result job_try_lock(struct job *job, const char *unit)
 {
 	char path[sizeof VT_RUN_DIR + VT_UNIT_NAME_MAX + 16];
 	snprintf(path, sizeof path, VT_RUN_DIR "/%s.job", unit ? unit : "");
 	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
-	if (fd < 0)
-		return job_fail(job, "cannot open %s: %s", path, strerror(errno));
+	if (fd < 0) {
+		job_fail(job, "cannot open %s: %s", path, strerror(errno));
+		return JOB_LOCK_FAILED;
+	}
 	if (flock(fd, LOCK_EX | LOCK_NB) < 0) {
 		close(fd);
-		return -1;
+		return JOB_LOCK_BUSY;
 	}
 	job->lock = fd;
-	return EX_DONE;
+	return JOB_LOCK_TAKEN;
 }
 
-int job_lock(struct job *job, const char *unit)
+enum exit_code job_lock(struct job *job, const char *unit)
 {
-	int code = job_try_lock(job, unit);
-	if (code >= 0)
-		return code;
+	enum job_lock_result lock = job_try_lock(job, unit);
+	if (lock != JOB_LOCK_BUSY)
+		return lock == JOB_LOCK_TAKEN ? EX_DONE : EX_FAILED;
 	job_print(job, "waiting for another vmtwin command on %s to end", job->self);
 	for (uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS);
-	     (code = job_try_lock(job, unit)) < 0; poll(NULL, 0, JOB_POLL_MS))
+	     (lock = job_try_lock(job, unit)) == JOB_LOCK_BUSY; poll(NULL, 0, JOB_POLL_MS))
 		if (vt_boottime_ns() > end_ns)
 			return job_fail(job,
 					"that command is still running; `pgrep -a vmtwin` on %s "
 					"shows it",
 					job->self);
 	job_refresh(job);
-	return code;
+	return lock == JOB_LOCK_TAKEN ? EX_DONE : EX_FAILED;
 }
 
 void job_unlock(struct job *job)
@@ -190,7 +192,7 @@ void job_unlock(struct job *job)
 	job->lock = 0;
 }
 
-static int wait_for_steps(struct job *job, const char *unit)
+static enum exit_code wait_for_steps(struct job *job, const char *unit)
 {
 	char step[CLAIM_NAME_MAX];
 	if (claim_find(CLAIM_OF_STEP, unit, step) != 1)
@@ -207,7 +209,7 @@ static int wait_for_steps(struct job *job, const char *unit)
 	return EX_DONE;
 }
 
-int job_claim(struct job *job, const char *unit)
+enum exit_code job_claim(struct job *job, const char *unit)
 {
 	char holder[CLAIM_NAME_MAX];
 	struct vt_fail fail = {0};
@@ -234,7 +236,7 @@ bool job_is_unit_unclaimed(const char *unit)
 	       claim_find(CLAIM_OF_STEP, unit, holder) == 0;
 }
 
-int job_end(struct job *job, int code)
+enum exit_code job_end(struct job *job, enum exit_code code)
 {
 	errand_group_leave(&job->claim);
 	free(job->site);
@@ -249,7 +251,7 @@ const struct pacemaker_node *job_node(const struct job *job, const char *host)
 	return pacemaker_node(job->crm, host);
 }
 
-int job_need_online(const struct job *job, const char *host)
+enum exit_code job_need_online(const struct job *job, const char *host)
 {
 	const struct pacemaker_node *node = job_node(job, host);
 	if (!node)
@@ -302,8 +304,8 @@ bool job_has_mirror(const struct job *job, const char *unit, bool *disabled)
 	return false;
 }
 
-int job_find_vm(const struct job *job, const char *unit, struct vt_unitconf *conf,
-		const struct pacemaker_resource **vm)
+enum exit_code job_find_vm(const struct job *job, const char *unit, struct vt_unitconf *conf,
+			   const struct pacemaker_resource **vm)
 {
 	struct vt_fail fail = {0};
 	int rc = vt_unitconf_load(conf, VT_UNIT_DIR, unit, &fail);
@@ -353,7 +355,7 @@ int job_read(struct job *job, int timeout_ms, const char *const argv[])
 	return run(job, timeout_ms, argv, VT_CAPTURE_SEPARATELY);
 }
 
-int job_run(struct job *job, int timeout_ms, const char *const argv[])
+enum exit_code job_run(struct job *job, int timeout_ms, const char *const argv[])
 {
 	if (job_try(job, timeout_ms, argv) == 0)
 		return EX_DONE;
@@ -376,7 +378,7 @@ int job_try_errand(struct job *job, const struct errand *errand)
 	return code < 0 ? -1 : code;
 }
 
-int job_errand(struct job *job, const struct errand *errand)
+enum exit_code job_errand(struct job *job, const struct errand *errand)
 {
 	int code = job_try_errand(job, errand);
 	if (code <= 0)

@@ -35,10 +35,7 @@
 #define VIRSH(...) ARGV("/usr/bin/virsh", "--connect", LIBVIRT_URI, "--quiet", __VA_ARGS__)
 #define ERRAND(...) (&(const struct errand){.host = __VA_ARGS__})
 
-/*
- * A running job. Unless their comment says otherwise, the functions below that return int return an
- * exit code (EX_DONE on success), and have printed the error.
- */
+/* A running job. The functions below that return enum exit_code have printed the error. */
 struct job {
 	const struct vt_command *cmd;
 	const char *subject;		  /* the unit or host that messages are about */
@@ -61,25 +58,27 @@ struct job {
  * a cluster that is starting. Returns an exit code; no quorum and maintenance mode are failures.
  * Call job_end() afterwards, also after a failure.
  */
-int job_begin(struct job *job);
+enum exit_code job_begin(struct job *job);
 /* Releases the job's claim, lock and memory. Returns `code` unchanged. */
-int job_end(struct job *job, int code);
+enum exit_code job_end(struct job *job, enum exit_code code);
 /*
  * Starts a job whatever state the cluster is in. job->self may be "" afterwards, and Pacemaker is
  * not queried. Returns an exit code. Call job_end() afterwards, also after a failure.
  */
-int job_begin_without_cluster(struct job *job);
+enum exit_code job_begin_without_cluster(struct job *job);
 /*
  * Takes this host's lock for changing `unit`, or with NULL the lock for changing any unit's
  * settings. It waits up to JOB_GUEST_MS for another job that holds it. Programs started by
  * job_try() inherit the lock, so those of a killed job are waited for too. Returns an exit code.
  */
-int job_lock(struct job *job, const char *unit);
-/*
- * Takes the lock of job_lock() without waiting. Returns an exit code, or -1 without a message if
- * another job holds the lock.
- */
-int job_try_lock(struct job *job, const char *unit);
+enum exit_code job_lock(struct job *job, const char *unit);
+enum job_lock_result {
+	JOB_LOCK_TAKEN,
+	JOB_LOCK_BUSY,	 /* another job holds it; nothing was printed */
+	JOB_LOCK_FAILED, /* the error was printed */
+};
+/* Takes the lock of job_lock() without waiting. */
+enum job_lock_result job_try_lock(struct job *job, const char *unit);
 /* Releases the job's lock, if it holds one. */
 void job_unlock(struct job *job);
 /*
@@ -88,7 +87,7 @@ void job_unlock(struct job *job);
  * conflicting claim. Commands that may be needed in an emergency claim nothing, so they are never
  * refused.
  */
-int job_claim(struct job *job, const char *unit);
+enum exit_code job_claim(struct job *job, const char *unit);
 /*
  * Marks this process as a step that moves the VM of job->subject, and that continues if its command
  * is killed. The mark replaces the command's claim in job->claim.
@@ -102,12 +101,13 @@ bool job_is_unit_unclaimed(const char *unit);
  */
 bool job_refresh(struct job *job);
 /* Prints an error about job->subject, and adds whether anything was changed. Returns EX_FAILED. */
-int job_fail(const struct job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+enum exit_code job_fail(const struct job *job, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
 /*
  * Turns rc, the result of a function of pacemaker/change.h, into an exit code and returns that. It
  * prints `fail` on failure, and sets job->changed if the change was made or may still be.
  */
-int job_finish_cluster_change(struct job *job, int rc, const struct vt_fail *fail);
+enum exit_code job_finish_cluster_change(struct job *job, int rc, const struct vt_fail *fail);
 /* Sets the message that Ctrl-C prints before it ends the process. The text is not copied. */
 void job_set_interrupt_message(const char *text);
 /* Records that changes begin: a later failure or Ctrl-C reports the job as half done. */
@@ -116,22 +116,22 @@ void job_begin_change(struct job *job);
 void job_print(const struct job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /*
  * Runs a program, and stores its output and errors in job->said. Prints nothing. Returns the
- * program's exit code, or a negative errno if it could not be run, was killed or timed out.
+ * program's exit status, or a negative errno if it could not be run, was killed or timed out.
  */
 int job_try(struct job *job, int timeout_ms, const char *const argv[]);
 /*
  * Runs a program whose output will be parsed. job->said gets only its standard output, or its
  * errors if it fails, because virsh warns of a missing locale or polkit even when it succeeds.
- * Prints nothing. Returns the program's exit code, or a negative errno.
+ * Prints nothing. Returns the program's exit status, or a negative errno.
  */
 int job_read(struct job *job, int timeout_ms, const char *const argv[]);
 /*
  * Runs a program as job_try() does. Returns EX_DONE if it exits with 0, and otherwise EX_FAILED
  * after printing its output as an error.
  */
-int job_run(struct job *job, int timeout_ms, const char *const argv[]);
+enum exit_code job_run(struct job *job, int timeout_ms, const char *const argv[]);
 /*
- * Runs an errand, and stores its output in job->said. Returns the errand's exit code without
+ * Runs an errand, and stores its output in job->said. Returns the errand's exit status without
  * printing anything, or -1 after printing an error if the errand was not answered.
  */
 int job_try_errand(struct job *job, const struct errand *errand);
@@ -139,12 +139,12 @@ int job_try_errand(struct job *job, const struct errand *errand);
  * Runs an errand, and stores its output in job->said. Returns EX_DONE if it succeeds, and otherwise
  * EX_FAILED after printing an error.
  */
-int job_errand(struct job *job, const struct errand *errand);
+enum exit_code job_errand(struct job *job, const struct errand *errand);
 
 /* Returns the host's node in job->crm, or NULL if the cluster has no such host. */
 const struct pacemaker_node *job_node(const struct job *job, const char *host);
 /* Returns EX_DONE if job->crm has the host online and clean, or EX_FAILED after printing why. */
-int job_need_online(const struct job *job, const char *host);
+enum exit_code job_need_online(const struct job *job, const char *host);
 /*
  * Loads any one of this host's unit files into conf; all units have the same two hosts. Returns
  * false if none can be loaded.
@@ -162,8 +162,8 @@ bool job_has_mirror(const struct job *job, const char *unit, bool *disabled);
  * Returns an exit code: EX_NO_ANSWER if there is no such unit, and EX_FAILED if the file is bad, or
  * the cluster lacks the VM or does not manage it.
  */
-int job_find_vm(const struct job *job, const char *unit, struct vt_unitconf *conf,
-		const struct pacemaker_resource **vm);
+enum exit_code job_find_vm(const struct job *job, const char *unit, struct vt_unitconf *conf,
+			   const struct pacemaker_resource **vm);
 
 /* ---- wait.c ---- */
 
@@ -182,7 +182,7 @@ const struct status_unit *job_overview(struct status_overview *overview, const c
  * Stores in `host` the name of the host that can write the files of the unit job->subject now.
  * Returns EX_DONE, or EX_FAILED after printing an error if there is none.
  */
-int job_find_primary(const struct job *job, char host[VT_HOST_NAME_MAX + 1]);
+enum exit_code job_find_primary(const struct job *job, char host[VT_HOST_NAME_MAX + 1]);
 
 /* The options and results of a wait. */
 struct job_waiting {
@@ -208,12 +208,12 @@ bool job_await(struct job *job, struct job_waiting *w);
  * Waits as job_await() does. Returns EX_DONE if the goal was reached, or EX_FAILED after printing
  * why not. The goal must not be JOB_VM_ON_HOST or JOB_HOST_EMPTY.
  */
-int job_wait_as(struct job *job, struct job_waiting *w);
+enum exit_code job_wait_as(struct job *job, struct job_waiting *w);
 /*
  * Waits until the unit reaches `goal` (JOB_RUNS, JOB_OFF or JOB_GREEN), and prints the progress.
  * Returns EX_DONE, or EX_FAILED after printing why it was not reached.
  */
-int job_wait(struct job *job, const char *unit, enum job_goal goal);
+enum exit_code job_wait(struct job *job, const char *unit, enum job_goal goal);
 /* Prints VT_BMC_NOTE if a host of the unit reports that BMCs are the site's only fencing. */
 void job_print_bmc_only_note(const char *unit);
 
@@ -233,35 +233,37 @@ void job_bar_end(struct job_bar *bar);
  * Makes the cluster start (JOB_RUNS) or stop (JOB_OFF) the VM of job->subject, and waits for that.
  * `vm` must point to a copy of its resource, because job->crm is replaced. Returns an exit code.
  */
-int job_start_or_stop_vm(struct job *job, const struct pacemaker_resource *vm, enum job_goal goal);
+enum exit_code job_start_or_stop_vm(struct job *job, const struct pacemaker_resource *vm,
+				    enum job_goal goal);
 
 /* ---- relay.c ---- */
 
 /* Returns true if this process runs on behalf of a relayed command (see job_relay()). */
 bool job_is_relayed(void);
 /* Runs `vmtwin WORDS` on that host, prints its output as it comes, and returns its exit code. */
-int job_relay(struct job *job, const char *host, const char *const words[]);
+enum exit_code job_relay(struct job *job, const char *host, const char *const words[]);
 /* The state of a relayed command, for callers that do other work while it runs. */
 struct job_relay {
-	struct errand_group group; /* until job_relay_follow() has returned the exit code */
+	struct errand_group group; /* until job_relay_follow() has returned false */
 	const char *host;
 	uint64_t id;
 	size_t offset;
 	/* The last reply holds the command's errors. Release 0.2.0 sends them within the output. */
 	bool errors_last;
+	enum exit_code code; /* once job_relay_follow() has returned false */
 };
 /*
  * Starts `vmtwin WORDS` on `host` without waiting for its end, and fills r for job_relay_follow().
  * `words` ends with NULL. Returns an exit code.
  */
-int job_relay_begin(struct job *job, struct job_relay *r, const char *host,
-		    const char *const words[]);
+enum exit_code job_relay_begin(struct job *job, struct job_relay *r, const char *host,
+			       const char *const words[]);
 /*
  * Fetches and prints the relayed command's new output, after erasing `bar` (which may be NULL).
- * Returns -1 while the command continues, and then its exit code; EX_FAILED if the host does not
- * answer.
+ * Returns true while the command continues. Then it returns false, and r->code is the command's
+ * exit code, or EX_FAILED if the host does not answer.
  */
-int job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar);
+bool job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar);
 
 /* ---- live.c ---- */
 
@@ -269,9 +271,9 @@ int job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar);
  * Moves the VM of job->subject, whose resource is `rsc`, live away from `host`, and shows the
  * progress. Ctrl-C cancels the move. Returns an exit code: EX_NOT_LIVE if the VM cannot move live.
  */
-int job_live_move(struct job *job, const char *rsc, const char *host);
+enum exit_code job_live_move(struct job *job, const char *rsc, const char *host);
 /* Prints the error that the VM of job->subject is moving already. Returns EX_FAILED. */
-int job_live_refuse(const struct job *job);
+enum exit_code job_live_refuse(const struct job *job);
 /*
  * Returns true if Ctrl-C was pressed during job_live_move(), even if too late to cancel the move.
  */
@@ -282,7 +284,7 @@ bool job_live_is_interrupted(void);
  *   "restart"    makes Pacemaker's next move a shutdown and a start
  *   "interrupt"  withdraws either kind of move without a message
  */
-int job_live_step(struct job *job, const char *step, const char *unit, const char *host);
+enum exit_code job_live_step(struct job *job, const char *step, const char *unit, const char *host);
 /*
  * Returns whether the unit's VM can move live according to the hosts' readiness, with the obstacle,
  * if any, in `why`. Returns STATUS_LIVE_UNKNOWN if vmtwind does not report the unit.

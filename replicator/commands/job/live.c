@@ -28,7 +28,7 @@ enum status_live job_can_move_live(const char *unit, char why[STATUS_LIVE_TEXT])
 	return now ? status_live(now, why) : STATUS_LIVE_UNKNOWN;
 }
 
-int job_live_refuse(const struct job *job)
+enum exit_code job_live_refuse(const struct job *job)
 {
 	return job_fail(job,
 			"another move of it is under way; wait for that. If a vmtwin command has "
@@ -49,24 +49,27 @@ static const char *last_with(char *output, const char *key)
 	return found;
 }
 
-static int report_cancelled(const struct job *job)
+static enum exit_code report_cancelled(const struct job *job)
 {
 	return vt_command_error(job->cmd, EX_FAILED, "%s was not moved: it was cancelled",
 				job->subject);
 }
 
 /* One VM at a time. */
-static int wait_for_turn(struct job *job, int booking)
+static enum exit_code wait_for_turn(struct job *job, int booking)
 {
-	int code = job_try_lock(job, ".move");
-	if (code < 0)
+	enum job_lock_result lock = job_try_lock(job, ".move");
+	if (lock == JOB_LOCK_BUSY)
 		job_print(job, "waiting for another VM to leave %s", job->self);
-	for (; code < 0 && !vt_moving_is_cancelled(booking); code = job_try_lock(job, ".move"))
+	for (; lock == JOB_LOCK_BUSY && !vt_moving_is_cancelled(booking);
+	     lock = job_try_lock(job, ".move"))
 		poll(NULL, 0, POLL_MS);
-	return vt_moving_is_cancelled(booking) ? report_cancelled(job) : code;
+	if (vt_moving_is_cancelled(booking))
+		return report_cancelled(job);
+	return lock == JOB_LOCK_TAKEN ? EX_DONE : EX_FAILED;
 }
 
-static int move(struct job *job, const char *rsc, int booking)
+static enum exit_code move(struct job *job, const char *rsc, int booking)
 {
 	const char *unit = job->subject;
 	job_become_step(job);
@@ -97,7 +100,7 @@ static int move(struct job *job, const char *rsc, int booking)
 				unit, message ? message : job->output, unit, unit);
 }
 
-static int cancel(struct job *job, bool quietly)
+static enum exit_code cancel(struct job *job, bool quietly)
 {
 	if (quietly)
 		vt_moving_take_restart_request(job->subject);
@@ -116,7 +119,7 @@ static int cancel(struct job *job, bool quietly)
 			    : "no live move is under way");
 }
 
-static int do_here(struct job *job, const char *step, const char *rsc)
+static enum exit_code do_here(struct job *job, const char *step, const char *rsc)
 {
 	bool moves = strcmp(step, "move") == 0;
 	if (!moves && strcmp(step, "restart") != 0)
@@ -147,7 +150,7 @@ bool job_live_is_interrupted(void)
 	return interrupted;
 }
 
-int job_live_step(struct job *job, const char *step, const char *unit, const char *host)
+enum exit_code job_live_step(struct job *job, const char *step, const char *unit, const char *host)
 {
 	return job_relay(job, host, ARGV("live", step, unit, job->cmd->name, "-"));
 }
@@ -161,17 +164,17 @@ static void show_memory(const struct job *job, const char *host, struct job_bar 
 }
 
 /* Ctrl-C is taken only in the pauses: it would make a call to corosync fail. */
-static int watch_move(struct job *job, const char *host, const char *const words[],
-		      const sigset_t *in_pauses)
+static enum exit_code watch_move(struct job *job, const char *host, const char *const words[],
+				 const sigset_t *in_pauses)
 {
 	const struct timespec pause = {.tv_nsec = POLL_MS * VT_NS_PER_MS};
 	struct job_relay relay;
 	struct job_bar bar = {.shown = false};
-	int code = job_relay_begin(job, &relay, host, words);
+	enum exit_code code = job_relay_begin(job, &relay, host, words);
 	if (code != EX_DONE)
 		return code;
 	job->changed = true;
-	for (bool reported = false; (code = job_relay_follow(job, &relay, &bar)) < 0;
+	for (bool reported = false; job_relay_follow(job, &relay, &bar);
 	     ppoll(NULL, 0, &pause, in_pauses)) {
 		if (!interrupted) {
 			show_memory(job, host, &bar);
@@ -187,10 +190,10 @@ static int watch_move(struct job *job, const char *host, const char *const words
 		job_live_step(job, "interrupt", job->subject, host);
 	}
 	job_bar_end(&bar);
-	return code;
+	return relay.code;
 }
 
-int job_live_move(struct job *job, const char *rsc, const char *host)
+enum exit_code job_live_move(struct job *job, const char *rsc, const char *host)
 {
 	bool changed = job->changed;
 	sigset_t ctrl_c, mask;
@@ -198,7 +201,7 @@ int job_live_move(struct job *job, const char *rsc, const char *host)
 	sigaddset(&ctrl_c, SIGINT);
 	sigprocmask(SIG_BLOCK, &ctrl_c, &mask);
 	sighandler_t before = signal(SIGINT, on_interrupt);
-	int code =
+	enum exit_code code =
 	    watch_move(job, host, ARGV("live", "move", job->subject, job->cmd->name, rsc), &mask);
 	sigprocmask(SIG_SETMASK, &mask, NULL);
 	signal(SIGINT, before);
@@ -207,14 +210,14 @@ int job_live_move(struct job *job, const char *rsc, const char *host)
 	return interrupted && code == EX_NOT_LIVE ? report_cancelled(job) : code;
 }
 
-int live_command(const struct vt_call *call)
+enum exit_code live_command(const struct vt_call *call)
 {
 	const char *const *words = call->argument;
 	/* Errors name the command that was typed. Older releases send a host's name instead. */
 	const struct vt_command typed = {.name =
 					     strcmp(words[2], "standby") == 0 ? "standby" : "move"};
 	struct job job = {.cmd = &typed, .subject = call->unit};
-	int code = job_begin_without_cluster(&job);
+	enum exit_code code = job_begin_without_cluster(&job);
 	return job_end(&job, code == EX_DONE ? do_here(&job, words[0], words[3]) : code);
 }
 

@@ -50,22 +50,23 @@ static int ask_older(struct job *job, const char *name, const char *host)
 	const struct status_host *h =
 	    unit ? &unit->host[strcmp(unit->host[1].name, host) == 0] : NULL;
 	if (!h || h->ready.state != VT_READY_NO || h->ready.cause < VT_READY_HOST)
-		return EX_DONE;
+		return 0;
 	vt_ready_line(&h->ready, host, job->output);
 	return VT_READY_EXIT_NO;
 }
 
+/* The host's answer, as stop_is_refused() takes it. */
 static int ask_start(struct job *job, const struct job_stop *stop, const char *host)
 {
-	int code = ask(job, ERRAND(host, "may-start", stop->unit, NULL, stop->backup));
-	if (code < 0 && stop->judged)
-		return EX_DONE;
-	if (code != EX_FAILED)
-		return code;
+	int answer = ask(job, ERRAND(host, "may-start", stop->unit, NULL, stop->backup));
+	if (answer < 0 && stop->judged)
+		return 0;
+	if (answer != EX_FAILED)
+		return answer;
 	/* That is also the answer if the unit's file has an error there. */
 	if (ask(job, ERRAND(host, "file", stop->unit)) != EX_DONE)
 		return VT_READY_EXIT_NO;
-	return stop->backup ? EX_DONE : ask_older(job, stop->unit, host);
+	return stop->backup ? 0 : ask_older(job, stop->unit, host);
 }
 
 bool job_could_start(struct job *job, const char *unit, const char *host, const char *xml)
@@ -74,7 +75,7 @@ bool job_could_start(struct job *job, const char *unit, const char *host, const 
 				true);
 }
 
-static int refuse(struct job *job, const struct job_stop *stop, const char *what)
+static enum exit_code refuse(struct job *job, const struct job_stop *stop, const char *what)
 {
 	return job_fail(job, "%s: %s. To stop it in spite of that, %s", what, job->output,
 			stop->has_force
@@ -83,28 +84,28 @@ static int refuse(struct job *job, const struct job_stop *stop, const char *what
 				      VT_SHELL("vmtwin", "stop", stop->unit, "--force")));
 }
 
-int job_may_stop(struct job *job, const struct job_stop *stop)
+enum exit_code job_may_stop(struct job *job, const struct job_stop *stop)
 {
 	char host[VT_HOST_NAME_MAX + 1];
 	if (!find_host(job, stop->unit, host))
 		return EX_DONE;
-	int code = stop->backup ? EX_DONE : ask(job, ERRAND(host, "may-stop", stop->unit));
-	if (stop_is_refused(code, stop->starts && !stop->judged))
+	int answer = stop->backup ? 0 : ask(job, ERRAND(host, "may-stop", stop->unit));
+	if (stop_is_refused(answer, stop->starts && !stop->judged))
 		return refuse(job, stop,
-			      code == VT_READY_EXIT_NO ? "a stop of the VM would lose data"
-						       : "the VM cannot be checked");
-	if (stop_is_refused(code, !stop->judged))
+			      answer == VT_READY_EXIT_NO ? "a stop of the VM would lose data"
+							 : "the VM cannot be checked");
+	if (stop_is_refused(answer, !stop->judged))
 		job_print(job, "it is not known whether all files of %s still exist: %s",
 			  stop->unit, job->output);
-	code = stop->starts ? ask_start(job, stop, stop->to ? stop->to : host) : EX_DONE;
-	if (stop_is_refused(code, true))
+	answer = stop->starts ? ask_start(job, stop, stop->to ? stop->to : host) : 0;
+	if (stop_is_refused(answer, true))
 		return refuse(job, stop,
-			      code == VT_READY_EXIT_NO ? "the VM would not start again"
-						       : "the VM cannot be checked");
+			      answer == VT_READY_EXIT_NO ? "the VM would not start again"
+							 : "the VM cannot be checked");
 	return EX_DONE;
 }
 
-int job_may_stop_plain(struct job *job, const char *domain)
+enum exit_code job_may_stop_plain(struct job *job, const char *domain)
 {
 	struct vt_unitconf vm = {.directory = ""};
 	struct vm_only_copy only;

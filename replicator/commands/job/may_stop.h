@@ -2,8 +2,8 @@
 /*
  * Checks before a VM is stopped. S15: no command stops a running VM in order to start it again,
  * unless it has checked that the start can work; and none destroys the only copy of some data
- * without a warning. The hosts check afresh for each question. Functions that return int return an
- * exit code, and have printed the error.
+ * without a warning. The hosts check afresh for each question. Functions that return an exit code
+ * have printed the error.
  */
 #ifndef VMTWIN_COMMANDS_JOB_MAY_STOP_H
 #define VMTWIN_COMMANDS_JOB_MAY_STOP_H
@@ -25,7 +25,7 @@ struct job_stop {
  * Checks that stopping the VM loses no data and, if stop->starts, that it can start again. Returns
  * EX_DONE if it may be stopped or is off already, or EX_FAILED after printing why not.
  */
-int job_may_stop(struct job *job, const struct job_stop *stop);
+enum exit_code job_may_stop(struct job *job, const struct job_stop *stop);
 /* Asks a host whether the unit's VM could start there from that definition. Returns false if not,
  * or if the host cannot tell. Nothing is printed; job->said has the reason. */
 bool job_could_start(struct job *job, const char *unit, const char *host, const char *xml);
@@ -33,7 +33,7 @@ bool job_could_start(struct job *job, const char *unit, const char *host, const 
  * Checks that stopping `domain`, a VM on this host that belongs to no unit, loses no data. Returns
  * EX_DONE, or EX_FAILED after printing why it must not be stopped.
  */
-int job_may_stop_plain(struct job *job, const char *domain);
+enum exit_code job_may_stop_plain(struct job *job, const char *domain);
 /*
  * Prints a warning of the data that would be lost by stopping the unit's VM on `host`, or any VM
  * there if `unit` is "". It refuses nothing. Returns true if data would be lost.

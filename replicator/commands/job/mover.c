@@ -85,33 +85,32 @@ static struct forecast *foresee(const struct mover *m, const char *cib, struct v
 	return cib ? forecast_make(cib, m->job->crm, &event, fail) : NULL;
 }
 
-/* Pulls harder at each VM that would stay. An exit code, or -1: that needs another forecast. */
-static int strengthen(struct mover *m, const struct pacemaker_state *then)
+/* Pulls harder at each VM that would stay. Sets *again if that needs another forecast. */
+static enum exit_code strengthen(struct mover *m, const struct pacemaker_state *then, bool *again)
 {
 	const struct pacemaker_state *crm = m->job->crm;
 	const struct mover_vm *stuck = NULL;
 	struct vm_cause cause;
-	int code = EX_DONE;
 	for (struct mover_vm *vm = m->vm; vm < m->vm + m->count; vm++) {
 		if (forecast_runs_on(then, vm->rsc, m->to))
 			continue;
 		stuck = vm;
 		if (vm->pull < PULL_VM) {
 			vm->pull++;
-			code = -1;
+			*again = true;
 		}
 	}
-	if (code < 0 || !stuck)
-		return code;
+	if (*again || !stuck)
+		return EX_DONE;
 	vm_host_cause(crm, stuck->unit, vm_find(crm, stuck->unit, stuck->rsc), m->to, &cause);
 	return job_fail(m->job, "the cluster would not start %s on %s: %s", stuck->unit, m->to,
 			VT_ADVICE(.text = cause.text, .command = cause.command));
 }
 
-int mover_plan(struct mover *m)
+enum exit_code mover_plan(struct mover *m)
 {
 	struct vt_fail fail = {0};
-	int code = -1;
+	enum exit_code code = EX_DONE;
 	if (m->count == 0)
 		return EX_DONE;
 	char *cib = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &fail);
@@ -121,9 +120,11 @@ int mover_plan(struct mover *m)
 	for (struct mover_vm *vm = m->vm; vm < m->vm + m->count; vm++)
 		if (job_is_colocated(m->job->crm, vm->rsc, vm->clone))
 			vm->pull = PULL_VM;
-	while (code < 0) {
+	for (bool again = true; again;) {
+		again = false;
 		struct forecast *plan = foresee(m, cib, &fail);
-		code = plan ? strengthen(m, &plan->then) : job_fail(m->job, "%s", fail.text);
+		code =
+		    plan ? strengthen(m, &plan->then, &again) : job_fail(m->job, "%s", fail.text);
 		free(plan);
 	}
 	free(cib);
@@ -140,7 +141,7 @@ static struct job_waiting tick_of(const struct mover *m, const struct mover_vm *
 				    .quiet = vm->arrived};
 }
 
-static int report_failure(const struct mover *m, const struct job_waiting *w)
+static enum exit_code report_failure(const struct mover *m, const struct job_waiting *w)
 {
 	const struct status_unit *unit = w->seen;
 	if (!unit)
@@ -170,7 +171,7 @@ struct constraint_move {
 	uint64_t ask_ns;
 };
 
-static int constrain(const struct constraint_move *h, const char *rsc)
+static enum exit_code constrain(const struct constraint_move *h, const char *rsc)
 {
 	struct vt_fail fail = {0};
 	int rc = pacemaker_move(rsc, rsc == h->vm->clone, h->m->to, LIFETIME, &fail);
@@ -181,7 +182,7 @@ static int constrain(const struct constraint_move *h, const char *rsc)
 			fail.text);
 }
 
-static int unconstrain(const struct constraint_move *h, const char *rsc)
+static enum exit_code unconstrain(const struct constraint_move *h, const char *rsc)
 {
 	struct vt_fail fail = {0};
 	if (pacemaker_clear(rsc, h->m->to, &fail) == 0)
@@ -220,7 +221,7 @@ static bool goes_on(void *ctx, const struct status_unit *unit)
 	return !h->hopeless;
 }
 
-static int move_by_constraints(const struct mover *m, const struct mover_vm *vm)
+static enum exit_code move_by_constraints(const struct mover *m, const struct mover_vm *vm)
 {
 	char failover[16];
 	vt_unitfile_value(VT_UNIT_DIR, vm->unit, "failover", failover, sizeof failover);
@@ -239,7 +240,7 @@ static int move_by_constraints(const struct mover *m, const struct mover_vm *vm)
 	    constrain(&h, vm->clone) == EX_DONE && (!both || constrain(&h, vm->rsc) == EX_DONE);
 	bool there = accepted && job_await(m->job, &w);
 	lend_score(&h, w.seen, false);
-	int code = unconstrain(&h, vm->clone);
+	enum exit_code code = unconstrain(&h, vm->clone);
 	if (both && unconstrain(&h, vm->rsc) != EX_DONE)
 		code = EX_FAILED;
 	if (requests_restart && !accepted)
@@ -264,7 +265,7 @@ static void fall_silent(int signal_number)
 
 /* In a process that outlives a killed command. So the constraints are neither left behind nor
  * removed in the middle of the move. */
-static int move_by_constraints_detached(const struct mover *m, const struct mover_vm *vm)
+static enum exit_code move_by_constraints_detached(const struct mover *m, const struct mover_vm *vm)
 {
 	int status = 0;
 	vt_reset_sigchld();
@@ -283,16 +284,16 @@ static int move_by_constraints_detached(const struct mover *m, const struct move
 		return job_fail(m->job, "cannot start a process: %s", strerror(errno));
 	m->job->changed = true;
 	if (waitpid(pid, &status, 0) == pid && WIFEXITED(status))
-		return WEXITSTATUS(status);
+		return (enum exit_code)WEXITSTATUS(status);
 	return vt_error(EX_FAILED, "the move of %s was killed; run `pcs resource clear %s`",
 			vm->unit, vm->clone);
 }
 
 /* ---- one after the other --------------------------------------------------------------------- */
 
-static int try_live(struct mover *m, struct mover_vm *vm)
+static enum exit_code try_live(struct mover *m, struct mover_vm *vm)
 {
-	int code = EX_NOT_LIVE;
+	enum exit_code code = EX_NOT_LIVE;
 	if (vm->obstacle[0])
 		job_print(m->job, "it cannot move live: %s", vm->obstacle);
 	else {
@@ -311,7 +312,7 @@ static int try_live(struct mover *m, struct mover_vm *vm)
 }
 
 /* Until Pacemaker has followed the VMs before that one. */
-static int await_before(struct mover *m, const struct mover_vm *end)
+static enum exit_code await_before(struct mover *m, const struct mover_vm *end)
 {
 	for (; m->vm + m->followed < end; m->followed++) {
 		struct job_waiting w = tick_of(m, &m->vm[m->followed]);
@@ -321,7 +322,7 @@ static int await_before(struct mover *m, const struct mover_vm *end)
 	return EX_DONE;
 }
 
-static int send_off(struct mover *m, struct mover_vm *vm)
+static enum exit_code send_off(struct mover *m, struct mover_vm *vm)
 {
 	char why[VT_ADVICE_MAX];
 	const struct job_route route = {.to = m->to, .any_state = true};
@@ -344,10 +345,10 @@ static int send_off(struct mover *m, struct mover_vm *vm)
 	return await_before(m, vm) == EX_DONE ? move_by_constraints_detached(m, vm) : EX_FAILED;
 }
 
-int mover_run(struct mover *m)
+enum exit_code mover_run(struct mover *m)
 {
 	const char *subject = m->job->subject;
-	int code = EX_DONE;
+	enum exit_code code = EX_DONE;
 	for (unsigned i = 0; i < m->count && code == EX_DONE; i++) {
 		m->job->subject = m->vm[i].unit;
 		if (i >= AHEAD_MAX)

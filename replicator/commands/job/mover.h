@@ -49,11 +49,11 @@ void mover_add(struct mover *m, const struct status_unit *unit);
  * Checks by a forecast that Pacemaker would run all added VMs on m->to, and chooses each one's
  * `pull`. Changes nothing in the cluster. Returns EX_DONE, or EX_FAILED after printing why not.
  */
-int mover_plan(struct mover *m);
+enum exit_code mover_plan(struct mover *m);
 /*
  * Moves the added VMs one after the other. Returns EX_DONE when all have arrived, or EX_FAILED
  * after printing an error at the first that fails.
  */
-int mover_run(struct mover *m);
+enum exit_code mover_run(struct mover *m);
 
 #endif

@@ -17,7 +17,7 @@ bool job_is_relayed(void)
 	return getenv(ERRAND_ASKED) != NULL;
 }
 
-static int start_on(struct job *job, const char *host, const char *const words[])
+static enum exit_code start_on(struct job *job, const char *host, const char *const words[])
 {
 	char text[WORDS_BYTES_MAX];
 	size_t len = 0;
@@ -30,8 +30,8 @@ static int start_on(struct job *job, const char *host, const char *const words[]
 	return job_errand(job, ERRAND(host, "begin", "", .text = text));
 }
 
-int job_relay_begin(struct job *job, struct job_relay *r, const char *host,
-		    const char *const words[])
+enum exit_code job_relay_begin(struct job *job, struct job_relay *r, const char *host,
+			       const char *const words[])
 {
 	if (job_need_online(job, host) != EX_DONE || start_on(job, host, words) != EX_DONE)
 		return EX_FAILED;
@@ -41,23 +41,26 @@ int job_relay_begin(struct job *job, struct job_relay *r, const char *host,
 	return EX_DONE;
 }
 
-int job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar)
+bool job_relay_follow(struct job *job, struct job_relay *r, struct job_bar *bar)
 {
 	char request[64];
 	snprintf(request, sizeof request, "%" PRIu64 " %zu", r->id, r->offset);
-	int code =
+	int status =
 	    job_try_errand(job, ERRAND(r->host, "follow", "", .text = request, .group = &r->group));
-	if (code != ERRAND_GOES_ON)
+	if (status != ERRAND_GOES_ON)
 		errand_group_leave(&r->group);
 	r->offset += strlen(job->output);
 	if (bar && job->output[0])
 		job_bar_end(bar);
 	vt_replace_control_chars(job->output);
-	fputs(job->output, r->errors_last && code != ERRAND_GOES_ON ? stderr : stdout);
-	return code < 0 ? EX_FAILED : code == ERRAND_GOES_ON ? -1 : code;
+	fputs(job->output, r->errors_last && status != ERRAND_GOES_ON ? stderr : stdout);
+	if (status == ERRAND_GOES_ON)
+		return true;
+	r->code = status < 0 ? EX_FAILED : (enum exit_code)status;
+	return false;
 }
 
-int job_relay(struct job *job, const char *host, const char *const words[])
+enum exit_code job_relay(struct job *job, const char *host, const char *const words[])
 {
 	struct job_relay r;
 	if (job_relay_begin(job, &r, host, words) != EX_DONE)
@@ -65,9 +68,8 @@ int job_relay(struct job *job, const char *host, const char *const words[])
 	job->changed = true;
 	for (;;) {
 		size_t before = r.offset;
-		int code = job_relay_follow(job, &r, NULL);
-		if (code >= 0)
-			return code;
+		if (!job_relay_follow(job, &r, NULL))
+			return r.code;
 		poll(NULL, 0, r.offset > before ? 0 : FOLLOW_MS);
 	}
 }

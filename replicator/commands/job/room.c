@@ -23,8 +23,8 @@ static bool ask_other(const struct job *job, const struct vt_unitconf *conf, con
 	return reported;
 }
 
-static int refuse(const struct job *job, const struct room_need *need, const char *host,
-		  const struct vt_space *space, uint64_t bytes)
+static enum exit_code refuse(const struct job *job, const struct room_need *need, const char *host,
+			     const struct vt_space *space, uint64_t bytes)
 {
 	uint64_t need_mib = bytes / MIB + 1, free_mib = space->free_bytes / MIB;
 	uint64_t spare_mib = space->spare_bytes / MIB + 1;
@@ -37,7 +37,7 @@ static int refuse(const struct job *job, const struct room_need *need, const cha
 			need_mib + spare_mib - free_mib);
 }
 
-int room_check(struct job *job, const struct room_need *need)
+enum exit_code room_check(struct job *job, const struct room_need *need)
 {
 	const char *other = vt_unitconf_peer(need->conf, job->self);
 	struct vt_space space;

@@ -227,7 +227,7 @@ bool job_await(struct job *job, struct job_waiting *w)
 	return outcome == JOB_REACHED;
 }
 
-int job_wait_as(struct job *job, struct job_waiting *w)
+enum exit_code job_wait_as(struct job *job, struct job_waiting *w)
 {
 	static const char *const missed[] = {[JOB_RUNS] = "does not run",
 					     [JOB_OFF] = "does not stop",
@@ -246,12 +246,12 @@ int job_wait_as(struct job *job, struct job_waiting *w)
 				  .command = why.command, .host = why.host));
 }
 
-int job_wait(struct job *job, const char *unit, enum job_goal goal)
+enum exit_code job_wait(struct job *job, const char *unit, enum job_goal goal)
 {
 	return job_wait_as(job, &(struct job_waiting){.unit = unit, .aim.goal = goal});
 }
 
-int job_find_primary(const struct job *job, char host[VT_HOST_NAME_MAX + 1])
+enum exit_code job_find_primary(const struct job *job, char host[VT_HOST_NAME_MAX + 1])
 {
 	struct status_overview overview;
 	const struct status_unit *unit = job_overview(&overview, job->subject);

@@ -13,7 +13,7 @@ struct deletion {
 	struct vt_unitconf conf;
 };
 
-static int inspect_host(struct deletion *d, const char *host)
+static enum exit_code inspect_host(struct deletion *d, const char *host)
 {
 	struct job *job = &d->job;
 	if (job_need_online(job, host) != EX_DONE)
@@ -27,7 +27,7 @@ static int inspect_host(struct deletion *d, const char *host)
 	return EX_DONE;
 }
 
-static int find_hosts(struct deletion *d)
+static enum exit_code find_hosts(struct deletion *d)
 {
 	struct job *job = &d->job;
 	bool is_here = vt_unitconf_load(&d->conf, VT_UNIT_DIR, job->subject, NULL) == 0;
@@ -42,11 +42,11 @@ static int find_hosts(struct deletion *d)
 }
 
 /* option is that of `vmtwin delete-here`. */
-static int on_each_host(struct deletion *d, const char *option)
+static enum exit_code on_each_host(struct deletion *d, const char *option)
 {
 	struct job *job = &d->job;
 	bool changed = job->changed;
-	int code = EX_DONE;
+	enum exit_code code = EX_DONE;
 	for (int i = 0; i < d->hosts && code == EX_DONE; i++)
 		code = job_relay(job, d->host[i], ARGV("delete-here", option, "--", job->subject));
 	job->changed = changed;
@@ -54,7 +54,7 @@ static int on_each_host(struct deletion *d, const char *option)
 }
 
 /* Ctrl-C during the guest's shutdown may mean that this is the wrong VM. */
-static int leave_cluster(struct job *job)
+static enum exit_code leave_cluster(struct job *job)
 {
 	static char way_back[1024];
 	const char *clone = VT_WORD("%s-mirror-clone", job->subject);
@@ -65,17 +65,17 @@ static int leave_cluster(struct job *job)
 			    "clear", clone, VT_AND, "pcs", "resource", "enable", clone,
 			    job->subject));
 	job_set_interrupt_message(way_back);
-	int code = job_remove(job, false);
+	enum exit_code code = job_remove(job, false);
 	job_set_interrupt_message(JOB_HALF_DONE);
 	return code;
 }
 
-static int delete_unit(struct deletion *d, bool dry_run, bool yes)
+static enum exit_code delete_unit(struct deletion *d, bool dry_run, bool yes)
 {
 	struct job *job = &d->job;
 	bool disabled;
 	job_set_interrupt_message(JOB_NOT_BEGUN);
-	int code = find_hosts(d);
+	enum exit_code code = find_hosts(d);
 	if (code != EX_DONE)
 		return code;
 	bool in_cluster = job_has_mirror(job, job->subject, &disabled);
@@ -101,10 +101,10 @@ static int delete_unit(struct deletion *d, bool dry_run, bool yes)
 	return EX_DONE;
 }
 
-int delete_command(const struct vt_call *call)
+enum exit_code delete_command(const struct vt_call *call)
 {
 	struct deletion d = {.job = {.cmd = call->cmd, .subject = call->unit}};
-	int code = job_begin(&d.job);
+	enum exit_code code = job_begin(&d.job);
 	if (code == EX_DONE)
 		code = delete_unit(&d, vt_given(call, "dry-run"), vt_given(call, "yes"));
 	return job_end(&d.job, code);

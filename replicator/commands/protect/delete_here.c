@@ -185,14 +185,14 @@ static int act(struct part *p, bool dry_run, struct vt_fail *fail)
 	return dry_run ? show(p, fail) : delete_part(p, fail);
 }
 
-int delete_here_command(const struct vt_call *call)
+enum exit_code delete_here_command(const struct vt_call *call)
 {
 	struct vt_fail fail = {0};
 	struct part p = {.job = {.cmd = call->cmd, .subject = call->unit}};
 	bool dry_run = !vt_given(call, "yes");
 	if (!job_is_relayed())
 		return vt_error(EX_BAD_USAGE, "this is a part of `vmtwin delete`");
-	int code = job_begin(&p.job);
+	enum exit_code code = job_begin(&p.job);
 	p.job.changed = !dry_run;
 	if (code == EX_DONE && act(&p, dry_run, &fail) < 0)
 		code = job_fail(&p.job, "on %s: %s", p.job.self, fail.text);

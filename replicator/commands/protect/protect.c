@@ -58,7 +58,7 @@ static void if_interrupted(const struct protect *p, const char *state)
 }
 
 /* In a process of its own: a copy of hours is to outlive this command's terminal. */
-static int adopt(struct protect *p, bool ahead)
+static enum exit_code adopt(struct protect *p, bool ahead)
 {
 	const char *argv[WORDS_MAX] = {VMTWIN,	    "adopt",	    "--host",
 				       p->job.self, "--copy-bases", ahead ? "--ahead" : NULL};
@@ -67,7 +67,7 @@ static int adopt(struct protect *p, bool ahead)
 }
 
 /* The VM is on that host, if anywhere. It does all but the waiting. */
-static int relay(struct protect *p, const char *host)
+static enum exit_code relay(struct protect *p, const char *host)
 {
 	const char *words[WORDS_MAX] = {"protect", p->dry_run ? "--dry-run" : NULL};
 	add_words(p, words, "--to", p->job.self);
@@ -78,7 +78,7 @@ static int relay(struct protect *p, const char *host)
 	return job_relay(&p->job, host, words);
 }
 
-static int ask_peer(struct protect *p, const char *what)
+static enum exit_code ask_peer(struct protect *p, const char *what)
 {
 	return job_errand(&p->job, ERRAND(p->peer, what, p->unit, p->file, p->definition));
 }
@@ -97,7 +97,7 @@ struct adopt_options protect_adopt_options(const struct protect *p)
 	return options;
 }
 
-static int plan_adoption(struct protect *p, const struct draft *draft)
+static enum exit_code plan_adoption(struct protect *p, const struct draft *draft)
 {
 	char path[sizeof draft->dir + 16];
 	struct vt_fail fail = {.text = "adopt has saved no plan"};
@@ -137,7 +137,7 @@ static bool take_lacks(struct protect *p, const char *host, bool failed)
 	return lacks;
 }
 
-static int start_networks(struct protect *p)
+static enum exit_code start_networks(struct protect *p)
 {
 	for (unsigned i = 0; i < p->network_steps; i++) {
 		const struct network_step *s = &p->network_step[i];
@@ -150,7 +150,7 @@ static int start_networks(struct protect *p)
 }
 
 /* Says all that is in the way, not only the first thing. */
-static int find_lacks(struct protect *p)
+static enum exit_code find_lacks(struct protect *p)
 {
 	struct job *job = &p->job;
 	const struct errand checks[] =
@@ -181,10 +181,10 @@ static int find_lacks(struct protect *p)
 	return EX_DONE;
 }
 
-static int plan(struct protect *p)
+static enum exit_code plan(struct protect *p)
 {
 	struct draft draft = {.dir = ""};
-	int code = draft_begin(&p->job, &draft, p->unit);
+	enum exit_code code = draft_begin(&p->job, &draft, p->unit);
 	if (code == EX_DONE)
 		code = plan_adoption(p, &draft);
 	if (code == EX_DONE)
@@ -205,7 +205,7 @@ static bool runs(struct job *job)
 }
 
 /* Never by force: the guest may be installing updates. */
-static int shut_down(struct protect *p)
+static enum exit_code shut_down(struct protect *p)
 {
 	struct job *job = &p->job;
 	uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS);
@@ -241,16 +241,16 @@ bool protect_is_elsewhere(struct job *job, const char *vm)
 	       job_try(job, JOB_CALL_MS, VIRSH("uri")) == 0;
 }
 
-static int apply(struct protect *p)
+static enum exit_code apply(struct protect *p)
 {
 	if_interrupted(p, "is OFF, unless the cluster has got it just now");
-	int code = job_add(&p->job, p->unit, p->stays_off);
+	enum exit_code code = job_add(&p->job, p->unit, p->stays_off);
 	p->left_off &= code != EX_DONE;
 	return code;
 }
 
 /* All that takes long, before the VM is shut down. */
-static int copy_ahead(struct protect *p)
+static enum exit_code copy_ahead(struct protect *p)
 {
 	if (p->outline.disks > 0 && protect_disks_copy(&p->job, &p->outline) != EX_DONE)
 		return EX_FAILED;
@@ -276,7 +276,7 @@ static void print_kept_copies(struct protect *p)
 			  p->outline.conf.store);
 }
 
-static int make_unit(struct protect *p)
+static enum exit_code make_unit(struct protect *p)
 {
 	struct job *job = &p->job;
 	if_interrupted(p, runs(job) ? "still runs, and is not protected; a copy of a disk that has "
@@ -302,7 +302,7 @@ static int make_unit(struct protect *p)
 	if (ask_peer(p, "create") != EX_DONE || (ran && shut_down(p) != EX_DONE))
 		return EX_FAILED;
 	if_interrupted(p, "is OFF, and nothing starts it");
-	int code = adopt(p, false);
+	enum exit_code code = adopt(p, false);
 	if (code != EX_DONE && ran && !protect_is_unit(p->unit) &&
 	    job_try(job, JOB_CALL_MS, VIRSH("start", "--domain", job->subject)) == 0) {
 		job_print(job, "runs again as before, and is not protected");
@@ -313,7 +313,7 @@ static int make_unit(struct protect *p)
 
 /* ---- one that is: after an interrupted run, adopt or create ---------------------------------- */
 
-static int complete_unit(struct protect *p)
+static enum exit_code complete_unit(struct protect *p)
 {
 	struct job *job = &p->job;
 	struct vt_fail fail = {0};
@@ -332,7 +332,8 @@ static int complete_unit(struct protect *p)
 	if (p->dry_run)
 		return EX_DONE;
 	if_interrupted(p, "is not started by the cluster yet, so it is OFF");
-	int code = store_has(&p->conf, "adopting", DIR_OTHER) ? adopt(p, false) : EX_DONE;
+	enum exit_code code =
+	    store_has(&p->conf, "adopting", DIR_OTHER) ? adopt(p, false) : EX_DONE;
 	return code == EX_DONE ? apply(p) : code;
 }
 
@@ -371,7 +372,7 @@ bool protect_find_hosts(struct protect *p)
 	return true;
 }
 
-static int take_step(struct protect *p, bool exists)
+static enum exit_code take_step(struct protect *p, bool exists)
 {
 	struct job *job = &p->job;
 	const struct protect_facts facts = {
@@ -405,7 +406,7 @@ static int take_step(struct protect *p, bool exists)
 }
 
 /* Until the cluster has the VM. */
-static int protect(struct protect *p)
+static enum exit_code protect(struct protect *p)
 {
 	struct job *job = &p->job;
 	struct vt_fail fail = {0};
@@ -433,7 +434,7 @@ static int protect(struct protect *p)
 }
 
 /* The VM's own host has nothing to try, and an older release refuses the errand. */
-static int try_on_both(struct protect *p)
+static enum exit_code try_on_both(struct protect *p)
 {
 	struct job *job = &p->job;
 	for (const char *const *host = ARGV(p->peer, job->self); *host; host++) {
@@ -452,11 +453,11 @@ static int try_on_both(struct protect *p)
 	return EX_DONE;
 }
 
-int protect_one(struct protect *p)
+enum exit_code protect_one(struct protect *p)
 {
 	if_interrupted(p, "was not touched");
 	p->outline.conf.store[0] = '\0';
-	int code = job_lock(&p->job, NULL);
+	enum exit_code code = job_lock(&p->job, NULL);
 	if (code == EX_DONE)
 		code = protect(p);
 	job_unlock(&p->job);

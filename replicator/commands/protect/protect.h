@@ -41,7 +41,7 @@ struct protect {
  * are green (with DRBD, until the VM runs). A dry run or a relayed command does not wait. Returns
  * an exit code, and has printed the error.
  */
-int protect_one(struct protect *p);
+enum exit_code protect_one(struct protect *p);
 /*
  * Sets p->peer unless it is set, and fills p->hosts with both names in the cluster's order. Returns
  * false if the other host is not known.

@@ -65,19 +65,19 @@ static bool means_unit(struct protect *p, const char *word)
 	       protect_is_elsewhere(&p->job, word);
 }
 
-static int protect_vm(struct protect *p, const char *vm, const char *unit)
+static enum exit_code protect_vm(struct protect *p, const char *vm, const char *unit)
 {
 	const char *peer = p->peer;
 	p->job.subject = vm;
 	p->job.changed = p->conf.drbd = p->had_it = p->left_off = false;
 	p->unit = unit;
-	int code = protect_one(p);
+	enum exit_code code = protect_one(p);
 	p->unit = NULL;
 	p->peer = peer;
 	return code;
 }
 
-static int protect_named(struct protect *p, const char *word, const char *unit)
+static enum exit_code protect_named(struct protect *p, const char *word, const char *unit)
 {
 	struct candidate c = {.vm = word};
 	protect_find_hosts(p);
@@ -123,7 +123,7 @@ static bool cluster_takes_all(struct protect *p, const struct candidate *all)
 	return takes;
 }
 
-static const char *result_of(const struct protect *p, int code)
+static const char *result_of(const struct protect *p, enum exit_code code)
 {
 	if (p->had_it)
 		return code == EX_DONE ? "was protected already"
@@ -149,7 +149,7 @@ static void print_summary(const struct candidate *all)
 }
 
 /* One that fails does not keep the others unprotected. */
-static int protect_each(struct protect *p, struct candidate *all)
+static enum exit_code protect_each(struct protect *p, struct candidate *all)
 {
 	int failed = 0, count = 0;
 	protect_find_hosts(p);
@@ -157,7 +157,7 @@ static int protect_each(struct protect *p, struct candidate *all)
 		name_unit(p, all, c);
 	p->judged = cluster_takes_all(p, all);
 	for (struct candidate *c = all; c->vm; c++, count++) {
-		int code = protect_vm(p, c->vm, c->unit.text);
+		enum exit_code code = protect_vm(p, c->vm, c->unit.text);
 		c->result = result_of(p, code);
 		if (code == EX_DONE)
 			continue;
@@ -171,10 +171,10 @@ static int protect_each(struct protect *p, struct candidate *all)
 			      failed, count);
 }
 
-static int protect_all(struct protect *p)
+static enum exit_code protect_all(struct protect *p)
 {
 	static struct candidate all[ALL_MAX + 1]; /* large */
-	int code =
+	enum exit_code code =
 	    job_read(&p->job, JOB_CALL_MS, VIRSH("list", "--all", "--persistent", "--name")) == 0
 		? EX_DONE
 		: job_fail(&p->job, "%s", vt_conf_trim(p->job.output));
@@ -192,7 +192,7 @@ static int protect_all(struct protect *p)
 	return code;
 }
 
-int protect_command(const struct vt_call *call)
+enum exit_code protect_command(const struct vt_call *call)
 {
 	static struct protect p; /* large */
 	bool all = vt_given(call, "all");
@@ -206,7 +206,7 @@ int protect_command(const struct vt_call *call)
 		return vt_error(EX_BAD_USAGE, "name one VM, or give --all without options for a "
 					      "single VM; `virsh list --all` lists the VMs");
 	p.job = (struct job){.cmd = call->cmd, .subject = all ? "all VMs" : call->argument[0]};
-	int code = job_begin(&p.job);
+	enum exit_code code = job_begin(&p.job);
 	if (code == EX_DONE)
 		code = all ? protect_all(&p) : protect_named(&p, call->argument[0], unit);
 	return job_end(&p.job, code);

@@ -25,7 +25,7 @@ struct vm_at_hand {
 	struct def_vm defined, live; /* live is not valid if the VM is off */
 };
 
-static int open_vm(struct vm_at_hand *v, struct job *job)
+static enum exit_code open_vm(struct vm_at_hand *v, struct job *job)
 {
 	struct vt_fail fail = {0};
 	*v = (struct vm_at_hand){.job = job, .vm.only_planned = true};
@@ -40,7 +40,7 @@ static int open_vm(struct vm_at_hand *v, struct job *job)
 	return EX_DONE;
 }
 
-static int close_vm(struct vm_at_hand *v, int code)
+static enum exit_code close_vm(struct vm_at_hand *v, enum exit_code code)
 {
 	def_free(&v->defined);
 	def_free(&v->live);
@@ -79,7 +79,7 @@ static int mark_switch(const struct copy_disk *c, struct vt_fail *why)
 	return rc < 0 ? vt_fail(why, rc, "cannot write %s: %s", to, strerror(-rc)) : 0;
 }
 
-static int forget(const struct copy_disk *c)
+static enum exit_code forget(const struct copy_disk *c)
 {
 	char mark[DIR_PATH_MAX];
 	for (enum adopt_mark kind = ADOPT_COPYING; kind <= ADOPT_SWITCHING; kind++) {
@@ -91,7 +91,7 @@ static int forget(const struct copy_disk *c)
 }
 
 /* It is read anew, because a person may have changed it during a copy of hours. */
-static int define(struct vm_at_hand *v, const struct copy_disk *c)
+static enum exit_code define(struct vm_at_hand *v, const struct copy_disk *c)
 {
 	DEF_AUTO struct def_vm def =
 	    def_query(c->dom, VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE);
@@ -115,10 +115,10 @@ static int define(struct vm_at_hand *v, const struct copy_disk *c)
 	return forget(c);
 }
 
-static int copy_and_define(struct vm_at_hand *v, struct copy_disk *c)
+static enum exit_code copy_and_define(struct vm_at_hand *v, struct copy_disk *c)
 {
 	c->before_switch = mark_switch;
-	int code = copy_disk_live(v->job, c);
+	enum exit_code code = copy_disk_live(v->job, c);
 	if (code == EX_DONE)
 		code = define(v, c);
 	else if (access(c->to, F_OK) != 0)
@@ -148,7 +148,7 @@ static bool read_mark(const struct copy_disk *c, enum adopt_mark kind, char to[V
 }
 
 /* The mark is set before the switch, so it does not prove that the VM ever wrote to the copy. */
-static int ask_which(const struct vm_at_hand *v, const struct copy_disk *c)
+static enum exit_code ask_which(const struct vm_at_hand *v, const struct copy_disk *c)
 {
 	const struct def_disk *live = def_disk(&v->live, c->target);
 	const char *state =
@@ -163,7 +163,7 @@ static int ask_which(const struct vm_at_hand *v, const struct copy_disk *c)
 			c->target, c->to, state, VT_SHELL("virsh", "edit", v->job->subject));
 }
 
-static int resume(struct vm_at_hand *v, const struct def_disk *defined)
+static enum exit_code resume(struct vm_at_hand *v, const struct def_disk *defined)
 {
 	char to[VT_PATH_MAX];
 	const char *target = defined->target;
@@ -202,10 +202,10 @@ static int resume(struct vm_at_hand *v, const struct def_disk *defined)
 	return ask_which(v, &c);
 }
 
-int protect_disks_resume(struct job *job)
+enum exit_code protect_disks_resume(struct job *job)
 {
 	struct vm_at_hand v;
-	int code = open_vm(&v, job);
+	enum exit_code code = open_vm(&v, job);
 	for (const struct def_disk *d = v.defined.disks; d && code == EX_DONE; d = d->next)
 		code = resume(&v, d);
 	return close_vm(&v, code);
@@ -256,12 +256,12 @@ static const char *why_not_live(struct vm_at_hand *v, const struct adopt_disk *d
 						      : NULL;
 }
 
-int protect_disks_check(struct job *job, const struct adopt_outline *outline)
+enum exit_code protect_disks_check(struct job *job, const struct adopt_outline *outline)
 {
 	struct vm_at_hand v;
 	struct room_need need = {&outline->conf, "the VM", outline->copied_bytes,
 				 outline->all_bytes};
-	int code = open_vm(&v, job);
+	enum exit_code code = open_vm(&v, job);
 	for (unsigned i = 0; code == EX_DONE && v.live.valid && i < outline->disks; i++) {
 		const struct adopt_disk *disk = &outline->disk[i];
 		uint64_t bytes = 0;
@@ -276,8 +276,8 @@ int protect_disks_check(struct job *job, const struct adopt_outline *outline)
 }
 
 /* In the VM's directory or beside it, so that a later plan chooses the same directory. */
-static int name_copy(const struct job *job, const struct vt_unitconf *conf,
-		     const struct copy_disk *c, char to[VT_PATH_MAX])
+static enum exit_code name_copy(const struct job *job, const struct vt_unitconf *conf,
+				const struct copy_disk *c, char to[VT_PATH_MAX])
 {
 	char place[DIR_PATH_MAX], number[16] = "";
 	struct stat st;
@@ -295,8 +295,8 @@ static int name_copy(const struct job *job, const struct vt_unitconf *conf,
 	}
 }
 
-static int begin(struct vm_at_hand *v, const struct vt_unitconf *conf,
-		 const struct adopt_disk *disk)
+static enum exit_code begin(struct vm_at_hand *v, const struct vt_unitconf *conf,
+			    const struct adopt_disk *disk)
 {
 	char to[VT_PATH_MAX], mark[DIR_PATH_MAX];
 	struct copy_disk c = copy_of(v, disk);
@@ -311,10 +311,10 @@ static int begin(struct vm_at_hand *v, const struct vt_unitconf *conf,
 		      : copy_and_define(v, &c);
 }
 
-int protect_disks_copy(struct job *job, const struct adopt_outline *outline)
+enum exit_code protect_disks_copy(struct job *job, const struct adopt_outline *outline)
 {
 	struct vm_at_hand v;
-	int code = open_vm(&v, job);
+	enum exit_code code = open_vm(&v, job);
 	for (unsigned i = 0; code == EX_DONE && v.live.valid && i < outline->disks; i++)
 		if (!why_not_live(&v, &outline->disk[i], &(uint64_t){0}))
 			code = begin(&v, &outline->conf, &outline->disk[i]);

@@ -11,16 +11,16 @@
 #include "commands/job/job.h"
 
 /* Finishes or removes the copies that an interrupted run has left. Returns an exit code. */
-int protect_disks_resume(struct job *job);
+enum exit_code protect_disks_resume(struct job *job);
 /*
  * Checks that both hosts have the space for the VM. If it runs, this prints for each disk of the
  * outline whether it can be copied live, and if not, why. Returns an exit code.
  */
-int protect_disks_check(struct job *job, const struct adopt_outline *outline);
+enum exit_code protect_disks_check(struct job *job, const struct adopt_outline *outline);
 /*
  * Copies those disks of the outline that can be copied live, and switches the VM to the copies.
  * Does nothing if the VM is off. Returns an exit code.
  */
-int protect_disks_copy(struct job *job, const struct adopt_outline *outline);
+enum exit_code protect_disks_copy(struct job *job, const struct adopt_outline *outline);
 
 #endif

@@ -24,12 +24,12 @@ struct unprotect {
 	struct side side[2]; /* the one that should keep the VM first */
 };
 
-static int ask(struct unprotect *u, const struct side *side, const char *what)
+static enum exit_code ask(struct unprotect *u, const struct side *side, const char *what)
 {
 	return job_errand(&u->job, ERRAND(side->host, what, u->job.subject));
 }
 
-static int inspect_host(struct unprotect *u, struct side *side, const char *host)
+static enum exit_code inspect_host(struct unprotect *u, struct side *side, const char *host)
 {
 	struct job *job = &u->job;
 	struct vt_fail fail = {0};
@@ -50,7 +50,7 @@ static int inspect_host(struct unprotect *u, struct side *side, const char *host
 	return EX_DONE;
 }
 
-static int inspect_both_hosts(struct unprotect *u)
+static enum exit_code inspect_both_hosts(struct unprotect *u)
 {
 	struct job *job = &u->job;
 	struct side *here = &u->side[0], *there = &u->side[1];
@@ -92,16 +92,24 @@ static bool find_in_cluster(struct unprotect *u)
 	return found;
 }
 
-/* release refuses a copy that may be old. 1: the first side's is not; 0: none; -1: told. */
-static int find_newest(struct unprotect *u)
+enum newest {
+	NEWEST_FIRST, /* the first side's copy */
+	NEWEST_NONE,
+	NEWEST_UNKNOWN, /* a host did not answer; the error was printed */
+};
+
+/* release refuses a copy that may be old. */
+static enum newest find_newest(struct unprotect *u)
 {
 	for (int tries = 0; tries < 2; tries++, swap_sides(u)) {
 		const struct errand *try = ERRAND(u->side[0].host, "try-release", u->job.subject);
-		int code = u->side[0].has_unit ? job_try_errand(&u->job, try) : EX_FAILED;
-		if (code <= 0)
-			return code < 0 ? -1 : 1;
+		if (!u->side[0].has_unit)
+			continue;
+		int status = job_try_errand(&u->job, try);
+		if (status <= 0)
+			return status < 0 ? NEWEST_UNKNOWN : NEWEST_FIRST;
 	}
-	return 0;
+	return NEWEST_NONE;
 }
 
 /* One side has the unit. An earlier run has given the VM back on the other one, or it never left.
@@ -125,12 +133,13 @@ static bool is_leftover(struct unprotect *u)
 	return false;
 }
 
-static int give_back(struct unprotect *u)
+static enum exit_code give_back(struct unprotect *u)
 {
-	int found = find_newest(u);
-	if (found < 0)
+	enum newest found = find_newest(u);
+	if (found == NEWEST_UNKNOWN)
 		return EX_FAILED;
-	bool done = found == 0 && !(u->side[0].has_unit && u->side[1].has_unit) && is_leftover(u);
+	bool done =
+	    found == NEWEST_NONE && !(u->side[0].has_unit && u->side[1].has_unit) && is_leftover(u);
 	struct side *keeper = &u->side[0];
 	const struct vt_unitconf *conf = &u->side[done].conf;
 	if (!done && ask(u, keeper, "release") != EX_DONE)
@@ -147,7 +156,7 @@ static int give_back(struct unprotect *u)
 }
 
 /* It tells first: afterwards no run would know these paths. */
-static int end_unit(struct unprotect *u, const struct side *side)
+static enum exit_code end_unit(struct unprotect *u, const struct side *side)
 {
 	if (side->empty) {
 		job_print(&u->job, "was never protected; its empty unit on %s is removed",
@@ -163,11 +172,11 @@ static int end_unit(struct unprotect *u, const struct side *side)
 	return ask(u, side, "destroy");
 }
 
-static int unprotect(struct unprotect *u)
+static enum exit_code unprotect(struct unprotect *u)
 {
 	struct job *job = &u->job;
 	job_set_interrupt_message(JOB_NOT_BEGUN);
-	int code = job_lock(job, NULL);
+	enum exit_code code = job_lock(job, NULL);
 	if (code == EX_DONE)
 		code = inspect_both_hosts(u);
 	if (code == EX_DONE && !u->dry_run)
@@ -198,12 +207,12 @@ static int unprotect(struct unprotect *u)
 	return code;
 }
 
-int unprotect_command(const struct vt_call *call)
+enum exit_code unprotect_command(const struct vt_call *call)
 {
 	struct unprotect u = {.job.cmd = call->cmd};
 	u.dry_run = vt_given(call, "dry-run");
 	u.job.subject = call->unit;
-	int code = job_begin(&u.job);
+	enum exit_code code = job_begin(&u.job);
 	return job_end(&u.job, code == EX_DONE ? unprotect(&u) : code);
 }
 

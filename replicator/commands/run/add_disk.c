@@ -63,7 +63,7 @@ static char *describe(const char *path, const char *target, const char *bus, uns
 
 /* libvirt has chosen the controller of a SCSI disk by now, which can get its thread only at a
  * start. */
-static int tune_for_next_start(struct disks *d, const char *target)
+static enum exit_code tune_for_next_start(struct disks *d, const char *target)
 {
 	if (disks_refresh(d) != EX_DONE)
 		return EX_FAILED;
@@ -74,7 +74,7 @@ static int tune_for_next_start(struct disks *d, const char *target)
 }
 
 /* SATA and IDE cannot be plugged in, and a machine may have no free slot. */
-static int attach(struct disks *d, const char *xml, const char *path, const char *target)
+static enum exit_code attach(struct disks *d, const char *xml, const char *path, const char *target)
 {
 	struct vt_fail why = {0};
 	if (virDomainAttachDeviceFlags(d->dom, xml, NOW_AND_LATER) < 0) {
@@ -95,11 +95,13 @@ static int attach(struct disks *d, const char *xml, const char *path, const char
 	return EX_DONE;
 }
 
-static int add_image(struct disks *d, const char *path, const char *target, const char *bus)
+static enum exit_code add_image(struct disks *d, const char *path, const char *target,
+				const char *bus)
 {
 	unsigned iothread = add_iothread(d, bus);
 	char *xml = describe(path, target, bus, iothread);
-	int code = xml ? attach(d, xml, path, target) : job_fail(&d->job, "out of memory");
+	enum exit_code code =
+	    xml ? attach(d, xml, path, target) : job_fail(&d->job, "out of memory");
 	free(xml);
 	/* libvirt refuses this if the disk has been attached after all. */
 	if (code != EX_DONE && iothread)
@@ -134,7 +136,7 @@ static const char *find_earlier(const struct disks *d)
 	return NULL;
 }
 
-static int add(struct disks *d)
+static enum exit_code add(struct disks *d)
 {
 	char target[4], name[VT_UNIT_NAME_MAX + 16], path[VT_PATH_MAX];
 	const char *bus = first_bus(d), *earlier = find_earlier(d);
@@ -152,8 +154,8 @@ static int add(struct disks *d)
 	if (room_check(&d->job, &need) != EX_DONE || disks_new_path(d, name, path) != EX_DONE)
 		return EX_FAILED;
 	umask(0077);
-	int code = job_run(&d->job, JOB_CALL_MS,
-			   ARGV(QEMU_IMG, "create", "-q", "-f", "qcow2", path, d->size));
+	enum exit_code code = job_run(&d->job, JOB_CALL_MS,
+				      ARGV(QEMU_IMG, "create", "-q", "-f", "qcow2", path, d->size));
 	if (code == EX_DONE)
 		code = add_image(d, path, target, bus);
 	if (code == EX_DONE)
@@ -162,7 +164,7 @@ static int add(struct disks *d)
 	return code;
 }
 
-int add_disk_command(const struct vt_call *call)
+enum exit_code add_disk_command(const struct vt_call *call)
 {
 	struct disks d = {.argument = NULL};
 	if (disks_read_size(&d, call->argument[1]) != EX_DONE)

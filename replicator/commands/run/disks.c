@@ -14,7 +14,7 @@
 
 #define SIZE_MAX_MIB (64ull << 20)
 
-int disks_read_size(struct disks *d, const char *text)
+enum exit_code disks_read_size(struct disks *d, const char *text)
 {
 	uint64_t mib = 0;
 	if (!vt_size_parse(text, 0, &mib) || mib == 0 || mib > SIZE_MAX_MIB)
@@ -33,7 +33,7 @@ int disks_read_size(struct disks *d, const char *text)
 	return EX_DONE;
 }
 
-int disks_fail(const struct disks *d, const char *doing)
+enum exit_code disks_fail(const struct disks *d, const char *doing)
 {
 	return job_fail(&d->job, "libvirt does not %s: %s", doing, virGetLastErrorMessage());
 }
@@ -45,7 +45,7 @@ static bool read_xml(const struct disks *d, unsigned flags, struct def_vm *def)
 	return def->valid;
 }
 
-int disks_refresh(struct disks *d)
+enum exit_code disks_refresh(struct disks *d)
 {
 	bool read = read_xml(d, 0, &d->live) && read_xml(d, VIR_DOMAIN_XML_INACTIVE, &d->defined);
 	return read ? EX_DONE : disks_fail(d, "return the VM's definition");
@@ -57,7 +57,7 @@ struct vt_walk disks_walk(const struct disks *d, const struct def_vm *def)
 			    vt_disks_with_volumes(d->conn, d->conf.directory, d->conf.directory));
 }
 
-int disks_define(struct disks *d)
+enum exit_code disks_define(struct disks *d)
 {
 	char *xml = vm_disks_format_xml(d->defined.doc);
 	virDomainPtr dom = xml ? virDomainDefineXML(d->conn, xml) : NULL;
@@ -68,7 +68,7 @@ int disks_define(struct disks *d)
 	return EX_DONE;
 }
 
-int disks_new_path(const struct disks *d, const char *name, char path[VT_PATH_MAX])
+enum exit_code disks_new_path(const struct disks *d, const char *name, char path[VT_PATH_MAX])
 {
 	const char *dot = strrchr(name, '.');
 	int stem = (int)(dot && dot != name ? (size_t)(dot - name) : strlen(name));
@@ -85,11 +85,12 @@ int disks_new_path(const struct disks *d, const char *name, char path[VT_PATH_MA
 	}
 }
 
-static int change_here(struct disks *d, int (*change)(struct disks *d))
+static enum exit_code change_here(struct disks *d, enum exit_code (*change)(struct disks *d))
 {
 	d->conn = job_connect_libvirt();
 	d->dom = d->conn ? virDomainLookupByName(d->conn, d->conf.domain) : NULL;
-	int code = d->dom ? job_lock(&d->job, d->conf.name) : disks_fail(d, "find the VM");
+	enum exit_code code =
+	    d->dom ? job_lock(&d->job, d->conf.name) : disks_fail(d, "find the VM");
 	if (code == EX_DONE)
 		code = job_claim(&d->job, d->conf.name);
 	if (code == EX_DONE && virDomainIsActive(d->dom) != 1)
@@ -107,7 +108,7 @@ static int change_here(struct disks *d, int (*change)(struct disks *d))
 	return code;
 }
 
-static int change_files_here(struct disks *d, int (*change)(struct disks *d))
+static enum exit_code change_files_here(struct disks *d, enum exit_code (*change)(struct disks *d))
 {
 	struct job *job = &d->job;
 	if (job_lock(job, d->conf.name) != EX_DONE || job_claim(job, d->conf.name) != EX_DONE)
@@ -119,7 +120,7 @@ static int change_files_here(struct disks *d, int (*change)(struct disks *d))
 	return change(d);
 }
 
-static int relay(struct disks *d, const char *host)
+static enum exit_code relay(struct disks *d, const char *host)
 {
 	const char *words[7] = {d->job.cmd->name}, **next = words + 1;
 	if (d->option)
@@ -135,12 +136,12 @@ static int relay(struct disks *d, const char *host)
 
 /* A change to the definition of a VM that is off would be on one host only, until it starts there.
  */
-static int change_at_vm(struct disks *d, int (*change)(struct disks *d))
+static enum exit_code change_at_vm(struct disks *d, enum exit_code (*change)(struct disks *d))
 {
 	char host[VT_HOST_NAME_MAX + 1];
 	struct job *job = &d->job;
 	const struct pacemaker_resource *vm;
-	int code = job_find_vm(job, job->subject, &d->conf, &vm);
+	enum exit_code code = job_find_vm(job, job->subject, &d->conf, &vm);
 	if (code != EX_DONE)
 		return code;
 	if (d->conf.drbd)
@@ -158,9 +159,10 @@ static int change_at_vm(struct disks *d, int (*change)(struct disks *d))
 	return runs ? change_here(d, change) : change_files_here(d, change);
 }
 
-int disks_run(const struct vt_call *call, struct disks d, int (*change)(struct disks *d))
+enum exit_code disks_run(const struct vt_call *call, struct disks d,
+			 enum exit_code (*change)(struct disks *d))
 {
 	d.job = (struct job){.cmd = call->cmd, .subject = call->unit};
-	int code = job_begin(&d.job);
+	enum exit_code code = job_begin(&d.job);
 	return job_end(&d.job, code == EX_DONE ? change_at_vm(&d, change) : code);
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The shared parts of the commands that change a VM's disks. They run on the VM's host, and the
- * VM's agent saves their changes of the definition. Functions that return int return an exit code,
- * and have printed the error.
+ * VM's agent saves their changes of the definition. Functions that return an exit code have
+ * printed the error.
  */
 #ifndef VMTWIN_COMMANDS_RUN_DISKS_H
 #define VMTWIN_COMMANDS_RUN_DISKS_H
@@ -36,27 +36,28 @@ struct disks {
  * Runs the whole command `vmtwin NAME UNIT ARGUMENT`, whose argument is in d. It calls `change` if
  * this is the VM's host, and otherwise relays the command there. Returns the exit code.
  */
-int disks_run(const struct vt_call *call, struct disks d, int (*change)(struct disks *d));
+enum exit_code disks_run(const struct vt_call *call, struct disks d,
+			 enum exit_code (*change)(struct disks *d));
 /*
  * Parses a disk's size as it was typed, such as "1.5G", into d->size_mib and d->size. Returns
  * EX_DONE, or EX_BAD_USAGE after printing why.
  */
-int disks_read_size(struct disks *d, const char *text);
+enum exit_code disks_read_size(struct disks *d, const char *text);
 /* Reads d->live and d->defined from libvirt again. Returns an exit code. */
-int disks_refresh(struct disks *d);
+enum exit_code disks_refresh(struct disks *d);
 /* Returns an iterator for vt_layers_next() over the images of def, d->live or d->defined. */
 struct vt_walk disks_walk(const struct disks *d, const struct def_vm *def);
 /*
  * Defines the domain in libvirt from d->defined, as the caller has changed it. Returns an exit
  * code.
  */
-int disks_define(struct disks *d);
+enum exit_code disks_define(struct disks *d);
 /* Prints the error "libvirt does not DOING", with libvirt's last error. Returns EX_FAILED. */
-int disks_fail(const struct disks *d, const char *doing);
+enum exit_code disks_fail(const struct disks *d, const char *doing);
 /*
  * Stores in `path` an unused path in the unit's directory: `name`, or if that exists, `name` with
  * "-2", "-3" and so on before its extension. Creates no file. Returns an exit code.
  */
-int disks_new_path(const struct disks *d, const char *name, char path[VT_PATH_MAX]);
+enum exit_code disks_new_path(const struct disks *d, const char *name, char path[VT_PATH_MAX]);
 
 #endif

@@ -10,7 +10,8 @@
 
 #define TABLES_BYTES (2u << 20) /* the new space itself is a hole */
 
-static int find_image(const struct disks *d, const struct def_vm *def, struct vt_layer *image)
+static enum exit_code find_image(const struct disks *d, const struct def_vm *def,
+				 struct vt_layer *image)
 {
 	char known[256] = "";
 	struct vt_walk walk = disks_walk(d, def);
@@ -28,7 +29,7 @@ static int find_image(const struct disks *d, const struct def_vm *def, struct vt
 	return EX_FAILED;
 }
 
-static int find_size(struct disks *d, const struct vt_layer *image, uint64_t *bytes)
+static enum exit_code find_size(struct disks *d, const struct vt_layer *image, uint64_t *bytes)
 {
 	virDomainBlockInfo info;
 	if (d->live.valid) {
@@ -46,7 +47,7 @@ static int find_size(struct disks *d, const struct vt_layer *image, uint64_t *by
 }
 
 /* Without --shrink, qemu-img refuses a smaller size too. It also refuses if a VM has started. */
-static int resize(struct disks *d, const struct vt_layer *image, uint64_t bytes)
+static enum exit_code resize(struct disks *d, const struct vt_layer *image, uint64_t bytes)
 {
 	const char *format = image->format[0] ? image->format : "raw";
 	if (!d->live.valid)
@@ -58,7 +59,7 @@ static int resize(struct disks *d, const struct vt_layer *image, uint64_t bytes)
 	return EX_DONE;
 }
 
-static int grow_in(struct disks *d, const struct def_vm *def)
+static enum exit_code grow_in(struct disks *d, const struct def_vm *def)
 {
 	char size[VT_SIZE_TEXT];
 	struct job *job = &d->job;
@@ -90,7 +91,7 @@ static int grow_in(struct disks *d, const struct def_vm *def)
 	return EX_DONE;
 }
 
-static int grow(struct disks *d)
+static enum exit_code grow(struct disks *d)
 {
 	if (d->live.valid)
 		return grow_in(d, &d->live);
@@ -98,13 +99,13 @@ static int grow(struct disks *d)
 	struct vm_saved saved = {.intact = false};
 	char *xml = vm_next_definition(&d->conf, d->conf.directory, &saved, &fail);
 	DEF_AUTO struct def_vm def = def_read(xml);
-	int code = xml ? grow_in(d, &def) : job_fail(&d->job, "%s", fail.text);
+	enum exit_code code = xml ? grow_in(d, &def) : job_fail(&d->job, "%s", fail.text);
 	vm_saved_free(&saved);
 	free(xml);
 	return code;
 }
 
-int grow_disk_command(const struct vt_call *call)
+enum exit_code grow_disk_command(const struct vt_call *call)
 {
 	struct disks d = {.argument = call->argument[1], .also_when_off = true};
 	if (disks_read_size(&d, call->argument[2]) != EX_DONE)

@@ -69,7 +69,7 @@ static void find_defined_target(const struct disks *d, char target[TARGET_MAX])
 }
 
 /* live: the guest uses the disk now. Else it gets it at its next start. */
-static int copy_in(struct disks *d, struct import_disk *disk, bool live, bool shallow)
+static enum exit_code copy_in(struct disks *d, struct import_disk *disk, bool live, bool shallow)
 {
 	const char *slash = strrchr(disk->source, '/');
 	const struct copy_disk copy = {.dom = d->dom,
@@ -89,7 +89,8 @@ static int copy_in(struct disks *d, struct import_disk *disk, bool live, bool sh
 		    disks_new_path(d, slash ? slash + 1 : disk->target, disk->copy) != EX_DONE)
 			return EX_FAILED;
 	}
-	int code = live ? copy_disk_live(&d->job, &copy) : copy_disk_idle(&d->job, &copy);
+	enum exit_code code =
+	    live ? copy_disk_live(&d->job, &copy) : copy_disk_idle(&d->job, &copy);
 	return code == EX_DONE ? disks_refresh(d) : code;
 }
 
@@ -97,7 +98,8 @@ static int copy_in(struct disks *d, struct import_disk *disk, bool live, bool sh
 
 /* libvirt's switch to the copy changes only some definitions, and never the cache. image: NULL if
  * the one in the definition stays. */
-static int redefine(struct disks *d, const char *target, const char *image, const char *format)
+static enum exit_code redefine(struct disks *d, const char *target, const char *image,
+			       const char *format)
 {
 	const struct def_disk *defined = def_disk(&d->defined, target),
 			      *live = def_disk(&d->live, d->argument);
@@ -127,7 +129,7 @@ static void print_cache_note(struct disks *d)
 }
 
 /* Only a copy into the unit is taken for an earlier run's. */
-static int refuse_other_job(struct disks *d, const struct import_disk *live)
+static enum exit_code refuse_other_job(struct disks *d, const struct import_disk *live)
 {
 	virDomainBlockJobInfo info;
 	int jobs = live->found ? virDomainGetBlockJobInfo(d->dom, live->target, &info, 0) : 0;
@@ -143,7 +145,7 @@ static int refuse_other_job(struct disks *d, const struct import_disk *live)
 }
 
 /* A copy has only the present content. */
-static int refuse_snapshots(struct disks *d, const struct import_disk *disk)
+static enum exit_code refuse_snapshots(struct disks *d, const struct import_disk *disk)
 {
 	if (disk->source[0] != '/' ||
 	    job_read(&d->job, JOB_CALL_MS, ARGV(QEMU_IMG, "snapshot", "-l", "-U", disk->source)) !=
@@ -157,7 +159,7 @@ static int refuse_snapshots(struct disks *d, const struct import_disk *disk)
 			d->job.self);
 }
 
-static int import(struct disks *d)
+static enum exit_code import(struct disks *d)
 {
 	struct import_disk live, defined, *disk = &live;
 	char defined_target[TARGET_MAX];
@@ -187,7 +189,7 @@ static int import(struct disks *d)
 	if (refuse_other_job(d, &live) != EX_DONE ||
 	    (copies && strcmp(disk->format, "qcow2") == 0 && refuse_snapshots(d, disk) != EX_DONE))
 		return EX_FAILED;
-	int code = copies ? copy_in(d, disk, live.found, plan.shallow) : EX_DONE;
+	enum exit_code code = copies ? copy_in(d, disk, live.found, plan.shallow) : EX_DONE;
 	const char *image = plan.defines_copy ? disk->copy : NULL;
 	if (plan.defines_source)
 		image = disk->source;
@@ -206,7 +208,7 @@ static int import(struct disks *d)
 	return code;
 }
 
-int import_disk_command(const struct vt_call *call)
+enum exit_code import_disk_command(const struct vt_call *call)
 {
 	return disks_run(call, (struct disks){.argument = call->argument[1]}, import);
 }

@@ -7,7 +7,8 @@
 
 #define STATUS_MS 5000
 
-static int move(struct mover *m, const struct status_unit *unit, const char *requested_host)
+static enum exit_code move(struct mover *m, const struct status_unit *unit,
+			   const char *requested_host)
 {
 	struct job *job = m->job;
 	char why[VT_ADVICE_MAX];
@@ -37,7 +38,7 @@ static int move(struct mover *m, const struct status_unit *unit, const char *req
 	return mover_plan(m) == EX_DONE ? mover_run(m) : EX_FAILED;
 }
 
-static int run(struct mover *m, const char *requested_host, bool cancel)
+static enum exit_code run(struct mover *m, const char *requested_host, bool cancel)
 {
 	struct job *job = m->job;
 	struct status_overview overview;
@@ -62,7 +63,7 @@ static int run(struct mover *m, const char *requested_host, bool cancel)
 	return job_live_step(job, "cancel", job->subject, host) == EX_DONE ? EX_DONE : EX_FAILED;
 }
 
-int move_command(const struct vt_call *call)
+enum exit_code move_command(const struct vt_call *call)
 {
 	struct job job = {.cmd = call->cmd, .subject = call->unit};
 	struct mover m = {.job = &job,
@@ -71,7 +72,7 @@ int move_command(const struct vt_call *call)
 	bool cancel = vt_given(call, "cancel");
 	if (m.live + m.restart + cancel > 1)
 		return vt_error(EX_BAD_USAGE, "give only one of --live, --restart and --cancel");
-	int code = job_begin_without_cluster(&job);
+	enum exit_code code = job_begin_without_cluster(&job);
 	return job_end(&job, code == EX_DONE ? run(&m, call->argument[1], cancel) : code);
 }
 

@@ -50,14 +50,14 @@ static void print_delayed_effects(const struct set *s)
 	}
 }
 
-static int edit_files(struct set *s)
+static enum exit_code edit_files(struct set *s)
 {
 	struct job *job = &s->job;
 	char key[VT_UNITFILE_KEY_MAX];
 	struct vt_fail fail = {0};
 	const char *path = VT_UNIT_FILE(VT_UNIT_DIR, job->subject);
 	for (int i = 0; i < 2; i++) {
-		int code = job_errand(job, ERRAND(s->hosts[i], "file", job->subject));
+		enum exit_code code = job_errand(job, ERRAND(s->hosts[i], "file", job->subject));
 		if (code != EX_DONE)
 			return code;
 		snprintf(s->file[i], sizeof s->file[i], "%s", job->output);
@@ -79,11 +79,11 @@ static bool moves_live(const char *unit)
 }
 
 /* If a live move of Pacemaker's fails, it stops the VM too. job->said is kept. */
-static int may_follow(struct job *job, const struct forecast *plan)
+static enum exit_code may_follow(struct job *job, const struct forecast *plan)
 {
 	struct vt_unitconf conf;
 	char *changes = strdup(job->output);
-	int code = EX_DONE;
+	enum exit_code code = EX_DONE;
 	for (unsigned i = 0; plan && i < plan->actions && code == EX_DONE; i++) {
 		const struct forecast_action *a = &plan->action[i];
 		bool starts = a->verb == FORECAST_RESTART || a->verb == FORECAST_MOVE ||
@@ -98,7 +98,7 @@ static int may_follow(struct job *job, const struct forecast *plan)
 	return code;
 }
 
-static int judge(struct set *s, struct draft *draft)
+static enum exit_code judge(struct set *s, struct draft *draft)
 {
 	struct job *job = &s->job;
 	struct vt_fail fail = {0};
@@ -114,17 +114,17 @@ static int judge(struct set *s, struct draft *draft)
 			action->word, action->subject);
 }
 
-static int try_draft(struct set *s)
+static enum exit_code try_draft(struct set *s)
 {
 	struct draft draft = {.dir = ""};
-	int code = draft_begin(&s->job, &draft, s->job.subject);
+	enum exit_code code = draft_begin(&s->job, &draft, s->job.subject);
 	if (code == EX_DONE)
 		code = judge(s, &draft);
 	draft_end(&draft);
 	return code;
 }
 
-static int relay(struct set *s)
+static enum exit_code relay(struct set *s)
 {
 	const char *words[SETTINGS_MAX + 6] = {"set"}, **next = words + 1;
 	if (s->dry_run)
@@ -138,12 +138,12 @@ static int relay(struct set *s)
 	return job_relay(&s->job, s->hosts[0], words);
 }
 
-static int set(struct set *s)
+static enum exit_code set(struct set *s)
 {
 	struct job *job = &s->job;
 	const char *unit = job->subject;
 	const struct pacemaker_resource *vm;
-	int code = job_find_vm(job, unit, &s->conf, &vm);
+	enum exit_code code = job_find_vm(job, unit, &s->conf, &vm);
 	if (code != EX_DONE)
 		return code;
 	if (s->conf.drbd)
@@ -187,7 +187,7 @@ static int join_setting(char *out, size_t cap, int count, const char *const *wor
 	return taken + has_value;
 }
 
-static int read_changes(struct set *s, int count, const char *const *words)
+static enum exit_code read_changes(struct set *s, int count, const char *const *words)
 {
 	struct vt_fail fail = {0};
 	size_t len = 0;
@@ -218,7 +218,7 @@ static int print_setting(void *ctx, unsigned line, const char *key, const char *
 }
 
 /* This needs no cluster. */
-static int show(const char *unit)
+static enum exit_code show(const char *unit)
 {
 	char text[VT_CONF_FILE_MAX];
 	struct vt_fail fail = {0};
@@ -233,7 +233,7 @@ static int show(const char *unit)
 	return EX_DONE;
 }
 
-int set_command(const struct vt_call *call)
+enum exit_code set_command(const struct vt_call *call)
 {
 	static struct set s; /* large */
 	s.dry_run = vt_given(call, "dry-run");
@@ -243,7 +243,7 @@ int set_command(const struct vt_call *call)
 		return show(call->unit);
 	if (read_changes(&s, call->arguments - 1, call->argument + 1) != EX_DONE)
 		return EX_BAD_USAGE;
-	int code = job_begin(&s.job);
+	enum exit_code code = job_begin(&s.job);
 	return job_end(&s.job, code == EX_DONE ? set(&s) : code);
 }
 

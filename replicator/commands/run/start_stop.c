@@ -17,7 +17,8 @@ static bool is_stray(struct job *job)
 
 /* A VM that was started past the cluster is taken over by the agent's start. A probe would have it
  * stopped while it is disabled, and would make a start fail that is just being issued. */
-int job_start_or_stop_vm(struct job *job, const struct pacemaker_resource *vm, enum job_goal goal)
+enum exit_code job_start_or_stop_vm(struct job *job, const struct pacemaker_resource *vm,
+				    enum job_goal goal)
 {
 	struct vt_fail fail = {0};
 	bool stray = !vm->node[0] && is_stray(job);
@@ -34,7 +35,7 @@ int job_start_or_stop_vm(struct job *job, const struct pacemaker_resource *vm, e
 }
 
 /* The agent would refuse too, but only after half a minute. An outdated copy proves nothing. */
-static int check_finished(const struct job *job, const struct vt_unitconf *conf)
+static enum exit_code check_finished(const struct job *job, const struct vt_unitconf *conf)
 {
 	struct status_overview overview;
 	const char *unfinished = vm_unfinished_job(VT_WORD("%s/data", conf->store));
@@ -45,12 +46,12 @@ static int check_finished(const struct job *job, const struct vt_unitconf *conf)
 			VT_SHELL("vmtwin", unfinished, conf->name));
 }
 
-static int run(const struct vt_call *call, bool stops, bool starts)
+static enum exit_code run(const struct vt_call *call, bool stops, bool starts)
 {
 	const struct pacemaker_resource *found = NULL;
 	struct vt_unitconf conf;
 	struct job job = {.cmd = call->cmd, .subject = call->unit};
-	int code = job_begin(&job);
+	enum exit_code code = job_begin(&job);
 	if (code == EX_DONE)
 		code = job_find_vm(&job, job.subject, &conf, &found);
 	if (code != EX_DONE || !found)
@@ -73,17 +74,17 @@ static int run(const struct vt_call *call, bool stops, bool starts)
 	return job_end(&job, code);
 }
 
-int start_command(const struct vt_call *call)
+enum exit_code start_command(const struct vt_call *call)
 {
 	return run(call, false, true);
 }
 
-int stop_command(const struct vt_call *call)
+enum exit_code stop_command(const struct vt_call *call)
 {
 	return run(call, true, false);
 }
 
-int restart_command(const struct vt_call *call)
+enum exit_code restart_command(const struct vt_call *call)
 {
 	return run(call, true, true);
 }

@@ -29,7 +29,7 @@ static bool runs_with_other_settings(const struct disks *d)
 	return false;
 }
 
-static int tune(struct disks *d)
+static enum exit_code tune(struct disks *d)
 {
 	bool changed = false;
 	struct vt_walk walk = disks_walk(d, &d->defined);
@@ -50,7 +50,7 @@ static int tune(struct disks *d)
 	return EX_DONE;
 }
 
-int tune_disks_command(const struct vt_call *call)
+enum exit_code tune_disks_command(const struct vt_call *call)
 {
 	return disks_run(call, (struct disks){.argument = NULL}, tune);
 }

@@ -8,8 +8,9 @@
 #include "commands/snapshot/snapshot.h"
 #include "monitoring/status/snapshots.h"
 
-int snapshot_check_no_libvirt_snapshots(const struct job *job, const struct vt_unitconf *conf,
-					const char *files)
+enum exit_code snapshot_check_no_libvirt_snapshots(const struct job *job,
+						   const struct vt_unitconf *conf,
+						   const char *files)
 {
 	VT_DIR_EACH (entry, VT_WORD("%s/snapshots", files))
 		if (fnmatch("*.xml", entry.name, FNM_PERIOD) == 0)
@@ -21,7 +22,7 @@ int snapshot_check_no_libvirt_snapshots(const struct job *job, const struct vt_u
 	return EX_DONE;
 }
 
-static int list(const struct vt_call *call)
+static enum exit_code list(const struct vt_call *call)
 {
 	struct vt_fail fail = {0};
 	const char *unit = call->unit ? call->unit : "";
@@ -39,7 +40,7 @@ static int list(const struct vt_call *call)
 	return EX_DONE;
 }
 
-int snapshot_command(const struct vt_call *call)
+enum exit_code snapshot_command(const struct vt_call *call)
 {
 	bool deletes = vt_given(call, "delete");
 	if (deletes && vt_given(call, "list"))
@@ -49,8 +50,9 @@ int snapshot_command(const struct vt_call *call)
 	if (!call->unit)
 		return vt_error(EX_BAD_USAGE,
 				"name a unit, or add --list; see `vmtwin snapshot --help`");
-	int code = deletes ? disks_run(call, (struct disks){.option = "--delete"}, snapshot_delete)
-			   : disks_run(call, (struct disks){.option = NULL}, snapshot_take);
+	enum exit_code code =
+	    deletes ? disks_run(call, (struct disks){.option = "--delete"}, snapshot_delete)
+		    : disks_run(call, (struct disks){.option = NULL}, snapshot_take);
 	if (!job_is_relayed() && code != EX_NO_ANSWER)
 		mover_refresh(call->unit); /* so that status shows the result at once */
 	return code;

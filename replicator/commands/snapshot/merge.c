@@ -56,7 +56,7 @@ bool snapshot_has_traces(const struct disks *d)
 
 /* ---- what prevents it ------------------------------------------------------------------------ */
 
-static int check_overlay(const struct disks *d, const struct vt_layer *l)
+static enum exit_code check_overlay(const struct disks *d, const struct vt_layer *l)
 {
 	char base[VT_PATH_MAX];
 	struct vt_fail fail = {0};
@@ -92,7 +92,7 @@ static uint64_t growth_of_base(const struct vt_layer *overlay)
 	return MIN(written, full - allocated);
 }
 
-static int check_vm(struct disks *d)
+static enum exit_code check_vm(struct disks *d)
 {
 	uint64_t bytes = 0;
 	struct vt_walk walk = disks_walk(d, &d->live);
@@ -117,7 +117,7 @@ static int check_vm(struct disks *d)
  * libvirt changes the persistent definition together with the switch of images only if that names
  * the base too. It does not after a revert or a takeover.
  */
-static int define_base(struct disks *d, const struct def_disk *live, const char *base)
+static enum exit_code define_base(struct disks *d, const struct def_disk *live, const char *base)
 {
 	const struct def_disk *disk = def_disk(&d->defined, live->target);
 	const struct def_image *below = live->image.below;
@@ -131,7 +131,7 @@ static int define_base(struct disks *d, const struct def_disk *live, const char 
 }
 
 /* A person may have changed the definition since define_base(). */
-static int correct_definition(struct disks *d)
+static enum exit_code correct_definition(struct disks *d)
 {
 	bool changed = false;
 	if (disks_refresh(d) != EX_DONE)
@@ -172,7 +172,7 @@ static int begin_commit(const struct disks *d, const struct merge *m, struct vt_
 	return 0;
 }
 
-static int merge_disk(struct disks *d, const struct def_disk *disk)
+static enum exit_code merge_disk(struct disks *d, const struct def_disk *disk)
 {
 	struct vt_fail fail = {0};
 	struct merge m = {.begun = disk->mirror.node != NULL};
@@ -224,7 +224,7 @@ static void remove_overlays(const struct disks *d)
 }
 
 /* From here on there is no way back, because the images are about to change. */
-static int give_up_folder(struct disks *d, const char *unfinished)
+static enum exit_code give_up_folder(struct disks *d, const char *unfinished)
 {
 	struct vt_fail fail = {0};
 	const char *whole = VT_WORD("%s/" SNAPSHOT_DIR, d->conf.directory);
@@ -236,7 +236,7 @@ static int give_up_folder(struct disks *d, const char *unfinished)
 	return rc < 0 ? job_fail(&d->job, "cannot rename %s: %s", whole, strerror(-rc)) : EX_DONE;
 }
 
-int snapshot_merge(struct disks *d)
+enum exit_code snapshot_merge(struct disks *d)
 {
 	struct vt_fail fail = {0};
 	const char *unfinished = VT_WORD("%s/" SNAPSHOT_UNFINISHED_DIR, d->conf.directory);
@@ -257,7 +257,7 @@ int snapshot_merge(struct disks *d)
 	return EX_DONE;
 }
 
-int snapshot_delete(struct disks *d)
+enum exit_code snapshot_delete(struct disks *d)
 {
 	if (!snapshot_has_traces(d)) {
 		job_print(&d->job, "has no snapshot");

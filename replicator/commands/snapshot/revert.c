@@ -57,12 +57,12 @@ static const char *in_snapshot(const char *files, const char *name, char out[DIR
 
 /* ---- what there is --------------------------------------------------------------------------- */
 
-static int inspect_unit(struct revert *r)
+static enum exit_code inspect_unit(struct revert *r)
 {
 	char path[DIR_PATH_MAX];
 	struct job *job = &r->job;
 	const struct pacemaker_resource *vm;
-	int code = job_find_vm(job, job->subject, &r->conf, &vm);
+	enum exit_code code = job_find_vm(job, job->subject, &r->conf, &vm);
 	if (code != EX_DONE)
 		return code;
 	r->vm = *vm;
@@ -89,7 +89,7 @@ static int inspect_unit(struct revert *r)
 	return EX_DONE;
 }
 
-static int ask(struct revert *r)
+static enum exit_code ask(struct revert *r)
 {
 	char when[VT_PAST_TEXT];
 	if (!r->yes)
@@ -123,7 +123,7 @@ static bool is_top_image(const struct revert *r, const struct def_vm *def, const
 }
 
 /* A person may have merged an overlay with virsh, or entered the image below it again. */
-static int check_images(struct revert *r, const struct def_vm *present)
+static enum exit_code check_images(struct revert *r, const struct def_vm *present)
 {
 	struct stat st;
 	struct vt_walk walk = walk_of(r, &r->def);
@@ -156,13 +156,13 @@ static void print_added_disks(const struct revert *r, const struct def_vm *prese
 }
 
 /* A definition that cannot be started any more is a good reason for a revert. */
-static int check_present_vm(struct revert *r)
+static enum exit_code check_present_vm(struct revert *r)
 {
 	struct vt_fail ignored;
 	struct vm_saved saved = {.intact = false};
 	char *xml = vm_next_definition(&r->conf, r->conf.directory, &saved, &ignored);
 	DEF_AUTO struct def_vm present = def_read(xml);
-	int code = check_images(r, &present);
+	enum exit_code code = check_images(r, &present);
 	if (code == EX_DONE)
 		print_added_disks(r, &present);
 	vm_saved_free(&saved);
@@ -170,7 +170,7 @@ static int check_present_vm(struct revert *r)
 	return code;
 }
 
-static int read_snapshot(struct revert *r)
+static enum exit_code read_snapshot(struct revert *r)
 {
 	char path[DIR_PATH_MAX];
 	struct vt_fail doubt = {0}, why = {0};
@@ -193,7 +193,7 @@ static bool is_given_up(const struct revert *r, const char *path)
 	       is_top_image(r, &r->def, base);
 }
 
-static int check_dependents(struct revert *r)
+static enum exit_code check_dependents(struct revert *r)
 {
 	struct vt_fail fail = {0};
 	int rc = 0;
@@ -209,7 +209,7 @@ static int check_dependents(struct revert *r)
 	return rc < 0 ? job_fail(&r->job, "%s, which this would delete", fail.text) : EX_DONE;
 }
 
-static int check(struct revert *r)
+static enum exit_code check(struct revert *r)
 {
 	char path[DIR_PATH_MAX];
 	struct job *job = &r->job;
@@ -238,7 +238,7 @@ static int check(struct revert *r)
 /* ---- the change ------------------------------------------------------------------------------ */
 
 /* The guest may be broken, and what it would still write is given up anyway. */
-static int switch_off(struct revert *r)
+static enum exit_code switch_off(struct revert *r)
 {
 	struct job *job = &r->job;
 	struct vt_fail fail = {0};
@@ -326,7 +326,7 @@ static int replace_files(const struct revert *r, struct vt_fail *fail)
 	return rc;
 }
 
-static int put_mark(struct revert *r)
+static enum exit_code put_mark(struct revert *r)
 {
 	int rc = vt_put_file(r->conf.directory, VM_RESTORING, VM_REVERT_MARK, 0600);
 	if (rc < 0)
@@ -335,7 +335,7 @@ static int put_mark(struct revert *r)
 	return EX_DONE;
 }
 
-static int remove_mark(struct revert *r)
+static enum exit_code remove_mark(struct revert *r)
 {
 	const char *mark = VT_WORD("%s/" VM_RESTORING, r->conf.directory);
 	int rc;
@@ -357,7 +357,7 @@ static bool is_still_off(struct revert *r)
 	return vm->disabled && !vm->node[0] && qemu_proc_find(r->conf.domain) <= 0;
 }
 
-static int replace_under_mark(struct revert *r)
+static enum exit_code replace_under_mark(struct revert *r)
 {
 	struct vt_fail fail = {0};
 	if (put_mark(r) != EX_DONE)
@@ -372,7 +372,7 @@ static int replace_under_mark(struct revert *r)
 	return remove_mark(r);
 }
 
-static int finish(struct revert *r)
+static enum exit_code finish(struct revert *r)
 {
 	char when[VT_PAST_TEXT], path[DIR_PATH_MAX];
 	struct job *job = &r->job;
@@ -392,17 +392,17 @@ static int finish(struct revert *r)
 	if (job_find_vm(job, job->subject, &r->conf, &vm) != EX_DONE)
 		return EX_FAILED;
 	r->vm = *vm;
-	int code = job_start_or_stop_vm(job, &r->vm, JOB_RUNS);
+	enum exit_code code = job_start_or_stop_vm(job, &r->vm, JOB_RUNS);
 	if (code == EX_DONE)
 		unlink(in_snapshot(r->conf.directory, STARTS, path));
 	return code;
 }
 
-static int revert(struct revert *r)
+static enum exit_code revert(struct revert *r)
 {
 	struct job *job = &r->job;
 	job_set_interrupt_message(JOB_NOT_BEGUN);
-	int code = inspect_unit(r);
+	enum exit_code code = inspect_unit(r);
 	if (code != EX_DONE)
 		return code;
 	const int64_t confirmed = r->snapshot.time;
@@ -426,11 +426,11 @@ static int revert(struct revert *r)
 	return finish(r);
 }
 
-int revert_command(const struct vt_call *call)
+enum exit_code revert_command(const struct vt_call *call)
 {
 	struct revert r = {.job = {.cmd = call->cmd, .subject = call->unit},
 			   .yes = vt_given(call, "yes")};
-	int code = job_begin(&r.job);
+	enum exit_code code = job_begin(&r.job);
 	if (code == EX_DONE)
 		code = revert(&r);
 	def_free(&r.def);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * vmtwin snapshot and vmtwin revert; vm/snapshot/files.h describes the files. Functions that return
- * int return an exit code, and have printed the error, unless they take a struct vt_fail.
+ * an exit code have printed the error.
  */
 #ifndef VMTWIN_COMMANDS_SNAPSHOT_SNAPSHOT_H
 #define VMTWIN_COMMANDS_SNAPSHOT_SNAPSHOT_H
@@ -15,17 +15,17 @@
  * Makes the unit's snapshot, and prints the result. It refuses if the unit has one already. Returns
  * an exit code.
  */
-int snapshot_take(struct disks *d);
+enum exit_code snapshot_take(struct disks *d);
 /*
  * Deletes the snapshot, or what an interrupted command has left of one, and prints the result. The
  * VM keeps its present state. Returns an exit code, which is EX_DONE also if there is no snapshot.
  */
-int snapshot_delete(struct disks *d);
+enum exit_code snapshot_delete(struct disks *d);
 /*
  * Merges the snapshot's overlays into their bases and removes its files, as snapshot_delete() does,
  * but neither prints nor logs that the snapshot is deleted. Returns an exit code.
  */
-int snapshot_merge(struct disks *d);
+enum exit_code snapshot_merge(struct disks *d);
 /* Returns true if there is anything for snapshot_merge() to do. */
 bool snapshot_has_traces(const struct disks *d);
 
@@ -53,7 +53,8 @@ int snapshot_await_saved(const struct disks *d, struct vt_fail *fail);
  * would take away. `files` is the unit's directory, or its store's data directory. Returns EX_DONE
  * if it has none, or EX_FAILED after printing the error.
  */
-int snapshot_check_no_libvirt_snapshots(const struct job *job, const struct vt_unitconf *conf,
-					const char *files);
+enum exit_code snapshot_check_no_libvirt_snapshots(const struct job *job,
+						   const struct vt_unitconf *conf,
+						   const char *files);
 
 #endif

@@ -26,7 +26,7 @@ struct taking {
 
 /* ---- what prevents it ------------------------------------------------------------------------ */
 
-static int check_disk(const struct disks *d, const struct vt_layer *top)
+static enum exit_code check_disk(const struct disks *d, const struct vt_layer *top)
 {
 	const struct def_disk *disk = top->disk, *defined = def_disk(&d->defined, top->target);
 	bool is_plain = !disk->encrypted && !disk->image.sliced && disk->image.file[0];
@@ -53,7 +53,7 @@ static int check_disk(const struct disks *d, const struct vt_layer *top)
 	return EX_DONE;
 }
 
-static int check_vm(struct disks *d)
+static enum exit_code check_vm(struct disks *d)
 {
 	char link[VT_HOST_NAME_MAX];
 	struct vt_walk walk = disks_walk(d, &d->live);
@@ -209,7 +209,7 @@ static int take(struct disks *d, struct taking *t, struct vt_fail *fail)
 	return complete(d, t, fail);
 }
 
-static int refuse_second(const struct disks *d, const struct vt_snapshot *old)
+static enum exit_code refuse_second(const struct disks *d, const struct vt_snapshot *old)
 {
 	char text[VT_SNAPSHOT_TEXT];
 	return job_fail(&d->job,
@@ -219,7 +219,7 @@ static int refuse_second(const struct disks *d, const struct vt_snapshot *old)
 			VT_SHELL("vmtwin", "snapshot", d->conf.name, "--delete"));
 }
 
-int snapshot_take(struct disks *d)
+enum exit_code snapshot_take(struct disks *d)
 {
 	struct job *job = &d->job;
 	struct vt_fail fail = {0};

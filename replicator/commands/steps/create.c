@@ -283,7 +283,7 @@ static int create(struct create_job *job, struct vt_fail *fail)
 	return rc;
 }
 
-int create_command(const struct vt_call *call)
+enum exit_code create_command(const struct vt_call *call)
 {
 	struct args a = {0};
 	struct create_job job = {0};

@@ -9,7 +9,7 @@
 #include "commands/command.h"
 #include "vm/unit/destroy.h"
 
-int destroy_command(const struct vt_call *call)
+enum exit_code destroy_command(const struct vt_call *call)
 {
 	struct destroy_job j = {0};
 	struct vt_fail fail = {0};

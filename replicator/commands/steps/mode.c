@@ -40,7 +40,7 @@ static int ask(const char *unit, enum vt_mode mode, struct vt_kv *reply, struct 
 	}
 }
 
-static int notify_worker(const char *unit, enum vt_mode mode)
+static enum exit_code notify_worker(const char *unit, enum vt_mode mode)
 {
 	struct vt_kv reply = {0};
 	struct vt_fail fail = {0};
@@ -89,7 +89,7 @@ static int notify_worker(const char *unit, enum vt_mode mode)
 	return EX_DONE;
 }
 
-int mode_command(const struct vt_call *call)
+enum exit_code mode_command(const struct vt_call *call)
 {
 	struct vt_fail fail = {0};
 	const char *word = call->argument[1] ? call->argument[1] : "";

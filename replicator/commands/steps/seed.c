@@ -117,7 +117,7 @@ static void print_result(const struct seed_job *j)
 		     "force-primary returns if the other host is lost before then");
 }
 
-int seed_command(const struct vt_call *call)
+enum exit_code seed_command(const struct vt_call *call)
 {
 	struct seed_job j = {0};
 	struct vt_fail fail = {0};

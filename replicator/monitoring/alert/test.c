@@ -82,7 +82,7 @@ static bool try_target(const struct vt_command *cmd, const struct vt_alertconf *
 	return true;
 }
 
-static int test(const struct vt_command *cmd)
+static enum exit_code test(const struct vt_command *cmd)
 {
 	struct vt_alertconf conf;
 	struct vt_fail fail = {0};
@@ -106,7 +106,7 @@ static int test(const struct vt_command *cmd)
 	return all_delivered ? EX_DONE : EX_FAILED;
 }
 
-static int run(const struct vt_call *call)
+static enum exit_code run(const struct vt_call *call)
 {
 	if (!vt_given(call, "test"))
 		return vt_error(EX_BAD_USAGE, "to send a test message, run `vmtwin alert --test`");

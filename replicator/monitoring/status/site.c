@@ -133,7 +133,7 @@ struct status_health status_health_of(const struct status_unit *unit)
 	return h;
 }
 
-int status_exit_code(const struct status_list *list)
+enum exit_code status_exit_code(const struct status_list *list)
 {
 	enum vt_colour worst = VT_GREEN;
 	for (unsigned i = 0; i < list->count; i++) {

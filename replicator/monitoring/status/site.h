@@ -7,6 +7,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
+#include "base/command.h"
 #include "base/report/states.h"
 #include "base/text/json.h"
 #include "base/data/kv.h"
@@ -167,7 +168,7 @@ struct status_health {
 /* Returns the unit's summary. Its strings are valid as long as the unit's are. */
 struct status_health status_health_of(const struct status_unit *unit);
 /* Returns the exit code of status for the worst unit: EX_DONE, EX_ORANGE or EX_RED. */
-int status_exit_code(const struct status_list *list);
+enum exit_code status_exit_code(const struct status_list *list);
 /* Prints the status table and the notes below it, in colour if ansi is set. */
 void status_print_table(FILE *out, const struct status_list *list, bool ansi);
 /* Prints a note if the site is fenced by BMCs alone, while both hosts are there to change that. */

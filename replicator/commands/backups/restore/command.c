@@ -19,7 +19,7 @@ static bool is_in_place(struct restore *r)
 	       !mark.new_vm || !restore_is_same(r, &mark);
 }
 
-static int restore(struct restore *r, struct protect *p)
+static enum exit_code restore(struct restore *r, struct protect *p)
 {
 	if (!is_in_place(r))
 		return job_is_relayed() ? job_fail(r->job, "type a new VM's restore on this host")
@@ -28,7 +28,7 @@ static int restore(struct restore *r, struct protect *p)
 			    : restore_in_place(r);
 }
 
-int restore_command(const struct vt_call *call)
+enum exit_code restore_command(const struct vt_call *call)
 {
 	static struct protect p; /* large */
 	static struct restore r;
@@ -53,7 +53,7 @@ int restore_command(const struct vt_call *call)
 		return vt_error(EX_FAILED,
 				"%s: %s is not a directory with files; nothing was changed", r.unit,
 				from);
-	int code = job_begin(&p.job);
+	enum exit_code code = job_begin(&p.job);
 	return job_end(&p.job, code == EX_DONE ? restore(&r, &p) : code);
 }
 

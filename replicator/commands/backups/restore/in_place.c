@@ -24,13 +24,13 @@ struct place {
 };
 
 /* Either host has the marks in its store. */
-static int inspect_unit(struct place *p)
+static enum exit_code inspect_unit(struct place *p)
 {
 	struct restore *r = p->r;
 	struct status_overview overview;
 	struct restore_mark old = {.starts = false};
 	const struct pacemaker_resource *vm;
-	int code = job_find_vm(p->job, r->unit, &p->conf, &vm);
+	enum exit_code code = job_find_vm(p->job, r->unit, &p->conf, &vm);
 	if (code != EX_DONE)
 		return code;
 	p->vm = *vm;
@@ -60,7 +60,7 @@ static int inspect_unit(struct place *p)
 	return EX_DONE;
 }
 
-static int ask(const struct place *p)
+static enum exit_code ask(const struct place *p)
 {
 	struct restore *r = p->r;
 	if (!r->yes)
@@ -72,7 +72,7 @@ static int ask(const struct place *p)
 			  p->conf.directory);
 	if (p->vm.node[0] && !job_is_relayed())
 		job_warn_of_data_loss(p->job, p->primary, r->unit);
-	int code = r->confirm(r->unit, r->yes);
+	enum exit_code code = r->confirm(r->unit, r->yes);
 	r->yes = code == EX_DONE;
 	return code;
 }
@@ -83,7 +83,7 @@ static bool can_relay(const struct place *p)
 	return !p->r->from[0] || vt_path_inside(p->r->from, p->conf.directory);
 }
 
-static int refuse_relay(const struct place *p)
+static enum exit_code refuse_relay(const struct place *p)
 {
 	return job_fail(p->job,
 			"the VM's files are written on %s; run the command there, with a copy of "
@@ -92,7 +92,7 @@ static int refuse_relay(const struct place *p)
 }
 
 /* This host's copy of a mark may be outdated, so only what was confirmed goes with --yes. */
-static int relay(const struct place *p)
+static enum exit_code relay(const struct place *p)
 {
 	const struct restore *r = p->r;
 	const char *words[6] = {"restore", r->unit}, **next = words + 2;
@@ -105,22 +105,23 @@ static int relay(const struct place *p)
 }
 
 /* Before the mark, with which the present VM would not start either. */
-static int may_replace(struct place *p)
+static enum exit_code may_replace(struct place *p)
 {
 	struct vt_fail ignored;
 	const char *directory = p->conf.directory;
 	char *xml = vm_read_file(VT_WORD("%s/" RESTORE_READY "/%s.xml", directory, p->conf.domain),
 				 &ignored, &ignored);
-	int code = xml ? job_may_stop(p->job, &(struct job_stop){p->r->unit, p->r->mark.starts,
-								 .backup = xml})
-		       : EX_DONE;
+	enum exit_code code =
+	    xml ? job_may_stop(p->job,
+			       &(struct job_stop){p->r->unit, p->r->mark.starts, .backup = xml})
+		: EX_DONE;
 	free(xml);
 	if (code != EX_DONE)
 		dir_remove_tree(VT_WORD("%s/" VM_RESTORE_WORK, directory), NULL);
 	return code;
 }
 
-static int fetch(struct place *p)
+static enum exit_code fetch(struct place *p)
 {
 	struct restore *r = p->r;
 	struct vt_fail fail = {0};
@@ -149,7 +150,7 @@ static int fetch(struct place *p)
 		   : EX_DONE;
 }
 
-static int swap(struct place *p)
+static enum exit_code swap(struct place *p)
 {
 	struct vt_fail fail = {0};
 	const char *directory = p->conf.directory;
@@ -165,7 +166,7 @@ static int swap(struct place *p)
 	return EX_DONE;
 }
 
-static int finish(struct place *p)
+static enum exit_code finish(struct place *p)
 {
 	const struct restore *r = p->r;
 	char kept[DIR_PATH_MAX];
@@ -184,7 +185,8 @@ static int finish(struct place *p)
 		  r->mark.source, kept, VT_SHELL("vmtwin", "restore", r->unit, "--from", kept),
 		  VT_SHELL("rm", "-r", kept));
 	job_refresh(p->job);
-	int code = r->mark.starts ? job_find_vm(p->job, r->unit, &p->conf, &vm) : EX_DONE;
+	enum exit_code code =
+	    r->mark.starts ? job_find_vm(p->job, r->unit, &p->conf, &vm) : EX_DONE;
 	if (!r->mark.starts) {
 		job_print(p->job, "stays off; to start it: %s",
 			  VT_SHELL("vmtwin", "start", r->unit));
@@ -197,11 +199,11 @@ static int finish(struct place *p)
 	return code;
 }
 
-int restore_in_place(struct restore *r)
+enum exit_code restore_in_place(struct restore *r)
 {
 	struct place p = {.r = r, .job = r->job};
 	job_set_interrupt_message(JOB_NOT_BEGUN);
-	int code = inspect_unit(&p);
+	enum exit_code code = inspect_unit(&p);
 	if (code != EX_DONE)
 		return code;
 	bool here = strcmp(p.primary, p.job->self) == 0;

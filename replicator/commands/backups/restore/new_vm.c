@@ -31,14 +31,14 @@ static bool libvirt_has(struct job *job, const char *vm)
 }
 
 /* The `vmtwin adopt` of a killed restore may still be moving the files; it has protect's lock. */
-static int wait_for_adoption(struct job *job)
+static enum exit_code wait_for_adoption(struct job *job)
 {
-	int code = job_lock(job, NULL);
+	enum exit_code code = job_lock(job, NULL);
 	job_unlock(job);
 	return code;
 }
 
-static int plan(struct making *m, struct protect *p)
+static enum exit_code plan(struct making *m, struct protect *p)
 {
 	struct vt_fail fail = {0};
 	char parent[DIR_PATH_MAX];
@@ -66,7 +66,7 @@ static int plan(struct making *m, struct protect *p)
 	return rc < 0 ? job_fail(m->job, "%s", fail.text) : job_need_online(m->job, p->peer);
 }
 
-static int refuse_name(const struct making *m, const char *what)
+static enum exit_code refuse_name(const struct making *m, const char *what)
 {
 	return job_fail(m->job,
 			"%s exists already; choose another name with --as. If that is left from a "
@@ -74,7 +74,7 @@ static int refuse_name(const struct making *m, const char *what)
 			what);
 }
 
-static int ask(const struct making *m)
+static enum exit_code ask(const struct making *m)
 {
 	const struct restore *r = m->r;
 	if (r->as)
@@ -87,7 +87,7 @@ static int ask(const struct making *m)
 	return r->confirm(m->name, r->yes);
 }
 
-static int fetch(struct making *m, const char *work)
+static enum exit_code fetch(struct making *m, const char *work)
 {
 	struct restore *r = m->r;
 	struct restore_files files = {.directory = m->conf.directory,
@@ -114,7 +114,7 @@ static int fetch(struct making *m, const char *work)
 }
 
 /* A VM that has this UUID is ours only if an earlier run has defined it with these files. */
-static int define_as(struct making *m, const char *path, const char *uuid)
+static enum exit_code define_as(struct making *m, const char *path, const char *uuid)
 {
 	struct vt_fail fail = {0};
 	const char *domain = m->r->mark.domain, *directory = m->conf.directory;
@@ -141,7 +141,7 @@ static int define_as(struct making *m, const char *path, const char *uuid)
 			vt_conf_trim(m->job->output));
 }
 
-static int define(struct making *m)
+static enum exit_code define(struct making *m)
 {
 	struct vt_fail doubt, fail = {.text = "it is not XML"};
 	const char *path = VT_WORD("%s/%s.xml", m->conf.directory, m->r->mark.domain);
@@ -152,14 +152,14 @@ static int define(struct making *m)
 			 : job_fail(m->job, "cannot read %s: %s", path, fail.text);
 }
 
-static int protect(struct making *m, struct protect *p)
+static enum exit_code protect(struct making *m, struct protect *p)
 {
 	const struct restore *r = m->r;
 	const char *settings = VT_WORD("%s/" RESTORE_OLD_SETTINGS, m->conf.directory);
 	p->job.subject = r->mark.domain;
 	p->directory = m->conf.directory;
 	p->stays_off = r->as;
-	int code = protect_one(p);
+	enum exit_code code = protect_one(p);
 	p->job.subject = m->name;
 	if (code != EX_DONE)
 		return code;
@@ -177,7 +177,7 @@ static int protect(struct making *m, struct protect *p)
 	return EX_DONE;
 }
 
-int restore_new_vm(struct restore *r, struct protect *p)
+enum exit_code restore_new_vm(struct restore *r, struct protect *p)
 {
 	struct making m = {.r = r, .job = r->job, .name = r->as ? r->as : r->unit};
 	struct restore_mark old;
@@ -200,7 +200,7 @@ int restore_new_vm(struct restore *r, struct protect *p)
 	}
 	job_begin_change(m.job);
 	dir_remove_tree(work, NULL);
-	int code = is_unit ? EX_DONE : define(&m);
+	enum exit_code code = is_unit ? EX_DONE : define(&m);
 	job_unlock(m.job);
 	return code == EX_DONE ? protect(&m, p) : code;
 }

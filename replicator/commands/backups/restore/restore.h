@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * vmtwin restore, which puts a backup into its unit or makes a new VM of it. Functions that return
- * int return an exit code, and have printed the error.
+ * an exit code have printed the error.
  */
 #ifndef VMTWIN_COMMANDS_BACKUPS_RESTORE_RESTORE_H
 #define VMTWIN_COMMANDS_BACKUPS_RESTORE_RESTORE_H
@@ -19,7 +19,7 @@ struct restore {
 	/* The point's name, --as and --directory as they were typed; NULL if not given. */
 	const char *point_name, *as, *directory;
 	char from[PATH_MAX]; /* --from with symbolic links resolved, or "" if not given */
-	int (*confirm)(const char *unit, bool yes);
+	enum exit_code (*confirm)(const char *unit, bool yes);
 	bool yes;
 	struct backup_repository backups;
 	struct backup_point point;
@@ -33,12 +33,12 @@ struct restore {
  * confirmation. The VM is stopped for that, and started again unless it was meant to be off. The
  * work is done on the primary's host. Returns an exit code.
  */
-int restore_in_place(struct restore *r);
+enum exit_code restore_in_place(struct restore *r);
 /*
  * Makes a new, protected VM of the backup, named r->as or else r->unit. r->job must be &p->job.
  * Returns an exit code.
  */
-int restore_new_vm(struct restore *r, struct protect *p);
+enum exit_code restore_new_vm(struct restore *r, struct protect *p);
 
 /* ---- source.c ---- */
 
@@ -46,7 +46,7 @@ int restore_new_vm(struct restore *r, struct protect *p);
  * Finds the point to restore, or examines the directory r->from. Fills r->bytes, r->mark.source and
  * r->mark.unit. Returns an exit code.
  */
-int restore_choose(struct restore *r);
+enum exit_code restore_choose(struct restore *r);
 /*
  * Returns true if `mark`, which an earlier run has left, is of r->unit, and the command names
  * either the same backup or none.
@@ -57,7 +57,7 @@ bool restore_is_same(const struct restore *r, const struct restore_mark *mark);
  * into `work`, prepares the files and renames them to `ready`. After a failure the fetched files
  * are removed. Returns an exit code.
  */
-int restore_fetch(struct restore *r, const struct vt_unitconf *conf, struct restore_files *files,
-		  const char *work, const char *ready);
+enum exit_code restore_fetch(struct restore *r, const struct vt_unitconf *conf,
+			     struct restore_files *files, const char *work, const char *ready);
 
 #endif

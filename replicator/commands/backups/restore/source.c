@@ -18,7 +18,7 @@
 
 #define COPY_MS (7 * 24 * 3600 * 1000)
 
-static int choose_point(struct restore *r)
+static enum exit_code choose_point(struct restore *r)
 {
 	struct vt_fail fail = {0};
 	int rc = backup_conf_load(&r->backups.conf, VT_BACKUP_CONF, &fail);
@@ -46,7 +46,7 @@ static bool has_definition(const char *directory)
 	return false;
 }
 
-static int inspect_directory(struct restore *r)
+static enum exit_code inspect_directory(struct restore *r)
 {
 	struct vt_fail fail = {0};
 	struct tree tree;
@@ -61,9 +61,9 @@ static int inspect_directory(struct restore *r)
 	return rc < 0 ? job_fail(r->job, "%s", fail.text) : EX_DONE;
 }
 
-int restore_choose(struct restore *r)
+enum exit_code restore_choose(struct restore *r)
 {
-	int code = r->from[0] ? inspect_directory(r) : choose_point(r);
+	enum exit_code code = r->from[0] ? inspect_directory(r) : choose_point(r);
 	snprintf(r->mark.source, sizeof r->mark.source, "%.*s", VT_PATH_MAX - 1,
 		 r->from[0] ? r->from : r->point.name);
 	snprintf(r->mark.unit, sizeof r->mark.unit, "%s", r->unit);
@@ -113,7 +113,7 @@ static int show(void *ctx, struct vt_fail *fail)
 }
 
 /* Afterwards `into` has what a point has. A directory may have that too, or only the VM's files. */
-static int get(struct restore *r, const char *into)
+static enum exit_code get(struct restore *r, const char *into)
 {
 	struct vt_fail fail = {0};
 	struct fetching f = {.r = r, .into = into};
@@ -143,8 +143,8 @@ static unsigned own_qemu_major(void)
 }
 
 /* Each run has a directory of its own, which the engine of a killed one does not know. */
-static int fetch_into(struct restore *r, struct restore_files *files, const char *work,
-		      const char *ready)
+static enum exit_code fetch_into(struct restore *r, struct restore_files *files, const char *work,
+				 const char *ready)
 {
 	struct vt_fail fail = {0};
 	char part[DIR_PATH_MAX], at[DIR_PATH_MAX];
@@ -174,8 +174,8 @@ static int fetch_into(struct restore *r, struct restore_files *files, const char
 	return rc < 0 ? job_fail(r->job, "cannot make %s: %s", ready, strerror(-rc)) : EX_DONE;
 }
 
-int restore_fetch(struct restore *r, const struct vt_unitconf *conf, struct restore_files *files,
-		  const char *work, const char *ready)
+enum exit_code restore_fetch(struct restore *r, const struct vt_unitconf *conf,
+			     struct restore_files *files, const char *work, const char *ready)
 {
 	struct vt_fail fail = {0};
 	if (r->from[0] && (vt_path_within(work, r->from) || vt_path_within(r->from, work)))
@@ -189,7 +189,7 @@ int restore_fetch(struct restore *r, const struct vt_unitconf *conf, struct rest
 		return EX_FAILED;
 	job_set_interrupt_message(
 	    "no VM was changed. What was fetched takes space until the same command is run again");
-	int code = fetch_into(r, files, work, ready);
+	enum exit_code code = fetch_into(r, files, work, ready);
 	if (code != EX_DONE)
 		dir_remove_tree(work, &fail);
 	job_set_interrupt_message(JOB_HALF_DONE);

@@ -34,12 +34,12 @@ static void print_vm_plan(const struct status_unit *unit, const char *first, con
 		       update_prefers(unit, second) ? second : first);
 }
 
-static int print_host_plan(struct job *job, const char *host, const struct vt_update *u)
+static enum exit_code print_host_plan(struct job *job, const char *host, const struct vt_update *u)
 {
 	char names[VT_UNPROTECTED_TEXT];
 	const struct vt_unprotected *vms =
 	    &job->site->list.host[strcmp(host, job->self) != 0].unprotected;
-	int code = job_relay(job, host, ARGV("update-host", "plan"));
+	enum exit_code code = job_relay(job, host, ARGV("update-host", "plan"));
 	job->changed = false;
 	if (code != EX_DONE)
 		return EX_FAILED;
@@ -53,7 +53,7 @@ static int print_host_plan(struct job *job, const char *host, const struct vt_up
 
 /* Only a new update is refused. If an update itself makes the hosts differ, its second half is the
  * remedy. */
-static int check_versions(const struct job *job)
+static enum exit_code check_versions(const struct job *job)
 {
 	const struct status_list *list = &job->site->list;
 	for (int i = 0; i < 2; i++)
@@ -67,7 +67,7 @@ static int check_versions(const struct job *job)
 }
 
 /* The first host's VMs move twice. If both have as many, the terminal is kept for longer. */
-static int plan(struct job *job, struct vt_update *u)
+static enum exit_code plan(struct job *job, struct vt_update *u)
 {
 	char text[VT_DURATION_TEXT];
 	struct vt_fail fail = {0};
@@ -91,7 +91,7 @@ static int plan(struct job *job, struct vt_update *u)
 	return EX_DONE;
 }
 
-static int confirm(const struct job *job)
+static enum exit_code confirm(const struct job *job)
 {
 	char line[64] = "";
 	if (!isatty(STDIN_FILENO))
@@ -104,7 +104,7 @@ static int confirm(const struct job *job)
 }
 
 /* The same command may have been typed on the other host while this one asked. */
-static int begin(struct job *job, struct vt_update *u)
+static enum exit_code begin(struct job *job, struct vt_update *u)
 {
 	struct vt_fail fail = {0};
 	long seen_due = job->crm->update.due;
@@ -114,7 +114,7 @@ static int begin(struct job *job, struct vt_update *u)
 		return job_fail(job, "the state has changed meanwhile; run the command again");
 	const struct pacemaker_node *node = job_node(job, u->host);
 	vt_update_resume(u, node && node->standby, time(NULL));
-	int code = job_finish_cluster_change(job, update_store(job, u, &fail), &fail);
+	enum exit_code code = job_finish_cluster_change(job, update_store(job, u, &fail), &fail);
 	errand_group_leave(&job->claim);
 	return code;
 }
@@ -128,7 +128,7 @@ static void print_remarks(struct job *job)
 }
 
 /* While the cluster restarts on this host, the last record that was seen counts. */
-static int follow(struct job *job, struct vt_update last)
+static enum exit_code follow(struct job *job, struct vt_update last)
 {
 	char text[VT_UPDATE_TEXT], shown[VT_UPDATE_TEXT] = "";
 	puts("The update goes on without this terminal. `vmtwin status` shows it too.");
@@ -155,7 +155,7 @@ static int follow(struct job *job, struct vt_update last)
 	return EX_DONE;
 }
 
-static int cancel(struct job *job)
+static enum exit_code cancel(struct job *job)
 {
 	struct vt_fail fail = {0};
 	const struct vt_update *u = &job->crm->update;
@@ -179,7 +179,7 @@ static int cancel(struct job *job)
 		   : EX_DONE;
 }
 
-static int update(struct job *job, const struct vt_call *call, long boot_s)
+static enum exit_code update(struct job *job, const struct vt_call *call, long boot_s)
 {
 	char text[VT_UPDATE_TEXT];
 	struct vt_fail fail = {0};
@@ -213,7 +213,7 @@ static int update(struct job *job, const struct vt_call *call, long boot_s)
 	if (update_is_online(job, u.host) &&
 	    job_relay(job, u.host, ARGV("update-host", "start")) != EX_DONE && !runs)
 		return EX_FAILED;
-	int code = follow(job, u);
+	enum exit_code code = follow(job, u);
 	if (code != EX_DONE)
 		return code;
 	print_remarks(job);
@@ -221,7 +221,7 @@ static int update(struct job *job, const struct vt_call *call, long boot_s)
 	return EX_DONE;
 }
 
-int update_command(const struct vt_call *call)
+enum exit_code update_command(const struct vt_call *call)
 {
 	struct job job = {.cmd = call->cmd, .subject = "the site"};
 	const char *boot_time = vt_value(call, "boot-time", BOOT_TIME);
@@ -232,7 +232,7 @@ int update_command(const struct vt_call *call)
 				boot_time);
 	if (vt_given(call, "cancel") && vt_given(call, "dry-run"))
 		return vt_error(EX_BAD_USAGE, "give --cancel or --dry-run, not both");
-	int code = job_begin(&job);
+	enum exit_code code = job_begin(&job);
 	return job_end(&job, code == EX_DONE ? update(&job, call, (long)(ms / 1000)) : code);
 }
 

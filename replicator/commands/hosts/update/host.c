@@ -325,7 +325,7 @@ static int advance(struct part *p)
 
 /* ---- the service ----------------------------------------------------------------------------- */
 
-static int serve(struct part *p)
+static enum exit_code serve(struct part *p)
 {
 	char text[VT_UPDATE_TEXT];
 	struct job *job = &p->job;
@@ -349,7 +349,7 @@ static int serve(struct part *p)
 }
 
 /* systemd says how the service has ended. The reboot itself may have killed it. */
-static int report_kill(struct part *p)
+static enum exit_code report_kill(struct part *p)
 {
 	const char *how = getenv("EXIT_CODE");
 	if (!how || strcmp(how, "exited") == 0 || !refresh_site(&p->job) || !has_turn(&p->job))
@@ -360,7 +360,7 @@ static int report_kill(struct part *p)
 		   : EX_FAILED;
 }
 
-static int start(struct job *job)
+static enum exit_code start(struct job *job)
 {
 	int rc = vt_put_file(VT_EVENTS_DIR, MARK, "", 0600);
 	job->changed = true;
@@ -369,7 +369,7 @@ static int start(struct job *job)
 	return job_run(job, JOB_CALL_MS, ARGV(VT_SYSTEMCTL, "start", "vmtwin-update.service"));
 }
 
-static int print_plan(struct part *p)
+static enum exit_code print_plan(struct part *p)
 {
 	int own = update_has_program(&p->fail);
 	if (own < 0)
@@ -385,7 +385,7 @@ static int print_plan(struct part *p)
 }
 
 /* After a cancellation the host may be broken, so a person decides when the VMs return. */
-static int report_lifted_preferences(struct job *job)
+static enum exit_code report_lifted_preferences(struct job *job)
 {
 	for (unsigned i = 0, count = refresh_site(job) ? job->site->list.count : 0; i < count;
 	     i++) {
@@ -397,7 +397,7 @@ static int report_lifted_preferences(struct job *job)
 	return EX_DONE;
 }
 
-static int act(struct part *p, const char *what)
+static enum exit_code act(struct part *p, const char *what)
 {
 	if (strcmp(what, "plan") == 0)
 		return print_plan(p);
@@ -420,10 +420,10 @@ static int act(struct part *p, const char *what)
 	return vt_error(EX_BAD_USAGE, "this is a part of `vmtwin update`");
 }
 
-int update_host_command(const struct vt_call *call)
+enum exit_code update_host_command(const struct vt_call *call)
 {
 	struct part p = {.job = {.cmd = call->cmd, .subject = p.job.self}};
-	int code = job_begin_without_cluster(&p.job);
+	enum exit_code code = job_begin_without_cluster(&p.job);
 	return job_end(&p.job, code == EX_DONE ? act(&p, call->argument[0]) : code);
 }
 

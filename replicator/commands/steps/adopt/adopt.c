@@ -242,7 +242,7 @@ int adopt_vm(struct adopt_options *options, struct vt_fail *fail)
 	return rc;
 }
 
-int adopt_command(const struct vt_call *call)
+enum exit_code adopt_command(const struct vt_call *call)
 {
 	struct vt_fail fail = {0};
 	struct utsname names;

@@ -148,7 +148,7 @@ static void print_done(const struct destroy_job *j, const struct release *r)
 	       c->name);
 }
 
-int release_command(const struct vt_call *call)
+enum exit_code release_command(const struct vt_call *call)
 {
 	struct release r = {.dry_run = false};
 	struct destroy_job j = {.before = before, .ctx = &r};

@@ -60,10 +60,10 @@ static bool is_refused(uint32_t sender, const char *what, const char *hosts, con
 	snprintf(request.what, sizeof request.what, "%s", what);
 	FILE *out = tmpfile();
 	assert_non_null(out);
-	int code = errands_run(&self, sender, &request, out);
+	enum exit_code code = errands_run(&self, sender, &request, out);
 	bool read = fseek(out, 0, SEEK_SET) == 0 && fgets(said, sizeof said, out);
 	fclose(out);
-	return code != 0 && read && strstr(said, why);
+	return code != EX_DONE && read && strstr(said, why);
 }
 
 static void only_the_pair_and_only_the_list(void **state)

@@ -27,7 +27,7 @@ static void errors_come_with_the_exit_code(void **state)
 
 	out = fmemopen(said, sizeof said, "w");
 	long offset = 0;
-	int code = ERRAND_GOES_ON;
+	enum exit_code code = ERRAND_GOES_ON;
 	for (; code == ERRAND_GOES_ON; poll(NULL, 0, 1)) {
 		offset = ftell(out);
 		snprintf(request, sizeof request, "%llu %ld", id, offset);

@@ -11,11 +11,11 @@
 
 static char *steps; /* shared with the process that sets the constraints */
 
-static int note(const char *step, const char *name)
+static enum exit_code note(const char *step, const char *name)
 {
 	size_t len = strlen(steps);
 	snprintf(steps + len, STEPS_MAX - len, "%s%s %s", len ? ", " : "", step, name);
-	return 0;
+	return EX_DONE;
 }
 
 const struct status_unit *job_overview(struct status_overview *glance, const char *unit)
@@ -32,19 +32,19 @@ bool job_await(struct job *job, struct job_waiting *w)
 }
 
 /* The VM x turns out not to move live. */
-int job_live_move(struct job *job, const char *rsc, const char *host)
+enum exit_code job_live_move(struct job *job, const char *rsc, const char *host)
 {
 	(void)rsc, (void)host;
 	return job->subject[0] == 'x' ? EX_NOT_LIVE : note("live", job->subject);
 }
 
-int job_live_step(struct job *job, const char *step, const char *unit, const char *host)
+enum exit_code job_live_step(struct job *job, const char *step, const char *unit, const char *host)
 {
 	(void)job, (void)host;
 	return note(step, unit);
 }
 
-int job_may_stop(struct job *job, const struct job_stop *stop)
+enum exit_code job_may_stop(struct job *job, const struct job_stop *stop)
 {
 	(void)job;
 	return note("check", stop->unit);
@@ -58,7 +58,8 @@ bool job_live_is_interrupted(void)
 int pacemaker_run(const struct pacemaker_call *call, struct vt_fail *fail)
 {
 	(void)fail;
-	return note(call->argv[5], call->argv[2]);
+	note(call->argv[5], call->argv[2]);
+	return 0;
 }
 
 /* Each letter is a VM. */

@@ -61,13 +61,13 @@ static void expect_said(const char *mode, const char *words, const char *not_the
 	fflush(stdout);
 	int terminal = dup(STDOUT_FILENO);
 	assert_true(terminal >= 0 && dup2(fileno(file), STDOUT_FILENO) >= 0);
-	int rc = mode_command(&call);
+	enum exit_code code = mode_command(&call);
 	fflush(stdout);
 	dup2(terminal, STDOUT_FILENO);
 	close(terminal);
 	assert_true(pread(fileno(file), text, sizeof text - 1, 0) > 0);
 	fclose(file);
-	assert_int_equal(rc, 0);
+	assert_int_equal(code, EX_DONE);
 	if (!strstr(text, words) || (not_these && strstr(text, not_these)))
 		fail_msg("it says: %s", text);
 }
