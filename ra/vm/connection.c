@@ -21,6 +21,7 @@
 #include "base/unit_paths.h"
 #include "ra/vm/domain_states.h"
 #include "ra/vm/monitor/lasting.h"
+#include "vm/running/connect.h"
 
 #define RETRY_PAUSE_MS 250
 #define KEEPALIVE_INTERVAL_S 3
@@ -30,14 +31,8 @@
 
 bool vm_is_local_qemu(const struct vm *vm)
 {
-	return strncmp(vm->uri, "qemu:///system", 14) == 0 ||
+	return strncmp(vm->uri, VT_LIBVIRT_URI, strlen(VT_LIBVIRT_URI)) == 0 ||
 	       strncmp(vm->uri, "qemu+unix:///system", 19) == 0;
-}
-
-static void quiet(void *data, virErrorPtr err)
-{
-	(void)data;
-	(void)err; /* told by the caller, where it matters */
 }
 
 int vm_libvirt_error(struct vt_fail *fail)
@@ -60,9 +55,8 @@ static bool daemon_absent(void)
 int vm_connect(struct vm *vm, struct vt_fail *fail)
 {
 	guard_doing(vm->note, "connecting to libvirt at %s", vm->uri);
-	virSetErrorFunc(NULL, quiet);
 	vm->dom = NULL;
-	vm->conn = virConnectOpen(vm->uri);
+	vm->conn = vm_libvirt_open(vm->uri);
 	if (vm->conn)
 		return 0;
 	if (!daemon_absent())

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/paths.h"
 #include "base/report/move_time.h"
 #include "base/report/moving.h"
 #include "vm/files/file.h"
@@ -129,7 +130,7 @@ static const struct ocf_param params[] = {
 	 "definition. Default: DIRECTORY/DOMAIN.xml, with the unit's directory."},
     {.name = "uri",
      .type = "string",
-     .fallback = "qemu:///system",
+     .fallback = VT_LIBVIRT_URI,
      .shortdesc = "libvirt's connection URI",
      .longdesc = "The URI by which the agent connects to libvirt on its own host."},
     {.name = "start_after",

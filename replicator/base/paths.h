@@ -35,6 +35,7 @@
 #define VT_VM_AGENT_PATH "/usr/lib/ocf/resource.d/vmtwin/vm"
 #define VT_SYSTEMCTL "/usr/bin/systemctl"
 #define VT_SYSTEMD_RUNS "/run/systemd/system" /* sd_booted(3) */
+#define VT_LIBVIRT_URI "qemu:///system"
 #define VT_CMAPCTL "/usr/sbin/corosync-cmapctl"
 /* `vmtwin lost` has taken the quorum device's vote out of the count; vmtwind puts it back */
 #define VT_VOTE_ASIDE VT_RUN_DIR "/vmtwind.vote-aside"

@@ -12,10 +12,11 @@
 
 #include "vm/disks/same_vm.h"
 #include "vm/disks/volume.h"
+#include "vm/running/connect.h"
+#include "base/paths.h"
 #include "base/text/xml.h"
 #include "crm-config/site/host/parts.h"
 
-#define URI "qemu:///system"
 #define UNASKED (-2)	       /* as a count; -1: libvirt could not tell */
 #define SEALS_SECRETS 12001000 /* the first version of libvirt that does */
 #define MACHINES_MAX 16 /* kinds of machine that are remembered; others are asked for again */
@@ -39,20 +40,16 @@ struct host_libvirt {
 	struct machine machine[MACHINES_MAX];
 };
 
-static void quiet(void *data, virErrorPtr err)
-{
-	(void)data;
-	(void)err;
-}
-
 struct host_libvirt *host_libvirt_open(char *problem, size_t cap)
 {
 	struct host_libvirt *l = calloc(1, sizeof *l);
 	if (!l)
 		return NULL;
-	virSetErrorFunc(NULL, quiet);
 	l->may_ask_qemu = geteuid() == 0;
-	l->conn = l->may_ask_qemu ? virConnectOpen(URI) : virConnectOpenReadOnly(URI);
+	if (l->may_ask_qemu)
+		l->conn = vm_libvirt_open(VT_LIBVIRT_URI);
+	else
+		l->conn = vm_libvirt_open_read_only(VT_LIBVIRT_URI);
 	l->domains = l->conn ? virConnectListAllDomains(l->conn, &l->domain, 0) : -1;
 	l->networks = l->secrets = l->filters = l->conn ? UNASKED : -1;
 	vt_xml_copy(problem, cap, l->domains < 0 ? virGetLastErrorMessage() : "");

@@ -6,6 +6,7 @@
 #include <poll.h>
 #include <unistd.h>
 
+#include "base/paths.h"
 #include "base/report/running.h"
 #include "protocol/core/verdict.h"
 #include "crm-config/site/setup/setup.h"
@@ -20,7 +21,7 @@
 static int runs_no_vm(struct setup *s)
 {
 	if (setup_try(s, NULL,
-		      ARGV("/usr/bin/virsh", "--connect", "qemu:///system", "--quiet", "list",
+		      ARGV("/usr/bin/virsh", "--connect", VT_LIBVIRT_URI, "--quiet", "list",
 			   "--name")) != 0)
 		return setup_fail(s, "libvirt does not say which VMs run; see `virsh list`");
 	for (char *rest = s->output, *name; (name = strsep(&rest, "\n"));)

@@ -24,6 +24,7 @@
 #include "ra/vm/move/carrier.h"
 #include "ra/vm/move/progress.h"
 #include "ra/vm/stop/shutdown.h"
+#include "vm/running/connect.h"
 
 /* Unsafe: libvirt does not know that both hosts have the disks. The domain stays defined here, for
  * libvirt would delete its TPM and NVRAM with it. */
@@ -114,7 +115,7 @@ static void call(struct migration *m, const struct vm_stream *stream)
 	virTypedParamsAddInt(&params, &count, &cap, VIR_MIGRATE_PARAM_AUTO_CONVERGE_INCREMENT,
 			     THROTTLE_STEP);
 	snprintf(uri, sizeof uri, "qemu+unix:///system?socket=%s", m->carriers.libvirt_at.sun_path);
-	virConnectPtr conn = virConnectOpen(m->vm->uri);
+	virConnectPtr conn = vm_libvirt_open(m->vm->uri);
 	virDomainPtr dom = conn ? virDomainLookupByName(conn, m->vm->domain) : NULL;
 	if (dom && virDomainMigrateToURI3(dom, uri, params, (unsigned)count, flags) == 0)
 		m->result->fail.code = 0;

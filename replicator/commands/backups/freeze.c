@@ -11,6 +11,7 @@
 
 #include "base/paths.h"
 #include "base/report/moving.h"
+#include "vm/running/connect.h"
 #include "vm/running/quiesce.h"
 #include "protocol/ipc/ask_worker.h"
 #include "commands/job/job.h"
@@ -78,11 +79,6 @@ static enum exit_code freeze(const char *unit, virDomainPtr dom, long ticket)
 	return code;
 }
 
-static void quiet(void *data, virErrorPtr error)
-{
-	(void)data, (void)error;
-}
-
 enum exit_code freeze_command(const struct vt_call *call)
 {
 	struct vt_unitconf conf;
@@ -94,8 +90,7 @@ enum exit_code freeze_command(const struct vt_call *call)
 	}
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, call->unit, &fail) < 0)
 		return vt_error(EX_FAILED, "%s", fail.text);
-	virSetErrorFunc(NULL, quiet);
-	virConnectPtr conn = virConnectOpen(LIBVIRT_URI);
+	virConnectPtr conn = vm_libvirt_open(VT_LIBVIRT_URI);
 	virDomainPtr dom = conn ? virDomainLookupByName(conn, conf.domain) : NULL;
 	enum exit_code code =
 	    dom && vm_is_thawed(dom)

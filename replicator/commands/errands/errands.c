@@ -18,6 +18,7 @@
 #include "base/report/unit_log_read.h"
 #include "base/text/base64.h"
 #include "base/conf/unitfile.h"
+#include "base/paths.h"
 #include "base/report/update.h"
 #include "cluster/errand/ask.h"
 #include "protocol/ipc/ask_worker.h"
@@ -27,7 +28,7 @@
 #include "vm/unit/dirs.h"
 
 #define NOT_OF_PAIR "only the unit's two hosts may ask for this"
-#define VIRSH "/usr/bin/virsh", "--connect", "qemu:///system", "--quiet"
+#define VIRSH "/usr/bin/virsh", "--connect", VT_LIBVIRT_URI, "--quiet"
 #define WORKER_MS 5000
 #define LOG_LINES_MAX 10000
 #define LOG_BYTES_MAX (ERRAND_TEXT_MAX - 128)

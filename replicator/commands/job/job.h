@@ -11,6 +11,7 @@
 #include "base/report/progress.h"
 #include "base/os/spawn.h"
 #include "base/conf/unitconf.h"
+#include "base/paths.h"
 #include "cluster/errand/ask.h"
 #include "cluster/errand/claim.h"
 #include "commands/job/decide.h"
@@ -19,7 +20,6 @@
 #include "monitoring/status/sample.h"
 #include "commands/command.h"
 
-#define LIBVIRT_URI "qemu:///system"
 #define JOB_CALL_MS 120000			  /* timeout of a program that waits for no guest */
 #define JOB_GUEST_MS (20 * 60 * 1000)		  /* as long as a guest may take to shut down */
 #define JOB_MOVE_MS ((VT_MOVE_OWN_S + 60) * 1000) /* a live move times out before this */
@@ -32,7 +32,7 @@
 	"a step that has begun may go on, and the job may be half done; the same command " \
 	"finishes it"
 
-#define VIRSH(...) ARGV("/usr/bin/virsh", "--connect", LIBVIRT_URI, "--quiet", __VA_ARGS__)
+#define VIRSH(...) ARGV("/usr/bin/virsh", "--connect", VT_LIBVIRT_URI, "--quiet", __VA_ARGS__)
 #define ERRAND(...) (&(const struct errand){.host = __VA_ARGS__})
 
 /* A running job. The functions below that return enum exit_code have printed the error. */

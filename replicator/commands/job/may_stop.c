@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/paths.h"
+#include "vm/running/connect.h"
 #include "vm/running/only_copy.h"
-#include "commands/job/libvirt.h"
 #include "commands/job/mover.h"
 #include "commands/job/rules.h"
 
@@ -110,7 +110,7 @@ enum exit_code job_may_stop_plain(struct job *job, const char *domain)
 	struct vt_unitconf vm = {.directory = ""};
 	struct vm_only_copy only;
 	snprintf(vm.domain, sizeof vm.domain, "%s", domain);
-	virConnectPtr conn = job_connect_libvirt();
+	virConnectPtr conn = vm_libvirt_open(VT_LIBVIRT_URI);
 	bool loses =
 	    vm_only_copy_query(conn, &vm, &only) || vm_overlay_is_given_up(conn, &vm, &only);
 	if (conn)

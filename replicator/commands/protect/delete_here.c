@@ -10,11 +10,11 @@
 #include "base/os/dir.h"
 #include "base/paths.h"
 #include "commands/job/job.h"
-#include "commands/job/libvirt.h"
 #include "vm/disks/dependents.h"
 #include "vm/files/file.h"
 #include "vm/disks/overlays.h"
 #include "vm/disks/volume.h"
+#include "vm/running/connect.h"
 #include "vm/unit/apparmor.h"
 #include "vm/unit/branch.h"
 #include "vm/unit/destroy.h"
@@ -175,7 +175,7 @@ static int act(struct part *p, bool dry_run, struct vt_fail *fail)
 	if (p->conf.drbd)
 		return vt_fail(fail, -ENOTSUP, "it is on DRBD; run `vmtwin-config remove %s`",
 			       p->conf.name);
-	p->conn = job_connect_libvirt();
+	p->conn = vm_libvirt_open(VT_LIBVIRT_URI);
 	if (!p->conn)
 		return vt_fail(fail, -EIO, "libvirt does not answer: %s", virGetLastErrorMessage());
 	if (check_dependents(p, p->conf.directory, fail) < 0 ||

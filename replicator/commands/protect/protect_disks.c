@@ -29,7 +29,7 @@ static enum exit_code open_vm(struct vm_at_hand *v, struct job *job)
 {
 	struct vt_fail fail = {0};
 	*v = (struct vm_at_hand){.job = job, .vm.only_planned = true};
-	if (adopt_vm_open(&v->vm, LIBVIRT_URI, job->subject, &fail) < 0)
+	if (adopt_vm_open(&v->vm, VT_LIBVIRT_URI, job->subject, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	bool runs = virDomainIsActive(v->vm.dom) != 0;
 	v->defined = def_query(v->vm.dom, VIR_DOMAIN_XML_INACTIVE);

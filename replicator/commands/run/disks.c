@@ -6,11 +6,12 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
+#include "base/paths.h"
 #include "base/version.h"
-#include "commands/job/libvirt.h"
 #include "vm/disks/disks.h"
 #include "vm/disks/restoring.h"
 #include "vm/disks/volume.h"
+#include "vm/running/connect.h"
 
 #define SIZE_MAX_MIB (64ull << 20)
 
@@ -87,7 +88,7 @@ enum exit_code disks_new_path(const struct disks *d, const char *name, char path
 
 static enum exit_code change_here(struct disks *d, enum exit_code (*change)(struct disks *d))
 {
-	d->conn = job_connect_libvirt();
+	d->conn = vm_libvirt_open(VT_LIBVIRT_URI);
 	d->dom = d->conn ? virDomainLookupByName(d->conn, d->conf.domain) : NULL;
 	enum exit_code code =
 	    d->dom ? job_lock(&d->job, d->conf.name) : disks_fail(d, "find the VM");

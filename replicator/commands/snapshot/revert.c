@@ -12,11 +12,11 @@
 
 #include "base/os/dir.h"
 #include "base/os/replace.h"
+#include "base/paths.h"
 #include "base/report/unit_log.h"
 #include "base/unit_paths.h"
 #include "cluster/pacemaker/change.h"
 #include "commands/job/ask.h"
-#include "commands/job/libvirt.h"
 #include "commands/job/may_stop.h"
 #include "commands/job/mover.h"
 #include "commands/job/room.h"
@@ -29,6 +29,7 @@
 #include "vm/running/qemu_proc.h"
 #include "vm/disks/restoring.h"
 #include "vm/disks/spare.h"
+#include "vm/running/connect.h"
 #include "vm/unit/dirs.h"
 #include "vm/unit/tree.h"
 
@@ -197,7 +198,7 @@ static enum exit_code check_dependents(struct revert *r)
 {
 	struct vt_fail fail = {0};
 	int rc = 0;
-	virConnectPtr conn = job_connect_libvirt();
+	virConnectPtr conn = vm_libvirt_open(VT_LIBVIRT_URI);
 	if (!conn)
 		return job_fail(&r->job, "libvirt does not answer: %s", virGetLastErrorMessage());
 	VT_DIR_EACH (entry, r->conf.directory) {

@@ -3,7 +3,6 @@
 
 #include <fcntl.h>
 #include <grp.h>
-#include <libvirt/virterror.h>
 #include <poll.h>
 #include <pwd.h>
 #include <stdlib.h>
@@ -12,7 +11,9 @@
 #include <unistd.h>
 
 #include "base/os/spawn.h"
+#include "base/paths.h"
 #include "vm/disks/disks.h"
+#include "vm/running/connect.h"
 
 #define FILE_BYTES_MAX (1 << 30)
 #define GONE_MS 5000
@@ -38,16 +39,9 @@ static bool last_copy_is_gone(const struct trial_launch *t)
 	}
 }
 
-static void quiet(void *data, virErrorPtr error)
-{
-	(void)data;
-	(void)error;
-}
-
 bool trial_connect(struct trial_launch *t)
 {
-	virSetErrorFunc(NULL, quiet);
-	t->conn = virConnectOpen("qemu:///system");
+	t->conn = vm_libvirt_open(VT_LIBVIRT_URI);
 	return t->conn && last_copy_is_gone(t);
 }
 

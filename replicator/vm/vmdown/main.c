@@ -18,15 +18,11 @@
 #include "base/log.h"
 #include "base/os/child.h"
 #include "base/conf/unitconf.h"
+#include "base/paths.h"
+#include "vm/running/connect.h"
 #include "vm/running/qemu_proc.h"
 
 enum { LIMIT_MAX_MS = 60000, KILL_LIMIT_MS = 5000, NOT_RUNNING = 3 };
-
-static void be_quiet(void *ctx, virErrorPtr error)
-{
-	(void)ctx;
-	(void)error; /* told with what was being done, below */
-}
 
 static const char *reason(void)
 {
@@ -63,8 +59,7 @@ static int destroy(virConnectPtr conn, const char *unit, const char *name)
 
 static int by_libvirt(const char *unit, const char *domain)
 {
-	virSetErrorFunc(NULL, be_quiet);
-	virConnectPtr conn = virConnectOpen("qemu:///system");
+	virConnectPtr conn = vm_libvirt_open(VT_LIBVIRT_URI);
 	if (!conn) {
 		vt_log(VT_ERR, unit, "libvirt does not answer: %s", reason());
 		return 1;

@@ -2,21 +2,17 @@
 #include "vm/vmpause/suspend.h"
 
 #include <libvirt/libvirt.h>
-#include <libvirt/virterror.h>
 #include <poll.h>
 #include <pthread.h>
 #include <time.h>
+
+#include "base/paths.h"
+#include "vm/running/connect.h"
 
 #define POLL_MS 50
 #define AGAIN_MS 1000
 
 static _Atomic bool wanted, begun, will_resume;
-
-static void be_quiet(void *ctx, virErrorPtr error)
-{
-	(void)ctx;
-	(void)error;
-}
 
 static int state_of(virDomainPtr dom)
 {
@@ -47,7 +43,7 @@ static bool resume(virDomainPtr dom)
 /* libvirt may have been restarted since the last step. */
 static bool take_step(const char *domain, bool (*step)(virDomainPtr dom))
 {
-	virConnectPtr conn = virConnectOpen("qemu:///system");
+	virConnectPtr conn = vm_libvirt_open(VT_LIBVIRT_URI);
 	virDomainPtr dom = conn ? virDomainLookupByName(conn, domain) : NULL;
 	bool done = dom && step(dom);
 	if (dom)
@@ -59,7 +55,6 @@ static bool take_step(const char *domain, bool (*step)(virDomainPtr dom))
 
 static void *follow(void *domain)
 {
-	virSetErrorFunc(NULL, be_quiet);
 	for (;; poll(NULL, 0, POLL_MS)) {
 		begun = true; /* before the look, so that nobody ends the process in between */
 		bool suspended = wanted && take_step(domain, suspend);

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/paths.h"
 #include "base/report/task.h"
 #include "base/unit_paths.h"
 #include "vm/disks/disks.h"
@@ -120,7 +121,7 @@ static enum exit_code define_as(struct making *m, const char *path, const char *
 	const char *domain = m->r->mark.domain, *directory = m->conf.directory;
 	struct adopted_vm vm = {.only_planned = true};
 	if (libvirt_has(m->job, uuid) || libvirt_has(m->job, domain)) {
-		bool ours = adopt_vm_open(&vm, LIBVIRT_URI, domain, &fail) == 0 &&
+		bool ours = adopt_vm_open(&vm, VT_LIBVIRT_URI, domain, &fail) == 0 &&
 			    vm_disks_in_unit(vm.xml, vt_disks_with_volumes(vm.conn, directory,
 									   directory)) > 0;
 		adopt_vm_close(&vm);

@@ -13,8 +13,8 @@
 #include "base/report/task.h"
 #include "commands/job/room.h"
 #include "commands/backups/restore/restore.h"
-#include "commands/job/libvirt.h"
 #include "vm/definition/tuning.h"
+#include "vm/running/connect.h"
 
 #define COPY_MS (7 * 24 * 3600 * 1000)
 
@@ -135,7 +135,7 @@ static enum exit_code get(struct restore *r, const char *into)
 
 static unsigned own_qemu_major(void)
 {
-	virConnectPtr conn = job_connect_libvirt();
+	virConnectPtr conn = vm_libvirt_open(VT_LIBVIRT_URI);
 	unsigned major = vm_common_qemu_major(conn);
 	if (conn)
 		virConnectClose(conn);

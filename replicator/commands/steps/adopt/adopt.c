@@ -14,13 +14,13 @@
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
 #include "base/os/replace.h"
+#include "base/paths.h"
 #include "commands/steps/adopt/plan.h"
 #include "vm/unit/apparmor.h"
 #include "commands/command.h"
 #include "cluster/pacemaker/ask.h"
 #include "mirror/store/metafile.h"
 
-#define URI "qemu:///system"
 #define PORT_FIRST 7790
 #define PORTS 1024 /* more than a host has units */
 
@@ -203,7 +203,7 @@ static int adopt(struct adopt *a, struct adopt_options *options, struct vt_fail 
 	int lock = options->dry_run ? -1 : create_lock(&a->job, fail);
 	if (lock < 0 && !options->dry_run)
 		return lock;
-	int rc = adopt_vm_open(&a->vm, URI, options->domain, fail);
+	int rc = adopt_vm_open(&a->vm, VT_LIBVIRT_URI, options->domain, fail);
 	bool exists = access(VT_UNIT_FILE(options->unit_dir, options->unit), F_OK) == 0;
 	if (rc == 0)
 		rc = exists ? go_on(a, options, fail) : begin(a, options, fail);

@@ -17,7 +17,6 @@
 #include "vm/files/file.h"
 #include "vm/disks/volume.h"
 
-#define URI "qemu:///system"
 #define DRY_RUN 1
 
 struct release {
@@ -88,7 +87,7 @@ static int define(const struct destroy_job *j, const char *files, const char *xm
 		  struct release *r, struct vt_fail *fail)
 {
 	struct adopted_vm vm = {.conn = NULL};
-	int rc = adopt_vm_open(&vm, URI, j->conf.domain, fail);
+	int rc = adopt_vm_open(&vm, VT_LIBVIRT_URI, j->conf.domain, fail);
 	if (rc == -ENOENT && xml[0])
 		rc = 0;
 	r->changed = rc == 0 && vm.xml && is_changed(j, files, &vm, xml);

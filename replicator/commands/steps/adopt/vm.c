@@ -10,16 +10,11 @@
 #include "base/paths.h"
 #include "base/text/shell.h"
 #include "vm/disks/volume.h"
+#include "vm/running/connect.h"
 #include "base/text/xml.h"
 #include "commands/steps/adopt/adopt.h"
 
 #define INACTIVE (VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE)
-
-static void quiet(void *data, virErrorPtr err)
-{
-	(void)data;
-	(void)err; /* told by the caller */
-}
 
 static int libvirt_fail(struct vt_fail *fail, const char *doing)
 {
@@ -40,8 +35,7 @@ int adopt_vm_check_off(const struct adopted_vm *vm, struct vt_fail *fail)
 int adopt_vm_open(struct adopted_vm *vm, const char *uri, const char *domain, struct vt_fail *fail)
 {
 	vm->uri = uri;
-	virSetErrorFunc(NULL, quiet);
-	vm->conn = virConnectOpen(uri);
+	vm->conn = vm_libvirt_open(uri);
 	if (!vm->conn)
 		return vt_fail(fail, -ENOTCONN,
 			       "libvirt does not answer (%s): systemctl start libvirtd (or "
