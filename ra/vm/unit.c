@@ -53,7 +53,7 @@ static void understand_file(const char *unit, struct vm_unit *out)
 	struct vt_fail ignored = {.code = 0};
 	char *text = malloc(VT_CONF_FILE_MAX);
 	const char *path = VT_UNIT_FILE(VT_UNIT_DIR, unit);
-	if (text && vt_conf_read(path, text, VT_CONF_FILE_MAX, &ignored) == 0)
+	if (text && vt_read_file(path, text, VT_CONF_FILE_MAX, &ignored) == 0)
 		vm_unit_understand(text, out);
 	free(text);
 	if (!out->domain[0])

@@ -163,7 +163,7 @@ static int add_file(struct config_model_reader *r, const char *dir, const char *
 		return vt_fail(fail, -EINVAL, "'%.80s' can't be a unit's name", name);
 	if (snprintf(path, sizeof path, "%s/%s.conf", dir, name) >= (int)sizeof path)
 		return vt_fail(fail, -EINVAL, "%s: the path is too long", dir);
-	int rc = vt_conf_read(path, text, VT_CONF_FILE_MAX, fail);
+	int rc = vt_read_file(path, text, VT_CONF_FILE_MAX, fail);
 	if (rc == -ENOENT)
 		return vt_fail(fail, rc,
 			       "no unit '%s' in %s: create %s (vmtwin-unit(5)), or give another "
@@ -225,7 +225,7 @@ int config_model_load(struct config_model *m, const char *site_path, const char 
 		      struct vt_fail *fail)
 {
 	char text[VT_CONF_FILE_MAX];
-	int rc = site_path ? vt_conf_read(site_path, text, sizeof text, fail) : -ENOENT;
+	int rc = site_path ? vt_read_file(site_path, text, sizeof text, fail) : -ENOENT;
 	if (rc < 0 && rc != -ENOENT)
 		return rc;
 	return config_model_load_with(m, rc == 0 ? text : NULL, site_path, dir, fail);

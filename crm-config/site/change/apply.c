@@ -317,7 +317,7 @@ static int inspect_unit_file(struct apply *a, const char *unit, struct config_ap
 	if (stat(path, &st) != 0)
 		return vt_fail(fail, -errno, "cannot read %s: %s", path, strerror(errno));
 	file->at = st.st_mtime;
-	int rc = vt_conf_read(path, a->text, sizeof a->text, fail);
+	int rc = vt_read_file(path, a->text, sizeof a->text, fail);
 	FILE *out = rc == 0 ? open_memstream(&pairs, &size) : NULL;
 	if (rc == 0)
 		rc = out ? vt_unitconf_pairs(a->text, path, write_pair, out, fail)

@@ -12,7 +12,7 @@
 static int read_corosync(struct config_files *in, struct vt_fail *fail)
 {
 	char *text = malloc(CONFIG_CIB_BYTES_MAX);
-	int rc = text ? vt_conf_read(in->corosync_path, text, CONFIG_CIB_BYTES_MAX, fail)
+	int rc = text ? vt_read_file(in->corosync_path, text, CONFIG_CIB_BYTES_MAX, fail)
 		      : vt_fail(fail, -ENOMEM, "out of memory");
 	if (rc == -ENOENT)
 		vt_fail(fail, rc,

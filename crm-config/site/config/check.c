@@ -88,7 +88,7 @@ static int read_cib(struct input *in, struct vt_fail *fail)
 {
 	if (!in->cib_path)
 		return read_live_cib(in, fail);
-	int rc = vt_conf_read(in->cib_path, in->text, sizeof in->text, fail);
+	int rc = vt_read_file(in->cib_path, in->text, sizeof in->text, fail);
 	if (rc == -ENOENT)
 		return vt_fail(fail, rc, "%s does not exist; create it with `cibadmin -Q >FILE`",
 			       in->cib_path);
@@ -156,7 +156,7 @@ static int read_peer_facts(struct input *in, struct vt_fail *fail)
 {
 	bool piped = strcmp(in->peer_facts, "-") == 0;
 	struct stat st;
-	int rc = vt_conf_read(piped ? "/dev/stdin" : in->peer_facts, in->text, HOST_FACTS_BYTES_MAX,
+	int rc = vt_read_file(piped ? "/dev/stdin" : in->peer_facts, in->text, HOST_FACTS_BYTES_MAX,
 			      fail);
 	in->peer_report_ms = host_wall_ms();
 	/* a file was written when it was told, by this host's clock */

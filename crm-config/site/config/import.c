@@ -47,7 +47,7 @@ static const char help[] =
 static int read_doc(struct job *j, struct safekit_doc *doc, const char *path, const char *root,
 		    struct vt_fail *fail)
 {
-	int rc = vt_conf_read(path, j->text, sizeof j->text, fail);
+	int rc = vt_read_file(path, j->text, sizeof j->text, fail);
 	if (rc == -ENOENT)
 		return vt_fail(fail, rc, "%s is not there", path);
 	if (rc == 0)

@@ -30,7 +30,7 @@ static bool has_file(const char *interface_dir, const char *name)
 static long number_of(const char *interface_dir, const char *name)
 {
 	char text[32];
-	if (vt_conf_read(VT_WORD("%s/%s", interface_dir, name), text, sizeof text, NULL) != 0)
+	if (vt_read_file(VT_WORD("%s/%s", interface_dir, name), text, sizeof text, NULL) != 0)
 		return -1;
 	return strtol(text, NULL, 0);
 }

@@ -87,7 +87,7 @@ static void inspect_package(struct host_cluster *c)
 	if (vt_run_with(query, DPKG_MS, &how) != 0 ||
 	    sscanf(output, "installed %63s", version) != 1)
 		return;
-	if (vt_conf_read(VT_OS_RELEASE, os_release, sizeof os_release, NULL) == 0 &&
+	if (vt_read_file(VT_OS_RELEASE, os_release, sizeof os_release, NULL) == 0 &&
 	    vt_package_is_foreign(version, os_release))
 		memcpy(c->foreign_package, version, sizeof version);
 }

@@ -46,7 +46,7 @@ static void inspect_mount(struct host_disk *d)
 {
 	struct statvfs v;
 	char *text = malloc(MOUNTS_MAX);
-	if (text && vt_conf_read("/proc/self/mountinfo", text, MOUNTS_MAX, NULL) == 0)
+	if (text && vt_read_file("/proc/self/mountinfo", text, MOUNTS_MAX, NULL) == 0)
 		host_mount_of(text, d->path, d->type, &d->no_barrier);
 	free(text);
 	if (statvfs(d->path, &v) != 0) {
@@ -68,7 +68,7 @@ static void inspect_cache(struct host_disk *d)
 	for (int i = 0; i < 2 && d->cache == HOST_CACHE_UNKNOWN; i++) {
 		snprintf(path, sizeof path, "/sys/dev/block/%u:%u/%s/write_cache", major(st.st_dev),
 			 minor(st.st_dev), places[i]);
-		if (vt_conf_read(path, text, sizeof text, NULL) == 0)
+		if (vt_read_file(path, text, sizeof text, NULL) == 0)
 			d->cache = strncmp(text, "write back", 10) == 0 ? HOST_CACHE_VOLATILE
 									: HOST_CACHE_NONE;
 	}

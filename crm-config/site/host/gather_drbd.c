@@ -40,7 +40,7 @@ static void inspect_module(char version[HOST_VERSION_MAX])
 {
 	static const char *const modinfo[] = {"/usr/sbin/modinfo", "/sbin/modinfo"};
 	char text[TEXT_BYTES];
-	if (vt_conf_read("/proc/drbd", text, sizeof text, NULL) == 0) {
+	if (vt_read_file("/proc/drbd", text, sizeof text, NULL) == 0) {
 		host_version_of(text, version);
 		return;
 	}
@@ -111,7 +111,7 @@ static int hash_file(const char *path, size_t cap, char out[VT_HASH_MAX])
 {
 	char *text = malloc(cap);
 	struct vt_fail fail = {.code = 0};
-	int rc = text ? vt_conf_read(path, text, cap, &fail) : -ENOMEM;
+	int rc = text ? vt_read_file(path, text, cap, &fail) : -ENOMEM;
 	if (rc == 0)
 		vt_digest_text(text, out);
 	free(text);
@@ -157,11 +157,11 @@ static void inspect_use(struct host_volume *v, const char *path, dev_t device)
 	char *text = malloc(XML_BYTES_MAX), real[4096], dir[128];
 	if (!text)
 		return;
-	if (vt_conf_read("/proc/self/mountinfo", text, XML_BYTES_MAX, NULL) == 0 &&
+	if (vt_read_file("/proc/self/mountinfo", text, XML_BYTES_MAX, NULL) == 0 &&
 	    host_mounted_at(text, major(device), minor(device), dir, sizeof dir))
 		snprintf(v->used, sizeof v->used, "mounted at %s", dir);
 	else if (realpath(path, real) &&
-		 vt_conf_read("/proc/swaps", text, XML_BYTES_MAX, NULL) == 0 &&
+		 vt_read_file("/proc/swaps", text, XML_BYTES_MAX, NULL) == 0 &&
 		 host_is_swap(text, real))
 		snprintf(v->used, sizeof v->used, "swap");
 	else

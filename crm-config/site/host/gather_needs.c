@@ -330,9 +330,9 @@ void host_inspect_disks(const struct vt_unitconf *u, void *libvirt, const struct
 static bool selinux_forbids_fuse(void)
 {
 	char enforce[64], allowed[64];
-	return vt_conf_read(SELINUX "enforce", enforce, sizeof enforce, NULL) == 0 &&
+	return vt_read_file(SELINUX "enforce", enforce, sizeof enforce, NULL) == 0 &&
 	       enforce[0] == '1' &&
-	       vt_conf_read(SELINUX "booleans/virt_use_fusefs", allowed, sizeof allowed, NULL) ==
+	       vt_read_file(SELINUX "booleans/virt_use_fusefs", allowed, sizeof allowed, NULL) ==
 		   0 &&
 	       allowed[0] == '0';
 }

@@ -139,7 +139,7 @@ static void inspect_device(struct host_path_facts *p)
 										   : TRISTATE_NO;
 	close(fd);
 	snprintf(path, sizeof path, "/sys/class/net/%s/speed", p->device);
-	if (vt_conf_read(path, text, sizeof text, NULL) == 0 && strtol(text, NULL, 10) > 0)
+	if (vt_read_file(path, text, sizeof text, NULL) == 0 && strtol(text, NULL, 10) > 0)
 		p->speed_mbit = strtol(text, NULL, 10);
 }
 

@@ -27,7 +27,7 @@
 
 static bool read_text(const char *path, char *out, size_t cap)
 {
-	return vt_conf_read(path, out, cap, NULL) == 0;
+	return vt_read_file(path, out, cap, NULL) == 0;
 }
 
 /* ---- kernel ---------------------------------------------------------------------------------- */

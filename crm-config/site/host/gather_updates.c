@@ -17,7 +17,7 @@ void host_inspect_updates(struct host_updates *updates)
 	static struct vt_apt_plan plan; /* large */
 	char text[16384] = "";
 	if (access("/usr/sbin/needrestart", X_OK) == 0)
-		updates->needrestart_unaware = vt_conf_read("/etc/needrestart/conf.d/vmtwin.conf",
+		updates->needrestart_unaware = vt_read_file("/etc/needrestart/conf.d/vmtwin.conf",
 							    text, sizeof text, NULL) != 0 ||
 					       !strstr(text, "pacemaker");
 	if (access("/usr/bin/unattended-upgrade", X_OK) != 0 ||

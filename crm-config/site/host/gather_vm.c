@@ -36,7 +36,7 @@ static char *read_file(const char *path, struct host_domain *d)
 		close(fd);
 	d->doubted = doubt.code != 0;
 	char *text = malloc(VT_XML_MAX);
-	int rc = text ? vt_conf_read(path, text, VT_XML_MAX, &fail) : -ENOMEM;
+	int rc = text ? vt_read_file(path, text, VT_XML_MAX, &fail) : -ENOMEM;
 	if (rc == 0)
 		rc = host_domain_parse(d, text, &fail);
 	if (rc == 0)

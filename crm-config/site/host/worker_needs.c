@@ -26,7 +26,7 @@ static void inspect_fuse(struct host_system *s)
 		s->fuse_error = ENODEV;
 	if (fd >= 0)
 		close(fd);
-	if (vt_conf_read("/proc/filesystems", text, sizeof text, NULL) == 0)
+	if (vt_read_file("/proc/filesystems", text, sizeof text, NULL) == 0)
 		s->fuse_known = strstr(text, "\tfuse\n") ? TRISTATE_YES : TRISTATE_NO;
 }
 

@@ -138,7 +138,7 @@ static int find_out(const struct ready_site *site, struct work *w, struct vt_fai
 					 .named = site->units};
 	int rc = ask_pacemaker(site, w, fail);
 	if (rc == 0)
-		rc = vt_conf_read(VT_COROSYNC_CONF, w->conf, sizeof w->conf, fail);
+		rc = vt_read_file(VT_COROSYNC_CONF, w->conf, sizeof w->conf, fail);
 	if (rc == 0)
 		rc = config_corosync_parse(&w->corosync, w->conf, VT_COROSYNC_CONF, fail);
 	if (rc == 0)

@@ -175,9 +175,9 @@ int ready_print_lacks(const char *host, const char *unit, const char *file, cons
 {
 	struct vt_fail fail = {.text = "a file is missing, or there is no memory"};
 	struct work *w = calloc(1, sizeof *w);
-	bool known = w && vt_conf_read(file, w->text, sizeof w->text, &fail) == 0 &&
+	bool known = w && vt_read_file(file, w->text, sizeof w->text, &fail) == 0 &&
 		     vt_unitconf_parse(&w->unit, unit, w->text, file, &fail) == 0 &&
-		     vt_conf_read(definition, w->text, sizeof w->text, &fail) == 0 &&
+		     vt_read_file(definition, w->text, sizeof w->text, &fail) == 0 &&
 		     gather(w, &fail) == 0;
 	if (known)
 		snprintf(w->host.own.host, sizeof w->host.own.host, "%s", host);

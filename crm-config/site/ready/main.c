@@ -79,7 +79,7 @@ static void add_digest(const struct judge *j, const char *unit, struct vt_kv *kv
 {
 	char path[2 * VT_PATH_MAX], text[VT_CONF_FILE_MAX], digest[VT_DIGEST_MAX];
 	snprintf(path, sizeof path, "%s/%s.conf", j->unit_dir, unit);
-	if (vt_conf_read(path, text, sizeof text, NULL) == 0 &&
+	if (vt_read_file(path, text, sizeof text, NULL) == 0 &&
 	    vt_digest_conf(text, path, digest, NULL) == 0)
 		vt_kv_add(kv, "file", "%s", digest);
 }

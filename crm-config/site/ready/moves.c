@@ -96,7 +96,7 @@ int ready_print_obstacle(const char *host, const char *file)
 	struct host_libvirt *libvirt = host_libvirt_open(problem, sizeof problem);
 	if (!libvirt)
 		return 1;
-	bool known = !problem[0] && vt_conf_read(file, needs, sizeof needs, NULL) == 0;
+	bool known = !problem[0] && vt_read_file(file, needs, sizeof needs, NULL) == 0;
 	if (known && vm_arrival_check(host_libvirt_connection(libvirt), needs, host, &fail) != 0)
 		fputs(fail.text, stdout);
 	host_libvirt_close(libvirt);

@@ -111,7 +111,7 @@ int ready_may_start(const char *host, const char *unit, const char *file)
 				     .ready = &ready,
 				     .start = &start};
 	if (vt_unitconf_load(&w.unit, VT_UNIT_DIR, unit, NULL) < 0 ||
-	    vt_conf_read(file, w.backup, sizeof w.backup, NULL) < 0 ||
+	    vt_read_file(file, w.backup, sizeof w.backup, NULL) < 0 ||
 	    !(w.libvirt = open_libvirt()))
 		return VT_READY_EXIT_UNKNOWN;
 	snprintf(w.host.own.host, sizeof w.host.own.host, "%s", host);

@@ -29,7 +29,7 @@ static int begin_file(struct setup *s)
 {
 	char hosts[sizeof s->host];
 	bool fast = s->corosync.token_ms <= VT_FAST_TOKEN_MS && !device_is_slow(&s->corosync);
-	int rc = vt_conf_read(VT_SITE_CONF, s->site, sizeof s->site, &s->fail);
+	int rc = vt_read_file(VT_SITE_CONF, s->site, sizeof s->site, &s->fail);
 	if (rc < 0 && rc != -ENOENT)
 		return rc;
 	snprintf(hosts, sizeof hosts, "%s %s", s->host[0], s->host[1]);

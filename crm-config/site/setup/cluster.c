@@ -136,7 +136,7 @@ int setup_meet_peer(struct setup *s)
 int setup_answer_meeting(struct setup *s)
 {
 	s->here = SETUP_PAIR;
-	if (vt_conf_read(VT_SITE_CONF, s->site, sizeof s->site, &s->fail) < 0 ||
+	if (vt_read_file(VT_SITE_CONF, s->site, sizeof s->site, &s->fail) < 0 ||
 	    config_model_load_with(&s->model, s->site, VT_SITE_CONF, VT_UNIT_DIR, &s->fail) < 0 ||
 	    setup_read_corosync(s) < 0)
 		return -EINVAL;

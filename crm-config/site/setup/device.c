@@ -151,7 +151,7 @@ int setup_device_draft(struct setup *s)
 	snprintf(host, sizeof host, "host=%s", s->model.site.device_host);
 	snprintf(timeout, sizeof timeout, "timeout=%u", t.device_timeout_ms);
 	snprintf(sync_timeout, sizeof sync_timeout, "sync_timeout=%u", t.device_sync_ms);
-	if (vt_conf_read(VT_COROSYNC_CONF, text, sizeof text, &s->fail) < 0 ||
+	if (vt_read_file(VT_COROSYNC_CONF, text, sizeof text, &s->fail) < 0 ||
 	    setup_write(s, draft, text, 0600) < 0)
 		return -EIO;
 	if (!setup_device_is_due(s))
@@ -165,7 +165,7 @@ int setup_device_add(struct setup *s)
 {
 	char text[VT_CONF_FILE_MAX];
 	if (setup_certificate_install(s) < 0 || setup_device_draft(s) < 0 ||
-	    vt_conf_read(SETUP_DRAFT, text, sizeof text, &s->fail) < 0)
+	    vt_read_file(SETUP_DRAFT, text, sizeof text, &s->fail) < 0)
 		return -EIO;
 	return setup_write(s, VT_COROSYNC_CONF, text, 0644);
 }

@@ -18,7 +18,7 @@ int setup_read_corosync(struct setup *s)
 {
 	char text[VT_CONF_FILE_MAX];
 	memset(&s->corosync, 0, sizeof s->corosync);
-	int rc = vt_conf_read(VT_COROSYNC_CONF, text, sizeof text, &s->fail);
+	int rc = vt_read_file(VT_COROSYNC_CONF, text, sizeof text, &s->fail);
 	if (rc == -ENOENT)
 		return vt_fail(&s->fail, rc, VT_COROSYNC_CONF " does not exist");
 	return rc < 0 ? rc : config_corosync_parse(&s->corosync, text, VT_COROSYNC_CONF, &s->fail);
@@ -34,7 +34,7 @@ static int read_cib(struct setup *s)
 	s->running = text;
 	if (!text && !(text = malloc(CONFIG_CIB_BYTES_MAX)))
 		return setup_fail(s, "out of memory");
-	int rc = s->running ? 0 : vt_conf_read(CIB_FILE, text, CONFIG_CIB_BYTES_MAX, &s->fail);
+	int rc = s->running ? 0 : vt_read_file(CIB_FILE, text, CONFIG_CIB_BYTES_MAX, &s->fail);
 	if (rc == 0)
 		rc = config_cib_parse(&s->cib, text, CIB_FILE, &s->fail);
 	free(text);

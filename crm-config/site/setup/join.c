@@ -40,7 +40,7 @@ static int fits_place(struct setup *s)
 {
 	static struct config_corosync conf; /* large */
 	const char *path = SETUP_SCRATCH VT_COROSYNC_CONF;
-	if (vt_conf_read(path, s->peer_corosync, sizeof s->peer_corosync, NULL) < 0)
+	if (vt_read_file(path, s->peer_corosync, sizeof s->peer_corosync, NULL) < 0)
 		return setup_fail(s,
 				  "%s has no cluster any more; remove " SETUP_JOINING
 				  " to make a new one",

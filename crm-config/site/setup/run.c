@@ -154,7 +154,7 @@ bool setup_exists(const char *path)
 bool setup_file_is(const char *path, const char *text)
 {
 	char has[VT_CONF_FILE_MAX];
-	return vt_conf_read(path, has, sizeof has, NULL) == 0 && strcmp(has, text) == 0;
+	return vt_read_file(path, has, sizeof has, NULL) == 0 && strcmp(has, text) == 0;
 }
 
 int setup_write(struct setup *s, const char *path, const char *text, mode_t mode)

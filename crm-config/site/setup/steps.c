@@ -14,7 +14,7 @@ static char *corrected_hosts(const struct setup *s)
 {
 	char before[VT_CONF_FILE_MAX], *after = NULL;
 	size_t len;
-	FILE *out = vt_conf_read(HOSTS_FILE, before, sizeof before, NULL) == 0
+	FILE *out = vt_read_file(HOSTS_FILE, before, sizeof before, NULL) == 0
 			? open_memstream(&after, &len)
 			: NULL;
 	bool found = out && setup_correct_hosts(out, before, s->self, s->address[s->me]);
@@ -54,7 +54,7 @@ int setup_write_host_conf(struct setup *s, const char *path)
 {
 	char text[VT_CONF_FILE_MAX] = "";
 	const char *witness = s->model.site.witness;
-	int rc = vt_conf_read(VT_HOST_CONF, text, sizeof text, &s->fail);
+	int rc = vt_read_file(VT_HOST_CONF, text, sizeof text, &s->fail);
 	if ((rc < 0 && rc != -ENOENT) ||
 	    (witness[0] && vt_unitfile_put(text, "witness", witness, &s->fail) < 0))
 		return -EIO;
@@ -220,7 +220,7 @@ static bool only_timing_changes(struct setup *s)
 {
 	char text[VT_CONF_FILE_MAX];
 	return setup_wants_new_timing(s) &&
-	       vt_conf_read(VT_SITE_CONF, text, sizeof text, NULL) == 0 &&
+	       vt_read_file(VT_SITE_CONF, text, sizeof text, NULL) == 0 &&
 	       vt_unitfile_put(text, "timing", s->options.timing, NULL) == 0 &&
 	       strcmp(text, s->site) == 0;
 }

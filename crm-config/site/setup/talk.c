@@ -44,7 +44,7 @@ int setup_secret(struct setup *s, const char *file, const char *option, const ch
 	char text[4 * SETUP_LINE_MAX];
 	const char *secret = text;
 	if (file) {
-		if (vt_conf_read(file, text, sizeof text, &s->fail) < 0)
+		if (vt_read_file(file, text, sizeof text, &s->fail) < 0)
 			return -EINVAL;
 		if (strncmp(text, VT_CONF_MARK, strlen(VT_CONF_MARK)) == 0)
 			secret += strlen(VT_CONF_MARK);

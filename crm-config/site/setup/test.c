@@ -36,7 +36,7 @@ int setup_answer_boot(struct setup *s)
 	if (setup_flush(s) < 0)
 		return -EIO;
 	int rc =
-	    vt_conf_read("/proc/sys/kernel/random/boot_id", s->output, sizeof s->output, &s->fail);
+	    vt_read_file("/proc/sys/kernel/random/boot_id", s->output, sizeof s->output, &s->fail);
 	if (rc == 0)
 		fputs(s->output, stdout);
 	return rc;

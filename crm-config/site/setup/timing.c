@@ -47,7 +47,7 @@ int setup_share_timing(struct setup *s)
 
 static int answer_timing(struct setup *s, const char *timing)
 {
-	if (vt_conf_read(VT_SITE_CONF, s->site, sizeof s->site, &s->fail) < 0 ||
+	if (vt_read_file(VT_SITE_CONF, s->site, sizeof s->site, &s->fail) < 0 ||
 	    vt_unitfile_put(s->site, "timing", timing, &s->fail) < 0)
 		return -EINVAL;
 	return setup_write(s, VT_SITE_CONF, s->site, 0644);
@@ -127,7 +127,7 @@ int setup_time_corosync(struct setup *s)
 				  "release there",
 				  s->peer);
 	if (setup_device_draft(s) < 0 || setup_draft_times(s) < 0 ||
-	    vt_conf_read(SETUP_DRAFT, text, sizeof text, &s->fail) < 0 ||
+	    vt_read_file(SETUP_DRAFT, text, sizeof text, &s->fail) < 0 ||
 	    setup_write(s, VT_COROSYNC_CONF, text, 0644) < 0 ||
 	    setup_run(s, NULL, PCS("cluster", "sync")) < 0 ||
 	    setup_run(s, NULL, PCS("cluster", "reload", "corosync")) < 0)

@@ -20,7 +20,7 @@
 static bool selinux_enforces(void)
 {
 	char text[8];
-	return vt_conf_read("/sys/fs/selinux/enforce", text, sizeof text, NULL) == 0 &&
+	return vt_read_file("/sys/fs/selinux/enforce", text, sizeof text, NULL) == 0 &&
 	       text[0] == '1';
 }
 

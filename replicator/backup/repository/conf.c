@@ -279,7 +279,7 @@ int backup_conf_load(struct backup_conf *conf, const char *path, struct vt_fail 
 			       "describes",
 			       backup_host_name(), path);
 	if (rc == 0)
-		rc = vt_conf_read(path, text, sizeof text, fail);
+		rc = vt_read_file(path, text, sizeof text, fail);
 	if (rc == 0)
 		rc = backup_conf_parse(conf, text, path, fail);
 	if (rc == 0 && conf->skip[0])

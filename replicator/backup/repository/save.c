@@ -133,7 +133,7 @@ static int create_archive(struct backup_save *s, const char *directory, struct v
 {
 	char text[VT_CONF_FILE_MAX], notes[BACKUP_NAME_TEXT];
 	struct gate g = {.save = s};
-	int rc = vt_conf_read(VT_WORD("%s/" BACKUP_UNIT_FILE, directory), text, sizeof text, fail);
+	int rc = vt_read_file(VT_WORD("%s/" BACKUP_UNIT_FILE, directory), text, sizeof text, fail);
 	if (rc < 0)
 		return rc;
 	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, g.socket) < 0)

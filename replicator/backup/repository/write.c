@@ -21,8 +21,8 @@
 static bool is_of_this_boot(const char *mark, char boot[BOOT_TEXT])
 {
 	char text[BOOT_TEXT] = "";
-	vt_conf_read("/proc/sys/kernel/random/boot_id", boot, BOOT_TEXT, NULL);
-	vt_conf_read(mark, text, sizeof text, NULL);
+	vt_read_file("/proc/sys/kernel/random/boot_id", boot, BOOT_TEXT, NULL);
+	vt_read_file(mark, text, sizeof text, NULL);
 	return strcmp(text, boot) == 0;
 }
 

@@ -236,6 +236,6 @@ int vt_alertconf_parse(struct vt_alertconf *conf, const char *text, const char *
 int vt_alertconf_load(struct vt_alertconf *conf, const char *path, struct vt_fail *fail)
 {
 	char text[VT_CONF_FILE_MAX];
-	int rc = vt_conf_read(path, text, sizeof text, fail);
+	int rc = vt_read_file(path, text, sizeof text, fail);
 	return rc == 0 || rc == -ENOENT ? vt_alertconf_parse(conf, text, path, fail) : rc;
 }

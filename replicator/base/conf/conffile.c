@@ -279,7 +279,7 @@ static ssize_t slurp(const char *path, char *out, size_t cap)
 	}
 }
 
-int vt_conf_read(const char *path, char *out, size_t cap, struct vt_fail *fail)
+int vt_read_file(const char *path, char *out, size_t cap, struct vt_fail *fail)
 {
 	out[0] = '\0';
 	ssize_t n = slurp(path, out, cap);

@@ -79,6 +79,6 @@ const char *vt_conf_quote_end(const char *text);
  * untouched; or another negative errno with a message in fail, which is -EINVAL if the file is too
  * long or contains a NUL byte.
  */
-int vt_conf_read(const char *path, char *out, size_t cap, struct vt_fail *fail);
+int vt_read_file(const char *path, char *out, size_t cap, struct vt_fail *fail);
 
 #endif

@@ -169,7 +169,7 @@ int vt_hostconf_load(struct vt_hostconf *conf, const char *path, struct vt_fail 
 	char *text = malloc(VT_CONF_FILE_MAX);
 	if (!text)
 		return vt_fail(fail, -ENOMEM, "out of memory reading %s", path);
-	int rc = vt_conf_read(path, text, VT_CONF_FILE_MAX, fail);
+	int rc = vt_read_file(path, text, VT_CONF_FILE_MAX, fail);
 	if (rc == 0)
 		rc = vt_hostconf_parse(conf, text, path, fail);
 	free(text);

@@ -385,7 +385,7 @@ int vt_unitconf_parse_site(struct vt_unitconf *conf, const char *text, const cha
 int vt_unitconf_load_site(struct vt_unitconf *conf, const char *path, struct vt_fail *fail)
 {
 	char text[VT_CONF_FILE_MAX];
-	int rc = vt_conf_read(path, text, sizeof text, fail);
+	int rc = vt_read_file(path, text, sizeof text, fail);
 	return rc < 0 ? rc : vt_unitconf_parse_site(conf, text, path, fail);
 }
 
@@ -426,7 +426,7 @@ int vt_unitconf_load(struct vt_unitconf *conf, const char *dir, const char *name
 	char *text = malloc(VT_CONF_FILE_MAX);
 	if (!text)
 		return vt_fail(fail, -ENOMEM, "out of memory reading %s", path);
-	int rc = vt_conf_read(path, text, VT_CONF_FILE_MAX, fail);
+	int rc = vt_read_file(path, text, VT_CONF_FILE_MAX, fail);
 	if (rc == -ENOENT)
 		rc = vt_fail(fail, -ENOENT,
 			     "no unit '%s' on this host (%s does not exist); create it: vmtwin "

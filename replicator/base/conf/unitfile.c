@@ -223,7 +223,7 @@ static int change(int dir, const char *unit, const char *path, const char *chang
 		  char text[2][VT_CONF_FILE_MAX], struct vt_fail *fail)
 {
 	char name[VT_UNIT_NAME_MAX + 8];
-	int rc = vt_conf_read(path, text[0], VT_CONF_FILE_MAX, fail);
+	int rc = vt_read_file(path, text[0], VT_CONF_FILE_MAX, fail);
 	memcpy(text[1], text[0], VT_CONF_FILE_MAX);
 	if (rc == 0)
 		rc = vt_unitfile_edit(text[1], unit, path, changes, fail);
@@ -307,7 +307,7 @@ void vt_unitfile_value(const char *dir, const char *unit, const char *key, char 
 	char *text = malloc(VT_CONF_FILE_MAX);
 	out[0] = '\0';
 	const char *path = VT_UNIT_FILE(dir, unit);
-	if (text && vt_conf_read(path, text, VT_CONF_FILE_MAX, NULL) == 0)
+	if (text && vt_read_file(path, text, VT_CONF_FILE_MAX, NULL) == 0)
 		vt_unitconf_pairs(text, path, take_sought, &(struct sought){key, out, cap}, NULL);
 	free(text);
 }

@@ -53,7 +53,7 @@ struct vt_move_time vt_move_time_take(const struct vt_kv *kv, const char *prefix
 long vt_move_rate_load(void)
 {
 	char text[32];
-	int rc = vt_conf_read(VT_EVENTS_DIR "/" RATE_FILE, text, sizeof text, NULL);
+	int rc = vt_read_file(VT_EVENTS_DIR "/" RATE_FILE, text, sizeof text, NULL);
 	return rc == 0 ? sane(strtol(text, NULL, 10)) : 0;
 }
 

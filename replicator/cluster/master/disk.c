@@ -52,7 +52,7 @@ static char process_state(pid_t pid)
 	char path[40], text[1024];
 	snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
 	const char *name_end =
-	    vt_conf_read(path, text, sizeof text, NULL) == 0 ? strrchr(text, ')') : NULL;
+	    vt_read_file(path, text, sizeof text, NULL) == 0 ? strrchr(text, ')') : NULL;
 	return (char)(name_end && name_end[1] ? name_end[2] : 0);
 }
 

@@ -56,7 +56,7 @@ static void sample_node(const struct vt_node *node, struct vt_ring rings[WMSG_RI
 static long number_of(const char *card, const char *file)
 {
 	char text[32];
-	if (vt_conf_read(VT_WORD(NET_DIR "%s/%s", card, file), text, sizeof text, NULL) != 0)
+	if (vt_read_file(VT_WORD(NET_DIR "%s/%s", card, file), text, sizeof text, NULL) != 0)
 		return -1;
 	return strtol(text, NULL, 10);
 }

@@ -46,7 +46,7 @@ static bool find_versions(void)
 				   .errors = VT_DROP,
 				   .captured = features,
 				   .cap = sizeof features};
-	if (vt_conf_read(VT_OS_RELEASE, os_release, sizeof os_release, NULL) < 0)
+	if (vt_read_file(VT_OS_RELEASE, os_release, sizeof os_release, NULL) < 0)
 		os_release[0] = '\0';
 	bool succeeded = vt_run_with(ARGV(PACEMAKERD, "--features"), PROGRAM_MS, &how) == 0;
 	const struct vt_versions found = vt_versions_parse(os_release, succeeded ? features : "");

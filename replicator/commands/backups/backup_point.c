@@ -23,7 +23,7 @@ static int open_view(struct backup *b, const struct vt_unitconf *unit, struct vt
 					     .bytes_per_s = (uint64_t)b->repository.conf.rate_mib
 							    << 20};
 	mkdir(STAGE, 0700);
-	int rc = vt_conf_read(VT_UNIT_FILE(VT_UNIT_DIR, unit->name), text, sizeof text, NULL);
+	int rc = vt_read_file(VT_UNIT_FILE(VT_UNIT_DIR, unit->name), text, sizeof text, NULL);
 	if (rc == 0)
 		vt_unitconf_make_plain(text, text);
 	if (rc < 0 || (rc = vt_put_file(STAGE, BACKUP_UNIT_FILE, text, 0600)) < 0)

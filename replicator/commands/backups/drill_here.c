@@ -73,7 +73,7 @@ static int open_directory(struct source *s, const char *directory, const char *u
 	snprintf(s->files, sizeof s->files, "%s%s", directory, point ? "/" BACKUP_FILES : "");
 	if (!point)
 		return load_unit(s, fail);
-	int rc = vt_conf_read(path, text, sizeof text, fail);
+	int rc = vt_read_file(path, text, sizeof text, fail);
 	return rc < 0 ? rc : vt_unitconf_parse(&s->conf, unit, text, path, fail);
 }
 

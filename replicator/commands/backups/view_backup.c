@@ -49,7 +49,7 @@ static int read_unit(struct backup_view *v, const struct backup_point *point, st
 {
 	static char text[VT_CONF_FILE_MAX];
 	const char *path = VT_WORD("%s/" BACKUP_UNIT_FILE, v->mount.directory);
-	int rc = vt_conf_read(path, text, sizeof text, fail);
+	int rc = vt_read_file(path, text, sizeof text, fail);
 	return rc < 0 ? rc : vt_unitconf_parse(&v->conf, point->unit, text, path, fail);
 }
 

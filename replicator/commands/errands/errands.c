@@ -431,7 +431,7 @@ static enum exit_code read_unit(struct task *t, bool new_unit)
 	struct vt_fail fail = {0};
 	const char *unit = t->request->unit;
 	const char *path = VT_UNIT_FILE(t->self->unit_dir, unit);
-	int rc = vt_conf_read(path, t->file, sizeof t->file, &fail);
+	int rc = vt_read_file(path, t->file, sizeof t->file, &fail);
 	if (!unit[0] || (rc == -ENOENT && !new_unit))
 		return answer(t, EX_NO_ANSWER, "there is no such unit");
 	if (rc == -ENOENT)

@@ -57,7 +57,7 @@ static bool is_nut_primary(char *text)
 static bool find_nut(struct ups *ups, const char *path)
 {
 	static char text[VT_CONF_FILE_MAX], copy[sizeof text];
-	if (vt_conf_read(path, text, sizeof text, NULL) < 0 ||
+	if (vt_read_file(path, text, sizeof text, NULL) < 0 ||
 	    !is_nut_primary(memcpy(copy, text, sizeof copy)) || !is_active("nut-monitor"))
 		return false;
 	*ups = (struct ups){.program = "NUT", .content = "upsmon-shutdown-file"};
@@ -68,7 +68,7 @@ static bool find_nut(struct ups *ups, const char *path)
 static bool find_apcupsd(struct ups *ups)
 {
 	static char text[VT_CONF_FILE_MAX];
-	if (vt_conf_read(APCUPSD_DIR "/apcupsd.conf", text, sizeof text, NULL) < 0 ||
+	if (vt_read_file(APCUPSD_DIR "/apcupsd.conf", text, sizeof text, NULL) < 0 ||
 	    !is_active("apcupsd"))
 		return false;
 	*ups = (struct ups){"apcupsd", APCUPSD_DIR "/powerfail", "", APCUPSD_HOOK_MS};

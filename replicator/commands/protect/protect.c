@@ -108,8 +108,8 @@ static enum exit_code plan_adoption(struct protect *p, const struct draft *draft
 	options.takes_back = !p->dry_run;
 	snprintf(path, sizeof path, "%s/definition", draft->dir);
 	if (adopt_vm(&options, &fail) < 0 ||
-	    vt_conf_read(VT_UNIT_FILE(draft->dir, p->unit), p->file, sizeof p->file, &fail) < 0 ||
-	    vt_conf_read(path, p->definition, sizeof p->definition, &fail) < 0)
+	    vt_read_file(VT_UNIT_FILE(draft->dir, p->unit), p->file, sizeof p->file, &fail) < 0 ||
+	    vt_read_file(path, p->definition, sizeof p->definition, &fail) < 0)
 		return job_fail(&p->job, "%s", fail.text);
 	return EX_DONE;
 }
@@ -317,7 +317,7 @@ static enum exit_code complete_unit(struct protect *p)
 {
 	struct job *job = &p->job;
 	struct vt_fail fail = {0};
-	if (vt_conf_read(VT_UNIT_FILE(VT_UNIT_DIR, p->unit), p->file, sizeof p->file, &fail) < 0)
+	if (vt_read_file(VT_UNIT_FILE(VT_UNIT_DIR, p->unit), p->file, sizeof p->file, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	vt_unitconf_make_plain(p->file, p->file);
 	if (job_need_online(job, p->peer) != EX_DONE)

@@ -201,7 +201,7 @@ static enum exit_code read_changes(struct set *s, int count, const char *const *
 	if (len >= sizeof s->changes || count > SETTINGS_MAX)
 		return vt_error(EX_BAD_USAGE, "the settings are too long");
 	/* The other host may have an older release. A missing file is reported later. */
-	bool has_file = vt_conf_read(VT_UNIT_FILE(VT_UNIT_DIR, s->job.subject), s->file[1],
+	bool has_file = vt_read_file(VT_UNIT_FILE(VT_UNIT_DIR, s->job.subject), s->file[1],
 				     sizeof s->file[1], NULL) == 0;
 	vt_unitconf_make_plain(s->changes, has_file ? s->file[1] : "");
 	if (vt_unitfile_check_changes(s->changes, &fail) < 0)
@@ -223,7 +223,7 @@ static enum exit_code show(const char *unit)
 	char text[VT_CONF_FILE_MAX];
 	struct vt_fail fail = {0};
 	const char *path = VT_UNIT_FILE(VT_UNIT_DIR, unit);
-	int rc = vt_conf_read(path, text, sizeof text, &fail);
+	int rc = vt_read_file(path, text, sizeof text, &fail);
 	if (rc == -ENOENT)
 		return vt_error(EX_NO_ANSWER,
 				"no unit '%s' on this host; `vmtwin status` lists the units", unit);

@@ -99,7 +99,7 @@ static int read_file(struct create_job *job, const struct args *a, const char *u
 	if (!a->good_host)
 		return vt_fail(fail, -EINVAL,
 			       "--good-host is required, with the same value on both hosts");
-	int rc = vt_conf_read(a->from, text, VT_CONF_FILE_MAX, fail);
+	int rc = vt_read_file(a->from, text, VT_CONF_FILE_MAX, fail);
 	if (rc == -ENOENT)
 		return vt_fail(fail, rc, "%s does not exist", a->from);
 	if (rc == 0)

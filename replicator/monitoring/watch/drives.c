@@ -92,7 +92,7 @@ static void list_degraded(char *out, size_t cap)
 		char missing[16];
 		const char *name = found.gl_pathv[i] + strlen(BLOCK_DIR);
 		size_t len = strlen(out);
-		if (vt_conf_read(found.gl_pathv[i], missing, sizeof missing, NULL) == 0 &&
+		if (vt_read_file(found.gl_pathv[i], missing, sizeof missing, NULL) == 0 &&
 		    atoi(missing) > 0)
 			snprintf(out + len, cap - len, " /dev/%.*s", (int)strcspn(name, "/"), name);
 	}

@@ -86,7 +86,7 @@ static void learn_cluster(struct watch_observer *o)
 	char text[VT_CONF_FILE_MAX];
 	uint64_t signature = watch_file_signature(VT_COROSYNC_CONF, 0);
 	if (signature != o->corosync_signature &&
-	    (vt_conf_read(VT_COROSYNC_CONF, text, sizeof text, NULL) < 0 ||
+	    (vt_read_file(VT_COROSYNC_CONF, text, sizeof text, NULL) < 0 ||
 	     config_corosync_parse(&o->corosync, text, VT_COROSYNC_CONF, NULL) < 0))
 		o->corosync.name[0] = '\0';
 	o->corosync_signature = signature;

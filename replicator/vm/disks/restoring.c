@@ -17,6 +17,6 @@ const char *vm_unfinished_job(const char *files)
 	char text[sizeof VM_REVERT_MARK + 1] = "";
 	if (!vm_is_half_restored(files))
 		return NULL;
-	vt_conf_read(VT_WORD("%s/" VM_RESTORING, files), text, sizeof text, NULL);
+	vt_read_file(VT_WORD("%s/" VM_RESTORING, files), text, sizeof text, NULL);
 	return strcmp(text, VM_REVERT_MARK) == 0 ? "revert" : "restore";
 }

@@ -46,7 +46,7 @@ struct vt_snapshot snapshot_inspect(const char *files)
 	char time[32];
 	struct stat st;
 	struct vt_snapshot found = {.time = 0};
-	if (vt_conf_read(VT_WORD("%s/" SNAPSHOT_DIR "/" SNAPSHOT_TIME, files), time, sizeof time,
+	if (vt_read_file(VT_WORD("%s/" SNAPSHOT_DIR "/" SNAPSHOT_TIME, files), time, sizeof time,
 			 NULL) == 0)
 		found.time = strtoll(time, NULL, 10);
 	else

@@ -87,7 +87,7 @@ int apparmor_write(const char *dir, const char *unit, const char *directory, str
 		return vt_fail(fail, rc, "cannot make %s: %s", path, strerror(-rc));
 	snprintf(path, sizeof path, "%s/local/" PROFILE, dir);
 	old[0] = '\0';
-	rc = vt_conf_read(path, old, sizeof old, fail);
+	rc = vt_read_file(path, old, sizeof old, fail);
 	if (rc < 0 && rc != -ENOENT)
 		return rc;
 	FILE *out = open_memstream(&text, &size);

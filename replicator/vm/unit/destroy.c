@@ -101,7 +101,7 @@ static int give_back_tpm(const struct destroy_job *j, struct vt_fail *fail)
 	if (!xml)
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	snprintf(path, sizeof path, "%s/%s.xml", files, j->conf.domain);
-	const char *at = vt_conf_read(path, xml, XML_MAX, NULL) == 0 ? strstr(xml, element) : NULL;
+	const char *at = vt_read_file(path, xml, XML_MAX, NULL) == 0 ? strstr(xml, element) : NULL;
 	if (at)
 		snprintf(uuid, sizeof uuid, "%s", at + sizeof element - 1);
 	int rc = restore_states(j, xml, files, fail);

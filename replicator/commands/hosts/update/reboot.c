@@ -71,7 +71,7 @@ bool update_is_replaced_code(const char *mapping)
 static bool is_daemon(const char *pid)
 {
 	char group[1024];
-	if (vt_conf_read(VT_WORD("/proc/%s/cgroup", pid), group, sizeof group, NULL) != 0)
+	if (vt_read_file(VT_WORD("/proc/%s/cgroup", pid), group, sizeof group, NULL) != 0)
 		return false;
 	return strstr(group, ":/system.slice/") && !strstr(group, "/vmtwin-update.service");
 }

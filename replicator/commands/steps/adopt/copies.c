@@ -32,7 +32,7 @@ static uint64_t sectors_changed(const char *path, dev_t device)
 		close(fd);
 	}
 	snprintf(name, sizeof name, "/sys/dev/block/%u:%u/stat", major(device), minor(device));
-	if (vt_conf_read(name, line, sizeof line, NULL) < 0)
+	if (vt_read_file(name, line, sizeof line, NULL) < 0)
 		return 0;
 	for (int field = 1; field <= DISCARDED_FIELD; field++) {
 		uint64_t value = strtoull(at, &at, 10);

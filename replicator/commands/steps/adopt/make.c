@@ -410,7 +410,7 @@ int adopt_recover(struct adopt *a, struct vt_fail *fail)
 	snprintf(xml_path, sizeof xml_path, "%s/%s.xml", a->job.data, a->job.conf.domain);
 	char *xml = rc == 0 ? malloc(VM_FILE_MAX) : NULL;
 	if (rc == 0)
-		rc = xml ? vt_conf_read(xml_path, xml, VM_FILE_MAX, fail)
+		rc = xml ? vt_read_file(xml_path, xml, VM_FILE_MAX, fail)
 			 : vt_fail(fail, -ENOMEM, "out of memory");
 	if (rc == 0)
 		vm_saved_parse(xml, &saved);

@@ -106,7 +106,7 @@ static int before(struct destroy_job *j, struct vt_fail *fail)
 	int rc = check_cluster(j, fail);
 	snprintf(path, sizeof path, "%s/%s.xml", j->files, j->conf.domain);
 	if (rc == 0)
-		rc = vt_conf_read(path, xml, VM_FILE_MAX, fail);
+		rc = vt_read_file(path, xml, VM_FILE_MAX, fail);
 	if (rc == -ENOENT)
 		rc = 0;
 	if (rc == 0)

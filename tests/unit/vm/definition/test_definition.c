@@ -9,7 +9,7 @@
 static struct def_vm sample(const char *tool)
 {
 	static char xml[16384];
-	assert_int_equal(vt_conf_read(VT_WORD("tests/fuzz/corpus/domain/%s.xml", tool), xml,
+	assert_int_equal(vt_read_file(VT_WORD("tests/fuzz/corpus/domain/%s.xml", tool), xml,
 				      sizeof xml, NULL),
 			 0);
 	return def_read(xml);

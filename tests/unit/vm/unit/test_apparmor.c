@@ -49,7 +49,7 @@ static void wrote(int rc, const char *unit, const char *directory, const char *r
 	struct vt_fail fail = {0};
 	char text[1000];
 	assert_int_equal(apparmor_write(dir, unit, directory, &fail), rc);
-	assert_int_equal(vt_conf_read(local, text, sizeof text, &fail), 0);
+	assert_int_equal(vt_read_file(local, text, sizeof text, &fail), 0);
 	assert_string_equal(text, rules);
 }
 
@@ -98,7 +98,7 @@ static void test_denial_of_one_image(void **state)
 	put(rules, "  \"/a/base\" rk,\n  deny \"/a/base\" w,\n  deny \"/a/base2\" w,\n  deny "
 		   "\"/a/base\" w,\n");
 	assert_int_equal(apparmor_drop_denial(dir, "1", "/a/base", NULL), 0);
-	assert_int_equal(vt_conf_read(rules, text, sizeof text, NULL), 0);
+	assert_int_equal(vt_read_file(rules, text, sizeof text, NULL), 0);
 	assert_string_equal(text, "  \"/a/base\" rk,\n  deny \"/a/base2\" w,\n");
 	unlink(rules);
 	rmdir(folder);
