@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/os/read_file.h"
 #include "base/text/nearest.h"
 #include "base/unit_paths.h"
 

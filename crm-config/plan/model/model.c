@@ -8,6 +8,7 @@
 
 #include "base/conf/conffile.h"
 #include "base/os/dir.h"
+#include "base/os/read_file.h"
 #include "base/paths.h"
 #include "base/text/place.h"
 #include "crm-config/plan/model/keys.h"

@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/conf/conffile.h"
+#include "base/os/read_file.h"
 #include "base/text/json.h"
 #include "base/paths.h"
 #include "crm-config/site/config/backups.h"

@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/conf/conffile.h"
+#include "base/os/read_file.h"
 #include "crm-config/site/config/cmd.h"
 #include "crm-config/plan/safekit/map.h"
 

@@ -9,8 +9,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/conf/conffile.h"
 #include "base/os/dir.h"
+#include "base/os/read_file.h"
 #include "base/text/shell.h"
 #include "crm-config/site/host/parts.h"
 

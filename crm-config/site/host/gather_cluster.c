@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/conf/conffile.h"
+#include "base/os/read_file.h"
 #include "base/os/spawn.h"
 #include "crm-config/site/host/parts.h"
 #include "protocol/ipc/client.h"

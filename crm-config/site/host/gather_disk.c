@@ -14,9 +14,9 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#include "base/conf/conffile.h"
 #include "crm-config/site/host/parts.h"
 #include "base/os/mount.h"
+#include "base/os/read_file.h"
 
 #define BLOCK 4096
 #define MOUNTS_MAX (1u << 20)

@@ -13,8 +13,8 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-#include "base/conf/conffile.h"
 #include "base/os/dir.h"
+#include "base/os/read_file.h"
 #include "base/os/spawn.h"
 #include "crm-config/plan/emit/emit.h"
 #include "crm-config/site/host/parts.h"

@@ -14,7 +14,7 @@
 #include "base/os/answer.h"
 #include "base/os/dir.h"
 #include "base/os/space.h"
-#include "base/conf/conffile.h"
+#include "base/os/read_file.h"
 #include "vm/disks/lacks.h"
 #include "vm/disks/volume.h"
 #include "crm-config/site/host/parts.h"

@@ -17,6 +17,7 @@
 #include "base/paths.h"
 #include "base/report/state.h"
 #include "base/conf/conffile.h"
+#include "base/os/read_file.h"
 #include "base/os/senders.h"
 #include "base/os/spawn.h"
 #include "crm-config/site/host/parts.h"

@@ -4,8 +4,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/conf/conffile.h"
 #include "base/os/apt.h"
+#include "base/os/read_file.h"
 #include "base/os/spawn.h"
 #include "crm-config/site/host/updates.h"
 

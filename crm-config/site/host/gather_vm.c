@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/conf/conffile.h"
 #include "base/conf/trust.h"
+#include "base/os/read_file.h"
 #include "base/text/shell.h"
 #include "base/text/xml.h"
 #include "crm-config/site/host/parts.h"

@@ -7,8 +7,8 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
-#include "base/conf/conffile.h"
 #include "base/os/clock.h"
+#include "base/os/read_file.h"
 #include "base/report/pause.h"
 #include "base/text/xml.h"
 #include "crm-config/plan/cib/bind.h"

@@ -30,6 +30,7 @@
 #include "base/os/clock.h"
 #include "base/conf/digest.h"
 #include "base/os/dir.h"
+#include "base/os/read_file.h"
 #include "base/os/stamp.h"
 #include "crm-config/site/ready/judge.h"
 #include "crm-config/site/ready/lacks.h"

@@ -8,8 +8,8 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/conf/conffile.h"
 #include "base/os/clock.h"
+#include "base/os/read_file.h"
 #include "base/os/stamp.h"
 #include "base/text/shell.h"
 #include "base/text/text.h"

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/os/dir.h"
+#include "base/os/read_file.h"
 #include "base/paths.h"
 #include "crm-config/site/host/parts.h"
 #include "vm/trial/start.h"

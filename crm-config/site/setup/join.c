@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "base/os/dir.h"
+#include "base/os/read_file.h"
 #include "base/version.h"
 #include "crm-config/site/setup/setup.h"
 

@@ -6,6 +6,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include "base/os/read_file.h"
 #include "base/os/replace.h"
 #include "crm-config/site/setup/setup.h"
 #include "cluster/errand/ask.h"

@@ -5,6 +5,7 @@
 #include <strings.h>
 #include <unistd.h>
 
+#include "base/os/read_file.h"
 #include "base/text/text.h"
 #include "crm-config/site/setup/setup.h"
 

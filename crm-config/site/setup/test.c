@@ -6,6 +6,7 @@
 #include <poll.h>
 #include <unistd.h>
 
+#include "base/os/read_file.h"
 #include "base/paths.h"
 #include "base/report/running.h"
 #include "protocol/core/verdict.h"

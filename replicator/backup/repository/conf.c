@@ -14,6 +14,7 @@
 #include "base/conf/trust.h"
 #include "base/conf/unit_names.h"
 #include "base/os/distribution.h"
+#include "base/os/read_file.h"
 #include "base/paths.h"
 #include "base/text/nearest.h"
 #include "base/text/shell.h"

@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 #include "backup/repository/internal.h"
+#include "base/os/read_file.h"
 #include "base/os/spawn.h"
 #include "base/paths.h"
 #include "base/text/shell.h"

@@ -10,6 +10,7 @@
 
 #include "backup/repository/internal.h"
 #include "backup/repository/save.h"
+#include "base/os/read_file.h"
 #include "base/os/replace.h"
 #include "base/os/spawn.h"
 #include "base/paths.h"

@@ -74,11 +74,5 @@ const char *vt_conf_quotes(const char *text);
  * blank, a comma, a semicolon or the end. Returns NULL if there is no opening or no closing quote.
  */
 const char *vt_conf_quote_end(const char *text);
-/*
- * Reads a whole text file into out[cap], and terminates it. Returns 0; -ENOENT, leaving fail
- * untouched; or another negative errno with a message in fail, which is -EINVAL if the file is too
- * long or contains a NUL byte.
- */
-int vt_read_file(const char *path, char *out, size_t cap, struct vt_fail *fail);
 
 #endif

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/os/dir.h"
+#include "base/os/read_file.h"
 #include "base/conf/key.h"
 #include "base/text/nearest.h"
 #include "base/text/place.h"

@@ -14,6 +14,7 @@
 #include "base/text/text.h"
 #include "base/conf/plain.h"
 #include "base/conf/unitconf.h"
+#include "base/os/read_file.h"
 #include "base/unit_paths.h"
 
 #define LOCK_MS 5000

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include "base/conf/conffile.h"
+#include "base/os/read_file.h"
 #include "base/os/replace.h"
 #include "base/paths.h"
 

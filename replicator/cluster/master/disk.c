@@ -9,8 +9,8 @@
 
 #include <linux/sockios.h>
 
-#include "base/conf/conffile.h"
 #include "base/os/pidfd.h"
+#include "base/os/read_file.h"
 #include "base/os/spawn.h"
 #include "base/report/disk.h"
 #include "base/report/states.h"

@@ -7,8 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/conf/conffile.h"
 #include "base/os/dir.h"
+#include "base/os/read_file.h"
 #include "base/report/run_file.h"
 #include "base/text/advice.h"
 #include "base/text/shell.h"

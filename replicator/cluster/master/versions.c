@@ -5,7 +5,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/conf/conffile.h"
+#include "base/os/read_file.h"
 #include "base/os/stamp.h"
 #include "base/report/run_file.h"
 #include "cluster/master/attach.h"

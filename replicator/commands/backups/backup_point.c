@@ -5,6 +5,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/os/read_file.h"
 #include "base/os/replace.h"
 #include "base/unit_paths.h"
 #include "vm/files/file.h"

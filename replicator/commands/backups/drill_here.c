@@ -11,6 +11,7 @@
 #include "base/conf/conffile.h"
 #include "base/os/dir.h"
 #include "base/os/pidfd.h"
+#include "base/os/read_file.h"
 #include "base/report/unit_log.h"
 #include "base/report/task.h"
 #include "base/text/shell.h"

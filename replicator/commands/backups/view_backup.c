@@ -17,6 +17,7 @@
 
 #include "base/conf/conffile.h"
 #include "base/os/dir.h"
+#include "base/os/read_file.h"
 #include "base/paths.h"
 #include "commands/job/copy_disk.h"
 #include "vm/disks/layers.h"

@@ -18,6 +18,7 @@
 #include "base/report/unit_log_read.h"
 #include "base/text/base64.h"
 #include "base/conf/unitfile.h"
+#include "base/os/read_file.h"
 #include "base/paths.h"
 #include "base/report/update.h"
 #include "cluster/errand/ask.h"

@@ -9,6 +9,7 @@
 
 #include "base/paths.h"
 #include "base/conf/conffile.h"
+#include "base/os/read_file.h"
 #include "base/os/spawn.h"
 
 #define SYSTEMCTL_MS 3000

@@ -13,6 +13,7 @@
 
 #include "base/conf/unit_names.h"
 #include "base/os/dir.h"
+#include "base/os/read_file.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"
 #include "cluster/errand/lack.h"

@@ -8,6 +8,7 @@
 #include "base/unit_paths.h"
 #include "base/conf/key.h"
 #include "base/conf/unitfile.h"
+#include "base/os/read_file.h"
 #include "base/version.h"
 #include "commands/job/configure.h"
 #include "commands/job/may_stop.h"

@@ -12,6 +12,7 @@
 #include "base/conf/conffile.h"
 #include "base/conf/secret.h"
 #include "base/conf/trust.h"
+#include "base/os/read_file.h"
 #include "base/paths.h"
 #include "base/text/shell.h"
 #include "base/text/text.h"

@@ -10,7 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/conf/conffile.h"
+#include "base/os/read_file.h"
 #include "base/os/replace.h"
 #include "base/os/spawn.h"
 #include "base/paths.h"

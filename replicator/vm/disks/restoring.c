@@ -4,7 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/conf/conffile.h"
+#include "base/os/read_file.h"
 #include "base/text/shell.h"
 
 bool vm_is_half_restored(const char *files)

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "base/conf/conffile.h"
+#include "base/os/read_file.h"
 #include "base/os/spawn.h"
 #include "base/text/shell.h"
 #include "vm/files/file.h"

@@ -12,6 +12,7 @@
 #include "base/os/mount.h"
 #include "vm/files/tpm.h"
 #include "base/conf/unitconf.h"
+#include "base/os/read_file.h"
 #include "vm/disks/spare.h"
 #include "mirror/store/metafile.h"
 

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "commands/steps/adopt/adopt.h"
+#include "base/os/read_file.h"
 #include "base/os/spawn.h"
 #include "base/text/shell.h"
 

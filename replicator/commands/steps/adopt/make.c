@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/os/read_file.h"
 #include "base/os/replace.h"
 #include "base/text/shell.h"
 #include "base/unit_paths.h"

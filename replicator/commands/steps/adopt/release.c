@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/os/read_file.h"
 #include "base/paths.h"
 #include "commands/steps/adopt/adopt.h"
 #include "base/text/shell.h"

@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/conf/conffile.h"
+#include "base/os/read_file.h"
 #include "vm/unit/apparmor.h"
 #include "tests/unit/unit.h"
 
