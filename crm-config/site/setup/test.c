@@ -6,7 +6,7 @@
 #include <poll.h>
 #include <unistd.h>
 
-#include "base/os/read_file.h"
+#include "base/os/boot_id.h"
 #include "base/paths.h"
 #include "base/report/running.h"
 #include "protocol/core/verdict.h"
@@ -36,8 +36,7 @@ int setup_answer_boot(struct setup *s)
 {
 	if (setup_flush(s) < 0)
 		return -EIO;
-	int rc =
-	    vt_read_file("/proc/sys/kernel/random/boot_id", s->output, sizeof s->output, &s->fail);
+	int rc = vt_boot_id(s->output, &s->fail);
 	if (rc == 0)
 		fputs(s->output, stdout);
 	return rc;

@@ -10,19 +10,19 @@
 
 #include "backup/repository/internal.h"
 #include "backup/repository/save.h"
+#include "base/os/boot_id.h"
 #include "base/os/read_file.h"
 #include "base/os/replace.h"
 #include "base/os/spawn.h"
 #include "base/paths.h"
 
 #define CACHE_IN_USE "in-use" /* has the id of the boot */
-#define BOOT_TEXT 64
 #define REMOVE_MS 600000
 
-static bool is_of_this_boot(const char *mark, char boot[BOOT_TEXT])
+static bool is_of_this_boot(const char *mark, char boot[VT_BOOT_ID_TEXT])
 {
-	char text[BOOT_TEXT] = "";
-	vt_read_file("/proc/sys/kernel/random/boot_id", boot, BOOT_TEXT, NULL);
+	char text[VT_BOOT_ID_TEXT] = "";
+	vt_boot_id(boot, NULL);
 	vt_read_file(mark, text, sizeof text, NULL);
 	return strcmp(text, boot) == 0;
 }
@@ -31,7 +31,7 @@ static bool is_of_this_boot(const char *mark, char boot[BOOT_TEXT])
  * backup. */
 static int use_cache(struct vt_fail *fail)
 {
-	char boot[BOOT_TEXT];
+	char boot[VT_BOOT_ID_TEXT];
 	if (is_of_this_boot(VT_CACHE_DIR "/" CACHE_IN_USE, boot))
 		return 0;
 	if (access(VT_CACHE_DIR "/" CACHE_IN_USE, F_OK) == 0)
@@ -45,7 +45,7 @@ static int use_cache(struct vt_fail *fail)
 
 void backup_flush_cache(void)
 {
-	char boot[BOOT_TEXT];
+	char boot[VT_BOOT_ID_TEXT];
 	int dir = open(VT_CACHE_DIR, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (dir < 0)
 		return;

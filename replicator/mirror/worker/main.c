@@ -17,6 +17,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/os/boot_id.h"
 #include "base/os/mount.h"
 #include "base/paths.h"
 #include "protocol/wire/viewmsg.h"
@@ -143,13 +144,10 @@ static bool open_changes(struct worker *w, const struct core_durable *durable)
 
 static void read_boot_id(struct worker *w, uint8_t boot_id[16])
 {
-	char text[64] = "";
-	int fd = open("/proc/sys/kernel/random/boot_id", O_RDONLY | O_CLOEXEC);
-	ssize_t n = fd < 0 ? -1 : read(fd, text, sizeof text - 1);
-	if (fd >= 0)
-		close(fd);
+	char text[VT_BOOT_ID_TEXT];
+	vt_boot_id(text, NULL);
 	unsigned digits = 0;
-	for (ssize_t i = 0; i < n && digits < 32; i++) {
+	for (size_t i = 0; text[i] && digits < 32; i++) {
 		char digit[2] = {text[i], 0};
 		if (!strchr("0123456789abcdef", text[i]))
 			continue;

@@ -9,6 +9,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/os/boot_id.h"
 #include "base/os/dir.h"
 #include "base/os/read_file.h"
 #include "base/os/stamp.h"
@@ -111,10 +112,8 @@ bool update_needs_reboot(void)
 
 uint64_t update_boot_id(void)
 {
-	char id[40] = "";
-	FILE *in = fopen("/proc/sys/kernel/random/boot_id", "re");
-	size_t len = in ? fread(id, 1, sizeof id, in) : 0;
-	if (in)
-		fclose(in);
-	return vt_stamp(0, id, len) | 1;
+	char id[VT_BOOT_ID_TEXT];
+	vt_boot_id(id, NULL);
+	/* The newline is hashed too, as in the records of release 0.4.0. */
+	return vt_stamp(0, id, strlen(id)) | 1;
 }
