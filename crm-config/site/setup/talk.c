@@ -2,10 +2,10 @@
 /* Questions on the terminal. */
 #include <stdarg.h>
 #include <stdlib.h>
-#include <strings.h>
 #include <unistd.h>
 
 #include "base/os/read_file.h"
+#include "base/text/question.h"
 #include "base/text/text.h"
 #include "crm-config/site/setup/setup.h"
 
@@ -33,10 +33,7 @@ const char *setup_ask(const char *fmt, ...)
 
 bool setup_agrees(const char *question)
 {
-	const char *answer = setup_ask("%s [y/N]", question);
-	bool yes = answer && (strcasecmp(answer, "y") == 0 || strcasecmp(answer, "yes") == 0);
-	free((void *)answer);
-	return yes;
+	return vt_ask_yes_no(stdout, VT_DEFAULT_NO, "%s", question);
 }
 
 int setup_secret(struct setup *s, const char *file, const char *option, const char *what,

@@ -5,25 +5,20 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 #include <unistd.h>
 
 #include "base/os/spawn.h"
+#include "base/text/question.h"
 
 #define VIRSH "/usr/bin/virsh"
 #define VIRSH_MS 20000
 
 static bool agrees(const struct vt_unitconf *c)
 {
-	char line[32];
-	printf("The cluster starts the VM from %s.xml among its files, and there is none. Save "
-	       "libvirt's definition of '%s' there now? [Y/n] ",
-	       c->domain, c->domain);
-	fflush(stdout);
-	if (!fgets(line, sizeof line, stdin))
-		return false;
-	line[strcspn(line, "\r\n")] = '\0';
-	return !line[0] || strcasecmp(line, "y") == 0 || strcasecmp(line, "yes") == 0;
+	return vt_ask_yes_no(stdout, VT_DEFAULT_YES,
+			     "The cluster starts the VM from %s.xml among its files, and there is "
+			     "none. Save libvirt's definition of '%s' there now?",
+			     c->domain, c->domain);
 }
 
 /* Complete or not at all, for root alone: there may be passwords of consoles in it. */

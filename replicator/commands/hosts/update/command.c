@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/conf/quantity.h"
+#include "base/text/question.h"
 #include "commands/hosts/update/update.h"
 #include "monitoring/status/versions.h"
 
@@ -93,12 +94,10 @@ static enum exit_code plan(struct job *job, struct vt_update *u)
 
 static enum exit_code confirm(const struct job *job)
 {
-	char line[64] = "";
 	if (!isatty(STDIN_FILENO))
 		return job_fail(job, "to confirm, run this on a terminal, or add --yes");
 	job_set_interrupt_message(JOB_NOT_BEGUN);
-	fputs("Go on? [y/N] ", stderr);
-	if (fgets(line, sizeof line, stdin) && (line[0] == 'y' || line[0] == 'Y'))
+	if (vt_ask_yes_no(stderr, VT_DEFAULT_NO, "Go on?"))
 		return EX_DONE;
 	return job_fail(job, "it was not confirmed");
 }
