@@ -1,4 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * This file scans the text itself, because libxml2 takes only a whole document. stall.c cuts a
+ * graph off at OUTPUT_MAX, and base/text/xml.h refuses one above VT_XML_MAX. A fencing or a
+ * start that is in the part that was read must still be found, or a lost host's VMs would wait.
+ */
 #include "cluster/master/next_steps.h"
 
 #include <stdio.h>

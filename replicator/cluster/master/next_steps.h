@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Reads what Pacemaker would do next from crm_simulate's output: the transition graph
- * (--save-graph) and the report (--output-as=xml). Only a few attributes of a few tags in generated
- * text are needed, so vmtwind uses no XML library. Does no I/O; text that is not understood counts
- * as absent.
+ * (--save-graph) and the report (--output-as=xml). The text may be cut off. Does no I/O; text that
+ * is not understood counts as absent.
  */
 #ifndef VMTWIN_CLUSTER_MASTER_NEXT_STEPS_H
 #define VMTWIN_CLUSTER_MASTER_NEXT_STEPS_H
