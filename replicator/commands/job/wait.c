@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "commands/job/job.h"
+#include "commands/job/progress_line.h"
 #include "cluster/pacemaker/change.h"
 
 #define OVERVIEW_TIMEOUT_MS 5000
@@ -56,23 +57,21 @@ void job_print_bmc_only_note(const char *unit)
 
 void job_bar_end(struct job_bar *bar)
 {
-	if (bar->shown)
-		fputs("\r\033[K", stdout);
-	bar->shown = false;
-	fflush(stdout);
+	progress_line_clear(stdout, &bar->shown);
 }
 
 void job_bar_show(struct job_bar *bar, const char *subject, const struct vt_progress *now)
 {
 	char words[VT_PROGRESS_TEXT];
-	job_bar_end(bar);
 	long tenth = vt_progress_runs(now) ? now->percent / 10 + 1 : 0;
 	int done = (int)now->percent * BAR / 100;
-	bar->shown = tenth > 0 && isatty(STDOUT_FILENO) == 1;
-	if (bar->shown)
-		printf("%s: [%.*s%*s] %s", subject, done, "####################", BAR - done, "",
-		       vt_progress_text(now, words));
-	else if (tenth > 0 && tenth != bar->tenth)
+	if (tenth == 0)
+		job_bar_end(bar);
+	else if (isatty(STDOUT_FILENO) == 1)
+		progress_line_draw(stdout, &bar->shown, "%s: [%.*s%*s] %s", subject, done,
+				   "####################", BAR - done, "",
+				   vt_progress_text(now, words));
+	else if (tenth != bar->tenth)
 		printf("%s: copying, %s\n", subject, vt_progress_text(now, words));
 	bar->tenth = tenth;
 	fflush(stdout);

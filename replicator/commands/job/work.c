@@ -9,6 +9,7 @@
 #include <linux/ioprio.h>
 
 #include "base/os/clock.h"
+#include "commands/job/progress_line.h"
 
 #define SHOW_NS (500 * VT_NS_PER_MS)
 #define RATE_NS (2000 * VT_NS_PER_MS) /* before, a rate says nothing */
@@ -37,6 +38,21 @@ void work_begin(struct work *work, const char *what, uint64_t total)
 	work->shown_ns = work->began_ns;
 }
 
+/* Writes the size, the rate and the time left to out, or "" while they say nothing. */
+static void describe_rate(const struct work *work, uint64_t took_ns, char *out, size_t cap)
+{
+	char left[64] = "";
+	out[0] = '\0';
+	if (took_ns < RATE_NS || work->done >= work->total)
+		return;
+	double rate = (double)work->done * 1e9 / (double)took_ns;
+	if (rate > 0)
+		snprintf(left, sizeof left, ", %.0f s left",
+			 (double)(work->total - work->done) / rate);
+	snprintf(out, cap, " of %.1f GiB, %.0f MiB/s%s", (double)work->total / (1 << 30),
+		 rate / (1 << 20), left);
+}
+
 void work_add(struct work *work, uint64_t bytes)
 {
 	uint64_t now = vt_boottime_ns();
@@ -44,28 +60,17 @@ void work_add(struct work *work, uint64_t bytes)
 	if (!work->terminal || now - work->shown_ns < SHOW_NS)
 		return;
 	work->shown_ns = now;
-	work->visible = true;
 	/* Files can grow meanwhile: it is not complete before it is. */
 	uint64_t percent = work->total ? work->done * 100 / work->total : 0;
-	fprintf(stderr, "\r\033[K%s: %llu%%", work->what,
-		(unsigned long long)(percent < 99 ? percent : 99));
-	uint64_t took_ns = now - work->began_ns;
-	if (took_ns >= RATE_NS && work->done < work->total) {
-		double rate = (double)work->done * 1e9 / (double)took_ns;
-		fprintf(stderr, " of %.1f GiB, %.0f MiB/s", (double)work->total / (1 << 30),
-			rate / (1 << 20));
-		if (rate > 0)
-			fprintf(stderr, ", %.0f s left", (double)(work->total - work->done) / rate);
-	}
-	fputs(" (Ctrl-C ends it)", stderr);
-	fflush(stderr);
+	char rate[128];
+	describe_rate(work, now - work->began_ns, rate, sizeof rate);
+	progress_line_draw(stderr, &work->visible, "%s: %llu%%%s (Ctrl-C ends it)", work->what,
+			   (unsigned long long)(percent < 99 ? percent : 99), rate);
 }
 
 void work_clear(struct work *work)
 {
-	if (work->visible)
-		fputs("\r\033[K", stderr);
-	work->visible = false;
+	progress_line_clear(stderr, &work->visible);
 }
 
 bool work_stopped(void)

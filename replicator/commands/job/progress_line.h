@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* A line of progress on a terminal, which is drawn again and again in the same place. */
+#ifndef VMTWIN_COMMANDS_JOB_PROGRESS_LINE_H
+#define VMTWIN_COMMANDS_JOB_PROGRESS_LINE_H
+
+#include <stdbool.h>
+#include <stdio.h>
+
+/* Replaces the terminal's current line with this text, and sets *shown. */
+void progress_line_draw(FILE *terminal, bool *shown, const char *fmt, ...)
+    __attribute__((format(printf, 3, 4)));
+/* Erases the line if *shown is set, clears *shown, and flushes the stream. */
+void progress_line_clear(FILE *terminal, bool *shown);
+
+#endif
