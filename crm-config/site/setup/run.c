@@ -3,9 +3,9 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <stdlib.h>
-#include <sys/file.h>
 #include <unistd.h>
 
+#include "base/os/lock.h"
 #include "base/os/read_file.h"
 #include "base/os/replace.h"
 #include "crm-config/site/setup/setup.h"
@@ -135,14 +135,12 @@ int setup_wait(struct setup *s, int limit_ms, int (*done)(struct setup *s))
 int setup_lock(struct setup *s)
 {
 	dir_make(VT_RUN_DIR, 0700);
-	int fd = open(SETUP_SCRATCH ".lock", O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-	if (fd < 0)
-		return setup_fail(s, "cannot write in " VT_RUN_DIR ": %s", strerror(errno));
-	if (flock(fd, LOCK_EX | LOCK_NB) < 0) {
-		close(fd);
+	int fd = vt_try_lock_file(SETUP_SCRATCH ".lock");
+	if (fd == -EWOULDBLOCK)
 		return vt_fail(&s->fail, -EAGAIN,
 			       "another vmtwin setup, or a step of one, is still running");
-	}
+	if (fd < 0)
+		return setup_fail(s, "cannot write in " VT_RUN_DIR ": %s", strerror(-fd));
 	s->lock = fd;
 	return 0;
 }

@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What all jobs need: the cluster, other programs, errands. */
 #include <errno.h>
-#include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <unistd.h>
 
 #include "base/os/dir.h"
+#include "base/os/lock.h"
 #include "base/paths.h"
 #include "base/os/spawn.h"
 #include "base/text/advice.h"
@@ -155,14 +154,12 @@ enum job_lock_result job_try_lock(struct job *job, const char *unit)
 {
 	char path[sizeof VT_RUN_DIR + VT_UNIT_NAME_MAX + 16];
 	snprintf(path, sizeof path, VT_RUN_DIR "/%s.job", unit ? unit : "");
-	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
-	if (fd < 0) {
-		job_fail(job, "cannot open %s: %s", path, strerror(errno));
-		return JOB_LOCK_FAILED;
-	}
-	if (flock(fd, LOCK_EX | LOCK_NB) < 0) {
-		close(fd);
+	int fd = vt_try_lock_file(path);
+	if (fd == -EWOULDBLOCK)
 		return JOB_LOCK_BUSY;
+	if (fd < 0) {
+		job_fail(job, "cannot open %s: %s", path, strerror(-fd));
+		return JOB_LOCK_FAILED;
 	}
 	job->lock = fd;
 	return JOB_LOCK_TAKEN;
