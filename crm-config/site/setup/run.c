@@ -106,12 +106,8 @@ int setup_ssh(struct setup *s, const char *machine, const char *line, const char
 
 int setup_errand(struct setup *s, const char *what)
 {
-	struct vt_fail fail = {0};
-	char *output;
-	int code =
-	    errand_ask(&(struct errand){.host = s->peer, .what = what, .unit = ""}, &output, &fail);
-	snprintf(s->output, sizeof s->output, "%s", output ? output : fail.text);
-	free(output);
+	const struct errand errand = {.host = s->peer, .what = what, .unit = ""};
+	int code = errand_ask_into(&errand, s->output, sizeof s->output);
 	if (code != 0)
 		s->output[strcspn(s->output, "\n")] = '\0';
 	return code;

@@ -96,3 +96,13 @@ int errand_ask(const struct errand *errand, char **output, struct vt_fail *fail)
 	*output = a.output;
 	return rc;
 }
+
+int errand_ask_into(const struct errand *errand, char *out, size_t cap)
+{
+	struct vt_fail fail = {0};
+	char *output;
+	int code = errand_ask(errand, &output, &fail);
+	snprintf(out, cap, "%s", output ? output : fail.text);
+	free(output);
+	return code;
+}

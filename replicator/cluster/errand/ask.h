@@ -34,5 +34,10 @@ struct errand {
  * any other error it may have run.
  */
 int errand_ask(const struct errand *errand, char **output, struct vt_fail *fail);
+/*
+ * Runs the errand as errand_ask() does, and returns the same. Copies what the errand has printed,
+ * or the reason why it could not be asked, to out[cap], and cuts off what does not fit.
+ */
+int errand_ask_into(const struct errand *errand, char *out, size_t cap);
 
 #endif

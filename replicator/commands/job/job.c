@@ -365,14 +365,12 @@ enum exit_code job_run(struct job *job, int timeout_ms, const char *const argv[]
 
 int job_try_errand(struct job *job, const struct errand *errand)
 {
-	struct vt_fail fail = {0};
-	char *output;
-	int code = errand_ask(errand, &output, &fail);
-	snprintf(job->output, JOB_OUTPUT_MAX, "%s", output ? output : "");
-	free(output);
-	if (code < 0)
-		job_fail(job, "%s", fail.text);
-	return code < 0 ? -1 : code;
+	int code = errand_ask_into(errand, job->output, JOB_OUTPUT_MAX);
+	if (code >= 0)
+		return code;
+	job_fail(job, "%s", job->output);
+	job->output[0] = '\0';
+	return -1;
 }
 
 enum exit_code job_errand(struct job *job, const struct errand *errand)

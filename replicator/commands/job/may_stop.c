@@ -29,14 +29,10 @@ static bool find_host(const struct job *job, const char *name, char host[VT_HOST
 /* As errand_ask(). The reason is in job->said. */
 static int ask(struct job *job, const struct errand *errand)
 {
-	struct vt_fail fail = {0};
-	char *output;
-	int code = errand_ask(errand, &output, &fail);
-	size_t len = output ? strlen(output) : 0;
-	if (len > 0 && output[len - 1] == '\n')
-		output[len - 1] = '\0';
-	snprintf(job->output, JOB_OUTPUT_MAX, "%s", output ? output : fail.text);
-	free(output);
+	int code = errand_ask_into(errand, job->output, JOB_OUTPUT_MAX);
+	size_t len = strlen(job->output);
+	if (len > 0 && job->output[len - 1] == '\n')
+		job->output[len - 1] = '\0';
 	return code;
 }
 
