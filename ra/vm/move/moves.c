@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ra/vm/move/moves.h"
 
+#include <errno.h>
 #include <glob.h>
 #include <limits.h>
 #include <poll.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/param.h>
 #include <unistd.h>
 
@@ -259,8 +261,15 @@ enum ocf_code vm_run_receive(struct ocf_run *run)
 	struct vm vm;
 	struct guard_note note = {.text = ""};
 	enum ocf_code code = vm_init(&vm, run, TO_INSPECT);
-	if (code != OCF_SUCCESS || fork() != 0)
+	if (code != OCF_SUCCESS)
 		return code;
+	pid_t child = fork();
+	if (child < 0)
+		return ocf_fail(OCF_ERR_GENERIC,
+				"domain %s can't move here: cannot start a process: %s", vm.domain,
+				strerror(errno));
+	if (child > 0)
+		return OCF_SUCCESS;
 	vm.note = &note;
 	vm_receive(&vm);
 	return OCF_SUCCESS;

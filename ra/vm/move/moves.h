@@ -36,7 +36,7 @@ enum ocf_code vm_run_migrate_to(struct ocf_run *run);
 enum ocf_code vm_run_move(struct ocf_run *run);
 /*
  * Runs vm_receive() in a child process, so that the calling worker need not wait. Returns
- * OCF_SUCCESS at once, or the error of vm_init().
+ * OCF_SUCCESS at once, the error of vm_init(), or OCF_ERR_GENERIC if no child can be started.
  */
 enum ocf_code vm_run_receive(struct ocf_run *run);
 
