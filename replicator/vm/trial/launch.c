@@ -133,7 +133,7 @@ bool trial_copy_file(const char *from, const char *to)
 		close(in);
 	if (out >= 0)
 		close(out);
-	if (!whole)
+	if (out >= 0 && !whole)
 		unlink(to);
 	return whole;
 }

@@ -38,7 +38,8 @@ void trial_disconnect(struct trial_launch *t);
 
 /*
  * Copies a small file, such as an NVRAM, to the new file `to`. Returns true on success. If the copy
- * fails or the source is empty, it deletes `to` and returns false.
+ * fails or the source is empty, it leaves no new file and returns false. A file that `to`
+ * names already is kept, and that counts as a failure.
  */
 bool trial_copy_file(const char *from, const char *to);
 
