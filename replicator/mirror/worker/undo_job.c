@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin-worker --older-copy UNIT keep|link|restore|drop|tidy STORE [ERA]: what takes long with the
- * older copy. It ends with its worker; the next one finishes what is left. */
+/*
+ * vmtwin-worker --older-copy PID UNIT keep|link|restore|drop|tidy STORE [ERA]: what takes long with
+ * the older copy. It ends with its worker, PID; the next one finishes what is left.
+ */
 #include <errno.h>
 #include <signal.h>
 #include <stdlib.h>
