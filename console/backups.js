@@ -59,7 +59,7 @@ function pointList(unit) {
 	const points = value?.points;
 	if (!points?.length)
 		return h("p.note", {}, points ? "The repository has no backup of this VM." : "Asking the repository…");
-	return h("ul.rows.points", { "aria-label": "Points" }, [...points].reverse().map(point => h("li", {},
+	return h("ul.rows.points", { "aria-label": "Backups" }, [...points].reverse().map(point => h("li", {},
 		h("span", {}, date(point.time), h("span.note", {}, ` · ${bytes(point.data_bytes)}${point.own ? "" : " · of another pair of hosts"}`)),
 		h("span.buttons", {}, button(restore(unit, point)), button(restoreAsNew(unit, point))))));
 }

@@ -76,7 +76,7 @@ COMMAND(revert, "revert", GROUP_SNAPSHOT, "UNIT", "yes",
 #define GROUP_BACKUP "Backups"
 COMMAND(backup, "backup", GROUP_BACKUP, "[UNIT]",
 	"list json init due check repair shared yes delete-damaged probe",
-	"save VMs with borg or restic, or list the points", .root = true, .relayed = true)
+	"save VMs with borg or restic, or list the backups", .root = true, .relayed = true)
 COMMAND(view, "view", GROUP_BACKUP, "UNIT COMMAND...", "freeze rate=SIZE backup",
 	"run a command in a folder that shows the unit at one moment", .root = true,
 	.miscount = "name a unit and a command, as in `vmtwin view vm1 -- ls -l`")

@@ -40,7 +40,7 @@ heals() {
 	check "$what: the repair asks" says 1 'add --yes' job "$host" backup --repair
 	check "$what: the repository is as it was" keeps_files "$files"
 	check "$what: the repair names the point" says 1 "$first cannot be restored" repair
-	check "$what: the next backup heals it" says 0 'all its points are whole' job "$host" backup vm1
+	check "$what: the next backup heals it" says 0 'all its backups are whole' job "$host" backup vm1
 	check "$what: its own point is whole" can_fetch "$(points | tail -n 1)"
 	check "$what: and so is the older one" can_fetch "$first"
 	check "$what: status tells of it" wait_for 60 status_has 'backup repository: .*was damaged'
@@ -76,11 +76,11 @@ is_lost() {
 	need "$what: a file is lost" rm "$(file_with_data)"
 	need "$what: the VM no longer has that data" fill
 	check "$what: the check advises the repair" says 1 'damaged.*backup --repair' job "$second" backup --check
-	check "$what: the repair names the points" says 1 "2 points cannot be restored, from $first" repair
-	check "$what: a VM's only points are not deleted" says 1 'no later point' job "$second" backup --delete-damaged
+	check "$what: the repair names the points" says 1 "2 backups cannot be restored, from $first" repair
+	check "$what: a VM's only points are not deleted" says 1 'no later backup' job "$second" backup --delete-damaged
 	back_up
 	check "$what: the next point is whole" can_fetch "$point"
-	check "$what: status" wait_for 60 status_has 'DAMAGED.*2 points.*--delete-damaged'
+	check "$what: status" wait_for 60 status_has 'DAMAGED.*2 backups.*--delete-damaged'
 	check "$what: the way out" says 0 "$first is deleted" job "$host" backup --delete-damaged
 	check "$what: it leaves the whole point" test "$(points)" = "$point"
 	check "$what: a backup as ever" says 0 'is sound' job "$host" backup vm1
@@ -100,7 +100,7 @@ in_shares() {
 	check "$what: another pair's point keeps the repair away" says 1 'has not made \(1\).*--repair --shared' repair
 	check "$what: unless its owner agrees" says 1 'the damaged data is taken out' repair --shared
 	check "$what: the other host knows of the repair" wait_for 60 status_has 'DAMAGED.*--delete-damaged' "$second"
-	check "$what: they heal" says 0 'was damaged, and all its points are whole' job "$host" backup vm1
+	check "$what: they heal" says 0 'was damaged, and all its backups are whole' job "$host" backup vm1
 	check "$what: all is sound again" says 0 'is sound' job "$host" backup --check
 	[ "$engine" != borg ] || need "$what: the repository is small again, for append_only" by_hand "$second" "borg delete ::$name"
 }
@@ -118,7 +118,7 @@ append_only() {
 	check "$what: the repair says what to do there" says 1 "$there" repair
 	need "$what: that is done" by_hand "$second" "echo YES | $there"
 	check "$what: the check names the points" says 1 'cannot be restored' job "$second" backup --check
-	check "$what: the next backup heals all" says 0 'all its points are whole again' job "$second" backup vm1
+	check "$what: the next backup heals all" says 0 'all its backups are whole again' job "$second" backup vm1
 	check "$what: the server's check finds nothing" says 0 'is sound' job "$second" backup --check
 }
 

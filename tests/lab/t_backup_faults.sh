@@ -71,7 +71,7 @@ full() {
 	configure "$engine = /srv/small/vms" "patience_s = 20"
 	need "$what: it is made" on "$second" vmtwin backup --init
 	check "$what: it fails" says 1 "no backup was made" on "$second" vmtwin backup vm1
-	check "$what: it lists nothing" says 0 "has no point" on "$second" vmtwin backup --list
+	check "$what: it lists nothing" says 0 "has no backup" on "$second" vmtwin backup --list
 	on "$second" umount /srv/small
 	configure "$engine = $repository"
 	did_no_harm

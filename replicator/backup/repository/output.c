@@ -154,8 +154,8 @@ static struct login login_of(const char *address)
 
 int output_explain_cannot_mount(const char *host, const char *package, struct vt_fail *fail)
 {
-	return vt_fail(fail, -EIO, "%s cannot mount a point, as a drill does; run `%s` there", host,
-		       VT_INSTALL(package));
+	return vt_fail(fail, -EIO, "%s cannot mount a backup, as a drill does; run `%s` there",
+		       host, VT_INSTALL(package));
 }
 
 static int advise(const struct backup_conf *conf, const char *host, enum problem problem,
@@ -242,7 +242,7 @@ static int advise(const struct backup_conf *conf, const char *host, enum problem
 	case DAMAGED:
 		return vt_fail(f, -EUCLEAN,
 			       "the repository is damaged; `vmtwin backup --check` names the "
-			       "points and the way out");
+			       "backups and the way out");
 	case NO_PLACE:
 		return vt_fail(f, -EIO,
 			       "%s cannot write to %s; check that the folder above it exists, and "

@@ -208,18 +208,18 @@ const struct backup_point *backup_pick(const struct backup_points *points,
 			p->name, p->format);
 	else if (several)
 		vt_fail(fail, -EINVAL,
-			"several pairs of hosts have saved a unit %s there; name one of the points "
-			"that `%s` shows",
+			"several pairs of hosts have saved a unit %s there; name one of the "
+			"backups that `%s` shows",
 			unit, list);
 	else if (requested)
 		vt_fail(fail, -ENOENT,
-			"the repository has no point '%.128s' of %s; give a name from the column "
+			"the repository has no backup '%.128s' of %s; give a name from the column "
 			"POINT of `%s`",
 			requested, unit, list);
 	else
 		vt_fail(fail, -ENOENT,
-			"the repository has no point of %s. If the VM had another name, name one "
-			"of the points that `vmtwin backup --list` shows",
+			"the repository has no backup of %s. If the VM had another name, name one "
+			"of the backups that `vmtwin backup --list` shows",
 			unit);
 	return NULL;
 }

@@ -158,12 +158,12 @@ static bool name_damaged(const struct backup_points *points, char *out, size_t c
 			first = count++ ? first : last;
 		}
 	if (count > 1)
-		vt_message(out, cap, "%zu points cannot be restored, from %s to %s", count, first,
+		vt_message(out, cap, "%zu backups cannot be restored, from %s to %s", count, first,
 			   last);
 	else
 		vt_message(out, cap, "%s",
 			   count ? VT_WORD("%s cannot be restored", first)
-				 : "any point may be affected");
+				 : "any backup may be affected");
 	return count > 0;
 }
 
@@ -175,7 +175,7 @@ static void conclude(const struct reading *g, struct vt_outcome *state)
 	state->text[0] = '\0';
 	if (g->found == VT_DAMAGE_HEALED)
 		vt_message(state->text, sizeof state->text,
-			   "the repository was damaged, and all its points are whole again. Check "
+			   "the repository was damaged, and all its backups are whole again. Check "
 			   "its disks and cables, and then run `vmtwin backup --check`");
 	else if (g->found == VT_DAMAGE_INSIDE)
 		vt_message(state->text, sizeof state->text,

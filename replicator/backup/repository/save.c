@@ -244,7 +244,7 @@ int backup_save(struct backup_save *s, const char *directory, struct vt_fail *fa
 	engine_site(s->point.site);
 	if (!s->point.site[0])
 		return vt_fail(fail, -ENOKEY,
-			       "cannot read " VT_AUTHKEY ", from which points get their names");
+			       "cannot read " VT_AUTHKEY ", from which backups get their names");
 	backup_name(&s->point);
 	return engine == BACKUP_BORG	 ? save_with_borg(s, directory, fail)
 	       : engine == BACKUP_RESTIC ? save_with_restic(s, directory, fail)

@@ -81,8 +81,8 @@ static void prune(struct backup *b)
 		b->has_pruned = true;
 	else
 		job_print(&b->job,
-			  "old points were not pruned: %s. If the repository is append-only, write "
-			  "'keep = all' into " VT_BACKUP_CONF,
+			  "old backups were not pruned: %s. If the repository is append-only, "
+			  "write 'keep = all' into " VT_BACKUP_CONF,
 			  fail.text);
 }
 
@@ -100,8 +100,8 @@ static enum exit_code save_here(struct backup *b, const struct vt_unitconf *unit
 		rc = backup_make_point(b, unit, &fail);
 	if (rc == -EUCLEAN && b->reading.damage != VT_DAMAGE_INSIDE)
 		backup_record_damage(b,
-				     VT_WORD("no whole point of %s can be made, and its older ones "
-					     "may be affected",
+				     VT_WORD("no whole backup of %s can be made, and its older "
+					     "ones may be affected",
 					     b->unit),
 				     &fail);
 	if (rc == -ENOSPC && b->reading.damage > VT_DAMAGE_HEALED)
@@ -170,7 +170,7 @@ static void finish(struct backup *b)
 		rc = backup_compact(&b->repository, &fail);
 	backup_end_turn(b);
 	if (rc < 0)
-		job_print(&b->job, "the space of old points was not freed: %s", fail.text);
+		job_print(&b->job, "the space of old backups was not freed: %s", fail.text);
 }
 
 /* unit: NULL for all. */
@@ -265,15 +265,16 @@ const char backup_help[] =
     "Saves the VM now, or all VMs one after the other, to the borg or restic repository "
     "that\n" VT_BACKUP_CONF " names. The secondary does the work, and the VM keeps running.\n"
     "Type it on either host. A timer does the same once a night; see vmtwin-backup.conf(5).\n\n"
-    "  --list   show the points that can be restored\n"
+    "  --list   show the backups that can be restored\n"
     "  --json   print that list as JSON\n"
     "  --init   make the repository, and a password if there is none\n"
-    "  --check  read all of the repository now, and name damaged points; each night reads a share\n"
+    "  --check  read all of the repository now, and name damaged backups; each night\n"
+    "           reads a share\n"
     "  --repair read all of it again, say what is damaged, ask, and take that data out\n"
     "  --shared repair it although it has archives of other machines\n"
     "  --yes    do not ask\n"
     "  --delete-damaged\n"
-    "           read all of it again, and delete the points that still lack data\n"
+    "           read all of it again, and delete the backups that still lack data\n"
     "  --probe  what `vmtwin check` runs on the other host\n"
     "  --due    what the timer runs: save the VMs that this host has to save, and that have\n"
     "           no backup of this night yet\n\n"

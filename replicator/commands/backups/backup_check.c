@@ -108,12 +108,14 @@ static int list(struct backup *b, struct vt_fail *fail)
 {
 	int rc = backup_list(&b->repository, fail);
 	if (rc == 0 && b->repository.old_tags)
-		printf("Some points have a tag from an older borg, which this borg rejects. vmtwin "
-		       "can use them, but 'borg check --repair' would DELETE them. See \"Old "
-		       "tags\" in " BACKUP_GUIDE "\n");
+		printf(
+		    "Some backups have a tag from an older borg, which this borg rejects. vmtwin "
+		    "can use them, but 'borg check --repair' would DELETE them. See \"Old "
+		    "tags\" in " BACKUP_GUIDE "\n");
 	if (rc != -EUCLEAN)
 		return rc;
-	return backup_record_damage(b, "its list of points cannot be read, so none can be restored",
+	return backup_record_damage(b,
+				    "its list of backups cannot be read, so none can be restored",
 				    fail);
 }
 

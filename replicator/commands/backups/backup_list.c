@@ -28,7 +28,7 @@ enum exit_code backup_print_list(struct backup_repository *r, const char *unit, 
 		if ((int)strlen(points.point[i].unit) > width)
 			width = (int)strlen(points.point[i].unit);
 	if (!json && points.count == 0)
-		printf("%s has no point%s%s%s\n", r->conf.shown, unit ? " of " : "s",
+		printf("%s has no backup%s%s%s\n", r->conf.shown, unit ? " of " : "s",
 		       unit ? unit : "",
 		       unit && listed ? "; if the VM had another name, see `vmtwin backup --list`"
 				      : "");

@@ -17,10 +17,10 @@ static void print_plan(const struct backup_repository *r, const struct backup_re
 	printf("\nThe repair would change %s:\n", r->conf.shown);
 	if (plan->takes_whole_files)
 		printf("- Damaged files are taken out: %zu. This restic cannot save their sound "
-		       "parts, so all points that use these files lack data afterwards.\n",
+		       "parts, so all backups that use these files lack data afterwards.\n",
 		       plan->bad_files);
 	else if (plan->bad_files > 0)
-		printf("- Damaged files lose the data that cannot be read: %zu. The points that "
+		printf("- Damaged files lose the data that cannot be read: %zu. The backups that "
 		       "use this data lack it afterwards.\n",
 		       plan->bad_files);
 	if (plan->missing_files > 0)
@@ -39,7 +39,7 @@ static void print_plan(const struct backup_repository *r, const struct backup_re
 		printf(
 		    "- The files that are replaced CANNOT be kept from here. Copy the repository "
 		    "on its machine first.\n");
-	printf("No point is deleted. The next backups store again what the VMs still have.\n\n");
+	printf("No backup is deleted. The next backups store again what the VMs still have.\n\n");
 }
 
 static enum exit_code repair(struct backup *b, const struct backup_consent *consent)
@@ -107,7 +107,7 @@ static int delete_point(const struct backup_repository *r, const struct backup_p
 		return 0;
 	}
 	if (backup_has_no_good_successor(&r->points, p)) {
-		printf("%s stays, because %s has no later point that is whole; run `%s` first. If "
+		printf("%s stays, because %s has no later backup that is whole; run `%s` first. If "
 		       "that VM is gone, delete it with %s itself\n",
 		       p->name, p->unit, VT_SHELL("vmtwin", "backup", p->unit), engine);
 		return 0;
@@ -137,15 +137,15 @@ enum exit_code backup_delete_damaged(struct backup *b)
 {
 	struct vt_fail fail = {0};
 	if (b->reading.damage <= VT_DAMAGE_HEALED)
-		return vt_error(EX_FAILED, "no point is known to lack data, so none was deleted; "
+		return vt_error(EX_FAILED, "no backup is known to lack data, so none was deleted; "
 					   "run `vmtwin backup --check`");
 	if (!backup_read_back_and_report(b, true))
 		return EX_FAILED;
 	if (b->reading.damage == VT_DAMAGE_INSIDE)
-		return vt_error(EX_FAILED, "no point was deleted, because a repair may heal some; "
+		return vt_error(EX_FAILED, "no backup was deleted, because a repair may heal some; "
 					   "run `vmtwin backup --repair` first");
 	if (b->reading.damage != VT_DAMAGE_LACKING) {
-		printf("no point lacks data, so none was deleted\n");
+		printf("no backup lacks data, so none was deleted\n");
 		return EX_DONE;
 	}
 	if (reindex(b) != EX_DONE)

@@ -43,7 +43,7 @@ enum exit_code restore_command(const struct vt_call *call)
 			     .yes = vt_given(call, "yes"),
 			     .task = -1};
 	if (from && r.point_name)
-		return vt_error(EX_BAD_USAGE, "give either a point or --from");
+		return vt_error(EX_BAD_USAGE, "give either a backup or --from");
 	if (r.as && (!vt_unit_name_ok(r.as) || vt_unit_name_is_reserved(r.as)))
 		return vt_error(EX_BAD_USAGE,
 				"'%s' can't be a unit's name (small letters, digits, '.', '_', "

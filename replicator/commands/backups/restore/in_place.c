@@ -213,7 +213,7 @@ enum exit_code restore_in_place(struct restore *r)
 		return EX_FAILED;
 	if (r->point.name[0] && !r->point.own && !r->point_name)
 		return job_fail(p.job,
-				"its newest point was made by another pair, and may be of another "
+				"its newest backup was made by another pair, and may be of another "
 				"VM. To take it: `%s`",
 				VT_SHELL("vmtwin", "restore", r->unit, r->point.name));
 	/* A VM that has run on since an interrupted restore may have days of new work. */

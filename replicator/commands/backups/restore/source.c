@@ -32,7 +32,7 @@ static enum exit_code choose_point(struct restore *r)
 		rc = backup_find(&r->backups, r->unit, r->point_name, &r->point, &fail);
 	const struct backup_vm vm = backup_vm_of(r->unit);
 	if (rc == 0 && !r->as && !backup_is_of(&r->point, &vm) && (r->point.uuid[0] || !vm.uuid[0]))
-		return job_fail(r->job, "%s is a point of another VM; see `%s`", r->point.name,
+		return job_fail(r->job, "%s is a backup of another VM; see `%s`", r->point.name,
 				VT_SHELL("vmtwin", "backup", "--list", r->unit));
 	r->bytes = r->point.data_bytes;
 	return rc == 0 ? EX_DONE : job_fail(r->job, "%s", fail.text);
