@@ -78,10 +78,9 @@ static void ask_for_bmcs(struct setup *s)
 static void ask_for_vote(struct setup *s)
 {
 	struct setup_cli_options *w = &s->options;
-	puts(
-	    "\nA third vote lets one host go on when the other has lost power. A quorum device is\n"
-	    "the best: any third machine with ssh and the package corosync-qnetd, but no VM of\n"
-	    "these hosts.");
+	puts("\nA quorum device or witness lets one host go on when the other has lost power. A\n"
+	     "quorum device is the best: any third machine with ssh and the package\n"
+	     "corosync-qnetd, but no VM of these hosts.");
 	w->device = setup_ask("Name or address of that machine (Enter: none):");
 	if (w->device && !w->ssh_user)
 		w->ssh_user = setup_ask("Account there that may use sudo (Enter: root):");
@@ -119,7 +118,7 @@ static int ask(struct setup *s)
 	return 0;
 }
 
-/* ---- the third vote -------------------------------------------------------------------------- */
+/* ---- the quorum device or witness ------------------------------------------------------------ */
 
 static int put_device(struct setup *s, const char *address)
 {
@@ -197,8 +196,8 @@ static int choose_vote(struct setup *s)
 	if (!s->options.bmc_alone || (!s->model.site.device_host[0] && !s->model.site.witness[0]))
 		return 0;
 	if (s->here == SETUP_PAIR || s->model.site.witness[0])
-		return setup_fail(s, "the site has a third vote, and this command removes nothing; "
-				     "see \"Changes\" in " VT_GUIDE "SETUP.md");
+		return setup_fail(s, "the site has a quorum device or witness, and this command "
+				     "removes nothing; see \"Changes\" in " VT_GUIDE "SETUP.md");
 	return put(s, "witness", "");
 }
 

@@ -8,10 +8,10 @@
 /* clang-format off */
 static const char help[] =
     "Usage: vmtwin setup [HOST1 HOST2] [OPTION...]\n\n"
-    "Makes the cluster, its third vote and its fencing, or adds what an existing cluster\n"
-    "lacks. Run it on both hosts: the one whose name sorts first waits for the other.\n"
-    "On a blank host beside a living one, run it only there. On a terminal it asks for\n"
-    "what it needs. If it was interrupted, run it again.\n\n"
+    "Makes the cluster, its quorum device or witness, and its fencing, or adds what an\n"
+    "existing cluster lacks. Run it on both hosts: the one whose name sorts first waits\n"
+    "for the other. On a blank host beside a living one, run it only there. On a terminal\n"
+    "it asks for what it needs. If it was interrupted, run it again.\n\n"
     "  --quorum-device MACHINE    a third machine with corosync-qnetd and ssh (the best)\n"
     "  --ssh-user NAME            log in as NAME and use sudo (default: root)\n"
     "  --witness ADDRESS          or an address that answers a ping; it can allow a fork\n"
