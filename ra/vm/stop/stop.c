@@ -29,6 +29,7 @@
 #define FAIL_HELD_MS 5000     /* for vmtwind's answer; at most a tenth of the time limit */
 #define ABSENT_PAUSE_MS 250   /* vmtwind is being restarted: asked again after this */
 #define FOLLOW_MS 2000	      /* for the saved definition, if there is that much time */
+#define SWITCH_POLL_MS 500    /* while a command switches the images of a suspended guest */
 #define KILL_MS 2000	      /* for the death of a worker */
 #define END_QEMU_MS 60000     /* for QEMU's own end, without libvirt */
 #define MAX_SILENT_POLLS 5    /* without an answer of the worker, until the guest is given up */
@@ -197,10 +198,19 @@ static enum ocf_code confirm_off(const struct vm *vm)
 /* A guest that a snapshot has suspended must not write before the unit names its new images. */
 static bool may_wake(struct vm *vm, virDomainPtr dom)
 {
-	if (!vm_is_suspended_by_us(vm->unit))
-		return true;
-	vm_follow(vm, dom, FOLLOW_MS);
-	return vm->followed == VM_SAVED;
+	uint64_t end_ns = vt_boottime_in_ms(polite_ms_left(vm) / 2);
+	while (vm_is_suspended_by_us(vm->unit)) {
+		int left_ms = vt_ms_until(end_ns);
+		if (left_ms <= 0)
+			return false;
+		if (!vm_suspend_is_in_use(vm->unit)) {
+			vm_follow(vm, dom, left_ms);
+			if (vm->followed == VM_SAVED)
+				return true;
+		}
+		poll(NULL, 0, SWITCH_POLL_MS);
+	}
+	return true;
 }
 
 /* Gives the guest its time if that can help; then ends the domain by force, and logs why. With

@@ -117,6 +117,14 @@ bool vm_is_suspended_by_us(const char *unit)
 	return unit && access(SUSPENDED(unit), F_OK) == 0;
 }
 
+bool vm_suspend_is_in_use(const char *unit)
+{
+	int handle = take(SUSPENDED(unit), 0);
+	if (handle >= 0)
+		close(handle);
+	return handle == -EBUSY;
+}
+
 bool vm_suspend_clean_up(const char *unit, virDomainPtr dom)
 {
 	int handle = unit ? take(SUSPENDED(unit), 0) : -ENOENT;
