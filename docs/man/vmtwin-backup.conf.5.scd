@@ -56,7 +56,7 @@ Set exactly one of the keys *borg*, *restic* and *command*.
 *freeze*
 	*yes*: the guest agent freezes the guest's file systems for the moment of the backup. If the agent does not freeze them, the VM is saved all
 	the same. In a Windows guest with backups of its own, set the registry value VssOption to 5: see
-	/usr/share/doc/vmtwin/docs/reference/BACKUP-DETAILS.md. Default: no.
+	/usr/share/doc/vmtwin/docs/guide/BACKUP.md. Default: no.
 
 *rate_mib*
 	The highest rate at which a VM is read, in MiB per second or as a size such as 1G. Default: 0, which lets the backup use at most half of the
