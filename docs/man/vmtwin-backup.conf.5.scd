@@ -22,10 +22,10 @@ Keys and fixed words may be in any letter case, and have the other spellings tha
 Set exactly one of the keys *borg*, *restic* and *command*.
 
 *borg*
-	A repository of borg 1.2 or 1.4: a full path, or an address such as ssh://backup@nas/./vms.
+	A repository of borg 1.2 or 1.4: a full path, or an address such as ssh://vms@nas/./repository.
 
 *restic*
-	A repository of restic 0.14 or later: a full path, or an address such as sftp:backup@nas:vms. Both programs are looked for in
+	A repository of restic 0.14 or later: a full path, or an address such as sftp:vms@nas:repository. Both programs are looked for in
 	/usr/local/bin, then in /usr/bin.
 
 *command*
@@ -80,7 +80,7 @@ Set exactly one of the keys *borg*, *restic* and *command*.
 A server with ssh:
 
 ```
-borg = ssh://backup@nas/./vms
+borg = ssh://vms@nas/./repository
 ```
 
 A bucket, from 22:00 on, without the VM test1:
