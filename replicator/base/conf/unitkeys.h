@@ -4,12 +4,14 @@
  * field, its syntax (enum vt_conf_kind), when a change takes effect (enum vt_key_effect), and then
  * members of struct vt_key (base/conf/key.h).
  *
- *   UNIT_KEY  Every program checks it. The field is in struct vt_unitconf, functions are in
- *             base/conf/unitconf.c. A new one is not always_written: older releases refuse the key.
- *   VM_KEY    Only vmtwin-config checks its value. The field is in struct config_unit, functions
- * are in crm-config/plan/model/keys.c. SITE_KEY  The same, but it is about the hosts, so all files
- * must agree. The field is in struct config_site. Its place is the site's file,
- * vmtwin-site.conf(5).
+ * UNIT_KEY: every program checks it. The field is in struct vt_unitconf, and its functions are in
+ * base/conf/unitconf.c. A new one is not always_written, because older releases refuse the key.
+ *
+ * VM_KEY: only vmtwin-config checks its value. The field is in struct config_unit, and its
+ * functions are in crm-config/plan/model/keys.c.
+ *
+ * SITE_KEY: as VM_KEY, but it is about the hosts, so all files must agree. The field is in struct
+ * config_site. Its place is the site's file, vmtwin-site.conf(5).
  *
  * Those two files define the three macros and include this one, so it has no include guard.
  * MODEL() marks a function that only the second one has.
