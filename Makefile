@@ -403,8 +403,8 @@ linted = $(if $(LINT_ONLY),$(filter $(LINT_ONLY),$(1)),$(1))
 SHELL_FILES = $(call linted,$(shell grep -rIlE '^.!/bin/(ba)?sh|^. shellcheck shell=' packaging tests ocf-tester crm-config .ci))
 LINT_SRC := $(call sources,$(PRODUCT) ocf-tester tests)
 LINT_HEADERS := $(call headers,$(PRODUCT) tests)
-.PHONY: lint lint-rules lint-changed lint-js lint-shell lint-width lint-layers lint-definition lint-quoting lint-lifetime lint-cppcheck lint-tidy lint-warnings
-lint: lint-js lint-shell lint-cppcheck lint-tidy lint-rules
+.PHONY: lint lint-rules lint-changed lint-js lint-shell lint-width lint-layers lint-definition lint-quoting lint-lifetime lint-statements lint-cppcheck lint-tidy lint-warnings
+lint: lint-js lint-shell lint-statements lint-cppcheck lint-tidy lint-rules
 lint-rules: lint-width lint-layers lint-definition lint-quoting lint-lifetime lint-warnings
 lint-changed: build-unit
 	@changed=$$(tests/changed $(BUILD)) && $(MAKE) --no-print-directory lint LINT_ONLY="Makefile $$(echo $$changed)"
@@ -432,6 +432,9 @@ lint-width:
 		for (i = 2; i <= parts; i++) width += 8 - width % 8 + length(part[i]); \
 		if (width > limit) { bad = 1; print FILENAME ":" FNR ": wider than " limit " columns: clang-format -i " FILENAME } } \
 		END { exit bad }' $(LINT_SRC) $(LINT_HEADERS)
+lint-statements:
+	@tests/lint/statements-test
+	@echo $(call linted,$(LINT_SRC)) | xargs -r -n 50 -P 2 sh -c 'tests/lint/statements "$$@" -- $(SOURCE_FLAGS) $(FENCE_CFLAGS)' -
 lint-cppcheck:
 	@mkdir -p $(BUILD)/lint/cppcheck
 	@echo $(call linted,$(LINT_SRC)) | xargs -r cppcheck $(if $(LINT_ONLY),,--cppcheck-build-dir=$(BUILD)/lint/cppcheck) \
