@@ -69,8 +69,8 @@ static int read_target(void *reader, const char *key, const char *value)
 		return vt_fail(&p->why, -EINVAL,
 			       "%s must be a repository's full path, or its address, such as %s",
 			       key,
-			       c->engine == BACKUP_BORG ? "ssh://backup@nas/./vms"
-							: "sftp:backup@nas:vms");
+			       c->engine == BACKUP_BORG ? "ssh://vms@nas/./repository"
+							: "sftp:vms@nas:repository");
 	snprintf(c->target, sizeof c->target, "%s", value);
 	snprintf(shown, sizeof shown, "%.*s",
 		 (int)strcspn(value, c->engine == BACKUP_COMMAND ? " \t" : ""), value);

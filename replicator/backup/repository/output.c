@@ -164,7 +164,7 @@ static int advise(const struct backup_conf *conf, const char *host, enum problem
 	const struct login l = login_of(conf->shown);
 	const char *home = strncmp(conf->shown, "ssh://", 6) == 0 && !strstr(conf->shown, "/./")
 			       ? ". A folder in the account's home is written with /./, as in "
-				 "ssh://backup@nas/./vms"
+				 "ssh://vms@nas/./repository"
 			       : "";
 	switch (problem) {
 	case OLD_TAGS:
