@@ -54,7 +54,11 @@ int fence_validate(const struct fence_options *o)
 
 static const char *power_name(enum fence_power power)
 {
-	return power == FENCE_POWER_ON ? "ON" : power == FENCE_POWER_OFF ? "OFF" : "UNKNOWN";
+	if (power == FENCE_POWER_ON)
+		return "ON";
+	if (power == FENCE_POWER_OFF)
+		return "OFF";
+	return "UNKNOWN";
 }
 
 int fence_status(const struct fence_options *o)
@@ -65,9 +69,11 @@ int fence_status(const struct fence_options *o)
 	printf("Status: %s\n", power_name(power));
 	fence_log(power == FENCE_POWER_UNKNOWN ? FENCE_ERROR : FENCE_DEBUG, "status of %s: %s",
 		  node, text);
-	return power == FENCE_POWER_ON	  ? FENCE_EXIT_OK
-	       : power == FENCE_POWER_OFF ? FENCE_EXIT_OFF
-					  : FENCE_EXIT_FAILED;
+	if (power == FENCE_POWER_ON)
+		return FENCE_EXIT_OK;
+	if (power == FENCE_POWER_OFF)
+		return FENCE_EXIT_OFF;
+	return FENCE_EXIT_FAILED;
 }
 
 int fence_on(const struct fence_options *o)

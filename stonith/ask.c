@@ -21,7 +21,9 @@ static int ask(const struct vt_kv *request, struct vt_kv *reply, int timeout_ms,
 	if (called != 0)
 		return called;
 	*rc = vt_kv_long(reply, "rc", LONG_MIN);
-	return *rc != LONG_MIN ? 0 : vt_fail(fail, -EBADMSG, "%s", makes_no_sense);
+	if (*rc == LONG_MIN)
+		return vt_fail(fail, -EBADMSG, "%s", makes_no_sense);
+	return 0;
 }
 
 /* No answer, but one may come: vmtwind is started again, or has too much to do. */

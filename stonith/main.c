@@ -51,7 +51,9 @@ static int act(const struct fence_options *o)
 	switch (o->action) {
 	case FENCE_OFF:
 	case FENCE_REBOOT:
-		return o->before[0] ? fence_delay_power_device(o) : fence(o);
+		if (o->before[0])
+			return fence_delay_power_device(o);
+		return fence(o);
 	case FENCE_ON:
 		return fence_on(o);
 	case FENCE_STATUS:

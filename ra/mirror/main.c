@@ -164,8 +164,11 @@ static int demote(const struct mirror *m, struct vt_fail *fail)
 	if (rc != -ECONNREFUSED && rc != -ETIMEDOUT)
 		return rc;
 	int worker_rc = worker_ask(m->unit, "demote", ocf_ms_left(m->run, ASK_SHARE), &reply, &own);
-	if (worker_rc == -ECONNREFUSED)
-		return worker_alive(m->unit) == 0 ? -ENOENT : ask_patiently(m, "demote", fail);
+	if (worker_rc == -ECONNREFUSED) {
+		if (worker_alive(m->unit) == 0)
+			return -ENOENT;
+		return ask_patiently(m, "demote", fail);
+	}
 	ocf_log(m->run, "notice", "unit %s is demoted without vmtwind: %s", m->unit, fail->text);
 	if (worker_rc != 0)
 		*fail = own;

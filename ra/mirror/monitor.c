@@ -169,9 +169,11 @@ static enum ocf_code query_state(const struct mirror *m)
 			lacked = true; /* it may have been unmounted on purpose since the answer */
 			continue;
 		}
-		if (unknown && worker_alive(m->unit) == 0)
-			return vt_kv_long(&reply, "failed", 0) != 0 ? answer(m, &reply)
-								    : OCF_NOT_RUNNING;
+		if (unknown && worker_alive(m->unit) == 0) {
+			if (vt_kv_long(&reply, "failed", 0) != 0)
+				return answer(m, &reply);
+			return OCF_NOT_RUNNING;
+		}
 		if (unknown)
 			vt_fail(&why, -ENOENT,
 				"vmtwind does not know the worker; once Pacemaker has stopped the "
@@ -239,5 +241,7 @@ enum ocf_code mirror_monitor(struct ocf_run *run)
 	if (failed && is_of_promoted() && score_vm_may_migrate(run))
 		score_withdraw(run);
 	bool recurs = !run->probe && getenv("OCF_RESKEY_CRM_meta_on_node"); /* else: by hand */
-	return !recurs || vt_moving_age_s(m.unit) < 0 ? code : as_expected(&m, code, was_under_way);
+	if (!recurs || vt_moving_age_s(m.unit) < 0)
+		return code;
+	return as_expected(&m, code, was_under_way);
 }

@@ -119,13 +119,18 @@ static int is_worker_of(const char *unit, int process)
 	if (strcmp(name, WORKER_NAME "\n") != 0)
 		return 0;
 	n = slurp(process, "cmdline", cmdline, sizeof cmdline);
-	if (n <= 0)
-		return n < 0 ? (int)n : half_gone(process);
+	if (n <= 0) {
+		if (n < 0)
+			return (int)n;
+		return half_gone(process);
+	}
 	if (strcmp(last_word(cmdline, n), unit) != 0)
 		return 0;
 	if (fstat(process, &st) != 0)
 		return unless_gone(errno);
-	return st.st_uid == 0 ? is_of_this_host(process) : 0;
+	if (st.st_uid == 0)
+		return is_of_this_host(process);
+	return 0;
 }
 
 /* The same by number. */
@@ -189,7 +194,11 @@ int worker_alive(const char *unit)
 	int pidfd = find_worker(unit);
 	if (pidfd >= 0)
 		close(pidfd);
-	return pidfd >= 0 ? 1 : pidfd == -ESRCH ? 0 : pidfd;
+	if (pidfd >= 0)
+		return 1;
+	if (pidfd == -ESRCH)
+		return 0;
+	return pidfd;
 }
 
 static int kill_one(int pidfd, uint64_t end_ns, int limit_ms, struct vt_fail *fail)
@@ -221,12 +230,12 @@ int worker_kill(const char *unit, int limit_ms, struct vt_fail *fail)
 	if (held < 0)
 		return vt_fail(fail, held, "can't look at %s/%s.pid: %s", VT_RUN_DIR, unit,
 			       strerror(-held));
-	return held == 0
-		   ? 0
-		   : vt_fail(fail, -EBUSY,
-			     "%s/%s.pid is locked by a process that is not its worker (see: %s)",
-			     VT_RUN_DIR, unit,
-			     VT_SHELL("fuser", "-v", VT_WORD("%s/%s.pid", VT_RUN_DIR, unit)));
+	if (held != 0)
+		return vt_fail(fail, -EBUSY,
+			       "%s/%s.pid is locked by a process that is not its worker (see: %s)",
+			       VT_RUN_DIR, unit,
+			       VT_SHELL("fuser", "-v", VT_WORD("%s/%s.pid", VT_RUN_DIR, unit)));
+	return 0;
 }
 
 int worker_wait_gone(const char *unit, int limit_ms)

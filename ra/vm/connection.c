@@ -86,7 +86,9 @@ time_t vm_seen_time(const struct vm *vm)
 {
 	char path[PATH_MAX];
 	struct stat st;
-	return seen_path(vm, path) && stat(path, &st) == 0 ? st.st_mtime : 0;
+	if (seen_path(vm, path) && stat(path, &st) == 0)
+		return st.st_mtime;
+	return 0;
 }
 
 enum ocf_code vm_disconnect(struct vm *vm, enum ocf_code code)

@@ -70,7 +70,9 @@ static enum ocf_code run_monitor(struct ocf_run *run)
 {
 	struct vm vm;
 	enum ocf_code code = vm_init(&vm, run, TO_INSPECT);
-	return code == OCF_SUCCESS ? vm_monitor(&vm) : code;
+	if (code == OCF_SUCCESS)
+		return vm_monitor(&vm);
+	return code;
 }
 
 static enum ocf_code run_validate(struct ocf_run *run)
@@ -103,7 +105,9 @@ static enum ocf_code run_reload(struct ocf_run *run)
 {
 	struct vm vm;
 	enum ocf_code code = vm_init(&vm, run, TO_INSPECT);
-	return code == OCF_SUCCESS ? vm_init_numbers(&vm) : code;
+	if (code == OCF_SUCCESS)
+		return vm_init_numbers(&vm);
+	return code;
 }
 
 static const struct ocf_param params[] = {

@@ -165,7 +165,9 @@ enum ocf_code vm_init_numbers(struct vm *vm)
 				"parameter on_guest_shutdown is \"%s\", it must be restart "
 				"or " VM_STAY_OFF,
 				shutdown);
-	return code == OCF_SUCCESS ? vm_guest_check_valid(vm->run) : code;
+	if (code == OCF_SUCCESS)
+		return vm_guest_check_valid(vm->run);
+	return code;
 }
 
 /* A stop must not fail for a number that can't be read: the host would be fenced for a typing

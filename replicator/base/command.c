@@ -365,8 +365,11 @@ static enum exit_code complete(int argc, char **argv)
 		if (running->commands[i]->summary)
 			puts(running->commands[i]->name);
 	const struct vt_command *cmd = argc > 3 ? find_command(running, argv[2]) : NULL;
-	if (!cmd || cmd->program)
-		return cmd ? pass_on(cmd, argv) : EX_DONE;
+	if (!cmd || cmd->program) {
+		if (cmd)
+			return pass_on(cmd, argv);
+		return EX_DONE;
+	}
 	struct options o;
 	options_of(cmd, &o);
 	const char *value = NULL;
@@ -400,5 +403,7 @@ enum exit_code vt_program_run(const struct vt_program *program, int argc, char *
 		printf("%s %s\n", program->name, VT_VERSION);
 		return EX_DONE;
 	}
-	return strcmp(word, "--complete") == 0 ? complete(argc, argv) : vt_command_run(argc, argv);
+	if (strcmp(word, "--complete") == 0)
+		return complete(argc, argv);
+	return vt_command_run(argc, argv);
 }

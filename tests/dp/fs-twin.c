@@ -262,9 +262,9 @@ static long act(const struct op *op, struct side *s)
 		return pwrite(*fd, s->buf, op->len, op->off);
 	case APPEND:
 		memset(s->buf, (int)op->fill, op->len);
-		return !is_dir(*fd) && lseek(*fd, 0, SEEK_END) > FILE_MAX
-			   ? 0
-			   : write(*fd, s->buf, op->len);
+		if (!is_dir(*fd) && lseek(*fd, 0, SEEK_END) > FILE_MAX)
+			return 0;
+		return write(*fd, s->buf, op->len);
 	case PREAD:
 		return read_into(s, pread(*fd, s->buf, op->len, op->off));
 	case FTRUNCATE:
@@ -276,9 +276,13 @@ static long act(const struct op *op, struct side *s)
 	case SEEK:
 		if (is_dir(*fd))
 			return 0;
-		return op->flags ? seek_data(s, *fd, op->off) : lseek(*fd, op->off, SEEK_END);
+		if (op->flags)
+			return seek_data(s, *fd, op->off);
+		return lseek(*fd, op->off, SEEK_END);
 	case SYNC:
-		return op->flags ? fsync(*fd) : fdatasync(*fd);
+		if (op->flags)
+			return fsync(*fd);
+		return fdatasync(*fd);
 	case UNLINK:
 		return unlinkat(s->dir, op->a, 0);
 	case RMDIR:
@@ -377,7 +381,9 @@ static void tell(unsigned long number, const struct op *op)
 static int remove_one(const char *path, const struct stat *st, int type, struct FTW *at)
 {
 	(void)st, (void)type;
-	return at->level > 0 ? remove(path) : 0;
+	if (at->level > 0)
+		return remove(path);
+	return 0;
 }
 
 /* Open files stay open. */

@@ -63,7 +63,9 @@ int ioctl(int fd, unsigned long request, ...)
 		return real(fd, request, arg);
 	if (request == (unsigned long)WDIOC_SETTIMEOUT) {
 		int n = snprintf(text, sizeof text, "%d\n", *(int *)arg);
-		return pwrite(fd, text, (size_t)n, 0) == n ? 0 : -1;
+		if (pwrite(fd, text, (size_t)n, 0) != n)
+			return -1;
+		return 0;
 	}
 	return futimens(fd, NULL);
 }

@@ -325,7 +325,9 @@ unsigned m_heard_next(const struct m_host *me)
 	if (i == me->s.heard_n)
 		return i;
 	trial = me->core;
-	return core_prove(&trial, me->heard[i].u.sent_ns) ? i : me->s.heard_n;
+	if (core_prove(&trial, me->heard[i].u.sent_ns))
+		return i;
+	return me->s.heard_n;
 }
 
 void m_hear(struct m_world *w, unsigned h)

@@ -213,9 +213,9 @@ static struct sim_op repair(struct world *w, unsigned h)
 	case 9:
 		return op_of(w, dice(w, 2) ? SIM_OP_NOTICE : SIM_OP_QUORUM_LOST, h, 0);
 	case 10:
-		return w->class == SIM_ROLLBACK && dice(w, 2) == 0
-			   ? op_of(w, SIM_OP_COPY_DISK, h, 0)
-			   : op_of(w, dice(w, 3) ? SIM_OP_FENCER_UP : SIM_OP_UNFENCE, h, 0);
+		if (w->class == SIM_ROLLBACK && dice(w, 2) == 0)
+			return op_of(w, SIM_OP_COPY_DISK, h, 0);
+		return op_of(w, dice(w, 3) ? SIM_OP_FENCER_UP : SIM_OP_UNFENCE, h, 0);
 	default:
 		return fencing(w, h);
 	}
@@ -295,5 +295,7 @@ struct sim_op sim_choose(struct world *w)
 		return op_of(w, SIM_OP_QUIET, h, 1 + dice(w, w->ring_up ? 10 : 120));
 	if (what < 88)
 		return op_of(w, SIM_OP_PASS, h, 1 + dice(w, dice(w, 20) == 0 ? 15000 : 500));
-	return dice(w, 100) < w->fault_rate ? fault(w, h) : repair(w, h);
+	if (dice(w, 100) < w->fault_rate)
+		return fault(w, h);
+	return repair(w, h);
 }

@@ -37,8 +37,9 @@ static int old_call(const struct vt_kv *request, struct vt_kv *reply, struct vt_
 	if (n >= 0)
 		n = qb_ipcc_recv(c, msg, sizeof msg, 20000);
 	qb_ipcc_disconnect(c);
-	return n < 0 ? vt_fail(fail, (int)n, "no answer: %s", strerror((int)-n))
-		     : vt_ctl_decode_reply(reply, msg, (size_t)n);
+	if (n < 0)
+		return vt_fail(fail, (int)n, "no answer: %s", strerror((int)-n));
+	return vt_ctl_decode_reply(reply, msg, (size_t)n);
 }
 
 int main(int argc, char **argv)

@@ -171,9 +171,9 @@ static int listen_to_agents(const struct unit *u)
 	snprintf(at.sun_path, sizeof at.sun_path, "%s/%s.%s", VT_RUN_DIR, u->name, WMSG_ASK_SUFFIX);
 	unlink(at.sun_path);
 	int fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0);
-	return fd >= 0 && bind(fd, (struct sockaddr *)&at, sizeof at) == 0 && listen(fd, 4) == 0
-		   ? fd
-		   : -1;
+	if (fd < 0 || bind(fd, (struct sockaddr *)&at, sizeof at) != 0 || listen(fd, 4) != 0)
+		return -1;
+	return fd;
 }
 
 /* The lock, the pid, the mount; then agents are answered until SIGTERM. */
@@ -278,8 +278,11 @@ static int handle(struct standin *s, const char *cmd, const char *name, struct v
 				       : "secondary");
 		return 0;
 	}
-	if (strcmp(cmd, "stop") == 0)
-		return u ? do_stop(u) : -ENOENT;
+	if (strcmp(cmd, "stop") == 0) {
+		if (!u)
+			return -ENOENT;
+		return do_stop(u);
+	}
 	if (!runs)
 		return -ENOENT;
 	if (strcmp(cmd, "promote") == 0)

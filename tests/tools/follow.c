@@ -38,7 +38,9 @@ static long long now_ms(void)
 static long long size_of(const char *path)
 {
 	struct stat st;
-	return stat(path, &st) == 0 ? st.st_size : 0;
+	if (stat(path, &st) == 0)
+		return st.st_size;
+	return 0;
 }
 
 /* The worker's own answer, not what vmtwind heard from it last. */

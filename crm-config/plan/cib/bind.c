@@ -39,8 +39,9 @@ static bool keeps_together(const xmlNode *n, const struct config_resource *vm,
 static bool is_mandatory(const xmlNode *order)
 {
 	const char *kind = vt_xml_attr(order, "kind"), *score = vt_xml_attr(order, "score");
-	return kind[0] ? strcasecmp(kind, "Mandatory") == 0
-		       : !score[0] || config_score_parse(score) != 0;
+	if (kind[0])
+		return strcasecmp(kind, "Mandatory") == 0;
+	return !score[0] || config_score_parse(score) != 0;
 }
 
 static bool starts_after(const xmlNode *n, const struct config_resource *vm,

@@ -97,10 +97,15 @@ uint32_t config_device_base_ms(const struct config_device *d, const char *host)
 {
 	uint32_t ms = 0;
 	size_t len = 0;
-	if (!strpbrk(d->delay_base, ":="))
-		return vt_time_parse(d->delay_base, &ms) ? ms : 0;
+	if (!strpbrk(d->delay_base, ":=")) {
+		if (vt_time_parse(d->delay_base, &ms))
+			return ms;
+		return 0;
+	}
 	const char *value = map_value(d->delay_base, host, &len);
-	return value && vt_time_parse_part(value, len, &ms) ? ms : 0;
+	if (value && vt_time_parse_part(value, len, &ms))
+		return ms;
+	return 0;
 }
 
 bool config_delay_base_ok(const char *text)

@@ -122,9 +122,11 @@ static enum config_dependency_kind kind_of(const xmlNode *constraint, const xmlN
 	if (vt_xml_attr(constraint, "node-attribute")[0] &&
 	    strcmp(vt_xml_attr(constraint, "node-attribute"), "#uname") != 0)
 		return 0;
-	return value >= CONFIG_SCORE_INFINITY	 ? CONFIG_WITH
-	       : value <= -CONFIG_SCORE_INFINITY ? CONFIG_APART
-						 : 0;
+	if (value >= CONFIG_SCORE_INFINITY)
+		return CONFIG_WITH;
+	if (value <= -CONFIG_SCORE_INFINITY)
+		return CONFIG_APART;
+	return 0;
 }
 
 /* A sequential set is like a group. Of two sets, an order starts the first one first, but a

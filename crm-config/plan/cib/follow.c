@@ -95,5 +95,7 @@ int config_colocate_with_copies(xmlDoc *current, const char *const *copies, stru
 		if (!config_find_same(in, n) && !config_merge_append(in, n))
 			rc = -ENOMEM;
 	xmlFreeDoc(bare);
-	return rc == -ENOMEM ? vt_fail(fail, rc, "out of memory") : rc;
+	if (rc == -ENOMEM)
+		return vt_fail(fail, rc, "out of memory");
+	return rc;
 }

@@ -14,7 +14,9 @@
 static xmlNode *section(xmlDoc *doc, const char *name)
 {
 	xmlNode *in = config_section(doc, name);
-	return in ? in : xmlNewChild(config_configuration(doc), NULL, (const xmlChar *)name, NULL);
+	if (in)
+		return in;
+	return xmlNewChild(config_configuration(doc), NULL, (const xmlChar *)name, NULL);
 }
 
 /* ---- constraints, levels, properties --------------------------------------------------------- */

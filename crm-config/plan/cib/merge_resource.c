@@ -102,8 +102,9 @@ static xmlNode *put_in_order(xmlNode *rsc, const char *kind, xmlNode *in)
 	for (size_t i = sizeof order / sizeof order[0]; i > 0 && strcmp(order[i - 1], kind) != 0;
 	     i--)
 		before = vt_xml_child(rsc, order[i - 1]) ? vt_xml_child(rsc, order[i - 1]) : before;
-	return before && vt_xml_is(rsc, "primitive") ? xmlAddPrevSibling(before, in)
-						     : xmlAddChild(rsc, in);
+	if (before && vt_xml_is(rsc, "primitive"))
+		return xmlAddPrevSibling(before, in);
+	return xmlAddChild(rsc, in);
 }
 
 /* An empty one like the wanted one. */
@@ -162,7 +163,9 @@ static bool merge_pairs(xmlNode *rsc, const xmlNode *wanted, const char *kind)
 static uint32_t interval_ms(const xmlNode *op)
 {
 	uint32_t ms = 0;
-	return vt_time_parse(vt_xml_attr(op, "interval"), &ms) ? ms : 0;
+	if (vt_time_parse(vt_xml_attr(op, "interval"), &ms))
+		return ms;
+	return 0;
 }
 
 /* The one that does the same thing at the same times. */

@@ -113,7 +113,9 @@ static const char * or (const char *text, const char *otherwise)
 static unsigned long ms_of(const char *text)
 {
 	uint32_t ms = 0;
-	return vt_time_parse(text, &ms) ? ms : 0;
+	if (vt_time_parse(text, &ms))
+		return ms;
+	return 0;
 }
 
 /* ---- resources ------------------------------------------------------------------------------- */

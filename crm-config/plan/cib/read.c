@@ -194,7 +194,9 @@ static const char *on_fail(const struct reader *r, const xmlNode *prim, const ch
 static uint32_t op_ms(struct reader *r, const xmlNode *prim, const char *name)
 {
 	uint32_t ms = op_ms_in(r, prim, name);
-	return ms ? ms : op_ms_in(r, template_of(r, prim), name);
+	if (ms)
+		return ms;
+	return op_ms_in(r, template_of(r, prim), name);
 }
 
 static bool has_monitor(const xmlNode *owner)
@@ -259,7 +261,9 @@ static void read_device(struct reader *r, const xmlNode *prim, const char *type)
 static int priority_of(const struct reader *r, const xmlNode *prim, const struct outer *outer)
 {
 	const char *own = value_of(r, prim, "meta_attributes", "priority");
-	return own[0] ? config_score_parse(own) : outer->priority;
+	if (own[0])
+		return config_score_parse(own);
+	return outer->priority;
 }
 
 static void read_other(struct reader *r, const xmlNode *prim, const struct outer *outer)

@@ -49,7 +49,9 @@ static unsigned print_resource_conflicts(FILE *out, const xmlNode *resources, co
 	unsigned printed = print_conflicts_of_sets(out, id, has, wanted, "instance_attributes") +
 			   print_conflicts_of_sets(out, id, has, wanted, "meta_attributes");
 	const xmlNode *prim = vt_xml_is(wanted, "clone") ? vt_xml_child(wanted, "primitive") : NULL;
-	return prim ? printed + print_resource_conflicts(out, resources, prim) : printed;
+	if (prim)
+		return printed + print_resource_conflicts(out, resources, prim);
+	return printed;
 }
 
 /* On is the default, which no wanted property says. */

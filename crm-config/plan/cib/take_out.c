@@ -54,7 +54,9 @@ static xmlNode *with_what_it_fills(xmlNode *n)
 			return n;
 	bool needs_one = vt_xml_is(in, "group") || vt_xml_is(in, "tag") ||
 			 vt_xml_is(in, "resource_set") || vt_xml_is(n, "resource_set");
-	return needs_one ? with_what_it_fills(in) : n;
+	if (needs_one)
+		return with_what_it_fills(in);
+	return n;
 }
 
 static void forget(xmlDoc *doc, const xmlNode *gone);

@@ -69,9 +69,11 @@ static void put_clone(FILE *out, const xmlNode *clone)
 static const char *score(const xmlNode *n)
 {
 	const char *text = vt_xml_attr(n, "score");
-	return strcmp(text, "INFINITY") == 0	? "inf"
-	       : strcmp(text, "-INFINITY") == 0 ? "-inf"
-						: text;
+	if (strcmp(text, "INFINITY") == 0)
+		return "inf";
+	if (strcmp(text, "-INFINITY") == 0)
+		return "-inf";
+	return text;
 }
 
 static void put_rule(FILE *out, const xmlNode *location)

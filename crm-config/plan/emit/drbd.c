@@ -22,7 +22,9 @@ static void put_address(FILE *out, const char *address, unsigned port)
  * are in DRBD's metadata. */
 static int host_of_slot(const struct config_site *site, const struct config_unit *u, int slot)
 {
-	return vt_unitconf_slot(&u->conf, site->host[0]) == slot ? 0 : 1;
+	if (vt_unitconf_slot(&u->conf, site->host[0]) == slot)
+		return 0;
+	return 1;
 }
 
 static void put_head(FILE *out, const struct config_site *site, const struct config_unit *u,
@@ -186,9 +188,11 @@ int config_drbd_check_unit(const struct config_site *site, const struct config_u
 
 enum config_drbd config_drbd_module(const struct config_site *site, enum config_drbd module)
 {
-	return module != CONFIG_DRBD_BY_RINGS ? module
-	       : site->rings > 1	      ? CONFIG_DRBD_9
-					      : CONFIG_DRBD_8_4;
+	if (module != CONFIG_DRBD_BY_RINGS)
+		return module;
+	if (site->rings > 1)
+		return CONFIG_DRBD_9;
+	return CONFIG_DRBD_8_4;
 }
 
 void config_emit_drbd(FILE *out, const struct config_site *site, const struct config_unit *u,

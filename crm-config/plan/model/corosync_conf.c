@@ -73,11 +73,12 @@ static int bad(struct parser *p, const char *what, const char *text)
 static int check_lookalikes(struct parser *p, const char *text)
 {
 	const char *lookalike = vt_text_lookalike(text, 1);
-	return lookalike ? vt_fail(p->fail, -EINVAL,
-				   "%s:%u: there is %s in '%.64s', and corosync takes it for a "
-				   "letter; type the line anew",
-				   p->path, p->line, lookalike, text)
-			 : 0;
+	if (lookalike)
+		return vt_fail(p->fail, -EINVAL,
+			       "%s:%u: there is %s in '%.64s', and corosync takes it for a letter; "
+			       "type the line anew",
+			       p->path, p->line, lookalike, text);
+	return 0;
 }
 
 static int take_number(struct parser *p, const char *value, uint32_t *out)

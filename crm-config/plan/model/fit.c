@@ -156,11 +156,12 @@ static int starts_fit(const struct config_model *m, struct vt_fail *fail)
 				waits = &m->unit[i];
 		}
 	}
-	return waits ? vt_fail(fail, -EINVAL,
+	if (waits)
+		return vt_fail(fail, -EINVAL,
 			       "unit %s: start_after = %s: these units wait for each other; remove "
 			       "one start_after",
-			       waits->conf.name, waits->conf.start_after)
-		     : 0;
+			       waits->conf.name, waits->conf.start_after);
+	return 0;
 }
 
 int config_model_validate(const struct config_model *m, struct vt_fail *fail)
@@ -172,5 +173,7 @@ int config_model_validate(const struct config_model *m, struct vt_fail *fail)
 		rc = rings_fit(&m->site, fail);
 	if (rc == 0)
 		rc = witness_fits(&m->site, fail);
-	return rc < 0 ? rc : config_model_check_power_devices(&m->site, fail);
+	if (rc < 0)
+		return rc;
+	return config_model_check_power_devices(&m->site, fail);
 }

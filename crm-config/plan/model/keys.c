@@ -148,9 +148,10 @@ static int read_power(void *reader, const char *key, const char *value)
 		if (strcmp(host, site->host[i]) != 0)
 			continue;
 		int rc = config_power_parse(&site->power[level][i], value, host, &why);
-		return rc < 0 ? vt_fail(r->fail, rc, "%s: %s: %s", VT_PLACE(r->path, r->line), key,
-					why.text)
-			      : 0;
+		if (rc < 0)
+			return vt_fail(r->fail, rc, "%s: %s: %s", VT_PLACE(r->path, r->line), key,
+				       why.text);
+		return 0;
 	}
 	return vt_fail(r->fail, -EINVAL, "%s: %s: the hosts are %s and %s, not '%.64s'",
 		       VT_PLACE(r->path, r->line), key, site->host[0], site->host[1], host);
@@ -174,9 +175,9 @@ static int read_prefer(void *reader, const char *key, const char *value)
 	for (int i = 0; i < CONFIG_HOSTS; i++)
 		if (strcmp(value, r->m->site.host[i]) == 0)
 			r->unit->prefer = i;
-	return r->unit->prefer >= 0 || strcmp(value, "none") == 0
-		   ? 0
-		   : bad(r, key, value, "must be one of the two hosts, or none");
+	if (r->unit->prefer >= 0 || strcmp(value, "none") == 0)
+		return 0;
+	return bad(r, key, value, "must be one of the two hosts, or none");
 }
 
 static int read_window(void *reader, const char *key, const char *value)
@@ -250,8 +251,9 @@ static const char *drbd_disk_fault(const char *text)
 static int check_start_after(void *reader, const char *key, const char *value)
 {
 	struct config_model_reader *r = reader;
-	return strlen(value) < sizeof r->unit->conf.start_after ? 0
-								: bad(r, key, value, "too long");
+	if (strlen(value) < sizeof r->unit->conf.start_after)
+		return 0;
+	return bad(r, key, value, "too long");
 }
 
 /* ---- the table ------------------------------------------------------------------------------- */
@@ -281,7 +283,9 @@ static int set_value(struct config_model_reader *r, const struct row *row, const
 	void *holder = row->of_site ? (void *)&r->m->site : (void *)r->unit;
 	char why[VT_KEY_WHY];
 	const char *refusal = vt_key_store(&row->key, holder, value, why);
-	return refusal ? bad(r, key, value, refusal) : 0;
+	if (refusal)
+		return bad(r, key, value, refusal);
+	return 0;
 }
 
 static void preset(struct config_model_reader *r, bool of_site)
@@ -351,7 +355,9 @@ static int site_pair(struct config_model_reader *r, const struct row *row, const
 		rc = put(r, s->value, sizeof s->value, key, text);
 	if (rc == 0)
 		rc = put(r, s->path, sizeof s->path, key, r->path);
-	return rc < 0 ? rc : set_value(r, row, key, value);
+	if (rc < 0)
+		return rc;
+	return set_value(r, row, key, value);
 }
 
 static int take_pair(void *ctx, unsigned line, const char *key, const char *value,
@@ -361,9 +367,11 @@ static int take_pair(void *ctx, unsigned line, const char *key, const char *valu
 	(void)fail; /* r has the same */
 	r->line = line;
 	for (const struct row *row = rows; row < rows + ROWS; row++)
-		if (vt_unitconf_key_is(key, row->key.name))
-			return row->of_site ? site_pair(r, row, key, value)
-					    : set_value(r, row, key, value);
+		if (vt_unitconf_key_is(key, row->key.name)) {
+			if (row->of_site)
+				return site_pair(r, row, key, value);
+			return set_value(r, row, key, value);
+		}
 	return 0; /* a UNIT_KEY, checked already */
 }
 

@@ -170,7 +170,9 @@ static int add_file(struct config_model_reader *r, const char *dir, const char *
 			       "no unit '%s' in %s: create %s (vmtwin-unit(5)), or give another "
 			       "directory with --unit-dir DIR",
 			       name, dir, path);
-	return rc < 0 ? rc : config_model_add(r, name, text, VT_SOURCE(path), fail);
+	if (rc < 0)
+		return rc;
+	return config_model_add(r, name, text, VT_SOURCE(path), fail);
 }
 
 static int add_all(struct config_model_reader *r, const char *dir, char *text, struct vt_fail *fail)
@@ -234,7 +236,11 @@ int config_model_load(struct config_model *m, const char *site_path, const char 
 
 const char *config_site_path(const char *given, const char *dir)
 {
-	return given ? given : strcmp(dir, VT_UNIT_DIR) == 0 ? VT_SITE_CONF : NULL;
+	if (given)
+		return given;
+	if (strcmp(dir, VT_UNIT_DIR) != 0)
+		return NULL;
+	return VT_SITE_CONF;
 }
 
 struct vt_cluster_timing config_model_timing(const struct config_model *m)

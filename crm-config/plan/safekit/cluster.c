@@ -181,7 +181,9 @@ int safekit_cluster_take(struct safekit_import *m)
 	}
 	if (rc == 0)
 		rc = hosts_of_cluster(m);
-	return rc == 0 ? set_addresses(m) : rc;
+	if (rc != 0)
+		return rc;
+	return set_addresses(m);
 }
 
 /* An empty name means the lan "default", or the first one if none is called so. */

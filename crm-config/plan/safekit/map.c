@@ -100,10 +100,12 @@ static int name_unit(struct safekit_import *m)
 				   "NAME",
 				   p->domain);
 	struct vt_fail why = {.code = 0};
-	if (config_unit_check_name(p->unit, &why) < 0)
-		return unit ? vt_fail(m->fail, -EINVAL, "--unit: %s", why.text)
-			    : safekit_bad(m, p->domain_line, "VM_NAME '%.80s': %s: --unit NAME",
-					  p->domain, why.text);
+	if (config_unit_check_name(p->unit, &why) < 0) {
+		if (unit)
+			return vt_fail(m->fail, -EINVAL, "--unit: %s", why.text);
+		return safekit_bad(m, p->domain_line, "VM_NAME '%.80s': %s: --unit NAME", p->domain,
+				   why.text);
+	}
 	snprintf(m->out->name, sizeof m->out->name, "%s", p->unit);
 	return 0;
 }

@@ -102,7 +102,9 @@ static int prove_value(struct safekit_import *m, unsigned line, const char *key,
 int safekit_plan_prove_names(struct safekit_import *m)
 {
 	int rc = prove_value(m, m->plan.dir_line, "directory", m->plan.directory);
-	return rc == 0 ? prove_value(m, m->plan.domain_line, "domain", m->plan.domain) : rc;
+	if (rc != 0)
+		return rc;
+	return prove_value(m, m->plan.domain_line, "domain", m->plan.domain);
 }
 
 /* As vmtwin-config reads the file, vmtwind's keys among them. */

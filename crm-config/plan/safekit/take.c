@@ -210,7 +210,11 @@ int safekit_take_boot(struct safekit_import *m, const struct safekit_elem *e,
 
 static uint32_t within(uint64_t ms, uint32_t low, uint32_t high)
 {
-	return ms < low ? low : ms > high ? high : (uint32_t)ms;
+	if (ms < low)
+		return low;
+	if (ms > high)
+		return high;
+	return (uint32_t)ms;
 }
 
 /* The attribute that says the longest timeout of all, of equal ones the first; those that are no

@@ -484,7 +484,9 @@ static int read_all(struct apply *a, struct vt_fail *fail)
 		memset(a->wanted.unit, 0, sizeof a->wanted.unit);
 	a->unread.code = config_files_read(files, 0, NULL, &a->unread);
 	a->before = config_live_read(fail);
-	return a->before ? config_cib_read(&a->cib, a->before, "the live CIB", fail) : -EIO;
+	if (!a->before)
+		return -EIO;
+	return config_cib_read(&a->cib, a->before, "the live CIB", fail);
 }
 
 enum exit_code config_apply(struct config_apply *job, struct vt_fail *fail)

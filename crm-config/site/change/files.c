@@ -105,7 +105,9 @@ int config_files_read(struct config_files *in, int count, char **names, struct v
 	int rc = read_corosync(in, fail);
 	if (rc == 0)
 		rc = vt_hostconf_load(&in->host, in->host_path, fail);
-	return rc == 0 ? read_units(in, count, names, fail) : rc;
+	if (rc != 0)
+		return rc;
+	return read_units(in, count, names, fail);
 }
 
 int config_files_read_present(struct config_files *in, struct vt_fail *fail)

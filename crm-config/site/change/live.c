@@ -165,10 +165,11 @@ static int still(const xmlDoc *before, struct vt_fail *fail)
 		return -EIO;
 	bool same = same_configuration(before, now);
 	xmlFreeDoc(now);
-	return same ? 0
-		    : vt_fail(fail, -EAGAIN,
-			      "somebody else has changed the cluster's configuration in the "
-			      "meantime; run this command again");
+	if (!same)
+		return vt_fail(fail, -EAGAIN,
+			       "somebody else has changed the cluster's configuration in the "
+			       "meantime; run this command again");
+	return 0;
 }
 
 /* And now it is what was meant. */
@@ -182,11 +183,12 @@ static int is_in_force(const xmlDoc *after, struct vt_fail *fail)
 	config_lines_free(&want);
 	config_lines_free(&has);
 	xmlFreeDoc(now);
-	return same ? 0
-		    : vt_fail(fail, -EIO,
-			      "the cluster's configuration is now different from what was "
-			      "intended; somebody else may have changed it at the same moment: run "
-			      "this command again at once");
+	if (!same)
+		return vt_fail(fail, -EIO,
+			       "the cluster's configuration is now different from what was "
+			       "intended; somebody else may have changed it at the same moment: "
+			       "run this command again at once");
+	return 0;
 }
 
 static int send_patch(const xmlDoc *patch, bool *changed, struct vt_fail *fail)
@@ -199,8 +201,9 @@ static int send_patch(const xmlDoc *patch, bool *changed, struct vt_fail *fail)
 			       "%s, so it is unknown whether the change was made; run this command "
 			       "again",
 			       why.text);
-	return rc == 0 ? 0
-		       : vt_fail(fail, rc, "the cluster does not accept the change: %s", why.text);
+	if (rc != 0)
+		return vt_fail(fail, rc, "the cluster does not accept the change: %s", why.text);
+	return 0;
 }
 
 int config_live_change(const xmlDoc *before, const xmlDoc *after, bool *changed,
@@ -211,5 +214,7 @@ int config_live_change(const xmlDoc *before, const xmlDoc *after, bool *changed,
 	if (rc == 0)
 		rc = send_patch(patch, changed, fail);
 	xmlFreeDoc(patch);
-	return rc == 0 ? is_in_force(after, fail) : rc;
+	if (rc != 0)
+		return rc;
+	return is_in_force(after, fail);
 }

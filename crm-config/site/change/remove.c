@@ -28,7 +28,11 @@ static int read_cib(struct removal *r, struct vt_fail *fail)
 	xmlFreeDoc(r->after);
 	r->before = config_live_read(fail);
 	r->after = r->before ? xmlCopyDoc(r->before, 1) : NULL;
-	return r->after ? 0 : r->before ? vt_fail(fail, -ENOMEM, "out of memory") : -EIO;
+	if (r->after)
+		return 0;
+	if (r->before)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	return -EIO;
 }
 
 /* ---- where it runs --------------------------------------------------------------------------- */
@@ -128,7 +132,9 @@ static int stop_secondaries(struct removal *r, struct vt_fail *fail)
 			if (strcmp(i->clone, *id) == 0 && i->node[0] && !i->promoted &&
 			    host_of(v, *id, true))
 				any |= pacemaker_ban(*id, i->node, NULL) == 0;
-	return any ? settle(r, fail) : 0;
+	if (any)
+		return settle(r, fail);
+	return 0;
 }
 
 static int stop_clones(struct removal *r, struct vt_fail *fail)

@@ -92,7 +92,9 @@ static int read_cib(struct input *in, struct vt_fail *fail)
 	if (rc == -ENOENT)
 		return vt_fail(fail, rc, "%s does not exist; create it with `cibadmin -Q >FILE`",
 			       in->cib_path);
-	return rc < 0 ? rc : config_cib_parse(&in->cib, in->text, in->cib_path, fail);
+	if (rc < 0)
+		return rc;
+	return config_cib_parse(&in->cib, in->text, in->cib_path, fail);
 }
 
 static const char *const severity[] =
@@ -168,9 +170,10 @@ static int read_peer_facts(struct input *in, struct vt_fail *fail)
 			       "%s does not exist; create it on the other host with `vmtwin check "
 			       "--facts >FILE`",
 			       in->peer_facts);
-	return rc < 0 ? rc
-		      : host_facts_parse(&in->peer_report, in->text,
-					 piped ? "standard input" : in->peer_facts, fail);
+	if (rc < 0)
+		return rc;
+	return host_facts_parse(&in->peer_report, in->text,
+				piped ? "standard input" : in->peer_facts, fail);
 }
 
 static struct host_inventory *gather(const struct input *in, struct vt_fail *fail)
@@ -228,8 +231,9 @@ static enum exit_code print_facts(struct input *in)
 		gethostname(host->own.host, sizeof host->own.host - 1);
 	rc = host_facts_print(&host->own, stdout);
 	host_gather_free(host);
-	return rc == 0 ? EX_DONE
-		       : vt_error(EX_BAD_INPUT, "cannot write the facts: %s", strerror(-rc));
+	if (rc != 0)
+		return vt_error(EX_BAD_INPUT, "cannot write the facts: %s", strerror(-rc));
+	return EX_DONE;
 }
 
 /* ---- all of it ------------------------------------------------------------------------------- */
@@ -264,8 +268,9 @@ static enum exit_code run_options(const struct vt_call *call, struct input *in)
 		return vt_error(EX_BAD_INPUT,
 				"--facts prints the facts of the whole host: it can't be "
 				"combined with UNIT or --peer-facts, and has no --json");
-	return in->facts_only ? print_facts(in)
-			      : check(in, call->arguments, (char **)call->argument);
+	if (in->facts_only)
+		return print_facts(in);
+	return check(in, call->arguments, (char **)call->argument);
 }
 
 static enum exit_code run_check(const struct vt_call *call)

@@ -45,10 +45,11 @@ struct request {
 static enum exit_code print_file(const struct request *q, const struct config_model *m)
 {
 	struct vt_fail fail = {0};
-	if (strcmp(q->format, "corosync") == 0)
-		return config_emit_corosync(stdout, m, &fail) < 0
-			   ? vt_error(EX_BAD_INPUT, "%s", fail.text)
-			   : EX_DONE;
+	if (strcmp(q->format, "corosync") == 0) {
+		if (config_emit_corosync(stdout, m, &fail) < 0)
+			return vt_error(EX_BAD_INPUT, "%s", fail.text);
+		return EX_DONE;
+	}
 	config_emit_vmtwind(stdout, m);
 	return EX_DONE;
 }
@@ -131,8 +132,9 @@ static enum exit_code print(const struct request *q, const struct config_model *
 		return vt_error(EX_FAILED, "%s", fail.text);
 	if (strcmp(q->format, "corosync") == 0 || strcmp(q->format, "vmtwind") == 0)
 		return print_file(q, m);
-	return strcmp(q->format, "drbd") == 0 ? print_drbd(q, m, wanted)
-					      : print_cluster(q, m, wanted);
+	if (strcmp(q->format, "drbd") == 0)
+		return print_drbd(q, m, wanted);
+	return print_cluster(q, m, wanted);
 }
 
 static enum exit_code check_format(const char *format)

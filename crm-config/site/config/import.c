@@ -52,7 +52,9 @@ static int read_doc(struct job *j, struct safekit_doc *doc, const char *path, co
 		return vt_fail(fail, rc, "%s is not there", path);
 	if (rc == 0)
 		rc = safekit_read(doc, j->text, strlen(j->text), path, root, fail);
-	return rc == 0 ? safekit_macros(doc, fail) : rc;
+	if (rc != 0)
+		return rc;
+	return safekit_macros(doc, fail);
 }
 
 static int write_all(int fd, const char *text)
@@ -111,7 +113,9 @@ static int write_file(const char *path, const char *text, struct vt_fail *fail)
 	free(copy);
 	if (rc == -EEXIST)
 		return vt_fail(fail, rc, "%s exists already; nothing is written", path);
-	return rc < 0 ? vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc)) : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc));
+	return 0;
 }
 
 static int write_out(const struct job *j, struct vt_fail *fail)
@@ -119,7 +123,9 @@ static int write_out(const struct job *j, struct vt_fail *fail)
 	if (j->output)
 		return write_file(j->output, j->result.conf, fail);
 	int rc = write_all(STDOUT_FILENO, j->result.conf);
-	return rc < 0 ? vt_fail(fail, rc, "cannot write to standard output: %s", strerror(-rc)) : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write to standard output: %s", strerror(-rc));
+	return 0;
 }
 
 static int read_all(struct job *j, struct vt_fail *fail)

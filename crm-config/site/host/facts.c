@@ -121,9 +121,9 @@ static int take_synchronised(struct reader *r, const char *value)
 		return bad(r, "given twice", "synchronised");
 	r->has_synchronised = true;
 	r->facts->synchronised = strcmp(value, "yes") == 0;
-	return r->facts->synchronised || strcmp(value, "no") == 0
-		   ? 0
-		   : bad(r, "must be yes or no", value);
+	if (r->facts->synchronised || strcmp(value, "no") == 0)
+		return 0;
+	return bad(r, "must be yes or no", value);
 }
 
 static int take_size(const struct reader *r, bool *has, uint64_t *bytes, const char *key,
@@ -234,5 +234,7 @@ int host_facts_print(const struct host_facts *facts, FILE *out)
 	fprintf(out, "synchronised = %s\n", facts->synchronised ? "yes" : "no");
 	if (facts->has_clock)
 		fprintf(out, "clock = %lld\n", (long long)facts->clock_ms);
-	return fflush(out) == 0 && !ferror(out) ? 0 : -EIO;
+	if (fflush(out) != 0 || ferror(out))
+		return -EIO;
+	return 0;
 }

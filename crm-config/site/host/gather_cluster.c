@@ -20,7 +20,11 @@
 /* Only a worker tells whether its copy is up to date, and whether it knows promises. */
 static enum tristate promises(const struct status_host *h)
 {
-	return h->promises ? TRISTATE_YES : h->uptodate >= 0 ? TRISTATE_NO : TRISTATE_UNKNOWN;
+	if (h->promises)
+		return TRISTATE_YES;
+	if (h->uptodate >= 0)
+		return TRISTATE_NO;
+	return TRISTATE_UNKNOWN;
 }
 
 static void take_unit(const struct host_ask *a, const struct status_unit *unit)

@@ -87,7 +87,11 @@ void *host_libvirt_connection(const struct host_libvirt *l)
 
 static enum tristate tristate_of(int answer)
 {
-	return answer < 0 ? TRISTATE_UNKNOWN : answer ? TRISTATE_YES : TRISTATE_NO;
+	if (answer < 0)
+		return TRISTATE_UNKNOWN;
+	if (answer)
+		return TRISTATE_YES;
+	return TRISTATE_NO;
 }
 
 void host_libvirt_domain(struct host_libvirt *l, const char *name, struct host_domain *d,

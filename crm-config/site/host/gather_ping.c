@@ -71,7 +71,9 @@ static int send_echo(struct echo *e, size_t size)
 		e->packet[2] = (uint8_t)(sum >> 8);
 		e->packet[3] = (uint8_t)sum;
 	}
-	return send(e->fd, e->packet, len, MSG_NOSIGNAL) == (ssize_t)len ? 0 : -errno;
+	if (send(e->fd, e->packet, len, MSG_NOSIGNAL) != (ssize_t)len)
+		return -errno;
+	return 0;
 }
 
 /* The answer to the last request came within limit_ms. */

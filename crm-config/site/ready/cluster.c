@@ -60,7 +60,11 @@ static bool is_being_tried(const struct pacemaker_state *v, const struct config_
 
 static int rank(const struct config_device *d)
 {
-	return config_dies_with_host(d) ? 0 : d->vmtwin ? 1 : 2;
+	if (config_dies_with_host(d))
+		return 0;
+	if (d->vmtwin)
+		return 1;
+	return 2;
 }
 
 /* The device that would fence the peer. A power strip comes first, and a BMC last, because it may

@@ -91,12 +91,12 @@ static int try_beside(struct work *w)
 		trial_start(&w->unit, next, &result);
 	free(next);
 	free(live);
-	return result.outcome != TRIAL_FAILED
-		   ? 0
-		   : refuse(VT_WORD("a trial start has failed: %s; correct that on the host, or in "
-				    "the definition (`%s`)",
-				    result.reason, VT_SHELL("virsh", "edit", w->unit.domain)),
-			    NULL, NULL);
+	if (result.outcome == TRIAL_FAILED)
+		return refuse(VT_WORD("a trial start has failed: %s; correct that on the host, or "
+				      "in the definition (`%s`)",
+				      result.reason, VT_SHELL("virsh", "edit", w->unit.domain)),
+			      NULL, NULL);
+	return 0;
 }
 
 int ready_may_start(const char *host, const char *unit, const char *file)
@@ -127,5 +127,7 @@ int ready_may_start(const char *host, const char *unit, const char *file)
 	host_check_domain(&j, 0, &w.domain);
 	if (start.state == VT_READY_NO)
 		return refuse(start.text, start.command, host);
-	return w.backup[0] ? 0 : try_beside(&w);
+	if (w.backup[0])
+		return 0;
+	return try_beside(&w);
 }

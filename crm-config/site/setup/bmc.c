@@ -132,7 +132,9 @@ static int choose(struct setup *s, const char *host)
 	set(&p, "username", w->bmc_user);
 	if (!config_power_option(&p, "username"))
 		return setup_fail(s, "name the account in the BMCs with --bmc-user NAME");
-	return set_given(s, &p) < 0 ? -EINVAL : put_line(s, host, &p);
+	if (set_given(s, &p) < 0)
+		return -EINVAL;
+	return put_line(s, host, &p);
 }
 
 int setup_bmc_choose(struct setup *s)
@@ -226,7 +228,11 @@ static enum setup_power run_agent(struct setup *s, const struct config_power *p,
 						o->value);
 	snprintf(path, sizeof path, "/usr/sbin/%s", p->agent);
 	int code = setup_try(s, input, ARGV(path));
-	return code == 0 ? SETUP_ON : code == AGENT_EXIT_OFF ? SETUP_OFF : SETUP_SILENT;
+	if (code == 0)
+		return SETUP_ON;
+	if (code == AGENT_EXIT_OFF)
+		return SETUP_OFF;
+	return SETUP_SILENT;
 }
 
 enum setup_power setup_bmc_do(struct setup *s, const char *host, const char *action)
@@ -337,5 +343,7 @@ int setup_bmc_check(struct setup *s)
 	for (int i = 0; i < CONFIG_HOSTS; i++)
 		if (is_ours(s, s->host[i]) && get_password(s, s->host[i]) < 0)
 			return -EINVAL;
-	return is_ours(s, s->peer) ? try_peers_bmc(s) : 0;
+	if (is_ours(s, s->peer))
+		return try_peers_bmc(s);
+	return 0;
 }

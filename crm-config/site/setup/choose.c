@@ -136,7 +136,9 @@ static int take_present_vote(struct setup *s)
 	vt_unitfile_value(VT_CONF_DIR, "vmtwind", "witness", witness, sizeof witness);
 	int rc = s->corosync.device ? put_device(s, s->corosync.device_host)
 				    : put(s, "witness", witness);
-	return rc < 0 ? rc : load(s);
+	if (rc < 0)
+		return rc;
+	return load(s);
 }
 
 /* By its address: the name server may be one of the VMs. */
@@ -239,5 +241,7 @@ int setup_choose(struct setup *s)
 	if (choose_vote(s) < 0 || setup_bmc_choose(s) < 0 || load(s) < 0 || check_fencing(s) < 0 ||
 	    setup_bmc_check(s) < 0)
 		return -EINVAL;
-	return setup_device_is_due(s) ? setup_device_check(s) : 0;
+	if (setup_device_is_due(s))
+		return setup_device_check(s);
+	return 0;
 }

@@ -75,7 +75,9 @@ int setup_create_cluster(struct setup *s)
 	int rc = s->there == SETUP_PAIR ? setup_write(s, VT_COROSYNC_CONF, s->peer_corosync, 0644)
 					: run_cluster_setup(s);
 	s->here = SETUP_PAIR;
-	return rc < 0 ? rc : setup_read_corosync(s);
+	if (rc < 0)
+		return rc;
+	return setup_read_corosync(s);
 }
 
 int setup_start_cluster(struct setup *s)
@@ -111,9 +113,9 @@ int setup_both_are_online(struct setup *s)
 		    n->online && (strcmp(n->name, s->self) == 0 || strcmp(n->name, s->peer) == 0);
 	}
 	free(crm);
-	return online == CONFIG_HOSTS
-		   ? 0
-		   : vt_fail(&s->fail, -EAGAIN, "Pacemaker does not have both hosts yet");
+	if (online != CONFIG_HOSTS)
+		return vt_fail(&s->fail, -EAGAIN, "Pacemaker does not have both hosts yet");
+	return 0;
 }
 
 static int peer_is_prepared(struct setup *s)

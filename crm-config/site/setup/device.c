@@ -113,8 +113,9 @@ static int have_signed(struct setup *s)
 		fclose(in);
 	if (out)
 		fclose(out);
-	return encoded ? setup_ssh(s, machine(s), line, text, certificate)
-		       : setup_fail(s, "cannot read %s; run this again", request);
+	if (!encoded)
+		return setup_fail(s, "cannot read %s; run this again", request);
+	return setup_ssh(s, machine(s), line, text, certificate);
 }
 
 static int move(struct setup *s, const char *from, const char *to)
@@ -122,7 +123,9 @@ static int move(struct setup *s, const char *from, const char *to)
 	if (setup_remove(s, to) < 0)
 		return -EIO;
 	int rc = dir_move(from, to, true); /* an older ZFS knows no other rename */
-	return rc < 0 ? setup_fail(s, "cannot rename %s: %s", from, strerror(-rc)) : 0;
+	if (rc < 0)
+		return setup_fail(s, "cannot rename %s: %s", from, strerror(-rc));
+	return 0;
 }
 
 int setup_certificate_fetch(struct setup *s)
@@ -141,7 +144,9 @@ int setup_certificate_install(struct setup *s)
 {
 	if (setup_certificate_is_due(s))
 		return setup_fail(s, "it has no certificate of the quorum device yet");
-	return has_label(s, WAITING_DB LABEL) ? move(s, WAITING_DB, DB) : 0;
+	if (has_label(s, WAITING_DB LABEL))
+		return move(s, WAITING_DB, DB);
+	return 0;
 }
 
 int setup_device_draft(struct setup *s)

@@ -22,7 +22,9 @@ int setup_read_corosync(struct setup *s)
 	int rc = vt_read_file(VT_COROSYNC_CONF, text, sizeof text, &s->fail);
 	if (rc == -ENOENT)
 		return vt_fail(&s->fail, rc, VT_COROSYNC_CONF " does not exist");
-	return rc < 0 ? rc : config_corosync_parse(&s->corosync, text, VT_COROSYNC_CONF, &s->fail);
+	if (rc < 0)
+		return rc;
+	return config_corosync_parse(&s->corosync, text, VT_COROSYNC_CONF, &s->fail);
 }
 
 /* A cluster that is stopped has its resources on the disk. */
@@ -207,7 +209,9 @@ static int get_password(struct setup *s)
 	       s->peer);
 	if (setup_secret(s, NULL, option, "hacluster, once more", again) < 0)
 		return -EINVAL;
-	return strcmp(again, s->password) == 0 ? 0 : setup_fail(s, "the two passwords differ");
+	if (strcmp(again, s->password) != 0)
+		return setup_fail(s, "the two passwords differ");
+	return 0;
 }
 
 /* A wrong name is not repeated: somebody may have given the password in its place. */
@@ -266,5 +270,7 @@ int setup_inspect_hosts(struct setup *s)
 		return -EINVAL;
 	s->authorised = s->here == SETUP_PAIR &&
 			setup_try(s, NULL, PCS("status", "pcsd", s->host[0], s->host[1])) == 0;
-	return s->authorised ? 0 : get_password(s);
+	if (s->authorised)
+		return 0;
+	return get_password(s);
 }

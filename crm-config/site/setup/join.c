@@ -54,8 +54,9 @@ static int fits_place(struct setup *s)
 			return setup_fail(s,
 					  "the cluster knows %s at %s; give this host that address",
 					  s->self, node->addr[i]);
-	return conf.device ? setup_need_program(s, "/usr/sbin/corosync-qdevice", "corosync-qdevice")
-			   : 0;
+	if (conf.device)
+		return setup_need_program(s, "/usr/sbin/corosync-qdevice", "corosync-qdevice");
+	return 0;
 }
 
 static int create_units(struct setup *s, const char *option)
@@ -97,13 +98,17 @@ int setup_join_check(struct setup *s)
 		return -EINVAL;
 	int rc = config_model_load(&s->model, SETUP_SCRATCH VT_SITE_CONF, SETUP_SCRATCH VT_UNIT_DIR,
 				   &s->fail);
-	return rc < 0 && rc != -ENOENT ? rc : create_units(s, "--dry-run");
+	if (rc < 0 && rc != -ENOENT)
+		return rc;
+	return create_units(s, "--dry-run");
 }
 
 /* Before the host joins: Pacemaker would count a missing unit as a failure. */
 int setup_join_units(struct setup *s)
 {
-	return setup_write(s, SETUP_JOINING, "", 0600) < 0 ? -EIO : create_units(s, NULL);
+	if (setup_write(s, SETUP_JOINING, "", 0600) < 0)
+		return -EIO;
+	return create_units(s, NULL);
 }
 
 int setup_join_files(struct setup *s)

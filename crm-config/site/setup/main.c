@@ -47,7 +47,9 @@ static int set_up(struct setup *s)
 	if (mkdir(SETUP_SCRATCH, 0700) < 0)
 		return setup_fail(s, "cannot make " SETUP_SCRATCH ": %s", strerror(errno));
 	int rc = setup_inspect_hosts(s) < 0 ? -EINVAL : setup_take_steps(s);
-	return setup_remove(s, SETUP_SCRATCH) < 0 ? -EIO : rc;
+	if (setup_remove(s, SETUP_SCRATCH) < 0)
+		return -EIO;
+	return rc;
 }
 
 static enum exit_code run(const struct vt_call *call)
@@ -98,8 +100,11 @@ int main(int argc, char **argv)
 	prctl(PR_SET_DUMPABLE, 0); /* it has passwords */
 	umask(022);
 	setvbuf(stdout, NULL, _IOLBF, 0);
-	if (argc == 3 && strcmp(argv[1], "--switch-on") == 0)
-		return setup_switch_on(&setup, argv[2]) == 0 ? EX_DONE : EX_FAILED;
+	if (argc == 3 && strcmp(argv[1], "--switch-on") == 0) {
+		if (setup_switch_on(&setup, argv[2]) != 0)
+			return EX_FAILED;
+		return EX_DONE;
+	}
 	if (argc != 3 || strcmp(argv[1], "--errand") != 0)
 		return vt_program_run(&program, argc, argv);
 	if (answer(&setup, argv[2]) == 0)

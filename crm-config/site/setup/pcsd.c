@@ -27,7 +27,9 @@ static long call(struct setup *s, CURL *curl, const char *what)
 	curl_easy_setopt(curl, CURLOPT_WRITEDATA, answer);
 	if (curl_easy_perform(curl) == CURLE_OK)
 		curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &status);
-	return fclose(answer) == 0 ? status : 0;
+	if (fclose(answer) == 0)
+		return status;
+	return 0;
 }
 
 static int ask(struct setup *s, CURL *curl)

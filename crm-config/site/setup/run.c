@@ -159,12 +159,16 @@ int setup_write(struct setup *s, const char *path, const char *text, mode_t mode
 	int rc = setup_exists(dir) ? 0 : dir_make(dir, 0700);
 	if (rc == 0)
 		rc = vt_put_file(dir, strrchr(path, '/') + 1, text, mode);
-	return rc < 0 ? setup_fail(s, "cannot write %s: %s", path, strerror(-rc)) : 0;
+	if (rc < 0)
+		return setup_fail(s, "cannot write %s: %s", path, strerror(-rc));
+	return 0;
 }
 
 int setup_remove(struct setup *s, const char *dir)
 {
-	return setup_exists(dir) ? dir_remove_tree(dir, &s->fail) : 0;
+	if (setup_exists(dir))
+		return dir_remove_tree(dir, &s->fail);
+	return 0;
 }
 
 int setup_flush(struct setup *s)

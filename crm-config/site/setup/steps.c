@@ -102,7 +102,9 @@ static int remove_debians(struct setup *s)
 {
 	if (setup_inspect_local(s) < 0)
 		return -EINVAL;
-	return has_debians(s) ? setup_run(s, NULL, PCS("cluster", "destroy")) : 0;
+	if (has_debians(s))
+		return setup_run(s, NULL, PCS("cluster", "destroy"));
+	return 0;
 }
 
 static bool is_unauthorised(struct setup *s)

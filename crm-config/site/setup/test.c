@@ -45,7 +45,9 @@ int setup_answer_boot(struct setup *s)
 /* By the lock, two hosts never test each other at once. */
 int setup_answer_idle(struct setup *s)
 {
-	return setup_lock(s) < 0 || runs_no_vm(s) < 0 ? -EBUSY : setup_answer_boot(s);
+	if (setup_lock(s) < 0 || runs_no_vm(s) < 0)
+		return -EBUSY;
+	return setup_answer_boot(s);
 }
 
 int setup_answer_off(struct setup *s)
@@ -109,7 +111,9 @@ static int bmc_has_noticed(struct setup *s)
 	enum setup_wiring wiring = setup_judge_bmcs(stopped, setup_bmc_do(s, s->self, "status"));
 	if (wiring == SETUP_UNPROVEN)
 		return vt_fail(&s->fail, -EAGAIN, "%s is shutting down", s->peer);
-	return wiring == SETUP_SWAPPED ? handle_swapped_bmcs(s) : use_device(s, s->peer, s->peer);
+	if (wiring == SETUP_SWAPPED)
+		return handle_swapped_bmcs(s);
+	return use_device(s, s->peer, s->peer);
 }
 
 static int prove_bmc(struct setup *s)
@@ -143,7 +147,9 @@ static int has_booted(struct setup *s)
 static int is_switched_on(struct setup *s)
 {
 	bool off = has_bmc(s) && setup_bmc_do(s, s->peer, "status") == SETUP_OFF;
-	return off ? vt_fail(&s->fail, -EAGAIN, "%s is still off", s->peer) : 0;
+	if (off)
+		return vt_fail(&s->fail, -EAGAIN, "%s is still off", s->peer);
+	return 0;
 }
 
 static int fence(struct setup *s)
@@ -206,8 +212,11 @@ static int may_test(struct setup *s)
 int setup_offer_test(struct setup *s)
 {
 	char question[2 * SETUP_LINE_MAX];
-	if (s->options.test)
-		return may_test(s) < 0 ? -EBUSY : test(s);
+	if (s->options.test) {
+		if (may_test(s) < 0)
+			return -EBUSY;
+		return test(s);
+	}
 	snprintf(question, sizeof question,
 		 "Only a real fencing shows that the right host is hit. Fence %s now, which "
 		 "reboots it?",

@@ -75,9 +75,9 @@ int setup_time_units(struct setup *s)
 			if (!u->conf.drbd && (all || u->conf.fast != setup_wants_fast_timing(s)) &&
 			    setup_run(s, NULL, ARGV(VMTWIN, "set", u->conf.name, setting)) < 0)
 				return -EIO;
-	return config_model_load(&s->model, VT_SITE_CONF, VT_UNIT_DIR, &s->fail) < 0
-		   ? -EINVAL
-		   : setup_apply(s);
+	if (config_model_load(&s->model, VT_SITE_CONF, VT_UNIT_DIR, &s->fail) < 0)
+		return -EINVAL;
+	return setup_apply(s);
 }
 
 int setup_draft_times(struct setup *s)

@@ -75,7 +75,9 @@ static char *read_text(struct vm *vm, const char *known, struct vm_saved *saved,
 static struct timespec time_of(const char *path)
 {
 	struct stat st;
-	return stat(path, &st) == 0 ? st.st_mtim : (struct timespec){.tv_sec = 0};
+	if (stat(path, &st) == 0)
+		return st.st_mtim;
+	return (struct timespec){.tv_sec = 0};
 }
 
 /* The VM was started from this very text before. It says nothing about snapshots since then, if it

@@ -26,7 +26,9 @@ static bool is_same_vm(const struct vm *vm, virDomainPtr other, const char *xml)
 static virDomainPtr find_by_uuid(struct vm *vm, const char *xml)
 {
 	DEF_AUTO struct def_vm def = def_read(xml);
-	return def.uuid[0] ? virDomainLookupByUUIDString(vm->conn, def.uuid) : NULL;
+	if (!def.uuid[0])
+		return NULL;
+	return virDomainLookupByUUIDString(vm->conn, def.uuid);
 }
 
 static enum ocf_code rename_back(struct vm *vm, virDomainPtr dom, const char *name, const char *xml)

@@ -147,7 +147,9 @@ static int save_current(const struct vm *vm, const char *directory, int dir, con
 	char *old = vm_read_file(path, &doubt, &fail);
 	bool same = old && strcmp(old, current) == 0;
 	free(old);
-	return same ? 0 : vt_replace_file(dir, VM_HISTORY_CURRENT, current, strlen(current));
+	if (same)
+		return 0;
+	return vt_replace_file(dir, VM_HISTORY_CURRENT, current, strlen(current));
 }
 
 /* A new one is durable before anything is saved in it. */

@@ -192,12 +192,16 @@ static enum ocf_code inspect_domain(struct vm *vm)
 	}
 	switch (seen) {
 	case VM_FULL:
-		return run->probe ? OCF_SUCCESS : monitor_full(vm, dom, what);
+		if (run->probe)
+			return OCF_SUCCESS;
+		return monitor_full(vm, dom, what);
 	case VM_RUNNING:
 	case VM_IN_JOB:
 		if (seen != VM_RUNNING)
 			ocf_log(run, "notice", "domain %s is %s", vm->domain, what);
-		return run->probe ? OCF_SUCCESS : monitor_running(vm, dom);
+		if (run->probe)
+			return OCF_SUCCESS;
+		return monitor_running(vm, dom);
 	case VM_PAUSED:
 		return monitor_paused(vm, dom, what);
 	case VM_NONE:

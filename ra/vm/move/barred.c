@@ -15,5 +15,7 @@ int vm_check_barred(const struct vm *vm, const char *host, struct vt_fail *fail)
 	bool barred =
 	    crm && vm_is_barred(crm, vm->unit, vm_find(crm, vm->unit, vm->domain), host, &cause);
 	free(crm);
-	return barred ? vt_fail(fail, -ECANCELED, "%s", cause.text) : 0;
+	if (barred)
+		return vt_fail(fail, -ECANCELED, "%s", cause.text);
+	return 0;
 }

@@ -70,8 +70,9 @@ static int check_vm(struct vm *vm, struct vm_live *live, struct vt_fail *fail)
 	if (vm_tpm_is_elsewhere(dom))
 		return vt_fail(fail, -ENOTSUP,
 			       "the state of its TPM is mirrored only from its next start on");
-	return is_thawed(vm, dom) ? 0
-				  : vt_fail(fail, -EBUSY, "its file systems are frozen for a view");
+	if (!is_thawed(vm, dom))
+		return vt_fail(fail, -EBUSY, "its file systems are frozen for a view");
+	return 0;
 }
 
 static void build_hello(const struct vm *vm, const struct vm_live *live, struct vt_kv *hello)
@@ -103,9 +104,10 @@ static int greet(const struct vm *vm, struct link_tunnel *tunnel, struct vt_kv *
 		rc = vm_role_keep_alive(vm->unit, fail);
 	}
 	const char *text = rc == 0 ? vt_kv_get(kv, "text") : NULL;
-	return text ? vt_fail(fail, vt_kv_long(kv, "rc", 0) == -ENOTSUP ? -ENOTSUP : -EIO, "%s",
-			      text)
-		    : rc;
+	if (text)
+		return vt_fail(fail, vt_kv_long(kv, "rc", 0) == -ENOTSUP ? -ENOTSUP : -EIO, "%s",
+			       text);
+	return rc;
 }
 
 /* seen: what the worker says of the move. Each step is shorter than the worker's patience. */
@@ -125,7 +127,9 @@ static int connect_hosts(const struct vm *vm, const struct vt_kv *seen, struct v
 		return 0;
 	}
 	rc = vm_role_keep_alive(vm->unit, fail);
-	return rc != 0 ? rc : vm_role_tunnel(seen, NULL, NULL, &stream->tunnel, fail);
+	if (rc != 0)
+		return rc;
+	return vm_role_tunnel(seen, NULL, NULL, &stream->tunnel, fail);
 }
 
 static bool await_reply_value(const struct vm *vm, const char *key, const char *value)

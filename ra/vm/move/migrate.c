@@ -139,8 +139,9 @@ static int begin(struct migration *m, struct link_tunnel *libvirt, struct vm_str
 	m->caller = vt_child_fork();
 	if (m->caller == 0)
 		call(m, stream);
-	return m->caller > 0 ? 0
-			     : vt_fail(fail, -EIO, "can't start a process: %s", strerror(errno));
+	if (m->caller <= 0)
+		return vt_fail(fail, -EIO, "can't start a process: %s", strerror(errno));
+	return 0;
 }
 
 /* ---- watching -------------------------------------------------------------------------------- */
@@ -308,5 +309,7 @@ int vm_migrate(struct vm *vm, struct link_tunnel *libvirt, struct vm_stream *str
 	if (fail->code == 0 && m.measured.ms > 0)
 		vt_move_rate_save((long)(m.measured.bytes * 1000 / m.measured.ms >> 10));
 	/* Memory was sent, so it was no refusal. */
-	return fail->code == -ENOTSUP && m.progress.last.sent ? fail->code = -EIO : fail->code;
+	if (fail->code != -ENOTSUP || !m.progress.last.sent)
+		return fail->code;
+	return fail->code = -EIO;
 }

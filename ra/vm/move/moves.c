@@ -86,7 +86,9 @@ enum vm_role_place vm_fetch_role(const struct vm *vm, bool arrives, struct vt_fa
 	if (vm_role_take(vm, !arrives, ocf_ms_left(vm->run, ROLE_SHARE), fail) == 0)
 		return VM_ROLE_HERE;
 	/* A vmtwind that was held up tells only now that the VM has arrived on its host. */
-	return !arrives && comes_true(vm, runs_over_there) ? recall_move(vm) : VM_ROLE_FAILED;
+	if (!arrives && comes_true(vm, runs_over_there))
+		return recall_move(vm);
+	return VM_ROLE_FAILED;
 }
 
 /* Within the time limit of run. */
@@ -253,7 +255,9 @@ enum ocf_code vm_run_move(struct ocf_run *run)
 	/* The last move's agents may be ending. None is cancelled. */
 	int handle = vm_role_lock_move(&vm, -1, INT_MAX, VM_WORKER_MS, &fail);
 	const struct vm_migration how = {.handle = handle, .waits = -1, .limit = "a day"};
-	return handle < 0 ? ocf_fail(OCF_ERR_GENERIC, "%s", fail.text) : move_live(&vm, run, &how);
+	if (handle < 0)
+		return ocf_fail(OCF_ERR_GENERIC, "%s", fail.text);
+	return move_live(&vm, run, &how);
 }
 
 enum ocf_code vm_run_receive(struct ocf_run *run)

@@ -78,7 +78,9 @@ static int check(const struct arrival *a, const char *host, struct vt_fail *fail
 		return vt_fail(fail, -EBUSY, "a QEMU of this VM runs on %s already", host);
 	if (vm_connect(a->vm, fail) != 0)
 		return vt_fail(fail, -EIO, "on %s: %s", host, VT_WORD("%s", fail->text));
-	return needs ? vm_arrival_check(a->vm->conn, needs, host, fail) : 0;
+	if (needs)
+		return vm_arrival_check(a->vm->conn, needs, host, fail);
+	return 0;
 }
 
 /* If the move fails, libvirt deletes the TPM of a domain that it did not know before. */
@@ -95,8 +97,9 @@ static int define(struct vm *vm, struct vt_fail *fail)
 	free(xml);
 	if (!vm->dom)
 		return fail->code = -EIO;
-	return vm_tpm_bind(vm, vm->dom) == OCF_SUCCESS ? 0
-						       : vt_fail(fail, -EIO, "%s", ocf_reason());
+	if (vm_tpm_bind(vm, vm->dom) != OCF_SUCCESS)
+		return vt_fail(fail, -EIO, "%s", ocf_reason());
+	return 0;
 }
 
 /* As libvirt's own clients choose. */

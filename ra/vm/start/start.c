@@ -55,9 +55,9 @@ virDomainPtr vm_define(struct vm *vm, const char *xml, struct vt_fail *fail)
 	vm_libvirt_error(fail);
 	if (!exists)
 		note_failure(vm);
-	return exists && vm_undefine_namesake(vm, xml, fail) == 0
-		   ? virDomainDefineXML(vm->conn, xml)
-		   : NULL;
+	if (!exists || vm_undefine_namesake(vm, xml, fail) != 0)
+		return NULL;
+	return virDomainDefineXML(vm->conn, xml);
 }
 
 /* The XML with the images that hold the newest data. NULL with the reason told and *code set. Frees

@@ -144,6 +144,7 @@ enum vm_disk_state vm_disk_query_state(const struct vm *vm, int limit_ms, const 
 	if (disk != VM_DISK_WORKS || !vm_is_local_qemu(vm))
 		return disk;
 	*why = "the worker that served it has ended";
-	return holds_dead_file(qemu_proc_find(vm->domain), limit_ms / 3) ? VM_DISK_GONE
-									 : VM_DISK_WORKS;
+	if (holds_dead_file(qemu_proc_find(vm->domain), limit_ms / 3))
+		return VM_DISK_GONE;
+	return VM_DISK_WORKS;
 }

@@ -31,7 +31,9 @@ int drill_place_make(const char *unit, struct vt_fail *fail)
 	int rc = vt_tpm_make_directory(path, 0711);
 	if (rc == 0 && mkdir(drill_path(unit, "", path), 0700) != 0)
 		rc = -errno;
-	return rc < 0 ? vt_fail(fail, rc, "cannot make %s: %s", path, strerror(-rc)) : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot make %s: %s", path, strerror(-rc));
+	return 0;
 }
 
 /*

@@ -57,11 +57,12 @@ static int check_memory(const struct making *m, const struct def_vm *def)
 {
 	uint64_t needed = drill_needs_kib(def->memory_kib);
 	uint64_t available = vm_number_in("/proc/meminfo", "MemAvailable:");
-	return needed <= available ? 0
-				   : vt_fail(m->fail, -ENOMEM,
-					     "it needs %" PRIu64 " MiB of memory, but only %" PRIu64
-					     " MiB are available; free some, or move a VM away",
-					     needed >> 10, available >> 10);
+	if (needed > available)
+		return vt_fail(m->fail, -ENOMEM,
+			       "it needs %" PRIu64 " MiB of memory, but only %" PRIu64
+			       " MiB are available; free some, or move a VM away",
+			       needed >> 10, available >> 10);
+	return 0;
 }
 
 /* ---- small files ----------------------------------------------------------------------------- */
@@ -225,5 +226,7 @@ int drill_prepare(const struct drill *d, struct trial_launch *launch, struct vt_
 	if (fail->code == 0 && m.overlays == 0)
 		return vt_fail(fail, -ENOENT, "%s.xml names no disk in %s, so it is another VM's",
 			       d->conf->domain, d->conf->directory);
-	return fail->code != 0 ? fail->code : hand_over(&m);
+	if (fail->code != 0)
+		return fail->code;
+	return hand_over(&m);
 }

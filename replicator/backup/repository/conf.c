@@ -125,11 +125,12 @@ static int read_keep(void *reader, const char *key, const char *value)
 		keep[period] = (uint32_t)count;
 		value = end + len + (strncasecmp(end + len, "and ", 4) == 0 ? 4 : 0);
 	} while (*value);
-	return sum > 0 && !*value ? 0
-				  : vt_fail(&p->why, -EINVAL,
-					    "%s must be 'all', or numbers of days, weeks, months "
-					    "and years, each at most once, as in '7d 4w 6m 1y'",
-					    key);
+	if (sum > 0 && !*value)
+		return 0;
+	return vt_fail(&p->why, -EINVAL,
+		       "%s must be 'all', or numbers of days, weeks, months and years, each at "
+		       "most once, as in '7d 4w 6m 1y'",
+		       key);
 }
 
 static int read_hour(void *reader, const char *key, const char *value)
@@ -199,7 +200,9 @@ static int set_key(struct parser *p, const struct vt_key *key, const char *value
 	const char *fault = key->read  ? "too long"
 			    : value[0] ? vt_key_store(key, p->conf, value, why)
 				       : "needs a value";
-	return fault ? vt_fail(&p->why, -EINVAL, "%s: %s", key->name, fault) : 0;
+	if (fault)
+		return vt_fail(&p->why, -EINVAL, "%s: %s", key->name, fault);
+	return 0;
 }
 
 /* No message quotes a value, which may be a secret. */
@@ -221,7 +224,9 @@ static int take_pair(void *ctx, unsigned line, const char *name, const char *val
 			p->seen[key - keys]);
 	else if (set_key(p, key, value) == 0)
 		p->seen[key - keys] = line;
-	return p->why.code ? vt_fail(fail, -EINVAL, "%s:%u: %s", p->path, line, p->why.text) : 0;
+	if (p->why.code)
+		return vt_fail(fail, -EINVAL, "%s:%u: %s", p->path, line, p->why.text);
+	return 0;
 }
 
 int backup_conf_parse(struct backup_conf *conf, const char *text, const char *path,
@@ -237,17 +242,20 @@ int backup_conf_parse(struct backup_conf *conf, const char *text, const char *pa
 		blank_logins(why.text);
 		return vt_fail(fail, -EINVAL, "%s", why.text);
 	}
-	return conf->target[0] ? 0
-			       : vt_fail(fail, -EINVAL,
-					 "%s names no repository; add a line 'borg = REPOSITORY' "
-					 "or 'restic = REPOSITORY'",
-					 path);
+	if (!conf->target[0])
+		return vt_fail(fail, -EINVAL,
+			       "%s names no repository; add a line 'borg = REPOSITORY' or 'restic "
+			       "= REPOSITORY'",
+			       path);
+	return 0;
 }
 
 const char *backup_host_name(void)
 {
 	static struct utsname names;
-	return uname(&names) == 0 ? names.nodename : "this host";
+	if (uname(&names) == 0)
+		return names.nodename;
+	return "this host";
 }
 
 /* Only root can have written it, and only root can read a secret one. */
@@ -296,9 +304,10 @@ static int find_program(const struct backup_conf *conf, char program[VT_PATH_MAX
 	if (conf->engine == BACKUP_COMMAND) {
 		snprintf(program, VT_PATH_MAX, "%.*s", (int)strcspn(conf->target, " \t"),
 			 conf->target);
-		return realpath(program, real) && access(real, X_OK) == 0
-			   ? check_file(real, false, fail)
-			   : vt_fail(fail, -ENOEXEC, "cannot run %s: %s", program, strerror(errno));
+		if (!realpath(program, real) || access(real, X_OK) != 0)
+			return vt_fail(fail, -ENOEXEC, "cannot run %s: %s", program,
+				       strerror(errno));
+		return check_file(real, false, fail);
 	}
 	for (int i = 0; i < 2; i++) {
 		snprintf(program, VT_PATH_MAX, "%s/%s", i ? "/usr/bin" : "/usr/local/bin", name);
@@ -319,12 +328,13 @@ int backup_conf_check_host(const struct backup_conf *conf, char program[VT_PATH_
 	if (rc < 0 || conf->engine == BACKUP_COMMAND)
 		return rc;
 	rc = check_file(conf->password_file, true, fail);
-	return rc != -ENOENT ? rc
-			     : vt_fail(fail, -ENOKEY,
-				       "%s lacks %s; copy it from the other host, or write "
-				       "the repository's password into it. For a new repository, "
-				       "run `vmtwin backup --init`",
-				       backup_host_name(), conf->password_file);
+	if (rc == -ENOENT)
+		return vt_fail(fail, -ENOKEY,
+			       "%s lacks %s; copy it from the other host, or write the "
+			       "repository's password into it. For a new repository, run `vmtwin "
+			       "backup --init`",
+			       backup_host_name(), conf->password_file);
+	return rc;
 }
 
 void backup_conf_digest(const struct backup_conf *c, char digest[VT_HASH_MAX])

@@ -44,7 +44,9 @@ int files_make_folder(const char *path)
 	char parent[FILES_PATH_MAX];
 	snprintf(parent, sizeof parent, "%s", path);
 	mkdir(dirname(parent), 0700);
-	return mkdir(path, 0700) == 0 ? 0 : -errno;
+	if (mkdir(path, 0700) != 0)
+		return -errno;
+	return 0;
 }
 
 /* ---- restic ---------------------------------------------------------------------------------- */

@@ -94,7 +94,11 @@ static bool take_snapshot(struct backup_point *p, const struct json_object *snap
 static int by_moment(const void *left, const void *right)
 {
 	const struct backup_point *a = left, *b = right;
-	return a->moment != b->moment ? (a->moment > b->moment ? 1 : -1) : strcmp(a->name, b->name);
+	if (a->moment == b->moment)
+		return strcmp(a->name, b->name);
+	if (a->moment <= b->moment)
+		return -1;
+	return 1;
 }
 
 static int by_name(const void *left, const void *right)

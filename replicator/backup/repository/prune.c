@@ -22,7 +22,9 @@ int backup_delete(const struct backup_repository *r, const struct backup_point *
 							    : ARGV("forget", point->id));
 	if (rc == -EUCLEAN && r->conf.engine == BACKUP_BORG)
 		return ENGINE_WRITE(r, fail, ARGV("delete", "--force", "--force", archive));
-	return rc < 0 ? vt_fail(fail, rc, "%s", why.text) : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "%s", why.text);
+	return 0;
 }
 
 int backup_delete_incomplete(const struct backup_repository *r, const char *unit,
@@ -96,5 +98,7 @@ int backup_make_room(struct backup_repository *r, char *const *units, int count,
 		rc = ENGINE_WRITE(r, fail, ARGV("prune", "--max-repack-size", "0"));
 	if (rc == 0)
 		rc = backup_compact(r, fail);
-	return rc < 0 ? rc : backup_list_names(r, fail);
+	if (rc < 0)
+		return rc;
+	return backup_list_names(r, fail);
 }

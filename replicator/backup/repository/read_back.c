@@ -33,9 +33,9 @@ static int check(struct reading *g, const char *const *words, uint32_t silent_s)
 	g->output = NULL;
 	int rc =
 	    ENGINE_WRITE(g->r, g->fail, words, .stderr_text = &g->output, .silent_s = silent_s);
-	return g->output || (rc < 0 && rc != -EUCLEAN)
-		   ? rc
-		   : vt_fail(g->fail, -E2BIG, "the check has printed too much; " SEE_GUIDE);
+	if (g->output || (rc < 0 && rc != -EUCLEAN))
+		return rc;
+	return vt_fail(g->fail, -E2BIG, "the check has printed too much; " SEE_GUIDE);
 }
 
 /* ---- borg ------------------------------------------------------------------------------------ */
@@ -53,8 +53,9 @@ static int keep_key(const struct reading *g)
 	/* A repository without encryption has none. */
 	rc = rc == 0 && key ? vt_put_file(VT_EVENTS_DIR, "borg.key", key, 0600) : 0;
 	free(key);
-	return rc < 0 ? vt_fail(g->fail, rc, "cannot write to " VT_EVENTS_DIR ": %s", strerror(-rc))
-		      : 0;
+	if (rc < 0)
+		return vt_fail(g->fail, rc, "cannot write to " VT_EVENTS_DIR ": %s", strerror(-rc));
+	return 0;
 }
 
 /* borg does not tell which archives use a damaged segment. In a small repository each is tried. */
@@ -92,7 +93,9 @@ static int assess_borg(struct reading *g)
 	if ((rc != 0 && rc != -EUCLEAN) || !strstr(g->output, "consistency check complete"))
 		return rc;
 	output_parse_damaged_foreign(g->output, &g->r->damaged_foreign);
-	return output_mark_damaged_archives(g->output, &g->r->points) ? -EUCLEAN : 0;
+	if (output_mark_damaged_archives(g->output, &g->r->points))
+		return -EUCLEAN;
+	return 0;
 }
 
 /* ---- restic ---------------------------------------------------------------------------------- */
@@ -220,7 +223,9 @@ static int forget_findings(struct backup_repository *r, struct vt_fail *fail)
 		r->points.point[i].damaged = false;
 	free(r->findings);
 	r->findings = calloc(1, sizeof *r->findings);
-	return r->findings ? 0 : vt_fail(fail, -ENOMEM, "no memory");
+	if (!r->findings)
+		return vt_fail(fail, -ENOMEM, "no memory");
+	return 0;
 }
 
 int backup_read_back(struct backup_repository *r, struct vt_outcome *state, bool all,

@@ -68,7 +68,9 @@ static int confirm_by_reading(struct backup_repository *r, struct vt_outcome *st
 	free(first);
 	if (rc < 0)
 		return rc;
-	return same ? 0 : vt_fail(fail, -EAGAIN, "two readings have different results" UNRELIABLE);
+	if (!same)
+		return vt_fail(fail, -EAGAIN, "two readings have different results" UNRELIABLE);
+	return 0;
 }
 
 /* Two faulty readings may fail at the same place by chance, but not with the same bytes. */
@@ -197,11 +199,15 @@ int backup_repair(const struct backup_repository *r, const struct backup_repair 
 	if (r->conf.engine == BACKUP_BORG)
 		return repair_borg(r, plan, fail);
 	int rc = plan->bad_files > 0 ? take_out_packs(r, plan, fail) : 0;
-	return rc < 0 ? rc : backup_reindex(r, fail);
+	if (rc < 0)
+		return rc;
+	return backup_reindex(r, fail);
 }
 
 /* For borg, a file that its index lacks is VT_DAMAGE_INSIDE, and the repair makes the index. */
 int backup_reindex(const struct backup_repository *r, struct vt_fail *fail)
 {
-	return r->conf.engine == BACKUP_RESTIC ? ENGINE_WRITE(r, fail, ARGV("rebuild-index")) : 0;
+	if (r->conf.engine == BACKUP_RESTIC)
+		return ENGINE_WRITE(r, fail, ARGV("rebuild-index"));
+	return 0;
 }

@@ -58,7 +58,9 @@ int backup_list(struct backup_repository *r, struct vt_fail *fail)
 	r->unopened = rc == -EUCLEAN;
 	if (r->unopened)
 		rc = list(r, false, &why);
-	return rc < 0 ? vt_fail(fail, rc, "%s", why.text) : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "%s", why.text);
+	return 0;
 }
 
 struct backup_vm backup_vm_of(const char *unit)
@@ -99,12 +101,12 @@ int backup_find(struct backup_repository *r, const char *unit, const char *reque
 
 static int until_probe_ends(void *end_ns, struct vt_fail *fail)
 {
-	return vt_boottime_ns() < *(uint64_t *)end_ns
-		   ? 0
-		   : vt_fail(fail, -ETIMEDOUT,
-			     "%s has had no answer from the repository for %d s; try `vmtwin "
-			     "backup --list` there",
-			     backup_host_name(), BACKUP_PROBE_S);
+	if (vt_boottime_ns() >= *(uint64_t *)end_ns)
+		return vt_fail(fail, -ETIMEDOUT,
+			       "%s has had no answer from the repository for %d s; try `vmtwin "
+			       "backup --list` there",
+			       backup_host_name(), BACKUP_PROBE_S);
+	return 0;
 }
 
 static int probe_mount(const struct backup_repository *r, struct vt_fail *fail)
@@ -120,7 +122,9 @@ static int probe_mount(const struct backup_repository *r, struct vt_fail *fail)
 	if (r->conf.engine == BACKUP_RESTIC && access("/bin/fusermount", X_OK) < 0)
 		package = "fuse3";
 	free(info);
-	return package ? output_explain_cannot_mount(backup_host_name(), package, fail) : 0;
+	if (package)
+		return output_explain_cannot_mount(backup_host_name(), package, fail);
+	return 0;
 }
 
 int backup_probe(struct backup_repository *r, struct vt_fail *fail)
@@ -138,7 +142,9 @@ int backup_probe(struct backup_repository *r, struct vt_fail *fail)
 		return vt_fail(fail, -errno,
 			       "%s cannot write to %s: %s; check how it is mounted there",
 			       backup_host_name(), r->conf.shown, strerror(errno));
-	return rc < 0 ? rc : probe_mount(r, fail);
+	if (rc < 0)
+		return rc;
+	return probe_mount(r, fail);
 }
 
 static int until_mounted(void *at, struct vt_fail *fail)
@@ -174,9 +180,10 @@ int backup_mount(struct backup_mount *m, const struct backup_repository *r,
 	if (rc == 1)
 		return 0;
 	backup_unmount(m);
-	return rc < 0 ? rc
-		      : vt_fail(fail, -EIO, "%s has mounted nothing",
-				backup_engine_names[r->conf.engine]);
+	if (rc >= 0)
+		return vt_fail(fail, -EIO, "%s has mounted nothing",
+			       backup_engine_names[r->conf.engine]);
+	return rc;
 }
 
 void backup_unmount(struct backup_mount *m)

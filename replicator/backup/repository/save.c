@@ -51,7 +51,9 @@ static int run_command(const struct backup_save *s, const char *directory, struc
 				   .directory = directory,
 				   .point = &s->point};
 	int rc = engine_run(&call, fail);
-	return rc < 0 ? rc : s->confirm(s->ctx, fail);
+	if (rc < 0)
+		return rc;
+	return s->confirm(s->ctx, fail);
 }
 
 /* restic reads holes too. */
@@ -187,11 +189,12 @@ static int find_snapshot(struct backup_save *s, bool good, struct vt_fail *fail)
 		if (all->point[i].good == good && strcmp(all->point[i].name, s->point.name) == 0 &&
 		    found++ == 0)
 			s->point = all->point[i];
-	return rc < 0 || found == 1 ? rc
-				    : vt_fail(fail, -EIO,
-					      "restic lists %u %ssnapshots with the tag %s, and "
-					      "not one; run `vmtwin backup --check`",
-					      found, good ? "good " : "", s->point.name);
+	if (rc >= 0 && found != 1)
+		return vt_fail(fail, -EIO,
+			       "restic lists %u %ssnapshots with the tag %s, and not one; run "
+			       "`vmtwin backup --check`",
+			       found, good ? "good " : "", s->point.name);
+	return rc;
 }
 
 /* restic does not wait for the lock of another user. In an append-only repository the snapshot
@@ -233,7 +236,9 @@ static int save_with_restic(struct backup_save *s, const char *directory, struct
 		rc = find_snapshot(s, false, fail);
 	if (rc == 0 && s->reads_back)
 		rc = backup_read_point(s->repository, &s->point, fail);
-	return rc < 0 ? rc : tag_snapshot(s, fail);
+	if (rc < 0)
+		return rc;
+	return tag_snapshot(s, fail);
 }
 
 /* Neither engine may skip a file by its time, which says nothing of an image in a mirror. */
@@ -246,7 +251,9 @@ int backup_save(struct backup_save *s, const char *directory, struct vt_fail *fa
 		return vt_fail(fail, -ENOKEY,
 			       "cannot read " VT_AUTHKEY ", from which backups get their names");
 	backup_name(&s->point);
-	return engine == BACKUP_BORG	 ? save_with_borg(s, directory, fail)
-	       : engine == BACKUP_RESTIC ? save_with_restic(s, directory, fail)
-					 : run_command(s, directory, fail);
+	if (engine == BACKUP_BORG)
+		return save_with_borg(s, directory, fail);
+	if (engine == BACKUP_RESTIC)
+		return save_with_restic(s, directory, fail);
+	return run_command(s, directory, fail);
 }

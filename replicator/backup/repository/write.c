@@ -39,8 +39,9 @@ static int use_cache(struct vt_fail *fail)
 		       REMOVE_MS, NULL, 0);
 	mkdir(VT_CACHE_DIR, 0700);
 	int rc = vt_put_file(VT_CACHE_DIR, CACHE_IN_USE, boot, 0600);
-	return rc < 0 ? vt_fail(fail, rc, "cannot write to " VT_CACHE_DIR ": %s", strerror(-rc))
-		      : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write to " VT_CACHE_DIR ": %s", strerror(-rc));
+	return 0;
 }
 
 void backup_flush_cache(void)
@@ -58,7 +59,9 @@ int engine_write(struct engine_call *call, struct vt_fail *fail)
 {
 	int rc = use_cache(fail);
 	call->role = ENGINE_WRITES;
-	return rc < 0 ? rc : engine_run(call, fail);
+	if (rc < 0)
+		return rc;
+	return engine_run(call, fail);
 }
 
 int engine_unlock(const struct backup_repository *r, struct vt_fail *fail)
@@ -66,7 +69,9 @@ int engine_unlock(const struct backup_repository *r, struct vt_fail *fail)
 	struct engine_call call = {.repository = r,
 				   .role = ENGINE_UNLOCKS,
 				   .words = ARGV("unlock")};
-	return r->conf.engine == BACKUP_RESTIC ? engine_run(&call, fail) : 0;
+	if (r->conf.engine == BACKUP_RESTIC)
+		return engine_run(&call, fail);
+	return 0;
 }
 
 static int make_password(const char *path, struct vt_fail *fail)
@@ -77,7 +82,9 @@ static int make_password(const char *path, struct vt_fail *fail)
 	snprintf(text, sizeof text, "%016" PRIx64 "%016" PRIx64 "\n", vt_random_u64(),
 		 vt_random_u64());
 	int rc = vt_put_file(dirname(dir), basename(name), text, 0600);
-	return rc < 0 ? vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc)) : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc));
+	return 0;
 }
 
 int backup_init(const struct backup_repository *r, struct vt_fail *fail)

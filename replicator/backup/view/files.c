@@ -89,7 +89,13 @@ static int copy_aside(struct view_file *f, int dir, uint64_t grain, uint64_t end
 		f->saved = openat(dir, ".", O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
 	int rc = f->saved < 0 ? -errno : read_or_zero(f->live, old, length, grain * VIEW_GRAIN);
 	ssize_t n = rc < 0 ? 0 : pwrite(f->saved, old, length, (off_t)(grain * VIEW_GRAIN));
-	return rc < 0 ? rc : n < 0 ? -errno : (size_t)n < length ? -ENOSPC : 0;
+	if (rc < 0)
+		return rc;
+	if (n < 0)
+		return -errno;
+	if ((size_t)n < length)
+		return -ENOSPC;
+	return 0;
 }
 
 int view_file_save(struct view_file *f, int dir, uint64_t offset, uint64_t length)
@@ -122,9 +128,9 @@ int view_file_save(struct view_file *f, int dir, uint64_t offset, uint64_t lengt
 static int check_saved(const struct view_file *f, uint64_t offset)
 {
 	int fd = f->saved;
-	return fd >= 0 && sync_file_range(fd, (off_t)offset, 1, SYNC_FILE_RANGE_WAIT_BEFORE) < 0
-		   ? -errno
-		   : 0;
+	if (fd >= 0 && sync_file_range(fd, (off_t)offset, 1, SYNC_FILE_RANGE_WAIT_BEFORE) < 0)
+		return -errno;
+	return 0;
 }
 
 int view_file_read(const struct view_file *f, char *out, size_t length, uint64_t offset)
@@ -144,7 +150,8 @@ int view_file_read(const struct view_file *f, char *out, size_t length, uint64_t
 			rc = read_or_zero(f->saved, bytes + (at - from), next - at, at);
 	}
 	memcpy(out, bytes + (offset - from), length);
-	rc = rc < 0 ? rc : check_saved(f, offset);
+	if (rc >= 0)
+		rc = check_saved(f, offset);
 	return rc < 0 ? rc : (int)length;
 }
 

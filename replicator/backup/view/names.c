@@ -42,9 +42,11 @@ static int take_name(struct view_server *s, const FTSENT *e)
 	n->path = strdup(e->fts_level == 0 ? "/" : e->fts_path + strlen("data"));
 	if (!n->path)
 		return -ENOMEM;
-	return S_ISREG(n->st.st_mode)	? take_file(s, n, e->fts_path)
-	       : S_ISLNK(n->st.st_mode) ? take_link(n, e->fts_path)
-					: 0;
+	if (S_ISREG(n->st.st_mode))
+		return take_file(s, n, e->fts_path);
+	if (S_ISLNK(n->st.st_mode))
+		return take_link(n, e->fts_path);
+	return 0;
 }
 
 static int by_path(const void *a, const void *b)

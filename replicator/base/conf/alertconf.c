@@ -83,8 +83,7 @@ static int take_target(struct vt_target *t, const char *value, struct vt_fail *f
 		if (!is_address(value))
 			return vt_fail(fail, -EINVAL,
 				       "'%.64s' is not a bare mail address; write one line for "
-				       "each, without a name: "
-				       "alert = mailto:ops@example.org",
+				       "each, without a name: alert = mailto:ops@example.org",
 				       value);
 		t->kind = VT_TARGET_MAIL;
 		snprintf(t->text, sizeof t->text, "%s", value);
@@ -93,19 +92,17 @@ static int take_target(struct vt_target *t, const char *value, struct vt_fail *f
 		if (!take_apprise(t,
 				  value + strlen(APPRISE) + strspn(value + strlen(APPRISE), " ")))
 			return vt_fail(fail, -EINVAL,
-				       APPRISE
-				       " must be followed by one of Apprise's URLs, without "
-				       "blanks; vmtwin-alert.conf(5) has examples");
+				       APPRISE " must be followed by one of Apprise's URLs, "
+					       "without blanks; vmtwin-alert.conf(5) has examples");
 	} else if (value[0] == '/') {
 		t->kind = VT_TARGET_COMMAND;
 		snprintf(t->text, sizeof t->text, "%s", value);
 		snprintf(t->shown, sizeof t->shown, "%.*s", (int)strcspn(value, " \t"), value);
 	} else if (!take_url(t, value)) {
-		return vt_fail(
-		    fail, -EINVAL,
-		    "alert must be mailto:ADDRESS, apprise:URL for a chat or push service, "
-		    "a URL with http:// or https:// and without blanks, or a command with "
-		    "its full path");
+		return vt_fail(fail, -EINVAL,
+			       "alert must be mailto:ADDRESS, apprise:URL for a chat or push "
+			       "service, a URL with http:// or https:// and without blanks, or a "
+			       "command with its full path");
 	}
 	t->id = XXH32(t->text, strlen(t->text), 0);
 	return 0;
@@ -162,17 +159,19 @@ static int set_key(struct vt_alertconf *c, enum key k, const char *value, struct
 		return set_patience(c, value, fail);
 	if (k == K_NO_PROXY)
 		return set_no_proxy(c, value, fail);
-	if (k == K_HEARTBEAT || k == K_PROXY)
-		return take_url(k == K_PROXY ? &c->proxy : &c->heartbeat, value)
-			   ? 0
-			   : vt_fail(fail, -EINVAL,
-				     "%s must be a URL with http:// or https:// and without blanks",
-				     key_name[k]);
+	if (k == K_HEARTBEAT || k == K_PROXY) {
+		if (!take_url(k == K_PROXY ? &c->proxy : &c->heartbeat, value))
+			return vt_fail(fail, -EINVAL,
+				       "%s must be a URL with http:// or https:// and without "
+				       "blanks",
+				       key_name[k]);
+		return 0;
+	}
 	snprintf(c->from, sizeof c->from, "%.254s", value);
-	return is_address(value)
-		   ? 0
-		   : vt_fail(fail, -EINVAL,
-			     "from = '%.64s': must be a mail address, without a name", value);
+	if (!is_address(value))
+		return vt_fail(fail, -EINVAL,
+			       "from = '%.64s': must be a mail address, without a name", value);
+	return 0;
 }
 
 static int take_pair(void *ctx, unsigned line, const char *key, const char *value,
@@ -195,7 +194,9 @@ static int take_pair(void *ctx, unsigned line, const char *key, const char *valu
 		vt_fail(&why, -EINVAL, "'%s' is already set in line %u", key, p->seen[k]);
 	else if (set_key(&p->conf, (enum key)k, value, &why) == 0)
 		p->seen[k] = line;
-	return why.code ? vt_fail(fail, -EINVAL, "%s:%u: %s", p->path, line, why.text) : 0;
+	if (why.code)
+		return vt_fail(fail, -EINVAL, "%s:%u: %s", p->path, line, why.text);
+	return 0;
 }
 
 /* An error that quotes a line must not bring a URL's token into a log. */
@@ -211,12 +212,11 @@ static int check_proxy(const struct parser *p, struct vt_fail *fail)
 {
 	for (unsigned i = 0; i < p->conf.targets; i++)
 		if (p->conf.target[i].kind == VT_TARGET_APPRISE && strchr(p->conf.proxy.text, '@'))
-			return vt_fail(
-			    fail, -EINVAL,
-			    "%s:%u: a proxy with a password cannot be used together with "
-			    "Apprise; let the proxy admit this host by its address, or use "
-			    "a webhook",
-			    p->path, p->seen[K_PROXY]);
+			return vt_fail(fail, -EINVAL,
+				       "%s:%u: a proxy with a password cannot be used together "
+				       "with Apprise; let the proxy admit this host by its "
+				       "address, or use a webhook",
+				       p->path, p->seen[K_PROXY]);
 	return 0;
 }
 
@@ -238,5 +238,7 @@ int vt_alertconf_load(struct vt_alertconf *conf, const char *path, struct vt_fai
 {
 	char text[VT_CONF_FILE_MAX];
 	int rc = vt_read_file(path, text, sizeof text, fail);
-	return rc == 0 || rc == -ENOENT ? vt_alertconf_parse(conf, text, path, fail) : rc;
+	if (rc == 0 || rc == -ENOENT)
+		return vt_alertconf_parse(conf, text, path, fail);
+	return rc;
 }

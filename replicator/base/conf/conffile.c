@@ -110,10 +110,11 @@ const char *vt_conf_spelling(enum vt_conf_kind kind, const char *value, char out
 	uint32_t ms;
 	if (!count_of(kind, value, &count))
 		return value;
-	if (kind == VT_CONF_CIB_TIME)
-		return vt_time_parse(value, &ms) && !strchr(value, '.')
-			   ? value
-			   : vt_duration_spell(count * 1000, out);
+	if (kind == VT_CONF_CIB_TIME) {
+		if (vt_time_parse(value, &ms) && !strchr(value, '.'))
+			return value;
+		return vt_duration_spell(count * 1000, out);
+	}
 	snprintf(out, VT_QUANTITY_TEXT, "%llu", (unsigned long long)count);
 	return value[strspn(value, "0123456789")] ? out : value;
 }
@@ -160,9 +161,11 @@ static int take_typed(struct file *f, const char *line, const char *key, char *v
 {
 	char name[VT_CONF_LINE_MAX], plain[VT_CONF_LINE_MAX];
 	const struct vt_key *row = f->row_of(vt_plain_key(key, f->hosts, name));
-	if (!row)
-		return f->pair ? f->pair(f->ctx, f->line, key, meant(value, VT_CONF_WORDS), fail)
-			       : 0;
+	if (!row) {
+		if (f->pair)
+			return f->pair(f->ctx, f->line, key, meant(value, VT_CONF_WORDS), fail);
+		return 0;
+	}
 	*comment_of(value, row->syntax) = '\0';
 	size_t len = strlen(vt_conf_trim(value));
 	const char *typed = meant(value, row->syntax);
@@ -171,7 +174,9 @@ static int take_typed(struct file *f, const char *line, const char *key, char *v
 		rewrite(f, value - line, len, plain);
 	if (strcmp(name, "hosts") == 0)
 		strcpy(f->hosts, plain);
-	return f->pair ? f->pair(f->ctx, f->line, name, plain, fail) : 0;
+	if (f->pair)
+		return f->pair(f->ctx, f->line, name, plain, fail);
+	return 0;
 }
 
 static int parse_line(struct file *f, char *line, struct vt_fail *fail)
@@ -192,7 +197,9 @@ static int parse_line(struct file *f, char *line, struct vt_fail *fail)
 	char *key = vt_conf_trim(text), *value = vt_conf_trim(equals + 1);
 	if (f->row_of)
 		return take_typed(f, line, key, value, fail);
-	return f->pair ? f->pair(f->ctx, f->line, key, value, fail) : 0;
+	if (f->pair)
+		return f->pair(f->ctx, f->line, key, value, fail);
+	return 0;
 }
 
 static int parse_lines(struct file *f, const char *text, struct vt_fail *fail)

@@ -45,10 +45,13 @@ static bool parse(const struct vt_key *key, const char *value, uint32_t *number)
 /* The value is shown in this unit too, however it was typed. */
 static const char *unit_of(const struct vt_key *key)
 {
-	return key->syntax == VT_CONF_MS	? " (milliseconds)"
-	       : key->syntax == VT_CONF_SECONDS ? " (seconds)"
-	       : key->syntax == VT_CONF_MIB	? " (MiB)"
-						: "";
+	if (key->syntax == VT_CONF_MS)
+		return " (milliseconds)";
+	if (key->syntax == VT_CONF_SECONDS)
+		return " (seconds)";
+	if (key->syntax == VT_CONF_MIB)
+		return " (MiB)";
+	return "";
 }
 
 const char *vt_key_store(const struct vt_key *key, void *holder, const char *value,

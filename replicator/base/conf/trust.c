@@ -48,7 +48,9 @@ int vt_trust_take(int dir)
 		return -errno;
 	mode_t mode =
 	    (st.st_mode & 07777 & ~(mode_t)(S_IWGRP | S_IWOTH)) | S_IXUSR | S_IXGRP | S_IXOTH;
-	return fchmod(dir, mode) < 0 ? -errno : 0;
+	if (fchmod(dir, mode) < 0)
+		return -errno;
+	return 0;
 }
 
 int vt_trust_open(const char *path, struct vt_fail *doubt, struct vt_fail *fail)

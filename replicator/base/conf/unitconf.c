@@ -251,7 +251,9 @@ static int set_value(struct parser *p, const struct vt_key *key, const char *val
 		return key->read(p, key->name, value);
 	char why[VT_KEY_WHY];
 	const char *refusal = vt_key_store(key, p->conf, value, why);
-	return refusal ? bad(p, key->name, value, refusal) : 0;
+	if (refusal)
+		return bad(p, key->name, value, refusal);
+	return 0;
 }
 
 static int set_pair(struct parser *p, const char *key, const char *value)
@@ -380,14 +382,18 @@ int vt_unitconf_parse_site(struct vt_unitconf *conf, const char *text, const cha
 	if (rc == 0)
 		rc = vt_unitconf_pairs(text, path, take_site_pair, &p, fail);
 	hasten(conf);
-	return rc < 0 ? rc : need_hosts(&p);
+	if (rc < 0)
+		return rc;
+	return need_hosts(&p);
 }
 
 int vt_unitconf_load_site(struct vt_unitconf *conf, const char *path, struct vt_fail *fail)
 {
 	char text[VT_CONF_FILE_MAX];
 	int rc = vt_read_file(path, text, sizeof text, fail);
-	return rc < 0 ? rc : vt_unitconf_parse_site(conf, text, path, fail);
+	if (rc < 0)
+		return rc;
+	return vt_unitconf_parse_site(conf, text, path, fail);
 }
 
 int vt_unitconf_build(struct vt_unitconf *conf, const char *name,
@@ -443,7 +449,9 @@ static int write_text(int fd, const char *text)
 {
 	if (dprintf(fd, "%s", text) < 0)
 		return errno ? -errno : -EIO;
-	return fsync(fd) < 0 ? -errno : 0;
+	if (fsync(fd) < 0)
+		return -errno;
+	return 0;
 }
 
 static int write_conf(int fd, const struct vt_unitconf *conf)

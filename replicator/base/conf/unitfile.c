@@ -66,8 +66,9 @@ static int edit_key(void *ctx, const char *key, const char *value, struct vt_fai
 	if (len < VT_CONF_FILE_MAX)
 		memcpy(text, edited, (size_t)len + 1);
 	free(edited);
-	return len < VT_CONF_FILE_MAX ? 0
-				      : vt_fail(fail, -EINVAL, "the unit's file would be too long");
+	if (len >= VT_CONF_FILE_MAX)
+		return vt_fail(fail, -EINVAL, "the unit's file would be too long");
+	return 0;
 }
 
 int vt_unitfile_put(char *text, const char *key, const char *value, struct vt_fail *fail)
@@ -166,7 +167,9 @@ int vt_unitfile_edit(char *text, const char *unit, const char *path, const char 
 		rc = vt_unitconf_parse(&conf, unit, text, VT_DRAFT, fail);
 	if (rc == 0 && conf.fast)
 		rc = each_change(changes, refuse_hastened, NULL, fail);
-	return rc == 0 && conf.fast ? remove_hastened(text, fail) : rc;
+	if (rc == 0 && conf.fast)
+		return remove_hastened(text, fail);
+	return rc;
 }
 
 struct comparison {
@@ -232,7 +235,9 @@ static int change(int dir, const char *unit, const char *path, const char *chang
 		return rc;
 	snprintf(name, sizeof name, "%s.conf", unit);
 	rc = replace(dir, name, text[1], strlen(text[1]));
-	return rc < 0 ? vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc)) : 1;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc));
+	return 1;
 }
 
 /* The directory, locked against others who change a file there; or negative errno. */

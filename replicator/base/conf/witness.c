@@ -54,7 +54,9 @@ static int parse_tcp(struct vt_witness *w, char *text)
 		text[n - 1] = '\0';
 		return set_address(w, text + 1, port);
 	}
-	return strchr(text, ':') ? -EINVAL : set_address(w, text, port);
+	if (strchr(text, ':'))
+		return -EINVAL;
+	return set_address(w, text, port);
 }
 
 /* The address as text, without a port. */
@@ -89,7 +91,9 @@ int vt_witness_parse(struct vt_witness *w, const char *text, struct vt_fail *fai
 			       "tcp:[2001:db8::1]:443",
 			       text);
 	const char *fault = vt_address_fault(address_of(w, own));
-	return fault ? vt_fail(fail, -EINVAL, "'%s' %s: it cannot be a witness", text, fault) : 0;
+	if (fault)
+		return vt_fail(fail, -EINVAL, "'%s' %s: it cannot be a witness", text, fault);
+	return 0;
 }
 
 /* ---- the list -------------------------------------------------------------------------------- */
@@ -119,7 +123,9 @@ int vt_witness_list_parse(struct vt_witness_conf *conf, const char *value, struc
 		conf->count++;
 		at += len;
 	}
-	return conf->count ? 0 : vt_fail(fail, -EINVAL, "no witness is given");
+	if (!conf->count)
+		return vt_fail(fail, -EINVAL, "no witness is given");
+	return 0;
 }
 
 bool vt_witness_reached(const struct vt_witness_conf *conf, uint32_t answered)
@@ -188,8 +194,9 @@ int vt_witness_report_parse(struct vt_witness_report *report, const char *line, 
 		return -EBADMSG;
 	*report = (struct vt_witness_report){.sent_ns = sent_ns, .answered = (uint32_t)answered};
 	/* numbers with leading zeros are none of ours */
-	return vt_witness_format(report, text) == len && memcmp(text, line, len) == 0 ? 0
-										      : -EBADMSG;
+	if (vt_witness_format(report, text) != len || memcmp(text, line, len) != 0)
+		return -EBADMSG;
+	return 0;
 }
 
 uint16_t vt_echo_checksum(const uint8_t *data, size_t len)

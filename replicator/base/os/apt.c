@@ -105,7 +105,9 @@ static pid_t holder_in(const char *option)
 	char answer[1024] = "", dir[sizeof answer];
 	vt_run(ARGV(VT_APT_CONFIG, "shell", "DIR", VT_WORD("%s/d", option)), CONFIG_MS, answer,
 	       sizeof answer);
-	return sscanf(answer, "DIR='%1023[^']", dir) == 1 ? holder_of(VT_WORD("%slock", dir)) : 0;
+	if (sscanf(answer, "DIR='%1023[^']", dir) == 1)
+		return holder_of(VT_WORD("%slock", dir));
+	return 0;
 }
 
 pid_t vt_apt_lock_holder(void)

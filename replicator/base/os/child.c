@@ -80,6 +80,7 @@ int vt_child_finish(pid_t pid, int limit_ms)
 		vt_child_kill(pid, VT_CHILD_DEATH_MS);
 		return -ETIMEDOUT;
 	}
-	return waitpid(pid, &status, WNOHANG) == pid && WIFEXITED(status) ? WEXITSTATUS(status)
-									  : -ECHILD;
+	if (waitpid(pid, &status, WNOHANG) != pid || !WIFEXITED(status))
+		return -ECHILD;
+	return WEXITSTATUS(status);
 }

@@ -17,7 +17,9 @@ static int write_all(int fd, const char *bytes, size_t len)
 		bytes += n > 0 ? n : 0;
 		len -= n > 0 ? (size_t)n : 0;
 	}
-	return fsync(fd) < 0 ? -errno : 0;
+	if (fsync(fd) < 0)
+		return -errno;
+	return 0;
 }
 
 static int replace(int dir, const char *name, const void *bytes, size_t len, mode_t mode)

@@ -177,15 +177,18 @@ static int open_files(const struct vt_run *how, int file[FILES])
 	for (int i = 0; i < FILES; i++)
 		if (needed[i] && (file[i] = memfd_create("words", MFD_CLOEXEC)) < 0)
 			return -errno;
-	return how->input && pwrite(file[INPUT], how->input, strlen(how->input), 0) < 0 ? -errno
-											: 0;
+	if (how->input && pwrite(file[INPUT], how->input, strlen(how->input), 0) < 0)
+		return -errno;
+	return 0;
 }
 
 static int target(int destination, const int file[FILES])
 {
-	return destination == VT_CAPTURE	      ? file[KEPT]
-	       : destination == VT_CAPTURE_SEPARATELY ? file[APART]
-						      : destination;
+	if (destination == VT_CAPTURE)
+		return file[KEPT];
+	if (destination == VT_CAPTURE_SEPARATELY)
+		return file[APART];
+	return destination;
 }
 
 static void read_captured_output(const struct vt_run *how, const int file[FILES], bool failed)

@@ -193,7 +193,9 @@ int vt_moving_request_restart(const char *unit)
 {
 	char path[PATH_MAX];
 	int fd = open_file(unit, RESTART, O_WRONLY | O_CREAT | O_TRUNC, path);
-	return fd < 0 ? fd : close(fd);
+	if (fd < 0)
+		return fd;
+	return close(fd);
 }
 
 bool vt_moving_take_restart_request(const char *unit)

@@ -210,7 +210,9 @@ int64_t vt_outcome_awaited(const char *unit, bool configured)
 		close(dir);
 	}
 	first = first ? first : time(NULL);
-	return stat(path, &st) == 0 ? st.st_mtime : first;
+	if (stat(path, &st) == 0)
+		return st.st_mtime;
+	return first;
 }
 
 void vt_outcome_forget(const char *unit)

@@ -44,9 +44,9 @@ static time_t start_of(const char *dir, const char *file)
 	long pid =
 	    fstat(fd, &st) == 0 && read(fd, text, sizeof text - 1) > 0 ? strtol(text, NULL, 10) : 0;
 	close(fd);
-	return pid > 1 && pid <= INT_MAX && (kill((pid_t)pid, 0) == 0 || errno == EPERM)
-		   ? st.st_mtime
-		   : 0;
+	if (pid > 1 && pid <= INT_MAX && (kill((pid_t)pid, 0) == 0 || errno == EPERM))
+		return st.st_mtime;
+	return 0;
 }
 
 /* In a pid file's name, libvirt escapes the domain's as if for XML. */

@@ -130,7 +130,9 @@ static int open_agent(const char *dir, const char *unit)
 {
 	struct flock lock;
 	int fd = open_if_locked(dir, unit, STOPPING, O_RDWR, &lock);
-	return fd >= 0 ? fd : open_if_locked(dir, unit, STARTING, O_RDWR, &lock);
+	if (fd >= 0)
+		return fd;
+	return open_if_locked(dir, unit, STARTING, O_RDWR, &lock);
 }
 
 bool vt_agent_waits(const char *dir, const char *unit)

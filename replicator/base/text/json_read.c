@@ -49,7 +49,9 @@ struct json_object *vt_json_get(const struct json_object *object, const char *ke
 
 size_t vt_json_count(const struct json_object *array)
 {
-	return json_object_is_type(array, json_type_array) ? json_object_array_length(array) : 0;
+	if (json_object_is_type(array, json_type_array))
+		return json_object_array_length(array);
+	return 0;
 }
 
 struct json_object *vt_json_at(const struct json_object *array, size_t index)
@@ -59,7 +61,9 @@ struct json_object *vt_json_at(const struct json_object *array, size_t index)
 
 const char *vt_json_as_text(struct json_object *value)
 {
-	return json_object_is_type(value, json_type_string) ? json_object_get_string(value) : "";
+	if (json_object_is_type(value, json_type_string))
+		return json_object_get_string(value);
+	return "";
 }
 
 const char *vt_json_get_text(const struct json_object *object, const char *key)

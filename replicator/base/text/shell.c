@@ -41,10 +41,13 @@ static const char *option_for_name(const char *const *first, const char *const *
 	if (word - first < 2 || strcmp(word[-2], "virsh") != 0 || strncmp(*word, "--", 2) != 0)
 		return "";
 	const char *verb = word[-1];
-	return strncmp(verb, "net-", 4) == 0	    ? "--network "
-	       : strncmp(verb, "pool-", 5) == 0	    ? "--pool "
-	       : strncmp(verb, "nwfilter-", 9) == 0 ? "--nwfilter "
-						    : "--domain ";
+	if (strncmp(verb, "net-", 4) == 0)
+		return "--network ";
+	if (strncmp(verb, "pool-", 5) == 0)
+		return "--pool ";
+	if (strncmp(verb, "nwfilter-", 9) == 0)
+		return "--nwfilter ";
+	return "--domain ";
 }
 
 const char *vt_shell(char *out, size_t cap, const char *const *words)

@@ -18,7 +18,11 @@ static unsigned length_of(unsigned char c)
 	if (c < 0xc2 ||
 	    c > 0xf4) /* those between would be longer forms of shorter ones, or beyond Unicode */
 		return 0;
-	return c < 0xe0 ? 2 : c < 0xf0 ? 3 : 4;
+	if (c < 0xe0)
+		return 2;
+	if (c < 0xf0)
+		return 3;
+	return 4;
 }
 
 /* The character at text, of so many bytes; UINT32_MAX: it is none (RFC 3629). */
@@ -207,7 +211,9 @@ char *vt_with_names(const char *text, const char *unit, const char *host)
 		else
 			n = 0, fputc(*at, out);
 	}
-	return fclose(out) == 0 ? filled : NULL;
+	if (fclose(out) != 0)
+		return NULL;
+	return filled;
 }
 
 void vt_text_line(char *out, size_t cap, const char *text)

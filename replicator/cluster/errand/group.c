@@ -98,7 +98,9 @@ static int send_packet(struct vt_cpg *cpg, const uint8_t *packet, size_t len, st
 	int rc;
 	while ((rc = vt_cpg_send(cpg, packet, len)) == -EAGAIN && vt_boottime_ns() < end_ns)
 		poll(NULL, 0, AGAIN_MS);
-	return rc < 0 ? vt_fail(fail, rc, "corosync on this host takes no messages") : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "corosync on this host takes no messages");
+	return 0;
 }
 
 int errand_group_send(struct errand_group *group, const struct errand_msg *msg,

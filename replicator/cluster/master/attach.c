@@ -57,7 +57,9 @@ static int find_hosts(struct master_unit *unit, const struct vt_node **self,
 int master_check_hosts(struct master_unit *unit)
 {
 	const struct vt_node *self, *peer;
-	return unit->m->ready ? find_hosts(unit, &self, &peer) : 0;
+	if (unit->m->ready)
+		return find_hosts(unit, &self, &peer);
+	return 0;
 }
 
 static void copy_address(char out[WMSG_ADDR_MAX], const struct vt_node *node, unsigned ring)

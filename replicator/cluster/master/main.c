@@ -223,7 +223,9 @@ static int parse(struct master *m, int argc, char **argv)
 		}
 	}
 	vt_log_setup("vmtwind", level);
-	return optind < argc ? usage(stderr) : 0;
+	if (optind < argc)
+		return usage(stderr);
+	return 0;
 }
 
 static int run(struct master *m)
@@ -302,5 +304,7 @@ int main(int argc, char **argv)
 		vt_log(VT_ERR, NULL, "must run as root");
 		return 1;
 	}
-	return take_lock(&m) < 0 ? 1 : run(&m);
+	if (take_lock(&m) < 0)
+		return 1;
+	return run(&m);
 }

@@ -106,7 +106,9 @@ static int mark(struct master_survivor *s)
 	s->unmarked = false;
 	mkdir(VT_EVENTS_DIR, 0755);
 	int rc = make_durable(MARK_PATH, O_WRONLY | O_CREAT | O_NOFOLLOW);
-	return rc < 0 ? rc : make_durable(VT_EVENTS_DIR, O_RDONLY);
+	if (rc < 0)
+		return rc;
+	return make_durable(VT_EVENTS_DIR, O_RDONLY);
 }
 
 static void unblock(struct master *m)

@@ -424,9 +424,9 @@ static struct master_unit *unit_of_file(struct master *m, const char *file)
 		if (strcmp(dot, suffixes[i]) != 0)
 			continue;
 		snprintf(name, sizeof name, "%.*s", (int)(dot - file), file);
-		return vt_unit_name_ok(name) && strcmp(file, "vmtwind.pid") != 0
-			   ? master_unit_get(m, name)
-			   : NULL;
+		if (!vt_unit_name_ok(name) || strcmp(file, "vmtwind.pid") == 0)
+			return NULL;
+		return master_unit_get(m, name);
 	}
 	return NULL;
 }

@@ -172,7 +172,9 @@ static pid_t listener_pid(int fd)
 {
 	struct ucred who;
 	socklen_t len = sizeof who;
-	return getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &who, &len) == 0 ? who.pid : 0;
+	if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &who, &len) == 0)
+		return who.pid;
+	return 0;
 }
 
 static void on_seek(void *data)

@@ -95,9 +95,9 @@ static const char *host_of_rule(const xmlNode *rule)
 	if (!strptime(vt_xml_attr(vt_xml_child(rule, "date_expression"), "end"), "%F %T %z", &end))
 		return "";
 	long east_s = end.tm_gmtoff;
-	return timegm(&end) - east_s > time(NULL)
-		   ? vt_xml_attr(vt_xml_child(rule, "expression"), "value")
-		   : "";
+	if (timegm(&end) - east_s > time(NULL))
+		return vt_xml_attr(vt_xml_child(rule, "expression"), "value");
+	return "";
 }
 
 bool pacemaker_ask_move_constraint(const char *rsc, char host[PACEMAKER_NAME_MAX], bool *expires)

@@ -37,7 +37,9 @@ static xmlNode *add(xmlNode *parent, const char *element, const char *prefix, co
 static xmlNode *have(xmlNode *parent, const char *element)
 {
 	xmlNode *n = vt_xml_child(parent, element);
-	return n ? n : add(parent, element, "forecast-", element);
+	if (n)
+		return n;
+	return add(parent, element, "forecast-", element);
 }
 
 /* A copy has no score while it catches up, or with failover = manual. Its state says that. */

@@ -57,10 +57,13 @@ static void read_nodes(struct pacemaker_state *v, const xmlNode *nodes)
 
 static enum pacemaker_kind kind_of(const char *agent)
 {
-	return strcmp(agent, "ocf:vmtwin:mirror") == 0 ? PACEMAKER_MIRROR
-	       : strcmp(agent, "ocf:vmtwin:vm") == 0   ? PACEMAKER_VM
-	       : strncmp(agent, "stonith:", 8) == 0    ? PACEMAKER_DEVICE
-						       : PACEMAKER_OTHER;
+	if (strcmp(agent, "ocf:vmtwin:mirror") == 0)
+		return PACEMAKER_MIRROR;
+	if (strcmp(agent, "ocf:vmtwin:vm") == 0)
+		return PACEMAKER_VM;
+	if (strncmp(agent, "stonith:", 8) == 0)
+		return PACEMAKER_DEVICE;
+	return PACEMAKER_OTHER;
 }
 
 static void add_dependency(struct pacemaker_state *v, const char *rsc, const char *needs,

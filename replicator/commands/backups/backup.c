@@ -137,8 +137,11 @@ static enum exit_code back_up(struct backup *b, const char *name, bool named)
 				"no unit '%s' on this host; `vmtwin status` lists the units", name);
 	if (rc < 0)
 		return failed(b, fail.text);
-	if (conf.drbd)
-		return named ? failed(b, "it is on DRBD, of which vmtwin has no view") : EX_DONE;
+	if (conf.drbd) {
+		if (named)
+			return failed(b, "it is on DRBD, of which vmtwin has no view");
+		return EX_DONE;
+	}
 	const struct status_unit *unit = job_overview(&overview, name);
 	const char *host = unit ? job_view_host(unit) : NULL;
 	if (!host || (job_is_relayed() && strcmp(host, b->job.self) != 0))
@@ -148,7 +151,9 @@ static enum exit_code back_up(struct backup *b, const char *name, bool named)
 	if (strcmp(host, b->job.self) != 0) {
 		job_set_interrupt_message(
 		    "the backup goes on on the other host; `vmtwin status` shows it");
-		return b->if_due ? EX_DONE : job_relay(&b->job, host, ARGV("backup", name));
+		if (b->if_due)
+			return EX_DONE;
+		return job_relay(&b->job, host, ARGV("backup", name));
 	}
 	if (backup_take_turn(b, name, &fail) < 0)
 		return failed(b, fail.text);
@@ -234,10 +239,11 @@ enum exit_code backup_command(const struct vt_call *call)
 				"these arguments do not go together; see `vmtwin backup --help`");
 	if (vt_given(call, "probe"))
 		return probe(&b.repository);
-	if (backup_conf_load(&b.repository.conf, VT_BACKUP_CONF, &fail) < 0)
-		return job_is_relayed() && fail.code != -ENOENT
-			   ? vt_error(EX_FAILED, "on the other host: %s", fail.text)
-			   : vt_error(EX_FAILED, "%s", fail.text);
+	if (backup_conf_load(&b.repository.conf, VT_BACKUP_CONF, &fail) < 0) {
+		if (job_is_relayed() && fail.code != -ENOENT)
+			return vt_error(EX_FAILED, "on the other host: %s", fail.text);
+		return vt_error(EX_FAILED, "%s", fail.text);
+	}
 	if (list)
 		return backup_print_list(&b.repository, call->unit, vt_given(call, "json"));
 	if (init)

@@ -86,9 +86,9 @@ static int check_vm(struct backup *b, const struct vt_unitconf *unit, struct vt_
 /* It names no command: status still shows it later, when that would begin a new restore. */
 static int check_restored(const char *files, struct vt_fail *fail)
 {
-	return vm_is_half_restored(files)
-		   ? vt_fail(fail, -EBUSY, "a restore was under way or half done")
-		   : 0;
+	if (vm_is_half_restored(files))
+		return vt_fail(fail, -EBUSY, "a restore was under way or half done");
+	return 0;
 }
 
 /* The engine's success is not enough: it may have saved what an ended view has left of the unit. */

@@ -70,7 +70,9 @@ static enum exit_code repair(struct backup *b, const struct backup_consent *cons
 	if (plan.kept_at[0] && access(plan.kept_at, F_OK) == 0)
 		printf("the replaced files are in %s; delete them when all is well\n",
 		       plan.kept_at);
-	return backup_assess_and_report(b) ? EX_DONE : EX_FAILED;
+	if (!backup_assess_and_report(b))
+		return EX_FAILED;
+	return EX_DONE;
 }
 
 /* Files that were away during an earlier repair may be back. */
@@ -91,7 +93,9 @@ enum exit_code backup_repair_damage(struct backup *b, const struct backup_consen
 	printf("no data has to be taken out\n");
 	if (b->reading.damage != VT_DAMAGE_LACKING)
 		return EX_DONE;
-	return reindex(b) == EX_DONE && backup_assess_and_report(b) ? EX_DONE : EX_FAILED;
+	if (reindex(b) != EX_DONE || !backup_assess_and_report(b))
+		return EX_FAILED;
+	return EX_DONE;
 }
 
 /* ---- --delete-damaged ------------------------------------------------------------------------ */
@@ -130,7 +134,9 @@ static int delete_points(struct backup *b, struct vt_fail *fail)
 	for (size_t i = 0; i < r->points.count && rc == 0; i++)
 		if (r->points.point[i].good && r->points.point[i].damaged)
 			rc = delete_point(r, &r->points.point[i], fail);
-	return rc < 0 ? rc : backup_delete_incomplete(r, NULL, fail);
+	if (rc < 0)
+		return rc;
+	return backup_delete_incomplete(r, NULL, fail);
 }
 
 enum exit_code backup_delete_damaged(struct backup *b)
@@ -152,5 +158,7 @@ enum exit_code backup_delete_damaged(struct backup *b)
 		return EX_FAILED;
 	if (delete_points(b, &fail) < 0)
 		return vt_error(EX_FAILED, "%s", fail.text);
-	return backup_assess_and_report(b) ? EX_DONE : EX_FAILED;
+	if (!backup_assess_and_report(b))
+		return EX_FAILED;
+	return EX_DONE;
 }

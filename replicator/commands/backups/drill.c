@@ -195,7 +195,9 @@ static enum exit_code end_drill(struct job *job, const struct vt_call *call)
 		  job->self[0] ? job->self : "this host");
 	const struct status_unit *unit =
 	    vt_given(call, "here") ? NULL : job_overview(&overview, job->subject);
-	return unit && !unit->host[1].gone ? relay(job, unit->host[1].name, call) : EX_DONE;
+	if (unit && !unit->host[1].gone)
+		return relay(job, unit->host[1].name, call);
+	return EX_DONE;
 }
 
 enum exit_code drill_command(const struct vt_call *call)

@@ -47,7 +47,9 @@ static int load_unit(struct source *s, struct vt_fail *fail)
 	if (rc == -ENOENT)
 		return vt_fail(fail, rc,
 			       "this host has no such unit; `vmtwin status` lists the units");
-	return rc < 0 ? vt_fail(fail, rc, "%s", why.text) : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "%s", why.text);
+	return 0;
 }
 
 static int open_copy(struct source *s, const char *at, struct vt_fail *fail)
@@ -75,7 +77,9 @@ static int open_directory(struct source *s, const char *directory, const char *u
 	if (!point)
 		return load_unit(s, fail);
 	int rc = vt_read_file(path, text, sizeof text, fail);
-	return rc < 0 ? rc : vt_unitconf_parse(&s->conf, unit, text, path, fail);
+	if (rc < 0)
+		return rc;
+	return vt_unitconf_parse(&s->conf, unit, text, path, fail);
 }
 
 static int open_given(struct source *s, const char *from, struct vt_fail *fail)
@@ -111,7 +115,9 @@ static int open_backup(struct source *s, const char *point_name, const char *at,
 	s->has_mount = backup_mount(&s->mount, &r, &point, at, false, fail) == 0;
 	s->counts = point.own && !point_name;
 	strftime(s->name, sizeof s->name, "the backup of %F %R UTC", gmtime(&point.moment));
-	return s->has_mount ? open_directory(s, s->mount.directory, point.unit, fail) : fail->code;
+	if (!s->has_mount)
+		return fail->code;
+	return open_directory(s, s->mount.directory, point.unit, fail);
 }
 
 static int open_branch(struct source *s, const char *name, struct vt_fail *fail)
@@ -156,11 +162,15 @@ static int open_source(struct source *s, const struct drill_options *w, struct v
 {
 	char at[DIR_PATH_MAX];
 	drill_path(s->job->subject, DRILL_SOURCE, at);
-	return w->backup   ? open_backup(s, w->point, at, fail)
-	       : w->from   ? open_given(s, w->from, fail)
-	       : w->branch ? open_branch(s, w->branch, fail)
-	       : w->side   ? open_side(s, fail)
-			   : open_copy(s, at, fail);
+	if (w->backup)
+		return open_backup(s, w->point, at, fail);
+	if (w->from)
+		return open_given(s, w->from, fail);
+	if (w->branch)
+		return open_branch(s, w->branch, fail);
+	if (w->side)
+		return open_side(s, fail);
+	return open_copy(s, at, fail);
 }
 
 /* A guest whose view has ended got errors, so its failure says nothing. */
@@ -249,9 +259,11 @@ static enum exit_code conclude(const struct source *s, struct drill *d)
 	if (rc < 0)
 		return vt_error(EX_FAILED, "%s: the result cannot be recorded: %s", unit,
 				strerror(-rc));
-	return d->outcome.result == VT_DRILL_BOOTED   ? EX_DONE
-	       : d->outcome.result == VT_DRILL_FAILED ? EX_NOT_BOOTED
-						      : EX_UNPROVEN;
+	if (d->outcome.result == VT_DRILL_BOOTED)
+		return EX_DONE;
+	if (d->outcome.result == VT_DRILL_FAILED)
+		return EX_NOT_BOOTED;
+	return EX_UNPROVEN;
 }
 
 enum exit_code drill_here(struct job *job, const struct drill_options *options)

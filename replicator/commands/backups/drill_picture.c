@@ -34,9 +34,9 @@ static enum exit_code copy(struct job *job, int fd)
 	while ((n = read(fd, bytes, sizeof bytes)) > 0)
 		fwrite(bytes, 1, (size_t)n, stdout);
 	close(fd);
-	return n == 0 && fflush(stdout) == 0 && !ferror(stdout)
-		   ? EX_DONE
-		   : job_fail(job, "the picture cannot be written");
+	if (n != 0 || fflush(stdout) != 0 || ferror(stdout))
+		return job_fail(job, "the picture cannot be written");
+	return EX_DONE;
 }
 
 enum exit_code drill_picture_command(const struct vt_call *call)

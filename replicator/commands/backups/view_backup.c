@@ -51,7 +51,9 @@ static int read_unit(struct backup_view *v, const struct backup_point *point, st
 	static char text[VT_CONF_FILE_MAX];
 	const char *path = VT_WORD("%s/" BACKUP_UNIT_FILE, v->mount.directory);
 	int rc = vt_read_file(path, text, sizeof text, fail);
-	return rc < 0 ? rc : vt_unitconf_parse(&v->conf, point->unit, text, path, fail);
+	if (rc < 0)
+		return rc;
+	return vt_unitconf_parse(&v->conf, point->unit, text, path, fail);
 }
 
 static int cover_directory(struct backup_view *v, const char *files, struct vt_fail *fail)

@@ -26,7 +26,11 @@ const char *job_view_host(const struct status_unit *unit)
 			 (!secondary || strcmp(h->name, secondary->name) < 0))
 			secondary = h;
 	}
-	return secondary ? secondary->name : primary ? primary->name : NULL;
+	if (secondary)
+		return secondary->name;
+	if (!primary)
+		return NULL;
+	return primary->name;
 }
 
 /* True: the relayed job goes on, and has spoken or the time is up. */
@@ -49,7 +53,8 @@ static int open_quiesced(struct job *job, struct view *v, const struct view_opti
 	int rc = -ENOTSUP;
 	if (job_relay_begin(job, &relay, host, ARGV("freeze", unit, ticket)) == EX_DONE &&
 	    follow(job, &relay, true)) {
-		rc = relay.offset > 0 ? view_open(v, options, fail) : rc;
+		if (relay.offset > 0)
+			rc = view_open(v, options, fail);
 		job_relay_begin(job, &release, host, ARGV("freeze", unit, ticket, "--end"));
 		bool thawed = !follow(job, &relay, false) && relay.code == EX_DONE;
 		if (!thawed && rc == 0) {
@@ -80,6 +85,7 @@ int job_open_view(struct job *job, struct view *v, const struct view_options *op
 		if (status_is_primary(h) && h->vm_runs != 0 && !h->gone)
 			runs_on = h->name;
 	}
-	return freeze && runs_on ? open_quiesced(job, v, options, runs_on, fail)
-				 : view_open(v, options, fail);
+	if (freeze && runs_on)
+		return open_quiesced(job, v, options, runs_on, fail);
+	return view_open(v, options, fail);
 }

@@ -209,7 +209,9 @@ static enum exit_code set(struct task *t)
 	    vt_unitfile_set(t->self->unit_dir, t->conf.name, t->request->text, &fail) < 0)
 		return answer(t, EX_FAILED, fail.text);
 	int rc = worker_ask(t->conf.name, "mode", WORKER_MS, &reply, &fail);
-	return rc == 0 || rc == -ECONNREFUSED ? EX_DONE : answer(t, EX_FAILED, fail.text);
+	if (rc == 0 || rc == -ECONNREFUSED)
+		return EX_DONE;
+	return answer(t, EX_FAILED, fail.text);
 }
 
 static enum exit_code try_release(struct task *t)
@@ -245,7 +247,9 @@ static enum exit_code show_copy(struct task *t)
 /* As `release` leaves them. */
 static enum exit_code has_files(struct task *t)
 {
-	return !t->file[0] && dir_kind(t->conf.directory) == DIR_FILLED ? EX_DONE : EX_FAILED;
+	if (t->file[0] || dir_kind(t->conf.directory) != DIR_FILLED)
+		return EX_FAILED;
+	return EX_DONE;
 }
 
 /* Refused while the unit runs here. The files stay. */
@@ -291,7 +295,9 @@ static enum exit_code show_log(struct task *t)
 			from ? from + 1 : text);
 	}
 	free(text);
-	return rc == 0 || rc == -ENOENT ? EX_DONE : answer(t, EX_FAILED, strerror(-rc));
+	if (rc == 0 || rc == -ENOENT)
+		return EX_DONE;
+	return answer(t, EX_FAILED, strerror(-rc));
 }
 
 /* Prints the free and the spare bytes for the unit's store. If there is no such unit here, the
@@ -320,7 +326,9 @@ static enum exit_code show_picture(struct task *t)
 	bool printed = n == 0 || (in && vt_base64_encode(in, t->out));
 	if (in)
 		fclose(in);
-	return printed ? EX_DONE : answer(t, EX_FAILED, "the picture cannot be read");
+	if (printed)
+		return EX_DONE;
+	return answer(t, EX_FAILED, "the picture cannot be read");
 }
 
 static enum exit_code show_installing(struct task *t)
@@ -440,7 +448,9 @@ static enum exit_code read_unit(struct task *t, bool new_unit)
 	if (rc == 0 || rc == -ENOENT)
 		rc = vt_unitconf_parse(&t->conf, unit, new_unit ? t->request->file : t->file, path,
 				       &fail);
-	return rc < 0 ? answer(t, EX_FAILED, fail.text) : EX_DONE;
+	if (rc < 0)
+		return answer(t, EX_FAILED, fail.text);
+	return EX_DONE;
 }
 
 static enum exit_code run_for_site(struct task *t, const struct errand_row *e, uint32_t sender)
@@ -462,7 +472,9 @@ static enum exit_code run_for_words(struct task *t, const struct errand_row *e, 
 	if (known ? !is_of_pair(t->self, sender, &t->conf)
 		  : !is_of_any_pair(t, sender, t->command.makes_unit))
 		return answer(t, EX_FAILED, NOT_OF_PAIR);
-	return allowed ? e->run(t) : answer(t, EX_FAILED, ERRAND_NOT_KNOWN);
+	if (allowed)
+		return e->run(t);
+	return answer(t, EX_FAILED, ERRAND_NOT_KNOWN);
 }
 
 static enum exit_code run_row(struct task *t, const struct errand_row *e, uint32_t sender)

@@ -219,9 +219,10 @@ static enum exit_code read_definition(struct forcing *f)
 	if (!f->def.doc)
 		vt_xml_why(xml ? xml : "", fail.text, sizeof fail.text);
 	free(xml);
-	return f->def.doc ? EX_DONE
-			  : vt_error(EX_FAILED, "%s: correct %s: %s" UNCHANGED, f->unit, f->path,
-				     fail.text);
+	if (!f->def.doc)
+		return vt_error(EX_FAILED, "%s: correct %s: %s" UNCHANGED, f->unit, f->path,
+				fail.text);
+	return EX_DONE;
 }
 
 static enum exit_code force(struct forcing *f, bool yes)
@@ -247,7 +248,9 @@ static enum exit_code force(struct forcing *f, bool yes)
 	       f->unit, f->losses);
 	fflush(stdout);
 	code = ask_confirmation(f->unit, yes);
-	return code == EX_DONE ? carry_out(f) : code;
+	if (code != EX_DONE)
+		return code;
+	return carry_out(f);
 }
 
 enum exit_code force_start_command(const struct vt_call *call)

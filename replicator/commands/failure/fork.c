@@ -323,7 +323,9 @@ enum exit_code discard_fork_command(const struct vt_call *call)
 		return list(&j, &a);
 	if (a.export)
 		return export_file(&j, &a);
-	return a.remove ? delete_branch(&j, a.remove, a.yes) : discard(&j, a.yes);
+	if (a.remove)
+		return delete_branch(&j, a.remove, a.yes);
+	return discard(&j, a.yes);
 }
 
 const char discard_fork_help[] =

@@ -196,9 +196,9 @@ static int name_file(struct export *x)
 			       "the directory of %s could not be written to the disk: %s",
 			       x->output, strerror(error));
 	}
-	return rc == 0
-		   ? 0
-		   : vt_fail(x->fail, -errno, "cannot create %s: %s", x->output, strerror(errno));
+	if (rc != 0)
+		return vt_fail(x->fail, -errno, "cannot create %s: %s", x->output, strerror(errno));
+	return 0;
 }
 
 static int export_open(struct export *x)

@@ -218,9 +218,10 @@ int fork_check_delete(const struct fork_job *j, const char *name, char *path, ui
 			       "%s is mounted; unmount it first; nothing was changed",
 			       rc < 0 ? path : found);
 	rc = fork_tree_bytes(path, bytes);
-	return rc < 0 ? vt_fail(fail, rc, "cannot read %s: %s; nothing was changed", path,
-				strerror(-rc))
-		      : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot read %s: %s; nothing was changed", path,
+			       strerror(-rc));
+	return 0;
 }
 
 int fork_lock_kept(const char *path, int how, struct vt_fail *fail)

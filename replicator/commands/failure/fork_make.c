@@ -23,8 +23,9 @@ static int fill_paths(struct fork_job *j, struct vt_fail *fail)
 		rc = dir_join(j->meta, j->conf.store, "meta");
 	if (rc == 0)
 		rc = dir_join(j->data, j->conf.store, "data");
-	return rc < 0 ? vt_fail(fail, rc, "the path of the store %s is too long", j->conf.store)
-		      : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "the path of the store %s is too long", j->conf.store);
+	return 0;
 }
 
 /* True if the metadata there says that its host has never held anything, or there is none. */
@@ -107,7 +108,9 @@ static int make_fresh_meta(const struct fork_job *j, struct vt_fail *fail)
 	if (rc < 0)
 		return rc;
 	rc = dir_move(meta_new, meta, false);
-	return rc < 0 ? vt_fail(fail, rc, "cannot rename %s: %s", meta_new, strerror(-rc)) : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot rename %s: %s", meta_new, strerror(-rc));
+	return 0;
 }
 
 int fork_prepare(struct fork_job *j, struct vt_fail *fail)

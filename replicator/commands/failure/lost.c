@@ -55,7 +55,9 @@ static enum exit_code check(struct lost *l)
 	if (code == EX_DONE && !l->coordinator)
 		return vt_error(EX_FAILED, "the cluster does not run on this host; run `pcs "
 					   "cluster start`; nothing was changed");
-	return code == EX_DONE ? lost_check_silent(l->host, &l->site.list) : code;
+	if (code != EX_DONE)
+		return code;
+	return lost_check_silent(l->host, &l->site.list);
 }
 
 static void plan(struct lost *l)
@@ -143,7 +145,9 @@ static enum exit_code go_on_without(struct lost *l, bool yes, bool dry_run)
 		return code;
 	record(l);
 	code = lost_confirm_fenced_and_gain_quorum(l->host);
-	return code == EX_DONE ? bring_back(l) : code;
+	if (code != EX_DONE)
+		return code;
+	return bring_back(l);
 }
 
 enum exit_code lost_command(const struct vt_call *call)

@@ -24,8 +24,9 @@ static enum exit_code print_archive(struct job *job)
 static enum exit_code fetch(struct job *job)
 {
 	const char *other = job_refresh(job) ? job_other_node(job) : NULL;
-	return other ? job_relay(job, other, ARGV(job->cmd->name, job->subject))
-		     : job_fail(job, "the cluster names no other host");
+	if (!other)
+		return job_fail(job, "the cluster names no other host");
+	return job_relay(job, other, ARGV(job->cmd->name, job->subject));
 }
 
 enum exit_code peer_archive_command(const struct vt_call *call)

@@ -74,11 +74,13 @@ static int open_output(const struct support_job *j, const char *given, char *pat
 		      : snprintf(path, DIR_PATH_MAX, "%s.tar.gz", j->name);
 	if (n < 0 || n >= DIR_PATH_MAX - 64)
 		return vt_fail(fail, -ENAMETOOLONG, "--output: the path is too long");
-	if (strcmp(path, "-") == 0)
-		return isatty(STDOUT_FILENO) ? vt_fail(fail, -EINVAL,
-						       "--output -: the archive is binary and is "
-						       "not written to a terminal")
-					     : dup(STDOUT_FILENO);
+	if (strcmp(path, "-") == 0) {
+		if (isatty(STDOUT_FILENO))
+			return vt_fail(fail, -EINVAL,
+				       "--output -: the archive is binary and is not written to a "
+				       "terminal");
+		return dup(STDOUT_FILENO);
+	}
 	int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (fd >= 0)
 		return fd;
@@ -106,9 +108,10 @@ static int make_work(struct support_job *j, const char *output, struct vt_fail *
 	n = snprintf(j->dir, sizeof j->dir, "%s/%s/%s", j->work, j->name, j->host);
 	if (rc == 0 && ((size_t)n >= sizeof j->dir || mkdir(j->dir, 0700) < 0))
 		rc = -errno;
-	return rc < 0
-		   ? vt_fail(fail, rc, "cannot create a directory in %s: %s", base, strerror(-rc))
-		   : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot create a directory in %s: %s", base,
+			       strerror(-rc));
+	return 0;
 }
 
 /* ---- the other host
@@ -172,8 +175,9 @@ static int fetch_by_ssh(const struct support_job *j, const char *archive, struct
 	     "vmtwin", "support", j->unit,	   "--local", "--output",	   "-",	 NULL};
 	if (rc == 0)
 		rc = run_into_file(argv, archive);
-	return rc == 0 ? 0
-		       : vt_fail(fail, -EIO, "it answers neither through the cluster nor by ssh");
+	if (rc != 0)
+		return vt_fail(fail, -EIO, "it answers neither through the cluster nor by ssh");
+	return 0;
 }
 
 static int fetch_peer(const struct support_job *j, struct vt_fail *fail)
@@ -205,7 +209,9 @@ static int report_missing_peer_part(const struct support_job *j, const char *why
 	if (!f)
 		return -errno;
 	fputs(text, f);
-	return fclose(f) == 0 ? 0 : -errno;
+	if (fclose(f) != 0)
+		return -errno;
+	return 0;
 }
 
 static int add_peer(const struct support_job *j, const struct args *a, struct vt_fail *fail)
@@ -227,14 +233,17 @@ static int add_peer(const struct support_job *j, const struct args *a, struct vt
 	}
 	if (a->peer_archive) {
 		rc = unpack_peer(j, a->peer_archive, &why);
-		return rc < 0
-			   ? vt_fail(fail, rc, "--peer-archive %s: %s", a->peer_archive, why.text)
-			   : 0;
+		if (rc < 0)
+			return vt_fail(fail, rc, "--peer-archive %s: %s", a->peer_archive,
+				       why.text);
+		return 0;
 	}
 	if (fetch_peer(j, &why) == 0)
 		return 0;
 	rc = report_missing_peer_part(j, why.text);
-	return rc < 0 ? vt_fail(fail, rc, "cannot write in %s: %s", j->work, strerror(-rc)) : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write in %s: %s", j->work, strerror(-rc));
+	return 0;
 }
 
 /* ---- the archive
@@ -250,7 +259,9 @@ static int pack(const struct support_job *j, int fd, struct vt_fail *fail)
 	int rc = vt_run_to(argv, TAR_MS, fd, VT_INHERIT);
 	if (rc == 0 && fsync(fd) < 0 && errno != EINVAL && errno != EROFS)
 		return vt_fail(fail, -errno, "cannot write the archive: %s", strerror(errno));
-	return rc == 0 ? 0 : vt_fail(fail, -EIO, "cannot write the archive: tar failed (%d)", rc);
+	if (rc != 0)
+		return vt_fail(fail, -EIO, "cannot write the archive: tar failed (%d)", rc);
+	return 0;
 }
 
 static int make_archive(struct support_job *j, const struct args *a, const char *output, int fd,

@@ -256,7 +256,9 @@ static int take_lines(struct support_job *j, const char *path, const char *name,
 	free(line);
 	if (in)
 		fclose(in);
-	return out ? finish(out) : 0;
+	if (out)
+		return finish(out);
+	return 0;
 }
 
 /* libvirt logs to the journal, unless its configuration names a file. */
@@ -283,7 +285,9 @@ static int take_vm(struct support_job *j)
 	snprintf(path, sizeof path, "/var/log/libvirt/qemu/%s.log", j->conf.domain);
 	if (rc == 0)
 		rc = take_lines(j, path, "qemu.log", support_keeps_qemu, j->conf.domain);
-	return rc == 0 ? take_libvirt_log(j) : rc;
+	if (rc != 0)
+		return rc;
+	return take_libvirt_log(j);
 }
 
 /* ---- what is made here
@@ -375,7 +379,9 @@ static int take_versions(struct support_job *j)
 			(void)run_into(path, programs[i], 2);
 	note(j, "versions.txt",
 	     "versions of vmtwin, the kernel, the cluster software, libvirt and QEMU");
-	return rc < 0 ? rc : take_file(j, "/usr/lib/os-release", "os-release");
+	if (rc < 0)
+		return rc;
+	return take_file(j, "/usr/lib/os-release", "os-release");
 }
 
 static int open_manifest(struct support_job *j)
@@ -429,5 +435,7 @@ int support_collect(struct support_job *j, struct vt_fail *fail)
 	rc = rc < 0 ? rc : closed;
 	if (rc == 0 && support_interrupted())
 		return vt_fail(fail, -EINTR, "interrupted");
-	return rc < 0 ? vt_fail(fail, rc, "cannot write in %s: %s", j->dir, strerror(-rc)) : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write in %s: %s", j->dir, strerror(-rc));
+	return 0;
 }

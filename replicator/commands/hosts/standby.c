@@ -505,7 +505,9 @@ static enum exit_code need_host(struct job *job, const char *host)
 	if (node && node->maintenance)
 		return job_fail(job, "it is in maintenance mode; run `pcs node unmaintenance %s`",
 				host);
-	return node ? EX_DONE : job_need_online(job, host);
+	if (node)
+		return EX_DONE;
+	return job_need_online(job, host);
 }
 
 static enum exit_code run(const struct vt_call *call, struct standby s,

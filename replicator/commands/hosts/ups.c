@@ -94,5 +94,7 @@ int ups_set_flag(const struct ups *ups, struct vt_fail *fail)
 	int rc = fd < 0 || dprintf(fd, "%s", ups->content) < 0 ? -errno : 0;
 	if (fd >= 0)
 		close(fd);
-	return rc < 0 ? vt_fail(fail, rc, "cannot write %.256s: %s", ups->flag, strerror(-rc)) : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write %.256s: %s", ups->flag, strerror(-rc));
+	return 0;
 }

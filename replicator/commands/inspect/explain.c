@@ -317,7 +317,9 @@ enum exit_code explain_command(const struct vt_call *call)
 	bool brief = isatty(STDOUT_FILENO) && !vt_given(call, "verbose");
 	struct vt_kv reply;
 	const char *unit = call->unit;
-	return json ? explain_as_json(unit) : explain(stdout, unit, &reply, brief);
+	if (json)
+		return explain_as_json(unit);
+	return explain(stdout, unit, &reply, brief);
 }
 
 const char explain_help[] =

@@ -156,8 +156,13 @@ static unsigned long count_lines(const struct side *s)
 /* Each line begins with its time, in UTC. A host's own lines keep their order. */
 static struct side *earlier(struct log *l)
 {
-	if (!has_more(&l->here) || !has_more(&l->there))
-		return has_more(&l->here) ? &l->here : has_more(&l->there) ? &l->there : NULL;
+	if (!has_more(&l->here) || !has_more(&l->there)) {
+		if (has_more(&l->here))
+			return &l->here;
+		if (!has_more(&l->there))
+			return NULL;
+		return &l->there;
+	}
 	return strcmp(l->here.next, l->there.next) <= 0 ? &l->here : &l->there;
 }
 

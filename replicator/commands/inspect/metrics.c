@@ -83,13 +83,17 @@ static void put_sample(const struct page *p, const char *unit, const char *label
 static double value_of(const struct json_object *object, const char *key)
 {
 	const struct json_object *value = vt_json_get(object, key);
-	return value ? json_object_get_double(value) : NAN;
+	if (value)
+		return json_object_get_double(value);
+	return NAN;
 }
 
 static double is_word(const struct json_object *object, const char *key, const char *word)
 {
 	const char *text = vt_json_get_text(object, key);
-	return text[0] ? (double)(strcmp(text, word) == 0) : NAN;
+	if (text[0])
+		return (double)(strcmp(text, word) == 0);
+	return NAN;
 }
 
 /* A state that is not known is none of them. */
@@ -110,7 +114,9 @@ static double is_ready(const struct json_object *ready, const char *key)
 
 static double has_key(const struct json_object *object, const char *key)
 {
-	return object ? (double)(vt_json_get(object, key) != NULL) : NAN;
+	if (object)
+		return (double)(vt_json_get(object, key) != NULL);
+	return NAN;
 }
 
 static double colour_of(const struct json_object *object, const char *key)
@@ -302,7 +308,9 @@ static enum exit_code write_file(const struct json_object *state, const char *pa
 	free(text);
 	free(dir);
 	free(name);
-	return rc == 0 ? EX_DONE : vt_error(EX_FAILED, "cannot write %s: %s", path, strerror(-rc));
+	if (rc != 0)
+		return vt_error(EX_FAILED, "cannot write %s: %s", path, strerror(-rc));
+	return EX_DONE;
 }
 
 enum exit_code metrics_command(const struct vt_call *call)

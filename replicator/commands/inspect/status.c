@@ -89,11 +89,16 @@ enum exit_code status_command(const struct vt_call *call)
 {
 	bool json = vt_given(call, "json"), again = vt_given(call, "watch");
 	const char *unit = call->unit ? call->unit : "";
-	if (vt_given(call, "nagios"))
-		return call->wrong || json || again ? nagios_bad_usage() : nagios_check(unit);
+	if (vt_given(call, "nagios")) {
+		if (call->wrong || json || again)
+			return nagios_bad_usage();
+		return nagios_check(unit);
+	}
 	if (call->wrong)
 		return EX_BAD_USAGE;
-	return again ? watch(unit, json) : show_status(unit, json);
+	if (again)
+		return watch(unit, json);
+	return show_status(unit, json);
 }
 
 const char status_help[] =

@@ -201,9 +201,11 @@ enum exit_code verify_command(const struct vt_call *call)
 		return verify_due();
 	if (list)
 		return verification_list(call->unit, &kept);
-	if (kept.name)
-		return undo ? verification_undo(call, &kept, yes)
-			    : verification_delete(call->unit, &kept, yes);
+	if (kept.name) {
+		if (undo)
+			return verification_undo(call, &kept, yes);
+		return verification_delete(call->unit, &kept, yes);
+	}
 	return verify(call->unit, "repair", repair, json);
 }
 

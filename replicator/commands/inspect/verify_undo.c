@@ -72,7 +72,11 @@ static int write_back(struct undo *u, int fd)
 		return 0;
 	job_begin_change(&u->job);
 	n = pwrite(fd, u->old, r->length, (off_t)r->offset);
-	return n < 0 || fdatasync(fd) < 0 ? -errno : n == r->length ? 1 : -ENOSPC;
+	if (n < 0 || fdatasync(fd) < 0)
+		return -errno;
+	if (n != r->length)
+		return -ENOSPC;
+	return 1;
 }
 
 static enum exit_code put_back(struct undo *u)

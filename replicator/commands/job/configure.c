@@ -76,7 +76,9 @@ static enum exit_code apply_units(struct job *job, struct draft *draft, const ch
 		free(apply.plan);
 	if (done)
 		return EX_DONE;
-	return draft && draft->quiet ? EX_FAILED : refuse(job, &fail);
+	if (draft && draft->quiet)
+		return EX_FAILED;
+	return refuse(job, &fail);
 }
 
 enum exit_code job_apply(struct job *job, struct draft *draft, const char *const units[])
@@ -98,5 +100,7 @@ enum exit_code job_remove(struct job *job, bool dry_run)
 		return job_fail(job, "out of memory");
 	bool done = config_remove(&removal, &fail) == EX_DONE;
 	fclose(removal.out);
-	return done ? EX_DONE : refuse(job, &fail);
+	if (!done)
+		return refuse(job, &fail);
+	return EX_DONE;
 }

@@ -71,7 +71,9 @@ uint64_t copy_disk_bytes(struct job *job, const struct copy_disk *copy, bool liv
 		return info.physical;
 	if (known && live && strcmp(copy->format, "raw") == 0 && fills_holes(copy))
 		return info.capacity;
-	return measure(job, copy, &bytes) ? bytes : info.capacity;
+	if (measure(job, copy, &bytes))
+		return bytes;
+	return info.capacity;
 }
 
 /* ---- a disk that the guest uses -------------------------------------------------------------- */
@@ -97,7 +99,9 @@ static int begin(const struct copy_disk *c, struct vt_fail *why)
 				    VIR_DOMAIN_BLOCK_COPY_TRANSIENT_JOB |
 					(c->shallow ? VIR_DOMAIN_BLOCK_COPY_SHALLOW : 0));
 	free(xml);
-	return rc == 0 ? 0 : libvirt_fails(why, "copy the disk");
+	if (rc != 0)
+		return libvirt_fails(why, "copy the disk");
+	return 0;
 }
 
 /* Others write to the file system too, so the room that was there at first may go. */

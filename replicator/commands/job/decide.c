@@ -186,5 +186,7 @@ enum job_outcome job_evaluate_goal(struct job_aim *aim, const struct status_unit
 		return JOB_REACHED;
 	if (unit->vm.wait == STATUS_WAIT_FAILED)
 		return JOB_MISSED;
-	return aim->goal == JOB_VM_ON_HOST ? judge_move(aim, unit, crm) : JOB_PENDING;
+	if (aim->goal == JOB_VM_ON_HOST)
+		return judge_move(aim, unit, crm);
+	return JOB_PENDING;
 }

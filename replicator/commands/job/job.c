@@ -38,7 +38,9 @@ enum exit_code job_fail(const struct job *job, const char *fmt, ...)
 enum exit_code job_finish_cluster_change(struct job *job, int rc, const struct vt_fail *fail)
 {
 	job->changed |= rc == 0 || rc == PACEMAKER_LATE;
-	return rc == 0 ? EX_DONE : job_fail(job, "%s", fail->text);
+	if (rc != 0)
+		return job_fail(job, "%s", fail->text);
+	return EX_DONE;
 }
 
 void job_begin_change(struct job *job)
@@ -104,7 +106,9 @@ static enum exit_code prepare(struct job *job)
 {
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	job->output = calloc(1, JOB_OUTPUT_MAX);
-	return job->output ? EX_DONE : job_fail(job, "out of memory");
+	if (!job->output)
+		return job_fail(job, "out of memory");
+	return EX_DONE;
 }
 
 enum exit_code job_begin_without_cluster(struct job *job)
@@ -212,8 +216,9 @@ enum exit_code job_claim(struct job *job, const char *unit)
 	struct vt_fail fail = {0};
 	vt_message(holder, sizeof holder, "%s %s, typed on %s", job->cmd->name, job->subject,
 		   job->self);
-	return claim_take(&job->claim, unit, holder, &fail) == 0 ? wait_for_steps(job, unit)
-								 : job_fail(job, "%s", fail.text);
+	if (claim_take(&job->claim, unit, holder, &fail) != 0)
+		return job_fail(job, "%s", fail.text);
+	return wait_for_steps(job, unit);
 }
 
 void job_become_step(struct job *job)

@@ -25,7 +25,9 @@ enum status_live job_can_move_live(const char *unit, char why[STATUS_LIVE_TEXT])
 	struct status_overview overview;
 	const struct status_unit *now = job_overview(&overview, unit);
 	why[0] = '\0';
-	return now ? status_live(now, why) : STATUS_LIVE_UNKNOWN;
+	if (now)
+		return status_live(now, why);
+	return STATUS_LIVE_UNKNOWN;
 }
 
 enum exit_code job_live_refuse(const struct job *job)
@@ -131,8 +133,9 @@ static enum exit_code do_here(struct job *job, const char *step, const char *rsc
 		return move(job, rsc, rc);
 	if (rc >= 0)
 		rc = vt_moving_request_restart(job->subject);
-	return rc == 0 ? EX_DONE
-		       : job_fail(job, "cannot write in " VT_RUN_DIR ": %s", strerror(-rc));
+	if (rc != 0)
+		return job_fail(job, "cannot write in " VT_RUN_DIR ": %s", strerror(-rc));
+	return EX_DONE;
 }
 
 /* ---- where it is typed ----------------------------------------------------------------------- */
@@ -207,7 +210,9 @@ enum exit_code job_live_move(struct job *job, const char *rsc, const char *host)
 	signal(SIGINT, before);
 	if (code == EX_NOT_LIVE)
 		job->changed = changed;
-	return interrupted && code == EX_NOT_LIVE ? report_cancelled(job) : code;
+	if (interrupted && code == EX_NOT_LIVE)
+		return report_cancelled(job);
+	return code;
 }
 
 enum exit_code live_command(const struct vt_call *call)

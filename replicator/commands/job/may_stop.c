@@ -62,7 +62,9 @@ static int ask_start(struct job *job, const struct job_stop *stop, const char *h
 	/* That is also the answer if the unit's file has an error there. */
 	if (ask(job, ERRAND(host, "file", stop->unit)) != EX_DONE)
 		return VT_READY_EXIT_NO;
-	return stop->backup ? 0 : ask_older(job, stop->unit, host);
+	if (stop->backup)
+		return 0;
+	return ask_older(job, stop->unit, host);
 }
 
 bool job_could_start(struct job *job, const char *unit, const char *host, const char *xml)
@@ -111,11 +113,12 @@ enum exit_code job_may_stop_plain(struct job *job, const char *domain)
 	    vm_only_copy_query(conn, &vm, &only) || vm_overlay_is_given_up(conn, &vm, &only);
 	if (conn)
 		virConnectClose(conn);
-	return !loses ? EX_DONE
-		      : job_fail(job, "%s. To stop it in spite of that, first run `%s`",
-				 VT_ADVICE(.text = only.text, .command = only.command,
-					   .host = job->self),
-				 VT_SHELL("virsh", "shutdown", domain));
+	if (loses)
+		return job_fail(job, "%s. To stop it in spite of that, first run `%s`",
+				VT_ADVICE(.text = only.text, .command = only.command,
+					  .host = job->self),
+				VT_SHELL("virsh", "shutdown", domain));
+	return EX_DONE;
 }
 
 /* This host is asked without the cluster, which may be away when the UPS runs out. */

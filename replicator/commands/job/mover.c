@@ -82,7 +82,9 @@ static struct forecast *foresee(const struct mover *m, const char *cib, struct v
 					     .arrived = arrived,
 					     .promote = promote,
 					     .start = start};
-	return cib ? forecast_make(cib, m->job->crm, &event, fail) : NULL;
+	if (!cib)
+		return NULL;
+	return forecast_make(cib, m->job->crm, &event, fail);
 }
 
 /* Pulls harder at each VM that would stay. Sets *again if that needs another forecast. */
@@ -342,7 +344,9 @@ static enum exit_code send_off(struct mover *m, struct mover_vm *vm)
 								    .judged = true}) != EX_DONE)
 		return EX_FAILED;
 	/* A shutdown may keep Pacemaker from following the others for minutes. */
-	return await_before(m, vm) == EX_DONE ? move_by_constraints_detached(m, vm) : EX_FAILED;
+	if (await_before(m, vm) != EX_DONE)
+		return EX_FAILED;
+	return move_by_constraints_detached(m, vm);
 }
 
 enum exit_code mover_run(struct mover *m)
@@ -357,5 +361,7 @@ enum exit_code mover_run(struct mover *m)
 			code = send_off(m, &m->vm[i]);
 	}
 	m->job->subject = subject;
-	return code == EX_DONE ? await_before(m, m->vm + m->count) : code;
+	if (code != EX_DONE)
+		return code;
+	return await_before(m, m->vm + m->count);
 }

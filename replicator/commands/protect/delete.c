@@ -21,8 +21,11 @@ static enum exit_code inspect_host(struct deletion *d, const char *host)
 	int code = job_try_errand(job, ERRAND(host, "file", job->subject));
 	if (code == EX_NO_ANSWER)
 		return EX_DONE;
-	if (code != EX_DONE)
-		return code < 0 ? EX_FAILED : job_fail(job, "on %s: %s", host, job->output);
+	if (code != EX_DONE) {
+		if (code < 0)
+			return EX_FAILED;
+		return job_fail(job, "on %s: %s", host, job->output);
+	}
 	snprintf(d->host[d->hosts++], sizeof d->host[0], "%s", host);
 	return EX_DONE;
 }

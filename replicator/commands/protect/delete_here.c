@@ -42,7 +42,9 @@ static int each_copy(struct part *p,
 		    visit(p, path, fail) < 0)
 			return fail->code;
 	}
-	return dir_kind(p->conf.store) == DIR_ABSENT ? 0 : visit(p, p->conf.store, fail);
+	if (dir_kind(p->conf.store) == DIR_ABSENT)
+		return 0;
+	return visit(p, p->conf.store, fail);
 }
 
 /* ---- what will go ---------------------------------------------------------------------------- */
@@ -148,7 +150,9 @@ static int remove_all(struct destroy_job *j, struct vt_fail *fail)
 			  strerror(errno));
 	if (apparmor_allow(p->conf.name, NULL, fail) < 0)
 		job_print(&p->job, "note: %s", fail->text);
-	return destroy_remove_unit_file(j, fail) < 0 ? fail->code : DELETED;
+	if (destroy_remove_unit_file(j, fail) < 0)
+		return fail->code;
+	return DELETED;
 }
 
 static int delete_part(struct part *p, struct vt_fail *fail)
@@ -182,7 +186,9 @@ static int act(struct part *p, bool dry_run, struct vt_fail *fail)
 	    each_copy(p, check_dependents, fail) < 0)
 		return fail->code;
 	find_domain(p);
-	return dry_run ? show(p, fail) : delete_part(p, fail);
+	if (dry_run)
+		return show(p, fail);
+	return delete_part(p, fail);
 }
 
 enum exit_code delete_here_command(const struct vt_call *call)

@@ -309,7 +309,9 @@ static enum exit_code make_unit(struct protect *p)
 		job_print(job, "runs again as before, and is not protected");
 		p->left_off = false;
 	}
-	return code == EX_DONE ? apply(p) : code;
+	if (code != EX_DONE)
+		return code;
+	return apply(p);
 }
 
 /* ---- one that is: after an interrupted run, adopt or create ---------------------------------- */
@@ -324,8 +326,11 @@ static enum exit_code complete_unit(struct protect *p)
 	if (job_need_online(job, p->peer) != EX_DONE)
 		return EX_FAILED;
 	int there = job_try_errand(job, ERRAND(p->peer, "file", p->unit));
-	if (there != EX_DONE && there != EX_NO_ANSWER)
-		return there < 0 ? EX_FAILED : job_fail(job, "on %s: %s", p->peer, job->output);
+	if (there != EX_DONE && there != EX_NO_ANSWER) {
+		if (there < 0)
+			return EX_FAILED;
+		return job_fail(job, "on %s: %s", p->peer, job->output);
+	}
 	if (there != EX_DONE && ask_peer(p, p->dry_run ? "try-create" : "create") != EX_DONE)
 		return EX_FAILED;
 	job_print(job, "is a unit already, and is given to the cluster");
@@ -335,7 +340,9 @@ static enum exit_code complete_unit(struct protect *p)
 	if_interrupted(p, "is not started by the cluster yet, so it is OFF");
 	enum exit_code code =
 	    store_has(&p->conf, "adopting", DIR_OTHER) ? adopt(p, false) : EX_DONE;
-	return code == EX_DONE ? apply(p) : code;
+	if (code != EX_DONE)
+		return code;
+	return apply(p);
 }
 
 /* ---- the job --------------------------------------------------------------------------------- */
@@ -391,7 +398,9 @@ static enum exit_code take_step(struct protect *p, bool exists)
 	case PROTECT_COMPLETE:
 		return complete_unit(p);
 	case PROTECT_APPLY:
-		return p->dry_run ? EX_DONE : apply(p);
+		if (p->dry_run)
+			return EX_DONE;
+		return apply(p);
 	case PROTECT_NOTHING:
 		p->had_it = true;
 		job_print(job, "the cluster has it already");
@@ -430,8 +439,9 @@ static enum exit_code protect(struct protect *p)
 		job->subject = p->conf.domain;
 		p->peer = vt_unitconf_peer(&p->conf, job->self);
 	}
-	return protect_find_hosts(p) ? take_step(p, exists)
-				     : job_fail(job, "name the other host with --to HOST");
+	if (!protect_find_hosts(p))
+		return job_fail(job, "name the other host with --to HOST");
+	return take_step(p, exists);
 }
 
 /* The VM's own host has nothing to try, and an older release refuses the errand. */

@@ -165,10 +165,10 @@ static enum exit_code protect_each(struct protect *p, struct candidate *all)
 		p->judged &= !p->job.changed; /* the cluster may be the reason */
 	}
 	print_summary(all);
-	return failed == 0
-		   ? EX_DONE
-		   : vt_error(EX_FAILED, "it has failed for %d of %d VMs, for the reasons above",
-			      failed, count);
+	if (failed != 0)
+		return vt_error(EX_FAILED, "it has failed for %d of %d VMs, for the reasons above",
+				failed, count);
+	return EX_DONE;
 }
 
 static enum exit_code protect_all(struct protect *p)

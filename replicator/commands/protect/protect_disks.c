@@ -76,7 +76,9 @@ static int mark_switch(const struct copy_disk *c, struct vt_fail *why)
 	int rc = dir_flush(dir);
 	if (rc == 0)
 		rc = rename(from, to) < 0 && errno != ENOENT ? -errno : dir_flush(VT_EVENTS_DIR);
-	return rc < 0 ? vt_fail(why, rc, "cannot write %s: %s", to, strerror(-rc)) : 0;
+	if (rc < 0)
+		return vt_fail(why, rc, "cannot write %s: %s", to, strerror(-rc));
+	return 0;
 }
 
 static enum exit_code forget(const struct copy_disk *c)
@@ -288,9 +290,11 @@ static enum exit_code name_copy(const struct job *job, const struct vt_unitconf 
 		int len = snprintf(to, VT_PATH_MAX, "%s/%s-%s%s.%s", place, conf->name, c->target,
 				   number, c->format);
 		int error = len >= VT_PATH_MAX ? ENAMETOOLONG : lstat(to, &st) < 0 ? errno : 0;
-		if (error)
-			return error == ENOENT ? EX_DONE
-					       : job_fail(job, "%s: %s", to, strerror(error));
+		if (error) {
+			if (error != ENOENT)
+				return job_fail(job, "%s: %s", to, strerror(error));
+			return EX_DONE;
+		}
 		snprintf(number, sizeof number, "-%u", i);
 	}
 }
@@ -307,8 +311,9 @@ static enum exit_code begin(struct vm_at_hand *v, const struct vt_unitconf *conf
 	int rc = dir_make(VT_EVENTS_DIR, 0755);
 	if (rc == 0)
 		rc = symlink(to, mark) < 0 ? -errno : dir_flush(VT_EVENTS_DIR);
-	return rc < 0 ? job_fail(v->job, "cannot write %s: %s", mark, strerror(-rc))
-		      : copy_and_define(v, &c);
+	if (rc < 0)
+		return job_fail(v->job, "cannot write %s: %s", mark, strerror(-rc));
+	return copy_and_define(v, &c);
 }
 
 enum exit_code protect_disks_copy(struct job *job, const struct adopt_outline *outline)

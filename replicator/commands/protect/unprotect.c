@@ -40,8 +40,11 @@ static enum exit_code inspect_host(struct unprotect *u, struct side *side, const
 	side->has_unit = code == EX_DONE;
 	if (code == EX_NO_ANSWER)
 		return EX_DONE;
-	if (code != EX_DONE)
-		return code < 0 ? EX_FAILED : job_fail(job, "on %s: %s", host, job->output);
+	if (code != EX_DONE) {
+		if (code < 0)
+			return EX_FAILED;
+		return job_fail(job, "on %s: %s", host, job->output);
+	}
 	if (vt_unitconf_parse(&side->conf, job->subject, job->output, host, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	snprintf(side->file, sizeof side->file, "%s", job->output);

@@ -49,7 +49,9 @@ static bool read_xml(const struct disks *d, unsigned flags, struct def_vm *def)
 enum exit_code disks_refresh(struct disks *d)
 {
 	bool read = read_xml(d, 0, &d->live) && read_xml(d, VIR_DOMAIN_XML_INACTIVE, &d->defined);
-	return read ? EX_DONE : disks_fail(d, "return the VM's definition");
+	if (!read)
+		return disks_fail(d, "return the VM's definition");
+	return EX_DONE;
 }
 
 struct vt_walk disks_walk(const struct disks *d, const struct def_vm *def)
@@ -79,9 +81,11 @@ enum exit_code disks_new_path(const struct disks *d, const char *name, char path
 		int len = snprintf(path, VT_PATH_MAX, "%s/%.*s%s%s", d->conf.directory, stem, name,
 				   number, name + stem);
 		int error = len >= VT_PATH_MAX ? ENAMETOOLONG : lstat(path, &st) < 0 ? errno : 0;
-		if (error)
-			return error == ENOENT ? EX_DONE
-					       : job_fail(&d->job, "%s: %s", path, strerror(error));
+		if (error) {
+			if (error != ENOENT)
+				return job_fail(&d->job, "%s: %s", path, strerror(error));
+			return EX_DONE;
+		}
 		snprintf(number, sizeof number, "-%u", i);
 	}
 }
@@ -157,7 +161,9 @@ static enum exit_code change_at_vm(struct disks *d, enum exit_code (*change)(str
 		return EX_FAILED;
 	if (!job_is_relayed() && strcmp(host, job->self) != 0)
 		return relay(d, host);
-	return runs ? change_here(d, change) : change_files_here(d, change);
+	if (runs)
+		return change_here(d, change);
+	return change_files_here(d, change);
 }
 
 enum exit_code disks_run(const struct vt_call *call, struct disks d,

@@ -91,7 +91,9 @@ static enum exit_code copy_in(struct disks *d, struct import_disk *disk, bool li
 	}
 	enum exit_code code =
 	    live ? copy_disk_live(&d->job, &copy) : copy_disk_idle(&d->job, &copy);
-	return code == EX_DONE ? disks_refresh(d) : code;
+	if (code != EX_DONE)
+		return code;
+	return disks_refresh(d);
 }
 
 /* ---- the definition -------------------------------------------------------------------------- */

@@ -35,7 +35,9 @@ static enum exit_code move(struct mover *m, const struct status_unit *unit,
 				m->from, unit->name, m->to);
 	mover_add(m, unit);
 	job_set_interrupt_message("a move that has begun goes on");
-	return mover_plan(m) == EX_DONE ? mover_run(m) : EX_FAILED;
+	if (mover_plan(m) != EX_DONE)
+		return EX_FAILED;
+	return mover_run(m);
 }
 
 static enum exit_code run(struct mover *m, const char *requested_host, bool cancel)
@@ -60,7 +62,9 @@ static enum exit_code run(struct mover *m, const char *requested_host, bool canc
 	if (!cancel)
 		return move(m, unit, requested_host);
 	const char *host = unit->vm.host[0] ? unit->vm.host : job->self;
-	return job_live_step(job, "cancel", job->subject, host) == EX_DONE ? EX_DONE : EX_FAILED;
+	if (job_live_step(job, "cancel", job->subject, host) != EX_DONE)
+		return EX_FAILED;
+	return EX_DONE;
 }
 
 enum exit_code move_command(const struct vt_call *call)

@@ -29,9 +29,9 @@ enum exit_code job_start_or_stop_vm(struct job *job, const struct pacemaker_reso
 		rc = pacemaker_enable(vm->id, goal == JOB_RUNS, &fail);
 	if (rc == 0 && stray && goal == JOB_OFF)
 		rc = pacemaker_probe(vm->id, &fail);
-	return job_finish_cluster_change(job, rc, &fail) == EX_DONE
-		   ? job_wait(job, job->subject, goal)
-		   : EX_FAILED;
+	if (job_finish_cluster_change(job, rc, &fail) != EX_DONE)
+		return EX_FAILED;
+	return job_wait(job, job->subject, goal);
 }
 
 /* The agent would refuse too, but only after half a minute. An outdated copy proves nothing. */

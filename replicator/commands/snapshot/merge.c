@@ -146,7 +146,9 @@ static enum exit_code correct_definition(struct disks *d)
 	}
 	if (changed && disks_define(d) != EX_DONE)
 		return EX_FAILED;
-	return changed ? disks_refresh(d) : EX_DONE;
+	if (changed)
+		return disks_refresh(d);
+	return EX_DONE;
 }
 
 static int pivot(struct disks *d, void *ctx, struct vt_fail *fail)
@@ -233,7 +235,9 @@ static enum exit_code give_up_folder(struct disks *d, const char *unfinished)
 	if (dir_kind(unfinished) != DIR_ABSENT && dir_remove_tree(unfinished, &fail) < 0)
 		return job_fail(&d->job, "%s", fail.text);
 	int rc = dir_move(whole, unfinished, false);
-	return rc < 0 ? job_fail(&d->job, "cannot rename %s: %s", whole, strerror(-rc)) : EX_DONE;
+	if (rc < 0)
+		return job_fail(&d->job, "cannot rename %s: %s", whole, strerror(-rc));
+	return EX_DONE;
 }
 
 enum exit_code snapshot_merge(struct disks *d)

@@ -207,7 +207,9 @@ static enum exit_code check_dependents(struct revert *r)
 			rc = vm_check_no_dependent(conn, &r->conf, path, &fail);
 	}
 	virConnectClose(conn);
-	return rc < 0 ? job_fail(&r->job, "%s, which this would delete", fail.text) : EX_DONE;
+	if (rc < 0)
+		return job_fail(&r->job, "%s, which this would delete", fail.text);
+	return EX_DONE;
 }
 
 static enum exit_code check(struct revert *r)
@@ -307,8 +309,9 @@ static int write_definition(const struct revert *r, const struct vm_saved *saved
 	free(text);
 	free(renewed);
 	free(xml);
-	return rc < 0 ? vt_fail(fail, rc, "cannot write the VM's definition: %s", strerror(-rc))
-		      : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write the VM's definition: %s", strerror(-rc));
+	return 0;
 }
 
 static int replace_files(const struct revert *r, struct vt_fail *fail)

@@ -58,8 +58,9 @@ int snapshot_await_saved(const struct disks *d, struct vt_fail *fail)
 		poll(NULL, 0, POLL_MS);
 	}
 	int rc = dir_flush(d->conf.directory);
-	return rc < 0 ? vt_fail(fail, rc, "cannot flush %s: %s", d->conf.directory, strerror(-rc))
-		      : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot flush %s: %s", d->conf.directory, strerror(-rc));
+	return 0;
 }
 
 int snapshot_switch_images(struct disks *d,

@@ -93,7 +93,9 @@ static int make_folder(const struct disks *d, const struct taking *t, struct vt_
 		rc = vt_put_file(t->folder, SNAPSHOT_DEFINITION, portable, 0600);
 	free(portable);
 	free(xml);
-	return rc < 0 ? vt_fail(fail, rc, "cannot write into %s: %s", t->folder, strerror(-rc)) : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write into %s: %s", t->folder, strerror(-rc));
+	return 0;
 }
 
 static int add_disk(const struct disks *d, const struct vt_layer *top, FILE *request,
@@ -197,7 +199,9 @@ static int complete(const struct disks *d, const struct taking *t, struct vt_fai
 	    vt_put_file(t->folder, SNAPSHOT_TIME, VT_WORD("%lld\n", (long long)time(NULL)), 0600);
 	if (rc == 0)
 		rc = dir_move(t->folder, VT_WORD("%s/" SNAPSHOT_DIR, d->conf.directory), false);
-	return rc < 0 ? vt_fail(fail, rc, "cannot complete %s: %s", t->folder, strerror(-rc)) : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot complete %s: %s", t->folder, strerror(-rc));
+	return 0;
 }
 
 static int take(struct disks *d, struct taking *t, struct vt_fail *fail)

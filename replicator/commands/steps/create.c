@@ -304,7 +304,9 @@ enum exit_code create_command(const struct vt_call *call)
 		printf("unit %s can be created on %s; nothing was changed (--dry-run)\n", unit,
 		       job.host);
 	tree_free(&job.tree);
-	return rc < 0 ? vt_error(EX_FAILED, "%s: %s", unit, fail.text) : EX_DONE;
+	if (rc < 0)
+		return vt_error(EX_FAILED, "%s: %s", unit, fail.text);
+	return EX_DONE;
 }
 
 const char create_help[] =

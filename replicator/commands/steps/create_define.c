@@ -39,7 +39,9 @@ static int save(const struct create_job *job, const char *path)
 		rc = -errno;
 	if (rc != 0)
 		unlink(temp);
-	return rc == 0 ? dir_flush(job->data) : rc;
+	if (rc != 0)
+		return rc;
+	return dir_flush(job->data);
 }
 
 bool create_offer_definition(const struct create_job *job, const char *path)

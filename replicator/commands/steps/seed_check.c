@@ -46,17 +46,20 @@ static int check_standing(struct seed_job *j, struct vt_fail *fail)
 	struct core_durable d;
 	int damaged, rc = daemon_ask("explain", j->conf.name, NULL, 0, ANSWER_MS, &facts, &why);
 	j->started = rc == 0;
-	if (rc == 0)
-		return strcmp(daemon_word(&facts, "standing"), "syncing") == 0
-			   ? 0
-			   : refuse_usable(j, daemon_word(&facts, "standing"), fail);
+	if (rc == 0) {
+		if (strcmp(daemon_word(&facts, "standing"), "syncing") != 0)
+			return refuse_usable(j, daemon_word(&facts, "standing"), fail);
+		return 0;
+	}
 	if (rc != -ENOENT && rc != -ECONNREFUSED)
 		return vt_fail(fail, rc, "%s; nothing was changed", why.text);
 	rc = metafile_open(&lock, j->meta, &d, &damaged, fail);
 	if (rc < 0)
 		return rc;
 	metafile_close(&lock);
-	return d.standing == CORE_SYNCING ? 0 : refuse_usable(j, "recorded as complete", fail);
+	if (d.standing != CORE_SYNCING)
+		return refuse_usable(j, "recorded as complete", fail);
+	return 0;
 }
 
 static bool overlap(const char *a, const char *b)
@@ -264,7 +267,9 @@ static int check_source(struct seed_job *j, struct vt_fail *fail)
 	rc = check_files(j, !j->copies, &j->tree, fail);
 	if (rc == 0)
 		rc = tree_check_unused(&j->tree, j->from, fail);
-	return rc == 0 && j->copies ? check_room(j, movable, fail) : rc;
+	if (rc == 0 && j->copies)
+		return check_room(j, movable, fail);
+	return rc;
 }
 
 int seed_check(struct seed_job *j, struct vt_fail *fail)
@@ -276,5 +281,7 @@ int seed_check(struct seed_job *j, struct vt_fail *fail)
 		return rc;
 	j->finished = dir_kind(j->fresh) == DIR_EMPTY;
 	j->resumed = j->finished || dir_kind(j->fresh) == DIR_FILLED;
-	return j->resumed ? 0 : check_source(j, fail);
+	if (j->resumed)
+		return 0;
+	return check_source(j, fail);
 }

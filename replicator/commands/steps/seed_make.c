@@ -65,8 +65,9 @@ static int sync_tree(const char *dir, struct vt_fail *fail)
 	int rc = fd < 0 || syncfs(fd) < 0 ? -errno : 0;
 	if (fd >= 0)
 		close(fd);
-	return rc < 0 ? vt_fail(fail, rc, "cannot write %s to the disk: %s", dir, strerror(-rc))
-		      : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write %s to the disk: %s", dir, strerror(-rc));
+	return 0;
 }
 
 int seed_stage_copy(struct seed_job *j, struct vt_fail *fail)
@@ -85,9 +86,10 @@ int seed_stage_copy(struct seed_job *j, struct vt_fail *fail)
 	if (rc < 0)
 		return rc;
 	rc = dir_move(j->copies ? j->part : j->from, j->fresh, false);
-	return rc < 0 ? vt_fail(fail, rc, "cannot rename %s to %s: %s",
-				j->copies ? j->part : j->from, j->fresh, strerror(-rc))
-		      : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot rename %s to %s: %s",
+			       j->copies ? j->part : j->from, j->fresh, strerror(-rc));
+	return 0;
 }
 
 /* Durable. */
@@ -96,9 +98,10 @@ static int exchange(const struct seed_job *j, const char *other, struct vt_fail 
 	int rc = renameat2(AT_FDCWD, j->data, AT_FDCWD, other, RENAME_EXCHANGE) < 0 ? -errno : 0;
 	if (rc == 0)
 		rc = dir_flush(j->conf.store);
-	return rc < 0 ? vt_fail(fail, rc, "cannot exchange %s and %s: %s", j->data, other,
-				strerror(-rc))
-		      : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot exchange %s and %s: %s", j->data, other,
+			       strerror(-rc));
+	return 0;
 }
 
 static int name_old(struct seed_job *j, struct vt_fail *fail)
@@ -116,7 +119,9 @@ static int name_old(struct seed_job *j, struct vt_fail *fail)
 		if (rc == 0)
 			rc = dir_move(j->empty, j->old, false);
 	}
-	return rc < 0 ? vt_fail(fail, rc, "cannot rename %s: %s", j->empty, strerror(-rc)) : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot rename %s: %s", j->empty, strerror(-rc));
+	return 0;
 }
 
 /* Nothing is deleted, not even an incomplete copy: the other host may be lost. */
@@ -133,7 +138,9 @@ static int put_aside(struct seed_job *j, struct vt_fail *fail)
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot create %s: %s", j->empty, strerror(-rc));
 	rc = exchange(j, j->empty, fail);
-	return rc < 0 ? rc : name_old(j, fail);
+	if (rc < 0)
+		return rc;
+	return name_old(j, fail);
 }
 
 /* No map of changes speaks of the brought copy. The older one stays until the resync has ended. */
@@ -143,8 +150,9 @@ static int forget_maps(struct metafile *meta, struct core_durable *d, struct vt_
 		return 0;
 	d->map_base = 0;
 	int rc = metafile_store(meta, d);
-	return rc < 0 ? vt_fail(fail, rc, "cannot write the unit's metadata: %s", strerror(-rc))
-		      : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write the unit's metadata: %s", strerror(-rc));
+	return 0;
 }
 
 /* Files that were moved are still open in a program that had them open, and the unit's worker,
@@ -156,9 +164,10 @@ static int check_unused(struct seed_job *j, struct vt_fail *fail)
 	int rc = tree_scan(&j->tree, j->fresh, &why);
 	if (rc == 0)
 		rc = tree_check_unused(&j->tree, j->fresh, &why);
-	return rc < 0 ? vt_fail(fail, rc, "%s; then run the command again; nothing was replaced",
-				why.text)
-		      : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "%s; then run the command again; nothing was replaced",
+			       why.text);
+	return 0;
 }
 
 int seed_accept(struct seed_job *j, struct vt_fail *fail)

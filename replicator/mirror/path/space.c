@@ -28,7 +28,9 @@ uint64_t space_size_if_allocated(struct store_inode *inode)
 /* While a hole is punched, which can take minutes, ext4 lets all who ask about the file wait. */
 static int fd_to_ask(struct store_inode *inode)
 {
-	return inode->zeroing > 0 ? -EBUSY : store_data_fd(inode);
+	if (inode->zeroing > 0)
+		return -EBUSY;
+	return store_data_fd(inode);
 }
 
 uint64_t space_next_data(struct store_inode *inode, uint64_t offset)

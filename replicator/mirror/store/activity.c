@@ -61,7 +61,9 @@ static struct region *add(struct store_activity *log, uint64_t file, uint32_t nu
 	if (log->len < STORE_ACTIVITY_RECORDS - 1)
 		return put(log, file, number, log->epoch);
 	struct region *all = find(log, 0, ACTIVITY_WHOLE);
-	return all ? all : put(log, 0, ACTIVITY_WHOLE, log->epoch);
+	if (all)
+		return all;
+	return put(log, 0, ACTIVITY_WHOLE, log->epoch);
 }
 
 static bool is_stored(const struct store_activity *log, const struct region *r)

@@ -149,7 +149,9 @@ static int link_to(int from, const char *name, int to, const char *number)
 {
 	if (linkat(from, name, to, number, 0) == 0 || errno == EEXIST)
 		return 0;
-	return errno == EPERM ? link_protected(from, name, to, number) : -1;
+	if (errno != EPERM)
+		return -1;
+	return link_protected(from, name, to, number);
 }
 
 static int not_linked(struct vt_fail *fail, const char *name)
@@ -171,11 +173,16 @@ static int link_file(struct cloner *c, int from, int to, const char *name, const
 		return not_linked(c->fail, name);
 	int twin =
 	    openat(c->twins, number, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600);
-	if (twin < 0)
-		return errno == EEXIST ? 0 : failed(c->fail, "cannot create", number);
+	if (twin < 0) {
+		if (errno != EEXIST)
+			return failed(c->fail, "cannot create", number);
+		return 0;
+	}
 	int rc = ftruncate(twin, st->st_size) < 0 ? failed(c->fail, "cannot create", number) : 0;
 	close(twin);
-	return rc < 0 ? rc : copy_attributes(c, from, c->twins, name, number, st);
+	if (rc < 0)
+		return rc;
+	return copy_attributes(c, from, c->twins, name, number, st);
 }
 
 static int clone_symlink(struct cloner *c, int from, int to, const char *name)
@@ -185,7 +192,9 @@ static int clone_symlink(struct cloner *c, int from, int to, const char *name)
 	if (n < 0)
 		return failed(c->fail, "cannot read", name);
 	target[n] = '\0';
-	return symlinkat(target, to, name) < 0 ? failed(c->fail, "cannot create", name) : 0;
+	if (symlinkat(target, to, name) < 0)
+		return failed(c->fail, "cannot create", name);
+	return 0;
 }
 
 static int clone_what_is_in(struct cloner *c, int from, int to, unsigned depth);
@@ -211,7 +220,9 @@ static int clone_link(struct cloner *c, int to, const char *name, const char *nu
 {
 	if (linkat(c->links, number, to, name, 0) == 0)
 		return 1;
-	return errno == ENOENT ? 0 : failed(c->fail, "cannot create", name);
+	if (errno != ENOENT)
+		return failed(c->fail, "cannot create", name);
+	return 0;
 }
 
 static int clone_entry(struct cloner *c, int from, int to, const char *name, unsigned depth)
@@ -253,7 +264,9 @@ static int clone_what_is_in(struct cloner *c, int from, int to, unsigned depth)
 		if ((rc = clone_entry(c, from, to, e.name, depth)) != 0)
 			return rc;
 	errno = -error;
-	return error ? failed(c->fail, "cannot read", "a directory") : 0;
+	if (error)
+		return failed(c->fail, "cannot read", "a directory");
+	return 0;
 }
 
 static int clone_root(struct cloner *c, int from, int into, const char *name)
@@ -270,7 +283,9 @@ static int clone_root(struct cloner *c, int from, int into, const char *name)
 	c->dev = st.st_dev;
 	int rc = clone_what_is_in(c, from, to, 0);
 	close(to);
-	return rc < 0 ? rc : copy_attributes(c, from, into, ".", name, &st);
+	if (rc < 0)
+		return rc;
+	return copy_attributes(c, from, into, ".", name, &st);
 }
 
 static int copy_tree(int from, int into, const char *name, int files, int twins,
@@ -310,7 +325,9 @@ static int make_dir(int into, const char *name, struct vt_fail *fail)
 	int fd = mkdirat(into, name, 0700) < 0
 		     ? -1
 		     : openat(into, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-	return fd < 0 ? failed(fail, "cannot create", name) : fd;
+	if (fd < 0)
+		return failed(fail, "cannot create", name);
+	return fd;
 }
 
 int store_link_tree(int from, int into, const char *name, int64_t *last_write_s,

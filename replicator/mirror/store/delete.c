@@ -78,8 +78,11 @@ static int delete_entry(int dir, const char *name, bool linked, struct vt_fail *
 {
 	struct stat st;
 	int rc = 0;
-	if (fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) < 0)
-		return errno == ENOENT ? 0 : failed(fail, name);
+	if (fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) < 0) {
+		if (errno != ENOENT)
+			return failed(fail, name);
+		return 0;
+	}
 	if (vt_is_mount(dir, name))
 		return vt_fail(fail, -EBUSY,
 			       "cannot delete %s: something is mounted on it; unmount it", name);
@@ -105,7 +108,9 @@ static int empty(int dir, bool linked, struct vt_fail *fail)
 		if ((rc = delete_entry(dir, e.name, linked, fail)) != 0)
 			return rc;
 	errno = -error;
-	return error ? failed(fail, "a directory") : 0;
+	if (error)
+		return failed(fail, "a directory");
+	return 0;
 }
 
 int store_delete_tree(int dir, const char *name, struct vt_fail *fail)

@@ -38,12 +38,18 @@ static int make(const struct metaop_op *op, struct store_inode *parent)
 		close(fd);
 		return 0;
 	case S_IFDIR:
-		return mkdirat(dir, op->name, op->mode & 07777) < 0 ? -errno : 0;
+		if (mkdirat(dir, op->name, op->mode & 07777) < 0)
+			return -errno;
+		return 0;
 	case S_IFLNK:
-		return symlinkat(op->target, dir, op->name) < 0 ? -errno : 0;
+		if (symlinkat(op->target, dir, op->name) < 0)
+			return -errno;
+		return 0;
 	case S_IFIFO:
 	case S_IFSOCK:
-		return mknodat(dir, op->name, op->mode, 0) < 0 ? -errno : 0;
+		if (mknodat(dir, op->name, op->mode, 0) < 0)
+			return -errno;
+		return 0;
 	default:
 		return -EPERM;
 	}
@@ -155,7 +161,9 @@ void *store_older_owner(const struct store *store)
 static int make_shorter(struct store_inode *file, uint64_t size, uint64_t old_size)
 {
 	const struct store *s = file->store;
-	return s->shrink && size < old_size ? s->shrink(s->keeper, file, size, old_size) : 0;
+	if (s->shrink && size < old_size)
+		return s->shrink(s->keeper, file, size, old_size);
+	return 0;
 }
 
 static int exec_setattr(const struct metaop_op *op, struct store_inode *file)

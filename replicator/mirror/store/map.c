@@ -61,7 +61,9 @@ static struct store_change *find_or_add(struct store_map *m, uint64_t file, uint
 		return r ? r : all;
 	if (m->used < m->count)
 		return store_map_put(m, &m->records[m->used++], file, region, level);
-	return all->taken ? all : store_map_put(m, all, 0, 0, MAPBLOCK_LEVELS - 1);
+	if (all->taken)
+		return all;
+	return store_map_put(m, all, 0, 0, MAPBLOCK_LEVELS - 1);
 }
 
 /* ---- ranges ---- */

@@ -19,7 +19,9 @@ static int write_slot(int fd, const struct meta_record *rec)
 	ssize_t n = pwrite(fd, bytes, sizeof bytes, 0);
 	if (n != (ssize_t)sizeof bytes)
 		return n < 0 ? -errno : -EIO;
-	return fdatasync(fd) < 0 ? -errno : 0;
+	if (fdatasync(fd) < 0)
+		return -errno;
+	return 0;
 }
 
 static int create_slot(int dir, const char *name, const struct meta_record *rec)

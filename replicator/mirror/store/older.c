@@ -82,8 +82,11 @@ static int read_about(int kept, uint64_t *inode, struct store_older *out, struct
 static int is_inode(int dir, const char *name, uint64_t inode, struct vt_fail *fail)
 {
 	struct stat st;
-	if (fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) < 0)
-		return errno == ENOENT ? 0 : failed(fail, name);
+	if (fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) < 0) {
+		if (errno != ENOENT)
+			return failed(fail, name);
+		return 0;
+	}
 	return S_ISDIR(st.st_mode) && st.st_ino == inode;
 }
 
@@ -119,8 +122,11 @@ static int find_in_dir(int dir, struct store_older *out, struct vt_fail *fail)
 	if (is_given_up(dir))
 		return STORE_OLDER_NONE;
 	int kept = open_dir(dir, KEPT);
-	if (kept < 0)
-		return errno == ENOENT ? STORE_OLDER_NONE : failed(fail, KEPT);
+	if (kept < 0) {
+		if (errno != ENOENT)
+			return failed(fail, KEPT);
+		return STORE_OLDER_NONE;
+	}
 	int rc = read_about(kept, &inode, out, fail);
 	if (rc == 0)
 		rc = place_of(dir, kept, inode, fail);
@@ -157,8 +163,11 @@ static int put_aside(int dir, const char *name, struct vt_fail *fail)
 {
 	char number[24];
 	struct stat st;
-	if (fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) < 0)
-		return errno == ENOENT ? 0 : failed(fail, name);
+	if (fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) < 0) {
+		if (errno != ENOENT)
+			return failed(fail, name);
+		return 0;
+	}
 	snprintf(number, sizeof number, "%llu", (unsigned long long)st.st_ino);
 	int old = mkdirat(dir, OLD, 0700) < 0 && errno != EEXIST ? -1 : open_dir(dir, OLD);
 	int rc = old < 0 || renameat(dir, name, old, number) < 0 || fsync(dir) < 0
@@ -208,8 +217,11 @@ int store_older_keep(const char *store, uint64_t era, bool links, struct vt_fail
 static int give_up(int dir, struct vt_fail *fail)
 {
 	int kept = open_dir(dir, KEPT);
-	if (kept < 0)
-		return errno == ENOENT ? 0 : failed(fail, KEPT);
+	if (kept < 0) {
+		if (errno != ENOENT)
+			return failed(fail, KEPT);
+		return 0;
+	}
 	bool gone = unlinkat(kept, ABOUT, 0) == 0 || errno == ENOENT;
 	int rc = gone && fsync(kept) == 0 ? 0 : failed(fail, KEPT "/" ABOUT);
 	close(kept);

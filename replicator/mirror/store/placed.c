@@ -118,7 +118,9 @@ int store_placed_name(const struct store_placed *file, int dir)
 {
 	if (file->again && renameat2(dir, file->new_name, dir, file->name, RENAME_EXCHANGE) == 0)
 		return 0;
-	return renameat(dir, file->new_name, dir, file->name) < 0 ? -errno : 0;
+	if (renameat(dir, file->new_name, dir, file->name) < 0)
+		return -errno;
+	return 0;
 }
 
 int store_placed_remove(const struct store_placed *file, const char *meta_dir, struct vt_fail *fail)

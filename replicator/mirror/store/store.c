@@ -149,7 +149,9 @@ int store_lookup(struct store *s, struct store_inode *parent, const char *name,
 	if (!metaop_name_ok(name))
 		return strlen(name) > METAOP_NAME_MAX ? -ENAMETOOLONG : -EINVAL;
 	int fd = store_fd_at(parent, name, O_PATH | O_NOFOLLOW, 0);
-	return fd < 0 ? fd : store_adopt(s, fd, out, st);
+	if (fd < 0)
+		return fd;
+	return store_adopt(s, fd, out, st);
 }
 
 int store_stat(struct store_inode *inode, struct stat *st)
@@ -157,7 +159,9 @@ int store_stat(struct store_inode *inode, struct stat *st)
 	int fd = store_fd(inode);
 	if (fd < 0)
 		return fd;
-	return fstatat(fd, "", st, AT_EMPTY_PATH | AT_SYMLINK_NOFOLLOW) < 0 ? -errno : 0;
+	if (fstatat(fd, "", st, AT_EMPTY_PATH | AT_SYMLINK_NOFOLLOW) < 0)
+		return -errno;
+	return 0;
 }
 
 struct store_inode *store_by_id(struct store *s, uint64_t id)

@@ -147,7 +147,9 @@ static int keep_grain(struct store_undo *old, struct store_undo_range *r, uint64
 	if (n < 0)
 		return -errno;
 	int rc = append(old, r->inode, offset, (uint32_t)n);
-	return rc < 0 ? rc : undo_table_add(&old->kept, r->inode, offset / STORE_UNDO_GRAIN);
+	if (rc < 0)
+		return rc;
+	return undo_table_add(&old->kept, r->inode, offset / STORE_UNDO_GRAIN);
 }
 
 static int keep_range(struct store_undo *old, struct store_undo_range *r)

@@ -37,16 +37,18 @@ static int each_file(struct restorer *r, int dir, int (*act)(struct restorer *r,
 		if (e.name[0] != '.' && (rc = act(r, e.name)) != 0)
 			return rc;
 	errno = -error;
-	return error ? failed(r->fail, "a directory") : 0;
+	if (error)
+		return failed(r->fail, "a directory");
+	return 0;
 }
 
 static int is_in(struct restorer *r, int dir, const char *dir_name, const char *number)
 {
 	if (faccessat(dir, number, F_OK, AT_SYMLINK_NOFOLLOW) == 0)
 		return 0;
-	return errno == ENOENT
-		   ? vt_fail(r->fail, -EBADMSG, "before/%s/%s is missing", dir_name, number)
-		   : failed(r->fail, number);
+	if (errno == ENOENT)
+		return vt_fail(r->fail, -EBADMSG, "before/%s/%s is missing", dir_name, number);
+	return failed(r->fail, number);
 }
 
 static int has_file(struct restorer *r, const char *number)
@@ -120,7 +122,9 @@ static int put_back(struct restorer *r, const struct undo_head *h)
 	    fallocate(r->fd, hole, (off_t)(h->offset + h->stored), STORE_UNDO_GRAIN - h->stored) <
 		0)
 		rc = -errno;
-	return rc < 0 ? rc : undo_table_add(&r->done, h->inode, h->offset / STORE_UNDO_GRAIN);
+	if (rc < 0)
+		return rc;
+	return undo_table_add(&r->done, h->inode, h->offset / STORE_UNDO_GRAIN);
 }
 
 static ssize_t read_at(void *ctx, uint8_t *out, size_t length, uint64_t at)
@@ -165,9 +169,11 @@ static int read_olds(struct restorer *r, const char *store, bool writes)
 	for (unsigned i = 0; rc == 0 && i < r->olds; i++) {
 		snprintf(path, sizeof path, "%s/" UNDO_NAME, store, i);
 		int fd = open(path, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
-		if (fd < 0)
-			return errno == ENOENT ? vt_fail(r->fail, -EBADMSG, "%s is missing", path)
-					       : failed(r->fail, path);
+		if (fd < 0) {
+			if (errno == ENOENT)
+				return vt_fail(r->fail, -EBADMSG, "%s is missing", path);
+			return failed(r->fail, path);
+		}
 		rc = read_old(r, fd, path, writes);
 		close(fd);
 	}
@@ -183,7 +189,9 @@ static int check(struct restorer *r, const char *store)
 		rc = each_file(r, r->files, has_twin);
 	if (rc == 0)
 		rc = each_file(r, r->before, count_old);
-	return rc < 0 ? rc : read_olds(r, store, false);
+	if (rc < 0)
+		return rc;
+	return read_olds(r, store, false);
 }
 
 static int open_dir(const char *store, const char *name, struct vt_fail *fail)
@@ -191,7 +199,9 @@ static int open_dir(const char *store, const char *name, struct vt_fail *fail)
 	char path[4096];
 	snprintf(path, sizeof path, "%s/before/%s", store, name);
 	int fd = open(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-	return fd < 0 ? failed(fail, path) : fd;
+	if (fd < 0)
+		return failed(fail, path);
+	return fd;
 }
 
 int store_undo_restore(const char *store, struct vt_fail *fail)

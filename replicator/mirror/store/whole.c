@@ -32,7 +32,11 @@ static int open_error(void)
  * shortage, after which the flush is tried again. */
 static int sync_fd(int fd)
 {
-	return fsync(fd) == 0 ? 0 : errno == ENOMEM ? -EIO : -errno;
+	if (fsync(fd) == 0)
+		return 0;
+	if (errno == ENOMEM)
+		return -EIO;
+	return -errno;
 }
 
 static int sync_entry(int dir, const struct dirent *e, bool one)

@@ -36,8 +36,9 @@ static int start_helper(struct worker *w)
 
 static int order(const struct worker *w, uint64_t by_ns)
 {
-	return send(w->vmpause.fd, &by_ns, sizeof by_ns, MSG_DONTWAIT | MSG_NOSIGNAL) < 0 ? -errno
-											  : 0;
+	if (send(w->vmpause.fd, &by_ns, sizeof by_ns, MSG_DONTWAIT | MSG_NOSIGNAL) < 0)
+		return -errno;
+	return 0;
 }
 
 static void hang_up(struct worker_vmpause *p)

@@ -179,7 +179,9 @@ static enum alarm_answer paused(struct alarm_case *c)
 		return ALARM_YES;
 	}
 	bool seen = status_is_primary(&u->host[0]) || status_is_primary(&u->host[1]);
-	return seen || alarm_disabled(c->site, u) ? runs_again(c) : ALARM_UNKNOWN;
+	if (seen || alarm_disabled(c->site, u))
+		return runs_again(c);
+	return ALARM_UNKNOWN;
 }
 
 /* ---- its data -------------------------------------------------------------------------------- */

@@ -86,8 +86,9 @@ static int describe_failure(const struct alarm_delivery *d, int status, struct v
 		return vt_fail(fail, -ETIMEDOUT, "no answer within %d s", d->limit_s);
 	if (d->receipt.answer[0])
 		return vt_fail(fail, -EIO, "%s", d->receipt.answer);
-	return WIFEXITED(status) ? vt_fail(fail, -EIO, "exit code %d", WEXITSTATUS(status))
-				 : vt_fail(fail, -EIO, "killed by signal %d", WTERMSIG(status));
+	if (WIFEXITED(status))
+		return vt_fail(fail, -EIO, "exit code %d", WEXITSTATUS(status));
+	return vt_fail(fail, -EIO, "killed by signal %d", WTERMSIG(status));
 }
 
 int alarm_delivery_poll(struct alarm_delivery *d, struct vt_fail *fail)

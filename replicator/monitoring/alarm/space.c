@@ -110,5 +110,7 @@ static enum alarm_answer space_of_system(struct alarm_case *c)
 
 enum alarm_answer alarm_space_runs_out(struct alarm_case *c)
 {
-	return c->mount ? space_of_system(c) : space_of_units(c);
+	if (c->mount)
+		return space_of_system(c);
+	return space_of_units(c);
 }

@@ -26,9 +26,11 @@ enum alert_result alert_of_status(long http_status)
 	case 429:
 		return ALERT_FAILED;
 	default:
-		return http_status / 100 == 2			 ? ALERT_DELIVERED
-		       : http_status >= 300 && http_status < 500 ? ALERT_REFUSED
-								 : ALERT_FAILED;
+		if (http_status / 100 == 2)
+			return ALERT_DELIVERED;
+		if (http_status >= 300 && http_status < 500)
+			return ALERT_REFUSED;
+		return ALERT_FAILED;
 	}
 }
 

@@ -21,9 +21,11 @@
 static const char *type_of(const struct json_object *message)
 {
 	const char *kind = vt_json_get_text(message, "kind");
-	return strcmp(kind, "alarm") == 0  ? "failure"
-	       : strcmp(kind, "test") == 0 ? "info"
-					   : "success";
+	if (strcmp(kind, "alarm") == 0)
+		return "failure";
+	if (strcmp(kind, "test") == 0)
+		return "info";
+	return "success";
 }
 
 /* Left to itself, Apprise sends more than a service takes. The tag keeps it from taking the URL's

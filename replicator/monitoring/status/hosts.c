@@ -20,7 +20,11 @@ static int index_of(const struct vt_unitconf *conf, const char *name)
 		if (strcmp(conf->hosts[i], name) == 0)
 			return i;
 	bool first = same_label(conf->hosts[0], name), second = same_label(conf->hosts[1], name);
-	return first == second ? -1 : first ? 0 : 1;
+	if (first == second)
+		return -1;
+	if (first)
+		return 0;
+	return 1;
 }
 
 void ch_find(const char *unit, const char *node, struct ch_names *out)

@@ -28,7 +28,9 @@ enum status_live status_live(const struct status_unit *unit, char why[STATUS_LIV
 enum status_live status_live_shown(const struct status_unit *unit, char why[STATUS_LIVE_TEXT])
 {
 	why[0] = '\0';
-	return unit->host[0].ready.live.cpu[0] ? status_live(unit, why) : STATUS_LIVE_UNKNOWN;
+	if (unit->host[0].ready.live.cpu[0])
+		return status_live(unit, why);
+	return STATUS_LIVE_UNKNOWN;
 }
 
 const struct vt_move_time *status_move_time(const struct status_unit *unit)

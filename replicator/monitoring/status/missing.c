@@ -116,5 +116,7 @@ enum status_wait status_judge_missing(const struct status_unit *unit,
 	case VM_WAIT_OTHER:
 		break;
 	}
-	return own->paused == 1 ? for_data(own, peer, &v->cause) : STATUS_WAIT_NONE;
+	if (own->paused == 1)
+		return for_data(own, peer, &v->cause);
+	return STATUS_WAIT_NONE;
 }

@@ -140,5 +140,9 @@ enum exit_code status_exit_code(const struct status_list *list)
 		enum vt_colour colour = status_health_of(&list->unit[i]).colour;
 		worst = colour > worst ? colour : worst;
 	}
-	return worst == VT_RED ? EX_RED : worst == VT_GREEN ? EX_DONE : EX_ORANGE;
+	if (worst == VT_RED)
+		return EX_RED;
+	if (worst == VT_GREEN)
+		return EX_DONE;
+	return EX_ORANGE;
 }

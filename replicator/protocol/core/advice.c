@@ -78,10 +78,13 @@ static enum core_rule rule_of(const struct core_state *s, uint64_t now)
 		return CORE_RULE_PAUSED;
 	if (s->role == CORE_PRIMARY && s->policy == CORE_POLICY_FROZEN && gate_needed(s))
 		return CORE_RULE_HELD;
-	if (s->role == CORE_PRIMARY || s->role == CORE_DEMOTING)
-		return s->failed   ? CORE_RULE_FAILED
-		       : s->d.fork ? CORE_RULE_USED_FORK
-				   : CORE_RULE_USED;
+	if (s->role == CORE_PRIMARY || s->role == CORE_DEMOTING) {
+		if (s->failed)
+			return CORE_RULE_FAILED;
+		if (s->d.fork)
+			return CORE_RULE_USED_FORK;
+		return CORE_RULE_USED;
+	}
 	if (s->flawed)
 		return CORE_RULE_FLAWED;
 	switch (s->d.standing) {
@@ -123,7 +126,11 @@ static const char *replacement(const char *at, const char *peer, const char *tim
 {
 	if (at[0] != '%')
 		return NULL;
-	return at[1] == 'P' ? peer : at[1] == 'T' ? time : NULL;
+	if (at[1] == 'P')
+		return peer;
+	if (at[1] != 'T')
+		return NULL;
+	return time;
 }
 
 void core_expand(char *out, size_t cap, const char *text, const char *peer, const char *time)

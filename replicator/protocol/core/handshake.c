@@ -145,8 +145,9 @@ static enum verdict rolled_back(bool mine, const struct core_hello *me,
 		*why = CORE_REASON_ROLLED_BACK;
 		return V_NONE;
 	}
-	return mine ? only_if_complete(false, peer, me, why)
-		    : only_if_complete(true, me, peer, why);
+	if (mine)
+		return only_if_complete(false, peer, me, why);
+	return only_if_complete(true, me, peer, why);
 }
 
 static bool same_unit(const struct core_hello *a, const struct core_hello *b)

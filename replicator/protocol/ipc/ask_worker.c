@@ -49,8 +49,9 @@ static int exchange(const char *unit, const struct wmsg_msg *request, struct wms
 		return -ETIMEDOUT;
 	if (ready < 0 || n <= 0)
 		return -EAGAIN;
-	return wmsg_decode(reply, packet, (size_t)n) == 0 && reply->type == WMSG_REPLY ? 0
-										       : -EBADMSG;
+	if (wmsg_decode(reply, packet, (size_t)n) != 0 || reply->type != WMSG_REPLY)
+		return -EBADMSG;
+	return 0;
 }
 
 static int explain(const char *unit, int rc, int limit_ms, struct vt_fail *fail)

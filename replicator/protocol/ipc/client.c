@@ -78,7 +78,9 @@ static int connect_limited(uint64_t deadline_ns)
 			poll(NULL, 0, left < VT_CTL_PAUSE_MS ? left : VT_CTL_PAUSE_MS);
 		} else if (err != EINTR) {
 			close(fd);
-			return err == EAGAIN ? -ETIMEDOUT : vt_ctl_connect_error(err);
+			if (err == EAGAIN)
+				return -ETIMEDOUT;
+			return vt_ctl_connect_error(err);
 		}
 	}
 	return fd;
@@ -101,7 +103,9 @@ static ssize_t exchange(int fd, void *msg, size_t len, size_t cap, uint64_t dead
 			return -ETIMEDOUT;
 	}
 	ssize_t n = recv(fd, msg, cap, 0);
-	return n > 0 ? n : vt_ctl_connect_error(n < 0 ? errno : ECONNRESET);
+	if (n <= 0)
+		return vt_ctl_connect_error(n < 0 ? errno : ECONNRESET);
+	return n;
 }
 
 int vt_ctl_call(const struct vt_kv *request, struct vt_kv *reply, int timeout_ms,
@@ -125,5 +129,7 @@ int vt_ctl_call(const struct vt_kv *request, struct vt_kv *reply, int timeout_ms
 	if (fd >= 0)
 		close(fd);
 	int rc = n < 0 ? (int)n : vt_ctl_decode_reply(reply, msg, (size_t)n);
-	return rc == 0 ? 0 : explain(fail, rc, timeout_ms - vt_ms_until(deadline_ns), &who);
+	if (rc == 0)
+		return 0;
+	return explain(fail, rc, timeout_ms - vt_ms_until(deadline_ns), &who);
 }

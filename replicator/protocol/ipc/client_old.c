@@ -83,8 +83,11 @@ static int greet(int fd, struct welcome *welcome, uint64_t deadline_ns, struct u
 		int rc = wait_for(fd, -1, deadline_ns);
 		ssize_t n =
 		    rc < 0 ? -1 : recv(fd, (char *)welcome + have, sizeof *welcome - have, 0);
-		if (n <= 0)
-			return rc < 0 ? rc : vt_ctl_connect_error(n < 0 ? errno : ECONNRESET);
+		if (n <= 0) {
+			if (rc >= 0)
+				return vt_ctl_connect_error(n < 0 ? errno : ECONNRESET);
+			return rc;
+		}
 		have += (size_t)n;
 	}
 	if (welcome->hdr.error != 0)

@@ -71,8 +71,8 @@ void vt_ipcs_request(struct vt_ipcs_conn *conn, const void *msg, size_t len)
 		vt_kv_init(&kv);
 		vt_kv_add(&kv, "rc", "%d", -EBADMSG);
 		vt_kv_add(&kv, "text",
-			  "vmtwind does not understand the request: are the agents "
-			  "or the command of another version than the daemon?");
+			  "vmtwind does not understand the request: are the agents or the command "
+			  "of another version than the daemon?");
 		vt_ipcs_reply(conn, &kv);
 		return;
 	}
@@ -217,5 +217,7 @@ int vt_ipcs_reply(struct vt_ipcs_conn *conn, const struct vt_kv *kv)
 		return sent < 0 ? (int)sent : 0;
 	}
 	wait_for_client(conn);
-	return send(conn->fd, msg, (size_t)len, MSG_NOSIGNAL) < 0 ? -errno : 0;
+	if (send(conn->fd, msg, (size_t)len, MSG_NOSIGNAL) < 0)
+		return -errno;
+	return 0;
 }

@@ -23,7 +23,9 @@ static int option(int fd, int name)
 {
 	int value = 0;
 	socklen_t len = sizeof value;
-	return getsockopt(fd, SOL_SOCKET, name, &value, &len) == 0 ? value : 0;
+	if (getsockopt(fd, SOL_SOCKET, name, &value, &len) == 0)
+		return value;
+	return 0;
 }
 
 /* A request has come; data is its connection. */

@@ -153,7 +153,9 @@ static void lend_keys(struct tls_session *s)
 static int take_back(struct tls_session *s)
 {
 	int rc = take_keys(s, &s->outgoing);
-	return rc ? rc : take_keys(s, &s->incoming);
+	if (rc)
+		return rc;
+	return take_keys(s, &s->incoming);
 }
 
 static void make_nonce(const struct tls_keys *keys, uint8_t nonce[TLS_NONCE])

@@ -15,7 +15,9 @@ int tls_creds_init(struct tls_creds *creds, bool server, const uint8_t key[32],
 	*creds = (struct tls_creds){.server = server};
 	int rc = server ? gnutls_psk_allocate_server_credentials(&creds->server_creds)
 			: gnutls_psk_allocate_client_credentials(&creds->client_creds);
-	return rc ? -ENOMEM : tls_creds_rekey(creds, key, identity);
+	if (rc)
+		return -ENOMEM;
+	return tls_creds_rekey(creds, key, identity);
 }
 
 int tls_creds_rekey(struct tls_creds *creds, const uint8_t key[32], const char *identity)

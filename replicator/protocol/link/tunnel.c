@@ -114,7 +114,13 @@ static int accept_once(struct pollfd *listener, int count, uint64_t end_ns)
  */
 static ssize_t moved(ssize_t n)
 {
-	return n > 0 ? n : n == 0 ? -EPIPE : errno == EAGAIN || errno == EINTR ? 0 : -errno;
+	if (n > 0)
+		return n;
+	if (n == 0)
+		return -EPIPE;
+	if (errno != EAGAIN && errno != EINTR)
+		return -errno;
+	return 0;
 }
 
 static ssize_t push(struct link_tunnel *t)
@@ -167,8 +173,9 @@ static int broken(const struct link_tunnel *t, ssize_t rc, struct vt_fail *fail)
 
 static int unanswered(const struct link_tunnel *t, ssize_t rc, struct vt_fail *fail)
 {
-	return rc == -ETIMEDOUT ? vt_fail(fail, -ETIMEDOUT, "the other host does not answer")
-				: broken(t, rc, fail);
+	if (rc == -ETIMEDOUT)
+		return vt_fail(fail, -ETIMEDOUT, "the other host does not answer");
+	return broken(t, rc, fail);
 }
 
 static bool is_ours(void *ctx, const char *identity)
@@ -275,7 +282,9 @@ int link_tunnel_send(struct link_tunnel *t, const struct vt_kv *kv, int limit_ms
 	tls_write(&t->tls, kv->bytes, kv->len);
 	tls_flush(&t->tls);
 	int rc = push_all(t, vt_boottime_in_ms(limit_ms));
-	return rc == 0 ? 0 : unanswered(t, rc, fail);
+	if (rc == 0)
+		return 0;
+	return unanswered(t, rc, fail);
 }
 
 int link_tunnel_receive(struct link_tunnel *t, struct vt_kv *kv, int limit_ms, struct vt_fail *fail)
@@ -312,7 +321,11 @@ static ssize_t take_in(struct link_tunnel *t, struct arrived *in)
 	while (sizeof in->bytes - in->len > TLS_RECORD &&
 	       (n = tls_read(&t->tls, in->bytes + in->len, sizeof in->bytes - in->len)) > 0)
 		in->len += (size_t)n;
-	return in->len > 0 ? (ssize_t)in->len : n == -EAGAIN ? pull(t) : n;
+	if (in->len > 0)
+		return (ssize_t)in->len;
+	if (n == -EAGAIN)
+		return pull(t);
+	return n;
 }
 
 static ssize_t pass_on(int fd, struct arrived *in)

@@ -40,7 +40,9 @@ static int send_echo(int fd, struct probe *p)
 		packet[2] = (uint8_t)(sum >> 8);
 		packet[3] = (uint8_t)sum;
 	}
-	return send(fd, packet, sizeof packet, MSG_NOSIGNAL) == (ssize_t)sizeof packet ? 0 : -errno;
+	if (send(fd, packet, sizeof packet, MSG_NOSIGNAL) != (ssize_t)sizeof packet)
+		return -errno;
+	return 0;
 }
 
 /* A socket that will tell the answer, or -1: it can't be asked. */
@@ -68,9 +70,11 @@ static int read_answer(int fd, const struct probe *p)
 	uint8_t data[ANSWER_MAX];
 	int error = 0;
 	socklen_t size = sizeof error;
-	if (!p->ping)
-		return getsockopt(fd, SOL_SOCKET, SO_ERROR, &error, &size) == 0 && error == 0 ? 1
-											      : -1;
+	if (!p->ping) {
+		if (getsockopt(fd, SOL_SOCKET, SO_ERROR, &error, &size) != 0 || error != 0)
+			return -1;
+		return 1;
+	}
 	for (ssize_t n; (n = recv(fd, data, sizeof data, 0)) >= 0;)
 		if (vt_witness_echo_reply(data, (size_t)n, p->six, p->raw && !p->six, p->payload))
 			return 1;

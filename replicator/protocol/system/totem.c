@@ -11,13 +11,17 @@
 static uint32_t number(cmap_handle_t map, const char *key, uint32_t otherwise)
 {
 	uint32_t value;
-	return cmap_get_uint32(map, key, &value) == CS_OK ? value : otherwise;
+	if (cmap_get_uint32(map, key, &value) == CS_OK)
+		return value;
+	return otherwise;
 }
 
 static bool is_set(cmap_handle_t map, const char *key)
 {
 	uint8_t small;
-	return cmap_get_uint8(map, key, &small) == CS_OK ? small != 0 : number(map, key, 0) != 0;
+	if (cmap_get_uint8(map, key, &small) == CS_OK)
+		return small != 0;
+	return number(map, key, 0) != 0;
 }
 
 static bool ask_votes(struct votequorum_info *info)

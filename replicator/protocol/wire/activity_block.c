@@ -36,7 +36,9 @@ int activity_get_head(struct activity_head *head, const uint8_t *in)
 	head->base = vt_get_u64(&r);
 	bool sane =
 	    head->blocks > 0 && head->blocks <= ACTIVITY_BLOCKS_MAX && activity_id_ok(head->id);
-	return sane && sector_ends(&r) ? 0 : -EBADMSG;
+	if (!sane || !sector_ends(&r))
+		return -EBADMSG;
+	return 0;
 }
 
 void activity_put_block(const struct activity_block *block, uint8_t *out)
@@ -68,5 +70,7 @@ int activity_get_block(struct activity_block *block, const uint8_t *in)
 		sane =
 		    sane && (rec->file != 0 || rec->number == 0 || rec->number == ACTIVITY_WHOLE);
 	}
-	return sane && sector_ends(&r) ? 0 : -EBADMSG;
+	if (!sane || !sector_ends(&r))
+		return -EBADMSG;
+	return 0;
 }

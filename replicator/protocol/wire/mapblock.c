@@ -50,7 +50,9 @@ int mapblock_get_head(struct mapblock_head *head, const uint8_t *in)
 	head->stage.next = vt_get_u64(&r);
 	bool sane =
 	    head->blocks > 0 && head->blocks <= MAPBLOCK_BLOCKS_MAX && (from_log | crashed) <= 1;
-	return sane && sector_ends(&r) ? 0 : -EBADMSG;
+	if (!sane || !sector_ends(&r))
+		return -EBADMSG;
+	return 0;
 }
 
 static bool record_ok(const struct mapblock_record *r)
@@ -100,5 +102,7 @@ int mapblock_get_block(struct mapblock_block *block, const uint8_t *in)
 		rec->dirty = vt_get_u64(&r);
 		sane = sane && record_ok(rec);
 	}
-	return sane && sector_ends(&r) ? 0 : -EBADMSG;
+	if (!sane || !sector_ends(&r))
+		return -EBADMSG;
+	return 0;
 }

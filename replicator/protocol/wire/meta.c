@@ -75,7 +75,9 @@ int meta_decode(struct meta_record *rec, const uint8_t *in)
 	if (vt_get_u32(&r) != META_FORMAT)
 		return -EPROTONOSUPPORT;
 	rec->generation = vt_get_u64(&r);
-	return get_durable(&r, &rec->durable) ? 0 : -EBADMSG;
+	if (!get_durable(&r, &rec->durable))
+		return -EBADMSG;
+	return 0;
 }
 
 int meta_choose(const struct meta_record rec[2], const int res[2], int *damaged)

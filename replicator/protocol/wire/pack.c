@@ -42,17 +42,17 @@ int pack_expand(struct packer *p, enum pack_codec codec, const void *packed, siz
 		memset(out, 0, length);
 		return 0;
 	case PACK_LZ4:
-		return LZ4_decompress_safe(packed, out, (int)packed_length, (int)length) ==
-			       (int)length
-			   ? 0
-			   : -EBADMSG;
+		if (LZ4_decompress_safe(packed, out, (int)packed_length, (int)length) !=
+		    (int)length)
+			return -EBADMSG;
+		return 0;
 	case PACK_ZSTD:
 		if (!p->zstd_in && !(p->zstd_in = ZSTD_createDCtx()))
 			return -ENOMEM;
 		/* In one call it allocates nothing, whatever window the data asks for. */
-		return ZSTD_decompressDCtx(p->zstd_in, out, length, packed, packed_length) == length
-			   ? 0
-			   : -EBADMSG;
+		if (ZSTD_decompressDCtx(p->zstd_in, out, length, packed, packed_length) != length)
+			return -EBADMSG;
+		return 0;
 	default:
 		return -EBADMSG;
 	}

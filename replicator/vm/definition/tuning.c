@@ -11,7 +11,9 @@
 static xmlNode *child_or_new(xmlNode *parent, const char *name)
 {
 	xmlNode *child = vt_xml_child(parent, name);
-	return child ? child : xmlNewChild(parent, NULL, (const xmlChar *)name, NULL);
+	if (child)
+		return child;
+	return xmlNewChild(parent, NULL, (const xmlChar *)name, NULL);
 }
 
 static unsigned number_of(const char *text)

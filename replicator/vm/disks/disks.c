@@ -35,9 +35,9 @@ static bool is_taken(const struct fitting *f, const char *image)
 static xmlNode *driver_of(xmlNode *disk)
 {
 	xmlNode *driver = vt_xml_child(disk, "driver");
-	return driver ? driver
-		      : vt_xml_set(xmlNewChild(disk, NULL, (const xmlChar *)"driver", NULL), "name",
-				   "qemu");
+	if (driver)
+		return driver;
+	return vt_xml_set(xmlNewChild(disk, NULL, (const xmlChar *)"driver", NULL), "name", "qemu");
 }
 
 void vm_disks_bypass_cache(xmlNode *disk)
@@ -261,8 +261,11 @@ static int fit_disk(struct fitting *f, struct def_disk *disk)
 		settle_snapshot_overlays(f, start);
 	doubt_older_overlays(f, was_used);
 	enum vm_choice choice = vm_images_choose(f->images, start, next, why);
-	if (choice == VM_IMAGE_FITS)
-		return goes_on ? replace_image(f, disk, start, used->format) : 0;
+	if (choice == VM_IMAGE_FITS) {
+		if (goes_on)
+			return replace_image(f, disk, start, used->format);
+		return 0;
+	}
 	/* It was committed, and by the files' times the VM has not written to its base since. Those
 	 * come from two clocks, and the overlay of a snapshot does not depend on them. */
 	bool is_committed = choice == VM_IMAGE_NEWER && strcmp(next, image) == 0;
@@ -288,7 +291,9 @@ static int fit_disks(struct fitting *f)
 			return rc;
 	}
 	f->refusal->disk[0] = '\0';
-	return found ? 0 : vt_fail(&f->refusal->why, -ENOENT, "it has no disk");
+	if (!found)
+		return vt_fail(&f->refusal->why, -ENOENT, "it has no disk");
+	return 0;
 }
 
 char *vm_disks_format_xml(xmlDoc *doc)

@@ -222,7 +222,9 @@ static const struct vt_layer *next_copy(struct vt_walk *w)
 	w->disk = w->disk->next;
 	w->depth = 0;
 	w->stage = VT_AT_IMAGE;
-	return take_image(&w->where, &s->layer.disk->mirror, s) ? &s->layer : NULL;
+	if (!take_image(&w->where, &s->layer.disk->mirror, s))
+		return NULL;
+	return &s->layer;
 }
 
 struct vt_walk vt_layers_of(const struct def_vm *def, struct vt_disks where)

@@ -110,9 +110,9 @@ static int inspect_image(const struct search *s, int fd, const char *file)
 	if (rc == 0 || !name[0] || !vt_path_resolve_backing(path, name, base))
 		return 0;
 	move_path(base, s->directory, s->at, base_file, sizeof base_file);
-	return !vt_path_hangs(base_file) && stat(base_file, &base_st) == 0
-		   ? add(s, path, base_file, &st, &base_st, head.data_file)
-		   : 0;
+	if (!vt_path_hangs(base_file) && stat(base_file, &base_st) == 0)
+		return add(s, path, base_file, &st, &base_st, head.data_file);
+	return 0;
 }
 
 static int inspect_oldest(struct search *s)
@@ -131,10 +131,11 @@ static int read_ahead(struct search *s, const char *file)
 		return rc;
 	struct ahead *a = &s->ahead[(s->first + s->count) % AHEAD];
 	a->fd = open(file, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
-	if (a->fd < 0)
-		return errno == ENOENT
-			   ? 0
-			   : vt_fail(s->fail, -errno, "can't read %s: %s", file, strerror(errno));
+	if (a->fd < 0) {
+		if (errno != ENOENT)
+			return vt_fail(s->fail, -errno, "can't read %s: %s", file, strerror(errno));
+		return 0;
+	}
 	snprintf(a->file, sizeof a->file, "%s", file);
 	(void)posix_fadvise(a->fd, 0, VT_IMAGE_HEAD, POSIX_FADV_WILLNEED);
 	s->count++;
@@ -152,7 +153,9 @@ static int visit(struct search *s, FTS *tree, FTSENT *e)
 		if (e->fts_pathlen - strlen(s->at) + strlen(s->directory) >= VT_PATH_MAX)
 			return vt_fail(s->fail, -ENAMETOOLONG, "the path of %s is too long",
 				       e->fts_name);
-		return e->fts_statp->st_size < IMAGE_MIN_BYTES ? 0 : read_ahead(s, e->fts_path);
+		if (e->fts_statp->st_size < IMAGE_MIN_BYTES)
+			return 0;
+		return read_ahead(s, e->fts_path);
 	case FTS_DNR:
 	case FTS_ERR:
 	case FTS_NS:

@@ -33,7 +33,9 @@ void vm_spare_list(const struct def_vm *def, const char *directory, struct vm_st
 bool vm_spare_is_missing(const char *path)
 {
 	struct stat st;
-	return stat(path, &st) == 0 ? S_ISREG(st.st_mode) && st.st_size == 0 : errno == ENOENT;
+	if (stat(path, &st) == 0)
+		return S_ISREG(st.st_mode) && st.st_size == 0;
+	return errno == ENOENT;
 }
 
 void vm_spare_record(const struct def_vm *def, const char *directory, const struct vm_saved *old,

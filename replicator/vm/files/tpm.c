@@ -75,7 +75,9 @@ static int keep_older(int dir, const char *name)
 {
 	char kept[NAME_MAX + sizeof VT_TPM_REPLACED];
 	snprintf(kept, sizeof kept, "%s" VT_TPM_REPLACED, name);
-	return linkat(dir, name, dir, kept, 0) < 0 && errno != EEXIST ? -errno : 0;
+	if (linkat(dir, name, dir, kept, 0) < 0 && errno != EEXIST)
+		return -errno;
+	return 0;
 }
 
 static bool same_state(const struct state *a, const struct state *b)
@@ -132,7 +134,11 @@ static int open_target(const char *to, const char *version)
 	if (rc == 0)
 		rc = vt_tpm_make_directory(path, 0700);
 	int fd = rc == 0 ? open(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC) : -1;
-	return rc == 0 && fd < 0 ? -errno : rc == 0 ? fd : rc;
+	if (rc == 0 && fd < 0)
+		return -errno;
+	if (rc != 0)
+		return rc;
+	return fd;
 }
 
 static int copy_all(const char *from, const char *to, const char *version, enum vt_tpm_old old)
@@ -151,7 +157,11 @@ static int copy_all(const char *from, const char *to, const char *version, enum 
 	}
 	if (at >= 0)
 		close(at);
-	return rc < 0 ? rc : error && error != -ENOENT ? error : copied;
+	if (rc < 0)
+		return rc;
+	if (error && error != -ENOENT)
+		return error;
+	return copied;
 }
 
 int vt_tpm_copy(const char *from, const char *to, enum vt_tpm_old old, struct vt_fail *fail)

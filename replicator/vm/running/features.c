@@ -103,7 +103,11 @@ static char *remembered(const struct vm_hypervisor *h, const char *question,
 	} else {
 		free(key);
 	}
-	return i == REMEMBERED ? ask(h, question) : known[i].list ? strdup(known[i].list) : NULL;
+	if (i == REMEMBERED)
+		return ask(h, question);
+	if (!known[i].list)
+		return NULL;
+	return strdup(known[i].list);
 }
 
 /* Of an element that has a model and changes to it. */

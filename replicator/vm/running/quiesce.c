@@ -71,7 +71,9 @@ bool vm_quiesce_clean_up(const char *unit, virDomainPtr dom)
 {
 	vm_suspend_clean_up(unit, dom);
 	int handle = unit ? take(MARK(unit), 0) : -ENOENT;
-	return handle < 0 ? handle != -EBUSY : vm_quiesce_thaw(handle, unit, dom) >= 0;
+	if (handle < 0)
+		return handle != -EBUSY;
+	return vm_quiesce_thaw(handle, unit, dom) >= 0;
 }
 
 /* ---- a short suspension ---------------------------------------------------------------------- */

@@ -241,7 +241,9 @@ static xmlNode *after(xmlNode *n, const xmlNode *root)
 {
 	while (n != root && !xmlNextElementSibling(n))
 		n = n->parent;
-	return n == root ? NULL : xmlNextElementSibling(n);
+	if (n == root)
+		return NULL;
+	return xmlNextElementSibling(n);
 }
 
 static void drop_files_in(xmlNode *domain, const char *directory)

@@ -100,7 +100,9 @@ int apparmor_write(const char *dir, const char *unit, const char *directory, str
 	if (changed)
 		rc = replace(path, text);
 	free(text);
-	return rc < 0 ? vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc)) : changed;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc));
+	return changed;
 }
 
 static bool kernel_confines(void)
@@ -136,14 +138,17 @@ int apparmor_drop_denial(const char *dir, const char *uuid, const char *image, s
 	const char *path = VT_WORD("%s/libvirt/libvirt-%s.files", dir, uuid);
 	const char *denial = VT_WORD("  deny \"%s\" w,\n", image);
 	char *rules = vm_read_file(path, &doubt, &why);
-	if (!rules)
-		return why.code == -ENOENT
-			   ? 0
-			   : vt_fail(fail, why.code, "cannot read %s: %s", path, why.text);
+	if (!rules) {
+		if (why.code != -ENOENT)
+			return vt_fail(fail, why.code, "cannot read %s: %s", path, why.text);
+		return 0;
+	}
 	bool changed = false;
 	for (char *at; (at = strstr(rules, denial)); changed = true)
 		memmove(at, at + strlen(denial), strlen(at + strlen(denial)) + 1);
 	int rc = changed ? replace(path, rules) : 0;
 	free(rules);
-	return rc < 0 ? vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc)) : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc));
+	return 0;
 }

@@ -65,10 +65,11 @@ static int check_unit_file(const struct create_job *job, struct vt_fail *fail)
 	char store[DIR_PATH_MAX];
 	struct stat st;
 	const char *path = VT_UNIT_FILE(job->unit_dir, job->conf.name);
-	if (lstat(path, &st) < 0)
-		return errno == ENOENT
-			   ? 0
-			   : vt_fail(fail, -errno, "cannot access %s: %s", path, strerror(errno));
+	if (lstat(path, &st) < 0) {
+		if (errno != ENOENT)
+			return vt_fail(fail, -errno, "cannot access %s: %s", path, strerror(errno));
+		return 0;
+	}
 	if (lost_store(job, store))
 		return vt_fail(fail, -EEXIST,
 			       "unit '%s' exists already on this host (%s), but its store %s is "
@@ -158,9 +159,13 @@ static int check_directory(struct create_job *job, struct vt_fail *fail)
 			       strerror(-job->directory_kind));
 	if (job->directory_kind == DIR_OTHER) {
 		rc = check_plain_path(dir, "the path of the directory", fail);
-		return rc < 0 ? rc : vt_fail(fail, -ENOTDIR, "%s is not a directory", dir);
+		if (rc >= 0)
+			return vt_fail(fail, -ENOTDIR, "%s is not a directory", dir);
+		return rc;
 	}
-	return job->directory_kind == DIR_ABSENT ? 0 : check_mounts(job, fail);
+	if (job->directory_kind == DIR_ABSENT)
+		return 0;
+	return check_mounts(job, fail);
 }
 
 /* The store must be where the directory can be renamed to; on the other host anywhere. */
@@ -317,7 +322,9 @@ static int check_store(struct create_job *job, struct vt_fail *fail)
 		return refuse_used(job, fail);
 	job->need_data = job->data_kind == DIR_ABSENT;
 	job->resumed = meta != META_NONE;
-	return job->need_data ? 0 : check_resume(job, meta, fail);
+	if (job->need_data)
+		return 0;
+	return check_resume(job, meta, fail);
 }
 
 static int check_files(struct create_job *job, struct vt_fail *fail)
@@ -338,7 +345,9 @@ static int check_files(struct create_job *job, struct vt_fail *fail)
 				       "other host with --good-host",
 				       dir, job->host);
 		int rc = tree_scan(&job->tree, dir, fail);
-		return rc < 0 ? rc : tree_check_unused(&job->tree, dir, fail);
+		if (rc < 0)
+			return rc;
+		return tree_check_unused(&job->tree, dir, fail);
 	}
 	if (job->good || job->directory_kind != DIR_FILLED)
 		return 0;
@@ -363,5 +372,7 @@ int create_check(struct create_job *job, struct vt_fail *fail)
 		rc = check_store(job, fail);
 	if (rc == 0)
 		job->mode = dir_unit_mode(job->need_data ? job->conf.directory : job->data);
-	return rc == 0 ? check_files(job, fail) : rc;
+	if (rc != 0)
+		return rc;
+	return check_files(job, fail);
 }

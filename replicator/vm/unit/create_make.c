@@ -189,5 +189,7 @@ int create_make(struct create_job *job, bool *immutable, struct vt_fail *fail)
 		}
 	}
 	rc = create_make_directory(job, immutable, fail);
-	return rc < 0 ? rc : vt_unitconf_save(&job->conf, job->text, job->unit_dir, fail);
+	if (rc < 0)
+		return rc;
+	return vt_unitconf_save(&job->conf, job->text, job->unit_dir, fail);
 }

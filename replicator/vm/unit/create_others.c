@@ -42,10 +42,11 @@ int create_check_others(const struct create_job *job, struct vt_fail *fail)
 	struct vt_unitconf other;
 	char **names;
 	int n = vt_unit_files(job->unit_dir, &names);
-	if (n < 0)
-		return n == -ENOENT
-			   ? 0
-			   : vt_fail(fail, n, "cannot read %s: %s", job->unit_dir, strerror(-n));
+	if (n < 0) {
+		if (n != -ENOENT)
+			return vt_fail(fail, n, "cannot read %s: %s", job->unit_dir, strerror(-n));
+		return 0;
+	}
 	int rc = n < VT_UNITS_MAX
 		     ? 0
 		     : vt_fail(fail, -ENOSPC,

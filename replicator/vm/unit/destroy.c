@@ -68,7 +68,9 @@ static int check(struct destroy_job *j, struct vt_fail *fail)
 		return rc;
 	destroy_find_copies(j, &d, damaged);
 	rc = check_standing(j, &d, fail);
-	return rc < 0 ? rc : destroy_choose_copy(j, fail);
+	if (rc < 0)
+		return rc;
+	return destroy_choose_copy(j, fail);
 }
 
 /* What libvirt has deleted since the VM's last start: no agent will restore it any more. */
@@ -107,7 +109,9 @@ static int give_back_tpm(const struct destroy_job *j, struct vt_fail *fail)
 		snprintf(uuid, sizeof uuid, "%s", at + sizeof element - 1);
 	int rc = restore_states(j, xml, files, fail);
 	free(xml);
-	return rc < 0 ? rc : vt_tpm_release(j->conf.domain, uuid, files, fail);
+	if (rc < 0)
+		return rc;
+	return vt_tpm_release(j->conf.domain, uuid, files, fail);
 }
 
 static int give_back(const struct destroy_job *j, struct vt_fail *fail)

@@ -113,7 +113,9 @@ int destroy_choose_copy(struct destroy_job *j, struct vt_fail *fail)
 		return ask(&j->kept, j->unknown, fail);
 	j->older = wants_older;
 	j->exchanges = wants_older != (j->place == STORE_OLDER_IN_USE);
-	return j->exchanges ? dir_join(j->files, j->conf.store, "before/data") : 0;
+	if (j->exchanges)
+		return dir_join(j->files, j->conf.store, "before/data");
+	return 0;
 }
 
 /* One rename. If this ends before the files are moved, the next worker takes it back. */
@@ -122,7 +124,9 @@ int destroy_take_copy(const struct destroy_job *j, struct vt_fail *fail)
 	int rc = 0;
 	if (j->exchanges && j->older && j->kept.linked)
 		rc = store_undo_restore(j->conf.store, fail);
-	return rc == 0 && j->exchanges ? store_older_exchange(j->conf.store, fail) : rc;
+	if (rc == 0 && j->exchanges)
+		return store_older_exchange(j->conf.store, fail);
+	return rc;
 }
 
 int destroy_keep_other_copy(struct destroy_job *j, struct vt_fail *fail)

@@ -112,7 +112,9 @@ int dir_make(const char *path, mode_t mode)
 			return kind < 0 ? kind : -ENOTDIR;
 	}
 	int rc = dir_flush(path);
-	return rc < 0 ? rc : sync_parent(path);
+	if (rc < 0)
+		return rc;
+	return sync_parent(path);
 }
 
 int dir_copy_owner(const char *path, const char *like)
@@ -172,7 +174,9 @@ int dir_move(const char *from, const char *to, bool over_empty)
 	if (renameat2(AT_FDCWD, from, AT_FDCWD, to, over_empty ? 0 : RENAME_NOREPLACE) < 0)
 		return -errno;
 	int rc = sync_parent(to);
-	return rc < 0 ? rc : sync_parent(from);
+	if (rc < 0)
+		return rc;
+	return sync_parent(from);
 }
 
 int dir_drop_meta(const char *meta)

@@ -74,7 +74,9 @@ static int add_name(struct reader *r, const FTSENT *e)
 	n->all = (uint32_t)e->fts_statp->st_nlink;
 	free(n->path);
 	n->path = strdup(e->fts_path);
-	return n->path ? 0 : vt_fail(r->fail, -ENOMEM, "out of memory reading %s", r->dir);
+	if (!n->path)
+		return vt_fail(r->fail, -ENOMEM, "out of memory reading %s", r->dir);
+	return 0;
 }
 
 static void note_link(struct reader *r, const FTSENT *e)
@@ -123,7 +125,9 @@ static int add_entry(struct reader *r, const FTSENT *e, dev_t dev)
 			       r->dir, STORE_DEPTH_MAX);
 	if (e->fts_info != FTS_D && st->st_nlink > 1 && !r->linked)
 		rc = add_name(r, e);
-	return rc == 0 ? add_inode(r, st->st_ino) : rc;
+	if (rc != 0)
+		return rc;
+	return add_inode(r, st->st_ino);
 }
 
 static int by_number(const void *a, const void *b)

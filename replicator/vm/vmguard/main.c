@@ -43,5 +43,7 @@ int main(int argc, char **argv)
 		       "the guard's memory cannot be locked: %s. If the system's disk hangs, the "
 		       "VM may run beyond its lease. Start vmtwind with LimitMEMLOCK=infinity",
 		       strerror(errno));
-	return guard_guest(&config) < 0 ? 1 : 0;
+	if (guard_guest(&config) < 0)
+		return 1;
+	return 0;
 }

@@ -17,7 +17,9 @@ static _Atomic bool wanted, begun, will_resume;
 static int state_of(virDomainPtr dom)
 {
 	int state;
-	return virDomainGetState(dom, &state, NULL, 0) == 0 ? state : -1;
+	if (virDomainGetState(dom, &state, NULL, 0) != 0)
+		return -1;
+	return state;
 }
 
 /* True: it has to be resumed, also if libvirt has ended before it answered. */

@@ -21,11 +21,14 @@ static bool is_in_place(struct restore *r)
 
 static enum exit_code restore(struct restore *r, struct protect *p)
 {
-	if (!is_in_place(r))
-		return job_is_relayed() ? job_fail(r->job, "type a new VM's restore on this host")
-					: restore_new_vm(r, p);
-	return r->directory ? job_fail(r->job, "--directory is only for a new VM; add --as NAME")
-			    : restore_in_place(r);
+	if (!is_in_place(r)) {
+		if (job_is_relayed())
+			return job_fail(r->job, "type a new VM's restore on this host");
+		return restore_new_vm(r, p);
+	}
+	if (r->directory)
+		return job_fail(r->job, "--directory is only for a new VM; add --as NAME");
+	return restore_in_place(r);
 }
 
 enum exit_code restore_command(const struct vt_call *call)

@@ -145,9 +145,9 @@ static enum exit_code fetch(struct place *p)
 	for (r->mark.begun = time(NULL);
 	     access(restore_old_files_path(&r->mark, directory, kept), F_OK) == 0;)
 		r->mark.begun++;
-	return restore_mark_write(&r->mark, directory, VM_RESTORING, &fail) < 0
-		   ? job_fail(p->job, "%s", fail.text)
-		   : EX_DONE;
+	if (restore_mark_write(&r->mark, directory, VM_RESTORING, &fail) < 0)
+		return job_fail(p->job, "%s", fail.text);
+	return EX_DONE;
 }
 
 static enum exit_code swap(struct place *p)
@@ -236,5 +236,7 @@ enum exit_code restore_in_place(struct restore *r)
 	else if (fetch(&p) != EX_DONE)
 		return EX_FAILED;
 	job_begin_change(p.job);
-	return p.step == START || swap(&p) == EX_DONE ? finish(&p) : EX_FAILED;
+	if (p.step != START && swap(&p) != EX_DONE)
+		return EX_FAILED;
+	return finish(&p);
 }

@@ -64,7 +64,9 @@ static enum exit_code plan(struct making *m, struct protect *p)
 				      m->r->directory ? m->r->directory
 						      : VT_WORD("%s/%s", parent, m->name),
 				      &fail);
-	return rc < 0 ? job_fail(m->job, "%s", fail.text) : job_need_online(m->job, p->peer);
+	if (rc < 0)
+		return job_fail(m->job, "%s", fail.text);
+	return job_need_online(m->job, p->peer);
 }
 
 static enum exit_code refuse_name(const struct making *m, const char *what)
@@ -125,11 +127,12 @@ static enum exit_code define_as(struct making *m, const char *path, const char *
 			    vm_disks_in_unit(vm.xml, vt_disks_with_volumes(vm.conn, directory,
 									   directory)) > 0;
 		adopt_vm_close(&vm);
-		return ours ? EX_DONE
-			    : job_fail(m->job,
-				       "libvirt has another VM with the name %s or the UUID %s; "
-				       "undefine it, or delete %s and restore with --as NAME",
-				       domain, uuid, directory);
+		if (!ours)
+			return job_fail(m->job,
+					"libvirt has another VM with the name %s or the UUID %s; "
+					"undefine it, or delete %s and restore with --as NAME",
+					domain, uuid, directory);
+		return EX_DONE;
 	}
 	int rc = dir_give_to_root(directory);
 	if (rc < 0)
@@ -149,8 +152,9 @@ static enum exit_code define(struct making *m)
 	char *xml = vm_read_file(path, &doubt, &fail);
 	DEF_AUTO struct def_vm def = def_read(xml);
 	free(xml);
-	return def.valid ? define_as(m, path, def.uuid)
-			 : job_fail(m->job, "cannot read %s: %s", path, fail.text);
+	if (!def.valid)
+		return job_fail(m->job, "cannot read %s: %s", path, fail.text);
+	return define_as(m, path, def.uuid);
 }
 
 static enum exit_code protect(struct making *m, struct protect *p)
@@ -203,5 +207,7 @@ enum exit_code restore_new_vm(struct restore *r, struct protect *p)
 	dir_remove_tree(work, NULL);
 	enum exit_code code = is_unit ? EX_DONE : define(&m);
 	job_unlock(m.job);
-	return code == EX_DONE ? protect(&m, p) : code;
+	if (code != EX_DONE)
+		return code;
+	return protect(&m, p);
 }

@@ -46,7 +46,9 @@ static void note(const char *text)
 
 static int failed(const struct preparing *p, int rc, const char *path)
 {
-	return rc < 0 ? vt_fail(p->fail, rc, "cannot prepare %s: %s", path, strerror(-rc)) : 0;
+	if (rc < 0)
+		return vt_fail(p->fail, rc, "cannot prepare %s: %s", path, strerror(-rc));
+	return 0;
 }
 
 /* Without vmtwin's comment, to be freed. It says what root runs, so it must be root's. */
@@ -77,10 +79,10 @@ static int take_xml(struct preparing *p, char *xml)
 	def_free(&p->def);
 	p->xml = xml;
 	p->def = def_read(xml);
-	return p->def.valid
-		   ? 0
-		   : vt_fail(p->fail, -EINVAL, "%s.xml of the backup is not a VM's definition",
-			     p->files->domain);
+	if (!p->def.valid)
+		return vt_fail(p->fail, -EINVAL, "%s.xml of the backup is not a VM's definition",
+			       p->files->domain);
+	return 0;
 }
 
 /* The backup's files, as if they were that directory. */
@@ -201,11 +203,11 @@ static int name_base(struct preparing *p, int fd, const char *name, const struct
 	ssize_t len = (ssize_t)strlen(base);
 	uint32_t number = htobe32((uint32_t)len);
 	errno = EIO;
-	return pwrite(fd, base, (size_t)len, (off_t)head.offset) == len &&
-		       pwrite(fd, &number, sizeof number, QCOW2_NAME_LEN_AT) == sizeof number &&
-		       futimens(fd, (const struct timespec[]){st->st_atim, st->st_mtim}) == 0
-		   ? 0
-		   : -errno;
+	if (pwrite(fd, base, (size_t)len, (off_t)head.offset) != len ||
+	    pwrite(fd, &number, sizeof number, QCOW2_NAME_LEN_AT) != sizeof number ||
+	    futimens(fd, (const struct timespec[]){st->st_atim, st->st_mtim}) != 0)
+		return -errno;
+	return 0;
 }
 
 /* libvirt counts an image's users in its attributes, and would count the VM that was backed up. */
@@ -240,7 +242,9 @@ static int sanitize_other(const struct preparing *p, const FTSENT *e, const char
 		return -errno;
 	if (link && vt_path_inside(target, p->change.from)) {
 		restore_move_path(&p->change, target);
-		return symlink(target, e->fts_path) < 0 ? -errno : 0;
+		if (symlink(target, e->fts_path) < 0)
+			return -errno;
+		return 0;
 	}
 	note(VT_WORD("left out: %s, %s%s", name,
 		     target[0] ? "a symbolic link to " : "which is not a regular file", target));
@@ -362,7 +366,9 @@ static int move_record(struct preparing *p)
 	snprintf(s->host, sizeof s->host, VM_SAVED_BY_NO_HOST);
 	s->former[0] = '\0';
 	s->off = true;
-	return p->files->new_vm ? take_xml(p, vm_disks_format_xml(p->def.doc)) : 0;
+	if (p->files->new_vm)
+		return take_xml(p, vm_disks_format_xml(p->def.doc));
+	return 0;
 }
 
 /* A new VM is libvirt's first, so it gets now what the agent does before a start. */
@@ -387,7 +393,9 @@ static int fit_new_vm(struct preparing *p)
 	if (!xml)
 		note(VT_WORD("the disks are those of the definition, although %s",
 			     refusal.why.text));
-	return !xml ? 0 : take_xml(p, xml);
+	if (!xml)
+		return 0;
+	return take_xml(p, xml);
 }
 
 /* With a file `current`, even an empty one, libvirt forgets what the unit does not have. */
@@ -422,9 +430,9 @@ static int drop_leftovers(const struct preparing *p)
 	unlink(VT_WORD("%s/" VM_RESTORED, at));
 	if (dir_kind(VT_WORD("%s/" VT_TPM_DIR, at)) == DIR_FILLED)
 		unlink(VT_WORD("%s/" VT_TPM_DIR "/" VT_TPM_COPY, at));
-	return p->files->new_vm || dir_kind(unused) == DIR_ABSENT
-		   ? 0
-		   : dir_remove_tree(unused, p->fail);
+	if (p->files->new_vm || dir_kind(unused) == DIR_ABSENT)
+		return 0;
+	return dir_remove_tree(unused, p->fail);
 }
 
 /* A backup may be older than these defaults. Returns the XML, to be freed; NULL: no memory. */

@@ -48,9 +48,9 @@ static const char *new_text(const struct restore_change *c, const xmlNode *owner
 			 (uint8_t)(bits >> 8), (uint8_t)bits);
 		return out;
 	}
-	return snprintf(out, VT_PATH_MAX, "%s", text) < VT_PATH_MAX && restore_move_path(c, out)
-		   ? out
-		   : NULL;
+	if (snprintf(out, VT_PATH_MAX, "%s", text) >= VT_PATH_MAX || !restore_move_path(c, out))
+		return NULL;
+	return out;
 }
 
 /* An element or an attribute. True: something has changed. */

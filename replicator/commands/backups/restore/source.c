@@ -35,7 +35,9 @@ static enum exit_code choose_point(struct restore *r)
 		return job_fail(r->job, "%s is a backup of another VM; see `%s`", r->point.name,
 				VT_SHELL("vmtwin", "backup", "--list", r->unit));
 	r->bytes = r->point.data_bytes;
-	return rc == 0 ? EX_DONE : job_fail(r->job, "%s", fail.text);
+	if (rc != 0)
+		return job_fail(r->job, "%s", fail.text);
+	return EX_DONE;
 }
 
 static bool has_definition(const char *directory)
@@ -58,7 +60,9 @@ static enum exit_code inspect_directory(struct restore *r)
 	int rc = tree_scan_linked(&tree, r->from, &fail);
 	r->bytes = tree.bytes;
 	tree_free(&tree);
-	return rc < 0 ? job_fail(r->job, "%s", fail.text) : EX_DONE;
+	if (rc < 0)
+		return job_fail(r->job, "%s", fail.text);
+	return EX_DONE;
 }
 
 enum exit_code restore_choose(struct restore *r)
@@ -130,7 +134,9 @@ static enum exit_code get(struct restore *r, const char *into)
 	int rc = backup_fetch(&r->backups, &r->point, into, &fail);
 	r->backups.tick = NULL;
 	job_bar_end(&f.bar);
-	return rc < 0 ? job_fail(r->job, "%s", fail.text) : EX_DONE;
+	if (rc < 0)
+		return job_fail(r->job, "%s", fail.text);
+	return EX_DONE;
 }
 
 static unsigned own_qemu_major(void)
@@ -171,7 +177,9 @@ static enum exit_code fetch_into(struct restore *r, struct restore_files *files,
 	if (files->new_vm && restore_mark_write(&r->mark, at, VM_RESTORED, &fail) < 0)
 		return job_fail(r->job, "%s", fail.text);
 	rc = dir_move(at, ready, false);
-	return rc < 0 ? job_fail(r->job, "cannot make %s: %s", ready, strerror(-rc)) : EX_DONE;
+	if (rc < 0)
+		return job_fail(r->job, "cannot make %s: %s", ready, strerror(-rc));
+	return EX_DONE;
 }
 
 enum exit_code restore_fetch(struct restore *r, const struct vt_unitconf *conf,

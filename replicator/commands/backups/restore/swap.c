@@ -54,7 +54,9 @@ int restore_mark_write(const struct restore_mark *mark, const char *files, const
 	int rc = dir < 0 ? -errno : vt_replace_file(dir, name, kv.bytes, kv.len);
 	if (dir >= 0)
 		close(dir);
-	return rc < 0 ? vt_fail(fail, rc, "cannot write %s/%s: %s", files, name, strerror(-rc)) : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write %s/%s: %s", files, name, strerror(-rc));
+	return 0;
 }
 
 const char *restore_old_files_path(const struct restore_mark *mark, const char *directory,
@@ -83,8 +85,9 @@ bool restore_can_resume(const char *files)
 static int move(const char *from, const char *to, struct vt_fail *fail)
 {
 	int rc = dir_move(from, to, false);
-	return rc < 0 ? vt_fail(fail, rc, "cannot rename %s to %s: %s", from, to, strerror(-rc))
-		      : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot rename %s to %s: %s", from, to, strerror(-rc));
+	return 0;
 }
 
 /* first: is moved before the other entries, or else after them. */
@@ -117,9 +120,10 @@ static int move_aside(const struct restore_mark *mark, const char *directory,
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot make %s: %s", kept, strerror(-rc));
 	rc = move_all(directory, kept, definition, true, fail);
-	return rc < 0 ? rc
-		      : move(VT_WORD("%s/" RESTORE_READY, directory),
-			     VT_WORD("%s/" RESTORE_INCOMING, directory), fail);
+	if (rc < 0)
+		return rc;
+	return move(VT_WORD("%s/" RESTORE_READY, directory),
+		    VT_WORD("%s/" RESTORE_INCOMING, directory), fail);
 }
 
 int restore_swap(const struct restore_mark *mark, const char *directory, struct vt_fail *fail)
@@ -132,7 +136,8 @@ int restore_swap(const struct restore_mark *mark, const char *directory, struct 
 	/* What libvirt has got since the file's time counts as a person's change. */
 	utimensat(AT_FDCWD, VT_WORD("%s/%s", incoming, definition), NULL, AT_SYMLINK_NOFOLLOW);
 	rc = move_all(incoming, directory, definition, false, fail);
-	return rc < 0 ? rc
-		      : move(VT_WORD("%s/" VM_RESTORING, directory),
-			     VT_WORD("%s/" VM_RESTORED, directory), fail);
+	if (rc < 0)
+		return rc;
+	return move(VT_WORD("%s/" VM_RESTORING, directory), VT_WORD("%s/" VM_RESTORED, directory),
+		    fail);
 }

@@ -173,9 +173,9 @@ static enum exit_code cancel(struct job *job)
 	printf("If %s stays in standby, run `%s`. If its packages need a reboot, do that first, "
 	       "but only while `vmtwin status` shows the other host green.\n",
 	       u->host, VT_SHELL("vmtwin", "unstandby", u->host));
-	return update_is_online(job, u->host)
-		   ? job_relay(job, u->host, ARGV("update-host", "cancelled"))
-		   : EX_DONE;
+	if (update_is_online(job, u->host))
+		return job_relay(job, u->host, ARGV("update-host", "cancelled"));
+	return EX_DONE;
 }
 
 static enum exit_code update(struct job *job, const struct vt_call *call, long boot_s)

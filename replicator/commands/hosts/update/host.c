@@ -32,9 +32,10 @@ static int run(struct part *p, const char *const argv[])
 {
 	int rc = job_read(&p->job, INT_MAX, argv);
 	fputs(p->job.output, stdout);
-	return rc == 0 ? 0
-		       : vt_fail(&p->fail, -EIO, "%.*s", (int)strcspn(p->job.output, "\n"),
-				 p->job.output);
+	if (rc != 0)
+		return vt_fail(&p->fail, -EIO, "%.*s", (int)strcspn(p->job.output, "\n"),
+			       p->job.output);
+	return 0;
 }
 
 static bool is_in_standby(const struct job *job)
@@ -97,7 +98,9 @@ static int enter_standby(struct part *p)
 		if (rc == 0 && update_runs_on(u, job->self))
 			rc = move(p, u, job->other);
 	}
-	return rc < 0 ? rc : run(p, ARGV(VMTWIN, "standby"));
+	if (rc < 0)
+		return rc;
+	return run(p, ARGV(VMTWIN, "standby"));
 }
 
 /* Returns a unit whose VM runs on the other host, or NULL. */
@@ -203,10 +206,11 @@ static int make_trials(struct part *p)
 static int take_step(struct part *p)
 {
 	bool booted = p->now.boot && p->now.boot != update_boot_id();
-	if (booted)
-		return p->now.step == VT_UPDATE_REBOOT
-			   ? 0
-			   : vt_fail(&p->fail, -EINTR, "the host was restarted");
+	if (booted) {
+		if (p->now.step != VT_UPDATE_REBOOT)
+			return vt_fail(&p->fail, -EINTR, "the host was restarted");
+		return 0;
+	}
 	switch (p->now.step) {
 	case VT_UPDATE_DOWNLOAD:
 		return update_download(is_in_standby(&p->job), &p->observer, &p->fail);
@@ -215,9 +219,9 @@ static int take_step(struct part *p)
 	case VT_UPDATE_INSTALL:
 		return install(p);
 	case VT_UPDATE_REBOOT:
-		return check_idle(p) < 0 || run(p, ARGV(VT_SYSTEMCTL, "reboot", "--no-block")) < 0
-			   ? -EBUSY
-			   : 1;
+		if (check_idle(p) < 0 || run(p, ARGV(VT_SYSTEMCTL, "reboot", "--no-block")) < 0)
+			return -EBUSY;
+		return 1;
 	case VT_UPDATE_RETURN:
 		return run(p, ARGV(VMTWIN, "unstandby"));
 	case VT_UPDATE_TRIAL:
@@ -312,9 +316,11 @@ static int advance(struct part *p)
 	enum vt_update_step next = p->now.step + 1;
 	if (next == VT_UPDATE_STEPS && !p->now.second)
 		return pass_turn(p);
-	if (next == VT_UPDATE_STEPS) /* a killed pass_turn() leaves a record on this node too */
-		return update_forget(job->self, &p->fail) < 0 ? -EIO
-							      : update_forget(job->other, &p->fail);
+	if (next == VT_UPDATE_STEPS) { /* a killed pass_turn() leaves a record on this node too */
+		if (update_forget(job->self, &p->fail) < 0)
+			return -EIO;
+		return update_forget(job->other, &p->fail);
+	}
 	if (next == VT_UPDATE_REBOOT && !p->now.reboot && !update_needs_reboot())
 		next = VT_UPDATE_RETURN;
 	p->now.boot = update_boot_id();
@@ -355,9 +361,9 @@ static enum exit_code report_kill(struct part *p)
 	if (!how || strcmp(how, "exited") == 0 || !refresh_site(&p->job) || !has_turn(&p->job))
 		return EX_DONE;
 	p->now = p->job.crm->update;
-	return p->now.step == VT_UPDATE_REBOOT || stop(p, "its service was killed") == 0
-		   ? EX_DONE
-		   : EX_FAILED;
+	if (p->now.step != VT_UPDATE_REBOOT && stop(p, "its service was killed") != 0)
+		return EX_FAILED;
+	return EX_DONE;
 }
 
 static enum exit_code start(struct job *job)
@@ -409,10 +415,11 @@ static enum exit_code act(struct part *p, const char *what)
 		update_print_remarks(p->job.self);
 		return EX_DONE;
 	}
-	if (strcmp(what, "other-remarks") == 0 && !job_is_relayed())
-		return refresh_site(&p->job)
-			   ? job_relay(&p->job, p->job.other, ARGV("update-host", "remarks"))
-			   : EX_FAILED;
+	if (strcmp(what, "other-remarks") == 0 && !job_is_relayed()) {
+		if (!refresh_site(&p->job))
+			return EX_FAILED;
+		return job_relay(&p->job, p->job.other, ARGV("update-host", "remarks"));
+	}
 	if (strcmp(what, "cancelled") == 0)
 		return report_lifted_preferences(&p->job);
 	if (strcmp(what, "ended") == 0)

@@ -51,9 +51,10 @@ static int run(const char *const argv[], struct vt_fail *fail)
 			       "%s cannot be run; a script must begin with #!/bin/sh, and have "
 			       "Unix line ends",
 			       argv[0]);
-	return rc == 0 ? 0
-		       : vt_fail(fail, -EIO,
-				 "%s has failed; see `journalctl -u vmtwin-update` there", argv[0]);
+	if (rc != 0)
+		return vt_fail(fail, -EIO, "%s has failed; see `journalctl -u vmtwin-update` there",
+			       argv[0]);
+	return 0;
 }
 
 static int await_locks(const struct update_observer *observer, uint64_t end_ns,
@@ -73,10 +74,11 @@ static int await_locks(const struct update_observer *observer, uint64_t end_ns,
 		rc = observer->waits(observer->ctx, false, fail);
 	if (rc < 0)
 		return rc;
-	return holder ? vt_fail(fail, -EBUSY,
-				"process %d does not release apt's lock; see `ps %d` there",
-				(int)holder, (int)holder)
-		      : 0;
+	if (holder)
+		return vt_fail(fail, -EBUSY,
+			       "process %d does not release apt's lock; see `ps %d` there",
+			       (int)holder, (int)holder);
+	return 0;
 }
 
 /* Debian's timers run apt too, and one of them may take a lock just before this command does. */
@@ -138,7 +140,9 @@ static int make_room(const struct update_observer *observer, struct vt_fail *fai
 	if ((known && !plan.installs[0]) || update_check_boot_space(kernel_comes, NULL) == 0)
 		return 0;
 	int rc = remove_old_kernels(observer, fail);
-	return rc < 0 ? rc : update_check_boot_space(kernel_comes, fail);
+	if (rc < 0)
+		return rc;
+	return update_check_boot_space(kernel_comes, fail);
 }
 
 int update_download(bool in_standby, const struct update_observer *observer, struct vt_fail *fail)

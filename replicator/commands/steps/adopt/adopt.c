@@ -35,11 +35,12 @@ static int find_hosts(struct adopt_options *a, struct vt_fail *fail)
 	free(crm);
 	for (char *at = a->hosts; (at = strchr(at, ',')) != NULL;)
 		*at = ' ';
-	return a->hosts[0] ? 0
-			   : vt_fail(fail, -EINVAL,
-				     "the two hosts are not known, because Pacemaker does not "
-				     "report exactly two; add --hosts A,B with the names that "
-				     "'crm_node -l' lists");
+	if (!a->hosts[0])
+		return vt_fail(fail, -EINVAL,
+			       "the two hosts are not known, because Pacemaker does not report "
+			       "exactly two; add --hosts A,B with the names that 'crm_node -l' "
+			       "lists");
+	return 0;
 }
 
 /* The first one that no unit has. */
@@ -88,7 +89,9 @@ static int fill_conf(struct adopt *a, const struct adopt_options *options, struc
 	int rc = adopt_plan_directory(a, options->directory, options->unit, directory, fail);
 	if (rc == 0)
 		rc = adopt_settings(&a->job.conf, options, directory, fail);
-	return rc == 0 ? create_check_others(&a->job, fail) : rc;
+	if (rc != 0)
+		return rc;
+	return create_check_others(&a->job, fail);
 }
 
 static int fill_host(struct adopt *a, const char *host, struct vt_fail *fail)
@@ -182,7 +185,9 @@ static int begin(struct adopt *a, struct adopt_options *options, struct vt_fail 
 		rc = adopt_recover(a, fail);
 	else if (rc == 0 && options->takes_back)
 		rc = take_back(a, fail);
-	return rc == 0 ? adopt_plan(a, fail) : rc;
+	if (rc != 0)
+		return rc;
+	return adopt_plan(a, fail);
 }
 
 /* The unit's file and the new definition, for the other host to look at. */
@@ -266,9 +271,9 @@ enum exit_code adopt_command(const struct vt_call *call)
 				"'%s' can't be a unit's name (small letters, digits, '.', '_', "
 				"'-'); give another with --unit; nothing was changed",
 				options.unit);
-	return adopt_vm(&options, &fail) < 0
-		   ? vt_error(EX_FAILED, "%s: %s", options.domain, fail.text)
-		   : EX_DONE;
+	if (adopt_vm(&options, &fail) < 0)
+		return vt_error(EX_FAILED, "%s: %s", options.domain, fail.text);
+	return EX_DONE;
 }
 
 const char adopt_help[] =

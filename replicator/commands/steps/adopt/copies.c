@@ -120,9 +120,10 @@ static int copy_one_ahead(const struct adopt *a, const struct adopt_file *f, str
 		rc = fd < 0 || fsync(fd) < 0 ? -errno : dir_move(partial, whole, false);
 	if (fd >= 0)
 		close(fd);
-	return rc < 0
-		   ? vt_fail(fail, rc, "cannot copy %s to %s: %s", f->from, a->ahead, strerror(-rc))
-		   : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot copy %s to %s: %s", f->from, a->ahead,
+			       strerror(-rc));
+	return 0;
 }
 
 int adopt_copy_ahead(const struct adopt *a, struct vt_fail *fail)
@@ -140,7 +141,9 @@ int adopt_copy(const struct adopt *a, const struct adopt_file *f, const char *to
 	       struct vt_fail *fail)
 {
 	char ahead[DIR_PATH_MAX];
-	return is_ahead(a, f, ahead) && rename(ahead, to) == 0 ? 0 : copy(f, to, fail);
+	if (is_ahead(a, f, ahead) && rename(ahead, to) == 0)
+		return 0;
+	return copy(f, to, fail);
 }
 
 static bool is_newer(const char *path, const char *than)
@@ -178,12 +181,13 @@ static int check_copy(struct adopt *a, const struct adopt_file *f, struct vt_fai
 			       "again: `%s`",
 			       from,
 			       VT_SHELL("cp", "--sparse=always", "--preserve=all", from, in_unit));
-	return differs == 0
-		   ? 0
-		   : vt_fail(fail, -EIO,
-			     "the adoption was interrupted, and %s cannot be compared with its "
-			     "copy %s; make the device available, then run the same command again",
-			     from, in_unit);
+	if (differs != 0)
+		return vt_fail(fail, -EIO,
+			       "the adoption was interrupted, and %s cannot be compared with its "
+			       "copy %s; make the device available, then run the same command "
+			       "again",
+			       from, in_unit);
+	return 0;
 }
 
 int adopt_check_copies(struct adopt *a, struct vt_fail *fail)
@@ -206,7 +210,9 @@ uint64_t adopt_bytes_to_copy(const struct adopt *a)
 
 int adopt_drop_copies(const struct adopt *a, struct vt_fail *fail)
 {
-	return dir_kind(a->ahead) == DIR_ABSENT ? 0 : dir_remove_tree(a->ahead, fail);
+	if (dir_kind(a->ahead) == DIR_ABSENT)
+		return 0;
+	return dir_remove_tree(a->ahead, fail);
 }
 
 /* By a relative name, which holds in the store, in the directory, and in a backup. */

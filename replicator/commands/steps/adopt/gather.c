@@ -40,7 +40,9 @@ static int add(struct gathering *p, const char *from, const char *to)
 			       "%s contains more than %d files, so it is not the directory of a "
 			       "single VM; choose one that does not exist yet with --directory",
 			       p->a->job.conf.directory, ADOPT_FILES_MAX);
-	return rc < 0 ? vt_fail(p->fail, rc, "%s: %s", from, strerror(-rc)) : 0;
+	if (rc < 0)
+		return vt_fail(p->fail, rc, "%s: %s", from, strerror(-rc));
+	return 0;
 }
 
 /* Something has this name in the unit, or will have it: all that is in the VM's directory comes
@@ -203,7 +205,9 @@ static int add_source(struct gathering *p, const struct adopt_source *s)
 			       "%s: %s is a symbolic link; enter the path of the file itself with "
 			       "%s: %s",
 			       s->what, s->path, VT_SHELL("virsh", "edit", domain), real);
-	return adopt_files_find(&p->a->files, real) ? 0 : add_outside(p, s->what, s->path, false);
+	if (adopt_files_find(&p->a->files, real))
+		return 0;
+	return add_outside(p, s->what, s->path, false);
 }
 
 /* ---- the images below a disk's own, and those of snapshots ----------------------------------- */
@@ -336,5 +340,7 @@ int adopt_gather(struct adopt *a, struct vt_fail *fail)
 		rc = add_directory(&p);
 	for (unsigned i = 0; i < a->sources.count && rc == 0; i++)
 		rc = add_source(&p, &a->sources.source[i]);
-	return rc == 0 ? add_layers(&p) : rc;
+	if (rc != 0)
+		return rc;
+	return add_layers(&p);
 }

@@ -27,7 +27,9 @@ static int write_file(const char *path, const char *text, struct vt_fail *fail)
 	    dir < 0 ? -errno : vt_replace_file(dir, strrchr(path, '/') + 1, text, strlen(text));
 	if (dir >= 0)
 		close(dir);
-	return rc < 0 ? vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc)) : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc));
+	return 0;
 }
 
 static int below(char out[DIR_PATH_MAX], const char *dir, const struct adopt_file *f)
@@ -52,13 +54,16 @@ static int put(const struct adopt *a, const struct adopt_file *f, struct vt_fail
 	} else if (rc == 0 && link(f->from, to) < 0) {
 		rc = -errno;
 	}
-	return rc < 0 ? vt_fail(fail, rc, "cannot put %s into the unit: %s", f->from, strerror(-rc))
-		      : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot put %s into the unit: %s", f->from, strerror(-rc));
+	return 0;
 }
 
 static int drop_scratch(const struct adopt *a, struct vt_fail *fail)
 {
-	return dir_kind(a->scratch) == DIR_ABSENT ? 0 : dir_remove_tree(a->scratch, fail);
+	if (dir_kind(a->scratch) == DIR_ABSENT)
+		return 0;
+	return dir_remove_tree(a->scratch, fail);
 }
 
 static int put_together(const struct adopt *a, struct vt_fail *fail)
@@ -174,7 +179,9 @@ static int read_list(struct adopt *a, struct vt_fail *fail)
 	}
 	free(line);
 	fclose(in);
-	return rc < 0 ? vt_fail(fail, rc, "%s is damaged: %s", a->list, strerror(-rc)) : 0;
+	if (rc < 0)
+		return vt_fail(fail, rc, "%s is damaged: %s", a->list, strerror(-rc));
+	return 0;
 }
 
 /* ---- back ------------------------------------------------------------------------------------ */
@@ -325,7 +332,9 @@ static int finish(struct adopt *a, struct vt_fail *fail)
 		snprintf(fail->text + n, sizeof fail->text - n,
 			 "; the VM is adopted already: correct this, and run the same command "
 			 "again to finish");
-	return rc < 0 ? rc : dir_flush(a->job.conf.store);
+	if (rc < 0)
+		return rc;
+	return dir_flush(a->job.conf.store);
 }
 
 /* ---- all ------------------------------------------------------------------------------------- */
@@ -363,7 +372,9 @@ static int prepare(struct adopt *a, struct vt_fail *fail)
 			strerror(-rc));
 	if (rc == 0)
 		rc = adopt_vm_set_autostart(&a->vm, false, fail);
-	return rc == 0 ? check_unused(a, fail) : rc;
+	if (rc != 0)
+		return rc;
+	return check_unused(a, fail);
 }
 
 int adopt_make(struct adopt *a, struct vt_fail *fail)
@@ -396,8 +407,11 @@ int adopt_recover(struct adopt *a, struct vt_fail *fail)
 	struct vm_saved saved = {.intact = false};
 	const char *file = VT_UNIT_FILE(a->job.unit_dir, a->job.conf.name);
 	bool adopted = access(file, F_OK) == 0;
-	if (access(a->list, F_OK) != 0)
-		return adopted ? 0 : drop_scratch(a, fail);
+	if (access(a->list, F_OK) != 0) {
+		if (adopted)
+			return 0;
+		return drop_scratch(a, fail);
+	}
 	int autostart = a->vm.autostart;
 	int rc = read_list(a, fail);
 	if (rc == 0 && !adopted) {

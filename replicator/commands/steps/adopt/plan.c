@@ -60,9 +60,9 @@ int adopt_plan_directory(const struct adopt *a, const char *given, const char *u
 	int len =
 	    given ? snprintf(out, VT_PATH_MAX, "%.*s", (int)n, given)
 		  : snprintf(out, VT_PATH_MAX, "%s%s%s", parent, own ? "" : "/", own ? "" : unit);
-	return len < VT_PATH_MAX
-		   ? 0
-		   : vt_fail(fail, -ENAMETOOLONG, "the path of its directory is too long");
+	if (len >= VT_PATH_MAX)
+		return vt_fail(fail, -ENAMETOOLONG, "the path of its directory is too long");
+	return 0;
 }
 
 int adopt_plan_paths(struct adopt *a)
@@ -137,9 +137,9 @@ static int check_in_use(const struct adopt *a, struct vt_fail *fail)
 		rc = inode ? tree_check_unused(&one, path, fail)
 			   : vt_fail(fail, -errno, "%s: %s", path, strerror(errno));
 	}
-	return rc < 0 || a->job.directory_kind != DIR_FILLED
-		   ? rc
-		   : tree_check_unused(&a->job.tree, a->job.conf.directory, fail);
+	if (rc < 0 || a->job.directory_kind != DIR_FILLED)
+		return rc;
+	return tree_check_unused(&a->job.tree, a->job.conf.directory, fail);
 }
 
 int adopt_plan(struct adopt *a, struct vt_fail *fail)
@@ -167,7 +167,9 @@ int adopt_plan(struct adopt *a, struct vt_fail *fail)
 		adopt_xml_left_behind(a->vm.conn, a->vm.xml, directory, note_left_behind, out);
 		fclose(out);
 	}
-	return a->xml ? 0 : vt_fail(fail, -ENOMEM, "out of memory");
+	if (!a->xml)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	return 0;
 }
 
 void adopt_plan_outline(const struct adopt *a, struct adopt_outline *out)

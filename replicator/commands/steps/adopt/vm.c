@@ -27,9 +27,10 @@ int adopt_vm_check_off(const struct adopted_vm *vm, struct vt_fail *fail)
 	int active = virDomainIsActive(vm->dom);
 	if (active < 0)
 		return libvirt_fail(fail, "libvirt does not report whether the VM is running");
-	return active ? vt_fail(fail, -EBUSY, "the VM is running; shut it down first: %s",
-				VT_SHELL("virsh", "shutdown", name))
-		      : 0;
+	if (active)
+		return vt_fail(fail, -EBUSY, "the VM is running; shut it down first: %s",
+			       VT_SHELL("virsh", "shutdown", name));
+	return 0;
 }
 
 int adopt_vm_open(struct adopted_vm *vm, const char *uri, const char *domain, struct vt_fail *fail)
@@ -80,9 +81,9 @@ void adopt_vm_close(struct adopted_vm *vm)
 
 int adopt_vm_set_autostart(const struct adopted_vm *vm, bool on, struct vt_fail *fail)
 {
-	return virDomainSetAutostart(vm->dom, on) == 0
-		   ? 0
-		   : libvirt_fail(fail, "libvirt could not change the VM's autostart");
+	if (virDomainSetAutostart(vm->dom, on) != 0)
+		return libvirt_fail(fail, "libvirt could not change the VM's autostart");
+	return 0;
 }
 
 int adopt_vm_define(struct adopted_vm *vm, const char *xml, struct vt_fail *fail)

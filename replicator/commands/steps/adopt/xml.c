@@ -110,7 +110,9 @@ static int take_nvram(const struct def_vm *def, const char *name, struct adopt_s
 			       "the VM's <nvram> has the type '%s', but only files are mirrored; "
 			       "change it with %s",
 			       type, VT_SHELL("virsh", "edit", name));
-	return path[0] ? add_source(out, ADOPT_NVRAM, path, fail) : 0;
+	if (path[0])
+		return add_source(out, ADOPT_NVRAM, path, fail);
+	return 0;
 }
 
 int adopt_xml_sources(virConnectPtr conn, const char *xml, const char *name,

@@ -58,7 +58,9 @@ int data_path_open_parts(struct data_path *path)
 		rc = stream_open(path, resync_frame);
 	if (rc >= 0)
 		rc = heal_open(path, resync_target_has);
-	return rc < 0 ? rc : resync_open(path);
+	if (rc < 0)
+		return rc;
+	return resync_open(path);
 }
 
 void data_path_stop_parts(struct data_path *path)

@@ -58,8 +58,11 @@ static uint64_t mark_entry(const struct change *c, struct store_inode *dir, cons
 	struct store_inode *inode;
 	struct stat st;
 	int rc = dir ? store_lookup(c->path->store, dir, name, &inode, &st) : -ENOENT;
-	if (rc < 0)
-		return rc == -ENOENT ? 0 : mark_range(c->path, c->in, 0, 0, STORE_MAP_TO_END);
+	if (rc < 0) {
+		if (rc == -ENOENT)
+			return 0;
+		return mark_range(c->path, c->in, 0, 0, STORE_MAP_TO_END);
+	}
 	uint64_t ticket = mark_file(c, inode);
 	store_unref(inode);
 	return ticket;
@@ -93,10 +96,10 @@ static uint64_t mark_meta(const struct change *c)
 		return later(mark_entry(c, c->parent, m->name),
 			     mark_entry(c, c->parent2, m->name2));
 	case METAOP_SETATTR:
-		return m->flags & METAOP_SET_SIZE && c->file
-			   ? mark_range(c->path, c->in, c->file->ino, from_end(c->file, m->size),
-					STORE_MAP_TO_END)
-			   : 0;
+		if (m->flags & METAOP_SET_SIZE && c->file)
+			return mark_range(c->path, c->in, c->file->ino, from_end(c->file, m->size),
+					  STORE_MAP_TO_END);
+		return 0;
 	default:
 		return 0; /* names that are gone, attributes: a resync compares them all */
 	}
@@ -131,7 +134,9 @@ static void mark_once(struct path_op *op)
 
 static struct store_inode *by_id(const struct data_path *path, uint64_t id)
 {
-	return id ? store_by_id(path->store, id) : NULL;
+	if (!id)
+		return NULL;
+	return store_by_id(path->store, id);
 }
 
 /* A frame of the stream that has not been looked at yet. */

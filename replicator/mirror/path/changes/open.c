@@ -92,7 +92,9 @@ int changes_open(struct changes **out, const char *meta_dir, const char *data_di
 	}
 	c->activity_log = activity_log_open(c->meta_dir, c->dir, c->place, since);
 	*out = c;
-	return since ? read_file(c, durable, fail) : 0;
+	if (since)
+		return read_file(c, durable, fail);
+	return 0;
 }
 
 struct newer {

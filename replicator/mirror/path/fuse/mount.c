@@ -120,7 +120,9 @@ struct pool_buf *front_buffer(struct data_path *path, size_t length)
 {
 	struct pool_buf *buf =
 	    length <= POOL_LITTLE ? pool_get_for(path->pool, length, false) : NULL;
-	return buf ? buf : pool_ref(path->front->current);
+	if (buf)
+		return buf;
+	return pool_ref(path->front->current);
 }
 
 static void resume(void *ctx)

@@ -80,5 +80,7 @@ int front_change_owner(struct front *front, struct store_inode *inode, struct me
 	if (m->mode == (st.st_mode & 07777))
 		m->flags &= ~(uint32_t)METAOP_SET_MODE;
 	bool same = m->uid == st.st_uid && m->gid == st.st_gid;
-	return same ? 0 : show_instead(front, inode, m->uid, m->gid);
+	if (same)
+		return 0;
+	return show_instead(front, inode, m->uid, m->gid);
 }

@@ -79,8 +79,9 @@ static bool peer_has(const struct path_op *op)
 	if (op->gen != path->gen || !path->connected || path->broken ||
 	    !link_peer_heals(path->link))
 		return false;
-	return path_resyncing(path) ? path->heal->target_has(path, op->inode, op->offset)
-				    : heal_copies_agree(path);
+	if (path_resyncing(path))
+		return path->heal->target_has(path, op->inode, op->offset);
+	return heal_copies_agree(path);
 }
 
 static void try_later(struct path_op *op)

@@ -23,8 +23,9 @@ int renamed_send(struct data_path *path)
 {
 	uint8_t list[RENAMES_MAX];
 	size_t length = link_peer_unpacks(path->link) ? renames_read(path, list) : 0;
-	return length ? stream_emit_plain(path, FRAME_TREE, FRAME_RENAMES, list, length, repeated)
-		      : 0;
+	if (length)
+		return stream_emit_plain(path, FRAME_TREE, FRAME_RENAMES, list, length, repeated);
+	return 0;
 }
 
 /* ---- the target ---- */

@@ -175,7 +175,9 @@ static int tree_begin(struct data_path *path)
 	int rc = store_stat(root, &st);
 	if (rc >= 0)
 		rc = visit(path, NULL, "", root, &st);
-	return rc < 0 ? rc : store_walk_begin(&tree->walker, path->store, visit, path);
+	if (rc < 0)
+		return rc;
+	return store_walk_begin(&tree->walker, path->store, visit, path);
 }
 
 /* The target has said what is dirty there before this. */

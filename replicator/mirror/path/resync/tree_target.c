@@ -271,7 +271,9 @@ static int take_attributes(struct data_path *path, struct store_inode *inode,
 		rc = cut_later(path->resync->tree, inode, &op);
 		op.flags &= ~(uint32_t)METAOP_SET_SIZE;
 	}
-	return rc < 0 ? rc : store_exec(path->store, &op, NULL, NULL, inode, &made);
+	if (rc < 0)
+		return rc;
+	return store_exec(path->store, &op, NULL, NULL, inode, &made);
 }
 
 /* ---- names ---- */

@@ -186,7 +186,9 @@ static void data_applied(struct path_op *op, int res)
 
 static struct store_inode *by_id(struct data_path *path, uint64_t id)
 {
-	return id ? store_by_id(path->store, id) : NULL;
+	if (!id)
+		return NULL;
+	return store_by_id(path->store, id);
 }
 
 static int apply_meta(struct path_op *op)

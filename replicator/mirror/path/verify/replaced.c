@@ -112,8 +112,9 @@ static int make_entry(struct keeping *k, const struct verify_replaced *what)
 	if (!what->from)
 		return make_range(k, what, name);
 	k->step = FD_LIST; /* there are no bytes to write */
-	return renameat2(AT_FDCWD, what->from, k->fd[FD_DIR], name, RENAME_NOREPLACE) < 0 ? -errno
-											  : 0;
+	if (renameat2(AT_FDCWD, what->from, k->fd[FD_DIR], name, RENAME_NOREPLACE) < 0)
+		return -errno;
+	return 0;
 }
 
 static void end_line(struct keeping *k)

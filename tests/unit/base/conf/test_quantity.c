@@ -18,13 +18,17 @@
 static uint64_t ms_of(const char *text)
 {
 	uint64_t ms;
-	return vt_duration_parse(text, 1000, &ms) ? ms : REFUSED;
+	if (vt_duration_parse(text, 1000, &ms))
+		return ms;
+	return REFUSED;
 }
 
 static uint64_t mib_of(const char *text)
 {
 	uint64_t mib;
-	return vt_size_parse(text, 0, &mib) ? mib : REFUSED;
+	if (vt_size_parse(text, 0, &mib))
+		return mib;
+	return REFUSED;
 }
 
 static void durations(void **state)

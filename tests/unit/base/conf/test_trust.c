@@ -29,7 +29,9 @@ static int begin(void **state)
 	snprintf(file, sizeof file, "%s/vm1.xml", dir);
 	fail = (struct vt_fail){.code = 0};
 	int fd = open(file, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
-	return fd < 0 ? -1 : close(fd);
+	if (fd < 0)
+		return -1;
+	return close(fd);
 }
 
 static int end(void **state)

@@ -16,7 +16,9 @@ static int setup(void **state)
 {
 	int fd = mkstemp(path);
 	(void)state;
-	return fd < 0 ? -1 : close(fd);
+	if (fd < 0)
+		return -1;
+	return close(fd);
 }
 
 static int teardown(void **state)

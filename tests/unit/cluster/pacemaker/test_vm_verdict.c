@@ -367,8 +367,9 @@ static const char *barred_from_host2(const struct cluster *c)
 {
 	static struct vm_cause cause;
 	judge(c);
-	return vm_is_barred(crm, "vm1", vm_find(crm, "vm1", "vm1"), "host2", &cause) ? cause.text
-										     : "";
+	if (vm_is_barred(crm, "vm1", vm_find(crm, "vm1", "vm1"), "host2", &cause))
+		return cause.text;
+	return "";
 }
 
 #define BAN_OF(id, rsc, node, of_role)                    \

@@ -35,7 +35,9 @@ bool job_await(struct job *job, struct job_waiting *w)
 enum exit_code job_live_move(struct job *job, const char *rsc, const char *host)
 {
 	(void)rsc, (void)host;
-	return job->subject[0] == 'x' ? EX_NOT_LIVE : note("live", job->subject);
+	if (job->subject[0] == 'x')
+		return EX_NOT_LIVE;
+	return note("live", job->subject);
 }
 
 enum exit_code job_live_step(struct job *job, const char *step, const char *unit, const char *host)

@@ -180,7 +180,9 @@ static int setup(void **state)
 	pair_open(&pair);
 	pair_enable(&pair);
 	UNTIL(&pair, pair.c.ups && pair.l.ups, LIMIT_MS);
-	return open_side(&a, &pair.c) < 0 ? -1 : open_side(&b, &pair.l);
+	if (open_side(&a, &pair.c) < 0)
+		return -1;
+	return open_side(&b, &pair.l);
 }
 
 static void close_side(struct side *s)

@@ -71,7 +71,9 @@ static int setup_pair(void **state)
 	path.pool = pool_create(8);
 	store_set_id(file, FILE_ID);
 	as(STREAM_SOURCE);
-	return path.pool ? ftruncate(store_write_fd(file), 64 * (off_t)REGION) : -1;
+	if (!path.pool)
+		return -1;
+	return ftruncate(store_write_fd(file), 64 * (off_t)REGION);
 }
 
 /* What a test that failed has left. */

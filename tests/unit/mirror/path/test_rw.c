@@ -59,7 +59,9 @@ static int setup(void **state)
 				     .mem_align = 1};
 	int rc = ring ? 0 : ring_open(&ring, 8);
 	path = (struct data_path){.ring = ring};
-	return rc < 0 ? rc : data_path_open_parts(&path);
+	if (rc < 0)
+		return rc;
+	return data_path_open_parts(&path);
 }
 
 static int teardown(void **state)

@@ -459,7 +459,9 @@ static void too_much_is_left(void **state)
 
 static int make_top(void **state)
 {
-	return mkdtemp(top) ? setup(state) : -1;
+	if (!mkdtemp(top))
+		return -1;
+	return setup(state);
 }
 
 static int remove_top(void **state)

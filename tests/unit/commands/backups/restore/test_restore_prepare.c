@@ -173,5 +173,7 @@ int main(void)
 	    cmocka_unit_test(refusals),
 	};
 	/* A definition has to be root's. */
-	return geteuid() != 0 ? 0 : cmocka_run_group_tests(tests, make, scratch_remove);
+	if (geteuid() != 0)
+		return 0;
+	return cmocka_run_group_tests(tests, make, scratch_remove);
 }

@@ -13,8 +13,9 @@ static int renames_left;
 int renameat2(int from_dir, const char *from, int to_dir, const char *to, unsigned flags)
 {
 	errno = EIO;
-	return renames_left-- <= 0 ? -1
-				   : (int)syscall(SYS_renameat2, from_dir, from, to_dir, to, flags);
+	if (renames_left-- <= 0)
+		return -1;
+	return (int)syscall(SYS_renameat2, from_dir, from, to_dir, to, flags);
 }
 
 static bool holds(const char *script)

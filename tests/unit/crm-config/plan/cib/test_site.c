@@ -95,7 +95,9 @@ static int fall_back(const char *site, const char *levels)
 	assert_int_equal(load(site), 0);
 	/* The second call must add nothing. */
 	int rc = config_configure_fallback_fencing(doc, &model, &why);
-	return rc < 0 ? rc : config_configure_fallback_fencing(doc, &model, &why);
+	if (rc < 0)
+		return rc;
+	return config_configure_fallback_fencing(doc, &model, &why);
 }
 
 static void has_levels(const char *wanted)
