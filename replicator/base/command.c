@@ -179,7 +179,9 @@ static void name_units(const struct vt_call *call, char **argument)
 		     access(VT_UNIT_FILE(dir, argument[i]), F_OK) == 0))
 			continue;
 		struct vt_unit_name unit = vt_unit_of_vm(dir, argument[i]);
-		char *copy = unit.text[0] ? strdup(unit.text) : NULL; /* it lasts, as argv does */
+		if (!unit.text[0])
+			continue;
+		char *copy = strdup(unit.text); /* it lasts, as argv does */
 		if (copy)
 			argument[i] = copy;
 	}
@@ -296,8 +298,9 @@ static enum exit_code print_help(void)
 static enum exit_code pass_on(const struct vt_command *cmd, char **argv)
 {
 	char self[PATH_MAX] = "", path[PATH_MAX + 32];
-	const char *slash =
-	    readlink("/proc/self/exe", self, sizeof self - 1) > 0 ? strrchr(self, '/') : NULL;
+	const char *slash = NULL;
+	if (readlink("/proc/self/exe", self, sizeof self - 1) > 0)
+		slash = strrchr(self, '/');
 	snprintf(path, sizeof path, "%.*s/%s", slash ? (int)(slash - self) : 0, self, cmd->program);
 	if (access(path, X_OK) != 0)
 		snprintf(path, sizeof path, VT_LIBEXEC_DIR "/%s", cmd->program);
@@ -365,11 +368,10 @@ static enum exit_code complete(int argc, char **argv)
 		if (running->commands[i]->summary)
 			puts(running->commands[i]->name);
 	const struct vt_command *cmd = argc > 3 ? find_command(running, argv[2]) : NULL;
-	if (!cmd || cmd->program) {
-		if (cmd)
-			return pass_on(cmd, argv);
+	if (!cmd)
 		return EX_DONE;
-	}
+	if (cmd->program)
+		return pass_on(cmd, argv);
 	struct options o;
 	options_of(cmd, &o);
 	const char *value = NULL;

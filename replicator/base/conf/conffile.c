@@ -50,8 +50,14 @@ static char *comment_of(char *value, enum vt_conf_kind kind)
 		    (kind != VT_CONF_TEXT || blanks > 1 || !at[1] || vt_text_blank(at + 1)))
 			break;
 		opens = blank || *at == '=';
-		blanks = blank ? blanks + (*at == '\t' ? 2 : 1) : 0;
-		at = quote ? value + (quote + 1 - value) : at + (blank ? blank : 1);
+		if (blank)
+			blanks += *at == '\t' ? 2 : 1;
+		else
+			blanks = 0;
+		if (quote)
+			at = value + (quote + 1 - value);
+		else
+			at += blank ? blank : 1;
 	}
 	return at;
 }
@@ -67,8 +73,10 @@ static void plain_blanks(char *value, bool list)
 		for (; quote && value < quote; value++)
 			*to++ = *value == '\t' ? ' ' : *value; /* a CIB can't hold a tab */
 		size_t blank = list && *value == ',' ? 1 : vt_text_blank(value);
-		if (!list || !blank || last != ' ')
-			*to++ = last = blank ? ' ' : *value;
+		if (!list || !blank || last != ' ') {
+			last = blank ? ' ' : *value;
+			*to++ = last;
+		}
 		value += blank ? blank : 1;
 	}
 	*to = '\0';

@@ -91,5 +91,7 @@ const char *vt_plain_value(const struct vt_key *key, const char *typed, const ch
 		spell_host(out, hosts);
 	for (char *at = out; key->names == VT_KEY_NAMES_UNITS && *at; at++)
 		*at = (char)tolower((unsigned char)*at);
-	return vt_conf_spelling(key->syntax, out, spelt) == out ? out : strcpy(out, spelt);
+	if (vt_conf_spelling(key->syntax, out, spelt) != out)
+		strcpy(out, spelt);
+	return out;
 }

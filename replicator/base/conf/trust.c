@@ -63,8 +63,9 @@ int vt_trust_open(const char *path, struct vt_fail *doubt, struct vt_fail *fail)
 		return vt_fail(fail, -EINVAL, "'%s' is not the full path of a file", path);
 	snprintf(dir, sizeof dir, "%.*s", slash == path ? 1 : (int)(slash - path), path);
 	int at = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	int fd =
-	    at < 0 ? -1 : openat(at, slash + 1, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+	int fd = -1;
+	if (at >= 0)
+		fd = openat(at, slash + 1, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
 	int rc = fd >= 0 ? 0 : -errno;
 	if (rc == -ELOOP)
 		vt_fail(fail, rc, "%s is a symbolic link: put the file itself there instead", path);

@@ -95,7 +95,9 @@ void vt_units_named(const char *dir, char *list, size_t cap)
 	struct vt_unitconf conf;
 	char **names = NULL;
 	int count = vt_unit_files(dir, &names);
-	struct listed *units = count > 0 ? calloc((size_t)count, sizeof *units) : NULL;
+	struct listed *units = NULL;
+	if (count > 0)
+		units = calloc((size_t)count, sizeof *units);
 	for (int i = 0; units && i < count; i++)
 		if (vt_unitconf_load(&conf, dir, names[i], NULL) == 0)
 			memcpy(units[i].vm, conf.domain, sizeof conf.domain);
@@ -134,12 +136,15 @@ static struct vt_unit_name candidate(const char *vm, unsigned number)
 {
 	struct vt_unit_name name, simple = simplify(vm);
 	char end[16] = "";
-	const char *stem = vt_unit_name_ok(vm) && strchr(LETTERS, vm[0]) ? vm : simple.text;
+	bool fits_as_it_is = vt_unit_name_ok(vm) && strchr(LETTERS, vm[0]);
+	const char *stem = fits_as_it_is ? vm : simple.text;
 	if (number > 1)
 		snprintf(end, sizeof end, "-%u", number);
 	snprintf(name.text, sizeof name.text, "%s%s", stem, end);
 	bool usable = vt_unit_name_ok(name.text) && !vt_unit_name_is_reserved(name.text);
-	const char *start = usable ? "" : stem[0] ? "vm-" : "vm";
+	const char *start = "";
+	if (!usable)
+		start = stem[0] ? "vm-" : "vm";
 	int room = VT_UNIT_NAME_MAX - (int)(strlen(start) + strlen(end));
 	snprintf(name.text, sizeof name.text, "%s%.*s%s", start, room, stem, end);
 	return name;

@@ -335,9 +335,9 @@ static int begin(struct parser *p, const char *name)
 	struct vt_unitconf *conf = p->conf;
 	*conf = (struct vt_unitconf){0};
 	for (size_t row = 0; row < KEYS; row++) {
-		int rc = has_field(&keys[row]) && keys[row].preset
-			     ? set_value(p, &keys[row], keys[row].preset)
-			     : 0;
+		if (!has_field(&keys[row]) || !keys[row].preset)
+			continue;
+		int rc = set_value(p, &keys[row], keys[row].preset);
 		assert(rc == 0);
 	}
 	if (!vt_unit_name_ok(name))
@@ -487,7 +487,13 @@ int vt_unitconf_save(const struct vt_unitconf *conf, const char *text, const cha
 		return vt_fail(fail, -errno, "cannot open %s: %s", dir, strerror(errno));
 	unlinkat(at, temp, 0); /* of an earlier attempt that was killed */
 	int fd = openat(at, temp, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
-	int rc = fd < 0 ? -errno : text ? write_text(fd, text) : write_conf(fd, conf);
+	int rc;
+	if (fd < 0)
+		rc = -errno;
+	else if (text)
+		rc = write_text(fd, text);
+	else
+		rc = write_conf(fd, conf);
 	if (fd >= 0)
 		close(fd);
 	/* a link, not a rename: it never replaces another unit's file */

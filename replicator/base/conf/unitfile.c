@@ -56,11 +56,13 @@ static int edit_key(void *ctx, const char *key, const char *value, struct vt_fai
 	const char *to = from + strcspn(from, "\r\n"), *next = to + strspn(to, "\r");
 	const char *comment = memchr(from, '#', (size_t)(to - from));
 	bool ends = line > 0 || from == text || from[-1] == '\n';
-	int len = value[0] ? asprintf(&edited, "%.*s%s%s = %s%s%s%s", (int)(from - text), text,
-				      ends ? "" : "\n", key, value, comment ? " " : "",
-				      comment ? comment : to, line == 0 ? "\n" : "")
-			   : asprintf(&edited, "%.*s%s", (int)(from - text), text,
-				      next + (*next == '\n'));
+	int len;
+	if (value[0])
+		len = asprintf(&edited, "%.*s%s%s = %s%s%s%s", (int)(from - text), text,
+			       ends ? "" : "\n", key, value, comment ? " " : "",
+			       comment ? comment : to, line == 0 ? "\n" : "");
+	else
+		len = asprintf(&edited, "%.*s%s", (int)(from - text), text, next + (*next == '\n'));
 	if (len < 0)
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	if (len < VT_CONF_FILE_MAX)
@@ -126,7 +128,8 @@ int vt_unitfile_check_changes(const char *changes, struct vt_fail *fail)
 static int find_hastened(void *ctx, unsigned line, const char *key, const char *value,
 			 struct vt_fail *fail)
 {
-	(void)line, (void)fail;
+	(void)line;
+	(void)fail;
 	if (vt_unitconf_is_hastened(key, value))
 		snprintf(ctx, VT_UNITFILE_KEY_MAX, "%s", key);
 	return 0;
@@ -138,8 +141,10 @@ static int remove_hastened(char *text, struct vt_fail *fail)
 	for (;;) {
 		char key[VT_UNITFILE_KEY_MAX] = "";
 		vt_unitconf_pairs(text, "", find_hastened, key, NULL);
-		int rc = key[0] ? edit_key(text, key, "", fail) : 0;
-		if (rc < 0 || !key[0])
+		if (!key[0])
+			return 0;
+		int rc = edit_key(text, key, "", fail);
+		if (rc < 0)
 			return rc;
 	}
 }
@@ -266,9 +271,11 @@ int vt_unitfile_set(const char *dir, const char *unit, const char *changes, stru
 	if (!text)
 		return vt_fail(fail, -ENOMEM, "out of memory reading %s", path);
 	int at = lock(dir, fail);
-	int rc = at < 0 ? at : change(at, unit, path, changes, text, fail);
-	if (at >= 0)
+	int rc = at;
+	if (at >= 0) {
+		rc = change(at, unit, path, changes, text, fail);
 		close(at);
+	}
 	free(text);
 	return rc;
 }

@@ -65,7 +65,9 @@ static const char *address_of(const struct vt_witness *w, char out[INET6_ADDRSTR
 	const void *at = w->addr.ss_family == AF_INET
 			     ? (const void *)&((const struct sockaddr_in *)&w->addr)->sin_addr
 			     : (const void *)&((const struct sockaddr_in6 *)&w->addr)->sin6_addr;
-	return inet_ntop(w->addr.ss_family, at, out, INET6_ADDRSTRLEN) ? out : "";
+	if (!inet_ntop(w->addr.ss_family, at, out, INET6_ADDRSTRLEN))
+		return "";
+	return out;
 }
 
 int vt_witness_parse(struct vt_witness *w, const char *text, struct vt_fail *fail)

@@ -109,7 +109,8 @@ static bool answers(const char *subject, bool (*ask)(const char *), const char *
 	pid_t pid = vt_child_fork();
 	if (pid == 0) {
 		closefrom(0); /* it may outlast its parent, and must not keep pipes or locks */
-		_exit(ask(argument) ? EXIT_SUCCESS : EXIT_FAILURE);
+		bool answered = ask(argument);
+		_exit(answered ? EXIT_SUCCESS : EXIT_FAILURE);
 	}
 	int code = vt_child_finish(pid, VT_ANSWER_S * 1000);
 	if (code != -ETIMEDOUT)

@@ -15,7 +15,9 @@
 struct vt_dir_entry vt_dir_open(int at, const char *path, int *error)
 {
 	int fd = openat(at, path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	DIR *stream = fd < 0 ? NULL : fdopendir(fd);
+	DIR *stream = NULL;
+	if (fd >= 0)
+		stream = fdopendir(fd);
 	if (!stream && error)
 		*error = -errno;
 	if (!stream && fd >= 0)
@@ -27,7 +29,11 @@ bool vt_dir_next(struct vt_dir_entry *e)
 {
 	if (!e->stream)
 		return false;
-	for (const struct dirent *found; (errno = 0, found = readdir(e->stream));) {
+	for (;;) {
+		errno = 0;
+		const struct dirent *found = readdir(e->stream);
+		if (!found)
+			break;
 		e->name = found->d_name;
 		if (strcmp(e->name, ".") != 0 && strcmp(e->name, "..") != 0)
 			return true;

@@ -27,16 +27,18 @@ static int replace(int dir, const char *name, const void *bytes, size_t len, mod
 	static const char temp[] = ".vmtwin.new";
 	unlinkat(dir, temp, 0); /* of an earlier attempt that was killed */
 	int fd = openat(dir, temp, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-	int rc = fd < 0 ? -errno : write_all(fd, bytes, len);
+	if (fd < 0)
+		return -errno;
+	int rc = write_all(fd, bytes, len);
 	if (rc == 0 && mode != 0600 && fchmod(fd, mode) < 0)
 		rc = -errno;
-	if (fd >= 0 && close(fd) < 0 && rc == 0)
+	if (close(fd) < 0 && rc == 0)
 		rc = -errno;
 	if (rc == 0 && renameat(dir, temp, dir, name) < 0)
 		rc = -errno;
 	if (rc == 0 && fsync(dir) < 0)
 		rc = -errno;
-	if (rc != 0 && fd >= 0)
+	if (rc != 0)
 		unlinkat(dir, temp, 0);
 	return rc;
 }

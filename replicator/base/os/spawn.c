@@ -157,9 +157,9 @@ static int run_to_end(struct child_plan *plan, int timeout_ms)
 char *vt_file_text(int fd, size_t max)
 {
 	struct stat st;
-	char *text = fstat(fd, &st) == 0 && (size_t)st.st_size < max
-			 ? calloc(1, (size_t)st.st_size + 1)
-			 : NULL;
+	if (fstat(fd, &st) != 0 || (size_t)st.st_size >= max)
+		return NULL;
+	char *text = calloc(1, (size_t)st.st_size + 1);
 	if (text && pread(fd, text, (size_t)st.st_size, 0) == st.st_size)
 		return text;
 	free(text);
@@ -174,9 +174,13 @@ static int open_files(const struct vt_run *how, int file[FILES])
 	const bool needed[FILES] = {how->input != NULL,
 				    how->output == VT_CAPTURE || how->errors == VT_CAPTURE,
 				    how->errors == VT_CAPTURE_SEPARATELY};
-	for (int i = 0; i < FILES; i++)
-		if (needed[i] && (file[i] = memfd_create("words", MFD_CLOEXEC)) < 0)
+	for (int i = 0; i < FILES; i++) {
+		if (!needed[i])
+			continue;
+		file[i] = memfd_create("words", MFD_CLOEXEC);
+		if (file[i] < 0)
 			return -errno;
+	}
 	if (how->input && pwrite(file[INPUT], how->input, strlen(how->input), 0) < 0)
 		return -errno;
 	return 0;

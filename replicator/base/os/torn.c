@@ -22,7 +22,9 @@ bool vt_torn_line(char **line, size_t *cap, FILE *in)
 	int first = getc(in);
 	while (first == '\0')
 		first = getc(in);
-	ssize_t got = ungetc(first, in) == EOF ? -1 : getline(line, cap, in);
+	if (ungetc(first, in) == EOF)
+		return false;
+	ssize_t got = getline(line, cap, in);
 	if (got <= 0)
 		return false;
 	ssize_t len = (ssize_t)strlen(*line);

@@ -63,7 +63,9 @@ static long age_s(const char *unit, const char *kind, char path[PATH_MAX])
 	int fd = open_file(unit, kind, O_RDONLY, path);
 	if (fd < 0)
 		return -1;
-	long age = fstat(fd, &st) == 0 ? labs((long)(time(NULL) - st.st_mtime)) : -1;
+	long age = -1;
+	if (fstat(fd, &st) == 0)
+		age = labs((long)(time(NULL) - st.st_mtime));
 	close(fd);
 	return age;
 }
@@ -75,7 +77,11 @@ static int lock_file(const char *unit, const char *kind)
 	int fd = open_file(unit, kind, O_RDWR | O_CREAT, path);
 	if (fd < 0)
 		return fd;
-	int rc = !lock(fd) ? -EBUSY : pwrite(fd, &none, sizeof none, 0) < 0 ? -errno : fd;
+	int rc = fd;
+	if (!lock(fd))
+		rc = -EBUSY;
+	else if (pwrite(fd, &none, sizeof none, 0) < 0)
+		rc = -errno;
 	if (rc < 0)
 		close(fd);
 	return rc;

@@ -72,8 +72,8 @@ bool vt_outcome_take(struct vt_outcome *o, const struct json_object *from)
 
 static const char *path_of(const char *unit, const char *suffix, char path[PATH_MAX])
 {
-	snprintf(path, PATH_MAX, VT_OUTCOME_DIR "/%s.%s", vt_unit_name_ok(unit) ? unit : "",
-		 suffix);
+	bool is_valid = vt_unit_name_ok(unit);
+	snprintf(path, PATH_MAX, VT_OUTCOME_DIR "/%s.%s", is_valid ? unit : "", suffix);
 	return path;
 }
 
@@ -133,11 +133,15 @@ static void *map_picture(const char *path, size_t *len)
 {
 	struct stat st;
 	void *bytes = MAP_FAILED;
-	int fd = path ? open(path, O_RDONLY | O_CLOEXEC) : -1;
+	if (!path)
+		return NULL;
+	int fd = open(path, O_RDONLY | O_CLOEXEC);
 	if (fd < 0)
 		return NULL;
-	if (fstat(fd, &st) == 0 && st.st_size <= VT_PICTURE_MAX)
-		bytes = mmap(NULL, *len = (size_t)st.st_size, PROT_READ, MAP_PRIVATE, fd, 0);
+	if (fstat(fd, &st) == 0 && st.st_size <= VT_PICTURE_MAX) {
+		*len = (size_t)st.st_size;
+		bytes = mmap(NULL, *len, PROT_READ, MAP_PRIVATE, fd, 0);
+	}
 	close(fd);
 	return bytes == MAP_FAILED ? NULL : bytes;
 }
@@ -176,7 +180,9 @@ int vt_outcome_merge(const char *unit, enum vt_outcome_kind kind, const struct v
 	if (dir < 0)
 		return dir;
 	vt_outcome_load(unit, kind, &own);
-	int rc = outcome->order > own.order ? store(dir, unit, kind, outcome) : 0;
+	int rc = 0;
+	if (outcome->order > own.order)
+		rc = store(dir, unit, kind, outcome);
 	close(dir);
 	return rc;
 }
@@ -209,7 +215,8 @@ int64_t vt_outcome_awaited(const char *unit, bool configured)
 		put_file(dir, unit, AWAITED, "", 0);
 		close(dir);
 	}
-	first = first ? first : time(NULL);
+	if (!first)
+		first = time(NULL);
 	if (stat(path, &st) == 0)
 		return st.st_mtime;
 	return first;

@@ -21,7 +21,9 @@ void vt_run_file_save(const struct vt_kv *kv, const char *unit, const char *suff
 	char path[PATH_MAX], draft[PATH_MAX];
 	if (!path_of(unit, suffix, "", path) || !path_of(unit, suffix, "-XXXXXX", draft))
 		return;
-	int fd = kv->len > 0 ? mkostemp(draft, O_CLOEXEC) : -1;
+	int fd = -1;
+	if (kv->len > 0)
+		fd = mkostemp(draft, O_CLOEXEC);
 	if (fd >= 0 && write(fd, kv->bytes, kv->len) == (ssize_t)kv->len &&
 	    rename(draft, path) == 0) {
 		close(fd);
@@ -38,8 +40,9 @@ void vt_run_file_load(struct vt_kv *kv, const char *unit, const char *suffix)
 {
 	char path[PATH_MAX], bytes[VT_KV_MAX];
 	vt_kv_init(kv);
-	int flags = O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK;
-	int fd = path_of(unit, suffix, "", path) ? open(path, flags) : -1;
+	if (!path_of(unit, suffix, "", path))
+		return;
+	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
 	if (fd < 0)
 		return;
 	ssize_t n = read(fd, bytes, sizeof bytes);

@@ -41,8 +41,9 @@ static time_t start_of(const char *dir, const char *file)
 	if (fd < 0)
 		return 0;
 	struct stat st = {0};
-	long pid =
-	    fstat(fd, &st) == 0 && read(fd, text, sizeof text - 1) > 0 ? strtol(text, NULL, 10) : 0;
+	long pid = 0;
+	if (fstat(fd, &st) == 0 && read(fd, text, sizeof text - 1) > 0)
+		pid = strtol(text, NULL, 10);
 	close(fd);
 	if (pid > 1 && pid <= INT_MAX && (kill((pid_t)pid, 0) == 0 || errno == EPERM))
 		return st.st_mtime;

@@ -118,7 +118,9 @@ void vt_stop_end(const char *unit, int handle)
 
 bool vt_agent_is_expedited(int handle, char why[VT_EXPEDITE_TEXT])
 {
-	ssize_t n = handle < 0 ? 0 : pread(handle, why, VT_EXPEDITE_TEXT, 0);
+	if (handle < 0)
+		return false;
+	ssize_t n = pread(handle, why, VT_EXPEDITE_TEXT, 0);
 	char *end = n > 0 ? memchr(why, '\n', (size_t)n) : NULL;
 	if (!end)
 		return false;

@@ -35,10 +35,14 @@ static bool read_tail(const char *path, char *tail, size_t cap)
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
 	if (fd < 0)
 		return false;
-	off_t from = fstat(fd, &st) == 0 && st.st_size > (off_t)cap ? st.st_size - (off_t)cap : 0;
+	off_t from = 0;
+	if (fstat(fd, &st) == 0 && st.st_size > (off_t)cap)
+		from = st.st_size - (off_t)cap;
 	ssize_t got = pread(fd, tail, cap, from);
 	close(fd);
-	size_t n = got > 0 ? vt_torn_repair(tail, (size_t)got, &(bool){false}) : 0;
+	if (got <= 0)
+		return false;
+	size_t n = vt_torn_repair(tail, (size_t)got, &(bool){false});
 	if (n < 2 || tail[n - 1] != '\n')
 		return false;
 	tail[n - 1] = '\0';

@@ -98,8 +98,10 @@ int vt_unit_log_print(const char *unit, unsigned long lines, struct vt_unit_log_
 	open_file(&f, unit, "");
 	if (f.fd < 0)
 		return f.fd;
-	if (!mark->inode)
-		at = lines == 0 ? f.st.st_size : tail_offset(f.fd, f.st.st_size, &lines);
+	if (!mark->inode && lines == 0)
+		at = f.st.st_size;
+	else if (!mark->inode)
+		at = tail_offset(f.fd, f.st.st_size, &lines);
 	if (has_mark(&f, mark))
 		at = (off_t)mark->offset;
 	else if (at == 0)

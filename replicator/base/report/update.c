@@ -93,10 +93,12 @@ void vt_update_enter(struct vt_update *u, enum vt_update_step step, long now, lo
 	u->late |= u->step != VT_UPDATE_NONE && now > u->due;
 	u->step = step;
 	u->waits_for_apt = false;
-	u->due = now + more_s +
-		 (step == VT_UPDATE_REBOOT  ? u->boot_s
-		  : step == VT_UPDATE_BEGIN ? BEGIN_S
-					    : STEP_S);
+	long usual_s = STEP_S;
+	if (step == VT_UPDATE_REBOOT)
+		usual_s = u->boot_s;
+	else if (step == VT_UPDATE_BEGIN)
+		usual_s = BEGIN_S;
+	u->due = now + more_s + usual_s;
 }
 
 /* A person may have begun or ended a standby since, and each step can be repeated. */

@@ -21,7 +21,12 @@ static bool convert(FILE *in, FILE *out, bool encode)
 	unsigned char piece[LINE_LETTERS];
 	gnutls_datum_t from = {.data = piece}, to;
 	while ((from.size = read_piece(in, piece, encode)) > 0) {
-		if ((encode ? gnutls_base64_encode2 : gnutls_base64_decode2)(&from, &to) < 0)
+		int rc;
+		if (encode)
+			rc = gnutls_base64_encode2(&from, &to);
+		else
+			rc = gnutls_base64_decode2(&from, &to);
+		if (rc < 0)
 			return false;
 		fwrite(to.data, 1, to.size, out);
 		fputs(encode ? "\n" : "", out);

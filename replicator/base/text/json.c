@@ -23,7 +23,10 @@ static char *as_utf8(const char *text)
 	need_memory(valid);
 	while (*text) {
 		size_t n = vt_text_bytes(text);
-		end = n ? mempcpy(end, text, n) : stpcpy(end, REPLACEMENT);
+		if (n)
+			end = mempcpy(end, text, n);
+		else
+			end = stpcpy(end, REPLACEMENT);
 		text += n ? n : 1;
 	}
 	*end = '\0';

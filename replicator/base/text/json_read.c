@@ -13,7 +13,9 @@
 
 struct json_object *vt_json_parse(const char *bytes, size_t len)
 {
-	struct json_tokener *reader = len <= BYTES_MAX ? json_tokener_new() : NULL;
+	if (len > BYTES_MAX)
+		return NULL;
+	struct json_tokener *reader = json_tokener_new();
 	if (!reader)
 		return NULL;
 	struct json_object *document = json_tokener_parse_ex(reader, bytes, (int)len);
@@ -30,10 +32,15 @@ struct json_object *vt_json_load(const char *path)
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
 	if (fd < 0)
 		return NULL;
-	char *bytes =
-	    fstat(fd, &st) == 0 && st.st_size <= BYTES_MAX ? malloc((size_t)st.st_size + 1) : NULL;
-	ssize_t len = bytes ? read(fd, bytes, (size_t)st.st_size) : -1;
-	struct json_object *document = len > 0 ? vt_json_parse(bytes, (size_t)len) : NULL;
+	char *bytes = NULL;
+	ssize_t len = -1;
+	struct json_object *document = NULL;
+	if (fstat(fd, &st) == 0 && st.st_size <= BYTES_MAX)
+		bytes = malloc((size_t)st.st_size + 1);
+	if (bytes)
+		len = read(fd, bytes, (size_t)st.st_size);
+	if (len > 0)
+		document = vt_json_parse(bytes, (size_t)len);
 	free(bytes);
 	close(fd);
 	errno = EBADMSG;
@@ -74,8 +81,9 @@ const char *vt_json_get_text(const struct json_object *object, const char *key)
 int64_t vt_json_get_number(const struct json_object *object, const char *key)
 {
 	const struct json_object *value = vt_json_get(object, key);
-	int64_t number =
-	    json_object_is_type(value, json_type_int) ? json_object_get_int64(value) : 0;
+	if (!json_object_is_type(value, json_type_int))
+		return 0;
+	int64_t number = json_object_get_int64(value);
 	return number < 0 || number >= NUMBER_MAX ? 0 : number;
 }
 

@@ -204,12 +204,15 @@ char *vt_with_names(const char *text, const char *unit, const char *host)
 	for (const char *at = text; *at; at += n ? n : 1) {
 		bool begins = command && (at[-1] == ' ' || at[-1] == '`');
 		command ^= *at == '`';
-		if (begins && (n = name_at(at, "UNIT", unit)) > 0)
+		size_t unit_len = begins ? name_at(at, "UNIT", unit) : 0;
+		size_t host_len = begins ? name_at(at, "HOST", host) : 0;
+		if (unit_len > 0)
 			fputs(unit, out);
-		else if (begins && (n = name_at(at, "HOST", host)) > 0)
+		else if (host_len > 0)
 			fputs(host, out);
 		else
-			n = 0, fputc(*at, out);
+			fputc(*at, out);
+		n = unit_len > 0 ? unit_len : host_len;
 	}
 	if (fclose(out) != 0)
 		return NULL;

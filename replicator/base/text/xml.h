@@ -26,8 +26,9 @@ static inline xmlDoc *vt_xml_read(const char *xml)
 	size_t len = strlen(xml);
 	int options =
 	    XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING | XML_PARSE_NOBLANKS;
-	xmlDoc *doc =
-	    len < VT_XML_MAX ? xmlReadMemory(xml, (int)len, "libvirt", "UTF-8", options) : NULL;
+	if (len >= VT_XML_MAX)
+		return NULL;
+	xmlDoc *doc = xmlReadMemory(xml, (int)len, "libvirt", "UTF-8", options);
 	if (doc && doc->intSubset) {
 		xmlFreeDoc(doc);
 		return NULL;
