@@ -59,8 +59,9 @@ int mirror_ask(const struct mirror *m, const char *cmd, unsigned share, struct v
 		return rc;
 	rc = (int)vt_kv_long(reply, "rc", -EBADMSG);
 	const char *text = vt_kv_get(reply, "text");
+	int error = rc < 0 ? -rc : rc;
 	if (rc != 0)
-		vt_fail(fail, rc, "%s", text && *text ? text : strerror(rc < 0 ? -rc : rc));
+		vt_fail(fail, rc, "%s", text && *text ? text : strerror(error));
 	return rc;
 }
 
@@ -100,7 +101,9 @@ enum ocf_code mirror_fail(const struct mirror *m, enum ocf_code code, const stru
 int mirror_mounted(const struct mirror *m)
 {
 	char type[64];
-	int rc = m->have_conf ? vt_mount_at(m->conf.directory, type, sizeof type, NULL) : 0;
+	if (!m->have_conf)
+		return 0;
+	int rc = vt_mount_at(m->conf.directory, type, sizeof type, NULL);
 	return rc == 1 ? strcmp(type, VT_FUSE_SUBTYPE) == 0 : rc;
 }
 

@@ -176,7 +176,9 @@ static uint64_t process_started_ns(void)
 	FILE *stat = fopen("/proc/self/stat", "re");
 	if (!stat)
 		return now_ns;
-	const char *field = fgets(line, sizeof line, stat) ? strrchr(line, ')') : NULL;
+	const char *field = NULL;
+	if (fgets(line, sizeof line, stat))
+		field = strrchr(line, ')');
 	fclose(stat);
 	for (int number = 3; field && number <= 22; number++) /* starttime, in proc(5) */
 		field = strchr(field + 1, ' ');

@@ -119,18 +119,17 @@ static int is_worker_of(const char *unit, int process)
 	if (strcmp(name, WORKER_NAME "\n") != 0)
 		return 0;
 	n = slurp(process, "cmdline", cmdline, sizeof cmdline);
-	if (n <= 0) {
-		if (n < 0)
-			return (int)n;
+	if (n < 0)
+		return (int)n;
+	if (n == 0)
 		return half_gone(process);
-	}
 	if (strcmp(last_word(cmdline, n), unit) != 0)
 		return 0;
 	if (fstat(process, &st) != 0)
 		return unless_gone(errno);
-	if (st.st_uid == 0)
-		return is_of_this_host(process);
-	return 0;
+	if (st.st_uid != 0)
+		return 0;
+	return is_of_this_host(process);
 }
 
 /* The same by number. */
@@ -166,10 +165,13 @@ static int open_if_worker(const char *unit, int proc, const char *pid)
 static int scan_all_processes(const char *unit)
 {
 	int found = -ESRCH;
-	VT_DIR_EACH_AT (e, AT_FDCWD, "/proc", &found)
-		if (e.name[0] >= '1' && e.name[0] <= '9' &&
-		    (found = open_if_worker(unit, e.dir, e.name)) != -ESRCH)
+	VT_DIR_EACH_AT (e, AT_FDCWD, "/proc", &found) {
+		if (e.name[0] < '1' || e.name[0] > '9')
+			continue;
+		found = open_if_worker(unit, e.dir, e.name);
+		if (found != -ESRCH)
 			break;
+	}
 	return found;
 }
 
@@ -192,13 +194,12 @@ int worker_alive(const char *unit)
 	if (held != 0)
 		return held;
 	int pidfd = find_worker(unit);
-	if (pidfd >= 0)
-		close(pidfd);
-	if (pidfd >= 0)
-		return 1;
 	if (pidfd == -ESRCH)
 		return 0;
-	return pidfd;
+	if (pidfd < 0)
+		return pidfd;
+	close(pidfd);
+	return 1;
 }
 
 static int kill_one(int pidfd, uint64_t end_ns, int limit_ms, struct vt_fail *fail)
@@ -216,7 +217,10 @@ int worker_kill(const char *unit, int limit_ms, struct vt_fail *fail)
 {
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	int pidfd = -ESRCH;
-	for (int i = 0; i < WORKERS_MAX && (pidfd = find_worker(unit)) >= 0; i++) {
+	for (int i = 0; i < WORKERS_MAX; i++) {
+		pidfd = find_worker(unit);
+		if (pidfd < 0)
+			break;
 		int rc = kill_one(pidfd, end_ns, limit_ms, fail);
 		close(pidfd);
 		if (rc != 0)

@@ -75,9 +75,9 @@ static bool seen_path(const struct vm *vm, char path[PATH_MAX])
 static void mark_seen(const struct vm *vm)
 {
 	char path[PATH_MAX];
-	int fd = seen_path(vm, path)
-		     ? open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600)
-		     : -1;
+	if (!seen_path(vm, path))
+		return;
+	int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (fd >= 0)
 		close(fd);
 }

@@ -70,9 +70,9 @@ static enum ocf_code run_monitor(struct ocf_run *run)
 {
 	struct vm vm;
 	enum ocf_code code = vm_init(&vm, run, TO_INSPECT);
-	if (code == OCF_SUCCESS)
-		return vm_monitor(&vm);
-	return code;
+	if (code != OCF_SUCCESS)
+		return code;
+	return vm_monitor(&vm);
 }
 
 static enum ocf_code run_validate(struct ocf_run *run)
@@ -105,9 +105,9 @@ static enum ocf_code run_reload(struct ocf_run *run)
 {
 	struct vm vm;
 	enum ocf_code code = vm_init(&vm, run, TO_INSPECT);
-	if (code == OCF_SUCCESS)
-		return vm_init_numbers(&vm);
-	return code;
+	if (code != OCF_SUCCESS)
+		return code;
+	return vm_init_numbers(&vm);
 }
 
 static const struct ocf_param params[] = {

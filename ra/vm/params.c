@@ -138,7 +138,9 @@ void vm_keep_unit(const struct vm *vm)
 		ocf_log(vm->run, "warning", "domain %s does not depend on it, but: %s", vm->domain,
 			u.fault);
 	}
-	int rc = known && logged && is_same(&kept, &u) ? 0 : vm_unit_keep(vm->unit, &u);
+	if (known && logged && is_same(&kept, &u))
+		return;
+	int rc = vm_unit_keep(vm->unit, &u);
 	if (rc != 0)
 		ocf_log(vm->run, "warning",
 			"can't write " VT_RUN_DIR
@@ -165,9 +167,9 @@ enum ocf_code vm_init_numbers(struct vm *vm)
 				"parameter on_guest_shutdown is \"%s\", it must be restart "
 				"or " VM_STAY_OFF,
 				shutdown);
-	if (code == OCF_SUCCESS)
-		return vm_guest_check_valid(vm->run);
-	return code;
+	if (code != OCF_SUCCESS)
+		return code;
+	return vm_guest_check_valid(vm->run);
 }
 
 /* A stop must not fail for a number that can't be read: the host would be fenced for a typing

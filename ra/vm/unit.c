@@ -84,7 +84,9 @@ enum ocf_code vm_unit_read(const char *unit, struct vm_unit *out, struct vt_fail
 static bool take_line(FILE *in, char *out, size_t cap)
 {
 	char line[VT_PATH_MAX + 2];
-	size_t len = fgets(line, sizeof line, in) ? strlen(line) : 0;
+	if (!fgets(line, sizeof line, in))
+		return false;
+	size_t len = strlen(line);
 	if (len == 0 || line[len - 1] != '\n' || len > cap)
 		return false;
 	line[len - 1] = '\0';
@@ -100,10 +102,11 @@ bool vm_unit_recall(const char *unit, struct vm_unit *out)
 		return false;
 	snprintf(path, sizeof path, "%s/%s.vm", VT_RUN_DIR, unit);
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
-	FILE *in = fd >= 0 ? fdopen(fd, "r") : NULL;
+	if (fd < 0)
+		return false;
+	FILE *in = fdopen(fd, "r");
 	if (!in) {
-		if (fd >= 0)
-			close(fd);
+		close(fd);
 		return false;
 	}
 	bool whole = take_line(in, out->domain, sizeof out->domain) &&
@@ -124,10 +127,10 @@ int vm_unit_keep(const char *unit, const struct vm_unit *u)
 	int fd = open(temp, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (fd < 0)
 		return -errno;
-	int rc = dprintf(fd, "%s\n%s\n%.*s\n", u->domain, u->directory,
-			 (int)strcspn(u->fault, "\n"), u->fault) < 0
-		     ? -errno
-		     : 0;
+	int rc = 0;
+	if (dprintf(fd, "%s\n%s\n%.*s\n", u->domain, u->directory, (int)strcspn(u->fault, "\n"),
+		    u->fault) < 0)
+		rc = -errno;
 	close(fd);
 	if (rc == 0 && rename(temp, path) < 0)
 		rc = -errno;

@@ -152,9 +152,11 @@ static void keep_libvirts(const struct vm *vm, const char *xml)
 	char name[NAME_MAX + sizeof LIBVIRTS];
 	snprintf(name, sizeof name, "%s" LIBVIRTS, vm_file_name(vm->config));
 	int at = vm_open_directory(vm->config);
-	int rc = at < 0 ? at : vt_replace_file(at, name, xml, strlen(xml));
-	if (at >= 0)
+	int rc = at;
+	if (at >= 0) {
+		rc = vt_replace_file(at, name, xml, strlen(xml));
 		close(at);
+	}
 	vm_log_to_both(vm, "warning",
 		       "libvirt's definition of domain %s was changed on this host, but the VM is "
 		       "started from %s; libvirt's %s kept as %s" LIBVIRTS "%s%s",
@@ -204,18 +206,22 @@ static char *pick(struct vm *vm, struct vm_saved *saved, char *text, char *xml, 
 char *vm_choose_definition(struct vm *vm, virDomainPtr known, struct vm_saved *saved,
 			   enum ocf_code *code)
 {
-	char *xml = known && virDomainIsPersistent(known) == 1
-			? virDomainGetXMLDesc(known, VM_INACTIVE)
-			: NULL;
+	char *xml = NULL;
+	if (known && virDomainIsPersistent(known) == 1)
+		xml = virDomainGetXMLDesc(known, VM_INACTIVE);
 	char *text = read_text(vm, xml, saved, code);
 	/* An older release on the other host saves it as its libvirt prints it. */
-	char *portable = text && saved->intact ? vm_portable(text) : NULL;
+	char *portable = NULL;
+	if (text && saved->intact)
+		portable = vm_portable(text);
 	if (portable) {
 		free(text);
 		text = portable;
 		saved->xml_len = strlen(text);
 	}
-	char *chosen = text ? pick(vm, saved, text, xml, code) : NULL;
+	char *chosen = NULL;
+	if (text)
+		chosen = pick(vm, saved, text, xml, code);
 	if (chosen != xml)
 		free(xml);
 	if (chosen != text)

@@ -105,7 +105,9 @@ static int keep_older(const struct vm_kept *f, int at, const char **reported)
 static void save(struct vm_kept *f, int at, const char *text)
 {
 	const char *kept, *config = f->vm->config;
-	int rc = text ? keep_older(f, at, &kept) : -ENOMEM;
+	int rc = -ENOMEM;
+	if (text)
+		rc = keep_older(f, at, &kept);
 	if (rc == 0)
 		rc = vt_replace_file(at, vm_file_name(config), text, strlen(text));
 	f->save_failed = rc != 0;

@@ -154,13 +154,18 @@ static bool may_have_backup(const struct vm *vm)
 static void send_texts(const struct vm *vm, virDomainPtr dom, int fd)
 {
 	char *before = virDomainGetXMLDesc(dom, 0);
-	char *xml = before ? virDomainGetXMLDesc(dom, VM_INACTIVE) : NULL;
-	char *after = xml ? virDomainGetXMLDesc(dom, 0) : NULL;
+	char *xml = NULL, *after = NULL, *live = NULL, *backup = NULL;
+	if (before)
+		xml = virDomainGetXMLDesc(dom, VM_INACTIVE);
+	if (xml)
+		after = virDomainGetXMLDesc(dom, 0);
 	bool steady = after && vm_disks_same_images(before, after);
-	char *live = steady ? vm_volumes_as_files(vm, after) : NULL;
+	if (steady)
+		live = vm_volumes_as_files(vm, after);
 	free(before);
 	free(after);
-	char *backup = live && may_have_backup(vm) ? virDomainBackupGetXMLDesc(dom, 0) : NULL;
+	if (live && may_have_backup(vm))
+		backup = virDomainBackupGetXMLDesc(dom, 0);
 	if (live && vm_send_text(fd, xml) && vm_send_text(fd, live) &&
 	    vm_send_text(fd, backup ? backup : ""))
 		vm_history_send(dom, fd);

@@ -63,14 +63,21 @@ virDomainPtr vm_rename_back(struct vm *vm, enum ocf_code *code)
 	struct vt_fail doubt = {.code = 0}, fail = {.code = 0};
 	*code = OCF_SUCCESS;
 	guard_doing(vm->note, "reading %s", vm->config);
-	char *xml = vm->config[0] ? vm_read_file(vm->config, &doubt, &fail) : NULL;
-	virDomainPtr dom = xml && doubt.code == 0 ? find_by_uuid(vm, xml) : NULL;
-	char *name = dom ? strdup(virDomainGetName(dom)) : NULL;
+	char *xml = NULL, *name = NULL;
+	virDomainPtr dom = NULL;
+	if (vm->config[0])
+		xml = vm_read_file(vm->config, &doubt, &fail);
+	if (xml && doubt.code == 0)
+		dom = find_by_uuid(vm, xml);
+	if (dom)
+		name = strdup(virDomainGetName(dom));
 	if (name && strcmp(name, vm->domain) != 0)
 		*code = rename_back(vm, dom, name, xml);
 	if (dom) {
 		virDomainFree(dom); /* it has the old name */
-		dom = *code == OCF_SUCCESS ? virDomainLookupByName(vm->conn, vm->domain) : NULL;
+		dom = NULL;
+		if (*code == OCF_SUCCESS)
+			dom = virDomainLookupByName(vm->conn, vm->domain);
 	}
 	free(name);
 	free(xml);

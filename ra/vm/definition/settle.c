@@ -83,8 +83,15 @@ int vm_prepare_live_move(struct vm *vm, virDomainPtr dom, struct vt_fail *fail)
 		return vt_fail(fail, -EIO,
 			       "its definition, snapshots or checkpoints can't be saved in %s",
 			       vm->directory);
-	int turn = vm_saver_lock(vm, FOLLOW_MS), dir = vm_open_directory(mark_path(vm, mark));
-	int rc = turn < 0 ? -EBUSY : dir < 0 ? dir : vt_replace_file(dir, MARK, "", 0);
+	int turn = vm_saver_lock(vm, FOLLOW_MS);
+	int dir = vm_open_directory(mark_path(vm, mark));
+	int rc;
+	if (turn < 0)
+		rc = -EBUSY;
+	else if (dir < 0)
+		rc = dir;
+	else
+		rc = vt_replace_file(dir, MARK, "", 0);
 	vm_saver_unlock(turn);
 	if (dir >= 0)
 		close(dir);
@@ -96,8 +103,9 @@ int vm_prepare_live_move(struct vm *vm, virDomainPtr dom, struct vt_fail *fail)
 
 void vm_end_stranded(struct vm *vm)
 {
-	virDomainPtr dom =
-	    vt_moving_age_s(vm->unit) < 0 ? NULL : virDomainLookupByName(vm->conn, vm->domain);
+	if (vt_moving_age_s(vm->unit) < 0)
+		return;
+	virDomainPtr dom = virDomainLookupByName(vm->conn, vm->domain);
 	if (!dom)
 		return;
 	guard_doing(vm->note, "destroying what a move has left of domain %s", vm->domain);

@@ -84,21 +84,24 @@ void vm_checkpoints_verify(struct vm *vm, virDomainPtr dom)
 		const char *name = virDomainCheckpointGetName(all[i]);
 		/* The VM runs: a start that reports it too late would count as failed. */
 		bool in_time = ocf_ms_late(vm->run, VERIFY_SHARE) > 0;
-		char *xml =
-		    in_time
-			? virDomainCheckpointGetXMLDesc(all[i], VIR_DOMAIN_CHECKPOINT_XML_SECURE)
-			: NULL;
-		virDomainCheckpointPtr valid =
-		    xml ? virDomainCheckpointCreateXML(dom, xml, verify) : NULL;
-		if (valid)
+		char *xml = NULL;
+		virDomainCheckpointPtr valid = NULL;
+		if (in_time)
+			xml =
+			    virDomainCheckpointGetXMLDesc(all[i], VIR_DOMAIN_CHECKPOINT_XML_SECURE);
+		if (xml)
+			valid = virDomainCheckpointCreateXML(dom, xml, verify);
+		if (valid) {
 			virDomainCheckpointFree(valid);
-		else if (xml && virGetLastErrorCode() == VIR_ERR_CHECKPOINT_INCONSISTENT)
+		} else if (xml && virGetLastErrorCode() == VIR_ERR_CHECKPOINT_INCONSISTENT) {
+			bool deleted = delete (all[i]);
 			vm_log_to_both(vm, "notice",
 				       "checkpoint %s of domain %s %s: the VM did not shut down in "
 				       "order, so the next backup must be a full one",
 				       name, vm->domain,
-				       delete (all[i]) ? "is deleted"
-						       : "is not valid, but can't be deleted");
+				       deleted ? "is deleted"
+					       : "is not valid, but can't be deleted");
+		}
 		free(xml);
 		virDomainCheckpointFree(all[i]);
 	}

@@ -54,7 +54,9 @@ char *vm_history_saved(const struct vm *vm, const char *directory, const char *f
 	char host[VT_HOST_NAME_MAX + 1];
 	vm_saved_host(host);
 	vm_history_path(vm, directory, file, path);
-	char *text = saved ? vm_read_file(path, &doubt, &fail) : NULL;
+	char *text = NULL;
+	if (saved)
+		text = vm_read_file(path, &doubt, &fail);
 	if (text)
 		vm_saved_parse(text, saved);
 	if (text && saved->intact && strcmp(saved->host, host) == 0 && doubt.code == 0) {
@@ -110,11 +112,17 @@ static int save_one(const struct vm *vm, const char *directory, int dir, const c
 	free(old);
 	free(portable);
 	vm_saved_host(saved->host);
-	char *text = same ? NULL : vm_saved_format(xml, saved);
-	int rc = same ? 0 : text ? vt_replace_file(dir, file, text, strlen(text)) : -ENOMEM;
+	if (same) {
+		free(saved);
+		return 0;
+	}
+	char *text = vm_saved_format(xml, saved);
+	int rc = -ENOMEM;
+	if (text)
+		rc = vt_replace_file(dir, file, text, strlen(text));
 	free(text);
 	free(saved);
-	return rc == 0 && !same ? 1 : rc;
+	return rc == 0 ? 1 : rc;
 }
 
 /* Files that vmtwin saved of what libvirt has no more. Returns how many went. */
@@ -123,9 +131,9 @@ static int remove_deleted(const struct vm *vm, const char *directory, int dir, c
 	struct dirent **names;
 	int removed = 0, n = vm_history_files(vm, directory, &names);
 	for (int i = 0; i < n; i++) {
-		char *xml = is_listed(texts, names[i]->d_name)
-				? NULL
-				: vm_history_saved(vm, directory, names[i]->d_name);
+		char *xml = NULL;
+		if (!is_listed(texts, names[i]->d_name))
+			xml = vm_history_saved(vm, directory, names[i]->d_name);
 		if (xml && unlinkat(dir, names[i]->d_name, 0) == 0) {
 			vm_unit_log(vm, "%s/%s is deleted, because it was deleted in libvirt",
 				    directory, names[i]->d_name);
@@ -158,9 +166,12 @@ static int make_directory(const struct vm *vm, const char *path)
 	if (mkdir(path, 0755) != 0)
 		return errno == EEXIST ? 0 : -errno;
 	int parent = open(vm->history_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	int rc = parent < 0 || fsync(parent) < 0 ? -errno : 0;
-	if (parent >= 0)
-		close(parent);
+	if (parent < 0)
+		return -errno;
+	int rc = 0;
+	if (fsync(parent) < 0)
+		rc = -errno;
+	close(parent);
 	return rc;
 }
 
@@ -174,7 +185,9 @@ static void save(const struct vm *vm, const char *directory, const char *texts,
 	vm_history_path(vm, directory, "", path);
 	if (any)
 		rc = make_directory(vm, path);
-	int dir = rc == 0 ? open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
+	int dir = -1;
+	if (rc == 0)
+		dir = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (dir < 0 && rc == 0 && (any || errno != ENOENT))
 		rc = -errno;
 	if (dir >= 0 && any)
@@ -184,7 +197,9 @@ static void save(const struct vm *vm, const char *directory, const char *texts,
 		rc = save_one(vm, directory, dir, name, next_text(name));
 		saved += rc > 0;
 	}
-	int removed = dir >= 0 && rc >= 0 ? remove_deleted(vm, directory, dir, texts) : 0;
+	int removed = 0;
+	if (dir >= 0 && rc >= 0)
+		removed = remove_deleted(vm, directory, dir, texts);
 	if (removed > 0 && fsync(dir) < 0)
 		rc = -errno;
 	if (dir >= 0 && rc >= 0 && (any || removed > 0))
@@ -230,7 +245,9 @@ bool vm_history_forget(const struct vm *vm, const char *directory, const char *n
 	snprintf(file, sizeof file, "%s" SUFFIX, name);
 	vm_history_path(vm, directory, file, path);
 	bool kept = access(path, F_OK) == 0;
-	int dir = xml && !kept ? vm_open_directory(path) : -1;
+	int dir = -1;
+	if (xml && !kept)
+		dir = vm_open_directory(path);
 	snprintf(file, sizeof file, "%s" SUFFIX FORGOTTEN, name);
 	if (dir >= 0) {
 		kept = vt_replace_file(dir, file, xml, strlen(xml)) == 0;

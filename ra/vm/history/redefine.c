@@ -124,7 +124,9 @@ static void keep_unlearned(const struct redefine_batch *l, const char *file)
 	char path[VM_HISTORY_PATH];
 	char *xml = vm_history_saved(l->vm, l->kind->directory, file);
 	vm_history_path(l->vm, l->kind->directory, file, path);
-	int dir = xml ? vm_open_directory(path) : -1;
+	int dir = -1;
+	if (xml)
+		dir = vm_open_directory(path);
 	if (dir >= 0) {
 		vt_replace_file(dir, file, xml, strlen(xml));
 		close(dir);

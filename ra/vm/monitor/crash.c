@@ -38,7 +38,9 @@ static const char *reason_to_keep(virDomainPtr dom)
 
 const char *vm_crash_is_kept(const struct vm *vm, virDomainPtr dom)
 {
-	const char *why = dom ? reason_to_keep(dom) : NULL;
+	const char *why = NULL;
+	if (dom)
+		why = reason_to_keep(dom);
 	uint64_t kept_ms = vm_track_duration_ms(vm, "crashed", why != NULL);
 	return kept_ms < VM_CRASH_KEPT_MIN * 60000ull ? why : NULL;
 }

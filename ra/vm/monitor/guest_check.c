@@ -123,8 +123,9 @@ static bool is_silent(virDomainPtr dom)
 static bool writes_are_held(const struct vm *vm)
 {
 	struct status_overview overview;
-	const struct status_unit *unit =
-	    vm->unit ? status_overview(&overview, vm->unit, DAEMON_MS, NULL) : NULL;
+	if (!vm->unit)
+		return false;
+	const struct status_unit *unit = status_overview(&overview, vm->unit, DAEMON_MS, NULL);
 	return unit && unit->host[0].held > 0;
 }
 

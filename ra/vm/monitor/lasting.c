@@ -39,7 +39,9 @@ uint64_t vm_track_duration_ms(const struct vm *vm, const char *state, bool is)
 	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (fd < 0)
 		return 0;
-	uint64_t since_ms = read(fd, text, sizeof text - 1) > 0 ? strtoull(text, NULL, 10) : 0;
+	uint64_t since_ms = 0;
+	if (read(fd, text, sizeof text - 1) > 0)
+		since_ms = strtoull(text, NULL, 10);
 	if (since_ms == 0)
 		dprintf(fd, "%" PRIu64 "\n", now_ms);
 	close(fd);

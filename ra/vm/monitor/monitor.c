@@ -34,7 +34,9 @@
 /* libvirt does not run, or has just ended: what can be told from the process alone. */
 static enum ocf_code monitor_process(const struct vm *vm, const struct vt_fail *why)
 {
-	pid_t pid = vm_is_local_qemu(vm) ? qemu_proc_find(vm->domain) : -ENOTSUP;
+	pid_t pid = -ENOTSUP;
+	if (vm_is_local_qemu(vm))
+		pid = qemu_proc_find(vm->domain);
 	if (pid == 0)
 		return OCF_NOT_RUNNING;
 	if (pid < 0)
@@ -74,7 +76,9 @@ static void follow(struct vm *vm, virDomainPtr dom)
 {
 	vm_follow(vm, dom, ocf_ms_left(vm->run, FOLLOW_SHARE));
 	vt_condition_set(&vm->conditions, VT_UNMIRRORED, vm->unmirrored);
-	int handle = vm->followed == VM_UNSETTLED ? vt_moving_begin(vm->unit) : -1;
+	if (vm->followed != VM_UNSETTLED)
+		return;
+	int handle = vt_moving_begin(vm->unit);
 	if (handle < 0)
 		return;
 	vm_finish_live_move(vm, dom);
@@ -172,8 +176,9 @@ static enum ocf_code inspect_domain(struct vm *vm)
 	 * against the VM, and a stop would need libvirtd too. */
 	if (vm_is_local_qemu(vm) && qemu_proc_find(vm->domain) > 0)
 		vm->note->if_stuck = run->probe ? OCF_SUCCESS : OCF_DEGRADED;
-	int rc = vm_connect(vm, &fail);
-	enum vm_seen seen = rc == 0 ? vm_query_detailed_state(vm, &dom, &what, &fail) : VM_UNKNOWN;
+	enum vm_seen seen = VM_UNKNOWN;
+	if (vm_connect(vm, &fail) == 0)
+		seen = vm_query_detailed_state(vm, &dom, &what, &fail);
 	const char *kept = vm_crash_is_kept(vm, seen == VM_BROKEN ? dom : NULL);
 	if (!kept && !run->probe && (seen == VM_BROKEN || seen == VM_OFF))
 		seen = vm_await_stable_state(dom, &what, &fail);
@@ -240,7 +245,9 @@ static enum ocf_code monitor(struct ocf_run *run, struct guard_note *note, void 
 		vt_conditions_save(&vm->conditions, vm->unit);
 	/* A move may have begun meanwhile. */
 	enum ocf_code moving;
-	return vm_disconnect(vm, code != OCF_SUCCESS && is_moving(vm, &moving) ? moving : code);
+	if (code != OCF_SUCCESS && is_moving(vm, &moving))
+		code = moving;
+	return vm_disconnect(vm, code);
 }
 
 /* It is paused, or waits for the disk. Its QEMU may answer nobody then, and the worker decides. */

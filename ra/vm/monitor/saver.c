@@ -117,16 +117,18 @@ static void add_watches(struct saver *w)
 	for (int i = 0; i < PLACES; i++) {
 		const char *below = places[i].own ? w->vm->domain : ".";
 		int n = snprintf(path, sizeof path, "%s/%s", places[i].directory, below);
-		w->place[i] = n < (int)sizeof path
-				  ? inotify_add_watch(w->changes, path, places[i].mask | IN_ONLYDIR)
-				  : -1;
+		w->place[i] = -1;
+		if (n < (int)sizeof path)
+			w->place[i] =
+			    inotify_add_watch(w->changes, path, places[i].mask | IN_ONLYDIR);
 	}
 	/* QEMU writes to the NVRAM; swtpm puts a new file in its state's place. */
-	for (unsigned i = 0; i < VM_STATES_MAX; i++)
-		w->state[i] = i < w->vm->states.count
-				  ? inotify_add_watch(w->changes, w->vm->states.path[i],
-						      IN_MODIFY | IN_ATTRIB | IN_DELETE_SELF)
-				  : -1;
+	for (unsigned i = 0; i < VM_STATES_MAX; i++) {
+		w->state[i] = -1;
+		if (i < w->vm->states.count)
+			w->state[i] = inotify_add_watch(w->changes, w->vm->states.path[i],
+							IN_MODIFY | IN_ATTRIB | IN_DELETE_SELF);
+	}
 }
 
 /* Most directories have files of other domains too. */
@@ -218,12 +220,16 @@ static void follow(struct vm *vm)
 static bool keep_only(int *const kept[], int count)
 {
 	unsigned next = STDERR_FILENO + 1;
-	for (int i = 0; i < count; i++)
-		if ((*kept[i] = fcntl(*kept[i], F_DUPFD_CLOEXEC, KEPT_FD)) < 0)
+	for (int i = 0; i < count; i++) {
+		*kept[i] = fcntl(*kept[i], F_DUPFD_CLOEXEC, KEPT_FD);
+		if (*kept[i] < 0)
 			return false;
-	for (int i = 0; i < count; next = (unsigned)*kept[i++] + 1)
+	}
+	for (int i = 0; i < count; i++) {
 		if ((unsigned)*kept[i] > next)
 			close_range(next, (unsigned)*kept[i] - 1, 0);
+		next = (unsigned)*kept[i] + 1;
+	}
 	close_range(next, ~0U, 0);
 	return true;
 }
@@ -281,7 +287,9 @@ static void run(struct vm *vm, int pidfd, int lock)
 	/* At once after a change, and again when libvirt has done all that belongs to it. */
 	enum waited waited = CHANGED;
 	alarm(2 * FOLLOW_MS / 1000); /* the mirror may hang too */
-	w.images = vm->directory[0] ? inotify_add_watch(w.changes, vm->directory, IMAGES) : -1;
+	w.images = -1;
+	if (vm->directory[0])
+		w.images = inotify_add_watch(w.changes, vm->directory, IMAGES);
 	while (waited != ENDED) {
 		/* libvirt hangs: the next monitor starts another one */
 		alarm(2 * FOLLOW_MS / 1000);
@@ -301,13 +309,17 @@ static void run(struct vm *vm, int pidfd, int lock)
 void vm_saver_start(struct vm *vm)
 {
 	char path[QEMU_PID_FILE_MAX];
-	pid_t qemu = vm_is_local_qemu(vm) ? qemu_proc_find(vm->domain) : 0;
-	int pidfd = qemu > 0 ? vt_pidfd_open(qemu) : -1;
+	if (!vm_is_local_qemu(vm))
+		return;
+	pid_t qemu = qemu_proc_find(vm->domain);
+	if (qemu <= 0)
+		return;
+	int pidfd = vt_pidfd_open(qemu);
 	if (pidfd < 0)
 		return;
-	int lock = qemu_proc_pid_file(vm->domain, path, sizeof path)
-		       ? open(path, O_RDONLY | O_CLOEXEC)
-		       : -1;
+	int lock = -1;
+	if (qemu_proc_pid_file(vm->domain, path, sizeof path))
+		lock = open(path, O_RDONLY | O_CLOEXEC);
 	/* libvirt makes this file anew at each start: one process for each life of the VM. */
 	if (lock >= 0 && flock(lock, LOCK_EX | LOCK_NB) == 0) {
 		fflush(NULL);

@@ -86,12 +86,15 @@ static int begin(pid_t *pid, const struct vm *vm, const struct sockaddr_un *at,
 	if (listener < 0 || bind(listener, (const struct sockaddr *)at, sizeof *at) < 0 ||
 	    listen(listener, 1) < 0) {
 		rc = vt_fail(fail, -EIO, "can't listen at %s: %s", at->sun_path, strerror(errno));
-	} else if ((*pid = vt_child_fork()) == 0) {
-		if (other)
-			link_tunnel_close(other);
-		carry(vm, tunnel, listener, !other);
-	} else if (*pid < 0) {
-		rc = vt_fail(fail, -EIO, "can't start a process: %s", strerror(errno));
+	} else {
+		*pid = vt_child_fork();
+		if (*pid < 0)
+			rc = vt_fail(fail, -EIO, "can't start a process: %s", strerror(errno));
+		if (*pid == 0) {
+			if (other)
+				link_tunnel_close(other);
+			carry(vm, tunnel, listener, !other);
+		}
 	}
 	close(listener);
 	link_tunnel_close(tunnel);

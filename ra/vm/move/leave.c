@@ -56,8 +56,9 @@ static int check_vm(struct vm *vm, struct vm_live *live, struct vt_fail *fail)
 	virDomainPtr dom;
 	if (!vm_is_local_qemu(vm) || !vm->directory[0])
 		return vt_fail(fail, -ENOTSUP, "it is not a VM of QEMU in a unit of this host");
-	enum vm_seen seen =
-	    vm_connect(vm, fail) == 0 ? vm_query_state(vm, &dom, &what, fail) : VM_UNKNOWN;
+	enum vm_seen seen = VM_UNKNOWN;
+	if (vm_connect(vm, fail) == 0)
+		seen = vm_query_state(vm, &dom, &what, fail);
 	if (seen == VM_UNKNOWN)
 		return fail->code = -EIO;
 	if (vt_stop_left_s(vm->unit) >= 0)
@@ -78,7 +79,9 @@ static int check_vm(struct vm *vm, struct vm_live *live, struct vt_fail *fail)
 static void build_hello(const struct vm *vm, const struct vm_live *live, struct vt_kv *hello)
 {
 	char cpu[VM_CPU_TEXT], *status = vm_status_read(vm->domain);
-	char *needs = status ? vm_arrival_needs(vm->conn, status, vm->directory) : NULL;
+	char *needs = NULL;
+	if (status)
+		needs = vm_arrival_needs(vm->conn, status, vm->directory);
 	vm_host_cpu_model(cpu);
 	vt_kv_init(hello);
 	vt_kv_add(hello, "domain", "%s", vm->domain);
@@ -119,8 +122,13 @@ static int connect_hosts(const struct vm *vm, const struct vt_kv *seen, struct v
 	if (id && vm_stream_prepare(stream, vm->domain, id, false))
 		vt_kv_add(hello, "stream", "1");
 	int rc = vm_role_tunnel(seen, NULL, NULL, libvirt, fail);
-	if (rc != 0 || (rc = vm_role_keep_alive(vm->unit, fail)) != 0 ||
-	    (rc = greet(vm, libvirt, hello, fail)) != 0)
+	if (rc != 0)
+		return rc;
+	rc = vm_role_keep_alive(vm->unit, fail);
+	if (rc != 0)
+		return rc;
+	rc = greet(vm, libvirt, hello, fail);
+	if (rc != 0)
 		return rc;
 	if (!vm_stream_is_used(stream) || !vm_role_reply_has(hello, "stream", "1")) {
 		vm_stream_end(stream); /* an older release takes the memory from libvirt */

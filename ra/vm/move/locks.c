@@ -28,7 +28,9 @@ void vm_locks_find(const struct vm *vm, struct vm_locks *locks)
 	VT_DIR_EACH (e, path) {
 		bool ours = locks->count < VM_LOCKS_MAX && fstatat(e.dir, e.name, &st, 0) == 0 &&
 			    st.st_dev == unit.st_dev && S_ISREG(st.st_mode);
-		int fd = ours ? openat(e.dir, e.name, O_RDONLY | O_CLOEXEC) : -1;
+		if (!ours)
+			continue;
+		int fd = openat(e.dir, e.name, O_RDONLY | O_CLOEXEC);
 		if (fd >= 0 && is_locked(fd))
 			locks->fd[locks->count++] = fd;
 		else if (fd >= 0)

@@ -87,15 +87,16 @@ static void record_libvirt_error(struct result *r)
 	struct vt_fail *fail = &r->fail;
 	const char *message = virGetLastErrorMessage();
 	trial_reason(r->error.reason, message);
-	r->error.code = virGetLastErrorDomain() == VIR_FROM_RPC ? 0 : virGetLastErrorCode();
-	if (virGetLastErrorCode() == VIR_ERR_INTERNAL_ERROR && strstr(message, "to the same host"))
+	bool of_connection = virGetLastErrorDomain() == VIR_FROM_RPC;
+	int code = virGetLastErrorCode();
+	r->error.code = of_connection ? 0 : code;
+	if (code == VIR_ERR_INTERNAL_ERROR && strstr(message, "to the same host"))
 		vt_fail(fail, -ENOTSUP,
 			"libvirt has the same name or UUID for both hosts; set host_uuid in "
 			"/etc/libvirt/%s.conf on one of them, and restart %s there",
 			vt_libvirt_daemon(), vt_libvirt_daemon());
 	else
-		vt_fail(fail, is_refusal(virGetLastErrorCode(), message) ? -ENOTSUP : -EIO,
-			"libvirt: %s", message);
+		vt_fail(fail, is_refusal(code, message) ? -ENOTSUP : -EIO, "libvirt: %s", message);
 }
 
 static void call(struct migration *m, const struct vm_stream *stream)
@@ -116,7 +117,9 @@ static void call(struct migration *m, const struct vm_stream *stream)
 			     THROTTLE_STEP);
 	snprintf(uri, sizeof uri, "qemu+unix:///system?socket=%s", m->carriers.libvirt_at.sun_path);
 	virConnectPtr conn = vm_libvirt_open(m->vm->uri);
-	virDomainPtr dom = conn ? virDomainLookupByName(conn, m->vm->domain) : NULL;
+	virDomainPtr dom = NULL;
+	if (conn)
+		dom = virDomainLookupByName(conn, m->vm->domain);
 	if (dom && virDomainMigrateToURI3(dom, uri, params, (unsigned)count, flags) == 0)
 		m->result->fail.code = 0;
 	else
@@ -253,8 +256,10 @@ static int poll_migration(struct migration *m, struct vt_fail *why)
 		return vt_fail(why, -ECANCELED, "it was cancelled");
 	if (vt_site_goes_down())
 		return vt_fail(why, -ECANCELED, "the site is being shut down");
-	if (course.code != 0)
-		return (*why = course).code;
+	if (course.code != 0) {
+		*why = course;
+		return why->code;
+	}
 	if (now_ms() - m->not_expedited_ms > VM_PROGRESS_TIMEOUT_S * 1000)
 		return vt_fail(why, -EIO, "it can't be given more time: %s", expedite_reason);
 	if (vt_boottime_ns() >= m->asked->end_ns)
@@ -309,7 +314,7 @@ int vm_migrate(struct vm *vm, struct link_tunnel *libvirt, struct vm_stream *str
 	if (fail->code == 0 && m.measured.ms > 0)
 		vt_move_rate_save((long)(m.measured.bytes * 1000 / m.measured.ms >> 10));
 	/* Memory was sent, so it was no refusal. */
-	if (fail->code != -ENOTSUP || !m.progress.last.sent)
-		return fail->code;
-	return fail->code = -EIO;
+	if (fail->code == -ENOTSUP && m.progress.last.sent)
+		fail->code = -EIO;
+	return fail->code;
 }

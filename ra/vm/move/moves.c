@@ -104,9 +104,9 @@ static enum ocf_code move_live(struct vm *vm, struct ocf_run *run, const struct 
 static long count_other_vms(void)
 {
 	glob_t running = {.gl_pathc = 0};
-	long count = glob(VM_STATUS_DIR "/*.xml", GLOB_NOSORT, NULL, &running) == 0
-			 ? (long)running.gl_pathc
-			 : 1;
+	long count = 1;
+	if (glob(VM_STATUS_DIR "/*.xml", GLOB_NOSORT, NULL, &running) == 0)
+		count = (long)running.gl_pathc;
 	globfree(&running);
 	return count - 1;
 }
@@ -115,8 +115,12 @@ static long count_other_vms(void)
 static struct pacemaker_shares ask_shares(const struct vm *vm, long migrate_s)
 {
 	const char *node = getenv("OCF_RESKEY_CRM_meta_on_node");
-	char *text = node ? pacemaker_ask_cib(ASK_MS, NULL) : NULL;
-	xmlDoc *cib = text ? vt_xml_read(text) : NULL;
+	char *text = NULL;
+	xmlDoc *cib = NULL;
+	if (node)
+		text = pacemaker_ask_cib(ASK_MS, NULL);
+	if (text)
+		cib = vt_xml_read(text);
 	struct pacemaker_allowance a =
 	    pacemaker_allowance_of(cib, vm->run->instance, node ? node : "");
 	xmlFreeDoc(cib);

@@ -88,7 +88,9 @@ static int define(struct vm *vm, struct vt_fail *fail)
 {
 	struct vt_fail doubt;
 	char *saved = vm_read_file(vm->config, &doubt, fail);
-	char *xml = saved ? vm_portable(saved) : NULL; /* an older release saves it as it is */
+	char *xml = NULL;
+	if (saved)
+		xml = vm_portable(saved); /* an older release saves it as it is */
 	free(saved);
 	if (xml && doubt.code != 0)
 		*fail = doubt;
@@ -125,9 +127,11 @@ static int prepare(struct arrival *a, struct link_tunnel *tunnel, struct vt_fail
 	vm_saved_host(host);
 	int fd = check(a, host, fail);
 	a->prepared = fd == 0;
-	if (a->prepared)
+	if (a->prepared) {
 		drill_give_way(a->vm->domain);
-	if (fd == 0 && (fd = define(a->vm, fail)) == 0)
+		fd = define(a->vm, fail);
+	}
+	if (fd == 0)
 		fd = connect_libvirt(fail);
 	vt_kv_init(&answer);
 	vt_kv_add(&answer, "rc", "%d", fd < 0 ? fd : 0);
@@ -146,12 +150,14 @@ static int prepare(struct arrival *a, struct link_tunnel *tunnel, struct vt_fail
 static void carry(struct arrival *a, struct link_tunnel *tunnel, int libvirt, struct vt_fail *fail)
 {
 	pid_t child = 0;
-	bool direct = vm_stream_is_used(&a->stream);
-	if (direct && vm_role_tunnel(&a->move, is_under_way, a, &a->stream.tunnel, fail) != 0)
-		return;
-	if (direct && (child = vt_child_fork()) == 0) {
-		vm_stream_receive(&a->stream, a->vm->domain);
-		_exit(0);
+	if (vm_stream_is_used(&a->stream)) {
+		if (vm_role_tunnel(&a->move, is_under_way, a, &a->stream.tunnel, fail) != 0)
+			return;
+		child = vt_child_fork();
+		if (child == 0) {
+			vm_stream_receive(&a->stream, a->vm->domain);
+			_exit(0);
+		}
 	}
 	link_tunnel_close(&a->stream.tunnel);
 	link_tunnel_relay(tunnel, libvirt, goes_on, a, ASK_MS, fail);
@@ -162,7 +168,9 @@ static void serve(struct arrival *a, struct vt_fail *fail)
 {
 	struct link_tunnel tunnel;
 	int fd = vm_role_tunnel(&a->move, is_under_way, a, &tunnel, fail);
-	if (fd == 0 && (fd = link_tunnel_receive(&tunnel, &a->hello, BEGIN_MS, fail)) == 0)
+	if (fd == 0)
+		fd = link_tunnel_receive(&tunnel, &a->hello, BEGIN_MS, fail);
+	if (fd == 0)
 		fd = prepare(a, &tunnel, fail);
 	if (fd >= 0) {
 		carry(a, &tunnel, fd, fail);

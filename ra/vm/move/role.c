@@ -74,7 +74,10 @@ static int ask_vmtwind(const struct vm *vm, const char *cmd, bool take, int limi
 	vt_kv_add(&request, "take", "%d", take);
 	vt_kv_add(&request, "timeout_ms", "%d", limit_ms);
 	int rc = vt_ctl_call(&request, &reply, limit_ms, fail);
-	if (rc == 0 && (rc = (int)vt_kv_long(&reply, "rc", -EBADMSG)) != 0)
+	if (rc != 0)
+		return rc;
+	rc = (int)vt_kv_long(&reply, "rc", -EBADMSG);
+	if (rc != 0)
 		vt_fail(fail, rc, "%s", word(&reply, "text"));
 	return rc;
 }

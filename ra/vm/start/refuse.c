@@ -60,7 +60,9 @@ enum ocf_code vm_refuse_older(const struct vm *vm, const struct vm_saved *saved)
 enum ocf_code vm_refuse_half_restored(const struct vm *vm)
 {
 	guard_doing(vm->note, "looking into %s", vm->directory);
-	const char *job = vm->unit && vm->directory[0] ? vm_unfinished_job(vm->directory) : NULL;
+	if (!vm->unit || !vm->directory[0])
+		return OCF_SUCCESS;
+	const char *job = vm_unfinished_job(vm->directory);
 	if (!job)
 		return OCF_SUCCESS;
 	return ocf_fail(OCF_ERR_CONFIGURED,

@@ -101,11 +101,14 @@ static char *renew_genid(const struct vm *vm, char *xml)
 {
 	struct core_durable d;
 	time_t when;
-	uint32_t eras =
-	    vm->store[0] && record_read_as_worker(vm->store, &d, &when) == 0 ? d.log.count : 0;
+	if (!vm->store[0] || record_read_as_worker(vm->store, &d, &when) != 0)
+		return xml;
+	uint32_t eras = d.log.count;
 	while (eras > 0 && !(d.log.era[eras - 1].flags & (CORE_ERA_FORCED | CORE_ERA_TAIL)))
 		eras--;
-	char *renewed = eras ? vm_genid_renew(xml, d.log.era[eras - 1].id, vt_random_u64()) : NULL;
+	if (eras == 0)
+		return xml;
+	char *renewed = vm_genid_renew(xml, d.log.era[eras - 1].id, vt_random_u64());
 	if (!renewed)
 		return xml;
 	vm_unit_log(vm,
@@ -213,11 +216,17 @@ static int create_fresh(struct vm *vm, virDomainPtr dom)
 	const struct vt_disks where =
 	    vt_disks_with_volumes(vm->conn, vm->directory, vm_files_at(vm));
 	char *xml = virDomainGetXMLDesc(dom, VM_INACTIVE);
-	char *without = xml ? vm_without_media(xml, where, &missing) : NULL;
-	char *watched = xml ? vm_guest_check_prepare(vm, without ? without : xml) : NULL;
+	char *without = NULL, *watched = NULL;
+	if (xml) {
+		without = vm_without_media(xml, where, &missing);
+		watched = vm_guest_check_prepare(vm, without ? without : xml);
+	}
 	const char *changed = watched ? watched : without;
-	int rc = changed ? create_changed(vm, changed, &missing)
-			 : virDomainCreateWithFlags(dom, VIR_DOMAIN_START_FORCE_BOOT);
+	int rc;
+	if (changed)
+		rc = create_changed(vm, changed, &missing);
+	else
+		rc = virDomainCreateWithFlags(dom, VIR_DOMAIN_START_FORCE_BOOT);
 	if (!changed && rc != 0 && virGetLastErrorCode() == VIR_ERR_INVALID_ARG)
 		rc = virDomainCreate(dom);
 	if (rc == 0)
@@ -296,7 +305,9 @@ enum ocf_code vm_start(struct ocf_run *run, struct guard_note *note, void *arg)
 	if (refused != OCF_SUCCESS)
 		return refused;
 	enum ocf_code renamed = OCF_SUCCESS;
-	virDomainPtr known = seen == VM_NONE ? vm_rename_back(vm, &renamed) : dom;
+	virDomainPtr known = dom;
+	if (seen == VM_NONE)
+		known = vm_rename_back(vm, &renamed);
 	if (renamed != OCF_SUCCESS)
 		return renamed;
 	struct vm_saved saved = {.intact = false};

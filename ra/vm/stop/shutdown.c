@@ -36,8 +36,11 @@ struct asking {
 static void *call(void *arg)
 {
 	struct request *r = arg;
-	int rc = r->button ? virDomainShutdownFlags(r->dom, VIR_DOMAIN_SHUTDOWN_ACPI_POWER_BTN)
-			   : virDomainShutdown(r->dom);
+	int rc;
+	if (r->button)
+		rc = virDomainShutdownFlags(r->dom, VIR_DOMAIN_SHUTDOWN_ACPI_POWER_BTN);
+	else
+		rc = virDomainShutdown(r->dom);
 	/* that one: it is off */
 	bool refused = rc != 0 && virGetLastErrorCode() != VIR_ERR_OPERATION_INVALID;
 	snprintf(r->refusal, sizeof r->refusal, "%s", refused ? virGetLastErrorMessage() : "");
@@ -94,7 +97,11 @@ struct waking {
 static void *resume(void *arg)
 {
 	struct waking *w = arg;
-	int rc = w->asleep ? virDomainPMWakeup(w->dom, 0) : virDomainResume(w->dom);
+	int rc;
+	if (w->asleep)
+		rc = virDomainPMWakeup(w->dom, 0);
+	else
+		rc = virDomainResume(w->dom);
 	snprintf(w->refusal, sizeof w->refusal, "%s", rc != 0 ? virGetLastErrorMessage() : "");
 	virDomainFree(w->dom);
 	w->under_way = false;

@@ -186,7 +186,9 @@ static enum ocf_code stop_process(struct vm *vm, const struct vt_fail *why)
  * otherwise. */
 static enum ocf_code confirm_off(const struct vm *vm)
 {
-	pid_t pid = vm_is_local_qemu(vm) ? qemu_proc_find(vm->domain) : 0;
+	if (!vm_is_local_qemu(vm))
+		return OCF_SUCCESS;
+	pid_t pid = qemu_proc_find(vm->domain);
 	if (pid <= 0)
 		return OCF_SUCCESS;
 	return ocf_fail(OCF_ERR_GENERIC,
@@ -286,8 +288,10 @@ static enum ocf_code try_stop(struct vm *vm, int shown, bool *again)
 		return OCF_ERR_GENERIC;
 	}
 	vm->shut_down = seen == VM_OFF && vm_has_shut_down(dom);
-	if (seen == VM_OFF && was_active && !no_disk)
-		vm_follow(vm, dom, ocf_ms_late(vm->run, END_SHARE) < FOLLOW_MS ? 0 : FOLLOW_MS);
+	if (seen == VM_OFF && was_active && !no_disk) {
+		int left_ms = ocf_ms_late(vm->run, END_SHARE);
+		vm_follow(vm, dom, left_ms < FOLLOW_MS ? 0 : FOLLOW_MS);
+	}
 	if (!vm_is_active(seen))
 		return confirm_off(vm);
 	return ocf_fail(OCF_ERR_GENERIC, "domain %s does not stop: it is %s%s%s", vm->domain, what,

@@ -128,8 +128,12 @@ static _Noreturn void exit_1_if_dead(char files[FILES_MAX][PROC_PATH], unsigned 
 static bool holds_dead_file(pid_t qemu, int limit_ms)
 {
 	char files[FILES_MAX][PROC_PATH];
-	unsigned count = qemu > 0 ? find_files(qemu, files) : 0;
-	pid_t pid = count > 0 ? vt_child_fork() : -ENOENT;
+	if (qemu <= 0)
+		return false;
+	unsigned count = find_files(qemu, files);
+	if (count == 0)
+		return false;
+	pid_t pid = vt_child_fork();
 	if (pid == 0)
 		exit_1_if_dead(files, count);
 	return vt_child_finish(pid, limit_ms) == 1;

@@ -49,8 +49,9 @@ static enum ocf_code restore(const struct vm *vm, const char *path, const struct
 				". Put it back from a backup, then: pcs resource cleanup %s. To "
 				"start the VM without it: vmtwin force-start %s",
 				path, vm->directory, vm->run->instance, vm->unit);
-	int rc =
-	    missing || is_outdated(vm, path, saved) ? vm_spare_restore(vm->directory, path) : 0;
+	if (!missing && !is_outdated(vm, path, saved))
+		return OCF_SUCCESS;
+	int rc = vm_spare_restore(vm->directory, path);
 	if (rc < 0)
 		return ocf_fail(OCF_ERR_GENERIC,
 				"the VM would find another TPM or NVRAM: can't restore %s from "

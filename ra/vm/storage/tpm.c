@@ -75,8 +75,9 @@ void vm_tpm_keep(const struct vm *vm, virDomainPtr dom)
 	if (virDomainIsPersistent(dom) != 0 || virDomainIsActive(dom) != 1)
 		return;
 	char *xml = virDomainGetXMLDesc(dom, VM_INACTIVE);
-	virDomainPtr again =
-	    xml && vm_tpm_is_libvirts(xml) ? virDomainDefineXML(vm->conn, xml) : NULL;
+	virDomainPtr again = NULL;
+	if (xml && vm_tpm_is_libvirts(xml))
+		again = virDomainDefineXML(vm->conn, xml);
 	free(xml);
 	if (!again)
 		return;

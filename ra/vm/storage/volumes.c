@@ -34,7 +34,9 @@ char *vm_volumes_as_files(const struct vm *vm, const char *xml)
 			any = turn_to_file(vm, image) || any;
 	if (virConnectIsAlive(vm->conn) != 1) /* a volume in the unit would seem not to be */
 		return NULL;
-	return any ? vm_disks_format_xml(def.doc) : strdup(xml);
+	if (any)
+		return vm_disks_format_xml(def.doc);
+	return strdup(xml);
 }
 
 void vm_volumes_prepare(const struct vm *vm, const char *xml)
@@ -50,8 +52,12 @@ void vm_volumes_prepare(const struct vm *vm, const char *xml)
 		if (!pool)
 			continue;
 		guard_doing(vm->note, "refreshing the storage pool %s", name);
-		if ((virStoragePoolIsActive(pool) == 1 ? virStoragePoolRefresh(pool, 0)
-						       : virStoragePoolCreate(pool, 0)) != 0)
+		int rc;
+		if (virStoragePoolIsActive(pool) == 1)
+			rc = virStoragePoolRefresh(pool, 0);
+		else
+			rc = virStoragePoolCreate(pool, 0);
+		if (rc != 0)
 			vm_log_to_both(vm, "warning", "can't refresh the storage pool %s: %s", name,
 				       virGetLastErrorMessage());
 		virStoragePoolFree(pool);
