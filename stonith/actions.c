@@ -41,7 +41,9 @@ int fence_monitor(const struct fence_options *o)
 		fence_log(FENCE_ERROR, "fencing does not work on this host: %s", r.text);
 		return FENCE_EXIT_FAILED;
 	}
-	return too_short(o, &r) ? FENCE_EXIT_FAILED : FENCE_EXIT_OK;
+	if (too_short(o, &r))
+		return FENCE_EXIT_FAILED;
+	return FENCE_EXIT_OK;
 }
 
 /* The options have been looked at already; vmtwind is not needed, only listened to. */
@@ -49,7 +51,9 @@ int fence_validate(const struct fence_options *o)
 {
 	struct fence_ready r;
 	fence_ask_ready(ASK_TIMEOUT_MS, &r);
-	return r.answered && too_short(o, &r) ? FENCE_EXIT_FAILED : FENCE_EXIT_OK;
+	if (r.answered && too_short(o, &r))
+		return FENCE_EXIT_FAILED;
+	return FENCE_EXIT_OK;
 }
 
 static const char *power_name(enum fence_power power)
@@ -101,12 +105,13 @@ int fence_list(const struct fence_options *o, bool with_status)
 		return FENCE_EXIT_FAILED;
 	}
 	for (char *node = strtok_r(r.nodes, " ", &rest); node; node = strtok_r(NULL, " ", &rest)) {
-		if (with_status)
-			printf("%s,,%s\n", node,
-			       power_name(
-				   fence_ask_status(node, ASK_TIMEOUT_MS, text, sizeof text)));
-		else
+		if (with_status) {
+			enum fence_power power =
+			    fence_ask_status(node, ASK_TIMEOUT_MS, text, sizeof text);
+			printf("%s,,%s\n", node, power_name(power));
+		} else {
 			printf("%s,\n", node);
+		}
 	}
 	return FENCE_EXIT_OK;
 }

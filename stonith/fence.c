@@ -42,7 +42,9 @@ static void sleep_ms(uint64_t ms)
 /* Until wait_timeout is over, limit_ms at the most. */
 static int ms_left(const struct fencing *f, int limit_ms)
 {
-	int left_ms = f->end_ns == 0 ? limit_ms : vt_ms_until(f->end_ns);
+	if (f->end_ns == 0)
+		return limit_ms;
+	int left_ms = vt_ms_until(f->end_ns);
 	return left_ms < limit_ms ? left_ms : limit_ms;
 }
 

@@ -80,8 +80,11 @@ static int run(int argc, char **argv)
 	struct fence_options o;
 	struct vt_fail fail = {0};
 	fence_options_init(&o);
-	int rc = argc > 1 ? fence_options_argv(&o, argc - 1, (const char *const *)argv + 1, &fail)
-			  : read_stdin(&o, &fail);
+	int rc;
+	if (argc > 1)
+		rc = fence_options_argv(&o, argc - 1, (const char *const *)argv + 1, &fail);
+	else
+		rc = read_stdin(&o, &fail);
 	fence_log_setup(o.quiet, o.verbose, o.debug_file);
 	if (rc == 0 && o.help) {
 		fence_print_help();

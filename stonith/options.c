@@ -125,7 +125,10 @@ static int set_seconds(unsigned *out, unsigned fallback, const char *name, const
 	if (!value[0])
 		return 0;
 	for (const char *c = value; *c; c++) {
-		if (*c < '0' || *c > '9' || (n = n * 10 + (unsigned)(*c - '0')) > FENCE_SECONDS_MAX)
+		bool is_digit = *c >= '0' && *c <= '9';
+		if (is_digit)
+			n = n * 10 + (unsigned)(*c - '0');
+		if (!is_digit || n > FENCE_SECONDS_MAX)
 			return vt_fail(fail, -EINVAL,
 				       "option '%s': '%.64s' is not a number of seconds from 0 to "
 				       "%d",
@@ -264,7 +267,8 @@ static int take_line(struct fence_options *o, char *line, struct vt_fail *fail)
 	if (rc == 0 || !n->flag)
 		return rc;
 	char text[FENCE_LINE_MAX + 1]; /* no host stays unfenced for one of these */
-	note_ignored(o, text, (size_t)snprintf(text, sizeof text, "%s=%s", name, value));
+	int len = snprintf(text, sizeof text, "%s=%s", name, value);
+	note_ignored(o, text, (size_t)len);
 	return 0;
 }
 
