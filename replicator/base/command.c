@@ -22,7 +22,7 @@
 #define COMMANDS_MAX 64
 #define FIRST_LONG 256 /* beyond all letters */
 
-static const struct vt_program *running; /* this process's */
+static const struct vt_program *running; /* the program that this process runs */
 static const struct vt_command *current;
 
 enum exit_code vt_command_error(const struct vt_command *cmd, enum exit_code code, const char *fmt,
@@ -73,7 +73,7 @@ static void options_of(const struct vt_command *cmd, struct options *o)
 	}
 }
 
-/* The option for which getopt_long returns this, or -1. */
+/* Returns the index of the option for which getopt_long() returns this value, or -1. */
 static int option_index(const struct options *o, int value)
 {
 	for (int i = 0; i < o->count; i++)
@@ -111,7 +111,10 @@ static const struct vt_command *find_command(const struct vt_program *program, c
 
 /* ---- reading a call -------------------------------------------------------------------------- */
 
-/* c: what getopt_long has returned for the word. see: the command that prints the help. */
+/*
+ * Explains an invalid option in fail. c is what getopt_long() has returned for the word, and see is
+ * the command that prints the help.
+ */
 static void refuse_option(const struct options *o, int c, const char *word, const char *see,
 			  struct vt_fail *fail)
 {
@@ -131,7 +134,7 @@ static void refuse_option(const struct options *o, int c, const char *word, cons
 		vt_fail(fail, -EINVAL, "unknown option '%s'; see %s", name, see);
 }
 
-/* Those behind a wrong one are read too: they may say how to report it. */
+/* Options after an invalid one are read too, because they may select how to report the error. */
 static void read_options(struct vt_call *call, int argc, char **argv, const char *see,
 			 struct vt_fail *fail)
 {
@@ -157,7 +160,7 @@ static void read_options(struct vt_call *call, int argc, char **argv, const char
 	call->arguments = argc - optind;
 }
 
-/* "NEW_UNIT" is a "unit". */
+/* Returns the argument's kind as a word for messages: "unit" for "NEW_UNIT". */
 static const char *in_a_sentence(struct argument *a)
 {
 	for (char *c = a->kind; *c && strcmp(a->kind, "VM") != 0; c++)
@@ -166,7 +169,7 @@ static const char *in_a_sentence(struct argument *a)
 	return last ? last + 1 : a->kind;
 }
 
-/* A VM's name becomes its unit's, unless a unit has that name itself. */
+/* Replaces a VM's name with its unit's name, unless a unit has that name itself. */
 static void name_units(const struct vt_call *call, char **argument)
 {
 	const char *dir = strstr(call->cmd->options, "unit-dir=")
@@ -181,7 +184,7 @@ static void name_units(const struct vt_call *call, char **argument)
 		struct vt_unit_name unit = vt_unit_of_vm(dir, argument[i]);
 		if (!unit.text[0])
 			continue;
-		char *copy = strdup(unit.text); /* it lasts, as argv does */
+		char *copy = strdup(unit.text); /* never freed, like argv */
 		if (copy)
 			argument[i] = copy;
 	}
@@ -294,7 +297,10 @@ static enum exit_code print_help(void)
 	return EX_DONE;
 }
 
-/* The program lies beside this one, or among the helpers. It is called by this one's name. */
+/*
+ * Executes the program that implements the command, under this program's name. It is searched for
+ * beside this program, and then among the helpers.
+ */
 static enum exit_code pass_on(const struct vt_command *cmd, char **argv)
 {
 	char self[PATH_MAX] = "", path[PATH_MAX + 32];
@@ -336,7 +342,7 @@ enum exit_code vt_command_run(int argc, char **argv)
 
 /* ---- completion ------------------------------------------------------------------------------ */
 
-/* The kind of an option's value; NULL: the word is no such option. */
+/* Returns the kind of the option's value, or NULL if the word is no option that takes one. */
 static const char *value_kind(const struct options *o, const char *word)
 {
 	for (int i = 0; word[0] == '-' && word[1] && i < o->count; i++)

@@ -40,12 +40,17 @@ struct vt_call;
 struct vt_command {
 	const char *name;
 	const char *group;   /* its heading in `PROGRAM --help`, or NULL */
-	const char *summary; /* its line there; NULL: it is not for people */
-	/* Their kinds, as in "UNIT [HOST]". The last may repeat: "[HOST...]". A kind is a name that
-	 * the completion may know, or a list of words, as in "a,b". Only UNIT is checked here.
-	 * For UNIT and ANY_UNIT a person may type the name of the unit's VM instead. */
+	const char *summary; /* its line there; NULL hides the command from people */
+	/*
+	 * The kinds of the arguments, as in "UNIT [HOST]". The last may repeat: "[HOST...]". A kind
+	 * is a name that the completion may know, or a list of words, as in "a,b". Only UNIT is
+	 * checked here. For UNIT and ANY_UNIT a person may type the name of the unit's VM instead.
+	 */
 	const char *arguments;
-	/* Each is NAME, then |LETTER if it has a short form, then =KIND if it takes a value. */
+	/*
+	 * The options, separated by blanks. Each is NAME, then |LETTER if it has a short form, then
+	 * =KIND if it takes a value.
+	 */
 	const char *options;
 	/* The message for too few or too many arguments, or NULL for a general one. */
 	const char *miscount;
@@ -65,7 +70,7 @@ struct vt_call {
 	const struct vt_command *cmd;
 	const char *const *argument; /* the words that are no options; they end with NULL */
 	int arguments;
-	int after_dashes; /* so many of them have followed "--" */
+	int after_dashes; /* how many of the arguments followed "--" */
 	const char *unit; /* the argument of the kind UNIT, which is a valid name; or NULL */
 	bool help, wrong;
 	int options;
@@ -77,7 +82,7 @@ struct vt_call {
 
 struct vt_program {
 	const char *name;
-	const char *purpose;	  /* of its help, lines before the table of commands */
+	const char *purpose;	  /* the lines of its help before the table of commands */
 	enum exit_code bad_usage; /* the exit code of wrong usage */
 	const struct vt_command *const *commands;
 	size_t count;

@@ -56,7 +56,7 @@ void vt_replace_control_chars(char *text)
 		if ((*c < ' ' && *c != '\n' && *c != '\t') || *c == 0x7f)
 			*c = '?';
 		if (c[0] == 0xc2 && c[1] >= 0x80 &&
-		    c[1] < 0xa0) /* the others of Unicode, in UTF-8 */
+		    c[1] < 0xa0) /* Unicode's C1 controls, in UTF-8 */
 			c[0] = c[1] = '?';
 	}
 }
@@ -78,7 +78,7 @@ void vt_log(enum vt_level level, const char *unit, const char *fmt, ...)
 	size_t len = strlen(line);
 	line[len++] = '\n';
 	ssize_t ignored = write(STDERR_FILENO, line, len);
-	(void)ignored; /* nobody left to tell */
+	(void)ignored; /* there is nowhere to report this error */
 }
 
 int vt_fail(struct vt_fail *fail, int code, const char *fmt, ...)
@@ -93,8 +93,10 @@ int vt_fail(struct vt_fail *fail, int code, const char *fmt, ...)
 	return code;
 }
 
-/* Each event of a decision core takes one, ten times a second in an idle unit: the kernel is asked
- * for some at a time. */
+/*
+ * Each event of a decision core takes a number, ten times a second in an idle unit. So the kernel
+ * is asked for several at a time.
+ */
 uint64_t vt_random_u64(void)
 {
 	static uint64_t drawn[32]; /* 256 bytes come at once or not at all */

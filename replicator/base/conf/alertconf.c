@@ -41,7 +41,10 @@ static const struct vt_key *row_of(const char *key)
 	return strcmp(key, key_name[K_PATIENCE]) == 0 ? &time : &text;
 }
 
-/* One, and nothing that sendmail would take for an option, a file or a program. */
+/*
+ * Accepts a single address, and nothing that sendmail would take for an option, a file or a
+ * program.
+ */
 static bool is_address(const char *text)
 {
 	static const char allowed[] = ALPHANUMERIC "@.-_+='";

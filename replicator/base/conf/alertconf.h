@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Parses vmtwin-alert.conf(5), which says who receives alerts, and how soon. */
+/* Parses vmtwin-alert.conf(5), which defines who receives alerts, and how soon. */
 #ifndef VMTWIN_BASE_CONF_ALERTCONF_H
 #define VMTWIN_BASE_CONF_ALERTCONF_H
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Leaving secrets out. A value that can't be told apart from a secret is left out too. */
+/* Redacts secrets. A value that cannot be distinguished from a secret is left out too. */
 #include "base/conf/blank.h"
 
 #include <string.h>
@@ -72,7 +72,9 @@ struct value {
 	size_t len;
 };
 
-/* True if the value has a user and password in an address, as in https://user:secret@host/. */
+/*
+ * Returns true if the value has a user and password in an address, as in https://user:secret@host/.
+ */
 static bool has_login(struct value v)
 {
 	const char *at = v.at ? memmem(v.at, v.len, "://", 3) : NULL;
@@ -81,7 +83,7 @@ static bool has_login(struct value v)
 
 /* ---- a unit's file: "fence.host1 = fence_ipmilan ip=10.0.0.1 password="a b"" ----------------- */
 
-/* The end of the word at s: blanks inside quotes don't count. */
+/* Returns the end of the word at s. Blanks inside quotes do not end it. */
 static const char *word_end(const char *s, const char *end)
 {
 	for (char quote = 0; s < end && (quote || (*s != ' ' && *s != '\t')); s++) {
@@ -146,11 +148,12 @@ void vt_redact_unit(const char *text, size_t len, FILE *out)
 	}
 }
 
-/* ---- XML: only as much as is needed to find attributes of one element
- * -------------------------- */
+/* ---- XML: only enough to find the attributes of one element ---------------------------------- */
 
-/* The end of the tag at s, behind its '>'; '>' inside quotes doesn't count. end if there is
- * none. */
+/*
+ * Returns the position behind the '>' of the tag at s, or end if there is none. A '>' inside quotes
+ * does not count.
+ */
 static const char *tag_end(const char *s, const char *end)
 {
 	char quote = 0;
@@ -165,7 +168,7 @@ static const char *tag_end(const char *s, const char *end)
 	return end;
 }
 
-/* The attribute `name` of the tag from s to end. */
+/* Returns the value of the attribute `name` in the tag from s to end. */
 static struct value attribute(const char *s, const char *end, const char *name)
 {
 	size_t n = strlen(name);
@@ -190,7 +193,10 @@ static struct value attribute(const char *s, const char *end, const char *name)
 	return (struct value){0};
 }
 
-/* Options in one value, as of a mount ("username=u,password=p") or an address ("?apikey=..."). */
+/*
+ * Detects a secret among options in one value, as of a mount ("username=u,password=p") or an
+ * address ("?apikey=...").
+ */
 static bool holds_secret(struct value v)
 {
 	return v.at && memchr(v.at, '=', v.len) && vt_secret_name(v.at, v.len);
@@ -199,15 +205,17 @@ static bool holds_secret(struct value v)
 static void put_nvpair(const char *s, const char *end, FILE *out)
 {
 	struct value name = attribute(s, end, "name"), value = attribute(s, end, "value");
-	/* a pair that refers to another by id has no name of its own: that other one is blanked; so
-	 * is the address that an alert goes to */
+	/*
+	 * A pair that refers to another by id has no name of its own: that other pair is redacted.
+	 * So is the address that an alert goes to.
+	 */
 	bool secret = !name.at || vt_secret_name(name.at, name.len) || has_login(value) ||
 		      holds_secret(value);
 	if (!secret) {
 		fwrite(s, 1, (size_t)(end - s), out);
 		return;
 	}
-	if (!value.at) { /* cut short, or no XML: what it is can't be told */
+	if (!value.at) { /* truncated or no XML, so its content is unknown */
 		fputs("<nvpair/>", out);
 		return;
 	}

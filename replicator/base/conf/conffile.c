@@ -37,11 +37,11 @@ const char *vt_conf_quote_end(const char *text)
 	return NULL;
 }
 
-/* The '#' that begins a comment behind the value, or the text's end. */
+/* Returns the '#' that begins a comment behind the value, or the end of the text. */
 static char *comment_of(char *value, enum vt_conf_kind kind)
 {
 	unsigned blanks = 1; /* before the character at */
-	bool opens = true;   /* a quote there begins something */
+	bool opens = true;   /* a quote at this place opens a quoted word */
 	char *at = value;
 	while (*at) {
 		size_t blank = vt_text_blank(at);
@@ -62,8 +62,10 @@ static char *comment_of(char *value, enum vt_conf_kind kind)
 	return at;
 }
 
-/* Other blanks become plain ones, but not in a word's quotes; in a list commas do too, and several
- * are one. */
+/*
+ * Turns other kinds of blanks into spaces, except within a word's quotes. In a list, commas become
+ * spaces too, and several spaces become one.
+ */
 static void plain_blanks(char *value, bool list)
 {
 	char *to = value, last = '\0';
@@ -82,7 +84,7 @@ static void plain_blanks(char *value, bool list)
 	*to = '\0';
 }
 
-/* What is meant of what is typed. */
+/* Returns the value without its comment, its outer quotes and unusual blanks. Works in place. */
 static char *meant(char *value, enum vt_conf_kind kind)
 {
 	if (kind == VT_CONF_AS_IS)
@@ -145,7 +147,7 @@ struct file {
 	const char *path;
 	unsigned line;
 	vt_conf_row_of row_of;
-	vt_conf_pair pair; /* NULL: none is handed over */
+	vt_conf_pair pair; /* NULL: no callback is called */
 	void *ctx;
 	char hosts[VT_CONF_LINE_MAX];
 	const char *source; /* of the line, in the text */
@@ -153,7 +155,7 @@ struct file {
 	const char *copied; /* the text before this is in rewritten */
 };
 
-/* The rewritten text gets word in place of these bytes of the line. */
+/* Replaces these bytes of the current line with word in the rewritten text. */
 static void rewrite(struct file *f, ptrdiff_t offset, size_t len, const char *word)
 {
 	const char *from = f->source + offset, *quote = f->rewritten ? vt_conf_quotes(word) : NULL;
@@ -233,7 +235,7 @@ static int parse_lines(struct file *f, const char *text, struct vt_fail *fail)
 	return 0;
 }
 
-/* Their line may come after those that name one of them. */
+/* Reads the `hosts` line in a first pass, because it may come after lines that name a host. */
 static void find_hosts(struct file *f, const char *text)
 {
 	if (f->row_of && f->row_of("hosts"))

@@ -58,7 +58,7 @@ void vt_digest_text(const char *text, char out[VT_HASH_MAX])
 	snprintf(out, VT_HASH_MAX, "%08x", h);
 }
 
-/* The next word of a digest; false at its end. */
+/* Finds the next word of a digest. Returns false at its end. */
 static bool next(const char **at, const char **word, size_t *len)
 {
 	*at += strspn(*at, " ");
@@ -74,7 +74,7 @@ static size_t key_len(const char *word, size_t len)
 	return colon ? (size_t)(colon - word) : len;
 }
 
-/* The digest has this word, or at least one with the same key. */
+/* Returns true if the digest has this word or, with key_alone, any word with the same key. */
 static bool has(const char *digest, const char *word, size_t len, bool key_alone)
 {
 	const char *other;

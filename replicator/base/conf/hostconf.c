@@ -58,7 +58,7 @@ static const struct vt_key keys[KEYS] = {
 static const struct vt_hostconf defaults = {.watchdog_ms = VT_WATCHDOG_DEFAULT_MS,
 					    .start_alone_s = VT_START_ALONE_S};
 
-/* KEYS: it is unknown. */
+/* Returns the key's index, or KEYS if it is unknown. */
 static enum key row_of(const char *key)
 {
 	enum key k = 0;
@@ -138,7 +138,7 @@ static int take_pair(void *ctx, unsigned line, const char *key, const char *valu
 	return 0;
 }
 
-/* A key that says nothing without another one. */
+/* Refuses the key k if it is set without the key `of`, because it would have no effect. */
 static int check_pair(const struct parser *p, enum key k, enum key of, const char *what,
 		      struct vt_fail *fail)
 {

@@ -18,9 +18,10 @@
 
 struct vt_hostconf {
 	struct vt_witness_conf witness;
-	/* the host resets itself when its proofs have run out */
+	/* The host resets itself when its proofs of quorum have expired. */
 	bool self_fence;
-	char watchdog[VT_WATCHDOG_PATH_MAX]; /* device that does it if the host hangs; "": none */
+	/* The device that resets the host if it hangs, or "" for none. */
+	char watchdog[VT_WATCHDOG_PATH_MAX];
 	/* The watchdog resets the host this long after it was last fed. */
 	uint32_t watchdog_ms;
 	uint32_t start_alone_s; /* core/survivor.h; 0: never */

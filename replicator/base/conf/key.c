@@ -27,7 +27,7 @@ static uint32_t get_number(const struct vt_key *key, const void *field)
 	return key->size == 2 ? *(const uint16_t *)field : *(const uint32_t *)field;
 }
 
-/* What the value of a number or a choice stands for. False: it is refused. */
+/* Parses a number, or finds the index of a choice. Returns false if the value is invalid. */
 static bool parse(const struct vt_key *key, const char *value, uint32_t *number)
 {
 	if (key->kind == VT_KEY_IS_NUMBER) {
@@ -42,7 +42,9 @@ static bool parse(const struct vt_key *key, const char *value, uint32_t *number)
 	return false;
 }
 
-/* The value is shown in this unit too, however it was typed. */
+/*
+ * Returns the key's unit for messages. The value is shown in this unit too, however it was typed.
+ */
 static const char *unit_of(const struct vt_key *key)
 {
 	if (key->syntax == VT_CONF_MS)

@@ -24,7 +24,7 @@ enum vt_key_effect {
 	VT_KEY_NOW,
 	VT_KEY_AT_START, /* of the unit on a host */
 	VT_KEY_BY_HAND,	 /* when corosync.conf or vmtwind.conf has it too */
-	VT_KEY_FIXED,	 /* it is refused: the key says where the VM and its copies are */
+	VT_KEY_FIXED,	 /* never: the key defines where the VM and its copies are */
 };
 
 struct vt_key {
@@ -35,7 +35,7 @@ struct vt_key {
 	const char *preset;
 	/* The value that replaces the default with `timing = fast`, or 0 if none does. */
 	uint32_t fast;
-	bool of_site; /* it may stand in the site's file too */
+	bool of_site; /* the key may be in the site's file too */
 	/* The key is written even if it has its default value. */
 	bool always_written;
 	enum vt_key_effect effect;

@@ -13,6 +13,7 @@ enum vt_mode { VT_SYNC, VT_SEMI, VT_ASYNC, VT_FLUSH, VT_MODES };
 #define VT_MODE_NAMES \
 	[VT_SYNC] = "sync", [VT_SEMI] = "semi", [VT_ASYNC] = "async", [VT_FLUSH] = "flush"
 
+/* Returns the mode's name in configuration files, such as "sync". mode must be below VT_MODES. */
 static inline const char *vt_mode_name(enum vt_mode mode)
 {
 	static const char *const names[VT_MODES] = {VT_MODE_NAMES};

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-/* Where word is in a list with blanks, in any letter case. NULL: it is not there. */
+/* Returns the position of word, in any letter case, in a list separated by blanks, or NULL. */
 static const char *find(const char *list, const char *word)
 {
 	for (size_t len; (len = strcspn(list, " ")) > 0; list += len + (list[len] == ' '))
@@ -14,7 +14,10 @@ static const char *find(const char *list, const char *word)
 	return NULL;
 }
 
-/* The two hosts' names differ in more than letter case. */
+/*
+ * Spells name as it is in hosts. That is unambiguous, because the two hosts' names differ in more
+ * than letter case.
+ */
 static void spell_host(char *name, const char *hosts)
 {
 	const char *host = find(hosts, name);

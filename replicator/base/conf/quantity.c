@@ -13,7 +13,7 @@ struct unit {
 	uint64_t worth;
 };
 
-/* 0: the word is no unit. */
+/* Returns the factor of the unit with this name, or 0 if the word is no unit. */
 static uint64_t worth_of(const struct unit *units, const char *word, size_t len)
 {
 	char sought[16];

@@ -16,12 +16,12 @@
 struct vt_cluster_timing {
 	/* silence after which a node is out, and reaching agreement on it */
 	uint32_t token_ms, consensus_ms;
-	/* a host is quorate alone: quorum says nothing of which side is cut off */
+	/* A host has quorum alone, so quorum does not show which side is cut off. */
 	bool two_node;
 	bool device; /* a quorum device has a vote */
 	/* the device's answer is believed that long: quorum.device.timeout */
 	uint32_t device_timeout_ms;
-	/* the same while a membership forms: quorum.device.sync_timeout */
+	/* how long it is believed while a membership forms: quorum.device.sync_timeout */
 	uint32_t device_sync_ms;
 };
 
@@ -37,7 +37,10 @@ struct vt_cluster_timing {
 #define VT_FAST_OUTDATE_MS 3000
 /* The time between two proofs of quorum. */
 #define VT_PROOF_INTERVAL_MS 1000
-/* A watchdog bites this long after vmtwind fed it last, unless the host's file says otherwise. */
+/*
+ * A watchdog resets the host this long after vmtwind last fed it, unless vmtwind.conf sets another
+ * time.
+ */
 #define VT_WATCHDOG_DEFAULT_MS 10000
 
 /*

@@ -114,7 +114,10 @@ void vt_units_named(const char *dir, char *list, size_t cap)
 		vt_unit_files_free(names, count);
 }
 
-/* It begins with a letter, and has one '-' for each run of characters that it cannot have. */
+/*
+ * Derives a unit's name from a VM's. The result begins with a letter, and has one '-' for each run
+ * of characters that are not allowed.
+ */
 static struct vt_unit_name simplify(const char *vm)
 {
 	struct vt_unit_name name = {""};

@@ -87,7 +87,7 @@ static int bad(struct parser *p, const char *key, const char *value, const char 
 		       value, what);
 }
 
-/* NULL, or what keeps text from being a path that means one thing only. */
+/* Returns why text is not an absolute path in canonical form, or NULL if it is one. */
 static const char *path_fault(const char *text)
 {
 	size_t n = strlen(text);
@@ -171,7 +171,7 @@ bool vt_unitconf_key_is(const char *key, const char *row_name)
 	return strncmp(key, row_name, n) == 0 && vt_host_name_ok(key + n, strlen(key + n));
 }
 
-/* Its place in keys[]; KEYS: it is unknown. */
+/* Returns the key's index in keys[], or KEYS if it is unknown. */
 static size_t row_of(const char *key)
 {
 	size_t row = 0;
@@ -191,7 +191,10 @@ bool vt_unitconf_is_hastened(const char *key, const char *value)
 	return row < KEYS && keys[row].fast && strcmp(value, keys[row].preset) == 0;
 }
 
-/* vmtwind.conf is edited and compared by the same functions as the other two. */
+/*
+ * vmtwind.conf is edited and compared by the same functions as the files of the units and of the
+ * site.
+ */
 static const struct vt_key *any_key(const char *name)
 {
 	const struct vt_key *key = vt_unit_key(name);
@@ -209,7 +212,10 @@ int vt_unitconf_pairs(const char *text, const char *path, vt_conf_pair pair, voi
 	return vt_conf_parse(text, path, any_key, pair, ctx, fail);
 }
 
-/* Kept from being given twice; the rest is vmtwin-config's. */
+/*
+ * Checks that a key of vmtwin-config has a value and is not repeated. vmtwin-config checks the
+ * rest.
+ */
 static int config_pair(struct parser *p, const char *key, const char *value)
 {
 	for (unsigned i = 0; i < p->others; i++)
@@ -277,7 +283,7 @@ static int take_pair(void *ctx, unsigned line, const char *key, const char *valu
 		     struct vt_fail *fail)
 {
 	struct parser *p = ctx;
-	(void)fail; /* p has the same */
+	(void)fail; /* p->fail is the same pointer */
 	p->line = line;
 	return set_pair(p, key, value);
 }
@@ -297,7 +303,7 @@ static void hasten(struct vt_unitconf *conf)
 			vt_key_hasten(&keys[row], conf);
 }
 
-/* Those that depend on other keys. */
+/* Checks the required keys, and fills in the defaults that depend on other keys. */
 static int fill_defaults(struct parser *p)
 {
 	struct vt_unitconf *c = p->conf;
@@ -428,7 +434,7 @@ int vt_unitconf_load(struct vt_unitconf *conf, const char *dir, const char *name
 		     struct vt_fail *fail)
 {
 	if (!vt_unit_name_ok(name))
-		return vt_unitconf_parse(conf, name, "", "", fail); /* says why */
+		return vt_unitconf_parse(conf, name, "", "", fail); /* fails with the reason */
 	const char *path = VT_UNIT_FILE(dir, name);
 	char *text = malloc(VT_CONF_FILE_MAX);
 	if (!text)

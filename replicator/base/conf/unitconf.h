@@ -34,7 +34,7 @@ struct vt_unitconf {
 	char hosts[2][VT_HOST_NAME_MAX + 1];
 	enum vt_mode mode;
 	uint16_t port;			 /* of the data link */
-	bool fast;			 /* timing = fast: the next three are as it makes them */
+	bool fast;			 /* timing = fast; the times below already reflect it */
 	uint32_t link_timeout_ms;	 /* silence after which the data link is given up */
 	uint32_t lease_ms;		 /* how long this host may trust its last proof of quorum */
 	uint32_t disk_timeout_s;	 /* of a primary's disk; then the other host gets the VM */

@@ -84,7 +84,10 @@ int vt_unitfile_put(char *text, const char *key, const char *value, struct vt_fa
 
 typedef int (*take_change)(void *ctx, const char *key, const char *value, struct vt_fail *fail);
 
-/* In their plain form. file: the text that they are for, which take gets too. */
+/*
+ * Calls take for each change, in its plain form. file is the text that the changes are for, and is
+ * passed to take.
+ */
 static int each_change(const char *changes, take_change take, char *file, struct vt_fail *fail)
 {
 	char copy[VT_CONF_FILE_MAX], *rest = NULL;
@@ -135,7 +138,7 @@ static int find_hastened(void *ctx, unsigned line, const char *key, const char *
 	return 0;
 }
 
-/* They would mislead who reads the file. */
+/* Removes the defaults that `timing = fast` replaces, because they would mislead a reader. */
 static int remove_hastened(char *text, struct vt_fail *fail)
 {
 	for (;;) {
@@ -203,7 +206,7 @@ bool vt_unitfile_differ(const char *a, const char *b, char key[VT_UNITFILE_KEY_M
 
 /* ---- the file -------------------------------------------------------------------------------- */
 
-/* Like the old one, in its place. */
+/* Replaces the file atomically and durably, and keeps its owner and mode. */
 static int replace(int dir, const char *name, const char *text, size_t len)
 {
 	char temp[VT_UNIT_NAME_MAX + 24];
@@ -227,7 +230,7 @@ static int replace(int dir, const char *name, const char *text, size_t len)
 	return rc;
 }
 
-/* text: room for the file before and after. */
+/* text has room for the file's content before and after the change. */
 static int change(int dir, const char *unit, const char *path, const char *changes,
 		  char text[2][VT_CONF_FILE_MAX], struct vt_fail *fail)
 {
@@ -245,7 +248,10 @@ static int change(int dir, const char *unit, const char *path, const char *chang
 	return 1;
 }
 
-/* The directory, locked against others who change a file there; or negative errno. */
+/*
+ * Returns a descriptor of the directory, locked against others who change a file there, or a
+ * negative errno.
+ */
 static int lock(const char *dir, struct vt_fail *fail)
 {
 	int at = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -284,8 +290,7 @@ int vt_unitfile_set_mode(const char *dir, const char *unit, enum vt_mode mode, s
 {
 	char changes[32];
 	struct vt_unitconf conf;
-	int rc =
-	    vt_unitconf_load(&conf, dir, unit, fail); /* says what is wrong, also of the name */
+	int rc = vt_unitconf_load(&conf, dir, unit, fail); /* also checks the name */
 	if (rc < 0)
 		return rc;
 	if (conf.drbd)

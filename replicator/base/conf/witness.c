@@ -30,7 +30,7 @@ static int set_address(struct vt_witness *w, const char *address, uint16_t port)
 	return -EINVAL;
 }
 
-/* Cuts ":PORT" off text. The port, or 0 if there is none that is one. */
+/* Cuts ":PORT" off text. Returns the port, or 0 if there is no valid one. */
 static uint16_t cut_port(char *text)
 {
 	char *colon = strrchr(text, ':');
@@ -100,7 +100,7 @@ int vt_witness_parse(struct vt_witness *w, const char *text, struct vt_fail *fai
 
 /* ---- the list -------------------------------------------------------------------------------- */
 
-/* However it is written. */
+/* Compares two witnesses by value, however they were written. */
 static bool is_same(const struct vt_witness *a, const struct vt_witness *b)
 {
 	return a->kind == b->kind && memcmp(&a->addr, &b->addr, sizeof a->addr) == 0;
@@ -165,7 +165,10 @@ size_t vt_witness_format(const struct vt_witness_report *report, char *line)
 	return (size_t)n;
 }
 
-/* A decimal number and the character after it. */
+/*
+ * Reads a decimal number of at most max, which the character `end` must follow. Returns 0, or
+ * -EBADMSG.
+ */
 static int take_number(const char **at, uint64_t max, char end, uint64_t *out)
 {
 	char *after;
@@ -195,7 +198,7 @@ int vt_witness_report_parse(struct vt_witness_report *report, const char *line, 
 	    take_number(&at, UINT32_MAX, '\n', &answered) < 0 || *at != '\0')
 		return -EBADMSG;
 	*report = (struct vt_witness_report){.sent_ns = sent_ns, .answered = (uint32_t)answered};
-	/* numbers with leading zeros are none of ours */
+	/* The prober never writes leading zeros, so such a line is refused. */
 	if (vt_witness_format(report, text) != len || memcmp(text, line, len) != 0)
 		return -EBADMSG;
 	return 0;

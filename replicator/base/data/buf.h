@@ -26,7 +26,9 @@ struct vt_rbuf {
 	bool failed; /* read past the end, or a length was out of bounds */
 };
 
+/* Initialises w to write into the cap bytes at data. */
 void vt_wbuf_init(struct vt_wbuf *w, void *data, size_t cap);
+/* These append an integer, or the n bytes at p. They set w->failed if that does not fit. */
 void vt_put_u8(struct vt_wbuf *w, uint8_t v);
 void vt_put_u16(struct vt_wbuf *w, uint16_t v);
 void vt_put_u32(struct vt_wbuf *w, uint32_t v);
@@ -38,7 +40,12 @@ void vt_put_bytes(struct vt_wbuf *w, const void *p, size_t n);
  */
 void vt_put_str(struct vt_wbuf *w, const char *s);
 
+/* Initialises r to read the len bytes at data. */
 void vt_rbuf_init(struct vt_rbuf *r, const void *data, size_t len);
+/*
+ * These consume an integer and return it. If too few bytes are left, they set r->failed and return
+ * 0.
+ */
 uint8_t vt_get_u8(struct vt_rbuf *r);
 uint16_t vt_get_u16(struct vt_rbuf *r);
 uint32_t vt_get_u32(struct vt_rbuf *r);

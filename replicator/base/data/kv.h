@@ -17,6 +17,7 @@ struct vt_kv {
 	char bytes[VT_KV_MAX];
 };
 
+/* Makes kv an empty set, and clears kv->failed. */
 void vt_kv_init(struct vt_kv *kv);
 /*
  * Appends key with a printf-formatted value. Keys are [a-z0-9._-]{1,31}; of duplicate keys,

@@ -39,7 +39,7 @@ static bool is_share(const struct vt_mountinfo *mount)
 			  mount->type);
 }
 
-/* The one that was mounted last comes first. */
+/* Returns the list of mounted shares, with the one that was mounted last first. */
 static struct share *read_shares(void)
 {
 	struct share *first = NULL;
@@ -94,7 +94,10 @@ bool vt_has_shares(void)
 
 /* ---- asking ---------------------------------------------------------------------------------- */
 
-/* subject is what is remembered as silent. If no child can be made, the caller looks itself. */
+/*
+ * Runs ask(argument) in a child with a deadline. After a timeout, subject is remembered as silent.
+ * If no child can be started the result is true, so the caller tries the access itself.
+ */
 static bool answers(const char *subject, bool (*ask)(const char *), const char *argument)
 {
 	static struct {
@@ -108,7 +111,8 @@ static bool answers(const char *subject, bool (*ask)(const char *), const char *
 			return false;
 	pid_t pid = vt_child_fork();
 	if (pid == 0) {
-		closefrom(0); /* it may outlast its parent, and must not keep pipes or locks */
+		/* the child may outlast its parent, and must not keep pipes or locks */
+		closefrom(0);
 		bool answered = ask(argument);
 		_exit(answered ? EXIT_SUCCESS : EXIT_FAILURE);
 	}

@@ -37,6 +37,7 @@ struct vt_dir_entry {
 struct vt_dir_entry vt_dir_open(int at, const char *path, int *error);
 /* Advances e to the next entry other than "." and "..". Returns false at the end or on an error. */
 bool vt_dir_next(struct vt_dir_entry *e);
+/* Closes the iterator's directory, if it is open. VT_DIR_EACH calls this by itself. */
 void vt_dir_close(struct vt_dir_entry *e);
 
 /*
@@ -57,6 +58,7 @@ bool vt_is_mount(int dir, const char *name);
  * them with vt_unit_files_free().
  */
 int vt_unit_files(const char *dir, char ***names);
+/* Frees the count names from vt_unit_files(), and their array. */
 void vt_unit_files_free(char **names, int count);
 
 #endif

@@ -29,7 +29,7 @@ static const char *rpm_name(const char *package)
 
 const char *vt_install_command(char out[VT_INSTALL_MAX], const char *package, bool again)
 {
-	/* Each of them has the other's tool as a package. */
+	/* Each distribution offers the other's package manager as a package. */
 	if (exists("/usr/bin/dnf") && !exists("/etc/debian_version"))
 		snprintf(out, VT_INSTALL_MAX, "dnf %s %s", again ? "reinstall" : "install",
 			 rpm_name(package));
@@ -39,8 +39,10 @@ const char *vt_install_command(char out[VT_INSTALL_MAX], const char *package, bo
 	return out;
 }
 
-/* A host may have both installed. A socket stays behind when its daemon is stopped, so it counts
- * only where neither is enabled. */
+/*
+ * A host may have both daemons installed. A socket stays behind when its daemon is stopped, so it
+ * counts only where neither is enabled.
+ */
 const char *vt_libvirt_daemon(void)
 {
 	if (exists(ENABLED "multi-user.target.wants/virtqemud.service") ||

@@ -60,7 +60,7 @@ int vt_mount_check_path(const char *dir, struct vt_fail *fail)
 
 /*
  * Answers all requests that hang in the kernel for this mount with an error. Without the control
- * file system the lazy unmount and the end of the worker must do; so the result is not looked at.
+ * file system the lazy unmount and the end of the worker have to suffice, so errors are ignored.
  */
 static void abort_connection(unsigned minor)
 {

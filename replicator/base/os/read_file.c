@@ -8,8 +8,10 @@
 
 #include "base/text/place.h"
 
-/* Reads at most cap - 1 bytes of path, terminated. The length, or negative errno (-EFBIG:
- * longer). */
+/*
+ * Reads at most cap - 1 bytes of the file as a string. Returns the length, or a negative errno:
+ * -EFBIG if the file is longer.
+ */
 static ssize_t slurp(const char *path, char *out, size_t cap)
 {
 	size_t len = 0;

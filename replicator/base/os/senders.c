@@ -24,7 +24,7 @@ const char *vt_apprise(void)
 	return NULL;
 }
 
-/* Other programs give -bt another meaning. */
+/* Asks only Exim, because other mail programs give -bt another meaning. */
 static bool exim_drops(const char *address, int limit_ms)
 {
 	char path[PATH_MAX];
@@ -34,7 +34,10 @@ static bool exim_drops(const char *address, int limit_ms)
 	return rc == EXIM_UNDELIVERABLE;
 }
 
-/* Debian's "Local only". With a table that may have a route, nothing is known. */
+/*
+ * Detects Debian's "Local only" setup of Postfix. If a lookup table may provide a route, the
+ * outcome is unknown and the result is false.
+ */
 static bool postfix_drops(const char *address, int limit_ms)
 {
 	char output[1024], *rest = output;

@@ -71,7 +71,7 @@ static void child_exec(const struct child_plan *plan)
 	execv(plan->argv[0], (char *const *)plan->argv);
 }
 
-/* The exec's result: 0, or the errno the child reported. */
+/* Returns 0 if exec has succeeded, or the errno that the child has reported. */
 static int read_report(int fd)
 {
 	int code = 0;
@@ -166,7 +166,10 @@ char *vt_file_text(int fd, size_t max)
 	return NULL;
 }
 
-/* Files in memory, not pipes: the program can go on if this process is killed. */
+/*
+ * Input and output use files in memory, not pipes, so that the program can continue if this process
+ * is killed.
+ */
 enum { INPUT, KEPT, APART, FILES };
 
 static int open_files(const struct vt_run *how, int file[FILES])

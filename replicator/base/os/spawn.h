@@ -32,8 +32,8 @@ enum {
 	/* Capture it. All of it stays in memory until the program ends. */
 	VT_CAPTURE = -3,
 	/*
-	 * For stderr only: capture it separately. If the program fails, vt_run.said gets it instead
-	 * of stdout.
+	 * For stderr only: capture it separately. If the program fails, vt_run.captured gets it
+	 * instead of stdout.
 	 */
 	VT_CAPTURE_SEPARATELY = -4,
 };
@@ -48,7 +48,7 @@ struct vt_run {
 	int output, errors;
 	/* Receives the captured text, truncated to cap - 1 bytes. May be NULL. */
 	char *captured;
-	/* If set, receives the captured text instead of said, if it is shorter than cap. */
+	/* If set, receives the captured text instead of `captured`, if it is shorter than cap. */
 	struct vt_captured_output *whole;
 	size_t cap;
 	/* The text for stdin, or NULL for /dev/null. */

@@ -4,7 +4,7 @@
 #define VMTWIN_BASE_REPORT_DISK_H
 
 #define VT_DISK_STALL_S 5      /* a silence of that length is shown */
-#define VT_DISK_MEMORY_S 86400 /* after so long without a bad sector, their count begins anew */
+#define VT_DISK_MEMORY_S 86400 /* after so long without a bad sector, their count is reset */
 #define VT_DISK_SLOW_US 100000 /* for a request; a healthy hard disk needs a tenth */
 #define VT_DISK_FAILING 100    /* with so many bad sectors, the VMs leave it */
 

@@ -57,7 +57,7 @@ long vt_move_rate_load(void)
 	return rc == 0 ? sane(strtol(text, NULL, 10)) : 0;
 }
 
-/* Only an estimate depends on it. */
+/* Errors are ignored, because only an estimate depends on the rate. */
 void vt_move_rate_save(long kib_per_s)
 {
 	char text[32];

@@ -38,7 +38,7 @@ static int open_file(const char *unit, const char *kind, int flags, char path[PA
 	return fd < 0 ? -errno : fd;
 }
 
-/* False also for a file that was removed since it was opened. */
+/* Locks the file without waiting. Returns false also if it was removed since it was opened. */
 static bool lock(int fd)
 {
 	struct flock all = {.l_type = F_WRLCK, .l_whence = SEEK_SET};

@@ -60,7 +60,7 @@ bool vt_outcome_take(struct vt_outcome *o, const struct json_object *from)
 				 .picture = vt_json_get_bool(from, "picture"),
 				 .order = vt_json_get_number(from, "order")};
 	vt_text_line(o->text, sizeof o->text, vt_json_get_text(from, "text"));
-	/* It may end with a sentence of another program, and goes into sentences of ours. */
+	/* The text may end with another program's full stop, but becomes part of our sentences. */
 	for (size_t len = strlen(o->text); len > 0 && o->text[len - 1] == '.';)
 		o->text[--len] = '\0';
 	vt_text_line(o->source, sizeof o->source, vt_json_get_text(from, "source"));
@@ -93,7 +93,10 @@ void vt_events_dir_make(void)
 		chmod(VT_EVENTS_DIR, 0755);
 }
 
-/* The directory, locked until it is closed: a command and vmtwin-watch may write at once. */
+/*
+ * Returns a descriptor of the directory, locked until it is closed, or a negative errno. A command
+ * and vmtwin-watch may write at the same time.
+ */
 static int enter(const char *unit)
 {
 	if (!vt_unit_name_ok(unit))
@@ -128,7 +131,7 @@ static int store(int dir, const char *unit, enum vt_outcome_kind kind, const str
 	return rc;
 }
 
-/* NULL: there is no such file, or it is too large. */
+/* Maps the picture into memory. Returns NULL if there is no such file, or it is too large. */
 static void *map_picture(const char *path, size_t *len)
 {
 	struct stat st;
@@ -199,7 +202,7 @@ int vt_outcome_open_picture(const char *unit)
 	return rc;
 }
 
-/* On a disk that takes no file, the wait begins with this process. */
+/* If the file cannot be written, the wait counts from this process's first such call. */
 int64_t vt_outcome_awaited(const char *unit, bool configured)
 {
 	static time_t first;

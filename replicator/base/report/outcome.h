@@ -15,9 +15,10 @@
 #define VT_PICTURE_PIECE (57 * 2048) /* that one errand fetches: whole lines of base64 */
 
 /*
- * With its row, an outcome is stored, sent to the other host, shown in JSON, and forgotten with its
- * unit. The columns: the kind, its file's suffix, its key in JSON, and of a failure the success
- * that ends it (VT_OUTCOMES: none). A reading is of the repository, so all units have the same.
+ * Each kind of outcome in this table is stored, sent to the other host, shown in JSON, and deleted
+ * with its unit. The columns are the kind, its file's suffix, its key in JSON, and for a failure
+ * the success that ends it (VT_OUTCOMES: none). A read-back concerns the repository, so all units
+ * have the same one.
  */
 #define VT_OUTCOME_TABLE(ROW)                                            \
 	ROW(VT_GOOD_BACKUP, "backup", "good", VT_OUTCOMES)               \
@@ -38,9 +39,9 @@ enum vt_drill_result { VT_DRILL_UNPROVEN, VT_DRILL_BOOTED, VT_DRILL_FAILED };
 
 enum vt_damage {
 	VT_DAMAGE_NONE,
-	VT_DAMAGE_HEALED,  /* there was some, and no point lacks anything now */
-	VT_DAMAGE_LACKING, /* it was taken out, and some points lack that data */
-	VT_DAMAGE_INSIDE,  /* it is not taken out yet, so new points may share it */
+	VT_DAMAGE_HEALED,  /* there was damage, but no backup lacks anything now */
+	VT_DAMAGE_LACKING, /* the damaged data was removed, and some backups lack it */
+	VT_DAMAGE_INSIDE,  /* the damaged data is still there, so new backups may share it */
 };
 
 /* Every account can read the texts in state.json, and alarms quote them: put no secret there. */
@@ -51,7 +52,7 @@ struct vt_outcome {
 	/* Of a drill: */
 	enum vt_drill_result result;
 	char source[128]; /* what was booted: "the copy on host2", "the backup of ..." */
-	/* Of a reading, whose source tells repositories apart: */
+	/* Of a read-back, whose source identifies the repository: */
 	enum vt_damage damage;
 	unsigned shares;    /* that have been read in this round */
 	int64_t round_time; /* when the last round through all data has ended; 0: none has */

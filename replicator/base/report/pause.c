@@ -7,7 +7,7 @@
 
 #define SUFFIX ".pause"
 
-/* What holds already is not written again, so a full /run does not take it away. */
+/* An unchanged record is not written again, so that a full /run does not remove it. */
 void vt_pause_note(const char *unit, const char *obstacle)
 {
 	struct vt_kv kv;

@@ -56,7 +56,7 @@ void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other)
 		r->takeover_s = other->takeover_s;
 }
 
-/* Only a judgement tells the kind of processor. */
+/* Only a real verdict includes the kind of processor. */
 bool vt_ready_is_verdict(const struct vt_ready *r)
 {
 	return r->state == VT_READY_DOUBT ? r->live.cpu[0] != '\0'
@@ -136,7 +136,7 @@ void vt_ready_take(struct vt_ready *r, const struct vt_kv *kv, const char *prefi
 {
 	char key[64];
 	*r = (struct vt_ready){.state = VT_READY_UNREPORTED};
-	/* A word of a later release is no promise. */
+	/* An unknown state from a later release counts as a doubt. */
 	vt_ready_note(r, vt_name_index(states, value_of(kv, prefix, ""), VT_READY_DOUBT),
 		      vt_name_index(causes, value_of(kv, prefix, "-cause"), VT_READY_HOST),
 		      value_of(kv, prefix, "-command"), "%s", value_of(kv, prefix, "-text"));

@@ -21,18 +21,18 @@
  * ends with 1. */
 enum { VT_READY_EXIT_NO = 10, VT_READY_EXIT_UNKNOWN };
 
-/* Worse ones last. */
+/* The states are ordered from best to worst. */
 enum vt_ready_state {
 	VT_READY_UNREPORTED, /* not judged yet, or by a release that does not judge */
 	VT_READY_YES,
-	VT_READY_DOUBT, /* it might work: memory is tight, or the check itself failed */
+	VT_READY_DOUBT, /* a start might work: memory is tight, or the check itself failed */
 	VT_READY_NO,
 };
 
 /* What is wrong. Of two causes the later one here is shown first. */
 enum vt_ready_cause {
 	VT_READY_PLACE,	  /* Pacemaker would not start the VM here */
-	VT_READY_CLUSTER, /* this host could not go on without the other: fencing, quorum */
+	VT_READY_CLUSTER, /* this host could not continue alone: fencing, quorum */
 	VT_READY_HOST,	  /* this host lacks something that the VM needs */
 	VT_READY_DATA,	  /* some of the VM's data is not in the unit */
 };

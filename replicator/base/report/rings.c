@@ -20,7 +20,10 @@ static bool is_steady(const struct vt_ring_sample *last, const struct vt_ring_sa
 	       now->pings >= last->pings;
 }
 
-/* A ping may just be on its way, so it is lost only if it is still missed in the next sample. */
+/*
+ * A ping may still be on its way, so it counts as lost only if the next sample lacks its answer
+ * too.
+ */
 static void follow_losses(struct vt_ring *ring, const struct vt_ring_sample *now, int64_t now_s)
 {
 	const struct vt_ring_sample *last = &ring->last;
@@ -74,7 +77,9 @@ void vt_cable_follow(struct vt_ring *cable, const struct vt_ring_sample *sample,
 	cable->state = state_of(cable, now_s);
 }
 
-/* What the host's absence has done to a ring is not its fault. The faults that it had before stay.
+/*
+ * Discounts the losses and outages that the other host's absence has caused. The faults that the
+ * ring had before stay.
  */
 static void excuse(struct vt_ring *ring, const struct vt_ring_sample *sample)
 {

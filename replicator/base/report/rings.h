@@ -11,10 +11,12 @@
 #include <stdint.h>
 
 /* docs/reference/ALARMS.md states these. */
-#define VT_RING_LOSSES 3   /* samples with a lost ping that make a ring lossy, if they are... */
-#define VT_RING_LOSS_S 300 /* ...within this time. It is well after so long without one */
-#define VT_RING_FLAP_S 600 /* the same for two outages */
-#define VT_RING_LONG_S 60  /* a ring that flaps counts as down after so long */
+/* So many samples with a lost ping within VT_RING_LOSS_S make a ring lossy. */
+#define VT_RING_LOSSES 3
+#define VT_RING_LOSS_S 300 /* a lossy ring is healthy again after this time without a loss */
+/* Two outages within this time mean that a ring flaps, until this time passes without one. */
+#define VT_RING_FLAP_S 600
+#define VT_RING_LONG_S 60 /* a ring that flaps counts as down after so long */
 
 enum vt_ring_state { VT_RING_HEALTHY, VT_RING_LOSSY, VT_RING_FLAPS, VT_RING_DOWN };
 
@@ -31,7 +33,7 @@ struct vt_ring_sample {
 struct vt_ring {
 	enum vt_ring_state state;
 	struct vt_ring_sample last;
-	int64_t lost_pings;		/* that are counted already */
+	int64_t lost_pings;		/* those that are counted already */
 	int64_t loss_s[VT_RING_LOSSES]; /* the latest first */
 	int64_t outage_s[2];
 	int64_t down_s;

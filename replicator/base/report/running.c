@@ -32,7 +32,10 @@ static int is_pid_file(const struct dirent *entry)
 	return suffix && strcmp(suffix, PID_SUFFIX) == 0 && !vt_running_is_copy(entry->d_name);
 }
 
-/* 0: it does not run. The file outlasts a QEMU that ends while libvirtd does not run. */
+/*
+ * Returns the VM's start time, or 0 if it does not run. The pid file outlasts a QEMU that ends
+ * while libvirtd does not run.
+ */
 static time_t start_of(const char *dir, const char *file)
 {
 	char path[PATH_MAX], text[16] = "";

@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-/* Of the first three, worse ones last. */
+/* The first three colours are ordered from best to worst. */
 enum vt_colour { VT_GREEN, VT_ORANGE, VT_RED, VT_UNKNOWN };
 
 enum vt_mirror_state {

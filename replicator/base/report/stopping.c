@@ -27,7 +27,7 @@ static off_t now_ms(void)
 	return (off_t)(vt_boottime_ns() / VT_NS_PER_MS);
 }
 
-/* The file, if an agent holds it; else -1. */
+/* Returns a descriptor of the file if an agent holds its lock, else -1. */
 static int open_if_locked(const char *dir, const char *unit, const char *kind, int mode,
 			  struct flock *lock)
 {
@@ -58,7 +58,7 @@ long vt_stop_left_s(const char *unit)
 	return vt_stop_left_s_in(VT_RUN_DIR, unit);
 }
 
-/* First the new lock, then away with what is before it: a reader always finds one. */
+/* Takes the new lock before it releases the range in front of it, so a reader always finds one. */
 static int lock_from(int fd, long left_ms)
 {
 	off_t end_ms = now_ms() + (left_ms > 0 ? left_ms : 0);
@@ -150,6 +150,7 @@ void vt_agent_expedite(const char *dir, const char *unit, const char *why)
 	int fd = open_agent(dir, unit);
 	if (fd < 0)
 		return;
-	dprintf(fd, "%.*s\n", VT_EXPEDITE_TEXT - 1, why); /* if that fails: at the next look */
+	/* After a failed write, the next poll tries again. */
+	dprintf(fd, "%.*s\n", VT_EXPEDITE_TEXT - 1, why);
 	close(fd);
 }

@@ -28,6 +28,7 @@ struct vt_surroundings {
 void vt_surroundings_put(const struct vt_surroundings *s, struct vt_kv *kv);
 /* Returns the values of the keys PREFIXready-zone and so on. A missing key yields "". */
 struct vt_surroundings vt_surroundings_take(const struct vt_kv *kv, const char *prefix);
+/* Returns true if a and b have the same time zone and the same bridges. */
 bool vt_surroundings_same(const struct vt_surroundings *a, const struct vt_surroundings *b);
 /*
  * Finds a bridge that is isolated here but wired on the other host, and writes its name to out.

@@ -28,7 +28,10 @@ void vt_unit_log_add(const char *path, const char *text)
 	close(fd);
 }
 
-/* The file's end, without the last newline. False: there is none. */
+/*
+ * Reads the end of the file, without the last newline. Returns false if it does not end with a
+ * complete line.
+ */
 static bool read_tail(const char *path, char *tail, size_t cap)
 {
 	struct stat st;
@@ -49,7 +52,7 @@ static bool read_tail(const char *path, char *tail, size_t cap)
 	return true;
 }
 
-/* Behind the time, the last line is text. */
+/* Returns true if the file's last line, after its timestamp, equals text. */
 static bool is_last(const char *path, const char *text)
 {
 	char tail[LINE_MAX_BYTES];

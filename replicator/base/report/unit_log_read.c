@@ -29,8 +29,10 @@ static void open_file(struct file *f, const char *unit, const char *suffix)
 		fstat(f->fd, &f->st);
 }
 
-/* The offset where the last *lines lines of fd begin, or negative errno. *lines becomes the number
- * that the file lacks. */
+/*
+ * Returns the offset at which the last *lines lines of fd begin, or a negative errno. *lines
+ * becomes the number of lines that the file lacks.
+ */
 static off_t tail_offset(int fd, off_t size, unsigned long *lines)
 {
 	char block[BLOCK];
@@ -53,7 +55,10 @@ static off_t tail_offset(int fd, off_t size, unsigned long *lines)
 	return 0;
 }
 
-/* Prints what is after at. The offset of the file's end, or negative errno; so may at be. */
+/*
+ * Prints the file from the offset `at` on. Returns the offset of its end, or a negative errno. A
+ * negative `at` is returned unchanged.
+ */
 static off_t copy_out(int fd, off_t at, FILE *out)
 {
 	char block[BLOCK];

@@ -32,7 +32,7 @@ struct vt_update {
 	bool second;	      /* the other host is done */
 	bool restart, reboot; /* the options */
 	bool late;	      /* an earlier step was overdue */
-	bool waits_for_apt;   /* another one holds a lock */
+	bool waits_for_apt;   /* another apt holds a lock */
 	long boot_s;	      /* the time that a reboot may take */
 	long due;	      /* when the step is overdue, in seconds since 1970 */
 	/* Identifies the host's boot in which the step began, or is 0 if it has not begun. */
@@ -49,8 +49,8 @@ struct vt_update vt_update_read(const char *value);
 /* Writes the record as the attribute's value to out, and returns out. */
 const char *vt_update_value(const struct vt_update *u, char out[VT_UPDATE_TEXT]);
 /*
- * Returns true if the update has stopped or its step is overdue, so that it will not go on to the
- * other host without a person. now is in seconds since 1970.
+ * Returns true if the update has stopped or its step is overdue, so that it will not continue with
+ * the other host without a person. now is in seconds since 1970.
  */
 bool vt_update_is_stuck(const struct vt_update *u, long now);
 /*

@@ -153,7 +153,7 @@ static void describe_refusal(const struct vt_host_versions *older,
 bool vt_versions_compare(const struct vt_host_versions *a, const struct vt_host_versions *b,
 			 char text[VT_VERSIONS_TEXT])
 {
-	/* Both hosts are to say the same. */
+	/* Sort the hosts, so that both produce the same text. */
 	if (strverscmp(a->name, b->name) > 0)
 		return vt_versions_compare(b, a, text);
 

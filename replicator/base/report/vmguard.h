@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What a unit's guard (vmtwin-vmguard) and the other programs of its host tell each other. Nobody
- * waits for anybody here. run_dir is VT_RUN_DIR, except in tests.
+ * The state that a unit's guard (vmtwin-vmguard) shares with the other programs of its host.
+ * Nothing here blocks. run_dir is VT_RUN_DIR, except in tests.
  */
 #ifndef VMTWIN_BASE_REPORT_VMGUARD_H
 #define VMTWIN_BASE_REPORT_VMGUARD_H
@@ -17,7 +17,7 @@ _Atomic uint64_t *vt_proof_map(const char *run_dir);
 /* Opens the file by whose lock the guard shows that it has paused the guest. Returns a descriptor
  * or a negative errno. */
 int vt_vmguard_open(const char *run_dir, const char *unit);
-/* Takes or releases that lock. */
+/* Takes the lock on the file from vt_vmguard_open() if holds is true, and else releases it. */
 void vt_vmguard_show_hold(int fd, bool holds);
 /* Returns true if the unit's guard has paused the guest. */
 bool vt_vmguard_holds(const char *run_dir, const char *unit);

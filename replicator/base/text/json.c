@@ -16,7 +16,10 @@ static void need_memory(bool got)
 	exit(EXIT_FAILURE);
 }
 
-/* json-c passes any bytes on, but JSON is UTF-8 (RFC 8259). To be freed. */
+/*
+ * json-c passes any bytes on, but JSON is UTF-8 (RFC 8259). Returns a valid copy, which the caller
+ * frees.
+ */
 static char *as_utf8(const char *text)
 {
 	char *valid = malloc(strlen(text) * strlen(REPLACEMENT) + 1), *end = valid;

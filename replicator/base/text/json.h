@@ -38,7 +38,9 @@ void vt_json_id(struct json_object *object, const char *key, uint64_t id);
 void vt_json_bool(struct json_object *object, const char *key, bool value);
 /* Adds JSON's null under key. */
 void vt_json_null(struct json_object *object, const char *key);
+/* Appends a copy of text to the array, as a string. */
 void vt_json_append_text(struct json_object *array, const char *text);
+/* Appends the number to the array. */
 void vt_json_append_number(struct json_object *array, uint64_t number);
 
 #endif

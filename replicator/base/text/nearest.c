@@ -10,7 +10,11 @@ static unsigned min_of(unsigned a, unsigned b)
 	return a < b ? a : b;
 }
 
-/* Distance with swaps of neighbours counted as one, by three rows of the usual table. */
+/*
+ * Returns the edit distance of a and b, in which a swap of adjacent letters counts as one edit
+ * (optimal string alignment). Cell j of row i in the usual table is the distance between the first
+ * i letters of a and the first j of b. A row depends only on the two before it, so three are kept.
+ */
 static unsigned distance(const char *a, size_t a_len, const char *b, size_t b_len)
 {
 	unsigned row[3][WORD_MAX + 1];

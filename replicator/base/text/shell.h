@@ -10,8 +10,8 @@
 /*
  * A command is given as the list of its words: VT_SHELL("virsh", "edit", domain). Each stays one
  * word, whatever it contains. The result is the line that people, JSON and the other host get. It
- * is never cut: it is "" if it does not fit. That of VT_SHELL lasts until the end of the block or
- * `if` that it stands in.
+ * is never cut: it is "" if it does not fit. The result of VT_SHELL lasts until the end of the
+ * block or `if` that it stands in.
  */
 #define VT_SHELL(...) VT_SHELL_TO((char[VT_SHELL_MAX]){""}, VT_SHELL_MAX, __VA_ARGS__)
 #define VT_SHELL_TO(out, cap, ...) vt_shell(out, cap, (const char *const[]){__VA_ARGS__, NULL})

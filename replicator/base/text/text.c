@@ -10,13 +10,12 @@
 #include "base/text/place.h"
 #include "base/text/advice.h"
 
-/* Bytes of the character that begins with c, 0: none does. */
+/* Returns the length of the UTF-8 character that begins with the byte c, or 0 if none can. */
 static unsigned length_of(unsigned char c)
 {
 	if (c < 0x80)
 		return 1;
-	if (c < 0xc2 ||
-	    c > 0xf4) /* those between would be longer forms of shorter ones, or beyond Unicode */
+	if (c < 0xc2 || c > 0xf4) /* these would begin overlong forms, or lie beyond Unicode */
 		return 0;
 	if (c < 0xe0)
 		return 2;
@@ -25,7 +24,10 @@ static unsigned length_of(unsigned char c)
 	return 4;
 }
 
-/* The character at text, of so many bytes; UINT32_MAX: it is none (RFC 3629). */
+/*
+ * Returns the code point of the character of so many bytes at text, or UINT32_MAX if it is invalid
+ * (RFC 3629).
+ */
 static uint32_t decode(const char *text, unsigned bytes)
 {
 	static const uint32_t min_code_point[] = {0, 0, 0x80, 0x800, 0x10000};
@@ -43,7 +45,7 @@ static uint32_t decode(const char *text, unsigned bytes)
 		   : c;
 }
 
-/* XML has no words for the last two. */
+/* U+FFFE and U+FFFF count as control characters, because XML cannot represent them. */
 static bool is_control(uint32_t c)
 {
 	return (c < ' ' && c != '\t') || (c >= 0x7f && c < 0xa0) || c == 0xfffe || c == 0xffff;
@@ -92,8 +94,10 @@ bool vt_text_has_non_ascii_blank(const char *text)
 	return false;
 }
 
-/* What word processors, web pages and PDFs put in place of ' ', ' and ", or where nothing is to be
- * seen. */
+/*
+ * Returns the name of a character that word processors, web pages and PDFs put in place of a space
+ * or a quotation mark, or that is invisible. Returns NULL for any other.
+ */
 static const char *lookalike(uint32_t c)
 {
 	static const struct {
@@ -137,15 +141,17 @@ const char *vt_text_lookalike(const char *text, unsigned line)
 	return NULL;
 }
 
-/* Of a valid text: the first character without any width that changes no other one. 0: there is
- * none. */
+/*
+ * Returns the first character in a valid text that has no width and modifies no other one, or 0 if
+ * there is none.
+ */
 static uint32_t unseen(const char *text)
 {
 	while (*text) {
 		unsigned bytes = length_of((unsigned char)*text);
 		uint32_t c = decode(text, bytes);
 		if (c == 0xad || c == 0x200b || c == 0x2060 ||
-		    c == 0xfeff) /* a soft hyphen, none at all, a byte-order mark */
+		    c == 0xfeff) /* soft hyphen, zero width, byte-order mark */
 			return c;
 		text += bytes;
 	}

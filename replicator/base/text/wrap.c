@@ -20,7 +20,7 @@ size_t vt_wrap_columns(FILE *out)
 	return 0;
 }
 
-/* Bytes up to the next blank that is outside of backticks. */
+/* Returns the number of bytes up to the next blank that is outside of backticks. */
 static size_t word_bytes(const char *text)
 {
 	const char *at = text;

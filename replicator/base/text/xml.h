@@ -36,6 +36,7 @@ static inline xmlDoc *vt_xml_read(const char *xml)
 	return doc;
 }
 
+/* Returns true if xml is valid UTF-8. */
 static inline bool vt_xml_is_utf8(const char *xml)
 {
 	for (size_t bytes; *xml && (bytes = vt_text_bytes(xml)) > 0;)
