@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * ocf:vmtwin:mirror, a promotable clone: one unit's mirror on this host. It asks vmtwind through
- * the control socket. While vmtwind is away the unit's worker lives on and is asked itself; only to
- * promote, and to start where nothing runs, vmtwind is waited for. Stop can do without either (S7,
- * it always ends).
+ * The resource agent ocf:vmtwin:mirror, a promotable clone that controls one unit's mirror on this
+ * host. It sends its requests to vmtwind's control socket. While vmtwind is not running, the unit's
+ * worker keeps running and is asked directly. The agent waits for vmtwind only to promote, and to
+ * start a unit that does not run yet. Stop works without either of them (S7: it always ends).
  */
 #include "ra/mirror/mirror.h"
 
@@ -32,7 +32,7 @@ enum ocf_code mirror_init(struct mirror *m, const struct ocf_run *run, bool need
 				"parameter unit is missing: add the unit's name, as in pcs "
 				"resource create NAME ocf:vmtwin:mirror unit=NAME");
 	if (!vt_unit_name_ok(m->unit))
-		need_conf = true; /* for its error */
+		need_conf = true; /* so that the error is reported */
 	enum ocf_code code = ocf_load_unit(m->unit, &m->conf, &fail);
 	m->have_conf = code == OCF_SUCCESS;
 	if (code != OCF_SUCCESS && need_conf)
@@ -66,9 +66,9 @@ int mirror_ask(const struct mirror *m, const char *cmd, unsigned share, struct v
 }
 
 /*
- * The same for what only vmtwind can do, again and again while the answer may change: -EAGAIN, and
- * vmtwind away. Where it was merely stopped it is started; where it is not wanted, waiting is in
- * vain.
+ * Sends a request that only vmtwind can serve, and repeats it while the answer may change: after
+ * -EAGAIN, and while vmtwind is not running. A vmtwind that was merely stopped is started. If its
+ * service is disabled, masked or missing, waiting is useless.
  */
 static int ask_patiently(const struct mirror *m, const char *cmd, struct vt_fail *fail)
 {
@@ -87,7 +87,8 @@ static int ask_patiently(const struct mirror *m, const char *cmd, struct vt_fail
 			continue;
 		}
 		if (rc == -ECONNREFUSED && away.code != 0)
-			*fail = away; /* it knows more than that nobody answers */
+			/* systemd's state explains more than the refused connection */
+			*fail = away;
 		return rc;
 	}
 }
@@ -107,7 +108,7 @@ int mirror_mounted(const struct mirror *m)
 	return rc == 1 ? strcmp(type, VT_FUSE_SUBTYPE) == 0 : rc;
 }
 
-/* Without vmtwind: the unit's worker runs already, and is well. */
+/* Returns true if the unit's worker already runs and has not failed. Does not need vmtwind. */
 static bool runs_already(const struct mirror *m)
 {
 	struct vt_kv reply;
@@ -150,13 +151,15 @@ static enum ocf_code mirror_promote(struct ocf_run *run)
 	int rc = ask_patiently(&m, "promote", &fail);
 	if (rc == 0)
 		return OCF_SUCCESS;
-	if (rc == -ECONNREFUSED) /* its score is from before: the other host is to be tried */
+	if (rc == -ECONNREFUSED) /* the score is stale: let Pacemaker try the other host */
 		score_withdraw(run);
 	return mirror_fail(&m, rc == -ENOENT ? OCF_NOT_RUNNING : OCF_ERR_GENERIC, &fail);
 }
 
-/* By vmtwind, or by the worker itself if vmtwind is away or hangs: to go back needs nobody's
- * leave. */
+/*
+ * Demotes through vmtwind, or through the worker if vmtwind is not running or hangs. Giving up the
+ * primary role needs nobody's permission.
+ */
 static int demote(const struct mirror *m, struct vt_fail *fail)
 {
 	struct vt_kv reply;
@@ -199,7 +202,7 @@ static enum ocf_code mirror_validate(struct ocf_run *run)
 	enum ocf_code code = mirror_init(&m, run, true);
 	if (code != OCF_SUCCESS)
 		return code;
-	/* a mounted directory is there, and asking its worker for it could hang */
+	/* A mounted directory exists, and lstat() would ask its worker, which could hang. */
 	if (vt_mount_at(m.conf.directory, NULL, 0, NULL) == 1)
 		return OCF_SUCCESS;
 	if (lstat(m.conf.directory, &st) != 0)

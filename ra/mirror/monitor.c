@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Monitor: one exchange with vmtwind, normally. While vmtwind is away or hangs the worker itself
- * says how the unit is, and how long it has been without a master. A unit that works is never
- * restarted for that; after a fixed time the VM is moved, if the other host can have it.
+ * The action monitor of ocf:vmtwin:mirror. Normally it is one request to vmtwind. While vmtwind is
+ * not running or hangs, the worker itself reports the unit's state, and how long it has been
+ * without a master. A unit that works is never restarted for that reason; after a fixed time the VM
+ * is moved, if the other host can run it.
  */
 #include "base/os/mount.h"
 #include "ra/mirror/mirror.h"
@@ -18,11 +19,11 @@
 #include "ra/mirror/service.h"
 #include "ra/ocf/worker.h"
 
-/* Times without vmtwind, in docs/man/vmtwind.8.scd too. */
-/* it is started if somebody only stopped it; a secondary is not promoted any more */
+/* What happens after these times without vmtwind. docs/man/vmtwind.8.scd states them too. */
+/* vmtwind is started if it was only stopped, and a secondary is no longer promoted. */
 #define FORGOTTEN_MS 60000
-#define HAND_OVER_MS 120000 /* the other host is to have the VM */
-/* ... and still has not got it, though it wants it: Pacemaker is told that this one failed */
+#define HAND_OVER_MS 120000 /* the VM is moved to the other host */
+/* If the other host wants the VM but still lacks it, this instance is reported as failed. */
 #define PRESS_MS 300000
 #define WORKER_MS 3000 /* a worker that works answers at once */
 
@@ -33,7 +34,7 @@ static enum ocf_code answer(const struct mirror *m, const struct vt_kv *reply)
 	bool primary = role && strcmp(role, "primary") == 0;
 	if (vt_kv_long(reply, "failed", 0) != 0) {
 		enum ocf_code code = primary ? OCF_FAILED_PROMOTED : OCF_ERR_GENERIC;
-		if (reason && *reason) /* it names the unit */
+		if (reason && *reason) /* the reason names the unit */
 			return ocf_fail(code, "%s", reason);
 		return ocf_fail(code, "unit %s: its worker has failed; see the unit's log",
 				m->unit);
@@ -60,7 +61,10 @@ static bool lacks_mount(const struct mirror *m, const struct vt_kv *reply)
 	return m->have_conf && vt_kv_long(reply, "restarting", 0) == 0 && mirror_mounted(m) == 0;
 }
 
-/* A lazily unmounted directory still serves who has files of it open, and nobody else. */
+/*
+ * Reports a missing mount as a failure: a lazily unmounted directory serves only the processes that
+ * have files open in it.
+ */
 static enum ocf_code with_mount(const struct mirror *m, const struct vt_kv *reply, bool lacking)
 {
 	enum ocf_code code = answer(m, reply);
@@ -79,8 +83,10 @@ static enum ocf_code with_mount(const struct mirror *m, const struct vt_kv *repl
 
 /* ---- without vmtwind ------------------------------------------------------------------------- */
 
-/* A primary without vmtwind for so long: the other host has all data, and its vmtwind wants the
- * VM. */
+/*
+ * Moves the VM away from a primary that has been without vmtwind for long. The other host has all
+ * data, and its vmtwind wants the VM.
+ */
 static enum ocf_code hand_over(const struct mirror *m, const char *peer, long away_s,
 			       const struct vt_fail *why)
 {
@@ -93,7 +99,7 @@ static enum ocf_code hand_over(const struct mirror *m, const char *peer, long aw
 			m->unit, away_s, why->text);
 }
 
-/* The unit works, but nobody connects it with the cluster. */
+/* Handles a unit that works, but that no vmtwind connects with the cluster. */
 static enum ocf_code alone(const struct mirror *m, enum ocf_code code, const struct vt_kv *reply,
 			   struct vt_fail *why)
 {
@@ -117,7 +123,7 @@ static enum ocf_code alone(const struct mirror *m, enum ocf_code code, const str
 	return code;
 }
 
-/* The worker's own word. False: it can't be asked. */
+/* Asks the worker directly and sets *code. Returns false if the worker cannot be asked. */
 static bool by_worker(const struct mirror *m, struct vt_fail *why, enum ocf_code *code)
 {
 	struct vt_kv reply;
@@ -137,7 +143,7 @@ static bool by_worker(const struct mirror *m, struct vt_fail *why, enum ocf_code
 	return true;
 }
 
-/* Nobody can be asked: OCF_NOT_RUNNING only if nothing is left of the unit. */
+/* When nobody answers, the result is OCF_NOT_RUNNING only if nothing is left of the unit. */
 static enum ocf_code judge_by_leftovers(const struct mirror *m, const struct vt_fail *why)
 {
 	int alive = worker_alive(m->unit);
@@ -166,7 +172,11 @@ static enum ocf_code query_state(const struct mirror *m)
 			bool lacking = lacks_mount(m, &reply);
 			if (!lacking || lacked)
 				return with_mount(m, &reply, lacking);
-			lacked = true; /* it may have been unmounted on purpose since the answer */
+			/*
+			 * Ask again: the directory may have been unmounted on purpose since the
+			 * answer.
+			 */
+			lacked = true;
 			continue;
 		}
 		if (unknown && worker_alive(m->unit) == 0) {
@@ -178,12 +188,16 @@ static enum ocf_code query_state(const struct mirror *m)
 			vt_fail(&why, -ENOENT,
 				"vmtwind does not know the worker; once Pacemaker has stopped the "
 				"unit it can be started again");
-		/* One that vmtwind never finds (its pid file is gone) must be started anew, however
-		 * well it is. */
+		/*
+		 * A worker that vmtwind never finds, because its pid file is gone, must be
+		 * restarted even if it is healthy.
+		 */
 		if (!unknown && by_worker(m, &why, &code))
 			return code;
-		/* A worker that can't be asked, being started or of an older release: vmtwind may
-		 * be back in time. */
+		/*
+		 * A worker cannot be asked while it is starting, or if it is of an older release.
+		 * vmtwind may be back in time.
+		 */
 		bool wait = (unknown || rc == -ECONNREFUSED) && worker_alive(m->unit) != 0 &&
 			    ocf_ms_left(run, WORK_SHARE) > AGAIN_PAUSE_MS;
 		if (!wait)
@@ -205,21 +219,24 @@ static bool is_under_way(const struct mirror *m)
 	return (move && strcmp(move, "none") != 0) || vt_kv_long(&reply, "move-left", 0) == 1;
 }
 
-/* A recurring monitor of the instance that Pacemaker takes for promoted. */
+/* Returns true in a recurring monitor of the instance that Pacemaker considers promoted. */
 static bool is_of_promoted(void)
 {
 	const char *role = getenv("OCF_RESKEY_CRM_meta_role");
 	return role && (strcmp(role, "Promoted") == 0 || strcmp(role, "Master") == 0);
 }
 
-/* The role goes with the VM, and Pacemaker demotes and promotes later. Until then it hears what it
- * expects: it would take the other role for a failure, and stop the mirror under the VM. */
+/*
+ * The role moves with the VM, and Pacemaker demotes and promotes later. Until then, monitor reports
+ * the role that Pacemaker expects. Otherwise Pacemaker would see a failure, and stop the mirror
+ * under the running VM.
+ */
 static enum ocf_code as_expected(const struct mirror *m, enum ocf_code code, bool was_under_way)
 {
 	bool promoted = is_of_promoted();
 	enum ocf_code expected = promoted ? OCF_RUNNING_PROMOTED : OCF_SUCCESS;
 	if (code == expected && !was_under_way && !is_under_way(m)) {
-		if (!promoted) /* what a receiver that was killed has left */
+		if (!promoted) /* end a VM that a killed receiver has left behind */
 			mirror_end_vm(m, WORK_SHARE);
 		vt_moving_forget(m->unit);
 	}
@@ -236,11 +253,15 @@ enum ocf_code mirror_monitor(struct ocf_run *run)
 		return code;
 	bool was_under_way = vt_moving_age_s(m.unit) < 0 || is_under_way(&m);
 	code = query_state(&m);
-	/* Pacemaker would restart the mirror under a VM that may migrate, unless that has to go. */
+	/*
+	 * Pacemaker would restart the mirror under a VM that may migrate, unless the VM has to
+	 * leave this host.
+	 */
 	bool failed = code == OCF_FAILED_PROMOTED || code == OCF_ERR_GENERIC;
 	if (failed && is_of_promoted() && score_vm_may_migrate(run))
 		score_withdraw(run);
-	bool recurs = !run->probe && getenv("OCF_RESKEY_CRM_meta_on_node"); /* else: by hand */
+	/* Pacemaker sets this variable; it is missing in a call by hand. */
+	bool recurs = !run->probe && getenv("OCF_RESKEY_CRM_meta_on_node");
 	if (!recurs || vt_moving_age_s(m.unit) < 0)
 		return code;
 	return as_expected(&m, code, was_under_way);

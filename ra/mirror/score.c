@@ -25,7 +25,7 @@ static int crm_attribute(const struct ocf_run *run, const char *node, const char
 {
 	char promotion[sizeof run->instance + 16];
 	snprintf(promotion, sizeof promotion, "--promotion=%s", run->instance);
-	/* without a node it is this one */
+	/* Without --node, the tool uses this node. */
 	const char *argv[] = {CRM_ATTRIBUTE, "--quiet",
 			      promotion,     "--lifetime=reboot",
 			      what,	     node ? "--node" : NULL,
@@ -33,7 +33,7 @@ static int crm_attribute(const struct ocf_run *run, const char *node, const char
 	return call(run, argv, out, cap);
 }
 
-/* This node as Pacemaker calls it, or NULL: called by hand. */
+/* Returns Pacemaker's name for this node, or NULL if the agent was called by hand. */
 static const char *this_node(void)
 {
 	const char *name = getenv("OCF_RESKEY_CRM_meta_on_node");
@@ -57,7 +57,7 @@ bool score_allows_promotion(const struct ocf_run *run, const char *node)
 bool score_vm_may_migrate(const struct ocf_run *run)
 {
 	char text[32] = "";
-	/* Not from the environment: that of a monitor is as old as its first run. */
+	/* The environment is of no use here: a recurring monitor keeps that of its first run. */
 	const char *argv[] = {CRM_RESOURCE, "--quiet",	       "--resource", run->instance,
 			      "--meta",	    "--get-parameter", "clone-min",  NULL};
 	return call(run, argv, text, sizeof text) == 0 && text[0] == '1';

@@ -13,7 +13,7 @@
 #define SERVICE "vmtwind.service"
 #define SYSTEMCTL_MS 3000
 
-/* The line NAME=VALUE is in what systemctl show printed. */
+/* Returns true if the output of `systemctl show` contains the line NAME=VALUE. */
 static bool shows(const char *text, const char *line)
 {
 	size_t n = strlen(line);
@@ -28,8 +28,10 @@ static int systemctl(const char *const argv[], char *out, size_t cap)
 	return vt_run(argv, SYSTEMCTL_MS, out, cap);
 }
 
-/* A pending stop, as in a restart or a shutdown, is not undone: the start is refused then, and
- * systemd goes on with it. */
+/*
+ * A pending stop, as in a restart or a shutdown, is not undone: systemd then refuses the start, and
+ * continues with the stop.
+ */
 static enum service_state start(const struct ocf_run *run, struct vt_fail *fail)
 {
 	static const char *const argv[] = {VT_SYSTEMCTL, "--quiet", "--no-block", "--job-mode=fail",

@@ -7,11 +7,14 @@
 
 enum service_state {
 	SERVICE_UNKNOWN, /* this host runs no systemd, or systemd does not answer */
-	/* it runs, or is being started or stopped: it will be there, or systemd says so later */
+	/*
+	 * The service runs, or is starting or stopping: it will come up, or a later call shows why
+	 * not.
+	 */
 	SERVICE_COMING,
-	/* it was stopped or had failed, though it is enabled: it is being started now */
+	/* The service is enabled, but was stopped or had failed. It is being started now. */
 	SERVICE_WOKEN,
-	/* somebody does not want it to run here, or it is not installed: waiting is in vain */
+	/* The service is masked, disabled or not installed, so waiting is useless. */
 	SERVICE_OFF,
 };
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Stop: by vmtwind; if it is away or hangs, by the worker itself, in order as well; if that hangs
- * too, by force. It always ends inside the time limit (S7), and succeeds only when it has seen that
- * nothing of the unit is left.
+ * The action stop of ocf:vmtwin:mirror. It asks vmtwind to stop the unit. If vmtwind is not running
+ * or hangs, it asks the worker, which also stops cleanly. If that hangs too, it uses force. It
+ * always ends within the time limit (S7), and succeeds only after verifying that nothing of the
+ * unit is left.
  */
 #include <errno.h>
 #include <poll.h>
@@ -28,7 +29,7 @@
 #define KILL_SHARE 75	 /* end of the wait for the killed worker */
 #define GONE_SHARE 90	 /* end of stop */
 
-/* Nothing of the unit is left: 0. Something is or may be: -EBUSY with the reason. */
+/* Returns 0 if nothing of the unit is left, or -EBUSY with the reason if something is or may be. */
 static int verify_gone(const struct mirror *m, struct vt_fail *fail)
 {
 	int alive = worker_alive(m->unit);
@@ -51,7 +52,7 @@ static enum ocf_code stop_by_force(const struct mirror *m)
 	int limit_ms = ocf_ms_left(m->run, KILL_SHARE);
 	int kill_rc = worker_kill(m->unit, limit_ms < 500 ? 500 : limit_ms, &fail);
 	if (mirror_mounted(m) != 0) {
-		/* also when the kill failed: the abort may be what the worker is stuck on */
+		/* Detach even if the kill failed: the worker may be stuck until the abort. */
 		struct vt_fail mount_fail = {.code = 0};
 		if (vt_mount_detach(m->conf.directory, &mount_fail) != 0)
 			return mirror_fail(m, OCF_ERR_GENERIC, &mount_fail);
@@ -72,7 +73,7 @@ static enum ocf_code stop_by_force(const struct mirror *m)
 	return OCF_SUCCESS;
 }
 
-/* Nobody else tells Pacemaker that the unit does not run here any more. */
+/* Without vmtwind, nobody else reports to Pacemaker that the unit no longer runs here. */
 static enum ocf_code stopped_alone(const struct mirror *m, enum ocf_code code)
 {
 	if (code == OCF_SUCCESS)
@@ -80,8 +81,9 @@ static enum ocf_code stopped_alone(const struct mirror *m, enum ocf_code code)
 	return code;
 }
 
-/* The worker stops in order: it demotes itself if need be, and tells the other host so as far as it
- * can. */
+/*
+ * The worker stops cleanly: it demotes itself if necessary, and notifies the other host if it can.
+ */
 static void stop_by_worker(const struct mirror *m, struct vt_fail *fail)
 {
 	struct vt_kv reply;
@@ -104,8 +106,10 @@ void mirror_end_vm(const struct mirror *m, unsigned share)
 	vt_run(argv, limit_ms, NULL, 0);
 }
 
-/* The host that leaves last may start alone. So when the site goes down, that is the same one for
- * all units: the one whose name sorts first. */
+/*
+ * The host that leaves last may start alone. When the site shuts down, that must be the same host
+ * for all units, so the host whose name sorts first waits for the other one.
+ */
 static void let_peer_leave(const struct mirror *m)
 {
 	struct vt_kv reply;

@@ -12,10 +12,10 @@
 
 #include "base/os/child.h"
 
-#define EXIT_MS 600	/* to tell the reason and end, on a busy machine; */
-#define EXIT_SHARE 90	/* ... of a short limit no more than the rest of this, in percent */
+#define EXIT_MS 600	/* Time to print the exit reason and exit, on a busy machine. */
+#define EXIT_SHARE 90	/* With a short time limit, the child still gets this percentage of it. */
 #define CLEANUP_MS 1000 /* for what the child does once its result is decided */
-#define POLL_MS 5000	/* whether the child has made a promise since */
+#define POLL_MS 5000	/* interval of checks for a new deadline from guard_alive() */
 
 void guard_doing(struct guard_note *note, const char *fmt, ...)
 {
@@ -74,7 +74,7 @@ static int ms_to_wait(const struct ocf_run *run, unsigned share, const struct gu
 	return by_ns == 0 || answer_ms > left_ms ? left_ms : answer_ms;
 }
 
-/* True once the child has ended, false at the time limit, or when it hangs. */
+/* Returns true once the child has ended, or false at the time limit or when it hangs. */
 static bool wait_child(const struct ocf_run *run, unsigned share, const struct guard_note *note,
 		       pid_t pid)
 {

@@ -8,7 +8,7 @@
 
 #include "ra/ocf/ocf.h"
 
-/* Memory that the child shares with its parent. text says what the child is doing. */
+/* Memory that the child shares with its parent. text describes what the child is doing. */
 struct guard_note {
 	char text[200];
 	_Atomic uint64_t answer_by_ns; /* CLOCK_BOOTTIME; 0: by the end of the action */

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/* Prints a resource agent's metadata as the XML of the OCF resource agent API 1.1. */
 #include <stdio.h>
 
 #include "ra/ocf/ocf.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What both agents share of the OCF resource agent API 1.1: environment, exit codes, exit reasons,
- * metadata, time limits.
+ * The parts of the OCF resource agent API 1.1 that both agents share: environment, exit codes, exit
+ * reasons, metadata and time limits.
  */
 #ifndef VMTWIN_RA_OCF_OCF_H
 #define VMTWIN_RA_OCF_OCF_H
@@ -22,7 +22,10 @@ enum ocf_code {
 	OCF_NOT_RUNNING = 7,
 	OCF_RUNNING_PROMOTED = 8,
 	OCF_FAILED_PROMOTED = 9,
-	/* monitor only: it works, and Pacemaker shows the reason; nothing is restarted */
+	/*
+	 * For monitor only: the resource works, Pacemaker shows the reason, and nothing is
+	 * restarted.
+	 */
 	OCF_DEGRADED = 190,
 	OCF_DEGRADED_PROMOTED = 191,
 };
@@ -47,7 +50,7 @@ struct ocf_action {
 	unsigned interval_s; /* 0: none */
 	const char *role;    /* NULL: none */
 	ocf_action_fn fn;    /* NULL in further entries of an action, which are only metadata */
-	bool own;	     /* vmtwin's programs call it: it is not in the metadata */
+	bool own;	     /* only vmtwin's programs call the action; the metadata omits it */
 };
 
 struct ocf_agent {

@@ -21,13 +21,17 @@
 
 #define POLL_MS 50
 #define WORKER_NAME "vmtwin-worker" /* as /proc/PID/comm shows it */
-#define WORKERS_MAX 4 /* of one unit at once: one, and those that find it there and end */
+/*
+ * The workers that one unit can have at once: the real one, and those that find it running and
+ * exit.
+ */
+#define WORKERS_MAX 4
 #define CMDLINE_MAX 4096
-#define ENDING_TRIES 20 /* looks, POLL_MS apart, at a worker that is ending */
+#define ENDING_TRIES 20 /* checks, POLL_MS apart, of a worker that is exiting */
 
 /* ---- the lock on the pid file ---------------------------------------------------------------- */
 
-/* 1: somebody holds the pid file's lock, 0: nobody, or there is no pid file; negative errno. */
+/* Returns 1 if the pid file is locked, 0 if it is not or is missing, or a negative errno. */
 static int pid_file_locked(const char *unit)
 {
 	char path[512];
@@ -44,13 +48,16 @@ static int pid_file_locked(const char *unit)
 
 /* ---- the process ----------------------------------------------------------------------------- */
 
-/* A process that ends while it is looked at is none; what can't be looked at can't be told. */
+/*
+ * Returns 0 if err means that the process has ended meanwhile. Otherwise its state is unknown, and
+ * the result is -err.
+ */
 static int unless_gone(int err)
 {
 	return err == ENOENT || err == ESRCH ? 0 : -err;
 }
 
-/* Reads a file of /proc/PID, terminated. Its length, or what unless_gone makes of an error. */
+/* Reads a file of /proc/PID as a string. Returns its length, or unless_gone() of the error. */
 static ssize_t slurp(int process, const char *name, char *out, size_t cap)
 {
 	int fd = openat(process, name, O_RDONLY | O_CLOEXEC);
@@ -65,7 +72,7 @@ static ssize_t slurp(int process, const char *name, char *out, size_t cap)
 	return n;
 }
 
-/* vmtwin-worker [OPTIONS] UNIT */
+/* Returns the last argument, which is the unit in "vmtwin-worker [OPTIONS] UNIT". */
 static const char *last_word(const char *cmdline, ssize_t len)
 {
 	const char *last = "";
@@ -75,8 +82,10 @@ static const char *last_word(const char *cmdline, ssize_t len)
 	return last;
 }
 
-/* A process whose memory is gone is ending; until its last thread has ended, it may still write. 0:
- * ended; -EBUSY: not yet. */
+/*
+ * A process whose memory is gone is exiting, but it may still write until its last thread has
+ * ended. Returns 0 if it has ended, -EBUSY if not yet, or another negative errno.
+ */
 static int half_gone(int process)
 {
 	char text[512] = "", state = 0;
@@ -93,8 +102,10 @@ static int half_gone(int process)
 	return (state == 'Z' || state == 'X') && threads <= 1 ? 0 : -EBUSY;
 }
 
-/* 1: it is of this host, not of a container with its own processes or its own files; 0; negative
- * errno. */
+/*
+ * Returns 1 if the process belongs to this host, 0 if it belongs to a container with its own
+ * processes or its own files, or a negative errno.
+ */
 static int is_of_this_host(int process)
 {
 	char ours[64] = "", its[64] = "";
@@ -108,7 +119,9 @@ static int is_of_this_host(int process)
 	       our_root.st_ino == its_root.st_ino;
 }
 
-/* 1: the process is a worker of the unit, 0: it is not (or has ended), negative errno. */
+/*
+ * Returns 1 if the process is the unit's worker, 0 if it is not or has ended, or a negative errno.
+ */
 static int is_worker_of(const char *unit, int process)
 {
 	char name[32] = "", cmdline[CMDLINE_MAX] = "";
@@ -132,7 +145,7 @@ static int is_worker_of(const char *unit, int process)
 	return is_of_this_host(process);
 }
 
-/* The same by number. */
+/* Returns the result of is_worker_of() for the process with this pid. */
 static int is_worker_pid(const char *unit, int proc, const char *pid)
 {
 	int process = openat(proc, pid, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -144,8 +157,8 @@ static int is_worker_pid(const char *unit, int proc, const char *pid)
 }
 
 /*
- * A handle on the process if it is the unit's worker, that can't turn into another process: looked
- * at again after it was made. -ESRCH: it is not.
+ * Returns a pidfd if the process is the unit's worker, -ESRCH if it is not, or another negative
+ * errno. The process is checked again after opening, because its pid may have been reused.
  */
 static int open_if_worker(const char *unit, int proc, const char *pid)
 {
@@ -175,8 +188,10 @@ static int scan_all_processes(const char *unit)
 	return found;
 }
 
-/* A handle on a worker of the unit. -ESRCH: there is none. Other negative errno: can't be told.
- * Some worker that is ending, whose it was can't be seen any more, is given a moment. */
+/*
+ * Returns a pidfd of a worker of the unit, -ESRCH if there is none, or another negative errno if
+ * that is unknown. An exiting worker no longer shows its unit, so it is given a moment to end.
+ */
 static int find_worker(const char *unit)
 {
 	int found = -EBUSY;

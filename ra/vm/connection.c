@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The agent's connection to libvirt, and what it sees of the domain there. */
+/* The VM agent's connection to libvirt, its queries of the domain's state, and its log lines. */
 #include <errno.h>
 #include <fcntl.h>
 #include <libvirt/virterror.h>
@@ -26,7 +26,7 @@
 #define RETRY_PAUSE_MS 250
 #define KEEPALIVE_INTERVAL_S 3
 #define KEEPALIVE_COUNT 3
-#define DISKS_MAX 64	/* looked at for errors */
+#define DISKS_MAX 64	/* disks that are checked for errors */
 #define PASSING_MS 3000 /* for libvirt to end a state that often passes */
 
 bool vm_is_local_qemu(const struct vm *vm)
@@ -97,7 +97,7 @@ enum ocf_code vm_disconnect(struct vm *vm, enum ocf_code code)
 	if (!vm->run->probe)
 		mark_seen(vm);
 	if (vm->dom)
-		virDomainFree(vm->dom); /* it keeps the connection open */
+		virDomainFree(vm->dom); /* the handle would keep the connection open */
 	if (vm->conn)
 		virConnectClose(vm->conn);
 	return code;
@@ -124,7 +124,7 @@ static void start_keepalive(struct vm *vm)
 
 int vm_connect_with_retries(struct vm *vm, struct vt_fail *fail)
 {
-	static bool events; /* libvirt takes this once */
+	static bool events; /* libvirt accepts the registration only once */
 	uint64_t end_ns = vt_boottime_in_ms(VM_ABSENT_GRACE_MS);
 	if (!events)
 		events = virEventRegisterDefaultImpl() == 0;
@@ -162,8 +162,10 @@ void vm_log_to_both(const struct vm *vm, const char *level, const char *fmt, ...
 	ocf_log(vm->run, level, "%s", text);
 }
 
-/* No space is all that is wrong with its disks. QEMU has to answer this, and can't while one of its
- * writes is held. */
+/*
+ * Returns true if lack of space is the only error of the domain's disks. QEMU has to answer this,
+ * and cannot while one of its writes is held.
+ */
 static bool lacks_space(virDomainPtr dom)
 {
 	virDomainDiskError errors[DISKS_MAX];
@@ -218,7 +220,7 @@ enum vm_seen vm_state(virDomainPtr dom, const char **note, struct vt_fail *fail)
 	return vm_domain_state(state, reason)->seen;
 }
 
-/* That of a running domain if libvirt does not tell. */
+/* Returns the row for the domain's state, or that of a running domain if libvirt gives none. */
 static const struct vm_domain_state *state_row(virDomainPtr dom)
 {
 	int state = VIR_DOMAIN_RUNNING, reason = 0;
@@ -271,7 +273,7 @@ enum vm_seen vm_query_detailed_state(struct vm *vm, virDomainPtr *dom, const cha
 	enum vm_seen seen = vm_query_state(vm, dom, note, fail);
 	if (seen != VM_BROKEN)
 		return seen;
-	if (!lacks_space(*dom)) /* or libvirtd has ended, and did not tell */
+	if (!lacks_space(*dom)) /* or libvirtd has ended without an answer */
 		return vm_state(*dom, note, fail);
 	*note = "paused until there is space for its disk on this host";
 	return VM_FULL;

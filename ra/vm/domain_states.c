@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* docs/reference/FAILURE-MODES.md has this table for operators. */
+/* The table of libvirt's domain states. docs/reference/FAILURE-MODES.md has it for operators. */
 #include "ra/vm/domain_states.h"
 
 #define IN_JOB "paused by libvirt for a snapshot, dump, save or the like"
@@ -37,7 +37,7 @@ static const struct vm_domain_state rows[] = {
      .may_dump = true, .passing = true},
     {PAUSED(VIR_DOMAIN_PAUSED_IOERROR), .seen = VM_BROKEN,
      .note = "paused on an I/O error of its disk"},
-    /* It must not be resumed, because its disks may have newer data than its memory. */
+    /* This domain must not be resumed: its disks may have newer data than its memory. */
     {PAUSED(VIR_DOMAIN_PAUSED_MIGRATION), .seen = VM_BROKEN,
      .note = "paused by a live move that has not ended in order"},
     {PAUSED(VIR_DOMAIN_PAUSED_POSTCOPY_FAILED), .seen = VM_BROKEN,

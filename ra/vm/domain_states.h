@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The agent's answer to each state and reason that libvirt can report for a domain. Pure. */
+/* Defines how the agent treats each state and reason that libvirt can report. Does no I/O. */
 #ifndef VMTWIN_RA_VM_DOMAIN_STATES_H
 #define VMTWIN_RA_VM_DOMAIN_STATES_H
 

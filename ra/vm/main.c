@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* ocf:vmtwin:vm: the libvirt domain of a unit, colocated with its promoted mirror. */
+/*
+ * The resource agent ocf:vmtwin:vm, which runs a unit's libvirt domain on the host of its promoted
+ * mirror. This file has its parameters and its table of actions.
+ */
 #include "ra/vm/vm.h"
 
 #include <errno.h>
@@ -27,7 +30,7 @@ static enum ocf_code start(struct ocf_run *run, struct guard_note *note, void *a
 	return vm_disconnect(vm, code);
 }
 
-/* Also migrate_from: a VM that has not arrived running is started. */
+/* Runs the actions start and migrate_from. A VM that has not arrived running is started. */
 static enum ocf_code run_start(struct ocf_run *run)
 {
 	struct vm vm;
@@ -48,7 +51,7 @@ static enum ocf_code run_start(struct ocf_run *run)
 		vm_order_wait(&vm, ocf_param(run, "start_after"), vm.start_delay);
 	if (code == OCF_SUCCESS)
 		code = guard_run(run, VM_GUARD_SHARE, start, &vm);
-	if (code != OCF_SUCCESS && ocf_reason()[0]) /* start() tells what it refuses itself */
+	if (code != OCF_SUCCESS && ocf_reason()[0]) /* start() logs its own refusals */
 		vm_unit_log(&vm, "the VM does not start: %s", ocf_reason());
 	return code;
 }

@@ -68,8 +68,8 @@ static enum ocf_code set_domain(struct vm *vm, const char *domain, struct vt_fai
 }
 
 /*
- * What stop and monitor need is little: the domain's name. Files may be unreadable.
- * OCF_ERR_CONFIGURED: with these parameters no VM can have been started.
+ * Stop and monitor need only the domain's name, so files may be unreadable. Returns
+ * OCF_ERR_CONFIGURED if no VM can have been started with these parameters.
  */
 static enum ocf_code read_params(struct vm *vm, enum vm_purpose purpose, struct vt_fail *fail)
 {
@@ -93,7 +93,7 @@ static enum ocf_code read_params(struct vm *vm, enum vm_purpose purpose, struct 
 	if (fail->code != 0)
 		return code;
 	if (code == OCF_ERR_CONFIGURED)
-		vm->unit = NULL; /* there is none of that name */
+		vm->unit = NULL; /* no unit can have that name */
 	snprintf(vm->conf_problem, sizeof vm->conf_problem, "%s",
 		 code == OCF_SUCCESS ? u.fault : why.text);
 	enum ocf_code named = set_domain(vm, domain ? domain : u.domain, fail);

@@ -11,7 +11,8 @@
 enum vm_purpose {
 	TO_CHECK, /* the unit's file has to be right */
 	TO_START,
-	TO_INSPECT, /* the VM may run: it is the one that was started, whatever the file says now */
+	/* The VM may be running. It is the one that was started, whatever the file contains now. */
+	TO_INSPECT,
 	TO_STOP,
 };
 

@@ -17,7 +17,7 @@
 
 /* ---- the unit's file ------------------------------------------------------------------------- */
 
-/* Also a key that is mistyped itself. */
+/* Accepts the two keys even if they are mistyped. */
 static int take_pair(void *ctx, unsigned line, const char *key, const char *value,
 		     struct vt_fail *fail)
 {
@@ -80,7 +80,7 @@ enum ocf_code vm_unit_read(const char *unit, struct vm_unit *out, struct vt_fail
 
 /* ---- what is kept ---------------------------------------------------------------------------- */
 
-/* A line of the file; both must have been written whole. */
+/* Reads one line of the file. Returns false unless it was written completely and fits into out. */
 static bool take_line(FILE *in, char *out, size_t cap)
 {
 	char line[VT_PATH_MAX + 2];

@@ -46,8 +46,8 @@ struct vm {
 	enum vm_followed followed;	 /* by vm_follow() */
 	bool starting;			 /* the VM is off, and about to run */
 	bool shut_down;			 /* the stop has seen the guest shut down */
-	bool failure_logged;		 /* the unit's log says why it does not start */
-	struct vt_conditions conditions; /* that a monitor has found */
+	bool failure_logged;		 /* the unit's log has the reason for the failed start */
+	struct vt_conditions conditions; /* what a monitor has found */
 	long start_tries, start_interval, start_delay, stop_interval;
 	long stop_tries; /* 0: as many as the operation's timeout allows */
 	virConnectPtr conn;
@@ -60,11 +60,14 @@ enum vm_seen {
 	VM_NONE,    /* libvirt knows no such domain */
 	VM_OFF,
 	VM_RUNNING,
-	/* by a person or by its guest, or libvirt did not resume it; note says which */
+	/*
+	 * Paused by a person or by its guest, or libvirt did not resume it; the note has the cause.
+	 */
 	VM_PAUSED,
-	VM_IN_JOB, /* by libvirt for a moment: a snapshot, a dump; it goes on by itself */
+	/* Paused by libvirt for a moment, as for a snapshot or a dump. It resumes by itself. */
+	VM_IN_JOB,
 	VM_FULL,   /* paused by QEMU: its disk has no space */
-	VM_BROKEN, /* active but of no use: note says why */
+	VM_BROKEN, /* active but unusable; the note has the cause */
 };
 
 /*
@@ -113,7 +116,9 @@ bool vm_has_io_error(virDomainPtr dom);
 bool vm_is_stranded(virDomainPtr dom);
 /* Returns true if the domain is off because its guest shut down. */
 bool vm_has_shut_down(virDomainPtr dom);
-/* Returns true if it is off because an administrator has ended it, as by `virsh destroy`. */
+/*
+ * Returns true if the domain is off because an administrator has ended it, as by `virsh destroy`.
+ */
 bool vm_was_ended_by_person(virDomainPtr dom);
 /*
  * Waits up to three seconds while the domain is in a state that libvirt often ends by itself, as by

@@ -17,7 +17,8 @@
 #include "vm/disks/volume.h"
 #include "ra/vm/start/refuse.h"
 
-#define LIBVIRTS ".libvirt" /* after the file's name: a change in libvirt that was not used */
+/* The suffix of the file that keeps a change in libvirt which was not used. */
+#define LIBVIRTS ".libvirt"
 
 static bool is_same_definition(const char *text, const char *xml)
 {
@@ -26,8 +27,10 @@ static bool is_same_definition(const char *text, const char *xml)
 
 /* ---- the unit's file ------------------------------------------------------------------------- */
 
-/* Others could have written the file, but it says what libvirt has from the last start here, which
- * only root can write. */
+/*
+ * Accepts a file that other users could have written, if it equals libvirt's definition from the
+ * last start here, which only root can write. The file's directory then becomes root's.
+ */
 static bool is_known(const struct vm *vm, const char *xml, const char *text)
 {
 	if (!xml || !is_same_definition(text, xml))
@@ -39,7 +42,10 @@ static bool is_known(const struct vm *vm, const char *xml, const char *text)
 	return same;
 }
 
-/* Without vmtwin's comment. known: libvirt's XML, or NULL. */
+/*
+ * Returns the XML in the unit's file without vmtwin's comment, or NULL with *code set. known is
+ * libvirt's XML, or NULL.
+ */
 static char *read_text(struct vm *vm, const char *known, struct vm_saved *saved,
 		       enum ocf_code *code)
 {
@@ -71,7 +77,7 @@ static char *read_text(struct vm *vm, const char *known, struct vm_saved *saved,
 	return text;
 }
 
-/* 0: there is no such file. */
+/* Returns the file's modification time, or 0 if there is no such file. */
 static struct timespec time_of(const char *path)
 {
 	struct stat st;
@@ -80,8 +86,11 @@ static struct timespec time_of(const char *path)
 	return (struct timespec){.tv_sec = 0};
 }
 
-/* The VM was started from this very text before. It says nothing about snapshots since then, if it
- * is put there again: by a tool that manages configurations, for example. */
+/*
+ * Returns true if the VM was started from exactly this text before. If such a text is put there
+ * again, for example by configuration management, it is no decision about the snapshots made since
+ * then.
+ */
 static bool is_put_back(const struct vm *vm, const char *text)
 {
 	char path[sizeof vm->config + sizeof VM_REPLACED];
@@ -119,8 +128,8 @@ enum choice {
 /*
  * A change in libvirt is meant for this start if the VM ran here last, or if it was made since the
  * cluster stopped the VM. It is used if what it changed was the unit's definition: an older one may
- * name older images, which nobody meant to go back to. Only an orderly stop lets it be unclear, so
- * it never keeps a host from taking over.
+ * name older images, which nobody meant to go back to. The choice can be unclear only after a clean
+ * stop, so it never keeps a host from taking over.
  */
 static enum choice choose(const struct vm *vm, const struct vm_saved *saved, const char *text,
 			  const char *xml)
@@ -129,11 +138,10 @@ static enum choice choose(const struct vm *vm, const struct vm_saved *saved, con
 	vm_saved_host(host);
 	bool here = strcmp(saved->host, host) == 0;
 	bool was_here = here || strcmp(saved->former, host) == 0;
-	uint64_t left =
-	    here ? saved->sum : saved->former_sum; /* in libvirt, when the VM was here */
+	uint64_t left = here ? saved->sum : saved->former_sum; /* libvirt's, when the VM was here */
 	if (!xml || is_same_definition(text, xml) || (was_here && vm_saved_had_sum(xml, left)))
 		return THE_FILE;
-	/* -1 also after a return to an older copy of the unit */
+	/* The result is -1 also after a return to an older copy of the unit. */
 	int images =
 	    vm_disks_in_unit(xml, vt_disks_with_volumes(vm->conn, vm->directory, vm_files_at(vm)));
 	if (!vm->directory[0] || (images <= 0 && !same_uuid(xml, text)))
@@ -177,7 +185,7 @@ static enum ocf_code refuse_unclear(const struct vm *vm)
 			VT_SHELL("touch", vm->config), vm->run->instance);
 }
 
-/* One of the two texts, or NULL with *code set. */
+/* Returns text or xml, whichever the VM is started from, or NULL with *code set. */
 static char *pick(struct vm *vm, struct vm_saved *saved, char *text, char *xml, enum ocf_code *code)
 {
 	enum choice choice = choose(vm, saved, text, xml);
@@ -210,7 +218,7 @@ char *vm_choose_definition(struct vm *vm, virDomainPtr known, struct vm_saved *s
 	if (known && virDomainIsPersistent(known) == 1)
 		xml = virDomainGetXMLDesc(known, VM_INACTIVE);
 	char *text = read_text(vm, xml, saved, code);
-	/* An older release on the other host saves it as its libvirt prints it. */
+	/* An older release on the other host saves the XML as its libvirt prints it. */
 	char *portable = NULL;
 	if (text && saved->intact)
 		portable = vm_portable(text);

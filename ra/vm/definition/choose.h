@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Which definition a VM is started from: the unit's file, or libvirt's own on this host. A person
- * may have changed either one while the VM was off. */
+/*
+ * Chooses the definition from which a VM is started: the unit's file, or libvirt's own on this
+ * host. A person may have changed either one while the VM was off.
+ */
 #ifndef VMTWIN_RA_VM_DEFINITION_CHOOSE_H
 #define VMTWIN_RA_VM_DEFINITION_CHOOSE_H
 

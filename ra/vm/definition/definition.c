@@ -56,14 +56,14 @@ struct vm_kept *vm_definition_begin_save(const struct vm *vm, struct vm_report *
 	return f;
 }
 
-/* One that others can write is made anew, so that the VM can be started from it. */
+/* A file that others can write is replaced, so that the VM can be started from it. */
 static bool is_roots(const char *path)
 {
 	struct stat st;
 	return lstat(path, &st) == 0 && st.st_uid == 0 && !(st.st_mode & (S_IWGRP | S_IWOTH));
 }
 
-/* What the file should say. */
+/* Fills f->fresh with the records that the file should have. */
 static void make_fresh(struct vm_kept *f)
 {
 	DEF_AUTO struct def_vm live = def_read(f->reported.live);
@@ -90,7 +90,7 @@ static void make_fresh(struct vm_kept *f)
 	free(used);
 }
 
-/* What a person wrote is kept beside the file. 0 or negative errno. */
+/* Keeps a definition that a person wrote beside the file. Returns 0, or a negative errno. */
 static int keep_older(const struct vm_kept *f, int at, const char **reported)
 {
 	char kept[NAME_MAX + sizeof VM_REPLACED];
@@ -127,8 +127,8 @@ static void save(struct vm_kept *f, int at, const char *text)
 
 /*
  * Whoever may write to the directory can put another file in this one's place. Older releases
- * started VMs from such a directory, so it is made root's while libvirt's own definition, which
- * nobody else can write, says what the file has to say.
+ * started VMs from such a directory, so the directory is made root's while the file still matches
+ * libvirt's own definition, which nobody else can write.
  */
 static void take_directory(const struct vm_kept *f, int at)
 {

@@ -21,16 +21,16 @@
  * data of the VM yet, or none any more.
  */
 struct vm_kept *vm_definition_begin_save(const struct vm *vm, struct vm_report *report);
-/* What libvirt says of the domain. */
+/* The domain's XML documents, as libvirt reports them. */
 struct vm_libvirt_xml {
 	const char *xml;    /* its persistent definition */
 	const char *live;   /* what the VM runs with now, volumes as files */
-	const char *backup; /* the backup job that goes on; "": none */
+	const char *backup; /* the running backup job; "": none */
 };
 /*
- * Writes the definition in told to the unit's file, unless that is up to date. at is a descriptor
- * of the file's directory. Returns the records that the file should have, even if it could not be
- * written; they belong to kept.
+ * Writes the definition in reported to the unit's file, unless that is up to date. at is a
+ * descriptor of the file's directory. Returns the records that the file should have, even if it
+ * could not be written; they belong to kept.
  */
 const struct vm_saved *vm_definition_save(struct vm_kept *kept, int at,
 					  const struct vm_libvirt_xml *reported);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Two processes: this one talks to libvirt, its child to the file system, which may hang. The child
- * looks at the files first, then asks for libvirt's texts and saves them.
+ * Saving takes two processes: this one talks to libvirt, and its child uses the file system, which
+ * may hang. The child reads the files first, then asks for libvirt's texts and saves them.
  */
 #include "ra/vm/definition/follow.h"
 
@@ -50,8 +50,10 @@ void vm_report(struct vm_report *r, const char *level, const char *fmt, ...)
 
 /* ---- the child ------------------------------------------------------------------------------- */
 
-/* Until the other side closes it; to be freed. NULL: not the three texts of struct vm_libvirt_xml
- * at least. */
+/*
+ * Reads until the other side closes the socket, and returns the texts, which the caller frees.
+ * Returns NULL unless there are at least the three texts of struct vm_libvirt_xml.
+ */
 static char *receive(int fd, const char **end)
 {
 	char *text = NULL, bytes[4096];
@@ -79,7 +81,7 @@ static void save(const struct vm *vm, struct vm_kept *kept, struct reports *repo
 	if (!vm_directory_is_here(vm->directory))
 		return;
 	int at = vm_open_directory(vm->config);
-	/* The lock keeps out an earlier call that hangs in a write and goes on later. */
+	/* The lock keeps out an earlier call that hangs in a write and continues later. */
 	if (at < 0 || flock(at, LOCK_EX | LOCK_NB) != 0)
 		return;
 	const struct vm_libvirt_xml reported = {.xml = xml, .live = live, .backup = backup};
@@ -100,7 +102,7 @@ static void run_child(const struct vm *vm, struct reports *reports, int fd)
 {
 	int null = open("/dev/null", O_RDWR | O_CLOEXEC);
 	for (int i = 0; null >= 0 && i < 3; i++)
-		dup2(null, i); /* it must not keep the action's output open */
+		dup2(null, i); /* the child must not keep the action's output open */
 	if (vm_has_unfinished_move(vm)) {
 		reports->followed = VM_UNSETTLED;
 		_exit(0);
@@ -131,8 +133,8 @@ bool vm_send_text(int fd, const char *text)
 }
 
 /*
- * libvirtd logs an error if it is asked for a backup job and there is none. Its calls that tell of
- * jobs wait for QEMU, which may hang with its disk; its file of the domain's status does not.
+ * libvirtd logs an error if it is asked for a backup job and there is none. Its calls that report
+ * jobs wait for QEMU, which may hang with its disk. Reading the domain's status file does not wait.
  */
 static bool may_have_backup(const struct vm *vm)
 {
@@ -148,8 +150,8 @@ static bool may_have_backup(const struct vm *vm)
 }
 
 /*
- * What the VM runs with is asked for before and after its definition. If a snapshot or a pivot came
- * in between, the two would seem to disagree. That change makes the saver look again.
+ * The live XML is read before and after the persistent definition. If a snapshot or a pivot came in
+ * between, the two would seem to disagree, so nothing is sent. That change wakes the saver again.
  */
 static void send_texts(const struct vm *vm, virDomainPtr dom, int fd)
 {
@@ -180,7 +182,7 @@ static bool wait_for(int fd, uint64_t end_ns)
 	return poll(&p, 1, vt_ms_until(end_ns)) == 1;
 }
 
-/* Serves the child until it ends. False: it was too late, and is killed. */
+/* Serves the child until it ends. Returns false if it took too long and was killed. */
 static bool serve_child(const struct vm *vm, virDomainPtr dom, pid_t pid, int fd, int limit_ms)
 {
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);

@@ -10,7 +10,10 @@
 #include "vm/files/file.h"
 #include "vm/disks/same_vm.h"
 
-/* An older libvirt refuses this flag, so the namesake stays. Without it the TPM state would go. */
+/*
+ * An older libvirt refuses this flag, so the other domain stays. Without the flag, the TPM's state
+ * would be deleted.
+ */
 #if !LIBVIR_CHECK_VERSION(8, 9, 0)
 #define VIR_DOMAIN_UNDEFINE_KEEP_TPM (1 << 6)
 #endif
@@ -74,7 +77,7 @@ virDomainPtr vm_rename_back(struct vm *vm, enum ocf_code *code)
 	if (name && strcmp(name, vm->domain) != 0)
 		*code = rename_back(vm, dom, name, xml);
 	if (dom) {
-		virDomainFree(dom); /* it has the old name */
+		virDomainFree(dom); /* the handle has the old name */
 		dom = NULL;
 		if (*code == OCF_SUCCESS)
 			dom = virDomainLookupByName(vm->conn, vm->domain);

@@ -59,8 +59,11 @@ enum ocf_code vm_prepare(struct vm *vm, virDomainPtr dom, bool stale)
 
 void vm_finish_live_move(struct vm *vm, virDomainPtr dom)
 {
-	/* With time of its own: what libvirt has not learnt when the mark goes, it lacks until the
-	 * next start. If this is killed before, the next monitor begins again. */
+	/*
+	 * This has its own time limit: whatever libvirt has not loaded when the mark is removed
+	 * stays missing until the next start. If the agent is killed earlier, the next monitor
+	 * starts over.
+	 */
 	struct ocf_run *action = vm->run, own = *action;
 	own.started_ns = vt_boottime_ns();
 	own.timeout_ms = SETTLE_MS;

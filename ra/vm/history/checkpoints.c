@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/* The libvirt operations on backup checkpoints (struct vm_kind), and their check after a start. */
 #include <libvirt/virterror.h>
 #include <stdlib.h>
 
 #include "ra/vm/history/history.h"
 
-/* percent of the time limit of start: what is not verified until then stays as it is */
+/* Percent of start's time limit. Checkpoints that are not verified by then stay as they are. */
 #define VERIFY_SHARE 60
 
 static bool send_one(virDomainCheckpointPtr checkpoint, int fd)
@@ -20,7 +21,7 @@ static bool send_all(virDomainPtr dom, int fd)
 {
 	virDomainCheckpointPtr *all = NULL;
 	int n = virDomainListAllCheckpoints(dom, &all, 0);
-	/* libvirt has no call for it: the last one, which is what it takes for it */
+	/* libvirt has no call for the current checkpoint. It takes the last one as current. */
 	const char *current = "";
 	bool sent = n >= 0 && vm_send_text(fd, current);
 	for (int i = 0; i < n; i++) {
@@ -64,8 +65,10 @@ static void forget_all(struct vm *vm, virDomainPtr dom)
 const struct vm_kind vm_checkpoints = {"checkpoints", "checkpoint", send_all,
 				       NULL,	      redefine,	    forget_all};
 
-/* With its bitmaps, if there are any: QEMU writes new ones when it closes the image, and had no
- * time for it. */
+/*
+ * Deletes the checkpoint with its bitmaps, or else only its metadata. The bitmaps may be missing:
+ * QEMU writes new ones when it closes the image, and had no time for that.
+ */
 static bool delete (virDomainCheckpointPtr checkpoint)
 {
 	return virDomainCheckpointDelete(checkpoint, 0) == 0 ||
@@ -82,7 +85,10 @@ void vm_checkpoints_verify(struct vm *vm, virDomainPtr dom)
 	guard_doing(vm->note, "verifying the checkpoints of domain %s", vm->domain);
 	for (int i = 0; i < n; i++) {
 		const char *name = virDomainCheckpointGetName(all[i]);
-		/* The VM runs: a start that reports it too late would count as failed. */
+		/*
+		 * The VM already runs, and a start that reports that too late would count as
+		 * failed.
+		 */
 		bool in_time = ocf_ms_late(vm->run, VERIFY_SHARE) > 0;
 		char *xml = NULL;
 		virDomainCheckpointPtr valid = NULL;

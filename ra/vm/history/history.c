@@ -76,8 +76,10 @@ static const char *next_text(const char *text)
 	return text + strlen(text) + 1;
 }
 
-/* What follows the list's end; NULL if that is missing. Each text before end has an end of its own
- * (follow.c). */
+/*
+ * Returns what follows the end of the list, or NULL if that end is missing. Each text before `end`
+ * is terminated (follow.c).
+ */
 static const char *after_list(const char *texts, const char *end)
 {
 	const char *name = texts < end ? next_text(texts) : end;
@@ -97,7 +99,7 @@ static bool is_listed(const char *texts, const char *file)
 	return false;
 }
 
-/* 1: saved; 0: it was; or negative errno. */
+/* Returns 1 if the file was written, 0 if it was up to date, or a negative errno. */
 static int save_one(const struct vm *vm, const char *directory, int dir, const char *name,
 		    const char *xml)
 {
@@ -125,7 +127,10 @@ static int save_one(const struct vm *vm, const char *directory, int dir, const c
 	return rc == 0 ? 1 : rc;
 }
 
-/* Files that vmtwin saved of what libvirt has no more. Returns how many went. */
+/*
+ * Deletes the files that vmtwin saved for objects which libvirt no longer has. Returns their
+ * number.
+ */
 static int remove_deleted(const struct vm *vm, const char *directory, int dir, const char *texts)
 {
 	struct dirent **names;
@@ -146,7 +151,10 @@ static int remove_deleted(const struct vm *vm, const char *directory, int dir, c
 	return removed;
 }
 
-/* The file is there as soon as another one was: it tells that these say what there is. */
+/*
+ * The file "current" exists as soon as any other one has. It shows that the directory lists all
+ * objects of its kind.
+ */
 static int save_current(const struct vm *vm, const char *directory, int dir, const char *current)
 {
 	char path[VM_HISTORY_PATH];
@@ -160,7 +168,7 @@ static int save_current(const struct vm *vm, const char *directory, int dir, con
 	return vt_replace_file(dir, VM_HISTORY_CURRENT, current, strlen(current));
 }
 
-/* A new one is durable before anything is saved in it. */
+/* A new directory is made durable before anything is saved in it. */
 static int make_directory(const struct vm *vm, const char *path)
 {
 	if (mkdir(path, 0755) != 0)
@@ -175,7 +183,7 @@ static int make_directory(const struct vm *vm, const char *path)
 	return rc;
 }
 
-/* Of one kind, from a complete list. */
+/* Saves the objects of one kind. texts must be a complete list. */
 static void save(const struct vm *vm, const char *directory, const char *texts,
 		 struct vm_report *report)
 {

@@ -18,13 +18,13 @@
 
 /* The libvirt operations for one kind of object: snapshots or checkpoints. */
 struct vm_kind {
-	const char *directory, *one; /* what a single one is called */
+	const char *directory, *one; /* one is the singular: "snapshot" */
 	/*
 	 * Sends the current one's name, then each one's name and XML, and an empty text that ends
 	 * the list. Returns false on failure.
 	 */
 	bool (*send)(virDomainPtr dom, int fd);
-	bool (*may_redefine)(virDomainPtr dom); /* while it is off; NULL: always */
+	bool (*may_redefine)(virDomainPtr dom); /* while the domain is off; NULL: always */
 	bool (*redefine)(virDomainPtr dom, const char *xml, bool current);
 	void (*forget_all)(struct vm *vm, virDomainPtr dom); /* calls vm_history_forget for each */
 };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* At a start, libvirt learns the snapshots and checkpoints that the unit has. */
+/* Redefines the unit's snapshots and checkpoints in libvirt when the VM starts. */
 #include <dirent.h>
 #include <errno.h>
 #include <libvirt/virterror.h>
@@ -13,19 +13,21 @@
 #include "vm/files/file.h"
 #include "ra/vm/history/history.h"
 
-/* percent of the time limit of start, before the VM runs and after: what libvirt has not learned
- * until then it learns at the next one */
+/*
+ * Percent of start's time limit, before the VM runs and after. What is not redefined by then is
+ * redefined at the next start.
+ */
 #define RESTORE_SHARE 40
 #define FINISH_SHARE 60
 
-/* The files of one kind that libvirt is to learn. */
+/* The files of one kind that are to be redefined in libvirt. */
 struct redefine_batch {
 	struct vm *vm;
 	virDomainPtr dom;
 	const struct vm_kind *kind;
 	unsigned share;
 	char *current;	       /* NULL: the unit has never had one of this kind */
-	struct dirent **names; /* NULL in it: that one is done */
+	struct dirent **names; /* an entry is NULL once its file is done */
 	int count;
 };
 
@@ -35,7 +37,10 @@ static void done_with(struct redefine_batch *l, int i)
 	l->names[i] = NULL;
 }
 
-/* all: also what this libvirt has had all the time. It knows better whether that is still there. */
+/*
+ * Lists the files to redefine. Unless all is set, it skips those that this host has saved, because
+ * this libvirt knows better whether their objects still exist.
+ */
 static void begin(struct redefine_batch *l, bool all)
 {
 	char path[VM_HISTORY_PATH];
@@ -79,7 +84,7 @@ static bool waits_for_parent(const struct redefine_batch *l, const char *xml)
 	return waits;
 }
 
-/* 0, or negative errno with the reason. */
+/* Redefines the object in one file. Returns 0, or a negative errno with the reason in why. */
 static int redefine(const struct redefine_batch *l, const char *file, struct vt_fail *why)
 {
 	char path[VM_HISTORY_PATH];
@@ -102,7 +107,7 @@ static int redefine(const struct redefine_batch *l, const char *file, struct vt_
 	return why->code;
 }
 
-/* A parent must be there before its child: passes go on as long as one brings something. */
+/* A parent must be defined before its child, so passes repeat as long as one makes progress. */
 static void redefine_all(struct redefine_batch *l)
 {
 	struct vt_fail why;
@@ -117,8 +122,11 @@ static void redefine_all(struct redefine_batch *l)
 	}
 }
 
-/* A file that this host has saved counts as deleted if libvirt lacks it. So one that libvirt has
- * not learned becomes like a person's, which stays and is tried at each start. */
+/*
+ * A file that this host has saved counts as deleted if libvirt lacks its object. So a file that
+ * libvirt has not accepted is rewritten to look like a person's, which stays and is tried at each
+ * start.
+ */
 static void keep_unlearned(const struct redefine_batch *l, const char *file)
 {
 	char path[VM_HISTORY_PATH];
@@ -137,8 +145,10 @@ static void keep_unlearned(const struct redefine_batch *l, const char *file)
 void vm_history_restore(struct vm *vm, virDomainPtr dom, bool stale)
 {
 	struct redefine_batch lessons[VM_KINDS];
-	/* What was deleted on the other host is not to come back. All of it goes first, because
-	 * old checkpoints would keep the snapshots out. */
+	/*
+	 * Objects that were deleted on the other host must not come back. libvirt forgets both
+	 * kinds first, because old checkpoints would keep it from accepting snapshots.
+	 */
 	for (int k = VM_KINDS - 1; k >= 0; k--) {
 		lessons[k] = (struct redefine_batch){.vm = vm,
 						     .dom = dom,

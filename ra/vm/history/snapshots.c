@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/* The libvirt operations on snapshots (struct vm_kind). */
 #include <libvirt/virterror.h>
 #include <stdlib.h>
 
@@ -30,7 +31,7 @@ static bool send_all(virDomainPtr dom, int fd)
 	return sent && vm_send_text(fd, "");
 }
 
-/* libvirt takes none for a domain that is off and has a checkpoint. */
+/* libvirt accepts no snapshot for a domain that is off and has a checkpoint. */
 static bool may_redefine(virDomainPtr dom)
 {
 	return virDomainListAllCheckpoints(dom, NULL, 0) <= 0;

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A guest that has crashed is left alone for a while if its memory is wanted, as on a plain host.
+/*
+ * A crashed guest is left alone for a while if its memory is wanted, as on a host without a
+ * cluster.
  */
 #ifndef VMTWIN_RA_VM_MONITOR_CRASH_H
 #define VMTWIN_RA_VM_MONITOR_CRASH_H

@@ -14,7 +14,10 @@
 #define CALL_MS 3000
 #define ALL_SHARE 90 /* percent of the time limit */
 
-/* Pacemaker knows a monitor by its interval, which stop is not told. 0: there is no mark. */
+/*
+ * Returns the interval of the monitor that left the mark, or 0 if there is no mark. Pacemaker
+ * identifies a monitor by its interval, and does not pass that to stop.
+ */
 static long marked_interval_ms(const struct vm *vm)
 {
 	struct vt_kv mark;

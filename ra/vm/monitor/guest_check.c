@@ -16,7 +16,7 @@
 #include "ra/vm/monitor/lasting.h"
 
 #define PING_S 5
-/* Beyond that libvirt is waiting for the command of somebody else, such as a backup's freeze. */
+/* After this time, libvirt must be waiting for another command, such as a backup's freeze. */
 #define PING_LIMIT_MS 8000
 #define DAEMON_MS 2000
 #define POLL_MS 20
@@ -44,7 +44,7 @@ enum ocf_code vm_guest_check_valid(const struct ocf_run *run)
 
 /* ---- the watchdog ---------------------------------------------------------------------------- */
 
-/* It pauses the VM, so that the monitor sees it, and the restart is counted and logged. */
+/* The watchdog pauses the VM, so that monitor sees it, and the restart is counted and logged. */
 static void add_watchdog(xmlNode *devices)
 {
 	bool found = false;
@@ -95,7 +95,7 @@ static void *ping(void *dom)
 {
 	uint64_t earliest_timeout_ns = vt_boottime_in_ms((PING_S - 1) * 1000);
 	char *answer = virDomainQemuAgentCommand(dom, "{\"execute\":\"guest-ping\"}", PING_S, 0);
-	/* libvirt says the same at once if it has given up its connection to the agent. */
+	/* libvirt gives the same error at once if it has dropped its connection to the agent. */
 	bool silent = !answer && virGetLastErrorCode() == VIR_ERR_AGENT_UNRESPONSIVE &&
 		      vt_boottime_ns() >= earliest_timeout_ns;
 	free(answer);
@@ -119,7 +119,7 @@ static bool is_silent(virDomainPtr dom)
 	return ping_result == SILENT;
 }
 
-/* Then it is not the guest's fault. */
+/* While the mirror holds writes, a silent agent is not the guest's fault. */
 static bool writes_are_held(const struct vm *vm)
 {
 	struct status_overview overview;

@@ -25,7 +25,7 @@ bool vm_is_marked(const struct vm *vm, const char *state)
 	return access(path_of(vm, state, path), F_OK) == 0;
 }
 
-/* The time since when is in a file, as each monitor is a process of its own. */
+/* The time at which the state began is kept in a file, because each monitor is a new process. */
 uint64_t vm_track_duration_ms(const struct vm *vm, const char *state, bool is)
 {
 	char path[PATH_BYTES], text[32] = "";

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Monitor: what the VM does, and whether Pacemaker is to restart it. */
+/*
+ * The action monitor of ocf:vmtwin:vm: finds the VM's state, and decides whether Pacemaker is to
+ * restart it.
+ */
 #include <errno.h>
 #include <string.h>
 #include <unistd.h>
@@ -31,7 +34,7 @@
 /* A host with 0.2.0 knows a pause only by this beginning of the exit reason. */
 #define PAUSE_MARK "domain "
 
-/* libvirt does not run, or has just ended: what can be told from the process alone. */
+/* Judges by QEMU's process alone, when libvirt does not run or has just ended. */
 static enum ocf_code monitor_process(const struct vm *vm, const struct vt_fail *why)
 {
 	pid_t pid = -ENOTSUP;
@@ -48,8 +51,10 @@ static enum ocf_code monitor_process(const struct vm *vm, const struct vt_fail *
 	return OCF_SUCCESS;
 }
 
-/* As `pcs resource disable` does it: whoever wants the VM back enables it, on any host and after
- * any restart. */
+/*
+ * Disables the resource as `pcs resource disable` does. Enabling it brings the VM back, on any host
+ * and after any restart.
+ */
 static bool disable(const struct vm *vm)
 {
 	char output[512] = "";
@@ -71,7 +76,10 @@ static bool disable(const struct vm *vm)
 	return rc == 0;
 }
 
-/* The agent of a move may have been killed. One that is at work has the lock. */
+/*
+ * Saves the domain, and finishes a move whose agent was killed. An agent that is still working
+ * holds the move's lock.
+ */
 static void follow(struct vm *vm, virDomainPtr dom)
 {
 	vm_follow(vm, dom, ocf_ms_left(vm->run, FOLLOW_SHARE));
@@ -98,7 +106,7 @@ static enum ocf_code monitor_running(struct vm *vm, virDomainPtr dom)
 			vm->unmirrored, vm->unit);
 }
 
-/* Somebody wants it so: nothing is restarted, but Pacemaker and `vmtwin status` show it. */
+/* The pause is intended, so nothing is restarted, but Pacemaker and `vmtwin status` show it. */
 static enum ocf_code monitor_paused(struct vm *vm, virDomainPtr dom, const char *what)
 {
 	if (vm->run->probe)
@@ -123,8 +131,10 @@ static enum ocf_code monitor_paused(struct vm *vm, virDomainPtr dom, const char 
 			VT_SHELL("virsh", asleep ? "dompmwakeup" : "resume", vm->domain));
 }
 
-/* QEMU tries the write again when the VM goes on, and pauses it again if there is still no
- * space. */
+/*
+ * QEMU tries the write again when the VM is resumed, and pauses it again if there is still no
+ * space.
+ */
 static enum ocf_code monitor_full(struct vm *vm, virDomainPtr dom, const char *what)
 {
 	vm_unit_log(vm, "the VM is %s", what);
@@ -147,8 +157,8 @@ static enum ocf_code monitor_crashed(struct vm *vm, const char *what)
 }
 
 /*
- * For Pacemaker the VM is where it was until it has followed the move, whatever libvirt says. True:
- * *code is the answer.
+ * For Pacemaker, the VM stays where it was until Pacemaker has followed the move, whatever libvirt
+ * reports. Returns true if a move decides the result, which is then in *code.
  */
 static bool is_moving(const struct vm *vm, enum ocf_code *code)
 {
@@ -172,8 +182,10 @@ static enum ocf_code inspect_domain(struct vm *vm)
 	struct vt_fail fail = {.code = 0};
 	const char *what;
 	virDomainPtr dom;
-	/* libvirtd may take half a minute to end, and requests wait meanwhile. That says nothing
-	 * against the VM, and a stop would need libvirtd too. */
+	/*
+	 * libvirtd may take half a minute to end, and requests wait meanwhile. That is no fault of
+	 * the VM, and a stop would need libvirtd too.
+	 */
 	if (vm_is_local_qemu(vm) && qemu_proc_find(vm->domain) > 0)
 		vm->note->if_stuck = run->probe ? OCF_SUCCESS : OCF_DEGRADED;
 	enum vm_seen seen = VM_UNKNOWN;
@@ -250,7 +262,10 @@ static enum ocf_code monitor(struct ocf_run *run, struct guard_note *note, void 
 	return vm_disconnect(vm, code);
 }
 
-/* It is paused, or waits for the disk. Its QEMU may answer nobody then, and the worker decides. */
+/*
+ * Returns true if vmtwin has paused the guest, or the guest waits for its disk. Its QEMU may not
+ * answer then, and the worker decides what happens.
+ */
 static bool is_held_by_worker(const struct vm *vm)
 {
 	struct vt_kv seen;
@@ -266,13 +281,16 @@ static bool is_held_by_worker(const struct vm *vm)
 enum ocf_code vm_monitor(struct vm *vm)
 {
 	if (is_held_by_worker(vm)) {
-		vm_guest_detect_hang(vm, NULL, NULL); /* its silence counts anew */
+		/* restart the timer for a silent guest agent */
+		vm_guest_detect_hang(vm, NULL, NULL);
 		return OCF_SUCCESS;
 	}
 	enum ocf_code code = guard_run(vm->run, VM_GUARD_SHARE, monitor, vm);
 	if (code != OCF_SUCCESS && is_held_by_worker(vm))
 		return OCF_SUCCESS;
-	/* This process has a reason only if it gave the look up. What was found before still holds.
+	/*
+	 * This process has an exit reason only if the guard gave up on the child. The conditions
+	 * that were found earlier still hold.
 	 */
 	if (code == OCF_DEGRADED && ocf_reason()[0]) {
 		vt_conditions_load(&vm->conditions, vm->unit);

@@ -22,13 +22,14 @@
 #include "ra/vm/storage/states.h"
 #include "vm/running/qemu_proc.h"
 
-#define TURN_MS 20	       /* asked again after this */
+#define TURN_MS 20	       /* between two tries to take the lock */
 #define SETTLE_MS 500	       /* libvirt needs no longer to finish a change */
-#define FOLLOW_MS 15000	       /* as long as a monitor has for it */
+#define FOLLOW_MS 15000	       /* for saving: as long as a monitor has */
 #ifndef LOG_END_AFTER_MS       /* tests wait less */
 #define LOG_END_AFTER_MS 20000 /* twice the time from one monitor to the next */
 #endif
-#define KEPT_FD 64 /* where the descriptors begin that outlive the monitor; it has fewer */
+/* The lowest number for descriptors that outlive the monitor, which has fewer open. */
+#define KEPT_FD 64
 
 enum place { DEFINITIONS, STATUS, SNAPSHOT_DIRS, CHECKPOINT_DIRS, SNAPSHOTS, CHECKPOINTS, PLACES };
 
@@ -47,7 +48,10 @@ struct saver {
 
 /* ---- one after the other --------------------------------------------------------------------- */
 
-/* What is said between two monitors waits in this file, and its lock tells whose turn it is. */
+/*
+ * The saver's messages wait in this file for the next monitor. The file's lock lets one process at
+ * a time save.
+ */
 static int open_message_file(const struct vm *vm, int flags)
 {
 	char path[sizeof VT_RUN_DIR + sizeof vm->domain + 16];
@@ -64,11 +68,11 @@ static void pass_on(int fd)
 	struct stat mine, message_file;
 	if (fstat(STDERR_FILENO, &mine) != 0 || fstat(fd, &message_file) != 0 ||
 	    (mine.st_dev == message_file.st_dev && mine.st_ino == message_file.st_ino))
-		return; /* this is the process between the monitors */
+		return; /* this process is the saver itself */
 	while ((n = read(fd, text, sizeof text)) > 0)
 		fwrite(text, 1, (size_t)n, stderr);
 	if (message_file.st_size > 0 && ftruncate(fd, 0) != 0)
-		return; /* it is told again */
+		return; /* the messages are passed on again next time */
 }
 
 int vm_saver_lock(const struct vm *vm, int limit_ms)
@@ -87,7 +91,9 @@ int vm_saver_lock(const struct vm *vm, int limit_ms)
 	return fd;
 }
 
-/* A child that hangs may have the lock too: it is not to keep it. */
+/*
+ * Unlocks explicitly, because a child that hangs may share the descriptor and would keep the lock.
+ */
 void vm_saver_unlock(int turn)
 {
 	if (turn < 0)
@@ -98,7 +104,10 @@ void vm_saver_unlock(int turn)
 
 /* ---- the process between the monitors -------------------------------------------------------- */
 
-/* Each time: libvirt makes a directory with the first snapshot, and deletes it with the last. */
+/*
+ * The watches are added in each round, because libvirt creates a directory with the first snapshot
+ * and deletes it with the last.
+ */
 static void add_watches(struct saver *w)
 {
 	static const struct {
@@ -147,13 +156,16 @@ static bool is_ours(const struct saver *w, const struct inotify_event *e)
 	       strcmp(name + len, file ? ".xml" : "") == 0;
 }
 
-/* Not what is saved in the directory each time. */
+/* Returns false for the files that vmtwin itself saves in the directory. */
 static bool is_image(const char *name)
 {
 	return name[0] != '.' && !strstr(name, ".xml");
 }
 
-/* Takes all that are there. *images: of the unit's directory. */
+/*
+ * Reads all pending events. Returns true if one concerns this domain in libvirt or its TPM or
+ * NVRAM. Sets *images if an image came or went in the unit's directory.
+ */
 static bool has_changed(const struct saver *w, bool *images)
 {
 	_Alignas(struct inotify_event) char events[4096];
@@ -172,7 +184,7 @@ static bool has_changed(const struct saver *w, bool *images)
 	return ours;
 }
 
-/* An upgrade has replaced this program: the next monitor starts the new one. */
+/* Returns true if an upgrade has replaced this program. The next monitor starts the new one. */
 static bool is_replaced(void)
 {
 	static const char gone[] = " (deleted)";
@@ -184,7 +196,7 @@ static bool is_replaced(void)
 
 enum waited { ENDED, CHANGED, QUIET };
 
-/* ENDED: QEMU has, or there is nothing to wait for. */
+/* Returns ENDED if QEMU has ended, or if waiting is not possible. */
 static enum waited wait_for_change(const struct saver *w, int limit_ms)
 {
 	struct pollfd p[] = {{.fd = w->pidfd, .events = POLLIN},
@@ -207,7 +219,7 @@ static void follow(struct vm *vm)
 {
 	struct vt_fail fail = {.code = 0};
 	if (vm_connect(vm, &fail) != 0)
-		return; /* the next monitor tells */
+		return; /* the next monitor reports the error */
 	virDomainPtr dom = virDomainLookupByName(vm->conn, vm->domain);
 	if (dom && virDomainIsActive(dom) == 1)
 		vm_follow(vm, dom, FOLLOW_MS);
@@ -234,7 +246,7 @@ static bool keep_only(int *const kept[], int count)
 	return true;
 }
 
-/* What the guest wrote as it ended: `virsh undefine` may be the next thing that happens. */
+/* Copies the TPM and NVRAM as the guest left them, because `virsh undefine` may come next. */
 static void keep_last_states(const struct vm *vm)
 {
 	if (vm->states.count == 0)
@@ -247,8 +259,10 @@ static void keep_last_states(const struct vm *vm)
 	alarm(0);
 }
 
-/* Whoever ends a VM, or notices that it has ended, tells the unit's log. If the cluster is stopped
- * or in maintenance, nobody does. */
+/*
+ * The action that ends a VM, or notices its end, writes that to the unit's log. If the cluster is
+ * stopped or in maintenance, no action runs, so the saver writes it.
+ */
 static void log_end(const struct vm *vm)
 {
 	time_t ended = time(NULL);
@@ -267,8 +281,8 @@ static void log_end(const struct vm *vm)
 }
 
 /*
- * Keeps nothing of the monitor that started it: Pacemaker waits for that one as long as its output
- * is open.
+ * The saver's main loop. It keeps no descriptor of the monitor that started it, because Pacemaker
+ * waits for that monitor as long as its output is open.
  */
 static void run(struct vm *vm, int pidfd, int lock)
 {
@@ -284,14 +298,16 @@ static void run(struct vm *vm, int pidfd, int lock)
 	w.changes = inotify_init1(IN_CLOEXEC | IN_NONBLOCK);
 	if (w.changes < 0 || !keep_only((int *[]){&w.pidfd, &w.changes, &lock}, 3))
 		return;
-	/* At once after a change, and again when libvirt has done all that belongs to it. */
+	/* Save at once after a change, and again when libvirt has finished all its parts. */
 	enum waited waited = CHANGED;
 	alarm(2 * FOLLOW_MS / 1000); /* the mirror may hang too */
 	w.images = -1;
 	if (vm->directory[0])
 		w.images = inotify_add_watch(w.changes, vm->directory, IMAGES);
 	while (waited != ENDED) {
-		/* libvirt hangs: the next monitor starts another one */
+		/*
+		 * If libvirt hangs, the alarm ends this saver, and the next monitor starts another.
+		 */
 		alarm(2 * FOLLOW_MS / 1000);
 		add_watches(&w);
 		follow(vm);
@@ -320,7 +336,7 @@ void vm_saver_start(struct vm *vm)
 	int lock = -1;
 	if (qemu_proc_pid_file(vm->domain, path, sizeof path))
 		lock = open(path, O_RDONLY | O_CLOEXEC);
-	/* libvirt makes this file anew at each start: one process for each life of the VM. */
+	/* libvirt creates this file at each start, so there is one saver for each run of the VM. */
 	if (lock >= 0 && flock(lock, LOCK_EX | LOCK_NB) == 0) {
 		fflush(NULL);
 		if (fork() == 0) {

@@ -29,11 +29,14 @@ struct carrier {
 	const char *unit;
 	struct vm_locks locks;
 	bool parked;
-	uint64_t alive_ns; /* when the worker is next told that the move goes on */
+	uint64_t alive_ns; /* when the next keep-alive is due at the worker */
 };
 
-/* The saver does that too, but it waits for libvirt, and libvirt for a QEMU that may be busy with
- * a large guest's memory for longer than the worker waits. */
+/*
+ * The process that supervises the migration sends keep-alives too. But it waits for libvirt, and
+ * libvirt waits for a QEMU that may be busy with a large guest's memory for longer than the worker
+ * waits.
+ */
 static void keep_alive(struct carrier *c)
 {
 	struct vt_fail ignored;
@@ -44,9 +47,9 @@ static void keep_alive(struct carrier *c)
 }
 
 /*
- * The other host needs the role when it has QEMU's last bytes, or at a word of libvirt that follows
- * them. So the worker learns that QEMU has finished before either passes here. If the locks are
- * still gone then, nothing was written between.
+ * The other host needs the role when it has QEMU's last bytes, or a message of libvirt that follows
+ * them. So the worker is notified that QEMU has finished before either is relayed. If QEMU's locks
+ * are still gone afterwards, nothing was written in between.
  */
 static bool goes_on(void *ctx)
 {
@@ -61,7 +64,10 @@ static bool goes_on(void *ctx)
 	       vm_locks_are_gone(&c->locks);
 }
 
-/* libvirt notices its end, and says so. of_qemu: the other end waits for a word. */
+/*
+ * Relays one connection, and exits. libvirt notices and reports the end of a carrier. For QEMU's
+ * stream (of_qemu), the other host waits for a first message.
+ */
 static void carry(const struct vm *vm, struct link_tunnel *tunnel, int listener, bool of_qemu)
 {
 	struct vt_fail fail;
@@ -77,7 +83,10 @@ static void carry(const struct vm *vm, struct link_tunnel *tunnel, int listener,
 	_exit(0);
 }
 
-/* other: a tunnel that is not this process's, or NULL for that of QEMU's stream. */
+/*
+ * Forks a carrier. other is a tunnel that the child must close, or NULL if the child carries QEMU's
+ * stream.
+ */
 static int begin(pid_t *pid, const struct vm *vm, const struct sockaddr_un *at,
 		 struct link_tunnel *tunnel, struct link_tunnel *other, struct vt_fail *fail)
 {

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A live move at its source. */
+/*
+ * The source's side of a live migration: checks the VM, connects to the other host, migrates, and
+ * cleans up after a failure.
+ */
 #include "ra/vm/move/live.h"
 
 #include <errno.h>
@@ -40,7 +43,7 @@ static int check_mirror(const struct vt_kv *seen, const char *peer, struct vt_fa
 	return 0;
 }
 
-/* Nobody would thaw it on the other host. */
+/* Waits until the guest's file systems are thawed. Nobody would thaw them on the other host. */
 static bool is_thawed(const struct vm *vm, virDomainPtr dom)
 {
 	uint64_t end_ns = vt_boottime_in_ms((VM_QUIESCE_S + 5) * 1000);
@@ -63,7 +66,10 @@ static int check_vm(struct vm *vm, struct vm_live *live, struct vt_fail *fail)
 		return fail->code = -EIO;
 	if (vt_stop_left_s(vm->unit) >= 0)
 		return vt_fail(fail, -EBUSY, "the cluster is stopping it");
-	/* No reason for vmtwin move to shut it down: it would have refused a moment later. */
+	/*
+	 * -EBUSY gives `vmtwin move` no reason to shut the VM down: a moment later it would have
+	 * refused.
+	 */
 	if (seen != VM_RUNNING || !vm_live_inspect(vm->domain, live))
 		return vt_fail(fail, -EBUSY, "it is %s", what);
 	if (live->obstacle)
@@ -94,8 +100,10 @@ static void build_hello(const struct vm *vm, const struct vm_live *live, struct 
 	free(status);
 }
 
-/* The other host defines the domain, and says in kv whether it can have it. After its boot, its
- * libvirt may have to start first, and to ask QEMU what it can do. */
+/*
+ * Sends kv as the greeting. The other host defines the domain, and answers in kv whether it can
+ * take the VM. After a boot, its libvirt may first have to start and to probe QEMU's capabilities.
+ */
 static int greet(const struct vm *vm, struct link_tunnel *tunnel, struct vt_kv *kv,
 		 struct vt_fail *fail)
 {
@@ -113,7 +121,10 @@ static int greet(const struct vm *vm, struct link_tunnel *tunnel, struct vt_kv *
 	return rc;
 }
 
-/* seen: what the worker says of the move. Each step is shorter than the worker's patience. */
+/*
+ * seen is the worker's description of the move. Each step is shorter than the time that the worker
+ * waits for a keep-alive.
+ */
 static int connect_hosts(const struct vm *vm, const struct vt_kv *seen, struct vt_kv *hello,
 			 struct link_tunnel *libvirt, struct vm_stream *stream,
 			 struct vt_fail *fail)
@@ -152,7 +163,10 @@ static bool await_reply_value(const struct vm *vm, const char *key, const char *
 	}
 }
 
-/* The QEMU that goes on has the role by now, unless it is paused or has written nothing. */
+/*
+ * The host whose QEMU continues has the role by now, unless that QEMU is paused or has written
+ * nothing.
+ */
 static int wait_for_role(struct vm *vm, int rc, struct vt_fail *fail)
 {
 	struct vt_fail ignored;
@@ -189,7 +203,10 @@ static int send_vm(struct vm_departure *d, const struct vm_live *live, struct vt
 	return rc;
 }
 
-/* True: the VM runs here as before. libvirt may have been restarted. */
+/*
+ * Cleans up after a move. Returns true if the VM runs here as before. It reconnects, because
+ * libvirt may have been restarted.
+ */
 static bool clean_up(struct vm *vm)
 {
 	struct vt_fail fail = {.code = 0};
@@ -283,7 +300,7 @@ static enum ocf_code leave(struct vm_departure *d)
 	}
 	bool stays = fail.code != 0 && clean_up(vm);
 	vt_moving_show(d->migration.handle, &VT_PROGRESS_NONE);
-	/* The role tells it too: libvirt may have lost the answer. */
+	/* The role shows a departure too, in case libvirt has lost the answer. */
 	if (!stays && (fail.code == 0 || vm_role_has_left(vm)))
 		return report_departure(d, peer, &fail);
 	if (stays && fail.code == -EIO) /* a standby stops the other mirror, and so the move */

@@ -9,7 +9,8 @@
 #include "base/os/dir.h"
 #include "vm/running/qemu_proc.h"
 
-#define WRITE_BYTE 101 /* QEMU's protocol between its processes: 100 and the permission's bit */
+/* The byte that QEMU locks for its permission to write: 100 plus the permission's bit. */
+#define WRITE_BYTE 101
 
 static bool is_locked(int fd)
 {

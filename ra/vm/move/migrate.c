@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * One process waits for libvirt's call, and the carriers pass on its connections. This one watches.
+ * One child process waits in libvirt's migration call, and the carriers relay its connections. The
+ * calling process polls the progress, and aborts the migration if necessary.
  */
 #include "ra/vm/move/migrate.h"
 
@@ -32,9 +33,11 @@
 	(VIR_MIGRATE_LIVE | VIR_MIGRATE_PEER2PEER | VIR_MIGRATE_UNSAFE | \
 	 VIR_MIGRATE_PERSIST_DEST | VIR_MIGRATE_AUTO_CONVERGE | VIR_MIGRATE_ABORT_ON_ERROR)
 #define POLL_MS 200
-#define THROTTLE_FIRST 30 /* percent of the guest's processor time; */
-#define THROTTLE_STEP 20  /* QEMU takes more every second round, up to 99 */
-#define THROTTLE_HARD 90  /* then a longer pause hurts the guest less than going on */
+/* The first throttling takes this percentage of the guest's processor time. */
+#define THROTTLE_FIRST 30
+#define THROTTLE_STEP 20 /* QEMU adds this every second round, up to 99 */
+/* From this percentage on, a longer pause hurts the guest less than more throttling. */
+#define THROTTLE_HARD 90
 #define PAUSE_QEMU_MS 300 /* QEMU's default; another value is the administrator's, and stays */
 #define PAUSE_LONG_MS 2000
 #define SPAN_MS 2000 /* of one measurement of the network's rate */
@@ -71,8 +74,11 @@ static uint64_t now_ms(void)
 
 /* ---- libvirt's call -------------------------------------------------------------------------- */
 
-/* It would say the same next time. libvirt has no codes of their own for the two cases that are
- * told by their words. If these are not recognised, they are ordinary failures. */
+/*
+ * Returns true for an error that another try would give again. libvirt has no codes of their own
+ * for the two cases that are recognised by their text. If the text changes, they count as ordinary
+ * failures.
+ */
 static bool is_refusal(int code, const char *message)
 {
 	if (code == VIR_ERR_OPERATION_INVALID) /* also "domain is not running" */
@@ -179,7 +185,10 @@ static void show(const struct migration *m, const struct vm_figures *f)
 	vt_moving_show(m->asked->handle, &memory);
 }
 
-/* For the next estimate. A time in which `virsh migrate-setspeed` was the limit does not count. */
+/*
+ * Measures the network's rate for the next estimate. A time in which `virsh migrate-setspeed` was
+ * the limit does not count.
+ */
 static void measure(struct migration *m, const struct vm_figures *f)
 {
 	unsigned long limit_mib = 0;
@@ -229,7 +238,7 @@ static int follow(struct migration *m, struct vt_fail *why)
 	return 0;
 }
 
-/* 0, or why the move is given up. */
+/* Returns 0, or -ECANCELED with the reason in why if the destination may no longer run the VM. */
 static int check_destination(struct migration *m, struct vt_fail *why)
 {
 	if (now_ms() - m->checked_ms < BARRED_MS)
@@ -267,7 +276,10 @@ static int poll_migration(struct migration *m, struct vt_fail *why)
 	return check_destination(m, why);
 }
 
-/* Until libvirt's call has returned. why: this process has given up, for that reason. */
+/*
+ * Supervises the migration until libvirt's call returns. If this process gives up, why gets the
+ * reason.
+ */
 static void supervise(struct migration *m, struct vt_fail *why)
 {
 	struct pollfd call = {.fd = vt_pidfd_open(m->caller), .events = POLLIN};

@@ -22,17 +22,16 @@
 #include "ra/vm/params.h"
 #include "monitoring/status/sample.h"
 
-#define CANCEL_SHARE \
-	20 /* percent of the time limit until which a move that is under way has to give way */
-#define ROLE_SHARE 60	  /* ... until which a start after a move waits for the role */
-#define COPY_SHARE 90	  /* ... of a live move's, after which no more memory is sent */
+/* percent of the time limit until which a move that is under way has to give way */
+#define CANCEL_SHARE 20
+#define ROLE_SHARE 60	  /* percent until which a start after a move waits for the role */
+#define COPY_SHARE 90	  /* percent of a live move's limit after which no more memory is sent */
 #define RECOVERY_MS 15000 /* for the mirror, before a second try */
 #define POLL_MS 500
 #define DEMOTE_MS 20000
 #define ASK_MS 5000
-#define PEER_UPDATE_MS                                                            \
-	10000 /* for the other host's word that the VM has stopped, or runs there \
-	       */
+/* Time for the other host to report that the VM has stopped, or runs there. */
+#define PEER_UPDATE_MS 10000
 #define SCORE_MS 20000
 #define SCORE_POLL_MS 100
 #define LIVE_MIN_S 10
@@ -71,7 +70,7 @@ static enum vm_role_place recall_move(const struct vm *vm)
 				    NULL};
 	vm_unit_log(vm, "the cluster has forgotten that the VM has moved to the other host, and is "
 			"asked to look for it");
-	vt_run(argv, ASK_MS, NULL, 0); /* its answer waits for this very start */
+	vt_run(argv, ASK_MS, NULL, 0); /* the tool's answer waits for this very start */
 	return VM_ROLE_ELSEWHERE;
 }
 
@@ -85,13 +84,13 @@ enum vm_role_place vm_fetch_role(const struct vm *vm, bool arrives, struct vt_fa
 	vm_role_end_stale(vm);
 	if (vm_role_take(vm, !arrives, ocf_ms_left(vm->run, ROLE_SHARE), fail) == 0)
 		return VM_ROLE_HERE;
-	/* A vmtwind that was held up tells only now that the VM has arrived on its host. */
+	/* A vmtwind that was held up reports only now that the VM has arrived on its host. */
 	if (!arrives && comes_true(vm, runs_over_there))
 		return recall_move(vm);
 	return VM_ROLE_FAILED;
 }
 
-/* Within the time limit of run. */
+/* Moves the VM live, within the time limit of run. */
 static enum ocf_code move_live(struct vm *vm, struct ocf_run *run, const struct vm_migration *how)
 {
 	struct vm_departure d = {.vm = vm, .migration = *how};
@@ -111,7 +110,10 @@ static long count_other_vms(void)
 	return count - 1;
 }
 
-/* From now on. migrate_s: the operation's timeout; 0: as the CIB says. */
+/*
+ * Returns the times that are left from now on for the live move and for a shutdown. migrate_s is
+ * the operation's timeout, or 0 to take it from the CIB.
+ */
 static struct pacemaker_shares ask_shares(const struct vm *vm, long migrate_s)
 {
 	const char *node = getenv("OCF_RESKEY_CRM_meta_on_node");
@@ -136,7 +138,7 @@ static const char *limit_of(const struct pacemaker_shares *shares)
 				  : "the timeout of migrate_to";
 }
 
-/* The host may have been told to shut down meanwhile. */
+/* Shortens the move's time limit if the host has begun to shut down meanwhile. */
 static void review(const struct vm *vm, struct vm_migration *m)
 {
 	const struct pacemaker_shares shares = ask_shares(vm, 0);
@@ -163,7 +165,10 @@ static bool may_work_now(const struct vm *vm, int handle, int waits)
 	return false;
 }
 
-/* A failure costs the guest a restart. The lock stays until this process ends. */
+/*
+ * Tries a live move, twice if that may help, because a failure costs the guest a restart. The
+ * move's lock is held until this process ends.
+ */
 static enum ocf_code try_hard(struct vm *vm, struct ocf_run *run)
 {
 	struct vt_fail fail = {.code = 0};
@@ -190,8 +195,8 @@ static enum ocf_code try_hard(struct vm *vm, struct ocf_run *run)
 }
 
 /*
- * If anything has changed during the move, Pacemaker plans anew as soon as migrate_to has ended.
- * With the scores from before the move it would want the VM back, which it can only do by a
+ * If anything has changed during the move, Pacemaker makes a new plan as soon as migrate_to has
+ * ended. With the scores from before the move it would want the VM back, which it can only do by a
  * restart.
  */
 static void await_score(const struct vm *vm)
@@ -256,7 +261,7 @@ enum ocf_code vm_run_move(struct ocf_run *run)
 	enum ocf_code code = vm_init(&vm, run, TO_INSPECT);
 	if (code != OCF_SUCCESS)
 		return code;
-	/* The last move's agents may be ending. None is cancelled. */
+	/* The last move's agents may still be exiting. Wait for them, but cancel no move. */
 	int handle = vm_role_lock_move(&vm, -1, INT_MAX, VM_WORKER_MS, &fail);
 	const struct vm_migration how = {.handle = handle, .waits = -1, .limit = "a day"};
 	if (handle < 0)

@@ -10,9 +10,11 @@ void vm_end_move(const struct vm *vm);
 
 enum vm_role_place {
 	VM_ROLE_HERE,
-	/* The VM runs on the other host after a move that Pacemaker has forgotten, and Pacemaker
-	 * was asked to look for it. The start has to succeed, for a failure would keep the VM off
-	 * this host for good. */
+	/*
+	 * The VM runs on the other host after a move that Pacemaker has forgotten, and Pacemaker
+	 * was asked to probe for it. The start has to succeed, for a failure would keep the VM off
+	 * this host for good.
+	 */
 	VM_ROLE_ELSEWHERE,
 	VM_ROLE_FAILED,
 };

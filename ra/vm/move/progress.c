@@ -16,8 +16,10 @@ void vm_progress_begin(struct vm_progress *p, uint64_t memory_bytes, uint64_t no
 				  .min_left = UINT64_MAX};
 }
 
-/* The number of rounds says nothing: QEMU 10 begins one every five seconds. What is left falls
- * during each, so it counts only at a round's start. */
+/*
+ * The number of rounds means nothing: QEMU 10 begins one every five seconds. The remaining memory
+ * falls during each round, so it counts only at a round's start.
+ */
 static void take(struct vm_progress *p, const struct vm_figures *f, uint64_t now_ms)
 {
 	bool new_round = f->round != p->last.round,
@@ -41,7 +43,10 @@ enum vm_course vm_progress_judge(struct vm_progress *p, const struct vm_figures 
 	const uint64_t timeout_ms = VM_PROGRESS_TIMEOUT_S * 1000;
 	if (f)
 		take(p, f, now_ms);
-	/* Up to the look before: QEMU may have been too busy to answer, and have just gone on. */
+	/*
+	 * Count only up to the previous poll: QEMU may have been too busy to answer, and have just
+	 * continued.
+	 */
 	uint64_t idle_ms = p->polled_ms - MIN(p->sent_ms, p->polled_ms);
 	p->polled_ms = now_ms;
 	if (p->last.sent == 0)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A live move at its destination. The unit's worker starts this, not Pacemaker. */
+/* The destination's side of a live migration. The unit's worker starts it, not Pacemaker. */
 #include "ra/vm/move/live.h"
 
 #include <errno.h>
@@ -27,14 +27,16 @@
 #include "ra/vm/storage/tpm.h"
 #include "vm/trial/record.h"
 
-/* For the end of an earlier move's agent, and for the source's first words. */
+/* Time for an earlier move's agent to exit, and for the source's first message. */
 #define BEGIN_MS 8000
-#define HANG_S 120 /* of libvirt or the mount: then this process ends, and with it the lock */
+/* If libvirt or the mount hangs for this long, the process ends, which releases the lock. */
+#define HANG_S 120
 #define KILL_MS 5000
 #define ASK_MS 1000
 #define POLL_MS 50
-#define FOLLOW_S 60	 /* for Pacemaker to follow; then it is made to look, */
-#define FOLLOW_TRIES 600 /* once a second. A Pacemaker that starts later looks by itself */
+#define FOLLOW_S 60 /* time for Pacemaker to follow; then it is asked to probe */
+/* Requests to probe, one a second. A Pacemaker that starts later probes by itself. */
+#define FOLLOW_TRIES 600
 
 struct arrival {
 	struct vm *vm;
@@ -104,7 +106,7 @@ static int define(struct vm *vm, struct vt_fail *fail)
 	return 0;
 }
 
-/* As libvirt's own clients choose. */
+/* Tries the daemons' sockets in the same order as libvirt's own clients. */
 static int connect_libvirt(struct vt_fail *fail)
 {
 	static const char *const daemons[] = {"virtqemud", "libvirt"};
@@ -118,7 +120,7 @@ static int connect_libvirt(struct vt_fail *fail)
 	return vt_fail(fail, -EIO, "can't connect to %s: %s", at.sun_path, strerror(errno));
 }
 
-/* A connection to libvirt, or negative errno. The source learns which. */
+/* Returns a connection to libvirt, or a negative errno, and sends the outcome to the source. */
 static int prepare(struct arrival *a, struct link_tunnel *tunnel, struct vt_fail *fail)
 {
 	char host[VT_HOST_NAME_MAX + 1];
@@ -187,8 +189,10 @@ static bool has_arrived(struct vm *vm)
 	return vm->dom && virDomainIsActive(vm->dom) == 1 && !vm_is_stranded(vm->dom);
 }
 
-/* libvirt may still be resuming the guest. One that is paused, or writes nothing, may not have
- * asked for the role. */
+/*
+ * libvirt may still be resuming the guest. A guest that is paused, or writes nothing, may not have
+ * asked for the role.
+ */
 static void wait_for_end(const struct arrival *a)
 {
 	struct vt_fail fail = {.code = 0};
@@ -200,7 +204,7 @@ static void wait_for_end(const struct arrival *a)
 		poll(NULL, 0, POLL_MS);
 }
 
-/* True: the VM is here. Else nothing of it is left. */
+/* Returns true if the VM runs here now. Otherwise it removes whatever is left of it. */
 static bool conclude(struct vm *vm)
 {
 	struct vt_fail fail = {.code = 0};

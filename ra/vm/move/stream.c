@@ -16,7 +16,7 @@
 #define PLACE "/run/libvirt/vmtwin"
 #define NAME "q.tunnelmigrate.dest."
 
-/* Its policy has no rule for such a socket. */
+/* SELinux's policy has no rule for such a socket. */
 static bool selinux_enforces(void)
 {
 	char text[8];

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* start_after and start_delay: the VM gives those before it time to boot. That they are started
- * first is the cluster's constraint. */
+/*
+ * The VM gives the VMs in start_after time to boot. A constraint in the cluster makes sure that
+ * they are started first.
+ */
 #include "ra/vm/start/order.h"
 
 #include <stdio.h>
@@ -13,7 +15,7 @@
 #define BEGIN_MS 60000 /* of the time limit: for the start itself */
 #define BLANKS " \t"
 
-/* How long it is still to be waited for. started 0: not at all. */
+/* Returns the seconds still to wait for a VM that was started at `started`; 0 if that is 0. */
 static long left_s(time_t started, time_t now, long delay_s)
 {
 	if (started == 0 || now - started >= delay_s)

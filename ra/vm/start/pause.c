@@ -10,7 +10,10 @@
 
 void vm_interruptible_sleep(const struct vm *vm, int ms)
 {
-	static int handle = -1; /* until the agent ends: what it was told holds for each pause */
+	/*
+	 * The handle stays open until the agent ends, so a request to hurry applies to every sleep.
+	 */
+	static int handle = -1;
 	char why[VT_EXPEDITE_TEXT];
 	uint64_t end_ns = vt_boottime_in_ms(ms);
 	if (handle < 0 && ms > 0)

@@ -17,7 +17,7 @@ static bool is_of_both_hosts(const struct vm_refusal *r)
 	case ENAMETOOLONG:
 		return true;
 	case ENOENT:
-		return !r->disk[0]; /* there is none */
+		return !r->disk[0]; /* the definition has no disk */
 	default:
 		return r->overlay[0] != '\0';
 	}

@@ -1,4 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The action start of ocf:vmtwin:vm: chooses the definition and the images with the newest data,
+ * defines the domain, and tries to boot it.
+ */
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -37,7 +41,7 @@
  * (EXIT_SHARE) */
 #define START_SHARE 85
 
-/* Readiness shows it until a trial start, or the VM itself, has succeeded here. */
+/* Readiness shows the failure until a trial start, or the VM itself, has succeeded here. */
 static void note_failure(const struct vm *vm)
 {
 	trial_note_failure(vm->unit, TRIAL_START_FAILED, virGetLastErrorCode(),
@@ -60,8 +64,10 @@ virDomainPtr vm_define(struct vm *vm, const char *xml, struct vt_fail *fail)
 	return virDomainDefineXML(vm->conn, xml);
 }
 
-/* The XML with the images that hold the newest data. NULL with the reason told and *code set. Frees
- * xml. */
+/*
+ * Returns the XML with the images that hold the newest data, and takes over xml. On failure it
+ * prints the exit reason, sets *code and returns NULL.
+ */
 static char *fit_disks(const struct vm *vm, char *xml, const struct vm_saved *saved,
 		       enum ocf_code *code)
 {
@@ -96,7 +102,10 @@ static char *fit_disks(const struct vm *vm, char *xml, const struct vm_saved *sa
 	return fitting;
 }
 
-/* For the last era that began without writes which the guest may have flushed. Takes xml. */
+/*
+ * Gives the VM a new generation id for the last era that began without writes which the guest may
+ * have flushed. Takes over xml, and returns the XML to use.
+ */
 static char *renew_genid(const struct vm *vm, char *xml)
 {
 	struct core_durable d;
@@ -117,8 +126,10 @@ static char *renew_genid(const struct vm *vm, char *xml)
 	return renewed;
 }
 
-/* Defines the domain from its replicated XML; known: as libvirt knows it, or NULL. NULL with the
- * reason told and *code set. */
+/*
+ * Defines the domain from its mirrored XML. known is the domain as libvirt knows it, or NULL. On
+ * failure it prints the exit reason, sets *code and returns NULL.
+ */
 static virDomainPtr define(struct vm *vm, virDomainPtr known, struct vm_saved *saved,
 			   enum ocf_code *code)
 {
@@ -160,8 +171,10 @@ static virDomainPtr define(struct vm *vm, virDomainPtr known, struct vm_saved *s
 	return dom;
 }
 
-/* The VM was on another host since libvirt here knew it, or this libvirt never did; or nobody can
- * tell. */
+/*
+ * Returns true if the VM has been on another host since this libvirt knew it, if this libvirt never
+ * knew it, or if that is unknown.
+ */
 static bool is_stale(virDomainPtr known, const struct vm_saved *saved)
 {
 	char host[VT_HOST_NAME_MAX + 1];
@@ -169,7 +182,7 @@ static bool is_stale(virDomainPtr known, const struct vm_saved *saved)
 	return !known || strcmp(saved->host, host) != 0;
 }
 
-/* Until the domain runs, or somebody has paused it at once; at most limit_ms. */
+/* Waits at most limit_ms until the domain runs, or somebody has paused it at once. */
 static enum vm_seen wait_running(struct vm *vm, virDomainPtr dom, int limit_ms, const char **note,
 				 struct vt_fail *fail)
 {
@@ -197,7 +210,10 @@ static void log_empty_drive(const struct vm *vm, const struct vm_medium *medium)
 			     "--insert", "--live"));
 }
 
-/* For this start only: libvirt's persistent definition, which the unit has too, stays as it is. */
+/*
+ * Boots from xml for this start only. libvirt's persistent definition, which the unit has too,
+ * stays as it is.
+ */
 static int create_changed(struct vm *vm, const char *xml, const struct vm_media *missing)
 {
 	virDomainPtr dom = virDomainCreateXML(vm->conn, xml, 0);
@@ -209,7 +225,10 @@ static int create_changed(struct vm *vm, const char *xml, const struct vm_media 
 	return 0;
 }
 
-/* Without a managed save even if one came up just now, where the driver knows of such. */
+/*
+ * Boots the domain, and discards a managed save even if one has just appeared, where libvirt's
+ * driver supports that.
+ */
 static int create_fresh(struct vm *vm, virDomainPtr dom)
 {
 	struct vm_media missing = {.count = 0};

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #define POLL_MS 200
-#define GIVE_UP_POLL_MS 1000 /* whether waiting still makes sense */
+#define GIVE_UP_POLL_MS 1000 /* between checks of whether waiting still makes sense */
 #define WAKE_MS 10000	     /* for libvirt and QEMU to resume a guest */
 #define SETTLE_MS 1000	     /* a write that failed is tried again at once, and fails again */
 
@@ -30,7 +30,7 @@ struct request {
 struct asking {
 	struct request first, button; /* the second is for while the first is under way */
 	long count;
-	char refusal[256]; /* the last one told */
+	char refusal[256]; /* the last one that was logged */
 };
 
 static void *call(void *arg)
@@ -41,7 +41,7 @@ static void *call(void *arg)
 		rc = virDomainShutdownFlags(r->dom, VIR_DOMAIN_SHUTDOWN_ACPI_POWER_BTN);
 	else
 		rc = virDomainShutdown(r->dom);
-	/* that one: it is off */
+	/* VIR_ERR_OPERATION_INVALID means that the domain is off already. */
 	bool refused = rc != 0 && virGetLastErrorCode() != VIR_ERR_OPERATION_INVALID;
 	snprintf(r->refusal, sizeof r->refusal, "%s", refused ? virGetLastErrorMessage() : "");
 	virDomainFree(r->dom);
@@ -115,7 +115,7 @@ bool vm_is_active(enum vm_seen seen)
 	return seen != VM_NONE && seen != VM_OFF;
 }
 
-/* It may still hear a request. */
+/* Returns true if the guest may still receive a request to shut down. */
 static bool may_end_itself(enum vm_seen seen)
 {
 	return seen == VM_RUNNING || seen == VM_IN_JOB;

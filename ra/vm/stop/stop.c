@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Stop. Rules: it works by the domain's name alone, whatever the state of files; it claims success
- * only when it has seen that the domain does not run; it ends inside the time limit.
+ * The action stop of ocf:vmtwin:vm. It needs only the domain's name, whatever the state of the
+ * files. It reports success only after verifying that the domain does not run, and it ends within
+ * the time limit.
  */
 #include <errno.h>
 #include <libvirt/virterror.h>
@@ -60,8 +61,9 @@ static long guest_ms_left(const struct vm *vm)
 }
 
 /*
- * Asks vmtwind, or the worker itself while vmtwind is away; again if that one can't be asked, in
- * case vmtwind is being restarted. 0, also if the unit isn't started here.
+ * Asks vmtwind to fail the held writes, or the worker itself while vmtwind is not running. If
+ * neither can be asked it tries again, in case vmtwind is being restarted. Returns 0, also if the
+ * unit is not started here, or a negative errno.
  */
 static int ask_fail_held(const struct vm *vm, struct vt_fail *fail)
 {
@@ -89,9 +91,9 @@ static int ask_fail_held(const struct vm *vm, struct vt_fail *fail)
 }
 
 /*
- * Held writes are answered before the VM is destroyed, else libvirt wedges for all VMs. A worker
- * that can't be told so hangs: it is ended, and with it the FUSE connection. That loses nothing
- * acknowledged (S1), and the VM is to go anyway.
+ * Held writes are answered before the VM is destroyed, or else libvirt hangs for all VMs. A worker
+ * that does not take that request hangs: it is killed, which ends the FUSE connection. That loses
+ * nothing acknowledged (S1), and the VM is being stopped anyway.
  */
 static void fail_held(const struct vm *vm)
 {
@@ -112,7 +114,7 @@ static void fail_held(const struct vm *vm)
 		ocf_log(vm->run, "warning", "unit %s: %s", vm->unit, fail.text);
 }
 
-/* A guest is not to lose its power because one answer was late. */
+/* Asks several times, because one late answer must not get a guest destroyed. */
 static bool disk_is_gone(const struct vm *vm, struct vt_fail *fail)
 {
 	const char *why = "";
@@ -127,8 +129,10 @@ static bool disk_is_gone(const struct vm *vm, struct vt_fail *fail)
 	return disk != VM_DISK_WORKS;
 }
 
-/* This VM or another one is down until this stop ends. Most guests that obey have ended after
- * SHUTDOWN_MIN_MS. */
+/*
+ * Returns true if the stop must hurry, because this VM or another one is down until it ends. The
+ * guest still gets SHUTDOWN_MIN_MS, within which most guests that obey have ended.
+ */
 static bool is_hurried(const struct vm *vm, int shown, struct vt_fail *fail)
 {
 	char why[VT_EXPEDITE_TEXT];
@@ -161,7 +165,7 @@ static enum vm_seen destroy(struct vm *vm, virDomainPtr dom, const char **what,
 	return vm_wait_off(vm, dom, ocf_ms_late(vm->run, END_SHARE), what, fail);
 }
 
-/* libvirt does not run: its QEMU, if there is one, is ended as a process. */
+/* Ends the domain's QEMU, if there is one, as a process. This is for when libvirt does not run. */
 static enum ocf_code stop_process(struct vm *vm, const struct vt_fail *why)
 {
 	struct vt_fail fail = {.code = 0};
@@ -182,8 +186,9 @@ static enum ocf_code stop_process(struct vm *vm, const struct vt_fail *why)
 	return OCF_SUCCESS;
 }
 
-/* libvirt says that the domain does not run; a QEMU of it that libvirt lost sight of says
- * otherwise. */
+/*
+ * libvirt reports that the domain does not run. Checks that it has not just lost track of its QEMU.
+ */
 static enum ocf_code confirm_off(const struct vm *vm)
 {
 	if (!vm_is_local_qemu(vm))
@@ -258,8 +263,10 @@ static enum vm_seen end_domain(struct vm *vm, virDomainPtr dom, enum vm_seen see
 	return seen;
 }
 
-/* *again: libvirt was restarted meanwhile, and the result does not count. The old connection is
- * left to threads that may use it. */
+/*
+ * Sets *again if libvirt was restarted meanwhile; the result then does not count. The old
+ * connection stays open, because threads may still use it.
+ */
 static enum ocf_code try_stop(struct vm *vm, int shown, bool *again)
 {
 	struct vt_fail fail = {.code = 0};
@@ -326,7 +333,7 @@ enum ocf_code vm_stop(struct vm *vm)
 	if (code != OCF_SUCCESS)
 		return code;
 	vm_quiesce_clean_up(vm->unit, NULL);
-	vm_crash_is_kept(vm, NULL); /* the next crash counts anew */
+	vm_crash_is_kept(vm, NULL); /* restart the timer for the next crash */
 	vm_discount_marked_failure(vm);
 	return code;
 }

@@ -18,7 +18,7 @@
 #include "protocol/ipc/client.h"
 #include "vm/running/qemu_proc.h"
 
-#define FILES_MAX 64 /* of QEMU in units' directories; further ones are not looked at */
+#define FILES_MAX 64 /* QEMU's files in units' directories; further ones are not checked */
 #define PROC_PATH 64
 
 /* ---- what the worker says -------------------------------------------------------------------- */
@@ -30,13 +30,13 @@ static int ask_vmtwind(const char *unit, int limit_ms, struct vt_kv *reply)
 	vt_kv_add(&request, "cmd", "monitor");
 	vt_kv_add(&request, "unit", "%s", unit);
 	vt_kv_add(&request, "timeout_ms", "%d", limit_ms * 3 / 4);
-	/* a vmtwind that is away or hangs says nothing about the disk */
+	/* A vmtwind that is not running or hangs shows nothing about the disk. */
 	if (vt_ctl_call(&request, reply, limit_ms, NULL) != 0)
 		return -ECONNREFUSED;
 	return (int)vt_kv_long(reply, "rc", 0);
 }
 
-/* The worker itself first: a vmtwind without corosync lets a healthy one look silent. */
+/* Asks the worker first, because a vmtwind without corosync makes a healthy worker seem silent. */
 static enum vm_disk_state by_worker(const char *unit, int limit_ms, const char **why)
 {
 	struct vt_kv reply;
@@ -58,7 +58,7 @@ static enum vm_disk_state by_worker(const char *unit, int limit_ms, const char *
 
 /* ---- what QEMU holds ------------------------------------------------------------------------- */
 
-/* -1: not known. */
+/* Returns the id of the mount that holds the process's descriptor, or -1 if it is unknown. */
 static long mount_of(pid_t pid, int fd)
 {
 	char path[PROC_PATH], line[128];
@@ -91,7 +91,10 @@ static bool may_be_ours(FILE *mounts, long id)
 	return ours;
 }
 
-/* Paths in /proc of the files that the process may have open in a unit's directory: how many. */
+/*
+ * Lists the paths in /proc of the files that the process may have open in a unit's directory.
+ * Returns their number.
+ */
 static unsigned find_files(pid_t pid, char files[FILES_MAX][PROC_PATH])
 {
 	char path[PROC_PATH], first;

@@ -9,7 +9,7 @@
 #include "ra/vm/vm.h"
 
 enum vm_disk_state {
-	VM_DISK_WORKS,	/* or nothing is known against it */
+	VM_DISK_WORKS,	/* or no fault is known */
 	VM_DISK_SILENT, /* its worker has not answered in time */
 	VM_DISK_GONE,
 };

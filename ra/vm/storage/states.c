@@ -28,7 +28,10 @@ void vm_states_keep(const struct vm *vm, const struct vm_states *states)
 	}
 }
 
-/* It is outside of the unit, and the VM has had the other host's file of that name since. */
+/*
+ * Returns true if the file is outside the unit, and the VM has since used the other host's file of
+ * that name.
+ */
 static bool is_outdated(const struct vm *vm, const char *path, const struct vm_saved *saved)
 {
 	char host[VT_HOST_NAME_MAX + 1];

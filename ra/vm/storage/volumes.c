@@ -8,7 +8,7 @@
 #include "base/text/xml.h"
 #include "vm/disks/disks.h"
 
-/* False: it is no volume, or libvirt can't tell where that is. */
+/* Returns false if the image is no volume, or if libvirt cannot find the volume's path. */
 static bool find_path(const struct vm *vm, const struct def_image *image, char path[VT_PATH_MAX])
 {
 	return image->pool[0] && vt_volume_path(vm->conn, image->pool, image->name, path);
