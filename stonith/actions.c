@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/* The fence agent's actions that only query vmtwind: monitor, validate-all, status, on and list. */
 #include "stonith/actions.h"
 
 #include <poll.h>
@@ -10,8 +11,10 @@
 #include "stonith/log.h"
 
 #define ASK_TIMEOUT_MS 5000
-/* A device that can't be started once is not tried again by Pacemaker, and at boot or after a crash
- * vmtwind may be about to come. */
+/*
+ * Pacemaker does not retry a device that has once failed to start. At boot or after a crash vmtwind
+ * may be about to start, so monitor waits for it.
+ */
 #define MONITOR_LIMIT_MS 8000
 #define MONITOR_PAUSE_MS 200
 
@@ -46,7 +49,7 @@ int fence_monitor(const struct fence_options *o)
 	return FENCE_EXIT_OK;
 }
 
-/* The options have been looked at already; vmtwind is not needed, only listened to. */
+/* The options have been checked already. vmtwind need not run, but its answer counts if it does. */
 int fence_validate(const struct fence_options *o)
 {
 	struct fence_ready r;

@@ -12,8 +12,10 @@ static const char makes_no_sense[] =
     "vmtwind's answer can't be understood; check that vmtwind and fence_vmtwin are of the same "
     "version, then restart vmtwind: systemctl restart vmtwind";
 
-/* Sends; 0 and the reply's rc in *rc, or the negative errno of a call that came to nothing, with
- * fail. */
+/*
+ * Sends the request. Returns 0 with the reply's rc in *rc, or a negative errno with fail filled if
+ * there is no usable reply.
+ */
 static int ask(const struct vt_kv *request, struct vt_kv *reply, int timeout_ms, long *rc,
 	       struct vt_fail *fail)
 {
@@ -26,7 +28,7 @@ static int ask(const struct vt_kv *request, struct vt_kv *reply, int timeout_ms,
 	return 0;
 }
 
-/* No answer, but one may come: vmtwind is started again, or has too much to do. */
+/* Returns true if a later request may get an answer, because vmtwind may be restarting or busy. */
 static bool may_come(int called)
 {
 	return called != -EACCES && called != -EBADMSG && called != -EMSGSIZE;

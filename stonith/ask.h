@@ -12,17 +12,18 @@
 #include "base/log.h"
 
 enum fence_state {
-	FENCE_DONE,    /* surely ended */
-	FENCE_WAITING, /* may come: ask again */
+	FENCE_DONE,    /* the host has certainly stopped its VMs */
+	FENCE_WAITING, /* not confirmed yet: ask again */
 	FENCE_ABSENT,  /* vmtwind does not run, does not answer, or is not ready: ask again */
-	FENCE_REFUSED, /* by vmtwind, for good */
+	FENCE_REFUSED, /* vmtwind refuses, and that is final */
 	FENCE_BROKEN /* asking again is of no use: not allowed, or an answer that makes no sense */
 };
 
 struct fence_answer {
 	enum fence_state state;
 	uint64_t left_ms; /* FENCE_WAITING: the least time still to wait; 0: unknown */
-	bool stays_away;  /* of the action "power": its leases will end, whatever the device does */
+	/* For the action "power": the host's leases will end, whatever the device does. */
+	bool stays_away;
 	char text[768];
 };
 

@@ -22,17 +22,21 @@
 #include "stonith/log.h"
 
 #define ASK_EVERY_MS 250
-#define ANSWER_MS 5000 /* of vmtwind, of the CIB, and at least of the device */
+/* Time for an answer from vmtwind or the CIB, and the least time for one from the device. */
+#define ANSWER_MS 5000
 #define PROBE_AGAIN_MS 2000
 #define PROBE_SPARE_S 3
 
 struct probe {
-	pid_t pid; /* above 0: it runs */
+	pid_t pid; /* above 0 while the probe runs */
 	uint64_t next_ns;
 	bool answered;
 };
 
-/* Anywhere else, Pacemaker would take its success for a fencing. */
+/*
+ * Checks that a fencing level has the device right behind this agent. Anywhere else, Pacemaker
+ * would take the agent's success for a completed fencing.
+ */
 static bool stands_before_device(const struct fence_options *o)
 {
 	char level[4 * FENCE_NODE_MAX], output[1024];

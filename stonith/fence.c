@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* off and reboot. What has been begun is vmtwind's matter: the agent may be killed at any time and
- * holds nothing. */
+/*
+ * The fence agent's actions off and reboot. vmtwind keeps the state of a fencing that has begun, so
+ * the agent holds nothing and may be killed at any time.
+ */
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
@@ -19,12 +21,12 @@
 
 struct fencing {
 	const char *node, *action;
-	uint64_t id; /* of all questions of this run */
+	uint64_t id; /* the same in all requests of this run */
 	uint64_t begun_ns;
 	uint64_t end_ns;   /* 0: no limit */
-	uint64_t heard_ns; /* vmtwind answered last */
+	uint64_t heard_ns; /* when vmtwind last answered */
 	bool self_known;
-	char logged_text[768]; /* what people were told last; "": nothing yet */
+	char logged_text[768]; /* the last text that was logged; "": none yet */
 	enum fence_state logged_state;
 };
 
@@ -39,7 +41,7 @@ static void sleep_ms(uint64_t ms)
 		poll(NULL, 0, (int)(ms - gone));
 }
 
-/* Until wait_timeout is over, limit_ms at the most. */
+/* Returns the milliseconds until wait_timeout is over, but at most limit_ms. */
 static int ms_left(const struct fencing *f, int limit_ms)
 {
 	if (f->end_ns == 0)
@@ -48,7 +50,7 @@ static int ms_left(const struct fencing *f, int limit_ms)
 	return left_ms < limit_ms ? left_ms : limit_ms;
 }
 
-/* The same words: seconds that run down are no news. */
+/* Compares two texts without their digits, so that a countdown is not logged as news. */
 static bool same_but_numbers(const char *a, const char *b)
 {
 	for (;;) {
@@ -87,9 +89,11 @@ static void log_answer(struct fencing *f, const struct fence_answer *a)
 			  (unsigned long long)(a->left_ms + 999) / 1000);
 }
 
-/* vmtwind tells who this host is. Before it does (it hangs, or is down) the kernel's name counts:
- * the fencer may have chosen the host to be fenced to do it, and the other one waits for that to
- * fail. */
+/*
+ * vmtwind knows this host's name. Until it answers (it may hang or be down), the kernel's name
+ * counts: the fencer may have chosen the target itself to run the fencing, and the other host waits
+ * for that attempt to fail.
+ */
 static bool is_this_host(struct fencing *f)
 {
 	struct fence_ready ready;
@@ -164,7 +168,7 @@ int fence_node(const struct fence_options *o)
 {
 	struct fencing f = {.node = fence_options_node(o), .action = fence_action_name(o->action)};
 	if (is_this_host(&f) || o->delay_s == 0) {
-		f.self_known = false; /* told below */
+		f.self_known = false; /* ask_until() checks again and logs the refusal */
 	} else {
 		fence_log(FENCE_INFO, "%s of %s starts in %u s (delay)", f.action, f.node,
 			  o->delay_s);

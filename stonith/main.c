@@ -16,7 +16,7 @@
 
 static int read_stdin(struct fence_options *o, struct vt_fail *fail)
 {
-	static char input[FENCE_INPUT_MAX + 1]; /* one more: too much is seen */
+	static char input[FENCE_INPUT_MAX + 1]; /* one more, to detect too much input */
 	size_t size = 0;
 	while (size < sizeof input) {
 		ssize_t n = read(STDIN_FILENO, input + size, sizeof input - size);
@@ -33,7 +33,10 @@ static int read_stdin(struct fence_options *o, struct vt_fail *fail)
 	return fence_options_stdin(o, input, size, fail);
 }
 
-/* A slow BMC in the level before may have come only as far as "off". The takeover does not wait. */
+/*
+ * After a reboot is confirmed, has the host switched on in the background: a slow BMC in the
+ * previous level may have got only as far as "off". The takeover does not wait for that.
+ */
 static int fence(const struct fence_options *o)
 {
 	const char *const setup = VT_SETUP_PATH;
@@ -107,7 +110,7 @@ static int run(int argc, char **argv)
 
 int main(int argc, char **argv)
 {
-	signal(SIGPIPE, SIG_IGN); /* whoever listened may be gone; the fencing is not */
+	signal(SIGPIPE, SIG_IGN); /* the fencing continues even if the reader is gone */
 	int code = run(argc, argv);
 	if (fflush(stdout) != 0 && code == FENCE_EXIT_OK)
 		code = FENCE_EXIT_FAILED;

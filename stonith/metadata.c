@@ -82,8 +82,8 @@ void fence_print_metadata(void)
 	for (size_t i = 0; i < PARAMS; i++)
 		put_param(&params[i]);
 	printf("</parameters>\n<actions>\n");
-	for (int i = 0; i < FENCE_ACTIONS;
-	     i++) /* "on" is never sent by itself: nothing is to be switched on when a host joins */
+	/* "on" is not automatic: nothing is to be switched on when a host joins. */
+	for (int i = 0; i < FENCE_ACTIONS; i++)
 		printf("<action name=\"%s\"%s/>\n", fence_action_name((enum fence_action)i),
 		       i == FENCE_ON ? " automatic=\"0\"" : "");
 	printf("</actions>\n</resource-agent>\n");

@@ -25,7 +25,10 @@ enum key {
 };
 enum where { ANYWHERE, STDIN_ONLY };
 
-/* The first name of a key is the one to use, others are for what was written for other agents. */
+/*
+ * The first name of a key is the preferred one. The others accept configurations that were written
+ * for other agents.
+ */
 static const struct name {
 	const char *name;
 	enum key key;
@@ -195,7 +198,7 @@ static int set(struct fence_options *o, const struct name *n, const char *value,
 	return 0;
 }
 
-/* The same name, with - for _ or the other way round; in a file also with capital letters. */
+/* Compares option names, taking '-' for '_'. On standard input, letter case is ignored too. */
 static bool same_name(const char *a, const char *b, size_t len, bool command_line)
 {
 	for (size_t i = 0; i < len; i++) {
@@ -217,7 +220,9 @@ static const struct name *find_name(const char *name, size_t len, bool command_l
 
 /* ---- standard input -------------------------------------------------------------------------- */
 
-/* The cluster's own attributes of a device, which reach the agent beside its options. */
+/*
+ * Returns true for Pacemaker's own attributes of a device, which reach the agent with its options.
+ */
 static bool is_clusters(const char *name)
 {
 	return strncmp(name, "pcmk_", 5) == 0 || strncmp(name, "crm_", 4) == 0 ||
@@ -241,7 +246,7 @@ static void note_ignored(struct fence_options *o, const char *name, size_t len)
 			*c = '?';
 }
 
-/* One line, terminated, without blanks around it. */
+/* Parses one line, which is terminated and has no blanks around it. */
 static int take_line(struct fence_options *o, char *line, struct vt_fail *fail)
 {
 	if (line[0] == '\0' || line[0] == '#')
@@ -266,7 +271,8 @@ static int take_line(struct fence_options *o, char *line, struct vt_fail *fail)
 	int rc = set(o, n, value, fail);
 	if (rc == 0 || !n->flag)
 		return rc;
-	char text[FENCE_LINE_MAX + 1]; /* no host stays unfenced for one of these */
+	/* An invalid flag is ignored, so that no host stays unfenced because of it. */
+	char text[FENCE_LINE_MAX + 1];
 	int len = snprintf(text, sizeof text, "%s=%s", name, value);
 	note_ignored(o, text, (size_t)len);
 	return 0;
@@ -338,7 +344,7 @@ static int need_value(const char *word, struct vt_fail *fail)
 		       word);
 }
 
-/* --name, --name=value, --name value: *at is moved to the last word used. */
+/* Parses --name, --name=value or --name value. Advances *at to the last word used. */
 static int take_long(struct fence_options *o, int argc, const char *const *argv, int *at,
 		     struct vt_fail *fail)
 {
@@ -365,7 +371,7 @@ static const struct name *find_letter(char letter)
 	return NULL;
 }
 
-/* -o value, -ovalue, -vq: the same for letters. */
+/* Parses -o value, -ovalue or -vq. Advances *at to the last word used. */
 static int take_short(struct fence_options *o, int argc, const char *const *argv, int *at,
 		      struct vt_fail *fail)
 {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What fence_vmtwin is asked to do: lines of "name=value" on standard input, as fencers send them
- * (FenceAgentAPI of the fence-agents project), or the command line. Pure.
+ * Parses the options of fence_vmtwin: lines of "name=value" on standard input, as fencers send them
+ * (FenceAgentAPI of the fence-agents project), or the command line. Does no I/O.
  */
 #ifndef VMTWIN_STONITH_OPTIONS_H
 #define VMTWIN_STONITH_OPTIONS_H
@@ -17,7 +17,7 @@
 #define FENCE_NODE_MAX 255  /* bytes of a host's name */
 #define FENCE_PATH_MAX 1023
 #define FENCE_SECONDS_MAX 86400
-/* longer than any configuration needs: for an agent that was forgotten */
+/* The default of wait_timeout is longer than any configuration needs. It ends a forgotten agent. */
 #define FENCE_WAIT_TIMEOUT_S 900
 
 enum fence_action {
@@ -38,7 +38,7 @@ struct fence_options {
 	char plug[FENCE_NODE_MAX + 1]; /* the host to act on; "": none given */
 	/* the host as a fencer names it; it is used when no plug is given */
 	char nodename[FENCE_NODE_MAX + 1];
-	/* the power device that it only delays (before.c); "": none */
+	/* the power device that the agent only delays (before.c); "": none */
 	char before[FENCE_NODE_MAX + 1];
 	unsigned delay_s;
 	unsigned wait_timeout_s; /* 0: no limit */
