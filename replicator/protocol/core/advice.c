@@ -128,9 +128,9 @@ static const char *replacement(const char *at, const char *peer, const char *tim
 		return NULL;
 	if (at[1] == 'P')
 		return peer;
-	if (at[1] != 'T')
-		return NULL;
-	return time;
+	if (at[1] == 'T')
+		return time;
+	return NULL;
 }
 
 void core_expand(char *out, size_t cap, const char *text, const char *peer, const char *time)

@@ -77,7 +77,9 @@ static void send_hello(struct step *x)
 	struct core_state *s = x->s;
 	struct core_hello now = {0};
 	fill_hello(s, &now);
-	now.nonce = s->mine.nonce ? s->mine.nonce : draw_random(x);
+	now.nonce = s->mine.nonce;
+	if (!now.nonce)
+		now.nonce = draw_random(x);
 	now.echo = s->theirs.nonce;
 	s->mine = now;
 	struct core_msg *m = &act(x, CORE_ACTION_CPG_SEND)->u.msg;

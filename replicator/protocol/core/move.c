@@ -80,9 +80,11 @@ void move_on_request(struct step *x)
 {
 	struct core_state *s = x->s;
 	uint64_t id = x->e->u.move;
-	enum core_reason why = id == 0		  ? obstacle(x)
-			       : id == s->move.id ? CORE_REASON_NONE
-						  : CORE_REASON_MOVE_OVER;
+	enum core_reason why = CORE_REASON_NONE;
+	if (id == 0)
+		why = obstacle(x);
+	else if (id != s->move.id)
+		why = CORE_REASON_MOVE_OVER;
 	if (why == CORE_REASON_NONE && id == 0) {
 		move_end(x); /* one whose agent was killed */
 		begin(x, CORE_TRANSITION_MOVE_BEGUN, draw_random(x));

@@ -109,6 +109,13 @@ static bool drains_in_vain(const struct core_state *s)
 	return s->phase != CORE_INSYNC && !may_resume;
 }
 
+static uint64_t drain_limit_ms(const struct core_state *s)
+{
+	if (owes_tail(s))
+		return CORE_DRAIN_AHEAD_MS;
+	return s->pair_mode == VT_SYNC ? CORE_DRAIN_MS : CORE_DRAIN_SEMI_MS;
+}
+
 void request_begin_demote(struct step *x)
 {
 	struct core_state *s = x->s;
@@ -119,9 +126,7 @@ void request_begin_demote(struct step *x)
 	if (s->policy == CORE_POLICY_FROZEN || s->failed)
 		fail_writes(x, CORE_REASON_FAILED_HELD);
 	take(x, CORE_TRANSITION_DEMOTION_BEGUN);
-	uint64_t drain_ms = owes_tail(s)	      ? CORE_DRAIN_AHEAD_MS
-			    : s->pair_mode == VT_SYNC ? CORE_DRAIN_MS
-						      : CORE_DRAIN_SEMI_MS;
+	uint64_t drain_ms = drain_limit_ms(s);
 	s->drain_until_ns = x->now + drain_ms * VT_NS_PER_MS;
 	act(x, CORE_ACTION_DRAIN);
 }

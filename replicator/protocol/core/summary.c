@@ -31,9 +31,12 @@ static struct core_summary summarize_primary(const struct core_state *s, uint64_
 	if (s->failed || s->disk_failed) {
 		v.colour = VT_RED;
 		v.score = SCORE_NONE;
-		v.reason = s->disk_failed	   ? CORE_REASON_DISK_FAILED
-			   : lease_is_over(s, now) ? CORE_REASON_LEASE_END
-						   : CORE_REASON_FAILED_HELD;
+		if (s->disk_failed)
+			v.reason = CORE_REASON_DISK_FAILED;
+		else if (lease_is_over(s, now))
+			v.reason = CORE_REASON_LEASE_END;
+		else
+			v.reason = CORE_REASON_FAILED_HELD;
 	} else if (s->paused) {
 		v.colour = VT_RED;
 		v.score = CORE_SCORE_PAUSED;
@@ -65,6 +68,7 @@ static struct core_summary summarize_paired(const struct core_state *s, uint64_t
 {
 	const struct core_era *last = core_eralog_last(&s->d.log);
 	bool writer = last && last->writer == s->config.slot;
+	int writer_bonus = writer ? 10 : 0;
 	bool waits = core_waits_for_operator(s);
 	if (s->flawed)
 		return (struct core_summary){
@@ -80,7 +84,7 @@ static struct core_summary summarize_paired(const struct core_state *s, uint64_t
 		    .show = VT_MIRROR_SECOND,
 		    .colour = s->certain ? VT_GREEN : VT_ORANGE,
 		    .uptodate = true,
-		    .score = waits ? SCORE_NONE : SCORE_INSYNC + (writer ? 10 : 0),
+		    .score = waits ? SCORE_NONE : SCORE_INSYNC + writer_bonus,
 		    .reason = s->certain ? CORE_REASON_NONE : CORE_REASON_TO_COMPARE,
 		};
 	if (!has_token(s, now))
@@ -90,14 +94,16 @@ static struct core_summary summarize_paired(const struct core_state *s, uint64_t
 		    .score = SCORE_NONE,
 		    .reason = s->verdict != CORE_REASON_NONE ? s->verdict : CORE_REASON_UNCERTAIN,
 		};
+	enum core_reason reason =
+	    s->peer_member ? CORE_REASON_NOT_CONNECTED : CORE_REASON_NO_EVIDENCE;
+	if (waits && core_gate_is_open(s))
+		reason = CORE_REASON_MANUAL;
 	return (struct core_summary){
 	    .show = s->phase == CORE_LOST ? VT_MIRROR_SECOND : VT_MIRROR_WAIT,
 	    .colour = VT_ORANGE,
 	    .uptodate = true,
-	    .score = waits ? SCORE_NONE : SCORE_TOKEN + (writer ? 10 : 0),
-	    .reason = waits && core_gate_is_open(s) ? CORE_REASON_MANUAL
-		      : s->peer_member		    ? CORE_REASON_NOT_CONNECTED
-						    : CORE_REASON_NO_EVIDENCE,
+	    .score = waits ? SCORE_NONE : SCORE_TOKEN + writer_bonus,
+	    .reason = reason,
 	};
 }
 

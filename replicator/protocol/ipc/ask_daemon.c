@@ -25,7 +25,8 @@ int daemon_ask(const char *verb, const char *unit, const char *key, long value, 
 	if (rc == 0)
 		return 0;
 	char *named = vt_with_names(text, unit, daemon_word(reply, "host"));
-	vt_fail(fail, rc, "%s", !*text ? DAEMON_NO_REASON : named ? named : text);
+	const char *reason = named ? named : text;
+	vt_fail(fail, rc, "%s", *text ? reason : DAEMON_NO_REASON);
 	free(named);
 	return rc;
 }

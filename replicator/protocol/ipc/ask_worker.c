@@ -36,12 +36,16 @@ static int exchange(const char *unit, const struct wmsg_msg *request, struct wms
 {
 	uint8_t packet[WMSG_PACKET_MAX];
 	int len = wmsg_encode(request, packet);
-	int fd = len < 0 ? len : worker_connect(VT_RUN_DIR, unit, WMSG_ASK_SUFFIX);
+	if (len < 0)
+		return len;
+	int fd = worker_connect(VT_RUN_DIR, unit, WMSG_ASK_SUFFIX);
 	if (fd < 0)
 		return fd;
 	struct pollfd p = {.fd = fd, .events = POLLIN};
 	ssize_t n = send(fd, packet, (size_t)len, MSG_NOSIGNAL);
-	int ready = n < 0 ? -1 : poll(&p, 1, vt_ms_until(end_ns));
+	int ready = -1;
+	if (n >= 0)
+		ready = poll(&p, 1, vt_ms_until(end_ns));
 	if (ready > 0)
 		n = recv(fd, packet, sizeof packet, 0);
 	close(fd);
@@ -89,7 +93,10 @@ int worker_ask(const char *unit, const char *cmd, int limit_ms, struct vt_kv *re
 	*reply = in.u.request.kv;
 	rc = (int)vt_kv_long(reply, "rc", -EBADMSG);
 	const char *text = vt_kv_get(reply, "text");
-	if (rc != 0)
-		vt_fail(fail, rc, "%s", text && *text ? text : strerror(rc < 0 ? -rc : rc));
+	if (rc == 0)
+		return 0;
+	if (!text || !*text)
+		text = strerror(rc < 0 ? -rc : rc);
+	vt_fail(fail, rc, "%s", text);
 	return rc;
 }

@@ -122,13 +122,15 @@ int vt_ctl_call(const struct vt_kv *request, struct vt_kv *reply, int timeout_ms
 	ssize_t n = fd;
 	if (fd == -ECONNREFUSED)
 		n = vt_ctl_old_exchange(msg, (size_t)len, sizeof msg, deadline_ns, &who);
+	else if (fd >= 0 && !vt_peer_is_root(fd, &who))
+		n = -EKEYREJECTED;
 	else if (fd >= 0)
-		n = vt_peer_is_root(fd, &who)
-			? exchange(fd, msg, (size_t)len, sizeof msg, deadline_ns)
-			: -EKEYREJECTED;
+		n = exchange(fd, msg, (size_t)len, sizeof msg, deadline_ns);
 	if (fd >= 0)
 		close(fd);
-	int rc = n < 0 ? (int)n : vt_ctl_decode_reply(reply, msg, (size_t)n);
+	int rc = (int)n;
+	if (n >= 0)
+		rc = vt_ctl_decode_reply(reply, msg, (size_t)n);
 	if (rc == 0)
 		return 0;
 	return explain(fail, rc, timeout_ms - vt_ms_until(deadline_ns), &who);

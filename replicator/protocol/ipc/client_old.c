@@ -81,22 +81,20 @@ static int greet(int fd, struct welcome *welcome, uint64_t deadline_ns, struct u
 		return vt_ctl_connect_error(errno);
 	for (size_t have = 0; have < sizeof *welcome;) {
 		int rc = wait_for(fd, -1, deadline_ns);
-		ssize_t n =
-		    rc < 0 ? -1 : recv(fd, (char *)welcome + have, sizeof *welcome - have, 0);
-		if (n <= 0) {
-			if (rc >= 0)
-				return vt_ctl_connect_error(n < 0 ? errno : ECONNRESET);
+		if (rc < 0)
 			return rc;
-		}
+		ssize_t n = recv(fd, (char *)welcome + have, sizeof *welcome - have, 0);
+		if (n <= 0)
+			return vt_ctl_connect_error(n < 0 ? errno : ECONNRESET);
 		have += (size_t)n;
 	}
 	if (welcome->hdr.error != 0)
 		return vt_ctl_connect_error(welcome->hdr.error < 0 ? -welcome->hdr.error
 								   : welcome->hdr.error);
-	return welcome->type == QB_IPC_SOCKET &&
-		       memchr(welcome->response, 0, sizeof welcome->response)
-		   ? 0
-		   : -EBADMSG;
+	if (welcome->type != QB_IPC_SOCKET ||
+	    !memchr(welcome->response, 0, sizeof welcome->response))
+		return -EBADMSG;
+	return 0;
 }
 
 static ssize_t talk(int fd, int setup, const char *base, void *msg, size_t len, size_t cap,
@@ -128,7 +126,11 @@ ssize_t vt_ctl_old_exchange(void *msg, size_t len, size_t cap, uint64_t deadline
 	struct welcome welcome;
 	int setup = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 	int fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-	ssize_t rc = setup < 0 || fd < 0 ? -errno : greet(setup, &welcome, deadline_ns, who);
+	ssize_t rc;
+	if (setup < 0 || fd < 0)
+		rc = -errno;
+	else
+		rc = greet(setup, &welcome, deadline_ns, who);
 	if (rc == 0)
 		rc = talk(fd, setup, welcome.response, msg, len, cap, deadline_ns);
 	if (fd >= 0)

@@ -105,7 +105,9 @@ static int32_t on_client(int32_t listen_fd, int32_t revents, void *data)
 	int fd = accept4(listen_fd, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK);
 	if (fd < 0)
 		return 0;
-	struct vt_ipcs_conn *conn = vt_peer_is_root(fd, NULL) ? calloc(1, sizeof *conn) : NULL;
+	struct vt_ipcs_conn *conn = NULL;
+	if (vt_peer_is_root(fd, NULL))
+		conn = calloc(1, sizeof *conn);
 	if (!conn || qb_loop_poll_add(NULL, QB_LOOP_MED, fd, POLLIN, conn, on_packet) < 0) {
 		free(conn);
 		close(fd);
@@ -172,7 +174,9 @@ int vt_ipcs_open(struct vt_ipcs **out, const char *run_dir, const struct vt_ipcs
 	ipcs->ops = ops;
 	ipcs->ctx = ctx;
 	ipcs->listen_fd = -1;
-	int rc = run_dir ? listen_at(ipcs, run_dir, fail) : 0;
+	int rc = 0;
+	if (run_dir)
+		rc = listen_at(ipcs, run_dir, fail);
 	if (rc < 0) {
 		free(ipcs);
 		return rc;

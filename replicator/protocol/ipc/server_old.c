@@ -23,9 +23,9 @@ static int option(int fd, int name)
 {
 	int value = 0;
 	socklen_t len = sizeof value;
-	if (getsockopt(fd, SOL_SOCKET, name, &value, &len) == 0)
-		return value;
-	return 0;
+	if (getsockopt(fd, SOL_SOCKET, name, &value, &len) != 0)
+		return 0;
+	return value;
 }
 
 /* A request has come; data is its connection. */
@@ -60,8 +60,8 @@ static int32_t add_fd(enum qb_loop_priority p, int32_t fd, int32_t events, void 
 static int32_t mod_fd(enum qb_loop_priority p, int32_t fd, int32_t events, void *data,
 		      qb_ipcs_dispatch_fn_t fn)
 {
-	return qb_loop_poll_mod(NULL, p, fd, events, data,
-				option(fd, SO_TYPE) == SOCK_DGRAM ? on_datagram : fn);
+	bool is_datagram = option(fd, SO_TYPE) == SOCK_DGRAM;
+	return qb_loop_poll_mod(NULL, p, fd, events, data, is_datagram ? on_datagram : fn);
 }
 
 static int32_t del_fd(int32_t fd)
@@ -72,9 +72,11 @@ static int32_t del_fd(int32_t fd)
 static int32_t on_accept(qb_ipcs_connection_t *c, uid_t uid, gid_t gid)
 {
 	(void)gid;
-	struct vt_ipcs_conn *conn = uid == 0 ? calloc(1, sizeof *conn) : NULL;
+	if (uid != 0)
+		return -EACCES;
+	struct vt_ipcs_conn *conn = calloc(1, sizeof *conn);
 	if (!conn)
-		return uid == 0 ? -ENOMEM : -EACCES;
+		return -ENOMEM;
 	conn->ipcs = qb_ipcs_connection_service_context_get(c);
 	conn->old = c;
 	conn->fd = -1;

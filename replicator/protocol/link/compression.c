@@ -29,9 +29,11 @@ uint64_t compression_on_sample(struct compression *s, const struct compression_s
 		return 0;
 	uint64_t acked = sample->acked_bytes - s->last.acked_bytes, rate = acked / busy_us;
 	bool peer_is_slow = (sample->peer_full_us - s->last.peer_full_us) * 2 > busy_us;
-	enum pack_codec suits = peer_is_slow || rate >= LZ4_BELOW ? PACK_NONE
-				: rate >= ZSTD_BELOW		  ? PACK_LZ4
-								  : PACK_ZSTD;
+	enum pack_codec suits = PACK_ZSTD;
+	if (peer_is_slow || rate >= LZ4_BELOW)
+		suits = PACK_NONE;
+	else if (rate >= ZSTD_BELOW)
+		suits = PACK_LZ4;
 	s->codec = suits < s->suited ? suits : s->suited; /* one slow moment is no slow network */
 	s->suited = suits;
 	s->last = *sample;

@@ -385,7 +385,9 @@ static int take(struct link_conn *c)
 		if (rc < 0)
 			return rc;
 	}
-	if (c->h.packed > 0 && !c->packed && !(c->packed = malloc(FRAME_PAYLOAD_MAX))) {
+	if (c->h.packed > 0 && !c->packed)
+		c->packed = malloc(FRAME_PAYLOAD_MAX);
+	if (c->h.packed > 0 && !c->packed) {
 		link_conn_fail(c, "out of memory for a frame from the peer at %s", c->who);
 		return -EPROTO;
 	}
@@ -416,8 +418,12 @@ static int shake(struct link_conn *c)
 void link_conn_pump(struct link_conn *c)
 {
 	int rc = 0;
-	while (rc == 0 && c->state != CONN_DEAD)
-		rc = c->state == CONN_TLS ? shake(c) : take(c);
+	while (rc == 0 && c->state != CONN_DEAD) {
+		if (c->state == CONN_TLS)
+			rc = shake(c);
+		else
+			rc = take(c);
+	}
 	if (c->state == CONN_DEAD)
 		return;
 	c->heard_ns = vt_boottime_ns();

@@ -168,10 +168,10 @@ static int listen_at(struct link *link, unsigned ring, bool patient, struct vt_f
 {
 	const char *at = link->config.self_addr[ring];
 	int fd = bind_socket(link, at, patient, fail);
-	struct link_listener *l = fd < 0 ? NULL : calloc(1, sizeof *l);
+	if (fd < 0)
+		return fd;
+	struct link_listener *l = calloc(1, sizeof *l);
 	if (!l) {
-		if (fd < 0)
-			return fd;
 		close(fd);
 		return vt_fail(fail, -ENOMEM, "out of memory for the data link");
 	}
@@ -276,7 +276,9 @@ void link_connect(struct link *link, int ring, bool spare)
 	struct sockaddr_storage addr;
 	const char *text = link->config.peer_addr[ring];
 	int len = link_parse_addr(text, link->config.peer_port, &addr);
-	int fd = len < 0 ? len : socket(addr.ss_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	int fd = -1;
+	if (len >= 0)
+		fd = socket(addr.ss_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
 	if (fd < 0) {
 		link_notice(link, LINK_NOTE_LOCAL, VT_WARN, "cannot connect to the peer at %s: %s",
 			    text, strerror(len < 0 ? -len : errno));

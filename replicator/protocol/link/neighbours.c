@@ -18,7 +18,9 @@ struct last_flush {
 static void exchange(struct neighbours *n, uint64_t now_ns, bool flushes)
 {
 	struct last_flush last;
-	int fd = n->file ? open(n->file, O_RDWR | O_CREAT | O_CLOEXEC, 0600) : -1;
+	if (!n->file)
+		return;
+	int fd = open(n->file, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
 	if (fd < 0)
 		return;
 	if (pread(fd, &last, sizeof last, 0) == sizeof last && last.who != n->self &&

@@ -74,8 +74,9 @@ static size_t size_of(const struct link_queued_frame *p)
 static bool add(struct link *link, const struct frame_header *h, const void *payload)
 {
 	struct link_outbox *box = &link->outbox;
-	struct link_queued_frame *p =
-	    box->bytes < TLS_OUT_MAX ? malloc(sizeof *p + h->length) : NULL;
+	struct link_queued_frame *p = NULL;
+	if (box->bytes < TLS_OUT_MAX)
+		p = malloc(sizeof *p + h->length);
 	if (!p) {
 		link_conn_fail(link->up,
 			       "cannot queue for the peer at %s: %zu bytes wait for compression "
@@ -87,7 +88,10 @@ static bool add(struct link *link, const struct frame_header *h, const void *pay
 	p->h = *h;
 	if (h->length > 0)
 		memcpy(p->payload, payload, h->length);
-	*(box->first ? &box->last->next : &box->first) = p;
+	if (box->first)
+		box->last->next = p;
+	else
+		box->first = p;
 	box->last = p;
 	box->bytes += size_of(p);
 	return true;

@@ -67,9 +67,7 @@ int tls_policy_apply(gnutls_session_t session)
 	if (!all_kinds_allowed)
 		return -ENOTSUP;
 	rc = gnutls_priority_set_direct(session, priority, NULL);
-	if (rc == 0)
-		return 0;
-	if (rc == GNUTLS_E_MEMORY_ERROR)
-		return -ENOMEM;
-	return -ENOTSUP;
+	if (rc != 0)
+		return rc == GNUTLS_E_MEMORY_ERROR ? -ENOMEM : -ENOTSUP;
+	return 0;
 }

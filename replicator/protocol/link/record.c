@@ -400,9 +400,11 @@ ssize_t tls_read(struct tls_session *s, void *data, size_t n)
 		ssize_t got = open_record(s, (size_t)size, fits ? data : s->plain);
 		if (got > 0 && fits)
 			return got;
-		int rc = got < 0 ? hand_over(s, (size_t)size) : 0;
-		if (rc < 0)
-			return rc;
+		if (got < 0) {
+			int rc = hand_over(s, (size_t)size);
+			if (rc < 0)
+				return rc;
+		}
 		s->plain_pos = 0;
 		s->plain_len = got > 0 ? (size_t)got : 0;
 	}

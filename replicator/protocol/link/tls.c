@@ -13,8 +13,11 @@ int tls_creds_init(struct tls_creds *creds, bool server, const uint8_t key[32],
 		   const char *identity)
 {
 	*creds = (struct tls_creds){.server = server};
-	int rc = server ? gnutls_psk_allocate_server_credentials(&creds->server_creds)
-			: gnutls_psk_allocate_client_credentials(&creds->client_creds);
+	int rc;
+	if (server)
+		rc = gnutls_psk_allocate_server_credentials(&creds->server_creds);
+	else
+		rc = gnutls_psk_allocate_client_credentials(&creds->client_creds);
 	if (rc)
 		return -ENOMEM;
 	return tls_creds_rekey(creds, key, identity);
@@ -114,7 +117,9 @@ static int begin_session(struct tls_session *s, const struct tls_creds *creds)
 int tls_open(struct tls_session *s, const struct tls_creds *creds)
 {
 	s->in = malloc(TLS_IN_SIZE);
-	int rc = s->in ? begin_session(s, creds) : -ENOMEM;
+	if (!s->in)
+		return -ENOMEM;
+	int rc = begin_session(s, creds);
 	if (rc < 0)
 		return rc;
 	gnutls_transport_set_ptr(s->gnutls, s);

@@ -53,22 +53,29 @@ static int new_socket(const char *address, uint16_t port)
 	set_option(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, SILENCE_S * 1000);
 	set_option(fd, IPPROTO_IP, IP_TOS, BULK_TOS);
 	set_option(fd, IPPROTO_IPV6, IPV6_TCLASS, BULK_TOS);
-	int rc = bind(fd, (struct sockaddr *)&at, (socklen_t)len) < 0 || (port && listen(fd, 8) < 0)
-		     ? -errno
-		     : fd;
-	if (rc < 0)
+	int rc = bind(fd, (struct sockaddr *)&at, (socklen_t)len);
+	if (rc == 0 && port)
+		rc = listen(fd, 8);
+	if (rc < 0) {
+		rc = -errno;
 		close(fd);
-	return rc;
+		return rc;
+	}
+	return fd;
 }
 
 static int connect_once(const struct link_tunnel_config *c, uint64_t end_ns)
 {
 	struct sockaddr_storage at;
 	int len = link_parse_addr(c->peer, c->port, &at);
-	int fd = len < 0 ? len : new_socket(c->self, 0);
+	if (len < 0)
+		return len;
+	int fd = new_socket(c->self, 0);
 	if (fd < 0)
 		return fd;
-	int error = connect(fd, (struct sockaddr *)&at, (socklen_t)len) < 0 ? errno : 0;
+	int error = 0;
+	if (connect(fd, (struct sockaddr *)&at, (socklen_t)len) < 0)
+		error = errno;
 	if (error == EINPROGRESS) {
 		error = ETIMEDOUT;
 		if (wait_for(fd, POLLOUT, end_ns))
@@ -88,7 +95,8 @@ static int listen_all(const struct link_tunnel_config *c, struct pollfd listener
 		return fd;
 	listener[0] = (struct pollfd){.fd = fd, .events = POLLIN};
 	for (const char *at = c->others; at && *at == ' ' && count < WMSG_RINGS;) {
-		size_t length = strcspn(++at, " ");
+		at++;
+		size_t length = strcspn(at, " ");
 		snprintf(address, sizeof address, "%.*s", (int)length, at);
 		at += length;
 		fd = new_socket(address, c->port);
@@ -128,8 +136,10 @@ static ssize_t push(struct link_tunnel *t)
 	struct iovec iov[LINK_IOV];
 	struct msghdr msg = {.msg_iov = iov,
 			     .msg_iovlen = (size_t)tls_outgoing(&t->tls, iov, LINK_IOV)};
-	if (t->tls.failed || msg.msg_iovlen == 0)
-		return t->tls.failed ? -EPROTO : 0;
+	if (t->tls.failed)
+		return -EPROTO;
+	if (msg.msg_iovlen == 0)
+		return 0;
 	ssize_t n = moved(sendmsg(t->fd, &msg, MSG_NOSIGNAL));
 	if (n > 0) {
 		tls_sent(&t->tls, (size_t)n);
@@ -159,16 +169,22 @@ static int push_all(struct link_tunnel *t, uint64_t end_ns)
 
 static int pull_some(struct link_tunnel *t, uint64_t end_ns)
 {
-	ssize_t n = wait_for(t->fd, POLLIN, end_ns) ? pull(t) : -ETIMEDOUT;
+	if (!wait_for(t->fd, POLLIN, end_ns))
+		return -ETIMEDOUT;
+	ssize_t n = pull(t);
 	return n < 0 ? (int)n : 0;
 }
 
 static int broken(const struct link_tunnel *t, ssize_t rc, struct vt_fail *fail)
 {
-	return vt_fail(fail, -ECONNRESET, "the connection for the VM's memory has ended: %s",
-		       rc == -EPIPE    ? "the other host has closed it"
-		       : rc == -EPROTO ? gnutls_strerror(t->tls.error)
-				       : strerror((int)-rc));
+	const char *why;
+	if (rc == -EPIPE)
+		why = "the other host has closed it";
+	else if (rc == -EPROTO)
+		why = gnutls_strerror(t->tls.error);
+	else
+		why = strerror((int)-rc);
+	return vt_fail(fail, -ECONNRESET, "the connection for the VM's memory has ended: %s", why);
 }
 
 static int unanswered(const struct link_tunnel *t, ssize_t rc, struct vt_fail *fail)
@@ -199,7 +215,11 @@ static int shake_hands(struct link_tunnel *t)
 	int rc = tls_open(&t->tls, &t->creds);
 	while (rc == 0) {
 		int shaken = tls_handshake(&t->tls);
-		rc = shaken == -EPROTO ? shaken : push_all(t, end_ns);
+		if (shaken == -EPROTO) {
+			rc = shaken;
+			break;
+		}
+		rc = push_all(t, end_ns);
 		if (shaken == 0 || rc != 0)
 			break;
 		rc = pull_some(t, end_ns);
@@ -218,8 +238,11 @@ static int make_key(struct link_tunnel *t, const struct link_tunnel_config *c, s
 		return vt_fail(fail, -EINVAL, "the move is over");
 	/* In the place of the unit's id. */
 	int rc = link_derive_key(key, c->authkey, (const uint8_t *)c->id, fail);
-	if (rc == 0 && (rc = tls_creds_init(&t->creds, c->listens, key, IDENTITY)) < 0)
-		vt_fail(fail, rc, "out of memory");
+	if (rc == 0) {
+		rc = tls_creds_init(&t->creds, c->listens, key, IDENTITY);
+		if (rc < 0)
+			vt_fail(fail, rc, "out of memory");
+	}
 	explicit_bzero(key, sizeof key);
 	return rc;
 }
@@ -229,8 +252,13 @@ static int meet(struct link_tunnel *t, const struct link_tunnel_config *c, struc
 {
 	int rc;
 	do {
-		t->fd = c->listens ? accept_once(listener, count, end_ns) : connect_once(c, end_ns);
-		rc = t->fd < 0 ? t->fd : shake_hands(t);
+		if (c->listens)
+			t->fd = accept_once(listener, count, end_ns);
+		else
+			t->fd = connect_once(c, end_ns);
+		rc = t->fd;
+		if (rc >= 0)
+			rc = shake_hands(t);
 	} while (rc < 0 && poll(NULL, 0, AGAIN_MS) == 0 && vt_boottime_ns() < end_ns);
 	return rc;
 }
@@ -244,7 +272,9 @@ int link_tunnel_open(struct link_tunnel *t, const struct link_tunnel_config *c, 
 	if (rc < 0)
 		return rc;
 	struct pollfd listener[WMSG_RINGS] = {{.fd = -1}};
-	int count = c->listens ? listen_all(c, listener) : 0;
+	int count = 0;
+	if (c->listens)
+		count = listen_all(c, listener);
 	if (count < 0)
 		return vt_fail(fail, count, "can't listen at %s, port %u: %s", c->self, c->port,
 			       strerror(-count));
@@ -282,9 +312,9 @@ int link_tunnel_send(struct link_tunnel *t, const struct vt_kv *kv, int limit_ms
 	tls_write(&t->tls, kv->bytes, kv->len);
 	tls_flush(&t->tls);
 	int rc = push_all(t, vt_boottime_in_ms(limit_ms));
-	if (rc == 0)
-		return 0;
-	return unanswered(t, rc, fail);
+	if (rc != 0)
+		return unanswered(t, rc, fail);
+	return 0;
 }
 
 int link_tunnel_receive(struct link_tunnel *t, struct vt_kv *kv, int limit_ms, struct vt_fail *fail)
@@ -292,9 +322,12 @@ int link_tunnel_receive(struct link_tunnel *t, struct vt_kv *kv, int limit_ms, s
 	char record[TLS_RECORD];
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	ssize_t n;
-	while ((n = tls_read(&t->tls, record, sizeof record)) == -EAGAIN &&
-	       (n = pull_some(t, end_ns)) == 0)
-		;
+	do {
+		n = tls_read(&t->tls, record, sizeof record);
+		if (n != -EAGAIN)
+			break;
+		n = pull_some(t, end_ns);
+	} while (n == 0);
 	if (n < 0)
 		return unanswered(t, n, fail);
 	if (vt_kv_decode(kv, record, (size_t)n) < 0)
@@ -318,9 +351,12 @@ static ssize_t take_in(struct link_tunnel *t, struct arrived *in)
 	if (in->at < in->len)
 		return 0;
 	in->at = in->len = 0;
-	while (sizeof in->bytes - in->len > TLS_RECORD &&
-	       (n = tls_read(&t->tls, in->bytes + in->len, sizeof in->bytes - in->len)) > 0)
+	while (sizeof in->bytes - in->len > TLS_RECORD) {
+		n = tls_read(&t->tls, in->bytes + in->len, sizeof in->bytes - in->len);
+		if (n <= 0)
+			break;
 		in->len += (size_t)n;
+	}
 	if (in->len > 0)
 		return (ssize_t)in->len;
 	if (n == -EAGAIN)
@@ -357,7 +393,9 @@ int link_tunnel_relay(struct link_tunnel *t, int fd, bool (*goes_on)(void *ctx),
 	static struct arrived in;
 	in.at = in.len = 0;
 	for (uint64_t ask_ns = 0;;) {
-		ssize_t read = t->tls.queued ? 0 : moved(recv(fd, out, sizeof out, MSG_DONTWAIT));
+		ssize_t read = 0;
+		if (!t->tls.queued)
+			read = moved(recv(fd, out, sizeof out, MSG_DONTWAIT));
 		if (read < 0)
 			return 0;
 		if (vt_boottime_ns() >= ask_ns) {
@@ -367,7 +405,10 @@ int link_tunnel_relay(struct link_tunnel *t, int fd, bool (*goes_on)(void *ctx),
 		}
 		tls_write(&t->tls, out, (size_t)read);
 		tls_flush(&t->tls);
-		ssize_t sent = push(t), came = sent < 0 ? sent : take_in(t, &in);
+		ssize_t sent = push(t);
+		if (sent < 0)
+			return broken(t, sent, fail);
+		ssize_t came = take_in(t, &in);
 		if (came < 0)
 			return broken(t, came, fail);
 		ssize_t passed = pass_on(fd, &in);

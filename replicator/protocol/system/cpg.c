@@ -180,7 +180,10 @@ int vt_cpg_groups(void (*each)(void *ctx, const char *group), void *ctx)
 	if (rc != CS_OK)
 		return rc == CS_ERR_TRY_AGAIN ? -EAGAIN : -ECONNREFUSED;
 	rc = cpg_iteration_initialize(handle, CPG_ITERATION_NAME_ONLY, NULL, &all);
-	while (rc == CS_OK && (rc = cpg_iteration_next(all, &one)) == CS_OK) {
+	while (rc == CS_OK) {
+		rc = cpg_iteration_next(all, &one);
+		if (rc != CS_OK)
+			break;
 		if (one.group.length >= sizeof one.group.value)
 			continue;
 		one.group.value[one.group.length] = '\0';

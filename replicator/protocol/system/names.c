@@ -43,12 +43,19 @@ static const struct addrinfo *choose(const struct addrinfo *found, enum vt_famil
 	return family == VT_FOUR || family == VT_SIX ? NULL : found;
 }
 
+static int required_family(enum vt_family family)
+{
+	if (family == VT_FOUR)
+		return AF_INET;
+	if (family == VT_SIX)
+		return AF_INET6;
+	return AF_UNSPEC;
+}
+
 int vt_names_getaddrinfo(const char *name, enum vt_family family, char *ip, size_t cap)
 {
 	const struct addrinfo hints = {
-	    .ai_family = family == VT_FOUR  ? AF_INET
-			 : family == VT_SIX ? AF_INET6
-					    : AF_UNSPEC,
+	    .ai_family = required_family(family),
 	    .ai_socktype = SOCK_DGRAM, /* as corosync asks */
 	    .ai_protocol = IPPROTO_UDP,
 	};
@@ -57,8 +64,11 @@ int vt_names_getaddrinfo(const char *name, enum vt_family family, char *ip, size
 	if (rc != 0)
 		return rc;
 	const struct addrinfo *a = choose(found, family);
-	rc = a ? getnameinfo(a->ai_addr, a->ai_addrlen, ip, (socklen_t)cap, NULL, 0, NI_NUMERICHOST)
-	       : EAI_NONAME;
+	if (a)
+		rc = getnameinfo(a->ai_addr, a->ai_addrlen, ip, (socklen_t)cap, NULL, 0,
+				 NI_NUMERICHOST);
+	else
+		rc = EAI_NONAME;
 	freeaddrinfo(found);
 	return rc;
 }

@@ -31,7 +31,9 @@ static inline int submit_then_wait(struct io_uring *uring, struct io_uring_cqe *
 				   unsigned count, struct __kernel_timespec *limit, sigset_t *mask)
 {
 	int rc = io_uring_submit(uring);
-	return rc < 0 && rc != -EBUSY ? rc : io_uring_wait_cqes(uring, cqe, count, limit, mask);
+	if (rc < 0 && rc != -EBUSY)
+		return rc;
+	return io_uring_wait_cqes(uring, cqe, count, limit, mask);
 }
 
 #define io_uring_submit_and_wait_timeout submit_then_wait

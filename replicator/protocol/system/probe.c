@@ -50,8 +50,11 @@ static int ask(const struct vt_witness *w, struct probe *p)
 {
 	*p = (struct probe){.ping = w->kind == VT_WITNESS_PING,
 			    .six = w->addr.ss_family == AF_INET6};
-	int fd = p->ping ? open_ping(p)
-			 : socket(w->addr.ss_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+	int fd;
+	if (p->ping)
+		fd = open_ping(p);
+	else
+		fd = socket(w->addr.ss_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 	if (fd < 0)
 		return -1;
 	bool asked = connect(fd, (const struct sockaddr *)&w->addr, w->addr_len) == 0 ||
@@ -103,9 +106,9 @@ uint32_t vt_probe(const struct vt_witness *witness, unsigned count, unsigned tim
 		if (poll(fds, count, vt_ms_until(end_ns)) < 0 && errno != EINTR)
 			break;
 		for (unsigned i = 0; i < count; i++) {
-			int result = fds[i].fd >= 0 && fds[i].revents
-					 ? read_answer(fds[i].fd, &probe[i])
-					 : 0;
+			if (fds[i].fd < 0 || !fds[i].revents)
+				continue;
+			int result = read_answer(fds[i].fd, &probe[i]);
 			if (result == 0)
 				continue;
 			answered |= result > 0 ? 1u << i : 0;

@@ -255,9 +255,9 @@ static bool is_there(const struct ring *ring)
 static bool busy_poll(struct ring *ring)
 {
 	uint64_t began = vt_boottime_ns(), last = began, now = began;
-	if (!ring->soon || began < ring->give_way_ns ||
-	    (io_uring_sq_ready(&ring->uring) > 0 &&
-	     io_uring_submit_and_get_events(&ring->uring) < 0))
+	if (!ring->soon || began < ring->give_way_ns)
+		return false;
+	if (io_uring_sq_ready(&ring->uring) > 0 && io_uring_submit_and_get_events(&ring->uring) < 0)
 		return false; /* the wait that follows tells an error */
 	for (; now - began < BUSY_POLL_NS; last = now) {
 		for (int i = 0; i < POLLS_PER_CLOCK_READ; i++)
@@ -280,9 +280,10 @@ static int wait_for_one(struct ring *ring, uint64_t ns)
 	    .tv_nsec = (long long)(ns % 1000000000u),
 	};
 	struct io_uring_cqe *cqe;
-	int rc = ns > BUSY_POLL_NS && busy_poll(ring)
-		     ? 0
-		     : io_uring_submit_and_wait_timeout(&ring->uring, &cqe, 1, &ts, NULL);
+	bool has_completion = ns > BUSY_POLL_NS && busy_poll(ring);
+	int rc = 0;
+	if (!has_completion)
+		rc = io_uring_submit_and_wait_timeout(&ring->uring, &cqe, 1, &ts, NULL);
 	ring->soon = vt_boottime_ns() - began < BUSY_POLL_NS;
 	return rc;
 }
@@ -291,7 +292,11 @@ int ring_step(struct ring *ring, uint64_t until_ns)
 {
 	run_hooks(ring);
 	uint64_t ns = ring->again ? 0 : wait_ns(ring, until_ns);
-	int rc = ns ? wait_for_one(ring, ns) : io_uring_submit_and_get_events(&ring->uring);
+	int rc;
+	if (ns)
+		rc = wait_for_one(ring, ns);
+	else
+		rc = io_uring_submit_and_get_events(&ring->uring);
 	if (rc < 0 && rc != -ETIME && rc != -EINTR && rc != -EAGAIN && rc != -EBUSY)
 		return rc;
 	/* After a stall of our own, what the peer sent meanwhile counts before timers say it was

@@ -11,9 +11,9 @@
 static uint32_t number(cmap_handle_t map, const char *key, uint32_t otherwise)
 {
 	uint32_t value;
-	if (cmap_get_uint32(map, key, &value) == CS_OK)
-		return value;
-	return otherwise;
+	if (cmap_get_uint32(map, key, &value) != CS_OK)
+		return otherwise;
+	return value;
 }
 
 static bool is_set(cmap_handle_t map, const char *key)

@@ -36,7 +36,9 @@ int errand_encode(const struct errand_msg *msg, uint8_t *out)
 static const char *get_text(struct vt_rbuf *r)
 {
 	size_t len = vt_get_u32(r);
-	const char *text = len < ERRAND_TEXT_MAX ? (const char *)vt_get_ref(r, len + 1) : NULL;
+	const char *text = NULL;
+	if (len < ERRAND_TEXT_MAX)
+		text = (const char *)vt_get_ref(r, len + 1);
 	r->failed |= !text || strnlen(text, len + 1) != len;
 	return text;
 }

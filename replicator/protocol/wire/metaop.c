@@ -36,7 +36,9 @@ static void put_text(struct vt_wbuf *w, const char *s)
 static const char *get_text(struct vt_rbuf *r, size_t max)
 {
 	size_t len = vt_get_u16(r);
-	const uint8_t *p = len <= max ? vt_get_ref(r, len + 1) : NULL;
+	const uint8_t *p = NULL;
+	if (len <= max)
+		p = vt_get_ref(r, len + 1);
 	if (!p || p[len] != 0 || memchr(p, 0, len)) {
 		r->failed = true;
 		return "";

@@ -22,12 +22,16 @@ size_t pack_shrink(struct packer *p, enum pack_codec codec, const void *data, si
 {
 	const size_t max_bytes = length - (length + 15) / 16;
 	assert(length <= FRAME_PAYLOAD_MAX);
-	if (!p->packed && !(p->packed = malloc(FRAME_PAYLOAD_MAX)))
+	if (!p->packed)
+		p->packed = malloc(FRAME_PAYLOAD_MAX);
+	if (!p->packed)
 		return 0;
 	if (codec == PACK_LZ4)
 		return (size_t)LZ4_compress_default(data, (char *)p->packed, (int)length,
 						    (int)max_bytes);
-	if (!p->zstd_out && !(p->zstd_out = ZSTD_createCCtx()))
+	if (!p->zstd_out)
+		p->zstd_out = ZSTD_createCCtx();
+	if (!p->zstd_out)
 		return 0;
 	size_t n = ZSTD_compressCCtx(p->zstd_out, p->packed, max_bytes, data, length, ZSTD_LEVEL);
 	return ZSTD_isError(n) ? 0 : n;
@@ -47,7 +51,9 @@ int pack_expand(struct packer *p, enum pack_codec codec, const void *packed, siz
 			return -EBADMSG;
 		return 0;
 	case PACK_ZSTD:
-		if (!p->zstd_in && !(p->zstd_in = ZSTD_createDCtx()))
+		if (!p->zstd_in)
+			p->zstd_in = ZSTD_createDCtx();
+		if (!p->zstd_in)
 			return -ENOMEM;
 		/* In one call it allocates nothing, whatever window the data asks for. */
 		if (ZSTD_decompressDCtx(p->zstd_in, out, length, packed, packed_length) != length)
