@@ -161,10 +161,14 @@ static void draw(struct op *op)
 	}
 	if (op->kind == PREAD && rnd(50) == 0) /* nothing is there, up to the last place there is */
 		op->off = INT64_MAX - (off_t)op->len - (off_t)rnd(9000);
-	op->flags = op->kind == OPEN	    ? (unsigned)(open_flags[rnd(10)] | ways[rnd(4)])
-		    : op->kind == FALLOCATE ? (unsigned)modes[rnd(6)]
-		    : rnd(4)		    ? 0
-					    : rnd(3);
+	if (op->kind == OPEN)
+		op->flags = (unsigned)(open_flags[rnd(10)] | ways[rnd(4)]);
+	else if (op->kind == FALLOCATE)
+		op->flags = (unsigned)modes[rnd(6)];
+	else if (rnd(4))
+		op->flags = 0;
+	else
+		op->flags = rnd(3);
 	for (int i = 0; i < 2; i++)
 		op->times[i] = (struct timespec){TIMES_SET_BELOW - 1 - (long)rnd(100000000),
 						 rnd(8) ? (long)rnd(1000000000) : UTIME_OMIT};
@@ -322,7 +326,11 @@ static long act(const struct op *op, struct side *s)
 static void describe(char *out, size_t size, int dir, const char *path, bool times)
 {
 	struct stat st;
-	int rc = path ? fstatat(dir, path, &st, AT_SYMLINK_NOFOLLOW) : fstat(dir, &st);
+	int rc;
+	if (path)
+		rc = fstatat(dir, path, &st, AT_SYMLINK_NOFOLLOW);
+	else
+		rc = fstat(dir, &st);
 	if (rc < 0) {
 		snprintf(out, size, "%s", strerror(errno));
 		return;

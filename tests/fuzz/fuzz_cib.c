@@ -30,7 +30,9 @@ static const xmlDoc *wanted(void)
 	if (doc)
 		return doc;
 	struct config_model_reader *reader = config_model_begin(&model);
-	int rc = reader ? config_model_add(reader, "vm1", unit_file, "vm1.conf", &fail) : -ENOMEM;
+	int rc = -ENOMEM;
+	if (reader)
+		rc = config_model_add(reader, "vm1", unit_file, "vm1.conf", &fail);
 	if (rc == 0)
 		rc = config_model_end(reader, &fail);
 	if (rc < 0)

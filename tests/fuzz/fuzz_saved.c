@@ -49,7 +49,9 @@ static void save_and_read(const char *text)
 	while (wrote.unused_count < 3) {
 		char path[VT_PATH_MAX];
 		size_t len = take_path(at, (unsigned char)*at % 40u, path);
-		struct vm_unused *u = len ? vm_saved_add(&wrote) : NULL;
+		if (!len)
+			break;
+		struct vm_unused *u = vm_saved_add(&wrote);
 		if (!u)
 			break;
 		*u = (struct vm_unused){.written = {.tv_sec = -5 + (long)len,

@@ -64,10 +64,18 @@ static void check_message(const struct vt_kv *kv, const uint8_t *data, size_t si
 {
 	static uint8_t again[VT_CTL_MSG_MAX];
 	static struct vt_kv second;
-	ssize_t n = reply ? vt_ctl_encode_reply(kv, again, sizeof again)
-			  : vt_ctl_encode_request(kv, again, sizeof again);
-	require(n == (ssize_t)size && (reply ? vt_ctl_decode_reply(&second, again, size)
-					     : vt_ctl_decode_request(&second, again, size)) == 0);
+	ssize_t n;
+	if (reply)
+		n = vt_ctl_encode_reply(kv, again, sizeof again);
+	else
+		n = vt_ctl_encode_request(kv, again, sizeof again);
+	require(n == (ssize_t)size);
+	int rc;
+	if (reply)
+		rc = vt_ctl_decode_reply(&second, again, size);
+	else
+		rc = vt_ctl_decode_request(&second, again, size);
+	require(rc == 0);
 	require(second.len == kv->len && memcmp(second.bytes, kv->bytes, kv->len) == 0 &&
 		memcmp(again + size - kv->len, data + size - kv->len, kv->len) == 0);
 }

@@ -43,9 +43,11 @@ static long long shift(void)
 	if (gethostname(path + at, sizeof path - at - 1) != 0)
 		return 0;
 	int fd = open(path, O_RDONLY | O_CLOEXEC);
-	ssize_t n = fd < 0 ? 0 : read(fd, text, sizeof text - 1);
-	if (fd >= 0)
+	ssize_t n = 0;
+	if (fd >= 0) {
+		n = read(fd, text, sizeof text - 1);
 		close(fd);
+	}
 	text[n > 0 ? n : 0] = '\0';
 	atomic_store(&shift_s, atoll(text));
 	return atomic_load(&shift_s);

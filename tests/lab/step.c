@@ -85,9 +85,12 @@ static bool take(const char *step)
 		return false;
 	snprintf(job->last, sizeof job->last, "%s", step);
 	const char *seen = getenv("VT_STEP_SEEN");
-	bool now = seen ? job->steps == 0 && is_new(seen, step) && ++job->steps
-			: ++job->steps == strtol(number, NULL, 10);
-	FILE *out = now ? fopen(file, "we") : NULL;
+	if (seen && (job->steps != 0 || !is_new(seen, step)))
+		return false;
+	job->steps++;
+	if (!seen && job->steps != strtol(number, NULL, 10))
+		return false;
+	FILE *out = fopen(file, "we");
 	if (!out)
 		return false;
 	fputs(step, out);

@@ -207,7 +207,9 @@ static uint64_t renamed(struct walk *k, uint64_t v)
 
 static void word(struct walk *k, uint64_t v)
 {
-	mix(k, is_id(v) ? renamed(k, v) : v);
+	if (is_id(v))
+		v = renamed(k, v);
+	mix(k, v);
 }
 
 static uint64_t mum(uint64_t a, uint64_t b)

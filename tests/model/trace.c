@@ -130,6 +130,13 @@ static const char *msg_name(enum core_msg_type t)
 	return t >= CORE_MSG_GO && t <= CORE_MSG_REFUSE ? link[t - CORE_MSG_GO] : "?";
 }
 
+static const char *departure_name(enum core_departure how)
+{
+	if (how == CORE_JOINED)
+		return "joined";
+	return how == CORE_LEFT_NODEDOWN ? "left with its node" : "ended";
+}
+
 static void name_heard(const struct core_event *e, char *out, size_t cap)
 {
 	if (e->type == CORE_EVENT_MSG)
@@ -139,10 +146,7 @@ static void name_heard(const struct core_event *e, char *out, size_t cap)
 		snprintf(out, cap, "%squorate, the other is %sa member",
 			 e->u.quorum.quorate ? "" : "not ", e->u.quorum.peer_member ? "" : "not ");
 	else if (e->type == CORE_EVENT_GROUP)
-		snprintf(out, cap, "the other's master %s",
-			 e->u.group.how == CORE_JOINED		? "joined"
-			 : e->u.group.how == CORE_LEFT_NODEDOWN ? "left with its node"
-								: "ended");
+		snprintf(out, cap, "the other's master %s", departure_name(e->u.group.how));
 	else if (e->type == CORE_EVENT_FENCE)
 		snprintf(out, cap, "fencer: %s%s",
 			 e->u.fence.record ? "fenced once" : "never fenced",
@@ -153,11 +157,23 @@ static void name_heard(const struct core_event *e, char *out, size_t cap)
 
 static void name_item(const struct m_item *i, char *out, size_t cap)
 {
-	snprintf(out, cap, "%s",
-		 i->what == M_UP      ? "up"
-		 : i->what == M_DOWN  ? "down"
-		 : i->what == M_WRITE ? "a write"
-				      : msg_name(i->msg.type));
+	const char *name;
+	if (i->what == M_UP)
+		name = "up";
+	else if (i->what == M_DOWN)
+		name = "down";
+	else if (i->what == M_WRITE)
+		name = "a write";
+	else
+		name = msg_name(i->msg.type);
+	snprintf(out, cap, "%s", name);
+}
+
+static const char *cut_name(unsigned how)
+{
+	if (how == M_CUT_KILL)
+		return "its worker is killed";
+	return how == M_CUT_POWER ? "its power fails" : "its disk is slow";
 }
 
 static const char *const timers[] = {"for the link or the other's answer",
@@ -191,12 +207,9 @@ void m_name(const struct m_world *w, m_move move, char *out, size_t cap)
 	else if (m_type(move) == M_POWER_OFF && m_arg(move))
 		snprintf(more, sizeof more, "(its cache was written by luck)");
 	if (how)
-		snprintf(cut, sizeof cut, "; after %u actions %s", move >> 24,
-			 how == M_CUT_KILL    ? "its worker is killed"
-			 : how == M_CUT_POWER ? "its power fails"
-					      : "its disk is slow");
-	snprintf(out, cap, "%s%s %s%s", of_host ? (h ? "host2 " : "host1 ") : "",
-		 move_names[m_type(move)], more, cut);
+		snprintf(cut, sizeof cut, "; after %u actions %s", move >> 24, cut_name(how));
+	const char *host = h ? "host2 " : "host1 ";
+	snprintf(out, cap, "%s%s %s%s", of_host ? host : "", move_names[m_type(move)], more, cut);
 }
 
 void m_print_host(const struct m_world *w, unsigned h, FILE *out)

@@ -34,9 +34,11 @@ static bool is_of_disk(unsigned write)
 bool sim_tells_ahead(const struct world *w, unsigned h, const struct request *r)
 {
 	const struct host *me = &w->host[h];
-	enum core_operation kind = r->flush		  ? CORE_FLUSH
-				   : is_of_disk(r->write) ? CORE_DISK_WRITE
-							  : CORE_OTHER_WRITE;
+	enum core_operation kind = CORE_OTHER_WRITE;
+	if (r->flush)
+		kind = CORE_FLUSH;
+	else if (is_of_disk(r->write))
+		kind = CORE_DISK_WRITE;
 	return core_goes_ahead(me->ahead, kind) && me->policy == CORE_POLICY_PAIR && r->seq &&
 	       !r->peer_has_it && me->early_count < SIM_AHEAD &&
 	       sim_clock(w, h) < core_ahead_until(&me->core);

@@ -310,10 +310,12 @@ bool sim_fence_end(struct world *w, unsigned by, enum sim_fence_end how)
 	if (lost)
 		return true;
 	record(w, by, &item);
-	sim_say(w, by, how == SIM_FENCE_FAILED ? "fencing failed" : "fencing succeeded",
-		how == SIM_FENCE_LIE	  ? "(in truth nothing was done)"
-		: how == SIM_FENCE_WAITED ? "(by waiting for the end of all leases)"
-					  : "");
+	const char *detail = "";
+	if (how == SIM_FENCE_LIE)
+		detail = "(in truth nothing was done)";
+	else if (how == SIM_FENCE_WAITED)
+		detail = "(by waiting for the end of all leases)";
+	sim_say(w, by, how == SIM_FENCE_FAILED ? "fencing failed" : "fencing succeeded", detail);
 	if (how == SIM_FENCE_FAILED)
 		return true;
 	w->branched |= how == SIM_FENCE_LIE && w->host[1 - by].powered && w->host[1 - by].quorate &&

@@ -121,7 +121,9 @@ void sim_view(struct world *w, unsigned h, enum core_departure how)
 		return;
 	bool member = w->ring_up && peer->powered;
 	uint64_t master = member && peer->master ? peer->master_id : 0;
-	bool group_first = w->life ? world_random(w, 2) : !member;
+	bool group_first = !member;
+	if (w->life)
+		group_first = world_random(w, 2);
 	if (group_first)
 		view_group(w, h, master, how);
 	if (me->view_member != member) {

@@ -18,6 +18,13 @@ static uint64_t dice(struct world *w, uint64_t below)
 	return below ? z % below : z;
 }
 
+static uint64_t pick(struct world *w, uint64_t rarity, uint64_t usual, uint64_t rare)
+{
+	if (dice(w, rarity) == 0)
+		return rare;
+	return usual;
+}
+
 static int32_t drift(struct world *w)
 {
 	int32_t most = w->class == SIM_WILD_CLOCKS ? WILD_PPM : 200;
@@ -104,22 +111,27 @@ static struct sim_op link_fault(struct world *w, unsigned h)
 	return op_of(w, kind[dice(w, 8)], h, 0);
 }
 
+static struct sim_op strike(struct world *w, unsigned h)
+{
+	uint64_t arg = dice(w, 40);
+	return op_of(w, pick(w, 2, SIM_OP_STRIKE_POWER, SIM_OP_STRIKE_WORKER), h, arg);
+}
+
 static struct sim_op fault(struct world *w, unsigned h)
 {
-	uint64_t long_ms = dice(w, 3) ? 3000 : 45000;
+	uint64_t long_ms = pick(w, 3, 3000, 45000);
 	if (w->host[h].has_copy && !w->host[h].powered)
 		return op_of(w, SIM_OP_PUT_BACK, h, 0);
 	switch (dice(w, 16)) {
 	case 0:
-		return op_of(w, dice(w, 2) ? SIM_OP_POWER_OFF : SIM_OP_POWER_OFF_LATE, h, 0);
+		return op_of(w, pick(w, 2, SIM_OP_POWER_OFF, SIM_OP_POWER_OFF_LATE), h, 0);
 	case 1:
 		return op_of(w, SIM_OP_KILL_WORKER, h, 0);
 	case 2:
 		return op_of(w, SIM_OP_KILL_MASTER, h, 0);
 	case 3:
 	case 4:
-		return op_of(w, dice(w, 2) ? SIM_OP_STRIKE_POWER : SIM_OP_STRIKE_WORKER, h,
-			     dice(w, 40));
+		return strike(w, h);
 	case 5:
 	case 6:
 	case 7:
@@ -132,7 +144,7 @@ static struct sim_op fault(struct world *w, unsigned h)
 	case 11:
 		return op_of(w, SIM_OP_SUSPEND, h, 1 + dice(w, long_ms));
 	case 12:
-		return op_of(w, dice(w, 2) ? SIM_OP_FAIL_HELD : SIM_OP_DISK_FAILED, h, 0);
+		return op_of(w, pick(w, 2, SIM_OP_FAIL_HELD, SIM_OP_DISK_FAILED), h, 0);
 	case 13:
 		return op_of(w, SIM_OP_FENCER_DOWN, h, 0);
 	case 14:
@@ -146,9 +158,9 @@ static struct sim_op fencing(struct world *w, unsigned h)
 {
 	const struct fencing *f = &w->fencing[1 - h];
 	if (!f->active)
-		return op_of(w, dice(w, 12) ? SIM_OP_FENCE_BEGIN : SIM_OP_FENCE_BY_HAND, h, 0);
+		return op_of(w, pick(w, 12, SIM_OP_FENCE_BEGIN, SIM_OP_FENCE_BY_HAND), h, 0);
 	if (f->killed)
-		return op_of(w, dice(w, 10) ? SIM_OP_FENCE_OK : SIM_OP_FENCE_FAILED, h, 0);
+		return op_of(w, pick(w, 10, SIM_OP_FENCE_OK, SIM_OP_FENCE_FAILED), h, 0);
 	switch (dice(w, 8)) {
 	case 0:
 		return op_of(w, SIM_OP_FENCE_FAILED, h, 0);
@@ -211,11 +223,11 @@ static struct sim_op repair(struct world *w, unsigned h)
 	case 8:
 		return op_of(w, SIM_OP_FENCER_UP, h, 0);
 	case 9:
-		return op_of(w, dice(w, 2) ? SIM_OP_NOTICE : SIM_OP_QUORUM_LOST, h, 0);
+		return op_of(w, pick(w, 2, SIM_OP_NOTICE, SIM_OP_QUORUM_LOST), h, 0);
 	case 10:
 		if (w->class == SIM_ROLLBACK && dice(w, 2) == 0)
 			return op_of(w, SIM_OP_COPY_DISK, h, 0);
-		return op_of(w, dice(w, 3) ? SIM_OP_FENCER_UP : SIM_OP_UNFENCE, h, 0);
+		return op_of(w, pick(w, 3, SIM_OP_FENCER_UP, SIM_OP_UNFENCE), h, 0);
 	default:
 		return fencing(w, h);
 	}
@@ -251,11 +263,15 @@ static bool forking(struct world *w, struct sim_op *op)
 /* Mostly semi on both, or async, or flush. */
 static struct sim_op edit_mode(struct world *w, unsigned h)
 {
-	if (w->async_too)
-		return op_of(w, SIM_OP_MODE, h, dice(w, 4) ? w->lagging : dice(w, VT_MODES));
+	if (w->async_too) {
+		uint64_t mode = w->lagging;
+		if (dice(w, 4) == 0)
+			mode = dice(w, VT_MODES);
+		return op_of(w, SIM_OP_MODE, h, mode);
+	}
 	if (dice(w, 4) == 0)
 		return op_of(w, SIM_OP_WRITE_FAILED, h, 0);
-	return op_of(w, SIM_OP_MODE, h, dice(w, 8) ? VT_SEMI : VT_SYNC);
+	return op_of(w, SIM_OP_MODE, h, pick(w, 8, VT_SEMI, VT_SYNC));
 }
 
 struct sim_op sim_choose(struct world *w)
@@ -268,17 +284,21 @@ struct sim_op sim_choose(struct world *w)
 	if ((w->modes_change || w->async_too) && dice(w, 100) == 0)
 		return edit_mode(w, h);
 	if (w->verifies && dice(w, 30) == 0)
-		return op_of(w, dice(w, 2) ? SIM_OP_FLAW : SIM_OP_FLAW_REPAIRED, h, 0);
+		return op_of(w, pick(w, 2, SIM_OP_FLAW, SIM_OP_FLAW_REPAIRED), h, 0);
 	if (w->moves && dice(w, 6) == 0)
 		return op_of(w, SIM_OP_MOVE, h, 0);
 	if (w->keeps_logs && dice(w, 300) == 0)
 		return op_of(w, SIM_OP_HALF, h, 0);
 	if (w->host[h].early_count > 0 && dice(w, 16) == 0) /* the other host lacks something */
-		return op_of(w, dice(w, 4) ? SIM_OP_POWER_OFF : SIM_OP_KILL_WORKER, h, 0);
+		return op_of(w, pick(w, 4, SIM_OP_POWER_OFF, SIM_OP_KILL_WORKER), h, 0);
 	if (w->host[h].waiting && dice(w, 30) == 0)
-		return op_of(w, dice(w, 2) ? SIM_OP_POWER_OFF : SIM_OP_KILL_WORKER, h, 0);
-	if (what < 44) /* mostly the world is quick; now and then a single thing comes alone */
-		return op_of(w, SIM_OP_DELIVER, h, dice(w, 4) ? 1 + dice(w, 30) : 1);
+		return op_of(w, pick(w, 2, SIM_OP_POWER_OFF, SIM_OP_KILL_WORKER), h, 0);
+	if (what < 44) { /* mostly the world is quick; now and then a single thing comes alone */
+		uint64_t count = 1;
+		if (dice(w, 4))
+			count += dice(w, 30);
+		return op_of(w, SIM_OP_DELIVER, h, count);
+	}
 	if (what < 45)
 		return op_of(w, SIM_OP_FENCER_READ, h, 0);
 	if (what < 55)
@@ -288,13 +308,13 @@ struct sim_op sim_choose(struct world *w)
 	if (what < 65)
 		return op_of(w, SIM_OP_CONNECT, h, 0);
 	if (what < 70)
-		return op_of(w, dice(w, 4) ? SIM_OP_RESYNC_DONE : SIM_OP_RESYNC_PART, h, 0);
+		return op_of(w, pick(w, 4, SIM_OP_RESYNC_DONE, SIM_OP_RESYNC_PART), h, 0);
 	if (what < 78)
 		return manage(w, h);
 	if (what < 79 && dice(w, w->ring_up ? 20 : 5) == 0)
 		return op_of(w, SIM_OP_QUIET, h, 1 + dice(w, w->ring_up ? 10 : 120));
 	if (what < 88)
-		return op_of(w, SIM_OP_PASS, h, 1 + dice(w, dice(w, 20) == 0 ? 15000 : 500));
+		return op_of(w, SIM_OP_PASS, h, 1 + dice(w, pick(w, 20, 500, 15000)));
 	if (dice(w, 100) < w->fault_rate)
 		return fault(w, h);
 	return repair(w, h);

@@ -69,7 +69,9 @@ void sim_link_send(struct world *w, unsigned h, const struct core_msg *msg)
 static void lose_some(struct world *w, unsigned h, uint64_t conn, bool all)
 {
 	struct host *me = &w->host[h];
-	uint64_t keep = all ? 0 : world_random(w, me->in_count + 1);
+	uint64_t keep = 0;
+	if (!all)
+		keep = world_random(w, me->in_count + 1);
 	for (unsigned i = me->in_count; i > keep; i--) {
 		const struct link_item *it = item_at(me, i - 1);
 		if (it->conn == conn && !it->local)

@@ -161,7 +161,9 @@ int main(int argc, char **argv)
 	for (setup.seed = from; !one && setup.seed < from + seeds; setup.seed++)
 		run_seed(&setup, NULL, &t);
 	print_total(&t);
-	unsigned missing = coverage ? sim_cover_report(stdout, true) : 0;
+	unsigned missing = 0;
+	if (coverage)
+		missing = sim_cover_report(stdout, true);
 	if (missing) {
 		printf("FAILED %u transitions were never taken: too few lives?\n", missing);
 		t.failed++;

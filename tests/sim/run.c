@@ -63,7 +63,11 @@ static void live(struct world *w, struct life *l)
 	sim_begin(w, l->setup->seed, l->trace);
 	w->async_too &= l->setup->async;
 	for (unsigned i = 0; !over(w, l, i); i++) {
-		struct sim_op op = l->from ? l->from->op[i] : sim_choose(w);
+		struct sim_op op;
+		if (l->from)
+			op = l->from->op[i];
+		else
+			op = sim_choose(w);
 		if (l->record)
 			keep(l->record, &op);
 		sim_do(w, &op);

@@ -21,7 +21,9 @@ static void answer(struct world *w, unsigned h, unsigned at)
 	struct request r = me->req[at];
 	me->req_count--;
 	memmove(&me->req[at], &me->req[at + 1], (me->req_count - at) * sizeof me->req[0]);
-	uint64_t log = r.log ? sim_log_answered(w, h, &r) : 0;
+	uint64_t log = 0;
+	if (r.log)
+		log = sim_log_answered(w, h, &r);
 	if (log)
 		begin_request(w, h, (struct request){.flush = true, .log = log});
 	if (r.log > SIM_LOG_BEGINS)
@@ -110,7 +112,8 @@ void world_guest_flush(struct world *w, unsigned h)
 		return;
 	}
 	struct request r = {.flush = true, .covers = w->acked_by[h]};
-	r.log = sim_log_due(w, h) ? SIM_LOG_BEGINS : 0;
+	if (sim_log_due(w, h))
+		r.log = SIM_LOG_BEGINS;
 	sim_disk_flush(w, h);
 	begin_request(w, h, r);
 }

@@ -70,8 +70,12 @@ int main(int argc, char **argv)
 	}
 	if (!vt_kv_get(&request, "timeout_ms"))
 		vt_kv_add(&request, "timeout_ms", "%d", timeout_ms);
-	if ((old ? old_call(&request, &reply, &fail)
-		 : vt_ctl_call(&request, &reply, timeout_ms, &fail)) < 0) {
+	int rc;
+	if (old)
+		rc = old_call(&request, &reply, &fail);
+	else
+		rc = vt_ctl_call(&request, &reply, timeout_ms, &fail);
+	if (rc < 0) {
 		printf("error=%d\ntext=%s\n", fail.code, fail.text);
 		return 3;
 	}

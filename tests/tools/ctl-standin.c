@@ -136,7 +136,9 @@ static bool serve_agent(const struct standin *s, struct unit *u, int listener)
 	static uint8_t packet[WMSG_PACKET_MAX];
 	char name[40], fault[256] = "";
 	int fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC);
-	ssize_t n = fd < 0 ? -1 : recv(fd, packet, sizeof packet, 0);
+	ssize_t n = -1;
+	if (fd >= 0)
+		n = recv(fd, packet, sizeof packet, 0);
 	if (n <= 0 || wmsg_decode(&msg, packet, (size_t)n) != 0 || msg.type != WMSG_REQUEST) {
 		close(fd);
 		return true;
@@ -265,17 +267,19 @@ static int do_stop(struct unit *u)
 
 static int handle(struct standin *s, const char *cmd, const char *name, struct vt_kv *reply)
 {
-	struct unit *u = name[0] ? find_unit(s, name) : NULL;
+	struct unit *u = NULL;
+	if (name[0])
+		u = find_unit(s, name);
 	if (u && u->worker && waitpid(u->worker, NULL, WNOHANG) != 0)
 		u->worker = 0;
 	bool runs = u && u->worker;
 	if (strcmp(cmd, "start") == 0)
 		return do_start(s, name);
 	if (strcmp(cmd, "monitor") == 0) {
-		vt_kv_add(reply, "role", "%s",
-			  !runs	       ? "stopped"
-			  : u->primary ? "primary"
-				       : "secondary");
+		const char *role = "stopped";
+		if (runs)
+			role = u->primary ? "primary" : "secondary";
+		vt_kv_add(reply, "role", "%s", role);
 		return 0;
 	}
 	if (strcmp(cmd, "stop") == 0) {
@@ -312,7 +316,11 @@ static int fencing(struct standin *s, const char *cmd, const struct vt_kv *kv, c
 		snprintf(s->fence_id, sizeof s->fence_id, "%s", id);
 		s->waited = 0;
 	}
-	long left = strcmp(fault, "waiting") == 0 ? atol(arg ? arg : "0") - s->waited++ : 0;
+	long left = 0;
+	if (strcmp(fault, "waiting") == 0) {
+		left = atol(arg ? arg : "0") - s->waited;
+		s->waited++;
+	}
 	if (left > 0) {
 		vt_kv_add(reply, "state", "waiting");
 		vt_kv_add(reply, "text", "two is not heard, %ld s more", left);

@@ -26,9 +26,13 @@ static int failures;
 static void expect(const char *what, int result, int err, int wanted)
 {
 	bool refused = err == EPERM || err == EOPNOTSUPP;
-	bool good = wanted == REFUSED ? result < 0 && refused
-		    : wanted	      ? result < 0 && err == wanted
-				      : result >= 0;
+	bool good;
+	if (wanted == REFUSED)
+		good = result < 0 && refused;
+	else if (wanted)
+		good = result < 0 && err == wanted;
+	else
+		good = result >= 0;
 	if (!good)
 		failures++;
 	printf("%s %s: %s\n", good ? "ok    " : "FAILED", what,
@@ -79,7 +83,9 @@ static int try_as_stranger(void)
 static int make_file(const char *path, mode_t mode)
 {
 	int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-	int rc = fd >= 0 && write(fd, "secret\n", 7) == 7 ? fchmod(fd, mode) : -1;
+	int rc = -1;
+	if (fd >= 0 && write(fd, "secret\n", 7) == 7)
+		rc = fchmod(fd, mode);
 	if (fd >= 0)
 		close(fd);
 	return rc;

@@ -49,9 +49,9 @@ static void follow_writer(int writers)
 	static struct vt_kv reply;
 	static bool could;
 	long long asked_ms = now_ms();
-	const char *text = daemon_ask("explain", UNIT, NULL, 0, ANSWER_MS, &reply, NULL) == 0
-			       ? daemon_word(&reply, "text")
-			       : "";
+	const char *text = "";
+	if (daemon_ask("explain", UNIT, NULL, 0, ANSWER_MS, &reply, NULL) == 0)
+		text = daemon_word(&reply, "text");
 	bool may = strstr(text, "state: PRIM green") || strstr(text, "state: ALONE green") ||
 		   strstr(text, "state: ALONE orange");
 	if (may || could)

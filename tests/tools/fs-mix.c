@@ -62,7 +62,9 @@ static void check(const char *what, long rc)
 static int open_one(struct worker *w)
 {
 	char path[64];
-	int direct = rnd(w, 2) ? O_DIRECT : 0;
+	int direct = 0;
+	if (rnd(w, 2))
+		direct = O_DIRECT;
 	int fd = open(name(w, path), O_RDWR | O_CREAT | O_NOFOLLOW | O_NONBLOCK | direct, 0640);
 	check("open", fd);
 	return fd;
@@ -75,7 +77,10 @@ static void do_write(struct worker *w)
 		return;
 	for (unsigned n = 1 + rnd(w, 8); n > 0; n--) {
 		int direct = fcntl(fd, F_GETFL) & O_DIRECT;
-		size_t len = 1 + rnd(w, rnd(w, 4) ? 8192 : WRITE_MAX), off = rnd(w, FILE_MAX);
+		unsigned len_max = WRITE_MAX;
+		if (rnd(w, 4))
+			len_max = 8192;
+		size_t len = 1 + rnd(w, len_max), off = rnd(w, FILE_MAX);
 		if (direct || rnd(w, 2)) {
 			len = (len + 511) & ~511u;
 			off &= ~511u;
@@ -85,8 +90,12 @@ static void do_write(struct worker *w)
 		if (rnd(w, 4) == 0)
 			check("read", pread(fd, w->buf, len & ~511u, (off_t)(off & ~511u)));
 	}
-	if (rnd(w, 8) == 0)
-		check("fsync", rnd(w, 2) ? fsync(fd) : fdatasync(fd));
+	if (rnd(w, 8) == 0) {
+		if (rnd(w, 2))
+			check("fsync", fsync(fd));
+		else
+			check("fsync", fdatasync(fd));
+	}
 	close(fd);
 }
 

@@ -256,8 +256,11 @@ int main(int argc, char **argv)
 	if (child == 0)
 		return run_listener("127.0.0.1", port);
 	bool cpu = argc == 5 && strcmp(argv[1], "--cpu") == 0;
-	int rc = cpu ? run_cpu("127.0.0.1", port, child, argv + 2)
-		     : run_connector("127.0.0.1", port, argc > 1 ? (unsigned)atoi(argv[1]) : 2);
+	int rc;
+	if (cpu)
+		rc = run_cpu("127.0.0.1", port, child, argv + 2);
+	else
+		rc = run_connector("127.0.0.1", port, argc > 1 ? (unsigned)atoi(argv[1]) : 2);
 	kill(child, SIGTERM);
 	waitpid(child, NULL, 0);
 	return rc;

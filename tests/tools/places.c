@@ -23,8 +23,12 @@ int main(int argc, char **argv)
 	if (argc != 2 || !file)
 		return 2;
 	xmlDoc *cib = strcmp(argv[1], "then") == 0 ? xmlReadFile(file, NULL, 0) : NULL;
-	struct forecast *plan = cib ? forecast_of(cib, NULL) : NULL;
-	struct pacemaker_state *now = cib ? NULL : pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, NULL);
+	struct forecast *plan = NULL;
+	struct pacemaker_state *now = NULL;
+	if (cib)
+		plan = forecast_of(cib, NULL);
+	else
+		now = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, NULL);
 	int code = print(plan ? &plan->then : now);
 	free(now);
 	free(plan);

@@ -15,9 +15,12 @@ static inline const char *expand(const char *text)
 {
 	static char out[4096];
 	size_t n = 0;
-	for (out[0] = '\0'; *text; text++)
-		n += (size_t)(*text == '@' ? sprintf(out + n, "%s", top)
-					   : sprintf(out + n, "%c", *text));
+	for (out[0] = '\0'; *text; text++) {
+		if (*text == '@')
+			n += (size_t)sprintf(out + n, "%s", top);
+		else
+			n += (size_t)sprintf(out + n, "%c", *text);
+	}
 	return out;
 }
 

@@ -101,7 +101,9 @@ int main(void)
 	mount("proc", "/proc", "proc", 0, NULL);
 	mount("dev", "/dev", "devtmpfs", 0, NULL);
 	int fd = open("/proc/cmdline", O_RDONLY | O_CLOEXEC);
-	ssize_t n = fd < 0 ? -1 : read(fd, line, sizeof line - 1);
+	ssize_t n = -1;
+	if (fd >= 0)
+		n = read(fd, line, sizeof line - 1);
 	if (n > 0)
 		line[n] = '\0';
 	insert("/modules/watchdog.ko");

@@ -73,7 +73,8 @@ static void changes_its_line_only(void **state)
 		bool same = after && strcmp(files[i].before, after) == 0;
 		put(files[i].before);
 		int rc = vt_unitfile_set_mode(dir, "vm1", VT_SEMI, &fail);
-		assert_int_equal(rc, !after ? -EINVAL : same ? 0 : 1);
+		int changed = same ? 0 : 1;
+		assert_int_equal(rc, after ? changed : -EINVAL);
 		expect_text(after ? after : files[i].before);
 	}
 	put(BEFORE "mode = semi\n");

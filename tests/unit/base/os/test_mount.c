@@ -140,7 +140,9 @@ static void a_dead_mount_is_detached(void **state)
 	unsigned minor = 0;
 	struct stat st;
 	(void)state;
-	int fd = may_mount ? mount_dead_fuse() : -1;
+	int fd = -1;
+	if (may_mount)
+		fd = mount_dead_fuse();
 	if (fd < 0)
 		skip();
 	alarm(20); /* a hang is a failure */
@@ -164,9 +166,11 @@ static void ours_on_top_of_anothers(void **state)
 		skip();
 	assert_int_equal(mount("none", dir, "tmpfs", 0, NULL), 0);
 	int one = mount_dead_fuse();
-	int two = one < 0 ? -1 : mount_dead_fuse();
-	if (one >= 0)
+	int two = -1;
+	if (one >= 0) {
+		two = mount_dead_fuse();
 		assert_int_equal(vt_mount_detach(dir, NULL), 0);
+	}
 	assert_int_equal(vt_mount_at(dir, type, sizeof type, NULL), 1);
 	assert_string_equal(type, "tmpfs");
 	assert_int_equal(umount2(dir, 0), 0);

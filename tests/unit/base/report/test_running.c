@@ -67,7 +67,9 @@ int main(void)
 	    cmocka_unit_test(only_living_domains_count),
 	    cmocka_unit_test(names_that_do_not_fit_are_counted),
 	};
-	int failed = mkdtemp(dir) ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+	int failed = 1;
+	if (mkdtemp(dir))
+		failed = cmocka_run_group_tests(tests, NULL, NULL);
 	dir_remove_tree(dir, &(struct vt_fail){0});
 	return failed;
 }

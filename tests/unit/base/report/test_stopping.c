@@ -69,8 +69,11 @@ static void only_an_agent_that_waits_is_hurried(void **state)
 		     round++) { /* the second finds the first one's file */
 			assert_false(vt_agent_waits(dir, "vm1"));
 			vt_agent_expedite(dir, "vm1", "too early");
-			int handle = stops ? vt_stop_begin_in(dir, "vm1", 1000)
-					   : vt_start_announce_wait(dir, "vm1");
+			int handle;
+			if (stops)
+				handle = vt_stop_begin_in(dir, "vm1", 1000);
+			else
+				handle = vt_start_announce_wait(dir, "vm1");
 			assert_true(vt_agent_waits(dir, "vm1"));
 			assert_int_equal(vt_stop_left_s_in(dir, "vm1") >= 0, stops);
 			assert_false(vt_agent_is_expedited(handle, why));

@@ -179,7 +179,9 @@ int main(void)
 	    cmocka_unit_test(a_job_is_begun_only_for_the_hosts_of_its_unit),
 	    cmocka_unit_test(setup_is_answered_only_for_the_sites_hosts),
 	};
-	int failed = mkdtemp(unit_dir) ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+	int failed = 1;
+	if (mkdtemp(unit_dir))
+		failed = cmocka_run_group_tests(tests, NULL, NULL);
 	rmdir(unit_dir);
 	return failed;
 }

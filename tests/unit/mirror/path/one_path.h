@@ -86,7 +86,9 @@ static inline struct path_op *new_op(uint8_t frame, struct store_inode *inode, u
 {
 	struct path_op *op = path_op_get(&path);
 	op->frame = frame;
-	op->inode = inode ? store_ref(inode) : NULL;
+	op->inode = NULL;
+	if (inode)
+		op->inode = store_ref(inode);
 	op->offset = offset;
 	op->length = length;
 	op->start = start;

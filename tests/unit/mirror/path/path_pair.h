@@ -48,7 +48,9 @@ static void fired(struct ring_timer *t)
 static void arrived(struct end *e)
 {
 	struct side *s = e == a.end ? &a : &b;
-	struct pool_buf *payload = e->held_len > 0 ? e->held[--e->held_len] : NULL;
+	struct pool_buf *payload = NULL;
+	if (e->held_len > 0)
+		payload = e->held[--e->held_len];
 	if (e->h.type == FRAME_HASH)
 		s->hashed += e->h.length / PATH_HASH_SIZE;
 	if (s->on_frame)
@@ -166,7 +168,9 @@ static int at(const struct side *s, const char *file, uint64_t grain)
 {
 	uint8_t byte;
 	int fd = open(name_of(s, file), O_RDONLY);
-	ssize_t n = fd < 0 ? 0 : pread(fd, &byte, 1, (off_t)(grain * GRAIN));
+	ssize_t n = 0;
+	if (fd >= 0)
+		n = pread(fd, &byte, 1, (off_t)(grain * GRAIN));
 	close(fd);
 	return n == 1 ? byte : -1;
 }

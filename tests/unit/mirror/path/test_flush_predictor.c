@@ -85,8 +85,10 @@ static void wrong_guesses_cost_little(void **state)
 	for (uint64_t flush_ns = SSD; flush_ns < 2 * HARD_DISK; flush_ns *= 2)
 		for (int percent = 0; percent <= 100; percent += 2) {
 			struct score s = {0};
-			for (int i = 0; i < 5000; i++)
-				commit(&s, rand_r(&seed) % 100 < percent ? 2 : 1, flush_ns);
+			for (int i = 0; i < 5000; i++) {
+				int roll = rand_r(&seed) % 100;
+				commit(&s, roll < percent ? 2 : 1, flush_ns);
+			}
 			assert_true(s.wrong * flush_ns < s.right * TRIP + s.plain_ns / 50);
 		}
 }

@@ -21,7 +21,12 @@ static void begin(const struct side *sick)
 	struct store_inode *bad = disk[sick == &b];
 	int fd = open(name_of(sick, "disk"), O_WRONLY); /* reads fail, writes do not */
 	assert_true(store_write_fd(bad) >= 0);
-	assert_true(dup2(fd, store_direct_align(bad) ? bad->direct_fd : store_data_fd(bad)) >= 0);
+	int read_fd;
+	if (store_direct_align(bad))
+		read_fd = bad->direct_fd;
+	else
+		read_fd = store_data_fd(bad);
+	assert_true(dup2(fd, read_fd) >= 0);
 	close(fd);
 	got = 0;
 }

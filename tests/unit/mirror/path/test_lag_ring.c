@@ -90,7 +90,9 @@ static void any_order(void **state)
 			check_and_give(p);
 			continue;
 		}
-		p->length = (size_t)(rand() % (rand() % 8 ? 600 : 9000));
+		int roll = rand();
+		bool is_small = rand() % 8;
+		p->length = (size_t)(roll % (is_small ? 600 : 9000));
 		p->fill = (uint8_t)i;
 		p->mem = lag_ring_take(&ring, p->length);
 		refused += !p->mem;

@@ -30,8 +30,11 @@ static void add(int i, uint64_t file, uint64_t start, uint64_t length)
 {
 	struct op *op = &ops[i];
 	*op = (struct op){.file = file, .start = start, .length = length, .in = true};
-	int rc = file ? range_add(&table, &op->node, file, start, length)
-		      : range_add_all(&table, &op->node);
+	int rc;
+	if (file)
+		rc = range_add(&table, &op->node, file, start, length);
+	else
+		rc = range_add_all(&table, &op->node);
 	assert_true(rc >= 0);
 	op->ready = rc == 0;
 }
@@ -182,8 +185,12 @@ static void random_against_rule(void **state)
 			int i = 0;
 			while (ops[i].in)
 				i++;
-			add(i, (uint64_t)(rand() % 20 ? 1 + rand() % 2 : 0),
-			    (uint64_t)(rand() % 60000), 1u + (uint64_t)(rand() % 20000));
+			uint64_t length = 1u + (uint64_t)(rand() % 20000);
+			uint64_t start = (uint64_t)(rand() % 60000);
+			uint64_t file = 0;
+			if (rand() % 20)
+				file = (uint64_t)(1 + rand() % 2);
+			add(i, file, start, length);
 			order[count++] = i;
 		} else {
 			int at = rand() % count;

@@ -57,7 +57,9 @@ static int setup(void **state)
 				     .buffered_fd = fd,
 				     .align = 512,
 				     .mem_align = 1};
-	int rc = ring ? 0 : ring_open(&ring, 8);
+	int rc = 0;
+	if (!ring)
+		rc = ring_open(&ring, 8);
 	path = (struct data_path){.ring = ring};
 	if (rc < 0)
 		return rc;

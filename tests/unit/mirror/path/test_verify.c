@@ -145,7 +145,10 @@ static uint8_t byte_at(int i, off_t at, const uint8_t *new)
 	uint8_t byte = 0;
 	snprintf(name, sizeof name, "%s/disk", home[i]);
 	int fd = open(name, O_RDWR);
-	assert_int_equal(new ? pwrite(fd, new, 1, at) : pread(fd, &byte, 1, at), 1);
+	if (new)
+		assert_int_equal(pwrite(fd, new, 1, at), 1);
+	else
+		assert_int_equal(pread(fd, &byte, 1, at), 1);
 	close(fd);
 	return byte;
 }

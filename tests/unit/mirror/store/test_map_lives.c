@@ -121,7 +121,9 @@ static void begin_change(struct life *l)
 	unsigned file = (unsigned)dice(l, FILES), spot = (unsigned)dice(l, SPOTS);
 	bool cut = dice(l, 20) == 0; /* all behind it is gone */
 	uint64_t start = grain_at[spot] * MAPBLOCK_GRAIN;
-	uint64_t end = cut ? STORE_MAP_TO_END : start + 1 + dice(l, MAPBLOCK_GRAIN);
+	uint64_t end = STORE_MAP_TO_END;
+	if (!cut)
+		end = start + 1 + dice(l, MAPBLOCK_GRAIN);
 	if (l->ops == OPS)
 		return;
 	struct op *op = &l->op[l->ops++];

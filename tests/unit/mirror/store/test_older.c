@@ -199,7 +199,8 @@ static bool killed_after(int (*step)(void), unsigned stops)
 	if (pid == 0) {
 		ptrace(PTRACE_TRACEME, 0, NULL, NULL);
 		raise(SIGSTOP);
-		_exit(step() == 0 ? 0 : 1);
+		int rc = step();
+		_exit(rc == 0 ? 0 : 1);
 	}
 	assert_int_equal(waitpid(pid, &status, 0), pid);
 	for (; stops > 0 && WIFSTOPPED(status); stops--) {

@@ -34,8 +34,12 @@ static struct alarm_event *add(enum alarm_cause cause, const char *unit, const c
 				.marks = 1,
 				.mark[0].target = TARGET};
 	snprintf(e.unit, sizeof e.unit, "%s", unit);
-	for (char *out = e.text; *words; words++)
-		out = *words == '@' ? stpcpy(out, unit) : mempcpy(out, words, 1);
+	for (char *out = e.text; *words; words++) {
+		if (*words == '@')
+			out = stpcpy(out, unit);
+		else
+			out = mempcpy(out, words, 1);
+	}
 	alarm_merge(&history, &e);
 	return alarm_find(&history, e.id);
 }

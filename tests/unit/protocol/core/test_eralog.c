@@ -14,7 +14,11 @@ static struct core_eralog make(const char *text)
 			branch += 1000;
 			continue;
 		}
-		unsigned members = *p == 'P' ? 3 : *p == 'A' ? 1 : 2;
+		unsigned members = 2;
+		if (*p == 'P')
+			members = 3;
+		else if (*p == 'A')
+			members = 1;
 		assert_true(
 		    core_eralog_append(&log, log.count + 1 + branch, members == 2, members, 0));
 	}

@@ -46,7 +46,9 @@ static void of_length(const struct tls_cipher *c, gnutls_aead_cipher_hd_t judge,
 			 0);
 	for (int in_place = 0; in_place < 2; in_place++) {
 		blank(made);
-		const uint8_t *data = in_place ? memcpy(made + TLS_HEAD, plain, length) : plain;
+		const uint8_t *data = plain;
+		if (in_place)
+			data = memcpy(made + TLS_HEAD, plain, length);
 		assert_int_equal(tls_cipher_seal(c, nonce, made, data, length, plain[length]), 0);
 		assert_memory_equal(made, right, TLS_HEAD + sealed + GUARD);
 	}

@@ -148,7 +148,8 @@ static void one_round(void **state)
 	int fd = timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC);
 	assert_true(fd >= 0);
 	CPU_ZERO(&here);
-	CPU_SET(sched_getcpu(), &here);
+	int cpu = sched_getcpu();
+	CPU_SET(cpu, &here);
 	assert_int_equal(sched_setaffinity(0, sizeof here, &here), 0);
 	for (int i = 0; i < 5; i++) {
 		struct io_uring_sqe *sqe = ring_sqe(ring);

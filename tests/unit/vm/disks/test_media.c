@@ -41,7 +41,9 @@ static int make_files(void **state)
 {
 	(void)state;
 	scratch_make("mkdir nas; echo iso >there.iso; ln -s nas/b.iso link.iso");
-	int fuse = geteuid() == 0 ? open("/dev/fuse", O_RDWR) : -1;
+	int fuse = -1;
+	if (geteuid() == 0)
+		fuse = open("/dev/fuse", O_RDWR);
 	has_share = fuse >= 0 && unshare(CLONE_NEWNS) == 0 &&
 		    mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0 &&
 		    mount("nas", expand("@/nas"), "fuse", 0,

@@ -178,7 +178,9 @@ int main(void)
 	    cmocka_unit_test_teardown(the_last_resort_keeps_its_time, tidy),
 	    cmocka_unit_test_teardown(a_wrong_bmc_needs_another_address, tidy),
 	};
-	int failed = mkdtemp(dir) ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+	int failed = 1;
+	if (mkdtemp(dir))
+		failed = cmocka_run_group_tests(tests, NULL, NULL);
 	rmdir(dir);
 	return failed;
 }
