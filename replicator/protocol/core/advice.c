@@ -25,7 +25,7 @@ static const struct core_advice table[CORE_RULE_COUNT] = {
 #undef CORE_X
 };
 
-/* The gate, from a host that has the token: which of its three ways is open. */
+/* Returns the way through the gate that is open to a host with the token, or CORE_RULE_GATE. */
 static enum core_rule gate_rule(const struct core_state *s)
 {
 	if (!s->pairing)
@@ -48,7 +48,7 @@ bool core_waits_for_operator(const struct core_state *s)
 	return s->config.manual_failover && !(last && last->writer == s->config.slot);
 }
 
-/* What the hellos of both led to, where they led to no link. */
+/* Returns the rule for a verdict of the handshake that prevents a link, or else `otherwise`. */
 static enum core_rule verdict_rule(enum core_reason verdict, enum core_rule otherwise)
 {
 	switch (verdict) {
@@ -107,7 +107,7 @@ static enum core_rule rule_of(const struct core_state *s, uint64_t now)
 struct core_advice core_advise(const struct core_state *s, uint64_t now_ns)
 {
 	struct core_advice a = table[rule_of(s, now_ns)];
-	/* Outdated or half overwritten stays what it is, whatever the hellos led to. */
+	/* A copy stays outdated or half overwritten, whatever the verdict of the handshake was. */
 	if (s->d.standing == CORE_SYNCING && a.answer == CORE_NO && a.rule != CORE_RULE_DISK)
 		a.loss = s->d.log.count ? CORE_LOSS_SYNCING : CORE_LOSS_EMPTY;
 	if (s->d.standing == CORE_OUTDATED && a.loss == CORE_LOSS_FORK)

@@ -15,8 +15,10 @@
 
 enum core_answer { CORE_NO, CORE_YES, CORE_LATER /* yes, once the gate is passed */ };
 
-/* X(rule, answer, the rule as docs/internals/PROTOCOL.md names it, because, what changes it, what
- * force would lose) */
+/*
+ * X(rule, answer, the rule's name in docs/internals/PROTOCOL.md, the reason for the answer, what
+ * would change it, what force-primary would lose)
+ */
 #define CORE_RULES(X)                                                                              \
 	X(USED, YES, "primary", "it is in use: this host is primary", "nothing needs to change",   \
 	  LOSS_NONE)                                                                               \

@@ -11,7 +11,7 @@
 #include "base/conf/mode.h"
 
 enum core_operation {
-	CORE_DISK_WRITE,  /* with O_DIRECT: its guest flushes what it relies on */
+	CORE_DISK_WRITE,  /* a write with O_DIRECT; the guest flushes what it relies on */
 	CORE_OTHER_WRITE, /* NVRAM, the TPM's state, the definition: nobody flushes them */
 	CORE_FLUSH,
 	CORE_OPERATIONS

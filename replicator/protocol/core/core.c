@@ -1,4 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The entry points of the core, and the helpers that append actions. core_step() first checks the
+ * lease, then passes the event to its handler, and then lets each part of the state machine
+ * advance.
+ */
 #include "protocol/core/core.h"
 
 #include <assert.h>
@@ -21,7 +26,7 @@ void act_persist(struct step *x)
 	struct core_durable *d = &act(x, CORE_ACTION_PERSIST)->u.durable;
 	*d = x->s->d;
 	if (x->s->flawed)
-		d->standing = CORE_SYNCING; /* so no restart forgets it */
+		d->standing = CORE_SYNCING; /* so that the flaw survives a restart */
 }
 
 void drop_map(struct step *x)
@@ -103,8 +108,11 @@ void core_init(struct core_state *s, const struct core_config *config,
 static void on_master_lost(struct step *x)
 {
 	struct core_state *s = x->s;
-	/* Our place in the total order is gone, and with it the token (TRAPS 9). A running pair
-	 * goes on over the data link for as long as the lease lasts, or the peer's promise. */
+	/*
+	 * This host has lost its place in CPG's total order, and with it the token (TRAPS 9). A
+	 * running pair keeps mirroring over the data link for as long as the lease or the peer's
+	 * promise lasts.
+	 */
 	s->attached = false;
 	s->quorate = s->peer_member = false;
 	s->peer_master = 0;
@@ -150,7 +158,7 @@ static void on_unit_down(struct step *x)
 	}
 	if (s->pairing && x->e->u.incarnation == s->pair_incarnation) {
 		s->procdown = !s->split;
-		s->promised_until_ns = 0; /* nobody counts on it any more */
+		s->promised_until_ns = 0; /* the worker that relied on it has ended */
 		act_log_reason(x, CORE_REASON_PEER_GONE_UNIT);
 		if (s->phase != CORE_APART)
 			session_apart(x);
@@ -199,12 +207,12 @@ static void on_disk_failed(struct step *x)
 		return;
 	s->disk_failed = true;
 	act_log_reason(x, CORE_REASON_DISK_FAILED);
+	/* A promotion in progress has written nothing yet, so it is simply refused. */
 	if (s->role == CORE_PROMOTING)
-		take(x, CORE_TRANSITION_PROMOTION_GIVEN_UP); /* nothing was written yet; the request
-								is refused */
+		take(x, CORE_TRANSITION_PROMOTION_GIVEN_UP);
 	if (s->role == CORE_SECONDARY && s->d.standing == CORE_PAIRED && s->pairing &&
 	    s->attached) {
-		/* An unasked consent: the primary need not wait for fencing. */
+		/* Consent without being asked, so that the primary need not wait for fencing. */
 		uint64_t pairing = s->pairing;
 		become_outdated(x, CORE_TRANSITION_OUTDATED_BY_DISK, CORE_REASON_DISK_FAILED);
 		act_cpg(x, CORE_MSG_OUTDATED, pairing, 0);
@@ -321,7 +329,7 @@ void core_step(struct core_state *s, const struct core_event *e, struct core_out
 	out->count = out->taken_count = 0;
 	if (s->exited)
 		return;
-	/* before anything is decided (docs/internals/PROTOCOL.md: checked at every decision) */
+	/* The lease is checked before every decision (docs/internals/PROTOCOL.md). */
 	gate_lease(&x);
 	flaw_guard(&x);
 	dispatch(&x);

@@ -65,22 +65,24 @@ enum core_event_type {
 	CORE_EVENT_DISK_FAILED,
 	CORE_EVENT_LACKS, /* semi: a write that was acknowledged in memory can't be written here */
 	CORE_EVENT_MODE,  /* the mode in the unit file has changed */
-	/* no changing operation is in flight or held; async: nor is one that the peer has not
-	   confirmed */
+	/*
+	 * No changing operation is in flight or held. In mode async, the peer has also confirmed
+	 * all of them.
+	 */
 	CORE_EVENT_DRAINED,
 	CORE_EVENT_PROMOTE, /* requests; each is answered by one CORE_ACTION_REPLY */
 	CORE_EVENT_DEMOTE,
 	CORE_EVENT_STOP,
 	CORE_EVENT_FAIL_HELD,
-	CORE_EVENT_FORCE,    /* the operator's: go on with this copy, whatever the other holds */
-	CORE_EVENT_UNDO,     /* the operator's: go back to the copy from before the resync */
+	CORE_EVENT_FORCE,    /* the operator keeps this copy, whatever the peer holds */
+	CORE_EVENT_UNDO,     /* the operator restores the copy from before the resync */
 	CORE_EVENT_FLAWED,   /* the peer's verification has found that this copy differs */
 	CORE_EVENT_REPAIRED, /* the verification has durably repaired all those differences */
 	CORE_EVENT_MOVE,     /* a request: a live move from here begins, or is still under way */
 	CORE_EVENT_MOVE_END, /* the live move has ended, successfully or not */
 	CORE_EVENT_CLOSED,   /* the last file that was open for writing is closed */
 	CORE_EVENT_OPEN,     /* the VM's open for writing waits for CORE_ACTION_OPEN */
-	/* it is not certain that the guest stands still since CORE_ACTION_VM_PAUSE */
+	/* the guest may have kept running after CORE_ACTION_VM_PAUSE */
 	CORE_EVENT_PAUSE_FAILED,
 };
 
@@ -133,17 +135,24 @@ struct core_event {
 };
 
 /*
- * The map of changes (config.keeps_maps) names each change that is not known to have succeeded on
- * both hosts since the moment that `durable.map_base` stands for. The map's file counts only if it
- * is of that id, and without it the activity log (core/activity.h): has_map. CORE_ACTION_FOLD and a
- * clean exit write the file. Within CORE_ACTION_PERSIST, if map_base has changed:
- * - to 0: there is no map any more;
- * - in standing `paired`: a new map begins, which names nothing but what is still under way. It is
- *   in memory only: the old file does not count any more. The activity log begins anew too;
- * - in standing `syncing`: the map stays, but in memory only, until the first stage (core/stage.h);
- * - in standing `solo`: the map stays. Its file is written under the new id first, then `durable`.
- * In the last two, a map that is missing begins, and names everything. The source of a resync that
- * compares everything names everything too. Names leave the maps only at a stage.
+ * The map of changes (config.keeps_maps) lists each change that is not known to have succeeded on
+ * both hosts since the moment that `durable.map_base` stands for. The map's file is valid only if
+ * it has that id. Without the file, the activity log takes its place (core/activity.h); see
+ * config.has_map. CORE_ACTION_FOLD and a clean exit write the file.
+ *
+ * If CORE_ACTION_PERSIST changes map_base to 0, there is no map any more. If it changes map_base to
+ * another value, the effect depends on the standing.
+ *
+ * In standing `paired`, a new map begins, which lists only the changes that are still in flight. It
+ * is in memory only, and the old file is no longer valid. The activity log restarts too.
+ *
+ * In standing `syncing`, the map is kept, but in memory only until the first stage (core/stage.h).
+ *
+ * In standing `solo`, the map is kept. Its file is written under the new id first, and `durable`
+ * after that.
+ *
+ * In the last two cases, a missing map is created with everything marked. The source of a resync
+ * that compares everything marks everything too. Marks are cleared only at a stage.
  */
 enum core_action_type {
 	CORE_ACTION_PERSIST,	 /* make `durable` durable (file and directory) */
@@ -154,14 +163,14 @@ enum core_action_type {
 	CORE_ACTION_LINK_SEND, /* msg */
 	CORE_ACTION_POLICY,    /* policy */
 	CORE_ACTION_DRAIN,     /* begin to drain writes; CORE_EVENT_DRAINED reports the end */
-	CORE_ACTION_FOLD, /* the map names what is under way too, and its file is durable: see above
-			   */
+	/* add the changes in flight to the map, and make its file durable (see above) */
+	CORE_ACTION_FOLD,
 	CORE_ACTION_SOURCE_START, /* scope: what is compared */
-	CORE_ACTION_TARGET_START, /* keep_older: before a grain is overwritten, its old content is
-				     kept */
-	CORE_ACTION_RESUME,	  /* send again what is not acknowledged */
-	CORE_ACTION_STREAM_END,	  /* forget the stream */
-	CORE_ACTION_STREAM_TURN,  /* the other end sends from now on */
+	/* If keep_older is set, a grain's old content is saved before it is overwritten. */
+	CORE_ACTION_TARGET_START,
+	CORE_ACTION_RESUME,	 /* send again what is not acknowledged */
+	CORE_ACTION_STREAM_END,	 /* forget the stream */
+	CORE_ACTION_STREAM_TURN, /* the other end sends from now on */
 	/*
 	 * Sets `mode` until the stream ends or turns. A receiver in mode semi acknowledges a write
 	 * when it is in memory. A sender in mode async or flush acknowledges to the guest before
@@ -169,7 +178,7 @@ enum core_action_type {
 	 * mode sync.
 	 */
 	CORE_ACTION_MODE,
-	CORE_ACTION_ASK_FENCE, /* read the fencing history anew, and deliver a CORE_EVENT_FENCE */
+	CORE_ACTION_ASK_FENCE, /* reread the fencing history, and deliver CORE_EVENT_FENCE */
 	CORE_ACTION_FENCE_PEER,
 	CORE_ACTION_VM_DOWN,
 	/*
@@ -228,8 +237,8 @@ struct core_config {
 	uint32_t lease_ms;
 	uint32_t outdate_timeout_ms;
 	uint32_t promote_wait_ms; /* how long a promote request waits for evidence before -EAGAIN */
-	enum vt_mode mode;	  /* what the unit's file says; the pair's may be stricter */
-	/* activity log and dirty map are written; else all is compared each time */
+	enum vt_mode mode;	  /* from the unit file; the pair's mode may be stricter */
+	/* The activity log and the dirty map are kept. Otherwise each resync compares all data. */
 	bool keeps_maps;
 	bool has_map;	 /* a map or an activity log was found for the map_base that is on disk */
 	bool keeps_undo; /* a resync's target keeps what it overwrites */
@@ -276,21 +285,21 @@ struct core_state {
 	/* The last hello that each host has sent in this membership. */
 	struct core_hello mine, theirs;
 	bool mine_delivered;	  /* nonces of 0 mean: none */
-	enum core_reason verdict; /* why hellos that met led to no link; NONE otherwise */
-	enum core_reason fork;	  /* why d.fork: DIVERGED, UNRELATED or ROLLED_BACK */
+	enum core_reason verdict; /* why the last handshake led to no link, or NONE */
+	enum core_reason fork;	  /* the reason for d.fork: DIVERGED, UNRELATED or ROLLED_BACK */
 
 	/* The pairing. It is kept after the peer is gone, because all evidence refers to it. */
 	uint64_t pairing, pair_incarnation, pair_master;
 	uint64_t pair_fence; /* the peer's fence record when the pairing was made */
 	uint64_t pair_nonce; /* of the hello that the pairing was made on */
 	uint16_t pair_port;
-	uint32_t pair_lease_ms; /* the longer of both, for the whole pair */
-	bool resuming;		/* LINKING in the pairing that was lost, nothing forgotten */
+	uint32_t pair_lease_ms; /* the longer of the two hosts' leases; both use it */
+	bool resuming;		/* LINKING to resume a lost stream, of which no frame was dropped */
 	bool forgot;	    /* a resume is impossible: frames were dropped or the stream broke */
 	bool maps_given_up; /* no maps are kept any more, which is not on disk yet */
 	enum vt_mode pair_mode; /* agreed with the last pair era */
 	bool in_memory; /* receiver in mode semi: what it has acknowledged may not be written yet */
-	/* a new agreement on the mode was requested; not again until something changes */
+	/* a new agreement on the mode was requested; not repeated until something changes */
 	bool mode_asked;
 	bool mode_open;	       /* that request has not been answered yet */
 	bool mode_closing;     /* the request waits until the peer has all acknowledged writes */
@@ -315,7 +324,7 @@ struct core_state {
 
 	/* The lease from the peer (promise.c). */
 	bool peer_promises;
-	bool peer_modes;		   /* mode.c */
+	bool peer_modes;		   /* the peer knows CORE_MODE_CHANGED (mode.c) */
 	uint64_t asked_ns, promise_end_ns; /* primary */
 	/* secondary: it does not continue alone before this time, whatever the evidence */
 	uint64_t promised_until_ns;
@@ -325,17 +334,22 @@ struct core_state {
 
 	/* Evidence about the incarnation of the pairing. */
 	bool consent, procdown;
-	bool split; /* the peer's node left and nothing was heard of its worker since: it may have
-		     * gone alone by a fencing that failed to kill us, so that its end proves
-		     * nothing */
+	/*
+	 * The peer's node has left, and nothing was heard from its worker since. That worker may
+	 * have continued alone after a fencing that failed to kill this host, so its end is no
+	 * evidence.
+	 */
+	bool split;
 	enum core_stage stage;
 	uint64_t ping_nonce;
 	uint64_t lost_since_ns; /* when we began to need the gate; 0: we don't */
-	/* primary: the link is back, but nothing held was acknowledged since; lost_since_ns counts
-	 * on */
+	/*
+	 * On the primary: the link is back, but no held write has been acknowledged since. So
+	 * lost_since_ns is not reset yet.
+	 */
 	bool unproven;
 	uint64_t outdate_sent_ns, fence_asked_ns;
-	uint64_t outdate_request; /* names our OUTDATE; 0: an answer would be too late */
+	uint64_t outdate_request; /* the id of our OUTDATE; 0: an answer would be too late */
 	bool outdate_live;	  /* our OUTDATE was delivered and not answered */
 
 	/* The request being worked on. */
@@ -420,19 +434,22 @@ struct core_summary core_summarize(const struct core_state *s, uint64_t now_ns);
 #define CORE_RECONNECT_MS 1500
 /* How long a starting solo host waits for the peer's hello, if the peer's master is present. */
 #define CORE_HEAR_MS 3000
-/* The time limits of a drain in each mode, and of a clean leave. This one is for mode sync. */
+/* The time limit of a drain in mode sync. */
 #define CORE_DRAIN_MS 3000
 /* Semi: the drained writes are already acknowledged, so giving them up costs a resync. */
 #define CORE_DRAIN_SEMI_MS 10000
 /* Async: giving up may lose the writes themselves. The agent's demote has 60 s. */
 #define CORE_DRAIN_AHEAD_MS 40000
+/* How long a stopping host waits for CPG to deliver its own LEAVE. */
 #define CORE_LEAVE_MS 3000
 /* A fence request is repeated at the earliest after this. */
 #define CORE_FENCE_AGAIN_MS 60000
 /* The interval at which a primary without proofs asks its secondary for a promise. */
 #define CORE_ASK_MS 1000
-/* The promotion score of a host that a live move has brought the VM to: more than stickiness and
- * prefer together. */
+/*
+ * The promotion score of a host to which a live move has brought the VM. It is more than stickiness
+ * and `prefer` together.
+ */
 #define CORE_SCORE_ARRIVED 10000
 /*
  * The promotion score of a host whose guest is paused. It is less than a successor's, so that

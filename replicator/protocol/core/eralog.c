@@ -20,8 +20,9 @@ static int find(const struct core_eralog *log, const struct core_era *wanted)
 }
 
 /*
- * The eras of a after the last one that b has too. Logs may have been trimmed to different lengths,
- * so common eras are found by identity, newest first. Returns -1 if none is common.
+ * Returns the index in `a` that follows the last era that `b` has too, or -1 if there is no common
+ * era. The logs may have been trimmed to different lengths, so common eras are found by identity,
+ * newest first.
  */
 static int after_common(const struct core_eralog *a, const struct core_eralog *b)
 {
@@ -71,7 +72,7 @@ bool core_eralog_rolled_back(const struct core_eralog *mine, const struct core_e
 			     unsigned self)
 {
 	if (mine->count == 0)
-		return false; /* nothing is claimed */
+		return false; /* a blank log claims no history */
 	for (uint32_t i = 0; i < other->count; i++) {
 		const struct core_era *e = &other->era[i];
 		bool recorded = e->writer == self || (e->flags & CORE_ERA_CONFIRMED);

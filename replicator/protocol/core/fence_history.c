@@ -14,8 +14,10 @@ static bool kills(const char *action)
 
 #define FNV_OFFSET UINT64_C(0xcbf29ce484222325)
 
-/* FNV-1a, 64 bits: an identity that needs no secrecy. The separator keeps ("ab","c") from
- * ("a","bc"). */
+/*
+ * Adds data to a 64-bit FNV-1a hash, which is enough for an id that needs no secrecy. The separator
+ * at the end distinguishes ("ab","c") from ("a","bc").
+ */
 static uint64_t mix(uint64_t hash, const void *data, size_t n)
 {
 	const unsigned char *p = data;
@@ -29,7 +31,10 @@ static uint64_t mix_text(uint64_t hash, const char *text)
 	return mix(hash, text ? text : "", text ? strlen(text) : 0);
 }
 
-/* Only what stays the same when a fencer that was restarted gets the entry back from its peers. */
+/*
+ * Returns an id for the entry. It covers only the fields that stay the same when a restarted fencer
+ * gets the entry back from its peers.
+ */
 static uint64_t identity(const struct vt_fence_entry *e)
 {
 	char when[64];
@@ -86,7 +91,7 @@ int vt_fence_add(struct vt_fence_snapshot *snap, const struct vt_fence_entry *e)
 	return 0;
 }
 
-/* Index of the node's memory, made if need be; VT_FENCE_NODES if there is no room. */
+/* Returns the node's index in `memory`, adding it if necessary, or VT_FENCE_NODES if it is full. */
 static unsigned memory_of(struct vt_fence_memory *memory, const char *name)
 {
 	unsigned i = 0;

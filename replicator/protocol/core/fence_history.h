@@ -21,7 +21,7 @@
 enum vt_fence_state {
 	VT_FENCE_PENDING, /* asked for or being done */
 	VT_FENCE_DONE,	  /* succeeded */
-	VT_FENCE_OTHER,	  /* failed, or a copy of another request: says nothing */
+	VT_FENCE_OTHER,	  /* failed, or a duplicate of another request; it is ignored */
 };
 
 struct vt_fence_entry { /* one action of the history; strings may be NULL */
@@ -57,9 +57,9 @@ int vt_fence_add(struct vt_fence_snapshot *snap, const struct vt_fence_entry *en
 const struct vt_fence_node *vt_fence_find(const struct vt_fence_snapshot *snap, const char *name);
 
 /*
- * A fencer may lose its history (restart, cleanup) and get old entries back from its peers later.
- * For a gate a record must change only when something was fenced: what was seen once never counts
- * as new, and what vanished stays the last one.
+ * A fencer may lose its history in a restart or cleanup, and get old entries back from its peers
+ * later. But the gate needs a record that changes only when a host was fenced. So a record that was
+ * seen once never counts as new again, and one that has vanished remains the last one.
  */
 #define VT_FENCE_SEEN 32 /* records kept for each node; the oldest is dropped */
 

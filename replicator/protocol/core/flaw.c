@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A copy in a pair that turns out not to be whole: a write was lost in mode semi, or a verification
- * has found a flaw. With a flaw the stream goes on, so that the verification can go on, and repair
- * it. But the disk says `syncing` meanwhile, and the copy is given up before anything is decided.
+ * Handles a paired copy that turns out to be incomplete: a write was lost in mode semi, or a
+ * verification has found a difference (a flaw). With a flaw, mirroring continues, so that the
+ * verification can finish and repair it. Meanwhile the standing on disk is `syncing`, and the copy
+ * is given up before any decision is made.
  */
 #include "protocol/core/internal.h"
 
@@ -14,7 +15,7 @@ void flaw_give_up(struct step *x, enum core_reason why)
 	bool by_maps = s->d.map_base && !whole;
 	s->flawed = false;
 	if (s->d.standing != CORE_SOLO)
-		s->d.map_base = 0; /* no map names the write */
+		s->d.map_base = 0; /* no map records the missing write */
 	if (by_maps) {		   /* a resync was agreed on, or has begun, in the meantime */
 		act_persist(x);
 		session_apart(x);
@@ -28,7 +29,7 @@ void flaw_give_up(struct step *x, enum core_reason why)
 		return;
 	become_outdated(x, CORE_TRANSITION_INCOMPLETE, why);
 	if (pairing)
-		act_cpg(x, CORE_MSG_OUTDATED, pairing, 0); /* an unasked consent */
+		act_cpg(x, CORE_MSG_OUTDATED, pairing, 0); /* consent without being asked */
 }
 
 static bool only_receives(const struct core_state *s)
@@ -57,7 +58,7 @@ void flaw_repaired(struct step *x)
 	act_log_reason(x, CORE_REASON_FLAW_REPAIRED);
 }
 
-/* A list of what is harmless, so that no other rule needs to know of flaws. */
+/* Only harmless events are listed, so that no other rule needs to know about flaws. */
 static bool decides_nothing(enum core_event_type type)
 {
 	return type == CORE_EVENT_TICK || type == CORE_EVENT_PROOF || type == CORE_EVENT_FENCE ||

@@ -24,16 +24,17 @@ bool has_token(const struct core_state *s, uint64_t now)
 	return s->certain && s->attached && now < s->lease_end_ns;
 }
 
-/* "Changed since the pairing", never "newer than the loss" (TRAPS 7). */
+/* The test is "changed since the pairing", never "newer than the loss" (TRAPS 7). */
 bool fenced_since_pairing(const struct core_state *s)
 {
 	return s->fence.known && s->fence.record != 0 && s->fence.record != s->pair_fence;
 }
 
 /*
- * A member with the vmtwind of the pairing shows that the fencer is wrong. One with another vmtwind
- * does not: a host may boot before its BMC has confirmed the reboot. A worker that is heard there
- * is paired with. None can be waited for, because Pacemaker starts it only after the promotion.
+ * If the peer is still a member with the vmtwind of the pairing, the fencer is wrong. A member with
+ * another vmtwind does not show that, because a host may boot before its BMC has confirmed the
+ * reboot. If a worker there has sent a hello, this host pairs with it instead. It cannot wait for
+ * such a worker, because Pacemaker starts that only after the promotion.
  */
 bool peer_was_fenced(const struct core_state *s)
 {
@@ -63,7 +64,7 @@ void gate_forget(struct core_state *s)
 	s->outdate_sent_ns = s->outdate_request = 0;
 }
 
-/* What allows this host to go on alone now. */
+/* The evidence, if there is any, that allows this host to continue alone now. */
 struct evidence {
 	bool there;
 	enum core_transition by;
@@ -101,7 +102,7 @@ void fail_writes(struct step *x, enum core_reason why)
 
 void vm_down(struct step *x)
 {
-	x->s->vm_down_due = true; /* until demoted: a master that comes later is told again */
+	x->s->vm_down_due = true; /* until demotion; a new master gets the order again */
 	x->s->paused = false;
 	act(x, CORE_ACTION_VM_DOWN);
 }
@@ -124,8 +125,11 @@ void become_outdated(struct step *x, enum core_transition by, enum core_reason w
 	}
 }
 
-/* Async: what the peer acknowledged and had not sent yet is not here, unless it left having sent
- * all. That it steps back, asked over another path, says nothing of what the link still owes. */
+/*
+ * In mode async, this host lacks the writes that the peer has acknowledged but not sent, unless the
+ * peer has left cleanly after sending them all. Consent travels by another path than the data, so
+ * it does not show that the link has delivered everything.
+ */
 unsigned tail_flag(const struct core_state *s, enum core_transition by)
 {
 	bool may_lack = core_eralog_last_writer(&s->d.log) == peer_slot(s);
@@ -175,11 +179,11 @@ static void on_outdate(struct step *x, uint64_t pairing, uint64_t request)
 		act_cpg(x, CORE_MSG_REFUSED, pairing, request);
 		return;
 	}
+	/* The new standing is durable before the answer is sent. */
 	if (x->s->d.standing == CORE_PAIRED)
-		become_outdated(x, CORE_TRANSITION_OUTDATED_BY_CONSENT,
-				CORE_REASON_CONSENTED); /* durable before the answer */
+		become_outdated(x, CORE_TRANSITION_OUTDATED_BY_CONSENT, CORE_REASON_CONSENTED);
 	else
-		/* a resync whose end is under way must not end it now (TRAPS 3) */
+		/* A resync that is about to finish must not finish now (TRAPS 3). */
 		session_apart(x);
 	act_cpg(x, CORE_MSG_OUTDATED, pairing, request);
 }
@@ -201,9 +205,11 @@ void gate_on_msg(struct step *x, bool own, const struct core_msg *msg)
 	} else if (msg->type == CORE_MSG_OUTDATED && !own && current &&
 		   s->d.standing == CORE_PAIRED &&
 		   (msg->request == 0 ? s->certain : msg->request == s->outdate_request)) {
-		/* An answer to a request from before a resync ended says nothing now (TRAPS 10);
-		 * nor does the peer's disk error to a host that this pairing has not made whole
-		 * (S8). */
+		/*
+		 * The condition excludes an answer to a request from before the end of a resync
+		 * (TRAPS 10). It also excludes the peer's report of a disk error, unless this
+		 * pairing has made this host's copy complete (S8).
+		 */
 		s->consent = true;
 		if (s->phase == CORE_INSYNC || s->phase == CORE_LOST)
 			session_apart(x); /* the peer's link is closed, whether noticed or not */
@@ -220,9 +226,12 @@ void gate_on_peer_gone(struct step *x, enum core_departure how)
 	if (node)
 		s->split = true;
 	else
-		s->procdown = !s->split; /* with its place in the group its worker lost its token */
-	/* A worker without master still mirrors over the link: its host's corosync or vmtwind may
-	 * be stopped for long. */
+		/* The peer's worker has lost its token together with its place in the group. */
+		s->procdown = !s->split;
+	/*
+	 * A worker without a master still mirrors over the link, because its host's corosync or
+	 * vmtwind may be stopped for a long time.
+	 */
 	bool mirrors = s->link_up && (s->phase == CORE_INSYNC || s->phase == CORE_SOURCE ||
 				      s->phase == CORE_TARGET);
 	if (node || !mirrors)
@@ -230,9 +239,9 @@ void gate_on_peer_gone(struct step *x, enum core_departure how)
 }
 
 /*
- * Consent needs no token. A host that lost its own (its vmtwind was restarted) may ask for it once
- * both have agreed, by what each said of itself in this pairing, that its copy is the one to go on
- * with: only the link is missing.
+ * Consent needs no token. A host that has lost its token, because its vmtwind was restarted, may
+ * ask for consent once the hellos of this pairing have shown that its copy is the one to keep, and
+ * only the link is missing.
  */
 static bool may_ask_consent(const struct core_state *s, uint64_t now)
 {
@@ -240,16 +249,20 @@ static bool may_ask_consent(const struct core_state *s, uint64_t now)
 				     s->attached && now < s->lease_end_ns);
 }
 
-/* Asks the peer to step back, then the fencer: a hung peer keeps quorum for ever
- * (docs/internals/PROTOCOL.md). */
+/*
+ * Asks the peer for its consent, and later the fencer to fence it, because a hung peer keeps quorum
+ * for ever (docs/internals/PROTOCOL.md).
+ */
 static void press(struct step *x)
 {
 	struct core_state *s = x->s;
 	uint64_t waited = x->now - s->lost_since_ns;
 	if (!s->quorate || !s->peer_member || !may_ask_consent(s, x->now))
 		return;
-	/* With a quorum device the loss of quorum is told seconds later: this host may be the
-	 * isolated one, and would have the side shot that goes on. */
+	/*
+	 * With a quorum device, the loss of quorum is reported seconds later. This host may be the
+	 * isolated one, and must not have the surviving side fenced.
+	 */
 	if (s->peer_dropped)
 		return;
 	if (waited < CORE_RECONNECT_MS * VT_NS_PER_MS)
@@ -260,12 +273,15 @@ static void press(struct step *x)
 		act_cpg(x, CORE_MSG_OUTDATE, s->pairing, s->outdate_request);
 		return;
 	}
-	if (!has_token(s, x->now)) /* what the fencer says would be no evidence for us */
+	if (!has_token(s, x->now)) /* without a token, a fencing would be no evidence */
 		return;
-	if (s->procdown && promise_binds(s, x->now)) /* there is evidence: only the end of the
-							promise is waited for */
+	/* There is evidence already, and only the end of the promise is awaited. */
+	if (s->procdown && promise_binds(s, x->now))
 		return;
-	/* The count may be older than the request: the peer has its time to answer in any case. */
+	/*
+	 * The wait may have begun long before the request. The peer always gets its full time to
+	 * answer.
+	 */
 	uint64_t answer_ns = s->config.outdate_timeout_ms * VT_NS_PER_MS;
 	if (waited < CORE_RECONNECT_MS * VT_NS_PER_MS + answer_ns ||
 	    (s->outdate_sent_ns && x->now - s->outdate_sent_ns < answer_ns))
@@ -314,13 +330,15 @@ void gate_lease(struct step *x)
 	bool writes = s->role != CORE_SECONDARY && !s->failed;
 	if (s->d.standing != CORE_PAIRED || x->now < s->lease_end_ns || !(s->certain || writes))
 		return;
-	/* Not only the token goes (TRAPS 4): link closed, VM halted, pairing anew. Unless the peer
-	 * lets this host go on. */
+	/*
+	 * Dropping the token is not enough (TRAPS 4). The link is closed, the VM is halted, and the
+	 * hosts must pair again, unless a promise lets this host continue.
+	 */
 	take_unless_there(x, CORE_TRANSITION_UNCERTAIN_LEASE);
 	if (writes && promise_counts(s, x->now))
 		return;
 	if (!writes && s->phase == CORE_INSYNC && s->link_up && promise_binds(s, x->now))
-		return; /* the peer's VM lives by this link */
+		return; /* the peer's VM depends on promises over this link */
 	session_apart(x);
 	if (s->want_promote)
 		request_refuse_promote(x, -EAGAIN, CORE_REASON_NO_QUORUM);

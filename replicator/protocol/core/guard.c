@@ -6,7 +6,7 @@
 unsigned core_guard(const struct core_guard *g, uint64_t now)
 {
 	if (!g->armed || g->proof_ns == 0)
-		return CORE_GUARD_FEED; /* one that an earlier life armed */
+		return CORE_GUARD_FEED; /* an earlier run may have armed the watchdog */
 	if (g->ending)
 		return 0;
 	uint64_t age = now - g->proof_ns;

@@ -18,7 +18,7 @@ struct core_guard {
 	uint64_t proof_ns;
 	uint64_t own_ns;      /* the usable part of the longest lease (vt_timing_own_ms) */
 	uint64_t watchdog_ns; /* the watchdog's timeout; 0: there is no watchdog */
-	/* before this moment it does not end itself: it waits for a first proof */
+	/* before this time the host does not end itself, but waits for a first proof */
 	uint64_t grace_ns;
 };
 

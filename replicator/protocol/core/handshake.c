@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Pairing. Each host says hello with a nonce that names exactly what it says. When a host has heard
- * a hello that echoes its own nonce, both have heard each other's words of one moment, in one
- * quorate membership and with no fence pending; the pairing's id is made of the two nonces, so both
- * know the same id without another message. From the two hellos both derive the same verdict.
+ * The handshake that pairs two hosts. Each host sends a hello with a nonce that identifies exactly
+ * its content. When a host receives a hello that echoes its own nonce, each has the other's state
+ * as of one moment, in one quorate membership and with no fence pending. The pairing's id is
+ * derived from the two nonces, so both know it without another message. From the two hellos, both
+ * derive the same verdict on whose copy is kept.
  */
 #include <string.h>
 
@@ -12,8 +13,10 @@
 
 enum verdict { V_RESUME, V_SELF, V_PEER, V_NONE };
 
-/* Either in the memory that the disk names, or flushed by a clean stop. Async: the last writer
- * knows best (docs/internals/PROTOCOL.md). */
+/*
+ * The writes have survived if the memory that the metadata names still exists, or if a clean stop
+ * has flushed them. In mode async, the last writer's copy counts (docs/internals/PROTOCOL.md).
+ */
 bool cache_survived(const struct core_state *s)
 {
 	uint8_t flushed[sizeof s->d.boot_id];
@@ -25,8 +28,10 @@ bool cache_survived(const struct core_state *s)
 
 static bool resumable(const struct core_state *s)
 {
-	/* While it is being resumed too: what was said under one nonce stays so until the peer has
-	 * heard it. */
+	/*
+	 * The stream also counts as resumable while it is being resumed, because the content of a
+	 * hello must not change until the peer has received it.
+	 */
 	bool apart = s->phase == CORE_APART || (s->phase == CORE_LINKING && s->resuming);
 	return s->certain && s->d.standing == CORE_PAIRED && s->pairing && !s->consent &&
 	       !s->procdown && apart && !s->failed && !s->forgot;
@@ -55,10 +60,10 @@ static void fill_hello(const struct core_state *s, struct core_hello *h)
 }
 
 /*
- * A pairing is made only inside one quorate membership with no fence of either host pending, and
- * once quorum is proven: without a lease it would end uncertain. That the fencer was asked since
- * the peer came is seen to before anything is said (handshake_advance()), and without a word of
- * ours nothing is agreed.
+ * Hosts pair only within one quorate membership, with no fence of either host pending, and once
+ * quorum is proven: without a lease, the pairing would end uncertain. handshake_advance() sends no
+ * hello until the fencer has been queried since the peer's arrival, and nothing is agreed without a
+ * hello from this host.
  */
 static bool may_pair(const struct core_state *s, uint64_t now)
 {
@@ -97,8 +102,10 @@ void handshake_changed(struct step *x)
 		session_apart(x);
 }
 
-/* Among hosts whose logs do not tell: neither solo nor syncing (docs/internals/PROTOCOL.md, TRAPS
- * 13). */
+/*
+ * Chooses the source if the era logs do not decide it, and neither host is solo or syncing
+ * (docs/internals/PROTOCOL.md, TRAPS 13).
+ */
 static enum verdict by_cache(unsigned self, const struct core_hello *me,
 			     const struct core_hello *peer)
 {
@@ -106,7 +113,7 @@ static enum verdict by_cache(unsigned self, const struct core_hello *me,
 		return me->survived ? V_SELF : V_PEER;
 	if (me->standing != peer->standing) /* paired knows more than outdated */
 		return me->standing > peer->standing ? V_SELF : V_PEER;
-	/* Later eras of one side only were never written in. */
+	/* Nothing was written in later eras that only one host has. */
 	const struct core_era *last = core_eralog_common(&me->log, &peer->log);
 	return last && last->writer == self ? V_SELF : V_PEER;
 }
@@ -137,8 +144,10 @@ static enum verdict equal_logs(unsigned self, const struct core_hello *me,
 	return by_cache(self, me, peer);
 }
 
-/* A disk that was put back to an older state is nobody's source; if it may have been written to
- * since, the operator decides. */
+/*
+ * A disk that was rolled back is never a source. If it may have been written to since, the operator
+ * decides.
+ */
 static enum verdict rolled_back(bool mine, const struct core_hello *me,
 				const struct core_hello *peer, enum core_reason *why)
 {
@@ -159,7 +168,7 @@ static bool same_unit(const struct core_hello *a, const struct core_hello *b)
 	       memcmp(b->unit_id, none, 16) == 0;
 }
 
-/* Whose data both go on with. Symmetric: the peer derives the mirror image. */
+/* Decides whose data both hosts keep. It is symmetric: the peer derives the matching verdict. */
 static enum verdict judge(unsigned self, const struct core_hello *me, const struct core_hello *peer,
 			  enum core_reason *why)
 {
@@ -208,8 +217,10 @@ static void adopt_unit(struct core_state *s)
 		memcpy(s->d.unit_id, s->theirs.unit_id, sizeof s->d.unit_id);
 }
 
-/* That the peer is gone, or this host was restarted, mends no fork: its branch may hold what was
- * acknowledged last (S8, S9). */
+/*
+ * A fork is recorded on disk, because neither the peer's absence nor a restart of this host
+ * resolves it. The peer's branch may hold the last acknowledged writes (S8, S9).
+ */
 static void note_fork(struct step *x, enum core_reason why)
 {
 	struct core_state *s = x->s;
@@ -222,8 +233,10 @@ static void note_fork(struct step *x, enum core_reason why)
 	act_persist(x);
 }
 
-/* Only what both hosts' maps cover since the same moment may be skipped; equal eras alone say
- * nothing of it (TRAPS 12, 21). */
+/*
+ * A resync may skip data only if both hosts' maps cover it since the same moment. Equal eras alone
+ * do not prove that (TRAPS 12, 21).
+ */
 static enum core_scope scope_of(const struct core_state *s)
 {
 	bool old = core_eralog_rolled_back(&s->mine.log, &s->theirs.log, s->config.slot) ||
@@ -234,8 +247,8 @@ static enum core_scope scope_of(const struct core_state *s)
 }
 
 /*
- * The VM runs on the copy that is not the one to go on with: it is ended first. Its host says hello
- * anew once it is demoted; a link before that would be closed again at once, again and again.
+ * Returns true if the VM runs on the copy being discarded, and stops the VM if that is here. Its
+ * host sends a new hello once it is demoted. Before that, each link would be closed again at once.
  */
 static bool target_runs(struct step *x, enum verdict v)
 {
@@ -253,7 +266,7 @@ static bool target_runs(struct step *x, enum verdict v)
 	return true;
 }
 
-/* Both have heard each other: the pairing exists from here. */
+/* Makes the pairing, if the verdict allows it, once each host has received the other's hello. */
 static void agree(struct step *x)
 {
 	struct core_state *s = x->s;
@@ -271,8 +284,10 @@ static void agree(struct step *x)
 		return;
 	}
 	if (s->phase == CORE_INSYNC) {
-		/* Our certainty is gone: this pairing replaces the old one. Its id is made of what
-		 * we said, which is forgotten with the old one. */
+		/*
+		 * This host is no longer certain, so this pairing replaces the old one. The new id
+		 * is derived from our hello, which session_apart() would discard.
+		 */
 		struct core_hello mine = s->mine;
 		session_apart(x);
 		s->mine = mine;
@@ -285,7 +300,7 @@ static void agree(struct step *x)
 		s->pairing = mix(low->nonce, high->nonce);
 		s->pair_incarnation = s->theirs.incarnation;
 		s->pair_fence = s->fence.record;
-		/* given by a worker that may have ended; there is a lease now */
+		/* The promising worker may have ended, and this host has a lease now. */
 		s->promise_end_ns = 0;
 		s->sender = v == V_SELF;
 		s->scope = scope_of(s);
@@ -295,7 +310,7 @@ static void agree(struct step *x)
 		s->lost_since_ns = x->now; /* the link gets its time before OUTDATE is sent */
 		s->unproven = false;
 	}
-	s->split = false; /* both have said in this membership what they have */
+	s->split = false; /* both hosts have reported their state in this membership */
 	s->pair_master = s->peer_master;
 	s->pair_nonce = s->theirs.nonce;
 	s->pair_port = s->theirs.port;
@@ -321,15 +336,19 @@ bool peer_sent_new_hello(const struct core_state *s)
 
 static bool in_use(const struct core_state *s)
 {
-	/* A pairing that serves is not disturbed by a late hello of the same peer. But a peer that
-	 * says hello does not wait for the lost link any more. */
+	/*
+	 * A late hello from the same peer does not disturb a working pairing. But a peer that sends
+	 * a new hello no longer waits for the lost link.
+	 */
 	return s->phase != CORE_APART && s->theirs.incarnation == s->pair_incarnation &&
 	       s->phase != CORE_LINKING && !(s->phase == CORE_LOST && peer_sent_new_hello(s)) &&
 	       !(s->phase == CORE_INSYNC && !s->certain) && s->theirs.certain;
 }
 
-/* At once, whether or not a pairing follows: the peer went on without us, or our disk is an old
- * one. */
+/*
+ * Marks this copy as outdated if the peer's log shows that the peer has continued alone, or that
+ * our disk was rolled back. That happens at once, whether or not a pairing follows.
+ */
 static void see_log(struct step *x, const struct core_eralog *log)
 {
 	struct core_state *s = x->s;
@@ -362,7 +381,7 @@ void handshake_on_hello(struct step *x, bool own, uint64_t sender, const struct 
 		return;
 	if (s->phase == CORE_LINKING || (s->phase != CORE_APART && s->phase != CORE_INSYNC) ||
 	    (s->phase == CORE_INSYNC && !hello->certain && s->certain))
-		session_apart(x); /* the peer starts anew: what we agreed on is void */
+		session_apart(x); /* the peer starts over, so the agreement is void */
 	if (heard_each_other(s) && may_pair(s, x->now) && wants_pair(s))
 		agree(x);
 }
@@ -373,7 +392,7 @@ void handshake_advance(struct step *x)
 	if (!s->attached || !s->peer_master)
 		return;
 	if (s->phase == CORE_LOST && !s->certain)
-		session_apart(x); /* the link alone can't make it certain again */
+		session_apart(x); /* the link alone cannot make this host certain again */
 	if (!wants_pair(s))
 		return;
 	if (!s->fence.known || s->fence.read_ns < s->peer_since_ns) {
@@ -383,7 +402,7 @@ void handshake_advance(struct step *x)
 	}
 	if (!may_pair(s, x->now))
 		return;
-	/* What we said must still be so; otherwise it is said anew under another nonce. */
+	/* If our hello is out of date, a new one is sent with another nonce. */
 	struct core_hello now = {0};
 	fill_hello(s, &now);
 	now.nonce = s->mine.nonce;

@@ -41,6 +41,7 @@ void act_reply(struct step *x, enum core_event_type request, int rc, enum core_r
 void act_log_reason(struct step *x, enum core_reason reason);
 /* Returns a random number that is never 0, and different for each call within a step. */
 uint64_t draw_random(struct step *x);
+/* Returns the slot of the other host, 0 or 1. */
 unsigned peer_slot(const struct core_state *s);
 
 /* ---- transition.c: the only way to another phase, standing, role, policy or certainty */
@@ -61,8 +62,8 @@ void handshake_on_hello(struct step *x, bool own, uint64_t sender, const struct 
 /* Returns true if this host still has everything that was acknowledged since the last pair era. */
 bool cache_survived(const struct core_state *s);
 /*
- * Sends a hello, or agrees on a pairing, if that is due and allowed (S: one quorate membership, no
- * fence pending).
+ * Sends a hello, or agrees on a pairing, if that is due and allowed: both hosts are in one quorate
+ * membership, and no fence is pending.
  */
 void handshake_advance(struct step *x);
 /*
@@ -77,11 +78,14 @@ bool peer_sent_new_hello(const struct core_state *s);
 void handshake_changed(struct step *x);
 
 /* ---- session.c: link, resync, in sync */
-/* Handles CORE_EVENT_LINK_UP: offers to resume the stream, or as the source asks to begin a resync.
+/*
+ * Handles CORE_EVENT_LINK_UP: offers to resume the stream, or as the source asks to begin a resync.
  */
 void session_on_link_up(struct step *x);
-/* Handles CORE_EVENT_LINK_DOWN: enters CORE_LOST if the stream can be resumed, and CORE_APART
- * otherwise. */
+/*
+ * Handles CORE_EVENT_LINK_DOWN: enters CORE_LOST if the stream can be resumed, and CORE_APART
+ * otherwise.
+ */
 void session_on_link_down(struct step *x);
 /* Handles a message from the data link. Messages of another pairing are ignored. */
 void session_on_link_msg(struct step *x, const struct core_msg *msg);
@@ -164,8 +168,10 @@ void pause_advance(struct step *x);
  * peer's guest relies on. A solo copy keeps its standing.
  */
 void flaw_give_up(struct step *x, enum core_reason why);
-/* Handles CORE_EVENT_FLAWED: marks the copy as flawed if it only receives, and otherwise gives it
- * up. */
+/*
+ * Handles CORE_EVENT_FLAWED: marks the copy as flawed if it only receives, and otherwise gives it
+ * up.
+ */
 void flaw_found(struct step *x);
 /* Handles CORE_EVENT_REPAIRED: durably clears the mark of a flawed copy. */
 void flaw_repaired(struct step *x);
@@ -235,13 +241,16 @@ void mode_advance(struct step *x);
 void mode_go_on(struct step *x);
 
 /* ---- move.c: the role follows the open for writing */
-/* Handles CORE_EVENT_MOVE: begins or renews a live move from this host, and replies 0 or -EAGAIN.
+/*
+ * Handles CORE_EVENT_MOVE: begins or renews a live move from this host, and replies 0 or -EAGAIN.
  */
 void move_on_request(struct step *x);
 /* Handles CORE_EVENT_CLOSED: if a move is copying, either host's QEMU may now get the role. */
 void move_on_closed(struct step *x);
-/* Handles CORE_EVENT_OPEN. Outside a move, only a primary grants it; in a move it waits for the
- * role. */
+/*
+ * Handles CORE_EVENT_OPEN. Outside a move, only a primary grants it; in a move it waits for the
+ * role.
+ */
 void move_on_open(struct step *x);
 /* Handles the link messages MOVE, WANT, GIVE and REFUSE. */
 void move_on_msg(struct step *x, const struct core_msg *msg);
@@ -273,11 +282,15 @@ void request_ask_era(struct step *x);
 void request_begin_demote(struct step *x);
 /* Makes this host primary by the transition `by`, logs `why`, and answers a waiting request. */
 void request_promoted(struct step *x, enum core_transition by, enum core_reason why);
-/* Handles CORE_EVENT_FORCE (operator.c): begins a forced solo era, or refuses. It replies either
- * way. */
+/*
+ * Handles CORE_EVENT_FORCE (operator.c): begins a forced solo era, or refuses. It replies either
+ * way.
+ */
 void operator_force(struct step *x);
-/* Handles CORE_EVENT_UNDO (operator.c): restores the copy from before the resync, or replies
- * -EBUSY. */
+/*
+ * Handles CORE_EVENT_UNDO (operator.c): restores the copy from before the resync, or replies
+ * -EBUSY.
+ */
 void operator_undo(struct step *x);
 /*
  * Returns why a solo copy must not be promoted automatically: another branch was seen (S9), and the

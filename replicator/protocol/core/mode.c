@@ -1,19 +1,27 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Which mode a pair works in: the stricter one of what the two unit files say. It is agreed with
- * each pair era, and anew when a file changes. Semi: only the host that receives may acknowledge a
- * write that is still in its memory, and only once its disk says that this memory counts. Async:
- * a write is acknowledged before the other host has it, once both disks record the mode. Flush:
- * the same, but only for writes that the guest will flush. No disk needs to record that mode,
- * because a guest relies on no unflushed write after a crash.
+ * Negotiates the mode of a pair, which is the stricter of the modes in the two unit files. It is
+ * agreed with each pair era, and again when a file changes.
+ *
+ * In mode semi, only the receiving host may acknowledge a write that is still in its memory, and
+ * only after it has recorded on disk that this memory counts.
+ *
+ * In mode async, a write is acknowledged before the other host has it, once both disks record the
+ * mode.
+ *
+ * Mode flush does that too, but only for writes that the guest will flush. No disk needs to record
+ * that mode, because a guest relies on no unflushed write after a crash.
  */
 #include <string.h>
 
 #include "protocol/core/eralog.h"
 #include "protocol/core/internal.h"
 
-/* PAIR, ERA: what the speaker's file says; PAIRED, ERA_OK: what is agreed. A release that knows
- * only sync says 0; one that does not know a mode takes it for sync. */
+/*
+ * Converts the mode in a message. PAIR and ERA carry the mode of the sender's unit file, PAIRED and
+ * ERA_OK the agreed one. A release that knows only sync sends 0, and an unknown mode counts as
+ * sync.
+ */
 static enum vt_mode known(uint64_t mode)
 {
 	return mode < VT_MODES ? (enum vt_mode)mode : VT_SYNC;
@@ -21,13 +29,13 @@ static enum vt_mode known(uint64_t mode)
 
 static enum vt_mode stricter(const struct core_state *s, uint64_t theirs)
 {
-	/* An older release never says flush, and would take it for sync as an answer. */
+	/* An older release never asks for flush, and would read that answer as sync. */
 	if ((known(theirs) == VT_FLUSH) != (s->config.mode == VT_FLUSH))
 		return VT_SYNC;
 	return known(theirs) < s->config.mode ? known(theirs) : s->config.mode;
 }
 
-/* The page cache, which lasts as long as the boot; or this very process. */
+/* Writes the id of the page cache, which lasts as long as the boot, or of this process. */
 static void memory_id(const struct core_state *s, bool process, uint8_t id[16])
 {
 	memcpy(id, s->config.boot_id, 16);
@@ -42,7 +50,7 @@ bool core_may_lack(const struct core_state *s)
 	return s->d.standing == CORE_PAIRED && tail_flag(s, CORE_TRANSITION_SOLO_BY_FENCE) != 0;
 }
 
-/* The other host goes alone only once this one's lease is over, or its own promise. */
+/* The peer continues alone only after this host's lease, or its own promise, has ended. */
 uint64_t core_ahead_until(const struct core_state *s)
 {
 	uint64_t lease_ns = s->certain ? s->lease_end_ns : 0;
@@ -85,7 +93,9 @@ bool mode_has_tail(const struct core_state *s)
 bool mode_memory_survived(const struct core_state *s)
 {
 	uint8_t boot[16], process[16];
-	/* Async: what the last writer has flushed is the newest, whatever became of its cache. */
+	/*
+	 * In mode async, the last writer's flushed data is the newest, even if its cache is lost.
+	 */
 	if (mode_ahead(s))
 		return core_eralog_last_writer(&s->d.log) == s->config.slot ||
 		       memcmp(s->d.boot_id, s->config.boot_id, 8) == 0;
@@ -115,7 +125,7 @@ static void log_if_stricter(struct step *x)
 		act_log_reason(x, core_stricter_reason(x->s->config.mode));
 }
 
-/* Sender: acknowledges writes before the peer has them. */
+/* Lets the sender acknowledge writes before the peer has them, if the mode allows it. */
 static void go_ahead(struct step *x)
 {
 	if (core_lags(x->s->pair_mode) && x->s->sender && x->s->move.stage == CORE_MOVE_NONE)
@@ -139,8 +149,10 @@ void mode_receive(struct step *x, uint64_t theirs)
 	s->in_memory = s->pair_mode == VT_SEMI;
 	if (!was || s->in_memory)
 		return;
-	/* What was acknowledged in memory gets to the disk before a record says that the page cache
-	 * has it. */
+	/*
+	 * Writes that were acknowledged in memory are flushed before the metadata states that the
+	 * page cache has them.
+	 */
 	act(x, CORE_ACTION_MODE)->u.mode = VT_SYNC;
 	act(x, CORE_ACTION_FLUSH);
 }
@@ -156,9 +168,10 @@ void mode_received(struct step *x, enum core_msg_type answer)
 }
 
 /*
- * What was acknowledged when both hosts had it gets to the disk before that says async: from then
- * on the last writer's copy counts, whatever a power cut takes from its cache. Nothing more is
- * acknowledged in between.
+ * Records on disk that mode async begins or ends. Before it begins, the writes that were
+ * acknowledged when both hosts had them are flushed, because from then on the last writer's copy
+ * counts, whatever a power cut takes from its cache. No write is acknowledged between the flush and
+ * the record.
  */
 static void record_mode(struct step *x)
 {
@@ -187,7 +200,7 @@ void mode_agreed(struct step *x, uint64_t agreed)
 
 void mode_resumed(struct step *x)
 {
-	/* An answer may have been lost, and the peer's disk already says that it has all. */
+	/* An answer may have been lost after the peer has recorded that it has all writes. */
 	if (x->s->mode_open && core_lags(x->s->pair_mode))
 		x->s->pair_mode = VT_SYNC;
 	x->s->mode_asked = x->s->mode_open = x->s->mode_closing = false;
@@ -207,8 +220,9 @@ void mode_go_on(struct step *x)
 }
 
 /*
- * The pair era goes on; the secondary records with it in which memory it holds what it has. Its
- * answer may end mode async, and its disk says so first: by then it must have everything.
+ * Asks the secondary for a new agreement on the mode. The pair era continues, and the secondary
+ * records with it which memory holds its writes. Its answer may end mode async, which it records
+ * first, so it must have received all writes before it is asked.
  */
 static void ask(struct step *x)
 {
@@ -223,7 +237,7 @@ static void ask(struct step *x)
 	mode_put_in_msg(x);
 }
 
-/* A question that is open reaches the peer after it said this, and is answered by its new file. */
+/* An open request reaches the peer after its notice, so the answer reflects its new unit file. */
 static void on_peer_mode_changed(struct step *x)
 {
 	if (in_use(x->s) && x->s->role == CORE_PRIMARY && !x->s->mode_open && !x->s->mode_closing)
@@ -242,11 +256,11 @@ bool mode_on_msg(struct step *x, const struct core_msg *msg)
 	}
 	if (!s->mode_open || s->phase != CORE_INSYNC)
 		return false;
-	/* The link keeps the order: this belongs to the question, not to a later hand-over. */
+	/* The link keeps the order, so this answers the mode request, and not a later hand-over. */
 	if (msg->type == CORE_MSG_ERA_OK)
 		mode_agreed(x, msg->request);
 	else
-		mode_resumed(x); /* it was busy: asked again */
+		mode_resumed(x); /* the peer was busy, and is asked again */
 	return true;
 }
 
@@ -272,7 +286,7 @@ void mode_advance(struct step *x)
 	if (s->role == CORE_PRIMARY) {
 		ask(x);
 	} else if (s->role == CORE_SECONDARY && s->peer_modes) {
-		/* An older release would take it for a refusal, and knows only sync anyway. */
+		/* An older release would read this as a refusal, and knows only sync anyway. */
 		s->mode_asked = true;
 		act_link_msg(x, CORE_MSG_ERA_NO);
 		x->out->action[x->out->count - 1].u.msg.request = CORE_MODE_CHANGED;

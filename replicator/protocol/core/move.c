@@ -86,7 +86,7 @@ void move_on_request(struct step *x)
 	else if (id != s->move.id)
 		why = CORE_REASON_MOVE_OVER;
 	if (why == CORE_REASON_NONE && id == 0) {
-		move_end(x); /* one whose agent was killed */
+		move_end(x); /* an earlier move, whose agent was killed */
 		begin(x, CORE_TRANSITION_MOVE_BEGUN, draw_random(x));
 		send_move_msg(x, CORE_MSG_MOVE, s->move.id);
 		/* The peer catches up during the copy, not during the guest's pause. */
@@ -137,7 +137,7 @@ static void on_want(struct step *x, uint64_t id)
 	} else if (id != s->move.id) {
 		send_move_msg(x, CORE_MSG_REFUSE, id);
 	} else if (!s->move.from_here || !s->move.open_until_ns) {
-		/* If both want it, the VM stays: the source has given the move up. */
+		/* If both hosts want the role, the VM stays: the source has given the move up. */
 		if (s->move.open_until_ns && s->role == CORE_SECONDARY)
 			answer_opens(x, false);
 		s->move.wanted_until_ns = x->now + CORE_HAND_OVER_MS * VT_NS_PER_MS;
@@ -179,7 +179,7 @@ void move_on_open(struct step *x)
 static void on_give(struct step *x, uint64_t id)
 {
 	struct core_state *s = x->s;
-	/* At once or never: it says that nothing was written until now. */
+	/* GIVE counts only now, because it states that nothing was written until now. */
 	if (id == s->move.id && s->move.asked && s->role == CORE_SECONDARY &&
 	    x->now < s->lease_end_ns)
 		request_ask_era(x);
@@ -241,7 +241,7 @@ void move_advance(struct step *x)
 	if (m->open_until_ns) {
 		advance_open(x);
 		if (s->role == CORE_PRIMARY)
-			return; /* it has a writer now, which this event does not show */
+			return; /* this host has a writer now, which the event does not show */
 	}
 	if (m->wanted_until_ns)
 		advance_give(x);

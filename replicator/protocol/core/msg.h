@@ -8,33 +8,33 @@
 enum core_msg_type {
 	/* through CPG, in total order, also delivered to the sender */
 	CORE_MSG_HELLO = 1, /* who I am and what I have */
-	CORE_MSG_OUTDATE,   /* record that you are outdated, I go on alone (pairing) */
+	CORE_MSG_OUTDATE,   /* mark your copy outdated; I will continue alone (pairing) */
 	CORE_MSG_OUTDATED,  /* done, durably; my log is not ahead of yours (pairing) */
 	CORE_MSG_REFUSED,   /* I do not consent (pairing) */
-	CORE_MSG_LEAVE,	    /* I stop; if you are certain, go on alone (pairing) */
+	CORE_MSG_LEAVE,	    /* I stop; if you are certain, continue alone (pairing) */
 	CORE_MSG_PING,	    /* to myself: are messages still delivered? (nonce) */
 	/* through the data link, in stream order */
 	CORE_MSG_GO = 32, /* source: all I have is durable, give up your content */
-	CORE_MSG_READY,	  /* target: it is given up, send */
+	CORE_MSG_READY,	  /* target: my content is given up, send yours */
 	CORE_MSG_PAIR,	  /* source: recorded as paired, here is the log; you do too */
 	CORE_MSG_PAIRED,  /* target: recorded */
 	CORE_MSG_ERA,	  /* new pair era with me as writer, recorded here (log) */
 	CORE_MSG_ERA_OK,  /* recorded here too */
 	CORE_MSG_ERA_NO,  /* I am primary, or not in sync; or CORE_MODE_CHANGED */
 	CORE_MSG_RESUME,  /* same pairing, nothing forgotten; request: 1 receiver, 2 sender */
-	/* primary: no proof of quorum comes, may I go on? (request: when, by my clock) */
+	/* primary: I get no proofs of quorum, may I continue? (request: the time, by my clock) */
 	CORE_MSG_ASK,
-	/* secondary: I don't go alone for the length of the lease (request: of the ASK) */
+	/* secondary: I will not take over for the length of the lease (request: as in the ASK) */
 	CORE_MSG_PROMISE,
 	/* a live move (request: its id) */
-	CORE_MSG_MOVE, /* source: it begins */
-	CORE_MSG_WANT, /* an open for writing waits here; id 0: a promotion does, outside of a move
-			*/
-	CORE_MSG_GIVE, /* I am secondary, and nothing was written here since the pause began */
+	CORE_MSG_MOVE, /* source: the move begins */
+	/* an open for writing waits here; with id 0, a promotion waits outside a move */
+	CORE_MSG_WANT,
+	CORE_MSG_GIVE,	 /* I am secondary, and nothing was written here since the pause began */
 	CORE_MSG_REFUSE, /* the move is refused, or has ended on the sender */
 };
 
-/* As the request of an ERA_NO: nothing is refused, but the sender's unit file has another mode. */
+/* An ERA_NO with this request refuses nothing. It reports a new mode in the sender's unit file. */
 enum { CORE_MODE_CHANGED = 1 };
 
 enum core_role { CORE_SECONDARY, CORE_PROMOTING, CORE_PRIMARY, CORE_DEMOTING };
@@ -61,12 +61,14 @@ struct core_msg {
 	/*
 	 * The meaning depends on the type.
 	 *
-	 * OUTDATE: the id of this request. OUTDATED, REFUSED: the id that they answer; 0 if
-	 * unasked. RESUME: which end of the stream the sender is. ASK, PROMISE: the time of the
-	 * ASK. MOVE, WANT, GIVE, REFUSE: the id of the move.
+	 * In OUTDATE it is the id of this request. In OUTDATED and REFUSED it is the id that they
+	 * answer, or 0 if nobody has asked.
 	 *
-	 * PAIR, ERA: the mode in the sender's unit file. PAIRED, ERA_OK: the agreed mode. Both are
-	 * 0 in releases that know only sync.
+	 * In RESUME it is the sender's end of the stream. In ASK and PROMISE it is the time of the
+	 * ASK. In MOVE, WANT, GIVE and REFUSE it is the id of the move.
+	 *
+	 * In PAIR and ERA it is the mode in the sender's unit file, and in PAIRED and ERA_OK the
+	 * agreed mode. Both are 0 in releases that know only sync.
 	 */
 	uint64_t request;
 	union {

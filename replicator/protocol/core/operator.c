@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The operator's word: go on with this copy (force), go back to an older one (undo). */
+/* The operator's decisions: keep this copy (force), or go back to an older one (undo). */
 #include <errno.h>
 
 #include "protocol/core/eralog.h"
@@ -18,8 +18,10 @@ static bool connected(const struct core_state *s)
 	return s->phase != CORE_APART && s->phase != CORE_LINKING && s->phase != CORE_LOST;
 }
 
-/* Why force is refused, or NONE. It is for a peer that is lost, or that no verdict can be found
- * with. */
+/*
+ * Returns why force is refused, with its errno in *rc, or CORE_REASON_NONE. Force is meant for a
+ * peer that is lost, or with which the handshake reaches no verdict.
+ */
 static enum core_reason no_force(const struct core_state *s, int *rc)
 {
 	*rc = -EBUSY;
@@ -87,7 +89,7 @@ void operator_undo(struct step *x)
 		act_reply(x, CORE_EVENT_UNDO, -EBUSY, why);
 		return;
 	}
-	drop_map(x); /* no map follows the files that are put back (TRAPS 17) */
+	drop_map(x); /* no map tracks the restored files (TRAPS 17) */
 	act(x, CORE_ACTION_UNDO_BACK);
 	act(x, CORE_ACTION_FLUSH);
 	take(x, CORE_TRANSITION_OUTDATED_BY_UNDO);

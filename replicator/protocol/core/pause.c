@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A guest whose lease is over is paused, and no write of it counts. To the other host that is as
- * good as its end. It goes on only in a solo era of this host, and no token is left for that: the
- * peer has given its copy up after both have compared their eras, or the operator has decided
- * (S12).
+ * Pauses a guest whose lease has ended. None of its writes counts, so to the other host it is as
+ * good as ended. The guest resumes only in a solo era of this host. No token is left for that, so
+ * either the peer has given its copy up after both have compared their eras, or the operator has
+ * decided (S12).
  */
 #include "protocol/core/internal.h"
 

@@ -49,7 +49,7 @@ void core_permit_replace(struct core_permit *permit, const struct core_permit *n
 {
 	struct core_permit last = *permit;
 	*permit = *next;
-	/* A shorter lease binds at once. */
+	/* A shorter lease applies at once. */
 	if (!needs_lease(next) || next->lease_ms < last.lease_ms)
 		return;
 	permit->lease_end_ns = MAX(next->lease_end_ns, last.lease_end_ns);

@@ -17,13 +17,15 @@
 
 struct core_state;
 
-/* After an upgrade, a worker may start a guard of the next release. So these numbers stay, and so
- * does the layout of the permit. */
+/*
+ * After an upgrade, a worker may start a guard of the next release. So these numbers stay, and so
+ * does the layout of the permit.
+ */
 enum core_permit_kind {
 	CORE_PERMIT_NO_GUEST, /* the VM does not run on this host */
-	CORE_PERMIT_ALONE,    /* it needs no lease, because the other host cannot take it over */
-	CORE_PERMIT_LEASED,   /* it is paused when the lease ends */
-	CORE_PERMIT_FAILED,   /* it has lost its disk, so it is ended when the lease ends */
+	CORE_PERMIT_ALONE,    /* the guest needs no lease, as the peer cannot take it over */
+	CORE_PERMIT_LEASED,   /* the guest is paused when the lease ends */
+	CORE_PERMIT_FAILED,   /* the guest has lost its disk, and is ended with the lease */
 	CORE_PERMIT_PAUSED,   /* the core has ordered its pause, and no proof renews the lease */
 	CORE_PERMIT_REVOKED,  /* the core has ordered its end, and no proof renews the lease */
 	CORE_PERMIT_KINDS
@@ -42,14 +44,20 @@ enum core_guest_order { CORE_GUEST_RUNS, CORE_GUEST_PAUSES, CORE_GUEST_ENDS };
 /* Returns the permit that follows from the core's state. */
 struct core_permit core_permit_of(const struct core_state *s);
 
-/* Replaces the guard's permit by the worker's next one. The proofs that the guard has counted stay
- * counted, because a worker that was blocked has yet to read them. */
+/*
+ * Replaces the guard's permit by the worker's next one. The proofs that the guard has counted stay
+ * counted, because a worker that was blocked has yet to read them.
+ */
 void core_permit_replace(struct core_permit *permit, const struct core_permit *next);
-/* Counts a proof of quorum, if it was sent before the lease had ended. In a gap between two proofs,
- * the other host may have taken over. */
+/*
+ * Counts a proof of quorum, if it was sent before the lease had ended. In a gap between two proofs,
+ * the other host may have taken over.
+ */
 void core_permit_prove(struct core_permit *permit, uint64_t sent_ns);
-/* Records the end of the worker. Its guest can never write again, and the next worker does not know
- * of it. So it needs a lease from now on, even if this host was alone. */
+/*
+ * Records the end of the worker. Its guest can never write again, and the next worker does not know
+ * of it. So it needs a lease from now on, even if this host was alone.
+ */
 void core_permit_orphan(struct core_permit *permit, uint64_t now_ns);
 
 /* Returns the moment at which the guest must stand still, or CORE_PERMIT_FOR_EVER. */

@@ -1,19 +1,23 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A lease from the peer. A primary whose proofs of quorum stay away (corosync or vmtwind is
- * stopped, on either host) asks its secondary over the data link, and goes on for as long as that
- * has promised not to go alone. No token comes with it: the primary can't go alone either.
+ * A lease from the peer. A primary may get no proofs of quorum because corosync or vmtwind is
+ * stopped on either host. It then asks its secondary over the data link, and keeps running for as
+ * long as the secondary has promised not to take over. A promise gives no token, so the primary
+ * cannot continue alone either.
  */
 #include "base/conf/timing.h"
 #include "protocol/core/internal.h"
 
-/* The secondary's clock counts from later on, and longer: the primary ends its VM within that. */
+/*
+ * Returns how long a promise binds the secondary. That time starts later and lasts longer than the
+ * primary's, so the primary ends its VM within it.
+ */
 static uint64_t bound_ns(uint32_t lease_ms)
 {
 	return vt_timing_fence_ms(&(struct vt_cluster_timing){0}, lease_ms) * VT_NS_PER_MS;
 }
 
-/* The cluster ends the peer, or has: it is not kept alive here. */
+/* Returns true if a fencing is pending or has happened. A promise must not keep that peer alive. */
 static bool doomed(const struct core_state *s)
 {
 	return (s->fence.known && s->fence.pending) || fenced_since_pairing(s);
@@ -23,7 +27,7 @@ static void on_ask(struct step *x, uint64_t asked_ns)
 {
 	struct core_state *s = x->s;
 	if (s->role != CORE_SECONDARY || doomed(s))
-		return; /* it asks again */
+		return; /* the primary will ask again */
 	if (!promise_binds(s, x->now))
 		act_log_reason(x, CORE_REASON_GAVE_PROMISE);
 	s->promised_until_ns = x->now + bound_ns(s->d.lease_ms);
@@ -38,7 +42,9 @@ void promise_on_msg(struct step *x, const struct core_msg *msg)
 		on_ask(x, msg->request);
 		return;
 	}
-	/* It counts from the asking, as a proof does from its sending (TRAPS 20). */
+	/*
+	 * A promise counts from the time of the ASK, as a proof does from its sending (TRAPS 20).
+	 */
 	uint64_t end = msg->request + lease_own_ns(s->d.lease_ms);
 	if (msg->request > x->now || end <= s->promise_end_ns)
 		return;

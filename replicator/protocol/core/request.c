@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What the agent asks for: promote, demote, stop, fail-held. Each request is answered once. */
+/* Handles the agent's requests: promote, demote, stop and fail-held. Each is answered once. */
 #include <errno.h>
 #include <string.h>
 
@@ -28,7 +28,7 @@ void request_ask_era(struct step *x)
 	struct core_state *s = x->s;
 	if (s->role == CORE_PROMOTING || s->era_asked)
 		return;
-	/* In sync the two logs differ by the last era at most, and the peer takes over this one. */
+	/* In sync, the two logs differ by at most the last era, and the peer adopts this log. */
 	if (s->d.log.count > CORE_ERAS - 8)
 		core_eralog_trim(&s->d.log, CORE_ERAS / 2);
 	const struct core_era *last = core_eralog_last(&s->d.log);
@@ -55,8 +55,9 @@ static enum core_reason waiting_for(const struct core_state *s)
 }
 
 /*
- * A disk that was put back stands solo as it did once, and only the peer knows better. It needs a
- * moment to say so; a peer that is not there, or whose unit does not run, is not waited for.
+ * Returns true while a solo host should wait for the peer's hello. A disk that was rolled back may
+ * have its old standing solo, and only the peer can detect that. The wait is short, so an absent
+ * peer, or one whose unit does not run, does not block the promotion.
  */
 static bool may_hear_more(const struct core_state *s, uint64_t now)
 {
@@ -87,7 +88,7 @@ static void advance_promote(struct step *x)
 			take(x, CORE_TRANSITION_PROMOTION_GIVEN_UP);
 		request_refuse_promote(x, -EAGAIN, waiting_for(s));
 	} else if (s->phase == CORE_INSYNC && s->link_up && x->now < s->lease_end_ns) {
-		/* without a lease the link would be closed for it, under a primary that is well */
+		/* Without a lease, the link would be closed, which disturbs a healthy primary. */
 		request_ask_era(x);
 	}
 }
@@ -98,8 +99,10 @@ static bool owes_tail(const struct core_state *s)
 	return mode_has_tail(s) && s->d.standing == CORE_PAIRED;
 }
 
-/* Nothing more of what is drained will be confirmed. A link that is only away comes back within the
- * drain's limit, if the peer's worker is still the one of this pairing. */
+/*
+ * Returns true if the peer will confirm no more of the writes being drained. A lost link may still
+ * return within the drain's limit, if the peer's worker is the one of this pairing.
+ */
 static bool drains_in_vain(const struct core_state *s)
 {
 	if (!owes_tail(s))
@@ -121,8 +124,10 @@ void request_begin_demote(struct step *x)
 	struct core_state *s = x->s;
 	if (s->role == CORE_DEMOTING)
 		return;
-	/* The VM is stopped by now; if writes are still held they are nobody's, and failing them is
-	 * what lets everybody else go on (TRAPS 19). */
+	/*
+	 * The VM is stopped by now, so no guest waits for the writes that are still held. Failing
+	 * them lets everything else proceed (TRAPS 19).
+	 */
 	if (s->policy == CORE_POLICY_FROZEN || s->failed)
 		fail_writes(x, CORE_REASON_FAILED_HELD);
 	take(x, CORE_TRANSITION_DEMOTION_BEGUN);
@@ -136,8 +141,10 @@ void request_on_drained(struct step *x)
 	struct core_state *s = x->s;
 	if (s->role != CORE_DEMOTING)
 		return;
-	/* Async: what was given up was acknowledged. This host pairs anew and brings it over,
-	 * before it leaves or hands over as if all were sent. */
+	/*
+	 * In mode async, the dropped writes were already acknowledged. This host pairs again and
+	 * copies them to the peer, before it leaves or hands over as if all had been sent.
+	 */
 	if (mode_has_tail(s) && s->forgot)
 		session_apart(x);
 	act(x, CORE_ACTION_FLUSH);
@@ -150,8 +157,11 @@ void request_on_drained(struct step *x)
 	s->want_demote = false;
 }
 
-/* What a power cut may have taken from the peer is durable here from now on: without a word of
- * that, the reboot of this host would make both copies look alike (TRAPS 13). */
+/*
+ * Records that all writes are durable here, including those that a power cut may have taken from
+ * the peer. Without that record, both copies would look equally good after a reboot of this host
+ * (TRAPS 13).
+ */
 static void record_flushed(struct step *x)
 {
 	struct core_state *s = x->s;
@@ -193,11 +203,13 @@ static void advance_stop(struct step *x)
 		if (x->now >= s->leave_until_ns || !s->attached)
 			finish_stop(x); /* unanswered: our standing stays as it is */
 	} else if (leaves_a_pair(s)) {
-		/* The flush waits for what is in memory, and the guest goes on writing. */
+		/* The flush waits for the writes in memory, while the guest keeps adding more. */
 		if (s->in_memory)
 			act(x, CORE_ACTION_MODE)->u.mode = VT_SYNC;
-		/* Async: it would wait for all that comes in meanwhile. The one after the link's
-		 * end does not, and the peer has everything. */
+		/*
+		 * In mode async, a flush would wait for all writes that arrive meanwhile. The flush
+		 * after the link's end does not, and the peer has everything.
+		 */
 		if (!mode_has_tail(s))
 			act(x, CORE_ACTION_FLUSH);
 		act_cpg(x, CORE_MSG_LEAVE, s->pairing, 0);
@@ -213,8 +225,10 @@ void request_on_leave(struct step *x, bool own, uint64_t pairing)
 	struct core_state *s = x->s;
 	bool current = s->pairing && pairing == s->pairing && s->d.standing == CORE_PAIRED;
 	if (own) {
-		/* CPG's order decides between two who leave: a peer's LEAVE that came first has
-		 * made us solo, and we stay so (TRAPS 2). */
+		/*
+		 * If both hosts leave, CPG's order decides. If the peer's LEAVE came first, it has
+		 * made this host solo, and it stays solo (TRAPS 2).
+		 */
 		if (!s->leave_sent)
 			return;
 		if (current && s->certain && s->peer_master == s->pair_master) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The data link within a pairing: resync as source or target, its end, in sync, hand-over,
- * resume. */
+/*
+ * The use of the data link within a pairing: a resync as source or target, its completion,
+ * mirroring in sync, the hand-over of the primary role, and the resume after a lost link.
+ */
 #include <errno.h>
 #include <string.h>
 
@@ -9,7 +11,7 @@
 
 static const unsigned both_members = 3;
 
-/* RESUME's request: which end of the stream the speaker is. */
+/* The request field of RESUME: which end of the stream the message comes from. */
 enum { RESUME_RECEIVER = 1, RESUME_SENDER = 2 };
 
 void session_apart(struct step *x)
@@ -18,8 +20,10 @@ void session_apart(struct step *x)
 	if (s->phase == CORE_APART)
 		return;
 	act(x, CORE_ACTION_LINK_DISABLE);
-	/* What is in flight since INSYNC is kept: the same pairing may come back
-	 * (docs/internals/PROTOCOL.md). */
+	/*
+	 * Frames in flight since INSYNC are kept, because the same pairing may be resumed
+	 * (docs/internals/PROTOCOL.md).
+	 */
 	if (s->phase != CORE_INSYNC && s->phase != CORE_LOST && !s->resuming) {
 		act(x, CORE_ACTION_STREAM_END);
 		s->forgot = true;
@@ -30,17 +34,17 @@ void session_apart(struct step *x)
 		take(x, CORE_TRANSITION_PROMOTION_GIVEN_UP);
 	if (s->role == CORE_PRIMARY && s->d.standing == CORE_PAIRED && !s->failed)
 		take_unless_there(x, CORE_TRANSITION_POLICY_FROZEN);
-	/* A new hello, so that both agree anew. */
+	/* Discard our hello, so that a new one is sent and both hosts agree again. */
 	memset(&s->mine, 0, sizeof s->mine);
 	s->mine_delivered = false;
 }
 
-/* Standing and log as both record them when a pair era begins. */
+/* Updates the durable state as both hosts do when a pair era begins. */
 static void record_paired(struct core_state *s, uint64_t now)
 {
 	s->d.fork = false;
 	s->d.lease_ms = s->pair_lease_ms;
-	/* A proof timed by a longer lease of before is worth no more than the one now agreed. */
+	/* A proof from the time of a longer lease counts only for the lease that is now agreed. */
 	uint64_t latest = now + lease_own_ns(s->d.lease_ms);
 	if (s->lease_end_ns > latest)
 		s->lease_end_ns = latest;
@@ -52,7 +56,7 @@ static bool lease_valid(const struct core_state *s, uint64_t now)
 	return s->attached && s->quorate && now < s->lease_end_ns;
 }
 
-/* Nothing has been written in the last pair era before both hosts are known to have it. */
+/* Records that both hosts have the last pair era. Nothing is written in it before that. */
 static void confirm_era(struct step *x)
 {
 	struct core_era *last = &x->s->d.log.era[x->s->d.log.count - 1];
@@ -76,7 +80,7 @@ static void begin_target(struct step *x)
 {
 	struct core_state *s = x->s;
 	if (s->role != CORE_SECONDARY) {
-		/* The VM runs on a copy that is not the one to go on with. */
+		/* The VM runs on the copy being discarded. */
 		session_apart(x);
 		fail_writes(x, CORE_REASON_OUTDATED);
 		vm_down(x);
@@ -85,13 +89,14 @@ static void begin_target(struct step *x)
 	take_unless_there(x, CORE_TRANSITION_UNCERTAIN_TARGET);
 	s->pair_mode = VT_SYNC;
 	s->in_memory = false;
-	/* The way back leads to the last consistent copy: an interrupted resync keeps the older
-	 * one. */
+	/*
+	 * Undo returns to the last consistent copy, so an interrupted resync keeps the older one.
+	 */
 	const struct core_era *last = core_eralog_last(&s->d.log);
 	if (s->config.keeps_undo && s->d.standing != CORE_SYNCING && last)
 		s->d.undo = last->number;
 	take(x, CORE_TRANSITION_OVERWRITTEN);
-	/* The two maps are not enough, and an interrupted resync must not take them for it. */
+	/* The two maps are not enough, and an interrupted resync must not rely on them. */
 	if (s->config.keeps_maps && s->scope == CORE_SCOPE_ALL)
 		drop_map(x);
 	s->d.map_base = s->config.keeps_maps ? s->pairing : 0;
@@ -115,8 +120,10 @@ void session_on_link_up(struct step *x)
 		x->out->action[x->out->count - 1].u.msg.request =
 		    s->sender ? RESUME_SENDER : RESUME_RECEIVER;
 	} else if (s->phase == CORE_LINKING && s->sender) {
-		/* The target's cache may hold what a power cut would take from us: durable
-		 * first. */
+		/*
+		 * Flush first, or the target's cache may hold data that a power cut would take from
+		 * this host.
+		 */
 		act(x, CORE_ACTION_FLUSH);
 		mode_written(x);
 		act_link_msg(x, CORE_MSG_GO);
@@ -132,8 +139,10 @@ void session_on_link_down(struct step *x)
 		take(x, CORE_TRANSITION_LINK_LOST);
 		if (s->role == CORE_PROMOTING)
 			take(x, CORE_TRANSITION_PROMOTION_GIVEN_UP);
-		/* Async, flush: the bound on the lag holds writes, not the policy, as long as all
-		 * is kept and the peer can't go alone. */
+		/*
+		 * In modes async and flush, the limit on the lag holds writes instead of the
+		 * policy, as long as all frames are kept and the peer cannot continue alone.
+		 */
 		if (s->role == CORE_PRIMARY && !s->failed &&
 		    !(core_lags(s->pair_mode) && s->certain))
 			take_unless_there(x, CORE_TRANSITION_POLICY_FROZEN);
@@ -146,7 +155,7 @@ void session_on_link_down(struct step *x)
 	}
 }
 
-/* False: the log is full. */
+/* Begins a solo era for the source of a resync. Returns false if the era log is full. */
 static bool source_alone(struct step *x, unsigned tail)
 {
 	unsigned self = x->s->config.slot;
@@ -160,10 +169,10 @@ static bool source_alone(struct step *x, unsigned tail)
 }
 
 /*
- * The target has given up its old content: now, and only now, the source may be ahead of it. Both
- * maps have a new base before anything is overwritten: a disk that is replaced by an older copy of
- * itself then has another one, or its map names what differs. If all is compared, the source's map
- * names all.
+ * Handles READY. The target has given up its old content, and only now may the source be ahead of
+ * it. Both maps get a new base before anything is overwritten. So if a disk is replaced by an older
+ * copy of itself, either it has another base, or its map lists what differs. If everything is
+ * compared, the source's map lists everything.
  */
 static void on_ready(struct step *x)
 {
@@ -190,14 +199,16 @@ static void on_ready(struct step *x)
 	act_log_reason(x, CORE_REASON_RESYNC_SOURCE);
 }
 
-/* The end of a resync, first half: nothing is acknowledged until the target has recorded it too
- * (TRAPS 3). */
+/*
+ * Completes a resync on the source. No write is acknowledged until the target has recorded the new
+ * pair era too (TRAPS 3).
+ */
 static void finish_source(struct step *x)
 {
 	struct core_state *s = x->s;
+	/* The target adopts this log, so it may be trimmed here. */
 	if (s->d.log.count > CORE_ERAS - 8)
-		core_eralog_trim(&s->d.log,
-				 CORE_ERAS / 2); /* the target takes over this very log */
+		core_eralog_trim(&s->d.log, CORE_ERAS / 2);
 	if (!core_eralog_append(&s->d.log, draw_random(x), s->config.slot, both_members, 0))
 		return;
 	s->sync_done = false;
@@ -207,8 +218,10 @@ static void finish_source(struct step *x)
 	s->d.map_base = s->config.keeps_maps ? core_eralog_last(&s->d.log)->id : 0;
 	gate_forget(s);
 	take_unless_there(x, CORE_TRANSITION_CERTAIN_AS_SOURCE);
-	/* What were acknowledged now would be lost if this host's cache went while the target does
-	 * not know yet that its copy is whole. */
+	/*
+	 * A write acknowledged now would be lost if this host lost its cache before the target
+	 * knows that its copy is complete.
+	 */
 	if (s->role == CORE_PRIMARY && !s->failed)
 		take_unless_there(x, CORE_TRANSITION_POLICY_FROZEN);
 	act(x, CORE_ACTION_FLUSH);
@@ -245,8 +258,10 @@ static void on_pair(struct step *x, const struct core_msg *msg)
 	act_log_reason(x, CORE_REASON_PAIRED);
 }
 
-/* Hand-over: the peer wants to write in a new pair era. Or it goes on in this one, and asks for
- * another mode. */
+/*
+ * Handles ERA. Either the peer wants to become the writer of a new pair era (a hand-over), or it
+ * stays in the current era and asks for another mode.
+ */
 static void on_era(struct step *x, const struct core_msg *msg)
 {
 	struct core_state *s = x->s;
@@ -268,7 +283,7 @@ static void on_era(struct step *x, const struct core_msg *msg)
 	if (s->sender)
 		act(x, CORE_ACTION_STREAM_TURN);
 	s->sender = false;
-	s->promise_end_ns = 0; /* the VM is the peer's now, which is bound no longer */
+	s->promise_end_ns = 0; /* the peer has the VM now, so its promise ends */
 	mode_received(x, CORE_MSG_ERA_OK);
 }
 
@@ -278,7 +293,10 @@ static void on_era_ok(struct step *x, uint64_t mode)
 	if (s->phase != CORE_INSYNC)
 		return;
 	if (s->role != CORE_PROMOTING) {
-		/* We gave up waiting, the peer did not: the stream's direction is not agreed. */
+		/*
+		 * This host has given up waiting, but the peer has not, so they disagree on the
+		 * stream's direction.
+		 */
 		s->forgot = true;
 		session_apart(x);
 		return;
@@ -292,7 +310,7 @@ static void on_era_ok(struct step *x, uint64_t mode)
 		act(x, CORE_ACTION_STREAM_TURN);
 	s->sender = true;
 	mode_agreed(x, mode);
-	s->promised_until_ns = 0; /* the peer has no VM any more that needs it */
+	s->promised_until_ns = 0; /* the peer no longer has a VM that needs the promise */
 	confirm_era(x);
 	take(x, CORE_TRANSITION_POLICY_PAIR);
 	request_promoted(x, CORE_TRANSITION_PROMOTION_GRANTED, CORE_REASON_PROMOTED_PAIR);
@@ -313,8 +331,10 @@ static void on_resume(struct step *x, const struct core_msg *msg)
 		session_apart(x);
 		return;
 	}
-	/* A link that loses large packets only comes back each time, and carries no write: that it
-	 * is up proves nothing. */
+	/*
+	 * A link that loses only large packets reconnects each time, but carries no write. So being
+	 * up proves nothing.
+	 */
 	s->unproven = s->sender && s->role == CORE_PRIMARY;
 	mode_resumed(x);
 	enter_insync(x, CORE_TRANSITION_RESUMED);
@@ -326,7 +346,7 @@ void session_on_link_msg(struct step *x, const struct core_msg *msg)
 {
 	struct core_state *s = x->s;
 	if (!s->link_up || msg->pairing != s->pairing)
-		return; /* of another pairing: counts for nothing (TRAPS 10) */
+		return; /* messages of another pairing are ignored (TRAPS 10) */
 	if (msg->type == CORE_MSG_ERA_OK || msg->type == CORE_MSG_ERA_NO)
 		s->era_asked = false;
 	switch (msg->type) {
@@ -374,7 +394,7 @@ void session_on_link_msg(struct step *x, const struct core_msg *msg)
 		move_on_msg(x, msg);
 		break;
 	default:
-		break; /* a CPG message has no business here */
+		break; /* CPG messages are ignored on the link */
 	}
 }
 
@@ -390,8 +410,10 @@ void session_on_stream_broken(struct step *x)
 void session_advance(struct step *x)
 {
 	struct core_state *s = x->s;
-	/* While writes are drained (for a bounded time) they may still be acknowledged: not into a
-	 * pair era. */
+	/*
+	 * Writes may still be acknowledged during a drain, whose time is limited. That must not
+	 * happen in a new pair era.
+	 */
 	if (s->phase == CORE_SOURCE && s->sync_done && s->role != CORE_DEMOTING &&
 	    lease_valid(s, x->now) && s->peer_master == s->pair_master)
 		finish_source(x);

@@ -19,8 +19,8 @@ struct core_stage_note {
 	uint64_t next; /* source: a later stage that the target may already have; 0: none */
 	/*
 	 * The map was read from a file that was written in the middle of that resync. A target has
-	 * forgotten what it received. A source can't tell a crash from an older copy of its disk,
-	 * which does not name what was sent after it.
+	 * then lost track of what it received. A source cannot distinguish a crash from an older
+	 * copy of its disk, whose map does not list what was sent later.
 	 */
 	bool crashed;
 };

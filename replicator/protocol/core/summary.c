@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The state in the words that operators of mirror clusters know, and the promotion score. */
+/* Derives the state that operators see, and the promotion score, from the core's state. */
 #include "protocol/core/advice.h"
 #include "protocol/core/eralog.h"
 #include "protocol/core/internal.h"
@@ -12,7 +12,10 @@ enum {
 	SCORE_PRIMARY = 1000,
 };
 
-/* Its lease is over: writes were failed, and it may not know whether the other host goes on. */
+/*
+ * Returns true if writes have failed and the lease has ended, so that this host may not know
+ * whether the peer continues alone.
+ */
 static bool lease_is_over(const struct core_state *s, uint64_t now)
 {
 	return s->failed && s->d.standing == CORE_PAIRED && !s->certain && now >= s->lease_end_ns;
@@ -52,7 +55,7 @@ static struct core_summary summarize_primary(const struct core_state *s, uint64_
 		v.colour = VT_ORANGE;
 		v.reason = CORE_REASON_LINK_USELESS;
 	} else if (s->d.fork) {
-		/* it runs well, but not with all that was acknowledged (S9) */
+		/* The VM runs, but its copy lacks some acknowledged writes (S9). */
 		v.colour = VT_ORANGE;
 		v.uptodate = false;
 		v.reason = s->fork != CORE_REASON_NONE ? s->fork : CORE_REASON_DIVERGED;
@@ -77,8 +80,10 @@ static struct core_summary summarize_paired(const struct core_state *s, uint64_t
 		    .score = SCORE_NONE,
 		    .reason = CORE_REASON_FLAWED,
 		};
-	/* Not certain: it holds all, and may be handed the VM, but can't take over from a host that
-	 * is gone. */
+	/*
+	 * A host that is not certain has all data and may be handed the VM, but it cannot take over
+	 * from a host that is gone.
+	 */
 	if (s->phase == CORE_INSYNC || s->phase == CORE_SRC_END)
 		return (struct core_summary){
 		    .show = VT_MIRROR_SECOND,
@@ -107,8 +112,10 @@ static struct core_summary summarize_paired(const struct core_state *s, uint64_t
 	};
 }
 
-/* Why this copy may not be used yet: while the other host is there and only the link is missing,
- * the link. */
+/*
+ * Returns why this copy may not be used yet. If the peer is present and only the link is missing,
+ * the link is the reason.
+ */
 static enum core_reason why_not(const struct core_state *s, enum core_reason standing)
 {
 	if (s->verdict != CORE_REASON_NONE)

@@ -14,9 +14,11 @@ struct core_survivor {
 	uint32_t after_s; /* start_alone_after_s; 0: never */
 	uint64_t waited_s;
 	bool newest;  /* there are units, and core_is_newest holds for each */
-	bool cut_off; /* it has witnesses, and they do not answer */
-	/* It started alone before, and was switched off soon after. The other host may have done
-	 * that by the same rule, and the two would fence each other for ever. */
+	bool cut_off; /* this host has witnesses, and they do not answer */
+	/*
+	 * This host started alone before, and was switched off soon after. The other host may have
+	 * done that by the same rule, and the two would fence each other for ever.
+	 */
 	bool struck;
 };
 

@@ -18,7 +18,7 @@ enum core_move_stage {
 	CORE_MOVE_NONE,
 	CORE_MOVE_COPYING, /* source: its QEMU runs, and has its files open */
 	CORE_MOVE_PAUSED,  /* either host's QEMU may get the role */
-	CORE_MOVE_DECIDED, /* written here since: the other host's QEMU never may */
+	CORE_MOVE_DECIDED, /* this host has written since, so the peer's QEMU never may */
 };
 
 enum core_machine {

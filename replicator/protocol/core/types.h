@@ -27,8 +27,11 @@ enum core_standing {
 enum {
 	CORE_ERA_FORCED = 1,	/* begun by the operator's force, not by evidence (S8) */
 	CORE_ERA_CONFIRMED = 2, /* a pair era that both hosts are known to have recorded */
-	CORE_ERA_TAIL = 4, /* async: acknowledged writes of the writer before, within the lag bound,
-			    * may not be in this history */
+	/*
+	 * In mode async: this history may lack writes that the previous writer has acknowledged, up
+	 * to the limit on the lag.
+	 */
+	CORE_ERA_TAIL = 4,
 };
 
 struct core_era {
@@ -62,10 +65,16 @@ struct core_durable {
 	enum core_standing standing;
 	uint32_t lease_ms; /* agreed at the last pairing; 0: never paired */
 	bool fork;	   /* the peer's last hello was of another branch (S9) */
-	uint64_t map_base; /* era or resync since whose beginning the maps of both hosts name every
-			    * difference; 0: there is no map here, all is compared */
-	uint64_t undo;	   /* number of the last era of the consistent copy that the kept old
-			    * grains lead back to (S11); 0: none is kept */
+	/*
+	 * The era or resync since whose beginning the maps of both hosts list every difference. 0
+	 * means that there is no map here, and everything is compared.
+	 */
+	uint64_t map_base;
+	/*
+	 * The number of the last era of the consistent copy that the saved grains can restore
+	 * (S11). 0 means that none is kept.
+	 */
+	uint64_t undo;
 	struct core_eralog log;
 };
 

@@ -17,8 +17,10 @@ enum core_fence_why core_fence_setup(const struct core_fence_facts *f)
 	return CORE_WHYS;
 }
 
-/* Only the other host of a unit can take its VM over. That one has the same lease, and is this host
- * or has told it. */
+/*
+ * Only the other host of a unit can take its VM over. That host has the same lease, and either is
+ * this host or has reported the lease to it.
+ */
 uint32_t core_fence_lease_ms(uint32_t longest_ms, bool reported)
 {
 	if (longest_ms == 0)
@@ -37,7 +39,7 @@ void core_lease_on_report(struct core_reported_lease *l, uint32_t lease_ms, uint
 /* Pacemaker gives up after ten failures in a row, so these must outlast the grace. */
 #define REFUSAL_MS (CORE_RETURN_GRACE_MS / 10)
 
-/* It hears us, and can end itself. */
+/* Judges a host that receives our messages, and so can be ordered to end itself. */
 static struct core_fence_verdict by_order(const struct core_fence_facts *f, uint64_t now)
 {
 	switch (f->order) {
@@ -52,7 +54,7 @@ static struct core_fence_verdict by_order(const struct core_fence_facts *f, uint
 	case CORE_ORDER_FAILED:
 		return make_verdict(CORE_FENCE_REFUSED, CORE_WHY_ORDER_FAILED);
 	}
-	/* What was asked for while it was away is not done to it now that it is back. */
+	/* A request from the time when the host was away does not apply once it has rejoined. */
 	if (f->away)
 		return make_verdict(CORE_FENCE_REFUSED, CORE_WHY_CAME_BACK);
 	if (!f->member_ns || now - f->member_ns < CORE_RETURN_GRACE_MS * VT_NS_PER_MS)
@@ -73,7 +75,7 @@ static struct core_fence_verdict wait_for(enum core_fence_why why, uint64_t left
 	return (struct core_fence_verdict){CORE_FENCE_WAITING, why, left_ns};
 }
 
-/* Since when it is silent while this side has the vote. */
+/* Returns since when the other host has been silent while this side has had the vote. */
 static uint64_t missed_since(const struct core_fence_facts *f)
 {
 	uint64_t since = later(f->silent_ns, f->quorate_ns);
@@ -87,7 +89,10 @@ static uint64_t outage_grace_until(const struct core_fence_facts *f)
 	return f->outage_ns ? f->outage_ns + CORE_OUTAGE_GRACE_MS * VT_NS_PER_MS : 0;
 }
 
-/* It hears nothing, so its leases run out; and nobody else can have the vote while we have it. */
+/*
+ * Judges a silent host. It receives nothing, so its leases run out, and nobody else can have the
+ * vote while this side has it.
+ */
 static struct core_fence_verdict by_silence(const struct core_fence_facts *f, uint64_t now)
 {
 	uint64_t due = missed_since(f) + f->wait_ms * VT_NS_PER_MS;
@@ -108,12 +113,12 @@ struct core_fence_verdict core_fence_verdict(const struct core_fence_facts *f, u
 	if (setup != CORE_WHYS)
 		return make_verdict(CORE_FENCE_REFUSED, setup);
 	if (f->order == CORE_ORDER_OBEYED && f->ended_ns &&
-	    f->begun_ns <= f->ended_ns) /* perhaps it is back already */
+	    f->begun_ns <= f->ended_ns) /* the host may be back already */
 		return make_verdict(CORE_FENCE_DONE, CORE_WHY_OBEYED);
 	if (!f->quorate_ns)
 		return make_verdict(CORE_FENCE_WAITING, CORE_WHY_NO_QUORUM);
 	if (f->member && f->daemon && !(f->silent_ns && f->order == CORE_ORDER_SENT))
-		return by_order(f, now); /* one that hangs gets it too, for when it wakes */
+		return by_order(f, now); /* a hung host gets the order too, for when it wakes */
 	if (f->witness && !f->member && !f->witness_ns)
 		return make_verdict(CORE_FENCE_WAITING, CORE_WHY_NOT_REACHED);
 	if (!f->silent_ns)
@@ -159,7 +164,10 @@ uint64_t core_outage_of(const struct core_outage *o, const struct core_seen *s)
 void core_seen_left(struct core_seen *s, uint64_t now)
 {
 	s->member_ns = 0;
-	/* A vmtwind that it starts by itself from now on is not seen: the silence begins anew. */
+	/*
+	 * A vmtwind that the host starts from now on would not be seen, so the silence is counted
+	 * from now.
+	 */
 	s->left_ns = s->silent_ns = now;
 }
 
@@ -174,7 +182,7 @@ void core_seen_member(struct core_seen *s, bool member, uint64_t now)
 void core_seen_daemon(struct core_seen *s, bool there, uint64_t now)
 {
 	if (there && s->member_ns == 0)
-		s->member_ns = now; /* before quorum tells it */
+		s->member_ns = now; /* before the quorum service reports it */
 	s->silent_ns = there ? 0 : now;
 }
 
@@ -228,9 +236,12 @@ uint64_t core_silent_since(const struct core_seen *s, uint64_t heard_ns, uint64_
 
 bool core_order_is_late(const struct core_seen *s, uint64_t now)
 {
+	/*
+	 * Without a break, no order is stale. A host that hung gets it late, and obeys it
+	 * (docs/reference/FENCING-DETAILS.md).
+	 */
 	if (s->left_ns == 0)
-		return false; /* no break: one that hung gets it late, and obeys
-			       * (docs/reference/FENCING-DETAILS.md) */
+		return false;
 	return s->member_ns == 0 ||
 	       now - s->member_ns < (CORE_RETURN_GRACE_MS - CORE_RETURN_APART_MS) * VT_NS_PER_MS;
 }

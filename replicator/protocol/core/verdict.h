@@ -30,7 +30,7 @@ enum core_order { CORE_ORDER_NONE, CORE_ORDER_SENT, CORE_ORDER_OBEYED, CORE_ORDE
 
 struct core_fence_facts {
 	/* The set-up. */
-	bool third_vote;     /* quorum tells the two sides of a split apart */
+	bool third_vote;     /* quorum distinguishes the two sides of a split */
 	bool witness;	     /* this host has witnesses: they are needed too */
 	bool allow_unfenced; /* every unit accepts a fork rather than a stop */
 	bool lease_known;    /* the lease of every unit is known */
@@ -42,7 +42,7 @@ struct core_fence_facts {
 	/* The other host. */
 	bool is_self, is_node;
 	bool member; /* of the cluster's membership */
-	/* its vmtwind is in the group (it may hang: then it is silent all the same) */
+	/* its vmtwind is in the group, although it may hang and count as silent */
 	bool daemon;
 	uint64_t member_ns; /* since when it has been a member */
 	uint64_t ended_ns;  /* when it left the membership after it had obeyed an order */
@@ -121,7 +121,8 @@ void core_vote_proof(struct core_vote *v, uint64_t sent_ns);
  * with quorum starts again, because waiting under other values counts for nothing.
  */
 void core_vote_read(struct core_vote *v, bool changed, uint64_t now_ns);
-/* Returns true if the last proof is younger than CORE_PROOF_GAP_MS, so nothing hangs on this host.
+/*
+ * Returns true if the last proof is younger than CORE_PROOF_GAP_MS, so nothing hangs on this host.
  */
 bool core_vote_proved(const struct core_vote *v, uint64_t now_ns);
 /*

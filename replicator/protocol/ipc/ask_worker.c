@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Asking a unit's worker itself, at the socket that it has for the agents (wire/wmsg.h). */
+/* Sends a request directly to a unit's worker, at its socket for the agents (wire/wmsg.h). */
 #include <errno.h>
 #include <poll.h>
 #include <stdio.h>
@@ -12,7 +12,7 @@
 #include "protocol/ipc/ask_worker.h"
 #include "protocol/wire/wmsg.h"
 
-#define AGAIN_MS 50 /* turned away, or its queue is full: pause before the next try */
+#define AGAIN_MS 50 /* the pause before a retry, if the worker has refused or its queue is full */
 
 int worker_connect(const char *run_dir, const char *unit, const char *suffix)
 {
@@ -30,7 +30,10 @@ int worker_connect(const char *run_dir, const char *unit, const char *suffix)
 	return -err;
 }
 
-/* One try. -EAGAIN: turned away, or it ended meanwhile; the next try tells. */
+/*
+ * Makes one attempt. Returns 0 or a negative errno. -EAGAIN means that the worker has refused the
+ * connection or has ended meanwhile; the next attempt shows which.
+ */
 static int exchange(const char *unit, const struct wmsg_msg *request, struct wmsg_msg *reply,
 		    uint64_t end_ns)
 {
@@ -73,7 +76,7 @@ static int explain(const char *unit, int rc, int limit_ms, struct vt_fail *fail)
 int worker_ask(const char *unit, const char *cmd, int limit_ms, struct vt_kv *reply,
 	       struct vt_fail *fail)
 {
-	static struct wmsg_msg in, out; /* large */
+	static struct wmsg_msg in, out; /* too large for the stack */
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
 	int rc;
 	out.type = WMSG_REQUEST;

@@ -63,8 +63,10 @@ int vt_ctl_connect_error(int err)
 	}
 }
 
-/* The socket, or negative errno. A server that hangs accepts nobody, and its queue fills up: to be
- * waited for like an answer. */
+/*
+ * Returns the connected socket, or a negative errno. A hung server accepts nobody, so its queue
+ * fills up. A full queue is waited for until the deadline, like an answer.
+ */
 static int connect_limited(uint64_t deadline_ns)
 {
 	static const struct sockaddr_un at = {.sun_family = AF_UNIX,
@@ -86,7 +88,9 @@ static int connect_limited(uint64_t deadline_ns)
 	return fd;
 }
 
-/* Sends msg[len] on fd and puts the reply into msg[cap]: its length or negative errno. */
+/*
+ * Sends msg[len] on fd, and stores the reply in msg[cap]. Returns its length or a negative errno.
+ */
 static ssize_t exchange(int fd, void *msg, size_t len, size_t cap, uint64_t deadline_ns)
 {
 	struct pollfd p = {.fd = fd, .events = POLLIN};

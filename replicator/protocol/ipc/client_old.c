@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * To a vmtwind of an older release, which has not been restarted since the upgrade. It speaks libqb
- * IPC, at a name that any account can take while vmtwind is away; and messages are datagrams
- * between two names that any account can send to. libqb's own client looks at none of this, so this
- * one does.
+ * The client for a vmtwind of an older release, which has not been restarted since the upgrade.
+ * That daemon uses libqb IPC at an abstract socket name, which any account can take while vmtwind
+ * is not running. Messages are datagrams between two names to which any account can send. libqb's
+ * own client does not check who the other end is, so this one does.
  */
 #include <errno.h>
 #include <limits.h>
@@ -21,7 +21,7 @@
 #include "protocol/ipc/client_int.h"
 #include "protocol/wire/ctl.h"
 
-/* who fills the queue is not known: neither vmtwind nor anybody else is waited for longer */
+/* The longest wait for a full queue. It is short, because the listener may not be vmtwind. */
 #define QUEUE_MS 1000
 #define BASE_MAX 90 /* characters of a connection's name */
 
@@ -39,7 +39,10 @@ struct welcome {
 	char request[PATH_MAX], response[PATH_MAX], event[PATH_MAX];
 } __attribute__((aligned(8)));
 
-/* For fd to be readable. -ECONNREFUSED: the server ended its end of setup (-1: not looked at). */
+/*
+ * Waits until fd is readable. Returns 0 or a negative errno: -ECONNREFUSED if the server has closed
+ * the socket `setup`, which is ignored if it is -1.
+ */
 static int wait_for(int fd, int setup, uint64_t deadline_ns)
 {
 	struct pollfd p[] = {{.fd = fd, .events = POLLIN}, {.fd = setup, .events = POLLIN}};
@@ -53,8 +56,10 @@ static int wait_for(int fd, int setup, uint64_t deadline_ns)
 	}
 }
 
-/* A name that is no file's; with all its zeros, as libqb has it. Nobody answers at one that is too
- * long. */
+/*
+ * Returns an abstract socket address, padded with zeroes as libqb does it. A name that is too long
+ * is cut, and nobody answers there.
+ */
 static struct sockaddr_un name_of(const char *base, const char *end)
 {
 	struct sockaddr_un at = {.sun_family = AF_UNIX};
@@ -107,7 +112,11 @@ static ssize_t talk(int fd, int setup, const char *base, void *msg, size_t len, 
 	    connect(fd, (const struct sockaddr *)&peer, sizeof peer) != 0 ||
 	    send(fd, msg, len, MSG_NOSIGNAL) < 0)
 		return vt_ctl_connect_error(errno);
-	for (;;) { /* once connected only vmtwind can send here, but others may have before */
+	for (;;) {
+		/*
+		 * Once it is connected, only vmtwind can send here. But others may have sent
+		 * before.
+		 */
 		int rc = wait_for(fd, setup, deadline_ns);
 		if (rc < 0)
 			return rc;

@@ -15,7 +15,7 @@
 #include "base/os/peer.h"
 #include "protocol/wire/ctl.h"
 
-#define CONNS_MAX 512 /* more of them wait until one ends */
+#define CONNS_MAX 512 /* further clients wait until a connection ends */
 #define BACKLOG 128
 #define IDLE_MS 5000 /* for a request to come, and for the client to go after its answer */
 
@@ -122,7 +122,7 @@ static int32_t on_client(int32_t listen_fd, int32_t revents, void *data)
 	return 0;
 }
 
-/* Nobody but root may look into run_dir. */
+/* Creates run_dir if necessary, and makes sure that only root has access to it. */
 static int take_dir(const char *run_dir, struct vt_fail *fail)
 {
 	struct stat st;
@@ -149,7 +149,7 @@ static int listen_at(struct vt_ipcs *ipcs, const char *run_dir, struct vt_fail *
 	if (n < 0 || (size_t)n >= sizeof at.sun_path)
 		return vt_fail(fail, -ENAMETOOLONG, "the path %s is too long for a socket",
 			       run_dir);
-	unlink(at.sun_path); /* ours: there is one vmtwind a host */
+	unlink(at.sun_path); /* it is ours, since a host has only one vmtwind */
 	int fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 	if (fd < 0 || bind(fd, (struct sockaddr *)&at, sizeof at) != 0 ||
 	    listen(fd, BACKLOG) != 0 ||

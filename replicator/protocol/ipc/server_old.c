@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The control socket as older releases know it: libqb IPC, at a name that is no file's. An agent
- * that began before an upgrade ends with the daemon of after it. Anybody can connect to such a
- * name, and send datagrams to those of its connections, so libqb gets to see nothing but root's.
+ * The control socket as older releases know it: libqb IPC at an abstract socket name. It is needed
+ * because an agent that has started before an upgrade finishes with the upgraded daemon. Any
+ * account can connect to such a name, and send datagrams to the names of its connections. So only
+ * root's connections and datagrams are passed on to libqb.
  */
 #include <errno.h>
 #include <poll.h>
@@ -28,19 +29,21 @@ static int option(int fd, int name)
 	return value;
 }
 
-/* A request has come; data is its connection. */
+/* Called when a request has arrived. `data` is its connection. */
 static int32_t on_datagram(int32_t fd, int32_t revents, void *data)
 {
 	struct vt_ipcs *ipcs = qb_ipcs_connection_service_context_get(data);
 	if ((revents & POLLIN) && !vt_peer_next_is_roots(fd)) {
-		recv(fd, NULL, 0, MSG_DONTWAIT); /* away with it */
+		recv(fd, NULL, 0, MSG_DONTWAIT); /* discard it */
 		return 0;
 	}
 	return ipcs->old_request(fd, revents, data);
 }
 
-/* Connections come here before libqb reads from them: one that waits for ever, or thousands, cost
- * nothing. */
+/*
+ * libqb calls this for each connection before it reads from it. Other accounts are refused here, so
+ * that their connections cost nothing, even if they idle for ever or come in thousands.
+ */
 static int32_t add_fd(enum qb_loop_priority p, int32_t fd, int32_t events, void *data,
 		      qb_ipcs_dispatch_fn_t fn)
 {

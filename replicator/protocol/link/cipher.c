@@ -30,8 +30,10 @@ int tls_cipher_seal(const struct tls_cipher *c, const uint8_t nonce[TLS_NONCE], 
 		return gnutls_aead_cipher_encrypt(c->aead, nonce, TLS_NONCE, record, TLS_HEAD,
 						  TLS_TAG, body, length + 1, body, &sealed);
 	}
-	/* With the plaintext in two parts GnuTLS goes over it twice, but in pieces that stay in the
-	 * cache: that costs less than copying it first. */
+	/*
+	 * With the plaintext in two parts, GnuTLS makes two passes over it, but in pieces that stay
+	 * in the cache. That costs less than copying it first.
+	 */
 	const giovec_t head = {.iov_base = record, .iov_len = TLS_HEAD};
 	const giovec_t plain[] = {{.iov_base = (void *)data, .iov_len = length},
 				  {.iov_base = &last, .iov_len = 1}};

@@ -29,6 +29,7 @@ int tls_cipher_begin(struct tls_cipher *c, gnutls_cipher_algorithm_t algorithm,
 		     const gnutls_datum_t *key);
 /* Frees the cipher's key, if it has one. */
 void tls_cipher_end(struct tls_cipher *c);
+/* Returns true if the cipher has a key from tls_cipher_begin(). */
 bool tls_cipher_has_key(const struct tls_cipher *c);
 /*
  * Encrypts data[length], followed by the byte `last`, into the record's body, and appends the tag.

@@ -9,7 +9,7 @@
 /* In MB/s. Each codec must take in what the network carries of its output, on one processor. */
 #define ZSTD_BELOW 40
 #define LZ4_BELOW 200
-#define MISSES_FREE 4 /* a system's files have compressed ones among them */
+#define MISSES_FREE 4 /* misses before any skipping, since some files are compressed already */
 #define SKIP_MAX 32
 
 static bool has_waited(const struct compression *s, uint64_t now_ns)
@@ -20,7 +20,7 @@ static bool has_waited(const struct compression *s, uint64_t now_ns)
 uint64_t compression_on_sample(struct compression *s, const struct compression_sample *sample,
 			       uint64_t now_ns)
 {
-	if (!has_waited(s, now_ns)) /* an idle link looks slow: it waits for delayed ACKs */
+	if (!has_waited(s, now_ns)) /* an idle link seems slow, because of delayed ACKs */
 		s->last = *sample;
 	if (sample->waits)
 		s->waited_ns = now_ns;
@@ -34,7 +34,8 @@ uint64_t compression_on_sample(struct compression *s, const struct compression_s
 		suits = PACK_NONE;
 	else if (rate >= ZSTD_BELOW)
 		suits = PACK_LZ4;
-	s->codec = suits < s->suited ? suits : s->suited; /* one slow moment is no slow network */
+	/* A single slow measurement does not select a stronger codec. */
+	s->codec = suits < s->suited ? suits : s->suited;
 	s->suited = suits;
 	s->last = *sample;
 	return acked * 1000000 / busy_us;

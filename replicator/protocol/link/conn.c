@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* One connection of the link: its operations, TLS, frames in and out, and its time. */
+/* One connection of the data link: its socket operations, TLS, frames in and out, and timeouts. */
 #include "protocol/link/internal.h"
 
 #include <assert.h>
@@ -10,7 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
-/* Some records: half of what a receive of the peer takes at once. */
+/* The size of one send: several records, and half of what the peer receives at once. */
 #define SEND_PIECE (TLS_IN_SIZE / 2)
 
 static void on_connect(struct ring_op *op, int res, bool more);
@@ -18,7 +18,7 @@ static void on_recv(struct ring_op *op, int res, bool more);
 static void on_send(struct ring_op *op, int res, bool more);
 static void on_timer(struct ring_timer *timer);
 
-/* Takes over fd, also on failure. NULL: out of memory. */
+/* Takes ownership of fd, also on failure. Returns NULL if memory runs out. */
 struct link_conn *link_conn_new(struct link *link, int fd, int ring, const char *who)
 {
 	struct link_conn *c = calloc(1, sizeof *c);
@@ -40,7 +40,7 @@ struct link_conn *link_conn_new(struct link *link, int fd, int ring, const char 
 	c->tls.ctx = c;
 	c->next = link->conns;
 	link->conns = c;
-	/* Without these the link works, only slower to notice: errors are of no interest. */
+	/* Errors are ignored: without these options the link works, and only reacts more slowly. */
 	int one = 1;
 	unsigned timeout_ms = link->config.timeout_ms;
 	setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &one, sizeof one);
@@ -59,7 +59,7 @@ static void send_last_words(struct link_conn *c)
 		sendmsg(c->fd, &c->msg, MSG_DONTWAIT | MSG_NOSIGNAL);
 }
 
-/* Frames that were sent on it, or will be, may be lost with it. */
+/* Returns true if closing this connection may lose frames that were or will be sent on it. */
 static bool carries_frames(const struct link_conn *c)
 {
 	return c == c->link->up || (c == c->link->leaving && !(c->sent_last && c->got_last));
@@ -181,9 +181,11 @@ static void send_failed(struct link_conn *c, int error)
 	link_conn_fail(c, "sending to the peer at %s: %s", c->who, strerror(error));
 }
 
-/* Sends what the socket takes without waiting: no completion to be woken by, and the peer begins
- * before our own disk is asked. What it does not take is left to the ring. False: the connection
- * failed. */
+/*
+ * Sends as much as the socket takes without blocking. That saves waiting for a completion, and the
+ * peer starts to work before our own disk does. The rest is left to the io_uring. Returns false if
+ * the connection has failed.
+ */
 static bool send_now(struct link_conn *c)
 {
 	for (int i = 0; i < LINK_SENDS && c->tls.queued > 0; i++) {
@@ -275,7 +277,7 @@ static void on_recv(struct ring_op *op, int res, bool more)
 	}
 }
 
-/* Where the payload goes. 0, -EAGAIN (starved), or -EPROTO. */
+/* Chooses the buffer for the payload. Returns 0, -EAGAIN if the frame must wait, or -EPROTO. */
 static int choose_dest(struct link_conn *c)
 {
 	bool own = c->h.type == FRAME_HELLO || c->h.type == FRAME_PING;
@@ -366,7 +368,10 @@ static int read_part(struct link_conn *c, void *to, size_t *got, size_t size)
 	return (int)n;
 }
 
-/* One step of taking a frame. 0: go on; -EAGAIN: wait; else the connection failed. */
+/*
+ * Reads the next part of a frame. Returns 0 if the caller should continue, -EAGAIN if it must wait,
+ * or another negative errno if the connection has failed.
+ */
 static int take(struct link_conn *c)
 {
 	int rc;
@@ -469,7 +474,7 @@ static void on_timer(struct ring_timer *timer)
 		return;
 	}
 	if (c->starved || c->stopped)
-		c->heard_ns = now; /* it is us who doesn't listen */
+		c->heard_ns = now; /* this host is not reading, so silence means nothing */
 	if (now - c->heard_ns >= link->config.timeout_ms * VT_NS_PER_MS) {
 		link_blame_ring(c);
 		link_conn_fail(c, "nothing heard from the peer at %s for %u ms", c->who,

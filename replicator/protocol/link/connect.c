@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Making connections: sockets, who may come in, hello. */
+/* Establishes the data link's connections: listening, connecting, checking the peer, and hello. */
 #include "protocol/link/internal.h"
 
 #include <arpa/inet.h>
@@ -64,7 +64,7 @@ static void on_retry_accept(struct ring_timer *timer)
 	arm_accept((struct link_listener *)timer);
 }
 
-/* Strangers can't keep the peer out: the oldest handshake makes room for a new one. */
+/* Drops the oldest handshake to make room for a new one, so strangers cannot keep the peer out. */
 static void bound_half_open(struct link *link)
 {
 	unsigned n = 0;
@@ -147,7 +147,7 @@ static int bind_socket(const struct link *link, const char *text, bool patient,
 {
 	struct sockaddr_storage addr;
 	int len = link_parse_addr(text, link->config.port, &addr);
-	assert(len > 0); /* the caller has looked */
+	assert(len > 0); /* the caller has checked the address */
 	int fd = try_bind(link, text, &addr, (socklen_t)len, fail);
 	for (int i = 0; patient && fd == -EADDRINUSE && i < PORT_FREE_TRIES; i++) {
 		usleep(PORT_FREE_US);
@@ -283,7 +283,7 @@ void link_connect(struct link *link, int ring, bool spare)
 		link_notice(link, LINK_NOTE_LOCAL, VT_WARN, "cannot connect to the peer at %s: %s",
 			    text, strerror(len < 0 ? -len : errno));
 		link->try_ring++;
-		return; /* tried again by whoever called */
+		return; /* the caller tries again */
 	}
 	struct link_conn *c = link_conn_new(link, fd, ring, text);
 	if (!c)
@@ -297,7 +297,7 @@ void link_connect(struct link *link, int ring, bool spare)
 	ring_timer_arm(link->ring, &c->timer, vt_boottime_ns() + LINK_CONNECT_NS);
 }
 
-/* The next ring in turn whose address is known; -1: none is. */
+/* Returns the next ring in turn whose address is known, or -1 if there is none. */
 static int next_ring(const struct link *link)
 {
 	for (unsigned i = 0; i < link->config.rings; i++) {
@@ -333,7 +333,9 @@ static void hex(const uint8_t id[16], char out[33])
 		snprintf(out + (size_t)i * 2, 3, "%02x", id[i]);
 }
 
-/* "NAME/ID", so that the listener can say what is wrong where keys differ because units do. */
+/*
+ * The identity names the unit, so that the listener can report another unit instead of a wrong key.
+ */
 void link_identity(const struct link *link, char out[TLS_IDENTITY_MAX])
 {
 	char id[33];
@@ -348,7 +350,7 @@ bool link_identity_ok(void *ctx, const char *identity)
 	link_identity(c->link, own);
 	if (strcmp(own, identity) == 0)
 		return true;
-	/* Nobody proved anything yet: it may hold any bytes. */
+	/* The identity is not authenticated yet, and may contain any bytes. */
 	snprintf(shown, sizeof shown, "%s", identity);
 	for (char *p = shown; *p; p++)
 		if (!isgraph((unsigned char)*p))
@@ -409,9 +411,11 @@ int link_send_hello(struct link_conn *c)
 				 .length = (uint32_t)len,
 				 .offset = FRAME_HEALS};
 	h.flags = link->abilities | (c->spare ? FRAME_SPARE : 0);
-	/* A network that loses large packets lets the handshake pass, and would then hold every
-	 * write. So hello fills some, and what comes before it goes out by itself: the peer is to
-	 * find out as well. */
+	/*
+	 * A network that loses large packets lets the handshake pass, and would then hold every
+	 * write. So the hello is padded to fill some large packets. The bytes before it are sent
+	 * separately, so that the peer detects the problem too.
+	 */
 	link_conn_flush(c);
 	if (c->state == CONN_DEAD)
 		return -EPIPE;
@@ -420,7 +424,7 @@ int link_send_hello(struct link_conn *c)
 	return 0;
 }
 
-/* Is it our peer, in our pairing? The peer checks the same of us. */
+/* Returns true if the hello is from our peer and of our pairing. The peer checks ours likewise. */
 static bool hello_ok(struct link_conn *c)
 {
 	struct link *link = c->link;
@@ -484,12 +488,15 @@ void link_on_hello(struct link_conn *c)
 		link_conn_fail(c, "a newer connection is in use");
 		return;
 	}
-	/* The connector has one connection at a time: it gave up the one that looks alive here. */
+	/*
+	 * The connector has one connection at a time, so it has given up the one that seems alive
+	 * here.
+	 */
 	if (link->up)
 		link_conn_fail(link->up, "the peer at %s made a new connection", c->who);
 	link_deliver_down(link);
 	if (c->state == CONN_DEAD)
-		return; /* disabled from `down` */
+		return; /* the `down` callback has disabled the link */
 	link->up = c;
 	link->try_ring = link_best_ring(link);
 	link_conn_watch(c, CONN_UP);

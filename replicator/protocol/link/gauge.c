@@ -7,8 +7,10 @@
 #define SAMPLE_NS (20 * VT_NS_PER_MS)
 #define SAMPLE_BYTES (256u << 10) /* a burst of large frames is over within that time */
 
-/* A small window leaves the network idle whenever this thread is late. So it is small only while
- * somebody gains by that. bytes_per_s is 0 if there is no new measurement. */
+/*
+ * Limits the send window only while another unit gains by that, because a small window leaves the
+ * network idle whenever this thread is late. net->bytes_per_s is 0 if there is no new measurement.
+ */
 static void give_way(struct link_conn *c, const struct window_network *net, uint64_t now_ns)
 {
 	uint64_t was = c->window.bytes;

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Private to the link: link.c (the interface, up and down), conn.c (one connection: TLS, frames,
- * time), connect.c (making connections: listen, connect, hello), move.c (to a better ring),
- * outbox.c (frames before the connection has them), gauge.c (how fast the network is),
- * compression.c (when to compress), window.c (how much may be on its way), neighbours.c (for whom).
+ * Private declarations of the data link. link.c has the interface, and reports up and down. conn.c
+ * runs one connection: TLS, frames and timeouts. connect.c listens, connects and exchanges hellos.
+ * move.c moves the link to a better ring. outbox.c queues frames for the connection. gauge.c
+ * measures the network's speed, and compression.c decides when to compress. window.c limits the
+ * data in flight, and neighbours.c detects the units that gain by that limit.
  *
- * A connection that fails turns CONN_DEAD at once, wherever that is noticed, and is freed by the
- * idle hook when its operations have ended; `down` is called from there too. So callbacks may do
- * what they like to the link, but close it.
+ * A connection that fails becomes CONN_DEAD at once, wherever that is noticed. The idle hook frees
+ * it when its operations have ended, and also calls `down`. So callbacks may do anything to the
+ * link, except close it.
  */
 #ifndef VMTWIN_PROTOCOL_LINK_INTERNAL_H
 #define VMTWIN_PROTOCOL_LINK_INTERNAL_H
@@ -95,14 +96,14 @@ struct link_conn {
 	bool starved; /* no buffer: nothing is received until the pool has one */
 	bool refused; /* the reason for refusing it has been logged */
 	/* moving (move.c) */
-	bool peer_moves;    /* its hello said FRAME_CAN_MOVE */
-	bool peer_promises; /* and FRAME_PROMISES */
-	bool peer_compares; /* and FRAME_COMPARES */
-	bool peer_logs;	    /* and FRAME_LOGS */
-	bool peer_heals;    /* and FRAME_HEALS */
+	bool peer_moves;    /* the peer's hello had FRAME_CAN_MOVE */
+	bool peer_promises; /* ... FRAME_PROMISES */
+	bool peer_compares; /* ... FRAME_COMPARES */
+	bool peer_logs;	    /* ... FRAME_LOGS */
+	bool peer_heals;    /* ... FRAME_HEALS */
 	bool peer_hands_over, peer_unpacks;
-	bool sealed;  /* both said FRAME_SEALED */
-	bool spare;   /* made to take over */
+	bool sealed;  /* both hellos had FRAME_SEALED */
+	bool spare;   /* made to take over from the connection in use */
 	bool held;    /* only pings are read: the old connection's frames come first */
 	bool stopped; /* a frame waits for that, and nothing is received */
 	bool sent_last, got_last;
@@ -157,7 +158,7 @@ struct link {
 	struct ring_timer ring_probe;
 	unsigned better_try;
 	uint64_t ring_probe_ns, good_ns, good_first_ns;
-	uint64_t moved_ns; /* 0: not since it came up */
+	uint64_t moved_ns; /* when the link last moved; 0: not since it came up */
 	uint8_t avoided;   /* a bit for each ring */
 	unsigned bad_ring; /* the ring whose network failed last */
 	uint64_t bad_ns;   /* when; 0: never */
@@ -260,7 +261,8 @@ bool link_identity_ok(void *ctx, const char *identity);
 void link_identity(const struct link *link, char out[TLS_IDENTITY_MAX]);
 /* Queues this end's FRAME_HELLO. Returns 0, or a negative errno. */
 int link_send_hello(struct link_conn *c);
-/* Checks the peer's FRAME_HELLO, and makes the connection the active or the spare one, or fails it.
+/*
+ * Checks the peer's FRAME_HELLO, and makes the connection the active or the spare one, or fails it.
  */
 void link_on_hello(struct link_conn *c);
 /* Reports the likely cause of a failed TLS handshake through link_notice(). */
@@ -268,7 +270,9 @@ void link_handshake_failed(struct link_conn *c);
 
 /* move.c */
 
-/* Starts a spare connection if there is a better ring; the callback of the timer link->look. */
+/*
+ * Starts a spare connection if there is a better ring; the callback of the timer link->ring_probe.
+ */
 void link_probe_better_ring(struct ring_timer *timer);
 /* Makes c the link's spare connection after its hello, or fails it if it cannot take over. */
 void link_spare_made(struct link_conn *c);

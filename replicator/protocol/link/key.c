@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/* Derives the data link's pre-shared key from corosync's authkey file, by HKDF-SHA256. */
 #include "protocol/link/link.h"
 
 #include <errno.h>

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #define NOTE_GAP_NS (60 * 1000000000ull)
-#define UNREACHABLE_GAP_NS (600 * 1000000000ull) /* a peer that is down is no news */
+#define UNREACHABLE_GAP_NS (600 * 1000000000ull) /* a peer may be down for long */
 
 void link_notice(struct link *link, enum link_kind kind, enum vt_level level, const char *fmt, ...)
 {
@@ -40,7 +40,7 @@ void link_pool_wake(void *ctx)
 	ring_again(link->ring);
 }
 
-/* The old connection is read to its end: the frames that waited on the new one. */
+/* Reads the frames that waited on the new connection, once the old one is read to its end. */
 static void resume_stopped(struct link *link)
 {
 	struct link_conn *c = link->up;
@@ -63,7 +63,7 @@ static void resume_starved(struct link *link)
 		if (!c || !c->starved || c->state == CONN_DEAD)
 			continue;
 		c->starved = false;
-		c->heard_ns = vt_boottime_ns(); /* it was us who didn't listen */
+		c->heard_ns = vt_boottime_ns(); /* this host was not reading */
 		link_conn_pump(c);
 	}
 }
@@ -85,8 +85,10 @@ static unsigned reap(struct link *link)
 	return alive;
 }
 
-/* The other host is often ready for a new pairing a moment later than we are: the first pauses are
- * short. */
+/*
+ * The first retries come quickly, because the other host is often ready for a new pairing a moment
+ * later than this one.
+ */
 static uint64_t next_try_ns(const struct link *link)
 {
 	uint64_t now = vt_boottime_ns(), pause = now - link->enabled_ns + LINK_RETRY_NS / 20;
@@ -264,7 +266,7 @@ int link_ring(const struct link *link)
 	return link->up ? link->up->ring : -1;
 }
 
-/* Frees what has ended. False: the kernel or a thread still uses some of the link. */
+/* Frees what has ended. Returns false while the kernel or a thread still uses part of the link. */
 static bool has_ended(struct link *link)
 {
 	reap(link);
@@ -281,9 +283,10 @@ void link_close(struct link *link)
 	pool_unwait(link->pool, link_pool_wake, link);
 	link_listen_stop(link);
 	uint64_t until = vt_boottime_ns() + LINK_CLOSE_NS;
+	/* If the wait fails, the link is leaked, because the kernel or a thread may write to it. */
 	while (!has_ended(link))
 		if (vt_boottime_ns() >= until || ring_step(link->ring, until) < 0)
-			return; /* they may still write into it: leaked on purpose */
+			return;
 	pack_free(&link->packer);
 	tls_creds_free(&link->creds);
 	free(link);

@@ -51,7 +51,8 @@ struct link_events {
 	void (*up)(void *ctx);
 	/* Called once for each `up` when the link is lost, from ring_run only. text says why. */
 	void (*down)(void *ctx, const char *text);
-	/* Called when the link has moved to another ring without a break (link_ring). May be NULL.
+	/*
+	 * Called when the link has moved to another ring without a break (link_ring). May be NULL.
 	 */
 	void (*moved)(void *ctx);
 	/*
@@ -102,6 +103,7 @@ void link_disable(struct link *link);
  * payloads of zeroes are left out.
  */
 void link_set_packing(struct link *link, bool packs);
+/* Returns true if a connection has completed its handshake, and has not failed since. */
 bool link_is_up(const struct link *link);
 /* Returns true if the link is up and the peer's core knows ASK and PROMISE (core/msg.h). */
 bool link_peer_promises(const struct link *link);
@@ -111,7 +113,8 @@ bool link_peer_compares(const struct link *link);
 bool link_peer_hands_over(const struct link *link);
 /* Returns true if the link is up and the peer accepts packed payloads (FRAME_UNPACKS). */
 bool link_peer_unpacks(const struct link *link);
-/* Returns true if the link is up and the peer answers FRAME_FETCH and COMPARE_KEEP (FRAME_HEALS).
+/*
+ * Returns true if the link is up and the peer answers FRAME_FETCH and COMPARE_KEEP (FRAME_HEALS).
  */
 bool link_peer_heals(const struct link *link);
 /* Returns true if the link is up and the peer keeps an activity log (FRAME_LOGS). */

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Moving the link to a better ring while it is in use. The connector makes a spare connection
- * there, both ends keep it alive for a while, and only then does it take over: each end says on the
- * old connection that nothing more comes there (a ping, FRAME_LAST), and goes on with the spare
- * one. The other end reads from it only after that word, so no frame is lost, doubled or out of
- * order, and nobody waits. A ring that does not keep what it promised must be good for longer the
- * next time.
+ * Moves the link to a better ring while it is in use. The connector makes a spare connection on
+ * that ring, and both ends keep it alive for a while before it takes over. Then each end sends a
+ * last frame on the old connection (a ping with FRAME_LAST), and continues on the spare one. The
+ * other end reads from the spare connection only after that frame. So no frame is lost, doubled or
+ * reordered, and no sender waits. If the new ring fails soon after, it must work for longer before
+ * the next move.
  */
 #include "protocol/link/internal.h"
 
 #include <string.h>
 
-/* The ring at whose address the connection ends; -1: at none any more. */
+/* Returns the ring that has the connection's peer address, or -1 if none has it any more. */
 static int ring_in_use(const struct link *link)
 {
 	for (int i = 0; i < link->config.rings; i++)
@@ -41,7 +41,7 @@ static bool is_better(const struct link *link, unsigned ring)
 	return used < 0 || rank_of(link, ring) < rank_of(link, (unsigned)used);
 }
 
-/* One of the rings that are better than the one in use, in turn; -1: there is none. */
+/* Returns each ring in turn that is better than the one in use, or -1 if there is none. */
 static int better_ring(const struct link *link)
 {
 	int rings[WMSG_RINGS];
@@ -99,11 +99,11 @@ static void send_last_frame(struct link_conn *c)
 	ring_again(c->link->ring);
 }
 
-/* What comes on it may be read now. */
+/* Allows the frames on this connection to be read. */
 static void release(struct link_conn *c)
 {
 	c->held = false;
-	ring_again(c->link->ring); /* the idle hook goes on reading */
+	ring_again(c->link->ring); /* the idle hook continues to read */
 }
 
 static void take_over(struct link *link)
@@ -139,9 +139,9 @@ void link_on_last(struct link_conn *c)
 	if (c == link->up)
 		take_over(link); /* the listener follows */
 	release(link->up);
+	/* Both ends have sent FRAME_LAST, so no frame is lost. */
 	if (link->config.connector)
-		link_conn_fail(c, "it is not needed any more"); /* both ends have said their last
-								 word: no loss */
+		link_conn_fail(c, "it is not needed any more");
 }
 
 void link_move_lost(struct link *link)

@@ -14,7 +14,10 @@ struct last_flush {
 	uint64_t who, ns;
 };
 
-/* It reads before it writes, or a unit that flushes its bulk would only ever find itself. */
+/*
+ * Reads the shared file, and then records our own flush if `flushes` is true. In the other order, a
+ * unit that flushes during its bulk transfer would only ever find its own entry.
+ */
 static void exchange(struct neighbours *n, uint64_t now_ns, bool flushes)
 {
 	struct last_flush last;

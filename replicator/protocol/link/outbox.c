@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Frames on their way to the connection. A large payload is compressed by a thread, so that the
- * VM's reads go on meanwhile. The frames that follow it wait, in their order.
+ * The queue of frames for the connection. A large payload is compressed in a thread, so that the
+ * VM's reads continue meanwhile. The frames behind it wait, and keep their order.
  */
 #include "protocol/link/internal.h"
 
@@ -50,7 +50,7 @@ static uint32_t shrink(struct link *link, const struct frame_header *h, const vo
 	return (uint32_t)pack_shrink(&link->packer, h->codec, payload, h->length);
 }
 
-/* packed: what shrink has said. */
+/* Passes a frame to the connection. `packed` is the result of shrink(). */
 static void post(struct link_conn *c, struct frame_header h, const void *payload, uint32_t packed)
 {
 	if (h.codec > PACK_ZEROES) {
@@ -63,14 +63,14 @@ static void post(struct link_conn *c, struct frame_header h, const void *payload
 		link_gauge(c, h.length, vt_boottime_ns());
 }
 
-/* ---- those that wait ---- */
+/* ---- waiting frames ---- */
 
 static size_t size_of(const struct link_queued_frame *p)
 {
 	return FRAME_HEADER_SIZE + p->h.length;
 }
 
-/* False: the link is down now. */
+/* Appends a copy of the frame to the queue. Returns false if that fails; the link is then down. */
 static bool add(struct link *link, const struct frame_header *h, const void *payload)
 {
 	struct link_outbox *box = &link->outbox;
@@ -123,7 +123,7 @@ static void pack_first(struct link *link)
 	ring_thread_run(link->ring, &box->thread, work, link);
 }
 
-/* Each may find the link down, which empties the outbox. */
+/* Sends the waiting frames. Any send may take the link down, which empties the outbox. */
 static void post_waiting(struct link *link)
 {
 	for (struct link_queued_frame *p; (p = link->outbox.first);) {

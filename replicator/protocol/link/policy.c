@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The system's priorities can't be used as they are: they lack pre-shared keys, and may prefer a
- * suite with SHA-384, while GnuTLS binds such keys to SHA-256. And a list of our own would override
- * them. So the link offers what is in both.
+ * Chooses the TLS algorithms of the link. The system's priorities cannot be used as they are: they
+ * lack pre-shared keys, and may prefer a suite with SHA-384, while GnuTLS binds such keys to
+ * SHA-256. A list of our own would override the system's policy. So the link offers the algorithms
+ * that are in both.
  */
 #include "protocol/link/policy.h"
 
@@ -16,7 +17,7 @@
 #define ALWAYS "NONE:+ECDHE-PSK:+DHE-PSK:+AEAD:+SHA256:+SIGN-ALL:+COMP-NULL"
 #define CHOICES_MAX 4
 
-/* Of each kind one at least is needed. The best one is the first. */
+/* At least one algorithm of each kind is needed. The best one comes first. */
 static const struct kind {
 	int (*allowed)(gnutls_priority_t, const unsigned **);
 	struct choice {
@@ -34,7 +35,7 @@ static const struct kind {
       {GNUTLS_GROUP_SECP384R1, "GROUP-SECP384R1"}}},
 };
 
-/* False: the policy allows none of this kind. */
+/* Appends the allowed algorithms of this kind to `out`. Returns false if there is none. */
 static bool add_allowed(gnutls_priority_t policy, const struct kind *kind, char out[PRIORITY_MAX])
 {
 	const unsigned *allowed = NULL;
@@ -54,7 +55,7 @@ int tls_policy_apply(gnutls_session_t session)
 {
 	char priority[PRIORITY_MAX] = ALWAYS;
 	gnutls_priority_t policy;
-	/* Fedora and its kin have a policy of that name. Others change the library's default. */
+	/* Fedora and its relatives have a policy of that name. Others change GnuTLS's default. */
 	int rc = gnutls_priority_init(&policy, "@SYSTEM", NULL);
 	if (rc != 0)
 		rc = gnutls_priority_init(&policy, NULL, NULL);

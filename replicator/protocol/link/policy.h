@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The ciphers and groups of the link, as far as the system's crypto policy allows them. Private to
- * the link. */
+/*
+ * The ciphers and groups of the link, as far as the system's crypto policy allows them. Private to
+ * the link.
+ */
 #ifndef VMTWIN_PROTOCOL_LINK_POLICY_H
 #define VMTWIN_PROTOCOL_LINK_POLICY_H
 

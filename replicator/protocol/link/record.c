@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The records of a TLS 1.3 session that carry data (RFC 8446, 5.2). They are made where the socket
- * takes them from, and opened where the data belongs: GnuTLS would copy each byte three times on
- * its way. It has made the keys, and everything else stays with it: alerts, new keys, and whatever
- * is wrong. Before that it gets the number of the next record.
+ * Encrypts and decrypts the data records of a TLS 1.3 session (RFC 8446, 5.2). Records are built in
+ * the buffer that the socket sends from, and decrypted straight to their destination; GnuTLS would
+ * copy each byte three times. GnuTLS makes the keys, and still handles everything else: alerts, key
+ * updates and invalid records. Before it does so, it is given the number of the next record.
  */
 #include "protocol/link/tls.h"
 
@@ -14,9 +14,10 @@
 #include <string.h>
 
 enum { TYPE_HANDSHAKE = 22, TYPE_DATA = 23 };
-#define KEY_UPDATE 24 /* a message of the handshake that comes later: 24, length u24, wanted u8 */
+/* A handshake message during the session: type 24, length u24, update requested u8. */
+#define KEY_UPDATE 24
 #define KEY_UPDATE_SIZE 5
-/* Of a record: data, its type, and zeroes that fill it up. */
+/* The largest plaintext of a record: data, its type, and zeroes as padding. */
 #define PLAIN_MAX (TLS_RECORD + 1)
 /* AES-GCM may protect 2^24.5 full records with one key (RFC 8446, 5.5). */
 #define KEY_RECORDS ((1u << 24) - 2)
@@ -112,7 +113,7 @@ static void free_chunks(struct tls_chunk *c)
 	}
 }
 
-/* Nothing more can be sent. */
+/* Records an error after which nothing more can be sent. */
 static void fail(struct tls_session *s, int error)
 {
 	s->error = error;
@@ -137,11 +138,13 @@ static int take_keys(struct tls_session *s, struct tls_keys *keys)
 	return tls_cipher_begin(&keys->cipher, gnutls_cipher_get(s->gnutls), &key);
 }
 
-/* GnuTLS has not seen the records that passed here. It goes on from their numbers: one that is used
- * twice would give the key away. */
+/*
+ * Gives GnuTLS the current record numbers, because it has not seen the records that were handled
+ * here. A number that is used twice would give the key away.
+ */
 static void lend_keys(struct tls_session *s)
 {
-	tls_flush(s); /* has a number, too */
+	tls_flush(s); /* the staged record takes a number too */
 	uint64_t out = htobe64(s->outgoing.seq), in = htobe64(s->incoming.seq);
 	int rc = gnutls_record_set_state(s->gnutls, 0, (const unsigned char *)&out);
 	if (rc == 0)
@@ -189,8 +192,10 @@ void tls_records_end(struct tls_session *s)
 
 /* ---- out ---- */
 
-/* Where the next bytes of the record that is being filled go, or NULL: none is begun, and there is
- * no memory for it. */
+/*
+ * Returns where the next bytes of the current record go, or NULL if a new record is needed and
+ * there is no memory for it.
+ */
 static uint8_t *stage(struct tls_session *s)
 {
 	if (s->staged == 0 && s->renew)
@@ -201,7 +206,9 @@ static uint8_t *stage(struct tls_session *s)
 	return c ? c->bytes + c->len + TLS_HEAD + s->staged : NULL;
 }
 
-/* Ends the record that is being filled. Its data is staged there, or lies in the caller's buffer.
+/*
+ * Encrypts and completes the current record. Its data is staged in place, or is in the caller's
+ * buffer.
  */
 static void seal(struct tls_session *s, const uint8_t *data, size_t length, uint8_t last)
 {
@@ -226,7 +233,7 @@ static void seal(struct tls_session *s, const uint8_t *data, size_t length, uint
 		s->renew = true;
 }
 
-/* Makes a record of what is staged and its type, with as many zeroes as `size` is more. */
+/* Makes a record of the staged bytes and their type, with `size` - s->staged zeroes as padding. */
 static void flush(struct tls_session *s, size_t size)
 {
 	if (s->staged == 0 || s->failed)
@@ -315,7 +322,10 @@ void tls_received(struct tls_session *s, size_t n)
 	s->in_len += n;
 }
 
-/* The size of the record at the front of what was received; -EAGAIN: not all of it is there. */
+/*
+ * Returns the size of the first received record, -EAGAIN if it is incomplete, or -EPROTO if it is
+ * too long.
+ */
 static ssize_t next_record(const struct tls_session *s)
 {
 	const uint8_t *in = s->in + s->in_pos;
@@ -328,7 +338,10 @@ static ssize_t next_record(const struct tls_session *s)
 	return have < size ? -EAGAIN : (ssize_t)size;
 }
 
-/* Its plaintext goes to `to`. Length of the data in it, or -1: GnuTLS is to judge. */
+/*
+ * Decrypts the first received record into `to`. Returns the length of its data, or -1 if GnuTLS
+ * must handle the record.
+ */
 static ssize_t open_record(struct tls_session *s, size_t size, uint8_t *to)
 {
 	struct tls_keys *keys = &s->incoming;
@@ -340,7 +353,7 @@ static ssize_t open_record(struct tls_session *s, size_t size, uint8_t *to)
 	make_nonce(keys, nonce);
 	if (!tls_cipher_open(&keys->cipher, nonce, record, length, to))
 		return -1;
-	while (length > 0 && to[length - 1] == 0) /* what filled it up */
+	while (length > 0 && to[length - 1] == 0) /* skip the padding */
 		length--;
 	if (length == 0 || to[length - 1] != TYPE_DATA) {
 		bool message = length == KEY_UPDATE_SIZE + 1 && to[length - 1] == TYPE_HANDSHAKE;
@@ -353,7 +366,10 @@ static ssize_t open_record(struct tls_session *s, size_t size, uint8_t *to)
 	return (ssize_t)length - 1;
 }
 
-/* Gives GnuTLS the record, and nothing behind it. 0: it was no data, and is done with. */
+/*
+ * Passes this record, and nothing behind it, to GnuTLS. Returns 0 if it held no data and was
+ * handled, -EPIPE if the peer has ended the session, or -EPROTO.
+ */
 static int hand_over(struct tls_session *s, size_t size)
 {
 	size_t in_len = s->in_len, end = s->in_pos + size;
@@ -395,7 +411,7 @@ ssize_t tls_read(struct tls_session *s, void *data, size_t n)
 			s->error = GNUTLS_E_RECORD_OVERFLOW;
 		if (size < 0)
 			return size;
-		/* The plaintext is longer than the data: its type, and what fills it up. */
+		/* The plaintext is longer than the data, by its type and its padding. */
 		bool fits = (size_t)size <= TLS_HEAD + TLS_TAG + n;
 		ssize_t got = open_record(s, (size_t)size, fits ? data : s->plain);
 		if (got > 0 && fits)

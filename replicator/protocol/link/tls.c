@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/* The credentials, session setup and handshake of TLS. GnuTLS works on memory buffers here. */
 #include "protocol/link/tls.h"
 
 #include <errno.h>
@@ -27,7 +28,7 @@ int tls_creds_rekey(struct tls_creds *creds, const uint8_t key[32], const char *
 {
 	memcpy(creds->key, key, sizeof creds->key);
 	if (creds->server)
-		return 0; /* give_key looks it up at each handshake */
+		return 0; /* give_key() reads it at each handshake */
 	gnutls_datum_t datum = {.data = creds->key, .size = sizeof creds->key};
 	int rc = gnutls_psk_set_client_credentials(creds->client_creds, identity, &datum,
 						   GNUTLS_PSK_KEY_RAW);

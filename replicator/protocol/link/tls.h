@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * TLS 1.3 with a pre-shared key and (EC)DHE over memory: what the socket received is put in, what
- * it shall send is taken out; nothing here touches a socket. Never kernel TLS. Private to the link.
- * tls.c: keys, sessions and the handshake. record.c: data. cipher.c: what encrypts it.
+ * TLS 1.3 with a pre-shared key and (EC)DHE, over memory buffers. The caller puts in the bytes that
+ * the socket has received, and takes out those that it must send; nothing here touches a socket.
+ * Kernel TLS is never used. tls.c has keys, sessions and the handshake, record.c the data records,
+ * and cipher.c their encryption. Private to the link.
  */
 #ifndef VMTWIN_PROTOCOL_LINK_TLS_H
 #define VMTWIN_PROTOCOL_LINK_TLS_H
@@ -52,8 +53,8 @@ struct tls_session {
 	/* On the server: returns true to admit this identity, which is not authenticated yet. */
 	bool (*identity_ok)(void *ctx, const char *identity);
 	void *ctx;
-	uint8_t
-	    *in; /* TLS_IN_SIZE bytes; received ciphertext is in[in_pos..in_len): see tls_room */
+	/* TLS_IN_SIZE bytes. The received ciphertext is in[in_pos..in_len); see tls_room(). */
+	uint8_t *in;
 	size_t in_pos, in_len;
 	struct tls_chunk *head, *tail, *spare;
 	unsigned spares;

@@ -15,9 +15,9 @@
 #include "protocol/link/internal.h"
 
 #define IDENTITY "vmtwin move"
-#define AGAIN_MS 20	  /* the other end does not listen yet */
-#define HANDSHAKE_MS 3000 /* a stranger keeps the other host waiting no longer */
-#define SILENCE_S 20	  /* then the connection counts as lost */
+#define AGAIN_MS 20	  /* between attempts, while the other end does not listen yet */
+#define HANDSHAKE_MS 3000 /* the longest that a stranger can keep the other host waiting */
+#define SILENCE_S 20	  /* a connection that is silent this long counts as lost */
 #define WAIT_MS 200
 #define ROUND_MS 1000
 #define BULK_TOS 0x20 /* class 1: behind everything else, where the network knows classes */
@@ -86,7 +86,10 @@ static int connect_once(const struct link_tunnel_config *c, uint64_t end_ns)
 	return error ? -error : fd;
 }
 
-/* How many listen, or negative errno. Another ring may be down, and lack its address. */
+/*
+ * Listens on all rings. Returns the number of listeners, or a negative errno. Only the first
+ * address is required, because another ring may be down and lack its address.
+ */
 static int listen_all(const struct link_tunnel_config *c, struct pollfd listener[WMSG_RINGS])
 {
 	char address[WMSG_ADDR_MAX];
@@ -118,7 +121,9 @@ static int accept_once(struct pollfd *listener, int count, uint64_t end_ns)
 
 /* ---- TLS ------------------------------------------------------------------------------------- */
 
-/* Each function that moves bytes returns how many, 0 if it would have to wait, or negative errno.
+/*
+ * Converts the result of a send or receive. Like each function here that moves bytes, it returns
+ * their number, 0 if it would have to wait, or a negative errno.
  */
 static ssize_t moved(ssize_t n)
 {
@@ -224,7 +229,10 @@ static int shake_hands(struct link_tunnel *t)
 			break;
 		rc = pull_some(t, end_ns);
 	}
-	/* The same in this host's own queue. A connection does not inherit it from its listener. */
+	/*
+	 * Mark the traffic as bulk in this host's own queue too. A connection does not inherit the
+	 * priority from its listener.
+	 */
 	set_option(t->fd, SOL_SOCKET, SO_PRIORITY, TC_PRIO_BULK);
 	if (rc != 0)
 		hang_up(t);
@@ -236,7 +244,7 @@ static int make_key(struct link_tunnel *t, const struct link_tunnel_config *c, s
 	uint8_t key[32];
 	if (strlen(c->id) != 16)
 		return vt_fail(fail, -EINVAL, "the move is over");
-	/* In the place of the unit's id. */
+	/* The id of the move takes the place of the unit's id. */
 	int rc = link_derive_key(key, c->authkey, (const uint8_t *)c->id, fail);
 	if (rc == 0) {
 		rc = tls_creds_init(&t->creds, c->listens, key, IDENTITY);
@@ -337,14 +345,16 @@ int link_tunnel_receive(struct link_tunnel *t, struct vt_kv *kv, int limit_ms, s
 
 /* ---- carrying -------------------------------------------------------------------------------- */
 
-/* Of what has come from the other host, bytes[at..len) are not passed on yet. */
+/* Decrypted bytes from the other host. bytes[at..len) are not passed on yet. */
 struct arrived {
 	char bytes[TLS_IN_SIZE];
 	size_t at, len;
 };
 
-/* Decrypts what has arrived, or else receives more. It reports the connection's end or an error
- * only after all earlier bytes have been passed on. */
+/*
+ * Decrypts what has arrived, or else receives more. It reports the connection's end or an error
+ * only after all earlier bytes have been passed on.
+ */
 static ssize_t take_in(struct link_tunnel *t, struct arrived *in)
 {
 	ssize_t n = 0;
@@ -381,7 +391,7 @@ static void wait_for_either(const struct link_tunnel *t, int fd, const struct ar
 	    {.fd = fd, .events = (goes ? 0 : POLLIN) | (comes ? POLLOUT : 0)},
 	    {.fd = t->fd, .events = (comes ? 0 : POLLIN) | (goes ? POLLOUT : 0)},
 	};
-	for (int i = 0; i < 2; i++) /* else its end would be reported again and again */
+	for (int i = 0; i < 2; i++) /* or a hangup would be reported again and again */
 		p[i].fd = p[i].events ? p[i].fd : -1;
 	poll(p, 2, WAIT_MS);
 }
@@ -389,7 +399,7 @@ static void wait_for_either(const struct link_tunnel *t, int fd, const struct ar
 int link_tunnel_relay(struct link_tunnel *t, int fd, bool (*goes_on)(void *ctx), void *ctx,
 		      int ask_ms, struct vt_fail *fail)
 {
-	static char out[TLS_IN_SIZE]; /* large */
+	static char out[TLS_IN_SIZE]; /* too large for the stack */
 	static struct arrived in;
 	in.at = in.len = 0;
 	for (uint64_t ask_ns = 0;;) {

@@ -11,13 +11,13 @@
 #include "base/os/clock.h"
 
 #define SAMPLE_MS 50
-#define QUEUE_US 2000	       /* for the sender to be woken in time */
+#define QUEUE_US 2000	       /* extra time in the buffer, so that the sender is woken in time */
 #define BYTES_MIN (192u << 10) /* the kernel sends 64 KiB in one piece */
 #define BYTES_MAX (64u << 20)
 #define DRAIN_NS (250 * VT_NS_PER_MS) /* until then a long queue may still be our own */
 #define LIMIT_NS (10000 * VT_NS_PER_MS)
 
-/* Two round trips, so that it can grow while the network has room. */
+/* The window covers two round trips, so that the rate can grow while the network has room. */
 uint64_t window_bytes(uint64_t bytes_per_s, uint32_t round_trip_us)
 {
 	uint64_t bytes = bytes_per_s / 1000 * (2 * (uint64_t)round_trip_us + QUEUE_US) / 1000;
@@ -45,8 +45,10 @@ uint64_t window_max_bytes(void)
 	return (uint64_t)max_bytes;
 }
 
-/* Traffic that does not give way may keep the queue full. So a limit leaves a third of the rate
- * that there is without one, and is lifted now and then to measure that again. */
+/*
+ * Traffic that does not yield may keep the queue full. So the limit always allows a third of the
+ * unlimited rate, and is lifted every LIMIT_NS to measure that rate again.
+ */
 void window_fit(struct window_limit *limit, const struct window_network *net, uint64_t max_bytes,
 		uint64_t now_ns)
 {

@@ -33,7 +33,7 @@ static void forget(struct vt_cpg *cpg, uint64_t id)
 		}
 }
 
-/* True if id is new to us. */
+/* Adds a member to the list. Returns true if it was not known before. */
 static bool learn(struct vt_cpg *cpg, uint64_t id)
 {
 	for (unsigned i = 0; i < cpg->members; i++)

@@ -32,8 +32,10 @@ struct vt_names {
 	struct name name[VT_NAMES_MAX];
 };
 
-/* The first address of the family that is wanted, else the first one of the other, if that will
- * do. */
+/*
+ * Returns the first address of the preferred family. If there is none, returns the first of the
+ * other family if that is allowed, and NULL otherwise.
+ */
 static const struct addrinfo *choose(const struct addrinfo *found, enum vt_family family)
 {
 	int wanted = family == VT_FOUR_SIX || family == VT_FOUR ? AF_INET : AF_INET6;
@@ -116,7 +118,7 @@ static void *ask(void *arg)
 	pthread_mutex_lock(&all->lock);
 	bool changed = rc != name->error || (rc == 0 && strcmp(ip, name->ip) != 0);
 	name->error = rc;
-	if (rc == 0) /* a name server that is away takes nothing back */
+	if (rc == 0) /* a failed lookup keeps the last address */
 		memcpy(name->ip, ip, sizeof name->ip);
 	name->asking = false;
 	pthread_mutex_unlock(&all->lock);
@@ -127,7 +129,10 @@ static void *ask(void *arg)
 	return NULL;
 }
 
-/* With the lock held. NULL: unknown, and no room to make it. */
+/*
+ * Returns the entry for a name, and creates it if `make` is true. Returns NULL if there is none and
+ * none was created. The caller holds the lock.
+ */
 static struct name *find_entry(struct vt_names *names, const char *text, bool make)
 {
 	for (unsigned i = 0; i < names->count; i++)
@@ -159,7 +164,7 @@ void vt_names_ask(struct vt_names *names, const char *text, enum vt_family famil
 	pthread_attr_setdetachstate(&attr, PTHREAD_CREATE_DETACHED);
 	if (pthread_create(&thread, &attr, ask, name) != 0) {
 		pthread_mutex_lock(&names->lock);
-		name->asking = false; /* the next question may have more luck */
+		name->asking = false; /* the next request tries again */
 		pthread_mutex_unlock(&names->lock);
 	}
 	pthread_attr_destroy(&attr);

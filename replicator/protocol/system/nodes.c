@@ -48,8 +48,10 @@ static bool get_node(cmap_handle_t map, unsigned position, struct vt_node *node)
 	return node->id != 0 || name[0] || node->rings > 0;
 }
 
-/* Which positions have a node: corosync, which works in real time, is not asked for keys that it
- * doesn't have. */
+/*
+ * Marks the positions that have a node, so that corosync, which runs with real-time priority, is
+ * not asked for keys that it does not have.
+ */
 static void find_positions(cmap_handle_t map, bool there[POSITIONS_MAX])
 {
 	cmap_iter_handle_t iter;
@@ -106,7 +108,10 @@ struct vt_nodes_feed {
 	int fd;
 };
 
-/* What has changed is read afresh: many keys change at once, and half of a change is of no use. */
+/*
+ * Ignores the notification's details. The whole list is read again, because many keys change at
+ * once, and half of a change is of no use.
+ */
 static void on_change(cmap_handle_t map, cmap_track_handle_t track, int32_t event, const char *key,
 		      struct cmap_notify_value now, struct cmap_notify_value before, void *ctx)
 {
@@ -155,7 +160,7 @@ int vt_nodes_feed_fd(const struct vt_nodes_feed *watch)
 	return watch->fd;
 }
 
-/* As corosync.conf(5) has its defaults. */
+/* Returns the address family that corosync uses, with the defaults of corosync.conf(5). */
 static enum vt_family family_of(cmap_handle_t map)
 {
 	static const char *const word[] = {[VT_SIX_FOUR] = "ipv6-4",

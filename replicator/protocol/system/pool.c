@@ -20,7 +20,7 @@ struct pool {
 	uint8_t *area; /* count * POOL_SIZE, pages appear when first written */
 	size_t area_size;
 	struct pool_buf *bufs;
-	/* By `large`. Last in, first out: the warm buffer is used again. */
+	/* Indexed by `large`. Last in, first out, so that a warm buffer is used again. */
 	struct pool_buf *free[2];
 	unsigned count, free_count, reserve, large;
 	unsigned waiters_len;
@@ -35,7 +35,7 @@ static void add_free(struct pool *pool, struct pool_buf *buf)
 	pool->free[buf->large] = buf;
 }
 
-/* All are free, and none has memory. */
+/* Resets the pool to the state in which all buffers are free and occupy no memory. */
 static void reset_buffers(struct pool *pool)
 {
 	pool->free[false] = pool->free[true] = NULL;
@@ -107,7 +107,7 @@ struct pool_buf *pool_ref(struct pool_buf *buf)
 	return buf;
 }
 
-/* All waiters are called: who finds the pool empty again waits again, behind the others. */
+/* Calls all waiters. One that finds the pool empty again waits again, behind the others. */
 static void wake_all(struct pool *pool)
 {
 	struct waiter waiters[WAITERS_MAX];
@@ -118,7 +118,10 @@ static void wake_all(struct pool *pool)
 		waiters[i].wake(waiters[i].ctx);
 }
 
-/* Nobody uses a buffer. Writes that were held, or a disk that was slow, may have taken all. */
+/*
+ * Releases the memory of all buffers, while none is in use. Held writes or a slow disk may have
+ * filled them all.
+ */
 static void give_memory_back(struct pool *pool)
 {
 	if (madvise(pool->area, pool->area_size, MADV_DONTNEED_LOCKED) == 0)
@@ -137,7 +140,7 @@ void pool_put(struct pool_buf *buf)
 	pool->free_count++;
 	if (pool->free_count == pool->count && pool->large > POOL_WARM)
 		give_memory_back(pool);
-	/* The first buffer after none may be what an urgent user waits for. */
+	/* An urgent user may be waiting for the first buffer of an empty pool. */
 	if (pool->waiters_len > 0 && (pool->free_count > pool->reserve || pool->free_count == 1))
 		wake_all(pool);
 }

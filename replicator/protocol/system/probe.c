@@ -16,8 +16,10 @@ struct probe {
 	uint64_t payload; /* of the echo request: nobody else's reply is taken for ours */
 };
 
-/* The kernel's ping socket if this process may have one; it needs no privilege, and no firewall's
- * eyes see more than a ping. */
+/*
+ * Opens the kernel's ping socket, which needs no privilege, if this process may have one, and a raw
+ * socket otherwise. A firewall sees only an ordinary ping.
+ */
 static int open_ping(struct probe *p)
 {
 	int family = p->six ? AF_INET6 : AF_INET, protocol = p->six ? IPPROTO_ICMPV6 : IPPROTO_ICMP;
@@ -45,7 +47,7 @@ static int send_echo(int fd, struct probe *p)
 	return 0;
 }
 
-/* A socket that will tell the answer, or -1: it can't be asked. */
+/* Sends the probe. Returns the socket on which the answer will arrive, or -1 on failure. */
 static int ask(const struct vt_witness *w, struct probe *p)
 {
 	*p = (struct probe){.ping = w->kind == VT_WITNESS_PING,
@@ -67,7 +69,7 @@ static int ask(const struct vt_witness *w, struct probe *p)
 	return -1;
 }
 
-/* 1: it answered, 0: not yet, -1: it won't. */
+/* Returns 1 if the witness has answered, 0 if it still may, and -1 if the probe has failed. */
 static int read_answer(int fd, const struct probe *p)
 {
 	uint8_t data[ANSWER_MAX];
@@ -127,7 +129,7 @@ uint32_t vt_probe_own(const struct vt_witness *witness, unsigned count)
 	struct ifaddrs *all;
 	uint32_t own = 0;
 	if (getifaddrs(&all) != 0)
-		return (1u << count) - 1; /* not known: none counts */
+		return (1u << count) - 1; /* the addresses are unknown, so no witness counts */
 	for (const struct ifaddrs *at = all; at; at = at->ifa_next)
 		for (unsigned i = 0; i < count; i++)
 			if (vt_witness_has_address(&witness[i], at->ifa_addr))

@@ -10,7 +10,7 @@
 
 /* Completions handled before idle callbacks get their turn. */
 #define BATCH_MAX 512
-/* Calls to the kernel for them. */
+/* The most system calls that fetch one batch of completions. */
 #define TAKES_MAX 25
 /* Times idle hooks are called before one wait, if one asks for it. */
 #define HOOK_ROUNDS 2
@@ -20,13 +20,14 @@
  * No wait is longer than this, so a timer that came due in suspend fires soon after. */
 #define WAIT_MAX_NS 1000000000u
 /*
- * To be woken takes longer than a fast disk needs for a read. So before the thread sleeps, it looks
- * out for the next completion, if the last one came within this time.
+ * Waking a thread takes longer than a fast disk needs for a read. So the thread polls for this long
+ * before it sleeps, if the last completion came within this time.
  */
 #define BUSY_POLL_NS 20000u
-#define POLLS_PER_CLOCK_READ 64 /* between two looks at the clock */
-/* If more time than this has passed in between, somebody else needs the processor. */
+#define POLLS_PER_CLOCK_READ 64 /* polls between two readings of the clock */
+/* If more time than this passes between two readings, another task needs the processor. */
 #define PREEMPTED_NS 10000u
+/* For how long the thread does not poll after it was preempted. */
 #define GIVE_WAY_NS 20000000u
 /* Tries to hand over a full submission queue before the kernel is taken for broken. */
 #define SUBMIT_TRIES 1000
@@ -45,7 +46,7 @@ struct ring {
 	bool stopped;
 	bool again;	      /* don't block in the coming wait */
 	bool soon;	      /* the last wait was shorter than BUSY_POLL_NS */
-	uint64_t give_way_ns; /* nobody looks out until then */
+	uint64_t give_way_ns; /* there is no busy polling until then */
 };
 
 static int init_uring(struct io_uring *uring, unsigned entries)
@@ -175,23 +176,27 @@ static void fire_timers(struct ring *ring)
 	}
 }
 
-/* The kernel has work for this thread. Linux 7.3 sometimes goes on saying so when it is done. */
+/*
+ * Returns true if the kernel has work for this thread. Linux 7.3 sometimes leaves the flag set when
+ * that work is done.
+ */
 static bool is_announced(const struct ring *ring)
 {
 	return IO_URING_READ_ONCE(*ring->uring.sq.kflags) & IORING_SQ_TASKRUN;
 }
 
 /*
- * Since Linux 6.13 a process that was woken gets one completion, however many there are, and 20
- * with each further call. What is answered together must be taken together: each acknowledgement
- * that is sent alone costs as much as one of all.
+ * Fetches all pending completions, and returns their number. Since Linux 6.13, a woken process gets
+ * one completion, however many there are, and 20 with each further call. Completions that are
+ * answered together must be fetched together, because an acknowledgement for one write costs as
+ * much as one for all.
  */
 static unsigned take_all(struct ring *ring)
 {
 	unsigned ready = io_uring_cq_ready(&ring->uring);
 	for (int n = 0; n < TAKES_MAX && is_announced(ring); n++) {
 		unsigned had = ready;
-		io_uring_get_events(&ring->uring); /* the next wait tells an error */
+		io_uring_get_events(&ring->uring); /* the next wait reports any error */
 		ready = io_uring_cq_ready(&ring->uring);
 		if (ready == had)
 			break;
@@ -203,7 +208,7 @@ static void dispatch(struct ring *ring)
 {
 	struct io_uring_cqe *cqe;
 	unsigned ready = take_all(ring);
-	ring->soon &= ready > 0; /* announced in vain: the next wait sleeps */
+	ring->soon &= ready > 0; /* if nothing came, the next wait sleeps without polling */
 	if (ready > BATCH_MAX)
 		ready = BATCH_MAX;
 	for (; ready > 0 && io_uring_peek_cqe(&ring->uring, &cqe) == 0; ready--) {
@@ -229,9 +234,11 @@ static uint64_t wait_ns(const struct ring *ring, uint64_t until_ns)
 	return until_ns - now < WAIT_MAX_NS ? until_ns - now : WAIT_MAX_NS;
 }
 
-/* Owners may have queued data since the last round, outside of any callback. What one hook leaves
- * for another is done in the next turn: a trip to the kernel for that costs more than a write has
- * to spare. */
+/*
+ * Runs the idle hooks. Their owners may have queued data since the last round, outside any
+ * callback. Work that one hook leaves for another is done in a second turn, because a system call
+ * in between would cost a write too much time.
+ */
 static void run_hooks(struct ring *ring)
 {
 	bool stopped = ring->stopped;
@@ -251,14 +258,14 @@ static bool is_there(const struct ring *ring)
 	return io_uring_cq_ready(&ring->uring) > 0 || is_announced(ring);
 }
 
-/* True: a completion is there, and nobody has to sleep. */
+/* Polls briefly. Returns true if a completion has come, so that the thread need not sleep. */
 static bool busy_poll(struct ring *ring)
 {
 	uint64_t began = vt_boottime_ns(), last = began, now = began;
 	if (!ring->soon || began < ring->give_way_ns)
 		return false;
 	if (io_uring_sq_ready(&ring->uring) > 0 && io_uring_submit_and_get_events(&ring->uring) < 0)
-		return false; /* the wait that follows tells an error */
+		return false; /* the wait that follows reports the error */
 	for (; now - began < BUSY_POLL_NS; last = now) {
 		for (int i = 0; i < POLLS_PER_CLOCK_READ; i++)
 			if (is_there(ring))
@@ -299,8 +306,10 @@ int ring_step(struct ring *ring, uint64_t until_ns)
 		rc = io_uring_submit_and_get_events(&ring->uring);
 	if (rc < 0 && rc != -ETIME && rc != -EINTR && rc != -EAGAIN && rc != -EBUSY)
 		return rc;
-	/* After a stall of our own, what the peer sent meanwhile counts before timers say it was
-	 * silent. */
+	/*
+	 * Completions come before timers. After a stall of this thread, the data that the peer has
+	 * sent meanwhile must count before a timer declares it silent.
+	 */
 	dispatch(ring);
 	fire_timers(ring);
 	return 0;

@@ -15,7 +15,7 @@ struct ring;
 
 /* One operation in flight. The owner keeps it alive until done was called. */
 struct ring_op {
-	/* Called on completion, with the cqe's result. `more` is true if a multishot goes on. */
+	/* Called on completion, with the cqe's result. `more` is true if a multishot continues. */
 	void (*done)(struct ring_op *op, int res, bool more);
 };
 

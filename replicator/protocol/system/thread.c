@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* It belongs to the thread: the owner may be gone as soon as the answer is written. */
+/* The thread owns its job, because the caller may be gone as soon as the result is written. */
 struct job {
 	int (*work)(void *arg);
 	void *arg;
@@ -25,7 +25,7 @@ static void *run(void *arg)
 	return NULL;
 }
 
-/* Returns where the answer will come from, or -1. */
+/* Starts the thread. Returns the descriptor from which its result can be read, or -1. */
 static int start(int (*work)(void *arg), void *arg)
 {
 	pthread_t id;

@@ -30,13 +30,13 @@ static bool ask_votes(struct votequorum_info *info)
 	votequorum_callbacks_t none = {0};
 	if (votequorum_initialize(&handle, &none) != CS_OK)
 		return false;
-	/* means: this node */
+	/* This special node id means the local node. */
 	bool got_info = votequorum_getinfo(handle, VOTEQUORUM_QDEVICE_NODEID, info) == CS_OK;
 	votequorum_finalize(handle);
 	return got_info;
 }
 
-/* Whether one host has quorum by its own votes: two_node, or votes given so. */
+/* Returns true if one host has quorum by itself, through two_node or its number of votes. */
 static bool quorate_alone(const struct votequorum_info *info)
 {
 	return (info->flags & VOTEQUORUM_INFO_TWONODE) || info->node_votes >= info->quorum;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Payloads of FRAME_CHECK (the source asks whether something is the same on the target) and
- * FRAME_FOUND (the answer). Both have the same form; the header's flags have the kind, its file and
- * offset say what is asked about.
+ * The payloads of FRAME_CHECK, by which the source asks whether something is the same on the
+ * target, and of FRAME_FOUND, the answer. Both have the same form. The header's flags hold the
+ * kind, and its file and offset identify what is compared.
  */
 #ifndef VMTWIN_PROTOCOL_WIRE_COMPARE_H
 #define VMTWIN_PROTOCOL_WIRE_COMPARE_H
@@ -11,23 +11,41 @@
 #include "protocol/wire/metaop.h"
 
 enum compare_kind {
-	COMPARE_GRAINS =
-	    1, /* rest: hashes of grains. Answer: value has a bit for each that differs */
+	/* rest holds hashes of grains. The answer's value has a bit for each grain that differs. */
+	COMPARE_GRAINS = 1,
 	/* As COMPARE_GRAINS, for one grain. Answer: rest has the target's bytes if they differ. */
 	COMPARE_BYTES,
-	COMPARE_HOLE,  /* value: length of a hole. Answer: value is where the target has data */
-	COMPARE_NAMES, /* rest: entries of a directory. Answer: rest has a byte for each,
-			  compare_differs */
-	COMPARE_LIST,  /* value: 0, or of the last answer. Answer: rest has names; value 0: all */
-	/* Only for a target whose answers to COMPARE_NAMES have the value COMPARE_RECORDS: */
-	COMPARE_STATE, /* value: enum compare_state. Answer: it is on the disk; or -EAGAIN: ask
-			  again */
-	/* value: a number; rest: the name of the run, and a name in the directory, or "" for the
-	   file itself. It is moved out of the copy. Answer: the same number */
+	COMPARE_HOLE, /* value: length of a hole. Answer: value is where the target has data */
+	/*
+	 * rest holds directory entries. The answer's rest has a byte of compare_differs for each.
+	 */
+	COMPARE_NAMES,
+	/*
+	 * value is 0, or that of the last answer. The answer's rest has names, and its value is 0
+	 * once all are listed.
+	 */
+	COMPARE_LIST,
+
+	/*
+	 * The following kinds are only for a target whose answers to COMPARE_NAMES have the value
+	 * COMPARE_RECORDS.
+	 */
+
+	/*
+	 * value is an enum compare_state. The answer means that it is on the disk, or is -EAGAIN if
+	 * the source must ask again.
+	 */
+	COMPARE_STATE,
+	/*
+	 * Moves a file out of the copy. value is a number, which the answer repeats. rest holds the
+	 * name of the run, and a name in the directory, or "" for the file itself.
+	 */
 	COMPARE_ASIDE,
-	/* Only for a target that said FRAME_HEALS. value: a number; rest: the name of the run, a
-	   struct compare_repair, and the bytes that it replaces, to be kept. Answer: the same
-	   number */
+	/*
+	 * Saves the bytes that a repair replaces; only for a target that has announced FRAME_HEALS.
+	 * value is a number, which the answer repeats. rest holds the name of the run, a struct
+	 * compare_repair, and those bytes.
+	 */
 	COMPARE_KEEP,
 	COMPARE_KINDS
 };
@@ -60,8 +78,11 @@ int compare_get_aside(const struct compare_msg *m, char *run, char *name);
 struct compare_repair {
 	uint64_t offset;
 	uint32_t length;
-	/* XXH3-64 of the target's bytes; and of the source's whole blocks around them, filled up
-	 * with zeroes, because a later write may well leave a few bytes as they were. */
+	/*
+	 * old_sum is the XXH3-64 of the target's bytes. new_sum is that of the source's whole
+	 * blocks around them, padded with zeroes, because a later write may well leave a few bytes
+	 * as they were.
+	 */
 	uint64_t old_sum, new_sum;
 	char file[4096]; /* below the unit's directory */
 };
@@ -84,7 +105,7 @@ const uint8_t *compare_get_keep(const struct compare_msg *m, char *run,
 
 /* How an entry differs; 0: it does not. */
 enum compare_differs {
-	COMPARE_MISSING = 1, /* or it is there and should not be */
+	COMPARE_MISSING = 1, /* or present where the source has no such name */
 	COMPARE_OTHER = 2,   /* the name is another file's, or of another type */
 	COMPARE_MODE = 4,
 	COMPARE_OWNER = 8,

@@ -8,7 +8,7 @@
 
 #include "protocol/core/msg.h"
 
-#ifndef COREMSG_VERSION /* tests build a program of another one */
+#ifndef COREMSG_VERSION /* tests build a program with another version */
 #define COREMSG_VERSION 2
 #endif
 /*

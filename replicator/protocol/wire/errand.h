@@ -23,7 +23,7 @@
 #define ERRAND_NOT_KNOWN "its release cannot do this; upgrade vmtwin there"
 
 enum errand_kind {
-	ERRAND_CALL = 1, /* a command looks for a host */
+	ERRAND_CALL = 1, /* a command searches for a host */
 	ERRAND_TICKET,	 /* that host allows one request */
 	ERRAND_REQUEST,
 	ERRAND_REPLY,
@@ -37,8 +37,10 @@ struct errand_msg {
 	char host[VT_HOST_NAME_MAX + 1]; /* the host that is asked */
 	char what[16];			 /* the errand's name */
 	char unit[VT_UNIT_NAME_MAX + 1];
-	/* A unit's file; the errand's input or output. NULL is encoded as "". Decoded ones point
-	 * into the packet. */
+	/*
+	 * `file` is a unit file, and `text` the errand's input or output. NULL is encoded as "".
+	 * After decoding, both point into the packet.
+	 */
 	const char *file, *text;
 };
 

@@ -12,7 +12,7 @@
 #include <stdint.h>
 
 #define FRAME_HEADER_SIZE 56
-#ifndef FRAME_VERSION /* tests build a program of another one */
+#ifndef FRAME_VERSION /* tests build a program with another version */
 #define FRAME_VERSION 1
 #endif
 #define FRAME_PAYLOAD_MAX (1u << 20)
@@ -30,33 +30,42 @@ enum frame_type {
 	FRAME_FLUSH,	/* barrier: all before it durable, nothing after it durable before (S2) */
 	FRAME_META,	/* create, rename, truncate, ... (payload: wire/metaop.h) */
 	FRAME_TREE,	/* resync: one entry of the source's tree */
-	FRAME_TREE_END, /* resync: what was not named is gone; sizes and attributes are final */
-	/* resync: hashes of grains; result: acked with a FRAME_NEED list before the ack */
+	FRAME_TREE_END, /* resync: unlisted files are gone; sizes and attributes are final */
+	/*
+	 * resync: hashes of grains. The target sends a FRAME_NEED list before its acknowledgement
+	 */
 	FRAME_HASH,
 	FRAME_NEED, /* target -> source: grains that differ; no sequence number */
-	/* verification (wire/compare.h): a question in the order of the stream, and its answer; no
-	 * sequence numbers. Only for a peer that said FRAME_COMPARES */
+	/*
+	 * Verification (wire/compare.h): a question in the order of the stream, and its answer.
+	 * They have no sequence numbers, and go only to a peer that has announced FRAME_COMPARES.
+	 */
 	FRAME_CHECK,
 	FRAME_FOUND,
-	/* resync by maps: what is dirty in the target's map (wire/dirty_range.h), before it
-	 * acknowledges FRAME_TREE_END. No sequence number. Only for a source that asks */
+	/*
+	 * In a resync by maps, the target sends the dirty ranges of its map (wire/dirty_range.h)
+	 * before it acknowledges FRAME_TREE_END, if the source asks for them. There is no sequence
+	 * number.
+	 */
 	FRAME_DIRTY,
-	/* Either host asks for the block at file and offset, which it cannot read. The answer
-	 * repeats these and seq, which is no number of the stream. Only for a peer that said
-	 * FRAME_HEALS */
+	/*
+	 * Either host asks for the block at file and offset, which it cannot read. The answer
+	 * repeats these and seq, which is not a sequence number of the stream. Only for a peer that
+	 * has announced FRAME_HEALS.
+	 */
 	FRAME_FETCH,
 	FRAME_BLOCK,
 	FRAME_TYPES
 };
 
 /* flags of FRAME_HELLO: */
-#define FRAME_CAN_MOVE 1 /* the sender understands the next two */
+#define FRAME_CAN_MOVE 1 /* the sender understands FRAME_SPARE and FRAME_LAST */
 #define FRAME_SPARE 2	 /* this connection is to take over from the one in use */
 #define FRAME_PROMISES 4 /* the sender's core knows ASK and PROMISE */
 #define FRAME_COMPARES 8 /* the sender answers FRAME_CHECK */
 #define FRAME_SEALED 16	 /* the sender leaves payloads to TLS: checksums cover headers only */
-#define FRAME_LOGS \
-	32 /* the sender keeps an activity log, and knows the next offsets of FRAME_FLUSH */
+/* The sender keeps an activity log, and knows the offsets of FRAME_FLUSH that are defined below. */
+#define FRAME_LOGS 32
 #define FRAME_HANDS_OVER 64 /* the sender's core knows MOVE, WANT, GIVE and REFUSE */
 #define FRAME_UNPACKS 128   /* the sender takes packed payloads, and FRAME_RENAMES */
 /* offset of FRAME_HELLO: */
@@ -66,20 +75,29 @@ enum frame_type {
 #define FRAME_NOT_NOW 2	   /* the copies may differ, or memory is short */
 /* offset of FRAME_TREE: */
 #define FRAME_RENAMES 1 /* before all entries: a list of wire/renames.h, or of wire/removals.h */
-/* flags of FRAME_ZERO: FALLOC_FL_*, or with FALLOC_FL_KEEP_SIZE this one. Only for a peer that said
- * FRAME_COMPARES: */
+/*
+ * The flags of FRAME_ZERO are FALLOC_FL_*. This one may be added to FALLOC_FL_KEEP_SIZE, only for a
+ * peer that has announced FRAME_COMPARES:
+ */
 #define FRAME_IF_ROOM 0x80 /* the range gets its space only if enough remains for others */
 /* flags of FRAME_DIRTY: */
 #define FRAME_DIRTY_ALL 1 /* this is the last FRAME_DIRTY frame */
-/* offset of FRAME_TREE_END and of FRAME_DIRTY: the id of the sender's activity log or 0, and in its
- * lowest bits: */
+/*
+ * The offset of FRAME_TREE_END and of FRAME_DIRTY is the id of the sender's activity log or 0, with
+ * these flags in its lowest bits:
+ */
 #define FRAME_ASKS_NAMED 1 /* the sender wants FRAME_DIRTY, or sends it */
 #define FRAME_FROM_LOG 2   /* its map of changes was made from the log */
-/* offset of FRAME_FLUSH, only for a peer that said FRAME_LOGS: the checkpoint of this id is
- * complete, and the log begins anew. Or: */
+/*
+ * For a peer that has announced FRAME_LOGS, the offset of FRAME_FLUSH may be the id of a
+ * checkpoint, which is then complete, so that the log restarts. Or it may be this value:
+ */
 #define FRAME_MARKS_LOG 1 /* a checkpoint begins with this flush */
-/* file of FRAME_FLUSH: if not 0, the id of a stage of the resync, which the target records after
- * the flush. file of FRAME_DIRTY: the id of its last one, and in the lowest bit: */
+/*
+ * The file of FRAME_FLUSH, if not 0, is the id of a stage of the resync, which the target records
+ * after the flush. The file of FRAME_DIRTY is the id of the target's last stage, with this flag in
+ * its lowest bit:
+ */
 #define FRAME_CRASHED 1 /* the target has lost what it received since that stage */
 /*
  * flags of FRAME_WRITE and FRAME_ZERO: the change may have been acknowledged to the guest already.
@@ -98,7 +116,7 @@ struct frame_header {
 	uint64_t file;	   /* session's id of the file, 0 for none */
 	uint64_t offset;   /* bytes */
 	uint64_t checksum; /* XXH3-64 of the header with this field 0, perhaps the payload */
-	/* Between the two links only, and to a peer that said FRAME_UNPACKS: */
+	/* Only the link uses these two, and only to a peer that has announced FRAME_UNPACKS: */
 	uint8_t codec;	 /* enum pack_codec */
 	uint32_t packed; /* unless that is PACK_NONE: so many bytes follow, fewer than `length` */
 };

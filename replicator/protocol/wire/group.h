@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The messages between masters in the CPG group VT_CPG_GROUP: version u8, kind u8, then the
- * fields in the order of the struct. CPG delivers in one total order to all members, the sender
- * included. Bulk data never goes this way (docs/internals/PROTOCOL.md of the data link: TCP).
+ * The messages between masters in the CPG group VT_CPG_GROUP: version u8, kind u8, then the fields
+ * in the order of the struct. CPG delivers them in one total order to all members, including the
+ * sender. Bulk data never goes this way, but over the data link (docs/internals/PROTOCOL.md).
  */
 #ifndef VMTWIN_PROTOCOL_WIRE_GROUP_H
 #define VMTWIN_PROTOCOL_WIRE_GROUP_H
@@ -14,19 +14,19 @@
 #include "base/conf/unitconf.h"
 #include "protocol/wire/wmsg.h"
 
-#ifndef GROUP_VERSION /* tests build a program of another one */
+#ifndef GROUP_VERSION /* tests build a program with another version */
 #define GROUP_VERSION 2
 #endif
 #define GROUP_PACKET_MAX \
-	(WMSG_PAYLOAD_MAX + 256) /* below CPG's limit for one unfragmented message */
+	(WMSG_PAYLOAD_MAX + 256) /* This is below CPG's limit for one unfragmented message. */
 /* The largest status of a unit that is sent to the peer's master, in bytes. */
 #define GROUP_STATUS_MAX 4096
 
 enum group_kind {
 	GROUP_UNIT_MESSAGE = 1, /* from a worker to the workers of the unit on both hosts */
 	GROUP_UNIT_DOWN,	/* the sender's worker of this unit is dead beyond doubt */
-	GROUP_PROOF,  /* a master to itself: it came back, so the group is alive (lease) */
-	GROUP_STATUS, /* the sender's summary of a unit, for people */
+	GROUP_PROOF,		/* from a master to itself; its return renews the lease */
+	GROUP_STATUS,		/* the sender's summary of a unit, for people */
 	/* fencing of a member: this node is to end its VMs and itself (docs/guide/FENCING.md) */
 	GROUP_END_NODE,
 	GROUP_ENDING, /* the answer to GROUP_END_NODE, and that node's last message */
@@ -54,8 +54,12 @@ struct group_msg {
 		} end;			  /* GROUP_END_NODE */
 		struct {
 			uint64_t request;
-			bool able; /* its VMs are ended, and it resets itself next; else it can't */
-		} ending;	   /* GROUP_ENDING */
+			/*
+			 * true if the sender has ended its VMs and resets itself next; false if it
+			 * cannot
+			 */
+			bool able;
+		} ending;	     /* GROUP_ENDING */
 		struct vt_kv status; /* GROUP_STATUS: at most GROUP_STATUS_MAX bytes */
 	} u;
 };

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The payload of FRAME_HELLO, the first frame each end sends on a new data link: who speaks, for
- * which unit, in which pairing, to which incarnation of the peer. Anything that differs ends the
- * connection at both ends: messages of another pairing count for nothing.
+ * The payload of FRAME_HELLO, the first frame that each end sends on a new data link. It names the
+ * sender, the unit, the pairing, and the expected incarnation of the peer. Any mismatch ends the
+ * connection at both ends, because messages of another pairing must be ignored.
  */
 #ifndef VMTWIN_PROTOCOL_WIRE_HELLO_H
 #define VMTWIN_PROTOCOL_WIRE_HELLO_H

@@ -63,7 +63,7 @@ static bool record_ok(const struct mapblock_record *r)
 	       (r->file != 0 || r->level == MAPBLOCK_LEVELS - 1);
 }
 
-/* The level lies above the region, which needs 42 bits. */
+/* The level is stored in the bits above the region, which needs 42 bits. */
 #define LEVEL_AT 56u
 
 void mapblock_put_block(const struct mapblock_block *block, uint8_t *out)

@@ -22,12 +22,15 @@
 #define MAPBLOCK_LEVELS 8u     /* a record of the last one covers any file */
 
 struct mapblock_head {
-	uint64_t map;	   /* random: which blocks belong to this file */
-	uint64_t place;	   /* identifies the store whose files the records name */
-	uint64_t since[2]; /* the last two moments since which every difference is named: map_base
-			    * in the metadata is one of them */
-	uint32_t blocks;   /* number of record blocks after the head */
-	bool from_log;	   /* it was made of the activity log (wire/activity_block.h) */
+	uint64_t map;	/* random: which blocks belong to this file */
+	uint64_t place; /* identifies the store whose files the records name */
+	/*
+	 * The last two moments since which the map lists every difference. map_base in the metadata
+	 * is one of them.
+	 */
+	uint64_t since[2];
+	uint32_t blocks; /* number of record blocks after the head */
+	bool from_log;	 /* the map was built from the activity log (wire/activity_block.h) */
 	/*
 	 * stage.crashed is stored as true while a resync runs, so a reader after a crash finds it
 	 * set.

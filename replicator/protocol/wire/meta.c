@@ -83,8 +83,10 @@ int meta_decode(struct meta_record *rec, const uint8_t *in)
 int meta_choose(const struct meta_record rec[2], const int res[2], int *damaged)
 {
 	uint64_t a = rec[0].generation, b = rec[1].generation;
-	/* Written in turn, two whole slots are one generation apart; otherwise a write that the
-	 * disk had confirmed is lost, or one slot was put back. */
+	/*
+	 * The slots are written in turn, so two valid ones are one generation apart. Otherwise the
+	 * disk has lost a write that it had confirmed, or one slot was restored from an older copy.
+	 */
 	bool gap = res[0] == 0 && res[1] == 0 && a != b + 1 && b != a + 1;
 	*damaged = (res[0] < 0) != (res[1] < 0) || gap;
 	if (res[0] == -EPROTONOSUPPORT || res[1] == -EPROTONOSUPPORT)
@@ -98,5 +100,5 @@ void meta_distrust(struct core_durable *durable)
 {
 	if (durable->standing == CORE_SOLO)
 		durable->standing = CORE_OUTDATED;
-	durable->map_base = 0; /* nor does it say what has changed since */
+	durable->map_base = 0; /* the record cannot vouch for what has changed since */
 }

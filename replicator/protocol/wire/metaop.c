@@ -21,7 +21,7 @@ static bool xattr_name_ok(const char *name)
 	return len > 0 && len <= METAOP_NAME_MAX;
 }
 
-/* u16 length, bytes, a terminator: decoding needs no copy. */
+/* Appends a text as a u16 length, its bytes and a NUL, so that decoding needs no copy. */
 static void put_text(struct vt_wbuf *w, const char *s)
 {
 	size_t len = s ? strlen(s) : 0;
@@ -112,7 +112,7 @@ static bool type_ok(uint32_t mode)
 	case S_IFIFO:
 	case S_IFSOCK:
 		return (mode & ~(uint32_t)(S_IFMT | 07777)) == 0;
-	default: /* device nodes have no business in a unit */
+	default: /* device nodes are not allowed in a unit */
 		return false;
 	}
 }
@@ -128,7 +128,7 @@ static bool setattr_ok(const struct metaop_op *op)
 	       op->size <= INT64_MAX && (op->mode & ~07777u) == 0;
 }
 
-/* What each kind must bring; everything else in it is not looked at. */
+/* Checks the fields that the operation's kind requires. The others are ignored. */
 static bool op_ok(const struct metaop_op *op)
 {
 	switch (op->kind) {

@@ -17,8 +17,10 @@
 #define METAOP_OP_MAX (METAOP_VALUE_MAX + METAOP_TARGET_MAX + 2 * METAOP_NAME_MAX + 256)
 
 enum metaop_kind {
-	METAOP_CREATE =
-	    1, /* parent/name gets the new file `file`; mode has the type; target: of a symlink */
+	/*
+	 * Creates `file` as parent/name. mode includes the type, and target is that of a symlink.
+	 */
+	METAOP_CREATE = 1,
 	METAOP_LINK,	    /* parent/name becomes another name of file */
 	METAOP_UNLINK,	    /* parent/name */
 	METAOP_RMDIR,	    /* parent/name */

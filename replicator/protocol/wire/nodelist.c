@@ -25,7 +25,7 @@ const struct vt_node *vt_nodes_by_id(const struct vt_nodes *nodes, uint32_t id)
 	return NULL;
 }
 
-/* Pacemaker looks for four numbers with dots at the beginning, or a colon anywhere. */
+/* Pacemaker tests for four numbers with dots at the beginning, or a colon anywhere. */
 static bool looks_like_an_address(const char *text)
 {
 	int n;

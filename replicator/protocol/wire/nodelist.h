@@ -14,14 +14,14 @@
 #include "protocol/wire/wmsg.h"
 
 #define VT_NODES_MAX 64
-/* names of full length for all rings of all nodes do not fit: refused */
+/* A list with names of full length for all rings of all nodes does not fit, and is refused. */
 #define VT_NODES_PACKET_MAX 65536
 
 struct vt_node {
 	uint32_t id; /* never 0 */
 	/*
-	 * As Pacemaker takes it from corosync.conf; "" if that has none, and the host's own name
-	 * counts.
+	 * The name that Pacemaker takes from corosync.conf, or "" if there is none there, so that
+	 * the host's own name counts.
 	 */
 	char name[VT_HOST_NAME_MAX + 1];
 	unsigned rings; /* highest ring with an address, plus 1; gaps are empty strings */

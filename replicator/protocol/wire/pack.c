@@ -55,7 +55,7 @@ int pack_expand(struct packer *p, enum pack_codec codec, const void *packed, siz
 			p->zstd_in = ZSTD_createDCtx();
 		if (!p->zstd_in)
 			return -ENOMEM;
-		/* In one call it allocates nothing, whatever window the data asks for. */
+		/* This one-call function allocates nothing, whatever window the data asks for. */
 		if (ZSTD_decompressDCtx(p->zstd_in, out, length, packed, packed_length) != length)
 			return -EBADMSG;
 		return 0;

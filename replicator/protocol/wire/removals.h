@@ -31,6 +31,7 @@ uint64_t removals_entry(enum removal_kind kind, const char *path, size_t length)
  * removals_free(). Returns 0, -EBADMSG or -ENOMEM.
  */
 int removals_decode(struct removals *list, const uint8_t *payload, size_t length);
+/* Frees the list's entries, and leaves it empty. */
 void removals_free(struct removals *list);
 /* Returns true if the list has an entry of that kind for the path, or for a directory above it. */
 bool removals_cover(const struct removals *list, enum removal_kind kind, const char *path);

@@ -22,7 +22,7 @@ enum view_kind {
 	VIEW_GROW,	 /* like VIEW_SAVE, and it may take that much more space */
 	VIEW_UNFIT,	 /* this host's copy is not the VM's present data */
 	VIEW_CROWDED,
-	VIEW_BUSY, /* what was under way has not ended in time, so there was no moment */
+	VIEW_BUSY, /* operations in flight did not end in time, so the view has no moment */
 	VIEW_SLOW,
 	VIEW_RESYNC,
 	VIEW_STOPS,

@@ -26,18 +26,18 @@
 
 enum wmsg_type {
 	/* master -> worker */
-	WMSG_ATTACH = 1, /* first, once a connection */
+	WMSG_ATTACH = 1, /* the first message of each connection */
 	WMSG_QUORUM,	 /* at attach and at each change */
 	WMSG_GROUP,	 /* a vmtwind joined or left the CPG group on the peer's node */
 	WMSG_CPG,	 /* a message of this unit, own ones included, in total order */
-	WMSG_UNIT_DOWN,	 /* the peer's master says: the peer's worker process of this unit ended */
+	WMSG_UNIT_DOWN,	 /* the peer's master reports that its worker of this unit has ended */
 	WMSG_PROOF,	 /* a message to oneself came back, quorate at sending and at delivery */
 	WMSG_FENCE,	 /* what the fencer knows, at attach, at each change and when asked */
 	WMSG_REQUEST,	 /* a control request for this unit */
 	WMSG_ADDRESSES,	 /* the addresses sent with WMSG_ATTACH have changed */
-	WMSG_AVOID, /* the rings that are faulty have changed. After WMSG_ATTACH there are none */
+	WMSG_AVOID,	 /* the set of faulty rings has changed; it is empty after WMSG_ATTACH */
 	/* worker -> master */
-	WMSG_HELLO = 64,      /* first, once a connection */
+	WMSG_HELLO = 64,      /* the first message of each connection */
 	WMSG_SEND,	      /* multicast this payload to both hosts' workers of the unit */
 	WMSG_REPLY,	      /* the answer to WMSG_REQUEST */
 	WMSG_STATUS,	      /* at each change: what to publish (scores, attributes) */
@@ -101,7 +101,7 @@ struct wmsg_request {
 };
 
 struct wmsg_hello {
-	uint64_t incarnation; /* random, one a worker process */
+	uint64_t incarnation; /* random, and new for each worker process */
 	uint32_t pid;
 	char unit[VT_UNIT_NAME_MAX + 1];
 };
