@@ -82,9 +82,13 @@ static void flush_cqe(struct ring_op *io, int res, bool more)
 static void flush_one(struct path_op *op, struct store_inode *inode, bool datasync)
 {
 	int fd = store_data_fd(inode);
-	struct path_op *child = fd >= 0 ? path_op_get(op->path) : NULL;
+	if (fd < 0) {
+		first_error(op, fd);
+		return;
+	}
+	struct path_op *child = path_op_get(op->path);
 	if (!child) {
-		first_error(op, fd < 0 ? fd : -ENOMEM);
+		first_error(op, -ENOMEM);
 		return;
 	}
 	child->owner = op;
@@ -214,8 +218,9 @@ static void aside_done(struct path_op *op, int res)
 void path_flush_aside(void *ctx, struct store_inode *inode)
 {
 	struct data_path *path = ctx;
-	struct path_op *op =
-	    path->closing || path->pipeline->asides >= ASIDE ? NULL : path_op_get(path);
+	if (path->closing || path->pipeline->asides >= ASIDE)
+		return;
+	struct path_op *op = path_op_get(path);
 	if (!op)
 		return;
 	path_aside_begins(path);
@@ -243,9 +248,11 @@ static void flushed(struct path_op *op, int res)
 
 void path_flush(struct data_path *path, void (*done)(void *ctx, int res), void *ctx)
 {
-	struct path_op *op = path->pipeline->core_flushes
-				 ? path_op_get(path)
-				 : path_op_init(path, &path->pipeline->core_flush);
+	struct path_op *op;
+	if (path->pipeline->core_flushes)
+		op = path_op_get(path);
+	else
+		op = path_op_init(path, &path->pipeline->core_flush);
 	if (!op) {
 		done(ctx, -ENOMEM);
 		return;

@@ -44,9 +44,11 @@ bool lag_may_ack_early(const struct path_op *op)
 	const struct data_path *path = op->path;
 	if (!lag_is_on(path) || !path_is_guest(op) || path->policy != PATH_PAIR)
 		return false;
-	enum core_operation kind = op->frame == FRAME_FLUSH ? CORE_FLUSH
-				   : op->of_disk	    ? CORE_DISK_WRITE
-							    : CORE_OTHER_WRITE;
+	enum core_operation kind = CORE_OTHER_WRITE;
+	if (op->frame == FRAME_FLUSH)
+		kind = CORE_FLUSH;
+	else if (op->of_disk)
+		kind = CORE_DISK_WRITE;
 	if (!core_goes_ahead(path->pipeline->lag.mode, kind))
 		return false;
 	/* What both disks may refuse alike is no reason to copy everything again: it waits. */

@@ -153,8 +153,12 @@ void local_read(struct path_op *op, void (*done)(struct path_op *op, int res))
 {
 	struct stat st;
 	bool last = last_place(op);
-	int rc = last ? store_stat(op->inode, &st) : 0;
-	uint64_t align = last ? 0 : store_direct_align(op->inode);
+	int rc = 0;
+	uint64_t align = 0;
+	if (last)
+		rc = store_stat(op->inode, &st);
+	else
+		align = store_direct_align(op->inode);
 	op->rw_done = done;
 	op->rw_mem = op->buf->mem;
 	if (last && (rc < 0 || op->offset >= (uint64_t)st.st_size)) {
@@ -171,7 +175,10 @@ void local_read(struct path_op *op, void (*done)(struct path_op *op, int res))
 	op->rw_off = op->offset & ~(align - 1);
 	op->rw_skip = op->offset - op->rw_off;
 	op->rw_len = (op->rw_skip + op->length + align - 1) & ~(align - 1);
-	op->rw_fd = op->rw_align ? op->inode->direct_fd : store_data_fd(op->inode);
+	if (op->rw_align)
+		op->rw_fd = op->inode->direct_fd;
+	else
+		op->rw_fd = store_data_fd(op->inode);
 	if (op->rw_fd < 0 || op->rw_len > POOL_SIZE)
 		op->rw_done(op, op->rw_fd < 0 ? op->rw_fd : -EINVAL);
 	else
@@ -186,7 +193,9 @@ bool local_tail_next(struct store_inode *inode, uint64_t size, uint64_t *offset,
 	    (uint64_t)st.st_size <= from)
 		return false;
 	int fd = store_write_fd(inode);
-	off_t data = fd < 0 ? -1 : lseek(fd, (off_t)from, SEEK_DATA);
+	if (fd < 0)
+		return false;
+	off_t data = lseek(fd, (off_t)from, SEEK_DATA);
 	if (data < 0)
 		return false;
 	uint64_t left = (uint64_t)(st.st_size - data);
@@ -205,7 +214,9 @@ static void uncached(struct ring_op *io, int res, bool more)
 void local_uncache(struct data_path *path, struct store_inode *inode)
 {
 	int fd = store_data_fd(inode);
-	struct path_op *op = fd >= 0 ? path_op_get(path) : NULL;
+	if (fd < 0)
+		return;
+	struct path_op *op = path_op_get(path);
 	if (!op)
 		return;
 	op->inode = store_ref(inode);
@@ -264,7 +275,10 @@ static void zero_step(struct path_op *op)
 
 static void zero_begin(struct path_op *op, int res)
 {
-	op->rw_fd = res < 0 ? res : store_write_fd(op->inode);
+	if (res < 0)
+		op->rw_fd = res;
+	else
+		op->rw_fd = store_write_fd(op->inode);
 	op->path->running++;
 	if (op->rw_fd < 0)
 		finish(op, op->rw_fd);

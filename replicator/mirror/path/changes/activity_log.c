@@ -259,7 +259,9 @@ void activity_log_begin(struct data_path *path, uint64_t map_base, void (*done)(
 			void *ctx)
 {
 	struct activity_log *l = changes_activity_log(path);
-	struct path_op *op = l && changes_map(path) ? path_op_get(path) : NULL;
+	struct path_op *op = NULL;
+	if (l && changes_map(path))
+		op = path_op_get(path);
 	if (!op) {
 		activity_log_forget(path);
 		done(ctx);

@@ -33,7 +33,11 @@ bool checkpoint_begin(struct data_path *path, uint64_t now_ns)
 	/* The guest writes everywhere, and would wait for each region again and again. */
 	cp->in_vain |=
 	    cp->began_ns && store_activity_is_long(l->regions) && now_ns - cp->began_ns < BUSY_NS;
-	uint64_t apart_ns = cp->unfinished ? UNFINISHED_NS : cp->in_vain ? IN_VAIN_NS : APART_NS;
+	uint64_t apart_ns = APART_NS;
+	if (cp->unfinished)
+		apart_ns = UNFINISHED_NS;
+	else if (cp->in_vain)
+		apart_ns = IN_VAIN_NS;
 	if (!(cp->unfinished || store_activity_is_long(l->regions)) ||
 	    now_ns - cp->began_ns < apart_ns)
 		return false;

@@ -284,7 +284,9 @@ void changes_rebase(struct data_path *path, uint64_t was, uint64_t since, bool s
 		if (changes_map(path))
 			store_map_all(changes_map(path));
 	}
-	uint64_t ticket = changes_map(path) ? store_map_rebase(changes_map(path), was, since) : 0;
+	uint64_t ticket = 0;
+	if (changes_map(path))
+		ticket = store_map_rebase(changes_map(path), was, since);
 	/* A file that is younger than the map's is a stranger (open.c). */
 	if (c && !source && !c->writing)
 		leave_file(c);
@@ -297,8 +299,10 @@ void changes_persist_in_flight(struct data_path *path, void (*done)(void *ctx), 
 {
 	changes_running(path);
 	activity_log_rest(path);
-	when_stored(path, changes_map(path) ? store_map_next_round(changes_map(path)) : 0, done,
-		    ctx);
+	uint64_t ticket = 0;
+	if (changes_map(path))
+		ticket = store_map_next_round(changes_map(path));
+	when_stored(path, ticket, done, ctx);
 }
 
 void changes_free(struct data_path *path)

@@ -57,12 +57,13 @@ static uint64_t mark_entry(const struct change *c, struct store_inode *dir, cons
 {
 	struct store_inode *inode;
 	struct stat st;
-	int rc = dir ? store_lookup(c->path->store, dir, name, &inode, &st) : -ENOENT;
-	if (rc < 0) {
-		if (rc == -ENOENT)
-			return 0;
+	if (!dir)
+		return 0;
+	int rc = store_lookup(c->path->store, dir, name, &inode, &st);
+	if (rc == -ENOENT)
+		return 0;
+	if (rc < 0)
 		return mark_range(c->path, c->in, 0, 0, STORE_MAP_TO_END);
-	}
 	uint64_t ticket = mark_file(c, inode);
 	store_unref(inode);
 	return ticket;

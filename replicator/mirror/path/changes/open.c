@@ -82,7 +82,11 @@ int changes_open(struct changes **out, const char *meta_dir, const char *data_di
 	c->waiting.tail = &c->waiting.head;
 	c->records = records_for(data_dir);
 	c->dir = open(meta_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	int rc = c->dir < 0 ? -errno : store_place_of(data_dir, &c->place);
+	int rc;
+	if (c->dir < 0)
+		rc = -errno;
+	else
+		rc = store_place_of(data_dir, &c->place);
 	if (rc < 0) {
 		if (c->dir >= 0)
 			close(c->dir);

@@ -57,9 +57,9 @@ void renames_note(const struct path_op *op)
 
 size_t renames_read(const struct data_path *path, uint8_t *out)
 {
-	int fd = path->changes
-		     ? openat(path->changes->dir, FILE_NAME, O_RDONLY | O_CLOEXEC | O_NOFOLLOW)
-		     : -1;
+	if (!path->changes)
+		return 0;
+	int fd = openat(path->changes->dir, FILE_NAME, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
 	if (fd < 0)
 		return 0;
 	ssize_t n = read(fd, out, RENAMES_MAX);

@@ -118,8 +118,9 @@ static struct pool_buf *request_buf(struct data_path *path)
 
 struct pool_buf *front_buffer(struct data_path *path, size_t length)
 {
-	struct pool_buf *buf =
-	    length <= POOL_LITTLE ? pool_get_for(path->pool, length, false) : NULL;
+	struct pool_buf *buf = NULL;
+	if (length <= POOL_LITTLE)
+		buf = pool_get_for(path->pool, length, false);
 	if (buf)
 		return buf;
 	return pool_ref(path->front->current);

@@ -33,9 +33,9 @@ static void meta_start(struct path_op *op)
 {
 	struct data_path *path = op->path;
 	struct metaop_op *m = &op->meta;
-	int rc = fits(op)
-		     ? store_exec(path->store, m, op->parent, op->parent2, op->inode, &op->made)
-		     : -ENAMETOOLONG;
+	int rc = -ENAMETOOLONG;
+	if (fits(op))
+		rc = store_exec(path->store, m, op->parent, op->parent2, op->inode, &op->made);
 	bool disk = rc == -EIO || rc == -EUCLEAN || rc == -EROFS || rc == -ENODEV;
 	if (disk)
 		path_disk_failed(path, -rc, "a change of names or attributes");
@@ -83,12 +83,13 @@ static void create(fuse_req_t req, fuse_ino_t parent, const char *name, mode_t m
 	if (!name_ok(req, name))
 		return;
 	int rc = store_stat(dir, &st);
-	struct path_op *op = rc >= 0 ? meta_new(req, reply, METAOP_CREATE) : NULL;
-	if (!op) {
-		if (rc < 0)
-			fuse_reply_err(req, -rc);
+	if (rc < 0) {
+		fuse_reply_err(req, -rc);
 		return;
 	}
+	struct path_op *op = meta_new(req, reply, METAOP_CREATE);
+	if (!op)
+		return;
 	bool inherit = st.st_mode & S_ISGID;
 	op->parent = store_ref(dir);
 	op->meta.name = name;
@@ -128,7 +129,9 @@ static void ll_symlink(fuse_req_t req, const char *target, fuse_ino_t parent, co
 
 static void ll_link(fuse_req_t req, fuse_ino_t ino, fuse_ino_t parent, const char *name)
 {
-	struct path_op *op = name_ok(req, name) ? meta_new(req, REPLY_ENTRY, METAOP_LINK) : NULL;
+	if (!name_ok(req, name))
+		return;
+	struct path_op *op = meta_new(req, REPLY_ENTRY, METAOP_LINK);
 	if (!op)
 		return;
 	op->inode = store_ref(front_inode_of(req, ino));
@@ -139,7 +142,9 @@ static void ll_link(fuse_req_t req, fuse_ino_t ino, fuse_ino_t parent, const cha
 
 static void remove_name(fuse_req_t req, fuse_ino_t parent, const char *name, enum metaop_kind kind)
 {
-	struct path_op *op = name_ok(req, name) ? meta_new(req, REPLY_ERR, kind) : NULL;
+	if (!name_ok(req, name))
+		return;
+	struct path_op *op = meta_new(req, REPLY_ERR, kind);
 	if (!op)
 		return;
 	op->parent = store_ref(front_inode_of(req, parent));

@@ -109,14 +109,21 @@ void front_park(struct data_path *path)
 	notify_if_closed(path, had_writers);
 }
 
+static uint64_t handle_for(fuse_req_t req, bool writes)
+{
+	if (!writes || front_comes_from(req, "swtpm"))
+		return FH_UNCOUNTED;
+	if (comes_from_qemu(req))
+		return qemus_handle(front_path_of(req)->front);
+	return FH_WRITER;
+}
+
 /* swtpm keeps its lock file open until it ends, which is after the move. It is idle from the moment
  * when QEMU has fetched its state. */
 struct fuse_open_out front_open_out(fuse_req_t req, bool writes)
 {
 	return (struct fuse_open_out){
-	    .fh = !writes || front_comes_from(req, "swtpm") ? FH_UNCOUNTED
-		  : comes_from_qemu(req) ? qemus_handle(front_path_of(req)->front)
-					 : FH_WRITER,
+	    .fh = handle_for(req, writes),
 	    .open_flags = FOPEN_DIRECT_IO | FOPEN_PARALLEL_DIRECT_WRITES,
 	};
 }
@@ -136,7 +143,11 @@ static void open_file(fuse_req_t req, fuse_ino_t ino, bool writes)
 {
 	struct data_path *path = front_path_of(req);
 	struct store_inode *inode = front_inode_of(req, ino);
-	int fd = writes ? store_write_fd(inode) : store_data_fd(inode);
+	int fd;
+	if (writes)
+		fd = store_write_fd(inode);
+	else
+		fd = store_data_fd(inode);
 	if (fd < 0) {
 		fuse_reply_err(req, -fd);
 		return;
@@ -179,13 +190,16 @@ static void wait_for_role(const struct front_call *call)
 {
 	struct data_path *path = front_path_of(call->req);
 	struct front *front = path->front;
-	struct front_waiter *w = front->waiting < WAITING_MAX ? malloc(sizeof *w) : NULL;
+	struct front_waiter *w = NULL;
+	if (front->waiting < WAITING_MAX)
+		w = malloc(sizeof *w);
 	if (!w) {
 		fuse_reply_err(call->req, EROFS);
 		return;
 	}
-	*w = (struct front_waiter){front->waiter, *call,
-				   call->bytes ? pool_ref(front->current) : NULL};
+	*w = (struct front_waiter){.next = front->waiter, .call = *call};
+	if (call->bytes)
+		w->request = pool_ref(front->current);
 	front->waiter = w;
 	if (front->waiting++ == 0)
 		path->events.open_waits(path->events.ctx);
@@ -196,7 +210,8 @@ void front_answer_opens(struct data_path *path, bool granted)
 	struct front *front = path->front;
 	struct pool_buf *dispatched = front->current;
 	front->parked &= !granted;
-	for (struct front_waiter *w; (w = front->waiter); free(w)) {
+	while (front->waiter) {
+		struct front_waiter *w = front->waiter;
 		front->waiter = w->next;
 		front->waiting--;
 		front->current = w->request;
@@ -206,6 +221,7 @@ void front_answer_opens(struct data_path *path, bool granted)
 			fuse_reply_err(w->call.req, EROFS);
 		if (w->request)
 			pool_put(w->request);
+		free(w);
 	}
 	front->current = dispatched;
 }

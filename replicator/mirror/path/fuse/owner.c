@@ -50,9 +50,10 @@ static int show_instead(struct front *front, struct store_inode *inode, uid_t ui
 	struct front_owner *o = find(front, inode);
 	if (front_is_writable(front->path) || (!o && front->owners == FRONT_OWNERS_MAX))
 		return -EROFS;
-	if (!o)
-		*(o = &front->owner[front->owners++]) =
-		    (struct front_owner){.inode = store_ref(inode)};
+	if (!o) {
+		o = &front->owner[front->owners++];
+		*o = (struct front_owner){.inode = store_ref(inode)};
+	}
 	o->uid = uid;
 	o->gid = gid;
 	return 0;
@@ -61,7 +62,9 @@ static int show_instead(struct front *front, struct store_inode *inode, uid_t ui
 int front_change_owner(struct front *front, struct store_inode *inode, struct metaop_op *m)
 {
 	const uint32_t both = METAOP_SET_UID | METAOP_SET_GID;
-	struct front_owner *shown = m->flags & both ? find(front, inode) : NULL;
+	struct front_owner *shown = NULL;
+	if (m->flags & both)
+		shown = find(front, inode);
 	bool moves = front->path->move.under_way;
 	struct stat st;
 	if (!moves && !shown)

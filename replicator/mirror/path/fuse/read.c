@@ -107,10 +107,14 @@ static void ll_read(fuse_req_t req, fuse_ino_t ino, size_t size, off_t off,
 		    struct fuse_file_info *fi)
 {
 	struct data_path *path = front_path_of(req);
-	struct path_op *op = size <= FRAME_PAYLOAD_MAX ? path_op_get(path) : NULL;
 	(void)fi;
+	if (size > FRAME_PAYLOAD_MAX) {
+		fuse_reply_err(req, EINVAL);
+		return;
+	}
+	struct path_op *op = path_op_get(path);
 	if (!op) {
-		fuse_reply_err(req, size <= FRAME_PAYLOAD_MAX ? ENOMEM : EINVAL);
+		fuse_reply_err(req, ENOMEM);
 		return;
 	}
 	front_request_of(op)->req = req;
@@ -132,17 +136,17 @@ struct dir_handle {
 static void ll_opendir(fuse_req_t req, fuse_ino_t ino, struct fuse_file_info *fi)
 {
 	int fd = store_fd_at(front_inode_of(req, ino), ".", O_RDONLY | O_DIRECTORY, 0);
-	int err = -fd;
-	struct dir_handle *d = fd >= 0 ? calloc(1, sizeof *d) : NULL;
+	if (fd < 0) {
+		fuse_reply_err(req, -fd);
+		return;
+	}
+	struct dir_handle *d = calloc(1, sizeof *d);
 	if (d)
 		d->dir = fdopendir(fd);
 	if (!d || !d->dir) {
-		if (fd >= 0) {
-			close(fd);
-			err = ENOMEM;
-		}
+		close(fd);
 		free(d);
-		fuse_reply_err(req, err);
+		fuse_reply_err(req, ENOMEM);
 		return;
 	}
 	fi->fh = (uint64_t)(uintptr_t)d;
@@ -268,10 +272,14 @@ static void ll_lseek(fuse_req_t req, fuse_ino_t ino, off_t off, int whence,
 		     struct fuse_file_info *fi)
 {
 	int fd = store_data_fd(front_inode_of(req, ino));
-	off_t at = fd < 0 ? -1 : lseek(fd, off, whence);
 	(void)fi;
+	if (fd < 0) {
+		fuse_reply_err(req, -fd);
+		return;
+	}
+	off_t at = lseek(fd, off, whence);
 	if (at < 0)
-		fuse_reply_err(req, fd < 0 ? -fd : errno);
+		fuse_reply_err(req, errno);
 	else
 		fuse_reply_lseek(req, at);
 }

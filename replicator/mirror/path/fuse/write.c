@@ -90,9 +90,10 @@ static void make_durable(struct path_op *write);
 static void count_time(const struct path_op *op)
 {
 	struct path_sums *sums = &op->path->sums;
-	if (op->frame == FRAME_WRITE || op->frame == FRAME_FLUSH)
-		*(op->frame == FRAME_WRITE ? &sums->write_ns : &sums->flush_ns) +=
-		    vt_boottime_ns() - op->arrival_ns;
+	if (op->frame == FRAME_WRITE)
+		sums->write_ns += vt_boottime_ns() - op->arrival_ns;
+	else if (op->frame == FRAME_FLUSH)
+		sums->flush_ns += vt_boottime_ns() - op->arrival_ns;
 }
 
 void front_answer(struct path_op *op, int error)
@@ -117,14 +118,19 @@ void front_answer(struct path_op *op, int error)
 		make_durable(op);
 		return;
 	}
-	struct store_inode *about =
-	    front_request_of(op)->reply == REPLY_ATTR ? op->inode : op->made;
+	struct store_inode *about = op->made;
+	if (front_request_of(op)->reply == REPLY_ATTR)
+		about = op->inode;
 	struct stat st;
 	bool wants_stat = front_request_of(op)->reply == REPLY_ENTRY ||
 			  front_request_of(op)->reply == REPLY_CREATE ||
 			  front_request_of(op)->reply == REPLY_ATTR;
-	if (error == 0 && wants_stat)
-		error = about ? -front_stat(op->path->front, about, &st) : EIO;
+	if (error == 0 && wants_stat) {
+		if (about)
+			error = -front_stat(op->path->front, about, &st);
+		else
+			error = EIO;
+	}
 	if (error != 0) {
 		fuse_reply_err(front_request_of(op)->req, error);
 		return;
@@ -183,8 +189,11 @@ static void write_file(const struct front_call *call)
 	op->offset = (uint64_t)call->offset;
 	op->length = size;
 	op->buf = front_buffer(path, size);
-	op->payload =
-	    op->buf == path->front->current ? call->bytes : memcpy(op->buf->mem, call->bytes, size);
+	op->payload = (const uint8_t *)call->bytes;
+	if (op->buf != path->front->current) {
+		memcpy(op->buf->mem, call->bytes, size);
+		op->payload = op->buf->mem;
+	}
 	/* With O_DSYNC too: the answer waits for the flush that follows it at once. */
 	op->of_disk = op->inode->is_disk = call->mode & O_DIRECT;
 	front_note_handle(op, call->fh);
@@ -270,7 +279,9 @@ void front_cut(struct path_op *cut)
 	if (sets_size)
 		front_reserve_forget(cut->path->front, cut->inode);
 	bool due = sets_size && local_tail_next(cut->inode, cut->meta.size, &offset, &length);
-	struct path_op *op = due ? path_op_get(cut->path) : NULL;
+	struct path_op *op = NULL;
+	if (due)
+		op = path_op_get(cut->path);
 	if (!op) {
 		path_guest_submit(cut);
 		return;

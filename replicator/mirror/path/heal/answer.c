@@ -17,7 +17,9 @@ bool heal_copies_agree(const struct data_path *path)
 struct path_op *heal_op(struct data_path *path, struct store_inode *inode, uint64_t offset)
 {
 	struct pool_buf *buf = pool_get_for(path->pool, PATH_BLOCK, true);
-	struct path_op *op = buf ? path_op_get(path) : NULL;
+	if (!buf)
+		return NULL;
+	struct path_op *op = path_op_get(path);
 	if (!op) {
 		pool_put(buf);
 		return NULL;
@@ -48,7 +50,9 @@ static void send_block(struct data_path *path, struct frame_header h, const void
 {
 	h.type = FRAME_BLOCK;
 	h.length = res > 0 ? (uint32_t)res : 0;
-	h.flags = res > 0 ? 0 : path_unreadable(res) ? FRAME_UNREADABLE : FRAME_NOT_NOW;
+	h.flags = 0;
+	if (res <= 0)
+		h.flags = path_unreadable(res) ? FRAME_UNREADABLE : FRAME_NOT_NOW;
 	stream_send_acks(path); /* of what came before: the source knows then what failed here */
 	link_send(path->link, &h, bytes);
 }
@@ -70,11 +74,14 @@ static void read_block(struct path_op *op)
 
 void heal_on_fetch(struct data_path *path, const struct frame_header *h)
 {
-	struct store_inode *inode = h->file ? store_by_id(path->store, h->file) : NULL;
+	struct store_inode *inode = NULL;
+	if (h->file)
+		inode = store_by_id(path->store, h->file);
 	bool valid = inode && S_ISREG(inode->mode) && h->offset % PATH_BLOCK == 0 &&
 		     h->offset < INT64_MAX - PATH_BLOCK;
-	struct path_op *op =
-	    valid && heal_copies_agree(path) ? heal_op(path, inode, h->offset) : NULL;
+	struct path_op *op = NULL;
+	if (valid && heal_copies_agree(path))
+		op = heal_op(path, inode, h->offset);
 	if (!op) {
 		send_block(path,
 			   (struct frame_header){.seq = h->seq,

@@ -144,7 +144,9 @@ void heal_on_block(struct data_path *path, const struct frame_header *h, const v
 	} else if (h->length == 0 || h->length > PATH_BLOCK) {
 		try_later(op);
 	} else {
-		op->payload = memcpy(memset(op->buf->mem, 0, PATH_BLOCK), bytes, h->length);
+		memset(op->buf->mem, 0, PATH_BLOCK);
+		memcpy(op->buf->mem, bytes, h->length);
+		op->payload = op->buf->mem;
 		op->peer_res = (int)h->length;
 		if (path->role == STREAM_TARGET)
 			heal_hold(op, rewrite);
@@ -163,8 +165,9 @@ static void ask(struct path_op *op)
 	}
 	h->asking = op;
 	ring_timer_arm(path->ring, &h->timer, h->until_ns);
+	h->token++;
 	const struct frame_header question = {.type = FRAME_FETCH,
-					      .seq = ++h->token,
+					      .seq = h->token,
 					      .file = op->inode->id,
 					      .offset = op->offset};
 	link_send(path->link, &question, NULL);
@@ -260,7 +263,8 @@ void heal_read(struct path_op *op, int res, void (*done)(struct path_op *op, int
 
 int heal_open(struct data_path *path, heal_target_has target_has)
 {
-	struct heal *h = path->heal = malloc(sizeof *h);
+	struct heal *h = malloc(sizeof *h);
+	path->heal = h;
 	if (!h)
 		return -ENOMEM;
 	*h = (struct heal){.timer.fire = step,

@@ -298,7 +298,8 @@ static bool copy_try(struct path_op *op)
 		batch_end(op);
 		return true;
 	}
-	op->payload = untrack(op) ? op->buf->mem : NULL;
+	bool unchanged = untrack(op);
+	op->payload = unchanged ? op->buf->mem : NULL;
 	if (!op->buf)
 		op->buf = pool_get(op->path->pool, false);
 	if (!op->buf)

@@ -82,7 +82,9 @@ static int open_folder(struct data_path *path)
 		struct tm tm;
 		strftime(d->folder + length, sizeof d->folder - (size_t)length, "/%Y%m%d-%H%M%S",
 			 gmtime_r(&t, &tm));
-		rc = mkdir(d->folder, 0700) < 0 ? -errno : 0;
+		rc = mkdir(d->folder, 0700);
+		if (rc < 0)
+			rc = -errno;
 	}
 	if (rc < 0)
 		return rc;
@@ -106,9 +108,11 @@ static int move_aside(struct data_path *path, struct store_inode *parent, const 
 {
 	struct discard *d = &path->resync->discard;
 	char room[PATH_MAX], kept[NAME_MAX], to[sizeof d->folder + sizeof kept];
-	int rc = d->list ? 0 : open_folder(path);
-	if (rc < 0)
-		return rc;
+	if (!d->list) {
+		int rc = open_folder(path);
+		if (rc < 0)
+			return rc;
+	}
 	char *file = store_path_in_unit(parent, name, room);
 	if (!file)
 		return -ENAMETOOLONG;

@@ -203,7 +203,9 @@ void older_copy_begin(struct data_path *path, const char *store)
 	if (store_older_owner(path->store))
 		return;
 	struct older_copy *k = calloc(1, sizeof *k);
-	int rc = k ? store_undo_open(&k->old, store) : -ENOMEM;
+	int rc = -ENOMEM;
+	if (k)
+		rc = store_undo_open(&k->old, store);
 	if (rc < 0) {
 		free(k);
 		path_break_stream(path, "the older copy in %s cannot be kept: %s", store,

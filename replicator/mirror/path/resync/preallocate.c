@@ -26,8 +26,12 @@ static void kept(struct path_op *op)
 void resync_preallocate(struct data_path *path, struct store_inode *inode)
 {
 	/* An older release would fill its disk before it finds that there is too little space. */
-	uint64_t size = link_peer_compares(path->link) ? space_size_if_allocated(inode) : 0;
-	struct path_op *op = size ? batch_new(path, inode, 0, size, NULL) : NULL;
+	if (!link_peer_compares(path->link))
+		return;
+	uint64_t size = space_size_if_allocated(inode);
+	if (size == 0)
+		return;
+	struct path_op *op = batch_new(path, inode, 0, size, NULL);
 	if (!op)
 		return;
 	op->frame = FRAME_ZERO;

@@ -22,10 +22,12 @@ static void repeated(struct path_op *op)
 int renamed_send(struct data_path *path)
 {
 	uint8_t list[RENAMES_MAX];
-	size_t length = link_peer_unpacks(path->link) ? renames_read(path, list) : 0;
-	if (length)
-		return stream_emit_plain(path, FRAME_TREE, FRAME_RENAMES, list, length, repeated);
-	return 0;
+	if (!link_peer_unpacks(path->link))
+		return 0;
+	size_t length = renames_read(path, list);
+	if (length == 0)
+		return 0;
+	return stream_emit_plain(path, FRAME_TREE, FRAME_RENAMES, list, length, repeated);
 }
 
 /* ---- the target ---- */

@@ -215,7 +215,9 @@ static void next_piece(struct path_op *job)
 		return;
 	}
 	bool more = live && first_failed(path, job->inode, &job->offset, &end);
-	int plan = more ? batch_plan_next(job->inode, job->offset, end, &length) : PLAN_END;
+	int plan = PLAN_END;
+	if (more)
+		plan = batch_plan_next(job->inode, job->offset, end, &length);
 	struct path_op *batch = NULL;
 	if (plan < 0 && !path_is_shortage(plan)) {
 		repair_unread(path, job->inode, job->offset, job->length - job->offset, plan);
@@ -238,8 +240,8 @@ static void next_piece(struct path_op *job)
 	/* A file that grows meanwhile does so in the stream: what was its end is done with. */
 	job->offset += (length + PATH_GRAIN - 1) & ~(uint64_t)(PATH_GRAIN - 1);
 	/* Much of it may be on the target by now: compared, as far as there is room. */
-	batch->buf =
-	    batch_of(job)->compares && plan == PLAN_DATA ? pool_get(path->pool, false) : NULL;
+	if (batch_of(job)->compares && plan == PLAN_DATA)
+		batch->buf = pool_get(path->pool, false);
 	if (plan == PLAN_HOLE) {
 		batch_hole(batch);
 	} else if (batch->buf) {
@@ -297,7 +299,9 @@ static void size_start(struct path_op *job)
 
 static void run_one(struct data_path *path)
 {
-	struct path_op *job = path->resync->repairs.round ? path_op_get(path) : NULL;
+	if (!path->resync->repairs.round)
+		return;
+	struct path_op *job = path_op_get(path);
 	if (!job)
 		return;
 	struct store_inode *inode = take(path, &path->resync->repairs.round);

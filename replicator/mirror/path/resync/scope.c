@@ -54,7 +54,9 @@ static void add(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
 
 static void collect(struct data_path *path, struct list *l)
 {
-	l->range = changes_map(path) ? malloc(RANGES_MAX * sizeof *l->range) : NULL;
+	l->range = NULL;
+	if (changes_map(path))
+		l->range = malloc(RANGES_MAX * sizeof *l->range);
 	l->all = !l->range;
 	if (l->all)
 		return;
@@ -232,8 +234,8 @@ static bool sum_file(struct data_path *path, const struct resync_file *file, uin
 		source->sum = file->data;
 	while (source->sum < file->data &&
 	       scope_next(path, file->inode, source->pos, &start, &end)) {
-		if (size == 0)
-			size = store_stat(file->inode, &st) < 0 ? 0 : (uint64_t)st.st_size;
+		if (size == 0 && store_stat(file->inode, &st) >= 0)
+			size = (uint64_t)st.st_size;
 		if (start >= size)
 			break;
 		source->sum += (end < size ? end : size) - start;

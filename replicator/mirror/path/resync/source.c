@@ -208,7 +208,9 @@ static bool start_batch(struct data_path *path)
 	if (plan == PLAN_DATA && length > LENGTH_BUSY && is_busy(path) &&
 	    source->heads.long_left == 0)
 		length = LENGTH_BUSY;
-	struct pool_buf *buf = plan == PLAN_DATA ? pool_get_for(path->pool, length, false) : NULL;
+	struct pool_buf *buf = NULL;
+	if (plan == PLAN_DATA)
+		buf = pool_get_for(path->pool, length, false);
 	if (plan == PLAN_DATA && !buf) {
 		source->waiting = true;
 		pool_wait(path->pool, wake, path);
@@ -300,7 +302,9 @@ static bool may_go_on(const struct data_path *path)
 	const struct resync_source *source = path->resync->source;
 	if (!source || source->waiting || path->broken || !path->connected)
 		return false;
-	uint32_t max_batches = !is_busy(path) ? BATCHES_MAX : source->far ? BATCHES_BUSY : 1;
+	uint32_t max_batches = BATCHES_MAX;
+	if (is_busy(path))
+		max_batches = source->far ? BATCHES_BUSY : 1;
 	return source->batches < max_batches &&
 	       (source->reads == 0 || max_batches == BATCHES_MAX) && source->bytes < BYTES_MAX &&
 	       source->begun_next - source->begun_first < BATCHES_MAX &&

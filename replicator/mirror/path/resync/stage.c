@@ -52,7 +52,10 @@ static void write_ids(struct data_path *path, uint64_t next, enum stage_step ste
 static void end(struct stage *stage)
 {
 	uint64_t now = vt_boottime_ns(), apart = (now - stage->began_ns) * APART;
-	apart = apart < APART_MIN_NS ? APART_MIN_NS : apart > APART_MAX_NS ? APART_MAX_NS : apart;
+	if (apart < APART_MIN_NS)
+		apart = APART_MIN_NS;
+	else if (apart > APART_MAX_NS)
+		apart = APART_MAX_NS;
 	stage->step = STAGE_NONE;
 	stage->due_ns = now + apart;
 }
@@ -71,8 +74,9 @@ static void begin(struct data_path *path)
 {
 	struct stage *stage = &path->resync->source->stage;
 	/* Not resumable: a guest's operation was given up, and only the map knows of it. */
-	struct path_op *op =
-	    path->resumable && path->resync->repairs.running == 0 ? path_op_get(path) : NULL;
+	if (!path->resumable || path->resync->repairs.running > 0)
+		return;
+	struct path_op *op = path_op_get(path);
 	if (!op)
 		return;
 	stage->began_ns = vt_boottime_ns();
@@ -103,7 +107,9 @@ static void answered(struct path_op *op)
 
 static void ask(struct data_path *path)
 {
-	struct path_op *op = path_window_room(path, 0) ? path_op_get(path) : NULL;
+	if (!path_window_room(path, 0))
+		return;
+	struct path_op *op = path_op_get(path);
 	if (!op)
 		return;
 	path->resync->source->stage.step = STAGE_ASKS;

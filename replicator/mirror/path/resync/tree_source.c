@@ -113,10 +113,12 @@ static int end_frame(struct tree_read *tree)
 {
 	if (tree->w.len == 0)
 		return 0;
-	struct tree_frame *frame =
-	    ++tree->frames > TREE_FRAMES_MAX ? NULL : malloc(sizeof *frame + tree->w.len);
+	tree->frames++;
+	if (tree->frames > TREE_FRAMES_MAX)
+		return -E2BIG;
+	struct tree_frame *frame = malloc(sizeof *frame + tree->w.len);
 	if (!frame)
-		return tree->frames > TREE_FRAMES_MAX ? -E2BIG : -ENOMEM;
+		return -ENOMEM;
 	frame->next = NULL;
 	frame->len = tree->w.len;
 	memcpy(frame->payload, tree->w.data, tree->w.len);
@@ -267,8 +269,9 @@ void resync_try_tree(struct data_path *path)
 	if (path->resync->too_large_ns &&
 	    vt_boottime_ns() - path->resync->too_large_ns > TOO_LARGE_NS)
 		path->resync->too_large_ns = 0;
-	int rc = path->resync->too_large_ns ? -E2BIG
-					    : tree_begin(path); /* guests would wait for nothing */
+	int rc = -E2BIG; /* guests would wait for nothing */
+	if (!path->resync->too_large_ns)
+		rc = tree_begin(path);
 	if (rc < 0)
 		tree_read(path, rc);
 	else

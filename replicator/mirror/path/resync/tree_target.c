@@ -454,7 +454,9 @@ static int cut_files(struct data_path *path)
 	if (!c)
 		return 0;
 	bool due = !c->at_once && local_tail_next(c->inode, c->op.size, &offset, &length);
-	struct path_op *op = due ? path_op_get(path) : NULL;
+	struct path_op *op = NULL;
+	if (due)
+		op = path_op_get(path);
 	if (op) {
 		op->inode = store_ref(c->inode);
 		op->offset = offset;

@@ -322,7 +322,8 @@ static void apply_start(struct path_op *op)
 	}
 	if (!op->inode) {
 		struct store_inode *inode = by_id(path, op->file);
-		op->inode = inode ? store_ref(inode) : NULL;
+		if (inode)
+			op->inode = store_ref(inode);
 	}
 	if (!op->inode || !S_ISREG(op->inode->mode))
 		stream_apply_done(op, -ESTALE);
@@ -358,7 +359,9 @@ static int parse(struct path_op *op, const struct frame_header *h)
 static void queue(struct path_op *op)
 {
 	struct data_path *path = op->path;
-	struct store_inode *inode = is_data(op->frame) ? by_id(path, op->file) : NULL;
+	struct store_inode *inode = NULL;
+	if (is_data(op->frame))
+		inode = by_id(path, op->file);
 	op->start = apply_start;
 	path->apply_count++;
 	if (inode) {

@@ -13,11 +13,18 @@ static uint64_t *balance_ns(struct flush_predictor *p)
 			      [p->writes_since_flush - 1];
 }
 
+static void charge_wrong_prediction(struct flush_predictor *p)
+{
+	*balance_ns(p) -= MIN(*balance_ns(p), p->flush_ns);
+}
+
 bool predictor_on_write(struct flush_predictor *p, bool only_write_in_flight)
 {
 	if (p->flush_expected)
-		*balance_ns(p) -= MIN(*balance_ns(p), p->flush_ns);
-	p->flush_expected = ++p->writes_since_flush <= MAX_TRACKED_WRITES && only_write_in_flight;
+		charge_wrong_prediction(p);
+
+	p->writes_since_flush++;
+	p->flush_expected = only_write_in_flight && p->writes_since_flush <= MAX_TRACKED_WRITES;
 	return p->flush_expected && *balance_ns(p) > MIN_BALANCE_TO_PREDICT * p->flush_ns;
 }
 

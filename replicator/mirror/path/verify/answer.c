@@ -162,8 +162,11 @@ static int judge(struct store_inode *dir, const struct compare_entry *theirs)
 	struct compare_entry mine;
 	struct stat st;
 	bool self = strcmp(theirs->name, ".") == 0;
-	int rc =
-	    self ? store_stat(dir, &st) : store_lookup(dir->store, dir, theirs->name, &inode, &st);
+	int rc;
+	if (self)
+		rc = store_stat(dir, &st);
+	else
+		rc = store_lookup(dir->store, dir, theirs->name, &inode, &st);
 	if (rc == 0 && !theirs->absent) {
 		rc = verify_describe(self ? dir : inode, &st, &mine);
 		if (rc == 0)
@@ -209,17 +212,24 @@ static void list_names(struct path_op *op, struct store_inode *dir)
 	struct vt_wbuf w;
 	uint64_t next = 0;
 	int fd = store_fd_at(dir, ".", O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0);
-	DIR *d = fd < 0 ? NULL : fdopendir(fd);
+	if (fd < 0) {
+		answer_error(op, fd);
+		return;
+	}
+	DIR *d = fdopendir(fd);
 	if (!d) {
-		if (fd >= 0)
-			close(fd);
-		answer_error(op, fd < 0 ? fd : -ENOMEM);
+		close(fd);
+		answer_error(op, -ENOMEM);
 		return;
 	}
 	if (a->value)
 		seekdir(d, (long)a->value);
 	vt_wbuf_init(&w, answer + COMPARE_HEAD, sizeof answer - COMPARE_HEAD);
-	while ((errno = 0, e = readdir(d))) {
+	for (;;) {
+		errno = 0;
+		e = readdir(d);
+		if (!e)
+			break;
 		if (strcmp(e->d_name, ".") != 0 && strcmp(e->d_name, "..") != 0)
 			vt_put_str(&w, e->d_name);
 		next = (uint64_t)telldir(d);
@@ -248,7 +258,11 @@ static void set_aside(struct path_op *op)
 	const struct compare_msg m = {.value = a->value,
 				      .rest = op->payload,
 				      .rest_len = a->rest_len};
-	int rc = (a->kind == COMPARE_KEEP ? verify_keep : verify_set_aside)(op, &m, aside_done);
+	int rc;
+	if (a->kind == COMPARE_KEEP)
+		rc = verify_keep(op, &m, aside_done);
+	else
+		rc = verify_set_aside(op, &m, aside_done);
 	if (rc < 0)
 		answer_error(op, rc);
 	else
@@ -260,7 +274,8 @@ static void record_state(struct path_op *op)
 {
 	const struct path_events *events = &op->path->events;
 	const struct asked *a = op->ctx;
-	answer_error(op, events->flawed(events->ctx, a->value == COMPARE_FLAWED) ? 0 : -EAGAIN);
+	bool recorded = events->flawed(events->ctx, a->value == COMPARE_FLAWED);
+	answer_error(op, recorded ? 0 : -EAGAIN);
 }
 
 /* ---- questions ---- */
@@ -268,7 +283,9 @@ static void record_state(struct path_op *op)
 static void start(struct path_op *op)
 {
 	const struct asked *a = op->ctx;
-	struct store_inode *inode = op->file ? store_by_id(op->path->store, op->file) : NULL;
+	struct store_inode *inode = NULL;
+	if (op->file)
+		inode = store_by_id(op->path->store, op->file);
 	if (op->gen != op->path->gen) { /* its stream has ended */
 		end(op);
 		return;
@@ -365,7 +382,9 @@ void verify_asked(struct data_path *path, const struct frame_header *h, struct p
 		return;
 	}
 	op->start = start;
-	struct store_inode *inode = op->length ? store_by_id(path->store, op->file) : NULL;
+	struct store_inode *inode = NULL;
+	if (op->length)
+		inode = store_by_id(path->store, op->file);
 	if (inode) {
 		op->inode = store_ref(inode);
 		path_wait_range(op, path_key(inode), op->offset, op->length);

@@ -12,14 +12,13 @@ static int place_of(struct store_inode *inode, char *out)
 {
 	char link[STORE_PROC_PATH];
 	int fd = store_fd(inode);
-	ssize_t n = fd < 0 ? -1 : readlink(store_proc_path(inode, link), out, PATH_MAX);
-	if (n < 0 || n == PATH_MAX) {
-		if (fd < 0)
-			return fd;
-		if (n < 0)
-			return -errno;
+	if (fd < 0)
+		return fd;
+	ssize_t n = readlink(store_proc_path(inode, link), out, PATH_MAX);
+	if (n < 0)
+		return -errno;
+	if (n == PATH_MAX)
 		return -ENAMETOOLONG;
-	}
 	out[n] = '\0';
 	return 0;
 }

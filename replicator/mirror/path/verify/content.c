@@ -41,8 +41,9 @@ bool verify_data_take(struct verify_job *job)
 	if (path_is_shortage(plan))
 		return false;
 	if (plan <= PLAN_END) {
-		struct verify_finding *f =
-		    plan < 0 ? verify_found(v, FINDING_UNREAD, verify_name(v, inode, "")) : NULL;
+		struct verify_finding *f = NULL;
+		if (plan < 0)
+			f = verify_found(v, FINDING_UNREAD, verify_name(v, inode, ""));
 		if (f)
 			f->error = plan;
 		v->at++;
@@ -129,7 +130,9 @@ static void on_batch_read(struct path_op *op, int res)
 static struct path_op *op_with_buffer(struct verify_data *d, uint64_t offset, uint64_t length)
 {
 	struct pool_buf *buf = pool_get(d->job.v->path->pool, false);
-	struct path_op *op = buf ? verify_op(&d->job, d->inode) : NULL;
+	if (!buf)
+		return NULL;
+	struct path_op *op = verify_op(&d->job, d->inode);
 	if (!op) {
 		pool_put(buf);
 		return NULL;
@@ -143,7 +146,9 @@ static struct path_op *op_with_buffer(struct verify_data *d, uint64_t offset, ui
 static bool compare_batch(struct verify_job *job)
 {
 	struct verify_data *d = (struct verify_data *)job;
-	struct path_op *op = verify_rests(job->v) ? NULL : op_with_buffer(d, d->offset, d->length);
+	struct path_op *op = NULL;
+	if (!verify_rests(job->v))
+		op = op_with_buffer(d, d->offset, d->length);
 	d->began_ns = vt_boottime_ns();
 	if (op)
 		local_read(op, on_batch_read);
@@ -190,8 +195,9 @@ static void copied(struct path_op *batch)
 static bool copy(struct verify_job *job)
 {
 	struct verify_data *d = (struct verify_data *)job;
-	struct path_op *op =
-	    path_window_room(job->v->path, PATH_WINDOW_KEEP) ? verify_op(job, d->inode) : NULL;
+	if (!path_window_room(job->v->path, PATH_WINDOW_KEEP))
+		return false;
+	struct path_op *op = verify_op(job, d->inode);
 	if (!op)
 		return false;
 	job->v->repaired = true;
@@ -278,12 +284,11 @@ static void keep(struct verify_data *d, const uint8_t *theirs, const uint8_t *mi
 		give_file_up(d);
 		return;
 	}
+	uint32_t blocks_length = roundup(before + length, COMPARE_REPAIR_BLOCK);
 	d->repair = (struct compare_repair){.offset = f->from,
 					    .length = length,
 					    .old_sum = XXH3_64bits(theirs, length),
-					    .new_sum = XXH3_64bits(mine - before,
-								   roundup(before + length,
-									   COMPARE_REPAIR_BLOCK))};
+					    .new_sum = XXH3_64bits(mine - before, blocks_length)};
 	snprintf(d->repair.file, sizeof d->repair.file, "%s", f->name);
 	memcpy(d->theirs, theirs, length);
 	f->kept = ++v->asides;

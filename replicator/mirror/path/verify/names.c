@@ -112,8 +112,12 @@ static bool open_dir(struct verify_job *job)
 		return true;
 	}
 	struct store_inode *dir = n->dirs[n->at];
-	int fd = dir ? store_fd_at(dir, ".", O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0) : -ENOENT;
-	n->dir = fd < 0 ? NULL : fdopendir(fd);
+	int fd = -ENOENT;
+	if (dir)
+		fd = store_fd_at(dir, ".", O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0);
+	n->dir = NULL;
+	if (fd >= 0)
+		n->dir = fdopendir(fd);
 	if (fd >= 0 && !n->dir) {
 		close(fd);
 		return false; /* no memory */
@@ -215,7 +219,11 @@ static bool read_dir(struct verify_job *job)
 	struct verify_names *n = (struct verify_names *)job;
 	struct dirent *e = NULL;
 	n->count = 0;
-	while (n->count < VERIFY_NAMES_MAX && (errno = 0, e = readdir(n->dir))) {
+	while (n->count < VERIFY_NAMES_MAX) {
+		errno = 0;
+		e = readdir(n->dir);
+		if (!e)
+			break;
 		bool self = strcmp(e->d_name, ".") == 0;
 		/* A directory's own attributes are compared where its name is; the top has none. */
 		if (strcmp(e->d_name, "..") == 0 || (self && n->at > 0))
@@ -282,13 +290,15 @@ static void again_answered(struct verify_job *job, const struct compare_msg *m,
 		return;
 	}
 	struct verify_aside aside = {.name = name, .then = next_entry};
-	if (differs)
-		aside.finding = verify_found(v,
-					     unreadable			 ? FINDING_UNREADABLE
-					     : differs & COMPARE_MISSING ? FINDING_MISSING
-									 : FINDING_ATTRIBUTES,
-					     verify_name(v, n->dirs[n->at],
-							 strcmp(name, ".") == 0 ? "" : name));
+	enum verify_what what = FINDING_ATTRIBUTES;
+	if (unreadable)
+		what = FINDING_UNREADABLE;
+	else if (differs & COMPARE_MISSING)
+		what = FINDING_MISSING;
+	if (differs) {
+		const char *last = strcmp(name, ".") == 0 ? "" : name;
+		aside.finding = verify_found(v, what, verify_name(v, n->dirs[n->at], last));
+	}
 	if (aside.finding) {
 		aside.finding->differs = differs;
 		aside.finding->error = unreadable ? m->error : 0;

@@ -76,7 +76,8 @@ static bool ask_aside(struct verify_job *job)
 	vt_wbuf_init(&w, bytes, sizeof bytes);
 	vt_put_str(&w, strrchr(v->keep_dir, '/') + 1);
 	vt_put_str(&w, job->aside.name);
-	struct compare_msg question = {.value = ++v->asides,
+	v->asides++;
+	struct compare_msg question = {.value = v->asides,
 				       .rest = bytes,
 				       .rest_len = (uint32_t)w.len};
 	verify_ask(job, job->aside.inode, 0, &question, COMPARE_ASIDE, aside_answered);
@@ -122,8 +123,9 @@ static void flush_acked(struct path_op *op)
 
 static bool flush_there(struct verify_job *job)
 {
-	struct path_op *op =
-	    path_window_room(job->v->path, PATH_WINDOW_KEEP) ? verify_op(job, NULL) : NULL;
+	if (!path_window_room(job->v->path, PATH_WINDOW_KEEP))
+		return false;
+	struct path_op *op = verify_op(job, NULL);
 	if (!op)
 		return false;
 	op->frame = FRAME_FLUSH;

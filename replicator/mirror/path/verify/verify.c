@@ -24,7 +24,8 @@ struct path_op *verify_op(struct verify_job *job, struct store_inode *inode)
 	struct path_op *op = path_op_get(job->v->path);
 	if (!op)
 		return NULL;
-	op->inode = inode ? store_ref(inode) : NULL;
+	if (inode)
+		op->inode = store_ref(inode);
 	op->ctx = job;
 	job->v->ops++;
 	job->busy = true;
@@ -209,6 +210,15 @@ bool verify_content_done(struct verify *v)
 	return true;
 }
 
+static uint64_t next_step_ns(const struct verify *v, bool more, uint64_t now)
+{
+	if (more)
+		return now;
+	if (v->rest_ns > now && v->rest_ns - now < TICK_NS)
+		return v->rest_ns;
+	return now + TICK_NS;
+}
+
 static void step(struct verify *v)
 {
 	if (v->stepping || v->state != VERIFY_RUNS)
@@ -227,10 +237,7 @@ static void step(struct verify *v)
 	if (v->state == VERIFY_RUNS && is_done(v, &v->names.job) && verify_content_done(v))
 		verify_end(v, VERIFY_DONE, "%s", "");
 	if (v->state == VERIFY_RUNS)
-		ring_timer_arm(v->path->ring, &v->timer,
-			       more						? now
-			       : v->rest_ns > now && v->rest_ns - now < TICK_NS ? v->rest_ns
-										: now + TICK_NS);
+		ring_timer_arm(v->path->ring, &v->timer, next_step_ns(v, more, now));
 	path_pump(v->path);
 }
 
@@ -358,7 +365,8 @@ int verify_start(struct verify **out, struct data_path *path, const struct verif
 	/* The last run has left a flaw, and could not begin the resync. */
 	bool flawed = verify_flawed(*out);
 	verify_free(*out);
-	struct verify *v = *out = calloc(1, sizeof *v);
+	struct verify *v = calloc(1, sizeof *v);
+	*out = v;
 	if (v)
 		v->findings = calloc(VERIFY_FINDINGS_MAX, sizeof *v->findings);
 	if (!v || !v->findings) {

@@ -198,8 +198,13 @@ static void on_socket(struct ring_op *io, int res, bool more)
 	struct path_view *v = ((struct path_op *)io)->ctx;
 	ssize_t got = 0;
 	(void)res, (void)more;
-	while (!v->over && (got = recv(v->fd, &(char){0}, 1, MSG_DONTWAIT)) > 0)
+	while (!v->over) {
+		char answer;
+		got = recv(v->fd, &answer, 1, MSG_DONTWAIT);
+		if (got <= 0)
+			break;
 		take_answer(v);
+	}
 	if (v->over || got == 0 || errno != EAGAIN) {
 		end(v, VIEW_STOPS);
 		while (v->waiting.head)
@@ -254,8 +259,12 @@ void views_add(struct data_path *path, int fd, bool (*fit)(void *ctx), void *ctx
 	unsigned place = 0;
 	while (place < VIEWS_MAX && path->view[place])
 		place++;
-	struct path_view *v = place < VIEWS_MAX && !path->closing ? calloc(1, sizeof *v) : NULL;
-	struct path_op *op = v ? path_op_get(path) : NULL;
+	struct path_view *v = NULL;
+	struct path_op *op = NULL;
+	if (place < VIEWS_MAX && !path->closing)
+		v = calloc(1, sizeof *v);
+	if (v)
+		op = path_op_get(path);
 	if (!op) {
 		send_view_msg(fd, &(struct view_msg){.kind = place < VIEWS_MAX ? VIEW_BUSY
 									       : VIEW_CROWDED});
