@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Is this host's disk well? Its errors, its bad sectors, its speed and its silence. */
+/* Monitors the health of this host's disk: errors, bad sectors, speed and hangs. */
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
@@ -21,8 +21,9 @@
 
 void path_disk_failed(struct data_path *path, int error, const char *what)
 {
+	/* Only the first failure is reported, because the unit then stops using this disk. */
 	if (path->disk_error || path->closing || path_is_shortage(-error))
-		return; /* said once: the unit leaves this disk */
+		return;
 	path->disk_error = error;
 	snprintf(path->pipeline->disk_text, sizeof path->pipeline->disk_text,
 		 "unit %s: %s in the store %.200s failed: %s; check the disk and the kernel's log",
@@ -90,9 +91,11 @@ bool path_has_room(struct data_path *path)
 
 /* ---- requests ---- */
 
-/* ext4 updates a file's times in the submitting thread, and may wait for its journal there. A
- * thread of the kernel's costs too much for each write, so it gets only those after a silence, and
- * only if the disk is watched. Such threads are few: a read must not wait for one. */
+/*
+ * ext4 updates a file's times in the submitting thread, and may wait for its journal there. Handing
+ * every write to a kernel thread would cost too much, so that is done only after the disk has been
+ * silent, and only if the disk is watched. Such threads are few, and a read must not wait for one.
+ */
 void path_disk_on_submit(struct path_op *op, struct io_uring_sqe *sqe)
 {
 	struct pipeline *p = op->path->pipeline;

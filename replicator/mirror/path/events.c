@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What the worker hears of the data path, from the loop and in a fixed order. */
+/* Delivers the data path's events to the worker, from the event loop and in a fixed order. */
 #include <stdarg.h>
 #include <stdio.h>
 
@@ -26,7 +26,9 @@ void path_report_deferred(struct ring_timer *t)
 	path->pipeline->deferred = 0;
 	if (what & PATH_EVENT_GONE)
 		path->events.mount_gone(path->events.ctx);
-	/* Before the disk's failure, after which this copy would be old only. */
+	/*
+	 * This comes before the disk's failure, after which the copy would only count as outdated.
+	 */
 	if (what & PATH_EVENT_LACKS)
 		path->pipeline->on_lacks(path->pipeline->lacks_ctx);
 	if (what & PATH_EVENT_DISK)

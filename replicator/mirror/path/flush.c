@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Making things durable: one fsync an inode, all at once through the ring. An inode whose earlier
- * flush is still under way is flushed again: that flush may have begun before the last write. If
- * there are more than the store lists, the whole store is flushed (flush_store.c).
+ * Makes files durable, with one fsync for each inode, all at once through the ring. An inode whose
+ * earlier flush is still under way is flushed again, because that flush may have begun before the
+ * last write. If more inodes are dirty than the store lists, the whole store is flushed
+ * (flush_store.c).
  */
 #include <errno.h>
 #include <stdlib.h>
@@ -10,11 +11,11 @@
 
 #include "mirror/path/internal.h"
 
-/* In flight for one that asks; a unit may have any number of files. */
+/* The most fsyncs in flight for one flush. A unit may have any number of files. */
 #define AT_ONCE 256u
-/* In flight for nobody but the store, which has too many files open. */
+/* The limit for background flushes, which the store requests when it has too many files open. */
 #define ASIDE 64u
-/* Between messages about the same shortage. */
+/* The least time between two messages about the same shortage. */
 #define LOG_INTERVAL_NS 60000000000u
 
 struct flush_todo {
@@ -26,9 +27,9 @@ static void flush_one(struct path_op *op, struct store_inode *inode, bool datasy
 
 static void first_error(struct path_op *op, int res)
 {
+	/* The kernel reports an error only once, so a temporary shortage must not hide it. */
 	if (res < 0 && (op->local_res == 0 || path_is_shortage(op->local_res)))
-		op->local_res =
-		    res; /* the kernel tells it once: it must not hide behind what passes */
+		op->local_res = res;
 }
 
 static void child_done(struct path_op *op)
@@ -48,7 +49,7 @@ static void child_done(struct path_op *op)
 	op->rw_done(op, op->local_res);
 }
 
-/* Its turn comes when others are done. */
+/* Queues inode to be flushed when others are done. Returns false if memory is short. */
 static bool flush_later(struct path_op *op, struct store_inode *inode)
 {
 	struct flush_todo *todo = op->todo;
@@ -73,8 +74,10 @@ static void flush_cqe(struct ring_op *io, int res, bool more)
 	(void)more;
 	path_disk_on_complete(child);
 	store_flush_end(child->inode, child->dirty_flags, res >= 0);
-	first_error(op,
-		    res == -ENOMEM ? -EIO : res); /* a write was lost for it, and it is told once */
+	/*
+	 * ENOMEM is no mere shortage here: a write was lost, and the kernel reports that only once.
+	 */
+	first_error(op, res == -ENOMEM ? -EIO : res);
 	path_op_free(child);
 	child_done(op);
 }
@@ -102,7 +105,7 @@ static void flush_one(struct path_op *op, struct store_inode *inode, bool datasy
 	path_disk_on_submit(child, sqe);
 }
 
-/* All directories, or all other inodes, that are dirty now. */
+/* Flushes all directories, or all other inodes, that are dirty now. */
 static void flush_list(struct path_op *op, bool dirs)
 {
 	struct store_inode *next;
@@ -155,8 +158,10 @@ static void log_shortage(struct data_path *path, int res)
 	path->pipeline->short_ns = now;
 }
 
-/* A shortage says nothing about the disk. If it lasts, path_disk_overdue or the caller's limit ends
- * the wait. */
+/*
+ * Ends the flush, or retries it after a shortage, which is no fault of the disk. If the shortage
+ * lasts, path_disk_overdue or the caller's limit ends the wait.
+ */
 static void settled(struct path_op *op, int res)
 {
 	static struct __kernel_timespec soon = {.tv_nsec = 100000000};
@@ -187,8 +192,10 @@ static void begin(struct path_op *op)
 		flush_whole(op);
 	if (op->inode)
 		flush_one(op, op->inode, op->datasync);
-	/* Also for a flush of one file. It takes the new names and sizes of all others to the disk,
-	 * which must not be there without their data. */
+	/*
+	 * All dirty inodes are flushed, even in a flush of one file. That flush takes the new names
+	 * and sizes of all other files to the disk, and these must not be there without their data.
+	 */
 	flush_list(op, false);
 	flush_list(op, true);
 	child_done(op);
@@ -212,7 +219,7 @@ static void aside_done(struct path_op *op, int res)
 	if (res < 0)
 		path_disk_failed(path, -res, "a flush");
 	path_op_free(op);
-	path_pump(path); /* what waited because of too many open files */
+	path_pump(path); /* start what has waited because too many files were open */
 }
 
 void path_flush_aside(void *ctx, struct store_inode *inode)
@@ -226,7 +233,10 @@ void path_flush_aside(void *ctx, struct store_inode *inode)
 	path_aside_begins(path);
 	op->rw_done = aside_done;
 	flush_one(op, inode, true);
-	/* Not started. Whoever wanted a descriptor must not find others at work here. */
+	/*
+	 * The flush has not started. Nothing else is run from here, because the caller is in the
+	 * middle of getting a descriptor.
+	 */
 	if (op->pending == 0) {
 		path->pipeline->asides--;
 		path_op_free(op);

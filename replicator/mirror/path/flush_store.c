@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Flushes of the whole store, for those that can't name each file that they are about. io_uring has
- * no such call, and it may take seconds: a thread does it. Who asks while one is under way shares
- * it, or the next one.
+ * Flushes the whole store, for flushes that cannot name each of their files. io_uring has no such
+ * call, and it may take seconds, so a thread does it. A request that arrives while one is under way
+ * shares that one or the next.
  */
 #include <stddef.h>
 #include <unistd.h>
@@ -42,7 +42,7 @@ static void flushed(struct ring_thread *thread, int res, bool ran)
 static void begin(struct data_path *path)
 {
 	struct pipeline *pipeline = path->pipeline;
-	/* The first one has the descriptor, the others get the same answer. */
+	/* The first operation holds the descriptor. The others get the same result. */
 	struct path_op *op = pipeline->whole_next;
 	pipeline->whole_now = op;
 	pipeline->whole_next = NULL;
@@ -59,9 +59,11 @@ static void begin(struct data_path *path)
 void path_flush_store(struct path_op *op)
 {
 	struct data_path *path = op->path;
-	/* The one under way has begun with all that is not listed any more; what came since is
-	 * listed, and the flush that asks here sees to it. Behind the first, which has the
-	 * descriptor. */
+	/*
+	 * If no new flush is due, the running one covers all that the store no longer lists. Later
+	 * changes are listed, and the caller flushes them itself. op then joins behind the first
+	 * operation, which holds the descriptor.
+	 */
 	bool joins = path->pipeline->whole_now && !store_whole_due(path->store);
 	struct path_op **list =
 	    joins ? &path->pipeline->whole_now->queue_next : &path->pipeline->whole_next;

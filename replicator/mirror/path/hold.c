@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * When a guest's write is held: before it starts, and before it is answered. If the link is lost,
- * the core sets the policy PATH_FROZEN, under which no write does either. The write stays in the
- * stream's window meanwhile, and path_set_policy looks at each one again when the link is back or
- * the core has decided. In mode async the policy stays PATH_PAIR at first, and lag.c holds writes
- * at the bound. A held write can keep QEMU from pausing its guest, so then it is handed back.
- * docs/internals/WRITE.md has the states.
+ * Decides when a guest's write is held: before it starts, and before it is answered. If the link is
+ * lost, the core sets the policy PATH_FROZEN, under which no write starts or is answered. The write
+ * stays in the stream's window meanwhile, and path_set_policy checks each one again when the link
+ * is back or the core has decided. In mode async the policy stays PATH_PAIR at first, and lag.c
+ * holds writes at the bound. A held write can keep QEMU from pausing its guest, so then it is
+ * handed back. docs/internals/WRITE.md has the states.
  */
 #include <string.h>
 
@@ -13,7 +13,10 @@
 #include "mirror/path/withhold.h"
 
 #define BACKLOG_MAX (16u << 20)
-/* Bytes: a guest that writes more than the link carries leaves it room. */
+/*
+ * The most bytes that are answered early while a resync copies, so that a guest that writes more
+ * than the link carries leaves room for the resync.
+ */
 #define AHEAD_OF_COPIES (2u << 20)
 
 void path_set_policy(struct data_path *path, enum path_policy policy)
@@ -33,7 +36,7 @@ void path_hand_back(struct data_path *path)
 	path_finish_all(path);
 }
 
-/* Not while this disk has it: after its answer, a write must change nothing here any more. */
+/* A write is not handed back while this disk has it: once answered, it must change nothing here. */
 bool hold_hands_back(const struct path_op *op)
 {
 	return op->path->pipeline->hands_back && op->of_qemu && !path_is_answered(op) &&
@@ -42,7 +45,7 @@ bool hold_hands_back(const struct path_op *op)
 
 /* ---- before it starts ---- */
 
-/* What waits in the link is in memory twice. In mode async, the lag has a bound of its own. */
+/* Data that waits in the link is in memory twice. In mode async, the lag has a bound of its own. */
 static bool link_is_full(const struct data_path *path)
 {
 	return path->connected && link_backlog(path->link) > BACKLOG_MAX && !lag_is_on(path);
@@ -77,8 +80,10 @@ static bool needs_peer(const struct path_op *op)
 	return path->policy == PATH_PAIR || (path->connected && !path->broken);
 }
 
-/* Only the other host of the pair can't do it. Its trouble is not the guest's: this host goes on
- * alone, and a resync brings the other one what it lacks. */
+/*
+ * Breaks the stream and returns true if op has succeeded here but failed on the peer. The guest is
+ * not to suffer from that: this host continues alone, and a resync brings the peer what it lacks.
+ */
 static bool peer_falls_behind(struct path_op *op)
 {
 	struct data_path *path = op->path;
@@ -94,9 +99,10 @@ static bool peer_falls_behind(struct path_op *op)
 }
 
 /*
- * Mode semi: both hosts have it, the other one in memory. Modes async and flush: this one has it.
- * And during a resync this one is alone, so nobody waits until the target has taken over the tree,
- * or for the copies that were sent before.
+ * Returns true if op may be answered before the peer has confirmed it, and sets *how. In mode semi
+ * both hosts have it, the peer in memory. In the modes async and flush only this host has it.
+ * During a resync this host is alone, so the guest waits neither until the target has taken over
+ * the tree, nor for the copies that were sent before.
  */
 static bool counts_early(struct path_op *op, enum write_transition *how)
 {
@@ -105,7 +111,7 @@ static bool counts_early(struct path_op *op, enum write_transition *how)
 	*how = WRITE_ANSWERED_IN_RESYNC;
 	if (path_withholds(path))
 		return pipeline->early < PATH_EARLY_MAX;
-	/* It was sent before the resync's last flush, so the target has it when the resync ends. */
+	/* op was sent before the resync's last flush, so the target has it when the resync ends. */
 	if (path->policy == PATH_SOLO && path_is_content(op) && path->phase == RESYNC_COPY)
 		return pipeline->early < PATH_EARLY_MAX && pipeline->early_bytes < AHEAD_OF_COPIES;
 	if (op->local_res < 0 || path->policy != PATH_PAIR)
@@ -140,8 +146,7 @@ bool hold_may_answer(struct path_op *op, enum write_transition *how)
 
 /* ---- before it ends ---- */
 
-/* If it was answered early, the peer may still fail to write it: until then it can be sent again.
- */
+/* The peer may still fail a write that was answered early, so it is kept for resending. */
 bool hold_may_end(struct path_op *op)
 {
 	const struct data_path *path = op->path;

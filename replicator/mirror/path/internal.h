@@ -9,7 +9,8 @@
 #include "protocol/system/thread.h"
 
 #define PATH_RANGES_MAX PATH_OPS_MAX /* operations in the conflict table */
-#define LOCAL_TRIES 16 /* times one request may be continued after a short or broken step */
+/* How often one request may be continued after a short or interrupted step. */
+#define LOCAL_TRIES 16
 /*
  * Limits, on the source, for writes that are acknowledged because the peer has them in memory, but
  * are not written there yet. They keep their buffers, and guests need the remaining ones.
@@ -23,7 +24,7 @@ struct lag {
 	enum vt_mode mode;
 	size_t max_bytes;
 	uint64_t max_ns;
-	uint64_t until_ns; /* path_trust_ahead */
+	uint64_t until_ns; /* the deadline that path_trust_ahead has set */
 	/* path->gen of the stream that may lag; 0 if none may. */
 	uint64_t stream;
 	/* An operation that is done locally waits because the lag is at its limit. */
@@ -50,35 +51,39 @@ struct pipeline {
 	 */
 	struct path_queue held, ready;
 	bool pumping;
-	bool hands_back; /* path_hand_back */
+	bool hands_back; /* true after path_hand_back, while the policy is FROZEN */
 	uint32_t early;	 /* operations that are GUEST_ANSWERED_EARLY */
 	uint64_t early_bytes;
 	void (*drain_done)(void *ctx);
 	void *drain_ctx;
 	struct lag lag;
-	uint64_t space_due; /* sum of those of the running operations */
+	uint64_t space_due; /* the sum of space_due of all running operations */
 
 	/* flush.c, flush_store.c */
-	struct path_queue held_flushes;		/* the core's, waiting for what is owed */
-	struct path_op *whole_now, *whole_next; /* flushes of the whole store: under way; to come */
+	/* Calls of path_flush that wait until no write is owed any more. */
+	struct path_queue held_flushes;
+	/* Those who wait for the running flush of the whole store, and for the next one. */
+	struct path_op *whole_now, *whole_next;
 	struct ring_thread whole_thread;
-	struct path_op core_flush; /* for path_flush: it must not fail for lack of memory */
+	/* Reserved for path_flush, which must not fail for lack of memory. */
+	struct path_op core_flush;
 	bool core_flushes;
 	/* When a flush last had to wait for memory or descriptors; limits the logging. */
 	uint64_t short_ns;
 
 	/* disk.c */
-	uint32_t asides;      /* see path_aside_begins */
-	uint64_t aside_ns;    /* when the last of them ended, or the first began */
+	uint32_t asides; /* see path_aside_begins */
+	/* When the last piece of background work ended, or the first one began. */
+	uint64_t aside_ns;
 	uint32_t longs;	      /* flushes and holes of the peer that are under way */
-	uint64_t long_ns;     /* as aside_ns */
+	uint64_t long_ns;     /* like aside_ns, but for `longs` */
 	uint64_t answered_ns; /* when the disk last answered a probe */
-	uint64_t room_ns;     /* the disk is asked for its free space again then */
+	uint64_t room_ns;     /* when `room` is next refreshed */
 	bool room;
 	/* Rate limit: each failed read that is logged moves this further ahead of the clock. */
 	uint64_t unread_log_ns;
 	struct disk_queue at_disk; /* reads, writes and flushes, by age */
-	uint64_t counted_ns;	   /* disk_busy_ns is counted up to then */
+	uint64_t counted_ns;	   /* disk_busy_ns is counted up to this time */
 	uint64_t lively_ns;	   /* when a request ended last */
 	struct path_queue probing; /* see path_defer_for_disk_probe */
 

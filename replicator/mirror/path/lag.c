@@ -51,12 +51,15 @@ bool lag_may_ack_early(const struct path_op *op)
 		kind = CORE_DISK_WRITE;
 	if (!core_goes_ahead(path->pipeline->lag.mode, kind))
 		return false;
-	/* What both disks may refuse alike is no reason to copy everything again: it waits. */
+	/*
+	 * A write that both disks may refuse alike waits for the peer. If it were acknowledged
+	 * early, its failure would cause everything to be copied again.
+	 */
 	return op->frame == FRAME_FLUSH || ((op->frame == FRAME_WRITE || op->frame == FRAME_ZERO) &&
 					    S_ISREG(op->inode->mode) && path_has_room(op->path));
 }
 
-/* The oldest that the guest was told of and the peer has not confirmed. */
+/* Returns the oldest operation that was acknowledged ahead of the peer, or NULL. */
 static const struct path_op *oldest(const struct data_path *path)
 {
 	const struct path_op *op = path->pipeline->early > 0 ? path->oldest_op : NULL;
@@ -106,7 +109,7 @@ void lag_shrank(struct data_path *path)
 	if (!path->pipeline->lag.full)
 		return;
 	path->pipeline->lag.full = false;
-	path->pipeline->pumping = true; /* as in path_finish_all: `next` stays */
+	path->pipeline->pumping = true; /* keeps `next` valid, as in path_finish_all */
 	for (struct path_op *op = path->oldest_op; op && !path->pipeline->lag.full; op = next) {
 		next = op->list_next;
 		if (!path_is_answered(op))

@@ -5,9 +5,9 @@
 #include <errno.h>
 #include <sys/mman.h>
 
-/* Before each piece. */
+/* The header that precedes each piece. */
 struct head {
-	uint64_t size; /* with this head */
+	uint64_t size; /* including this header */
 	uint64_t taken;
 };
 
@@ -62,7 +62,7 @@ void *lag_ring_take(struct lag_ring *ring, size_t length)
 	if (need > rest) {
 		if (need > ring->tail)
 			return NULL;
-		place(ring, rest, false); /* too short: passed over */
+		place(ring, rest, false); /* the rest is too short, and is skipped */
 	}
 	return place(ring, need, true);
 }

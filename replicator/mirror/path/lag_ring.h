@@ -16,7 +16,7 @@ struct lag_ring {
 	uint8_t *mem;
 	size_t size; /* in bytes; 0 if the ring is not open */
 	size_t head; /* the next piece begins here */
-	size_t tail; /* the oldest piece */
+	size_t tail; /* the oldest piece begins here */
 	size_t used;
 };
 

@@ -12,8 +12,11 @@
 #include "mirror/path/space.h"
 
 #define READ_ALIGN_MAX 4096u /* room for rounding in a pool buffer */
-/* What is freed at once, in any case: some thousand extents at most. And in one piece. */
-#define TAIL_BLOCKS (16u << 11) /* of 512 bytes */
+/*
+ * A file with fewer blocks has some thousand extents at most, and is truncated at once. The tail of
+ * a larger one is freed in pieces of TAIL_PIECE bytes.
+ */
+#define TAIL_BLOCKS (16u << 11) /* blocks of 512 bytes */
 #define TAIL_PIECE (128u << 20)
 
 static void write_step(struct path_op *op);
@@ -143,7 +146,7 @@ static void read_step(struct path_op *op)
 	path_disk_on_submit(op, sqe);
 }
 
-/* Rounded up, its end would be more than the kernel takes for a place in a file. */
+/* Returns true if op's end, rounded up, could exceed the largest offset that the kernel accepts. */
 static bool last_place(const struct path_op *op)
 {
 	return op->offset + op->length > INT64_MAX - (uint64_t)READ_ALIGN_MAX;
@@ -168,7 +171,7 @@ void local_read(struct path_op *op, void (*done)(struct path_op *op, int res))
 	}
 	op->rw_tries = 0;
 	op->rw_pos = 0;
-	/* the inode's own may change while the read is in flight */
+	/* op keeps a copy, because the inode's alignment may change while the read is in flight. */
 	op->rw_align = align <= READ_ALIGN_MAX ? (uint32_t)align : 0;
 	if (!op->rw_align)
 		align = 1;
@@ -235,7 +238,10 @@ static void size_cqe(struct ring_op *io, int res, bool more)
 	finish(op, res);
 }
 
-/* A zero range that the file system can't do is a hole plus, where asked for, the size. */
+/*
+ * Emulates a zero range that the file system does not support: lengthens the file if that was
+ * requested, and punches a hole.
+ */
 static void zero_as_hole(struct path_op *op)
 {
 	struct stat st;
@@ -290,7 +296,7 @@ static void zero_begin(struct path_op *op, int res)
 		zero_step(op);
 }
 
-/* Neither content nor size changes: the older copy needs nothing of it. */
+/* Returns true if op changes neither content nor size, so the older copy need not save anything. */
 static bool only_space(const struct path_op *op)
 {
 	return (op->zero_mode & ~FRAME_IF_ROOM) == FALLOC_FL_KEEP_SIZE;

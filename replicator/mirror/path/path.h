@@ -12,8 +12,11 @@ struct data_path;
 enum path_policy {
 	PATH_READONLY, /* secondary: reads are served, everything that changes gets EROFS */
 	PATH_PAIR,     /* an operation is acknowledged when both hosts did it */
-	PATH_SOLO, /* acknowledged when done here; if a stream runs, the peer's answer is waited for
-		    * as long as the link is up */
+	/*
+	 * An operation is acknowledged when this host has done it. If a stream runs, it also waits
+	 * for the peer's answer, as long as the link is up.
+	 */
+	PATH_SOLO,
 	PATH_FROZEN, /* nothing new starts, nothing is acknowledged, reads are served */
 	PATH_FAILED, /* everything that changes gets EIO at once */
 };
@@ -27,15 +30,18 @@ struct path_move {
 /* Totals of the bytes and the time of all answered operations. */
 struct path_sums {
 	uint64_t read_bytes, read_ns, write_bytes, write_ns, flush_ns;
-	uint64_t early_flushes; /* those that a flush of the guest has joined */
+	uint64_t early_flushes; /* early flushes that a flush of the guest has joined */
 	/* All requests that this host's disk has completed, and the time that it was busy. */
 	uint64_t disk_requests, disk_busy_ns;
 };
 
 struct path_progress {
-	/* of the running resync: data to be compared, compared, sent; holes don't count */
+	/*
+	 * The bytes that the running resync has to compare, has compared and has sent. Holes do not
+	 * count.
+	 */
 	uint64_t total_bytes, done_bytes, sent_bytes;
-	uint64_t bytes_per_s; /* compared, over the last half minute */
+	uint64_t bytes_per_s; /* the rate of comparing over the last half minute */
 	long left_s;	      /* seconds left at that rate; -1 if unknown */
 	uint64_t held;	      /* operations held or waiting for the peer */
 	uint64_t oldest_ns;   /* BOOTTIME of the oldest unanswered changing operation, 0: none */
@@ -77,8 +83,10 @@ struct path_events {
 	void (*set_aside)(void *ctx, const char *text);
 	/* The mount was taken away or its FUSE connection aborted from outside. */
 	void (*mount_gone)(void *ctx);
-	/* Source, after stream_resume: the peer acknowledged something that was held, or nothing
-	 * was. */
+	/*
+	 * Source, after stream_resume: the peer has acknowledged something that was held, or
+	 * nothing was held.
+	 */
 	void (*carried)(void *ctx);
 	/*
 	 * Target, called from within verify_frame: records whether this copy differs from the

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The way of a changing operation: wait for those it overlaps (S3), wait while it is held (hold.c),
- * start (local I/O and frame at once; the order of starts is the order of the stream), wait for
- * disk and peer, answer. Nothing here calls itself through a chain of waiters: who may start goes
- * to a queue.
+ * The stages of a changing operation. It waits for the operations that it overlaps (S3), and while
+ * it is held (hold.c). Then its local I/O and its frame start together, so the order of starts is
+ * the order of the stream. It waits for disk and peer, and is answered. Operations that may start
+ * go to a queue, so that a chain of waiters causes no recursion.
  */
 #include <assert.h>
 
@@ -227,8 +227,8 @@ void path_finish_all(struct data_path *path)
 	bool fail = path->policy == PATH_FAILED || path->policy == PATH_READONLY;
 	bool pumping = path->pipeline->pumping;
 	struct path_op *next;
-	path->pipeline->pumping =
-	    true; /* nothing starts, and so ends, under our feet: `next` stays */
+	/* Nothing may start, and so end, during the loop, or `next` could become invalid. */
+	path->pipeline->pumping = true;
 	for (struct path_op *op = path->oldest_op; op; op = next) {
 		next = op->list_next;
 		if (fail && !path_is_answered(op)) {
@@ -250,11 +250,11 @@ void path_check_quiet(struct data_path *path)
 
 void path_check_drained(struct data_path *path)
 {
-	/* A resync waits for them by itself. */
+	/* A resync waits for its repairs by itself. */
 	bool repairing = path->role == STREAM_SOURCE && path->connected && !path->broken &&
 			 path_repairing(path) && !path_resyncing(path);
 	if (repairing && path->pipeline->drain_done && path->policy == PATH_FAILED) {
-		/* A peer that has no space may not have any for ever: a resync is to settle it. */
+		/* A peer without space may never get any, so the repairs are left to a resync. */
 		path_break_stream(path, "the peer still lacks ranges that it had no space for");
 		repairing = false;
 	}

@@ -54,7 +54,7 @@
 #define PATH_BLOCK 4096u
 
 struct path_op {
-	struct ring_op io; /* first: the ring gives it back */
+	struct ring_op io; /* must be first: completions are cast to the operation */
 	struct data_path *path;
 	struct path_op *queue_next;	       /* ready queue, or free list */
 	struct path_op *list_next, *list_prev; /* guest operations by age */
@@ -66,31 +66,34 @@ struct path_op {
 	/* Called when nothing is left that the operation must wait for. */
 	void (*start)(struct path_op *op);
 	void (*rw_done)(struct path_op *op, int res);
-	void (*on_ack)(struct path_op *op); /* NULL: a guest operation */
-	struct path_op *owner;		    /* of which this one is a part */
-	uint32_t pending;		    /* parts that have not ended */
-	void *ctx;			    /* private to the operation's creator */
+	/* Called when the frame is acknowledged or lost. It is NULL for a guest's operation. */
+	void (*on_ack)(struct path_op *op);
+	struct path_op *owner; /* the operation of which this one is a part */
+	uint32_t pending;      /* parts that have not ended */
+	void *ctx;	       /* private to the operation's creator */
 	/* Also private to the creator: fuse/ and resync/ overlay it with their own structs. */
 	uint64_t own[5];
 
-	/* what it does */
+	/* What the operation does. */
 	struct store_inode *inode, *parent, *parent2, *made; /* referenced */
 	uint64_t offset, length;
 	uint32_t zero_mode; /* FALLOC_FL_*, FRAME_IF_ROOM */
-	bool of_disk;	    /* a guest will flush it: CORE_DISK_WRITE */
-	bool of_qemu;	/* QEMU asks for it, for a disk that it does not cache: path_hand_back */
-	bool cuts_tail; /* a hole that is a part of a truncation: see local_tail_next */
+	bool of_disk; /* a write to a disk image, which the guest will flush: CORE_DISK_WRITE */
+	/* QEMU has made the request, for a disk that it does not cache. See path_hand_back. */
+	bool of_qemu;
+	bool cuts_tail;	      /* a hole that is a part of a truncation: see local_tail_next */
 	uint64_t space_due;   /* FRAME_IF_ROOM: bytes that it takes from the disk */
 	struct pool_buf *buf; /* referenced; payload and names lie in it */
 	const uint8_t *payload;
-	void *kept; /* mode async: payload lies there, and not in buf any more */
+	/* Mode async: the piece of the lag ring that holds the payload in place of buf. */
+	void *kept;
 	struct metaop_op meta;
 	int local_res, peer_res;
 
 	/* changes/ */
 	/* changes_turn of the map in which it is marked dirty; 0 if it is not marked. */
 	uint32_t marked;
-	/* It continues when the map is on the disk up to this ticket. */
+	/* The operation continues when the map is on the disk up to this ticket. */
 	uint64_t ticket;
 
 	/* stream/ */
@@ -98,10 +101,11 @@ struct path_op {
 	uint64_t seq, file, gen;
 	uint64_t sent_ns; /* when the frame went out last */
 
-	/* view/: it waits for one view after the other */
+	/* view/: the operation waits for one view after the other. */
 	struct {
 		struct view_msg request;
-		void (*again)(struct path_op *op, int res); /* NULL: it has not started */
+		/* `again` is NULL if the operation has not started. */
+		void (*again)(struct path_op *op, int res);
 		uint64_t since_ns;
 		uint8_t next;
 		bool zeroes;
@@ -109,13 +113,15 @@ struct path_op {
 
 	/* the running step of local I/O */
 	int rw_fd, rw_tries;
-	uint32_t rw_align; /* of direct I/O; 0: through the page cache */
+	uint32_t rw_align; /* the alignment of direct I/O; 0 if the page cache is used */
 	uint8_t *rw_mem;
 	uint64_t rw_off, rw_len, rw_pos, rw_skip;
-	uint64_t rw_ns; /* when the disk got it */
+	uint64_t rw_ns; /* when the request was submitted to the disk */
 	TAILQ_ENTRY(path_op) at_disk;
 
-	/* flushes: a parent with one child an inode, and perhaps one for the whole store */
+	/*
+	 * A flush is a parent with one child for each inode, and perhaps one for the whole store.
+	 */
 	void (*flushed)(struct path_op *op, int res);
 	struct flush_todo *todo; /* inodes whose turn comes later */
 	uint8_t dirty_flags;
@@ -165,10 +171,12 @@ enum stream_role { STREAM_NONE, STREAM_STARTING, STREAM_SOURCE, STREAM_TARGET };
 /* How far the source of a resync is. */
 enum resync_phase {
 	RESYNC_NONE,
-	RESYNC_TREE,	    /* it reads the tree of names */
-	RESYNC_TAKING_OVER, /* the target takes the tree over, and may say what is dirty */
-	RESYNC_TAKEN_OVER,  /* it has; writes that were withheld from it are still under way */
-	RESYNC_SUM,	    /* how much is to be compared */
+	RESYNC_TREE, /* the source reads the tree of names */
+	/* The target applies the tree, and may report its dirty ranges. */
+	RESYNC_TAKING_OVER,
+	/* The target has the tree. Writes that were withheld from it are still under way. */
+	RESYNC_TAKEN_OVER,
+	RESYNC_SUM, /* the source adds up how much it has to compare */
 	RESYNC_COPY,
 	RESYNC_FLUSH
 };
@@ -190,11 +198,12 @@ struct data_path {
 	/* the pipeline */
 	struct pipeline *pipeline;
 	enum path_policy policy;
-	struct path_op *oldest_op; /* of the guest; list_next is the next younger one */
+	/* The guest's oldest operation. list_next leads to the next younger one. */
+	struct path_op *oldest_op;
 	uint32_t guest_count;
-	uint64_t guest_ns; /* the last change of a guest came then */
-	uint32_t
-	    running; /* changing operations whose local I/O is under way; stream/ adds flushes */
+	uint64_t guest_ns; /* when the guest's last change arrived */
+	/* The number of changing operations whose local I/O is under way. stream/ adds flushes. */
+	uint32_t running;
 	/* Those of them that are not sent to the target: see withhold.h. */
 	uint32_t withheld;
 	int disk_error;
@@ -202,7 +211,7 @@ struct data_path {
 	bool undurable;
 
 	/* changes/ */
-	struct changes *changes; /* NULL: no map of changes can be kept */
+	struct changes *changes; /* NULL if no map of changes can be kept */
 
 	/* stream/ */
 	struct stream *stream;
@@ -211,12 +220,14 @@ struct data_path {
 	bool connected; /* frames flow */
 	bool resumable; /* every unacknowledged frame can be sent again */
 	bool broken;	/* set by path_break_stream */
-	uint64_t gen;	/* of the stream: what belongs to an older one is dropped */
+	/* The generation of the stream. Whatever belongs to an older one is dropped. */
+	uint64_t gen;
 	uint64_t next_seq, oldest_seq;
 	/* The next file id; whoever assigns an id increments it. */
 	uint64_t next_id;
 	uint32_t apply_count; /* operations of the peer */
-	uint32_t owed;	      /* of them, those that are written whatever becomes of the stream */
+	/* The number of those that are written whatever becomes of the stream. */
+	uint32_t owed;
 
 	/* heal/ */
 	struct heal *heal;
@@ -249,6 +260,7 @@ static inline bool path_window_room(const struct data_path *path, uint32_t keep)
 	return path->next_seq - path->oldest_seq + keep < PATH_WINDOW;
 }
 
+/* Returns true if this host is the source of a running resync. */
 static inline bool path_resyncing(const struct data_path *path)
 {
 	return path->phase != RESYNC_NONE;
@@ -268,6 +280,7 @@ static inline void path_transition(struct path_op *op, enum write_transition tra
 	write_take(&op->life, transition, op->path->policy);
 }
 
+/* Returns true if op is a changing operation of the guest that has been submitted. */
 static inline bool path_is_guest(const struct path_op *op)
 {
 	return op->life.guest != GUEST_NONE;
@@ -283,6 +296,7 @@ static inline bool path_is_lost(const struct path_op *op)
 
 /* ---- results ---- */
 
+/* Returns true if res, a negative errno, means that the disk or a quota is full. */
 static inline bool path_no_space(int res)
 {
 	return res == -ENOSPC || res == -EDQUOT;
@@ -416,6 +430,7 @@ void path_long_ends(struct data_path *path);
 
 /* ---- pipeline.c ---- */
 
+/* Appends op to q. An operation can be in only one queue at a time. */
 void path_queue_push(struct path_queue *q, struct path_op *op);
 /* Removes and returns the first operation of q, or returns NULL if q is empty. */
 struct path_op *path_queue_pop(struct path_queue *q);

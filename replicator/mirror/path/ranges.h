@@ -12,7 +12,7 @@
 #include <stdint.h>
 
 #define RANGE_PAGE 4096u
-#define RANGE_WHOLE UINT64_MAX /* as length: to the end of everything */
+#define RANGE_WHOLE UINT64_MAX /* as a length: up to the end of the file */
 
 /* Embedded in the operation; private but for reading `blockers`. */
 struct range_node {
@@ -26,7 +26,7 @@ struct range_node {
 
 struct range_entry {
 	uint64_t file, start, end; /* end is exclusive, rounded; file 0: every file */
-	uint64_t order;		   /* 0: it only tracks */
+	uint64_t order;		   /* the order of arrival; 0 for an entry that only tracks */
 	struct range_node *node;
 };
 
@@ -39,6 +39,7 @@ struct range_table {
 
 /* Allocates a table for at most cap operations at a time. Returns 0 or -ENOMEM. */
 int range_init(struct range_table *t, uint32_t cap);
+/* Frees the table's memory and leaves it empty. */
 void range_free(struct range_table *t);
 /*
  * Adds [start, start+length) of file (an id, not 0). Length 0 or RANGE_WHOLE reaches to the end.

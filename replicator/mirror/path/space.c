@@ -25,7 +25,7 @@ uint64_t space_size_if_allocated(struct store_inode *inode)
 	return (uint64_t)st.st_blocks * 512 + size / 256 + PATH_GRAIN < size ? 0 : size;
 }
 
-/* While a hole is punched, which can take minutes, ext4 lets all who ask about the file wait. */
+/* While a hole is punched, which can take minutes, ext4 blocks all queries about the file. */
 static int fd_to_ask(struct store_inode *inode)
 {
 	if (inode->zeroing > 0)
@@ -44,8 +44,10 @@ uint64_t space_next_data(struct store_inode *inode, uint64_t offset)
 	return (uint64_t)data;
 }
 
-/* Each question misses what the other one finds: data that is only in the page cache, and space
- * that was never written. */
+/*
+ * Both queries are needed. FIEMAP misses data that is only in the page cache, and SEEK_DATA misses
+ * space that was never written.
+ */
 bool space_none(struct store_inode *inode, uint64_t offset, uint64_t length)
 {
 	union {
@@ -65,7 +67,7 @@ bool space_lacks(struct path_op *op)
 	    fstat(op->rw_fd, &st) < 0 || fstatvfs(op->rw_fd, &fs) < 0 ||
 	    fs.f_blocks == 0) /* a tmpfs without a limit */
 		return false;
-	/* At best, all that the file has is in the range. */
+	/* In the best case, all of the file's allocated blocks lie in the range. */
 	uint64_t has = (uint64_t)st.st_blocks * 512;
 	uint64_t need = op->length > has ? op->length - has : 0;
 	if (!(op->zero_mode & FRAME_IF_ROOM))

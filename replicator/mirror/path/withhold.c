@@ -24,8 +24,10 @@ bool path_withhold(struct path_op *op)
 		return false;
 	if (op->frame == FRAME_FLUSH)
 		return true;
-	/* Sizes are in the tree, which may have been read before, and so are the files that will be
-	 * compared. */
+	/*
+	 * The tree, which may have been read already, fixes the sizes and the files that are
+	 * compared. So the comparison would miss a new or a growing file.
+	 */
 	bool unseen = op->inode->id >= path->first_new || grows(op);
 	path_transition(op, unseen ? WRITE_WITHHELD_UNSEEN : WRITE_WITHHELD);
 	path->withheld++;

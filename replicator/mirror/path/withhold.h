@@ -28,6 +28,7 @@ static inline bool path_is_content(const struct path_op *op)
  * frame, and records that in the state of a write.
  */
 bool path_withhold(struct path_op *op);
+/* Returns true if op changes data and was withheld from the target. */
 static inline bool path_is_withheld(const struct path_op *op)
 {
 	return op->life.peer == PEER_WITHHELD || op->life.peer == PEER_UNSEEN;

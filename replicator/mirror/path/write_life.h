@@ -58,8 +58,8 @@ enum write_part {
 	WRITE_OWED,
 	WRITE_AHEAD,
 	WRITE_PARTS,
-	WRITE_POLICY =
-	    WRITE_PARTS /* enum path_policy: a condition of rows, but not a write's own */
+	/* The enum path_policy is a condition of rows, but no part of a write's own state. */
+	WRITE_POLICY = WRITE_PARTS
 };
 
 struct write_life {

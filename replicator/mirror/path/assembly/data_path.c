@@ -24,7 +24,7 @@ static void closed(struct ring_op *op, int res, bool more)
 	(void)op, (void)res, (void)more;
 }
 
-/* In a thread of the ring's. */
+/* Closes fd in a worker thread of the ring. */
 static void end_file(void *ctx, int fd)
 {
 	static struct ring_op nobody = {.done = closed};

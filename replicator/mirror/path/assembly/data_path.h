@@ -21,7 +21,7 @@ struct data_path_config {
 	const char *unit;
 	const char *data_dir;	 /* the store's data directory */
 	const char *mount_dir;	 /* the unit's directory; empty, mounted over */
-	struct changes *changes; /* NULL: no map of changes is kept */
+	struct changes *changes; /* NULL if no map of changes is kept */
 };
 
 /*

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Who hears the events of the pipeline. Where several do, the order is here. */
+/*
+ * Connects the pipeline's hooks to the other parts, and fixes the order in which they are called.
+ */
 #include "mirror/path/assembly/parts.h"
 
 #include "mirror/path/changes/marks.h"

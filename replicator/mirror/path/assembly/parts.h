@@ -13,6 +13,7 @@
 int data_path_open_parts(struct data_path *path);
 /* Cancels the timers of the pipeline's events and of the resync. */
 void data_path_stop_parts(struct data_path *path);
+/* Frees what data_path_open_parts has created. No operation may be in use. */
 void data_path_free_parts(struct data_path *path);
 
 #endif

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A stream begins, loses its link, turns or ends: what each part does then, and in which order. */
+/*
+ * Calls the parts of the data path, in the right order, when a stream begins, loses its link, is
+ * reversed or ends. Also dispatches the received frames.
+ */
 #include "mirror/path/assembly/data_path.h"
 #include "mirror/path/changes/marks.h"
 #include "mirror/path/heal/heal.h"

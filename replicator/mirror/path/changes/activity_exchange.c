@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A resync by maps whose maps may lack something: the activity logs of both hosts have the rest. */
+/*
+ * Completes the maps of changes for a resync. What they may lack is taken from the activity logs of
+ * both hosts.
+ */
 #include "protocol/core/activity.h"
 #include "mirror/path/changes/internal.h"
 #include "mirror/path/changes/activity_log.h"

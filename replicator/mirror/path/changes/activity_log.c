@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The file of the activity log. activity_log_write makes it durable, before the writes that wait
+/*
+ * Keeps the file of the activity log. activity_log_write makes it durable before the waiting writes
  * start.
  */
 #include "mirror/path/changes/activity_log.h"
@@ -45,7 +46,7 @@ void activity_log_close(struct activity_log *l)
 	free(l);
 }
 
-/* ---- who waits ---- */
+/* ---- waiting operations ---- */
 
 static void go_on(struct activity_log *l)
 {
@@ -57,7 +58,7 @@ static void go_on(struct activity_log *l)
 		next = op->queue_next;
 		path_queue_ready(op);
 	}
-	l->due = false; /* what was marked too late for this round says so again */
+	l->due = false; /* an operation that was marked too late for this round sets it again */
 	if (due)
 		path_finish_all(path);
 	else
@@ -82,19 +83,23 @@ void activity_log_wait(struct path_op *op)
 bool activity_log_touch(struct data_path *path, uint64_t ino, uint64_t start, uint64_t end)
 {
 	struct activity_log *l = changes_activity_log(path);
-	/* When the pair has ended, what this host owes still belongs to it (mode
-	 * semi). */
+	/*
+	 * After the pair has ended, the writes that this host owes still belong to it (mode semi).
+	 */
 	if (!l || !l->open || (!l->marks && path->owed == 0))
 		return true;
 	return store_activity_touch(l->regions, ino, start, end) || !l->marks;
 }
 
-/* ---- giving it up ---- */
+/* ---- giving the log up ---- */
 
 static void no_file(struct activity_log *l)
 {
-	/* A round that has not been handed to the kernel yet has the number only, which may soon be
-	 * an image's: end_round() comes here again. */
+	/*
+	 * The file stays open during a round. A request that has not reached the kernel yet has
+	 * only the descriptor's number, which could soon be an image's. end_round() calls this
+	 * function again.
+	 */
 	if (l->fd >= 0 && !l->writing) {
 		close(l->fd);
 		l->fd = -1;
@@ -118,8 +123,8 @@ void activity_log_give_up(struct activity_log *l, int res, const char *why)
 	if (res < 0) {
 		vt_log(VT_ERR, path->unit, "%s", fail.text);
 		path_disk_failed(path, -res, "a change of the activity log");
-		path_set_policy(path,
-				PATH_FAILED); /* the old file still counts: nothing may begin */
+		/* The old file still counts, so no write may begin. */
+		path_set_policy(path, PATH_FAILED);
 	}
 }
 
@@ -170,7 +175,7 @@ static void on_written(struct ring_op *io, int res, bool more)
 	if (l->error < 0)
 		res = l->error;
 	else if (res >= 0 && (size_t)res != l->len)
-		res = -ENOSPC; /* a part of it */
+		res = -ENOSPC; /* a short write */
 	/* What was flushed may be lost all the same: see path_flush_result. */
 	if (res >= 0 && l->new_fd >= 0)
 		res = path_flush_result(l->path, l->open ? 0 : -ECANCELED);
@@ -191,8 +196,10 @@ static void mark_too(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
 	store_activity_touch(ctx, ino, start, end);
 }
 
-/* It has what was touched since the checkpoint's flush began, and where the hosts are known to
- * differ. */
+/*
+ * Starts a new file. It holds what was touched since the checkpoint's flush began, and the ranges
+ * in which the hosts are known to differ.
+ */
 static void renew(struct activity_log *l)
 {
 	uint64_t place = l->place;
@@ -220,7 +227,11 @@ void activity_log_write(struct activity_log *l)
 	path_aside_begins(path);
 	bytes = store_activity_gather(l->regions, &l->len, &offset);
 	struct io_uring_sqe *sqe = ring_sqe(path->ring);
-	if (l->error < 0) { /* told from the loop: who asks is in the middle of something */
+	/*
+	 * The error is reported from the event loop, because the caller is in the middle of its
+	 * work.
+	 */
+	if (l->error < 0) {
 		io_uring_prep_nop(sqe);
 	} else {
 		io_uring_prep_write(sqe, l->new_fd >= 0 ? l->new_fd : l->fd, bytes,
@@ -233,7 +244,7 @@ void activity_log_write(struct activity_log *l)
 
 /* ---- eras ---- */
 
-/* What came before is in no activity log, so it has to be durable. */
+/* Earlier writes are in no activity log, so they had to be flushed before the new one begins. */
 static void flushed(struct path_op *op, int res)
 {
 	struct data_path *path = op->path;
@@ -267,7 +278,8 @@ void activity_log_begin(struct data_path *path, uint64_t map_base, void (*done)(
 		done(ctx);
 		return;
 	}
-	l->checkpoint.gen = l->checkpoint.began_ns = 0; /* answers of an older one count no more */
+	/* Answers to an older checkpoint no longer count. */
+	l->checkpoint.gen = l->checkpoint.began_ns = 0;
 	l->checkpoint.unfinished = false;
 	l->begun = done;
 	l->begun_ctx = ctx;

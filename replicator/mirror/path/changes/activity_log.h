@@ -16,8 +16,8 @@ struct checkpoint {
 	bool unfinished; /* perhaps only one of the hosts has its new activity log */
 	/* The last checkpoint did not shorten the log for long. */
 	bool in_vain;
-	uint64_t gen;	       /* of the stream that it belongs to */
-	uint64_t began_ns;     /* the last one */
+	uint64_t gen;	       /* the stream that the checkpoint belongs to */
+	uint64_t began_ns;     /* when the last checkpoint began */
 	struct path_op *asked; /* target: answered when the new activity log is on the disk */
 };
 
@@ -27,8 +27,8 @@ struct activity_log {
 	int dir;
 	uint64_t place;
 	struct store_activity *regions;
-	int fd;	    /* of the file; -1: there is none */
-	bool open;  /* it covers all that this host has changed since the checkpoint */
+	int fd;	    /* the log's file; -1 if there is none */
+	bool open;  /* the log covers all that this host has changed since the checkpoint */
 	bool marks; /* the two are a pair: nothing may be changed unmarked */
 
 	/* One round of writing: the bytes, and for a new file its name and a directory flush. */
@@ -36,15 +36,15 @@ struct activity_log {
 	size_t len;
 	int error;
 	bool writing, flushing; /* flushing: before the first activity log of an era */
-	int new_fd;		/* -1: it goes to fd */
+	int new_fd; /* the new file that is being written; -1 if the round writes to fd */
 	struct {
 		uint64_t base, id; /* id 0: no new file is wanted */
 	} next;
 
 	struct path_queue waiting;
 	bool due; /* a new file's creation is answered when it is marked dirty */
-	void (*begun)(
-	    void *ctx); /* the first activity log of an era is on the disk, or there is none */
+	/* Called when the first activity log of an era is on the disk, or none can be kept. */
+	void (*begun)(void *ctx);
 	void *begun_ctx;
 	struct checkpoint checkpoint;
 };

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A checkpoint lets the activity logs begin anew, so that what a resync has to compare stays
- * bounded. Its steps, in this order: both hosts flush; the target has its new one on the disk; the
- * source has. In between their ids differ, and after a crash everything is compared.
+ * A checkpoint restarts the activity logs, so that what a resync has to compare stays bounded.
+ * First both hosts flush, then the target stores its new log, and then the source does. In between
+ * their ids differ, and after a crash everything is compared.
  */
 #include <errno.h>
 
@@ -10,8 +10,11 @@
 #include "mirror/path/changes/activity_log.h"
 #include "protocol/wire/activity_block.h"
 
-/* Between two of them. Whoever touches more than an activity log holds marks everything dirty
- * meanwhile, and waits for nothing. So the next one comes late if it is long again soon. */
+/*
+ * The times between two checkpoints. A guest that touches more than an activity log holds marks
+ * everything dirty meanwhile, and waits for nothing. So the next checkpoint comes late if the log
+ * is soon long again.
+ */
 #define APART_NS 10000000000u
 #define IN_VAIN_NS 600000000000u
 #define BUSY_NS 60000000000u

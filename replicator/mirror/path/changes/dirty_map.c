@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The map of changes in memory and in its file, and who waits for that. */
+/* Keeps the map of changes in memory and in its file, and queues those who wait for the file. */
 #include "mirror/path/changes/changes.h"
 
 #include <errno.h>
@@ -32,7 +32,7 @@ uint32_t changes_turn(const struct data_path *path)
 	return changes_map(path) ? path->changes->turn : 0;
 }
 
-/* ---- who waits ---- */
+/* ---- waiting operations ---- */
 
 void changes_wait(struct path_op *op)
 {
@@ -45,7 +45,7 @@ bool changes_stored(const struct data_path *path, uint64_t ticket)
 	return !changes_map(path) || store_map_stored_to(changes_map(path)) >= ticket;
 }
 
-/* Whose ticket has not come yet waits again. */
+/* Restarts the waiting operations. One whose ticket is not on the disk yet waits again. */
 static void go_on(struct data_path *path)
 {
 	struct changes *c = path->changes;
@@ -81,7 +81,8 @@ static void forget(struct data_path *path)
 	c->map = NULL;
 	stages_free(&c->stages);
 	c->fd = -1;
-	c->again = false; /* the next map is in memory only, until somebody goes alone */
+	/* The next map stays in memory only, until a host continues alone. */
+	c->again = false;
 }
 
 /* Nothing may be changed unmarked while the file counts. */
@@ -97,8 +98,8 @@ static void give_up(struct data_path *path, int res)
 	if (store_map_remove(c->meta_dir, &fail) < 0) {
 		vt_log(VT_ERR, path->unit, "%s", fail.text);
 		path_disk_failed(path, -res, "a write of the map of changes");
-		path_set_policy(path,
-				PATH_FAILED); /* the old file still counts: nothing may begin */
+		/* The old file still counts, so no write may begin. */
+		path_set_policy(path, PATH_FAILED);
 	}
 }
 
@@ -121,7 +122,10 @@ static void end_round(struct changes *c)
 		changes_write(path);
 }
 
-/* False: this round is over, because of an error or since its map is no more. */
+/*
+ * Returns true if the round continues. Otherwise ends it, after an error or because its map was
+ * given up, and returns false.
+ */
 static bool goes_on(struct changes *c, int res)
 {
 	if (c->left) {
@@ -215,7 +219,11 @@ void changes_write(struct data_path *path)
 		next_piece(c);
 		return;
 	}
-	c->error = c->fd; /* told from the loop: who asks is in the middle of something */
+	/*
+	 * The error is reported from the event loop, because the caller is in the middle of its
+	 * work.
+	 */
+	c->error = c->fd;
 	struct io_uring_sqe *sqe = ring_sqe(path->ring);
 	io_uring_prep_nop(sqe);
 	c->io.done = on_not_made;
@@ -228,7 +236,7 @@ bool changes_writing(const struct data_path *path)
 	return path->changes && (path->changes->writing || (l && l->writing));
 }
 
-/* It stays as it is, until a new one takes its place. */
+/* Closes the map's file, which stays as it is until a new one takes its place. */
 static void leave_file(struct changes *c)
 {
 	if (c->fd < 0)
@@ -287,7 +295,7 @@ void changes_rebase(struct data_path *path, uint64_t was, uint64_t since, bool s
 	uint64_t ticket = 0;
 	if (changes_map(path))
 		ticket = store_map_rebase(changes_map(path), was, since);
-	/* A file that is younger than the map's is a stranger (open.c). */
+	/* A file that is younger than the map's file counts as put there from outside (open.c). */
 	if (c && !source && !c->writing)
 		leave_file(c);
 	stages_begin(path, source);
@@ -315,7 +323,7 @@ void changes_free(struct data_path *path)
 	path->changes = NULL;
 }
 
-/* A target's head says that the rest is complete, so it must not reach the disk before that. */
+/* The header of a target's map says that the rest is complete, so it must reach the disk last. */
 static int store_at_last(struct changes *c, struct store_map *map, struct vt_fail *fail)
 {
 	if (c->fd >= 0 && !c->stages.receives)

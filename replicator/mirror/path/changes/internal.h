@@ -38,10 +38,10 @@ struct changes {
 	char meta_dir[4096];
 	int dir; /* a descriptor of meta_dir */
 	uint64_t place;
-	uint32_t records; /* of a new map */
+	uint32_t records; /* the number of records that a new map gets */
 	struct activity_log *activity_log;
-	struct store_map *map; /* what the peer may lack; NULL: that is not known */
-	int fd;		       /* the map's file; -1: none that counts */
+	struct store_map *map; /* what the peer may lack; NULL if that is not known */
+	int fd;		       /* the map's file; -1 if there is no valid one */
 	bool is_new;	       /* the file has no name yet */
 	/* If the map was made from the activity log: what was marked since. Else NULL. */
 	struct store_map *since_crash;
@@ -49,10 +49,10 @@ struct changes {
 	struct stages stages;
 	struct noted_removal recent_removals[RECENT_REMOVALS]; /* a cache of their file */
 
-	/* A round: pieces, a flush, and for a new file its name. */
+	/* One round of writing: the pieces, a flush, and for a new file its name. */
 	struct ring_op io;
 	bool writing, again;	/* again: another round was requested during this one. */
-	struct store_map *left; /* given up while it was being written */
+	struct store_map *left; /* a map that was given up while it was being written */
 	int left_fd;
 	int error;
 	size_t len;
@@ -85,6 +85,7 @@ void changes_running(struct data_path *path);
 void stages_begin(struct data_path *path, bool source);
 /* Marks all that a target has received as dirty in its map. Call it at a clean shutdown. */
 void stages_close(struct data_path *path);
+/* Frees the maps of what was received, and resets *stages. */
 void stages_free(struct stages *stages);
 /* Target: records that [start, end) of the file is about to change. file 0 means all files. */
 void stage_receives(struct data_path *path, uint64_t file, uint64_t start, uint64_t end);

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * What an operation marks dirty: alone in the map of changes, in a pair in the activity log, and as
- * the target of a resync in what it has received (stage.c). That target knows a file by its path,
- * so a file that gets one is dirty as a whole, and with a directory's new name every file is.
+ * Decides what an operation marks dirty, and where. A host that is alone uses the map of changes, a
+ * pair uses the activity log, and the target of a resync also records what it has received
+ * (stage.c). That target knows a file by its path. So a file that gets a new path is dirty as a
+ * whole, and all files are if a directory gets one.
  */
 #include <errno.h>
 #include <sys/stat.h>
@@ -21,8 +22,10 @@ struct change {
 	enum list in;
 };
 
-/* For the map a ticket; for the activity log 0, or 1 if that is not on the disk yet. file 0: every
- * one. */
+/*
+ * Marks a range as dirty; file 0 means all files. For the map it returns a ticket. For the activity
+ * log it returns 1 if the mark is not on the disk yet. Otherwise it returns 0.
+ */
 static uint64_t mark_range(struct data_path *path, enum list in, uint64_t file, uint64_t start,
 			   uint64_t end)
 {
@@ -70,9 +73,9 @@ static uint64_t mark_entry(const struct change *c, struct store_inode *dir, cons
 }
 
 /*
- * From the end of the file, if this lies before: a power cut may have left a new file that nobody
- * had marked dirty yet. It was empty, and where it gets a hole now, the other host may have an
- * older file's data under this name.
+ * Returns where a dirty range begins: at start, or at the end of the file if that lies before. A
+ * power cut may have left a new file that nobody had marked dirty yet. It was empty, and where it
+ * gets a hole now, the other host may have an older file's data under this name.
  */
 static uint64_t from_end(struct store_inode *inode, uint64_t start)
 {
@@ -140,7 +143,7 @@ static struct store_inode *by_id(const struct data_path *path, uint64_t id)
 	return store_by_id(path->store, id);
 }
 
-/* A frame of the stream that has not been looked at yet. */
+/* Marks what a received frame will change. A FRAME_META has not been decoded into op yet. */
 static uint64_t mark_frame(const struct path_op *op, enum list in)
 {
 	struct data_path *path = op->path;
@@ -158,7 +161,10 @@ static uint64_t mark_frame(const struct path_op *op, enum list in)
 	return mark_meta(&c);
 }
 
-/* It is asked again when it starts again: a checkpoint may have begun meanwhile. */
+/*
+ * Returns true if no mark is missing. Otherwise op waits for the log, and is checked again when it
+ * restarts, because a checkpoint may have begun meanwhile.
+ */
 static bool logged(struct path_op *op, uint64_t missing)
 {
 	if (!missing)
@@ -185,8 +191,10 @@ bool changes_apply(struct path_op *op)
 	return !has_activity_log(op->path) || logged(op, mark_frame(op, ACTIVITY_LOG));
 }
 
-/* Nothing may be written to a new file that is not marked dirty: its creation is not answered
- * before. */
+/*
+ * Nothing may be written to a new file that is not marked dirty, so its creation is not answered
+ * until the mark is on the disk.
+ */
 static bool activity_log_due(const struct path_op *op)
 {
 	struct activity_log *l = changes_activity_log(op->path);

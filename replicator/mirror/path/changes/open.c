@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What is known of the other host when the worker starts. */
+/* Loads the map of changes when the worker starts, or rebuilds it from the activity log. */
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
@@ -14,10 +14,10 @@
 #include "mirror/store/mapfile.h"
 #include "mirror/store/placed.h"
 
-#define REGION (4u << 20) /* that one record stands for */
+#define REGION (4u << 20) /* the bytes that one record stands for */
 #define RECORDS_MIN 4096u
 
-/* Enough for all that the disk can hold, within the map's own limit. */
+/* Returns enough records for all that the disk can hold, within the map's own limit. */
 static uint32_t records_for(const char *data_dir)
 {
 	struct statvfs fs;
@@ -32,7 +32,10 @@ static void mark_logged(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
 	store_map_add_unsure(ctx, ino, start, end);
 }
 
-/* The host or its worker has crashed in a pair. */
+/*
+ * Builds the map from the activity log, after the host or its worker has crashed in a pair. Returns
+ * false if that is not possible.
+ */
 static bool take_activity_log(struct changes *c, const struct core_durable *durable)
 {
 	if (!c->activity_log || !c->activity_log->open ||
@@ -126,9 +129,12 @@ static int mark_newer(void *ctx, struct store_inode *parent, const char *name,
 	return 0;
 }
 
-/* A file that somebody has put there, from a backup perhaps, while the worker did not run: whole.
- * The map's file is as old as the map; the activity log's is used again, but written for each new
- * file. */
+/*
+ * Marks each file as wholly dirty that somebody has put into the store, perhaps from a backup,
+ * while the worker did not run. Such a file is younger than the map's file, which is as old as the
+ * map. The activity log's file is reused, but it is written for each new file, so there the time of
+ * its last change counts.
+ */
 static void mark_strangers(struct data_path *path, const struct changes *c)
 {
 	struct newer n = {.map = changes_map(path)};

@@ -24,7 +24,7 @@ static uint64_t entry_of(enum removal_kind kind, struct store_inode *inode, cons
 	return path ? removals_entry(kind, path, strlen(path)) : NO_ENTRY;
 }
 
-/* Returns where it was written, or -1. A torn last entry is overwritten. */
+/* Returns the offset at which the entry was written, or -1. A torn last entry is overwritten. */
 static off_t write_entry(const struct changes *c, uint64_t entry, off_t offset)
 {
 	uint8_t bytes[sizeof entry];

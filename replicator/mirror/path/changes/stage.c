@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * What both hosts remember of the stages of a resync, so that an interrupted one goes on where it
+ * Records the stages of a resync on both hosts, so that an interrupted resync continues where it
  * was (core/stage.h; the rules are in docs/internals/RESYNC.md).
  */
 #include <errno.h>
@@ -9,14 +9,15 @@
 #include "mirror/path/changes/internal.h"
 #include "mirror/store/map.h"
 
-#define RECEIVED_RECORDS 65536u /* between two stages; more: everything is dirty */
+/* The limit between two stages. With more records, everything is dirty. */
+#define RECEIVED_RECORDS 65536u
 
 static struct stages *stages_of(const struct data_path *path)
 {
 	return changes_map(path) ? &path->changes->stages : NULL;
 }
 
-/* What a worker would have to assume that found the map's file as it is written next. */
+/* Sets whether a worker that finds the map's file, as it is written next, must assume a crash. */
 static void set_crashed(struct data_path *path, bool crashed)
 {
 	struct core_stage_note stage = store_map_stage(changes_map(path));

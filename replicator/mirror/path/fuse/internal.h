@@ -20,13 +20,13 @@ struct front {
 	bool mounted, gone, stalled, reading;
 	struct ring_op poll;
 	bool polling;
-	struct ring_timer
-	    more; /* requests may be left: they are read when others have had a turn */
+	/* Requests may be left. This timer reads them when other work has had a turn. */
+	struct ring_timer more;
 	struct pool_buf *current; /* holds the request being dispatched */
 	uint32_t writers, qemu_writers, changes;
 	uint32_t life; /* counts the QEMUs that a move has left here without the role */
 	bool parked;   /* qemu_writers do not count */
-	struct front_waiter *waiter; /* what waits for the role */
+	struct front_waiter *waiter; /* the requests that wait for the role */
 	unsigned waiting;
 	struct front_owner {
 		struct store_inode *inode;
@@ -34,7 +34,7 @@ struct front {
 		gid_t gid;
 	} owner[FRONT_OWNERS_MAX]; /* owners shown, but not stored: owner.c */
 	unsigned owners;
-	struct front_reserve *reserves; /* of the images that grow: reserve.c */
+	struct front_reserve *reserves; /* the reserves of the images that grow: reserve.c */
 	char mount_dir[FRONT_MOUNT_DIR_MAX];
 };
 
@@ -57,6 +57,7 @@ struct __attribute__((may_alias)) front_request {
 	enum front_reply reply;
 };
 
+/* Returns the private data of op, which lies in op->own. */
 static inline struct front_request *front_request_of(struct path_op *op)
 {
 	static_assert(sizeof(struct front_request) <= sizeof op->own, "it has room");
@@ -64,7 +65,9 @@ static inline struct front_request *front_request_of(struct path_op *op)
 }
 
 /* mount.c */
+/* Returns the data path whose mount has received req. */
 struct data_path *front_path_of(fuse_req_t req);
+/* Returns the inode with the FUSE number ino, without taking a reference. */
 struct store_inode *front_inode_of(fuse_req_t req, fuse_ino_t ino);
 /*
  * Returns a referenced buffer for length bytes of the request being dispatched: a small new one if
@@ -79,7 +82,7 @@ enum { FH_UNCOUNTED, FH_WRITER, FH_QEMU, FH_KINDS = 4 };
 struct front_call {
 	void (*run)(const struct front_call *call);
 	fuse_req_t req;
-	fuse_ino_t ino;	   /* the kernel keeps it meanwhile */
+	fuse_ino_t ino;	   /* the kernel keeps the inode while the request waits */
 	const char *bytes; /* in the request's buffer */
 	off_t offset, length;
 	int mode;

@@ -28,7 +28,7 @@
 #define PAGE 4096u
 /* Requests taken before completions get their turn. */
 #define BURST 64
-/* Interrupted or withdrawn requests in a row before the loop looks again later. */
+/* After so many interrupted or withdrawn requests in a row, the loop tries again later. */
 #define MISSES 64
 
 struct data_path *front_path_of(fuse_req_t req)
@@ -44,8 +44,10 @@ struct store_inode *front_inode_of(fuse_req_t req, fuse_ino_t ino)
 }
 
 #ifdef FUSE_CAP_DIRECT_IO_ALLOW_MMAP
-/* Files can be mapped as shared memory although they are not cached. Linux 6.8 has that as well,
- * but then lets no writes run side by side on the whole mount. */
+/*
+ * Files can be mapped as shared memory although they are not cached. Linux 6.8 has that as well,
+ * but then lets no writes run side by side on the whole mount.
+ */
 static bool may_map(void)
 {
 	struct utsname kernel;
@@ -84,7 +86,9 @@ static void gone(struct data_path *path)
 	path_defer(path, PATH_EVENT_GONE);
 }
 
-/* 1: dispatched; 0: nothing there; -1: the mount is gone. */
+/*
+ * Reads and dispatches one request. Returns 1, or 0 if there is none, or -1 if the mount is gone.
+ */
 static int take_one(struct data_path *path, struct pool_buf *buf)
 {
 	struct front *front = path->front;
@@ -305,7 +309,7 @@ void front_close(struct data_path *path)
 	front_forget_owners(front);
 	ring_timer_cancel(path->ring, &front->more);
 	pool_unwait(path->pool, resume, path);
-	/* Busy: abort, so that nobody hangs in it, and detach. */
+	/* A busy mount is aborted, so that no process hangs in it, and detached. */
 	if (umount2(path->front->mount_dir, UMOUNT_NOFOLLOW) < 0 && errno == EBUSY)
 		(void)vt_mount_detach(path->front->mount_dir, NULL);
 	if (front->polling)

@@ -17,7 +17,7 @@ static bool takes_part(const struct store_inode *inode)
 	return !inode || inode->id != 0;
 }
 
-/* Deeper ones would keep the unit from starting again. */
+/* Returns false if op would nest directories so deeply that the unit could not start again. */
 static bool fits(const struct path_op *op)
 {
 	const struct metaop_op *m = &op->meta;
@@ -175,8 +175,8 @@ static void ll_rename(fuse_req_t req, fuse_ino_t parent, const char *name, fuse_
 	op->meta.name = name;
 	op->meta.name2 = name2;
 	op->meta.flags = flags;
-	front_flush_first(
-	    op); /* also to a free name: the old file may have been moved away before */
+	/* Flush even if the new name is free: the old file may have been moved away before. */
+	front_flush_first(op);
 }
 
 /* "Now" becomes a time, so that both hosts set the same. */
@@ -247,7 +247,8 @@ static bool xattr_answered(fuse_req_t req, const char *name)
 	if (front_xattr_refused(req, name))
 		return true;
 	if (front_path_of(req)->move.under_way && strncmp(name, "trusted.libvirt.", 16) == 0) {
-		fuse_reply_err(req, 0); /* it counts there who uses the file, which stays one VM */
+		/* libvirt counts the file's users there, and they remain one VM. */
+		fuse_reply_err(req, 0);
 		return true;
 	}
 	if (strncmp(name, "security.", 9) != 0 || fuse_req_ctx(req)->uid == 0)

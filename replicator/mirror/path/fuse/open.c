@@ -37,7 +37,7 @@ bool front_comes_from(fuse_req_t req, const char *program)
 	return slash && strncmp(slash + 1, program, strlen(program)) == 0;
 }
 
-/* Not libvirtd: it opens each image for a lock, and does without if it is refused. */
+/* libvirtd does not count: it opens each image for a lock, and does without if it is refused. */
 static bool comes_from_qemu(fuse_req_t req)
 {
 	return front_comes_from(req, "qemu-system-") || front_comes_from(req, "qemu-kvm");
@@ -72,8 +72,10 @@ uint32_t front_changes(const struct data_path *path)
 	return path->front->changes;
 }
 
-/* QEMU 10 asks swtpm for its state when the disks are closed, and swtpm writes it to a file for
- * that. It goes along with the guest's memory. */
+/*
+ * QEMU 10 asks swtpm for its state when the disks are closed, and swtpm writes it to a file for
+ * that. This change does not count, because the state moves along with the guest's memory.
+ */
 void front_count_change(fuse_req_t req)
 {
 	struct data_path *path = front_path_of(req);
@@ -109,6 +111,10 @@ void front_park(struct data_path *path)
 	notify_if_closed(path, had_writers);
 }
 
+/*
+ * swtpm is not counted as a writer. It keeps its lock file open until it ends, which is after the
+ * move, but it is idle from the moment when QEMU has fetched its state.
+ */
 static uint64_t handle_for(fuse_req_t req, bool writes)
 {
 	if (!writes || front_comes_from(req, "swtpm"))
@@ -118,8 +124,6 @@ static uint64_t handle_for(fuse_req_t req, bool writes)
 	return FH_WRITER;
 }
 
-/* swtpm keeps its lock file open until it ends, which is after the move. It is idle from the moment
- * when QEMU has fetched its state. */
 struct fuse_open_out front_open_out(fuse_req_t req, bool writes)
 {
 	return (struct fuse_open_out){
@@ -131,7 +135,7 @@ struct fuse_open_out front_open_out(fuse_req_t req, bool writes)
 void front_opened(struct data_path *path, struct store_inode *inode,
 		  const struct fuse_open_out *out)
 {
-	/* The other host may have written to it since this one last did. */
+	/* The other host may have written to the file since this one last did. */
 	if (out->fh != FH_UNCOUNTED)
 		front_reserve_forget(path->front, inode);
 	inode->opens++;
@@ -154,7 +158,7 @@ static void open_file(fuse_req_t req, fuse_ino_t ino, bool writes)
 	}
 	if (inode->opens == 0)
 		local_uncache(path, inode);
-	/* By hand: libfuse's own reply can't say that writes may run in parallel. */
+	/* The reply is built by hand, because libfuse's own cannot allow parallel writes. */
 	const struct fuse_open_out out = front_open_out(req, writes);
 	if (fuse_reply_buf(req, (const char *)&out, sizeof out) == 0)
 		front_opened(path, inode, &out);

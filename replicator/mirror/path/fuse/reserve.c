@@ -29,8 +29,10 @@
 struct front_reserve {
 	struct front_reserve *next;
 	const struct store_inode *inode;
-	const struct path_op *making; /* the operation that lengthens the file; NULL: it is done */
-	bool unsupported;	      /* by a host's file system, so it is not tried again */
+	/* The operation that lengthens the file, or NULL when it is done. */
+	const struct path_op *making;
+	/* A host's file system cannot make a reserve, so it is not tried again. */
+	bool unsupported;
 	uint64_t start, end;
 	uint8_t written[RESERVE_MAX / BLOCK / NBBY]; /* a bit for each block */
 };
@@ -153,12 +155,14 @@ static void notify_kernel(const struct front *front, const struct front_reserve 
 	char zero = 0;
 	struct fuse_bufvec last_byte = FUSE_BUFVEC_INIT(1);
 	last_byte.buf[0].mem = &zero;
-	/* If this fails, writes only go on to queue. */
+	/* If this fails, the only harm is that writes still queue. */
 	(void)fuse_lowlevel_notify_store(front->se, (fuse_ino_t)(uintptr_t)reserve->inode,
 					 (off_t)reserve->end - 1, &last_byte, 0);
 }
 
-/* Returns false if there is no memory for it. */
+/*
+ * Submits the operation that makes a reserve, and then `first`. Returns false if memory is short.
+ */
 static bool make_reserve_before(struct path_op *first)
 {
 	struct path_op *op = path_op_get(first->path);

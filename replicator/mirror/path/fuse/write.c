@@ -99,7 +99,10 @@ static void count_time(const struct path_op *op)
 void front_answer(struct path_op *op, int error)
 {
 	if (front_request_of(op)->reply == REPLY_TAIL) {
-		/* An error: a file system without holes, or the cut fails by itself. */
+		/*
+		 * After an error the cut is submitted directly: the file system has no holes, or
+		 * the cut will fail by itself.
+		 */
 		submit_after_wait(op->owner, error ? path_guest_submit : front_cut);
 		return;
 	}
@@ -194,7 +197,9 @@ static void write_file(const struct front_call *call)
 		memcpy(op->buf->mem, call->bytes, size);
 		op->payload = op->buf->mem;
 	}
-	/* With O_DSYNC too: the answer waits for the flush that follows it at once. */
+	/*
+	 * This holds with O_DSYNC too, since the answer waits for the flush that follows at once.
+	 */
 	op->of_disk = op->inode->is_disk = call->mode & O_DIRECT;
 	front_note_handle(op, call->fh);
 	op->frame = FRAME_WRITE;
@@ -356,7 +361,7 @@ static void flushed(struct path_op *change, int error)
 static void ll_fsync(fuse_req_t req, fuse_ino_t ino, int datasync, struct fuse_file_info *fi)
 {
 	struct data_path *path = front_path_of(req);
-	if (!front_is_writable(path)) { /* nothing of this reader's could be lost */
+	if (!front_is_writable(path)) { /* a reader has no writes that could be lost */
 		fuse_reply_err(req, 0);
 		return;
 	}

@@ -53,7 +53,8 @@ static void send_block(struct data_path *path, struct frame_header h, const void
 	h.flags = 0;
 	if (res <= 0)
 		h.flags = path_unreadable(res) ? FRAME_UNREADABLE : FRAME_NOT_NOW;
-	stream_send_acks(path); /* of what came before: the source knows then what failed here */
+	/* Acknowledge the earlier frames first, so that the source knows what has failed here. */
+	stream_send_acks(path);
 	link_send(path->link, &h, bytes);
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * One failed read after the other is done again, block by block. Only blocks that fail are
- * replaced: holes stay, and so do the good neighbours, which may be bad on the other host.
+ * Repeats failed reads, one at a time and block by block. Only blocks that fail are replaced: holes
+ * stay, and so do the good neighbours, which may be bad on the other host.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -15,14 +15,14 @@
 #define BLOCK_TIMEOUT_NS 30000000000u /* for one block (S7) */
 
 struct heal {
-	struct ring_timer timer; /* first */
+	struct ring_timer timer; /* must be first */
 	struct data_path *path;
 	heal_target_has target_has;
 	struct path_queue reads; /* the first one is being done */
-	uint64_t done;		 /* so many of its bytes */
-	uint64_t from, to;	 /* what was repaired lies in between; to 0: nothing was */
-	uint64_t until_ns;	 /* for the present block; 0: it has not failed */
-	struct path_op *asking;	 /* waits for the answer to `token` */
+	uint64_t done;		 /* the bytes of that read that are done */
+	uint64_t from, to; /* the range that contains all repairs; `to` is 0 if there were none */
+	uint64_t until_ns; /* the deadline for the current block; 0 if it has not failed */
+	struct path_op *asking; /* waits for the answer to `token` */
 	uint64_t token;
 };
 
@@ -56,7 +56,7 @@ static void fail_read(struct heal *h, enum path_unread why)
 	end_read(h, -EIO);
 }
 
-/* have: so many bytes of the block are in the file. */
+/* Copies a block into the read that needs it. `have` bytes of the block lie within the file. */
 static void take_block(struct path_op *op, uint64_t have)
 {
 	struct heal *h = op->path->heal;
@@ -90,10 +90,12 @@ static void try_later(struct path_op *op)
 	heal_op_end(op);
 }
 
-/* ---- writing it back; op->peer_res bytes of it have come ---- */
+/* ---- writing a block back; op->peer_res bytes of it have arrived ---- */
 
-/* A part of a block cannot be written without reading the rest. So a file's last one is written
- * whole, and cut off again. */
+/*
+ * A part of a block cannot be written without reading the rest. So a file's last one is written
+ * whole, and cut off again.
+ */
 static void rewritten(struct path_op *op, int res)
 {
 	struct data_path *path = op->path;
@@ -129,7 +131,7 @@ static void rewrite(struct path_op *op)
 		local_rewrite(op, rewritten);
 }
 
-/* ---- asking for it ---- */
+/* ---- asking the peer for a block ---- */
 
 void heal_on_block(struct data_path *path, const struct frame_header *h, const void *bytes)
 {
@@ -195,7 +197,7 @@ static bool is_hopeless(struct heal *h)
 	return path->role == STREAM_NONE;
 }
 
-/* True: the read has failed. */
+/* Fails the read and returns true if the block cannot be fetched. Otherwise returns false. */
 static bool gives_up(struct heal *h)
 {
 	struct data_path *path = h->path;
@@ -213,7 +215,7 @@ static bool gives_up(struct heal *h)
 	return true;
 }
 
-/* ---- finding it ---- */
+/* ---- finding the bad blocks ---- */
 
 static void block_read(struct path_op *op, int res)
 {

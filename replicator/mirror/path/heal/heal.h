@@ -20,6 +20,7 @@ typedef bool (*heal_target_has)(const struct data_path *path, const struct store
 
 /* Allocates path->heal, to be freed with heal_free. Returns 0 or -ENOMEM. */
 int heal_open(struct data_path *path, heal_target_has target_has);
+/* Frees path->heal, also after a failed heal_open. */
 void heal_free(struct data_path *path);
 /*
  * Retries a local_read that has failed with res (path_unreadable), block by block, and repairs bad

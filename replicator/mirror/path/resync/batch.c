@@ -17,8 +17,8 @@
 #include "mirror/path/space.h"
 #include "protocol/wire/pack.h"
 
-#define BLOCK 4096u /* zeroes are found in this size */
-#define RUNS_MAX 6u /* frames a grain is cut into around its zeroes */
+#define BLOCK 4096u /* zeroes are detected in blocks of this size */
+#define RUNS_MAX 6u /* the most frames into which a grain is cut around its zeroes */
 
 void batch_grain_hash(const uint8_t *grain, uint8_t out[PATH_HASH_SIZE])
 {
@@ -40,7 +40,7 @@ int batch_plan_next(struct store_inode *inode, uint64_t pos, uint64_t end, uint6
 		return rc;
 	if (end > (uint64_t)st.st_size)
 		end = (uint64_t)st.st_size;
-	if (pos >= end || st.st_nlink == 0) /* without a name it ends with this host */
+	if (pos >= end || st.st_nlink == 0) /* a deleted file is not needed on the peer */
 		return PLAN_END;
 	uint64_t hole_end = space_next_data(inode, pos) & ~(uint64_t)(PATH_GRAIN - 1);
 	if (hole_end > end)
@@ -67,7 +67,7 @@ struct path_op *batch_new(struct data_path *path, struct store_inode *inode, uin
 	return op;
 }
 
-/* True: what was read since tracking began is still what the file has. */
+/* Ends the tracking. Returns true if the file still has what was read since tracking began. */
 static bool untrack(struct path_op *op)
 {
 	bool tracked = batch_of(op)->tracked;
@@ -103,7 +103,7 @@ static void hole_acked(struct path_op *op)
 	batch_end(op);
 }
 
-/* The range is ours: say it's a hole, unless a guest wrote there since it was planned. */
+/* op holds the range. Sends it as a hole, unless a guest has written there since it was planned. */
 static void hole_start(struct path_op *op)
 {
 	struct data_path *path = op->path;
@@ -116,7 +116,7 @@ static void hole_start(struct path_op *op)
 	op->frame = FRAME_ZERO;
 	op->zero_mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
 	op->on_ack = hole_acked;
-	op->inode->timed = true; /* it changes the file's time there */
+	op->inode->timed = true; /* this changes the file's time on the target */
 	stream_emit(op);
 	path_release_range(op);
 	if (!op->seq)
@@ -187,7 +187,7 @@ static void send_run(struct path_op *batch, const struct run *run)
 	piece->payload = NULL; /* taken over by the link */
 	if (!zero)
 		path->resync->sent_bytes += length;
-	if (!piece->seq) { /* the stream ended under us */
+	if (!piece->seq) { /* the stream has ended meanwhile */
 		batch->pending--;
 		path_op_free(piece);
 	}
@@ -288,9 +288,10 @@ static void copy_start(struct path_op *op)
 static void copies_wake(void *ctx);
 
 /*
- * The buffer comes first: whoever holds a range must not wait for one that waiters may hold. It may
- * have the bytes already that were compared. If nobody was there since, nobody is now, so the range
- * is ours at once.
+ * Gets a buffer and then queues op for its range. Returns false if no buffer is free. The buffer
+ * comes first, because the holder of a range must not wait for a buffer that its waiters may hold.
+ * The buffer may still have the bytes that were compared. If no write has touched the range since,
+ * none holds it now, so op gets it at once.
  */
 static bool copy_try(struct path_op *op)
 {

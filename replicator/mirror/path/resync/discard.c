@@ -19,7 +19,8 @@
 
 #define TAIL_MIN (UINT64_C(1) << 20)
 #define TAIL_MAX (UINT64_C(1) << 30)
-#define NAME_TRIES 60 /* seconds that a verification or another resync may have taken as names */
+/* So many seconds are tried as names; a verification or another resync may have taken some. */
+#define NAME_TRIES 60
 
 /* ---- the source ---- */
 
@@ -102,7 +103,7 @@ static char *as_one_line(char *text)
 	return text;
 }
 
-/* The line comes first, so no file is there without its old name. */
+/* The list's line is written first, so that no file is set aside without its old name. */
 static int move_aside(struct data_path *path, struct store_inode *parent, const char *name,
 		      struct store_inode *inode)
 {

@@ -4,6 +4,7 @@
  *
  *   tree_source.c  reads and sends the tree of names
  *   tree_target.c  takes it over
+ *   renamed.c      repeats the renames that the target has missed
  *   discard.c      what becomes of the files that only the target has
  *   scope.c        which content is compared
  *   withheld.c     the guest's writes before the target has the tree
@@ -12,6 +13,7 @@
  *   need.c         the target's side of a batch
  *   stage.c        saves progress, so that an interrupted resync can continue
  *   repair.c       what the target could not write
+ *   preallocate.c  allocates the space of preallocated files on the target
  *   older_copy.c   what the target had before
  */
 #ifndef VMTWIN_MIRROR_PATH_RESYNC_INTERNAL_H
@@ -30,27 +32,31 @@
 #include "protocol/wire/removals.h"
 
 #define REPAIR_TO_END ((uint64_t)INT64_MAX)
-#define BATCH_NEED_ALL UINT64_MAX /* of a batch that is copied unasked */
+#define BATCH_NEED_ALL UINT64_MAX /* the `need` of a batch that is copied without comparing */
 
 /* The private data of an operation that is a batch or a repair. */
 struct __attribute__((may_alias)) batch {
-	uint64_t need;				   /* grains the target asked for */
-	uint64_t number;			   /* in a resync, see `begun` */
-	bool tracked;				   /* path_track watches the range that was read */
-	bool compares;				   /* a repair compares hashes before it copies */
-	bool refused;				   /* the target had no space for a piece */
-	void (*batch_read)(struct path_op *batch); /* its first read has ended; NULL: nobody asks */
+	uint64_t need;	 /* grains the target asked for */
+	uint64_t number; /* in a resync, see `begun` */
+	bool tracked;	 /* path_track watches the range that was read */
+	bool compares;	 /* a repair compares hashes before it copies */
+	bool refused;	 /* the target had no space for a piece */
+	/* Called when the batch's first read has ended. It may be NULL. */
+	void (*batch_read)(struct path_op *batch);
 	void (*batch_done)(struct path_op *batch);
 };
 
+/* Returns the private data of op, which lies in op->own. */
 static inline struct batch *batch_of(struct path_op *op)
 {
 	static_assert(sizeof(struct batch) <= sizeof op->own, "it has room");
 	return (struct batch *)op->own;
 }
 
-/* The tree is read in pieces while guests' changes of names and attributes are held: it is that of
- * one moment. */
+/*
+ * The tree is read in pieces. The guest's changes of names and attributes are held meanwhile, so
+ * the result is the tree of one moment.
+ */
 struct tree_read {
 	struct store_walker *walker;
 	struct vt_wbuf w;
@@ -60,15 +66,15 @@ struct tree_read {
 
 struct resync_file {
 	struct store_inode *inode; /* kept */
-	uint64_t data : 62;	   /* bytes of it that were not compared yet */
-	uint64_t touched : 1;	   /* some of it was compared */
-	uint64_t spacious : 1;	   /* and it gets its disk space when the resync ends */
+	uint64_t data : 62;	   /* bytes of the file that were not compared yet */
+	uint64_t touched : 1;	   /* some of the file was compared */
+	uint64_t spacious : 1;	   /* it also gets its disk space when the resync ends */
 };
 
 /* The most batches in progress at a time. A target with an undo file flushes twice for so many. */
 #define BATCHES_MAX 256u
 
-/* Where a batch began; done: it is the same on both hosts. */
+/* Where a batch began. `done` is true once its range is the same on both hosts. */
 struct resync_place {
 	uint32_t file;
 	bool done;
@@ -83,18 +89,18 @@ struct heads {
 
 enum stage_step {
 	STAGE_NONE,
-	STAGE_MARKS,  /* the disk gets what is left, and all that was written */
-	STAGE_OFFERS, /* and then the new id beside the old one */
-	STAGE_ASKS,   /* the target flushes, and records it */
+	STAGE_MARKS,  /* the remaining ranges, and all that was written, are made durable */
+	STAGE_OFFERS, /* the new id is stored beside the old one */
+	STAGE_ASKS,   /* the target flushes, and records the new id */
 	STAGE_RECORDS /* the old id leaves the disk; then the old marks do */
 };
 
 struct stage {
 	enum stage_step step;
 	bool flushes;
-	bool complete; /* all that is left is marked dirty anew */
+	bool complete; /* all remaining ranges were marked dirty again */
 	uint64_t theirs, id;
-	uint64_t ticket; /* of the map's round that is waited for */
+	uint64_t ticket; /* the ticket of the map's write that the stage waits for */
 	uint64_t began_ns, due_ns;
 };
 
@@ -108,38 +114,42 @@ struct resync_source {
 	uint32_t timed;
 	uint64_t pos;
 	uint32_t batches;
-	uint64_t bytes;	  /* of the running batches */
+	uint64_t bytes;	  /* the total length of the running batches */
 	uint64_t refused; /* bytes that count as done only when they are repaired */
 	uint32_t reads;	  /* batches whose read is still pending */
 	bool far;	  /* the last batch took long */
 	struct heads heads;
-	/* All that lies before the oldest of them is done. */
+	/* Where the running batches began. All that lies before the oldest of them is done. */
 	struct resync_place begun[BATCHES_MAX];
 	uint64_t begun_first, begun_next;
-	bool waiting; /* for a buffer */
+	bool waiting; /* the resync waits for a buffer */
 	bool stepping;
-	bool by_map;	       /* only what is dirty in the map is compared */
-	struct store_map *map; /* what was dirty when the comparison began; NULL: see changes_map */
+	bool by_map; /* only what is dirty in the map is compared */
+	/* What was dirty when the comparison began. If it is NULL, changes_map is used. */
+	struct store_map *map;
 	struct stage stage;
 	bool list_ended; /* the target's dirty list is complete */
 	bool list_bad;	 /* that list was invalid */
-	uint64_t sum;	 /* of the file at `at` */
+	uint64_t sum;	 /* the bytes to compare in the file at `at`, as far as they are added up */
 };
 
 struct repairs {
-	struct store_inode *waiting, *round; /* for the next round; of the running one */
-	struct store_map *failed;	     /* which grains of their ranges; NULL: all */
+	/* The files that wait for the next round, and those of the running one. */
+	struct store_inode *waiting, *round;
+	/* The grains of their ranges that have failed. NULL means all of them. */
+	struct store_map *failed;
 	struct ring_timer timer;
-	struct path_op *held; /* the running one waits for the limit of the resync */
+	struct path_op *held; /* the running repair, if it waits for the resync's rate limit */
 	uint32_t running;
-	/* What keeps the peer's copy from being complete; "": nothing. */
+	/* Describes what keeps the peer's copy from being complete; "" if nothing does. */
 	char unread_text[PATH_UNREAD_TEXT];
 };
 
-/* While the target takes over a tree. */
+/* The state of discard.c while the target takes over a tree. */
 struct discard {
-	struct removals removals; /* that the source has noted */
-	FILE *list; /* of the files that were set aside; NULL: there is no folder yet */
+	struct removals removals; /* the removals that the source has noted */
+	/* Lists the files that were set aside. It is NULL until their folder exists. */
+	FILE *list;
 	unsigned count;
 	char folder[PATH_MAX], first[256];
 };
@@ -148,11 +158,11 @@ struct resync {
 	struct data_path *path;
 
 	/* the source */
-	struct resync_source *source; /* NULL: no resync runs */
-	bool by_map;		      /* it may leave out what is dirty in neither map */
-	uint64_t total_bytes, done_bytes,
-	    sent_bytes;	       /* of the last one: see struct path_progress */
-	uint64_t too_large_ns; /* the tree did not fit: known since then */
+	struct resync_source *source; /* NULL if no resync runs */
+	bool by_map;		      /* the resync may skip what is dirty in neither map */
+	/* The counters of the last resync: see struct path_progress. */
+	uint64_t total_bytes, done_bytes, sent_bytes;
+	uint64_t too_large_ns; /* when the tree was found to be too large; 0 if it was not */
 	struct pace pace;
 	struct ring_timer pace_timer;
 	struct path_queue copies; /* batches waiting for a buffer */
@@ -162,7 +172,7 @@ struct resync {
 	struct tree *tree;
 	struct discard discard;
 	struct path_op *tree_op; /* a frame of the tree that is being applied, in pieces */
-	bool cutting;		 /* it waits for the blocks of a file to be freed */
+	bool cutting;		 /* tree_op waits for the blocks of a file to be freed */
 };
 
 /* batch.c: makes a range of the target equal to this host's */
@@ -203,6 +213,7 @@ void heads_note_read(struct heads *heads, uint64_t length, uint64_t took_ns);
 /* tree_source.c */
 /* Reads the next part of the tree. When it is complete, starts the stream and sends the tree. */
 void tree_read_step(struct data_path *path);
+/* Ends the walk, frees the frames that were not sent, and resets *tree. */
 void tree_read_free(struct tree_read *tree);
 
 /* scope.c */
@@ -278,15 +289,16 @@ bool repair_is_due(const struct data_path *path, const struct store_inode *inode
 void repair_unread(struct data_path *path, struct store_inode *inode, uint64_t offset,
 		   uint64_t length, int res);
 
-/* ---- discard.c. Functions that return int return 0 or negative errno ---- */
+/* ---- discard.c ---- */
 
-/* Source: sends the list of removals, before the tree. */
+/* Source: sends the list of removals, before the tree. Returns 0 or a negative errno. */
 int discard_send_removals(struct data_path *path);
-/* Target: decodes and keeps the list of removals in op's frame. */
+/* Target: decodes and keeps the list of removals in op's frame. Returns 0 or a negative errno. */
 int discard_take_removals(struct path_op *op);
 /*
  * Removes `name` from parent. Its data is deleted if the source has noted the removal, and set
- * aside otherwise. name_stays says that the source has another file of that name.
+ * aside otherwise. name_stays says that the source has another file of that name. Returns 0 or a
+ * negative errno.
  */
 int discard_name(struct data_path *path, struct store_inode *parent, const char *name,
 		 bool name_stays);

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The target of a resync compares the source's hashes with its own grains, and says which it needs.
+/*
+ * The target of a resync compares the source's hashes with its own grains, and requests those that
+ * differ.
  */
 #include <string.h>
 
@@ -23,7 +25,7 @@ static void send_need(struct path_op *op, uint64_t need)
 		link_send(path->link, &h, bytes);
 }
 
-/* `have`: so many bytes were read; the rest are zeroes. */
+/* `have` is the number of bytes that were read, or a negative errno. The rest counts as zeroes. */
 static void compare(struct path_op *op, int have)
 {
 	uint64_t need = 0;
@@ -57,7 +59,7 @@ void need_compare(struct path_op *op)
 	size_t len = (size_t)(op->length / PATH_GRAIN) * PATH_HASH_SIZE;
 	memmove(op->buf->mem + HASHES_AT, op->payload, len);
 	if (space_none(op->inode, op->offset, op->length))
-		compare(op, 0); /* as all through a first resync */
+		compare(op, 0); /* the usual case in a first resync */
 	else
 		local_read(op, compare);
 }

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Old bytes are read, appended and flushed by a thread, for all operations that have come in the
- * meantime. While it flushes, the kernel already reads for the next batch.
+ * Saves old data before it is overwritten. A thread reads, appends and flushes it, in one batch for
+ * all operations that have come in the meantime. While it flushes, the kernel already reads for the
+ * next batch.
  */
 #include "mirror/path/resync/older_copy.h"
 
@@ -30,13 +31,14 @@ struct batch {
 };
 
 struct older_copy {
-	struct ring_thread thread; /* first: the ring gives it back */
+	struct ring_thread thread; /* must be first: completions are cast to this struct */
 	struct data_path *path;
 	struct store_undo *old;
 	struct batch batch[2]; /* one is being filled while the thread has the other */
 	unsigned filling;
 	struct ring_op ahead; /* for all requests to read ahead */
-	uint32_t asking; /* so many have not ended: they use the files of the batch being filled */
+	/* The number of those requests in flight. They use the files of the batch being filled. */
+	uint32_t asking;
 	bool busy, ending;
 };
 
@@ -96,7 +98,7 @@ static void kept(struct ring_thread *thread, int res, bool ran)
 		work(k);
 	uint32_t count = b->count;
 	b->count = 0;
-	/* They may come back with other operations: these fill the other batch. */
+	/* The callbacks may bring further operations, which fill the other batch. */
 	for (uint32_t i = 0; i < count; i++) {
 		const struct store_undo_range *r = &b->range[i];
 		if (r->lost_to)
@@ -118,7 +120,7 @@ static void asked(struct ring_op *io, int res, bool more)
 	go_on(k);
 }
 
-/* Through the ring, because it blocks if the disk's queue is full. */
+/* The advice goes through the ring, because it blocks if the disk's queue is full. */
 static void read_ahead(struct older_copy *k, const struct store_undo_range *r)
 {
 	uint64_t offset;
@@ -174,14 +176,19 @@ bool older_copy_saves(struct path_op *op, bool zeroes, void (*again)(struct path
 							 .length = op->length,
 							 .fd = fd,
 							 .zeroes = zeroes};
-	/* Not for the guest's writes: they often go where all is kept already. */
+	/*
+	 * The guest's writes get no read-ahead, because they often go where all is saved already.
+	 */
 	if (k->busy && op->frame == FRAME_COPY)
 		read_ahead(k, &b->range[b->count - 1]);
 	go_on(k);
 	return true;
 }
 
-/* The store makes a file shorter, at once: a large tail was freed before, in pieces. */
+/*
+ * Saves the tail that the store is about to cut off. This can be done synchronously, because a
+ * large tail was freed before, in pieces.
+ */
 static int shrinks(void *ctx, struct store_inode *inode, uint64_t size, uint64_t old_size)
 {
 	struct older_copy *k = ctx;

@@ -50,5 +50,5 @@ void resync_limit(struct data_path *path, uint32_t mbps)
 		return;
 	path->resync->pace = (struct pace){.mbps = mbps};
 	pace_stop(path);
-	ring_again(path->ring); /* the idle hook goes on */
+	ring_again(path->ring); /* the idle hook continues the resync */
 }

@@ -10,7 +10,7 @@ struct data_path;
 
 struct pace {
 	uint32_t mbps;	   /* megabits per second; 0: no limit */
-	uint64_t until_ns; /* what was taken so far is paid for at that moment */
+	uint64_t until_ns; /* the time at which the bytes charged so far are paid for */
 };
 
 /* Charges bytes to the limit at now_ns. It never refuses; an excess delays pace_next_ns. */

@@ -20,7 +20,8 @@ static void kept(struct path_op *op)
 		       "free space on that host",
 		       name);
 	}
-	path_op_free(op); /* all else is a matter of its file system: the content is there */
+	/* Other errors are limits of the target's file system. The content is there in any case. */
+	path_op_free(op);
 }
 
 void resync_preallocate(struct data_path *path, struct store_inode *inode)
@@ -38,8 +39,8 @@ void resync_preallocate(struct data_path *path, struct store_inode *inode)
 	/* neither a hole nor a zero range: only space */
 	op->zero_mode = FALLOC_FL_KEEP_SIZE | FRAME_IF_ROOM;
 	op->on_ack = kept;
-	inode->timed = true; /* it changes the file's time there */
+	inode->timed = true; /* this changes the file's time on the target */
 	stream_emit(op);
-	if (!op->seq) /* the stream ended under us */
+	if (!op->seq) /* the stream has ended meanwhile */
 		path_op_free(op);
 }

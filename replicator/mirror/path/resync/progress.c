@@ -51,7 +51,7 @@ void speed_estimate(const struct speed *speed, struct path_progress *out)
 	if (!speed || speed->began_ns == 0)
 		return;
 	out->bytes_per_s = vt_rate_per_s(&speed->rate, now);
-	if (out->no_space) /* it depends on the operator */
+	if (out->no_space) /* the remaining time depends on the operator */
 		return;
 	out->left_s = vt_rate_left_s(&speed->rate, now,
 				     out->total_bytes > done ? out->total_bytes - done : 0);

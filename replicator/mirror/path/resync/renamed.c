@@ -37,7 +37,10 @@ struct place {
 	char name[METAOP_NAME_MAX + 1];
 };
 
-/* Follows the path up to its last name. make: directories that are missing. */
+/*
+ * Follows the path up to its last name. With `make`, it creates missing directories. Returns 0 or a
+ * negative errno.
+ */
 static int find_place(struct store *store, const char *path, bool make, struct place *p)
 {
 	struct store_inode *next;
@@ -64,7 +67,10 @@ static int find_place(struct store *store, const char *path, bool make, struct p
 	}
 }
 
-/* The source has marked them too, unless its list is older than its map. */
+/*
+ * Marks the file at p as dirty, or all files if it is a directory. The source has marked them too,
+ * unless its list is older than its map. Returns false if the lookup fails.
+ */
 static bool mark_dirty(struct data_path *path, const struct place *p)
 {
 	struct store_inode *inode;

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * What the target lacks: for want of space there, or because ours can't be read. One range a file,
- * copied from ours each second, or now and then, until it worked. Bounded: further ranges of a file
- * widen its one range, and a map says which grains of it have failed. During a resync a repair is a
- * part of it: it sends only what differs, keeps to the limit, and counts as progress.
+ * Repairs what the target lacks, because it had no space or because this host could not read the
+ * data. Each file has one range, which is copied from this host every second (less often after a
+ * read error) until that succeeds. The memory is bounded: further ranges of a file widen its one
+ * range, and a map records which grains of it have failed. During a resync a repair is a part of
+ * it: it sends only what differs, keeps to the rate limit, and counts as progress.
  */
 #include <errno.h>
 #include <string.h>
@@ -52,7 +53,7 @@ static void add(struct data_path *path, struct store_inode *inode, uint64_t offs
 	uint64_t start = offset & ~(uint64_t)(PATH_GRAIN - 1), end = offset + length;
 	if (!can_repair(path, inode))
 		return;
-	changes_differ(path, inode, start, end - start); /* if the stream ends before */
+	changes_differ(path, inode, start, end - start); /* in case the stream ends first */
 	if (!path_repairing(path)) /* a map that began later would not know of all */
 		path->resync->repairs.failed = store_map_new(0, 0, FAILED_RECORDS);
 	if (path->resync->repairs.failed)
@@ -60,7 +61,7 @@ static void add(struct data_path *path, struct store_inode *inode, uint64_t offs
 	widen(path, inode, start, end, after_ns);
 }
 
-/* Narrows [*start, *end) to its first part that has failed. False: none has. */
+/* Narrows [*start, *end) to its first part that has failed. Returns false if no part has. */
 static bool first_failed(const struct data_path *path, const struct store_inode *inode,
 			 uint64_t *start, uint64_t *end)
 {
@@ -93,8 +94,10 @@ void repair_range(struct data_path *path, struct store_inode *inode, uint64_t of
 	add(path, inode, offset, length, 0);
 }
 
-/* One host has the bytes and the other may not: ours count. If both refused it as invalid or
- * unsupported, neither has written anything. */
+/*
+ * If one host has the bytes and the other may not, this host's count. If both refused the operation
+ * as invalid or unsupported, neither has written anything.
+ */
 void repair_if_unequal(struct path_op *op)
 {
 	bool data = op->frame == FRAME_WRITE || op->frame == FRAME_ZERO;
@@ -158,23 +161,23 @@ void repair_forget(struct data_path *path)
 	for (struct store_inode *i = take(path, &path->resync->repairs.round); i;
 	     i = take(path, &path->resync->repairs.round))
 		store_unkeep(i);
-	repair_step(path); /* one that waits for the limit ends */
+	repair_step(path); /* ends a repair that waits for the rate limit */
 }
 
-/* A running repair: job->inode, [job->offset, job->length) is what is left. */
+/* A running repair is a job, which has [job->offset, job->length) of job->inode left to do. */
 static void next_piece(struct path_op *job);
 static void run_one(struct data_path *path);
 
 /*
- * Whether it compares first, and gives up its round at a failure. In a resync a whole image may
- * have failed, and all that is overwritten takes space in the older copy.
+ * Returns true if the repair compares before it copies, and gives up its round at a failure. In a
+ * resync a whole image may have failed, and all that is overwritten takes space in the older copy.
  */
 static bool is_sparing(const struct data_path *path, const struct store_inode *inode)
 {
 	return inode->repair_after_ns != 0 || path_resyncing(path);
 }
 
-/* What is left of it waits for the next round. It is dirty in the maps already. */
+/* Leaves the rest of the job for the next round. It is dirty in the maps already. */
 static void put_off(const struct path_op *job)
 {
 	if (can_repair(job->path, job->inode))
@@ -224,7 +227,7 @@ static void next_piece(struct path_op *job)
 		plan = PLAN_END;
 	}
 	if (plan > PLAN_END && job->inode->in_repair && is_sparing(path, job->inode)) {
-		/* It has just failed again: the rest waits as well. */
+		/* The file has just failed again, so the rest waits as well. */
 		put_off(job);
 		plan = PLAN_END;
 	}
@@ -237,9 +240,11 @@ static void next_piece(struct path_op *job)
 		return;
 	}
 	batch->owner = job;
-	/* A file that grows meanwhile does so in the stream: what was its end is done with. */
+	/*
+	 * If the file grows meanwhile, the stream carries that, so its last grain counts as done.
+	 */
 	job->offset += (length + PATH_GRAIN - 1) & ~(uint64_t)(PATH_GRAIN - 1);
-	/* Much of it may be on the target by now: compared, as far as there is room. */
+	/* Much of the range may be on the target by now, so it is compared if a buffer is free. */
 	if (batch_of(job)->compares && plan == PLAN_DATA)
 		batch->buf = pool_get(path->pool, false);
 	if (plan == PLAN_HOLE) {
@@ -275,7 +280,7 @@ static void size_acked(struct path_op *job)
 		next_piece(job);
 }
 
-/* Nothing else runs: our size is what the stream up to here makes of the file. */
+/* Nothing else runs, so the file's size here is the result of the stream up to this point. */
 static void size_start(struct path_op *job)
 {
 	struct stat st;
@@ -289,7 +294,7 @@ static void size_start(struct path_op *job)
 					       .file = job->inode->id,
 					       .size = (uint64_t)st.st_size};
 		job->on_ack = size_acked;
-		job->inode->timed = true; /* it changes the file's time there */
+		job->inode->timed = true; /* this changes the file's time on the target */
 		stream_emit(job);
 	}
 	path_release_range(job);
@@ -316,7 +321,7 @@ static void run_one(struct data_path *path)
 	path_wait_all(job);
 }
 
-/* With all whose time has come. */
+/* Begins a round with all waiting files whose time has come. */
 static void begin_round(struct data_path *path)
 {
 	uint64_t now = vt_boottime_ns();

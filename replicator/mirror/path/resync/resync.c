@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The beginning and the end of what resync/ holds. */
+/* Creates and frees the state of resync/, starts a resync, and dispatches its frames. */
 #include <stdlib.h>
 
 #include "mirror/path/resync/internal.h"
@@ -30,9 +30,9 @@ void resync_free(struct data_path *path)
 void resync_start(struct data_path *path, bool by_map)
 {
 	path->resync->by_map = by_map;
+	/* Mark everything, in case the resync is interrupted before it has compared anything. */
 	if (!by_map && changes_map(path))
-		store_map_all(
-		    changes_map(path)); /* if it is interrupted before it has compared some */
+		store_map_all(changes_map(path));
 	resync_try_tree(path);
 }
 
@@ -54,5 +54,5 @@ void resync_frame(struct path_op *op)
 		return;
 	}
 	op->path->resync->tree_op = op;
-	ring_again(op->path->ring); /* the idle hook goes on */
+	ring_again(op->path->ring); /* the idle hook applies the frame */
 }

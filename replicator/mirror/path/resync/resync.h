@@ -30,7 +30,9 @@ bool resync_target_lacks(const struct data_path *path);
 
 /* Allocates path->resync, to be freed with resync_free. Returns 0 or -ENOMEM. */
 int resync_open(struct data_path *path);
+/* Cancels the timers of the repairs and of the rate limit. */
 void resync_stop_timers(struct data_path *path);
+/* Frees path->resync, also after a failed resync_open. */
 void resync_free(struct data_path *path);
 /*
  * Starts a resync as its source; the stream must be STREAM_STARTING. With by_map only what is dirty

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Which content a resync by maps looks at: what is dirty in the map of either host. The target
- * sends its part once it has the source's tree, and the source adds it to its own map, so that a
- * resync that was interrupted is not the last one to know it. In doubt everything is compared.
+ * Decides which content a resync by maps compares: what is dirty in the map of either host. The
+ * target sends its part once it has the source's tree. The source adds that to its own map, so that
+ * it is not lost if the resync is interrupted. In doubt everything is compared.
  */
 #include <assert.h>
 #include <errno.h>
@@ -19,13 +19,14 @@ static_assert(STORE_MAP_TO_END == DIRTY_RANGE_TO_END, "the same on the wire");
 /* ---- the target ---- */
 
 #define RANGES_MAX STORE_MAP_RECORDS
-#define GAP (64ull * MAPBLOCK_GRAIN) /* each record has one range then, but for very large ones */
+/* With this gap each record yields one range, except for very large records. */
+#define GAP (64ull * MAPBLOCK_GRAIN)
 
 struct list {
 	struct store *store;
 	struct dirty_range *range;
 	uint32_t len;
-	uint64_t gap; /* what lies so near to each other becomes one */
+	uint64_t gap; /* ranges that lie so near to each other are merged */
 	bool all, full;
 };
 
@@ -45,7 +46,7 @@ static void add(void *ctx, uint64_t ino, uint64_t start, uint64_t end)
 	l->all |= ino == 0;
 	const struct store_inode *inode = l->all || l->full ? NULL : store_by_ino(l->store, ino);
 	if (!inode || !inode->id || join(l, inode->id, start, end))
-		return; /* or there is no such file any more */
+		return; /* the file is gone, or the range was merged */
 	l->full = l->len == RANGES_MAX;
 	if (!l->full)
 		l->range[l->len++] =
@@ -98,7 +99,7 @@ void scope_send(struct data_path *path, uint64_t their_note)
 
 /* ---- the source ---- */
 
-/* False: it means nothing. */
+/* Adds a dirty range of the target to the map. Returns false if its file id was never assigned. */
 static bool take(struct data_path *path, const struct dirty_range *range)
 {
 	if (range->file == 0) {
@@ -131,7 +132,7 @@ void resync_on_dirty(struct data_path *path, const struct frame_header *h, const
 	source->list_ended = true;
 }
 
-/* What the guest writes from here on is sent anyway: a copy of the map says what is to be done. */
+/* The guest's later writes are sent anyway, so a copy of the map fixes what is to be compared. */
 static void begin_copy(struct data_path *path)
 {
 	struct resync_source *source = path->resync->source;
@@ -148,7 +149,7 @@ static void begin_copy(struct data_path *path)
 void scope_begin(struct data_path *path)
 {
 	struct resync_source *source = path->resync->source;
-	ring_again(path->ring); /* the idle hook goes on */
+	ring_again(path->ring); /* the idle hook continues the resync */
 	if (!source->by_map) {
 		begin_copy(path);
 		return;
@@ -196,7 +197,7 @@ bool resync_target_has(const struct data_path *path, const struct store_inode *i
 	       (newer && !is_dirty(newer, inode, offset) && !is_dirty(map, inode, INT64_MAX));
 }
 
-/* More takes too long: the guest waits meanwhile. */
+/* The most ranges that are marked at once. More would take too long, since the guest waits. */
 #define REST_MAX 65536u
 
 bool scope_mark_rest(struct data_path *path)
@@ -224,7 +225,10 @@ bool scope_mark_rest(struct data_path *path)
 	return ranges <= REST_MAX;
 }
 
-/* Of one file; holes count only as far as it has no more data. False: it goes on later. */
+/*
+ * Adds up the bytes to compare in one file. Holes count only up to the amount of data that the file
+ * has. Returns false if the time is up and it must be called again.
+ */
 static bool sum_file(struct data_path *path, const struct resync_file *file, uint64_t until_ns)
 {
 	struct resync_source *source = path->resync->source;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The source's half of a resync, after the tree: each file's content by hashes, while guests go on.
- * It holds back when guests or the link are busy.
+ * The source's half of a resync, after the tree. It compares each file's content by hashes while
+ * the guest keeps running, and slows down when the guest or the link is busy.
  */
 #include <assert.h>
 #include <errno.h>
@@ -14,19 +14,21 @@
 
 #define BYTES_MAX (16u << 20) /* compared or copied at a time */
 /*
- * While guests use the disk, one read at a time, and a short one. Where a disk has to move its
- * heads for it, a long one takes little more time. If the link or the other disk takes long, some
- * more batches are under way there.
+ * While guests use the disk, there is only one read at a time, and a short one. If the disk has to
+ * seek for it, a long read takes little more time. If the link or the other disk is slow, some more
+ * batches are under way there.
  */
 #define BATCHES_BUSY 8
 #define LENGTH_BUSY PATH_GRAIN
 #define SLOW_NS 2000000u
-/* A flush beside it makes one short read slow, and a long one is slow on many disks: only several
- * short ones in a row tell, and only for a while. */
+/*
+ * A concurrent flush makes one short read slow, and a long read is slow on many disks. So only
+ * several slow short reads in a row show that the disk seeks, and only for a while.
+ */
 #define SLOW_READS 8
 #define LONG_READS 64
 #define FAR_NS 1000000u
-#define BUSY_NS 20000000u      /* a guest comes back soon */
+#define BUSY_NS 20000000u      /* a guest counts as busy for so long after a change */
 #define BACKLOG_MAX (4u << 20) /* bytes in the link, before resync adds only a few */
 #define WINDOW_MAX 1024	       /* frames in flight before resync adds no more */
 
@@ -62,7 +64,10 @@ void resync_stop(struct data_path *path)
 	free(source);
 }
 
-/* Data of a file was compared. There may be holes in what was read: never more than it has. */
+/*
+ * Subtracts compared bytes from the file's remaining data, and returns how many count. What was
+ * read may include holes, so the result is limited to what the file has left.
+ */
 static uint64_t take_data(struct resync_file *file, uint64_t bytes)
 {
 	bytes = bytes < file->data ? bytes : file->data;
@@ -96,7 +101,7 @@ void resync_repaired(struct path_op *batch)
 		count_repaired(batch->path, batch->length);
 }
 
-/* It is the same on both hosts now, if the link was there until the end. */
+/* The batch's range is the same on both hosts now, if the link was up until the end. */
 static void note_done(struct data_path *path, struct path_op *batch)
 {
 	struct resync_source *source = path->resync->source;
@@ -108,7 +113,7 @@ static void note_done(struct data_path *path, struct path_op *batch)
 		source->begun_first++;
 }
 
-/* To ask takes a round trip, and a read there. */
+/* A range that surely differs is copied at once: comparing costs a round trip and a read there. */
 static bool surely_differs(const struct resync_source *source, const struct store_inode *inode,
 			   uint64_t pos)
 {
@@ -132,7 +137,7 @@ static void batch_ended(struct path_op *batch, bool data)
 		count(path, batch);
 	path_op_free(batch);
 	if (ours)
-		ring_again(path->ring); /* the idle hook goes on */
+		ring_again(path->ring); /* the idle hook continues the resync */
 }
 
 static void data_done(struct path_op *batch)
@@ -145,7 +150,7 @@ static void hole_done(struct path_op *batch)
 	batch_ended(batch, false);
 }
 
-/* The last batches of the one before are counted in advance. */
+/* Moves to the next file. The running batches of the current one are counted in advance. */
 static void next_file(struct data_path *path)
 {
 	struct resync_source *source = path->resync->source;
@@ -186,7 +191,7 @@ static void touch(struct resync_file *file)
 	file->touched = true;
 }
 
-/* Starts one batch. False: not now. */
+/* Starts one batch, or moves to the next file. Returns false if that is not possible now. */
 static bool start_batch(struct data_path *path)
 {
 	struct resync_source *source = path->resync->source;
@@ -225,7 +230,9 @@ static bool start_batch(struct data_path *path)
 	batch_of(batch)->number = source->begun_next++;
 	source->begun[batch_of(batch)->number % BATCHES_MAX] =
 	    (struct resync_place){.file = source->at, .pos = source->pos};
-	/* A file that grows meanwhile does so in the stream: what was its end is done with. */
+	/*
+	 * If the file grows meanwhile, the stream carries that, so its last grain counts as done.
+	 */
 	source->pos = (source->pos + length + PATH_GRAIN - 1) & ~(uint64_t)(PATH_GRAIN - 1);
 	source->batches++;
 	touch(&source->files[source->at]);
@@ -262,7 +269,7 @@ static void flush_acked(struct path_op *op)
 	path_op_free(op);
 	if (!good || path->broken || !path->resync->source)
 		return;
-	if (path_repairing(path)) { /* something came up: again after it */
+	if (path_repairing(path)) { /* a repair has come up; flush again after it */
 		path->phase = RESYNC_COPY;
 		return;
 	}
@@ -327,7 +334,7 @@ void resync_step(struct data_path *path)
 	    path->broken)
 		return;
 	source->stepping = true;
-	repair_step(path); /* first: no stage begins until it has ended */
+	repair_step(path); /* comes first, because no stage begins until it has ended */
 	stage_step(path);
 	uint64_t until_ns = vt_boottime_ns() + PATH_PIECE_NS;
 	while (may_go_on(path) && start_batch(path))

@@ -10,7 +10,7 @@
 #include "mirror/path/resync/internal.h"
 #include "mirror/store/map.h"
 
-/* Between two stages, of which each takes a small part of the disks' time. */
+/* The time between two stages is chosen so that they take a small part of the disks' time. */
 #define APART 20u /* times as long as the last one took */
 #define APART_MIN_NS 1000000000u
 #define APART_MAX_NS 60000000000u
@@ -73,7 +73,10 @@ static void flushed(struct path_op *op, int res)
 static void begin(struct data_path *path)
 {
 	struct stage *stage = &path->resync->source->stage;
-	/* Not resumable: a guest's operation was given up, and only the map knows of it. */
+	/*
+	 * If the stream is not resumable, a guest's operation was given up, and only the map knows
+	 * of it.
+	 */
 	if (!path->resumable || path->resync->repairs.running > 0)
 		return;
 	struct path_op *op = path_op_get(path);
@@ -117,7 +120,7 @@ static void ask(struct data_path *path)
 	op->file = path->resync->source->stage.id;
 	op->on_ack = answered;
 	stream_emit(op);
-	if (!op->seq) /* the stream ended under us */
+	if (!op->seq) /* the stream has ended meanwhile */
 		path_op_free(op);
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The beginning of a resync at its source: names and attributes of the whole tree at one moment. */
+/* The source begins a resync by sending the names and attributes of its tree, as of one moment. */
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,11 +8,12 @@
 #include "mirror/path/resync/internal.h"
 
 #define TREE_FRAME_MAX (1u << 20)
-#define TREE_FRAMES_MAX 1000u	   /* the link holds 1 GiB: some ten million names */
-#define TOO_LARGE_NS 600000000000u /* then a tree that did not fit is read again */
-#define PIECE_NS 1000000u	   /* guests write in between */
+#define TREE_FRAMES_MAX 1000u /* the link holds 1 GiB: some ten million names */
+/* After this time, a tree that was too large is read again. */
+#define TOO_LARGE_NS 600000000000u
+#define PIECE_NS 1000000u /* guests write in between */
 
-/* Goes out when the whole tree has been read. */
+/* A frame of the tree, which is sent when the whole tree has been read. */
 struct tree_frame {
 	struct tree_frame *next;
 	size_t len;
@@ -55,7 +56,7 @@ static int add_file(struct resync_source *source, struct store_inode *inode, uin
 	return 0;
 }
 
-/* Those that can't be read are not left out: the target would delete its own. */
+/* An unreadable attribute is an error. If it were left out, the target would delete its own. */
 static int put_xattrs(struct vt_wbuf *w, struct metaop_entry *e, struct store_inode *inode)
 {
 	char path[STORE_PROC_PATH], list[METAOP_VALUE_MAX];
@@ -140,7 +141,8 @@ static int visit(void *ctx, struct store_inode *parent, const char *name, struct
 	}
 	size_t before = tree->w.len;
 	int rc = put_entry(&tree->w, parent, name, inode, st, link);
-	if (rc >= 0 && tree->w.failed && before > 0) { /* full: it begins the next one */
+	/* If the frame is full, the entry begins the next one. */
+	if (rc >= 0 && tree->w.failed && before > 0) {
 		tree->w.failed = false;
 		tree->w.len = before;
 		rc = end_frame(tree);
@@ -153,8 +155,9 @@ static int visit(void *ctx, struct store_inode *parent, const char *name, struct
 		return rc;
 	uint64_t data = (uint64_t)st->st_blocks * 512, size = (uint64_t)st->st_size;
 	data = data < size ? data : size;
+	/* By maps the total is less, and not known yet. */
 	if (!path->resync->source->by_map)
-		path->resync->total_bytes += data; /* else it is less, and not known yet */
+		path->resync->total_bytes += data;
 	return add_file(path->resync->source, inode, data);
 }
 
@@ -182,7 +185,7 @@ static int tree_begin(struct data_path *path)
 	return store_walk_begin(&tree->walker, path->store, visit, path);
 }
 
-/* The target has said what is dirty there before this. */
+/* The target has sent its dirty ranges before this acknowledgement. */
 static void end_acked(struct path_op *op)
 {
 	struct data_path *path = op->path;
@@ -215,7 +218,7 @@ static int send_tree(struct data_path *path)
 				 0, end_acked);
 }
 
-/* The stream begins; guests go on. rc: what became of reading the tree. */
+/* Starts the stream and lets the guest continue. rc is the result of reading the tree. */
 static void tree_read(struct data_path *path, int rc)
 {
 	stream_become_source(path);
@@ -255,7 +258,7 @@ void tree_read_step(struct data_path *path)
 		return;
 	int rc = store_walk_on(path->resync->source->tree.walker, vt_boottime_ns() + PIECE_NS);
 	if (rc > 0)
-		ring_again(path->ring); /* the idle hook goes on */
+		ring_again(path->ring); /* the idle hook reads the next part */
 	else
 		tree_read(path, rc);
 }
@@ -269,7 +272,8 @@ void resync_try_tree(struct data_path *path)
 	if (path->resync->too_large_ns &&
 	    vt_boottime_ns() - path->resync->too_large_ns > TOO_LARGE_NS)
 		path->resync->too_large_ns = 0;
-	int rc = -E2BIG; /* guests would wait for nothing */
+	/* A tree that was recently too large is not read, because guests would wait in vain. */
+	int rc = -E2BIG;
 	if (!path->resync->too_large_ns)
 		rc = tree_begin(path);
 	if (rc < 0)

@@ -43,18 +43,18 @@ struct extra {
 	char name[];
 };
 
-/* A large file that is to become shorter: once the tree is there, for it may take seconds. */
+/* A large file that is to be truncated. That may take seconds, so it waits for the tree's end. */
 struct cut {
 	struct cut *next;
 	struct store_inode *inode; /* kept */
 	struct metaop_op op;
-	bool at_once; /* its tail can't be freed before */
+	bool at_once; /* its tail cannot be freed in pieces first */
 };
 
 struct tree {
 	struct cut *cuts;
-	struct store_walker *walker; /* looks for them */
-	struct extra *extras;	     /* what is in a directory before the directory */
+	struct store_walker *walker; /* searches for the names that the source lacks */
+	struct extra *extras;	     /* a directory's entries come before the directory */
 	uint32_t dirs_len, dirs_cap;
 	struct dir_times *dirs;
 	struct block *blocks;
@@ -252,8 +252,11 @@ static int take_attributes(struct data_path *path, struct store_inode *inode,
 		op.flags |= METAOP_SET_MODE;
 	if (S_ISREG(e->mode) && (uint64_t)st.st_size != e->size)
 		op.flags |= METAOP_SET_SIZE;
-	/* It was made just now. Or a power cut has left a new file that nobody had marked dirty
-	 * yet: it was empty, and the other host may have an older file's data under this name. */
+	/*
+	 * The file was created just now. Or a power cut has left a new file that nobody had marked
+	 * dirty yet: it was empty, and the other host may have an older file's data under this
+	 * name.
+	 */
 	if (S_ISREG(e->mode) && (uint64_t)st.st_size < e->size)
 		changes_differ(path, inode, (uint64_t)st.st_size,
 			       STORE_MAP_TO_END - (uint64_t)st.st_size);
@@ -285,7 +288,7 @@ static bool same_target(struct store_inode *inode, const char *target)
 	return n >= 0 && (size_t)n == strlen(target) && memcmp(have, target, (size_t)n) == 0;
 }
 
-/* Whether what is here under the name can become the entry's file. */
+/* Returns true if the file that has the name here can become the entry's file. */
 static bool usable(struct store_inode *have, const struct metaop_entry *e)
 {
 	if (e->link)
@@ -314,8 +317,8 @@ static int make_entry(struct data_path *path, struct store_inode *parent,
 }
 
 /*
- * What can't become the entry's file loses its name. A directory, however much is in it, only gets
- * another one, which the source does not have: the end of the tree removes it in pieces.
+ * Frees the name of a file that cannot become the entry's file. A directory, however much is in it,
+ * is only renamed to a name that the source lacks, so the end of the tree removes it in pieces.
  */
 static int make_way(struct data_path *path, struct store_inode *parent, const char *name,
 		    struct store_inode *have)
@@ -376,7 +379,10 @@ static int apply_entry(struct data_path *path, const struct metaop_entry *e)
 	return rc;
 }
 
-/* op->rw_pos: how much of the frame has been applied. */
+/*
+ * Applies entries until until_ns; op->rw_pos is how much of the frame is done. Returns 0 at the
+ * frame's end, 1 if more is left, or a negative errno.
+ */
 static int tree_entries(struct path_op *op, uint64_t until_ns)
 {
 	struct data_path *path = op->path;
@@ -402,7 +408,7 @@ static int tree_entries(struct path_op *op, uint64_t until_ns)
 
 /* ---- the end: what the tree does not have is removed ---- */
 
-/* Collected first: removing below the walker's feet confuses it. */
+/* The names are only collected here, because removing them would disturb the walker. */
 static int collect(void *ctx, struct store_inode *parent, const char *name,
 		   struct store_inode *inode, const struct stat *st)
 {
@@ -444,7 +450,10 @@ static void tail_freed(struct path_op *op, int res)
 	ring_again(path->ring);
 }
 
-/* 0: all are as long as they should be; 1: it goes on later. */
+/*
+ * Does one step of the delayed truncations. Returns 0 if none is left, 1 if it must be called
+ * again, or a negative errno.
+ */
 static int cut_files(struct data_path *path)
 {
 	struct tree *t = path->resync->tree;
@@ -487,7 +496,7 @@ static int tree_end(struct data_path *path, uint64_t until_ns)
 		rc = discard_name(path, t->extras->parent, t->extras->name, false);
 		free_extra(t);
 	}
-	/* Only now: removing changes them. */
+	/* The directories' times are set last, because removing entries changes them. */
 	while (rc == 0 && !t->extras && t->dirs_len > 0 && vt_boottime_ns() < until_ns) {
 		const struct dir_times *d = &t->dirs[--t->dirs_len];
 		rc = set_times(path->store, d);
@@ -495,16 +504,18 @@ static int tree_end(struct data_path *path, uint64_t until_ns)
 	}
 	if (rc == 0 && (t->extras || t->dirs_len > 0))
 		return 1;
+	/* Each remaining file has had its attributes set, and is flushed for that reason. */
 	if (rc == 0)
-		path->undurable = false; /* each file that is left had its attributes set, and is
-					    flushed for that */
+		path->undurable = false;
 	if (rc <= 0)
 		tree_target_free(path);
 	return rc;
 }
 
-/* ---- in pieces: a tree of many files takes longer than the other host may hear nothing of us
- * ---- */
+/*
+ * The tree is applied in pieces, because one of many files takes longer than this host may stay
+ * silent towards the other.
+ */
 
 static int apply_frame(struct path_op *op, uint64_t until_ns)
 {
@@ -520,7 +531,7 @@ static int apply_frame(struct path_op *op, uint64_t until_ns)
 void tree_target_step(struct data_path *path)
 {
 	struct path_op *op = path->resync->tree_op;
-	/* Also if its stream has ended: the next one must not meet it. */
+	/* Wait for a cut even if its stream has ended, so that the next stream does not meet it. */
 	if (!op || path->resync->cutting)
 		return;
 	uint64_t until_ns = vt_boottime_ns() + PATH_PIECE_NS;
@@ -528,7 +539,7 @@ void tree_target_step(struct data_path *path)
 	if (op->gen == path->gen)
 		rc = apply_frame(op, until_ns);
 	if (rc > 0) {
-		ring_again(path->ring); /* the idle hook goes on */
+		ring_again(path->ring); /* the idle hook applies the next part */
 		return;
 	}
 	if (rc == 0 && op->gen == path->gen && op->frame == FRAME_TREE_END &&

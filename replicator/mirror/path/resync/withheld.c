@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What follows for a resync from the writes that were withheld from its target (path/withhold.h).
- */
+/* Lets a resync catch up on the writes that were withheld from its target (path/withhold.h). */
 #include "mirror/path/resync/internal.h"
 #include "mirror/path/withhold.h"
 
-/* What was read before such a write ended would say that both hosts have the same. */
+/* A range that is read before a withheld write has ended would wrongly seem equal on both hosts. */
 static void compare_when_done(struct data_path *path)
 {
 	if (path->phase == RESYNC_TAKEN_OVER && path->withheld == 0)
@@ -22,7 +21,7 @@ void withheld_done(struct path_op *op)
 
 void withheld_repaired(struct data_path *path, struct store_inode *inode)
 {
-	/* The end of the resync looks only at files that are in the tree. */
+	/* The end of the resync handles only the files that are in the tree. */
 	if (path_resyncing(path) && inode->id >= path->first_new && path_window_room(path, 0))
 		resync_preallocate(path, inode);
 	stream_note_times(path, inode);

@@ -8,7 +8,7 @@ void applied_reset(struct applied_window *w)
 {
 	memset(w, 0, sizeof *w);
 	w->next = 1;
-	/* Nothing came before: those slots are free to be taken. */
+	/* No frame has come yet, so all slots are free. */
 	for (uint32_t i = 0; i < APPLIED_SIZE; i++)
 		w->done[i] = true;
 }

@@ -18,7 +18,7 @@ enum applied_verdict {
 	APPLIED_NEW,	 /* apply it */
 	APPLIED_DONE,	 /* applied before: acknowledge again with the stored result */
 	APPLIED_PENDING, /* received before and being applied: its acknowledgement will come */
-	APPLIED_BROKEN,	 /* a gap, or outside of the window: the stream can't go on */
+	APPLIED_BROKEN,	 /* a gap, or outside of the window: the stream cannot continue */
 };
 
 struct applied_window {

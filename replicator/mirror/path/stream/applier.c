@@ -15,7 +15,7 @@
 void stream_send_acks(struct data_path *path)
 {
 	if (path->stream->ack_count == 0 || !path->connected)
-		return; /* frames may come a moment before we are told to resume */
+		return; /* frames may arrive a moment before stream_resume is called */
 	struct frame_header h = {.type = FRAME_ACK, .length = path->stream->ack_count * ACK_SIZE};
 	path->stream->ack_count = 0;
 	link_send(path->link, &h, path->stream->acks);
@@ -28,7 +28,7 @@ static void ack(struct data_path *path, uint64_t seq, int32_t res)
 	if (path->stream->ack_count == STREAM_ACKS_MAX)
 		stream_send_acks(path);
 	if (path->stream->ack_count == STREAM_ACKS_MAX)
-		return; /* not connected: it will be asked for again */
+		return; /* the link is down, and the source will resend the frame */
 	vt_wbuf_init(&w, path->stream->acks + path->stream->ack_count * ACK_SIZE, ACK_SIZE);
 	vt_put_u64(&w, seq);
 	vt_put_u32(&w, (uint32_t)res);
@@ -41,11 +41,14 @@ static bool is_data(uint8_t frame)
 	       frame == FRAME_HASH;
 }
 
-/* Drives and their drivers have many errors: a bad sector is ENODATA with direct I/O. What is asked
- * of names and attributes may fail with most of them although all is well. */
+/*
+ * Returns true if res means that the disk has failed. Drives and their drivers report many errors:
+ * a bad sector is ENODATA with direct I/O. But a change of names or attributes may fail with most
+ * of these errors on a healthy disk.
+ */
 static bool disk_error(uint8_t frame, int res)
 {
-	/* What a flush had no space for was acknowledged before, and no later flush tells of it. */
+	/* If a flush lacks space, acknowledged data is lost, and no later flush reports that. */
 	if (frame == FRAME_FLUSH)
 		return res < 0 && res != -ESTALE && !path_is_shortage(res);
 	if (is_data(frame))
@@ -56,7 +59,7 @@ static bool disk_error(uint8_t frame, int res)
 void stream_set_memory(struct data_path *path, void (*lacks)(void *ctx), void *ctx)
 {
 	path->stream->in_memory = lacks && path->role == STREAM_TARGET;
-	if (lacks) /* else kept for those under way */
+	if (lacks) /* otherwise the old handler stays, for the writes under way */
 		path_on_lacks(path, lacks, ctx);
 }
 
@@ -71,8 +74,10 @@ bool stream_has_gap(const struct data_path *path)
 	       (path->stream->lacks || path->stream->halted == path->gen);
 }
 
-/* What the disk may refuse although it is well is not owed: a copy that lacks a write which
- * both hosts refuse would be complete all the same. */
+/*
+ * A write that a healthy disk may refuse is not acknowledged in memory. If both hosts refused it,
+ * this copy would count as incomplete although it lacks nothing.
+ */
 static bool sure_to_fit(const struct path_op *op)
 {
 	struct stat st;
@@ -81,9 +86,10 @@ static bool sure_to_fit(const struct path_op *op)
 }
 
 /*
- * From here on the write is done, whatever becomes of stream and link, or this copy does not count
- * as whole. Or, if the guest was told ahead of us (mode async), nothing that comes after it is
- * done: what is missing then is the end of the stream, and nothing before it.
+ * Marks a write as owed, if the mode calls for that. An owed write is done whatever becomes of
+ * stream and link, or this copy no longer counts as complete. If the guest was answered ahead of
+ * this host (mode async), a failure instead stops all later frames, so that only the end of the
+ * stream is missing.
  */
 static void owed(struct path_op *op)
 {
@@ -109,11 +115,13 @@ void stream_apply_halt(const struct path_op *op)
 static void owed_ends(struct path_op *op, int res)
 {
 	struct data_path *path = op->path;
-	/* A copy that is being made again compares the range after this write. */
+	/* A new resync compares the range after this write. */
 	bool made_again = path->role == STREAM_TARGET && op->gen != path->gen;
 	bool refused = op->frame == FRAME_ZERO && (res == -EOPNOTSUPP || res == -EINVAL);
 	if (res < 0 && op->life.ahead == AHEAD_ALLOWED && refused) {
-		/* by a file system that can't do it: the other host's is like it, or finds out */
+		/*
+		 * The file system cannot do it. The other host's is alike, or that host finds out.
+		 */
 	} else if (res < 0 && op->life.ahead == AHEAD_ALLOWED) {
 		if (path->stream->halted != op->gen && !made_again)
 			vt_log(VT_ERR, path->unit,
@@ -159,8 +167,11 @@ void stream_apply_done(struct path_op *op, int res)
 
 static void apply_data(struct path_op *op);
 
-/* A copy ends within a block only where its file does. To write that part the kernel reads the
- * block, which may be the bad one. True: it is a hole now. */
+/*
+ * A copy ends within a block only where its file does. To write that part the kernel reads the
+ * block, which may be the bad one. Returns true if the block is a hole now, so the write can be
+ * retried.
+ */
 static bool drops_last_block(struct path_op *op, int res)
 {
 	uint64_t end = op->offset + op->length, last = end - end % PATH_BLOCK;
@@ -207,7 +218,7 @@ static int apply_meta(struct path_op *op)
 	if (m->kind == METAOP_FORGET) {
 		if (file == store_root(path->store))
 			return -EINVAL;
-		op->inode = store_ref(file); /* goes with the operation */
+		op->inode = store_ref(file); /* released with the operation */
 		store_clean(file);
 		store_set_id(file, 0);
 		return 0;
@@ -232,12 +243,14 @@ static void flush_applied(struct path_op *op, int res)
 		stage_record(op, stream_apply_done);
 		return;
 	}
-	/* What the peer's guest was told of before is to be durable too. That it is missing says
-	 * nothing against this disk. */
+	/*
+	 * The writes that were acknowledged to the peer's guest must be durable too, so the flush
+	 * fails if one is missing. That does not count as a failure of this disk.
+	 */
 	stream_apply_done(op, result >= 0 && op->path->stream->lacks ? -ESTALE : result);
 }
 
-/* Perhaps again: a new file is marked dirty before anything is written to it. */
+/* This may be called repeatedly: a new file is marked dirty before anything is written to it. */
 static void meta_applied(struct path_op *op)
 {
 	if (changes_applied(op))
@@ -274,7 +287,7 @@ static void apply_barrier(struct path_op *op)
 	}
 }
 
-/* To punch it again would wait for all reads and writes of the file, and hold up the next ones. */
+/* Punching a hole again would wait for all reads and writes of the file, and delay later ones. */
 static bool is_hole_already(const struct path_op *op)
 {
 	return op->zero_mode == (FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE) &&
@@ -310,8 +323,10 @@ static void apply_start(struct path_op *op)
 		stream_apply_done(op, -ESTALE);
 		return;
 	}
-	/* Its stream ended before its turn came. A flush keeps what is owed before and after it
-	 * in order. */
+	/*
+	 * Its stream ended before its turn came. A flush keeps what is owed before and after it in
+	 * order.
+	 */
 	if (op->gen != path->gen && op->life.owed == OWED_NO && op->frame != FRAME_FLUSH) {
 		stream_apply_done(op, 0);
 		return;
@@ -331,7 +346,7 @@ static void apply_start(struct path_op *op)
 		apply_data(op);
 }
 
-/* Takes type-specific fields out of the frame. 0 or -EBADMSG. */
+/* Decodes the fields that depend on the frame's type. Returns 0 or -EBADMSG. */
 static int parse(struct path_op *op, const struct frame_header *h)
 {
 	const uint32_t modes = FALLOC_FL_KEEP_SIZE | FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE;
@@ -369,7 +384,7 @@ static void queue(struct path_op *op)
 		owed(op);
 		path_wait_range(op, path_key(inode), op->offset, op->length ? op->length : 1);
 	} else {
-		path_wait_all(op); /* a barrier, or a file whose creation is still before us */
+		path_wait_all(op); /* a barrier, or a file whose creation is still queued */
 	}
 	path_pump(path);
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The source's steps of a checkpoint of the activity logs (changes/checkpoint.c), and their frames.
+/*
+ * The source's steps of a checkpoint of the activity logs (changes/checkpoint.c), and their frames.
  */
 #include "mirror/path/changes/marks.h"
 #include "mirror/path/stream/internal.h"

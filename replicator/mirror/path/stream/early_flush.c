@@ -9,7 +9,10 @@
 #include "mirror/path/lag.h"
 #include "mirror/path/stream/internal.h"
 
-/* The peer's kernel tells an error once. No flush is answered in a pair whose stream is broken. */
+/*
+ * The peer's kernel reports an error only once. Breaking the stream keeps it from being lost,
+ * because no flush is answered in a pair whose stream is broken.
+ */
 static void acked(struct path_op *op)
 {
 	if (op->peer_res < 0)

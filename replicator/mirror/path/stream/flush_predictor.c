@@ -3,7 +3,11 @@
 
 #include <sys/param.h>
 
-/* An account, in wrong guesses that it would pay for. */
+/*
+ * Each position in the guest's rhythm of writes has a balance of saved time. A flush that follows
+ * as predicted adds the round trip that it saves; a wrong prediction costs one flush. Both limits
+ * are counted in flushes.
+ */
 #define MIN_BALANCE_TO_PREDICT 4
 #define MAX_BALANCE 8
 
@@ -20,7 +24,7 @@ static void charge_wrong_prediction(struct flush_predictor *p)
 
 bool predictor_on_write(struct flush_predictor *p, bool only_write_in_flight)
 {
-	if (p->flush_expected)
+	if (p->flush_expected) /* but another write has come instead */
 		charge_wrong_prediction(p);
 
 	p->writes_since_flush++;

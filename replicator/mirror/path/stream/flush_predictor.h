@@ -23,14 +23,14 @@ struct flush_predictor {
 	 * journal alternates between two lengths of a commit.
 	 */
 	uint64_t balances_ns[MAX_TRACKED_WRITES + 1][MAX_TRACKED_WRITES];
-	uint64_t writes_before_flush,
-	    writes_since_flush; /* writes before the last flush, and since */
-	bool flush_expected;	/* the last write's balance is not updated yet */
+	/* The number of writes between the last two flushes, and since the last one. */
+	uint64_t writes_before_flush, writes_since_flush;
+	bool flush_expected; /* the last write's balance is not updated yet */
 };
 
 /*
- * Records a write of the guest; lone says that it is the guest's only operation in flight. Returns
- * true if a flush should be sent right behind it.
+ * Records a write of the guest; only_write_in_flight says that the guest has no other operation in
+ * flight. Returns true if a flush should be sent right behind it.
  */
 bool predictor_on_write(struct flush_predictor *p, bool only_write_in_flight);
 /* Records a flush of the guest, and credits the preceding write's position with the saved time. */

@@ -13,6 +13,7 @@
  * FRAME_TREE_END or FRAME_HASH whose turn has come, and must end it with stream_apply_done.
  */
 int stream_open(struct data_path *path, void (*resync_frame)(struct path_op *op));
+/* Frees path->stream, also after a failed stream_open. */
 void stream_free(struct data_path *path);
 /* Ends the current stream and sets the role STREAM_NONE. stream_forget_window must follow. */
 void stream_reset(struct data_path *path);

@@ -24,11 +24,12 @@ struct checkpoint_steps {
 
 struct early_flush {
 	struct flush_predictor predictor;
-	uint64_t seq; /* of the last one, until the guest flushes; else 0 */
+	/* The sequence number of the last early flush, until the guest flushes; otherwise 0. */
+	uint64_t seq;
 };
 
 struct stream {
-	uint64_t full_ns; /* when the target, here or there, had no space last */
+	uint64_t full_ns; /* when the target, whichever host that is, last ran out of space */
 
 	/* the source */
 	struct path_op *window[PATH_WINDOW]; /* unacknowledged, by seq */

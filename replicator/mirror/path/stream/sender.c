@@ -58,7 +58,7 @@ void stream_send(struct path_op *op)
 		send_frame(op, op->frame, NULL, 0);
 		return;
 	case FRAME_COPY:
-		if (path_is_lost(op)) { /* its bytes are gone; the range is copied anew */
+		if (path_is_lost(op)) { /* its bytes are gone; the range is copied again */
 			send_length(op, 0);
 			return;
 		}
@@ -76,8 +76,9 @@ void stream_emit(struct path_op *op)
 		return;
 	if (op->inode && op->frame != FRAME_META && op->frame != FRAME_FLUSH) {
 		op->file = op->inode->id;
+		/* A file without an id had no name when the stream began. Only this host has it. */
 		if (op->file == 0)
-			return; /* had no name when the stream began: ours alone */
+			return;
 	}
 	if (path_is_guest(op) && op->frame == FRAME_FLUSH && early_flush_join(op))
 		return;
@@ -123,7 +124,7 @@ void stream_op_ends(struct path_op *op)
 	struct data_path *path = op->path;
 	if (op->life.peer != PEER_SENT)
 		return;
-	/* Ended without the peer: its frame can't be sent again. */
+	/* op ends unconfirmed, so its frame cannot be sent again. */
 	path->stream->window[op->seq % PATH_WINDOW] = NULL;
 	path->resumable = false;
 }
@@ -135,9 +136,9 @@ static void advance(struct data_path *path)
 	       !path->stream->window[path->oldest_seq % PATH_WINDOW])
 		path->oldest_seq++;
 	struct path_op *op = path->stream->window[path->oldest_seq % PATH_WINDOW];
+	/* The peer begins with op only now, however long the tree before it took. */
 	if (op && path->oldest_seq != was && (lag_delays(op) || path_resyncing(path)))
-		op->sent_ns = vt_boottime_ns(); /* the peer begins with it only now, however long
-						   the tree before it took */
+		op->sent_ns = vt_boottime_ns();
 }
 
 void stream_forget_window(struct data_path *path)
@@ -229,7 +230,8 @@ bool stream_on_acks(struct data_path *path, const void *payload, uint32_t length
 	return true;
 }
 
-#define TREE_FILE_NS 100000u /* ten times what it took where the disk was slow */
+/* For each file: ten times what was measured on a slow disk. */
+#define TREE_FILE_NS 100000u
 
 void stream_check_peer(struct data_path *path, uint64_t now_ns, uint64_t limit_ns)
 {
@@ -238,10 +240,11 @@ void stream_check_peer(struct data_path *path, uint64_t now_ns, uint64_t limit_n
 		return;
 	for (uint64_t seq = path->oldest_seq; seq < path->next_seq && !op; seq++)
 		op = path->stream->window[seq % PATH_WINDOW];
+	/* Flushes and holes get more time. The peer watches its disk meanwhile (path_disk_overdue).
+	 */
 	if (op && (op->frame == FRAME_FLUSH || op->frame == FRAME_ZERO) && limit_ns < PATH_LONG_NS)
-		limit_ns =
-		    PATH_LONG_NS; /* the peer watches its disk meanwhile: path_disk_overdue */
-	if (op && op->frame == FRAME_TREE_END) /* the target looks at each of its files for it */
+		limit_ns = PATH_LONG_NS;
+	if (op && op->frame == FRAME_TREE_END) /* the target visits each of its files for it */
 		limit_ns += path->next_id * TREE_FILE_NS;
 	if (op && now_ns > op->sent_ns && now_ns - op->sent_ns > limit_ns)
 		path_break_stream(path,
@@ -279,7 +282,7 @@ void stream_note(struct data_path *path, struct store_inode *inode, const struct
 void stream_note_times(struct data_path *path, struct store_inode *inode)
 {
 	struct stat st;
-	/* With its writes, what a resync does for them sends their times. */
+	/* While writes are withheld, the resync sends the times together with their data. */
 	if (!inode->timed || !path_stream_live(path) || path_withholds(path) ||
 	    store_stat(inode, &st) < 0)
 		return;

@@ -44,8 +44,10 @@ void stream_begin(struct data_path *path, enum stream_role role)
 {
 	store_clear_ids(path->store);
 	path->next_id = 1;
-	/* A target's map has ended with that write. A source may have been forced by the operator:
-	 * its copy is what both go on with. */
+	/*
+	 * A target's map has ended with the write that it lacked. A source may have been forced by
+	 * the operator, and then its copy is the one that both hosts keep.
+	 */
 	path->stream->lacks = false;
 	path->role = role;
 	if (role != STREAM_TARGET)
@@ -83,9 +85,11 @@ void stream_reverse(struct data_path *path, enum stream_role was, bool connected
 void stream_disconnect(struct data_path *path)
 {
 	path->connected = false;
-	path->stream->ack_count = 0; /* asked for again by what is sent again */
+	/* The source resends those frames, and they are acknowledged then. */
+	path->stream->ack_count = 0;
+	/* A resync or a repair keeps no buffers for resending, so a new resync has to start. */
 	if (path_resyncing(path) || path_repairing(path))
-		path->resumable = false; /* these keep no buffers: a resync starts anew */
+		path->resumable = false;
 	for (uint64_t seq = path->oldest_seq; seq < path->next_seq; seq++) {
 		struct path_op *op = path->stream->window[seq % PATH_WINDOW];
 		if (op && op->on_ack)
@@ -96,14 +100,14 @@ void stream_disconnect(struct data_path *path)
 void stream_resume(struct data_path *path)
 {
 	if (!link_is_up(path->link))
-		return; /* lost again meanwhile: we'll be asked once more */
+		return; /* the link is lost again; another call will follow */
 	if (path->role == STREAM_TARGET) {
 		path->connected = !path->broken;
 		return;
 	}
 	if (path->role != STREAM_SOURCE || path->broken || !path->resumable) {
 		path_break_stream(path, "frames of the broken connection are no longer in memory");
-		/* if it was broken before, the core has passed that over */
+		/* Report it again: if the stream was broken before, the core has ignored that. */
 		path_defer(path, PATH_EVENT_BROKEN);
 		return;
 	}
@@ -120,7 +124,8 @@ void stream_resume(struct data_path *path)
 void stream_note_space(const struct path_op *op, int res)
 {
 	struct data_path *path = op->path;
-	if (!path_no_space(res) || op->zero_mode & FRAME_IF_ROOM) /* that leaves some of it */
+	/* A refusal under FRAME_IF_ROOM does not count, because it leaves some space free. */
+	if (!path_no_space(res) || op->zero_mode & FRAME_IF_ROOM)
 		return;
 	uint64_t now = vt_boottime_ns();
 	if (path->stream->full_ns == 0 || now - path->stream->full_ns > FULL_LOG_AGAIN_NS)

@@ -9,6 +9,7 @@
 struct data_path;
 struct link;
 
+/* Sets the link on which frames are sent. The caller keeps ownership of it. */
 void stream_set_link(struct data_path *path, struct link *link);
 /*
  * Resumes the stream when the link is up again in the same pairing. The source resends what was not

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * The target's half of a verification. It compares when the question's turn has come among the
- * frames of the stream, answers, and changes nothing by itself. A disk that can't read is the
- * answer, not the end of this copy.
+ * frames of the stream, answers, and changes nothing by itself. A read error is sent as the answer,
+ * and does not make this copy count as failed.
  */
 #include "mirror/path/space.h"
 #include "mirror/path/verify/internal.h"
@@ -29,13 +29,13 @@ struct asked {
 
 /* ---- what an inode is ---- */
 
-/* Some are each host's own business: labels of SELinux and IMA, and what the mount refuses. */
+/* Some attributes are not mirrored: labels of SELinux and IMA, and those that the mount refuses. */
 static bool is_mirrored(const char *xattr)
 {
 	return strncmp(xattr, "security.", 9) != 0 && strncmp(xattr, "system.", 7) != 0;
 }
 
-/* Equal for the same attributes in any order. */
+/* Computes a checksum of the extended attributes that does not depend on their order. */
 static int sum_xattrs(struct store_inode *inode, uint64_t *sum)
 {
 	char path[STORE_PROC_PATH], list[METAOP_VALUE_MAX];
@@ -98,7 +98,8 @@ static void send_answer(struct path_op *op, int error, uint64_t value, uint8_t *
 			 &(struct compare_msg){.token = a->token, .error = error, .value = value});
 	if (op->gen != path->gen || !path->connected)
 		return;
-	stream_send_acks(path); /* of what came before: the source knows then what failed here */
+	/* Acknowledge the earlier frames first, so that the source knows what has failed here. */
+	stream_send_acks(path);
 	link_send(path->link, &h, payload);
 }
 
@@ -155,7 +156,7 @@ static void find_data(struct path_op *op)
 	end(op);
 }
 
-/* enum compare_differs, or negative errno: this disk can't tell. */
+/* Compares an entry. Returns an enum compare_differs, or a negative errno if it is unreadable. */
 static int judge(struct store_inode *dir, const struct compare_entry *theirs)
 {
 	struct store_inode *inode = NULL;
@@ -202,8 +203,10 @@ static void compare_names(struct path_op *op, struct store_inode *dir)
 	end(op);
 }
 
-/* As far as one answer has room. Where it goes on is the directory's own cookie, good for whoever
- * opens it. */
+/*
+ * Lists as many names as fit into one answer. The position at which the list continues is the
+ * directory's own cookie, which stays valid when the directory is opened again.
+ */
 static void list_names(struct path_op *op, struct store_inode *dir)
 {
 	const struct asked *a = op->ctx;
@@ -269,7 +272,7 @@ static void set_aside(struct path_op *op)
 		path_release_range(op); /* the guest's writes need not wait for its flushes */
 }
 
-/* It needs no place in the stream: a repair is flushed before the source says so. */
+/* This needs no place in the stream, because the source reports a repair only after flushing it. */
 static void record_state(struct path_op *op)
 {
 	const struct path_events *events = &op->path->events;
@@ -310,7 +313,7 @@ static void start(struct path_op *op)
 		local_read(op, compare);
 }
 
-/* 0, or -EBADMSG: its lengths make no sense. */
+/* Decodes a question. Returns 0, or -EBADMSG if it is malformed. */
 static int parse(struct path_op *op, struct asked *a, const struct frame_header *h,
 		 const struct pool_buf *payload)
 {
@@ -363,7 +366,7 @@ void verify_asked(struct data_path *path, const struct frame_header *h, struct p
 	}
 	struct path_op *op = path_op_get(path);
 	struct asked *a = malloc(sizeof *a);
-	if (!op || !a) { /* the source asks no more after a while */
+	if (!op || !a) { /* the source's question times out */
 		free(a);
 		if (op)
 			path_op_free(op);

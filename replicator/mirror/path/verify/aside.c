@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-/* out[PATH_MAX]. 0 or negative errno. */
+/* Writes inode's absolute path to out[PATH_MAX]. Returns 0 or a negative errno. */
 static int place_of(struct store_inode *inode, char *out)
 {
 	char link[STORE_PROC_PATH];
@@ -23,7 +23,9 @@ static int place_of(struct store_inode *inode, char *out)
 	return 0;
 }
 
-/* Where the name is in the file system, and in *below where it is in the unit. -ENOENT: not in it.
+/*
+ * Writes the name's absolute path to out, and points *below at its path within the unit. Returns 0
+ * or a negative errno: -ENOENT if it lies outside of the unit.
  */
 static int find(struct store_inode *inode, const char *name, char *out, const char **below)
 {
@@ -54,7 +56,9 @@ static void unprotect(struct store_inode *inode, const char *name)
 	}
 }
 
-/* out[PATH_MAX]. False: the store has no such place. */
+/*
+ * Writes the run's directory in replaced/ to out[PATH_MAX]. Returns false if there is no such path.
+ */
 static bool dir_of_run(const struct data_path *path, const char *run, char *out)
 {
 	const char *data = path->data_dir, *slash = strrchr(data, '/');

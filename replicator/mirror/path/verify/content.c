@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Comparing content, a range at a time. A first look takes no heed of writes in flight. Grains that
- * differ then are looked at again, one by one, while the source holds them: what was written before
- * is in the stream before the question, and what comes later waits. Only that counts.
+ * Compares content, a range at a time. The first pass ignores writes in flight. Grains that differ
+ * in it are compared again, one by one, while the source holds them: earlier writes are in the
+ * stream before the question, and later ones wait. Only the second comparison counts.
  */
 #include "mirror/path/changes/marks.h"
 #include "mirror/path/heal/heal.h"
@@ -59,7 +59,7 @@ bool verify_data_take(struct verify_job *job)
 	return true;
 }
 
-/* The range up to here is done: the rest of a hole, or another range. */
+/* The range is done up to `to`. Continues with the rest of a hole, or with another range. */
 static void advance(struct verify_data *d, uint64_t to)
 {
 	d->job.v->done += to - d->offset;
@@ -93,7 +93,7 @@ static bool compare_hole(struct verify_job *job)
 	return job->busy;
 }
 
-/* ---- the first look ---- */
+/* ---- the first pass ---- */
 
 static void on_batch_answered(struct verify_job *job, const struct compare_msg *m,
 			      struct pool_buf *payload)
@@ -118,7 +118,7 @@ static void on_batch_read(struct path_op *op, int res)
 	verify_op_end(op);
 	if (!verify_runs(&d->job))
 		return;
-	if (res < 0) { /* which of them? */
+	if (res < 0) { /* each grain is read again, to find the bad ones */
 		d->need = all_grains(d);
 		verify_go_on(&d->job, recheck_grain);
 		return;
@@ -188,7 +188,7 @@ static void copied(struct path_op *batch)
 	bool sent = path->connected && !path->broken;
 	stream_note_times(batch->path, batch->inode);
 	verify_op_end(batch);
-	if (verify_runs(job)) /* only if it is equal now, it is repaired */
+	if (verify_runs(job)) /* it counts as repaired only if it is equal now */
 		verify_go_on(job, sent ? recheck_grain : copy);
 }
 
@@ -213,7 +213,7 @@ static bool next_range(struct verify_job *job)
 	return true;
 }
 
-/* It can't be repaired in place: the target keeps the whole file, and a resync copies it anew. */
+/* The file cannot be repaired in place. The target sets it aside, and a resync copies it again. */
 static void give_file_up(struct verify_data *d)
 {
 	struct verify *v = d->job.v;
@@ -230,7 +230,7 @@ static void give_file_up(struct verify_data *d)
 	verify_for_resync(&d->job, &aside);
 }
 
-/* If it has no room for them, the copy on this host has to do. */
+/* If the target has no room for the replaced bytes, the copy on this host has to do. */
 static void kept_there(struct verify_job *job, const struct compare_msg *m,
 		       struct pool_buf *payload)
 {
@@ -239,7 +239,7 @@ static void kept_there(struct verify_job *job, const struct compare_msg *m,
 	verify_go_on(job, copy);
 }
 
-/* It may be this host's disk that is wrong, so the other one keeps its own bytes too. */
+/* This host's disk may be the wrong one, so the target saves its own bytes too. */
 static bool keep_there(struct verify_job *job)
 {
 	struct verify_data *d = (struct verify_data *)job;
@@ -301,7 +301,7 @@ static void keep(struct verify_data *d, const uint8_t *theirs, const uint8_t *mi
 		kept(op, rc);
 }
 
-/* The first and the last byte that differ. */
+/* Finds the range from the first to the last byte that differs. */
 static void span(struct verify_data *d, const uint8_t *theirs, uint32_t *from, uint32_t *to)
 {
 	const uint8_t *mine = d->mine->mem;
@@ -318,7 +318,7 @@ static void differs(struct verify_data *d, const struct compare_msg *m)
 	struct verify *v = d->job.v;
 	uint32_t from = 0, to = PATH_GRAIN;
 	bool readable = m->error == 0 && m->rest_len == PATH_GRAIN;
-	/* Repaired or not, the next resync looks at it. */
+	/* Repaired or not, the next resync compares the grain. */
 	changes_differ(v->path, d->inode, grain_at(d), PATH_GRAIN);
 	if (readable)
 		span(d, m->rest, &from, &to);
@@ -345,7 +345,8 @@ static void again_answered(struct verify_job *job, const struct compare_msg *m,
 	struct verify_data *d = (struct verify_data *)job;
 	bool equal = m->error == 0 && m->value == 0;
 	(void)payload;
-	if (path_repairing(job->v->path)) { /* a difference that is known: after that */
+	/* If a known difference is being repaired, compare again after that. */
+	if (path_repairing(job->v->path)) {
 		verify_go_on(job, recheck_grain);
 		return;
 	}
@@ -403,7 +404,7 @@ static void unreadable_here(struct verify_data *d, int res)
 		next_grain(d);
 }
 
-/* The range is ours. */
+/* op holds the range, so the question gets a fixed place in the stream. */
 static void again_read(struct path_op *op, int res)
 {
 	struct verify_data *d = (struct verify_data *)verify_job_of(op);

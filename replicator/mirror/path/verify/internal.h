@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The private state of a verification on the VM's host. One job compares names, then several
- * compare content. A job asks the target something and goes on with the answer.
+ * compare content. A job asks the target a question and continues with the answer.
  *
  *   verify.c         start, end and scheduling of jobs    names.c     names and attributes
  *   content.c        content                              replaced.c  replaced bytes
@@ -9,7 +9,7 @@
  *   answer.c         the target's half                    aside.c     what it keeps itself
  *
  * A question has no number of the stream and is never sent again: what was lost with the link is
- * asked anew. But it keeps its place among the frames of the stream, on the connection and in the
+ * asked again. But it keeps its place among the frames of the stream, on the connection and in the
  * target's conflict table. So a question that is sent while the source holds the range compares
  * both copies at one and the same point of the stream.
  */
@@ -23,9 +23,10 @@
 #include "mirror/path/verify/verify.h"
 #include "protocol/wire/compare.h"
 
-#define VERIFY_JOBS 4u	     /* comparing content at a time, while no guest is active */
-#define VERIFY_NAMES_MAX 64u /* asked about at a time */
-/* COMPARE_KEEP is the longest. */
+/* Jobs that compare content at a time, while no guest is active. */
+#define VERIFY_JOBS 4u
+#define VERIFY_NAMES_MAX 64u /* names in one question */
+/* The size of the longest question after its head, which is a COMPARE_KEEP. */
 #define VERIFY_REST_MAX (METAOP_NAME_MAX + 2 + COMPARE_REPAIR_MAX + PATH_GRAIN)
 
 struct verify_job;
@@ -38,36 +39,41 @@ typedef void (*verify_answered)(struct verify_job *job, const struct compare_msg
 struct verify_aside {
 	const struct store_inode *inode; /* a file, or the directory of name; NULL: nothing */
 	const char *name;
-	struct verify_finding *finding; /* NULL: it is not listed */
+	struct verify_finding *finding; /* NULL if the finding is not listed */
 	verify_next then;
 };
 
 struct verify_job {
 	struct verify *v;
-	verify_next next; /* NULL: nothing is left. Done once more if the link broke meanwhile */
+	/*
+	 * The next step, or NULL if nothing is left. It is repeated if the link breaks meanwhile.
+	 */
+	verify_next next;
 	verify_answered answered;
 	/* The step that follows once the target has recorded a flaw. */
 	verify_next then;
 	struct verify_aside aside;
 	bool busy;	/* an operation or a question is under way */
-	uint64_t token; /* of that question; 0: none */
+	uint64_t token; /* identifies that question; 0 if there is none */
 	uint64_t asked_ns;
 	struct frame_header question; /* its answer has the same kind, file and offset */
-	bool asked_again;	      /* it was not answered in time once */
-	uint64_t short_ns; /* since when the target has lacked memory or descriptors; 0: not */
+	bool asked_again;	      /* the question has timed out once */
+	/* Since when the target has lacked memory or descriptors; 0 if it does not. */
+	uint64_t short_ns;
 };
 
 struct verify_data {
-	struct verify_job job;		/* first */
-	struct store_inode *inode;	/* kept by the list of files */
-	uint64_t offset, length, end;	/* compared together; where the range that was taken ends */
+	struct verify_job job;	   /* first */
+	struct store_inode *inode; /* kept by the list of files */
+	/* offset and length are compared together. `end` is the end of the range that was taken. */
+	uint64_t offset, length, end;
 	uint64_t need;			/* grains that are to be compared again */
-	uint64_t began_ns;		/* reading */
+	uint64_t began_ns;		/* when the read began */
 	struct pool_buf *mine;		/* the grain, as it was at the point of the question */
 	struct verify_finding *finding; /* being repaired */
-	struct verify_finding *unread;	/* of this host's own grain */
+	struct verify_finding *unread;	/* the finding that this host cannot read its own grain */
 	struct compare_repair repair;
-	uint8_t theirs[PATH_GRAIN]; /* what that replaces */
+	uint8_t theirs[PATH_GRAIN]; /* the target's bytes that the repair replaces */
 };
 
 struct verify_names {
@@ -76,9 +82,9 @@ struct verify_names {
 	uint32_t dirs_len, dirs_cap, at;
 	DIR *dir; /* dirs[at], while it is read */
 	struct compare_entry entry[VERIFY_NAMES_MAX];
-	uint32_t count, i; /* of these; the one that is compared again */
+	uint32_t count, i; /* the number of entries, and the one that is compared again */
 	uint8_t differs[VERIFY_NAMES_MAX];
-	struct store_inode *subject; /* kept: what that one is now */
+	struct store_inode *subject; /* kept: the inode that entry[i] names now */
 	struct pool_buf *list;	     /* names that the target has */
 	struct vt_rbuf list_left;
 	uint64_t list_next;
@@ -87,7 +93,7 @@ struct verify_names {
 
 struct verify {
 	struct data_path *path;
-	uint64_t gen; /* of the stream */
+	uint64_t gen; /* the generation of the stream */
 	enum verify_state state;
 	struct verify_config config;
 	char keep_dir[PATH_MAX], peer[128], text[512];
@@ -95,8 +101,9 @@ struct verify {
 	uint64_t polled_ns, last_token;
 	bool stepping;
 	struct ring_timer timer;
-	uint64_t guests, guests_ns; /* what they had done, and when that changed last */
-	uint64_t rest_ns;	    /* nothing new begins before */
+	/* The count of the guest's operations, and when it last changed. */
+	uint64_t guests, guests_ns;
+	uint64_t rest_ns; /* nothing new begins before this time */
 
 	struct verify_names names;
 	struct verify_data data[VERIFY_JOBS];
@@ -107,20 +114,20 @@ struct verify {
 
 	struct verify_finding *findings; /* VERIFY_FINDINGS_MAX */
 	uint32_t findings_len;
-	uint32_t kept, kept_there; /* ranges */
+	uint32_t kept, kept_there; /* the ranges that were saved here, and on the target */
 	uint64_t more;
 
-	bool peer_records; /* its release knows COMPARE_STATE and COMPARE_ASIDE */
-	/* flawed: the target may have recorded a flaw. told: it is known to have. */
+	bool peer_records; /* the peer's release knows COMPARE_STATE and COMPARE_ASIDE */
+	/* flawed: the target may have recorded a flaw. flaw_recorded: it is known to have. */
 	bool flawed, flaw_recorded;
 	uint32_t repairing; /* repairs in place, and their flush, that are under way */
 	/* Something was repaired, and no flush has begun since. */
 	bool repaired;
-	uint64_t repaired_ns; /* when the last one ended */
+	uint64_t repaired_ns; /* when the last repair ended */
 	bool resync;	      /* a finding needs a resync */
 	/* That resync would replace data that could not be set aside. */
 	bool unkept;
-	bool resyncs;	/* see verify_look */
+	bool resyncs;	/* see struct verify_status */
 	bool set_aside; /* the target has set a file aside */
 	/* The last number given to a file that was set aside or a range that was kept. */
 	uint32_t asides;
@@ -132,10 +139,12 @@ struct verify {
  * none is free; try again later.
  */
 struct path_op *verify_op(struct verify_job *job, struct store_inode *inode);
+/* Returns the job for which verify_op has created op. */
 static inline struct verify_job *verify_job_of(const struct path_op *op)
 {
 	return (struct verify_job *)op->ctx;
 }
+/* Returns true if the job's verification has not ended. */
 static inline bool verify_runs(const struct verify_job *job)
 {
 	return job->v->state == VERIFY_RUNS;

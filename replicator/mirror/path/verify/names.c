@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Comparing names and attributes, a directory at a time: the target is asked about each name that
- * is here, then for the names that it has. As with content, what differs is looked at again while
+ * Compares names and attributes, a directory at a time. The target is asked about each name that is
+ * here, then for the names that it has. As with content, what differs is compared again while
  * nothing else changes.
  */
 #include "mirror/path/verify/internal.h"
@@ -147,7 +147,10 @@ static int look_up(struct store_inode *dir, const char *name, struct store_inode
 	return rc;
 }
 
-/* One name of the directory. 0 or negative errno: a shortage. */
+/*
+ * Adds one name of the directory to the next question. Returns 0, or a negative errno if memory or
+ * descriptors are short.
+ */
 static int add_entry(struct verify_names *n, const char *name)
 {
 	struct verify *v = n->job.v;
@@ -192,7 +195,9 @@ static void names_answered(struct verify_job *job, const struct compare_msg *m,
 	verify_go_on(job, next_entry);
 }
 
-/* Whether entry[first] and those behind it are there, and the same. */
+/*
+ * Asks the target whether it has the `count` entries from `first` on, and whether they are equal.
+ */
 static void ask_names(struct verify_names *n, const struct compare_entry *first, uint32_t count,
 		      verify_answered answered)
 {
@@ -252,14 +257,14 @@ static uint32_t first_of(uint32_t len)
 	return len > VERIFY_NAMES_MAX ? len - VERIFY_NAMES_MAX : 0;
 }
 
-/* What is below it differs as well, and needs no findings of its own. */
+/* Excludes inode from further comparison. What is below it differs too, and needs no findings. */
 static void leave_out(struct verify *v, const struct store_inode *inode)
 {
 	struct verify_names *n = &v->names;
 	uint32_t end = first_of(n->dirs_len);
 	if (end <= n->at) /* that one is being read */
 		end = n->at + 1;
-	/* It was added with this chunk. */
+	/* The inode was added with this chunk of names. */
 	for (uint32_t i = n->dirs_len; i > end; i--)
 		if (n->dirs[i - 1] == inode)
 			leave(v, &n->dirs[i - 1]);
@@ -395,7 +400,7 @@ static bool ask_list(struct verify_job *job)
 	return job->busy;
 }
 
-/* The directory is there and has no such name. */
+/* Returns true if the directory exists and has no such name. */
 static bool is_absent(struct store_inode *dir, const char *name)
 {
 	struct stat st;
@@ -409,7 +414,7 @@ static void extra_answered(struct verify_job *job, const struct compare_msg *m,
 {
 	struct verify_names *n = (struct verify_names *)job;
 	(void)payload;
-	/* What can't be read there is there. */
+	/* A name that the target cannot read counts as present there. */
 	if (m->error ? is_gone(m->error) : m->rest_len != 1 || !m->rest[0]) {
 		verify_go_on(job, check_list);
 		return;

@@ -145,13 +145,15 @@ static void whole_answered(struct verify_job *job, const struct compare_msg *m,
 			   struct pool_buf *payload)
 {
 	(void)m, (void)payload;
-	/* Another finding may have been told behind the question. */
+	/* Another finding may have been reported after the question was sent. */
 	job->v->flawed = job->v->repairing > 0 || job->v->resync;
 	verify_go_on(job, job->next);
 }
 
-/* What was repaired counts when it is durable. Where one range differs, the next ones often do. So
- * the target's record is taken back only at the end, or when nothing was found for a while. */
+/*
+ * What was repaired counts when it is durable. Where one range differs, the next ones often do. So
+ * the target's record is taken back only at the end, or when nothing was found for a while.
+ */
 static bool settle(struct verify_job *job)
 {
 	struct verify *v = job->v;

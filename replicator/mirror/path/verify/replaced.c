@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * What a repair replaces is made durable before: each range in a file of its own on both hosts, and
- * what is replaced as a whole on the target. The file `list` says where they were. Names are made
- * at once; what waits for the disk is done by the ring.
+ * Durably saves what a repair is about to replace: each range in a file of its own on both hosts,
+ * and whole files on the target. The file `list` records where they came from. Names are created
+ * synchronously; writes and flushes go through the ring.
  */
 #include "mirror/path/verify/internal.h"
 
@@ -19,7 +19,7 @@
 enum { FD_BYTES, FD_UNDO, FD_LIST, FD_DIR, FD_PARENT, FD_STORE, FDS, WRITES = FD_DIR };
 
 struct keeping {
-	struct ring_op io; /* first */
+	struct ring_op io; /* must be first */
 	struct path_op *op;
 	int fd[FDS], step; /* the writes, then an fsync of each */
 	const void *data[WRITES];
@@ -44,7 +44,7 @@ static void io_done(struct ring_op *io, int res, bool more)
 	struct path_op *op = k->op;
 	(void)more;
 	if (res >= 0 && k->step < WRITES && res != (int)k->len[k->step])
-		res = -ENOSPC; /* a part of it: the next write would say why */
+		res = -ENOSPC; /* a short write; the next one would report the cause */
 	if (res >= 0 && ++k->step < WRITES + FDS) {
 		next(k);
 		return;
@@ -67,7 +67,7 @@ static void next(struct keeping *k)
 	ring_attach(sqe, &k->io);
 }
 
-/* All that is written or flushed, from FD_LIST on. 0 or negative errno. */
+/* Opens all that is written or flushed, from FD_LIST on. Returns 0 or a negative errno. */
 static int open_all(struct keeping *k, const char *dir)
 {
 	const int dir_flags = O_RDONLY | O_DIRECTORY | O_CLOEXEC;
@@ -121,7 +121,7 @@ static void end_line(struct keeping *k)
 {
 	vt_replace_control_chars(k->line);
 	for (char *at = strchr(k->line, '\n'); at; at = strchr(at, '\n'))
-		*at = '?'; /* of the file's name */
+		*at = '?'; /* a line break in the file's name */
 	size_t n = strlen(k->line);
 	k->line[n] = '\n';
 	k->data[FD_LIST] = k->line;

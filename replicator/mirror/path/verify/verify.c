@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A verification's life: begin, whose turn it is, end. Guests come first. */
+/* Starts a verification, schedules its jobs, and ends it. The guest's I/O has priority. */
 #include "mirror/path/verify/internal.h"
 
 #include <assert.h>
@@ -11,10 +11,11 @@
 #include <unistd.h>
 
 #define TICK_NS 100000000u
-#define REST 3u		       /* times as long as something took */
-#define REST_MAX_NS 100000000u /* on a busy disk it took so long because of the others */
-#define ACTIVE_NS 50000000u    /* a guest that did something so long ago is active */
-#define ANSWER_S 120u	       /* for one question */
+#define REST 3u /* a pause is so many times as long as the work before it */
+/* The longest pause. On a busy disk, the work took long because of other users. */
+#define REST_MAX_NS 100000000u
+#define ACTIVE_NS 50000000u /* a guest that did something so long ago is active */
+#define ANSWER_S 120u	    /* for one question */
 #define GENTLE_REST 9u
 
 /* ---- operations and questions ---- */
@@ -90,7 +91,10 @@ static bool is_answer(const struct verify_job *job, const struct frame_header *h
 	       q->file == h->file && q->offset == h->offset;
 }
 
-/* A shortage there says nothing about its copy: the job's step is done once more. */
+/*
+ * Returns true if the target was short of resources. That says nothing about its copy, so the job's
+ * step is repeated.
+ */
 static bool is_short(struct verify_job *job, int error)
 {
 	uint64_t now = vt_boottime_ns();
@@ -157,7 +161,7 @@ static uint64_t guests(const struct data_path *path)
 	return path->writes + path->reads + path->flushes;
 }
 
-/* A range that is known to differ, and is being repaired, would be found. */
+/* The run pauses during a repair, because it would find a range that is known to differ. */
 static bool may_go_on(const struct verify *v)
 {
 	const struct data_path *path = v->path;
@@ -241,8 +245,10 @@ static void step(struct verify *v)
 	path_pump(v->path);
 }
 
-/* The target drops a question that comes before its own stream goes on. So it is asked once more
- * before the run ends. */
+/*
+ * The target drops a question that arrives before its own stream has resumed. So a question is
+ * asked once more before the run ends.
+ */
 static bool is_silent(struct verify_job *job, uint64_t now)
 {
 	if (!job->token || now - job->asked_ns <= ANSWER_S * 1000000000ull)

@@ -17,14 +17,14 @@
 struct data_path;
 struct verify;
 
-#define VERIFY_FINDINGS_MAX \
-	1000u /* that are listed; the others are counted, and left to a resync */
+/* So many findings are listed. The others are counted, and left to a resync. */
+#define VERIFY_FINDINGS_MAX 1000u
 
 struct verify_config {
-	const char
-	    *keep_dir;	  /* where the replaced bytes go, a new directory; its parent may be new */
+	/* The new directory for the replaced bytes. Its parent may be new too. */
+	const char *keep_dir;
 	const char *peer; /* the other host's name, for messages */
-	/* The run ends if verify_look is not called for so long; 0 means no limit. */
+	/* The run ends if verify_poll is not called for so long; 0 means no limit. */
 	uint64_t silence_ns;
 	/* Pause longer between steps, even if this unit's guest is idle, for other units' sake. */
 	bool gentle;
@@ -44,9 +44,9 @@ enum verify_what {
 struct verify_finding {
 	char *name; /* below the unit's directory */
 	enum verify_what what;
-	uint64_t from, to; /* bytes of the file: of content */
-	uint8_t differs;   /* enum compare_differs: of attributes */
-	int error;	   /* of unreadable ones, or why it could not be repaired */
+	uint64_t from, to; /* the byte range, for a finding about content */
+	uint8_t differs;   /* enum compare_differs, for a finding about attributes */
+	int error;	   /* why it is unreadable, or why it could not be repaired */
 	bool repaired;
 	uint32_t kept;	/* number of the file with the replaced bytes; 0: none */
 	uint32_t aside; /* number under which the other host keeps what it had; 0: none */
@@ -62,8 +62,8 @@ struct verify_status {
 	bool flawed;	   /* the other host has recorded that its copy cannot be used */
 	bool resyncs;	   /* the run has ended, and a resync repairs the rest */
 	uint64_t total_bytes, done_bytes, names;
-	uint32_t findings; /* listed */
-	uint64_t more;	   /* not listed */
+	uint32_t findings; /* the number of listed findings */
+	uint64_t more;	   /* the number of further findings */
 };
 
 /*
@@ -96,7 +96,7 @@ void verify_poll(struct verify *v, struct verify_status *out);
 bool verify_flawed(const struct verify *v);
 /* Returns true if v has found a difference in the current stream that is not repaired yet. */
 bool verify_differs(const struct verify *v);
-/* Returns finding number i, which belongs to v. i must be below verify_look's `findings`. */
+/* Returns finding number i, which belongs to v. i must be below verify_poll's `findings`. */
 const struct verify_finding *verify_finding(const struct verify *v, uint32_t i);
 /* Frees v and its findings. Call it after the data path has been closed. */
 void verify_free(struct verify *v);

@@ -11,7 +11,10 @@
 
 #define ASKED_MAX 64 /* unanswered requests, so that the socket always has room */
 #define KNOWN 16384u /* grains that are remembered as saved; for others the server is asked */
-/* A view ends if changes have waited that long, for that much more than half of the time. */
+/*
+ * A wait of LONG_WAIT_NS or more counts as debt, and half of the time that passes is forgiven. A
+ * view ends when its debt exceeds DEBT_MAX_NS.
+ */
 #define LONG_WAIT_NS (250 * VT_NS_PER_MS)
 #define DEBT_MAX_NS (5000 * VT_NS_PER_MS)
 
@@ -26,9 +29,10 @@ struct path_view {
 	bool over;
 	struct ring_timer limit;
 	struct path_queue waiting;
-	struct path_op *unasked; /* the first of them that the server has not heard of */
+	/* The first waiting operation that the server has not been asked about. */
+	struct path_op *unasked;
 	unsigned asked;
-	uint64_t debt_ns, counted_ns; /* up to that time */
+	uint64_t debt_ns, counted_ns; /* the debt, and the time up to which it is counted */
 	struct known {
 		uint64_t inode, grain;
 	} known[KNOWN];
@@ -41,7 +45,10 @@ static bool send_view_msg(int fd, const struct view_msg *msg)
 	return send(fd, packet, sizeof packet, MSG_DONTWAIT | MSG_NOSIGNAL) == sizeof packet;
 }
 
-/* The server sees the shutdown at once. It also wakes on_socket(), which lets the changes go. */
+/*
+ * The server sees the shutdown at once. It also wakes on_socket(), which releases the waiting
+ * changes.
+ */
 static void end(struct path_view *v, enum view_kind why)
 {
 	if (!v->over)
@@ -104,7 +111,7 @@ static void limit_wait(struct path_view *v, uint64_t since_ns)
 	ring_timer_arm(v->path->ring, &v->limit, since_ns + VIEW_WAIT_MS * VT_NS_PER_MS);
 }
 
-/* False: no further view needs its range. */
+/* Queues op at the next view that needs its range. Returns false if no further view does. */
 static bool wait_for_next(struct path_op *op)
 {
 	while (op->view.next < VIEWS_MAX) {
@@ -135,7 +142,7 @@ bool views_save(struct path_op *op, bool zeroes, void (*again)(struct path_op *o
 		op->path->running++;
 		return true;
 	}
-	op->view.next = 0; /* it may be used for another range */
+	op->view.next = 0; /* op may be reused for another range */
 	return false;
 }
 
@@ -149,7 +156,7 @@ bool views_save_tail(struct path_op *op, const struct store_inode *file)
 	return wait_for_next(op);
 }
 
-/* One long wait is a mishap. Many are a disk that cannot serve both. */
+/* One long wait is tolerated. Many of them mean that the disk cannot serve both guest and view. */
 static void count_wait(struct path_view *v, uint64_t since_ns)
 {
 	uint64_t now = vt_boottime_ns(), forgiven_ns = (now - v->counted_ns) / 2;
