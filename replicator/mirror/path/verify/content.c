@@ -284,7 +284,8 @@ static void keep(struct verify_data *d, const uint8_t *theirs, const uint8_t *mi
 		give_file_up(d);
 		return;
 	}
-	uint32_t blocks_length = roundup(before + length, COMPARE_REPAIR_BLOCK);
+	uint32_t blocks = (before + length + COMPARE_REPAIR_BLOCK - 1) / COMPARE_REPAIR_BLOCK;
+	uint32_t blocks_length = blocks * COMPARE_REPAIR_BLOCK;
 	d->repair = (struct compare_repair){.offset = f->from,
 					    .length = length,
 					    .old_sum = XXH3_64bits(theirs, length),
