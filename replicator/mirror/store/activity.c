@@ -257,7 +257,9 @@ static int load_block(struct store_activity *log, const uint8_t *bytes, uint32_t
 int store_activity_load(struct store_activity *log, const uint8_t *bytes, size_t size,
 			uint64_t place, struct vt_fail *fail)
 {
-	int rc = size < SECTOR_SIZE ? -EBADMSG : activity_get_head(&log->head, bytes);
+	int rc = -EBADMSG;
+	if (size >= SECTOR_SIZE)
+		rc = activity_get_head(&log->head, bytes);
 	if (rc == 0 && (log->head.blocks != STORE_ACTIVITY_BLOCKS || size != sizeof log->bytes))
 		rc = -EBADMSG;
 	bool moved = rc == 0 && log->head.place != place;

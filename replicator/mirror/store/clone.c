@@ -112,7 +112,9 @@ static int clone_file(struct cloner *c, int from, int to, const char *name, cons
 {
 	int in = openat(from, name, O_RDONLY | O_NOFOLLOW | O_NOATIME | O_CLOEXEC);
 	int out = openat(to, name, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600);
-	int rc = in < 0 || out < 0 ? failed(c->fail, "cannot open", name) : 0;
+	int rc = 0;
+	if (in < 0 || out < 0)
+		rc = failed(c->fail, "cannot open", name);
 	if (rc == 0 && st->st_size > 0) {
 		copy_nocow(in, out);
 		if (ioctl(out, FICLONE, in) < 0)
@@ -138,7 +140,8 @@ static int link_protected(int from, const char *name, int to, const char *number
 	}
 	int open_flags = flags & ~(FS_IMMUTABLE_FL | FS_APPEND_FL);
 	(void)ioctl(fd, FS_IOC_SETFLAGS, &open_flags);
-	int rc = linkat(from, name, to, number, 0), err = errno;
+	int rc = linkat(from, name, to, number, 0);
+	int err = errno;
 	(void)ioctl(fd, FS_IOC_SETFLAGS, &flags);
 	close(fd);
 	errno = err;
@@ -173,12 +176,13 @@ static int link_file(struct cloner *c, int from, int to, const char *name, const
 		return not_linked(c->fail, name);
 	int twin =
 	    openat(c->twins, number, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600);
-	if (twin < 0) {
-		if (errno != EEXIST)
-			return failed(c->fail, "cannot create", number);
+	if (twin < 0 && errno == EEXIST)
 		return 0;
-	}
-	int rc = ftruncate(twin, st->st_size) < 0 ? failed(c->fail, "cannot create", number) : 0;
+	if (twin < 0)
+		return failed(c->fail, "cannot create", number);
+	int rc = 0;
+	if (ftruncate(twin, st->st_size) < 0)
+		rc = failed(c->fail, "cannot create", number);
 	close(twin);
 	if (rc < 0)
 		return rc;
@@ -205,9 +209,14 @@ static int clone_dir(struct cloner *c, int from, int to, const char *name, unsig
 	if (depth > STORE_DEPTH_MAX)
 		return vt_fail(c->fail, -ELOOP, "%s lies too deep", name);
 	int in = openat(from, name, flags);
-	int out = mkdirat(to, name, 0700) < 0 ? -1 : openat(to, name, flags);
-	int rc = in < 0 || out < 0 ? failed(c->fail, "cannot open", name)
-				   : clone_what_is_in(c, in, out, depth);
+	int out = -1;
+	if (mkdirat(to, name, 0700) == 0)
+		out = openat(to, name, flags);
+	int rc;
+	if (in < 0 || out < 0)
+		rc = failed(c->fail, "cannot open", name);
+	else
+		rc = clone_what_is_in(c, in, out, depth);
 	if (in >= 0)
 		close(in);
 	if (out >= 0)
@@ -259,10 +268,12 @@ static int clone_entry(struct cloner *c, int from, int to, const char *name, uns
 
 static int clone_what_is_in(struct cloner *c, int from, int to, unsigned depth)
 {
-	int rc, error = 0;
-	VT_DIR_EACH_AT (e, from, ".", &error)
-		if ((rc = clone_entry(c, from, to, e.name, depth)) != 0)
+	int error = 0;
+	VT_DIR_EACH_AT (e, from, ".", &error) {
+		int rc = clone_entry(c, from, to, e.name, depth);
+		if (rc != 0)
 			return rc;
+	}
 	errno = -error;
 	if (error)
 		return failed(c->fail, "cannot read", "a directory");
@@ -322,9 +333,9 @@ int store_clone_tree(int from, int into, const char *name, int64_t *last_write_s
 
 static int make_dir(int into, const char *name, struct vt_fail *fail)
 {
-	int fd = mkdirat(into, name, 0700) < 0
-		     ? -1
-		     : openat(into, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+	if (mkdirat(into, name, 0700) < 0)
+		return failed(fail, "cannot create", name);
+	int fd = openat(into, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 	if (fd < 0)
 		return failed(fail, "cannot create", name);
 	return fd;
@@ -334,12 +345,16 @@ int store_link_tree(int from, int into, const char *name, int64_t *last_write_s,
 		    struct vt_fail *fail)
 {
 	int files = make_dir(into, STORE_FILES, fail);
-	int twins = files < 0 ? files : make_dir(into, STORE_TWINS, fail);
-	int rc = twins < 0 ? twins : copy_tree(from, into, name, files, twins, last_write_s, fail);
-	if (files >= 0)
+	if (files < 0)
+		return files;
+	int twins = make_dir(into, STORE_TWINS, fail);
+	if (twins < 0) {
 		close(files);
-	if (twins >= 0)
-		close(twins);
+		return twins;
+	}
+	int rc = copy_tree(from, into, name, files, twins, last_write_s, fail);
+	close(files);
+	close(twins);
 	return rc;
 }
 
@@ -350,9 +365,11 @@ int store_copy_attributes(int from, int to, const char *name, struct vt_fail *fa
 	if (!c)
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	c->fail = fail;
-	int rc = fstatat(from, name, &st, AT_SYMLINK_NOFOLLOW) < 0
-		     ? failed(fail, "cannot read", name)
-		     : copy_attributes(c, from, to, name, name, &st);
+	int rc;
+	if (fstatat(from, name, &st, AT_SYMLINK_NOFOLLOW) < 0)
+		rc = failed(fail, "cannot read", name);
+	else
+		rc = copy_attributes(c, from, to, name, name, &st);
 	free(c);
 	return rc;
 }

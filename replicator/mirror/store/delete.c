@@ -59,8 +59,11 @@ static int unlink_at(int dir, const char *name, int flags)
 		return 0;
 	if (errno != EPERM && errno != EACCES)
 		return -1;
-	int had, parent = unprotect(dir, ".", &had), fd = unprotect(dir, name, &had);
-	int rc = unlinkat(dir, name, flags), err = errno;
+	int had;
+	int parent = unprotect(dir, ".", &had);
+	int fd = unprotect(dir, name, &had);
+	int rc = unlinkat(dir, name, flags);
+	int err = errno;
 	if (had) /* the file may have another name, where it stays protected */
 		(void)ioctl(fd, FS_IOC_SETFLAGS, &had);
 	if (fd >= 0)
@@ -79,9 +82,9 @@ static int delete_entry(int dir, const char *name, bool linked, struct vt_fail *
 	struct stat st;
 	int rc = 0;
 	if (fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) < 0) {
-		if (errno != ENOENT)
-			return failed(fail, name);
-		return 0;
+		if (errno == ENOENT)
+			return 0;
+		return failed(fail, name);
 	}
 	if (vt_is_mount(dir, name))
 		return vt_fail(fail, -EBUSY,
@@ -89,9 +92,10 @@ static int delete_entry(int dir, const char *name, bool linked, struct vt_fail *
 	if (S_ISDIR(st.st_mode)) {
 		int fd = openat(dir, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 		linked |= strcmp(name, STORE_FILES) == 0;
-		rc = fd < 0 ? failed(fail, name) : empty(fd, linked, fail);
-		if (fd >= 0)
-			close(fd);
+		if (fd < 0)
+			return failed(fail, name);
+		rc = empty(fd, linked, fail);
+		close(fd);
 	} else if (!linked) {
 		shorten(dir, name, &st);
 	}
@@ -103,10 +107,12 @@ static int delete_entry(int dir, const char *name, bool linked, struct vt_fail *
 /* Deletes what is in it. Takes dir's place in the file table for reading only. */
 static int empty(int dir, bool linked, struct vt_fail *fail)
 {
-	int rc, error = 0;
-	VT_DIR_EACH_AT (e, dir, ".", &error)
-		if ((rc = delete_entry(dir, e.name, linked, fail)) != 0)
+	int error = 0;
+	VT_DIR_EACH_AT (e, dir, ".", &error) {
+		int rc = delete_entry(dir, e.name, linked, fail);
+		if (rc != 0)
 			return rc;
+	}
 	errno = -error;
 	if (error)
 		return failed(fail, "a directory");

@@ -127,8 +127,9 @@ static int exec_rename(const struct metaop_op *op, struct store_inode *parent,
 	if (op->flags & ~(uint32_t)(RENAME_NOREPLACE | RENAME_EXCHANGE))
 		return -EINVAL;
 	struct store_inode *victim;
-	int rc = hold_name(parent2, op->name2, &victim), from = store_fd(parent),
-	    to = store_fd(parent2);
+	int rc = hold_name(parent2, op->name2, &victim);
+	int from = store_fd(parent);
+	int to = store_fd(parent2);
 	if (rc >= 0 && (from < 0 || to < 0))
 		rc = from < 0 ? from : to;
 	if (rc >= 0 && renameat2(from, op->name, to, op->name2, op->flags) < 0)
@@ -181,7 +182,9 @@ static int exec_setattr(const struct metaop_op *op, struct store_inode *file)
 	if (op->flags & METAOP_SET_MODE && chmod(store_proc_path(file, path), op->mode & 07777) < 0)
 		return -errno;
 	if (op->flags & METAOP_SET_SIZE) {
-		int fd = S_ISREG(file->mode) ? store_write_fd(file) : -EINVAL;
+		if (!S_ISREG(file->mode))
+			return -EINVAL;
+		int fd = store_write_fd(file);
 		struct stat was;
 		if (fd < 0)
 			return fd;
@@ -215,9 +218,10 @@ static int exec_xattr(const struct metaop_op *op, struct store_inode *file)
 	if (rc < 0)
 		return rc;
 	store_proc_path(file, path);
-	rc = op->kind == METAOP_SETXATTR
-		 ? setxattr(path, op->name, op->value, op->value_len, (int)op->flags)
-		 : removexattr(path, op->name);
+	if (op->kind == METAOP_SETXATTR)
+		rc = setxattr(path, op->name, op->value, op->value_len, (int)op->flags);
+	else
+		rc = removexattr(path, op->name);
 	if (rc < 0)
 		return -errno;
 	if (S_ISREG(file->mode) || S_ISDIR(file->mode))

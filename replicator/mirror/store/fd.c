@@ -192,13 +192,17 @@ int store_fd_leave(struct store_inode *inode)
 
 void store_fd_probe(struct store *s)
 {
-	int fd = s->mount_fd >= 0 && remember_handle(s->root) ? open_handle(s->root) : -1;
-	if (fd >= 0) {
-		close(fd);
-	} else if (s->mount_fd >= 0) {
+	if (s->mount_fd < 0)
+		return;
+	int fd = -1;
+	if (remember_handle(s->root))
+		fd = open_handle(s->root);
+	if (fd < 0) {
 		close(s->mount_fd);
 		s->mount_fd = -1;
+		return;
 	}
+	close(fd);
 }
 
 int store_fd(struct store_inode *inode)
@@ -296,7 +300,9 @@ static int open_again(struct store_inode *inode, int old, int extra)
 	int fd = open_for(inode, O_RDWR, extra);
 	if (fd < 0)
 		return fd;
-	int rc = dup3(fd, old, O_CLOEXEC) < 0 ? -errno : 0;
+	int rc = 0;
+	if (dup3(fd, old, O_CLOEXEC) < 0)
+		rc = -errno;
 	close(fd);
 	inode->store->fds--;
 	return rc;
@@ -362,9 +368,14 @@ static void probe_align(struct store_inode *inode)
 uint32_t store_direct_align(struct store_inode *inode)
 {
 	if (inode->direct_fd == -1) {
-		int fd = S_ISREG(inode->mode) ? open_data(inode, O_DIRECT) : -EINVAL;
+		int fd = -EINVAL;
+		if (S_ISREG(inode->mode))
+			fd = open_data(inode, O_DIRECT);
 		bool later = fd == -EMFILE || fd == -ENFILE;
-		inode->direct_fd = fd >= 0 ? fd : later ? -1 : NOT_POSSIBLE;
+		if (fd < 0)
+			inode->direct_fd = later ? -1 : NOT_POSSIBLE;
+		else
+			inode->direct_fd = fd;
 		inode->align = 0;
 		if (fd >= 0)
 			probe_align(inode);

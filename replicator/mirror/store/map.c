@@ -139,7 +139,8 @@ static uint64_t name(struct store_map *m, struct store_change *r, uint64_t bits,
 		return r->ticket;
 	if (how == EXACT) {
 		r->around |= bits;
-		return r->ticket = touch(m, r);
+		r->ticket = touch(m, r);
+		return r->ticket;
 	}
 	name_around(m, r);
 	if (is_new && r->level == 0)

@@ -215,7 +215,9 @@ int store_map_load(struct store_map **out, const uint8_t *bytes, size_t size, ui
 		   struct vt_fail *fail)
 {
 	struct mapblock_head head;
-	int rc = size < MAPBLOCK_SIZE ? -EBADMSG : mapblock_get_head(&head, bytes);
+	int rc = -EBADMSG;
+	if (size >= MAPBLOCK_SIZE)
+		rc = mapblock_get_head(&head, bytes);
 	if (rc == -EPROTONOSUPPORT)
 		return vt_fail(fail, rc, "it was written by another version of vmtwin");
 	if (rc < 0 || size != (size_t)(head.blocks + 1) * MAPBLOCK_SIZE)

@@ -83,8 +83,14 @@ int store_map_name(int dir)
 int store_map_create(struct store_map *map, int *out, const char *meta_dir, struct vt_fail *fail)
 {
 	int dir = open(meta_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	int fd = dir < 0 ? -errno : store_map_make(map, dir);
-	int rc = fd < 0 ? fd : store_map_store(map, fd);
+	int fd;
+	if (dir < 0)
+		fd = -errno;
+	else
+		fd = store_map_make(map, dir);
+	int rc = fd;
+	if (fd >= 0)
+		rc = store_map_store(map, fd);
 	if (rc == 0)
 		rc = store_map_name(dir);
 	if (rc == 0 && fsync(dir) < 0)

@@ -65,7 +65,10 @@ static int read_slot(int fd, struct meta_record *rec, int *decoded)
 	 * here is acted upon, so no power cut may bring an older record back (S5). */
 	if (fdatasync(fd) < 0)
 		return -errno;
-	*decoded = n == (ssize_t)sizeof bytes ? meta_decode(rec, bytes) : -EBADMSG;
+	if (n != (ssize_t)sizeof bytes)
+		*decoded = -EBADMSG;
+	else
+		*decoded = meta_decode(rec, bytes);
 	return 0;
 }
 

@@ -54,9 +54,12 @@ static int write_about(int kept, uint64_t era, int64_t last_write_s, struct vt_f
 			 (unsigned long long)st.st_ino, (unsigned long long)era,
 			 (long long)last_write_s);
 	int fd = openat(kept, ABOUT, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600);
-	int rc = fd < 0 || write(fd, text, (size_t)n) != n ? failed(fail, ABOUT) : 0;
-	if (fd >= 0)
-		close(fd);
+	if (fd < 0)
+		return failed(fail, ABOUT);
+	int rc = 0;
+	if (write(fd, text, (size_t)n) != n)
+		rc = failed(fail, ABOUT);
+	close(fd);
 	return rc;
 }
 
@@ -66,8 +69,9 @@ static int read_about(int kept, uint64_t *inode, struct store_older *out, struct
 	unsigned long long number = 0, era = 0;
 	long long last_write_s = 0;
 	int fd = openat(kept, ABOUT, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
-	ssize_t n = fd < 0 ? -1 : read(fd, text, sizeof text - 1);
-	int rc = n < 0 ? failed(fail, KEPT "/" ABOUT) : 0;
+	int rc = 0;
+	if (fd < 0 || read(fd, text, sizeof text - 1) < 0)
+		rc = failed(fail, KEPT "/" ABOUT);
 	if (fd >= 0)
 		close(fd);
 	if (rc == 0 && sscanf(text, "inode = %20llu\nera = %20llu\nlast_write = %20lld\n", &number,
@@ -83,9 +87,9 @@ static int is_inode(int dir, const char *name, uint64_t inode, struct vt_fail *f
 {
 	struct stat st;
 	if (fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) < 0) {
-		if (errno != ENOENT)
-			return failed(fail, name);
-		return 0;
+		if (errno == ENOENT)
+			return 0;
+		return failed(fail, name);
 	}
 	return S_ISDIR(st.st_mode) && st.st_ino == inode;
 }
@@ -122,11 +126,10 @@ static int find_in_dir(int dir, struct store_older *out, struct vt_fail *fail)
 	if (is_given_up(dir))
 		return STORE_OLDER_NONE;
 	int kept = open_dir(dir, KEPT);
-	if (kept < 0) {
-		if (errno != ENOENT)
-			return failed(fail, KEPT);
+	if (kept < 0 && errno == ENOENT)
 		return STORE_OLDER_NONE;
-	}
+	if (kept < 0)
+		return failed(fail, KEPT);
 	int rc = read_about(kept, &inode, out, fail);
 	if (rc == 0)
 		rc = place_of(dir, kept, inode, fail);
@@ -164,29 +167,39 @@ static int put_aside(int dir, const char *name, struct vt_fail *fail)
 	char number[24];
 	struct stat st;
 	if (fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) < 0) {
-		if (errno != ENOENT)
-			return failed(fail, name);
-		return 0;
+		if (errno == ENOENT)
+			return 0;
+		return failed(fail, name);
 	}
 	snprintf(number, sizeof number, "%llu", (unsigned long long)st.st_ino);
-	int old = mkdirat(dir, OLD, 0700) < 0 && errno != EEXIST ? -1 : open_dir(dir, OLD);
-	int rc = old < 0 || renameat(dir, name, old, number) < 0 || fsync(dir) < 0
-		     ? failed(fail, name)
-		     : 0;
-	if (old >= 0)
-		close(old);
+	if (mkdirat(dir, OLD, 0700) < 0 && errno != EEXIST)
+		return failed(fail, name);
+	int old = open_dir(dir, OLD);
+	if (old < 0)
+		return failed(fail, name);
+	int rc = 0;
+	if (renameat(dir, name, old, number) < 0 || fsync(dir) < 0)
+		rc = failed(fail, name);
+	close(old);
 	return rc;
 }
 
 static int make(int dir, uint64_t era, bool links, struct vt_fail *fail)
 {
 	int64_t last_write_s = 0;
-	int made = mkdirat(dir, MADE, 0700) < 0 ? -1 : open_dir(dir, MADE);
+	int made = -1;
+	if (mkdirat(dir, MADE, 0700) == 0)
+		made = open_dir(dir, MADE);
 	int data = open_dir(dir, DATA);
-	int rc = made < 0 || data < 0 ? failed(fail, made < 0 ? MADE : DATA) : 0;
-	if (rc == 0)
-		rc = links ? store_link_tree(data, made, DATA, &last_write_s, fail)
-			   : store_clone_tree(data, made, DATA, &last_write_s, fail);
+	int rc;
+	if (made < 0)
+		rc = failed(fail, MADE);
+	else if (data < 0)
+		rc = failed(fail, DATA);
+	else if (links)
+		rc = store_link_tree(data, made, DATA, &last_write_s, fail);
+	else
+		rc = store_clone_tree(data, made, DATA, &last_write_s, fail);
 	if (rc == 0)
 		rc = write_about(made, era, last_write_s, fail);
 	if (rc == 0 && syncfs(dir) < 0)
@@ -217,13 +230,14 @@ int store_older_keep(const char *store, uint64_t era, bool links, struct vt_fail
 static int give_up(int dir, struct vt_fail *fail)
 {
 	int kept = open_dir(dir, KEPT);
-	if (kept < 0) {
-		if (errno != ENOENT)
-			return failed(fail, KEPT);
+	if (kept < 0 && errno == ENOENT)
 		return 0;
-	}
+	if (kept < 0)
+		return failed(fail, KEPT);
 	bool gone = unlinkat(kept, ABOUT, 0) == 0 || errno == ENOENT;
-	int rc = gone && fsync(kept) == 0 ? 0 : failed(fail, KEPT "/" ABOUT);
+	int rc = 0;
+	if (!gone || fsync(kept) < 0)
+		rc = failed(fail, KEPT "/" ABOUT);
 	close(kept);
 	return rc;
 }
@@ -244,7 +258,9 @@ int store_older_drop(const char *store, bool all, struct vt_fail *fail)
 	int dir = open_store(store, true, fail);
 	if (dir < 0)
 		return dir;
-	int rc = all ? give_up(dir, fail) : 0;
+	int rc = 0;
+	if (all)
+		rc = give_up(dir, fail);
 	if (rc == 0 && is_given_up(dir))
 		rc = store_delete_tree(dir, KEPT, fail);
 	if (rc == 0)
@@ -261,7 +277,9 @@ int store_older_exchange(const char *store, struct vt_fail *fail)
 	if (dir < 0)
 		return dir;
 	int kept = open_dir(dir, KEPT);
-	int rc = kept < 0 ? failed(fail, KEPT) : 0;
+	int rc = 0;
+	if (kept < 0)
+		rc = failed(fail, KEPT);
 	if (rc == 0 && renameat2(dir, DATA, kept, DATA, RENAME_EXCHANGE) < 0)
 		rc = failed(fail, "cannot exchange " DATA " and " KEPT "/" DATA);
 	if (rc == 0 && (fsync(kept) < 0 || fsync(dir) < 0))

@@ -91,8 +91,11 @@ int store_placed_open(const struct store_placed *file, const char *meta_dir, uin
 	if (dir < 0)
 		return dir;
 	int fd = openat(dir, file->name, O_RDWR | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
-	int rc = fd < 0 ? vt_fail(&why, -errno, "%s", strerror(errno))
-			: read_file(file, fd, place, bytes, size, &why);
+	int rc;
+	if (fd < 0)
+		rc = vt_fail(&why, -errno, "%s", strerror(errno));
+	else
+		rc = read_file(file, fd, place, bytes, size, &why);
 	close(dir);
 	if (rc == 0)
 		return fd;
@@ -106,12 +109,14 @@ int store_placed_make(const struct store_placed *file, int dir, uint64_t *place)
 {
 	int how = O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC | (file->again ? 0 : O_TRUNC);
 	int fd = openat(dir, file->new_name, how, 0600);
-	int rc = fd < 0 ? -errno : place_of(fd, "", *place, place);
-	if (rc == 0)
-		return fd;
-	if (fd >= 0)
+	if (fd < 0)
+		return -errno;
+	int rc = place_of(fd, "", *place, place);
+	if (rc < 0) {
 		close(fd);
-	return rc;
+		return rc;
+	}
+	return fd;
 }
 
 int store_placed_name(const struct store_placed *file, int dir)
@@ -128,7 +133,9 @@ int store_placed_remove(const struct store_placed *file, const char *meta_dir, s
 	int dir = open_dir(meta_dir, fail);
 	if (dir < 0)
 		return dir;
-	int rc = unlinkat(dir, file->name, 0) < 0 && errno != ENOENT ? -errno : 0;
+	int rc = 0;
+	if (unlinkat(dir, file->name, 0) < 0 && errno != ENOENT)
+		rc = -errno;
 	if (rc == 0 && fsync(dir) < 0)
 		rc = -errno;
 	close(dir);

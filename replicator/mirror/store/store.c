@@ -375,7 +375,9 @@ int store_open(struct store **out, const char *unit, const char *data_dir, struc
 			       unit, data_dir, strerror(err));
 	}
 	struct stat st;
-	struct store *s = fstat(fd, &st) < 0 ? NULL : store_new(fd, &st);
+	struct store *s = NULL;
+	if (fstat(fd, &st) == 0)
+		s = store_new(fd, &st);
 	if (!s) {
 		close(fd);
 		return vt_fail(fail, -ENOMEM, "unit %s: no memory for the store's table", unit);

@@ -61,7 +61,8 @@ int store_undo_open(struct store_undo **out, const char *store)
 	if (rc == 0) { /* the name, too */
 		snprintf(path, sizeof path, "%s/before", store);
 		int dir = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-		rc = dir < 0 || fsync(dir) < 0 ? -errno : 0;
+		if (dir < 0 || fsync(dir) < 0)
+			rc = -errno;
 		if (dir >= 0)
 			close(dir);
 	}
@@ -120,7 +121,9 @@ static ssize_t salvage(struct store_undo_range *r, uint8_t *out, uint64_t offset
 	struct stat st;
 	size_t got = 0;
 	snprintf(link, sizeof link, "/proc/self/fd/%d", r->fd);
-	int fd = fstat(r->fd, &st) < 0 ? -1 : open(link, O_RDONLY | O_DIRECT | O_CLOEXEC);
+	if (fstat(r->fd, &st) < 0)
+		return -1;
+	int fd = open(link, O_RDONLY | O_DIRECT | O_CLOEXEC);
 	if (fd < 0)
 		return -1;
 	while (got < STORE_UNDO_GRAIN && offset + got < (uint64_t)st.st_size) {
@@ -158,7 +161,9 @@ static int keep_range(struct store_undo *old, struct store_undo_range *r)
 	int rc = 0;
 	for (uint64_t at = r->offset - r->offset % STORE_UNDO_GRAIN; rc == 0 && at < end;
 	     at += STORE_UNDO_GRAIN) {
-		off_t data = r->zeroes ? lseek(r->fd, (off_t)at, SEEK_DATA) : (off_t)at;
+		off_t data = (off_t)at;
+		if (r->zeroes)
+			data = lseek(r->fd, (off_t)at, SEEK_DATA);
 		if (data < 0)
 			return errno == ENXIO ? 0 : -errno; /* holes to the end */
 		at = (uint64_t)data - (uint64_t)data % STORE_UNDO_GRAIN;
@@ -196,7 +201,10 @@ void store_undo_keep(struct store_undo *old, struct store_undo_range *ranges, ui
 	for (uint32_t i = 0; i < count; i++)
 		read_ahead(old, &ranges[i]);
 	for (uint32_t i = 0; i < count; i++) {
-		ranges[i].res = old->failed ? old->failed : keep_range(old, &ranges[i]);
+		if (old->failed)
+			ranges[i].res = old->failed;
+		else
+			ranges[i].res = keep_range(old, &ranges[i]);
 		close(ranges[i].fd);
 	}
 	if (old->end > end && fdatasync(old->fd) < 0)

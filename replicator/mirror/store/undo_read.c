@@ -45,11 +45,10 @@ int undo_next(struct undo_reader *r)
 {
 	for (;;) {
 		int rc = read_record(r, r->at);
-		if (rc <= 0) {
-			if (rc < 0)
-				return rc;
+		if (rc < 0)
+			return rc;
+		if (rc == 0)
 			return judge_rest(r);
-		}
 		bool mark = undo_is_mark(&r->head, r->at);
 		r->at += UNDO_HEAD + r->head.stored;
 		if (!mark)

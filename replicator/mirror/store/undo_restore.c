@@ -32,10 +32,14 @@ static int failed(struct vt_fail *fail, const char *what)
 
 static int each_file(struct restorer *r, int dir, int (*act)(struct restorer *r, const char *name))
 {
-	int rc, error = 0;
-	VT_DIR_EACH_AT (e, dir, ".", &error)
-		if (e.name[0] != '.' && (rc = act(r, e.name)) != 0)
+	int error = 0;
+	VT_DIR_EACH_AT (e, dir, ".", &error) {
+		if (e.name[0] == '.')
+			continue;
+		int rc = act(r, e.name);
+		if (rc != 0)
 			return rc;
+	}
 	errno = -error;
 	if (error)
 		return failed(r->fail, "a directory");
@@ -78,17 +82,20 @@ static int set_size(struct restorer *r, const char *number)
 	if (old.st_size == now.st_size)
 		return 0;
 	int fd = openat(r->files, number, O_WRONLY | O_NOFOLLOW | O_CLOEXEC);
-	int rc = fd < 0 || ftruncate(fd, old.st_size) < 0 ? failed(r->fail, number) : 0;
-	if (fd >= 0)
-		close(fd);
+	if (fd < 0)
+		return failed(r->fail, number);
+	int rc = 0;
+	if (ftruncate(fd, old.st_size) < 0)
+		rc = failed(r->fail, number);
+	close(fd);
 	return rc;
 }
 
 static int set_attributes(struct restorer *r, const char *number)
 {
-	return store_is_immutable(r->files, number)
-		   ? 0 /* nobody has changed it */
-		   : store_copy_attributes(r->twins, r->files, number, r->fail);
+	if (store_is_immutable(r->files, number))
+		return 0; /* nobody has changed it */
+	return store_copy_attributes(r->twins, r->files, number, r->fail);
 }
 
 static int open_file(struct restorer *r, uint64_t inode)
@@ -147,7 +154,9 @@ static int read_old(struct restorer *r, int fd, const char *name, bool writes)
 	r->in = (struct undo_reader){.read = read_at, .ctx = &fd};
 	while ((found = undo_next(&r->in)) == UNDO_GRAIN) {
 		errno = 0;
-		int rc = writes ? put_back(r, &r->in.head) : 0;
+		if (!writes)
+			continue;
+		int rc = put_back(r, &r->in.head);
 		if (rc < 0)
 			return vt_fail(r->fail, rc, "cannot restore the old content: %s",
 				       strerror(-rc));
@@ -204,6 +213,20 @@ static int open_dir(const char *store, const char *name, struct vt_fail *fail)
 	return fd;
 }
 
+static int open_dirs(struct restorer *r, const char *store)
+{
+	r->before = open_dir(store, ".", r->fail);
+	if (r->before < 0)
+		return r->before;
+	r->files = open_dir(store, STORE_FILES, r->fail);
+	if (r->files < 0)
+		return r->files;
+	r->twins = open_dir(store, STORE_TWINS, r->fail);
+	if (r->twins < 0)
+		return r->twins;
+	return 0;
+}
+
 int store_undo_restore(const char *store, struct vt_fail *fail)
 {
 	struct restorer *r = calloc(1, sizeof *r);
@@ -211,10 +234,10 @@ int store_undo_restore(const char *store, struct vt_fail *fail)
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	r->fail = fail;
 	r->fd = -1;
-	r->before = open_dir(store, ".", fail);
-	r->files = r->before < 0 ? r->before : open_dir(store, STORE_FILES, fail);
-	r->twins = r->files < 0 ? r->files : open_dir(store, STORE_TWINS, fail);
-	int rc = r->twins < 0 ? r->twins : check(r, store);
+	r->before = r->files = r->twins = -1;
+	int rc = open_dirs(r, store);
+	if (rc == 0)
+		rc = check(r, store);
 	if (rc == 0)
 		rc = read_olds(r, store, true);
 	if (rc == 0) /* a record may reach further, if the file had become longer before */

@@ -148,16 +148,22 @@ static unsigned level_of(struct store_inode *dir)
 static bool holds_levels(int at, const char *name, unsigned levels)
 {
 	struct stat st;
-	bool found = levels == 0;
-	int fd = found ? -1 : openat(at, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+	if (levels == 0)
+		return true;
+	int fd = openat(at, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 	if (fd < 0)
-		return found;
-	unsigned long dirs = fstat(fd, &st) == 0 && st.st_nlink >= 2 ? st.st_nlink - 2 : ULONG_MAX;
-	DIR *d = dirs > 0 ? fdopendir(fd) : NULL;
+		return false;
+	unsigned long dirs = ULONG_MAX;
+	if (fstat(fd, &st) == 0 && st.st_nlink >= 2)
+		dirs = st.st_nlink - 2;
+	DIR *d = NULL;
+	if (dirs > 0)
+		d = fdopendir(fd);
 	if (!d) {
 		close(fd);
 		return false;
 	}
+	bool found = false;
 	for (struct dirent *e = readdir(d); e && dirs > 0 && !found; e = readdir(d)) {
 		if (strcmp(e->d_name, ".") == 0 || strcmp(e->d_name, "..") == 0 ||
 		    store_entry_type(fd, e) != DT_DIR)
@@ -205,7 +211,9 @@ int store_dirty_tree(struct store *s)
 	if (s->names > STORE_LISTED_MAX)
 		s->unlisted = true;
 	store_dirty(s->root, STORE_META);
-	int rc = store_whole_due(s) ? 0 : store_walk(s, mark, NULL);
+	if (store_whole_due(s))
+		return 0;
+	int rc = store_walk(s, mark, NULL);
 	return store_whole_due(s) ? 0 : rc;
 }
 
@@ -242,7 +250,8 @@ static int remove_name(struct store_inode *parent, const char *name, unsigned de
 	if (rc == -EPERM) { /* chattr +i: of either */
 		bool free = store_unprotect(inode);
 		free = store_unprotect(parent) || free;
-		rc = free && unlinkat(store_fd(parent), name, flags) == 0 ? 0 : -EPERM;
+		if (free && unlinkat(store_fd(parent), name, flags) == 0)
+			rc = 0;
 	}
 	store_dirty(parent, STORE_META);
 	/* If it waited for a flush, it would keep its space until then. */

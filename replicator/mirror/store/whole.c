@@ -32,11 +32,9 @@ static int open_error(void)
  * shortage, after which the flush is tried again. */
 static int sync_fd(int fd)
 {
-	if (fsync(fd) == 0)
-		return 0;
-	if (errno == ENOMEM)
-		return -EIO;
-	return -errno;
+	if (fsync(fd) < 0)
+		return errno == ENOMEM ? -EIO : -errno;
+	return 0;
 }
 
 static int sync_entry(int dir, const struct dirent *e, bool one)
