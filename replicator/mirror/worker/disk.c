@@ -44,7 +44,9 @@ bool worker_disk_probe(void *worker)
 	/* The slot that nobody is writing. Without direct I/O there is no answer, and long work has
 	 * no more time than other work. */
 	snprintf(path, sizeof path, "/proc/self/fd/%d", w->meta.fd[w->meta.current]);
-	d->fd = d->block ? open(path, O_RDONLY | O_DIRECT | O_NOATIME | O_CLOEXEC) : -1;
+	d->fd = -1;
+	if (d->block)
+		d->fd = open(path, O_RDONLY | O_DIRECT | O_NOATIME | O_CLOEXEC);
 	if (d->fd < 0)
 		return false;
 	struct io_uring_sqe *sqe = ring_sqe(w->ring);

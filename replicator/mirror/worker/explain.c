@@ -18,6 +18,13 @@
 static const char *const answer_names[] =
     {[CORE_NO] = "no", [CORE_YES] = "yes", [CORE_LATER] = "not yet"};
 
+static const char *members_text(const struct worker *w, const struct core_era *e)
+{
+	if (e->members == 3)
+		return "pair";
+	return e->members == 1u << w->core.config.slot ? "this host alone" : "peer alone";
+}
+
 /* What is known of the unit's last eras, the newest last. */
 static void era_words(const struct worker *w, char *out, size_t cap)
 {
@@ -26,10 +33,7 @@ static void era_words(const struct worker *w, char *out, size_t cap)
 	for (uint32_t i = log->count > 5 ? log->count - 5 : 0; i < log->count && n < cap; i++) {
 		const struct core_era *e = &log->era[i];
 		n += (size_t)snprintf(out + n, cap - n, "%s#%llu %s%s%s", n ? ", " : "",
-				      (unsigned long long)e->number,
-				      e->members == 3				? "pair"
-				      : e->members == 1u << w->core.config.slot ? "this host alone"
-										: "peer alone",
+				      (unsigned long long)e->number, members_text(w, e),
 				      e->flags & CORE_ERA_FORCED ? " (forced)" : "",
 				      e->flags & CORE_ERA_TAIL
 					  ? " (the last writes before it may be missing)"
@@ -83,6 +87,13 @@ static long seconds_left(uint64_t end_ns, uint64_t now)
 	return end_ns > now ? (long)((end_ns - now) / 1000000000u) : 0;
 }
 
+static const char *token_text(const struct core_state *s)
+{
+	if (s->certain)
+		return "held";
+	return s->d.standing == CORE_SOLO ? "not needed" : "none";
+}
+
 /* The facts, as they have always been told. */
 static void fact_words(struct worker *w, const struct core_summary *v, uint64_t now, char *out,
 		       size_t cap)
@@ -109,11 +120,9 @@ static void fact_words(struct worker *w, const struct core_summary *v, uint64_t 
 		 core_machine_state_name(CORE_OF_STANDING, s->d.standing), eras,
 		 core_machine_state_name(CORE_OF_PHASE, s->phase), link,
 		 !s->link_up && w->link_note[0] ? ": " : "", s->link_up ? "" : w->link_note,
-		 s->certain		      ? "held"
-		 : s->d.standing == CORE_SOLO ? "not needed"
-					      : "none",
-		 seconds_left(s->lease_end_ns, now), promise, s->quorate ? "yes" : "no",
-		 w->who.peer_name, s->peer_member ? "member" : "not a member",
+		 token_text(s), seconds_left(s->lease_end_ns, now), promise,
+		 s->quorate ? "yes" : "no", w->who.peer_name,
+		 s->peer_member ? "member" : "not a member",
 		 s->peer_master ? "vmtwind there" : "no vmtwind",
 		 s->fence.known ? "known" : "not known", s->fence.pending ? ", pending" : "",
 		 (unsigned long long)p.held, (unsigned long long)oldest_ms,
@@ -176,13 +185,15 @@ static void fault_words(struct worker *w, const struct core_summary *v, char *ou
 	const struct core_state *s = &w->core;
 	const char *note = s->link_up ? "" : w->link_note;
 	char reason[400];
+	const char *peer_fault = "";
+	if (!s->peer_member)
+		peer_fault = "\nthe other host is not in the cluster";
+	else if (!s->peer_master)
+		peer_fault = "\nvmtwind does not run on the other host";
 	worker_reason_text(w, v->reason, reason, sizeof reason);
 	snprintf(out, cap, "%s%s%s%s%s%s%s%s", reason[0] ? "\nnow: " : "", reason,
 		 s->link_up ? "" : "\nthe data link is down", note[0] ? ": " : "", note,
-		 s->quorate ? "" : "\nthis host has no quorum",
-		 !s->peer_member   ? "\nthe other host is not in the cluster"
-		 : !s->peer_master ? "\nvmtwind does not run on the other host"
-				   : "",
+		 s->quorate ? "" : "\nthis host has no quorum", peer_fault,
 		 s->fence.pending ? "\na fencing is pending" : "");
 }
 

@@ -104,9 +104,11 @@ static void take_pid_file(struct worker *w)
 static void await_earlier_writes(struct worker *w)
 {
 	int fd = open(w->paths.pid, O_RDWR | O_CLOEXEC | O_NOFOLLOW);
-	int rc = fd < 0 || fcntl(fd, F_OFD_SETLKW, &(struct flock){.l_type = F_WRLCK}) < 0
-		     ? -errno
-		     : ring_keep_open(w->ring, fd);
+	int rc;
+	if (fd < 0 || fcntl(fd, F_OFD_SETLKW, &(struct flock){.l_type = F_WRLCK}) < 0)
+		rc = -errno;
+	else
+		rc = ring_keep_open(w->ring, fd);
 	if (rc < 0)
 		worker_die(w, "unit %s: cannot lock %s: %s", w->conf.name, w->paths.pid,
 			   strerror(-rc));

@@ -129,9 +129,9 @@ void worker_move_put(const struct worker *w, struct vt_kv *kv)
 {
 	const struct core_move *m = &w->core.move;
 	int ring = link_ring(w->link);
-	const char *stage = m->stage == CORE_MOVE_NONE ? "none"
-			    : m->from_here	       ? "leaves"
-						       : "arrives";
+	const char *stage = "none";
+	if (m->stage != CORE_MOVE_NONE)
+		stage = m->from_here ? "leaves" : "arrives";
 	vt_kv_add(kv, "move", "%s", stage);
 	vt_kv_add(kv, "move-left", "%d", core_has_left(&w->core));
 	vt_kv_add(kv, "move-old-peer", "%d", w->core.link_up && !w->core.peer_hands_over);

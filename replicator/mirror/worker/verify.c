@@ -79,7 +79,11 @@ static const char *attributes(uint8_t differs, char *out, size_t cap)
 static void add_finding(struct vt_kv *kv, uint32_t i, const struct verify_finding *f)
 {
 	char key[32], text[128];
-#define ADD(name, ...) (snprintf(key, sizeof key, "f%u." name, i), vt_kv_add(kv, key, __VA_ARGS__))
+#define ADD(name, ...)                                     \
+	do {                                               \
+		snprintf(key, sizeof key, "f%u." name, i); \
+		vt_kv_add(kv, key, __VA_ARGS__);           \
+	} while (0)
 	ADD("kind", "%s", kinds[f->what]);
 	ADD("file", "%s", f->name);
 	ADD("repaired", "%d", f->repaired);

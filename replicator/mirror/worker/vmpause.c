@@ -51,7 +51,9 @@ static void hang_up(struct worker_vmpause *p)
 void worker_vm_pause(struct worker *w)
 {
 	w->vmpause.since_ns = vt_boottime_ns();
-	int rc = w->vmpause.fd ? 0 : start_helper(w);
+	int rc = 0;
+	if (!w->vmpause.fd)
+		rc = start_helper(w);
 	if (rc == 0)
 		rc = order(w, w->vmpause.since_ns + worker_libvirt_ms(w) * VT_NS_PER_MS);
 	if (rc == 0)
