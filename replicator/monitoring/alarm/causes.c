@@ -141,11 +141,13 @@ static enum alarm_answer down(struct alarm_case *c)
 	if (alarm_disabled(c->site, u) || (u->vm.colour != VT_RED && u->vm.state != VT_VM_OFF))
 		return runs_again(c);
 	/* Unless it has failed, it may wait for the other host after a boot, or for other VMs. */
+	enum alarm_delay delay = ALARM_SLOW;
+	if (lost)
+		delay = takeover_delay(u);
+	else if (tracker->step[ALARM_FAILED])
+		delay = ALARM_QUICK;
 	blame(c, u->host[1].gone || !u->vm.host[0] ? u->host[0].name : status_vm_place(u),
-	      u->vm.command,
-	      lost			    ? takeover_delay(u)
-	      : tracker->step[ALARM_FAILED] ? ALARM_QUICK
-					    : ALARM_SLOW);
+	      u->vm.command, delay);
 	c->excused = is_down_by_plan(c);
 	if (!c->site->quorate || u->vm.state == VT_VM_UNKNOWN)
 		alarm_append_text(&c->event, "%s has not known since %s whether %s runs",

@@ -31,9 +31,11 @@ int alarm_delivery_start(struct alarm_delivery *d, const struct vt_alertconf *co
 	json_object_object_add(order, "message", message);
 	int fd = memfd_create("delivery", MFD_CLOEXEC);
 	snprintf(number, sizeof number, "%d", fd);
-	pid_t pid = fd < 0 || dprintf(fd, "%s", vt_json_line(order)) < 0
-			? -errno
-			: vt_spawn(argv, fd, VT_SPAWN_DETACHED);
+	pid_t pid;
+	if (fd < 0 || dprintf(fd, "%s", vt_json_line(order)) < 0)
+		pid = -errno;
+	else
+		pid = vt_spawn(argv, fd, VT_SPAWN_DETACHED);
 	json_object_put(order);
 	*d = (struct alarm_delivery){.pid = 0};
 	if (pid < 0 && fd >= 0)
@@ -70,10 +72,12 @@ static void take_receipt(struct alarm_receipt *r, int fd)
 		output[--len] = '\0';
 	struct json_object *json = vt_json_parse(output, strlen(output)),
 			   *from = vt_json_get(json, "receipt");
-	vt_text_line(r->answer, sizeof r->answer,
-		     from				     ? vt_json_get_text(from, "answer")
-		     : strncmp(output, "{ \"kind\"", 8) == 0 ? ""
-							     : output);
+	const char *answer = output;
+	if (from)
+		answer = vt_json_get_text(from, "answer");
+	else if (strncmp(output, "{ \"kind\"", 8) == 0)
+		answer = "";
+	vt_text_line(r->answer, sizeof r->answer, answer);
 	vt_text_line(r->shortened, sizeof r->shortened, vt_json_get_text(from, "shortened"));
 	r->refused = vt_json_get_bool(from, "refused");
 	r->retry_after_s = MIN(vt_json_get_number(from, "retry_after_s"), ALARM_RETRY_AFTER_MAX_S);
@@ -100,7 +104,9 @@ int alarm_delivery_poll(struct alarm_delivery *d, struct vt_fail *fail)
 		return -EINPROGRESS;
 	}
 	take_receipt(&d->receipt, d->fd);
-	int rc = status == 0 ? 0 : describe_failure(d, status, fail);
+	int rc = 0;
+	if (status != 0)
+		rc = describe_failure(d, status, fail);
 	close(d->fd);
 	d->pid = 0;
 	return rc;

@@ -98,7 +98,8 @@ void alarm_mark(struct alarm_history *h, struct alarm_event *e, uint32_t target,
 
 static void drop(struct alarm_history *h, unsigned at)
 {
-	memmove(h->event + at, h->event + at + 1, (--h->count - at) * sizeof *h->event);
+	h->count--;
+	memmove(h->event + at, h->event + at + 1, (h->count - at) * sizeof *h->event);
 	h->changed = true;
 }
 
@@ -122,7 +123,8 @@ static struct alarm_event *insert(struct alarm_history *h, const struct alarm_ev
 	unsigned at = h->count;
 	while (at > 0 && is_later(&h->event[at - 1], e))
 		at--;
-	memmove(h->event + at + 1, h->event + at, (h->count++ - at) * sizeof *e);
+	memmove(h->event + at + 1, h->event + at, (h->count - at) * sizeof *e);
+	h->count++;
 	h->event[at] = *e;
 	h->event[at].marks = 0;
 	touch(h, &h->event[at]);

@@ -153,8 +153,9 @@ longest_waiting(struct alarm_outbox *o, const struct alarm_history *h, struct al
 	for (const struct alarm_event *e = h->event; e < h->event + h->count; e++)
 		for (enum alarm_notice notice = ALARM_NOTICE_ALARM;
 		     notice <= ALARM_NOTICE_ALL_CLEAR; notice++) {
-			const struct alarm_failure *f =
-			    may_go(h, e, o, notice, at.now) ? failure_of(o, e->id, notice) : NULL;
+			if (!may_go(h, e, o, notice, at.now))
+				continue;
+			const struct alarm_failure *f = failure_of(o, e->id, notice);
 			if (f && f->next_s <= at.clock_s && (!first || f->attempt < first->attempt))
 				first = f;
 		}
@@ -172,7 +173,9 @@ bool alarm_message_select_next(struct alarm_outbox *o, const struct alarm_histor
 		if (o->message.count > 0)
 			return false;
 	}
-	const struct alarm_failure *f = at.repeats ? longest_waiting(o, h, at) : NULL;
+	if (!at.repeats)
+		return false;
+	const struct alarm_failure *f = longest_waiting(o, h, at);
 	return f && gather(o, h, f->notice, f->attempt, at.now);
 }
 

@@ -57,8 +57,10 @@ static void follow_failures(struct alarm_case *c, bool note_new)
 	struct alarm_memory *m = c->memory;
 	enum { KEPT = sizeof m->failure / sizeof *m->failure };
 	uint64_t listed[KEPT] = {0};
-	const struct pacemaker_failure *f;
-	for (unsigned i = 0; i < KEPT && (f = last_failure(c, i)); i++) {
+	for (unsigned i = 0; i < KEPT; i++) {
+		const struct pacemaker_failure *f = last_failure(c, i);
+		if (!f)
+			break;
 		listed[i] = XXH3_64bits_withSeed(f->when, strlen(f->when), strlen(f->rsc));
 		if (note_new &&
 		    !memmem(m->failure, sizeof m->failure, &listed[i], sizeof *listed)) {

@@ -59,7 +59,10 @@ void alert_redact_url(char *text, const char *url)
 {
 	char word[VT_TARGET_TEXT];
 	const char *at = strstr(url, "://");
-	for (size_t len; at && *(at += strspn(at, SEPARATORS)); at += len) {
+	for (size_t len; at; at += len) {
+		at += strspn(at, SEPARATORS);
+		if (!*at)
+			break;
 		len = strcspn(at, SEPARATORS);
 		if (strchr("?&", at[-1]) && at[len] == '=')
 			continue; /* the name of a parameter */

@@ -32,9 +32,9 @@ static const char *type_of(const struct json_object *message)
  * own beginning for one. */
 static bool write_config(int fd, const char *url)
 {
-	const char *overflow = strstr(url, "overflow=") ? ""
-			       : strchr(url, '?')	? "&overflow=truncate"
-							: "?overflow=truncate";
+	const char *overflow = "";
+	if (!strstr(url, "overflow="))
+		overflow = strchr(url, '?') ? "&overflow=truncate" : "?overflow=truncate";
 	return dprintf(fd, "vmtwin=%s%s\n", url, overflow) > 0;
 }
 
@@ -71,7 +71,8 @@ enum alert_result alert_by_apprise(const struct alert_order *order, struct json_
 				   struct alarm_receipt *receipt)
 {
 	char log[LOG_READ] = "", text[ALERT_ANSWER_READ];
-	int config = memfd_create("apprise", MFD_CLOEXEC), rc = run(order, message, config, log);
+	int config = memfd_create("apprise", MFD_CLOEXEC);
+	int rc = run(order, message, config, log);
 	if (rc < 0 || !log[0])
 		snprintf(log, sizeof log, "%s", rc < 0 ? strerror(-rc) : "no output");
 	if (config >= 0)

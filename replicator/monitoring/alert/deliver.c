@@ -42,7 +42,9 @@ static bool drop_privileges(void)
 static FILE *begin_input(void)
 {
 	int fd = memfd_create("message", MFD_CLOEXEC);
-	return fd < 0 ? NULL : fdopen(fd, "w");
+	if (fd < 0)
+		return NULL;
+	return fdopen(fd, "w");
 }
 
 static int run_with(FILE *input, const char *const argv[])
@@ -74,9 +76,12 @@ static int by_command(const char *line, const struct json_object *message)
 	char words[VT_TARGET_TEXT], *rest = NULL;
 	const char *argv[VT_TARGET_TEXT / 2 + 1] = {NULL};
 	snprintf(words, sizeof words, "%s", line);
-	for (size_t i = 0; (argv[i] = strtok_r(i == 0 ? words : NULL, " \t", &rest)); i++)
-		;
-	FILE *input = argv[0] ? begin_input() : NULL;
+	argv[0] = strtok_r(words, " \t", &rest);
+	for (size_t i = 0; argv[i]; i++)
+		argv[i + 1] = strtok_r(NULL, " \t", &rest);
+	FILE *input = NULL;
+	if (argv[0])
+		input = begin_input();
 	if (!input)
 		return refuse("the command", strerror(errno));
 	setenv("VMTWIN_KIND", vt_json_get_text(message, "kind"), 1);
@@ -163,9 +168,10 @@ int alert_deliver(int fd)
 					  .proxy = vt_json_get_text(json, "proxy"),
 					  .no_proxy = vt_json_get_text(json, "no_proxy"),
 					  .end_ns = vt_boottime_in_ms(ATTEMPTS_MS)};
-	int code = json ? carry_out((enum vt_target_kind)vt_json_get_number(json, "kind"), &order,
-				    vt_json_get(json, "message"))
-			: refuse("the order", "it cannot be read");
+	if (!json)
+		return refuse("the order", "it cannot be read");
+	int code = carry_out((enum vt_target_kind)vt_json_get_number(json, "kind"), &order,
+			     vt_json_get(json, "message"));
 	json_object_put(json);
 	return code;
 }

@@ -169,10 +169,11 @@ void status_repository_print(FILE *out, const struct status_backups *b, int64_t 
 				*failed = status_outcome(b, VT_FAILED_READ_BACK);
 	if (!read->time && !failed)
 		return;
+	const char *extent = "not read back yet";
+	if (read->time)
+		extent = read->shares ? "a share was read back " : "all was read back by ";
 	fprintf(out, "backup repository: %s%s", read->damage > VT_DAMAGE_HEALED ? "DAMAGED, " : "",
-		!read->time    ? "not read back yet"
-		: read->shares ? "a share was read back "
-			       : "all was read back by ");
+		extent);
 	if (read->time)
 		print_time(out, read->time, now);
 	if (read->shares && read->round_time) {

@@ -167,7 +167,9 @@ void status_judge_vm(struct status_unit *unit, const struct pacemaker_state *crm
 	bool cause_unreported = v->degraded && all->count == 0;
 	if (cause_unreported)
 		add(all, "degraded", v->degraded, "");
-	enum status_wait wait = crm ? status_judge_missing(unit, crm, v) : STATUS_WAIT_NONE;
+	enum status_wait wait = STATUS_WAIT_NONE;
+	if (crm)
+		wait = status_judge_missing(unit, crm, v);
 	if (v->cause.text[0] && wait == STATUS_WAIT_NONE)
 		blame_restore(unit, &v->cause);
 	bool stray = add_stray(all, unit, v);

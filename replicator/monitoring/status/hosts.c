@@ -22,18 +22,19 @@ static int index_of(const struct vt_unitconf *conf, const char *name)
 	bool first = same_label(conf->hosts[0], name), second = same_label(conf->hosts[1], name);
 	if (first == second)
 		return -1;
-	if (first)
-		return 0;
-	return 1;
+	return first ? 0 : 1;
 }
 
 void ch_find(const char *unit, const char *node, struct ch_names *out)
 {
 	struct vt_unitconf conf;
 	struct utsname host;
-	const char *name = node[0] ? node : uname(&host) == 0 ? host.nodename : "";
-	int own =
-	    vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) == 0 ? index_of(&conf, name) : -1;
+	const char *name = node;
+	if (!node[0] && uname(&host) == 0)
+		name = host.nodename;
+	int own = -1;
+	if (vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) == 0)
+		own = index_of(&conf, name);
 	snprintf(out->own, sizeof out->own, "%s", own >= 0 ? conf.hosts[own] : name);
 	snprintf(out->peer, sizeof out->peer, "%s", own >= 0 ? conf.hosts[1 - own] : "");
 }

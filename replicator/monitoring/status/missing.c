@@ -52,13 +52,16 @@ static enum status_wait for_quorum(const struct status_host *own, const struct s
 	bool runs_on = own->state == VT_MIRROR_ALONE && own->vm_runs == 1;
 	bool can_wait = runs_on || status_is_just_missed(peer);
 	if (peer->awaited_s < 0 && (can_wait || peer->no_vote[0])) {
+		const char *advice = VT_WORD(": switch them on, or repair the network. Only if "
+					     "%s is lost, make sure that it is off",
+					     peer->name);
+		if (runs_on)
+			advice = ": the VM runs on, but would not be started again";
+		else if (can_wait)
+			advice = ": the network may be away";
 		vt_message(c->text, sizeof c->text, "no quorum without %s%s%s%s", peer->name,
 			   peer->no_vote[0] ? " and the quorum device " : "", peer->no_vote,
-			   runs_on    ? ": the VM runs on, but would not be started again"
-			   : can_wait ? ": the network may be away"
-				      : VT_WORD(": switch them on, or repair the network. Only if "
-						"%s is lost, make sure that it is off",
-						peer->name));
+			   advice);
 		if (can_wait)
 			c->command[0] = '\0';
 	}

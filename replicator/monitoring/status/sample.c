@@ -65,7 +65,8 @@ int status_inspect_mirrors(struct status_sample *sample, const char *unit, struc
 		if (rc < 0)
 			return rc;
 		signature = XXH3_64bits_withSeed(reply->bytes, reply->len, signature) | 1;
-		from[++pages] = vt_kv_long(reply, "next", 0);
+		pages++;
+		from[pages] = vt_kv_long(reply, "next", 0);
 	} while (pages < VT_UNITS_MAX && from[pages] > from[pages - 1]);
 	if (signature != before) {
 		sample->reported.count = 0;
@@ -231,8 +232,9 @@ static void take_disk(struct status_disk *disk, const struct json_object *host)
 void status_inspect_watch(struct status_sample *sample)
 {
 	struct json_object *state = vt_state_load(NULL);
-	const struct json_object *units =
-	    state && vt_state_is_fresh(state, NULL) ? vt_json_get(state, "units") : NULL;
+	const struct json_object *units = NULL;
+	if (state && vt_state_is_fresh(state, NULL))
+		units = vt_json_get(state, "units");
 	for (size_t i = 0; units && i < 2; i++)
 		take_disk(&sample->list.host[i].disk, vt_json_at(vt_json_get(state, "hosts"), i));
 	for (unsigned i = 0; i < sample->list.count; i++) {

@@ -91,8 +91,9 @@ void status_print_spares(FILE *out, const struct status_list *list)
 
 void status_json_spares(struct json_object *document, const struct status_list *list)
 {
-	struct json_object *all =
-	    status_lacks_spare(list) ? vt_json_array(document, "failed_spares") : NULL;
+	if (!status_lacks_spare(list))
+		return;
+	struct json_object *all = vt_json_array(document, "failed_spares");
 	for (enum status_part part = 0; part < STATUS_PARTS; part++) {
 		const struct status_spare spare = status_spare_of(list, part);
 		if (!spare.text[0])

@@ -87,11 +87,12 @@ static void put_ready(FILE *out, const struct status_unit *unit, int host)
 	if (h->ready.state <= VT_READY_YES)
 		return;
 	fputs(NOTE, out);
-	if (status_repeats_other(unit, host))
-		put_plain(out, host != first_row(unit) ? "not ready: see above"
-						       : "not ready: see below");
-	else
+	if (!status_repeats_other(unit, host))
 		put_plain(out, vt_ready_line(&h->ready, h->name, line));
+	else if (host == first_row(unit))
+		put_plain(out, "not ready: see below");
+	else
+		put_plain(out, "not ready: see above");
 }
 
 /* What is wrong with a VM that runs, readiness says better. */
@@ -165,7 +166,8 @@ static void print_notes(FILE *out, const struct status_unit *unit, int host, con
 	char *notes = notes_of(unit, host, l->columns > 0), *rest = notes;
 	size_t row_width = (size_t)(l->unit_width + l->host_width) + FIXED_WIDTH;
 	bool below = notes && l->columns > 0 && row_width + width_in_row(notes) > l->columns;
-	fputs(notes ? strsep(&rest, NOTE) : "", out);
+	if (notes)
+		fputs(strsep(&rest, NOTE), out);
 	if (below)
 		fputc('\n', out);
 	for (const char *note; (note = strsep(&rest, NOTE));)
@@ -184,10 +186,11 @@ static void print_rows(FILE *out, const struct status_unit *unit, const struct l
 	for (int row = 0; row < 2; row++) {
 		int i = row ^ first_row(unit);
 		const struct status_host *h = &unit->host[i];
-		const char *uptodate = h->uptodate < 0 ? "-"
-				       : h->uptodate   ? "uptodate"
-						       : "not uptodate";
-		const struct status_vm *vm = i == status_row_of_vm(unit) ? &unit->vm : NULL;
+		const char *uptodate = "-";
+		if (h->uptodate >= 0)
+			uptodate = h->uptodate ? "uptodate" : "not uptodate";
+		int vm_row = status_row_of_vm(unit);
+		const struct status_vm *vm = i == vm_row ? &unit->vm : NULL;
 		enum vt_colour shown = status_colour_shown(unit, i);
 		bool colour = l->ansi && shown != VT_UNKNOWN;
 		put_column(out, row == 0 ? unit->name : "", l->unit_width);

@@ -30,7 +30,9 @@ static struct json_object *smartctl(const char *const argv[])
 {
 	static char output[65536];
 	int rc = vt_run(argv, SMART_MS, output, sizeof output);
-	return rc < 0 ? NULL : vt_json_parse(output, strlen(output));
+	if (rc < 0)
+		return NULL;
+	return vt_json_parse(output, strlen(output));
 }
 
 /* "/dev/sdb" */

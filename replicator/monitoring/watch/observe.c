@@ -227,7 +227,9 @@ static void list_vms(struct watch *w)
 {
 	struct alarm_host_report *own = &w->report[0];
 	struct dirent **entries = NULL;
-	int count = own->vmtwind ? scandir(DEFINED_VMS, &entries, NULL, alphasort) : 0;
+	int count = 0;
+	if (own->vmtwind)
+		count = scandir(DEFINED_VMS, &entries, NULL, alphasort);
 	own->vms = 0;
 	for (int i = 0; i < count; i++) {
 		char *name = entries[i]->d_name, *suffix = strrchr(name, '.');

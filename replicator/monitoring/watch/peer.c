@@ -180,14 +180,16 @@ void watch_peer_send_updates(struct watch *w)
 		return;
 	struct json_object *message = begin_message(w);
 	alarm_host_report_put(&w->report[0], vt_json_object(message, "news"));
-	p->sent_hash = send_message(w, message) ? signature : 0;
+	bool sent = send_message(w, message);
+	p->sent_hash = sent ? signature : 0;
 }
 
 void watch_peer_listen(struct watch *w, uint64_t end_ns)
 {
 	do {
-		struct pollfd p = {.fd = w->peer.cpg ? vt_cpg_fd(w->peer.cpg) : -1,
-				   .events = POLLIN};
+		struct pollfd p = {.fd = -1, .events = POLLIN};
+		if (w->peer.cpg)
+			p.fd = vt_cpg_fd(w->peer.cpg);
 		if (poll(&p, 1, vt_ms_until(end_ns)) == 1 && vt_cpg_dispatch(w->peer.cpg) < 0)
 			leave(w);
 	} while (vt_ms_until(end_ns) > 0);

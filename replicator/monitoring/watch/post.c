@@ -55,7 +55,9 @@ static void note_result(struct watch *w, struct watch_sender *c, const struct vt
 	c->failures = fail->code ? c->failures + 1 : 0;
 	for (unsigned i = 1; i < c->failures && pause_s < max_s; i++)
 		pause_s *= 2;
-	c->next_s = c->failures ? w->site.clock_s + (pause_s < max_s ? pause_s : max_s) : 0;
+	c->next_s = 0;
+	if (c->failures)
+		c->next_s = w->site.clock_s + MIN(pause_s, max_s);
 	/* From now, rounded up: the last look may be seconds ago. */
 	int64_t asked_s = c->delivery.receipt.retry_after_s;
 	c->quiet_s = asked_s ? (int64_t)(vt_boottime_ns() / VT_NS_PER_MS / 1000) + 1 + asked_s : 0;
@@ -127,8 +129,12 @@ static void tend_target(struct watch *w, unsigned i)
 	struct watch_sender *c = &w->post.sender[i];
 	const struct vt_target *target = &w->post.conf.target[i];
 	struct vt_fail fail = {0};
-	if (c->delivery.pid ? alarm_delivery_poll(&c->delivery, &fail) == -EINPROGRESS
-			    : !start_message(w, i, &fail))
+	bool ended;
+	if (c->delivery.pid)
+		ended = alarm_delivery_poll(&c->delivery, &fail) != -EINPROGRESS;
+	else
+		ended = start_message(w, i, &fail);
+	if (!ended)
 		return;
 	if (fail.code)
 		note_failure(w, c, target);
@@ -153,9 +159,12 @@ static void tend_heartbeat(struct watch *w)
 	struct vt_fail fail = {0};
 	bool due = target->text[0] && w->site.quorate && w->site.crm &&
 		   w->site.clock_s >= c->next_s && w->site.clock_s >= c->quiet_s;
-	if (c->delivery.pid ? alarm_delivery_poll(&c->delivery, &fail) == -EINPROGRESS
-			    : !due || alarm_delivery_start(&c->delivery, &w->post.conf, target,
-							   NULL, &fail) == 0)
+	bool ended = false;
+	if (c->delivery.pid)
+		ended = alarm_delivery_poll(&c->delivery, &fail) != -EINPROGRESS;
+	else if (due)
+		ended = alarm_delivery_start(&c->delivery, &w->post.conf, target, NULL, &fail) != 0;
+	if (!ended)
 		return;
 	note_result(w, c, target, &fail);
 	if (!fail.code)
