@@ -1,4 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The activity log's table in memory, and its encoding (activity.h).
+ *
+ * Regions are appended to an array whose order is that of the file, so a round of writing covers
+ * only the last blocks. A hash table finds them. Each region records the epoch in which it was last
+ * touched. A checkpoint begins a new epoch, and the next log keeps only the regions of that epoch.
+ */
 #include "mirror/store/activity.h"
 
 #include <assert.h>
@@ -10,8 +17,8 @@
 #include "protocol/wire/activity_block.h"
 
 #define TABLE_BITS 13 /* two regions in a chain when it is full */
-#define PARTS 1024u   /* who touches more regions of a file at once touches the whole file */
-#define AHEAD 8u      /* regions that are named in advance for who writes one after the other */
+#define PARTS 1024u   /* A change of more regions than this counts as one of the whole file. */
+#define AHEAD 8u      /* The number of regions that are listed ahead of a sequential writer. */
 
 static_assert(STORE_ACTIVITY_RECORDS == STORE_ACTIVITY_BLOCKS * ACTIVITY_RECORDS,
 	      "the file holds the whole table");
@@ -25,10 +32,11 @@ struct region {
 
 struct store_activity {
 	struct activity_head head;
-	uint32_t epoch;	   /* counts the marks */
-	uint32_t len;	   /* regions; their place in the array is that in the file */
-	uint32_t stored;   /* so many of them are on the disk */
-	uint32_t gathered; /* and so many when the round is over */
+	uint32_t epoch; /* counts the marks */
+	/* The number of regions. Their order in the array is their order in the file. */
+	uint32_t len;
+	uint32_t stored;   /* how many regions are on the disk */
+	uint32_t gathered; /* how many will be after the current round */
 	bool renewed;	   /* all of the file has to be written */
 	struct region region[STORE_ACTIVITY_RECORDS];
 	struct vt_hash table; /* of the regions */
@@ -55,7 +63,7 @@ static struct region *put(struct store_activity *log, uint64_t file, uint32_t nu
 	return r;
 }
 
-/* One place is kept for every file. */
+/* Adds a region. The last slot is reserved for the record that stands for all files. */
 static struct region *add(struct store_activity *log, uint64_t file, uint32_t number)
 {
 	if (log->len < STORE_ACTIVITY_RECORDS - 1)
@@ -76,7 +84,7 @@ static bool is_current(const struct store_activity *log, const struct region *r)
 	return r && r->epoch == log->epoch;
 }
 
-/* The region before was the newest one until now, so the next ones will come as well. */
+/* Returns true if this region directly follows the newest one, which suggests sequential writes. */
 static bool is_next(const struct store_activity *log, uint64_t file, uint32_t number)
 {
 	const struct region *last = log->len > 0 ? &log->region[log->len - 1] : NULL;
@@ -91,13 +99,13 @@ static void add_some(struct store_activity *log, uint64_t file, uint32_t from, u
 			add(log, file, n);
 }
 
-/* With those that somebody would soon wait for. */
+/* Adds a region, and also the neighbours that a writer would soon have to wait for. */
 static struct region *add_region(struct store_activity *log, uint64_t file, uint32_t number)
 {
 	bool next = is_next(log, file, number);
 	uint32_t group = store_named_at_once(log->len, 1024);
 	struct region *r = add(log, file, number);
-	/* Never so many that every file is named for want of room. */
+	/* Neighbours must never fill the table, because all files would then count as changed. */
 	if (log->len + group + AHEAD < STORE_ACTIVITY_RECORDS - 1 && number != ACTIVITY_WHOLE) {
 		add_some(log, file, number - number % group, group);
 		add_some(log, file, number + 1, next ? AHEAD : 0);
@@ -219,7 +227,7 @@ void store_activity_stored(struct store_activity *log)
 	log->stored = log->gathered;
 }
 
-/* ---- beginning and end ---- */
+/* ---- creating, freeing and loading ---- */
 
 struct store_activity *store_activity_new(void)
 {

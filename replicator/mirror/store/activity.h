@@ -32,7 +32,8 @@ struct store_activity *store_activity_new(void);
  */
 int store_activity_load(struct store_activity *log, const uint8_t *bytes, size_t size,
 			uint64_t place, struct vt_fail *fail);
-void store_activity_free(struct store_activity *log); /* NULL is fine */
+/* Frees the log. Accepts NULL. */
+void store_activity_free(struct store_activity *log);
 
 /*
  * Records that the bytes [start, end) of a file are about to be changed on this host. end may be
@@ -42,7 +43,8 @@ void store_activity_free(struct store_activity *log); /* NULL is fine */
 bool store_activity_touch(struct store_activity *log, uint64_t file, uint64_t start, uint64_t end);
 /* Calls visit for each byte range that the log lists. */
 void store_activity_each(const struct store_activity *log, store_map_visit visit, void *ctx);
-/* Returns true if a checkpoint is due: the log has STORE_ACTIVITY_LONG regions, or lists all files.
+/*
+ * Returns true if a checkpoint is due: the log has STORE_ACTIVITY_LONG regions, or lists all files.
  */
 bool store_activity_is_long(const struct store_activity *log);
 

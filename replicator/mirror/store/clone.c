@@ -15,14 +15,14 @@
 #include "base/os/dir.h"
 #include "mirror/store/store.h"
 
-/* Beside the copy while it is made: a name for each file that has several. */
+/* A temporary directory beside the copy, with a link to each file that has several names. */
 #define LINKS "links"
 #define PATH_CAP (STORE_PROC_PATH + NAME_MAX + 2)
 #define XATTRS_MAX 65536 /* the kernel's limit for a list of names, and for a value */
 
 struct cloner {
 	int links;
-	int files, twins; /* -1: blocks are shared */
+	int files, twins; /* both -1 when copying by reflinks */
 	int64_t last_write_s;
 	dev_t dev;
 	struct vt_fail *fail;
@@ -35,8 +35,10 @@ static int failed(struct vt_fail *fail, const char *what, const char *name)
 	return vt_fail(fail, -err, "%s %s: %s", what, name, strerror(err));
 }
 
-/* A path of any depth, for calls that take no descriptor of a directory. The name itself is not
- * followed by those that are used here. */
+/*
+ * Builds a short path to name in dir, however deep that lies, for calls that take no directory
+ * descriptor. The calls used here do not follow name if it is a symlink.
+ */
 static const char *path_at(char out[PATH_CAP], int dir, const char *name)
 {
 	snprintf(out, PATH_CAP, "/proc/self/fd/%d/%s", dir, name);
@@ -57,7 +59,7 @@ bool store_can_clone(int dir)
 
 /* ---- copying --------------------------------------------------------------------------------- */
 
-/* A new file may have some already: of its directory's default ACL. */
+/* Removes the xattrs that the original lacks. A new file may inherit a default ACL. */
 static int drop_xattrs(struct cloner *c, const char *from, const char *to)
 {
 	ssize_t len = llistxattr(to, c->names, sizeof c->names);
@@ -83,7 +85,7 @@ static int copy_xattrs(struct cloner *c, const char *from, const char *to)
 	return 0;
 }
 
-/* The owner first: a change of it takes set-id bits and capabilities away. */
+/* The owner is set first, because changing it clears set-id bits and capabilities. */
 static int copy_attributes(struct cloner *c, int from, int to, const char *name, const char *made,
 			   const struct stat *st)
 {
@@ -97,7 +99,7 @@ static int copy_attributes(struct cloner *c, int from, int to, const char *name,
 	return 0;
 }
 
-/* btrfs shares blocks only between files that are alike in this. */
+/* btrfs shares blocks only between files that have the same NOCOW flag. */
 static void copy_nocow(int from, int to)
 {
 	int source = 0, flags = 0;
@@ -105,7 +107,8 @@ static void copy_nocow(int from, int to)
 	    !((source ^ flags) & FS_NOCOW_FL))
 		return;
 	flags ^= FS_NOCOW_FL;
-	(void)ioctl(to, FS_IOC_SETFLAGS, &flags); /* refused: the sharing is, too, and says so */
+	/* If this fails, the reflink fails too, and that is reported. */
+	(void)ioctl(to, FS_IOC_SETFLAGS, &flags);
 }
 
 static int clone_file(struct cloner *c, int from, int to, const char *name, const struct stat *st)
@@ -129,7 +132,7 @@ static int clone_file(struct cloner *c, int from, int to, const char *name, cons
 	return rc;
 }
 
-/* A file that is protected gets no further name. */
+/* An immutable or append-only file cannot be linked, so its flags are cleared meanwhile. */
 static int link_protected(int from, const char *name, int to, const char *number)
 {
 	int flags = 0, fd = openat(from, name, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
@@ -165,7 +168,7 @@ static int not_linked(struct vt_fail *fail, const char *name)
 		       name);
 }
 
-/* Another name of the same file, and what its attributes are now. */
+/* Makes hard links to the file, and saves its current size and attributes in an empty twin. */
 static int link_file(struct cloner *c, int from, int to, const char *name, const struct stat *st)
 {
 	char number[24];
@@ -224,7 +227,9 @@ static int clone_dir(struct cloner *c, int from, int to, const char *name, unsig
 	return rc;
 }
 
-/* 1: the file was there already, under another name. */
+/*
+ * Links to an earlier copy of the same inode. Returns 1, 0 if there is none, or a negative errno.
+ */
 static int clone_link(struct cloner *c, int to, const char *name, const char *number)
 {
 	if (linkat(c->links, number, to, name, 0) == 0)
@@ -286,7 +291,7 @@ static int clone_root(struct cloner *c, int from, int into, const char *name)
 	struct stat st;
 	if (fstat(from, &st) < 0 || mkdirat(into, name, 0700) < 0)
 		return failed(c->fail, "cannot create", name);
-	/* What is made in it gets the attributes that it has in the original, and no others. */
+	/* New files must have only the attributes of their originals, and inherit no ACL. */
 	(void)removexattr(path_at(path, into, name), "system.posix_acl_default");
 	int to = openat(into, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 	if (to < 0)

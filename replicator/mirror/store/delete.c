@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The end of a whole directory (store/clone.h). */
+/* Deletes a directory tree (store/clone.h). */
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/fs.h>
@@ -12,7 +12,10 @@
 #include "base/os/dir.h"
 #include "mirror/store/clone.h"
 
-/* Freed at once, and the pause after it. To free many extents holds up who writes meanwhile. */
+/*
+ * Large files are freed in pieces of this size, with a pause after each, because freeing many
+ * extents delays other writers.
+ */
 #define PIECE (1ll << 30)
 #define PAUSE_NS 5000000
 
@@ -37,7 +40,10 @@ static void shorten(int dir, const char *name, const struct stat *st)
 		close(fd);
 }
 
-/* Takes chattr +i and +a away. Returns a descriptor of the file, and what it had. */
+/*
+ * Clears chattr +i and +a. Returns a descriptor of the file, or -1. *had gets the old flags if they
+ * included one of the two, else 0.
+ */
 static int unprotect(int dir, const char *name, int *had)
 {
 	int flags = 0;
@@ -76,7 +82,10 @@ static int unlink_at(int dir, const char *name, int flags)
 
 static int empty(int dir, bool linked, struct vt_fail *fail);
 
-/* linked: the VM may have these very files open, also one that has no other name any more. */
+/*
+ * If linked is set, files are not truncated first: the VM may have these very files open, even one
+ * that has no other name any more.
+ */
 static int delete_entry(int dir, const char *name, bool linked, struct vt_fail *fail)
 {
 	struct stat st;
@@ -104,7 +113,7 @@ static int delete_entry(int dir, const char *name, bool linked, struct vt_fail *
 	return rc;
 }
 
-/* Deletes what is in it. Takes dir's place in the file table for reading only. */
+/* Deletes the content of the directory. The descriptor dir stays open. */
 static int empty(int dir, bool linked, struct vt_fail *fail)
 {
 	int error = 0;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Changes of names and attributes, done the same way on both hosts (S4). */
+/* Applies changes of names and attributes to the store, in the same way on both hosts (S4). */
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -95,9 +95,9 @@ static int exec_link(const struct metaop_op *op, struct store_inode *parent,
 }
 
 /*
- * Opens what has this name, and may be about to lose it: known to somebody, it must not end with
- * the name. A name that isn't there is the caller's to find out. 0, or the error for which the name
- * must stay.
+ * Opens the inode that may be about to lose this name, because an inode that is still referred to
+ * must outlive its name. A missing name is left for the caller to detect. Returns 0, or a negative
+ * errno if the name must not be removed.
  */
 static int hold_name(struct store_inode *parent, const char *name, struct store_inode **out)
 {

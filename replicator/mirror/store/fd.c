@@ -20,15 +20,17 @@
 
 #include "mirror/store/internal.h"
 
-/* Used where the kernel doesn't tell the alignment: right for every disk there is. */
+/* This alignment suits every disk. It is used if the kernel does not report one. */
 #define ALIGN_SAFE 4096u
 #define NOT_POSSIBLE (-2)
 
-/* Inodes looked at when there are too many descriptors; half of the open ones at most, so that what
- * was just used stays. */
+/*
+ * The most inodes that are examined when too many descriptors are open. At most half of the open
+ * ones are examined, so that recently used ones stay open.
+ */
 #define EVICT_SCAN_MAX 256u
 
-/* ---- by last use ---- */
+/* ---- the list of open inodes, ordered by last use ---- */
 
 static void take_out(struct store_inode *inode)
 {
@@ -144,13 +146,16 @@ static void make_room(struct store *s)
 		put_first(inode);
 		close_inode(inode);
 	}
-	/* If all of these are in use, a few more are opened before the next ones are looked at. */
+	/* If all of these are in use, a few more may be opened before the next scan. */
 	unsigned next = s->fds + EVICT_SCAN_MAX / 4;
 	s->fds_limit = next > STORE_FDS_MAX ? next : STORE_FDS_MAX;
 	s->making_room = false;
 }
 
-/* True if the caller shall try once more: the process, or the host, had no descriptor left. */
+/*
+ * Closes descriptors if the process or the host has run out. Returns true if the caller should
+ * retry, which happens only once.
+ */
 static bool made_room(struct store *s, int err, bool *tried)
 {
 	if ((err != EMFILE && err != ENFILE) || *tried)
@@ -268,7 +273,7 @@ static int open_for(struct store_inode *inode, int access, int extra)
 	return fd;
 }
 
-/* What nobody may write can still be read, and flushed. */
+/* Falls back to read-only, because a write-protected file can still be read and flushed. */
 static int open_data(struct store_inode *inode, int extra)
 {
 	int fd = open_for(inode, O_RDWR, extra);

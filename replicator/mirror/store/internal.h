@@ -5,19 +5,21 @@
 
 #include "mirror/store/store.h"
 
-#define STORE_TABLE_BITS 16 /* of each table of inodes, at first */
+#define STORE_TABLE_BITS 16 /* the initial size of each table of inodes */
 
 /* Inodes that are listed to be flushed one by one. If there are more, the next flush is one of the
  * whole store. */
 #define STORE_LISTED_MAX 4096u
 
-/* Descriptors open at a time; above it those used longest ago are closed. */
+/* Above this number of open descriptors, the least recently used ones are closed. */
 #define STORE_FDS_MAX 2048
-/* Those that can't be closed yet may be so many more. */
+/* Descriptors that cannot be closed yet may raise the total to this; see store_crowded. */
 #define STORE_FDS_CROWD 6144
 
-/* Closing the last descriptor of a file without a name frees its blocks: of one this large it may
- * take long. */
+/*
+ * Closing the last descriptor of a deleted file frees its blocks. From this size on, that may take
+ * long.
+ */
 #define STORE_LARGE_BLOCKS 2048 /* of 512 bytes */
 
 struct store {
@@ -28,8 +30,10 @@ struct store {
 	store_shrink shrink;
 	void *keeper;
 	bool making_room;
-	unsigned fds, fds_limit, open_inodes; /* inodes: that have any of them */
-	struct store_inode *hot, *cold;	      /* of those, by last use; the root isn't among them */
+	/* open_inodes counts the inodes that have descriptors. */
+	unsigned fds, fds_limit, open_inodes;
+	/* The most and the least recently used open inodes. The root is not in this list. */
+	struct store_inode *hot, *cold;
 	/*
 	 * A descriptor on the store's file system, for opening by handle; -1 if that is impossible.
 	 */
@@ -39,7 +43,7 @@ struct store {
 	/* Reports the write errors since it was opened: see store_flush_whole. */
 	int whole_fd;
 	struct store_inode *dirty_files, *dirty_dirs;
-	uint32_t listed; /* in these two */
+	uint32_t listed; /* the number of inodes in these two lists */
 	/* The number of names in the store when it was opened. */
 	uint64_t names;
 	/* Some dirty inodes are in neither list, so the whole store must be flushed. */
@@ -58,7 +62,6 @@ struct store_check {
  */
 int store_adopt(struct store *s, int fd, struct store_inode **out, struct stat *st);
 
-/* Of an entry that readdir gave: DT_REG, DT_DIR, ... */
 struct dirent;
 /* Returns the type (DT_REG, DT_DIR, ...) of an entry that readdir has read from dir. */
 unsigned char store_entry_type(int dir, const struct dirent *e);

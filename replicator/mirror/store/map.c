@@ -1,4 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Marks and unmarks ranges in the map of changes (map.h).
+ *
+ * A record covers one region of a file, which is divided into 64 pieces with one bit each. At level
+ * 0 a piece is a grain; at each higher level it is a whole region of the level below, so a long
+ * range needs few records. The first record stands for all files, and is used when the table is
+ * full.
+ */
 #include "mirror/store/map.h"
 
 #include <assert.h>
@@ -27,7 +35,7 @@ void store_map_touch_block(struct store_map *m, uint32_t block)
 	m->changed[block / 64] |= 1ull << block % 64;
 }
 
-/* Returns the round that brings r to the disk, which begins after this change. */
+/* Marks r's block as changed. Returns the round that will write it, which is the next to begin. */
 static uint64_t touch(struct store_map *m, const struct store_change *r)
 {
 	store_map_touch_block(m, 1 + (uint32_t)(r - m->records) / MAPBLOCK_RECORDS);
@@ -46,13 +54,13 @@ struct store_change *store_map_put(struct store_map *m, struct store_change *r, 
 	return r;
 }
 
-/* Every file, for want of room: the first record, which is kept for this. */
+/* Returns the first record, which is reserved to mark all files when the table is full. */
 static struct store_change *everything(struct store_map *m)
 {
 	return &m->records[0];
 }
 
-/* While everything is named nothing else is added. */
+/* While all files are marked, no other record is added. */
 static struct store_change *find_or_add(struct store_map *m, uint64_t file, uint64_t region,
 					unsigned level)
 {
@@ -78,8 +86,10 @@ static uint64_t grains_up(uint64_t end)
 	return end / MAPBLOCK_GRAIN + (end % MAPBLOCK_GRAIN > 0);
 }
 
-/* The next part of [*at, end), in grains. False: none. Long ranges have few parts, of high
- * levels. */
+/*
+ * Takes the next part of [*at, end), counted in grains. Returns false if none is left. A long range
+ * is split into few parts of high levels.
+ */
 static bool next_part(uint64_t *at, uint64_t end, struct part *part)
 {
 	unsigned level = 0, shift = 0;
@@ -108,7 +118,7 @@ static void name_around(struct store_map *m, struct store_change *r)
 	r->ticket = touch(m, r);
 }
 
-/* On the disk only, so that no change there waits. */
+/* Marks the neighbouring regions on the disk only, so that a later write there need not wait. */
 static void name_beside(struct store_map *m, uint64_t file, uint64_t region, bool hot)
 {
 	uint32_t group = store_named_at_once(m->used, 256);
@@ -125,7 +135,10 @@ static void name_beside(struct store_map *m, uint64_t file, uint64_t region, boo
 
 enum how { SURE, UNSURE, EXACT };
 
-/* What the disk names already stays as it is there until store_map_trim or store_map_forget. */
+/*
+ * Marks these pieces of r, and returns the round to wait for. Marks that are already on the disk
+ * stay there until store_map_trim or store_map_forget.
+ */
 static uint64_t name(struct store_map *m, struct store_change *r, uint64_t bits, enum how how)
 {
 	bool is_new = !r->around;
@@ -254,7 +267,7 @@ static void visit_dirty_ranges(const struct store_change *r, store_map_visit vis
 	for (unsigned b = 0, first; b < 64; b++) {
 		for (first = b; b < 64 && bits >> b & 1;)
 			b++;
-		uint64_t end = (at + b) * piece; /* 0: two to the 64th */
+		uint64_t end = (at + b) * piece; /* 0 stands for 2^64 */
 		if (b > first)
 			visit(ctx, r->file, (at + first) * piece, end ? end : STORE_MAP_TO_END);
 	}

@@ -50,7 +50,8 @@ struct store_map *store_map_new(uint64_t place, uint64_t since, uint32_t records
  */
 int store_map_load(struct store_map **map, const uint8_t *bytes, size_t size, uint64_t place,
 		   struct vt_fail *fail);
-void store_map_free(struct store_map *map); /* NULL is fine */
+/* Frees the map. Accepts NULL. */
+void store_map_free(struct store_map *map);
 
 /*
  * Marks the bytes [start, end) of a file as changed. end may be STORE_MAP_TO_END; file 0 means all
@@ -74,7 +75,8 @@ void store_map_add_exact(struct store_map *map, uint64_t file, uint64_t start, u
 
 /* Turns all marked ranges into only possibly changed ones. Call it when a resync begins to copy. */
 void store_map_doubt(struct store_map *map);
-/* Begins a stage: ranges marked from now on, again or for the first time, survive store_map_forget.
+/*
+ * Begins a stage: ranges marked from now on, again or for the first time, survive store_map_forget.
  */
 void store_map_mark(struct store_map *map);
 /*

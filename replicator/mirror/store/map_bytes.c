@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A map's beginning and end, and the bytes of its file. */
+/* Creates, copies and frees a map of changes, and converts it to and from the bytes of its file. */
 #include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
@@ -105,7 +105,7 @@ void store_map_move(struct store_map *m, uint64_t place)
 		store_map_touch_block(m, i);
 }
 
-/* ---- beginning and end ---- */
+/* ---- creating, freeing and loading ---- */
 
 void store_map_free(struct store_map *m)
 {
@@ -134,7 +134,7 @@ static struct store_map *new_map(const struct mapblock_head *head)
 		return NULL;
 	}
 	m->root = STORE_MAP_NONE;
-	m->used = 1; /* everything() */
+	m->used = 1; /* record 0 is reserved for all files */
 	return m;
 }
 
@@ -169,8 +169,9 @@ struct store_map *store_map_new(uint64_t place, uint64_t since, uint32_t records
 }
 
 /*
- * Of what surrounds a change nobody knows any more whether it was changed too. A power cut while
- * the file was being written may have left a region twice: then both count.
+ * After loading it is unknown whether the surroundings of a change were changed too, so they count
+ * as changed. A power cut during a write may have left a region in the file twice; then both
+ * records count.
  */
 static void load_record(struct store_map *m, uint32_t index, const struct mapblock_record *in)
 {
@@ -196,7 +197,7 @@ static int load_block(struct store_map *m, const struct mapblock_block *block)
 	return 0;
 }
 
-/* From the end, so that what was never taken stays so. */
+/* Loads from the end, so that records which were never taken stay untaken. */
 static int load(struct store_map *m, const uint8_t *bytes)
 {
 	struct mapblock_block block;

@@ -16,14 +16,16 @@ struct store_change {
 	struct vt_hash_link link;
 	uint64_t file, region; /* file and level 0: free */
 	uint64_t dirty;	       /* pieces where the other host may have something else */
-	uint64_t recent;       /* those of them that were named since store_map_mark */
-	uint64_t around; /* pieces that the disk names: all of the above, and what surrounds it */
+	uint64_t recent;       /* the dirty pieces that were marked since store_map_mark */
+	/* The pieces that are marked on the disk: the dirty ones and their surroundings. */
+	uint64_t around;
 	uint32_t before, behind; /* its children in the tree: see map_order.c */
 	uint64_t ticket : 48;	 /* the round that brings it to the disk */
 	uint8_t level;
 	bool taken : 1;
-	bool unsure : 1; /* perhaps some of it was not changed */
-	bool hot : 1; /* the guest writes there: what surrounds it stays on the disk at a stage */
+	bool unsure : 1; /* some dirty pieces may be unchanged */
+	/* The guest writes here, so the surroundings stay marked on the disk after a stage. */
+	bool hot : 1;
 };
 static_assert(sizeof(struct store_change) <= 64, "the memory that STORE_MAP_RECORDS states");
 

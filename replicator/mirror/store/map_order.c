@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The records of a map in the order of files and places, so that the next named range is found
- * without looking at all of them. A treap: a search tree that stays flat because each record's rank
- * is random, and none has a higher one than what it hangs from.
+ * Orders the records of a map by file and offset, so that the next marked range is found without a
+ * scan of all records.
+ *
+ * The structure is a treap: a binary search tree in which each record also has a pseudo-random
+ * rank, and no record outranks its parent. That keeps the tree shallow. To insert a record, the
+ * tree is descended to the first lower rank, and the subtree there is split into the new record's
+ * two children.
  */
 #include "mirror/store/map_internal.h"
 
@@ -11,14 +15,17 @@ static uint64_t piece_of(const struct store_change *r)
 	return (uint64_t)MAPBLOCK_GRAIN << (r->level * MAPBLOCK_LEVEL_BITS);
 }
 
-/* Where it begins in its file. */
+/* Returns the byte offset at which the record's region begins. */
 static uint64_t place(const struct store_change *r)
 {
 	return r->region * 64 * piece_of(r);
 }
 
-/* Does r come before what is at this place of a file, or there, but not behind last? A power cut
- * may have left a region in the map's file twice. */
+/*
+ * Returns true if r sorts before the offset `at` of the file. A record at that very offset does so
+ * only if last is given and r is not behind it in the array. Such ties occur, for example, when a
+ * power cut has left a region in the map's file twice.
+ */
 static bool is_before(const struct store_change *r, uint64_t file, uint64_t at,
 		      const struct store_change *last)
 {
@@ -32,7 +39,7 @@ static bool precedes(const struct store_change *a, const struct store_change *b)
 	return is_before(a, b->file, place(b), b);
 }
 
-/* No two are equal. */
+/* Hashes the index to a rank. Different indexes have different ranks. */
 static uint32_t rank(uint32_t index)
 {
 	index = (index ^ index >> 16) * 0x85ebca6bu;
@@ -66,7 +73,10 @@ void store_map_order_add(struct store_map *m, struct store_change *r)
 	*before = *behind = STORE_MAP_NONE;
 }
 
-/* The first record at this place of a file or behind it; last: the first behind that one. */
+/*
+ * Returns the file's first record at or after the offset `at`, or NULL. If last is given, records
+ * at that offset up to and including last are skipped.
+ */
 static const struct store_change *first(const struct store_map *m, uint64_t file, uint64_t at,
 					const struct store_change *last)
 {
@@ -80,7 +90,7 @@ static const struct store_change *first(const struct store_map *m, uint64_t file
 	return found && found->file == file ? found : NULL;
 }
 
-/* Makes [*start, *end) what r names behind pos, if that begins before *start. */
+/* Sets [*start, *end) to r's first marked range from pos on, if that begins before *start. */
 static void take_if_earlier(const struct store_change *r, uint64_t pos, uint64_t *start,
 			    uint64_t *end)
 {
@@ -92,7 +102,7 @@ static void take_if_earlier(const struct store_change *r, uint64_t pos, uint64_t
 	unsigned from = (unsigned)__builtin_ctzll(bits), to = from;
 	while (to < 64 && bits >> to & 1)
 		to++;
-	uint64_t begins = base + from * piece, ends = base + to * piece; /* 0: two to the 64th */
+	uint64_t begins = base + from * piece, ends = base + to * piece; /* 0 stands for 2^64 */
 	begins = begins > pos ? begins : pos;
 	if (begins >= *start)
 		return;
@@ -104,9 +114,9 @@ bool store_map_next(const struct store_map *m, uint64_t file, uint64_t pos, uint
 		    uint64_t *end)
 {
 	uint64_t found = STORE_MAP_TO_END, scanned_at = STORE_MAP_TO_END;
-	if (m->records[0].taken) /* names every file */
+	if (m->records[0].taken) /* it marks all files */
 		take_if_earlier(&m->records[0], pos, &found, end);
-	/* What begins before pos may reach behind it: a region of each level. */
+	/* At each level, one region may begin before pos and reach beyond it. */
 	for (unsigned level = 0; level < MAPBLOCK_LEVELS; level++) {
 		uint64_t piece = (uint64_t)MAPBLOCK_GRAIN << (level * MAPBLOCK_LEVEL_BITS);
 		uint64_t at = pos / piece / 64 * 64 * piece;

@@ -1,4 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Reads and writes the unit's metadata. There are two slots, and each new generation overwrites the
+ * older one, so a torn write always leaves a valid record.
+ */
 #include "mirror/store/metafile.h"
 
 #include <errno.h>
@@ -54,7 +58,7 @@ int metafile_create(const char *meta_dir, const struct core_durable *first, stru
 	return res;
 }
 
-/* 0, or the error of the disk. *decoded: what meta_decode says of it. */
+/* Returns 0, or the negative errno of the disk. *decoded gets the result of decoding the slot. */
 static int read_slot(int fd, struct meta_record *rec, int *decoded)
 {
 	uint8_t bytes[META_SLOT_SIZE];
@@ -100,7 +104,10 @@ static int choose_slot(struct metafile *file, const char *meta_dir, struct core_
 	struct meta_record rec[2] = {0};
 	int res[2] = {0};
 	for (int i = 0; i < 2; i++) {
-		/* It may be whole, and the newer one: the other must not count instead. */
+		/*
+		 * An unreadable slot may be intact and the newer one, so the other must not be used
+		 * instead.
+		 */
 		int rc = read_slot(file->fd[i], &rec[i], &res[i]);
 		if (rc < 0)
 			return vt_fail(fail, -EIO,

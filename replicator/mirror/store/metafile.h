@@ -10,7 +10,7 @@ struct metafile {
 	int fd[2];
 	uint64_t generation; /* of the valid slot */
 	int current;	     /* the slot that holds it */
-	int lock_fd;	     /* flock on the meta directory: one daemon a unit */
+	int lock_fd;	     /* flock on the meta directory: one worker for each unit */
 };
 
 /*

@@ -14,7 +14,7 @@
 #define DATA "data"
 #define KEPT "before"	  /* complete and durable, as long as ABOUT is in it */
 #define MADE "before.new" /* never read */
-#define OLD "before.old"  /* what is in it is to be deleted */
+#define OLD "before.old"  /* its content is to be deleted */
 #define ABOUT "about"
 #define ABOUT_MAX 256
 
@@ -43,7 +43,7 @@ static int open_store(const char *store, bool lock, struct vt_fail *fail)
 
 /* ---- what is there --------------------------------------------------------------------------- */
 
-/* The inode number tells the older copy from the other one, wherever they lie. */
+/* Writes the file ABOUT. Its inode number identifies the older copy, even after an exchange. */
 static int write_about(int kept, uint64_t era, int64_t last_write_s, struct vt_fail *fail)
 {
 	char text[ABOUT_MAX];
@@ -82,7 +82,7 @@ static int read_about(int kept, uint64_t *inode, struct store_older *out, struct
 	return rc;
 }
 
-/* 1 or 0; or negative errno: it is not known. */
+/* Returns 1 if name is the directory with this inode number, 0 if not, or a negative errno. */
 static int is_inode(int dir, const char *name, uint64_t inode, struct vt_fail *fail)
 {
 	struct stat st;
@@ -133,7 +133,9 @@ static int find_in_dir(int dir, struct store_older *out, struct vt_fail *fail)
 	int rc = read_about(kept, &inode, out, fail);
 	if (rc == 0)
 		rc = place_of(dir, kept, inode, fail);
-	/* In doubt it is: links must never be used as they are. */
+	/*
+	 * In doubt the copy counts as linked, because links must never be used without a restore.
+	 */
 	out->linked = !is_absent(kept, STORE_FILES) || !is_absent(kept, STORE_TWINS);
 	close(kept);
 	return rc;
@@ -161,7 +163,7 @@ bool store_older_leftovers(const char *store)
 
 /* ---- its life -------------------------------------------------------------------------------- */
 
-/* One rename takes its validity away; deleting it takes long. */
+/* Invalidates a copy with one rename into OLD. Deleting takes long, and is done later. */
 static int put_aside(int dir, const char *name, struct vt_fail *fail)
 {
 	char number[24];
@@ -252,7 +254,7 @@ int store_older_give_up(const char *store, struct vt_fail *fail)
 	return rc;
 }
 
-/* It needs no space: that is what a full disk gets from it. */
+/* This needs no free space, because it is how a full disk gets space back. */
 int store_older_drop(const char *store, bool all, struct vt_fail *fail)
 {
 	int dir = open_store(store, true, fail);

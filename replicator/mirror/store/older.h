@@ -31,7 +31,8 @@ enum store_older_place {
  * (-EBADMSG), or cannot be read.
  */
 int store_older_find(const char *store, struct store_older *out, struct vt_fail *fail);
-/* Returns true if unfinished, replaced or given-up copies are left for store_older_drop to delete.
+/*
+ * Returns true if unfinished, replaced or given-up copies are left for store_older_drop to delete.
  */
 bool store_older_leftovers(const char *store);
 /*

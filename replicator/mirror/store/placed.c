@@ -14,7 +14,7 @@
 
 #include "base/data/buf.h"
 
-/* Of something that keeps its inode; within is added to it. */
+/* Sets *place to a hash of the file's inode number, its birth time, and `within`. */
 static int place_of(int dir, const char *name, uint64_t within, uint64_t *place)
 {
 	struct statx st;

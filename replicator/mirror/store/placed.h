@@ -18,8 +18,11 @@ struct store_placed {
 	const char *name, *new_name; /* new_name: until it is complete */
 	const char *what;	     /* for messages */
 	size_t max_bytes;	     /* its maximum size in bytes */
-	bool again; /* the file that it replaces becomes the next new one: so a full disk
-		     * refuses only the first two */
+	/*
+	 * The replaced file is reused as the next new one, so a full disk can refuse only the first
+	 * two versions.
+	 */
+	bool again;
 };
 
 /*

@@ -1,4 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The store's table of inodes: lookup by name, inode number and session id, reference counts, and
+ * the lists of inodes that still have to be flushed.
+ */
 #include "mirror/store/store.h"
 
 #include <assert.h>
@@ -256,13 +260,16 @@ static void clean_listed(struct store_inode *list)
 {
 	for (struct store_inode *next; list; list = next) {
 		next = list->dirty_next;
-		/* One that is kept waits in another flush, which ends only after it. */
+		/*
+		 * A kept inode is waiting in another flush, which ends only after that inode is
+		 * flushed.
+		 */
 		if (!(list->dirty_flags & STORE_DATA) && list->syncing == 0 && list->kept == 0)
 			store_clean(list);
 	}
 }
 
-/* Those with data keep their descriptors, and have flushes of their own: see fd.c. */
+/* Inodes with dirty data keep their descriptors, and are flushed one by one: see fd.c. */
 void store_whole_begin(struct store *s)
 {
 	s->unlisted = false;

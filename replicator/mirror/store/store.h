@@ -19,7 +19,10 @@
 
 #define STORE_DEPTH_MAX 64 /* directories inside each other */
 #define STORE_PROC_PATH 32
-/* Beside the data: what verifications and resyncs have kept, in a directory for each run. */
+/*
+ * The directory beside the data where verifications and resyncs keep what they have replaced, in
+ * one subdirectory for each run.
+ */
 #define STORE_REPLACED "replaced"
 #define STORE_HANDLE_MAX 40 /* bytes; ext4 has 8, XFS 12, btrfs up to 40 */
 
@@ -37,9 +40,10 @@ struct store_inode {
 	uint64_t ino;	  /* inode number; unique, since one without a name is never closed */
 	uint64_t id;	  /* session's id, 0: none */
 	uint64_t lookups; /* held by the kernel's FUSE client */
-	bool reopens;  /* in a live move, QEMU has opened it for reading: for writing, that waits */
-	bool is_disk;  /* its last write had O_DIRECT */
-	bool is_qcow2; /* by its first bytes, when they were last read or written */
+	/* In a live move QEMU has opened the file for reading; its open for writing has to wait. */
+	bool reopens;
+	bool is_disk;	  /* its last write had O_DIRECT */
+	bool is_qcow2;	  /* by its first bytes, when they were last read or written */
 	uint32_t opens;	  /* open by the FUSE client */
 	uint32_t refs;	  /* held by operations, which may be using its data descriptors */
 	uint32_t kept;	  /* held by lists of files */
@@ -49,13 +53,14 @@ struct store_inode {
 	mode_t mode;	  /* type bits are valid, others may be old */
 	uint8_t dirty_flags;
 	bool in_dirty, in_repair, timed; /* timed: written since its times were last replicated */
-	bool was_cut;			 /* by the last change of its size */
-	bool read_only;			 /* the data descriptors: see store_write_fd */
+	bool was_cut;			 /* the last change of size has shortened it */
+	/* its data descriptors are read-only: see store_write_fd */
+	bool read_only;
 	/* O_PATH; -1: closed, to be opened again by its handle. See store_fd */
 	int fd;
 	int handle_type;
 	uint8_t handle_len, handle[STORE_HANDLE_MAX];
-	int direct_fd, buffered_fd; /* -1: not open; -2: can't be */
+	int direct_fd, buffered_fd; /* -1: not open; -2: cannot be opened */
 	uint32_t align, mem_align;  /* for direct_fd: of offset and length, of memory */
 };
 
@@ -65,6 +70,7 @@ struct store_inode {
  * errno; then fail names the unit and the remedy.
  */
 int store_open(struct store **store, const char *unit, const char *data_dir, struct vt_fail *fail);
+/* Closes the store, and frees all its inodes. Accepts NULL. */
 void store_close(struct store *store);
 /*
  * Sets the callback that receives the last descriptor of a large deleted file. It must close fd
@@ -194,7 +200,8 @@ void store_set_older_owner(struct store *store, void *ctx, store_shrink shrink);
 /* Returns the ctx given to store_set_older_owner, or NULL if there is none. */
 void *store_older_owner(const struct store *store);
 
-/* Marks what a later flush must make durable (enum store_dirty_flag). A listed inode stays alive.
+/*
+ * Marks what a later flush must make durable (enum store_dirty_flag). A listed inode stays alive.
  */
 void store_dirty(struct store_inode *inode, uint8_t dirty_flags);
 /*
@@ -231,8 +238,8 @@ struct store_inode *store_dirty_first(struct store *s, bool dirs);
  */
 uint8_t store_flush_begin(struct store_inode *inode);
 /*
- * Notes that a flush has ended; dirt is what store_flush_begin returned. Unless ok, the inode is
- * dirty again. This may free the inode.
+ * Notes that a flush has ended; dirty_flags is what store_flush_begin returned. Unless ok, the
+ * inode is dirty again. This may free the inode.
  */
 void store_flush_end(struct store_inode *inode, uint8_t dirty_flags, bool ok);
 

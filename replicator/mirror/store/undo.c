@@ -15,8 +15,8 @@
 #include "mirror/store/undo_record.h"
 #include "mirror/store/room.h"
 
-#define BLOCK 4096u		     /* that a disk loses at once */
-#define SPARE 64		     /* grains between two looks at the free space */
+#define BLOCK 4096u		     /* the bytes that a disk loses at once */
+#define SPARE 64		     /* grains between two checks of the free space */
 #define SHORT (4 * STORE_UNDO_GRAIN) /* the longest range that is read ahead */
 
 struct store_undo {
@@ -24,12 +24,18 @@ struct store_undo {
 	int fd;
 	uint64_t end;
 	unsigned room_check_counter;
-	int failed; /* what is kept may not be durable: nothing may be overwritten any more */
+	/*
+	 * After a failed sync the saved bytes may not be durable, so nothing may be overwritten any
+	 * more. This is that negative errno, or 0.
+	 */
+	int failed;
 	struct undo_table kept;
 	uint8_t buf[UNDO_HEAD + STORE_UNDO_GRAIN];
 };
 
-/* All before it is durable. 0 or negative errno. */
+/*
+ * Appends a mark, which states that all earlier bytes are durable. Returns 0 or a negative errno.
+ */
 static int mark(struct store_undo *old)
 {
 	undo_encode_mark(old->buf, old->end);
@@ -55,10 +61,12 @@ int store_undo_open(struct store_undo **out, const char *store)
 			break;
 	}
 	int rc = old->fd < 0 ? -errno : 0;
-	/* The first one tells the reader that there are marks. A full disk does without. */
+	/*
+	 * The first mark shows the reader that this file has marks. On a full disk it is left out.
+	 */
 	if (rc == 0 && mark(old) == 0 && fdatasync(old->fd) < 0)
 		rc = -errno;
-	if (rc == 0) { /* the name, too */
+	if (rc == 0) { /* make the name durable too */
 		snprintf(path, sizeof path, "%s/before", store);
 		int dir = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 		if (dir < 0 || fsync(dir) < 0)
@@ -113,7 +121,10 @@ static int append(struct store_undo *old, uint64_t inode, uint64_t offset, uint3
 	return 0;
 }
 
-/* Zeroes stand for bad sectors. Directly, since the page cache fails their neighbours with them. */
+/*
+ * Reads a grain block by block, with zeroes in place of bad sectors. It uses direct I/O, because
+ * the page cache would fail the neighbours of a bad sector too.
+ */
 static ssize_t salvage(struct store_undo_range *r, uint8_t *out, uint64_t offset)
 {
 	_Alignas(BLOCK) uint8_t block[BLOCK];
@@ -140,8 +151,10 @@ static ssize_t salvage(struct store_undo_range *r, uint8_t *out, uint64_t offset
 	return (ssize_t)got;
 }
 
-/* Behind the end of the file there is nothing. That is kept, too: the file may have been longer,
- * and had a hole there. */
+/*
+ * Saves one grain. A grain beyond the end of the file gets an empty record, because the file may
+ * have been longer, with a hole there.
+ */
 static int keep_grain(struct store_undo *old, struct store_undo_range *r, uint64_t offset)
 {
 	ssize_t n = pread(r->fd, old->buf + UNDO_HEAD, STORE_UNDO_GRAIN, (off_t)offset);
@@ -173,8 +186,10 @@ static int keep_range(struct store_undo *old, struct store_undo_range *r)
 	return rc;
 }
 
-/* In a long range the kernel reads ahead by itself, and more cheaply. Not for zeroes: preallocated
- * space counts as data once it is in the cache. */
+/*
+ * In a long range the kernel reads ahead by itself, and more cheaply. A range to be zeroed is not
+ * read ahead, because preallocated space counts as data once it is in the cache.
+ */
 uint32_t store_undo_ahead(const struct store_undo_range *r, uint64_t *offset)
 {
 	uint64_t end =
@@ -183,7 +198,7 @@ uint32_t store_undo_ahead(const struct store_undo_range *r, uint64_t *offset)
 	return r->length > SHORT || r->zeroes ? 0 : (uint32_t)(end - *offset);
 }
 
-/* The disk gets all scattered reads at once, not each after the answer to the one before. */
+/* Submits all scattered reads at once, so that none waits for the one before. */
 static void read_ahead(const struct store_undo *old, const struct store_undo_range *r)
 {
 	uint64_t first;

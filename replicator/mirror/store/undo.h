@@ -23,7 +23,8 @@ struct store_undo;
  * Returns 0, or a negative errno.
  */
 int store_undo_open(struct store_undo **old, const char *store);
-void store_undo_close(struct store_undo *old); /* NULL is fine */
+/* Closes the undo file, and frees old. Accepts NULL. */
+void store_undo_close(struct store_undo *old);
 /*
  * Returns true if the whole byte range of this file is kept already. Returns false also while
  * another thread is in store_undo_keep, and after a failed sync.

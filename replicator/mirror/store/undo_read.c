@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-/* 1: an intact record begins there; 0: none does; or the error of a read. */
+/* Returns 1 if an intact record begins at `at`, 0 if none does, or the negative errno of a read. */
 static int read_record(struct undo_reader *r, uint64_t at)
 {
 	ssize_t n = r->read(r->ctx, r->record, UNDO_HEAD, at);

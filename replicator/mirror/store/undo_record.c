@@ -12,8 +12,9 @@
 #include "mirror/store/undo.h"
 
 #define MAGIC 0x646c6f7774776d76u /* UNDO_MAGIC */
-#define MARK (1ull << 63)	  /* for an inode number, with the place of the mark */
-#define SUMMED (UNDO_HEAD - 8u)	  /* all of the head but its checksum */
+/* A mark has this bit and its own file offset in place of an inode number. */
+#define MARK (1ull << 63)
+#define SUMMED (UNDO_HEAD - 8u) /* all of the head but its checksum */
 #define FIRST_BITS 10
 #define FIRST_GROUPS 512u
 
@@ -22,7 +23,7 @@ static bool is_zero(const uint8_t *bytes, uint32_t length)
 	return length == 0 || (bytes[0] == 0 && memcmp(bytes, bytes + 1, length - 1) == 0);
 }
 
-/* The content's checksum begins with that of the head. */
+/* The checksum of the header is the seed for that of the content. */
 static uint64_t sum(const uint8_t *head, const uint8_t *content, uint32_t stored)
 {
 	return XXH3_64bits_withSeed(content, stored, XXH3_64bits(head, SUMMED));
@@ -80,7 +81,7 @@ struct group {
 	uint64_t grains; /* 64 of them, a bit each */
 };
 
-/* Each holds as many groups as all before it, so that few are allocated. */
+/* Each block holds as many groups as all earlier ones together, so few allocations are needed. */
 struct undo_block {
 	struct undo_block *before;
 	size_t used, size;
@@ -107,7 +108,7 @@ bool undo_table_has(const struct undo_table *t, uint64_t inode, uint64_t grain)
 	return g && g->grains >> grain % 64 & 1;
 }
 
-/* NULL: no memory. */
+/* Returns the new group, or NULL if out of memory. */
 static struct group *add_group(struct undo_table *t, uint64_t inode, uint64_t number)
 {
 	if (!t->groups.chain && vt_hash_init(&t->groups, FIRST_BITS, hash_of) < 0)

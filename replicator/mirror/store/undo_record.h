@@ -47,9 +47,11 @@ struct undo_table {
 	struct vt_hash groups;
 	struct undo_block *newest; /* the memory of the groups */
 };
+/* Returns true if the set has this grain, given as offset / STORE_UNDO_GRAIN. */
 bool undo_table_has(const struct undo_table *t, uint64_t inode, uint64_t grain);
 /* Adds a grain, given as offset / STORE_UNDO_GRAIN, to the set. Returns 0 or -ENOMEM. */
 int undo_table_add(struct undo_table *t, uint64_t inode, uint64_t grain);
+/* Frees the memory of the set. */
 void undo_table_free(struct undo_table *t);
 
 #endif

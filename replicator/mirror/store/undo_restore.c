@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The way back to the old bytes (store/undo.h): content, then sizes, then attributes. */
+/*
+ * Restores the older copy from its undo files (store/undo.h): first the content, then the sizes,
+ * then the attributes. All undo files are checked before anything is written.
+ */
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -14,9 +17,11 @@
 #include "mirror/store/undo_read.h"
 
 struct restorer {
-	int before, files,
-	    twins; /* directories: the older copy; each file by its number, and its attributes */
-	unsigned olds;	/* files of old bytes */
+	/*
+	 * The directories of the older copy, of its files by inode number, and of their attributes.
+	 */
+	int before, files, twins;
+	unsigned olds;	/* the number of undo files */
 	uint64_t inode; /* of fd */
 	int fd;		/* the file written to last; -1: none */
 	struct undo_table done;
@@ -65,7 +70,7 @@ static int has_twin(struct restorer *r, const char *number)
 	return is_in(r, r->twins, STORE_TWINS, number);
 }
 
-/* Their numbers have no gaps, unless one was lost. */
+/* Counts the undo files. Their numbers have no gaps, unless a file was lost. */
 static int count_old(struct restorer *r, const char *name)
 {
 	r->olds +=
@@ -118,7 +123,7 @@ static int put_back(struct restorer *r, const struct undo_head *h)
 	if (undo_table_has(&r->done, h->inode, h->offset / STORE_UNDO_GRAIN))
 		return 0;
 	int rc = open_file(r, h->inode);
-	if (rc == -ENOENT) /* made during the resync */
+	if (rc == -ENOENT) /* the file was created during the resync */
 		return 0;
 	if (rc == 0 && h->stored > 0 &&
 	    pwrite(r->fd, r->in.record + UNDO_HEAD, h->stored, (off_t)h->offset) !=
@@ -164,7 +169,7 @@ static int read_old(struct restorer *r, int fd, const char *name, bool writes)
 	if (found == UNDO_DAMAGED)
 		return vt_fail(r->fail, -EBADMSG, "%s is damaged at byte %llu", name,
 			       (unsigned long long)r->in.at);
-	if (found < 0) /* a file system's own checksum is no verdict of ours */
+	if (found < 0) /* a file system's checksum error is not UNDO_DAMAGED */
 		return vt_fail(r->fail, found == -EBADMSG ? -EIO : found,
 			       "%s cannot be read behind byte %llu: %s", name,
 			       (unsigned long long)r->in.at, strerror(-found));
@@ -189,7 +194,9 @@ static int read_olds(struct restorer *r, const char *store, bool writes)
 	return rc;
 }
 
-/* The files hold the newer copy, incomplete as it is. It is not given up for half of the older one.
+/*
+ * Checks that the restore can be completed. The files hold the newer copy; although that is
+ * incomplete, it must not be given up for half of the older one.
  */
 static int check(struct restorer *r, const char *store)
 {

@@ -1,4 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Operations on the store's directory tree: walking it, checking its depth, marking it as dirty,
+ * and removing a subtree.
+ */
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -9,7 +13,7 @@
 
 #include "mirror/store/internal.h"
 
-/* Where a walk is: the directories it is in, from the outermost. */
+/* The state of a walk: the directories that it has entered, the outermost first. */
 struct store_walker {
 	struct store *store;
 	store_visit visit;
@@ -53,7 +57,7 @@ static void leave(struct store_walker *w)
 	store_unref(w->at[w->open].inode);
 }
 
-/* Takes one name. */
+/* Visits the next name. */
 static int walk_next(struct store_walker *w)
 {
 	struct store_inode *dir = w->at[w->open - 1].inode, *inode;
@@ -123,7 +127,7 @@ void store_walk_end(struct store_walker *w)
 	free(w);
 }
 
-/* How many directories dir is in, counted to STORE_DEPTH_MAX + 1. */
+/* Returns how deep dir lies below the root, but at most STORE_DEPTH_MAX + 1. */
 static unsigned level_of(struct store_inode *dir)
 {
 	struct stat st;
@@ -142,8 +146,9 @@ static unsigned level_of(struct store_inode *dir)
 }
 
 /*
- * Whether there are directories in dir, so many inside each other. Where the file system counts
- * them (nlink), the many files beside and below them are not looked at.
+ * Returns true if the directory contains this many levels of subdirectories. If the file system
+ * counts subdirectories (nlink), the scan ends when all have been seen, and skips the many files
+ * beside and below them.
  */
 static bool holds_levels(int at, const char *name, unsigned levels)
 {
@@ -184,7 +189,7 @@ bool store_fits(struct store_inode *from, const char *name, struct store_inode *
 	unsigned level = level_of(parent) + 1;
 	if (!from)
 		return level <= STORE_DEPTH_MAX;
-	/* No deeper than it is: fits, however much is below it. */
+	/* A move that does not go deeper always fits, however much is below it. */
 	if (level <= level_of(from) + 1 || store_lookup(from->store, from, name, &inode, &st) < 0)
 		return true;
 	bool fits = !S_ISDIR(st.st_mode) ||
@@ -201,8 +206,11 @@ static int mark(void *ctx, struct store_inode *parent, const char *name, struct 
 	(void)parent;
 	(void)name;
 	if (S_ISREG(st->st_mode) || S_ISDIR(st->st_mode))
-		store_dirty(inode, STORE_META); /* its flush takes the data as well. What we have
-					     not written need not stay open */
+		/*
+		 * Its flush covers the data too. A file that we have not written need not stay
+		 * open.
+		 */
+		store_dirty(inode, STORE_META);
 	return store_whole_due(inode->store) ? -E2BIG : 0;
 }
 
@@ -247,7 +255,7 @@ static int remove_name(struct store_inode *parent, const char *name, unsigned de
 	int flags = is_dir ? AT_REMOVEDIR : 0;
 	if (rc >= 0 && unlinkat(store_fd(parent), name, flags) < 0)
 		rc = -errno;
-	if (rc == -EPERM) { /* chattr +i: of either */
+	if (rc == -EPERM) { /* the file or its parent may be immutable */
 		bool free = store_unprotect(inode);
 		free = store_unprotect(parent) || free;
 		if (free && unlinkat(store_fd(parent), name, flags) == 0)

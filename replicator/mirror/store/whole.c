@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The whole store made durable by one call: of many thousand files, each fsync may wait for the
- * disk. */
+/*
+ * Makes the whole store durable with one syncfs. With many thousands of files, separate fsync calls
+ * would each wait for the disk.
+ */
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -22,14 +24,16 @@ unsigned char store_entry_type(int dir, const struct dirent *e)
 	return IFTODT(st.st_mode);
 }
 
-/* What is gone meanwhile need not become durable. */
+/* A file that has disappeared meanwhile need not become durable. */
 static int open_error(void)
 {
 	return errno == ENOENT || errno == ELOOP || errno == ENOTDIR ? 0 : -errno;
 }
 
-/* Lack of memory means that a write was lost for it. That is told once, so it must not look like a
- * shortage, after which the flush is tried again. */
+/*
+ * ENOMEM from fsync means that a write was lost. The kernel reports that only once, so it must not
+ * be mistaken for a shortage, after which the flush is retried.
+ */
 static int sync_fd(int fd)
 {
 	if (fsync(fd) < 0)
@@ -56,7 +60,10 @@ static int sync_entry(int dir, const struct dirent *e, bool one)
 	return rc;
 }
 
-/* Each file and directory; with one: the first file that is found, and then 1. */
+/*
+ * Syncs each file and directory below name. If `one` is set, it syncs only the first file found,
+ * and then returns 1.
+ */
 static int sync_below(int at, const char *name, bool one)
 {
 	int fd = openat(at, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC), rc = 0;
@@ -81,16 +88,18 @@ static int sync_below(int at, const char *name, bool one)
 }
 
 /*
- * Its error may be about a file of somebody else on the same file system, even one from before our
- * start: then each of ours is asked. XFS does not empty the disk's cache if it has nothing to write
- * itself, but it does for the fsync of a file.
+ * An error of syncfs may concern somebody else's file on the same file system, even from before our
+ * start. In that case each of our files is synced. After a success one file is synced, because XFS
+ * does not flush the disk's cache if it has nothing to write itself, but does so for an fsync.
  */
 int store_flush_whole(int fd)
 {
 	bool whole = syncfs(fd) == 0;
 	int rc = sync_below(fd, ".", whole);
-	/* syncfs has told its error, once: the files must be asked now, whatever is short. How long
-	 * a flush may take is the worker's to say (path_disk_overdue). */
+	/*
+	 * syncfs reports an error only once, so the files must be synced now, despite any shortage.
+	 * The worker limits how long a flush may take (path_disk_overdue).
+	 */
 	while (!whole && (rc == -EMFILE || rc == -ENFILE || rc == -ENOMEM)) {
 		usleep(SHORT_US);
 		rc = sync_below(fd, ".", false);
