@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Modes async and flush: what core and data path have to know of each other, and what status shows.
+/*
+ * Modes async and flush, in which the guest may be ahead of the peer: passes limits from the core
+ * to the data path, and describes the lag for status.
  */
 #include "mirror/worker/worker.h"
 
@@ -8,8 +10,10 @@
 #include "protocol/core/eralog.h"
 #include "mirror/path/ahead.h"
 
-/* A promise of the other host waits behind what is on its way (core/promise.c), and the lease must
- * not end meanwhile. */
+/*
+ * Returns the longest lag in seconds. It is at most half the lease, because the peer's promise
+ * queues behind the data in flight (core/promise.c), and the lease must not expire meanwhile.
+ */
 static unsigned limit_s(const struct worker *w)
 {
 	unsigned max_s = w->conf.lease_ms / 2000;
@@ -35,7 +39,7 @@ bool worker_is_ahead(const struct worker *w)
 	return ahead.writes > 0;
 }
 
-/* The time that frames and acknowledgements take on the way is no lag worth a report each time. */
+/* A short lag is only the travel time of frames and acknowledgements, and is not reported. */
 void worker_lag(const struct worker *w, struct worker_lag *out)
 {
 	struct path_ahead ahead;
@@ -76,7 +80,10 @@ void worker_describe_loss(const struct worker *w, char *out, size_t cap)
 	else if (lacks_tail(w))
 		worker_describe_mode(w, VT_ASYNC, out, cap);
 	else
-		/* No more, in any mode: QEMU keeps qcow2's tables in memory until a flush. */
+		/*
+		 * No mode can promise more, because QEMU keeps qcow2's tables in memory until a
+		 * flush.
+		 */
 		snprintf(out, cap,
 			 "nothing is lost: this copy has every write that the guest had flushed");
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The agents' way to the worker while vmtwind is away: a socket of its own, so that whoever asks
- * here never takes the master's place, there or just coming back. One request a connection,
- * answered once, then the connection is closed.
+ * The socket on which agents reach the worker while vmtwind is away. It is separate from the
+ * master's, so that an agent never displaces a master that is connected or just returning. Each
+ * connection carries one request and one reply, and is then closed.
  */
 #include "mirror/worker/worker.h"
 
@@ -12,11 +12,13 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-/* An asker's id: WORKER_ASKED_HERE, who of those that had this place, the place. */
+/* An asker's id consists of WORKER_ASKED_HERE, the slot's turn, and the slot's index. */
 enum { SLOT_BITS = 4, TURN_MASK = 0x7ffffff };
 
-/* What is asked here changes nothing that only a master can decide: promotion and force need the
- * cluster. */
+/*
+ * These requests change nothing that only a master can decide. Promotion and force need the
+ * cluster.
+ */
 static const char *const allowed[] = {"monitor",   "explain",	"demote",    "stop",
 				      "fail-held", "mode",	"figures",   "move-begin",
 				      "move-on",   "move-park", "move-take", "move-end"};
@@ -31,7 +33,7 @@ static void hang_up(struct worker_asker *a)
 {
 	close(a->fd);
 	a->fd = -1;
-	a->turn++; /* an answer that comes later is nobody's */
+	a->turn++; /* a late reply must not reach the slot's next user */
 }
 
 void worker_send_reply(struct worker *w)
@@ -68,7 +70,7 @@ static void on_asked(struct ring_op *op, int res, bool more)
 	struct worker *w = a->worker;
 	struct wmsg_msg *in = &w->ask.in;
 	(void)more;
-	if (res <= 0) { /* it left, or was sent away for its silence */
+	if (res <= 0) { /* the agent has left, or was disconnected for its silence */
 		hang_up(a);
 		return;
 	}
@@ -92,7 +94,7 @@ static struct worker_asker *free_slot(struct worker *w)
 	return NULL;
 }
 
-/* All places are taken: who has said nothing for long makes room for who comes next. */
+/* When all slots are taken, connections that have long been silent make room for new ones. */
 static void send_silent_away(struct worker *w, uint64_t now)
 {
 	for (unsigned i = 0; i < WORKER_ASKERS; i++) {
@@ -115,7 +117,7 @@ static void on_accepted(struct ring_op *op, int res, bool more)
 	struct worker_asker *a = free_slot(w);
 	if (!a) {
 		send_silent_away(w, vt_boottime_ns());
-		close(res); /* it asks again */
+		close(res); /* the agent will try again */
 		return;
 	}
 	a->fd = res;

@@ -9,7 +9,7 @@
 #define AT_ONCE_NS (5 * SECOND_NS)
 #define LONGEST_S 60u
 
-/* One failure may be chance. */
+/* Returns the pause after this many failures. The first may be chance, and causes no pause. */
 static unsigned pause_s(unsigned failures)
 {
 	unsigned s = failures < 2 ? 0 : 1;
@@ -18,7 +18,10 @@ static unsigned pause_s(unsigned failures)
 	return s < LONGEST_S ? s : LONGEST_S;
 }
 
-/* If it only lost its link, and not at once, it has probably copied something. */
+/*
+ * An attempt that merely lost its link, and not at once, has probably made progress, so it does not
+ * count as a failure.
+ */
 static void count_last_attempt(struct worker_backoff *p, uint64_t now)
 {
 	bool failed = p->why[0] || now - p->began_ns < AT_ONCE_NS;
@@ -55,7 +58,7 @@ bool worker_backoff_intercept_go(struct worker *w, const struct core_msg *msg, u
 	return true;
 }
 
-/* Else the pairing has ended meanwhile, and the next one has its own GO. */
+/* Returns true if the held GO is still needed. A later pairing has a GO of its own. */
 static bool is_awaited(const struct worker *w)
 {
 	return w->backoff.holds && w->core.phase == CORE_SRC_WAIT &&

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Does the disk still answer? A flush waits for what everybody has written, and a hole may have any
- * number of extents: how long they take says nothing. So meanwhile a block of the metadata is read
- * from the disk itself.
+ * Detects a disk that no longer answers. The duration of a flush or of punching a hole proves
+ * nothing: a flush waits for everybody's writes, and a hole may span any number of extents. So
+ * during such work a block of the metadata is read directly from the disk, as a probe.
  */
 #include <fcntl.h>
 #include <stdio.h>
@@ -15,9 +15,9 @@
 #include "mirror/worker/verify.h"
 
 #define NS_PER_S 1000000000ull
-/* With a flush or hole under way for so long the disk is asked something, and again after that. */
+/* The disk is probed when a flush or hole has taken this long, and again at this interval. */
 #define PROBE_NS (2 * NS_PER_S)
-/* The other host's guest waits for a secondary, and gives its own disk up after 30 s. */
+/* A secondary's limit. The peer's guest waits for it, and gives up its own disk after 30 s. */
 #define SECONDARY_S 10
 #define SAMPLE_NS (20 * NS_PER_S)
 #define SLOW_AGAIN_NS (3600 * NS_PER_S)
@@ -41,8 +41,10 @@ bool worker_disk_probe(void *worker)
 		return true;
 	if (!d->block)
 		d->block = aligned_alloc(META_SLOT_SIZE, META_SLOT_SIZE);
-	/* The slot that nobody is writing. Without direct I/O there is no answer, and long work has
-	 * no more time than other work. */
+	/*
+	 * The probe reads the slot that nobody is writing. Without direct I/O there is no probe,
+	 * and long operations get no more time than others.
+	 */
 	snprintf(path, sizeof path, "/proc/self/fd/%d", w->meta.fd[w->meta.current]);
 	d->fd = -1;
 	if (d->block)
@@ -91,8 +93,7 @@ static void follow_wait(struct worker *w, long wait_s)
 	worker_log(w, text);
 }
 
-/* Only for the log. Whether that is the disk's fault, alarm/disk.c judges with both hosts in view.
- */
+/* Logs a slow disk. alarm/disk.c decides whether the disk is at fault, by comparing both hosts. */
 static void follow_speed(struct worker *w, uint64_t now)
 {
 	struct worker_disk *d = &w->disk;
@@ -139,12 +140,12 @@ void worker_disk_bad_sector(void *worker, const char *text, bool replaced)
 {
 	struct worker *w = worker;
 	char line[1024];
-	/* One that stays bad is met again and again. */
+	/* A sector that stays bad is hit repeatedly, and must not be counted each time. */
 	w->disk.bad_sectors += replaced || w->disk.bad_sectors == 0;
 	w->disk.bad_ns = vt_boottime_ns();
 	if (!text)
 		return;
-	vt_text_line(line, sizeof line, text); /* it has a file's name */
+	vt_text_line(line, sizeof line, text); /* the text includes a file's name */
 	worker_log(w, line);
 }
 

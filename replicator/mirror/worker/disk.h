@@ -15,8 +15,8 @@ struct worker_disk {
 	uint64_t asked_ns;
 	void *block;
 	long wait_s; /* how long the disk has not answered; 0: too short to report */
-	uint64_t sample_ns, requests,
-	    busy_ns; /* when a sample of its speed ends; the sums before it */
+	/* When the current sample of the disk's speed ends, and the sums at its start. */
+	uint64_t sample_ns, requests, busy_ns;
 	long bad_sectors;
 	uint64_t bad_ns; /* when the last one was met */
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Drives the core: events in, actions out, in order. A persist or flush takes a while; until it is
- * done the following actions and events wait, all but proofs of quorum, and the data path goes on
+ * done the following actions and events wait, all but proofs of quorum, and the data path continues
  * under its policy.
  */
 #include "mirror/worker/worker.h"
@@ -72,7 +72,7 @@ static void write_slot(void *ctx)
 	ring_attach(sqe, &w->write_op);
 }
 
-/* What map_base says of the map of changes is true before it is on the disk. */
+/* The map of changes must match map_base before the metadata with that value is written. */
 static void persist(struct worker *w, const struct core_durable *durable)
 {
 	uint64_t was = w->map_base;
@@ -100,7 +100,10 @@ static void on_flushed(void *ctx, int res)
 	if (res < 0)
 		worker_die(w, "unit %s: its data in %s cannot be made durable: %s. Check the disk",
 			   w->conf.name, w->paths.data, strerror(-res));
-	/* Mode semi: the core may be about to go alone, and does not know yet. */
+	/*
+	 * In mode semi the core may be about to continue alone, unaware that this copy lacks a
+	 * write.
+	 */
 	if (stream_lacks(w->path) && !w->incomplete) {
 		struct core_durable incomplete = w->last;
 		incomplete.standing = CORE_SYNCING;
@@ -165,8 +168,11 @@ static void send_link(struct worker *w, const struct core_msg *msg)
 	link_send(w->link, &h, bytes);
 }
 
-/* After a resync the core may have waited for its lease, and the target had no space for what was
- * acknowledged meanwhile. Then it is not told that its copy is whole: a resync begins anew. */
+/*
+ * Returns false if a PAIR message must not be sent. After a resync the core may have waited for its
+ * lease, and the target may have had no space for writes acknowledged meanwhile. Its copy is then
+ * not declared complete, and another resync begins.
+ */
 static bool still_whole(struct worker *w, const struct core_msg *msg)
 {
 	if (msg->type != CORE_MSG_PAIR || !resync_target_lacks(w->path))
@@ -177,8 +183,11 @@ static bool still_whole(struct worker *w, const struct core_msg *msg)
 	return false;
 }
 
-/* For each pairing, on both hosts: the cluster may have a new key, and a peer that was restarted
- * has only that. And a new, empty host has just learnt the unit's id. */
+/*
+ * Derives the link's key again. Both hosts do so for each pairing, because the cluster may have a
+ * new key, and a restarted peer has only that one. It is also needed when a new, empty host has
+ * just learnt the unit's id.
+ */
 static void renew_key(struct worker *w)
 {
 	struct vt_fail fail = {0};
@@ -209,8 +218,10 @@ static void enable_link(struct worker *w, const struct core_action *a)
 		    a->u.link.peer_incarnation);
 }
 
-/* What the link said before it was disabled must not be taken for what it says when enabled
- * anew. */
+/*
+ * Queued events of the link become ticks, so that they are not mistaken for new events after the
+ * link is enabled again.
+ */
 static void disable_link(struct worker *w)
 {
 	link_disable(w->link);
@@ -236,10 +247,11 @@ static void do_exit(struct worker *w)
 	worker_report(w);
 	verify_stop(w->verify, "the unit was stopped");
 	w->ending = true;
-	ring_stop(w->ring); /* main closes: it may run the ring, a callback may not */
+	/* main() closes everything, because it may run the ring and a callback may not. */
+	ring_stop(w->ring);
 }
 
-/* Carries out one action. False if its end must be waited for. */
+/* Carries out one action. Returns false if its completion must be awaited. */
 static bool perform(struct worker *w, const struct core_action *a)
 {
 	switch (a->type) {
@@ -275,7 +287,7 @@ static bool perform(struct worker *w, const struct core_action *a)
 		break;
 	case CORE_ACTION_TARGET_START:
 		data_path_start_target(w->path);
-		w->incomplete = false; /* from now on it may lack something anew */
+		w->incomplete = false; /* from now on a new gap must be recorded again */
 		worker_undo_target(w);
 		break;
 	case CORE_ACTION_FOLD:
@@ -285,7 +297,7 @@ static bool perform(struct worker *w, const struct core_action *a)
 		worker_undo_back(w);
 		return false;
 	case CORE_ACTION_UNDO_DROP:
-		break; /* undo.c deletes it when nothing leads back to it */
+		break; /* undo.c deletes the older copy once this host cannot return to it */
 	case CORE_ACTION_RESUME:
 		stream_resume(w->path);
 		break;
@@ -334,18 +346,21 @@ static bool perform(struct worker *w, const struct core_action *a)
 	return true;
 }
 
-/* Then events wait as they do for a persist, until the proofs that came in time have been read. */
+/*
+ * Returns true if the thread has been blocked. Events then wait as they do for a persist, until the
+ * proofs of quorum that arrived in time have been read.
+ */
 static bool is_behind(const struct worker *w)
 {
 	return w->awake_ns && vt_boottime_ns() - w->awake_ns > WORKER_BLOCKED_MS * VT_NS_PER_MS;
 }
 
-/* Goes on with actions, then with events, until one must be waited for or nothing is left. */
+/* Runs actions, then events, until an action must be awaited or nothing is left. */
 static void run(struct worker *w)
 {
 	struct worker_actions *acts = &w->actions;
 	if (w->stepping)
-		return; /* called from within an action: the loop below goes on */
+		return; /* called from within an action; the outer loop continues */
 	w->stepping = true;
 	while (!acts->waiting && !w->ending) {
 		if (acts->at < acts->out.count) {
@@ -375,7 +390,10 @@ static void run(struct worker *w)
 	w->stepping = false;
 }
 
-/* The lease does not end because the disk is slow. */
+/*
+ * Passes a proof of quorum to the core ahead of the queue, so that a slow disk does not end the
+ * lease. Returns true if the core has counted it.
+ */
 static bool proves(struct worker *w, const struct core_event *e)
 {
 	if (e->type != CORE_EVENT_PROOF || !(w->actions.waiting || is_behind(w)))
@@ -389,7 +407,10 @@ static bool proves(struct worker *w, const struct core_event *e)
 	return counted;
 }
 
-/* These come all the time, however long the disk is waited for. The newer one says more. */
+/*
+ * Returns true if e supersedes the last queued event. Proofs and fencing states keep arriving while
+ * the disk is awaited, and only the newer one matters.
+ */
 static bool replaces(const struct core_event *e, const struct core_event *last)
 {
 	if (e->type != last->type || e->type != CORE_EVENT_FENCE)
@@ -433,7 +454,10 @@ static uint64_t next_tick(const struct worker *w, uint64_t now)
 	return now + (idle ? WORKER_IDLE_TICK_MS : WORKER_TICK_MS) * VT_NS_PER_MS;
 }
 
-/* A packet may be on its way from the socket, so it takes two rounds at least. */
+/*
+ * Returns true once a thread that was blocked has read all waiting packets. That takes at least two
+ * ticks, because a packet may be on its way from the socket.
+ */
 static bool catches_up(struct worker *w, uint64_t now)
 {
 	if (is_behind(w) && !w->read_all) {
@@ -470,7 +494,7 @@ static void on_tick(struct ring_timer *t)
 	worker_vm_pause_follow(w);
 	worker_move_reap(w);
 	if (w->core.vm_down_due)
-		/* until it is demoted: libvirt may have been starting it just then */
+		/* Repeat this until the demotion: libvirt may just have been starting the VM. */
 		worker_vm_down(w);
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What the data link and the data path report becomes the core's events. */
+/* Turns the callbacks of the data link and the data path into events for the core. */
 #include "mirror/worker/worker.h"
 
 #include <stdio.h>

@@ -25,7 +25,7 @@ static const char *members_text(const struct worker *w, const struct core_era *e
 	return e->members == 1u << w->core.config.slot ? "this host alone" : "peer alone";
 }
 
-/* What is known of the unit's last eras, the newest last. */
+/* Describes the unit's last eras, the newest last. */
 static void era_words(const struct worker *w, char *out, size_t cap)
 {
 	const struct core_eralog *log = &w->core.d.log;
@@ -43,7 +43,7 @@ static void era_words(const struct worker *w, char *out, size_t cap)
 		snprintf(out, cap, "none");
 }
 
-/* When the record in use was written: the slot's own time stamp, UTC. */
+/* Formats when the current metadata record was written: the slot's mtime, in UTC. */
 static void recorded_text(const struct worker *w, char *out, size_t cap)
 {
 	struct stat st;
@@ -54,8 +54,7 @@ static void recorded_text(const struct worker *w, char *out, size_t cap)
 		snprintf(out, cap, "at a time not known");
 }
 
-/* What the core would answer to a force now, found by asking a copy of it: it is a pure
- * function. */
+/* The core is a pure function, so a copy of it shows what it would answer to a force now. */
 int worker_dry_run_force(struct worker *w, uint64_t now, enum core_reason *why)
 {
 	struct core_state copy = w->core;
@@ -68,7 +67,7 @@ int worker_dry_run_force(struct worker *w, uint64_t now, enum core_reason *why)
 		*why = a->u.reply.reason;
 		return a->u.reply.rc;
 	}
-	return 0; /* it would go on, and answer later */
+	return 0; /* the core would proceed, and answer later */
 }
 
 static void link_words(const struct worker *w, char *out, size_t cap)
@@ -94,7 +93,7 @@ static const char *token_text(const struct core_state *s)
 	return s->d.standing == CORE_SOLO ? "not needed" : "none";
 }
 
-/* The facts, as they have always been told. */
+/* Writes the facts that follow the verdict, in their established wording. */
 static void fact_words(struct worker *w, const struct core_summary *v, uint64_t now, char *out,
 		       size_t cap)
 {
@@ -136,7 +135,7 @@ bool worker_knows_fork(const struct worker *w)
 	       s->verdict == CORE_REASON_UNRELATED || s->verdict == CORE_REASON_ROLLED_BACK;
 }
 
-/* For programs: short words, no sentences but the three that are shown again. */
+/* Adds the keys for programs. Their values are short words, except those that are shown again. */
 static void add_keys(struct worker *w, struct vt_kv *kv, const struct core_summary *v,
 		     const struct core_advice *a, uint64_t now)
 {
@@ -162,7 +161,7 @@ static void add_keys(struct worker *w, struct vt_kv *kv, const struct core_summa
 		vt_kv_add(kv, "force-text", "%s", text);
 }
 
-/* Why the other host's copy does not become complete, and what helps. */
+/* Explains why the peer's copy does not become complete, and what helps. */
 static void hindrance_words(const struct worker *w, char *out, size_t cap)
 {
 	struct path_progress p;
@@ -179,7 +178,7 @@ static void hindrance_words(const struct worker *w, char *out, size_t cap)
 			 w->who.peer_name, p.unread, w->who.self_name);
 }
 
-/* Those of the facts that point to a fault. Each begins with a line break. */
+/* Writes only the facts that point to a fault. Each begins with a line break. */
 static void fault_words(struct worker *w, const struct core_summary *v, char *out, size_t cap)
 {
 	const struct core_state *s = &w->core;
@@ -203,7 +202,7 @@ struct sentences {
 	char hindrance[900], lag[480]; /* whole lines, or empty */
 };
 
-/* For a terminal: the verdict, and what needs doing. */
+/* Adds the brief text for a terminal: the verdict, and what needs doing. */
 static void add_brief(struct worker *w, struct vt_kv *kv, const struct core_summary *v,
 		      const struct core_advice *a, const struct sentences *sentences)
 {

@@ -9,7 +9,7 @@
 
 #define NS_PER_US 1000
 
-/* One that was stopped says nothing, unless it has found something. */
+/* Records a verification's result. One that was stopped counts only if it has found something. */
 static void follow_verify(struct worker *w)
 {
 	struct verify_status status;

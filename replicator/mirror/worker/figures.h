@@ -9,7 +9,7 @@
 struct worker;
 
 struct worker_figures {
-	uint64_t frozen_ns, frozen_since_ns; /* the latter 0: it is not frozen */
+	uint64_t frozen_ns, frozen_since_ns; /* frozen_since_ns is 0 unless it is frozen */
 	bool verifying;
 	uint64_t verify_time, verify_found, pause_time, pause_ms;
 	char loss[400]; /* what the last promotion has cost; "": not known */

@@ -83,7 +83,7 @@ static void take_pid_file(struct worker *w)
 	if (fd < 0)
 		worker_die(w, "unit %s: cannot open %s: %s", w->conf.name, w->paths.pid,
 			   strerror(errno));
-	/* An agent that asks whether a worker lives holds the lock for an instant. */
+	/* An agent that checks for a live worker holds the lock for an instant. */
 	int tries = 20;
 	while (flock(fd, LOCK_EX | LOCK_NB) < 0 && --tries > 0)
 		usleep(50000);
@@ -98,9 +98,11 @@ static void take_pid_file(struct worker *w)
 			   strerror(errno));
 }
 
-/* A disk that hangs may still have writes of a worker that was killed, and would put them over
- * newer ones. This lock lasts as long as the ring, which outlives its process until they have
- * ended. */
+/*
+ * Waits for the writes of a killed worker. A hanging disk may still hold them, and would put them
+ * over newer ones. The lock lasts as long as the ring, which outlives its process until those
+ * writes have ended.
+ */
 static void await_earlier_writes(struct worker *w)
 {
 	int fd = open(w->paths.pid, O_RDWR | O_CLOEXEC | O_NOFOLLOW);
@@ -115,7 +117,7 @@ static void await_earlier_writes(struct worker *w)
 	close(fd);
 }
 
-/* True: something in it was damaged. */
+/* Opens the metadata. Returns true if one slot was damaged. */
 static bool open_metadata(struct worker *w)
 {
 	struct vt_fail fail = {0};
@@ -133,7 +135,10 @@ static bool open_metadata(struct worker *w)
 	return true;
 }
 
-/* The map of changes. Without one that counts, the next resync compares everything. */
+/*
+ * Opens the map of changes. Returns false if there is no valid one; the next resync then compares
+ * everything.
+ */
 static bool open_changes(struct worker *w, const struct core_durable *durable)
 {
 	struct vt_fail fail = {0};
@@ -161,7 +166,10 @@ static void read_boot_id(struct worker *w, uint8_t boot_id[16])
 		worker_die(w, "unit %s: cannot read this boot's id from /proc", w->conf.name);
 }
 
-/* A promotion waits until fencing could have been asked for: that clock starts anew with each. */
+/*
+ * A promotion must wait until fencing could have been requested, because each promotion restarts
+ * that timer.
+ */
 static uint32_t promote_wait_ms(uint32_t outdate_timeout_ms)
 {
 	uint32_t asked_ms = CORE_RECONNECT_MS + outdate_timeout_ms + 1500;
@@ -206,7 +214,7 @@ void worker_open_path(struct worker *w)
 	    .mount_dir = w->conf.directory,
 	    .changes = w->changes,
 	};
-	w->changes = NULL; /* the data path's now */
+	w->changes = NULL; /* the data path owns it now */
 	struct path_events events = worker_path_events(w);
 	if (data_path_open(&w->path, w->ring, w->pool, &config, &events, &fail) < 0)
 		worker_die(w, "%s", fail.text);
@@ -273,7 +281,7 @@ static void allow_files(void)
 	const struct rlimit many = {.rlim_cur = OPEN_FILES, .rlim_max = OPEN_FILES},
 			    sure = {.rlim_cur = OPEN_FILES_SURE, .rlim_max = OPEN_FILES_SURE};
 	if (setrlimit(RLIMIT_NOFILE, &many) != 0)
-		setrlimit(RLIMIT_NOFILE, &sure); /* refused: fewer files */
+		setrlimit(RLIMIT_NOFILE, &sure); /* if refused, try a lower limit */
 }
 
 /* A write must not wait for swap, and keys and the guest's data must not get there. Pages are

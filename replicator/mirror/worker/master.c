@@ -228,7 +228,7 @@ static void on_accepted(struct ring_op *op, int res, bool more)
 	w->master.out.u.hello.pid = (uint32_t)getpid();
 	snprintf(w->master.out.u.hello.unit, sizeof w->master.out.u.hello.unit, "%s", w->conf.name);
 	worker_master_send(w);
-	w->shown_valid = false; /* it is to be told what we show */
+	w->shown_valid = false; /* the new master needs the status */
 	if (w->master.dying_fd < 0 && w->master.fd >= 0)
 		receive(w);
 }
@@ -247,7 +247,7 @@ int worker_listen(struct worker *w, const char *path)
 	if (strlen(path) >= sizeof at.sun_path)
 		worker_die(w, "unit %s: the path %s is too long for a socket", w->conf.name, path);
 	memcpy(at.sun_path, path, strlen(path) + 1);
-	unlink(at.sun_path); /* ours: the pid file's lock is held */
+	unlink(at.sun_path); /* safe, because we hold the pid file's lock */
 	int fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0);
 	if (fd < 0 || bind(fd, (struct sockaddr *)&at, sizeof at) < 0 || listen(fd, 4) < 0)
 		worker_die(w, "unit %s: cannot listen on %s: %s", w->conf.name, path,

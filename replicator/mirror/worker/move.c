@@ -72,7 +72,7 @@ void worker_move_reap(struct worker *w)
 void worker_move_receive(struct worker *w)
 {
 	char unit[VT_UNIT_NAME_MAX + 32];
-	/* The agents know no other workers. */
+	/* The agents know only workers in the standard run directory. */
 	if (strncmp(w->paths.ask, VT_RUN_DIR "/", sizeof VT_RUN_DIR) != 0)
 		return;
 	snprintf(unit, sizeof unit, "OCF_RESKEY_unit=%s", w->conf.name);

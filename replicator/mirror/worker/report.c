@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What the worker says: answers to requests, its state for everybody, and the unit's story. */
+/* The worker's output: replies to control requests, status reports, and the unit's log. */
 #include "mirror/worker/worker.h"
 
 #include <errno.h>
@@ -12,7 +12,7 @@
 #include "protocol/core/advice.h"
 #include "mirror/worker/verify.h"
 
-/* The core takes it for a missing link as long as it has not got the source's GO. */
+/* Until the source's GO arrives, the core reports a missing link. This gives the real reason. */
 static const char *plain_reason(const struct worker *w, enum core_reason reason)
 {
 	const struct core_state *s = &w->core;
@@ -29,7 +29,7 @@ void worker_reason_text(const struct worker *w, enum core_reason reason, char *o
 {
 	const char *peer = w->who.peer_name[0] ? w->who.peer_name : "the other host";
 	core_expand(out, cap, plain_reason(w, reason), peer, "");
-	/* in commands that it recommends */
+	/* Fill in the names in the commands that the text recommends. */
 	char *named = vt_with_names(out, w->conf.name, w->who.self_name);
 	if (named)
 		snprintf(out, cap, "%s", named);
@@ -103,7 +103,7 @@ void worker_reply_core(struct worker *w, enum core_event_type request, int rc,
 	uint32_t *id = slot_of(w, request);
 	if (*id == 0)
 		return;
-	if (request == CORE_EVENT_UNDO && rc == 0) { /* the first half of it */
+	if (request == CORE_EVENT_UNDO && rc == 0) { /* the force itself follows */
 		worker_event_type(w, CORE_EVENT_FORCE);
 		return;
 	}
@@ -160,8 +160,10 @@ static void answer_monitor(struct worker *w, uint32_t id)
 	vt_kv_add(kv, "state", "%s", vt_mirror_names[v.show]);
 	if (text[0])
 		vt_kv_add(kv, "reason", "unit %s: %s", w->conf.name, text);
-	/* For who asks while vmtwind is away: how long it has been, and whether the other host
-	 * could have the VM. */
+	/*
+	 * An agent that asks while vmtwind is away needs to know how long that has lasted, and
+	 * whether the peer could take the VM.
+	 */
 	vt_kv_add(kv, "silent-ms", "%llu",
 		  (unsigned long long)((now - w->master.heard_ns) / VT_NS_PER_MS));
 	vt_kv_add(kv, "peer", "%s", w->who.peer_name);
@@ -172,14 +174,14 @@ static void answer_monitor(struct worker *w, uint32_t id)
 	worker_send_reply(w);
 }
 
-/* The pair's, or what the unit's file says. */
+/* Returns the pair's mode, or without a pairing the mode in the unit's file. */
 static enum vt_mode mode_of(const struct worker *w)
 {
 	bool paired = w->core.phase == CORE_INSYNC || w->core.phase == CORE_LOST;
 	return paired ? w->core.pair_mode : w->conf.mode;
 }
 
-/* The unit's file was changed. Its mode and compress count at once. */
+/* Rereads the unit's file after a change. Its mode and compress take effect at once. */
 static void take_mode(struct worker *w, uint32_t id)
 {
 	struct vt_unitconf conf;
@@ -240,7 +242,7 @@ void worker_request(struct worker *w, uint32_t id, const struct vt_kv *request)
 
 /* ---- state for everybody --------------------------------------------------------------------- */
 
-/* At the end of a resync writes are held for a moment, which is no news. */
+/* At the end of a resync writes are held for a moment, which is not worth reporting. */
 bool worker_is_frozen(const struct worker *w)
 {
 	return w->core.policy == CORE_POLICY_FROZEN && w->core.phase != CORE_SRC_END;
@@ -250,7 +252,7 @@ static void add_progress(const struct worker *w, struct vt_kv *kv, uint64_t now)
 {
 	struct path_progress p;
 	data_path_progress(w->path, &p);
-	/* Else what is in flight at this moment would be shown as held until the next report. */
+	/* Only frozen writes are reported, or those merely in flight would be shown as held. */
 	bool frozen = worker_is_frozen(w);
 	if (frozen)
 		vt_kv_add(kv, "held", "%llu", (unsigned long long)p.held);
@@ -275,7 +277,10 @@ static bool same_summary(const struct core_summary *a, const struct core_summary
 	       a->score == b->score && a->reason == b->reason;
 }
 
-/* For people: when this came to be. Not told to the other host, and no part of any decision. */
+/*
+ * Records when the current state began, for display only. The time is not sent to the peer, and no
+ * decision depends on it.
+ */
 static void note_since(struct worker *w, const struct core_summary *v)
 {
 	if (w->since_text[0] && same_summary(v, &w->since_summary))
@@ -284,7 +289,7 @@ static void note_since(struct worker *w, const struct core_summary *v)
 	vt_wall_text(w->since_text, sizeof w->since_text);
 }
 
-/* A resync that can't end is told by its cause. */
+/* If a resync cannot end, its cause replaces the status text in out. */
 static void cause_text(const struct worker *w, char *out, size_t cap)
 {
 	struct path_progress p;
@@ -326,7 +331,7 @@ void worker_report(struct worker *w)
 	    busy != w->shown_busy || (busy && now - w->shown_ns >= WORKER_REPORT_MS * VT_NS_PER_MS);
 	int ring = link_ring(w->link);
 	enum vt_mode mode = mode_of(w);
-	/* A change of these is news. */
+	/* A change of any of these values causes a report. */
 	const long values[WORKER_SHOWN_MAX] =
 	    {ring, mode, w->conf.mode, w->disk.wait_s, w->disk.bad_sectors, worker_disk_limit_s(w)};
 	if (w->shown_valid && same_summary(&v, &w->shown) &&
@@ -345,7 +350,7 @@ void worker_report(struct worker *w)
 	    w->core.d.lease_ms > w->core.pair_lease_ms ? w->core.d.lease_ms : w->core.pair_lease_ms;
 	vt_kv_add(kv, "lease_ms", "%u",
 		  agreed_ms > w->conf.lease_ms ? agreed_ms : w->conf.lease_ms);
-	/* workers outlive an upgrade: those of older releases don't say these */
+	/* Workers outlive an upgrade, and those of older releases do not send these keys. */
 	vt_kv_add(kv, "promises", "1");
 	vt_kv_add(kv, "hands_over", "1");
 	vt_kv_add(kv, "paused", "%d", w->core.paused);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* resync_max_mbps of the unit's file, as it is now: an operator who finds the VM slow during a
- * resync can't restart the unit for it. */
+/*
+ * Rereads resync_max_mbps from the unit's file during a resync, because an operator who finds the
+ * VM slow cannot restart the unit to change it.
+ */
 #include "mirror/worker/worker.h"
 
 #define READ_NS 5000000000u

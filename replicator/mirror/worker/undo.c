@@ -20,14 +20,16 @@
 #include "mirror/store/clone.h"
 #include "mirror/store/room.h"
 
-/* Between two looks whether the process has ended. The source waits for it, and mostly it takes a
- * few milliseconds: so the pause begins short, and grows by a part of the time that has passed. */
+/*
+ * The interval for polling the helper process. The source waits for it, and it mostly takes a few
+ * milliseconds. So the interval starts short, and grows with the elapsed time.
+ */
 #define POLL_MIN_NS 1000000u
 #define POLL_ELAPSED_DIVISOR 16
 #define POLL_MAX_NS 20000000u
 #define SECOND_NS 1000000000u
-#define AGAIN_NS 60000000000u	      /* undo = required */
-#define DELETE_AGAIN_NS 600000000000u /* what could not be deleted */
+#define AGAIN_NS 60000000000u	      /* between attempts, with undo = required */
+#define DELETE_AGAIN_NS 600000000000u /* between attempts to delete */
 
 static struct worker *worker_of(struct ring_timer *t)
 {
@@ -40,7 +42,7 @@ bool worker_undo_usable(const struct worker *w)
 	       w->core.d.undo == w->undo.older.era;
 }
 
-/* Most of the time there is nothing to look after. */
+/* Arms the timer only if there is work to follow, which is seldom. */
 static void schedule_poll(struct worker *w)
 {
 	struct worker_undo *u = &w->undo;
@@ -79,7 +81,7 @@ static int start_job(struct worker *w, const char *what)
 	return pid < 0 ? pid : 0;
 }
 
-/* What it deletes can wait. */
+/* Kills a helper that is deleting, because that can wait. */
 static void stop_deleting(const struct worker_undo *u)
 {
 	if (u->pid && u->job == WORKER_DELETES)
@@ -88,7 +90,7 @@ static void stop_deleting(const struct worker_undo *u)
 
 /* ---- space ---------------------------------------------------------------------------------- */
 
-/* Unless the unit's file insists on an older copy. */
+/* Returns true if space is short and the unit's file does not require an older copy. */
 static bool needs_the_space(const struct worker *w)
 {
 	struct path_progress p;
@@ -98,7 +100,10 @@ static bool needs_the_space(const struct worker *w)
 	       (p.no_space || (statvfs(w->conf.store, &fs) == 0 && store_room_lacks(&fs)));
 }
 
-/* What is overwritten is kept until the disk says that the older copy does not count any more. */
+/*
+ * Gives up the older copy if space is short. Overwritten data is still saved until the copy is
+ * durably marked as invalid.
+ */
 static void make_room(struct worker *w)
 {
 	struct worker_undo *u = &w->undo;
@@ -121,7 +126,9 @@ static void make_room(struct worker *w)
 
 /* ---- before the first overwrite -------------------------------------------------------------- */
 
-/* Nothing was written to the copy since it was begun: an era would tell. */
+/*
+ * Returns true if the data is unchanged since the copy was begun. A write would have begun an era.
+ */
 static bool is_as_it_was(const struct worker *w)
 {
 	const struct core_era *last = core_eralog_last(&w->core.d.log);
@@ -129,7 +136,7 @@ static bool is_as_it_was(const struct worker *w)
 	       w->core.role == CORE_SECONDARY;
 }
 
-/* The source goes on, unless the unit's file insists. */
+/* Passes the held GO to the core, unless an older copy is required and there is none. */
 static void go_on(struct worker *w)
 {
 	struct worker_undo *u = &w->undo;
@@ -167,7 +174,7 @@ static bool took_too_long(int status)
 	return WIFSIGNALED(status) && WTERMSIG(status) == SIGALRM;
 }
 
-/* Why the process has made none that can be used. */
+/* Returns why the helper has made no usable copy, given its wait status. */
 static const char *reason_of(int status)
 {
 	if (status == 0)
@@ -183,9 +190,10 @@ static bool shares(const struct worker_undo *u)
 }
 
 /*
- * Sharing takes time for each extent, and an image may have millions. And a file system may refuse
- * it for single files, with all kinds of errors. Links have neither trouble, so the next try
- * (maintain_older_copy) is with them. If they fail too, nothing speaks for them any more.
+ * Returns true if the next attempt (maintain_older_copy) is to use hard links. Reflinks take time
+ * for each extent, and an image may have millions. A file system may also refuse them for single
+ * files, with all kinds of errors. Links have neither problem. If links fail too, they are no
+ * longer preferred.
  */
 static bool turns_to_links(struct worker *w, int status)
 {
@@ -205,7 +213,7 @@ static void copied(struct worker *w, int status)
 	struct worker_undo *u = &w->undo;
 	u->there = status == 0 && is_as_it_was(w) &&
 		   store_older_find(w->conf.store, &u->older, NULL) == STORE_OLDER_KEPT;
-	u->rest = true; /* an earlier one, or this */
+	u->rest = true; /* an earlier copy, or this one, may be left to delete */
 	u->foreign = false;
 	u->cleanup_ns = 0;
 	if (!u->there) {
@@ -219,7 +227,7 @@ static void copied(struct worker *w, int status)
 	go_on(w);
 }
 
-/* What was received and not written yet belongs to the copy. */
+/* The copy is made after a flush, because it must include all that was received. */
 static void on_flushed(void *ctx, int res)
 {
 	struct worker *w = ctx;
@@ -274,7 +282,7 @@ bool worker_undo_intercept_go(struct worker *w, const struct core_event *e)
 
 /* ---- until it is not needed any more --------------------------------------------------------- */
 
-/* all: the older copy too. */
+/* Starts deleting the leftovers and, if all is set, the older copy too. */
 static void discard(struct worker *w, bool all)
 {
 	struct worker_undo *u = &w->undo;
@@ -284,7 +292,7 @@ static void discard(struct worker *w, bool all)
 	u->cleanup_ns = vt_boottime_ns() + DELETE_AGAIN_NS;
 }
 
-/* The data path can't be closed in a callback. */
+/* Stops the ring so that main() does the exchange: a callback cannot close the data path. */
 static void exchange_soon(struct worker *w)
 {
 	w->undo.returns = false;
@@ -292,7 +300,9 @@ static void exchange_soon(struct worker *w)
 	ring_stop(w->ring);
 }
 
-/* The core is in the middle of its step, so the worker ends. The operator learns why before. */
+/*
+ * Ends the worker, because the core is in the middle of a step. The operator first gets the reason.
+ */
 static void not_restored(struct worker *w, int status)
 {
 	char text[512 + 3 * VT_PATH_MAX];
@@ -318,7 +328,10 @@ static void job_ended(struct worker *w, int status)
 	struct worker_undo *u = &w->undo;
 	u->pid = 0;
 	u->busy = false;
-	/* It could not say why. Not after its alarm, nor after stop_deleting. */
+	/*
+	 * A killed helper cannot log the reason. Its own alarm and stop_deleting are expected
+	 * causes.
+	 */
 	if (WIFSIGNALED(status) && !took_too_long(status) && u->job != WORKER_DELETES)
 		vt_log(VT_WARN, w->conf.name,
 		       "the process for the older copy in %s was ended by signal %d (%s)",
@@ -350,13 +363,14 @@ static void restore(struct worker *w)
 static void maintain_older_copy(struct worker *w, uint64_t now)
 {
 	const struct worker_undo *u = &w->undo;
-	/* In the middle of a decision it may be about to count. */
+	/* During a decision of the core, the older copy may be about to become valid. */
 	if (!w->opened || w->ending || w->actions.waiting || w->event_count > 0)
 		return;
 	if (w->core.phase == CORE_TARGET)
 		make_room(w); /* also while something else is deleted, which may take long */
 	if (!worker_undo_usable(w))
-		older_copy_end(w->path); /* the same: no write is to wait or fail for it any more */
+		/* Likewise, no write should wait or fail for an unusable copy. */
+		older_copy_end(w->path);
 	if (u->busy)
 		return;
 	if (u->go_waits && w->core.phase != CORE_LINKING) {
@@ -406,8 +420,10 @@ void worker_undo_start(struct worker *w, bool damaged)
 	if (dir >= 0)
 		close(dir);
 	int place = store_older_find(w->conf.store, &u->older, &fail);
-	/* The resync would overwrite its files and keep nothing. A later worker that can read it
-	 * would return to that. */
+	/*
+	 * The resync would overwrite the copy's files without saving anything. A later worker that
+	 * can read the copy would then return to that damaged state.
+	 */
 	if (leads_back && place < 0 && place != -ESTALE && place != -EBADMSG)
 		worker_die(w,
 			   "unit %s: the older copy in %s cannot be read: %s. Check the disk. To "
@@ -418,11 +434,13 @@ void worker_undo_start(struct worker *w, bool damaged)
 	if (place < 0)
 		vt_log(VT_WARN, w->conf.name, "the older copy in %s is not used: %s", w->conf.store,
 		       fail.text);
-	/* The exchange was not recorded, and the operator got no answer: as if it had not been. */
+	/* The exchange was not recorded, and the operator got no answer, so it is reverted. */
 	if (place == STORE_OLDER_IN_USE && leads_back)
 		exchange(w);
-	/* The lost record may have said that `data` is being overwritten. A later era would say
-	 * that this has ended. */
+	/*
+	 * The lost record may have stated that `data` is being overwritten. Only a later era would
+	 * prove that this has ended.
+	 */
 	const struct core_era *last = core_eralog_last(&w->first.log);
 	if (damaged && place == STORE_OLDER_KEPT && last && last->number == u->older.era) {
 		w->first.standing = CORE_SYNCING;

@@ -19,7 +19,7 @@ struct worker_undo {
 	bool can;	/* the files' blocks can be shared */
 	bool use_links; /* use hard links anyway: sharing has failed, and links have not */
 	bool there;	/* the store has an older copy; see also worker_undo_usable */
-	bool rest;	/* something else may have to be deleted */
+	bool rest;	/* there may be leftovers to delete */
 	bool foreign;	/* what is there is not understood, so it is left alone */
 	struct store_older older;
 
@@ -35,8 +35,8 @@ struct worker_undo {
 	pid_t pid; /* the process that does it; 0: not started yet */
 	enum { WORKER_KEEPS, WORKER_DELETES, WORKER_RESTORES } job;
 	uint64_t begun_ns; /* busy since then */
-	uint64_t era_id;   /* the newest one then */
-	bool returns;	   /* CORE_ACTION_UNDO_BACK */
+	uint64_t era_id;   /* the newest era at that time */
+	bool returns;	   /* a restore is due for CORE_ACTION_UNDO_BACK */
 	bool back;	   /* main has to exchange the directories */
 	struct ring_timer timer;
 };

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * vmtwin-worker --older-copy PID UNIT keep|link|restore|drop|tidy STORE [ERA]: what takes long with
- * the older copy. It ends with its worker, PID; the next one finishes what is left.
+ * The helper process for slow work on the older copy:
+ *
+ * vmtwin-worker --older-copy PID UNIT keep|link|restore|drop|tidy STORE [ERA]
+ *
+ * It ends with its worker, PID. The next worker finishes what is left.
  */
 #include <errno.h>
 #include <signal.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* `vmtwin verify`, as the worker answers it: begin, look, stop (docs/internals/CONTROL.md). */
+/* The worker's side of `vmtwin verify`: start, poll and stop (docs/internals/CONTROL.md). */
 #include "mirror/worker/verify.h"
 
 #include <errno.h>
@@ -10,14 +10,14 @@
 #include "mirror/store/store.h"
 #include "protocol/wire/compare.h"
 
-#define SILENCE_S 60	/* the command looks each second */
+#define SILENCE_S 60	/* the command polls each second */
 #define REPLY_ROOM 6000 /* left for one more finding: its name may be long */
 
 static const char *const states[] = {"none", "running", "done", "ended"};
 static const char *const kinds[] = {"content", "unreadable", "unread",
 				    "missing", "extra",	     "attributes"};
 
-/* A new directory in the store, on the file system that has room for the unit. */
+/* Names a new directory in the store, whose file system has room for the unit. */
 static void replaced_dir(struct worker *w, char *out, size_t cap)
 {
 	char stamp[32];

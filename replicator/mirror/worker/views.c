@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The socket at which the server of a view asks for its moment, and whether it gets one. */
+/*
+ * The socket on which a view's server requests a view, and the check that this copy is fit for one.
+ */
 #include <sys/socket.h>
 
 #include "mirror/worker/verify.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Ending the unit's domain because its host may not go on with it (S6). The worker itself starts
- * who does that: the lease also ends on a host whose vmtwind is dead or hangs.
+ * Ends the unit's domain when this host may no longer run it (S6). The worker starts the helper
+ * itself, because the lease also expires on a host whose vmtwind is dead or hangs.
  */
 #include "mirror/worker/worker.h"
 
@@ -33,7 +33,10 @@ void worker_vm_down(struct worker *w)
 	char limit[16];
 	uint64_t now = vt_boottime_ns();
 	bool paused = worker_vm_pause_end(w);
-	/* Said again to each master that comes: not while the last one may still be at it. */
+	/*
+	 * The request is repeated for each new master. Do not start a helper while the last one may
+	 * still be working.
+	 */
 	if (!paused && w->vm_down_ns &&
 	    now - w->vm_down_ns < WORKER_VM_DOWN_AGAIN_MS * VT_NS_PER_MS)
 		return;

@@ -29,7 +29,7 @@ static int spawn_guard(struct worker *w)
 	return 0;
 }
 
-/* It belongs to the worker, wherever that is installed. */
+/* The guard's program lies beside the worker's, wherever that is installed. */
 static int find_program(char path[PATH_MAX])
 {
 	ssize_t length = readlink("/proc/self/exe", path, PATH_MAX - sizeof PROGRAM);

@@ -67,7 +67,8 @@ void worker_vm_resume(struct worker *w)
 {
 	char text[80];
 	if (!w->vmpause.fd || order(w, 0) < 0) {
-		worker_vm_down(w); /* it would stand still for ever; Pacemaker starts it again */
+		/* Otherwise the VM would stay paused for ever. Pacemaker starts it again. */
+		worker_vm_down(w);
 		return;
 	}
 	w->vmpause.resumed_ns = vt_boottime_ns();

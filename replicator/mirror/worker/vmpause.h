@@ -10,8 +10,9 @@
 struct worker;
 
 struct worker_vmpause {
-	pid_t pid;	   /* of the helper, until it is collected; 0: none */
-	int fd;		   /* to it, until the guest runs again or is ended; 0: none */
+	pid_t pid; /* of the helper, until it is collected; 0: none */
+	/* The socket to the helper, until the guest runs again or is ended; 0: none. */
+	int fd;
 	uint64_t since_ns; /* 0: the guest is not being held */
 	uint64_t resumed_ns;
 };

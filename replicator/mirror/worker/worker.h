@@ -22,15 +22,15 @@
 #include "protocol/wire/wmsg.h"
 
 #define WORKER_EVENTS 256  /* events waiting for the core; more: the process ends */
-#define WORKER_TICK_MS 100 /* how often the core looks at the time */
+#define WORKER_TICK_MS 100 /* how often the core checks the time */
 /*
  * The tick while both hosts are in sync: then only the lease can run out, which lasts seconds. With
  * fifty idle units the tick is the largest cost.
  */
 #define WORKER_IDLE_TICK_MS 300
-/* with no tick for so long the thread was blocked, and proofs of quorum may lie unread */
+/* After this long without a tick the thread was blocked, and proofs of quorum may be unread. */
 #define WORKER_BLOCKED_MS 1000
-/* the peer's time for one operation of a guest; then it's given up */
+/* The peer is given up if it takes longer than this for one operation of the guest. */
 #define WORKER_PEER_MS 30000
 /* Replaces WORKER_PEER_MS while the peer is resynchronised, since starting over is expensive. */
 #define WORKER_PEER_SYNC_MS 120000
@@ -38,9 +38,10 @@
 #define WORKER_REPORT_MS 1000	      /* progress is published at most this often */
 #define WORKER_VM_DOWN_AGAIN_MS 10000 /* the domain is not ended again sooner */
 #define WORKER_PROMOTE_WAIT_MS 8000
-/* agents that ask at once; further ones are turned away and ask again */
+/* This many agents can be connected at once. Further ones are turned away, and try again. */
 #define WORKER_ASKERS 4
-#define WORKER_ASK_MS 5000 /* who is connected so long without a request may be turned away */
+/* An agent that is connected this long without a request may be disconnected. */
+#define WORKER_ASK_MS 5000
 
 struct worker_paths {
 	char sock[VT_PATH_MAX + 128], ask[VT_PATH_MAX + 128], pid[VT_PATH_MAX + 128],
@@ -56,20 +57,22 @@ struct worker_master {
 	bool receiving;
 	uint8_t packet[WMSG_PACKET_MAX];
 	struct wmsg_msg in, out; /* too large for the stack of a callback */
-	bool attached;		 /* it has said so: until then it may be waiting for the cluster */
-	/* when a master that had attached us last said anything; 0: none has yet */
+	/* The master has sent WMSG_ATTACH. Until then it may be waiting for the cluster. */
+	bool attached;
+	/* When the last message of an attached master arrived; 0: none has yet. */
 	uint64_t heard_ns;
 };
 
-/* A reply's id says whose request it answers: the master's count from 1 and never reach this
- * bit. */
+/*
+ * This bit marks the id of an agent's request. The master's ids count from 1, and never reach it.
+ */
 #define WORKER_ASKED_HERE 0x80000000u
 
 /* An agent that asks while vmtwind is away. */
 struct worker_asker {
 	struct worker *worker;
-	int fd;	       /* -1: the place is free */
-	uint32_t turn; /* counts who had this place */
+	int fd;	       /* -1: the slot is free */
+	uint32_t turn; /* counts the connections that have used this slot */
 	bool asked;    /* its request is here; else it is being received */
 	uint64_t since_ns;
 	struct ring_op recv_op;
@@ -106,9 +109,9 @@ struct worker {
 	struct data_path *path;
 	struct link *link;
 	struct verify *verify; /* the last one, running or not; NULL: none */
-	int64_t verify_s;      /* the time that names it */
+	int64_t verify_s;      /* the time in its directory's name */
 	uint8_t link_unit[16]; /* the unit id the link's key was made for */
-	uint64_t link_pairing; /* for which its key was read */
+	uint64_t link_pairing; /* the pairing for which the link's key was read */
 
 	struct worker_master master;
 	struct worker_ask_socket ask;
@@ -116,7 +119,7 @@ struct worker {
 		int listen_fd;
 		struct ring_op accept_op;
 	} views;
-	struct wmsg_attach who; /* as told at the first attach */
+	struct wmsg_attach who; /* from the master's WMSG_ATTACH */
 	bool opened;		/* attached once: core, mount and link are there */
 	uint64_t started_ns;
 
@@ -161,14 +164,15 @@ struct worker {
 	uint64_t limit_ns; /* when resync_max_mbps was read; 0: not in this resync */
 	bool limit_unread; /* the file was wrong then, and that was logged */
 	bool shown_valid;
-	struct core_summary
-	    since_summary;	 /* what has been so since since_text, by the wall clock */
+	/* The state that has held since since_text, which is wall-clock time. */
+	struct core_summary since_summary;
 	char since_text[32];	 /* "": nothing seen yet */
 	struct core_out dry_run; /* explain: what the core would answer to a force */
 	const char *vmdown_path;
-	uint64_t vm_down_ns; /* when that was started last; 0: never */
+	uint64_t vm_down_ns; /* when that program was last started; 0: never */
 	pid_t vm_down_pid;   /* its process; 0: none that is to be waited for */
-	pid_t receiver_pid;  /* of a VM that moves here, until that has detached itself */
+	/* The agent that receives a moving VM, until it has detached itself. */
+	pid_t receiver_pid;
 	struct worker_hand_over hand_over;
 	bool ending; /* the core has left; the ring is being stopped */
 };
@@ -238,7 +242,10 @@ void worker_request(struct worker *w, uint32_t id, const struct vt_kv *request);
  * request of the same kind is answered with -EBUSY.
  */
 void worker_ask_core(struct worker *w, uint32_t id, struct core_event *request);
-/* Drops the waiting requests of a master that is gone: its successor numbers requests anew. */
+/*
+ * Drops the waiting requests of a master that is gone: its successor numbers its requests from the
+ * start.
+ */
 void worker_forget_master(struct worker *w);
 /*
  * Begins the reply to request id, with the result rc. Returns its key-value list, which belongs to
@@ -255,7 +262,8 @@ void worker_reply_core(struct worker *w, enum core_event_type request, int rc,
 		       enum core_reason reason);
 /* Writes a line to the journal and to the unit's log. */
 void worker_log(const struct worker *w, const char *text);
-/* Logs the reason's text with worker_log. For a promotion it also records what may have been lost.
+/*
+ * Logs the reason's text with worker_log. For a promotion it also records what may have been lost.
  */
 void worker_log_reason(struct worker *w, enum core_reason reason);
 /* Writes the reason's text into out, with the names of the hosts and the unit filled in. */
