@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Do two events say the same of two VMs? Their words are compared, because format 1 of the history
- * has an event's reason and figures only there, and a message may be made from the other host's
- * events or from stored ones. A new member would not help: an older release does not make it, and
- * drops it from what it passes on. No phrase is searched for, so any text may be reworded. The
- * answer only decides which events share a paragraph.
+ * Decides whether two events report the same thing about two VMs. Their texts are compared, because
+ * format 1 of the history has an event's reason and figures only there, and a message may be made
+ * from the other host's events or from stored ones. A new member would not help: an older release
+ * does not make it, and drops it from what it passes on. No phrase is searched for, so any text may
+ * be reworded. The answer only decides which events share a paragraph.
  */
 #include <ctype.h>
 #include <strings.h>
@@ -18,7 +18,10 @@ struct reader {
 	const char *at, *unit;
 };
 
-/* Bytes of the unit's name at that place. A VM's own name may differ from it in its case. */
+/*
+ * Returns the length of the unit's name if the reader is at it, else 0. Case is ignored, because a
+ * VM's own name may differ in case.
+ */
 static size_t name_bytes(const struct reader *r)
 {
 	size_t len = strlen(r->unit);
@@ -37,7 +40,7 @@ static size_t figure_bytes(const struct reader *r)
 	return strspn(r->at, DIGITS);
 }
 
-/* True: both are at such a word, and have passed it. */
+/* If both readers are at a word of this kind, moves them past it and returns true. */
 static bool pass(struct reader *a, struct reader *b, size_t (*bytes)(const struct reader *))
 {
 	size_t of_a = bytes(a), of_b = bytes(b);

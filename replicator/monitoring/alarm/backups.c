@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The causes that backups and drills give. Both take one VM after the other, so a common cause
- * shows at another time for each VM. It still has to be one message. */
+/*
+ * The alarm causes for backups and drills. Both handle one VM after another, so a common cause
+ * appears at a different time for each VM. It must still result in one message.
+ */
 #include <stdlib.h>
 
 #include "monitoring/alarm/internal.h"
 #include "base/text/shell.h"
 
-/* Backups belong to one round if they are no further apart than this part of their greatest age. */
+/* Backups belong to one round if they are at most max_age_s / ROUND_PARTS apart. */
 #define ROUND_PARTS 3
 #define DRILL_WAIT_S 3600
 
@@ -16,7 +18,7 @@ static const struct status_backups *backups_of(const struct status_unit *unit)
 	return unit->backups ? unit->backups : &none;
 }
 
-/* The other host may be the one that has it configured. */
+/* Ends the alarm only if the other host is heard, because it may be the one that is configured. */
 static enum alarm_answer not_wanted(struct alarm_case *c, const char *what)
 {
 	if (!c->site->report[1] || !c->site->report[1]->vmtwind)
@@ -100,7 +102,9 @@ enum alarm_answer alarm_repository_problem(struct alarm_case *c)
 	return ALARM_YES;
 }
 
-/* A drill that a person keeps may run all day, and is no round. */
+/*
+ * Returns true during a round of drills. A drill that a person keeps running all day is no round.
+ */
 static bool drills_go_on(const struct alarm_site *site)
 {
 	bool runs = false, recent = false;

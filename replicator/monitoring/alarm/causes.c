@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Does a cause hold now, and what are people told of it? */
+/* Evaluates for each alarm cause whether it holds now, and writes its text and its advice. */
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -72,7 +72,7 @@ static void advise_explain(struct alarm_case *c)
 			    c->unit->name);
 }
 
-/* What status shows for that host. */
+/* Appends the reason that status shows for that host. */
 static void describe_reason(struct alarm_case *c, const struct status_host *h)
 {
 	char *text = vt_with_names(h->text[0] ? h->text : h->ready.text, c->unit->name, h->name);
@@ -93,7 +93,10 @@ static bool is_mirrored(const struct status_unit *unit)
 	       unit->host[1].state != VT_MIRROR_WAIT;
 }
 
-/* It also ends a failover, and the differences that a comparison has found. */
+/*
+ * Two up-to-date copies also end the alarms for a failover and for differences found by a
+ * comparison.
+ */
 static enum alarm_answer two_copies(struct alarm_case *c)
 {
 	if (!is_mirrored(c->unit))
@@ -116,8 +119,10 @@ static enum alarm_answer runs_again(struct alarm_case *c)
 	return c->event.text[0] ? ALARM_NO : ALARM_UNKNOWN;
 }
 
-/* In maintenance the cluster may be stopped under a running VM, whose mirror then goes on. Beside a
- * host in standby the VM is off "on purpose", also if its own host has died. */
+/*
+ * During maintenance the cluster may be stopped under a running VM, whose mirror keeps working.
+ * While a host is in standby, the VM is shown as off "on purpose" even if its own host has died.
+ */
 static bool is_down_by_plan(const struct alarm_case *c)
 {
 	const struct status_unit *u = c->unit;
@@ -127,7 +132,7 @@ static bool is_down_by_plan(const struct alarm_case *c)
 	return u->vm.colour != VT_RED && (!u->host[1].gone || c->site->standby[1]);
 }
 
-/* A takeover gets its time, unless it has come to a halt. */
+/* A takeover is given time before the alarm, unless it is stuck. */
 static enum alarm_delay takeover_delay(const struct status_unit *u)
 {
 	return u->vm.wait == STATUS_WAIT_FAILED ? ALARM_QUICK : ALARM_TAKEOVER;
@@ -140,7 +145,10 @@ static enum alarm_answer down(struct alarm_case *c)
 	bool lost = alarm_vm_host_is_lost(tracker);
 	if (alarm_disabled(c->site, u) || (u->vm.colour != VT_RED && u->vm.state != VT_VM_OFF))
 		return runs_again(c);
-	/* Unless it has failed, it may wait for the other host after a boot, or for other VMs. */
+	/*
+	 * A VM that has not failed may be waiting for the other host after a boot, or for other
+	 * VMs.
+	 */
 	enum alarm_delay delay = ALARM_SLOW;
 	if (lost)
 		delay = takeover_delay(u);
@@ -207,7 +215,7 @@ static enum alarm_answer forked(struct alarm_case *c)
 	return two_copies(c);
 }
 
-/* The host that is resynchronised; NULL: none is. */
+/* Returns the target of a running resync, or NULL. */
 static const struct status_host *target_of(const struct status_unit *unit)
 {
 	for (const struct status_host *h = unit->host; h < unit->host + 2; h++)
@@ -224,7 +232,7 @@ static enum alarm_answer stalled(struct alarm_case *c)
 		return two_copies(c);
 	bool moved = target->resync.done_bytes != c->memory->done_bytes;
 	c->memory->done_bytes = target->resync.done_bytes;
-	if (moved) { /* however seldom it does */
+	if (moved) { /* any progress restarts the timer */
 		c->memory->timer[ALARM_STALL] = (struct alarm_timer){.began = 0};
 		return ALARM_UNKNOWN;
 	}
@@ -239,7 +247,7 @@ static enum alarm_answer stalled(struct alarm_case *c)
 	return ALARM_YES;
 }
 
-/* Then its other VMs belong in the same message. */
+/* Returns true if the host has just failed. Its other VMs then belong in the same message. */
 static bool has_just_failed(const struct alarm_case *c, const char *host)
 {
 	for (const struct alarm_event *e = c->history->event;
@@ -296,7 +304,7 @@ static enum alarm_answer not_ready(struct alarm_case *c)
 		answer = ALARM_UNKNOWN;
 		if (h->colour == VT_GREEN && h->ready.cause == VT_READY_CLUSTER &&
 		    h->ready.dependent)
-			continue; /* ALARM_FENCING */
+			continue; /* ALARM_FENCING reports this */
 		blame(c, h->name, h->ready.command, ALARM_SLOW);
 		c->excused = alarm_planned(c->site);
 		alarm_append_text(&c->event,
@@ -314,7 +322,7 @@ static enum alarm_answer not_ready(struct alarm_case *c)
 
 /* ---- the hosts ------------------------------------------------------------------------------- */
 
-/* Readiness tells it for each unit, but it is one trouble of the whole site. */
+/* Readiness reports a fencing problem for each unit, but it is one alarm for the whole site. */
 static enum alarm_answer fencing(struct alarm_case *c)
 {
 	const struct status_list *list = c->site->list;

@@ -63,7 +63,7 @@ void alarm_receipt_print(const struct alarm_receipt *receipt, FILE *out)
 	vt_json_end(json, out);
 }
 
-/* If the helper died before it had taken its order, that is still there. */
+/* Reads the helper's receipt. If the helper died early, the file still has its order instead. */
 static void take_receipt(struct alarm_receipt *r, int fd)
 {
 	char output[4 * sizeof *r] = "";

@@ -28,7 +28,7 @@ struct alarm_delivery {
 	int fd;
 	int limit_s;
 	uint64_t end_ns;
-	struct alarm_receipt receipt; /* of the one that has ended */
+	struct alarm_receipt receipt; /* of the last finished delivery */
 };
 
 /*

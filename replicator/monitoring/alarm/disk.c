@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The signs of a sick disk. Its speed is the time for which it was busy, divided by the requests
- * that it did. So neither the link nor a long queue counts against it. Both hosts do the same
- * writes.
+ * Detects the signs of a failing disk. A disk's speed is measured as its busy time divided by the
+ * number of its requests, so neither the link nor a long queue counts against it. Both hosts do the
+ * same writes, so their speeds can be compared.
  */
 #include <stdio.h>
 #include <sys/param.h>
@@ -53,8 +53,8 @@ void alarm_follow_disk_speed(struct alarm_judge *j, const struct alarm_site *sit
 		const struct alarm_speed *s = &j->host[i].speed;
 		requests[i] = sum(site->report[i], VT_DISK_REQUESTS);
 		busy_us[i] = sum(site->report[i], VT_DISK_BUSY_US);
-		valid &=
-		    requests[i] >= s->requests && busy_us[i] >= s->busy_us; /* the same workers */
+		/* no worker was restarted */
+		valid &= requests[i] >= s->requests && busy_us[i] >= s->busy_us;
 		has_min_requests &= requests[i] - s->requests >= SAMPLE_REQUESTS;
 		us[i] = (busy_us[i] - s->busy_us) / MAX(requests[i] - s->requests, 1);
 	}
@@ -76,7 +76,7 @@ void alarm_follow_disk_speed(struct alarm_judge *j, const struct alarm_site *sit
 	}
 }
 
-/* Of all units on that host. */
+/* The signs from all units on one host. */
 struct signs {
 	long bad_sectors, wait_s;
 	bool spare; /* the other host has all data */

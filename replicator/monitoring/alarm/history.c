@@ -60,7 +60,7 @@ const struct alarm_event *alarm_last(const struct alarm_history *h, enum alarm_c
 	return NULL;
 }
 
-/* If both hosts have ended it, the earlier one counts. */
+/* If both hosts have ended the event, the earlier end counts. */
 void alarm_end(struct alarm_history *h, struct alarm_event *e, int64_t now, const char *text)
 {
 	if (e->ended && e->ended <= now)
@@ -78,7 +78,7 @@ const struct alarm_mark *alarm_mark_of(const struct alarm_event *e, uint32_t tar
 	return NULL;
 }
 
-/* Of too many targets the lowest stay, so that both hosts keep the same. */
+/* If there are too many targets, the lowest ids are kept, so that both hosts keep the same ones. */
 void alarm_mark(struct alarm_history *h, struct alarm_event *e, uint32_t target,
 		enum alarm_notice notice)
 {

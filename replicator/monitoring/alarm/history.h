@@ -83,7 +83,7 @@ struct alarm_mark {
 enum alarm_validity {
 	ALARM_AS_RAISED,
 	ALARM_UNCONFIRMED, /* the poll does not show whether a host is still to be given up */
-	ALARM_REWORDED,	   /* the cause has begun anew, or another command helps now */
+	ALARM_REWORDED,	   /* the cause has returned, or another command helps now */
 	ALARM_OVER,	   /* the cause has ended, and the all-clear waits in case it returns */
 };
 
@@ -92,12 +92,12 @@ struct alarm_present {
 	enum alarm_validity validity;
 	bool returned;		   /* the cause has ended and begun again */
 	unsigned notified_targets; /* how many targets had the alarm at the last poll */
-	bool sent_reworded;   /* one of them has got it in other words than it was raised with */
-	bool sent_as_over;    /* ... in words which say that it is over, or may be */
-	int64_t began, ended; /* the last beginning, and the first end since then */
+	bool sent_reworded;	   /* a target has received a reworded text */
+	bool sent_as_over;	   /* a target has read that it is over, or may be */
+	int64_t began, ended;	   /* the last beginning, and the first end since then */
 	char host[VT_HOST_NAME_MAX + 1];
-	char text[ALARM_EVENT_TEXT]; /* the alarm while it is reworded, the all-clear after its end
-				      */
+	/* The alarm's text while it is reworded, and the all-clear after its end. */
+	char text[ALARM_EVENT_TEXT];
 	char command[ALARM_EVENT_COMMAND];
 };
 
@@ -112,7 +112,7 @@ struct alarm_event {
 	char text[ALARM_EVENT_TEXT], command[ALARM_EVENT_COMMAND], end_text[400];
 	unsigned marks;
 	struct alarm_mark mark[ALARM_MARKS_MAX]; /* sorted by target */
-	bool shared;				 /* the other host has been sent it as it is */
+	bool shared;				 /* this version was sent to the other host */
 	struct alarm_present present;
 };
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Events as they are stored, and sent to the other host. */
+/* Converts events to and from JSON, in which they are stored and sent to the other host. */
 #include <string.h>
 
 #include "monitoring/alarm/history.h"

@@ -49,7 +49,7 @@ static bool is_older(const struct alarm_host_report *own, const struct alarm_hos
 					      : strcmp(own->host, other->host) < 0;
 }
 
-/* The one that sees more; else the one that has seen more. */
+/* The host that sees more services judges. In a tie, the one that has run longer does. */
 bool alarm_should_judge(const struct alarm_host_report *own, const struct alarm_host_report *other)
 {
 	if (!other)

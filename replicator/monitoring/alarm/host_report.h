@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The news: the report about itself that each host's vmtwin-watch sends to the other. From the same
- * two reports, both work out which of them judges, and which of them sends to a target. Pure.
+ * The report about itself that each host's vmtwin-watch sends to the other. From the same two
+ * reports, both work out which of them judges, and which of them sends to a target. Pure.
  */
 #ifndef VMTWIN_MONITORING_ALARM_HOST_REPORT_H
 #define VMTWIN_MONITORING_ALARM_HOST_REPORT_H
@@ -28,7 +28,10 @@ struct alarm_figures {
 enum { ALARM_ROOT, ALARM_VAR, ALARM_BOOT, ALARM_MOUNTS };
 extern const char *const alarm_mount_path[ALARM_MOUNTS];
 
-/* All zero: it is no file system of its own, cannot be written, or an older release hides it. */
+/*
+ * All fields are zero if the path is no separate file system or is read-only, or if the host's
+ * release is too old to report it.
+ */
 struct alarm_mount {
 	uint64_t free_bytes, size_bytes;
 	uint64_t kernel_bytes; /* what one more kernel would take there; 0: it holds none */
@@ -44,8 +47,8 @@ struct alarm_turn {
 struct alarm_host_report {
 	char host[VT_HOST_NAME_MAX + 1];
 	int64_t started;
-	bool vmtwind, pacemaker; /* they answer */
-	bool busy; /* it sends a message, or knows that more belongs in the next one */
+	bool vmtwind, pacemaker; /* whether each of them answers */
+	bool busy; /* It is sending a message, or knows that more belongs in the next one. */
 	bool misconfigured;
 	char drives[ALARM_DRIVES_TEXT]; /* what mdraid and SMART find wrong */
 	unsigned edition;		/* of the other host: ALARM_EDITION of its release */
@@ -59,15 +62,15 @@ struct alarm_host_report {
 	char vm[ALARM_VMS_MAX][ALARM_VM_TEXT];	    /* libvirt's VMs that are in no unit */
 };
 
-/* Returns the unit's figures in news, or NULL if there are none or news is NULL. */
+/* Returns the unit's figures in report, or NULL if there are none or report is NULL. */
 const struct alarm_figures *alarm_figures_of(const struct alarm_host_report *report,
 					     const char *unit);
-/* Returns the unit's backups in news, or NULL if there are none or news is NULL. */
+/* Returns the unit's backups in report, or NULL if there are none or report is NULL. */
 const struct status_backups *alarm_backups_of(const struct alarm_host_report *report,
 					      const char *unit);
-/* Returns the target's entry in news, or NULL if there is none or news is NULL. */
+/* Returns the target's entry in report, or NULL if there is none or report is NULL. */
 const struct alarm_turn *alarm_turn_of(const struct alarm_host_report *report, uint32_t target);
-/* Returns the entry in news for path, which must be one of alarm_mount_path. */
+/* Returns the entry in report for path, which must be one of alarm_mount_path. */
 const struct alarm_mount *alarm_mount_of(const struct alarm_host_report *report, const char *path);
 
 /*
@@ -91,9 +94,9 @@ void alarm_record_delivery(struct alarm_turn *own, const struct alarm_host_repor
 
 /* Adds the figures to the JSON object `to`. */
 void alarm_figures_put(const struct alarm_figures *figures, struct json_object *to);
-/* Adds the news to the JSON object `to`, for the other host. */
+/* Adds the report to the JSON object `to`, for the other host. */
 void alarm_host_report_put(const struct alarm_host_report *report, struct json_object *to);
-/* Fills news from the JSON that alarm_host_report_put() has made. */
+/* Fills report from the JSON that alarm_host_report_put() has made. */
 void alarm_host_report_take(struct alarm_host_report *report, const struct json_object *from);
 
 #endif

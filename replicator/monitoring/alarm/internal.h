@@ -18,7 +18,8 @@ enum alarm_delay {
 	ALARM_SLOW = 10
 };
 
-/* Whether a cause holds. Only ALARM_NO ends an event, since an all-clear claims only what is known.
+/*
+ * Whether a cause holds. Only ALARM_NO ends an event, since an all-clear claims only what is known.
  */
 enum alarm_answer { ALARM_UNKNOWN, ALARM_NO, ALARM_YES };
 
@@ -34,7 +35,7 @@ struct alarm_case {
 	/* The answer fills the rest. */
 	enum alarm_delay delay;
 	bool excused;		  /* planned work explains it */
-	bool covered;		  /* another event says it already */
+	bool covered;		  /* another event already reports it */
 	struct alarm_event event; /* host, text and command; after a no, text is the all-clear */
 };
 
@@ -94,7 +95,7 @@ enum alarm_answer alarm_disk_is_failing(struct alarm_case *c);
 /* ALARM_SAME means equal apart from the unit's name and times of day. */
 enum alarm_likeness { ALARM_UNLIKE, ALARM_OTHER_FIGURES, ALARM_SAME };
 /*
- * Returns how similar the texts of two events are: their alarms or their all-clears, as tells
+ * Returns how similar the texts of two events are: their alarms or their all-clears, as notice
  * selects. Only events of one cause and of different units can be alike (alike.c).
  */
 enum alarm_likeness alarm_alike(const struct alarm_event *a, const struct alarm_event *b,

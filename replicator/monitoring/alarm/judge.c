@@ -1,4 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Raises and ends alarms (judge.h).
+ *
+ * Each poll asks, for every cause and every unit or host, whether the cause holds. A timer adds up
+ * how long it has held outside planned work, and the alarm is raised when that reaches the cause's
+ * delay. The alarm ends when the cause has been absent for a quiet period, which grows if the cause
+ * keeps returning.
+ */
 #include "monitoring/alarm/internal.h"
 
 #include <stdio.h>
@@ -14,7 +22,7 @@
 #define FLAP_WINDOW_S 3600
 #define FLAP_FACTOR 4
 #define TAKEOVER_MAX_S (VT_PATIENCE_S * ALARM_TAKEOVER / ALARM_SLOW)
-#define POLL_GAP_MAX_S 10 /* a longer gap between two looks proves nothing */
+#define POLL_GAP_MAX_S 10 /* a longer gap between two polls proves nothing */
 
 struct round {
 	struct alarm_judge *j;
@@ -67,7 +75,10 @@ static int64_t quiet_needed_s(const struct round *r, const struct alarm_event *o
 			      const struct alarm_case *c)
 {
 	int64_t quiet_s = alarm_delay_s(r->site, ALARM_QUIET_PERIOD);
-	/* Whoever has read that it is over, or lacks its command, must hear of its return. */
+	/*
+	 * A reader who got the alarm as over, or without its command, must be notified of its
+	 * return.
+	 */
 	if (open->present.sent_reworded)
 		return 0;
 	if (alarm_is_occurrence(open->cause) || open->cause == ALARM_UPDATE)
@@ -88,7 +99,10 @@ static bool is_open(const struct round *r, enum alarm_cause cause, const struct 
 	return false;
 }
 
-/* Little patience does not make a takeover that keeps to its forecast a series of alarms. */
+/*
+ * Returns the time allowed for a takeover. Even with a small patience_s, a takeover that keeps to
+ * its forecast must not cause a series of alarms.
+ */
 static int64_t takeover_time_s(const struct alarm_site *site, const struct alarm_memory *m)
 {
 	return MAX(alarm_delay_s(site, ALARM_TAKEOVER), MIN(m->takeover_s * 3 / 2, TAKEOVER_MAX_S));
@@ -102,7 +116,7 @@ static void follow_forecast(struct alarm_memory *m, const struct status_unit *u)
 		m->takeover_s = longer_s;
 }
 
-/* Then the words of the other host are better than any that this one could find. */
+/* Returns true if the other host sees more services, so that its texts are better than ours. */
 static bool sees_less(const struct alarm_site *site)
 {
 	const struct alarm_host_report *own = site->report[0], *other = site->report[1];
@@ -122,7 +136,7 @@ static void holds(struct round *r, enum alarm_cause cause, struct alarm_case *c)
 		if (e->ended || !is_about(e, cause, c) || sees_less(r->site))
 			continue;
 		alarm_present_holds(e, &c->event, t->began);
-		/* Its readers think that it is over, so a new alarm has to tell them. */
+		/* Its readers think that it is over, so they need a new alarm. */
 		if (e->present.sent_as_over && judges(r, cause))
 			alarm_end(r->history, e, r->site->now,
 				  "A later alarm has taken its place.");
@@ -138,8 +152,11 @@ static void holds(struct round *r, enum alarm_cause cause, struct alarm_case *c)
 	record(r, c);
 }
 
-/* The hosts have one view of the VMs, but each measures other things by itself. Then only a host
- * that judges, or that has seen the trouble too, can tell that it is over. */
+/*
+ * Returns true if this host can know that the cause has ended. Both hosts have the same view of the
+ * VMs, but each measures other things by itself. For those, only a host that judges or that has
+ * seen the trouble too can know.
+ */
 static bool sees_end(const struct round *r, const struct alarm_event *e,
 		     const struct alarm_timer *t)
 {
@@ -173,7 +190,10 @@ static void is_over(struct round *r, enum alarm_cause cause, struct alarm_case *
 	     e++) {
 		if (e->ended || !is_about(e, cause, c) || !sees_end(r, e, t))
 			continue;
-		/* A failover may leave two copies, so that it has been calm since before. */
+		/*
+		 * A failover may leave two copies, so the quiet time may have begun before the
+		 * alarm.
+		 */
 		alarm_present_ends(e, MAX(quiet_since, e->raised), c->event.text);
 		int64_t needed_s = quiet_needed_s(r, e, c);
 		bool stayed_quiet =
@@ -213,7 +233,7 @@ static void judge_mounts(struct round *r, int host)
 	}
 }
 
-/* The worker tells its last one for as long as it runs. */
+/* Records the last verification once. The worker keeps reporting it for as long as it runs. */
 static void follow_verify(struct round *r, struct alarm_memory *memory,
 			  const struct status_unit *unit)
 {
@@ -243,7 +263,7 @@ static void follow_verify(struct round *r, struct alarm_memory *memory,
 	record(r, &c);
 }
 
-/* The same for a pause, which may be shorter than the time between two looks. */
+/* Records the last pause once, from the worker's figures: it may fall between two polls. */
 static void follow_pause(struct round *r, struct alarm_memory *memory,
 			 const struct status_unit *unit)
 {
@@ -266,7 +286,10 @@ static void follow_pause(struct round *r, struct alarm_memory *memory,
 	record(r, &c);
 }
 
-/* Beside its record, which is all that older releases know. A long outage has its alarm already. */
+/*
+ * Raises an alarm for a restart, in addition to its record, which is all that older releases know.
+ * A long outage already has an alarm.
+ */
 static void raise_restart(struct round *r, struct alarm_case *c)
 {
 	const struct alarm_event *down = alarm_last(r->history, ALARM_DOWN, c->unit->name, NULL);
@@ -292,7 +315,7 @@ static void forget_removed(struct round *r)
 	}
 }
 
-/* There is room: those of removed units are gone. */
+/* Finds or adds the unit's entry. There is room, because removed units have been forgotten. */
 static struct alarm_memory *memory_of(struct alarm_judge *j, const char *unit)
 {
 	for (struct alarm_memory *m = j->unit; m < j->unit + j->units; m++)
@@ -329,7 +352,9 @@ static void judge_units(struct round *r)
 	judge_cause(r, ALARM_FENCE_DEVICE, &r->j->host[0], NULL);
 }
 
-/* It waits only for targets that have been replaced, perhaps because they were wrong. */
+/*
+ * Returns true if the event waits only for targets that were replaced, perhaps as they were wrong.
+ */
 static bool is_stranded(const struct alarm_site *site, const struct alarm_event *e)
 {
 	bool waits = false;
@@ -342,7 +367,7 @@ static bool is_stranded(const struct alarm_site *site, const struct alarm_event 
 	return waits;
 }
 
-/* A target that is new hears of what is open, and not of the past. */
+/* Adds the current targets to the events. A new target gets open alarms, but not past ones. */
 static void address(struct round *r)
 {
 	for (struct alarm_event *e = r->history->event; e < r->history->event + r->history->count;

@@ -4,10 +4,13 @@
  * be an alarm, and which has been over for long enough. docs/reference/ALARMS.md has the rules.
  * Pure.
  *
- *   causes.c  does a cause hold now, and in which words     vm_tracker.c  a VM's way to the other
- * host judge.c   for how long; raising and ending events       disk.c  the signs of a sick disk
- *   backups.c  the causes of backups and drills             space.c  file systems that run full
- *   present.c  what has become of an open alarm
+ * - judge.c: how long a cause has held; raising and ending events
+ * - causes.c: whether a cause holds now, and its text
+ * - backups.c: the causes for backups and drills
+ * - disk.c: the signs of a failing disk
+ * - space.c: file systems that are nearly full
+ * - vm_tracker.c: a VM's moves, failovers and restarts
+ * - present.c: the current wording of an open alarm
  */
 #ifndef VMTWIN_MONITORING_ALARM_JUDGE_H
 #define VMTWIN_MONITORING_ALARM_JUDGE_H
@@ -24,11 +27,11 @@ struct alarm_site {
 	long patience_s;
 	const char *host[2];
 	const struct alarm_host_report *report[2]; /* the second NULL: that host is not heard */
-	const struct status_list *list;		   /* means nothing unless news[0]->vmtwind */
+	const struct status_list *list;		   /* means nothing unless report[0]->vmtwind */
 	const struct pacemaker_state *crm;	   /* NULL: Pacemaker does not answer */
 	bool joined, quorate;			   /* vmtwind is in the cluster; that has quorum */
 	bool met; /* the other host has been heard at some time: its release has vmtwin-watch */
-	bool standby[2], maintenance; /* as Pacemaker said last */
+	bool standby[2], maintenance; /* as Pacemaker last reported */
 	bool judges;		      /* else only what happens on this host is recorded */
 	unsigned judges_after; /* causes after this edition are judged in any case; 0: none */
 	uint64_t random;

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A message in words. They have a bounded size, and say once what is true of many VMs. */
+/*
+ * Writes the subject and body of a message. Their size is bounded, and what is true of many VMs is
+ * stated only once.
+ */
 #include <stdarg.h>
 #include <stdio.h>
 
@@ -19,13 +22,15 @@
 #define LEFT_OUT_MAX 160 /* bytes of the summary of what has no room */
 #define LEFT_OUT "Without room for the details: %s.\n\n"
 
-/* Has room for more than a message may have, so that its length tells whether something fits. */
+/*
+ * A text buffer that is larger than any message, so that its length shows whether something fits.
+ */
 struct words {
 	size_t len;
 	char text[2 * ALARM_TEXT_MAX];
 };
 
-/* By cause: the worst first. */
+/* A list of events, sorted by cause with the worst first. */
 struct events {
 	unsigned count;
 	const struct alarm_event *event[ALARM_EVENTS_MAX];
@@ -35,7 +40,7 @@ struct letter {
 	const struct alarm_message *message;
 	enum alarm_notice notice;
 	struct events all;
-	struct events open; /* of an all-clear: the alarms that go on */
+	struct events open; /* for an all-clear: the alarms that are still open */
 	const char *const *host;
 	const char *cluster;
 	int64_t now;
@@ -72,7 +77,7 @@ static unsigned count_names(const struct alarm_event *const *event, unsigned cou
 	return names;
 }
 
-/* "vm1, vm2, vm3 and 7 more", or only "10". */
+/* Appends names such as "vm1, vm2, vm3 and 7 more", or only "10" if shown is 0. */
 static void add_names(struct words *w, const struct alarm_event *const *event, unsigned count,
 		      unsigned shown)
 {
@@ -89,7 +94,7 @@ static void add_names(struct words *w, const struct alarm_event *const *event, u
 		add(w, " and %u more", names - shown);
 }
 
-/* The worst causes, each with so many names. Those beyond causes_shown are only counted. */
+/* Lists the worst causes, each with up to names_shown names. Further causes are only counted. */
 static void list_causes(struct words *w, const struct events *s, unsigned causes_shown,
 			unsigned names_shown)
 {
@@ -114,8 +119,10 @@ static void list_causes(struct words *w, const struct events *s, unsigned causes
 		add(w, " and %u more cause%s", rest, rest == 1 ? "" : "s");
 }
 
-/* "failover (vm1, vm2, vm3 and 7 more), one copy only (vm11)". If that does not fit, names are left
- * out, and then whole causes. */
+/*
+ * Writes a summary such as "failover (vm1, vm2, vm3 and 7 more), one copy only (vm11)". If that
+ * does not fit, names are left out, and then whole causes.
+ */
 static void summarise(char *out, size_t cap, const struct events *s)
 {
 	struct words w = {.len = cap};
@@ -221,7 +228,7 @@ static void add_event(struct words *w, const struct letter *l, const struct alar
 	    alarm_time_text(e->ended, l->now, ended));
 }
 
-/* The first event in full, and of the others their names. */
+/* Appends the first event in full, and only the names of the others. */
 static void add_paragraph(struct words *w, const struct letter *l, const struct events *alike,
 			  bool in_full)
 {
@@ -282,7 +289,7 @@ static void place_event(struct words *body, size_t max_len, const struct letter 
 		place[at[i]] = fits ? PLACED : NO_ROOM;
 }
 
-/* Within most bytes. Those that have no room there are left in rest. */
+/* Writes the paragraphs within max_len bytes. Events that do not fit are returned in rest. */
 static void write_paragraphs(struct words *body, size_t max_len, const struct letter *l,
 			     struct events *rest)
 {

@@ -6,12 +6,12 @@
 #include "monitoring/alarm/internal.h"
 #include "monitoring/alarm/present.h"
 
-#define GATHER_S 5	/* for more of the same */
-#define GATHER_MAX_S 60 /* if more keeps coming */
+#define GATHER_S 5	/* the wait for further events to join a message */
+#define GATHER_MAX_S 60 /* the longest such wait */
 #define SIBLING_S 180	/* events that began so close together are one */
 #define SIBLING_WAIT_S 3600
 #define ROUND_WAIT_S (3 * 3600) /* for the next backup or drill of a round */
-/* The rest is for the words, which are there twice, and may double in JSON. */
+/* The rest is for the text, which appears twice, and may double in size in JSON. */
 #define EVENTS_BYTES (ALARM_JSON_MAX - 5 * ALARM_TEXT_MAX)
 
 static bool is_due(const struct alarm_event *e, uint32_t target, enum alarm_notice notice)
@@ -52,8 +52,11 @@ static bool waits_for_siblings(const struct alarm_history *h, const struct alarm
 	return false;
 }
 
-/* Ten VMs of a returning host catch up one after the other, and get one all-clear. And the last
- * word must not be an all-clear while the same trouble is back. */
+/*
+ * Returns true if an all-clear must wait. Ten VMs of a returning host catch up one after another,
+ * and should get one all-clear. Also, the last message must not be an all-clear while the same
+ * trouble is back.
+ */
 static bool must_wait(const struct alarm_history *h, const struct alarm_event *e, int64_t now)
 {
 	for (const struct alarm_event *o = h->event; o < h->event + h->count; o++) {
@@ -112,8 +115,9 @@ static bool may_go(const struct alarm_history *h, const struct alarm_event *e,
 }
 
 /*
- * The events of that attempt; 0: those that have had none. False: there are none, or more may come.
- * A time in the future is of a clock that has been set back since: nothing waits for it.
+ * Fills the message with the events of that failed attempt or, if attempt is 0, with those not yet
+ * tried. Returns false if there are none, or if more may come. A time in the future means that the
+ * clock was set back, and nothing waits for it.
  */
 static bool gather(struct alarm_outbox *o, const struct alarm_history *h, enum alarm_notice notice,
 		   uint64_t attempt, int64_t now)
@@ -199,7 +203,10 @@ static void mark_sent(const struct alarm_message *m, struct alarm_history *h)
 	}
 }
 
-/* The other host may have delivered them. Afterwards an event has at most one failure. */
+/*
+ * Forgets the failures of events that are no longer due, as the other host may have delivered them.
+ * Afterwards an event has at most one failure.
+ */
 static void forget_sent(struct alarm_outbox *o, struct alarm_history *h)
 {
 	for (unsigned i = o->failures; i > 0; i--) {
@@ -215,7 +222,10 @@ void alarm_message_delivered(struct alarm_outbox *o, struct alarm_history *h)
 	o->way_is_open = o->message.withholds;
 	mark_sent(&o->message, h);
 	forget_sent(o, h);
-	/* The way is open, so what was withheld goes next as if it had never failed. */
+	/*
+	 * The target is reachable, so the withheld events are sent next as if they had never
+	 * failed.
+	 */
 	for (unsigned i = o->failures; i > 0; i--)
 		if (alarm_message_withholds(&o->message, o->failure[i - 1].id))
 			o->failure[i - 1] = o->failure[--o->failures];

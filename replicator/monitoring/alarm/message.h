@@ -26,8 +26,11 @@ struct alarm_message {
 	/* A message that has failed may get through just as the network returns, before this host
 	 * knows that. So it names no host as lost, and such alarms follow after ALARM_SETTLE_S. */
 	bool withholds;
-	/* It names a host as lost, and the way is untried. An attempt that waited for the network
-	 * would bring those words just when they turn false, so it gets only ALARM_FRESH_S. */
+	/*
+	 * The message names a host as lost, and the target is not known to be reachable. An attempt
+	 * that waited for the network would deliver that text just when it becomes false, so it
+	 * gets only ALARM_FRESH_S.
+	 */
 	bool perishable;
 	unsigned count;
 	uint64_t id[ALARM_EVENTS_MAX];

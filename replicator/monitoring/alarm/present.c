@@ -20,7 +20,7 @@ static bool has_command(const char *text)
 	return strchr(text, '`') != NULL;
 }
 
-/* A text is not searched for words, so each command in that of a VM's outage counts. */
+/* Texts are not searched for phrases, so any command in the text of a VM's outage counts. */
 static bool may_give_up_host(enum alarm_cause cause, const char *text, const char *command)
 {
 	static const char lost[] = "vmtwin lost ";
@@ -47,7 +47,10 @@ bool alarm_seems_over(const struct alarm_event *e)
 	return e->present.validity == ALARM_OVER || e->present.validity == ALARM_UNCONFIRMED;
 }
 
-/* The standing is still that of the last look, from which a message was made. */
+/*
+ * Notes in which wording new targets got the alarm. The validity is still that of the last poll,
+ * from which their message was made.
+ */
 static void follow_targets(struct alarm_event *e)
 {
 	unsigned notified_targets = 0;

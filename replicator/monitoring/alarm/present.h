@@ -10,7 +10,7 @@
 
 #include "monitoring/alarm/history.h"
 
-/* What is to be said of an event now. The texts point into it. */
+/* The current wording of an event. The texts point into the event. */
 struct alarm_words {
 	const char *host, *text, *command; /* the command is "" unless it helps now */
 	int64_t began;
@@ -47,7 +47,7 @@ bool alarm_gives_up_host_now(const struct alarm_event *e);
 bool alarm_seems_over(const struct alarm_event *e);
 
 /*
- * Resets an open alarm's standing before a poll, unless it is over. One that may advise giving up a
+ * Resets an open alarm's validity before a poll, unless it is over. One that may advise giving up a
  * host counts as unconfirmed until the poll confirms it.
  */
 void alarm_present_reset(struct alarm_event *e);

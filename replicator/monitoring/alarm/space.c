@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* File systems that run full: those that hold units, and those of a host's own system. */
+/* The alarm for file systems that are nearly full: those with units, and the host's own. */
 #include <sys/param.h>
 
 #include "base/text/shell.h"
 #include "base/text/text.h"
 #include "monitoring/alarm/internal.h"
 
-/* Of a file system; the second is higher, so that the alarm does not come and go. */
+/* Free shares of a file system. The second is higher, so that the alarm does not flap. */
 #define SPACE_LOW_PERCENT 10
 #define SPACE_ALL_CLEAR_PERCENT 12
 #define MIB (double)(1 << 20)

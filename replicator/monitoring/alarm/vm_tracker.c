@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A VM's way from one host to the other: was it a move or a failover, and when did what happen? */
+/*
+ * Tracks a VM between the hosts, to distinguish a move from a failover or a restart, and to record
+ * when each step happened.
+ */
 #include <ctype.h>
 #include <stdio.h>
 
@@ -9,9 +12,9 @@
 #include "monitoring/alarm/internal.h"
 #include "cluster/pacemaker/verdict.h"
 
-/* A fencing or a failure may be heard of so long before the VM is missed. */
+/* A fencing or a failure may be reported up to this long before the VM is missed. */
 #define AHEAD_S 15
-/* After a restart, so long is waited for word of its cause, and for the other host to tell it. */
+/* After a restart, wait this long for its cause to appear, and for the other host to report it. */
 #define SETTLE_S 20
 
 void alarm_follow_fencing(struct alarm_judge *j, const struct alarm_site *site)
@@ -31,7 +34,10 @@ bool alarm_vm_host_is_lost(const struct alarm_vm_tracker *tracker)
 	return tracker->known && tracker->step[ALARM_LEFT];
 }
 
-/* Of its VM or its mirror, on the host that had the VM, with so many later ones left out. */
+/*
+ * Returns the last failure of the VM or its mirror on the host that had the VM, after skipping the
+ * `later` newest ones; or NULL.
+ */
 static const struct pacemaker_failure *last_failure(const struct alarm_case *c, unsigned later)
 {
 	const struct pacemaker_state *crm = c->site->crm;
@@ -50,8 +56,7 @@ static const struct pacemaker_failure *last_failure(const struct alarm_case *c, 
 	return NULL;
 }
 
-/* Pacemaker lists failures until somebody cleans them up, one by one: only a new one is a reason.
- */
+/* Pacemaker lists failures until somebody cleans them up one by one, so only a new one counts. */
 static void follow_failures(struct alarm_case *c, bool note_new)
 {
 	struct alarm_memory *m = c->memory;
@@ -157,7 +162,7 @@ static void describe_arrival(struct alarm_case *c)
 				  u->host[1].gone ? "is back" : "has caught up");
 }
 
-/* False: it was planned, or the other host has told it. */
+/* Describes a restart. Returns false if it was planned, or the other host has reported it. */
 static bool describe_restart(struct alarm_case *c)
 {
 	const struct alarm_vm_tracker *tracker = &c->memory->tracker;
@@ -182,7 +187,10 @@ static bool describe_restart(struct alarm_case *c)
 	return true;
 }
 
-/* Pacemaker's word may be some seconds old: the mirror must agree. -1: nowhere for certain. */
+/*
+ * Returns the index of the VM's host, or -1 if that is uncertain. Pacemaker's state may be some
+ * seconds old, so the mirror must agree.
+ */
 static int host_of_vm(const struct status_unit *u)
 {
 	for (int i = 0; i < 2; i++)
@@ -207,7 +215,10 @@ bool alarm_track_vm(const struct alarm_judge *j, struct alarm_case *c)
 		tracker->back_s = c->site->clock_s;
 		tracker->step[ALARM_RUNNING] = c->site->now;
 	}
-	/* Its own host tells that. To wait would make a failover of a move that follows. */
+	/*
+	 * The VM's own host reports a mere failure. Waiting would turn a later move into a
+	 * failover.
+	 */
 	bool only_failed = tracker->step[ALARM_FAILED] && !tracker->step[ALARM_LEFT] &&
 			   !tracker->step[ALARM_FENCED];
 	bool settled =

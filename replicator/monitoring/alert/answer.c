@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What a target has answered: what it means, and how much of it may be shown. Pure. */
+/* Interprets a target's answer, and removes secrets from it before it is shown. Pure. */
 #include "monitoring/alert/alert.h"
 
 #include <ctype.h>
@@ -93,8 +93,9 @@ static bool begins(const char *text, const char *with)
 }
 
 /*
- * The part of a line "DATE TIME - LEVEL - TEXT" that is worth showing, or NULL. The level DEBUG has
- * whole requests with their secrets, but only there does Apprise 1.9 say why a connection failed.
+ * Returns the part of a line "DATE TIME - LEVEL - TEXT" that is worth showing, or NULL. The level
+ * DEBUG has whole requests with their secrets, but only there does Apprise 1.9 log why a connection
+ * failed.
  */
 static const char *text_of(const char *line)
 {
@@ -113,7 +114,10 @@ static const char *text_of(const char *line)
 	return text;
 }
 
-/* After an error in the URL it prints its whole help. If it has crashed, the last line says why. */
+/*
+ * After an error in the URL, Apprise prints its whole help. After a crash, the last line has the
+ * reason.
+ */
 enum alert_result alert_read_apprise(char *log)
 {
 	char *out = log, *rest = log;

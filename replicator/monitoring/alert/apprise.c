@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Chat and push services, and mail by SMTP, through Apprise. Its URL has a token or a password, so
- * Apprise reads it from a file without a name.
+ * Delivers to chat and push services, and mail by SMTP, through Apprise. The URL contains a token
+ * or a password, so Apprise reads it from an anonymous file.
  */
 #include "monitoring/alert/alert.h"
 
@@ -16,7 +16,7 @@
 #include "base/text/json_read.h"
 #include "base/text/text.h"
 
-#define LOG_READ 65536 /* it has the message too */
+#define LOG_READ 65536 /* the log includes the message */
 
 static const char *type_of(const struct json_object *message)
 {
@@ -28,8 +28,10 @@ static const char *type_of(const struct json_object *message)
 	return "success";
 }
 
-/* Left to itself, Apprise sends more than a service takes. The tag keeps it from taking the URL's
- * own beginning for one. */
+/*
+ * By default Apprise sends more than a service accepts, so it is set to truncate. The tag keeps it
+ * from mistaking the start of the URL for a tag.
+ */
 static bool write_config(int fd, const char *url)
 {
 	const char *overflow = "";
@@ -46,7 +48,7 @@ static bool set_proxy(const struct alert_order *order)
 				    setenv("no_proxy", order->no_proxy, 1) == 0);
 }
 
-/* Its exit code, or negative errno. */
+/* Runs Apprise. Returns its exit code, or a negative errno. */
 static int run(const struct alert_order *order, const struct json_object *message, int fd,
 	       char log[LOG_READ])
 {

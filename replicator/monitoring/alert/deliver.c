@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* One delivery, to any kind of target. Root's rights are given up before anything is sent. */
+/* Delivers one message to any kind of target. Root's privileges are dropped before sending. */
 #include "monitoring/alert/alert.h"
 
 #include <errno.h>
@@ -90,7 +90,10 @@ static int by_command(const char *line, const struct json_object *message)
 	return run_with(input, argv);
 }
 
-/* First the events go, which only a program reads, and then the body. False: nothing is left. */
+/*
+ * Shortens the message by one step: first it drops the events, which only programs read, and then
+ * the body. Returns false if nothing is left to drop.
+ */
 static bool shorten(struct json_object *message)
 {
 	const char *subject = vt_json_get_text(message, "subject");
@@ -122,7 +125,7 @@ static int by_sender(alert_sender *send, const struct alert_order *order,
 	return result == ALERT_DELIVERED ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 
-/* From then on, the file takes all output. */
+/* Reads the order from the file, which then receives all output. Returns NULL on failure. */
 static struct json_object *take_order(int fd)
 {
 	char path[32];

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A message as plain text for sendmail. Nothing in it can become a header, or markup. */
+/* Formats a message as plain text for sendmail. Nothing in it can become a header or markup. */
 #include "monitoring/alert/alert.h"
 
 #include <string.h>
@@ -10,7 +10,7 @@
 #define WIDTH 76
 #define HEADER_MAX 400
 
-/* In ASCII, on one line, and without what a reader would decode. */
+/* Writes a header in ASCII on one line, without characters that a mail reader would decode. */
 static void put_header(FILE *out, const char *before, const char *text, const char *after)
 {
 	fputs(before, out);
@@ -21,7 +21,7 @@ static void put_header(FILE *out, const char *before, const char *text, const ch
 	fputs(after, out);
 }
 
-/* Bytes of the next line. One that is indented is a command, and stays whole. */
+/* Returns the length of the next line. An indented line is a command, and is not wrapped. */
 static size_t line_length(const char *text)
 {
 	size_t len = strcspn(text, "\n");
@@ -40,7 +40,10 @@ void alert_put_mail(FILE *out, const char *to, const char *from, const struct js
 		fprintf(out, "From: vmtwin <%s>\n", from);
 	fprintf(out, "To: %s\nDate: %s\n", to, date);
 	put_header(out, "Subject: ", vt_json_get_text(message, "subject"), "\n");
-	/* The same from both hosts: if it does go out twice, mail programs show it once. */
+	/*
+	 * Both hosts use the same id, so mail programs show a message once even if it is sent
+	 * twice.
+	 */
 	put_header(out, "Message-ID: <", vt_json_get_text(message, "id"), "@vmtwin.invalid>\n");
 	fputs("Auto-Submitted: auto-generated\nMIME-Version: 1.0\n"
 	      "Content-Type: text/plain; charset=utf-8\nContent-Transfer-Encoding: 8bit\n\n",

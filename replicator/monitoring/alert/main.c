@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/* The entry point of vmtwin-alert: one delivery with --fd, otherwise the command `vmtwin alert`. */
 #include "monitoring/alert/alert.h"
 
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin alert --test: a message to each target, in the way that an alarm takes. */
+/* `vmtwin alert --test` sends a message to each target, in the same way as an alarm. */
 #include "monitoring/alert/alert.h"
 
 #include <errno.h>
@@ -28,7 +28,7 @@ static void pad(struct json_object *message)
 	vt_json_text(message, "padding", padding);
 }
 
-/* Of the largest size, since a target that takes a short one may refuse a real alarm. */
+/* The test has the largest size, since a target that takes a short one may refuse a real alarm. */
 static struct json_object *test_message(void)
 {
 	char host[HOST_NAME_MAX + 1] = "", subject[sizeof host + 32], text[ALARM_TEXT_MAX + 1];

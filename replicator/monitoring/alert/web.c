@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A webhook or a heartbeat, by libcurl. A redirection is a failure: it would lose the message. */
+/*
+ * Sends a webhook or a heartbeat with libcurl. A redirection is a failure, because it would lose
+ * the message.
+ */
 #include "monitoring/alert/alert.h"
 
 #include <curl/curl.h>

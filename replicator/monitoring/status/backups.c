@@ -17,7 +17,7 @@ void status_backups_load(struct status_backups *b, const char *unit, const char 
 {
 	*b = (struct status_backups){.since = 0};
 	snprintf(b->unit, sizeof b->unit, "%s", unit);
-	/* The tasks first: one that has ended by then has recorded its outcome. */
+	/* Tasks are read first, because one that has ended by then has recorded its outcome. */
 	for (enum vt_task t = 0; t < VT_TASKS; t++)
 		if (vt_task_runs(unit, t, &b->task[t].progress))
 			snprintf(b->task[t].host, sizeof b->task[t].host, "%s", host);

@@ -60,7 +60,7 @@ static void describe(struct status_condition *c, enum vt_condition which, const 
 	}
 }
 
-/* The other host has what the guest has written, and may have space. */
+/* Offers a restart on the other host, which has the guest's writes and may have space. */
 static void offer_restart(struct status_condition *c, const struct status_unit *unit,
 			  const struct status_host *full)
 {
@@ -74,7 +74,7 @@ static void offer_restart(struct status_condition *c, const struct status_unit *
 	VT_SHELL_TO(c->command, sizeof c->command, "vmtwin", "move", unit->name, "--restart");
 }
 
-/* True: the guest stands still. */
+/* Adds the conditions that the VM's agent reports. Returns true if the guest is not executing. */
 static bool add_degraded(struct status_conditions *all, const struct status_unit *unit,
 			 const struct vm_verdict *v)
 {
@@ -95,7 +95,10 @@ static bool add_degraded(struct status_conditions *all, const struct status_unit
 	return paused;
 }
 
-/* A missing host is worse than all that the agent finds, and a forgotten ban is not. */
+/*
+ * Adds the cluster's cause. A missing host comes before the agent's conditions; other causes, such
+ * as a forgotten ban, come after them.
+ */
 static void add_cluster(struct status_conditions *all, const struct vm_cause *cause, bool waits,
 			const char *here)
 {
@@ -108,8 +111,10 @@ static void add_cluster(struct status_conditions *all, const struct vm_cause *ca
 	all->item[0] = c;
 }
 
-/* Pacemaker does not watch a VM that it keeps off, so it misses `virsh start`. What lets the
- * cluster start the VM makes it take the running one over. */
+/*
+ * Pacemaker does not monitor a VM that it keeps off, so it misses `virsh start`. The command that
+ * lets the cluster start the VM also makes it adopt the running one.
+ */
 static bool add_stray(struct status_conditions *all, struct status_unit *unit, struct vm_verdict *v)
 {
 	int host = unit->host[0].vm_runs != 1;
@@ -130,7 +135,9 @@ static bool add_stray(struct status_conditions *all, struct status_unit *unit, s
 	return true;
 }
 
-/* Its monitor reports nothing, so that Pacemaker leaves it alone. */
+/*
+ * Shows a VM that its worker has paused. The monitor hides that, so that Pacemaker leaves it alone.
+ */
 static void add_cut_off(struct status_conditions *all, const struct status_unit *unit,
 			struct vm_verdict *v)
 {
@@ -144,7 +151,7 @@ static void add_cut_off(struct status_conditions *all, const struct status_unit 
 		add(all, "cut-off", h->text, "");
 }
 
-/* Neither a start nor a cleanup helps then. */
+/* An unfinished restore or revert replaces the cause, since neither a start nor a cleanup helps. */
 static void blame_restore(const struct status_unit *unit, struct vm_cause *cause)
 {
 	const struct status_host *h = &unit->host[!status_is_primary(&unit->host[0])];
@@ -163,7 +170,10 @@ void status_judge_vm(struct status_unit *unit, const struct pacemaker_state *crm
 	all->count = 0;
 	if (v->degraded && add_degraded(all, unit, v))
 		v->state = VT_VM_PAUSED;
-	/* That host has an older release, or its vmtwind is away. Its words are only passed on. */
+	/*
+	 * The VM's host has an older release, or its vmtwind is away. Its text is passed on
+	 * unchanged.
+	 */
 	bool cause_unreported = v->degraded && all->count == 0;
 	if (cause_unreported)
 		add(all, "degraded", v->degraded, "");

@@ -27,7 +27,7 @@ TEXT(text, "text")
 TEXT(file, "file")	   /* the digest of the unit's file */
 TEXT(users, "ready-users") /* what keeps the unit's directory busy, besides the VM */
 SHOWN(older_copy) /* during a resync: the time of the VM's last write in the copy from before */
-SHOWN(held)	  /* writes; told only while they are frozen */
+SHOWN(held)	  /* writes; reported only while they are frozen */
 SHOWN(ring)	  /* corosync's ring that the data link uses */
 METRIC(lag_s, "lag_seconds", "Modes async and flush: how far the other host is behind.")
 METRIC(lag_bytes, "lag_bytes", "Modes async and flush: what the other host has not confirmed.")
@@ -35,20 +35,22 @@ METRIC(bad_sectors, "bad_sectors", "Places that this host's disks could not read
 SHOWN(disk_wait_s)	     /* for so long its disk has not answered */
 NUMBER(uptodate, "uptodate") /* 1 or 0 */
 NUMBER(lease_ms, "lease_ms")
-NUMBER(stop_s, "stop_s")	    /* that the guest has left, while a stop is under way */
-NUMBER(vm_runs, "vm-runs")	    /* 1 or 0: the VM's QEMU, whoever has started it */
-NUMBER(vm_since, "vm-since")	    /* when that was started; 0: it does not run */
-NUMBER(paused, "paused")	    /* 1 or 0: the guest, by its worker; older ones do not tell */
+NUMBER(stop_s, "stop_s")     /* that the guest has left, while a stop is under way */
+NUMBER(vm_runs, "vm-runs")   /* 1 or 0: the VM's QEMU, whoever has started it */
+NUMBER(vm_since, "vm-since") /* when that was started; 0: it does not run */
+/* 1 or 0: the worker has paused the guest. Older workers do not report it. */
+NUMBER(paused, "paused")
 FLAG(uncertain, "uncertain", "1")   /* the other host may have gone on alone */
 FLAG(promises, "promises", "1")	    /* the worker knows promises */
 FLAG(hands_over, "hands_over", "1") /* the worker knows live moves */
 FLAG(judging, "ready-fresh", "0")   /* it has not answered its own request for fresh readiness */
 NUMBER(asked, "ready-asked")	    /* the number of that request */
-NUMBER(answered, "ready-answered")  /* that of the other host's, once it is answered */
+/* the number of the other host's request, once it is answered */
+NUMBER(answered, "ready-answered")
 
 /* Of the other host only: */
 FLAG(gone, "member", "no")
-NUMBER(silent_s, "silent_s") /* then: since it was heard last */
+NUMBER(silent_s, "silent_s") /* if it is gone: since it was last heard */
 TEXT(network, "network")     /* the faults of its networks */
 TEXT(fenced, "fenced")	     /* changes each time it is fenced */
 TEXT(no_vote, "no-vote")     /* the quorum device, if that is missed too */

@@ -13,7 +13,7 @@ static bool same_label(const char *a, const char *b)
 	return n == strcspn(b, ".") && strncmp(a, b, n) == 0;
 }
 
-/* The index in the unit file's order, or -1. */
+/* Returns the host's index in the unit's file, or -1. */
 static int index_of(const struct vt_unitconf *conf, const char *name)
 {
 	for (int i = 0; i < 2; i++)

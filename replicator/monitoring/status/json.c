@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The status for programs. Names are never changed or removed (docs/internals/CONTROL.md). */
+/* Writes the status as JSON. Keys are never renamed or removed (docs/internals/CONTROL.md). */
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>

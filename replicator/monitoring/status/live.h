@@ -21,7 +21,8 @@ enum status_live {
 
 /* Returns true while the VM's memory is being sent in a live move. */
 bool status_moves(const struct status_unit *unit);
-/* Returns whether the VM could move live now. why gets the reason for STATUS_LIVE_NO, and else "".
+/*
+ * Returns whether the VM could move live now. why gets the reason for STATUS_LIVE_NO, and else "".
  */
 enum status_live status_live(const struct status_unit *unit, char why[STATUS_LIVE_TEXT]);
 /*

@@ -13,7 +13,7 @@ bool status_is_just_missed(const struct status_host *peer)
 	return peer->gone && peer->silent_s >= 0 && peer->silent_s < YOUNG_S;
 }
 
-/* The wait of fence_vmtwin is known once it is asked. Until then the prediction counts. */
+/* The wait of fence_vmtwin is known once it has been called. Until then the prediction is used. */
 static long fence_left_s(const struct status_host *own, const struct status_host *peer)
 {
 	if (peer->fence_left_s >= 0)
@@ -87,7 +87,10 @@ static enum status_wait for_data(const struct status_host *own, const struct sta
 	return STATUS_WAIT_PERSON;
 }
 
-/* Pacemaker takes a host back some seconds later than vmtwind does, and its word may be old. */
+/*
+ * Withdraws the advice to give up a host that answers. Pacemaker takes a host back some seconds
+ * later than vmtwind does, and its state may be old.
+ */
 static void spare_answering_host(const struct status_host *peer, struct vm_cause *c)
 {
 	bool answers = peer->state > VT_MIRROR_UNKNOWN;
@@ -107,8 +110,8 @@ enum status_wait status_judge_missing(const struct status_unit *unit,
 		return STATUS_WAIT_NONE;
 	}
 	if (v->state == VT_VM_RUNNING && crm->coordinator)
-		vm_cluster_waits(crm,
-				 &v->cause); /* to Pacemaker it is well, but it may not write */
+		/* Pacemaker sees a healthy VM, but the VM may not write. */
+		vm_cluster_waits(crm, &v->cause);
 	switch (v->cause.wait) {
 	case VM_WAIT_QUORUM:
 		return for_quorum(own, peer, &v->cause);

@@ -9,7 +9,7 @@ static void put_cause(FILE *out, const struct status_host *h)
 		VT_ADVICE(.text = h->ready.text, .command = h->ready.command, .host = h->name));
 }
 
-/* The host that fails does not have the VM. */
+/* Describes the failure of the host that does not have the VM. */
 static void put_stay(FILE *out, const struct status_unit *unit, const struct status_host *gone,
 		     const struct status_host *left)
 {
@@ -50,7 +50,7 @@ static void put_start(FILE *out, const struct status_unit *unit, const struct st
 			left->ready.takeover_s);
 	else
 		fprintf(out, "%s starts on %s", unit->name, left->name);
-	/* No more in mode sync: QEMU keeps qcow2's tables in memory until a flush. */
+	/* Even mode sync promises no more, as QEMU keeps qcow2's tables in memory until a flush. */
 	fputs(gone->mode == VT_ASYNC ? ", and its last writes may be lost (mode async)"
 				     : ", and nothing is lost that its guest has flushed",
 	      out);

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Apart from sample.c, so that an agent need not link what asks Pacemaker. */
+/*
+ * Fetches one unit's status from vmtwind. This is separate from sample.c, so that an agent need not
+ * link the code that queries Pacemaker.
+ */
 #include <errno.h>
 
 #include "protocol/ipc/ask_daemon.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The reply to `status` taken apart. No other file reads the keys of its units. */
+/* Parses vmtwind's reply to `status`. No other file reads the keys of its units. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -66,7 +66,7 @@ static void read_host(const struct part *p, struct status_host *h)
 		vt_ready_redirect(&h->ready, h->name, NULL);
 }
 
-/* How far a resync is, its source knows; it is shown with the host that is not up to date. */
+/* The source knows a resync's progress, but it is shown with the host that is not up to date. */
 static void give_progress(struct status_host *source, struct status_host *target)
 {
 	if (source->resync.percent < 0 || source->uptodate != 1 || target->resync.percent >= 0 ||
@@ -76,7 +76,7 @@ static void give_progress(struct status_host *source, struct status_host *target
 	source->resync = VT_PROGRESS_NONE;
 }
 
-/* A copy that holds everything has no resync any more, whatever was said last of one. */
+/* An up-to-date copy has no resync any more, whatever progress was last reported. */
 static void end_progress(struct status_host *h)
 {
 	if (h->uptodate == 1)
@@ -124,7 +124,7 @@ bool status_read_unit(struct status_unit *unit, const struct vt_kv *reply, unsig
 	return unit->name[0] != '\0';
 }
 
-/* The other host repeats them with each unit. */
+/* The other host repeats its unprotected VMs with each unit. */
 static void read_unprotected(struct status_list *list, const struct vt_kv *reply, unsigned index)
 {
 	char prefix[32];

@@ -51,8 +51,7 @@ static void name_hosts(struct status_sample *sample)
 	}
 }
 
-/* Taking the pages apart costs more than asking for them, and they are mostly the same as before.
- */
+/* Parsing the pages costs more than fetching them, so it is skipped if they are unchanged. */
 int status_inspect_mirrors(struct status_sample *sample, const char *unit, struct vt_fail *fail)
 {
 	long from[VT_UNITS_MAX + 1] = {0};
@@ -97,8 +96,10 @@ void status_inspect_workers(struct status_sample *sample, const char *unit)
 	status_judge_hosts(&sample->list, NULL);
 }
 
-/* A host on which the unit does not run judges nothing; Pacemaker may know why. While the VM does
- * not run, its own cause comes first. */
+/*
+ * A host on which the unit does not run reports no readiness, but Pacemaker may know the reason.
+ * While the VM does not run, the VM's own cause takes precedence.
+ */
 static void judge_stopped(const struct status_list *list, const struct pacemaker_state *crm,
 			  struct status_unit *unit)
 {
@@ -126,8 +127,10 @@ static unsigned count_neighbours(const struct pacemaker_state *crm, const struct
 	return count;
 }
 
-/* Not only slow to answer, perhaps because it is starting the VMs. *known keeps the answer, and is
- * -1 at first. */
+/*
+ * Returns true if Pacemaker is absent, and not merely slow, as it may be while it starts the VMs.
+ * *known caches the answer, and must be -1 at first.
+ */
 static bool pacemaker_is_absent(int *known)
 {
 	struct vt_fail why = {0};
@@ -153,7 +156,10 @@ static void find_shut_out(struct status_list *list, const struct pacemaker_state
 	    !alone && status_is_too_old(list, 0) && pacemaker_is_absent(absent);
 }
 
-/* Without Pacemaker: does the other host tell of a QEMU? False: that tells nothing. */
+/*
+ * Judges the VM without Pacemaker, by whether the other host reports a QEMU. Returns false if that
+ * gives no verdict.
+ */
 static bool judge_by_peer(const struct status_list *list, const struct status_unit *unit,
 			  struct vm_verdict *out)
 {
@@ -167,7 +173,10 @@ static bool judge_by_peer(const struct status_list *list, const struct status_un
 	return list->host[0].shut_out;
 }
 
-/* Without Pacemaker: is there a QEMU on this host? False: that tells nothing. */
+/*
+ * Judges the VM without Pacemaker, by whether this host has a QEMU. Returns false if that gives no
+ * verdict.
+ */
 static bool judge_alone(const struct status_list *list, const struct status_unit *unit, int *absent,
 			struct vm_verdict *out)
 {

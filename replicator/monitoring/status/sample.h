@@ -20,7 +20,7 @@ struct status_sample {
 };
 
 /*
- * Asks vmtwind about one unit, or all if unit is "", and fills look->list without the VMs' part.
+ * Asks vmtwind about one unit, or all if unit is "", and fills sample->list without the VMs' part.
  * Returns 0, the negative errno of vt_ctl_call(), or -EREMOTEIO if vmtwind has refused.
  */
 int status_inspect_mirrors(struct status_sample *sample, const char *unit, struct vt_fail *fail);
@@ -30,13 +30,15 @@ int status_inspect_mirrors(struct status_sample *sample, const char *unit, struc
  */
 int status_ask_fresh(const char *unit, struct vt_fail *fail);
 /*
- * Fills look->list with this host's part by asking the workers, for when vmtwind does not answer.
+ * Fills sample->list with this host's part by asking the workers, for when vmtwind does not answer.
  * unit is "" for all.
  */
 void status_inspect_workers(struct status_sample *sample, const char *unit);
-/* Adds the VMs' states to look->list. crm is NULL if Pacemaker does not answer. */
+/* Adds the VMs' states to sample->list. crm is NULL if Pacemaker does not answer. */
 void status_inspect_vms(struct status_sample *sample, const struct pacemaker_state *crm);
-/* Adds backups, drills and sick disks to look->list, mostly from the state file of vmtwin-watch. */
+/*
+ * Adds backups, drills and sick disks to sample->list, mostly from the state file of vmtwin-watch.
+ */
 void status_inspect_watch(struct status_sample *sample);
 
 struct status_overview {
@@ -46,7 +48,7 @@ struct status_overview {
 
 /*
  * Asks vmtwind about one unit's mirrors, without its VM, waiting at most limit_ms. Returns the
- * unit, which is stored in glance, or NULL with fail filled.
+ * unit, which is stored in overview, or NULL with fail filled.
  */
 const struct status_unit *status_overview(struct status_overview *overview, const char *unit,
 					  int limit_ms, struct vt_fail *fail);

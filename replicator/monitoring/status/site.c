@@ -68,8 +68,10 @@ int status_row_of_vm(const struct status_unit *unit)
 	return unit->vm.host[0] && strcmp(unit->vm.host, unit->host[1].name) == 0 ? 1 : 0;
 }
 
-/* A host whose VM should run and does not isn't green, however well it mirrors; nor is one that is
- * not ready, or whose VM has a disk that is not mirrored, or no space. */
+/*
+ * A host is not green, however well it mirrors, if its VM should run and does not, if it is not
+ * ready, or if its VM has an unmirrored disk or no space.
+ */
 enum vt_colour status_colour_shown(const struct status_unit *unit, int host)
 {
 	const struct status_host *h = &unit->host[host];
@@ -128,7 +130,7 @@ struct status_health status_health_of(const struct status_unit *unit)
 	}
 	if (runs)
 		consider(&h, vm->colour, status_vm_place(unit), vm->text, vm->command);
-	if (vm->wait) /* it is the cause of all the rest */
+	if (vm->wait) /* the missing host causes all the rest */
 		h = (struct status_health){h.colour, unit->host[0].name, vm->text, vm->command};
 	return h;
 }

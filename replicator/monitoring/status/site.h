@@ -19,7 +19,7 @@
 #include "base/conf/unitconf.h"
 #include "monitoring/status/backups.h"
 
-/* What one host says of a unit. Strings point into the reply. */
+/* What one host reports about a unit. Strings point into the reply. */
 struct status_host {
 	enum vt_mirror_state state;
 	enum vt_mode mode;     /* VT_MODES: not reported */
@@ -56,10 +56,10 @@ struct status_conditions {
 	struct status_condition item[VT_CONDITIONS + 1]; /* the agent's, and the cluster's */
 };
 
-/* The unit's VM, as Pacemaker and its agent say. */
+/* The unit's VM, as Pacemaker and its agent report it. */
 struct status_vm {
 	enum vt_vm_state state;
-	const char *host; /* that has it, "": none */
+	const char *host; /* the host that has the VM; "": none */
 	unsigned conditions;
 	const struct status_condition *condition; /* the worst first */
 	const char *text, *command;		  /* of the worst; "": nothing to say */
@@ -73,13 +73,13 @@ struct status_vm {
 
 struct status_unit {
 	const char *name, *domain;
-	char differ[128]; /* keys that the two unit files do not have alike, as in
-			     base/conf/digest.h */
+	/* The keys in which the two unit files differ, as in base/conf/digest.h. */
+	char differ[128];
 	struct status_vm vm;
 	unsigned neighbours;	    /* the other VMs that run on the host of this one */
 	struct status_host host[2]; /* this host, the other one */
 	const struct status_backups
-	    *backups; /* NULL: there is nothing to say, or it was not asked */
+	    *backups; /* NULL if there is nothing to show, or if it was not requested. */
 };
 
 /* From STATUS_HOST_OFFLINE on, the host is not in the cluster, and may be off. */
@@ -99,7 +99,7 @@ extern const char *const status_host_state_names[];
 
 /* What is wrong with a host's disks, as vmtwin-watch judges it. It changes no colour. */
 struct status_disk {
-	char text[700], command[320]; /* "": nothing is */
+	char text[700], command[320]; /* "": nothing is wrong */
 };
 
 struct status_list {
@@ -156,6 +156,7 @@ bool status_repeats_other(const struct status_unit *unit, int host);
 long status_takeover_all_s(const struct status_unit *unit, const struct status_host *h);
 /* Returns true once both hosts have judged their readiness since status_ask_fresh(). */
 bool status_is_fresh(const struct status_unit *unit);
+/* Returns true if the host reports a state in which it is the unit's primary. */
 bool status_is_primary(const struct status_host *h);
 /* Returns the colour to show for unit->host[host], from its mirror, its readiness and its VM. */
 enum vt_colour status_colour_shown(const struct status_unit *unit, int host);
@@ -190,6 +191,7 @@ void status_json_progress(struct json_object *to, const struct vt_progress *p);
  * with json_object_put().
  */
 struct json_object *status_json(const struct status_list *list);
+/* Prints the document of status_json() to out. */
 void status_print_json(FILE *out, const struct status_list *list);
 
 #endif

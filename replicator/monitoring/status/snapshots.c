@@ -5,7 +5,7 @@
 
 #include "base/text/json.h"
 
-/* Each host looks at its own copy. The other one's size is only passed on with other news. */
+/* Each host examines its own copy. The other host's size arrives only along with other changes. */
 static const struct vt_snapshot *snapshot_of(const struct status_unit *unit)
 {
 	const struct status_host *own = &unit->host[0], *other = &unit->host[1];

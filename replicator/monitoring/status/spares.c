@@ -20,7 +20,7 @@ static bool is_heard(const struct status_host *h)
 	return !h->gone && h->state != VT_MIRROR_UNKNOWN && h->state != VT_MIRROR_STOP;
 }
 
-/* Both hosts see the fault of a ring, but only one that of its bond. */
+/* Both hosts see a faulty ring, but a fault in a bond is seen only by its own host. */
 static struct status_spare network(const struct status_list *list)
 {
 	const char *own = list->facts ? vt_kv_get(list->facts, "network") : NULL;

@@ -10,8 +10,8 @@
 
 enum status_part { STATUS_NETWORK, STATUS_FENCE_DEVICE, STATUS_PARTS };
 
-extern const char
-    *const status_part_names[STATUS_PARTS + 1]; /* in JSON and metrics; NULL ends them */
+/* The names in JSON and metrics. NULL ends the list. */
+extern const char *const status_part_names[STATUS_PARTS + 1];
 
 struct status_spare {
 	bool known;	     /* both hosts have judged it, so no text means that it works */

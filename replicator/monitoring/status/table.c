@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The status for people. */
+/* Prints the status as a table, with notes beside or below its rows. */
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -36,7 +36,7 @@ static void put_plain(FILE *out, const char *s)
 	fputs(line, out);
 }
 
-/* The same as a column of width bytes, and two spaces. */
+/* Prints s like put_plain(), padded to width bytes and followed by two spaces. */
 static void put_column(FILE *out, const char *s, int width)
 {
 	put_plain(out, s);
@@ -72,8 +72,10 @@ static void put_mirror_text(FILE *out, const char *unit, const struct status_hos
 	free(text);
 }
 
-/* In the order of their names, so that the table is the same on both hosts. One that is not heard
- * comes last. */
+/*
+ * Returns the index of the host in the first row. Hosts are sorted by name, so that both print the
+ * same table, but a host that is not heard comes last.
+ */
 static int first_row(const struct status_unit *unit)
 {
 	const struct status_host *other = &unit->host[1];
@@ -95,7 +97,7 @@ static void put_ready(FILE *out, const struct status_unit *unit, int host)
 		put_plain(out, "not ready: see above");
 }
 
-/* What is wrong with a VM that runs, readiness says better. */
+/* Prints the VM's notes. For a running VM, readiness gives the better explanation. */
 static void put_vm(FILE *out, const struct status_unit *unit)
 {
 	const struct status_vm *vm = &unit->vm;
@@ -133,7 +135,10 @@ static bool vm_shows_cause(const struct status_unit *unit, int host)
 	return host == status_row_of_vm(unit) && unit->vm.wait && stands_still;
 }
 
-/* All that follows the columns of a row, each note after a NOTE. To be freed; NULL: no memory. */
+/*
+ * Returns the notes that follow a row's columns, each after a NOTE, or NULL if out of memory. The
+ * caller frees the result.
+ */
 static char *notes_of(const struct status_unit *unit, int host, bool brief)
 {
 	char *notes = NULL;
@@ -160,7 +165,7 @@ static size_t width_in_row(const char *notes)
 	return width;
 }
 
-/* Ends a row. Notes that would not fit there go below it, so that the table stays one. */
+/* Ends a row. Notes that would not fit go below it, so that the columns stay aligned. */
 static void print_notes(FILE *out, const struct status_unit *unit, int host, const struct layout *l)
 {
 	char *notes = notes_of(unit, host, l->columns > 0), *rest = notes;
@@ -218,7 +223,7 @@ static void print_differ(FILE *out, const struct status_unit *unit)
 	fputc('\n', out);
 }
 
-/* Only if it is not as it should be. */
+/* Prints the witness's state, but only if something is wrong with it. */
 static void print_witness(FILE *out, const struct vt_kv *facts)
 {
 	const char *witness = facts ? vt_kv_get(facts, "witness") : NULL;
@@ -257,7 +262,7 @@ void status_print_tiebreakers(FILE *out, const struct status_list *list)
 	if (device && votes)
 		fprintf(out, "third machine: the quorum device %s gives %s\n", device,
 			strcmp(votes, "yes") == 0 ? "its vote" : "this host no vote");
-	if (witness && strcmp(witness, "reached") == 0) /* else print_witness has told more */
+	if (witness && strcmp(witness, "reached") == 0) /* else print_witness() reports it */
 		fputs("third machine: the witness is reached\n", out);
 }
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Backups and drills. What is configured is read here, and is not told by their commands: a timer
- * that never fires must be noticed too. The other host's outcomes are stored, so they outlast it.
+ * Follows the state of backups and drills. Their configuration is read here rather than reported by
+ * their commands, because a timer that never fires must be noticed too. The other host's outcomes
+ * are stored, so that they survive its loss.
  */
 #include "monitoring/watch/watch.h"
 
@@ -93,7 +94,7 @@ static uint64_t sign(const struct status_backups *b, uint64_t seed)
 	return XXH3_64bits_withSeed(facts, sizeof facts, seed);
 }
 
-/* What a host that is not heard has configured still counts, but nothing runs there. */
+/* The configuration of a host that is not heard still counts, but its tasks do not. */
 static void add_other(struct watch *w, struct status_backups *b)
 {
 	const struct status_backups *reported = alarm_backups_of(&w->report[1], b->unit);

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What mdraid and SMART say of this host's drives. All count: the cluster needs the system's too.
+/*
+ * Collects the faults that mdraid and SMART report for this host. All drives count, because the
+ * cluster needs the system's drive too.
  */
 #include "monitoring/watch/watch.h"
 
@@ -25,7 +27,7 @@
 #define MEMORY_PATH VT_STATE_DIR "/" MEMORY_FILE
 #define BLOCK_DIR "/sys/block/"
 
-/* Its exit code has a bit for each kind of remark; the verdict is in the output. */
+/* The exit code of smartctl has a bit for each kind of remark; the verdict is in its output. */
 static struct json_object *smartctl(const char *const argv[])
 {
 	static char output[65536];
@@ -35,7 +37,7 @@ static struct json_object *smartctl(const char *const argv[])
 	return vt_json_parse(output, strlen(output));
 }
 
-/* "/dev/sdb" */
+/* device is a path such as "/dev/sdb". */
 static bool is_on_usb(const char *device)
 {
 	char real[PATH_MAX];
@@ -44,8 +46,10 @@ static bool is_on_usb(const char *device)
 	       strstr(real, "/usb");
 }
 
-/* The memory lasts until the host boots. A drive that hangs may keep the scan from ending, and all
- * are then silent. */
+/*
+ * Queries all drives, and stores their verdicts until the host boots. A hanging drive may keep the
+ * scan from ending; all drives then count as silent.
+ */
 static void ask_drives(void)
 {
 	struct json_object *scan = smartctl(ARGV(SMARTCTL, "--json", "--scan-open"));
@@ -67,7 +71,7 @@ static void ask_drives(void)
 	json_object_put(scan);
 }
 
-/* In a child, since a dying drive may take minutes. */
+/* The drives are queried in a child process, because a dying drive may take minutes. */
 static void follow_smart(struct watch_drives *d, int64_t clock_s, bool troubled)
 {
 	if (d->child && waitpid(d->child, NULL, WNOHANG) != 0) {

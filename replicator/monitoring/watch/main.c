@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/* The main loop of vmtwin-watch: once a second it polls the site, judges, sends and publishes. */
 #include "monitoring/watch/watch.h"
 
 #include <errno.h>
@@ -16,8 +17,11 @@
 
 #define TICK_MS 1000
 #define DELIVERY_POLL_MS 10
-#define STUCK_S \
-	90 /* in a call of corosync, or on a disk: then it ends, and systemd starts it again */
+/*
+ * If a tick hangs this long, in a call of corosync or on a disk, the process ends and systemd
+ * starts it again.
+ */
+#define STUCK_S 90
 
 /* The lock is kept until the process ends. */
 static bool is_only_one(void)
@@ -50,7 +54,10 @@ static void tick(struct watch *w)
 	watch_publish(w);
 }
 
-/* If this host died before the other one has heard of a delivery, that would be repeated. */
+/*
+ * Waits for the next tick. A finished delivery is reported to the other host at once, because it
+ * would be repeated if this host died first.
+ */
 static void rest(struct watch *w)
 {
 	uint64_t end_ns = vt_boottime_in_ms(TICK_MS);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * One look at the site. vmtwind is cheap to ask, and is asked each time. Pacemaker is not: it is
- * asked when something stirs, and then after longer and longer pauses.
+ * Polls the site. vmtwind is cheap to query, and is queried each time. Pacemaker is expensive, so
+ * it is queried when something changes, and then at growing intervals.
  */
 #include "monitoring/watch/watch.h"
 
@@ -27,9 +27,10 @@
 #define CIB_FILE "/var/lib/pacemaker/cib/cib.xml"
 #define DEFINED_VMS "/etc/libvirt/qemu"
 #define CRM_PAUSE_MAX_S 30
-#define CRM_REST_FACTOR 10 /* times as long as Pacemaker took, it is left alone */
+/* Pacemaker is left alone for this many times as long as its answer took. */
+#define CRM_REST_FACTOR 10
 #define CRM_REST_MAX_MS 3000
-#define CRM_LATE_MAX 8 /* in a row, which take about a minute */
+#define CRM_LATE_MAX 8 /* late answers in a row; they take about a minute */
 #define WORKER_MS 500
 #define WORKERS_MS 3000
 #define NS_PER_S (1000 * VT_NS_PER_MS)
@@ -47,7 +48,7 @@ static uint64_t sign_text(const char *text, uint64_t seed)
 	return XXH3_64bits_withSeed(text, strlen(text), seed);
 }
 
-/* Without the numbers and texts that change all the time. */
+/* Hashes the site's states, without the numbers and texts that change all the time. */
 static uint64_t sign_states(const struct watch *w)
 {
 	uint64_t sum = watch_file_signature(CIB_FILE, w->report[0].stir ^ w->report[1].stir);
@@ -69,7 +70,10 @@ static uint64_t sign_states(const struct watch *w)
 
 /* ---- vmtwind --------------------------------------------------------------------------------- */
 
-/* They are remembered: the other host is still that when the last unit is gone. */
+/*
+ * The hosts' names are remembered, so that the other host is still known when the last unit is
+ * gone.
+ */
 static void learn_names(struct watch *w)
 {
 	struct watch_observer *o = &w->observer;
@@ -81,7 +85,7 @@ static void learn_names(struct watch *w)
 	memcpy(w->report[0].host, o->host[0], sizeof o->host[0]);
 }
 
-/* Its name tells cloned sites apart. It is needed also while corosync does not run. */
+/* The cluster's name distinguishes cloned sites. It is needed even while corosync does not run. */
 static void learn_cluster(struct watch_observer *o)
 {
 	char text[VT_CONF_FILE_MAX];
@@ -129,7 +133,7 @@ static bool is_changing(const struct pacemaker_state *crm)
 	return false;
 }
 
-/* The last state outlasts one missing answer, and several that are only late: the host is busy. */
+/* The last state is kept after one missing answer, and after several late ones from a busy host. */
 static void ask_pacemaker(struct watch *w)
 {
 	struct watch_observer *o = &w->observer;
@@ -222,7 +226,9 @@ static bool is_protected(const struct status_list *list, const char *domain)
 	return false;
 }
 
-/* By their files: libvirtd may hang, or sleep until it is asked. */
+/*
+ * Lists the unprotected VMs by their files, because libvirtd may hang, or sleep until it is called.
+ */
 static void list_vms(struct watch *w)
 {
 	struct alarm_host_report *own = &w->report[0];
@@ -253,7 +259,7 @@ void watch_observe(struct watch *w)
 	w->site.clock_s = (int64_t)(vt_boottime_ns() / NS_PER_S);
 	if (w->report[0].vmtwind)
 		o->answered = w->site.now;
-	/* A file in it is replaced at each change of a VM's state. */
+	/* A file in this directory is replaced at each change of a VM's state. */
 	w->report[0].stir = watch_file_signature(VT_RUNNING_DIR, 0);
 	uint64_t signature = sign_states(w);
 	bool stirred = signature != o->signature;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The two hosts' vmtwin-watch, in a group of corosync. A message is JSON, with the sender's name
- * and either its news or some events. Each event is sent when it has changed, and all of them when
- * the digests in the news differ.
+ * The exchange between the two hosts' vmtwin-watch, in a corosync group. A message is JSON, with
+ * the sender's name and either its report (key "news") or some events. An event is sent when it has
+ * changed. All events are sent when the digests in the two reports differ.
  */
 #include "monitoring/watch/watch.h"
 
@@ -20,7 +20,7 @@
 /* After a boot, the other host may have sent what still waits here. */
 #define MEETING_S 20
 #define SILENCE_S 30
-#define UNEQUAL_S 10 /* longer than news takes */
+#define UNEQUAL_S 10 /* longer than a report takes to arrive */
 #define RESEND_S 60
 
 static void lose_peer(struct watch *w)
@@ -70,7 +70,10 @@ static void on_change(void *ctx, uint64_t member, enum vt_cpg_change how)
 		w->peer.sent_hash = 0;
 }
 
-/* Outside the cluster nothing is known of the other host. If it was there until now, it speaks. */
+/*
+ * Leaves the group, after which nothing is known of the other host. If that host was there until
+ * now, judging and sending are left to it.
+ */
 static void leave(struct watch *w)
 {
 	w->peer.speaks = w->peer.speaks && !w->peer.member;
@@ -110,7 +113,7 @@ void watch_peer_follow(struct watch *w)
 	struct watch_peer *p = &w->peer;
 	if (!p->cpg && vt_cpg_open(&p->cpg, GROUP, &ops, w, NULL) == 0)
 		p->joined_s = w->site.clock_s;
-	watch_peer_listen(w, 0); /* the look may have taken long */
+	watch_peer_listen(w, 0); /* the poll may have taken long */
 	if (p->member && w->site.clock_s - p->heard_s > SILENCE_S)
 		lose_peer(w);
 	if (p->member)
@@ -128,7 +131,7 @@ static struct json_object *begin_message(const struct watch *w)
 	return message;
 }
 
-/* Frees it. False: it is sent at a later tick. */
+/* Sends and frees the message. Returns false if it must be sent again at a later tick. */
 static bool send_message(struct watch *w, struct json_object *message)
 {
 	const char *text = vt_json_line(message);
@@ -159,7 +162,7 @@ static bool send_events(struct watch *w)
 	return true;
 }
 
-/* All but the figures and the VMs, which can wait. */
+/* Hashes the parts of the report that must be sent at once. The figures and the VMs can wait. */
 static uint64_t report_signature(const struct alarm_host_report *n)
 {
 	uint64_t facts[3 + VT_TARGETS_MAX] = {n->digest, n->stir,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Deliveries: one at a time to each target, and again after a failure. */
+/* Sends messages and heartbeats: one at a time to each target, with retries after a failure. */
 #include "monitoring/watch/watch.h"
 
 #include <errno.h>
@@ -9,7 +9,7 @@
 #include "base/text/json_read.h"
 #include "base/paths.h"
 
-#define HEARTBEATS 5 /* in the time of the patience */
+#define HEARTBEATS 5 /* heartbeats within patience_s */
 
 static bool is_sending(const struct watch_post *p)
 {
@@ -58,7 +58,7 @@ static void note_result(struct watch *w, struct watch_sender *c, const struct vt
 	c->next_s = 0;
 	if (c->failures)
 		c->next_s = w->site.clock_s + MIN(pause_s, max_s);
-	/* From now, rounded up: the last look may be seconds ago. */
+	/* Counted from now and rounded up, because the last poll may be seconds old. */
 	int64_t asked_s = c->delivery.receipt.retry_after_s;
 	c->quiet_s = asked_s ? (int64_t)(vt_boottime_ns() / VT_NS_PER_MS / 1000) + 1 + asked_s : 0;
 	if (c->failures && (c->failures & (c->failures - 1)) == 0)
@@ -67,7 +67,9 @@ static void note_result(struct watch *w, struct watch_sender *c, const struct vt
 		       target->shown, fail->text);
 }
 
-/* True: something has ended, and fail says how. */
+/*
+ * Starts the message that is due, if any. Returns true if that has failed, with the reason in fail.
+ */
 static bool start_message(struct watch *w, unsigned i, struct vt_fail *fail)
 {
 	struct watch_post *p = &w->post;
@@ -151,7 +153,7 @@ static void tend_target(struct watch *w, unsigned i)
 	w->changed = true;
 }
 
-/* It stops when no host of the site could run a VM, or tell about it. */
+/* The heartbeat stops when no host of the site could run a VM, or report on it. */
 static void tend_heartbeat(struct watch *w)
 {
 	struct watch_sender *c = &w->post.heartbeat;

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* state.json and events.json (docs/reference/STATE.md). The second is also what waits to be sent.
+/*
+ * Writes state.json and events.json (docs/reference/STATE.md). The second is also the queue of what
+ * is still to be sent.
  */
 #include "monitoring/watch/watch.h"
 
@@ -57,7 +59,7 @@ static bool write_events(struct watch *w)
 
 /* ---- the recent figures ---------------------------------------------------------------------- */
 
-/* There are as many as units can be. */
+/* Finds or makes the unit's series. There is one slot for each possible unit. */
 static struct watch_series *series_of(struct watch *w, const char *unit)
 {
 	struct watch_series *all = w->publisher.series, *s;
@@ -117,7 +119,7 @@ static void put_time(struct json_object *to, const char *key, const struct alarm
 		vt_json_null(to, key);
 }
 
-/* To what `vmtwin status --json` has. */
+/* Adds the keys that the state has beyond those of `vmtwin status --json`. */
 static void add_to_unit(struct watch *w, const struct status_unit *unit, struct json_object *to)
 {
 	const struct alarm_event *equal = alarm_last(&w->history, ALARM_VERIFIED, unit->name, NULL),
@@ -188,7 +190,7 @@ static void write_state(struct watch *w)
 	vt_json_number(document, "written", (uint64_t)w->site.now);
 	vt_json_text(document, "cluster_name", w->observer.corosync.name);
 	vt_json_bool(document, "maintenance", w->site.maintenance);
-	/* In the place of the hosts of status, which knows none without a unit. */
+	/* This replaces the hosts of status, which knows none without a unit. */
 	struct json_object *hosts = vt_json_array(document, "hosts"),
 			   *alarms = vt_json_array(document, "alarms");
 	for (int i = 0; i < 2 && w->site.host[i][0]; i++)

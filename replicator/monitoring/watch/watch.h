@@ -4,10 +4,14 @@
  * alarms delivered. It is a service of its own, so that it can report when vmtwind is gone. It only
  * reads, and no VM depends on it.
  *
- *   main.c     the loop                                     post.c     deliveries and the heartbeat
- *   observe.c  asks vmtwind, the workers and Pacemaker      publish.c  state.json and events.json
- *   peer.c     news and events, to and from the other host  backups.c  backups and drills
- *   drives.c   what mdraid and SMART say                    mounts.c   space in /, /var, /boot
+ * - main.c: the loop
+ * - observe.c: polls vmtwind, the workers and Pacemaker
+ * - peer.c: exchanges reports and events with the other host
+ * - post.c: deliveries and the heartbeat
+ * - publish.c: state.json and events.json
+ * - backups.c: backups and drills
+ * - drives.c: the faults that mdraid and SMART report
+ * - mounts.c: the space in /, /var and /boot
  */
 #ifndef VMTWIN_MONITORING_WATCH_WATCH_H
 #define VMTWIN_MONITORING_WATCH_WATCH_H
@@ -19,7 +23,7 @@
 #include "monitoring/status/sample.h"
 #include "protocol/system/cpg.h"
 
-#define WATCH_FIGURES_S 5 /* how often figures are fetched; state and news are never older */
+#define WATCH_FIGURES_S 5 /* how often figures are fetched; state and report are never older */
 #define WATCH_POINTS 60	  /* of the series of recent figures */
 
 struct watch_observer {
@@ -43,9 +47,9 @@ struct watch_peer {
 	int64_t joined_s, met_s, heard_s;
 	bool synced;	    /* our histories have been equal since we met */
 	bool speaks;	    /* this host may judge and send */
-	int64_t equal_s;    /* when they were so last */
+	int64_t equal_s;    /* when the histories were last equal */
 	int64_t resent_s;   /* when the whole history was sent last */
-	uint64_t sent_hash; /* a hash of the last news; 0: it is due */
+	uint64_t sent_hash; /* a hash of the last report; 0: it is due */
 };
 
 struct watch_sender {
@@ -103,7 +107,7 @@ struct watch {
 
 /*
  * Polls vmtwind, and Pacemaker and the workers when they are due, and fills w->site and this host's
- * news (observe.c).
+ * report (observe.c).
  */
 void watch_observe(struct watch *w);
 /*
@@ -117,8 +121,8 @@ uint64_t watch_file_signature(const char *path, uint64_t seed);
  */
 void watch_peer_follow(struct watch *w);
 /*
- * Sends changed events to the other host, and then this host's news if that is due. So a host that
- * has the news also has all earlier events.
+ * Sends changed events to the other host, and then this host's report if that is due. So a host
+ * that has the report also has all earlier events.
  */
 void watch_peer_send_updates(struct watch *w);
 /* Receives the other host's messages until end_ns (CLOCK_BOOTTIME); with 0 it does not wait. */
@@ -127,12 +131,12 @@ void watch_peer_listen(struct watch *w, uint64_t end_ns);
 unsigned watch_peer_edition(const struct watch *w);
 
 /*
- * Adds the state of backups and drills to the units and to this host's news, and stores the other
+ * Adds the state of backups and drills to the units and to this host's report, and stores the other
  * host's newer outcomes (backups.c).
  */
 void watch_follow_backups(struct watch *w);
 
-/* Adds the faults that mdraid and SMART report to this host's news (drives.c). */
+/* Adds the faults that mdraid and SMART report to this host's report (drives.c). */
 void watch_follow_drives(struct watch *w);
 
 /*
