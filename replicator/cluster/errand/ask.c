@@ -85,7 +85,9 @@ int errand_ask(const struct errand *errand, char **output, struct vt_fail *fail)
 	a.group->left = on_left;
 	a.group->ctx = &a;
 	bool joined = a.group->cpg || errand_group_join(a.group, fail) == 0;
-	int rc = joined ? get_ticket(&a, errand->timeout_ms, fail) : -ENOTCONN;
+	int rc = -ENOTCONN;
+	if (joined)
+		rc = get_ticket(&a, errand->timeout_ms, fail);
 	a.msg.kind = ERRAND_REQUEST;
 	a.msg.file = errand->file;
 	a.msg.text = errand->text;

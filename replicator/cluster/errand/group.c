@@ -110,9 +110,12 @@ int errand_group_send(struct errand_group *group, const struct errand_msg *msg,
 	if (!packet)
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	int len = errand_encode(msg, packet);
-	int rc = len < 0 ? vt_fail(fail, len, "more than %u KiB would have to be sent to %s",
-				   ERRAND_TEXT_MAX >> 10, msg->host)
-			 : read_key(key, fail);
+	int rc;
+	if (len < 0)
+		rc = vt_fail(fail, len, "more than %u KiB would have to be sent to %s",
+			     ERRAND_TEXT_MAX >> 10, msg->host);
+	else
+		rc = read_key(key, fail);
 	if (rc == 0 && !errand_seal(key, vt_cpg_self_node(group->cpg), packet, (size_t)len))
 		rc = vt_fail(fail, -EIO, "GnuTLS cannot compute HMAC-SHA256");
 	explicit_bzero(key, sizeof key);

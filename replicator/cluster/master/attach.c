@@ -30,9 +30,11 @@ static int find_hosts(struct master_unit *unit, const struct vt_node **self,
 	master_unit_load_conf(unit);
 	if (!unit->has_conf)
 		return -EINVAL;
-	int own = strcmp(unit->conf.hosts[0], m->self_name) == 0   ? 0
-		  : strcmp(unit->conf.hosts[1], m->self_name) == 0 ? 1
-								   : -1;
+	int own = -1;
+	if (strcmp(unit->conf.hosts[0], m->self_name) == 0)
+		own = 0;
+	else if (strcmp(unit->conf.hosts[1], m->self_name) == 0)
+		own = 1;
 	if (own < 0) {
 		snprintf(unit->problem, sizeof unit->problem,
 			 "this host is %.100s in the cluster, but the unit's hosts are %.100s and "
@@ -57,9 +59,9 @@ static int find_hosts(struct master_unit *unit, const struct vt_node **self,
 int master_check_hosts(struct master_unit *unit)
 {
 	const struct vt_node *self, *peer;
-	if (unit->m->ready)
-		return find_hosts(unit, &self, &peer);
-	return 0;
+	if (!unit->m->ready)
+		return 0;
+	return find_hosts(unit, &self, &peer);
 }
 
 static void copy_address(char out[WMSG_ADDR_MAX], const struct vt_node *node, unsigned ring)

@@ -358,7 +358,9 @@ bool master_group_send_now(struct master *m, const struct group_msg *msg)
 	if (!m->ready || m->closing || m->group_out.count > 0)
 		return false;
 	int len = group_encode(msg, packet);
-	int rc = len < 0 ? len : vt_cpg_send(m->cpg, packet, (size_t)len);
+	int rc = len;
+	if (len >= 0)
+		rc = vt_cpg_send(m->cpg, packet, (size_t)len);
 	if (rc < 0 && rc != -EAGAIN)
 		master_cluster_lost(m, "sending to the group");
 	return rc == 0;

@@ -128,8 +128,9 @@ static void add_request(struct master_unit *unit, struct vt_ipcs_conn *conn, con
 			const struct vt_kv *kv)
 {
 	struct master *m = unit->m;
-	struct master_request *r =
-	    m->request_count < MASTER_REQUESTS_MAX ? calloc(1, sizeof *r) : NULL;
+	struct master_request *r = NULL;
+	if (m->request_count < MASTER_REQUESTS_MAX)
+		r = calloc(1, sizeof *r);
 	if (!r) {
 		reply_to(conn, -EBUSY, "vmtwind has too many unanswered requests; try again later");
 		return;

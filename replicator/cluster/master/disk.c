@@ -51,8 +51,9 @@ static char process_state(pid_t pid)
 {
 	char path[40], text[1024];
 	snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
-	const char *name_end =
-	    vt_read_file(path, text, sizeof text, NULL) == 0 ? strrchr(text, ')') : NULL;
+	if (vt_read_file(path, text, sizeof text, NULL) != 0)
+		return 0;
+	const char *name_end = strrchr(text, ')');
 	return (char)(name_end && name_end[1] ? name_end[2] : 0);
 }
 
@@ -88,7 +89,10 @@ static void follow_guard(struct master_unit *unit)
 static void follow_wait(struct master_unit *unit)
 {
 	struct master_disk *d = &unit->disk;
-	d->blocked_ns = !is_blocked(unit) ? 0 : d->blocked_ns ? d->blocked_ns : vt_boottime_ns();
+	if (!is_blocked(unit))
+		d->blocked_ns = 0;
+	else if (!d->blocked_ns)
+		d->blocked_ns = vt_boottime_ns();
 	long wait_s = d->worker == MASTER_KEPT
 			  ? status_number(unit, "disk-silent_s") + seconds_since(d->blocked_ns)
 			  : seconds_since(d->silent_ns);

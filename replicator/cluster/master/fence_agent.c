@@ -286,8 +286,10 @@ static void send_order(struct master *m, const struct vt_node *node, uint64_t id
 void master_fencing_ending(struct master *m, uint32_t id, const struct group_msg *msg)
 {
 	const struct vt_node *node = vt_nodes_by_id(&m->nodes, id);
-	struct master_seen *seen = node ? seen_of(m, node) : NULL;
-	if (!seen || (seen->order != CORE_ORDER_SENT && seen->order != CORE_ORDER_OBEYED) ||
+	if (!node)
+		return;
+	struct master_seen *seen = seen_of(m, node);
+	if ((seen->order != CORE_ORDER_SENT && seen->order != CORE_ORDER_OBEYED) ||
 	    seen->order_id != msg->u.ending.request)
 		return;
 	seen->order = msg->u.ending.able ? CORE_ORDER_OBEYED : CORE_ORDER_FAILED;
@@ -340,7 +342,9 @@ static void on_fence(struct master *m, const struct vt_kv *request, struct vt_kv
 	}
 	const struct vt_node *node = vt_nodes_by_name(&m->nodes, name);
 	gather(m, node, &f);
-	struct master_fence_request *r = node ? find_or_begin(m, id, node, now) : NULL;
+	struct master_fence_request *r = NULL;
+	if (node)
+		r = find_or_begin(m, id, node, now);
 	if (node && !r) {
 		refuse(reply, -EBUSY, "too many fencings are asked for at once");
 		return;
@@ -363,10 +367,10 @@ static void on_fence(struct master *m, const struct vt_kv *request, struct vt_kv
 	if (node)
 		master_missing_set_wait(m, node, by_lease.left_ns);
 	if (r && (v.state == CORE_FENCE_DONE || v.state == CORE_FENCE_REFUSED) && !r->logged) {
-		vt_log(VT_WARN, NULL, "fencing of %s %s: %s", name,
-		       v.state != CORE_FENCE_DONE ? "is refused"
-		       : power			  ? "goes on"
-						  : "is confirmed",
+		const char *outcome = "is refused";
+		if (v.state == CORE_FENCE_DONE)
+			outcome = power ? "goes on" : "is confirmed";
+		vt_log(VT_WARN, NULL, "fencing of %s %s: %s", name, outcome,
 		       vt_kv_get(reply, "text"));
 		r->logged = true;
 	}

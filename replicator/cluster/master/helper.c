@@ -51,7 +51,9 @@ int master_helper_start(struct master *m, struct master_helper *h, const char *p
 
 ssize_t master_helper_receive(struct master *m, struct master_helper *h, char *line, size_t cap)
 {
-	ssize_t n = h->fd < 0 ? 0 : recv(h->fd, line, cap, MSG_DONTWAIT);
+	ssize_t n = 0;
+	if (h->fd >= 0)
+		n = recv(h->fd, line, cap, MSG_DONTWAIT);
 	if (n > 0)
 		return n;
 	if (n == 0 || (errno != EAGAIN && errno != EINTR)) {

@@ -110,9 +110,11 @@ void master_node_reply(struct master *m, const struct vt_kv *request, struct vt_
 	master_units_load_unstarted(m);
 	const struct vt_node *node = m->ready && name ? vt_nodes_by_name(&m->nodes, name) : NULL;
 	vt_kv_init(reply);
-	vt_kv_add(reply, "rc", "%d", node ? 0 : m->ready ? -ENOENT : -EAGAIN);
-	if (!node)
+	if (!node) {
+		vt_kv_add(reply, "rc", "%d", m->ready ? -ENOENT : -EAGAIN);
 		return;
+	}
+	vt_kv_add(reply, "rc", "0");
 	vt_kv_add(reply, "self", "%s", m->self_name);
 	vt_kv_add(reply, "member", "%d", master_is_member(m, node->id));
 	vt_kv_add(reply, "quorate", "%d", m->quorate);

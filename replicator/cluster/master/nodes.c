@@ -27,7 +27,8 @@ static void on_start_due(void *data);
 static void own_name(char *out, size_t cap)
 {
 	struct utsname host;
-	snprintf(out, cap, "%s", uname(&host) == 0 ? host.nodename : "");
+	bool known = uname(&host) == 0;
+	snprintf(out, cap, "%s", known ? host.nodename : "");
 }
 
 /* What is known of a node goes with it when its place in the list changes. */

@@ -127,7 +127,9 @@ static bool worth_waiting(struct nodes_reporter *t)
 static void read_nodes(struct nodes_reporter *t)
 {
 	struct vt_fail fail = {0};
-	int rc = t->watch ? 0 : vt_nodes_feed_open(&t->watch, &fail);
+	int rc = 0;
+	if (!t->watch)
+		rc = vt_nodes_feed_open(&t->watch, &fail);
 	if (rc == 0)
 		rc = vt_nodes_feed_read(t->watch, &t->nodes, &t->family, &fail);
 	if (rc == -EBUSY) {
@@ -173,7 +175,9 @@ static bool wait_for_change(const struct nodes_reporter *t)
 {
 	struct pollfd p[3] = {{.fd = t->fd, .events = POLLIN},
 			      {.fd = vt_names_fd(t->names), .events = POLLIN},
-			      {.fd = t->watch ? vt_nodes_feed_fd(t->watch) : -1, .events = POLLIN}};
+			      {.fd = -1, .events = POLLIN}};
+	if (t->watch)
+		p[2].fd = vt_nodes_feed_fd(t->watch);
 	int n = poll(p, 3, t->nodes.count && !t->asking ? SPEAK_MS : RETRY_MS);
 	if (n > 0 && p[1].revents)
 		vt_names_hear(t->names);

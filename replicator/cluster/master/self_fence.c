@@ -174,7 +174,9 @@ static void keep_proof(const struct master *m)
 static uint64_t kept_proof(const struct master *m)
 {
 	char text[32];
-	uint64_t ns = master_run_read(m, PROOF, text, sizeof text) ? strtoull(text, NULL, 10) : 0;
+	if (!master_run_read(m, PROOF, text, sizeof text))
+		return 0;
+	uint64_t ns = strtoull(text, NULL, 10);
 	return ns <= vt_boottime_ns() ? ns : 0;
 }
 
@@ -240,9 +242,10 @@ static bool pacemaker_runs(void)
 			continue;
 		snprintf(path, sizeof path, "/proc/%s/comm", e.name);
 		int fd = open(path, O_RDONLY | O_CLOEXEC);
-		ssize_t n = fd < 0 ? -1 : read(fd, name, sizeof name - 1);
-		if (fd >= 0)
-			close(fd);
+		if (fd < 0)
+			continue;
+		ssize_t n = read(fd, name, sizeof name - 1);
+		close(fd);
 		if (n > 0 && strncmp(name, "pacemakerd", 10) == 0)
 			return true;
 	}

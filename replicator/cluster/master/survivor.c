@@ -95,9 +95,12 @@ static void on_unblocked(struct master *m, void *arg, int result)
 static int make_durable(const char *path, int flags)
 {
 	int fd = open(path, flags | O_CLOEXEC, 0644);
-	int rc = fd < 0 || fsync(fd) < 0 ? -errno : 0;
-	if (fd >= 0)
-		close(fd);
+	if (fd < 0)
+		return -errno;
+	int rc = 0;
+	if (fsync(fd) < 0)
+		rc = -errno;
+	close(fd);
 	return rc;
 }
 
@@ -125,9 +128,18 @@ static void unblock(struct master *m)
 		on_unblocked(m, NULL, rc);
 }
 
+static const char *reason_to_wait(const struct master *m)
+{
+	if (!m->survivor.newest)
+		return "this host may not have the newest data of every unit";
+	if (m->survivor.struck)
+		return "this host was switched off soon after it last started alone, perhaps by "
+		       "the other one";
+	return m->host.start_alone_s ? "no witness answers" : "start_alone_after_s = never";
+}
+
 static void log_wait(struct master *m)
 {
-	const struct master_survivor *s = &m->survivor;
 	master_units_load_unstarted(m);
 	const char *peer = peer_name(m);
 	long left_s = master_survivor_left_s(m);
@@ -139,14 +151,7 @@ static void log_wait(struct master *m)
 		master_log_to_units(m, peer,
 				    "waiting for %s, because %s. If %s is lost, make sure that it "
 				    "is off, then run `vmtwin lost %s`",
-				    peer,
-				    !s->newest
-					? "this host may not have the newest data of every unit"
-				    : s->struck ? "this host was switched off soon after it last "
-						  "started alone, perhaps by the other one"
-				    : m->host.start_alone_s ? "no witness answers"
-							    : "start_alone_after_s = never",
-				    peer, peer);
+				    peer, reason_to_wait(m), peer, peer);
 }
 
 static void on_inspected(struct master *m, void *arg, int result)

@@ -76,9 +76,11 @@ static void keep_rsc(const struct master_unit *unit)
 	run_path(unit, "rsc", path);
 	run_path(unit, "rsc-new", temp);
 	int fd = open(temp, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
-	ssize_t n = fd < 0 ? -1 : write(fd, unit->rsc, strlen(unit->rsc));
-	if (fd >= 0)
+	ssize_t n = -1;
+	if (fd >= 0) {
+		n = write(fd, unit->rsc, strlen(unit->rsc));
 		close(fd);
+	}
 	if (n != (ssize_t)strlen(unit->rsc) || rename(temp, path) != 0)
 		vt_log(VT_WARN, unit->name,
 		       "%s can't be written (%s): after a restart of vmtwind scores stay as they "

@@ -172,9 +172,9 @@ static pid_t listener_pid(int fd)
 {
 	struct ucred who;
 	socklen_t len = sizeof who;
-	if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &who, &len) == 0)
-		return who.pid;
-	return 0;
+	if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &who, &len) != 0)
+		return 0;
+	return who.pid;
 }
 
 static void on_seek(void *data)
@@ -189,7 +189,9 @@ static void on_seek(void *data)
 	unit->fd = fd;
 	unit->detach = false;
 	unit->pid = listener_pid(fd);
-	unit->pidfd = unit->pid > 0 ? vt_pidfd_open(unit->pid) : -1;
+	unit->pidfd = -1;
+	if (unit->pid > 0)
+		unit->pidfd = vt_pidfd_open(unit->pid);
 	unit->state = MASTER_CONNECTED;
 	unit->tries = 0;
 	master_queue_clear(&unit->out);

@@ -24,9 +24,15 @@ static __attribute__((format(printf, 2, 3))) xmlChar *value_at(xmlDoc *cib, cons
 	va_start(ap, fmt);
 	vsnprintf(path, sizeof path, fmt, ap);
 	va_end(ap);
-	xmlXPathContext *context = cib ? xmlXPathNewContext(cib) : NULL;
-	xmlXPathObject *found = context ? xmlXPathEval((const xmlChar *)path, context) : NULL;
-	xmlChar *value = found ? xmlXPathCastToString(found) : NULL;
+	if (!cib)
+		return NULL;
+	xmlXPathContext *context = xmlXPathNewContext(cib);
+	if (!context)
+		return NULL;
+	xmlXPathObject *found = xmlXPathEval((const xmlChar *)path, context);
+	xmlChar *value = NULL;
+	if (found)
+		value = xmlXPathCastToString(found);
 	xmlXPathFreeObject(found);
 	xmlXPathFreeContext(context);
 	return value;

@@ -24,7 +24,9 @@ static void add_from_cib(struct pacemaker_state *v, int limit_ms)
 		off = off || (r->kind == PACEMAKER_VM && !r->node[0] && !r->disabled);
 	for (const struct pacemaker_node *n = v->node; n < v->node + v->nodes; n++)
 		pending = pending || n->pending;
-	char *cib = off || pending ? pacemaker_ask_cib(limit_ms, NULL) : NULL;
+	char *cib = NULL;
+	if (off || pending)
+		cib = pacemaker_ask_cib(limit_ms, NULL);
 	if (cib && off)
 		pacemaker_parse_dependencies(v, cib);
 	if (cib && pending)
@@ -38,7 +40,9 @@ struct pacemaker_state *pacemaker_ask(int limit_ms, struct vt_fail *fail)
 	if (!text)
 		return NULL;
 	struct pacemaker_state *v = malloc(sizeof *v);
-	int rc = v ? pacemaker_parse(v, text) : -ENOMEM;
+	int rc = -ENOMEM;
+	if (v)
+		rc = pacemaker_parse(v, text);
 	free(text);
 	if (rc < 0) {
 		vt_fail(fail, rc, "the answer of crm_mon can't be read: %s", strerror(-rc));
@@ -62,7 +66,9 @@ time_t pacemaker_ask_started(const char *rsc, int limit_ms)
 		 "//lrm_resource[@id='%.100s']/lrm_rsc_op[@operation='start' and @rc-code='0']",
 		 rsc);
 	char *text = ask(ARGV(CIBADMIN, "--query", "--xpath", path), limit_ms, NULL);
-	xmlDoc *doc = text ? vt_xml_read(text) : NULL;
+	xmlDoc *doc = NULL;
+	if (text)
+		doc = vt_xml_read(text);
 	const xmlNode *n = doc ? xmlDocGetRootElement(doc) : NULL;
 	if (n && !vt_xml_is(n, "lrm_rsc_op")) /* several matches come in a list */
 		n = n->children;
@@ -104,7 +110,9 @@ bool pacemaker_ask_move_constraint(const char *rsc, char host[PACEMAKER_NAME_MAX
 {
 	char id[PACEMAKER_NAME_MAX + 16],
 	    *cib = pacemaker_ask_cib(PACEMAKER_STATUS_TIMEOUT_MS, NULL);
-	xmlDoc *doc = cib ? vt_xml_read(cib) : NULL;
+	xmlDoc *doc = NULL;
+	if (cib)
+		doc = vt_xml_read(cib);
 	const xmlNode *all =
 	    vt_xml_child(vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "configuration"),
 			 "constraints");

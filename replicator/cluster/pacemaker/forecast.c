@@ -27,7 +27,9 @@ static xmlNode *child_with(const xmlNode *parent, const char *attr, const char *
 static xmlNode *add(xmlNode *parent, const char *element, const char *prefix, const char *name)
 {
 	char id[PACEMAKER_NAME_MAX + 32];
-	xmlNode *n = parent ? xmlNewChild(parent, NULL, (const xmlChar *)element, NULL) : NULL;
+	if (!parent)
+		return NULL;
+	xmlNode *n = xmlNewChild(parent, NULL, (const xmlChar *)element, NULL);
 	snprintf(id, sizeof id, "%s%s", prefix, name);
 	if (n)
 		set(n, "id", id);
@@ -51,7 +53,8 @@ static void give_score(xmlNode *node, const char *mirror, bool arrived)
 	xmlNode *score = child_with(values, "name", name);
 	if (score && !arrived)
 		return;
-	score = score ? score : add(values, "nvpair", "forecast-", name);
+	if (!score)
+		score = add(values, "nvpair", "forecast-", name);
 	if (!score)
 		return;
 	set(score, "name", name);
@@ -126,7 +129,9 @@ static char *simulate(const xmlDoc *cib)
 struct forecast *forecast_of(const xmlDoc *cib, struct vt_fail *fail)
 {
 	char *answer = simulate(cib);
-	struct forecast *f = answer ? malloc(sizeof *f) : NULL;
+	struct forecast *f = NULL;
+	if (answer)
+		f = malloc(sizeof *f);
 	bool known = f && forecast_parse(f, answer) == 0;
 	free(answer);
 	if (known)

@@ -28,7 +28,8 @@ static void read_action(struct forecast_action *a, const xmlNode *n)
 	vt_xml_copy(a->word, sizeof a->word, vt_xml_attr(n, of_host ? "task" : "action"));
 	vt_xml_copy(a->subject, sizeof a->subject, vt_xml_attr(n, of_host ? "node" : "resource"));
 	vt_xml_copy(a->reason, sizeof a->reason, vt_xml_attr(n, "reason"));
-	vt_xml_copy(a->host, sizeof a->host, source[0] ? source : dest[0] ? dest : node);
+	const char *without_source = dest[0] ? dest : node;
+	vt_xml_copy(a->host, sizeof a->host, source[0] ? source : without_source);
 	vt_xml_copy(a->to, sizeof a->to, source[0] ? dest : "");
 	a->verb = verb_of(a->word);
 	a->blocked = strcmp(vt_xml_attr(n, "blocked"), "true") == 0;
@@ -56,7 +57,8 @@ static void carry_out(struct pacemaker_state *v, const struct forecast_action *a
 	    instance_on(v, a->subject, stops ? a->host : vt_xml_attr(n, "source"));
 	if (!r || a->blocked || !vt_xml_is(n, "rsc_action"))
 		return;
-	vt_xml_copy(r->node, sizeof r->node, stops ? "" : a->to[0] ? a->to : a->host);
+	const char *destination = a->to[0] ? a->to : a->host;
+	vt_xml_copy(r->node, sizeof r->node, stops ? "" : destination);
 	r->failed = false;
 	r->pending[0] = '\0';
 	if (stops || role[0])

@@ -51,7 +51,9 @@ xmlDoc *pacemaker_make_patch(const xmlDoc *before, const xmlDoc *after, struct v
 	}
 	close(from.fd);
 	/* Of half a patch, cibadmin would apply the half. */
-	xmlDoc *patch = text ? vt_xml_read(text) : NULL;
+	xmlDoc *patch = NULL;
+	if (text)
+		patch = vt_xml_read(text);
 	if (text && !patch)
 		vt_fail(fail, -EBADMSG,
 			"crm_diff gave no complete list of the changes; run this command again");

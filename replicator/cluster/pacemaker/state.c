@@ -295,7 +295,9 @@ int pacemaker_parse(struct pacemaker_state *v, const char *xml)
 void pacemaker_parse_dependencies(struct pacemaker_state *v, const char *cib)
 {
 	xmlDoc *doc = vt_xml_read(cib);
-	struct config_dependencies *all = doc ? malloc(sizeof *all) : NULL;
+	struct config_dependencies *all = NULL;
+	if (doc)
+		all = malloc(sizeof *all);
 	if (all)
 		config_dependencies_read(all, config_configuration(doc));
 	for (unsigned i = 0; all && i < all->count; i++) {

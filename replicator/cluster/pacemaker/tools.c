@@ -81,7 +81,9 @@ static int explain(const char *tool, struct result r, struct vt_fail *fail)
 int pacemaker_run(const struct pacemaker_call *call, struct vt_fail *fail)
 {
 	struct result r = run_connected(call);
-	int rc = r.code == call->success ? 0 : explain(basename(call->argv[0]), r, fail);
+	int rc = 0;
+	if (r.code != call->success)
+		rc = explain(basename(call->argv[0]), r, fail);
 	if (call->output && rc == 0) {
 		*call->output = r.output;
 		r.output = NULL;
