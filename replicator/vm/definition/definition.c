@@ -27,8 +27,12 @@ void *def_alloc(struct def_vm *def, size_t bytes)
 
 const char *def_strdup(struct def_vm *def, const char *text)
 {
-	char *copy = text[0] ? def_alloc(def, strlen(text) + 1) : NULL;
-	return copy ? strcpy(copy, text) : "";
+	if (!text[0])
+		return "";
+	char *copy = def_alloc(def, strlen(text) + 1);
+	if (!copy)
+		return "";
+	return strcpy(copy, text);
 }
 
 static const char *attr(struct def_vm *def, const xmlNode *n, const char *name)
@@ -84,7 +88,9 @@ static struct def_image read_image(struct def_vm *def, xmlNode *n, const char *f
 
 static const struct def_image *new_image(struct def_vm *def, xmlNode *n)
 {
-	struct def_image *image = n ? def_alloc(def, sizeof *image) : NULL;
+	if (!n)
+		return NULL;
+	struct def_image *image = def_alloc(def, sizeof *image);
 	if (image)
 		*image = read_image(def, n, "format");
 	return image;
@@ -133,7 +139,10 @@ static struct def_disk **take_disks(struct def_vm *def, const xmlNode *parent,
 				    struct def_disk **end)
 {
 	for (xmlNode *n = parent ? parent->children : NULL; n; n = n->next) {
-		if (!vt_xml_is(n, "disk") || !(*end = def_alloc(def, sizeof **end)))
+		if (!vt_xml_is(n, "disk"))
+			continue;
+		*end = def_alloc(def, sizeof **end);
+		if (!*end)
 			continue;
 		read_disk(def, n, *end);
 		end = &(*end)->next;
@@ -241,7 +250,9 @@ struct def_vm def_of(xmlNode *domain)
 
 struct def_vm def_read(const char *xml)
 {
-	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
+	xmlDoc *doc = NULL;
+	if (xml)
+		doc = vt_xml_read(xml);
 	xmlNode *root = xmlDocGetRootElement(doc);
 	struct def_vm def = def_of(root && vt_xml_is(root, "domain") ? root : NULL);
 	def.doc = doc;
@@ -265,7 +276,8 @@ struct def_vm def_read_wrapped(const char *xml)
 struct def_vm def_read_snapshot(const char *xml)
 {
 	struct def_vm def = def_read(xml);
-	const xmlNode *root = def.node = xmlDocGetRootElement(def.doc);
+	def.node = xmlDocGetRootElement(def.doc);
+	const xmlNode *root = def.node;
 	struct def_disk **end = &def.disks;
 	def.valid = root;
 	end = take_disks(&def, vt_xml_child(vt_xml_child(root, "domain"), "devices"), end);

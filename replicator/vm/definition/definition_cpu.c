@@ -26,7 +26,9 @@ bool def_cpu_leaves_on(const char *name, const void *cpu)
 char *def_cpu_features(const char *cpu_xml)
 {
 	xmlDoc *doc = vt_xml_read(cpu_xml);
-	char *list = doc ? calloc(1, strlen(cpu_xml)) : NULL, *end = list;
+	if (!doc)
+		return NULL;
+	char *list = calloc(1, strlen(cpu_xml)), *end = list;
 	for (const xmlNode *n = list ? xmlDocGetRootElement(doc)->children : NULL; n; n = n->next)
 		if (vt_xml_is(n, "feature") && !is_off(n))
 			end = stpcpy(stpcpy(end, end > list ? " " : ""), vt_xml_attr(n, "name"));
@@ -36,7 +38,9 @@ char *def_cpu_features(const char *cpu_xml)
 
 char *def_cpu_model(const xmlNode *cpu)
 {
-	xmlBuffer *xml = vt_xml_child(cpu, "model") ? xmlBufferCreate() : NULL;
+	if (!vt_xml_child(cpu, "model"))
+		return NULL;
+	xmlBuffer *xml = xmlBufferCreate();
 	if (!xml)
 		return NULL;
 	xmlBufferCCat(xml, "<cpu>");

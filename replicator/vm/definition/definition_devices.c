@@ -44,7 +44,6 @@ static void take_passed(struct def_vm *d, const xmlNode *n)
 	const xmlNode *source = vt_xml_child(n, "source");
 	const char *mdev = vt_xml_attr(vt_xml_child(source, "address"), "uuid");
 	char name[64];
-	struct def_need *need;
 	bool interface = vt_xml_is(n, "interface");
 	if (interface ? strcmp(type, "hostdev") != 0 : !vt_xml_is(n, "hostdev"))
 		return;
@@ -55,12 +54,15 @@ static void take_passed(struct def_vm *d, const xmlNode *n)
 		return;
 	bool usb_card = interface && (vt_xml_child(source, "vendor") ||
 				      vt_xml_find(source, "address", "type", "usb"));
-	if (usb_card || strcmp(type, "usb") == 0)
+	if (usb_card || strcmp(type, "usb") == 0) {
 		take_usb(d, source);
-	else if (interface || strcmp(type, "pci") == 0)
+	} else if (interface || strcmp(type, "pci") == 0) {
 		take_pci(d, source);
-	else if ((need = def_need_add(d, DEF_DEVICE, name)) && strcmp(type, "mdev") == 0)
-		need->uuid = def_strdup(d, mdev);
+	} else {
+		struct def_need *need = def_need_add(d, DEF_DEVICE, name);
+		if (need && strcmp(type, "mdev") == 0)
+			need->uuid = def_strdup(d, mdev);
+	}
 }
 
 /* The state of an emulated TPM is where libvirt keeps it, or where the XML of a newer libvirt

@@ -13,7 +13,9 @@
 
 struct def_need *def_need_add(struct def_vm *d, enum def_need_kind kind, const char *name)
 {
-	struct def_need *need = name[0] ? def_alloc(d, sizeof *need) : NULL;
+	if (!name[0])
+		return NULL;
+	struct def_need *need = def_alloc(d, sizeof *need);
 	if (!need)
 		return NULL;
 	*need = (struct def_need){.kind = kind, .name = def_strdup(d, name), .uuid = ""};
@@ -139,7 +141,10 @@ static void add_secret(struct def_vm *d, const xmlNode *user, const char *uuid, 
 	struct def_secret **end = &d->secrets;
 	while (*end)
 		end = &(*end)->next;
-	if (need && (*end = def_alloc(d, sizeof **end)))
+	if (!need)
+		return;
+	*end = def_alloc(d, sizeof **end);
+	if (*end)
 		**end = (struct def_secret){.name = need->name,
 					    .by_usage = !uuid[0],
 					    .key = vt_xml_is(user, "encryption"),

@@ -19,7 +19,9 @@ char *vm_genid_renew(const char *xml, uint64_t event, uint64_t random)
 		xmlNodeSetContent(genid, (const xmlChar *)id);
 		xmlDocDumpMemory(doc, &text, &len);
 	}
-	char *renewed = text ? strdup((const char *)text) : NULL;
+	char *renewed = NULL;
+	if (text)
+		renewed = strdup((const char *)text);
 	xmlFree(text);
 	xmlFreeDoc(doc);
 	return renewed;

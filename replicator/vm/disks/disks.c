@@ -301,7 +301,9 @@ char *vm_disks_format_xml(xmlDoc *doc)
 	xmlChar *text = NULL;
 	int len = 0;
 	xmlDocDumpMemory(doc, &text, &len);
-	char *copy = text ? strdup((const char *)text) : NULL;
+	char *copy = NULL;
+	if (text)
+		copy = strdup((const char *)text);
 	xmlFree(text);
 	return copy;
 }
@@ -327,8 +329,10 @@ char *vm_disks_choose_images(const char *xml, const char *directory, const char 
 	if (def.valid)
 		fit_disks(&f);
 	char *out = NULL;
-	if (refusal->why.code == 0)
-		out = changes->count ? vm_disks_format_xml(def.doc) : strdup(xml);
+	if (refusal->why.code == 0 && changes->count)
+		out = vm_disks_format_xml(def.doc);
+	else if (refusal->why.code == 0)
+		out = strdup(xml);
 	if (!out && refusal->why.code == 0)
 		vt_fail(&refusal->why, -ENOMEM, "no memory");
 	vm_images_free(f.images);
@@ -349,8 +353,11 @@ static void add_source(struct vm_sources *out, const char *file)
 {
 	char real[VT_PATH_MAX];
 	vm_real_path(file, real);
-	if (file[0] && !is_source(out, real) && out->count++ < VM_SOURCES_MAX)
-		memcpy(out->path[out->count - 1], real, sizeof real);
+	if (!file[0] || is_source(out, real))
+		return;
+	if (out->count < VM_SOURCES_MAX)
+		memcpy(out->path[out->count], real, sizeof real);
+	out->count++;
 }
 
 void vm_disks_add_sources(const struct def_vm *def, struct vm_sources *out)
@@ -386,7 +393,9 @@ void vm_disks_keep_undefined(const struct vm_saved *before, struct vm_saved *sav
 {
 	for (unsigned i = 0; i < before->disk_count; i++) {
 		const struct vm_disk *was = &before->disk[i];
-		struct vm_disk *d = was->undefined ? vm_saved_add_disk(saved, was->target) : NULL;
+		if (!was->undefined)
+			continue;
+		struct vm_disk *d = vm_saved_add_disk(saved, was->target);
 		if (d)
 			*d = *was;
 	}
@@ -427,7 +436,9 @@ int vm_disks_in_unit(const char *xml, struct vt_disks where)
 void vm_disks_add_backup_targets(const char *xml, const char *directory, struct vm_sources *out)
 {
 	char root[VT_PATH_MAX], file[VT_PATH_MAX];
-	xmlDoc *doc = xml[0] ? vt_xml_read(xml) : NULL;
+	xmlDoc *doc = NULL;
+	if (xml[0])
+		doc = vt_xml_read(xml);
 	const xmlNode *disks = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "disks");
 	vm_real_path(directory, root);
 	for (const xmlNode *n = disks ? disks->children : NULL; n; n = n->next) {

@@ -94,9 +94,10 @@ static void locate(const struct vt_disks *w, const char *name, struct vt_layer *
 	}
 	if (access(file_of(w, root, l->path, l->now), F_OK) != 0 && l->error == 0)
 		l->error = errno;
-	l->place = root[0] && vt_path_inside(l->path, root) ? VT_IN_UNIT
-		   : is_on_network(l->path)		    ? VT_SHARED
-							    : VT_LOCAL;
+	if (root[0] && vt_path_inside(l->path, root))
+		l->place = VT_IN_UNIT;
+	else
+		l->place = is_on_network(l->path) ? VT_SHARED : VT_LOCAL;
 }
 
 struct vt_layer vt_layers_locate(struct vt_disks where, const char *name)
@@ -126,9 +127,12 @@ static void take_file(const struct vt_disks *w, const char *name, struct vt_step
 	if (s->layer.error != 0 || (!probed && strcmp(s->layer.format, "qcow2") != 0))
 		return;
 	int fd = open(s->layer.now, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
-	int rc = fd < 0 ? -errno : vt_image_names(fd, &s->names);
-	if (fd >= 0)
-		close(fd);
+	if (fd < 0) {
+		s->layer.error = errno;
+		return;
+	}
+	int rc = vt_image_names(fd, &s->names);
+	close(fd);
 	s->layer.error = -rc;
 }
 
@@ -194,11 +198,18 @@ static const struct vt_layer *next_image(struct vt_walk *w)
 {
 	struct vt_step *s = begin(&w->step[w->depth % 2], w->disk, w->depth);
 	const struct vt_step *above = &w->step[1 - w->depth % 2];
-	w->image = w->depth == 0 ? &w->disk->image : w->image ? w->image->below : NULL;
-	bool found =
-	    w->depth < VT_CHAIN_MAX && (w->image ? take_image(&w->where, w->image, s)
-						 : take_name(&w->where, above, above->names.backing,
-							     above->names.backing_format, s));
+	if (w->depth == 0)
+		w->image = &w->disk->image;
+	else if (w->image)
+		w->image = w->image->below;
+	bool found;
+	if (w->depth >= VT_CHAIN_MAX)
+		found = false;
+	else if (w->image)
+		found = take_image(&w->where, w->image, s);
+	else
+		found = take_name(&w->where, above, above->names.backing,
+				  above->names.backing_format, s);
 	w->stage = found ? VT_AT_DATA_FILE : VT_AT_COPY;
 	return found ? &s->layer : NULL;
 }
@@ -235,10 +246,14 @@ struct vt_walk vt_layers_of(const struct def_vm *def, struct vt_disks where)
 const struct vt_layer *vt_layers_next(struct vt_walk *w)
 {
 	const struct vt_layer *l = NULL;
-	while (!l && w->disk)
-		l = w->stage == VT_AT_IMAGE	  ? next_image(w)
-		    : w->stage == VT_AT_DATA_FILE ? next_data_file(w)
-						  : next_copy(w);
+	while (!l && w->disk) {
+		if (w->stage == VT_AT_IMAGE)
+			l = next_image(w);
+		else if (w->stage == VT_AT_DATA_FILE)
+			l = next_data_file(w);
+		else
+			l = next_copy(w);
+	}
 	return l;
 }
 

@@ -67,5 +67,7 @@ char *vm_without_media(const char *xml, struct vt_disks where, struct vm_media *
 	for (const struct def_disk *disk = def.disks; disk; disk = disk->next)
 		if (disk->drive && strcmp(disk->policy, "mandatory") != 0)
 			changed |= fit_drive(disk, where, left_out);
-	return changed ? vm_disks_format_xml(def.doc) : NULL;
+	if (!changed)
+		return NULL;
+	return vm_disks_format_xml(def.doc);
 }

@@ -20,7 +20,9 @@ static char *fit_disks(const struct vt_unitconf *conf, const char *files, const 
 			outside->target, outside->outside);
 		return NULL;
 	}
-	char *portable = saved->intact ? vm_portable(text) : NULL;
+	char *portable = NULL;
+	if (saved->intact)
+		portable = vm_portable(text);
 	char *xml = vm_disks_choose_images(portable ? portable : text, conf->directory, files,
 					   saved, &changes, &refusal);
 	free(portable);

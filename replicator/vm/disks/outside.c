@@ -92,7 +92,9 @@ static void keep_what_it_ran_with(const struct vm_saved *old, struct vm_saved *f
 {
 	for (unsigned i = 0; i < old->disk_count; i++) {
 		const struct vm_disk *was = &old->disk[i];
-		struct vm_disk *d = was->outside[0] ? vm_saved_add_disk(fresh, was->target) : NULL;
+		if (!was->outside[0])
+			continue;
+		struct vm_disk *d = vm_saved_add_disk(fresh, was->target);
 		if (d && !d->outside[0])
 			*d = *was;
 	}

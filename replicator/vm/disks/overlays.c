@@ -21,7 +21,9 @@
 
 void vm_real_path(const char *path, char out[VT_PATH_MAX])
 {
-	char *real = vt_path_hangs(path) ? NULL : realpath(path, NULL);
+	char *real = NULL;
+	if (!vt_path_hangs(path))
+		real = realpath(path, NULL);
 	snprintf(out, VT_PATH_MAX, "%.*s", VT_PATH_MAX - 1, real ? real : path);
 	free(real);
 }
@@ -53,8 +55,9 @@ struct vm_overlay *vm_images_add(struct vm_images *images)
 {
 	if (images->count == images->room) {
 		unsigned room = images->room ? images->room * 2 : 16;
-		struct vm_overlay *more =
-		    room <= VM_OVERLAYS_MAX ? realloc(images->overlay, room * sizeof *more) : NULL;
+		if (room > VM_OVERLAYS_MAX)
+			return NULL;
+		struct vm_overlay *more = realloc(images->overlay, room * sizeof *more);
 		if (!more)
 			return NULL;
 		images->overlay = more;
@@ -110,9 +113,9 @@ static int inspect_image(const struct search *s, int fd, const char *file)
 	if (rc == 0 || !name[0] || !vt_path_resolve_backing(path, name, base))
 		return 0;
 	move_path(base, s->directory, s->at, base_file, sizeof base_file);
-	if (!vt_path_hangs(base_file) && stat(base_file, &base_st) == 0)
-		return add(s, path, base_file, &st, &base_st, head.data_file);
-	return 0;
+	if (vt_path_hangs(base_file) || stat(base_file, &base_st) != 0)
+		return 0;
+	return add(s, path, base_file, &st, &base_st, head.data_file);
 }
 
 static int inspect_oldest(struct search *s)
@@ -126,16 +129,17 @@ static int inspect_oldest(struct search *s)
 /* The file is gone again, or the disk reads it now. */
 static int read_ahead(struct search *s, const char *file)
 {
-	int rc = s->count == AHEAD ? inspect_oldest(s) : 0;
-	if (rc < 0)
-		return rc;
+	if (s->count == AHEAD) {
+		int rc = inspect_oldest(s);
+		if (rc < 0)
+			return rc;
+	}
 	struct ahead *a = &s->ahead[(s->first + s->count) % AHEAD];
 	a->fd = open(file, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
-	if (a->fd < 0) {
-		if (errno != ENOENT)
-			return vt_fail(s->fail, -errno, "can't read %s: %s", file, strerror(errno));
+	if (a->fd < 0 && errno == ENOENT)
 		return 0;
-	}
+	if (a->fd < 0)
+		return vt_fail(s->fail, -errno, "can't read %s: %s", file, strerror(errno));
 	snprintf(a->file, sizeof a->file, "%s", file);
 	(void)posix_fadvise(a->fd, 0, VT_IMAGE_HEAD, POSIX_FADV_WILLNEED);
 	s->count++;
@@ -176,7 +180,8 @@ static int walk(struct search *s)
 	FTSENT *e = NULL;
 	do {
 		errno = 0;
-		e = tree ? fts_read(tree) : NULL;
+		if (tree)
+			e = fts_read(tree);
 		if (e)
 			rc = visit(s, tree, e);
 		else if (errno)
@@ -184,8 +189,10 @@ static int walk(struct search *s)
 	} while (e && rc == 0);
 	while (s->count > 0 && rc == 0)
 		rc = inspect_oldest(s);
-	while (s->count > 0)
-		close(s->ahead[(s->first + --s->count) % AHEAD].fd);
+	while (s->count > 0) {
+		s->count--;
+		close(s->ahead[(s->first + s->count) % AHEAD].fd);
+	}
 	if (tree)
 		fts_close(tree);
 	return rc;
@@ -197,7 +204,11 @@ int vm_images_find(const char *directory, const char *at, struct vm_images **out
 	struct search s = {.all = calloc(1, sizeof *s.all), .fail = fail};
 	vm_real_path(directory, s.directory);
 	vm_real_path(at, s.at);
-	int rc = s.all ? walk(&s) : vt_fail(fail, -ENOMEM, "no memory");
+	if (!s.all) {
+		*out = NULL;
+		return vt_fail(fail, -ENOMEM, "no memory");
+	}
+	int rc = walk(&s);
 	if (rc != 0)
 		vm_images_free(s.all);
 	*out = rc == 0 ? s.all : NULL;

@@ -115,12 +115,14 @@ struct vm_disk *vm_saved_add_disk(struct vm_saved *saved, const char *target)
 	if (known)
 		return &saved->disk[known - saved->disk];
 	size_t count = saved->disk_count + 1;
-	struct vm_disk *more =
-	    count <= DISKS_MAX ? realloc(saved->disk, count * sizeof *more) : NULL;
+	if (count > DISKS_MAX)
+		return NULL;
+	struct vm_disk *more = realloc(saved->disk, count * sizeof *more);
 	if (!more)
 		return NULL;
 	saved->disk = more;
-	struct vm_disk *d = memset(&more[saved->disk_count++], 0, sizeof *d);
+	struct vm_disk *d = &more[saved->disk_count++];
+	memset(d, 0, sizeof *d);
 	snprintf(d->target, sizeof d->target, "%s", target);
 	return d;
 }
@@ -172,7 +174,9 @@ static bool take_unused(struct vm_saved *saved, const char *line, size_t len)
 		return false;
 	while (writer <= VM_WRITER_OTHER && strcmp(word, writers[writer]) != 0)
 		writer++;
-	struct vm_unused *u = writer <= VM_WRITER_OTHER ? vm_saved_add(saved) : NULL;
+	if (writer > VM_WRITER_OTHER)
+		return false;
+	struct vm_unused *u = vm_saved_add(saved);
 	if (!u)
 		return false;
 	*u = (struct vm_unused){.written = {.tv_sec = sec, .tv_nsec = nsec},
@@ -189,7 +193,9 @@ static void take_disk(struct vm_saved *saved, const char *at)
 		     next_word(&at, d.image, sizeof d.image) &&
 		     next_word(&at, d.format, sizeof d.format) &&
 		     next_word(&at, d.outside, sizeof d.outside);
-	struct vm_disk *entry = whole ? vm_saved_add_disk(saved, d.target) : NULL;
+	if (!whole)
+		return;
+	struct vm_disk *entry = vm_saved_add_disk(saved, d.target);
 	if (entry)
 		*entry = d;
 }
@@ -300,7 +306,9 @@ static char *print(const char *xml, const struct vm_saved *saved)
 char *vm_saved_format(const char *xml, const struct vm_saved *saved)
 {
 	char *portable = vm_portable(xml);
-	char *text = portable ? print(portable, saved) : NULL;
+	char *text = NULL;
+	if (portable)
+		text = print(portable, saved);
 	free(portable);
 	return text;
 }
@@ -308,7 +316,8 @@ char *vm_saved_format(const char *xml, const struct vm_saved *saved)
 void vm_saved_host(char out[VT_HOST_NAME_MAX + 1])
 {
 	struct utsname u;
-	snprintf(out, VT_HOST_NAME_MAX + 1, "%s", uname(&u) == 0 ? u.nodename : "");
+	bool known = uname(&u) == 0;
+	snprintf(out, VT_HOST_NAME_MAX + 1, "%s", known ? u.nodename : "");
 }
 
 bool vm_saved_is_older(const struct vm_saved *saved, const char *text, const char *host,

@@ -79,13 +79,19 @@ static int make_parents(const char *file)
 static int copy_file(const char *from, const char *to, enum vt_tpm_old old)
 {
 	int rc = make_parents(to);
-	int source = rc < 0 ? rc : vm_open_directory(from);
-	int target = source < 0 ? source : vm_open_directory(to);
-	rc = target < 0 ? target : vt_tpm_copy_file(source, target, vm_file_name(from), old);
-	if (source >= 0)
+	if (rc < 0)
+		return rc;
+	int source = vm_open_directory(from);
+	if (source < 0)
+		return source;
+	int target = vm_open_directory(to);
+	if (target < 0) {
 		close(source);
-	if (target >= 0)
-		close(target);
+		return target;
+	}
+	rc = vt_tpm_copy_file(source, target, vm_file_name(from), old);
+	close(source);
+	close(target);
 	return rc;
 }
 
@@ -101,7 +107,9 @@ static void find_missing_mark(const char *directory, const char *path, char out[
 
 static void set_mark(const char *mark)
 {
-	int fd = mark[0] ? open(mark, O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600) : -1;
+	if (!mark[0])
+		return;
+	int fd = open(mark, O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
 	if (fd >= 0)
 		close(fd);
 }
@@ -111,10 +119,10 @@ static int put_aside(const char *copy, char replaced[VM_SPARE_PATH])
 {
 	snprintf(replaced, VM_SPARE_PATH, "%.*s" VT_TPM_REPLACED "-%lld", 2 * VT_PATH_MAX + 16,
 		 copy, (long long)time(NULL));
-	int rc = rename(copy, replaced) == 0 ? 0 : -errno;
-	if (rc != 0)
-		replaced[0] = '\0';
-	return rc == -ENOENT ? 0 : rc;
+	if (rename(copy, replaced) == 0)
+		return 0;
+	replaced[0] = '\0';
+	return errno == ENOENT ? 0 : -errno;
 }
 
 /* The copy gets the state's time once that lies so far back that the next write is sure to change
@@ -132,7 +140,9 @@ int vm_spare_update(const char *directory, const char *path, char replaced[VM_SP
 	    kept.st_size == st.st_size && kept.st_mtim.tv_sec == st.st_mtim.tv_sec &&
 	    kept.st_mtim.tv_nsec == st.st_mtim.tv_nsec)
 		return 0;
-	int rc = mark[0] ? put_aside(copy, replaced) : 0;
+	int rc = 0;
+	if (mark[0])
+		rc = put_aside(copy, replaced);
 	if (rc == 0)
 		rc = copy_file(path, copy, VT_TPM_DROPPED);
 	if (rc < 0)

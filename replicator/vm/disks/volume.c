@@ -8,7 +8,9 @@
 virStoragePoolPtr vt_pool_find(virConnectPtr conn, const char *name, bool *known)
 {
 	virStoragePoolPtr *all = NULL, found = NULL;
-	int count = conn ? virConnectListAllStoragePools(conn, &all, 0) : -1;
+	int count = -1;
+	if (conn)
+		count = virConnectListAllStoragePools(conn, &all, 0);
 	for (int i = 0; i < count; i++)
 		if (!found && strcmp(virStoragePoolGetName(all[i]), name) == 0)
 			found = all[i];
@@ -39,8 +41,12 @@ bool vt_volume_path(void *libvirt, const char *pool, const char *volume, char ou
 {
 	bool known;
 	virStoragePoolPtr found = vt_pool_find(libvirt, pool, &known);
-	char *xml = found ? virStoragePoolGetXMLDesc(found, 0) : NULL;
-	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
+	char *xml = NULL;
+	if (found)
+		xml = virStoragePoolGetXMLDesc(found, 0);
+	xmlDoc *doc = NULL;
+	if (xml)
+		doc = vt_xml_read(xml);
 	bool resolved = doc && path_in(xmlDocGetRootElement(doc), volume, out);
 	xmlFreeDoc(doc);
 	free(xml);

@@ -24,7 +24,13 @@ char *vm_read_file(const char *path, struct vt_fail *doubt, struct vt_fail *fail
 	ssize_t n = 0;
 	while (text && len < VM_FILE_MAX && (n = read(fd, text + len, VM_FILE_MAX - len)) > 0)
 		len += (size_t)n;
-	int err = !text ? ENOMEM : n < 0 ? errno : len == VM_FILE_MAX ? EFBIG : 0;
+	int err = 0;
+	if (!text)
+		err = ENOMEM;
+	else if (n < 0)
+		err = errno;
+	else if (len == VM_FILE_MAX)
+		err = EFBIG;
 	close(fd);
 	if (!text || err != 0) {
 		free(text);

@@ -12,9 +12,10 @@ uint64_t vm_kib_of(const char *number, const char *unit)
 	static const char steps[] = "bkmgt";
 	const char *step = strchr(steps, unit[0] ? tolower((unsigned char)unit[0]) : 'k');
 	bool decimal = strlen(unit) == 2;
+	uint64_t factor = decimal ? 1000 : 1024;
 	uint64_t bytes = strtoull(number, NULL, 10);
 	for (; step && step > steps; step--)
-		bytes = bytes > UINT64_MAX >> 10 ? UINT64_MAX : bytes * (decimal ? 1000 : 1024);
+		bytes = bytes > UINT64_MAX >> 10 ? UINT64_MAX : bytes * factor;
 	return bytes >> 10;
 }
 

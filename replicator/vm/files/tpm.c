@@ -53,11 +53,18 @@ static int read_state(int dir, const char *name, struct state *s)
 	int fd = openat(dir, name, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
 	if (fd < 0)
 		return -errno;
-	int rc = fstat(fd, &st) < 0 ? -errno : !S_ISREG(st.st_mode) ? -EINVAL : 0;
+	int rc = 0;
+	if (fstat(fd, &st) < 0)
+		rc = -errno;
+	else if (!S_ISREG(st.st_mode))
+		rc = -EINVAL;
 	if (rc == 0 && st.st_size > STATE_MAX)
 		rc = -EFBIG;
-	if (rc == 0 && !(s->bytes = malloc((size_t)st.st_size + 1)))
-		rc = -ENOMEM;
+	if (rc == 0) {
+		s->bytes = malloc((size_t)st.st_size + 1);
+		if (!s->bytes)
+			rc = -ENOMEM;
+	}
 	while (rc == 0 && s->len < (size_t)st.st_size) {
 		ssize_t n = read(fd, s->bytes + s->len, (size_t)st.st_size - s->len);
 		if (n == 0)
@@ -115,13 +122,16 @@ int vt_tpm_make_directory(const char *path, mode_t mode)
 	bool made = mkdir(path, mode) == 0;
 	if (!made && errno != EEXIST)
 		return -errno;
-	int rc = made && chmod(path, mode) < 0 ? -errno : 0; /* whatever the umask is */
+	if (made && chmod(path, mode) < 0) /* whatever the umask is */
+		return -errno;
 	snprintf(parent, sizeof parent, "%s/..", path);
-	int fd = rc == 0 ? open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
-	if (rc == 0 && (fd < 0 || fsync(fd) < 0))
+	int fd = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (fd < 0)
+		return -errno;
+	int rc = 0;
+	if (fsync(fd) < 0)
 		rc = -errno;
-	if (fd >= 0)
-		close(fd);
+	close(fd);
 	return rc;
 }
 
@@ -133,11 +143,11 @@ static int open_target(const char *to, const char *version)
 	int rc = vt_tpm_make_directory(to, 0711);
 	if (rc == 0)
 		rc = vt_tpm_make_directory(path, 0700);
-	int fd = rc == 0 ? open(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC) : -1;
-	if (rc == 0 && fd < 0)
-		return -errno;
 	if (rc != 0)
 		return rc;
+	int fd = open(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+	if (fd < 0)
+		return -errno;
 	return fd;
 }
 
@@ -150,7 +160,11 @@ static int copy_all(const char *from, const char *to, const char *version, enum 
 			continue;
 		if (at < 0)
 			at = open_target(to, version);
-		rc = at < 0 ? at : vt_tpm_copy_file(e.dir, at, e.name, old);
+		if (at < 0) {
+			rc = at;
+			break;
+		}
+		rc = vt_tpm_copy_file(e.dir, at, e.name, old);
 		if (rc < 0)
 			break;
 		copied += rc > 0;
@@ -269,8 +283,10 @@ int vt_tpm_bind(const char *domain, const char *uuid, const char *directory, str
 			return 0; /* an administrator's own solution */
 		rc = detach(place, fail);
 	}
+	if (rc < 0)
+		return rc;
 	own_path(mark, directory, COPY);
-	int copied = rc == 0 ? take_over(place, own, mark, fail) : rc;
+	int copied = take_over(place, own, mark, fail);
 	if (copied < 0)
 		return copied;
 	record_path(record, domain);
@@ -309,9 +325,11 @@ int vt_tpm_release(const char *domain, const char *uuid, const char *files, stru
 	if (stat(own, &st) < 0 || vt_tpm_place(place, uuid) < 0)
 		return 0;
 	int rc = vt_tpm_unbind(domain, fail);
-	if (rc == 0 && (rc = vt_tpm_make_directory(VT_TPM_LIBVIRT, 0711)) < 0)
-		vt_fail(fail, rc, "cannot make " VT_TPM_LIBVIRT ": %s", strerror(-rc));
-	if (rc == 0)
-		rc = vt_tpm_copy(own, place, VT_TPM_KEPT, fail);
+	if (rc < 0)
+		return rc;
+	rc = vt_tpm_make_directory(VT_TPM_LIBVIRT, 0711);
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot make " VT_TPM_LIBVIRT ": %s", strerror(-rc));
+	rc = vt_tpm_copy(own, place, VT_TPM_KEPT, fail);
 	return rc < 0 ? rc : 0;
 }

@@ -76,22 +76,24 @@ static char *text_of(xmlNode *needs)
 	xmlBuffer *xml = xmlBufferCreate();
 	bool fits = xml && xmlNodeDump(xml, needs->doc, needs, 0, 0) > 0 &&
 		    xmlBufferLength(xml) < VM_NEEDS_MAX;
-	char *text = fits ? strdup((const char *)xmlBufferContent(xml)) : NULL;
+	char *text = NULL;
+	if (fits)
+		text = strdup((const char *)xmlBufferContent(xml));
 	xmlBufferFree(xml);
 	return text;
 }
 
 char *vm_arrival_needs(virConnectPtr conn, const char *status, const char *directory)
 {
-	char *text = NULL;
 	DEF_AUTO struct def_vm def = def_read_wrapped(status);
-	xmlNode *needs =
-	    def.wrapped ? xmlNewDocNode(def.doc, NULL, (const xmlChar *)"needs", NULL) : NULL;
-	if (needs) {
-		add_all(needs, conn, &def, directory);
-		text = text_of(needs);
-	}
-	if (needs && !text) { /* libvirt misses a device by itself, but not a feature */
+	if (!def.wrapped)
+		return NULL;
+	xmlNode *needs = xmlNewDocNode(def.doc, NULL, (const xmlChar *)"needs", NULL);
+	if (!needs)
+		return NULL;
+	add_all(needs, conn, &def, directory);
+	char *text = text_of(needs);
+	if (!text) { /* libvirt misses a device by itself, but not a feature */
 		xmlNodeSetContent(needs, NULL);
 		text = text_of(needs);
 	}
@@ -149,9 +151,11 @@ static int check_disk(const xmlNode *disk, const char *host, struct vt_fail *fai
 
 static bool lacks_network(virConnectPtr conn, const char *name)
 {
-	virNetworkPtr net = conn ? virNetworkLookupByName(conn, name) : NULL;
+	if (!conn)
+		return false;
+	virNetworkPtr net = virNetworkLookupByName(conn, name);
 	if (!net)
-		return conn && virGetLastErrorCode() == VIR_ERR_NO_NETWORK;
+		return virGetLastErrorCode() == VIR_ERR_NO_NETWORK;
 	bool off = virNetworkIsActive(net) == 0;
 	virNetworkFree(net);
 	return off;
@@ -176,9 +180,13 @@ static int check_one(virConnectPtr conn, const xmlNode *n, const char *host, str
 
 int vm_arrival_check(virConnectPtr conn, const char *needs, const char *host, struct vt_fail *fail)
 {
-	xmlDoc *doc = strlen(needs) < VM_NEEDS_MAX ? vt_xml_read(needs) : NULL;
+	xmlDoc *doc = NULL;
+	if (strlen(needs) < VM_NEEDS_MAX)
+		doc = vt_xml_read(needs);
 	const xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
-	int rc = root ? check_features(conn, root, host, fail) : 0;
+	int rc = 0;
+	if (root)
+		rc = check_features(conn, root, host, fail);
 	for (const xmlNode *n = root ? root->children : NULL; n && rc == 0; n = n->next)
 		rc = check_one(conn, n, host, fail);
 	xmlFreeDoc(doc);

@@ -58,12 +58,16 @@ char *vm_features_of_guest(const xmlNode *cpu, const char *offered, const char *
 {
 	if (offered && vm_cpu_is_hosts(def_cpu_mode(cpu)))
 		return choose(offered, def_cpu_leaves_on, cpu);
-	return offered && of_model ? choose(offered, is_of_model, of_model) : NULL;
+	if (!offered || !of_model)
+		return NULL;
+	return choose(offered, is_of_model, of_model);
 }
 
 char *vm_features_lacking(const char *used, const char *offered)
 {
-	return used && offered ? choose(used, is_absent, offered) : NULL;
+	if (!used || !offered)
+		return NULL;
+	return choose(used, is_absent, offered);
 }
 
 /* ---- libvirt --------------------------------------------------------------------------------- */
@@ -78,7 +82,9 @@ static char *ask_baseline(const struct vm_hypervisor *h, const char *cpu_xml)
 	char *all = virConnectBaselineHypervisorCPU(h->conn, or_null(h->emulator), NULL, NULL,
 						    or_null(h->type), &cpu_xml, 1,
 						    VIR_CONNECT_BASELINE_CPU_EXPAND_FEATURES);
-	char *list = all ? def_cpu_features(all) : NULL;
+	char *list = NULL;
+	if (all)
+		list = def_cpu_features(all);
 	free(all);
 	return list;
 }
@@ -114,7 +120,9 @@ static char *remembered(const struct vm_hypervisor *h, const char *question,
 static char *expand(const struct vm_hypervisor *h, const xmlNode *cpu)
 {
 	char *xml = def_cpu_model(cpu);
-	char *list = xml ? remembered(h, xml, ask_baseline) : NULL;
+	char *list = NULL;
+	if (xml)
+		list = remembered(h, xml, ask_baseline);
 	free(xml);
 	return list;
 }
@@ -123,7 +131,9 @@ static char *ask_offer(const struct vm_hypervisor *h, const char *mode)
 {
 	char *list = NULL, *xml = virConnectGetDomainCapabilities(h->conn, or_null(h->emulator),
 								  NULL, NULL, or_null(h->type), 0);
-	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
+	xmlDoc *doc = NULL;
+	if (xml)
+		doc = vt_xml_read(xml);
 	const xmlNode *cpu = vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "cpu");
 	for (const xmlNode *n = cpu ? cpu->children : NULL; n && !list; n = n->next)
 		if (strcmp(vt_xml_attr(n, "name"), mode) == 0)
@@ -142,7 +152,9 @@ char *vm_features_offered(const struct vm_hypervisor *h)
 char *vm_features_used(const struct vm_hypervisor *h, const xmlNode *cpu)
 {
 	char *offered = vm_features_offered(h);
-	char *of_model = vm_cpu_is_hosts(def_cpu_mode(cpu)) ? NULL : expand(h, cpu);
+	char *of_model = NULL;
+	if (!vm_cpu_is_hosts(def_cpu_mode(cpu)))
+		of_model = expand(h, cpu);
 	char *used = vm_features_of_guest(cpu, offered, of_model);
 	free(of_model);
 	free(offered);

@@ -137,14 +137,17 @@ bool vm_only_copy_query(virConnectPtr conn, const struct vt_unitconf *unit,
 	const struct vt_disks where =
 	    vt_disks_with_volumes(conn, directory,
 				  directory[0] ? VT_WORD("%s/data", unit->store) : "");
-	virDomainPtr dom = conn ? virDomainLookupByName(conn, unit->domain) : NULL;
+	virDomainPtr dom = NULL;
+	if (conn)
+		dom = virDomainLookupByName(conn, unit->domain);
 	bool found = dom != NULL;
 	/* Twice: a block job may have ended between libvirt's answer and the look at QEMU. */
 	for (int attempt = 0; found && attempt < 2; attempt++) {
 		DEF_AUTO struct def_vm live = def_query(dom, 0);
-		found = live.live &&
-			vm_only_copy_of(&live, where,
-					is_settled(dom) ? qemu_proc_find(unit->domain) : 0, out);
+		pid_t qemu = 0;
+		if (live.live && is_settled(dom))
+			qemu = qemu_proc_find(unit->domain);
+		found = live.live && vm_only_copy_of(&live, where, qemu, out);
 	}
 	if (!found)
 		*out = (struct vm_only_copy){.text = ""};
@@ -167,7 +170,9 @@ static bool starts_on(const struct def_vm *defined, struct vt_disks where, const
 bool vm_overlay_is_given_up(virConnectPtr conn, const struct vt_unitconf *unit,
 			    struct vm_only_copy *out)
 {
-	virDomainPtr dom = conn ? virDomainLookupByName(conn, unit->domain) : NULL;
+	if (!conn)
+		return false;
+	virDomainPtr dom = virDomainLookupByName(conn, unit->domain);
 	if (!dom)
 		return false;
 	/* In this order, a snapshot in between makes the definition the newer one. */

@@ -111,18 +111,16 @@ static bool ended(int pidfd, int limit_ms)
 static int end(const char *domain, int gentle_ms, int limit_ms, struct vt_fail *fail)
 {
 	pid_t pid = qemu_proc_find(domain);
-	if (pid <= 0) {
-		if (pid != 0)
-			return vt_fail(fail, pid, "can't tell whether QEMU of domain %s runs: %s",
-				       domain, strerror(-pid));
+	if (pid < 0)
+		return vt_fail(fail, pid, "can't tell whether QEMU of domain %s runs: %s", domain,
+			       strerror(-pid));
+	if (pid == 0)
 		return 0;
-	}
 	int pidfd = vt_pidfd_open(pid);
-	if (pidfd < 0) {
-		if (errno != ESRCH)
-			return vt_fail(fail, -errno, "pidfd_open: %s", strerror(errno));
+	if (pidfd < 0 && errno == ESRCH)
 		return 0;
-	}
+	if (pidfd < 0)
+		return vt_fail(fail, -errno, "pidfd_open: %s", strerror(errno));
 	int rc = 0;
 	if (is_qemu_of(pid, domain) == 1) { /* looked at again: the handle is not a successor's */
 		if (gentle_ms > 0)

@@ -58,7 +58,9 @@ bool vm_quiesce_is_released(int handle, long ticket)
 
 int vm_quiesce_thaw(int handle, const char *unit, virDomainPtr dom)
 {
-	int thawed = dom ? virDomainFSThaw(dom, NULL, 0, 0) : 0;
+	int thawed = 0;
+	if (dom)
+		thawed = virDomainFSThaw(dom, NULL, 0, 0);
 	if (thawed < 0 && vm_is_thawed(dom)) /* an agent may be told to refuse freezes */
 		thawed = 0;
 	if (thawed >= 0)
@@ -70,7 +72,9 @@ int vm_quiesce_thaw(int handle, const char *unit, virDomainPtr dom)
 bool vm_quiesce_clean_up(const char *unit, virDomainPtr dom)
 {
 	vm_suspend_clean_up(unit, dom);
-	int handle = unit ? take(MARK(unit), 0) : -ENOENT;
+	if (!unit)
+		return true;
+	int handle = take(MARK(unit), 0);
 	if (handle < 0)
 		return handle != -EBUSY;
 	return vm_quiesce_thaw(handle, unit, dom) >= 0;
@@ -129,7 +133,9 @@ bool vm_suspend_is_in_use(const char *unit)
 
 bool vm_suspend_clean_up(const char *unit, virDomainPtr dom)
 {
-	int handle = unit ? take(SUSPENDED(unit), 0) : -ENOENT;
+	if (!unit)
+		return false;
+	int handle = take(SUSPENDED(unit), 0);
 	if (handle >= 0)
 		vm_suspend_end(handle, unit, dom);
 	return handle >= 0 || handle == -EBUSY;

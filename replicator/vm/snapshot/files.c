@@ -105,7 +105,9 @@ int snapshot_make_overlay(const char *directory, const struct vt_layer *image,
 	const struct timespec later = {.tv_sec = time(NULL) + AHEAD_S};
 	int len = snprintf(overlay, VT_PATH_MAX, "%s/" VM_SNAPSHOT_PREFIX "%s-%08" PRIx32 ".qcow2",
 			   directory, image->target, (uint32_t)vt_random_u64());
-	int rc = len < VT_PATH_MAX ? dir_make(hidden, 0755) : -ENAMETOOLONG;
+	int rc = -ENAMETOOLONG;
+	if (len < VT_PATH_MAX)
+		rc = dir_make(hidden, 0755);
 	if (rc == 0 && create_image(draft, directory, image, fail) < 0)
 		return fail->code;
 	if (rc == 0 && utimensat(AT_FDCWD, draft, (const struct timespec[]){later, later}, 0) != 0)

@@ -250,8 +250,9 @@ static void drop_files_in(xmlNode *domain, const char *directory)
 {
 	for (xmlNode *n = xmlFirstElementChild(domain), *next; n; n = next) {
 		bool goes = names_file_in(n, directory);
-		next =
-		    goes || !xmlFirstElementChild(n) ? after(n, domain) : xmlFirstElementChild(n);
+		next = xmlFirstElementChild(n);
+		if (goes || !next)
+			next = after(n, domain);
 		if (goes)
 			vt_xml_drop(n);
 	}

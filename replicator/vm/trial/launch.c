@@ -53,7 +53,9 @@ void trial_disconnect(struct trial_launch *t)
 
 static xmlDoc *take_xml(char *text)
 {
-	xmlDoc *doc = text ? vt_xml_read(text) : NULL;
+	xmlDoc *doc = NULL;
+	if (text)
+		doc = vt_xml_read(text);
 	free(text);
 	return doc;
 }
@@ -61,7 +63,9 @@ static xmlDoc *take_xml(char *text)
 static bool has_devices(void *ctx, const char *name)
 {
 	virNetworkPtr network = virNetworkLookupByName(ctx, name);
-	xmlDoc *doc = network ? take_xml(virNetworkGetXMLDesc(network, 0)) : NULL;
+	xmlDoc *doc = NULL;
+	if (network)
+		doc = take_xml(virNetworkGetXMLDesc(network, 0));
 	const char *mode =
 	    vt_xml_attr(vt_xml_child(doc ? xmlDocGetRootElement(doc) : NULL, "forward"), "mode");
 	bool has = strcmp(mode, "hostdev") == 0 || strcmp(mode, "passthrough") == 0;
@@ -125,12 +129,13 @@ virDomainPtr trial_create(const struct trial_launch *t)
 bool trial_copy_file(const char *from, const char *to)
 {
 	int in = open(from, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
-	int out = in < 0 ? -1 : open(to, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	if (in < 0)
+		return false;
+	int out = open(to, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	struct stat st;
 	bool whole = out >= 0 && fstat(in, &st) == 0 && st.st_size > 0 &&
 		     sendfile(out, in, NULL, FILE_BYTES_MAX) == st.st_size;
-	if (in >= 0)
-		close(in);
+	close(in);
 	if (out >= 0)
 		close(out);
 	if (out >= 0 && !whole)

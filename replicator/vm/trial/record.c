@@ -45,7 +45,10 @@ void trial_conclude(struct trial_record *r, const struct trial_result *result,
 {
 	enum trial_outcome outcome = result->outcome;
 	bool changed = has_changed(r, basis);
-	r->since_ms = outcome == TRIAL_PASSED ? 0 : changed || !r->since_ms ? now_ms : r->since_ms;
+	if (outcome == TRIAL_PASSED)
+		r->since_ms = 0;
+	else if (changed || !r->since_ms)
+		r->since_ms = now_ms;
 	r->due_ms =
 	    now_ms + (r->since_ms ? MIN(MAX(now_ms - r->since_ms, SOON_MS), HOUR_MS) : HOUR_MS);
 	r->basis = basis;
@@ -113,7 +116,9 @@ long trial_host_basis(void)
 	uint64_t stamp = 0;
 	for (size_t i = 0; i < sizeof patterns / sizeof patterns[0]; i++) {
 		glob_t found = {.gl_pathc = 0};
-		size_t count = glob(patterns[i], 0, NULL, &found) == 0 ? found.gl_pathc : 0;
+		size_t count = 0;
+		if (glob(patterns[i], 0, NULL, &found) == 0)
+			count = found.gl_pathc;
 		for (size_t k = 0; k < count; k++)
 			if (i >= HOOK_PATTERNS || is_program(found.gl_pathv[k]))
 				stamp = vt_stamp_file(stamp, found.gl_pathv[k]);

@@ -58,9 +58,11 @@ void trial_clean_up(const char *unit)
 
 static bool qemu_may_read(const struct trial *t, const struct stat *st)
 {
-	return st->st_mode & (st->st_uid == t->launch.user    ? S_IRUSR
-			      : st->st_gid == t->launch.group ? S_IRGRP
-							      : S_IROTH);
+	if (st->st_uid == t->launch.user)
+		return st->st_mode & S_IRUSR;
+	if (st->st_gid == t->launch.group)
+		return st->st_mode & S_IRGRP;
+	return st->st_mode & S_IROTH;
 }
 
 /*
@@ -87,7 +89,8 @@ static void take_layer(struct trial *t, const struct vt_layer *l)
 static bool make_copy(struct trial *t, struct def_vm *real)
 {
 	char files[VT_PATH_MAX + 8];
-	t->launch.how.nvram = trial_copy_file(real->nvram.file, t->nvram) ? t->nvram : NULL;
+	bool has_nvram = trial_copy_file(real->nvram.file, t->nvram);
+	t->launch.how.nvram = has_nvram ? t->nvram : NULL;
 	if (!trial_build_definition(&t->launch, real))
 		return false;
 	snprintf(files, sizeof files, "%s/data", t->unit->store);

@@ -64,7 +64,9 @@ bool trial_run_for_unit(const struct vt_unitconf *unit, const char *definition, 
 	struct vt_fail doubt, fail = {.code = 0};
 	struct trial_basis basis = trial_basis_of(trial_host_basis(), definition);
 	enum trial_place place = trial_place_of(unit);
-	char *text = place == TRIAL_NOWHERE ? NULL : vm_read_file(definition, &doubt, &fail);
+	if (place == TRIAL_NOWHERE)
+		return false;
+	char *text = vm_read_file(definition, &doubt, &fail);
 	/* Readiness names a file that cannot be read, or that others could have written. */
 	if (!text || doubt.code != 0) {
 		free(text);
@@ -74,7 +76,9 @@ bool trial_run_for_unit(const struct vt_unitconf *unit, const char *definition, 
 	struct trial_record before, record;
 	trial_load(&before, unit->name);
 	vm_saved_parse(text, &saved);
-	char *portable = saved.intact ? vm_portable(text) : NULL; /* as the agent would start it */
+	char *portable = NULL;
+	if (saved.intact)
+		portable = vm_portable(text); /* as the agent would start it */
 	trial_start(unit, portable ? portable : text, out);
 	free(portable);
 	bool has_changed =

@@ -63,7 +63,11 @@ static int replace(const char *path, const char *text)
 	if (fd < 0)
 		return -errno;
 	ssize_t n = write(fd, text, strlen(text));
-	int rc = n < 0 ? -errno : (size_t)n < strlen(text) ? -ENOSPC : 0;
+	int rc = 0;
+	if (n < 0)
+		rc = -errno;
+	else if ((size_t)n < strlen(text))
+		rc = -ENOSPC;
 	if (rc == 0 && (fchmod(fd, 0644) < 0 || fsync(fd) < 0))
 		rc = -errno;
 	close(fd);
@@ -95,7 +99,9 @@ int apparmor_write(const char *dir, const char *unit, const char *directory, str
 	if (!out)
 		return vt_fail(fail, -ENOMEM, "out of memory writing %s", path);
 	put_rules(out, old, unit, directory);
-	rc = fclose(out) == 0 ? 0 : -ENOMEM;
+	rc = 0;
+	if (fclose(out) != 0)
+		rc = -ENOMEM;
 	bool changed = rc == 0 && strcmp(text, old) != 0;
 	if (changed)
 		rc = replace(path, text);
@@ -138,15 +144,16 @@ int apparmor_drop_denial(const char *dir, const char *uuid, const char *image, s
 	const char *path = VT_WORD("%s/libvirt/libvirt-%s.files", dir, uuid);
 	const char *denial = VT_WORD("  deny \"%s\" w,\n", image);
 	char *rules = vm_read_file(path, &doubt, &why);
-	if (!rules) {
-		if (why.code != -ENOENT)
-			return vt_fail(fail, why.code, "cannot read %s: %s", path, why.text);
+	if (!rules && why.code == -ENOENT)
 		return 0;
-	}
+	if (!rules)
+		return vt_fail(fail, why.code, "cannot read %s: %s", path, why.text);
 	bool changed = false;
 	for (char *at; (at = strstr(rules, denial)); changed = true)
 		memmove(at, at + strlen(denial), strlen(at + strlen(denial)) + 1);
-	int rc = changed ? replace(path, rules) : 0;
+	int rc = 0;
+	if (changed)
+		rc = replace(path, rules);
 	free(rules);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc));

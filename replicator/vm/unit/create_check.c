@@ -66,9 +66,9 @@ static int check_unit_file(const struct create_job *job, struct vt_fail *fail)
 	struct stat st;
 	const char *path = VT_UNIT_FILE(job->unit_dir, job->conf.name);
 	if (lstat(path, &st) < 0) {
-		if (errno != ENOENT)
-			return vt_fail(fail, -errno, "cannot access %s: %s", path, strerror(errno));
-		return 0;
+		if (errno == ENOENT)
+			return 0;
+		return vt_fail(fail, -errno, "cannot access %s: %s", path, strerror(errno));
 	}
 	if (lost_store(job, store))
 		return vt_fail(fail, -EEXIST,
@@ -159,9 +159,9 @@ static int check_directory(struct create_job *job, struct vt_fail *fail)
 			       strerror(-job->directory_kind));
 	if (job->directory_kind == DIR_OTHER) {
 		rc = check_plain_path(dir, "the path of the directory", fail);
-		if (rc >= 0)
-			return vt_fail(fail, -ENOTDIR, "%s is not a directory", dir);
-		return rc;
+		if (rc < 0)
+			return rc;
+		return vt_fail(fail, -ENOTDIR, "%s is not a directory", dir);
 	}
 	if (job->directory_kind == DIR_ABSENT)
 		return 0;
@@ -173,7 +173,9 @@ static int check_store_place(const struct create_job *job, struct vt_fail *fail)
 {
 	struct dir_place store, dir;
 	struct statfs fs;
-	const char *at = dir_kind(job->conf.store) == DIR_ABSENT ? job->base : job->conf.store;
+	const char *at = job->conf.store;
+	if (dir_kind(at) == DIR_ABSENT)
+		at = job->base;
 	if (dir_kind(at) == DIR_ABSENT)
 		at = job->parent; /* .vmtwin, not there yet */
 	int rc = dir_place(at, &store);

@@ -39,10 +39,12 @@ int create_lock(const struct create_job *job, struct vt_fail *fail)
 	int rc = dir_make(parent, 0755);
 	if (rc == 0)
 		rc = dir_make(job->unit_dir, 0755);
-	int fd = rc < 0 ? -1 : open(job->unit_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot create %s: %s", job->unit_dir, strerror(-rc));
+	int fd = open(job->unit_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (fd < 0)
-		return vt_fail(fail, rc < 0 ? rc : -errno, "cannot create %s: %s", job->unit_dir,
-			       strerror(rc < 0 ? -rc : errno));
+		return vt_fail(fail, -errno, "cannot create %s: %s", job->unit_dir,
+			       strerror(errno));
 	if (flock(fd, LOCK_EX | LOCK_NB) == 0)
 		return fd;
 	rc = errno;
@@ -138,10 +140,10 @@ static int make_data(const struct create_job *job, struct vt_fail *fail)
 	if (job->good)
 		return move_files(job, fail);
 	int rc = dir_make(job->data, 0711);
-	if (rc == 0)
-		rc = dir_copy_owner(job->data, dir_kind(job->conf.directory) == DIR_EMPTY
-						   ? job->conf.directory
-						   : job->data);
+	if (rc == 0) {
+		bool has_directory = dir_kind(job->conf.directory) == DIR_EMPTY;
+		rc = dir_copy_owner(job->data, has_directory ? job->conf.directory : job->data);
+	}
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot create %s: %s", job->data, strerror(-rc));
 	return 0;

@@ -42,16 +42,15 @@ int create_check_others(const struct create_job *job, struct vt_fail *fail)
 	struct vt_unitconf other;
 	char **names;
 	int n = vt_unit_files(job->unit_dir, &names);
-	if (n < 0) {
-		if (n != -ENOENT)
-			return vt_fail(fail, n, "cannot read %s: %s", job->unit_dir, strerror(-n));
+	if (n == -ENOENT)
 		return 0;
-	}
-	int rc = n < VT_UNITS_MAX
-		     ? 0
-		     : vt_fail(fail, -ENOSPC,
-			       "this host has %d units already, and cannot have more than %d", n,
-			       VT_UNITS_MAX);
+	if (n < 0)
+		return vt_fail(fail, n, "cannot read %s: %s", job->unit_dir, strerror(-n));
+	int rc = 0;
+	if (n >= VT_UNITS_MAX)
+		rc = vt_fail(fail, -ENOSPC,
+			     "this host has %d units already, and cannot have more than %d", n,
+			     VT_UNITS_MAX);
 	for (int i = 0; i < n && rc == 0; i++) {
 		if (!vt_unit_name_ok(names[i]))
 			continue;

@@ -57,7 +57,8 @@ static int check(struct destroy_job *j, struct vt_fail *fail)
 			       "%s contains files, although the VM's files are in %s; move them "
 			       "away first; nothing was changed",
 			       dir, j->data);
-	strcpy(j->files, dir_kind(j->data) == DIR_ABSENT ? dir : j->data);
+	bool has_data = dir_kind(j->data) != DIR_ABSENT;
+	strcpy(j->files, has_data ? j->data : dir);
 	if (dir_kind(j->meta) == DIR_ABSENT)
 		return 0; /* an earlier run got further */
 	rc = metafile_open(&j->lock, j->meta, &d, &damaged, fail);
@@ -86,7 +87,9 @@ static int restore_states(const struct destroy_job *j, const char *xml, const ch
 		bool inside = vt_path_inside(states.path[i], directory);
 		snprintf(path, sizeof path, "%s%s", inside ? files : "",
 			 states.path[i] + (inside ? strlen(directory) : 0));
-		int rc = vm_spare_is_missing(path) ? vm_spare_restore(files, path) : 0;
+		if (!vm_spare_is_missing(path))
+			continue;
+		int rc = vm_spare_restore(files, path);
 		if (rc < 0)
 			return vt_fail(fail, rc, "cannot restore %s from %s/" VM_SPARE_DIR ": %s",
 				       path, files, strerror(-rc));
@@ -98,13 +101,16 @@ static int restore_states(const struct destroy_job *j, const char *xml, const ch
 static int give_back_tpm(const struct destroy_job *j, struct vt_fail *fail)
 {
 	static const char element[] = "<uuid>";
-	const char *files = dir_kind(j->data) == DIR_ABSENT ? j->conf.directory : j->data;
+	bool has_data = dir_kind(j->data) != DIR_ABSENT;
+	const char *files = has_data ? j->data : j->conf.directory;
 	char path[DIR_PATH_MAX + sizeof j->conf.domain + 8], uuid[37] = "",
 							     *xml = calloc(1, XML_MAX);
 	if (!xml)
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	snprintf(path, sizeof path, "%s/%s.xml", files, j->conf.domain);
-	const char *at = vt_read_file(path, xml, XML_MAX, NULL) == 0 ? strstr(xml, element) : NULL;
+	const char *at = NULL;
+	if (vt_read_file(path, xml, XML_MAX, NULL) == 0)
+		at = strstr(xml, element);
 	if (at)
 		snprintf(uuid, sizeof uuid, "%s", at + sizeof element - 1);
 	int rc = restore_states(j, xml, files, fail);
@@ -141,7 +147,11 @@ static int keep_meta(struct destroy_job *j, struct vt_fail *fail)
 
 int destroy_remove_unit_file(const struct destroy_job *j, struct vt_fail *fail)
 {
-	int rc = unlink(j->file) < 0 ? -errno : dir_flush(j->unit_dir);
+	int rc;
+	if (unlink(j->file) < 0)
+		rc = -errno;
+	else
+		rc = dir_flush(j->unit_dir);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot remove %s: %s; the VM's files are in %s again",
 			       j->file, strerror(-rc), j->conf.directory);

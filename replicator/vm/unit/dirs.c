@@ -90,7 +90,9 @@ int dir_flush(const char *path)
 	int fd = open_dir(path);
 	if (fd < 0)
 		return fd;
-	int rc = fsync(fd) < 0 ? -errno : 0;
+	int rc = 0;
+	if (fsync(fd) < 0)
+		rc = -errno;
 	close(fd);
 	return rc;
 }
@@ -145,10 +147,14 @@ mode_t dir_unit_mode(const char *path)
 int dir_give_to_root(const char *path)
 {
 	mode_t mode = dir_unit_mode(path);
-	int fd = mode ? open_dir(path) : -1;
+	if (!mode)
+		return 0;
+	int fd = open_dir(path);
 	if (fd < 0)
-		return mode ? fd : 0;
-	int rc = fchown(fd, 0, (gid_t)-1) < 0 || fchmod(fd, mode) < 0 || fsync(fd) < 0 ? -errno : 0;
+		return fd;
+	int rc = 0;
+	if (fchown(fd, 0, (gid_t)-1) < 0 || fchmod(fd, mode) < 0 || fsync(fd) < 0)
+		rc = -errno;
 	close(fd);
 	return rc;
 }
@@ -159,7 +165,9 @@ int dir_immutable(const char *path, bool on)
 	int fd = open_dir(path);
 	if (fd < 0)
 		return fd;
-	int rc = ioctl(fd, FS_IOC_GETFLAGS, &flags) < 0 ? -errno : 0;
+	int rc = 0;
+	if (ioctl(fd, FS_IOC_GETFLAGS, &flags) < 0)
+		rc = -errno;
 	int wanted = on ? flags | FS_IMMUTABLE_FL : flags & ~FS_IMMUTABLE_FL;
 	if (rc == 0 && wanted != flags && ioctl(fd, FS_IOC_SETFLAGS, &wanted) < 0)
 		rc = -errno;

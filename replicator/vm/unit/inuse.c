@@ -41,9 +41,11 @@ static bool of_tree(const struct tree *t, int dir, const char *name)
 	if (statx(dir, name, AT_STATX_DONT_SYNC, STATX_INO | STATX_TYPE, &st) < 0)
 		return false; /* closed meanwhile */
 	uint64_t inode = st.stx_ino;
-	return st.stx_dev_major == t->dev_major && st.stx_dev_minor == t->dev_minor &&
-	       (t->inode ? bsearch(&inode, t->inode, t->count, sizeof inode, by_number) != NULL
-			 : S_ISREG(st.stx_mode));
+	if (st.stx_dev_major != t->dev_major || st.stx_dev_minor != t->dev_minor)
+		return false;
+	if (!t->inode)
+		return S_ISREG(st.stx_mode);
+	return bsearch(&inode, t->inode, t->count, sizeof inode, by_number) != NULL;
 }
 
 /* They end, or let go of the files, together with the VM. */
@@ -135,10 +137,13 @@ static int inspect_loop_devices(const struct scan *l)
 
 static int inspect_all(struct scan l)
 {
-	int rc, error = 0;
+	int error = 0;
 	VT_DIR_EACH_AT (e, AT_FDCWD, "/proc", &error) {
 		long pid = strtol(e.name, NULL, 10);
-		if (pid > 0 && pid != getpid() && (rc = inspect_process(&l, e.dir, e.name)) != 0)
+		if (pid <= 0 || pid == getpid())
+			continue;
+		int rc = inspect_process(&l, e.dir, e.name);
+		if (rc != 0)
 			return rc;
 	}
 	if (error)

@@ -20,6 +20,13 @@ static void print_time(FILE *out, time_t when)
 		fputs(text, out);
 }
 
+static const char *members_text(const struct core_era *era)
+{
+	if (era->members == 3)
+		return "both";
+	return era->members == 1 ? "slot 0 alone" : "slot 1 alone";
+}
+
 static void print_record(FILE *out, const struct meta_record *rec)
 {
 	const struct core_durable *d = &rec->durable;
@@ -32,10 +39,7 @@ static void print_record(FILE *out, const struct meta_record *rec)
 	for (uint32_t i = 0; i < d->log.count; i++) {
 		const struct core_era *e = &d->log.era[i];
 		fprintf(out, "    %llu %016llx %u %s%s%s%s\n", (unsigned long long)e->number,
-			(unsigned long long)e->id, e->writer,
-			e->members == 3	  ? "both"
-			: e->members == 1 ? "slot 0 alone"
-					  : "slot 1 alone",
+			(unsigned long long)e->id, e->writer, members_text(e),
 			e->flags & CORE_ERA_FORCED ? ", forced" : "",
 			e->flags & CORE_ERA_CONFIRMED ? ", confirmed" : "",
 			e->flags & CORE_ERA_TAIL ? ", tail" : "");
@@ -52,8 +56,16 @@ static int read_slot(const char *store, int slot, char *path, struct meta_record
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
 	if (fd < 0)
 		return -errno;
-	ssize_t n = fstat(fd, &st) < 0 ? -1 : pread(fd, bytes, sizeof bytes, 0);
-	int rc = n < 0 ? -errno : n == (ssize_t)sizeof bytes ? meta_decode(rec, bytes) : -EBADMSG;
+	ssize_t n = -1;
+	if (fstat(fd, &st) == 0)
+		n = pread(fd, bytes, sizeof bytes, 0);
+	int rc;
+	if (n < 0)
+		rc = -errno;
+	else if (n != (ssize_t)sizeof bytes)
+		rc = -EBADMSG;
+	else
+		rc = meta_decode(rec, bytes);
 	close(fd);
 	*when = st.st_mtim.tv_sec;
 	return rc;
@@ -109,11 +121,12 @@ static void print_slot(FILE *out, const char *store, int slot)
 		print_record(out, &rec);
 	else if (rc == -EBADMSG)
 		fprintf(out, "  damaged, or being written at this moment\n");
+	else if (rc == -ENODATA)
+		fprintf(out, "  never written\n");
+	else if (rc == -EPROTONOSUPPORT)
+		fprintf(out, "  written by another version of vmtwin\n");
 	else
-		fprintf(out, "  %s\n",
-			rc == -ENODATA		 ? "never written"
-			: rc == -EPROTONOSUPPORT ? "written by another version of vmtwin"
-						 : strerror(-rc));
+		fprintf(out, "  %s\n", strerror(-rc));
 }
 
 void record_print_slots(FILE *out, const char *store)

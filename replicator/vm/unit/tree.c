@@ -138,10 +138,13 @@ static int by_number(const void *a, const void *b)
 
 static int read_all(struct reader *r, FTS *fts)
 {
-	FTSENT *e;
 	dev_t dev = 0;
 	int rc = 0;
-	while (rc == 0 && (errno = 0, e = fts_read(fts)) != NULL) {
+	while (rc == 0) {
+		errno = 0;
+		FTSENT *e = fts_read(fts);
+		if (!e)
+			break;
 		if (e->fts_level == FTS_ROOTLEVEL && e->fts_info == FTS_D)
 			dev = e->fts_statp->st_dev;
 		rc = add_entry(r, e, dev);

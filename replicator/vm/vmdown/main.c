@@ -51,7 +51,8 @@ static int destroy(virConnectPtr conn, const char *unit, const char *name)
 		rc = NOT_RUNNING;
 	if (active != 0 && virDomainDestroy(domain) < 0) {
 		vt_log(VT_ERR, unit, "libvirt can't destroy domain %s: %s", name, reason());
-		rc = virDomainIsActive(domain) == 0 ? 0 : 1;
+		if (virDomainIsActive(domain) != 0)
+			rc = 1;
 	}
 	virDomainFree(domain);
 	return rc;
@@ -99,7 +100,9 @@ int main(int argc, char **argv)
 	}
 	const char *unit = argv[1], *domain = argv[2];
 	vt_reset_sigchld();
-	int asked = limit_ms > 0 ? by_libvirt_within(unit, domain, limit_ms) : 1;
+	int asked = 1;
+	if (limit_ms > 0)
+		asked = by_libvirt_within(unit, domain, limit_ms);
 	if (asked == 0)
 		vt_log(VT_NOTICE, unit, "domain %s does not run here any more", domain);
 	if (asked == 0 || (asked == NOT_RUNNING && qemu_proc_find(domain) == 0))

@@ -109,7 +109,9 @@ static void find_qemu(struct guard *g)
 	if (g->qemu)
 		return;
 	pid_t pid = qemu_proc_find(g->config.domain);
-	int fd = pid > 0 ? vt_pidfd_open(pid) : -1;
+	if (pid <= 0)
+		return;
+	int fd = vt_pidfd_open(pid);
 	if (fd < 0)
 		return;
 	if (qemu_proc_find(g->config.domain) != pid) { /* the number is another process's by now */

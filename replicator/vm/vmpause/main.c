@@ -126,7 +126,11 @@ static int run(struct pause *p)
 	const char *why = NULL;
 	take_orders(p, -1);
 	suspend_start(p->domain);
-	while (!(why = p->by_ns ? hold(p) : NULL)) {
+	for (;;) {
+		if (p->by_ns)
+			why = hold(p);
+		if (why)
+			break;
 		release(p);
 		if (!p->by_ns)
 			return 0;

@@ -36,7 +36,9 @@ static bool suspend(virDomainPtr dom)
 static bool resume(virDomainPtr dom)
 {
 	struct timespec now;
-	int state = virDomainResume(dom) == 0 ? VIR_DOMAIN_RUNNING : state_of(dom);
+	int state = VIR_DOMAIN_RUNNING;
+	if (virDomainResume(dom) != 0)
+		state = state_of(dom);
 	if (state == VIR_DOMAIN_RUNNING && clock_gettime(CLOCK_REALTIME, &now) == 0)
 		virDomainSetTime(dom, now.tv_sec, (unsigned)now.tv_nsec, 0);
 	return state >= 0 && state != VIR_DOMAIN_PAUSED;
@@ -46,7 +48,9 @@ static bool resume(virDomainPtr dom)
 static bool take_step(const char *domain, bool (*step)(virDomainPtr dom))
 {
 	virConnectPtr conn = vm_libvirt_open(VT_LIBVIRT_URI);
-	virDomainPtr dom = conn ? virDomainLookupByName(conn, domain) : NULL;
+	virDomainPtr dom = NULL;
+	if (conn)
+		dom = virDomainLookupByName(conn, domain);
 	bool done = dom && step(dom);
 	if (dom)
 		virDomainFree(dom);
