@@ -52,7 +52,10 @@ static void on_group(void *ctx, const char *group)
 		vt_message(a->rival, sizeof a->rival, "%s", rival);
 }
 
-/* Both hosts see all joins in one order. So whoever sees its own sees each earlier one. */
+/*
+ * Both hosts see all joins in the same order. So a process that sees its own claim also sees every
+ * earlier one.
+ */
 static int try_once(struct errand_group *claim, struct attempt *a, struct vt_fail *fail)
 {
 	for (uint64_t end_ns = vt_boottime_in_ms(JOIN_MS); vt_boottime_ns() < end_ns;
@@ -71,7 +74,10 @@ static int try_once(struct errand_group *claim, struct attempt *a, struct vt_fai
 		       "corosync does not answer on this host; see `systemctl status corosync`");
 }
 
-/* Two that begin at once may see each other. Both step back, and chance lets one be first. */
+/*
+ * Two commands that begin at once may see each other. Both withdraw, and retry after a random
+ * delay.
+ */
 static int take(struct errand_group *claim, enum claim_kind kind, const char *unit,
 		const char *holder, struct vt_fail *fail)
 {

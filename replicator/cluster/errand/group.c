@@ -27,7 +27,9 @@ static void on_alarm(int signal_number)
 	_exit(1);
 }
 
-/* Read for each message, so a new cluster key counts at once. Units' ids are random: none is this.
+/*
+ * The key is read for each message, so that a new cluster key applies at once. The label takes the
+ * place of a unit's id; those ids are random, so none equals it.
  */
 static int read_key(uint8_t key[ERRAND_KEY_BYTES], struct vt_fail *fail)
 {

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * vmtwin-fencewatch: asks Pacemaker's fencer what it has fenced, and says it in lines (see
- * core/fence_history.h). A process of its own because the fencer's calls block; whoever reads kills
- * and restarts it when an answer is overdue. Must run as root: to others the fencer tells nothing.
+ * vmtwin-fencewatch reads the fencing history from Pacemaker's fencer, and prints it as lines (see
+ * core/fence_history.h). It is a separate process because the fencer's calls block; its reader
+ * kills and restarts it when an answer is overdue. It must run as root, because the fencer gives
+ * other users no information.
  *
  *   vmtwin-fencewatch [--fd N]     N: one socket instead of standard input and output
  *
- * A line comes at start, at each fencing notification, for each byte read, and every 5 s. End of
- * input ends it.
+ * It prints a line at start, at each fencing notification, for each byte read, and every 5 s. It
+ * exits at the end of its input.
  *
  *   vmtwin-fencewatch --monitor DEVICE SECONDS     only exits with 0 if that fence device answers
  */
@@ -27,7 +28,9 @@
 #include "base/log.h"
 #include "protocol/core/fence_history.h"
 
-/* The protocol's own words, for Pacemakers whose headers no longer name them. */
+/*
+ * These are the protocol's strings, for releases of Pacemaker whose headers no longer define them.
+ */
 #ifndef T_STONITH_NOTIFY_FENCE
 #define T_STONITH_NOTIFY_FENCE "st_notify_fence"
 #endif
@@ -50,9 +53,9 @@ enum {
 struct watch {
 	stonith_t *st; /* NULL: not connected */
 	int fd;
-	bool down_logged;    /* the log has it that the fencer does not answer */
+	bool down_logged;    /* the fencer's silence has been logged */
 	bool due;	     /* a line is to be written */
-	uint64_t settled_ns; /* the history may be believed from then on */
+	uint64_t settled_ns; /* the history can be trusted from this time on */
 	struct vt_fence_snapshot snap;
 	char line[VT_FENCE_LINE_MAX];
 };
@@ -62,8 +65,10 @@ static uint64_t later_ns(unsigned ms)
 	return vt_boottime_in_ms(ms);
 }
 
-/* Most notifications only wake us: the history is read afresh whatever they say. The library gives
- * its callbacks no context; each dispatch is followed by a line. */
+/*
+ * Most notifications only wake this process: the history is read again, whatever they contain. The
+ * library gives its callbacks no context, so each dispatch is followed by a line.
+ */
 static void on_notify(stonith_t *st, stonith_event_t *event)
 {
 	(void)st;
@@ -86,7 +91,7 @@ static void lost(struct watch *w)
 	disconnect(w);
 }
 
-/* Static for the same reason. */
+/* This is static because the library gives its callbacks no context. */
 static struct vt_fence_live live;
 
 static void on_fence(stonith_t *st, stonith_event_t *event)
@@ -101,9 +106,9 @@ static void on_fence(stonith_t *st, stonith_event_t *event)
 }
 
 /*
- * The library's dispatch spins for ever on a connection that was hung up: it is never called on
- * one, and since the fencer may die in the middle of it, an alarm ends us then (we are started
- * again).
+ * The library's dispatch spins for ever on a connection that was hung up, so it is never called on
+ * one. The fencer may also die during the call; an alarm then ends this process, and vmtwind
+ * restarts it.
  */
 static void dispatch(struct watch *w, int events)
 {
@@ -140,8 +145,8 @@ static int sign_on(struct watch *w)
 }
 
 /*
- * A fencer that has just started gets its history from its peers a moment later: old fencings would
- * look new. What it says is not believed before it had time for that.
+ * A fencer that has just started gets its history from its peers a moment later, and old fencings
+ * would then look new. So its history is not trusted until it has had time for that.
  */
 static void connect_fencer(struct watch *w)
 {
@@ -205,8 +210,10 @@ static void take_snapshot(struct watch *w, struct vt_fence_snapshot *snap)
 	if (!w->st || snap->read_ns < w->settled_ns)
 		return;
 	int rc = read_history(w, snap);
-	/* A fencing that the history calls done, and not pending any more, was told before it was
-	 * read. */
+	/*
+	 * If the history lists a fencing as done and no longer pending, its notification was sent
+	 * before the history was read.
+	 */
 	struct pollfd pending = {.fd = w->fd, .events = POLLIN};
 	for (int i = 0; rc == 0 && w->st && i < EVENTS_MAX && poll(&pending, 1, 0) > 0; i++)
 		dispatch(w, pending.revents);
@@ -234,7 +241,7 @@ static int write_snapshot(struct watch *w)
 	return n == len ? 0 : -EPIPE;
 }
 
-/* False at the end of input. */
+/* Reads pending requests. Returns false at the end of input. */
 static bool take_requests(struct watch *w)
 {
 	char bytes[64];

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What workers are told: the present facts at attachment, and each change after it. */
+/* Sends workers the cluster's current state when they are attached, and each change afterwards. */
 #include "cluster/master/networks.h"
 
 #include <errno.h>
@@ -21,8 +21,10 @@
 #include "cluster/master/worker.h"
 #include "protocol/wire/group.h"
 
-/* Both hosts of the unit as the cluster knows them. 0, or -EINVAL with the reason in
- * unit->trouble. */
+/*
+ * Finds the cluster's nodes for both hosts of the unit. Returns 0, or -EINVAL with the reason in
+ * unit->problem.
+ */
 static int find_hosts(struct master_unit *unit, const struct vt_node **self,
 		      const struct vt_node **peer)
 {
@@ -216,7 +218,7 @@ void master_notify_proof(struct master *m, uint64_t sent_ns)
 	}
 }
 
-/* For people at the other host: what this host knows of the unit. */
+/* The other host only displays this status. */
 void master_send_status(struct master_unit *unit)
 {
 	struct group_msg msg = {.kind = GROUP_STATUS};
@@ -225,7 +227,7 @@ void master_send_status(struct master_unit *unit)
 		return;
 	memcpy(msg.unit, unit->name, sizeof msg.unit);
 	vt_kv_init(kv);
-	if (unit->silent) { /* of equal keys the first counts */
+	if (unit->silent) { /* of equal keys, the first one counts */
 		vt_kv_add(kv, "colour", "%s", vt_colour_names[VT_RED]);
 		vt_kv_add(kv, "text", "%.200s", unit->problem);
 	}

@@ -15,7 +15,7 @@ struct master_unit;
 
 /*
  * Checks that the unit file's hosts are this host and another node of the cluster. Returns 0, also
- * if the cluster is not joined yet, or -EINVAL with the reason in unit->trouble.
+ * if the cluster is not joined yet, or -EINVAL with the reason in unit->problem.
  */
 int master_check_hosts(struct master_unit *unit);
 /*

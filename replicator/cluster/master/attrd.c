@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Tells Pacemaker's attribute manager the units' values, the newest ones only. Its only public
- * interface is a command for one value. Few of these run at a time, so that many units neither
- * flood the host nor use up the jobs that a fencing needs. New scores come first, in the order in
- * which they changed.
+ * Sends the newest values of the units' attributes to Pacemaker's attribute manager. Its only
+ * public interface is a command that sets one value. Only a few such commands run at a time, so
+ * that many units neither flood the host nor use up the jobs that a fencing needs. New scores are
+ * sent first, in the order in which they changed.
  */
 #include "cluster/master/master.h"
 
@@ -17,12 +17,17 @@
 #include "cluster/master/unit.h"
 #include "cluster/pacemaker/tools.h"
 
-/* It keeps a display out of the CIB for longer than display.c takes to write it there. */
+/*
+ * This delay keeps a displayed value out of the CIB for longer than display.c takes to write it
+ * there.
+ */
 #define DISPLAY_DELAY "--delay=40s"
 
 enum {
 	COMMANDS_MAX = 4, /* at a time; all but one are kept free for new scores */
-	/* Values may be lost with Pacemaker, and an agent may withdraw a score: they are repeated.
+	/*
+	 * Values are sent again periodically: Pacemaker may lose them, and an agent may withdraw a
+	 * score.
 	 */
 	SCORE_REFRESH_MS = 60000,
 	DISPLAY_REFRESH_MS = 600000,
@@ -42,7 +47,7 @@ const char *master_attrd_name(const struct master_published *p, char out[MASTER_
 
 static void on_due(void *data);
 
-/* Not at once: an event may change the values of all units. */
+/* Sending is left to a timer, because one event may change the values of all units. */
 static void schedule_poll(struct master *m, unsigned ms)
 {
 	master_timer(m, &m->attrd.timer, ms, m, on_due);
@@ -73,7 +78,7 @@ static void taken(struct master *m, struct master_published *p)
 	if (p->is_new)
 		master_display_follow(p);
 	if (p->due_ns)
-		return; /* it has changed meanwhile */
+		return; /* the value has changed meanwhile */
 	p->is_new = false;
 	if (p->unit->state != MASTER_DOWN && (p->kind == MASTER_SCORE || p->want[0]))
 		p->due_ns = vt_boottime_in_ms(p->kind == MASTER_SCORE ? SCORE_REFRESH_MS
@@ -115,7 +120,10 @@ static void send_update(struct master *m, struct master_published *p)
 		on_done(m, p, rc);
 }
 
-/* The value that is due first; NULL: none is. A resource's name comes with its next start. */
+/*
+ * Returns the value that is due first, or NULL if there is none. A score is skipped while the
+ * resource's name is unknown; that name comes with the next start.
+ */
 static struct master_published *earliest(const struct master *m, bool only_new_scores)
 {
 	struct master_published *first = NULL;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Corosync: joining the group, quorum, lease proofs. A broken handle is not mended in place: the
- * token of each unit is bound to it (docs/internals/PROTOCOL.md), so the master says that quorum is
- * unknown and ends; its supervisor starts the next one, to which the workers attach afresh.
+ * The connection to corosync: joins the group, follows quorum, and sends the proofs that renew
+ * leases. A broken handle is not repaired in place, because each unit's token is bound to it
+ * (docs/internals/PROTOCOL.md). Instead the master reports that quorum is unknown, and exits. Its
+ * supervisor starts a new master, to which the workers attach again.
  */
 #include "cluster/master/master.h"
 
@@ -32,7 +33,7 @@
 #include "protocol/system/totem.h"
 #include "protocol/wire/group.h"
 
-#define MASTER_GROUP_QUEUE_MAX 256 /* messages CPG does not take: the master ends */
+#define MASTER_GROUP_QUEUE_MAX 256 /* with so many unsent messages, the master exits */
 #define MASTER_CLUSTER_CALL_S 10   /* a corosync call that blocks longer ends the master */
 #define MASTER_GROUP_RETRY_MS 20
 /* "is not understood" is logged at most this often */
@@ -83,8 +84,10 @@ void master_cluster_lost(struct master *m, const char *why)
 	master_exit(m, 1);
 }
 
-/* Quorum is looked at before anything of the group is acted upon: what a worker hears from the
- * group never comes before the loss of quorum that preceded it. */
+/*
+ * Quorum is checked before any event of the group is handled. So a worker never receives a group
+ * event before the loss of quorum that preceded it.
+ */
 bool master_refresh_quorum(struct master *m)
 {
 	if (m->closing || vt_quorum_dispatch(m->quorum) == 0)
@@ -180,11 +183,11 @@ static const char *name_of(const struct vt_node *node)
 {
 	if (!node)
 		return "an unknown node";
-	/* as long as nobody has called it by a name */
+	/* The address stands in until the node has been given a name. */
 	return node->name[0] ? node->name : node->addr[0];
 }
 
-/* A master of another version says something every second. */
+/* The log is rate-limited, because a master of another version sends a message every second. */
 static void log_bad_message(struct master *m, uint64_t sender, int rc)
 {
 	const struct vt_node *node = vt_nodes_by_id(&m->nodes, (uint32_t)(sender >> 32));
@@ -202,7 +205,10 @@ static void log_bad_message(struct master *m, uint64_t sender, int rc)
 		   : "damaged");
 }
 
-/* Every message waits for a new membership. That says nothing about the network's speed. */
+/*
+ * While a new membership forms, every message is delayed. Such delays are not recorded, because
+ * they do not reflect the network's speed.
+ */
 static void note_ring_delay(struct master *m, uint64_t sent_ns)
 {
 	uint64_t now = vt_boottime_ns();
@@ -370,7 +376,7 @@ void master_group_send(struct master *m, const struct group_msg *msg)
 {
 	uint8_t packet[GROUP_PACKET_MAX];
 	if (!m->ready || m->closing)
-		return; /* not in the group: nobody hears us, and all know it (PROCDOWN) */
+		return; /* not in the group, as all members know (PROCDOWN) */
 	int len = group_encode(msg, packet);
 	if (len < 0) {
 		vt_log(VT_ERR, msg->unit, "a message to the group is too large; dropped");
@@ -406,14 +412,14 @@ static void on_proof_due(void *data)
 	msg.u.proof.sent_ns = vt_boottime_ns(); /* before sending: the lease is timed from here */
 	int len = group_encode(&msg, packet);
 	int rc = vt_cpg_send(m->cpg, packet, (size_t)len);
-	if (rc < 0 &&
-	    rc != -EAGAIN) /* -EAGAIN: no proof this time; a late one would be worth less */
+	/* After -EAGAIN this proof is skipped, because a late one would be worth less. */
+	if (rc < 0 && rc != -EAGAIN)
 		master_cluster_lost(m, "sending to the group");
 }
 
 /* ---- joining ---- */
 
-/* A corosync that hangs would hang us: its calls have no limits of their own (S7). */
+/* corosync's calls have no timeouts, so a corosync that hangs would hang the master (S7). */
 static void on_alarm(int signal_number)
 {
 	static const char text[] =

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The control socket's requests (their meaning: ipc/client.h). A request concerning a unit is held
- * until the unit's worker is attached, then passed on; its answer, or what happened to the worker,
- * or its time limit, whichever is first, is the reply.
+ * Serves the requests of the control socket (ipc/client.h describes them). A request about a unit
+ * is held until the unit's worker is attached, and then passed on. The reply is whichever comes
+ * first: the worker's answer, what has happened to the worker, or a timeout.
  */
 #include "cluster/master/master.h"
 
@@ -61,7 +61,7 @@ static void finish(struct master_request *request, int rc, const char *text)
 	remove_request(request);
 }
 
-/* In place of a worker: none is there, or only for a moment none. */
+/* Replies in place of a worker that is absent, or absent only for a moment. */
 static void reply_role(struct vt_ipcs_conn *conn, const char *role, bool restarting)
 {
 	struct vt_kv kv;
@@ -76,7 +76,7 @@ static void reply_role(struct vt_ipcs_conn *conn, const char *role, bool restart
 	vt_ipcs_reply(conn, &kv);
 }
 
-/* What keeps a request of this unit from being answered, for people. */
+/* Writes a message that explains why this unit's requests are not answered. */
 static void explain(const struct master_unit *unit, char *out, size_t cap)
 {
 	const struct master *m = unit->m;
@@ -144,7 +144,7 @@ static void add_request(struct master_unit *unit, struct vt_ipcs_conn *conn, con
 	struct master_request **at = &m->requests;
 	while (*at)
 		at = &(*at)->next;
-	*at = r; /* in the order of their coming */
+	*at = r; /* in the order of arrival */
 	m->request_count++;
 	master_timer(m, &r->timer, limit_ms(cmd, kv), r, on_overdue);
 	if (unit->state == MASTER_GREETED)
@@ -155,9 +155,9 @@ static void add_request(struct master_unit *unit, struct vt_ipcs_conn *conn, con
 
 /*
  * A command stops a secondary's worker for a moment and starts it again (vmtwin discard-fork).
- * Pacemaker is not to notice: a start that comes meanwhile waits for the new worker, and a monitor,
- * whose time may be shorter than that moment, is answered here. A stop of Pacemaker's own ends
- * this, and if the command is gone the worker is started when its time is over.
+ * Pacemaker must not notice: a start that comes meanwhile waits for the new worker, and a monitor,
+ * whose time may be shorter than that moment, is answered here. A stop by Pacemaker itself ends
+ * this state. If the command has died, the worker is started when the command's time is over.
  */
 static bool is_restarting(const struct master_unit *unit)
 {
@@ -231,7 +231,7 @@ void master_control_reply(struct master_unit *unit, const struct wmsg_request *r
 	while (r && (r->unit != unit || r->id != reply->id || r->state != MASTER_REQ_SENT))
 		r = r->next;
 	if (!r)
-		return; /* answered already: its time was over */
+		return; /* the request has timed out, and was answered then */
 	if (strcmp(r->cmd, "stop") == 0 && vt_kv_long(&reply->kv, "rc", -EBADMSG) == 0) {
 		unit->stopping = true;
 		begin_restart(unit, &r->kv);
@@ -287,14 +287,14 @@ void master_control_refuse(struct master_unit *unit, int rc, const char *text)
 	}
 }
 
-/* What a command may look like; whether there is such a one, the worker knows. */
+/* Checks only the syntax of a command. The worker knows whether it exists. */
 static bool command_ok(const char *cmd)
 {
 	size_t n = strlen(cmd);
 	return n >= 1 && n <= 15 && strspn(cmd, "abcdefghijklmnopqrstuvwxyz-") == n;
 }
 
-/* A unit without a worker. True: the request is answered. */
+/* Handles a request for a unit without a worker. Returns true if it has answered the request. */
 static bool answer_down(struct master_unit *unit, struct vt_ipcs_conn *conn, const char *cmd)
 {
 	char text[256];
@@ -302,7 +302,7 @@ static bool answer_down(struct master_unit *unit, struct vt_ipcs_conn *conn, con
 		end_restart(unit);
 	if (unit->state != MASTER_DOWN)
 		return false;
-	if (master_unit_alive(unit)) { /* started by somebody else, or an old one: find out */
+	if (master_unit_alive(unit)) { /* someone else started it, or it is an old one */
 		struct vt_fail fail = {0};
 		if (master_unit_start(unit, NULL, &fail) == 0)
 			return false;
@@ -318,15 +318,17 @@ static bool answer_down(struct master_unit *unit, struct vt_ipcs_conn *conn, con
 	return true;
 }
 
-/* The other host's own word, which comes even where the two workers may not say hello (no fencer, a
- * fence pending): what runs there is not overruled by mistake. */
+/*
+ * Uses the status that the other host has sent. That arrives even while the two workers may not
+ * pair (no fencer, or a fencing is pending), so a VM that runs there is not overruled by mistake.
+ */
 static bool peer_has_vm(const struct master_unit *unit)
 {
 	const char *role = unit->has_peer_status ? vt_kv_get(&unit->peer_status, "role") : NULL;
 	return role && strcmp(role, "primary") == 0;
 }
 
-/* The requests that need no worker. False: it is none of them. */
+/* Answers the requests that need no worker. Returns false if cmd is not one of them. */
 static bool answer_own(struct master *m, struct vt_ipcs_conn *conn, const char *cmd,
 		       const struct vt_kv *kv)
 {

@@ -16,8 +16,8 @@ struct vt_ipcs_conn;
 struct wmsg_request;
 
 enum master_request_state {
-	MASTER_REQ_WAITING, /* for the unit to be attached */
-	MASTER_REQ_SENT,    /* to the worker */
+	MASTER_REQ_WAITING, /* waits for the unit to be attached */
+	MASTER_REQ_SENT,    /* was sent to the worker */
 	MASTER_REQ_ENDING,  /* stop: the worker agreed, its death is awaited */
 };
 

@@ -46,7 +46,7 @@ static bool has_role(const struct master_unit *unit, const char *role)
 
 /* ---- a worker that is blocked ---- */
 
-/* As in proc(5); 0: not known. */
+/* Returns the state letter of proc(5), or 0 if it is unknown. */
 static char process_state(pid_t pid)
 {
 	char path[40], text[1024];
@@ -57,8 +57,10 @@ static char process_state(pid_t pid)
 	return (char)(name_end && name_end[1] ? name_end[2] : 0);
 }
 
-/* It takes no messages, and waits in the kernel. After minutes of that it is detached. A worker of
- * an older release does not tell how long it would wait. */
+/*
+ * A worker is blocked if it reads no messages and waits in the kernel. After minutes of that, it is
+ * detached. A worker of an older release does not report how long it would wait.
+ */
 static bool is_blocked(const struct master_unit *unit)
 {
 	int unread = 1;
@@ -110,7 +112,10 @@ static void follow_wait(struct master_unit *unit)
 
 /* ---- a secondary that cannot step back ---- */
 
-/* With SIGKILL pending it runs no further instruction, although its end waits for the disk. */
+/*
+ * With SIGKILL pending, the worker runs no further instruction, although its exit waits for the
+ * disk.
+ */
 static void on_consent_overdue(void *data)
 {
 	struct master_unit *unit = data;
@@ -142,7 +147,7 @@ void master_disk_inspect_message(struct master_unit *unit, const struct wmsg_cpg
 			     unit->conf.outdate_timeout_ms * 2 / 3, unit, on_consent_overdue);
 }
 
-/* If the new worker fails, Pacemaker hears of it. */
+/* Starts a dismissed worker again. If the new worker fails, Pacemaker learns of it. */
 static void recall(struct master_unit *unit)
 {
 	struct master_disk *d = &unit->disk;

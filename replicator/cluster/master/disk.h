@@ -26,7 +26,7 @@ struct master_unit;
 struct master_disk {
 	uint64_t blocked_ns; /* since when its worker hangs in the kernel; 0: it does not */
 	long wait_s;	     /* how long the disk has not answered, as shown in the status */
-	bool guest_paused;   /* by its guard, while the worker hangs */
+	bool guest_paused;   /* its guard has paused the guest while the worker hangs */
 	qb_loop_timer_handle consent_timer;
 	enum { MASTER_KEPT, MASTER_DISMISSED, MASTER_RECALLED } worker;
 	uint64_t silent_ns; /* after MASTER_DISMISSED: since when the disk has not answered */

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Brings the attributes that are only for people into the CIB, where crm_mon reads them. The
- * attribute manager would write each one alone, and each write aborts Pacemaker's transition. So it
- * is told to wait (attrd.c), and they are written from here, all in one change, when Pacemaker is
- * at rest. They get the manager's own ids, so its later writes change nothing. Those also make up
- * for whatever fails here.
+ * Writes the attributes that are only for people into the CIB, where crm_mon reads them. The
+ * attribute manager would write each one separately, and each write aborts Pacemaker's transition.
+ * So the manager is given a delay (attrd.c), and this file writes them all in one change when
+ * Pacemaker is idle. They get the manager's own ids, so its later writes change nothing. Those
+ * writes also make up for any failure here.
  */
 #include "cluster/master/master.h"
 
@@ -23,8 +23,9 @@
 
 enum {
 	POLL_MS = 500,
-	BUSY_MS = 2000, /* Pacemaker is not asked for so long after a new score, or after its no */
-	LATEST_MS = 30000, /* then they are written although Pacemaker is busy */
+	/* Pacemaker is not asked for this long after a new score, or after it was found busy. */
+	BUSY_MS = 2000,
+	LATEST_MS = 30000, /* after this, values are written although Pacemaker is busy */
 };
 
 static void on_due(void *data);
@@ -34,7 +35,9 @@ static void schedule_poll(struct master *m, unsigned ms)
 	master_timer(m, &m->display.timer, ms, m, on_due);
 }
 
-/* Prints the unwritten values as elements, or the deleted ones as conditions. False: it has none.
+/*
+ * Prints the unwritten values as XML elements, or the deleted ones as XPath conditions. Returns
+ * false if there are none.
  */
 static bool take_unwritten(struct master *m, bool deleted, FILE *out)
 {
@@ -99,7 +102,7 @@ static void write_all(struct master *m)
 	master_publish_deferred(m);
 }
 
-/* Only the DC knows. It is found by asking the nodes in turn. */
+/* Only the DC knows whether Pacemaker is idle. It is found by asking the nodes in turn. */
 static void on_controller(struct master *m, void *arg, int result)
 {
 	char state[1024] = "";
@@ -115,7 +118,7 @@ static void on_controller(struct master *m, void *arg, int result)
 		schedule_poll(m, other ? POLL_MS : BUSY_MS);
 }
 
-/* False: it can't be asked now. */
+/* Asks a node's controller for its state. Returns false if none can be asked now. */
 static bool ask_controller(struct master *m)
 {
 	char output[VT_PATH_MAX];

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Ending this host, so that another one may be told that nothing of it runs any more
- * (docs/reference/FENCING-DETAILS.md): because it was ordered to (fencing of a member), or because
- * its proofs of quorum have run out (self_fence.c). Units die first, as in a power cut; then the
- * kernel is told to reset the machine.
+ * Ends this host, so that another host can rely on nothing running here any more
+ * (docs/reference/FENCING-DETAILS.md). This happens on an order (the fencing of a member), or when
+ * the host's proofs of quorum have run out (self_fence.c). The units are killed first, as in a
+ * power cut; then the kernel resets the machine.
  */
 #include "cluster/master/master.h"
 
@@ -46,11 +46,11 @@ static void kill_worker(const struct master_unit *unit)
 static void on_vm_gone(struct master *m, void *arg, int result)
 {
 	(void)arg;
-	(void)result; /* it has told itself */
+	(void)result; /* the program has logged its own result */
 	m->end.vms--;
 }
 
-/* The worker first: what it held is answered with an error by its end, and QEMU can die. */
+/* The worker is killed first: its exit fails the writes that it held, so that QEMU can die. */
 static void kill_units(struct master *m)
 {
 	for (struct master_unit *unit = m->units; unit; unit = unit->next) {
@@ -94,8 +94,10 @@ static void press(int fd, bool off)
 		       fd < 0 ? "it could not be opened" : strerror(errno));
 }
 
-/* Whatever hangs here, a disk or corosync: the host is reset. Nothing is executed or read for
- * that. */
+/*
+ * Forks a child that resets the host even if a disk or corosync hangs. The child executes no
+ * program and reads no file.
+ */
 static void reset_at_the_latest(const struct master *m)
 {
 	if (fork() != 0)
@@ -118,7 +120,9 @@ static void on_reset_due(void *data)
 	master_timer(m, &m->end.timer, MASTER_END_ALIVE_MS, m, on_still_alive);
 }
 
-/* Whoever asked is told before: afterwards nobody is there who could. */
+/*
+ * The host that gave the order is answered before the reset, because nobody can answer afterwards.
+ */
 static void on_units_due(void *data)
 {
 	struct master *m = data;
@@ -150,15 +154,17 @@ void master_end_host(struct master *m, bool off, uint64_t request)
 
 /* ---- ordered to ------------------------------------------------------------------------------ */
 
-/* CPG's order decides between two hosts that order each other: whoever is ordered first has no say
- * any more. */
+/*
+ * If two hosts order each other to end, CPG's message order decides: the host that is ordered first
+ * has its own order ignored.
+ */
 static bool is_doomed(const struct master *m, const struct vt_node *node, uint64_t now)
 {
 	uint64_t at = m->seen[node - m->nodes.node].doomed_ns;
 	return at && now - at < CORE_ORDER_LIMIT_MS * VT_NS_PER_MS;
 }
 
-/* It concerns this host and the other one, or two others. */
+/* The order is between this host and another one, or between two other hosts. */
 static bool is_late(const struct master *m, const struct vt_node *sender,
 		    const struct vt_node *target, uint64_t now)
 {
@@ -204,7 +210,7 @@ void master_end_ordered(struct master *m, uint32_t from, const struct group_msg 
 
 /* ---- the master's life ----------------------------------------------------------------------- */
 
-/* The master's end would be that of the end of the host. */
+/* If the master exited now, the ending of the host would not be completed. */
 bool master_end_reset_if_under_way(struct master *m)
 {
 	if (m->end.under_way && !m->end.pressed) {
@@ -221,6 +227,9 @@ void master_end_start(struct master *m)
 		vt_log(VT_WARN, NULL,
 		       "%s can't be opened (%s): this host can't reset itself when it is fenced",
 		       m->sysrq_path, strerror(errno));
-	/* a disk that hangs is no reason not to end; refused: less sure */
+	/*
+	 * A hanging disk must not keep the host from ending. If locking is refused, that is less
+	 * certain.
+	 */
 	mlockall(MCL_CURRENT | MCL_FUTURE);
 }

@@ -18,7 +18,7 @@ struct master_end {
 	unsigned vms;	  /* VMs that are being killed */
 	bool pressed;	  /* the sysrq key that resets has been written */
 	bool answer_sent; /* the answer to the order has been sent */
-	int sysrq_fd;	  /* -1: it can't be written */
+	int sysrq_fd;	  /* -1 if the sysrq trigger cannot be written */
 	qb_loop_timer_handle timer;
 };
 

@@ -11,7 +11,7 @@
 static struct master_helper helper = {.fd = -1};
 static qb_loop_timer_handle timer;
 
-/* It says nothing; its socket only ends. */
+/* The helper sends nothing, so the only event is that its socket closes. */
 static int32_t on_packet(int32_t fd, int32_t revents, void *data)
 {
 	char nothing;

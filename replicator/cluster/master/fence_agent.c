@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The master's part of fence_vmtwin: what it has seen of the other hosts without a break, the
- * verdict made of it (core/verdict.h), and the order to a member to end itself.
- * docs/reference/FENCING-DETAILS.md.
+ * The master's part of fence_vmtwin (docs/reference/FENCING-DETAILS.md). It records what this host
+ * has seen of the others without interruption, derives the verdict from that (core/verdict.h), and
+ * orders a member to end itself.
  */
 #include "cluster/master/master.h"
 
@@ -21,10 +21,12 @@
 #include "protocol/system/totem.h"
 #include "protocol/wire/group.h"
 
-/* the same limit, for calls while others wait for the loop */
+/* The time limit of a call to corosync, during which others wait for the event loop. */
 #define MASTER_TIMING_CALL_S 5
-#define MASTER_LEASES_MS 5000	    /* unit files are read again after that */
-#define MASTER_FENCE_FORGET_MS 5000 /* not asked for that long: nobody waits for it */
+#define MASTER_LEASES_MS 5000 /* unit files are read again after that */
+#define MASTER_FENCE_FORGET_MS                                             \
+	5000 /* A request that is not repeated for this long is abandoned. \
+	      */
 
 static struct master_seen *seen_of(struct master *m, const struct vt_node *node)
 {
@@ -49,7 +51,10 @@ void master_fencing_ready(struct master *m)
 			core_seen_daemon(&m->seen[i].s, false, now);
 }
 
-/* It left after it had obeyed: the order is fulfilled, whatever becomes of the host afterwards. */
+/*
+ * If a node leaves after it has obeyed, the order is fulfilled, whatever happens to that host
+ * later.
+ */
 static void note_ended(struct master_seen *seen, uint64_t now)
 {
 	if (seen->order == CORE_ORDER_OBEYED && seen->ended_ns == 0)
@@ -78,7 +83,7 @@ void master_fencing_group(struct master *m, uint32_t id, enum vt_cpg_change how)
 		core_seen_daemon(&seen->s, true, now);
 		m->heard_ns[node - m->nodes.node] = now;
 		if (seen->order != CORE_ORDER_OBEYED)
-			seen->order = CORE_ORDER_NONE; /* it was for the one before */
+			seen->order = CORE_ORDER_NONE; /* the order was for the previous vmtwind */
 	} else if (how == VT_CPG_NODEDOWN) {
 		core_seen_left(&seen->s, now);
 		note_ended(seen, now);
@@ -117,7 +122,7 @@ static void add_unit(struct master_leases *l, struct master_unit *unit)
 	long agreed = unit->has_status ? vt_kv_long(&unit->status.kv, "lease_ms", 0) : 0;
 	int rc = vt_unitconf_load(&conf, unit->m->unit_dir, unit->name, &fail);
 	if (rc == -ENOENT && !runs)
-		return; /* somebody only asked for it */
+		return; /* the unit was only named in a request */
 	l->units++;
 	if (agreed > 0 && agreed <= CORE_LEASE_MAX_MS)
 		l->longest_ms = longer(l->longest_ms, (uint32_t)agreed);
@@ -128,7 +133,7 @@ static void add_unit(struct master_leases *l, struct master_unit *unit)
 	}
 	l->allow_unfenced = false;
 	if (runs && agreed > 0)
-		return; /* its file is gone or broken, but what it agreed upon is known */
+		return; /* its file is gone or broken, but its agreed lease is known */
 	if (l->known)
 		snprintf(l->problem, sizeof l->problem, "unit %s: %s", unit->name, fail.text);
 	l->known = false;
@@ -160,8 +165,10 @@ const struct master_leases *master_leases(struct master *m)
 
 /* ---- the verdict ----------------------------------------------------------------------------- */
 
-/* Votes and times may have been changed while the cluster runs: what was waited with others counts
- * for nothing. */
+/*
+ * Votes and timeouts may change while the cluster runs. Time that was waited under the old settings
+ * does not count.
+ */
 static void refresh_timing(struct master *m, uint64_t now)
 {
 	struct vt_cluster_timing t = {0};
@@ -174,8 +181,8 @@ static void refresh_timing(struct master *m, uint64_t now)
 	int rc = vt_totem_load(&t, &fail);
 	alarm(0);
 	if (rc < 0)
-		return; /* asked again at the next request; what was known is believed for a while
-			   only */
+		/* The next request tries again. The old values are trusted only for a while. */
+		return;
 	bool same = t.token_ms == m->timing.token_ms && t.consensus_ms == m->timing.consensus_ms &&
 		    t.two_node == m->timing.two_node && t.device == m->timing.device &&
 		    t.device_timeout_ms == m->timing.device_timeout_ms &&
@@ -194,7 +201,7 @@ static uint32_t lease_of(struct master *m, const struct master_leases *own,
 	return core_fence_lease_ms(longest_ms, !node || seen_of(m, node)->lease.reported_ns);
 }
 
-/* Where the set-up is the question, and the node does not matter: node NULL. */
+/* Collects the facts for a verdict. node is NULL if only the cluster's setup is in question. */
 static void gather(struct master *m, const struct vt_node *node, struct core_fence_facts *f)
 {
 	uint64_t now = vt_boottime_ns();
@@ -240,8 +247,10 @@ static struct master_fence_request *find(struct master *m, uint64_t id)
 	return NULL;
 }
 
-/* The request of this id; a new one takes the place of one that nobody asks for any more. NULL:
- * there are too many. */
+/*
+ * Returns the request with this id. A new request takes the slot of an abandoned one. Returns NULL
+ * if there are too many.
+ */
 static struct master_fence_request *find_or_begin(struct master *m, uint64_t id,
 						  const struct vt_node *node, uint64_t now)
 {
@@ -258,7 +267,7 @@ static struct master_fence_request *find_or_begin(struct master *m, uint64_t id,
 					   .begun_ns = now,
 					   .away = !master_is_member(m, node->id) ||
 						   !seen->s.member_ns};
-	/* An order that came to nothing was of another request. */
+	/* An order that has failed or expired belonged to another request. */
 	if (seen->order == CORE_ORDER_FAILED ||
 	    now - seen->order_ns > CORE_ORDER_LIMIT_MS * VT_NS_PER_MS) {
 		seen->order = CORE_ORDER_NONE;
@@ -353,11 +362,11 @@ static void on_fence(struct master *m, const struct vt_kv *request, struct vt_kv
 		r->asked_ns = now;
 		f.begun_ns = r->begun_ns;
 		f.away = r->away || seen_of(m, node)->s.left_ns >= r->begun_ns;
-		/* one that came to nothing was forgotten just now */
+		/* A failed or expired order was forgotten just now. */
 		f.order = seen_of(m, node)->order;
 		f.ended_ns = seen_of(m, node)->ended_ns;
 		if (f.order == CORE_ORDER_OBEYED && f.ended_ns && f.ended_ns < r->begun_ns)
-			f.order = CORE_ORDER_NONE; /* what it obeyed was another request */
+			f.order = CORE_ORDER_NONE; /* the node obeyed another request */
 	}
 	struct core_fence_verdict by_lease = core_fence_verdict(&f, now);
 	struct core_fence_verdict v = power ? core_power_verdict(&f, now) : by_lease;

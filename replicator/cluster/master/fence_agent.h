@@ -14,12 +14,13 @@ struct group_msg;
 struct master;
 struct vt_kv;
 
-struct master_seen { /* what has become of a node; times are CLOCK_BOOTTIME, 0: not so */
+/* What is known of a node. Times are CLOCK_BOOTTIME, and 0 if the event has not happened. */
+struct master_seen {
 	struct core_seen s;
 	uint64_t doomed_ns;    /* when it was ordered to end itself, by whomever */
 	enum core_order order; /* the state of this host's order to it */
 	uint64_t order_ns, order_id;
-	uint64_t ended_ns; /* when it left, having obeyed it */
+	uint64_t ended_ns; /* when it left after obeying the order */
 	struct core_reported_lease lease;
 };
 
@@ -27,7 +28,7 @@ struct master_seen { /* what has become of a node; times are CLOCK_BOOTTIME, 0: 
 struct master_fence_request {
 	uint64_t id;
 	uint64_t begun_ns, asked_ns;
-	bool away; /* it was no member when this began */
+	bool away; /* the node was not a member when the request began */
 	bool logged;
 };
 
@@ -37,7 +38,7 @@ struct master_leases {
 	uint32_t longest_ms;
 	bool known;	     /* the lease of every unit is known */
 	bool allow_unfenced; /* every unit allows it */
-	char problem[600];   /* why not known */
+	char problem[600];   /* why a lease is not known */
 };
 
 /* Records which nodes have no vmtwind. Called once the group and quorum are known. */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The verdicts of fence_vmtwin, for people. Each ends with what to do, where there is something. */
+/* Turns the verdicts of fence_vmtwin into messages. Each ends with advice, if there is any. */
 #include "cluster/master/master.h"
 
 #include <stdio.h>

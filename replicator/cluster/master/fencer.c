@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The fencing watcher (cluster/fencewatch), and asking for fencing. The watcher's lines come as
- * packets of one socket; a watcher that does not answer in time is killed and started again, and
- * meanwhile workers are told that fencing is unknown.
+ * Supervises the fencing watcher (cluster/fencewatch), and requests fencing. The watcher's lines
+ * arrive as packets on one socket. A watcher that does not answer in time is killed and restarted;
+ * meanwhile the workers are informed that the fencing state is unknown.
  */
 #include "cluster/master/master.h"
 
@@ -58,10 +58,10 @@ static void on_overdue(void *data)
 	vt_log(VT_WARN, NULL,
 	       "Pacemaker's fencer does not say in time what it has fenced; starting the watcher "
 	       "afresh");
-	master_helper_kill(&w->helper); /* goes on in master_fence_child_ended */
+	master_helper_kill(&w->helper); /* continues in master_fence_child_ended() */
 }
 
-/* It says something every few seconds, asked or not: silence means that it hangs. */
+/* The watcher reports every few seconds, asked or not, so silence means that it hangs. */
 static void expect_line(struct master *m)
 {
 	master_timer(m, &m->watcher.timer,
@@ -127,7 +127,7 @@ void master_fence_start(struct master *m)
 		return;
 	}
 	m->watcher.asked = false;
-	master_fence_ask(m); /* a watcher that says nothing at all is found out too */
+	master_fence_ask(m); /* this also detects a watcher that never reports */
 }
 
 void master_fence_ask(struct master *m)
@@ -190,8 +190,10 @@ static void on_fenced(struct master *m, void *arg, int result)
 	master_fence_ask(m);
 }
 
-/* At most once in MASTER_FENCE_PEER_INTERVAL_MS a node: a second unit of the same peer needs no
- * second. */
+/*
+ * Each node is fenced at most once in MASTER_FENCE_PEER_INTERVAL_MS, so a second unit with the same
+ * peer causes no second fencing.
+ */
 void master_fence_peer(struct master_unit *unit, const char *reason)
 {
 	struct master *m = unit->m;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Helpers: programs that run for as long as the master does and tell it lines, a packet each, by a
- * socket of their own (the fencing watcher, the prober of the witnesses). One that is of no use any
- * more is killed; SIGCHLD says when it has ended, and its owner starts it again.
+ * Helpers are programs that run as long as the master does, such as the fencing watcher and the
+ * prober of the witnesses. Each sends lines over a socket of its own, one line per packet. A helper
+ * that is no longer of use is killed. SIGCHLD reports its exit, and its owner restarts it.
  */
 #include "cluster/master/master.h"
 
@@ -45,7 +45,7 @@ int master_helper_start(struct master *m, struct master_helper *h, const char *p
 	h->pid = pid;
 	h->fd = pair[0];
 	if (qb_loop_poll_add(m->loop, QB_LOOP_MED, h->fd, POLLIN, m, on_packet) < 0)
-		master_helper_kill(h); /* unheard it is of no use */
+		master_helper_kill(h); /* it is useless if nobody reads its socket */
 	return 0;
 }
 
@@ -57,7 +57,7 @@ ssize_t master_helper_receive(struct master *m, struct master_helper *h, char *l
 	if (n > 0)
 		return n;
 	if (n == 0 || (errno != EAGAIN && errno != EINTR)) {
-		unhear(m, h); /* it is ending */
+		unhear(m, h); /* the helper is exiting */
 		master_helper_kill(h);
 	}
 	return 0;

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwind: arguments, the lock that makes it one a host, signals, the loop. */
+/*
+ * vmtwind's entry point: arguments, the lock that allows one master per host, signals, and the
+ * event loop.
+ */
 #include "cluster/master/errands.h"
 
 #include <errno.h>
@@ -104,8 +107,8 @@ static int32_t on_child_signal(int32_t signal_number, void *data)
 }
 
 /*
- * The group is not left politely: to the peer the end of a master is the end of its token
- * (docs/internals/PROTOCOL.md), and a clean leave is something that a unit says, not its master.
+ * The master does not leave the group cleanly. For the peer, the end of a master is the end of its
+ * token (docs/internals/PROTOCOL.md), and only a unit, not its master, announces a clean leave.
  */
 static int32_t on_end_signal(int32_t signal_number, void *data)
 {
@@ -262,8 +265,10 @@ static int run(struct master *m)
 	master_errands_start(m);
 	if (!m->closing)
 		qb_loop_run(m->loop);
-	/* Corosync's connections end with the process: taking leave would wait until there is a
-	 * ring. */
+	/*
+	 * The connections to corosync close with the process. Leaving explicitly would block until
+	 * there is a ring.
+	 */
 	master_fence_stop(m);
 	master_guard_stop(m);
 	master_survivor_stop(m);

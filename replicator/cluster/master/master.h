@@ -77,14 +77,15 @@ struct master {
 	struct vt_cpg *cpg;
 	struct vt_quorum *quorum;
 	struct vt_nodes nodes;
-	uint64_t heard_ns[VT_NODES_MAX]; /* by place in nodes: when its master spoke; 0: not yet */
+	/* Indexed like nodes: when that node's master last sent a message; 0 if it has not yet. */
+	uint64_t heard_ns[VT_NODES_MAX];
 	/* by place in nodes: when "is not understood" was last logged */
 	uint64_t bad_message_ns[VT_NODES_MAX];
 	char self_name[VT_HOST_NAME_MAX + 1];
 	uint32_t self_node;
 	uint64_t self;	   /* node << 32 | pid */
 	char waiting[512]; /* why the cluster is not joined, for people */
-	bool ready;	   /* joined, quorum told: workers can be attached */
+	bool ready;	   /* joined, and quorum is known: workers can be attached */
 	bool quorum_known, quorate;
 	uint64_t breaks; /* times quorum was lost: a proof spans none of them */
 	uint64_t nonce;
@@ -114,7 +115,7 @@ struct master {
 	struct master_nodes_helper nodes_helper;
 	struct master_readiness *readiness;
 	struct vt_unprotected unprotected;
-	struct timespec units_read; /* the time that unit_dir had then */
+	struct timespec units_read; /* unit_dir's modification time when it was last read */
 	struct vt_hostconf host;
 	struct vt_cluster_timing timing;
 	/* For vmtwin check: how late a proof is sent, and how long it takes to come back. */
@@ -126,7 +127,7 @@ struct master {
 	struct core_vote vote;
 	struct core_outage outage;
 	struct master_leases leases;
-	uint64_t leases_ns; /* when they were read */
+	uint64_t leases_ns; /* when the leases were read */
 	struct master_fence_request fence_request[MASTER_FENCE_REQUESTS_MAX];
 	struct master_end end;
 	struct master_guard guard;

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* How the fencing of a host that has left is going. It is only shown: nothing is decided by it. */
+/*
+ * Follows the fencing of a host that has left. This is only displayed; no decision depends on it.
+ */
 #include "cluster/master/master.h"
 
 #include <errno.h>

@@ -13,12 +13,12 @@ struct vt_node;
 /* The fencing of a node, since it left or was last fenced (missing.c). */
 struct master_missing {
 	uint64_t record;    /* of its last fencing */
-	bool begun, failed; /* its fencing */
+	bool begun, failed; /* the state of its fencing */
 	bool fenced;
 	uint64_t due_ns; /* when fence_vmtwin will confirm it; 0: not known */
 };
 
-/* Logs a warning, and adds it to the story of each unit that has `node` as one of its hosts. */
+/* Logs a warning, and adds it to the log of each unit that has `node` as one of its hosts. */
 void master_log_to_units(struct master *m, const char *node, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 /*

@@ -31,7 +31,7 @@ static void log_change(struct master *m, const char *faults)
 			vt_unit_log_add(VT_UNIT_LOG(unit->name), line);
 }
 
-/* faults NULL: nothing is known. */
+/* faults is NULL if the state of the networks is unknown. */
 static void follow_faults(struct master *m, const char *faults)
 {
 	struct master_networks *n = &m->networks;

@@ -2,7 +2,7 @@
 /*
  * Monitors a host's redundant networks: corosync's rings to the other hosts, and the cards in its
  * bonds and bridges. The helper of nodes_helper.c samples them, and writes its findings to a file.
- * vmtwind shows and logs them, and tells each worker which rings its data link must avoid.
+ * vmtwind shows and logs them, and informs each worker which rings its data link must avoid.
  */
 #ifndef VMTWIN_CLUSTER_MASTER_NETWORKS_H
 #define VMTWIN_CLUSTER_MASTER_NETWORKS_H

@@ -1,4 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Samples corosync's rings and the host's network cards, and writes their faults to the file that
+ * networks.h describes. This runs in the helper of nodes_helper.c.
+ */
 #include "cluster/master/networks.h"
 
 #include <net/if.h>
@@ -52,7 +56,7 @@ static void sample_node(const struct vt_node *node, struct vt_ring rings[WMSG_RI
 		vt_kv_add(&found->kv, VT_WORD("avoid.%u", node->id), "%u", avoid);
 }
 
-/* -1: it cannot be read, as the carrier of a card that is switched off. */
+/* Returns -1 if the file cannot be read, as with the carrier of a card that is switched off. */
 static long number_of(const char *card, const char *file)
 {
 	char text[32];
@@ -61,7 +65,7 @@ static long number_of(const char *card, const char *file)
 	return strtol(text, NULL, 10);
 }
 
-/* NULL: there are too many cards. */
+/* Returns the card's history, or NULL if there are too many cards. */
 static struct vt_ring *past_of(const char *card)
 {
 	static struct {
@@ -129,7 +133,7 @@ void master_networks_sample(const struct vt_nodes *nodes)
 			sample_node(&nodes->node[i], past[i].rings, now_s, &found);
 	}
 	VT_DIR_EACH (card, NET_DIR)
-		if (strncmp(card.name, "vnet", 4) != 0) /* those of guests are many */
+		if (strncmp(card.name, "vnet", 4) != 0) /* skip the many cards of guests */
 			sample_card(card.name, now_s, &found);
 	if (found.reached)
 		vt_kv_add(&found.kv, "network", "%s", found.text);

@@ -21,7 +21,7 @@ static const char *next_tag(const char *at)
 	return at ? strchr(at + 1, '<') : NULL;
 }
 
-/* False: the tag has no such attribute, or its value is too long. */
+/* Copies an attribute's value to out. Returns false if it is absent or too long. */
 static bool attribute(const char *tag, const char *name, char *out, size_t cap)
 {
 	char key[64];
@@ -42,7 +42,7 @@ static bool has(const char *tag, const char *name, const char *value)
 	return attribute(tag, name, found, sizeof found) && strcmp(found, value) == 0;
 }
 
-/* "90", "90s", "2min": the seconds. */
+/* Returns the seconds in an attribute such as "90", "90s" or "2min". */
 static unsigned seconds(const char *tag, const char *name, unsigned fallback_s)
 {
 	char text[32];
@@ -50,7 +50,10 @@ static unsigned seconds(const char *tag, const char *name, unsigned fallback_s)
 	return vt_time_capped_s(text, fallback_s);
 }
 
-/* The tag of the next action after `at`. The same tags also name what other actions wait for. */
+/*
+ * Returns the tag of the next action after `at`. Tags of the same kind also name what other actions
+ * wait for.
+ */
 static const char *next_action(const char *at)
 {
 	return next_tag(strstr(at, "<action_set>"));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The cluster's nodes as the helper tells them (nodes_helper.c), and their changes while units run:
- * a new address, a new name. Nothing is restarted for them.
+ * Keeps the cluster's nodes as the helper reports them (nodes_helper.c), and follows changes such
+ * as a new address or name while units run. Nothing is restarted for such a change.
  */
 #include "cluster/master/master.h"
 
@@ -134,7 +134,7 @@ static void on_overdue(void *data)
 		       "all the time",
 		       MASTER_NODES_HELPER_SILENCE_MS / 1000);
 	m->nodes_helper.silent = true;
-	master_helper_kill(&m->nodes_helper.helper); /* goes on in master_nodes_child_ended */
+	master_helper_kill(&m->nodes_helper.helper); /* continues in master_nodes_child_ended() */
 }
 
 static int32_t on_packet(int32_t fd, int32_t events, void *data)
@@ -155,7 +155,7 @@ static int32_t on_packet(int32_t fd, int32_t events, void *data)
 		m->nodes_helper.answered_ns = vt_boottime_ns();
 	}
 	if (reported.count == 0 && m->nodes_helper.reported.count > 0)
-		return 0; /* corosync is away: whoever is connected to it hears that otherwise */
+		return 0; /* corosync is away, which its connections report by themselves */
 	bool changed = memcmp(&reported, &m->nodes_helper.reported, sizeof reported) != 0;
 	m->nodes_helper.reported = reported;
 	if (!changed)

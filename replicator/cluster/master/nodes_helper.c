@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * vmtwind --fd N --tell-nodes: vmtwind once more, as its own helper. It watches corosync's node
- * list, finds the addresses of the names in it, and sends both as a packet to the socket N: at each
- * change, and every few seconds, so that a silent one is known to hang. Corosync and name services
- * may take any time; vmtwind's loop may not. It also notes the quorum device's vote, the faults of
- * the networks, and this host's versions in files.
+ * vmtwind --fd N --tell-nodes runs vmtwind a second time, as its own helper. It watches corosync's
+ * node list, resolves the names in it, and sends both as a packet to the socket N. It sends at each
+ * change and every few seconds, so that silence means that it hangs. corosync and name services may
+ * block for any time, which vmtwind's event loop must not. The helper also writes the quorum
+ * device's vote, the faults of the networks, and this host's versions to files.
  */
 #include "cluster/master/networks.h"
 
@@ -27,10 +27,12 @@
 #include "protocol/system/totem.h"
 
 enum {
-	ASK_MS = 10000, /* between questions for the same names: they may have changed */
+	ASK_MS = 10000, /* between lookups of the same name, whose address may change */
 	SPEAK_MS = 4000,
 	RETRY_MS = 500, /* corosync is not there, or reads its file */
-	/* for the address of a new name, before the change is told without it */
+	/*
+	 * A change waits this long for the address of a new name, and is then reported without it.
+	 */
 	NEW_NAME_MS = 2000,
 };
 
@@ -41,12 +43,12 @@ struct nodes_reporter {
 	struct vt_nodes nodes, sent;
 	enum vt_family family;
 	uint64_t asked_ns, sent_ns;
-	bool asking;			     /* for the first address of a name */
-	uint64_t since_ns;		     /* when that began; 0: it is not so */
+	bool asking;			     /* a name's first lookup is under way */
+	uint64_t since_ns;		     /* when that lookup began; 0: none is under way */
 	int error[VT_NODES_MAX][WMSG_RINGS]; /* as logged */
 };
 
-/* Once for each change. */
+/* Logs an error only when it changes. */
 static void log_error(struct nodes_reporter *t, unsigned node, unsigned ring, int error)
 {
 	const struct vt_node *n = &t->nodes.node[node];
@@ -112,7 +114,7 @@ static void find_addresses(struct nodes_reporter *t)
 			find_address(t, i, ring, ask);
 }
 
-/* A change is told with the addresses that belong to it, unless they take long. */
+/* A change is reported together with its addresses, unless resolving them takes long. */
 static bool worth_waiting(struct nodes_reporter *t)
 {
 	uint64_t now = vt_boottime_ns();
@@ -123,7 +125,7 @@ static bool worth_waiting(struct nodes_reporter *t)
 	return t->asking && now - t->since_ns < NEW_NAME_MS * VT_NS_PER_MS;
 }
 
-/* What corosync has; of one that does not answer, why. */
+/* Reads corosync's node list, or records why it cannot be read. */
 static void read_nodes(struct nodes_reporter *t)
 {
 	struct vt_fail fail = {0};
@@ -146,7 +148,7 @@ static void read_nodes(struct nodes_reporter *t)
 		 rc < 0 ? fail.text : "");
 }
 
-/* False: nobody listens any more. */
+/* Sends the node list if it has changed or is due. Returns false if the master is gone. */
 static bool send_nodes(struct nodes_reporter *t)
 {
 	static uint8_t packet[VT_NODES_PACKET_MAX];
@@ -170,7 +172,7 @@ static bool send_nodes(struct nodes_reporter *t)
 	return send(t->fd, packet, (size_t)len, MSG_NOSIGNAL) == len;
 }
 
-/* For a change, or until it is time to look again. False: nobody listens any more. */
+/* Waits for a change, or until the next poll is due. Returns false if the master is gone. */
 static bool wait_for_change(const struct nodes_reporter *t)
 {
 	struct pollfd p[3] = {{.fd = t->fd, .events = POLLIN},

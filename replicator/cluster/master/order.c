@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * start_after: Pacemaker starts VMs in order if it starts them at the same time. After a power cut
- * copies become usable one by one, and it would start each VM as its copy does. So the first score
- * of a unit waits a while for those before it.
+ * Implements start_after. Pacemaker orders the starts of VMs only if it starts them at the same
+ * time. After a power cut the copies become usable one by one, and it would start each VM as soon
+ * as its copy is. So a unit's first score waits a while for the units that come before it.
  */
 #include "cluster/master/master.h"
 
@@ -17,7 +17,7 @@
 #define POLL_MS 500
 #define BLANKS " \t"
 
-/* Its copy may be promoted here, or has been on the other host. */
+/* A unit is ready if its copy may be promoted here, or has been promoted on the other host. */
 static bool is_ready(const struct master_unit *unit)
 {
 	const char *state = unit->has_peer_status ? vt_kv_get(&unit->peer_status, "state") : NULL;
@@ -25,7 +25,7 @@ static bool is_ready(const struct master_unit *unit)
 	       vt_mirror_is_primary(vt_mirror_of(state));
 }
 
-/* One that does not run is waited for only as long as Pacemaker needs to start it. */
+/* A unit that does not run is waited for only as long as Pacemaker needs to start it. */
 static bool waits_for(const struct master_unit *unit, const char *name, uint64_t held_ms)
 {
 	const struct master_unit *first = master_unit_find(unit->m, name);
@@ -64,6 +64,6 @@ bool master_order_defers(struct master_unit *unit)
 		master_timer(unit->m, &unit->order_timer, POLL_MS, unit, on_poll);
 		return true;
 	}
-	unit->fresh = false; /* only once: nobody waits again because another one fails later */
+	unit->fresh = false; /* a later failure of another unit causes no new wait */
 	return false;
 }

@@ -3,9 +3,9 @@
  * When a network is repaired, two of Pacemaker's controllers may write down this host's state at
  * the same time. If the one that had it fenced is late, "expected to be down" stays in the CIB:
  * crm_mon shows the host as "pending", nothing is started on it, and nothing ever corrects that.
- * Its units have one copy then, or cannot take a VM over. So this looks for such a record, often
- * while a unit is not started here, and puts right one that lasts. If the controller happens to
- * write it anew, it does not decide anew what runs where, and has to be asked to.
+ * Its units have one copy then, or cannot take a VM over. So this file polls for such a record,
+ * more often while a unit is not started here, and corrects one that persists. If the controller
+ * happens to rewrite the record itself, it does not run the scheduler again, and has to be made to.
  */
 #include "cluster/master/master.h"
 
@@ -26,8 +26,10 @@
 
 static void schedule_next_poll(struct master *m);
 
-/* The record of a host that has joined, although it is expected to be down: not because it is being
- * shut down, which Pacemaker notes beside it. */
+/*
+ * Queries or corrects the record of this host if it has joined, but is expected to be down. A host
+ * that is being shut down does not match, because Pacemaker notes that in an attribute.
+ */
 static int run(struct master *m, bool correct, master_job_done done)
 {
 	char record[320], text[80];
@@ -46,14 +48,17 @@ static int run(struct master *m, bool correct, master_job_done done)
 static void on_touched(struct master *m, void *arg, int result)
 {
 	(void)arg;
-	if (result == 0) /* it has been made, or deleted again */
+	if (result == 0) /* the attribute was created, or deleted again */
 		m->pending_touch =
 		    m->pending_touch == MASTER_TOUCH_MAKE ? MASTER_TOUCH_DELETE : MASTER_TOUCH_NONE;
 	schedule_next_poll(m);
 }
 
-/* Pacemaker decides anew what runs where when an attribute of a node changes, not when its record
- * does. So one is made for a moment. False: there is nothing to do, or it can't be done now. */
+/*
+ * Pacemaker runs its scheduler when a node's attribute changes, but not when the node's record
+ * does. So an attribute is created for a moment. Returns false if there is nothing to do, or it
+ * cannot be done now.
+ */
 static bool touch(struct master *m)
 {
 	bool make = m->pending_touch == MASTER_TOUCH_MAKE;
@@ -70,7 +75,7 @@ static bool touch(struct master *m)
 static void on_corrected(struct master *m, void *arg, int result)
 {
 	(void)arg;
-	m->pending_polls = result == 0 ? 0 : 1; /* if it is gone by now, the next look tells */
+	m->pending_polls = result == 0 ? 0 : 1; /* the next poll shows if it is gone */
 	if (result == 0) {
 		vt_log(VT_WARN, NULL,
 		       "Pacemaker kept this host in the state 'pending' after the network was "
@@ -114,7 +119,10 @@ static bool a_unit_is_down(const struct master *m)
 	return false;
 }
 
-/* Mirrors that outlived the fencing by lease give no sign of it. */
+/*
+ * Mirrors that have survived a fencing by lease give no sign of the problem, so it is polled for
+ * even while all units run.
+ */
 static bool poll_is_due(struct master *m)
 {
 	return m->units && (a_unit_is_down(m) || m->pending_polls > 0 ||

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * What Pacemaker and its users see of a unit: the promotion score of the resource and the node
- * attributes vmtwin-UNIT (its state), while this host is resynchronised vmtwin.resync-UNIT, and
- * while the other one is behind (mode async) vmtwin.lag-UNIT.
+ * Publishes what Pacemaker and its users see of a unit: the resource's promotion score, and node
+ * attributes. These are vmtwin-UNIT (its state), vmtwin.resync-UNIT while this host is being
+ * resynchronised, and vmtwin.lag-UNIT while the other host is behind (mode async).
  */
 #include "cluster/master/ready.h"
 
@@ -26,7 +26,7 @@ static bool is_uptodate(const struct vt_kv *kv)
 	return vt_kv_long(kv, "uptodate", 0) == 1;
 }
 
-/* How far this host's copy is: its source, the other host, knows. */
+/* Returns the progress of this host's resync. Only its source, the other host, knows it. */
 static struct vt_progress progress_of(const struct vt_kv *source)
 {
 	return (struct vt_progress){
@@ -38,7 +38,10 @@ static struct vt_progress progress_of(const struct vt_kv *source)
 	};
 }
 
-/* In steps, because Pacemaker calculates anew after each change of an attribute. */
+/*
+ * Progress is published in steps, because Pacemaker runs its scheduler after each change of an
+ * attribute.
+ */
 static void publish_progress(struct master_unit *unit)
 {
 	char text[MASTER_VALUE_MAX];
@@ -61,7 +64,7 @@ static void publish_progress(struct master_unit *unit)
 	master_attrd_set(unit, MASTER_PROGRESS, text);
 }
 
-/* Also in steps: 1, 2, 4 s and so on. */
+/* The lag is published in steps too: 1, 2, 4 s and so on. */
 static void publish_lag(struct master_unit *unit)
 {
 	char text[MASTER_VALUE_MAX] = "";
@@ -70,7 +73,7 @@ static void publish_lag(struct master_unit *unit)
 		step *= 2;
 	if (s > 0)
 		snprintf(text, sizeof text, "%lds", step);
-	/* Without a lag too: an earlier vmtwind may have left one. */
+	/* This is set even without a lag, because an earlier vmtwind may have left a value. */
 	if (s >= 0 || unit->published[MASTER_LAG].want[0])
 		master_attrd_set(unit, MASTER_LAG, text);
 }

@@ -19,7 +19,7 @@ enum master_kind { MASTER_SCORE, MASTER_STATE, MASTER_PROGRESS, MASTER_LAG, MAST
 #define MASTER_VALUE_MAX 128
 
 struct master_published {
-	struct master_unit *unit; /* NULL: it has never been set */
+	struct master_unit *unit; /* NULL if the value has never been set */
 	enum master_kind kind;
 	char want[MASTER_VALUE_MAX]; /* "": delete */
 	char sent[MASTER_VALUE_MAX]; /* by the last command */

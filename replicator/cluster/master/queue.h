@@ -18,11 +18,14 @@ struct master_queue {
 	unsigned count;
 };
 
+/* Initializes q as an empty queue. */
 void master_queue_init(struct master_queue *q);
 /* Appends a copy of the data to the queue. Returns 0 or -ENOMEM. */
 int master_queue_add(struct master_queue *q, const void *data, size_t len);
 /* Removes and frees the first packet. The queue must not be empty. */
 void master_queue_pop(struct master_queue *q);
+
+/* Removes and frees all packets. */
 void master_queue_clear(struct master_queue *q);
 
 #endif

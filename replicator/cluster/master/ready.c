@@ -27,20 +27,20 @@
 
 #define TICK_MS 500
 #define RESTART_MS 2000
-/* It speaks every minute, and gives each of its two parts half a minute. */
+/* The judge reports every minute, and gives each of its two parts half a minute. */
 #define SILENCE_MS 130000
 #define FIRST_MS 60000 /* for the verdict on a unit; then its lack is logged */
 
 /* A request to judge now. The numbers of rounds only grow. */
 struct request {
 	long number; /* as the host that asks counts them */
-	long round;  /* of the judge, that answers it */
+	long round;  /* the judge's round that answers the request */
 };
 
 struct entry {
 	const struct master_unit *unit;
 	char state[16];	 /* of the mirror while that is green, else "" */
-	long round;	 /* that the verdict is from */
+	long round;	 /* the round that the verdict is from */
 	long valid_from; /* a verdict of an earlier round is of another state */
 	uint64_t since_ns;
 	struct vt_ready verdict;
@@ -163,12 +163,12 @@ void master_ready_put(const struct master_unit *unit, struct vt_kv *kv)
 		vt_kv_add(kv, "ready-answered", "%ld", e->peers.number);
 	if (e->users[0])
 		vt_kv_add(kv, "ready-users", "%s", e->users);
-	/* It must leave room for what matters more. */
+	/* The digest must leave room for more important keys. */
 	if (e->file[0] && kv->len + strlen(e->file) < GROUP_STATUS_MAX / 2)
 		vt_kv_add(kv, "file", "%s", e->file);
 }
 
-/* That a host is ready is news only after it was not. */
+/* A ready host is logged only if it was not ready before. */
 static void log_change(const struct master_unit *unit, const char *host, const struct vt_ready *now,
 		       struct vt_ready *logged)
 {
@@ -276,7 +276,7 @@ static void keep_judge(struct master *m, bool needed)
 		r->heard_ns = now;
 	if (r->judge.pid && now - r->heard_ns > SILENCE_MS * VT_NS_PER_MS) {
 		master_helper_kill(&r->judge);
-		forget_verdicts(m); /* it may hang in the kernel */
+		forget_verdicts(m); /* the judge may hang in the kernel */
 		r->heard_ns = now;
 	}
 	if (r->judge.pid || !needed || now < r->start_ns)
@@ -298,7 +298,10 @@ static long ask_judge(struct master *m, bool users)
 	return m->readiness->round;
 }
 
-/* A yes stays until the judge has looked again: that takes a moment, and is no news. */
+/*
+ * A positive verdict stays until the judge has checked again. That takes only a moment, and is not
+ * worth reporting.
+ */
 void master_ready_refresh(struct master_unit *unit)
 {
 	struct entry *e = entry_of(unit);
@@ -320,7 +323,7 @@ void master_ready_refresh(struct master_unit *unit)
 void master_ready_ask(struct master_unit *unit)
 {
 	struct entry *e = entry_of(unit);
-	/* By the clock, so that a restarted master does not repeat a number. */
+	/* The number comes from the clock, so that a restarted master does not repeat one. */
 	long number = (long)(vt_boottime_ns() / VT_NS_PER_MS);
 	e->own = (struct request){.number = number, .round = ask_judge(unit->m, true)};
 	master_send_status(unit);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Small files in the run directory: what one life of vmtwind leaves to the next one of this
- * boot. */
+/*
+ * Small files in the run directory, which one run of vmtwind leaves for the next until the host
+ * reboots.
+ */
 #include "cluster/master/master.h"
 
 #include <errno.h>
@@ -16,7 +18,10 @@ static void path_of(const struct master *m, const char *name, char *out, size_t 
 	snprintf(out, cap, "%s/vmtwind.%s", m->run_dir, name);
 }
 
-/* Written over, not renamed: a tmpfs, and whoever reads it half gets no good line. */
+/*
+ * The file is overwritten, not renamed: it is on a tmpfs, and a reader of a partial write gets no
+ * valid line.
+ */
 void master_run_write(const struct master *m, const char *name, const char *text)
 {
 	char path[512];

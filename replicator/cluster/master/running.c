@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Which VMs run on this host. Pacemaker does not see those that were started past it. */
+/* Finds which VMs run on this host. Pacemaker does not see those that were started without it. */
 #include "cluster/master/master.h"
 
 #include <string.h>
@@ -30,7 +30,7 @@ static void take_domain(const char *domain, time_t since, void *ctx)
 		vt_unprotected_add(&scan->unprotected, domain);
 }
 
-/* A unit that does not run is made and removed without a word to vmtwind. */
+/* A unit that does not run is created and removed without notice to vmtwind. */
 static void follow_unit_files(struct master *m)
 {
 	struct stat st;

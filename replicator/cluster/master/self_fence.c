@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * self_fence and the watchdog (vmtwind.conf(5)): this host ends itself when it has had no proof of
- * quorum for so long that others may be told that nothing of it runs
- * (docs/reference/FENCING-DETAILS.md). When is decided in core/guard.h.
+ * self_fence and the watchdog (vmtwind.conf(5)). This host ends itself when it has had no proof of
+ * quorum for so long that other hosts may assume that nothing runs here
+ * (docs/reference/FENCING-DETAILS.md). core/guard.h decides when that is.
  */
 #include "cluster/master/master.h"
 
@@ -25,17 +25,18 @@
 #include "protocol/system/shutdown.h"
 #include "protocol/system/watchdog.h"
 
-/* corosync ends so soon after its shutdown was asked for */
+/* corosync's exit counts as intended for this long after a request to shut it down. */
 #define MASTER_GUARD_SHUTDOWN_MS 20000
-/* a vmtwind that begins waits so long for a proof before it ends the host for the lack of one */
+/* A vmtwind that has just started waits this long for a proof before it ends the host. */
 #define MASTER_GUARD_GRACE_MS 5000
 #define MASTER_GUARD_TICK_MS 500
 
-/* In the run directory. */
-#define PROOF "proof" /* the last one: also a host whose corosync is dead has to end */
-/* the armed one: whoever comes after us has to feed it, or to disarm it */
+/* These are files in the run directory. */
+/* The last proof. It is kept because a host whose corosync is dead has to end too. */
+#define PROOF "proof"
+/* The armed watchdog, which the next vmtwind has to feed or disarm. */
 #define WATCHDOG "watchdog"
-#define GRACE "grace" /* a life of ours has had its moment without a proof */
+#define GRACE "grace" /* an earlier vmtwind has used the grace period */
 
 static bool is_armed(const struct master *m)
 {
@@ -124,7 +125,7 @@ static void open_watchdog(struct master *m)
 		keep_watchdog(m);
 }
 
-/* One that the master before us armed goes on ticking. */
+/* A watchdog that the previous master has armed keeps running. */
 static void adopt_watchdog(struct master *m)
 {
 	char device[VT_WATCHDOG_PATH_MAX] = "";
@@ -225,8 +226,10 @@ static void on_tick(void *data)
 
 /* ---- maintenance is no emergency ------------------------------------------------------------- */
 
-/* Somebody wants corosync to end. Pacemaker, if it runs, refuses that: whether it does end is seen
- * then. */
+/*
+ * Someone has asked corosync to shut down. Pacemaker refuses that if it runs, so only later is it
+ * known whether corosync exits.
+ */
 static void on_shutdown(void *ctx)
 {
 	struct master *m = ctx;
@@ -259,8 +262,10 @@ static void disarm(struct master *m)
 	close_watchdog(m, true);
 }
 
-/* Shut down by somebody who means it, Pacemaker before: nobody fences a host for that, and it does
- * not end itself. */
+/*
+ * If corosync was shut down on purpose, after Pacemaker, nobody fences the host, and it does not
+ * end itself.
+ */
 void master_guard_corosync_lost(struct master *m)
 {
 	bool meant = m->guard.shutdown_ns && vt_boottime_ns() - m->guard.shutdown_ns <
@@ -277,7 +282,7 @@ static int32_t on_shutdown_event(int32_t fd, int32_t events, void *data)
 	struct master *m = data;
 	(void)events;
 	if (vt_shutdown_dispatch(m->guard.shutdown) < 0)
-		qb_loop_poll_del(m->loop, fd); /* corosync is gone: the group says so too */
+		qb_loop_poll_del(m->loop, fd); /* corosync is gone, as the group reports too */
 	return 0;
 }
 
@@ -309,7 +314,7 @@ void master_guard_start(struct master *m)
 	m->guard.proof_ns = kept_proof(m);
 	uint64_t now = vt_boottime_ns();
 	struct core_guard g = facts(m);
-	/* another life of ours is no reason for more time, but for a moment */
+	/* A restart of vmtwind does not extend the deadline, except for one short grace period. */
 	bool overdue = core_guard_overdue(&g, now);
 	bool grace = overdue && master_run_create_exclusive(m, GRACE);
 	if (grace)

@@ -19,7 +19,7 @@ struct vt_shutdown;
 struct master_guard {	      /* self_fence and watchdog */
 	uint64_t proof_ns;    /* the last proof of quorum; 0: none yet, nothing to end */
 	uint64_t shutdown_ns; /* when corosync's shutdown was asked for last; 0: never */
-	bool disarmed;	      /* it was shut down in order: nothing is ended for that */
+	bool disarmed;	      /* corosync was shut down in order, so the host is not ended */
 	/*
 	 * If vmtwind started with an expired proof for the first time, it waits for a new one until
 	 * then.

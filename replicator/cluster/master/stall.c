@@ -6,7 +6,7 @@
  *
  * - the fencing of a lost host, since writes are held until then. It is asked for from here.
  * - the start of a VM that is down because its host was lost, or because it failed. The agents that
- *   wait on this host are told to stop waiting.
+ *   wait on this host are asked to stop waiting.
  *
  * Neither is decided here. Pacemaker's scheduler is asked what it would do next (crm_simulate), so
  * quorum, maintenance mode, an orderly leave, standby and bans count exactly as they do there.
@@ -33,9 +33,9 @@
 
 enum {
 	FIRST_MS = 200,	  /* after a change: a controller that is free has asked by then */
-	QUICK_MS = 500,	  /* between looks while a loss is new, or a VM of a lost host may wait */
-	TICK_MS = 1000,	  /* between looks at whether any agent waits */
-	SLOW_MS = 5000,	  /* between other looks that need Pacemaker's programs */
+	QUICK_MS = 500,	  /* between polls while a loss is new, or a VM of a lost host may wait */
+	TICK_MS = 1000,	  /* between checks whether any agent waits */
+	SLOW_MS = 5000,	  /* between other polls that need Pacemaker's programs */
 	NEW_MS = 10000,	  /* a loss is new for so long: an election has ended by then */
 	AGAIN_MS = 10000, /* after a fencing that failed */
 	/* a VM must be seen waiting for so long: its promotion may be under way */
@@ -58,7 +58,10 @@ static uint64_t age_ms(uint64_t since_ns)
 	return (vt_boottime_ns() - since_ns) / VT_NS_PER_MS;
 }
 
-/* What a program has written to vmtwind.NAME; "" if nothing. NULL: no memory. To be freed. */
+/*
+ * Returns what a program has written to vmtwind.NAME, or "" if nothing. The caller frees it.
+ * Returns NULL if out of memory.
+ */
 static char *take_output(const struct master *m, const char *name)
 {
 	char *text = malloc(OUTPUT_MAX); /* only what is read gets memory */
@@ -101,7 +104,9 @@ static void on_fenced(struct master *m, void *arg, int result)
 	master_fence_ask(m);
 }
 
-/* The tolerance: a fencing since the host left, by whomever, is not repeated. */
+/*
+ * The tolerance keeps the fencer from repeating a fencing that anyone has done since the host left.
+ */
 static void ask_fencing(struct master *m, struct master_absence *a,
 			const struct master_next_fencing *f)
 {
@@ -159,7 +164,9 @@ static bool may_be_in_the_way(const struct master_unit *unit)
 	return !is_orphan(unit) && vt_agent_waits(unit->m->run_dir, unit->name);
 }
 
-/* Its VM is down against everybody's will, and only a new transition would start it. */
+/*
+ * Returns true if the unit's VM is down unintentionally, and only a new transition would start it.
+ */
 static bool vm_waits(const struct master_unit *unit, const char *graph, const char *report)
 {
 	char id[MASTER_NEXT_ID];
@@ -206,7 +213,7 @@ static void judge_waits(struct master *m, const char *graph, const char *report)
 	m->stall.waits_next_ns = vt_boottime_in_ms(soon ? QUICK_MS : SLOW_MS);
 }
 
-/* False: no agent waits here, or it is too early to look again. */
+/* Returns false if no agent waits here, or it is too early to poll again. */
 static bool waits_need_poll(struct master *m)
 {
 	for (const struct master_unit *unit = m->units; unit && m->unit_count > 1;
@@ -351,7 +358,7 @@ void master_stall_quorum(struct master *m)
 	for (unsigned i = 0; i < m->nodes.count; i++) {
 		struct master_absence *a = &m->stall.absence[i];
 		bool member = master_is_member(m, m->nodes.node[i].id);
-		if (member && a->unclean && !a->settled) /* it is back before it was fenced */
+		if (member && a->unclean && !a->settled) /* the node is back before it was fenced */
 			note_orphans(m, m->nodes.node[i].name);
 		/* Without quorum nobody is fenced: the absence counts from its return. */
 		if (member || !m->quorate)

@@ -15,7 +15,7 @@ struct master;
 
 /* The absence of a node from the cluster (stall.c). */
 struct master_absence {
-	uint64_t since_ns; /* no member while this host has quorum; 0: not so */
+	uint64_t since_ns; /* since when it is absent while this host has quorum; 0: it is not */
 	uint64_t next_ns;  /* time of the next check */
 	uint64_t record;   /* of its last fencing */
 	bool unclean;	   /* the scheduler would fence it */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The reply to status: the master's facts, then each unit as both hosts see it. */
+/* Builds the reply to `status`: the master's state, then each unit as both hosts see it. */
 #include "cluster/master/networks.h"
 
 #include <errno.h>
@@ -66,8 +66,10 @@ static void add_all(struct vt_kv *kv, unsigned n, const char *sub, const struct 
 		add(kv, n, sub, key, value);
 }
 
-/* The other host's words, while its master is heard: a silent one may have ended with a state that
- * is no more. */
+/*
+ * Adds the status that the other host has sent, as long as its master is heard. The last status of
+ * a silent master may no longer be true.
+ */
 static void add_peer_words(struct vt_kv *kv, unsigned n, const struct master_unit *unit,
 			   const struct vt_node *node)
 {
@@ -215,9 +217,9 @@ void master_status_reply(struct master *m, const struct vt_kv *request, struct v
 			continue;
 		if (unit->state == MASTER_DOWN)
 			master_unit_load_conf(
-			    unit); /* says what is wrong with the file, if anything */
+			    unit); /* Loading records what is wrong with the file, if anything. */
 		if (unit->state == MASTER_DOWN && unit->conf_error == -ENOENT)
-			continue; /* somebody only asked for it */
+			continue; /* the unit was only named in a request */
 		if ((long)n++ < from)
 			continue;
 		if (only && vt_kv_long(request, "fresh", 0) == 1)

@@ -194,7 +194,7 @@ static void on_vote_set(struct master *m, void *arg, int result)
 		on_vote_back(m, arg, result);
 }
 
-/* Both hosts together have quorum with or without it. */
+/* Restores the quorum device's vote. Both hosts together have quorum with or without it. */
 static void put_vote_back(struct master *m)
 {
 	const char *argv[] = {VT_CMAPCTL, "-s", "quorum.device.votes", "u32", "1", NULL};
@@ -202,7 +202,10 @@ static void put_vote_back(struct master *m)
 		master_job_start(m, argv, PROGRAM_MS, on_vote_set, NULL);
 }
 
-/* A helper reads the stores, whose disks may hang: early, for people, and again to decide. */
+/*
+ * A helper reads the stores, because their disks may hang. It runs once early, for the log, and
+ * again for the decision.
+ */
 static void on_tick(void *data)
 {
 	struct master *m = data;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Units and their workers' lives. A worker holds an exclusive lock on RUN/UNIT.pid as long as it
- * lives; only when that lock is free does it count as dead, and only then is the peer told so: the
- * peer may go on alone on this word (docs/internals/PROTOCOL.md). disk.h has the one exception.
+ * Manages units and the life cycle of their workers. A worker holds an exclusive lock on
+ * RUN/UNIT.pid as long as it lives. It counts as dead only when that lock is free, and only then is
+ * its end reported to the peer, because the peer may continue alone on that report
+ * (docs/internals/PROTOCOL.md). disk.h describes the one exception.
  */
 #include "cluster/master/master.h"
 
@@ -31,7 +32,7 @@
 #include "protocol/wire/group.h"
 
 #define MASTER_DEATH_INTERVAL_MS 50 /* between polls of a dying worker's lock */
-#define MASTER_DEATH_TRIES 100	    /* then its requests fail, and polling goes on slowly */
+#define MASTER_DEATH_TRIES 100	    /* then its requests fail, and polling slows down */
 
 #define RUN_PATH_MAX 512
 
@@ -47,8 +48,10 @@ static void remove_run_file(const struct master_unit *unit, const char *suffix)
 	unlink(path);
 }
 
-/* Reads a small file's text without trailing white space; empty if there is none. A leading "unit
- * NAME: " is left out: whoever shows the text says it. */
+/*
+ * Reads a small file's text without trailing white space; empty if there is none. A leading "unit
+ * NAME: " is left out: the code that shows the text adds it.
+ */
 static void read_run_file(const struct master_unit *unit, const char *suffix, char *out, size_t cap)
 {
 	char path[RUN_PATH_MAX];
@@ -138,7 +141,7 @@ void master_unit_load_conf(struct master_unit *unit)
 	int rc = vt_unitconf_load(&unit->conf, unit->m->unit_dir, unit->name, &fail);
 	unit->has_conf = rc == 0;
 	if (rc == 0 && unit->conf_error != 0)
-		unit->problem[0] = '\0'; /* it was that */
+		unit->problem[0] = '\0'; /* the problem was the unit file */
 	unit->conf_error = rc;
 	if (rc < 0)
 		snprintf(unit->problem, sizeof unit->problem, "%s",
@@ -189,12 +192,15 @@ static bool process_ended(const struct master_unit *unit)
 	return unit->pidfd < 0 || (poll(&p, 1, 0) == 1 && p.revents);
 }
 
-/* Dead or only disconnected? Its lock may outlive the process by a moment (closing of files). */
+/*
+ * Finds out whether the worker is dead or only disconnected. Its lock may outlive the process by a
+ * moment, while its files are closed.
+ */
 static void on_poll(void *data)
 {
 	struct master_unit *unit = data;
 	unit->timer = 0;
-	/* A pid file that somebody removed is no lock that was released. */
+	/* A pid file that someone has removed does not count as a released lock. */
 	if (!master_unit_alive(unit) && process_ended(unit)) {
 		gone(unit);
 		return;
@@ -269,7 +275,10 @@ void master_unit_child_ended(struct master_unit *unit, int status)
 	pid_t pid = unit->child;
 	unit->child = 0;
 	if (unit->state != MASTER_STARTING) {
-		/* Connected: the socket's end says it, after its last words. Seeking: look. */
+		/*
+		 * If the worker is connected, its socket closes after its last messages, and that
+		 * is handled then. If it is being sought, check now.
+		 */
 		if (unit->state == MASTER_SEEKING)
 			master_unit_disconnected(unit);
 		return;
@@ -308,8 +317,10 @@ static int spawn_worker(struct master_unit *unit, struct vt_fail *fail)
 		argv[n++] = "--vmdown";
 		argv[n++] = m->vmdown_path;
 	}
-	argv[n++] =
-	    unit->name; /* last: by that the agents know whose worker it is (ra/ocf/worker.h) */
+	/*
+	 * The name comes last: that is how the agents identify a unit's worker (ra/ocf/worker.h).
+	 */
+	argv[n++] = unit->name;
 	argv[n] = NULL;
 	remove_run_file(unit, "sock");
 	remove_run_file(unit, "error");
@@ -339,7 +350,7 @@ int master_unit_start(struct master_unit *unit, const char *rsc, struct vt_fail 
 	if (unit->state != MASTER_DOWN)
 		return 0;
 	master_attrd_repeat(
-	    &unit->published[MASTER_SCORE]); /* somebody else may have set it meanwhile */
+	    &unit->published[MASTER_SCORE]); /* Someone else may have set the score meanwhile. */
 	unit->problem[0] = '\0';
 	master_unit_load_conf(unit);
 	if (!unit->has_conf || master_check_hosts(unit) < 0)
@@ -414,7 +425,7 @@ void master_unit_message(struct master_unit *unit, struct wmsg_msg *msg)
 	}
 }
 
-/* The unit named by a file NAME.suffix of the run directory, or NULL. */
+/* Returns the unit that a file NAME.suffix in the run directory belongs to, or NULL. */
 static struct master_unit *unit_of_file(struct master *m, const char *file)
 {
 	static const char *const suffixes[] = {".sock", ".pid", ".rsc"};
@@ -445,7 +456,7 @@ void master_units_scan(struct master *m)
 		} else {
 			remove_run_file(unit, "sock");
 			master_publish(
-			    unit); /* what an earlier master published is no longer true */
+			    unit); /* What an earlier master has published is no longer true. */
 		}
 	}
 }

@@ -35,10 +35,10 @@ struct master_unit {
 	struct master_unit *next;
 	struct master *m;
 	char name[VT_UNIT_NAME_MAX + 1];
-	char rsc[128];	   /* the Pacemaker resource; "": not told yet */
+	char rsc[128];	   /* the Pacemaker resource; "" if not known yet */
 	char problem[512]; /* why the unit is not attached, for people; "": nothing known */
 	bool has_conf;
-	int conf_error; /* why not, 0: readable */
+	int conf_error; /* why the unit file cannot be read; 0 if it can */
 	struct vt_unitconf conf;
 	char peer_name[VT_HOST_NAME_MAX + 1]; /* known while attached */
 	uint32_t peer_node;		      /* 0: not attached */
@@ -52,11 +52,12 @@ struct master_unit {
 	pid_t child;	      /* started by us and not reaped; 0: none */
 	uint64_t incarnation; /* 0: not known */
 	unsigned tries;
-	bool stopping;	 /* a stop was answered well: its end is expected */
+	bool stopping;	 /* the worker has accepted a stop, so its exit is expected */
 	bool detach;	 /* to be detached as soon as we are out of its callbacks */
 	bool restarting; /* stopped by a command that will start it again: nobody else notices */
 	qb_loop_timer_handle restart_timer;
-	bool silent; /* the worker left a monitor unanswered: what it said last may not be so */
+	/* The worker has left a monitor unanswered, so its last status may be out of date. */
+	bool silent;
 	qb_loop_timer_handle timer;
 	struct master_queue out;
 	struct master_disk disk;
@@ -108,7 +109,7 @@ void master_unit_killed(struct master_unit *unit);
  * is dead, and reconnects if it is not.
  */
 void master_unit_disconnected(struct master_unit *unit);
-/* Reads the unit file into unit->conf, and sets has_conf, conf_error and, on failure, trouble. */
+/* Reads the unit file into unit->conf, and sets has_conf, conf_error and, on failure, problem. */
 void master_unit_load_conf(struct master_unit *unit);
 
 #endif

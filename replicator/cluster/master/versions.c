@@ -19,7 +19,7 @@
 #define PROGRAM_MS 10000
 #define RETRY_MS 30000 /* Pacemaker's program does not start while its libraries are replaced. */
 #define TEXT_MAX 4096
-#define KEYS_BYTES 32 /* that the three keys add to their values */
+#define KEYS_BYTES 32 /* bytes that the three keys add to their values */
 
 static void save(const struct vt_versions *versions, const char *name, const char *suffix)
 {
@@ -38,7 +38,7 @@ static struct vt_versions load(const char *name, const char *suffix)
 
 /* ---- in the helper --------------------------------------------------------------------------- */
 
-/* Returns false if Pacemaker has not told its version. */
+/* Returns false if Pacemaker has not reported its version. */
 static bool find_versions(void)
 {
 	char os_release[TEXT_MAX], features[TEXT_MAX];

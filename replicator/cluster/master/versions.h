@@ -17,7 +17,7 @@ struct vt_kv;
 
 struct master_versions {
 	struct vt_versions own;
-	uint32_t peer_node;	 /* 0: it has not been heard yet */
+	uint32_t peer_node;	 /* 0 if the other host has not been heard yet */
 	struct vt_versions peer; /* as the other host last reported them */
 	qb_loop_timer_handle timer;
 };

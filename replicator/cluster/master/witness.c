@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The host's witnesses (vmtwind.conf(5)), asked by the prober (cluster/witness). In a cluster of
- * two without a third vote both sides of a split are quorate; a proof of that is worth nothing
- * then. With witnesses, a unit whose other host is no member has its lease renewed only as far as
- * enough of them answered. While both hosts are members nobody is asked for more.
+ * Follows the host's witnesses (vmtwind.conf(5)), which the prober (cluster/witness) pings. In a
+ * cluster of two without a third vote, both sides of a split have quorum, so a proof of quorum is
+ * worthless there. With witnesses, a unit whose other host is not a member has its lease renewed
+ * only up to the time when enough of them answered. While both hosts are members, the proof of
+ * quorum is enough.
  */
 #include "cluster/master/master.h"
 
@@ -34,7 +35,7 @@ static bool reached_lately(const struct master_witness *w, uint64_t now)
 	return w->proof_ns && now - w->proof_ns < MASTER_WITNESS_STALE_MS * VT_NS_PER_MS;
 }
 
-/* In the log once for each change. */
+/* Logs each change once. */
 static void note_change(struct master *m)
 {
 	struct master_witness *w = &m->witness;
@@ -117,10 +118,10 @@ static void on_overdue(void *data)
 	struct master_witness *w = &m->witness;
 	w->timer = 0;
 	if (w->prober.fd >= 0)
-		on_prober(w->prober.fd, 0, m); /* what waits there was not silence */
+		on_prober(w->prober.fd, 0, m); /* an unread packet is not silence */
 	note_change(m);
 	if (w->timer == 0)
-		master_helper_kill(&w->prober); /* goes on in master_witness_child_ended */
+		master_helper_kill(&w->prober); /* continues in master_witness_child_ended() */
 }
 
 static int32_t on_prober(int32_t fd, int32_t events, void *data)
@@ -177,7 +178,7 @@ void master_witness_start(struct master *m)
 	int rc = vt_hostconf_load(&m->host, m->host_conf, &fail);
 	m->witness.conf = m->host.witness;
 	if (rc < 0) {
-		/* as if none answered: whoever wrote the file wanted one */
+		/* Act as if no witness answered, because the file's author wanted one. */
 		snprintf(m->witness.problem, sizeof m->witness.problem, "%s", fail.text);
 		vt_log(VT_ERR, NULL,
 		       "%s; until that is mended and vmtwind restarted, no witness counts, and "

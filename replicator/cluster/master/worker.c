@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * The socket to one worker. Sending never blocks: what the worker does not take at once is queued,
- * up to MASTER_WORKER_QUEUE_MAX; past that it is detached, and attached afresh with present facts.
- * Closing is never done in the middle of telling all units something: `detach` marks it for the
- * next turn.
+ * up to MASTER_WORKER_QUEUE_MAX packets. Beyond that the worker is detached, and attached again
+ * with the current state. A socket is never closed in the middle of a loop over all units: `detach`
+ * marks it for the event loop's next turn.
  */
 #include "cluster/master/master.h"
 
@@ -22,7 +22,7 @@
 #include "cluster/master/worker.h"
 
 #define MASTER_WORKER_QUEUE_MAX 512  /* packets a worker does not take: it is detached */
-#define MASTER_CONNECT_TRIES 200     /* then a start fails, and trying goes on slowly */
+#define MASTER_CONNECT_TRIES 200     /* then a start fails, and retries slow down */
 #define MASTER_HELLO_TIMEOUT_MS 5000 /* then the connection is closed and made again */
 
 static int32_t on_socket(int32_t fd, int32_t events, void *data);
@@ -54,8 +54,11 @@ static void flush(struct master_unit *unit)
 		if (n < 0 && (errno == EAGAIN || errno == EINTR || errno == ENOBUFS))
 			break;
 		if (n < 0 && (errno == EPIPE || errno == ECONNRESET)) {
-			/* It closed. Its last words (the answer to a stop) may lie unread in the
-			 * socket: reading meets its end after them. */
+			/*
+			 * The worker has closed the socket. Its last messages (the answer to a
+			 * stop) may still be unread; the reader sees the end of the connection
+			 * after them.
+			 */
 			master_queue_clear(&unit->out);
 			break;
 		}
@@ -92,15 +95,15 @@ void master_worker_send(struct master_unit *unit, const struct wmsg_msg *msg)
 		flush(unit);
 }
 
-/* False: the connection is over. */
+/* Receives and handles one message. Returns false if the connection has ended. */
 static bool receive(struct master_unit *unit)
 {
 	uint8_t packet[WMSG_PACKET_MAX];
 	struct wmsg_msg msg;
 	ssize_t n = recv(unit->fd, packet, sizeof packet, MSG_DONTWAIT | MSG_TRUNC);
 	if (n < 0)
-		return errno == EAGAIN || errno == EINTR ||
-		       errno == ECONNRESET; /* told once, ahead of what is still unread */
+		/* ECONNRESET is reported once, ahead of any unread messages. */
+		return errno == EAGAIN || errno == EINTR || errno == ECONNRESET;
 	if (n == 0)
 		return false;
 	if ((size_t)n > sizeof packet || wmsg_decode(&msg, packet, (size_t)n) < 0) {
@@ -130,7 +133,7 @@ static int32_t on_socket(int32_t fd, int32_t events, void *data)
 	bool alive = true;
 	if (!unit->detach && (events & (POLLIN | POLLHUP | POLLERR | POLLNVAL)))
 		alive = receive(unit);
-	/* Last words are read before the end of the connection is acted upon. */
+	/* The last messages are read before the end of the connection is handled. */
 	if (!(events & POLLIN) && (events & (POLLHUP | POLLERR | POLLNVAL)))
 		alive = false;
 	if (!alive && unit->fd >= 0 && !unit->detach)
@@ -167,7 +170,7 @@ static int connect_socket(struct master_unit *unit)
 	return fd;
 }
 
-/* Who listens there, as the kernel knows it. */
+/* Returns the pid of the process that listens on the socket, according to the kernel, or 0. */
 static pid_t listener_pid(int fd)
 {
 	struct ucred who;
@@ -213,7 +216,7 @@ static void seek_failed(struct master_unit *unit, int err)
 		vt_log(VT_ERR, unit->name, "%s", unit->problem);
 		master_control_refuse(unit, -ETIMEDOUT, unit->problem);
 	}
-	/* One that we started tells its end by SIGCHLD; of others only the lock tells. */
+	/* SIGCHLD reports the exit of our own child. For other workers, only the lock shows it. */
 	if (unit->child == 0 && !master_unit_alive(unit)) {
 		master_unit_disconnected(unit);
 		return;

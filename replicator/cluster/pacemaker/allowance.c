@@ -16,7 +16,7 @@
 #define LAST_STOP_S 30	  /* for each guest, also when that time is over */
 #define CLEANUP_S 60	  /* for the mirrors to stop after the last VM */
 
-/* To be freed by xmlFree; NULL: there is none. */
+/* Returns the value at an XPath, which the caller frees with xmlFree(), or NULL. */
 static __attribute__((format(printf, 2, 3))) xmlChar *value_at(xmlDoc *cib, const char *fmt, ...)
 {
 	char path[1024];
@@ -85,8 +85,8 @@ struct pacemaker_shares pacemaker_share_out(const struct pacemaker_allowance *a,
 	s.shuts_down = true;
 	long past_s = MAX(now - a->shutdown_at, 0);
 	s.live_s = MIN(s.live_s, MAX(pacemaker_live_in_shutdown_s(a) - past_s, 0));
-	long kept_s =
-	    CLEANUP_S + MIN(a->others * LAST_STOP_S, a->shutdown_s / 4); /* they go one by one */
+	/* The VMs leave one by one. */
+	long kept_s = CLEANUP_S + MIN(a->others * LAST_STOP_S, a->shutdown_s / 4);
 	s.stop_s = MIN(s.stop_s, MAX(a->shutdown_s - kept_s - past_s, LAST_STOP_S));
 	return s;
 }

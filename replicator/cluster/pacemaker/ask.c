@@ -15,8 +15,10 @@ static char *ask(const char *const *argv, int limit_ms, struct vt_fail *fail)
 	return text;
 }
 
-/* The CIB costs a second question. Its ties can only be the reason why a VM is off, and crm_mon
- * hides the standby only of a pending node. */
+/*
+ * Reading the CIB costs a second query, so it is done only when needed: its dependencies can only
+ * explain a VM that is off, and crm_mon hides the standby only of a pending node.
+ */
 static void add_from_cib(struct pacemaker_state *v, int limit_ms)
 {
 	bool off = false, pending = false;
@@ -94,7 +96,10 @@ int pacemaker_ask_name(char *name, size_t cap, int limit_ms, struct vt_fail *fai
 	return rc;
 }
 
-/* The host that a rule of `crm_resource --move --lifetime` names; "": it has expired. */
+/*
+ * Returns the host that a rule of `crm_resource --move --lifetime` names, or "" if the rule has
+ * expired.
+ */
 static const char *host_of_rule(const xmlNode *rule)
 {
 	struct tm end = {.tm_year = 0};

@@ -61,7 +61,7 @@ static void give_score(xmlNode *node, const char *mirror, bool arrived)
 	set(score, "value", arrived ? SCORE_ARRIVED : FORECAST_SCORE);
 }
 
-/* As crm_resource --move does it, in the place of an earlier move. */
+/* Adds a constraint as crm_resource --move does, replacing that of an earlier move. */
 static void move(xmlNode *constraints, const char *rsc, const char *role, const char *host)
 {
 	char id[PACEMAKER_NAME_MAX + 16];
@@ -78,10 +78,13 @@ static void move(xmlNode *constraints, const char *rsc, const char *role, const 
 	set(n, "score", "INFINITY");
 }
 
-/* What --node-fail does. With that option, Pacemaker 3.0.0 leaves the result out of its XML. */
+/*
+ * Does what crm_simulate --node-fail does. With that option, Pacemaker 3.0.0 leaves the result out
+ * of its XML.
+ */
 static void fail_node(xmlNode *node)
 {
-	if (!node) /* it has never joined, so nothing runs there */
+	if (!node) /* the node has never joined, so nothing runs there */
 		return;
 	set(node, "in_ccm", "false");
 	set(node, "crmd", "online");

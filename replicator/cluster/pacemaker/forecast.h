@@ -10,8 +10,8 @@
 #include "base/log.h"
 #include "cluster/pacemaker/state.h"
 
-#define FORECAST_SCORE \
-	"600" /* of a copy that is up to date: SCORE_INSYNC in protocol/core/summary.c */
+/* The score of a copy that is up to date: SCORE_INSYNC in protocol/core/summary.c. */
+#define FORECAST_SCORE "600"
 #define FORECAST_ACTIONS_MAX (2 * PACEMAKER_RESOURCES_MAX)
 
 enum forecast_verb {
@@ -29,7 +29,7 @@ struct forecast_action {
 	char word[32], reason[128];	  /* in Pacemaker's words, for people: "restart" */
 	char subject[PACEMAKER_NAME_MAX]; /* a resource, an instance ("vm1-mirror:0") or a host */
 	char host[PACEMAKER_NAME_MAX], to[PACEMAKER_NAME_MAX]; /* to: "" unless it changes hosts */
-	bool blocked; /* it is wanted, but can't be done yet */
+	bool blocked; /* the action is wanted, but cannot be done yet */
 };
 
 struct forecast {

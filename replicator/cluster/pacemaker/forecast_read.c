@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The scheduler's answer, as actions and places. Pure. */
+/* Parses the scheduler's answer into actions and the resulting placement. Does no I/O. */
 #include "cluster/pacemaker/forecast.h"
 
 #include <errno.h>

@@ -50,7 +50,10 @@ xmlDoc *pacemaker_make_patch(const xmlDoc *before, const xmlDoc *after, struct v
 		close(to.fd);
 	}
 	close(from.fd);
-	/* Of half a patch, cibadmin would apply the half. */
+	/*
+	 * The patch is parsed first, because cibadmin would apply a truncated one as far as it
+	 * goes.
+	 */
 	xmlDoc *patch = NULL;
 	if (text)
 		patch = vt_xml_read(text);

@@ -125,7 +125,10 @@ static void note_monitor_ok(struct pacemaker_state *v, const char *id, const cha
 			v->resource[i].monitor_ok = true;
 }
 
-/* As this release of Pacemaker and newer ones print it. -1: not understood. */
+/*
+ * Parses a time as this release of Pacemaker and newer ones print it. Returns -1 if it is not
+ * understood.
+ */
 static time_t time_of(const char *text)
 {
 	struct tm tm = {.tm_isdst = -1};
@@ -135,8 +138,10 @@ static time_t time_of(const char *text)
 	return timegm(&tm);
 }
 
-/* A recurring monitor is listed with its last good result and, beside it, its last failure: which
- * is the newer one? */
+/*
+ * A recurring monitor is listed with both its last good result and its last failure. Returns true
+ * if the good result is the newer one.
+ */
 static bool has_good_monitor(const xmlNode *history)
 {
 	time_t good = -1, bad = -1;

@@ -45,7 +45,7 @@ struct pacemaker_failure {
 	char rsc[PACEMAKER_NAME_MAX], node[PACEMAKER_NAME_MAX], task[32], reason[512];
 	char when[40]; /* in Pacemaker's words */
 	bool degraded; /* the resource is still running */
-	bool fatal;    /* it keeps the resource off all hosts */
+	bool fatal;    /* the failure keeps the resource off all hosts */
 	bool forgiven; /* too few failures so far to keep the resource off that host */
 };
 

@@ -11,7 +11,7 @@
 #define OUTPUT_MAX (16 << 20)
 #define RECONNECT_MS 3000
 
-/* Of crm_error --exit --list. */
+/* These exit codes are listed by `crm_error --exit --list`. */
 enum { EXIT_NOT_CONNECTED = 102, EXIT_TIMEOUT = 124 };
 
 struct result {

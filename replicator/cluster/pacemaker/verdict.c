@@ -7,15 +7,15 @@
 
 #include "base/text/advice.h"
 
-#define PARTNERS_MAX 64		/* resources that a VM needs; further ones are not looked at */
+#define PARTNERS_MAX 64		/* resources that a VM needs; further ones are ignored */
 #define SHOW_ALL "crm_mon -1rf" /* where no better command is known */
 
-/* What is asked: a resource, on one host, or ("") on any. */
+/* The subject of a diagnosis: a resource on one host, or on any host if host is "". */
 struct question {
 	const struct pacemaker_state *v;
 	const struct pacemaker_resource *r;
 	const char *host;
-	const char *unit; /* whose VM it is; NULL: it is another resource */
+	const char *unit; /* the unit whose VM this is; NULL for other resources */
 	bool promoted;	  /* the mirror is to be promoted, not only started */
 };
 
@@ -76,7 +76,7 @@ static bool by_operator(const struct question *q, struct vm_cause *c)
 		       "%s is disabled", name_of(q->r));
 }
 
-/* One that is unclean comes first. NULL: all are there. */
+/* Returns a node that is missing, preferring an unclean one, or NULL if all are present. */
 static const struct pacemaker_node *missing_node(const struct pacemaker_state *v)
 {
 	const struct pacemaker_node *found = NULL;
@@ -120,7 +120,10 @@ static bool by_loss(const struct question *q, struct vm_cause *c)
 	return vm_cluster_waits(q->v, c);
 }
 
-/* The last one: hosts may also be fenced by their watchdogs alone, which is no resource. */
+/*
+ * This cause is checked last, because hosts may also be fenced by their watchdogs alone, which are
+ * not resources.
+ */
 static bool by_no_device(const struct question *q, struct vm_cause *c)
 {
 	return q->v->fencing && q->v->fence_devices == 0 &&
@@ -154,7 +157,7 @@ static bool is_usable(const struct pacemaker_node *n)
 	return n->online && !n->standby && !n->maintenance;
 }
 
-/* Those in standby, all at once: any of them may have the newest data. */
+/* Names all hosts in standby at once, because any of them may have the newest data. */
 static bool by_standby(const struct question *q, const struct pacemaker_node *away,
 		       struct vm_cause *c)
 {
@@ -174,7 +177,7 @@ static bool by_standby(const struct question *q, const struct pacemaker_node *aw
 		       away ? ", " : "", away ? away->name : "", away ? " is offline" : "");
 }
 
-/* No host that is asked about could run anything. */
+/* Applies if none of the hosts in question could run anything. */
 static bool by_nodes(const struct question *q, struct vm_cause *c)
 {
 	const struct pacemaker_node *away = NULL, *idle = NULL;
@@ -253,7 +256,10 @@ static bool describe_ban(const struct question *q, const struct pacemaker_ban *b
 		       q->host[0] ? "" : ", and no other host can run it");
 }
 
-/* Each host that could run it has a ban, or a failure; or one failure counts for all. */
+/*
+ * Applies if each host that could run the resource has a ban or a failure, or if one failure counts
+ * for all hosts.
+ */
 static bool by_history(const struct question *q, struct vm_cause *c)
 {
 	const struct pacemaker_ban *banned = NULL;
@@ -308,8 +314,10 @@ static bool by_partner(const struct question *q, const struct pacemaker_resource
 	       because(c, own.wanted, own.command, "it needs %s, but %s", name_of(r), own.text);
 }
 
-/* Looks at all that the resource needs, nearest first. *apart: one that has to be on the host that
- * is asked about runs on another. */
+/*
+ * Checks everything that the resource needs, nearest first. *apart is set to a resource that must
+ * be on the host in question, but runs on another.
+ */
 static bool by_dependencies(const struct question *q, struct vm_cause *c,
 			    const struct pacemaker_resource **apart)
 {
@@ -369,7 +377,7 @@ const struct pacemaker_resource *vm_find(const struct pacemaker_state *v, const 
 	return found;
 }
 
-/* An instance of the unit's mirror: the promoted one, else any. */
+/* Returns an instance of the unit's mirror, preferring the promoted one, or NULL. */
 static const struct pacemaker_resource *find_mirror(const struct pacemaker_state *v, const char *id)
 {
 	const struct pacemaker_resource *found = NULL;
@@ -399,7 +407,7 @@ static void set_state(struct vm_verdict *out, enum vt_vm_state state, enum vt_co
 	out->colour = colour;
 }
 
-/* Left by a command, which nobody notices before the VM's host is lost. */
+/* Finds a ban that a command has left. Nobody would notice it before the VM's host is lost. */
 static bool by_old_ban(const struct question *q, const char *host, struct vm_cause *c)
 {
 	for (unsigned i = 0; q->r && i < q->v->bans; i++) {
@@ -478,7 +486,7 @@ void vm_judge(const struct pacemaker_state *v, const char *unit, const char *dom
 		because(&out->cause, false, SHOW_ALL,
 			"no reason is known; the cluster will probably start it soon");
 	}
-	/* What it needs may just be following it, after a live move. */
+	/* After a live move, the resources that the VM needs may just be following it. */
 	out->kept_off = (own || (found && out->cause.wanted)) && v->coordinator &&
 			out->cause.wait == VM_WAIT_OTHER;
 	set_state(out, VT_VM_OFF, out->cause.wanted ? VT_ORANGE : VT_RED);

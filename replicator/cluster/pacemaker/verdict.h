@@ -28,8 +28,9 @@ struct vm_verdict {
 	enum vt_vm_state state; /* Pacemaker knows of no pause: see status/conditions.h */
 	/* Why the VM is degraded; points into the state. NULL if it is not degraded. */
 	const char *degraded;
-	bool kept_off;	       /* it is off, and the cause keeps the cluster from starting it */
-	enum vt_colour colour; /* red: it should run, and does not; VT_UNKNOWN: can't be told */
+	bool kept_off; /* the VM is off, and the cause keeps the cluster from starting it */
+	/* Red if the VM should run and does not; VT_UNKNOWN if that cannot be determined. */
+	enum vt_colour colour;
 	/* The host that runs the VM, or where it would start; "" if there is none. */
 	char host[PACEMAKER_NAME_MAX];
 	/* Why the VM does not run; or, if it runs, why it could not on the other host. */

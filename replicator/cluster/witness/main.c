@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * vmtwin-witness: asks the host's witnesses once a second and says who answered, a line a round
- * (base/conf/witness.h). A process of its own: asking waits.
+ * vmtwin-witness probes the host's witnesses once a second, and reports which ones answered, one
+ * line per round (base/conf/witness.h). It is a separate process because probing blocks.
  *
  *   vmtwin-witness --fd N WITNESS...     N: the socket to vmtwind; WITNESS: as in vmtwind.conf(5)
  *
- * It ends when the other end of the socket does. Exit status: 0, 1 the socket failed, 2 usage.
+ * It exits with 0 when the other end closes the socket, with 1 if the socket fails, and with 2 on a
+ * usage error.
  */
 #include <getopt.h>
 #include <poll.h>
@@ -18,7 +19,7 @@
 enum { ROUND_MS = 1000, ANSWER_MS = 900 };
 _Static_assert(ANSWER_MS < ROUND_MS, "a round has ended before the next one begins");
 
-/* Waits for the next round. False: nobody listens any more. */
+/* Waits for the next round. Returns false if vmtwind has closed the socket. */
 static bool wait_until(int fd, uint64_t due_ns)
 {
 	struct pollfd p = {.fd = fd, .events = POLLIN};
