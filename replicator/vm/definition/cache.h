@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-/* Worse ones last. */
+/* The classes are ordered from best to worst. */
 enum vm_cache {
 	VM_CACHE_DIRECT,   /* writes bypass this host's memory */
 	VM_CACHE_BUFFERED, /* they may stay there until the guest flushes */

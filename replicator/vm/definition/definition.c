@@ -60,7 +60,10 @@ static bool is_served_here(const xmlNode *source)
 
 static const struct def_image *new_image(struct def_vm *def, xmlNode *n);
 
-/* n: <disk>, <backingStore>, <dataStore>, <mirror> or NULL. libxml2 limits how deep they lie. */
+/*
+ * n is a <disk>, <backingStore>, <dataStore> or <mirror>, or NULL. libxml2 limits the depth of the
+ * recursion.
+ */
 static struct def_image read_image(struct def_vm *def, xmlNode *n, const char *format_element)
 {
 	static const char *const names[] = {"file", "dev", "dir", "path", "volume", "name"};
@@ -126,15 +129,17 @@ static void read_disk(struct def_vm *def, xmlNode *n, struct def_disk *d)
 	d->written = !d->drive && !d->readonly;
 	d->own = d->written && !d->shareable;
 	d->lasting = d->own && !d->transient;
-	/* The agent empties a drive whose file or device is missing, unless its policy says more.
-	 * It starts without no other disk. */
+	/*
+	 * The agent empties a drive whose file or device is missing, unless its policy says more.
+	 * No other kind of disk is optional.
+	 */
 	d->optional = d->drive && (d->policy[0] ? strcmp(d->policy, "mandatory") != 0
 						: !vt_xml_has(n, "type", "volume"));
 	for (const struct def_image *image = &d->image; image; image = image->below)
 		d->encrypted |= image->encrypted;
 }
 
-/* Appends them at that end of a list, and returns its new end. */
+/* Appends the disks below parent at the list's end, and returns the new end. */
 static struct def_disk **take_disks(struct def_vm *def, const xmlNode *parent,
 				    struct def_disk **end)
 {
@@ -174,7 +179,7 @@ static void take_firmware(struct def_vm *def, const xmlNode *os)
 	def->nvram.file = source || vt_xml_text(nvram)[0] == '\n' ? attr(def, source, "file")
 								  : text(def, os, "nvram");
 	def->nvram.place = def->nvram.file[0] ? def->nvram.file : attr(def, source, "dev");
-	/* libvirt makes one at the first start, though the definition names none. */
+	/* libvirt creates an NVRAM at the first start, even if the definition names none. */
 	bool gets_one = !stateless && !def->written_loader[0] &&
 			(flash || (def->efi && vt_xml_has(loader, "type", "")));
 	if (!def->nvram.place[0] && (nvram ? !vt_xml_has(nvram, "type", "network") : gets_one))
@@ -216,7 +221,10 @@ static void take_memory(struct def_vm *def)
 
 /* ---- the whole ------------------------------------------------------------------------------- */
 
-/* It would be dangerous to know only some of the disks. */
+/*
+ * Returns an empty definition if memory ran out, because it would be dangerous to know only some of
+ * the disks.
+ */
 static struct def_vm all_or_nothing(struct def_vm *def)
 {
 	if (def->valid || !def->node)

@@ -31,9 +31,9 @@ struct def_image {
 	const char *name;	   /* its path or volume, or else its type; "": it has no source */
 	const char *file, *device; /* the name, if it has that type */
 	const char *pool;	   /* of a volume */
-	bool network, remote;	   /* it has a server; that server is not this host */
+	bool network, remote;	   /* the image has a server; that server is not this host */
 	bool encrypted, sliced;
-	/* The backing file and the data file. NULL: the image's head decides. */
+	/* The backing file and the data file. If NULL, the image's header decides. */
 	const struct def_image *below, *data;
 };
 
@@ -51,9 +51,9 @@ struct def_disk {
 	bool own;	   /* written, and not shared with other VMs */
 	bool lasting;	   /* own, and not transient: the guest expects to find its data again */
 	bool optional;	   /* the VM is started without its medium */
-	bool encrypted;	   /* any layer is */
+	bool encrypted;	   /* at least one layer is encrypted */
 	struct def_image mirror; /* where a block job writes; without one its node is NULL */
-	bool mirror_is_copy, mirror_ready; /* the job is no commit; it has caught up */
+	bool mirror_is_copy, mirror_ready; /* the job is not a commit; the job has caught up */
 };
 
 /* A secret of libvirt. Each host keeps its own, outside of the unit. */
@@ -61,7 +61,7 @@ struct def_secret {
 	struct def_secret *next;
 	const char *name; /* its UUID, or else its usage */
 	bool by_usage;
-	bool key;	/* it decrypts data; else it is the password for a server */
+	bool key;	/* the secret decrypts data; otherwise it is a server's password */
 	const char *of; /* for people: "disk vda", "the TPM", "the NVRAM", "a device" */
 };
 
@@ -69,30 +69,30 @@ struct def_secret {
  * directory. */
 enum def_need_kind {
 	DEF_NVRAM,
-	DEF_TEMPLATE, /* that the NVRAM is made of where there is none */
+	DEF_TEMPLATE, /* the template from which a missing NVRAM is made */
 	DEF_FIRMWARE,
 	DEF_KERNEL,
 	DEF_INITRD,
 	DEF_DTB,
 	DEF_BACKING,
 	DEF_DATA_FILE, /* of qcow2 */
-	DEF_SHARED,    /* a directory, with the guest */
-	DEF_DIRECTORY, /* in which QEMU creates a file or a socket */
+	DEF_SHARED,    /* a directory that is shared with the guest */
+	DEF_DIRECTORY, /* a directory in which QEMU creates a file or a socket */
 	DEF_LINE,      /* a device behind a serial line */
 	DEF_RANDOM,    /* a source of entropy */
 	DEF_BRIDGE,
 	DEF_LINK, /* a network interface: of macvtap, or a bridge of Open vSwitch */
 	DEF_NETWORK,
 	DEF_PCI,
-	DEF_DEVICE, /* another one that is passed through: "USB 046d:c31c" */
+	DEF_DEVICE, /* another device that is passed through: "USB 046d:c31c" */
 	DEF_TPM_STATE,
-	DEF_TPM_TOOL, /* that emulates it */
+	DEF_TPM_TOOL, /* the program that emulates a TPM */
 	DEF_TPM_CHIP,
 	DEF_MEMORY,
 	DEF_EMULATOR,
 	DEF_ROM,
 	DEF_INPUT, /* a keyboard or mouse of the host's */
-	DEF_FILE,  /* another one that QEMU only reads, a socket that it connects to */
+	DEF_FILE,  /* another file that QEMU only reads, or a socket that it connects to */
 	DEF_NVDIMM,
 	DEF_SECRET, /* by its UUID, or by what it is used for */
 	DEF_FILTER,
@@ -101,8 +101,8 @@ enum def_need_kind {
 	DEF_PORT,	    /* that a console listens on */
 	DEF_LISTEN_ADDRESS, /* that another device listens on */
 	DEF_LISTEN_PORT,
-	DEF_PROCESSOR, /* the highest one that something is pinned to */
-	DEF_PROGRAM,   /* that libvirt starts beside QEMU */
+	DEF_PROCESSOR, /* the highest processor that something is pinned to */
+	DEF_PROGRAM,   /* a program that libvirt starts beside QEMU */
 	DEF_MODULE,    /* of QEMU: "block-iscsi" */
 	DEF_SERVER,    /* of a network disk. One must answer: "ceph1:6789 ceph2:6789" */
 	DEF_ZONE,      /* the file of the clock's time zone */
@@ -126,8 +126,11 @@ struct def_need {
 };
 
 struct def_vm {
-	bool valid; /* false: it is no domain's XML, or memory ran out; then all is empty */
-	bool live;  /* it describes a domain that runs */
+	/*
+	 * False if the text is no domain's XML, or memory ran out. All other fields are then empty.
+	 */
+	bool valid;
+	bool live; /* the XML describes a running domain */
 	const char *name, *uuid;
 	const char *type, *emulator, *arch, *machine;
 	const char *user; /* QEMU's, as in a label: "+107:+107" */
@@ -137,10 +140,10 @@ struct def_vm {
 		const xmlNode *node; /* for questions to libvirt */
 		const char *mode;
 		bool checked;	  /* libvirt compares its model with the host before a start */
-		bool bare_invtsc; /* it has that feature, but its timer has no frequency */
-		bool bare_reenlightenment; /* it has that, but no timer frequency */
-		bool unmigratable;	   /* it is given also what QEMU cannot migrate */
-		bool hyperv_passed;	   /* it has all enlightenments of its host */
+		bool bare_invtsc; /* the CPU has invtsc, but its timer has no frequency */
+		bool bare_reenlightenment; /* reenlightenment is on, without a timer frequency */
+		bool unmigratable;	   /* the CPU also has features that QEMU cannot migrate */
+		bool hyperv_passed;	   /* the guest has all enlightenments of its host */
 	} cpu;
 	bool efi;		    /* libvirt is to choose a firmware for UEFI */
 	const char *written_loader; /* a firmware's file that keeps the variables itself */
@@ -160,11 +163,11 @@ struct def_vm {
 	struct def_need *needs, *last_need;
 	bool preserves_crash; /* libvirt leaves a guest that has crashed as it is */
 	bool local_time;      /* the guest's clock begins with the host's local time */
-	/* What the document around the domain says. */
+	/* These come from the document around the domain. */
 	bool wrapped, backup_runs, block_job_runs;
 	const char *memory_file; /* of a snapshot */
 
-	xmlDoc *doc; /* NULL: it is not XML */
+	xmlDoc *doc; /* NULL if the text is not XML */
 	xmlNode *node, *devices;
 	struct def_block *blocks;
 };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What a domain's devices need of the host. */
+/* Collects what a domain's devices need of the host. */
 #include <stdlib.h>
 
 #include "vm/definition/definition_parts.h"
@@ -37,7 +37,7 @@ static void take_usb(struct def_vm *d, const xmlNode *source)
 		    (struct def_usb){by_id ? DEF_USB_BY_ID : DEF_USB_BY_PLACE, {first, second}};
 }
 
-/* <hostdev>, and an interface that is a PCI device. */
+/* Handles a <hostdev>, and an interface that is a PCI device. */
 static void take_passed(struct def_vm *d, const xmlNode *n)
 {
 	const char *type = vt_xml_attr(n, "type");
@@ -89,8 +89,10 @@ static void take_tpm(struct def_vm *d, const xmlNode *n)
 		def_need_add(d, DEF_TPM_CHIP, place);
 }
 
-/* Of a network card or a passed-through one. What a package has installed is a package's matter on
- * the other host too. */
+/*
+ * Adds the ROM of a network card or a passed-through device. A file that a package has installed
+ * must come from a package on the other host too.
+ */
 static void take_rom(struct def_vm *d, const char *file)
 {
 	def_need_add(d, strncmp(file, "/usr/", 5) == 0 ? DEF_FIRMWARE : DEF_ROM, file);

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What a domain needs beside its disks, out of its XML: the list, and all that is no device. */
+/*
+ * Collects from the XML what a domain needs beside its disks. This file has the list itself, and
+ * all needs that are not those of a device.
+ */
 #include <ctype.h>
 #include <stdlib.h>
 
@@ -80,7 +83,7 @@ static void take_clock(struct def_vm *d, const xmlNode *clock)
 		def_need_add(d, DEF_ZONE, VT_WORD("/usr/share/zoneinfo/%.200s", zone));
 }
 
-/* "sig=SLIC,file=/srv/slic.bin". A romfile counts too. */
+/* Adds the files in an argument such as "sig=SLIC,file=/srv/slic.bin". A romfile counts too. */
 static void take_option_files(struct def_vm *d, const char *argument)
 {
 	for (const char *at = argument; (at = strstr(at, "file=/"));) {
@@ -89,7 +92,10 @@ static void take_option_files(struct def_vm *d, const char *argument)
 	}
 }
 
-/* What another option names may as well be a file that QEMU creates. */
+/*
+ * Only plain options are searched for files, because another option may name a file that QEMU
+ * creates.
+ */
 static void take_options(struct def_vm *d, const xmlNode *commandline)
 {
 	bool plain = false;
@@ -109,7 +115,7 @@ static void take_options(struct def_vm *d, const xmlNode *commandline)
 
 /* ---- what any element may name --------------------------------------------------------------- */
 
-/* "1-4,^3,6": 6. */
+/* Returns the highest number in a set, such as 6 for "1-4,^3,6". */
 static unsigned long highest_in(const char *set)
 {
 	unsigned long highest = 0;
@@ -134,7 +140,7 @@ static const char *owner_of(struct def_vm *d, const xmlNode *n)
 	return "a device";
 }
 
-/* user: <encryption> or <auth>. */
+/* user is an <encryption> or <auth> element. */
 static void add_secret(struct def_vm *d, const xmlNode *user, const char *uuid, const char *usage)
 {
 	const struct def_need *need = def_need_add(d, DEF_SECRET, uuid[0] ? uuid : usage);

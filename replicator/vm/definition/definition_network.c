@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What a domain's network cards, screens, serial lines and network disks need of the host. */
+/*
+ * Collects what a domain's network cards, screens, serial lines and network disks need of the host.
+ */
 #include <stdlib.h>
 
 #include "base/text/shell.h"
@@ -12,7 +14,7 @@ static bool is_port(const char *text)
 	return number > 0 && number <= UINT16_MAX;
 }
 
-/* Each host has the others. */
+/* Every host has the wildcard and loopback addresses. */
 static bool is_of_one_host(const char *address)
 {
 	return !vt_word_in("0.0.0.0 127.0.0.1 :: ::1 localhost", address);
@@ -35,7 +37,7 @@ static void take_own_socket(struct def_vm *d, const char *path)
 		def_directory_add(d, path);
 }
 
-/* Without this, QEMU does not start while the other end is away. */
+/* Without <reconnect>, QEMU does not start while the other end is away. */
 static bool reconnects(const xmlNode *source)
 {
 	const xmlNode *reconnect = vt_xml_child(source, "reconnect");
@@ -131,7 +133,7 @@ void def_take_graphics(struct def_vm *d, const xmlNode *graphics)
 
 /* ---- serial lines ---------------------------------------------------------------------------- */
 
-/* Nothing connects to its server to try it, because many serve only one client at a time. */
+/* The line's server is not probed, because many servers accept only one client at a time. */
 static void take_tcp_line(struct def_vm *d, const xmlNode *line, const xmlNode *source)
 {
 	const char *device = (const char *)line->name;

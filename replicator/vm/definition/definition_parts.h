@@ -9,7 +9,10 @@
 /* definition_needs.c */
 /* Collects all needs but the doubts of kinds.h. */
 void def_take_needs(struct def_vm *def);
-/* Appends a need and returns it. Returns NULL, and adds nothing, if the name is "". */
+/*
+ * Appends a need and returns it. Returns NULL, and adds nothing, if the name is "" or memory runs
+ * out.
+ */
 struct def_need *def_need_add(struct def_vm *def, enum def_need_kind kind, const char *name);
 /* Appends the directory in which QEMU is to create that file or socket. */
 void def_directory_add(struct def_vm *def, const char *path);

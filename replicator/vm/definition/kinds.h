@@ -11,21 +11,25 @@
 
 #define DEF_SELECTORS "type model mode backend protocol" /* the attributes that select */
 #define DEF_ANY_VALUE "*"
-/* Of the element in <metadata> that lists the uncertain kinds which an administrator has tried. */
+/*
+ * The namespace of the element in <metadata> that lists the uncertain kinds which an administrator
+ * has tried.
+ */
 #define DEF_TRIED_URI "urn:vmtwin:tried"
 
 enum def_verdict {
 	DEF_TRIED,     /* the trial start keeps it, so libvirt itself answers */
-	DEF_RULED,     /* a rule looks for what it needs */
+	DEF_RULED,     /* a rule checks what it needs */
 	DEF_HARMLESS,  /* it needs nothing of the host */
-	DEF_UNCERTAIN, /* neither a trial nor a rule can tell: the host may not be ready */
+	DEF_UNCERTAIN, /* neither a trial nor a rule can check it: the host may not be ready */
 	DEF_VERDICTS
 };
 
 struct def_kind {
-	const char *place;     /* the `inside` of the element that contains it */
-	const char *attribute; /* NULL: the names are elements. Otherwise they are its values */
-	const char *names;     /* separated by blanks */
+	const char *place; /* the `inside` of the element that contains it */
+	/* If NULL, the names are elements. Otherwise they are values of this attribute. */
+	const char *attribute;
+	const char *names; /* separated by blanks */
 	enum def_verdict verdict;
 	/* The place of these elements' children and attributes. NULL: the verdict covers them. */
 	const char *inside;

@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* By lines, not by a parser: each other byte must stay as libvirt printed it. */
+/*
+ * This file edits the XML line by line, without a parser, because all other bytes must stay as
+ * libvirt printed them.
+ */
 #include "vm/definition/portable.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-/* Each q35 machine has it. libvirt names it since 9.1, and refuses the model before. */
+/*
+ * Every q35 machine has this watchdog. libvirt names it since 9.1, and refuses the model before
+ * that.
+ */
 #define BUILT_IN_WATCHDOG "<watchdog model='itco' action='reset'/>\n"
 #define OS "<os"
 
@@ -14,7 +20,7 @@ static bool begins(const char *text, const char *with)
 	return strncmp(text, with, strlen(with)) == 0;
 }
 
-/* What follows the first end in text; its own end if there is none. */
+/* Returns what follows the first `end` in text, or the end of text if there is none. */
 static const char *after(const char *text, const char *end)
 {
 	const char *at = strstr(text, end);

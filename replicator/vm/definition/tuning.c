@@ -82,7 +82,7 @@ static unsigned add_iothread(const struct def_vm *def)
 
 /* ---- a disk ---------------------------------------------------------------------------------- */
 
-/* Its cache is taken from the XML, because the caller may just have changed it. */
+/* The disk's cache mode is read from the XML, because the caller may just have changed it. */
 bool vm_disk_is_untuned(const struct def_vm *def, const struct def_disk *disk)
 {
 	const xmlNode *driver = vt_xml_child(disk->image.node, "driver");

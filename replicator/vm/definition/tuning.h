@@ -20,9 +20,8 @@
 #define VM_QEMU_FOR_IOTHREADS 9 /* the first major version with which they are safe */
 
 /*
- * Returns the major version of QEMU that both hosts have, as far as this host can tell. Returns 0
- * if conn is NULL or does not report it, and while the hosts run different releases of their
- * system.
+ * Returns the major version of QEMU that both hosts have, as far as this host knows. Returns 0 if
+ * conn is NULL or does not report it, and while the hosts run different releases of their system.
  */
 unsigned vm_common_qemu_major(virConnectPtr conn);
 /* Returns true if the disk, or its controller, has an I/O thread. */

@@ -9,7 +9,7 @@
 
 /*
  * Checks that no other domain of this libvirt uses `path`, which is a file of the unit or its whole
- * directory. Returns 0, -EBUSY if one does, or -EIO if libvirt does not tell; fail says which.
+ * directory. Returns 0, -EBUSY if one does, or -EIO if libvirt does not answer; fail says which.
  */
 int vm_check_no_dependent(virConnectPtr conn, const struct vt_unitconf *unit, const char *path,
 			  struct vt_fail *fail);

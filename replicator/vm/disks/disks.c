@@ -13,12 +13,12 @@ struct fitting {
 	const char *directory, *at; /* without symbolic links */
 	struct def_vm *def;
 	const struct vm_saved *saved;
-	struct vm_images *images; /* NULL: not looked for yet */
+	struct vm_images *images; /* NULL until find_images() has run */
 	struct vm_changes *changes;
 	struct vm_refusal *refusal;
 };
 
-/* Another disk of the domain has this image. */
+/* Returns true if another disk of the domain has this image. */
 static bool is_taken(const struct fitting *f, const char *image)
 {
 	char real[VT_PATH_MAX];
@@ -46,7 +46,7 @@ void vm_disks_bypass_cache(xmlNode *disk)
 		vt_xml_set(driver_of(disk), "cache", "none");
 }
 
-/* What the definition tells of the old image's backing files does not hold for the new one. */
+/* The backing files that the definition records for the old image do not apply to the new one. */
 void vm_disks_set_image(xmlNode *disk, const char *image, const char *format)
 {
 	vt_xml_set(driver_of(disk), "type", format);
@@ -86,7 +86,7 @@ static void note_change(struct vm_changes *c, const struct def_disk *disk, const
 		describe(&c->change[c->count++], disk, from, to);
 }
 
-/* Finds them once, without those that the VM had done with. */
+/* Finds the overlays once, leaving out those that the VM has finished with. */
 static int find_images(struct fitting *f)
 {
 	if (f->images)
@@ -106,7 +106,7 @@ static int find_images(struct fitting *f)
 	return 0;
 }
 
-/* The overlay at `path`, if `base` is below it in its chain. Otherwise NULL. */
+/* Returns the overlay at `path` if `base` is below it in its chain, otherwise NULL. */
 static const struct vm_overlay *overlay_above(const struct vm_images *images, const char *base,
 					      const char *path)
 {
@@ -116,8 +116,10 @@ static const struct vm_overlay *overlay_above(const struct vm_images *images, co
 	return NULL;
 }
 
-/* What the VM last wrote to as this disk, or NULL. A disk may have another target by now, so its
- * images tell first. */
+/*
+ * Returns the record of what the VM last wrote to as this disk, or NULL. A disk may have another
+ * target by now, so it is matched by its images first.
+ */
 static const struct vm_disk *last_used(const struct fitting *f, const struct def_disk *disk,
 				       const char *image)
 {
@@ -143,14 +145,16 @@ static bool is_revert(const struct fitting *f, const struct vm_disk *used, const
 	return overlay && !vm_time_before(f->saved->entered, overlay->written);
 }
 
-/* The VM has to go on with the image that it used, and not with the one that the definition names.
- * A person who has moved that image away has given it up. */
+/*
+ * Returns true if the VM must continue with the image that it used, not with the one that the
+ * definition names. A person who has moved the used image away has given it up.
+ */
 static bool outranks_definition(const struct fitting *f, const struct vm_disk *used,
 				const char *image)
 {
 	if (!used->image[0] || strcmp(used->image, image) == 0)
 		return false;
-	/* A finished blockcommit makes the base the newer one. vm_images_choose() tells of that. */
+	/* A finished blockcommit makes the base the newer one. vm_images_choose() reports that. */
 	const struct vm_overlay *overlay = overlay_above(f->images, image, used->image);
 	if (overlay)
 		return !vm_time_before(overlay->written, overlay->base_written);
@@ -158,8 +162,10 @@ static bool outranks_definition(const struct fitting *f, const struct vm_disk *u
 	return used->undefined && vt_layers_locate(where, used->image).error == 0;
 }
 
-/* If a person wrote the definition, and nothing tells what the VM used, an overlay that is older
- * than that is in doubt. */
+/*
+ * If a person wrote the definition, and nothing shows what the VM used, an overlay that is older
+ * than that is in doubt.
+ */
 static void doubt_older_overlays(struct fitting *f, bool image_was_used)
 {
 	for (unsigned i = 0; i < f->images->count; i++) {
@@ -266,15 +272,18 @@ static int fit_disk(struct fitting *f, struct def_disk *disk)
 			return replace_image(f, disk, start, used->format);
 		return 0;
 	}
-	/* It was committed, and by the files' times the VM has not written to its base since. Those
-	 * come from two clocks, and the overlay of a snapshot does not depend on them. */
+	/*
+	 * The overlay was committed, and by the files' times the VM has not written to its base
+	 * since. Those times come from two clocks, so the decision about a snapshot's overlay does
+	 * not depend on them.
+	 */
 	bool is_committed = choice == VM_IMAGE_NEWER && strcmp(next, image) == 0;
 	if (is_committed && goes_on && vm_has_snapshot_name(image))
 		return replace_image(f, disk, start, used->format);
 	if (is_committed)
 		return 0;
 	if (choice == VM_IMAGE_NEWER)
-		return replace_image(f, disk, next, "qcow2"); /* all overlays are */
+		return replace_image(f, disk, next, "qcow2"); /* all overlays are qcow2 */
 	snprintf(f->refusal->overlay, sizeof f->refusal->overlay, "%s", next);
 	return why->code;
 }
@@ -455,8 +464,11 @@ static int by_path(const void *a, const void *b)
 	return strcmp(((const struct vm_unused *)a)->path, ((const struct vm_unused *)b)->path);
 }
 
-/* What a VM does not use and somebody goes on writing to is somebody else's. Twice: it may have
- * been the VM the first time, if libvirt told of a new snapshot too late. */
+/*
+ * An overlay that the VM does not use, and that keeps being written to, belongs to someone else.
+ * That must be seen twice: the first writer may have been the VM, if libvirt reported a new
+ * snapshot too late.
+ */
 static enum vm_writer writer_of(const struct vm_overlay *o, const struct vm_saved *before)
 {
 	const struct vm_unused *u = vm_saved_find(before, o->path);
@@ -476,7 +488,7 @@ static void add_unused(struct vm_saved *saved, const char *path, const struct vm
 	snprintf(u->path, sizeof u->path, "%s", path);
 	u->writer = writer;
 	if (writer == VM_WRITER_OTHER)
-		return; /* it changes all the time, and the file would be saved as often */
+		return; /* its time and size keep changing, and each change would cause a save */
 	u->written = o->written;
 	u->size = o->size;
 }
@@ -487,7 +499,7 @@ void vm_disks_record_unused(const struct vm_sources *used, const struct vm_sourc
 {
 	saved->unused_count = 0;
 	if (used->count > VM_SOURCES_MAX)
-		return; /* it can't be told */
+		return; /* the list of used images is incomplete */
 	for (unsigned i = 0; i < backup->count && i < VM_SOURCES_MAX; i++)
 		if (!is_source(used, backup->path[i]))
 			add_unused(saved, backup->path[i], NULL, VM_WRITER_OTHER);

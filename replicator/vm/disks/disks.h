@@ -19,7 +19,8 @@ struct vm_change {
 struct vm_changes {
 	unsigned count; /* those beyond VM_CHANGES_MAX are made, but not listed */
 	struct vm_change change[VM_CHANGES_MAX];
-	struct vm_change revert; /* a person's: to an image below the one that the VM used last */
+	/* A person's change to an image below the one that the VM used last. */
+	struct vm_change revert;
 };
 
 struct vm_refusal {

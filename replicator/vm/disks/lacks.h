@@ -11,8 +11,8 @@
 
 struct vm_missing_file {
 	const struct vm_missing_file *next;
-	const struct def_disk *disk; /* whose layer it is; NULL: it is another file */
-	bool state;		     /* it is the NVRAM or the TPM's state */
+	const struct def_disk *disk; /* the disk whose layer this is; NULL for other files */
+	bool state;		     /* the file is the NVRAM or the TPM's state */
 	const char *of;		     /* for people: "disk vda", "the VM" */
 	const char *name;	     /* its path, as the VM knows it */
 	enum vt_place place;
@@ -20,16 +20,16 @@ struct vm_missing_file {
 };
 
 /*
- * Returns the files that the VM needs to start and that are missing or unreadable, or NULL if
- * there are none. The list is freed with def. It covers:
+ * Returns the files that the VM needs to start and that are missing or unreadable, or NULL if there
+ * are none. The list is freed with def. It covers:
  *  - each layer and data file of each disk, in the unit or not, named by the XML or an image;
  *  - a firmware, kernel, ROM or persistent memory in the unit;
  *  - an NVRAM or TPM state that the VM has had, unless the unit has its spare copy.
- * A file that exists outside of the unit is no lack; vt_layers_of() tells which those are.
+ * A file that exists outside of the unit is not missing; vt_layers_of() finds such files.
  *
- * where: the unit's directory, and where its files are now: a view, a fetched point, the store.
- * saved: the record of the saved definition, or NULL. It tells which states the VM has had, and
- * which file a volume is if libvirt cannot be asked.
+ * where gives the unit's directory, and where its files are now: a view, a fetched backup, or the
+ * store. saved is the record of the saved definition, or NULL. It shows which states the VM has
+ * had, and which file a volume is if libvirt cannot be asked.
  */
 const struct vm_missing_file *vm_find_missing_files(struct def_vm *def, struct vt_disks where,
 						    const struct vm_saved *saved);

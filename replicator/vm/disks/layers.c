@@ -16,7 +16,10 @@
 
 /* ---- where a file is ------------------------------------------------------------------------- */
 
-/* What is opened for that path. root: the unit's directory without symbolic links, or "". */
+/*
+ * Returns, in out, the file to open for that path. root is the unit's directory without symbolic
+ * links, or "".
+ */
 static const char *file_of(const struct vt_disks *w, const char *root, const char *path,
 			   char out[FILE_MAX])
 {
@@ -26,8 +29,8 @@ static const char *file_of(const struct vt_disks *w, const char *root, const cha
 }
 
 /*
- * As realpath(3), but the unit's files are looked at in w->at, and they need not exist. Returns 0
- * or an errno. After ETIMEDOUT, out is the mount point of a share that does not answer.
+ * Works like realpath(3), but the unit's files are read in w->at, and they need not exist. Returns
+ * 0 or an errno. After ETIMEDOUT, out is the mount point of a share that does not answer.
  */
 static int resolve(const struct vt_disks *w, const char *root, const char *name,
 		   char out[VT_PATH_MAX])
@@ -147,7 +150,7 @@ static void take_volume(const struct vt_disks *w, struct vt_step *s)
 		s->layer.place = VT_SHARED;
 }
 
-/* False: there is none, or it has no source. */
+/* Fills in the layer from the XML. Returns false if image is NULL or has no source. */
 static bool take_image(const struct vt_disks *w, const struct def_image *image, struct vt_step *s)
 {
 	struct vt_layer *l = &s->layer;
@@ -165,7 +168,10 @@ static bool take_image(const struct vt_disks *w, const struct def_image *image, 
 	return true;
 }
 
-/* A name in the head of the image above. False: there is none. */
+/*
+ * Fills in the layer from a name in the header of the image above. Returns false if there is no
+ * name.
+ */
 static bool take_name(const struct vt_disks *w, const struct vt_step *above, const char *name,
 		      const char *format, struct vt_step *s)
 {

@@ -18,10 +18,10 @@ enum vt_place {
 };
 
 struct vt_layer {
-	const struct def_disk *disk; /* NULL: it is another file */
+	const struct def_disk *disk; /* NULL if the file belongs to no disk */
 	const char *target;	     /* vda */
 	const char *format;	     /* qcow2; "": not stated */
-	const char *pool;	     /* of libvirt, whose volume name is; "": none */
+	const char *pool;	     /* the libvirt pool in which name is a volume; "": none */
 	char name[VT_PATH_MAX];	     /* as the XML or the image above calls it */
 	char path[VT_PATH_MAX];	     /* without symbolic links; "": no file or device is known */
 	char now[2 * VT_PATH_MAX];   /* what to open for that path */
@@ -29,15 +29,19 @@ struct vt_layer {
 	unsigned depth; /* 0: the guest writes here; else it is a backing file */
 	bool data_file; /* the external data file of the image of that depth */
 	bool copy;	/* a block job copies the disk here, and may switch to it */
-	/* errno of looking at path; 0: it is there, or there is no path; ETIMEDOUT: it is on a
-	 * share that does not answer */
+	/*
+	 * The errno of accessing path. It is 0 if the file exists or there is no path, and
+	 * ETIMEDOUT if the file is on a share that does not answer.
+	 */
 	int error;
 };
 
 struct vt_disks {
 	const char *directory; /* the unit's; "": none */
-	/* where its files are read: the store's data, or the directory. The directory itself is not
-	 * entered otherwise, so a mount that hangs holds nothing up. */
+	/*
+	 * Where the unit's files are read: the store's data, or the directory. The directory itself
+	 * is not entered otherwise, so a mount that hangs holds nothing up.
+	 */
 	const char *at;
 	/*
 	 * Writes a volume's path to out, or another text if it is on the network. Returns false if
@@ -57,7 +61,7 @@ struct vt_walk {
 	const struct def_image *image; /* NULL: the XML does not name this layer */
 	struct vt_step {
 		struct vt_layer layer;
-		struct vt_image_names names; /* what its head says */
+		struct vt_image_names names; /* the names in the image's header */
 		char base[VT_PATH_MAX];	     /* relative names in its head are beside this */
 	} step[2];
 };

@@ -28,7 +28,7 @@ static bool hangs(const struct vt_layer *layer)
 	return !vt_file_answers(layer->path);
 }
 
-/* With startupPolicy='optional', libvirt would look at the medium itself, and wait for it. */
+/* With startupPolicy='optional', libvirt would access the medium itself, and wait for it. */
 static void empty(xmlNode *drive)
 {
 	vt_xml_set(drive, "type", "file");

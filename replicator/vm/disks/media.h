@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The CDs and floppy disks that a VM is started without, so that none of them prevents a takeover.
+/*
+ * Finds the CDs and floppy disks to start a VM without, so that none of them prevents a takeover.
  */
 #ifndef VMTWIN_VM_DISKS_MEDIA_H
 #define VMTWIN_VM_DISKS_MEDIA_H

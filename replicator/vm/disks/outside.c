@@ -50,7 +50,9 @@ static void take_reachable(struct recording *r, const struct vt_layer *l, struct
 	vt_xml_copy(d->format, sizeof d->format, l->format[0] ? l->format : "raw");
 }
 
-/* A copy that the VM has switched to has no chain that leads back to the image that it was made of.
+/*
+ * A copy that the VM has switched to has no chain that leads back to the image that it was made
+ * from.
  */
 static void end_disk(struct recording *r)
 {
@@ -86,7 +88,9 @@ static void take_layer(struct recording *r, const struct vt_layer *l)
 		take_reachable(r, l, d);
 }
 
-/* Of a VM that is off, libvirt tells what it would start with, which may not be what it wrote to.
+/*
+ * For a VM that is off, libvirt reports what it would start with, which may not be what it wrote
+ * to.
  */
 static void keep_what_it_ran_with(const struct vm_saved *old, struct vm_saved *fresh)
 {

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Disks whose newest data is on one host only. That host records them with the saved definition
- * (struct vm_disk): the other one can't tell by looking, since it may have files of the same names.
+ * (struct vm_disk): the other host cannot find out by itself, because it may have files of the same
+ * names.
  */
 #ifndef VMTWIN_VM_DISKS_OUTSIDE_H
 #define VMTWIN_VM_DISKS_OUTSIDE_H

@@ -68,7 +68,7 @@ struct vm_overlay *vm_images_add(struct vm_images *images)
 	return o;
 }
 
-/* The path with the one directory instead of the other, if it is in that. */
+/* Writes path to out, with the directory `from` replaced by `to` if path is inside it. */
 static void move_path(const char *path, const char *from, const char *to, char *out, size_t cap)
 {
 	bool inside = vt_path_inside(path, from);
@@ -97,7 +97,10 @@ static int add(const struct search *s, const char *path, const char *base, const
 	return 0;
 }
 
-/* Closes fd. 0, also if the file is no overlay. */
+/*
+ * Adds the file to the list if it is an overlay, and closes fd. Returns 0, also if it is no
+ * overlay, or a negative errno.
+ */
 static int inspect_image(const struct search *s, int fd, const char *file)
 {
 	char name[VT_PATH_MAX] = "", path[VT_PATH_MAX], base[VT_PATH_MAX], base_file[FILE_MAX];
@@ -126,7 +129,9 @@ static int inspect_oldest(struct search *s)
 	return inspect_image(s, a->fd, a->file);
 }
 
-/* The file is gone again, or the disk reads it now. */
+/*
+ * Queues the file, and has the disk read its header ahead. A file that has disappeared is skipped.
+ */
 static int read_ahead(struct search *s, const char *file)
 {
 	if (s->count == AHEAD) {
@@ -242,7 +247,10 @@ bool vm_images_is_below(const struct vm_images *all, const char *image, const ch
 	return false;
 }
 
-/* The only overlay of the image; NULL: there is none, or several, of which why tells. */
+/*
+ * Returns the first overlay on the image, or NULL if there is none. If there are several, it also
+ * fills in why.
+ */
 static const struct vm_overlay *only_overlay(const struct vm_images *all, const char *image,
 					     struct vt_fail *why)
 {
@@ -262,8 +270,8 @@ static const struct vm_overlay *only_overlay(const struct vm_images *all, const 
 }
 
 /*
- * As libvirt calls the file of a backup that is given none: the image's whole name and a suffix. Of
- * a snapshot's it takes the extension off first.
+ * Returns true if path is named as libvirt names a backup's file by default: the image's whole name
+ * and a suffix. For a snapshot's file, libvirt removes the extension first.
  */
 static bool is_like_backup(const char *path, const char *image)
 {
@@ -272,7 +280,10 @@ static bool is_like_backup(const char *path, const char *image)
 	return strncmp(path, image, n) == 0 && path[n] == '.' && strchr(slash ? slash : image, '.');
 }
 
-/* Why this overlay is not certain to have the VM's newest data. */
+/*
+ * Returns 0 if the overlay certainly has the VM's newest data, or else a negative errno with the
+ * reason in why.
+ */
 static int doubt(const struct vm_overlay *o, struct vt_fail *why)
 {
 	/* A finished blockcommit leaves such a one behind: the VM went on writing to the base. */

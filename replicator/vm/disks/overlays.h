@@ -12,8 +12,8 @@
 #include "vm/files/image.h"
 
 #define VM_OVERLAYS_MAX 16384
-#define VM_OVERLAYS_MANY 1024 /* from here on a warning tells that there is a limit */
-/* of the unit's directory: what an operator has put aside is not looked at */
+#define VM_OVERLAYS_MANY 1024 /* from this number on, a warning mentions the limit */
+/* A folder in the unit's directory for what an operator has put aside. It is not searched. */
 #define VM_UNUSED_DIR "unused"
 #define VM_SNAPSHOT_PREFIX "vmtwin-snapshot-" /* of the overlays that `vmtwin snapshot` makes */
 
@@ -44,12 +44,16 @@ void vm_real_path(const char *path, char out[VT_PATH_MAX]);
  */
 int vm_images_find(const char *directory, const char *at, struct vm_images **out,
 		   struct vt_fail *fail);
+
+/* Frees a result of vm_images_find(). images may be NULL. */
 void vm_images_free(struct vm_images *images);
 /* Appends a zeroed overlay and returns it, or NULL if out of memory or at VM_OVERLAYS_MAX. */
 struct vm_overlay *vm_images_add(struct vm_images *images);
 
 /* Returns true if the file's name begins with VM_SNAPSHOT_PREFIX. */
 bool vm_has_snapshot_name(const char *path);
+
+/* Returns true if a is earlier than b. */
 bool vm_time_before(struct timespec a, struct timespec b);
 /* Returns true if image is a direct or indirect backing file of top. */
 bool vm_images_is_below(const struct vm_images *all, const char *image, const char *top);

@@ -51,7 +51,10 @@ static bool take_word(char out[VT_PATH_MAX], const char *text, size_t len)
 	return n > 0;
 }
 
-/* The next word of a line, which may be EMPTY. False: there is none, or it does not fit. */
+/*
+ * Reads the next word of a line, which may be EMPTY. Returns false if there is none, or it does not
+ * fit.
+ */
 static bool next_word(const char **at, char *out, size_t cap)
 {
 	char word[VT_PATH_MAX] = "";
@@ -206,7 +209,7 @@ static void take_undefined(struct vm_saved *saved, const char *target)
 		saved->disk[i].undefined |= strcmp(saved->disk[i].target, target) == 0;
 }
 
-/* Lines of a later release are passed over. */
+/* Lines of a later release are ignored. */
 static void take_line(struct vm_saved *saved, const char *line, size_t len)
 {
 	char key[16], word[VT_PATH_MAX];

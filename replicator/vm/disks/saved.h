@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The saved definition as a text: libvirt's XML in its portable form (portable.h), then a comment
- * that tells which host saved it, its checksum, where the VM's data was, and which overlays it had
- * done with at that time. A file that a person wrote or changed has no such comment, or another
- * checksum.
+ * that records which host saved it, its checksum, where the VM's data was, and which overlays it
+ * had finished with at that time. A file that a person wrote or changed has no such comment, or
+ * another checksum.
  */
 #ifndef VMTWIN_VM_DISKS_SAVED_H
 #define VMTWIN_VM_DISKS_SAVED_H
@@ -52,13 +52,13 @@ struct vm_states {
 struct vm_saved {
 	size_t xml_len;			 /* how much of the text is libvirt's */
 	bool intact;			 /* exactly as vmtwin saved it */
-	char host[VT_HOST_NAME_MAX + 1]; /* that saved it; "": nobody, it was written by hand */
+	char host[VT_HOST_NAME_MAX + 1]; /* the host that saved it; "" if written by hand */
 	uint64_t sum;			 /* of libvirt's XML on that host */
 	/* the host that saved it before that one, and the sum of what libvirt had there */
 	char former[VT_HOST_NAME_MAX + 1];
 	uint64_t former_sum;
 	bool off;		 /* the cluster had just stopped the VM */
-	struct vm_states states; /* that the VM has had */
+	struct vm_states states; /* the state files that the VM has had */
 	unsigned disk_count, unused_count, unused_room;
 	struct vm_disk *disk;
 	struct vm_unused *unused;
@@ -79,6 +79,8 @@ struct vm_disk *vm_saved_add_disk(struct vm_saved *saved, const char *target);
 const struct vm_disk *vm_saved_disk(const struct vm_saved *saved, const char *target);
 /* Returns the first disk whose newest data is outside the unit, or NULL. */
 const struct vm_disk *vm_saved_outside(const struct vm_saved *saved);
+
+/* Returns true if the set contains path. */
 bool vm_states_have(const struct vm_states *states, const char *path);
 /* Adds path to the set, unless it is there already, relative or too long, or the set is full. */
 void vm_states_add(struct vm_states *states, const char *path);

@@ -10,7 +10,9 @@
 #include "base/text/shell.h"
 #include "vm/files/file.h"
 
-/* In the unit's tpm/. libvirt deletes it with the state, so the next state there is another TPM's.
+/*
+ * This mark is in the unit's tpm/. libvirt deletes it with the state, so a state without the mark
+ * belongs to another TPM.
  */
 #define SAME_TPM ".spared"
 
@@ -75,7 +77,7 @@ static int make_parents(const char *file)
 	return rc;
 }
 
-/* Both have the same name. As vt_tpm_copy_file(). */
+/* Copies a state file; both paths end with the same name. Returns what vt_tpm_copy_file() does. */
 static int copy_file(const char *from, const char *to, enum vt_tpm_old old)
 {
 	int rc = make_parents(to);
@@ -95,7 +97,10 @@ static int copy_file(const char *from, const char *to, enum vt_tpm_old old)
 	return rc;
 }
 
-/* The path of SAME_TPM if it belongs to this state and is missing, else "". */
+/*
+ * Writes the path of SAME_TPM to out if that mark belongs to this state and is missing, otherwise
+ * "".
+ */
 static void find_missing_mark(const char *directory, const char *path, char out[VM_SPARE_PATH])
 {
 	int len = snprintf(out, VM_SPARE_PATH, "%s/" VT_TPM_DIR, directory);

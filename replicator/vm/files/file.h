@@ -7,7 +7,9 @@
 
 #include "base/log.h"
 
-/* The definition names all images that the VM has done with. */
+/*
+ * The limit is large because the saved definition names all images that the VM has finished with.
+ */
 #define VM_FILE_MAX (16 * 1024 * 1024)
 
 /*

@@ -22,7 +22,10 @@ bool vt_path_inside(const char *path, const char *dir)
 	return strncmp(path, dir, n) == 0 && path[n] == '/' && !strstr(path + n, "/../");
 }
 
-/* One step of a path: "..", "." and "" are no names. False: no room. */
+/*
+ * Applies one component of a path to out; "..", "." and "" are not names. Returns false if there is
+ * no room.
+ */
 static bool step(char out[VT_PATH_MAX], const char *name, size_t n)
 {
 	size_t len = strlen(out);
@@ -51,8 +54,10 @@ static bool walk(char out[VT_PATH_MAX], const char *path)
 	return true;
 }
 
-/* Of json:{..."filename": "/PATH"...} the path, in out; a name with quotes or backslashes is
- * none. */
+/*
+ * Returns, in out, the path from json:{..."filename": "/PATH"...}. Returns "" if there is none, or
+ * if it has quotes or backslashes.
+ */
 static const char *json_file(const char *name, char out[VT_PATH_MAX])
 {
 	static const char key[] = "\"filename\"";
@@ -131,7 +136,7 @@ int vt_image_read(int fd, struct vt_image *out, char name[VT_PATH_MAX])
 	return 1;
 }
 
-/* One that is too long is cut, and so names no file that exists. */
+/* A name that is too long is truncated, and so names no file that exists. */
 static int read_text(int fd, uint64_t offset, uint64_t len, char *out, size_t cap)
 {
 	ssize_t n = pread(fd, out, len < cap ? len : cap - 1, (off_t)offset);

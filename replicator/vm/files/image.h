@@ -9,7 +9,7 @@
 
 #include "base/conf/unitconf.h"
 
-#define VT_IMAGE_HEAD 80 /* bytes of a file that are looked at */
+#define VT_IMAGE_HEAD 80 /* bytes of a file's header that are read */
 
 /* Returns true if path begins with dir and a '/', and has no "/../" after dir. Reads no file. */
 bool vt_path_inside(const char *path, const char *dir);

@@ -20,12 +20,14 @@
 #define STATE_END ".permall" /* what outlives a shutdown; other files belong to a running TPM */
 #define STATE_MAX (16u << 20)
 #define STACKED_MAX 16
-/* In the unit's tpm/, a link to a host's name: its state is only a copy of what the VM ran with
- * there. */
+/*
+ * A symbolic link in the unit's tpm/ whose target is a host's name. It means that the state is only
+ * a copy of what the VM ran with on that host.
+ */
 #define COPY VT_TPM_COPY
 #define OWN_MAX (VT_PATH_MAX + 16)
 
-/* name "": tpm/ itself. */
+/* If name is "", the path is that of tpm/ itself. */
 static void own_path(char out[OWN_MAX], const char *directory, const char *name)
 {
 	snprintf(out, OWN_MAX, "%s/" VT_TPM_DIR "%s%s", directory, name[0] ? "/" : "", name);
@@ -113,8 +115,8 @@ int vt_tpm_copy_file(int from, int to, const char *name, enum vt_tpm_old mode)
 }
 
 /*
- * Durable: its name is on the disk before what is written in it, also if an earlier attempt was
- * killed in between.
+ * The directory's name reaches the disk before anything that is written in it, even if an earlier
+ * attempt was killed in between.
  */
 int vt_tpm_make_directory(const char *path, mode_t mode)
 {
@@ -197,7 +199,10 @@ int vt_tpm_copy(const char *from, const char *to, enum vt_tpm_old old, struct vt
 
 /* ---- binding --------------------------------------------------------------------------------- */
 
-/* A link that names the place, as long as something of ours is bound there. */
+/*
+ * The record is a symbolic link that names the mount point, as long as vmtwin has something bound
+ * there.
+ */
 static void record_path(char out[PATH_MAX], const char *domain)
 {
 	snprintf(out, PATH_MAX, VT_RUN_DIR "/%.200s.tpm", domain);
@@ -255,7 +260,10 @@ static bool is_copy_of(const char *mark, const char *host)
 	return n > 0 && (size_t)n == strlen(host) && memcmp(of, host, (size_t)n) == 0;
 }
 
-/* What only libvirt has, or has newer because the VM ran with it here. */
+/*
+ * Copies a state that only libvirt has, or that is newer there because the VM ran with it on this
+ * host.
+ */
 static int take_over(const char *place, const char *own, const char *mark, struct vt_fail *fail)
 {
 	struct utsname names;

@@ -14,7 +14,7 @@
 #include "base/conf/unitconf.h"
 
 #define VT_TPM_DIR "tpm"
-#define VT_TPM_COPY ".copy" /* in it, while its state is only a copy: see vt_tpm_save() */
+#define VT_TPM_COPY ".copy" /* exists in tpm/ while the state is only a copy: vt_tpm_save() */
 #define VT_TPM_LIBVIRT "/var/lib/libvirt/swtpm"
 #define VT_TPM_REPLACED ".replaced"
 

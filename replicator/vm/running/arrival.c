@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
+ * The needs of a running VM travel as XML of this form:
+ *
  *	<needs type='kvm' emulator='/usr/bin/qemu-system-x86_64' features='fpu vme ...'
- *unchecked='yes'> <disk path='/srv/install.iso' bytes='1048576' domain='vm1' target='sda'
- *drive='yes'/> <link name='br0'/> <network name='default'/>
+ *	       unchecked='yes'>
+ *	  <disk path='/srv/install.iso' bytes='1048576' domain='vm1' target='sda' drive='yes'/>
+ *	  <link name='br0'/>
+ *	  <network name='default'/>
  *	</needs>
  */
 #include "vm/running/arrival.h"
@@ -36,7 +40,7 @@ static void add_disk(xmlNode *needs, virConnectPtr conn, const struct def_vm *de
 	const char *path = image->file[0] ? image->file : image->device;
 	if (image->pool[0] && vt_volume_path(conn, image->pool, image->name, volume))
 		path = volume;
-	/* With these policies libvirt itself goes on without it. */
+	/* With these policies, libvirt itself continues without the disk. */
 	if (!path[0] || vt_path_inside(path, directory) || strcmp(disk->policy, "optional") == 0 ||
 	    strcmp(disk->policy, "requisite") == 0)
 		return;
@@ -70,7 +74,7 @@ static void add_all(xmlNode *needs, virConnectPtr conn, const struct def_vm *def
 			vt_xml_set(add(needs, "link"), "name", n->name);
 }
 
-/* NULL: too long. */
+/* Returns the XML as text, which the caller frees, or NULL if it is too long. */
 static char *text_of(xmlNode *needs)
 {
 	xmlBuffer *xml = xmlBufferCreate();
@@ -93,7 +97,7 @@ char *vm_arrival_needs(virConnectPtr conn, const char *status, const char *direc
 		return NULL;
 	add_all(needs, conn, &def, directory);
 	char *text = text_of(needs);
-	if (!text) { /* libvirt misses a device by itself, but not a feature */
+	if (!text) { /* libvirt itself notices a missing device, but not a missing feature */
 		xmlNodeSetContent(needs, NULL);
 		text = text_of(needs);
 	}

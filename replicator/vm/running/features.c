@@ -12,7 +12,7 @@
 
 /* ---- lists ----------------------------------------------------------------------------------- */
 
-/* False at the list's end. */
+/* Takes the next name from the list. Returns false at its end. */
 static bool next_name(const char **list, char name[NAME_MAX_BYTES])
 {
 	*list += strspn(*list, " ");
@@ -53,7 +53,7 @@ static bool is_absent(const char *name, const void *list)
 	return !has(list, name);
 }
 
-/* Never more than is offered: QEMU leaves out what its host cannot do. */
+/* The result is never more than is offered, because QEMU leaves out what its host cannot do. */
 char *vm_features_of_guest(const xmlNode *cpu, const char *offered, const char *of_model)
 {
 	if (offered && vm_cpu_is_hosts(def_cpu_mode(cpu)))
@@ -116,7 +116,7 @@ static char *remembered(const struct vm_hypervisor *h, const char *question,
 	return strdup(known[i].list);
 }
 
-/* Of an element that has a model and changes to it. */
+/* Returns the features of a <cpu> that has a model and changes to it. */
 static char *expand(const struct vm_hypervisor *h, const xmlNode *cpu)
 {
 	char *xml = def_cpu_model(cpu);

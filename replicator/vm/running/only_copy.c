@@ -20,9 +20,9 @@
 #define PROC_PATH 64
 
 /*
- * True: QEMU has the very file open that the layer's path names now, or that cannot be seen.
- * deleted: its descriptor of an earlier file of that name, or "". A unit's mount shows the store's
- * inode numbers, and is not asked, because it may hang.
+ * Returns true if QEMU has open the very file that the layer's path names now, or if that cannot be
+ * seen. `deleted` gets the path of QEMU's descriptor for an earlier file of that name, or "". A
+ * unit's mount shows the store's inode numbers; it is not accessed, because it may hang.
  */
 static bool is_open(pid_t qemu, const struct vt_layer *l, char deleted[PROC_PATH])
 {
@@ -141,7 +141,10 @@ bool vm_only_copy_query(virConnectPtr conn, const struct vt_unitconf *unit,
 	if (conn)
 		dom = virDomainLookupByName(conn, unit->domain);
 	bool found = dom != NULL;
-	/* Twice: a block job may have ended between libvirt's answer and the look at QEMU. */
+	/*
+	 * Check twice, because a block job may have ended between libvirt's answer and the check of
+	 * QEMU's files.
+	 */
 	for (int attempt = 0; found && attempt < 2; attempt++) {
 		DEF_AUTO struct def_vm live = def_query(dom, 0);
 		pid_t qemu = 0;

@@ -12,7 +12,10 @@
 #define MAP_CACHE (32u << 20)
 #define REFCOUNT_CLUSTERS 4
 
-/* By its name alone: a server's file would not answer while the network is away. */
+/*
+ * This judges by the name alone, because a server's file would not answer while the network is
+ * away.
+ */
 static bool may_be_shared(const struct def_disk *disk, const char *directory)
 {
 	const struct def_image *top = &disk->image;

@@ -32,8 +32,10 @@ static ssize_t read_file(const char *path, char *out, size_t cap)
 	return n < 0 ? -err : (ssize_t)len;
 }
 
-/* True if QEMU's option value begins with text as an option has it, where a comma of the text is
- * written twice, and ends there. */
+/*
+ * Returns true if the value of a QEMU option is exactly text. In an option, a comma of the text is
+ * written twice, and a single comma ends the value.
+ */
 static bool value_is(const char *value, const char *text)
 {
 	for (; *text; text++, value++)
@@ -55,7 +57,7 @@ bool qemu_proc_cmdline_matches(const char *cmdline, size_t len, const char *doma
 	return false;
 }
 
-/* 1: pid is a QEMU of domain, 0: it is not (or gone), negative errno. */
+/* Returns 1 if pid is a QEMU of the domain, 0 if it is not or is gone, or a negative errno. */
 static int is_qemu_of(pid_t pid, const char *domain)
 {
 	char path[64];
@@ -122,7 +124,7 @@ static int end(const char *domain, int gentle_ms, int limit_ms, struct vt_fail *
 	if (pidfd < 0)
 		return vt_fail(fail, -errno, "pidfd_open: %s", strerror(errno));
 	int rc = 0;
-	if (is_qemu_of(pid, domain) == 1) { /* looked at again: the handle is not a successor's */
+	if (is_qemu_of(pid, domain) == 1) { /* checked again, in case the pid was reused */
 		if (gentle_ms > 0)
 			vt_pidfd_signal(pidfd, SIGTERM);
 		if (gentle_ms == 0 || !ended(pidfd, gentle_ms)) {

@@ -28,7 +28,7 @@ static int take(const char *mark, int flags)
 	return -EBUSY;
 }
 
-/* The agent refuses this while they are frozen. */
+/* The guest agent refuses this query while the file systems are frozen. */
 bool vm_is_thawed(virDomainPtr dom)
 {
 	virDomainFSInfoPtr *all = NULL;
@@ -46,7 +46,7 @@ int vm_quiesce_mark(const char *unit)
 
 void vm_quiesce_release(const char *unit, long ticket)
 {
-	int ignored = truncate(MARK(unit), ticket); /* it may have ended by itself */
+	int ignored = truncate(MARK(unit), ticket); /* the freeze may have ended by itself */
 	(void)ignored;
 }
 
@@ -61,7 +61,7 @@ int vm_quiesce_thaw(int handle, const char *unit, virDomainPtr dom)
 	int thawed = 0;
 	if (dom)
 		thawed = virDomainFSThaw(dom, NULL, 0, 0);
-	if (thawed < 0 && vm_is_thawed(dom)) /* an agent may be told to refuse freezes */
+	if (thawed < 0 && vm_is_thawed(dom)) /* an agent may be set to refuse freezes */
 		thawed = 0;
 	if (thawed >= 0)
 		unlink(MARK(unit));
@@ -89,7 +89,7 @@ static bool is_suspended(virDomainPtr dom)
 	       reason == VIR_DOMAIN_PAUSED_USER;
 }
 
-/* The file of a person's pause is removed at once, so that nobody ends that. */
+/* If a person has paused the guest, the marker is removed at once, so that nobody resumes it. */
 int vm_suspend(const char *unit, virDomainPtr dom, struct vt_fail *fail)
 {
 	bool is_left_over = access(SUSPENDED(unit), F_OK) == 0;

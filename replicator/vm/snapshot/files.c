@@ -94,8 +94,8 @@ static int create_image(const char *path, const char *directory, const struct vt
 
 /*
  * The agent starts no VM whose image was written to after an overlay on it (vm/disks/overlays.h).
- * An empty overlay is right whatever its base gets. So it is made where the agent does not look,
- * and appears with a time in the future, which its first write corrects.
+ * An empty overlay is right whatever its base gets. So it is made in a folder that the agent does
+ * not search, and appears with a time in the future, which its first write corrects.
  */
 int snapshot_make_overlay(const char *directory, const struct vt_layer *image,
 			  char overlay[VT_PATH_MAX], struct vt_fail *fail)
@@ -176,8 +176,10 @@ int snapshot_check_states(const struct def_vm *def, const char *directory, struc
 	return 0;
 }
 
-/* The way leads through the spare copy, from which the other host gets a state that lies outside of
- * the unit. */
+/*
+ * The state is restored through the spare copy, from which the other host gets a state that lies
+ * outside of the unit.
+ */
 int snapshot_restore_states(const struct def_vm *def, const char *directory, struct vt_fail *fail)
 {
 	struct vm_states states;

@@ -30,7 +30,7 @@ bool snapshot_is_overlay(const char *path);
 
 /*
  * Makes an empty overlay on a disk's top image, which must be a raw or qcow2 file in the directory.
- * The guest may go on writing to that image. Returns 0, or negative errno with fail.
+ * The guest may continue to write to that image. Returns 0, or negative errno with fail.
  */
 int snapshot_make_overlay(const char *directory, const struct vt_layer *image,
 			  char overlay[VT_PATH_MAX], struct vt_fail *fail);

@@ -61,7 +61,10 @@ static xmlNode *add(xmlNode *parent, const char *name, const char *attribute, co
 
 /* ---- devices --------------------------------------------------------------------------------- */
 
-/* Each of these disarms a device. False: it has to go. */
+/*
+ * Each of the following functions makes a device harmless. It returns false if the device must be
+ * removed.
+ */
 
 /* The guest finds its card. It has no cable, and its tap device is on no bridge. Type "null" would
  * do, but it crashes libvirtd 9.0. */
@@ -122,7 +125,7 @@ static bool fit_tpm(xmlNode *n, const struct trial_copy *how)
 	return true;
 }
 
-/* Its action may be to write the guest's memory to the host's disk. */
+/* The watchdog's action may be to write the guest's memory to the host's disk. */
 static bool fit_watchdog(xmlNode *n, const struct trial_copy *how)
 {
 	if (how->runs)
@@ -130,8 +133,10 @@ static bool fit_watchdog(xmlNode *n, const struct trial_copy *how)
 	return true;
 }
 
-/* It listens as the VM would only if libvirt chooses the ports. One that runs would hold a port
- * that a takeover may need. */
+/*
+ * The copy listens as the VM would only if libvirt chooses the ports. A copy that runs would hold a
+ * port that a takeover may need.
+ */
 static bool fit_graphics(xmlNode *n, const struct trial_copy *how)
 {
 	if (!vt_word_in("vnc spice", vt_xml_attr(n, "type")))
@@ -147,7 +152,7 @@ static bool fit_graphics(xmlNode *n, const struct trial_copy *how)
 	return true;
 }
 
-/* Other devices name it by its id, so it stays. */
+/* The audio device stays, because other devices refer to its id. */
 static bool fit_audio(xmlNode *n, const struct trial_copy *how)
 {
 	(void)how;
@@ -180,7 +185,7 @@ static bool fit_memory(xmlNode *n, const struct trial_copy *how)
 	return vt_word_in("dimm virtio-mem", vt_xml_attr(n, "model"));
 }
 
-/* A guest that runs could reach the host's services through it. */
+/* A guest that runs could reach the host's services through a vsock. */
 static bool fit_vsock(xmlNode *n, const struct trial_copy *how)
 {
 	drop_all(n, "cid");
@@ -236,7 +241,7 @@ static bool names_file_in(const xmlNode *n, const char *directory)
 	return vt_path_inside(vt_xml_text(n), directory);
 }
 
-/* The element after n and all that is in it. */
+/* Returns the next element after n and its descendants, or NULL. */
 static xmlNode *after(xmlNode *n, const xmlNode *root)
 {
 	while (n != root && !xmlNextElementSibling(n))
@@ -306,8 +311,10 @@ static void set_identity(xmlNode *domain, const char *name)
 	}
 }
 
-/* It takes no processor, partition or share of the disk that is set aside for the VM, and is off
- * after a crash. */
+/*
+ * A copy that runs takes no processor, partition or share of the disk that is set aside for the VM,
+ * and is off after a crash.
+ */
 static void fit_to_run(xmlNode *domain)
 {
 	drop_all(domain,
@@ -344,7 +351,7 @@ void trial_make_copy(xmlNode *domain, const struct trial_copy *how)
 		show_uuid(domain, uuid);
 }
 
-/* libvirt refuses this for a disk if the domain says it already. */
+/* libvirt refuses relabel='no' for a disk if the domain has that setting already. */
 static void keep_label(const xmlNode *domain, xmlNode *source, const char *model)
 {
 	const xmlNode *label = vt_xml_find(domain, "seclabel", "model", model);
@@ -390,8 +397,10 @@ xmlNode *trial_add_backing(xmlNode *image, const char *path, const char *format)
 	return name_image(below, path);
 }
 
-/* Raw, because the mirror changes a qcow2 image's tables at any time. virtio, because IDE and SATA
- * disks cannot be read-only. */
+/*
+ * The disk is raw, because the mirror changes a qcow2 image's tables at any time. It is virtio,
+ * because IDE and SATA disks cannot be read-only.
+ */
 void trial_add_disk(xmlNode *domain, const struct trial_copy *how, const char *path,
 		    const xmlNode *like, bool of_unit)
 {

@@ -15,7 +15,7 @@ struct trial_copy {
 	const char *directory; /* the unit's: libvirt must not relabel a file there */
 	const char *nvram;     /* a copy of the VM's; NULL: there is none */
 	bool runs;	       /* its guest runs, as in a drill; a trial start is paused */
-	bool selinux;	       /* libvirt labels files for it */
+	bool selinux;	       /* libvirt labels files for SELinux */
 	/* Returns true if that network of libvirt hands out devices of the host. */
 	bool (*has_devices)(void *ctx, const char *network);
 	void *ctx;

@@ -21,7 +21,8 @@
 
 /*
  * An earlier copy may be stuck in a hook. To start another one of its name, libvirt would wait for
- * it with its list of domains locked, and keep all VMs from starting. Listing them waits without.
+ * it with its list of domains locked, and keep all VMs from starting. Listing the domains waits
+ * without that lock.
  */
 static bool last_copy_is_gone(const struct trial_launch *t)
 {

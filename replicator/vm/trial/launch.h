@@ -34,6 +34,8 @@ bool trial_build_definition(struct trial_launch *t, const struct def_vm *real);
  * freed with virDomainFree, or NULL; then libvirt's last error says why.
  */
 virDomainPtr trial_create(const struct trial_launch *t);
+
+/* Closes the connection to libvirt, if there is one. That ends the copy. */
 void trial_disconnect(struct trial_launch *t);
 
 /*

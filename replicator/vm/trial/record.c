@@ -38,8 +38,10 @@ bool trial_is_due(const struct trial_record *r, struct trial_basis basis, long n
 	return now_ms >= r->due_ms || has_changed(r, basis);
 }
 
-/* The cure of a failure may be nothing that the basis shows. So it is tried again, ever more
- * seldom. */
+/*
+ * A failure may be fixed by something that the basis does not show. So the trial is repeated, at
+ * growing intervals.
+ */
 void trial_conclude(struct trial_record *r, const struct trial_result *result,
 		    struct trial_basis basis, long now_ms)
 {
@@ -61,8 +63,10 @@ void trial_conclude(struct trial_record *r, const struct trial_result *result,
 	snprintf(r->reason, sizeof r->reason, "%s", r->failure ? result->reason : "");
 }
 
-/* QEMU begins each line with the time and its name. They would crowd out the reason, and make each
- * repetition look like news. Returns their length, or 0. */
+/*
+ * QEMU begins each line with the time and its name. They would crowd out the reason, and make each
+ * repetition look like news. Returns the length of such a prefix, or 0.
+ */
 static int prefix_at(const char *text)
 {
 	int len = 0;

@@ -13,7 +13,7 @@
 
 #define TRIAL_SUFFIX ".trial"
 #define TRIAL_REASON 560
-/* Of the errand "trial". With this text it does nothing if trial_is_proven(). */
+/* An argument of the errand "trial": with it, the errand does nothing if trial_is_proven(). */
 #define TRIAL_IF_CHANGED "if-changed"
 #define TRIAL_EXIT_FAILED 5
 #define TRIAL_EXIT_UNSURE 6
@@ -88,7 +88,7 @@ void trial_load(struct trial_record *r, const char *unit);
 void trial_save(const struct trial_record *r, const char *unit);
 
 /*
- * Records that the VM itself has failed to start or arrive here. code and said are libvirt's
+ * Records that the VM itself has failed to start or arrive here. code and message are libvirt's
  * virErrorNumber and message. unit may be NULL.
  */
 void trial_note_failure(const char *unit, enum trial_failure failure, int code,

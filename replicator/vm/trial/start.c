@@ -85,7 +85,7 @@ static void take_layer(struct trial *t, const struct vt_layer *l)
 			       of_unit);
 }
 
-/* False: there is no memory. */
+/* Builds the copy's definition with its disks. Returns false if out of memory. */
 static bool make_copy(struct trial *t, struct def_vm *real)
 {
 	char files[VT_PATH_MAX + 8];
@@ -99,7 +99,7 @@ static bool make_copy(struct trial *t, struct def_vm *real)
 	for (const struct vt_layer *l; (l = vt_layers_next(&walk));)
 		take_layer(t, l);
 	t->partly |= vm_find_missing_files(real, walk.where, NULL) !=
-		     NULL; /* readiness says what is missing */
+		     NULL; /* Readiness reports what is missing. */
 	return true;
 }
 
@@ -149,7 +149,7 @@ static void run_child(struct trial *t, const char *xml)
 	bool made = trial_connect(&t->launch) && make_copy(t, &real);
 	if (made)
 		start_once(t);
-	/* A host does not turn orange for a mishap. */
+	/* A failure is retried once, so that a host does not turn orange for a passing fault. */
 	if (made && t->result->outcome == TRIAL_FAILED)
 		start_once(t);
 	trial_disconnect(&t->launch);

@@ -87,14 +87,16 @@ bool trial_run_for_unit(const struct vt_unitconf *unit, const char *definition, 
 		*out = (struct trial_result){.outcome = TRIAL_UNSURE,
 					     .reason = "the unit's state has changed meanwhile"};
 	struct trial_result counted = *out;
-	/* A person has the last word. And a VM that is off changes its definition when it starts.
+	/*
+	 * A trial that a person has asked for counts as passed. So does that of a VM that is off,
+	 * because its definition changes when it starts.
 	 */
 	if (out->outcome == TRIAL_PARTLY && (asked || (saved.off && !before.failure)))
 		counted.outcome = TRIAL_PASSED;
 	vm_saved_free(&saved);
 	free(text);
 	trial_load(&record, unit->name);
-	if (record.due_ms == before.due_ms) { /* else the VM itself has brought later news */
+	if (record.due_ms == before.due_ms) { /* else the VM itself has left a newer record */
 		trial_conclude(&record, &counted, basis, trial_now_ms());
 		trial_save(&record, unit->name);
 	}

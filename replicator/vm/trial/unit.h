@@ -7,7 +7,10 @@
 #include "base/report/ready.h"
 #include "vm/trial/record.h"
 
-/* For a command to wait for another trial. Both fit into the time of an errand. */
+/*
+ * How long a command waits for another trial. That wait and its own trial fit into the time limit
+ * of an errand.
+ */
 #define TRIAL_TURN_MS 60000
 #define TRIAL_PATH (VT_PATH_MAX + 160)
 

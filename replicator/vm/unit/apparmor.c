@@ -20,7 +20,7 @@
 #define PROFILE "usr.lib.libvirt.virt-aa-helper"
 #define PARSER_LIMIT_MS 30000
 
-/* A path in quotes, in which only these characters have a meaning. */
+/* Writes a path for use in quotes, escaping the only characters that have a meaning there. */
 static void put_path(FILE *out, const char *path)
 {
 	for (; *path; path++) {
@@ -36,7 +36,7 @@ static bool ends_with(const char *line, size_t size, const char *end)
 	return size >= n && memcmp(line + size - n, end, n) == 0;
 }
 
-/* All lines but this unit's, which comes last if it has a directory. */
+/* Copies all rules but this unit's, and appends the unit's rule if directory is not NULL. */
 static void put_rules(FILE *out, const char *old, const char *unit, const char *directory)
 {
 	char mark[128];
@@ -53,7 +53,7 @@ static void put_rules(FILE *out, const char *old, const char *unit, const char *
 	fprintf(out, "/{,**}\" r,%s\n", mark);
 }
 
-/* Whole or not at all: the profile can't be loaded with half a line in it. */
+/* Replaces the file atomically, because the profile cannot be loaded with half a line in it. */
 static int replace(const char *path, const char *text)
 {
 	char temp[DIR_PATH_MAX + 8];

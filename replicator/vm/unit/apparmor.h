@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * AppArmor: libvirt gives each VM a profile that names its disk images. virt-aa-helper writes it,
- * and looks into the images for the ones below them. It is confined itself: outside
+ * and reads the images to find their backing files. It is confined itself: outside
  * /var/lib/libvirt/images and a few other places it may read only names like *.qcow2. A snapshot's
  * image mostly has another name. The VM runs on, since libvirt adds new images by itself; but its
  * next start, on either host, ends with "Permission denied". So each unit's directory gets a rule

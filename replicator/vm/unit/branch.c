@@ -7,7 +7,10 @@
 #include "base/unit_paths.h"
 #include "vm/files/file.h"
 
-/* ".fork-20260131-030000", perhaps "-7", perhaps ".deleting", and nothing else. */
+/*
+ * Accepts only a suffix such as ".fork-20260131-030000", optionally followed by a number such as
+ * "-7", and optionally by ".deleting".
+ */
 static bool suffix_ok(const char *s)
 {
 	static const char shape[] = ".fork-dddddddd-dddddd";

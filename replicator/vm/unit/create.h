@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Making a unit on one host. First everything is looked at and nothing is changed, then the steps
- * are done in an order in which being killed anywhere leaves something that the next run
+ * Creates a unit on one host. First everything is checked, and nothing is changed. Then these steps
+ * are done, in an order in which being killed at any point leaves a state that the next run
  * recognises:
  *
- *   1. store's directories   2. metadata, complete, under its name by a rename
- *   3. data: the VM's directory renamed into the store (other host: an empty one made)
- *   4. the VM's directory made anew, empty and immutable   5. the unit file
+ *   1. The store's directories are created.
+ *   2. The metadata is written completely, and gets its name by a rename.
+ *   3. The VM's directory is renamed to the store's `data` (the other host creates an empty one).
+ *   4. The VM's directory is created again, empty and immutable.
+ *   5. The unit file is written.
  *
  * A unit exists when its unit file does.
  */
@@ -29,7 +31,7 @@ struct create_job {
 	const char *good_host; /* whose files become the unit's */
 	bool good;	       /* this host is good_host */
 	bool own_store;	       /* --store was given */
-	bool adopting;	       /* the files come from elsewhere, as adopt/adopt.h tells */
+	bool adopting;	       /* the files come from elsewhere: see adopt/adopt.h */
 	/* found by create_check */
 	char parent[DIR_PATH_MAX]; /* of the VM's directory */
 	char base[DIR_PATH_MAX];   /* of the store: .vmtwin, or the given store's parent */
@@ -83,7 +85,7 @@ int create_make_store(const struct create_job *job, struct vt_fail *fail);
  */
 int create_make_meta(const struct create_job *job, struct vt_fail *fail);
 /*
- * Creates the VM's directory anew, empty and immutable (step 4; repeatable). *immutable says
+ * Creates the VM's directory again, empty and immutable (step 4; repeatable). *immutable says
  * whether it could be protected. Returns 0, or a negative errno with the reason in fail.
  */
 int create_make_directory(const struct create_job *job, bool *immutable, struct vt_fail *fail);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What `vmtwin create` looks at before it changes anything. */
+/* The checks that `vmtwin create` makes before it changes anything. */
 #include <errno.h>
 #include <limits.h>
 #include <stdio.h>
@@ -49,8 +49,10 @@ static const char *const system_dir[] = {
     "/etc/vmtwin",
 };
 
-/* The unit is there, and its store isn't: the host's disk was replaced, or is not mounted. store:
- * where it should be. */
+/*
+ * Returns true if the unit exists but its store does not: the host's disk was replaced, or is not
+ * mounted. `store` gets the path where it should be.
+ */
 static bool lost_store(const struct create_job *job, char store[DIR_PATH_MAX])
 {
 	struct vt_unitconf old;
@@ -238,7 +240,7 @@ static int check_store_path(struct create_job *job, struct vt_fail *fail)
 
 enum found_meta { META_NONE, META_GOOD, META_OTHER, META_USED };
 
-/* What an earlier run left, told by its first record, which only a worker changes. */
+/* Classifies what an earlier run has left by its first record, which only a worker changes. */
 static int inspect_meta(const struct create_job *job, enum found_meta *out, struct vt_fail *fail)
 {
 	struct metafile file;
@@ -272,7 +274,7 @@ static int refuse_used(const struct create_job *job, struct vt_fail *fail)
 		       job->conf.store, job->unit_dir, job->conf.name, job->conf.store);
 }
 
-/* An earlier run got as far as data. May this one go on from there? */
+/* Checks whether this run may continue an earlier one that has got as far as `data`. */
 static int check_resume(struct create_job *job, enum found_meta meta, struct vt_fail *fail)
 {
 	const char *dir = job->conf.directory, *data = job->data;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Does the new unit get in the way of one that exists on this host? */
+/* Checks that a new unit does not conflict with one that exists on this host. */
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -54,7 +54,9 @@ int create_check_others(const struct create_job *job, struct vt_fail *fail)
 	for (int i = 0; i < n && rc == 0; i++) {
 		if (!vt_unit_name_ok(names[i]))
 			continue;
-		/* a file that can't be read might be in the way: told, not passed over */
+		/*
+		 * A file that cannot be read might conflict, so it is an error and is not ignored.
+		 */
 		rc = vt_unitconf_load(&other, job->unit_dir, names[i], fail);
 		if (rc == 0)
 			rc = compare(&job->conf, &other, fail);

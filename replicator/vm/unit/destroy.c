@@ -63,8 +63,8 @@ static int check(struct destroy_job *j, struct vt_fail *fail)
 		return 0; /* an earlier run got further */
 	rc = metafile_open(&j->lock, j->meta, &d, &damaged, fail);
 	if (rc == -EBADMSG && j->force)
-		rc =
-		    0; /* damaged metadata is no reason to keep the files from a user who insists */
+		/* Damaged metadata is no reason to keep the files from a user who insists. */
+		rc = 0;
 	if (rc < 0)
 		return rc;
 	destroy_find_copies(j, &d, damaged);
@@ -74,7 +74,10 @@ static int check(struct destroy_job *j, struct vt_fail *fail)
 	return destroy_choose_copy(j, fail);
 }
 
-/* What libvirt has deleted since the VM's last start: no agent will restore it any more. */
+/*
+ * Restores the states that libvirt has deleted since the VM's last start, because no agent will do
+ * that any more.
+ */
 static int restore_states(const struct destroy_job *j, const char *xml, const char *files,
 			  struct vt_fail *fail)
 {
@@ -97,7 +100,7 @@ static int restore_states(const struct destroy_job *j, const char *xml, const ch
 	return 0;
 }
 
-/* libvirt looks for the state of an emulated TPM by the domain's uuid. */
+/* libvirt finds the state of an emulated TPM by the domain's uuid. */
 static int give_back_tpm(const struct destroy_job *j, struct vt_fail *fail)
 {
 	static const char element[] = "<uuid>";

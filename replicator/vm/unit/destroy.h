@@ -10,9 +10,9 @@
 
 struct destroy_job {
 	const char *unit_dir;
-	bool force;	  /* although the files are old, unfinished or of unknown state */
+	bool force;	  /* proceed even if the files are old, unfinished or of unknown state */
 	const char *copy; /* --copy; NULL: the better one */
-	/* once nothing is in the way, and before anything is changed; or NULL */
+	/* If not NULL, this is called when all checks have passed, before anything is changed. */
 	int (*before)(struct destroy_job *job, struct vt_fail *fail);
 	void *ctx;
 	/* found */
@@ -24,14 +24,14 @@ struct destroy_job {
 	char files[DIR_PATH_MAX]; /* what is given back, before anything is changed */
 	/* destroy_copy.c: of a host that was being resynchronised */
 	int place; /* enum store_older_place of the older copy, or why it can't be used */
-	struct store_older kept; /* what it is */
+	struct store_older kept; /* the description of the older copy */
 	struct vt_fail why;
-	bool two;		  /* there is that copy, too */
+	bool two;		  /* the store also has the older copy */
 	bool overwritten;	  /* `data` is incomplete */
-	bool unknown;		  /* the metadata does not say whether it is */
+	bool unknown;		  /* the metadata does not say whether `data` is incomplete */
 	bool older;		  /* the older copy is given back */
-	bool exchanges;		  /* and is not `data` yet, or the other way round */
-	char other[DIR_PATH_MAX]; /* where the other one is kept */
+	bool exchanges;		  /* the chosen copy is not `data` yet, so the two are exchanged */
+	char other[DIR_PATH_MAX]; /* where the copy that was not chosen is kept */
 };
 
 /*

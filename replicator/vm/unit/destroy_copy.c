@@ -46,7 +46,9 @@ int destroy_keep_as(const struct destroy_job *j, const char *from, const char *k
 	return rc;
 }
 
-/* They share their files, or it is not known which one counts. */
+/*
+ * Asks for --copy, because the two copies share their files, or it is not known which one counts.
+ */
 static int ask(const struct store_older *older, bool damaged, struct vt_fail *fail)
 {
 	char when[32];
@@ -118,7 +120,10 @@ int destroy_choose_copy(struct destroy_job *j, struct vt_fail *fail)
 	return 0;
 }
 
-/* One rename. If this ends before the files are moved, the next worker takes it back. */
+/*
+ * The exchange is one rename. If the command ends before the files are moved, the next worker
+ * undoes it.
+ */
 int destroy_take_copy(const struct destroy_job *j, struct vt_fail *fail)
 {
 	int rc = 0;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Who has files of a tree open. Compared by inode, not by name: QEMU sees the files through a mount
- * namespace of its own, where the names differ.
+ * Finds the processes that have files of a tree open. Files are compared by inode, not by name,
+ * because QEMU sees them through a mount namespace of its own, where the names differ.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -16,8 +16,8 @@
 #include "vm/unit/tree.h"
 #include "vm/running/qemu_proc.h"
 
-#define INSPECTED_FILES_MAX \
-	4000000 /* open files of all processes looked at; more: refuse, don't guess */
+/* The most open files, of all processes, that are inspected. With more, the check refuses. */
+#define INSPECTED_FILES_MAX 4000000
 
 struct scan {
 	const struct tree *tree;
@@ -33,8 +33,10 @@ static int by_number(const void *a, const void *b)
 	return x < y ? -1 : x > y;
 }
 
-/* True if what /proc's link name in dir leads to is of the tree. A tree without inodes is all
- * regular files of its device. Never waits for a file server. */
+/*
+ * Returns true if the link `name` in the /proc directory dir leads to a file of the tree. A tree
+ * without inodes stands for all regular files of its device. This never waits for a file server.
+ */
 static bool of_tree(const struct tree *t, int dir, const char *name)
 {
 	struct statx st;
@@ -48,7 +50,7 @@ static bool of_tree(const struct tree *t, int dir, const char *name)
 	return bsearch(&inode, t->inode, t->count, sizeof inode, by_number) != NULL;
 }
 
-/* They end, or let go of the files, together with the VM. */
+/* These programs end, or close the files, together with the VM. */
 static bool serves_vm(const char *program)
 {
 	static const char *const names[] = {"swtpm",	 "virtiofsd", "virtlogd",     "libvirtd",

@@ -46,7 +46,7 @@ static void print_record(FILE *out, const struct meta_record *rec)
 	}
 }
 
-/* One slot's record: 0, a meta_decode error, or negative errno. */
+/* Reads one slot's record. Returns 0, an error of meta_decode(), or a negative errno. */
 static int read_slot(const char *store, int slot, char *path, struct meta_record *rec, time_t *when)
 {
 	uint8_t bytes[META_SLOT_SIZE];

@@ -50,7 +50,7 @@ static int add_inode(struct reader *r, uint64_t inode)
 	return 0;
 }
 
-/* Few files have several names, so a list does. */
+/* Few files have several names, so a list is fast enough. */
 static int add_name(struct reader *r, const FTSENT *e)
 {
 	struct names *n = NULL;

@@ -16,7 +16,7 @@ struct tree {
 	size_t count;
 	uint32_t dev_major, dev_minor;
 	uint64_t files; /* regular files */
-	uint64_t bytes; /* they occupy on disk */
+	uint64_t bytes; /* the space that they occupy on disk */
 	char link[256]; /* a symbolic link that leads out of the directory, "" if there is none */
 };
 
@@ -32,6 +32,8 @@ int tree_scan(struct tree *tree, const char *dir, struct vt_fail *fail);
  * negative errno with the reason in fail.
  */
 int tree_scan_linked(struct tree *tree, const char *dir, struct vt_fail *fail);
+
+/* Frees the list of inodes, and zeroes *tree. */
 void tree_free(struct tree *tree);
 
 /*

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * vmtwin-vmdown UNIT DOMAIN LIMIT_MS: ends a libvirt domain at once, for a host that may no longer
- * run it (S6). Through libvirt, so that it knows; when that has not worked within LIMIT_MS (0: not
- * tried), by killing QEMU. The worker starts it, having answered its held writes with errors: else
- * neither would end. Exit status: 0 the domain does not run now, 1 it could not be ended, 2 usage.
+ * vmtwin-vmdown UNIT DOMAIN LIMIT_MS ends a libvirt domain at once, on a host that may no longer
+ * run it (S6). It asks libvirt first, so that libvirt knows. If that has not worked within
+ * LIMIT_MS, or LIMIT_MS is 0, it kills QEMU. The worker starts this program after it has failed its
+ * held writes, because otherwise neither way would finish. The exit status is 0 if the domain does
+ * not run now, 1 if it could not be ended, and 2 on a usage error.
  */
 #include <errno.h>
 #include <signal.h>
@@ -70,8 +71,10 @@ static int by_libvirt(const char *unit, const char *domain)
 	return rc;
 }
 
-/* Libvirt may hang: asked by a child that is killed when its time is over. 0: it has ended the
- * domain; NOT_RUNNING; else it has not. */
+/*
+ * libvirt may hang, so it is asked by a child that is killed after limit_ms. Returns 0 if libvirt
+ * has ended the domain, NOT_RUNNING if it did not run, and another value on failure.
+ */
 static int by_libvirt_within(const char *unit, const char *domain, int limit_ms)
 {
 	pid_t pid = vt_child_fork();

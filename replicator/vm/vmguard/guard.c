@@ -102,8 +102,10 @@ static void forget_ended_qemu(struct guard *g)
 	record_order(g, CORE_GUEST_RUNS);
 }
 
-/* QEMU is looked for long before it is needed: reading its command line may wait for a thread that
- * waits for the disk. */
+/*
+ * QEMU is found long before it is needed: reading its command line may wait for a thread that waits
+ * for the disk.
+ */
 static void find_qemu(struct guard *g)
 {
 	if (g->qemu)

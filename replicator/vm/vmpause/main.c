@@ -5,14 +5,14 @@
  * not undo.
  *
  * Each packet of the worker is a uint64_t: the time by which the guest must stand still, or 0: it
- * may go on. A byte answers that it does. If the worker hangs up during a pause, QEMU is killed. If
- * this program ends during a pause, the worker takes that for a failure, and ends the VM.
+ * may resume. A byte answers that it does. If the worker hangs up during a pause, QEMU is killed.
+ * If this program ends during a pause, the worker takes that for a failure, and ends the VM.
  *
  * The guest's clock stops only if QEMU suspends it before that time. But QEMU's main thread may
  * wait in the kernel for a held write (io='native', 'io_uring'), and QEMU 10 waits for all of them
  * before it stops KVM's clock. So the worker is asked to hand them back.
  *
- * vmtwin-vmpause --judge UNIT DOMAIN DIRECTORY only tells the guard whether a pause is safe.
+ * vmtwin-vmpause --judge UNIT DOMAIN DIRECTORY only reports to the guard whether a pause is safe.
  */
 #include <poll.h>
 #include <pthread.h>
@@ -55,7 +55,7 @@ static void notify_worker(const struct pause *p, enum vt_pause_word word)
 	send(p->fd, &(char){(char)word}, 1, MSG_NOSIGNAL | MSG_DONTWAIT);
 }
 
-/* In a thread, because the signal must not wait for a disk. */
+/* This runs in a thread, because the signal must not wait for a disk. */
 static void *judge_disks(void *pause)
 {
 	struct pause *p = pause;
@@ -74,7 +74,10 @@ static const char *vm_obstacle(const char *domain, const char *directory)
 	return obstacle;
 }
 
-/* Until the guest may go on. NULL, or why it must be ended. */
+/*
+ * Keeps the guest paused until it may resume. Returns NULL then, or the reason why it must be
+ * ended.
+ */
 static const char *hold(struct pause *p)
 {
 	const char *obstacle = vm_obstacle(p->domain, p->directory);
@@ -92,7 +95,7 @@ static const char *hold(struct pause *p)
 			return "this host may not go on with its copy";
 		if (p->qemu < 0 || qemu_proc_find(p->domain) != p->qemu)
 			return "it was started or ended meanwhile";
-		/* Again and again, because others may send SIGCONT. */
+		/* The signal is repeated, because others may send SIGCONT. */
 		if (left_ms == 0 && p->qemu && qemu_proc_stop(p->qemu) < 0)
 			return "its QEMU cannot be stopped";
 		if (p->wants_writes && suspend_will_resume()) {
@@ -104,7 +107,7 @@ static const char *hold(struct pause *p)
 	return NULL;
 }
 
-/* Until the next pause, or until all is done and the worker has hung up. */
+/* Resumes the guest. Returns at the next pause, or when all is done and the worker has hung up. */
 static void release(struct pause *p)
 {
 	if (p->qemu > 0)

@@ -22,7 +22,10 @@ static int state_of(virDomainPtr dom)
 	return state;
 }
 
-/* True: it has to be resumed, also if libvirt has ended before it answered. */
+/*
+ * Suspends a running guest. Returns true if it has to be resumed later, also if libvirt has ended
+ * before it answered.
+ */
 static bool suspend(virDomainPtr dom)
 {
 	if (state_of(dom) != VIR_DOMAIN_RUNNING)
@@ -32,7 +35,10 @@ static bool suspend(virDomainPtr dom)
 	return true;
 }
 
-/* Only a guest with an agent can be told the time. */
+/*
+ * Resumes the guest, and returns true if it is no longer paused. Its clock can be set only if it
+ * has an agent.
+ */
 static bool resume(virDomainPtr dom)
 {
 	struct timespec now;
@@ -62,7 +68,8 @@ static bool take_step(const char *domain, bool (*step)(virDomainPtr dom))
 static void *follow(void *domain)
 {
 	for (;; poll(NULL, 0, POLL_MS)) {
-		begun = true; /* before the look, so that nobody ends the process in between */
+		/* set first, so that nobody ends the process after `wanted` is read */
+		begun = true;
 		bool suspended = wanted && take_step(domain, suspend);
 		while (wanted)
 			poll(NULL, 0, POLL_MS);
