@@ -52,8 +52,8 @@ static int check_may_continue(struct drill *d, uint64_t end_ns)
 
 static void supervise(struct drill *d, pid_t child)
 {
-	long limit_s =
-	    d->keep ? DRILL_KEEP_S : LIBVIRT_S + (d->limit_s ? d->limit_s : DRILL_AGENT_S);
+	long boot_s = d->limit_s ? d->limit_s : DRILL_AGENT_S;
+	long limit_s = d->keep ? DRILL_KEEP_S : LIBVIRT_S + boot_s;
 	uint64_t end_ns = vt_boottime_in_ms(limit_s * 1000);
 	struct pollfd p[] = {{.fd = vt_pidfd_open(child), .events = POLLIN},
 			     {.fd = d->end_fd, .events = POLLIN}};

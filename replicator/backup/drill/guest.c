@@ -20,10 +20,9 @@
 static bool agent_answers(virDomainPtr dom)
 {
 	DEF_AUTO struct def_vm def = def_query(dom, 0);
-	char *answer =
-	    def.agent_connected
-		? virDomainQemuAgentCommand(dom, "{\"execute\":\"guest-ping\"}", PING_S, 0)
-		: NULL;
+	if (!def.agent_connected)
+		return false;
+	char *answer = virDomainQemuAgentCommand(dom, "{\"execute\":\"guest-ping\"}", PING_S, 0);
 	bool answers = answer != NULL;
 	free(answer);
 	return answers;
@@ -41,15 +40,18 @@ static bool take_picture(const struct drill *d, virDomainPtr dom)
 	char path[DIR_PATH_MAX];
 	int fd =
 	    open(drill_path(d->unit, DRILL_PICTURE, path), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-	virStreamPtr stream = fd < 0 ? NULL : virStreamNew(virDomainGetConnect(dom), 0);
-	char *type = stream ? virDomainScreenshot(dom, stream, 0, 0) : NULL;
+	if (fd < 0)
+		return false;
+	virStreamPtr stream = virStreamNew(virDomainGetConnect(dom), 0);
+	char *type = NULL;
+	if (stream)
+		type = virDomainScreenshot(dom, stream, 0, 0);
 	bool taken = type && virStreamRecvAll(stream, put_bytes, &fd) == 0 &&
 		     virStreamFinish(stream) == 0 && strcmp(type, "image/png") == 0;
 	free(type);
 	if (stream)
 		virStreamFree(stream);
-	if (fd >= 0)
-		close(fd);
+	close(fd);
 	return taken;
 }
 
@@ -69,7 +71,8 @@ static void judge(struct drill *d, const struct trial_launch *launch, virDomainP
 	uint64_t begun_ns = vt_boottime_ns();
 	DEF_AUTO struct def_vm copy = def_of(launch->copy);
 	struct drill_observation s = {.has_channel = copy.has_agent};
-	s.limit_s = d->limit_s ? d->limit_s : s.has_channel ? DRILL_AGENT_S : DRILL_NO_AGENT_S;
+	long default_s = s.has_channel ? DRILL_AGENT_S : DRILL_NO_AGENT_S;
+	s.limit_s = d->limit_s ? d->limit_s : default_s;
 	do {
 		poll(NULL, 0, POLL_MS);
 		s.answers = s.has_channel && agent_answers(dom);
@@ -105,7 +108,9 @@ static void run(struct drill *d, struct trial_launch *launch)
 {
 	char reason[TRIAL_REASON];
 	struct vt_fail fail = {.code = 0};
-	virDomainPtr dom = drill_prepare(d, launch, &fail) == 0 ? trial_create(launch) : NULL;
+	virDomainPtr dom = NULL;
+	if (drill_prepare(d, launch, &fail) == 0)
+		dom = trial_create(launch);
 	if (!dom && fail.code == 0) {
 		trial_reason(reason, virGetLastErrorMessage());
 		vt_fail(&fail, DRILL_BROKEN, "libvirt does not start it: %s", reason);

@@ -57,10 +57,11 @@ int drill_mount_files(const char *unit, const char *directory, struct vt_fail *f
 		     mkdir(upper, 0700) == 0 && mkdir(work, 0700) == 0 &&
 		     mount("vmtwin-drill", at, "overlay",
 			   MS_NODEV | MS_NOSUID | MS_NOEXEC | MS_NOATIME, options) == 0;
-	int rc = shown ? 0
-		       : vt_fail(fail, -errno,
-				 "cannot mount %s at %s with overlayfs: %s; `dmesg` may say why",
-				 directory, at, strerror(errno));
+	int rc = 0;
+	if (!shown)
+		rc = vt_fail(fail, -errno,
+			     "cannot mount %s at %s with overlayfs: %s; `dmesg` may say why",
+			     directory, at, strerror(errno));
 	close(lower);
 	return rc;
 }

@@ -151,8 +151,10 @@ static void add_layer(struct making *m, const struct vt_layer *l, bool overlay)
 			return;
 		m->image = trial_add_image(copy, l->disk->image.node, path, "qcow2");
 	}
-	m->image = m->image ? trial_add_backing(m->image, file, format)
-			    : trial_add_image(copy, l->disk->image.node, file, format);
+	if (m->image)
+		m->image = trial_add_backing(m->image, file, format);
+	else
+		m->image = trial_add_image(copy, l->disk->image.node, file, format);
 	if (file == own &&
 	    drill_grant_read_access(m->drill->unit, file, m->launch->user, m->fail) == 0)
 		trial_keep_labels(copy, &m->launch->how, m->image);
@@ -200,7 +202,9 @@ int drill_prepare(const struct drill *d, struct trial_launch *launch, struct vt_
 	if (vm_is_half_restored(d->files))
 		return vt_fail(fail, -EBUSY,
 			       "a restore is under way or half done; finish it first");
-	char *xml = drill_mount_files(d->unit, d->files, fail) == 0 ? read_definition(&m) : NULL;
+	if (drill_mount_files(d->unit, d->files, fail) != 0)
+		return fail->code;
+	char *xml = read_definition(&m);
 	if (!xml)
 		return fail->code;
 	DEF_AUTO struct def_vm def = def_read(xml);

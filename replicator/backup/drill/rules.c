@@ -29,9 +29,12 @@ bool drill_judge(const struct drill_observation *s, struct vt_outcome *o)
 {
 	if (!s->answers && s->runs && s->waited_s < s->limit_s)
 		return false;
-	o->result = s->answers			 ? VT_DRILL_BOOTED
-		    : s->runs && !s->has_channel ? VT_DRILL_UNPROVEN
-						 : VT_DRILL_FAILED;
+	if (s->answers)
+		o->result = VT_DRILL_BOOTED;
+	else if (s->runs && !s->has_channel)
+		o->result = VT_DRILL_UNPROVEN;
+	else
+		o->result = VT_DRILL_FAILED;
 	o->seconds = s->answers ? s->waited_s : 0;
 	if (s->answers)
 		o->text[0] = '\0';

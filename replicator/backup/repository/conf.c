@@ -147,7 +147,9 @@ static int read_hour(void *reader, const char *key, const char *value)
 			       value[0]
 				   ? "must be a full hour from 0 to 23, such as 2, 02:00 or 2am"
 				   : "needs a value");
-	p->conf->hour = (uint32_t)(half ? hour % 12 + (strchr("pP", *half) ? 12 : 0) : hour);
+	if (half)
+		hour = hour % 12 + (strchr("pP", *half) ? 12 : 0);
+	p->conf->hour = (uint32_t)hour;
 	return 0;
 }
 
@@ -197,9 +199,13 @@ static int set_key(struct parser *p, const struct vt_key *key, const char *value
 	char why[VT_KEY_WHY];
 	if (key->read && strlen(value) < BACKUP_TEXT)
 		return key->read(p, key->name, value);
-	const char *fault = key->read  ? "too long"
-			    : value[0] ? vt_key_store(key, p->conf, value, why)
-				       : "needs a value";
+	const char *fault;
+	if (key->read)
+		fault = "too long";
+	else if (!value[0])
+		fault = "needs a value";
+	else
+		fault = vt_key_store(key, p->conf, value, why);
 	if (fault)
 		return vt_fail(&p->why, -EINVAL, "%s: %s", key->name, fault);
 	return 0;

@@ -134,10 +134,12 @@ static _Noreturn void become_engine(const struct engine_call *c, const char *con
 static void read_proc(const char *pid, const char *file, char text[1024])
 {
 	int fd = open(VT_WORD("/proc/%s/%s", pid, file), O_RDONLY | O_CLOEXEC);
-	ssize_t len = fd < 0 ? 0 : read(fd, text, 1023);
+	text[0] = '\0';
+	if (fd < 0)
+		return;
+	ssize_t len = read(fd, text, 1023);
 	text[len > 0 ? len : 0] = '\0';
-	if (fd >= 0)
-		close(fd);
+	close(fd);
 }
 
 /* Changes when the session's processes have moved a MiB, or computed for a fiftieth of their
@@ -246,9 +248,9 @@ static int start(struct engine_call *c, const char *const *argv, int output)
 {
 	int self = vt_pidfd_open(getpid());
 	vt_reset_sigchld();
-	c->pid = c->errors < 0 || self < 0
-		     ? -1
-		     : (pid_t)syscall(SYS_clone, namespaces_of(c) | SIGCHLD, 0, 0, 0, 0);
+	c->pid = -1;
+	if (c->errors >= 0 && self >= 0)
+		c->pid = (pid_t)syscall(SYS_clone, namespaces_of(c) | SIGCHLD, 0, 0, 0, 0);
 	if (c->pid == 0)
 		become_engine(c, argv, output, self);
 	int rc = c->pid < 0 ? -errno : 0;
@@ -288,11 +290,15 @@ int engine_run(struct engine_call *c, struct vt_fail *fail)
 	argv[count] = c->role == ENGINE_WRITES && conf->engine == BACKUP_BORG ? wait : NULL;
 	const char *name =
 	    whole ? c->words[0] : VT_WORD("%s %s", backup_engine_names[conf->engine], c->words[0]);
-	int output = c->stdout_text ? memfd_create("output", MFD_CLOEXEC) : -1;
+	int output = -1;
+	if (c->stdout_text)
+		output = memfd_create("output", MFD_CLOEXEC);
 	c->errors = memfd_create("errors", MFD_CLOEXEC);
 	rc = start(c, argv, conf->engine == BACKUP_COMMAND ? STDOUT_FILENO : output);
-	rc = rc < 0 ? vt_fail(fail, rc, "cannot start %s: %s", name, strerror(-rc))
-		    : attend(c, name, fail);
+	if (rc < 0)
+		rc = vt_fail(fail, rc, "cannot start %s: %s", name, strerror(-rc));
+	else
+		rc = attend(c, name, fail);
 	if (rc == 0)
 		rc = judge(c, name, fail);
 	else if (rc < 0 && c->pid > 0)

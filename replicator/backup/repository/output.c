@@ -138,7 +138,11 @@ static struct login login_of(const char *address)
 {
 	struct login l = {.port = ""};
 	const char *url = strstr(address, "://");
-	const char *who = url ? url + 3 : address + (strncmp(address, "sftp:", 5) == 0 ? 5 : 0);
+	const char *who = address;
+	if (url)
+		who = url + 3;
+	else if (strncmp(address, "sftp:", 5) == 0)
+		who = address + 5;
 	const char *end = strchr(who, ']') ? strchr(who, ']') + 1 : who + strcspn(who, ":/");
 	for (size_t len = 0; who < end && len < sizeof l.who - 1; who++)
 		if (!strchr("[]", *who))
@@ -271,7 +275,9 @@ int output_explain_failure(const struct backup_conf *conf, const char *host, con
 {
 	char line[LINE_BYTES], quoted[UNKNOWN_BYTES], all[2 * LINE_BYTES] = "";
 	struct vt_fail advice;
-	const struct sign *sign = conf->engine == BACKUP_COMMAND ? NULL : find_sign(output, line);
+	const struct sign *sign = NULL;
+	if (conf->engine != BACKUP_COMMAND)
+		sign = find_sign(output, line);
 	if (sign) {
 		backup_conf_censor(conf, line);
 		vt_text_line(quoted, QUOTED_BYTES, line);

@@ -96,9 +96,7 @@ static int by_moment(const void *left, const void *right)
 	const struct backup_point *a = left, *b = right;
 	if (a->moment == b->moment)
 		return strcmp(a->name, b->name);
-	if (a->moment <= b->moment)
-		return -1;
-	return 1;
+	return a->moment < b->moment ? -1 : 1;
 }
 
 static int by_name(const void *left, const void *right)
@@ -133,7 +131,9 @@ long backup_archives_count(enum backup_engine engine, const char *json)
 {
 	struct json_object *all = json_tokener_parse(json);
 	const struct json_object *list = list_in(all, engine);
-	long count = json_object_is_type(list, json_type_array) ? (long)vt_json_count(list) : -1;
+	long count = -1;
+	if (json_object_is_type(list, json_type_array))
+		count = (long)vt_json_count(list);
 	json_object_put(all);
 	return count;
 }
@@ -145,12 +145,16 @@ int backup_points_decode(struct backup_points *points, enum backup_engine engine
 	const struct json_object *list = list_in(all, engine);
 	size_t count = vt_json_count(list);
 	bool is_list = json_object_is_type(list, json_type_array);
-	*points = (struct backup_points){.point = is_list ? calloc(count + 1, sizeof *points->point)
-							  : NULL};
+	*points = (struct backup_points){.point = NULL};
+	if (is_list)
+		points->point = calloc(count + 1, sizeof *points->point);
 	for (size_t i = 0; points->point && i < count; i++) {
 		struct backup_point p = {.format = 1};
-		bool ours =
-		    (engine == BACKUP_BORG ? take_archive : take_snapshot)(&p, vt_json_at(list, i));
+		bool ours;
+		if (engine == BACKUP_BORG)
+			ours = take_archive(&p, vt_json_at(list, i));
+		else
+			ours = take_snapshot(&p, vt_json_at(list, i));
 		p.own = strcmp(p.site, own_site) == 0;
 		if (ours)
 			points->point[points->count++] = p;
@@ -203,7 +207,9 @@ const struct backup_point *backup_pick(const struct backup_points *points,
 		    backup_is_future((*best)->moment, now) == backup_is_future(p->moment, now))
 			*best = p;
 	}
-	const struct backup_point *p = own ? own : other && !several ? other : NULL;
+	const struct backup_point *p = own;
+	if (!own && !several)
+		p = other;
 	if (p && p->format <= BACKUP_FORMAT)
 		return p;
 	if (p)

@@ -41,7 +41,9 @@ int backup_delete_incomplete(const struct backup_repository *r, const char *unit
 	}
 	words[0] = borg ? "delete" : "forget";
 	words[count] = NULL;
-	int rc = count > first ? ENGINE_WRITE(r, fail, words) : 0;
+	int rc = 0;
+	if (count > first)
+		rc = ENGINE_WRITE(r, fail, words);
 	if (rc < 0 || !borg)
 		return rc;
 	engine_site(site);

@@ -51,7 +51,10 @@ static int keep_key(const struct reading *g)
 		       NULL);
 	vt_events_dir_make();
 	/* A repository without encryption has none. */
-	rc = rc == 0 && key ? vt_put_file(VT_EVENTS_DIR, "borg.key", key, 0600) : 0;
+	bool has_key = rc == 0 && key;
+	rc = 0;
+	if (has_key)
+		rc = vt_put_file(VT_EVENTS_DIR, "borg.key", key, 0600);
 	free(key);
 	if (rc < 0)
 		return vt_fail(g->fail, rc, "cannot write to " VT_EVENTS_DIR ": %s", strerror(-rc));
@@ -72,11 +75,14 @@ static void mark_unreadable(struct backup_repository *r)
 static int read_borg(struct reading *g, bool all, unsigned done)
 {
 	uint32_t seconds = backup_share_s(&g->r->points, done);
-	int rc = all ? check(g, ARGV("check", "--repository-only"), SERVER_WORKS_S)
-		     : check(g,
-			     ARGV("check", "--repository-only", "--info",
-				  VT_WORD("--max-duration=%u", seconds)),
-			     seconds);
+	int rc;
+	if (all)
+		rc = check(g, ARGV("check", "--repository-only"), SERVER_WORKS_S);
+	else
+		rc = check(g,
+			   ARGV("check", "--repository-only", "--info",
+				VT_WORD("--max-duration=%u", seconds)),
+			   seconds);
 	g->round_ends = all || rc != 0 || !strstr(g->output, "last segment checked is");
 	if (rc != -EUCLEAN)
 		return rc;
@@ -158,7 +164,9 @@ static bool name_damaged(const struct backup_points *points, char *out, size_t c
 	for (size_t i = 0; i < points->count; i++)
 		if (points->point[i].good && points->point[i].damaged) {
 			last = points->point[i].name;
-			first = count++ ? first : last;
+			if (count == 0)
+				first = last;
+			count++;
 		}
 	if (count > 1)
 		vt_message(out, cap, "%zu backups cannot be restored, from %s to %s", count, first,
@@ -197,7 +205,11 @@ static void conclude(const struct reading *g, struct vt_outcome *state)
 /* If that fails, what was found so far stands. */
 static int assess(struct reading *g)
 {
-	int rc = g->r->conf.engine == BACKUP_BORG ? assess_borg(g) : assess_restic(g);
+	int rc;
+	if (g->r->conf.engine == BACKUP_BORG)
+		rc = assess_borg(g);
+	else
+		rc = assess_restic(g);
 	if (rc == -EUCLEAN)
 		g->found = VT_DAMAGE_LACKING;
 	else if (rc == 0 && g->found == VT_DAMAGE_LACKING)
@@ -211,7 +223,9 @@ int backup_assess(struct backup_repository *r, struct vt_outcome *state, struct 
 	int rc = engine_unlock(r, fail);
 	if (rc == 0)
 		rc = backup_list(r, fail);
-	if (rc == 0 && (rc = assess(&g)) == 0)
+	if (rc == 0)
+		rc = assess(&g);
+	if (rc == 0)
 		conclude(&g, state);
 	free(g.output);
 	return rc;
@@ -236,10 +250,14 @@ int backup_read_back(struct backup_repository *r, struct vt_outcome *state, bool
 	bool was_inside = state->damage == VT_DAMAGE_INSIDE;
 	all |= was_inside || backup_is_small(&r->points);
 	int rc = forget_findings(r, fail);
-	if (rc == 0)
-		rc = borg ? keep_key(&g) : engine_unlock(r, fail);
-	if (rc == 0)
-		rc = (borg ? read_borg : read_restic)(&g, all, state->shares);
+	if (rc == 0 && borg)
+		rc = keep_key(&g);
+	else if (rc == 0)
+		rc = engine_unlock(r, fail);
+	if (rc == 0 && borg)
+		rc = read_borg(&g, all, state->shares);
+	else if (rc == 0)
+		rc = read_restic(&g, all, state->shares);
 	if (was_inside && !g.found) /* a person has taken it out, or it comes and goes */
 		g.found = VT_DAMAGE_LACKING;
 	/* restic's check has looked at the points too. borg's needs each one's list of chunks. */

@@ -154,7 +154,9 @@ static int repair_borg(const struct backup_repository *r, const struct backup_re
 		       struct vt_fail *fail)
 {
 	const char *kept_at = plan->kept_at;
-	int rc = kept_at[0] ? files_keep_segments(r->conf.target, &r->findings->bad, kept_at) : 0;
+	int rc = 0;
+	if (kept_at[0])
+		rc = files_keep_segments(r->conf.target, &r->findings->bad, kept_at);
 	if (rc < 0) {
 		files_drop_unchanged(r->conf.target, kept_at);
 		return vt_fail(fail, rc,
@@ -198,7 +200,9 @@ int backup_repair(const struct backup_repository *r, const struct backup_repair 
 {
 	if (r->conf.engine == BACKUP_BORG)
 		return repair_borg(r, plan, fail);
-	int rc = plan->bad_files > 0 ? take_out_packs(r, plan, fail) : 0;
+	int rc = 0;
+	if (plan->bad_files > 0)
+		rc = take_out_packs(r, plan, fail);
 	if (rc < 0)
 		return rc;
 	return backup_reindex(r, fail);

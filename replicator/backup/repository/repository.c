@@ -27,10 +27,11 @@ static int list(struct backup_repository *r, bool notes, struct vt_fail *fail)
 			       "the backups are made by %s, and vmtwin cannot read them; it reads "
 			       "borg's and restic's",
 			       conf->shown);
+	const char *format = notes ? "--format={comment}" : NULL;
 	struct engine_call call = {.repository = r, .stdout_text = &json};
 	call.words = conf->engine == BACKUP_BORG
 			 ? ARGV("list", "--bypass-lock", "--json", "--glob-archives",
-				("*vmtwin-*-" ANY_TIME), notes ? "--format={comment}" : NULL)
+				("*vmtwin-*-" ANY_TIME), format)
 			 : ARGV("snapshots", RESTIC_READS, "--json");
 	int rc = engine_run(&call, fail);
 	engine_site(site);
@@ -68,10 +69,10 @@ struct backup_vm backup_vm_of(const char *unit)
 	struct backup_vm vm = {.unit = unit};
 	struct vt_unitconf conf;
 	struct vt_fail doubt;
-	char *xml =
-	    vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) < 0
-		? NULL
-		: vm_read_file(VT_WORD("%s/data/%s.xml", conf.store, conf.domain), &doubt, NULL);
+	char *xml = NULL;
+	if (vt_unitconf_load(&conf, VT_UNIT_DIR, unit, NULL) >= 0)
+		xml =
+		    vm_read_file(VT_WORD("%s/data/%s.xml", conf.store, conf.domain), &doubt, NULL);
 	DEF_AUTO struct def_vm def = def_read(xml);
 	snprintf(vm.uuid, sizeof vm.uuid, "%s", def.uuid);
 	free(xml);
@@ -165,16 +166,15 @@ int backup_mount(struct backup_mount *m, const struct backup_repository *r,
 	umount2(at, MNT_DETACH | UMOUNT_NOFOLLOW); /* what a killed command has left */
 	if (mkdir(at, 0700) < 0 && errno != EEXIST)
 		return vt_fail(fail, -errno, "cannot make %s: %s", at, strerror(errno));
+	const char *borg_for_all = for_all ? "-oallow_other,ignore_permissions" : NULL;
+	const char *restic_for_all = for_all ? "--allow-other" : NULL;
 	struct engine_call call = {.repository = r,
 				   .role = ENGINE_SERVES,
-				   .tick = &(struct backup_tick){until_mounted, m->at},
-				   .words = borg ? ARGV("mount", "--bypass-lock", "--foreground",
-							VT_WORD("::%s", point->id), at,
-							for_all ? "-oallow_other,ignore_permissions"
-								: NULL)
-						 : ARGV("mount", RESTIC_READS, at,
-							for_all ? "--allow-other" : NULL,
-							"--no-default-permissions")};
+				   .tick = &(struct backup_tick){until_mounted, m->at}};
+	call.words =
+	    borg ? ARGV("mount", "--bypass-lock", "--foreground", VT_WORD("::%s", point->id), at,
+			borg_for_all)
+		 : ARGV("mount", RESTIC_READS, at, restic_for_all, "--no-default-permissions");
 	int rc = engine_run(&call, fail);
 	m->pid = rc == 1 ? call.pid : 0;
 	if (rc == 1)

@@ -106,10 +106,10 @@ static int check_all_read(const struct gate *g, struct vt_fail *fail)
 {
 	char *output = engine_text(g->call.errors);
 	bool all = output && !strstr(output, "\nE " BACKUP_FILES);
-	int rc =
-	    all ? 0
-		: output_explain_failure(&g->save->repository->conf, backup_host_name(),
-					 "borg has left a file out", output ? output : "", fail);
+	int rc = 0;
+	if (!all)
+		rc = output_explain_failure(&g->save->repository->conf, backup_host_name(),
+					    "borg has left a file out", output ? output : "", fail);
 	free(output);
 	return rc;
 }
@@ -118,7 +118,9 @@ static int keep_gate(void *ctx, struct vt_fail *fail)
 {
 	struct gate *g = ctx;
 	const struct backup_tick *tick = g->save->repository->tick;
-	int unread = 1, rc = tick ? tick->on_tick(tick->ctx, fail) : 0;
+	int unread = 1, rc = 0;
+	if (tick)
+		rc = tick->on_tick(tick->ctx, fail);
 	if (rc < 0 || g->open || ioctl(g->socket[1], SIOCOUTQ, &unread) < 0 || unread > 0)
 		return rc;
 	rc = g->save->confirm(g->save->ctx, fail);
@@ -153,9 +155,11 @@ static int create_archive(struct backup_save *s, const char *directory, struct v
 			    BACKUP_FILES, "-", s->damaged ? "--no-cache-sync" : NULL);
 	const char *file =
 	    text[0] ? text : "\n"; /* without a byte it would seem to have been read */
-	rc = send(g.socket[1], file, strlen(file), MSG_DONTWAIT) == (ssize_t)strlen(file)
-		 ? engine_write(&g.call, fail)
-		 : vt_fail(fail, -ENOBUFS, "cannot pass the unit's file to borg");
+	ssize_t sent = send(g.socket[1], file, strlen(file), MSG_DONTWAIT);
+	if (sent == (ssize_t)strlen(file))
+		rc = engine_write(&g.call, fail);
+	else
+		rc = vt_fail(fail, -ENOBUFS, "cannot pass the unit's file to borg");
 	close(g.socket[0]);
 	close(g.socket[1]);
 	return rc;

@@ -101,7 +101,9 @@ int backup_init(const struct backup_repository *r, struct vt_fail *fail)
 			       "random one",
 			       conf->password_file);
 	bool made = backup_conf_check_host(conf, program, NULL) == -ENOKEY;
-	int rc = made ? make_password(conf->password_file, fail) : 0;
+	int rc = 0;
+	if (made)
+		rc = make_password(conf->password_file, fail);
 	/* An engine refuses a repository that exists before it looks at any lock. */
 	if (rc == 0)
 		rc = ENGINE_WRITE(r, fail,

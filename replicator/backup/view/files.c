@@ -72,7 +72,9 @@ static int read_or_zero(int fd, char *out, size_t length, uint64_t offset)
 
 static off_t seek(int fd, off_t offset, int whence, off_t end)
 {
-	off_t found = fd < 0 ? -1 : lseek(fd, offset, whence);
+	off_t found = -1;
+	if (fd >= 0)
+		found = lseek(fd, offset, whence);
 	if (found >= 0)
 		return MIN(found, end);
 	if (fd >= 0 && errno != ENXIO)
@@ -87,10 +89,12 @@ static int copy_aside(struct view_file *f, int dir, uint64_t grain, uint64_t end
 	size_t length = (end - grain) * VIEW_GRAIN;
 	if (f->saved < 0)
 		f->saved = openat(dir, ".", O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
-	int rc = f->saved < 0 ? -errno : read_or_zero(f->live, old, length, grain * VIEW_GRAIN);
-	ssize_t n = rc < 0 ? 0 : pwrite(f->saved, old, length, (off_t)(grain * VIEW_GRAIN));
+	if (f->saved < 0)
+		return -errno;
+	int rc = read_or_zero(f->live, old, length, grain * VIEW_GRAIN);
 	if (rc < 0)
 		return rc;
+	ssize_t n = pwrite(f->saved, old, length, (off_t)(grain * VIEW_GRAIN));
 	if (n < 0)
 		return -errno;
 	if ((size_t)n < length)
@@ -115,7 +119,9 @@ int view_file_save(struct view_file *f, int dir, uint64_t offset, uint64_t lengt
 			while (next < MIN(end, grain + VIEW_PIECE / VIEW_GRAIN) &&
 			       !is_marked(f, next))
 				next++;
-			int rc = view_has_room(dir, 0) ? copy_aside(f, dir, grain, next) : -ENOSPC;
+			if (!view_has_room(dir, 0))
+				return -ENOSPC;
+			int rc = copy_aside(f, dir, grain, next);
 			if (rc < 0)
 				return rc;
 		}
@@ -141,7 +147,8 @@ int view_file_read(const struct view_file *f, char *out, size_t length, uint64_t
 	if (length > VIEW_PIECE)
 		return -EINVAL;
 	length = MIN(length, f->size - offset);
-	uint64_t from = offset / ALIGN * ALIGN, to = roundup(offset + length, ALIGN);
+	uint64_t from = offset / ALIGN * ALIGN;
+	uint64_t to = howmany(offset + length, ALIGN) * ALIGN;
 	int rc = read_or_zero(f->live, bytes, to - from, from);
 	atomic_thread_fence(memory_order_seq_cst);
 	for (uint64_t at = from, next; rc == 0 && at < to; at = next) {

@@ -120,14 +120,17 @@ static off_t seek_piece(const struct view_file *f, off_t offset, int whence)
 		off_t data = view_file_seek(f, at, SEEK_DATA);
 		if (data < 0)
 			return data;
+		if (whence == SEEK_DATA && data == size)
+			return size;
 		if (whence == SEEK_DATA)
-			return data == size ? size : MAX(offset, data / piece * piece);
+			return MAX(offset, data / piece * piece);
 		if (data >= MIN(at + piece, size))
 			return MAX(offset, at);
 		at = view_file_seek(f, data, SEEK_HOLE);
 		if (at < 0 || size - at < piece)
 			return at < 0 ? at : size;
-		at = roundup(MAX(at, data + 1), piece);
+		off_t hole = MAX(at, data + 1);
+		at = howmany(hole, piece) * piece;
 	}
 }
 

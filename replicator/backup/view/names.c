@@ -13,7 +13,9 @@
 
 static int take_file(struct view_server *s, struct view_name *n, const char *path)
 {
-	n->file = n->st.st_nlink > 1 ? view_file_of(s, n->st.st_ino) : NULL;
+	n->file = NULL;
+	if (n->st.st_nlink > 1)
+		n->file = view_file_of(s, n->st.st_ino);
 	if (n->file)
 		return 0;
 	n->file = &s->file[s->files++];
@@ -25,7 +27,9 @@ static int take_link(struct view_name *n, const char *path)
 {
 	char link[PATH_MAX];
 	ssize_t len = readlink(path, link, sizeof link);
-	n->link = len < 0 ? NULL : strndup(link, (size_t)len);
+	n->link = NULL;
+	if (len >= 0)
+		n->link = strndup(link, (size_t)len);
 	return n->link ? 0 : -errno;
 }
 
@@ -57,13 +61,20 @@ static int by_path(const void *a, const void *b)
 int view_list_names(struct view_server *s)
 {
 	char *roots[] = {(char[]){"data"}, NULL};
-	FTS *walk = fchdir(s->store) < 0 ? NULL : fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
+	if (fchdir(s->store) < 0)
+		return -errno;
+	FTS *walk = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
 	if (!walk)
 		return -errno;
 	int rc = 0;
-	for (const FTSENT *e; rc == 0; rc = e ? take_name(s, e) : errno ? -errno : 1) {
+	while (rc == 0) {
 		errno = 0;
-		e = fts_read(walk);
+		const FTSENT *e = fts_read(walk);
+		if (!e) {
+			rc = -errno;
+			break;
+		}
+		rc = take_name(s, e);
 	}
 	fts_close(walk);
 	qsort(s->name, s->names, sizeof *s->name, by_path);

@@ -79,9 +79,9 @@ static int start(struct view *v, const struct view_options *options, struct vt_f
 	v->end_fd = ends[0];
 	if (TEMP_FAILURE_RETRY(read(v->end_fd, &(char){0}, 1)) != 1) {
 		int rc = view_close(v, fail);
-		if (rc >= 0)
-			return vt_fail(fail, -EIO, "its server does not answer");
-		return rc;
+		if (rc < 0)
+			return rc;
+		return vt_fail(fail, -EIO, "its server does not answer");
 	}
 	v->moment = v->shared->moment;
 	v->data_bytes = v->shared->data_bytes;
