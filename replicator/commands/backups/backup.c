@@ -96,8 +96,11 @@ static enum exit_code save_here(struct backup *b, const struct vt_unitconf *unit
 	/* While it has waited for its turn, the VM may have moved. That is no failed attempt. */
 	if (rc == 0 && backup_check_may_continue(b, true, &fail) < 0)
 		return failed(b, fail.text);
-	if (rc == 0 && (rc = backup_make_point(b, unit, &fail)) < 0 && clear_the_way(b, rc))
+	if (rc == 0) {
 		rc = backup_make_point(b, unit, &fail);
+		if (rc < 0 && clear_the_way(b, rc))
+			rc = backup_make_point(b, unit, &fail);
+	}
 	if (rc == -EUCLEAN && b->reading.damage != VT_DAMAGE_INSIDE)
 		backup_record_damage(b,
 				     VT_WORD("no whole backup of %s can be made, and its older "
@@ -109,8 +112,10 @@ static enum exit_code save_here(struct backup *b, const struct vt_unitconf *unit
 			"the repository has no free space, and is not pruned while it is damaged; "
 			"make room on its disk, or begin a new one as \"Damage\" in " BACKUP_GUIDE
 			" describes");
-	record(b, rc == 0 ? VT_GOOD_BACKUP : VT_FAILED_BACKUP,
-	       rc == 0 ? b->save.point.moment : time(NULL), rc == 0 ? "" : fail.text);
+	if (rc == 0)
+		record(b, VT_GOOD_BACKUP, b->save.point.moment, "");
+	else
+		record(b, VT_FAILED_BACKUP, time(NULL), fail.text);
 	if (rc < 0)
 		return failed(b, fail.text);
 	b->has_saved = true;
@@ -181,8 +186,10 @@ static void finish(struct backup *b)
 /* unit: NULL for all. */
 static enum exit_code back_up_units(struct backup *b, const char *unit)
 {
-	enum exit_code code = unit ? back_up(b, unit, true) : EX_DONE;
-	if (!unit && b->unit_count <= 0 && !b->if_due)
+	enum exit_code code = EX_DONE;
+	if (unit)
+		code = back_up(b, unit, true);
+	else if (b->unit_count <= 0 && !b->if_due)
 		code = vt_error(EX_NO_ANSWER, "this host has no units; `vmtwin protect` makes one");
 	for (int i = 0; !unit && i < b->unit_count && !backup_is_interrupted(); i++)
 		if (back_up(b, b->units[i], false) != EX_DONE)

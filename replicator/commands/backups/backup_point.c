@@ -25,9 +25,11 @@ static int open_view(struct backup *b, const struct vt_unitconf *unit, struct vt
 							    << 20};
 	mkdir(STAGE, 0700);
 	int rc = vt_read_file(VT_UNIT_FILE(VT_UNIT_DIR, unit->name), text, sizeof text, NULL);
-	if (rc == 0)
+	if (rc == 0) {
 		vt_unitconf_make_plain(text, text);
-	if (rc < 0 || (rc = vt_put_file(STAGE, BACKUP_UNIT_FILE, text, 0600)) < 0)
+		rc = vt_put_file(STAGE, BACKUP_UNIT_FILE, text, 0600);
+	}
+	if (rc < 0)
 		return vt_fail(fail, rc, "cannot copy the unit's file to " STAGE ": %s",
 			       strerror(-rc));
 	rc = job_open_view(&b->job, &b->view, &options, b->repository.conf.freeze, fail);
@@ -68,10 +70,12 @@ static int check_vm(struct backup *b, const struct vt_unitconf *unit, struct vt_
 	DEF_AUTO struct def_vm def = def_read(xml);
 	if (xml)
 		vm_saved_parse(xml, &saved);
-	int rc = def.valid ? check_layers(&def, unit, &saved, fail)
-			   : vt_fail(fail, -ENODATA,
-				     "the VM's definition %s/%s.xml is missing or damaged",
-				     unit->directory, unit->domain);
+	int rc;
+	if (def.valid)
+		rc = check_layers(&def, unit, &saved, fail);
+	else
+		rc = vt_fail(fail, -ENODATA, "the VM's definition %s/%s.xml is missing or damaged",
+			     unit->directory, unit->domain);
 	snprintf(b->save.point.uuid, sizeof b->save.point.uuid, "%.*s",
 		 (int)strspn(def.uuid, "0123456789abcdef-"), def.uuid);
 	for (const struct def_secret *s = def.secrets; s && rc == 0; s = s->next)

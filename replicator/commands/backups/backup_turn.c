@@ -96,12 +96,16 @@ int backup_take_turn(struct backup *b, const char *name, struct vt_fail *fail)
 	b->repository.tick = &b->tick;
 	vt_message(b->holder, sizeof b->holder, "the backup of %.32s on %.32s", b->job.subject,
 		   b->job.self);
-	for (uint64_t end_ns = vt_boottime_in_ms(TURN_MS);
-	     (rc = claim_take_backup(&b->job.claim, b->holder, fail)) == -EBUSY &&
-	     vt_boottime_ns() < end_ns;
-	     poll(NULL, 0, JOB_POLL_MS), waited = true)
+	uint64_t end_ns = vt_boottime_in_ms(TURN_MS);
+	for (;;) {
+		rc = claim_take_backup(&b->job.claim, b->holder, fail);
+		if (rc != -EBUSY || vt_boottime_ns() >= end_ns)
+			break;
 		if (!waited && claim_find(CLAIM_OF_BACKUP, "", other) == 1)
 			job_print(&b->job, "waiting for %s", other);
+		poll(NULL, 0, JOB_POLL_MS);
+		waited = true;
+	}
 	/* The other host may have lost its turn, and not given it up. */
 	const struct status_unit *unit = job_overview(&overview, b->unit);
 	b->paired = unit && !unit->host[1].gone;

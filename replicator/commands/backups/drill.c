@@ -121,7 +121,9 @@ static bool keeps_branch(const char *unit, const char *branch)
 static const char *choose_host(struct job *job, const struct drill_options *w,
 			       struct status_overview *overview)
 {
-	const struct status_unit *unit = w->from ? NULL : job_overview(overview, job->subject);
+	if (w->from)
+		return job->self;
+	const struct status_unit *unit = job_overview(overview, job->subject);
 	if (!unit)
 		return job->self;
 	if (w->side)
@@ -137,7 +139,9 @@ static enum exit_code drill_unit(struct job *job, const struct vt_call *call,
 {
 	struct status_overview overview;
 	bool here = vt_given(call, "here");
-	const char *host = here && call->unit ? job->self : choose_host(job, w, &overview);
+	const char *host = job->self;
+	if (!here || !call->unit)
+		host = choose_host(job, w, &overview);
 	if (!host)
 		return job_fail(job, "no host has a whole and current copy to boot now; see `%s`",
 				VT_SHELL("vmtwin", "status", job->subject));
@@ -163,11 +167,13 @@ static enum exit_code drill_all(struct job *job, const struct vt_call *call,
 		if (!vt_unit_name_ok(names[i]) ||
 		    (vt_unitconf_load(&conf, VT_UNIT_DIR, names[i], NULL) == 0 && conf.drbd))
 			continue;
-		code = stamp == drill_ends_stamp()
-			   ? drill_unit(job, call, w)
-			   : vt_error(EX_CUT_SHORT,
-				      "%s and the rest are left out: this host was needed for a VM",
-				      names[i]);
+		if (stamp == drill_ends_stamp())
+			code = drill_unit(job, call, w);
+		else
+			code =
+			    vt_error(EX_CUT_SHORT,
+				     "%s and the rest are left out: this host was needed for a VM",
+				     names[i]);
 		if (code != EX_DONE &&
 		    (code == EX_NOT_BOOTED || worst == EX_DONE || worst == EX_UNPROVEN))
 			worst = code;
@@ -193,8 +199,9 @@ static enum exit_code end_drill(struct job *job, const struct vt_call *call)
 					job->subject);
 	job_print(job, "%s on %s", ran ? "the drill is ended" : "there is no drill",
 		  job->self[0] ? job->self : "this host");
-	const struct status_unit *unit =
-	    vt_given(call, "here") ? NULL : job_overview(&overview, job->subject);
+	if (vt_given(call, "here"))
+		return EX_DONE;
+	const struct status_unit *unit = job_overview(&overview, job->subject);
 	if (unit && !unit->host[1].gone)
 		return relay(job, unit->host[1].name, call);
 	return EX_DONE;
@@ -210,10 +217,14 @@ enum exit_code drill_command(const struct vt_call *call)
 	if (job_is_relayed() && (!call->unit || options.from))
 		return vt_error(EX_BAD_USAGE, "the other host may not ask for that");
 	code = job_begin_without_cluster(&job);
-	if (code == EX_DONE)
-		code = vt_given(call, "end") ? end_drill(&job, call)
-		       : call->unit	     ? drill_unit(&job, call, &options)
-					     : drill_all(&job, call, &options);
+	if (code != EX_DONE)
+		return job_end(&job, code);
+	if (vt_given(call, "end"))
+		code = end_drill(&job, call);
+	else if (call->unit)
+		code = drill_unit(&job, call, &options);
+	else
+		code = drill_all(&job, call, &options);
 	return job_end(&job, code);
 }
 

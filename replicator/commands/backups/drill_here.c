@@ -253,9 +253,10 @@ static enum exit_code conclude(const struct source *s, struct drill *d)
 			  s->job->self);
 	d->outcome.time = time(NULL);
 	memcpy(d->outcome.source, s->name, sizeof s->name);
-	int rc = s->counts && !d->keep ? vt_outcome_record(unit, VT_LAST_DRILL, &d->outcome,
-							   d->outcome.picture ? picture : NULL)
-				       : 0;
+	int rc = 0;
+	if (s->counts && !d->keep)
+		rc = vt_outcome_record(unit, VT_LAST_DRILL, &d->outcome,
+				       d->outcome.picture ? picture : NULL);
 	if (rc < 0)
 		return vt_error(EX_FAILED, "%s: the result cannot be recorded: %s", unit,
 				strerror(-rc));
@@ -289,13 +290,20 @@ enum exit_code drill_here(struct job *job, const struct drill_options *options)
 	drill_forget_end(unit);
 	drill_clean_up(unit);
 	if (drill_place_make(unit, &fail) == 0 && open_source(&s, options, &fail) == 0) {
-		d.end_fd = s.has_view	 ? s.view.end_fd
-			   : s.has_mount ? vt_pidfd_open(s.mount.pid)
-					 : -1;
+		if (s.has_view)
+			d.end_fd = s.view.end_fd;
+		else if (s.has_mount)
+			d.end_fd = vt_pidfd_open(s.mount.pid);
+		else
+			d.end_fd = -1;
 		drill_run(&d);
 	}
 	close_source(&s, &d);
-	enum exit_code code = fail.code != 0 ? job_fail(job, "%s", fail.text) : conclude(&s, &d);
+	enum exit_code code;
+	if (fail.code != 0)
+		code = job_fail(job, "%s", fail.text);
+	else
+		code = conclude(&s, &d);
 	drill_clean_up(unit);
 	close(task);
 	return code;

@@ -56,14 +56,16 @@ enum exit_code drill_picture_command(const struct vt_call *call)
 	if (fd >= 0)
 		return copy(&job, fd);
 	enum exit_code code = job_begin(&job);
-	const char *other = code == EX_DONE ? job_other_node(&job) : NULL;
+	if (code != EX_DONE)
+		return job_end(&job, code);
+	const char *other = job_other_node(&job);
 	const struct pacemaker_node *node = other ? job_node(&job, other) : NULL;
-	if (code == EX_DONE)
-		code = node && node->online
-			   ? fetch(&job, other)
-			   : vt_error(EX_FAILED,
-				      "the picture of %s is on %s, which is not in the cluster now",
-				      call->unit, drill.host);
+	if (node && node->online)
+		code = fetch(&job, other);
+	else
+		code = vt_error(EX_FAILED,
+				"the picture of %s is on %s, which is not in the cluster now",
+				call->unit, drill.host);
 	return job_end(&job, code);
 }
 

@@ -42,8 +42,10 @@ static bool claim(const char *unit, int handle, long ticket)
 	for (bool reported = false; !ended && vt_boottime_ns() < end_ns; poll(NULL, 0, POLL_MS)) {
 		if (vm_quiesce_is_released(handle, ticket))
 			return true;
-		if (!reported && (reported = has_arrived(unit)))
+		if (!reported && has_arrived(unit)) {
+			reported = true;
 			printf("%s: the guest's file systems are frozen\n", unit);
+		}
 		fflush(stdout);
 	}
 	return false;
@@ -91,12 +93,15 @@ enum exit_code freeze_command(const struct vt_call *call)
 	if (vt_unitconf_load(&conf, VT_UNIT_DIR, call->unit, &fail) < 0)
 		return vt_error(EX_FAILED, "%s", fail.text);
 	virConnectPtr conn = vm_libvirt_open(VT_LIBVIRT_URI);
-	virDomainPtr dom = conn ? virDomainLookupByName(conn, conf.domain) : NULL;
-	enum exit_code code =
-	    dom && vm_is_thawed(dom)
-		? freeze(call->unit, dom, ticket)
-		: vt_error(EX_FAILED, "%s: a freeze needs qemu-guest-agent in the guest: %s",
-			   call->unit, virGetLastErrorMessage());
+	virDomainPtr dom = NULL;
+	if (conn)
+		dom = virDomainLookupByName(conn, conf.domain);
+	enum exit_code code;
+	if (dom && vm_is_thawed(dom))
+		code = freeze(call->unit, dom, ticket);
+	else
+		code = vt_error(EX_FAILED, "%s: a freeze needs qemu-guest-agent in the guest: %s",
+				call->unit, virGetLastErrorMessage());
 	if (dom)
 		virDomainFree(dom);
 	if (conn)

@@ -116,8 +116,11 @@ static enum exit_code show_backup(const struct vt_call *call)
 	int output = divert_output();
 	int rc = backup_view_open(&v, call->unit, points ? call->argument[1] : NULL, &fail);
 	restore_output(output);
-	enum exit_code code = rc < 0 ? vt_error(EX_FAILED, "%s: %s", call->unit, fail.text)
-				     : run_in(BACKUP_VIEW_FOLDER, call->argument + 1 + points);
+	enum exit_code code;
+	if (rc < 0)
+		code = vt_error(EX_FAILED, "%s: %s", call->unit, fail.text);
+	else
+		code = run_in(BACKUP_VIEW_FOLDER, call->argument + 1 + points);
 	backup_view_close(&v);
 	return code;
 }
@@ -132,10 +135,15 @@ enum exit_code view_command(const struct vt_call *call)
 	if (!vt_size_parse(rate, 1, &mib) || mib > UINT32_MAX)
 		return vt_error(EX_BAD_USAGE, "--rate is '%s', and must be a size such as 50M",
 				rate);
-	enum exit_code code =
-	    vt_given(call, "freeze") ? job_begin(&job) : job_begin_without_cluster(&job);
+	enum exit_code code;
+	if (vt_given(call, "freeze"))
+		code = job_begin(&job);
+	else
+		code = job_begin_without_cluster(&job);
 	job_set_interrupt_message("no view was made, and a frozen guest is thawed");
-	return job_end(&job, code == EX_DONE ? show(&job, call, mib << 20) : code);
+	if (code == EX_DONE)
+		code = show(&job, call, mib << 20);
+	return job_end(&job, code);
 }
 
 const char view_help[] =

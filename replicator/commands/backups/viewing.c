@@ -28,9 +28,7 @@ const char *job_view_host(const struct status_unit *unit)
 	}
 	if (secondary)
 		return secondary->name;
-	if (!primary)
-		return NULL;
-	return primary->name;
+	return primary ? primary->name : NULL;
 }
 
 /* True: the relayed job goes on, and has spoken or the time is up. */

@@ -57,7 +57,9 @@ enum exit_code restore_command(const struct vt_call *call)
 				"%s: %s is not a directory with files; nothing was changed", r.unit,
 				from);
 	enum exit_code code = job_begin(&p.job);
-	return job_end(&p.job, code == EX_DONE ? restore(&r, &p) : code);
+	if (code == EX_DONE)
+		code = restore(&r, &p);
+	return job_end(&p.job, code);
 }
 
 const char restore_help[] =

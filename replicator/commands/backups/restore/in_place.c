@@ -47,9 +47,12 @@ static enum exit_code inspect_unit(struct place *p)
 	const char *files = VT_WORD("%s/data", p->conf.store);
 	bool half = restore_mark_read(&old, files, VM_RESTORING);
 	bool done = !half && restore_mark_read(&old, files, VM_RESTORED);
-	p->step = half && restore_can_resume(files)		   ? SWAP
-		  : done && old.starts && restore_is_same(r, &old) ? START
-								   : FETCH;
+	if (half && restore_can_resume(files))
+		p->step = SWAP;
+	else if (done && old.starts && restore_is_same(r, &old))
+		p->step = START;
+	else
+		p->step = FETCH;
 	if (p->step == SWAP && !restore_is_same(r, &old))
 		return job_fail(p->job, "the restore of %s is half done; first finish it with `%s`",
 				old.source, VT_SHELL("vmtwin", "restore", r->unit));
@@ -98,8 +101,12 @@ static enum exit_code relay(const struct place *p)
 	const char *words[6] = {"restore", r->unit}, **next = words + 2;
 	if (r->yes)
 		*next++ = "--yes";
-	*next++ = r->from[0] ? "--from" : p->step == FETCH ? r->point.name : r->point_name;
-	*next = r->from[0] ? r->from : NULL;
+	if (r->from[0]) {
+		next[0] = "--from";
+		next[1] = r->from;
+	} else {
+		next[0] = p->step == FETCH ? r->point.name : r->point_name;
+	}
 	job_set_interrupt_message("the restore goes on on the other host; see `vmtwin status`");
 	return job_relay(p->job, p->primary, words);
 }
@@ -111,10 +118,10 @@ static enum exit_code may_replace(struct place *p)
 	const char *directory = p->conf.directory;
 	char *xml = vm_read_file(VT_WORD("%s/" RESTORE_READY "/%s.xml", directory, p->conf.domain),
 				 &ignored, &ignored);
-	enum exit_code code =
-	    xml ? job_may_stop(p->job,
-			       &(struct job_stop){p->r->unit, p->r->mark.starts, .backup = xml})
-		: EX_DONE;
+	enum exit_code code = EX_DONE;
+	if (xml)
+		code = job_may_stop(p->job, &(struct job_stop){p->r->unit, p->r->mark.starts,
+							       .backup = xml});
 	free(xml);
 	if (code != EX_DONE)
 		dir_remove_tree(VT_WORD("%s/" VM_RESTORE_WORK, directory), NULL);
@@ -135,9 +142,12 @@ static enum exit_code fetch(struct place *p)
 				strerror(-rc));
 	/* With the files that it is about to fetch, an old mark would seem valid again. */
 	struct restore_mark old;
-	if (restore_mark_read(&old, directory, VM_RESTORING) &&
-	    (rc = vt_put_file(directory, VM_RESTORING, "", 0600)) < 0)
-		return job_fail(p->job, "cannot write into %s: %s", directory, strerror(-rc));
+	if (restore_mark_read(&old, directory, VM_RESTORING)) {
+		rc = vt_put_file(directory, VM_RESTORING, "", 0600);
+		if (rc < 0)
+			return job_fail(p->job, "cannot write into %s: %s", directory,
+					strerror(-rc));
+	}
 	if (restore_fetch(r, &p->conf, &files, VT_WORD("%s/" VM_RESTORE_WORK, directory),
 			  VT_WORD("%s/" RESTORE_READY, directory)) != EX_DONE ||
 	    may_replace(p) != EX_DONE)
@@ -185,14 +195,16 @@ static enum exit_code finish(struct place *p)
 		  r->mark.source, kept, VT_SHELL("vmtwin", "restore", r->unit, "--from", kept),
 		  VT_SHELL("rm", "-r", kept));
 	job_refresh(p->job);
-	enum exit_code code =
-	    r->mark.starts ? job_find_vm(p->job, r->unit, &p->conf, &vm) : EX_DONE;
-	if (!r->mark.starts) {
-		job_print(p->job, "stays off; to start it: %s",
-			  VT_SHELL("vmtwin", "start", r->unit));
-	} else if (code == EX_DONE) {
+	enum exit_code code = EX_DONE;
+	if (r->mark.starts) {
+		code = job_find_vm(p->job, r->unit, &p->conf, &vm);
+		if (code != EX_DONE)
+			return code;
 		p->vm = *vm;
 		code = job_start_or_stop_vm(p->job, &p->vm, JOB_RUNS);
+	} else {
+		job_print(p->job, "stays off; to start it: %s",
+			  VT_SHELL("vmtwin", "start", r->unit));
 	}
 	if (code == EX_DONE)
 		unlink(VT_WORD("%s/" VM_RESTORED, directory));

@@ -58,12 +58,14 @@ static enum exit_code plan(struct making *m, struct protect *p)
 	}
 	p->unit = m->name;
 	const struct adopt_options options = protect_adopt_options(p);
-	int rc = protect_is_unit(m->name)
-		     ? vt_unitconf_load(&m->conf, VT_UNIT_DIR, m->name, &fail)
-		     : adopt_settings(&m->conf, &options,
-				      m->r->directory ? m->r->directory
-						      : VT_WORD("%s/%s", parent, m->name),
-				      &fail);
+	int rc;
+	if (protect_is_unit(m->name))
+		rc = vt_unitconf_load(&m->conf, VT_UNIT_DIR, m->name, &fail);
+	else
+		rc = adopt_settings(&m->conf, &options,
+				    m->r->directory ? m->r->directory
+						    : VT_WORD("%s/%s", parent, m->name),
+				    &fail);
 	if (rc < 0)
 		return job_fail(m->job, "%s", fail.text);
 	return job_need_online(m->job, p->peer);
@@ -205,7 +207,9 @@ enum exit_code restore_new_vm(struct restore *r, struct protect *p)
 	}
 	job_begin_change(m.job);
 	dir_remove_tree(work, NULL);
-	enum exit_code code = is_unit ? EX_DONE : define(&m);
+	enum exit_code code = EX_DONE;
+	if (!is_unit)
+		code = define(&m);
 	job_unlock(m.job);
 	if (code != EX_DONE)
 		return code;

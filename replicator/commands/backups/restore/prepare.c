@@ -97,7 +97,9 @@ static int read_definition(struct preparing *p)
 {
 	vm_saved_free(&p->saved);
 	char *xml = read_xml(p, VT_WORD("%s.xml", p->files->domain), &p->saved);
-	int rc = xml ? take_xml(p, xml) : p->fail->code;
+	if (!xml)
+		return p->fail->code;
+	int rc = take_xml(p, xml);
 	if (rc == 0 && strcmp(p->def.name, p->files->domain) != 0)
 		return vt_fail(p->fail, -EINVAL, "%s.xml of the backup describes the VM '%s'",
 			       p->files->domain, p->def.name);
@@ -195,7 +197,9 @@ static int name_base(struct preparing *p, int fd, const char *name, const struct
 {
 	char old[VT_PATH_MAX], base[VT_PATH_MAX];
 	struct vt_image head;
-	int rc = strcmp(p->change.from, p->change.to) == 0 ? 0 : vt_image_read(fd, &head, old);
+	if (strcmp(p->change.from, p->change.to) == 0)
+		return 0;
+	int rc = vt_image_read(fd, &head, old);
 	if (rc <= 0 || !restore_base_name(&p->change, name, old, base))
 		return rc < 0 ? rc : 0;
 	if (is_raw(p, name))
@@ -277,12 +281,16 @@ static int sanitize_entry(struct preparing *p, const FTSENT *e)
 	    (vt_path_inside(name, "snapshots") || vt_path_inside(name, "checkpoints") ||
 	     vt_path_inside(name, SNAPSHOT_DIR)))
 		return rewrite_history(p, e, name);
-	return failed(p,
-		      e->fts_errno	      ? -e->fts_errno
-		      : e->fts_info == FTS_DP ? dir_flush(e->fts_path)
-		      : e->fts_info == FTS_F  ? sanitize_file(p, e, name)
-					      : sanitize_other(p, e, name),
-		      e->fts_path);
+	int rc;
+	if (e->fts_errno)
+		rc = -e->fts_errno;
+	else if (e->fts_info == FTS_DP)
+		rc = dir_flush(e->fts_path);
+	else if (e->fts_info == FTS_F)
+		rc = sanitize_file(p, e, name);
+	else
+		rc = sanitize_other(p, e, name);
+	return failed(p, rc, e->fts_path);
 }
 
 static int sanitize_all(struct preparing *p)
@@ -390,11 +398,11 @@ static int fit_new_vm(struct preparing *p)
 	}
 	char *xml =
 	    vm_disks_choose_images(p->xml, f->directory, f->at, &p->saved, &changes, &refusal);
-	if (!xml)
+	if (!xml) {
 		note(VT_WORD("the disks are those of the definition, although %s",
 			     refusal.why.text));
-	if (!xml)
 		return 0;
+	}
 	return take_xml(p, xml);
 }
 
@@ -415,7 +423,9 @@ static int write_definition(struct preparing *p)
 	unlink(VT_WORD("%s/%s.xml", f->at, f->domain));
 	if (p->change.name)
 		snprintf(f->domain, sizeof f->domain, "%s", p->change.name);
-	int rc = text ? vt_put_file(f->at, VT_WORD("%s.xml", f->domain), text, 0600) : -ENOMEM;
+	int rc = -ENOMEM;
+	if (text)
+		rc = vt_put_file(f->at, VT_WORD("%s.xml", f->domain), text, 0600);
 	free(text);
 	return failed(p, rc, "the definition");
 }
@@ -443,7 +453,9 @@ static char *with_tuned_disks(const struct preparing *p)
 	for (const struct def_disk *disk = def.disks; disk; disk = disk->next)
 		if (vt_path_inside(disk->image.file, p->change.to))
 			changed |= vm_disk_tune(&def, disk, p->files->qemu_major);
-	return changed ? vm_disks_format_xml(def.doc) : strdup(p->xml);
+	if (changed)
+		return vm_disks_format_xml(def.doc);
+	return strdup(p->xml);
 }
 
 static int prepare(struct preparing *p)

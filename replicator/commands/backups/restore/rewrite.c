@@ -64,9 +64,12 @@ static bool rewrite_node(const struct restore_change *c, xmlNode *n)
 		const char *text = child->type == XML_TEXT_NODE && child->content
 				       ? new_text(c, n, (const char *)child->content, room)
 				       : NULL;
-		if (text)
+		if (text) {
 			xmlNodeSetContent(child, (const xmlChar *)text);
-		changed |= text || (child->type == XML_ELEMENT_NODE && rewrite_node(c, child));
+			changed = true;
+		} else if (child->type == XML_ELEMENT_NODE) {
+			changed |= rewrite_node(c, child);
+		}
 	}
 	return changed;
 }
@@ -80,7 +83,11 @@ char *restore_rewrite(const struct restore_change *c, const char *xml)
 	bool changed = rewrite_node(c, xmlDocGetRootElement(doc));
 	if (changed)
 		xmlDocDumpFormatMemoryEnc(doc, &text, &(int){0}, "UTF-8", 1);
-	char *out = !changed ? strdup(xml) : text ? strdup((const char *)text) : NULL;
+	char *out = NULL;
+	if (!changed)
+		out = strdup(xml);
+	else if (text)
+		out = strdup((const char *)text);
 	xmlFree(text);
 	xmlFreeDoc(doc);
 	return out;

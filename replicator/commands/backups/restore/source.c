@@ -67,7 +67,11 @@ static enum exit_code inspect_directory(struct restore *r)
 
 enum exit_code restore_choose(struct restore *r)
 {
-	enum exit_code code = r->from[0] ? inspect_directory(r) : choose_point(r);
+	enum exit_code code;
+	if (r->from[0])
+		code = inspect_directory(r);
+	else
+		code = choose_point(r);
 	snprintf(r->mark.source, sizeof r->mark.source, "%.*s", VT_PATH_MAX - 1,
 		 r->from[0] ? r->from : r->point.name);
 	snprintf(r->mark.unit, sizeof r->mark.unit, "%s", r->unit);
@@ -79,10 +83,10 @@ bool restore_is_same(const struct restore *r, const struct restore_mark *mark)
 	size_t len = strlen(mark->source), end = r->point_name ? strlen(r->point_name) : 0;
 	if (strcmp(mark->unit, r->unit) != 0)
 		return false;
-	return r->from[0]
-		   ? strcmp(r->from, mark->source) == 0
-		   : !r->point_name ||
-			 (end <= len && strcmp(mark->source + len - end, r->point_name) == 0);
+	if (r->from[0])
+		return strcmp(r->from, mark->source) == 0;
+	return !r->point_name ||
+	       (end <= len && strcmp(mark->source + len - end, r->point_name) == 0);
 }
 
 struct fetching {
@@ -157,8 +161,10 @@ static enum exit_code fetch_into(struct restore *r, struct restore_files *files,
 	int rc = dir_make(work, 0700);
 	if (rc == 0)
 		rc = dir_join(part, work, "part-XXXXXX");
-	if (rc == 0)
-		rc = mkdtemp(part) ? dir_join(at, part, BACKUP_FILES) : -errno;
+	if (rc == 0 && !mkdtemp(part))
+		rc = -errno;
+	else if (rc == 0)
+		rc = dir_join(at, part, BACKUP_FILES);
 	if (rc < 0)
 		return job_fail(r->job, "cannot make a directory in %s: %s", work, strerror(-rc));
 	if (get(r, part) != EX_DONE)

@@ -25,9 +25,10 @@ bool restore_mark_read(struct restore_mark *mark, const char *files, const char 
 	struct vt_kv kv;
 	int fd =
 	    open(VT_WORD("%s/%s", files, name), O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
-	ssize_t len = fd < 0 ? -1 : read(fd, bytes, sizeof bytes);
-	if (fd >= 0)
-		close(fd);
+	if (fd < 0)
+		return false;
+	ssize_t len = read(fd, bytes, sizeof bytes);
+	close(fd);
 	if (len <= 0 || vt_kv_decode(&kv, bytes, (size_t)len) < 0)
 		return false;
 	*mark = (struct restore_mark){.begun = vt_kv_long(&kv, "begun", 0),
@@ -51,9 +52,13 @@ int restore_mark_write(const struct restore_mark *mark, const char *files, const
 	vt_kv_add(&kv, "new", "%d", mark->new_vm);
 	vt_kv_add(&kv, "starts", "%d", mark->starts);
 	int dir = open(files, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	int rc = dir < 0 ? -errno : vt_replace_file(dir, name, kv.bytes, kv.len);
-	if (dir >= 0)
+	int rc;
+	if (dir < 0) {
+		rc = -errno;
+	} else {
+		rc = vt_replace_file(dir, name, kv.bytes, kv.len);
 		close(dir);
+	}
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot write %s/%s: %s", files, name, strerror(-rc));
 	return 0;
@@ -130,7 +135,9 @@ int restore_swap(const struct restore_mark *mark, const char *directory, struct 
 {
 	const char *definition = VT_WORD("%s.xml", mark->domain);
 	const char *incoming = VT_WORD("%s/" RESTORE_INCOMING, directory);
-	int rc = has(directory, RESTORE_READY) ? move_aside(mark, directory, definition, fail) : 0;
+	int rc = 0;
+	if (has(directory, RESTORE_READY))
+		rc = move_aside(mark, directory, definition, fail);
 	if (rc < 0)
 		return rc;
 	/* What libvirt has got since the file's time counts as a person's change. */
