@@ -101,9 +101,11 @@ static enum exit_code run_create(const struct task *t, const char *option)
 				    other,     option,	 NULL};
 	if (is_created(t))
 		return EX_DONE;
-	enum exit_code code = input_open(&file, t->request->file)
-				  ? run(t, argv)
-				  : answer(t, EX_FAILED, "out of memory");
+	enum exit_code code;
+	if (input_open(&file, t->request->file))
+		code = run(t, argv);
+	else
+		code = answer(t, EX_FAILED, "out of memory");
 	input_close(&file);
 	return code;
 }
@@ -125,10 +127,11 @@ static enum exit_code lacks(struct task *t)
 	const char *const judge = VT_READY_PATH;
 	const char *const argv[] = {judge,     "--lacks", t->self->name, t->conf.name,
 				    file.path, xml.path,  NULL};
-	enum exit_code code =
-	    input_open(&file, t->request->file) && input_open(&xml, t->request->text)
-		? run(t, argv)
-		: answer(t, EX_FAILED, "out of memory");
+	enum exit_code code;
+	if (input_open(&file, t->request->file) && input_open(&xml, t->request->text))
+		code = run(t, argv);
+	else
+		code = answer(t, EX_FAILED, "out of memory");
 	input_close(&file);
 	input_close(&xml);
 	return code;
@@ -172,9 +175,11 @@ static enum exit_code may_stop(struct task *t)
 static enum exit_code may_start(struct task *t)
 {
 	struct input xml = {.fd = -1};
-	enum exit_code code = input_open(&xml, t->request->text)
-				  ? ask_judge(t, ERRAND_LIMIT_MS, "--may-start", xml.path)
-				  : answer_unknown(t, "out of memory");
+	enum exit_code code;
+	if (input_open(&xml, t->request->text))
+		code = ask_judge(t, ERRAND_LIMIT_MS, "--may-start", xml.path);
+	else
+		code = answer_unknown(t, "out of memory");
 	input_close(&xml);
 	return code;
 }
@@ -281,9 +286,10 @@ static enum exit_code show_log(struct task *t)
 	if (sscanf(t->request->text, "%lu %llu %llu", &lines, &mark.inode, &mark.offset) != 3)
 		return answer(t, EX_FAILED, "the request is not understood");
 	FILE *all = open_memstream(&text, &len);
-	int rc = all ? vt_unit_log_print(t->conf.name,
-					 lines < LOG_LINES_MAX ? lines : LOG_LINES_MAX, &mark, all)
-		     : -ENOMEM;
+	int rc = -ENOMEM;
+	if (all)
+		rc = vt_unit_log_print(t->conf.name, lines < LOG_LINES_MAX ? lines : LOG_LINES_MAX,
+				       &mark, all);
 	if (all && fclose(all) != 0)
 		rc = -ENOMEM;
 	if (rc == 0 || rc == -ENOENT) {
@@ -322,13 +328,15 @@ static enum exit_code show_picture(struct task *t)
 	off_t at = (off_t)(uint16_t)strtoul(t->request->text, NULL, 10) * VT_PICTURE_PIECE;
 	ssize_t n = pread(fd, piece, sizeof piece, at);
 	close(fd);
-	FILE *in = n > 0 ? fmemopen(piece, (size_t)n, "r") : NULL;
+	FILE *in = NULL;
+	if (n > 0)
+		in = fmemopen(piece, (size_t)n, "r");
 	bool printed = n == 0 || (in && vt_base64_encode(in, t->out));
 	if (in)
 		fclose(in);
-	if (printed)
-		return EX_DONE;
-	return answer(t, EX_FAILED, "the picture cannot be read");
+	if (!printed)
+		return answer(t, EX_FAILED, "the picture cannot be read");
+	return EX_DONE;
 }
 
 static enum exit_code show_installing(struct task *t)
@@ -469,12 +477,16 @@ static enum exit_code run_for_words(struct task *t, const struct errand_row *e, 
 	bool allowed = relay_read(&t->command, t->request->text);
 	const char *unit = allowed ? t->command.unit : NULL;
 	bool known = unit && vt_unitconf_load(&t->conf, t->self->unit_dir, unit, NULL) == 0;
-	if (known ? !is_of_pair(t->self, sender, &t->conf)
-		  : !is_of_any_pair(t, sender, t->command.makes_unit))
+	bool of_pair;
+	if (known)
+		of_pair = is_of_pair(t->self, sender, &t->conf);
+	else
+		of_pair = is_of_any_pair(t, sender, t->command.makes_unit);
+	if (!of_pair)
 		return answer(t, EX_FAILED, NOT_OF_PAIR);
-	if (allowed)
-		return e->run(t);
-	return answer(t, EX_FAILED, ERRAND_NOT_KNOWN);
+	if (!allowed)
+		return answer(t, EX_FAILED, ERRAND_NOT_KNOWN);
+	return e->run(t);
 }
 
 static enum exit_code run_row(struct task *t, const struct errand_row *e, uint32_t sender)
@@ -483,7 +495,9 @@ static enum exit_code run_row(struct task *t, const struct errand_row *e, uint32
 		return run_for_site(t, e, sender);
 	if (e->subject == WORDS)
 		return run_for_words(t, e, sender);
-	enum exit_code code = e->subject == HOST ? EX_DONE : read_unit(t, e->subject == NEW_UNIT);
+	enum exit_code code = EX_DONE;
+	if (e->subject != HOST)
+		code = read_unit(t, e->subject == NEW_UNIT);
 	if (code != EX_DONE)
 		return code;
 	if ((e->subject != HOST && !is_of_pair(t->self, sender, &t->conf)) ||

@@ -41,8 +41,9 @@ static enum exit_code run(struct server *s, uint32_t sender, const struct errand
 		return EX_FAILED;
 	}
 	enum exit_code code = errands_run(&s->self, sender, request, out);
-	size_t len =
-	    fseek(out, 0, SEEK_SET) == 0 ? fread(s->output, 1, sizeof s->output - 1, out) : 0;
+	size_t len = 0;
+	if (fseek(out, 0, SEEK_SET) == 0)
+		len = fread(s->output, 1, sizeof s->output - 1, out);
 	s->output[len] = '\0';
 	fclose(out);
 	return code;

@@ -72,7 +72,11 @@ static int start(struct relay *r, char *const argv[])
 	if (output < 0)
 		return -errno;
 	int errors = memfd_create("errors", MFD_CLOEXEC);
-	pid_t pid = errors < 0 ? -errno : vt_spawn_to((const char *const *)argv, output, errors);
+	pid_t pid;
+	if (errors < 0)
+		pid = -errno;
+	else
+		pid = vt_spawn_to((const char *const *)argv, output, errors);
 	if (pid < 0) {
 		close(output);
 		if (errors >= 0)
@@ -94,7 +98,9 @@ static int start(struct relay *r, char *const argv[])
 enum exit_code relay_begin(struct relays *all, const struct relay_request *request, FILE *out)
 {
 	struct relay *r = find_free(all);
-	int rc = r ? start(r, request->argv) : -EBUSY;
+	int rc = -EBUSY;
+	if (r)
+		rc = start(r, request->argv);
 	if (rc == 0)
 		fprintf(out, "%" PRIu64 " 2\n", r->id);
 	else
