@@ -33,7 +33,9 @@ static void find_data_extent(struct side *s, uint64_t pos)
 		s->data = s->end = UINT64_MAX;
 		return;
 	}
-	off_t end = data < 0 ? -1 : lseek(s->fd, data, SEEK_HOLE);
+	off_t end = -1;
+	if (data >= 0)
+		end = lseek(s->fd, data, SEEK_HOLE);
 	s->data = data < 0 ? pos : (uint64_t)data; /* can't be told: it is read */
 	s->end = end <= data ? UINT64_MAX : (uint64_t)end;
 }

@@ -43,9 +43,10 @@ static enum exit_code refused(const char *unit, long rc, const char *why, const 
 				"resource restart %s-mirror-clone`, which restarts the VM; nothing "
 				"was changed",
 				unit, unit);
+	int error = rc < 0 && rc > -4096 ? (int)-rc : EIO;
 	char *named = vt_with_names(why, unit, daemon_word(facts, "host"));
 	vt_error(EX_FAILED, "%s: refused: %s; nothing was changed", unit,
-		 named && *named ? named : strerror(rc < 0 && rc > -4096 ? (int)-rc : EIO));
+		 named && *named ? named : strerror(error));
 	free(named);
 	return EX_FAILED;
 }

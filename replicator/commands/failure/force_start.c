@@ -120,8 +120,11 @@ static bool plan(struct forcing *f)
 static char *new_text(const struct forcing *f)
 {
 	char *old = strndup(f->text, f->saved.xml_len), *text = NULL;
-	char *saved = old ? vm_saved_format(old, &f->saved) : NULL;
-	char *xml = f->disks_changed ? vm_disks_format_xml(f->def.doc) : NULL;
+	char *saved = NULL, *xml = NULL;
+	if (old)
+		saved = vm_saved_format(old, &f->saved);
+	if (f->disks_changed)
+		xml = vm_disks_format_xml(f->def.doc);
 	if (saved && (xml || !f->disks_changed) &&
 	    asprintf(&text, "%s%s", xml ? xml : old, saved + f->saved.xml_len) < 0)
 		text = NULL;
@@ -135,12 +138,16 @@ static char *new_text(const struct forcing *f)
 static int write_files(const struct forcing *f, int at, const char *kept)
 {
 	struct vt_fail doubt, fail;
-	char *now = flock(at, LOCK_EX | LOCK_NB) == 0 ? vm_read_file(f->path, &doubt, &fail) : NULL;
+	char *now = NULL;
+	if (flock(at, LOCK_EX | LOCK_NB) == 0)
+		now = vm_read_file(f->path, &doubt, &fail);
 	int rc = now && strcmp(now, f->text) == 0 ? 0 : -EAGAIN;
 	free(now);
 	char *text = new_text(f);
+	if (rc == 0 && !text)
+		rc = -ENOMEM;
 	if (rc == 0)
-		rc = text ? vt_replace_file(at, kept, f->text, strlen(f->text)) : -ENOMEM;
+		rc = vt_replace_file(at, kept, f->text, strlen(f->text));
 	if (rc == 0)
 		rc = vt_replace_file(at, vm_file_name(f->path), text, strlen(text));
 	free(text);
@@ -163,9 +170,11 @@ static enum exit_code carry_out(const struct forcing *f)
 	char kept[sizeof f->path + 40];
 	snprintf(kept, sizeof kept, "%s.before-force-%lld", f->path, (long long)time(NULL));
 	int at = vm_open_directory(f->path);
-	int rc = at < 0 ? at : write_files(f, at, vm_file_name(kept));
-	if (at >= 0)
+	int rc = at;
+	if (at >= 0) {
+		rc = write_files(f, at, vm_file_name(kept));
 		close(at);
+	}
 	if (rc != 0)
 		return vt_error(EX_FAILED, "%s: can't change %s: %s" UNCHANGED, f->unit, f->path,
 				rc == -EAGAIN ? "it was changed meanwhile; try again"

@@ -130,9 +130,10 @@ static int replace_store(struct fork_job *j, struct vt_fail *fail)
 {
 	struct vt_kv reply;
 	struct vt_fail why = {0};
-	int rc = j->started ? daemon_ask("stop", j->conf.name, "restart_ms", RESTART_MS, STOP_MS,
-					 &reply, &why)
-			    : 0;
+	int rc = 0;
+	if (j->started)
+		rc = daemon_ask("stop", j->conf.name, "restart_ms", RESTART_MS, STOP_MS, &reply,
+				&why);
 	if (rc != 0)
 		return vt_fail(fail, rc,
 			       "the unit cannot be stopped on this host: %s; nothing was changed",
@@ -202,7 +203,9 @@ static enum exit_code do_discard(struct fork_job *j, bool yes, struct vt_fail *f
 	struct vt_kv facts;
 	vt_kv_init(&facts);
 	int left = fork_inspect_store(j, fail);
-	int rc = left < 0 ? left : check_fork(j, (enum fork_leftover)left, &facts, fail);
+	int rc = left;
+	if (left >= 0)
+		rc = check_fork(j, (enum fork_leftover)left, &facts, fail);
 	if (rc == 0 && left != FORK_BRANCH)
 		rc = check_space(j, fail);
 	if (rc < 0)
@@ -215,7 +218,10 @@ static enum exit_code do_discard(struct fork_job *j, bool yes, struct vt_fail *f
 		if (code != EX_DONE)
 			return code;
 	}
-	rc = left == FORK_BRANCH ? go_on(j, fail) : carry_out(j, fail);
+	if (left == FORK_BRANCH)
+		rc = go_on(j, fail);
+	else
+		rc = carry_out(j, fail);
 	if (rc < 0)
 		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail->text);
 	print_result(j);
@@ -256,15 +262,16 @@ static enum exit_code delete_branch(const struct fork_job *j, const char *name, 
 static enum exit_code list(struct fork_job *j, const struct args *a)
 {
 	struct vt_fail fail = {0};
+	enum fork_detail detail = FORK_RANGES;
+	if (a->brief)
+		detail = FORK_BRIEF;
+	else if (a->ranges)
+		detail = FORK_ALL_RANGES;
 	int found = dir_join(j->data, j->conf.store, "data");
 	if (found < 0)
 		vt_fail(&fail, found, "the path of the store %s is too long", j->conf.store);
 	else
-		found = fork_list(j,
-				  a->brief    ? FORK_BRIEF
-				  : a->ranges ? FORK_ALL_RANGES
-					      : FORK_RANGES,
-				  &fail);
+		found = fork_list(j, detail, &fail);
 	if (found < 0)
 		return vt_error(EX_FAILED, "%s: %s", j->conf.name, fail.text);
 	if (found == 0)

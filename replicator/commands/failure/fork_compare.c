@@ -81,14 +81,20 @@ static int compare_files(struct compare *c, const char *name, const struct stat 
 {
 	int fd[2], at = 0;
 	fd[0] = beneath_open(c->branch, name);
-	fd[1] = fd[0] < 0 ? -1 : beneath_open(c->live, name);
-	int rc = fd[0] < 0 ? fd[0] : fd[1] < 0 ? fd[1] : 0;
+	fd[1] = -1;
+	if (fd[0] >= 0)
+		fd[1] = beneath_open(c->live, name);
 	c->name = name;
 	c->ranges = c->bytes = 0;
-	if (rc < 0)
-		at = fd[0] < 0 ? 0 : 1;
-	else
+	int rc;
+	if (fd[0] < 0) {
+		rc = fd[0];
+	} else if (fd[1] < 0) {
+		rc = fd[1];
+		at = 1;
+	} else {
 		rc = differ_files(fd, &c->work, on_range, c, &at);
+	}
 	for (int i = 0; i < 2; i++)
 		if (fd[i] >= 0)
 			close(fd[i]);

@@ -115,7 +115,9 @@ static int copy_data(const struct export *x, struct work *work, uint8_t *mem)
 		off_t data = lseek(x->from, (off_t)pos, SEEK_DATA);
 		if (data < 0 && errno == ENXIO)
 			break;
-		off_t end = data < 0 ? -1 : lseek(x->from, data, SEEK_HOLE);
+		off_t end = -1;
+		if (data >= 0)
+			end = lseek(x->from, data, SEEK_HOLE);
 		/* [pos, stop) is copied; what is read begins and ends with whole blocks */
 		uint64_t stop = end > data ? (uint64_t)end : size;
 		pos = data > (off_t)pos ? (uint64_t)data : pos;
@@ -149,7 +151,10 @@ static int copy(struct export *x)
 	work_begin(&work, "exporting", (uint64_t)x->st.st_blocks * 512);
 	if (ioctl(x->to, FICLONE, x->from) < 0) { /* on one xfs or btrfs nothing is copied */
 		uint8_t *mem = aligned_alloc(BENEATH_ALIGN, PIECE);
-		rc = mem ? copy_data(x, &work, mem) : vt_fail(x->fail, -ENOMEM, "out of memory");
+		if (mem)
+			rc = copy_data(x, &work, mem);
+		else
+			rc = vt_fail(x->fail, -ENOMEM, "out of memory");
 		free(mem);
 		work_clear(&work);
 	}
@@ -230,7 +235,9 @@ static int open_file(const char *branch, const char *file, struct vt_fail *fail)
 {
 	char data[DIR_PATH_MAX];
 	int rc = dir_join(data, branch, "data");
-	int dir = rc < 0 ? -1 : open(data, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+	int dir = -1;
+	if (rc >= 0)
+		dir = open(data, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 	if (dir < 0)
 		return vt_fail(fail, rc < 0 ? rc : -errno, "cannot open %s", data);
 	int fd = beneath_open(dir, file);
@@ -266,9 +273,12 @@ int fork_export(const struct fork_job *j, const char *what, const char *output,
 	struct vt_fail why = {0};
 	struct export x = {.output = output, .to = -1, .dir = -1, .fail = &why};
 	x.from = open_file(branch, slash + 1, &why);
-	rc = x.from < 0 ? x.from : export_open(&x);
-	if (x.from >= 0)
+	if (x.from < 0) {
+		rc = x.from;
+	} else {
+		rc = export_open(&x);
 		close(x.from);
+	}
 	if (lock >= 0)
 		close(lock);
 	if (rc < 0)

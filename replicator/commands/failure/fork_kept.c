@@ -187,7 +187,9 @@ int fork_find_kept(const struct fork_job *j, const char *name, char *path, struc
 		given[n - 1] = '\0'; /* as the shell completes it */
 	const char *file = base_name(given);
 	dir_parent(parent, j->conf.store);
-	int rc = fits ? dir_join(path, parent, file) : -ENAMETOOLONG;
+	int rc = -ENAMETOOLONG;
+	if (fits)
+		rc = dir_join(path, parent, file);
 	if (rc < 0)
 		return vt_fail(fail, rc, "'%.100s' is too long; nothing was changed", name);
 	if (!unit_is_kept_branch(j->conf.store, j->unit_dir, file) ||

@@ -199,12 +199,16 @@ int fork_name_branch(struct fork_job *j, struct vt_fail *fail)
 	strftime(stamp, sizeof stamp, "%Y%m%d-%H%M%S", &tm);
 	int rc = -EEXIST;
 	for (int i = 0; i < SAME_SECOND && rc == -EEXIST; i++) {
-		int n = i == 0
-			    ? snprintf(j->kept, sizeof j->kept, "%s.fork-%s", j->conf.store, stamp)
-			    : snprintf(j->kept, sizeof j->kept, "%s.fork-%s-%d", j->conf.store,
-				       stamp, i);
-		rc = n < 0 || (size_t)n >= sizeof j->kept ? -ENAMETOOLONG
-							  : dir_move(j->fresh, j->kept, false);
+		int n;
+		if (i == 0)
+			n = snprintf(j->kept, sizeof j->kept, "%s.fork-%s", j->conf.store, stamp);
+		else
+			n = snprintf(j->kept, sizeof j->kept, "%s.fork-%s-%d", j->conf.store, stamp,
+				     i);
+		if (n < 0 || (size_t)n >= sizeof j->kept)
+			rc = -ENAMETOOLONG;
+		else
+			rc = dir_move(j->fresh, j->kept, false);
 	}
 	if (rc < 0)
 		return vt_fail(fail, rc,

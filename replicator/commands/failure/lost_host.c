@@ -161,9 +161,11 @@ enum exit_code lost_confirm_fenced_and_gain_quorum(const char *host)
 	printf("%s: counts as fenced\n", host);
 	if (gets_quorum(host, 0))
 		return EX_DONE;
-	if (!(run(ARGV(VT_CMAPCTL, "-s", "quorum.cancel_wait_for_all", "u8", "1")) &&
-	      gets_quorum(host, QUORUM_POLLS)) &&
-	    !(count_alone(host) && gets_quorum(host, QUORUM_POLLS)))
+	bool quorate = run(ARGV(VT_CMAPCTL, "-s", "quorum.cancel_wait_for_all", "u8", "1")) &&
+		       gets_quorum(host, QUORUM_POLLS);
+	if (!quorate)
+		quorate = count_alone(host) && gets_quorum(host, QUORUM_POLLS);
+	if (!quorate)
 		return vt_error(EX_FAILED,
 				"corosync gives this host no quorum without %s; see "
 				"`corosync-quorumtool -s`, and try again",

@@ -98,9 +98,10 @@ struct lost_unit lost_plan_unit(const struct status_unit *unit)
 	struct vt_kv facts;
 	char loss[LOSS_TEXT] = "";
 	snprintf(u.name, sizeof u.name, "%s", unit->name);
-	u.plan = daemon_ask("explain", u.name, NULL, 0, LOST_ANSWER_MS, &facts, NULL) == 0
-		     ? plan_by_worker(unit, &facts, loss)
-		     : plan_by_store(unit, loss);
+	if (daemon_ask("explain", u.name, NULL, 0, LOST_ANSWER_MS, &facts, NULL) == 0)
+		u.plan = plan_by_worker(unit, &facts, loss);
+	else
+		u.plan = plan_by_store(unit, loss);
 	if (u.plan == LOST_LEAVE)
 		leave(&u);
 	else

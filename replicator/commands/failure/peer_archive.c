@@ -11,7 +11,9 @@
 static enum exit_code print_archive(struct job *job)
 {
 	int fd = memfd_create("archive", MFD_CLOEXEC);
-	FILE *archive = fd < 0 ? NULL : fdopen(fd, "r");
+	FILE *archive = NULL;
+	if (fd >= 0)
+		archive = fdopen(fd, "r");
 	const char *const *collect =
 	    ARGV(VMTWIN, "support", job->subject, "--local", "--output", "-");
 	bool made = archive && vt_run_to(collect, JOB_CALL_MS, fd, VT_INHERIT) == 0 &&
@@ -23,7 +25,9 @@ static enum exit_code print_archive(struct job *job)
 
 static enum exit_code fetch(struct job *job)
 {
-	const char *other = job_refresh(job) ? job_other_node(job) : NULL;
+	const char *other = NULL;
+	if (job_refresh(job))
+		other = job_other_node(job);
 	if (!other)
 		return job_fail(job, "the cluster names no other host");
 	return job_relay(job, other, ARGV(job->cmd->name, job->subject));
@@ -33,8 +37,12 @@ enum exit_code peer_archive_command(const struct vt_call *call)
 {
 	struct job job = {.cmd = call->cmd, .subject = call->unit};
 	enum exit_code code = job_begin_without_cluster(&job);
-	if (code == EX_DONE)
-		code = job_is_relayed() ? print_archive(&job) : fetch(&job);
+	if (code != EX_DONE)
+		return job_end(&job, code);
+	if (job_is_relayed())
+		code = print_archive(&job);
+	else
+		code = fetch(&job);
 	return job_end(&job, code);
 }
 

@@ -40,8 +40,9 @@ static void find_hosts(struct support_job *j)
 		snprintf(j->host, sizeof j->host, "%s", daemon_word(&reply, "node"));
 	if (strchr(j->host, '/') || j->host[0] == '.') /* it becomes a path's part */
 		snprintf(j->host, sizeof j->host, "this-host");
-	int slot = j->have_conf ? vt_unitconf_slot(&j->conf, j->host) : -ENOENT;
-	for (int i = 0; i < 2 && slot >= 0; i++)
+	if (!j->have_conf || vt_unitconf_slot(&j->conf, j->host) < 0)
+		return;
+	for (int i = 0; i < 2; i++)
 		if (strcmp(j->conf.hosts[i], j->host) != 0)
 			snprintf(j->peer, sizeof j->peer, "%s", j->conf.hosts[i]);
 }
@@ -70,8 +71,11 @@ static int load(struct support_job *j, struct vt_fail *fail)
 static int open_output(const struct support_job *j, const char *given, char *path,
 		       struct vt_fail *fail)
 {
-	int n = given ? snprintf(path, DIR_PATH_MAX, "%s", given)
-		      : snprintf(path, DIR_PATH_MAX, "%s.tar.gz", j->name);
+	int n;
+	if (given)
+		n = snprintf(path, DIR_PATH_MAX, "%s", given);
+	else
+		n = snprintf(path, DIR_PATH_MAX, "%s.tar.gz", j->name);
 	if (n < 0 || n >= DIR_PATH_MAX - 64)
 		return vt_fail(fail, -ENAMETOOLONG, "--output: the path is too long");
 	if (strcmp(path, "-") == 0) {
@@ -155,7 +159,11 @@ static bool fetch_by_cluster(const struct support_job *j, const char *archive)
 	if (dir_join(text, j->work, "peer.base64") < 0)
 		return false;
 	bool fetched = run_into_file(ARGV(VMTWIN, "peer-archive", j->unit), text) == 0;
-	FILE *in = fetched ? fopen(text, "re") : NULL, *out = in ? fopen(archive, "we") : NULL;
+	FILE *in = NULL, *out = NULL;
+	if (fetched)
+		in = fopen(text, "re");
+	if (in)
+		out = fopen(archive, "we");
 	fetched = out && vt_base64_decode(in, out);
 	if (out && fclose(out) != 0)
 		fetched = false;
@@ -185,7 +193,9 @@ static int fetch_peer(const struct support_job *j, struct vt_fail *fail)
 	char archive[DIR_PATH_MAX];
 	if (dir_join(archive, j->work, "peer.tar.gz") < 0)
 		return vt_fail(fail, -ENAMETOOLONG, "the path %s is too long", j->work);
-	int rc = fetch_by_cluster(j, archive) ? 0 : fetch_by_ssh(j, archive, fail);
+	int rc = 0;
+	if (!fetch_by_cluster(j, archive))
+		rc = fetch_by_ssh(j, archive, fail);
 	if (rc == 0)
 		rc = unpack_peer(j, archive, fail);
 	unlink(archive);
@@ -205,7 +215,9 @@ static int report_missing_peer_part(const struct support_job *j, const char *why
 	fputs(text, stderr);
 	int n =
 	    snprintf(path, sizeof path, "%s/%s/NOT-COLLECTED-%s.txt", j->work, j->name, j->peer);
-	FILE *f = n > 0 && (size_t)n < sizeof path ? fopen(path, "wex") : NULL;
+	FILE *f = NULL;
+	if (n > 0 && (size_t)n < sizeof path)
+		f = fopen(path, "wex");
 	if (!f)
 		return -errno;
 	fputs(text, f);

@@ -62,11 +62,13 @@ static void note(struct support_job *j, const char *name, const char *fmt, ...)
 static FILE *begin(const struct support_job *j, const char *name)
 {
 	char path[DIR_PATH_MAX];
-	int fd = dir_join(path, j->dir, name) < 0
-		     ? -1
-		     : open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-	FILE *f = fd < 0 ? NULL : fdopen(fd, "w");
-	if (!f && fd >= 0)
+	if (dir_join(path, j->dir, name) < 0)
+		return NULL;
+	int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	if (fd < 0)
+		return NULL;
+	FILE *f = fdopen(fd, "w");
+	if (!f)
 		close(fd);
 	return f;
 }
@@ -74,7 +76,9 @@ static FILE *begin(const struct support_job *j, const char *name)
 /* Closes f; a full disk shows here at the latest. */
 static int finish(FILE *f)
 {
-	int rc = ferror(f) ? -EIO : 0;
+	int rc = 0;
+	if (ferror(f))
+		rc = -EIO;
 	errno = 0;
 	if (fclose(f) != 0)
 		rc = errno ? -errno : -EIO;
@@ -111,7 +115,9 @@ static int take_file(struct support_job *j, const char *path, const char *name)
 		at += n;
 	}
 	close(fd);
-	int closed = out ? finish(out) : rc;
+	int closed = rc;
+	if (out)
+		closed = finish(out);
 	note(j, name, "%s%s", path, st.st_size > SUPPORT_LOG_MAX ? ", the last part" : "");
 	return rc < 0 ? rc : closed;
 }
@@ -120,7 +126,9 @@ static int take_file(struct support_job *j, const char *path, const char *name)
 static char *read_text(const char *path, size_t *len)
 {
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-	char *text = fd < 0 ? NULL : malloc(TEXT_MAX + 1);
+	char *text = NULL;
+	if (fd >= 0)
+		text = malloc(TEXT_MAX + 1);
 	*len = 0;
 	while (text && *len < TEXT_MAX) {
 		ssize_t n = read(fd, text + *len, TEXT_MAX - *len);
@@ -138,8 +146,10 @@ static int take_blanked(struct support_job *j, const char *path, const char *nam
 {
 	size_t len;
 	char *text = read_text(path, &len);
-	FILE *out = text ? begin(j, name) : NULL;
+	FILE *out = NULL;
 	int rc = 0;
+	if (text)
+		out = begin(j, name);
 	if (out) {
 		copy(text, len, out);
 		rc = finish(out);
@@ -244,8 +254,11 @@ static int take_lines(struct support_job *j, const char *path, const char *name,
 	char *line = NULL;
 	size_t cap = 0;
 	struct stat st;
-	FILE *in = stat(path, &st) == 0 && S_ISREG(st.st_mode) ? fopen(path, "re") : NULL;
-	FILE *out = in ? begin(j, name) : NULL;
+	FILE *in = NULL, *out = NULL;
+	if (stat(path, &st) == 0 && S_ISREG(st.st_mode))
+		in = fopen(path, "re");
+	if (in)
+		out = begin(j, name);
 	note(j, name, out ? "%s; only the lines about this VM" : "not taken: %s", path);
 	if (out && st.st_size > SUPPORT_LOG_MAX && fseeko(in, -SUPPORT_LOG_MAX, SEEK_END) == 0 &&
 	    !vt_torn_line(&line, &cap, in))

@@ -33,9 +33,13 @@ static void blank(xmlNode *parent)
 void support_redact_domain(const char *text, size_t len, FILE *out)
 {
 	char *xml = strndup(text, len);
-	xmlDoc *doc = xml ? vt_xml_read(xml) : NULL;
+	xmlDoc *doc = NULL;
+	xmlBuffer *buffer = NULL;
+	if (xml)
+		doc = vt_xml_read(xml);
 	xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
-	xmlBuffer *buffer = root ? xmlBufferCreate() : NULL;
+	if (root)
+		buffer = xmlBufferCreate();
 	if (buffer) {
 		blank(root);
 		xmlNodeDump(buffer, doc, root, 0, 1);
