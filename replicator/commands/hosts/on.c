@@ -42,7 +42,9 @@ enum exit_code on_command(const struct vt_call *call)
 		return vt_error(EX_BAD_USAGE, "only explain has --verbose");
 	struct job job = {.cmd = call->cmd, .subject = call->unit};
 	enum exit_code code = job_begin_without_cluster(&job);
-	return job_end(&job, code == EX_DONE ? run_there(&job, host, command, yes) : code);
+	if (code == EX_DONE)
+		code = run_there(&job, host, command, yes);
+	return job_end(&job, code);
 }
 
 const char on_help[] =

@@ -34,7 +34,8 @@ int power_off_now(const struct ups *ups)
 	glob(HOOKS, 0, NULL, &hooks);
 	for (size_t i = 0; i < hooks.gl_pathc; i++)
 		vt_spawn(ARGV(hooks.gl_pathv[i], "poweroff"), -1, VT_SPAWN_SILENT);
-	poll(NULL, 0, hooks.gl_pathc > 0 ? hooks_ms(ups) : 0);
+	if (hooks.gl_pathc > 0)
+		poll(NULL, 0, hooks_ms(ups));
 	globfree(&hooks);
 	reboot(RB_POWER_OFF);
 	return -errno;

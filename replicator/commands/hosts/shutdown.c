@@ -213,8 +213,9 @@ static bool ask_guests(struct site *s)
 	bool known = job_read(&s->job, CALL_MS, VIRSH("list", "--name")) == 0;
 	for (char *rest = s->job.output, *name; known && (name = strsep(&rest, "\n"));) {
 		/* The copy of a trial start ends by itself, and must not be resumed. */
-		const struct guest *g =
-		    name[0] && !vt_running_is_copy(name) ? guest_of(s, name) : NULL;
+		if (!name[0] || vt_running_is_copy(name))
+			continue;
+		const struct guest *g = guest_of(s, name);
 		if (g)
 			listed[g - s->guest] = true;
 	}
@@ -252,7 +253,9 @@ static void note_guests(struct site *s, bool some)
 
 static bool other_has_guests(const struct site *s)
 {
-	int rc = s->other ? pacemaker_has_note(s->other, GUESTS_NOTE, CALL_MS) : 0;
+	if (!s->other)
+		return false;
+	int rc = pacemaker_has_note(s->other, GUESTS_NOTE, CALL_MS);
 	return rc > 0 || rc == PACEMAKER_LATE;
 }
 
@@ -277,7 +280,8 @@ static enum exit_code see_it_through(struct site *s)
 			ARGV(VT_SYSTEMCTL, "kill", "--signal=KILL", "pcsd-ruby.service"));
 	}
 	poll(NULL, 0, vt_ms_until(force_ns));
-	return job_fail(&s->job, "it does not power off: %s", strerror(-power_off_now(&s->ups)));
+	int rc = power_off_now(&s->ups);
+	return job_fail(&s->job, "it does not power off: %s", strerror(-rc));
 }
 
 static enum exit_code power_off(struct site *s)
@@ -377,9 +381,11 @@ static enum exit_code shut_down(struct site *s, bool dry_run)
 	loses |= s->other && job_warn_of_data_loss(job, s->other, "");
 	if (loses && s->may_refuse)
 		return job_fail(job, "save that data first, or add --force to give it up");
-	enum exit_code code = !dry_run	 ? start_other_part(s)
-			      : s->other ? job_errand(job, ERRAND(s->other, "file", conf.name))
-					 : EX_DONE;
+	enum exit_code code = EX_DONE;
+	if (!dry_run)
+		code = start_other_part(s);
+	else if (s->other)
+		code = job_errand(job, ERRAND(s->other, "file", conf.name));
 	if (code != EX_DONE)
 		return code;
 	job_print(job, "the guests get %d s, side by side; then %s",
@@ -423,7 +429,9 @@ enum exit_code shutdown_command(const struct vt_call *call)
 	enum exit_code code = job_begin_without_cluster(&s.job);
 	if (s.job.self[0])
 		s.job.subject = s.job.self;
-	return job_end(&s.job, code == EX_DONE ? shut_down(&s, dry_run) : code);
+	if (code == EX_DONE)
+		code = shut_down(&s, dry_run);
+	return job_end(&s.job, code);
 }
 
 const char shutdown_help[] =

@@ -191,7 +191,8 @@ static enum exit_code plan(struct standby *s)
 		mover_refresh(last);
 	if (job_survey(job, "", &fail) != 0)
 		return job_fail(job, "%s", fail.text);
-	if (!(s->ahead = calloc(PACEMAKER_NODES_MAX, sizeof *s->ahead)))
+	s->ahead = calloc(PACEMAKER_NODES_MAX, sizeof *s->ahead);
+	if (!s->ahead)
 		return job_fail(job, "out of memory");
 	for (int i = 0; i < s->count; i++)
 		if (plan_unit(s, i, begun) != EX_DONE)
@@ -476,7 +477,9 @@ static enum exit_code leave(struct standby *s)
 					"shows its end",
 					*host);
 	}
-	enum exit_code code = may_return(s) == EX_DONE ? end_standby(s) : EX_FAILED;
+	if (may_return(s) != EX_DONE)
+		return EX_FAILED;
+	enum exit_code code = end_standby(s);
 	for (const char *const *host = s->hosts; *host && code == EX_DONE; host++)
 		forget_failed_starts(s, *host);
 	if (code != EX_DONE || stays_alone(s))
@@ -526,9 +529,10 @@ static enum exit_code run(const struct vt_call *call, struct standby s,
 	if (s.count < 0)
 		return job_end(job, job_fail(job, "cannot read " VT_UNIT_DIR ": %s",
 					     strerror(-s.count)));
-	code = s.count <= VT_UNITS_MAX
-		   ? change(&s)
-		   : job_fail(job, VT_UNIT_DIR " has more than %d units", VT_UNITS_MAX);
+	if (s.count > VT_UNITS_MAX)
+		code = job_fail(job, VT_UNIT_DIR " has more than %d units", VT_UNITS_MAX);
+	else
+		code = change(&s);
 	free(s.ahead);
 	vt_unit_files_free(s.units, s.count);
 	return job_end(job, code);

@@ -91,7 +91,9 @@ int ups_set_flag(const struct ups *ups, struct vt_fail *fail)
 	int fd = open(ups->flag, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
 	if (fd < 0 && errno == EEXIST)
 		return 0;
-	int rc = fd < 0 || dprintf(fd, "%s", ups->content) < 0 ? -errno : 0;
+	int rc = 0;
+	if (fd < 0 || dprintf(fd, "%s", ups->content) < 0)
+		rc = -errno;
 	if (fd >= 0)
 		close(fd);
 	if (rc < 0)

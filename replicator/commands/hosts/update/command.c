@@ -145,8 +145,10 @@ static enum exit_code follow(struct job *job, struct vt_update last)
 			return vt_error(EX_FAILED,
 					"%s. When that is corrected, the same command goes on",
 					text);
-		if (strcmp(text, shown) != 0)
-			puts(memcpy(shown, text, sizeof text));
+		if (strcmp(text, shown) != 0) {
+			memcpy(shown, text, sizeof text);
+			puts(shown);
+		}
 	}
 	if (!last.second || last.step < VT_UPDATE_INSTALL ||
 	    !job_is_in_service(job->crm, last.host))
@@ -232,7 +234,9 @@ enum exit_code update_command(const struct vt_call *call)
 	if (vt_given(call, "cancel") && vt_given(call, "dry-run"))
 		return vt_error(EX_BAD_USAGE, "give --cancel or --dry-run, not both");
 	enum exit_code code = job_begin(&job);
-	return job_end(&job, code == EX_DONE ? update(&job, call, (long)(ms / 1000)) : code);
+	if (code == EX_DONE)
+		code = update(&job, call, (long)(ms / 1000));
+	return job_end(&job, code);
 }
 
 const char update_help[] =

@@ -90,7 +90,9 @@ static int enter_standby(struct part *p)
 {
 	struct job *job = &p->job;
 	const struct status_list *list = &job->site->list;
-	int rc = is_in_standby(job) ? 0 : await_site(p);
+	int rc = 0;
+	if (!is_in_standby(job))
+		rc = await_site(p);
 	for (const struct status_unit *u = list->unit; u < list->unit + list->count && rc == 0;
 	     u++) {
 		if (status_vm_is_up(u) && (update_prefers(u, job->self) || is_lifted(u)))
@@ -219,7 +221,9 @@ static int take_step(struct part *p)
 	case VT_UPDATE_INSTALL:
 		return install(p);
 	case VT_UPDATE_REBOOT:
-		if (check_idle(p) < 0 || run(p, ARGV(VT_SYSTEMCTL, "reboot", "--no-block")) < 0)
+		if (check_idle(p) < 0)
+			return -EBUSY;
+		if (run(p, ARGV(VT_SYSTEMCTL, "reboot", "--no-block")) < 0)
 			return -EBUSY;
 		return 1;
 	case VT_UPDATE_RETURN:
@@ -345,7 +349,11 @@ static enum exit_code serve(struct part *p)
 		await_cluster(job);
 		if (!has_turn(job) || job->crm->update.due != p->now.due)
 			continue; /* it was cancelled meanwhile, or taken up again */
-		if ((rc < 0 ? stop(p, p->fail.text) : advance(p)) < 0) {
+		if (rc < 0)
+			rc = stop(p, p->fail.text);
+		else
+			rc = advance(p);
+		if (rc < 0) {
 			printf("the step is repeated, because %s\n", p->fail.text);
 			poll(NULL, 0, SETTLE_MS);
 		}
@@ -393,8 +401,9 @@ static enum exit_code print_plan(struct part *p)
 /* After a cancellation the host may be broken, so a person decides when the VMs return. */
 static enum exit_code report_lifted_preferences(struct job *job)
 {
-	for (unsigned i = 0, count = refresh_site(job) ? job->site->list.count : 0; i < count;
-	     i++) {
+	if (!refresh_site(job))
+		return EX_DONE;
+	for (unsigned i = 0; i < job->site->list.count; i++) {
 		const char *unit = job->site->list.unit[i].name;
 		if (unlink(VT_WORD(LIFTED, unit)) == 0)
 			printf("%s prefers no host now. To restore that, run `%s`.\n", unit,
@@ -431,7 +440,9 @@ enum exit_code update_host_command(const struct vt_call *call)
 {
 	struct part p = {.job = {.cmd = call->cmd, .subject = p.job.self}};
 	enum exit_code code = job_begin_without_cluster(&p.job);
-	return job_end(&p.job, code == EX_DONE ? act(&p, call->argument[0]) : code);
+	if (code == EX_DONE)
+		code = act(&p, call->argument[0]);
+	return job_end(&p.job, code);
 }
 
 const char update_host_help[] =
