@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Watches over the child of a drill. It does nothing that can hang, so its limits always hold. */
+/*
+ * Supervises the child process of a drill. The parent does nothing that can hang, so it can always
+ * enforce the limits of time and space.
+ */
 #include <errno.h>
 #include <inttypes.h>
 #include <poll.h>
@@ -13,21 +16,21 @@
 #include "backup/drill/rules.h"
 
 #define POLL_MS 200
-#define LIBVIRT_S 300 /* for its start and its end together */
+#define LIBVIRT_S 300 /* The time that libvirt gets to start and to stop the guest, together. */
 #define KILL_MS 10000
 
 static const int signals[] = {SIGINT, SIGTERM, SIGHUP, SIGPIPE, SIGTSTP};
 #define SIGNALS (sizeof signals / sizeof signals[0])
 static volatile sig_atomic_t interrupted;
 
-/* After Ctrl-Z the guest would run on without limits. */
+/* SIGTSTP is ignored, because after Ctrl-Z the guest would keep running without limits. */
 static void on_signal(int number)
 {
 	if (number != SIGTSTP)
 		interrupted = 1;
 }
 
-/* 0: it may go on. */
+/* Returns 0 if the drill may continue, or a negative errno with the reason in d->end. */
 static int check_may_continue(struct drill *d, uint64_t end_ns)
 {
 	char why[DRILL_WHY];
@@ -63,7 +66,7 @@ static void supervise(struct drill *d, pid_t child)
 		vt_fail(&d->end, -ESTALE, "the program that serves its files has ended");
 	vt_child_kill(child, POLL_MS);
 	close(p[0].fd);
-	/* It is killed again and again, because libvirt may still be starting it. */
+	/* QEMU is killed repeatedly, because libvirt may still be starting it. */
 	for (end_ns = vt_boottime_in_ms(KILL_MS);
 	     drill_qemu(d->unit) > 0 && vt_boottime_ns() < end_ns; poll(NULL, 0, POLL_MS))
 		drill_kill(d->unit);

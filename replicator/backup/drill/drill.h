@@ -28,7 +28,9 @@ struct drill {
 	void *ctx;
 	/* Set by drill_run(): */
 	bool judged;
-	/* valid if `judged`. If outcome.picture is set, DRILL_PICTURE exists until drill_clean_up()
+	/*
+	 * The result; valid only if `judged` is set. If outcome.picture is set, DRILL_PICTURE
+	 * exists until drill_clean_up().
 	 */
 	struct vt_outcome outcome;
 	struct vt_fail end; /* why the drill ended early; code is 0 if it did not */

@@ -22,8 +22,10 @@ const char *drill_name(const char *unit, char out[DRILL_NAME])
 	return out;
 }
 
-/* libvirt leaves the lock on the pid file to QEMU. qemu_proc_find() reads the process's memory,
- * which waits if that hangs in a page fault. */
+/*
+ * QEMU is found by the lock on its pid file, which libvirt hands over to it. qemu_proc_find() is
+ * not used: it reads the process's memory, and so blocks if that process hangs in a page fault.
+ */
 pid_t drill_qemu(const char *unit)
 {
 	char name[DRILL_NAME], path[QEMU_PID_FILE_MAX];
@@ -43,7 +45,7 @@ void drill_kill(const char *unit)
 		kill(pid, SIGKILL);
 }
 
-/* A link whose target is the reason. */
+/* Returns the path of the end request, a symbolic link whose target is the reason. */
 static const char *mark_of(const char *unit, char out[PATH_MAX])
 {
 	snprintf(out, PATH_MAX, VT_RUN_DIR "/%s.drill-ends", unit);
@@ -64,7 +66,9 @@ void drill_forget_end(const char *unit)
 	unlink(mark_of(unit, mark));
 }
 
-/* The mark comes first: a drill looks for it after its QEMU has started, and before its guest runs.
+/*
+ * The request is recorded before the kill. A drill checks for it after its QEMU has started, and
+ * before its guest runs.
  */
 bool drill_end(const char *unit, const char *why)
 {
@@ -76,7 +80,10 @@ bool drill_end(const char *unit, const char *why)
 	return runs;
 }
 
-/* The units that have had a drill since this host booted, by the files of base/report/task.h. */
+/*
+ * Calls `visit` for each unit that has had a drill since this host booted, according to the files
+ * of base/report/task.h.
+ */
 static void visit_units(void (*visit)(const char *unit, void *ctx), void *ctx)
 {
 	glob_t found;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The guest of a drill, from its start to its result. */
+/* Starts the guest of a drill, watches its boot, and determines the result. */
 #include <errno.h>
 #include <fcntl.h>
 #include <libvirt/libvirt-qemu.h>
@@ -16,7 +16,10 @@
 #define PING_S 5
 #define POLL_MS 500
 
-/* libvirt logs an error for each question to an agent that has not opened its channel. */
+/*
+ * The channel is checked first, because libvirt logs an error for each request to an agent that has
+ * not opened its channel.
+ */
 static bool agent_answers(virDomainPtr dom)
 {
 	DEF_AUTO struct def_vm def = def_query(dom, 0);
@@ -34,7 +37,7 @@ static int put_bytes(virStreamPtr stream, const char *bytes, size_t len, void *f
 	return (int)write(*(int *)fd, bytes, len);
 }
 
-/* QEMU makes it, if the VM has a screen. */
+/* Saves QEMU's screenshot. Returns false if that fails, as it does for a VM without a screen. */
 static bool take_picture(const struct drill *d, virDomainPtr dom)
 {
 	char path[DIR_PATH_MAX];
@@ -55,7 +58,10 @@ static bool take_picture(const struct drill *d, virDomainPtr dom)
 	return taken;
 }
 
-/* What has gone wrong is the guest's fault only if nobody has ended it, and libvirt is there. */
+/*
+ * Returns true, with d->end set, if the drill was ended from outside or libvirt is gone. A failure
+ * is then not the guest's fault.
+ */
 static bool is_disturbed(struct drill *d, virConnectPtr conn)
 {
 	char why[DRILL_WHY];
@@ -92,7 +98,7 @@ static void keep(struct drill *d, virDomainPtr dom)
 		vt_fail(&d->end, -ESHUTDOWN, "its guest is off");
 }
 
-/* If the host runs out of memory after all, the kernel is to end this guest and no other. */
+/* If the host runs out of memory after all, the kernel should kill this guest and no other. */
 static void offer_memory(const char *unit)
 {
 	char path[64];

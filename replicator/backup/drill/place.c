@@ -37,14 +37,15 @@ int drill_place_make(const char *unit, struct vt_fail *fail)
 }
 
 /*
- * QEMU's user may read neither a store nor a backup, and libvirt must not give it those files. With
- * overlayfs and metacopy, a new owner is only noted in memory. That tmpfs is too small for data.
+ * QEMU's user may read neither a store nor a backup, and libvirt must not change the owner of those
+ * files. With overlayfs and metacopy, a new owner is recorded only in memory. The tmpfs of the
+ * upper layer is too small to take file data.
  */
 int drill_mount_files(const char *unit, const char *directory, struct vt_fail *fail)
 {
 	char at[DIR_PATH_MAX], upper[DIR_PATH_MAX], work[DIR_PATH_MAX], options[3 * DIR_PATH_MAX];
-	int lower =
-	    open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC); /* its name may have commas */
+	/* The directory is mounted by its descriptor, because its name may contain commas. */
+	int lower = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (lower < 0)
 		return vt_fail(fail, -errno, "cannot open %s: %s", directory, strerror(errno));
 	drill_path(unit, DRILL_FILES, at);

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The definition that a takeover would use, turned to overlays and to copies of NVRAM and TPM. */
+/*
+ * Builds the definition of a drill's VM. It starts from the definition that a takeover would use,
+ * and redirects it to overlays and to copies of the NVRAM and the TPM.
+ */
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -33,7 +36,10 @@ struct making {
 	unsigned overlays;
 };
 
-/* Where a file is that the definition names. */
+/*
+ * Returns where the drill finds a file that the definition names: `out` for a file of the unit, and
+ * otherwise `path` itself.
+ */
 static const char *locate(const struct making *m, const char *path, char out[VM_SPARE_PATH])
 {
 	const char *root = vt_path_inside(path, m->root) ? m->root : m->drill->conf->directory;
@@ -67,7 +73,7 @@ static int check_memory(const struct making *m, const struct def_vm *def)
 
 /* ---- small files ----------------------------------------------------------------------------- */
 
-/* libvirt would change the owner of a kernel or a firmware. */
+/* A kernel or firmware in the unit is copied, because libvirt would change its owner. */
 static int copy_boot_files(const struct making *m, const struct def_vm *def)
 {
 	static const char *const names[] = {"kernel", "initrd", "dtb", "shim", "loader"};
@@ -83,7 +89,7 @@ static int copy_boot_files(const struct making *m, const struct def_vm *def)
 	return 0;
 }
 
-/* Makes libvirt's directory for the copy's TPM, and names the file in it. */
+/* Creates libvirt's directory for the copy's TPM, and returns the path of the state file in it. */
 static const char *tpm_file(const struct making *m, bool old, char out[DIR_PATH_MAX])
 {
 	char place[VT_PATH_MAX], uuid[TRIAL_UUID];
@@ -96,8 +102,10 @@ static const char *tpm_file(const struct making *m, bool old, char out[DIR_PATH_
 	return out;
 }
 
-/* As at a real start, the spare copy replaces a state that is missing or is another host's. libvirt
- * makes one that the VM has never had. */
+/*
+ * As in a real start, the spare copy replaces a TPM or NVRAM state that is missing or belongs to
+ * another host. If the VM has never had that state, libvirt creates it.
+ */
 static int copy_states(const struct making *m, const struct def_vm *def)
 {
 	char own[VM_SPARE_PATH], spare[2 * VM_SPARE_PATH], tpm[DIR_PATH_MAX];
@@ -123,7 +131,7 @@ static int copy_states(const struct making *m, const struct def_vm *def)
 
 /* ---- disks ----------------------------------------------------------------------------------- */
 
-/* qemu-img is not told of the image below: it would follow the names in it. */
+/* qemu-img is not given the backing image, because it would follow the file names in that image. */
 static int make_overlay(const struct making *m, const char *base, bool qcow2, const char *path)
 {
 	char size[32];
@@ -181,7 +189,7 @@ static void take_layer(struct making *m, const struct vt_layer *l)
 		add_layer(m, l, use == DRILL_OVERLAY);
 }
 
-/* From here on nothing can be changed below DRILL_FILES, and QEMU's user may enter. */
+/* Makes DRILL_FILES read-only, and lets QEMU's user enter the drill's directory. */
 static int hand_over(const struct making *m)
 {
 	char path[DIR_PATH_MAX];
@@ -218,7 +226,7 @@ int drill_prepare(const struct drill *d, struct trial_launch *launch, struct vt_
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	const struct vt_disks where =
 	    vt_disks_with_volumes(launch->conn, d->conf->directory, m.files);
-	/* S14: also what the copy does without. */
+	/* S14: a missing file of the unit fails the drill, even if the copy does not use it. */
 	for (const struct vm_missing_file *l = vm_find_missing_files(&def, where, &m.saved); l;
 	     l = l->next)
 		if (l->place == VT_IN_UNIT)

@@ -4,20 +4,23 @@
 #include "vm/disks/lacks.h"
 
 #define SPARE_KIB (512u << 10) /* for QEMU itself, and for the host */
-#define SPARES 3	       /* with the one that each copy leaves, 4 % of the disk or 2 GiB */
+/* Together with the reserve that each copy leaves free, this makes 4 % of the disk or 2 GiB. */
+#define SPARES 3
 
 enum drill_use drill_use_of(const struct vt_layer *l)
 {
 	bool top = vt_layer_is_top(l), ours = l->place == VT_IN_UNIT;
 	bool written = top && l->disk->written;
 	bool is_file = l->path[0] && strncmp(l->path, "/dev/", 5) != 0;
-	/* The firmware would pass over a broken disk, and the agent of a live CD would answer. */
+	/* The firmware would skip a broken disk, and the agent of a live CD would answer. */
 	if (top && ((!ours && (written || !is_file)) || l->disk->drive))
 		return DRILL_LEAVE_OUT;
 	if (vm_needed_layer_is_missing(l))
 		return DRILL_MISSING;
-	/* QEMU would open a data file by its name in the image. An overlay would keep in plain what
-	 * the VM encrypts. */
+	/*
+	 * QEMU would open an external data file by the name that the image records. An overlay
+	 * would store in plain text what the VM encrypts.
+	 */
 	if (!is_file || l->data_file || l->disk->image.sliced || l->disk->encrypted ||
 	    (written && l->format[0] && strcmp(l->format, "raw") != 0 &&
 	     strcmp(l->format, "qcow2") != 0))

@@ -92,7 +92,7 @@ static int read_variable(void *reader, const char *key, const char *value)
 	return 0;
 }
 
-/* BACKUP_PERIODS: the word names none. */
+/* Returns the period that the word names, or BACKUP_PERIODS if it names none. */
 static enum backup_period period_of(const char *word)
 {
 	static const char *const patterns[] = {"d?(ay|ays|aily)", "w?(k|ks|eek|eeks|eekly)",
@@ -264,7 +264,9 @@ const char *backup_host_name(void)
 	return "this host";
 }
 
-/* Only root can have written it, and only root can read a secret one. */
+/*
+ * Checks that only root can have written the file and, if it is secret, that only root can read it.
+ */
 static int check_file(const char *path, bool secret, struct vt_fail *fail)
 {
 	struct vt_fail doubt, why = {0};
@@ -360,7 +362,10 @@ bool backup_conf_skips(const struct backup_conf *conf, const char *unit)
 	return false;
 }
 
-/* The nights are counted by the wall clock, so each has one number, also when the clocks change. */
+/*
+ * Returns the number of the night that contains `when`. Nights are counted in local time, so each
+ * has one number even when the clocks change.
+ */
 static time_t night_of(const struct backup_conf *conf, time_t when)
 {
 	struct tm local = {0};

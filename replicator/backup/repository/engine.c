@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Runs borg, restic or a site's command: behind the guests, and only as long as it gets on (S7). */
+/*
+ * Runs an engine: borg, restic or a site's command. It runs at a lower priority than the guests,
+ * and is stopped when it makes no progress (S7).
+ */
 #include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -26,9 +29,8 @@
 #define POLL_MS 1000
 #define STOP_MS 3000
 #define NICE 19
-#define IOPRIO_LOWEST                                                              \
-	(2 << 13 | 7) /* of "best effort": an idle reader might never get its turn \
-		       */
+/* The lowest priority of the class "best effort". In the class "idle", a reader might starve. */
+#define IOPRIO_LOWEST (2 << 13 | 7)
 #define TEXT_BYTES_MAX (256 << 20)
 #define HELD_FD 3
 
@@ -41,7 +43,10 @@ void engine_site(char site[BACKUP_SITE_TEXT])
 			 key[3]);
 }
 
-/* It is the same for the timer and for a person, so what works by hand works at night. */
+/*
+ * The engine gets the same environment from the timer as from a person, so that a backup that works
+ * by hand also works at night.
+ */
 static void set_environment(const struct engine_call *c, const char *pair)
 {
 	const struct backup_conf *conf = &c->repository->conf;
@@ -59,10 +64,12 @@ static void set_environment(const struct engine_call *c, const char *pair)
 		/* A question would take its answer from the data on the standard input. */
 		setenv("BORG_RELOCATED_REPO_ACCESS_IS_OK", "no", 1);
 		setenv("BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK", "no", 1);
-		if (c->silent_s) /* then only ssh can tell a dead server from a busy one */
+		if (c->silent_s) /* Only ssh can then distinguish a dead server from a busy one. */
 			setenv("BORG_RSH", "ssh -o ServerAliveInterval=60", 1);
-		/* borg then treats them as it treats archives without a tag: it trusts its
-		 * manifest, which is authenticated and names each archive by its hash. */
+		/*
+		 * borg then treats archives with old tags like archives without a tag: it trusts
+		 * its manifest, which is authenticated and names each archive by its hash.
+		 */
 		if (c->repository->old_tags || c->repository->unopened)
 			setenv("BORG_WORKAROUNDS", "ignore_invalid_archive_tam", 1);
 	} else if (conf->engine == BACKUP_RESTIC) {
@@ -80,10 +87,12 @@ static void set_environment(const struct engine_call *c, const char *pair)
 }
 
 /*
- * An engine drops a lock only if it has this host's name, and its process is gone. After a power
- * cut the other host's lock would stay, and an old process id may be in use again. But a pair
+ * Returns the namespaces that the engine needs in order to remove stale locks.
+ *
+ * An engine removes a lock only if the lock has this host's name and its process is gone. After a
+ * power cut the other host's lock would stay, and an old process id may be in use again. But a pair
  * writes with one engine at a time (backup/repository/save.h), so every lock of the pair that a
- * writer meets is stale. Hence both hosts lock under one name, and an engine that judges locks sees
+ * writer finds is stale. Hence both hosts lock under one name, and an engine that checks locks sees
  * no other process. Locks of anybody else are respected.
  */
 static unsigned long namespaces_of(const struct engine_call *c)
@@ -109,7 +118,7 @@ static _Noreturn void become_engine(const struct engine_call *c, const char *con
 	dup2(c->input ? c->input[0] : null, STDIN_FILENO);
 	dup2(output >= 0 ? output : null, STDOUT_FILENO);
 	dup2(c->errors, STDERR_FILENO);
-	dprintf(score, "1000"); /* if memory runs out, the engine goes and not a VM */
+	dprintf(score, "1000"); /* If memory runs out, the kernel kills the engine and not a VM. */
 	if (c->role != ENGINE_SERVES) {
 		setpriority(PRIO_PROCESS, 0, NICE);
 		syscall(SYS_ioprio_set, 1, 0, IOPRIO_LOWEST);
@@ -142,8 +151,11 @@ static void read_proc(const char *pid, const char *file, char text[1024])
 	close(fd);
 }
 
-/* Changes when the session's processes have moved a MiB, or computed for a fiftieth of their
- * patience. One that waits for a dead server, and tries again now and then, does neither. */
+/*
+ * Returns a measure of progress. It changes when the session's processes have read or written a
+ * MiB, or have used the processor for a fiftieth of patience_s. A process that waits for a dead
+ * server, and retries now and then, does neither.
+ */
 static uint64_t work_of(pid_t session, uint32_t patience_s)
 {
 	unsigned long long bytes = 0, ticks = 0, a, b;
@@ -169,7 +181,10 @@ static bool ends_within(int pidfd, int ms)
 	return poll(&(struct pollfd){.fd = pidfd, .events = POLLIN}, 1, ms) == 1;
 }
 
-/* The first signal lets it remove its lock. One that is stuck in the kernel is not waited for. */
+/*
+ * The first signal lets the engine remove its lock. An engine that is stuck in the kernel is not
+ * waited for.
+ */
 void engine_stop(pid_t pid, int signal_number)
 {
 	int pidfd = vt_pidfd_open(pid);
@@ -182,7 +197,10 @@ void engine_stop(pid_t pid, int signal_number)
 	close(pidfd);
 }
 
-/* 0: it has ended; 1: it goes on; or negative errno. */
+/*
+ * Waits for the engine. Returns 0 if it has ended, 1 if the tick asks to leave it running, or a
+ * negative errno.
+ */
 static int attend(const struct engine_call *c, const char *name, struct vt_fail *fail)
 {
 	const struct backup_conf *conf = &c->repository->conf;

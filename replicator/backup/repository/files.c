@@ -93,7 +93,7 @@ static long number_in(const char *name, const char *prefix)
 
 static bool ends_with_commit(int dir, const char *name)
 {
-	/* Its CRC-32, its length and its tag. */
+	/* A commit entry consists of its CRC-32, its length and its tag. */
 	static const uint8_t commit[] = {0x40, 0xf4, 0x3c, 0x25, 9, 0, 0, 0, 2};
 	uint8_t last[sizeof commit];
 	int fd = openat(dir, name, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
@@ -129,7 +129,10 @@ bool files_lack_last_commit(const char *repository)
 	long indexed = -1;
 	VT_DIR_EACH (e, repository)
 		indexed = MAX(indexed, number_in(e.name, "index."));
-	/* Twice: another machine's compaction may have replaced that commit during the search. */
+	/*
+	 * Search twice, because another machine's compaction may have replaced that commit during
+	 * the search.
+	 */
 	for (int searches = 0; indexed >= 0 && searches < 2; searches++)
 		if (has_commit(repository, indexed))
 			return false;
@@ -169,7 +172,9 @@ int files_keep_segments(const char *repository, const struct object_ids *bad, co
 		if (access(VT_WORD("%s/%s", folder, strrchr(path, '/') + 1), F_OK) == 0)
 			continue; /* it was linked */
 		int code = vt_run(ARGV("/bin/cp", path, folder), COPY_MS, NULL, 0);
-		/* A part is all that can be kept of a file that its disk refuses. */
+		/*
+		 * If the disk cannot read the whole file, a partial copy is all that can be kept.
+		 */
 		if (code != 0 && files_sum(path, sum) == 0)
 			return -EIO;
 	}

@@ -10,8 +10,10 @@
 
 /* ---- points.c: pure ---- */
 
-/* An engine also keeps what it could read only in part. Such a snapshot of restic lacks this tag,
- * and in format 1 such an archive of borg has this prefix. */
+/*
+ * An engine also keeps a backup that it could read only in part. Such a snapshot of restic lacks
+ * GOOD_TAG, and in format 1 such an archive of borg has the prefix INCOMPLETE.
+ */
 #define INCOMPLETE "incomplete-"
 #define GOOD_TAG "good"
 #define BYTES_NOTE "bytes="
@@ -43,7 +45,7 @@ long backup_archives_count(enum backup_engine engine, const char *json);
 
 /*
  * Writes to `fail` why the step `what` has failed on `host`, and what helps, judging by the
- * engine's messages `said`. Always returns a negative errno: -ENOSPC if the repository is full,
+ * engine's messages `output`. Always returns a negative errno: -ENOSPC if the repository is full,
  * -EUCLEAN if it is damaged, -EKEYREJECTED for old tags (see old_tags), -EPERM if a mount was
  * denied, and -EIO for anything else.
  */
@@ -52,16 +54,16 @@ int output_explain_failure(const struct backup_conf *conf, const char *host, con
 /* Writes to `fail` that `host` needs `package` to mount a point. Always returns -EIO. */
 int output_explain_cannot_mount(const char *host, const char *package, struct vt_fail *fail);
 /*
- * Marks those points as damaged that lack data according to `said`, the messages of `borg check
+ * Marks those points as damaged that lack data according to `output`, the messages of `borg check
  * --info --archives-only`. Returns true if any archive of vmtwin lacks data.
  */
 bool output_mark_damaged_archives(const char *output, struct backup_points *points);
 /*
- * Fills `foreign` with the damaged archives that vmtwin has not made, according to `said`, the
+ * Fills `foreign` with the damaged archives that vmtwin has not made, according to `output`, the
  * messages of `borg check --info --archives-only`.
  */
 void output_parse_damaged_foreign(const char *output, struct backup_foreign_archives *foreign);
-/* Marks those points as damaged whose snapshots appear in `said`, the output of `restic find`. */
+/* Marks those points as damaged whose snapshots appear in `output`, the output of `restic find`. */
 void output_mark_found_snapshots(const char *output, struct backup_points *points);
 
 #define OBJECT_IDS_MAX 480
@@ -72,15 +74,16 @@ struct object_ids {
 /* The kinds of objects that `restic check` complains of. */
 enum output_id_kind { OUTPUT_BAD_PACK, OUTPUT_MISSING_PACK, OUTPUT_BAD_TREE };
 /*
- * Adds to `ids` the id of each object of this kind that `restic check` reports in `said`.
+ * Adds to `ids` the id of each object of this kind that `restic check` reports in `output`.
  * Duplicates, and ids beyond OBJECT_IDS_MAX, are ignored.
  */
 void output_parse_ids(const char *output, enum output_id_kind kind, struct object_ids *ids);
 /*
- * Adds to `ids` each damaged entry that `borg check --repository-only` reports in `said`, in the
+ * Adds to `ids` each damaged entry that `borg check --repository-only` reports in `output`, in the
  * form "SEGMENT@OFFSET".
  */
 void output_parse_bad_entries(const char *output, struct object_ids *ids);
+/* Returns true if `id` is one of `ids`. */
 bool object_ids_contain(const struct object_ids *ids, const char *id);
 /* Returns true if `restic check` could not read the index. */
 bool output_reports_bad_index(const char *output);
@@ -93,7 +96,7 @@ struct backup_findings {
 /* ---- engine.c ---- */
 
 #define ENGINE_WORDS_MAX (OBJECT_IDS_MAX + 32)
-/* The cache is the writer's, who knows whether a power cut has torn it. */
+/* Readers use no cache, because only a writer checks whether a power cut has damaged it. */
 #define RESTIC_READS "--no-lock", "--no-cache"
 /* Extra time for work on a whole repository, during which borg's server prints nothing. */
 #define SERVER_WORKS_S (24 * 3600)
@@ -109,7 +112,7 @@ struct engine_call {
 	const struct backup_repository *repository;
 	enum engine_role role;
 	const char *const *words; /* the engine's arguments; or a whole command, by its full path */
-	const char *directory;	  /* NULL: the root */
+	const char *directory;	  /* the working directory; NULL for / */
 	const struct backup_point *point; /* passed to a site's command; may be NULL */
 	/* If NULL, the repository's tick is used. A result of 1 leaves the engine running. */
 	const struct backup_tick *tick;

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* borg 1.2 and restic 0.14 end most failures with one exit code, so only their words tell more. */
+/*
+ * Interprets the messages of borg and restic. borg 1.2 and restic 0.14 use one exit code for most
+ * failures, so only the messages show the cause.
+ */
 #include <errno.h>
 #include <string.h>
 
@@ -10,7 +13,7 @@
 #include "base/text/text.h"
 
 #define LINE_BYTES 2048
-#define QUOTED_BYTES 170 /* beside a remedy */
+#define QUOTED_BYTES 170 /* of a message that is quoted beside advice */
 #define UNKNOWN_BYTES 300
 #define SHORT_ID_BYTES 8
 
@@ -37,7 +40,7 @@ enum problem {
 	LOCKED
 };
 
-/* The first row that matches counts, so a cause stands before what follows from it. */
+/* The first row that matches is used, so a cause is listed before its consequences. */
 static const struct sign {
 	enum problem problem;
 	const char *words[10];
@@ -76,12 +79,15 @@ static const struct sign {
     {NOT_EMPTY, {"There is already something at"}},
     {LOCKED, {"acquire the lock", "already locked"}},
     {DAMAGED, {"FileNotFoundError", "cannot dump file"}},
-    /* borg does not wait for all that ssh has to say. */
+    /* borg does not wait for all of ssh's messages. */
     {UNREACHED, {"Connection closed by remote host"}},
     {PANIC, {"panic: runtime error: invalid memory"}},
 };
 
-/* Copies a line, or its beginning, and returns the next one. NULL: there was none to copy. */
+/*
+ * Copies the first line of `text`, or its beginning, and returns the rest of the text. Returns NULL
+ * if no line is left.
+ */
 static const char *take_line(const char *text, char line[LINE_BYTES])
 {
 	size_t len = strcspn(text, "\n");
@@ -89,7 +95,7 @@ static const char *take_line(const char *text, char line[LINE_BYTES])
 	return text[0] ? text + len + (text[len] == '\n') : NULL;
 }
 
-/* A traceback and its account of the platform would crowd out the reason. */
+/* A traceback and its description of the platform would crowd out the reason. */
 static bool is_noise(const char *line)
 {
 	static const char *const starts[] = {" ",
@@ -293,8 +299,11 @@ int output_explain_failure(const struct backup_conf *conf, const char *host, con
 	return vt_fail(fail, -EIO, "%s%s%s", what, why[0] ? ": " : "", why);
 }
 
-/* Returns the rest of the text after the next archive that lacks data, and that one's name; or
- * NULL. Orphaned objects and a missing tag are problems for borg too, but cost no data. */
+/*
+ * Finds the next archive that lacks data, copies its name, and returns the rest of the output.
+ * Returns NULL if there is none. borg also reports orphaned objects and missing tags, but these
+ * lose no data.
+ */
 static const char *next_damaged_archive(const char *output, char name[BACKUP_NAME_TEXT])
 {
 	char line[LINE_BYTES];
@@ -371,7 +380,7 @@ bool output_reports_bad_index(const char *output)
 	       strstr(output, "error loading index") || strstr(output, "index is damaged");
 }
 
-/* A pack that could not be fetched is not among them: it may be sound. */
+/* A pack that could not be downloaded is not added, because it may be sound. */
 void output_parse_ids(const char *output, enum output_id_kind kind, struct object_ids *ids)
 {
 	static const struct form {

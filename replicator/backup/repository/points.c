@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The names of points, and what the engines' lists say of them. Pure. */
+/* Builds and parses the names of backups, decodes the engines' lists, and selects a backup. */
 #include <errno.h>
 #include <json-c/json_tokener.h>
 #include <stdlib.h>
@@ -33,7 +33,7 @@ static const char *behind(const char *text, const char *prefix)
 	return strncmp(text, prefix, strlen(prefix)) == 0 ? text + strlen(prefix) : NULL;
 }
 
-/* Only a name that vmtwin would write in exactly this way is taken. A checkpoint's is not. */
+/* Accepts only a name that vmtwin would write in exactly this way, which excludes checkpoints. */
 static bool take_name(struct backup_point *p, const char *name)
 {
 	struct backup_point found = *p;
@@ -110,8 +110,10 @@ static bool is_same_series(const struct backup_point *a, const struct backup_poi
 	return strcmp(a->site, b->site) == 0 && strcmp(a->unit, b->unit) == 0;
 }
 
-/* Format 1 has no UUID. Most likely it is that of the next point in the series; a restore makes
- * sure. */
+/*
+ * A backup of format 1 has no UUID. Most likely it has that of the next backup in its series; a
+ * restore verifies this.
+ */
 static void infer_uuids(struct backup_points *points)
 {
 	qsort(points->point, points->count, sizeof *points->point, by_name);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Deleting points, and freeing their space. */
+/* Deletes and prunes backups, and frees their space. */
 #include <errno.h>
 #include <string.h>
 
@@ -8,7 +8,10 @@
 #include "base/os/spawn.h"
 #include "base/text/shell.h"
 
-/* So a backup that is made by hand after a mishap does not replace last night's. */
+/*
+ * Recent backups are all kept, so that one that is made by hand after a mishap does not replace
+ * last night's.
+ */
 #define KEEP_RECENT "--keep-within=2d"
 
 /* With the second --force borg does not open the archive, and leaves its chunks as orphans. */
@@ -95,7 +98,9 @@ int backup_make_room(struct backup_repository *r, char *const *units, int count,
 		rc = backup_list_names(r, fail);
 	for (int i = 0; i < count && rc == 0; i++)
 		rc = backup_prune(r, units[i], fail);
-	/* restic needs room for the packs that it rewrites, so those that are unused go first. */
+	/*
+	 * restic needs room for the packs that it rewrites, so the unused packs are deleted first.
+	 */
 	if (rc == 0 && r->conf.engine == BACKUP_RESTIC)
 		rc = ENGINE_WRITE(r, fail, ARGV("prune", "--max-repack-size", "0"));
 	if (rc == 0)

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Reading a repository back with the engines' own checks. Nothing here changes it: a reading cannot
- * tell a bad disk from a bad cable, and the repository may be the last copy. repair.c is for a
- * person who has looked.
+ * Verifies a repository with the engines' own checks. Nothing here changes it, because a check
+ * cannot distinguish a bad disk from a bad cable, and the repository may be the last copy. repair.c
+ * changes it, after a person has examined the damage.
  */
 #include <errno.h>
 #include <stdlib.h>
@@ -16,13 +16,16 @@
 #include "base/text/shell.h"
 #include "base/text/advice.h"
 
-#define KNOWN_S (36 * 3600) /* after that, the other host may have taken data out unnoticed */
+/*
+ * A result older than this is not trusted, because the other host may have removed data unnoticed.
+ */
+#define KNOWN_S (36 * 3600)
 #define SEE_GUIDE "see \"Damage\" in " BACKUP_GUIDE
 
 struct reading {
 	struct backup_repository *r;
 	struct vt_fail *fail;
-	char *output; /* by the last check */
+	char *output; /* the messages of the last check */
 	bool round_ends;
 	enum vt_damage found;
 };
@@ -40,7 +43,10 @@ static int check(struct reading *g, const char *const *words, uint32_t silent_s)
 
 /* ---- borg ------------------------------------------------------------------------------------ */
 
-/* A check rewrites the file with the key. On a full disk, a server before 1.2.2 can destroy it. */
+/*
+ * Saves a copy of borg's key. A check rewrites the file that holds the key, and on a full disk a
+ * server before 1.2.2 can destroy it.
+ */
 static int keep_key(const struct reading *g)
 {
 	char *key = NULL;
@@ -50,7 +56,7 @@ static int keep_key(const struct reading *g)
 					     .stdout_text = &key},
 		       NULL);
 	vt_events_dir_make();
-	/* A repository without encryption has none. */
+	/* A repository without encryption has no key. */
 	bool has_key = rc == 0 && key;
 	rc = 0;
 	if (has_key)
@@ -61,7 +67,10 @@ static int keep_key(const struct reading *g)
 	return 0;
 }
 
-/* borg does not tell which archives use a damaged segment. In a small repository each is tried. */
+/*
+ * borg does not report which archives use a damaged segment, so in a small repository each archive
+ * is read.
+ */
 static void mark_unreadable(struct backup_repository *r)
 {
 	if (!backup_is_small(&r->points))
@@ -92,7 +101,7 @@ static int read_borg(struct reading *g, bool all, unsigned done)
 	return 0;
 }
 
-/* -EUCLEAN: something lacks data. */
+/* Returns -EUCLEAN if an archive lacks data. */
 static int assess_borg(struct reading *g)
 {
 	int rc = check(g, ARGV("check", "--archives-only", "--info"), 0);
@@ -156,7 +165,7 @@ static int assess_restic(struct reading *g)
 
 /* ---- the result ------------------------------------------------------------------------------ */
 
-/* False: none is known to be damaged. */
+/* Writes to `out` which backups are damaged. Returns false if none is known to be. */
 static bool name_damaged(const struct backup_points *points, char *out, size_t cap)
 {
 	const char *first = NULL, *last = NULL;
@@ -202,7 +211,7 @@ static void conclude(const struct reading *g, struct vt_outcome *state)
 			   points, named ? "" : "; " SEE_GUIDE);
 }
 
-/* If that fails, what was found so far stands. */
+/* Checks which backups lack data. If the check itself fails, the earlier findings stay valid. */
 static int assess(struct reading *g)
 {
 	int rc;
@@ -258,9 +267,13 @@ int backup_read_back(struct backup_repository *r, struct vt_outcome *state, bool
 		rc = read_borg(&g, all, state->shares);
 	else if (rc == 0)
 		rc = read_restic(&g, all, state->shares);
-	if (was_inside && !g.found) /* a person has taken it out, or it comes and goes */
+	/* Either a person has removed the damaged data, or the fault is intermittent. */
+	if (was_inside && !g.found)
 		g.found = VT_DAMAGE_LACKING;
-	/* restic's check has looked at the points too. borg's needs each one's list of chunks. */
+	/*
+	 * restic's check has covered the backups too. borg needs another check, which reads each
+	 * backup's list of chunks.
+	 */
 	bool due = borg && (g.round_ends || time(NULL) - state->time > KNOWN_S || state->damage);
 	if (rc == 0 && g.found == VT_DAMAGE_LACKING)
 		assess(&g);

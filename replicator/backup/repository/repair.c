@@ -19,7 +19,9 @@
 	"the "                                                                                  \
 	"memory of both machines, and then run `vmtwin backup --check`"
 
-/* It is on a disk or a share of this host, so its files can be reached. */
+/*
+ * Returns true if the repository is on a disk or share of this host, so its files can be reached.
+ */
 static bool is_local(const struct backup_repository *r)
 {
 	return r->conf.target[0] == '/';
@@ -82,7 +84,7 @@ static int confirm_file(const struct backup_repository *r, const char *id, struc
 	else if (!files_find_segment(r->conf.target, strtoul(id, NULL, 10), path))
 		return 0;
 	if (files_sum(path, first) < 0 || files_sum(path, second) < 0)
-		return 0; /* the disk itself refuses it */
+		return 0; /* the disk itself cannot read it */
 	if (strcmp(first, second) != 0)
 		return vt_fail(fail, -EAGAIN, "%s reads differently each time" UNRELIABLE, path);
 	if (strcmp(first, id) == 0) /* a pack's name is the sum of its bytes */
@@ -148,8 +150,11 @@ int backup_plan_repair(struct backup_repository *r, struct vt_outcome *state,
 
 /* ---- the repair ------------------------------------------------------------------------------ */
 
-/* borg reads everything once more, and replaces each segment that fails then. So all are kept
- * until it has ended. It drops only entries with a wrong checksum, and touches no archive. */
+/*
+ * borg reads everything once more, and replaces each segment that fails in that reading. So all
+ * segments are kept until it has ended. It drops only entries with a wrong checksum, and touches no
+ * archive.
+ */
 static int repair_borg(const struct backup_repository *r, const struct backup_repair *plan,
 		       struct vt_fail *fail)
 {
@@ -184,7 +189,8 @@ static int take_out_packs(const struct backup_repository *r, const struct backup
 	const struct object_ids *packs = &r->findings->bad;
 	vt_events_dir_make();
 	int rc = files_make_folder(plan->kept_at);
-	if (rc == 0 && !plan->takes_whole_files) /* it copies each into its working directory */
+	/* restic copies each damaged pack into its working directory. */
+	if (rc == 0 && !plan->takes_whole_files)
 		return ENGINE_WRITE(r, fail, WITH_IDS(packs, "repair", "packs"),
 				    .directory = plan->kept_at);
 	if (rc == 0)
@@ -208,7 +214,10 @@ int backup_repair(const struct backup_repository *r, const struct backup_repair 
 	return backup_reindex(r, fail);
 }
 
-/* For borg, a file that its index lacks is VT_DAMAGE_INSIDE, and the repair makes the index. */
+/*
+ * borg needs nothing here: a file that its index lacks counts as VT_DAMAGE_INSIDE, and the repair
+ * rebuilds the index.
+ */
 int backup_reindex(const struct backup_repository *r, struct vt_fail *fail)
 {
 	if (r->conf.engine == BACKUP_RESTIC)

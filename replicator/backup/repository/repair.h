@@ -16,9 +16,8 @@ struct backup_repair {
 	size_t missing_files;	 /* restic forgets them; borg does not report their number */
 	bool takes_whole_files;	 /* restic before 0.17 cannot save the sound rest of a file */
 	size_t foreign_archives; /* archives that this pair has not made */
-	char
-	    /* the folder that keeps the replaced files; "" if none can be kept */
-	    kept_at[VT_PATH_MAX + 64];
+	/* The folder that keeps the replaced files, or "" if none can be kept. */
+	char kept_at[VT_PATH_MAX + 64];
 };
 
 /*

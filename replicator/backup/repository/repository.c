@@ -47,7 +47,7 @@ int backup_list_names(struct backup_repository *r, struct vt_fail *fail)
 	return list(r, false, fail);
 }
 
-/* For the notes borg opens each archive. One that is damaged must not hide the others. */
+/* To list the notes, borg opens each archive. A damaged archive must not hide the others. */
 int backup_list(struct backup_repository *r, struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
@@ -163,7 +163,7 @@ int backup_mount(struct backup_mount *m, const struct backup_repository *r,
 	snprintf(m->at, sizeof m->at, "%s", at);
 	snprintf(m->directory, sizeof m->directory, "%s%s%.8s", at, borg ? "" : "/ids/",
 		 borg ? "" : point->id);
-	umount2(at, MNT_DETACH | UMOUNT_NOFOLLOW); /* what a killed command has left */
+	umount2(at, MNT_DETACH | UMOUNT_NOFOLLOW); /* a killed command may have left a mount */
 	if (mkdir(at, 0700) < 0 && errno != EEXIST)
 		return vt_fail(fail, -errno, "cannot make %s: %s", at, strerror(errno));
 	const char *borg_for_all = for_all ? "-oallow_other,ignore_permissions" : NULL;
@@ -195,7 +195,10 @@ void backup_unmount(struct backup_mount *m)
 	rmdir(m->at);
 }
 
-/* restic before 0.15 would write each hole of a thin image. */
+/*
+ * Fetches a backup by copying it from a mount, because restic before 0.15 would fill each hole of a
+ * sparse image.
+ */
 static int copy_from_mount(struct engine_call call, const struct backup_point *point,
 			   struct vt_fail *fail)
 {

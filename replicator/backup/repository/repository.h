@@ -27,7 +27,8 @@ struct backup_point {
 	char id[BACKUP_NAME_TEXT];   /* for the engine */
 	char unit[VT_UNIT_NAME_MAX + 1];
 	char site[BACKUP_SITE_TEXT]; /* tells pairs apart that share a repository */
-	bool own;		     /* this pair made it. On a new pair no point is */
+	/* This pair has made the backup. On a new pair, this is false for all backups. */
+	bool own;
 	bool good;
 	bool damaged;		     /* as far as a check of this process has found */
 	char uuid[BACKUP_UUID_TEXT]; /* of the VM; "": not known */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Making a point. It is listed as good only after all of it has been read from a view that has
- * lasted. */
+/*
+ * Saves a view as a new backup. The backup is listed as good only after all of it has been read
+ * from a view that stayed intact.
+ */
 #include "backup/repository/save.h"
 
 #include <errno.h>
@@ -25,7 +27,9 @@
 
 /* A guest changes blocks in place. Smaller chunks would save little more, and cost memory. */
 #define CHUNKS "fixed,262144"
-/* A restore leaves these in the unit. Each is a whole VM. */
+/*
+ * A restore leaves these directories in the unit. They are excluded, because each holds a whole VM.
+ */
 #define FETCHED (BACKUP_FILES "/" VM_RESTORE_WORK)
 #define REPLACED (BACKUP_FILES "/" VM_RESTORE_KEPT "*")
 #define LEFT_OUT "--exclude", FETCHED, "--exclude", REPLACED
@@ -56,7 +60,7 @@ static int run_command(const struct backup_save *s, const char *directory, struc
 	return s->confirm(s->ctx, fail);
 }
 
-/* restic reads holes too. */
+/* Adds up the size of the data, and the bytes that the engine will read. restic reads holes too. */
 static void measure(struct backup_save *s, const char *directory)
 {
 	FTS *tree = fts_open((char *const *)ARGV(VT_WORD("%s/" BACKUP_FILES, directory)),
@@ -89,10 +93,10 @@ static const char *notes_of(const struct backup_point *p, char between, char out
 /* ---- borg ------------------------------------------------------------------------------------ */
 
 /*
- * An archive cannot be marked afterwards: what borg 1.2.4 renames, later releases refuse. So borg
- * is held back before its commit. It reads the unit's file last, from a socket, and that file ends
- * only when the rest is confirmed. borg has both ends of the socket, so our death is no end of
- * file.
+ * An archive cannot be marked as good afterwards, because later releases refuse an archive that
+ * borg 1.2.4 has renamed. So borg is held back before its commit. It reads the unit's file last,
+ * from a socket, and reaches the end of that file only when the rest is confirmed. borg holds both
+ * ends of the socket, so it sees no end of file if this process dies.
  */
 struct gate {
 	struct backup_save *save;
@@ -101,7 +105,7 @@ struct gate {
 	bool open;
 };
 
-/* borg goes on without a file that it cannot read or store, and only lists it. */
+/* borg skips a file that it cannot read or store, and only lists it in its messages. */
 static int check_all_read(const struct gate *g, struct vt_fail *fail)
 {
 	char *output = engine_text(g->call.errors);
@@ -132,8 +136,10 @@ static int keep_gate(void *ctx, struct vt_fail *fail)
 	return rc;
 }
 
-/* borg's cache believes that each chunk of an archive exists. Without one it asks the repository,
- * and so stores a lost chunk again. */
+/*
+ * borg's cache assumes that each chunk of an archive exists. Without a cache borg asks the
+ * repository, and so stores a lost chunk again.
+ */
 static int create_archive(struct backup_save *s, const char *directory, struct vt_fail *fail)
 {
 	char text[VT_CONF_FILE_MAX], notes[BACKUP_NAME_TEXT];
@@ -153,8 +159,8 @@ static int create_archive(struct backup_save *s, const char *directory, struct v
 			    "--comment", notes_of(&s->point, ' ', notes), "--stdin-name",
 			    BACKUP_UNIT_FILE, "--stdin-mode=0600", VT_WORD("::%s", s->point.name),
 			    BACKUP_FILES, "-", s->damaged ? "--no-cache-sync" : NULL);
-	const char *file =
-	    text[0] ? text : "\n"; /* without a byte it would seem to have been read */
+	/* An empty file would seem to have been read already, so one byte is sent. */
+	const char *file = text[0] ? text : "\n";
 	ssize_t sent = send(g.socket[1], file, strlen(file), MSG_DONTWAIT);
 	if (sent == (ssize_t)strlen(file))
 		rc = engine_write(&g.call, fail);
@@ -172,7 +178,7 @@ static int save_with_borg(struct backup_save *s, const char *directory, struct v
 	if (rc < 0 || !s->reads_back)
 		return rc;
 	rc = backup_read_point(s->repository, &s->point, fail);
-	/* A command that is interrupted still has its turn. */
+	/* An interrupted command still has its turn, so it may delete the archive. */
 	const struct backup_tick *tick = s->repository->tick;
 	s->repository->tick = rc == -EINTR ? NULL : tick;
 	if (rc == -EUCLEAN || (rc < 0 && s->damaged))
@@ -183,7 +189,7 @@ static int save_with_borg(struct backup_save *s, const char *directory, struct v
 
 /* ---- restic ---------------------------------------------------------------------------------- */
 
-/* Finds the snapshot that has the point's name, with or without the mark. */
+/* Finds the snapshot that has the backup's name, and has or lacks GOOD_TAG as `good` says. */
 static int find_snapshot(struct backup_save *s, bool good, struct vt_fail *fail)
 {
 	const struct backup_points *all = &s->repository->points;
@@ -201,8 +207,11 @@ static int find_snapshot(struct backup_save *s, bool good, struct vt_fail *fail)
 	return rc;
 }
 
-/* restic does not wait for the lock of another user. In an append-only repository the snapshot
- * without the tag stays beside the new one. Its exit code says little. */
+/*
+ * Adds GOOD_TAG to the snapshot. This is retried, because restic does not wait for another user's
+ * lock. In an append-only repository the snapshot without the tag stays beside the new one.
+ * restic's exit code is not reliable here, so the list is checked.
+ */
 static int tag_snapshot(struct backup_save *s, struct vt_fail *fail)
 {
 	int rc = 0;
@@ -221,7 +230,7 @@ static int tag_snapshot(struct backup_save *s, struct vt_fail *fail)
 	return rc;
 }
 
-/* restic groups by host, so the series stands in its place. */
+/* restic groups snapshots by host, so the name of the series is given as the host. */
 static int save_with_restic(struct backup_save *s, const char *directory, struct vt_fail *fail)
 {
 	char series[BACKUP_NAME_TEXT], notes[BACKUP_NAME_TEXT];
@@ -245,7 +254,10 @@ static int save_with_restic(struct backup_save *s, const char *directory, struct
 	return tag_snapshot(s, fail);
 }
 
-/* Neither engine may skip a file by its time, which says nothing of an image in a mirror. */
+/*
+ * Neither engine may skip a file because of its modification time, which does not show whether a
+ * mirrored image has changed.
+ */
 int backup_save(struct backup_save *s, const char *directory, struct vt_fail *fail)
 {
 	enum backup_engine engine = s->repository->conf.engine;

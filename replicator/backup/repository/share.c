@@ -8,10 +8,12 @@
 
 #define DAY_S 86400
 #define SMALL_BYTES (4ULL << 30)
-#define SLOW_BYTES_PER_S (25 << 20) /* of the VMs' data; the older points take time too */
+/* The assumed rate, counted in the VMs' data. It is low because the older backups take time too. */
+#define SLOW_BYTES_PER_S (25 << 20)
 #define SHARE_MIN_S 60
 #define SHARE_MAX_S (4 * 3600)
-#define LATE_SHARES 20 /* from then on the guess was too low, and doubles every other night */
+/* After this many shares the estimate was too low, so it doubles every other night. */
+#define LATE_SHARES 20
 
 bool backup_is_small(const struct backup_points *points)
 {
@@ -21,7 +23,10 @@ bool backup_is_small(const struct backup_points *points)
 	return bytes <= SMALL_BYTES;
 }
 
-/* The points of one night are all VMs once. A night in which some have failed does not count. */
+/*
+ * The backups of one night contain each VM once. The largest night is used, so that a night in
+ * which some have failed does not count.
+ */
 static double bytes_of_largest_night(const struct backup_points *points)
 {
 	double bytes = 0, max_bytes = 0;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What all writers share: the engine's cache and its locks, and a new repository. */
+/* Manages the engine's cache and locks for all calls that write, and creates a new repository. */
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -16,7 +16,7 @@
 #include "base/os/spawn.h"
 #include "base/paths.h"
 
-#define CACHE_IN_USE "in-use" /* has the id of the boot */
+#define CACHE_IN_USE "in-use" /* a file that contains the boot id */
 #define REMOVE_MS 600000
 
 static bool is_of_this_boot(const char *mark, char boot[VT_BOOT_ID_TEXT])
@@ -27,8 +27,10 @@ static bool is_of_this_boot(const char *mark, char boot[VT_BOOT_ID_TEXT])
 	return strcmp(text, boot) == 0;
 }
 
-/* The engines do not flush their caches. One that a power cut has torn would fail each later
- * backup. */
+/*
+ * Marks the cache as in use, after discarding one that an earlier boot has left in use. The engines
+ * do not flush their caches, and a cache that a power cut has damaged would fail each later backup.
+ */
 static int use_cache(struct vt_fail *fail)
 {
 	char boot[VT_BOOT_ID_TEXT];
@@ -104,13 +106,14 @@ int backup_init(const struct backup_repository *r, struct vt_fail *fail)
 	int rc = 0;
 	if (made)
 		rc = make_password(conf->password_file, fail);
-	/* An engine refuses a repository that exists before it looks at any lock. */
+	/* An engine refuses an existing repository before it checks any lock. */
 	if (rc == 0)
 		rc = ENGINE_WRITE(r, fail,
 				  ARGV("init", conf->engine == BACKUP_BORG
 						   ? "--encryption=repokey-blake2"
 						   : NULL));
 	if (rc < 0 && made)
-		unlink(conf->password_file); /* it would be taken for the repository's */
+		/* It would be mistaken for the repository's password. */
+		unlink(conf->password_file);
 	return rc;
 }

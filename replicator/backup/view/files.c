@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A file as it was. A grain is copied aside, then marked, and only then overwritten. So whoever
- * reads the live file first, and looks at the mark afterwards, gets the old bytes without a lock.
+ * Copy-on-write for the files of a view. A grain is copied aside, then marked, and only then
+ * overwritten. So a reader that reads the live file first, and checks the mark afterwards, gets the
+ * old bytes without a lock.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -41,7 +42,10 @@ struct view_file *view_file_of(struct view_server *s, uint64_t inode)
 	return NULL;
 }
 
-/* Directly, as the worker writes it: a cached page could outlive a write, and be written back. */
+/*
+ * The file is read with direct I/O, as the worker writes it. A cached page could outlive a write,
+ * and be written back.
+ */
 int view_file_open(struct view_file *f, int dir, const char *name, const struct stat *st)
 {
 	const int how = O_RDONLY | O_NOFOLLOW | O_NOATIME | O_CLOEXEC;
@@ -57,7 +61,7 @@ int view_file_open(struct view_file *f, int dir, const char *name, const struct 
 	return f->live < 0 ? -errno : 0;
 }
 
-/* What lies beyond the file's end reads as zeros. */
+/* Bytes beyond the end of the file read as zeros. */
 static int read_or_zero(int fd, char *out, size_t length, uint64_t offset)
 {
 	size_t got = 0;
@@ -114,7 +118,8 @@ int view_file_save(struct view_file *f, int dir, uint64_t offset, uint64_t lengt
 		if (data < 0)
 			return (int)data;
 		if ((uint64_t)data / VIEW_GRAIN > grain) {
-			next = (uint64_t)data / VIEW_GRAIN; /* a hole is one in `saved` too */
+			/* A hole needs no copy, because `saved` has a hole there too. */
+			next = (uint64_t)data / VIEW_GRAIN;
 		} else {
 			while (next < MIN(end, grain + VIEW_PIECE / VIEW_GRAIN) &&
 			       !is_marked(f, next))
@@ -130,7 +135,10 @@ int view_file_save(struct view_file *f, int dir, uint64_t offset, uint64_t lengt
 	return 0;
 }
 
-/* The kernel tells only in this way that it could not write cached pages, and has dropped them. */
+/*
+ * Only sync_file_range() reveals that the kernel could not write cached pages, and has dropped
+ * them.
+ */
 static int check_saved(const struct view_file *f, uint64_t offset)
 {
 	int fd = f->saved;
@@ -162,8 +170,10 @@ int view_file_read(const struct view_file *f, char *out, size_t length, uint64_t
 	return rc < 0 ? rc : (int)length;
 }
 
-/* It was a hole if it is one in the live file, and afterwards in the saved one. Newer data only
- * makes a hole look like data. */
+/*
+ * A range was a hole if it is one in the live file and, checked afterwards, in the saved file.
+ * Newer data can only make a hole appear as data.
+ */
 off_t view_file_seek(const struct view_file *f, off_t offset, int whence)
 {
 	for (;;) {

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The view as a file system. One thread answers all readers, so they can be held back together. */
+/*
+ * Serves a view as a FUSE file system. One thread answers all readers, so that they can be
+ * throttled together.
+ */
 #include <errno.h>
 #include <fcntl.h>
 #include <fuse.h>
@@ -52,7 +55,7 @@ static int list(const char *path, void *out, fuse_fill_dir_t fill, off_t offset,
 	return 0;
 }
 
-/* An error ends the whole view: a backup program would go on without that file. */
+/* A read error ends the whole view, because a backup program would continue without that file. */
 static off_t checked(const char *path, off_t result)
 {
 	struct view_server *s = server();
@@ -64,7 +67,10 @@ static off_t checked(const char *path, off_t result)
 	return result;
 }
 
-/* The guests wait for this disk too, so it is left to them for as long as it was used. */
+/*
+ * Throttles the readers. The guests wait for this disk too, so it is left to them for at least as
+ * long as the read has used it.
+ */
 static void rest(const struct view_server *s, uint64_t took_ns, uint64_t bytes)
 {
 	static uint64_t due_ns;
@@ -76,7 +82,10 @@ static void rest(const struct view_server *s, uint64_t took_ns, uint64_t bytes)
 	due_ns = 0;
 }
 
-/* The worker repairs the bad sectors that a reader of the unit's directory meets. */
+/*
+ * Reads the range through the unit's directory, which makes the worker repair bad sectors in it.
+ * Returns true if that read succeeds.
+ */
 static bool have_repaired(const char *path, char *scratch, size_t length, off_t offset)
 {
 	char live[VT_PATH_MAX + PATH_MAX];
@@ -110,8 +119,8 @@ static int read_file(const char *path, char *out, size_t length, off_t offset,
 }
 
 /*
- * Only whole pieces count as holes. borg cuts its chunks anew from each end of a hole, so one small
- * write into a hole would make it store all that follows again.
+ * Only whole pieces count as holes. borg starts a new chunk at each end of a hole, so one small
+ * write into a hole would make it store all the following data again.
  */
 static off_t seek_piece(const struct view_file *f, off_t offset, int whence)
 {

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The names of a view. Its files are held open, so they stay whatever becomes of their names. */
+/*
+ * Records the directory tree of a view. Its files are held open, so they stay readable even if they
+ * are renamed or deleted.
+ */
 #include <errno.h>
 #include <fcntl.h>
 #include <fts.h>

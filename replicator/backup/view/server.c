@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The server's talk with the worker (wire/viewmsg.h). It has no way to fail but to end: that frees
- * the space that it holds, lets the worker go on, and makes every reader's next request fail.
+ * The view server's protocol with the worker (protocol/wire/viewmsg.h). The server handles every
+ * failure by exiting. That frees the space that it holds, lets the worker continue, and makes every
+ * reader's next request fail.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -40,7 +41,7 @@ static const struct {
     [VIEW_STOPS] = {-ENOTCONN, "its mirror has stopped on this host"},
 };
 
-/* The thread that has it ends the process. */
+/* The thread that holds this mutex ends the process. */
 static pthread_mutex_t ending = PTHREAD_MUTEX_INITIALIZER;
 
 void view_die(struct view_server *s, int code, const char *fmt, ...)
@@ -74,7 +75,10 @@ void view_set_priority(int nice, int disk)
 	syscall(SYS_ioprio_set, IOPRIO_OF_THREAD, 0, IOPRIO_BEST_EFFORT | disk);
 }
 
-/* Before the worker goes on with a write that may need it. ext4 counts it only after a flush. */
+/*
+ * Frees the saved data before the worker continues with a write that may need the space. ext4
+ * counts the space as free only after a flush.
+ */
 static void give_space_back(struct view_server *s)
 {
 	s->given_up = true;
@@ -113,7 +117,7 @@ static void hear_worker(struct view_server *s)
 	uint8_t packet[VIEW_MSG_SIZE + 1];
 	struct view_msg msg;
 	ssize_t len = recv(s->worker, packet, sizeof packet, 0);
-	if (len < 0 && errno == ECONNRESET) /* its last words follow */
+	if (len < 0 && errno == ECONNRESET) /* The worker's last message can still be read. */
 		return;
 	if (len <= 0 || view_msg_decode(&msg, packet, (size_t)len) < 0)
 		msg.kind = VIEW_STOPS;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Starts and ends the server. Its mount stays until then, also if it is dead: a reader must not
- * find an empty folder there. */
+/*
+ * Starts and stops the server of a view. The mount stays until the view is closed, even if the
+ * server is dead, because a reader must not find an empty folder there.
+ */
 #include <errno.h>
 #include <poll.h>
 #include <signal.h>
@@ -30,7 +32,7 @@ static void clear(const char *directory)
 	rmdir(directory);
 }
 
-/* It is named after this process, so that what a killed one has left is known. */
+/* The directory is named after this process, so that the leftovers of a killed one can be found. */
 static void choose_directory(char out[VT_PATH_MAX], const char *run_dir)
 {
 	snprintf(out, VT_PATH_MAX, "%s/views", run_dir);
@@ -44,7 +46,7 @@ static void choose_directory(char out[VT_PATH_MAX], const char *run_dir)
 	snprintf(out, VT_PATH_MAX, "%s/views/%d", run_dir, (int)getpid());
 }
 
-/* The terminal's signals and the caller's locks and connections are not for it. */
+/* The server must not get the terminal's signals, nor keep the caller's locks and connections. */
 static void __attribute__((noreturn))
 become_server(struct view *v, const struct view_options *options, int parent)
 {
@@ -112,7 +114,7 @@ int view_close(struct view *v, struct vt_fail *fail)
 {
 	struct pollfd gone = {.fd = v->end_fd, .events = POLLRDHUP};
 	shutdown(v->end_fd, SHUT_WR);
-	/* One that hangs on its disk is not waited for. */
+	/* A server that hangs on its disk is not waited for. */
 	bool ended = TEMP_FAILURE_RETRY(poll(&gone, 1, END_MS)) == 1;
 	if (v->server > 0 && (ended || kill(v->server, SIGKILL) == 0))
 		waitpid(v->server, NULL, ended ? 0 : WNOHANG);

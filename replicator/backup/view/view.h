@@ -13,8 +13,10 @@
 
 struct view_options {
 	const struct vt_unitconf *unit;
-	/* Where it is mounted; NULL: at a place of its own. The caller sees to it that nobody else
-	 * uses that name. The directory is made, and removed at the end. Only root may enter. */
+	/*
+	 * The mount point, or NULL to have one chosen. The caller must make sure that nobody else
+	 * uses that name. The directory is created, and removed at the end. Only root may enter it.
+	 */
 	const char *directory;
 	/* read limit; with 0, readers are limited only to half of the disk's time */
 	uint64_t bytes_per_s;
