@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* `vmtwin backup`: which unit is saved when and where. */
+/*
+ * `vmtwin backup`: parses the options, and decides which units are saved, when, and on which host.
+ */
 #include "commands/backups/backup.h"
 
 #include <errno.h>
@@ -26,8 +28,11 @@ static bool is_recorded(const struct backup *b)
 	       backup_is_fresh(&b->repository.conf, last.time, time(NULL));
 }
 
-/* The host that has made this night's point may have died before it could tell. In a damaged
- * repository it may not have read it back either. */
+/*
+ * Returns true if the unit has a backup of this night. The repository is searched too, because the
+ * host that made the backup may have died before it could record it. In a damaged repository that
+ * host may not have read it back either, so there it does not count.
+ */
 static bool has_fresh_point(struct backup *b)
 {
 	const struct backup_points *points = &b->repository.points;
@@ -48,20 +53,22 @@ static enum exit_code failed(const struct backup *b, const char *why)
 	return vt_error(EX_FAILED, "%s: no backup was made: %s", b->job.subject, why);
 }
 
-/* The rules of `keep` would give up whole points for damaged ones. */
+/* A damaged repository is not pruned: `keep` would delete whole backups and retain damaged ones. */
 static bool may_prune(const struct backup *b)
 {
 	return backup_prunes(&b->repository.conf) && b->reading.damage <= VT_DAMAGE_HEALED;
 }
 
-/* True: something was done about that error, so a second attempt may succeed. */
+/* Tries to remove the cause of `error`. Returns true if a second attempt may succeed. */
 static bool clear_the_way(struct backup *b, int error)
 {
 	struct vt_fail fail = {0};
 	if (error == -EUCLEAN && b->reading.damage != VT_DAMAGE_INSIDE)
 		return backup_read_back_and_report(b, true);
-	/* Without pruning, there is still what a failed attempt of borg has left in the way of the
-	 * next VM. */
+	/*
+	 * Even without pruning, the leftovers of borg's failed attempt must be freed, or they would
+	 * block the next VM.
+	 */
 	bool tidies = b->repository.conf.engine == BACKUP_BORG && !b->reading.damage;
 	if (error != -ENOSPC || !(may_prune(b) || tidies))
 		return false;
@@ -93,7 +100,10 @@ static enum exit_code save_here(struct backup *b, const struct vt_unitconf *unit
 	int rc = backup_list_and_check_if_due(b, &fail);
 	if (rc == 0 && b->if_due && has_fresh_point(b))
 		return EX_DONE;
-	/* While it has waited for its turn, the VM may have moved. That is no failed attempt. */
+	/*
+	 * The VM may have moved during the wait for the turn. That does not count as a failed
+	 * attempt.
+	 */
 	if (rc == 0 && backup_check_may_continue(b, true, &fail) < 0)
 		return failed(b, fail.text);
 	if (rc == 0) {
@@ -170,7 +180,7 @@ static enum exit_code back_up(struct backup *b, const char *name, bool named)
 	return code;
 }
 
-/* It works on the whole repository, so once is enough for all units. */
+/* Reassesses and compacts the whole repository, which is done once for all units. */
 static void finish(struct backup *b)
 {
 	struct vt_fail fail = {0};
@@ -183,7 +193,7 @@ static void finish(struct backup *b)
 		job_print(&b->job, "the space of old backups was not freed: %s", fail.text);
 }
 
-/* unit: NULL for all. */
+/* Backs up `unit`, or all units if it is NULL. */
 static enum exit_code back_up_units(struct backup *b, const char *unit)
 {
 	enum exit_code code = EX_DONE;
@@ -215,7 +225,7 @@ static enum exit_code make_repository(const struct backup_repository *r)
 	return EX_DONE;
 }
 
-/* The first line has the settings' digest, or "none"; the second one what is wrong. */
+/* Prints two lines: the digest of the settings or "none", and then what is wrong, if anything. */
 static enum exit_code probe(struct backup_repository *r)
 {
 	struct vt_fail fail = {0};

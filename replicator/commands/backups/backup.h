@@ -25,8 +25,8 @@ struct backup {
 	struct job_bar bar;
 	int task;
 	uint64_t began_ns;
-	unsigned
-	    unreported_polls; /* the polls in a row in which vmtwind has not reported the unit */
+	/* The number of polls in a row in which vmtwind has not reported the unit. */
+	unsigned unreported_polls;
 	bool viewing;
 };
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* When the repository is read back, and what is said and kept of the result. */
+/* Decides when the repository is read back, and prints and records the result. */
 #include <errno.h>
 #include <string.h>
 
@@ -32,7 +32,11 @@ static struct vt_outcome newest(const struct backup *b, enum vt_outcome_kind kin
 	return found;
 }
 
-/* The other host may have read since this one's last turn. The address is not for every account. */
+/*
+ * Loads the newest result, because the other host may have read the repository back since this
+ * host's last turn. Only a digest of the address is recorded, because not every account may see the
+ * address.
+ */
 static void load_reading(struct backup *b)
 {
 	char source[VT_HASH_MAX];
@@ -119,7 +123,7 @@ static int list(struct backup *b, struct vt_fail *fail)
 				    fail);
 }
 
-/* It comes before the night's backups, so that these do not build on what it finds damaged. */
+/* The check comes before the night's backups, so that they do not build on damaged data. */
 int backup_list_and_check_if_due(struct backup *b, struct vt_fail *fail)
 {
 	struct backup_repository *r = &b->repository;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* `vmtwin backup --list`. */
+/* `vmtwin backup --list`: prints the good backups, as a table or as JSON. */
 #include <string.h>
 
 #include "commands/backups/backup.h"

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* One attempt to save a unit: its view, and what a point must have. */
+/*
+ * One attempt to back up a unit: opens its view, checks that the files are complete, and saves
+ * them.
+ */
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,7 +16,7 @@
 #include "vm/disks/restoring.h"
 #include "commands/backups/backup.h"
 
-/* One serves all units, since they take turns. */
+/* All units use this one directory, because they are saved one after the other. */
 #define STAGE VT_RUN_DIR "/backup"
 
 static int open_view(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail)
@@ -39,7 +42,9 @@ static int open_view(struct backup *b, const struct vt_unitconf *unit, struct vt
 	return job_open_view(&b->job, &b->view, &options, false, fail);
 }
 
-/* A CD's image outside of the unit is no part of a point, and a shared disk is left out on purpose.
+/*
+ * Checks that the unit has every file that the VM needs. A CD image outside the unit is no part of
+ * a backup, and a shared disk is left out on purpose.
  */
 static int check_layers(struct def_vm *def, const struct vt_unitconf *unit,
 			const struct vm_saved *saved, struct vt_fail *fail)
@@ -60,7 +65,7 @@ static int check_layers(struct def_vm *def, const struct vt_unitconf *unit,
 	return 0;
 }
 
-/* A point without one of its files would displace those that have it (S14). */
+/* A backup that lacks one of the VM's files would displace older backups that have it (S14). */
 static int check_vm(struct backup *b, const struct vt_unitconf *unit, struct vt_fail *fail)
 {
 	struct vt_fail doubt;
@@ -87,7 +92,10 @@ static int check_vm(struct backup *b, const struct vt_unitconf *unit, struct vt_
 	return rc;
 }
 
-/* It names no command: status still shows it later, when that would begin a new restore. */
+/*
+ * The message recommends no command, because the status still shows it later, when that command
+ * would begin a new restore.
+ */
 static int check_restored(const char *files, struct vt_fail *fail)
 {
 	if (vm_is_half_restored(files))
@@ -95,7 +103,10 @@ static int check_restored(const char *files, struct vt_fail *fail)
 	return 0;
 }
 
-/* The engine's success is not enough: it may have saved what an ended view has left of the unit. */
+/*
+ * The engine's success is not enough: if the view has ended early, the engine may have saved only a
+ * part of the unit.
+ */
 static int close_view(void *ctx, struct vt_fail *fail)
 {
 	struct backup *b = ctx;
@@ -104,7 +115,10 @@ static int close_view(void *ctx, struct vt_fail *fail)
 	return view_close(&b->view, fail);
 }
 
-/* borg's shares show neither a lost file nor a chunk that was wrong before it got its checksum. */
+/*
+ * Returns true if the new backup is to be read back. borg's nightly check finds neither a lost file
+ * nor a chunk that was already wrong when it got its checksum.
+ */
 static bool reads_back(const struct backup *b)
 {
 	return b->reading.damage ||

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What a person may order about damage: `vmtwin backup --repair` and `--delete-damaged`. Both read
- * all of the repository first, because what an earlier reading has found may be over. */
+/*
+ * `vmtwin backup --repair` and `--delete-damaged`. Both first read the whole repository, because
+ * the damage that an earlier check has found may be gone.
+ */
 #include <errno.h>
 #include <unistd.h>
 
@@ -75,7 +77,7 @@ static enum exit_code repair(struct backup *b, const struct backup_consent *cons
 	return EX_DONE;
 }
 
-/* Files that were away during an earlier repair may be back. */
+/* Files that were absent during an earlier repair may be back. */
 static enum exit_code reindex(struct backup *b)
 {
 	struct vt_fail fail = {0};
@@ -100,7 +102,7 @@ enum exit_code backup_repair_damage(struct backup *b, const struct backup_consen
 
 /* ---- --delete-damaged ------------------------------------------------------------------------ */
 
-/* Another pair's points stay: its own backups may still heal them. */
+/* Another pair's backups are not deleted, because its own later backups may still heal them. */
 static int delete_point(const struct backup_repository *r, const struct backup_point *p,
 			struct vt_fail *fail)
 {

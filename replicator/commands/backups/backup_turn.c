@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The turn at the repository, and what ends it while an engine works. */
+/*
+ * Lets only one host at a time use the repository. The right to do so is called the turn. While an
+ * engine runs, this file checks that the host still has it, and shows the progress.
+ */
 #include <errno.h>
 #include <poll.h>
 #include <signal.h>
@@ -9,7 +12,8 @@
 #include "commands/backups/backup.h"
 
 #define TURN_MS (24L * 3600 * 1000)
-#define LOST_TURN_MS 15000     /* within which a host that has lost its turn stops its engine */
+/* A host that has lost its turn stops its engine within this time. */
+#define LOST_TURN_MS 15000
 #define MAX_UNREPORTED_POLLS 5 /* vmtwind may be busy, or be restarted */
 
 static volatile sig_atomic_t interrupted;
@@ -32,15 +36,17 @@ static void show_progress(struct backup *b)
 				.done_bytes = read < total ? read : total,
 				.bytes_per_s = read * 1000 / ms};
 	p.percent = read < total ? (long)(read * 100 / total) : 99;
-	/* While the engine starts, it has read only a few bytes, whose rate tells nothing. */
+	/* While the engine starts, it has read too few bytes for a meaningful rate. */
 	p.eta_s =
 	    read >= 1 << 20 && p.bytes_per_s ? (long)((total - p.done_bytes) / p.bytes_per_s) : -1;
 	vt_task_show(b->task, &p);
 	job_bar_show(&b->bar, b->job.subject, &p);
 }
 
-/* When corosync ends or splits, the other host can get a turn too. The repository's lock does not
- * keep it out. */
+/*
+ * When corosync stops or the cluster splits, the other host can get a turn too. The repository's
+ * lock does not keep that host out.
+ */
 static bool has_turn(struct backup *b, const struct status_unit *unit)
 {
 	b->paired |= unit && !unit->host[1].gone;
@@ -75,7 +81,7 @@ static int on_tick(void *ctx, struct vt_fail *fail)
 	return rc;
 }
 
-/* Only while an engine runs is there something to put in order. */
+/* Signals are caught only during a turn, because only a running engine needs cleaning up. */
 static void on_signals(void (*handler)(int))
 {
 	signal(SIGINT, handler);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin drill: its options, and on which host it runs. */
+/* vmtwin drill: parses the options, and chooses the host on which the drill runs. */
 #include "commands/backups/drill.h"
 
 #include <poll.h>
@@ -73,7 +73,7 @@ static void catch_signals(void (*handler)(int))
 	signal(SIGHUP, handler);
 }
 
-/* With the same options. Ctrl-C ends the drill there too. */
+/* Runs the drill on the other host, with the same options. Ctrl-C ends it there too. */
 static enum exit_code relay(struct job *job, const char *host, const struct vt_call *call)
 {
 	const char *words[2 * VT_GIVEN_MAX + 4] = {"drill", job->subject, "--here"},
@@ -117,7 +117,10 @@ static bool keeps_branch(const char *unit, const char *branch)
 	       fork_find_kept(&fork, branch, path, NULL) == 0;
 }
 
-/* NULL: none can boot the unit's copy now. A backup goes where the memory is free, if it can. */
+/*
+ * Returns the host for the drill, or NULL if none can boot the unit's copy now. If possible, a
+ * backup is booted on the secondary, whose memory is free.
+ */
 static const char *choose_host(struct job *job, const struct drill_options *w,
 			       struct status_overview *overview)
 {
@@ -153,7 +156,10 @@ static enum exit_code drill_unit(struct job *job, const struct vt_call *call,
 	return EX_DONE;
 }
 
-/* The exit code is that of the worst. A host that was needed for a VM is left in peace. */
+/*
+ * Drills each unit, and returns the worst exit code. Once this host was needed for a VM, the
+ * remaining drills are skipped.
+ */
 static enum exit_code drill_all(struct job *job, const struct vt_call *call,
 				const struct drill_options *w)
 {
@@ -185,7 +191,7 @@ static enum exit_code drill_all(struct job *job, const struct vt_call *call,
 	return worst;
 }
 
-/* It may have one on each host. */
+/* Ends the unit's drill. The unit may have one on each host. */
 static enum exit_code end_drill(struct job *job, const struct vt_call *call)
 {
 	struct status_overview overview;

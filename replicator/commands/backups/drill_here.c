@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* One drill on this host: its files, and what is said and recorded of it. */
+/* Runs one drill on this host: opens the files to boot, and prints and records the result. */
 #include <errno.h>
 #include <limits.h>
 #include <stdlib.h>
@@ -31,7 +31,7 @@ struct source {
 	struct job *job;
 	struct vt_unitconf conf;
 	char files[PATH_MAX + 16], name[sizeof((struct vt_outcome *)0)->source];
-	bool counts; /* it is what the site relies on, so its result is recorded */
+	bool counts; /* The site relies on this source, so the result is recorded. */
 	struct view view;
 	struct backup_mount mount;
 	bool has_view, has_mount;
@@ -65,7 +65,7 @@ static int open_copy(struct source *s, const char *at, struct vt_fail *fail)
 	return 0;
 }
 
-/* A whole point says itself where its files belong, so it needs no unit on this host. */
+/* A complete backup has its own unit file, so it needs no unit on this host. */
 static int open_directory(struct source *s, const char *directory, const char *unit,
 			  struct vt_fail *fail)
 {
@@ -139,8 +139,10 @@ static int open_branch(struct source *s, const char *name, struct vt_fail *fail)
 	return 0;
 }
 
-/* Nothing writes to such a store. Its VM's start here ends the drill, and discard-fork only renames
- * it. */
+/*
+ * The store needs no view, because nothing writes to it. If its VM starts here, that ends the
+ * drill, and discard-fork only renames the store.
+ */
 static int open_side(struct source *s, struct vt_fail *fail)
 {
 	struct vt_kv facts;
@@ -173,7 +175,7 @@ static int open_source(struct source *s, const struct drill_options *w, struct v
 	return open_copy(s, at, fail);
 }
 
-/* A guest whose view has ended got errors, so its failure says nothing. */
+/* If the view has ended early, the guest got read errors, so a failed boot is no result. */
 static void close_source(struct source *s, struct drill *d)
 {
 	struct vt_fail why = {.code = 0};
@@ -190,7 +192,7 @@ static void close_source(struct source *s, struct drill *d)
 		close(s->lock);
 }
 
-/* ---- what is said ---------------------------------------------------------------------------- */
+/* ---- output and results ---------------------------------------------------------------------- */
 
 static const char *result_of(const struct drill *d, char *out, size_t cap)
 {
@@ -227,7 +229,10 @@ static void report_event(const struct drill *d, enum drill_event event, const ch
 		       VT_SHELL("vmtwin", "drill", d->unit, "--end"));
 }
 
-/* A guest that was kept may have had a person's help, so it proves nothing. */
+/*
+ * Prints and records the result. The result of --keep is not recorded, because a person may have
+ * helped the guest.
+ */
 static enum exit_code conclude(const struct source *s, struct drill *d)
 {
 	char line[1024] = "drill: ", picture[DIR_PATH_MAX], kept[PATH_MAX];

@@ -8,7 +8,10 @@
 #include "base/text/base64.h"
 #include "commands/job/job.h"
 
-/* An errand carries text, and not much of it: pieces in base64, and then an empty one. */
+/*
+ * An errand carries only a limited amount of text. So the picture comes as pieces in base64,
+ * followed by an empty piece.
+ */
 static enum exit_code fetch(struct job *job, const char *host)
 {
 	for (unsigned piece = 0; piece <= VT_PICTURE_MAX / VT_PICTURE_PIECE + 1; piece++) {

@@ -26,7 +26,10 @@ static void on_signal(int number)
 	ended = number;
 }
 
-/* In mode async, what the guest has just flushed may still be on its way. */
+/*
+ * Returns true if the secondary has all writes. In mode async, data that the guest has just flushed
+ * may still be on its way.
+ */
 static bool has_arrived(const char *unit)
 {
 	struct vt_kv reply;
@@ -35,7 +38,10 @@ static bool has_arrived(const char *unit)
 	       vt_kv_long(&reply, "ahead", 0) == 0;
 }
 
-/* Its line is what the view waits for. False: that has not come in time. */
+/*
+ * Prints the line that the view waits for, and waits until the view releases the freeze. Returns
+ * false if no release has come in time.
+ */
 static bool claim(const char *unit, int handle, long ticket)
 {
 	uint64_t end_ns = vt_boottime_in_ms(VM_QUIESCE_S * 1000);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin view: a person's own command in a view. */
+/* vmtwin view: runs the user's command in a view of a unit, or in a mounted backup. */
 #include <errno.h>
 #include <signal.h>
 #include <stdio.h>
@@ -26,7 +26,7 @@ static const char *hint_for(const char *program)
 	return "";
 }
 
-/* As system() does it: the command has the terminal, and decides what Ctrl-C means. */
+/* As with system(), the command has the terminal, and decides what Ctrl-C means. */
 static enum exit_code run_in(const char *directory, const char *const *words)
 {
 	int status = W_EXITCODE(NOT_STARTED, 0);
@@ -48,7 +48,10 @@ static enum exit_code run_in(const char *directory, const char *const *words)
 						  : BY_SIGNAL + WTERMSIG(status));
 }
 
-/* Standard output is the command's alone: it may be an archive. Returns it for restore_output(). */
+/*
+ * Redirects our standard output to standard error, because the command's output may be an archive.
+ * Returns the original descriptor for restore_output().
+ */
 static int divert_output(void)
 {
 	int output = dup(STDOUT_FILENO);
@@ -63,7 +66,7 @@ static void restore_output(int output)
 	close(output);
 }
 
-/* The command and its output belong to this host, so it is not passed on to the other one. */
+/* The command and its output belong to this host, so it is not relayed to the other one. */
 static enum exit_code need_host(struct job *job)
 {
 	struct status_overview overview;

@@ -45,7 +45,7 @@ static int enter_own_mounts(struct vt_fail *fail)
 	return 0;
 }
 
-/* The backup says itself where its files were, so this host need not have the unit. */
+/* The backup records where its files were, so this host need not have the unit. */
 static int read_unit(struct backup_view *v, const struct backup_point *point, struct vt_fail *fail)
 {
 	static char text[VT_CONF_FILE_MAX];
@@ -86,7 +86,7 @@ static int add_disk(const struct vt_layer *top, struct vt_fail *fail)
 	return 0;
 }
 
-/* A disk that cannot be shown must not keep a person from the others. */
+/* A disk that cannot be shown only causes a warning, so that the others can still be read. */
 static void add_disks(const struct backup_view *v)
 {
 	struct vt_fail why = {0};

@@ -20,7 +20,7 @@ struct backup_view {
 };
 
 /*
- * Mounts the unit's point that `point_name` names, or its newest one if wish is NULL, and shows it
+ * Mounts the unit's point that `point_name` names, or its newest one if that is NULL, and shows it
  * at BACKUP_VIEW_FOLDER in a new mount namespace. Returns 0, or a negative errno with `fail` set.
  * Call backup_view_close() afterwards, also after a failure.
  */

@@ -21,7 +21,7 @@ const char *job_view_host(const struct status_unit *unit)
 			return NULL;
 		if (status_is_primary(h))
 			primary = h;
-		/* Of two, both hosts choose the same. */
+		/* If there are two secondaries, both hosts choose the same one. */
 		else if (h->state == VT_MIRROR_SECOND && h->uptodate == 1 &&
 			 (!secondary || strcmp(h->name, secondary->name) < 0))
 			secondary = h;
@@ -31,7 +31,10 @@ const char *job_view_host(const struct status_unit *unit)
 	return primary ? primary->name : NULL;
 }
 
-/* True: the relayed job goes on, and has spoken or the time is up. */
+/*
+ * Follows the relayed job until it ends, the time is up or, with until_it_speaks, it has printed
+ * something. Returns true if it is still running.
+ */
 static bool follow(struct job *job, struct job_relay *relay, bool until_it_speaks)
 {
 	uint64_t end_ns = vt_boottime_in_ms(FREEZE_MS);

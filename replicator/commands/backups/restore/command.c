@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin restore: its options, and which kind of restore they mean. */
+/* vmtwin restore: parses the options, and chooses between a restore in place and a new VM. */
 #include <stdlib.h>
 
 #include "base/conf/unit_names.h"
@@ -7,7 +7,7 @@
 #include "commands/job/ask.h"
 #include "commands/backups/restore/restore.h"
 
-/* The unit may be that of a new VM, whose restore was interrupted. */
+/* An existing unit is restored in place, unless it is a new VM whose restore was interrupted. */
 static bool is_in_place(struct restore *r)
 {
 	struct vt_unitconf conf;

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A restore into the VM's own unit. The VM runs on until the backup is fetched and checked. */
+/*
+ * Restores a backup into the VM's own unit. The VM keeps running until the backup is fetched and
+ * checked.
+ */
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -23,7 +26,9 @@ struct place {
 	enum { FETCH, SWAP, START } step; /* with which this run begins */
 };
 
-/* Either host has the marks in its store. */
+/*
+ * Finds the primary, and the step with which to begin. Both hosts have the marks in their stores.
+ */
 static enum exit_code inspect_unit(struct place *p)
 {
 	struct restore *r = p->r;
@@ -80,7 +85,10 @@ static enum exit_code ask(const struct place *p)
 	return code;
 }
 
-/* Another directory may have the same name on the other host. */
+/*
+ * A --from outside the unit cannot be relayed: on the other host, that path may be another
+ * directory.
+ */
 static bool can_relay(const struct place *p)
 {
 	return !p->r->from[0] || vt_path_inside(p->r->from, p->conf.directory);
@@ -94,7 +102,10 @@ static enum exit_code refuse_relay(const struct place *p)
 			p->primary, p->r->from, VT_SHELL("vmtwin", "move", p->r->unit));
 }
 
-/* This host's copy of a mark may be outdated, so only what was confirmed goes with --yes. */
+/*
+ * Runs the restore on the primary. This host's copy of a mark may be outdated, so --yes is passed
+ * only if the person has confirmed.
+ */
 static enum exit_code relay(const struct place *p)
 {
 	const struct restore *r = p->r;
@@ -111,7 +122,10 @@ static enum exit_code relay(const struct place *p)
 	return job_relay(p->job, p->primary, words);
 }
 
-/* Before the mark, with which the present VM would not start either. */
+/*
+ * This is checked before the mark is written, because with the mark the present VM would not start
+ * either.
+ */
 static enum exit_code may_replace(struct place *p)
 {
 	struct vt_fail ignored;
@@ -140,7 +154,9 @@ static enum exit_code fetch(struct place *p)
 	if (rc < 0)
 		return job_fail(p->job, "cannot make %s/" VM_UNUSED_DIR ": %s", directory,
 				strerror(-rc));
-	/* With the files that it is about to fetch, an old mark would seem valid again. */
+	/*
+	 * An old mark is emptied, because with the newly fetched files it would seem valid again.
+	 */
 	struct restore_mark old;
 	if (restore_mark_read(&old, directory, VM_RESTORING)) {
 		rc = vt_put_file(directory, VM_RESTORING, "", 0600);
@@ -228,7 +244,7 @@ enum exit_code restore_in_place(struct restore *r)
 				"its newest backup was made by another pair, and may be of another "
 				"VM. To take it: `%s`",
 				VT_SHELL("vmtwin", "restore", r->unit, r->point.name));
-	/* A VM that has run on since an interrupted restore may have days of new work. */
+	/* A VM that has kept running since an interrupted restore may have days of new work. */
 	if ((p.step == FETCH || (p.step == SWAP && p.vm.node[0])) && ask(&p) != EX_DONE)
 		return EX_FAILED;
 	if (!here && !job_is_relayed())

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A restore as a new VM. Its directory gets its name only when it is complete, and libvirt gets the
- * VM only after that. From there on it is an ordinary VM, which is protected as any other.
+ * Restores a backup as a new VM. The directory gets its final name only when it is complete, and
+ * only then is the VM defined in libvirt. From there on it is an ordinary VM, and is protected like
+ * any other.
  */
 #include <stdlib.h>
 #include <string.h>

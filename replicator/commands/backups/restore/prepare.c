@@ -51,7 +51,10 @@ static int failed(const struct preparing *p, int rc, const char *path)
 	return 0;
 }
 
-/* Without vmtwin's comment, to be freed. It says what root runs, so it must be root's. */
+/*
+ * Returns the file's XML without vmtwin's comment, or NULL with p->fail set. The caller frees it.
+ * The XML decides what root runs, so only root may have been able to change the file.
+ */
 static char *read_xml(const struct preparing *p, const char *name, struct vm_saved *saved)
 {
 	struct vt_fail doubt = {0}, why = {0};
@@ -85,7 +88,7 @@ static int take_xml(struct preparing *p, char *xml)
 	return 0;
 }
 
-/* The backup's files, as if they were that directory. */
+/* Returns a description under which the backup's files appear to be in `directory`. */
 static struct vt_disks seen_as(const struct preparing *p, const char *directory)
 {
 	return (struct vt_disks){.directory = directory, .at = p->files->at};
@@ -106,7 +109,9 @@ static int read_definition(struct preparing *p)
 	return rc;
 }
 
-/* Without its unit, or after a rename, a VM's name is not known: it is that of the only definition.
+/*
+ * Reads the VM's definition. If the unit is gone or was renamed, the VM's name is not known, and is
+ * taken from the only definition in the backup.
  */
 static int find_definition(struct preparing *p)
 {
@@ -140,7 +145,10 @@ static int find_definition(struct preparing *p)
 	return 0;
 }
 
-/* The longest end of the image's path that is a file of the backup tells the old directory. */
+/*
+ * Derives the VM's old directory from an image's path. It is what precedes the longest suffix that
+ * names a file of the backup.
+ */
 static void try_image(struct preparing *p, const char *path)
 {
 	struct stat st;
@@ -191,8 +199,11 @@ static bool is_raw(const struct preparing *p, const char *image)
 	return false;
 }
 
-/* An absolute name leads to the original's base, which its VM may change. The head of a raw disk is
- * the guest's data. The image keeps its time, by which the agent knows it. */
+/*
+ * Makes the name of an image's backing file relative. An absolute name would lead to the original's
+ * base image, which the original VM may change. A raw disk is left alone, because its header is the
+ * guest's data. The image keeps its modification time, by which the agent recognises it.
+ */
 static int name_base(struct preparing *p, int fd, const char *name, const struct stat *st)
 {
 	char old[VT_PATH_MAX], base[VT_PATH_MAX];
@@ -214,7 +225,10 @@ static int name_base(struct preparing *p, int fd, const char *name, const struct
 	return 0;
 }
 
-/* libvirt counts an image's users in its attributes, and would count the VM that was backed up. */
+/*
+ * libvirt counts an image's users in extended attributes. These are removed, or it would still
+ * count the VM that was backed up.
+ */
 static int sanitize_file(struct preparing *p, const FTSENT *e, const char *name)
 {
 	static const char *const labels[] = {"dac",	"ref_dac",     "timestamp_dac",
@@ -255,7 +269,10 @@ static int sanitize_other(const struct preparing *p, const FTSENT *e, const char
 	return 0;
 }
 
-/* Without vmtwin's comment: with it, a host of the same name would take it for deleted since. */
+/*
+ * Rewrites the XML of a snapshot or checkpoint. vmtwin's comment is dropped: with it, a host of the
+ * same name would assume that the entry was deleted since the backup.
+ */
 static int rewrite_history(struct preparing *p, const FTSENT *e, const char *name)
 {
 	struct vm_saved saved = {.intact = false};
@@ -325,8 +342,10 @@ static int check_place(const struct preparing *p, const struct vt_layer *l)
 	return 0;
 }
 
-/* S14. No VM is replaced by one that lacks a disk. A new VM is still worth having without a disk
- * that holds none of its data, and any VM without another file. */
+/*
+ * S14: no VM is replaced by one that lacks a disk. A new VM is still worth having without a disk
+ * that holds none of its data, and any VM is without a file that is not a disk.
+ */
 static int check_files(struct preparing *p)
 {
 	struct vt_walk walk = vt_layers_of(&p->def, seen_as(p, p->files->directory));
@@ -347,7 +366,10 @@ static int check_files(struct preparing *p)
 	return 0;
 }
 
-/* The record keeps what the agent needs to choose the images as in a takeover at that moment. */
+/*
+ * Adapts the saved record to the new directory. It keeps what the agent needs to choose the images
+ * as it would have in a takeover at the moment of the backup.
+ */
 static int move_record(struct preparing *p)
 {
 	struct vm_saved *s = &p->saved;
@@ -379,7 +401,10 @@ static int move_record(struct preparing *p)
 	return 0;
 }
 
-/* A new VM is libvirt's first, so it gets now what the agent does before a start. */
+/*
+ * A new VM is defined in libvirt before it is protected, so this does what the agent does before a
+ * start.
+ */
 static int fit_new_vm(struct preparing *p)
 {
 	const struct restore_files *f = p->files;
@@ -406,7 +431,10 @@ static int fit_new_vm(struct preparing *p)
 	return take_xml(p, xml);
 }
 
-/* With a file `current`, even an empty one, libvirt forgets what the unit does not have. */
+/*
+ * If a file `current` exists, even an empty one, libvirt is made to forget the snapshots or
+ * checkpoints that the unit does not have.
+ */
 static int mark_history(const struct preparing *p, const char *kind)
 {
 	const char *path = VT_WORD("%s/%s", p->files->at, kind);
@@ -430,7 +458,10 @@ static int write_definition(struct preparing *p)
 	return failed(p, rc, "the definition");
 }
 
-/* The unit keeps its own unused/. The mark of a copied TPM would let libvirt's state win. */
+/*
+ * Removes what must not be restored. The unit keeps its own unused/. The mark of a copied TPM would
+ * give libvirt's state priority over the backup's.
+ */
 static int drop_leftovers(const struct preparing *p)
 {
 	const char *at = p->files->at, *unused = VT_WORD("%s/" VM_UNUSED_DIR, at);
@@ -445,7 +476,10 @@ static int drop_leftovers(const struct preparing *p)
 	return dir_remove_tree(unused, p->fail);
 }
 
-/* A backup may be older than these defaults. Returns the XML, to be freed; NULL: no memory. */
+/*
+ * Applies the current disk defaults, which an older backup may lack. Returns the XML, which the
+ * caller frees, or NULL if memory runs out.
+ */
 static char *with_tuned_disks(const struct preparing *p)
 {
 	bool changed = false;

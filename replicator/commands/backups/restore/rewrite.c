@@ -26,12 +26,15 @@ static bool is_domain(const xmlNode *n)
 	return vt_xml_is(n, "domain") || vt_xml_is(n, "inactiveDomain");
 }
 
-/* owner: the element or attribute that has the text. NULL: it stays. */
+/*
+ * Returns the replacement for `text`, or NULL if it stays. `owner` is the element or attribute that
+ * has the text.
+ */
 static const char *new_text(const struct restore_change *c, const xmlNode *owner, const char *text,
 			    char out[VT_PATH_MAX])
 {
 	const xmlNode *above = owner->parent;
-	/* By a new generation id the guest learns that its time has been turned back. */
+	/* A new generation id shows the guest that it was restored to an earlier state. */
 	if (vt_xml_is(owner, "genid"))
 		return above->parent && above->parent->type == XML_DOCUMENT_NODE ? "" : NULL;
 	if (c->name && vt_xml_is(owner, "name") && is_domain(above))
@@ -40,7 +43,9 @@ static const char *new_text(const struct restore_change *c, const xmlNode *owner
 	    ((vt_xml_is(owner, "uuid") && is_domain(above)) ||
 	     (vt_xml_is(owner, "entry") && strcmp(vt_xml_attr(owner, "name"), "uuid") == 0)))
 		return c->uuid;
-	/* It is derived, so that the definition and each snapshot get the same one. */
+	/*
+	 * The new MAC address is a hash, so that the definition and each snapshot get the same one.
+	 */
 	if (c->uuid && owner->type == XML_ATTRIBUTE_NODE && vt_xml_is(above, "mac") &&
 	    strcmp((const char *)owner->name, "address") == 0) {
 		uint64_t bits = vt_stamp(vt_stamp(0, c->uuid, strlen(c->uuid)), text, strlen(text));
@@ -53,7 +58,7 @@ static const char *new_text(const struct restore_change *c, const xmlNode *owner
 	return out;
 }
 
-/* An element or an attribute. True: something has changed. */
+/* Rewrites an element or attribute and its children. Returns true if anything has changed. */
 static bool rewrite_node(const struct restore_change *c, xmlNode *n)
 {
 	char room[VT_PATH_MAX];
@@ -103,7 +108,7 @@ bool restore_base_name(const struct restore_change *c, const char *image, const 
 	for (const char *slash = image; len < VT_PATH_MAX - 4 && (slash = strchr(slash, '/'));
 	     slash++)
 		len += (size_t)snprintf(out + len, 4, "../");
-	/* QEMU takes what stands before a colon for a protocol. */
+	/* QEMU would read the text before a colon as a protocol. */
 	len += (size_t)snprintf(out + len, VT_PATH_MAX - len, "%s%s",
 				strchr(name, ':') || name[0] == '/' ? "./" : "", name);
 	return len <= strlen(base) && len < VT_PATH_MAX;

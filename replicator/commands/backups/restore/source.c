@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Where a restore's files come from: a repository, or a directory. */
+/* Chooses and fetches the files of a restore, from a repository or from a directory. */
 #include <errno.h>
 #include <fnmatch.h>
 #include <stdlib.h>
@@ -120,7 +120,10 @@ static int show(void *ctx, struct vt_fail *fail)
 	return 0;
 }
 
-/* Afterwards `into` has what a point has. A directory may have that too, or only the VM's files. */
+/*
+ * Fetches the files, so that `into` has the layout of a backup. A directory given with --from may
+ * have that layout too, or only the VM's files.
+ */
 static enum exit_code get(struct restore *r, const char *into)
 {
 	struct vt_fail fail = {0};
@@ -152,7 +155,7 @@ static unsigned own_qemu_major(void)
 	return major;
 }
 
-/* Each run has a directory of its own, which the engine of a killed one does not know. */
+/* Each run fetches into a directory of its own, which the engine of a killed run does not know. */
 static enum exit_code fetch_into(struct restore *r, struct restore_files *files, const char *work,
 				 const char *ready)
 {

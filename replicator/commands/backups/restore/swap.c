@@ -95,7 +95,10 @@ static int move(const char *from, const char *to, struct vt_fail *fail)
 	return 0;
 }
 
-/* first: is moved before the other entries, or else after them. */
+/*
+ * Moves the entries of `from` to `to`. The file `definition` is moved first if `first` is set, and
+ * otherwise last.
+ */
 static int move_all(const char *from, const char *to, const char *definition, bool first,
 		    struct vt_fail *fail)
 {
@@ -140,7 +143,10 @@ int restore_swap(const struct restore_mark *mark, const char *directory, struct 
 		rc = move_aside(mark, directory, definition, fail);
 	if (rc < 0)
 		return rc;
-	/* What libvirt has got since the file's time counts as a person's change. */
+	/*
+	 * The definition gets the current time, because a definition that libvirt has received
+	 * since the file's time counts as a person's change.
+	 */
 	utimensat(AT_FDCWD, VT_WORD("%s/%s", incoming, definition), NULL, AT_SYMLINK_NOFOLLOW);
 	rc = move_all(incoming, directory, definition, false, fail);
 	if (rc < 0)
