@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The errands. Each is what root could type on this host. */
+/*
+ * Implements the errands, and checks who may request each. An errand does only what root could type
+ * on this host.
+ */
 #include "commands/errands/errands.h"
 
 #include <errno.h>
@@ -43,7 +46,7 @@ struct task {
 	char file[VT_CONF_FILE_MAX]; /* the unit's on this host; "": there is none */
 };
 
-/* A text as a file, for as long as fd is open. */
+/* A text in a memory file, which other programs can open at `path` while `fd` is open. */
 struct input {
 	int fd;
 	char path[64];
@@ -83,7 +86,9 @@ static enum exit_code show_file(struct task *t)
 	return EX_DONE;
 }
 
-/* What an interrupted `vmtwin protect` has left here: that unit, without any data. */
+/*
+ * Returns true if an interrupted `vmtwin protect` has left this very unit here, without any data.
+ */
 static bool is_created(const struct task *t)
 {
 	char data[DIR_PATH_MAX];
@@ -91,7 +96,7 @@ static bool is_created(const struct task *t)
 	       dir_join(data, t->conf.store, "data") == 0 && dir_kind(data) == DIR_EMPTY;
 }
 
-/* An empty copy, which the other host will fill. */
+/* Creates an empty copy of the unit, which the other host will fill. */
 static enum exit_code run_create(const struct task *t, const char *option)
 {
 	struct input file = {.fd = -1};
@@ -120,7 +125,7 @@ static enum exit_code try_create(struct task *t)
 	return run_create(t, "--dry-run");
 }
 
-/* What this host lacks for the definition in the request's text. */
+/* Prints what this host lacks to run the definition in the request's text. */
 static enum exit_code lacks(struct task *t)
 {
 	struct input file = {.fd = -1}, xml = {.fd = -1};
@@ -137,8 +142,10 @@ static enum exit_code lacks(struct task *t)
 	return code;
 }
 
-/* Prints what keeps the VM from arriving here live. Its host asks every minute, so a libvirt that
- * hangs must not keep other errands waiting. */
+/*
+ * Prints what keeps the VM from moving here live. The VM's host asks every minute, so a libvirt
+ * that hangs must not keep other errands waiting.
+ */
 static enum exit_code judge_arrival(struct task *t)
 {
 	struct input needs = {.fd = -1};
@@ -249,7 +256,7 @@ static enum exit_code show_copy(struct task *t)
 		      d.standing == CORE_SOLO || d.standing == CORE_PAIRED ? "newest" : "old");
 }
 
-/* As `release` leaves them. */
+/* Succeeds if this host has the VM's files but no unit file, as after `vmtwin release`. */
 static enum exit_code has_files(struct task *t)
 {
 	if (t->file[0] || dir_kind(t->conf.directory) != DIR_FILLED)
@@ -257,7 +264,7 @@ static enum exit_code has_files(struct task *t)
 	return EX_DONE;
 }
 
-/* Refused while the unit runs here. The files stay. */
+/* Removes the unit, but keeps its files. This is refused while the unit runs here. */
 static enum exit_code destroy(struct task *t)
 {
 	return run(t, ARGV(VMTWIN, "destroy", t->conf.name, "--keep-data", "--force"));
@@ -293,7 +300,7 @@ static enum exit_code show_log(struct task *t)
 	if (all && fclose(all) != 0)
 		rc = -ENOMEM;
 	if (rc == 0 || rc == -ENOENT) {
-		/* So many lines are longer than a reply, so either limit shows here. */
+		/* LOG_LINES_MAX lines are longer than a reply, so this detects both limits. */
 		bool cut = len > LOG_BYTES_MAX;
 		const char *from =
 		    cut ? memchr(text + len - LOG_BYTES_MAX, '\n', LOG_BYTES_MAX) : NULL;
@@ -318,7 +325,10 @@ static enum exit_code show_room(struct task *t)
 	return EX_DONE;
 }
 
-/* The request's text is the number of a piece. It is printed in base64; after the last, nothing. */
+/*
+ * Prints a piece of the drill's picture in base64, or nothing after the last piece. The request's
+ * text is the number of the piece.
+ */
 static enum exit_code show_picture(struct task *t)
 {
 	static char piece[VT_PICTURE_PIECE];
@@ -345,7 +355,7 @@ static enum exit_code show_installing(struct task *t)
 	return vt_is_installing() ? (enum exit_code)VT_INSTALLING_EXIT : EX_DONE;
 }
 
-/* Older releases do not know such an errand. */
+/* Only shows that this release has a feature: older releases do not know the errand. */
 static enum exit_code affirm(struct task *t)
 {
 	(void)t;
@@ -372,7 +382,7 @@ enum subject {
 	UNIT,
 	NEW_UNIT, /* the request has its file */
 	HOST,
-	WORDS, /* of a command, whose row says what it is about */
+	WORDS, /* a relayed command; its row in commands/table.h gives the subject */
 	SITE,  /* the site's file names who may ask */
 };
 
@@ -416,7 +426,7 @@ static const struct errand_row {
     {"follow", follow, HOST, false},
 };
 
-/* This host is one of the unit's two, and so is the sender. */
+/* Returns true if both this host and the sender are among the unit's two hosts. */
 static bool is_of_pair(struct errands_host *self, uint32_t sender, const struct vt_unitconf *conf)
 {
 	if (vt_unitconf_slot(conf, self->name) < 0)
@@ -427,8 +437,10 @@ static bool is_of_pair(struct errands_host *self, uint32_t sender, const struct 
 	return sender == self->node || (peer && peer->id == sender);
 }
 
-/* The sender shares a unit with this host. One without units is of no pair yet, and takes part in
- * making its first. */
+/*
+ * Returns true if the sender shares a unit with this host. A host without units belongs to no pair
+ * yet; if `first` is set, it accepts any sender, so that its first unit can be made.
+ */
 static bool is_of_any_pair(struct task *t, uint32_t sender, bool first)
 {
 	struct vt_unitconf conf;
@@ -471,7 +483,7 @@ static enum exit_code run_for_site(struct task *t, const struct errand_row *e, u
 	return e->run(t);
 }
 
-/* If the unit has no valid file here, the command says so itself, or makes one. */
+/* If the unit has no valid file here, the command itself reports that, or creates one. */
 static enum exit_code run_for_words(struct task *t, const struct errand_row *e, uint32_t sender)
 {
 	bool allowed = relay_read(&t->command, t->request->text);

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin-errands --fd N HOST: gives tickets, and runs one request after the other. */
+/*
+ * The main loop of `vmtwin-errands --fd N HOST`. It issues tickets, and runs the requests one after
+ * the other.
+ */
 #include <errno.h>
 #include <signal.h>
 #include <stdlib.h>
@@ -22,7 +25,7 @@ struct server {
 	char output[ERRAND_TEXT_MAX];
 };
 
-/* While corosync reads its configuration, the nodes from before apply. */
+/* While corosync reloads its configuration, the previous list of nodes is used. */
 static bool know_nodes(struct server *s, struct vt_fail *fail)
 {
 	enum vt_family family;
@@ -83,7 +86,7 @@ int main(int argc, char **argv)
 	s.self.name = argv[3];
 	s.self.site_conf = VT_SITE_CONF;
 	s.self.unit_dir = VT_UNIT_DIR;
-	/* That corosync is away, vmtwind logs. */
+	/* Nothing is logged here, because vmtwind logs that corosync is not running. */
 	if (vt_nodes_feed_open(&s.nodes, &fail) < 0 || errand_group_join(&s.group, &fail) < 0)
 		return EX_FAILED;
 	s.self.node = vt_cpg_self_node(s.group.cpg);

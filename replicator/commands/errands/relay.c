@@ -53,7 +53,7 @@ static void reap(struct relay *r)
 		dprintf(r->errors, "it was killed; run the same command again\n");
 }
 
-/* Of those that do not run, the one that was not asked about for the longest time. */
+/* Returns the slot without a running job that was polled longest ago, or NULL if all are in use. */
 static struct relay *find_free(struct relays *all)
 {
 	struct relay *found = NULL;
@@ -115,7 +115,7 @@ enum exit_code relay_follow(struct relays *all, const char *request, FILE *out)
 	for (struct relay *r = all->relay; id && r < all->relay + RELAYS_MAX; r++) {
 		if (r->id != id)
 			continue;
-		reap(r); /* first: then all of its output is there */
+		reap(r); /* Reap before reading, so that the output of an ended job is complete. */
 		r->asked_ns = vt_boottime_ns();
 		ssize_t n = pread(r->output, piece, sizeof piece, (off_t)strtoll(end, NULL, 10));
 		bool ended = !r->pid && (n <= 0 || !piece[0]); /* a reply ends at a NUL */
