@@ -9,19 +9,21 @@
 
 #include "commands/job/beneath.h"
 
-#define PIECE (4u << 20) /* read of one file, then of the other: few seeks on a hard disk */
+/* This much is read of one file, and then of the other, so a hard disk seeks rarely. */
+#define PIECE (4u << 20)
 
 struct side {
 	int fd;
 	uint8_t *mem;
 	uint64_t size;
-	uint64_t data, end; /* the data at or behind the place that was asked for last */
+	/* The extent of data at or after the position that was last requested. */
+	uint64_t data, end;
 };
 
 struct found {
 	differ_range_fn range;
 	void *ctx;
-	uint64_t offset, length; /* not reported yet: it may go on */
+	uint64_t offset, length; /* not reported yet, because the range may grow */
 };
 
 static void find_data_extent(struct side *s, uint64_t pos)
@@ -36,7 +38,7 @@ static void find_data_extent(struct side *s, uint64_t pos)
 	off_t end = -1;
 	if (data >= 0)
 		end = lseek(s->fd, data, SEEK_HOLE);
-	s->data = data < 0 ? pos : (uint64_t)data; /* can't be told: it is read */
+	s->data = data < 0 ? pos : (uint64_t)data; /* if holes are unknown, all is read */
 	s->end = end <= data ? UINT64_MAX : (uint64_t)end;
 }
 
@@ -88,7 +90,7 @@ static int compare(struct side side[2], struct work *work, struct found *f, int 
 			pos = data & ~(uint64_t)(DIFFER_GRAIN - 1);
 		size_t length = size - pos < PIECE ? (size_t)(size - pos) : PIECE;
 		for (*at = 0; *at < 2; ++*at) {
-			/* whole blocks, as reading past the page cache needs them */
+			/* Direct I/O needs whole blocks. */
 			size_t blocks = (length + BENEATH_ALIGN - 1) & ~(size_t)(BENEATH_ALIGN - 1);
 			int rc = fill(&side[*at], pos, blocks, work);
 			if (rc < 0)

@@ -7,8 +7,8 @@
 
 #include "commands/job/work.h"
 
-#define DIFFER_GRAIN \
-	65536u /* ranges begin and end at multiples of this, or at the end of the file */
+/* Ranges begin and end at multiples of this, or at the end of the file. */
+#define DIFFER_GRAIN 65536u
 
 /* Is called for each differing range, in order. The offset and the length are in bytes. */
 typedef void (*differ_range_fn)(void *ctx, uint64_t offset, uint64_t length);

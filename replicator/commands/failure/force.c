@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * vmtwin force-primary: the operator's word that this host's data is to be used, though it may not
- * be the newest (S8). What may be lost is told first; the decision core records a forced era.
+ * vmtwin force-primary: the operator decides that this host's data is to be used, although it may
+ * not be the newest (S8). The command first shows what may be lost. The decision core records a
+ * forced era.
  */
 #include <errno.h>
 #include <stdio.h>
@@ -25,7 +26,7 @@ static enum exit_code not_started(const char *unit, const struct vt_fail *fail)
 			fail->text, unit);
 }
 
-/* Why the core would refuse, said before anybody is asked anything. */
+/* Prints why the core refuses. If possible, this comes before the operator is asked to confirm. */
 static enum exit_code refused(const char *unit, long rc, const char *why, const struct vt_kv *facts)
 {
 	bool primary = strcmp(daemon_word(facts, "role"), "primary") == 0 &&
@@ -106,7 +107,8 @@ static enum exit_code force(const char *unit, bool yes)
 		return vt_error(EX_NO_ANSWER,
 				"%s: %s; to see whether it was done, run `vmtwin explain %s`", unit,
 				fail.text, unit);
-	if (rc == -EALREADY || rc == -EBUSY || rc == -ENOSYS) /* changed since it was asked */
+	/* The state has changed since the first request. */
+	if (rc == -EALREADY || rc == -EBUSY || rc == -ENOSYS)
 		return refused(unit, rc, fail.text, &facts);
 	if (rc != 0)
 		return vt_error(EX_FAILED, "%s: refused: %s", unit, fail.text);

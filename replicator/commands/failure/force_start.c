@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * vmtwin force-start: the operator's word that the VM is to start with what the unit has. It
- * changes the saved definition as a person would, and takes out of it the record that makes the
- * agent refuse (disks/outside.h, disks/spare.h).
+ * vmtwin force-start: the operator decides that the VM is to start with the files that the unit
+ * has. The command changes the saved definition as a person would, and removes the record that
+ * makes the agent refuse (vm/disks/outside.h, vm/disks/spare.h).
  */
 #include <errno.h>
 #include <limits.h>
@@ -115,7 +115,9 @@ static bool plan(struct forcing *f)
 
 /* ---- changing it ----------------------------------------------------------------------------- */
 
-/* The comment keeps the checksum of the XML before: libvirt's definition is no newer one for this.
+/*
+ * Returns the file's new text, or NULL. vmtwin's comment keeps the checksum of the old XML, so that
+ * this change does not make libvirt's definition count as newer.
  */
 static char *new_text(const struct forcing *f)
 {
@@ -134,7 +136,7 @@ static char *new_text(const struct forcing *f)
 	return text;
 }
 
-/* -EAGAIN: the agent has saved the file since it was read, or is at it. */
+/* Returns -EAGAIN if the agent has saved the file since it was read, or is saving it now. */
 static int write_files(const struct forcing *f, int at, const char *kept)
 {
 	struct vt_fail doubt, fail;
@@ -192,7 +194,10 @@ static enum exit_code carry_out(const struct forcing *f)
 
 /* ---- the command ----------------------------------------------------------------------------- */
 
-/* vmtwind may be away while its workers go on: then the directory tells. */
+/*
+ * Workers may keep running without vmtwind. Then a writable directory shows that this is the
+ * primary.
+ */
 static bool is_primary(const struct forcing *f)
 {
 	struct vt_kv facts;
@@ -204,7 +209,7 @@ static bool is_primary(const struct forcing *f)
 	       !(fs.f_flag & ST_RDONLY);
 }
 
-/* An exit code; the reason is told. */
+/* Returns an exit code, after printing the error if there is one. */
 static enum exit_code read_definition(struct forcing *f)
 {
 	struct vt_fail doubt = {0}, fail = {0};

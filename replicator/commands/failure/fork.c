@@ -19,7 +19,7 @@
 #define ANSWER_MS 10000
 #define STOP_MS 45000
 #define START_MS 45000
-/* Until then vmtwind hides the stop from Pacemaker; then it starts the worker itself. */
+/* For this long vmtwind hides the stop from Pacemaker. Then it starts the worker itself. */
 #define RESTART_MS 60000
 
 struct args {
@@ -33,7 +33,7 @@ static const char *last_part(const char *path)
 	return slash ? slash + 1 : path;
 }
 
-/* Keeps a second run out, and create. The descriptor or negative errno. */
+/* Locks out a second run, and `vmtwin create`. Returns the descriptor, or a negative errno. */
 static int lock_units(const struct fork_job *j, struct vt_fail *fail)
 {
 	assert(j->unit_dir);
@@ -48,7 +48,7 @@ static int lock_units(const struct fork_job *j, struct vt_fail *fail)
 					 : strerror(rc));
 }
 
-/* Is there a fork at all, and may this host give up its branch now? */
+/* Checks that there is a fork, and that this host may give up its branch now. */
 static int check_fork(struct fork_job *j, enum fork_leftover left, struct vt_kv *facts,
 		      struct vt_fail *fail)
 {
@@ -77,14 +77,16 @@ static int check_fork(struct fork_job *j, enum fork_leftover left, struct vt_kv 
 			       "add --even-so; nothing was changed",
 			       daemon_word(facts, "peer"), daemon_word(facts, "rule"));
 	if (fork_recorded(j) || left == FORK_SCRATCH)
-		return 0; /* an earlier run saw it and was told to go on */
+		return 0; /* the fork is recorded, or an earlier run was confirmed */
 	return vt_fail(fail, -EPERM,
 		       "%s, and no fork is recorded; start the unit, or add --even-so; nothing was "
 		       "changed",
 		       rc == -ENOENT ? why.text : "vmtwind does not run on this host");
 }
 
-/* The other host's data has to fit beside the branch; how big it is, this host's own is a guess. */
+/*
+ * The other host's data has to fit beside the branch. Its size is estimated from this host's data.
+ */
 static int check_space(struct fork_job *j, struct vt_fail *fail)
 {
 	struct statvfs fs = {0};
@@ -107,13 +109,16 @@ static int check_space(struct fork_job *j, struct vt_fail *fail)
 		       j->conf.store, there, needed);
 }
 
-/* Step 4, also when step 3 failed. False: the unit doesn't start, and that is told. */
+/*
+ * Step 4, which is also done if step 3 has failed. If the unit does not start, prints the error and
+ * returns false.
+ */
 static bool start_again(const struct fork_job *j)
 {
 	struct vt_kv reply;
 	struct vt_fail why = {0};
 	int rc = daemon_ask("start", j->conf.name, "restart", 1, START_MS, &reply, &why);
-	/* cancelled: Pacemaker or vmtwind has decided about it meanwhile */
+	/* -ECANCELED means that Pacemaker or vmtwind has decided about the unit meanwhile. */
 	if (rc == 0 || rc == -ECANCELED || j->resumed)
 		return true;
 	struct ch_names hosts = {.own = ""};
@@ -177,20 +182,20 @@ static void print_result(const struct fork_job *j)
 	       j->conf.name, j->conf.name, last_part(j->kept));
 }
 
-/* Steps 1 to 5, asked for and confirmed. */
+/* Does steps 1 to 5, after the operator has confirmed. */
 static int carry_out(struct fork_job *j, struct vt_fail *fail)
 {
 	int rc = fork_prepare(j, fail);
 	if (rc == 0)
 		rc = replace_store(j, fail);
 	if (rc < 0) {
-		fork_unprepare(j); /* the branch itself is never touched by that */
+		fork_unprepare(j); /* this never touches the branch itself */
 		return rc;
 	}
 	return fork_name_branch(j, fail);
 }
 
-/* An earlier run was killed after step 3. */
+/* Finishes an earlier run that was killed after step 3. */
 static int go_on(struct fork_job *j, struct vt_fail *fail)
 {
 	j->resumed = true;
@@ -287,7 +292,7 @@ static enum exit_code export_file(const struct fork_job *j, const struct args *a
 	return EX_DONE;
 }
 
-/* NULL: these options go together. */
+/* Returns why these options cannot be combined, or NULL if they can. */
 static const char *wrong_options(const struct args *a)
 {
 	if (a->remove && (a->list || a->even_so || a->export))

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What of a kept branch differs from the live copy: files by name, and their ranges. */
+/* Compares a kept branch with the live copy, and prints the files and ranges that differ. */
 #include <errno.h>
 #include <fcntl.h>
 #include <fts.h>
@@ -28,7 +28,7 @@ void fork_put_name(const char *name)
 {
 	for (; *name; name++)
 		if ((unsigned char)*name < 32 || *name == 127 || *name == '\\')
-			printf("\\%03o", (unsigned char)*name); /* terminals obey some of them */
+			printf("\\%03o", (unsigned char)*name); /* terminals would interpret some */
 		else
 			putchar(*name);
 }
@@ -129,7 +129,7 @@ static void differs(struct compare *c, const char *name, const char *how)
 	puts(how);
 }
 
-/* One file of the branch. -ECANCELED: the work was stopped. */
+/* Compares one file of the branch. Returns 0, or -ECANCELED if the work was stopped. */
 static int compare_one(struct compare *c, const char *name, const struct stat *branch)
 {
 	struct stat st[2] = {*branch};
@@ -165,7 +165,7 @@ static int find_live_in_branch(struct compare *c, const char *name, const struct
 	return 0;
 }
 
-/* Each file below dir, directories excepted. What disappears meanwhile is skipped. */
+/* Calls `visit` for each file below `dir`, except directories. Files that disappear are skipped. */
 static int each_file(struct compare *c, const char *dir,
 		     int (*visit)(struct compare *, const char *, const struct stat *))
 {
@@ -234,7 +234,7 @@ int fork_compare(const struct fork_job *j, const char *branch, bool all)
 	c.branch = open(data, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 	c.live = open(j->data, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 	if (c.branch < 0 || c.live < 0) {
-		/* no failure of the list: after a lost disk there may be no live copy */
+		/* This is no error, because after the loss of a disk there may be no live copy. */
 		printf("  not compared: cannot open %s: %s\n", c.branch < 0 ? data : j->data,
 		       strerror(errno));
 	} else {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A single file of a kept branch, copied to where the operator wants it. It appears under its name
- * when it is complete and durable, and never takes the place of another one. */
+/*
+ * Exports one file of a kept branch. The copy gets its name only when it is complete and durable,
+ * and never replaces another file.
+ */
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -33,7 +35,7 @@ struct export
 
 /* ---- where it goes ---- */
 
-/* What is put into a store directly is not mirrored, and makes the two copies differ. */
+/* A file that is written directly into a store is not mirrored, and makes the two copies differ. */
 static int refuse_stores(const struct export *x)
 {
 	char at[PATH_MAX], probe[PATH_MAX + 16];
@@ -78,7 +80,7 @@ static int check_room(const struct export *x)
 	struct vt_space space;
 	uint64_t bytes = (uint64_t)x->st.st_blocks * 512;
 	if (!vt_space_at(x->parent, &space) || vt_space_fits(&space, bytes))
-		return 0; /* if the room is not known, the copying will tell */
+		return 0; /* If the free space is not known, a full disk shows during the copy. */
 	fork_size_text(needed, sizeof needed, bytes + space.spare_bytes);
 	fork_size_text(there, sizeof there, space.free_bytes);
 	return vt_fail(x->fail, -ENOSPC, "%s has %s free, but the file needs %s", x->parent, there,
@@ -99,8 +101,10 @@ static int write_all(int fd, const uint8_t *mem, size_t length, uint64_t offset)
 	return 0;
 }
 
-/* Written pieces go to the disk at once. Else the page cache would fill with them, and guests'
- * flushes wait for all of it. */
+/*
+ * Each piece is written to the disk at once. Otherwise the page cache would fill up, and the
+ * guests' flushes would wait for all of it.
+ */
 static void write_out(int fd, uint64_t offset, size_t length)
 {
 	(void)sync_file_range(fd, (off_t)offset, (off_t)length,
@@ -126,7 +130,7 @@ static int copy_data(const struct export *x, struct work *work, uint8_t *mem)
 		size_t blocks = (stop - begin + BENEATH_ALIGN - 1) & ~(size_t)(BENEATH_ALIGN - 1);
 		ssize_t n = beneath_read(x->from, mem, blocks, begin);
 		if (n >= 0 && begin + (uint64_t)n < stop)
-			n = -EIO; /* it is a file that nobody writes to */
+			n = -EIO; /* nobody writes to this file, so it cannot shrink */
 		if (n < 0)
 			return vt_fail(x->fail, (int)n, "cannot read the file at byte %llu: %s",
 				       (unsigned long long)pos, strerror((int)-n));
@@ -170,7 +174,7 @@ static int make_file(struct export *x)
 {
 	x->to = openat(x->dir, ".", O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
 	if (x->to >= 0)
-		return 0; /* gone by itself if this command is killed */
+		return 0; /* the file vanishes if this command is killed */
 	snprintf(x->partial, sizeof x->partial, "%s.partial-XXXXXX", x->output);
 	x->to = mkostemp(x->partial, O_CLOEXEC);
 	if (x->to >= 0)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Branches that were given up: listed, and deleted by name, never otherwise (S9). */
+/* Lists the kept branches of forks, and deletes them. A branch is deleted only by name (S9). */
 #include <errno.h>
 #include <fcntl.h>
 #include <fts.h>
@@ -25,7 +25,10 @@ static const char *base_name(const char *path)
 	return slash ? slash + 1 : path;
 }
 
-/* Also when a file below dir was last written to, if changed isn't NULL. */
+/*
+ * Adds up the disk space of the tree. If `changed` is not NULL, raises *changed to the newest
+ * modification time of a file.
+ */
 static int measure_tree(const char *dir, uint64_t *out, time_t *changed)
 {
 	char path[DIR_PATH_MAX];
@@ -81,7 +84,7 @@ static void put_time(const char *what, time_t when)
 		printf(" (%.0f min ago)", s / 60);
 }
 
-/* How old the branch is: since when nothing was added to it, and what its data is of. */
+/* Prints when the branch was discarded, and when its newest file was last written. */
 static void print_age(const struct fork_job *j, const char *path, const char *name)
 {
 	char data[DIR_PATH_MAX];
@@ -255,7 +258,7 @@ int fork_delete(const char *path, struct vt_fail *fail)
 			rc = -ENAMETOOLONG;
 		else
 			memcpy(doomed + n, deleting, tail + 1);
-		if (rc == 0) /* from here on nobody takes it for whole */
+		if (rc == 0) /* After the rename, nobody mistakes the branch for a complete one. */
 			rc = dir_move(path, doomed, false);
 		if (rc < 0)
 			vt_fail(fail, rc, "cannot rename %s: %s; nothing was changed", path,

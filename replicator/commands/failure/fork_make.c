@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The steps of `vmtwin discard-fork`, in the order that fork.h gives the reasons for. */
+/* The steps of `vmtwin discard-fork`. fork.h explains their order. */
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -28,7 +28,7 @@ static int fill_paths(struct fork_job *j, struct vt_fail *fail)
 	return 0;
 }
 
-/* True if the metadata there says that its host has never held anything, or there is none. */
+/* Returns true if there is no metadata, or if it says that its host has never held any data. */
 static bool is_blank(const char *meta)
 {
 	struct metafile file;
@@ -37,7 +37,7 @@ static bool is_blank(const char *meta)
 	if (dir_kind(meta) == DIR_ABSENT)
 		return true;
 	if (metafile_open(&file, meta, &d, &damaged, NULL) < 0)
-		return false; /* not readable: never take it for nothing */
+		return false; /* unreadable metadata never counts as blank */
 	metafile_close(&file);
 	return d.log.count == 0 && d.standing == CORE_SYNCING;
 }
@@ -90,14 +90,15 @@ int fork_inspect_store(struct fork_job *j, struct vt_fail *fail)
 
 static int make_fresh_meta(const struct fork_job *j, struct vt_fail *fail)
 {
-	struct core_durable first = {.standing =
-					 CORE_SYNCING}; /* a second host's, as create makes it */
+	/* This is the state that `vmtwin create` gives to the second host. */
+	struct core_durable first = {.standing = CORE_SYNCING};
 	char meta[DIR_PATH_MAX], meta_new[DIR_PATH_MAX];
 	int rc = dir_join(meta, j->fresh, "meta");
 	if (rc == 0)
 		rc = dir_join(meta_new, j->fresh, "meta.new");
 	if (rc == 0 && dir_kind(meta) != DIR_ABSENT)
-		return 0; /* of an earlier run: complete, by its name */
+		/* An earlier run has made it. It gets this name only when it is complete. */
+		return 0;
 	if (rc == 0)
 		rc = dir_drop_meta(meta_new);
 	if (rc == 0)
@@ -138,7 +139,7 @@ void fork_unprepare(struct fork_job *j)
 {
 	char path[DIR_PATH_MAX];
 	if (inspect_fresh_store(j, NULL) != FORK_SCRATCH)
-		return; /* it is the branch: never touched */
+		return; /* the branch is never touched */
 	if (dir_join(path, j->fresh, "meta.new") == 0)
 		(void)dir_drop_meta(path);
 	if (dir_join(path, j->fresh, "meta") == 0)
@@ -148,7 +149,7 @@ void fork_unprepare(struct fork_job *j)
 	(void)rmdir(j->fresh);
 }
 
-/* Under the lock: nothing mounted, and the branch is one that is worth a name. */
+/* Checks, while the metadata is locked, that the unit's directory is no longer mounted. */
 static int check_still(const struct fork_job *j, struct vt_fail *fail)
 {
 	int mounted = vt_mount_at(j->conf.directory, NULL, 0, NULL);

@@ -19,7 +19,8 @@
 struct lost {
 	const char *host;
 	struct status_sample site;
-	bool answers, coordinator; /* Pacemaker, at the last look */
+	/* Whether Pacemaker has answered the last poll, and had a coordinator. */
+	bool answers, coordinator;
 	unsigned units;
 	struct lost_unit unit[VT_UNITS_MAX];
 };
@@ -41,7 +42,10 @@ static enum exit_code refresh_site(struct lost *l)
 	return EX_DONE;
 }
 
-/* Only a coordinator records a fencing. */
+/*
+ * Waits until Pacemaker has a coordinator, without which no fencing is recorded. Then checks that
+ * the host is silent.
+ */
 static enum exit_code check(struct lost *l)
 {
 	enum exit_code code = refresh_site(l);
@@ -82,7 +86,10 @@ static void record(const struct lost *l)
 	}
 }
 
-/* True: the cluster is at work for it. It also waits for a fencing that it had begun. */
+/*
+ * Advances one unit. Returns true if the unit has just got its outcome, or the cluster is working
+ * on it. That includes waiting for a fencing that the cluster has begun.
+ */
 static bool follow(struct lost *l, struct lost_unit *u)
 {
 	for (unsigned i = 0; u->outcome == LOST_PENDING && i < l->site.list.count; i++) {

@@ -30,7 +30,7 @@ enum exit_code lost_confirm_fenced_and_gain_quorum(const char *host);
 
 /* What a unit needs in order to run without the lost host. The graver cases come last. */
 enum lost_plan {
-	LOST_GOES_ON, /* the fencing is all that it needs */
+	LOST_GOES_ON, /* the unit needs only the fencing */
 	LOST_FORCE,   /* this host's copy must be forced */
 	LOST_RESTART, /* it holds writes, and can be forced only when they have failed */
 	LOST_LEAVE,   /* this host has no copy that a VM could run from */

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin lost: does that host still answer? And fencing and quorum without it. */
+/*
+ * vmtwin lost: checks that the host no longer answers, confirms its fencing, and gains quorum
+ * without it.
+ */
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -142,7 +145,10 @@ static bool count_alone(const char *host)
 	int fd = open(VT_VOTE_ASIDE, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (fd < 0 || close(fd) != 0)
 		return false;
-	/* It would fail without its vote. vmtwind starts it again when it puts that back. */
+	/*
+	 * corosync-qdevice would fail without its vote. vmtwind starts it again when it restores
+	 * the vote.
+	 */
 	if (access(VT_SYSTEMD_RUNS, F_OK) == 0)
 		run(ARGV(VT_SYSTEMCTL, "stop", "corosync-qdevice"));
 	return run(ARGV(VT_CMAPCTL, "-s", "quorum.device.votes", "u32", "0")) &&

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin lost: what a VM would lose, and bringing it back. */
+/* vmtwin lost: determines what each VM would lose, and brings the VM back on this host. */
 #include <errno.h>
 #include <string.h>
 
@@ -16,7 +16,10 @@ static bool fact_equals(const struct vt_kv *facts, const char *key, const char *
 	return strcmp(daemon_word(facts, key), word) == 0;
 }
 
-/* Its vmtwind was restarted since the pairing: no fencing lets its writes go on. */
+/*
+ * Returns true for a primary whose vmtwind was restarted since the pairing. No fencing releases its
+ * held writes.
+ */
 static bool is_stranded(const struct vt_kv *facts)
 {
 	return fact_equals(facts, "role", "primary") && fact_equals(facts, "usable", "yes") &&
@@ -48,7 +51,7 @@ static enum lost_plan plan_by_worker(const struct status_unit *unit, const struc
 	return LOST_GOES_ON;
 }
 
-/* Without quorum no worker runs. The core says what one would say. */
+/* Without quorum no worker runs, so the decision core is asked with the store's metadata. */
 static enum lost_plan plan_by_store(const struct status_unit *unit, char loss[LOSS_TEXT])
 {
 	static struct core_state core; /* large */
@@ -121,20 +124,21 @@ static void order(struct lost_unit *u, const char *verb, const char *done)
 	struct vt_kv reply;
 	struct vt_fail fail = {0};
 	int rc = daemon_ask(verb, u->name, NULL, 0, FORCE_MS, &reply, &fail);
+	/* After -EBUSY or -EALREADY, the next poll shows what has happened. */
 	if (rc == 0)
 		printf("%s: %s\n", u->name, done);
-	else if (rc != -EBUSY && rc != -EALREADY) /* else the next look tells */
+	else if (rc != -EBUSY && rc != -EALREADY)
 		lost_fail_unit(u, fail.text);
 }
 
-/* False: its copy needs nothing. */
+/* Does what the unit's copy needs before the VM can run. Returns false if it needs nothing. */
 static bool free_copy(struct lost_unit *u, const struct status_unit *unit)
 {
 	struct vt_kv facts;
 	char loss[LOSS_TEXT];
 	if (daemon_ask("explain", u->name, NULL, 0, LOST_ANSWER_MS, &facts, NULL) != 0)
 		return false;
-	if (unit->host[0].uptodate < 0) /* its worker has started since the look */
+	if (unit->host[0].uptodate < 0) /* Its worker has started since the last poll. */
 		return true;
 	enum lost_plan now = plan_by_worker(unit, &facts, loss);
 	if (now == LOST_LEAVE)

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* For `vmtwin support`: the other host's part. An errand carries text, so it is sent as base64. */
+/*
+ * Fetches the other host's part of the archive for `vmtwin support`. An errand carries only text,
+ * so the part is sent as base64.
+ */
 #include <stdio.h>
 #include <sys/mman.h>
 #include <unistd.h>

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin support: one archive from both hosts for a ticket. */
+/*
+ * vmtwin support: collects the parts of both hosts, and packs them into one archive for a ticket.
+ */
 #include "commands/failure/support.h"
 
 #include <errno.h>
@@ -27,7 +29,7 @@ struct args {
 	bool local;
 };
 
-/* This host's name in the cluster: vmtwind's word, else the host name. */
+/* Finds the names of both hosts. This host's name comes from vmtwind, or else from uname(). */
 static void find_hosts(struct support_job *j)
 {
 	struct vt_kv reply;
@@ -38,7 +40,7 @@ static void find_hosts(struct support_job *j)
 	if (daemon_ask("status", j->unit, NULL, 0, ANSWER_MS, &reply, &fail) == 0 &&
 	    *daemon_word(&reply, "node"))
 		snprintf(j->host, sizeof j->host, "%s", daemon_word(&reply, "node"));
-	if (strchr(j->host, '/') || j->host[0] == '.') /* it becomes a path's part */
+	if (strchr(j->host, '/') || j->host[0] == '.') /* the name becomes part of a path */
 		snprintf(j->host, sizeof j->host, "this-host");
 	if (!j->have_conf || vt_unitconf_slot(&j->conf, j->host) < 0)
 		return;
@@ -66,8 +68,10 @@ static int load(struct support_job *j, struct vt_fail *fail)
 	return 0;
 }
 
-/* The archive's file, made first so that what is wrong with it is told before anything else is
- * done. */
+/*
+ * Creates the archive's file. This comes first, so that a problem with it is reported before any
+ * other work is done.
+ */
 static int open_output(const struct support_job *j, const char *given, char *path,
 		       struct vt_fail *fail)
 {
@@ -118,8 +122,7 @@ static int make_work(struct support_job *j, const char *output, struct vt_fail *
 	return 0;
 }
 
-/* ---- the other host
- * ------------------------------------------------------------------------------- */
+/* ---- the other host -------------------------------------------------------------------------- */
 
 /* Unpacks the other host's part of an archive made there. Nothing else of it is taken. */
 static int unpack_peer(const struct support_job *j, const char *archive, struct vt_fail *fail)
@@ -141,7 +144,9 @@ static int unpack_peer(const struct support_job *j, const char *archive, struct 
 	return 0;
 }
 
-/* The program's output becomes the file. Its exit code, or negative errno. */
+/*
+ * Runs the program with its output in the file `path`. Returns its exit code, or a negative errno.
+ */
 static int run_into_file(const char *const argv[], const char *path)
 {
 	int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
@@ -152,7 +157,9 @@ static int run_into_file(const char *const argv[], const char *path)
 	return rc;
 }
 
-/* In a process of its own, which is ended if a broken cluster keeps it waiting. */
+/*
+ * The request runs in a process of its own, which is killed if a broken cluster keeps it waiting.
+ */
 static bool fetch_by_cluster(const struct support_job *j, const char *archive)
 {
 	char text[DIR_PATH_MAX];
@@ -173,7 +180,7 @@ static bool fetch_by_cluster(const struct support_job *j, const char *archive)
 	return fetched;
 }
 
-/* If root may log in without being asked anything. It works while the cluster does not. */
+/* This needs a login for root without a prompt, but it works while the cluster does not. */
 static int fetch_by_ssh(const struct support_job *j, const char *archive, struct vt_fail *fail)
 {
 	char ssh[DIR_PATH_MAX];
@@ -202,7 +209,7 @@ static int fetch_peer(const struct support_job *j, struct vt_fail *fail)
 	return rc;
 }
 
-/* Said on the screen and in the archive: exactly what to type, and where. */
+/* Prints what to type on which host to add the missing part, and puts that into the archive too. */
 static int report_missing_peer_part(const struct support_job *j, const char *why)
 {
 	char text[2048], path[DIR_PATH_MAX];
@@ -258,8 +265,7 @@ static int add_peer(const struct support_job *j, const struct args *a, struct vt
 	return 0;
 }
 
-/* ---- the archive
- * ---------------------------------------------------------------------------------- */
+/* ---- the archive ----------------------------------------------------------------------------- */
 
 static int pack(const struct support_job *j, int fd, struct vt_fail *fail)
 {

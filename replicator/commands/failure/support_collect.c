@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What `vmtwin support` takes from this host. Nothing is taken that isn't named here. */
+/* Collects this host's files and outputs for `vmtwin support`. Only what is named here is taken. */
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
@@ -85,10 +85,9 @@ static int finish(FILE *f)
 	return rc;
 }
 
-/* ---- files
- * ---------------------------------------------------------------------------------------- */
+/* ---- files ----------------------------------------------------------------------------------- */
 
-/* The end of the file at path, SUPPORT_LOG_MAX at most, to name. */
+/* Copies at most the last SUPPORT_LOG_MAX bytes of the file `path` into the archive as `name`. */
 static int take_file(struct support_job *j, const char *path, const char *name)
 {
 	char block[65536];
@@ -109,7 +108,7 @@ static int take_file(struct support_job *j, const char *path, const char *name)
 		size_t want = end - at < (off_t)sizeof block ? (size_t)(end - at) : sizeof block;
 		ssize_t n = pread(fd, block, want, at);
 		if (n <= 0)
-			break; /* cut meanwhile */
+			break; /* the file was truncated meanwhile */
 		if (fwrite(block, 1, (size_t)n, out) != (size_t)n)
 			rc = -errno;
 		at += n;
@@ -122,7 +121,7 @@ static int take_file(struct support_job *j, const char *path, const char *name)
 	return rc < 0 ? rc : closed;
 }
 
-/* A whole small file in memory; NULL if it can't be. Freed by the caller. */
+/* Reads up to TEXT_MAX bytes of a file. Returns the text, which the caller frees, or NULL. */
 static char *read_text(const char *path, size_t *len)
 {
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
@@ -159,11 +158,12 @@ static int take_blanked(struct support_job *j, const char *path, const char *nam
 	return rc;
 }
 
-/* ---- programs
- * ------------------------------------------------------------------------------------- */
+/* ---- programs -------------------------------------------------------------------------------- */
 
-/* Runs argv (its program by name) with both outputs appended to path. Its exit code or negative
- * errno. */
+/*
+ * Runs the command `words`, and appends both of its outputs to `path`. The program may be given by
+ * name. Returns its exit code, or a negative errno.
+ */
 static int run_into(const char *path, const char *const *words, size_t count)
 {
 	char program[DIR_PATH_MAX];
@@ -184,7 +184,10 @@ static int run_into(const char *path, const char *const *words, size_t count)
 	return rc;
 }
 
-/* One program's output under one name. A program that is missing or fails is told, no error. */
+/*
+ * Stores a program's output as `name`. If the program is missing or fails, that is only noted in
+ * the manifest.
+ */
 static void take_output(struct support_job *j, const char *name, const char *const *words,
 			size_t count)
 {
@@ -225,7 +228,7 @@ static void take_cluster(struct support_job *j)
 	TAKE(j, "crm_mon.txt", "crm_mon", "-1rfA");
 	TAKE(j, "quorum.txt", "corosync-quorumtool", "-s");
 	TAKE(j, "links.txt", "corosync-cfgtool", "-s");
-	/* taken whole beside the archive's tree, and removed before that is packed */
+	/* The raw CIB is stored outside the archive's tree, and removed before that is packed. */
 	if (dir_join(raw, j->work, "cib.raw") < 0)
 		return;
 	static const char *const query[] = {"cibadmin", "-Q"};
@@ -247,7 +250,7 @@ static void take_log(struct support_job *j)
 		note(j, "vmtwind.journal", "not taken: systemd does not run here");
 }
 
-/* Of the end of a log, the lines that keeps() wants for that name. */
+/* Copies those lines from the end of a log for which keeps(line, of) returns true. */
 static int take_lines(struct support_job *j, const char *path, const char *name,
 		      bool (*keeps)(const char *, const char *), const char *of)
 {
@@ -303,8 +306,7 @@ static int take_vm(struct support_job *j)
 	return take_libvirt_log(j);
 }
 
-/* ---- what is made here
- * ---------------------------------------------------------------------------- */
+/* ---- generated files ------------------------------------------------------------------------- */
 
 static int take_eras(struct support_job *j)
 {
@@ -337,7 +339,7 @@ static bool on_the_way(const char *dir, const char *path)
 	return strncmp(path, dir, n) == 0 && (path[n] == '/' || path[n] == '\0');
 }
 
-/* Only mounts that the unit lies on, and its own. */
+/* Prints only the mounts on which the unit lies, and the unit's own mount. */
 static void print_mounts(FILE *out, const struct vt_unitconf *conf)
 {
 	char *line = NULL, *copy = NULL;

@@ -60,7 +60,9 @@ static bool has_any(const char *line, const char *const words[])
 	return false;
 }
 
-/* The lower levels, and the CIB's own daemon, have every change of the CIB, passwords too. */
+/*
+ * The lower log levels, and the CIB's own daemon, log every change of the CIB, including passwords.
+ */
 bool support_keeps_pacemaker(const char *line, const char *name)
 {
 	const char *const levels[] = {"notice:", "warning:", "error:", "crit:",
@@ -74,7 +76,7 @@ bool support_keeps_pacemaker(const char *line, const char *name)
 	return has_any(line, levels) && has_any(line, subjects) && !strstr(line, "pacemaker-based");
 }
 
-/* Its debug lines have whole definitions, and what is said to QEMU. */
+/* libvirt's debug lines contain whole definitions, and the commands that it sends to QEMU. */
 bool support_keeps_libvirt(const char *line, const char *name)
 {
 	return strstr(line, name) &&
@@ -83,8 +85,7 @@ bool support_keeps_libvirt(const char *line, const char *name)
 	       !has_any(line, (const char *const[]){"debug :", "info :", NULL});
 }
 
-/* Events and errors. Not QEMU's command line: that is the definition once more, with its secrets.
- */
+/* QEMU's command line is left out, because it repeats the definition with its secrets. */
 bool support_keeps_qemu(const char *line, const char *name)
 {
 	size_t len = strcspn(line, "\n");
