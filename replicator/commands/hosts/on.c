@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin on: the commands that act on one host only, typed on the other one. The console needs
- * it. */
+/*
+ * vmtwin on: runs a command that acts on one host only, when it is typed on the other host. The
+ * console needs this.
+ */
 #include <string.h>
 
 #include "commands/job/job.h"
 
-/* Nothing can be asked there, so a decision needs --yes. None of these deletes anything. */
+/* A relayed command cannot prompt, so a decision needs --yes. None of these deletes anything. */
 static bool is_allowed(const char *command, bool yes)
 {
 	if (yes)
@@ -14,12 +16,15 @@ static bool is_allowed(const char *command, bool yes)
 	return strcmp(command, "explain") == 0 || strcmp(command, "verify") == 0;
 }
 
-/* yes: "--yes", or NULL. */
+/* Runs the command on `host`, which may be this one. `yes` is "--yes" or NULL. */
 static enum exit_code run_there(struct job *job, const char *host, const char *command,
 				const char *yes)
 {
 	if (job_is_relayed() || strcmp(host, job->self) == 0) {
-		/* The other host sees no terminal, and tells all. So does this one. */
+		/*
+		 * On the other host, explain has no terminal and so prints everything. It does the
+		 * same here.
+		 */
 		const char *option = strcmp(command, "explain") == 0 ? "--verbose" : yes;
 		char *argv[] = {(char *)"vmtwin", (char *)command, (char *)job->subject,
 				(char *)option, NULL};

@@ -9,8 +9,10 @@
 
 #include "base/os/spawn.h"
 
-/* What systemd runs last. NUT and apcupsd tell the UPS from there to cut the power, and only then
- * does the host start again when power returns. */
+/*
+ * systemd runs these hooks last. In them, NUT and apcupsd order the UPS to cut the power. Only
+ * after such a cut does the host start again when power returns.
+ */
 #define HOOKS "/usr/lib/systemd/system-shutdown/*"
 #define SYNC "/bin/sync"
 #define SYNC_MS 3000

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * vmtwin shutdown --site. Each host does its part alone, since the other one may lose its power
- * first, and any number of parts may run on a host, since each host may have its own UPS.
+ * vmtwin shutdown --site: shuts down all guests, and powers off both hosts. Each host does its part
+ * alone, because the other one may lose its power first. Any number of parts may run on a host,
+ * because each host may have its own UPS.
  *
- * Both hosts go into a standby that Pacemaker forgets when they are off, so nothing has to be taken
- * back afterwards. The part asks the guests itself: Pacemaker stops only a few at a time, and none
- * while it waits for another.
+ * Both hosts go into a standby that Pacemaker forgets when they are off, so nothing has to be
+ * undone afterwards. The part shuts the guests down itself, because Pacemaker stops only a few at a
+ * time, and none while it waits for another.
  */
 #include <errno.h>
 #include <poll.h>
@@ -34,32 +35,42 @@
 #define WITHIN "5min"
 #define WITHIN_MIN_MS 60000
 #define WITHIN_MAX_MS (24 * 3600 * 1000)
-#define HOSTS_MS 60000 /* of that time the guests do not get this, or one half */
-#define CALL_MS 5000   /* of another program: a libvirt that hangs must not use up the time */
-#define ANSWER_MS 9000 /* for Pacemaker's state: the battery does not wait for a late one */
+/* This much of --within is reserved for the hosts, but at most one half. */
+#define HOSTS_MS 60000
+/* The time limit for another program. A libvirt that hangs must not use up the time. */
+#define CALL_MS 5000
+/* The time limit for Pacemaker's state. The battery does not last for a late answer. */
+#define ANSWER_MS 9000
 #define STANDBY_MS 8000
 #define NOTICE_MS 10000 /* until Pacemaker knows that a host has died */
 #define ASK_AGAIN_MS 5000
-#define UNNOTICED_MS 120000 /* so long Pacemaker takes a worker that has left for running */
+/* For this long Pacemaker still regards a stopped worker as running. */
+#define UNNOTICED_MS 120000
 #define PCSD_MS 5000
-#define GUESTS_NOTE "vmtwin-guests-shut-down" /* that host still waits for some */
+/* A host with this note still waits for some guests. */
+#define GUESTS_NOTE "vmtwin-guests-shut-down"
 #define GUESTS_MAX (2 * VT_UNITS_MAX)
 
 struct guest {
 	char name[256];
-	bool runs, pressed, forced; /* pressed: its power button, while its agent is being asked */
-	pid_t virsh; /* that is still asking it: with a guest agent that takes up to a minute */
+	/* `pressed` means that its power button was pressed while its agent was being asked. */
+	bool runs, pressed, forced;
+	/*
+	 * The virsh that is still shutting it down. With a guest agent that takes up to a minute.
+	 */
+	pid_t virsh;
 	uint64_t ask_ns;
 };
 
 struct site {
 	struct job job;
-	const char *other; /* NULL: it is not in the cluster */
-	bool late;	   /* Pacemaker runs, but has not answered the last look */
+	const char *other; /* the other host, or NULL if it is not in the cluster */
+	bool late;	   /* Pacemaker runs, but has not answered the last poll */
 	bool held;	   /* the standby is set */
-	bool noted;	   /* GUESTS_NOTE */
+	bool noted;	   /* GUESTS_NOTE is set */
 	bool stay_off;
-	bool may_refuse; /* a person has typed it: a UPS has no terminal, and cannot wait */
+	/* A person has typed the command. A UPS has no terminal, and cannot wait. */
+	bool may_refuse;
 	struct ups ups;
 	uint64_t guests_end_ns, cluster_end_ns, end_ns;
 	unsigned guests;
@@ -74,7 +85,10 @@ static bool is_idle(const struct job *job, const char *host)
 	return !node || !node->online || node->standby;
 }
 
-/* False: Pacemaker does not answer. vmtwind may be away all the same. */
+/*
+ * Polls Pacemaker. Returns false if it does not answer, or this host's name is not known. vmtwind
+ * need not be running.
+ */
 static bool refresh_site(struct site *s)
 {
 	struct job *job = &s->job;
@@ -105,8 +119,11 @@ static void hold_cluster(struct site *s)
 	}
 }
 
-/* The other host's agent waits for this (ra/mirror/stop.c). A busy Pacemaker runs one action at a
- * time, so its own stop on this host may come only after that wait. */
+/*
+ * Stops this host's secondary workers early, because the other host's agent waits for that
+ * (ra/mirror/stop.c). A busy Pacemaker runs one action at a time, so its own stop on this host
+ * might come only after that wait.
+ */
 static void leave_first(struct site *s)
 {
 	static struct status_sample seen; /* large */
@@ -123,7 +140,10 @@ static void leave_first(struct site *s)
 			return;
 }
 
-/* On either host: the first one that is off may have the UPS cut the power of both. */
+/*
+ * Returns true while a VM or mirror is active on either host. Both hosts count, because the first
+ * one that is off may have the UPS cut the power of both.
+ */
 static bool cluster_is_busy(struct site *s)
 {
 	const struct job *job = &s->job;
@@ -142,8 +162,10 @@ static bool cluster_is_busy(struct site *s)
 	return false;
 }
 
-/* To the log of each unit; or of the one whose domain is about to be destroyed. Its held writes are
- * answered then, or libvirt would hang for all VMs. */
+/*
+ * Adds `text` to the log of each unit or, if `domain` is given, of the unit whose domain is about
+ * to be destroyed. That unit's held writes are failed too, or libvirt would hang for all VMs.
+ */
 static void log_and_fail_held_writes(const char *domain, const char *text)
 {
 	struct vt_kv reply;
@@ -195,7 +217,7 @@ static void ask(struct site *s, struct guest *g)
 	} else if (vt_boottime_ns() < g->ask_ns) {
 		return;
 	} else if (g->virsh <= 0) {
-		if (g->ask_ns == 0) /* one that is paused hears nothing */
+		if (g->ask_ns == 0) /* a paused guest cannot shut down */
 			run_virsh(VIRSH("resume", "--domain", g->name));
 		g->virsh = run_virsh(VIRSH(late ? "destroy" : "shutdown", "--domain", g->name));
 	} else if (!g->pressed) {
@@ -205,7 +227,10 @@ static void ask(struct site *s, struct guest *g)
 	g->ask_ns = vt_boottime_in_ms(ASK_AGAIN_MS);
 }
 
-/* True: some still run. If libvirt does not answer, those that ran before. */
+/*
+ * Asks each running guest to shut down. Returns true if some still run. If libvirt does not answer,
+ * the previous list is used.
+ */
 static bool ask_guests(struct site *s)
 {
 	bool listed[GUESTS_MAX] = {false}, any = false;
@@ -234,7 +259,10 @@ static bool ask_guests(struct site *s)
 
 /* ---- this host's part ------------------------------------------------------------------------ */
 
-/* Release 0.2.0 refuses this errand. It knows neither of a UPS nor of the note on guests. */
+/*
+ * Returns true if the host has release 0.2.0, which refuses this errand. That release knows neither
+ * of a UPS nor of GUESTS_NOTE.
+ */
 static bool is_older(const char *host)
 {
 	char *output = NULL;
@@ -269,7 +297,10 @@ static void request_ups_power_cut(struct site *s)
 			  s->ups.program, fail.text);
 }
 
-/* For the part that is vmtwind's child: systemd leaves those until the very end. */
+/*
+ * Switches the host off by force if systemd takes too long. This is for the part that is a child of
+ * vmtwind, because systemd leaves those running until the very end.
+ */
 static enum exit_code see_it_through(struct site *s)
 {
 	uint64_t force_ns = s->end_ns - (uint64_t)power_off_max_ms(&s->ups) * VT_NS_PER_MS;
@@ -297,7 +328,7 @@ static enum exit_code power_off(struct site *s)
 		return EX_DONE;
 	struct vt_fail why = {0};
 	vt_fail(&why, -EIO, "%.*s", (int)strcspn(job->output, "\n"), job->output);
-	/* Another part was faster. */
+	/* Another part may have started the power-off already. */
 	for (int i = 0; i < CALL_MS / JOB_POLL_MS; i++, poll(NULL, 0, JOB_POLL_MS))
 		if (job_try(job, CALL_MS, ARGV(VT_SYSTEMCTL, "is-system-running")) == -ECHILD ||
 		    strstr(job->output, "stopping"))
@@ -315,7 +346,8 @@ static enum exit_code do_part(struct site *s)
 	/* A shared UPS must not cut off a host that does not say when its guests are off. */
 	bool outlasts = s->other && s->ups.program && !s->stay_off && is_older(s->other);
 	for (;; poll(NULL, 0, JOB_POLL_MS)) {
-		bool busy = cluster_is_busy(s); /* first: else it would start the guests again */
+		/* The standby comes first, or Pacemaker would start the guests again. */
+		bool busy = cluster_is_busy(s);
 		bool guests = ask_guests(s);
 		note_guests(s, guests);
 		if (!(guests || busy || (outlasts && s->other) || other_has_guests(s)) ||
@@ -327,7 +359,8 @@ static enum exit_code do_part(struct site *s)
 static bool start_part(struct site *s, const char *host, struct vt_fail *fail)
 {
 	char words[64], *output;
-	bool stay_off = s->stay_off && !is_older(host); /* which would end for the option */
+	/* An older release would exit because of the unknown option. */
+	bool stay_off = s->stay_off && !is_older(host);
 	snprintf(words, sizeof words, "shutdown\n--site\n--within\n%dms%s", vt_ms_until(s->end_ns),
 		 stay_off ? "\n--stay-off" : "");
 	int code = errand_ask(ERRAND(host, "begin", "", NULL, words, CALL_MS), &output, fail);
@@ -337,7 +370,7 @@ static bool start_part(struct site *s, const char *host, struct vt_fail *fail)
 	return code == 0;
 }
 
-/* A host that does not answer may just have lost its power. Then this one goes on alone. */
+/* A host that does not answer may just have lost its power. Then this host continues alone. */
 static enum exit_code start_other_part(struct site *s)
 {
 	struct vt_fail fail = {0};
@@ -351,7 +384,7 @@ static enum exit_code start_other_part(struct site *s)
 	return EX_DONE;
 }
 
-/* Beside this command, which may be killed, by the shutdown too. */
+/* Starts a part in the background too, because this command may be killed, even by the shutdown. */
 static void start_own_part(struct site *s)
 {
 	char left[32];

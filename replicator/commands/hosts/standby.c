@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin standby and unstandby: Pacemaker's standby, but only if no VM stays off because of it. */
+/*
+ * vmtwin standby and unstandby. They set and clear Pacemaker's standby, but refuse if a VM would
+ * stay off because of it.
+ */
 #include <stdlib.h>
 #include <string.h>
 
@@ -18,17 +21,21 @@
 struct standby {
 	struct job job; /* its subject is the host */
 	bool dry_run, live, restart;
-	const char *const *hosts; /* NULL ends them */
+	const char *const *hosts; /* a NULL-terminated list */
 	int count;
 	char **units;
 	/* These VMs move before the standby begins, so that a failure leaves them running. There is
 	 * a mover for each host that gets some. */
 	struct mover *ahead;
 	unsigned movers;
-	/* For each unit: its VM must run in the end; Pacemaker has to know of --restart. */
+	/*
+	 * For each unit: whether its VM must run in the end, and whether Pacemaker must know of
+	 * --restart.
+	 */
 	bool awaited[VT_UNITS_MAX], needs_restart_request[VT_UNITS_MAX];
 	const char *shown_on[VT_UNITS_MAX]; /* where its mover has reported it */
-	long live_s, shutdown_s; /* that the live moves take together, and may take in a reboot */
+	/* How long the live moves take together, and how long they may take during a reboot. */
+	long live_s, shutdown_s;
 };
 
 static enum exit_code set_standby(struct job *job, const char *lifetime, bool on)
@@ -40,7 +47,7 @@ static enum exit_code set_standby(struct job *job, const char *lifetime, bool on
 
 /* ---- standby --------------------------------------------------------------------------------- */
 
-/* to: a node of the cluster. */
+/* Returns the mover for the cluster node `to`, and creates it if there is none yet. */
 static struct mover *mover_to(struct standby *s, const char *to)
 {
 	struct mover *m = s->ahead;
@@ -113,7 +120,7 @@ static enum exit_code choose_way(struct standby *s, struct mover *m, int i,
 	return EX_DONE;
 }
 
-/* begun: by an interrupted run, so any VM may be on its way. */
+/* `begun` means that an interrupted run has set the standby, so any VM may be on its way. */
 static enum exit_code plan_unit(struct standby *s, int i, bool begun)
 {
 	struct job *job = &s->job;
@@ -155,7 +162,7 @@ static enum exit_code plan_unit(struct standby *s, int i, bool begun)
 	return choose_way(s, mover_to(s, to), i, &conf);
 }
 
-/* A VM that has just come here live is still on the other host for Pacemaker. */
+/* Pacemaker still lists a VM that has just moved here live as running on the other host. */
 static void await_arrival(struct job *job, const char *unit, const struct pacemaker_resource *vm)
 {
 	struct job_waiting w = {.unit = unit,
@@ -165,7 +172,7 @@ static void await_arrival(struct job *job, const char *unit, const struct pacema
 		job_await(job, &w);
 }
 
-/* The cluster is judged once, for all VMs. */
+/* The cluster's state is read once, for all VMs. */
 static enum exit_code plan(struct standby *s)
 {
 	struct job *job = &s->job;
@@ -246,7 +253,9 @@ static enum exit_code wait_until_empty(struct standby *s)
 	return EX_DONE;
 }
 
-/* Those that run on the host, by the last look. NULL: there are none. */
+/*
+ * Returns the names of the unprotected VMs on the host at the last poll, or NULL if there are none.
+ */
 static const char *unprotected(const struct job *job, char names[VT_UNPROTECTED_TEXT])
 {
 	const struct vt_unprotected *vms =
@@ -301,7 +310,7 @@ static enum exit_code enter(struct standby *s)
 
 /* ---- unstandby ------------------------------------------------------------------------------- */
 
-/* The cluster is to mirror it to this host. */
+/* Returns true if the cluster is to mirror the unit to the host job->subject. */
 static bool comes_back(const struct job *job, const char *unit)
 {
 	struct vt_unitconf conf;
@@ -327,7 +336,10 @@ static enum exit_code end_standby(struct standby *s)
 	return code;
 }
 
-/* Then nothing can turn green. */
+/*
+ * Returns true, and prints a hint, if the other host stays out of service. No unit can turn green
+ * then.
+ */
 static bool stays_alone(struct standby *s)
 {
 	struct vt_unitconf conf;
@@ -364,8 +376,10 @@ static enum exit_code may_return(struct standby *s)
 	return EX_DONE;
 }
 
-/* What has kept a mirror from starting there may have been repaired during the standby. A cleanup
- * on the host that has the VM could restart it. */
+/*
+ * The fault that kept a mirror from starting on the host may have been repaired during the standby.
+ * Only that host is cleaned up, because a cleanup on the VM's host could restart the VM.
+ */
 static void forget_failed_starts(struct standby *s, const char *host)
 {
 	const struct pacemaker_state *crm = s->job.crm;
@@ -422,8 +436,11 @@ static enum exit_code try_unit(struct job *job, const char *unit, struct errand_
 			job->output, VT_SHELL("vmtwin", "check"), host);
 }
 
-/* A host is green while its trial starts are pending, and the other host's standby often follows at
- * once. They cost time only if the host has changed since the VMs have last started there. */
+/*
+ * Waits for the trial starts, because a host is green while they are pending, and the other host's
+ * standby often follows at once. They take time only if the host has changed since the VMs last
+ * started there.
+ */
 static enum exit_code await_trials(struct standby *s, const char *host)
 {
 	struct job *job = &s->job;

@@ -23,7 +23,7 @@ static bool is_active(const char *service)
 	       0;
 }
 
-/* What follows the key in the next line that begins with it; NULL: there is none. */
+/* Returns the value in the next line that begins with `key`, or NULL if there is none. */
 static char *next_setting(char **rest, const char *key)
 {
 	for (char *line; (line = strsep(rest, "\n"));) {
@@ -45,7 +45,10 @@ static void read_path(char *text, const char *key, const char *suffix, char out[
 	}
 }
 
-/* "MONITOR UPS 1 USER PASSWORD primary". A secondary leaves the UPS to another machine. */
+/*
+ * Searches for a line like "MONITOR UPS 1 USER PASSWORD primary". A NUT secondary leaves the UPS to
+ * another machine.
+ */
 static bool is_nut_primary(char *text)
 {
 	for (char *words; (words = next_setting(&text, "MONITOR"));)

@@ -67,7 +67,10 @@ static enum exit_code check_versions(const struct job *job)
 	return EX_DONE;
 }
 
-/* The first host's VMs move twice. If both have as many, the terminal is kept for longer. */
+/*
+ * Prints the plan. The host with fewer VMs is updated first, because its VMs move twice. If both
+ * have as many, the other host is first, so that this terminal lasts longer.
+ */
 static enum exit_code plan(struct job *job, struct vt_update *u)
 {
 	char text[VT_DURATION_TEXT];
@@ -118,7 +121,7 @@ static enum exit_code begin(struct job *job, struct vt_update *u)
 	return code;
 }
 
-/* The other host refuses the question if it has an older release. */
+/* The other host refuses this request if it has an older release. */
 static void print_remarks(struct job *job)
 {
 	update_print_remarks(job->self);
@@ -210,7 +213,9 @@ static enum exit_code update(struct job *job, const struct vt_call *call, long b
 	    (job_need_online(job, u.host) != EX_DONE ||
 	     (!vt_given(call, "yes") && confirm(job) != EX_DONE) || begin(job, &u) != EX_DONE))
 		return EX_FAILED;
-	/* Also for an update that seems to run: its service may have ended unseen. */
+	/*
+	 * Start the service even if the update seems to run, because it may have ended unnoticed.
+	 */
 	if (update_is_online(job, u.host) &&
 	    job_relay(job, u.host, ARGV("update-host", "start")) != EX_DONE && !runs)
 		return EX_FAILED;

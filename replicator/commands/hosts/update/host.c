@@ -15,9 +15,11 @@
 #include "commands/hosts/update/update.h"
 #include "commands/job/mover.h"
 
-#define MARK "updating" /* in VT_EVENTS_DIR: the service runs, also after a boot */
-#define LIFTED VT_EVENTS_DIR "/" MARK ".%s" /* that unit is to prefer this host again */
-#define SETTLE_MS 60000			    /* for readiness to follow a move or a trial */
+/* While this file exists in VT_EVENTS_DIR, the service runs, also after a boot. */
+#define MARK "updating"
+/* This file means that the unit is to prefer this host again. */
+#define LIFTED VT_EVENTS_DIR "/" MARK ".%s"
+#define SETTLE_MS 60000 /* for readiness to follow a move or a trial */
 
 struct part {
 	struct job job;
@@ -115,7 +117,7 @@ static const struct status_unit *unit_on_peer(const struct job *job)
 	return NULL;
 }
 
-/* Fails unless the other host has judged that it can go on without this one, or runs no VM. */
+/* Fails unless the other host has found that it can continue without this one, or runs no VM. */
 static int check_independence(struct part *p)
 {
 	char line[VT_READY_LINE];
@@ -158,7 +160,9 @@ static int await_independence(struct part *p)
 	}
 }
 
-/* Other commands are not locked out: a person may need them. */
+/*
+ * The standby is checked again, because other commands are not locked out: a person may need them.
+ */
 static int check_idle(struct part *p)
 {
 	const struct job *job = &p->job;
@@ -204,7 +208,9 @@ static int make_trials(struct part *p)
 	return 0;
 }
 
-/* 1: the host is going down. */
+/*
+ * Does the current step. Returns 0, 1 if the host is going down for a reboot, or a negative errno.
+ */
 static int take_step(struct part *p)
 {
 	bool booted = p->now.boot && p->now.boot != update_boot_id();
@@ -237,7 +243,7 @@ static int take_step(struct part *p)
 
 /* ---- the record ------------------------------------------------------------------------------ */
 
-/* False: the record cannot be seen now. */
+/* Polls the cluster. Returns false if the update's record cannot be read now. */
 static bool refresh_site(struct job *job)
 {
 	struct vt_fail ignored = {0};
@@ -267,8 +273,10 @@ static bool has_turn(const struct job *job)
 	return u->step != VT_UPDATE_NONE && !u->why[0] && strcmp(u->host, job->self) == 0;
 }
 
-/* The record must not be written again after a cancellation. If it cannot be seen or written, only
- * the wait goes untold. */
+/*
+ * Records whether the step waits for apt. The record must not be written again after a
+ * cancellation. If it cannot be read or written, the only effect is that the wait is not shown.
+ */
 static int show_wait(struct part *p, bool waiting, struct vt_fail *fail)
 {
 	struct vt_fail ignored;
@@ -348,7 +356,7 @@ static enum exit_code serve(struct part *p)
 			return EX_DONE;
 		await_cluster(job);
 		if (!has_turn(job) || job->crm->update.due != p->now.due)
-			continue; /* it was cancelled meanwhile, or taken up again */
+			continue; /* it was cancelled or resumed meanwhile */
 		if (rc < 0)
 			rc = stop(p, p->fail.text);
 		else
@@ -362,7 +370,7 @@ static enum exit_code serve(struct part *p)
 	return EX_DONE;
 }
 
-/* systemd says how the service has ended. The reboot itself may have killed it. */
+/* systemd passes how the service has ended in EXIT_CODE. The reboot itself may have killed it. */
 static enum exit_code report_kill(struct part *p)
 {
 	const char *how = getenv("EXIT_CODE");
@@ -393,7 +401,7 @@ static enum exit_code print_plan(struct part *p)
 					 "UPDATES.md has the single steps");
 	job_print(&p->job, "goes into standby, and runs %s",
 		  own ? UPDATE_PROGRAM : "apt-get upgrade");
-	/* The last update's terminal may have ended with a reboot before it could tell these. */
+	/* A reboot may have closed the last update's terminal before it could print these. */
 	update_print_remarks(p->job.self);
 	return EX_DONE;
 }

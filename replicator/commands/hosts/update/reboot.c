@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Whether this host needs a reboot after its update, and whether /boot has room for a kernel. */
+/*
+ * Checks whether this host needs a reboot after its update, and whether /boot has room for a
+ * kernel.
+ */
 #include <glob.h>
 #include <stdlib.h>
 #include <string.h>
@@ -38,7 +41,7 @@ static struct boot_files scan_boot_files(const char *pattern)
 	return all;
 }
 
-/* Many packages have the initial RAM disk made anew, and the new one is written beside the old. */
+/* Many packages rebuild the initial RAM disk, and the new one is written beside the old. */
 int update_check_boot_space(bool kernel_comes, struct vt_fail *fail)
 {
 	struct statvfs fs;
@@ -68,7 +71,10 @@ bool update_is_replaced_code(const char *mapping)
 	return path_at > 0 && of_package && strstr(path, " (deleted)");
 }
 
-/* A person's session and a guest end by themselves, and so does the service that runs this. */
+/*
+ * Only system services count. A person's session and a guest end by themselves, and so does the
+ * service that runs this code.
+ */
 static bool is_daemon(const char *pid)
 {
 	char group[1024];

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What an update needs of the site. It is checked for the plan, and again before each standby. */
+/*
+ * Checks that the site is ready for an update, and stores the update's state in Pacemaker. The
+ * check runs for the plan, and again before each standby.
+ */
 #include <string.h>
 
 #include "base/conf/unitfile.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* This host's packages. */
+/* Downloads and installs this host's updates, with apt-get or with the site's own program. */
 #include <ftw.h>
 #include <limits.h>
 #include <poll.h>
@@ -42,7 +42,10 @@ int update_has_program(struct vt_fail *fail)
 	return 1;
 }
 
-/* The output stays in the journal: it may have secrets, and everybody can read the reason. */
+/*
+ * The output goes only to the journal, because it may contain secrets, and everybody can read the
+ * failure's message.
+ */
 static int run(const char *const argv[], struct vt_fail *fail)
 {
 	int rc = vt_run_to(argv, NO_LIMIT_MS, VT_INHERIT, VT_INHERIT);
@@ -152,7 +155,9 @@ int update_download(bool in_standby, const struct update_observer *observer, str
 		return own < 0 ? own : 0;
 	if (run_apt(APT("update", "--error-on=any"), observer, fail) < 0 || check_release(fail) < 0)
 		return fail->code;
-	/* Then an earlier run may have been killed, and apt refuses until that is repaired. */
+	/*
+	 * In standby, an earlier run may have been killed, and apt refuses until that is repaired.
+	 */
 	if (in_standby)
 		return 0;
 	if (make_room(observer, fail) < 0)
@@ -160,8 +165,10 @@ int update_download(bool in_standby, const struct update_observer *observer, str
 	return run_apt(APT(VT_APT_UPGRADE, "--download-only"), observer, fail);
 }
 
-/* Finishes a run that was killed. A package that still fails may have a newer version, so only a
- * wait that has failed is an error. */
+/*
+ * Finishes a run that was killed. A package that still fails may have a newer version, so only a
+ * failed wait is an error.
+ */
 static int finish_earlier_run(const struct update_observer *observer, struct vt_fail *fail)
 {
 	int rc = run_apt(ARGV("/usr/bin/dpkg", KEEP_CONFIGURATION, "--configure", "--pending"),
