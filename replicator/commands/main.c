@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin, the operator's command. */
+/* The main function of vmtwin, the operator's command. It dispatches by commands/table.h. */
 #include "commands/command.h"
 
 #define COMMAND(id, ...)                                     \
