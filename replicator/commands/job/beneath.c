@@ -23,7 +23,9 @@ int beneath_stat(int dir, const char *path, struct stat *st)
 	int fd = open_beneath(dir, path, O_PATH);
 	if (fd < 0)
 		return fd;
-	int rc = fstat(fd, st) < 0 ? -errno : 0;
+	int rc = 0;
+	if (fstat(fd, st) < 0)
+		rc = -errno;
 	close(fd);
 	return rc;
 }
@@ -39,7 +41,11 @@ int beneath_open(int dir, const char *path)
 		fd = open_beneath(dir, path, flags);
 	if (fd < 0)
 		return fd;
-	int rc = fstat(fd, &st) < 0 ? -errno : S_ISREG(st.st_mode) ? 0 : -EINVAL;
+	int rc = 0;
+	if (fstat(fd, &st) < 0)
+		rc = -errno;
+	else if (!S_ISREG(st.st_mode))
+		rc = -EINVAL;
 	if (rc == 0)
 		return fd;
 	close(fd);

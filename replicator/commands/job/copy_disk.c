@@ -87,11 +87,11 @@ static int begin(const struct copy_disk *c, struct vt_fail *why)
 {
 	char *xml = NULL;
 	xmlChar *file = xmlEncodeSpecialChars(NULL, (const xmlChar *)c->to);
-	int len =
-	    file ? asprintf(&xml,
-			    "<disk type='file'><driver type='%s'/><source file=\"%s\"/></disk>",
-			    c->format, file)
-		 : -1;
+	int len = -1;
+	if (file)
+		len = asprintf(&xml,
+			       "<disk type='file'><driver type='%s'/><source file=\"%s\"/></disk>",
+			       c->format, file);
 	xmlFree(file);
 	if (len < 0)
 		return vt_fail(why, -ENOMEM, "out of memory");
@@ -118,8 +118,11 @@ int copy_disk_await(struct job *job, const struct copy_disk *c, struct vt_fail *
 	uint64_t min_remaining_bytes = UINT64_MAX,
 		 end_ns = vt_boottime_in_ms(STUCK_MINUTES * 60000L);
 	int rc;
-	while ((rc = virDomainGetBlockJobInfo(c->dom, c->target, &info, 0)) == 1 &&
-	       !query_disk(c).ready && !is_nearly_full(c->to) && vt_boottime_ns() < end_ns) {
+	for (;;) {
+		rc = virDomainGetBlockJobInfo(c->dom, c->target, &info, 0);
+		if (rc != 1 || query_disk(c).ready || is_nearly_full(c->to) ||
+		    vt_boottime_ns() >= end_ns)
+			break;
 		/* libvirt says 0 of 1 until QEMU knows the size. */
 		if (info.cur > 0 && info.end - info.cur < min_remaining_bytes) {
 			min_remaining_bytes = info.end - info.cur;
@@ -162,9 +165,11 @@ static bool take_back(const struct copy_disk *c, bool may_have_switched)
 	if (query_disk(c).copying)
 		virDomainBlockJobAbort(c->dom, c->target, 0);
 	const struct seen seen = query_disk(c);
-	return seen.known && !seen.copying && !seen.switched &&
-	       (!may_have_switched || virDomainIsActive(c->dom) == 1) &&
-	       (unlink(c->to) == 0 || errno == ENOENT);
+	if (!seen.known || seen.copying || seen.switched)
+		return false;
+	if (may_have_switched && virDomainIsActive(c->dom) != 1)
+		return false;
+	return unlink(c->to) == 0 || errno == ENOENT;
 }
 
 static enum exit_code give_up(struct job *job, const struct copy_disk *c, bool may_have_switched,
@@ -224,9 +229,11 @@ enum exit_code copy_disk_idle(struct job *job, const struct copy_disk *copy)
 		    ARGV(QEMU_IMG, "convert", "-t", "none", "-f", copy->source_format, "-O",
 			 copy->format, copy->source, temp));
 	umask(mask);
-	int rc = code == EX_DONE ? dir_move(temp, copy->to, false) : 0;
-	if (rc < 0)
-		code = job_fail(job, "cannot rename %s: %s", temp, strerror(-rc));
+	if (code == EX_DONE) {
+		int rc = dir_move(temp, copy->to, false);
+		if (rc < 0)
+			code = job_fail(job, "cannot rename %s: %s", temp, strerror(-rc));
+	}
 	if (code != EX_DONE)
 		unlink(temp);
 	job->changed |= code == EX_DONE;

@@ -175,13 +175,17 @@ enum exit_code job_lock(struct job *job, const char *unit)
 	if (lock != JOB_LOCK_BUSY)
 		return lock == JOB_LOCK_TAKEN ? EX_DONE : EX_FAILED;
 	job_print(job, "waiting for another vmtwin command on %s to end", job->self);
-	for (uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS);
-	     (lock = job_try_lock(job, unit)) == JOB_LOCK_BUSY; poll(NULL, 0, JOB_POLL_MS))
+	uint64_t end_ns = vt_boottime_in_ms(JOB_GUEST_MS);
+	lock = job_try_lock(job, unit);
+	while (lock == JOB_LOCK_BUSY) {
 		if (vt_boottime_ns() > end_ns)
 			return job_fail(job,
 					"that command is still running; `pgrep -a vmtwin` on %s "
 					"shows it",
 					job->self);
+		poll(NULL, 0, JOB_POLL_MS);
+		lock = job_try_lock(job, unit);
+	}
 	job_refresh(job);
 	return lock == JOB_LOCK_TAKEN ? EX_DONE : EX_FAILED;
 }

@@ -25,9 +25,9 @@ enum status_live job_can_move_live(const char *unit, char why[STATUS_LIVE_TEXT])
 	struct status_overview overview;
 	const struct status_unit *now = job_overview(&overview, unit);
 	why[0] = '\0';
-	if (now)
-		return status_live(now, why);
-	return STATUS_LIVE_UNKNOWN;
+	if (!now)
+		return STATUS_LIVE_UNKNOWN;
+	return status_live(now, why);
 }
 
 enum exit_code job_live_refuse(const struct job *job)
@@ -63,9 +63,10 @@ static enum exit_code wait_for_turn(struct job *job, int booking)
 	enum job_lock_result lock = job_try_lock(job, ".move");
 	if (lock == JOB_LOCK_BUSY)
 		job_print(job, "waiting for another VM to leave %s", job->self);
-	for (; lock == JOB_LOCK_BUSY && !vt_moving_is_cancelled(booking);
-	     lock = job_try_lock(job, ".move"))
+	while (lock == JOB_LOCK_BUSY && !vt_moving_is_cancelled(booking)) {
 		poll(NULL, 0, POLL_MS);
+		lock = job_try_lock(job, ".move");
+	}
 	if (vt_moving_is_cancelled(booking))
 		return report_cancelled(job);
 	return lock == JOB_LOCK_TAKEN ? EX_DONE : EX_FAILED;
@@ -223,7 +224,9 @@ enum exit_code live_command(const struct vt_call *call)
 					     strcmp(words[2], "standby") == 0 ? "standby" : "move"};
 	struct job job = {.cmd = &typed, .subject = call->unit};
 	enum exit_code code = job_begin_without_cluster(&job);
-	return job_end(&job, code == EX_DONE ? do_here(&job, words[0], words[3]) : code);
+	if (code == EX_DONE)
+		code = do_here(&job, words[0], words[3]);
+	return job_end(&job, code);
 }
 
 const char live_help[] =

@@ -87,7 +87,9 @@ enum exit_code job_may_stop(struct job *job, const struct job_stop *stop)
 	char host[VT_HOST_NAME_MAX + 1];
 	if (!find_host(job, stop->unit, host))
 		return EX_DONE;
-	int answer = stop->backup ? 0 : ask(job, ERRAND(host, "may-stop", stop->unit));
+	int answer = 0;
+	if (!stop->backup)
+		answer = ask(job, ERRAND(host, "may-stop", stop->unit));
 	if (stop_is_refused(answer, stop->starts && !stop->judged))
 		return refuse(job, stop,
 			      answer == VT_READY_EXIT_NO ? "a stop of the VM would lose data"
@@ -95,7 +97,9 @@ enum exit_code job_may_stop(struct job *job, const struct job_stop *stop)
 	if (stop_is_refused(answer, !stop->judged))
 		job_print(job, "it is not known whether all files of %s still exist: %s",
 			  stop->unit, job->output);
-	answer = stop->starts ? ask_start(job, stop, stop->to ? stop->to : host) : 0;
+	answer = 0;
+	if (stop->starts)
+		answer = ask_start(job, stop, stop->to ? stop->to : host);
 	if (stop_is_refused(answer, true))
 		return refuse(job, stop,
 			      answer == VT_READY_EXIT_NO ? "the VM would not start again"
@@ -126,9 +130,11 @@ bool job_warn_of_data_loss(struct job *job, const char *host, const char *unit)
 {
 	const char *const judge = VT_READY_PATH;
 	int limit_ms = unit[0] ? ERRAND_STOP_MS : ERRAND_STOP_ALL_MS;
-	int code = strcmp(host, job->self) == 0
-		       ? job_try(job, limit_ms, ARGV(judge, "--may-stop", host, unit))
-		       : ask(job, ERRAND(host, "may-stop", unit, NULL, NULL, limit_ms));
+	int code;
+	if (strcmp(host, job->self) == 0)
+		code = job_try(job, limit_ms, ARGV(judge, "--may-stop", host, unit));
+	else
+		code = ask(job, ERRAND(host, "may-stop", unit, NULL, NULL, limit_ms));
 	for (char *rest = job->output; code == VT_READY_EXIT_NO && rest && *rest;)
 		job_print(job, "WARNING: this loses data: %s", strsep(&rest, "\n"));
 	return code == VT_READY_EXIT_NO;

@@ -29,11 +29,15 @@
 void mover_refresh(const char *unit)
 {
 	struct status_overview overview;
-	const struct status_unit *now;
-	uint64_t end_ns = vt_boottime_in_ms(status_ask_fresh(unit, NULL) == 0 ? FRESH_MS : 0);
-	while (vt_boottime_ns() < end_ns && (now = job_overview(&overview, unit)) &&
-	       !status_is_fresh(now))
+	if (status_ask_fresh(unit, NULL) != 0)
+		return;
+	uint64_t end_ns = vt_boottime_in_ms(FRESH_MS);
+	while (vt_boottime_ns() < end_ns) {
+		const struct status_unit *now = job_overview(&overview, unit);
+		if (!now || status_is_fresh(now))
+			return;
 		poll(NULL, 0, FRESH_POLL_MS);
+	}
 }
 
 bool mover_would_return(const struct mover *m, const char *unit)
@@ -61,8 +65,8 @@ void mover_add(struct mover *m, const struct status_unit *unit)
 	snprintf(vm->clone, sizeof vm->clone, "%s-mirror-clone", unit->name);
 	memcpy(vm->rsc, vm_find(m->job->crm, unit->name, unit->domain)->id, sizeof vm->rsc);
 	vm->hands_over = unit->host[0].hands_over && unit->host[1].hands_over;
-	vm->pull = status_live(unit, vm->obstacle) == STATUS_LIVE_NO || m->restart ? PULL_MIRROR
-										   : PULL_SCORE;
+	enum status_live live = status_live(unit, vm->obstacle);
+	vm->pull = live == STATUS_LIVE_NO || m->restart ? PULL_MIRROR : PULL_SCORE;
 }
 
 static struct forecast *foresee(const struct mover *m, const char *cib, struct vt_fail *fail)
@@ -125,8 +129,10 @@ enum exit_code mover_plan(struct mover *m)
 	for (bool again = true; again;) {
 		again = false;
 		struct forecast *plan = foresee(m, cib, &fail);
-		code =
-		    plan ? strengthen(m, &plan->then, &again) : job_fail(m->job, "%s", fail.text);
+		if (plan)
+			code = strengthen(m, &plan->then, &again);
+		else
+			code = job_fail(m->job, "%s", fail.text);
 		free(plan);
 	}
 	free(cib);
@@ -247,8 +253,10 @@ static enum exit_code move_by_constraints(const struct mover *m, const struct mo
 		code = EX_FAILED;
 	if (requests_restart && !accepted)
 		job_live_step(m->job, "interrupt", vm->unit, m->from);
-	if (there || !accepted)
-		return there ? code : EX_FAILED;
+	if (!accepted)
+		return EX_FAILED;
+	if (there)
+		return code;
 	if (h.hopeless) { /* now it may return */
 		w = (struct job_waiting){.unit = vm->unit, .aim = {.goal = JOB_RUNS, .left = true}};
 		if (job_await(m->job, &w) && job_role_is_on(w.seen, m->to))

@@ -25,7 +25,9 @@
 
 int job_survey(struct job *job, const char *unit, struct vt_fail *fail)
 {
-	if (!job->site && !(job->site = calloc(1, sizeof *job->site)))
+	if (!job->site)
+		job->site = calloc(1, sizeof *job->site);
+	if (!job->site)
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	job->site->list.count = 0;
 	struct pacemaker_state *crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, fail);
@@ -200,10 +202,10 @@ static enum job_outcome poll_goal(struct job *job, struct job_waiting *w, struct
 	uint64_t change_ns = c->change_ns;
 	w->seen = NULL;
 	int rc = job_survey(job, w->shared ? "" : w->unit, &w->fail);
-	if (rc != 0)
-		return ms_since(c->answer_ns) < (rc == PACEMAKER_LATE ? JOB_GUEST_MS : BLIND_MS)
-			   ? JOB_PENDING
-			   : JOB_MISSED;
+	if (rc != 0) {
+		uint64_t limit_ms = rc == PACEMAKER_LATE ? JOB_GUEST_MS : BLIND_MS;
+		return ms_since(c->answer_ns) < limit_ms ? JOB_PENDING : JOB_MISSED;
+	}
 	c->answer_ns = vt_boottime_ns();
 	enum job_outcome outcome = judge(job, w, c);
 	return outcome == JOB_PENDING && stuck && c->change_ns == change_ns ? JOB_MISSED : outcome;
@@ -215,7 +217,9 @@ bool job_await(struct job *job, struct job_waiting *w)
 	c.change_ns = c.answer_ns = c.no_stop_ns = vt_boottime_ns();
 	if (w->shown_on)
 		name_state(c.state, sizeof c.state, VT_VM_RUNNING, w->shown_on);
-	enum job_outcome outcome = w->shared && job->site ? judge(job, w, &c) : JOB_PENDING;
+	enum job_outcome outcome = JOB_PENDING;
+	if (w->shared && job->site)
+		outcome = judge(job, w, &c);
 	for (uint64_t pause_ms = 0; outcome == JOB_PENDING;) {
 		poll(NULL, 0, pause_ms < PAUSE_MAX_MS ? (int)pause_ms : PAUSE_MAX_MS);
 		uint64_t begun_ns = vt_boottime_ns();
