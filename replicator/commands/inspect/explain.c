@@ -69,9 +69,9 @@ static void print_without_daemon(FILE *out, const char *unit)
 {
 	struct vt_kv reply;
 	struct vt_fail fail = {0};
-	const char *text = worker_ask(unit, "explain", WORKER_MS, &reply, &fail) == 0
-			       ? vt_kv_get(&reply, "text")
-			       : NULL;
+	const char *text = NULL;
+	if (worker_ask(unit, "explain", WORKER_MS, &reply, &fail) == 0)
+		text = vt_kv_get(&reply, "text");
 	if (text)
 		print_worker_text(out, unit, &reply, text);
 	else

@@ -45,9 +45,12 @@ static int read_here(struct log *l)
 {
 	size_t len;
 	FILE *out = open_memstream(&l->here.text, &len);
-	int rc = out ? vt_unit_log_print(l->unit, l->lines, &l->here.mark, out) : -ENOMEM;
-	if (out && fclose(out) != 0)
-		rc = -ENOMEM;
+	int rc = -ENOMEM;
+	if (out) {
+		rc = vt_unit_log_print(l->unit, l->lines, &l->here.mark, out);
+		if (fclose(out) != 0)
+			rc = -ENOMEM;
+	}
 	l->here.next = l->here.text;
 	return rc;
 }
@@ -87,7 +90,9 @@ static int ask_apart(const struct errand *errand, char **output, struct vt_fail 
 	vt_child_finish(pid, 3 * ANSWER_TIMEOUT_MS);
 	*fail = r->fail;
 	*output = strdup(r->text);
-	int code = *output ? r->code : vt_fail(fail, -ENOMEM, "out of memory");
+	int code = r->code;
+	if (!*output)
+		code = vt_fail(fail, -ENOMEM, "out of memory");
 	munmap(r, sizeof *r);
 	return code;
 }
@@ -156,13 +161,12 @@ static unsigned long count_lines(const struct side *s)
 /* Each line begins with its time, in UTC. A host's own lines keep their order. */
 static struct side *earlier(struct log *l)
 {
-	if (!has_more(&l->here) || !has_more(&l->there)) {
-		if (has_more(&l->here))
-			return &l->here;
-		if (!has_more(&l->there))
-			return NULL;
+	if (!has_more(&l->here) && !has_more(&l->there))
+		return NULL;
+	if (!has_more(&l->there))
+		return &l->here;
+	if (!has_more(&l->here))
 		return &l->there;
-	}
 	return strcmp(l->here.next, l->there.next) <= 0 ? &l->here : &l->there;
 }
 

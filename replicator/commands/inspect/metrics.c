@@ -83,17 +83,17 @@ static void put_sample(const struct page *p, const char *unit, const char *label
 static double value_of(const struct json_object *object, const char *key)
 {
 	const struct json_object *value = vt_json_get(object, key);
-	if (value)
-		return json_object_get_double(value);
-	return NAN;
+	if (!value)
+		return NAN;
+	return json_object_get_double(value);
 }
 
 static double is_word(const struct json_object *object, const char *key, const char *word)
 {
 	const char *text = vt_json_get_text(object, key);
-	if (text[0])
-		return (double)(strcmp(text, word) == 0);
-	return NAN;
+	if (!text[0])
+		return NAN;
+	return (double)(strcmp(text, word) == 0);
 }
 
 /* A state that is not known is none of them. */
@@ -114,9 +114,9 @@ static double is_ready(const struct json_object *ready, const char *key)
 
 static double has_key(const struct json_object *object, const char *key)
 {
-	if (object)
-		return (double)(vt_json_get(object, key) != NULL);
-	return NAN;
+	if (!object)
+		return NAN;
+	return (double)(vt_json_get(object, key) != NULL);
 }
 
 static double colour_of(const struct json_object *object, const char *key)
@@ -300,11 +300,13 @@ static enum exit_code write_file(const struct json_object *state, const char *pa
 	char *text = NULL, *dir = strdup(path), *name = strdup(path);
 	size_t len = 0;
 	FILE *out = open_memstream(&text, &len);
-	if (out)
+	int rc = -ENOMEM;
+	if (out) {
 		put_all(out, state);
-	int rc = out && fclose(out) == 0 && dir && name
-		     ? vt_publish_file(dirname(dir), basename(name), text)
-		     : -ENOMEM;
+		bool complete = fclose(out) == 0;
+		if (complete && dir && name)
+			rc = vt_publish_file(dirname(dir), basename(name), text);
+	}
 	free(text);
 	free(dir);
 	free(name);

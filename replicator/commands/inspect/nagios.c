@@ -42,14 +42,19 @@ enum exit_code nagios_bad_usage(void)
 			  NULL);
 }
 
+static enum nagios_state state_of_colour(enum vt_colour colour)
+{
+	if (colour == VT_GREEN)
+		return NAGIOS_OK;
+	return colour == VT_RED ? NAGIOS_CRITICAL : NAGIOS_WARNING;
+}
+
 static void count_unit(struct tally *t, const struct json_object *unit)
 {
 	const struct json_object *health = vt_json_get(unit, "health");
 	const char *host = vt_json_get_text(health, "host");
 	enum vt_colour colour = vt_colour_of(vt_json_get_text(health, "colour"));
-	enum nagios_state code = colour == VT_GREEN ? NAGIOS_OK
-				 : colour == VT_RED ? NAGIOS_CRITICAL
-						    : NAGIOS_WARNING;
+	enum nagios_state code = state_of_colour(colour);
 	t->units++;
 	t->with[code]++;
 	t->one_copy += vt_json_get_number(unit, "copies") < 2;
@@ -95,7 +100,8 @@ static void count_host(struct tally *t, const struct json_object *host)
 		vt_fail(&t->worst, 0, "%s cannot send its alerts", name);
 	else
 		return;
-	t->code = t->code == NAGIOS_OK ? NAGIOS_WARNING : t->code;
+	if (t->code == NAGIOS_OK)
+		t->code = NAGIOS_WARNING;
 }
 
 static enum exit_code judge(const struct json_object *state, const char *only)
@@ -128,11 +134,13 @@ enum exit_code nagios_check(const char *unit)
 {
 	struct vt_fail fail = {0};
 	struct json_object *state = vt_state_load(&fail);
-	enum exit_code code =
-	    state && vt_state_is_fresh(state, &fail)
-		? judge(state, unit)
-		: print_line(fail.code == -ECONNREFUSED ? NAGIOS_CRITICAL : NAGIOS_UNKNOWN,
-			     fail.text, NULL);
+	enum exit_code code;
+	if (state && vt_state_is_fresh(state, &fail))
+		code = judge(state, unit);
+	else if (fail.code == -ECONNREFUSED)
+		code = print_line(NAGIOS_CRITICAL, fail.text, NULL);
+	else
+		code = print_line(NAGIOS_UNKNOWN, fail.text, NULL);
 	json_object_put(state);
 	return code;
 }

@@ -63,8 +63,9 @@ static enum exit_code show_status(const char *unit, bool json)
 			show_without(&seen, unit, json);
 		return rc == -ECONNREFUSED ? EX_NO_DAEMON : EX_NO_ANSWER;
 	}
-	struct pacemaker_state *crm =
-	    seen.list.count > 0 ? pacemaker_ask(PACEMAKER_STATUS_TIMEOUT_MS, NULL) : NULL;
+	struct pacemaker_state *crm = NULL;
+	if (seen.list.count > 0)
+		crm = pacemaker_ask(PACEMAKER_STATUS_TIMEOUT_MS, NULL);
 	status_inspect_vms(&seen, crm);
 	free(crm);
 	status_inspect_watch(&seen);

@@ -120,9 +120,12 @@ static enum exit_code verify(const char *unit, const char *key, bool value, bool
 				"release and cannot compare; nothing was changed. Restart the unit "
 				"to replace it; this restarts the VM",
 				unit);
-	if (rc != 0)
-		return vt_error(rc == -EREMOTE ? EX_ELSEWHERE : ask_exit_code(rc),
-				"%s; nothing was changed", fail.text);
+	if (rc != 0) {
+		enum exit_code code = ask_exit_code(rc);
+		if (rc == -EREMOTE)
+			code = EX_ELSEWHERE;
+		return vt_error(code, "%s; nothing was changed", fail.text);
+	}
 	rc = wait_for_end(unit, &reply, &fail);
 	if (rc != 0)
 		return vt_error(ask_exit_code(rc),
@@ -167,7 +170,8 @@ static bool verify_if_due(size_t index, enum exit_code *code)
 			       name, name);
 	else if (is_due(unit))
 		own = verify(name, "gentle", true, false);
-	*code = own == EX_DONE || own == EX_ELSEWHERE ? *code : own;
+	if (own != EX_DONE && own != EX_ELSEWHERE)
+		*code = own;
 	bool more = unit && !work_stopped();
 	json_object_put(state);
 	return more;
@@ -201,11 +205,10 @@ enum exit_code verify_command(const struct vt_call *call)
 		return verify_due();
 	if (list)
 		return verification_list(call->unit, &kept);
-	if (kept.name) {
-		if (undo)
-			return verification_undo(call, &kept, yes);
+	if (undo)
+		return verification_undo(call, &kept, yes);
+	if (drop)
 		return verification_delete(call->unit, &kept, yes);
-	}
 	return verify(call->unit, "repair", repair, json);
 }
 

@@ -41,7 +41,9 @@ static void print_list(const char *dir)
 {
 	char path[DIR_PATH_MAX], *line = NULL;
 	size_t cap = 0;
-	FILE *f = dir_join(path, dir, "list") < 0 ? NULL : fopen(path, "re");
+	FILE *f = NULL;
+	if (dir_join(path, dir, "list") >= 0)
+		f = fopen(path, "re");
 	if (!f) {
 		printf("  its list cannot be read: %s\n", strerror(errno));
 		return;

@@ -230,11 +230,12 @@ static void note_kind(struct verification_seen *seen, const struct vt_kv *page, 
 void verification_begin(struct verification_report *report, const char *unit,
 			const struct vt_kv *end, bool json)
 {
-	*report = (struct verification_report){.json = json ? vt_json_begin() : NULL};
+	*report = (struct verification_report){.json = NULL};
 	if (!json) {
 		print_result(unit, end);
 		return;
 	}
+	report->json = vt_json_begin();
 	add_result(report->json, unit, end);
 	report->differences = vt_json_array(report->json, "differences");
 }

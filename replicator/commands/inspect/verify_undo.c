@@ -47,7 +47,8 @@ static enum exit_code load(struct undo *u, const char *record)
 	uint8_t bytes[COMPARE_REPAIR_MAX];
 	const char *number = VT_WORD("%.*s", (int)strcspn(record, "."), record);
 	struct vt_rbuf r;
-	vt_rbuf_init(&r, bytes, read_file(u->kept, record, bytes, sizeof bytes));
+	size_t length = read_file(u->kept, record, bytes, sizeof bytes);
+	vt_rbuf_init(&r, bytes, length);
 	if (compare_get_repair(&u->repair, &r) == 0 &&
 	    read_file(u->kept, number, u->old, sizeof u->old) == u->repair.length &&
 	    XXH3_64bits(u->old, u->repair.length) == u->repair.old_sum)
@@ -63,8 +64,9 @@ static int write_back(struct undo *u, int fd)
 {
 	const struct compare_repair *r = &u->repair;
 	size_t before = r->offset % COMPARE_REPAIR_BLOCK,
-	       blocks = roundup(before + r->length, COMPARE_REPAIR_BLOCK);
-	ssize_t n = pread(fd, memset(u->now, 0, blocks), blocks, (off_t)(r->offset - before));
+	       blocks = howmany(before + r->length, COMPARE_REPAIR_BLOCK) * COMPARE_REPAIR_BLOCK;
+	memset(u->now, 0, blocks);
+	ssize_t n = pread(fd, u->now, blocks, (off_t)(r->offset - before));
 	if (n < 0)
 		return -errno;
 	if ((size_t)n < before + r->length || (XXH3_64bits(u->now, blocks) != r->new_sum &&
@@ -82,17 +84,22 @@ static int write_back(struct undo *u, int fd)
 static enum exit_code put_back(struct undo *u)
 {
 	struct compare_repair *r = &u->repair;
-	int fd = beneath_open_writable(u->unit, r->file), rc = fd < 0 ? fd : write_back(u, fd);
-	if (fd >= 0)
+	int fd = beneath_open_writable(u->unit, r->file);
+	int rc = fd;
+	if (fd >= 0) {
+		rc = write_back(u, fd);
 		close(fd);
+	}
 	vt_replace_control_chars(r->file);
 	if (rc < 0 && rc != -ENOENT)
 		return job_fail(&u->job, "%s cannot be written: %s", r->file, strerror(-rc));
+	const char *outcome = "put back";
+	if (rc == 0)
+		outcome = "left as it is, because it was written since";
+	else if (rc < 0)
+		outcome = "left out, because the file is gone";
 	job_print(&u->job, "%s, offset %llu, length %u: %s", r->file, (unsigned long long)r->offset,
-		  r->length,
-		  rc > 0    ? "put back"
-		  : rc == 0 ? "left as it is, because it was written since"
-			    : "left out, because the file is gone");
+		  r->length, outcome);
 	return EX_DONE;
 }
 
@@ -131,13 +138,19 @@ static enum exit_code undo_all(struct undo *u, struct dirent **records, int coun
 		return code;
 	puts("These ranges will get those bytes again on both hosts, unless they were written "
 	     "since.");
-	if ((code = ask_confirmation(u->conf.name, yes)) != EX_DONE ||
-	    (code = job_claim(&u->job, u->conf.name)) != EX_DONE ||
-	    (code = need_stopped_here(u)) != EX_DONE)
+	code = ask_confirmation(u->conf.name, yes);
+	if (code == EX_DONE)
+		code = job_claim(&u->job, u->conf.name);
+	if (code == EX_DONE)
+		code = need_stopped_here(u);
+	if (code != EX_DONE)
 		return code;
 	u->unit = open(u->conf.directory, O_PATH | O_CLOEXEC);
-	for (int i = 0; i < count && code == EX_DONE; i++)
-		code = load(u, records[i]->d_name) == EX_DONE ? put_back(u) : EX_FAILED;
+	for (int i = 0; i < count && code == EX_DONE; i++) {
+		code = load(u, records[i]->d_name);
+		if (code == EX_DONE)
+			code = put_back(u);
+	}
 	close(u->unit);
 	if (code == EX_DONE)
 		job_print(&u->job, "to start the VM, run `vmtwin start %s`", u->conf.name);
@@ -158,12 +171,13 @@ enum exit_code verification_undo(const struct vt_call *call, const struct verifi
 	u.kept = open(path, O_PATH | O_CLOEXEC);
 	int count = scandir(path, &records, is_record, versionsort);
 	code = job_begin_without_cluster(&u.job);
-	if (code == EX_DONE)
-		code = count > 0 ? undo_all(&u, records, count, yes)
-				 : job_fail(&u.job,
-					    "%s has only whole files, or ranges that an older "
-					    "release has kept; copy what you need by hand",
-					    path);
+	if (code == EX_DONE && count > 0)
+		code = undo_all(&u, records, count, yes);
+	else if (code == EX_DONE)
+		code = job_fail(&u.job,
+				"%s has only whole files, or ranges that an older "
+				"release has kept; copy what you need by hand",
+				path);
 	while (count > 0)
 		free(records[--count]);
 	free(records);
