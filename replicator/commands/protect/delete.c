@@ -21,11 +21,10 @@ static enum exit_code inspect_host(struct deletion *d, const char *host)
 	int code = job_try_errand(job, ERRAND(host, "file", job->subject));
 	if (code == EX_NO_ANSWER)
 		return EX_DONE;
-	if (code != EX_DONE) {
-		if (code < 0)
-			return EX_FAILED;
+	if (code < 0)
+		return EX_FAILED;
+	if (code != EX_DONE)
 		return job_fail(job, "on %s: %s", host, job->output);
-	}
 	snprintf(d->host[d->hosts++], sizeof d->host[0], "%s", host);
 	return EX_DONE;
 }
@@ -34,7 +33,11 @@ static enum exit_code find_hosts(struct deletion *d)
 {
 	struct job *job = &d->job;
 	bool is_here = vt_unitconf_load(&d->conf, VT_UNIT_DIR, job->subject, NULL) == 0;
-	const char *other = is_here ? vt_unitconf_peer(&d->conf, job->self) : job_other_node(job);
+	const char *other;
+	if (is_here)
+		other = vt_unitconf_peer(&d->conf, job->self);
+	else
+		other = job_other_node(job);
 	if ((other && inspect_host(d, other) != EX_DONE) || inspect_host(d, job->self) != EX_DONE)
 		return EX_FAILED;
 	if (d->hosts == 0)

@@ -280,9 +280,11 @@ static void print_kept_copies(struct protect *p)
 static enum exit_code make_unit(struct protect *p)
 {
 	struct job *job = &p->job;
-	if_interrupted(p, runs(job) ? "still runs, and is not protected; a copy of a disk that has "
-				      "begun goes on"
-				    : "is OFF, as it was before, and is not protected");
+	if (runs(job))
+		if_interrupted(p, "still runs, and is not protected; a copy of a disk that has "
+				  "begun goes on");
+	else
+		if_interrupted(p, "is OFF, as it was before, and is not protected");
 	if (job_need_online(job, p->peer) != EX_DONE ||
 	    (!p->dry_run && protect_disks_resume(job) != EX_DONE) ||
 	    job_may_stop_plain(job, job->subject) != EX_DONE || plan(p) != EX_DONE)
@@ -326,11 +328,10 @@ static enum exit_code complete_unit(struct protect *p)
 	if (job_need_online(job, p->peer) != EX_DONE)
 		return EX_FAILED;
 	int there = job_try_errand(job, ERRAND(p->peer, "file", p->unit));
-	if (there != EX_DONE && there != EX_NO_ANSWER) {
-		if (there < 0)
-			return EX_FAILED;
+	if (there < 0)
+		return EX_FAILED;
+	if (there != EX_DONE && there != EX_NO_ANSWER)
 		return job_fail(job, "on %s: %s", p->peer, job->output);
-	}
 	if (there != EX_DONE && ask_peer(p, p->dry_run ? "try-create" : "create") != EX_DONE)
 		return EX_FAILED;
 	job_print(job, "is a unit already, and is given to the cluster");
@@ -338,10 +339,11 @@ static enum exit_code complete_unit(struct protect *p)
 	if (p->dry_run)
 		return EX_DONE;
 	if_interrupted(p, "is not started by the cluster yet, so it is OFF");
-	enum exit_code code =
-	    store_has(&p->conf, "adopting", DIR_OTHER) ? adopt(p, false) : EX_DONE;
-	if (code != EX_DONE)
-		return code;
+	if (store_has(&p->conf, "adopting", DIR_OTHER)) {
+		enum exit_code code = adopt(p, false);
+		if (code != EX_DONE)
+			return code;
+	}
 	return apply(p);
 }
 
@@ -383,11 +385,15 @@ bool protect_find_hosts(struct protect *p)
 static enum exit_code take_step(struct protect *p, bool exists)
 {
 	struct job *job = &p->job;
+	bool here;
+	if (exists)
+		here = store_has(&p->conf, "data", DIR_FILLED);
+	else
+		here = !protect_is_elsewhere(job, job->subject);
 	const struct protect_facts facts = {
 	    .is_unit = exists,
 	    .drbd = p->conf.drbd,
-	    .here = exists ? store_has(&p->conf, "data", DIR_FILLED)
-			   : !protect_is_elsewhere(job, job->subject),
+	    .here = here,
 	    .cluster_has_vm = exists && vm_find(job->crm, p->unit, p->conf.domain),
 	    .cluster_has_mirror = job_has_mirror(job, p->unit, &(bool){false}),
 	    .asked = job_is_relayed(),

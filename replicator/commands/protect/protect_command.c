@@ -174,15 +174,14 @@ static enum exit_code protect_each(struct protect *p, struct candidate *all)
 static enum exit_code protect_all(struct protect *p)
 {
 	static struct candidate all[ALL_MAX + 1]; /* large */
-	enum exit_code code =
-	    job_read(&p->job, JOB_CALL_MS, VIRSH("list", "--all", "--persistent", "--name")) == 0
-		? EX_DONE
-		: job_fail(&p->job, "%s", vt_conf_trim(p->job.output));
-	char *list = code == EX_DONE ? strdup(p->job.output) : NULL, *rest = NULL;
+	if (job_read(&p->job, JOB_CALL_MS, VIRSH("list", "--all", "--persistent", "--name")) != 0)
+		return job_fail(&p->job, "%s", vt_conf_trim(p->job.output));
+	char *list = strdup(p->job.output), *rest = NULL;
 	if (!list)
 		return EX_FAILED;
 	for (int i = 0; i <= ALL_MAX; i++)
 		all[i].vm = strtok_r(i == 0 ? list : NULL, "\n", &rest);
+	enum exit_code code;
 	if (!all[0].vm || all[ALL_MAX].vm)
 		code = job_fail(&p->job, "libvirt has %s on this host",
 				all[0].vm ? "too many VMs" : "no VM");
@@ -207,8 +206,10 @@ enum exit_code protect_command(const struct vt_call *call)
 					      "single VM; `virsh list --all` lists the VMs");
 	p.job = (struct job){.cmd = call->cmd, .subject = all ? "all VMs" : call->argument[0]};
 	enum exit_code code = job_begin(&p.job);
-	if (code == EX_DONE)
-		code = all ? protect_all(&p) : protect_named(&p, call->argument[0], unit);
+	if (code == EX_DONE && all)
+		code = protect_all(&p);
+	else if (code == EX_DONE)
+		code = protect_named(&p, call->argument[0], unit);
 	return job_end(&p.job, code);
 }
 

@@ -33,7 +33,10 @@ static enum exit_code open_vm(struct vm_at_hand *v, struct job *job)
 		return job_fail(job, "%s", fail.text);
 	bool runs = virDomainIsActive(v->vm.dom) != 0;
 	v->defined = def_query(v->vm.dom, VIR_DOMAIN_XML_INACTIVE);
-	v->live = runs ? def_query(v->vm.dom, 0) : def_read(NULL);
+	if (runs)
+		v->live = def_query(v->vm.dom, 0);
+	else
+		v->live = def_read(NULL);
 	if (!v->defined.valid || (runs && !v->live.valid))
 		return job_fail(job, "libvirt does not return the VM's definition: %s",
 				virGetLastErrorMessage());
@@ -74,8 +77,10 @@ static int mark_switch(const struct copy_disk *c, struct vt_fail *why)
 	adopt_mark_path(c->dom, c->target, ADOPT_SWITCHING, to);
 	dir_parent(dir, c->to);
 	int rc = dir_flush(dir);
-	if (rc == 0)
-		rc = rename(from, to) < 0 && errno != ENOENT ? -errno : dir_flush(VT_EVENTS_DIR);
+	if (rc == 0 && rename(from, to) < 0 && errno != ENOENT)
+		rc = -errno;
+	else if (rc == 0)
+		rc = dir_flush(VT_EVENTS_DIR);
 	if (rc < 0)
 		return vt_fail(why, rc, "cannot write %s: %s", to, strerror(-rc));
 	return 0;
@@ -100,8 +105,12 @@ static enum exit_code define(struct vm_at_hand *v, const struct copy_disk *c)
 	const struct def_disk *disk = def_disk(&def, c->target);
 	if (disk)
 		vm_disks_set_image(disk->image.node, c->to, c->format);
-	char *xml = def.valid ? vm_disks_format_xml(def.doc) : NULL;
-	virDomainPtr dom = xml ? virDomainDefineXML(v->vm.conn, xml) : NULL;
+	char *xml = NULL;
+	if (def.valid)
+		xml = vm_disks_format_xml(def.doc);
+	virDomainPtr dom = NULL;
+	if (xml)
+		dom = virDomainDefineXML(v->vm.conn, xml);
 	free(xml);
 	v->job->changed = true;
 	if (!dom)
@@ -153,11 +162,13 @@ static bool read_mark(const struct copy_disk *c, enum adopt_mark kind, char to[V
 static enum exit_code ask_which(const struct vm_at_hand *v, const struct copy_disk *c)
 {
 	const struct def_disk *live = def_disk(&v->live, c->target);
-	const char *state =
-	    has_below(live, c->to)
-		? "The VM runs on a snapshot of the copy, which its definition lacks"
-	    : live ? "The VM runs on the original, so the copy lacks its latest writes"
-		   : "The VM has stopped since, and either may have its latest writes";
+	const char *state;
+	if (has_below(live, c->to))
+		state = "The VM runs on a snapshot of the copy, which its definition lacks";
+	else if (live)
+		state = "The VM runs on the original, so the copy lacks its latest writes";
+	else
+		state = "The VM has stopped since, and either may have its latest writes";
 	return job_fail(v->job,
 			"an earlier run was interrupted while disk %s switched to its copy %s. %s. "
 			"To keep the original, move the copy away; to keep the copy, enter it, or "
@@ -274,7 +285,9 @@ enum exit_code protect_disks_check(struct job *job, const struct adopt_outline *
 		need.here_bytes += more;
 		need.there_bytes += more;
 	}
-	return close_vm(&v, code == EX_DONE ? room_check(job, &need) : code);
+	if (code == EX_DONE)
+		code = room_check(job, &need);
+	return close_vm(&v, code);
 }
 
 /* In the VM's directory or beside it, so that a later plan chooses the same directory. */
@@ -289,12 +302,15 @@ static enum exit_code name_copy(const struct job *job, const struct vt_unitconf 
 	for (unsigned i = 2;; i++) {
 		int len = snprintf(to, VT_PATH_MAX, "%s/%s-%s%s.%s", place, conf->name, c->target,
 				   number, c->format);
-		int error = len >= VT_PATH_MAX ? ENAMETOOLONG : lstat(to, &st) < 0 ? errno : 0;
-		if (error) {
-			if (error != ENOENT)
-				return job_fail(job, "%s: %s", to, strerror(error));
+		int error = 0;
+		if (len >= VT_PATH_MAX)
+			error = ENAMETOOLONG;
+		else if (lstat(to, &st) < 0)
+			error = errno;
+		if (error == ENOENT)
 			return EX_DONE;
-		}
+		if (error)
+			return job_fail(job, "%s: %s", to, strerror(error));
 		snprintf(number, sizeof number, "-%u", i);
 	}
 }
@@ -309,8 +325,10 @@ static enum exit_code begin(struct vm_at_hand *v, const struct vt_unitconf *conf
 		return EX_FAILED;
 	adopt_mark_path(c.dom, c.target, ADOPT_COPYING, mark);
 	int rc = dir_make(VT_EVENTS_DIR, 0755);
-	if (rc == 0)
-		rc = symlink(to, mark) < 0 ? -errno : dir_flush(VT_EVENTS_DIR);
+	if (rc == 0 && symlink(to, mark) < 0)
+		rc = -errno;
+	else if (rc == 0)
+		rc = dir_flush(VT_EVENTS_DIR);
 	if (rc < 0)
 		return job_fail(v->job, "cannot write %s: %s", mark, strerror(-rc));
 	return copy_and_define(v, &c);

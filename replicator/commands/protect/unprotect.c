@@ -40,11 +40,10 @@ static enum exit_code inspect_host(struct unprotect *u, struct side *side, const
 	side->has_unit = code == EX_DONE;
 	if (code == EX_NO_ANSWER)
 		return EX_DONE;
-	if (code != EX_DONE) {
-		if (code < 0)
-			return EX_FAILED;
+	if (code < 0)
+		return EX_FAILED;
+	if (code != EX_DONE)
 		return job_fail(job, "on %s: %s", host, job->output);
-	}
 	if (vt_unitconf_parse(&side->conf, job->subject, job->output, host, &fail) < 0)
 		return job_fail(job, "%s", fail.text);
 	snprintf(side->file, sizeof side->file, "%s", job->output);
@@ -59,8 +58,11 @@ static enum exit_code inspect_both_hosts(struct unprotect *u)
 	struct side *here = &u->side[0], *there = &u->side[1];
 	if (inspect_host(u, here, job->self) != EX_DONE)
 		return EX_FAILED;
-	const char *peer =
-	    here->has_unit ? vt_unitconf_peer(&here->conf, job->self) : job_other_node(job);
+	const char *peer;
+	if (here->has_unit)
+		peer = vt_unitconf_peer(&here->conf, job->self);
+	else
+		peer = job_other_node(job);
 	if (peer && inspect_host(u, there, peer) != EX_DONE)
 		return EX_FAILED;
 	if (!here->has_unit && !there->has_unit)
@@ -216,7 +218,9 @@ enum exit_code unprotect_command(const struct vt_call *call)
 	u.dry_run = vt_given(call, "dry-run");
 	u.job.subject = call->unit;
 	enum exit_code code = job_begin(&u.job);
-	return job_end(&u.job, code == EX_DONE ? unprotect(&u) : code);
+	if (code == EX_DONE)
+		code = unprotect(&u);
+	return job_end(&u.job, code);
 }
 
 const char unprotect_help[] =
