@@ -22,12 +22,16 @@ static const char *first_bus(const struct disks *d)
 	return "virtio";
 }
 
+static char target_letter(const char *bus)
+{
+	if (strcmp(bus, "virtio") == 0)
+		return 'v';
+	return strcmp(bus, "ide") == 0 ? 'h' : 's';
+}
+
 static bool find_target(const struct disks *d, const char *bus, char target[4])
 {
-	snprintf(target, 4, "%cda",
-		 strcmp(bus, "virtio") == 0 ? 'v'
-		 : strcmp(bus, "ide") == 0  ? 'h'
-					    : 's');
+	snprintf(target, 4, "%cda", target_letter(bus));
 	for (; target[2] <= 'z'; target[2]++)
 		if (!def_disk(&d->live, target) && !def_disk(&d->defined, target))
 			return true;
@@ -100,8 +104,11 @@ static enum exit_code add_image(struct disks *d, const char *path, const char *t
 {
 	unsigned iothread = add_iothread(d, bus);
 	char *xml = describe(path, target, bus, iothread);
-	enum exit_code code =
-	    xml ? attach(d, xml, path, target) : job_fail(&d->job, "out of memory");
+	enum exit_code code;
+	if (xml)
+		code = attach(d, xml, path, target);
+	else
+		code = job_fail(&d->job, "out of memory");
 	free(xml);
 	/* libvirt refuses this if the disk has been attached after all. */
 	if (code != EX_DONE && iothread)

@@ -63,7 +63,9 @@ struct vt_walk disks_walk(const struct disks *d, const struct def_vm *def)
 enum exit_code disks_define(struct disks *d)
 {
 	char *xml = vm_disks_format_xml(d->defined.doc);
-	virDomainPtr dom = xml ? virDomainDefineXML(d->conn, xml) : NULL;
+	virDomainPtr dom = NULL;
+	if (xml)
+		dom = virDomainDefineXML(d->conn, xml);
 	free(xml);
 	if (!dom)
 		return disks_fail(d, "accept the new definition");
@@ -80,12 +82,15 @@ enum exit_code disks_new_path(const struct disks *d, const char *name, char path
 	for (unsigned i = 2;; i++) {
 		int len = snprintf(path, VT_PATH_MAX, "%s/%.*s%s%s", d->conf.directory, stem, name,
 				   number, name + stem);
-		int error = len >= VT_PATH_MAX ? ENAMETOOLONG : lstat(path, &st) < 0 ? errno : 0;
-		if (error) {
-			if (error != ENOENT)
-				return job_fail(&d->job, "%s: %s", path, strerror(error));
+		int error = 0;
+		if (len >= VT_PATH_MAX)
+			error = ENAMETOOLONG;
+		else if (lstat(path, &st) < 0)
+			error = errno;
+		if (error == ENOENT)
 			return EX_DONE;
-		}
+		if (error)
+			return job_fail(&d->job, "%s: %s", path, strerror(error));
 		snprintf(number, sizeof number, "-%u", i);
 	}
 }
@@ -93,9 +98,14 @@ enum exit_code disks_new_path(const struct disks *d, const char *name, char path
 static enum exit_code change_here(struct disks *d, enum exit_code (*change)(struct disks *d))
 {
 	d->conn = vm_libvirt_open(VT_LIBVIRT_URI);
-	d->dom = d->conn ? virDomainLookupByName(d->conn, d->conf.domain) : NULL;
-	enum exit_code code =
-	    d->dom ? job_lock(&d->job, d->conf.name) : disks_fail(d, "find the VM");
+	d->dom = NULL;
+	if (d->conn)
+		d->dom = virDomainLookupByName(d->conn, d->conf.domain);
+	enum exit_code code;
+	if (d->dom)
+		code = job_lock(&d->job, d->conf.name);
+	else
+		code = disks_fail(d, "find the VM");
 	if (code == EX_DONE)
 		code = job_claim(&d->job, d->conf.name);
 	if (code == EX_DONE && virDomainIsActive(d->dom) != 1)
@@ -171,5 +181,7 @@ enum exit_code disks_run(const struct vt_call *call, struct disks d,
 {
 	d.job = (struct job){.cmd = call->cmd, .subject = call->unit};
 	enum exit_code code = job_begin(&d.job);
-	return job_end(&d.job, code == EX_DONE ? change_at_vm(&d, change) : code);
+	if (code == EX_DONE)
+		code = change_at_vm(&d, change);
+	return job_end(&d.job, code);
 }

@@ -99,7 +99,11 @@ static enum exit_code grow(struct disks *d)
 	struct vm_saved saved = {.intact = false};
 	char *xml = vm_next_definition(&d->conf, d->conf.directory, &saved, &fail);
 	DEF_AUTO struct def_vm def = def_read(xml);
-	enum exit_code code = xml ? grow_in(d, &def) : job_fail(&d->job, "%s", fail.text);
+	enum exit_code code;
+	if (xml)
+		code = grow_in(d, &def);
+	else
+		code = job_fail(&d->job, "%s", fail.text);
 	vm_saved_free(&saved);
 	free(xml);
 	return code;

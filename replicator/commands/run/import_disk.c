@@ -89,8 +89,11 @@ static enum exit_code copy_in(struct disks *d, struct import_disk *disk, bool li
 		    disks_new_path(d, slash ? slash + 1 : disk->target, disk->copy) != EX_DONE)
 			return EX_FAILED;
 	}
-	enum exit_code code =
-	    live ? copy_disk_live(&d->job, &copy) : copy_disk_idle(&d->job, &copy);
+	enum exit_code code;
+	if (live)
+		code = copy_disk_live(&d->job, &copy);
+	else
+		code = copy_disk_idle(&d->job, &copy);
 	if (code != EX_DONE)
 		return code;
 	return disks_refresh(d);
@@ -134,7 +137,9 @@ static void print_cache_note(struct disks *d)
 static enum exit_code refuse_other_job(struct disks *d, const struct import_disk *live)
 {
 	virDomainBlockJobInfo info;
-	int jobs = live->found ? virDomainGetBlockJobInfo(d->dom, live->target, &info, 0) : 0;
+	int jobs = 0;
+	if (live->found)
+		jobs = virDomainGetBlockJobInfo(d->dom, live->target, &info, 0);
 	if (jobs < 0 && virDomainIsActive(d->dom) != 0)
 		return disks_fail(d, "report on the disk's jobs");
 	if (jobs != 1 || (info.type == VIR_DOMAIN_BLOCK_JOB_TYPE_COPY && live->copy[0]))
@@ -191,7 +196,9 @@ static enum exit_code import(struct disks *d)
 	if (refuse_other_job(d, &live) != EX_DONE ||
 	    (copies && strcmp(disk->format, "qcow2") == 0 && refuse_snapshots(d, disk) != EX_DONE))
 		return EX_FAILED;
-	enum exit_code code = copies ? copy_in(d, disk, live.found, plan.shallow) : EX_DONE;
+	enum exit_code code = EX_DONE;
+	if (copies)
+		code = copy_in(d, disk, live.found, plan.shallow);
 	const char *image = plan.defines_copy ? disk->copy : NULL;
 	if (plan.defines_source)
 		image = disk->source;

@@ -55,8 +55,10 @@ static enum exit_code run(struct mover *m, const char *requested_host, bool canc
 			return EX_FAILED;
 		mover_refresh(job->subject);
 	}
-	if (job_survey(job, job->subject, &fail) != 0 ||
-	    !(unit = status_find(&job->site->list, job->subject)))
+	unit = NULL;
+	if (job_survey(job, job->subject, &fail) == 0)
+		unit = status_find(&job->site->list, job->subject);
+	if (!unit)
 		return job_fail(job, "%s",
 				fail.code ? fail.text : "the unit has just been removed");
 	if (!cancel)
@@ -77,7 +79,9 @@ enum exit_code move_command(const struct vt_call *call)
 	if (m.live + m.restart + cancel > 1)
 		return vt_error(EX_BAD_USAGE, "give only one of --live, --restart and --cancel");
 	enum exit_code code = job_begin_without_cluster(&job);
-	return job_end(&job, code == EX_DONE ? run(&m, call->argument[1], cancel) : code);
+	if (code == EX_DONE)
+		code = run(&m, call->argument[1], cancel);
+	return job_end(&job, code);
 }
 
 const char move_help[] =

@@ -107,12 +107,13 @@ static enum exit_code judge(struct set *s, struct draft *draft)
 		return job_fail(job, "%s", fail.text);
 	if (job_apply(job, draft, ARGV(job->subject)) != EX_DONE)
 		return EX_FAILED;
-	const struct forecast_action *action =
-	    s->restart || s->dry_run ? NULL : set_find_interruption(draft->plan, moves_live);
-	if (!action)
-		return may_follow(job, draft->plan);
-	return job_fail(job, "Pacemaker would %s %s for this; to allow that, add --restart",
-			action->word, action->subject);
+	const struct forecast_action *action = NULL;
+	if (!s->restart && !s->dry_run)
+		action = set_find_interruption(draft->plan, moves_live);
+	if (action)
+		return job_fail(job, "Pacemaker would %s %s for this; to allow that, add --restart",
+				action->word, action->subject);
+	return may_follow(job, draft->plan);
 }
 
 static enum exit_code try_draft(struct set *s)
@@ -245,7 +246,9 @@ enum exit_code set_command(const struct vt_call *call)
 	if (read_changes(&s, call->arguments - 1, call->argument + 1) != EX_DONE)
 		return EX_BAD_USAGE;
 	enum exit_code code = job_begin(&s.job);
-	return job_end(&s.job, code == EX_DONE ? set(&s) : code);
+	if (code == EX_DONE)
+		code = set(&s);
+	return job_end(&s.job, code);
 }
 
 const char set_help[] =

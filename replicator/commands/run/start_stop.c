@@ -9,9 +9,9 @@
 static bool is_stray(struct job *job)
 {
 	struct vt_fail ignored = {0};
-	const struct status_unit *unit = job_survey(job, job->subject, &ignored) == 0
-					     ? status_find(&job->site->list, job->subject)
-					     : NULL;
+	if (job_survey(job, job->subject, &ignored) != 0)
+		return false;
+	const struct status_unit *unit = status_find(&job->site->list, job->subject);
 	return unit && unit->vm.stray;
 }
 
@@ -24,7 +24,9 @@ enum exit_code job_start_or_stop_vm(struct job *job, const struct pacemaker_reso
 	bool stray = !vm->node[0] && is_stray(job);
 	/* Who starts a VM wants it tried again, also where it has failed before. */
 	bool cleans = goal == JOB_RUNS && !vm->node[0] && !(stray && vm->disabled);
-	int rc = cleans ? pacemaker_cleanup(vm->id, &fail) : 0;
+	int rc = 0;
+	if (cleans)
+		rc = pacemaker_cleanup(vm->id, &fail);
 	if (rc == 0)
 		rc = pacemaker_enable(vm->id, goal == JOB_RUNS, &fail);
 	if (rc == 0 && stray && goal == JOB_OFF)
@@ -39,7 +41,9 @@ static enum exit_code check_finished(const struct job *job, const struct vt_unit
 {
 	struct status_overview overview;
 	const char *unfinished = vm_unfinished_job(VT_WORD("%s/data", conf->store));
-	const struct status_unit *unit = unfinished ? job_overview(&overview, conf->name) : NULL;
+	if (!unfinished)
+		return EX_DONE;
+	const struct status_unit *unit = job_overview(&overview, conf->name);
 	if (!unit || unit->host[0].uptodate != 1)
 		return EX_DONE;
 	return job_fail(job, "its %s is half done; to finish it, run `%s`", unfinished,
