@@ -50,9 +50,11 @@ enum exit_code snapshot_command(const struct vt_call *call)
 	if (!call->unit)
 		return vt_error(EX_BAD_USAGE,
 				"name a unit, or add --list; see `vmtwin snapshot --help`");
-	enum exit_code code =
-	    deletes ? disks_run(call, (struct disks){.option = "--delete"}, snapshot_delete)
-		    : disks_run(call, (struct disks){.option = NULL}, snapshot_take);
+	enum exit_code code;
+	if (deletes)
+		code = disks_run(call, (struct disks){.option = "--delete"}, snapshot_delete);
+	else
+		code = disks_run(call, (struct disks){.option = NULL}, snapshot_take);
 	if (!job_is_relayed() && code != EX_NO_ANSWER)
 		mover_refresh(call->unit); /* so that status shows the result at once */
 	return code;

@@ -144,11 +144,11 @@ static enum exit_code correct_definition(struct disks *d)
 		vm_disks_set_image(disk->image.node, live->image.file, live->image.format);
 		changed = true;
 	}
-	if (changed && disks_define(d) != EX_DONE)
+	if (!changed)
+		return EX_DONE;
+	if (disks_define(d) != EX_DONE)
 		return EX_FAILED;
-	if (changed)
-		return disks_refresh(d);
-	return EX_DONE;
+	return disks_refresh(d);
 }
 
 static int pivot(struct disks *d, void *ctx, struct vt_fail *fail)

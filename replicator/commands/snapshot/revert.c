@@ -246,12 +246,14 @@ static enum exit_code switch_off(struct revert *r)
 	struct job *job = &r->job;
 	struct vt_fail fail = {0};
 	const char *folder = VT_WORD("%s/" SNAPSHOT_DIR, r->conf.directory);
-	int rc = r->starts ? vt_put_file(folder, STARTS, "", 0600) : 0;
+	int rc = 0;
+	if (r->starts)
+		rc = vt_put_file(folder, STARTS, "", 0600);
 	if (rc < 0)
 		return job_fail(job, "cannot write into %s: %s", folder, strerror(-rc));
 	job_begin_change(job);
-	if (job_finish_cluster_change(job, pacemaker_enable(r->vm.id, false, &fail), &fail) !=
-	    EX_DONE)
+	rc = pacemaker_enable(r->vm.id, false, &fail);
+	if (job_finish_cluster_change(job, rc, &fail) != EX_DONE)
 		return EX_FAILED;
 	job_try(job, JOB_CALL_MS, VIRSH("destroy", "--domain", r->conf.domain));
 	if (job_start_or_stop_vm(job, &r->vm, JOB_OFF) != EX_DONE)
@@ -301,11 +303,14 @@ static int write_definition(const struct revert *r, const struct vm_saved *saved
 			    struct vt_fail *fail)
 {
 	char *xml = vm_disks_format_xml(r->def.doc);
-	char *renewed = xml ? vm_genid_renew(xml, vt_random_u64(), vt_random_u64()) : NULL;
-	char *text = xml ? vm_saved_format(renewed ? renewed : xml, saved) : NULL;
-	int rc = text
-		     ? vt_put_file(r->conf.directory, VT_WORD("%s.xml", r->conf.domain), text, 0600)
-		     : -ENOMEM;
+	char *renewed = NULL, *text = NULL;
+	if (xml) {
+		renewed = vm_genid_renew(xml, vt_random_u64(), vt_random_u64());
+		text = vm_saved_format(renewed ? renewed : xml, saved);
+	}
+	int rc = -ENOMEM;
+	if (text)
+		rc = vt_put_file(r->conf.directory, VT_WORD("%s.xml", r->conf.domain), text, 0600);
 	free(text);
 	free(renewed);
 	free(xml);

@@ -88,7 +88,9 @@ static int make_folder(const struct disks *d, const struct taking *t, struct vt_
 		return vt_fail(fail, -EIO, "libvirt does not return the VM's definition: %s",
 			       virGetLastErrorMessage());
 	char *portable = vm_portable(xml);
-	int rc = portable ? dir_make(t->folder, 0700) : -ENOMEM;
+	int rc = -ENOMEM;
+	if (portable)
+		rc = dir_make(t->folder, 0700);
 	if (rc == 0)
 		rc = vt_put_file(t->folder, SNAPSHOT_DEFINITION, portable, 0600);
 	free(portable);
