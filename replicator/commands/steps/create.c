@@ -270,9 +270,11 @@ static int create(struct create_job *job, struct vt_fail *fail)
 {
 	bool immutable;
 	int rc = create_check(job, fail);
-	int lock = rc < 0 ? -1 : create_lock(job, fail);
+	if (rc < 0)
+		return rc;
+	int lock = create_lock(job, fail);
 	if (lock < 0)
-		return rc < 0 ? rc : lock;
+		return lock;
 	rc = create_check(job, fail); /* again, now that nobody else changes units */
 	if (rc == 0)
 		rc = create_make(job, &immutable, fail);
@@ -294,12 +296,19 @@ enum exit_code create_command(const struct vt_call *call)
 	read_args(call, &a);
 	const char *unit = call->argument[0];
 	uname(&names);
-	int filled =
-	    a.from ? read_file(&job, &a, unit, text, &fail) : fill_conf(&job, &a, unit, &fail);
+	int filled;
+	if (a.from)
+		filled = read_file(&job, &a, unit, text, &fail);
+	else
+		filled = fill_conf(&job, &a, unit, &fail);
 	if (filled < 0 || fill_hosts(&job, &a, names.nodename, &fail) < 0)
 		return vt_error(EX_BAD_USAGE, "%s; nothing was changed", fail.text);
 	umask(0022);
-	int rc = a.dry_run ? create_check(&job, &fail) : create(&job, &fail);
+	int rc;
+	if (a.dry_run)
+		rc = create_check(&job, &fail);
+	else
+		rc = create(&job, &fail);
 	if (rc == 0 && a.dry_run)
 		printf("unit %s can be created on %s; nothing was changed (--dry-run)\n", unit,
 		       job.host);

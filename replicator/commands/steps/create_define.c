@@ -30,17 +30,21 @@ static int save(const struct create_job *job, const char *path)
 	snprintf(temp, sizeof temp, "%s.new", path);
 	unlink(temp);
 	int fd = open(temp, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-	int rc = fd < 0 ? -errno : vt_run_to(argv, VIRSH_MS, fd, VT_INHERIT);
+	int rc;
+	if (fd < 0)
+		rc = -errno;
+	else
+		rc = vt_run_to(argv, VIRSH_MS, fd, VT_INHERIT);
 	if (rc == 0 && fsync(fd) < 0)
 		rc = -errno;
 	if (fd >= 0)
 		close(fd);
 	if (rc == 0 && rename(temp, path) < 0)
 		rc = -errno;
-	if (rc != 0)
+	if (rc != 0) {
 		unlink(temp);
-	if (rc != 0)
 		return rc;
+	}
 	return dir_flush(job->data);
 }
 

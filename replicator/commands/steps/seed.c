@@ -26,17 +26,18 @@ static int take_over(struct seed_job *j, struct vt_fail *fail)
 	struct vt_kv reply;
 	struct vt_fail why = {0};
 	const char *unit = j->conf.name;
-	int rc = j->started
-		     ? daemon_ask("stop", unit, "restart_ms", RESTART_MS, STOP_MS, &reply, &why)
-		     : 0;
+	int rc = 0;
+	if (j->started)
+		rc = daemon_ask("stop", unit, "restart_ms", RESTART_MS, STOP_MS, &reply, &why);
 	if (rc != 0)
 		return vt_fail(fail, rc,
 			       "the unit cannot be stopped on this host: %s; the copy is ready in "
 			       "%s: run the command again",
 			       why.text, j->fresh);
 	rc = seed_accept(j, fail);
-	int started =
-	    j->started ? daemon_ask("start", unit, "restart", 1, START_MS, &reply, &why) : 0;
+	int started = 0;
+	if (j->started)
+		started = daemon_ask("start", unit, "restart", 1, START_MS, &reply, &why);
 	/* cancelled: Pacemaker or vmtwind has decided about it meanwhile */
 	if (rc != 0 || started == 0 || started == -ECANCELED)
 		return rc;

@@ -137,11 +137,20 @@ static int check_files(const struct seed_job *j, bool moves, struct tree *tree,
 	char path[DIR_PATH_MAX];
 	char *const roots[] = {path, NULL};
 	/* A copy has no names outside, as the files of a backup by hard links do. */
-	int rc = (moves ? tree_scan : tree_scan_linked)(tree, j->from, fail);
+	int rc;
+	if (moves)
+		rc = tree_scan(tree, j->from, fail);
+	else
+		rc = tree_scan_linked(tree, j->from, fail);
 	snprintf(path, sizeof path, "%s", j->from);
 	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
-	for (const FTSENT *e; rc == 0 && fts && (errno = 0, e = fts_read(fts));)
+	while (rc == 0 && fts) {
+		errno = 0;
+		const FTSENT *e = fts_read(fts);
+		if (!e)
+			break;
 		rc = check_entry(j, moves, e, fail);
+	}
 	if (rc == 0 && errno != 0)
 		rc = vt_fail(fail, -errno, "cannot read %s: %s; nothing was changed", j->from,
 			     strerror(errno));
@@ -211,7 +220,9 @@ static int check_definition(struct seed_job *j, struct vt_fail *fail)
 {
 	char below[DIR_PATH_MAX];
 	j->undefined = !has_definition(j, j->from);
-	int found = j->undefined ? defined_below(j, below) : 0;
+	int found = 0;
+	if (j->undefined)
+		found = defined_below(j, below);
 	if (found == 1)
 		return vt_fail(fail, -EINVAL,
 			       "%s.xml is not in %s, but in %s; give that directory; nothing was "
@@ -241,16 +252,27 @@ static bool can_be_renamed(const struct seed_job *j)
 	       dir_same_place(&above, &there);
 }
 
+/* `kind` is a result of dir_kind() other than DIR_FILLED. */
+static const char *describe_unusable(int kind)
+{
+	switch (kind) {
+	case DIR_EMPTY:
+		return "is empty";
+	case DIR_ABSENT:
+		return "does not exist";
+	case DIR_OTHER:
+		return "is not a directory";
+	default:
+		return strerror(-kind);
+	}
+}
+
 static int check_source(struct seed_job *j, struct vt_fail *fail)
 {
 	int kind = dir_kind(j->from);
 	if (kind != DIR_FILLED)
 		return vt_fail(fail, kind < 0 ? kind : -ENOENT, "%s %s; nothing was changed",
-			       j->from,
-			       kind == DIR_EMPTY    ? "is empty"
-			       : kind == DIR_ABSENT ? "does not exist"
-			       : kind == DIR_OTHER  ? "is not a directory"
-						    : strerror(-kind));
+			       j->from, describe_unusable(kind));
 	if (overlap(j->from, j->conf.store) || overlap(j->from, j->conf.directory))
 		return vt_fail(fail, -EINVAL,
 			       "%s and the unit's own directories (%s, %s) are inside each other; "

@@ -62,7 +62,9 @@ static int run_copy(const struct seed_job *j, struct vt_fail *fail)
 static int sync_tree(const char *dir, struct vt_fail *fail)
 {
 	int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	int rc = fd < 0 || syncfs(fd) < 0 ? -errno : 0;
+	int rc = 0;
+	if (fd < 0 || syncfs(fd) < 0)
+		rc = -errno;
 	if (fd >= 0)
 		close(fd);
 	if (rc < 0)
@@ -95,8 +97,10 @@ int seed_stage_copy(struct seed_job *j, struct vt_fail *fail)
 /* Durable. */
 static int exchange(const struct seed_job *j, const char *other, struct vt_fail *fail)
 {
-	int rc = renameat2(AT_FDCWD, j->data, AT_FDCWD, other, RENAME_EXCHANGE) < 0 ? -errno : 0;
-	if (rc == 0)
+	int rc;
+	if (renameat2(AT_FDCWD, j->data, AT_FDCWD, other, RENAME_EXCHANGE) < 0)
+		rc = -errno;
+	else
 		rc = dir_flush(j->conf.store);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot exchange %s and %s: %s", j->data, other,

@@ -27,8 +27,9 @@
 /* The two nodes of the cluster, if it has two. */
 static int find_hosts(struct adopt_options *a, struct vt_fail *fail)
 {
-	struct pacemaker_state *crm =
-	    a->hosts[0] ? NULL : pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, NULL);
+	struct pacemaker_state *crm = NULL;
+	if (!a->hosts[0])
+		crm = pacemaker_ask(PACEMAKER_JOB_TIMEOUT_MS, NULL);
 	if (crm && crm->nodes == 2)
 		snprintf(a->hosts, sizeof a->hosts, "%.255s %.255s", crm->node[0].name,
 			 crm->node[1].name);
@@ -194,9 +195,13 @@ static int begin(struct adopt *a, struct adopt_options *options, struct vt_fail 
 static int save_plan(const struct adopt *a, const char *directory, struct vt_fail *fail)
 {
 	int dir = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	int rc = dir < 0 ? -errno : vt_replace_file(dir, "definition", a->xml, strlen(a->xml));
-	if (dir >= 0)
+	int rc;
+	if (dir < 0) {
+		rc = -errno;
+	} else {
+		rc = vt_replace_file(dir, "definition", a->xml, strlen(a->xml));
 		close(dir);
+	}
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot write into %s: %s", directory, strerror(-rc));
 	return vt_unitconf_save(&a->job.conf, NULL, directory, fail);
@@ -205,13 +210,18 @@ static int save_plan(const struct adopt *a, const char *directory, struct vt_fai
 /* 0: adopted, or the plan is printed. */
 static int adopt(struct adopt *a, struct adopt_options *options, struct vt_fail *fail)
 {
-	int lock = options->dry_run ? -1 : create_lock(&a->job, fail);
-	if (lock < 0 && !options->dry_run)
-		return lock;
+	int lock = -1;
+	if (!options->dry_run) {
+		lock = create_lock(&a->job, fail);
+		if (lock < 0)
+			return lock;
+	}
 	int rc = adopt_vm_open(&a->vm, VT_LIBVIRT_URI, options->domain, fail);
 	bool exists = access(VT_UNIT_FILE(options->unit_dir, options->unit), F_OK) == 0;
-	if (rc == 0)
-		rc = exists ? go_on(a, options, fail) : begin(a, options, fail);
+	if (rc == 0 && exists)
+		rc = go_on(a, options, fail);
+	else if (rc == 0)
+		rc = begin(a, options, fail);
 	if (rc == 0)
 		adopt_plan_print(a);
 	if (rc == 0 && options->outline)

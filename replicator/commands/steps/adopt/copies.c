@@ -103,6 +103,21 @@ static bool is_ahead(const struct adopt *a, const struct adopt_file *f, char pat
 	return name_ahead(a, f, path) && access(path, F_OK) == 0;
 }
 
+/* Returns 0, or a negative errno. */
+static int flush_and_rename(const char *from, const char *to)
+{
+	int fd = open(from, O_RDONLY | O_CLOEXEC);
+	if (fd < 0)
+		return -errno;
+	int rc;
+	if (fsync(fd) < 0)
+		rc = -errno;
+	else
+		rc = dir_move(from, to, false);
+	close(fd);
+	return rc;
+}
+
 static int copy_one_ahead(const struct adopt *a, const struct adopt_file *f, struct vt_fail *fail)
 {
 	char whole[DIR_PATH_MAX], partial[DIR_PATH_MAX];
@@ -115,11 +130,8 @@ static int copy_one_ahead(const struct adopt *a, const struct adopt_file *f, str
 		rc = -errno;
 	if (rc == 0 && copy(f, partial, fail) < 0)
 		return fail->code;
-	int fd = rc == 0 ? open(partial, O_RDONLY | O_CLOEXEC) : -1;
 	if (rc == 0)
-		rc = fd < 0 || fsync(fd) < 0 ? -errno : dir_move(partial, whole, false);
-	if (fd >= 0)
-		close(fd);
+		rc = flush_and_rename(partial, whole);
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot copy %s to %s: %s", f->from, a->ahead,
 			       strerror(-rc));
@@ -172,8 +184,11 @@ static int check_copy(struct adopt *a, const struct adopt_file *f, struct vt_fai
 	if (!f->copy || dir_join(in_unit, a->job.data, f->to) < 0 ||
 	    (f->device && !has_old_definition(a)))
 		return 0;
-	int differs = f->device ? vt_run(ARGV(CMP, "-s", "--", from, in_unit), COPY_MS, NULL, 0)
-				: is_newer(from, in_unit);
+	int differs;
+	if (f->device)
+		differs = vt_run(ARGV(CMP, "-s", "--", from, in_unit), COPY_MS, NULL, 0);
+	else
+		differs = is_newer(from, in_unit);
 	if (differs == 1)
 		return vt_fail(fail, -ESTALE,
 			       "the adoption was interrupted, and %s has been written to since it "

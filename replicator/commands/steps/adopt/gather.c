@@ -106,9 +106,13 @@ static int add_directory(struct gathering *p)
 	if (rc < 0)
 		return rc;
 	FTS *fts = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
-	FTSENT *e = NULL;
-	while (fts && rc == 0 && (errno = 0, e = fts_read(fts)) != NULL)
+	while (fts && rc == 0) {
+		errno = 0;
+		const FTSENT *e = fts_read(fts);
+		if (!e)
+			break;
 		rc = add_entry(p, e);
+	}
 	if (rc == 0 && errno != 0)
 		rc = vt_fail(p->fail, -errno, "cannot read %s: %s", roots[0], strerror(errno));
 	if (fts)
@@ -124,7 +128,9 @@ static int measure(struct adopt_file *f, const struct stat *st)
 	if (!f->device)
 		return 0;
 	int fd = open(f->from, O_RDONLY | O_CLOEXEC);
-	off_t end = fd < 0 ? -1 : lseek(fd, 0, SEEK_END);
+	off_t end = -1;
+	if (fd >= 0)
+		end = lseek(fd, 0, SEEK_END);
 	int rc = end < 0 ? -errno : 0;
 	if (fd >= 0)
 		close(fd);
@@ -168,8 +174,12 @@ static int add_outside(struct gathering *p, const char *what, const char *path, 
 	f->device = S_ISBLK(st.st_mode);
 	vt_xml_copy(f->called, sizeof f->called, f->device ? path : "");
 	f->firmware = strcmp(what, ADOPT_LOADER) == 0;
-	if ((rc = measure(f, &st)) < 0 || (rc = dir_place(real, &there)) < 0 ||
-	    (rc = dir_place(p->a->job.parent, &here)) < 0)
+	rc = measure(f, &st);
+	if (rc >= 0)
+		rc = dir_place(real, &there);
+	if (rc >= 0)
+		rc = dir_place(p->a->job.parent, &here);
+	if (rc < 0)
 		return vt_fail(p->fail, rc, "cannot look at %s: %s", real, strerror(-rc));
 	f->copy = f->base || f->device || f->firmware || !dir_same_place(&here, &there);
 	if (!f->copy && st.st_nlink > 1)
@@ -191,7 +201,9 @@ static int add_source(struct gathering *p, const struct adopt_source *s)
 			       "disk %s may be outdated, because the switch to its copy was "
 			       "interrupted; finish that with %s",
 			       s->what, VT_SHELL("vmtwin", "protect", domain));
-	int error = lstat(s->path, &st) < 0 ? errno : 0;
+	int error = 0;
+	if (lstat(s->path, &st) < 0)
+		error = errno;
 	if (error == ENOENT && strcmp(s->what, ADOPT_NVRAM) == 0) {
 		int rc = add_named(p, s->what, s->path, s->path);
 		if (rc == 0)
@@ -252,10 +264,12 @@ static int note_base(struct gathering *p, const struct vt_layer *l, struct adopt
 			       VT_SHELL("virsh", "blockpull", p->a->job.conf.domain, above->from,
 					"--wait"));
 	above->below = 1 + (unsigned)(base - p->a->files.file);
-	vt_xml_copy(base->format, sizeof base->format,
-		    l->format[0]	    ? l->format
-		    : read_head(base, name) ? "qcow2"
-					    : "raw");
+	const char *format = l->format;
+	if (!format[0]) {
+		bool qcow2 = read_head(base, name);
+		format = qcow2 ? "qcow2" : "raw";
+	}
+	vt_xml_copy(base->format, sizeof base->format, format);
 	return 0;
 }
 
@@ -327,7 +341,9 @@ static int add_layers(struct gathering *p)
 		return vt_fail(p->fail, -ENOMEM, "out of memory");
 	visit_definition(&def, p);
 	p->of_snapshots = true;
-	int rc = p->rc < 0 ? p->rc : adopt_snapshots_visit(&p->a->vm, visitor, p->fail);
+	if (p->rc < 0)
+		return p->rc;
+	int rc = adopt_snapshots_visit(&p->a->vm, visitor, p->fail);
 	return p->rc < 0 ? p->rc : rc;
 }
 

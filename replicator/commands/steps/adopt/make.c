@@ -23,10 +23,13 @@ static int write_file(const char *path, const char *text, struct vt_fail *fail)
 	char parent[DIR_PATH_MAX];
 	dir_parent(parent, path);
 	int dir = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	int rc =
-	    dir < 0 ? -errno : vt_replace_file(dir, strrchr(path, '/') + 1, text, strlen(text));
-	if (dir >= 0)
+	int rc;
+	if (dir < 0) {
+		rc = -errno;
+	} else {
+		rc = vt_replace_file(dir, strrchr(path, '/') + 1, text, strlen(text));
 		close(dir);
+	}
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot write %s: %s", path, strerror(-rc));
 	return 0;
@@ -84,8 +87,10 @@ static int put_together(const struct adopt *a, struct vt_fail *fail)
 	snprintf(xml, sizeof xml, "%s/%s.xml", a->scratch, a->job.conf.domain);
 	if (rc == 0)
 		rc = write_file(xml, a->xml, fail);
-	int fd = rc == 0 ? open(a->scratch, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
-	if (rc == 0 && (fd < 0 || syncfs(fd) < 0))
+	if (rc != 0)
+		return rc;
+	int fd = open(a->scratch, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (fd < 0 || syncfs(fd) < 0)
 		rc = vt_fail(fail, -errno, "cannot write %s to the disk: %s", a->scratch,
 			     strerror(errno));
 	if (fd >= 0)
@@ -94,6 +99,17 @@ static int put_together(const struct adopt *a, struct vt_fail *fail)
 }
 
 /* ---- 2: the list of old names ---------------------------------------------------------------- */
+
+static const char *kind_of(const struct adopt_file *f)
+{
+	if (f->device)
+		return "device";
+	if (f->copy)
+		return "copy";
+	if (f->absent)
+		return "absent";
+	return f->directory ? "directory" : "link";
+}
 
 static int write_list(const struct adopt *a, struct vt_fail *fail)
 {
@@ -105,13 +121,7 @@ static int write_list(const struct adopt *a, struct vt_fail *fail)
 	fprintf(out, "autostart\t%d\n", a->vm.autostart);
 	for (unsigned i = 0; i < a->files.count; i++) {
 		const struct adopt_file *f = &a->files.file[i];
-		fprintf(out, "%s\t%s\t%s\n",
-			f->device      ? "device"
-			: f->copy      ? "copy"
-			: f->absent    ? "absent"
-			: f->directory ? "directory"
-				       : "link",
-			f->device ? f->called : f->from, f->to);
+		fprintf(out, "%s\t%s\t%s\n", kind_of(f), f->device ? f->called : f->from, f->to);
 	}
 	for (unsigned i = 0; i < a->files.count; i++) {
 		const struct adopt_file *f = &a->files.file[i];
@@ -119,8 +129,11 @@ static int write_list(const struct adopt *a, struct vt_fail *fail)
 			fprintf(out, "base\t%u\t%u\t%s\n", i, f->below - 1,
 				a->files.file[f->below - 1].format);
 	}
-	int rc = fclose(out) == 0 ? write_file(a->list, text, fail)
-				  : vt_fail(fail, -ENOMEM, "out of memory");
+	int rc;
+	if (fclose(out) == 0)
+		rc = write_file(a->list, text, fail);
+	else
+		rc = vt_fail(fail, -ENOMEM, "out of memory");
 	free(text);
 	return rc;
 }
@@ -148,7 +161,9 @@ static int take_line(struct adopt *a, char *line)
 	}
 	if (strcmp(kind, "base") == 0)
 		return take_base(&a->files, from, line);
-	int rc = line ? adopt_files_add(&a->files, from, line) : -EINVAL;
+	if (!line)
+		return -EINVAL;
+	int rc = adopt_files_add(&a->files, from, line);
 	if (rc < 0)
 		return rc;
 	struct adopt_file *f = &a->files.file[a->files.count - 1];
@@ -216,13 +231,19 @@ static int check_originals(const struct adopt *a, struct vt_fail *fail)
 /* Steps 3, 2, 1. 0, or what could not be taken back. */
 static int take_back(struct adopt *a, struct vt_fail *fail)
 {
-	int rc = dir_kind(a->job.data) == DIR_ABSENT ? 0 : check_originals(a, fail);
+	int rc = 0;
+	if (dir_kind(a->job.data) != DIR_ABSENT)
+		rc = check_originals(a, fail);
 	if (rc == 0 && a->vm.autostart && adopt_vm_set_autostart(&a->vm, true, fail) < 0)
 		rc = fail->code;
 	if (rc == 0 && dir_kind(a->job.data) != DIR_ABSENT) {
 		rc = drop_scratch(a, fail);
-		if (rc == 0 && (rc = dir_move(a->job.data, a->scratch, false)) < 0)
-			vt_fail(fail, rc, "cannot rename %s: %s", a->job.data, strerror(-rc));
+		if (rc == 0) {
+			rc = dir_move(a->job.data, a->scratch, false);
+			if (rc < 0)
+				vt_fail(fail, rc, "cannot rename %s: %s", a->job.data,
+					strerror(-rc));
+		}
 	}
 	if (rc == 0)
 		rc = drop_scratch(a, fail);
@@ -245,8 +266,9 @@ static int find_unused(const struct adopt *a, const char *xml, struct vm_saved *
 	const struct vm_saved before = {.unused_count = 0};
 	struct vm_images *images = NULL;
 	struct vm_sources *used = calloc(2, sizeof *used);
-	int rc = used ? vm_images_find(a->job.conf.directory, a->job.data, &images, fail)
-		      : vt_fail(fail, -ENOMEM, "out of memory");
+	if (!used)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	int rc = vm_images_find(a->job.conf.directory, a->job.data, &images, fail);
 	if (rc == 0) {
 		DEF_AUTO struct def_vm def = def_read(xml);
 		vm_disks_add_sources(&def, used);
@@ -266,11 +288,17 @@ static int save_definition(struct adopt *a, struct vt_fail *fail)
 	char *xml = virDomainGetXMLDesc(a->vm.dom, VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE);
 	snprintf(path, sizeof path, "%s/%s.xml", a->job.data, a->job.conf.domain);
 	vm_saved_host(saved.host);
-	int rc = xml ? find_unused(a, xml, &saved, fail)
-		     : vt_fail(fail, -EIO, "libvirt does not return the new definition");
-	char *text = rc == 0 ? vm_saved_format(xml, &saved) : NULL;
-	if (rc == 0)
-		rc = text ? write_file(path, text, fail) : vt_fail(fail, -ENOMEM, "out of memory");
+	if (!xml)
+		return vt_fail(fail, -EIO, "libvirt does not return the new definition");
+	char *text = NULL;
+	int rc = find_unused(a, xml, &saved, fail);
+	if (rc == 0) {
+		text = vm_saved_format(xml, &saved);
+		if (text)
+			rc = write_file(path, text, fail);
+		else
+			rc = vt_fail(fail, -ENOMEM, "out of memory");
+	}
 	vm_saved_free(&saved);
 	free(text);
 	free(xml);
@@ -283,11 +311,14 @@ static int remove_old_names(const struct adopt *a, struct vt_fail *fail)
 	for (unsigned i = a->files.count; i-- > 0;) {
 		const struct adopt_file *f = &a->files.file[i];
 		int rc = 0;
-		if (f->directory)
-			rc = rmdir(f->from) < 0 && errno != ENOENT ? -errno : 0;
-		else if (!f->copy && below(in_unit, a->job.data, f) == 0 &&
-			 same_file(f->from, in_unit))
-			rc = unlink(f->from) < 0 ? -errno : 0;
+		if (f->directory) {
+			if (rmdir(f->from) < 0 && errno != ENOENT)
+				rc = -errno;
+		} else if (!f->copy && below(in_unit, a->job.data, f) == 0 &&
+			   same_file(f->from, in_unit)) {
+			if (unlink(f->from) < 0)
+				rc = -errno;
+		}
 		if (rc < 0)
 			return vt_fail(fail, rc, "cannot remove the old name %s: %s", f->from,
 				       strerror(-rc));
@@ -328,12 +359,12 @@ static int finish(struct adopt *a, struct vt_fail *fail)
 	if (rc == 0 && unlink(a->list) < 0)
 		rc = vt_fail(fail, -errno, "cannot remove %s: %s", a->list, strerror(errno));
 	size_t n = strlen(fail->text);
-	if (rc < 0)
+	if (rc < 0) {
 		snprintf(fail->text + n, sizeof fail->text - n,
 			 "; the VM is adopted already: correct this, and run the same command "
 			 "again to finish");
-	if (rc < 0)
 		return rc;
+	}
 	return dir_flush(a->job.conf.store);
 }
 
@@ -367,9 +398,12 @@ static int prepare(struct adopt *a, struct vt_fail *fail)
 		rc = write_list(a, fail);
 	if (rc == 0)
 		rc = create_make_meta(&a->job, fail);
-	if (rc == 0 && (rc = dir_move(a->scratch, a->job.data, false)) < 0)
-		vt_fail(fail, rc, "cannot rename %s to %s: %s", a->scratch, a->job.data,
-			strerror(-rc));
+	if (rc == 0) {
+		rc = dir_move(a->scratch, a->job.data, false);
+		if (rc < 0)
+			vt_fail(fail, rc, "cannot rename %s to %s: %s", a->scratch, a->job.data,
+				strerror(-rc));
+	}
 	if (rc == 0)
 		rc = adopt_vm_set_autostart(&a->vm, false, fail);
 	if (rc != 0)
@@ -423,10 +457,14 @@ int adopt_recover(struct adopt *a, struct vt_fail *fail)
 	if (rc == 0)
 		rc = adopt_check_copies(a, fail);
 	snprintf(xml_path, sizeof xml_path, "%s/%s.xml", a->job.data, a->job.conf.domain);
-	char *xml = rc == 0 ? malloc(VM_FILE_MAX) : NULL;
-	if (rc == 0)
-		rc = xml ? vt_read_file(xml_path, xml, VM_FILE_MAX, fail)
-			 : vt_fail(fail, -ENOMEM, "out of memory");
+	char *xml = NULL;
+	if (rc == 0) {
+		xml = malloc(VM_FILE_MAX);
+		if (xml)
+			rc = vt_read_file(xml_path, xml, VM_FILE_MAX, fail);
+		else
+			rc = vt_fail(fail, -ENOMEM, "out of memory");
+	}
 	if (rc == 0)
 		vm_saved_parse(xml, &saved);
 	if (rc == 0 &&

@@ -57,9 +57,11 @@ int adopt_plan_directory(const struct adopt *a, const char *given, const char *u
 	size_t n = given ? strlen(given) : 0;
 	while (n > 1 && given[n - 1] == '/')
 		n--;
-	int len =
-	    given ? snprintf(out, VT_PATH_MAX, "%.*s", (int)n, given)
-		  : snprintf(out, VT_PATH_MAX, "%s%s%s", parent, own ? "" : "/", own ? "" : unit);
+	int len;
+	if (given)
+		len = snprintf(out, VT_PATH_MAX, "%.*s", (int)n, given);
+	else
+		len = snprintf(out, VT_PATH_MAX, "%s%s%s", parent, own ? "" : "/", own ? "" : unit);
 	if (len >= VT_PATH_MAX)
 		return vt_fail(fail, -ENAMETOOLONG, "the path of its directory is too long");
 	return 0;
@@ -129,13 +131,17 @@ static int check_in_use(const struct adopt *a, struct vt_fail *fail)
 		if (all->file[i].base || all->file[i].absent ||
 		    vt_path_inside(path, a->job.conf.directory))
 			continue;
-		uint64_t inode = lstat(path, &st) == 0 ? st.st_ino : 0;
+		uint64_t inode = 0;
+		if (lstat(path, &st) == 0)
+			inode = st.st_ino;
 		const struct tree one = {.inode = &inode,
 					 .count = 1,
 					 .dev_major = major(st.st_dev),
 					 .dev_minor = minor(st.st_dev)};
-		rc = inode ? tree_check_unused(&one, path, fail)
-			   : vt_fail(fail, -errno, "%s: %s", path, strerror(errno));
+		if (inode)
+			rc = tree_check_unused(&one, path, fail);
+		else
+			rc = vt_fail(fail, -errno, "%s: %s", path, strerror(errno));
 	}
 	if (rc < 0 || a->job.directory_kind != DIR_FILLED)
 		return rc;

@@ -20,12 +20,11 @@ static int for_each(const struct adopted_vm *vm, snapshot_step step, const void 
 			       virGetLastErrorMessage());
 	for (int i = 0; i < count; i++) {
 		char *xml = virDomainSnapshotGetXMLDesc(all[i], VIR_DOMAIN_SNAPSHOT_XML_SECURE);
-		if (rc == 0)
-			rc =
-			    xml ? step(all[i], xml, ctx, fail)
-				: vt_fail(fail, -EIO, "libvirt does not return the snapshot %s: %s",
-					  virDomainSnapshotGetName(all[i]),
-					  virGetLastErrorMessage());
+		if (rc == 0 && xml)
+			rc = step(all[i], xml, ctx, fail);
+		else if (rc == 0)
+			rc = vt_fail(fail, -EIO, "libvirt does not return the snapshot %s: %s",
+				     virDomainSnapshotGetName(all[i]), virGetLastErrorMessage());
 		free(xml);
 		virDomainSnapshotFree(all[i]);
 	}

@@ -53,9 +53,11 @@ int adopt_vm_open(struct adopted_vm *vm, const char *uri, const char *domain, st
 		return vt_fail(fail, -EINVAL,
 			       "the VM is transient, which means that libvirt forgets it when it "
 			       "stops; define it first: virsh define FILE.xml");
-	int rc = vm->only_planned ? 0 : adopt_vm_check_off(vm, fail);
-	if (rc != 0)
-		return rc;
+	if (!vm->only_planned) {
+		int rc = adopt_vm_check_off(vm, fail);
+		if (rc != 0)
+			return rc;
+	}
 	if (virDomainHasManagedSaveImage(vm->dom, 0) == 1)
 		return vt_fail(fail, -EBUSY,
 			       "the VM's memory is saved (managedsave), and saved memory can't be "
