@@ -32,8 +32,10 @@ int beneath_stat(int dir, const char *path, struct stat *st)
 
 int beneath_open(int dir, const char *path)
 {
-	/* The worker writes past the page cache as well. What we would leave there, its next write
-	 * would have to throw out first. */
+	/*
+	 * The worker bypasses the page cache too. Its next write would first have to evict any
+	 * pages that this read left there.
+	 */
 	const uint64_t flags = O_RDONLY | O_NONBLOCK | O_NOATIME;
 	struct stat st;
 	int fd = open_beneath(dir, path, flags | O_DIRECT);
@@ -69,8 +71,8 @@ ssize_t beneath_read(int fd, uint8_t *mem, size_t length, uint64_t offset)
 		at += (size_t)n;
 		if (n < BENEATH_ALIGN)
 			break; /* the end of the file */
-		at -= at %
-		      BENEATH_ALIGN; /* the end, or a read that was cut short: only again tells */
+		/* This was the end of the file or a short read. Only another read shows which. */
+		at -= at % BENEATH_ALIGN;
 	}
 	memset(mem + at, 0, length - at);
 	return (ssize_t)at;

@@ -25,13 +25,13 @@ void draft_end(const struct draft *draft);
 
 /*
  * Applies the unit files of `units` (a list that ends with NULL) to the cluster. If draft is not
- * NULL, it only checks the draft's files and sets draft->plan. job->said gets a readable
+ * NULL, it only checks the draft's files and sets draft->plan. job->output gets a readable
  * description of the changes. Returns an exit code.
  */
 enum exit_code job_apply(struct job *job, struct draft *draft, const char *const units[]);
 /*
  * Applies the file of one unit, which the cluster need not have yet. With stays_off the cluster
- * does not start the VM. job->said gets a description of the changes. Returns an exit code.
+ * does not start the VM. job->output gets a description of the changes. Returns an exit code.
  */
 enum exit_code job_add(struct job *job, const char *unit, bool stays_off);
 /*

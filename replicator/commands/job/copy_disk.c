@@ -16,11 +16,11 @@
 #include "vm/unit/dirs.h"
 
 #define POLL_MS 500
-#define STUCK_MINUTES 30	 /* in which what is left to copy has not become less */
+#define STUCK_MINUTES 30 /* the copy fails if what is left to copy has not shrunk for so long */
 #define QEMU_FILLS_HOLES 9001000 /* 9.1 */
 #define CONVERT_MS (24 * 3600 * 1000)
 
-/* What libvirt says of the running VM's disk. */
+/* The state of the running VM's disk, as libvirt reports it. */
 struct seen {
 	bool known;    /* libvirt has answered, and the VM has the disk */
 	bool copying;  /* a block job has a copy of it */
@@ -44,7 +44,7 @@ static struct seen query_disk(const struct copy_disk *c)
 
 /* ---- its size -------------------------------------------------------------------------------- */
 
-/* As a qcow2 image, because qemu-img counts the holes of a raw one. */
+/* Measures the disk as a qcow2 image, because qemu-img counts the holes of a raw one. */
 static bool measure(struct job *job, const struct copy_disk *c, uint64_t *bytes)
 {
 	return c->source[0] == '/' &&
@@ -104,7 +104,7 @@ static int begin(const struct copy_disk *c, struct vt_fail *why)
 	return 0;
 }
 
-/* Others write to the file system too, so the room that was there at first may go. */
+/* Other programs write to the file system too, so the space that was free at first may vanish. */
 static bool is_nearly_full(const char *path)
 {
 	struct vt_space space;
@@ -123,7 +123,7 @@ int copy_disk_await(struct job *job, const struct copy_disk *c, struct vt_fail *
 		if (rc != 1 || query_disk(c).ready || is_nearly_full(c->to) ||
 		    vt_boottime_ns() >= end_ns)
 			break;
-		/* libvirt says 0 of 1 until QEMU knows the size. */
+		/* libvirt reports 0 of 1 until QEMU knows the size. */
 		if (info.cur > 0 && info.end - info.cur < min_remaining_bytes) {
 			min_remaining_bytes = info.end - info.cur;
 			end_ns = vt_boottime_in_ms(STUCK_MINUTES * 60000L);
@@ -158,8 +158,11 @@ int copy_disk_await(struct job *job, const struct copy_disk *c, struct vt_fail *
 		       c->target, virDomainGetName(c->dom), job->self);
 }
 
-/* The file goes only if it is certain that the guest has never written to it alone. A VM that has
- * ended no longer tells whether a switch that was asked for has happened. */
+/*
+ * Aborts the copy and removes its file, but only if it is certain that the guest has never written
+ * to that file alone. Once the VM has ended, it is not known whether a requested switch took place.
+ * Returns true if the file is gone.
+ */
 static bool take_back(const struct copy_disk *c, bool may_have_switched)
 {
 	if (query_disk(c).copying)
@@ -197,7 +200,10 @@ enum exit_code copy_disk_live(struct job *job, const struct copy_disk *copy)
 	struct vt_fail why = {0};
 	if (!copy->begun && refuse_existing(job, copy) != EX_DONE)
 		return EX_FAILED;
-	/* libvirt removes the file itself, and a block job that refuses this one is another's. */
+	/*
+	 * Nothing is cleaned up if this fails: libvirt removes the file itself, and a block job
+	 * that prevents this one belongs to another program.
+	 */
 	if (!copy->begun && begin(copy, &why) < 0)
 		return job_fail(job, "%s", why.text);
 	job_print(job, "copying disk %s to %s, while the VM runs", copy->target, copy->to);

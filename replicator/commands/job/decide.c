@@ -10,7 +10,7 @@ static bool is(const char *a, const char *b)
 	return strcmp(a, b) == 0;
 }
 
-/* The index of that host in the unit. */
+/* Returns the index of the host in unit->host. */
 static int side(const struct status_unit *unit, const char *host)
 {
 	return is(unit->host[1].name, host);
@@ -91,8 +91,10 @@ static bool has_copy(const struct status_unit *unit, const struct pacemaker_stat
 	return false;
 }
 
-/* A doubt refuses nothing. Fencing, quorum and placement are judged for the loss of the other host,
- * so they matter only if that host is to go. */
+/*
+ * Readiness that is only in doubt does not prevent a move. Fencing, quorum and placement are judged
+ * for the loss of the other host, so they matter only if that host may be switched off.
+ */
 static bool is_ready(const struct status_host *from, const struct status_host *to, bool alone,
 		     char why[VT_ADVICE_MAX])
 {
@@ -147,8 +149,10 @@ static bool is_promoted(const struct status_unit *unit, const struct pacemaker_s
 	return false;
 }
 
-/* While Pacemaker follows a live move, it shows the VM on either host or on none. So only the role
- * tells that the VM is back. */
+/*
+ * While Pacemaker follows a live move, it shows the VM on either host or on none. So only the
+ * mirror's role proves that the VM is back.
+ */
 static enum job_outcome judge_move(struct job_aim *aim, const struct status_unit *unit,
 				   const struct pacemaker_state *crm)
 {

@@ -19,7 +19,7 @@ struct job_route {
 };
 
 /*
- * Returns true if the unit's VM may move to trip->to, or false with the reason in `why`.
+ * Returns true if the unit's VM may move to route->to, or false with the reason in `why`.
  * Pacemaker's constraints are not checked here, but afterwards by one forecast for the whole job.
  */
 bool job_may_move(const struct status_unit *unit, const struct pacemaker_state *crm,
@@ -50,8 +50,8 @@ enum job_goal {
 struct job_aim {
 	enum job_goal goal;
 	const char *host;
-	bool
-	    left; /* set by job_evaluate_goal() once the VM has stopped, or its role is on `host` */
+	/* Set by job_evaluate_goal() once the VM has stopped, or its role is on `host`. */
+	bool left;
 };
 
 enum job_outcome { JOB_PENDING, JOB_REACHED, JOB_MISSED };

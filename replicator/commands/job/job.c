@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What all jobs need: the cluster, other programs, errands. */
+/* The basis of all jobs: messages, locks, claims, Pacemaker's state, programs and errands. */
 #include <errno.h>
 #include <poll.h>
 #include <signal.h>
@@ -366,7 +366,7 @@ enum exit_code job_run(struct job *job, int timeout_ms, const char *const argv[]
 	if (job_try(job, timeout_ms, argv) == 0)
 		return EX_DONE;
 	cut_newlines(job->output);
-	/* The reason comes last. */
+	/* Long output is cut at its beginning, because the reason comes last. */
 	size_t len = strlen(job->output), max_len = LINE_MAX_BYTES / 2;
 	const char *why = job->output + (len > max_len ? len - max_len : 0);
 	return job_fail(job, "%s%s", strchr(why, '\n') ? "a step failed:\n" : "", why);

@@ -23,7 +23,7 @@
 #define JOB_CALL_MS 120000			  /* timeout of a program that waits for no guest */
 #define JOB_GUEST_MS (20 * 60 * 1000)		  /* as long as a guest may take to shut down */
 #define JOB_MOVE_MS ((VT_MOVE_OWN_S + 60) * 1000) /* a live move times out before this */
-#define JOB_OUTPUT_MAX (256u << 10)		  /* the size of job->said, in bytes */
+#define JOB_OUTPUT_MAX (256u << 10)		  /* the size of job->output, in bytes */
 #define JOB_POLL_MS 1000			  /* the interval between two polls */
 #define JOB_SLOW_POLLS 20 /* polls after which a guest's shutdown is reported as slow */
 
@@ -77,7 +77,7 @@ enum job_lock_result {
 	JOB_LOCK_BUSY,	 /* another job holds it; nothing was printed */
 	JOB_LOCK_FAILED, /* the error was printed */
 };
-/* Takes the lock of job_lock() without waiting. */
+/* Takes the lock of job_lock() without waiting. Returns whether it is taken, busy or failed. */
 enum job_lock_result job_try_lock(struct job *job, const char *unit);
 /* Releases the job's lock, if it holds one. */
 void job_unlock(struct job *job);
@@ -115,12 +115,12 @@ void job_begin_change(struct job *job);
 /* Prints a line on standard output, with job->subject as its prefix. */
 void job_print(const struct job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /*
- * Runs a program, and stores its output and errors in job->said. Prints nothing. Returns the
+ * Runs a program, and stores its output and errors in job->output. Prints nothing. Returns the
  * program's exit status, or a negative errno if it could not be run, was killed or timed out.
  */
 int job_try(struct job *job, int timeout_ms, const char *const argv[]);
 /*
- * Runs a program whose output will be parsed. job->said gets only its standard output, or its
+ * Runs a program whose output will be parsed. job->output gets only its standard output, or its
  * errors if it fails, because virsh warns of a missing locale or polkit even when it succeeds.
  * Prints nothing. Returns the program's exit status, or a negative errno.
  */
@@ -131,13 +131,13 @@ int job_read(struct job *job, int timeout_ms, const char *const argv[]);
  */
 enum exit_code job_run(struct job *job, int timeout_ms, const char *const argv[]);
 /*
- * Runs an errand, and stores its output in job->said. Returns the errand's exit status without
+ * Runs an errand, and stores its output in job->output. Returns the errand's exit status without
  * printing anything, or -1 after printing an error if the errand was not answered.
  */
 int job_try_errand(struct job *job, const struct errand *errand);
 /*
- * Runs an errand, and stores its output in job->said. Returns EX_DONE if it succeeds, and otherwise
- * EX_FAILED after printing an error.
+ * Runs an errand, and stores its output in job->output. Returns EX_DONE if it succeeds, and
+ * otherwise EX_FAILED after printing an error.
  */
 enum exit_code job_errand(struct job *job, const struct errand *errand);
 

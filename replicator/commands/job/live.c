@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The steps of vmtwin move that are done on the VM's host, typed on either. The VM's agent does the
- * move, without Pacemaker: that would restart the VM after a move that fails or is cancelled.
+ * The steps of `vmtwin move` that run on the VM's host, whichever host the command is typed on. The
+ * VM's agent does the move without Pacemaker, which would restart the VM after a move that fails or
+ * is cancelled.
  */
 #include <errno.h>
 #include <poll.h>
@@ -40,7 +41,7 @@ enum exit_code job_live_refuse(const struct job *job)
 
 /* ---- on the VM's host ------------------------------------------------------------------------ */
 
-/* The rest of the last line with that key; NULL: there is none. */
+/* Returns the rest of the last line that has `key`, or NULL if there is none. */
 static const char *last_with(char *output, const char *key)
 {
 	char *found = NULL;
@@ -57,7 +58,7 @@ static enum exit_code report_cancelled(const struct job *job)
 				job->subject);
 }
 
-/* One VM at a time. */
+/* Waits for this host's lock on moves, so that only one VM moves at a time. */
 static enum exit_code wait_for_turn(struct job *job, int booking)
 {
 	enum job_lock_result lock = job_try_lock(job, ".move");
@@ -167,7 +168,7 @@ static void show_memory(const struct job *job, const char *host, struct job_bar 
 		job_bar_show(bar, job->subject, &now->host[strcmp(host, job->self) != 0].memory);
 }
 
-/* Ctrl-C is taken only in the pauses: it would make a call to corosync fail. */
+/* Ctrl-C is unblocked only between polls, because it would make a call to corosync fail. */
 static enum exit_code watch_move(struct job *job, const char *host, const char *const words[],
 				 const sigset_t *in_pauses)
 {
@@ -188,9 +189,9 @@ static enum exit_code watch_move(struct job *job, const char *host, const char *
 		if (!reported)
 			job_print(job, "cancelling");
 		reported = true;
-		/* A process can be in the group only once; the next look joins it anew. */
+		/* A process can be in the group only once. The next poll joins it again. */
 		errand_group_leave(&relay.group);
-		/* Again and again: the move may not have begun yet. */
+		/* This is repeated at each poll, because the move may not have begun yet. */
 		job_live_step(job, "interrupt", job->subject, host);
 	}
 	job_bar_end(&bar);

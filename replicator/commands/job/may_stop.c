@@ -10,7 +10,10 @@
 #include "commands/job/mover.h"
 #include "commands/job/rules.h"
 
-/* The mirror knows before Pacemaker of a live move, and of `virsh start`. False: the VM is off. */
+/*
+ * Finds the host that runs the VM. The mirror learns of a live move, and of `virsh start`, before
+ * Pacemaker does. Returns false if the VM is off, or its host is not online.
+ */
 static bool find_host(const struct job *job, const char *name, char host[VT_HOST_NAME_MAX + 1])
 {
 	struct status_overview overview;
@@ -26,7 +29,7 @@ static bool find_host(const struct job *job, const char *name, char host[VT_HOST
 	return node && node->online;
 }
 
-/* As errand_ask(). The reason is in job->said. */
+/* Runs an errand, and returns what errand_ask() would. job->output gets the reason. */
 static int ask(struct job *job, const struct errand *errand)
 {
 	int code = errand_ask_into(errand, job->output, JOB_OUTPUT_MAX);
@@ -36,8 +39,10 @@ static int ask(struct job *job, const struct errand *errand)
 	return code;
 }
 
-/* An older release has only its readiness, which does not tell a lost disk from one that is not
- * mirrored. */
+/*
+ * An older release reports only its readiness, which does not distinguish a lost disk from one that
+ * is not mirrored.
+ */
 static int ask_older(struct job *job, const char *name, const char *host)
 {
 	struct status_overview overview;
@@ -51,7 +56,7 @@ static int ask_older(struct job *job, const char *name, const char *host)
 	return VT_READY_EXIT_NO;
 }
 
-/* The host's answer, as stop_is_refused() takes it. */
+/* Asks the host whether the VM could start there. Returns an answer for stop_is_refused(). */
 static int ask_start(struct job *job, const struct job_stop *stop, const char *host)
 {
 	int answer = ask(job, ERRAND(host, "may-start", stop->unit, NULL, stop->backup));
@@ -59,7 +64,7 @@ static int ask_start(struct job *job, const struct job_stop *stop, const char *h
 		return 0;
 	if (answer != EX_FAILED)
 		return answer;
-	/* That is also the answer if the unit's file has an error there. */
+	/* The host also answers EX_FAILED if its unit file has an error. */
 	if (ask(job, ERRAND(host, "file", stop->unit)) != EX_DONE)
 		return VT_READY_EXIT_NO;
 	if (stop->backup)

@@ -26,8 +26,11 @@ struct job_stop {
  * EX_DONE if it may be stopped or is off already, or EX_FAILED after printing why not.
  */
 enum exit_code job_may_stop(struct job *job, const struct job_stop *stop);
-/* Asks a host whether the unit's VM could start there from that definition. Returns false if not,
- * or if the host cannot tell. Nothing is printed; job->said has the reason. */
+/*
+ * Asks a host whether the unit's VM could start there from the definition `xml`. Returns true if
+ * so, and false if not or if the host does not know. Nothing is printed; job->output has the
+ * reason.
+ */
 bool job_could_start(struct job *job, const char *unit, const char *host, const char *xml);
 /*
  * Checks that stopping `domain`, a VM on this host that belongs to no unit, loses no data. Returns

@@ -16,12 +16,14 @@
 #include "cluster/pacemaker/change.h"
 #include "cluster/pacemaker/forecast.h"
 
-#define FRESH_MS 20000 /* for both hosts' readiness; then what is known applies */
+#define FRESH_MS 20000 /* the wait for both hosts' readiness; then the last result applies */
 #define FRESH_POLL_MS 100
 #define OFF_MS 5000	 /* for so long a VM is off before Pacemaker is asked what it intends */
 #define LIFETIME "PT30M" /* of a constraint, in case this host dies: longer than JOB_GUEST_MS */
-/* So many VMs may be ahead of Pacemaker. It follows them in the same transitions, and must have
- * done so within a minute (ra/vm/move/receive.c). */
+/*
+ * At most this many VMs may have moved before Pacemaker has followed. It follows them in the same
+ * transitions, and must have done so within a minute (ra/vm/move/receive.c).
+ */
 #define AHEAD_MAX 4
 
 /* ---- before ---------------------------------------------------------------------------------- */
@@ -47,7 +49,7 @@ bool mover_would_return(const struct mover *m, const char *unit)
 	return strcmp(prefer, m->from) == 0;
 }
 
-/* A doubt refuses no move, since the host that has the VM may be worse off. */
+/* Doubtful readiness only causes a warning, because the VM's present host may be worse off. */
 static void warn_of_doubt(const struct status_unit *unit, const struct status_host *to)
 {
 	char line[VT_READY_LINE];
@@ -91,7 +93,10 @@ static struct forecast *foresee(const struct mover *m, const char *cib, struct v
 	return forecast_make(cib, m->job->crm, &event, fail);
 }
 
-/* Pulls harder at each VM that would stay. Sets *again if that needs another forecast. */
+/*
+ * Chooses the next stronger mover_pull for each VM that would not move according to the forecast
+ * `then`. Sets *again if that needs another forecast.
+ */
 static enum exit_code strengthen(struct mover *m, const struct pacemaker_state *then, bool *again)
 {
 	const struct pacemaker_state *crm = m->job->crm;
@@ -200,9 +205,10 @@ static enum exit_code unconstrain(const struct constraint_move *h, const char *r
 }
 
 /*
- * With failover = manual the other host has no promotion score, without which Pacemaker promotes
- * nothing. It gets one for the move. vmtwind there takes it back within a minute, so it is given
- * again until the mirror is promoted there. unit NULL: the VM may run there, and need the score.
+ * With failover = manual the other host has no promotion score, and without one Pacemaker promotes
+ * nothing. So the host gets a score for the move. Its vmtwind removes that within a minute, so it
+ * is set again until the mirror is promoted there. If unit is NULL, nothing is changed, because the
+ * VM may run there and need the score.
  */
 static void lend_score(const struct constraint_move *h, const struct status_unit *unit, bool yes)
 {
@@ -257,7 +263,7 @@ static enum exit_code move_by_constraints(const struct mover *m, const struct mo
 		return EX_FAILED;
 	if (there)
 		return code;
-	if (h.hopeless) { /* now it may return */
+	if (h.hopeless) { /* without the constraints the VM may return */
 		w = (struct job_waiting){.unit = vm->unit, .aim = {.goal = JOB_RUNS, .left = true}};
 		if (job_await(m->job, &w) && job_role_is_on(w.seen, m->to))
 			return code;
@@ -273,8 +279,10 @@ static void fall_silent(int signal_number)
 		dup2(fd, standard);
 }
 
-/* In a process that outlives a killed command. So the constraints are neither left behind nor
- * removed in the middle of the move. */
+/*
+ * Moves the VM in a child process that outlives a killed command. So the constraints are neither
+ * left behind nor removed in the middle of the move.
+ */
 static enum exit_code move_by_constraints_detached(const struct mover *m, const struct mover_vm *vm)
 {
 	int status = 0;
@@ -321,7 +329,7 @@ static enum exit_code try_live(struct mover *m, struct mover_vm *vm)
 	return EX_DONE;
 }
 
-/* Until Pacemaker has followed the VMs before that one. */
+/* Waits until Pacemaker has followed all VMs that come before `end`. */
 static enum exit_code await_before(struct mover *m, const struct mover_vm *end)
 {
 	for (; m->vm + m->followed < end; m->followed++) {

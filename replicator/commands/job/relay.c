@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A job that has to run on the other host: commands/errands/relay.h is that side. */
+/*
+ * Runs a command on the other host, and prints its output here. commands/errands/relay.h is the
+ * receiving side.
+ */
 #include <inttypes.h>
 #include <poll.h>
 #include <stdio.h>

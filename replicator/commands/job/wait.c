@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* How the jobs look at the site, and wait. They see what `vmtwin status` would show. */
+/*
+ * Polls the site's state, as `vmtwin status` would show it, until a job's goal is reached. A wait
+ * has no fixed timeout. It fails if the goal is missed, if nothing changes while Pacemaker is idle
+ * or for JOB_GUEST_MS, after too many setbacks, or if the state stays unknown for too long.
+ */
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -11,12 +15,18 @@
 #include "cluster/pacemaker/change.h"
 
 #define OVERVIEW_TIMEOUT_MS 5000
-/* Without any change while Pacemaker has nothing to do. More than start_after may wait. */
+/*
+ * A wait fails after so long without any change, if Pacemaker has nothing to do. This is longer
+ * than start_after may wait.
+ */
 #define IDLE_TIMEOUT_MS 30000
-#define IDLE_ASK_MS 15000 /* between two questions whether it has: they run its scheduler */
-#define BLIND_MS 60000	  /* for vmtwind or Pacemaker to come back */
+/* The interval between two queries whether Pacemaker is idle. Each one runs its scheduler. */
+#define IDLE_ASK_MS 15000
+#define BLIND_MS 60000 /* for vmtwind or Pacemaker to come back */
 #define SLOW_MS (JOB_SLOW_POLLS * JOB_POLL_MS)
-/* A pause lasts some times as long as the look before it, so a busy Pacemaker is asked less. */
+/*
+ * A pause is a multiple of the duration of the poll before it, so a busy Pacemaker is asked less.
+ */
 #define PAUSE_FACTOR 4
 #define PAUSE_MIN_MS 250
 #define PAUSE_MAX_MS 5000
@@ -81,11 +91,11 @@ void job_bar_show(struct job_bar *bar, const char *subject, const struct vt_prog
 
 struct course {
 	struct job_bar bar;
-	bool away, slow; /* the host and the guest, as has been said */
+	bool away, slow; /* it was reported that the host is away, or that the guest is slow */
 	char state[VT_HOST_NAME_MAX + 32];
 	struct vt_progress resync;
-	unsigned setbacks; /* a resync has begun again, or the VM has stopped running, so often */
-	uint64_t change_ns, answer_ns, idle_ask_ns, no_stop_ns; /* when each was last */
+	unsigned setbacks; /* how often a resync has restarted, or the VM has stopped */
+	uint64_t change_ns, answer_ns, idle_ask_ns, no_stop_ns; /* when each last happened */
 };
 
 static uint64_t ms_since(uint64_t ns)
@@ -118,7 +128,7 @@ static void show_vm(struct course *c, const struct status_unit *unit)
 	c->change_ns = vt_boottime_ns();
 }
 
-/* As long as a guest has time, or its memory is being sent, nothing is stuck. */
+/* A guest that still has time to shut down, or whose memory is being sent, counts as progress. */
 static void show_stops(struct course *c, const struct status_list *list)
 {
 	bool any = false, slow = ms_since(c->no_stop_ns) > SLOW_MS;
@@ -197,7 +207,9 @@ static bool is_stuck(struct course *c)
 
 static enum job_outcome poll_goal(struct job *job, struct job_waiting *w, struct course *c)
 {
-	/* Before the look, so that the look has the result of what Pacemaker was doing. */
+	/*
+	 * This comes before the survey, so that the survey has the result of Pacemaker's last work.
+	 */
 	bool stuck = is_stuck(c);
 	uint64_t change_ns = c->change_ns;
 	w->seen = NULL;

@@ -12,7 +12,7 @@
 #include "commands/job/progress_line.h"
 
 #define SHOW_NS (500 * VT_NS_PER_MS)
-#define RATE_NS (2000 * VT_NS_PER_MS) /* before, a rate says nothing */
+#define RATE_NS (2000 * VT_NS_PER_MS) /* any earlier, the rate is meaningless */
 
 static volatile sig_atomic_t stopped;
 
@@ -38,7 +38,7 @@ void work_begin(struct work *work, const char *what, uint64_t total)
 	work->shown_ns = work->began_ns;
 }
 
-/* Writes the size, the rate and the time left to out, or "" while they say nothing. */
+/* Writes the size, the rate and the time left to out, or "" while they are meaningless. */
 static void describe_rate(const struct work *work, uint64_t took_ns, char *out, size_t cap)
 {
 	char left[64] = "";
@@ -60,7 +60,7 @@ void work_add(struct work *work, uint64_t bytes)
 	if (!work->terminal || now - work->shown_ns < SHOW_NS)
 		return;
 	work->shown_ns = now;
-	/* Files can grow meanwhile: it is not complete before it is. */
+	/* Files can grow meanwhile, so at most 99% is shown. */
 	uint64_t percent = work->total ? work->done * 100 / work->total : 0;
 	char rate[128];
 	describe_rate(work, now - work->began_ns, rate, sizeof rate);
