@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin explain: why the unit is in its state, in the worker's own words; else what the disk
- * says. */
+/*
+ * vmtwin explain: prints why the unit is in its state, as its worker reports it. If no worker
+ * answers, it prints what the unit's metadata on disk records.
+ */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -33,7 +35,7 @@
 #define ANSWER_MS 5000
 #define WORKER_MS 3000
 
-/* Nobody to ask: what the disk says of this host's copy, on standard output. */
+/* Prints the stored metadata of this host's copy, for when no worker can be asked. */
 static void print_stored_record(FILE *out, const char *unit)
 {
 	struct vt_unitconf conf;
@@ -46,14 +48,17 @@ static void print_stored_record(FILE *out, const char *unit)
 	}
 }
 
-/* A worker of an older release has only the whole text. NULL: it has none. */
+/*
+ * Returns the explanation in the reply, or NULL if there is none. A worker of an older release
+ * sends no brief version.
+ */
 static const char *worker_text(const struct vt_kv *reply, bool brief)
 {
 	const char *text = brief ? vt_kv_get(reply, "brief") : NULL;
 	return text ? text : vt_kv_get(reply, "text");
 }
 
-/* The worker's words, with the names in its commands. */
+/* Prints the worker's text, with the names of the unit and the host filled into its commands. */
 static void print_worker_text(FILE *out, const char *unit, const struct vt_kv *reply,
 			      const char *text)
 {
@@ -63,8 +68,10 @@ static void print_worker_text(FILE *out, const char *unit, const struct vt_kv *r
 	free(named);
 }
 
-/* Vmtwind does not answer: the worker does, if there is one. Its facts are all that is known then,
- * so none is left out. */
+/*
+ * Asks the worker directly, if there is one, because vmtwind does not answer. The worker's facts
+ * are then all that is known, so the text is never the brief one.
+ */
 static void print_without_daemon(FILE *out, const char *unit)
 {
 	struct vt_kv reply;
@@ -98,7 +105,7 @@ static void print_live_move(FILE *out, const struct vt_move_time *t, bool brief)
 			vt_duration_text(t->shutdown_s, text));
 }
 
-/* What a wish to move it would meet. */
+/* Prints what would happen if the operator asked to move the VM now. */
 static void print_move(FILE *out, const struct pacemaker_state *crm, const struct status_unit *u,
 		       bool brief)
 {
@@ -113,7 +120,7 @@ static void print_move(FILE *out, const struct pacemaker_state *crm, const struc
 	}
 	snprintf(mirror, sizeof mirror, "%s-mirror-clone", unit);
 	for (const char *const *rsc = (const char *const[]){unit, mirror, NULL}; *rsc; rsc++) {
-		bool expires = false; /* as that of a vmtwin command does */
+		bool expires = false; /* the constraint of a vmtwin command expires */
 		if (!pacemaker_ask_move_constraint(*rsc, host, &expires) ||
 		    (expires && !job_is_unit_unclaimed(unit)))
 			continue;
@@ -140,7 +147,10 @@ static void print_move(FILE *out, const struct pacemaker_state *crm, const struc
 		fprintf(out, "a move: by a shutdown and a start, because %s\n", why);
 }
 
-/* As status sees it. crm NULL: Pacemaker does not answer. NULL: vmtwind does not tell. */
+/*
+ * Returns the unit's state as `vmtwin status` shows it, or NULL if vmtwind does not report it. crm
+ * is NULL if Pacemaker does not answer.
+ */
 static struct status_sample *query_site(const struct pacemaker_state *crm, const char *unit)
 {
 	static struct status_sample site; /* large */
@@ -166,7 +176,7 @@ static void print_vm(FILE *out, const struct pacemaker_state *crm, const struct 
 	if (!site)
 		return;
 	const struct status_unit *u = site->list.unit;
-	/* Then the command that helps is the one that is running. */
+	/* In this case the advice would be to run `vmtwin explain`, so it is left out. */
 	bool circular = site->verdict->cause.wait == VM_WAIT_PROMOTION && !u->vm.wait;
 	for (unsigned i = 0; i < u->vm.conditions; i++) {
 		const struct status_condition *c = &u->vm.condition[i];
@@ -182,7 +192,7 @@ static void print_vm(FILE *out, const struct pacemaker_state *crm, const struct 
 		print_move(out, crm, u, brief);
 }
 
-/* The unit's mirror isn't started on this host: Pacemaker knows why. */
+/* Prints Pacemaker's reason why the unit's mirror is not started on this host. */
 static enum exit_code print_not_started(FILE *out, const struct pacemaker_state *crm,
 					const struct vt_fail *unseen, const char *unit,
 					const char *text)
@@ -205,7 +215,7 @@ static enum exit_code print_not_started(FILE *out, const struct pacemaker_state 
 			VT_ADVICE(.text = cause.text, .command = cause.command));
 }
 
-/* The question that matters most comes first. */
+/* Prints what happens if each host fails. The primary comes first, because it matters most. */
 static void print_outlook(FILE *out, const struct status_sample *site)
 {
 	if (!site)
@@ -217,7 +227,10 @@ static void print_outlook(FILE *out, const struct status_sample *site)
 	status_print_versions(out, &site->list);
 }
 
-/* Only the VM's host knows its devices. */
+/*
+ * Prints whether the VM is paused or ended if this host loses quorum. That depends on the VM's
+ * devices, which only its own host knows.
+ */
 static void print_outage(FILE *out, const struct status_sample *site)
 {
 	const struct status_unit *u = site ? site->list.unit : NULL;
@@ -239,7 +252,7 @@ static void print_outage(FILE *out, const struct status_sample *site)
 		obstacle ? obstacle : "");
 }
 
-/* What vmtwind or the worker behind it answers. */
+/* Prints the answer of vmtwind, or of the worker that vmtwind has asked. */
 static enum exit_code print_answer(FILE *out, const char *unit, const struct vt_kv *reply,
 				   bool brief)
 {
@@ -283,7 +296,7 @@ static enum exit_code explain(FILE *out, const char *unit, struct vt_kv *reply, 
 			fail.text);
 }
 
-/* The same text, and the worker's facts behind it (docs/internals/CONTROL.md). */
+/* Prints the explanation and the worker's facts behind it as JSON (docs/internals/CONTROL.md). */
 static enum exit_code explain_as_json(const char *unit)
 {
 	static const char *const facts[] = {"host", "peer",   "role",	  "state", "usable",

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin log: the unit's story, as both hosts have written it. */
+/* vmtwin log: prints the unit's logs of both hosts, merged in the order of time. */
 #include <errno.h>
 #include <poll.h>
 #include <signal.h>
@@ -19,15 +19,15 @@
 #include "protocol/wire/errand.h"
 
 #define LINES_MAX 1000000
-#define FOLLOW_MS 300	       /* between looks at this host's file */
-#define PEER_MS 2000	       /* at the other host's */
+#define FOLLOW_MS 300	       /* between polls of this host's file */
+#define PEER_MS 2000	       /* between polls of the other host's file */
 #define ANSWER_TIMEOUT_MS 3000 /* for vmtwind, and for the other host */
 #define AWAY_MS 20000	       /* until a host that did not answer is asked again */
 
 struct side {
-	char host[VT_HOST_NAME_MAX + 1]; /* "": not known */
+	char host[VT_HOST_NAME_MAX + 1]; /* "" if it is not known */
 	struct vt_unit_log_position mark;
-	char *text, *next; /* the last reading; what is not printed of it */
+	char *text, *next; /* the text that was read last, and its part that is not printed yet */
 };
 
 struct log {
@@ -35,8 +35,8 @@ struct log {
 	unsigned long lines;
 	bool follow, json, local;
 	struct side here, there;
-	uint64_t ask_ns; /* when the other host is due */
-	bool away;	 /* the other host is, and a message has said so */
+	uint64_t ask_ns; /* when the other host is to be asked next */
+	bool away;	 /* the other host does not answer, and this was reported */
 };
 
 /* ---- reading --------------------------------------------------------------------------------- */
@@ -55,7 +55,7 @@ static int read_here(struct log *l)
 	return rc;
 }
 
-/* True: the other host is in the cluster. */
+/* Fills in the hosts' names. Returns true if the other host is in the cluster. */
 static bool find_hosts(struct log *l)
 {
 	struct status_overview overview;
@@ -69,7 +69,10 @@ static bool find_hosts(struct log *l)
 	return unit->host[1].name[0] && !unit->host[1].gone;
 }
 
-/* In a child: corosync may hang, and this host's lines are to be printed then too. */
+/*
+ * Sends the errand from a child process, because corosync may hang, and this host's lines must be
+ * printed even then.
+ */
 static int ask_apart(const struct errand *errand, char **output, struct vt_fail *fail)
 {
 	struct reply {
@@ -97,7 +100,10 @@ static int ask_apart(const struct errand *errand, char **output, struct vt_fail 
 	return code;
 }
 
-/* The reply begins with a line: the new mark, and whether the oldest lines did not fit. */
+/*
+ * Fetches the other host's new lines, and returns false on failure. The reply's first line has the
+ * new position in the log, and whether the oldest lines did not fit.
+ */
 static bool ask_there(struct log *l, struct vt_fail *fail)
 {
 	struct side *s = &l->there;
@@ -158,7 +164,10 @@ static unsigned long count_lines(const struct side *s)
 	return count;
 }
 
-/* Each line begins with its time, in UTC. A host's own lines keep their order. */
+/*
+ * Returns the side whose next line is older, or NULL if no line is left. Each line begins with its
+ * time in UTC. The lines of one host keep their order.
+ */
 static struct side *earlier(struct log *l)
 {
 	if (!has_more(&l->here) && !has_more(&l->there))
@@ -186,7 +195,7 @@ static void print_line(const struct log *l, struct json_object *list, const char
 	}
 }
 
-/* At first only the last lines of both together. */
+/* Prints the lines that were read. The first call prints only the last l->lines of both hosts. */
 static void print(struct log *l, bool first)
 {
 	unsigned long count = count_lines(&l->here) + count_lines(&l->there);
@@ -225,14 +234,14 @@ static enum exit_code report_read_error(const struct log *l, int rc)
 			strerror(-rc), rc == -EACCES ? "; run this as root" : "");
 }
 
-/* With --follow until it is interrupted, or nobody reads any more. */
+/* Prints the log. With --follow it continues until it is interrupted or its output is closed. */
 static enum exit_code show(struct log *l)
 {
 	for (bool first = true;; first = false) {
 		int rc = read_here(l);
 		if (rc == 0 || rc == -ENOENT)
 			read_there(l);
-		/* Later it is between two names. */
+		/* If the file is missing in a later round, it is just being rotated. */
 		if (rc == -ENOENT && (!first || has_more(&l->there)))
 			rc = 0;
 		if (rc == 0)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin metrics: the state in Prometheus's text format. Each host tells its own part. */
+/* vmtwin metrics: prints the state in Prometheus's text format. Each host reports its own part. */
 #include <errno.h>
 #include <json-c/json_pointer.h>
 #include <libgen.h>
@@ -79,7 +79,7 @@ static void put_sample(const struct page *p, const char *unit, const char *label
 
 /* ---- of each unit ---------------------------------------------------------------------------- */
 
-/* A number, or true as 1. NAN: it is not known. */
+/* Returns the key's number, with 1 for true, or NAN if it is not known. */
 static double value_of(const struct json_object *object, const char *key)
 {
 	const struct json_object *value = vt_json_get(object, key);
@@ -96,7 +96,7 @@ static double is_word(const struct json_object *object, const char *key, const c
 	return (double)(strcmp(text, word) == 0);
 }
 
-/* A state that is not known is none of them. */
+/* An unknown state gives 0 for every word. */
 static double is_state(const struct json_object *object, const char *word)
 {
 	return strcmp(vt_json_get_text(object, "state"), word) == 0;
@@ -136,15 +136,18 @@ static double resync_left(const struct json_object *host, const char *key)
 #define HOST "/hosts/0"
 #define FIGURES HOST "/figures"
 
-/* A family has a sample for each key; with a label, that has the word in the same place. */
+/*
+ * A metric family has one sample for each key. If it has a label, the label's value is the word
+ * with the same index as the key.
+ */
 static const struct family {
 	const char *name, *help;
 	const char *path; /* a JSON pointer from the unit to the object that has the keys */
 	const char *const *keys;
-	double per_unit; /* of the values in one of the metric's; 0: 1 */
+	double per_unit; /* the divisor that converts to the metric's unit; 0 means 1 */
 	const char *label;
-	const char *const *words; /* NULL: the keys */
-	/* NULL: value_of */
+	const char *const *words; /* if NULL, the keys are used */
+	/* Computes a sample. If it is NULL, value_of() is used. */
 	double (*value)(const struct json_object *object, const char *key);
 } families[] = {
     {"unit_health", "0 green: the VM runs and would survive the loss of a host. 1 orange, 2 red.",
@@ -270,7 +273,7 @@ static void put_spares(struct page *p)
 	put_sample(p, "", "part", "disk", vt_json_get(host_of(p->state, 0), "disk") != NULL);
 }
 
-/* Old values would hide that nothing is known. */
+/* Prints all metrics. A stale state is left out, because it would hide that nothing is known. */
 static void put_all(FILE *out, const struct json_object *state)
 {
 	struct page p = {.out = out, .state = state};

@@ -16,7 +16,7 @@ struct tally {
 	struct vt_fail worst;
 };
 
-/* A bar would begin the performance data. */
+/* Prints the plug-in's line. A '|' in the text is replaced: it would begin the performance data. */
 static enum exit_code print_line(enum nagios_state code, const char *text, const struct tally *t)
 {
 	static const char *const word[] = {"OK", "WARNING", "CRITICAL", "UNKNOWN"};
@@ -65,7 +65,7 @@ static void count_unit(struct tally *t, const struct json_object *unit)
 		host, vt_json_get_text(health, "text"));
 }
 
-/* Space runs out, and a disk gets sick, while everything is green. */
+/* These two alarms count because space can run out, or a disk fail, while all units are green. */
 static void count_alarm(struct tally *t, const struct json_object *alarm)
 {
 	const char *cause = vt_json_get_text(alarm, "cause");
@@ -84,7 +84,7 @@ static void count_spare(struct tally *t, const struct json_object *spare)
 	vt_fail(&t->worst, 0, "%s", vt_json_get_text(spare, "text"));
 }
 
-/* What is wrong with a host's services says more than what that does to its units. */
+/* A failed service of a host replaces the units' message, because it names the cause. */
 static void count_host(struct tally *t, const struct json_object *host)
 {
 	const struct json_object *alerts = vt_json_get(host, "alerts");

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin status: both hosts' state of each unit, in the words operators of mirror clusters know. */
+/* vmtwin status: prints each unit's state on both hosts, in the usual terms of mirror clusters. */
 #include <errno.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -15,7 +15,7 @@
 
 #define WATCH_S 2
 
-/* Nobody else to ask: the workers know at least this host's part. */
+/* Without vmtwind, this asks the workers, which know at least this host's part. */
 static void show_without(struct status_sample *site, const char *unit, bool json)
 {
 	status_inspect_workers(site, unit);
@@ -72,12 +72,12 @@ static enum exit_code show_status(const char *unit, bool json)
 	return show(unit, &seen.list, json);
 }
 
-/* Until Ctrl-C, or until nobody reads it any more. */
+/* Prints the status repeatedly, until Ctrl-C is pressed or the output is closed. */
 static enum exit_code watch(const char *unit, bool json)
 {
 	bool terminal = isatty(STDOUT_FILENO) == 1;
 	for (;;) {
-		if (terminal) /* from the top, and nothing of before below */
+		if (terminal) /* clear the screen */
 			fputs("\033[H\033[J", stdout);
 		enum exit_code rc = show_status(unit, json);
 		if (fflush(stdout) != 0)

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * vmtwin verify: the worker on the host that has the VM compares both copies; this command begins
- * it, shows how far it is, and ends it if it is ended itself. Differences are read at the end, when
- * it is known what became of them.
+ * vmtwin verify: the worker on the VM's host compares both copies. This command starts the
+ * comparison, shows its progress, and stops it if the command is interrupted. The differences are
+ * fetched at the end, when it is known whether they were repaired.
  */
 #include <errno.h>
 #include <stdio.h>
@@ -45,7 +45,10 @@ static bool is_away(int rc)
 	return rc == -ECONNREFUSED || rc == -ETIMEDOUT || rc == -EPIPE;
 }
 
-/* Until it has ended, here or there. 0: reply says how. */
+/*
+ * Polls the worker until the comparison has ended, and asks it to stop after a signal. Returns 0
+ * with the result in `reply`, or a negative errno with `fail` set.
+ */
 static int wait_for_end(const char *unit, struct vt_kv *reply, struct vt_fail *fail)
 {
 	time_t heard = time(NULL);
@@ -96,7 +99,7 @@ static enum exit_code report(const char *unit, const struct vt_kv *end, bool jso
 		from = next;
 	}
 	verification_end(&out, unit, end);
-	fflush(stdout); /* what is wrong comes last */
+	fflush(stdout); /* so that errors appear after the report */
 	free(page);
 	if (rc != 0)
 		return vt_error(EX_FAILED, "%s: the list is incomplete: %s", unit,
@@ -136,7 +139,10 @@ static enum exit_code verify(const char *unit, const char *key, bool value, bool
 
 /* ---- for the timer ---- */
 
-/* The history has the comparisons of both hosts. One from the future was made by a wrong clock. */
+/*
+ * The history includes the comparisons of both hosts. A time in the future comes from a wrong
+ * clock.
+ */
 static bool is_due(const struct json_object *unit)
 {
 	const char *state = vt_json_get_text(vt_json_at(vt_json_get(unit, "hosts"), 0), "state");
@@ -144,14 +150,20 @@ static bool is_due(const struct json_object *unit)
 	       llabs(time(NULL) - vt_json_get_number(unit, "last_verify")) >= DUE_S;
 }
 
-/* If both are sick, a move does not help, and their bad sectors have to be found all the more. */
+/*
+ * Returns true if only this host's disk is sick. If both are, a move does not help, and it is all
+ * the more important to find their bad sectors.
+ */
 static bool is_the_sick_one(const struct json_object *hosts)
 {
 	return vt_json_get(vt_json_at(hosts, 0), "disk") &&
 	       !vt_json_get(vt_json_at(hosts, 1), "disk");
 }
 
-/* A comparison takes hours, so the state is read again for each unit. False: none is left. */
+/*
+ * Compares the unit with this index if it is due. The state is read again for each unit, because a
+ * comparison takes hours. Returns false if no unit is left, or after a signal.
+ */
 static bool verify_if_due(size_t index, enum exit_code *code)
 {
 	struct vt_fail fail = {0};

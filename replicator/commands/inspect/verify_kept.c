@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Bytes that repairs have replaced: shown, and deleted by name, never otherwise (S9). */
+/*
+ * Lists and deletes the bytes that repairs have replaced. They are deleted only when the operator
+ * names them (S9).
+ */
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -23,7 +26,7 @@ static bool name_ok(const char *name)
 	return !shape[i] && !name[i];
 }
 
-/* STORE/replaced into out[DIR_PATH_MAX]. It tells what is wrong. */
+/* Stores the path STORE/replaced in out[DIR_PATH_MAX]. On failure it prints the error. */
 static enum exit_code find_dir(const char *unit, const struct verification_kept *kept, char *out)
 {
 	struct vt_unitconf conf;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/* Prints the result of `vmtwin verify`, as text with advice or as JSON. */
 #include "commands/inspect/verify.h"
 
 #include <stdio.h>
@@ -18,7 +19,7 @@ static const char *value(const struct vt_kv *page, long i, const char *name)
 
 /* ---- JSON ---- */
 
-/* What the worker did not say is left out. */
+/* Values that the worker has not sent are left out. */
 static void add_text(struct json_object *to, const char *key, const char *text)
 {
 	if (text[0])
@@ -87,7 +88,7 @@ static void print_result(const char *unit, const struct vt_kv *end)
 		       done ? "" : " so far");
 }
 
-/* What became of it, behind the difference itself. */
+/* Ends the line of a difference with whether it was repaired. */
 static void print_repair_outcome(const struct vt_kv *page, long i)
 {
 	const char *kept = value(page, i, "kept"), *error = value(page, i, "error");
@@ -146,7 +147,7 @@ static void print_replaced(const char *unit, const struct vt_kv *end)
 		       host, unit, unit, name + 1);
 }
 
-/* False: the other host's state is as it was. */
+/* Prints why the other host cannot take over now. Returns false if its state is unchanged. */
 static bool print_peer_state(const struct vt_kv *end)
 {
 	const char *peer = daemon_word(end, "peer");
@@ -169,7 +170,7 @@ static void print_next_steps(const char *unit, const struct vt_kv *end,
 	const char *host = daemon_word(end, "host"), *peer = daemon_word(end, "peer");
 	long more = vt_kv_long(end, "found", 0) - vt_kv_long(end, "listed", 0);
 	if (vt_kv_long(end, "found", 0) == 0) {
-		print_peer_state(end); /* of an earlier run */
+		print_peer_state(end); /* an earlier run may have changed that state */
 		return;
 	}
 	if (more > 0)

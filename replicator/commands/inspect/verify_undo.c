@@ -41,7 +41,10 @@ static size_t read_file(int dir, const char *name, void *out, size_t cap)
 	return n > 0 ? (size_t)n : 0;
 }
 
-/* They lie on the disk that is suspected. */
+/*
+ * Loads a repair's record and its replaced bytes. They are checked, because they are stored on the
+ * disk that is under suspicion.
+ */
 static enum exit_code load(struct undo *u, const char *record)
 {
 	uint8_t bytes[COMPARE_REPAIR_MAX];
@@ -59,7 +62,10 @@ static enum exit_code load(struct undo *u, const char *record)
 			number, number, record);
 }
 
-/* 1: it is as before the repair; 0: it was changed since; or negative errno. */
+/*
+ * Writes the replaced bytes back. Returns 1 if the range is now as it was before the repair, 0 if
+ * it was written since and is left alone, or a negative errno.
+ */
 static int write_back(struct undo *u, int fd)
 {
 	const struct compare_repair *r = &u->repair;
