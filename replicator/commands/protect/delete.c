@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin delete: takes the VM out of the cluster, and has each host delete its copy
- * (delete_here.c). */
+/*
+ * vmtwin delete: takes the VM out of the cluster, and has each host delete its copy
+ * (delete_here.c).
+ */
 #include "commands/job/ask.h"
 #include "commands/job/configure.h"
 
 struct deletion {
 	struct job job; /* its subject is the unit */
-	/* The hosts that still have the unit. This one is last, so that the command can be typed
-	 * here again. */
+	/*
+	 * The hosts that still have the unit. This host is last, so that an interrupted command can
+	 * be typed here again.
+	 */
 	char host[2][VT_HOST_NAME_MAX + 1];
 	int hosts;
 	struct vt_unitconf conf;
@@ -47,7 +51,7 @@ static enum exit_code find_hosts(struct deletion *d)
 	return EX_DONE;
 }
 
-/* option is that of `vmtwin delete-here`. */
+/* Runs `vmtwin delete-here` with this option on each host that has the unit. */
 static enum exit_code on_each_host(struct deletion *d, const char *option)
 {
 	struct job *job = &d->job;

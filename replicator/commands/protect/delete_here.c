@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* One host's part of vmtwin delete. The unit's file goes last, because it says what else there is.
+/*
+ * One host's part of `vmtwin delete`. The unit file is deleted last, because it names everything
+ * else that has to be deleted.
  */
 #include <errno.h>
 #include <fnmatch.h>
@@ -26,7 +28,7 @@ struct part {
 	struct job job; /* its subject is the unit */
 	struct vt_unitconf conf;
 	virConnectPtr conn;
-	virDomainPtr dom; /* NULL: libvirt here does not know the VM */
+	virDomainPtr dom; /* NULL if libvirt on this host does not know the VM */
 };
 
 /* Calls `visit` for each branch of a fork that is kept beside the store, and then for the store. */
@@ -49,7 +51,7 @@ static int each_copy(struct part *p,
 
 /* ---- what will go ---------------------------------------------------------------------------- */
 
-/* A VM of the same name that has no file in the unit is another one. */
+/* Sets p->dom. A VM of the same name that has no file in the unit is a different VM. */
 static void find_domain(struct part *p)
 {
 	p->dom = virDomainLookupByName(p->conn, p->conf.domain);
@@ -132,8 +134,10 @@ static int remove_copy(struct part *p, const char *path, struct vt_fail *fail)
 	return 0;
 }
 
-/* destroy_unit() has made sure that no worker runs. Without its metadata none can start again, so
- * nothing is ever served from a copy that is half deleted. */
+/*
+ * destroy_unit() has made sure that no worker runs. Without its metadata none can start again, so
+ * nothing is ever served from a copy that is half deleted.
+ */
 static int remove_all(struct destroy_job *j, struct vt_fail *fail)
 {
 	struct part *p = j->ctx;

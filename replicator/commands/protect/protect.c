@@ -28,7 +28,7 @@
 #define ADOPT_MS (24 * 3600 * 1000) /* it may copy images from another file system */
 #define WORDS_MAX 20
 
-/* Ends a command with these options, unless their values are NULL, and the VM's name. */
+/* Appends the options whose values are not NULL, and then the VM's name, to a command. */
 static void add_words(const struct protect *p, const char *words[WORDS_MAX], const char *option,
 		      const char *value)
 {
@@ -47,7 +47,7 @@ static void add_words(const struct protect *p, const char *words[WORDS_MAX], con
 	words[1] = p->job.subject;
 }
 
-/* What Ctrl-C says from now on. */
+/* Sets the message that Ctrl-C prints from now on. */
 static void if_interrupted(const struct protect *p, const char *state)
 {
 	static char text[512];
@@ -58,7 +58,7 @@ static void if_interrupted(const struct protect *p, const char *state)
 	job_set_interrupt_message(text);
 }
 
-/* In a process of its own: a copy of hours is to outlive this command's terminal. */
+/* Runs `vmtwin adopt` in its own process, so that a copy of hours outlives the terminal. */
 static enum exit_code adopt(struct protect *p, bool ahead)
 {
 	const char *argv[WORDS_MAX] = {VMTWIN,	    "adopt",	    "--host",
@@ -67,7 +67,7 @@ static enum exit_code adopt(struct protect *p, bool ahead)
 	return job_run(&p->job, ADOPT_MS, argv);
 }
 
-/* The VM is on that host, if anywhere. It does all but the waiting. */
+/* Relays the command to the only host that can have the VM. That host does all but the waiting. */
 static enum exit_code relay(struct protect *p, const char *host)
 {
 	const char *words[WORDS_MAX] = {"protect", p->dry_run ? "--dry-run" : NULL};
@@ -115,7 +115,11 @@ static enum exit_code plan_adoption(struct protect *p, const struct draft *draft
 	return EX_DONE;
 }
 
-/* A network that is defined but off, as Debian leaves `default`, is no lack: it gets a step. */
+/*
+ * Prints what a host's answer reports as lacking, and returns true if that prevents protection. A
+ * network that is defined but off, as Debian leaves `default`, does not: a step is recorded that
+ * starts it.
+ */
 static bool take_lacks(struct protect *p, const char *host, bool failed)
 {
 	bool lacks = failed;
@@ -150,7 +154,7 @@ static enum exit_code start_networks(struct protect *p)
 	return EX_DONE;
 }
 
-/* Says all that is in the way, not only the first thing. */
+/* Checks both hosts, and prints every obstacle, not only the first one. */
 static enum exit_code find_lacks(struct protect *p)
 {
 	struct job *job = &p->job;
@@ -198,14 +202,14 @@ static enum exit_code plan(struct protect *p)
 	return code;
 }
 
-/* By its number: the words of domstate are translated. */
+/* Uses the domain's id, because the output of `virsh domstate` is translated. */
 static bool runs(struct job *job)
 {
 	return job_read(job, JOB_CALL_MS, VIRSH("domid", "--domain", job->subject)) != 0 ||
 	       job->output[0] != '-';
 }
 
-/* Never by force: the guest may be installing updates. */
+/* The VM is never switched off by force, because the guest may be installing updates. */
 static enum exit_code shut_down(struct protect *p)
 {
 	struct job *job = &p->job;
@@ -250,7 +254,7 @@ static enum exit_code apply(struct protect *p)
 	return code;
 }
 
-/* All that takes long, before the VM is shut down. */
+/* Makes the copies that take long, before the VM is shut down. */
 static enum exit_code copy_ahead(struct protect *p)
 {
 	if (p->outline.disks > 0 && protect_disks_copy(&p->job, &p->outline) != EX_DONE)
@@ -267,7 +271,7 @@ static bool store_has(const struct vt_unitconf *conf, const char *name, int kind
 	return conf->store[0] && dir_join(path, conf->store, name) == 0 && dir_kind(path) == kind;
 }
 
-/* They may be large, and are in a hidden directory. */
+/* The kept copies are mentioned because they may be large, and are in a hidden directory. */
 static void print_kept_copies(struct protect *p)
 {
 	if (store_has(&p->outline.conf, ADOPT_AHEAD, DIR_FILLED))
@@ -368,7 +372,7 @@ static bool takes_name_of_other_vm(struct protect *p)
 	       job_try(&p->job, JOB_CALL_MS, VIRSH("domstate", "--domain", p->unit)) == 0;
 }
 
-/* In the cluster's order, so that all units agree on it: the keys ring0 and so on follow it. */
+/* All units use the cluster's order, because the keys ring0 and so on follow that order. */
 bool protect_find_hosts(struct protect *p)
 {
 	struct job *job = &p->job;
@@ -421,7 +425,7 @@ static enum exit_code take_step(struct protect *p, bool exists)
 			       : "a VM of this name; `virsh list --all` lists a host's VMs");
 }
 
-/* Until the cluster has the VM. */
+/* Does everything up to the point where the cluster has the VM. */
 static enum exit_code protect(struct protect *p)
 {
 	struct job *job = &p->job;
@@ -450,7 +454,10 @@ static enum exit_code protect(struct protect *p)
 	return take_step(p, exists);
 }
 
-/* The VM's own host has nothing to try, and an older release refuses the errand. */
+/*
+ * Asks both hosts for a trial start. Other results than the two below are no failure: the VM's own
+ * host has nothing to try, and an older release refuses the errand.
+ */
 static enum exit_code try_on_both(struct protect *p)
 {
 	struct job *job = &p->job;

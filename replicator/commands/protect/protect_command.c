@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The command vmtwin protect: which VMs, and what their units are called. */
+/* The command `vmtwin protect`: chooses the VMs, and the names of their units. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -21,10 +21,10 @@ struct candidate {
 
 struct naming {
 	struct protect *p;
-	const struct candidate *first, *now; /* those before it have their names */
+	const struct candidate *first, *now; /* the candidates before `now` have their names */
 };
 
-/* An interrupted run leaves a unit on the other host alone. */
+/* An interrupted run may have left a unit that exists only on the other host. */
 static bool peer_has(struct protect *p, const char *unit, struct vt_unitconf *conf)
 {
 	struct vt_fail ignored = {0};
@@ -37,7 +37,7 @@ static bool peer_has(struct protect *p, const char *unit, struct vt_unitconf *co
 	return has;
 }
 
-/* Another VM keeps its own name for its unit, so that no command means two VMs by one word. */
+/* The name of another VM is reserved for that VM's unit, so that no name means two VMs. */
 static bool is_taken(void *ctx, const char *name)
 {
 	const struct naming *n = ctx;
@@ -90,7 +90,7 @@ static enum exit_code protect_named(struct protect *p, const char *word, const c
 
 /* ---- all VMs --------------------------------------------------------------------------------- */
 
-/* Its real directory is chosen in its turn; the cluster's verdict does not depend on that. */
+/* The real directory is chosen later, but the cluster's verdict does not depend on it. */
 static bool add_to_draft(const struct protect *p, const struct draft *draft,
 			 const struct candidate *c)
 {
@@ -105,7 +105,10 @@ static bool add_to_draft(const struct protect *p, const struct draft *draft,
 	       vt_unitconf_save(&conf, NULL, draft->dir, NULL) == 0;
 }
 
-/* False: each VM is judged by itself, and then says what is wrong. */
+/*
+ * Returns true if one dry run shows that the cluster accepts all new units. Otherwise each VM is
+ * checked by itself later, and that check prints what is wrong.
+ */
 static bool cluster_takes_all(struct protect *p, const struct candidate *all)
 {
 	struct draft draft = {.quiet = true};
@@ -148,7 +151,7 @@ static void print_summary(const struct candidate *all)
 	}
 }
 
-/* One that fails does not keep the others unprotected. */
+/* Protects each VM in turn. If one fails, the others are still protected. */
 static enum exit_code protect_each(struct protect *p, struct candidate *all)
 {
 	int failed = 0, count = 0;

@@ -97,7 +97,10 @@ static enum exit_code forget(const struct copy_disk *c)
 	return EX_DONE;
 }
 
-/* It is read anew, because a person may have changed it during a copy of hours. */
+/*
+ * Enters the copy in the VM's definition. The definition is read again, because a person may have
+ * changed it during a copy of hours.
+ */
 static enum exit_code define(struct vm_at_hand *v, const struct copy_disk *c)
 {
 	DEF_AUTO struct def_vm def =
@@ -140,7 +143,7 @@ static enum exit_code copy_and_define(struct vm_at_hand *v, struct copy_disk *c)
 
 /* ---- after an interruption ------------------------------------------------------------------- */
 
-/* A person may have taken a snapshot since. */
+/* Searches the whole backing chain, because a person may have taken a snapshot since. */
 static bool has_below(const struct def_disk *disk, const char *path)
 {
 	const struct def_image *image = disk ? &disk->image : NULL;
@@ -226,7 +229,7 @@ enum exit_code protect_disks_resume(struct job *job)
 
 /* ---- which disks ----------------------------------------------------------------------------- */
 
-/* NULL: the running VM does not write to that image. */
+/* Returns the running VM's disk that writes to this image, or NULL if there is none. */
 static const struct def_disk *find_live(const struct vm_at_hand *v, const struct adopt_disk *disk)
 {
 	struct vt_walk walk = vt_layers_of(&v->live, vt_disks_with_volumes(v->vm.conn, "", ""));
@@ -247,7 +250,10 @@ static struct copy_disk copy_of(const struct vm_at_hand *v, const struct adopt_d
 				  .format = format};
 }
 
-/* QEMU copies only what the guest sees now. NULL: that is all, and it takes so many bytes. */
+/*
+ * Returns why the disk cannot be copied live: QEMU copies only what the guest sees now. Returns
+ * NULL if it can, and then *bytes is the size of the copy.
+ */
 static const char *why_not_live(struct vm_at_hand *v, const struct adopt_disk *disk,
 				uint64_t *bytes)
 {
@@ -290,7 +296,10 @@ enum exit_code protect_disks_check(struct job *job, const struct adopt_outline *
 	return close_vm(&v, code);
 }
 
-/* In the VM's directory or beside it, so that a later plan chooses the same directory. */
+/*
+ * Chooses an unused path for the copy. It is in the VM's directory or beside it, so that a later
+ * plan chooses the same directory.
+ */
 static enum exit_code name_copy(const struct job *job, const struct vt_unitconf *conf,
 				const struct copy_disk *c, char to[VT_PATH_MAX])
 {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * vmtwin unprotect: out of the cluster, then back to libvirt on the host with the newest copy, and
- * only then the end of the unit on the other host. No file of the VM is deleted.
+ * vmtwin unprotect: takes the VM out of the cluster, gives it back to libvirt on the host with the
+ * newest copy, and only then removes the unit from the other host. No file of the VM is deleted.
  */
 #include <stdio.h>
 #include <string.h>
@@ -21,7 +21,7 @@ struct side {
 struct unprotect {
 	struct job job; /* its subject is the unit */
 	bool dry_run;
-	struct side side[2]; /* the one that should keep the VM first */
+	struct side side[2]; /* the first is the host that should keep the VM */
 };
 
 static enum exit_code ask(struct unprotect *u, const struct side *side, const char *what)
@@ -79,7 +79,7 @@ static void swap_sides(struct unprotect *u)
 	u->side[1] = first;
 }
 
-/* Puts the host that has the VM first. False: the cluster has nothing of the unit. */
+/* Puts the VM's host first. Returns false if the cluster has no resource of the unit. */
 static bool find_in_cluster(struct unprotect *u)
 {
 	const struct pacemaker_state *v = u->job.crm;
@@ -103,7 +103,7 @@ enum newest {
 	NEWEST_UNKNOWN, /* a host did not answer; the error was printed */
 };
 
-/* release refuses a copy that may be old. */
+/* Finds the newest copy by a dry run of `vmtwin release`, which refuses one that may be old. */
 static enum newest find_newest(struct unprotect *u)
 {
 	for (int tries = 0; tries < 2; tries++, swap_sides(u)) {
@@ -117,7 +117,9 @@ static enum newest find_newest(struct unprotect *u)
 	return NEWEST_NONE;
 }
 
-/* One side has the unit. An earlier run has given the VM back on the other one, or it never left.
+/*
+ * For a unit that only one host has. Returns true if the VM is on the other host, because an
+ * earlier run has given it back there, or because it never left.
  */
 static bool is_leftover(struct unprotect *u)
 {
@@ -134,7 +136,7 @@ static bool is_leftover(struct unprotect *u)
 	left->empty = copy == COPY_NOTHING;
 	if (unprotect_is_leftover(copy, has_files))
 		return true;
-	swap_sides(u); /* release says what is wrong */
+	swap_sides(u); /* `vmtwin release` will report what is wrong */
 	return false;
 }
 
@@ -160,7 +162,7 @@ static enum exit_code give_back(struct unprotect *u)
 	return EX_DONE;
 }
 
-/* It tells first: afterwards no run would know these paths. */
+/* Removes the unit from a host. The paths are printed first, because no later run knows them. */
 static enum exit_code end_unit(struct unprotect *u, const struct side *side)
 {
 	if (side->empty) {
