@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin add-disk: an empty image in the unit, on the bus that the guest has a driver for. */
+/* vmtwin add-disk: adds an empty image in the unit, on a bus that the guest has a driver for. */
 #include <libvirt/virterror.h>
 #include <stdlib.h>
 #include <sys/param.h>
@@ -49,7 +49,7 @@ static unsigned add_iothread(const struct disks *d, const char *bus)
 	return id;
 }
 
-/* To be freed. */
+/* Returns the new disk's XML, which the caller frees, or NULL if memory runs out. */
 static char *describe(const char *path, const char *target, const char *bus, unsigned iothread)
 {
 	const char *tuning = iothread ? VT_WORD(" io='native' iothread='%u'", iothread) : "";
@@ -65,8 +65,10 @@ static char *describe(const char *path, const char *target, const char *bus, uns
 	return xml;
 }
 
-/* libvirt has chosen the controller of a SCSI disk by now, which can get its thread only at a
- * start. */
+/*
+ * By now libvirt has chosen the controller of a SCSI disk. That controller can get its I/O thread
+ * only when the VM starts.
+ */
 static enum exit_code tune_for_next_start(struct disks *d, const char *target)
 {
 	if (disks_refresh(d) != EX_DONE)
@@ -124,7 +126,7 @@ static void drop_unused(struct disks *d, const char *path, const char *target)
 		unlink(path);
 }
 
-/* A qcow2 image of this size to which nothing was written. */
+/* Returns true for a qcow2 image of this size to which nothing was written. */
 static bool is_untouched(const char *path, unsigned long long mib)
 {
 	uint64_t size = 0;
@@ -133,7 +135,10 @@ static bool is_untouched(const char *path, unsigned long long mib)
 	       vt_image_disk_bytes(path, "qcow2", &size) == 0 && size == mib << 20;
 }
 
-/* The command may be typed again because its end was not seen. */
+/*
+ * Returns the target of an empty disk of this size that an earlier run has added, or NULL. The
+ * operator may repeat the command after missing its end.
+ */
 static const char *find_earlier(const struct disks *d)
 {
 	for (const struct def_disk *disk = d->defined.disks; disk; disk = disk->next)

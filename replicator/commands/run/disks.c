@@ -24,7 +24,7 @@ enum exit_code disks_read_size(struct disks *d, const char *text)
 				"from 1M to 64T. Give a number with M, G or T, as in 1100M, 1.5G "
 				"or 2T",
 				text);
-	/* A whole number, which every release on the other host reads. */
+	/* d->size is a whole number, because every release on the other host can parse that. */
 	int unit = 0;
 	while (unit < 2 && (mib >> 10 * unit) % 1024 == 0)
 		unit++;
@@ -149,7 +149,8 @@ static enum exit_code relay(struct disks *d, const char *host)
 	return job_relay(&d->job, host, words);
 }
 
-/* A change to the definition of a VM that is off would be on one host only, until it starts there.
+/*
+ * A change to the definition of a VM that is off would be on one host only, until it starts there.
  */
 static enum exit_code change_at_vm(struct disks *d, enum exit_code (*change)(struct disks *d))
 {

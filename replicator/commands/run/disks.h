@@ -17,7 +17,7 @@
 
 struct disks {
 	struct job job; /* its subject is the unit */
-	/* The command's words beside the unit, which the other host gets too. NULL or "": none. */
+	/* The command's other words, which are relayed to the other host too, unless NULL or "". */
 	const char *option, *argument;
 	char size[VT_QUANTITY_TEXT];
 	uint64_t size_mib;

@@ -56,8 +56,10 @@ static const char *target_with(const struct disks *d, const struct def_vm *def,
 	return NULL;
 }
 
-/* The definition may have the disk under another target, as after a change of its bus. A second
- * entry for its image would keep the VM from starting. */
+/*
+ * The definition may have the disk under another target, as after a change of its bus. A second
+ * entry for its image would keep the VM from starting.
+ */
 static void find_defined_target(const struct disks *d, char target[TARGET_MAX])
 {
 	const char *found = NULL;
@@ -68,7 +70,7 @@ static void find_defined_target(const struct disks *d, char target[TARGET_MAX])
 	snprintf(target, TARGET_MAX, "%s", found ? found : d->argument);
 }
 
-/* live: the guest uses the disk now. Else it gets it at its next start. */
+/* `live` is true if the guest uses the disk now, and false if it gets it at its next start. */
 static enum exit_code copy_in(struct disks *d, struct import_disk *disk, bool live, bool shallow)
 {
 	const char *slash = strrchr(disk->source, '/');
@@ -101,8 +103,10 @@ static enum exit_code copy_in(struct disks *d, struct import_disk *disk, bool li
 
 /* ---- the definition -------------------------------------------------------------------------- */
 
-/* libvirt's switch to the copy changes only some definitions, and never the cache. image: NULL if
- * the one in the definition stays. */
+/*
+ * Updates the disk in the persistent definition, because libvirt's switch to the copy changes only
+ * some definitions, and never the cache mode. If `image` is NULL, the disk keeps its image.
+ */
 static enum exit_code redefine(struct disks *d, const char *target, const char *image,
 			       const char *format)
 {
@@ -133,7 +137,7 @@ static void print_cache_note(struct disks *d)
 			  d->argument, disk->cache[0] ? disk->cache : "default", d->conf.name);
 }
 
-/* Only a copy into the unit is taken for an earlier run's. */
+/* Refuses if the disk has a block job. Only a copy into the unit counts as an earlier run's job. */
 static enum exit_code refuse_other_job(struct disks *d, const struct import_disk *live)
 {
 	virDomainBlockJobInfo info;
@@ -151,7 +155,7 @@ static enum exit_code refuse_other_job(struct disks *d, const struct import_disk
 			d->job.self);
 }
 
-/* A copy has only the present content. */
+/* Refuses an image with internal snapshots, because a copy has only the present content. */
 static enum exit_code refuse_snapshots(struct disks *d, const struct import_disk *disk)
 {
 	if (disk->source[0] != '/' ||

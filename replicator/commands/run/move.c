@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin move: the VM goes to the other host. */
+/* vmtwin move: moves a VM to the other host, or cancels a live move. */
 #include <string.h>
 
 #include "commands/job/ask.h"

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin set: the change is judged on a draft, written on both hosts, and then applied. */
+/*
+ * vmtwin set: changes a unit's settings. The change is checked on a draft, written to the unit
+ * files of both hosts, and then applied to the cluster.
+ */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,9 +23,10 @@ struct set {
 	struct job job; /* its subject is the unit */
 	bool dry_run, restart;
 	struct vt_unitconf conf;
-	const char *hosts[2]; /* the other one first: its release may refuse what this one takes */
+	/* The other host is first, because its release may refuse what this one accepts. */
+	const char *hosts[2];
 	char changes[VT_CONF_FILE_MAX];
-	char file[2][VT_CONF_FILE_MAX]; /* of these hosts, afterwards */
+	char file[2][VT_CONF_FILE_MAX]; /* the unit files of these hosts after the change */
 };
 
 static void print_delayed_effects(const struct set *s)
@@ -79,7 +83,10 @@ static bool moves_live(const char *unit)
 	return job_can_move_live(unit, why) == STATUS_LIVE_YES;
 }
 
-/* If a live move of Pacemaker's fails, it stops the VM too. job->said is kept. */
+/*
+ * Checks that each VM which the plan stops or moves may be stopped. Live moves count, because
+ * Pacemaker stops the VM if one fails. job->output is preserved.
+ */
 static enum exit_code may_follow(struct job *job, const struct forecast *plan)
 {
 	struct vt_unitconf conf;
@@ -153,7 +160,7 @@ static enum exit_code set(struct set *s)
 				     "DRBD.md");
 	s->hosts[0] = vt_unitconf_peer(&s->conf, job->self);
 	s->hosts[1] = job->self;
-	/* Always on the same host, whose lock puts two of these commands in order. */
+	/* The command always runs on the same host, whose lock serialises concurrent runs. */
 	if (!job_is_relayed() && vt_unitconf_slot(&s->conf, job->self) == 1)
 		return relay(s);
 	job_set_interrupt_message(JOB_NOT_BEGUN);
@@ -219,7 +226,7 @@ static int print_setting(void *ctx, unsigned line, const char *key, const char *
 	return 0;
 }
 
-/* This needs no cluster. */
+/* Prints the unit's settings on this host. It needs no cluster. */
 static enum exit_code show(const char *unit)
 {
 	char text[VT_CONF_FILE_MAX];

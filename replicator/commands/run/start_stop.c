@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin start, stop and restart: what `pcs resource enable` and `disable` do, to the end. */
+/*
+ * vmtwin start, stop and restart: they do what `pcs resource enable` and `disable` do, and wait for
+ * the result.
+ */
 #include <stdio.h>
 
 #include "vm/disks/restoring.h"
@@ -15,14 +18,16 @@ static bool is_stray(struct job *job)
 	return unit && unit->vm.stray;
 }
 
-/* A VM that was started past the cluster is taken over by the agent's start. A probe would have it
- * stopped while it is disabled, and would make a start fail that is just being issued. */
+/*
+ * A VM that was started outside the cluster is taken over by the agent's start. A probe would make
+ * Pacemaker stop it while it is disabled, and would make a start fail that is just being issued.
+ */
 enum exit_code job_start_or_stop_vm(struct job *job, const struct pacemaker_resource *vm,
 				    enum job_goal goal)
 {
 	struct vt_fail fail = {0};
 	bool stray = !vm->node[0] && is_stray(job);
-	/* Who starts a VM wants it tried again, also where it has failed before. */
+	/* An operator who starts a VM wants it tried again, even where it has failed before. */
 	bool cleans = goal == JOB_RUNS && !vm->node[0] && !(stray && vm->disabled);
 	int rc = 0;
 	if (cleans)
@@ -36,7 +41,10 @@ enum exit_code job_start_or_stop_vm(struct job *job, const struct pacemaker_reso
 	return job_wait(job, job->subject, goal);
 }
 
-/* The agent would refuse too, but only after half a minute. An outdated copy proves nothing. */
+/*
+ * Refuses to start a VM whose restore or revert is half done. The agent would refuse too, but only
+ * after half a minute. A mark in an outdated copy proves nothing.
+ */
 static enum exit_code check_finished(const struct job *job, const struct vt_unitconf *conf)
 {
 	struct status_overview overview;
