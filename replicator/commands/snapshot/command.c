@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin snapshot: its options, and the list. */
+/* vmtwin snapshot: parses the options, and lists snapshots. */
 #include <fnmatch.h>
 
 #include "base/os/dir.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Deletes the snapshot of a running VM: QEMU commits each overlay into the image below it, and goes
- * on with that image. Until it does, the overlay has all writes, so the VM survives any end of
- * this.
+ * Deletes the snapshot of a running VM: QEMU commits each overlay into the image below it, and then
+ * switches to that image. Until the switch the overlay has all writes, so the VM survives an
+ * interruption at any point.
  */
 #include <errno.h>
 #include <libvirt/virterror.h>
@@ -26,7 +26,7 @@
 struct merge {
 	char target[64];
 	char overlay[VT_PATH_MAX], base[VT_PATH_MAX];
-	bool begun; /* by an interrupted run, and QEMU is still at it */
+	bool begun; /* an interrupted run began the commit, and QEMU still works on it */
 };
 
 static const struct def_disk *disk_on_overlay(const struct def_vm *def)
@@ -75,7 +75,7 @@ static enum exit_code check_overlay(const struct disks *d, const struct vt_layer
 	return EX_DONE;
 }
 
-/* In the worst case all that was written since is new to the base, as far as that has holes. */
+/* In the worst case, everything written since the snapshot fills holes of the base. */
 static uint64_t growth_of_base(const struct vt_layer *overlay)
 {
 	char base[VT_PATH_MAX];
@@ -114,8 +114,8 @@ static enum exit_code check_vm(struct disks *d)
 /* ---- one disk -------------------------------------------------------------------------------- */
 
 /*
- * libvirt changes the persistent definition together with the switch of images only if that names
- * the base too. It does not after a revert or a takeover.
+ * When libvirt switches images, it updates the persistent definition only if that definition names
+ * the base too. After a revert or a takeover it does not name the base.
  */
 static enum exit_code define_base(struct disks *d, const struct def_disk *live, const char *base)
 {
@@ -203,8 +203,10 @@ static enum exit_code merge_disk(struct disks *d, const struct def_disk *disk)
 
 /* ---- the files ------------------------------------------------------------------------------- */
 
-/* An overlay is obsolete if the guest writes to its base. That of a disk which was detached since
- * the snapshot still has that disk's newest data. */
+/*
+ * An overlay is obsolete if the guest writes to its base. The overlay of a disk that was detached
+ * since the snapshot still has that disk's newest data.
+ */
 static void remove_overlays(const struct disks *d)
 {
 	char base[VT_PATH_MAX];

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * vmtwin revert. With the VM off, it gets new overlays on the snapshot's images, and the snapshot's
- * NVRAM, TPM and definition. Meanwhile the mark of a restore keeps both hosts from starting it. No
- * step changes the snapshot, so a further run simply begins anew.
+ * vmtwin revert: returns a VM to its snapshot. While the VM is off, it gets new overlays on the
+ * snapshot's images, and the snapshot's NVRAM, TPM and definition. Meanwhile the mark of a restore
+ * keeps both hosts from starting it. No step changes the snapshot, so a further run simply starts
+ * from the beginning.
  */
 #include <errno.h>
 #include <libvirt/virterror.h>
@@ -33,7 +34,8 @@
 #include "vm/unit/dirs.h"
 #include "vm/unit/tree.h"
 
-#define STARTS "starts" /* in SNAPSHOT_DIR: a revert has stopped the VM, and owes its start */
+/* This file in SNAPSHOT_DIR means that a revert has stopped the VM, and must start it again. */
+#define STARTS "starts"
 #define NEEDED_BYTES (4u << 20) /* the old overlays are freed at once */
 #define CLOCKS_DIFFER_S 600	/* at most, between the hosts that have set the files' times */
 
@@ -156,7 +158,7 @@ static void print_added_disks(const struct revert *r, const struct def_vm *prese
 				  l->target, l->name);
 }
 
-/* A definition that cannot be started any more is a good reason for a revert. */
+/* An unusable present definition is no error here: it is a good reason for a revert. */
 static enum exit_code check_present_vm(struct revert *r)
 {
 	struct vt_fail ignored;
@@ -240,7 +242,7 @@ static enum exit_code check(struct revert *r)
 
 /* ---- the change ------------------------------------------------------------------------------ */
 
-/* The guest may be broken, and what it would still write is given up anyway. */
+/* Ends the VM by force: the guest may be broken, and its further writes are discarded anyway. */
 static enum exit_code switch_off(struct revert *r)
 {
 	struct job *job = &r->job;

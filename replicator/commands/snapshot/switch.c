@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The moment in which a running VM gets other top images. */
+/* Switches a running VM to other top images, while its guest is suspended. */
 #include <errno.h>
 #include <libvirt/virterror.h>
 #include <poll.h>
