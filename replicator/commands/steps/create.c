@@ -27,7 +27,10 @@ struct args {
 	bool dry_run;
 };
 
-/* Without slashes at the end, as the shell's completion leaves them. Cut: too long for a path. */
+/*
+ * Copies a path without the trailing slashes that the shell's completion leaves. A value that has
+ * to be truncated is still too long for a path.
+ */
 static void take_path(char *out, const char *value)
 {
 	size_t n = strnlen(value, DIR_PATH_MAX - 1);
@@ -60,7 +63,7 @@ static void read_args(const struct vt_call *call, struct args *a)
 	take_hosts(a, hosts);
 }
 
-/* What would do harm here, though only vmtwin-config reads it. */
+/* Refuses settings that would do harm here, although only vmtwin-config reads them. */
 static int inspect_setting(void *ctx, unsigned line, const char *key, const char *value,
 			   struct vt_fail *fail)
 {
@@ -87,8 +90,10 @@ static int inspect_setting(void *ctx, unsigned line, const char *key, const char
 	return 0;
 }
 
-/* The file is the same on both hosts, so are the options otherwise. text (VT_CONF_FILE_MAX bytes)
- * becomes the unit's file. */
+/*
+ * Reads the file of --from into text (VT_CONF_FILE_MAX bytes), which becomes the unit file. Both
+ * hosts must get the same file, as they must otherwise get the same options.
+ */
 static int read_file(struct create_job *job, const struct args *a, const char *unit, char *text,
 		     struct vt_fail *fail)
 {
@@ -162,8 +167,10 @@ static int fill_hosts(struct create_job *job, const struct args *a, const char *
 	return 0;
 }
 
-/* Where Pacemaker's agent finds the definition, unless told otherwise. doubt: why it would not
- * start the VM from it. */
+/*
+ * Returns true if the definition is where Pacemaker's agent finds it by default, after offering to
+ * save it there. `doubt` gets the reason if the agent would not start the VM from it.
+ */
 static bool has_definition(const struct create_job *job, struct vt_fail *doubt)
 {
 	char path[DIR_PATH_MAX + sizeof job->conf.domain + 8];
@@ -176,7 +183,10 @@ static bool has_definition(const struct create_job *job, struct vt_fail *doubt)
 	return true;
 }
 
-/* Has the mode been chosen for somebody? QEMU's user may then be meant, by its group or an ACL. */
+/*
+ * Returns true if the directory admits anybody but root. That may be meant for QEMU's user, through
+ * its group or an ACL.
+ */
 static bool lets_some_in(const char *path, const struct stat *st)
 {
 	return (st->st_mode & S_IXOTH) || (st->st_uid != 0 && (st->st_mode & S_IXUSR)) ||
@@ -184,8 +194,10 @@ static bool lets_some_in(const char *path, const struct stat *st)
 	       getxattr(path, "system.posix_acl_access", NULL, 0) > 0;
 }
 
-/* A umask of 077 leaves directories above the VM's that only root can pass. libvirt does not change
- * them. */
+/*
+ * A umask of 077 leaves directories above the VM's that only root can pass. libvirt does not change
+ * them.
+ */
 static void warn_of_closed_directories(const char *directory)
 {
 	char path[DIR_PATH_MAX], next[DIR_PATH_MAX];
@@ -200,7 +212,7 @@ static void warn_of_closed_directories(const char *directory)
 	}
 }
 
-/* It may belong to the name, but more often it comes from a web page. */
+/* An unusual space may belong to the name, but more often it was pasted from a web page. */
 static void warn_of_unusual_spaces(const struct vt_unitconf *c)
 {
 	const char *const name[] = {c->directory, c->store, c->domain};
@@ -256,7 +268,7 @@ static void print_done(const struct create_job *job, bool immutable)
 	       c->name, other);
 }
 
-/* The unit is made in any case. */
+/* A failure here only causes a note, because the unit exists already. */
 static void allow_libvirt(const struct create_job *job)
 {
 	struct vt_fail why = {0};

@@ -21,7 +21,7 @@ static bool agrees(const struct vt_unitconf *c)
 			     c->domain, c->domain);
 }
 
-/* Complete or not at all, for root alone: there may be passwords of consoles in it. */
+/* Saves the definition atomically, and for root alone, because it may have console passwords. */
 static int save(const struct create_job *job, const char *path)
 {
 	char temp[DIR_PATH_MAX + sizeof job->conf.domain + 16];

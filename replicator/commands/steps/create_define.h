@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Offers to save libvirt's definition of the VM among its files: the cluster starts it from there.
- */
+/* Offers to save libvirt's definition among the VM's files, from where the cluster starts it. */
 #ifndef VMTWIN_COMMANDS_STEPS_CREATE_DEFINE_H
 #define VMTWIN_COMMANDS_STEPS_CREATE_DEFINE_H
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin destroy: the way back, on one host: the VM's files return to its directory. */
+/* vmtwin destroy: removes a unit from this host, and moves the VM's files back to its directory. */
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -24,8 +24,8 @@ enum exit_code destroy_command(const struct vt_call *call)
 				"to its directory; vmtwin never deletes them");
 	if (destroy_unit(&j, unit, &fail) < 0)
 		return vt_error(EX_FAILED, "%s: %s", unit, fail.text);
-	bool files = dir_kind(j.conf.directory) ==
-		     DIR_FILLED; /* else none had arrived, or the disk is a new one */
+	/* The directory is not filled if no files had arrived, or if the disk is a new one. */
+	bool files = dir_kind(j.conf.directory) == DIR_FILLED;
 	printf("unit %s was removed from this host; %s%s%s%s\n", unit,
 	       files ? "the VM's files are in " : "it had no files of the VM",
 	       files ? j.conf.directory : "", j.old[0] ? ", and its metadata is kept as " : "",

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * vmtwin mode: whether the guest waits until the other host has written, too. This host's file is
- * changed first, durably; its worker then agrees with the other one, and the stricter file counts.
+ * vmtwin mode: sets whether the guest waits until the other host has written too. This host's unit
+ * file is changed first, durably. Its worker then agrees with the other host's worker, and the
+ * stricter of the two files applies.
  */
 #include <errno.h>
 #include <stdio.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin seed: a copy that came on a disk or by rsync saves the first resync most of its way. */
+/* vmtwin seed: accepts a copy from a disk or rsync, so that the first resync has little to send. */
 #include "commands/steps/seed.h"
 #include "mirror/store/older.h"
 
@@ -17,7 +17,7 @@
 
 #define STOP_MS 45000
 #define START_MS 45000
-/* Until then vmtwind has Pacemaker's questions wait; then it starts the worker itself. */
+/* For so long vmtwind delays its answers to Pacemaker. Then it starts the worker itself. */
 #define RESTART_MS 60000
 
 /* Steps 2 to 5. A unit that does not run here is left to Pacemaker. */
@@ -38,7 +38,7 @@ static int take_over(struct seed_job *j, struct vt_fail *fail)
 	int started = 0;
 	if (j->started)
 		started = daemon_ask("start", unit, "restart", 1, START_MS, &reply, &why);
-	/* cancelled: Pacemaker or vmtwind has decided about it meanwhile */
+	/* -ECANCELED means that Pacemaker or vmtwind has decided about the unit meanwhile. */
 	if (rc != 0 || started == 0 || started == -ECANCELED)
 		return rc;
 	struct ch_names hosts = {.own = ""};

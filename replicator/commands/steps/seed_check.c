@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What `vmtwin seed` looks at before it changes anything. */
+/* The checks that `vmtwin seed` makes before it changes anything. */
 #include <errno.h>
 #include <fts.h>
 #include <stdio.h>
@@ -37,7 +37,7 @@ static int refuse_usable(const struct seed_job *j, const char *standing, struct 
 		       standing, j->conf.name);
 }
 
-/* Only a copy that can't be used may be replaced: the record says so, and nobody else. */
+/* Only an unusable copy may be replaced, and only the unit's metadata decides whether it is one. */
 static int check_standing(struct seed_job *j, struct vt_fail *fail)
 {
 	struct vt_kv facts;
@@ -75,7 +75,7 @@ static bool is_beside(const char *path, const char *store)
 	return vt_path_within(path, base);
 }
 
-/* Another unit's copy is not taken, and a branch that was kept for one stays. */
+/* Refuses another unit's files. A branch that was kept for another unit is copied, never moved. */
 static int check_others(struct seed_job *j, struct vt_fail *fail)
 {
 	struct vt_unitconf other;
@@ -99,7 +99,10 @@ static int check_others(struct seed_job *j, struct vt_fail *fail)
 	return rc;
 }
 
-/* Neither the VM's definition nor what its agent keeps of its past (ra/vm/history/history.h). */
+/*
+ * Returns true for an XML file that is neither the VM's definition nor part of the history that its
+ * agent keeps (ra/vm/history/history.h).
+ */
 static bool is_other_xml(const struct seed_job *j, const FTSENT *e)
 {
 	const char *dot = strrchr(e->fts_name, '.');
@@ -115,7 +118,7 @@ static bool is_other_xml(const struct seed_job *j, const FTSENT *e)
 
 static int check_entry(const struct seed_job *j, bool moves, const FTSENT *e, struct vt_fail *fail)
 {
-	/* The unit would not start with one (store.h). */
+	/* The unit would not start with a device node (store.h). */
 	if (e->fts_info == FTS_DEFAULT &&
 	    (S_ISBLK(e->fts_statp->st_mode) || S_ISCHR(e->fts_statp->st_mode)))
 		return vt_fail(fail, -EINVAL,
@@ -136,7 +139,7 @@ static int check_files(const struct seed_job *j, bool moves, struct tree *tree,
 {
 	char path[DIR_PATH_MAX];
 	char *const roots[] = {path, NULL};
-	/* A copy has no names outside, as the files of a backup by hard links do. */
+	/* Hard links, as in some backups, are harmless if the files are copied. */
 	int rc;
 	if (moves)
 		rc = tree_scan(tree, j->from, fail);
@@ -159,7 +162,7 @@ static int check_files(const struct seed_job *j, bool moves, struct tree *tree,
 	return rc;
 }
 
-/* Is --move worth advising? */
+/* Returns true if --move would pass the checks, so that it is worth advising. */
 static bool passes_as_moved(const struct seed_job *j)
 {
 	struct tree tree;
@@ -175,9 +178,9 @@ static int check_room(const struct seed_job *j, bool movable, struct vt_fail *fa
 	char needed[32], there[32];
 	uint64_t begun;
 	if (!vt_space_at(j->conf.store, &space))
-		return 0; /* the copying will tell */
+		return 0; /* the copy itself will fail if space runs out */
 	if (fork_tree_bytes(j->part, &begun) == 0)
-		space.free_bytes += begun; /* of an interrupted run: it is deleted first */
+		space.free_bytes += begun; /* an interrupted run's copy is deleted first */
 	if (vt_space_fits(&space, j->tree.bytes))
 		return 0;
 	fork_size_text(needed, sizeof needed, j->tree.bytes + space.spare_bytes);
@@ -199,8 +202,10 @@ static bool has_definition(const struct seed_job *j, const char *dir)
 	return access(path, F_OK) == 0;
 }
 
-/* As rsync leaves them if the slash after its source is forgotten. How many directories have it;
- * the last one in below. */
+/*
+ * Returns how many subdirectories have the VM's definition, and stores the last one in `below`.
+ * rsync makes such a subdirectory if the slash after its source is forgotten.
+ */
 static int defined_below(const struct seed_job *j, char *below)
 {
 	char path[DIR_PATH_MAX];
@@ -241,7 +246,7 @@ static int check_definition(struct seed_job *j, struct vt_fail *fail)
 	return 0;
 }
 
-/* Is it on the store's file system? What something is mounted on can't be renamed. */
+/* Returns true if j->from is on the store's file system, and is not a mount point. */
 static bool can_be_renamed(const struct seed_job *j)
 {
 	char parent[DIR_PATH_MAX];

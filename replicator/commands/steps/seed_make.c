@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The steps of `vmtwin seed`, in the order that seed.h gives the reasons for. */
+/* The steps of `vmtwin seed` that change the store. seed.h explains their order. */
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
@@ -18,7 +18,9 @@
 #define POLL_MS 500
 #define SAME_SECOND 100
 
-/* Holes stay holes. Its progress is what the copy occupies. */
+/*
+ * Copies the files, and keeps their holes. Progress is measured by the space that the copy takes.
+ */
 static int run_copy(const struct seed_job *j, struct vt_fail *fail)
 {
 	const char *argv[] = {CP,
@@ -34,7 +36,7 @@ static int run_copy(const struct seed_job *j, struct vt_fail *fail)
 	struct work work;
 	uint64_t bytes;
 	int status = 0;
-	work_begin(&work, "copying", j->tree.bytes); /* guests first: it inherits that */
+	work_begin(&work, "copying", j->tree.bytes); /* cp inherits the low I/O priority */
 	pid_t pid = vt_spawn(argv, -1, VT_SPAWN_DETACHED);
 	if (pid < 0)
 		return vt_fail(fail, pid, "cannot start %s: %s", CP, strerror(-pid));
@@ -94,7 +96,7 @@ int seed_stage_copy(struct seed_job *j, struct vt_fail *fail)
 	return 0;
 }
 
-/* Durable. */
+/* Exchanges the data directory with `other`, atomically and durably. */
 static int exchange(const struct seed_job *j, const char *other, struct vt_fail *fail)
 {
 	int rc;
@@ -132,7 +134,8 @@ static int name_old(struct seed_job *j, struct vt_fail *fail)
 static int put_aside(struct seed_job *j, struct vt_fail *fail)
 {
 	int rc = 0;
-	if (dir_kind(j->empty) == DIR_FILLED) /* an earlier run was killed before it had its name */
+	/* An earlier run may have been killed before it gave the old copy its final name. */
+	if (dir_kind(j->empty) == DIR_FILLED)
 		rc = name_old(j, fail);
 	if (rc < 0 || dir_kind(j->data) != DIR_FILLED)
 		return rc;
@@ -147,7 +150,10 @@ static int put_aside(struct seed_job *j, struct vt_fail *fail)
 	return name_old(j, fail);
 }
 
-/* No map of changes speaks of the brought copy. The older one stays until the resync has ended. */
+/*
+ * Invalidates the maps of changes, which do not describe the brought copy. The older copy stays
+ * until the resync has ended.
+ */
 static int forget_maps(struct metafile *meta, struct core_durable *d, struct vt_fail *fail)
 {
 	if (d->map_base == 0)
@@ -159,8 +165,10 @@ static int forget_maps(struct metafile *meta, struct core_durable *d, struct vt_
 	return 0;
 }
 
-/* Files that were moved are still open in a program that had them open, and the unit's worker,
- * which might have had them, has stopped. Nobody else gets at them from here on. */
+/*
+ * A program that had the files open still has them open after they were moved. The unit's worker,
+ * which might have had them, has stopped. Nobody else can reach them from here on.
+ */
 static int check_unused(struct seed_job *j, struct vt_fail *fail)
 {
 	struct vt_fail why = {0};

@@ -24,7 +24,7 @@
 #define PORT_FIRST 7790
 #define PORTS 1024 /* more than a host has units */
 
-/* The two nodes of the cluster, if it has two. */
+/* Takes the hosts from the options, or else from the cluster if it has exactly two nodes. */
 static int find_hosts(struct adopt_options *a, struct vt_fail *fail)
 {
 	struct pacemaker_state *crm = NULL;
@@ -44,7 +44,7 @@ static int find_hosts(struct adopt_options *a, struct vt_fail *fail)
 	return 0;
 }
 
-/* The first one that no unit has. */
+/* Returns the first port that no unit uses. */
 static unsigned free_port(const char *unit_dir)
 {
 	bool used[PORTS] = {false};
@@ -129,7 +129,7 @@ static void print_next(const struct adopt *a, bool recovered)
 	printf("\n  then, on either host: vmtwin-config apply\n");
 }
 
-/* The unit is there: was its adoption interrupted? */
+/* The unit exists already. Finishes its adoption if that was interrupted, and fails otherwise. */
 static int go_on(struct adopt *a, const struct adopt_options *options, struct vt_fail *fail)
 {
 	int rc = vt_unitconf_load(&a->job.conf, a->job.unit_dir, options->unit, fail);
@@ -156,7 +156,10 @@ static int go_on(struct adopt *a, const struct adopt_options *options, struct vt
 	return rc;
 }
 
-/* A plan locks only if it must: the other host may be creating a unit here at the same time. */
+/*
+ * Undoes a killed run before a plan is made. It takes the lock only if there is something to undo,
+ * because the other host may be creating a unit here at the same time.
+ */
 static int take_back(struct adopt *a, struct vt_fail *fail)
 {
 	if (access(a->list, F_OK) != 0 && access(a->scratch, F_OK) != 0)
@@ -191,7 +194,7 @@ static int begin(struct adopt *a, struct adopt_options *options, struct vt_fail 
 	return adopt_plan(a, fail);
 }
 
-/* The unit's file and the new definition, for the other host to look at. */
+/* Saves the unit file and the new definition, so that the other host can check them. */
 static int save_plan(const struct adopt *a, const char *directory, struct vt_fail *fail)
 {
 	int dir = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -207,7 +210,7 @@ static int save_plan(const struct adopt *a, const char *directory, struct vt_fai
 	return vt_unitconf_save(&a->job.conf, NULL, directory, fail);
 }
 
-/* 0: adopted, or the plan is printed. */
+/* Returns what adopt_vm() returns. */
 static int adopt(struct adopt *a, struct adopt_options *options, struct vt_fail *fail)
 {
 	int lock = -1;

@@ -79,6 +79,7 @@ struct adopted_vm {
  * `fail` set. Call adopt_vm_close() afterwards, also after a failure.
  */
 int adopt_vm_open(struct adopted_vm *vm, const char *uri, const char *domain, struct vt_fail *fail);
+/* Frees what vm holds, closes its connection to libvirt, and zeroes it. */
 void adopt_vm_close(struct adopted_vm *vm);
 /*
  * Checks that no other domain uses one of the files, as an image or as a backing file. Bases may be

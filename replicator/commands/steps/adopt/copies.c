@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What an adoption copies, and how images find the copies of their bases. */
+/* Copies files and devices into an adopted unit, and points images at the copies of their bases. */
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -22,7 +22,10 @@
 #define WRITTEN_FIELD 7 /* in a device's stat in sysfs, from 1 */
 #define DISCARDED_FIELD 14
 
-/* The time of a device's node says nothing: QEMU writes through a node of its own. */
+/*
+ * Returns the number of sectors written to or discarded on a device, or 0 if it is not known. The
+ * time of the device's node is useless, because QEMU writes through a node of its own.
+ */
 static uint64_t sectors_changed(const char *path, dev_t device)
 {
 	char name[64], line[512], *at = line;
@@ -84,8 +87,10 @@ static int copy(const struct adopt_file *f, const char *to, struct vt_fail *fail
 	return adopt_check_unchanged(f, before, fail);
 }
 
-/* The name stands for the original as it is now, so the copy of an older state is never taken. A
- * device has no such name. */
+/*
+ * Builds the path of a base's early copy. The name identifies the original's present state, so a
+ * copy of an older state is never used. Returns false if there is no such name, as for a device.
+ */
 static bool name_ahead(const struct adopt *a, const struct adopt_file *f, char out[DIR_PATH_MAX])
 {
 	char name[96];
@@ -230,14 +235,14 @@ int adopt_drop_copies(const struct adopt *a, struct vt_fail *fail)
 	return dir_remove_tree(a->ahead, fail);
 }
 
-/* By a relative name, which holds in the store, in the directory, and in a backup. */
+/* Enters the base by a relative name, which is valid in the store, the directory and a backup. */
 static int name_base(const struct adopt *a, const struct adopt_file *f, struct vt_fail *fail)
 {
 	char image[DIR_PATH_MAX], name[3 * VT_PATH_MAX], *end = name;
 	const struct adopt_file *base = &a->files.file[f->below - 1];
 	for (const char *slash = f->to; (slash = strchr(slash, '/')); slash++)
 		end = stpcpy(end, "../");
-	/* QEMU takes what stands before a colon for a protocol. */
+	/* QEMU interprets the text before a colon as a protocol. */
 	snprintf(end, VT_PATH_MAX + 2, "%s%s", strchr(base->to, ':') ? "./" : "", base->to);
 	if (dir_join(image, a->job.data, f->to) < 0 ||
 	    vt_run(ARGV(QEMU_IMG, "rebase", "-u", "-f", "qcow2", "-F", base->format, "-b", name,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Which files come into the unit of a VM that is adopted, under which names, and how. */
+/* Decides which files come into an adopted VM's unit, their names, and which of them are copied. */
 #include <errno.h>
 #include <fcntl.h>
 #include <fts.h>
@@ -16,9 +16,10 @@
 struct gathering {
 	struct adopt *a;
 	struct vt_fail *fail;
-	/* of a walk through the layers */
+	/* The state of a walk through the layers: */
 	bool of_snapshots;
-	unsigned above; /* 1 + the index of the image whose base comes next; 0: it is not wanted */
+	/* 1 + the index of the image whose base comes next, or 0 if that base is not wanted. */
+	unsigned above;
 	int rc;
 };
 
@@ -45,8 +46,10 @@ static int add(struct gathering *p, const char *from, const char *to)
 	return 0;
 }
 
-/* Something has this name in the unit, or will have it: all that is in the VM's directory comes
- * along. */
+/*
+ * Returns true if a file has this name in the unit, or will have it: everything in the VM's
+ * directory comes into the unit.
+ */
 static bool is_taken(const struct gathering *p, const char *to)
 {
 	char path[DIR_PATH_MAX];
@@ -80,7 +83,7 @@ static int add_entry(struct gathering *p, const FTSENT *e)
 			       "changed without being mirrored; replace it by a copy: cp "
 			       "--sparse=always FILE NEW && mv NEW FILE",
 			       e->fts_path);
-	/* A definition that lies there already gives way to the new one. */
+	/* An existing file with the definition's name is renamed, to make way for the new one. */
 	snprintf(own, sizeof own, "%s.xml", p->a->job.conf.domain);
 	snprintf(name, sizeof name, "%s", to);
 	if (strcmp(to, own) == 0) {
@@ -95,7 +98,7 @@ static int add_entry(struct gathering *p, const FTSENT *e)
 	return 0;
 }
 
-/* All that is in the VM's directory already. */
+/* Adds everything that is in the VM's directory already. */
 static int add_directory(struct gathering *p)
 {
 	char *const roots[] = {p->a->job.conf.directory, NULL};
@@ -138,7 +141,7 @@ static int measure(struct adopt_file *f, const struct stat *st)
 	return rc;
 }
 
-/* A device is called as the definition calls it, because its real name is dm-3 or the like. */
+/* A device keeps the name that the definition uses, because its real name is dm-3 or the like. */
 static int add_named(struct gathering *p, const char *what, const char *real, const char *called)
 {
 	char name[VT_PATH_MAX];
@@ -211,7 +214,7 @@ static int add_source(struct gathering *p, const struct adopt_source *s)
 		return rc;
 	}
 	vm_real_path(s->path, real);
-	/* It would lead nowhere once the file has moved. */
+	/* A symbolic link would lead nowhere once the file has moved. */
 	if (!error && S_ISLNK(st.st_mode) && stat(real, &st) == 0 && S_ISREG(st.st_mode))
 		return vt_fail(p->fail, -ELOOP,
 			       "%s: %s is a symbolic link; enter the path of the file itself with "
@@ -224,7 +227,7 @@ static int add_source(struct gathering *p, const struct adopt_source *s)
 
 /* ---- the images below a disk's own, and those of snapshots ----------------------------------- */
 
-/* False: it is no image of qcow2. */
+/* Reads the name of the base from the image's header. Returns false if it is no qcow2 image. */
 static bool read_head(const struct adopt_file *f, char base[VT_PATH_MAX])
 {
 	struct vt_image image;
@@ -236,7 +239,10 @@ static bool read_head(const struct adopt_file *f, char base[VT_PATH_MAX])
 	return qcow2;
 }
 
-/* Unless the name in the head of the image above will lead to the base as it is. */
+/*
+ * Records that the image above must get the new name of its base, unless the name in its header
+ * will still lead to that base.
+ */
 static int note_base(struct gathering *p, const struct vt_layer *l, struct adopt_file *base)
 {
 	char name[VT_PATH_MAX], meant[VT_PATH_MAX], top[DIR_PATH_MAX], wanted[DIR_PATH_MAX];
@@ -290,7 +296,10 @@ static int check_layer(const struct gathering *p, const struct vt_layer *l)
 	return 0;
 }
 
-/* 1: what is below it is wanted too. A snapshot may name files that were deleted long ago. */
+/*
+ * Adds a layer's image. Returns 1 if the layers below it are wanted too, 0 if not, or a negative
+ * errno. A snapshot may name files that were deleted long ago.
+ */
 static int add_layer(struct gathering *p, const struct vt_layer *l)
 {
 	if (!l->path[0] ? l->place == VT_SHARED || p->of_snapshots

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The steps of `vmtwin adopt`, in the order that adopt.h gives the reasons for, and back. */
+/* Does and undoes the steps of `vmtwin adopt`. adopt.h explains their order. */
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -17,7 +17,7 @@
 #include "vm/disks/disks.h"
 #include "vm/files/file.h"
 
-/* Complete or not at all, durable, for root alone. */
+/* Writes a file atomically and durably. Only root can read it. */
 static int write_file(const char *path, const char *text, struct vt_fail *fail)
 {
 	char parent[DIR_PATH_MAX];
@@ -138,7 +138,7 @@ static int write_list(const struct adopt *a, struct vt_fail *fail)
 	return rc;
 }
 
-/* By the places of the two files in the list. */
+/* Parses a "base" line, which names an image and its base by their indexes in the list. */
 static int take_base(struct adopt_files *all, const char *image, char *rest)
 {
 	const char *base = strsep(&rest, "\t");
@@ -208,7 +208,7 @@ static bool same_file(const char *a, const char *b)
 	       x.st_ino == y.st_ino;
 }
 
-/* What is in the unit is there under its old name too: only then it is deleted. */
+/* The unit's files may be deleted only if each of them still exists under its old name. */
 static int check_originals(const struct adopt *a, struct vt_fail *fail)
 {
 	char in_unit[DIR_PATH_MAX];
@@ -228,7 +228,7 @@ static int check_originals(const struct adopt *a, struct vt_fail *fail)
 	return 0;
 }
 
-/* Steps 3, 2, 1. 0, or what could not be taken back. */
+/* Undoes steps 3, 2 and 1. Returns 0, or a negative errno with the failed step in `fail`. */
 static int take_back(struct adopt *a, struct vt_fail *fail)
 {
 	int rc = 0;
@@ -258,8 +258,10 @@ static int take_back(struct adopt *a, struct vt_fail *fail)
 
 /* ---- 5 to 7: after the unit's file ----------------------------------------------------------- */
 
-/* Snapshots that the VM had done with before it was adopted would be in the way of its first
- * start. */
+/*
+ * Records the overlays that the VM had stopped using before it was adopted. They would otherwise
+ * prevent its first start.
+ */
 static int find_unused(const struct adopt *a, const char *xml, struct vm_saved *saved,
 		       struct vt_fail *fail)
 {
@@ -279,8 +281,10 @@ static int find_unused(const struct adopt *a, const char *xml, struct vm_saved *
 	return rc;
 }
 
-/* As the agent saves it: it does not look changed at the first start, and a later change in libvirt
- * is seen to be newer. */
+/*
+ * Saves the definition as the agent would. So it does not appear changed at the first start, and a
+ * later change in libvirt is recognised as newer.
+ */
 static int save_definition(struct adopt *a, struct vt_fail *fail)
 {
 	struct vm_saved saved = {.unused_count = 0};
@@ -326,7 +330,10 @@ static int remove_old_names(const struct adopt *a, struct vt_fail *fail)
 	return 0;
 }
 
-/* The VM is off, and libvirt's state of its emulated TPM is the newest. It stays there as well. */
+/*
+ * Copies libvirt's state of the emulated TPM, which is the newest because the VM is off. The
+ * original stays.
+ */
 static int take_tpm(const struct adopt *a, struct vt_fail *fail)
 {
 	char uuid[VIR_UUID_STRING_BUFLEN] = "", place[VT_PATH_MAX], to[DIR_PATH_MAX];
@@ -337,7 +344,7 @@ static int take_tpm(const struct adopt *a, struct vt_fail *fail)
 	return rc < 0 ? rc : 0;
 }
 
-/* 0: all is done. Otherwise the next run goes on here. */
+/* Returns 0 when the adoption is complete. After a failure the next run continues here. */
 static int finish(struct adopt *a, struct vt_fail *fail)
 {
 	const struct adopt_rewrite how = {.conn = a->vm.conn,
@@ -370,7 +377,7 @@ static int finish(struct adopt *a, struct vt_fail *fail)
 
 /* ---- all ------------------------------------------------------------------------------------- */
 
-/* Whoever started the VM, or opened a file, since the check. */
+/* Checks that nobody has started the VM, or opened or changed a file, since the first check. */
 static int check_unused(struct adopt *a, struct vt_fail *fail)
 {
 	struct tree tree = {0};
@@ -467,9 +474,8 @@ int adopt_recover(struct adopt *a, struct vt_fail *fail)
 	}
 	if (rc == 0)
 		vm_saved_parse(xml, &saved);
-	if (rc == 0 &&
-	    !saved
-		 .intact) /* else libvirt has it already, and may have been told of changes since */
+	/* If the saved form is intact, libvirt has the definition, perhaps with newer changes. */
+	if (rc == 0 && !saved.intact)
 		rc = adopt_vm_define(&a->vm, xml, fail);
 	vm_saved_free(&saved);
 	free(xml);

@@ -18,7 +18,7 @@
 
 /* ---- where ----------------------------------------------------------------------------------- */
 
-/* Where the first disk that is a file lies. A VM on devices gets libvirt's usual place. */
+/* Finds the directory of the first disk that is a file. A VM on devices gets libvirt's default. */
 static int find_parent(const struct adopt *a, char parent[DIR_PATH_MAX], struct vt_fail *fail)
 {
 	char image[VT_PATH_MAX];
@@ -79,7 +79,7 @@ int adopt_plan_paths(struct adopt *a)
 
 /* ---- what is in the way ---------------------------------------------------------------------- */
 
-/* libvirt takes no changed snapshot of a domain that is off and has a checkpoint. */
+/* libvirt refuses to redefine a snapshot of a domain that is off and has a checkpoint. */
 static int check_checkpoints(const struct adopt *a, struct vt_fail *fail)
 {
 	const char *domain = a->job.conf.domain;
@@ -119,8 +119,10 @@ static void note_left_behind(void *ctx, const char *text)
 	fprintf(ctx, "  not mirrored: %s\n", text);
 }
 
-/* Whoever has a file open would go on writing to it behind the mirror's back. Looked for before
- * hours of copying. */
+/*
+ * A process that has a file open would keep writing to it, bypassing the mirror. This is checked
+ * before hours of copying.
+ */
 static int check_in_use(const struct adopt *a, struct vt_fail *fail)
 {
 	const struct adopt_files *all = &a->files;

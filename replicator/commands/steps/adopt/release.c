@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin release: a unit becomes a VM of libvirt alone again, on this host. */
+/* vmtwin release: turns a unit back into an ordinary libvirt VM on this host. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -25,7 +25,9 @@ struct release {
 	bool changed; /* libvirt's definition is newer than the unit's */
 };
 
-/* Without the cluster's word the VM may run on the other host, with newer data. */
+/*
+ * Unless the cluster answers with quorum, the VM may be running on the other host with newer data.
+ */
 static int check_answer(const struct destroy_job *j, const struct pacemaker_state *crm,
 			struct vt_fail *fail)
 {
@@ -42,7 +44,7 @@ static int check_answer(const struct destroy_job *j, const struct pacemaker_stat
 		       j->conf.name);
 }
 
-/* As long as the cluster has its resources, it would start the VM without its files. */
+/* While the cluster has the unit's resources, it would start the VM without its files. */
 static int check_cluster(const struct destroy_job *j, struct vt_fail *fail)
 {
 	const char *unit = j->conf.name;
@@ -67,8 +69,10 @@ static int check_cluster(const struct destroy_job *j, struct vt_fail *fail)
 	return rc;
 }
 
-/* Changed here by virsh edit, say, since the unit's was saved: the rule by which the cluster would
- * start the VM too (ra/vm/definition/definition.c). */
+/*
+ * Returns true if libvirt's definition was changed, for example by virsh edit, since the unit's was
+ * saved. The cluster uses the same rule when it starts the VM (ra/vm/definition/definition.c).
+ */
 static bool is_changed(const struct destroy_job *j, const char *files, const struct adopted_vm *vm,
 		       const char *text)
 {
@@ -82,8 +86,10 @@ static bool is_changed(const struct destroy_job *j, const char *files, const str
 									files)) > 0;
 }
 
-/* libvirt learns the VM as the unit has it; one without a saved definition, or with an older one,
- * stays as libvirt knows it. */
+/*
+ * Gives libvirt the unit's saved definition. If there is none, or if it is older than libvirt's,
+ * libvirt keeps its own.
+ */
 static int define(const struct destroy_job *j, const char *files, const char *xml,
 		  struct release *r, struct vt_fail *fail)
 {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The snapshots of a VM that is adopted. */
+/* Reads libvirt's snapshots of a VM that is adopted, and redefines them with the new paths. */
 #include <errno.h>
 #include <libvirt/virterror.h>
 #include <stdlib.h>

@@ -131,7 +131,7 @@ struct other {
 	int rc;
 };
 
-/* By its inode: a bind mount gives a file a second path. */
+/* Compares inodes, because a bind mount gives a file a second path. */
 static const struct adopt_file *find_file(const struct adopt_files *files, const char *path)
 {
 	struct stat theirs, ours;
@@ -182,7 +182,7 @@ static void inspect_xml(struct other *o, unsigned flags)
 				name, VT_SHELL("virsh", "dumpxml", name));
 }
 
-/* What it would start with, and what it runs with. */
+/* Checks both the persistent definition of a domain and, if it runs, the live one. */
 static int inspect_domain(const struct adopt_files *files, virDomainPtr dom, struct vt_fail *fail)
 {
 	struct other o = {.dom = dom, .files = files, .fail = fail};

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The definition of a VM that becomes a unit's: which files belong to it, and what changes in
- * it. */
+/* Finds the files that an adopted VM's XML definition names, and rewrites it for the unit. */
 #include <errno.h>
 #include <stdarg.h>
 #include <stdlib.h>
@@ -59,7 +58,7 @@ struct taker {
 	struct vt_fail *fail;
 };
 
-/* A volume that is a device is called as its pool calls it. */
+/* A volume that is a device keeps the path that its pool gives it. */
 static int take_source(const struct taker *t, const struct vt_layer *l)
 {
 	char called[VT_PATH_MAX];
@@ -157,7 +156,10 @@ void adopt_xml_left_behind(virConnectPtr conn, const char *xml, const char *dire
 
 /* ---- the new definition ---------------------------------------------------------------------- */
 
-/* False: the file stays where it is, and as it is named. what: for the note; "": none. */
+/*
+ * Stores the file's path in the unit in `out`, and returns false if it does not come into the unit.
+ * `what` names the file in the note about the change; if it is "", there is no note.
+ */
 static bool find_new(const struct adopt_rewrite *how, const char *what, const char *path,
 		     char out[DIR_PATH_MAX])
 {
@@ -169,7 +171,10 @@ static bool find_new(const struct adopt_rewrite *how, const char *what, const ch
 	return true;
 }
 
-/* n: a disk, a backing file or an NVRAM. False: it names nothing that comes into the unit. */
+/*
+ * Rewrites the source of n, which is a disk, a backing file or an NVRAM. Returns false if it names
+ * nothing that comes into the unit.
+ */
 static bool rewrite_source(const struct adopt_rewrite *how, xmlNode *n)
 {
 	static const char *const of_others[] = {"dev", "pool", "volume", "mode"};
@@ -219,7 +224,7 @@ static void rewrite_firmware(const struct adopt_rewrite *how, xmlNode *os, const
 	xmlNodeAddContent(n, (const xmlChar *)next);
 }
 
-/* def: the domain that n is in. A snapshot has up to two. */
+/* `def` is the domain that contains n. A snapshot has up to two domains. */
 static void rewrite_node(const struct adopt_rewrite *how, const struct def_vm *def, xmlNode *n)
 {
 	char next[DIR_PATH_MAX];
