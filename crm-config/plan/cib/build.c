@@ -363,7 +363,9 @@ static void build_nodes(xmlNode *nodes, const struct config_site *site)
 xmlDoc *config_cib_build(const struct config_model *m, const struct config_wanted *wanted)
 {
 	xmlDoc *doc = xmlNewDoc((const xmlChar *)"1.0");
-	xmlNode *root = doc ? xmlNewNode(NULL, (const xmlChar *)"cib") : NULL;
+	if (!doc)
+		return NULL;
+	xmlNode *root = xmlNewNode(NULL, (const xmlChar *)"cib");
 	if (!root) {
 		xmlFreeDoc(doc);
 		return NULL;

@@ -115,10 +115,11 @@ static enum config_dependency_kind kind_of(const xmlNode *constraint, const xmlN
 	const char *score = vt_xml_attr(vt_xml_attr(set, "score")[0] ? set : constraint, "score"),
 		   *kind = vt_xml_attr(vt_xml_attr(set, "kind")[0] ? set : constraint, "kind");
 	int value = config_score_parse(score);
-	if (order)
-		return (kind[0] ? strcasecmp(kind, "Mandatory") == 0 : !score[0] || value != 0)
-			   ? CONFIG_AFTER
-			   : 0;
+	if (order) {
+		bool mandatory =
+		    kind[0] ? strcasecmp(kind, "Mandatory") == 0 : !score[0] || value != 0;
+		return mandatory ? CONFIG_AFTER : 0;
+	}
 	if (vt_xml_attr(constraint, "node-attribute")[0] &&
 	    strcmp(vt_xml_attr(constraint, "node-attribute"), "#uname") != 0)
 		return 0;

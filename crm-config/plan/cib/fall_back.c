@@ -48,9 +48,9 @@ static bool has_twin(const struct config_cib *cib, const struct config_level *le
 static void add_level(xmlDoc *doc, const char *host, unsigned index, const char *device)
 {
 	xmlNode *topology = config_section(doc, "fencing-topology");
-	element_level(topology ? topology
-			       : element_add(config_configuration(doc), "fencing-topology"),
-		      host, index, device);
+	if (!topology)
+		topology = element_add(config_configuration(doc), "fencing-topology");
+	element_level(topology, host, index, device);
 }
 
 /* Without levels any one device is enough for Pacemaker, so each gets a level of its own. */

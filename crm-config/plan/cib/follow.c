@@ -62,7 +62,9 @@ static int find_needed(xmlDoc *bare, const char *const *copies, struct vt_fail *
 {
 	struct config_cib *cib = malloc(sizeof *cib);
 	xmlNode *in = config_section(bare, "constraints");
-	int rc = cib ? config_cib_read(cib, bare, "the cluster's configuration", fail) : -ENOMEM;
+	int rc = -ENOMEM;
+	if (cib)
+		rc = config_cib_read(cib, bare, "the cluster's configuration", fail);
 	while (in->children)
 		config_merge_drop(in->children);
 	for (unsigned i = 0; rc == 0 && i < cib->obstacles; i++) {
@@ -85,9 +87,10 @@ int config_colocate_with_copies(xmlDoc *current, const char *const *copies, stru
 	if (!in)
 		return 0;
 	xmlDoc *bare = xmlCopyDoc(current, 1);
-	if (bare)
-		config_remove_copy_colocations(bare, copies);
-	int rc = bare ? find_needed(bare, copies, fail) : -ENOMEM;
+	if (!bare)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	config_remove_copy_colocations(bare, copies);
+	int rc = find_needed(bare, copies, fail);
 	const xmlNode *needed = rc == 0 ? config_section(bare, "constraints") : NULL;
 	if (needed)
 		drop_ours(in, copies, needed);

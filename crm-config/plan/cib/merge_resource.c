@@ -252,7 +252,12 @@ static bool merge_into(xmlNode *has, const xmlNode *wanted)
 int config_merge_resource(xmlNode *resources, const xmlNode *wanted, struct vt_fail *fail)
 {
 	xmlNode *has = config_counterpart(resources, wanted);
-	if (has ? merge_into(has, wanted) : config_merge_append(resources, wanted))
-		return 0;
-	return vt_fail(fail, -ENOMEM, "out of memory");
+	bool merged;
+	if (has)
+		merged = merge_into(has, wanted);
+	else
+		merged = config_merge_append(resources, wanted);
+	if (!merged)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	return 0;
 }

@@ -79,15 +79,21 @@ unsigned config_lines_diff(FILE *out, const struct config_lines *before,
 {
 	unsigned i = 0, k = 0, found = 0;
 	while (i < before->count || k < after->count) {
-		int order = i == before->count	? 1
-			    : k == after->count ? -1
-						: by_text(&before->line[i], &after->line[k]);
-		if (order < 0)
-			show(out, '-', before->line[i++]);
-		else if (order > 0)
-			show(out, '+', after->line[k++]);
+		int order;
+		if (i == before->count)
+			order = 1;
+		else if (k == after->count)
+			order = -1;
 		else
-			i++, k++;
+			order = by_text(&before->line[i], &after->line[k]);
+		if (order < 0) {
+			show(out, '-', before->line[i++]);
+		} else if (order > 0) {
+			show(out, '+', after->line[k++]);
+		} else {
+			i++;
+			k++;
+		}
 		found += order != 0;
 	}
 	return found;

@@ -36,9 +36,11 @@ const char *config_pair_find(const xmlNode *n, const char *kind, const char *nam
 		const xmlNode *set = vt_xml_is(s, kind) ? config_set_resolve_ref(s) : NULL;
 		const xmlNode *pair =
 		    set && !vt_xml_child(set, "rule") ? config_nvpair(set, name) : NULL;
-		int score = pair && strcmp(vt_xml_attr(set, "id"), FIRST_PROPERTIES) == 0 ? INT_MAX
-			    : pair ? config_score_parse(vt_xml_attr(set, "score"))
-				   : INT_MIN;
+		if (!pair)
+			continue;
+		int score = config_score_parse(vt_xml_attr(set, "score"));
+		if (strcmp(vt_xml_attr(set, "id"), FIRST_PROPERTIES) == 0)
+			score = INT_MAX;
 		if (score <= best)
 			continue;
 		best = score;

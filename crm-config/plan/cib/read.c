@@ -146,10 +146,11 @@ static void read_properties(struct reader *r, const xmlNode *crm_config)
 	    time_or(r, config_pair_find(crm_config, set, "priority-fencing-delay"), 0,
 		    "priority-fencing-delay");
 	const char *text = renamed(r, crm_config, CONFIG_FENCING_WATCHDOG_TIMEOUT);
-	c->watchdog_timeout_ms =
-	    text && text[0] == '-'
-		? -1
-		: (int64_t)time_or(r, text, 0, c->called[CONFIG_FENCING_WATCHDOG_TIMEOUT]);
+	if (text && text[0] == '-')
+		c->watchdog_timeout_ms = -1;
+	else
+		c->watchdog_timeout_ms =
+		    time_or(r, text, 0, c->called[CONFIG_FENCING_WATCHDOG_TIMEOUT]);
 	text = config_pair_find(crm_config, set, "no-quorum-policy");
 	if (text)
 		copy(r, c->no_quorum, sizeof c->no_quorum, text, "no-quorum-policy");
@@ -373,7 +374,8 @@ static void read_resources(struct reader *r, const xmlNode *in, const struct out
 		const char *requires = n->type == XML_ELEMENT_NODE
 					   ? config_pair_find(n, "meta_attributes", "requires")
 					   : NULL;
-		here.priority = own ? config_score_parse(own) : here.priority;
+		if (own)
+			here.priority = config_score_parse(own);
 		here.requires = requires ? requires : here.requires;
 		if (vt_xml_is(n, "primitive")) {
 			read_primitive(r, n, &here);
@@ -458,7 +460,8 @@ static void read_level(struct reader *r, const xmlNode *n)
 		r->cib->levels--;
 		return;
 	}
-	memmove(l->device, l->device + 1, --l->count * sizeof *l->device);
+	l->count--;
+	memmove(l->device, l->device + 1, l->count * sizeof *l->device);
 	for (struct config_device *d = r->cib->device; d < r->cib->device + r->cib->devices; d++)
 		d->delayed |= strcmp(d->id, l->device[0]) == 0;
 }
@@ -549,7 +552,9 @@ int config_cib_parse(struct config_cib *cib, const char *text, const char *sourc
 {
 	config_cib_init(cib);
 	xmlDoc *doc = config_tree_parse(text, source, fail);
-	int rc = doc ? config_cib_read(cib, doc, source, fail) : -EINVAL;
+	if (!doc)
+		return -EINVAL;
+	int rc = config_cib_read(cib, doc, source, fail);
 	xmlFreeDoc(doc);
 	return rc;
 }

@@ -19,9 +19,11 @@ static bool names(const xmlNode *n, const char *id)
 static xmlNode *find_reference(const xmlNode *in, const char *id)
 {
 	for (xmlNode *n = in ? in->children : NULL; n; n = n->next) {
-		xmlNode *found = n->type != XML_ELEMENT_NODE ? NULL
-				 : names(n, id)		     ? n
-							     : find_reference(n, id);
+		if (n->type != XML_ELEMENT_NODE)
+			continue;
+		if (names(n, id))
+			return n;
+		xmlNode *found = find_reference(n, id);
 		if (found)
 			return found;
 	}

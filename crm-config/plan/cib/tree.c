@@ -66,9 +66,11 @@ xmlNode *config_section(const xmlDoc *doc, const char *name)
 xmlNode *config_find_id(const xmlNode *in, const char *id)
 {
 	for (xmlNode *c = in ? in->children : NULL; c; c = c->next) {
-		xmlNode *found = c->type != XML_ELEMENT_NODE		 ? NULL
-				 : strcmp(vt_xml_attr(c, "id"), id) == 0 ? c
-									 : config_find_id(c, id);
+		if (c->type != XML_ELEMENT_NODE)
+			continue;
+		if (strcmp(vt_xml_attr(c, "id"), id) == 0)
+			return c;
+		xmlNode *found = config_find_id(c, id);
 		if (found)
 			return found;
 	}
@@ -84,10 +86,11 @@ bool config_is_resource(const xmlNode *n)
 xmlNode *config_resource_of_id(const xmlNode *in, const char *id)
 {
 	for (xmlNode *c = in ? in->children : NULL; c; c = c->next) {
-		xmlNode *found = !config_is_resource(c) ? NULL
-				 : strcmp(vt_xml_attr(c, "id"), id) == 0
-				     ? c
-				     : config_resource_of_id(c, id);
+		if (!config_is_resource(c))
+			continue;
+		if (strcmp(vt_xml_attr(c, "id"), id) == 0)
+			return c;
+		xmlNode *found = config_resource_of_id(c, id);
 		if (found)
 			return found;
 	}

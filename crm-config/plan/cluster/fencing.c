@@ -175,17 +175,16 @@ static void check_sides(const struct config_facts *f, struct findings *out)
 					       f->unit[i].name);
 		return;
 	}
+	const char *safeguard = "third vote";
+	if (both)
+		safeguard = f->host->witness.count ? "witness" : "fencing";
 	for (unsigned i = 0; i < f->units; i++)
 		if (f->unit[i].allow_unfenced)
 			report_finding(out, FINDING_WARNING,
 				       "allow_unfenced = yes in unit %s: it is not needed here, "
 				       "and would allow a fork if the %s were removed one day; run "
 				       "`vmtwin set %s allow_unfenced=no`",
-				       f->unit[i].name,
-				       both && !f->host->witness.count ? "fencing"
-				       : both			       ? "witness"
-								       : "third vote",
-				       f->unit[i].name);
+				       f->unit[i].name, safeguard, f->unit[i].name);
 }
 
 static void check_policy(const struct config_facts *f, struct findings *out)

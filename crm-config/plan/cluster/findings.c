@@ -116,7 +116,9 @@ void config_fold_warnings(const struct config_facts *f, const struct findings *f
 	if (!hide_vm(f, &found->list[first], pattern))
 		return;
 	for (unsigned i = first + 1; i < found->count; i++) {
-		const struct vt_unitconf *u = folded[i] ? NULL : hide_vm(f, &found->list[i], other);
+		if (folded[i])
+			continue;
+		const struct vt_unitconf *u = hide_vm(f, &found->list[i], other);
 		if (!u || strcmp(pattern, other) != 0)
 			continue;
 		size_t len = strlen(names);

@@ -34,11 +34,12 @@ static void op_text(const struct config_facts *f, const struct config_resource *
 		    uint32_t ms, char *out, size_t cap)
 {
 	char seconds[CONFIG_SECONDS_TEXT];
+	const char *origin = "";
+	if (ms == 0)
+		origin = f->cib->op_default_set ? " (from op_defaults)"
+						: " (Pacemaker's own: the CIB names none)";
 	snprintf(out, cap, "%s timeout of %s = %s s%s", op, r->id,
-		 config_seconds(ms ? ms : f->cib->op_default_ms, seconds),
-		 ms			  ? ""
-		 : f->cib->op_default_set ? " (from op_defaults)"
-					  : " (Pacemaker's own: the CIB names none)");
+		 config_seconds(ms ? ms : f->cib->op_default_ms, seconds), origin);
 }
 
 static void check_promote(const struct config_facts *f, const struct config_resource *r,

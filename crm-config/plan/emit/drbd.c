@@ -22,9 +22,8 @@ static void put_address(FILE *out, const char *address, unsigned port)
  * are in DRBD's metadata. */
 static int host_of_slot(const struct config_site *site, const struct config_unit *u, int slot)
 {
-	if (vt_unitconf_slot(&u->conf, site->host[0]) == slot)
-		return 0;
-	return 1;
+	int slot_of_first = vt_unitconf_slot(&u->conf, site->host[0]);
+	return slot_of_first == slot ? 0 : 1;
 }
 
 static void put_head(FILE *out, const struct config_site *site, const struct config_unit *u,

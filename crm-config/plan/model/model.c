@@ -212,7 +212,9 @@ int config_model_load_with(struct config_model *m, const char *site_text, const 
 {
 	struct config_model_reader *r = config_model_begin(m);
 	char *text = malloc(VT_CONF_FILE_MAX);
-	int rc = r && text ? 0 : vt_fail(fail, -ENOMEM, "out of memory");
+	int rc = 0;
+	if (!r || !text)
+		rc = vt_fail(fail, -ENOMEM, "out of memory");
 	if (rc == 0 && site_text)
 		rc = add_site(r, site_text, site_path, fail);
 	if (rc == 0)
@@ -228,7 +230,9 @@ int config_model_load(struct config_model *m, const char *site_path, const char 
 		      struct vt_fail *fail)
 {
 	char text[VT_CONF_FILE_MAX];
-	int rc = site_path ? vt_read_file(site_path, text, sizeof text, fail) : -ENOENT;
+	int rc = -ENOENT;
+	if (site_path)
+		rc = vt_read_file(site_path, text, sizeof text, fail);
 	if (rc < 0 && rc != -ENOENT)
 		return rc;
 	return config_model_load_with(m, rc == 0 ? text : NULL, site_path, dir, fail);

@@ -168,7 +168,9 @@ static int set_addresses(struct safekit_import *m)
 
 int safekit_cluster_take(struct safekit_import *m)
 {
-	int rc = m->want->hosts ? hosts_of_option(m) : 0;
+	int rc = 0;
+	if (m->want->hosts)
+		rc = hosts_of_option(m);
 	if (rc < 0 || !m->cluster_doc)
 		return rc;
 	m->doc = m->cluster_doc;

@@ -105,7 +105,9 @@ static int expand(struct safekit_doc *doc, struct safekit_attr *a, struct vt_fai
 		rc = vt_fail(fail, -EINVAL,
 			     "%s:%u: %s: with its macros put in, the value is longer than %d bytes",
 			     doc->path, a->line, a->name, SAFEKIT_VALUE_MAX - 1);
-	char *text = rc == 0 ? strdup(out->text) : NULL;
+	char *text = NULL;
+	if (rc == 0)
+		text = strdup(out->text);
 	free(out);
 	if (rc < 0)
 		return rc;

@@ -248,7 +248,11 @@ int safekit_map(const struct safekit_doc *module, const struct safekit_doc *clus
 				     .out = out,
 				     .fail = fail};
 	m->report = open_memstream(&out->report, &len);
-	int rc = m->report ? import(m) : vt_fail(fail, -ENOMEM, "out of memory");
+	int rc;
+	if (m->report)
+		rc = import(m);
+	else
+		rc = vt_fail(fail, -ENOMEM, "out of memory");
 	if (m->report && fclose(m->report) != 0 && rc == 0)
 		rc = vt_fail(fail, -ENOMEM, "out of memory");
 	free(m);

@@ -112,7 +112,9 @@ static int read_as_unit(const char *name, const char *text, struct vt_unitconf *
 			struct vt_fail *why)
 {
 	struct config_model *model = malloc(sizeof *model);
-	struct config_model_reader *r = model ? config_model_begin(model) : NULL;
+	if (!model)
+		return vt_fail(why, -ENOMEM, "out of memory");
+	struct config_model_reader *r = config_model_begin(model);
 	if (!r) {
 		free(model);
 		return vt_fail(why, -ENOMEM, "out of memory");
@@ -137,10 +139,12 @@ static int prove(struct safekit_import *m, const char *text)
 	const struct safekit_plan *p = &m->plan;
 	const char *first = p->prefer[0] && strcmp(p->prefer, "none") != 0 ? p->prefer : "host1";
 	char *whole = NULL;
-	int size = p->hosts_known
-		       ? asprintf(&whole, "%s", text)
-		       : asprintf(&whole, "hosts = %s %s\n%s", first,
-				  strcasecmp(first, "host2") == 0 ? "host1" : "host2", text);
+	const char *second = strcasecmp(first, "host2") == 0 ? "host1" : "host2";
+	int size;
+	if (p->hosts_known)
+		size = asprintf(&whole, "%s", text);
+	else
+		size = asprintf(&whole, "hosts = %s %s\n%s", first, second, text);
 	if (size < 0)
 		return vt_fail(m->fail, -ENOMEM, "out of memory");
 	int rc = read_as_unit(p->unit, whole, &c, &why);

@@ -123,9 +123,12 @@ int safekit_take_maxloop(struct safekit_import *m, const struct safekit_elem *e,
 		return bad_value(m, e, a, "not a whole number of at most six digits");
 	for (size_t i = 0; i < digits; i++)
 		n = n * 10 + (unsigned long)(text[i] - '0');
-	m->plan.restarts = n < 1		       ? 1
-			   : n > SAFEKIT_RESTARTS_HIGH ? SAFEKIT_RESTARTS_HIGH
-						       : (unsigned)n;
+	if (n < 1)
+		m->plan.restarts = 1;
+	else if (n > SAFEKIT_RESTARTS_HIGH)
+		m->plan.restarts = SAFEKIT_RESTARTS_HIGH;
+	else
+		m->plan.restarts = (unsigned)n;
 	if (n == m->plan.restarts)
 		safekit_report_attr(m, SAFEKIT_TAKEN, e, a,
 				    " as restarts = %u; after these the VM is started on the other "

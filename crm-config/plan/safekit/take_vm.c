@@ -69,15 +69,18 @@ void safekit_report_name(struct safekit_import *m, const struct safekit_elem *e)
 {
 	const struct safekit_plan *p = &m->plan;
 	bool same = strcmp(p->domain, p->unit) == 0;
+	const char *reason;
+	if (same)
+		reason = "";
+	else if (strlen(p->domain) > VT_UNIT_NAME_MAX)
+		reason = ", because a unit's name is 63 bytes at most";
+	else
+		reason = ", because a unit's name has only a-z, 0-9, '.', '_' and '-', or "
+			 "another one was asked for";
 	safekit_report(m, same ? SAFEKIT_TAKEN : SAFEKIT_CHANGED, e->line,
 		       "%s name=\"VM_NAME\" value=\"%.200s\" %s domain = %.200s, and %s as the "
 		       "unit's name%s",
-		       e->name, p->domain, same ? "as" : "to", p->domain, p->unit,
-		       same ? ""
-		       : strlen(p->domain) > VT_UNIT_NAME_MAX
-			   ? ", because a unit's name is 63 bytes at most"
-			   : ", because a unit's name has only a-z, 0-9, '.', '_' and '-', or "
-			     "another one was asked for");
+		       e->name, p->domain, same ? "as" : "to", p->domain, p->unit, reason);
 }
 
 int safekit_take_var(struct safekit_import *m, const struct safekit_elem *e,

@@ -246,14 +246,16 @@ static int merge(struct apply *a, struct vt_fail *fail)
 			element_pair(config_resource_of_id(config_section(wanted, "resources"),
 							   a->m.unit[i].conf.name),
 				     "meta_attributes", "target-role", "Stopped");
-	int rc = config_owned_init(&owned, a->m.units) && wanted
-		     ? 0
-		     : vt_fail(fail, -ENOMEM, "out of memory");
+	int rc = 0;
+	if (!config_owned_init(&owned, a->m.units) || !wanted)
+		rc = vt_fail(fail, -ENOMEM, "out of memory");
 	for (unsigned i = 0; i < a->m.units && rc == 0; i++)
 		if (a->wanted.unit[i])
 			rc = config_owned_add(&owned, a->before, a->m.unit[i].conf.name,
 					      a->m.unit[i].ping[0] != '\0', fail);
-	if (rc == 0 && !(a->after = xmlCopyDoc(a->before, 1)))
+	if (rc == 0)
+		a->after = xmlCopyDoc(a->before, 1);
+	if (rc == 0 && !a->after)
 		rc = vt_fail(fail, -ENOMEM, "out of memory");
 	if (rc == 0)
 		rc = config_merge(a->after, wanted, owned.id, fail);
@@ -319,11 +321,13 @@ static int inspect_unit_file(struct apply *a, const char *unit, struct config_ap
 		return vt_fail(fail, -errno, "cannot read %s: %s", path, strerror(errno));
 	file->at = st.st_mtime;
 	int rc = vt_read_file(path, a->text, sizeof a->text, fail);
-	FILE *out = rc == 0 ? open_memstream(&pairs, &size) : NULL;
-	if (rc == 0)
-		rc = out ? vt_unitconf_pairs(a->text, path, write_pair, out, fail)
-			 : vt_fail(fail, -ENOMEM, "out of memory");
-	if (out && fclose(out) != 0 && rc == 0)
+	if (rc != 0)
+		return rc;
+	FILE *out = open_memstream(&pairs, &size);
+	if (!out)
+		return vt_fail(fail, -ENOMEM, "out of memory");
+	rc = vt_unitconf_pairs(a->text, path, write_pair, out, fail);
+	if (fclose(out) != 0 && rc == 0)
 		rc = vt_fail(fail, -ENOMEM, "out of memory");
 	if (rc == 0) {
 		vt_digest_text(pairs, hash);
@@ -499,7 +503,9 @@ enum exit_code config_apply(struct config_apply *job, struct vt_fail *fail)
 		return EX_BAD_INPUT;
 	}
 	a->job = job;
-	enum exit_code code = read_all(a, fail) < 0 ? EX_BAD_INPUT : change(a, fail);
+	enum exit_code code = EX_BAD_INPUT;
+	if (read_all(a, fail) >= 0)
+		code = change(a, fail);
 	fflush(job->out);
 	xmlFreeDoc(a->after);
 	xmlFreeDoc(a->before);

@@ -12,8 +12,11 @@
 static int read_corosync(struct config_files *in, struct vt_fail *fail)
 {
 	char *text = malloc(CONFIG_CIB_BYTES_MAX);
-	int rc = text ? vt_read_file(in->corosync_path, text, CONFIG_CIB_BYTES_MAX, fail)
-		      : vt_fail(fail, -ENOMEM, "out of memory");
+	int rc;
+	if (text)
+		rc = vt_read_file(in->corosync_path, text, CONFIG_CIB_BYTES_MAX, fail);
+	else
+		rc = vt_fail(fail, -ENOMEM, "out of memory");
 	if (rc == -ENOENT)
 		vt_fail(fail, rc,
 			"%s does not exist; give corosync's file with --corosync-conf FILE",
@@ -59,7 +62,9 @@ static int add_all_units(struct config_files *in, struct vt_fail *fail)
 	vt_unit_files_free(names, n);
 	if (rc < 0)
 		return rc;
-	rc = in->site_path ? vt_unitconf_load_site(&in->site, in->site_path, fail) : -ENOENT;
+	rc = -ENOENT;
+	if (in->site_path)
+		rc = vt_unitconf_load_site(&in->site, in->site_path, fail);
 	if (rc == -ENOENT && in->units > 0)
 		return 0;
 	if (rc == -ENOENT)

@@ -17,9 +17,11 @@ xmlDoc *config_live_read(struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
 	char *text = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &why);
-	xmlDoc *doc = text ? config_tree_parse(text, "the output of cibadmin", fail) : NULL;
-	if (!text)
+	if (!text) {
 		vt_fail(fail, why.code, "the cluster's configuration can't be read: %s", why.text);
+		return NULL;
+	}
+	xmlDoc *doc = config_tree_parse(text, "the output of cibadmin", fail);
 	free(text);
 	return doc;
 }
@@ -102,11 +104,10 @@ static bool add_newer_name(xmlNode *config, const struct config_names *names)
 		const xmlNode *old = vt_xml_is(set, "cluster_property_set")
 					 ? config_nvpair(set, names->before)
 					 : NULL;
-		xmlNode *again =
-		    old ? xmlNewChild(set, NULL, (const xmlChar *)"nvpair", NULL) : NULL;
-		char id[96];
 		if (!old)
 			continue;
+		xmlNode *again = xmlNewChild(set, NULL, (const xmlChar *)"nvpair", NULL);
+		char id[96];
 		snprintf(id, sizeof id, "vmtwin-config-%s-%u", names->now, number++);
 		ok = ok && again && xmlSetProp(again, (const xmlChar *)"id", (const xmlChar *)id) &&
 		     xmlSetProp(again, (const xmlChar *)"name", (const xmlChar *)names->now) &&
@@ -131,9 +132,11 @@ static bool add_newer_names(xmlDoc *doc)
 int config_live_verify(const xmlDoc *doc, FILE *remarks, struct vt_fail *fail)
 {
 	xmlDoc *alone = xmlCopyDoc((xmlDoc *)doc, 1);
-	int rc = alone && assume_healthy_hosts(alone) && add_newer_names(alone)
-		     ? pacemaker_verify(alone, remarks, fail)
-		     : vt_fail(fail, -ENOMEM, "out of memory");
+	int rc;
+	if (alone && assume_healthy_hosts(alone) && add_newer_names(alone))
+		rc = pacemaker_verify(alone, remarks, fail);
+	else
+		rc = vt_fail(fail, -ENOMEM, "out of memory");
 	xmlFreeDoc(alone);
 	if (rc != PACEMAKER_REFUSED)
 		return rc;
@@ -210,7 +213,9 @@ int config_live_change(const xmlDoc *before, const xmlDoc *after, bool *changed,
 		       struct vt_fail *fail)
 {
 	xmlDoc *patch = pacemaker_make_patch(before, after, fail);
-	int rc = patch ? still(before, fail) : -EIO;
+	if (!patch)
+		return -EIO;
+	int rc = still(before, fail);
 	if (rc == 0)
 		rc = send_patch(patch, changed, fail);
 	xmlFreeDoc(patch);

@@ -26,13 +26,14 @@ static int read_cib(struct removal *r, struct vt_fail *fail)
 {
 	xmlFreeDoc(r->before);
 	xmlFreeDoc(r->after);
+	r->after = NULL;
 	r->before = config_live_read(fail);
-	r->after = r->before ? xmlCopyDoc(r->before, 1) : NULL;
-	if (r->after)
-		return 0;
-	if (r->before)
+	if (!r->before)
+		return -EIO;
+	r->after = xmlCopyDoc(r->before, 1);
+	if (!r->after)
 		return vt_fail(fail, -ENOMEM, "out of memory");
-	return -EIO;
+	return 0;
 }
 
 /* ---- where it runs --------------------------------------------------------------------------- */
@@ -184,7 +185,9 @@ static int try_without(const struct removal *r, struct vt_fail *why)
 		return vt_fail(why, rc,
 			       "something else in the configuration refers to its resources (by an "
 			       "id-ref; see crm_verify's output above): remove that first");
-	struct forecast *plan = rc == 0 ? forecast_of(r->after, why) : NULL;
+	if (rc != 0)
+		return -EIO;
+	struct forecast *plan = forecast_of(r->after, why);
 	if (!plan)
 		return -EIO;
 	if (forecast_has(plan, FORECAST_FENCE, NULL))

@@ -66,8 +66,10 @@ void config_check_backups(const struct config_facts *f, const struct host_invent
 	if (geteuid() != 0)
 		return;
 	bool configured = backup_conf_load(&r.conf, VT_BACKUP_CONF, &fail) == 0;
-	if (configured && !host->system.backup_error[0])
-		report_probe(backup_host_name(), backup_probe(&r, &fail) < 0 ? fail.text : "", out);
+	if (configured && !host->system.backup_error[0]) {
+		int rc = backup_probe(&r, &fail);
+		report_probe(backup_host_name(), rc < 0 ? fail.text : "", out);
+	}
 	if (f->units == 0 || vt_unitconf_slot(f->unit, own->host) < 0)
 		return;
 	const char *peer = vt_unitconf_peer(f->unit, own->host);

@@ -75,11 +75,12 @@ static int read_live_cib(struct input *in, struct vt_fail *fail)
 {
 	struct vt_fail why = {0};
 	char *text = pacemaker_ask_cib(PACEMAKER_JOB_TIMEOUT_MS, &why);
-	int rc = text ? config_cib_parse(&in->cib, text, "the live CIB", fail)
-		      : vt_fail(fail, why.code,
-				"the live CIB can't be read: %s; or use a CIB that was saved to "
-				"a file: --cib FILE",
-				why.text);
+	if (!text)
+		return vt_fail(fail, why.code,
+			       "the live CIB can't be read: %s; or use a CIB that was saved to "
+			       "a file: --cib FILE",
+			       why.text);
+	int rc = config_cib_parse(&in->cib, text, "the live CIB", fail);
 	free(text);
 	return rc;
 }
@@ -223,7 +224,9 @@ static enum exit_code print_facts(struct input *in)
 {
 	struct vt_fail fail = {.code = 0};
 	int rc = config_files_read_present(&in->files, &fail);
-	struct host_inventory *host = rc == 0 ? gather(in, &fail) : NULL;
+	if (rc != 0)
+		return vt_error(EX_BAD_INPUT, "%s", fail.text);
+	struct host_inventory *host = gather(in, &fail);
 	if (!host)
 		return vt_error(EX_BAD_INPUT, "%s", fail.text);
 	if (!host->own

@@ -95,7 +95,9 @@ static int sync_dir(const char *dir)
 	int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (fd < 0)
 		return -errno;
-	int rc = fsync(fd) < 0 ? -errno : 0;
+	int rc = 0;
+	if (fsync(fd) < 0)
+		rc = -errno;
 	close(fd);
 	return rc;
 }
@@ -104,8 +106,8 @@ static int write_file(const char *path, const char *text, struct vt_fail *fail)
 {
 	char *copy = strdup(path), *temp = NULL;
 	const char *dir = copy ? dirname(copy) : NULL;
-	int rc = dir && asprintf(&temp, "%s/.vmtwin-import-XXXXXX", dir) > 0 ? 0 : -ENOMEM;
-	if (rc == 0)
+	int rc = -ENOMEM;
+	if (dir && asprintf(&temp, "%s/.vmtwin-import-XXXXXX", dir) > 0)
 		rc = write_beside(path, temp, text);
 	if (rc == 0)
 		rc = sync_dir(dir);

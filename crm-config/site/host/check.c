@@ -99,10 +99,11 @@ static void check_delays(const struct host_audit *j)
 		snprintf(lost, sizeof lost,
 			 ", not counting %ld %s of the other host (see corosync's log)",
 			 c->nodes_lost, c->nodes_lost == 1 ? "loss" : "losses");
-	const char *fault = c->host_delay_ms >= limit_ms ? "this host is too busy"
-			    : c->ring_delay_ms >= limit_ms
-				? "the network is too slow, or the other host too busy,"
-				: NULL;
+	const char *fault = NULL;
+	if (c->host_delay_ms >= limit_ms)
+		fault = "this host is too busy";
+	else if (c->ring_delay_ms >= limit_ms)
+		fault = "the network is too slow, or the other host too busy,";
 	report_finding(j->out, fast && fault ? FINDING_WARNING : FINDING_OK,
 		       "delays within %s: vmtwind was late by up to %ld ms, a message through "
 		       "corosync took up to %ld ms%s; %s for timing = fast (below %ld ms)%s",
@@ -127,17 +128,16 @@ static void check_workers(const struct host_audit *j)
 				       "makes that %u ms; run `vmtwin standby`, then `vmtwin "
 				       "unstandby`, on one host after the other",
 				       j->f->unit[i].name, c->lease_ms[i], j->f->unit[i].lease_ms);
+		const char *where = here ? "this host" : "the other host";
+		if (here && there)
+			where = "both hosts";
 		if (here || there)
 			report_finding(j->out, FINDING_WARNING,
 				       "unit %s still runs in the worker of an older release on "
 				       "%s: its VM does not survive `pcs cluster stop` in "
 				       "maintenance mode; when the VM may stop for a moment: `pcs "
 				       "resource restart %s-mirror-clone`",
-				       j->f->unit[i].name,
-				       here && there ? "both hosts"
-				       : here	     ? "this host"
-						     : "the other host",
-				       j->f->unit[i].name);
+				       j->f->unit[i].name, where, j->f->unit[i].name);
 	}
 }
 

@@ -232,9 +232,9 @@ static bool check_meta(const struct host_audit *j, const struct config_unit *u,
 static void check_size(const struct host_audit *j, const struct config_unit *u,
 		       const struct host_volume *v)
 {
-	const struct host_unit_facts *other =
-	    j->peer->facts ? host_facts_unit((struct host_facts *)j->peer->facts, u->conf.name)
-			   : NULL;
+	const struct host_unit_facts *other = NULL;
+	if (j->peer->facts)
+		other = host_facts_unit((struct host_facts *)j->peer->facts, u->conf.name);
 	if (!other || !other->has_disk || v->bytes == 0)
 		return;
 	if (other->disk_bytes != v->bytes)
@@ -384,8 +384,9 @@ static void check_definition(const struct host_audit *j, const struct vt_unitcon
 	char path[HOST_DEFINITION_MAX];
 	const struct host_unit_facts *own =
 	    host_facts_unit((struct host_facts *)&j->host->own, u->name);
-	const struct host_unit_facts *other =
-	    j->peer->facts ? host_facts_unit((struct host_facts *)j->peer->facts, u->name) : NULL;
+	const struct host_unit_facts *other = NULL;
+	if (j->peer->facts)
+		other = host_facts_unit((struct host_facts *)j->peer->facts, u->name);
 	host_definition(u, path);
 	if (v->definition_error)
 		report_finding(j->out, FINDING_ERROR,

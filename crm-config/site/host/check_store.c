@@ -63,8 +63,9 @@ static void check_type(const struct host_audit *j, const struct vt_unitconf *u,
 static void check_space(const struct host_audit *j, const struct vt_unitconf *u,
 			const struct host_disk *d)
 {
-	const struct host_unit_facts *other =
-	    j->peer->facts ? host_facts_unit((struct host_facts *)j->peer->facts, u->name) : NULL;
+	const struct host_unit_facts *other = NULL;
+	if (j->peer->facts)
+		other = host_facts_unit((struct host_facts *)j->peer->facts, u->name);
 	unsigned percent = d->total ? (unsigned)(d->free_bytes * 100 / d->total) : 100;
 	if (percent < FREE_MIN_PERCENT)
 		report_finding(j->out, FINDING_WARNING,

@@ -111,7 +111,9 @@ static int hash_file(const char *path, size_t cap, char out[VT_HASH_MAX])
 {
 	char *text = malloc(cap);
 	struct vt_fail fail = {.code = 0};
-	int rc = text ? vt_read_file(path, text, cap, &fail) : -ENOMEM;
+	if (!text)
+		return ENOMEM;
+	int rc = vt_read_file(path, text, cap, &fail);
 	if (rc == 0)
 		vt_digest_text(text, out);
 	free(text);

@@ -50,7 +50,9 @@ struct host_libvirt *host_libvirt_open(char *problem, size_t cap)
 		l->conn = vm_libvirt_open(VT_LIBVIRT_URI);
 	else
 		l->conn = vm_libvirt_open_read_only(VT_LIBVIRT_URI);
-	l->domains = l->conn ? virConnectListAllDomains(l->conn, &l->domain, 0) : -1;
+	l->domains = -1;
+	if (l->conn)
+		l->domains = virConnectListAllDomains(l->conn, &l->domain, 0);
 	l->networks = l->secrets = l->filters = l->conn ? UNASKED : -1;
 	vt_xml_copy(problem, cap, l->domains < 0 ? virGetLastErrorMessage() : "");
 	return l;
@@ -170,8 +172,9 @@ static enum tristate has_value(const char *uuid)
 	struct stat st;
 	glob_t files = {.gl_pathc = 0};
 	snprintf(pattern, sizeof pattern, DEF_SECRET_DIR "/%s.*", uuid);
-	size_t count = glob(pattern, GLOB_NOSORT, NULL, &files) == 0 ? files.gl_pathc : 0,
-	       filled = 0;
+	size_t count = 0, filled = 0;
+	if (glob(pattern, GLOB_NOSORT, NULL, &files) == 0)
+		count = files.gl_pathc;
 	for (size_t i = 0; i < count; i++)
 		filled += stat(files.gl_pathv[i], &st) == 0 && st.st_size > 0;
 	globfree(&files);
@@ -192,7 +195,9 @@ static void ask_secret(struct host_libvirt *l, struct host_need *n)
 		vt_xml_copy(n->uuid, sizeof n->uuid, uuid);
 		n->here = TRISTATE_YES;
 		n->active = has_value(uuid);
-		char *xml = n->active == TRISTATE_NO ? virSecretGetXMLDesc(l->secret[i], 0) : NULL;
+		char *xml = NULL;
+		if (n->active == TRISTATE_NO)
+			xml = virSecretGetXMLDesc(l->secret[i], 0);
 		n->is_private = xml && strstr(xml, "private='yes'");
 		free(xml);
 	}

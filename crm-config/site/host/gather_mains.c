@@ -23,11 +23,14 @@ const char *host_mains_warning(const struct config_power *bmc, const char *host,
 				"status"},
 		   **word = argv + 4;
 	char output[2048] = "";
-	for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++)
-		if ((word[1] = config_power_option(bmc, flags[i][0]))) {
-			word[0] = flags[i][1];
-			word += 2;
-		}
+	for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++) {
+		const char *value = config_power_option(bmc, flags[i][0]);
+		if (!value)
+			continue;
+		word[0] = flags[i][1];
+		word[1] = value;
+		word += 2;
+	}
 	const struct vt_run how = {VT_CAPTURE, VT_DROP, .captured = output, .cap = sizeof output};
 	bool answers = argv[0] && strncmp(argv[0], VT_BMC_DIR, strlen(VT_BMC_DIR)) == 0 &&
 		       vt_run_with(argv, ANSWER_MS, &how) == 0;

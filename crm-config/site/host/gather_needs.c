@@ -108,9 +108,11 @@ enum tristate host_can_listen(const char *address, const char *port)
 	int fd = socket(a->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
 	if (fd >= 0)
 		setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &(int){1}, sizeof(int));
-	enum tristate here = fd >= 0 && bind(fd, a->ai_addr, a->ai_addrlen) == 0 ? TRISTATE_YES
-			     : errno == EADDRNOTAVAIL || errno == EADDRINUSE	 ? TRISTATE_NO
-										 : TRISTATE_UNKNOWN;
+	enum tristate here = TRISTATE_UNKNOWN;
+	if (fd >= 0 && bind(fd, a->ai_addr, a->ai_addrlen) == 0)
+		here = TRISTATE_YES;
+	else if (errno == EADDRNOTAVAIL || errno == EADDRINUSE)
+		here = TRISTATE_NO;
 	if (fd >= 0)
 		close(fd);
 	freeaddrinfo(a);
@@ -141,7 +143,10 @@ static void inspect_need(const struct host_domain *d, struct host_need *n)
 		n->here = has_module(n->name);
 		break;
 	case DEF_SERVER:
-		n->here = d->running || vt_server_answers(n->name) ? TRISTATE_YES : TRISTATE_NO;
+		if (d->running || vt_server_answers(n->name))
+			n->here = TRISTATE_YES;
+		else
+			n->here = TRISTATE_NO;
 		break;
 	case DEF_PROGRAM:
 	case DEF_TPM_TOOL:
@@ -156,12 +161,16 @@ static void inspect_need(const struct host_domain *d, struct host_need *n)
 		break;
 	case DEF_PORT:
 	case DEF_LISTEN_PORT:
-		n->here = d->running ? TRISTATE_YES : host_can_listen("0.0.0.0", n->name);
+		if (d->running)
+			n->here = TRISTATE_YES;
+		else
+			n->here = host_can_listen("0.0.0.0", n->name);
 		break;
 	case DEF_PROCESSOR:
-		n->here = strtoul(n->name, NULL, 10) < (unsigned long)get_nprocs_conf()
-			      ? TRISTATE_YES
-			      : TRISTATE_NO;
+		if (strtoul(n->name, NULL, 10) < (unsigned long)get_nprocs_conf())
+			n->here = TRISTATE_YES;
+		else
+			n->here = TRISTATE_NO;
 		break;
 	default: /* libvirt is asked for it, or it can't be looked up */
 		break;
@@ -205,8 +214,8 @@ static enum tristate is_here(const struct places *p, const struct vt_layer *l)
 {
 	if (!l->path[0] || l->error == ETIMEDOUT || (l->place == VT_IN_UNIT && !p->has_store))
 		return TRISTATE_UNKNOWN;
-	return (l->disk ? vm_needed_layer_is_missing(l) : l->error != 0) ? TRISTATE_NO
-									 : TRISTATE_YES;
+	bool missing = l->disk ? vm_needed_layer_is_missing(l) : l->error != 0;
+	return missing ? TRISTATE_NO : TRISTATE_YES;
 }
 
 static const char *source_of(const struct vt_layer *l)
@@ -244,8 +253,10 @@ static struct host_vdisk *defined_as(struct host_domain *d, const struct vt_laye
 static struct host_vdisk *disk_of(const struct places *p, const struct vt_layer *l)
 {
 	struct host_domain *d = p->d;
-	struct host_vdisk *v = p->live ? defined_as(d, l) : with_target(d, l->target);
-	if (v || !p->live || !l->disk->lasting)
+	if (!p->live)
+		return with_target(d, l->target);
+	struct host_vdisk *v = defined_as(d, l);
+	if (v || !l->disk->lasting)
 		return v;
 	bool defined = with_target(d, l->target) != NULL;
 	if (defined && l->place == VT_SHARED)
@@ -254,7 +265,8 @@ static struct host_vdisk *disk_of(const struct places *p, const struct vt_layer 
 	if (d->more_disks)
 		return NULL;
 	/* first, because it is the one to bring in */
-	memmove(d->disk + 1, d->disk, d->disks++ * sizeof *d->disk);
+	memmove(d->disk + 1, d->disk, d->disks * sizeof *d->disk);
+	d->disks++;
 	*d->disk = (struct host_vdisk){.file = true,
 				       .cache = "none",
 				       .writable = true,

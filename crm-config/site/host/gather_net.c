@@ -185,8 +185,9 @@ static enum tristate ask_corosync(const char *peer, unsigned ring)
 	char key[CMAP_KEYNAME_MAXLEN + 1];
 	uint8_t connected = 0;
 	cmap_handle_t map;
-	const struct vt_node *node =
-	    nodes && vt_nodes_load(nodes, NULL) == 0 ? vt_nodes_by_name(nodes, peer) : NULL;
+	const struct vt_node *node = NULL;
+	if (nodes && vt_nodes_load(nodes, NULL) == 0)
+		node = vt_nodes_by_name(nodes, peer);
 	if (node && cmap_initialize_map(&map, CMAP_MAP_STATS) == CS_OK) {
 		snprintf(key, sizeof key, "stats.knet.node%u.link%u.connected", node->id, ring);
 		if (cmap_get_uint8(map, key, &connected) == CS_OK)

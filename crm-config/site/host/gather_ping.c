@@ -39,8 +39,11 @@ static int open_echo(struct echo *e, const struct host_address *own,
 	/* PROBE: a path's MTU that the kernel has learnt is not heeded, it is what is to be found
 	 * out */
 	int probe = e->six ? IPV6_PMTUDISC_PROBE : IP_PMTUDISC_PROBE, on = 1;
-	int rc = e->six ? setsockopt(e->fd, IPPROTO_IPV6, IPV6_MTU_DISCOVER, &probe, sizeof probe)
-			: setsockopt(e->fd, IPPROTO_IP, IP_MTU_DISCOVER, &probe, sizeof probe);
+	int rc;
+	if (e->six)
+		rc = setsockopt(e->fd, IPPROTO_IPV6, IPV6_MTU_DISCOVER, &probe, sizeof probe);
+	else
+		rc = setsockopt(e->fd, IPPROTO_IP, IP_MTU_DISCOVER, &probe, sizeof probe);
 	if (rc == 0 && e->six)
 		rc = setsockopt(e->fd, IPPROTO_IPV6, IPV6_DONTFRAG, &on, sizeof on);
 	if (rc == 0)
@@ -170,15 +173,19 @@ enum host_port host_try_port(const struct host_address *own, const struct host_a
 		((struct sockaddr_in6 *)&to)->sin6_port = htons(port);
 	if (bind(fd, (const struct sockaddr *)&own->addr, own->len) == 0) {
 		struct pollfd p = {.fd = fd, .events = POLLOUT};
-		error = connect(fd, (const struct sockaddr *)&to, other->len) == 0 ? 0 : errno;
-		if (error == EINPROGRESS)
-			error = poll(&p, 1, limit_ms) == 1 &&
-					getsockopt(fd, SOL_SOCKET, SO_ERROR, &error, &size) == 0
-				    ? error
-				    : ETIMEDOUT;
-		got = error == 0	      ? HOST_PORT_OPEN
-		      : error == ECONNREFUSED ? HOST_PORT_REFUSED
-					      : HOST_PORT_SILENT;
+		if (connect(fd, (const struct sockaddr *)&to, other->len) != 0)
+			error = errno;
+		if (error == EINPROGRESS) {
+			bool ended = poll(&p, 1, limit_ms) == 1;
+			if (!ended || getsockopt(fd, SOL_SOCKET, SO_ERROR, &error, &size) != 0)
+				error = ETIMEDOUT;
+		}
+		if (error == 0)
+			got = HOST_PORT_OPEN;
+		else if (error == ECONNREFUSED)
+			got = HOST_PORT_REFUSED;
+		else
+			got = HOST_PORT_SILENT;
 	}
 	close(fd);
 	return got;

@@ -152,9 +152,12 @@ static void inspect_services(struct host_system *s)
 	char name[32];
 	for (int i = 0; i < HOST_SERVICES; i++) {
 		snprintf(name, sizeof name, "%s.service", names[i]);
-		s->boot[i] = !installed(names[i])	 ? HOST_BOOT_ABSENT
-			     : host_wanted_at_boot(name) ? HOST_BOOT_ON
-							 : HOST_BOOT_OFF;
+		if (!installed(names[i]))
+			s->boot[i] = HOST_BOOT_ABSENT;
+		else if (host_wanted_at_boot(name))
+			s->boot[i] = HOST_BOOT_ON;
+		else
+			s->boot[i] = HOST_BOOT_OFF;
 	}
 	s->guests_only_stop =
 	    guests_have("ON_BOOT", "ignore") && guests_have("ON_SHUTDOWN", "shutdown");
@@ -165,16 +168,14 @@ static void inspect_services(struct host_system *s)
 static void inspect_security(struct host_system *s)
 {
 	char text[64];
-	s->selinux = read_text("/sys/fs/selinux/enforce", text, sizeof text) && text[0] == '1'
-			 ? TRISTATE_YES
-			 : TRISTATE_NO;
+	bool enforcing = read_text("/sys/fs/selinux/enforce", text, sizeof text) && text[0] == '1';
+	s->selinux = enforcing ? TRISTATE_YES : TRISTATE_NO;
 	if (s->selinux == TRISTATE_YES &&
 	    read_text("/sys/fs/selinux/booleans/virt_use_fusefs", text, sizeof text))
 		s->selinux_fuse = text[0] == '1' ? TRISTATE_YES : TRISTATE_NO;
-	s->apparmor = read_text("/sys/module/apparmor/parameters/enabled", text, sizeof text) &&
-			      text[0] == 'Y'
-			  ? TRISTATE_YES
-			  : TRISTATE_NO;
+	bool confining = read_text("/sys/module/apparmor/parameters/enabled", text, sizeof text) &&
+			 text[0] == 'Y';
+	s->apparmor = confining ? TRISTATE_YES : TRISTATE_NO;
 	if (!read_text("/etc/apparmor.d/local/usr.lib.libvirt.virt-aa-helper", s->apparmor_local,
 		       sizeof s->apparmor_local))
 		s->apparmor_local[0] = '\0';
@@ -192,11 +193,11 @@ static void inspect_filters(struct host_system *s)
 {
 	char state[64] = "";
 	char *rules = malloc(RULES_MAX);
-	if (access("/usr/sbin/firewalld", X_OK) == 0)
-		s->firewalld = host_run("/usr/bin/systemctl", "is-active", "firewalld", state,
-					sizeof state) == 0
-				   ? TRISTATE_YES
-				   : TRISTATE_NO;
+	if (access("/usr/sbin/firewalld", X_OK) == 0) {
+		int code =
+		    host_run("/usr/bin/systemctl", "is-active", "firewalld", state, sizeof state);
+		s->firewalld = code == 0 ? TRISTATE_YES : TRISTATE_NO;
+	}
 	if (rules && host_run("/usr/sbin/nft", "list", "ruleset", rules, RULES_MAX) == 0)
 		s->nft_filters = host_nft_filters(rules) ? TRISTATE_YES : TRISTATE_NO;
 	free(rules);

@@ -36,7 +36,9 @@ static char *read_file(const char *path, struct host_domain *d)
 		close(fd);
 	d->doubted = doubt.code != 0;
 	char *text = malloc(VT_XML_MAX);
-	int rc = text ? vt_read_file(path, text, VT_XML_MAX, &fail) : -ENOMEM;
+	int rc = -ENOMEM;
+	if (text)
+		rc = vt_read_file(path, text, VT_XML_MAX, &fail);
 	if (rc == 0)
 		rc = host_domain_parse(d, text, &fail);
 	if (rc == 0)
@@ -54,8 +56,9 @@ static const char *lost_state(const struct vt_unitconf *u, struct def_vm *def,
 {
 	const struct vt_disks store = {.directory = u->directory,
 				       .at = VT_WORD("%s/data", u->store)};
-	const struct vm_missing_file *lack =
-	    saved->states.count ? vm_find_missing_files(def, store, saved) : NULL;
+	if (saved->states.count == 0)
+		return NULL;
+	const struct vm_missing_file *lack = vm_find_missing_files(def, store, saved);
 	while (lack && !lack->state)
 		lack = lack->next;
 	return lack ? lack->name : NULL;
@@ -121,8 +124,8 @@ void host_inspect_domain(struct host_libvirt *l, const struct vt_unitconf *u, co
 	if (persistent && (!file || saved_here)) {
 		xml = persistent;
 		d->disks = d->needs = 0;
-		d->source =
-		    host_domain_parse(d, persistent, &fail) == 0 ? HOST_S_LIBVIRT : HOST_S_NONE;
+		int rc = host_domain_parse(d, persistent, &fail);
+		d->source = rc == 0 ? HOST_S_LIBVIRT : HOST_S_NONE;
 	}
 	if (xml && d->source != HOST_S_NONE)
 		inspect_definition(l, u, xml, false, d);

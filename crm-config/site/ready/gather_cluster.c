@@ -116,7 +116,9 @@ static int ask_pacemaker(const struct ready_site *site, struct work *w, struct v
 	struct vt_fail why = {.code = 0};
 	uint64_t end_ns = vt_boottime_in_ms(READY_LIMIT_MS - ANSWER_MS);
 	w->cib_text = pacemaker_ask_cib(vt_ms_until(end_ns), &why);
-	w->now = w->cib_text ? pacemaker_ask(vt_ms_until(end_ns) + 1, &why) : NULL;
+	w->now = NULL;
+	if (w->cib_text)
+		w->now = pacemaker_ask(vt_ms_until(end_ns) + 1, &why);
 	if (!w->now && why.code == PACEMAKER_LATE)
 		return vt_fail(fail, -ETIMEDOUT,
 			       "Pacemaker on %s runs, but does not answer in time", site->self);
@@ -179,28 +181,35 @@ static const struct pacemaker_state *without_peer(struct ready_site *site, const
 	return &site->then;
 }
 
+static const char *witness_problem(const struct vt_kv *status)
+{
+	const char *witness = daemon_word(status, "witness");
+	if (!witness[0] || strcmp(witness, "reached") == 0)
+		return "";
+	if (strcmp(witness, "not-reached") == 0)
+		return "not reached";
+	return daemon_word(status, "witness-text");
+}
+
 /* All units that have this peer, from the first of them on. False: as ready_check_place. */
 static bool judge_pair(struct ready_site *site, const struct work *w, unsigned first,
 		       struct vt_ready *out)
 {
-	const char *witness = daemon_word(&w->status, "witness");
 	struct vt_ready survival = {.state = VT_READY_YES};
 	struct ready_cluster c = {
 	    .self = site->self,
 	    .peer = peer_of(site, first),
 	    .facts = &w->facts,
 	    .now = w->now,
-	    .witness_problem = !witness[0] || strcmp(witness, "reached") == 0 ? ""
-			       : strcmp(witness, "not-reached") == 0
-				   ? "not reached"
-				   : daemon_word(&w->status, "witness-text"),
+	    .witness_problem = witness_problem(&w->status),
 	    .twin_problem = w->twin.text,
 	    .twin_ms = w->twin_ms,
 	};
 	bool needed = false, explained = true;
 	for (unsigned i = first; i < site->units; i++)
 		needed = needed || ready_would_start_here(&c, &site->unit[i]);
-	c.then = needed ? without_peer(site, w, c.peer) : NULL;
+	if (needed)
+		c.then = without_peer(site, w, c.peer);
 	count_votes(&w->corosync, &c);
 	ready_check_survival(&c, &survival);
 	for (unsigned i = first; i < site->units; i++) {
@@ -216,9 +225,11 @@ static bool judge(struct ready_site *site, struct vt_ready *out, bool *explained
 		  struct vt_fail *fail)
 {
 	struct work *w = calloc(1, sizeof *w);
-	int rc = w ? find_out(site, w, fail) : vt_fail(fail, -ENOMEM, "there is no memory");
-	if (!w)
+	if (!w) {
+		vt_fail(fail, -ENOMEM, "there is no memory");
 		return false;
+	}
+	int rc = find_out(site, w, fail);
 	if (rc == 0)
 		find_resources(w, site);
 	for (unsigned i = 0; rc == 0 && i < site->units; i++)

@@ -60,7 +60,9 @@ bool ready_judge_host(struct ready_site *site, struct vt_ready *out, struct vt_f
 {
 	char problem[200] = "there is no memory";
 	struct work *w = calloc(1, sizeof *w);
-	struct host_libvirt *libvirt = w ? host_libvirt_open(problem, sizeof problem) : NULL;
+	struct host_libvirt *libvirt = NULL;
+	if (w)
+		libvirt = host_libvirt_open(problem, sizeof problem);
 	if (libvirt && !problem[0])
 		judge(site, w, libvirt, out);
 	/* What a connection that broke meanwhile has said is worth nothing. */

@@ -77,8 +77,11 @@ static int gather(struct work *w, struct vt_fail *fail)
 	char problem[200] = "there is no memory";
 	struct host_libvirt *libvirt = host_libvirt_open(problem, sizeof problem);
 	DEF_AUTO struct def_vm def = def_read_wrapped(w->text);
-	int rc = libvirt && !problem[0] ? host_domain_parse(&w->domain, w->text, fail)
-					: vt_fail(fail, -1, "libvirt does not answer: %s", problem);
+	int rc;
+	if (libvirt && !problem[0])
+		rc = host_domain_parse(&w->domain, w->text, fail);
+	else
+		rc = vt_fail(fail, -1, "libvirt does not answer: %s", problem);
 	if (rc == 0) {
 		w->domain.source = HOST_S_FILE;
 		host_libvirt_needs(libvirt, &w->unit, &def, &w->domain);
@@ -122,7 +125,9 @@ static void pass_networks(struct work *w)
 static bool trial_fails(const struct work *w)
 {
 	struct trial_result result;
-	int turn = w->untried || !trial_is_allowed(VT_HOST_CONF) ? -1 : trial_lock(TRIAL_TURN_MS);
+	if (w->untried || !trial_is_allowed(VT_HOST_CONF))
+		return false;
+	int turn = trial_lock(TRIAL_TURN_MS);
 	if (turn < 0)
 		return false;
 	trial_start(&w->unit, w->text, &result);
@@ -180,11 +185,13 @@ int ready_print_lacks(const char *host, const char *unit, const char *file, cons
 		     vt_unitconf_parse(&w->unit, unit, w->text, file, &fail) == 0 &&
 		     vt_read_file(definition, w->text, sizeof w->text, &fail) == 0 &&
 		     gather(w, &fail) == 0;
-	if (known)
-		snprintf(w->host.own.host, sizeof w->host.own.host, "%s", host);
-	else
+	if (!known) {
 		puts(fail.text);
-	int code = known ? judge(w) : 1;
+		free(w);
+		return 1;
+	}
+	snprintf(w->host.own.host, sizeof w->host.own.host, "%s", host);
+	int code = judge(w);
 	free(w);
 	return code;
 }

@@ -278,9 +278,11 @@ static enum ready_outcome outcome_of(const struct answer *a, unsigned units)
 static void take_answer(struct part *p, unsigned unit, const struct answer *a)
 {
 	struct vt_ready *verdict = &p->verdict[unit];
-	const char *command = a->fail.code == -EHOSTDOWN   ? p->if_down
-			      : a->fail.code == -ETIMEDOUT ? p->if_late
-							   : "vmtwin check";
+	const char *command = "vmtwin check";
+	if (a->fail.code == -EHOSTDOWN)
+		command = p->if_down;
+	else if (a->fail.code == -ETIMEDOUT)
+		command = p->if_late;
 	*verdict = a->done ? a->verdict[unit] : (struct vt_ready){.state = VT_READY_UNREPORTED};
 	vt_ready_note(verdict, a->done ? VT_READY_YES : VT_READY_DOUBT, p->cause,
 		      a->done ? "" : command, "%s", a->done ? "" : a->fail.text);

@@ -49,8 +49,9 @@ static bool find_answer(struct round *r, unsigned unit, const struct errand *err
 			*answer = r->site->answer[i];
 			return true;
 		}
-	int code =
-	    vt_boottime_ns() < r->end_ns ? errand_ask(errand, &output, &ignored) : -ETIMEDOUT;
+	if (vt_boottime_ns() >= r->end_ns)
+		return false;
+	int code = errand_ask(errand, &output, &ignored);
 	if (code == 0) {
 		answer->needs = needs;
 		vt_text_line(answer->obstacle, sizeof answer->obstacle, output);
@@ -131,9 +132,9 @@ static long expected_rate(virDomainPtr dom, const char *own_address)
 {
 	unsigned long limit_mib = 0;
 	long mbit = own_address ? host_speed_mbit(own_address) : 0, last = vt_move_rate_load();
-	long rate = mbit ? mbit * KIB_PER_MBIT : last ? last : USUAL_MBIT * KIB_PER_MBIT;
+	long rate = (mbit ? mbit : USUAL_MBIT) * KIB_PER_MBIT;
 	if (last)
-		rate = MIN(rate, last);
+		rate = mbit ? MIN(rate, last) : last;
 	if (virDomainMigrateGetMaxSpeed(dom, &limit_mib, 0) == 0 && limit_mib > 0 &&
 	    limit_mib <= (unsigned long)rate >> 10)
 		rate = (long)limit_mib << 10;

@@ -47,7 +47,9 @@ int ready_may_stop(const char *host, const char *unit)
 	struct vm_only_copy only;
 	char **names = NULL;
 	struct host_libvirt *libvirt = open_libvirt();
-	int code = 0, count = libvirt ? vt_unit_files(VT_UNIT_DIR, &names) : -1;
+	if (!libvirt)
+		return VT_READY_EXIT_UNKNOWN;
+	int code = 0, count = vt_unit_files(VT_UNIT_DIR, &names);
 	if (count < 0)
 		return VT_READY_EXIT_UNKNOWN;
 	virConnectPtr conn = host_libvirt_connection(libvirt);
@@ -112,8 +114,10 @@ int ready_may_start(const char *host, const char *unit, const char *file)
 				     .ready = &ready,
 				     .start = &start};
 	if (vt_unitconf_load(&w.unit, VT_UNIT_DIR, unit, NULL) < 0 ||
-	    vt_read_file(file, w.backup, sizeof w.backup, NULL) < 0 ||
-	    !(w.libvirt = open_libvirt()))
+	    vt_read_file(file, w.backup, sizeof w.backup, NULL) < 0)
+		return VT_READY_EXIT_UNKNOWN;
+	w.libvirt = open_libvirt();
+	if (!w.libvirt)
 		return VT_READY_EXIT_UNKNOWN;
 	snprintf(w.host.own.host, sizeof w.host.own.host, "%s", host);
 	host_inspect_memory(&w.host.vms.memory);

@@ -81,8 +81,12 @@ void ready_trials_start_due(struct ready_trials *t, const struct ready_site *sit
 	while (waitpid(-1, NULL, WNOHANG) > 0)
 		;
 	forget_explained(site, host);
-	int turn = is_quiet(t, site, round, basis) ? trial_lock(0) : -1;
-	for (unsigned n = 0; turn >= 0 && n < site->units && trial_now_ms() < end_ms; n++) {
+	if (!is_quiet(t, site, round, basis))
+		return;
+	int turn = trial_lock(0);
+	if (turn < 0)
+		return;
+	for (unsigned n = 0; n < site->units && trial_now_ms() < end_ms; n++) {
 		char path[TRIAL_PATH];
 		struct trial_record record;
 		unsigned i = t->next++ % site->units;
@@ -98,8 +102,7 @@ void ready_trials_start_due(struct ready_trials *t, const struct ready_site *sit
 			begin(unit, path, master_fd);
 		break;
 	}
-	if (turn >= 0)
-		close(turn);
+	close(turn);
 }
 
 int ready_try_unit(const char *name)

@@ -100,9 +100,11 @@ static int put_line(struct setup *s, const char *host, const struct config_power
 	char key[VT_UNITFILE_KEY_MAX], line[2 * sizeof *p];
 	size_t len = (size_t)snprintf(line, sizeof line, "%s", p->agent);
 	for (const struct config_option *o = p->option; o < p->option + p->options; o++) {
-		const char *quote = strchr(o->value, '"')	   ? "'"
-				    : strpbrk(o->value, " \t#,;'") ? "\""
-								   : "";
+		const char *quote = "";
+		if (strchr(o->value, '"'))
+			quote = "'";
+		else if (strpbrk(o->value, " \t#,;'"))
+			quote = "\"";
 		if (o->value[0])
 			len += (size_t)snprintf(line + len, sizeof line - len, " %s=%s%s%s",
 						o->name, quote, o->value, quote);
@@ -243,9 +245,9 @@ enum setup_power setup_bmc_do(struct setup *s, const char *host, const char *act
 /* An agent ignores an option that it does not know. */
 static int knows_options(struct setup *s, const char *agent, const struct config_power *p)
 {
-	xmlDoc *doc = setup_try(s, NULL, ARGV(agent, "-o", "metadata")) == 0
-			  ? vt_xml_read(strchrnul(s->output, '<'))
-			  : NULL;
+	if (setup_try(s, NULL, ARGV(agent, "-o", "metadata")) != 0)
+		return 0;
+	xmlDoc *doc = vt_xml_read(strchrnul(s->output, '<'));
 	const xmlNode *known = doc ? vt_xml_child(xmlDocGetRootElement(doc), "parameters") : NULL;
 	int rc = 0;
 	for (const struct config_option *o = p->option; known && o < p->option + p->options; o++) {

@@ -134,8 +134,11 @@ static int take_present_vote(struct setup *s)
 	if (s->model.site.device_host[0] || s->model.site.witness[0])
 		return 0;
 	vt_unitfile_value(VT_CONF_DIR, "vmtwind", "witness", witness, sizeof witness);
-	int rc = s->corosync.device ? put_device(s, s->corosync.device_host)
-				    : put(s, "witness", witness);
+	int rc;
+	if (s->corosync.device)
+		rc = put_device(s, s->corosync.device_host);
+	else
+		rc = put(s, "witness", witness);
 	if (rc < 0)
 		return rc;
 	return load(s);

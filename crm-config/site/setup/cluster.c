@@ -72,8 +72,11 @@ int setup_create_cluster(struct setup *s)
 		return setup_fail(s,
 				  "%s has the cluster already, which this host must join instead",
 				  s->peer);
-	int rc = s->there == SETUP_PAIR ? setup_write(s, VT_COROSYNC_CONF, s->peer_corosync, 0644)
-					: run_cluster_setup(s);
+	int rc;
+	if (s->there == SETUP_PAIR)
+		rc = setup_write(s, VT_COROSYNC_CONF, s->peer_corosync, 0644);
+	else
+		rc = run_cluster_setup(s);
 	s->here = SETUP_PAIR;
 	if (rc < 0)
 		return rc;

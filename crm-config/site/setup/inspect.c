@@ -35,9 +35,13 @@ static int read_cib(struct setup *s)
 	if (why.code == PACEMAKER_LATE)
 		return setup_fail(s, "%s", why.text);
 	s->running = text;
-	if (!text && !(text = malloc(CONFIG_CIB_BYTES_MAX)))
-		return setup_fail(s, "out of memory");
-	int rc = s->running ? 0 : vt_read_file(CIB_FILE, text, CONFIG_CIB_BYTES_MAX, &s->fail);
+	int rc = 0;
+	if (!s->running) {
+		text = malloc(CONFIG_CIB_BYTES_MAX);
+		if (!text)
+			return setup_fail(s, "out of memory");
+		rc = vt_read_file(CIB_FILE, text, CONFIG_CIB_BYTES_MAX, &s->fail);
+	}
 	if (rc == 0)
 		rc = config_cib_parse(&s->cib, text, CIB_FILE, &s->fail);
 	free(text);
@@ -222,9 +226,12 @@ static int find_files(struct setup *s)
 		return setup_fail(s, "--password-file names no file; write the password into one");
 	for (unsigned i = 0; i < files->count; i++) {
 		const struct setup_list one = {1, {files->item[i]}};
-		const char *own = setup_for_host(&one, s->self),
-			   *other = setup_for_host(&one, s->peer);
-		if (!setup_exists(own ? own : other ? other : files->item[i]))
+		const char *file = setup_for_host(&one, s->self);
+		if (!file)
+			file = setup_for_host(&one, s->peer);
+		if (!file)
+			file = files->item[i];
+		if (!setup_exists(file))
 			return setup_fail(s,
 					  "--bmc-password-file names no file; write the password "
 					  "into one, and give FILE, %s=FILE or %s=FILE",
@@ -266,7 +273,12 @@ int setup_inspect_hosts(struct setup *s)
 	if (setup_wait(s, s->here == SETUP_PAIR ? PCSD_START_MS : 0, both_have_pcsd) < 0)
 		return -EINVAL;
 	name_cluster(s);
-	if ((s->here == SETUP_PAIR ? fits_cluster(s) : setup_find_rings(s)) < 0)
+	int rc;
+	if (s->here == SETUP_PAIR)
+		rc = fits_cluster(s);
+	else
+		rc = setup_find_rings(s);
+	if (rc < 0)
 		return -EINVAL;
 	s->authorised = s->here == SETUP_PAIR &&
 			setup_try(s, NULL, PCS("status", "pcsd", s->host[0], s->host[1])) == 0;

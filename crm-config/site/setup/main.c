@@ -46,7 +46,9 @@ static int set_up(struct setup *s)
 		return -EBUSY;
 	if (mkdir(SETUP_SCRATCH, 0700) < 0)
 		return setup_fail(s, "cannot make " SETUP_SCRATCH ": %s", strerror(errno));
-	int rc = setup_inspect_hosts(s) < 0 ? -EINVAL : setup_take_steps(s);
+	int rc = -EINVAL;
+	if (setup_inspect_hosts(s) >= 0)
+		rc = setup_take_steps(s);
 	if (setup_remove(s, SETUP_SCRATCH) < 0)
 		return -EIO;
 	return rc;
@@ -59,10 +61,12 @@ static enum exit_code run(const struct vt_call *call)
 		return EX_BAD_USAGE;
 	if (set_up(s) == 0)
 		return EX_DONE;
-	return vt_error(EX_FAILED, "%s%s", s->fail.text,
-			s->finished  ? ""
-			: s->changed ? ". When that is corrected, the same command finishes the job"
-				     : "; nothing was changed");
+	const char *outcome = "; nothing was changed";
+	if (s->finished)
+		outcome = "";
+	else if (s->changed)
+		outcome = ". When that is corrected, the same command finishes the job";
+	return vt_error(EX_FAILED, "%s%s", s->fail.text, outcome);
 }
 
 /* What vmtwin-errands runs for the other host's setup. */

@@ -44,10 +44,14 @@ int setup_run(struct setup *s, const char *input, const char *const argv[])
 	if (code == 0)
 		return 0;
 	fputs(s->output, stderr);
-	return setup_fail(s, "%s has failed: %s", argv[0],
-			  code > 0	    ? "see its words above"
-			  : code == -ECHILD ? "it was killed"
-					    : strerror(-code));
+	const char *why;
+	if (code > 0)
+		why = "see its words above";
+	else if (code == -ECHILD)
+		why = "it was killed";
+	else
+		why = strerror(-code);
+	return setup_fail(s, "%s has failed: %s", argv[0], why);
 }
 
 int setup_need_program(struct setup *s, const char *path, const char *package)
@@ -156,7 +160,9 @@ int setup_write(struct setup *s, const char *path, const char *text, mode_t mode
 {
 	char dir[DIR_PATH_MAX];
 	dir_parent(dir, path);
-	int rc = setup_exists(dir) ? 0 : dir_make(dir, 0700);
+	int rc = 0;
+	if (!setup_exists(dir))
+		rc = dir_make(dir, 0700);
 	if (rc == 0)
 		rc = vt_put_file(dir, strrchr(path, '/') + 1, text, mode);
 	if (rc < 0)

@@ -15,11 +15,13 @@ static char *corrected_hosts(const struct setup *s)
 {
 	char before[VT_CONF_FILE_MAX], *after = NULL;
 	size_t len;
-	FILE *out = vt_read_file(HOSTS_FILE, before, sizeof before, NULL) == 0
-			? open_memstream(&after, &len)
-			: NULL;
-	bool found = out && setup_correct_hosts(out, before, s->self, s->address[s->me]);
-	if (out && fclose(out) == 0 && found)
+	if (vt_read_file(HOSTS_FILE, before, sizeof before, NULL) != 0)
+		return NULL;
+	FILE *out = open_memstream(&after, &len);
+	if (!out)
+		return NULL;
+	bool found = setup_correct_hosts(out, before, s->self, s->address[s->me]);
+	if (fclose(out) == 0 && found)
 		return after;
 	free(after);
 	return NULL;
@@ -36,7 +38,9 @@ static bool name_is_due(struct setup *s)
 static int correct_name(struct setup *s)
 {
 	char *text = corrected_hosts(s);
-	int rc = text ? setup_write(s, HOSTS_FILE, text, 0644) : 0;
+	if (!text)
+		return 0;
+	int rc = setup_write(s, HOSTS_FILE, text, 0644);
 	free(text);
 	return rc;
 }
@@ -241,7 +245,9 @@ int setup_take_steps(struct setup *s)
 	setup_print_site(s);
 	if (setup_preview(s) < 0)
 		return -EINVAL;
-	int rc = take(s, leads ? due | plan(s, LEADS) : due);
+	if (leads)
+		due |= plan(s, LEADS);
+	int rc = take(s, due);
 	if (rc < 0 || s->options.dry_run)
 		return rc;
 	if (!leads) {

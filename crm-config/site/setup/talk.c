@@ -24,9 +24,13 @@ const char *setup_ask(const char *fmt, ...)
 	va_end(ap);
 	putchar(' ');
 	fflush(stdout);
-	const char *answer =
-	    getline(&line, &cap, stdin) < 0 ? "" : vt_conf_trim(strsep(&(char *){line}, "\r\n"));
-	answer = answer[0] ? strndup(answer, SETUP_LINE_MAX - 1) : NULL;
+	const char *answer = NULL;
+	if (getline(&line, &cap, stdin) >= 0) {
+		line[strcspn(line, "\r\n")] = '\0';
+		const char *trimmed = vt_conf_trim(line);
+		if (trimmed[0])
+			answer = strndup(trimmed, SETUP_LINE_MAX - 1);
+	}
 	free(line);
 	return answer;
 }

@@ -85,9 +85,9 @@ static int use_device(struct setup *s, const char *of, const char *against)
 /* Until it gets another address, or passes this test. */
 static void disarm(struct setup *s, const char *host)
 {
+	int rc = use_device(s, host, CONFIG_WRONG_BMC);
 	printf("%s: the fence device of %s %s\n", s->self, host,
-	       use_device(s, host, CONFIG_WRONG_BMC) == 0 ? "is not used until it is corrected"
-							  : "is STILL in use");
+	       rc == 0 ? "is not used until it is corrected" : "is STILL in use");
 }
 
 static int handle_swapped_bmcs(struct setup *s)

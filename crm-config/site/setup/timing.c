@@ -42,7 +42,8 @@ bool setup_applies_first(struct setup *s)
 /* A failure is ignored here: setup_meet_peer then reports that the hosts' settings differ. */
 int setup_share_timing(struct setup *s)
 {
-	setup_errand(s, setup_wants_fast_timing(s) ? "setup-fast" : "setup-normal");
+	bool fast = setup_wants_fast_timing(s);
+	setup_errand(s, fast ? "setup-fast" : "setup-normal");
 	return 0;
 }
 
@@ -68,11 +69,12 @@ int setup_answer_normal(struct setup *s)
  * are set. */
 int setup_time_units(struct setup *s)
 {
-	const char *setting = setup_wants_fast_timing(s) ? "timing=fast" : "timing=normal";
+	bool fast = setup_wants_fast_timing(s);
+	const char *setting = fast ? "timing=fast" : "timing=normal";
 	for (int all = 0; all < 2; all++)
 		for (const struct config_unit *u = s->model.unit;
 		     u < s->model.unit + s->model.units; u++)
-			if (!u->conf.drbd && (all || u->conf.fast != setup_wants_fast_timing(s)) &&
+			if (!u->conf.drbd && (all || u->conf.fast != fast) &&
 			    setup_run(s, NULL, ARGV(VMTWIN, "set", u->conf.name, setting)) < 0)
 				return -EIO;
 	if (config_model_load(&s->model, VT_SITE_CONF, VT_UNIT_DIR, &s->fail) < 0)
@@ -84,9 +86,9 @@ int setup_draft_times(struct setup *s)
 {
 	static const char draft[] = SETUP_DRAFT;
 	const struct vt_cluster_timing t = config_model_timing(&s->model);
+	bool fast = setup_wants_fast_timing(s);
 	/* A token that somebody has made longer or shorter still is left alone. */
-	bool token = setup_wants_fast_timing(s) ? s->corosync.token_ms > t.token_ms
-						: s->corosync.token_ms < t.token_ms;
+	bool token = fast ? s->corosync.token_ms > t.token_ms : s->corosync.token_ms < t.token_ms;
 	if (token && setup_run(s, NULL,
 			       PCS("cluster", "config", "update", "totem",
 				   VT_WORD("token=%u", t.token_ms), "--corosync_conf", draft)) < 0)
