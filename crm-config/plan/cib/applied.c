@@ -20,7 +20,7 @@ static xmlNode *clone_of(const xmlDoc *doc, const char *unit)
 	return found;
 }
 
-/* False: it is no such note. */
+/* Parses a clone's description. Returns false if config_applied_record() did not write it. */
 static bool parse(const char *text, struct config_applied *out)
 {
 	char when[32];

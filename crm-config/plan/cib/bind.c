@@ -18,7 +18,9 @@ static bool in_sets(const xmlNode *constraint, const struct config_resource *r)
 	return false;
 }
 
-/* A constraint of sets that names both: what it means for them isn't looked at. */
+/*
+ * Returns true if a constraint's resource sets name both. What it means for them is not evaluated.
+ */
 static bool binds_in_sets(const xmlNode *n, const struct config_resource *vm,
 			  const struct config_resource *copy)
 {
@@ -35,7 +37,7 @@ static bool keeps_together(const xmlNode *n, const struct config_resource *vm,
 	       config_score_parse(vt_xml_attr(n, "score")) >= CONFIG_SCORE_INFINITY;
 }
 
-/* By kind; old ones have a score for it. */
+/* An order is mandatory by its kind. Old constraints have a score in place of a kind. */
 static bool is_mandatory(const xmlNode *order)
 {
 	const char *kind = vt_xml_attr(order, "kind"), *score = vt_xml_attr(order, "score");
@@ -70,7 +72,7 @@ bool config_may_migrate(const xmlNode *primitive)
 				 false);
 }
 
-/* A VM on DRBD doesn't name its unit to the agent, but has its name. */
+/* A VM on DRBD has no unit parameter, so its id is taken for the unit's name. */
 static const struct config_resource *copy_of(const struct config_cib *cib,
 					     const struct config_resource *vm)
 {

@@ -14,14 +14,19 @@
 #include "crm-config/plan/cib/fall_back.h"
 
 #define PROMOTE_MS 90000 /* at least */
-/* More than a promoted copy's score (1000), less what a copy in sync has (600), and the VM's
- * stickiness: it moves back. Only while that host's copy is in sync. */
+/*
+ * The score of a preferred host. It exceeds a promoted copy's score (1000), minus that of a copy in
+ * sync (600), plus the VM's stickiness, so the VM moves back. It applies only while that host's
+ * copy is in sync.
+ */
 #define PREFER_SCORE "1000"
 #define PREFER_SCORE_LIVE "5000" /* Pacemaker 2 counts the stickiness several times */
 #define PREFER_MIN_COPY_SCORE "600"
 #define STICKINESS "100"
-/* More than those two scores differ: `pcs resource move` refuses if the VM would return by the
- * scores from before the move. */
+/*
+ * This exceeds the difference between the scores of a promoted copy and a copy in sync, because
+ * `pcs resource move` refuses if the VM would return by the scores from before the move.
+ */
 #define STICKINESS_LIVE "450"
 
 static xmlNode *clone_of(xmlNode *resources, const char *id)
@@ -55,8 +60,10 @@ static xmlNode *first_in(xmlNode *clone, xmlNode *prim)
 	return prim;
 }
 
-/* What keeps two copies: the mirror, or DRBD. Its agent, the parameter that names the unit, and how
- * long its operations may take; a NULL there is worked out for each unit. */
+/*
+ * Describes a replication backend, the mirror or DRBD: its agent, the parameter that names the
+ * unit, and its operations. A timeout of NULL is computed for each unit.
+ */
 static const struct copier {
 	const char *provider, *type, *unit;
 	struct op {
@@ -89,8 +96,10 @@ static void seconds(char *out, size_t cap, uint32_t s)
 	snprintf(out, cap, "%us", s);
 }
 
-/* A promotion may have to outdate the other copy, and to wait until that one's host is fenced: the
- * sum of `vmtwin-config check`. */
+/*
+ * A promotion may have to outdate the other copy, and to wait until that copy's host is fenced.
+ * `vmtwin-config check` computes the same sum.
+ */
 static uint32_t promote_s(const struct config_model *m, const struct config_wanted *wanted,
 			  const struct config_unit *u)
 {
@@ -109,8 +118,10 @@ static xmlNode *copies(xmlNode *resources, const struct copier *c, const char *u
 	xmlNode *n = first_in(clone, element_primitive(clone, id, "ocf", c->provider, c->type));
 	element_param(n, c->unit, "%s", unit);
 	element_meta(n, "failure-timeout", "10min");
-	/* When two partitions meet, Pacemaker may count one failure three times: as it happens, as
-	 * the histories are merged, and as the new DC cancels the monitor that has failed. */
+	/*
+	 * When two partitions meet, Pacemaker may count one failure three times: as it happens, as
+	 * the histories are merged, and as the new DC cancels the monitor that has failed.
+	 */
 	element_meta(n, "migration-threshold", "5");
 	for (const struct op *op = c->op; op < c->op + sizeof c->op / sizeof c->op[0] && op->name;
 	     op++)
@@ -119,8 +130,10 @@ static xmlNode *copies(xmlNode *resources, const struct copier *c, const char *u
 	return clone;
 }
 
-/* Tries that are given need so long; a guest that installs updates gets what a cluster's shutdown
- * can wait for. */
+/*
+ * If stop_tries is set, the timeout covers those tries. Otherwise a guest that installs updates
+ * gets as long as a cluster's shutdown can wait.
+ */
 static uint32_t stop_timeout_s(const struct config_unit *u)
 {
 	uint32_t asked_s = u->stop_tries * u->stop_interval_s;
@@ -132,13 +145,15 @@ static uint32_t stop_timeout_s(const struct config_unit *u)
 static void vm(xmlNode *resources, const struct config_unit *u, bool live)
 {
 	char start[24], stop[24], leave[24], arrive[24];
-	/* What the tries take at least, and what libvirt and QEMU need beside them (ocf:vmtwin:vm's
-	 * own advice for the defaults). */
+	/*
+	 * The timeout covers the tries, and the time that libvirt and QEMU need besides. For the
+	 * defaults, this is what ocf:vmtwin:vm itself advises.
+	 */
 	uint32_t start_s = u->start_tries * u->start_interval_s;
 	start_s = (start_s > 25 ? start_s + 65 : 90) + u->start_delay_s;
 	seconds(start, sizeof start, start_s);
 	seconds(stop, sizeof stop, stop_timeout_s(u));
-	/* A VM that can't move live is shut down by the one, and started by the other. */
+	/* A VM that cannot move live is shut down by migrate_to, and started by migrate_from. */
 	seconds(leave, sizeof leave, stop_timeout_s(u) + VT_MOVE_CLUSTER_S);
 	seconds(arrive, sizeof arrive, start_s + PROMOTE_MS / 1000);
 	xmlNode *n = element_primitive(resources, u->conf.name, "ocf", "vmtwin", "vm");
@@ -170,7 +185,7 @@ static void vm(xmlNode *resources, const struct config_unit *u, bool live)
 	if (live)
 		element_meta(n, "allow-migrate", "true");
 	element_meta(n, "failure-timeout", "%s", u->restart_window);
-	/* the failure that moves it is one more */
+	/* The failure that moves the VM comes on top of the restarts. */
 	element_meta(n, "migration-threshold", "%u", u->restarts + 1);
 	element_meta(n, "priority", "10");
 	element_meta(n, "resource-stickiness", "%s", live ? STICKINESS_LIVE : STICKINESS);
@@ -214,8 +229,8 @@ static void one_way(xmlNode *order_, const char *kind)
 }
 
 /*
- * Pacemaker migrates nothing whose stop a demotion implies. So a VM that moves live has the two
- * directions of "promote, then start" one by one.
+ * Pacemaker does not migrate a resource whose stop is implied by a demotion. So a VM that moves
+ * live gets two one-way constraints in place of a symmetrical "promote, then start".
  */
 static void in_order(xmlNode *constraints, const char *vm_id, const char *clone, bool live)
 {
@@ -249,7 +264,7 @@ static void prefers(xmlNode *constraints, const struct config_site *site,
 	element_expression(r, 1, score, "gte", "number", PREFER_MIN_COPY_SCORE);
 }
 
-/* Addresses of both kinds: the agent refuses to ask fping for them. */
+/* Returns true if the list mixes IPv6 and other addresses. The agent refuses to use fping then. */
 static bool is_mixed(const char *addresses)
 {
 	bool six = false, other = false;
@@ -312,7 +327,9 @@ static void build_unit(xmlNode *resources, xmlNode *constraints, const struct co
 	xmlNode *both =
 	    copies(resources, u->conf.drbd ? &drbd : &mirror, u->conf.name, id, promote);
 	bool live = moves_live(m, wanted, u);
-	/* Else the orders hold for migrate_to too, which would then wait for its own end. */
+	/*
+	 * Without clone-min, the orders also apply to migrate_to, which would wait for its own end.
+	 */
 	if (live)
 		element_meta(both, "clone-min", "1");
 	vm(resources, u, live);
@@ -326,8 +343,10 @@ static void build_unit(xmlNode *resources, xmlNode *constraints, const struct co
 		keep_off_others(constraints, site, u, clone);
 }
 
-/* VMs that are started at the same time are started in that order; otherwise neither depends on the
- * other. */
+/*
+ * VMs that are started at the same time are started in that order; otherwise neither depends on the
+ * other.
+ */
 static void start_in_order(xmlNode *constraints, const struct config_model *m,
 			   const struct config_wanted *wanted)
 {
@@ -399,7 +418,7 @@ xmlDoc *config_cib_build(const struct config_model *m, const struct config_wante
 		xmlUnlinkNode(topology);
 		xmlFreeNode(topology);
 	}
-	/* Of a wrong value the caller hears when it checks the result. */
+	/* The caller learns of an invalid value when it checks the result. */
 	if (wanted->site && config_configure_fallback_fencing(doc, m, NULL) == -ENOMEM) {
 		xmlFreeDoc(doc);
 		return NULL;

@@ -33,12 +33,12 @@ struct config_wanted {
 	/* Set migration-limit, because the cluster has no value of its own. */
 	bool one_move;
 	bool others; /* the cluster has more hosts than the two: units keep off them */
-	/* What is known of the cluster that runs. */
-	/* what corosync works with, if that is slower than the unit files say; NULL: not known */
+	/* The following fields describe the running cluster. */
+	/* corosync's actual times, used if they are slower than the unit files'; NULL: unknown. */
 	const struct vt_cluster_timing *timing;
 	bool pauses; /* guests outlast an outage of the network: outage.h */
 	bool twin;   /* fence_vmtwin is configured, whoever did it */
-	/* without site: the priority-fencing-delay that the cluster's own devices lack; 0: none */
+	/* Without site: the priority-fencing-delay that the cluster's devices need; 0: none. */
 	uint32_t delay_s;
 };
 

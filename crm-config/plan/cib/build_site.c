@@ -7,12 +7,14 @@
 #include "crm-config/plan/cib/cib.h"
 #include "crm-config/plan/cib/element.h"
 
-/* Against the first host, where priorities may be equal; the delay by priority has to be twice that
- * at least. */
+/*
+ * DELAY_BASE delays the fencing of the first host where both may have the same priority. The delay
+ * by priority must then be at least twice as long.
+ */
 #define DELAY_BASE "2s"
 #define PRIORITY_DELAY "2s"
 #define PRIORITY_DELAY_LONG "4s"
-#define STEP_S 10 /* timeouts are rounded up to that: easier to read */
+#define STEP_S 10 /* timeouts are rounded up to a multiple of this, for readability */
 
 static void avoids(xmlNode *constraints, const char *rsc, const char *host)
 {
@@ -28,7 +30,7 @@ static void power_id(const struct config_site *site, int level, int host, char *
 	snprintf(out, cap, "power%s-%s", level ? "2" : "", site->host[host]);
 }
 
-/* Somebody has decided which host is shot later: there must be no second delay against that one. */
+/* If the administrator has chosen which host is fenced later, no second delay may counteract it. */
 static bool delay_is_given(const struct config_site *site)
 {
 	for (int l = 0; l < CONFIG_FENCE_LEVELS; l++)
@@ -39,8 +41,11 @@ static bool delay_is_given(const struct config_site *site)
 	return false;
 }
 
-/* Both hosts may have VMs, and weigh the same then: priority-fencing-delay decides nothing. One of
- * the two is shot later in any case. A site's file is applied before its units are known. */
+/*
+ * If both hosts may have VMs, their priorities may be equal, and priority-fencing-delay decides
+ * nothing. One host must then always be fenced later. This is assumed for any site with a site
+ * file, because that is applied before its units are known.
+ */
 static bool may_weigh_the_same(const struct config_model *m)
 {
 	return (m->units > 1 || m->site.has_file) && !m->site.device_host[0];
@@ -96,7 +101,7 @@ static void twin(xmlNode *resources, const struct config_model *m,
 	element_operation(n, "monitor", "60s", NULL, NULL);
 }
 
-/* In their order; where there is one device only, the order needs no saying. */
+/* Adds the host's fencing levels in order. A single device needs no levels. */
 static void levels(xmlNode *topology, const struct config_model *m, int host)
 {
 	const struct config_site *site = &m->site;
@@ -115,8 +120,10 @@ static void levels(xmlNode *topology, const struct config_model *m, int host)
 		element_level(topology, site->host[host], index, CONFIG_TWIN);
 }
 
-/* That fencing is on needs no saying: it is Pacemaker's default, and newer ones warn of the name
- * that older ones know. */
+/*
+ * stonith-enabled is not set: it is Pacemaker's default, and newer versions warn about the name
+ * that older ones know.
+ */
 void config_build_site(xmlNode *config, xmlNode *resources, xmlNode *constraints, xmlNode *topology,
 		       const struct config_model *m, const struct config_wanted *wanted)
 {
@@ -136,8 +143,10 @@ void config_build_site(xmlNode *config, xmlNode *resources, xmlNode *constraints
 			element_only_on(constraints, site, CONFIG_TWIN);
 	}
 	element_property(config, "no-quorum-policy", wanted->pauses ? "freeze" : "stop");
-	if (shoot && !site->device_host[0]) /* both would shoot at the same moment: the one with the
-					       VM first */
+	/*
+	 * Both hosts would fence each other at the same moment, so the one with the VM goes first.
+	 */
+	if (shoot && !site->device_host[0])
 		element_property(config, "priority-fencing-delay",
 				 may_weigh_the_same(m) ? PRIORITY_DELAY_LONG : PRIORITY_DELAY);
 }

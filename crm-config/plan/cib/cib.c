@@ -69,7 +69,7 @@ bool config_list_has(const char *list, const char *word)
 	return false;
 }
 
-/* The value of host in "host1:VALUE;host2:VALUE", its length in len; NULL: not in it. */
+/* Returns host's value in "host1:VALUE;host2:VALUE" and sets *len, or NULL if it has none. */
 static const char *map_value(const char *map, const char *host, size_t *len)
 {
 	size_t n = strlen(host);

@@ -66,8 +66,8 @@ struct config_device {
 
 struct config_level {
 	unsigned index;
-	char target[CONFIG_ID_MAX]; /* "": by pattern or attribute, which this check doesn't
-				       evaluate */
+	/* The host's name; "" for a pattern or an attribute, which this check does not evaluate. */
+	char target[CONFIG_ID_MAX];
 	unsigned count;
 	char device[CONFIG_LEVEL_DEVICES_MAX][CONFIG_ID_MAX];
 };
@@ -78,14 +78,14 @@ struct config_location {
 	char id[CONFIG_ID_MAX], rsc[CONFIG_ID_MAX], node[CONFIG_ID_MAX];
 	int score;
 	bool rule; /* depends on a rule, which this check doesn't evaluate */
-	/* The one rule that is evaluated: it may run only on these hosts. "": no such rule. */
+	/* The only rule that is evaluated limits the resource to these hosts. "": no such rule. */
 	char only[CONFIG_ONLY_HOSTS][CONFIG_ID_MAX];
 };
 
 /* A vmtwin resource, or a DRBD resource (which need not belong to a unit). */
 struct config_resource {
-	char id[CONFIG_ID_MAX], unit[CONFIG_ID_MAX]; /* unit: DRBD's resource is called so */
-	char in[CONFIG_ID_MAX]; /* the clone or group that it lies in, the outermost; "": none */
+	char id[CONFIG_ID_MAX], unit[CONFIG_ID_MAX]; /* for DRBD, unit is its resource's name */
+	char in[CONFIG_ID_MAX]; /* the outermost clone or group that contains it; "": none */
 	/* True for ocf:vmtwin:mirror and ocf:linbit:drbd, false for ocf:vmtwin:vm. */
 	bool mirror;
 	bool drbd;
@@ -104,23 +104,24 @@ struct config_resource {
 	char stop_on_fail[CONFIG_ID_MAX], demote_on_fail[CONFIG_ID_MAX];
 };
 
-/* An arrangement of groups and constraints that would leave a VM off. What the VM needs may be
- * several constraints away from it. */
+/*
+ * An arrangement of groups and constraints that would leave a VM off. What the VM needs may be
+ * several constraints away from it. The names in the comments are fields of struct config_obstacle.
+ */
 enum config_obstacle_kind {
-	CONFIG_OBSTACLE_NOT_COLOCATED, /* it needs other, which does not follow its copy; rsc: that,
-				      or its group */
-	CONFIG_OBSTACLE_OTHER_COPY,    /* it needs the promoted clone rsc, which its copy does not
-					* follow
-					*/
-	CONFIG_OBSTACLE_BANNED,	       /* by keeps rsc off the host other */
-	CONFIG_OBSTACLE_APART,	       /* by keeps rsc off the host that runs other */
-	CONFIG_OBSTACLE_DISABLED,      /* it needs rsc */
-	CONFIG_OBSTACLE_ORDER_CYCLE,   /* by starts rsc after other, which waits for rsc */
+	/* The VM needs `other`, which does not follow its copy. rsc is `other` or its group. */
+	CONFIG_OBSTACLE_NOT_COLOCATED,
+	/* The VM needs the promoted clone rsc, which its copy does not follow. */
+	CONFIG_OBSTACLE_OTHER_COPY,
+	CONFIG_OBSTACLE_BANNED,	     /* by keeps rsc off the host other */
+	CONFIG_OBSTACLE_APART,	     /* by keeps rsc off the host that runs other */
+	CONFIG_OBSTACLE_DISABLED,    /* the VM needs rsc, which is disabled */
+	CONFIG_OBSTACLE_ORDER_CYCLE, /* by starts rsc after other, which waits for rsc */
 };
 
 struct config_obstacle {
 	enum config_obstacle_kind kind;
-	unsigned vm; /* its place among the resources */
+	unsigned vm; /* the VM's index in config_cib.resource */
 	char by[CONFIG_ID_MAX], rsc[CONFIG_ID_MAX], other[CONFIG_ID_MAX];
 };
 
@@ -184,7 +185,7 @@ struct config_cib {
 	char other[CONFIG_ID_MAX];	   /* the first of them */
 	int other_priority;		   /* the highest of theirs; at least 0 */
 	char other_weighty[CONFIG_ID_MAX]; /* the one that has it */
-	unsigned rules;			   /* sets of values that a rule switches */
+	unsigned rules;			   /* the number of attribute sets that have a rule */
 	char ruled[CONFIG_ID_MAX];	   /* the first of them */
 };
 

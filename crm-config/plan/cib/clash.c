@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Ids that are wanted, and what has them already. In a CIB each id is there once, whatever it is
- * the id of. */
+/*
+ * Finds conflicts between the ids of wanted elements and those in a CIB. An id is unique in a CIB,
+ * across all kinds of elements.
+ */
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "crm-config/plan/cib/merge_int.h"
 
-/* What makes of two elements with the same id versions of one. */
+/* Two elements with the same id are versions of one element if these attributes are equal. */
 static const char *const subject[] = {"class", "rsc", "with-rsc", "first", "then", "target"};
 
 static bool is_version_of(const xmlNode *n, const xmlNode *wanted)
@@ -31,7 +33,7 @@ xmlNode *config_counterpart(const xmlNode *section, const xmlNode *wanted)
 	return n && is_version_of(n, wanted) ? n : NULL;
 }
 
-/* "rsc_order of web and vm1", for people. */
+/* Describes n for messages, as in "rsc_order of web and vm1". Returns out. */
 static const char *describe(const xmlNode *n, char *out, size_t cap)
 {
 	size_t at = (size_t)snprintf(out, cap, "%s", (const char *)n->name);
@@ -62,7 +64,7 @@ static int check_id(const xmlDoc *current, const xmlNode *wanted, struct vt_fail
 		       id, describe(wanted, want, sizeof want), describe(n, has, sizeof has), id);
 }
 
-/* One that is there already, under whatever id, needs none. */
+/* An element that already exists, under whatever id, needs no new id. */
 static bool is_there(const xmlNode *in, const xmlNode *wanted)
 {
 	return in && config_find_same(in, wanted);

@@ -8,7 +8,7 @@
 
 #define ENDS_MAX 256
 
-/* All that one side of a constraint stands for, in order. */
+/* The resources that one side of a constraint stands for, in order. */
 struct ends {
 	unsigned count;
 	struct config_end end[ENDS_MAX];
@@ -35,7 +35,7 @@ static void add_all_pairs(struct config_dependencies *t, enum config_dependency_
 									      to->end[k], by});
 }
 
-/* Each to the one before it; apart: from all before it. */
+/* Adds an edge from each resource to its predecessor; for CONFIG_APART, to all predecessors. */
 static void add_sequence(struct config_dependencies *t, enum config_dependency_kind kind,
 			 const struct ends *all, bool backwards, const xmlNode *by)
 {
@@ -67,7 +67,7 @@ static void add_end(struct ends *out, const xmlNode *n, bool promoted)
 		    (struct config_end){n, promoted && !vt_xml_is(n, "primitive")};
 }
 
-/* The resource of that id, or all that are made from that template. */
+/* Adds the resource with that id, or all resources that are made from that template. */
 static void add_resources(struct ends *out, const xmlNode *in, const char *id, bool promoted)
 {
 	for (const xmlNode *n = in && id[0] ? in->children : NULL; n; n = n->next) {
@@ -81,8 +81,11 @@ static void add_resources(struct ends *out, const xmlNode *in, const char *id, b
 	}
 }
 
-/* how: a role or an action. Stops and demotions keep nothing from starting, and unpromoted copies
- * are on every host. */
+/*
+ * Adds the resources that id, which may be a tag, stands for. how is a role or an action. Stops and
+ * demotions keep nothing from starting, and unpromoted copies are on every host, so these are
+ * skipped.
+ */
 static void add_named(struct ends *out, const xmlDoc *doc, const char *id, const char *how)
 {
 	const xmlNode *resources = config_section(doc, "resources"),
@@ -107,8 +110,10 @@ static void members(struct ends *out, const xmlNode *set, const char *how)
 
 /* ---- constraints ----------------------------------------------------------------------------- */
 
-/* 0: it is not mandatory. set: one of its sets, which may have a score or a kind of its own; or the
- * constraint again. */
+/*
+ * Returns the kind of dependency, or 0 if the constraint is not mandatory. set is one of its
+ * resource sets, which may have a score or a kind of its own, or the constraint itself.
+ */
 static enum config_dependency_kind kind_of(const xmlNode *constraint, const xmlNode *set)
 {
 	bool order = vt_xml_is(constraint, "rsc_order");
@@ -130,8 +135,10 @@ static enum config_dependency_kind kind_of(const xmlNode *constraint, const xmlN
 	return 0;
 }
 
-/* A sequential set is like a group. Of two sets, an order starts the first one first, but a
- * colocation places the first one with the second. */
+/*
+ * A sequential set is like a group. Of two sets, an order starts the first one first, but a
+ * colocation places the first one with the second.
+ */
 static void read_sets(struct config_dependencies *t, const xmlNode *n)
 {
 	struct ends before = {0}, now;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The dependency graph of a CIB's resources. Each edge (a tie) is one pairwise relation from a
- * group or a mandatory constraint; resource sets, tags and templates are expanded. Constraints with
- * a finite score and optional orders are left out, because they keep nothing from running.
+ * The dependency graph of a CIB's resources. Each edge is one pairwise relation from a group or a
+ * mandatory constraint; resource sets, tags and templates are expanded. Constraints with a finite
+ * score and optional orders are left out, because they keep nothing from running.
  */
 #ifndef VMTWIN_CRM_CONFIG_PLAN_CIB_DEPENDENCIES_H
 #define VMTWIN_CRM_CONFIG_PLAN_CIB_DEPENDENCIES_H
@@ -32,23 +32,24 @@ struct config_dependency {
 
 struct config_dependencies {
 	unsigned count;
-	bool full; /* there were more */
+	bool full; /* some edges did not fit */
 	struct config_dependency edge[CONFIG_DEPENDENCIES_MAX];
 };
 
-/* Replaces t with the graph of a <configuration> element. The ties point into its document. */
+/* Replaces t with the graph of a <configuration> element. The edges point into its document. */
 void config_dependencies_read(struct config_dependencies *t, const xmlNode *configuration);
-/* Appends tie to t, unless its two ends are the same. Sets t->full if there is no room. */
+/* Appends edge to t, unless its two ends are the same. Sets t->full if there is no room. */
 void config_dependencies_add(struct config_dependencies *t, struct config_dependency edge);
+/* Returns true if a and b are the same resource in the same role. */
 bool config_end_same(struct config_end a, struct config_end b);
 /*
- * Sets reached[i] for each tie that is reachable from `from` over any number of ties of the given
+ * Sets reached[i] for each edge that is reachable from `from` over any number of edges of the given
  * kinds (a mask of enum config_dependency_kind), and clears the other entries. A path ends at a
- * CONFIG_APART or CONFIG_BANNED tie.
+ * CONFIG_APART or CONFIG_BANNED edge.
  */
 void config_dependencies_mark_reachable(const struct config_dependencies *t, struct config_end from,
 					unsigned kinds, bool reached[CONFIG_DEPENDENCIES_MAX]);
-/* Returns true if a path of ties of the given kinds (a mask) leads from `from` to `to`. */
+/* Returns true if a path of edges of the given kinds (a mask) leads from `from` to `to`. */
 bool config_dependencies_have_path(const struct config_dependencies *t, struct config_end from,
 				   struct config_end to, unsigned kinds);
 

@@ -10,10 +10,12 @@
 #include "crm-config/plan/cib/read.h"
 
 #define TRY_MAX_S 20
-/* With a quorum device, Pacemaker splits a reboot into "off" and "on", and tries only a BMC that
- * has just answered (outage.c). */
+/*
+ * With a quorum device, Pacemaker splits a reboot into "off" and "on", and tries only a BMC that
+ * has just answered (outage.c).
+ */
 #define ANSWERED_TRY "30s"
-/* Else a device stays stopped for good once its start has failed, which it does without power. */
+/* Without a failure-timeout, a device stays stopped once its start has failed for lack of power. */
 #define FORGET_FAILURE "60s"
 
 static void preset(xmlNode *device, const char *kind, const char *name, const char *value)
@@ -67,7 +69,7 @@ static int complete_levels(xmlDoc *doc, const struct config_cib *cib, const char
 		by_pattern |= !l->target[0];
 		last = l->index > last ? l->index : last;
 	}
-	/* A level by name would take the place of all of those. */
+	/* A level that names the host would override all levels by pattern or attribute. */
 	if (by_pattern)
 		return vt_fail(fail, -EPERM,
 			       "the cluster has fencing levels by a pattern or an attribute, so "

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The colocations that make an administrator's groups and constraints work with a VM: obstacles.h
- * finds which are needed. */
+/*
+ * Adds and removes the colocations that make an administrator's groups and constraints work with a
+ * VM. obstacles.h finds which are needed.
+ */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,7 +14,7 @@
 
 #define PREFIX "vmtwin-follow-"
 
-/* It was made for the VM of one of these copies. */
+/* Returns true if n is a colocation that this file made for the VM of one of these copies. */
 static bool is_ours(const xmlNode *n, const char *const *copies)
 {
 	bool copy_follows = strcmp(vt_xml_attr(n, "rsc-role"), "Promoted") == 0;
@@ -21,7 +23,9 @@ static bool is_ours(const xmlNode *n, const char *const *copies)
 	       config_is_among(copies, vt_xml_attr(n, copy_follows ? "rsc" : "with-rsc"));
 }
 
-/* But for those that keep has too; keep may be NULL. */
+/*
+ * Removes our colocations, except those that keep (may be NULL) has too. Returns true if any went.
+ */
 static bool drop_ours(xmlNode *constraints, const char *const *copies, const xmlNode *keep)
 {
 	bool any = false;
@@ -57,7 +61,7 @@ static bool add(xmlNode *constraints, const char *rsc, const char *role, const c
 	return n;
 }
 
-/* Makes the constraints of bare, which has none of ours, into those that it needs. */
+/* Replaces the constraints of bare, which has none of ours, with the colocations that it needs. */
 static int find_needed(xmlDoc *bare, const char *const *copies, struct vt_fail *fail)
 {
 	struct config_cib *cib = malloc(sizeof *cib);

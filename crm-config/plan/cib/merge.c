@@ -10,7 +10,7 @@
 #include "crm-config/plan/cib/normal.h"
 #include "crm-config/plan/cib/nvset.h"
 
-/* cib/configuration/NAME, made if it is not there. */
+/* Returns the element cib/configuration/NAME, and creates it if it is missing. */
 static xmlNode *section(xmlDoc *doc, const char *name)
 {
 	xmlNode *in = config_section(doc, name);
@@ -21,7 +21,7 @@ static xmlNode *section(xmlDoc *doc, const char *name)
 
 /* ---- constraints, levels, properties --------------------------------------------------------- */
 
-/* clone is that of what keeps the copies of the VM vm_id. */
+/* Returns true if clone is the id of the mirror or DRBD clone of the VM vm_id. */
 static bool is_copier_of(const char *clone, const char *vm_id)
 {
 	size_t n = strlen(vm_id);
@@ -29,8 +29,11 @@ static bool is_copier_of(const char *clone, const char *vm_id)
 	       (strcmp(clone + n, "-mirror-clone") == 0 || strcmp(clone + n, "-drbd-clone") == 0);
 }
 
-/* One that vmtwin-config makes: between a unit's VM and its mirror, or a rule under the id that it
- * gives. Administrators' own, also between two units, and those of `pcs resource move`, are not. */
+/*
+ * Returns true for a constraint that vmtwin-config makes: one between a unit's VM and its mirror,
+ * or a rule with an id that it assigns. The administrator's own constraints, even between two
+ * units, and those of `pcs resource move` are not ours.
+ */
 static bool is_ours(const xmlNode *n, const char *const *owned)
 {
 	static const char *const rules[] = {"prefer", "ping", "hosts"};
@@ -63,7 +66,7 @@ static bool is_wanted(const xmlNode *n, const xmlNode *wanted_section)
 	return wanted_section && config_find_same(wanted_section, n);
 }
 
-/* A wanted one, of which somebody has changed the rest. */
+/* Returns true if n has the id and subject of a wanted element, whatever else was changed. */
 static bool is_version_of_one(const xmlNode *n, const xmlNode *wanted_section)
 {
 	for (const xmlNode *w = wanted_section ? wanted_section->children : NULL; w; w = w->next)
@@ -72,8 +75,10 @@ static bool is_version_of_one(const xmlNode *n, const xmlNode *wanted_section)
 	return false;
 }
 
-/* What keeps fence_vmtwin off hosts that need no vmtwin, where that device is vmtwin-config's to
- * configure. */
+/*
+ * Returns true for the constraint that keeps fence_vmtwin off hosts that need no vmtwin, provided
+ * that vmtwin-config configures that device.
+ */
 static bool is_of_twin(const xmlNode *n, const xmlDoc *wanted)
 {
 	return vt_xml_is(n, "rsc_location") &&
@@ -126,7 +131,7 @@ static bool merge_levels(xmlDoc *current, const xmlNode *wanted)
 
 #define PROPERTIES "cluster_property_set"
 
-/* The head start of the host with the VM: the administrator knows how long his devices take. */
+/* A longer priority-fencing-delay is kept: the administrator knows how long the devices take. */
 static bool is_longer_delay(const xmlNode *has, const xmlNode *wanted)
 {
 	uint32_t has_ms, wanted_ms;
@@ -135,8 +140,10 @@ static bool is_longer_delay(const xmlNode *has, const xmlNode *wanted)
 	       vt_time_parse(vt_xml_attr(wanted, "value"), &wanted_ms) && has_ms > wanted_ms;
 }
 
-/* Wherever it is given without a rule: which of several sets counts does not matter then. False:
- * nowhere. */
+/*
+ * Sets the property in every set without a rule that has it, so that it does not matter which set
+ * counts. Returns false if no such set has it.
+ */
 static bool set_property(xmlNode *config, const xmlNode *wanted)
 {
 	bool has = false;
@@ -152,8 +159,9 @@ static bool set_property(xmlNode *config, const xmlNode *wanted)
 	return has;
 }
 
-/* It is on by default, so only somebody who has switched it off is contradicted, by whichever
- * name. */
+/*
+ * Fencing is on by default, so only a property that switches it off is changed, under either name.
+ */
 static void switch_fencing_on(xmlNode *config)
 {
 	const struct config_names *names = &config_renamed[CONFIG_FENCING_ENABLED];
@@ -208,8 +216,8 @@ int config_merge(xmlDoc *current, const xmlDoc *wanted, const char *const *owned
 			rc = config_merge_resource(resources, n, fail);
 	if (rc < 0)
 		return rc;
-	for (xmlNode *n = resources->children, *next; n;
-	     n = next) { /* a unit's ping that is no longer asked for */
+	/* Remove the units' resources that are no longer wanted, such as a ping. */
+	for (xmlNode *n = resources->children, *next; n; n = next) {
 		next = n->next;
 		if (n->type == XML_ELEMENT_NODE && config_is_among(owned, vt_xml_attr(n, "id")) &&
 		    !config_child_of_id(want, (const char *)n->name, vt_xml_attr(n, "id")))

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Resources: their sets of values, their operations. */
+/* Merges one wanted resource into a CIB: its attribute sets and its operations. */
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -49,7 +49,7 @@ void config_merge_drop(xmlNode *n)
 
 /* ---- ids that are only names ----------------------------------------------------------------- */
 
-/* Gives n, which is not in the tree yet, and what is in it ids that the configuration has not. */
+/* Gives n, which is not in the tree yet, and its descendants ids that are not in use. */
 static void make_ids_unique(const xmlNode *configuration, xmlNode *n)
 {
 	char id[ID_MAX];
@@ -75,7 +75,7 @@ bool config_merge_append(xmlNode *to, const xmlNode *n)
 
 /* ---- sets of values -------------------------------------------------------------------------- */
 
-/* What an operator sets for a while: not the configuration's to change. */
+/* An operator sets these meta attributes temporarily, so a merge leaves them alone. */
 static bool is_operators(const xmlNode *pair)
 {
 	static const char *const kept[] = {"target-role", "is-managed", "maintenance"};
@@ -85,7 +85,7 @@ static bool is_operators(const xmlNode *pair)
 	return false;
 }
 
-/* The first plain one from n on among its siblings. */
+/* Returns the first plain set of that kind among n and its following siblings, or NULL. */
 static xmlNode *plain_from(xmlNode *n, const char *kind)
 {
 	while (n && !config_set_is_plain(n, kind))
@@ -93,8 +93,10 @@ static xmlNode *plain_from(xmlNode *n, const char *kind)
 	return n;
 }
 
-/* Where the schema wants something new of that kind: instance attributes, meta attributes,
- * operations; a clone has its resource first. */
+/*
+ * Inserts a new child where the schema wants it. The order is instance attributes, meta attributes,
+ * operations; a clone has its resource first.
+ */
 static xmlNode *put_in_order(xmlNode *rsc, const char *kind, xmlNode *in)
 {
 	static const char *const order[] = {"instance_attributes", "meta_attributes", "operations"};
@@ -107,7 +109,7 @@ static xmlNode *put_in_order(xmlNode *rsc, const char *kind, xmlNode *in)
 	return xmlAddChild(rsc, in);
 }
 
-/* An empty one like the wanted one. */
+/* Adds to rsc an empty copy of the wanted set. Returns it, or NULL if memory runs out. */
 static xmlNode *make_in(xmlNode *rsc, const char *kind, const xmlNode *wanted)
 {
 	xmlNode *in = xmlDocCopyNode((xmlNode *)wanted, rsc->doc, 2); /* its attributes only */
@@ -117,8 +119,10 @@ static xmlNode *make_in(xmlNode *rsc, const char *kind, const xmlNode *wanted)
 	return put_in_order(rsc, kind, in);
 }
 
-/* What nobody wants goes; what stays has the wanted value, so it does not matter which of several
- * sets counts. */
+/*
+ * Removes unwanted pairs, and gives the others their wanted values, so that it does not matter
+ * which of several sets counts.
+ */
 static void clean_set(xmlNode *set, const xmlNode *want)
 {
 	for (xmlNode *n = set->children, *next; n; n = next) {
@@ -168,7 +172,7 @@ static uint32_t interval_ms(const xmlNode *op)
 	return 0;
 }
 
-/* The one that does the same thing at the same times. */
+/* Returns the operation in ops with the same name and interval as op, or NULL. */
 static xmlNode *find_op(const xmlNode *ops, const xmlNode *op)
 {
 	for (xmlNode *n = ops ? ops->children : NULL; n; n = n->next)
@@ -179,8 +183,10 @@ static xmlNode *find_op(const xmlNode *ops, const xmlNode *op)
 	return NULL;
 }
 
-/* Its own sets that a rule switches stay, and that an operator has switched it off (pcs resource
- * unmanage --monitor), and nothing else that is not wanted. */
+/*
+ * Makes op equal to wanted. It keeps only its id, its sets that have a rule, and `enabled`, which
+ * an operator may have switched off (pcs resource unmanage --monitor).
+ */
 static void merge_op(xmlNode *op, const xmlNode *wanted)
 {
 	for (xmlAttr *a = op->properties, *next; a; a = next) {
@@ -200,7 +206,7 @@ static void merge_op(xmlNode *op, const xmlNode *wanted)
 	}
 }
 
-/* Other ids, or other words for the same, are no difference. */
+/* Operations that differ only in their ids or in spelling are left unchanged. */
 static bool merge_operations(xmlNode *rsc, const xmlNode *wanted)
 {
 	if (same_lines(config_normal_operations(rsc), config_normal_operations(wanted)))

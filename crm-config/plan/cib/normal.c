@@ -101,7 +101,7 @@ unsigned config_lines_diff(FILE *out, const struct config_lines *before,
 
 /* ---- words that mean the same ---------------------------------------------------------------- */
 
-/* The names of before Pacemaker 2.1. */
+/* Translates the role names of Pacemaker before 2.1. The default role is Started. */
 static const char *role_of(const char *role)
 {
 	if (strcmp(role, "Master") == 0)
@@ -144,7 +144,7 @@ static void format_expressions(char *out, size_t cap, const xmlNode *rule)
 		snprintf(out + at, cap - at, " (by %s)", vt_xml_attr(rule, "boolean-op"));
 }
 
-/* " where ... (set ID)" of a set that a rule switches, else "". */
+/* Writes " where ... (set ID)" to out if the set has a rule, else "". */
 static void rule_of(char *out, size_t cap, const xmlNode *set)
 {
 	char text[1024];
@@ -205,8 +205,8 @@ static void describe_operation(struct config_lines *l, const char *rsc, const xm
 		snprintf(every, sizeof every, " every %lu ms", interval_ms);
 	if (timeout[0])
 		snprintf(limit, sizeof limit, "%lu ms", timeout_ms);
-	for (const xmlNode *in = op->children; in && at < sizeof more;
-	     in = in->next) /* what they give is said by their ids */
+	/* Nested sets are described by their ids only. */
+	for (const xmlNode *in = op->children; in && at < sizeof more; in = in->next)
 		if (in->type == XML_ELEMENT_NODE)
 			at += (size_t)snprintf(more + at, sizeof more - at, " with %s %s", in->name,
 					       vt_xml_attr(in, "id"));
@@ -263,7 +263,7 @@ static void describe_location(struct config_lines *l, const xmlNode *n, const ch
 			 vt_xml_attr(n, "node"), rest);
 }
 
-/* " (a b)" of a set of resources, else "". */
+/* Formats the members of a resource set as " (a b)", or "" if it has none. Returns out. */
 static const char *members_of(char *out, size_t cap, const xmlNode *set)
 {
 	size_t at = 0;
@@ -277,7 +277,7 @@ static const char *members_of(char *out, size_t cap, const xmlNode *set)
 	return out;
 }
 
-/* What else a constraint says: such attributes and children change what it means. */
+/* Describes the constraint's remaining attributes and children, because they change its meaning. */
 static void rest_of(char *out, size_t cap, const xmlNode *n)
 {
 	static const char *const described[] = {"id",	       "rsc",		"rsc-role",

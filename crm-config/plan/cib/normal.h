@@ -32,6 +32,7 @@ struct config_lines config_normal(const xmlDoc *doc);
 struct config_lines config_normal_of(const xmlNode *n);
 /* Returns the normal form of a primitive's operations. Free it with config_lines_free(). */
 struct config_lines config_normal_operations(const xmlNode *prim);
+/* Frees the lines and empties l. */
 void config_lines_free(struct config_lines *l);
 /* Returns true if a and b have the same lines, and neither is incomplete for lack of memory. */
 bool config_lines_same(const struct config_lines *a, const struct config_lines *b);

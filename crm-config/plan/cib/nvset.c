@@ -6,7 +6,7 @@
 
 #include "crm-config/plan/cib/cib.h"
 
-/* comes before all others, whatever their scores */
+/* This set takes precedence over all others, whatever their scores. */
 #define FIRST_PROPERTIES "cib-bootstrap-options"
 
 bool config_set_is_plain(const xmlNode *n, const char *kind)

@@ -8,7 +8,7 @@
 #include "crm-config/plan/cib/nvset.h"
 #include "crm-config/plan/cib/dependencies.h"
 
-/* One VM. */
+/* The state of the analysis of one VM. */
 struct vm_analysis {
 	struct config_cib *cib;
 	struct config_dependencies *graph;
@@ -22,7 +22,7 @@ static const char *id_of(const xmlNode *n)
 	return vt_xml_attr(n, "id");
 }
 
-/* Once for each constraint, or without one for each resource. */
+/* Records an obstacle once for each constraint, or, if by is NULL, once for each resource. */
 static void note(const struct vm_analysis *l, enum config_obstacle_kind kind, const xmlNode *by,
 		 const char *rsc, const char *other)
 {
@@ -43,13 +43,13 @@ static void note(const struct vm_analysis *l, enum config_obstacle_kind kind, co
 
 /* ---- placed without regard to the copy ------------------------------------------------------- */
 
-/* Else it is on both hosts. */
+/* A primitive or a promoted instance runs on one host. Any other clone runs on both. */
 static bool is_on_one_host(struct config_end e)
 {
 	return e.promoted || vt_xml_is(e.rsc, "primitive");
 }
 
-/* Pacemaker chooses its host first, and the VM has to follow. */
+/* Returns true if Pacemaker chooses e's host first, so that the VM has to follow it. */
 static bool chooses_freely(const struct vm_analysis *l, struct config_end e)
 {
 	for (const struct config_dependency *t = l->graph->edge;
@@ -60,7 +60,7 @@ static bool chooses_freely(const struct vm_analysis *l, struct config_end e)
 	return is_on_one_host(e);
 }
 
-/* The first of a group stands for the group, whatever is put before it later. */
+/* A group's first member is named by the group, so that members added before it are covered. */
 static const xmlNode *as_named(const xmlNode *rsc)
 {
 	bool first =
@@ -95,7 +95,7 @@ static void find_not_colocated(struct vm_analysis *l)
 
 /* ---- what no further constraint helps against ------------------------------------------------ */
 
-/* Such a ban is reported with the others that an operator may have left: cluster/failover.c. */
+/* Such a ban is reported with the others that an operator may have left, in cluster/failover.c. */
 static bool names_the_unit(const struct vm_analysis *l, const xmlNode *location)
 {
 	const char *rsc = vt_xml_attr(location, "rsc");
@@ -117,7 +117,7 @@ static void find_bans(struct vm_analysis *l)
 	}
 }
 
-/* It or its group has target-role=Stopped: which of them. NULL: neither. */
+/* Returns rsc or its container, whichever has target-role=Stopped, or NULL if rsc is enabled. */
 static const xmlNode *disabled(const xmlNode *rsc)
 {
 	for (; config_is_resource(rsc); rsc = rsc->parent) {
@@ -157,7 +157,7 @@ static void find_order_cycle(struct vm_analysis *l)
 	}
 }
 
-/* False: it is no VM with a copy. */
+/* Prepares the analysis of that resource. Returns false if it is not a VM with a copy. */
 static bool begin(struct vm_analysis *l, const xmlNode *resources, unsigned number)
 {
 	const struct config_resource *r = &l->cib->resource[number];

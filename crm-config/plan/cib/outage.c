@@ -40,8 +40,10 @@ const char *config_pause_obstacle(const struct config_cib *cib, const struct vt_
 	       "multiple-active";
 }
 
-/* A host that returns still reports its paused guest. By default the successor would be stopped
- * too. */
+/*
+ * A host that returns still reports its paused guest. By default the successor would be stopped
+ * too.
+ */
 static void keep_successors(xmlNode *resources, const struct config_model *m)
 {
 	for (const struct config_unit *u = m->unit; u < m->unit + m->units; u++) {
@@ -70,8 +72,10 @@ static void add_delay(xmlNode *resources, const struct config_site *site, const 
 	element_operation(n, "monitor", "60s", NULL, NULL);
 }
 
-/* The delay asks the device whether it answers. If Pacemaker's own monitor runs at the same time,
- * its fencer frees the slower of the two while that still runs, and crashes. */
+/*
+ * The delay asks the device whether it answers. If Pacemaker's own monitor runs at the same time,
+ * its fencer frees the slower of the two while that still runs, and crashes.
+ */
 static void one_action_at_a_time(const xmlNode *device)
 {
 	for (const xmlNode *set = device->children; set; set = set->next) {
@@ -127,7 +131,9 @@ void config_outage_configure(xmlDoc *doc, const struct config_model *m,
 		keep_successors(resources, m);
 	if (!wanted->site)
 		return;
-	/* Not with a witness: core_power_verdict(). */
+	/*
+	 * Devices are delayed only with a quorum device, not a witness: see core_power_verdict().
+	 */
 	bool delayed = wanted->pauses && config_model_timing(m).device;
 	for (xmlNode *n = xmlFirstElementChild(topology), *next; n; n = next) {
 		next = xmlNextElementSibling(n);

@@ -8,12 +8,14 @@
 
 #include "crm-config/plan/cib/nvset.h"
 
-/* UNIT plus suffix is of this agent, of which one parameter names the unit; PRIMITIVE-clone is its
- * clone. */
+/*
+ * The kinds of a unit's resources. Each has the id UNIT plus suffix, an agent, and perhaps a
+ * parameter that names the unit. Its clone has the id PRIMITIVE-clone.
+ */
 static const struct kind {
 	const char *suffix, *provider, *type, *names_unit;
 } kinds[] = {
-    {"", "vmtwin", "vm", NULL}, /* of DRBD's it has no unit */
+    {"", "vmtwin", "vm", NULL}, /* a VM on DRBD has no unit parameter */
     {"-mirror", "vmtwin", "mirror", "unit"},
     {"-drbd", "linbit", "drbd", "drbd_resource"},
     {"-ping", "pacemaker", "ping", NULL},
@@ -40,12 +42,13 @@ static bool is_of_unit(const xmlNode *prim, const struct kind *k, const char *un
 	    strcmp(vt_xml_attr(prim, "provider"), k->provider) != 0 ||
 	    strcmp(vt_xml_attr(prim, "type"), k->type) != 0)
 		return false;
-	if (!k->names_unit && !k->suffix[0]) /* the VM: of a mirror it names the unit, of DRBD it
-						has a file of its own */
+	/* A VM on a mirror names its unit. A VM on DRBD names a definition file instead. */
+	if (!k->names_unit && !k->suffix[0])
 		return strcmp(config_pair_value(prim, "instance_attributes", "unit"), unit) == 0 ||
 		       (!config_pair_value(prim, "instance_attributes", "unit")[0] &&
 			config_pair_value(prim, "instance_attributes", "config")[0]);
-	if (!k->names_unit) /* a ping: its attribute has the name that the unit's rule asks for */
+	/* A ping's attribute has the name that the unit's rule tests. */
+	if (!k->names_unit)
 		return strcmp(config_pair_value(prim, "instance_attributes", "name"),
 			      vt_xml_attr(prim, "id")) == 0;
 	return strcmp(config_pair_value(prim, "instance_attributes", k->names_unit), unit) == 0;
@@ -70,7 +73,7 @@ static int add_kind(struct config_owned *o, const xmlNode *resources, const stru
 	const xmlNode *n = config_find_id(resources, id),
 		      *clone = k->suffix[0] ? config_find_id(resources, clone_id) : NULL;
 	if (n && !is_of_unit(n, k, unit) && strcmp(k->type, "ping") == 0 && !wants_ping)
-		return 0; /* an administrator's, and nothing is in its way */
+		return 0; /* it is the administrator's, and the unit does not need the id */
 	if (n && !is_of_unit(n, k, unit))
 		return foreign(n, id, unit, fail);
 	if (n && (k->suffix[0] ? n->parent : config_section_of(n)) != (clone ? clone : resources))

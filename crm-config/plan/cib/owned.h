@@ -31,6 +31,7 @@ bool config_owned_init(struct config_owned *o, unsigned units);
  */
 int config_owned_add(struct config_owned *o, const xmlDoc *doc, const char *unit, bool wants_ping,
 		     struct vt_fail *fail);
+/* Frees the list's memory and empties o. */
 void config_owned_free(struct config_owned *o);
 
 #endif

@@ -22,11 +22,11 @@ struct reader {
 	int rc; /* the first error */
 };
 
-/* Meta attributes that a primitive has from what it lies in, or from rsc_defaults. */
+/* What a primitive inherits from its containers, or from rsc_defaults. */
 struct outer {
 	int priority;
 	const char *requires;
-	const char *in; /* the outermost that it lies in; "": none */
+	const char *in; /* the id of its outermost container; "": none */
 };
 
 static void refuse(struct reader *r, const char *what, const char *text)
@@ -46,7 +46,7 @@ static void copy(struct reader *r, char *out, size_t cap, const char *text, cons
 	out[n] = '\0';
 }
 
-/* A set there that a rule switches is told: what it gives is not looked at. */
+/* Counts n's sets that have a rule, so that the check can warn. Their values are not evaluated. */
 static void note_rules(struct reader *r, const xmlNode *n)
 {
 	for (const xmlNode *s = n ? n->children : NULL; s; s = s->next)
@@ -64,7 +64,7 @@ static const xmlNode *template_of(const struct reader *r, const xmlNode *prim)
 	return NULL;
 }
 
-/* The same of a primitive, whose template may have it. */
+/* Returns the value from the primitive's sets, else from its template's, else "". */
 static const char *value_of(const struct reader *r, const xmlNode *prim, const char *set,
 			    const char *name)
 {
@@ -85,7 +85,7 @@ static uint32_t time_or(struct reader *r, const char *text, uint32_t fallback, c
 	return ms;
 }
 
-/* A property with two names: the newer one first. NULL: not set. */
+/* Returns a property by its new name, else by its old one, or NULL if it is not set. */
 static const char *renamed(struct reader *r, const xmlNode *crm_config, enum config_renamed which)
 {
 	const char *value =
@@ -104,7 +104,7 @@ static uint32_t renamed_time(struct reader *r, const xmlNode *crm_config, enum c
 	return time_or(r, text, fallback, r->cib->called[which]);
 }
 
-/* Off at times is off. */
+/* Fencing that a rule switches off at times counts as off. */
 static void read_fencing_enabled(struct reader *r, const xmlNode *crm_config)
 {
 	const char *const names[] = {config_renamed[CONFIG_FENCING_ENABLED].now,
@@ -185,7 +185,7 @@ static const char *on_fail_in(const xmlNode *owner, const char *name)
 	return "";
 }
 
-/* on-fail of an operation, "": not given. */
+/* Returns on-fail of the primitive's operation, or "" if it is not set. */
 static const char *on_fail(const struct reader *r, const xmlNode *prim, const char *name)
 {
 	const char *text = on_fail_in(prim, name);
@@ -210,7 +210,7 @@ static bool has_monitor(const xmlNode *owner)
 	return false;
 }
 
-/* Those of a primitive, of its operations, and of the clone or group that it lies in. */
+/* Counts the sets with a rule of a primitive, its operations, and its clone or group. */
 static void note_rules_of(struct reader *r, const xmlNode *prim)
 {
 	const xmlNode *ops = vt_xml_child(prim, "operations");
@@ -297,7 +297,7 @@ static const struct agent *agent_of(const char *provider, const char *type)
 	return NULL;
 }
 
-/* A parameter that is a number as the agent takes it; 0: not given, or none. */
+/* Returns a numeric parameter as the agent reads it, or 0 if it is unset or not such a number. */
 static uint32_t number_of(const struct reader *r, const xmlNode *prim, const char *name)
 {
 	const char *text = value_of(r, prim, "instance_attributes", name);
@@ -354,7 +354,7 @@ static void read_primitive(struct reader *r, const xmlNode *prim, const struct o
 		read_device(r, prim, type);
 	else if (agent)
 		read_own(r, prim, agent, outer);
-	/* A ping only looks, and may do that on both hosts. */
+	/* A ping only observes, so it may run on both hosts at once. */
 	if (!stonith && !ping && (!agent || agent->drbd))
 		read_other(r, prim, outer);
 }
@@ -386,7 +386,10 @@ static void read_resources(struct reader *r, const xmlNode *in, const struct out
 	}
 }
 
-/* vmtwin-config's own: "#uname ne HOST and #uname ne HOST" keeps it off all hosts but these two. */
+/*
+ * Recognizes vmtwin-config's rule "#uname ne HOST and #uname ne HOST", which keeps a resource off
+ * all hosts but these two.
+ */
 static void read_only_hosts(struct reader *r, struct config_location *l, const xmlNode *rule)
 {
 	unsigned hosts = 0;

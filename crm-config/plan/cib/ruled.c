@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Values of sets that a rule switches, or that somebody else's set lends: a merge leaves them
- * alone, but says so. */
+/*
+ * Warns of attribute sets with a rule or an id-ref that contradict the wanted values. A merge
+ * leaves such sets unchanged.
+ */
 #include <string.h>
 
 #include "crm-config/plan/cib/cib.h"
 #include "crm-config/plan/cib/merge.h"
 #include "crm-config/plan/cib/nvset.h"
 
-/* owner: of whom the sets are, for people. */
+/* owner names the element that has the set, for messages. */
 static unsigned print_set_conflicts(FILE *out, const char *owner, const xmlNode *set,
 				    const xmlNode *want)
 {
@@ -54,7 +56,7 @@ static unsigned print_resource_conflicts(FILE *out, const xmlNode *resources, co
 	return printed;
 }
 
-/* On is the default, which no wanted property says. */
+/* Fencing is on by default, so no wanted property says so, and it needs a check of its own. */
 static unsigned print_fencing_conflicts(FILE *out, const xmlNode *config)
 {
 	const struct config_names *names = &config_renamed[CONFIG_FENCING_ENABLED];

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Resources leave a CIB, and nothing refers to them afterwards. */
+/* Removes resources from a CIB, together with all references to them. */
 #include <string.h>
 
 #include "crm-config/plan/cib/merge.h"
@@ -15,7 +15,7 @@ static bool names(const xmlNode *n, const char *id)
 	       strcmp(vt_xml_attr(n, "id"), id) == 0;
 }
 
-/* The first one below in that refers to the id. */
+/* Returns the first descendant of `in` that refers to the id, or NULL. */
 static xmlNode *find_reference(const xmlNode *in, const char *id)
 {
 	for (xmlNode *n = in ? in->children : NULL; n; n = n->next) {
@@ -30,7 +30,7 @@ static xmlNode *find_reference(const xmlNode *in, const char *id)
 	return NULL;
 }
 
-/* A tag may stand for several. */
+/* Counts the resources in the constraint's sets. A tag may stand for several, so it counts as 2. */
 static unsigned count_in_sets(const xmlNode *constraint)
 {
 	const xmlNode *tags = config_section(constraint->doc, "tags");
@@ -43,7 +43,7 @@ static unsigned count_in_sets(const xmlNode *constraint)
 	return count;
 }
 
-/* n with all around it that would be empty, or say nothing, without it. */
+/* Returns the outermost element that would be empty or meaningless without n, or else n itself. */
 static xmlNode *with_what_it_fills(xmlNode *n)
 {
 	xmlNode *in = n->parent;
@@ -72,7 +72,7 @@ static void take(xmlNode *n)
 	xmlFreeNode(n);
 }
 
-/* Takes out what refers to it, or to a resource in it. */
+/* Removes everything that refers to `gone`, or to a resource in it. */
 static void forget(xmlDoc *doc, const xmlNode *gone)
 {
 	static const char *const sections[] = {"constraints", "tags", "acls"};

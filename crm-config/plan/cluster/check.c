@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* All checks of a cluster, and what several of them ask of the facts. */
+/* Runs all checks of a cluster, and has the queries on the facts that several of them share. */
 #include "crm-config/plan/cluster/check.h"
 
 #include "base/conf/timing.h"
@@ -28,7 +28,7 @@ bool config_all_unfenced(const struct config_facts *f)
 	return f->units > 0;
 }
 
-/* The notice's terms, base/conf/timing.h. */
+/* Adds the terms of the time that it takes to notice a lost host (base/conf/timing.h). */
 static void add_notice(const struct vt_cluster_timing *t, struct config_sum *s)
 {
 	config_sum_add(s, "token", t->token_ms);
@@ -46,7 +46,7 @@ void config_fence_sum(const struct config_facts *f, struct config_sum *s)
 	*s = (struct config_sum){.ms = 0};
 	config_sum_add(s, "lease_ms", lease);
 	add_notice(&t, s);
-	/* what is left is one number to people: drift and reserve */
+	/* The remainder is shown as one number. */
 	config_sum_add(s, "drift and reserve",
 		       vt_timing_margin_ms(&t, lease) - vt_timing_notice_ms(&t));
 }

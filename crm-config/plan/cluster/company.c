@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The administrator's groups and constraints around a VM: those that would leave it off. Nothing is
- * unsafe then, so these are warnings, and vmtwin-config apply works meanwhile. */
+/*
+ * Reports the administrator's groups and constraints that would leave a VM off. Nothing is unsafe
+ * then, so these are warnings, and vmtwin-config apply still works.
+ */
 #include "crm-config/plan/cluster/parts.h"
 
 static void report_obstacle(const struct config_obstacle *s, const struct config_resource *vm,

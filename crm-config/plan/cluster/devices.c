@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What each fence device is told to do; of fence_vmtwin also its time limits, hosts, constraints.
- * And how the host ends itself. */
+/*
+ * Checks the actions of each fence device; the timeouts, hosts and constraints of fence_vmtwin; and
+ * how the host resets itself (self_fence and the watchdog).
+ */
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -27,7 +29,9 @@ static uint32_t own_delay_ms(const struct config_facts *f, const struct config_d
 	return longest;
 }
 
-/* The longest lease for which limit_ms would do, in whole seconds; 0: none. */
+/*
+ * Returns the longest lease that fits limit_ms, rounded down to whole seconds, or 0 if none does.
+ */
 static uint32_t lease_that_fits_ms(const struct config_facts *f, uint64_t limit_ms,
 				   uint64_t rest_ms)
 {
@@ -104,8 +108,11 @@ static void check_hosts(const struct config_facts *f, const struct config_device
 		}
 }
 
-/* An action in the place of off or reboot that proves nothing. fence_vmtwin has only these two;
- * power agents may have more that switch a host off (cycle, diag), but those here never do. */
+/*
+ * Returns false for a replacement of off or reboot that does not prove that the host is off.
+ * fence_vmtwin has only these two actions. Power agents may have more that switch a host off
+ * (cycle, diag), but those listed here never do.
+ */
 static bool action_ok(const struct config_device *d, const char *action)
 {
 	static const char *const idle[] = {"on",	   "enable",	  "status",   "monitor",
@@ -148,7 +155,7 @@ static void check_twin(const struct config_facts *f, const struct config_device 
 			       d->id, d->id);
 }
 
-/* It may run on both hosts of the units, whatever others there are. */
+/* Returns true if the rule lets the resource run on both hosts of the units. */
 static bool leaves_hosts(const struct config_facts *f, const struct config_location *l)
 {
 	for (int h = 0; h < CONFIG_ONLY_HOSTS; h++)
@@ -202,9 +209,11 @@ void config_check_devices(const struct config_facts *f, struct findings *out)
 
 /* ---- the host's own end ---------------------------------------------------------------------- */
 
-/* vmtwind's own rule (cluster/master/end.c): it doesn't arm a watchdog that takes more than half of
- * the lease's nine tenths; it feeds it as long as it would still bite inside them, so a host
- * without proof is reset, whether it hangs or is cut off. */
+/*
+ * This is vmtwind's own rule (cluster/master/end.c). It does not arm a watchdog whose timeout
+ * exceeds half of nine tenths of the lease. It feeds the watchdog only as long as that would still
+ * fire within those nine tenths, so a host without proof is reset, whether it hangs or is cut off.
+ */
 static bool watchdog_armed(const struct config_facts *f)
 {
 	return f->host->watchdog[0] &&

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What an operator may have set, and left so: then nothing is unsafe, but no VM starts on the other
- * host. Warnings only, so that vmtwin-config apply works meanwhile. */
+/*
+ * Reports settings that an operator may have left behind, and that keep VMs from starting on the
+ * other host. Nothing is unsafe then, so these are warnings, and vmtwin-config apply still works.
+ */
 #include <string.h>
 #include <strings.h>
 
@@ -71,7 +73,7 @@ static void check_nodes(const struct config_facts *f, struct findings *out)
 
 /* ---- one unit -------------------------------------------------------------------------------- */
 
-/* The unit of a resource to which the constraint is, if it is one whose findings are asked for. */
+/* Returns the unit that the resource rsc belongs to if it is a named unit, else NULL. */
 static const struct vt_unitconf *named_unit(const struct config_facts *f, const char *rsc)
 {
 	for (unsigned i = 0; i < f->cib->resources; i++) {
@@ -90,7 +92,7 @@ static void check_bans(const struct config_facts *f, struct findings *out)
 		const struct config_location *l = &f->cib->location[i];
 		const struct vt_unitconf *u =
 		    l->rule || l->score > -CONFIG_SCORE_INFINITY ? NULL : named_unit(f, l->rsc);
-		/* by pcs resource move or ban, crm_resource */
+		/* pcs resource move, pcs resource ban and crm_resource make such ids. */
 		bool moved = strncmp(l->id, "cli-", 4) == 0;
 		if (u && has_host(u, l->node))
 			report_finding(out, FINDING_WARNING,
@@ -102,7 +104,7 @@ static void check_bans(const struct config_facts *f, struct findings *out)
 	}
 }
 
-/* By what the agents are told, or by the VM's name. */
+/* Returns true if a resource has the unit as its parameter, or as its id. */
 static bool is_applied(const struct config_cib *cib, const char *unit)
 {
 	for (unsigned i = 0; i < cib->resources; i++)

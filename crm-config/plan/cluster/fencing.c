@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Is there fencing for each host, and does it prove what the cluster takes from it? */
+/*
+ * Checks that each host can be fenced, and that a successful fencing proves that the host is off.
+ */
 #include <string.h>
 #include <strings.h>
 
@@ -55,7 +57,7 @@ bool config_uses_vmtwin(const struct config_facts *f)
 	return false;
 }
 
-/* Agents that report success and do nothing, or only if the host is healthy. */
+/* Returns true for agents that report success and do nothing, or work only on a healthy host. */
 static bool pretends(const char *agent)
 {
 	static const char *const names[] = {"fence_dummy", "null",	   "external/null",
@@ -66,7 +68,7 @@ static bool pretends(const char *agent)
 	return false;
 }
 
-/* Some device can be used against victim by the other host. */
+/* Returns true if the host `by` can use some device against victim. */
 static bool can_fence(const struct config_facts *f, const char *victim, const char *by)
 {
 	for (unsigned i = 0; i < f->cib->devices; i++) {
@@ -77,7 +79,7 @@ static bool can_fence(const struct config_facts *f, const char *victim, const ch
 	return false;
 }
 
-/* The same pair of hosts as an earlier unit's: told once. */
+/* Returns true if an earlier unit has the same hosts, so that each pair is reported once. */
 static bool seen_before(const struct config_facts *f, unsigned at)
 {
 	const struct vt_unitconf *u = &f->unit[at];
@@ -110,7 +112,7 @@ static void check_each_host(const struct config_facts *f, struct findings *out)
 	}
 }
 
-/* Is there any device, and is fencing on? False: nothing more to be said of devices. */
+/* Checks that fencing is on and has a device. Returns false if there is no device to check. */
 static bool check_present(const struct config_facts *f, struct findings *out)
 {
 	const char *unfenced = config_all_unfenced(f)
@@ -134,8 +136,9 @@ static bool check_present(const struct config_facts *f, struct findings *out)
 	return used > 0;
 }
 
-/* Of what runs on DRBD no lease ends: fence_vmtwin would say that a host is down while its VM runs
- * there. */
+/*
+ * A VM on DRBD has no lease, so fence_vmtwin would report a host as down while the VM runs there.
+ */
 static void check_drbd(const struct config_facts *f, struct findings *out)
 {
 	for (unsigned i = 0; config_uses_vmtwin(f) && i < f->units; i++)
@@ -274,8 +277,7 @@ static void check_levels(const struct config_facts *f, struct findings *out)
 	}
 }
 
-/* The first device in use against the host: fence_vmtwin, or a power device. NULL: there is
- * none. */
+/* Returns the first fence_vmtwin or power device that is used against the host, or NULL. */
 static const struct config_device *first_against(const struct config_facts *f, const char *host,
 						 bool vmtwin)
 {
@@ -286,7 +288,7 @@ static const struct config_device *first_against(const struct config_facts *f, c
 	return NULL;
 }
 
-/* Some level is for hosts by a pattern or an attribute, which this check doesn't evaluate. */
+/* Returns true if a level selects hosts by a pattern or an attribute, which is not evaluated. */
 static bool has_pattern_levels(const struct config_cib *cib)
 {
 	for (unsigned i = 0; i < cib->levels; i++)
@@ -354,7 +356,7 @@ static unsigned vms(const struct config_cib *cib)
 	return count;
 }
 
-/* differ: the devices' own delays. */
+/* differ is true if the devices' own delays differ between the two hosts. */
 static void check_priority_delay(const struct config_facts *f, uint32_t longest_ms, bool differ,
 				 struct findings *out)
 {

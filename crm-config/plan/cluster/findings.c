@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Findings, and the sums in their texts. */
+/* Collects findings, and formats the sums of times in their texts. */
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -41,7 +41,10 @@ void config_sum_end(struct config_sum *s)
 	append(s, " = %s s", config_seconds(s->ms, seconds));
 }
 
-/* With many units, the sums that are fine would fill the table and hide what is wrong. */
+/*
+ * With many units, harmless findings would fill the table and hide the faults. So this drops the
+ * last of the mildest findings, if it is milder than severity. Returns true if it has made room.
+ */
 static bool make_room(struct findings *out, enum finding_severity severity)
 {
 	struct finding *mildest = out->list, *end = out->list + out->count;
@@ -91,7 +94,10 @@ void config_advise(struct findings *out, enum finding_severity severity, const c
 	va_end(ap);
 }
 
-/* Copies a warning without the names of the first VM that it mentions. NULL: it mentions none. */
+/*
+ * Copies a warning without the names of the first VM that it mentions. Returns that VM's unit, or
+ * NULL if it mentions none or is no warning.
+ */
 static const struct vt_unitconf *hide_vm(const struct config_facts *f,
 					 const struct finding *finding, char out[CONFIG_TEXT_MAX])
 {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Whether each unit's lease outlasts a change of the membership, and its other times fit into
- * it. */
+/*
+ * Checks that each unit's lease outlasts a change of the membership, and that its other times fit
+ * into the lease.
+ */
 #include <string.h>
 
 #include "base/conf/timing.h"
@@ -8,9 +10,11 @@
 #include "crm-config/plan/cluster/parts.h"
 #include "crm-config/plan/model/model.h"
 
-/* qdevice sends 0.8 of its timeout as the heartbeat's interval, and qnetd gives up after 1.5 of
- * that (corosync-qnetd(8), dpd_interval_coefficient): so long a dead host's last word may keep
- * qnetd from giving the vote to the other one. */
+/*
+ * qdevice sends 0.8 of its timeout as the heartbeat's interval, and qnetd gives up after 1.5 of
+ * that (corosync-qnetd(8), dpd_interval_coefficient): for that long, a dead host's last heartbeat
+ * may keep qnetd from giving the vote to the other one.
+ */
 #define QNETD_NOTICE_TENTHS 12
 
 /*
@@ -32,8 +36,10 @@ static void pause_sum(const struct vt_cluster_timing *t, struct config_sum *s)
 	config_sum_end(s);
 }
 
-/* The same at worst: the other host hangs instead, and its qdevice lives on for a while after its
- * corosync; heuristics first have to end. */
+/*
+ * Computes the pause of proofs in the worst case: the other host hangs, its qdevice outlives its
+ * corosync for a while, and heuristics have to finish first.
+ */
 static void hang_sum(const struct config_corosync *c, const struct vt_cluster_timing *t,
 		     struct config_sum *s)
 {
@@ -47,13 +53,13 @@ static void hang_sum(const struct config_corosync *c, const struct vt_cluster_ti
 	config_sum_end(s);
 }
 
-/* The lease, in whole seconds, whose own part (nine tenths) is at least that. */
+/* Returns the shortest lease, in whole seconds, of which nine tenths are at least own_ms. */
 static uint64_t lease_for_s(uint64_t own_ms)
 {
 	return (own_ms * 10 + 8999) / 9000;
 }
 
-/* corosync's share of `timing = fast`. */
+/* Reports corosync's times that are too long for `timing = fast`. Returns true if there are any. */
 static bool lacks_fast_times(const struct config_facts *f, const struct vt_unitconf *u,
 			     enum finding_severity severity, struct findings *out)
 {

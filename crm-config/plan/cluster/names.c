@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Names in unit files that may not be what they look like. */
+/* Warns of names in unit files that contain a character which only looks like a space. */
 #include "base/text/text.h"
 #include "crm-config/plan/cluster/parts.h"
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The units' resources: the times of their operations, what becomes of those that fail, and that a
- * VM starts on a promoted copy only. */
+/*
+ * Checks the units' resources: the timeouts of their operations, what happens when one fails, and
+ * that a VM starts only on a promoted copy.
+ */
 #include <stdio.h>
 #include <string.h>
 
@@ -29,7 +31,7 @@ const struct vt_unitconf *config_unit_of(const struct config_facts *f,
 	return NULL;
 }
 
-/* "stop timeout of vm1 = 20 s (Pacemaker's own: the CIB names none)" */
+/* Formats a text such as "stop timeout of vm1 = 20 s (Pacemaker's own: the CIB names none)". */
 static void op_text(const struct config_facts *f, const struct config_resource *r, const char *op,
 		    uint32_t ms, char *out, size_t cap)
 {
@@ -105,8 +107,10 @@ static void check_drbd_stop(const struct config_facts *f, const struct config_re
 			       what, r->id);
 }
 
-/* What the vm agent keeps for itself (ra/vm/stop/stop.c): a fifth of the timeout to end the VM by
- * force, and for writes that are held. */
+/*
+ * Returns the part of the stop timeout that the vm agent reserves (ra/vm/stop/stop.c): a fifth to
+ * end the VM by force, and some time for writes that are held.
+ */
 static uint32_t kept_ms(uint32_t stop_ms)
 {
 	uint32_t force_ms = (stop_ms < OCF_LONG_MS ? stop_ms : OCF_LONG_MS) / 5,
@@ -143,8 +147,10 @@ static void check_vm_stop(const struct config_facts *f, const struct config_reso
 						      : "");
 }
 
-/* Settings that let Pacemaker start a resource while it may still run elsewhere: before its host is
- * fenced, or after a stop that failed. */
+/*
+ * Settings that let Pacemaker start a resource while it may still run elsewhere: before its host is
+ * fenced, or after a stop that failed.
+ */
 static void check_start(const struct config_resource *r, struct findings *out)
 {
 	if (strcmp(r->requires, "quorum") == 0 || strcmp(r->requires, "nothing") == 0)
@@ -155,7 +161,7 @@ static void check_start(const struct config_resource *r, struct findings *out)
 			       r->requires, r->id, r->id);
 }
 
-/* pcs makes the operation anew: its timeout goes along. */
+/* pcs replaces the whole operation, so the recommended command has to repeat its timeout. */
 static const char *keep_timeout(uint32_t ms, char *out, size_t cap)
 {
 	snprintf(out, cap, ms % 1000 ? " timeout=%ums" : " timeout=%us",
@@ -163,7 +169,7 @@ static const char *keep_timeout(uint32_t ms, char *out, size_t cap)
 	return ms ? out : "";
 }
 
-/* own: what the operation itself says; ms: its timeout. */
+/* own is the operation's own on-fail, and ms is its timeout. */
 static void check_on_fail(const struct config_facts *f, const struct config_resource *r,
 			  const char *op, const char *own, uint32_t ms, struct findings *out)
 {
@@ -207,7 +213,7 @@ static void check_rules(const struct config_facts *f, struct findings *out)
 			       f->cib->ruled);
 }
 
-/* Without these the VM could start where its copy is not promoted, which may be an old one. */
+/* Without these constraints the VM could start on a copy that is not promoted, and may be old. */
 static void check_bound(const struct config_resource *vm, struct findings *out)
 {
 	if (vm->copy[0] && !vm->together)
@@ -251,7 +257,7 @@ void config_check_operations(const struct config_facts *f, struct findings *out)
 		const struct config_resource *r = &f->cib->resource[i];
 		const struct vt_unitconf *u = config_unit_of(f, r);
 		if (r->drbd && !u)
-			continue; /* of no unit of this host: nothing of vmtwin's */
+			continue; /* this DRBD resource belongs to no unit of this host */
 		check_start(r, out);
 		check_failures(f, r, out);
 		if (!u && r->unit[0])

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What an outage of the network costs the guests. */
+/* Reports what a network outage does to the guests if the hosts have only one ring. */
 #include "crm-config/plan/cib/outage.h"
 
 #include "crm-config/plan/cluster/parts.h"

@@ -28,7 +28,9 @@ void config_sum_end(struct config_sum *s);
  */
 void report_finding(struct findings *out, enum finding_severity severity, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
-/* Adds a finding like report_finding(), with the command that corrects it. Readiness offers it too.
+/*
+ * Adds a finding like report_finding(), with the command that corrects it. Readiness recommends
+ * that command too.
  */
 void config_advise(struct findings *out, enum finding_severity severity, const char *command,
 		   const char *fmt, ...) __attribute__((format(printf, 4, 5)));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Can a host still be fenced when its plug is pulled? */
+/* Checks whether a host can still be fenced after it has lost power. */
 #include <string.h>
 #include <strings.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Corosync's times, votes, quorum device; witnesses. */
+/* Checks corosync's addresses, times, votes and quorum device, and the witnesses. */
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -53,7 +53,7 @@ static void check_totem(const struct config_corosync *c, struct findings *out)
 			       consensus, token, need);
 }
 
-/* A node that is quorate without the other's vote, where it should not. */
+/* Checks the votes. Above all, no node may have quorum alone unless two_node is set. */
 static void check_votes(const struct config_corosync *c, struct findings *out)
 {
 	uint32_t expected = c->expected_votes + (c->device ? c->device_votes : 0);
@@ -196,7 +196,10 @@ static void check_device(const struct config_corosync *c, struct findings *out)
 			       timeout, sync, c->algorithm, c->device_votes);
 }
 
-/* Whose address it is as well, of what comes before ring k of node n; NULL: nobody's. */
+/*
+ * Returns the node that has the address of ring k of node n earlier in the nodelist, and sets *ring
+ * to its ring. Returns NULL if there is none.
+ */
 static const struct config_node *other_of(const struct config_corosync *c, unsigned n, unsigned k,
 					  unsigned *ring)
 {
@@ -209,7 +212,7 @@ static const struct config_node *other_of(const struct config_corosync *c, unsig
 	return NULL;
 }
 
-/* Each is a host's, in one network, and can be reached from the other one. */
+/* Each address must belong to one host and one ring, and be reachable from the other host. */
 static void check_addresses(const struct config_corosync *c, struct findings *out)
 {
 	for (unsigned n = 0; n < c->node_count; n++)

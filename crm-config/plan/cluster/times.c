@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A unit's times against those of the corosync.conf that is made of the same files: the sums of
- * `vmtwin-config check`. */
+/*
+ * Checks a unit's times against the corosync.conf that would be generated from the same files, with
+ * the sums of `vmtwin-config check`.
+ */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* As CIB XML, corosync.conf and vmtwind.conf. */
+/* Prints a configuration as CIB XML, corosync.conf and vmtwind.conf. */
 #include "crm-config/plan/emit/emit.h"
 
 #include <errno.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* As the text of `crm configure`, to be loaded by `crm configure load update FILE`. */
+/* Prints a configuration as input for `crm configure load update FILE`. */
 #include <errno.h>
 #include <string.h>
 
@@ -140,8 +140,10 @@ static void put_properties(FILE *out, const xmlNode *config)
 	fputc('\n', out);
 }
 
-/* NULL, or what crm does to the value. It writes a value out and reads it again, and escapes
- * quotes for that but no backslashes: no spelling helps. */
+/*
+ * Returns how crm would damage the value, or NULL. crm writes a value out and reads it again. It
+ * escapes quotes for that, but not backslashes, so no spelling avoids the damage.
+ */
 static const char *damage_to(const char *text)
 {
 	for (; *text; text++) {

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* As a resource of DRBD: drbd.conf(5). Its modules 8.4 and 9 refuse each other's files: the one has
- * `fencing` in `disk` and one address a host; the other has it in `net`, knows paths, node ids and
- * quorum. */
+/*
+ * Prints a unit as a DRBD resource (drbd.conf(5)). The modules 8.4 and 9 refuse each other's files:
+ * 8.4 has `fencing` in `disk` and one address for each host; 9 has it in `net`, and supports paths,
+ * node ids and quorum.
+ */
 #include "crm-config/plan/emit/emit.h"
 
 #include <errno.h>
@@ -18,8 +20,10 @@ static void put_address(FILE *out, const char *address, unsigned port)
 		fprintf(out, "address %s:%u;", address, port);
 }
 
-/* The place in the site of the host of that slot: the same whatever file is read first, as node ids
- * are in DRBD's metadata. */
+/*
+ * Returns the site's index of the host in that slot of the unit. The result must not depend on
+ * which file is read first, because node ids are stored in DRBD's metadata.
+ */
 static int host_of_slot(const struct config_site *site, const struct config_unit *u, int slot)
 {
 	int slot_of_first = vt_unitconf_slot(&u->conf, site->host[0]);
@@ -49,8 +53,10 @@ static void put_head(FILE *out, const struct config_site *site, const struct con
 		u->conf.name, u->drbd_device, u->drbd_disk);
 }
 
-/* A write is acknowledged: by both disks, by the peer's memory, or by this host's disk alone.
- * DRBD has nothing like flush. */
+/*
+ * DRBD's protocol for each mode. A write is acknowledged by both disks (C), by the peer's memory
+ * (B), or by this host's disk alone (A). DRBD has nothing like mode flush.
+ */
 static const char protocol[] =
     {[VT_SYNC] = 'C', [VT_SEMI] = 'B', [VT_ASYNC] = 'A', [VT_FLUSH] = 'C'};
 
@@ -83,7 +89,7 @@ static void put_net(FILE *out, const struct config_unit *u, enum config_drbd mod
 	      "\t\tafter-sb-0pri disconnect;\n\t\tafter-sb-1pri disconnect;\n\t\tafter-sb-2pri "
 	      "disconnect;\n",
 	      out);
-	/* DRBD counts this one in tenths of a second, and wants it below the two intervals. */
+	/* DRBD's timeout is in tenths of a second, and must be shorter than both intervals. */
 	fprintf(out,
 		"\t\t# link_timeout_ms, in tenths of a second\n\t\ttimeout %u;\n\t\tconnect-int "
 		"%u;\n\t\tping-int %u;\n",
@@ -156,7 +162,7 @@ static void put_path(FILE *out, const struct config_site *site, const struct con
 	fputs("\t\t}\n", out);
 }
 
-/* One goes unused until the one before it fails. */
+/* A path is not used until the one before it fails. */
 static void put_paths(FILE *out, const struct config_site *site, const struct config_unit *u)
 {
 	fputs("\n\tconnection {\n", out);

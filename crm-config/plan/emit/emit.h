@@ -11,7 +11,8 @@
 void config_emit_cib(FILE *out, const xmlDoc *doc);
 /* Prints doc, a result of config_cib_build(), as pcs commands for a shell. */
 void config_emit_pcs(FILE *out, const xmlDoc *doc);
-/* Prints doc, a result of config_cib_build(), as input for `crm configure`. See
+/*
+ * Prints doc, a result of config_cib_build(), as input for `crm configure`. See
  * config_crm_check_values().
  */
 void config_emit_crm(FILE *out, const xmlDoc *doc);
@@ -19,11 +20,15 @@ void config_emit_crm(FILE *out, const xmlDoc *doc);
 int config_crm_check_values(const xmlDoc *doc, struct vt_fail *fail);
 /* Prints the site's corosync.conf(5). Returns 0, or -EINVAL with fail if no ring is configured. */
 int config_emit_corosync(FILE *out, const struct config_model *m, struct vt_fail *fail);
-/* DRBD's kernel module, for which a resource is written. By rings: 8.4 with one, 9 with several,
- * since 8.4 knows no second path. */
+/*
+ * The DRBD kernel module for which a resource is written. CONFIG_DRBD_BY_RINGS means 8.4 with one
+ * ring and 9 with several, because 8.4 supports no second path.
+ */
 enum config_drbd { CONFIG_DRBD_BY_RINGS, CONFIG_DRBD_8_4, CONFIG_DRBD_9 };
-/* Resolves CONFIG_DRBD_BY_RINGS to the module version for this site. Returns other values
- * unchanged. */
+/*
+ * Resolves CONFIG_DRBD_BY_RINGS to the module version for this site. Returns other values
+ * unchanged.
+ */
 enum config_drbd config_drbd_module(const struct config_site *site, enum config_drbd module);
 /*
  * Returns the absolute path (a static string) of DRBD's Pacemaker handler for that module: the

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* As pcs commands: each line is one, to be typed on one host. */
+/* Prints a configuration as pcs commands, one on each line, to be typed on one host. */
 #include <string.h>
 
 #include "base/text/shell.h"
@@ -11,7 +11,7 @@ static void put_pair(FILE *out, const char *name, const char *value)
 	vt_shell_word(out, value);
 }
 
-/* promotable is a command there. */
+/* promotable is skipped, because pcs sets it by a command of its own. */
 static void put_pairs(FILE *out, const xmlNode *rsc, const char *kind, const char *before)
 {
 	const xmlNode *in = vt_xml_child(rsc, kind);
@@ -45,9 +45,11 @@ static void put_device(FILE *out, const xmlNode *prim)
 	fputc('\n', out);
 }
 
-/* Disabled at first: it must not start before it is a clone, and its constraints are there. What is
- * promotable is made so by a command of its own: in that of the resource older pcs take the clone's
- * options in another form than newer ones. */
+/*
+ * The resource is created disabled, because it must not start before its clone and constraints
+ * exist. A separate command makes it promotable, because old and new versions of pcs expect the
+ * clone's options in different forms in `pcs resource create`.
+ */
 static void put_resource(FILE *out, const xmlNode *prim, const xmlNode *clone)
 {
 	const char *id = vt_xml_attr(prim, "id");

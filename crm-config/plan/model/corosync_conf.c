@@ -68,8 +68,10 @@ static int bad(struct parser *p, const char *what, const char *text)
 	return vt_fail(p->fail, -EINVAL, "%s:%u: %s: '%.64s'", p->path, p->line, what, text);
 }
 
-/* Corosync takes these for letters of the key or value: the one would be unknown to it, the other
- * wrong. */
+/*
+ * Refuses characters that only look like ASCII. Corosync takes them for letters, which makes a key
+ * unknown or a value wrong.
+ */
 static int check_lookalikes(struct parser *p, const char *text)
 {
 	const char *lookalike = vt_text_lookalike(text, 1);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* How the hosts are fenced, by what the unit files say: that each can be, and by a device of its
- * own. */
+/*
+ * Parses the fence devices in unit files, and checks that each host can be fenced, and by a device
+ * of its own.
+ */
 #include <ctype.h>
 #include <errno.h>
 #include <fnmatch.h>
@@ -15,9 +17,11 @@
 
 #define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-"
 
-/* The next word as a shell has it: quotes around it, or around what follows its '=', are no part of
- * it, and may have blanks between them. Commas and semicolons around it, outside of quotes,
- * only separate. *quoted: there were quotes. False: it is too long. */
+/*
+ * Copies the next word to out, as a shell would. Quotes around the word, or around what follows its
+ * '=', are removed, and may enclose blanks. Commas and semicolons around the word, outside of
+ * quotes, only separate. Sets *quoted if there were quotes. Returns false if the word is too long.
+ */
 static bool shell_word(const char **at, char *out, size_t cap, bool *quoted)
 {
 	size_t n = 0, kept = 0;
@@ -41,7 +45,7 @@ static bool shell_word(const char **at, char *out, size_t cap, bool *quoted)
 	return true;
 }
 
-/* Quotes that a word processor or a web page has made of plain ones. */
+/* Returns true if text begins with a typographic quote, as a word processor or web page makes. */
 static bool has_print_quotes(const char *text)
 {
 	static const char *const quotes[] = {"\u2018", "\u2019", "\u201a", "\u201c",
@@ -52,8 +56,10 @@ static bool has_print_quotes(const char *text)
 	return false;
 }
 
-/* "ip=10.0.0.1,username=admin": the agent would get all of it as the first value. NULL: nothing
- * looks so. */
+/*
+ * Returns the second option in a value such as "10.0.0.1,username=admin", or NULL if there is none.
+ * The agent would get all of it as one value.
+ */
 static const char *option_behind_comma(const char *value)
 {
 	for (const char *at = value; (at = strpbrk(at, ",;")) != NULL;) {
@@ -111,7 +117,7 @@ static int add_option(struct config_power *p, const char *text, bool quoted, str
 	return check_value(o, quoted, fail);
 }
 
-/* host is one of a list of hosts, or of a map HOST:PLUG;... */
+/* Returns true if host is in a list of hosts, or in a map "HOST:PLUG;...". */
 static bool is_listed(const char *list, const char *host)
 {
 	size_t n = strlen(host);
@@ -122,7 +128,7 @@ static bool is_listed(const char *list, const char *host)
 	return false;
 }
 
-/* Which hosts it is for is either left to us, or said so that this one is among them. */
+/* If the options list the device's hosts, host must be among them. */
 static int is_for_its_host(const struct config_power *p, const char *host, struct vt_fail *fail)
 {
 	static const char *const names[] = {"pcmk_host_list", "pcmk_host_map"};
@@ -231,7 +237,7 @@ int config_model_check_power_devices(const struct config_site *site, struct vt_f
 	return 0;
 }
 
-/* It waits for the end of leases; DRBD has none. */
+/* Returns a unit on DRBD, or NULL. fence_vmtwin waits for leases to end, and DRBD has none. */
 static const struct config_unit *a_drbd_unit(const struct config_model *m)
 {
 	for (unsigned i = 0; i < m->units; i++)

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What all unit files say together, against itself: names, rings, witnesses. */
+/*
+ * Checks the combined unit files for contradictions among names, start order, rings and witnesses.
+ */
 #include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
@@ -32,7 +34,7 @@ static int rings_fit(const struct config_site *site, struct vt_fail *fail)
 	return 0;
 }
 
-/* NULL, or how a witness is called that is one of the hosts. */
+/* Returns the name of the quorum device or witness that has this address, or NULL. */
 static const char *witness_at(const struct config_site *site, const struct vt_witness_conf *w,
 			      const char *address)
 {
@@ -44,7 +46,7 @@ static const char *witness_at(const struct config_site *site, const struct vt_wi
 	return NULL;
 }
 
-/* It answers its own host whatever is cut. */
+/* A witness must not be one of the hosts, because it would answer that host whatever is cut off. */
 static int witness_fits(const struct config_site *site, struct vt_fail *fail)
 {
 	struct vt_witness_conf w = {0};
@@ -135,8 +137,10 @@ static int start_after_fits(const struct config_model *m, const struct config_un
 	return 0;
 }
 
-/* Again and again, whoever waits for nobody that is left may start. Who never may is in a circle,
- * or behind one. */
+/*
+ * Finds cycles in start_after. Each round marks the units that wait only for marked units. A unit
+ * that is never marked is in a cycle, or waits for one.
+ */
 static int starts_fit(const struct config_model *m, struct vt_fail *fail)
 {
 	bool started[VT_UNITS_MAX] = {false};

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The values of VM_KEY and SITE_KEY in base/conf/unitkeys.h. */
+/*
+ * Parses and checks the values of the keys that base/conf/unitkeys.h lists as VM_KEY and SITE_KEY.
+ */
 #include "crm-config/plan/model/keys.h"
 
 #include <assert.h>
@@ -35,7 +37,7 @@ static int put(struct config_model_reader *r, char *out, size_t cap, const char 
 	return 0;
 }
 
-/* The next word of *at (cap bytes), or "". False: it is too long. */
+/* Copies the next word of *at, or "", to out. Returns false if it does not fit into cap bytes. */
 static bool word(const char **at, char *out, size_t cap)
 {
 	*at += strspn(*at, " \t");
@@ -48,7 +50,7 @@ static bool word(const char **at, char *out, size_t cap)
 	return true;
 }
 
-/* An address or a name; no option of ping. */
+/* Returns true if text can be an address or a name, and ping would not take it for an option. */
 static bool is_host(const char *text)
 {
 	static const char allowed[] =
@@ -58,7 +60,7 @@ static bool is_host(const char *text)
 
 /* ---- keys of the hosts ----------------------------------------------------------------------- */
 
-/* One of a ring: a number, at which the other host can reach this one. */
+/* A ring's address must be numeric, and reachable from the other host. */
 static int check_address(struct config_model_reader *r, const char *key, const char *text)
 {
 	struct in6_addr number;
@@ -212,7 +214,7 @@ static int read_ping(void *reader, const char *key, const char *value)
 	return put(r, r->unit->ping, sizeof r->unit->ping, key, value);
 }
 
-/* One name for one device: no zeros before the number. */
+/* Leading zeros are refused, so that each device has only one name. */
 static bool is_minor(const char *value)
 {
 	if (strncmp(value, MINOR_PREFIX, strlen(MINOR_PREFIX)) != 0)
@@ -247,7 +249,7 @@ static const char *drbd_disk_fault(const char *text)
 	return fault;
 }
 
-/* base/conf/unitconf.c has stored it, cut short if need be. */
+/* base/conf/unitconf.c has already stored the value, and has truncated it if it is too long. */
 static int check_start_after(void *reader, const char *key, const char *value)
 {
 	struct config_model_reader *r = reader;
@@ -315,7 +317,7 @@ void config_keys_preset_fast_timing(struct config_site *site)
 			vt_key_hasten(&row->key, site);
 }
 
-/* The value as it would be with the hosts in the first unit's order. */
+/* Writes the value to out as it would be with the hosts in the site's order. */
 static void in_order(const struct config_model_reader *r, const char *key, const char *value,
 		     char *out, size_t cap)
 {

@@ -79,8 +79,10 @@ static int storage_fits(struct config_model_reader *r)
 	return 0;
 }
 
-/* Failures that are forgotten while the VM is being restarted are never counted: it would be
- * restarted here for ever. */
+/*
+ * Failures that are forgotten while the VM is being restarted are never counted: it would be
+ * restarted here for ever.
+ */
 static int window_fits(struct config_model_reader *r)
 {
 	const struct config_unit *u = r->unit;

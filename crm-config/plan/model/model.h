@@ -45,7 +45,7 @@ struct config_site {
 	bool witness_all;
 	struct config_power power[CONFIG_FENCE_LEVELS][CONFIG_HOSTS];
 
-	/* Of all units. */
+	/* The longest lease of all units, and whether all of them have allow_unfenced. */
 	uint32_t longest_lease_ms;
 	bool allow_unfenced;
 };
@@ -166,7 +166,8 @@ struct vt_cluster_timing config_model_timing(const struct config_model *m);
  * config_model_add() for each unit, and then config_model_end().
  */
 struct config_model_reader;
-/* Clears m and returns a reader for it, which config_model_end() frees, or NULL if memory runs out.
+/*
+ * Clears m and returns a reader for it, which config_model_end() frees, or NULL if memory runs out.
  */
 struct config_model_reader *config_model_begin(struct config_model *m);
 /*

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The words of require_ping. Pacemaker's agent takes whatever ping can't make sense of for an
- * address that is down, and the VM is then stopped on both hosts. */
+/*
+ * Checks the words of require_ping. Pacemaker's agent takes any word that ping cannot use for an
+ * address that is down, and the VM is then stopped on both hosts.
+ */
 #include <arpa/inet.h>
 #include <errno.h>
 #include <stdio.h>
@@ -12,8 +14,10 @@
 
 #define BLANKS " \t"
 #define DIGITS "0123456789"
-/* ocf:pacemaker:ping tries each address so often, a second and a tenth at least each time, and has
- * that long for all. */
+/*
+ * ocf:pacemaker:ping tries each address PING_TRIES times. Each try takes at least PING_MIN_MS, and
+ * all of them together may take PING_LIMIT_MS.
+ */
 #define PING_TRIES 3
 #define PING_MIN_MS 1100
 #define PING_LIMIT_MS 60000
@@ -39,7 +43,7 @@ static bool is_switch(const char *word)
 	return false;
 }
 
-/* No name ends in a number. */
+/* No host name ends in a numeric label, so such a word is meant as an IPv4 address. */
 static bool is_meant_as_number(const char *word)
 {
 	const char *dot = strrchr(word, '.'), *last = dot ? dot + 1 : word;
@@ -47,7 +51,7 @@ static bool is_meant_as_number(const char *word)
 	       (last[0] && strspn(last, DIGITS) == strlen(last));
 }
 
-/* ping also takes 10.1 for 10.0.0.1, and 010 for 8: only what it reads as people do. */
+/* ping also takes 10.1 for 10.0.0.1, and 010 for 8. Only what it reads as people do is accepted. */
 static const char *fault_of_number(const char *word)
 {
 	unsigned part[4];
@@ -63,7 +67,7 @@ static const char *fault_of_number(const char *word)
 					: "is another address for ping: leave out leading zeros";
 }
 
-/* Behind a '%' stands the interface. */
+/* An IPv6 address may be followed by '%' and an interface. */
 static const char *fault_of_six(const char *word)
 {
 	char address[CONFIG_ADDRESS_MAX];

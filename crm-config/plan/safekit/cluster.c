@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* cluster.xml: <cluster><lans><lan name=""><node name="" addr=""/>...: the hosts and their
- * networks. */
+/*
+ * Imports the hosts and their networks from SafeKit's cluster.xml, which has the form
+ * <cluster><lans><lan name=""><node name="" addr=""/>...
+ */
 #include <errno.h>
 #include <string.h>
 
@@ -22,7 +24,7 @@ static bool is_node(const struct safekit_doc *doc, const struct safekit_elem *e)
 	return is(e, "node") && is_lan(doc, safekit_parent(doc, e));
 }
 
-/* An address, no name. */
+/* Returns true for a numeric address, false for a name. */
 static bool is_number(const char *text)
 {
 	struct in6_addr out;
@@ -269,7 +271,7 @@ static const struct safekit_lan *lan_of(const struct safekit_import *m,
 	return NULL;
 }
 
-/* A heartbeat goes through it, so it is wanted: in numbers it could be a ring. */
+/* A network that a heartbeat uses is wanted, so this asks for addresses that can make it a ring. */
 static void ask_for_numbers(struct safekit_import *m, const struct safekit_lan *lan)
 {
 	char line[32];

@@ -29,10 +29,10 @@ struct safekit_lan {
 	const struct safekit_elem *elem;
 	const char *name;
 	const char *addr[2]; /* in the order of the hosts, NULL: none */
-	/* the address on the host's own interface, where that is another one; NULL: it is addr */
+	/* The address on the host's own interface, or NULL if that is the same as addr. */
 	const char *own[2];
 	bool named; /* by a heartbeat */
-	int ring;   /* -1: it is none */
+	int ring;   /* its ring's number; -1: it is not a ring */
 };
 
 /* cluster.xml */
@@ -52,10 +52,11 @@ struct safekit_plan {
 	char unit[VT_UNIT_NAME_MAX + 1], domain[SAFEKIT_VALUE_MAX], directory[SAFEKIT_VALUE_MAX];
 	const struct safekit_elem *main_dir; /* the <replicated> that is the directory */
 	unsigned domain_line, dir_line;
-	bool name_of_macro; /* the domain is the macro VM_NAME, no variable says it */
+	bool name_of_macro; /* the domain comes from the macro VM_NAME, not from a variable */
 	bool hosts_known;
 	char host[2][VT_HOST_NAME_MAX + 1];
-	unsigned rings, rings_asked; /* asked: left to complete, behind the others */
+	/* Rings that are asked for are left to complete, and numbered after the others. */
+	unsigned rings, rings_asked;
 	const struct safekit_lan *ring[CONFIG_RINGS_MAX];
 	char prefer[VT_HOST_NAME_MAX + 1]; /* "": not given */
 	unsigned restarts;		   /* 0: not given */
@@ -87,8 +88,10 @@ enum safekit_verdict { SAFEKIT_TAKEN, SAFEKIT_CHANGED, SAFEKIT_LEFT };
  */
 void safekit_report(struct safekit_import *m, enum safekit_verdict verdict, unsigned line,
 		    const char *fmt, ...) __attribute__((format(printf, 4, 5)));
-/* Adds a report line like safekit_report() that begins with the attribute: `rfs async="second"
- * TEXT`. */
+/*
+ * Adds a report line like safekit_report() that begins with the attribute: `rfs async="second"
+ * TEXT`.
+ */
 void safekit_report_attr(struct safekit_import *m, enum safekit_verdict verdict,
 			 const struct safekit_elem *e, const struct safekit_attr *a,
 			 const char *fmt, ...) __attribute__((format(printf, 5, 6)));

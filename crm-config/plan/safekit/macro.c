@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Macros. Each macro's value is worked out once, so the work is bounded by the file's length times
- * SAFEKIT_VALUE_MAX, however they refer to each other.
+ * Expands SafeKit's macros. Each macro's value is worked out once, so the work is bounded by the
+ * file's length times SAFEKIT_VALUE_MAX, however they refer to each other.
  */
 #include <errno.h>
 #include <stdio.h>
@@ -58,7 +58,7 @@ static int settle(struct safekit_doc *doc, struct safekit_macro *m, const struct
 	return rc;
 }
 
-/* What stands between two '%'. */
+/* Appends the value of the macro whose name stands between two '%'. */
 static int put_macro(struct safekit_doc *doc, const struct safekit_attr *user, const char *name,
 		     size_t len, struct piece *out, struct vt_fail *fail)
 {
@@ -92,7 +92,7 @@ static int expand_into(struct safekit_doc *doc, const struct safekit_attr *a, st
 	return 0;
 }
 
-/* Replaces the value of a by what it becomes. */
+/* Expands the macros in the value of a, in place. */
 static int expand(struct safekit_doc *doc, struct safekit_attr *a, struct vt_fail *fail)
 {
 	if (!strchr(a->value, '%'))
@@ -143,7 +143,7 @@ static int define(struct safekit_doc *doc, const struct safekit_elem *e, struct 
 	return 0;
 }
 
-/* An IPv6 address stands in brackets there. */
+/* SafeKit writes IPv6 addresses in brackets, which are removed. */
 static void take_brackets(struct safekit_attr *a)
 {
 	size_t len = strlen(a->value);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The import's frame: what must be known before the walk along the file, the walk, and what follows
- * from it. */
+/*
+ * Drives the SafeKit import. It first finds the unit's name, directory, hosts and rings, then
+ * applies the rules to each element, and finally writes the unit file.
+ */
 #include "crm-config/plan/safekit/map.h"
 
 #include <errno.h>
@@ -16,7 +18,7 @@ static bool under(const struct safekit_doc *doc, const struct safekit_elem *e, c
 	return strcmp(e->name, name) == 0 && in && strcmp(in->name, parent) == 0;
 }
 
-/* <user><var name="NAME">, NULL: none. */
+/* Returns the value attribute of <user><var name="NAME">, or NULL. */
 static const struct safekit_attr *var(const struct safekit_doc *doc, const char *name)
 {
 	for (unsigned i = 0; i < doc->elems; i++)
@@ -49,7 +51,7 @@ static int find_service(struct safekit_import *m)
 
 /* ---- the unit's and the domain's name -------------------------------------------------------- */
 
-/* A unit's name from a domain's: small letters, and '-' for what it can't have. */
+/* Derives a unit's name from a domain's: lower case, with '-' for each forbidden character. */
 static void unit_of_domain(const char *domain, char out[VT_UNIT_NAME_MAX + 1])
 {
 	size_t n = 0;
@@ -62,7 +64,7 @@ static void unit_of_domain(const char *domain, char out[VT_UNIT_NAME_MAX + 1])
 	out[n] = '\0';
 }
 
-/* VM_NAME of the scripts' variables, else of the macros, else NULL. */
+/* Returns VM_NAME from the scripts' variables, else from the macros, else NULL. */
 static const struct safekit_attr *find_domain(struct safekit_import *m)
 {
 	const struct safekit_attr *a = var(m->doc, "VM_NAME");
@@ -112,7 +114,7 @@ static int name_unit(struct safekit_import *m)
 
 /* ---- the directory --------------------------------------------------------------------------- */
 
-/* Without '/' at the end or twice in a row. */
+/* Copies path to out without a trailing or repeated '/'. */
 static void clean_path(const char *path, char *out)
 {
 	size_t n = 0;
@@ -132,8 +134,10 @@ static bool is_path(const char *dir, const char *wanted)
 	return strcmp(a, b) == 0;
 }
 
-/* What the module calls the VM's directory: the scripts' variable, or the macro, with the VM's name
- * behind it or without. */
+/*
+ * Returns true if the module calls dir the VM's directory: by the variable VM_PATH, or by that
+ * macro with or without the VM's name appended.
+ */
 static bool is_vm_path(const struct safekit_import *m, const char *dir)
 {
 	const struct safekit_attr *variable = var(m->doc, "VM_PATH"),
@@ -147,7 +151,7 @@ static bool is_vm_path(const struct safekit_import *m, const char *dir)
 	return is_path(dir, joined) || is_path(dir, macro->value);
 }
 
-/* The directory that the module calls the VM's; else the first one. */
+/* Chooses the replicated directory that the module calls the VM's, or else the first one. */
 static int find_directory(struct safekit_import *m)
 {
 	struct safekit_plan *p = &m->plan;
@@ -187,7 +191,7 @@ static void ask_for_hosts(struct safekit_import *m)
 			     "userconfig.xml doesn't have them, cluster.xml does");
 }
 
-/* What must be known before the attributes are looked at one by one. */
+/* Finds out what must be known before the attributes are imported one by one. */
 static int prepare(struct safekit_import *m)
 {
 	int rc = find_service(m);

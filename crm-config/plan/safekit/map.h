@@ -20,8 +20,10 @@ struct safekit_options {
 struct safekit_result {
 	char name[VT_UNIT_NAME_MAX + 1];
 	char *conf; /* the unit's file */
-	/* "FILE:LINE: taken over: ... as ...", "... changed: ... because ...", "... not taken over:
-	 * ...: ... instead" */
+	/*
+	 * "FILE:LINE: taken over: ... as ...", "... changed: ... because ...", "... not taken over:
+	 * ...: ... instead"
+	 */
 	char *report;
 	unsigned taken, changed, left;
 	/* lines of conf that the administrator has to complete, marked TO COMPLETE */
@@ -40,6 +42,7 @@ struct safekit_result {
 int safekit_map(const struct safekit_doc *module, const struct safekit_doc *cluster,
 		const struct safekit_options *want, struct safekit_result *out,
 		struct vt_fail *fail);
+/* Frees r->conf and r->report, and sets them to NULL. */
 void safekit_result_free(struct safekit_result *r);
 
 #endif

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The plan as the text of a unit's file, and the proof that vmtwind reads in it what was meant. */
+/* Writes the plan as a unit file, and verifies that vmtwind reads the intended values from it. */
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,7 +9,7 @@
 
 #define PORT_DEFAULT "7790"
 
-/* all: how many there would be, had each of them room. */
+/* `all` is the number of items to complete, including those that did not fit into the table. */
 static void put_todos(const struct safekit_plan *p, unsigned all, FILE *f)
 {
 	for (unsigned i = 0; i < p->todos; i++) {
@@ -75,8 +75,7 @@ static void put_plan(const struct safekit_import *m, FILE *f)
 	put_cluster_keys(p, f);
 }
 
-/* A key's value is one that vmtwind takes, and it comes through as it is: the file's parser cuts
- * blanks off. */
+/* Checks that vmtwind accepts the value and reads it unchanged. The file's parser trims blanks. */
 static int prove_value(struct safekit_import *m, unsigned line, const char *key, const char *value)
 {
 	const struct vt_unitconf_value values[] = {{"directory", "/srv/vm"},
@@ -107,7 +106,7 @@ int safekit_plan_prove_names(struct safekit_import *m)
 	return prove_value(m, m->plan.domain_line, "domain", m->plan.domain);
 }
 
-/* As vmtwin-config reads the file, vmtwind's keys among them. */
+/* Parses text as vmtwin-config parses a unit file, which includes vmtwind's keys. */
 static int read_as_unit(const char *name, const char *text, struct vt_unitconf *out,
 			struct vt_fail *why)
 {
@@ -130,8 +129,10 @@ static int read_as_unit(const char *name, const char *text, struct vt_unitconf *
 	return rc;
 }
 
-/* What reads the file finds in it what was meant. Without hosts, which are left to complete, it is
- * shown two. */
+/*
+ * Checks that the parser finds the intended values in text. If the hosts are left to complete, two
+ * placeholders are supplied.
+ */
 static int prove(struct safekit_import *m, const char *text)
 {
 	struct vt_unitconf c;

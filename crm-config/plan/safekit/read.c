@@ -21,7 +21,7 @@ struct reader {
 	int open[SAFEKIT_DEPTH_MAX]; /* the elements that we are in */
 	unsigned depth;
 	struct vt_fail *fail;
-	int rc; /* the first error; all that comes after it is passed over */
+	int rc; /* the first error; everything after it is ignored */
 };
 
 static unsigned line_now(const struct reader *r)
@@ -45,8 +45,10 @@ static void refuse(struct reader *r, unsigned line, const char *fmt, ...)
 	xmlStopParser(r->xml);
 }
 
-/* The line of an attribute. libxml2 knows the tag's end only; but while a value needs no decoding
- * it lies in the input. */
+/*
+ * Returns the line of an attribute. libxml2 reports only where the tag ends, but a value that needs
+ * no decoding points into the input, so its line can be counted back.
+ */
 static unsigned line_of(const struct reader *r, const xmlChar *value)
 {
 	const xmlParserInput *in = r->xml->input;
@@ -58,8 +60,10 @@ static unsigned line_of(const struct reader *r, const xmlChar *value)
 	return line;
 }
 
-/* Neither ASCII's control characters nor Unicode's (U+0080 to U+009F): they would reach a terminal
- * and a unit file. */
+/*
+ * Returns true if text has no control characters, of ASCII or of Unicode (U+0080 to U+009F). They
+ * would reach a terminal and a unit file.
+ */
 static bool plain(const char *text)
 {
 	return vt_text_find_invalid(text, NULL) == VT_TEXT_OK && !strchr(text, '\t');
@@ -103,7 +107,7 @@ static void add_attr(struct reader *r, const xmlChar **word)
 		refuse(r, line, "%s: a control character in the value; write it without", a->name);
 }
 
-/* A new element in the one that is open; NULL: refused. */
+/* Adds an element inside the open one. Returns it, or NULL if it is refused. */
 static struct safekit_elem *add_elem(struct reader *r, const xmlChar *prefix, const char *between,
 				     const xmlChar *name, unsigned line)
 {
@@ -294,7 +298,7 @@ static void on_error(void *ctx, const xmlError *e)
 
 /* ---- reading --------------------------------------------------------------------------------- */
 
-/* Everything of libxml2's own handlers goes: they would take our context for theirs. */
+/* All of libxml2's own handlers are removed, because they would take our context for theirs. */
 static void set_handlers(xmlSAXHandler *sax)
 {
 	memset(sax, 0, sizeof *sax);
@@ -318,8 +322,10 @@ static void set_handlers(xmlSAXHandler *sax)
 
 static int parse(struct reader *r, const char *text, size_t len)
 {
-	/* NOENT: else &amp; in a value comes as another reference. There is no entity that it could
-	 * put in: none may be declared. */
+	/*
+	 * Without NOENT, &amp; in a value arrives as another reference. The option cannot expand
+	 * any other entity, because none may be declared.
+	 */
 	const int options = XML_PARSE_NONET | XML_PARSE_BIG_LINES | XML_PARSE_NOENT;
 	r->xml = xmlNewParserCtxt();
 	if (!r->xml)

@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The elements and attributes of userconfig.xml, and what becomes of each: two tables, and the walk
- * along the file. */
+/*
+ * The rules for the elements and attributes of userconfig.xml, in two tables, and the loop that
+ * applies them.
+ */
 #include <string.h>
 
 #include "crm-config/plan/safekit/internal.h"
 
-/* An element. Told as a whole, with all that is in it, if `instead` is there. */
+/*
+ * The rule for an element. If `instead` is set, the element is reported as a whole with its
+ * content.
+ */
 struct elem_rule {
 	const char *parent, *name;
 	const char *instead; /* "... instead", or "no action needed: ..." */
-	/* the attribute that matters most: its rule is asked also where it is missing */
+	/* The main attribute, whose handler is called even if the attribute is missing. */
 	const char *main;
 };
 
@@ -81,8 +86,10 @@ static const struct elem_rule elem_rules[] = {
      "no action needed: a VM runs on one host at a time, there is no load balancing", NULL},
 };
 
-/* An attribute: what takes it, or what to do instead, or the attribute with which it is told (the
- * element's main one). */
+/*
+ * The rule for an attribute: its handler, or advice on what to do instead, or the element's main
+ * attribute, with which it is reported.
+ */
 struct attr_rule {
 	const char *elem, *name;
 	safekit_take *take;
@@ -216,7 +223,7 @@ static const struct attr_rule *rule_for(const struct safekit_elem *e, const char
 	return NULL;
 }
 
-/* The outermost element around e that is told as a whole, NULL: none. */
+/* Returns the outermost element around e that is reported as a whole, or NULL. */
 static const struct safekit_elem *reported_with(const struct safekit_import *m,
 						const struct safekit_elem *e)
 {
@@ -264,8 +271,10 @@ static int apply_known(struct safekit_import *m, const struct safekit_elem *e,
 	return rc;
 }
 
-/* These keep a VM from running on both hosts, or where nobody reaches it: that one got lost must
- * not go unnoticed. */
+/*
+ * These checkers keep a VM from running on both hosts, or where nobody reaches it. The loss of one
+ * must not go unnoticed.
+ */
 static void ask_for_checker(struct safekit_import *m, const struct safekit_elem *e, const char *tag)
 {
 	if (strcmp(e->name, "splitbrain") == 0)

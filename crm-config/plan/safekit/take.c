@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The attributes that become keys of the unit's file: <service>, <heart>, <rfs>. What is assumed
- * where SafeKit's releases differ: docs/guide/IMPORT.md. */
+/*
+ * Imports the attributes of <service>, <heart> and <rfs> as keys of the unit file.
+ * docs/guide/IMPORT.md lists what is assumed where SafeKit's releases differ.
+ */
 #include <string.h>
 #include <strings.h>
 
@@ -141,7 +143,7 @@ int safekit_take_maxloop(struct safekit_import *m, const struct safekit_elem *e,
 	return 0;
 }
 
-/* The next one that a unit's file can say. */
+/* Rounds ms up to a restart_window that a unit file can express, within the limits of that key. */
 static uint64_t window_of(uint64_t ms)
 {
 	uint64_t hours = (ms + HOUR_MS - 1) / HOUR_MS;
@@ -152,7 +154,7 @@ static uint64_t window_of(uint64_t ms)
 	return (hours < SAFEKIT_WINDOW_HIGH_H ? hours : SAFEKIT_WINDOW_HIGH_H) * HOUR_MS;
 }
 
-/* A bare number: hours. Releases that have units write them. */
+/* A bare number means hours. SafeKit's releases that support units write them. */
 int safekit_take_loop_interval(struct safekit_import *m, const struct safekit_elem *e,
 			       const struct safekit_attr *a)
 {
@@ -220,8 +222,10 @@ static uint32_t within(uint64_t ms, uint32_t low, uint32_t high)
 	return (uint32_t)ms;
 }
 
-/* The attribute that says the longest timeout of all, of equal ones the first; those that are no
- * times are refused when it is their turn. */
+/*
+ * Returns the attribute with the longest timeout, the first of equal ones, or NULL. Invalid times
+ * are skipped here, and refused by their own handler.
+ */
 static const struct safekit_attr *longest_timeout(const struct safekit_import *m)
 {
 	const struct safekit_attr *longest = NULL;
@@ -243,8 +247,10 @@ static const struct safekit_attr *longest_timeout(const struct safekit_import *m
 	return longest;
 }
 
-/* A bare number: milliseconds. There is one token for all networks, so the longest timeout
- * counts. */
+/*
+ * A bare number means milliseconds. There is one token for all networks, so the longest timeout
+ * counts.
+ */
 int safekit_take_timeout(struct safekit_import *m, const struct safekit_elem *e,
 			 const struct safekit_attr *a)
 {
@@ -282,7 +288,7 @@ static void report_heartbeat(struct safekit_import *m, const struct safekit_elem
 		safekit_report(m, verdict, e->line, "<%s> without a name%s", e->name, text);
 }
 
-/* That its network exists was seen when the rings were numbered. */
+/* safekit_cluster_rings() has already checked that the network exists. */
 int safekit_take_heartbeat(struct safekit_import *m, const struct safekit_elem *e,
 			   const struct safekit_attr *a)
 {
@@ -340,8 +346,10 @@ int safekit_take_async(struct safekit_import *m, const struct safekit_elem *e,
 	return 0;
 }
 
-/* Either of the two makes SafeKit's primary go on alone: the shorter one decides. A bare number:
- * seconds. */
+/*
+ * Either timeout makes SafeKit's primary continue alone, so the shorter one decides. A bare number
+ * means seconds.
+ */
 static int take_link(struct safekit_import *m, const struct safekit_elem *e,
 		     const struct safekit_attr *a, const char *other_name)
 {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The VM and its directory, and the addresses that tell who is cut off: <replicated>, <user>,
- * <check>. */
+/*
+ * Imports the VM's name and directory, and the addresses that show which host is cut off, from
+ * <replicated>, <user> and <check>.
+ */
 #include <string.h>
 
 #include "base/os/dir.h"
@@ -115,7 +117,7 @@ int safekit_take_var(struct safekit_import *m, const struct safekit_elem *e,
 
 /* ---- addresses ------------------------------------------------------------------------------- */
 
-/* The next word of a list, in out; false: no more, or (out empty) too long. */
+/* Copies the next word of a list to out, or "" if it is too long. Returns false at the end. */
 static bool next_word(const char **at, char out[WORD_MAX])
 {
 	*at += strspn(*at, BLANKS);
@@ -123,7 +125,7 @@ static bool next_word(const char **at, char out[WORD_MAX])
 	out[0] = '\0';
 	if (len == 0)
 		return false;
-	/* so IPv6 addresses stand there */
+	/* SafeKit writes IPv6 addresses in brackets. */
 	bool six = len > 2 && (*at)[0] == '[' && (*at)[len - 1] == ']';
 	if (len < WORD_MAX) {
 		memcpy(out, *at + six, len - 2 * (size_t)six);
@@ -142,7 +144,7 @@ static bool list_has(const char *list, const char *word)
 	return false;
 }
 
-/* Adds to a list of words; false: it is full. */
+/* Appends word to a list. Returns false if it does not fit. */
 static bool list_add(char *list, size_t cap, const char *word)
 {
 	size_t len = strlen(list);
@@ -152,7 +154,7 @@ static bool list_add(char *list, size_t cap, const char *word)
 	return true;
 }
 
-/* "ping:ADDRESS" as a witness; what is wrong with it is said and left for the administrator. */
+/* Adds the witness "ping:ADDRESS". An unusable one is reported and left to the administrator. */
 static void add_witness(struct safekit_import *m, const struct safekit_elem *e,
 			const struct safekit_attr *a, const char *address)
 {
@@ -244,7 +246,7 @@ int safekit_take_ping_action(struct safekit_import *m, const struct safekit_elem
 	return 0;
 }
 
-/* The address is not asked for in a way that require_ping knows. */
+/* Returns true, after reporting it, if require_ping has no equivalent of the checker's action. */
 static bool leave_ping(struct safekit_import *m, const struct safekit_elem *e,
 		       const struct safekit_attr *a)
 {

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The report's lines, times, and names. */
+/*
+ * Helpers of the SafeKit import: report lines, hiding of secrets, and parsing of times and names.
+ */
 #include <errno.h>
 #include <stdarg.h>
 #include <string.h>
@@ -22,7 +24,7 @@ static void begin_line(struct safekit_import *m, enum safekit_verdict verdict, u
 	fprintf(m->report, "%s:%u: %s: ", m->doc->path, line, verdict_word[verdict]);
 }
 
-/* The value has that of a macro in it that is a secret. */
+/* Returns true if value contains the value of a macro that is a secret. */
 static bool has_secret(const struct safekit_doc *doc, const char *value)
 {
 	for (unsigned i = 0; i < doc->macros; i++) {

@@ -35,7 +35,7 @@
 struct apply {
 	struct config_apply *job;
 	struct config_files files;
-	struct vt_fail unread; /* why they can't be read */
+	struct vt_fail unread; /* why `files` could not be read */
 	struct config_model m;
 	struct config_wanted wanted;
 	struct vt_cluster_timing timing; /* of corosync */
@@ -55,8 +55,7 @@ static bool uses_twin(const struct config_cib *cib)
 	return false;
 }
 
-/* A cluster that is fenced by what somebody else has configured stays so; the check below looks at
- * it. */
+/* Fencing that somebody else has configured is kept. check_new_cib() checks it later. */
 static int check_fencing(struct apply *a, struct vt_fail *fail)
 {
 	bool drbd = false;
@@ -84,7 +83,7 @@ static int check_fencing(struct apply *a, struct vt_fail *fail)
 	return 0;
 }
 
-/* One storage is not changed into the other under a VM. */
+/* Refuses to change a unit's storage between the mirror and DRBD while it is in the cluster. */
 static int check_storage(const struct apply *a, struct vt_fail *fail)
 {
 	char id[VT_UNIT_NAME_MAX + 32];
@@ -102,7 +101,7 @@ static int check_storage(const struct apply *a, struct vt_fail *fail)
 	return 0;
 }
 
-/* The times are those that corosync has. That its file can't be read is said by the check. */
+/* Uses corosync's actual times. If its file is unreadable, check_new_cib() reports that. */
 static void take_corosync_timing(struct apply *a)
 {
 	if (a->unread.code)
@@ -131,7 +130,7 @@ static int follow(struct apply *a, struct vt_fail *fail)
 	return config_colocate_with_copies(a->after, copies, fail);
 }
 
-/* The cluster has that host now. */
+/* Returns true if host is a member of the cluster now. */
 static bool is_online(const struct apply *a, const char *host)
 {
 	const xmlNode *status = vt_xml_child(xmlDocGetRootElement(a->before), "status");
@@ -151,14 +150,17 @@ static bool knows(const char *host, const char *what)
 	return code == 0;
 }
 
-/* Pacemaker would ban the VM from a host whose agent lacks migrate_from. NULL: none is known. */
+/*
+ * Returns a host whose release cannot move VMs live, or NULL if none is known. Pacemaker would ban
+ * the VM from a host whose agent lacks migrate_from.
+ */
 static const char *find_older_host(const struct apply *a)
 {
 	const char *host[] = {a->m.site.host[0], a->m.site.host[1]};
 	if (!is_online(a, host[0]) || !is_online(a, host[1]))
 		return NULL;
 	bool first = knows(host[0], "can-move"), second = knows(host[1], "can-move");
-	/* Neither: vmtwind may not be started yet, in a new cluster. */
+	/* If neither host answers, vmtwind may not have been started yet, as in a new cluster. */
 	return first == second && (first || !a->job->live) ? NULL : host[first];
 }
 
@@ -193,7 +195,7 @@ static int choose_live_moves(struct apply *a, struct vt_fail *fail)
 	return 0;
 }
 
-/* Resources that are hosts themselves: pacemaker_remote's, and guests. */
+/* Returns true if a resource is itself a node: a remote or a guest node of pacemaker_remote. */
 static bool has_remotes(const xmlNode *in)
 {
 	for (const xmlNode *n = in ? in->children : NULL; n; n = n->next)
@@ -206,7 +208,7 @@ static bool has_remotes(const xmlNode *in)
 	return false;
 }
 
-/* A host of the cluster that has no part in the units: a third one, or one of pacemaker_remote. */
+/* Returns true if the cluster has a node besides the units' two hosts, even a remote one. */
 static bool has_other_nodes(const struct apply *a)
 {
 	const xmlNode *in = config_section(a->before, "nodes");
@@ -219,7 +221,10 @@ static bool has_other_nodes(const struct apply *a)
 	return other;
 }
 
-/* A site that has it keeps it while a host is away. One of an older release is safe with it too. */
+/*
+ * Returns true if the cluster is to pause guests during an outage. A site that is configured so
+ * stays so while a host is away. That is safe with a host of an older release too.
+ */
 static bool pauses(const struct apply *a)
 {
 	const struct config_site *site = &a->m.site;
@@ -275,7 +280,7 @@ static int merge(struct apply *a, struct vt_fail *fail)
 
 /* ---- whether it is safe ---------------------------------------------------------------------- */
 
-/* The sums of `vmtwin check`, for the configuration as it would be. */
+/* Runs the cluster checks of `vmtwin check` on the new configuration. */
 static enum exit_code check_new_cib(struct apply *a, const char *verdict, struct vt_fail *fail)
 {
 	struct findings *found = &a->findings;
@@ -295,7 +300,7 @@ static enum exit_code check_new_cib(struct apply *a, const char *verdict, struct
 	return EX_FAILED;
 }
 
-/* The hosts may have different stores. */
+/* `store` is left out of the hash, because it may differ between the hosts. */
 static int write_pair(void *ctx, unsigned line, const char *key, const char *value,
 		      struct vt_fail *fail)
 {
@@ -306,7 +311,9 @@ static int write_pair(void *ctx, unsigned line, const char *key, const char *val
 	return 0;
 }
 
-/* The unit's file on this host. 0 or negative errno with fail. */
+/*
+ * Describes the unit's file on this host. Returns 0, or a negative errno with the reason in fail.
+ */
 static int inspect_unit_file(struct apply *a, const char *unit, struct config_applied *file,
 			     struct vt_fail *fail)
 {
@@ -337,7 +344,10 @@ static int inspect_unit_file(struct apply *a, const char *unit, struct config_ap
 	return rc;
 }
 
-/* Nothing that the other host has set is undone by an older file; and the other one will know. */
+/*
+ * Refuses a unit file that would undo what the other host has applied, and records the files so
+ * that the other host can make the same check.
+ */
 static int check_and_record_files(struct apply *a, struct vt_fail *fail)
 {
 	int rc = 0;
@@ -364,7 +374,7 @@ static bool ping_is_in_force(const struct apply *a, const struct config_unit *u)
 	return strcmp(config_pair_value(ping, "instance_attributes", "host_list"), u->ping) == 0;
 }
 
-/* That vmtwind.conf can't be read is said by the check. */
+/* If vmtwind.conf is unreadable, check_new_cib() reports that. */
 static int try_values(const struct apply *a, struct vt_fail *fail)
 {
 	int rc = 0;
@@ -395,7 +405,10 @@ static void show_plan(FILE *out, const struct forecast *plan)
 	fflush(out);
 }
 
-/* The first VM that the change leaves off. present: the plan without it, or NULL. */
+/*
+ * Returns the first VM that the change leaves off, or NULL. present is the plan without the change,
+ * or NULL.
+ */
 static const char *find_stopped(const struct apply *a, const struct forecast *present)
 {
 	for (unsigned i = 0; i < a->m.units; i++) {
@@ -407,8 +420,10 @@ static const char *find_stopped(const struct apply *a, const struct forecast *pr
 	return NULL;
 }
 
-/* The present plan can only excuse a stop, so a change that repairs a configuration without a plan
- * is accepted. */
+/*
+ * The present plan can only excuse a stop, so a change that repairs a configuration without a plan
+ * is accepted.
+ */
 static int try_plan(const struct apply *a, struct vt_fail *fail)
 {
 	a->job->plan = forecast_of(a->after, fail);
@@ -465,7 +480,7 @@ static enum exit_code change(struct apply *a, struct vt_fail *fail)
 		return put_into_force(a, fail);
 	fputs("Nothing to change.\n", a->job->out);
 	fflush(a->job->out);
-	/* A unit file that has changed may have made unsafe what stays as it is. */
+	/* A changed unit file may make the cluster unsafe although the CIB stays the same. */
 	return check_new_cib(a, "with these unit files the cluster is unsafe", fail);
 }
 

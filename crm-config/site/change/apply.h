@@ -20,8 +20,7 @@ struct config_apply {
 	/* Results, which are also set after a failure. */
 	bool changed; /* the cluster's configuration has changed, or may have */
 	/* Pacemaker's plan with the change; the caller frees it. NULL on success: no change. */
-	struct forecast
-	    *plan; /* with the change, to be freed; NULL after success: nothing differs */
+	struct forecast *plan;
 };
 
 /*

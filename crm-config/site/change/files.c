@@ -75,8 +75,10 @@ static int add_all_units(struct config_files *in, struct vt_fail *fail)
 	return rc;
 }
 
-/* What the files mean together, which only DRBD asks for. That they contradict each other is said
- * where that is missed. */
+/*
+ * Loads the model, which only the checks of DRBD need. They report it if the files contradict each
+ * other.
+ */
 static void read_model(struct config_files *in)
 {
 	struct vt_fail fail = {.code = 0};
@@ -89,7 +91,7 @@ static void read_model(struct config_files *in)
 		snprintf(in->model_error, sizeof in->model_error, "%s", fail.text);
 }
 
-/* Those named first, then all others: fencing waits for the longest lease of all. */
+/* Reads the named units first, then all others, because fencing waits for the longest lease. */
 static int read_units(struct config_files *in, int count, char **names, struct vt_fail *fail)
 {
 	int rc = 0;

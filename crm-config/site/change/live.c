@@ -31,8 +31,8 @@ int config_live_check_schema(const xmlDoc *doc, struct vt_fail *fail)
 	const xmlNode *root = xmlDocGetRootElement((xmlDoc *)doc);
 	const char *schema = vt_xml_attr(root, "validate-with");
 	unsigned major = 0, minor = 0;
-	if (sscanf(schema, SCHEMA "%u.%u", &major, &minor) !=
-	    2) /* "pacemaker-next", "none": crm_verify has the last word */
+	/* Schemas such as "pacemaker-next" and "none" are left to crm_verify. */
+	if (sscanf(schema, SCHEMA "%u.%u", &major, &minor) != 2)
 		return 0;
 	if (major > SCHEMA_MAJOR || (major == SCHEMA_MAJOR && minor >= SCHEMA_MINOR))
 		return 0;
@@ -55,9 +55,11 @@ unsigned config_live_show(FILE *out, const xmlDoc *before, const xmlDoc *after)
 	return changes;
 }
 
-/* The status as it is when all is well: each host is there, nothing runs. What is wrong with the
- * cluster at the moment (a host that waits for its fencing, a stop that failed) is no mistake of
- * the configuration, and a correct one may be the way out of it. */
+/*
+ * Replaces the status with one in which each host is online and nothing runs. A present problem of
+ * the cluster (a host that waits for its fencing, a failed stop) is no error of the configuration,
+ * and a correct configuration may be the way out of it.
+ */
 static bool assume_healthy_hosts(xmlDoc *doc)
 {
 	static const char *const state[][2] = {{"in_ccm", "true"},
@@ -95,7 +97,9 @@ static bool is_set_anywhere(const xmlNode *config, const char *name)
 	return false;
 }
 
-/* Beside the older name, in each set that has it, the same value by the newer one. */
+/*
+ * Adds the property under its newer name, with the same value, to each set that has the older one.
+ */
 static bool add_newer_name(xmlNode *config, const struct config_names *names)
 {
 	bool ok = true;
@@ -117,8 +121,10 @@ static bool add_newer_name(xmlNode *config, const struct config_names *names)
 	return ok;
 }
 
-/* A newer crm_verify ends with an error at the older name of a property, though it is valid: it
- * gets both names, and takes the newer. */
+/*
+ * A newer crm_verify fails on the older name of a property, although that is valid. Given both
+ * names, it uses the newer one.
+ */
 static bool add_newer_names(xmlDoc *doc)
 {
 	xmlNode *config = config_section(doc, "crm_config");
@@ -160,7 +166,7 @@ static bool same_configuration(const xmlDoc *a, const xmlDoc *b)
 	return ok;
 }
 
-/* The live one is what was looked at. */
+/* Checks that the live configuration still equals `before`. */
 static int still(const xmlDoc *before, struct vt_fail *fail)
 {
 	xmlDoc *now = config_live_read(fail);
@@ -175,7 +181,7 @@ static int still(const xmlDoc *before, struct vt_fail *fail)
 	return 0;
 }
 
-/* And now it is what was meant. */
+/* Checks that the live configuration now has the same normal form as `after`. */
 static int is_in_force(const xmlDoc *after, struct vt_fail *fail)
 {
 	xmlDoc *now = config_live_read(fail);

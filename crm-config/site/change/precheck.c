@@ -20,7 +20,7 @@
 #define WITNESS_ROUNDS 3
 #define WITNESS_ANSWER_MS 900 /* what vmtwin-witness allows */
 
-/* What has failed its check: a refusal, or a warning. */
+/* Handles a failed test: refuses a new setting, and only warns of one that is in force. */
 static int failed(bool in_force, FILE *warnings, const struct vt_fail *why, struct vt_fail *fail)
 {
 	if (!in_force)
@@ -42,7 +42,7 @@ static bool is_at(const struct sockaddr *at, const char *address)
 	return vt_address_same(text, address);
 }
 
-/* host: a name or a number. */
+/* Returns true if host, a name or a numeric address, resolves to address. */
 static bool leads_to(const char *host, const char *address)
 {
 	const struct addrinfo hints = {.ai_socktype = SOCK_DGRAM};
@@ -86,8 +86,10 @@ static bool is_of_a_host(const struct config_site *site, const struct config_cor
 
 /* ---- require_ping ---------------------------------------------------------------------------- */
 
-/* By the program that Pacemaker's agent runs, so that a name means the same. It begins with "PING
- * NAME (ADDRESS)". */
+/*
+ * Pings with the program that Pacemaker's agent runs, so that a name means the same. The address is
+ * taken from its output, which begins with "PING NAME (ADDRESS)".
+ */
 static bool answers(const char *word, char address[CONFIG_ADDRESS_MAX])
 {
 	const char *const argv[] = {PING, "-n", "-q", "-c", "1", "-w", PING_WAIT_S, word, NULL};
@@ -98,7 +100,7 @@ static bool answers(const char *word, char address[CONFIG_ADDRESS_MAX])
 	return rc == 0;
 }
 
-/* NULL: its answer shows that the network works. */
+/* Returns why word is of no use, or NULL if its answer shows that the network works. */
 static const char *try_word(const struct config_site *site, const struct config_corosync *corosync,
 			    const char *word)
 {

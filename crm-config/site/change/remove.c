@@ -21,7 +21,7 @@ struct removal {
 	struct pacemaker_state *crm;
 };
 
-/* Each stop changes the CIB, so it is read anew for each step. after is a copy to work on. */
+/* Each stop changes the CIB, so it is read again for each step. r->after is a copy to work on. */
 static int read_cib(struct removal *r, struct vt_fail *fail)
 {
 	xmlFreeDoc(r->before);
@@ -51,7 +51,7 @@ static int settle(struct removal *r, struct vt_fail *fail)
 	return refresh_state(r, fail);
 }
 
-/* A host on which the resource or clone is active, or promoted. NULL: there is none. */
+/* Returns a host on which the resource or clone is active (or promoted, if asked), or NULL. */
 static const char *host_of(const struct pacemaker_state *v, const char *id, bool promoted)
 {
 	for (const struct pacemaker_resource *i = v->resource; i < v->resource + v->resources; i++)
@@ -112,8 +112,10 @@ static int stop_vm(struct removal *r, struct vt_fail *fail)
 	return need_stopped(r, r->unit, fail);
 }
 
-/* What follows the unit's copy, an address for example, must not stop with it. If the change
- * fails, it is only off until the unit is gone. */
+/*
+ * Resources that follow the unit's copy, such as an address, must not stop with it. If this change
+ * fails, they are off only until the unit is gone.
+ */
 static int let_followers_go(struct removal *r, struct vt_fail *fail)
 {
 	int rc = read_cib(r, fail);
@@ -173,7 +175,7 @@ static int take_out(const struct removal *r, struct vt_fail *fail)
 		       r->unit);
 }
 
-/* Before anything is stopped: would the cluster take what is left? */
+/* Checks, before anything is stopped, that the cluster would accept the remaining configuration. */
 static int try_without(const struct removal *r, struct vt_fail *why)
 {
 	int rc = config_live_verify(r->after, r->job->errors, why);
@@ -223,7 +225,9 @@ static enum exit_code carry_out(struct removal *r, struct vt_fail *fail)
 		return EX_FAILED;
 	if (read_cib(r, fail) < 0 || take_out(r, fail) < 0)
 		return EX_BAD_INPUT;
-	/* Somebody else's constraints of these resources go too, and may be wanted again. */
+	/*
+	 * Other people's constraints on these resources are deleted too, and may be wanted again.
+	 */
 	config_live_show(r->job->out, r->before, r->after);
 	if (config_live_change(r->before, r->after, &r->job->changed, &why) == 0)
 		return EX_DONE;

@@ -15,12 +15,15 @@
 #include "protocol/wire/errand.h"
 
 #define ANSWER_MS 10000
-#define UNCONFIGURED_ANSWER_MS \
-	2000 /* a site without backups does not wait long for a host that is off */
+/* A site without backups does not wait long for a host that is off. */
+#define UNCONFIGURED_ANSWER_MS 2000
 #define FOLLOW_MS 200
 
-/* What `vmtwin backup --probe` prints there, to be freed. NULL: it has not run. A short errand
- * would keep all others waiting for a repository that hangs. */
+/*
+ * Runs `vmtwin backup --probe` on the peer. Returns its output, which the caller frees, or NULL if
+ * it has not run. The errand is begun and then followed, because a short errand would keep all
+ * others waiting for a repository that hangs.
+ */
 static char *probe_on(const char *peer, int timeout_ms)
 {
 	struct errand_group group = {0};

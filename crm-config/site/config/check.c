@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin-config check: reads what the cluster is made of, looks at this host, and prints the
- * verdict. */
+/*
+ * The command vmtwin-config check: reads the cluster's configuration, inspects this host, and
+ * prints the findings.
+ */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -21,17 +23,17 @@
 #include "crm-config/site/config/trials.h"
 #include "cluster/pacemaker/ask.h"
 
-/* All that is read. Large: on the heap. */
+/* All input of the check. It is large, so it is allocated on the heap. */
 struct input {
 	struct config_files files;
 	const char *cib_path;	       /* NULL: the live one */
 	const char *peer, *peer_facts; /* NULL: not given */
-	/* described: a file takes the place of the running cluster */
+	/* `described` is set if a file takes the place of the running cluster. */
 	bool facts_only, want_host, no_host, described, json;
 	bool brief; /* without the findings that are fine, and without repetitions */
 	struct config_cib cib;
 	struct host_facts peer_report;
-	int64_t peer_report_ms; /* this host's clock then */
+	int64_t peer_report_ms; /* when they were gathered, by this host's clock */
 	struct findings findings;
 	char text[CONFIG_CIB_BYTES_MAX + 2];
 };
@@ -162,7 +164,10 @@ static int read_peer_facts(struct input *in, struct vt_fail *fail)
 	int rc = vt_read_file(piped ? "/dev/stdin" : in->peer_facts, in->text, HOST_FACTS_BYTES_MAX,
 			      fail);
 	in->peer_report_ms = host_wall_ms();
-	/* a file was written when it was told, by this host's clock */
+	/*
+	 * For a file, its modification time shows when the facts were gathered, by this host's
+	 * clock.
+	 */
 	if (!piped && stat(in->peer_facts, &st) == 0)
 		in->peer_report_ms =
 		    (int64_t)st.st_mtim.tv_sec * 1000 + st.st_mtim.tv_nsec / (long)VT_NS_PER_MS;
@@ -188,7 +193,7 @@ static struct host_inventory *gather(const struct input *in, struct vt_fail *fai
 	return host_gather(&facts, &options, fail);
 }
 
-/* Only the other host's BMC: one that shares a network port cannot be reached by its own host. */
+/* Only the other host's BMC is asked: a host cannot reach a BMC that shares its network port. */
 static void check_mains(const struct config_files *files, const char *self, struct findings *out)
 {
 	static struct config_model model; /* large */
@@ -200,7 +205,7 @@ static void check_mains(const struct config_files *files, const char *self, stru
 		report_finding(out, FINDING_WARNING, "%s", text);
 }
 
-/* Adds what there is to say of this host. 0 or negative errno. */
+/* Adds the findings about this host. Returns 0, or a negative errno with the reason in fail. */
 static int check_host(struct input *in, struct vt_fail *fail)
 {
 	struct config_facts facts = config_files_facts(&in->files, &in->cib);
@@ -229,8 +234,10 @@ static enum exit_code print_facts(struct input *in)
 	struct host_inventory *host = gather(in, &fail);
 	if (!host)
 		return vt_error(EX_BAD_INPUT, "%s", fail.text);
-	if (!host->own
-		 .host[0]) /* no node of the cluster: the other host has to call it something */
+	/*
+	 * A host that is no node of the cluster still needs a name for the other host's messages.
+	 */
+	if (!host->own.host[0])
 		gethostname(host->own.host, sizeof host->own.host - 1);
 	rc = host_facts_print(&host->own, stdout);
 	host_gather_free(host);
@@ -251,7 +258,7 @@ static enum exit_code check(struct input *in, int count, char **names)
 		rc = read_cib(in, &fail);
 	if (rc == 0)
 		config_files_check(&in->files, &in->cib, &in->findings);
-	/* without a cluster that runs the host is looked at all the same: it may tell why */
+	/* The host is checked even if the cluster does not run, because that may show why. */
 	bool host = !in->no_host && (in->want_host || !in->described);
 	if (host && check_host(in, &host_fail) < 0)
 		return vt_error(EX_BAD_INPUT, "%s", host_fail.text);

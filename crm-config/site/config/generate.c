@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin-config generate: prints a configuration that was made of the unit files. Changes
- * nothing. */
+/*
+ * The command vmtwin-config generate: prints the configuration that the unit files describe. It
+ * changes nothing.
+ */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -41,7 +43,7 @@ struct request {
 	enum config_drbd module;
 };
 
-/* To these two it does not matter whether the hosts can be fenced. */
+/* Prints corosync.conf or vmtwind.conf. Neither depends on whether the hosts can be fenced. */
 static enum exit_code print_file(const struct request *q, const struct config_model *m)
 {
 	struct vt_fail fail = {0};
@@ -54,8 +56,11 @@ static enum exit_code print_file(const struct request *q, const struct config_mo
 	return EX_DONE;
 }
 
-/* Without names those that have DRBD; one that is named has to. A DRBD whose hosts can't be fenced
- * stops its I/O at the first failure, for good: its file is refused as the cluster is. */
+/*
+ * Prints the named units, which must be on DRBD, or else all units on DRBD. If the hosts cannot be
+ * fenced, DRBD stops its I/O for good at the first failure, so its file is refused just as the
+ * cluster's configuration is.
+ */
 static enum exit_code print_drbd(const struct request *q, const struct config_model *m,
 				 const struct config_wanted *wanted)
 {
@@ -113,7 +118,7 @@ static enum exit_code print_cluster(const struct request *q, const struct config
 	return EX_DONE;
 }
 
-/* Those asked for; a DRBD has no lease. */
+/* Checks the times of the wanted units. A unit on DRBD has no lease, and is skipped. */
 static int check_times(const struct config_model *m, const struct config_wanted *wanted,
 		       struct vt_fail *fail)
 {

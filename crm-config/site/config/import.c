@@ -72,8 +72,10 @@ static int write_all(int fd, const char *text)
 	return 0;
 }
 
-/* A file beside path, complete and on the disk, which then gets its name: by a link, so that it
- * never replaces another one. */
+/*
+ * Writes and syncs a temporary file beside path, and then links it to path. Unlike a rename, a link
+ * never replaces an existing file.
+ */
 static int write_beside(const char *path, char *temp, const char *text)
 {
 	int fd = mkostemp(temp, O_CLOEXEC);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vmtwin-config: looks after a cluster's configuration. */
+/* The main program of vmtwin-config, which creates and checks a cluster's configuration. */
 #include <string.h>
 
 #include "crm-config/site/config/cmd.h"

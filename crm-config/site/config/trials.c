@@ -8,7 +8,7 @@
 #include "vm/trial/start.h"
 #include "vm/trial/unit.h"
 
-/* False: libvirt is in no state for more of them. */
+/* Makes the unit's trial start. Returns false if libvirt is in no state for further trials. */
 static bool try_unit(const struct vt_unitconf *u, struct findings *out)
 {
 	char path[TRIAL_PATH];

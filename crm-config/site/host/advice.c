@@ -16,7 +16,7 @@ const char *host_other_host(const struct host_audit *j, const struct vt_unitconf
 	return vt_unitconf_peer(u, j->host->own.host);
 }
 
-/* Data outside of the unit may be there on purpose: to the check that is a warning. */
+/* Data may be outside of the unit on purpose, so the check only warns of it. */
 void host_report_unready(const struct host_audit *j, enum vt_ready_state state,
 			 enum vt_ready_cause cause, const char *command, const char *fmt, ...)
 {

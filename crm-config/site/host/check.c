@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The check's verdict on the host itself: programs, FUSE, io_uring, clock, services, security
- * modules. */
+/*
+ * Evaluates the facts about the host itself: programs, FUSE, io_uring, clock, services and security
+ * modules. It also compares the two hosts' configuration files.
+ */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,7 +25,7 @@ unsigned host_units(const struct config_facts *f)
 static const struct need {
 	enum host_program program;
 	unsigned major, minor;
-	const char *what; /* to do */
+	const char *what; /* what to do if it is too old */
 } needs[] = {
     {HOST_PACEMAKER, 2, 1, "install a newer one (Debian 12 has 2.1.5)"},
     {HOST_COROSYNC, 3, 1, "install a newer one (Debian 12 has 3.1.7)"},
@@ -44,7 +46,7 @@ static void check_own_versions(const struct host_audit *j)
 			report_finding(j->out, FINDING_ERROR,
 				       "version of %s: none was found; install it", name);
 		if (!version[0])
-			continue; /* that libvirt can't be asked is told with its VMs */
+			continue; /* an unreachable libvirt is reported with the VMs */
 		if (!host_version_at_least(version, n->major, n->minor))
 			report_finding(j->out, FINDING_ERROR,
 				       "version of %s = %s, at least %u.%u is needed; %s", name,
@@ -114,8 +116,10 @@ static void check_delays(const struct host_audit *j)
 				     : "");
 }
 
-/* Workers outlive an upgrade. Without promises on both sides a VM ends with its lease when the
- * cluster is stopped in maintenance mode. */
+/*
+ * Workers outlive an upgrade. Without promises on both sides a VM ends with its lease when the
+ * cluster is stopped in maintenance mode.
+ */
 static void check_workers(const struct host_audit *j)
 {
 	const struct host_cluster *c = &j->host->cluster;
@@ -163,7 +167,7 @@ static void check_package(const struct host_audit *j)
 			       c->foreign_package);
 }
 
-/* Compares what the hosts have told each other by themselves. Returns true if it has warned. */
+/* Compares what the hosts have exchanged on their own. Returns true if it has warned. */
 static bool compare_releases(const struct host_audit *j)
 {
 	const struct host_cluster *c = &j->host->cluster;
@@ -313,7 +317,7 @@ static void check_apparmor(const struct host_audit *j)
 		const struct vt_unitconf *u = &j->f->unit[i];
 		if (u->drbd || strncmp(u->directory, images, sizeof images - 1) == 0)
 			continue;
-		/* by 'vmtwin create' */
+		/* `vmtwin create` writes this mark. */
 		snprintf(mark, sizeof mark, "# vmtwin: unit %s\n", u->name);
 		if (strstr(j->host->system.apparmor_local, mark) ||
 		    strstr(j->host->system.apparmor_local, u->directory))
@@ -346,8 +350,10 @@ void host_check_security(const struct host_audit *j)
 
 /* ---- the same on both hosts ------------------------------------------------------------------ */
 
-/* An older release refuses a file with keys that it does not know, and then stops a running VM: a
- * file in which they differ is not to be copied. */
+/*
+ * An older release refuses a file with keys that it does not know, and then stops a running VM: a
+ * file in which they differ is not to be copied.
+ */
 static void compare_keys(const struct host_audit *j, const char *unit, char *keys)
 {
 	const char *peer = j->peer->facts->host;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The check's verdict on DRBD, where a unit is on it. */
+/* Evaluates the facts about DRBD, if a unit uses it. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -46,7 +46,7 @@ const char *host_definition(const struct vt_unitconf *u, char out[HOST_DEFINITIO
 
 /* ---- the host's ------------------------------------------------------------------------------ */
 
-/* BY_RINGS: there is none that is known. */
+/* Returns this host's module, or CONFIG_DRBD_BY_RINGS if it has no known one. */
 static enum config_drbd module_here(const struct host_audit *j)
 {
 	const char *version = j->host->own.version[HOST_DRBD];
@@ -83,7 +83,7 @@ static void check_module(const struct host_audit *j)
 		report_finding(j->out, FINDING_OK, "DRBD's module = %s", version);
 }
 
-/* False: nothing of DRBD is here. */
+/* Returns false if drbd-utils are not installed. */
 static bool check_utils(const struct host_audit *j)
 {
 	const char *version = j->host->own.version[HOST_DRBD_UTILS];
@@ -132,7 +132,7 @@ static void hash_of(const struct host_audit *j, const struct config_unit *u,
 	free(text);
 }
 
-/* For which module the file is as it should be; BY_RINGS: for none. */
+/* Returns the module for which the unit's .res file is correct, or CONFIG_DRBD_BY_RINGS if none. */
 static enum config_drbd file_is_for(const struct host_audit *j, const struct config_unit *u,
 				    const struct host_volume *v)
 {
@@ -206,7 +206,7 @@ static const struct host_resource *resource_of(const struct host_audit *j, const
 	return NULL;
 }
 
-/* Its metadata, while it doesn't run. True: nothing is wrong with it. */
+/* Checks the metadata of a volume whose resource does not run. Returns true if they are fine. */
 static bool check_meta(const struct host_audit *j, const struct config_unit *u,
 		       const struct host_volume *v)
 {
@@ -304,7 +304,7 @@ static bool resynchronises(const char *replication)
 	       !is(replication, "VerifyS") && !is(replication, "VerifyT");
 }
 
-/* Both know each other's disk. */
+/* Checks the state of both disks of a connected resource. */
 static void check_disks(const struct host_audit *j, const char *name, const struct host_resource *r)
 {
 	if (is(r->disk, "UpToDate") && is(r->peer_disk, "UpToDate"))
@@ -377,7 +377,7 @@ static void check_state(const struct host_audit *j, const struct config_unit *u)
 
 /* ---- all of it ------------------------------------------------------------------------------- */
 
-/* It isn't mirrored: each host has its own. */
+/* On DRBD the domain's definition is not mirrored, so each host has its own file. */
 static void check_definition(const struct host_audit *j, const struct vt_unitconf *u,
 			     const struct host_volume *v)
 {

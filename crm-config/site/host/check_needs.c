@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The check's verdict on what a domain needs beside its disks: whether it is here, and whether the
- * other host has the same. */
+/*
+ * Evaluates what a domain needs besides its disks: whether this host has it, and whether the other
+ * host has the same.
+ */
 #include <net/if.h>
 #include <stdio.h>
 #include <string.h>
@@ -15,18 +17,23 @@
 
 static const struct kind_row {
 	const char *noun;
-	/* it matters that it is this host's alone; NULL: it doesn't, each host has its own */
+	/* Why it matters that only this host has the thing; NULL if each host may have its own. */
 	const char *why;
-	const char *todo; /* about that; of a file of the unit's directory's: to have it there */
-	/* in place of todo for a unit on DRBD; NULL: todo itself, and being in the directory
-	 * doesn't help */
+	/* The remedy for `why`. For a file, it says how to bring it into the unit's directory. */
+	const char *todo;
+	/*
+	 * The remedy for a unit on DRBD. If NULL, todo applies there too, and it does not help to
+	 * have the thing in the unit's directory.
+	 */
 	const char *by_hand;
 	const char *missing; /* what to do where this host has none; NULL: the VM starts without */
-	bool by_edit;	     /* that is done, or may be, in the domain's definition */
-	bool data;	     /* the guest keeps data there: outside of the unit that is lost */
-	bool fetch;	     /* a copy of the other host's file is as good */
-	const char *tool;    /* its commands of virsh begin so: net-start, net-dumpxml */
-	size_t list;	     /* of the facts, that has the other host's; 0: none has */
+	/* `missing` is, or may be, done in the definition */
+	bool by_edit;
+	bool data;	  /* the guest keeps data there, which is lost outside the unit */
+	bool fetch;	  /* a copy of the other host's file is as good */
+	const char *tool; /* the prefix of its virsh commands, as in net-start */
+	/* The offset of the list in struct host_facts that has such things; 0: none. */
+	size_t list;
 } rows[DEF_NEED_KINDS] = {
     [DEF_NVRAM] = {.noun = "NVRAM",
 		   .why = "after a failover the firmware may find older variables (boot entries, "
@@ -208,7 +215,9 @@ struct subject {
 	const char *edit; /* "`virsh edit vm1`, and in ..." */
 };
 
-/* Or bound there, while the VM runs: files/tpm.h. */
+/*
+ * Returns true if n is in the unit's directory, or bound there while the VM runs (vm/files/tpm.h).
+ */
 static bool in_directory(const struct subject *s, const struct host_need *n)
 {
 	bool bound = n->kind == DEF_TPM_STATE && strcmp(n->name, VT_TPM_LIBVIRT) == 0;
@@ -236,7 +245,7 @@ static bool of_use(const struct subject *s, const struct host_need *n)
 	return false;
 }
 
-/* What brings the layer of a disk into the unit while the VM runs here. */
+/* Returns the command that brings a disk's layer into the unit while the VM runs here, or "". */
 static const char *bring_in(const struct subject *s, const struct host_need *n,
 			    char out[VT_READY_TEXT])
 {
@@ -255,7 +264,7 @@ static bool is_lost_data(const struct subject *s, const struct host_need *n)
 	       !in_directory(s, n);
 }
 
-/* libvirt refuses it for virtiofs before 11.0, and virtiofsd has to be recent too. */
+/* libvirt before 11.0 refuses <readonly/> for virtiofs, and virtiofsd has to be recent too. */
 static bool may_be_read_only(const struct host_need *n)
 {
 	return n->kind == DEF_SHARED && !n->virtiofs;
@@ -308,8 +317,10 @@ static void check_alone(const struct subject *s, const struct host_need *n)
 			       n->name, s->u->directory, row->why, row->todo, s->edit);
 }
 
-/* libvirt does not hand out the value of a private secret, but root can read its file, unless
- * libvirt 12.1 or later has encrypted it. */
+/*
+ * libvirt does not hand out the value of a private secret, but root can read its file, unless
+ * libvirt 12.1 or later has encrypted it.
+ */
 static const char *copy_value(const struct subject *s, const struct host_need *n,
 			      char out[VT_READY_TEXT])
 {
@@ -344,7 +355,7 @@ static const char *activate(const struct subject *s, const struct host_need *n,
 			   "virsh", VT_WORD("%s-autostart", tool), n->name);
 }
 
-/* What gives this host the thing that it lacks; "": no command can. */
+/* Returns the command that gives this host what it lacks, or "" if no command can. */
 static const char *provide(const struct subject *s, const struct host_need *n,
 			   char out[VT_READY_TEXT])
 {
@@ -468,7 +479,7 @@ static void check_need(const struct subject *s, const struct host_need *n)
 		report_finding(s->j->out, FINDING_WARNING, "%s", caveat);
 }
 
-/* What is well, by short names: "NVRAM, firmware, bridge br0". */
+/* Lists the needs that are met, by short names such as "NVRAM, firmware, bridge br0". */
 static void report_ok(const struct subject *s)
 {
 	char fine[400] = "";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The check's verdict on names, rings and ports. */
+/* Evaluates the facts about host names, rings and ports. */
 #include <netdb.h>
 #include <stdio.h>
 #include <string.h>
@@ -8,9 +8,7 @@
 
 #define LATENCY_MAX_US 2000
 #define SPEED_MIN_MBIT 1000
-#define ANSWERS_MIN                                                                    \
-	(HOST_PINGS - 1) /* one may be lost while the neighbour's address is asked for \
-			  * \ */
+#define ANSWERS_MIN (HOST_PINGS - 1) /* one may be lost during address resolution */
 
 static void check_name(const struct host_audit *j, const struct host_name *n)
 {
@@ -77,7 +75,7 @@ static const char *path_text(const struct host_path_facts *p, char out[400])
 	return out;
 }
 
-/* The line can't carry anything. True: that was told. */
+/* Reports an error if the path cannot carry any packet. Returns true if it has done so. */
 static bool check_line(const struct host_audit *j, const struct host_path_facts *p,
 		       const char *text)
 {
@@ -189,7 +187,7 @@ void host_check_paths(const struct host_audit *j)
 
 /* ---- ports ----------------------------------------------------------------------------------- */
 
-/* The best that became of the unit's port on any ring. */
+/* Returns the best result of trying the unit's port on any ring. */
 static enum host_port best_port(const struct host_inventory *h, unsigned unit)
 {
 	enum host_port best = HOST_PORT_UNASKED;

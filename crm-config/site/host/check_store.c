@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The check's verdict on the disks that hold the units' stores. */
+/* Evaluates the facts about the disks that hold the units' stores. */
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -9,7 +9,7 @@
 
 #define FREE_MIN_PERCENT 10
 #define FLUSH_SLOW_US 20000
-/* no device with a cache that loses its contents writes it to its medium in less */
+/* No device can write a volatile cache to its medium in less time than this. */
 #define FLUSH_QUICK_US 50
 #define MIB (1024 * 1024)
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The check's verdict on automatic updates. */
+/* Evaluates the settings of automatic updates. */
 #include <regex.h>
 #include <stdio.h>
 #include <string.h>
@@ -12,7 +12,7 @@
 #define REBOOT "Unattended-Upgrade::Automatic-Reboot \""
 #define NAME_BYTES 128
 
-/* Copies the next value of that key. Returns where to go on, or NULL if there is no other. */
+/* Copies the next value of that key. Returns where to continue, or NULL if there is no other. */
 static const char *next_value(const char *configuration, const char *key, char out[NAME_BYTES])
 {
 	const char *at = strstr(configuration, key);

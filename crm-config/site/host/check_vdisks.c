@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The check's verdict on a domain's disks: they are here, and they are mirrored. */
+/* Evaluates a domain's disks: whether this host has them, and whether they are mirrored. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,7 +8,10 @@
 #include "vm/definition/cache.h"
 #include "vm/definition/tuning.h"
 
-/* What is written past the page cache of one host alone, is on the other one. */
+/*
+ * Checks the disk's cache mode. Returns true if writes bypass the host's page cache, so that no
+ * data exists only in one host's memory.
+ */
 static bool check_cache(const struct host_audit *j, const struct vt_unitconf *u,
 			const struct host_vdisk *d)
 {
@@ -20,8 +23,10 @@ static bool check_cache(const struct host_audit *j, const struct vt_unitconf *u,
 			      "flushes; set cache='none' (`%s`), then restart a VM that runs with "
 			      "it (`vmtwin restart %s`)",
 			      d->target, u->domain, VT_SHELL("virsh", "edit", u->domain), u->name);
-	/* The mirror gets each write that goes through its mount, and each flush. DRBD lies below
-	 * the page cache. */
+	/*
+	 * The mirror gets each write that goes through its mount, and each flush. DRBD lies below
+	 * the page cache.
+	 */
 	if (d->writable && !safe && !u->drbd && vm_cache_of(d->cache) != VM_CACHE_UNSAFE)
 		report_finding(j->out, FINDING_WARNING,
 			       "disk %s of domain %s: cache='%s': a failover loses nothing that "
@@ -56,8 +61,10 @@ static bool can_be_tuned(const struct host_audit *j, const struct host_vdisk *d)
 	return d->untuned && qemu_major(j) >= VM_QEMU_FOR_IOTHREADS;
 }
 
-/* Mode flush waits for the other host only where QEMU flushes. Here it does not, though the guest
- * takes a write for durable. */
+/*
+ * Mode flush waits for the other host only when QEMU flushes. This warns of settings with which
+ * QEMU does not flush, although the guest takes a write for durable.
+ */
 static void check_flushes(const struct host_audit *j, const struct vt_unitconf *u,
 			  const struct host_vdisk *d)
 {
@@ -103,7 +110,7 @@ static void check_tuning(const struct host_audit *j, const struct vt_unitconf *u
 			       d->target, u->domain, u->name);
 }
 
-/* True: it was told. */
+/* Reports a disk whose source is missing. Returns true if it has done so. */
 static bool check_missing(const struct host_audit *j, const struct vt_unitconf *u,
 			  const struct host_vdisk *d)
 {
@@ -233,7 +240,7 @@ static void check_doubled(const struct host_audit *j, const struct vt_unitconf *
 	}
 }
 
-/* A disk that the VM might not get back after a restart; NULL: there is none. */
+/* Returns a disk that the VM might not get back after a restart, or NULL. */
 static const struct host_vdisk *find_loose_disk(const struct host_domain *domain)
 {
 	for (const struct host_vdisk *d = domain->disk; d < domain->disk + domain->disks; d++)
@@ -244,7 +251,10 @@ static const struct host_vdisk *find_loose_disk(const struct host_domain *domain
 	return NULL;
 }
 
-/* Then check_cache() reports it, and a restart alone would not help. */
+/*
+ * Returns true if the definition's cache mode is no better than the live one. check_cache() reports
+ * it then, and a restart alone would not help.
+ */
 static bool is_defined_so(const struct host_domain *domain, const struct host_vdisk *live)
 {
 	for (const struct host_vdisk *d = domain->disk; d < domain->disk + domain->disks; d++)
@@ -284,7 +294,7 @@ static void check_live_cache(const struct host_audit *j, const struct vt_unitcon
 			       first);
 }
 
-/* True: it is the unit's device. */
+/* Checks a disk of a VM on DRBD. Returns true if it is the unit's DRBD device. */
 static bool check_drbd_vdisk(const struct host_audit *j, const struct vt_unitconf *u,
 			     const struct host_vdisk *d, const char *device)
 {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The check's verdict on a domain: its definition, machine and memory. */
+/* Evaluates the facts about a domain: its definition, machine type and memory. */
 #include <stdio.h>
 #include <string.h>
 
@@ -62,8 +62,10 @@ static void check_pages(const struct host_audit *j, const struct vt_unitconf *u,
 			    (unsigned long long)((p ? p->coming : d->memory_kib) >> 10));
 }
 
-/* Guests seldom use all their memory at once, so only the kernel's own refusal is certain. No text
- * has a number that changes all the time: each change is logged. */
+/*
+ * Guests seldom use all their memory at once, so only the kernel's own refusal is certain. No text
+ * has a number that changes all the time: each change is logged.
+ */
 static void check_memory(const struct host_audit *j, const struct vt_unitconf *u,
 			 const struct host_domain *d)
 {
@@ -87,7 +89,7 @@ static void check_memory(const struct host_audit *j, const struct vt_unitconf *u
 				    u->domain, host_here(j), (unsigned long long)(m->coming >> 10));
 }
 
-/* False: there is none to judge. */
+/* Checks the definition's file. Returns false if there is no definition to evaluate. */
 static bool check_definition(const struct host_audit *j, const struct vt_unitconf *u,
 			     const struct host_domain *d)
 {
@@ -126,7 +128,7 @@ static bool check_definition(const struct host_audit *j, const struct vt_unitcon
 	return d->source != HOST_S_NONE;
 }
 
-/* To undefine a VM is nothing to recommend without a look at it. */
+/* virsh undefine is not offered as the remedy, because somebody must inspect that VM first. */
 static void check_namesake(const struct host_audit *j, const struct vt_unitconf *u,
 			   const char *other)
 {
@@ -198,7 +200,7 @@ void host_check_domain(const struct host_audit *j, unsigned number, const struct
 			      u->domain);
 	else if (d->autostart == TRISTATE_NO)
 		report_finding(j->out, FINDING_OK, "autostart of domain %s is off", u->domain);
-	/* The check says that once for all units. */
+	/* The check reports this once for all units, so only readiness needs it here. */
 	if (d->fuse_forbidden && j->ready)
 		host_report_unready(j, VT_READY_NO, VT_READY_HOST, HOST_ALLOW_FUSE,
 				    "SELinux on %s does not let VMs use files on FUSE: domain %s "

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The check's verdict on needs of a domain that are there but may not work, or cannot be judged. */
+/* Evaluates the needs of a domain that exist but may not work, or that cannot be verified. */
 #include <stdio.h>
 #include <string.h>
 
@@ -84,7 +84,7 @@ const char *host_doubt_text(const struct host_domain *d, const struct host_need 
 	return out;
 }
 
-/* The host on which the VM runs has shown that it can. */
+/* Where the VM runs, it has shown that it can, so a doubt is only a warning there. */
 void host_check_doubts(const struct host_audit *j, const struct vt_unitconf *u,
 		       const struct host_domain *d)
 {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What the check takes out of libvirt's XML. */
+/* Extracts what the host check needs from libvirt's XML of domains and capabilities. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -101,8 +101,10 @@ int host_domain_parse(struct host_domain *d, const char *xml, struct vt_fail *fa
 	return 0;
 }
 
-/* Machine types of one <guest>; several guests of the same architecture (32 bits, another OS type)
- * repeat them. */
+/*
+ * Machine types of one <guest>; several guests of the same architecture (32 bits, another OS type)
+ * repeat them.
+ */
 static void take_machines(struct host_facts *facts, const xmlNode *arch)
 {
 	for (const xmlNode *n = arch->children; n; n = n->next)

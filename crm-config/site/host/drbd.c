@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What the check reads of DRBD and of block devices. Pure. */
+/* Parses DRBD's output and metadata, and the kernel's lists of mounts and swap. Does no I/O. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,7 +16,7 @@
 #define MAGIC_8_UNCLEAN 0x8374026cu
 #define MAGIC_9 0x8374026du
 
-/* The line at *at, without its end, cut; *at goes on. */
+/* Copies the line at *at without its newline, truncated to cap bytes, and advances *at. */
 static void next_line(const char **at, char *line, size_t cap)
 {
 	size_t len = strcspn(*at, "\n");
@@ -28,7 +28,7 @@ static void next_line(const char **at, char *line, size_t cap)
 
 struct status {
 	struct host_drbd *d;
-	/* NULL: before the first, or behind the last that there is room for */
+	/* The current resource; NULL before the first one, and once the table is full. */
 	struct host_resource *r;
 	bool peer; /* the words are of a connection */
 };
@@ -45,7 +45,7 @@ static void begin_resource(struct status *s, const char *name)
 	snprintf(s->r->name, sizeof s->r->name, "%.*s", VT_UNIT_NAME_MAX, name);
 }
 
-/* The first volume's, the first connection's: a unit has one of each. */
+/* Keeps only the first value, because a unit has one volume and one connection. */
 static void keep(char out[HOST_STATE_MAX], const char *value)
 {
 	if (!out[0])
@@ -80,8 +80,10 @@ static void take_word(struct status *s, const char *key, const char *value)
 		take_minor(r, value);
 }
 
-/* A name at its beginning is a resource's where it isn't indented, else the other host's; all other
- * words are "key:value". */
+/*
+ * A line that is not indented begins with a resource's name, and an indented one may begin with the
+ * other host's. All other words are "key:value".
+ */
 static void take_status_line(struct status *s, char *line)
 {
 	bool indented = line[0] != '\0' && strchr(BLANKS, line[0]), first = true;

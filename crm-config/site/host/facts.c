@@ -135,7 +135,7 @@ static int take_size(const struct reader *r, bool *has, uint64_t *bytes, const c
 	return take_number(r, bytes, key, value);
 }
 
-/* The keys of a unit, before its name. 1: another key. */
+/* Parses a key such as "unit.NAME". Returns 0, -EINVAL, or 1 if it is not a unit's key. */
 static int take_unit(const struct reader *r, const char *key, const char *value)
 {
 	static const char *const kinds[] = {"unit.", "machine.", "data.", "disk.", "definition."};

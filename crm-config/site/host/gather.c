@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Runs each part of the check in a process of its own, since any of them may hang: a disk, a
- * daemon, a name server. They write into memory that they share with this one; when its time is
- * over a part is killed and what it wrote counts as late.
+ * Runs each part of the gathering in a child process, because any of them may hang on a disk, a
+ * daemon or a name server. The children write into shared memory. A child is killed at its time
+ * limit, and its part stays marked as timed out.
  */
 #include "crm-config/site/host/gather.h"
 
@@ -22,7 +22,7 @@
 #include "crm-config/site/host/parts.h"
 
 #define ASK_LIMIT_MS 2000   /* names, the cluster's daemons */
-#define PATHS_LIMIT_MS 5500 /* alone, so that nothing disturbs what they measure */
+#define PATHS_LIMIT_MS 5500 /* paths are tested alone, so that nothing disturbs the measurement */
 #define REST_LIMIT_MS 7000
 #define PARTS_MAX (HOST_PATHS_MAX + VT_UNITS_MAX + 10)
 
@@ -67,7 +67,7 @@ static void begin(const struct host_ask *a, struct part *p)
 		setpgid(p->pid, p->pid);
 }
 
-/* One that has ended may have left programs in its group. */
+/* Even a child that has ended may have left programs in its process group. */
 static void end(const struct part *p, uint64_t end_ns)
 {
 	if (p->pid > 0)
@@ -131,7 +131,7 @@ static const char *node_name(const struct config_node *n)
 	return n->name[0] ? n->name : n->addr[0];
 }
 
-/* --peer's, or the other host of some unit, or of a cluster of two. */
+/* Returns true for the host that --peer names, else for the other host of a unit or of a pair. */
 static bool is_peer(const struct host_ask *a, const char *name)
 {
 	const struct config_facts *f = a->f;
@@ -194,8 +194,10 @@ static void plan(const struct host_ask *a, const struct config_node *own)
 
 /* ---- all of it ------------------------------------------------------------------------------- */
 
-/* The cluster's daemons, and DRBD where a unit is on it: what is known to be connected needs no
- * trying of its port. */
+/*
+ * Adds the parts that query the cluster's daemons and, if a unit uses it, DRBD. The port of a link
+ * that is known to be up need not be tried.
+ */
 static void add_cluster(const struct host_ask *a, struct parts *to)
 {
 	add(to, host_ask_cluster, 0, &a->host->cluster.progress);
@@ -230,7 +232,7 @@ static void find_out(const struct host_ask *a, const struct host_gather_options 
 	run(a, &rest, REST_LIMIT_MS);
 }
 
-/* What the parts found out of what the other host compares. */
+/* Copies the results that the other host compares into h->own. */
 static void finish_facts(const struct host_ask *a)
 {
 	struct host_inventory *h = a->host;

@@ -25,6 +25,7 @@ struct host_gather_options {
  */
 struct host_inventory *host_gather(const struct config_facts *f,
 				   const struct host_gather_options *options, struct vt_fail *fail);
+/* Frees a result of host_gather(). host may be NULL. */
 void host_gather_free(struct host_inventory *host);
 /* Returns the wall clock in milliseconds since 1970. */
 int64_t host_wall_ms(void);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Whether a guest on a bridge or a network interface could reach anything outside its host. The
- * bridge's own carrier does not tell, because each running guest's tap device gives it one.
+ * Finds out whether a guest on a bridge or a network interface could reach anything outside its
+ * host. The bridge's own carrier does not show that, because each running guest's tap device gives
+ * it one.
  */
 #include <fcntl.h>
 #include <net/if.h>
@@ -26,7 +27,9 @@ static bool has_file(const char *interface_dir, const char *name)
 	return access(VT_WORD("%s/%s", interface_dir, name), F_OK) == 0;
 }
 
-/* -1: it cannot be read, as the carrier of an interface that is switched off. */
+/*
+ * Returns the number in the file, or -1 if it is unreadable, as is the carrier of a down interface.
+ */
 static long number_of(const char *interface_dir, const char *name)
 {
 	char text[32];

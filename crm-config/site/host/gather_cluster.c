@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The daemons of this host, through their sockets, and the package that vmtwind comes from. */
+/*
+ * Queries corosync and vmtwind on this host through their sockets, and dpkg for vmtwin's package.
+ */
 #include <corosync/cmap.h>
 #include <errno.h>
 #include <stdio.h>
@@ -17,7 +19,7 @@
 #define ANSWER_MS 1500
 #define ROUNDS_MAX 64 /* a reply holds some of the units */
 
-/* Only a worker tells whether its copy is up to date, and whether it knows promises. */
+/* Only a worker reports `uptodate`, so a host that reports it without promises lacks them. */
 static enum tristate promises(const struct status_host *h)
 {
 	if (h->promises)
@@ -47,7 +49,7 @@ static void take_unit(const struct host_ask *a, const struct status_unit *unit)
 	}
 }
 
-/* Units from a number on. The number to go on with, -1: that was all. */
+/* Reads the status of the units from index `from` on. Returns the next index, or -1 at the end. */
 static long take_status(const struct host_ask *a, long from, struct vt_kv *reply)
 {
 	struct host_cluster *c = &a->host->cluster;

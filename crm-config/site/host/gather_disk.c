@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Where a unit's store is, or will be: its file system, its device, and what a small file there can
- * do. The file has no name, so that nothing is left whatever ends this process. */
+/*
+ * Inspects the place where a unit's store is or will be: its file system, its device, and what a
+ * small test file can do there. The file has no name, so that nothing is left behind however this
+ * process ends.
+ */
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -87,7 +90,7 @@ static void inspect_entries(struct host_disk *d)
 
 /* ---- a file ---------------------------------------------------------------------------------- */
 
-/* A file without a name; where the file system has none such, one whose name is removed at once. */
+/* Opens an unnamed file. Without O_TMPFILE, it creates a file and unlinks it at once. */
 static int make_file(const char *dir)
 {
 	char name[VT_PATH_MAX + 32];
@@ -132,7 +135,10 @@ static void try_file(struct host_disk *d)
 		d->direct_error = errno;
 	else if (posix_memalign(&block, BLOCK, BLOCK) == 0) {
 		memset(block, 0, BLOCK);
-		/* its blocks are there before it is measured, as a disk image's mostly are */
+		/*
+		 * Allocate the blocks before measuring, since a disk image's mostly are allocated
+		 * too.
+		 */
 		if (posix_fallocate(fd, 0, HOST_FLUSHES * BLOCK) == 0 && fsync(fd) == 0)
 			measure(d, fd, block);
 	}

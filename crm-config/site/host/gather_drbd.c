@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* DRBD on this host: its programs, its module, what runs; and each unit's file and volume. Nothing
- * is changed, no volume is claimed. */
+/*
+ * Inspects DRBD on this host: its programs, module and running resources, and each unit's file and
+ * volume. Nothing is changed, and no volume is opened exclusively.
+ */
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/fs.h>
@@ -106,7 +108,7 @@ static void ask_drbdadm(struct host_volume *v, const char *unit)
 		host_first_drbdadm_error(text, v->refused, sizeof v->refused);
 }
 
-/* errno of reading it; 0, and its hash. */
+/* Stores the file's hash in out. Returns 0, or a positive errno. */
 static int hash_file(const char *path, size_t cap, char out[VT_HASH_MAX])
 {
 	char *text = malloc(cap);
@@ -141,7 +143,9 @@ static void inspect_files(const struct host_ask *a, struct host_volume *v,
 
 /* ---- its volume ------------------------------------------------------------------------------ */
 
-/* Another device made of it: LVM's, RAID's. */
+/*
+ * Returns true, and describes it in out, if a device of LVM, RAID or the like is built on this one.
+ */
 static bool find_holder(dev_t device, char *out, size_t cap)
 {
 	char path[128];
@@ -186,7 +190,10 @@ static void inspect_meta(struct host_volume *v, int fd)
 static void inspect_disk(struct host_volume *v, const char *path)
 {
 	struct stat st;
-	/* O_DIRECT: what DRBD writes passes by the page cache, which must not keep an old head */
+	/*
+	 * O_DIRECT is needed because DRBD's writes bypass the page cache, which must not keep stale
+	 * data.
+	 */
 	int fd = open(path, O_RDONLY | O_DIRECT | O_CLOEXEC | O_NONBLOCK);
 	if (fd < 0) {
 		v->disk_error = errno == EINVAL ? ENOTBLK : errno;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * What libvirt on this host has. Objects are found in lists, which are fetched once: readiness asks
+ * Queries libvirt on this host. Objects are found in lists, which are fetched once: readiness asks
  * every minute, and each lookup that fails leaves an error in libvirtd's log.
  */
 #include <glob.h>
@@ -17,11 +17,11 @@
 #include "base/text/xml.h"
 #include "crm-config/site/host/parts.h"
 
-#define UNASKED (-2)	       /* as a count; -1: libvirt could not tell */
-#define SEALS_SECRETS 12001000 /* the first version of libvirt that does */
+#define UNASKED (-2)	       /* as a count: not listed yet; -1: the listing failed */
+#define SEALS_SECRETS 12001000 /* the first version of libvirt that encrypts secrets */
 #define MACHINES_MAX 16 /* kinds of machine that are remembered; others are asked for again */
 
-/* What QEMU says of one emulator, architecture, machine type and accelerator. */
+/* QEMU's answer for one emulator, architecture, machine type and accelerator. */
 struct machine {
 	char key[VT_PATH_MAX];
 	char refusal[300]; /* "": it has such a machine */
@@ -121,7 +121,9 @@ void host_libvirt_domain(struct host_libvirt *l, const char *name, struct host_d
 
 /* ---- objects that a domain names ------------------------------------------------------------- */
 
-/* Such a network is active also while the host lacks what it leads to. */
+/*
+ * Adds the bridge or interface that the network forwards to. It is active even if that is missing.
+ */
 static void take_forwarding(virNetworkPtr net, const struct def_vm *def, struct host_domain *d,
 			    struct host_need *n)
 {
@@ -165,7 +167,10 @@ static void ask_network(struct host_libvirt *l, const struct def_vm *def, struct
 	}
 }
 
-/* libvirt has no call for it. A secret without files is ephemeral, or root is not asking. */
+/*
+ * libvirt has no call that shows whether a secret has a value, so its files are inspected. A secret
+ * without files is ephemeral, or the caller is not root.
+ */
 static enum tristate has_value(const char *uuid)
 {
 	char pattern[sizeof DEF_SECRET_DIR + HOST_UUID_MAX + 4];
@@ -293,7 +298,7 @@ static const struct machine *ask_machine(struct host_libvirt *l, const struct de
 	return memcpy(&l->machine[l->machines - 1], &new, sizeof new);
 }
 
-/* As libvirt does at a start, unless the definition tells it not to. */
+/* Compares the CPU with the host's as libvirt does at a start, unless the definition forbids it. */
 static void ask_cpu(const struct host_libvirt *l, const struct def_vm *m, struct host_domain *d)
 {
 	if (!m->cpu.checked)
@@ -373,7 +378,7 @@ static void version_text(unsigned long version, char out[HOST_VERSION_MAX])
 		 version % 1000);
 }
 
-/* The names of those that are active. */
+/* Writes the names of libvirt's active networks to out, or "none". */
 static void list_networks(virConnectPtr conn, char *out, size_t cap)
 {
 	virNetworkPtr *all = NULL;

@@ -10,7 +10,9 @@
 #define ANSWER_MS 6000
 #define POLICY "Power Restore Policy : "
 
-/* "previous" is not enough: a host that its UPS has shut down was off before the power went. */
+/*
+ * The policy "previous" is not enough: a host that its UPS shut down was off when the power failed.
+ */
 const char *host_mains_warning(const struct config_power *bmc, const char *host,
 			       char out[VT_ADVICE_MAX])
 {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The memory that this host has left, and what VMs would need of it. */
+/* Finds out how much memory this host has left, and how much the VMs would need. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

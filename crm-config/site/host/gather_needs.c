@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Whether what a domain needs is on this host. A path inside the unit's directory is looked up in
- * the store, since the directory may not be mounted here now. Reads only. */
+/*
+ * Finds out whether this host has what a domain needs. A path inside the unit's directory is looked
+ * up in the store, since the directory may not be mounted here now. Reads only.
+ */
 #include <errno.h>
 #include <fcntl.h>
 #include <glob.h>
@@ -32,7 +34,7 @@ static enum tristate exists(const char *path)
 	return errno == ENOENT || errno == ENOTDIR ? TRISTATE_NO : TRISTATE_UNKNOWN;
 }
 
-/* A name below a directory, and what is below that. */
+/* Returns whether the path dir/name, with `below` appended, exists. */
 static enum tristate in_sys(const char *dir, const char *name, const char *below)
 {
 	char path[VT_PATH_MAX + 64];
@@ -42,7 +44,7 @@ static enum tristate in_sys(const char *dir, const char *name, const char *below
 	return exists(path);
 }
 
-/* Where libvirt looks for programs, as a service. */
+/* Searches the directories in which libvirt, running as a service, finds programs. */
 static enum tristate is_installed(const char *program)
 {
 	static const char *const places[] = {"/usr/local/sbin", "/usr/local/bin", "/usr/sbin",
@@ -69,7 +71,7 @@ static enum tristate has_module(const char *module)
 	return here;
 }
 
-/* The number in that file of a device; -1: none. */
+/* Returns the number in that sysfs file of a device, or -1 if it cannot be read. */
 static long number_in(const char *dir, const char *device, const char *file, int base)
 {
 	char path[REAL_MAX], text[16] = "";
@@ -183,7 +185,7 @@ static void inspect_need(const struct host_domain *d, struct host_need *n)
 struct places {
 	struct vt_disks walk;
 	char at[REAL_MAX];
-	bool has_store; /* that it is missing is reported of the store */
+	bool has_store; /* a missing store is reported by the store's check */
 	struct host_domain *d;
 	bool live;
 };
@@ -231,8 +233,10 @@ static struct host_vdisk *with_target(struct host_domain *d, const char *target)
 	return NULL;
 }
 
-/* The definition may give a running disk another target, as a change of its bus does. Commands need
- * the present one. */
+/*
+ * The definition may give a running disk another target, as a change of its bus does. Commands need
+ * the present one.
+ */
 static struct host_vdisk *defined_as(struct host_domain *d, const struct vt_layer *l)
 {
 	struct host_vdisk *found = NULL;
@@ -356,7 +360,10 @@ void host_inspect_needs(const struct vt_unitconf *u, struct host_domain *d)
 	d->run_full = vt_run_dir_is_full();
 	d->fuse_forbidden = !u->drbd && selinux_forbids_fuse();
 	for (struct host_need *n = d->need; n < d->need + d->needs; n++) {
-		/* found with its disk; libvirt's, though its name may be a path */
+		/*
+		 * A disk's layer was looked up with its disk. A secret is libvirt's, even if named
+		 * by a path.
+		 */
 		if (n->of[0] || n->kind == DEF_SECRET)
 			continue;
 		if (n->name[0] != '/') {
@@ -374,7 +381,7 @@ void host_inspect_needs(const struct vt_unitconf *u, struct host_domain *d)
 
 void host_list_interfaces(char *out, size_t cap)
 {
-	/* those that come and go with VMs */
+	/* Skip the loopback interface, and those that come and go with VMs. */
 	static const char *const passing[] = {"lo", "vnet", "macvtap"};
 	int error = 0;
 	VT_DIR_EACH_AT (e, AT_FDCWD, NET_DIR, &error) {

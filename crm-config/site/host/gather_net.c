@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Names, and the way from each own ring address to the other host's. */
+/* Resolves the hosts' names, and tests the path from each ring address to the other host's. */
 #include <arpa/inet.h>
 #include <corosync/cmap.h>
 #include <errno.h>
@@ -64,7 +64,7 @@ void host_address_text(const struct sockaddr *a, char out[HOST_ADDR_MAX])
 
 /* ---- names ----------------------------------------------------------------------------------- */
 
-/* The nodelist has this address. What it has as a name counts by its name. */
+/* Returns true if the nodelist has exactly this text, be it a numeric address or a name. */
 static bool listed(const struct config_corosync *c, const char *address)
 {
 	for (unsigned i = 0; i < c->node_count; i++)
@@ -117,7 +117,9 @@ static void find_device(struct host_path_facts *p, const struct host_address *ow
 	freeifaddrs(all);
 }
 
-/* By ioctl, which knows of the devices of this network namespace; false: it can't be told. */
+/*
+ * Uses an ioctl, because that sees the devices of this network namespace. Returns false on failure.
+ */
 static bool ask_device(int fd, unsigned long what, const char *name, struct ifreq *r)
 {
 	memset(r, 0, sizeof *r);
@@ -154,7 +156,7 @@ long host_speed_mbit(const char *own_address)
 	return p.speed_mbit;
 }
 
-/* Which way packets would go; nothing is sent. */
+/* Finds the route and the source address that packets would take. Nothing is sent. */
 static void find_route(struct host_path_facts *p, const struct host_address *own,
 		       const struct host_address *other)
 {
@@ -198,7 +200,7 @@ static enum tristate ask_corosync(const char *peer, unsigned ring)
 	return up;
 }
 
-/* Not of units whose link is up: the connection would be one more for the other host to refuse. */
+/* Skips units whose link is up: the other host would only have one more connection to refuse. */
 static void try_ports(const struct host_ask *a, struct host_path_facts *p,
 		      const struct host_address *own, const struct host_address *other)
 {

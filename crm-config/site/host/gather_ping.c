@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Pings of a ring: how long they take, and which size gets through whole. Each packet says "don't
- * fragment" and is sent from the ring's own address. */
+/*
+ * Pings over a ring, to measure the latency and the largest packet that gets through whole. Each
+ * packet says "don't fragment" and is sent from the ring's own address.
+ */
 #include <errno.h>
 #include <netinet/icmp6.h>
 #include <netinet/ip.h>
@@ -22,11 +24,11 @@
 struct echo {
 	int fd;
 	bool six;
-	uint64_t mark;	 /* of this request: no other reply is taken for it */
+	uint64_t mark;	 /* identifies the last request, so that no other reply counts */
 	uint8_t *packet; /* PACKET_MAX */
 };
 
-/* 0 or negative errno. */
+/* Opens a raw ICMP socket from own to other. Returns 0 or a negative errno. */
 static int open_echo(struct echo *e, const struct host_address *own,
 		     const struct host_address *other)
 {
@@ -36,8 +38,7 @@ static int open_echo(struct echo *e, const struct host_address *own,
 		       e->six ? IPPROTO_ICMPV6 : IPPROTO_ICMP);
 	if (e->fd < 0)
 		return -errno;
-	/* PROBE: a path's MTU that the kernel has learnt is not heeded, it is what is to be found
-	 * out */
+	/* PROBE ignores the path MTU that the kernel has learnt, because that is to be measured. */
 	int probe = e->six ? IPV6_PMTUDISC_PROBE : IP_PMTUDISC_PROBE, on = 1;
 	int rc;
 	if (e->six)
@@ -60,7 +61,7 @@ static size_t ip_bytes(const struct echo *e)
 	return e->six ? sizeof(struct ip6_hdr) : sizeof(struct iphdr);
 }
 
-/* A request whose packet has `size` bytes in all, IP's header included. 0 or negative errno. */
+/* Sends a request of `size` bytes, including the IP header. Returns 0 or a negative errno. */
 static int send_echo(struct echo *e, size_t size)
 {
 	size_t len = size - ip_bytes(e);
@@ -79,7 +80,7 @@ static int send_echo(struct echo *e, size_t size)
 	return 0;
 }
 
-/* The answer to the last request came within limit_ms. */
+/* Returns true if the answer to the last request arrives within limit_ms. */
 static bool answered(struct echo *e, int limit_ms)
 {
 	uint64_t end_ns = vt_boottime_in_ms(limit_ms);
@@ -125,7 +126,7 @@ static bool gets_through(struct echo *e, int size)
 	return false;
 }
 
-/* The device's own size, else the largest of the usual ones. */
+/* Tries the device's MTU first, and then the usual smaller sizes in descending order. */
 static void measure_size(struct host_path_facts *p, struct echo *e)
 {
 	static const int usual[] = {9000, 4000, 1500, 1492, 1450, 1400, 1280, 576};

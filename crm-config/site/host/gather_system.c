@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* This host: clock, services, security modules, packet filters; versions
- * and digests. */
+/*
+ * Inspects this host's clock, services, security modules and packet filters, and gathers versions
+ * and the digests of its configuration.
+ */
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -24,7 +26,7 @@
 #include "cluster/pacemaker/tools.h"
 
 #define PROGRAM_LIMIT_MS 1500
-#define RULES_MAX (4u << 20) /* bytes of `nft list ruleset` that are looked at */
+#define RULES_MAX (4u << 20) /* bytes of `nft list ruleset` that are read */
 
 static bool read_text(const char *path, char *out, size_t cap)
 {
@@ -42,7 +44,7 @@ static void inspect_clock(struct host_system *s)
 		    state == TIME_ERROR || (t.status & STA_UNSYNC) ? TRISTATE_NO : TRISTATE_YES;
 }
 
-/* Not opened: that would arm it. */
+/* The watchdog is not opened, because that would arm it. */
 static void inspect_watchdog(const struct host_ask *a)
 {
 	struct stat st;
@@ -94,8 +96,7 @@ static void inspect_backups(struct host_system *s, char digest[VT_HASH_MAX])
 		snprintf(s->backup_error, sizeof s->backup_error, "%s", fail.text);
 }
 
-/* ---- services at boot: by the links that `systemctl enable` makes, since systemd itself may not
- * answer --- */
+/* ---- services at boot: judged by their links, since systemd may not answer ------------------- */
 
 static bool installed(const char *name)
 {
@@ -130,7 +131,7 @@ bool host_wanted_at_boot(const char *name)
 	return found;
 }
 
-/* Its script sets the defaults, and then reads the administrator's file. */
+/* The script of libvirt-guests sets the defaults, and then reads the administrator's file. */
 static bool guests_have(const char *variable, const char *value)
 {
 	static const char *const files[] = {"/usr/lib/libvirt/libvirt-guests.sh",

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What unattended-upgrades and needrestart would do on this host. */
+/* Finds out what unattended-upgrades and needrestart would do on this host. */
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A unit's domain: the definition that the agent would start here, and all that it needs. */
+/*
+ * Inspects a unit's domain: the definition that the agent would start here, and all that it needs.
+ */
 #include <errno.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -13,7 +15,7 @@
 #include "vm/disks/restoring.h"
 #include "vm/snapshot/files.h"
 
-/* Of a mirrored unit in the store itself, since the mounted directory may not be there now. */
+/* A mirrored unit's definition is read from the store, because its directory may not be mounted. */
 static void path_of(const struct vt_unitconf *u, const char *config, char path[HOST_DEFINITION_MAX])
 {
 	if (!u->drbd && vt_path_inside(config, u->directory))
@@ -27,7 +29,10 @@ static void path_of(const struct vt_unitconf *u, const char *config, char path[H
 		snprintf(path, HOST_DEFINITION_MAX, "%s/data/%s.xml", u->store, u->domain);
 }
 
-/* The file's text, to be freed. NULL: d says why. */
+/*
+ * Reads and parses the definition. Returns its text, which the caller frees, or NULL with the
+ * reason in d->problem.
+ */
 static char *read_file(const char *path, struct host_domain *d)
 {
 	struct vt_fail doubt = {.code = 0}, fail = {.code = 0};
@@ -50,7 +55,10 @@ static char *read_file(const char *path, struct host_domain *d)
 	return NULL;
 }
 
-/* The first state that is gone, or NULL. Other lacks are reported with their disk or need. */
+/*
+ * Returns the first missing TPM or NVRAM state, or NULL. Other missing files are reported with
+ * their disk or need.
+ */
 static const char *lost_state(const struct vt_unitconf *u, struct def_vm *def,
 			      const struct vm_saved *saved)
 {
@@ -65,8 +73,9 @@ static const char *lost_state(const struct vt_unitconf *u, struct def_vm *def,
 }
 
 /*
- * What the agent has recorded with the definition, and would refuse the start for. True: this host
- * saved the file. Then the agent takes libvirt's own definition, which may be newer.
+ * Reads the agent's record in the saved definition, and notes in d why the agent would refuse a
+ * start. Returns true if this host saved the file and it is intact. The agent then uses libvirt's
+ * own definition, which may be newer.
  */
 static bool take_record(const struct vt_unitconf *u, const char *text, const char *persistent,
 			struct host_domain *d)

@@ -48,23 +48,25 @@ enum host_service {
 
 struct host_system {
 	enum host_progress progress;
-	bool root;		    /* else little can be found out */
+	bool root;		    /* the check runs as root; otherwise it finds out little */
 	enum tristate fuse_known;   /* the kernel lists the file system */
 	int fuse_error;		    /* errno of opening /dev/fuse; 0: it opens */
 	int uring_error;	    /* errno of io_uring_setup; 0: it works */
-	enum tristate synchronised; /* the clock, by the kernel's word */
+	enum tristate synchronised; /* the kernel reports the clock as synchronised */
 	enum host_boot boot[HOST_SERVICES];
 	bool guests_only_stop; /* libvirt-guests neither saves nor starts VMs, as on Debian */
-	/* errno of looking at the configured watchdog; ENODEV: no character device */
+	/* The errno of stat() on the configured watchdog; ENODEV if it is no character device. */
 	int watchdog_error;
-	enum tristate selinux, selinux_fuse; /* it enforces; it lets VMs use FUSE */
-	enum tristate apparmor;		     /* it confines */
-	char apparmor_local[4096];	     /* what the site added to virt-aa-helper's profile */
+	/* Whether SELinux is enforcing, and whether it lets VMs use FUSE. */
+	enum tristate selinux, selinux_fuse;
+	/* Whether AppArmor is enabled. */
+	enum tristate apparmor;
+	char apparmor_local[4096]; /* what the site added to virt-aa-helper's profile */
 	/* Whether alert.conf has a target, sendmail exists if needed, and vmtwin-watch runs. */
 	enum tristate alerts, sendmail, watched;
 	char alert_error[512];
 	char backup_error[512];	 /* why no backup could be made */
-	enum tristate firewalld; /* it runs */
+	enum tristate firewalld; /* firewalld is running */
 	/* nftables' rules for incoming packets drop or reject something */
 	enum tristate nft_filters;
 };
@@ -83,8 +85,7 @@ struct host_cluster {
 	long nodes_lost;
 	uint32_t lease_ms[VT_UNITS_MAX]; /* in force; 0: the unit does not run here */
 	uint8_t link_up[VT_UNITS_MAX];	 /* enum tristate: the unit's data link is up */
-	/* enum tristate: the unit's worker here supports promises (docs/internals/PROTOCOL.md).
-	 */
+	/* enum tristate: the unit's worker here supports promises (docs/internals/PROTOCOL.md). */
 	uint8_t promises[VT_UNITS_MAX];
 	/* enum tristate: the unit's worker on the other host supports promises. */
 	uint8_t peer_promises[VT_UNITS_MAX];
@@ -126,7 +127,7 @@ struct host_path_facts {
 	 * The largest packet size, in bytes, that got through unfragmented; 0: none, or not tried.
 	 */
 	int mtu_passed;
-	enum tristate link;	    /* corosync's own word: connected */
+	enum tristate link;	    /* corosync reports the link as connected */
 	uint8_t port[VT_UNITS_MAX]; /* enum host_port, of the unit's data port there */
 };
 
@@ -135,7 +136,7 @@ enum host_cache { HOST_CACHE_UNKNOWN, HOST_CACHE_NONE, HOST_CACHE_VOLATILE };
 /* The file system that holds a unit's store, or will hold it. */
 struct host_disk {
 	enum host_progress progress;
-	int error;		  /* errno: it could not be looked at */
+	int error;		  /* errno if it could not be inspected */
 	char path[VT_PATH_MAX];	  /* the deepest directory that is there already */
 	char type[HOST_TYPE_MAX]; /* of the file system: "ext4" */
 	bool no_barrier;	  /* a mount option says that flushes may be lost */
@@ -145,10 +146,10 @@ struct host_disk {
 	int write_error;	   /* errno of making a file there */
 	int direct_error;	   /* errno of opening it with O_DIRECT, or of writing so */
 	int xattr_error;	   /* errno of setting an extended attribute */
-	enum tristate entry_types; /* readdir tells what is a directory */
+	enum tristate entry_types; /* readdir() reports the entries' types */
 	uint32_t flush_us;	   /* median of a 4 KiB write and its flush; 0: not measured */
 	struct vt_fail link;	   /* vt_mount_check_path() of the unit's directory */
-	enum host_cache cache;	   /* of the device, by the kernel's word */
+	enum host_cache cache;	   /* the device's write cache, as the kernel reports it */
 };
 
 /* A virtual disk of a domain. */
@@ -193,7 +194,7 @@ struct host_need {
 	bool virtiofs;		  /* of a shared directory */
 	bool tried;		  /* a doubt that an administrator has settled */
 	const char *reason;	  /* of a doubt */
-	char of[HOST_TYPE_MAX];	  /* the disk that it is of */
+	char of[HOST_TYPE_MAX];	  /* the target of the disk that it belongs to, or "" */
 	char uuid[HOST_UUID_MAX]; /* of a secret that this host has, or of a mediated device */
 	struct def_usb usb;
 	char name[VT_PATH_MAX];
@@ -205,13 +206,14 @@ struct host_domain {
 	enum host_source source;
 	enum tristate autostart;
 	char problem[256]; /* why the file that the VM is started from can't be read */
-	bool unfilled;	   /* it is missing, and libvirt does not know the VM: it never was here */
-	bool spoilt;	   /* it is there, but it is no definition */
-	bool doubted;	   /* others than root can change the file that the VM is started from */
+	/* The definition is missing, and libvirt does not know the VM: it has never been here. */
+	bool unfilled;
+	bool spoilt;  /* that file exists, but is not a definition */
+	bool doubted; /* others than root can change the file that the VM is started from */
 	char machine[HOST_MACHINE_MAX], cpu_mode[HOST_TYPE_MAX];
 	bool running;		/* on this host */
-	bool live_unknown;	/* what it runs with could not be read */
-	bool unanswered;	/* libvirt could not tell whether it has all that is needed */
+	bool live_unknown;	/* the running VM's XML could not be read */
+	bool unanswered;	/* libvirt did not answer for some need */
 	bool run_full;		/* vt_run_dir_is_full() */
 	bool fuse_forbidden;	/* SELinux keeps QEMU from the files in a unit's mount */
 	bool unsaved;		/* libvirt's definition was changed while the VM is off */
@@ -230,7 +232,7 @@ struct host_domain {
 	char namesake[128];  /* another VM in libvirt that has its name or its uuid; "": none */
 	char unfit[400];     /* why QEMU here can't run that machine or CPU; "": it can */
 	uint64_t memory_kib;
-	/* of the huge pages that the memory is in; 0: it is not; DEF_PAGE_DEFAULT */
+	/* The size of its huge pages: 0 if it uses none, DEF_PAGE_DEFAULT for the default size. */
 	uint64_t page_kib;
 	unsigned disks;
 	bool more_disks; /* than the table holds */
@@ -259,14 +261,14 @@ struct host_vms {
 	struct host_domain domain[VT_UNITS_MAX];
 };
 
-/* ---- DRBD: looked at only where a unit is on it ---- */
+/* ---- DRBD: inspected only if a unit uses it ---- */
 
 /*
  * A running DRBD resource, with the state of its first volume and connection from `drbdsetup status
  * --verbose`. A string is "" if it was not reported.
  */
 struct host_resource {
-	char name[VT_UNIT_NAME_MAX + 1]; /* cut */
+	char name[VT_UNIT_NAME_MAX + 1]; /* truncated if too long */
 	bool has_minor;
 	unsigned minor;
 	char suspended[HOST_STATE_MAX], disk[HOST_STATE_MAX];
@@ -289,8 +291,8 @@ enum host_meta { HOST_META_UNKNOWN, HOST_META_NONE, HOST_META_8, HOST_META_9 };
 struct host_volume {
 	enum host_progress progress;
 	int res_error;	       /* errno of reading /etc/drbd.d/UNIT.res */
-	char res[VT_HASH_MAX]; /* vt_digest_text of it */
-	char refused[200];     /* what drbdadm says to it; "": it takes it, or was not asked */
+	char res[VT_HASH_MAX]; /* that file's hash, from vt_digest_text() */
+	char refused[200];     /* drbdadm's error; "": it accepts the file, or was not asked */
 	enum tristate boot;    /* drbd@UNIT is started at boot */
 	int definition_error;  /* errno of reading its domain's XML */
 	int disk_error;	       /* errno of opening drbd_disk; ENOTBLK: no block device */

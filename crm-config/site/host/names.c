@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Lists of words. Pure. */
+/* Space-separated lists of words that may be truncated. Does no I/O. */
 #include <stdio.h>
 #include <string.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Small texts that the check reads: versions, mounts, packet filters. Pure. */
+/* Parses versions, mount tables, nftables rules and shell assignments. Does no I/O. */
 #include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -121,8 +121,10 @@ static bool has_word(const char *line, const char *word)
 	return false;
 }
 
-/* A rule of a chain that packets reach. True: it drops or rejects. What it jumps to is reached
- * too. */
+/*
+ * Handles a rule of a chain that incoming packets reach, and marks the chain that it jumps to as
+ * reached. Returns true if the rule drops or rejects.
+ */
 static bool take_rule(struct ruleset *r, const struct chain *c, const char *line, bool *changed)
 {
 	static const char *const verbs[] = {"jump ", "goto "};
@@ -139,7 +141,10 @@ static bool take_rule(struct ruleset *r, const struct chain *c, const char *line
 	return has_word(line, "drop") || has_word(line, "reject") || strstr(line, "reject with");
 }
 
-/* One line; table and chain are where it is in. */
+/*
+ * Parses one line, and keeps the current table and chain. Returns true if it filters incoming
+ * packets.
+ */
 static bool take_line(struct ruleset *r, const char *line, char table[CHAIN_NAME_MAX],
 		      struct chain **in, bool *changed)
 {
@@ -162,7 +167,7 @@ bool host_nft_filters(const char *ruleset)
 {
 	struct ruleset r = {.count = 0};
 	bool changed = true;
-	/* again as long as a jump has reached another chain: at most once a chain */
+	/* Repeat while jumps reach further chains. That happens at most once for each chain. */
 	for (unsigned round = 0; changed && round <= CHAINS_MAX; round++) {
 		char table[CHAIN_NAME_MAX] = "", line[LINE_BYTES];
 		struct chain *in = NULL;

@@ -158,9 +158,10 @@ void host_ask_vms(const struct host_ask *a, unsigned number);
 struct host_libvirt;
 /*
  * Connects to libvirt. Returns a handle for host_libvirt_close(), or NULL if memory runs out. A
- * handle is returned even if libvirt does not answer; trouble then has the reason, else "".
+ * handle is returned even if libvirt does not answer; problem then has the reason, else "".
  */
 struct host_libvirt *host_libvirt_open(char *problem, size_t cap);
+/* Closes the connection, and frees l with its cached answers. */
 void host_libvirt_close(struct host_libvirt *l);
 /* Returns true if libvirt still answers on this connection. */
 bool host_libvirt_lives(const struct host_libvirt *l);
@@ -233,6 +234,7 @@ int host_resolve(const char *text, struct host_address *out);
 long host_speed_mbit(const char *own_address);
 /* Returns true if a and b are the same IPv4 or IPv6 address. Ports are ignored. */
 bool host_same_address(const struct sockaddr *a, const struct sockaddr *b);
+/* Returns true if a is an IPv4 or IPv6 loopback address. */
 bool host_loopback(const struct sockaddr *a);
 /* Writes the address in numeric form to out, or "" if it is neither IPv4 nor IPv6. */
 void host_address_text(const struct sockaddr *a, char out[HOST_ADDR_MAX]);
@@ -346,7 +348,8 @@ const char *host_doubt_text(const struct host_domain *d, const struct host_need 
  */
 enum host_uplink host_uplink_of(const char *net_dir, const char *name);
 
-/* Adds a need of kind DEF_DOUBT (vm/definition/kinds.h) to d. reason is not copied. See domain.c.
+/*
+ * Adds a need of kind DEF_DOUBT (vm/definition/kinds.h) to d. reason is not copied. See domain.c.
  */
 void host_doubt_add(struct host_domain *d, const struct def_vm *def, const char *name,
 		    const char *reason);

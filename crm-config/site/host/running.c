@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What a running VM does, though its definition says otherwise: an edit counts only from the next
- * start. Where its disks are is found by gather_needs.c. */
+/*
+ * Finds where a running VM differs from its definition, since an edit takes effect only at the next
+ * start. gather_needs.c locates its disks.
+ */
 #include <stdlib.h>
 #include <string.h>
 

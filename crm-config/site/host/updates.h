@@ -10,10 +10,10 @@ struct findings;
 /* All zeros: neither program is installed. */
 struct host_updates {
 	bool unattended;   /* unattended-upgrades is installed */
-	bool reboots;	   /* by itself */
+	bool reboots;	   /* it reboots the host by itself */
 	char unheld[64];   /* a package of the cluster that it would upgrade; "": there is none */
 	char waiting[400]; /* the packages that it leaves alone, and that have a newer version */
-	bool needrestart_unaware; /* that program is installed, and lacks vmtwin's rules */
+	bool needrestart_unaware; /* needrestart is installed, and lacks vmtwin's rules */
 };
 
 /*

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What a worker needs of the kernel: FUSE and io_uring. Both are tried, and nothing is changed. */
+/* Tests what a worker needs from the kernel: FUSE and io_uring. Nothing is changed. */
 #include <errno.h>
 #include <fcntl.h>
 #include <string.h>
@@ -12,7 +12,7 @@
 #include "protocol/system/ring.h"
 
 #define FUSE_DEVICE makedev(10, 229) /* of the kernel's list of devices */
-/* Advice must outlast a boot. */
+/* The recommended setting goes into a file, so that it survives a reboot. */
 #define SYSCTL_FILE "/etc/sysctl.d/99-vmtwin.conf"
 
 static void inspect_fuse(struct host_system *s)

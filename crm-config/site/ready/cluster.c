@@ -18,7 +18,7 @@ static bool is_online(const struct pacemaker_state *v, const char *host)
 	return n && n->online;
 }
 
-/* The check's own errors. */
+/* Records the errors that the cluster check finds in fencing, devices and quorum. */
 static void check_configuration(const struct ready_cluster *c, struct vt_ready *out)
 {
 	struct findings *found = calloc(1, sizeof *found);
@@ -35,7 +35,7 @@ static void check_configuration(const struct ready_cluster *c, struct vt_ready *
 	free(found);
 }
 
-/* It is stopped because of this failure; NULL: it runs, or is about to. */
+/* Returns the failure for which the device is stopped, or NULL if it runs or is about to. */
 static const struct pacemaker_failure *failure_of(const struct pacemaker_state *v,
 						  const char *device)
 {
@@ -67,8 +67,10 @@ static int rank(const struct config_device *d)
 	return 2;
 }
 
-/* The device that would fence the peer. A power strip comes first, and a BMC last, because it may
- * have no power then. NULL: none works. */
+/*
+ * Returns the device that would fence the peer, or NULL if none works. A power strip comes first,
+ * and a BMC last, because it may have no power then.
+ */
 static const struct config_device *check_devices(const struct ready_cluster *c,
 						 struct vt_ready *out)
 {
@@ -142,7 +144,7 @@ static uint64_t delay_ms(const struct config_device *d, const char *host)
 	return d->delay_max_ms > base_ms ? (base_ms + d->delay_max_ms) / 2 : base_ms;
 }
 
-/* For how long Pacemaker tries BMCs that have no power. */
+/* Returns how long Pacemaker tries BMCs that have no power. */
 static uint64_t in_vain_ms(const struct ready_cluster *c)
 {
 	const struct config_cib *cib = c->facts->cib;
@@ -178,17 +180,18 @@ void ready_check_survival(const struct ready_cluster *c, struct vt_ready *out)
 	struct vt_ready found = {.state = VT_READY_UNREPORTED};
 	out->bmc_only = config_bmc_only(c->facts, c->peer);
 	if (!peer || (!peer->online && !peer->unclean))
-		return; /* it has happened */
+		return; /* the peer is already gone */
 	check_votes(c, &found);
 	const struct config_device *device = check_devices(c, &found);
 	check_configuration(c, &found);
-	if (peer->online) /* else it is happening, and only the time is of use */
+	/* If the peer is offline, the takeover is under way, and only its duration is of use. */
+	if (peer->online)
 		vt_ready_merge(out, &found);
 	if (device)
 		out->takeover_s = takeover_s(c, device);
 }
 
-/* Status says why a VM is off; one that runs here need not come. */
+/* `vmtwin status` already explains why a VM is off, and a VM that runs here need not come. */
 bool ready_would_start_here(const struct ready_cluster *c, const struct vt_unitconf *u)
 {
 	const struct pacemaker_resource *vm = vm_find(c->now, u->name, u->domain);

@@ -95,7 +95,7 @@ static void find_resources(const struct work *w, struct ready_site *site)
 
 /* ---- the cluster ----------------------------------------------------------------------------- */
 
-/* Under auto_tie_breaker one of the halves goes on; which one is not worked out. */
+/* With auto_tie_breaker one half of the cluster continues. Which one is not worked out. */
 static void count_votes(const struct config_corosync *conf, struct ready_cluster *c)
 {
 	const struct config_node *peer = config_corosync_node(conf, c->peer);
@@ -110,7 +110,7 @@ static void count_votes(const struct config_corosync *conf, struct ready_cluster
 	votequorum_finalize(handle);
 }
 
-/* It gives up before it would be killed, so that no tool is left waiting. */
+/* Gives up before this process would be killed, so that no tool is left waiting. */
 static int ask_pacemaker(const struct ready_site *site, struct work *w, struct vt_fail *fail)
 {
 	struct vt_fail why = {.code = 0};
@@ -160,7 +160,9 @@ static const char *peer_of(const struct ready_site *site, unsigned unit)
 	return vt_unitconf_peer(&site->unit[unit], site->self);
 }
 
-/* The same CIB has the same forecast, unless a rule in it asks for the time. NULL: it is unknown.
+/*
+ * Returns the forecast of the state after the peer's death, or NULL if it is unknown. The last one
+ * is reused for the same CIB, unless a rule in that depends on the time.
  */
 static const struct pacemaker_state *without_peer(struct ready_site *site, const struct work *w,
 						  const char *peer)
@@ -191,7 +193,10 @@ static const char *witness_problem(const struct vt_kv *status)
 	return daemon_word(status, "witness-text");
 }
 
-/* All units that have this peer, from the first of them on. False: as ready_check_place. */
+/*
+ * Judges all units that have the same peer as the unit `first`. Returns false if
+ * ready_check_place() does so for any of them.
+ */
 static bool judge_pair(struct ready_site *site, const struct work *w, unsigned first,
 		       struct vt_ready *out)
 {
@@ -241,8 +246,10 @@ static bool judge(struct ready_site *site, struct vt_ready *out, bool *explained
 	return rc == 0;
 }
 
-/* The CIB is read a moment before the state. If a standby or a ban ends in between, the forecast
- * has a refusal whose cause is gone. So such a one counts only after a second look. */
+/*
+ * The CIB is read a moment before the state. If a standby or a ban ends in between, the forecast
+ * has a refusal whose cause is gone. So such a refusal counts only if a second check finds it too.
+ */
 bool ready_judge_cluster(struct ready_site *site, struct vt_ready *out, struct vt_fail *fail)
 {
 	uint64_t late_ns = vt_boottime_in_ms(ANSWER_MS);

@@ -18,7 +18,10 @@ struct work {
 	struct host_domain domain[VT_UNITS_MAX];
 };
 
-/* On either host. A command that has ended since the first look has taken its mark away. */
+/*
+ * Returns true if the job still runs on either host. A job that has ended since the domain was
+ * inspected has removed its mark, and counts as running.
+ */
 static bool is_being_restored(const struct vt_unitconf *unit, const char *job)
 {
 	return claim_is_by(job, unit->name) ||
@@ -65,7 +68,7 @@ bool ready_judge_host(struct ready_site *site, struct vt_ready *out, struct vt_f
 		libvirt = host_libvirt_open(problem, sizeof problem);
 	if (libvirt && !problem[0])
 		judge(site, w, libvirt, out);
-	/* What a connection that broke meanwhile has said is worth nothing. */
+	/* The answers of a connection that has broken in the meantime are worthless. */
 	bool done = libvirt && !problem[0] && host_libvirt_lives(libvirt);
 	if (!done)
 		vt_fail(fail, -EHOSTDOWN, "libvirt on %s does not answer: %s", site->self,

@@ -31,9 +31,10 @@ struct ready_site {
 	/* What the cluster's part finds out about each VM's resource, for the host's part. */
 	struct ready_resource {
 		char config[VT_PATH_MAX]; /* the definition that it names; "": the default */
-		bool disabled;		  /* it will not come, and needs no memory */
-		bool migrates;		  /* Pacemaker may move it live, */
-		long move_s, shutdown_s;  /* for so long: see struct vt_move_time */
+		bool disabled;		  /* the VM will not come, and needs no memory */
+		/* Whether Pacemaker may move the VM live. */
+		bool migrates;
+		long move_s, shutdown_s; /* the time limits: see struct vt_move_time */
 	} resource[VT_UNITS_MAX];
 	/* The other host's last answer on each running VM's needs, with their hash. */
 	struct ready_answer {

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What this host lacks for a VM that is no unit yet. The disks that will come are not judged.
+/*
+ * Reports what this host lacks for a VM that is not a unit yet. The disks that will be mirrored
+ * here are not checked.
  */
 #include <errno.h>
 #include <stdio.h>
@@ -32,7 +34,10 @@ struct work {
 	char text[VT_XML_MAX];
 };
 
-/* On the VM's host that is as it should be. On the other one it may be the newer of the two. */
+/*
+ * Reports a VM of the same name in this host's libvirt. On the VM's own host that is expected. On
+ * the other host it may be the newer of the two.
+ */
 static void print_twin(struct host_libvirt *libvirt, struct work *w)
 {
 	char *persistent, *live;
@@ -61,7 +66,7 @@ static void print_twin(struct host_libvirt *libvirt, struct work *w)
 	free(live);
 }
 
-/* One that is shared or read-only stays outside of the unit, so each host needs it. */
+/* A shared or read-only disk stays outside of the unit, so each host needs it. */
 static void print_missing_disk(struct work *w, const struct vm_missing_file *l)
 {
 	if (l->place == VT_IN_UNIT || l->error != ENOENT || !l->disk || l->disk->drive)
@@ -101,8 +106,10 @@ static int gather(struct work *w, struct vt_fail *fail)
 	return rc;
 }
 
-/* Prints the commands of virsh that they need, for `vmtwin protect` to run, and what it is to warn
- * of. */
+/*
+ * Prints the virsh commands that the VM's networks need, for `vmtwin protect` to run, and the
+ * warnings that it is to show.
+ */
 static void pass_networks(struct work *w)
 {
 	struct host_domain *d = &w->domain;
@@ -121,7 +128,7 @@ static void pass_networks(struct work *w)
 	}
 }
 
-/* Before the VM is shut down for nothing. */
+/* Makes a trial start, so that the VM is not shut down for nothing. Returns true if it fails. */
 static bool trial_fails(const struct work *w)
 {
 	struct trial_result result;
@@ -137,8 +144,10 @@ static bool trial_fails(const struct work *w)
 	return result.outcome == TRIAL_FAILED;
 }
 
-/* The worker listens there on each ring's address. Its own socket is no obstacle: a restore may
- * replace the VM of a unit that runs. */
+/*
+ * The worker listens on the unit's port at each ring's address. Its own socket is no obstacle,
+ * because a restore may replace the VM of a unit that runs.
+ */
 static void check_port(struct work *w)
 {
 	if (access(VT_UNIT_FILE(VT_UNIT_DIR, w->unit.name), F_OK) == 0)

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Follows what each part of readiness depends on, and has it judged when pace.c says so. Files are
- * polled, because most of the directories come and go, and a hundred calls of stat a second cost
- * less than the code to follow them.
+ * The main loop of vmtwin-ready. It watches what each part of readiness depends on, and runs that
+ * part when pace.c finds it due. Files are polled, because most of the directories come and go, and
+ * a hundred calls of stat a second cost less than the code to follow them.
  *
  * vmtwind sends: round (a number), host, hurry (1: somebody waits for the verdict), and users (1:
- * look who else uses the units' files). It gets a packet for each unit after each round, and at
+ * check who else uses the units' files). It gets a packet for each unit after each round, and at
  * least every minute: round, unit, users, file (its digest), and the keys of base/report/ready.h.
  */
 #include <errno.h>
@@ -54,14 +54,14 @@ struct answer {
 
 struct part {
 	bool (*judge)(struct ready_site *site, struct vt_ready *out, struct vt_fail *fail);
-	uint64_t (*sign)(
-	    const struct ready_site *site); /* changes when it has to be judged again */
+	/* Returns a signature that changes when the part has to be judged again. */
+	uint64_t (*sign)(const struct ready_site *site);
 	const char *who;
-	const char *if_down, *if_late; /* commands */
+	const char *if_down, *if_late; /* the commands to recommend if it is down, or late */
 	enum vt_ready_cause cause;
 	uint64_t signature;
 	struct ready_pace pace;
-	long round; /* that the verdicts are from */
+	long round; /* the round that the verdicts are from */
 	struct vt_ready verdict[VT_UNITS_MAX];
 };
 
@@ -85,7 +85,7 @@ static void add_digest(const struct judge *j, const char *unit, struct vt_kv *kv
 		vt_kv_add(kv, "file", "%s", digest);
 }
 
-/* users NULL: that was not asked. */
+/* users is NULL if vmtwind did not ask for them. */
 static void send_verdict(const struct judge *j, const char *unit, const struct vt_ready *verdict,
 			 const char *users)
 {
@@ -118,7 +118,7 @@ static uint64_t sign_cluster(const struct ready_site *site)
 	return vt_stamp_file(vt_stamp_file(sum, VT_COROSYNC_CONF), site->host_conf);
 }
 
-/* With their carriers. */
+/* Adds the network interfaces and their carriers to the signature. */
 static uint64_t sign_interfaces(uint64_t sum)
 {
 	struct ifaddrs *all;
@@ -133,7 +133,7 @@ static uint64_t sign_interfaces(uint64_t sum)
 	return sum;
 }
 
-/* libvirt replaces a file in one of these at each change, also of a running domain. */
+/* libvirt replaces a file in one of these directories at each change, even of a running domain. */
 static uint64_t sign_host(const struct ready_site *site)
 {
 	static const char *const places[] = {"/etc/libvirt/qemu",    "/etc/libvirt/qemu/networks",
@@ -168,7 +168,7 @@ static void note_change(struct judge *j, bool expedite)
 	}
 }
 
-/* Its number, or -1. */
+/* Returns the unit's index, or -1. */
 static int find_unit(const struct ready_site *site, const char *name)
 {
 	for (unsigned i = 0; i < site->units; i++)
@@ -177,7 +177,7 @@ static int find_unit(const struct ready_site *site, const char *name)
 	return -1;
 }
 
-/* Its mirror runs on, but the VM's agent would not know what to start. */
+/* The unit's mirror keeps running, but the VM's agent would not know what to start. */
 static void report_missing_file(const struct judge *j, const char *unit)
 {
 	struct vt_ready gone = {.state = VT_READY_UNREPORTED};
@@ -187,7 +187,7 @@ static void report_missing_file(const struct judge *j, const char *unit)
 	send_verdict(j, unit, &gone, NULL);
 }
 
-/* What is known of a unit follows it to its new number. */
+/* Moves each unit's resource and verdicts to its new index. */
 static void renumber(struct judge *j, const struct ready_site *old)
 {
 	static struct part before[PARTS]; /* large */
@@ -202,7 +202,7 @@ static void renumber(struct judge *j, const struct ready_site *old)
 	}
 }
 
-/* A unit runs on while its file has a typing error: then the last good one counts. */
+/* A unit keeps running while its file has a typing error. The last good version counts then. */
 static void read_units(struct judge *j, char **names, int count)
 {
 	struct ready_site *site = j->site, *old = malloc(sizeof *old);
@@ -246,7 +246,7 @@ static void follow_units(struct judge *j)
 
 /* ---- judging --------------------------------------------------------------------------------- */
 
-/* One that hangs in the kernel is not waited for, and keeps its own copy of the answer. */
+/* A child that hangs in the kernel is not waited for, and keeps its own copy of the answer. */
 static void ask_child(const struct judge *j, const struct part *p, struct answer *a)
 {
 	vt_fail(&a->fail, -ECHILD, "vmtwin-ready on %s gives no verdict", j->site->self);
@@ -288,7 +288,7 @@ static void take_answer(struct part *p, unsigned unit, const struct answer *a)
 		      a->done ? "" : command, "%s", a->done ? "" : a->fail.text);
 }
 
-/* True: it was due. */
+/* Runs the part if it is due. Returns true if it has run. */
 static bool run_part(struct judge *j, struct part *p)
 {
 	uint64_t signature = p->sign(j->site), begun_ms = now_ms();
@@ -343,7 +343,7 @@ static void judge_what_is_due(struct judge *j)
 
 /* ---- vmtwind --------------------------------------------------------------------------------- */
 
-/* Takes all that waits. It ends with vmtwind. */
+/* Reads all pending packets from vmtwind. Ends this process when vmtwind has ended. */
 static void listen_to_master(struct judge *j)
 {
 	struct pollfd p = {.fd = j->fd, .events = POLLIN};

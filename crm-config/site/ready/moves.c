@@ -32,7 +32,7 @@ struct round {
 	virConnectPtr conn;
 	struct errand_group group;
 	uint64_t end_ns;
-	bool fresh[VT_UNITS_MAX]; /* the site's answer is of this round */
+	bool fresh[VT_UNITS_MAX]; /* the unit's entry in site->answer is from this round */
 	struct vt_ready *out;
 };
 
@@ -60,7 +60,7 @@ static bool find_answer(struct round *r, unsigned unit, const struct errand *err
 	return code == 0;
 }
 
-/* While the other host is too busy to answer, its last word stands. A move asks again itself. */
+/* While the other host is too busy to answer, its last answer stands. A move asks again itself. */
 static void ask_peer(struct round *r, unsigned unit, const char *status)
 {
 	const struct vt_unitconf *u = &r->site->unit[unit];
@@ -106,7 +106,7 @@ int ready_print_obstacle(const char *host, const char *file)
 
 /* ---- time ------------------------------------------------------------------------------------ */
 
-/* Each change is sent to the other host, so it keeps only its first five bits. */
+/* Keeps only the five highest bits of n, because each change is sent to the other host. */
 static long roughly(uint64_t n)
 {
 	unsigned shift = 0;
@@ -127,7 +127,10 @@ static long used_mib(virDomainPtr dom)
 	return roughly(MIN(kib, max_kib) >> 10);
 }
 
-/* The narrowest of the network card, the last move, and `virsh migrate-setspeed`. */
+/*
+ * Returns the lowest rate of the network card, the last move and `virsh migrate-setspeed`, in
+ * KiB/s.
+ */
 static long expected_rate(virDomainPtr dom, const char *own_address)
 {
 	unsigned long limit_mib = 0;

@@ -5,10 +5,10 @@
 
 /* docs/reference/READINESS.md states these. */
 enum {
-	REST_FACTOR = 4, /* times as long as a judgement took, it rests */
+	REST_FACTOR = 4, /* the rest is this many times as long as the last check */
 	REST_MAX_MS = 5000,
 	POSTPONE_MAX_MS = 15000, /* while one change follows another */
-	RECENT_MS = 60000,	 /* so long after a change, Pacemaker may still be acting on it */
+	RECENT_MS = 60000,	 /* for this long after a change, Pacemaker may still act on it */
 	OFTEN_MS = 3000,
 	SOMETIMES_MS = 15000,
 	SELDOM_MS = 60000,
@@ -16,7 +16,7 @@ enum {
 	KEEP_LATE_MS = 50000,  /* a busy host is no less ready */
 };
 
-/* A change during the rest begins it anew: a row of moves is judged at its end. */
+/* A change during the rest restarts it, so that a series of moves is checked once, at its end. */
 void ready_pace_changed(struct ready_pace *p, uint64_t now_ms)
 {
 	p->changed_ms = now_ms;

@@ -25,7 +25,7 @@ enum ready_outcome {
 /* A zeroed schedule is due at once. All times come from one clock, which is never 0. */
 struct ready_pace {
 	uint64_t due_ms;
-	uint64_t rest_ms; /* how long the last judgement makes it rest */
+	uint64_t rest_ms; /* the length of the rest after the last check */
 	uint64_t rest_end_ms;
 	uint64_t changed_ms;  /* the last change */
 	uint64_t unjudged_ms; /* the first change since the last judgement; 0: none */
@@ -36,6 +36,7 @@ struct ready_pace {
 void ready_pace_changed(struct ready_pace *p, uint64_t now_ms);
 /* Makes the check due at once, because a command or an orange unit waits for its result. */
 void ready_pace_expedite(struct ready_pace *p);
+/* Returns true if the rest is over, and a change is pending or the periodic check is due. */
 bool ready_pace_is_due(const struct ready_pace *p, uint64_t now_ms);
 /*
  * Records a check that ran from begun_ms to now_ms, and schedules the next one. Returns true if the

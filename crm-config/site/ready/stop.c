@@ -24,7 +24,7 @@ struct work {
 	char backup[VT_XML_MAX];
 };
 
-/* For as long as this process lives. NULL: the reason is printed. */
+/* Connects to libvirt for the life of this process. Returns NULL after printing the reason. */
 static struct host_libvirt *open_libvirt(void)
 {
 	char problem[200] = "there is no memory";
@@ -81,7 +81,10 @@ static void inspect_backup(struct work *w)
 	d->namesake[0] = '\0'; /* that is the VM which it replaces */
 }
 
-/* It finds what no rule knows, such as a device that QEMU refuses. The VM has locked its images. */
+/*
+ * A trial start finds what no rule knows, such as a device that QEMU refuses. It runs without the
+ * unit's files, because the VM has locked its images.
+ */
 static int try_beside(struct work *w)
 {
 	struct trial_result result = {.outcome = TRIAL_UNSURE};

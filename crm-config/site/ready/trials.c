@@ -42,7 +42,10 @@ static bool is_refused(const struct vt_ready *host)
 	return host->state == VT_READY_NO && host->cause == VT_READY_HOST;
 }
 
-/* A rule names a cause, which may be the trial's too. When that is corrected, a new trial tells. */
+/*
+ * Forgets a failed trial if a rule names a cause, which may be the trial's too. Once that cause is
+ * corrected, a new trial decides.
+ */
 static void forget_explained(const struct ready_site *site, const struct vt_ready *host)
 {
 	for (unsigned i = 0; i < site->units; i++) {
@@ -54,14 +57,14 @@ static void forget_explained(const struct ready_site *site, const struct vt_read
 	}
 }
 
-/* On the primary, the next real start will tell. A trial there only clears a failure. */
+/* On the primary, the next real start is the test. A trial there serves only to clear a failure. */
 static bool is_wanted(const struct vt_unitconf *unit, const struct trial_record *record)
 {
 	enum trial_place place = trial_place_of(unit);
 	return place == TRIAL_STANDBY || (place == TRIAL_PRIMARY && record->failure);
 }
 
-/* The child keeps the turn. */
+/* Runs the trial in a child, which inherits the trial lock and holds it until it ends. */
 static void begin(const struct vt_unitconf *unit, const char *definition, int master_fd)
 {
 	struct trial_result result;

@@ -10,7 +10,7 @@
 struct ready_trials {
 	uint64_t stamp; /* of all that the trials depend on */
 	long changed_ms;
-	unsigned next; /* the unit that is looked at first */
+	unsigned next; /* the unit that is considered first */
 };
 
 /*
@@ -23,7 +23,7 @@ void ready_trials_start_due(struct ready_trials *t, const struct ready_site *sit
 
 /*
  * Implements vmtwin-ready --try, for `vmtwin protect`: runs the unit's trial start if it is due.
- * Returns the exit code: 0, or TRIAL_EXIT_FAILED or TRIAL_EXIT_UNSURE (trial/record.h) after
+ * Returns the exit code: 0, or TRIAL_EXIT_FAILED or TRIAL_EXIT_UNSURE (vm/trial/record.h) after
  * printing the reason.
  */
 int ready_try_unit(const char *name);

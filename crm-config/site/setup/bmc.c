@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The hosts' BMCs. A password is in a file of root's, and the fence device names a script that
- * reads it. fence_ipmilan would put a password on ipmitool's command line, so it gets none, and
- * that script in the place of ipmitool.
+ * Configures and queries the hosts' BMCs. A password is kept in a file that only root can read, and
+ * the fence device names a script that reads it. fence_ipmilan would put a password on ipmitool's
+ * command line, so it gets no password, and runs that script in place of ipmitool.
  */
 #include "base/conf/secret.h"
 #include "base/conf/unitfile.h"
@@ -56,7 +56,7 @@ static struct files files_of(const struct setup *s, const char *dir, const char 
 	return f;
 }
 
-/* Else somebody has configured the device by hand. */
+/* Returns true if setup has configured the host's device, false if somebody did it by hand. */
 static bool is_ours(const struct setup *s, const char *host)
 {
 	const struct config_power *p = setup_bmc_of(s, host);
@@ -113,7 +113,7 @@ static int put_line(struct setup *s, const char *host, const struct config_power
 	return vt_unitfile_put(s->site, key, line, &s->fail);
 }
 
-/* What is not given stays as it is. */
+/* Puts the host's BMC into the site file. Settings that are not given stay as they are. */
 static int choose(struct setup *s, const char *host)
 {
 	struct setup_cli_options *w = &s->options;
@@ -124,8 +124,10 @@ static int choose(struct setup *s, const char *host)
 			 w->bmc_agent ? w->bmc_agent : "fence_ipmilan");
 		set(&p, "lanplus", uses_ipmitool(&p) ? "1" : NULL);
 		set(&p, script_option(&p), files_of(s, VT_BMC_DIR, host).script);
-		/* A fencing does not wait behind a monitor that a dead BMC does not answer. Behind
-		 * a wait device, plan/cib/outage.c lowers this again. */
+		/*
+		 * A fencing does not wait behind a monitor that a dead BMC does not answer. Behind
+		 * a wait device, plan/cib/outage.c lowers this again.
+		 */
 		set(&p, "pcmk_action_limit", "2");
 	}
 	if (!w->bmc_user && !config_power_option(&p, "username") && setup_may_ask(s))
@@ -221,7 +223,8 @@ static enum setup_power run_agent(struct setup *s, const struct config_power *p,
 {
 	enum { AGENT_EXIT_OFF = 2 };
 	char path[SETUP_LINE_MAX], input[2 * sizeof *p];
-	/* Under Pacemaker an agent has no limit of its own, but here it would give up after 20 s.
+	/*
+	 * Under Pacemaker an agent has no limit of its own, but here it would give up after 20 s.
 	 */
 	size_t len = (size_t)snprintf(input, sizeof input, "action=%s\npower_timeout=60\n", action);
 	for (const struct config_option *o = p->option; o < p->option + p->options; o++)
@@ -264,8 +267,10 @@ static int knows_options(struct setup *s, const char *agent, const struct config
 	return rc;
 }
 
-/* With files of its own, so that a wrong password replaces no right one. They cannot be in /run,
- * where Debian lets no script run. took_ms is set if the machine is on. */
+/*
+ * Asks for the power status with temporary files, so that a wrong password does not replace a right
+ * one. They cannot be in /run, where Debian lets no script run. Sets *took_ms if the machine is on.
+ */
 static enum setup_power time_status(struct setup *s, const struct config_power *p, long *took_ms)
 {
 	if (store_in(s, TRY_DIR) < 0)
@@ -277,8 +282,10 @@ static enum setup_power time_status(struct setup *s, const struct config_power *
 	return power;
 }
 
-/* Some BMCs ignore ipmitool's question for their ciphers, which costs 10 s in each call. The choice
- * goes into this host's script, because the site's file must be the same on both hosts. */
+/*
+ * Some BMCs ignore ipmitool's question for their ciphers, which costs 10 s in each call. The choice
+ * goes into this host's script, because the site's file must be the same on both hosts.
+ */
 static void choose_cipher(struct setup *s, const struct config_power *p, long *took_ms)
 {
 	for (const char *const *cipher = ARGV(" -C 17", " -C 3"); *cipher; cipher++) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* From what is there, the options and the answers to the site's file. */
+/* Builds the site file from the existing configuration, the options and the user's answers. */
 #include <strings.h>
 
 #include "base/os/address.h"
@@ -102,7 +102,7 @@ static int ask_for_cable(struct setup *s)
 	return setup_find_rings(s);
 }
 
-/* Who has given options has thought about it. */
+/* Nothing is asked if the options or the site file already decide on a quorum device or witness. */
 static int ask(struct setup *s)
 {
 	const struct setup_cli_options *w = &s->options;
@@ -127,7 +127,7 @@ static int put_device(struct setup *s, const char *address)
 	return put(s, "witness", value);
 }
 
-/* That of a cluster which was made by hand. */
+/* Takes over the quorum device or witness of a cluster that was made by hand. */
 static int take_present_vote(struct setup *s)
 {
 	char witness[CONFIG_VALUE_MAX];
@@ -144,7 +144,7 @@ static int take_present_vote(struct setup *s)
 	return load(s);
 }
 
-/* By its address: the name server may be one of the VMs. */
+/* The device is stored by its address, because the name server may be one of the VMs. */
 static int choose_device(struct setup *s)
 {
 	char address[HOST_ADDR_MAX], present[HOST_ADDR_MAX];

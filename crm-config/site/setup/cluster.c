@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The steps that concern both hosts. */
+/* The steps of vmtwin setup that concern both hosts. */
 #include <stdlib.h>
 
 #include "base/conf/unitfile.h"
@@ -44,7 +44,7 @@ int setup_authorise(struct setup *s)
 			 PCS("host", "auth", s->host[0], s->host[1], "-u", "hacluster"));
 }
 
-/* Never with --force, so pcs too refuses a host that has a cluster. */
+/* --force is never given, so that pcs too refuses a host that has a cluster. */
 static int run_cluster_setup(struct setup *s)
 {
 	char addr[CONFIG_HOSTS][CONFIG_RINGS_MAX][ADDR_WORD_MAX], token[32];
@@ -64,8 +64,10 @@ static int run_cluster_setup(struct setup *s)
 	return setup_run(s, NULL, argv);
 }
 
-/* pcs gives the hosts their keys first, and corosync.conf last. If it is killed then, one host may
- * lack that file: this step and the next one bring it there. */
+/*
+ * pcs gives the hosts their keys first, and corosync.conf last. If it is killed then, one host may
+ * lack that file: this step and the next one bring it there.
+ */
 int setup_create_cluster(struct setup *s)
 {
 	if (setup_joins(s))
@@ -154,7 +156,7 @@ int setup_answer_meeting(struct setup *s)
 	return 0;
 }
 
-/* Fencing and properties. What there is to say of them goes to s->said. */
+/* Applies the site's fencing and properties. The messages go to s->output. */
 static int apply_site(struct setup *s, struct config_apply job)
 {
 	job.site_only = true;

@@ -20,7 +20,7 @@
 #define DB COROSYNC_DIR "/qdevice/net/nssdb"
 /* pcs deletes DB when it makes a cluster, so the certificate waits here. */
 #define WAITING_DB DB ".vmtwin"
-#define LABEL "/vmtwin-setup" /* in both: for which cluster and device it is */
+#define LABEL "/vmtwin-setup" /* a file in both databases that names the cluster and the device */
 #define LABEL_MAX (CONFIG_NAME_MAX + VT_HOST_NAME_MAX + 2)
 
 static const char authority[] = SETUP_SCRATCH "/authority",

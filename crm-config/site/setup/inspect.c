@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Who the two hosts are, how they reach each other, and which cluster they have. */
+/* Finds out who the two hosts are, how they reach each other, and which cluster they have. */
 #include <stdlib.h>
 #include <strings.h>
 
@@ -140,7 +140,7 @@ static bool has_ring(const struct setup *s, unsigned ring)
 	return false;
 }
 
-/* What only a new cluster can be given. */
+/* Refuses options that would change the name or the rings of an existing cluster. */
 static int fits_cluster(struct setup *s)
 {
 	if (s->options.cluster && strcmp(s->options.cluster, s->cluster) != 0)
@@ -218,7 +218,7 @@ static int get_password(struct setup *s)
 	return 0;
 }
 
-/* A wrong name is not repeated: somebody may have given the password in its place. */
+/* A wrong file name is not printed, because somebody may have given the password in its place. */
 static int find_files(struct setup *s)
 {
 	const struct setup_list *files = &s->options.bmc_password_file;
@@ -250,7 +250,7 @@ static int both_have_pcsd(struct setup *s)
 	return 0;
 }
 
-/* It refuses nothing, because units on DRBD need no worker. */
+/* This only warns, because units on DRBD need no worker. */
 static void warn_of_kernel(void)
 {
 	static struct findings findings; /* large */

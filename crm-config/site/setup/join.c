@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* This host is new, and takes the place of a lost one (docs/guide/REPLACE-HOST.md). It only reads
- * from the living host, whose copy of each unit is the good one. */
+/*
+ * Lets a new host take the place of a lost one (docs/guide/REPLACE-HOST.md). The new host only
+ * reads from the living host, whose copy of each unit is the good one.
+ */
 #include <unistd.h>
 
 #include "base/os/dir.h"
@@ -15,7 +17,7 @@ static const char archive[] = SETUP_SCRATCH "/etc.tar", fetched[] = SETUP_SCRATC
 
 bool setup_joins(const struct setup *s)
 {
-	/* Else pcs was killed while it made the cluster. */
+	/* A host that has both files is not new: pcs was killed while it made the cluster. */
 	bool is_new = !setup_exists(VT_AUTHKEY) || !setup_exists(VT_SITE_CONF);
 	return setup_exists(SETUP_JOINING) ||
 	       (s->here != SETUP_PAIR && s->there == SETUP_PAIR && is_new);
@@ -103,7 +105,7 @@ int setup_join_check(struct setup *s)
 	return create_units(s, "--dry-run");
 }
 
-/* Before the host joins: Pacemaker would count a missing unit as a failure. */
+/* The units are made before the host joins, because Pacemaker counts a missing one as a failure. */
 int setup_join_units(struct setup *s)
 {
 	if (setup_write(s, SETUP_JOINING, "", 0600) < 0)

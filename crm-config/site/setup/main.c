@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/* The main program behind `vmtwin setup`, and its errands. setup.h describes the design. */
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -69,7 +70,7 @@ static enum exit_code run(const struct vt_call *call)
 	return vt_error(EX_FAILED, "%s%s", s->fail.text, outcome);
 }
 
-/* What vmtwin-errands runs for the other host's setup. */
+/* Runs an errand, which vmtwin-errands passes on from the other host's setup. */
 static int answer(struct setup *s, const char *errand)
 {
 	static const struct {
@@ -101,7 +102,7 @@ int main(int argc, char **argv)
 	    .commands = commands,
 	    .count = 1,
 	};
-	prctl(PR_SET_DUMPABLE, 0); /* it has passwords */
+	prctl(PR_SET_DUMPABLE, 0); /* no core dumps, because the process holds passwords */
 	umask(022);
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	if (argc == 3 && strcmp(argv[1], "--switch-on") == 0) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Names, addresses and ports. */
+/* Resolves names and tests addresses and ports for vmtwin setup. */
 #include <netdb.h>
 #include <unistd.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The command line: read, and written again for the other host. */
+/* Parses the command line of vmtwin setup, and prints it again for the other host. */
 #include <strings.h>
 
 #include "base/text/shell.h"

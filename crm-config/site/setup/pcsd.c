@@ -10,7 +10,7 @@
 #define ANSWER_S 60L
 enum { HTTP_OK = 200, HTTP_NO_FILE = 400 };
 
-/* HTTP's status, or 0. The answer is in s->peer_corosync. */
+/* Calls pcsd. Returns the HTTP status, or 0 on failure. The body is left in s->peer_corosync. */
 static long call(struct setup *s, CURL *curl, const char *what)
 {
 	char url[HOST_ADDR_MAX + 64];

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Workers keep their release and their lease until their unit starts anew. A standby of each host
- * does that while the VMs run. */
+/*
+ * Restarts the workers, which keep their release and their lease until their unit starts again. A
+ * standby of each host in turn does that while the VMs keep running.
+ */
 #include <stdlib.h>
 
 #include "crm-config/plan/cib/outage.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Other programs, here and elsewhere; waiting; files. */
+/* Helpers of vmtwin setup: running programs locally and over ssh, waiting, locking, and files. */
 #include <fcntl.h>
 #include <poll.h>
 #include <stdlib.h>
@@ -16,7 +16,7 @@
 #define QUIET_POLLS 3 /* a shorter wait is not mentioned */
 #define SSH "/usr/bin/ssh"
 
-/* Passwords reach a program this way only. */
+/* Passwords reach a program only through `input`, its standard input. */
 static int run_with(struct setup *s, const char *input, int output, const char *const argv[])
 {
 	const struct vt_run how = {.output = output < 0 ? VT_CAPTURE : output,

@@ -91,7 +91,7 @@ struct setup {
 	bool running;	 /* Pacemaker answers */
 	bool authorised; /* pcs may use both hosts */
 	char peer_corosync[VT_CONF_FILE_MAX];
-	char peer_boot[SETUP_LINE_MAX]; /* its id, before a fencing */
+	char peer_boot[SETUP_LINE_MAX]; /* the other host's boot id before a fencing */
 
 	char site[VT_CONF_FILE_MAX]; /* the site's file as it shall be */
 	struct config_model model;   /* with that file */
@@ -104,8 +104,11 @@ struct setup {
 
 /* ---- options.c ---- */
 
-/* Parses the command line into wish. Returns EX_DONE, or EX_BAD_USAGE after printing the error. */
+/*
+ * Parses the command line into options. Returns EX_DONE, or EX_BAD_USAGE after printing the error.
+ */
 enum exit_code setup_read_options(struct setup_cli_options *options, const struct vt_call *call);
+/* The options of vmtwin setup, in the format of struct vt_command. */
 extern const char setup_options[];
 /* Prints the `vmtwin setup` command with the same options, to be run on the other host. */
 void setup_print_command(const struct setup *s);
@@ -134,7 +137,7 @@ int setup_secret(struct setup *s, const char *file, const char *option, const ch
 /* ---- run.c ---- */
 
 /*
- * Runs a program with input (may be NULL) on its stdin, and stores its output in s->said. Returns
+ * Runs a program with input (may be NULL) on its stdin, and stores its output in s->output. Returns
  * its exit code, or a negative errno. Does not set s->fail.
  */
 int setup_try(struct setup *s, const char *input, const char *const argv[]);
@@ -151,8 +154,8 @@ int setup_need_program(struct setup *s, const char *path, const char *package);
 int setup_ssh(struct setup *s, const char *machine, const char *line, const char *input,
 	      const char *output);
 /*
- * Runs the errand `what` on the other host. Returns its exit code or a negative errno. s->said gets
- * its output, or the first line of the error.
+ * Runs the errand `what` on the other host. Returns its exit code or a negative errno. s->output
+ * gets its output, or the first line of the error.
  */
 int setup_errand(struct setup *s, const char *what);
 /*
@@ -165,6 +168,7 @@ int setup_wait(struct setup *s, int limit_ms, int (*done)(struct setup *s));
  * killed one started; or -EINVAL.
  */
 int setup_lock(struct setup *s);
+/* Returns true if path exists. */
 bool setup_exists(const char *path);
 /* Returns true if the file can be read and its content equals text. */
 bool setup_file_is(const char *path, const char *text);

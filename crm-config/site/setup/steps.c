@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The plan: which steps there are, when each is due, and those that change only this host. */
+/*
+ * The plan of vmtwin setup: its steps, when each is due, and the steps that change only this host.
+ */
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -10,7 +12,9 @@
 #define HOSTS_FILE "/etc/hosts"
 #define VERIFY_TIMER "vmtwin-verify.timer"
 
-/* To be freed. NULL: there is nothing to correct. */
+/*
+ * Returns the corrected /etc/hosts, which the caller frees, or NULL if there is nothing to correct.
+ */
 static char *corrected_hosts(const struct setup *s)
 {
 	char before[VT_CONF_FILE_MAX], *after = NULL;
@@ -83,7 +87,7 @@ static int write_site(struct setup *s)
 	return setup_write(s, VT_SITE_CONF, s->site, 0644);
 }
 
-/* Whoever has masked it does not want it. */
+/* The timer is not enabled if the administrator has masked it. */
 static bool timer_is_due(struct setup *s)
 {
 	(void)s;
@@ -101,7 +105,7 @@ static bool has_debians(struct setup *s)
 	return s->here == SETUP_DEBIAN;
 }
 
-/* The questions may have been on the screen for a long time, so it looks again. */
+/* The questions may have been on the screen for a long time, so the host is inspected again. */
 static int remove_debians(struct setup *s)
 {
 	if (setup_inspect_local(s) < 0)
@@ -138,7 +142,10 @@ static bool has_device(struct setup *s)
 	return s->model.site.device_host[0];
 }
 
-/* Who takes a step. The other host takes the password for the sign that this one is prepared. */
+/*
+ * The roles in which a host takes a step. The other host takes an accepted password as the sign
+ * that this one is prepared.
+ */
 enum { PREPARES = 1, LEADS = 2, JOINS = 4 };
 
 static const struct step {
@@ -179,7 +186,7 @@ static const struct step {
 };
 #define STEPS (sizeof steps / sizeof steps[0])
 
-/* A bit for each step. */
+/* Returns a mask with a bit for each step that is due in this role. */
 static unsigned plan(struct setup *s, unsigned role)
 {
 	unsigned due = 0;
@@ -239,7 +246,9 @@ int setup_take_steps(struct setup *s)
 	if (setup_choose(s) < 0)
 		return -EINVAL;
 	unsigned due = plan(s, PREPARES);
-	/* Either host can look a finished site over, and so test the other one's fencing. */
+	/*
+	 * Either host may lead on a finished site, so that each can test the other one's fencing.
+	 */
 	bool leads = s->me == 0 || ((due == 0 || only_timing_changes(s)) && s->running &&
 				    s->cib.devices > 0 && !setup_device_is_due(s));
 	setup_print_site(s);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What the site will be, what that risks, and what is left to do. */
+/* Prints the summary of the planned site, its risks, and what is left to do. */
 #include "crm-config/site/setup/setup.h"
 
 static void print_risk(const struct setup *s)

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A BMC gets little time, because the VMs wait meanwhile and fence_vmtwin can do without it.
- * Pacemaker may thus end a slow one's reboot between "off" and "on". This finishes it.
+ * Switches on a host that a fencing has left off. A BMC gets little time, because the VMs wait
+ * meanwhile and fence_vmtwin can do without it. Pacemaker may thus abort a slow BMC's reboot
+ * between "off" and "on".
  */
 #include <poll.h>
 #include <syslog.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Questions on the terminal. */
+/* Asks questions and reads passwords for vmtwin setup. */
 #include <stdarg.h>
 #include <stdlib.h>
 #include <unistd.h>

@@ -42,7 +42,7 @@ int setup_answer_boot(struct setup *s)
 	return rc;
 }
 
-/* By the lock, two hosts never test each other at once. */
+/* The lock keeps two hosts from testing each other at once. */
 int setup_answer_idle(struct setup *s)
 {
 	if (setup_lock(s) < 0 || runs_no_vm(s) < 0)
@@ -82,7 +82,7 @@ static int use_device(struct setup *s, const char *of, const char *against)
 	return pacemaker_set_parameter(id, "pcmk_host_list", against, &s->fail);
 }
 
-/* Until it gets another address, or passes this test. */
+/* Disables the host's fence device until it gets another address, or passes this test. */
 static void disarm(struct setup *s, const char *host)
 {
 	int rc = use_device(s, host, CONFIG_WRONG_BMC);
@@ -174,8 +174,10 @@ static int test(struct setup *s)
 		poll(NULL, 0, CORE_RETURN_GRACE_MS);
 	if (!has_bmc(s) && setup_errand(s, "setup-idle") != 0)
 		return setup_fail(s, "%s was not fenced: %s", s->peer, s->output);
-	/* A BMC only switches on at first. It shows that it switches off while the host tests
-	 * itself. */
+	/*
+	 * The host is off, so the first fencing only switches it on. The second one shows that the
+	 * BMC also switches off, while the host runs its self-test.
+	 */
 	if (fence(s) < 0 || (has_bmc(s) && fence(s) < 0))
 		return -EIO;
 	if (setup_wait(s, BOOT_MS, has_booted) < 0)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The timing of a site whose VMs run. A lease must outlast corosync's times at every moment, so
- * these are shortened first, and lengthened last.
+ * Changes the timing of a site whose VMs run. A lease must outlast corosync's times at every
+ * moment, so these are shortened first, and lengthened last.
  */
 #include "base/conf/unitfile.h"
 #include "base/os/read_file.h"
@@ -65,8 +65,10 @@ int setup_answer_normal(struct setup *s)
 	return answer_timing(s, "normal");
 }
 
-/* Each unit's timeouts in the cluster depend on the others' too, so they are right only when all
- * are set. */
+/*
+ * Each unit's timeouts in the cluster depend on the others' too, so they are right only when all
+ * are set.
+ */
 int setup_time_units(struct setup *s)
 {
 	bool fast = setup_wants_fast_timing(s);
