@@ -121,8 +121,8 @@ static bool start_again(const struct fork_job *j)
 	/* -ECANCELED means that Pacemaker or vmtwind has decided about the unit meanwhile. */
 	if (rc == 0 || rc == -ECANCELED || j->resumed)
 		return true;
-	struct ch_names hosts = {.own = ""};
-	ch_find(j->conf.name, "", &hosts);
+	struct status_names hosts = {.own = ""};
+	status_find_names(j->conf.name, "", &hosts);
 	vt_error(EX_FAILED,
 		 "%s: the unit does not start on this host again: %s; correct this, then run `pcs "
 		 "resource cleanup %s-mirror-clone node=%s`",

@@ -197,7 +197,7 @@ static enum exit_code print_not_started(FILE *out, const struct pacemaker_state 
 					const struct vt_fail *unseen, const char *unit,
 					const char *text)
 {
-	struct ch_names names;
+	struct status_names names;
 	struct vm_cause cause;
 	struct vt_unitconf conf;
 	print_stored_record(out, unit);
@@ -208,7 +208,7 @@ static enum exit_code print_not_started(FILE *out, const struct pacemaker_state 
 	if (!crm)
 		return vt_error(EX_NO_ANSWER, "%s; %s", text, unseen->text);
 	const struct status_sample *site = query_site(crm, unit);
-	ch_find(unit, site ? site->list.host[0].name : "", &names);
+	status_find_names(unit, site ? site->list.host[0].name : "", &names);
 	vm_mirror_cause(crm, unit, names.own, &cause);
 	print_vm(out, crm, site, false);
 	return vt_error(EX_NO_ANSWER, "%s: %s", text,
@@ -221,8 +221,8 @@ static void print_outlook(FILE *out, const struct status_sample *site)
 	if (!site)
 		return;
 	int first = status_is_primary(&site->list.unit->host[1]);
-	co_print_failure_outlook(out, site->list.unit, first);
-	co_print_failure_outlook(out, site->list.unit, !first);
+	status_print_failure_outlook(out, site->list.unit, first);
+	status_print_failure_outlook(out, site->list.unit, !first);
 	status_print_bmc_note(out, &site->list);
 	status_print_versions(out, &site->list);
 }

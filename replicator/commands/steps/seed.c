@@ -41,8 +41,8 @@ static int take_over(struct seed_job *j, struct vt_fail *fail)
 	/* -ECANCELED means that Pacemaker or vmtwind has decided about the unit meanwhile. */
 	if (rc != 0 || started == 0 || started == -ECANCELED)
 		return rc;
-	struct ch_names hosts = {.own = ""};
-	ch_find(unit, "", &hosts);
+	struct status_names hosts = {.own = ""};
+	status_find_names(unit, "", &hosts);
 	return vt_fail(fail, started,
 		       "the copy was accepted, but the unit does not start on this host again: %s; "
 		       "correct this, then run `pcs resource cleanup %s-mirror-clone node=%s`",

@@ -27,12 +27,12 @@ static void add_unit(struct vt_kv *reply, unsigned n, const char *unit, int limi
 {
 	struct vt_kv worker_reply;
 	struct vt_fail fail = {0};
-	struct ch_names names = {0};
+	struct status_names names = {0};
 	int rc = -ETIMEDOUT;
 	if (limit_ms > 0)
 		rc = worker_ask(unit, "monitor", limit_ms, &worker_reply, &fail);
 	add(reply, n, "name", unit);
-	ch_find(unit, "", &names);
+	status_find_names(unit, "", &names);
 	add(reply, n, "host", names.own);
 	if (rc == 0) {
 		add(reply, n, "state", daemon_word(&worker_reply, "state"));

@@ -25,7 +25,7 @@ static int index_of(const struct vt_unitconf *conf, const char *name)
 	return first ? 0 : 1;
 }
 
-void ch_find(const char *unit, const char *node, struct ch_names *out)
+void status_find_names(const char *unit, const char *node, struct status_names *out)
 {
 	struct vt_unitconf conf;
 	struct utsname host;

@@ -6,7 +6,7 @@
 #include "cluster/pacemaker/state.h"
 #include "monitoring/status/site.h"
 
-struct ch_names {
+struct status_names {
 	char own[VT_HOST_NAME_MAX + 1], peer[VT_HOST_NAME_MAX + 1]; /* "": not known */
 };
 
@@ -15,7 +15,7 @@ struct ch_names {
  * vmtwind, or "" to use the kernel's host name. It is matched with the two hosts in the unit's
  * file, with or without a domain. Without a match, out->own is that name and out->peer is "".
  */
-void ch_find(const char *unit, const char *node, struct ch_names *out);
+void status_find_names(const char *unit, const char *node, struct status_names *out);
 /*
  * Sets the names and states in list->host, and list->update. crm is NULL if Pacemaker does not
  * answer.

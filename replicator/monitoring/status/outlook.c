@@ -86,7 +86,7 @@ static void put_takeover(FILE *out, const struct status_unit *unit, const struct
 	}
 }
 
-void co_print_failure_outlook(FILE *out, const struct status_unit *unit, int failing)
+void status_print_failure_outlook(FILE *out, const struct status_unit *unit, int failing)
 {
 	const struct status_host *gone = &unit->host[failing], *left = &unit->host[!failing];
 	if (!gone->name[0] || !left->name[0] || gone->gone || unit->vm.wait)

@@ -10,6 +10,6 @@
  * nothing if the hosts' names are unknown, that host is already gone, or the VM waits for a missing
  * host.
  */
-void co_print_failure_outlook(FILE *out, const struct status_unit *unit, int failing);
+void status_print_failure_outlook(FILE *out, const struct status_unit *unit, int failing);
 
 #endif

@@ -44,7 +44,7 @@ static void name_hosts(struct status_sample *sample)
 		struct status_unit *unit = &sample->list.unit[i];
 		if (unit->host[0].name[0])
 			continue;
-		ch_find(unit->name, "", &sample->names[i]);
+		status_find_names(unit->name, "", &sample->names[i]);
 		unit->host[0].name = sample->names[i].own;
 		if (sample->names[i].peer[0])
 			unit->host[1].name = sample->names[i].peer;

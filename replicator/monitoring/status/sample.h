@@ -15,7 +15,7 @@ struct status_sample {
 	struct vt_kv page[VT_UNITS_MAX];
 	struct vm_verdict verdict[VT_UNITS_MAX];
 	struct status_conditions conditions[VT_UNITS_MAX];
-	struct ch_names names[VT_UNITS_MAX];
+	struct status_names names[VT_UNITS_MAX];
 	struct status_backups backups[VT_UNITS_MAX];
 };
 

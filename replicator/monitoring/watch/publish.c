@@ -104,7 +104,7 @@ static void put_outlook(const struct status_unit *unit, int failing, struct json
 	char text[4096] = "";
 	FILE *out = fmemopen(text, sizeof text - 1, "w");
 	if (out) {
-		co_print_failure_outlook(out, unit, failing);
+		status_print_failure_outlook(out, unit, failing);
 		fclose(out);
 	}
 	text[strcspn(text, "\n")] = '\0';

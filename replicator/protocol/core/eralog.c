@@ -46,7 +46,7 @@ enum core_compare core_eralog_compare(const struct core_eralog *a, const struct 
 	if (a->count == 0 && b->count == 0)
 		return CORE_BOTH_BLANK;
 	if (a->count == 0)
-		return CORE_ACTION_BLANK;
+		return CORE_A_BLANK;
 	if (b->count == 0)
 		return CORE_B_BLANK;
 	int a_rest = after_common(a, b);
@@ -58,7 +58,7 @@ enum core_compare core_eralog_compare(const struct core_eralog *a, const struct 
 	if (a_on && b_on)
 		return CORE_FORK;
 	if (a_on)
-		return CORE_ACTION_AHEAD;
+		return CORE_A_AHEAD;
 	return b_on ? CORE_B_AHEAD : CORE_SAME;
 }
 

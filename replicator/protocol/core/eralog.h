@@ -7,11 +7,11 @@
 
 enum core_compare {
 	CORE_SAME,	   /* nothing was acknowledged in one that the other lacks */
-	CORE_ACTION_AHEAD, /* b is a prefix of a, and a has eras in which b took no part */
+	CORE_A_AHEAD, /* b is a prefix of a, and a has eras in which b took no part */
 	CORE_B_AHEAD,
 	CORE_FORK,	   /* both have such eras after the last common one */
 	CORE_UNRELATED,	   /* no era in common: other history */
-	CORE_ACTION_BLANK, /* a has no history at all: first contact */
+	CORE_A_BLANK, /* a has no history at all: first contact */
 	CORE_B_BLANK,
 	CORE_BOTH_BLANK,
 };

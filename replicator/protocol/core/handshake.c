@@ -188,11 +188,11 @@ static enum verdict judge(unsigned self, const struct core_hello *me, const stru
 		return V_NONE;
 	}
 	switch (core_eralog_compare(&me->log, &peer->log)) {
-	case CORE_ACTION_AHEAD:
+	case CORE_A_AHEAD:
 	case CORE_B_BLANK:
 		return only_if_complete(true, me, peer, why);
 	case CORE_B_AHEAD:
-	case CORE_ACTION_BLANK:
+	case CORE_A_BLANK:
 		return only_if_complete(false, peer, me, why);
 	case CORE_SAME:
 		return equal_logs(self, me, peer, why);

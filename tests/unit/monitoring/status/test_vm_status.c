@@ -66,7 +66,7 @@ static bool is_shown(const char *words)
 	status_print_table(out, &look.list, false);
 	status_print_unprotected(out, &look.list);
 	status_print_json(out, &look.list);
-	co_print_failure_outlook(out, unit, 1);
+	status_print_failure_outlook(out, unit, 1);
 	fclose(out);
 	return strstr(text, words) != NULL;
 }

@@ -32,15 +32,15 @@ struct compared {
 
 static const struct compared compared[] = {
     {"", "", CORE_BOTH_BLANK, CORE_BOTH_BLANK},
-    {"A", "", CORE_B_BLANK, CORE_ACTION_BLANK},
+    {"A", "", CORE_B_BLANK, CORE_A_BLANK},
     {"AP", "AP", CORE_SAME, CORE_SAME},
     {"AP", "A", CORE_SAME, CORE_SAME},		    /* a trailing pair era that the other lacks */
     {"APP", "AP", CORE_SAME, CORE_SAME},	    /* a hand-over half recorded */
     {"AP/P", "APP", CORE_SAME, CORE_SAME},	    /* both half recorded a different one */
-    {"APB", "AP", CORE_ACTION_AHEAD, CORE_B_AHEAD}, /* went on alone */
+    {"APB", "AP", CORE_A_AHEAD, CORE_B_AHEAD}, /* went on alone */
     {"APBP", "APP", CORE_FORK, CORE_FORK},	    /* made apart below */
     {"APA", "AP/B", CORE_FORK, CORE_FORK},	    /* both went on alone */
-    {"APA", "AP/P", CORE_ACTION_AHEAD,
+    {"APA", "AP/P", CORE_A_AHEAD,
      CORE_B_AHEAD}, /* false fork: the other only has a pair era */
     {"A", "/A", CORE_UNRELATED, CORE_UNRELATED},
 };
