@@ -2,7 +2,6 @@
 #include "tests/unit/unit.h"
 
 #include <errno.h>
-#include <limits.h>
 #include <poll.h>
 #include <sched.h>
 #include <sys/timerfd.h>
@@ -144,14 +143,13 @@ static void one_round(void **state)
 	(void)state;
 	struct ring *ring = open_ring();
 	struct probe p = {.op.done = on_done};
-	unsigned long here[CPU_SETSIZE / LONG_BIT] = {0};
+	cpu_set_t here;
 	const struct itimerspec soon = {.it_value.tv_nsec = 20 * MS};
 	int fd = timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC);
 	assert_true(fd >= 0);
-	int cpu = sched_getcpu();
-	assert_in_range(cpu, 0, CPU_SETSIZE - 1);
-	here[cpu / LONG_BIT] = 1ul << (cpu % LONG_BIT);
-	assert_int_equal(sched_setaffinity(0, sizeof here, (cpu_set_t *)here), 0);
+	CPU_ZERO(&here);
+	CPU_SET(sched_getcpu(), &here);
+	assert_int_equal(sched_setaffinity(0, sizeof here, &here), 0);
 	for (int i = 0; i < 5; i++) {
 		struct io_uring_sqe *sqe = ring_sqe(ring);
 		io_uring_prep_poll_add(sqe, fd, POLLIN);
