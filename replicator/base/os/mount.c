@@ -88,7 +88,7 @@ int vt_mount_detach(const char *dir, struct vt_fail *fail)
 		if (strcmp(type, VT_FUSE_SUBTYPE) != 0)
 			return vt_fail(fail, -EBUSY,
 				       "%s has a mounted file system of type %s, which vmtwin did "
-				       "not mount; unmount it yourself: umount",
+				       "not mount; unmount it yourself with umount(8)",
 				       dir, type);
 		abort_connection(minor);
 		if (umount2(dir, MNT_DETACH | UMOUNT_NOFOLLOW) != 0) {

@@ -35,6 +35,8 @@ static void own_name(char *out, size_t cap)
 static void keep_places(struct master *m, const struct vt_nodes *now)
 {
 	static struct master_seen seen[VT_NODES_MAX];
+	struct master_missing missing[VT_NODES_MAX] = {0};
+	struct master_absence absence[VT_NODES_MAX] = {0};
 	uint64_t heard_ns[VT_NODES_MAX] = {0}, bad_message_ns[VT_NODES_MAX] = {0};
 	memset(seen, 0, sizeof seen);
 	for (unsigned i = 0; i < now->count; i++) {
@@ -42,10 +44,14 @@ static void keep_places(struct master *m, const struct vt_nodes *now)
 		if (!old)
 			continue;
 		seen[i] = m->seen[old - m->nodes.node];
+		missing[i] = m->missing[old - m->nodes.node];
+		absence[i] = m->stall.absence[old - m->nodes.node];
 		heard_ns[i] = m->heard_ns[old - m->nodes.node];
 		bad_message_ns[i] = m->bad_message_ns[old - m->nodes.node];
 	}
 	memcpy(m->seen, seen, sizeof m->seen);
+	memcpy(m->missing, missing, sizeof m->missing);
+	memcpy(m->stall.absence, absence, sizeof m->stall.absence);
 	memcpy(m->heard_ns, heard_ns, sizeof m->heard_ns);
 	memcpy(m->bad_message_ns, bad_message_ns, sizeof m->bad_message_ns);
 }

@@ -192,6 +192,8 @@ static void on_seek(void *data)
 	unit->fd = fd;
 	unit->detach = false;
 	unit->pid = listener_pid(fd);
+	if (unit->pidfd >= 0)
+		close(unit->pidfd);
 	unit->pidfd = -1;
 	if (unit->pid > 0)
 		unit->pidfd = vt_pidfd_open(unit->pid);

@@ -111,10 +111,14 @@ static int make_work(struct support_job *j, const char *output, struct vt_fail *
 		j->work[0] = '\0';
 	}
 	n = snprintf(j->dir, sizeof j->dir, "%s/%s", j->work, j->name);
-	if (rc == 0 && ((size_t)n >= sizeof j->dir || mkdir(j->dir, 0700) < 0))
+	if (rc == 0 && (size_t)n >= sizeof j->dir)
+		rc = -ENAMETOOLONG;
+	if (rc == 0 && mkdir(j->dir, 0700) < 0)
 		rc = -errno;
 	n = snprintf(j->dir, sizeof j->dir, "%s/%s/%s", j->work, j->name, j->host);
-	if (rc == 0 && ((size_t)n >= sizeof j->dir || mkdir(j->dir, 0700) < 0))
+	if (rc == 0 && (size_t)n >= sizeof j->dir)
+		rc = -ENAMETOOLONG;
+	if (rc == 0 && mkdir(j->dir, 0700) < 0)
 		rc = -errno;
 	if (rc < 0)
 		return vt_fail(fail, rc, "cannot create a directory in %s: %s", base,

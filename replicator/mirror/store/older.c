@@ -57,6 +57,7 @@ static int write_about(int kept, uint64_t era, int64_t last_write_s, struct vt_f
 	if (fd < 0)
 		return failed(fail, ABOUT);
 	int rc = 0;
+	errno = ENOSPC; /* a short write sets none */
 	if (write(fd, text, (size_t)n) != n)
 		rc = failed(fail, ABOUT);
 	close(fd);

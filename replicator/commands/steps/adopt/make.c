@@ -372,7 +372,10 @@ static int finish(struct adopt *a, struct vt_fail *fail)
 			 "again to finish");
 		return rc;
 	}
-	return dir_flush(a->job.conf.store);
+	rc = dir_flush(a->job.conf.store);
+	if (rc < 0)
+		return vt_fail(fail, rc, "cannot flush %s: %s", a->job.conf.store, strerror(-rc));
+	return 0;
 }
 
 /* ---- all ------------------------------------------------------------------------------------- */
