@@ -181,12 +181,13 @@ static int walk(struct search *s)
 {
 	char *const roots[] = {s->at, NULL};
 	FTS *tree = fts_open(roots, FTS_PHYSICAL | FTS_XDEV | FTS_NOCHDIR, NULL);
+	if (!tree)
+		return vt_fail(s->fail, -errno, "can't read %s: %s", s->at, strerror(errno));
 	int rc = 0;
-	FTSENT *e = NULL;
+	FTSENT *e;
 	do {
 		errno = 0;
-		if (tree)
-			e = fts_read(tree);
+		e = fts_read(tree);
 		if (e)
 			rc = visit(s, tree, e);
 		else if (errno)
@@ -198,8 +199,7 @@ static int walk(struct search *s)
 		s->count--;
 		close(s->ahead[(s->first + s->count) % AHEAD].fd);
 	}
-	if (tree)
-		fts_close(tree);
+	fts_close(tree);
 	return rc;
 }
 
