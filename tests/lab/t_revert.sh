@@ -17,6 +17,10 @@ counting_initrd() {
 has_counted() { are_equal "COUNTED uefi $1 tpm $1" "$(grep -a '^COUNTED' "$console" | tail -n 1 | tr -d '\r')"; } # BOOTS
 genid() { definition "$(vm_host)" | grep '<genid>'; }
 is_frozen_image() { lacks needs_recovery on "$1" sh -c 'qemu-img convert -U -O raw "$0" /srv/raw && dumpe2fs -h /srv/raw && rm /srv/raw' "$store/data/vm1.qcow2"; }
+suspends_unsaved() { # HOST
+	on "$1" sh -c 'mv "$0" "$0.away" && mkdir -p "$0/in-the-way" && virsh -q suspend vm1 && touch /run/vmtwin/vm1.suspended' "$vm_dir/vm1.xml"
+}
+allows_saving() { on "$1" sh -c 'rm -r "$0" && mv "$0.away" "$0"' "$vm_dir/vm1.xml"; } # HOST
 takes_over() { # WHAT
 	local reads
 	reads=$(founds)
@@ -94,13 +98,21 @@ check "UEFI and TPM have gone on" has_counted 4
 
 # As if a command had switched the images, and the unit could not take the new definition.
 host=$(vm_host)
-need "the definition cannot be saved" on "$host" sh -c 'mv "$0" "$0.away" && mkdir -p "$0/in-the-way"' "$vm_dir/vm1.xml"
-need "the guest is suspended" on "$host" sh -c 'virsh -q suspend vm1 && touch /run/vmtwin/vm1.suspended'
+need "the guest is suspended, and its definition cannot be saved" suspends_unsaved "$host"
 check "status warns against resuming it" wait_for 60 with_line 'do not resume it' job "$host" status
 check "... and the guest waits" says 0 paused virsh_on "$host" domstate vm1
-need "it can be saved again" on "$host" sh -c 'rm -r "$0" && mv "$0.away" "$0"' "$vm_dir/vm1.xml"
+need "it can be saved again" allows_saving "$host"
 check "then the guest goes on by itself" wait_for 60 says 0 running virsh_on "$host" domstate vm1
 need "both are green" becomes_green
+
+need "once more it cannot be saved" suspends_unsaved "$host"
+reads=$(founds)
+need "a stop succeeds all the same" job "$host" stop vm1
+check "... by force" says 0 'stopped by force: it is paused' job "$host" log vm1
+check "... without a resume" lacks 'it is resumed, so that' job "$host" log vm1
+need "the VM starts again" eval 'allows_saving "$host" && job "$host" start vm1 && read_back $((reads + 1)) 300 && becomes_green'
+check "... and has lost nothing" nothing_lost
+host=$(vm_host)
 
 need "a command has suspended the guest for 10 s" on "$host" sh -c \
 	'virsh -q suspend vm1 && { setsid flock /run/vmtwin/vm1.suspended sh -c "sleep 10; virsh domstate vm1 >/srv/state" >/dev/null 2>&1 & }'

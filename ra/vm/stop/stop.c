@@ -8,6 +8,7 @@
 #include <libvirt/virterror.h>
 #include <poll.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/os/mount.h"
 #include "base/report/stopping.h"
@@ -30,6 +31,7 @@
 #define FAIL_HELD_MS 5000     /* for vmtwind's answer; at most a tenth of the time limit */
 #define ABSENT_PAUSE_MS 250   /* vmtwind is being restarted: asked again after this */
 #define FOLLOW_MS 2000	      /* for the saved definition, if there is that much time */
+#define SWITCH_WAIT_MS 30000  /* for the new images of a suspended guest to be saved */
 #define SWITCH_POLL_MS 500    /* while a command switches the images of a suspended guest */
 #define KILL_MS 2000	      /* for the death of a worker */
 #define END_QEMU_MS 60000     /* for QEMU's own end, without libvirt */
@@ -203,9 +205,9 @@ static enum ocf_code confirm_off(const struct vm *vm)
 }
 
 /* A guest that a snapshot has suspended must not write before the unit names its new images. */
-static bool may_wake(struct vm *vm, virDomainPtr dom)
+static bool await_saved_images(struct vm *vm, virDomainPtr dom)
 {
-	uint64_t end_ns = vt_boottime_in_ms(polite_ms_left(vm) / 2);
+	uint64_t end_ns = vt_boottime_in_ms(MIN(polite_ms_left(vm) / 2, SWITCH_WAIT_MS));
 	while (vm_is_suspended_by_us(vm->unit)) {
 		int left_ms = vt_ms_until(end_ns);
 		if (left_ms <= 0)
@@ -225,9 +227,14 @@ static bool may_wake(struct vm *vm, virDomainPtr dom)
 static enum vm_seen end_domain(struct vm *vm, virDomainPtr dom, enum vm_seen seen, bool no_disk,
 			       int shown, const char **what, struct vt_fail *fail)
 {
+	bool may_wake = !no_disk;
+	if (may_wake && seen == VM_PAUSED && vm_is_suspended_by_us(vm->unit)) {
+		may_wake = await_saved_images(vm, dom);
+		guard_alive(vm->note, VM_HANG_MS);
+		seen = vm_state(dom, what, fail); /* the command may have resumed it */
+	}
 	int limit_ms = polite_ms_left(vm);
-	if (!no_disk && limit_ms >= WAKE_MIN_MS && (seen == VM_PAUSED || vm_has_io_error(dom)) &&
-	    may_wake(vm, dom)) {
+	if (may_wake && limit_ms >= WAKE_MIN_MS && (seen == VM_PAUSED || vm_has_io_error(dom))) {
 		vm_unit_log(vm, "the VM is %s; it is resumed, so that its guest can shut down",
 			    *what);
 		seen = vm_wake(vm, dom, limit_ms / 2, what, fail);
