@@ -181,7 +181,7 @@ static enum ocf_code inspect_domain(struct vm *vm)
 	const struct ocf_run *run = vm->run;
 	struct vt_fail fail = {.code = 0};
 	const char *what;
-	virDomainPtr dom;
+	virDomainPtr dom = NULL;
 	/*
 	 * libvirtd may take half a minute to end, and requests wait meanwhile. That is no fault of
 	 * the VM, and a stop would need libvirtd too.
