@@ -7,14 +7,11 @@ static char printed[64];
 
 static void type(const char *text)
 {
-	static FILE *input;
-	if (input)
-		fclose(input);
-	input = tmpfile();
-	assert_non_null(input);
-	fputs(text, input);
-	rewind(input);
-	stdin = input;
+	fclose(stdin);
+	stdin = tmpfile();
+	assert_non_null(stdin);
+	fputs(text, stdin);
+	rewind(stdin);
 }
 
 static bool ask(enum vt_default_answer by_default)
