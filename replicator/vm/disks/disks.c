@@ -364,9 +364,9 @@ static void add_source(struct vm_sources *out, const char *file)
 	vm_real_path(file, real);
 	if (!file[0] || is_source(out, real))
 		return;
-	if (out->count < VM_SOURCES_MAX)
-		memcpy(out->path[out->count], real, sizeof real);
-	out->count++;
+	unsigned index = out->count++;
+	if (index < VM_SOURCES_MAX)
+		snprintf(out->path[index], sizeof out->path[index], "%s", real);
 }
 
 void vm_disks_add_sources(const struct def_vm *def, struct vm_sources *out)
