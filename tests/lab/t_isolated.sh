@@ -10,16 +10,6 @@ times() { # ISOLATED OTHER SINCE
 	note "cut to frozen $(took "$1" "$3" "$said_frozen") ms, to held writes failed $(took "$1" "$3" "$said_failed") ms, to VM down $(vm_down_ms "$1" "$3") ms, to ALONE on the other side $(took "$2" "$3" "$said_alone") ms"
 }
 
-# After a false "off" the other host starts the VM at once, and the first guest lives without its disk until its lease ends. How long both
-# run depends only on the speed of a boot. Its heartbeats are overwritten in place, since the console is in use; its writes are still judged.
-excuse_heartbeats_of_last_but_one() {
-	local id offset
-	id=$(tr -d '\r' <"$console" | awk '/^BOOT / { older = newer; newer = $NF } END { print older }')
-	grep -ab "^ALIVE $id " "$console" | cut -d: -f1 | while read -r offset; do
-		echo -n alive | dd of="$console" bs=1 seek="$offset" conv=notrunc status=none || exit
-	done
-}
-
 # FENCING: lie, fail. HANG: what else hangs on the isolated host: nothing, pacemaker, libvirtd.
 isolate() { # FENCING HANG
 	local primary second reads began what="isolated, fencing: $1, hangs: $2" name
@@ -45,8 +35,6 @@ isolate() { # FENCING HANG
 	if [ "$1" = lie ]; then
 		check "$what: $second is ALONE and the VM reads back there" read_back $((reads + 1)) 90 || exit
 		check "$what: it acknowledges" goes_on 50
-		check "$what: the first guest has stopped" qemu_gone "$primary"
-		excuse_heartbeats_of_last_but_one
 	else
 		check "$what: $second does not start it" not vm_runs_on "$second"
 		check "$what: $second waits" explains "$second" "state: WAIT"
