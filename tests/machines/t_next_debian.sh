@@ -106,9 +106,10 @@ second_host() {
 	if [ "$VT_SOAK" = no ]; then
 		scenario "host1 is shut out, and goes to Debian 13"
 		need "$scenario: the VM leaves it" type_line host1 "vmtwin move vm1 host2"
+		check "$scenario: it knows the other's Pacemaker" says 0 'feature-set' on host1 cat /run/vmtwin/peer.versions
 		need "$scenario: its cluster is stopped" type_line host1 "pcs cluster stop"
 		check "$scenario: host2 might be dead by now, so no upgrade is advised" lacks 'too old' told host1 "vmtwin check; cat /run/vmtwin-watch/state.json"
-		check "$scenario: its Pacemaker is forgotten" lacks 'feature-set' on host1 cat /run/vmtwin/peer.versions
+		check "$scenario: the other's Pacemaker is forgotten" on host1 test ! -e /run/vmtwin/peer.versions
 		need "$scenario: it is started" type_line host1 "pcs cluster start"
 		need "$scenario: its Pacemaker is refused" wait_for 300 is_refused host1
 		tells_of_shut_out host1
@@ -120,8 +121,11 @@ second_host() {
 }
 
 afterwards() {
-	local host
+	local host line
 	check "the guest has kept its boot" same_boot
+	check "check names the disk that can be faster now" says 0 'vmtwin tune-disks vm1' told host1 "vmtwin check"
+	line=$(guide_lines 'the_hosts_ 3')
+	need "$line" type_guide_line host1 "$line"
 	for host in host1 host2; do
 		check "$host: status says nothing of versions any more" lacks 'version of' told "$host" "vmtwin status"
 		check "$host: check warns only that nobody is alerted" warns_only_of_alerts "$host"
