@@ -56,8 +56,6 @@ for part in ${VT_PARTS:-blocked stopped killed}; do
 	quiet_on "$primary" pkill -CONT -x 'vmtwin-worker|vmtwind|libvirtd|corosync'
 	lab mend "$lab_name" all
 	check "$part: it is ended when the hosts meet" wait_for 120 qemu_gone "$primary"
-	# A worker that goes on answers the questions that have waited for it before it has caught up. The oracle judges its writes.
-	[ "$part" = killed ] || watch_anew
 	need "$part: PRIM and SECOND green" becomes_green 180
 	check "$part: $(verdict)" nothing_lost
 done

@@ -346,11 +346,7 @@ static bool perform(struct worker *w, const struct core_action *a)
 	return true;
 }
 
-/*
- * Returns true if the thread has been blocked. Events then wait as they do for a persist, until the
- * proofs of quorum that arrived in time have been read.
- */
-static bool is_behind(const struct worker *w)
+bool worker_is_behind(const struct worker *w)
 {
 	return w->awake_ns && vt_boottime_ns() - w->awake_ns > WORKER_BLOCKED_MS * VT_NS_PER_MS;
 }
@@ -372,7 +368,7 @@ static void run(struct worker *w)
 			continue;
 		}
 		worker_trust_ahead(w);
-		if (is_behind(w))
+		if (worker_is_behind(w))
 			break;
 		worker_report(w);
 		if (w->event_count == 0)
@@ -396,7 +392,7 @@ static void run(struct worker *w)
  */
 static bool proves(struct worker *w, const struct core_event *e)
 {
-	if (e->type != CORE_EVENT_PROOF || !(w->actions.waiting || is_behind(w)))
+	if (e->type != CORE_EVENT_PROOF || !(w->actions.waiting || worker_is_behind(w)))
 		return false;
 	for (unsigned i = 0; i < w->event_count; i++)
 		if (core_holds_proofs(&w->events[(w->event_head + i) % WORKER_EVENTS]))
@@ -460,7 +456,7 @@ static uint64_t next_tick(const struct worker *w, uint64_t now)
  */
 static bool catches_up(struct worker *w, uint64_t now)
 {
-	if (is_behind(w) && !w->read_all) {
+	if (worker_is_behind(w) && !w->read_all) {
 		w->read_all = !worker_master_unread(w);
 		return false;
 	}
@@ -489,6 +485,7 @@ static void on_tick(struct ring_timer *t)
 		send_link(w, go);
 	if (!w->actions.waiting && w->event_count == 0)
 		worker_event_type(w, CORE_EVENT_TICK);
+	worker_answer_postponed(w);
 	worker_vmguard_supervise(w);
 	worker_vm_down_reap(w);
 	worker_vm_pause_follow(w);

@@ -220,7 +220,7 @@ static void add_brief(struct worker *w, struct vt_kv *kv, const struct core_summ
 		  loses ? "\nforce-primary here would lose: " : "", loses ? sentences->loses : "");
 }
 
-void worker_answer_explain(struct worker *w, uint32_t id)
+static void answer(struct worker *w, uint32_t id)
 {
 	uint64_t now = vt_boottime_ns();
 	struct core_summary v = core_summarize(&w->core, now);
@@ -253,4 +253,33 @@ void worker_answer_explain(struct worker *w, uint32_t id)
 	add_keys(w, kv, &v, &a, now);
 	add_brief(w, kv, &v, &a, &sentences);
 	worker_send_reply(w);
+}
+
+static void postpone(struct worker *w, uint32_t id)
+{
+	for (unsigned i = 0; i < WORKER_POSTPONED; i++) {
+		if (w->explain_ids[i] == 0) {
+			w->explain_ids[i] = id;
+			return;
+		}
+	}
+	worker_reply(w, id, -EAGAIN, "the unit's worker was blocked and is catching up; try again");
+}
+
+void worker_answer_explain(struct worker *w, uint32_t id)
+{
+	if (worker_is_behind(w))
+		postpone(w, id);
+	else
+		answer(w, id);
+}
+
+void worker_answer_postponed(struct worker *w)
+{
+	for (unsigned i = 0; i < WORKER_POSTPONED; i++) {
+		uint32_t id = w->explain_ids[i];
+		w->explain_ids[i] = 0;
+		if (id != 0)
+			answer(w, id);
+	}
 }

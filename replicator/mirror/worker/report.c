@@ -121,6 +121,9 @@ void worker_forget_master(struct worker *w)
 	for (size_t i = 0; i < sizeof waiting / sizeof waiting[0]; i++)
 		if (!(*waiting[i] & WORKER_ASKED_HERE))
 			*waiting[i] = 0;
+	for (unsigned i = 0; i < WORKER_POSTPONED; i++)
+		if (!(w->explain_ids[i] & WORKER_ASKED_HERE))
+			w->explain_ids[i] = 0;
 }
 
 void worker_ask_core(struct worker *w, uint32_t id, struct core_event *request)

@@ -30,6 +30,8 @@
 #define WORKER_IDLE_TICK_MS 300
 /* After this long without a tick the thread was blocked, and proofs of quorum may be unread. */
 #define WORKER_BLOCKED_MS 1000
+/* So many `explain` requests can wait for a worker that catches up after being blocked. */
+#define WORKER_POSTPONED 32
 /* The peer is given up if it takes longer than this for one operation of the guest. */
 #define WORKER_PEER_MS 30000
 /* Replaces WORKER_PEER_MS while the peer is resynchronised, since starting over is expensive. */
@@ -151,6 +153,8 @@ struct worker {
 
 	/* control requests not answered yet, by the core's event type; 0: none */
 	uint32_t promote_id, demote_id, stop_id, fail_id, force_id, move_id;
+	/* `explain` requests that wait until the worker has caught up; 0: a free slot */
+	uint32_t explain_ids[WORKER_POSTPONED];
 	struct ring_timer tick;
 	struct core_summary shown;
 	struct wmsg_status reported; /* without the disk's keys */
@@ -225,6 +229,11 @@ void worker_event(struct worker *w, struct core_event *e);
 void worker_event_type(struct worker *w, enum core_event_type type);
 /* Notes that the awaited action is done, and continues with the next actions and events. */
 void worker_action_done(struct worker *w);
+/*
+ * Returns true if the thread has been blocked, and has not caught up yet. Events then wait as they
+ * do for a persist, until the proofs of quorum that arrived in time have been read.
+ */
+bool worker_is_behind(const struct worker *w);
 /* Starts the worker's periodic timer. */
 void worker_tick_start(struct worker *w);
 
@@ -334,7 +343,12 @@ int worker_dry_run_force(struct worker *w, uint64_t now, enum core_reason *why);
  * Returns true if a fork is recorded, or the copies were found diverged, unrelated or rolled back.
  */
 bool worker_knows_fork(const struct worker *w);
-/* Sends the reply to the `explain` request with this id. */
+/*
+ * Sends the reply to the `explain` request with this id. A worker that is behind postpones it,
+ * because its core may still be green although the lease has ended.
+ */
 void worker_answer_explain(struct worker *w, uint32_t id);
+/* Sends the postponed replies to `explain`. Call it when the core has seen the current time. */
+void worker_answer_postponed(struct worker *w);
 
 #endif
