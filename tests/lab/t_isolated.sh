@@ -18,6 +18,9 @@ isolate() { # FENCING HANG
 	reads=$(founds)
 	lab fence-mode "$lab_name" "$1"
 	watch_vm "$primary"
+	# After a false "off" the other host goes ALONE at once, while the first guest lives without its disk until its lease ends. Nothing can
+	# keep a new guest from running beside it then, so the new one boots as on a slow host: after that lease.
+	[ "$1" != lie ] || touch "$world/starts-wait"
 	case $2 in
 	pacemaker)
 		for name in pacemakerd pacemaker-execd pacemaker-controld pacemaker-schedulerd pacemaker-attrd pacemaker-fenced pacemaker-based; do
@@ -30,6 +33,7 @@ isolate() { # FENCING HANG
 	began=$(cut_ms)
 	check "$what: $primary loses quorum" wait_for 60 not quorate "$primary"
 	check "$what: its VM is down" wait_for $((lease_ms / 1000 + 5)) test -s "$down_file"
+	rm -f "$world/starts-wait"
 	check "$what: within the lease" in_time "$(vm_down_ms "$primary" "$began")" "$lease_ms"
 	check "$what: no write is held any more when the lease is over" in_time "$(took "$primary" "$began" "$said_failed")" "$lease_ms"
 	if [ "$1" = lie ]; then
