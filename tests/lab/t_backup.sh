@@ -42,7 +42,7 @@ check "the point has the VM and the unit's file" by_hand "$second" "mkdir /srv/p
 	cmp unit.conf /etc/vmtwin/units/vm1.conf && cmp files/vm1.xml $store/data/vm1.xml && qemu-img info files/$guest_image && rm -r /srv/point"
 
 check "status tells when the repository was read" says 0 "backup repository: all was read back" on "$second" vmtwin status
-need "six bytes of it rot" rot "$(largest_file)"
+need "six bytes rot, of data that the next backup needs too" rot_in_point "$second" "$last" unit.conf
 check "the next backup notices" says 1 "the repository is damaged.*backup --repair" on "$second" vmtwin backup vm1
 check "the repair" says 1 "the damaged data is taken out" on "$second" vmtwin backup --repair --shared --yes
 check "a backup after it" on "$second" vmtwin backup vm1

@@ -48,7 +48,19 @@ by_hand() {
 }
 
 largest_file() { find "$world/nas/${repository##*/}/data" -type f -printf '%s %p\n' | sort -n | tail -n 1 | cut -d' ' -f2; }
-rot() { printf rotten | dd of="$1" bs=1 seek=$(($(stat -c %s "$1") / 2)) conv=notrunc status=none; } # FILE
+rot() { printf rotten | dd of="$1" bs=1 seek="${2:-$(($(stat -c %s "$1") / 2))}" conv=notrunc status=none; } # FILE [OFFSET]
+# Damages the first chunk of one file of a borg point. In the repository's segments, a chunk's data follows its id of 32 bytes.
+rot_in_point() { # HOST POINT FILE
+	local id segment digit found=no
+	id=$(by_hand "$1" "borg debug dump-archive ::$2 /dev/stdout" |
+		jq -er --arg path "$3" '._items[] | select(.path == $path).chunks[0][0][-64:] | ascii_upcase') || return 1
+	for segment in "$world/nas/${repository##*/}"/data/*/*; do
+		for digit in $(basenc --base16 -w0 "$segment" | grep -obF "$id" | cut -d: -f1); do
+			rot "$segment" $((digit / 2 + 32)) && found=yes
+		done
+	done
+	[ $found = yes ]
+}
 
 second() { other "$(vm_host)"; }
 points() { quiet_on "${1:-host1}" vmtwin backup --list vm1 --json | jq -r '.points[].name'; } # [HOST]
