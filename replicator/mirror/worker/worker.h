@@ -348,7 +348,10 @@ bool worker_knows_fork(const struct worker *w);
  * because its core may still be green although the lease has ended.
  */
 void worker_answer_explain(struct worker *w, uint32_t id);
-/* Sends the postponed replies to `explain`. Call it when the core has seen the current time. */
+/*
+ * Sends the postponed replies to `explain`. Call it when the worker has caught up, and the core has
+ * had its tick. It does not wait for a persist, so that a disk that hangs can still be explained.
+ */
 void worker_answer_postponed(struct worker *w);
 
 #endif
