@@ -133,7 +133,8 @@ examples.
 
 *unprotect* _UNIT_
 	Does what *vmtwin-config remove* does, then *release* on the host with the newest copy and *destroy* on the other one. The VM is
-	off afterwards. No file of the VM is deleted; the command prints how to delete the outdated copy.
+	off afterwards. No file of the VM is deleted; the command prints how to delete the outdated copy. It is refused while a restore
+	or revert is half done.
 
 *delete* _UNIT_
 	Shuts the VM down, takes it out of the cluster, and deletes on both hosts: the unit's store with all files of the VM, the branches

@@ -58,6 +58,7 @@ cp "$console" "$world/replaced.log"
 check "status says why the VM is off" wait_for 60 status_says_why "$to"
 check "... and advises no start" wait_for 20 does_not_show "$to" 'vmtwin start'
 check "it is not started" says 1 'restore is half done' job "$to" start vm1
+check "nor is it given back to libvirt" says 1 'restore is half done.*nothing was changed' job "$to" unprotect vm1
 need "the same command finishes it, on the other host" type_on "$to" "$(block 'In place' 1)"
 find_kept
 check "it says where the old files are" test -n "$kept"

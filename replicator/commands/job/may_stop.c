@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/paths.h"
+#include "vm/disks/restoring.h"
 #include "vm/running/connect.h"
 #include "vm/running/only_copy.h"
 #include "commands/job/mover.h"
@@ -143,4 +144,18 @@ bool job_warn_of_data_loss(struct job *job, const char *host, const char *unit)
 	for (char *rest = job->output; code == VT_READY_EXIT_NO && rest && *rest;)
 		job_print(job, "WARNING: this loses data: %s", strsep(&rest, "\n"));
 	return code == VT_READY_EXIT_NO;
+}
+
+enum exit_code job_need_finished(const struct job *job, const struct vt_unitconf *conf)
+{
+	struct status_overview overview;
+	const char *unfinished = vm_unfinished_job(VT_WORD("%s/data", conf->store));
+	if (!unfinished)
+		return EX_DONE;
+	/* A mark in an outdated copy proves nothing. */
+	const struct status_unit *unit = job_overview(&overview, conf->name);
+	if (!unit || unit->host[0].uptodate != 1)
+		return EX_DONE;
+	return job_fail(job, "its %s is half done; to finish it, run `%s`", unfinished,
+			VT_SHELL("vmtwin", unfinished, conf->name));
 }

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Checks before a VM is stopped. S15: no command stops a running VM in order to start it again,
- * unless it has checked that the start can work; and none destroys the only copy of some data
- * without a warning. The hosts check afresh for each question. Functions that return an exit code
- * have printed the error.
+ * Checks before a VM is stopped or started. S15: no command stops a running VM in order to start it
+ * again, unless it has checked that the start can work; and none destroys the only copy of some
+ * data without a warning. The hosts check afresh for each question. Functions that return an exit
+ * code have printed the error.
  */
 #ifndef VMTWIN_COMMANDS_JOB_MAY_STOP_H
 #define VMTWIN_COMMANDS_JOB_MAY_STOP_H
@@ -42,5 +42,10 @@ enum exit_code job_may_stop_plain(struct job *job, const char *domain);
  * there if `unit` is "". It refuses nothing. Returns true if data would be lost.
  */
 bool job_warn_of_data_loss(struct job *job, const char *host, const char *unit);
+/*
+ * Checks that no restore or revert of the unit is half done, so that its files make one VM. Returns
+ * EX_DONE, also if this host's copy is outdated, or EX_FAILED after printing how to finish it.
+ */
+enum exit_code job_need_finished(const struct job *job, const struct vt_unitconf *conf);
 
 #endif

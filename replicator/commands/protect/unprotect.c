@@ -190,7 +190,11 @@ static enum exit_code unprotect(struct unprotect *u)
 		code = job_claim(job, job->subject);
 	if (code != EX_DONE)
 		return code;
+	const struct side here = u->side[0];
 	bool in_cluster = find_in_cluster(u);
+	/* Outside of the cluster, nothing would keep a mix of old and new files from starting. */
+	if (in_cluster && here.has_unit && job_need_finished(job, &here.conf) != EX_DONE)
+		return EX_FAILED;
 	if (in_cluster && (job_may_stop(job, &(struct job_stop){.unit = job->subject}) != EX_DONE ||
 			   job_remove(job, true) != EX_DONE))
 		return EX_FAILED;

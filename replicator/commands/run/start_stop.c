@@ -5,7 +5,6 @@
  */
 #include <stdio.h>
 
-#include "vm/disks/restoring.h"
 #include "commands/job/may_stop.h"
 #include "cluster/pacemaker/change.h"
 
@@ -41,23 +40,6 @@ enum exit_code job_start_or_stop_vm(struct job *job, const struct pacemaker_reso
 	return job_wait(job, job->subject, goal);
 }
 
-/*
- * Refuses to start a VM whose restore or revert is half done. The agent would refuse too, but only
- * after half a minute. A mark in an outdated copy proves nothing.
- */
-static enum exit_code check_finished(const struct job *job, const struct vt_unitconf *conf)
-{
-	struct status_overview overview;
-	const char *unfinished = vm_unfinished_job(VT_WORD("%s/data", conf->store));
-	if (!unfinished)
-		return EX_DONE;
-	const struct status_unit *unit = job_overview(&overview, conf->name);
-	if (!unit || unit->host[0].uptodate != 1)
-		return EX_DONE;
-	return job_fail(job, "its %s is half done; to finish it, run `%s`", unfinished,
-			VT_SHELL("vmtwin", unfinished, conf->name));
-}
-
 static enum exit_code run(const struct vt_call *call, bool stops, bool starts)
 {
 	const struct pacemaker_resource *found = NULL;
@@ -73,7 +55,7 @@ static enum exit_code run(const struct vt_call *call, bool stops, bool starts)
 	if (stops && starts)
 		code = job_claim(&job, job.subject);
 	if (code == EX_DONE && starts)
-		code = check_finished(&job, &conf);
+		code = job_need_finished(&job, &conf);
 	if (code == EX_DONE && stops && !vt_given(call, "force"))
 		code =
 		    job_may_stop(&job, &(struct job_stop){job.subject, starts, .has_force = true});
