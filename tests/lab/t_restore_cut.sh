@@ -34,6 +34,16 @@ done
 check "there were $count steps" test $count -gt 8
 is_restored kills
 
+for moment in restoring/ready Stopped; do
+	host=$(vm_host)
+	need "moved before $moment: that step is reached" interrupt "$host" $moment move vm1 --yes
+	check "moved before $moment: the restore says so" says 0 "has taken the unit from $host.*same command" cat "$world/said"
+	need "moved before $moment: the other host has the unit" wait_for 60 explains "$(other "$host")" '^state: PRIM green'
+	reads=$(founds)
+	need "moved before $moment: the same command finishes it" job "$host" restore vm1 --yes
+	is_restored "moved before $moment"
+done
+
 for cut in "own before-restore" "other $vm_dir/vm1.qcow2" "own $vm_dir/vm1.xml"; do
 	host=$(vm_host) victim=$(vm_host) reads=$(founds)
 	[ "${cut% *}" = own ] || victim=$(other "$host")

@@ -38,10 +38,14 @@ type_on() { # HOST LINES
 }
 find_kept() { kept=$(grep -om1 "$vm_dir/unused/before-restore-[0-9TZ]*" "$world/said"); }
 
-interrupt() { interrupt_job "${@:1:3}" restore "${@:4}"; } # ON WITH kill|HOST WORD...
-# Runs the command up to its first step that no earlier call has reached and that has the text WITH. There it is killed, or HOST
-# loses its power. Sets step. Fails if there was no such step.
-interrupt_job() { # ON WITH kill|HOST WORD...
+# Pacemaker does not ask whether a job is under way.
+cluster_moves_vm() { # TO
+	on "$1" crm_resource --resource vm1 --move --node "$1" && wait_for 120 vm_runs_on "$1" && on "$1" crm_resource --resource vm1 --clear
+}
+interrupt() { interrupt_job "${@:1:3}" restore "${@:4}"; } # ON WITH kill|move|HOST WORD...
+# Runs the command up to its first step that no earlier call has reached and that has the text WITH. There it is killed, the cluster
+# moves the VM away, or HOST loses its power. Sets step. Fails if there was no such step.
+interrupt_job() { # ON WITH kill|move|HOST WORD...
 	local pid kill=''
 	[ "$3" != kill ] || kill=VT_STEP_KILL=1
 	rm -f "$world/step"
@@ -51,7 +55,11 @@ interrupt_job() { # ON WITH kill|HOST WORD...
 	pid=$!
 	wait_for 900 eval "[ -s '$world/step' ] || ! kill -0 $pid 2>/dev/null"
 	step=$(sed "s|/var/lib/libvirt/images/||g; s|/usr/s\?bin/||" "$world/step" 2>/dev/null | cut -c1-90)
-	[ -n "$kill" ] || [ -z "$step" ] || lab power-cut "$lab_name" "$3"
+	case ${step:+$3} in
+	'' | kill) ;;
+	move) cluster_moves_vm "$(other "$1")" >/dev/null ;;
+	*) lab power-cut "$lab_name" "$3" ;;
+	esac
 	rm -f "$world/step"
 	wait $pid 2>/dev/null
 	code=$?
