@@ -60,7 +60,10 @@ static int load(struct support_job *j, struct vt_fail *fail)
 	snprintf(j->conf_error, sizeof j->conf_error, "%s", why.text);
 	const char *log_path = VT_UNIT_LOG(j->unit);
 	if (rc == -ENOENT && access(log_path, F_OK) != 0)
-		return vt_fail(fail, rc, "%s, and there is no log of it either", why.text);
+		return vt_fail(fail, rc,
+			       "no unit '%s' on this host, and no log of it either; "
+			       "`vmtwin status` lists the units",
+			       j->unit);
 	find_hosts(j);
 	gmtime_r(&now, &tm);
 	strftime(stamp, sizeof stamp, "%Y%m%d-%H%M%S", &tm);
