@@ -48,6 +48,19 @@ check "the repair" says 1 "the damaged data is taken out" on "$second" vmtwin ba
 check "a backup after it" on "$second" vmtwin backup vm1
 check "... and its point is whole" by_hand "$second" "borg extract --dry-run ::$(points | tail -n1)"
 
+# This ssh has ended before borg can read its message, as on a busy host.
+on "$second" bash -c 'cat >/usr/local/bin/ssh && chmod 755 /usr/local/bin/ssh' <<-'EOF'
+	#!/bin/sh
+	pkill -STOP -x borg
+	(sleep 0.5; pkill -CONT -x borg) </dev/null >/dev/null 2>&1 &
+	echo 'bash: line 1: borg: command not found' >&2
+	exit 127
+EOF
+configure "borg = ssh://nas/./vms"
+check "ssh's last message is not lost" says 1 'has no borg; install' on "$second" vmtwin backup --init
+on "$second" rm /usr/local/bin/ssh
+configure "borg = $repository" "keep = 1d"
+
 check "the guide's view" on "$second" bash -ec "$(guide "Another backup program")"
 on "$second" bash -c 'cat >/usr/local/sbin/save-vm && chmod 755 /usr/local/sbin/save-vm' <<-'EOF'
 	#!/bin/sh

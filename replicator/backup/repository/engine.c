@@ -28,6 +28,11 @@
 
 #define POLL_MS 1000
 #define STOP_MS 3000
+/*
+ * The command by which borg runs ssh. borg drops the messages of an ssh that has ended before they
+ * were read, so after a failure a shell keeps the pipes open for a moment.
+ */
+#define RSH(ssh) "sh -c '" ssh " \"$@\" || { sleep 2; exit 255; }' ssh"
 #define NICE 19
 /* The lowest priority of the class "best effort". In the class "idle", a reader might starve. */
 #define IOPRIO_LOWEST (2 << 13 | 7)
@@ -64,8 +69,9 @@ static void set_environment(const struct engine_call *c, const char *pair)
 		/* A question would take its answer from the data on the standard input. */
 		setenv("BORG_RELOCATED_REPO_ACCESS_IS_OK", "no", 1);
 		setenv("BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK", "no", 1);
-		if (c->silent_s) /* Only ssh can then distinguish a dead server from a busy one. */
-			setenv("BORG_RSH", "ssh -o ServerAliveInterval=60", 1);
+		/* With silent_s, only ssh can distinguish a dead server from a busy one. */
+		const char *rsh = c->silent_s ? RSH("ssh -o ServerAliveInterval=60") : RSH("ssh");
+		setenv("BORG_RSH", rsh, 1);
 		/*
 		 * borg then treats archives with old tags like archives without a tag: it trusts
 		 * its manifest, which is authenticated and names each archive by its hash.

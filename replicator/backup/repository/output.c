@@ -79,7 +79,7 @@ static const struct sign {
     {NOT_EMPTY, {"There is already something at"}},
     {LOCKED, {"acquire the lock", "already locked"}},
     {DAMAGED, {"FileNotFoundError", "cannot dump file"}},
-    /* borg does not wait for all of ssh's messages. */
+    /* With a BORG_RSH of the user's, borg may drop ssh's messages (engine.c). */
     {UNREACHED, {"Connection closed by remote host"}},
     {PANIC, {"panic: runtime error: invalid memory"}},
 };
