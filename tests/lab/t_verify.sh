@@ -9,6 +9,12 @@ flip() { # HOST: one byte of the file beside the images
 		printf "%b" "\\x$(printf %02x $((old ^ 1)))" | dd of="$1" bs=1 seek=1234567 conv=notrunc,fsync status=none' - "$store/data/extra"
 }
 byte_on() { quiet_on "$1" od -An -tu1 -j 1234567 -N 1 "$store/data/extra"; } # HOST
+# A comparison can be over within half a second, so the shell that kills is already on the host when it begins.
+kill_worker_when_comparing() {
+	local log=$lab_dir/hosts/$primary/log/vmtwind.out
+	timeout 120 tail -c +$(($(stat -c %s "$log") + 1)) -f "$log" |
+		on "$second" bash -c 'touch /run/world/armed && grep -q "comparing with the copy" && kill -9 "$1"' - "$(worker_pid "$second")"
+}
 
 primary=$(vm_host) || exit
 second=$(other "$primary")
@@ -21,11 +27,9 @@ check "one byte changes on $second" flip "$second"
 check "it is found and repaired" says 2 "extra, offset 1234567, length 1: the content differs; repaired" "${verify[@]}"
 check "the copies are the same again" says 0 "both copies are the same" "${verify[@]}"
 check "the replaced byte is kept" says 0 "offset 1234567, length 1 of extra, as $second had them" "${verify[@]}" --list
-"${verify[@]}" >"$world/verify" 2>&1 &
-pid=$!
-let_run 0.5
-on "$second" kill -9 "$(worker_pid "$second")"
-wait $pid
+kill_worker_when_comparing &
+need "a kill waits for the next comparison" wait_for 30 test -e "$world/armed"
+"${verify[@]}" >"$world/verify" 2>&1
 rc=$?
 check "if $second's worker dies, the command says so" says 0 "^1 .*not all was compared" echo "$rc $(tail -n 1 "$world/verify")"
 check "the VM has not noticed" vm_runs_on "$primary"
