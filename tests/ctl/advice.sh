@@ -639,6 +639,8 @@ advice_of_support() {
 	echo nonsense >"$work/nonsense"
 	says "$vmtwin" support vm1 --peer-archive "$work/nonsense" --output "$work/other.tar.gz"
 	advised commands/failure/support.c 'vmtwin support %s --local'
+	says "$vmtwin" support vm9 --output "$work/unknown.tar.gz"
+	advised commands/failure/support.c 'vmtwin status'
 	umount "${fakes[@]}"
 	says_source vm/unit/apparmor.c 'systemctl reload apparmor'
 	advised vm/unit/apparmor.c 'systemctl reload apparmor'
