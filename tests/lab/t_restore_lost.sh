@@ -31,6 +31,8 @@ is_restored() { # WHAT
 }
 # On this machine: libguestfs makes its appliance from the database of packages, which the lab's hosts lack.
 copy_one_file() {
+	# libguestfs takes KVM wherever it can be opened, also where no guest boots with it.
+	[ "$(cat "$guest/type")" = kvm ] || export LIBGUESTFS_BACKEND_SETTINGS=force_tcg
 	BORG_PASSCOMMAND="cat $world/password" BORG_BASE_DIR=/srv/borg \
 		unshare --mount bash -ec "mount -t tmpfs srv /srv; $(block 'One file' 2); cat /srv/hostname"
 }
