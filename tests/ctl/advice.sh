@@ -640,7 +640,7 @@ advice_of_support() {
 	says "$vmtwin" support vm1 --peer-archive "$work/nonsense" --output "$work/other.tar.gz"
 	advised commands/failure/support.c 'vmtwin support %s --local'
 	says "$vmtwin" support vm9 --output "$work/unknown.tar.gz"
-	advised commands/failure/support.c 'vmtwin status'
+	advised commands/failure/support.c 'vmtwin status' "$any_state"
 	umount "${fakes[@]}"
 	says_source vm/unit/apparmor.c 'systemctl reload apparmor'
 	advised vm/unit/apparmor.c 'systemctl reload apparmor'
