@@ -17,11 +17,14 @@ unharmed() { # WHAT
 	check "$1: Pacemaker counts no failure" lacks fail-count quiet_on "$primary" crm_mon -1 --failcounts
 }
 is_blocked() { quiet_on "$1" grep -q '^State:.D' "/proc/$(worker_pid "$1")/status"; } # HOST
+# A coordinator that waits for its disk decides nothing, as DISKS.md says.
+begins_away_from_coordinator() {
+	[ "$(vm_host)" != "$(coordinator)" ] || need "the VM is not on Pacemaker's coordinator" limit_becomes 50
+	sick_begins
+}
 
 need "a limit of 50 s" limit_becomes 50
-# A coordinator that waits for its disk decides nothing, as DISKS.md says.
-[ "$(vm_host)" != "$(coordinator)" ] || need "the VM is not on Pacemaker's coordinator" limit_becomes 50
-sick_begins
+begins_away_from_coordinator
 stall_begin
 disk_becomes "$second" hang
 check "$second is left behind" wait_for 40 shows "$primary" "$primary +ALONE"
@@ -48,6 +51,7 @@ done
 need "the guest goes on" on "$primary" virsh resume vm1
 unharmed "blocked workers"
 
+begins_away_from_coordinator # Pacemaker may have elected another one during the hangs
 disk_becomes "$primary" hang
 began=$SECONDS
 check "a hang without end: $second takes over" read_back $((reads + 1)) 400
