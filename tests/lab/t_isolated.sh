@@ -19,7 +19,7 @@ isolate() { # FENCING HANG
 	lab fence-mode "$lab_name" "$1"
 	watch_vm "$primary"
 	# After a false "off" the other host goes ALONE at once, while the first guest lives without its disk until its lease ends. Nothing can
-	# keep a new guest from running beside it then, so the new one boots as on a slow host: after that lease.
+	# keep a new guest from running beside it then, so the new one boots as on a slow host: after that lease. t_iso_overlap.sh tests the other order.
 	[ "$1" != lie ] || touch "$world/starts-wait"
 	case $2 in
 	pacemaker)

@@ -332,6 +332,7 @@ vm1_up() {
 		# shellcheck disable=SC2086 # words
 		on "$host" $create_vm1 >/dev/null || return 1
 		[ "$lease_ms" -ge 30000 ] || on "$host" sed -i '$a timing = fast' /etc/vmtwin/units/vm1.conf
+		[ "$lease_ms" -le 30000 ] || on "$host" sed -i "s/^lease_ms = .*/lease_ms = $lease_ms/" /etc/vmtwin/units/vm1.conf
 	done
 	configure_cluster && read_back 1 "$start_limit_s" && check "vm1 is ready" vm1_ready
 }
