@@ -24,9 +24,11 @@ while interrupt "$host" '' kill vm1 --yes; do
 	count=$((count + 1))
 	if is_half_done "$host" && wait_for 120 not vm_runs_on "$host"; then
 		check "killed at $step: the agent refuses" says 6 'restore is half done' agent "$host" vm vm1 start
+	elif [[ $step == *Started* ]]; then # nothing is left to finish
+		check "killed at $step: the cluster starts the VM" read_back $((reads + 1))
+		break
 	elif on "$host" test -e "$vm_dir/.restored" || [ "$(founds)" != "$reads" ]; then
 		pass "killed at $step: the files are complete"
-		[[ $step != *Started* ]] || break # the cluster starts the VM; nothing is left to finish
 	else
 		check "killed at $step: the VM writes on" goes_on 5
 	fi
