@@ -48,7 +48,7 @@ check "the repair" says 1 "the damaged data is taken out" on "$second" vmtwin ba
 check "a backup after it" on "$second" vmtwin backup vm1
 check "... and its point is whole" by_hand "$second" "borg extract --dry-run ::$(points | tail -n1)"
 
-# This ssh has ended before borg can read its message, as on a busy host.
+# This ssh has ended before borg can read its message, as on a busy host. A borg that writes could not be stopped from its own PID namespace.
 on "$second" bash -c 'cat >/usr/local/bin/ssh && chmod 755 /usr/local/bin/ssh' <<-'EOF'
 	#!/bin/sh
 	pkill -STOP -x borg
@@ -57,7 +57,7 @@ on "$second" bash -c 'cat >/usr/local/bin/ssh && chmod 755 /usr/local/bin/ssh' <
 	exit 127
 EOF
 configure "borg = ssh://nas/./vms"
-check "ssh's last message is not lost" says 1 'has no borg; install' on "$second" vmtwin backup --init
+check "ssh's last message is not lost" says 1 'has no borg; install' on "$second" vmtwin backup --list
 on "$second" rm /usr/local/bin/ssh
 configure "borg = $repository" "keep = 1d"
 
