@@ -349,8 +349,9 @@ bool worker_knows_fork(const struct worker *w);
  */
 void worker_answer_explain(struct worker *w, uint32_t id);
 /*
- * Sends the postponed replies to `explain`. Call it when the worker has caught up, and the core has
- * had its tick. It does not wait for a persist, so that a disk that hangs can still be explained.
+ * Sends the postponed replies to `explain`. Call it on each timer tick once the worker has caught
+ * up, after the core's tick. Call it also if that tick was left out because the core waits for a
+ * persist, so that a disk that hangs can still be explained.
  */
 void worker_answer_postponed(struct worker *w);
 
