@@ -39,7 +39,7 @@ is_restored kills
 for moment in restoring/ready Stopped; do
 	host=$(vm_host)
 	need "moved before $moment: that step is reached" interrupt "$host" $moment move vm1 --yes
-	check "moved before $moment: the restore says so" says 0 "has taken the unit from $host.*same command" cat "$world/said"
+	check "moved before $moment: the restore says so" says 0 "$host has lost the unit.*same command" cat "$world/said"
 	need "moved before $moment: the other host has the unit" wait_for 60 explains "$(other "$host")" '^state: PRIM green'
 	reads=$(founds)
 	need "moved before $moment: the same command finishes it" job "$host" restore vm1 --yes

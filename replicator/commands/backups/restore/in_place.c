@@ -228,17 +228,17 @@ static enum exit_code finish(struct place *p)
 }
 
 /*
- * Pacemaker can move the unit at any time, and its files then turn read-only here. In that case
- * this adds the real cause to the error of a step. Returns EX_FAILED.
+ * Pacemaker can move or stop the unit at any time, and its files then turn read-only here. In that
+ * case this adds that cause to the error of a step. Returns EX_FAILED.
  */
-static enum exit_code report_if_moved(const struct place *p)
+static enum exit_code report_if_lost(const struct place *p)
 {
 	struct status_overview overview;
 	const struct status_unit *unit = job_overview(&overview, p->r->unit);
 	if (!unit || status_is_primary(&unit->host[0]))
 		return EX_FAILED;
 	return vt_command_error(p->job->cmd, EX_FAILED,
-				"%s: the cluster has taken the unit from %s during the restore, so "
+				"%s: %s has lost the unit during the restore, so "
 				"its files cannot be written here. When `vmtwin status` shows it "
 				"on a host, type the same command again",
 				p->r->unit, p->job->self);
@@ -279,9 +279,9 @@ enum exit_code restore_in_place(struct restore *r)
 	if (p.step != FETCH)
 		job_print(p.job, "finishing the restore of %s", r->mark.source);
 	else if (fetch(&p) != EX_DONE)
-		return report_if_moved(&p);
+		return report_if_lost(&p);
 	job_begin_change(p.job);
 	if (p.step != START && swap(&p) != EX_DONE)
-		return report_if_moved(&p);
+		return report_if_lost(&p);
 	return finish(&p);
 }
