@@ -25,6 +25,7 @@
 #include "base/paths.h"
 #include "base/report/update.h"
 #include "cluster/errand/ask.h"
+#include "protocol/core/survivor.h"
 #include "protocol/ipc/ask_worker.h"
 #include "mirror/store/metafile.h"
 #include "vm/trial/record.h"
@@ -226,8 +227,34 @@ static enum exit_code set(struct task *t)
 	return answer(t, EX_FAILED, fail.text);
 }
 
+enum { STORE_EMPTY = 1 };
+
+/* Reads the store's metadata. Returns 0, STORE_EMPTY if it has no files, or a negative errno. */
+static int read_copy(const struct task *t, struct core_durable *d, struct vt_fail *fail)
+{
+	char data[DIR_PATH_MAX], meta[DIR_PATH_MAX];
+	struct metafile lock = {.fd = {-1, -1}, .lock_fd = -1};
+	int damaged;
+	if (dir_join(data, t->conf.store, "data") < 0 || dir_join(meta, t->conf.store, "meta") < 0)
+		return vt_fail(fail, -ENAMETOOLONG, "the store's path is too long");
+	if (dir_kind(data) == DIR_EMPTY || dir_kind(data) == DIR_ABSENT)
+		return STORE_EMPTY;
+	int rc = metafile_open(&lock, meta, d, &damaged, fail);
+	metafile_close(&lock);
+	return rc < 0 ? rc : 0;
+}
+
+/*
+ * Succeeds if `vmtwin unprotect` should release this host's copy. Otherwise that command tries the
+ * other host, which may have died and not know that its copy is old. So a copy with writes that the
+ * other host lacks always passes, and the errand "release" tells what stands in its way.
+ */
 static enum exit_code try_release(struct task *t)
 {
+	struct core_durable d;
+	struct vt_fail ignored = {0};
+	if (read_copy(t, &d, &ignored) == 0 && d.standing == CORE_SOLO)
+		return EX_DONE;
 	return run(t, ARGV(VMTWIN, "release", t->conf.name, "--dry-run"));
 }
 
@@ -236,22 +263,21 @@ static enum exit_code release(struct task *t)
 	return run(t, ARGV(VMTWIN, "release", t->conf.name));
 }
 
-/* Prints what the store holds: "nothing", "old" or "newest". */
+/*
+ * Prints what the store holds: "nothing", "old", "ahead" if it is known to be newer than the other
+ * host's, or "newest" if it may be the newest.
+ */
 static enum exit_code show_copy(struct task *t)
 {
-	char data[DIR_PATH_MAX], meta[DIR_PATH_MAX];
-	struct metafile lock = {.fd = {-1, -1}, .lock_fd = -1};
 	struct core_durable d;
-	struct vt_fail fail = {.text = "the store's path is too long"};
-	int damaged;
-	if (dir_join(data, t->conf.store, "data") < 0 || dir_join(meta, t->conf.store, "meta") < 0)
-		return answer(t, EX_FAILED, fail.text);
-	if (dir_kind(data) == DIR_EMPTY || dir_kind(data) == DIR_ABSENT)
+	struct vt_fail fail = {0};
+	int rc = read_copy(t, &d, &fail);
+	if (rc == STORE_EMPTY)
 		return answer(t, EX_DONE, "nothing");
-	int rc = metafile_open(&lock, meta, &d, &damaged, &fail);
-	metafile_close(&lock);
 	if (rc < 0)
 		return answer(t, EX_FAILED, fail.text);
+	if (core_is_newest(&d))
+		return answer(t, EX_DONE, "ahead");
 	return answer(t, EX_DONE,
 		      d.standing == CORE_SOLO || d.standing == CORE_PAIRED ? "newest" : "old");
 }

@@ -31,12 +31,19 @@ enum unprotect_copy unprotect_copy_of(const char *answer)
 {
 	if (strcmp(answer, "nothing\n") == 0)
 		return COPY_NOTHING;
+	if (strcmp(answer, "ahead\n") == 0)
+		return COPY_AHEAD;
 	return strcmp(answer, "old\n") == 0 ? COPY_OLD : COPY_MAY_BE_NEWEST;
 }
 
 bool unprotect_is_leftover(enum unprotect_copy copy, bool other_has_files)
 {
 	return copy == COPY_NOTHING || (copy == COPY_OLD && other_has_files);
+}
+
+bool unprotect_is_behind(enum unprotect_copy copy, enum unprotect_copy other)
+{
+	return copy == COPY_MAY_BE_NEWEST && other == COPY_AHEAD;
 }
 
 /* Pacemaker spreads resources evenly, so it may move a fence device whenever it moves a VM. */

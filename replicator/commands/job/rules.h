@@ -41,7 +41,12 @@ enum protect_copy_step {
 enum protect_copy_step protect_copy_decide(const struct protect_copy_facts *facts);
 
 /* What a host's store holds, by the answer to the errand "copy". */
-enum unprotect_copy { COPY_MAY_BE_NEWEST, COPY_OLD, COPY_NOTHING };
+enum unprotect_copy {
+	COPY_MAY_BE_NEWEST,
+	COPY_AHEAD, /* known to be newer than the other host's; no release before 0.5.0 says so */
+	COPY_OLD,
+	COPY_NOTHING,
+};
 /* Parses the output of the errand "copy". Returns COPY_MAY_BE_NEWEST for any unknown text. */
 enum unprotect_copy unprotect_copy_of(const char *answer);
 /*
@@ -49,6 +54,11 @@ enum unprotect_copy unprotect_copy_of(const char *answer);
  * libvirt: its store holds nothing, or holds an old copy while the other host has the files.
  */
 bool unprotect_is_leftover(enum unprotect_copy copy, bool other_has_files);
+/*
+ * Returns true if a copy that passes for the newest is in fact older than the other host's. An
+ * empty store is not: an interrupted `vmtwin release` has moved its files, and must be finished.
+ */
+bool unprotect_is_behind(enum unprotect_copy copy, enum unprotect_copy other);
 
 /*
  * Returns the first action of `plan` that interrupts a resource, or NULL if there is none or plan

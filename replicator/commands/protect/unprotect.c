@@ -21,6 +21,7 @@ struct side {
 struct unprotect {
 	struct job job; /* its subject is the unit */
 	bool dry_run;
+	bool had_primary;    /* the cluster has told which host has the VM */
 	struct side side[2]; /* the first is the host that should keep the VM */
 };
 
@@ -91,6 +92,7 @@ static bool find_in_cluster(struct unprotect *u)
 		bool is_mirror = strcmp(r->id, mirror) == 0;
 		found |=
 		    is_mirror || (r->kind == PACEMAKER_VM && strcmp(r->id, u->job.subject) == 0);
+		u->had_primary |= is_mirror && r->promoted;
 		if (is_mirror && r->promoted && strcmp(r->node, u->side[1].host) == 0)
 			swap_sides(u);
 	}
@@ -103,7 +105,7 @@ enum newest {
 	NEWEST_UNKNOWN, /* a host did not answer; the error was printed */
 };
 
-/* Finds the newest copy by a dry run of `vmtwin release`, which refuses one that may be old. */
+/* Finds the newest copy by the errand "try-release", which refuses one that is known to be old. */
 static enum newest find_newest(struct unprotect *u)
 {
 	for (int tries = 0; tries < 2; tries++, swap_sides(u)) {
@@ -140,10 +142,37 @@ static bool is_leftover(struct unprotect *u)
 	return false;
 }
 
+/*
+ * A host that has died does not know that its copy is old, so it passes find_newest(). Refuses to
+ * keep the first side's copy if the other host knows better.
+ */
+static enum exit_code check_not_behind(struct unprotect *u)
+{
+	struct job *job = &u->job;
+	enum unprotect_copy copy[2];
+	if (u->had_primary || !u->side[1].has_unit)
+		return EX_DONE;
+	for (int i = 0; i < 2; i++) {
+		int code = job_try_errand(job, ERRAND(u->side[i].host, "copy", job->subject));
+		if (code < 0)
+			return EX_FAILED;
+		copy[i] = unprotect_copy_of(code == EX_DONE ? job->output : "");
+	}
+	if (!unprotect_is_behind(copy[0], copy[1]))
+		return EX_DONE;
+	return vt_command_error(job->cmd, EX_FAILED,
+				"%s: %s has writes that the copy on %s lacks. To keep them, type "
+				"this "
+				"command on %s; no file was moved",
+				job->subject, u->side[1].host, u->side[0].host, u->side[1].host);
+}
+
 static enum exit_code give_back(struct unprotect *u)
 {
 	enum newest found = find_newest(u);
 	if (found == NEWEST_UNKNOWN)
+		return EX_FAILED;
+	if (found == NEWEST_FIRST && check_not_behind(u) != EX_DONE)
 		return EX_FAILED;
 	bool done =
 	    found == NEWEST_NONE && !(u->side[0].has_unit && u->side[1].has_unit) && is_leftover(u);
@@ -192,7 +221,7 @@ static enum exit_code unprotect(struct unprotect *u)
 		return code;
 	const struct side here = u->side[0];
 	bool in_cluster = find_in_cluster(u);
-	/* Outside of the cluster, nothing would keep a mix of old and new files from starting. */
+	/* `vmtwin release` checks that too, but only after the VM has left the cluster. */
 	if (in_cluster && here.has_unit && job_need_finished(job, &here.conf) != EX_DONE)
 		return EX_FAILED;
 	if (in_cluster && (job_may_stop(job, &(struct job_stop){.unit = job->subject}) != EX_DONE ||

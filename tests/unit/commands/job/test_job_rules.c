@@ -52,7 +52,20 @@ static void unprotect_never_drops_the_newest_or_the_only_copy(void **state)
 	assert_true(unprotect_is_leftover(unprotect_copy_of("old\n"), true));
 	assert_false(unprotect_is_leftover(unprotect_copy_of("old\n"), false));
 	assert_false(unprotect_is_leftover(unprotect_copy_of("newest\n"), true));
+	assert_false(unprotect_is_leftover(unprotect_copy_of("ahead\n"), true));
 	assert_false(unprotect_is_leftover(unprotect_copy_of(""), true));
+}
+
+static void unprotect_keeps_no_copy_that_is_behind(void **state)
+{
+	(void)state;
+	const enum unprotect_copy ahead = unprotect_copy_of("ahead\n");
+	const enum unprotect_copy newest = unprotect_copy_of("newest\n");
+	assert_true(unprotect_is_behind(newest, ahead));
+	assert_false(unprotect_is_behind(newest, newest));
+	assert_false(unprotect_is_behind(ahead, newest));
+	assert_false(unprotect_is_behind(ahead, ahead));
+	assert_false(unprotect_is_behind(unprotect_copy_of("nothing\n"), ahead));
 }
 
 static bool only_vm1(const char *unit)
@@ -151,6 +164,7 @@ int main(void)
 	    cmocka_unit_test(protect_keeps_a_copy_that_may_be_the_newest),
 	    cmocka_unit_test(protect_runs_where_the_data_is),
 	    cmocka_unit_test(unprotect_never_drops_the_newest_or_the_only_copy),
+	    cmocka_unit_test(unprotect_keeps_no_copy_that_is_behind),
 	    cmocka_unit_test(set_finds_what_takes_a_vm_down),
 	    cmocka_unit_test(add_disk_knows_its_empty_image),
 	    cmocka_unit_test(import_refuses_what_is_unclear),
