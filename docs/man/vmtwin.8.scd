@@ -134,7 +134,7 @@ examples.
 *unprotect* _UNIT_
 	Does what *vmtwin-config remove* does, then *release* on the host with the newest copy and *destroy* on the other one. The VM is
 	off afterwards. No file of the VM is deleted; the command prints how to delete the outdated copy. It is refused while a restore
-	or revert is half done.
+	or revert is half done. If the VM is already out of the cluster, type it on the host that ran the VM last.
 
 *delete* _UNIT_
 	Shuts the VM down, takes it out of the cluster, and deletes on both hosts: the unit's store with all files of the VM, the branches
@@ -440,7 +440,8 @@ examples.
 	Undoes *adopt*. Run it on the host whose copy you want to keep. The VM must no longer be in the cluster: run *vmtwin-config
 	remove* _UNIT_ first. The command moves the files back to the VM's directory. It defines the VM in libvirt with the unit's definition, unless
 	libvirt's definition on this host is newer. Then it removes the unit file. *--dry-run* works as for *adopt*, *--force* and *--copy* as for
-	*destroy*. *--force* is also needed if the cluster does not answer, because it is gone for good.
+	*destroy*. *--force* is also needed if the cluster does not answer, because it is gone for good, and to take the files as they
+	are while a restore or revert is half done.
 
 *status* [_UNIT_]
 	Shows the state of both hosts (STOP, WAIT, PRIM, SECOND or ALONE), its colour, whether the data is up to date, and the progress

@@ -46,6 +46,39 @@ for moment in restoring/ready Stopped; do
 	is_restored "moved before $moment"
 done
 
+host=$(vm_host) to=$(second) reads=$(founds)
+need "outdated: the data link is cut" drop_ports "$data_ports"
+need "outdated: $host goes on alone" wait_for 60 explains "$host" '^state: ALONE'
+need "outdated: the restore is killed while files are moved in" interrupt "$host" "rename to $vm_dir/vm1.qcow2" kill vm1 --yes
+check "outdated: the copy on $to has no mark" not is_half_done "$to"
+for command in start unprotect; do
+	check "outdated: $command is refused there too" says 1 'restore is half done.*nothing was changed' job "$to" "$command" vm1
+done
+mend_ports
+need "outdated: $to catches up" wait_for 300 is_mirrored
+need "outdated: the same command finishes it" job "$to" restore vm1 --yes
+is_restored outdated
+
+host=$(vm_host) to=$(second) reads=$(founds)
+# $to ends up as a host that has died: its copy is old, and its metadata does not say so.
+need "removed: the metadata of $to is saved" on "$to" cp -a "$store/meta" /run/world/meta-of-pair
+need "removed: the data link is cut" drop_ports "$data_ports"
+need "removed: $host goes on alone" wait_for 60 explains "$host" '^state: ALONE'
+need "removed: the restore is killed while files are moved in" interrupt "$host" "rename to $vm_dir/vm1.qcow2" kill vm1 --yes
+need "removed: the VM is taken out of the cluster" on "$host" timeout 300 vmtwin-config remove vm1
+mend_ports
+need "removed: the metadata of $to is put back" on "$to" cp -aT /run/world/meta-of-pair "$store/meta"
+need "removed: $to takes its copy for a good one" job "$to" release vm1 --dry-run
+way_back='restore is half done.*vmtwin-config apply vm1;.*vmtwin restore vm1\..*nothing was changed'
+check "removed: release is refused" says 1 "$way_back" job "$host" release vm1
+check "removed: unless it is forced" says 0 'its files are moved back' job "$host" release vm1 --force --dry-run
+need "removed: unprotect is refused, and does not turn to the old copy" says 1 "$way_back" job "$host" unprotect vm1
+need "removed: nor does it keep that copy when it is typed there" says 1 "$host has writes that the copy on $to lacks.*on $host;" job "$to" unprotect vm1
+need "removed: the VM is put back" on "$host" timeout 300 vmtwin-config apply vm1
+need "removed: a host has the unit again" wait_for 120 is_mirrored
+need "removed: the same command finishes it" job "$host" restore vm1 --yes
+is_restored removed
+
 for cut in "own before-restore" "other $vm_dir/vm1.qcow2" "own $vm_dir/vm1.xml"; do
 	host=$(vm_host) victim=$(vm_host) reads=$(founds)
 	[ "${cut% *}" = own ] || victim=$(other "$host")
@@ -72,3 +105,11 @@ check "it judges no files while an adoption may move them" says 124 'waiting for
 	on "$host" flock /run/vmtwin/.job timeout 10 vmtwin restore vm1 --as older
 check "nothing else is left" says 0 '^\.vmtwin older vm1$' eval 'on "$host" ls -A /var/lib/libvirt/images | xargs'
 check "$(verdict)" nothing_lost
+
+host=$(vm_host)
+need "forced: the restore is killed while files are moved in" interrupt "$host" "rename to $vm_dir/vm1.qcow2" kill vm1 --yes
+need "forced: the VM is taken out of the cluster" on "$host" timeout 300 vmtwin-config remove vm1
+said=$(job "$host" release vm1 --force)
+check "forced: release warns" says 0 'was half done, so check its files' echo "$said"
+check "forced: its command deletes the mark" on "$host" bash -c "$(sed -n 's/.*the mark of that job: //p' <<<"$said")"
+check "forced: the mark is gone" denies on "$host" test -e "$vm_dir/.restoring"

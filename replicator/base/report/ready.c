@@ -63,6 +63,14 @@ bool vt_ready_is_verdict(const struct vt_ready *r)
 					  : r->state != VT_READY_UNREPORTED;
 }
 
+const char *vt_ready_unfinished_job(const struct vt_ready *r)
+{
+	if (!r->restoring)
+		return NULL;
+	bool is_revert = strncmp(r->text, "a revert ", strlen("a revert ")) == 0;
+	return is_revert ? "revert" : "restore";
+}
+
 bool vt_ready_same(const struct vt_ready *a, const struct vt_ready *b)
 {
 	return a->state == b->state && a->cause == b->cause && a->dependent == b->dependent &&

@@ -80,6 +80,8 @@ void vt_ready_merge(struct vt_ready *r, const struct vt_ready *other);
 bool vt_ready_same(const struct vt_ready *a, const struct vt_ready *b);
 /* Returns true if the host has really judged; false if not, even if it shows a doubt for that. */
 bool vt_ready_is_verdict(const struct vt_ready *r);
+/* Returns "restore" or "revert" if the host reports that job as not finished, or else NULL. */
+const char *vt_ready_unfinished_job(const struct vt_ready *r);
 
 /* Returns "yes", "doubt" or "no", or "" for VT_READY_UNREPORTED. */
 const char *vt_ready_word(enum vt_ready_state state);

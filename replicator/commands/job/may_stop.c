@@ -146,15 +146,29 @@ bool job_warn_of_data_loss(struct job *job, const char *host, const char *unit)
 	return code == VT_READY_EXIT_NO;
 }
 
-enum exit_code job_need_finished(const struct job *job, const struct vt_unitconf *conf)
+/*
+ * Returns the name of the job that is half done in the newest copy, or NULL if none is known. An
+ * outdated copy proves nothing: it may lack the mark, or still have one that was removed.
+ */
+static const char *find_unfinished(const struct vt_unitconf *conf)
 {
 	struct status_overview overview;
-	const char *unfinished = vm_unfinished_job(VT_WORD("%s/data", conf->store));
-	if (!unfinished)
-		return EX_DONE;
-	/* A mark in an outdated copy proves nothing. */
 	const struct status_unit *unit = job_overview(&overview, conf->name);
-	if (!unit || unit->host[0].uptodate != 1)
+	if (!unit)
+		return NULL;
+	if (unit->host[0].uptodate == 1)
+		return vm_unfinished_job(VT_WORD("%s/data", conf->store));
+	if (unit->host[1].gone || unit->host[1].uptodate != 1)
+		return NULL;
+	mover_refresh(conf->name);
+	unit = job_overview(&overview, conf->name);
+	return unit ? vt_ready_unfinished_job(&unit->host[1].ready) : NULL;
+}
+
+enum exit_code job_need_finished(const struct job *job, const struct vt_unitconf *conf)
+{
+	const char *unfinished = find_unfinished(conf);
+	if (!unfinished)
 		return EX_DONE;
 	return job_fail(job, "its %s is half done; to finish it, run `%s`", unfinished,
 			VT_SHELL("vmtwin", unfinished, conf->name));

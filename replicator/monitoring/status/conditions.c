@@ -155,10 +155,9 @@ static void add_cut_off(struct status_conditions *all, const struct status_unit 
 static void blame_restore(const struct status_unit *unit, struct vm_cause *cause)
 {
 	const struct status_host *h = &unit->host[!status_is_primary(&unit->host[0])];
-	if (!h->ready.restoring || h->gone)
+	const char *job = vt_ready_unfinished_job(&h->ready);
+	if (!job || h->gone)
 		return;
-	const char *job =
-	    strncmp(h->ready.text, "a revert ", strlen("a revert ")) == 0 ? "revert" : "restore";
 	vt_message(cause->text, sizeof cause->text, "the %s of %s is not finished", job,
 		   unit->name);
 	vt_advice_keep(cause->command, sizeof cause->command, h->ready.command);

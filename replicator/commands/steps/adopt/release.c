@@ -15,6 +15,7 @@
 #include "vm/unit/destroy.h"
 #include "cluster/pacemaker/ask.h"
 #include "vm/disks/disks.h"
+#include "vm/disks/restoring.h"
 #include "vm/files/file.h"
 #include "vm/disks/volume.h"
 
@@ -69,6 +70,21 @@ static int check_cluster(const struct destroy_job *j, struct vt_fail *fail)
 	return rc;
 }
 
+/* Outside of the cluster, nothing would keep a mix of old and new files from starting. */
+static int check_finished(const struct destroy_job *j, struct vt_fail *fail)
+{
+	const char *unit = j->conf.name;
+	const char *unfinished = vm_unfinished_job(j->files);
+	if (!unfinished || j->force)
+		return 0;
+	return vt_fail(fail, -EBUSY,
+		       "its %s is half done. To finish it, put the VM back into the cluster: "
+		       "vmtwin-config apply %s; and when a host has the unit again: vmtwin %s %s. "
+		       "To take the files as they are: vmtwin release %s --force; nothing was "
+		       "changed",
+		       unfinished, unit, unfinished, unit, unit);
+}
+
 /*
  * Returns true if libvirt's definition was changed, for example by virsh edit, since the unit's was
  * saved. The cluster uses the same rule when it starts the VM (ra/vm/definition/definition.c).
@@ -111,6 +127,8 @@ static int before(struct destroy_job *j, struct vt_fail *fail)
 	if (!xml)
 		return vt_fail(fail, -ENOMEM, "out of memory");
 	int rc = check_cluster(j, fail);
+	if (rc == 0)
+		rc = check_finished(j, fail);
 	snprintf(path, sizeof path, "%s/%s.xml", j->files, j->conf.domain);
 	if (rc == 0)
 		rc = vt_read_file(path, xml, VM_FILE_MAX, fail);
@@ -147,6 +165,10 @@ static void print_done(const struct destroy_job *j, const struct release *r)
 		printf("  libvirt keeps its definition, which was changed since %s/%s.xml was "
 		       "saved\n",
 		       c->directory, c->domain);
+	if (vm_is_half_restored(c->directory))
+		printf("  a restore or revert was half done, so check its files before you start "
+		       "it. Then delete the mark of that job: %s\n",
+		       VT_SHELL("rm", VT_WORD("%s/" VM_RESTORING, c->directory)));
 	printf("  start it: %s; with the host, each time: %s\n",
 	       VT_SHELL("virsh", "start", c->domain), VT_SHELL("virsh", "autostart", c->domain));
 	printf("  the other host still has its copy, which is outdated from now on; to remove the "
