@@ -43,7 +43,7 @@ bool unprotect_is_leftover(enum unprotect_copy copy, bool other_has_files)
 
 bool unprotect_is_behind(enum unprotect_copy copy, enum unprotect_copy other)
 {
-	return copy == COPY_MAY_BE_NEWEST && other == COPY_AHEAD;
+	return copy != COPY_AHEAD && other == COPY_AHEAD;
 }
 
 /* Pacemaker spreads resources evenly, so it may move a fence device whenever it moves a VM. */

@@ -54,10 +54,7 @@ enum unprotect_copy unprotect_copy_of(const char *answer);
  * libvirt: its store holds nothing, or holds an old copy while the other host has the files.
  */
 bool unprotect_is_leftover(enum unprotect_copy copy, bool other_has_files);
-/*
- * Returns true if a copy that passes for the newest is in fact older than the other host's. An
- * empty store is not: an interrupted `vmtwin release` has moved its files, and must be finished.
- */
+/* Returns true if only the other host's copy is known to be ahead, so that this one is older. */
 bool unprotect_is_behind(enum unprotect_copy copy, enum unprotect_copy other);
 
 /*

@@ -70,11 +70,14 @@ static int check_cluster(const struct destroy_job *j, struct vt_fail *fail)
 	return rc;
 }
 
-/* Outside of the cluster, nothing would keep a mix of old and new files from starting. */
+/*
+ * Outside of the cluster, nothing would keep a mix of old and new files from starting. Only the
+ * store is read: once the files have left it, a forced release was interrupted and must finish.
+ */
 static int check_finished(const struct destroy_job *j, struct vt_fail *fail)
 {
 	const char *unit = j->conf.name;
-	const char *unfinished = vm_unfinished_job(j->files);
+	const char *unfinished = vm_unfinished_job(j->data);
 	if (!unfinished || j->force)
 		return 0;
 	return vt_fail(fail, -EBUSY,

@@ -65,7 +65,7 @@ static void unprotect_keeps_no_copy_that_is_behind(void **state)
 	assert_false(unprotect_is_behind(newest, newest));
 	assert_false(unprotect_is_behind(ahead, newest));
 	assert_false(unprotect_is_behind(ahead, ahead));
-	assert_false(unprotect_is_behind(unprotect_copy_of("nothing\n"), ahead));
+	assert_true(unprotect_is_behind(unprotect_copy_of("nothing\n"), ahead));
 }
 
 static bool only_vm1(const char *unit)
