@@ -251,7 +251,7 @@ static int read_copy(const struct task *t, struct core_durable *d, struct vt_fai
  */
 static enum exit_code try_release(struct task *t)
 {
-	struct core_durable d;
+	struct core_durable d = {.standing = 0};
 	struct vt_fail ignored = {0};
 	if (read_copy(t, &d, &ignored) == 0 && d.standing == CORE_SOLO)
 		return EX_DONE;
@@ -269,7 +269,7 @@ static enum exit_code release(struct task *t)
  */
 static enum exit_code show_copy(struct task *t)
 {
-	struct core_durable d;
+	struct core_durable d = {.standing = 0};
 	struct vt_fail fail = {0};
 	int rc = read_copy(t, &d, &fail);
 	if (rc == STORE_EMPTY)
