@@ -124,9 +124,9 @@ test_verify_survives_link_drops() {
 	for ((i = 0; i < 4; i++)); do
 		must link drop && must wait up 10 || return
 	done
+	cmd verify a compare - && fail "a second one begins beside it"
 	wait $mix_pid || fail "the mix failed: $(tail -n 2 "$WORK/mix")" || return
 	grep -q broken "$WORK/out" && { fail "the stream broke" || return; }
-	cmd verify a compare - && fail "a second one begins beside it"
 	must verify a wait - || return
 	[ -z "$(found)" ] || fail "found: $(found)" || return
 	must end && cmd verify a compare - && { fail "it begins without a copy there" || return; }

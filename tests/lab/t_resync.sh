@@ -19,6 +19,8 @@ mon_shows_progress() { quiet_on "$primary" crm_mon -1A | grep -qE 'vmtwin.resync
 
 primary=$(vm_host)
 second=$(other "$primary")
+# A guest that has only just begun has written too little for a resync that can be watched.
+need "there is data for a minute" on "$primary" dd if=/dev/urandom of="$vm_dir/data.raw" bs=1M count=8 conv=fsync status=none
 check "a limit of 1 Mbit/s" limit 1
 check "$second gives up its copy" on "$second" timeout 60 vmtwin discard-fork vm1 --yes --even-so
 for host in "$primary" "$second"; do
