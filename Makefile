@@ -308,7 +308,7 @@ uninstall-man:
 TREE := $(BUILD)/tree
 .PHONY: lab-tree guest lab-tools check-lab-self check-lab-xfs soak-cuts soak-drbd soak-isolation soak-iso-random soak-iso-scenarios
 # Made anew only if something is newer: labs side by side copy it.
-lab-tree: $(TREE).made $(BUILD)/tests/follow
+lab-tree: $(TREE).made $(BUILD)/tests/follow $(BUILD)/tests/store-whole
 $(TREE).made: $(PROGRAMS) $(MAN) $(addprefix packaging/,$(SERVICES) $(SYSTEMD_FILES)) $(CONSOLE) $(wildcard crm-config/examples/*.pcs) Makefile
 	@$(MAKE) --no-print-directory -s install DESTDIR=$(TREE)
 	@rm -rf $(TREE).cache

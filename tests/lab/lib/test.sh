@@ -228,6 +228,15 @@ stores_equal() {
 	first=$(store_sums host1) && diff - <(store_sums host2) <<<"$first"
 }
 
+# The last check of a topic: both hosts are off afterwards.
+images_are_sound() { # AFTERWARDS, as the topic declares it. If that is empty, each host must have an image.
+	local host said
+	for host in host1 host2; do
+		said=$(lab autopsy "$lab_name" "$host" "$test_home/check-images") || { echo "$host: $said"; return 1; }
+		[ -n "$1$said" ] || { echo "$host has no image"; return 1; }
+	done
+}
+
 # A random moment: up to SECONDS, from the seed that was told.
 random_pause() { let_run "$((RANDOM % $1)).$((RANDOM % 10))"; }
 
